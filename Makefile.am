@@ -1165,6 +1165,7 @@ E2E_TESTS = \
 	tests/e2e/128-kafka-2.8.2.sh \
 	tests/e2e/448-whose-word-2.8.2.sh \
 	tests/e2e/350-secured-console.sh \
+	tests/e2e/360-tls-as-kafkas-tools.sh \
 	tests/e2e/519-truth-3.9.1.sh \
 	tests/e2e/628-delete-topics-2.8.2.sh \
 	tests/e2e/639-delete-topics-3.9.1.sh \
