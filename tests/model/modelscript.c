@@ -9,7 +9,7 @@
 #include "core/under_cause.h"
 #include "core/zkpath.h"
 #include "deleted.h"
-#include "said.h"
+#include "tests/lib/said.h"
 #include "told.h"
 #include "watched.h"
 
