@@ -5,7 +5,7 @@ ACLOCAL_AMFLAGS = -I m4
 
 AM_CPPFLAGS = -DHAVE_CONFIG_H -I$(top_builddir) -I$(top_srcdir)/include -I$(top_srcdir) \
 	-include base/banned.h
-AM_CFLAGS = -std=gnu11 $(WARN_CFLAGS) $(SAN_CFLAGS) $(JANSSON_CFLAGS) $(PCRE2_CFLAGS) $(OPENSSL_CFLAGS) $(SASL_CFLAGS) $(RDKAFKA_CFLAGS)
+AM_CFLAGS = -std=gnu11 $(WARN_CFLAGS) $(SAN_CFLAGS) $(JANSSON_CFLAGS) $(PCRE2_CFLAGS) $(OPENSSL_CFLAGS) $(SASL_CFLAGS) $(RDKAFKA_CFLAGS) $(CMOCKA_CFLAGS)
 AM_LDFLAGS = $(SAN_CFLAGS)
 
 # ---- layers, from the bottom up -------------------------------------------
@@ -115,6 +115,11 @@ libview_a_SOURCES = \
 	include/view/vm_truth.h src/view/vm_truth.c
 
 libio_a_SOURCES = \
+	include/io/resolve.h src/io/resolve.c \
+	include/io/trace_parts.h include/io/trace_words.h src/io/trace_brokers.c src/io/trace_write.c \
+	include/io/zk_lists.h src/io/zk_lists.c \
+	include/io/zk_parts.h src/io/zk_lanes.c src/io/zk_log.c src/io/zk_near.c src/io/zk_reads.c src/io/zk_rounds.c src/io/zk_session.c src/io/zk_tell.c \
+	include/io/zk_tree.h src/io/zk_tree.c \
 	include/io/base64.h src/io/base64.c \
 	include/io/clock.h src/io/clock.c \
 	include/io/config.h src/io/config.c src/io/config_policy.c \
@@ -259,11 +264,28 @@ BASE_TEST_LIBS = libbase.a $(JANSSON_LIBS) $(CMOCKA_LIBS)
 CORE_TEST_LIBS = libcore.a libbase.a $(JANSSON_LIBS) $(PCRE2_LIBS) $(CMOCKA_LIBS)
 WIRE_TEST_LIBS = libwire.a $(CORE_TEST_LIBS)
 VIEW_TEST_LIBS = libview.a $(CORE_TEST_LIBS)
-# A cluster in a unit test that brokers speak to as well.
-SAID_SOURCES = tests/lib/fixture.c tests/lib/fixture.h tests/lib/fixture_logdirs.c tests/lib/fixture_logdirs.h \
-	tests/lib/said.c tests/lib/said.h
 IO_TEST_LIBS = libio.a libwire.a libcore.a libbase.a $(ZOOKEEPER_LIBS) $(RDKAFKA_LIBS) $(OPENSSL_LIBS) $(SASL_LIBS) $(JANSSON_LIBS) $(PCRE2_LIBS) $(CMOCKA_LIBS)
 APP_TEST_LIBS = libapp.a $(IO_TEST_LIBS)
+
+# Fixtures and fakes. A test links only those that it calls.
+FIXTURES = tests/lib/libfixtures.a
+check_LIBRARIES = tests/lib/libfixtures.a
+tests_lib_libfixtures_a_SOURCES = \
+	tests/lib/answer.h tests/lib/answer.c \
+	tests/lib/casefile.h \
+	tests/lib/fakezk.h tests/lib/fakezk.c \
+	tests/lib/fixture.h tests/lib/fixture.c \
+	tests/lib/fixture_deletion.h tests/lib/fixture_deletion.c \
+	tests/lib/fixture_logdirs.h tests/lib/fixture_logdirs.c \
+	tests/lib/groups_broker.h \
+	tests/lib/hex.h \
+	tests/lib/peer.h \
+	tests/lib/said.h tests/lib/said.c \
+	tests/lib/scene.h tests/lib/scene.c \
+	tests/lib/vectors.h \
+	tests/lib/wire_dump.h tests/lib/wire_dump.c \
+	tests/lib/wirecase.h \
+	tests/lib/zkdata_check.h
 
 LOG_COMPILER =
 TEST_EXTENSIONS = .sh
@@ -297,35 +319,15 @@ base_tests = \
 	tests/unit/base/test_utf8
 check_PROGRAMS += $(base_tests)
 TESTS += $(base_tests)
-tests_unit_base_test_err_SOURCES = tests/unit/base/test_err.c
-tests_unit_base_test_err_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_err_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_json_SOURCES = tests/unit/base/test_json.c
-tests_unit_base_test_json_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_json_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_log_SOURCES = tests/unit/base/test_log.c
-tests_unit_base_test_log_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_log_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_map_SOURCES = tests/unit/base/test_map.c
-tests_unit_base_test_map_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_map_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_mem_SOURCES = tests/unit/base/test_mem.c
-tests_unit_base_test_mem_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_mem_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_secret_SOURCES = tests/unit/base/test_secret.c
-tests_unit_base_test_secret_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_secret_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_str_SOURCES = tests/unit/base/test_str.c
-tests_unit_base_test_str_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_str_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_typed_SOURCES = tests/unit/base/test_typed.c
-tests_unit_base_test_typed_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_typed_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_units_SOURCES = tests/unit/base/test_units.c
-tests_unit_base_test_units_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_units_LDADD = $(BASE_TEST_LIBS)
-tests_unit_base_test_utf8_SOURCES = tests/unit/base/test_utf8.c
-tests_unit_base_test_utf8_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
 tests_unit_base_test_utf8_LDADD = $(BASE_TEST_LIBS)
 endif
 base_scripts = tests/words.sh tests/headers.sh tests/layers.sh tests/layers-selftest.sh
@@ -355,60 +357,24 @@ core_tests = \
 	tests/unit/core/test_zkpath
 check_PROGRAMS += $(core_tests)
 TESTS += $(core_tests)
-tests_unit_core_test_choice_SOURCES = tests/unit/core/test_choice.c $(SAID_SOURCES)
-tests_unit_core_test_choice_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_choice_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_client_config_SOURCES = tests/lib/casefile.h tests/unit/core/test_client_config.c
-tests_unit_core_test_client_config_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_client_config_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_command_SOURCES = tests/unit/core/test_command.c $(STAGE_SOURCES)
-tests_unit_core_test_command_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_command_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_config_keys_SOURCES = tests/unit/core/test_config_keys.c
-tests_unit_core_test_config_keys_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_config_keys_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_ids_SOURCES = tests/unit/core/test_ids.c
-tests_unit_core_test_ids_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_ids_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_jaas_SOURCES = tests/lib/casefile.h tests/lib/vectors.h tests/unit/core/test_jaas.c
-tests_unit_core_test_jaas_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_jaas_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_pattern_SOURCES = tests/lib/casefile.h tests/unit/core/test_pattern.c
-tests_unit_core_test_pattern_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_pattern_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_policy_SOURCES = tests/unit/core/test_policy.c
-tests_unit_core_test_policy_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_policy_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_preview_SOURCES = tests/lib/casefile.h tests/unit/core/test_preview.c $(SAID_SOURCES)
-tests_unit_core_test_preview_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_preview_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_properties_SOURCES = tests/lib/casefile.h tests/lib/vectors.h tests/unit/core/test_properties.c
-tests_unit_core_test_properties_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_properties_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_record_SOURCES = tests/unit/core/test_record.c
-tests_unit_core_test_record_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_record_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_servers_SOURCES = tests/unit/core/test_servers.c
-tests_unit_core_test_servers_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_servers_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_under_cause_SOURCES = tests/unit/core/test_under_cause.c $(SAID_SOURCES)
-tests_unit_core_test_under_cause_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_under_cause_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_throttle_SOURCES = tests/unit/core/test_throttle.c $(SAID_SOURCES)
-tests_unit_core_test_throttle_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_throttle_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_zkconnect_SOURCES = tests/lib/casefile.h tests/unit/core/test_zkconnect.c
-tests_unit_core_test_zkconnect_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_zkconnect_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_zkdata_SOURCES = tests/lib/casefile.h tests/unit/core/test_zkdata.c tests/lib/zkdata_check.h
-tests_unit_core_test_zkdata_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_zkdata_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_zkdata_nodes_SOURCES = tests/unit/core/test_zkdata_nodes.c tests/lib/zkdata_check.h
-tests_unit_core_test_zkdata_nodes_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_zkdata_nodes_LDADD = $(CORE_TEST_LIBS)
-tests_unit_core_test_zkpath_SOURCES = tests/unit/core/test_zkpath.c
-tests_unit_core_test_zkpath_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_core_test_zkpath_LDADD = $(CORE_TEST_LIBS)
+tests_unit_core_test_choice_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_client_config_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_command_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_config_keys_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_ids_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_jaas_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_pattern_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_policy_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_preview_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_properties_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_record_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_servers_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_under_cause_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_throttle_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_zkconnect_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_zkdata_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_zkdata_nodes_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_zkpath_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 endif
 FUZZ_PARTS = tests/fuzz/fuzz.h tests/fuzz/fuzz.c
 check_PROGRAMS += tests/fuzz/replay_zkdata
@@ -576,33 +542,23 @@ model_claims = \
 	tests/model/308-a-broker-that-is-back-and-not-read-yet-holds-nothing-up.t
 EXTRA_DIST += tests/model/README tests/model/a-on-three-brokers.scene tests/model/three-brokers.scene tests/model/run.sh tests/model/traces.sh tests/model/deletion-traces.sh tests/model/traces $(model_claims)
 check_PROGRAMS += tests/unit/core/test_truths
-tests_unit_core_test_truths_SOURCES = tests/unit/core/test_truths.c
-tests_unit_core_test_truths_LDADD = $(CORE_TEST_LIBS)
+tests_unit_core_test_truths_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 TESTS += tests/unit/core/test_truths
 deletion_tests = tests/unit/core/test_deletion tests/unit/core/test_deletion_replicas tests/unit/core/test_deletion_topics tests/unit/core/test_deletion_twins \
 	tests/unit/core/test_deletion_cases tests/unit/view/test_vm_deletions
 check_PROGRAMS += $(deletion_tests)
 TESTS += $(deletion_tests)
-STAGE_SOURCES = tests/lib/fixture_deletion.c tests/lib/fixture_deletion.h tests/lib/scene.c tests/lib/scene.h $(SAID_SOURCES)
-tests_unit_core_test_deletion_SOURCES = tests/unit/core/test_deletion.c $(STAGE_SOURCES)
-tests_unit_core_test_deletion_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_deletion_cases_SOURCES = tests/lib/casefile.h tests/unit/core/test_deletion_cases.c $(SAID_SOURCES)
-tests_unit_core_test_deletion_cases_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_deletion_replicas_SOURCES = tests/unit/core/test_deletion_replicas.c $(STAGE_SOURCES)
-tests_unit_core_test_deletion_replicas_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_deletion_topics_SOURCES = tests/unit/core/test_deletion_topics.c $(STAGE_SOURCES)
-tests_unit_core_test_deletion_topics_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_core_test_deletion_twins_SOURCES = tests/unit/core/test_deletion_twins.c $(STAGE_SOURCES)
-tests_unit_core_test_deletion_twins_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_deletions_SOURCES = tests/unit/view/test_vm_deletions.c $(SAID_SOURCES)
-tests_unit_view_test_vm_deletions_LDADD = $(VIEW_TEST_LIBS)
+tests_unit_core_test_deletion_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_deletion_cases_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_deletion_replicas_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_deletion_topics_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_deletion_twins_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_deletions_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 check_PROGRAMS += tests/unit/core/test_model
-tests_unit_core_test_model_SOURCES = tests/unit/core/test_model.c
-tests_unit_core_test_model_LDADD = $(CORE_TEST_LIBS)
+tests_unit_core_test_model_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 TESTS += tests/unit/core/test_model
 check_PROGRAMS += tests/unit/core/test_witness
-tests_unit_core_test_witness_SOURCES = tests/unit/core/test_witness.c
-tests_unit_core_test_witness_LDADD = $(CORE_TEST_LIBS)
+tests_unit_core_test_witness_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 TESTS += tests/unit/core/test_witness
 
 # tools of the end-to-end tests
@@ -653,42 +609,18 @@ wire_tests = \
 	tests/unit/wire/test_wire_versions
 check_PROGRAMS += $(wire_tests)
 TESTS += $(wire_tests)
-tests_unit_wire_test_wire_buf_SOURCES = tests/lib/hex.h tests/unit/wire/test_wire_buf.c
-tests_unit_wire_test_wire_buf_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_buf_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_api_SOURCES = tests/unit/wire/test_wire_api.c
-tests_unit_wire_test_wire_api_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_api_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_header_SOURCES = tests/lib/hex.h tests/unit/wire/test_wire_header.c
-tests_unit_wire_test_wire_header_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_header_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_code_SOURCES = tests/unit/wire/test_wire_code.c
-tests_unit_wire_test_wire_code_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_code_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_versions_SOURCES = tests/lib/hex.h tests/lib/wirecase.h tests/unit/wire/test_wire_versions.c
-tests_unit_wire_test_wire_versions_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_versions_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_metadata_SOURCES = tests/lib/hex.h tests/lib/wirecase.h tests/unit/wire/test_wire_metadata.c
-tests_unit_wire_test_wire_metadata_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_metadata_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_logdirs_SOURCES = tests/lib/hex.h tests/lib/wirecase.h tests/unit/wire/test_wire_logdirs.c
-tests_unit_wire_test_wire_logdirs_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_logdirs_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_reassign_SOURCES = tests/lib/hex.h tests/lib/wirecase.h tests/unit/wire/test_wire_reassign.c
-tests_unit_wire_test_wire_reassign_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_reassign_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_configs_SOURCES = tests/lib/hex.h tests/lib/wirecase.h tests/unit/wire/test_wire_configs.c
-tests_unit_wire_test_wire_configs_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_configs_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_sasl_SOURCES = tests/lib/hex.h tests/lib/wirecase.h tests/unit/wire/test_wire_sasl.c
-tests_unit_wire_test_wire_sasl_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_sasl_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_topics_SOURCES = tests/lib/hex.h tests/lib/wirecase.h tests/unit/wire/test_wire_topics.c
-tests_unit_wire_test_wire_topics_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_topics_LDADD = $(WIRE_TEST_LIBS)
-tests_unit_wire_test_wire_vectors_SOURCES = tests/lib/hex.h tests/lib/wire_dump.h tests/lib/wire_dump.c tests/unit/wire/test_wire_vectors.c
-tests_unit_wire_test_wire_vectors_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_wire_test_wire_vectors_LDADD = $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_buf_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_api_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_header_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_code_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_versions_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_metadata_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_logdirs_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_reassign_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_configs_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_sasl_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_topics_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
+tests_unit_wire_test_wire_vectors_LDADD = $(FIXTURES) $(WIRE_TEST_LIBS)
 endif
 check_PROGRAMS += tests/fuzz/replay_wire
 TESTS += tests/fuzz/replay_wire
@@ -752,54 +684,22 @@ view_tests = \
 	tests/unit/view/test_vm_topics
 check_PROGRAMS += $(view_tests)
 TESTS += $(view_tests)
-tests_unit_view_test_query_SOURCES = tests/unit/view/test_query.c $(SAID_SOURCES)
-tests_unit_view_test_query_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_query_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_table_SOURCES = tests/unit/view/test_table.c
-tests_unit_view_test_table_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_table_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_broker_SOURCES = tests/unit/view/test_vm_broker.c $(SAID_SOURCES)
-tests_unit_view_test_vm_broker_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_broker_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_brokers_SOURCES = tests/unit/view/test_vm_brokers.c $(SAID_SOURCES)
-tests_unit_view_test_vm_brokers_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_brokers_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_dir_SOURCES = tests/unit/view/test_vm_dir.c $(SAID_SOURCES)
-tests_unit_view_test_vm_dir_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_dir_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_journal_SOURCES = tests/unit/view/test_vm_journal.c $(SAID_SOURCES)
-tests_unit_view_test_vm_journal_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_journal_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_throttles_SOURCES = tests/unit/view/test_vm_throttles.c $(SAID_SOURCES)
-tests_unit_view_test_vm_throttles_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_throttles_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_dirs_SOURCES = tests/unit/view/test_vm_dirs.c $(SAID_SOURCES)
-tests_unit_view_test_vm_dirs_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_dirs_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_overview_SOURCES = tests/unit/view/test_vm_overview.c $(SAID_SOURCES)
-tests_unit_view_test_vm_overview_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_overview_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_appraisal_text_SOURCES = tests/unit/view/test_appraisal_text.c
-tests_unit_view_test_appraisal_text_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_appraisal_text_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_finding_text_SOURCES = tests/unit/view/test_finding_text.c
-tests_unit_view_test_finding_text_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_finding_text_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_confirm_SOURCES = tests/unit/view/test_vm_confirm.c
-tests_unit_view_test_vm_confirm_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_confirm_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_preview_text_SOURCES = tests/unit/view/test_preview_text.c
-tests_unit_view_test_preview_text_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_preview_text_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_disk_text_SOURCES = tests/unit/view/test_disk_text.c
-tests_unit_view_test_disk_text_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_disk_text_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_topic_SOURCES = tests/unit/view/test_vm_topic.c $(SAID_SOURCES)
-tests_unit_view_test_vm_topic_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_topic_LDADD = $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_topics_SOURCES = tests/unit/view/test_vm_topics.c $(SAID_SOURCES)
-tests_unit_view_test_vm_topics_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_view_test_vm_topics_LDADD = $(VIEW_TEST_LIBS)
+tests_unit_view_test_query_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_table_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_broker_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_brokers_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_dir_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_journal_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_throttles_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_dirs_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_overview_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_appraisal_text_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_finding_text_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_confirm_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_preview_text_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_disk_text_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_topic_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_vm_topics_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 endif
 EXTRA_PROGRAMS += tests/bench/deletionbench tests/bench/markbench tests/bench/viewbench tests/bench/wirebench
 tests_bench_deletionbench_SOURCES = tests/bench/deletionbench.c
@@ -827,81 +727,33 @@ tests_peer_peer_LDADD = libwire.a libbase.a $(OPENSSL_LIBS) $(JANSSON_LIBS)
 EXTRA_DIST += tests/peer/certs.sh
 
 # io tests
-libio_a_SOURCES += \
-	include/io/resolve.h src/io/resolve.c \
-	include/io/trace_parts.h include/io/trace_words.h src/io/trace_brokers.c src/io/trace_write.c \
-	include/io/zk_lists.h src/io/zk_lists.c \
-	include/io/zk_parts.h src/io/zk_lanes.c src/io/zk_log.c src/io/zk_near.c src/io/zk_reads.c src/io/zk_rounds.c src/io/zk_session.c src/io/zk_tell.c \
-	include/io/zk_tree.h src/io/zk_tree.c
 if HAVE_CMOCKA
 io_tests = tests/unit/io/test_config tests/unit/io/test_evq tests/unit/io/test_journal tests/unit/io/test_kafka_outcome tests/unit/io/test_kafka_write tests/unit/io/test_kanswer tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_kpolls tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_net_asked tests/unit/io/test_net_tls tests/unit/io/test_sasl tests/unit/io/test_sasl_first tests/unit/io/test_stores tests/unit/io/test_trace tests/unit/io/test_trace_brokers \
 	tests/unit/io/test_zk_watch tests/unit/io/test_zk_watch_chance tests/unit/io/test_zk_watch_topics
 check_PROGRAMS += $(io_tests)
 TESTS += $(io_tests)
-tests_unit_io_test_config_SOURCES = tests/unit/io/test_config.c
-tests_unit_io_test_config_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_config_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_evq_SOURCES = tests/unit/io/test_evq.c
-tests_unit_io_test_evq_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_evq_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_journal_SOURCES = tests/unit/io/test_journal.c
-tests_unit_io_test_journal_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_journal_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_kafka_outcome_SOURCES = tests/unit/io/test_kafka_outcome.c
-tests_unit_io_test_kafka_outcome_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_kafka_outcome_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_kafka_write_SOURCES = tests/unit/io/test_kafka_write.c tests/lib/peer.h
-tests_unit_io_test_kafka_write_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_kafka_write_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_kanswer_SOURCES = tests/lib/hex.h tests/unit/io/test_kanswer.c
-tests_unit_io_test_kanswer_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_kanswer_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_kclient_SOURCES = tests/unit/io/test_kclient.c tests/lib/peer.h
-tests_unit_io_test_kclient_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_kclient_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_kconn_SOURCES = tests/unit/io/test_kconn.c tests/lib/peer.h
-tests_unit_io_test_kconn_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_kconn_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_kpolls_SOURCES = tests/unit/io/test_kpolls.c
-tests_unit_io_test_kpolls_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_kpolls_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_net_SOURCES = tests/unit/io/test_net.c tests/lib/peer.h
-tests_unit_io_test_net_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
+tests_unit_io_test_config_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_evq_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_journal_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_kafka_outcome_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_kafka_write_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_kanswer_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_kclient_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_kconn_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_kpolls_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
 tests_unit_io_test_net_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=getaddrinfo
-tests_unit_io_test_net_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_net_asked_SOURCES = tests/unit/io/test_net_asked.c tests/lib/peer.h
-tests_unit_io_test_net_asked_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_net_asked_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_sasl_SOURCES = tests/unit/io/test_sasl.c
-tests_unit_io_test_sasl_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_sasl_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_sasl_first_SOURCES = tests/unit/io/test_sasl_first.c tests/lib/peer.h
-tests_unit_io_test_sasl_first_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_sasl_first_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_net_tls_SOURCES = tests/unit/io/test_net_tls.c
-tests_unit_io_test_net_tls_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_net_tls_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_stores_SOURCES = tests/unit/io/test_stores.c
-tests_unit_io_test_stores_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_stores_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_memory_SOURCES = tests/unit/io/test_memory.c
-tests_unit_io_test_memory_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_memory_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_trace_SOURCES = tests/unit/io/test_trace.c
-tests_unit_io_test_trace_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_trace_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_trace_brokers_SOURCES = tests/lib/hex.h tests/unit/io/test_trace_brokers.c
-tests_unit_io_test_trace_brokers_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_trace_brokers_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_zk_watch_SOURCES = tests/unit/io/test_zk_watch.c tests/lib/fakezk.c tests/lib/fakezk.h
-tests_unit_io_test_zk_watch_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_zk_watch_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_zk_watch_chance_SOURCES = tests/unit/io/test_zk_watch_chance.c tests/lib/fakezk.c tests/lib/fakezk.h
-tests_unit_io_test_zk_watch_chance_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_zk_watch_chance_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_zk_watch_topics_SOURCES = tests/unit/io/test_zk_watch_topics.c tests/lib/fakezk.c tests/lib/fakezk.h
-tests_unit_io_test_zk_watch_topics_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_zk_watch_topics_LDADD = $(IO_TEST_LIBS)
+tests_unit_io_test_net_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_net_asked_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_sasl_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_sasl_first_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_net_tls_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_stores_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_memory_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_trace_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_trace_brokers_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_zk_watch_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_zk_watch_chance_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_zk_watch_topics_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
 endif
 
 # against librdkafka's implementation of a broker, and by itself
@@ -909,12 +761,8 @@ if HAVE_CMOCKA
 rdkafka_tests = tests/unit/io/test_kclient_mock tests/unit/io/test_rdk
 check_PROGRAMS += $(rdkafka_tests)
 TESTS += $(rdkafka_tests)
-tests_unit_io_test_kclient_mock_SOURCES = tests/unit/io/test_kclient_mock.c
-tests_unit_io_test_kclient_mock_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_kclient_mock_LDADD = $(IO_TEST_LIBS)
-tests_unit_io_test_rdk_SOURCES = tests/unit/io/test_rdk.c tests/lib/groups_broker.h
-tests_unit_io_test_rdk_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_io_test_rdk_LDADD = $(IO_TEST_LIBS)
+tests_unit_io_test_kclient_mock_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
+tests_unit_io_test_rdk_LDADD = $(FIXTURES) $(IO_TEST_LIBS)
 endif
 check_PROGRAMS += tests/tools/change
 tests_tools_change_SOURCES = tests/tools/change.c
@@ -928,24 +776,12 @@ if HAVE_CMOCKA
 app_tests = tests/unit/app/test_gate tests/unit/app/test_markfile tests/unit/app/test_options tests/unit/app/test_profile tests/unit/app/test_reach tests/unit/app/test_session
 check_PROGRAMS += $(app_tests)
 TESTS += $(app_tests)
-tests_unit_app_test_gate_SOURCES = tests/unit/app/test_gate.c $(SAID_SOURCES)
-tests_unit_app_test_gate_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_app_test_gate_LDADD = libview.a $(APP_TEST_LIBS)
-tests_unit_app_test_markfile_SOURCES = tests/unit/app/test_markfile.c
-tests_unit_app_test_markfile_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_app_test_markfile_LDADD = $(APP_TEST_LIBS)
-tests_unit_app_test_options_SOURCES = tests/unit/app/test_options.c
-tests_unit_app_test_options_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_app_test_options_LDADD = $(APP_TEST_LIBS)
-tests_unit_app_test_profile_SOURCES = tests/unit/app/test_profile.c
-tests_unit_app_test_profile_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_app_test_profile_LDADD = $(APP_TEST_LIBS)
-tests_unit_app_test_reach_SOURCES = tests/lib/casefile.h tests/unit/app/test_reach.c
-tests_unit_app_test_reach_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_app_test_reach_LDADD = $(APP_TEST_LIBS)
-tests_unit_app_test_session_SOURCES = tests/unit/app/test_session.c
-tests_unit_app_test_session_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_app_test_session_LDADD = $(APP_TEST_LIBS)
+tests_unit_app_test_gate_LDADD = $(FIXTURES) libview.a $(APP_TEST_LIBS)
+tests_unit_app_test_markfile_LDADD = $(FIXTURES) $(APP_TEST_LIBS)
+tests_unit_app_test_options_LDADD = $(FIXTURES) $(APP_TEST_LIBS)
+tests_unit_app_test_profile_LDADD = $(FIXTURES) $(APP_TEST_LIBS)
+tests_unit_app_test_reach_LDADD = $(FIXTURES) $(APP_TEST_LIBS)
+tests_unit_app_test_session_LDADD = $(FIXTURES) $(APP_TEST_LIBS)
 endif
 
 # the simulator: a cluster and a console in one process, on a virtual clock
@@ -1019,36 +855,16 @@ ui_tests = \
 	tests/unit/ui/test_tablewin
 check_PROGRAMS += $(ui_tests)
 TESTS += $(ui_tests)
-tests_unit_ui_test_keymap_SOURCES = tests/unit/ui/test_keymap.c
-tests_unit_ui_test_keymap_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_keymap_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_layout_SOURCES = tests/unit/ui/test_layout.c
-tests_unit_ui_test_layout_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_layout_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_escape_SOURCES = tests/unit/ui/test_escape.c
-tests_unit_ui_test_escape_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_escape_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_mouse_SOURCES = tests/unit/ui/test_mouse.c
-tests_unit_ui_test_mouse_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_mouse_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_paste_SOURCES = tests/unit/ui/test_paste.c
-tests_unit_ui_test_paste_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_paste_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_scr_journal_SOURCES = tests/unit/ui/test_scr_journal.c $(SAID_SOURCES)
-tests_unit_ui_test_scr_journal_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_scr_journal_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_screen_SOURCES = tests/unit/ui/test_screen.c
-tests_unit_ui_test_screen_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_screen_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_status_SOURCES = tests/unit/ui/test_status.c $(SAID_SOURCES)
-tests_unit_ui_test_status_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_status_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_lineedit_SOURCES = tests/unit/ui/test_lineedit.c
-tests_unit_ui_test_lineedit_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_lineedit_LDADD = $(UI_TEST_LIBS)
-tests_unit_ui_test_tablewin_SOURCES = tests/unit/ui/test_tablewin.c
-tests_unit_ui_test_tablewin_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_ui_test_tablewin_LDADD = $(UI_TEST_LIBS)
+tests_unit_ui_test_keymap_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_layout_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_escape_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_mouse_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_paste_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_scr_journal_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_screen_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_status_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_lineedit_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_tablewin_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
 endif
 
 # screens in a real terminal: tests/tui
@@ -1139,18 +955,10 @@ if HAVE_CMOCKA
 batch_tests = tests/unit/batch/test_batch_items tests/unit/batch/test_batch_print tests/unit/batch/test_batch_word tests/unit/batch/test_deletion_item
 check_PROGRAMS += $(batch_tests)
 TESTS += $(batch_tests)
-tests_unit_batch_test_batch_items_SOURCES = tests/unit/batch/test_batch_items.c tests/lib/answer.c tests/lib/answer.h $(SAID_SOURCES)
-tests_unit_batch_test_batch_items_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_batch_test_batch_items_LDADD = libbatch.a libview.a $(APP_TEST_LIBS)
-tests_unit_batch_test_batch_word_SOURCES = tests/unit/batch/test_batch_word.c tests/lib/answer.c tests/lib/answer.h $(SAID_SOURCES)
-tests_unit_batch_test_batch_word_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_batch_test_batch_word_LDADD = libbatch.a libapp.a $(VIEW_TEST_LIBS)
-tests_unit_batch_test_batch_print_SOURCES = tests/unit/batch/test_batch_print.c
-tests_unit_batch_test_batch_print_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_batch_test_batch_print_LDADD = libbatch.a libview.a $(APP_TEST_LIBS)
-tests_unit_batch_test_deletion_item_SOURCES = tests/unit/batch/test_deletion_item.c $(STAGE_SOURCES)
-tests_unit_batch_test_deletion_item_CFLAGS = $(AM_CFLAGS) $(CMOCKA_CFLAGS)
-tests_unit_batch_test_deletion_item_LDADD = libbatch.a libapp.a $(VIEW_TEST_LIBS)
+tests_unit_batch_test_batch_items_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
+tests_unit_batch_test_batch_word_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
+tests_unit_batch_test_batch_print_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
+tests_unit_batch_test_deletion_item_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
 endif
 
 # end to end: real ZooKeeper and Kafka. The longest come first, so that the last ones are short.
