@@ -25,46 +25,46 @@ libbase_a_SOURCES = \
 	include/base/utf8.h src/base/utf8.c src/base/utf8_width.h
 
 libcore_a_SOURCES = \
-	include/core/appraisal.h src/core/appraisal.c \
-	include/core/choice.h src/core/choice.c src/core/choice_text.c \
-	include/core/client_config.h src/core/client_config.c \
-	include/core/client_config_parts.h src/core/client_config_login.c src/core/client_config_providers.c src/core/client_config_tls.c \
-	include/core/cluster.h src/core/cluster.c \
-	include/core/command.h include/core/commands.def include/core/command_parts.h src/core/command.c \
-	src/core/command_check.c src/core/command_check_cluster.c src/core/command_check_topics.c \
-	src/core/command_difference.c \
-	include/core/config_keys.def include/core/config_keys.h src/core/config_keys.c \
-	include/core/deletion.h include/core/deletion_parts.h src/core/deletion.c src/core/deletion_replica.c src/core/deletion_topic.c \
-	src/core/deletion_scene.c src/core/deletion_end.c src/core/deletion_meantime.c src/core/deletion_words.c src/core/deletion_advice.c \
-	include/core/disks.h src/core/disks.c \
-	include/core/event.h src/core/event.c \
-	include/core/health.h src/core/health.c \
-	include/core/ids.h src/core/ids.c \
-	include/core/intents.h src/core/intents.c \
-	include/core/jaas.h src/core/jaas.c \
-	include/core/metadata.h src/core/metadata.c \
-	include/core/model.h src/core/model.c \
-	include/core/model_priv.h src/core/model_topics.c src/core/model_verdicts.c \
-	src/core/model_configs.c src/core/model_forget.c src/core/model_metadata.c src/core/model_disks.c \
-	include/core/outcome.h src/core/outcome.c \
-	include/core/pattern.h src/core/pattern.c \
-	include/core/pattern_read.h src/core/pattern_read.c \
-	include/core/policy.h src/core/policy.c include/core/port_write.h \
-	include/core/preview.h src/core/preview.c \
-	include/core/properties.h src/core/properties.c \
-	include/core/record.h src/core/record.c src/core/record_read.c \
-	include/core/servers.h include/core/span.h src/core/servers.c \
-	include/core/throttle.h src/core/throttle.c src/core/throttle_command.c src/core/throttle_list.c \
-	include/core/tool_command.h src/core/tool_command.c \
-	include/core/truths.h include/core/truths_parts.h src/core/truths.c src/core/truths_rules.c \
-	src/core/truths_configs.c src/core/truths_controller.c src/core/truths_disks.c src/core/truths_list.c src/core/truths_lost.c \
-	src/core/truths_poison.c src/core/truths_throttles.c src/core/truths_words.c \
-	include/core/under_cause.h src/core/under_cause.c \
-	include/core/witness.h src/core/witness.c src/core/model_witness.c src/core/model_attempts.c src/core/model_refuser.c src/core/model_observe.c \
-	include/core/zkconnect.h src/core/zkconnect.c \
-	include/core/zkdata.h src/core/zkdata.c \
-	include/core/zkdata_read.h src/core/zkdata_assign.c src/core/zkdata_broker.c src/core/zkdata_secrets.c \
-	include/core/zkpath.h src/core/zkpath.c
+	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
+	include/core/select/choice.h src/core/select/choice.c src/core/select/choice_text.c \
+	include/core/settings/client_config.h src/core/settings/client_config.c \
+	src/core/settings/client_config_parts.h src/core/settings/client_config_login.c src/core/settings/client_config_providers.c src/core/settings/client_config_tls.c \
+	include/core/cluster/cluster.h src/core/cluster/cluster.c \
+	include/core/change/command.h include/core/change/commands.def src/core/change/command_parts.h src/core/change/command.c \
+	src/core/change/command_check.c src/core/change/command_check_cluster.c src/core/change/command_check_topics.c \
+	src/core/change/command_difference.c \
+	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
+	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
+	src/core/deletion/deletion_scene.c src/core/deletion/deletion_end.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
+	include/core/cluster/disks.h src/core/cluster/disks.c \
+	include/core/cluster/event.h src/core/cluster/event.c \
+	include/core/cluster/health.h src/core/cluster/health.c \
+	include/core/zookeeper/ids.h src/core/zookeeper/ids.c \
+	include/core/change/intents.h src/core/change/intents.c \
+	src/core/settings/jaas.h src/core/settings/jaas.c \
+	include/core/cluster/metadata.h src/core/cluster/metadata.c \
+	include/core/model/model.h src/core/model/model.c \
+	src/core/model/model_priv.h src/core/model/model_topics.c src/core/model/model_verdicts.c \
+	src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
+	include/core/cluster/outcome.h src/core/cluster/outcome.c \
+	include/core/pattern/pattern.h src/core/pattern/pattern.c \
+	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c \
+	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
+	include/core/select/preview.h src/core/select/preview.c \
+	include/core/settings/properties.h src/core/settings/properties.c \
+	include/core/change/record.h src/core/change/record.c src/core/change/record_read.c \
+	include/core/settings/servers.h src/core/settings/span.h src/core/settings/servers.c \
+	include/core/reassign/throttle.h src/core/reassign/throttle.c src/core/reassign/throttle_command.c src/core/reassign/throttle_list.c \
+	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
+	include/core/problems/truths.h src/core/problems/truths_parts.h src/core/problems/truths.c src/core/problems/truths_rules.c \
+	src/core/problems/truths_configs.c src/core/problems/truths_controller.c src/core/problems/truths_disks.c src/core/problems/truths_list.c src/core/problems/truths_lost.c \
+	src/core/problems/truths_poison.c src/core/problems/truths_throttles.c src/core/problems/truths_words.c \
+	include/core/problems/under_cause.h src/core/problems/under_cause.c \
+	include/core/cluster/witness.h src/core/cluster/witness.c src/core/model/model_witness.c src/core/model/model_attempts.c src/core/model/model_refuser.c src/core/model/model_observe.c \
+	include/core/settings/zkconnect.h src/core/settings/zkconnect.c \
+	include/core/zookeeper/zkdata.h src/core/zookeeper/zkdata.c \
+	src/core/zookeeper/zkdata_read.h src/core/zookeeper/zkdata_assign.c src/core/zookeeper/zkdata_broker.c src/core/zookeeper/zkdata_secrets.c \
+	include/core/zookeeper/zkpath.h src/core/zookeeper/zkpath.c
 
 libwire_a_SOURCES = \
 	include/wire/api.h include/wire/apis.def src/wire/api.c \

@@ -47,7 +47,7 @@ compiles() {
 
 # ---- headers -----------------------------------------------------------------
 
-(cd "$top_srcdir" && find include ui -name '*.h' -print) | sort >"$scratch/headers"
+(cd "$top_srcdir" && find include src ui -name '*.h' ! -name utf8_width.h -print) | sort >"$scratch/headers"
 
 : >"$scratch/bad"
 grep -qx 'include/base/err\.h' "$scratch/headers" || echo "include/base/err.h was not found" >"$scratch/bad"
@@ -67,7 +67,7 @@ claim "a header that is not there does not compile" "$scratch/bad"
 # base/x.h has BASE_X_H: the first two directives and the last.
 : >"$scratch/bad"
 while read -r header; do
-	guard=$(echo "${header#include/}" | tr 'a-z/.-' 'A-Z___')
+	guard=$(echo "$header" | sed -E 's,^(include|src)/,,' | tr 'a-z/.-' 'A-Z___')
 	awk -v guard="$guard" '
 		/^#/ { n++; last = $1; if (n == 1) first = $1 " " $2; if (n == 2) second = $1 " " $2 }
 		END { exit !(first == "#ifndef " guard && second == "#define " guard && last == "#endif") }

@@ -58,18 +58,18 @@ make_plain_tree() {
 	mkdir -p "$src" "$build"
 	put include/base/err.h '#include <stdbool.h>'
 	put include/base/json.h '#include <jansson.h>'
-	put include/core/port_write.h '#include "base/err.h"'
+	put include/core/change/port_write.h '#include "base/err.h"'
 	put include/wire/apis.def 'API(METADATA, 3, "Metadata", VERSIONS(4, 9), 9, ANY, READS, "0.8")' \
 		'API(DELETE_TOPICS, 20, "DeleteTopics", VERSIONS(1, 5), 4, CONTROLLER, WRITES, "0.10.1")'
-	put include/io/zk_write.h '#include "core/port_write.h"'
+	put include/io/zk_write.h '#include "core/change/port_write.h"'
 	put include/view/table.h '#include "base/err.h"'
 	for layer in base core wire view io app batch; do
 		put "src/$layer/one.c" '#include "config.h"' '#include "base/err.h"' '#include <stdio.h>'
 	done
 	put src/base/json.c '#include "base/json.h"' '#include "private.h"'
 	put src/base/private.h '#include <stdint.h>'
-	put src/core/pattern.c '#include <pcre2.h>'
-	put src/io/zk.c '#include <zookeeper/zookeeper.h>' '  #  include "core/port_write.h"'
+	put src/core/pattern/pattern.c '#include <pcre2.h>'
+	put src/io/zk.c '#include <zookeeper/zookeeper.h>' '  #  include "core/change/port_write.h"'
 	put src/io/zk_write.c '#include "io/zk_write.h"'
 	put src/io/rdk.c '#include "io/rdk_parts.h"'
 	put src/io/rdk_groups.c '#include <librdkafka/rdkafka.h>'
@@ -80,7 +80,7 @@ make_plain_tree() {
 	put src/io/stores_p12.c '#include <openssl/pkcs12.h>' '#include "io/stores_parts.h"'
 	put src/io/sasl.c '#include <sasl/sasl.h>'
 	put src/io/sasl_kerberos.c '#include <gssapi/gssapi_ext.h>' '#include <krb5/krb5.h>'
-	put src/app/gate.c '#include "core/port_write.h"'
+	put src/app/gate.c '#include "core/change/port_write.h"'
 	put src/app/session.c '#include "io/zk_write.h"'
 	put ui/canvas.c '#include <curses.h>' '#include "view/table.h"'
 	put src/main.c '#include "base/err.h"'
@@ -228,8 +228,8 @@ plant src/core/a.c '#include HEADER' "no include line is computed"
 plant src/core/b.c '#include "nowhere.h"' "$ours"
 plant src/core/c.c '#include "../base/private.h"' "$ours" "core includes only"
 plant src/core/d.c '#include "zookeeper/zookeeper.h"' "$ours" "core includes only" "zookeeper only"
-plant src/app/loop.c '#include "core/port_write.h"' "core/port_write.h is for"
-plant src/view/e.c '#include "core/port_write.h"' "core/port_write.h is for"
+plant src/app/loop.c '#include "core/change/port_write.h"' "core/change/port_write.h is for"
+plant src/view/e.c '#include "core/change/port_write.h"' "core/change/port_write.h is for"
 plant src/app/exit.c '#include "io/zk_write.h"' "io/*_write.h is for"
 plant src/core/f.c '#include <jansson.h>' "jansson only"
 plant src/batch/g.c ' # include <jansson.h>' "jansson only"

@@ -111,8 +111,8 @@ for row in $layers main; do
 		"layer == \"$row\" && to != \"\" && !in_list(to, \"${!allowed}\")"
 done
 
-includes_where "core/port_write.h is for io and app/gate.c" \
-	'what == "core/port_write.h" && layer != "io" && path != "src/app/gate.c"'
+includes_where "core/change/port_write.h is for io and app/gate.c" \
+	'what == "core/change/port_write.h" && layer != "io" && path != "src/app/gate.c"'
 includes_where "io/*_write.h is for io and app/session.c" \
 	'what ~ /^io\/.*_write\.h$/ && layer != "io" && path != "src/app/session.c"'
 
@@ -128,7 +128,7 @@ library() {
 library "jansson only in base/json" '^jansson' \
 	'^(src\/base\/json\.c|include\/base\/json\.h)$'
 library "PCRE2 only in core/pattern" '^pcre2' \
-	'^(src\/core\/pattern\.c|include\/core\/pattern\.h)$'
+	'^(src\/core\/pattern\/pattern\.c|include\/core\/pattern\/pattern\.h)$'
 library "zookeeper only in io/zk*.c" '^(zookeeper\/|zookeeper|recordio|proto\.h)' \
 	'^(src\/io\/zk[a-z0-9_]*\.c|include\/io\/zk_parts\.h)$'
 library "curses only in ui/canvas.c and ui/term*.c" \
@@ -179,7 +179,7 @@ grep -q "^libbase\.a\[json\.o\].json_loadb$" "$scratch/symbols" ||
 	echo "the json_loadb of libbase.a[json.o] was not seen" >>"$scratch/bad"
 for layer in $layers; do
 	case $layer in ui) from=ui/ ;; *) from=src/$layer/ ;; esac
-	grep -q "	$from[^/]*\.c$" "$scratch/files" || continue
+	grep -q "	$from.*\.c$" "$scratch/files" || continue
 	grep -q "^lib$layer\.a\[" "$scratch/symbols" ||
 		echo "lib$layer.a is not built" >>"$scratch/bad"
 done

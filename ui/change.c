@@ -11,10 +11,10 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/cluster.h"
-#include "core/model.h"
-#include "core/outcome.h"
-#include "core/record.h"
+#include "core/cluster/cluster.h"
+#include "core/model/model.h"
+#include "core/cluster/outcome.h"
+#include "core/change/record.h"
 
 static struct gate_facts change_now(const struct change *cg)
 {

@@ -12,8 +12,8 @@
 #include <stdint.h>
 
 #include "base/err.h"
-#include "core/appraisal.h"
-#include "core/command.h"
+#include "core/cluster/appraisal.h"
+#include "core/change/command.h"
 #include "view/vm_confirm.h"
 
 struct appraise;

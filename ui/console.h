@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/choice.h"
-#include "core/preview.h"
+#include "core/select/choice.h"
+#include "core/select/preview.h"
 #include "ui/change.h"
 #include "ui/keymap.h"
 #include "ui/prompt.h"

@@ -9,9 +9,9 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster.h"
-#include "core/model.h"
-#include "core/policy.h"
+#include "core/cluster/cluster.h"
+#include "core/model/model.h"
+#include "core/pattern/policy.h"
 #include "view/table.h"
 
 static const struct policy *console_policy(const struct console *co)

@@ -7,7 +7,7 @@
 #include "app/session.h"
 #include "base/err.h"
 #include "base/str.h"
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 #include "ui/export.h"
 #include "ui/term.h"
 #include "view/table.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A look takes at most CONSOLE_LOOK_MS and what one more name takes (core/pattern bounds that), so that a key is answered. Enter on a
+ * A look takes at most CONSOLE_LOOK_MS and what one more name takes (core/pattern/pattern bounds that), so that a key is answered. Enter on a
  * look that was cut off takes its time once and shows the whole; the next Enter marks.
  */
 #include "ui/console_parts.h"

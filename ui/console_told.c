@@ -8,8 +8,8 @@
 
 #include "app/audit.h"
 #include "app/session.h"
-#include "core/command.h"
-#include "core/record.h"
+#include "core/change/command.h"
+#include "core/change/record.h"
 #include "ui/status.h"
 
 /* ---- the line of messages ----------------------------------------------------------------------- */

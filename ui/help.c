@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/health.h"
+#include "core/cluster/health.h"
 #include "ui/keymap.h"
 #include "ui/scr_brokers.h"
 #include "ui/scr_deletions.h"

@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/deletion.h"
+#include "core/deletion/deletion.h"
 #include "ui/keymap.h"
 #include "view/deletion_text.h"
 #include "view/page.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/event.h"
-#include "core/ids.h"
+#include "core/cluster/event.h"
+#include "core/zookeeper/ids.h"
 #include "ui/keymap.h"
 #include "ui/scr_topic.h"
 #include "view/vm_broker.h"

@@ -2,7 +2,7 @@
 #include "ui/scr_deletions.h"
 
 #include "base/str.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "ui/keymap.h"
 #include "ui/scr_deletion.h"
 #include "view/vm_deletions.h"

@@ -6,7 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 #include "ui/keymap.h"
 #include "ui/scr_broker.h"
 #include "ui/scr_brokers.h"

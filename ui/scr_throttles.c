@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "ui/keymap.h"
 #include "ui/scr_broker.h"
 #include "ui/scr_topic.h"

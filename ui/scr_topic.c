@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "ui/keymap.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ui/scr_topics.h"
 
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "ui/keymap.h"
 #include "ui/scr_topic.h"
 #include "view/vm_topics.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/model.h"
+#include "core/model/model.h"
 #include "ui/frozen.h"
 #include "view/table.h"
 

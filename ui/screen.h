@@ -76,7 +76,7 @@ struct screen_ops {
 	const struct query_own *words;
 	const size_t *n_words;
 	bool has_topic_words;    /* those for topics, too */
-	/* ASK_* (core/event.h): what of the brokers' word is what one looks at here, so that it is to be asked for more often. A size or a
+	/* ASK_* (core/cluster/event.h): what of the brokers' word is what one looks at here, so that it is to be asked for more often. A size or a
 	 * state among other columns does with the usual pace. */
 	unsigned asks;
 };

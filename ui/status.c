@@ -5,11 +5,11 @@
 
 #include "app/session.h"
 #include "base/str.h"
-#include "core/cluster.h"
-#include "core/deletion.h"
-#include "core/disks.h"
-#include "core/health.h"
-#include "core/policy.h"
+#include "core/cluster/cluster.h"
+#include "core/deletion/deletion.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/health.h"
+#include "core/pattern/policy.h"
 
 /* The probe goes out every 2 s (io/zk): two of them without an answer are worth a word. */
 enum { STATUS_ID_SHOWN = 6, STATUS_SILENT_MS = 5000, STATUS_OTHER_CLUSTER_MS = 600000, STATUS_NAME_BRIEF = 10 };

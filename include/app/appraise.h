@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What is asked of brokers before topics are deleted (core/appraisal): begun when a deletion is looked at, told as far as it is, given up after a
+ * What is asked of brokers before topics are deleted (core/cluster/appraisal): begun when a deletion is looked at, told as far as it is, given up after a
  * while, and ended with what it is about. It never stands in the way of a deletion: what can't be asked is not known, and why.
  *
  * One at a time for a session.

@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/intents.h"
-#include "core/record.h"
+#include "core/change/intents.h"
+#include "core/change/record.h"
 
 struct audit;
 struct err;

@@ -27,7 +27,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
-#include "core/command.h"
+#include "core/change/command.h"
 
 struct deletions;
 struct err;

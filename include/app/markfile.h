@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Marked topics (core/choice) as a file. It is written beside its place, synced and then put there, so that what was saved before is
+ * Marked topics (core/select/choice) as a file. It is written beside its place, synced and then put there, so that what was saved before is
  * whole until the new one is.
  * A name may begin with ~/.
  * Thread: UI thread; waits for a disk.
@@ -12,7 +12,7 @@
 #include <stddef.h>
 
 #include "base/units.h"
-#include "core/choice.h"
+#include "core/select/choice.h"
 
 struct err;
 

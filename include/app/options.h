@@ -14,9 +14,9 @@
 #include <stdio.h>
 
 #include "base/units.h"
-#include "core/policy.h"
-#include "core/servers.h"
-#include "core/zkconnect.h"
+#include "core/pattern/policy.h"
+#include "core/settings/servers.h"
+#include "core/settings/zkconnect.h"
 #include "io/config.h"
 
 struct err;

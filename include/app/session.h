@@ -12,7 +12,7 @@
 
 #include "app/options.h"
 #include "base/units.h"
-#include "core/model.h"
+#include "core/model/model.h"
 
 struct appraisal;
 struct command;
@@ -30,7 +30,7 @@ struct session_ask {
 	bool memory;             /* what was seen of deletions is read from the state folder and kept there (io/memory) */
 	bool watch;              /* of a command: go on looking after the first answer */
 	bool operate;            /* changes are allowed (policy.operate): the write port is made. Never in a replay */
-	unsigned brokers;        /* ASK_* (core/event.h), 0: not at all */
+	unsigned brokers;        /* ASK_* (core/cluster/event.h), 0: not at all */
 	dur_ms patience_ms;      /* a broker that is silent for so long is given up; 0: request.timeout.ms */
 };
 extern const struct session_ask session_ask_all;
@@ -72,7 +72,7 @@ void session_reconnect(struct session *ss);
 wall_ms session_now(const struct session *ss);
 mono_ms session_mono(const struct session *ss);
 void session_tick(struct session *ss);
-/* core/model: topics that are being created aren't offline. The time until that ends for one of them, -1: there is none. */
+/* core/model/model: topics that are being created aren't offline. The time until that ends for one of them, -1: there is none. */
 void session_wait_for_new_topics(struct session *ss);
 dur_ms session_settle_wait(const struct session *ss);
 /* Milliseconds until the session itself needs a turn (the next event of a replay; memory to be written); -1: never. */

@@ -14,8 +14,8 @@
 #include "app/options.h"
 #include "app/session.h"
 #include "base/json.h"
-#include "core/cluster.h"
-#include "core/health.h"
+#include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
 
 struct batch_command;
 struct err;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The journal: who changed what, and what came of it, one JSON line a record (core/record, kafops-journal(5)), appended and never
+ * The journal: who changed what, and what came of it, one JSON line a record (core/change/record, kafops-journal(5)), appended and never
  * changed. It is the file $XDG_STATE_HOME/kafops/journal, else ~/.local/state/kafops/journal, mode 0600; all consoles of a user
  * on a host share it.
  *
@@ -56,7 +56,7 @@ struct journal_place {
 bool journal_read(const char *path, struct journal_place *place, const struct journal_reader *rd, bool *is_new, struct err *err)
 	__attribute__((warn_unused_result));
 
-/* All intents without an outcome (core/intents); `out` is initialised here. */
+/* All intents without an outcome (core/change/intents); `out` is initialised here. */
 bool journal_open_intents(const char *path, struct intents *out, struct err *err) __attribute__((warn_unused_result));
 
 #endif

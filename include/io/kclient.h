@@ -31,7 +31,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/event.h"
+#include "core/cluster/event.h"
 
 struct client_config;
 struct err;
@@ -67,7 +67,7 @@ struct kclient_options {
 	const struct kclient_address *bootstrap; /* copied; may be none */
 	size_t n_bootstrap;
 	const char *client_id;   /* copied; NULL: what `config` says, else "kafops" */
-	unsigned asks;           /* ASK_* (core/event.h) */
+	unsigned asks;           /* ASK_* (core/cluster/event.h) */
 	bool once;
 	dur_ms patience_ms;      /* for each step with a broker, connecting or an answer, where that is less than request.timeout.ms; 0: as long as that */
 	bool awaits_brokers;     /* kclient_brokers will be called: EV_BROKERS_ASKED waits for that. Always so without bootstrap servers */

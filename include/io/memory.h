@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What was seen of deletions (core/witness), kept over a restart of the program: one file a cluster,
+ * What was seen of deletions (core/cluster/witness), kept over a restart of the program: one file a cluster,
  * $XDG_STATE_HOME/kafops/memory/<cluster id>.json (else ~/.local/state/...), readable by its owner alone. In read-only mode, too: it is evidence, not an act.
  *
  * Several programs may keep the same file. Each write is read, merge, write under a lock (<file>.lock): what another one saw and we did not

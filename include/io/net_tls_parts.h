@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 #include "base/err.h"
-#include "core/zkconnect.h"
+#include "core/settings/zkconnect.h"
 #include "io/net_tls.h"
 #include "io/stores.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The write port (core/port_write) over the session with ZooKeeper and the kafka thread. Of the app only app/session includes this,
+ * The write port (core/change/port_write) over the session with ZooKeeper and the kafka thread. Of the app only app/session includes this,
  * and only when changes are allowed.
  * Thread: UI thread.
  */

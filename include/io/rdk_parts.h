@@ -14,8 +14,8 @@
 #include <librdkafka/rdkafka.h>
 
 #include "base/err.h"
-#include "core/appraisal.h"
-#include "core/client_config.h"
+#include "core/cluster/appraisal.h"
+#include "core/settings/client_config.h"
 #include "io/rdk.h"
 
 struct map;

@@ -15,7 +15,7 @@
 #include <stddef.h>
 #include <sys/socket.h>
 
-#include "core/zkconnect.h"
+#include "core/settings/zkconnect.h"
 
 struct err;
 struct resolve_lookup;

@@ -3,7 +3,7 @@
 #ifndef IO_TRACE_WORDS_H
 #define IO_TRACE_WORDS_H
 
-#include "core/event.h"
+#include "core/cluster/event.h"
 
 enum { TRACE_MAGIC = 0x74726331, TRACE_VERSION = 1 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * The ZooKeeper session: connects, notices loss, opens a new session with a new
- * epoch, reads every fact of core/zkpath and keeps it watched (io/zk_watch).
+ * epoch, reads every fact of core/zookeeper/zkpath and keeps it watched (io/zk_watch).
  * Reads only: there is no call here that could write. What may (io/zk_write) is made only when asked for.
  *
  * First start, expiry and a lost connection are one code path: close the handle, open a new session,
@@ -18,7 +18,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
-#include "core/zkconnect.h"
+#include "core/settings/zkconnect.h"
 
 struct err;
 struct evq;

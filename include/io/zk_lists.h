@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#include "core/zkpath.h"
+#include "core/zookeeper/zkpath.h"
 
 struct zk_watch;
 

@@ -12,7 +12,7 @@
 #include <zookeeper/zookeeper.h>
 
 #include "base/secret.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "io/resolve.h"
 #include "io/zk.h"
 #include "io/zk_watch.h"

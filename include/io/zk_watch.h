@@ -7,7 +7,7 @@
  * thing changed". A path is idle, reading, or reading and dirty. Arm by reading, then compare.
  * A missing node leaves no watch behind a get: it is looked at again with exists, which does.
  *
- * Which paths: the roots of core/zkpath from the start; a child list adds or drops its children; a
+ * Which paths: the roots of core/zookeeper/zkpath from the start; a child list adds or drops its children; a
  * topic node adds the state nodes of its partitions. Reads wait in queues by urgency, what is
  * wanted before all, at most `window` in flight.
  *
@@ -20,8 +20,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/event.h"
-#include "core/zkpath.h"
+#include "core/cluster/event.h"
+#include "core/zookeeper/zkpath.h"
 
 struct zk_watch;
 struct wpath;                     /* one watched path; opaque token of a read */

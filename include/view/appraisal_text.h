@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What brokers reported before a deletion (core/appraisal), as a line for writes and one for consumer groups: "Checking for writes, 7 s left.",
+ * What brokers reported before a deletion (core/cluster/appraisal), as a line for writes and one for consumer groups: "Checking for writes, 7 s left.",
  * "Consumer groups with offsets on these topics: billing, audit." They take the place of the findings that say the same.
  * Thread: UI thread; pure.
  */

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 
 struct arena;
 struct strbuf;

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What view models say of a deletion beyond its fields (core/deletion). Texts live in `ar`, or are static; names of topics and dirs come from outside.
+ * What view models say of a deletion beyond its fields (core/deletion/deletion). Texts live in `ar`, or are static; names of topics and dirs come from outside.
  * Thread: UI thread; pure.
  */
 #ifndef VIEW_DELETION_TEXT_H
 #define VIEW_DELETION_TEXT_H
 
 #include "base/units.h"
-#include "core/deletion.h"
+#include "core/deletion/deletion.h"
 #include "view/table.h"
 
 struct arena;

@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 #include "base/units.h"
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 #include "view/query.h"
 
 struct arena;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What view models say of log dirs beyond their fields (core/disks.h). Texts live in `ar`; paths and reasons come from
+ * What view models say of log dirs beyond their fields (core/cluster/disks.h). Texts live in `ar`; paths and reasons come from
  * outside and may be hostile.
  * Thread: UI thread; pure.
  */
@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 
 struct arena;
 

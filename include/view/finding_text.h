@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What a check found (core/command), for people: the same finding of several topics is one line, with the first of their names, and the replicas
+ * What a check found (core/change/command), for people: the same finding of several topics is one line, with the first of their names, and the replicas
  * that a deletion will wait for are summed: "Broker 3 is down. The deletion will wait for the 92 replicas there (a, b, c and 57 more)."
  * Thread: UI thread; pure.
  */

@@ -9,13 +9,13 @@
 #include <stddef.h>
 
 #include "base/units.h"
-#include "core/cluster.h"
-#include "core/health.h"
+#include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
 #include "view/table.h"
 
 /* The worst that holds, in the words of topics (health_topic_word). TOPIC_UNKNOWN while its state is not known. */
 enum topic_state partition_state(const struct partition *pt);
-/* "4 7! 9": the replicas in order, each with the mark of its state (core/health.h). */
+/* "4 7! 9": the replicas in order, each with the mark of its state (core/cluster/health.h). */
 const char *partition_replicas_text(const struct cluster *cl, const struct partition *pt, struct arena *ar);
 /* "9:d1 4:d1>d2 63% 7:?": each replica's log dir by the end of its path, one it is being copied to within its broker and how far that
  * is; ? not known, x in a dir that is offline, - not there. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A preview of a pattern (core/preview) as lines: how it is read, what it takes, names (those of few like them, or the first and the last), what is struck out, what was
+ * A preview of a pattern (core/select/preview) as lines: how it is read, what it takes, names (those of few like them, or the first and the last), what is struck out, what was
  * perhaps meant. Always as many lines as were asked for, so that nothing jumps while one types; a fact that has none leaves its line empty.
  * Texts hold names from outside: whoever paints makes them printable.
  * Thread: UI thread; pure.

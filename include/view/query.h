@@ -21,7 +21,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/health.h"
+#include "core/cluster/health.h"
 
 struct err;
 

@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 
 struct strbuf;
 

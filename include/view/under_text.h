@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Why partitions are under-replicated (core/under_cause), in words: in short for a line among others, and as lines with what to do.
+ * Why partitions are under-replicated (core/problems/under_cause), in words: in short for a line among others, and as lines with what to do.
  * Thread: UI thread; pure.
  */
 #ifndef VIEW_UNDER_TEXT_H
@@ -8,7 +8,7 @@
 
 #include <stddef.h>
 
-#include "core/under_cause.h"
+#include "core/problems/under_cause.h"
 
 struct cluster;
 struct strbuf;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * One deletion (core/deletion) as a page: why it stands where it does, what moves it on, what a person can do, a line for each partition with its
+ * One deletion (core/deletion/deletion) as a page: why it stands where it does, what moves it on, what a person can do, a line for each partition with its
  * replicas, and the attempts, the last one first. Or, of one of its partitions, the evidence: each replica with the controller's full name for its state, how
  * sure that is, and what was seen.
  *
@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
-#include "core/model.h"
+#include "core/model/model.h"
 #include "view/table.h"
 
 struct deletions;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The deletions, a row each: those that are queued, and those that ended while somebody watched (core/deletion).
+ * The deletions, a row each: those that are queued, and those that ended while somebody watched (core/deletion/deletion).
  *
  * Own order (sort_col -1): those that wait first, then queued ones, those that run, and below them those that ended, the last one first; within
  * these the oldest first, then by name.
@@ -15,7 +15,7 @@
 #include <stddef.h>
 
 #include "base/units.h"
-#include "core/model.h"
+#include "core/model/model.h"
 #include "view/query.h"
 #include "view/table.h"
 

@@ -17,7 +17,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
-#include "core/model.h"
+#include "core/model/model.h"
 #include "view/query.h"
 #include "view/table.h"
 

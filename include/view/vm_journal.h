@@ -2,7 +2,7 @@
 /*
  * The journal, a row a command, newest first: when, who, what, and what came of it. A command that was sent and has no outcome in the journal
  * is told as such; one that is being carried out by this very console is under way.
- * The key of a row is the command's id as text (core/record). Filter words: vm_journal_words.
+ * The key of a row is the command's id as text (core/change/record). Filter words: vm_journal_words.
  * Thread: as view/vm_topics.h.
  */
 #ifndef VIEW_VM_JOURNAL_H
@@ -13,8 +13,8 @@
 #include <stdint.h>
 
 #include "base/units.h"
-#include "core/intents.h"
-#include "core/record.h"
+#include "core/change/intents.h"
+#include "core/change/record.h"
 #include "view/query.h"
 #include "view/table.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The replication throttles that are set (core/throttle), a row a setting, leftover ones first; and above the list what the row under
+ * The replication throttles that are set (core/reassign/throttle), a row a setting, leftover ones first; and above the list what the row under
  * the cursor is for and the command that removes exactly it.
  *
  * Keys: "topic:NAME/SETTING" and "broker:ID/SETTING", the setting as a number (enum throttle_setting).
@@ -13,7 +13,7 @@
 #include <stddef.h>
 
 #include "base/units.h"
-#include "core/model.h"
+#include "core/model/model.h"
 #include "view/query.h"
 #include "view/table.h"
 

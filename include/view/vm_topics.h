@@ -14,7 +14,7 @@
 #include <stdbool.h>
 
 #include "base/units.h"
-#include "core/model.h"
+#include "core/model/model.h"
 #include "view/query.h"
 #include "view/table.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The page of one problem (core/truths): since when, what is wrong, what happens next, what to do with commands to copy, and below it what it is about: rows
+ * The page of one problem (core/problems/truths): since when, what is wrong, what happens next, what to do with commands to copy, and below it what it is about: rows
  * with the keys "N/topic:NAME", "N/broker:ID" and "N/command:". Lines of text are gaps (view/table). When the problem is solved, the page stays and has the
  * time of that.
  * Thread: as view/vm_topics.h.

@@ -18,7 +18,7 @@
 #ifndef WIRE_METADATA_H
 #define WIRE_METADATA_H
 
-#include "core/metadata.h"
+#include "core/cluster/metadata.h"
 #include "wire/buf.h"
 
 struct arena;

@@ -4,8 +4,8 @@
 #include "app/session.h"
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/appraisal.h"
-#include "core/command.h"
+#include "core/cluster/appraisal.h"
+#include "core/change/command.h"
 
 struct appraise {
 	struct session *ss;

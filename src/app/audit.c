@@ -6,7 +6,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/outcome.h"
+#include "core/cluster/outcome.h"
 #include "io/journal.h"
 #include "io/who.h"
 

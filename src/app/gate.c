@@ -14,10 +14,10 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/outcome.h"
-#include "core/policy.h"
-#include "core/port_write.h"
-#include "core/record.h"
+#include "core/cluster/outcome.h"
+#include "core/pattern/policy.h"
+#include "core/change/port_write.h"
+#include "core/change/record.h"
 
 enum { GATE_MAGIC = 0x67617465 };
 

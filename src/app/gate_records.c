@@ -6,10 +6,10 @@
 #include "base/err.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "core/ids.h"
-#include "core/outcome.h"
-#include "core/policy.h"
-#include "core/record.h"
+#include "core/zookeeper/ids.h"
+#include "core/cluster/outcome.h"
+#include "core/pattern/policy.h"
+#include "core/change/record.h"
 #include "io/journal.h"
 
 /* Milliseconds, then 20 bits of the seed: in order of time, and not those of another console. */

@@ -7,9 +7,9 @@
 
 #include "app/gate_parts.h"
 #include "base/mem.h"
-#include "core/ids.h"
-#include "core/outcome.h"
-#include "core/record.h"
+#include "core/zookeeper/ids.h"
+#include "core/cluster/outcome.h"
+#include "core/change/record.h"
 
 /* Only what is not queued already. */
 static struct command *left_of(const struct command *cm, const struct findings *fs)

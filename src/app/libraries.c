@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "base/json.h"
-#include "core/pattern.h"
+#include "core/pattern/pattern.h"
 #include "io/net_tls.h"
 #include "io/rdk.h"
 #include "io/sasl.h"

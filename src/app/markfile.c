@@ -12,7 +12,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
-#include "core/policy.h"
+#include "core/pattern/policy.h"
 #include "io/slurp.h"
 
 enum { PATH_BYTES_MAX = 1024 };

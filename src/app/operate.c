@@ -7,7 +7,7 @@
 #include "app/session.h"
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/record.h"
+#include "core/change/record.h"
 #include "io/journal.h"
 #include "io/who.h"
 

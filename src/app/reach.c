@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * In order: the file's lines (core/properties), what they mean (core/client_config), the places they point to (stores, by
+ * In order: the file's lines (core/settings/properties), what they mean (core/settings/client_config), the places they point to (stores, by
  * io/net), the brokers to begin with, the file of --zk-auth. The first error ends it; what can be shown of the file is kept.
  */
 #include "app/reach.h"
@@ -17,9 +17,9 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "base/typed.h"
-#include "core/client_config.h"
-#include "core/properties.h"
-#include "core/servers.h"
+#include "core/settings/client_config.h"
+#include "core/settings/properties.h"
+#include "core/settings/servers.h"
 #include "io/net.h"
 #include "io/slurp.h"
 #include "io/zk.h"
@@ -76,7 +76,7 @@ static bool fetch_real_path(const char *path, struct secret *out, struct err *er
 	return true;
 }
 
-/* core/client_config asks for what env:NAME or file:PATH stand for. */
+/* core/settings/client_config asks for what env:NAME or file:PATH stand for. */
 static bool fetch(void *ctx, enum client_value_kind kind, const char *name, struct secret *out, struct err *err)
 {
 	const char *value;

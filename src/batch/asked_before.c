@@ -6,8 +6,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "batch/job.h"
-#include "core/cluster.h"
-#include "core/command.h"
+#include "core/cluster/cluster.h"
+#include "core/change/command.h"
 
 /* Another controller does not take what the one before it has not read. */
 static bool may_be_read(const struct batch_job *job, const struct command_topic *ct)

@@ -9,7 +9,7 @@
 #include "app/reach.h"
 #include "base/str.h"
 #include "batch/job.h"
-#include "core/servers.h"
+#include "core/settings/servers.h"
 
 /* ---- whom ------------------------------------------------------------------------------ */
 

@@ -19,7 +19,7 @@
 #include "batch/job.h"
 #include "batch/print.h"
 #include "batch/watch.h"
-#include "core/record.h"
+#include "core/change/record.h"
 
 static const struct { const char *name, *words; const struct batch_command *command; } commands[] = {
 #define COMMAND(id, name, words) { name, words, &cmd_##id },

@@ -2,7 +2,7 @@
 /* kafops brokers: an item a broker, registered or only named in an assignment. */
 #include "batch/job.h"
 #include "batch/word.h"
-#include "core/disks.h"
+#include "core/cluster/disks.h"
 
 static const char *const fields[] = {
 	"broker", "state", "host", "port", "endpoints", "rack", "since", "controller", "leaders", "replicas",

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * kafops delete: an item a topic that matches, with what would be done to it; with --execute it is done, through the gate. What a pattern strikes out
- * on the screen (core/choice) is refused here alike. The number of --expect-count, and of a large deletion the cluster's name, stand for what is
+ * on the screen (core/select/choice) is refused here alike. The number of --expect-count, and of a large deletion the cluster's name, stand for what is
  * typed on the screen.
  */
 #include <assert.h>
@@ -19,13 +19,13 @@
 #include "batch/asked_before.h"
 #include "batch/delete_words.h"
 #include "batch/job.h"
-#include "core/appraisal.h"
-#include "core/choice.h"
-#include "core/command.h"
-#include "core/deletion.h"
-#include "core/outcome.h"
-#include "core/policy.h"
-#include "core/record.h"
+#include "core/cluster/appraisal.h"
+#include "core/select/choice.h"
+#include "core/change/command.h"
+#include "core/deletion/deletion.h"
+#include "core/cluster/outcome.h"
+#include "core/pattern/policy.h"
+#include "core/change/record.h"
 #include "view/appraisal_text.h"
 
 enum { LOOK_EVERY_MS = 1000, STOPPING_MS = 5000, TOPICS_WANTED_MAX = 200, NO_LIMIT = -1, APPRAISED_WITHIN_MS = 13000 };

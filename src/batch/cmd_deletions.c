@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* kafops deletions: an item a deletion that is queued, or that ended lately as far as a kafops on this host watched. What is said of them: core/deletion.h. */
-#include "core/deletion.h"
+/* kafops deletions: an item a deletion that is queued, or that ended lately as far as a kafops on this host watched. What is said of them: core/deletion/deletion.h. */
+#include "core/deletion/deletion.h"
 
 #include "base/mem.h"
 #include "base/str.h"

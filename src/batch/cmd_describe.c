@@ -3,8 +3,8 @@
 #include "base/str.h"
 #include "batch/job.h"
 #include "batch/word.h"
-#include "core/disks.h"
-#include "core/health.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/health.h"
 #include "view/partition_text.h"
 #include "view/topic_facts.h"
 

@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "batch/job.h"
 #include "batch/word.h"
-#include "core/disks.h"
+#include "core/cluster/disks.h"
 
 static const char *const fields[] = {
 	"broker", "log_dir", "state", "error", "size_bytes", "replicas", "future_replicas", "orphans", "total_bytes", "usable_bytes", NULL

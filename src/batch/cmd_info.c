@@ -4,7 +4,7 @@
 #include "app/reach.h"
 #include "base/str.h"
 #include "batch/job.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 
 static const char *const fields[] = { "name", "value", "set_by", NULL };
 

@@ -3,7 +3,7 @@
 #include "app/audit.h"
 #include "base/str.h"
 #include "batch/job.h"
-#include "core/outcome.h"
+#include "core/cluster/outcome.h"
 
 static const char *const table_fields[] = { "at", "id", "who=USER", "phase", "command", "what", NULL };
 

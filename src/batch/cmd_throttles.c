@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* kafops throttles: an item a replication throttle that is set, with the moves it serves. What they are: core/throttle.h. */
-#include "core/throttle.h"
+/* kafops throttles: an item a replication throttle that is set, with the moves it serves. What they are: core/reassign/throttle.h. */
+#include "core/reassign/throttle.h"
 
 #include <string.h>
 
 #include "base/mem.h"
 #include "base/str.h"
 #include "batch/job.h"
-#include "core/health.h"
-#include "core/under_cause.h"
+#include "core/cluster/health.h"
+#include "core/problems/under_cause.h"
 
 static const char *const fields[] = { "scope", "name", "setting", "value", "serves", "leftover", "holds_back", NULL };
 static const char *const table_fields[] = { "scope", "name", "setting", "value", "serves", "leftover=LEFTOVER", NULL };

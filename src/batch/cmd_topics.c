@@ -2,7 +2,7 @@
 /* kafops topics: an item a topic, the fields of design in their order. */
 #include "batch/job.h"
 #include "batch/word.h"
-#include "core/health.h"
+#include "core/cluster/health.h"
 #include "view/topic_facts.h"
 
 static const char *const fields[] = {

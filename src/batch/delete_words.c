@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "base/units.h"
 #include "batch/job.h"
-#include "core/command.h"
+#include "core/change/command.h"
 #include "view/finding_text.h"
 
 void delete_say_dry_run(struct batch_job *job, const struct command *cm)

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "batch/job.h"
-#include "core/deletion.h"
+#include "core/deletion/deletion.h"
 
 /* ---- the item ------------------------------------------------------------------------------- */
 

@@ -9,9 +9,9 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "batch/word.h"
-#include "core/health.h"
-#include "core/pattern.h"
-#include "core/preview.h"
+#include "core/cluster/health.h"
+#include "core/pattern/pattern.h"
+#include "core/select/preview.h"
 #include "view/topic_facts.h"
 
 /* ---- what was asked for --------------------------------------------------------- */

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/disks.h"
-#include "core/health.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/health.h"
 #include "view/topic_facts.h"
 
 bool batch_brokers_were_asked(const struct batch_job *job)

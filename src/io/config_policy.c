@@ -7,8 +7,8 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/pattern.h"
-#include "core/policy.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
 
 const struct config_value *config_find(const struct config *cf, const char *key)
 {

@@ -20,7 +20,7 @@
 
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 
 enum { EVQ_MAGIC = 0x65767131, EVQ_FULL = 50000 };
 

@@ -12,7 +12,7 @@
 
 #include "base/err.h"
 #include "base/str.h"
-#include "core/record.h"
+#include "core/change/record.h"
 #include "io/clock.h"
 #include "io/state_dir.h"
 

@@ -13,8 +13,8 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/intents.h"
-#include "core/record.h"
+#include "core/change/intents.h"
+#include "core/change/record.h"
 #include "io/clock.h"
 
 enum { CHUNK_BYTES = 64 * 1024 };

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "base/units.h"
 #include "base/utf8.h"
-#include "core/outcome.h"
+#include "core/cluster/outcome.h"
 #include "wire/code.h"
 #include "wire/topics.h"
 
@@ -17,7 +17,7 @@ enum { WORDS_MAX_BYTES = 300 };
 #define OFF "deletion is disabled: delete.topic.enable is false on the controller. Set it to true there and restart that broker"
 #define FIND_OUT "if the topic is queued for deletion or no longer exists, the request was executed"
 
-/* Codes with words of their own; what follows from them is core/outcome's. */
+/* Codes with words of their own; what follows from them is core/cluster/outcome's. */
 static const struct meaning {
 	int16_t error;
 	uint8_t code;

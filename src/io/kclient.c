@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 #include "base/mem.h"
-#include "core/client_config.h"
-#include "core/event.h"
+#include "core/settings/client_config.h"
+#include "core/cluster/event.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kclient_parts.h"

@@ -8,8 +8,8 @@
  */
 #include "base/str.h"
 #include "base/units.h"
-#include "core/client_config.h"
-#include "core/event.h"
+#include "core/settings/client_config.h"
+#include "core/cluster/event.h"
 #include "io/kclient_parts.h"
 
 mono_ms klogin_due(const struct klink *ln)

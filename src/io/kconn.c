@@ -11,7 +11,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/ids.h"
+#include "core/zookeeper/ids.h"
 #include "io/kconn_parts.h"
 #include "io/net.h"
 #include "io/sasl.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/ids.h"
+#include "core/zookeeper/ids.h"
 #include "io/kpolls_parts.h"
 
 /* ---- what there is ------------------------------------------------------------------- */

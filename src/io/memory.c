@@ -17,7 +17,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/witness.h"
+#include "core/cluster/witness.h"
 #include "io/clock.h"
 #include "io/memory_parts.h"
 #include "io/state_dir.h"

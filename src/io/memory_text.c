@@ -9,8 +9,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/event.h"
-#include "core/witness.h"
+#include "core/cluster/event.h"
+#include "core/cluster/witness.h"
 #include "io/base64.h"
 
 enum { MEMORY_VERSION = 1, WORDS = 5 };

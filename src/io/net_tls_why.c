@@ -12,7 +12,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 #include "io/net.h"
 #include "io/net_tls_parts.h"
 

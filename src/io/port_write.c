@@ -3,7 +3,7 @@
 
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/port_write.h"
+#include "core/change/port_write.h"
 #include "io/kafka_write.h"
 #include "io/zk_write.h"
 

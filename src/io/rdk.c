@@ -15,7 +15,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kclient.h"

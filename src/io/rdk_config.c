@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Settings for librdkafka from those of core/client_config, so that it connects where our own connections do. Certificates and keys are PEM in
+ * Settings for librdkafka from those of core/settings/client_config, so that it connects where our own connections do. Certificates and keys are PEM in
  * memory (io/stores), never a file on a disk.
  * Its names: librdkafka's CONFIGURATION.md, 2.0.2.
  */
@@ -12,7 +12,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/servers.h"
+#include "core/settings/servers.h"
 #include "io/clock.h"
 #include "io/net.h"
 #include "io/net_tls.h"

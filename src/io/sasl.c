@@ -14,7 +14,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 #include "io/sasl_kerberos.h"
 
 enum { N_CALLBACKS = 5, SAID_MAX = 160 };

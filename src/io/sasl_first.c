@@ -14,7 +14,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/secret.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 #include "io/sasl.h"
 
 struct sasl_first {

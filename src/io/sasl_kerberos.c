@@ -10,7 +10,7 @@
 
 #include "base/err.h"
 #include "base/str.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 
 enum { WHY_MAX = 160, CACHE_NAME_MAX = 320 };
 

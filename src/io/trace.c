@@ -18,7 +18,7 @@
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zkpath.h"
+#include "core/zookeeper/zkpath.h"
 #include "io/base64.h"
 #include "io/trace_parts.h"
 #include "io/trace_words.h"

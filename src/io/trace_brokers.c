@@ -7,7 +7,7 @@
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "io/base64.h"
 #include "io/kanswer.h"
 #include "io/trace.h"

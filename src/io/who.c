@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "base/mem.h"
-#include "core/record.h"
+#include "core/change/record.h"
 
 enum { NAME_MAX_BYTES = 256 };
 

@@ -15,8 +15,8 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/ids.h"
-#include "core/outcome.h"
+#include "core/zookeeper/ids.h"
+#include "core/cluster/outcome.h"
 #include "io/clock.h"
 #include "io/zk_parts.h"
 

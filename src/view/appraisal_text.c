@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/appraisal.h"
-#include "core/command.h"
+#include "core/cluster/appraisal.h"
+#include "core/change/command.h"
 
 static const char *these(size_t n_topics)
 {

@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 
 enum { ENDPOINT_TEXT_MAX = 320 };
 

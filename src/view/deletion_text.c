@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/ids.h"
+#include "core/zookeeper/ids.h"
 
 void deletion_put_counts(struct strbuf *sb, const char *lead, const size_t by_state[DELETION_STATES])
 {

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "base/units.h"
 #include "base/utf8.h"
-#include "core/command.h"
+#include "core/change/command.h"
 
 /* What two findings have in common that stand together. */
 static void put_key(const struct finding *fi, struct strbuf *key)

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/health.h"
-#include "core/model.h"
-#include "core/throttle.h"
-#include "core/truths.h"
+#include "core/cluster/health.h"
+#include "core/model/model.h"
+#include "core/reassign/throttle.h"
+#include "core/problems/truths.h"
 #include "view/disk_text.h"
 #include "view/topic_facts.h"
 

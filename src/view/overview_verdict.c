@@ -2,9 +2,9 @@
 #include "view/overview_verdict.h"
 
 #include "base/str.h"
-#include "core/health.h"
-#include "core/deletion.h"
-#include "core/truths.h"
+#include "core/cluster/health.h"
+#include "core/deletion/deletion.h"
+#include "core/problems/truths.h"
 #include "view/overview_facts.h"
 #include "view/overview_lines.h"
 

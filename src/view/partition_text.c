@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/health.h"
+#include "core/cluster/health.h"
 #include "view/disk_text.h"
 
 enum topic_state partition_state(const struct partition *pt)

@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/preview.h"
+#include "core/select/preview.h"
 #include "view/table.h"
 
 static void put(struct preview_line *li, uint8_t style, const char *text)

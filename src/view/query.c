@@ -10,9 +10,9 @@
 
 #include "base/err.h"
 #include "base/str.h"
-#include "core/cluster.h"
-#include "core/health.h"
-#include "core/ids.h"
+#include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
+#include "core/zookeeper/ids.h"
 #include "view/topic_facts.h"
 
 enum { QUERY_IS_TEXT = 0, QUERY_REPLICA_MAX = 280 };

@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/health.h"
+#include "core/cluster/health.h"
 
 bool topic_is_read(const struct topic *tp)
 {

@@ -5,9 +5,9 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster.h"
-#include "core/health.h"
-#include "core/ids.h"
+#include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
+#include "core/zookeeper/ids.h"
 #include "view/broker_facts.h"
 #include "view/topic_facts.h"
 #include "view/under_text.h"

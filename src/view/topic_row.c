@@ -2,8 +2,8 @@
 #include "view/topic_row.h"
 
 #include "base/mem.h"
-#include "core/cluster.h"
-#include "core/health.h"
+#include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
 #include "view/topic_facts.h"
 
 const struct column topic_row_columns[TOPIC_COLS] = {

@@ -3,9 +3,9 @@
 
 #include "base/str.h"
 #include "base/units.h"
-#include "core/cluster.h"
-#include "core/health.h"
-#include "core/throttle.h"
+#include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
+#include "core/reassign/throttle.h"
 #include "view/broker_facts.h"
 
 /* " on brokers 3, 7"; `lead` is what stands before the brokers. */

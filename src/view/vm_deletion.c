@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/deletion.h"
+#include "core/deletion/deletion.h"
 #include "view/deletion_text.h"
 #include "view/page.h"
 #include "view/vm_deletions.h"

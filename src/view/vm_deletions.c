@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/deletion.h"
+#include "core/deletion/deletion.h"
 #include "view/deletion_text.h"
 
 enum { VM_DELETIONS_MAGIC = 0x766d646c };

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/ids.h"
+#include "core/zookeeper/ids.h"
 #include "view/broker_facts.h"
 #include "view/disk_text.h"
 

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/outcome.h"
+#include "core/cluster/outcome.h"
 
 enum { VM_JOURNAL_MAGIC = 0x766d6a6e, CLUSTER_COLUMNS = 7 };
 

@@ -6,9 +6,9 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster.h"
-#include "core/command.h"
-#include "core/outcome.h"
+#include "core/cluster/cluster.h"
+#include "core/change/command.h"
+#include "core/cluster/outcome.h"
 #include "view/finding_text.h"
 #include "view/page.h"
 

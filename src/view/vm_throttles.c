@@ -8,9 +8,9 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster.h"
-#include "core/throttle.h"
-#include "core/truths.h"
+#include "core/cluster/cluster.h"
+#include "core/reassign/throttle.h"
+#include "core/problems/truths.h"
 
 enum { VM_THROTTLES_MAGIC = 0x766d7468 };
 

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/health.h"
+#include "core/cluster/health.h"
 #include "view/disk_text.h"
 #include "view/partition_text.h"
 #include "view/topic_head.h"

@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/truths.h"
+#include "core/problems/truths.h"
 #include "view/page.h"
 
 enum { VM_TRUTH_MAGIC = 0x766d7472 };

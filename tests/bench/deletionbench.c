@@ -11,7 +11,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/deletion.h"
+#include "core/deletion/deletion.h"
 
 enum { TOPICS = 500, PARTS = 20, BROKERS = 60, ROUNDS = 15, DOWN = 7 };
 

@@ -11,10 +11,10 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/model.h"
-#include "core/pattern.h"
-#include "core/policy.h"
-#include "core/preview.h"
+#include "core/model/model.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
+#include "core/select/preview.h"
 
 enum { ROUNDS = 9, PROTECTED = 3, LATE_MS = 30 };
 

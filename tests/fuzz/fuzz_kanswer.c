@@ -11,9 +11,9 @@
 
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/disks.h"
-#include "core/event.h"
-#include "core/metadata.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/event.h"
+#include "core/cluster/metadata.h"
 #include "fuzz_answer.h"
 #include "io/kanswer.h"
 #include "wire/header.h"

@@ -8,9 +8,9 @@
 
 #include "base/err.h"
 #include "base/utf8.h"
-#include "core/choice.h"
-#include "core/model.h"
-#include "core/policy.h"
+#include "core/select/choice.h"
+#include "core/model/model.h"
+#include "core/pattern/policy.h"
 #include "io/config.h"
 
 const char *const fuzz_words[] = {

@@ -14,10 +14,10 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/client_config.h"
-#include "core/config_keys.h"
-#include "core/jaas.h"
-#include "core/properties.h"
+#include "core/settings/client_config.h"
+#include "core/settings/config_keys.h"
+#include "src/core/settings/jaas.h"
+#include "core/settings/properties.h"
 
 const char *const fuzz_words[] = {
 	"=", ":", "\\\n", "\\\r\n", "\\u00e9", "\\u0000", "\\ud800", "\\ud83d\\ude00", "#", "!", "\f", ";", "'", "\"", "\\", ",",

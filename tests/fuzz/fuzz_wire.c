@@ -12,7 +12,7 @@
 
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/ids.h"
+#include "core/zookeeper/ids.h"
 #include "fuzz_answer.h"
 #include "wire/configs.h"
 #include "wire/header.h"

@@ -13,10 +13,10 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/utf8.h"
-#include "core/pattern.h"
-#include "core/zkconnect.h"
-#include "core/zkdata.h"
-#include "core/zkpath.h"
+#include "core/pattern/pattern.h"
+#include "core/settings/zkconnect.h"
+#include "core/zookeeper/zkdata.h"
+#include "core/zookeeper/zkpath.h"
 
 const char *const fuzz_words[] = {
 	"null", "true", "-1", "0", "1.0", "2147483647", "2147483648", "-2147483649", "1e9", "9223372036854775807",

@@ -18,8 +18,8 @@
 
 #include "base/map.h"
 #include "base/str.h"
-#include "core/event.h"
-#include "core/zkpath.h"
+#include "core/cluster/event.h"
+#include "core/zookeeper/zkpath.h"
 #include "io/zk_watch.h"
 
 struct fake_node {

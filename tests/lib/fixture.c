@@ -10,7 +10,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zkpath.h"
+#include "core/zookeeper/zkpath.h"
 #include "tests/lib/said.h"
 
 struct fixture *fixture_new(void)

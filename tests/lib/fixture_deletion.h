@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A topic that is being deleted, for tests of core/deletion: topic "t", partition 0 on brokers 1, 2 and 3 (in /d1 of each, which have a /d2 as well),
+ * A topic that is being deleted, for tests of core/deletion/deletion: topic "t", partition 0 on brokers 1, 2 and 3 (in /d1 of each, which have a /d2 as well),
  * controller 4 in epoch 7, everything well and known. The model is real; its witness is copied at each look, and `edit` may change the copy to
  * what an earlier run of the program, or none, would have seen.
  */
 #ifndef TESTS_LIB_FIXTURE_DELETION_H
 #define TESTS_LIB_FIXTURE_DELETION_H
 
-#include "core/deletion.h"
+#include "core/deletion/deletion.h"
 #include "tests/lib/fixture.h"
 
 struct stage {

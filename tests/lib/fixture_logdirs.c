@@ -9,7 +9,7 @@
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/disks.h"
+#include "core/cluster/disks.h"
 
 static mono_ms tick(struct fixture *fx)
 {

@@ -5,8 +5,8 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/disks.h"
-#include "core/metadata.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/metadata.h"
 
 enum { MANY = 4096 };
 

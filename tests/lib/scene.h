@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How deletions stand that several tests of core/deletion begin with, on the stage of fixture_deletion. Each is the caller's, for stage_free. */
+/* How deletions stand that several tests of core/deletion/deletion begin with, on the stage of fixture_deletion. Each is the caller's, for stage_free. */
 #ifndef TESTS_LIB_SCENE_H
 #define TESTS_LIB_SCENE_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the tests of core/zkdata share: every decoder under one signature, and what it refuses. */
+/* What the tests of core/zookeeper/zkdata share: every decoder under one signature, and what it refuses. */
 #ifndef TESTS_LIB_ZKDATA_CHECK_H
 #define TESTS_LIB_ZKDATA_CHECK_H
 
@@ -12,7 +12,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zkdata.h"
+#include "core/zookeeper/zkdata.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 

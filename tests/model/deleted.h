@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What core/deletion tells, compared with the lines of a script (tests/model/README). */
+/* What core/deletion/deletion tells, compared with the lines of a script (tests/model/README). */
 #ifndef TESTS_DELETED_H
 #define TESTS_DELETED_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "core/deletion.h"
+#include "core/deletion/deletion.h"
 
 struct strbuf;
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 
 struct look {
 	char **words;

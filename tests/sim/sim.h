@@ -20,8 +20,8 @@
 
 #include "base/str.h"
 #include "base/units.h"
-#include "core/deletion.h"
-#include "core/event.h"
+#include "core/deletion/deletion.h"
+#include "core/cluster/event.h"
 
 enum {
 	SIM_BROKERS = 4,    /* at most; ids 1 to 4 */

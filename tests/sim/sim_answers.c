@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/disks.h"
-#include "core/metadata.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/metadata.h"
 #include "tests/sim/sim_console.h"
 
 static struct event *of_broker(struct sim *si, enum event_kind kind, int32_t id)

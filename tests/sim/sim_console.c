@@ -9,9 +9,9 @@
 
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/command.h"
-#include "core/metadata.h"
-#include "core/witness.h"
+#include "core/change/command.h"
+#include "core/cluster/metadata.h"
+#include "core/cluster/witness.h"
 
 /* ---- a turn ----------------------------------------------------------------------------------------------------- */
 

@@ -4,11 +4,11 @@
 #define TESTS_SIM_SIM_CONSOLE_H
 
 #include "app/gate.h"
-#include "core/model.h"
-#include "core/outcome.h"
-#include "core/policy.h"
-#include "core/port_write.h"
-#include "core/record.h"
+#include "core/model/model.h"
+#include "core/cluster/outcome.h"
+#include "core/pattern/policy.h"
+#include "core/change/port_write.h"
+#include "core/change/record.h"
 #include "io/kpolls.h"
 #include "io/zk_watch.h"
 #include "tests/sim/sim.h"

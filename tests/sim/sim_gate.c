@@ -7,7 +7,7 @@
 
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/command.h"
+#include "core/change/command.h"
 #include "tests/sim/sim_console.h"
 
 static struct gate_facts facts(const struct sim *si)

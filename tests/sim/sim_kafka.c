@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/metadata.h"
+#include "core/cluster/metadata.h"
 #include "tests/sim/sim_console.h"
 
 enum { HOT_MS = 30000, SILENT_MS = 5000 };

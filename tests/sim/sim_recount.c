@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/disks.h"
-#include "core/health.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/health.h"
 #include "tests/sim/sim_console.h"
 
 /* ---- tallies ------------------------------------------------------------------------------------------------- */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "io/zk_watch.h"
 #include "tests/sim/sim.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Plays a recorded trace as fast as it goes, with time as it was, and prints what core/deletion tells of each deletion: whenever that changes, or (with
+ * Plays a recorded trace as fast as it goes, with time as it was, and prints what core/deletion/deletion tells of each deletion: whenever that changes, or (with
  * SECONDS) as it stands then.
  *
  *   deletionreplay TRACE [SECONDS]   0: done; 2: no answer
@@ -14,9 +14,9 @@
 
 #include "base/err.h"
 #include "base/str.h"
-#include "core/deletion.h"
-#include "core/event.h"
-#include "core/model.h"
+#include "core/deletion/deletion.h"
+#include "core/cluster/event.h"
+#include "core/model/model.h"
 #include "io/trace.h"
 
 struct player {

@@ -17,7 +17,7 @@
 
 #include "base/err.h"
 #include "base/secret.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 #include "io/clock.h"
 #include "io/slurp.h"
 #include "io/stores.h"

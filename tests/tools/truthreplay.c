@@ -10,9 +10,9 @@
 #include <stdio.h>
 
 #include "base/err.h"
-#include "core/event.h"
-#include "core/model.h"
-#include "core/truths.h"
+#include "core/cluster/event.h"
+#include "core/model/model.h"
+#include "core/problems/truths.h"
 #include "io/trace.h"
 
 static struct model *md;

@@ -14,8 +14,8 @@
 
 #include "base/err.h"
 #include "base/str.h"
-#include "core/event.h"
-#include "core/model.h"
+#include "core/cluster/event.h"
+#include "core/model/model.h"
 #include "io/trace.h"
 
 static const char *yes(bool is) { return is ? "yes" : "no"; }

@@ -16,8 +16,8 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/model.h"
-#include "core/policy.h"
+#include "core/model/model.h"
+#include "core/pattern/policy.h"
 
 static char folder[] = "/tmp/kafops-markfile.XXXXXX";
 

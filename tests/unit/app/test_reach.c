@@ -16,8 +16,8 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
-#include "core/client_config.h"
-#include "core/servers.h"
+#include "core/settings/client_config.h"
+#include "core/settings/servers.h"
 #include "io/clock.h"
 #include "tests/lib/casefile.h"
 

@@ -12,10 +12,10 @@
 #include "app/reach.h"
 #include "base/err.h"
 #include "base/str.h"
-#include "core/event.h"
-#include "core/outcome.h"
-#include "core/port_write.h"
-#include "core/zkconnect.h"
+#include "core/cluster/event.h"
+#include "core/cluster/outcome.h"
+#include "core/change/port_write.h"
+#include "core/settings/zkconnect.h"
 #include "io/clock.h"
 
 enum { PATIENCE_MS = 20000 };

@@ -10,7 +10,7 @@
 #include "base/str.h"
 #include "batch/delete_words.h"
 #include "batch/job.h"
-#include "core/command.h"
+#include "core/change/command.h"
 #include "tests/lib/answer.h"
 #include "tests/lib/fixture.h"
 

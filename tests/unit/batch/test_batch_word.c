@@ -9,7 +9,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/health.h"
+#include "core/cluster/health.h"
 #include "tests/lib/answer.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"

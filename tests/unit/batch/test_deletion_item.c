@@ -10,7 +10,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/witness.h"
+#include "core/cluster/witness.h"
 #include "tests/lib/fixture_deletion.h"
 
 struct watched {

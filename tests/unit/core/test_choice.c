@@ -8,9 +8,9 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/choice.h"
-#include "core/pattern.h"
-#include "core/policy.h"
+#include "core/select/choice.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
 #include "tests/lib/fixture.h"
 
 static const char tree[] =

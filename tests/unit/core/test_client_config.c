@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/command.h"
+#include "core/change/command.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -11,10 +11,10 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/appraisal.h"
-#include "core/deletion.h"
-#include "core/pattern.h"
-#include "core/policy.h"
+#include "core/cluster/appraisal.h"
+#include "core/deletion/deletion.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
 #include "tests/lib/fixture_deletion.h"
 
 struct world {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/config_keys.h"
+#include "core/settings/config_keys.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * core/deletion, the list: looking where something changed tells what looking everywhere does, whatever comes in whatever order; the wait; names.
+ * core/deletion/deletion, the list: looking where something changed tells what looking everywhere does, whatever comes in whatever order; the wait; names.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -377,5 +377,5 @@ int main(void)
 		cmocka_unit_test(names_are_those_of_the_batch_contract),
 	};
 
-	return cmocka_run_group_tests_name("core/deletion", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("core/deletion/deletion", tests, NULL, NULL);
 }

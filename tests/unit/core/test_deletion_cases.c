@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* core/deletion and the model by the cases DI-* of tests/cases: a tree, then a run of writes with their times. */
+/* core/deletion/deletion and the model by the cases DI-* of tests/cases: a tree, then a run of writes with their times. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,8 +10,8 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/deletion.h"
-#include "core/zkpath.h"
+#include "core/deletion/deletion.h"
+#include "core/zookeeper/zkpath.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture.h"
 
@@ -311,5 +311,5 @@ int main(void)
 		cmocka_unit_test(di_18_a_marker_that_is_there_already_is_one_deletion),
 	};
 
-	return cmocka_run_group_tests_name("core/deletion, cases", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("core/deletion/deletion, cases", tests, NULL, NULL);
 }

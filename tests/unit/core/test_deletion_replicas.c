@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* core/deletion, the rows of the reference's table of replicas (2.13), one test a row at least. */
+/* core/deletion/deletion, the rows of the reference's table of replicas (2.13), one test a row at least. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -494,5 +494,5 @@ int main(void)
 		cmocka_unit_test(in_a_migration_no_controllers_state_is_told),
 	};
 
-	return cmocka_run_group_tests_name("core/deletion, replicas", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("core/deletion/deletion, replicas", tests, NULL, NULL);
 }

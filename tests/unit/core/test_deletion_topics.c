@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* core/deletion, the rows of the reference's table of topics (2.14), what is advised, attempts, ends. Rows not here: test_deletion_twins.c. */
+/* core/deletion/deletion, the rows of the reference's table of topics (2.14), what is advised, attempts, ends. Rows not here: test_deletion_twins.c. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +8,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/witness.h"
+#include "core/cluster/witness.h"
 #include "tests/lib/scene.h"
 
 
@@ -907,5 +907,5 @@ int main(void)
 		cmocka_unit_test(no_other_broker_is_to_be_restarted_while_the_controller_is_unreachable),
 	};
 
-	return cmocka_run_group_tests_name("core/deletion, topics", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("core/deletion/deletion, topics", tests, NULL, NULL);
 }

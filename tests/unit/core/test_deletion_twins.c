@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * core/deletion, deletions that look alike from outside (the reference's look-alikes, P0 to P21). Of each pair: what both look like gives one
+ * core/deletion/deletion, deletions that look alike from outside (the reference's look-alikes, P0 to P21). Of each pair: what both look like gives one
  * word, that is certain of nothing the pair leaves open, and names the other; and where a fact tells them apart, it does.
  */
 #include <setjmp.h>
@@ -11,7 +11,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/deletion_parts.h"
+#include "src/core/deletion/deletion_parts.h"
 #include "tests/lib/scene.h"
 
 
@@ -725,5 +725,5 @@ int main(void)
 		cmocka_unit_test(p21_a_dir_taken_out_of_the_brokers_list_may_keep_the_files),
 	};
 
-	return cmocka_run_group_tests_name("core/deletion, look-alikes", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("core/deletion/deletion, look-alikes", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/jaas.h"
+#include "src/core/settings/jaas.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,7 +12,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/properties.h"
+#include "core/settings/properties.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/vectors.h"
 

@@ -11,10 +11,10 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/disks.h"
-#include "core/health.h"
-#include "core/metadata.h"
-#include "core/model.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/health.h"
+#include "core/cluster/metadata.h"
+#include "core/model/model.h"
 
 enum { TOPICS = 6, PARTS = 4, BROKERS = 5, STEPS = 4000 };
 

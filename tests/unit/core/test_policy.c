@@ -10,11 +10,11 @@
 
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/event.h"
-#include "core/model.h"
-#include "core/outcome.h"
-#include "core/pattern.h"
-#include "core/policy.h"
+#include "core/cluster/event.h"
+#include "core/model/model.h"
+#include "core/cluster/outcome.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
 
 static void protect(struct policy *po, const char *pattern)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/preview.h"
+#include "core/select/preview.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -10,8 +10,8 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/pattern.h"
-#include "core/policy.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/properties.h"
+#include "core/settings/properties.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

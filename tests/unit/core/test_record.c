@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/record.h"
+#include "core/change/record.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -11,8 +11,8 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/intents.h"
-#include "core/outcome.h"
+#include "core/change/intents.h"
+#include "core/cluster/outcome.h"
 
 static struct record *example(enum record_phase phase, uint64_t id)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/servers.h"
+#include "core/settings/servers.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -127,5 +127,5 @@ int main(void)
 		cmocka_unit_test(what_is_too_long_is_refused),
 	};
 
-	return cmocka_run_group_tests_name("core/servers", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("core/settings/servers", tests, NULL, NULL);
 }

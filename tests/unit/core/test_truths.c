@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * core/truths beside the model scripts (tests/model/1*.t): looking where something changed finds what looking everywhere does;
+ * core/problems/truths beside the model scripts (tests/model/1*.t): looking where something changed finds what looking everywhere does;
  * the order, the wait, the texts.
  */
 #include <setjmp.h>
@@ -12,9 +12,9 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/metadata.h"
-#include "core/model.h"
-#include "core/truths_parts.h"
+#include "core/cluster/metadata.h"
+#include "core/model/model.h"
+#include "src/core/problems/truths_parts.h"
 
 enum { TOPICS = 5, PARTS = 3, BROKERS = 4, STEPS = 6000 };
 

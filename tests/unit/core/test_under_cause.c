@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/under_cause.h"
+#include "core/problems/under_cause.h"
 #include "tests/lib/fixture.h"
 
 static const char *const causes[UNDER_CAUSES] = {
@@ -174,5 +174,5 @@ int main(void)
 		cmocka_unit_test(a_broker_that_is_up_and_does_not_answer_is_the_cause),
 	};
 
-	return cmocka_run_group_tests_name("core/under_cause", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("core/problems/under_cause", tests, NULL, NULL);
 }

@@ -10,8 +10,8 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/model.h"
-#include "core/witness.h"
+#include "core/model/model.h"
+#include "core/cluster/witness.h"
 
 static struct witness *one(int64_t czxid, int64_t first_seen)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/zkconnect.h"
+#include "core/settings/zkconnect.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Bytes of all kinds, the small nodes, and the cases of tests/cases. */
-#include "core/zkdata.h"
+#include "core/zookeeper/zkdata.h"
 
 #include "tests/lib/zkdata_check.h"
 

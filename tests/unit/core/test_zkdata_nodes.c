@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Brokers, topics, the states of partitions, reassignments. */
-#include "core/zkdata.h"
+#include "core/zookeeper/zkdata.h"
 
 #include "tests/lib/zkdata_check.h"
 

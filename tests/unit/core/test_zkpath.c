@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/zkpath.h"
+#include "core/zookeeper/zkpath.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "core/ids.h"
+#include "core/zookeeper/ids.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 

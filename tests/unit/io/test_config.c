@@ -14,8 +14,8 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/pattern.h"
-#include "core/policy.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
 
 static void parse(const char *text, const char *profile, struct config *cf)
 {

@@ -10,7 +10,7 @@
 #include <stdatomic.h>
 
 #include "base/err.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "io/evq.h"
 
 enum { PRODUCERS = 4, EACH = 20000 };

@@ -19,9 +19,9 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/intents.h"
-#include "core/outcome.h"
-#include "core/record.h"
+#include "core/change/intents.h"
+#include "core/cluster/outcome.h"
+#include "core/change/record.h"
 #include "io/who.h"
 
 /* ---- a folder of its own -------------------------------------------------------------------- */

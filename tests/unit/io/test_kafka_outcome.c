@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "core/outcome.h"
+#include "core/cluster/outcome.h"
 #include "wire/topics.h"
 
 static const char *const names[] = { "t" };

@@ -13,9 +13,9 @@
 
 #include "base/err.h"
 #include "base/str.h"
-#include "core/disks.h"
-#include "core/event.h"
-#include "core/metadata.h"
+#include "core/cluster/disks.h"
+#include "core/cluster/event.h"
+#include "core/cluster/metadata.h"
 #include "tests/lib/hex.h"
 #include "wire/header.h"
 

@@ -20,9 +20,9 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/client_config.h"
-#include "core/event.h"
-#include "core/ids.h"
+#include "core/settings/client_config.h"
+#include "core/cluster/event.h"
+#include "core/zookeeper/ids.h"
 #include "io/evq.h"
 #include "io/kpolls.h"
 

@@ -21,8 +21,8 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/event.h"
-#include "core/witness.h"
+#include "core/cluster/event.h"
+#include "core/cluster/witness.h"
 #include "io/memory_parts.h"
 
 static char state_dir[] = "/tmp/kafops-memory-XXXXXX";

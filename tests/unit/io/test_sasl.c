@@ -16,7 +16,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 
 static const wall_ms now = { 1700000000000 };
 static char folder[] = "/tmp/kafops-sasl-XXXXXX";

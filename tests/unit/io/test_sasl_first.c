@@ -19,7 +19,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 #include "io/clock.h"
 #include "io/kconn.h"
 #include "io/net.h"

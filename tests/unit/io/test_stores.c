@@ -14,7 +14,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/client_config.h"
+#include "core/settings/client_config.h"
 #include "io/slurp.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))

@@ -14,7 +14,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/event.h"
+#include "core/cluster/event.h"
 #include "io/trace.h"
 
 static const wall_ms STARTED = { 1767323045678 }; /* 2026-01-02T03:04:05.678Z */

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "core/model.h"
+#include "core/model/model.h"
 #include "ui/screen.h"
 #include "view/table.h"
 

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/cluster.h"
-#include "core/policy.h"
+#include "core/cluster/cluster.h"
+#include "core/pattern/policy.h"
 #include "tests/lib/fixture.h"
 #include "ui/status.h"
 

@@ -10,8 +10,8 @@
 #include <cmocka.h>
 
 #include "base/str.h"
-#include "core/appraisal.h"
-#include "core/command.h"
+#include "core/cluster/appraisal.h"
+#include "core/change/command.h"
 
 static const char *const three[] = { "orders.a", "orders.b", "orders.c" };
 static const char *const groups[] = { "analytics", "audit", "billing", "export", "search", "stock" };

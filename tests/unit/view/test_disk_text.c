@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/disks.h"
+#include "core/cluster/disks.h"
 #include "view/disk_text.h"
 
 /* The labels of the paths, which are given in order, each with a blank behind it. */

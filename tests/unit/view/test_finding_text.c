@@ -12,7 +12,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/command.h"
+#include "core/change/command.h"
 
 static int32_t three[] = { 3 }, two[] = { 3, 7 };
 static char topics[60][16];

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "base/str.h"
-#include "core/preview.h"
+#include "core/select/preview.h"
 
 static const char *const names[] = { "team12.clicks.v1", "team12.clicks.v2", "team12.export", "team12.orders", "team12.pay", "team12.tmp" };
 

@@ -6,7 +6,7 @@
 
 #include "base/err.h"
 #include "base/str.h"
-#include "core/cluster.h"
+#include "core/cluster/cluster.h"
 #include "tests/lib/fixture.h"
 #include "view/query.h"
 

@@ -12,10 +12,10 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/appraisal.h"
-#include "core/cluster.h"
-#include "core/command.h"
-#include "core/policy.h"
+#include "core/cluster/appraisal.h"
+#include "core/cluster/cluster.h"
+#include "core/change/command.h"
+#include "core/pattern/policy.h"
 #include "view/table.h"
 
 struct bench {

@@ -10,8 +10,8 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/deletion.h"
-#include "core/witness.h"
+#include "core/deletion/deletion.h"
+#include "core/cluster/witness.h"
 #include "tests/lib/fixture.h"
 #include "view/deletion_text.h"
 #include "view/table.h"

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/disks.h"
+#include "core/cluster/disks.h"
 #include "tests/lib/fixture.h"
 #include "view/vm_dirs.h"
 

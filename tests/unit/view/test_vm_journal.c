@@ -10,7 +10,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/outcome.h"
+#include "core/cluster/outcome.h"
 #include "tests/lib/fixture.h"
 #include "view/vm_record.h"
 

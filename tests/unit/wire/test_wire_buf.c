@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "core/ids.h"
+#include "core/zookeeper/ids.h"
 #include "tests/lib/hex.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * What the commands of Kafka's own tools have in common, where kafops shows one to copy into a shell.
+ * Thread: any (pure).
+ */
+#ifndef CORE_CLUSTER_TOOL_COMMAND_H
+#define CORE_CLUSTER_TOOL_COMMAND_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct cluster;
+struct strbuf;
+
+/* What a command has where kafops doesn't know the address. */
+#define TOOL_ADDRESS_UNKNOWN "HOST:PORT"
+
+/* The shell takes `s` as it is: one word, nothing special in it. */
+bool tool_word_is_plain(const char *s);
+/* The value of --bootstrap-server, and --command-config where the listener needs it: of this broker, or of another one while it isn't
+ * reachable (BROKER_NONE: of any). */
+void tool_put_server(struct strbuf *out, const struct cluster *cl, int32_t broker);
+
+#endif

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Kafka's topic pattern: prepared as kafka-topics does (TopicFilter / IncludeList: blanks and outer quotes dropped, commas
+ * become "|"), matched on the whole name by PCRE2 with JIT in bounded time. Syntax that Java and PCRE2 read
+ * differently is refused, never silently reinterpreted. Reference section 7.
+ * Thread: one at a time per pattern.
+ */
+#ifndef CORE_PATTERN_PATTERN_H
+#define CORE_PATTERN_PATTERN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct err;
+struct strbuf;
+struct pattern;
+
+enum { PATTERN_MAX_BYTES = 8192 };
+
+/* An empty pattern is an error too: for Kafka it matches nothing. Errors name the column in the prepared pattern. */
+struct pattern *pattern_new(const char *typed, struct err *err) __attribute__((warn_unused_result));
+void pattern_free(struct pattern **pp);
+/* The pattern after preparation, e.g. "a|b". */
+const char *pattern_prepared(const struct pattern *pn);
+
+enum pattern_match { PATTERN_NO, PATTERN_YES, PATTERN_GAVE_UP };
+/* PATTERN_GAVE_UP: a match limit was reached ("err" says so). */
+enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err *err);
+
+/* People type "orders*" as in a shell. Appends the pattern that was probably meant, "orders.*", to `out`. False: no star of that kind. */
+bool pattern_star_meant(const char *typed, struct strbuf *out);
+
+/* The library and its version, for `kafops --version`: "PCRE2 10.42 2022-12-11". Static storage; main thread only. */
+const char *pattern_library(void);
+
+#endif

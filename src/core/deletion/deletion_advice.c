@@ -1,0 +1,523 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Why a deletion is waiting, what happens next, and what a person can do; and the attempts.
+ * What continues a deletion is reference 2.6 and 2.8, what helps 2.14. Never advised:
+ * - removing the marker: that cancels nothing, and the next controller brings the topic back, emptied
+ * - another controller while a broker is down or a reassignment is unfinished: a step back
+ * - a restart while the controller can't be reached: it may hang, and then the partitions that the broker leads stay without a leader
+ * - an empty broker or an empty log dir while partitions are offline: it may take the place of their only copy, and the
+ *   controller lets it lead, as it is in the ISR
+ * Whether a restart takes other partitions offline is said by who shows the advice (view/deletion_text): that changes with every ISR.
+ */
+#include <string.h>
+
+#include "base/str.h"
+#include "deletion_parts.h"
+
+static const struct deletion_blocker *first_of(const struct deletion *de, enum blocker_kind k)
+{
+	for (size_t i = 0; i < de->n_blockers; i++)
+		if (de->blockers[i].kind == k)
+			return &de->blockers[i];
+	return NULL;
+}
+
+static uint32_t count_of(const struct deletion *de, enum blocker_kind k)
+{
+	uint32_t n = 0;
+
+	for (size_t i = 0; i < de->n_blockers; i++)
+		n += de->blockers[i].kind == k;
+	return n;
+}
+
+/* ---- sentences with names ------------------------------------------------------------------------------- */
+
+/* "broker 7", "brokers 7, 9 and 12": of all blockers of its kind. */
+static void say_brokers(struct say *sy, const struct deletion *de, enum blocker_kind k)
+{
+	uint32_t n = count_of(de, k), at = 0;
+
+	say_text(sy, n == 1 ? "broker " : "brokers ");
+	for (size_t i = 0; i < de->n_blockers; i++) {
+		if (de->blockers[i].kind != k)
+			continue;
+		if (at > 0)
+			say_text(sy, at + 1 == n ? " and " : ", ");
+		say_int(sy, de->blockers[i].broker);
+		at++;
+	}
+}
+
+/* "/data/d2", "/data/d2 on broker 3 and /data/d1 on broker 5" */
+static void say_dirs(struct say *sy, const struct deletion *de)
+{
+	uint32_t n = count_of(de, BLOCKER_LOG_DIR_OFFLINE), at = 0;
+
+	for (size_t i = 0; i < de->n_blockers; i++) {
+		const struct deletion_blocker *bl = &de->blockers[i];
+
+		if (bl->kind != BLOCKER_LOG_DIR_OFFLINE)
+			continue;
+		if (at > 0)
+			say_text(sy, at + 1 == n ? " and " : ", ");
+		say_text(sy, bl->log_dir != NULL ? bl->log_dir : "the log dir");
+		if (n > 1) {
+			say_text(sy, " on broker ");
+			say_int(sy, bl->broker);
+		}
+		at++;
+	}
+}
+
+/* In braces: what the blocker is about. {brokers} and {dirs} are those of all blockers of its kind, and {s} ends the verb behind
+ * {brokers}. {(id)} is " (broker 3)", or nothing. {is}: "has been" where a duration follows. */
+static void put_word(struct say *sy, const struct look *lk, const struct deletion_blocker *bl, const char *word, bool is_lasting)
+{
+	if (str_starts(word, "brokers}"))
+		say_brokers(sy, lk->de, bl->kind);
+	else if (str_starts(word, "s}"))
+		say_text(sy, count_of(lk->de, bl->kind) == 1 ? "s" : "");
+	else if (str_starts(word, "broker}"))
+		say_host(sy, scene_host(lk->sc, bl->broker), bl->broker);
+	else if (str_starts(word, "id}"))
+		say_int(sy, bl->broker);
+	else if (str_starts(word, "(id)}") && bl->broker != BROKER_NONE) {
+		say_text(sy, " (broker ");
+		say_int(sy, bl->broker);
+		say_text(sy, ")");
+	}
+	else if (str_starts(word, "partition}"))
+		say_int(sy, bl->partition);
+	else if (str_starts(word, "dirs}"))
+		say_dirs(sy, lk->de);
+	else if (str_starts(word, "dir name}"))
+		say_text(sy, witness_dir_name(bl->log_dir));
+	else if (str_starts(word, "dir}"))
+		say_text(sy, bl->log_dir != NULL ? bl->log_dir : "(unknown)");
+	else if (str_starts(word, "kept}"))
+		say_text(sy, lk->sc->kept);
+	else if (str_starts(word, "topic}"))
+		say_text(sy, lk->wi->topic);
+	else if (str_starts(word, "is}"))
+		say_text(sy, is_lasting ? "has been" : "is");
+}
+
+static void put_words(struct say *sy, const struct look *lk, const struct deletion_blocker *bl, const char *text, bool is_lasting)
+{
+	while (*text != '\0') {
+		size_t n = strcspn(text, "{");
+
+		say_n(sy, text, n);
+		text += n;
+		if (*text == '\0')
+			break;
+		put_word(sy, lk, bl, text + 1, is_lasting);
+		text = strchr(text, '}') + 1;
+	}
+}
+
+void deletion_say(struct say *sy, const struct look *lk, const struct deletion_blocker *bl, const char *sentence)
+{
+	if (sy->n > 0)
+		say_text(sy, " ");
+	put_words(sy, lk, bl, sentence, false);
+}
+
+/* ---- blockers ----------------------------------------------------------------------------------------- */
+
+static const struct {
+	const char *why;     /* a few words, for a list */
+	const char *text;    /* a clause */
+	const char *next;    /* a sentence */
+} words[BLOCKER_KINDS] = {
+	[BLOCKER_BROKER_DOWN] = { "{brokers} down", "{broker} {is} down", "The controller retries when {brokers} start{s}." },
+	[BLOCKER_BROKER_SILENT] = { "{brokers} unreachable", "{broker} {is} unreachable",
+		"The deletion continues when {brokers} answer{s} the controller again, or restart{s}." },
+	[BLOCKER_LOG_DIR_OFFLINE] = { "{brokers}: log dirs offline", "log dir {dir} on {broker} {is} offline",
+		"The controller retries when {brokers} start{s} with all log dirs online." },
+	[BLOCKER_REASSIGNING] = { "partition {partition} is moving", "partition {partition} {is} moving",
+		"The controller retries when a broker that has a replica of the topic starts." },
+	[BLOCKER_CONTROLLER_ABSENT] = { "no controller", "the cluster has no controller", "The next controller continues all queued deletions." },
+	[BLOCKER_CONTROLLER_SILENT] = { "controller {id} unreachable", "the controller, {broker}, {is} unreachable",
+		"The deletion continues when the controller works again, or when another broker becomes the controller." },
+	[BLOCKER_DELETION_DISABLED] = { "deletion disabled", "delete.topic.enable is false on the controller, {broker}",
+		"The controller will remove the deletion marker and keep the topic." },
+	[BLOCKER_NEVER_ELECTED] = { "never had a leader", "the partitions never had a leader because their brokers were down", "" },
+	[BLOCKER_REFUSED_STALE] = { "refused as outdated",
+		"{broker} may have refused the request as outdated, and the controller doesn't send it again", "" },
+	[BLOCKER_REPLICA_ERROR] = { "broker {id} reports an error", "{broker} answered with an error", "" },
+	[BLOCKER_MARKER_HAS_CHILD] = { "marker has a child node", "the deletion marker has a child node, so the controller can't remove it",
+		"The topic itself is deleted. The controller removes the marker after its child nodes, at the latest after the next controller election." },
+	[BLOCKER_INELIGIBLE_LEFT_OVER] = { "skipped by the controller",
+		"the controller skips this topic because an earlier deletion left its name in the ineligible set",
+		"The controller retries only when a broker that has a replica of the topic starts, or after a controller election." },
+	[BLOCKER_NO_TRIGGER] = { "no retry is due", "the controller retries only after certain events, and none is due",
+		"The controller retries only when a broker that has a replica of the topic starts, or after a controller election." },
+	[BLOCKER_FORGOTTEN] = { "marker removed", "the deletion marker was removed, so the next controller will not know about the deletion",
+		"The present controller finishes the deletion." },
+	[BLOCKER_UNKNOWN] = { "cause unknown", "kafops can't tell what the deletion is waiting for", "" },
+};
+
+/* Where the same was inferred without being sure. */
+static const char *unsure_text(const struct deletion_blocker *bl)
+{
+	if (bl->certainty == CERTAINTY_CERTAIN)
+		return NULL;
+	switch (bl->kind) {
+	case BLOCKER_MARKER_HAS_CHILD: return "the deletion marker may have a child node, and the controller can't remove it then";
+	case BLOCKER_INELIGIBLE_LEFT_OVER: return "the controller has not started the deletion: it is busy, it hangs, or it skips this topic";
+	default: return NULL;
+	}
+}
+
+static char *clause(struct look *lk, const struct deletion_blocker *bl, bool is_lasting)
+{
+	const char *unsure = unsure_text(bl), *text = unsure != NULL ? unsure : words[bl->kind].text;
+	struct say sy;
+
+	if (bl->kind == BLOCKER_CONTROLLER_SILENT && lk->sc->is_denied)
+		text = "/controller in ZooKeeper names {broker}, but this broker doesn't work as controller";
+	if (bl->kind == BLOCKER_LOG_DIR_OFFLINE && bl->log_dir == NULL)
+		text = "a log dir on {broker} {is} offline";
+	say_begin(&sy);
+	put_words(&sy, lk, bl, text, is_lasting);
+	return say_take(&sy, lk->ar);
+}
+
+static void say_why(struct say *sy, const struct look *lk)
+{
+	const struct deletion_blocker *bl = &lk->de->blockers[0];
+
+	if (bl->kind == BLOCKER_LOG_DIR_OFFLINE && count_of(lk->de, bl->kind) == 1)
+		put_words(sy, lk, bl, "broker {id}: {dir name} offline", false);
+	else if (bl->kind == BLOCKER_CONTROLLER_SILENT && lk->sc->is_denied)
+		put_words(sy, lk, bl, "controller {id} doesn't work", false);
+	else if (bl->kind == BLOCKER_INELIGIBLE_LEFT_OVER && bl->certainty != CERTAINTY_CERTAIN)
+		say_text(sy, "not started by the controller");
+	else
+		put_words(sy, lk, bl, words[bl->kind].why, false);
+}
+
+/* ---- what to do, by the blocker that counts most ----------------------------------------------------------------- */
+
+/* A dir that the broker reported offline before it stopped: started as it is, the broker waits again, or halts where no other dir is left. */
+static char *bad_dir_of(const struct host *ho)
+{
+	const struct disks *ds = ho != NULL && ho->n_unread > 0 ? ho->br->disks : NULL;
+
+	for (size_t i = 0; ds != NULL && i < ds->n_dirs; i++)
+		if (ds->dirs[i].error != 0)
+			return ds->dirs[i].path;
+	return NULL;
+}
+
+static void act_broker_down(struct look *lk, const struct deletion_blocker *first, struct say *act)
+{
+	for (size_t i = 0; i < lk->de->n_blockers; i++) {
+		struct deletion_blocker bl = lk->de->blockers[i];
+
+		bl.log_dir = bl.kind == BLOCKER_BROKER_DOWN ? bad_dir_of(scene_host(lk->sc, bl.broker)) : NULL;
+		if (bl.log_dir != NULL)
+			deletion_say(act, lk, &bl, "Repair log dir {dir} on broker {id} first: it was offline before the broker stopped.");
+		if (bl.kind == BLOCKER_BROKER_DOWN && bl.broker == lk->sc->keeper)
+			deletion_say(act, lk, &bl, "If you need the data of {kept}, copy it from the disks of broker {id} first: the broker deletes it when it starts.");
+	}
+	deletion_say(act, lk, first, "Start {brokers}.");
+	if (lk->sc->has_offline)
+		deletion_say(act, lk, first, "Don't replace a lost broker with an empty one now: it may have the only copy of the partitions that are offline.");
+	else
+		deletion_say(act, lk, first, "If a broker is lost for good, check that no partition of the cluster is offline. Then start an empty broker with the same id.");
+}
+
+static bool has_other_dir(const struct look *lk, const struct deletion_blocker *bl)
+{
+	const struct host *ho = scene_host(lk->sc, bl->broker);
+
+	return ho != NULL && ho->br->disks != NULL && ho->br->disks->n_dirs > ho->n_unread;
+}
+
+static void act_dir(struct look *lk, const struct deletion_blocker *bl, struct say *act)
+{
+	if (lk->sc->has_offline)
+		deletion_say(act, lk, bl, "Repair {dirs} without losing its data: it may have the only copy of the partitions that are offline.");
+	else if (has_other_dir(lk, bl))
+		deletion_say(act, lk, bl, "Repair the disk, or remove {dirs} from log.dirs.");
+	else
+		deletion_say(act, lk, bl, "Repair {dirs}.");
+	deletion_say(act, lk, bl, "Then restart {brokers}. A restart alone doesn't help.");
+	lk->de->restart = bl->broker;
+	lk->de->acts |= DELETION_ACT_RESTART;
+}
+
+static void act_move_controller(struct look *lk, struct say *act, const char *sentence)
+{
+	struct deletion_blocker bl = { .broker = lk->sc->disabled_id };
+
+	if (bl.broker != BROKER_NONE) {
+		deletion_say(act, lk, &bl, "Don't move the controller: delete.topic.enable is false on broker {id}, which would stop the deletion halfway.");
+		return;
+	}
+	deletion_say(act, lk, &bl, sentence);
+	lk->de->acts |= DELETION_ACT_MOVE_CONTROLLER;
+}
+
+int32_t deletion_down_host(const struct look *lk)
+{
+	for (size_t i = 0; i < lk->wi->n_replicas; i++)
+		if (lk->hosts[i] != NULL && lk->hosts[i]->word == HOST_DOWN)
+			return lk->hosts[i]->id;
+	return BROKER_NONE;
+}
+
+/* Any broker that holds a replica makes the controller retry when it starts: one that is down is better than a restart, and without it another
+ * controller doesn't retry. `bl->broker` BROKER_NONE: none in particular. */
+static void act_restart(struct look *lk, const struct deletion_blocker *bl, struct say *act, bool may_move)
+{
+	struct deletion_blocker down = { .broker = deletion_down_host(lk) };
+
+	if (down.broker != BROKER_NONE) {
+		deletion_say(act, lk, &down, "Start broker {id}.");
+		return;
+	}
+	deletion_say(act, lk, bl, bl->broker != BROKER_NONE ? "Restart broker {id}." : "Restart one broker that has a replica of the topic.");
+	lk->de->restart = bl->broker;
+	lk->de->acts |= DELETION_ACT_RESTART;
+	if (may_move)
+		act_move_controller(lk, act, "If that doesn't help, move the controller: press a.");
+}
+
+static void act_silent(struct look *lk, const struct deletion_blocker *bl, struct say *act)
+{
+	if (lk->sc->is_alone) {
+		deletion_say(act, lk, bl, "Check the network and the settings of kafops first: it can't connect to any broker.");
+		return;
+	}
+	if (bl->kind == BLOCKER_CONTROLLER_SILENT && lk->sc->is_denied) {
+		act_move_controller(lk, act, "Move the controller: press a. Don't restart a broker before that: the partitions that it leads could go offline.");
+		return;
+	}
+	deletion_say(act, lk, bl, "Check broker {id} on its host: kafops may only be unable to reach it. If it is stopped, start it. If it hangs, restart it.");
+	if (bl->kind == BLOCKER_CONTROLLER_SILENT)
+		act_move_controller(lk, act, "If you can't, move the controller: press a.");
+}
+
+static const char *unknown_next(const struct look *lk)
+{
+	if (lk->sc->in_migration)
+		return "Unknown: the cluster is migrating to KRaft, and ZooKeeper doesn't show what its controller does.";
+	return lk->sc->is_alone ? "Unknown: kafops can't connect to any broker." : "Unknown: the brokers that kafops can reach don't show it.";
+}
+
+static const char *unknown_act(const struct look *lk)
+{
+	if (lk->sc->in_migration)
+		return "See the log of the KRaft controller.";
+	return lk->sc->is_alone ? "Let kafops connect to the brokers. They know whether the deletion has begun, and which log dirs are offline." :
+		"Search for the topic's name in controller.log on the controller.";
+}
+
+static void say_act(struct look *lk, const struct deletion_blocker *bl, struct say *act)
+{
+	switch (bl->kind) {
+	case BLOCKER_BROKER_DOWN: act_broker_down(lk, bl, act); break;
+	case BLOCKER_LOG_DIR_OFFLINE: act_dir(lk, bl, act); break;
+	case BLOCKER_REASSIGNING:
+		if (lk->listed == KNOW_UNKNOWN && !lk->is_sure) {
+			say_text(act, "Let kafops connect to the controller: only its metadata shows whether the deletion has begun.");
+			break;
+		}
+		act_restart(lk, bl, act, false);
+		deletion_say(act, lk, bl, "A controller election doesn't help.");
+		break;
+	case BLOCKER_CONTROLLER_ABSENT:
+		deletion_say(act, lk, bl, lk->sc->has_none_up ? "Start the brokers." :
+			"Check that the brokers reach ZooKeeper. If they do, controller.log on the brokers shows why no controller can start. Don't restart a "
+			"broker before that: the partitions that it leads would go offline.");
+		break;
+	case BLOCKER_CONTROLLER_SILENT:
+	case BLOCKER_BROKER_SILENT: act_silent(lk, bl, act); break;
+	case BLOCKER_MARKER_HAS_CHILD:
+		deletion_say(act, lk, bl, bl->certainty == CERTAINTY_CERTAIN ? "Delete the child nodes of /admin/delete_topics/{topic} in ZooKeeper, but not the node itself. See Other problems in view 1 for the command." :
+			"Look for child nodes of /admin/delete_topics/{topic} in ZooKeeper and delete them, but not the node itself. See Other problems in view 1 for the command.");
+		break;
+	case BLOCKER_INELIGIBLE_LEFT_OVER:
+		if (bl->certainty != CERTAINTY_CERTAIN)
+			say_text(act, "Create a test topic and delete it. If it stays too, the controller is busy or hangs: see its controller.log. If only this topic stays:");
+		act_restart(lk, bl, act, true);
+		break;
+	case BLOCKER_NO_TRIGGER:
+	case BLOCKER_REFUSED_STALE: act_restart(lk, bl, act, true); break;
+	case BLOCKER_DELETION_DISABLED: say_text(act, ENABLE_DELETION); break;
+	default: break;
+	}
+}
+
+static void say_blocked(struct look *lk, struct say *next, struct say *act)
+{
+	const struct deletion_blocker *bl = &lk->de->blockers[0], *dir = first_of(lk->de, BLOCKER_LOG_DIR_OFFLINE);
+	const struct deletion_blocker *silent = first_of(lk->de, BLOCKER_CONTROLLER_SILENT);
+
+	if (lk->sc->in_migration || bl->kind == BLOCKER_UNKNOWN) {
+		say_text(next, unknown_next(lk));
+		say_text(act, unknown_act(lk));
+		return;
+	}
+	deletion_say(next, lk, bl, words[bl->kind].next);
+	/* All else can wait: what it sets off may need another controller. */
+	if (first_of(lk->de, BLOCKER_FORGOTTEN) != NULL) {
+		say_text(act, "Write the deletion marker again: press a. If the controller changes before that, the topic comes back empty.");
+		lk->de->acts = DELETION_ACT_PUT_MARKER;
+		return;
+	}
+	if (silent != NULL && bl->kind != BLOCKER_BROKER_DOWN && bl->kind != BLOCKER_MARKER_HAS_CHILD)
+		bl = silent;
+	say_act(lk, bl, act);
+	if (bl->kind == BLOCKER_BROKER_DOWN && dir != NULL && silent == NULL)
+		act_dir(lk, dir, act);
+}
+
+static void say_going(const struct look *lk, struct say *next)
+{
+	switch (lk->de->state) {
+	case DELETION_QUEUED:
+		say_text(next, lk->sc->in_migration ? unknown_next(lk) : "The controller starts the deletion, usually within a second.");
+		break;
+	case DELETION_RUNNING:
+		say_text(next, "The brokers delete their replicas. Then the controller removes the topic from ZooKeeper.");
+		break;
+	case DELETION_FINISHING:
+		say_text(next, "The controller removes the topic from ZooKeeper. The deletion marker is the last node.");
+		break;
+	default:
+		break;
+	}
+}
+
+void deletion_advise(struct look *lk)
+{
+	struct deletion *de = lk->de;
+	struct say why, next, act;
+
+	say_begin(&why);
+	say_begin(&next);
+	say_begin(&act);
+	de->restart = BROKER_NONE;
+	for (size_t i = 0; i < de->n_blockers; i++) {
+		de->blockers[i].text = clause(lk, &de->blockers[i], false);
+		de->blockers[i].lasting = clause(lk, &de->blockers[i], true);
+	}
+	if (deletion_state_is_end(de->state)) {
+		deletion_say_end(lk, &act);
+	} else if (de->n_blockers > 0) {
+		say_why(&why, lk);
+		say_blocked(lk, &next, &act);
+	} else {
+		say_going(lk, &next);
+	}
+	de->why = say_take(&why, lk->ar);
+	de->next = say_take(&next, lk->ar);
+	de->act = say_take(&act, lk->ar);
+}
+
+/* ---- attempts --------------------------------------------------------------------------------------------------------- */
+
+static char *trigger_text(struct look *lk, const struct witness_attempt *wa)
+{
+	struct say sy;
+
+	say_begin(&sy);
+	switch (wa->trigger) {
+	case WITNESS_MARKED:
+		say_text(&sy, "requested");
+		break;
+	case WITNESS_BROKER_STARTED:
+		say_text(&sy, "broker ");
+		say_int(&sy, wa->id);
+		say_text(&sy, " registered");
+		break;
+	case WITNESS_CONTROLLER:
+		say_text(&sy, wa->id == BROKER_NONE ? "a controller" : "controller ");
+		if (wa->id != BROKER_NONE)
+			say_int(&sy, wa->id);
+		say_text(&sy, " elected, epoch ");
+		say_int(&sy, wa->epoch);
+		break;
+	case WITNESS_REASSIGNED:
+		say_text(&sy, "reassignment finished");
+		break;
+	default:
+		say_text(&sy, "found by kafops");
+		break;
+	}
+	return say_take(&sy, lk->ar);
+}
+
+/* What holds it up now holds up the last attempt, while it goes on; of the others it is kept. */
+static char *outcome_text(struct look *lk, const struct witness_attempt *wa, bool is_last)
+{
+	bool is_end = deletion_state_is_end(lk->de->state);
+	const char *why = is_last && !is_end ? lk->de->why : wa->why;
+	struct say sy;
+
+	say_begin(&sy);
+	if (is_last && lk->de->state == DELETION_REFUSED) {
+		say_text(&sy, "refused");
+		return say_take(&sy, lk->ar);
+	}
+	if (wa->rested.ms == 0)
+		return NULL;
+	if (wa->done + wa->left == 0) {
+		say_text(&sy, wa->effect_seen ? "result unknown" : "no change seen");
+	} else {
+		say_int(&sy, wa->done);
+		say_text(&sy, " done, ");
+		say_int(&sy, wa->left);
+		say_text(&sy, " waiting");
+	}
+	if (why[0] != '\0' && wa->left > 0) {
+		say_text(&sy, ": ");
+		say_text(&sy, why);
+	}
+	return say_take(&sy, lk->ar);
+}
+
+/* What comes after its end is none of one that is over. */
+static size_t count_attempts(const struct look *lk)
+{
+	const struct witness *wi = lk->wi;
+	size_t n = wi->n_attempts;
+
+	while (n > 0 && deletion_state_is_end(lk->de->state) && wi->ended.ms != 0 && wi->attempts[n - 1].at.ms > wi->ended.ms)
+		n--;
+	return n;
+}
+
+/* Not those that were found in the times of nodes. */
+static int32_t count_seen(const struct witness *wi, size_t n)
+{
+	int32_t seen = 0;
+
+	for (size_t i = 0; i < n; i++)
+		seen += wi->attempts[i].trigger == WITNESS_MARKED || (wi->attempts[i].trigger != WITNESS_FOUND && wi->attempts[i].at.ms >= wi->first_seen.ms);
+	return seen;
+}
+
+void deletion_attempts(struct look *lk)
+{
+	const struct witness *wi = lk->wi;
+	struct deletion *de = lk->de;
+
+	de->tries = de->is_followed ? 0 : -1;
+	if (wi->n_attempts == 0)
+		return;
+	de->attempts = arena_alloc(lk->ar, wi->n_attempts * sizeof(*de->attempts));
+	de->n_attempts = count_attempts(lk);
+	if (de->is_followed || count_seen(wi, de->n_attempts) > 0)
+		de->tries = count_seen(wi, de->n_attempts);
+	for (size_t i = 0; i < de->n_attempts; i++)
+		de->attempts[i] = (struct deletion_attempt){
+			.began = wi->attempts[i].at, .is_seen = wi->attempts[i].effect_seen, .trigger = trigger_text(lk, &wi->attempts[i]),
+			.outcome = outcome_text(lk, &wi->attempts[i], i + 1 == de->n_attempts),
+		};
+}

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * What holds while a deletion waits: what people ask who find one. Reference 2.5 and 2.6 (others do not wait), 2.8 (an election is a step
+ * back), 2.11 and 2.12 (Metadata, CreateTopics, reassignments meanwhile).
+ */
+#include "deletion_parts.h"
+
+/* Made again by an election after they had been deleted, and not deleted since. */
+static uint32_t count_refilled(const struct look *lk)
+{
+	uint32_t n = 0;
+
+	for (size_t i = 0; i < lk->de->n_replicas; i++)
+		n += lk->wi->replicas[i].refilled && lk->de->replicas[i].phase != PHASE_DONE;
+	return n;
+}
+
+static bool is_by_controller(const struct deletion *de)
+{
+	for (size_t i = 0; i < de->n_blockers; i++)
+		if (de->blockers[i].kind == BLOCKER_CONTROLLER_ABSENT || de->blockers[i].kind == BLOCKER_CONTROLLER_SILENT)
+			return true;
+	return false;
+}
+
+/* Of what is not known to wait for an event of its own nothing can be said: a controller that is stuck looks the same. */
+static const char *others(const struct deletion *de)
+{
+	const struct deletion_blocker *bl = &de->blockers[0];
+
+	if (is_by_controller(de))
+		return "All other deletions are waiting for the controller, too.";
+	return bl->kind != BLOCKER_UNKNOWN && bl->certainty >= CERTAINTY_LIKELY ? "Other deletions are not blocked." : NULL;
+}
+
+void deletion_meantime(struct look *lk)
+{
+	const struct deletion *de = lk->de;
+	struct say sy;
+
+	say_begin(&sy);
+	if (de->n_blockers > 0 && (de->state == DELETION_WAITING || de->state == DELETION_QUEUED)) {
+		const char *sentences[] = {
+			others(de),
+			count_refilled(lk) > 0 ? "The last controller election created deleted replicas again, without data." : NULL,
+			lk->is_sure ? "The topic's name can't be used again until this deletion is done." : NULL,
+			/* Reference 2.12: cancelling answers UNKNOWN_TOPIC_OR_PARTITION. */
+			lk->is_sure && lk->is_moving ? "Its reassignment can't be finished or cancelled any more." : NULL,
+		};
+
+		for (size_t i = 0; i < sizeof(sentences) / sizeof(sentences[0]); i++)
+			if (sentences[i] != NULL)
+				deletion_say(&sy, lk, &de->blockers[0], sentences[i]);
+	}
+	lk->de->meantime = say_take(&sy, lk->ar);
+}

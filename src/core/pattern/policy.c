@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "core/pattern/policy.h"
+
+#include <string.h>
+
+#include "base/err.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/pattern/pattern.h"
+
+void policy_init(struct policy *po)
+{
+	*po = (struct policy){
+		.many_topics = POLICY_MANY_TOPICS, .many_percent = POLICY_MANY_PERCENT, .group_topics = POLICY_GROUP_TOPICS,
+	};
+}
+
+void policy_fini(struct policy *po)
+{
+	for (size_t i = 0; i < po->n_protected; i++)
+		pattern_free(&po->protected_topics[i]);
+	mem_free(&po->protected_topics);
+	mem_free(&po->profile);
+	mem_free(&po->expected_cluster_id);
+	*po = (struct policy){ .profile = NULL };
+}
+
+/*
+ * Topics that other programs keep their state in. Each rule is a pattern for people and, to be decided at once for any name, its parts: what
+ * the name begins with, what it ends in, and whether something ending in a separator may stand before it.
+ */
+static const struct { const char *rule, *start, *end; bool has_prefix; } defaults[] = {
+	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-configs", "", true },
+	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-offsets", "", true },
+	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-status", "", true },
+	{ "_schemas", "_schemas", "", false },
+	{ "_confluent.*", "_confluent", NULL, false },
+	{ "mm2-.*\\.internal", "mm2-", ".internal", false },
+};
+enum { DEFAULTS = sizeof(defaults) / sizeof(defaults[0]) };
+
+/* `end` NULL: any text may follow; "": none; else it ends so. */
+static bool is_default(size_t i, const char *topic)
+{
+	size_t start = strlen(defaults[i].start), len = strlen(topic);
+
+	if (defaults[i].has_prefix && len > start && strchr("._-", topic[len - start - 1]) != NULL)
+		topic += len - start;
+	if (!str_starts(topic, defaults[i].start))
+		return false;
+	topic += start;
+	return defaults[i].end == NULL || (*defaults[i].end == '\0' ? *topic == '\0' : str_ends(topic, defaults[i].end));
+}
+
+const char *policy_default_rule(size_t i)
+{
+	for (size_t k = 0; k < DEFAULTS; k++)
+		if ((k == 0 || strcmp(defaults[k].rule, defaults[k - 1].rule) != 0) && i-- == 0)
+			return defaults[k].rule;
+	return NULL;
+}
+
+enum protection policy_protection(const struct policy *po, const char *topic, const char **rule)
+{
+	const char *unused;
+	struct err why;
+
+	rule = rule != NULL ? rule : &unused;
+	*rule = NULL;
+	err_init(&why);
+	for (size_t i = 0; i < po->n_protected; i++)
+		if (pattern_test(po->protected_topics[i], topic, &why) != PATTERN_NO) {
+			*rule = pattern_prepared(po->protected_topics[i]);
+			return PROTECTION_PROFILE;
+		}
+	for (size_t i = 0; i < DEFAULTS && !po->no_default_protection; i++)
+		if (is_default(i, topic)) {
+			*rule = defaults[i].rule;
+			return PROTECTION_DEFAULT;
+		}
+	return PROTECTION_NONE;
+}

@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps what was found and lets it ripen. Where it is looked for: truths_controller.c, truths_poison.c, truths_words.c, truths_disks.c, truths_throttles.c. */
+#include "core/problems/truths.h"
+
+#include <assert.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/map.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/reassign/throttle.h"
+#include "truths_parts.h"
+
+struct truths {
+	struct map *by_key;    /* key -> struct found; owns them */
+	struct truth_list list; /* of the ripe ones */
+	struct storm storm;
+	size_t n_idle;
+	struct throttles_memo *throttles;
+	bool is_frozen;        /* the data was stale at the last update */
+	bool is_changed;       /* the list differs since the last update */
+	mono_ms mono;          /* of this update */
+	wall_ms now;
+	int32_t controller;    /* as it was at the last update */
+	wall_ms controller_since;
+	int32_t controller_epoch;
+};
+
+/* ---- what is found -------------------------------------------------------------------------- */
+
+static void found_free(void *p)
+{
+	struct found *fo = p;
+
+	mem_free(&fo->key);
+	mem_free(&fo->subject);
+	mem_free(&fo->what);
+	mem_free(&fo->topic);
+	mem_free(&fo->place);
+	mem_free(&fo->plan);
+	mem_free(&fo);
+}
+
+/* Names of topics can't hold a '/', as no znode's can; log dirs come last. */
+static void put_key(struct strbuf *sb, const struct sighting *si)
+{
+	strbuf_printf(sb, "%d/%s/%d/%d/%s/%s", (int)si->kind, si->topic ? si->topic : "", si->partition, si->broker,
+		si->key ? si->key : "", si->place ? si->place : "");
+}
+
+static void put_subject(struct strbuf *sb, const struct sighting *si)
+{
+	if (si->topic != NULL)
+		strbuf_put(sb, si->topic);
+	if (si->partition >= 0)
+		strbuf_printf(sb, " %d", si->partition);
+	if (si->broker != BROKER_NONE)
+		strbuf_printf(sb, "%sbroker %d", sb->len > 0 ? " on " : "", si->broker);
+	if (si->place != NULL)
+		strbuf_printf(sb, "%s%s", sb->len > 0 ? ", " : "", si->place);
+}
+
+static struct found *found_new(struct truths *tr, const struct sighting *si, const char *key)
+{
+	struct found *fo = mem_zalloc(sizeof(*fo));
+	struct strbuf subject;
+
+	strbuf_init(&subject);
+	put_subject(&subject, si);
+	*fo = (struct found){
+		.kind = si->kind, .is_poison = truth_rules[si->kind].is_poison && !si->is_harmless, .key = mem_strdup(key),
+		.subject = strbuf_take(&subject), .broker = si->broker, .partition = si->partition, .since = tr->now,
+		.topic = si->topic != NULL ? mem_strdup(si->topic) : NULL, .place = si->place != NULL ? mem_strdup(si->place) : NULL,
+	};
+	fo->group = truth_rules[si->kind].group;
+	fo->first = tr->mono;
+	tr->is_changed |= truth_rules[si->kind].causes != 0; /* what it may cause is held back */
+	map_set(tr->by_key, key, fo);
+	return fo;
+}
+
+/* Takes `text`. */
+static void set_text(struct truths *tr, struct found *fo, char **dst, char *text)
+{
+	if (str_same(*dst, text)) {
+		mem_free(&text);
+		return;
+	}
+	mem_free(dst);
+	*dst = text;
+	tr->is_changed |= fo->is_ripe;
+}
+
+static void set_advice(struct truths *tr, struct found *fo, const struct truth_advice *advice)
+{
+	tr->is_changed |= fo->is_ripe && fo->advice != advice;
+	fo->advice = advice;
+}
+
+static void count_answer(struct found *fo, const struct sighting *si)
+{
+	if (si->answers > 0)
+		fo->answers = si->answers;
+	else if (si->answer.ms != 0 && si->answer.ms != fo->answer.ms)
+		fo->answers++;
+	fo->answer = si->answer;
+}
+
+void truths_see(struct truths *tr, const struct sighting *si, const char *fmt, ...)
+{
+	const struct truth_rule *rule = &truth_rules[si->kind];
+	struct strbuf key, what;
+	struct found *fo;
+	va_list ap;
+
+	strbuf_init(&key);
+	put_key(&key, si);
+	fo = map_find(tr->by_key, key.s);
+	if (fo == NULL)
+		fo = found_new(tr, si, key.s);
+	strbuf_fini(&key);
+	fo->is_seen = true;
+	fo->hold = si->hold != 0 ? si->hold : rule->hold;
+	if (si->since.ms != 0) {
+		fo->since = si->since;
+		fo->since_exact = si->since_exact;
+	}
+	set_text(tr, fo, &fo->plan, si->plan != NULL ? mem_strdup(si->plan) : NULL);
+	set_advice(tr, fo, si->advice != NULL ? si->advice : &rule->advice);
+	count_answer(fo, si);
+	strbuf_init(&what);
+	va_start(ap, fmt);
+	strbuf_vprintf(&what, fmt, ap);
+	va_end(ap);
+	set_text(tr, fo, &fo->what, strbuf_take(&what));
+}
+
+/* ---- ripening --------------------------------------------------------------------------------- */
+
+static void restart(struct truths *tr, struct found *fo)
+{
+	if (fo->is_ripe)
+		return;
+	fo->first = tr->mono;
+	fo->answers = 0;
+}
+
+void truths_restart(struct truths *tr, enum truth_kind kind)
+{
+	struct map_iter it = map_iter(tr->by_key);
+	void *p;
+
+	while (map_next(&it, NULL, &p))
+		if (((struct found *)p)->kind == kind)
+			restart(tr, p);
+}
+
+static void restart_all(struct truths *tr, bool by_controller)
+{
+	for (int k = 0; k < TRUTH_KINDS; k++)
+		if (!by_controller || truth_rules[k].by_controller)
+			truths_restart(tr, (enum truth_kind)k);
+}
+
+static void ripen(struct truths *tr)
+{
+	struct map_iter it = map_iter(tr->by_key);
+	void *p;
+
+	while (map_next(&it, NULL, &p)) {
+		struct found *fo = p;
+
+		if (fo->is_ripe || mono_since(tr->mono, fo->first) < fo->hold || fo->answers < truth_rules[fo->kind].answers)
+			continue;
+		fo->is_ripe = true;
+		tr->is_changed = true;
+	}
+}
+
+/* ---- looking ------------------------------------------------------------------------------------- */
+
+/* What each group hangs on. */
+static const struct {
+	uint32_t bits;
+	void (*look)(const struct look *lo);
+} groups[TRUTH_GROUPS] = {
+	[GROUP_REASSIGN] = { CHG_REASSIGN | CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, look_reassign },
+	[GROUP_CLUSTER] = { CHG_CLUSTER | CHG_METADATA | CHG_COUNTS | CHG_BROKERS, look_cluster },
+	[GROUP_TOPICS] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_COUNTS | CHG_BROKERS | CHG_CLUSTER, look_topics },
+	[GROUP_MOVES] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, look_moves },
+	[GROUP_NAMES] = { CHG_LINKS | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_BROKERS | CHG_CLUSTER, look_names },
+	[GROUP_DISKS] = { CHG_DISKS | CHG_TOPICS | CHG_TOPIC | CHG_DELETIONS | CHG_BROKERS | CHG_METADATA | CHG_COUNTS, look_disks },
+	[GROUP_CONFIGS] = { CHG_TOPIC | CHG_TOPICS | CHG_BROKERS, look_configs },
+	[GROUP_THROTTLES] = { CHG_TOPIC | CHG_TOPICS | CHG_BROKERS | CHG_REASSIGN | CHG_DISKS | CHG_CLUSTER, look_throttles },
+};
+
+static void forget(struct truths *tr, struct found *fo)
+{
+	tr->is_changed |= fo->is_ripe || truth_rules[fo->kind].causes != 0;
+	map_remove(tr->by_key, fo->key);
+	found_free(fo);
+}
+
+static void look_group(const struct look *lo, enum truth_group group)
+{
+	struct map_iter it = map_iter(lo->tr->by_key);
+	void *p;
+
+	while (map_next(&it, NULL, &p))
+		((struct found *)p)->is_seen = false;
+	groups[group].look(lo);
+	it = map_iter(lo->tr->by_key);
+	while (map_next(&it, NULL, &p)) {
+		struct found *fo = p;
+
+		if (fo->group == group && !fo->is_seen)
+			forget(lo->tr, fo);
+	}
+}
+
+/* A new controller takes up what the one before left, and says its own. */
+static void note_controller(struct truths *tr, const struct cluster *cl)
+{
+	if (tr->controller != cl->controller.broker || tr->controller_since.ms != cl->controller_since.ms ||
+	    tr->controller_epoch != cl->controller_epoch)
+		restart_all(tr, true);
+	tr->controller = cl->controller.broker;
+	tr->controller_since = cl->controller_since;
+	tr->controller_epoch = cl->controller_epoch;
+}
+
+/* ---- what others call ------------------------------------------------------------------------------- */
+
+struct truths *truths_new(void)
+{
+	struct truths *tr = mem_zalloc(sizeof(*tr));
+
+	tr->by_key = map_new();
+	truth_list_init(&tr->list);
+	tr->throttles = mem_zalloc(sizeof(*tr->throttles));
+	tr->is_frozen = true;
+	tr->controller = BROKER_NONE;
+	return tr;
+}
+
+void truths_free(struct truths **pp)
+{
+	if (*pp == NULL)
+		return;
+	map_free(&(*pp)->by_key, found_free);
+	truth_list_fini(&(*pp)->list);
+	throttles_memo_fini((*pp)->throttles);
+	mem_free(&(*pp)->throttles);
+	mem_free(pp);
+}
+
+/* Nothing new can be known. What is told stands, unless all is forgotten (a trace that is wound back). */
+static void freeze(struct truths *tr, const struct cluster *cl)
+{
+	tr->is_frozen = true;
+	tr->storm = (struct storm){ .is_known = false };
+	if (cl->loaded_once)
+		return;
+	tr->is_changed = tr->list.n > 0;
+	map_clear(tr->by_key, found_free);
+}
+
+static void look_again(struct truths *tr, const struct cluster *cl, uint32_t bits)
+{
+	struct look lo = { tr, cl, tr->mono, tr->now, &tr->storm, &tr->n_idle };
+
+	if (tr->is_frozen)
+		restart_all(tr, false);
+	tr->is_frozen = false;
+	note_controller(tr, cl);
+	storm_note(&tr->storm, cl, tr->mono, tr->now);
+	for (int g = 0; g < TRUTH_GROUPS; g++)
+		if (bits & groups[g].bits)
+			look_group(&lo, (enum truth_group)g);
+	ripen(tr);
+}
+
+bool truths_update(struct truths *tr, const struct cluster *cl, const struct changes *ch, mono_ms mono, wall_ms now)
+{
+	mono_ms over = storm_end(&tr->storm);
+	uint32_t bits = ch == NULL || tr->is_frozen ? ~(uint32_t)0 : ch->bits;
+
+	tr->mono = mono;
+	tr->now = now;
+	tr->is_changed = false;
+	if (over.ms != 0 && mono.ms >= over.ms)
+		bits |= CHG_CLUSTER;
+	if (cluster_is_stale(cl))
+		freeze(tr, cl);
+	else
+		look_again(tr, cl, bits);
+	if (truth_list_connect(&tr->list, cl) && tr->list.n > 0)
+		tr->is_changed = true;
+	if (tr->is_changed)
+		truth_list_make(&tr->list, tr->by_key);
+	return tr->is_changed;
+}
+
+static void sooner(dur_ms *wait, dur_ms d)
+{
+	if (*wait < 0 || d < *wait)
+		*wait = d > 0 ? d : 0;
+}
+
+dur_ms truths_wait(const struct truths *tr, mono_ms mono)
+{
+	struct map_iter it = map_iter(tr->by_key);
+	mono_ms over = storm_end(&tr->storm);
+	dur_ms wait = -1;
+	void *p;
+
+	if (tr->is_frozen)
+		return -1;
+	while (map_next(&it, NULL, &p)) {
+		const struct found *fo = p;
+
+		if (!fo->is_ripe && fo->answers >= truth_rules[fo->kind].answers)
+			sooner(&wait, fo->hold - mono_since(mono, fo->first));
+	}
+	if (over.ms != 0)
+		sooner(&wait, mono_since(over, mono));
+	return wait;
+}
+
+struct throttles_memo *truths_throttles(const struct truths *tr)
+{
+	return tr->throttles;
+}
+
+size_t truths_count(const struct truths *tr)
+{
+	return tr->list.n;
+}
+
+size_t truths_poison(const struct truths *tr)
+{
+	size_t n = 0;
+
+	while (n < tr->list.n && tr->list.v[n].is_poison)
+		n++;
+	return n;
+}
+
+const struct truth *truths_at(const struct truths *tr, size_t i)
+{
+	assert(i < tr->list.n);
+	return &tr->list.v[i];
+}
+
+const struct truth *truths_find(const struct truths *tr, const char *key)
+{
+	uintptr_t at = (uintptr_t)map_find(tr->list.by_key, key);
+
+	return at > 0 ? &tr->list.v[at - 1] : NULL;
+}
+
+/* ---- what the looks share ------------------------------------------------------------------------------ */
+
+bool truths_zk_says(const struct cluster *cl, const struct fact *fact)
+{
+	return fact->source == SOURCE_ZOOKEEPER && fact->epoch == cl->epoch && fact_is_known(fact);
+}
+
+bool truths_just_started(const struct look *lo, int32_t broker)
+{
+	const struct broker *br = cluster_broker_find(lo->cl, broker);
+
+	return br == NULL || !br->up || lo->now.ms - br->since.ms < 60000;
+}
+
+bool truths_plan(struct strbuf *out, const char *topic, int32_t partition, const int32_t *replicas, size_t n)
+{
+	char ids[IDS_TEXT_MAX];
+
+	if (topic[strspn(topic, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-")] != '\0' || n == 0 || n > 16)
+		return false;
+	strbuf_printf(out, "%s{\"topic\":\"%s\",\"partition\":%d,\"replicas\":%s}", out->len > 0 ? "," : "", topic, partition, truths_ids(ids, replicas, n));
+	return true;
+}
+
+char *truths_ids(char out[IDS_TEXT_MAX], const int32_t *v, size_t n)
+{
+	size_t len = 1;
+
+	str_printf(out, IDS_TEXT_MAX, "[");
+	for (size_t i = 0; i < n; i++) {
+		if (len > IDS_TEXT_MAX - 20) {
+			str_printf(out + len, IDS_TEXT_MAX - len, ",...");
+			break;
+		}
+		str_printf(out + len, IDS_TEXT_MAX - len, "%s%d", i > 0 ? "," : "", v[i]);
+		len = strlen(out);
+	}
+	str_printf(out + strlen(out), IDS_TEXT_MAX - strlen(out), "]");
+	return out;
+}

@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Whether the controller works. /controller only names a broker; that it doesn't work as controller shows in two signs together: its own
+ * metadata names another broker, or none (a controller updates itself first), and partitions stay without a leader
+ * although an in-sync replica is up, which a controller ends at once.
+ */
+#include "base/str.h"
+#include "core/cluster/health.h"
+#include "truths_parts.h"
+
+static const struct truth_advice absent_advice = {
+	WITHOUT_ELECTIONS,
+	"The brokers should elect a controller within a second. Look in controller.log and server.log of each broker for the error after the last "
+	"election, and check that the brokers reach ZooKeeper. When the cause is fixed and /controller still doesn't exist, create and delete it: this "
+	"starts an election. Don't restart or stop a broker before a controller works: the partitions that it leads would go offline.",
+	"zookeeper-shell {zk} create /controller '{\"version\":1,\"brokerid\":-1,\"timestamp\":\"0\"}'\n"
+	"zookeeper-shell {zk} delete /controller", false,
+};
+
+static const struct truth_advice denied_advice = {
+	"If the broker doesn't work as controller, partitions get no new leader when another broker fails.",
+	"This usually ends within a second of an election, in a very large cluster within a minute. If it stays, move the controller: press a. "
+	"Don't restart brokers before that: the partitions that they lead could go offline.",
+	NULL, true,
+};
+
+/* ---- partitions that could have a leader --------------------------------------------------------------- */
+
+/* Whether all log dirs of the broker work, as far as anything reports them: a replica in a dir that is offline can't lead. */
+static bool can_lead(const struct cluster *cl, const struct partition *pt, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+
+	if (br == NULL || cluster_broker_alive(cl, id) != KNOW_PRESENT || health_replica(cl, pt, id) == REPLICA_DIR_OFFLINE)
+		return false;
+	return br->disks != NULL ? disks_unread(br->disks) == 0 : cl->metadata_fact.know == KNOW_PRESENT;
+}
+
+static bool is_stuck(const struct cluster *cl, const struct partition *pt)
+{
+	if ((pt->flags & PT_OFFLINE) == 0 || !truths_zk_says(cl, &pt->state) || pt->state.know != KNOW_PRESENT)
+		return false;
+	for (uint32_t i = 0; i < pt->n_isr; i++)
+		if (can_lead(cl, pt, pt->isr[i]))
+			return true;
+	return false;
+}
+
+/* A deletion takes the leaders away, and goes on without its marker. Another controller would bring the topic back, empty. */
+static bool is_being_deleted(const struct cluster *cl, const struct topic *tp)
+{
+	const struct witness *wi = cluster_witness_find(cl, tp->name);
+
+	return tp->deleting || tp->md_missing > 0 || (wi != NULL && (wi->end == WITNESS_OPEN || wi->end == WITNESS_MARKER_GONE));
+}
+
+/* Partitions without a leader that an in-sync replica on a broker that is up could lead, and the first of them. */
+struct stuck {
+	uint32_t n;
+	const struct topic *topic;
+	const struct partition *partition;
+};
+
+static struct stuck stuck_of(const struct cluster *cl)
+{
+	struct stuck st = { 0, NULL, NULL };
+
+	if (topic_count(&cl->totals, PT_OFFLINE) == 0)
+		return st; /* nearly always */
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+
+		if (topic_count(&tp->counts, PT_OFFLINE) == 0 || is_being_deleted(cl, tp))
+			continue;
+		for (size_t j = 0; j < tp->n_parts; j++)
+			if (is_stuck(cl, &tp->parts[j]) && st.n++ == 0) {
+				st.topic = tp;
+				st.partition = &tp->parts[j];
+			}
+	}
+	return st;
+}
+
+/* ---- the controller ---------------------------------------------------------------------------------------- */
+
+/* "12 partitions have no leader although an in-sync replica is up, for example pay 0." */
+static void put_stuck(struct strbuf *sb, const struct stuck *st)
+{
+	char count[UNITS_TEXT_MAX];
+
+	strbuf_printf(sb, "%s partition%s no leader although an in-sync replica is up%s%s %d.", units_count(count, (int64_t)st->n),
+		st->n == 1 ? " has" : "s have", st->n == 1 ? ": " : ", for example ", st->topic->name, st->partition->id);
+}
+
+static void see_none(const struct look *lo)
+{
+	struct sighting si = SIGHTING(TRUTH_NO_CONTROLLER);
+
+	si.place = "/controller";
+	si.advice = &absent_advice;
+	truths_see(lo->tr, &si, "/controller doesn't exist: none of the %zu brokers that are up is the controller.", cluster_brokers_up(lo->cl));
+}
+
+static void see_idle(const struct look *lo, const struct stuck *st)
+{
+	const struct cluster *cl = lo->cl;
+	struct sighting si = SIGHTING(TRUTH_NO_CONTROLLER);
+	struct strbuf sb;
+
+	si.place = "/controller";
+	si.since = cl->controller_denied_since;
+	strbuf_init(&sb);
+	if (cluster_broker_alive(cl, cl->controller.broker) == KNOW_ABSENT) {
+		si.since = (wall_ms){ 0 };
+		strbuf_printf(&sb, "/controller names broker %d, which is down.", cl->controller.broker);
+	} else if (cl->metadata_controller == BROKER_NONE) {
+		strbuf_printf(&sb, "/controller names broker %d, but this broker itself knows no controller.", cl->controller.broker);
+	} else {
+		strbuf_printf(&sb, "/controller names broker %d, but this broker itself names broker %d.", cl->controller.broker, cl->metadata_controller);
+	}
+	if (st->n > 0) {
+		strbuf_put(&sb, " ");
+		put_stuck(&sb, st);
+	}
+	truths_see(lo->tr, &si, "%s", sb.s);
+	strbuf_fini(&sb);
+}
+
+static void see_no_election(const struct look *lo, const struct stuck *st)
+{
+	struct sighting si = SIGHTING(TRUTH_NO_ELECTION);
+	struct strbuf sb;
+
+	si.place = "/controller"; /* one finding, whatever partitions there are */
+	si.since = st->partition->offline_since.at;
+	si.since_exact = st->partition->offline_since.exact;
+	strbuf_init(&sb);
+	put_stuck(&sb, st);
+	truths_see(lo->tr, &si, "%s The controller, broker %d, doesn't elect one.", sb.s, lo->cl->controller.broker);
+	strbuf_fini(&sb);
+}
+
+void look_elections(const struct look *lo)
+{
+	const struct cluster *cl = lo->cl;
+	struct stuck st;
+
+	if (!truths_zk_says(cl, &cl->controller_fact) || cluster_in_migration(cl) || cluster_brokers_up(cl) == 0)
+		return;
+	if (cl->controller_fact.know == KNOW_ABSENT) {
+		see_none(lo);
+		return;
+	}
+	st = stuck_of(cl);
+	if (cluster_broker_alive(cl, cl->controller.broker) == KNOW_ABSENT || (st.n > 0 && cluster_controller_is_denied(cl)))
+		see_idle(lo, &st);
+	else if (st.n > 0)
+		see_no_election(lo, &st);
+}
+
+/* ---- another one in metadata --------------------------------------------------------------------------------- */
+
+/* The pair is the key: where either changes, it restarts. Which broker reports it does not matter: where it is another one than in
+ * ZooKeeper, kclient queries both in turn. */
+void look_controller(const struct look *lo)
+{
+	const struct cluster *cl = lo->cl;
+	struct sighting si = SIGHTING(TRUTH_CONTROLLER_DIFFERS);
+	char key[64];
+
+	if (cl->controller_polls == 0 || cl->controller_fact.know != KNOW_PRESENT || !truths_zk_says(cl, &cl->controller_fact) ||
+	    cl->metadata_fact.know != KNOW_PRESENT || cluster_in_migration(cl) || truths_just_started(lo, cl->metadata_from))
+		return;
+	str_printf(key, sizeof(key), "%d/%d", cl->controller.broker, cl->metadata_controller);
+	si.key = key;
+	si.place = "/controller";
+	si.answer = cl->metadata_fact.seen;
+	si.advice = cl->controller_denials > 0 ? &denied_advice : NULL;
+	if (cl->metadata_controller == BROKER_NONE)
+		truths_see(lo->tr, &si, "/controller names broker %d; metadata of broker %d names none.", cl->controller.broker, cl->metadata_from);
+	else
+		truths_see(lo->tr, &si, "/controller names broker %d; metadata of broker %d names %d.", cl->controller.broker, cl->metadata_from,
+			cl->metadata_controller);
+}

@@ -1,0 +1,428 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Makes problems of findings: joins those with one cause, sorts them, fills in their texts. */
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/map.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/cluster/tool_command.h"
+#include "truths_parts.h"
+
+/* ---- order ---------------------------------------------------------------------------------- */
+
+static int by_number(int64_t a, int64_t b)
+{
+	return (a > b) - (a < b);
+}
+
+static int found_cmp(const void *a, const void *b)
+{
+	const struct found *p = *(struct found *const *)a, *q = *(struct found *const *)b;
+	int by = q->is_poison - p->is_poison;
+
+	if (by == 0)
+		by = by_number(p->kind, q->kind);
+	if (by == 0)
+		by = topic_name_cmp(p->topic != NULL ? p->topic : "", q->topic != NULL ? q->topic : "");
+	if (by == 0)
+		by = by_number(p->partition, q->partition);
+	if (by == 0)
+		by = by_number(p->broker, q->broker);
+	return by != 0 ? by : strcmp(p->key, q->key);
+}
+
+/* ---- which belong together --------------------------------------------------------------------- */
+
+/* Findings in order; those that can cause others first come by themselves, too. */
+struct sorted {
+	struct found **v, **causes;
+	size_t n, n_causes;
+};
+
+static struct sorted sorted_new(const struct map *found)
+{
+	struct sorted so = { .v = mem_array(map_count(found) + 1, sizeof(*so.v)), .causes = mem_array(map_count(found) + 1, sizeof(*so.causes)) };
+	struct map_iter it = map_iter(found);
+	void *p;
+
+	while (map_next(&it, NULL, &p))
+		so.v[so.n++] = p;
+	if (so.n > 1)
+		qsort(so.v, so.n, sizeof(*so.v), found_cmp);
+	for (size_t i = 0; i < so.n; i++)
+		if (truth_rules[so.v[i]->kind].causes != 0)
+			so.causes[so.n_causes++] = so.v[i];
+	return so;
+}
+
+/* A cause of a broker causes what is found on that broker. */
+static struct found *cause_of(const struct sorted *so, const struct found *fo)
+{
+	for (size_t i = 0; i < so->n_causes; i++) {
+		struct found *by = so->causes[i];
+		const struct truth_rule *rule = &truth_rules[by->kind];
+
+		if ((rule->causes & 1u << fo->kind) != 0 && (rule->join != JOIN_BROKER || by->broker == fo->broker))
+			return by;
+	}
+	return NULL;
+}
+
+/* The first cause; NULL: a cause may be there, and isn't sure yet. What was listed before stays for so long. */
+static struct found *top_of(const struct sorted *so, struct found *fo)
+{
+	struct found *top = fo, *by;
+
+	while ((by = cause_of(so, top)) != NULL) {
+		if (!by->is_ripe)
+			return fo->is_listed ? top : NULL;
+		top = by;
+	}
+	return top;
+}
+
+/* The same for findings that are one problem. */
+static const char *problem_key(struct truth_list *tl, const struct found *fo)
+{
+	enum truth_join join = truth_rules[fo->kind].join;
+
+	if (join == JOIN_NONE)
+		return fo->key;
+	return arena_printf(tl->text, "%d/%p/%d", (int)fo->kind, (const void *)fo->advice->mends, join == JOIN_BROKER ? fo->broker : BROKER_NONE);
+}
+
+/* ---- texts --------------------------------------------------------------------------------------- */
+
+/* What the findings of a problem share; those of its kind count, not what it causes. */
+struct joined {
+	const struct found *first;
+	struct found **v;       /* all, in order: first those of the problem's kind */
+	size_t n, cap, n_own;
+	const char *topic, *place;
+	int32_t partition, broker;
+};
+
+static const char *common(const char *a, const char *b)
+{
+	return a != NULL && b != NULL && strcmp(a, b) == 0 ? a : NULL;
+}
+
+static void join(struct joined *jo, struct found *fo)
+{
+	if (jo->n == jo->cap) {
+		jo->cap = jo->cap > 0 ? 2 * jo->cap : 4;
+		jo->v = mem_realloc_array(jo->v, jo->cap, sizeof(*jo->v));
+	}
+	jo->v[jo->n++] = fo;
+	fo->is_listed = true;
+	if (jo->first == NULL) {
+		*jo = (struct joined){ fo, jo->v, jo->n, jo->cap, 1, fo->topic, fo->place, fo->partition, fo->broker };
+	} else if (fo->kind == jo->first->kind) {
+		jo->n_own++;
+		jo->topic = common(jo->topic, fo->topic);
+		jo->place = common(jo->place, fo->place);
+		jo->partition = jo->partition == fo->partition && jo->topic != NULL ? fo->partition : -1;
+		jo->broker = jo->broker == fo->broker ? fo->broker : BROKER_NONE;
+	}
+}
+
+static void put_id(struct strbuf *sb, int32_t id, int32_t none, const char *word)
+{
+	if (id == none)
+		strbuf_put(sb, word);
+	else
+		strbuf_printf(sb, "%d", id);
+}
+
+/* Names come from outside: a command that is copied must not hold another one. */
+static void put_name(struct strbuf *sb, const char *name, const char *word)
+{
+	if (name != NULL && str_same(name, "/config/brokers/<default>"))
+		strbuf_printf(sb, "'%s'", name);
+	else
+		strbuf_put(sb, name != NULL && tool_word_is_plain(name) ? name : word);
+}
+
+static void put_plan(const struct joined *jo, struct strbuf *sb)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < jo->n_own && n < PLANS_MAX; i++)
+		if (jo->v[i]->plan != NULL)
+			strbuf_printf(sb, "%s%s", n++ > 0 ? "," : "", jo->v[i]->plan);
+}
+
+static void put_value(const struct truth_list *tl, const struct joined *jo, const char *name, size_t n, struct strbuf *sb)
+{
+	char count[UNITS_TEXT_MAX];
+
+	if (strncmp(name, "topic", n) == 0)
+		put_name(sb, jo->topic, "TOPIC");
+	else if (strncmp(name, "place", n) == 0)
+		put_name(sb, jo->place, "NAME");
+	else if (strncmp(name, "partition", n) == 0)
+		put_id(sb, jo->partition, -1, "PARTITION");
+	else if (strncmp(name, "broker", n) == 0)
+		put_id(sb, jo->broker, BROKER_NONE, "ID");
+	else if (strncmp(name, "plan", n) == 0)
+		put_plan(jo, sb);
+	else if (strncmp(name, "data", n) == 0)
+		strbuf_put(sb, jo->first->plan);
+	else if (strncmp(name, "kafka", n) == 0)
+		strbuf_put(sb, tl->kafka);
+	else if (strncmp(name, "zk", n) == 0)
+		strbuf_put(sb, tl->zk);
+	else
+		strbuf_put(sb, units_count(count, (int64_t)jo->n_own));
+}
+
+/* Braces in a template are placeholders where a small letter follows; JSON has none there. */
+static void fill_into(const struct truth_list *tl, const struct joined *jo, const char *text, struct strbuf *sb)
+{
+	while (*text != '\0') {
+		size_t n = strcspn(text, "{");
+
+		strbuf_printf(sb, "%.*s", (int)n, text);
+		text += n;
+		if (text[0] == '{' && text[1] >= 'a' && text[1] <= 'z') {
+			n = strcspn(text + 1, "}");
+			put_value(tl, jo, text + 1, n, sb);
+			text += n + 2;
+		} else if (text[0] == '{') {
+			strbuf_put(sb, "{");
+			text++;
+		}
+	}
+}
+
+static const char *kept(struct truth_list *tl, struct strbuf *sb)
+{
+	const char *out = arena_strdup(tl->text, sb->s);
+
+	strbuf_fini(sb);
+	return out;
+}
+
+static const char *fill(struct truth_list *tl, const struct joined *jo, const char *text)
+{
+	struct strbuf sb;
+
+	if (text == NULL)
+		return "";
+	strbuf_init(&sb);
+	fill_into(tl, jo, text, &sb);
+	return kept(tl, &sb);
+}
+
+/* A command for each finding, without those that say the same as the one before; or one with a plan of all. */
+static const char *commands(struct truth_list *tl, const struct joined *jo)
+{
+	const char *text = jo->first->advice->command;
+	struct strbuf sb, line;
+
+	if (text == NULL || strstr(text, "{plan}") != NULL)
+		return text != NULL && jo->first->plan == NULL ? "" : fill(tl, jo, text);
+	strbuf_init(&sb);
+	strbuf_init(&line);
+	for (size_t i = 0; i < jo->n_own && i < PLANS_MAX; i++) {
+		struct found *fo = jo->v[i];
+		const struct joined one = { fo, &fo, 1, 1, 1, fo->topic, fo->place, fo->partition, fo->broker };
+
+		strbuf_clear(&line);
+		if (fo->advice->command != NULL && (fo->plan != NULL || strstr(fo->advice->command, "{data}") == NULL))
+			fill_into(tl, &one, fo->advice->command, &line);
+		if (!str_ends(sb.s, line.s))
+			strbuf_printf(&sb, "%s%s", sb.len > 0 ? "\n" : "", line.s);
+	}
+	strbuf_fini(&line);
+	return kept(tl, &sb);
+}
+
+/* Without the broker, where all have the same. */
+static void put_short(struct strbuf *sb, const struct joined *jo, const struct found *fo)
+{
+	if (fo->topic == NULL) {
+		strbuf_put(sb, jo->broker != BROKER_NONE && fo->place != NULL ? fo->place : fo->subject);
+		return;
+	}
+	strbuf_put(sb, fo->topic);
+	if (fo->partition >= 0)
+		strbuf_printf(sb, " %d", fo->partition);
+	if (fo->broker != BROKER_NONE && jo->broker == BROKER_NONE)
+		strbuf_printf(sb, " on broker %d", fo->broker);
+}
+
+/* "pay 0, pay 1 and 7 more on broker 3" */
+static const char *subject_of(struct truth_list *tl, const struct joined *jo)
+{
+	enum { NAMED = 2 };
+	char count[UNITS_TEXT_MAX];
+	struct strbuf sb;
+
+	if (jo->n_own == 1)
+		return arena_strdup(tl->text, jo->first->subject);
+	strbuf_init(&sb);
+	for (size_t i = 0; i < jo->n_own && i < NAMED; i++) {
+		strbuf_put(&sb, i == 0 ? "" : jo->n_own == NAMED ? " and " : ", ");
+		put_short(&sb, jo, jo->v[i]);
+	}
+	if (jo->n_own > NAMED)
+		strbuf_printf(&sb, " and %s more", units_count(count, (int64_t)(jo->n_own - NAMED)));
+	if (jo->broker != BROKER_NONE)
+		strbuf_printf(&sb, " on broker %d", jo->broker);
+	return kept(tl, &sb);
+}
+
+static void put_parts(struct truth_list *tl, const struct joined *jo, struct truth *t)
+{
+	size_t n = jo->n < TRUTH_PARTS_MAX ? jo->n : TRUTH_PARTS_MAX;
+	struct truth_part *parts;
+
+	t->n = jo->n;
+	t->n_own = jo->n_own;
+	if (jo->n == 1)
+		return;
+	parts = arena_alloc(tl->text, n * sizeof(*parts));
+	for (size_t i = 0; i < n; i++) {
+		const struct found *fo = jo->v[i];
+
+		parts[i] = (struct truth_part){
+			.kind = truth_kind_name(fo->kind), .subject = arena_strdup(tl->text, fo->subject), .what = arena_strdup(tl->text, fo->what),
+			.topic = fo->topic != NULL ? arena_strdup(tl->text, fo->topic) : NULL, .broker = fo->broker,
+		};
+	}
+	t->parts = parts;
+	t->n_parts = n;
+}
+
+static void put_since(const struct joined *jo, struct truth *t)
+{
+	t->since = jo->first->since;
+	t->since_exact = jo->first->since_exact;
+	for (size_t i = 1; i < jo->n_own; i++)
+		if (jo->v[i]->since.ms < t->since.ms) {
+			t->since = jo->v[i]->since;
+			t->since_exact = jo->v[i]->since_exact;
+		}
+}
+
+static void put_problem(struct truth_list *tl, const struct joined *jo, struct truth *t)
+{
+	const struct found *first = jo->first;
+	const struct truth_rule *rule = &truth_rules[first->kind];
+
+	*t = (struct truth){
+		.kind = first->kind, .is_poison = first->is_poison, .key = problem_key(tl, first), .subject = subject_of(tl, jo),
+		.what = jo->n_own > 1 ? fill(tl, jo, rule->many) : arena_strdup(tl->text, first->what),
+		.next = fill(tl, jo, first->advice->next), .mends = fill(tl, jo, first->advice->mends), .command = commands(tl, jo),
+		.moves_controller = first->advice->moves_controller, .broker = jo->broker, .partition = jo->partition,
+		.topic = jo->topic != NULL ? arena_strdup(tl->text, jo->topic) : NULL,
+	};
+	put_since(jo, t);
+	put_parts(tl, jo, t);
+}
+
+/* ---- the list ---------------------------------------------------------------------------------------- */
+
+void truth_list_init(struct truth_list *tl)
+{
+	*tl = (struct truth_list){ .by_key = map_new(), .text = arena_new(0), .kafka = mem_strdup(""), .zk = mem_strdup("") };
+}
+
+void truth_list_fini(struct truth_list *tl)
+{
+	map_free(&tl->by_key, NULL);
+	arena_free(&tl->text);
+	mem_free(&tl->kafka);
+	mem_free(&tl->zk);
+	mem_free(&tl->v);
+}
+
+/* The index of the problem with this key, which is made if need be. */
+static size_t index_of(struct truth_list *tl, const char *key, size_t *n)
+{
+	uintptr_t at = (uintptr_t)map_find(tl->by_key, key);
+
+	if (at == 0) {
+		at = ++*n;
+		map_set(tl->by_key, key, (void *)at);
+	}
+	return at - 1;
+}
+
+/* Problems first, in order, then what they cause. */
+static size_t join_all(struct truth_list *tl, const struct sorted *so, struct joined *jos)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < so->n; i++)
+		if (so->v[i]->is_ripe && top_of(so, so->v[i]) == so->v[i])
+			join(&jos[index_of(tl, problem_key(tl, so->v[i]), &n)], so->v[i]);
+	for (size_t i = 0; i < so->n; i++) {
+		struct found *top = so->v[i]->is_ripe ? top_of(so, so->v[i]) : NULL;
+		size_t at;
+
+		if (top == NULL || top == so->v[i])
+			continue;
+		at = index_of(tl, problem_key(tl, top), &n);
+		join(&jos[at], so->v[i]);
+		map_set(tl->by_key, problem_key(tl, so->v[i]), (void *)(uintptr_t)(at + 1));
+	}
+	return n;
+}
+
+void truth_list_make(struct truth_list *tl, const struct map *found)
+{
+	struct sorted so = sorted_new(found);
+	struct joined *jos = mem_zalloc((so.n + 1) * sizeof(*jos));
+
+	map_clear(tl->by_key, NULL);
+	arena_clear(tl->text);
+	tl->n = join_all(tl, &so, jos);
+	if (tl->n > tl->cap) {
+		tl->cap = 2 * tl->n;
+		tl->v = mem_realloc_array(tl->v, tl->cap, sizeof(*tl->v));
+	}
+	for (size_t i = 0; i < tl->n; i++) {
+		put_problem(tl, &jos[i], &tl->v[i]);
+		mem_free(&jos[i].v);
+	}
+	mem_free(&jos);
+	mem_free(&so.v);
+	mem_free(&so.causes);
+}
+
+/* Takes what is in `text`. True: it is another address. */
+static bool set_address(char **address, struct strbuf *text)
+{
+	bool is_changed = strcmp(*address, text->s) != 0;
+
+	mem_free(address);
+	*address = strbuf_take(text);
+	return is_changed;
+}
+
+bool truth_list_connect(struct truth_list *tl, const struct cluster *cl)
+{
+	struct strbuf kafka, zk;
+	bool is_changed;
+
+	strbuf_init(&kafka);
+	strbuf_init(&zk);
+	tool_put_server(&kafka, cl, BROKER_NONE);
+	strbuf_printf(&zk, "%s%s", cl->conn.server[0] != '\0' ? cl->conn.server : TOOL_ADDRESS_UNKNOWN, cl->conn.server[0] != '\0' ? cl->conn.chroot : "");
+	is_changed = set_address(&tl->kafka, &kafka);
+	return set_address(&tl->zk, &zk) || is_changed;
+}
+
+const char *truth_kind_name(enum truth_kind kind)
+{
+	return truth_rules[kind].name;
+}
+
+const char *truth_kind_names(enum truth_kind kind)
+{
+	return truth_rules[kind].names;
+}

@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The texts of each kind of problem, and for how long a finding is held back. What lags in a healthy cluster, and how much:
+ *   the controller takes a new reassignment, topic or marker    milliseconds; the larger the plan, the longer
+ *   a new controller does what the one before left             under a second
+ *   brokers report an ISR before Kafka 2.7                     5 s, up to 60 s while others change (ReplicaManager.maybePropagateIsrChanges)
+ *   metadata, the controller's moves; log dirs                  queried every 5 s; every 30 s, or more rarely where answers are long
+ *
+ * Advice must be safe in every situation in which it is shown. A broker is restarted or stopped only while a controller works
+ * (or what it leads goes offline), and a directory is moved out of a log dir, not deleted: that can be undone.
+ */
+#include "truths_parts.h"
+
+enum { SECOND = 1000, MINUTE = 60000 };
+
+#define KIND(kind) (1u << TRUTH_##kind)
+/* What stays as it is while no controller works. */
+#define WITHOUT_CONTROLLER (KIND(CONTROLLER_DIFFERS) | KIND(NO_ELECTION) | KIND(ZOMBIE_REASSIGNMENT) | KIND(NO_STATE_NODES) | \
+	KIND(MARKER_WITHOUT_TOPIC) | KIND(METADATA_LISTS_GONE) | KIND(METADATA_MISSES) | KIND(STATE_DIFFERS))
+
+const struct truth_rule truth_rules[TRUTH_KINDS] = {
+	[TRUTH_NO_CONTROLLER] = {
+		.name = "no working controller", .names = "no working controller", .group = GROUP_TOPICS, .is_poison = true,
+		.hold = 15 * SECOND, .by_controller = true, .causes = WITHOUT_CONTROLLER,
+		.advice = {
+			WITHOUT_ELECTIONS,
+			"Move the controller: press a. Don't restart or stop a broker before a controller works: the partitions that it leads would go offline.",
+			NULL, true,
+		},
+	},
+	[TRUTH_DATA_LOST] = {
+		.name = "topics missing in ZooKeeper", .names = "topics missing in ZooKeeper", .group = GROUP_DISKS, .is_poison = true,
+		.hold = 15 * SECOND, .causes = KIND(ORPHAN_REPLICA) | KIND(ORPHAN_ADOPTED) | KIND(METADATA_LISTS_GONE),
+		.advice = {
+			"These disks may hold the only copy. If a client creates a topic with one of these names, the old records can be lost.",
+			"Delete nothing, neither topics nor directories, and don't restart brokers. First compare zookeeper.connect of each broker, with its "
+			"chroot, with what it was before. Then compare the cluster id in ZooKeeper with cluster.id in the file meta.properties of each log dir. If "
+			"both are right, ZooKeeper lost its data: stop the clients and the brokers, restore ZooKeeper from a backup (snapshot and "
+			"transaction log) from before the loss, then start the brokers.",
+			"zookeeper-shell {zk} get /cluster/id", false,
+		},
+	},
+	[TRUTH_CONFIG_TYPE] = {
+		.name = "config that Kafka can't read", .names = "configs that Kafka can't read", .group = GROUP_CONFIGS, .is_poison = true,
+		.causes = KIND(NO_ELECTION),
+		.many = "{n} configs in ZooKeeper have a value that is no JSON string. Kafka can't read any of these configs.",
+		.advice = { "", "", NULL, false },
+	},
+	[TRUTH_CONFIG_VALUE] = {
+		.name = "config value that Kafka rejects", .names = "config values that Kafka rejects", .group = GROUP_CONFIGS, .is_poison = true,
+		.many = "{n} settings of topics have a value that Kafka rejects.",
+		.advice = { "", "", NULL, false },
+	},
+	[TRUTH_REASSIGN_NO_LIST] = {
+		.name = "reassignment node without a list", .names = "reassignment nodes without a list", .group = GROUP_REASSIGN, .is_poison = true,
+		.causes = KIND(ELECTION_STORM),
+		.advice = {
+			"The controller doesn't answer requests to reassign partitions. After the next election, each new controller fails at once, "
+			"about ten times a second, until the node is deleted.",
+			"Delete the node before the next election. Moves in progress continue. Submit new moves with --bootstrap-server, not with "
+			"--zookeeper: the controller may not notice a new node.",
+			"zookeeper-shell {zk} delete /admin/reassign_partitions", false,
+		},
+	},
+	[TRUTH_REASSIGN_QUOTED] = {
+		.name = "reassignment node with quoted broker ids", .names = "reassignment nodes with quoted broker ids", .group = GROUP_REASSIGN,
+		.is_poison = true, .causes = KIND(ELECTION_STORM),
+		.advice = {
+			"The controller, at the latest the next one, copies the strings into the topic node. After that, the next election of a controller fails, and "
+			"so does each one after it.",
+			"Before the next election, reassign these partitions to the replicas that they have now, in the same order. This removes the entries. "
+			"PLAN.json names each partition of the node with these replicas, as numbers." NEEDS_2_6,
+			"zookeeper-shell {zk} get /admin/reassign_partitions\n"
+			REASSIGN_COMMAND " --reassignment-json-file PLAN.json --execute --additional", false,
+		},
+	},
+	[TRUTH_TOPIC_QUOTED] = {
+		.name = "topic node with quoted broker ids", .names = "topic nodes with quoted broker ids", .group = GROUP_TOPICS, .is_poison = true,
+		.causes = KIND(ELECTION_STORM),
+		.many = "The nodes of {n} topics in /brokers/topics have broker ids as strings (\"1\" for 1).",
+		.advice = {
+			"The partitions work until the next election of a controller. After that no controller can start: no partition gets a new "
+			"leader, and no topic is created, moved or deleted.",
+			"Don't restart the controller. Before the next election, reassign the partitions to the replicas that they had. This repairs the node, although "
+			"the tool reports an unexpected error. After an election, or if the tool gets no answer (Kafka 2.5), write the node by hand: "
+			"broker ids as numbers, no adding and no removing replicas. Then move the controller." NEEDS_2_6,
+			PLAN_COMMAND " --execute --additional", false,
+		},
+	},
+	[TRUTH_TOPIC_TYPE] = {
+		.name = "topic data that Kafka can't read", .names = "topic data that Kafka can't read", .group = GROUP_TOPICS, .is_poison = true,
+		.causes = KIND(ELECTION_STORM),
+		.many = "{n} nodes in /brokers/topics have data that Kafka can't read.",
+		.advice = { "", "", NULL, false },
+	},
+	[TRUTH_TOPIC_NEGATIVE] = {
+		.name = "negative partition number", .names = "negative partition numbers", .group = GROUP_TOPICS, .is_poison = true,
+		.many = "{n} nodes in /brokers/topics have a partition with a negative number.",
+		.advice = {
+			"A broker with several log dirs can lose the partition's records when it restarts: it creates an empty log in another log dir. After that "
+			"the broker can't start again. kafka-topics --describe fails for all topics.",
+			"Don't restart brokers yet. Write the node again without this partition, with `set`. Then move the controller: press a. After that, restart "
+			"the partition's brokers one by one, while no partition is under-replicated. While a broker is stopped, move the partition's directory out "
+			"of its log dirs (the name has two hyphens before the number).",
+			"zookeeper-shell {zk} get /brokers/topics/{topic}", true,
+		},
+	},
+	[TRUTH_EPOCH_TYPE] = {
+		.name = "controller epoch that Kafka can't read", .names = "controller epochs that Kafka can't read", .group = GROUP_CLUSTER, .is_poison = true,
+		.advice = {
+			"The controller works until the next election. After that no controller can start: no partition gets a new leader, and no topic is "
+			"created, moved or deleted.",
+			"Don't restart the controller. Write a number that is larger than each epoch before: controller.log of the brokers has the last "
+			"one. With a smaller number, brokers ignore the next controller.",
+			"zookeeper-shell {zk} set /controller_epoch NUMBER", false,
+		},
+	},
+	[TRUTH_ELECTION_TYPE] = {
+		.name = "leader election request that Kafka can't read", .names = "leader election requests that Kafka can't read", .group = GROUP_CLUSTER,
+		.is_poison = true, .causes = KIND(ELECTION_STORM),
+		.advice = {
+			"After the next election of a controller, each new controller fails at once, many times a second, until the node is deleted.",
+			"Delete the node. It is only a request to elect preferred leaders. To repeat the request, use kafka-leader-election.",
+			"zookeeper-shell {zk} delete /admin/preferred_replica_election", false,
+		},
+	},
+	[TRUTH_REASSIGN_LEFTOVER] = {
+		.name = "leftover reassignment entry", .names = "leftover reassignment entries", .group = GROUP_REASSIGN, .is_poison = true,
+		.hold = 30 * SECOND, .by_controller = true,
+		.many = "/admin/reassign_partitions has {n} entries that the controller doesn't work on.",
+		.advice = {
+			"The next election of a controller executes the entry as a new reassignment.",
+			"Reassign the partition to the replicas that it has now, in the same order. This removes the entry. If the move is still wanted, name "
+			"the new replicas instead. All brokers in the plan must be up. Don't delete the node: the controller may not notice the next one."
+			NEEDS_2_6,
+			PLAN_COMMAND " --execute --additional", false,
+		},
+	},
+	[TRUTH_ELECTION_STORM] = {
+		.name = "repeated controller elections", .names = "repeated controller elections", .group = GROUP_CLUSTER, .is_poison = true,
+		.causes = WITHOUT_CONTROLLER | KIND(NO_CONTROLLER),
+		.advice = {
+			"No controller stays long enough to work. " WITHOUT_ELECTIONS,
+			"Fix the other critical problems in this list first: they can be the cause. Otherwise look in controller.log for the error after "
+			"each election, and in server.log for lost ZooKeeper sessions (long pauses of the JVM, a slow ensemble). Don't restart brokers: "
+			"the partitions that they lead would go offline.",
+			NULL, false,
+		},
+	},
+	[TRUTH_NO_ELECTION] = {
+		.name = "stuck leader elections", .names = "stuck leader elections", .group = GROUP_TOPICS, .is_poison = true,
+		.hold = 30 * SECOND, .by_controller = true,
+		.advice = {
+			"Clients can't read or write these partitions until the controller elects a leader.",
+			"Look in controller.log of the controller for an error at this time, and correct its cause. Then, or if there is no error, move the "
+			"controller: press a. Don't restart the brokers that hold the in-sync replicas.",
+			NULL, true,
+		},
+	},
+	[TRUTH_FOREIGN_BROKERS] = {
+		.name = "brokers of another cluster", .names = "brokers of another cluster", .group = GROUP_CLUSTER,
+		.advice = {
+			"kafops ignores what these brokers report. Log dirs, sizes and the controller's moves are unknown.",
+			"Start kafops with the bootstrap servers of the cluster that uses this ZooKeeper. If they are right, check where the host names and ports in "
+			"/brokers/ids lead from this machine (DNS, tunnels), and whether the brokers use another ZooKeeper or chroot.",
+			"zookeeper-shell {zk} get /cluster/id", false,
+		},
+	},
+	[TRUTH_CONTROLLER_DIFFERS] = {
+		.name = "another controller in metadata", .names = "another controller in metadata", .group = GROUP_CLUSTER, .hold = 15 * SECOND,
+		.answers = 3, .by_controller = true,
+		.advice = {
+			"Clients of that broker send requests for the controller to the wrong broker, which refuses them.",
+			"This usually ends within a second of an election. If it stays, check whether the controller reaches that broker (network, listener, "
+			"errors in controller.log). If it does, restart that broker, not the controller. First make sure that no partition is under-replicated.",
+			NULL, false,
+		},
+	},
+	[TRUTH_NEW_ID] = {
+		.name = "broker with a new id", .names = "brokers with a new id", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 15 * SECOND,
+		.causes = KIND(ORPHAN_ADOPTED),
+		.advice = { "", "", NULL, false },
+	},
+	[TRUTH_ZOMBIE_REASSIGNMENT] = {
+		.name = "stuck reassignment", .names = "stuck reassignments", .group = GROUP_MOVES, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
+		.many = "{n} partitions have adding or removing replicas in ZooKeeper, but the controller doesn't list them as moving.",
+		.advice = {
+			"The controller doesn't work on it. The next election of a controller resumes the move.",
+			"Submit the move again, or reassign the partition to the replicas that you want instead." NEEDS_2_6,
+			PLAN_COMMAND " --execute --additional", false,
+		},
+	},
+	[TRUTH_ORPHAN_REPLICA] = {
+		.name = "orphan replica", .names = "orphan replicas", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 45 * SECOND, .answers = 2,
+		.many = "Broker {broker} has {n} replicas on its disks whose topics don't exist in ZooKeeper.",
+		.advice = { "", "", NULL, false },
+	},
+	[TRUTH_ORPHAN_ADOPTED] = {
+		.name = "orphan replica of an existing topic", .names = "orphan replicas of existing topics", .group = GROUP_DISKS, .join = JOIN_BROKER,
+		.hold = 45 * SECOND, .answers = 2,
+		.many = "Broker {broker} has {n} replicas on its disks that ZooKeeper assigns to other brokers.",
+		.advice = { "", "", NULL, false },
+	},
+	[TRUTH_NO_STATE_NODES] = {
+		.name = "topic without a leader election", .names = "topics without a leader election", .group = GROUP_TOPICS, .hold = MINUTE, .by_controller = true,
+		.many = "{n} topics have partitions that never had a leader.",
+		.advice = {
+			"Clients can't read or write these partitions, and brokers don't list them. A deletion fails with \"unknown topic or partition\".",
+			"The controller elects a leader when one of the assigned brokers is up. Start these brokers. If one is up, look in controller.log for "
+			"the name of the topic.",
+			NULL, false,
+		},
+	},
+	[TRUTH_MARKER_WITHOUT_TOPIC] = {
+		.name = "deletion marker without a topic", .names = "deletion markers without a topic", .group = GROUP_NAMES, .hold = 30 * SECOND, .by_controller = true,
+		.many = "/admin/delete_topics has {n} markers for topics that don't exist.",
+		.advice = {
+			"A working controller removes such a marker at once. This controller has not seen it, is busy, or can't remove it because the marker has child nodes.",
+			"Wait: the marker is removed with the next deletion or the next election. If it stays, look for child nodes of the marker. If it "
+			"has any, delete the child nodes, not the marker.",
+			"zookeeper-shell {zk} ls /admin/delete_topics/{topic}", false,
+		},
+	},
+	[TRUTH_METADATA_LISTS_GONE] = {
+		.name = "topic only in metadata", .names = "topics only in metadata", .group = GROUP_NAMES, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
+		.many = "Brokers still list {n} topics that don't exist in ZooKeeper.",
+		.advice = {
+			"Clients still read and write the topic, but it is lost when the brokers restart or another controller is elected. It can't be created or deleted "
+			"(TOPIC_ALREADY_EXISTS).",
+			"This usually means that someone deleted the topic's node by hand. Don't restart brokers before you know whether the topic is needed. If it is, "
+			"copy its records now, with a consumer. If it isn't, restart the brokers that list it, one by one, while no partition is "
+			"under-replicated. Its replicas then show as orphan replicas.",
+			NULL, false,
+		},
+	},
+	[TRUTH_METADATA_MISSES] = {
+		.name = "topic missing in metadata", .names = "topics missing in metadata", .group = GROUP_TOPICS, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
+		.many = "ZooKeeper has {n} topics without a deletion marker that brokers no longer list.",
+		.advice = {
+			"Clients can't find the topic. If someone removed its deletion marker while it was being deleted, the deletion continues. After an "
+			"election of a controller before the end, the topic comes back empty.",
+			"If the topic should be deleted, wait, or delete it again when it is back. If not, don't start brokers that are down and hold a replica: "
+			"they would delete it. Copy its directories from their log dirs first, then look in controller.log for the name of the topic.",
+			NULL, false,
+		},
+	},
+	[TRUTH_STATE_DIFFERS] = {
+		.name = "leader or ISR differs", .names = "leaders or ISRs differ", .group = GROUP_TOPICS, .hold = 20 * SECOND, .answers = 4, .by_controller = true,
+		.many = "The leader or ISR of {n} partitions in ZooKeeper differs from the metadata of brokers.",
+		.advice = {
+			"Clients of that broker may ask the wrong leader, which refuses them. Tools that ask brokers show another ISR than ZooKeeper.",
+			"This usually ends when the leader or ISR changes next. If it stays, check whether the controller reaches that broker (network, errors in "
+			"controller.log). If someone wrote the state node by hand, or the controller works and reaches the broker, let another broker "
+			"become the controller: it reads ZooKeeper again and updates all brokers.",
+			NULL, true,
+		},
+	},
+	[TRUTH_DIR_OFFLINE] = {
+		.name = "log dir offline", .names = "log dirs offline", .group = GROUP_DISKS, .join = JOIN_BROKER,
+		.many = "Broker {broker} can't use {n} of its log dirs (KAFKA_STORAGE_ERROR).",
+		.advice = {
+			"The replicas in the dir are out of sync. Partitions without another in-sync replica have no leader. The dir stays offline until the "
+			"broker restarts, also after the disk is repaired. If its last log dir fails, the broker stops.",
+			"First check for offline partitions: this dir may hold the only copy of their records. If so, save the dir before you replace the "
+			"disk. Then look for the disk error in the broker's server.log, repair and mount the disk or mount an empty one, and restart the "
+			"broker. It copies what is missing from the leaders. Partitions without another in-sync replica are offline during the restart.",
+			NULL, false,
+		},
+	},
+	[TRUTH_DUPLICATE_FUTURE] = {
+		.name = "replica twice on one broker", .names = "replicas twice on one broker", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 45 * SECOND, .answers = 2,
+		.many = "Broker {broker} has {n} replicas twice in its log dirs.",
+		.advice = {
+			"At its next start the broker may stop with an error about duplicate log directories.",
+			"Cancel the copy: move the replica to the log dir that it is in now. If the broker then still lists both, stop the broker while no "
+			"partition is under-replicated, move the directory whose name ends in -future out of the log dir, and start the broker.",
+			NULL, false,
+		},
+	},
+	[TRUTH_THROTTLE_LEFT] = {
+		.name = "throttle without a move", .names = "throttles without a move", .group = GROUP_THROTTLES, .hold = 5 * MINUTE,
+		.many = "{n} replication throttles are set, but no replica is being moved.",
+		.advice = { "", "", NULL, false },
+	},
+};

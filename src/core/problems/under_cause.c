@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Joins what ZooKeeper, the brokers' metadata, their log dirs and the configs say about replicas that are out of sync. */
+#include "core/problems/under_cause.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
+#include "core/reassign/throttle.h"
+
+/* ---- the sum --------------------------------------------------------------------------- */
+
+void under_causes_fini(struct under_causes *uc)
+{
+	mem_free(&uc->v);
+	memset(uc, 0, sizeof(*uc));
+}
+
+void under_causes_clear(struct under_causes *uc)
+{
+	struct under_item *v = uc->v;
+	size_t cap = uc->cap;
+
+	memset(uc, 0, sizeof(*uc));
+	uc->v = v;
+	uc->cap = cap;
+}
+
+/* Where the item stands, or would. */
+static size_t place_of(const struct under_causes *uc, uint8_t cause, int32_t broker, bool *is_there)
+{
+	size_t low = 0, high = uc->n;
+
+	while (low < high) {
+		size_t mid = low + (high - low) / 2;
+		const struct under_item *it = &uc->v[mid];
+
+		if (it->cause < cause || (it->cause == cause && it->broker < broker))
+			low = mid + 1;
+		else
+			high = mid;
+	}
+	*is_there = low < uc->n && uc->v[low].cause == cause && uc->v[low].broker == broker;
+	return low;
+}
+
+static void add_item(struct under_causes *uc, const struct under_item *more)
+{
+	bool is_there;
+	size_t at = place_of(uc, more->cause, more->broker, &is_there);
+	struct under_item *it;
+
+	if (!is_there) {
+		if (uc->n == uc->cap) {
+			uc->cap = uc->cap ? 2 * uc->cap : 4;
+			uc->v = mem_realloc_array(uc->v, uc->cap, sizeof(*uc->v));
+		}
+		memmove(uc->v + at + 1, uc->v + at, (uc->n - at) * sizeof(*uc->v));
+		uc->v[at] = *more;
+		uc->n++;
+		return;
+	}
+	it = &uc->v[at];
+	it->n_partitions += more->n_partitions;
+	it->sides |= more->sides;
+	it->is_needed |= more->is_needed;
+	it->has_all_bytes &= more->has_all_bytes;
+	it->rate = more->rate < it->rate ? more->rate : it->rate;
+	it->bytes += more->bytes;
+}
+
+void under_causes_add(struct under_causes *uc, const struct under_causes *more)
+{
+	for (size_t i = 0; i < more->n; i++)
+		add_item(uc, &more->v[i]);
+	for (int c = 0; c < UNDER_CAUSES; c++) {
+		uc->n_partitions[c] += more->n_partitions[c];
+		uc->n_topics[c] += more->n_topics[c];
+	}
+}
+
+const struct under_item *under_causes_of(const struct under_causes *uc, enum under_cause cause, size_t *n)
+{
+	bool is_there;
+	size_t first = place_of(uc, (uint8_t)cause, INT32_MIN, &is_there);
+
+	*n = 0;
+	while (first + *n < uc->n && uc->v[first + *n].cause == cause)
+		++*n;
+	return *n > 0 ? &uc->v[first] : NULL;
+}
+
+bool under_causes_is_one(const struct under_causes *uc)
+{
+	size_t n = 0;
+
+	for (int c = 0; c < UNDER_CAUSES; c++)
+		n += uc->n_partitions[c] > 0;
+	return n == 1;
+}
+
+/* ---- throttles ------------------------------------------------------------------------- */
+
+/* A topic's lists of throttled replicas, read once for all its partitions. */
+struct lists {
+	struct throttle_list leader, follower;
+	bool is_known;
+};
+
+static struct lists lists_of(const struct topic *tp)
+{
+	struct lists li;
+
+	li.is_known = throttle_list_of(tp, THROTTLE_LEADER_LIST, &li.leader);
+	li.is_known &= throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &li.follower);
+	return li;
+}
+
+static void lists_fini(struct lists *li)
+{
+	throttle_list_fini(&li->leader);
+	throttle_list_fini(&li->follower);
+}
+
+/* The rate in force on a broker: its own, else that of all brokers; INT64_MAX: none limits it. False: not known. */
+static bool rate_of(const struct cluster *cl, int32_t id, enum throttle_setting setting, int64_t *rate)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+	const char *text = br ? zk_config_find(&br->config, throttle_setting_name(setting)) : NULL;
+
+	*rate = INT64_MAX;
+	if (!br || !fact_is_known(&br->config_fact))
+		return false;
+	if (!text)
+		text = zk_config_find(&cl->default_config, throttle_setting_name(setting));
+	return !text || str_to_i64(text, 0, INT64_MAX, rate);
+}
+
+/* Whether a throttle limits what `broker` copies of the partition; false in *is_known where that can't be said. */
+static bool is_throttled(const struct cluster *cl, const struct partition *pt, const struct lists *li, struct under_item *it, bool *is_known)
+{
+	int64_t rate;
+
+	*is_known = li->is_known;
+	it->rate = INT64_MAX;
+	if (throttle_list_has(&li->follower, pt->id, it->broker)) {
+		*is_known &= rate_of(cl, it->broker, THROTTLE_FOLLOWER_RATE, &rate);
+		it->sides |= rate < INT64_MAX ? UNDER_FOLLOWER_LIST : 0;
+		it->rate = rate;
+	}
+	if (throttle_list_has(&li->leader, pt->id, pt->leader)) {
+		*is_known &= rate_of(cl, pt->leader, THROTTLE_LEADER_RATE, &rate);
+		it->sides |= rate < INT64_MAX ? UNDER_LEADER_LIST : 0;
+		it->rate = rate < it->rate ? rate : it->rate;
+	}
+	return it->sides != 0;
+}
+
+/* ---- one replica ------------------------------------------------------------------------ */
+
+/* All that a reassignment copies is there, and what it waits for is a replica that it keeps. */
+static bool move_waits_for(const struct partition *pt, int32_t broker)
+{
+	const int32_t *adding = partition_adding(pt);
+
+	if (pt->n_adding + pt->n_removing == 0 || ids_has(partition_removing(pt), pt->n_removing, broker))
+		return false;
+	for (size_t i = 0; i < pt->n_adding; i++)
+		if (!ids_has(pt->isr, pt->n_isr, adding[i]))
+			return false;
+	return true;
+}
+
+/* Its broker reports a log dir that is offline, and the replica in none of the others. */
+static bool is_in_offline_dir(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t broker)
+{
+	const struct broker *br = cluster_broker_find(cl, broker);
+
+	if (health_replica(cl, pt, broker) == REPLICA_DIR_OFFLINE)
+		return true;
+	return br && br->disks && disks_offline(br->disks) > 0 && !disks_replica(br->disks, tp->name, pt->id, false);
+}
+
+/* What the replica lacks of the leader's; false: not known. A broker that lists its dirs and not the replica has nothing of it. */
+static bool bytes_to_copy(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t broker, int64_t *bytes)
+{
+	bool is_known;
+	const struct disk_replica *from = cluster_disk_replica(cl, pt->leader, tp->name, pt->id, false, NULL);
+	const struct disk_replica *to = cluster_disk_replica(cl, broker, tp->name, pt->id, false, &is_known);
+
+	*bytes = 0;
+	if (!from || !is_known)
+		return false;
+	*bytes = from->size_bytes - (to ? to->size_bytes : 0);
+	*bytes = *bytes > 0 ? *bytes : 0;
+	return true;
+}
+
+/* Entries of the request node may be moves that the topic doesn't show yet. What can't be read may be a move, too. */
+static bool may_move(const struct cluster *cl, const struct topic *tp)
+{
+	return topic_count(&tp->counts, PT_MOVING) > 0 || cl->reassign.n > 0 || !fact_is_known(&cl->reassign_fact) || tp->node.source != SOURCE_ZOOKEEPER;
+}
+
+/* The causes of a replica whose broker is up. */
+static void judge_living(const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct lists *li, struct under_item *it)
+{
+	const struct broker *br = cluster_broker_find(cl, it->broker);
+	bool is_known;
+
+	if (is_in_offline_dir(cl, tp, pt, it->broker)) {
+		it->cause = UNDER_DIR_OFFLINE;
+		return;
+	}
+	if (br && cluster_broker_is_silent(cl, br)) {
+		it->cause = UNDER_SILENT;
+		return;
+	}
+	it->has_all_bytes = bytes_to_copy(cl, tp, pt, it->broker, &it->bytes);
+	if (is_throttled(cl, pt, li, it, &is_known)) {
+		it->cause = UNDER_THROTTLED;
+		it->is_needed = may_move(cl, tp);
+		return;
+	}
+	it->cause = is_known && it->has_all_bytes && it->bytes > 0 ? UNDER_COPYING : UNDER_UNKNOWN;
+}
+
+static bool has_live_leader(const struct cluster *cl, const struct partition *pt)
+{
+	return pt->leader >= 0 && cluster_broker_alive(cl, pt->leader) != KNOW_ABSENT;
+}
+
+static void see(struct under_causes *uc, const struct under_item *it, bool seen[UNDER_CAUSES])
+{
+	add_item(uc, it);
+	uc->n_partitions[it->cause] += !seen[it->cause];
+	seen[it->cause] = true;
+}
+
+/* The leader can only be one that was in sync last: where these are down, they are the cause. */
+static void see_no_leader(struct under_causes *uc, const struct cluster *cl, const struct partition *pt, bool seen[UNDER_CAUSES])
+{
+	struct under_item it = { .cause = UNDER_BROKER_DOWN, .n_partitions = 1, .rate = INT64_MAX };
+	size_t n = 0;
+
+	for (size_t i = 0; i < pt->n_isr; i++) {
+		it.broker = pt->isr[i];
+		if (cluster_broker_alive(cl, it.broker) != KNOW_ABSENT)
+			continue;
+		see(uc, &it, seen);
+		n++;
+	}
+	if (n == 0)
+		see(uc, &(struct under_item){ .cause = UNDER_NO_LEADER, .broker = BROKER_NONE, .n_partitions = 1, .rate = INT64_MAX }, seen);
+}
+
+static void see_partition(struct under_causes *uc, const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct lists *li)
+{
+	bool seen[UNDER_CAUSES] = { false }, waits_for_leader = false;
+
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		struct under_item it = { .broker = pt->ids[i], .n_partitions = 1, .rate = INT64_MAX };
+		enum know alive;
+
+		if (!health_misses(pt, it.broker))
+			continue;
+		alive = cluster_broker_alive(cl, it.broker);
+		if (alive == KNOW_ABSENT)
+			it.cause = move_waits_for(pt, it.broker) ? UNDER_MOVE_WAITS : UNDER_BROKER_DOWN;
+		else if (alive == KNOW_UNKNOWN)
+			it.cause = UNDER_UNKNOWN;
+		else if (has_live_leader(cl, pt))
+			judge_living(cl, tp, pt, li, &it);
+		else {
+			waits_for_leader = true;
+			continue;
+		}
+		see(uc, &it, seen);
+	}
+	if (waits_for_leader)
+		see_no_leader(uc, cl, pt, seen);
+}
+
+void under_causes_add_partition(struct under_causes *uc, const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	struct lists li;
+
+	if (!(pt->flags & PT_UNDER))
+		return;
+	li = lists_of(tp);
+	see_partition(uc, cl, tp, pt, &li);
+	lists_fini(&li);
+}
+
+void under_causes_add_topic(struct under_causes *uc, const struct cluster *cl, const struct topic *tp)
+{
+	struct under_causes of = { .n = 0 };
+	struct lists li;
+
+	if (topic_count(&tp->counts, PT_UNDER) == 0)
+		return;
+	li = lists_of(tp);
+	for (size_t i = 0; i < tp->n_parts; i++)
+		if (tp->parts[i].flags & PT_UNDER)
+			see_partition(&of, cl, tp, &tp->parts[i], &li);
+	for (int c = 0; c < UNDER_CAUSES; c++)
+		of.n_topics[c] = of.n_partitions[c] > 0;
+	under_causes_add(uc, &of);
+	lists_fini(&li);
+	under_causes_fini(&of);
+}

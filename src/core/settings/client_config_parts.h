@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the three files of core/settings/client_config share. Nobody else includes this. */
+#ifndef CORE_SETTINGS_CLIENT_CONFIG_PARTS_H
+#define CORE_SETTINGS_CLIENT_CONFIG_PARTS_H
+
+#include "base/err.h"
+#include "core/settings/client_config.h"
+#include "core/settings/config_keys.h"
+
+/* The value of a setting that has a meaning here. */
+struct config_value {
+	const char *key;                  /* the name as written; NULL when the setting is not in the file */
+	struct properties_place at, value_at;
+	size_t entry;                     /* index of its client_setting */
+	struct secret v;                  /* fetched and trimmed */
+	bool is_fetched;                  /* it did not stand in the file */
+};
+
+struct config_build {
+	struct client_config *cc;
+	const struct properties *pp;
+	struct config_value values[SETTINGS];
+	client_fetch *fetch;
+	void *ctx;
+};
+
+static inline const struct config_value *config_value(const struct config_build *cb, enum setting setting)
+{
+	return &cb->values[setting];
+}
+
+static inline bool config_has(const struct config_build *cb, enum setting setting)
+{
+	return cb->values[setting].key != NULL;
+}
+
+/* NULL when not set. Borrowed; not for what is secret. */
+const char *config_text(const struct config_build *cb, enum setting setting);
+/* A copy for the struct client_config; NULL when not set or empty. */
+char *config_take(const struct config_build *cb, enum setting setting);
+/* "line 3, column 1: KEY: ..."; always false. A setting that is not in the file has no place. */
+bool config_fail(const struct config_build *cb, enum setting setting, enum err_code code, struct err *err, const char *fmt, ...)
+	__attribute__((format(printf, 5, 6)));
+void config_note(struct client_config *cc, struct properties_place at, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+/* "true" or "false", in any case; without the setting, `otherwise`. */
+bool config_bool(const struct config_build *cb, enum setting setting, bool otherwise, bool *out, struct err *err)
+	__attribute__((warn_unused_result));
+
+/* Without one line end, as a file has it behind a password. */
+void config_drop_line_end(struct secret *sc);
+
+/* Replaces ${ALIAS:PATH:KEY} in a value by what it stands for. */
+bool config_expand(struct config_build *cb, enum setting setting, bool *is_expanded, struct err *err) __attribute__((warn_unused_result));
+/* Is it one placeholder and nothing else, of an alias that is declared? Then it may be shown. */
+bool config_is_placeholder(const struct properties *pp, const char *value);
+/* config.providers, and what of the names below it is read. Other parameters may be secrets. */
+bool config_is_provider_key(const char *key);
+
+/* Fill in cc->login and cc->tls; called where the protocol has them. */
+bool config_read_login(struct config_build *cb, struct err *err) __attribute__((warn_unused_result));
+bool config_read_tls(struct config_build *cb, struct err *err) __attribute__((warn_unused_result));
+
+#endif
