@@ -115,42 +115,42 @@ libview_a_SOURCES = \
 	include/view/vm_truth.h src/view/vm_truth.c
 
 libio_a_SOURCES = \
-	include/io/resolve.h src/io/resolve.c \
-	include/io/trace_parts.h include/io/trace_words.h src/io/trace_brokers.c src/io/trace_write.c \
-	include/io/zk_lists.h src/io/zk_lists.c \
-	include/io/zk_parts.h src/io/zk_lanes.c src/io/zk_log.c src/io/zk_near.c src/io/zk_reads.c src/io/zk_rounds.c src/io/zk_session.c src/io/zk_tell.c \
-	include/io/zk_tree.h src/io/zk_tree.c \
-	include/io/base64.h src/io/base64.c \
+	include/io/net/resolve.h src/io/net/resolve.c \
+	src/io/files/trace_parts.h src/io/files/trace_words.h src/io/files/trace_brokers.c src/io/files/trace_write.c \
+	src/io/zookeeper/zk_lists.h src/io/zookeeper/zk_lists.c \
+	src/io/zookeeper/zk_parts.h src/io/zookeeper/zk_lanes.c src/io/zookeeper/zk_log.c src/io/zookeeper/zk_near.c src/io/zookeeper/zk_reads.c src/io/zookeeper/zk_rounds.c src/io/zookeeper/zk_session.c src/io/zookeeper/zk_tell.c \
+	src/io/zookeeper/zk_tree.h src/io/zookeeper/zk_tree.c \
+	src/io/files/base64.h src/io/files/base64.c \
 	include/io/clock.h src/io/clock.c \
-	include/io/config.h src/io/config.c src/io/config_policy.c \
+	include/io/files/config.h src/io/files/config.c src/io/files/config_policy.c \
 	include/io/evq.h src/io/evq.c \
-	include/io/journal.h src/io/journal.c src/io/journal_read.c \
-	include/io/kafka_outcome.h src/io/kafka_outcome.c \
-	include/io/kafka_write.h src/io/kafka_write.c \
-	include/io/kanswer.h src/io/kanswer.c \
-	include/io/kclient.h include/io/kclient_parts.h src/io/kclient.c src/io/kclient_asks.c src/io/kclient_links.c src/io/kclient_login.c \
-	include/io/kconn.h src/io/kconn.c \
-	include/io/kconn_parts.h src/io/kconn_flights.c src/io/kconn_login.c src/io/kconn_who.c \
-	include/io/kpolls.h src/io/kpolls.c \
-	include/io/kpolls_parts.h src/io/kpolls_when.c \
-	include/io/memory.h src/io/memory.c \
-	include/io/memory_parts.h src/io/memory_text.c \
-	include/io/net.h src/io/net.c \
-	include/io/net_tls.h include/io/net_tls_parts.h src/io/net_tls.c src/io/net_tls_check.c src/io/net_tls_trust.c src/io/net_tls_why.c \
-	include/io/port_write.h src/io/port_write.c \
-	include/io/rdk.h include/io/rdk_parts.h src/io/rdk.c src/io/rdk_config.c src/io/rdk_groups.c src/io/rdk_offsets.c \
-	include/io/sasl.h src/io/sasl.c src/io/sasl_token.c \
-	include/io/sasl_first.h src/io/sasl_first.c \
-	include/io/sasl_kerberos.h src/io/sasl_kerberos.c \
+	include/io/files/journal.h src/io/files/journal.c src/io/files/journal_read.c \
+	src/io/kafka/kafka_outcome.h src/io/kafka/kafka_outcome.c \
+	include/io/kafka/kafka_write.h src/io/kafka/kafka_write.c \
+	include/io/kafka/kanswer.h src/io/kafka/kanswer.c \
+	include/io/kafka/kclient.h src/io/kafka/kclient_parts.h src/io/kafka/kclient.c src/io/kafka/kclient_asks.c src/io/kafka/kclient_links.c src/io/kafka/kclient_login.c \
+	src/io/kafka/kconn.h src/io/kafka/kconn.c \
+	src/io/kafka/kconn_parts.h src/io/kafka/kconn_flights.c src/io/kafka/kconn_login.c src/io/kafka/kconn_who.c \
+	src/io/kafka/kpolls.h src/io/kafka/kpolls.c \
+	src/io/kafka/kpolls_parts.h src/io/kafka/kpolls_when.c \
+	include/io/files/memory.h src/io/files/memory.c \
+	src/io/files/memory_parts.h src/io/files/memory_text.c \
+	include/io/net/net.h src/io/net/net.c \
+	include/io/net/net_tls.h src/io/net/net_tls_parts.h src/io/net/net_tls.c src/io/net/net_tls_check.c src/io/net/net_tls_trust.c src/io/net/net_tls_why.c \
+	include/io/write/port_write.h src/io/write/port_write.c \
+	include/io/kafka/rdk.h src/io/kafka/rdk_parts.h src/io/kafka/rdk.c src/io/kafka/rdk_config.c src/io/kafka/rdk_groups.c src/io/kafka/rdk_offsets.c \
+	include/io/net/sasl.h src/io/net/sasl.c src/io/net/sasl_token.c \
+	include/io/net/sasl_first.h src/io/net/sasl_first.c \
+	include/io/net/sasl_kerberos.h src/io/net/sasl_kerberos.c \
 	include/io/slurp.h src/io/slurp.c \
-	include/io/state_dir.h src/io/state_dir.c \
-	include/io/stores.h src/io/stores.c \
-	include/io/stores_parts.h src/io/stores_p12.c src/io/stores_pem.c \
-	include/io/trace.h src/io/trace.c \
+	src/io/files/state_dir.h src/io/files/state_dir.c \
+	include/io/net/stores.h src/io/net/stores.c \
+	src/io/net/stores_parts.h src/io/net/stores_p12.c src/io/net/stores_pem.c \
+	include/io/files/trace.h src/io/files/trace.c \
 	include/io/who.h src/io/who.c \
-	include/io/zk.h src/io/zk.c \
-	include/io/zk_watch.h src/io/zk_watch.c \
-	include/io/zk_write.h src/io/zk_write.c
+	include/io/zookeeper/zk.h src/io/zookeeper/zk.c \
+	src/io/zookeeper/zk_watch.h src/io/zookeeper/zk_watch.c \
+	include/io/zookeeper/zk_write.h src/io/zookeeper/zk_write.c
 
 libapp_a_SOURCES = \
 	include/app/appraise.h src/app/appraise.c \
@@ -237,7 +237,7 @@ kafops_LDADD = libbatch.a libui.a libapp.a libview.a libio.a libwire.a libcore.a
 
 # One file for hosts where nothing can be installed. It needs glibc, no older than that of the system it is built on.
 EXTRA_PROGRAMS = kafops-portable
-kafops_portable_SOURCES = src/main.c src/io/portable.c
+kafops_portable_SOURCES = src/main.c src/io/net/portable.c
 kafops_portable_LDFLAGS = $(AM_LDFLAGS) -static-libgcc -s
 kafops_portable_LDADD = libbatch.a libui.a libapp.a libview.a libio.a libwire.a libcore.a libbase.a $(PORTABLE_LIBS)
 portable:

@@ -18,7 +18,7 @@
 #include "batch/batch.h"
 #include "commit.h"
 #include "io/clock.h"
-#include "io/rdk.h"
+#include "io/kafka/rdk.h"
 #include "ui/term.h"
 #include "ui/ui.h"
 

@@ -61,7 +61,7 @@ make_plain_tree() {
 	put include/core/change/port_write.h '#include "base/err.h"'
 	put include/wire/apis.def 'API(METADATA, 3, "Metadata", VERSIONS(4, 9), 9, ANY, READS, "0.8")' \
 		'API(DELETE_TOPICS, 20, "DeleteTopics", VERSIONS(1, 5), 4, CONTROLLER, WRITES, "0.10.1")'
-	put include/io/zk_write.h '#include "core/change/port_write.h"'
+	put include/io/zookeeper/zk_write.h '#include "core/change/port_write.h"'
 	put include/view/table.h '#include "base/err.h"'
 	for layer in base core wire view io app batch; do
 		put "src/$layer/one.c" '#include "config.h"' '#include "base/err.h"' '#include <stdio.h>'
@@ -69,19 +69,19 @@ make_plain_tree() {
 	put src/base/json.c '#include "base/json.h"' '#include "private.h"'
 	put src/base/private.h '#include <stdint.h>'
 	put src/core/pattern/pattern.c '#include <pcre2.h>'
-	put src/io/zk.c '#include <zookeeper/zookeeper.h>' '  #  include "core/change/port_write.h"'
-	put src/io/zk_write.c '#include "io/zk_write.h"'
-	put src/io/rdk.c '#include "io/rdk_parts.h"'
-	put src/io/rdk_groups.c '#include <librdkafka/rdkafka.h>'
-	put include/io/rdk_parts.h '#include <librdkafka/rdkafka.h>'
-	put src/io/net_tls.c '#include <openssl/ssl.h>'
-	put include/io/net_tls_parts.h '#include <openssl/ssl.h>'
-	put include/io/stores_parts.h '#include <openssl/x509.h>'
-	put src/io/stores_p12.c '#include <openssl/pkcs12.h>' '#include "io/stores_parts.h"'
-	put src/io/sasl.c '#include <sasl/sasl.h>'
-	put src/io/sasl_kerberos.c '#include <gssapi/gssapi_ext.h>' '#include <krb5/krb5.h>'
+	put src/io/zookeeper/zk.c '#include <zookeeper/zookeeper.h>' '  #  include "core/change/port_write.h"'
+	put src/io/zookeeper/zk_write.c '#include "io/zookeeper/zk_write.h"'
+	put src/io/kafka/rdk.c '#include "rdk_parts.h"'
+	put src/io/kafka/rdk_groups.c '#include <librdkafka/rdkafka.h>'
+	put src/io/kafka/rdk_parts.h '#include <librdkafka/rdkafka.h>'
+	put src/io/net/net_tls.c '#include <openssl/ssl.h>'
+	put src/io/net/net_tls_parts.h '#include <openssl/ssl.h>'
+	put src/io/net/stores_parts.h '#include <openssl/x509.h>'
+	put src/io/net/stores_p12.c '#include <openssl/pkcs12.h>' '#include "stores_parts.h"'
+	put src/io/net/sasl.c '#include <sasl/sasl.h>'
+	put src/io/net/sasl_kerberos.c '#include <gssapi/gssapi_ext.h>' '#include <krb5/krb5.h>'
 	put src/app/gate.c '#include "core/change/port_write.h"'
-	put src/app/session.c '#include "io/zk_write.h"'
+	put src/app/session.c '#include "io/zookeeper/zk_write.h"'
 	put ui/canvas.c '#include <curses.h>' '#include "view/table.h"'
 	put src/main.c '#include "base/err.h"'
 	for layer in base core wire view io app batch ui; do
@@ -230,22 +230,22 @@ plant src/core/c.c '#include "../base/private.h"' "$ours" "core includes only"
 plant src/core/d.c '#include "zookeeper/zookeeper.h"' "$ours" "core includes only" "zookeeper only"
 plant src/app/loop.c '#include "core/change/port_write.h"' "core/change/port_write.h is for"
 plant src/view/e.c '#include "core/change/port_write.h"' "core/change/port_write.h is for"
-plant src/app/exit.c '#include "io/zk_write.h"' "io/*_write.h is for"
+plant src/app/exit.c '#include "io/zookeeper/zk_write.h"' "io/*_write.h is for"
 plant src/core/f.c '#include <jansson.h>' "jansson only"
 plant src/batch/g.c ' # include <jansson.h>' "jansson only"
 plant src/view/h.c '#include <pcre2.h>' "PCRE2 only"
-plant include/io/zk.h '#include <zookeeper/zookeeper.h>' "zookeeper only"
+plant include/io/zookeeper/zk.h '#include <zookeeper/zookeeper.h>' "zookeeper only"
 plant src/app/i.c '#include <zookeeper/zookeeper_version.h>' "zookeeper only"
 plant ui/tablewin.c '#include <curses.h>' "curses only"
 plant ui/term.h '#include <ncursesw/curses.h>' "curses only"
 plant src/app/j.c '#include <term.h>' "curses only"
 plant src/io/kclient.c '#include <librdkafka/rdkafka.h>' "librdkafka only"
-plant include/io/rdk.h '#include <librdkafka/rdkafka.h>' "librdkafka only"
+plant include/io/kafka/rdk.h '#include <librdkafka/rdkafka.h>' "librdkafka only"
 plant src/io/kconn.c '#include <openssl/ssl.h>' "OpenSSL only"
-plant src/io/net.c '#include <openssl/ssl.h>' "OpenSSL only"
-plant include/io/stores.h '#include <openssl/x509.h>' "OpenSSL only"
+plant src/io/net/net.c '#include <openssl/ssl.h>' "OpenSSL only"
+plant include/io/net/stores.h '#include <openssl/x509.h>' "OpenSSL only"
 plant src/io/k.c '#include <sasl/sasl.h>' "Cyrus SASL only"
-plant src/io/sasl.c '#include <gssapi/gssapi.h>' "GSSAPI only"
+plant src/io/net/sasl.c '#include <gssapi/gssapi.h>' "GSSAPI only"
 plant src/io/l.c '#include <dlfcn.h>' "$angled"
 plant src/io/m.c '#include <base/err.h>' "$angled"
 plant src/io/n.c '%:include <dlfcn.h>' "$angled"

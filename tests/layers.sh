@@ -130,16 +130,16 @@ library "jansson only in base/json" '^jansson' \
 library "PCRE2 only in core/pattern" '^pcre2' \
 	'^(src\/core\/pattern\/pattern\.c|include\/core\/pattern\/pattern\.h)$'
 library "zookeeper only in io/zk*.c" '^(zookeeper\/|zookeeper|recordio|proto\.h)' \
-	'^(src\/io\/zk[a-z0-9_]*\.c|include\/io\/zk_parts\.h)$'
+	'^(src\/io\/zookeeper\/zk[a-z0-9_]*\.c|src\/io\/zookeeper\/zk_parts\.h)$'
 library "curses only in ui/canvas.c and ui/term*.c" \
 	'^(ncursesw?\/)?(n?curses|ncurses_dll|panel|form|menu|eti|term|termcap|unctrl)\.h$' \
 	'^ui\/(canvas|term|term_keys)\.c$'
 library "librdkafka only in io/rdk" '^(librdkafka\/|rdkafka)' \
-	'^(src\/io\/rdk[a-z0-9_]*\.c|include\/io\/rdk_parts\.h)$'
+	'^(src\/io\/kafka\/rdk[a-z0-9_]*\.c|src\/io\/kafka\/rdk_parts\.h)$'
 library "OpenSSL only in io/net_tls* and io/stores*" '^openssl\/' \
-	'^(src\/io\/(net_tls|stores)[a-z0-9_]*\.c|include\/io\/(net_tls|stores)_parts\.h)$'
-library "Cyrus SASL only in io/sasl" '^sasl\/' '^(src|include)\/io\/(sasl|portable)\.[ch]$'
-library "GSSAPI only in io/sasl_kerberos" '^(gssapi|krb5)' '^src\/io\/sasl_kerberos\.c$'
+	'^(src\/io\/net\/(net_tls|stores)[a-z0-9_]*\.c|src\/io\/net\/(net_tls|stores)_parts\.h)$'
+library "Cyrus SASL only in io/sasl" '^sasl\/' '^(src|include)\/io\/net\/(sasl|portable)\.[ch]$'
+library "GSSAPI only in io/sasl_kerberos" '^(gssapi|krb5)' '^src\/io\/net\/sasl_kerberos\.c$'
 
 # What is neither of the above must stand here: one look before it grows.
 # dlfcn.h is left out on purpose: it would call past nm.

@@ -11,7 +11,7 @@
 #include "core/cluster/health.h"
 #include "core/pattern/policy.h"
 
-/* The probe goes out every 2 s (io/zk): two of them without an answer are worth a word. */
+/* The probe goes out every 2 s (io/zookeeper/zk): two of them without an answer are worth a word. */
 enum { STATUS_ID_SHOWN = 6, STATUS_SILENT_MS = 5000, STATUS_OTHER_CLUSTER_MS = 600000, STATUS_NAME_BRIEF = 10 };
 
 /* ---- line 1 ------------------------------------------------------------------ */

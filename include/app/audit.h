@@ -51,7 +51,7 @@ struct audit_unknown audit_last_unknown(wall_ms now);
 /* An intent without an outcome of another program that is alive on this host, within AUDIT_UNKNOWN_MS of it: its outcome may still come. */
 bool audit_is_under_way(const struct record *re, wall_ms now);
 
-struct audit *audit_new(void);  /* of the default place (io/journal); reads nothing yet */
+struct audit *audit_new(void);  /* of the default place (io/files/journal); reads nothing yet */
 void audit_free(struct audit **pp);
 /* Reads what came since. True when anything differs. */
 bool audit_refresh(struct audit *au);

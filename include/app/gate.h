@@ -45,7 +45,7 @@ struct gate_journal {
 	/* Calls back with each record that is there, oldest first. */
 	bool (*each)(void *ctx, void (*fn)(void *fn_ctx, const struct record *re), void *fn_ctx, struct err *err);
 };
-/* The one in that file (io/journal); `path` is borrowed. */
+/* The one in that file (io/files/journal); `path` is borrowed. */
 struct gate_journal gate_journal_file(const char *path);
 
 /*

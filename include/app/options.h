@@ -2,7 +2,7 @@
 /*
  * The command line, and where each value came from. One table (app/options.def)
  * makes parsing, --help and the manual's option section.
- * Precedence: command line, then environment (KAFOPS_*, NO_COLOR), then the profile (--cluster, io/config), then default.
+ * Precedence: command line, then environment (KAFOPS_*, NO_COLOR), then the profile (--cluster, io/files/config), then default.
  * Thread: UI thread.
  */
 #ifndef APP_OPTIONS_H
@@ -17,7 +17,7 @@
 #include "core/pattern/policy.h"
 #include "core/settings/servers.h"
 #include "core/settings/zkconnect.h"
-#include "io/config.h"
+#include "io/files/config.h"
 
 struct err;
 

@@ -44,7 +44,7 @@ const char *reach_note(const struct reach *re, size_t i);
 const char *reach_file(const struct reach *re);
 /* Never NULL; without a file it is PLAINTEXT, and so on. */
 const struct client_config *reach_config(const struct reach *re);
-/* NULL where security.protocol has no TLS. For one thread at a time (io/net), hence not const. */
+/* NULL where security.protocol has no TLS. For one thread at a time (io/net/net), hence not const. */
 struct net_tls *reach_tls(const struct reach *re);
 /* Of --bootstrap-server, else of bootstrap.servers; n is 0 for neither. */
 const struct bootstrap *reach_bootstrap(const struct reach *re);

@@ -27,7 +27,7 @@ struct session_ask {
 	bool zookeeper;
 	bool only_brokers;       /* of ZooKeeper nothing but who the brokers are */
 	bool no_states;          /* of ZooKeeper neither states of partitions nor configs */
-	bool memory;             /* what was seen of deletions is read from the state folder and kept there (io/memory) */
+	bool memory;             /* what was seen of deletions is read from the state folder and kept there (io/files/memory) */
 	bool watch;              /* of a command: go on looking after the first answer */
 	bool operate;            /* changes are allowed (policy.operate): the write port is made. Never in a replay */
 	unsigned brokers;        /* ASK_* (core/cluster/event.h), 0: not at all */
@@ -50,7 +50,7 @@ const struct port_write *session_port(const struct session *ss);
 /* What came of a request that changes the cluster is handed to `fn` (gate_outcome), between the facts before and after it. NULL: to nobody. */
 void session_on_outcome(struct session *ss, void (*fn)(void *ctx, const struct outcome *oc), void *ctx);
 
-/* Brokers can be asked what io/rdk asks: not in a replay, not without them. */
+/* Brokers can be asked what io/kafka/rdk asks: not in a replay, not without them. */
 bool session_can_inquire(const struct session *ss);
 /* Asks it of the command's topics, and hands `fn` what is told, until session_inquire_end or the next one. False: it can't be asked now. */
 bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)

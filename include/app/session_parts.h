@@ -17,7 +17,7 @@ struct trace;
 struct trace_writer;
 struct zk;
 
-/* What is kept of deletions (io/memory). */
+/* What is kept of deletions (io/files/memory). */
 struct keeper {
 	bool is_on;
 	struct memory *memory;   /* NULL: the cluster isn't known yet, or nothing can be kept */
@@ -28,7 +28,7 @@ struct keeper {
 	mono_ms next;            /* not before */
 };
 
-/* A question of io/rdk. */
+/* A question of io/kafka/rdk. */
 struct inquiry {
 	struct rdk *rd;          /* NULL: none */
 	uint64_t id;             /* of the last one; what is told of others is passed over */

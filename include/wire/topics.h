@@ -7,7 +7,7 @@
  * Where delete.topic.enable is false: error 73 from v3 on, 42 before. Error 3 is "gone, or already being deleted, or never had a leader".
  * Version 0 is left out, for its answer has no throttle time; no Kafka since 0.11 is without v1. Version 6 names topics by id.
  * Source: DeleteTopicsRequest.json, DeleteTopicsResponse.json, 2.5 to 3.9; KafkaApis.handleDeleteTopicsRequest.
- * The encoder changes a cluster once its bytes are sent: io/kafka_write alone calls it (tests/layers.sh).
+ * The encoder changes a cluster once its bytes are sent: io/kafka/kafka_write alone calls it (tests/layers.sh).
  * Thread: any (pure).
  */
 #ifndef WIRE_TOPICS_H

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/outcome.h"
-#include "io/journal.h"
+#include "io/files/journal.h"
 #include "io/who.h"
 
 struct audit {

@@ -10,7 +10,7 @@
 #include "core/cluster/outcome.h"
 #include "core/pattern/policy.h"
 #include "core/change/record.h"
-#include "io/journal.h"
+#include "io/files/journal.h"
 
 /* Milliseconds, then 20 bits of the seed: in order of time, and not those of another console. */
 uint64_t gate_new_id(struct gate *g, wall_ms now)

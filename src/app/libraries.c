@@ -5,11 +5,11 @@
 
 #include "base/json.h"
 #include "core/pattern/pattern.h"
-#include "io/net_tls.h"
-#include "io/rdk.h"
-#include "io/sasl.h"
-#include "io/sasl_kerberos.h"
-#include "io/zk.h"
+#include "io/net/net_tls.h"
+#include "io/kafka/rdk.h"
+#include "io/net/sasl.h"
+#include "io/net/sasl_kerberos.h"
+#include "io/zookeeper/zk.h"
 
 /* ZooKeeper's client can't be asked for its version. The one that runs may be newer than the one that kafops was built with. */
 static const char *zk_library_built(void)

@@ -8,7 +8,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "core/change/record.h"
-#include "io/journal.h"
+#include "io/files/journal.h"
 #include "io/who.h"
 
 struct operate {

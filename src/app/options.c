@@ -9,7 +9,7 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "io/zk.h"
+#include "io/zookeeper/zk.h"
 
 enum kind { FLAG, TEXT, CUSTOM };
 

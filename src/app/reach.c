@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * In order: the file's lines (core/settings/properties), what they mean (core/settings/client_config), the places they point to (stores, by
- * io/net), the brokers to begin with, the file of --zk-auth. The first error ends it; what can be shown of the file is kept.
+ * io/net/net), the brokers to begin with, the file of --zk-auth. The first error ends it; what can be shown of the file is kept.
  */
 #include "app/reach.h"
 
@@ -20,9 +20,9 @@
 #include "core/settings/client_config.h"
 #include "core/settings/properties.h"
 #include "core/settings/servers.h"
-#include "io/net.h"
+#include "io/net/net.h"
 #include "io/slurp.h"
-#include "io/zk.h"
+#include "io/zookeeper/zk.h"
 
 enum { NOTES_MAX = 512, DIGEST_FILE_MAX_BYTES = 4096 };
 
@@ -229,7 +229,7 @@ static bool wrap_setting(const struct reach *re, const char *name, struct err *e
 	return false;
 }
 
-/* Of the setting that an error of io/net or io/stores is about: they name the file, or begin with the setting itself. */
+/* Of the setting that an error of io/net/net or io/net/stores is about: they name the file, or begin with the setting itself. */
 static const char *blamed_setting(const struct client_tls *tls, const struct err *err)
 {
 	const struct { const char *path, *name; } places[] = {

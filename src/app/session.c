@@ -5,10 +5,10 @@
 #include "base/str.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "io/kclient.h"
-#include "io/port_write.h"
-#include "io/trace.h"
-#include "io/zk.h"
+#include "io/kafka/kclient.h"
+#include "io/write/port_write.h"
+#include "io/files/trace.h"
+#include "io/zookeeper/zk.h"
 
 const struct session_ask session_ask_all = { .zookeeper = true, .memory = true, .brokers = ASK_ALL };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Questions about topics that librdkafka asks (io/rdk): of whom, and of which partitions. */
+/* Questions about topics that librdkafka asks (io/kafka/rdk): of whom, and of which partitions. */
 #include "app/reach.h"
 #include "app/session_parts.h"
 #include "base/mem.h"
@@ -7,8 +7,8 @@
 #include "core/settings/client_config.h"
 #include "core/change/command.h"
 #include "core/settings/servers.h"
-#include "io/kclient.h"
-#include "io/rdk.h"
+#include "io/kafka/kclient.h"
+#include "io/kafka/rdk.h"
 
 static const char offsets_topic[] = "__consumer_offsets";
 

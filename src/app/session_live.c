@@ -17,10 +17,10 @@
 #include "core/settings/servers.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "io/kclient.h"
-#include "io/rdk.h"
-#include "io/trace.h"
-#include "io/zk.h"
+#include "io/kafka/kclient.h"
+#include "io/kafka/rdk.h"
+#include "io/files/trace.h"
+#include "io/zookeeper/zk.h"
 
 /* ---- opening -------------------------------------------------------------------------- */
 

@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "io/clock.h"
-#include "io/memory.h"
+#include "io/files/memory.h"
 
 enum { EVERY_MS = 3000, AFTER_FAILURE_MS = 60000, LOOK_MS = 50 /* whether a write is over */ };
 

@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "io/clock.h"
-#include "io/kclient.h"
+#include "io/kafka/kclient.h"
 
 enum { HOT_MS = 30000 };
 

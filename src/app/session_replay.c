@@ -3,7 +3,7 @@
 #include "app/session_parts.h"
 #include "base/str.h"
 #include "io/clock.h"
-#include "io/trace.h"
+#include "io/files/trace.h"
 
 bool player_open(struct session *ss, const struct options *opt, struct err *err)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What the brokers' word costs in a large cluster, after it has come: decoding on the kafka thread (io/kanswer), and on
+ * What the brokers' word costs in a large cluster, after it has come: decoding on the kafka thread (io/kafka/kanswer), and on
  * the UI thread the model's turn, which keeps keys waiting. Prints a line a figure: name TAB value TAB unit. Times are of the
  * processor.
  *
@@ -22,7 +22,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "core/model/model.h"
-#include "io/kanswer.h"
+#include "io/kafka/kanswer.h"
 #include "tests/bench/answers.h"
 #include "wire/header.h"
 

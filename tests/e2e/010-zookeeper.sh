@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The ZooKeeper adapter (io/zk) against real servers: sessions that come up, get
+# The ZooKeeper adapter (io/zookeeper/zk) against real servers: sessions that come up, get
 # lost, expire and come back; chroots; several servers; read-only servers; and
 # that nothing is ever written. zkdump prints what the adapter tells, a line an
 # event: "MS eEPOCH WHAT: KNOW ...".

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# What kafops changes in ZooKeeper (io/zk_write) against real servers: a marker has the access list of its parent and is made once; what
+# What kafops changes in ZooKeeper (io/zookeeper/zk_write) against real servers: a marker has the access list of its parent and is made once; what
 # can't be made is refused with the reason; /controller is deleted only while it is the one that was meant; a session that is lost
 # on the way is told as what it is, and nothing is sent twice. The transaction log says what was done.
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# io/kclient (by tests/tools/kwatch) against real brokers: what becomes of their answers is what
+# io/kafka/kclient (by tests/tools/kwatch) against real brokers: what becomes of their answers is what
 # Kafka's own tools say, and a broker that is stopped and started is told.
 
 # shellcheck source=lib.sh

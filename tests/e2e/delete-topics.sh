@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# What DeleteTopics comes to on real brokers of the version in $version (io/kafka_write), sourced by the tests named after it: who is asked, what is taken and
+# What DeleteTopics comes to on real brokers of the version in $version (io/kafka/kafka_write), sourced by the tests named after it: who is asked, what is taken and
 # what is refused, that a controller that moved is followed, and what is told when no answer comes. The session with ZooKeeper beside it
-# (io/zk_write) moves the controller.
+# (io/zookeeper/zk_write) moves the controller.
 
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -24,7 +24,7 @@
 #include "core/settings/zkconnect.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "io/zk.h"
+#include "io/zookeeper/zk.h"
 
 enum { BREATH_US = 4000 };
 

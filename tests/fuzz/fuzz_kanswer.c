@@ -15,7 +15,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "fuzz_answer.h"
-#include "io/kanswer.h"
+#include "io/kafka/kanswer.h"
 #include "wire/header.h"
 
 const char *const fuzz_words[] = {

@@ -11,7 +11,7 @@
 #include "core/select/choice.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
-#include "io/config.h"
+#include "io/files/config.h"
 
 const char *const fuzz_words[] = {
 	"[profile ", "]\n", "[profile a]\n", " = ", "=", "#", " # ", "\"", "\n", "\r\n", "\t", "zookeeper", "protected = ", "operate = yes\n", "cluster-id",

@@ -20,7 +20,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "core/zookeeper/zkpath.h"
-#include "io/zk_watch.h"
+#include "src/io/zookeeper/zk_watch.h"
 
 struct fake_node {
 	char *data;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a broker answers at the moment it takes a question, as io/kanswer tells it. */
+/* What a broker answers at the moment it takes a question, as io/kafka/kanswer tells it. */
 #include <string.h>
 
 #include "base/mem.h"

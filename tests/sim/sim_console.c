@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The console: events into the model, then a turn as app/session and the screens take it. ZooKeeper is read by io/zk_watch itself; what the gate sends is
+ * The console: events into the model, then a turn as app/session and the screens take it. ZooKeeper is read by io/zookeeper/zk_watch itself; what the gate sends is
  * counted and held against what the journal holds.
  */
 #include "tests/sim/sim_console.h"
@@ -95,7 +95,7 @@ static void turn(struct sim *si, int64_t a, int64_t b, void *p)
 
 /* ---- events -------------------------------------------------------------------------------------------------------- */
 
-/* io/memory hands over what it has as soon as it is known whose it is. */
+/* io/files/memory hands over what it has as soon as it is known whose it is. */
 static void remember(struct sim_console *co)
 {
 	for (size_t i = 0; i < co->n_kept; i++)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The console's connections to brokers, as io/kclient holds them: whom io/kpolls wants asked, and when, and what is told of a connection that fails or falls silent. Answers of two brokers overtake each other, and ZooKeeper's.
+ * The console's connections to brokers, as io/kafka/kclient holds them: whom io/kafka/kpolls wants asked, and when, and what is told of a connection that fails or falls silent. Answers of two brokers overtake each other, and ZooKeeper's.
  */
 #include <string.h>
 

@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 #include "core/cluster/event.h"
-#include "io/zk_watch.h"
+#include "src/io/zookeeper/zk_watch.h"
 #include "tests/sim/sim.h"
 
 /* ---- towards the console ------------------------------------------------------------------------------ */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Runs the write adapters alone, without gate, check or journal: for the end-to-end tests of io/zk_write and io/kafka_write.
+ * Runs the write adapters alone, without gate, check or journal: for the end-to-end tests of io/zookeeper/zk_write and io/kafka/kafka_write.
  *
  *   change --zookeeper CONNECT [--user USER:PASSWORD] [--allow-readonly] [--timeout MS]
  *   change [--command-config FILE] [--controller ID] [--request-timeout MS] --broker ID=HOST:PORT... | --bootstrap HOST:PORT...
@@ -30,13 +30,13 @@
 #include "core/settings/zkconnect.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "io/kafka_write.h"
-#include "io/kclient.h"
-#include "io/net.h"
-#include "io/sasl_first.h"
+#include "io/kafka/kafka_write.h"
+#include "io/kafka/kclient.h"
+#include "io/net/net.h"
+#include "io/net/sasl_first.h"
 #include "io/slurp.h"
-#include "io/zk.h"
-#include "io/zk_write.h"
+#include "io/zookeeper/zk.h"
+#include "io/zookeeper/zk_write.h"
 
 enum { ADDRESSES_MAX = 16, NAMES_MAX = 600, LINE_MAX_BYTES = 65536, IDS_MAX = 1000 };
 

@@ -17,7 +17,7 @@
 #include "core/deletion/deletion.h"
 #include "core/cluster/event.h"
 #include "core/model/model.h"
-#include "io/trace.h"
+#include "io/files/trace.h"
 
 struct player {
 	struct model *md;

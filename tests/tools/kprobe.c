@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Reaches one broker as a client.properties says, by io/kconn as the program does, and prints what it
+ * Reaches one broker as a client.properties says, by io/kafka/kconn as the program does, and prints what it
  * answers. For the end-to-end tests.
  *
  *   kprobe [--for MS] FILE HOST:PORT
@@ -9,7 +9,7 @@
  * addresses, which are a listener's own), "broker" (which one it is, by its port), "log_dirs" and "configs" of that one, and
  * "reassignments" if it is the controller. What the broker refuses is a string, our sentence. Lists are
  * sorted, so that the answers over two listeners are the same text. When there is no connection: the
- * sentence of io/kconn on standard error, and 1.
+ * sentence of io/kafka/kconn on standard error, and 1.
  * With --for it goes on asking for the metadata over the same connection for so many ms, ten times a second, and then prints
  * "asked", how often.
  */
@@ -26,9 +26,9 @@
 #include "core/settings/client_config.h"
 #include "core/zookeeper/ids.h"
 #include "io/clock.h"
-#include "io/kconn.h"
-#include "io/net.h"
-#include "io/sasl_first.h"
+#include "src/io/kafka/kconn.h"
+#include "io/net/net.h"
+#include "io/net/sasl_first.h"
 #include "io/slurp.h"
 #include "wire/code.h"
 #include "wire/configs.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Runs io/kclient and prints each event as a line of JSON:
+ * Runs io/kafka/kclient and prints each event as a line of JSON:
  *   kwatch [--once] [--broker ID=HOST:PORT]... [--bootstrap HOST:PORT]...
  * Ends at EV_BROKERS_ASKED with --once, else when its standard input ends. PLAINTEXT alone.
  */
@@ -18,7 +18,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "io/evq.h"
-#include "io/kclient.h"
+#include "io/kafka/kclient.h"
 
 enum { ADDRESSES_MAX = 64 };
 

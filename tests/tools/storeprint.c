@@ -20,7 +20,7 @@
 #include "core/settings/client_config.h"
 #include "io/clock.h"
 #include "io/slurp.h"
-#include "io/stores.h"
+#include "io/net/stores.h"
 
 static const char *folder;
 

@@ -20,8 +20,8 @@
 #include "core/problems/truths.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "io/kclient.h"
-#include "io/zk.h"
+#include "io/kafka/kclient.h"
+#include "io/zookeeper/zk.h"
 
 enum { ADDRESSES = 64 };
 

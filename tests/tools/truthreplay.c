@@ -13,7 +13,7 @@
 #include "core/cluster/event.h"
 #include "core/model/model.h"
 #include "core/problems/truths.h"
-#include "io/trace.h"
+#include "io/files/trace.h"
 
 static struct model *md;
 static struct truths *tr;

@@ -16,7 +16,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "core/model/model.h"
-#include "io/trace.h"
+#include "io/files/trace.h"
 
 static const char *yes(bool is) { return is ? "yes" : "no"; }
 

@@ -76,7 +76,7 @@ class Trace:
         self.put("children", path=path, rc="ok", **kids, stat=self.stat(path, START - 400 * DAY, False))
 
     def answer(self, broker, api, version, body, **kw):
-        """A broker's answer: its body behind the header, as io/trace has it."""
+        """A broker's answer: its body behind the header, as io/files/trace has it."""
         self.lines.append({"t": self.t, "ev": "answer", "broker": broker, "api": api, "version": version, **kw,
                            "body64": base64.b64encode(body).decode()})
 

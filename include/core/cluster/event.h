@@ -4,7 +4,7 @@
  * who holds it frees it or hands it on. Adapters decode; the model never sees
  * bytes. Decoding (event_from_znode, event_from_children) is pure and is called from the adapter's thread.
  *
- * What brokers answer becomes an event in io (io/kanswer), since it takes wire's codecs.
+ * What brokers answer becomes an event in io (io/kafka/kanswer), since it takes wire's codecs.
  *
  * An event says in `know` what was found:
  *   KNOW_PRESENT     the payload is in `u`
@@ -59,7 +59,7 @@ enum event_kind {
 	EV_REASSIGNING,      /* id: the controller; u.reassigning: what it has under way (API 46), all of it. Absent: it is too old to say */
 	EV_BROKER_SETTINGS,  /* id; u.config: settings in force on it, those that kafops looks at (DescribeConfigs) */
 	EV_BROKERS_ASKED,    /* each of what was to be asked at first was answered or given up. Unreadable: no broker could be reached */
-	EV_APPRAISAL,        /* u.appraised: how far an inquiry about topics is (io/rdk). For who began it: the model has no use for it, and no trace holds it */
+	EV_APPRAISAL,        /* u.appraised: how far an inquiry about topics is (io/kafka/rdk). For who began it: the model has no use for it, and no trace holds it */
 	EV_OUTCOME           /* u.outcome: what came of a request that changes the cluster. For the gate: the model has no use for it, and no trace holds it */
 };
 

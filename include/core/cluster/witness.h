@@ -3,7 +3,7 @@
  * What was seen of each deletion while it was watched: observations that can't be read again later, such as where a replica lay before it
  * went, when it was seen gone, when a log dir failed, under which controller epoch. They are facts and evidence; what follows
  * from them is core/deletion/deletion's. The model keeps one witness a deletion, from the moment that its marker (or its memory) is there
- * until WITNESS_KEPT_MS after its end (WITNESS_MARKER_GONE: for as long as the controller goes on with it, by its own word); io/memory keeps them over a restart of the program, under cluster id, topic and czxid.
+ * until WITNESS_KEPT_MS after its end (WITNESS_MARKER_GONE: for as long as the controller goes on with it, by its own word); io/files/memory keeps them over a restart of the program, under cluster id, topic and czxid.
  * Written by core/model/model alone. Thread: UI thread.
  */
 #ifndef CORE_CLUSTER_WITNESS_H
@@ -91,7 +91,7 @@ struct witness {
 	bool end_is_open;        /* two were the controller at about that moment, of which the settings differ: the two above stay unknown */
 	wall_ms changed;         /* when something of this was last seen to change (a replica gone or back, a state node, an attempt); not: that it was listed again as before */
 	bool is_remembered;      /* begun by another run of the program */
-	bool is_dirty;           /* differs from what io/memory has */
+	bool is_dirty;           /* differs from what io/files/memory has */
 	wall_ms dirtied;         /* since when, or when last */
 };
 

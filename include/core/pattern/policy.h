@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What an operator's profile allows and forbids: read from the configuration file (io/config) and the command line,
+ * What an operator's profile allows and forbids: read from the configuration file (io/files/config) and the command line,
  * looked at by the checks of core/change/command.
  * Thread: any (read only once made).
  */

@@ -18,7 +18,7 @@
  *
  * As in Kafka (ConfigDef.parseType), blanks round a value are dropped. Not from
  * passwords: those are kept whole, with a note, since Kafka alone cuts them;
- * io/stores tries both.
+ * io/net/stores tries both.
  *
  * Nothing here opens a store or a connection, nothing is printed. Secrets are
  * `struct secret`; what may be shown is in `settings` and `notes`.
@@ -46,7 +46,7 @@ enum client_mechanism { CLIENT_PLAIN, CLIENT_SCRAM_SHA_256, CLIENT_SCRAM_SHA_512
 /* Bits of client_tls.versions. */
 enum { CLIENT_TLS_1_0 = 1, CLIENT_TLS_1_1 = 2, CLIENT_TLS_1_2 = 4, CLIENT_TLS_1_3 = 8 };
 
-/* Certificates or a key: a file of any kind that io/stores knows, or PEM in memory. At most one is set. */
+/* Certificates or a key: a file of any kind that io/net/stores knows, or PEM in memory. At most one is set. */
 struct client_material {
 	char *location;         /* NULL when not set */
 	struct secret pem;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Builds and takes apart Kafka's znode paths (kafka.zk.ZkData). Paths here are
- * Kafka's, without chroot; io/zk puts the chroot before and takes it away.
+ * Kafka's, without chroot; io/zookeeper/zk puts the chroot before and takes it away.
  * Thread: any (pure).
  */
 #ifndef CORE_ZOOKEEPER_ZKPATH_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "io/config.h"
+#include "io/files/config.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

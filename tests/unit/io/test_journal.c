@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "io/journal.h"
+#include "io/files/journal.h"
 
 #include <fcntl.h>
 #include <setjmp.h>

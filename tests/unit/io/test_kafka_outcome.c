@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "io/kafka_outcome.h"
+#include "src/io/kafka/kafka_outcome.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Against one or two of tests/peer on loopback: what a request comes to, whatever a broker does. Nothing sleeps. */
-#include "io/kafka_write.h"
+#include "io/kafka/kafka_write.h"
 
 #include <poll.h>
 #include <setjmp.h>
@@ -18,7 +18,7 @@
 #include "core/zookeeper/ids.h"
 #include "core/cluster/outcome.h"
 #include "io/evq.h"
-#include "io/kclient.h"
+#include "io/kafka/kclient.h"
 #include "tests/lib/peer.h"
 
 /* Metadata to v5, ApiVersions to v3, DeleteTopics to v3. */

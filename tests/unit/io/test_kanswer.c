@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* On the messages of tests/wire/vectors, which Kafka's own classes wrote, and on some by hand. */
-#include "io/kanswer.h"
+#include "io/kafka/kanswer.h"
 
 #include <dirent.h>
 #include <setjmp.h>

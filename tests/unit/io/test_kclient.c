@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Against one or two of tests/peer on loopback. Times are set so that nothing sleeps. */
-#include "io/kclient.h"
+#include "io/kafka/kclient.h"
 
 #include <poll.h>
 #include <setjmp.h>
@@ -19,7 +19,7 @@
 #include "core/zookeeper/ids.h"
 #include "core/cluster/metadata.h"
 #include "io/evq.h"
-#include "io/kpolls.h"
+#include "src/io/kafka/kpolls.h"
 #include "tests/lib/peer.h"
 
 /* Metadata to v5, ApiVersions to v3, DescribeConfigs to v1, DescribeLogDirs to v1, ListPartitionReassignments v0. */

@@ -4,7 +4,7 @@
  * in a form of its own, knows Metadata to version 2 (which can't say that asking must not make a topic, so we have no codec) and nothing of log
  * dirs and settings: what can be seen here is how brokers are told that are too old for us, and connections that go and come.
  */
-#include "io/kclient.h"
+#include "io/kafka/kclient.h"
 
 #include <poll.h>
 #include <setjmp.h>
@@ -24,7 +24,7 @@
 #include "core/cluster/event.h"
 #include "core/zookeeper/ids.h"
 #include "io/evq.h"
-#include "io/kpolls.h"
+#include "src/io/kafka/kpolls.h"
 
 enum { BROKERS = 3, PATIENCE_MS = 20000 };
 

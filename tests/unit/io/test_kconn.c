@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Against tests/peer on loopback. The kconn's clock is a number; nothing sleeps. */
-#include "io/kconn.h"
+#include "src/io/kafka/kconn.h"
 
 #include <poll.h>
 #include <setjmp.h>
@@ -16,7 +16,7 @@
 #include "core/settings/client_config.h"
 #include "core/zookeeper/ids.h"
 #include "io/clock.h"
-#include "io/net.h"
+#include "io/net/net.h"
 #include "tests/lib/peer.h"
 
 #define VERSIONS_V3 "0000 06 000300000009 00 001100000001 00 001200000003 00 002300000001 00 002400000001 00 00000000 00"

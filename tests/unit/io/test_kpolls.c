@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* On a clock that is a number. */
-#include "io/kpolls.h"
+#include "src/io/kafka/kpolls.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

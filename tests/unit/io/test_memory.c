@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* In a folder of its own. What becomes of what is read: tests/unit/core/test_witness.c. */
-#include "io/memory.h"
+#include "io/files/memory.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -23,7 +23,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "core/cluster/witness.h"
-#include "io/memory_parts.h"
+#include "src/io/files/memory_parts.h"
 
 static char state_dir[] = "/tmp/kafops-memory-XXXXXX";
 

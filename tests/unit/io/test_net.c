@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Against tests/peer on loopback. Where time matters it is a number; nothing sleeps. */
-#include "io/net.h"
+#include "io/net/net.h"
 
 #include <arpa/inet.h>
 #include <netdb.h>
@@ -18,7 +18,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "io/clock.h"
-#include "io/stores.h"
+#include "io/net/stores.h"
 #include "tests/lib/peer.h"
 
 /* ---- names ------------------------------------------------------------------ */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What brokers do that want a certificate of ours, where it is no alert as the RFC has it. Against tests/peer on loopback. */
-#include "io/net.h"
+#include "io/net/net.h"
 
 #include <poll.h>
 #include <setjmp.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which certificates are accepted, as librdkafka asks: from the top of the chain down to the
  * broker's own. Certificates are made here. */
-#include "io/net_tls_parts.h"
+#include "src/io/net/net_tls_parts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -17,7 +17,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "io/clock.h"
-#include "io/net.h"
+#include "io/net/net.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 enum { DAY_S = 24 * 3600 };
@@ -395,5 +395,5 @@ int main(void)
 		cmocka_unit_test(a_common_name_counts_only_without_dns_names),
 	};
 
-	return cmocka_run_group_tests_name("io/net_tls", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("io/net/net_tls", tests, NULL, NULL);
 }

@@ -3,7 +3,7 @@
  * End offsets against librdkafka's mock cluster, which knows nothing of consumer groups; these against a small broker of the test's own
  * (groups_broker.h), with 5,000 of them and with none that may be seen.
  */
-#include "io/rdk.h"
+#include "io/kafka/rdk.h"
 
 #include <poll.h>
 #include <setjmp.h>
@@ -24,7 +24,7 @@
 #include "core/zookeeper/ids.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "io/kclient.h"
+#include "io/kafka/kclient.h"
 #include "tests/lib/groups_broker.h"
 
 enum { PATIENCE_MS = 20000, INQUIRY = 42 };

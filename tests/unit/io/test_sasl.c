@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Against the server side of Cyrus SASL, with a sasldb in a scratch folder. */
-#include "io/sasl.h"
+#include "io/net/sasl.h"
 
 #include <sasl/sasl.h>
 #include <setjmp.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Tokens that one has to wait for: the command reads them from a pipe that the test fills when it likes. */
-#include "io/sasl_first.h"
+#include "io/net/sasl_first.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -21,9 +21,9 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "io/clock.h"
-#include "io/kconn.h"
-#include "io/net.h"
-#include "io/sasl.h"
+#include "src/io/kafka/kconn.h"
+#include "io/net/net.h"
+#include "io/net/sasl.h"
 #include "tests/lib/peer.h"
 
 /* ApiVersions, SaslHandshake, SaslAuthenticate and DescribeLogDirs; the handshake taken. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What needs no keytool: tests/stores.sh has the rest. */
-#include "io/stores.h"
+#include "io/net/stores.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -15,7 +15,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/event.h"
-#include "io/trace.h"
+#include "io/files/trace.h"
 
 static const wall_ms STARTED = { 1767323045678 }; /* 2026-01-02T03:04:05.678Z */
 static const char HEADER[] = "{\"kafops_trace\":1,\"program\":\"kafops 0.1.0\",\"started_at\":\"2026-01-02T03:04:05.678Z\","

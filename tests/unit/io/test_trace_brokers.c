@@ -17,8 +17,8 @@
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "tests/lib/hex.h"
-#include "io/kanswer.h"
-#include "io/trace.h"
+#include "io/kafka/kanswer.h"
+#include "io/files/trace.h"
 #include "wire/buf.h"
 
 static const wall_ms STARTED = { 1767323045678 };

@@ -18,7 +18,7 @@
 #include "core/pattern/policy.h"
 #include "core/change/port_write.h"
 #include "core/change/record.h"
-#include "io/journal.h"
+#include "io/files/journal.h"
 #include "tests/lib/fixture.h"
 #include "ui/change.h"
 #include "view/table.h"
