@@ -81,38 +81,38 @@ libwire_a_SOURCES = \
 	include/wire/versions.h src/wire/versions.c
 
 libview_a_SOURCES = \
-	include/view/appraisal_text.h src/view/appraisal_text.c \
-	include/view/finding_text.h src/view/finding_text.c \
-	include/view/query.h src/view/query.c \
-	include/view/table.h src/view/table.c \
-	include/view/broker_facts.h src/view/broker_facts.c \
-	include/view/deletion_text.h src/view/deletion_text.c \
-	include/view/dir_row.h src/view/dir_row.c \
-	include/view/disk_text.h src/view/disk_text.c \
-	include/view/overview_facts.h src/view/overview_facts.c \
-	include/view/overview_lines.h src/view/overview_lines.c \
-	include/view/overview_verdict.h src/view/overview_verdict.c \
-	include/view/page.h src/view/page.c \
-	include/view/partition_text.h src/view/partition_text.c \
-	include/view/preview_text.h src/view/preview_text.c \
-	include/view/topic_facts.h src/view/topic_facts.c \
-	include/view/topic_row.h src/view/topic_row.c \
-	include/view/vm_broker.h src/view/vm_broker.c \
-	include/view/topic_head.h src/view/topic_head.c \
-	include/view/vm_confirm.h src/view/vm_confirm.c \
-	include/view/vm_deletion.h src/view/vm_deletion.c \
-	include/view/vm_deletions.h src/view/vm_deletions.c \
-	include/view/vm_dir.h src/view/vm_dir.c \
-	include/view/under_text.h src/view/under_text.c \
-	include/view/vm_dirs.h src/view/vm_dirs.c \
-	include/view/vm_brokers.h src/view/vm_brokers.c \
-	include/view/vm_journal.h src/view/vm_journal.c \
-	include/view/vm_record.h src/view/vm_record.c \
-	include/view/vm_overview.h src/view/vm_overview.c \
-	include/view/vm_topic.h src/view/vm_topic.c \
-	include/view/vm_throttles.h src/view/vm_throttles.c \
-	include/view/vm_topics.h src/view/vm_topics.c \
-	include/view/vm_truth.h src/view/vm_truth.c
+	include/view/changes/appraisal_text.h src/view/changes/appraisal_text.c \
+	include/view/changes/finding_text.h src/view/changes/finding_text.c \
+	include/view/list/query.h src/view/list/query.c \
+	include/view/list/table.h src/view/list/table.c \
+	include/view/text/broker_facts.h src/view/text/broker_facts.c \
+	include/view/deletions/deletion_text.h src/view/deletions/deletion_text.c \
+	include/view/brokers/dir_row.h src/view/brokers/dir_row.c \
+	include/view/text/disk_text.h src/view/text/disk_text.c \
+	include/view/overview/overview_facts.h src/view/overview/overview_facts.c \
+	src/view/overview/overview_lines.h src/view/overview/overview_lines.c \
+	src/view/overview/overview_verdict.h src/view/overview/overview_verdict.c \
+	include/view/list/page.h src/view/list/page.c \
+	include/view/topics/partition_text.h src/view/topics/partition_text.c \
+	include/view/topics/preview_text.h src/view/topics/preview_text.c \
+	include/view/text/topic_facts.h src/view/text/topic_facts.c \
+	src/view/topics/topic_row.h src/view/topics/topic_row.c \
+	include/view/brokers/vm_broker.h src/view/brokers/vm_broker.c \
+	src/view/topics/topic_head.h src/view/topics/topic_head.c \
+	include/view/changes/vm_confirm.h src/view/changes/vm_confirm.c \
+	include/view/deletions/vm_deletion.h src/view/deletions/vm_deletion.c \
+	include/view/deletions/vm_deletions.h src/view/deletions/vm_deletions.c \
+	include/view/brokers/vm_dir.h src/view/brokers/vm_dir.c \
+	include/view/text/under_text.h src/view/text/under_text.c \
+	include/view/brokers/vm_dirs.h src/view/brokers/vm_dirs.c \
+	include/view/brokers/vm_brokers.h src/view/brokers/vm_brokers.c \
+	include/view/changes/vm_journal.h src/view/changes/vm_journal.c \
+	include/view/changes/vm_record.h src/view/changes/vm_record.c \
+	include/view/overview/vm_overview.h src/view/overview/vm_overview.c \
+	include/view/topics/vm_topic.h src/view/topics/vm_topic.c \
+	include/view/moves/vm_throttles.h src/view/moves/vm_throttles.c \
+	include/view/topics/vm_topics.h src/view/topics/vm_topics.c \
+	include/view/overview/vm_truth.h src/view/overview/vm_truth.c
 
 libio_a_SOURCES = \
 	include/io/net/resolve.h src/io/net/resolve.c \

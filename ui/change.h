@@ -14,7 +14,7 @@
 #include "base/err.h"
 #include "core/cluster/appraisal.h"
 #include "core/change/command.h"
-#include "view/vm_confirm.h"
+#include "view/changes/vm_confirm.h"
 
 struct appraise;
 struct arena;

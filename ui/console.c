@@ -25,7 +25,7 @@
 #include "ui/scr_topics.h"
 #include "ui/status.h"
 #include "ui/term.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 

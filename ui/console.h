@@ -18,7 +18,7 @@
 #include "ui/prompt.h"
 #include "ui/screen.h"
 #include "ui/tablewin.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 struct arena;
 struct options;

@@ -23,8 +23,8 @@
 #include "ui/scr_deletions.h"
 #include "ui/scr_truth.h"
 #include "ui/term.h"
-#include "view/table.h"
-#include "view/vm_deletions.h"
+#include "view/list/table.h"
+#include "view/deletions/vm_deletions.h"
 
 #define SINCE_THE_CHECK "Changed since you pressed D: "
 

@@ -12,7 +12,7 @@
 #include "core/cluster/cluster.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 static const struct policy *console_policy(const struct console *co)
 {

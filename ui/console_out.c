@@ -10,7 +10,7 @@
 #include "core/cluster/cluster.h"
 #include "ui/export.h"
 #include "ui/term.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { CONSOLE_ABOUT_MAX = 1024 };
 

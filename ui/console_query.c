@@ -8,7 +8,7 @@
 #include "app/session.h"
 #include "base/err.h"
 #include "base/str.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 void console_filter(struct console *co, const char *text)
 {

@@ -4,7 +4,7 @@
 
 #include "app/session.h"
 #include "ui/scr_topic.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { CONSOLE_WANT_MAX = 512 };
 

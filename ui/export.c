@@ -10,7 +10,7 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { EXPORT_WIDTH = 1000, EXPORT_PATH_MAX = 1024 };
 

@@ -12,8 +12,8 @@
 #include "ui/layout.h"
 #include "ui/status.h"
 #include "ui/term.h"
-#include "view/preview_text.h"
-#include "view/table.h"
+#include "view/topics/preview_text.h"
+#include "view/list/table.h"
 
 /* "9lkx3A", "STALE 9999 s", "reading 43 %": what comes after doesn't jump. */
 enum { FRAME_CLUSTER_COLUMNS = 6, FRAME_CONN_COLUMNS = 12 };

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { FROZEN_MAGIC = 0x46525a4e };
 

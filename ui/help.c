@@ -16,7 +16,7 @@
 #include "ui/scr_dirs.h"
 #include "ui/scr_journal.h"
 #include "ui/scr_throttles.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { HELP_MAGIC = 0x48454c50, HELP_LINES_MAX = 300 };
 

@@ -5,9 +5,9 @@
 #include "base/str.h"
 #include "core/deletion/deletion.h"
 #include "ui/keymap.h"
-#include "view/deletion_text.h"
-#include "view/page.h"
-#include "view/vm_deletions.h"
+#include "view/deletions/deletion_text.h"
+#include "view/list/page.h"
+#include "view/deletions/vm_deletions.h"
 
 enum { SCR_ACTS_LABEL_COLUMNS = 6 };
 

@@ -8,7 +8,7 @@
 #include "core/zookeeper/ids.h"
 #include "ui/keymap.h"
 #include "ui/scr_topic.h"
-#include "view/vm_broker.h"
+#include "view/brokers/vm_broker.h"
 
 static void *scr_broker_open(const struct cluster *cl, const char *arg)
 {

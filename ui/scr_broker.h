@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What one broker holds, over view/vm_broker. `arg` is its id. Thread: UI thread. */
+/* What one broker holds, over view/brokers/vm_broker. `arg` is its id. Thread: UI thread. */
 #ifndef UI_SCR_BROKER_H
 #define UI_SCR_BROKER_H
 

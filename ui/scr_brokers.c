@@ -3,7 +3,7 @@
 
 #include "ui/keymap.h"
 #include "ui/scr_broker.h"
-#include "view/vm_brokers.h"
+#include "view/brokers/vm_brokers.h"
 
 static void *scr_brokers_open(const struct cluster *cl, const char *arg)
 {

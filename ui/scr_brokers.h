@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The screen of the brokers, over view/vm_brokers. Thread: UI thread. */
+/* The screen of the brokers, over view/brokers/vm_brokers. Thread: UI thread. */
 #ifndef UI_SCR_BROKERS_H
 #define UI_SCR_BROKERS_H
 

@@ -8,8 +8,8 @@
 #include "core/cluster/event.h"
 #include "ui/keymap.h"
 #include "ui/scr_broker.h"
-#include "view/vm_deletion.h"
-#include "view/vm_deletions.h"
+#include "view/deletions/vm_deletion.h"
+#include "view/deletions/vm_deletions.h"
 
 static void *scr_deletion_open(const struct cluster *cl, const char *arg)
 {

@@ -5,7 +5,7 @@
 #include "core/cluster/event.h"
 #include "ui/keymap.h"
 #include "ui/scr_deletion.h"
-#include "view/vm_deletions.h"
+#include "view/deletions/vm_deletions.h"
 
 static void *scr_deletions_open(const struct cluster *cl, const char *arg)
 {

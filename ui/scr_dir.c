@@ -8,7 +8,7 @@
 #include "core/zookeeper/ids.h"
 #include "ui/keymap.h"
 #include "ui/scr_topic.h"
-#include "view/vm_dir.h"
+#include "view/brokers/vm_dir.h"
 
 /* "3:/data/d2" */
 static void *scr_dir_open(const struct cluster *cl, const char *arg)

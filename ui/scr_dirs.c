@@ -4,8 +4,8 @@
 #include "core/cluster/event.h"
 #include "ui/keymap.h"
 #include "ui/scr_dir.h"
-#include "view/dir_row.h"
-#include "view/vm_dirs.h"
+#include "view/brokers/dir_row.h"
+#include "view/brokers/vm_dirs.h"
 
 static void *scr_dirs_open(const struct cluster *cl, const char *arg)
 {

@@ -9,8 +9,8 @@
 #include "ui/change.h"
 #include "ui/keymap.h"
 #include "ui/scr_topic.h"
-#include "view/vm_journal.h"
-#include "view/vm_record.h"
+#include "view/changes/vm_journal.h"
+#include "view/changes/vm_record.h"
 
 enum { SCR_JOURNAL_MAGIC = 0x53434a4e, SCR_JOURNAL_LOOKS_MS = 1000 };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The journal over view/vm_journal, and one command of it over view/vm_record (`arg` is its id). Thread: UI thread. */
+/* The journal over view/changes/vm_journal, and one command of it over view/changes/vm_record (`arg` is its id). Thread: UI thread. */
 #ifndef UI_SCR_JOURNAL_H
 #define UI_SCR_JOURNAL_H
 

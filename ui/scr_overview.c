@@ -15,8 +15,8 @@
 #include "ui/scr_throttles.h"
 #include "ui/scr_topics.h"
 #include "ui/scr_truth.h"
-#include "view/overview_facts.h"
-#include "view/vm_overview.h"
+#include "view/overview/overview_facts.h"
+#include "view/overview/vm_overview.h"
 
 enum { SCR_OVERVIEW_MAGIC = 0x534f5657 };
 

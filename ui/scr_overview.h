@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The overview, over view/vm_overview. Thread: UI thread. */
+/* The overview, over view/overview/vm_overview. Thread: UI thread. */
 #ifndef UI_SCR_OVERVIEW_H
 #define UI_SCR_OVERVIEW_H
 

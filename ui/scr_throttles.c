@@ -8,7 +8,7 @@
 #include "ui/keymap.h"
 #include "ui/scr_broker.h"
 #include "ui/scr_topic.h"
-#include "view/vm_throttles.h"
+#include "view/moves/vm_throttles.h"
 
 static void *scr_throttles_open(const struct cluster *cl, const char *arg)
 {

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "ui/keymap.h"
-#include "view/vm_topic.h"
+#include "view/topics/vm_topic.h"
 
 enum { SCR_TOPIC_MAGIC = 0x53544f50 };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One topic opened, over view/vm_topic; `arg` is its name. Thread: UI thread. */
+/* One topic opened, over view/topics/vm_topic; `arg` is its name. Thread: UI thread. */
 #ifndef UI_SCR_TOPIC_H
 #define UI_SCR_TOPIC_H
 

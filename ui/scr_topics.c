@@ -4,7 +4,7 @@
 #include "core/cluster/event.h"
 #include "ui/keymap.h"
 #include "ui/scr_topic.h"
-#include "view/vm_topics.h"
+#include "view/topics/vm_topics.h"
 
 static void *scr_topics_open(const struct cluster *cl, const char *arg)
 {

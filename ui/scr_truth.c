@@ -9,7 +9,7 @@
 #include "ui/keymap.h"
 #include "ui/scr_broker.h"
 #include "ui/scr_topic.h"
-#include "view/vm_truth.h"
+#include "view/overview/vm_truth.h"
 
 enum { SCR_TRUTH_MAGIC = 0x53545254 };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One problem opened from the overview, over view/vm_truth; `arg` is its key (core/problems/truths). Thread: UI thread. */
+/* One problem opened from the overview, over view/overview/vm_truth; `arg` is its key (core/problems/truths). Thread: UI thread. */
 #ifndef UI_SCR_TRUTH_H
 #define UI_SCR_TRUTH_H
 

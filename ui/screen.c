@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "core/model/model.h"
 #include "ui/frozen.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { SCREEN_MAGIC = 0x5343524e };
 

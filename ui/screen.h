@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A screen is a handful of functions over a view/table; a stack of them is what is open.
+ * A screen is a handful of functions over a view/list/table; a stack of them is what is open.
  *
  * The first screen of the stack is the overview, or the view asked for by --view; another view stands above it, an opened thing above that. Going back
  * comes to the row one came from, for the screens below keep cursor, scroll and filter. Nobody looks into a screen that another one covers.
@@ -15,7 +15,7 @@
 
 #include "base/units.h"
 #include "ui/tablewin.h"
-#include "view/query.h"
+#include "view/list/query.h"
 
 struct cell;
 struct change;

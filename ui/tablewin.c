@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "ui/canvas.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { TABLEWIN_MARK = 2 };
 

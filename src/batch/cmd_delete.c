@@ -26,7 +26,7 @@
 #include "core/cluster/outcome.h"
 #include "core/pattern/policy.h"
 #include "core/change/record.h"
-#include "view/appraisal_text.h"
+#include "view/changes/appraisal_text.h"
 
 enum { LOOK_EVERY_MS = 1000, STOPPING_MS = 5000, TOPICS_WANTED_MAX = 200, NO_LIMIT = -1, APPRAISED_WITHIN_MS = 13000 };
 

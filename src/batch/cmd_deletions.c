@@ -7,7 +7,7 @@
 #include "batch/deletion_item.h"
 #include "batch/job.h"
 #include "batch/watch.h"
-#include "view/deletion_text.h"
+#include "view/deletions/deletion_text.h"
 
 static const char *const fields[] = {
 	"topic", "czxid", "state", "marked_at", "attempts", "replicas_total", "replicas_by_phase", "bytes_left", "bytes_left_as_of", "blockers",

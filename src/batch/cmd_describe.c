@@ -5,8 +5,8 @@
 #include "batch/word.h"
 #include "core/cluster/disks.h"
 #include "core/cluster/health.h"
-#include "view/partition_text.h"
-#include "view/topic_facts.h"
+#include "view/topics/partition_text.h"
+#include "view/text/topic_facts.h"
 
 static const char *const fields[] = {
 	"topic", "partition", "leader", "leader_epoch", "replicas", "isr", "adding_replicas", "removing_replicas",

@@ -3,7 +3,7 @@
 #include "batch/job.h"
 #include "batch/word.h"
 #include "core/cluster/health.h"
-#include "view/topic_facts.h"
+#include "view/text/topic_facts.h"
 
 static const char *const fields[] = {
 	"topic", "partitions", "replication_factor", "mixed_replication", "under_replicated", "offline",

@@ -8,7 +8,7 @@
 #include "base/units.h"
 #include "batch/job.h"
 #include "core/change/command.h"
-#include "view/finding_text.h"
+#include "view/changes/finding_text.h"
 
 void delete_say_dry_run(struct batch_job *job, const struct command *cm)
 {

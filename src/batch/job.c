@@ -12,7 +12,7 @@
 #include "core/cluster/health.h"
 #include "core/pattern/pattern.h"
 #include "core/select/preview.h"
-#include "view/topic_facts.h"
+#include "view/text/topic_facts.h"
 
 /* ---- what was asked for --------------------------------------------------------- */
 

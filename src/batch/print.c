@@ -13,7 +13,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 /* ---- JSON ------------------------------------------------------------------------ */
 

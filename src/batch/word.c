@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "core/cluster/disks.h"
 #include "core/cluster/health.h"
-#include "view/topic_facts.h"
+#include "view/text/topic_facts.h"
 
 bool batch_brokers_were_asked(const struct batch_job *job)
 {

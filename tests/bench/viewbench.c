@@ -16,12 +16,12 @@
 #include "core/cluster/disks.h"
 #include "core/model/model.h"
 #include "core/problems/truths.h"
-#include "view/vm_broker.h"
-#include "view/vm_dir.h"
-#include "view/vm_dirs.h"
-#include "view/vm_overview.h"
-#include "view/topic_row.h"
-#include "view/vm_topics.h"
+#include "view/brokers/vm_broker.h"
+#include "view/brokers/vm_dir.h"
+#include "view/brokers/vm_dirs.h"
+#include "view/overview/vm_overview.h"
+#include "src/view/topics/topic_row.h"
+#include "view/topics/vm_topics.h"
 
 enum { ROUNDS = 20, CHANGED = 20, SCREEN = 50, DIR_BROKERS = 300, DIRS = 12, DIR_REPLICAS = 20000 };
 

@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "core/model/model.h"
-#include "view/query.h"
+#include "view/list/query.h"
 
 #define FIXTURE_START INT64_C(1700000000000) /* 2023-11-14T22:13:20Z */
 

@@ -12,10 +12,10 @@
 #include "src/io/kafka/kpolls.h"
 #include "src/io/zookeeper/zk_watch.h"
 #include "tests/sim/sim.h"
-#include "view/vm_brokers.h"
-#include "view/vm_deletion.h"
-#include "view/vm_deletions.h"
-#include "view/vm_topics.h"
+#include "view/brokers/vm_brokers.h"
+#include "view/deletions/vm_deletion.h"
+#include "view/deletions/vm_deletions.h"
+#include "view/topics/vm_topics.h"
 
 enum { SIM_RECORDS = 256, SIM_ANSWERS = 128, SIM_KEPT = 32, SIM_ASK_NAMES = 6 };
 

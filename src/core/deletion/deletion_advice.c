@@ -7,7 +7,7 @@
  * - a restart while the controller can't be reached: it may hang, and then the partitions that the broker leads stay without a leader
  * - an empty broker or an empty log dir while partitions are offline: it may take the place of their only copy, and the
  *   controller lets it lead, as it is in the ISR
- * Whether a restart takes other partitions offline is said by who shows the advice (view/deletion_text): that changes with every ISR.
+ * Whether a restart takes other partitions offline is said by who shows the advice (view/deletions/deletion_text): that changes with every ISR.
  */
 #include <string.h>
 

@@ -21,7 +21,7 @@
 #include "io/files/journal.h"
 #include "tests/lib/fixture.h"
 #include "ui/change.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 enum { OUTCOME_COLUMN = 3 };
 

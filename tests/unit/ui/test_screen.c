@@ -9,7 +9,7 @@
 
 #include "core/model/model.h"
 #include "ui/screen.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 struct counting {
 	int n_updates, n_whole; /* n_whole: of these without a list of changes */

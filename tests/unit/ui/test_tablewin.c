@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "ui/frozen.h"
 #include "ui/tablewin.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 static char letters[64][2];
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "view/appraisal_text.h"
+#include "view/changes/appraisal_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 #include "core/cluster/disks.h"
-#include "view/disk_text.h"
+#include "view/text/disk_text.h"
 
 /* The labels of the paths, which are given in order, each with a blank behind it. */
 static void assert_labels(const char *const *paths, const char *expected)
@@ -81,5 +81,5 @@ int main(void)
 		cmocka_unit_test(a_copy_is_at_most_99_percent_done_until_it_has_caught_up),
 	};
 
-	return cmocka_run_group_tests_name("view/disk_text", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/text/disk_text", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "view/finding_text.h"
+#include "view/changes/finding_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -148,5 +148,5 @@ int main(void)
 		cmocka_unit_test(what_is_of_the_command_as_a_whole_has_no_name),
 	};
 
-	return cmocka_run_group_tests_name("view/finding_text", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/changes/finding_text", tests, NULL, NULL);
 }

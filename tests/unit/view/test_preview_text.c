@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "view/preview_text.h"
+#include "view/topics/preview_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -242,5 +242,5 @@ int main(void)
 		cmocka_unit_test(a_look_that_was_cut_off_says_how_far_it_came),
 	};
 
-	return cmocka_run_group_tests_name("view/preview_text", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/topics/preview_text", tests, NULL, NULL);
 }

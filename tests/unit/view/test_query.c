@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "tests/lib/fixture.h"
-#include "view/query.h"
+#include "view/list/query.h"
 
 static const char tree[] =
 	"/brokers/ids/1\t{\"endpoints\":[\"PLAINTEXT://b1.example:9092\"],\"jmx_port\":-1,\"port\":9092,\"host\":\"b1.example\",\"version\":4,\"timestamp\":\"1\"}\n"
@@ -298,5 +298,5 @@ int main(void)
 		cmocka_unit_test(a_view_of_other_things_has_words_of_its_own),
 	};
 
-	return cmocka_run_group_tests_name("view/query", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/list/query", tests, NULL, NULL);
 }

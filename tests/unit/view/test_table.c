@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 static const char *const hostile[][3] = {
 	{ "plain", "1", "a" },
@@ -250,5 +250,5 @@ int main(void)
 		cmocka_unit_test(zero_of_a_count_is_dim),
 	};
 
-	return cmocka_run_group_tests_name("view/table", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/list/table", tests, NULL, NULL);
 }

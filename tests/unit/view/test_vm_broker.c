@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fixture.h"
-#include "view/vm_broker.h"
+#include "view/brokers/vm_broker.h"
 
 enum { COL_SIZE = 5 };
 
@@ -313,5 +313,5 @@ int main(void)
 		cmocka_unit_test(replicas_have_the_sizes_that_the_broker_tells),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_broker", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/brokers/vm_broker", tests, NULL, NULL);
 }

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/fixture.h"
-#include "view/vm_brokers.h"
+#include "view/brokers/vm_brokers.h"
 
 enum { COL_SIZE = 8, COL_DIRS = 9 };
 
@@ -333,5 +333,5 @@ int main(void)
 		cmocka_unit_test(brokers_have_the_sizes_and_dirs_that_they_tell),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_brokers", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/brokers/vm_brokers", tests, NULL, NULL);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "view/vm_confirm.h"
+#include "view/changes/vm_confirm.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -16,7 +16,7 @@
 #include "core/cluster/cluster.h"
 #include "core/change/command.h"
 #include "core/pattern/policy.h"
-#include "view/table.h"
+#include "view/list/table.h"
 
 struct bench {
 	struct cluster cl;
@@ -184,5 +184,5 @@ int main(void)
 		cmocka_unit_test(a_page_is_made_again_only_when_something_on_it_differs),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_confirm", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/changes/vm_confirm", tests, NULL, NULL);
 }

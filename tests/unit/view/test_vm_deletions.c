@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* view/vm_deletions: its title, where more topics are queued than are followed. view/deletion_text: what a restart does to others. How rows look: tests/tui. */
-#include "view/vm_deletions.h"
+/* view/deletions/vm_deletions: its title, where more topics are queued than are followed. view/deletions/deletion_text: what a restart does to others. How rows look: tests/tui. */
+#include "view/deletions/vm_deletions.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -13,8 +13,8 @@
 #include "core/deletion/deletion.h"
 #include "core/cluster/witness.h"
 #include "tests/lib/fixture.h"
-#include "view/deletion_text.h"
-#include "view/table.h"
+#include "view/deletions/deletion_text.h"
+#include "view/list/table.h"
 
 /* Of n queued topics. Static storage. */
 static const char *title_of(size_t n)
@@ -160,5 +160,5 @@ int main(void)
 		cmocka_unit_test(a_broker_that_is_back_under_a_new_id_is_not_simply_started),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_deletions", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/deletions/vm_deletions", tests, NULL, NULL);
 }

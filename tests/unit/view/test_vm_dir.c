@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fixture.h"
-#include "view/vm_dir.h"
+#include "view/brokers/vm_dir.h"
 
 static void update(struct vm_dir *vm, struct fixture *fx, const struct query *qu)
 {
@@ -262,5 +262,5 @@ int main(void)
 		cmocka_unit_test(rows_sort_by_any_column_and_are_found_again),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_dir", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/brokers/vm_dir", tests, NULL, NULL);
 }

@@ -10,7 +10,7 @@
 #include "base/utf8.h"
 #include "core/cluster/disks.h"
 #include "tests/lib/fixture.h"
-#include "view/vm_dirs.h"
+#include "view/brokers/vm_dirs.h"
 
 enum { COL_STATE = 2, COL_SIZE = 4, COL_FREE = 5, COL_WHY = 12 };
 
@@ -377,5 +377,5 @@ int main(void)
 		cmocka_unit_test(the_column_as_of_keeps_the_name_told),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_dirs", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/brokers/vm_dirs", tests, NULL, NULL);
 }

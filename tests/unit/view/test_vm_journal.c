@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "view/vm_journal.h"
+#include "view/changes/vm_journal.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,7 +12,7 @@
 #include "base/str.h"
 #include "core/cluster/outcome.h"
 #include "tests/lib/fixture.h"
-#include "view/vm_record.h"
+#include "view/changes/vm_record.h"
 
 enum { RECORDS_MAX = 16 };
 

@@ -12,8 +12,8 @@
 #include "core/reassign/throttle.h"
 #include "core/problems/truths.h"
 #include "tests/lib/fixture.h"
-#include "view/vm_overview.h"
-#include "view/vm_truth.h"
+#include "view/overview/vm_overview.h"
+#include "view/overview/vm_truth.h"
 
 struct over {
 	struct fixture *fx;
@@ -888,5 +888,5 @@ int main(void)
 		cmocka_unit_test(the_filter_looks_for_text_in_the_lines),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_overview", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/overview/vm_overview", tests, NULL, NULL);
 }

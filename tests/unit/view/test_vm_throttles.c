@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fixture.h"
-#include "view/vm_throttles.h"
+#include "view/moves/vm_throttles.h"
 
 #define BROKER(id) "/brokers/ids/" id "\t{\"host\":\"b" id "\",\"port\":9092,\"jmx_port\":-1,\"timestamp\":\"1\",\"version\":1}\n"
 
@@ -162,5 +162,5 @@ int main(void)
 		cmocka_unit_test(rows_sort_by_any_column),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_throttles", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/moves/vm_throttles", tests, NULL, NULL);
 }

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/fixture.h"
-#include "view/vm_topic.h"
+#include "view/topics/vm_topic.h"
 
 static void update(struct vm_topic *vm, struct fixture *fx, const struct query *qu)
 {
@@ -586,5 +586,5 @@ int main(void)
 		cmocka_unit_test(without_an_override_min_isr_is_the_brokers_own),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_topic", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/topics/vm_topic", tests, NULL, NULL);
 }

@@ -9,8 +9,8 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/fixture.h"
-#include "view/topic_row.h"
-#include "view/vm_topics.h"
+#include "src/view/topics/topic_row.h"
+#include "view/topics/vm_topics.h"
 
 static void update(struct vm_topics *vm, struct fixture *fx, const struct query *qu)
 {
@@ -632,5 +632,5 @@ int main(void)
 		cmocka_unit_test(what_only_the_brokers_say_is_dim),
 	};
 
-	return cmocka_run_group_tests_name("view/vm_topics", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("view/topics/vm_topics", tests, NULL, NULL);
 }

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "view/changes/finding_text.h"
+
+#include <string.h>
+
+#include "base/map.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "base/units.h"
+#include "base/utf8.h"
+#include "core/change/command.h"
+
+/* What two findings have in common that stand together. */
+static void put_key(const struct finding *fi, struct strbuf *key)
+{
+	strbuf_clear(key);
+	strbuf_printf(key, "%d %s: %s", (int)fi->severity, fi->kind, fi->cause != NULL ? fi->cause : fi->text);
+}
+
+static void add(struct finding_group *fg, const struct finding *fi)
+{
+	if (fg->n == 0)
+		fg->first = fi;
+	fg->n++;
+	fg->n_replicas += fi->n_replicas;
+	if (fi->topic != NULL && fg->n_names < FINDING_NAMES)
+		fg->names[fg->n_names++] = fi->topic;
+}
+
+struct finding_group *finding_groups(const struct finding *v, size_t n, size_t *n_groups)
+{
+	struct finding_group *groups = n > 0 ? mem_array(n, sizeof(*groups)) : NULL;
+	struct map *by_key = map_new();
+	struct strbuf key;
+
+	*n_groups = 0;
+	strbuf_init(&key);
+	for (size_t i = 0; i < n; i++) {
+		struct finding_group *fg = NULL;
+
+		if (v[i].topic != NULL) {
+			put_key(&v[i], &key);
+			fg = map_find(by_key, key.s);
+		}
+		if (fg == NULL) {
+			fg = &groups[(*n_groups)++];
+			if (v[i].topic != NULL)
+				map_set(by_key, key.s, fg);
+		}
+		add(fg, &v[i]);
+	}
+	strbuf_fini(&key);
+	map_free(&by_key, NULL);
+	return groups;
+}
+
+/* ---- words ------------------------------------------------------------------------------------ */
+
+enum { NAME_COLUMNS = 60 };
+
+/* One name is shown whole; of several, each is short enough to see the others. */
+static void put_names(const struct finding_group *fg, struct strbuf *out)
+{
+	char more[UNITS_TEXT_MAX];
+
+	for (size_t i = 0; i < fg->n_names; i++) {
+		const char *name = fg->names[i], *before = i > 0 ? fg->names[i - 1] : NULL, *after = i + 1 < fg->n_names ? fg->names[i + 1] : NULL;
+
+		strbuf_put(out, i == 0 ? "" : fg->n == fg->n_names && i + 1 == fg->n ? " and " : ", ");
+		if (fg->n == 1)
+			strbuf_put(out, name);
+		else
+			(void)utf8_shorten(out, name, NAME_COLUMNS, utf8_difference(name, before, after), false);
+	}
+	if (fg->n > fg->n_names)
+		strbuf_printf(out, " and %s more", units_count(more, (int64_t)(fg->n - fg->n_names)));
+}
+
+void finding_group_text(const struct finding_group *fg, size_t n_topics, struct strbuf *out)
+{
+	const struct finding *fi = fg->first;
+	bool is_named = fg->n_names > 0 && fg->n != n_topics;
+	char replicas[UNITS_TEXT_MAX];
+
+	if (fg->n > 1 && fi->cause != NULL) {
+		strbuf_printf(out, "%s The deletion will wait for the %s replicas there", fi->cause, units_count(replicas, (int64_t)fg->n_replicas));
+		if (is_named) {
+			strbuf_put(out, " (");
+			put_names(fg, out);
+			strbuf_putc(out, ')');
+		}
+		strbuf_putc(out, '.');
+		return;
+	}
+	if (is_named) {
+		put_names(fg, out);
+		strbuf_put(out, ": ");
+	}
+	strbuf_put(out, fg->n > 1 && fi->text_of_many != NULL ? fi->text_of_many : fi->text);
+}

@@ -1,0 +1,388 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * One table holds the words of the filter language: what each means for a
+ * topic, and which verdict it names for a partition.
+ */
+#include "view/list/query.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "base/err.h"
+#include "base/str.h"
+#include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
+#include "core/zookeeper/ids.h"
+#include "view/text/topic_facts.h"
+
+enum { QUERY_IS_TEXT = 0, QUERY_REPLICA_MAX = 280 };
+
+/* What a replica is in its partition. */
+enum query_role { ROLE_NONE, ROLE_LEADER, ROLE_FOLLOWER, ROLE_ADDING, ROLE_REMOVING };
+
+struct query_kind {
+	const char *word;
+	const char *kafka;   /* Kafka's own word for it, NULL when there is none */
+	const char *help;
+	unsigned flag;       /* PT_*, 0: decided by `topic` or `role` */
+	enum verdict (*topic)(const struct topic *tp);
+	enum query_role role;
+};
+
+static enum verdict query_verdict(bool holds)
+{
+	return holds ? VERDICT_YES : VERDICT_NO;
+}
+
+static enum verdict query_is_deleting(const struct topic *tp)
+{
+	return query_verdict(tp->deleting);
+}
+
+static enum verdict query_is_internal(const struct topic *tp)
+{
+	return query_verdict(tp->internal);
+}
+
+static bool query_knows_config(const struct topic *tp)
+{
+	return fact_is_known(&tp->config_fact);
+}
+
+static enum verdict query_has_overrides(const struct topic *tp)
+{
+	return query_knows_config(tp) ? query_verdict(tp->config.n > 0) : VERDICT_UNDECIDED;
+}
+
+static enum verdict query_is_unreadable(const struct topic *tp)
+{
+	if (tp->node.know == KNOW_UNREADABLE || tp->config_fact.know == KNOW_UNREADABLE || topic_count(&tp->counts, PT_UNREADABLE) > 0)
+		return VERDICT_YES;
+	return topic_is_whole(tp) && query_knows_config(tp) ? VERDICT_NO : VERDICT_UNDECIDED;
+}
+
+static enum verdict query_is_ok(const struct topic *tp)
+{
+	enum topic_state st = health_topic(tp);
+
+	return st == TOPIC_UNKNOWN ? VERDICT_UNDECIDED : query_verdict(st == TOPIC_OK);
+}
+
+/* A word's place is its query_word.what; place 0 stands for text. */
+static const struct query_kind query_kinds[] = {
+	{ .word = NULL },
+	{ "offline", "unavailable-partitions", "has a partition without a live leader", .flag = PT_OFFLINE },
+	{ "under-min", "under-min-isr-partitions", "has a partition below min.insync.replicas", .flag = PT_UNDER_MIN },
+	{ "at-min", "at-min-isr-partitions", "has a partition at min.insync.replicas", .flag = PT_AT_MIN },
+	{ "under", "under-replicated-partitions", "has a partition with a replica out of sync", .flag = PT_UNDER },
+	{ "deleting", NULL, "is queued for deletion", .topic = query_is_deleting },
+	{ "moving", NULL, "has a partition that is being reassigned", .flag = PT_MOVING },
+	{ "internal", NULL, "is an internal topic of Kafka", .topic = query_is_internal },
+	{ "overrides", "topics-with-overrides", "has config overrides", .topic = query_has_overrides },
+	{ "unreadable", NULL, "has data in ZooKeeper that can't be read", .flag = PT_UNREADABLE, .topic = query_is_unreadable },
+	{ "not-preferred", NULL, "has a partition not led by its preferred leader", .flag = PT_NOT_PREFERRED },
+	{ "leader", NULL, "has a leader; on a broker or log dir: leads there", .role = ROLE_LEADER },
+	{ "follower", NULL, "has a follower; on a broker or log dir: follows there", .role = ROLE_FOLLOWER },
+	{ "adding", NULL, "has a replica that is being added", .role = ROLE_ADDING },
+	{ "removing", NULL, "has a replica that is being removed", .role = ROLE_REMOVING },
+	{ "ok", NULL, "has no problem", .topic = query_is_ok },
+};
+
+enum { QUERY_KINDS = sizeof(query_kinds) / sizeof(query_kinds[0]) };
+
+/* The partition's own "ok": its state is known and no verdict is against it. */
+static const unsigned query_problems = PT_UNREADABLE | PT_OFFLINE | PT_UNDER | PT_UNDER_MIN | PT_MOVING;
+
+void query_init(struct query *qu)
+{
+	memset(qu, 0, sizeof(*qu));
+	qu->sort_col = -1;
+}
+
+/* ---- parsing ------------------------------------------------------------- */
+
+static bool query_is_blank(char c)
+{
+	return c == ' ' || c == '\t';
+}
+
+static uint8_t query_lookup(const char *text)
+{
+	for (uint8_t i = 1; i < QUERY_KINDS; i++) {
+		const struct query_kind *qk = &query_kinds[i];
+
+		if (strcasecmp(qk->word, text) == 0 || (qk->kafka && strcasecmp(qk->kafka, text) == 0))
+			return i;
+	}
+	return QUERY_IS_TEXT;
+}
+
+/* Takes one word at *s, which is no blank. An opening quote without its end takes all that is left. */
+static void query_take_word(const char **s, struct query_word *qw)
+{
+	const char *at = *s, *end;
+	bool quoted;
+
+	qw->negated = *at == '!';
+	at += qw->negated;
+	quoted = *at == '"';
+	at += quoted;
+	for (end = at; *end && (quoted ? *end != '"' : !query_is_blank(*end));)
+		end++;
+	*s = end + (quoted && *end);
+	qw->quoted = quoted;
+	/* Fits: the whole text does. */
+	if (!str_copyn(qw->text, sizeof(qw->text), at, (size_t)(end - at)))
+		qw->text[0] = '\0';
+	qw->what = quoted ? QUERY_IS_TEXT : query_lookup(qw->text);
+}
+
+bool query_set_text(struct query *qu, const char *text, struct err *err)
+{
+	struct query fresh;
+
+	query_init(&fresh);
+	if (!str_copy(fresh.text, sizeof(fresh.text), text))
+		return err_set(err, ERR_LIMIT, "the filter is longer than %d bytes", QUERY_TEXT_MAX - 1);
+	for (const char *s = text;;) {
+		struct query_word qw;
+
+		while (query_is_blank(*s))
+			s++;
+		if (!*s)
+			break;
+		query_take_word(&s, &qw);
+		if (!qw.text[0])
+			continue; /* a lone "!" or quote: about to become something */
+		if (fresh.n_words == QUERY_WORDS_MAX)
+			return err_set(err, ERR_LIMIT, "the filter has more than %d words", QUERY_WORDS_MAX);
+		fresh.words[fresh.n_words++] = qw;
+	}
+	fresh.sort_col = qu->sort_col;
+	fresh.sort_desc = qu->sort_desc;
+	*qu = fresh;
+	return true;
+}
+
+void query_sort_by(struct query *qu, int col, bool desc)
+{
+	qu->sort_col = col;
+	qu->sort_desc = desc;
+}
+
+/* ---- deciding ------------------------------------------------------------ */
+
+/* Of the partition, or of its replica on a broker. */
+static enum verdict query_has_role(const struct partition *pt, enum query_role role, int32_t broker)
+{
+	bool any = broker == BROKER_NONE;
+	bool is_leader = any ? pt->leader >= 0 : pt->leader == broker;
+
+	switch (role) {
+	case ROLE_ADDING: return query_verdict(any ? pt->n_adding > 0 : ids_has(partition_adding(pt), pt->n_adding, broker));
+	case ROLE_REMOVING: return query_verdict(any ? pt->n_removing > 0 : ids_has(partition_removing(pt), pt->n_removing, broker));
+	default: break;
+	}
+	if (!(pt->flags & PT_KNOWN))
+		return VERDICT_UNDECIDED;
+	if (role == ROLE_LEADER)
+		return query_verdict(is_leader);
+	return query_verdict(any ? pt->n_replicas > is_leader : !is_leader && ids_has(pt->ids, pt->n_replicas, broker));
+}
+
+static enum verdict query_topic_has_role(const struct topic *tp, enum query_role role)
+{
+	/* Who is added or removed is in the assignment, who leads is in the states. */
+	bool is_known = role == ROLE_ADDING || role == ROLE_REMOVING ? topic_is_read(tp) : topic_is_whole(tp);
+	enum verdict ve = is_known ? VERDICT_NO : VERDICT_UNDECIDED;
+
+	for (size_t i = 0; i < tp->n_parts; i++) {
+		enum verdict one = query_has_role(&tp->parts[i], role, BROKER_NONE);
+
+		if (one == VERDICT_YES)
+			return VERDICT_YES;
+		ve = one == VERDICT_UNDECIDED ? one : ve;
+	}
+	return ve;
+}
+
+static enum verdict query_word_topic(const struct query_word *qw, const struct topic *tp)
+{
+	const struct query_kind *qk = &query_kinds[qw->what];
+
+	if (qw->what == QUERY_IS_TEXT)
+		return query_verdict(str_casefind(tp->name, qw->text) != NULL);
+	if (qk->topic)
+		return qk->topic(tp);
+	if (qk->role)
+		return query_topic_has_role(tp, qk->role);
+	if (topic_count(&tp->counts, qk->flag) > 0)
+		return VERDICT_YES;
+	return topic_count_is_whole(tp, qk->flag) ? VERDICT_NO : VERDICT_UNDECIDED;
+}
+
+static enum verdict query_partition_is_ok(const struct partition *pt)
+{
+	if (pt->flags & query_problems)
+		return VERDICT_NO;
+	return (pt->flags & PT_KNOWN) && !(pt->flags & PT_ALIVE_UNKNOWN) ? VERDICT_YES : VERDICT_UNDECIDED;
+}
+
+static enum verdict query_word_partition(const struct query_word *qw, const struct partition *pt)
+{
+	const struct query_kind *qk = &query_kinds[qw->what];
+	char number[16];
+
+	if (qw->what == QUERY_IS_TEXT) {
+		str_printf(number, sizeof(number), "%d", (int)pt->id);
+		return query_verdict(strstr(number, qw->text) != NULL);
+	}
+	if (qk->flag)
+		return health_verdict(pt, qk->flag);
+	if (qk->role)
+		return query_has_role(pt, qk->role, BROKER_NONE);
+	if (qk->topic == query_is_ok)
+		return query_partition_is_ok(pt);
+	return query_verdict(!qw->negated);
+}
+
+static enum verdict query_word_replica(const struct query_word *qw, const struct topic *tp, const struct partition *pt, int32_t broker)
+{
+	const struct query_kind *qk = &query_kinds[qw->what];
+	char name[QUERY_REPLICA_MAX];
+
+	if (qw->what == QUERY_IS_TEXT) {
+		str_printf(name, sizeof(name), "%s-%d", tp->name, (int)pt->id);
+		return query_verdict(str_casefind(name, qw->text) != NULL);
+	}
+	if (qk->role)
+		return query_has_role(pt, qk->role, broker);
+	return qk->flag || qk->topic == query_is_ok ? query_word_partition(qw, pt) : qk->topic(tp);
+}
+
+/* All words so far, and one more. */
+static enum verdict query_and(enum verdict all, const struct query_word *qw, enum verdict word)
+{
+	if (word == VERDICT_UNDECIDED)
+		return all == VERDICT_NO ? VERDICT_NO : VERDICT_UNDECIDED;
+	return (word == VERDICT_YES) == qw->negated ? VERDICT_NO : all;
+}
+
+enum verdict query_topic(const struct query *qu, const struct topic *tp)
+{
+	enum verdict all = VERDICT_YES;
+
+	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++)
+		all = query_and(all, &qu->words[i], query_word_topic(&qu->words[i], tp));
+	return all;
+}
+
+enum verdict query_partition(const struct query *qu, const struct partition *pt)
+{
+	enum verdict all = VERDICT_YES;
+
+	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++)
+		all = query_and(all, &qu->words[i], query_word_partition(&qu->words[i], pt));
+	return all;
+}
+
+enum verdict query_replica(const struct query *qu, const struct topic *tp, const struct partition *pt, int32_t broker)
+{
+	enum verdict all = VERDICT_YES;
+
+	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++)
+		all = query_and(all, &qu->words[i], query_word_replica(&qu->words[i], tp, pt, broker));
+	return all;
+}
+
+/* The place of a view's own word, n_words where it is none. */
+static size_t query_own_at(const struct query_word *qw, const struct query_own *words, size_t n_words)
+{
+	size_t i = 0;
+
+	while (!qw->quoted && i < n_words && strcasecmp(qw->text, words[i].word) != 0)
+		i++;
+	return qw->quoted ? n_words : i;
+}
+
+enum verdict query_row(const struct query *qu, const struct query_own *words, size_t n_words,
+	enum verdict (*holds)(const void *row, size_t i), const void *row, const char *text)
+{
+	enum verdict all = VERDICT_YES;
+
+	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++) {
+		const struct query_word *qw = &qu->words[i];
+		size_t own = query_own_at(qw, words, n_words);
+
+		all = query_and(all, qw, own < n_words ? holds(row, own) : query_verdict(str_casefind(text, qw->text) != NULL));
+	}
+	return all;
+}
+
+enum verdict query_replica_row(const struct query *qu, const struct query_own *words, size_t n_words,
+	enum verdict (*holds)(const void *row, size_t i), const void *row, const struct topic *tp, const struct partition *pt, int32_t broker,
+	const char *text)
+{
+	enum verdict all = VERDICT_YES;
+
+	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++) {
+		const struct query_word *qw = &qu->words[i];
+		size_t own = query_own_at(qw, words, n_words);
+		enum verdict ve;
+
+		if (own < n_words)
+			ve = holds(row, own);
+		else if (qw->what == QUERY_IS_TEXT)
+			ve = query_verdict(str_casefind(text, qw->text) != NULL);
+		else
+			ve = tp && pt ? query_word_replica(qw, tp, pt, broker) : VERDICT_UNDECIDED;
+		all = query_and(all, qw, ve);
+	}
+	return all;
+}
+
+bool query_star_hint(const struct query *qu, char out[QUERY_HINT_MAX])
+{
+	for (size_t i = 0; i < qu->n_words; i++) {
+		const struct query_word *qw = &qu->words[i];
+		size_t n = strcspn(qw->text, "*");
+
+		if (qw->quoted || !qw->text[n])
+			continue;
+		if (n > 0 && qw->text[n - 1] == '.')
+			n--; /* "orders.*" */
+		if (n == 0)
+			return str_printf(out, QUERY_HINT_MAX, "* is no wildcard here: any part of a name matches");
+		return str_printf(out, QUERY_HINT_MAX, "* is no wildcard here: %.*s finds all names with %.*s", (int)n, qw->text, (int)n, qw->text);
+	}
+	return false;
+}
+
+const char *query_open_text(char out[QUERY_OPEN_MAX], size_t n)
+{
+	char count[UNITS_TEXT_MAX];
+
+	out[0] = '\0';
+	if (n > 0)
+		str_printf(out, QUERY_OPEN_MAX, ", %s unknown", units_count(count, (int64_t)n));
+	return out;
+}
+
+bool query_equal(const struct query *a, const struct query *b)
+{
+	return a->sort_col == b->sort_col && a->sort_desc == b->sort_desc && strcmp(a->text, b->text) == 0;
+}
+
+void query_each_word(void (*fn)(const char *word, const char *help, void *ctx), void *ctx)
+{
+	for (size_t i = 1; i < QUERY_KINDS; i++)
+		fn(query_kinds[i].word, query_kinds[i].help, ctx);
+	for (size_t i = 1; i < QUERY_KINDS; i++) {
+		char help[64];
+
+		if (!query_kinds[i].kafka)
+			continue;
+		str_printf(help, sizeof(help), "the same as %s", query_kinds[i].word);
+		fn(query_kinds[i].kafka, help, ctx);
+	}
+}

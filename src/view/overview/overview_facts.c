@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "view/overview/overview_facts.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "core/cluster/health.h"
+#include "core/model/model.h"
+#include "core/reassign/throttle.h"
+#include "core/problems/truths.h"
+#include "view/text/disk_text.h"
+#include "view/text/topic_facts.h"
+
+enum { THROTTLES_NAMED = 4, THROTTLE_NAME_SHOWN = 260 };
+
+/* One topic's share, by its index in cluster.topics; holds while topics_gen stays. */
+struct overview_tally {
+	struct since since[OVERVIEW_MOVING];
+	struct under_causes causes;  /* why it is under-replicated */
+	uint32_t only_moving;
+	int32_t prefers;             /* as overview_sums.prefers */
+	bool has[OVERVIEW_KINDS];
+};
+
+/* What the causes of under-replication depend on, beyond the topic itself. */
+static const uint32_t cause_bits = CHG_DISKS | CHG_METADATA | CHG_REASSIGN;
+
+static const unsigned overview_flags[OVERVIEW_KINDS] = {
+	[OVERVIEW_OFFLINE] = PT_OFFLINE, [OVERVIEW_UNDER_MIN] = PT_UNDER_MIN, [OVERVIEW_UNDER] = PT_UNDER, [OVERVIEW_MOVING] = PT_MOVING,
+};
+
+/* ---- topics ------------------------------------------------------------------- */
+
+static bool lacks_only_added(const struct partition *pt)
+{
+	const int32_t *adding = partition_adding(pt);
+
+	if ((pt->flags & (PT_KNOWN | PT_MOVING | PT_UNDER)) != (PT_KNOWN | PT_MOVING))
+		return false;
+	for (size_t i = 0; i < pt->n_adding; i++)
+		if (!ids_has(pt->isr, pt->n_isr, adding[i]))
+			return true;
+	return false;
+}
+
+/* The one broker that all partitions off their preferred leader prefer. */
+static int32_t preferred_by_all(const struct topic *tp)
+{
+	int32_t prefers = BROKER_NONE;
+
+	for (size_t i = 0; i < tp->n_parts; i++) {
+		if (!(tp->parts[i].flags & PT_NOT_PREFERRED))
+			continue;
+		if (prefers != BROKER_NONE && prefers != tp->parts[i].ids[0])
+			return OVERVIEW_SEVERAL;
+		prefers = tp->parts[i].ids[0];
+	}
+	return prefers;
+}
+
+static void find_causes(struct overview_tally *ta, const struct cluster *cl, const struct topic *tp)
+{
+	under_causes_clear(&ta->causes);
+	under_causes_add_topic(&ta->causes, cl, tp);
+}
+
+/* `causes` is an empty sum, whose room is used again. */
+static struct overview_tally tally_of(const struct cluster *cl, const struct topic *tp, struct under_causes causes)
+{
+	struct overview_tally ta = { .causes = causes, .prefers = BROKER_NONE };
+
+	for (int k = 0; k < OVERVIEW_KINDS; k++) {
+		ta.has[k] = topic_count(&tp->counts, overview_flags[k]) > 0;
+		if (ta.has[k] && k < OVERVIEW_MOVING)
+			ta.since[k] = topic_since(tp, overview_flags[k]);
+	}
+	for (size_t i = 0; ta.has[OVERVIEW_MOVING] && i < tp->n_parts; i++)
+		ta.only_moving += lacks_only_added(&tp->parts[i]);
+	if (topic_count(&tp->counts, PT_NOT_PREFERRED) > 0)
+		ta.prefers = preferred_by_all(tp);
+	find_causes(&ta, cl, tp);
+	return ta;
+}
+
+static void sum_add(struct overview_sum *su, const struct overview_tally *ta, int k, size_t index)
+{
+	if (!ta->has[k])
+		return;
+	if (su->n_topics++ == 0)
+		*su = (struct overview_sum){ 1, index, { { 0 }, true } };
+	if (k >= OVERVIEW_MOVING)
+		return;
+	if (ta->since[k].at.ms && (!su->since.at.ms || ta->since[k].at.ms < su->since.at.ms))
+		su->since.at = ta->since[k].at;
+	su->since.exact &= ta->since[k].exact;
+}
+
+static void sums_add_up(struct overview_sums *os)
+{
+	for (int k = 0; k < OVERVIEW_KINDS; k++)
+		os->of[k] = (struct overview_sum){ .n_topics = 0 };
+	os->only_moving = 0;
+	os->prefers = BROKER_NONE;
+	under_causes_clear(&os->causes);
+	for (size_t i = 0; i < os->n_tallies; i++) {
+		int32_t prefers = os->tallies[i].prefers;
+
+		under_causes_add(&os->causes, &os->tallies[i].causes);
+		if (prefers != BROKER_NONE)
+			os->prefers = os->prefers == BROKER_NONE || os->prefers == prefers ? prefers : OVERVIEW_SEVERAL;
+		for (int k = 0; k < OVERVIEW_KINDS; k++)
+			sum_add(&os->of[k], &os->tallies[i], k, i);
+		os->only_moving += os->tallies[i].only_moving;
+	}
+}
+
+static void tallies_fini(struct overview_sums *os)
+{
+	for (size_t i = 0; i < os->n_tallies; i++)
+		under_causes_fini(&os->tallies[i].causes);
+	mem_free(&os->tallies);
+	os->n_tallies = 0;
+}
+
+/* The same number as long as the same brokers are silent. */
+static uint64_t silent_brokers(const struct cluster *cl)
+{
+	uint64_t sum = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		sum = sum * 31 + (cluster_broker_is_silent(cl, cl->brokers[i]) ? i + 1 : 0);
+	return sum;
+}
+
+/* Causes of topics that did not change themselves: all where a broker came, went or fell silent, else those that are more than a
+ * broker that is down. True when any was looked at. */
+static bool look_at_causes(struct overview_sums *os, const struct cluster *cl, uint32_t bits)
+{
+	uint64_t silent = silent_brokers(cl);
+	bool is_all = (bits & CHG_BROKERS) || silent != os->silent, any = false;
+
+	os->silent = silent;
+	if (!is_all && !(bits & cause_bits))
+		return false;
+	for (size_t i = 0; i < os->n_tallies; i++) {
+		struct overview_tally *ta = &os->tallies[i];
+
+		if (!ta->has[OVERVIEW_UNDER] || (!is_all && ta->causes.n_topics[UNDER_BROKER_DOWN] > 0 && under_causes_is_one(&ta->causes)))
+			continue;
+		find_causes(ta, cl, cl->topics[i]);
+		any = true;
+	}
+	return any;
+}
+
+void overview_sums_update(struct overview_sums *os, const struct cluster *cl, const struct changes *ch)
+{
+	bool any;
+
+	if (!ch || !os->tallies || os->gen != cl->topics_gen || os->n_tallies != cl->n_topics) {
+		tallies_fini(os);
+		os->tallies = mem_array(cl->n_topics + 1, sizeof(*os->tallies));
+		os->n_tallies = cl->n_topics;
+		os->gen = cl->topics_gen;
+		os->silent = silent_brokers(cl);
+		for (size_t i = 0; i < cl->n_topics; i++)
+			os->tallies[i] = tally_of(cl, cl->topics[i], (struct under_causes){ .n = 0 });
+		sums_add_up(os);
+		return;
+	}
+	any = look_at_causes(os, cl, ch->bits);
+	for (size_t i = 0; i < ch->n_topics; i++) {
+		bool is_there;
+		size_t at = cluster_topic_place(cl, ch->topics[i]->name, &is_there);
+
+		if (!is_there)
+			continue;
+		under_causes_clear(&os->tallies[at].causes);
+		os->tallies[at] = tally_of(cl, cl->topics[at], os->tallies[at].causes);
+	}
+	if (any || ch->n_topics > 0)
+		sums_add_up(os);
+}
+
+void overview_sums_init(struct overview_sums *os)
+{
+	*os = (struct overview_sums){ .n_tallies = 0 };
+}
+
+void overview_sums_fini(struct overview_sums *os)
+{
+	tallies_fini(os);
+	under_causes_fini(&os->causes);
+}
+
+/* ---- brokers -------------------------------------------------------------------- */
+
+static void dirs_add(struct overview_dirs *od, const struct broker *br, const struct disk_dir *dir)
+{
+	int used = disk_dir_used(dir);
+
+	od->n_dirs++;
+	od->size_bytes = disk_bytes_plus(od->size_bytes, dir->size_bytes);
+	if (disk_dir_is_offline(dir)) {
+		if (od->n_offline++ == 0) {
+			od->offline = br;
+			od->offline_dir = dir;
+		}
+		return;
+	}
+	if (used >= 0 && (!od->fullest || used > od->fullest_used)) {
+		od->fullest = br;
+		od->fullest_dir = dir;
+		od->fullest_used = used;
+	}
+}
+
+struct overview_dirs overview_dirs(const struct cluster *cl)
+{
+	struct overview_dirs od = { .n_brokers = 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct disks *ds = cl->brokers[i]->disks;
+
+		if (!ds)
+			continue;
+		od.n_brokers++;
+		for (size_t d = 0; d < ds->n_dirs; d++) {
+			dirs_add(&od, cl->brokers[i], &ds->dirs[d]);
+			if (!broker_disks_are_old(cl, cl->brokers[i]))
+				od.n_future += ds->dirs[d].n_future;
+		}
+	}
+	return od;
+}
+
+/* ---- throttles -------------------------------------------------------------------- */
+
+void overview_throttles_init(struct overview_throttles *ot)
+{
+	*ot = (struct overview_throttles){ .n = 0 };
+	strbuf_init(&ot->left);
+}
+
+void overview_throttles_fini(struct overview_throttles *ot)
+{
+	strbuf_fini(&ot->left);
+}
+
+/* Of one owner they stand in a row. */
+static bool is_same_owner(const struct throttle *a, const struct throttle *b)
+{
+	return a->broker == b->broker && (a->topic == b->topic || (a->topic && b->topic && !strcmp(a->topic, b->topic)));
+}
+
+void overview_throttles_look(struct overview_throttles *ot, struct throttles_memo *me, const struct cluster *cl)
+{
+	const struct throttles *th = throttles_memo_of(me, cl);
+	const struct throttle *last = NULL;
+	char name[THROTTLE_NAME_SHOWN];
+	size_t owners = 0;
+
+	ot->n = ot->n_left = ot->n_unused = 0;
+	ot->n_unread = th->n_unread;
+	strbuf_clear(&ot->left);
+	for (size_t i = 0; i < th->n; i++) {
+		const struct throttle *to = &th->v[i];
+
+		ot->n += to->use != THROTTLE_EMPTY;
+		ot->n_unused += to->use == THROTTLE_UNUSED;
+		if (to->use != THROTTLE_LEFT)
+			continue;
+		ot->n_left++;
+		if (last && is_same_owner(last, to))
+			continue;
+		last = to;
+		if (owners++ < THROTTLES_NAMED)
+			strbuf_printf(&ot->left, "%s%s %s", owners > 1 ? ", " : "", throttle_scope(to), throttle_name(to, name, sizeof(name)));
+	}
+	if (owners > THROTTLES_NAMED)
+		strbuf_printf(&ot->left, " and %zu more", owners - THROTTLES_NAMED);
+}
+
+/* ---- problems ------------------------------------------------------------------------ */
+
+void overview_put_kind(struct strbuf *sb, enum truth_kind kind, size_t n)
+{
+	const char *one = truth_kind_name(kind), *many = truth_kind_names(kind);
+
+	/* What there can be only one of is not counted: "no working controller". */
+	if (strcmp(one, many) == 0)
+		strbuf_put(sb, one);
+	else
+		strbuf_printf(sb, "%zu %s", n, n == 1 ? one : many);
+}
+
+/* ---- all partitions --------------------------------------------------------------------- */
+
+bool overview_is_whole(const struct cluster *cl, unsigned flag)
+{
+	unsigned doubts = health_doubts(flag);
+
+	if (flag == PT_MOVING) /* the assignments alone decide */
+		return cluster_assignments_are_whole(cl);
+	for (unsigned bit = 1; bit <= doubts; bit <<= 1)
+		if ((doubts & bit) && topic_count(&cl->totals, bit) > 0)
+			return false;
+	return cluster_counts_are_whole(cl);
+}
