@@ -69,12 +69,12 @@ libcore_a_SOURCES = \
 libwire_a_SOURCES = \
 	include/wire/api.h include/wire/apis.def src/wire/api.c \
 	include/wire/buf.h src/wire/buf.c \
-	include/wire/code.h include/wire/codes.def src/wire/code.c \
+	include/wire/code.h src/wire/codes.def src/wire/code.c \
 	include/wire/configs.h src/wire/configs.c \
 	include/wire/header.h src/wire/header.c \
 	include/wire/logdirs.h src/wire/logdirs.c \
 	include/wire/metadata.h src/wire/metadata.c \
-	include/wire/pass.h src/wire/pass.c \
+	src/wire/pass.h src/wire/pass.c \
 	include/wire/reassign.h src/wire/reassign.c \
 	include/wire/sasl.h src/wire/sasl.c \
 	include/wire/topics.h src/wire/topics.c \
@@ -156,26 +156,26 @@ libapp_a_SOURCES = \
 	include/app/appraise.h src/app/appraise.c \
 	include/app/audit.h src/app/audit.c \
 	include/app/exit.h src/app/exit.c \
-	include/app/gate.h include/app/gate_parts.h src/app/gate.c src/app/gate_records.c src/app/gate_run.c \
+	include/app/gate.h src/app/gate_parts.h src/app/gate.c src/app/gate_records.c src/app/gate_run.c \
 	include/app/operate.h src/app/operate.c \
 	include/app/libraries.h src/app/libraries.c \
 	include/app/loop.h src/app/loop.c \
 	include/app/markfile.h src/app/markfile.c \
 	include/app/options.def include/app/options.h src/app/options.c \
-	include/app/options_parts.h src/app/options_habit.c src/app/options_profile.c \
+	src/app/options_parts.h src/app/options_habit.c src/app/options_profile.c \
 	include/app/reach.h src/app/reach.c \
 	include/app/session.h src/app/session.c \
-	include/app/session_parts.h src/app/session_inquiry.c src/app/session_live.c src/app/session_memory.c src/app/session_queue.c src/app/session_replay.c
+	src/app/session_parts.h src/app/session_inquiry.c src/app/session_live.c src/app/session_memory.c src/app/session_queue.c src/app/session_replay.c
 
 libbatch_a_SOURCES = \
-	include/batch/asked_before.h include/batch/asking.h src/batch/asked_before.c src/batch/asking.c \
+	src/batch/asked_before.h src/batch/asking.h src/batch/asked_before.c src/batch/asking.c \
 	include/batch/batch.h include/batch/commands.def src/batch/batch.c \
-	include/batch/delete_words.h src/batch/delete_words.c \
-	include/batch/deletion_item.h src/batch/deletion_item.c \
-	include/batch/job.h src/batch/job.c \
-	include/batch/print.h src/batch/print.c \
-	include/batch/watch.h src/batch/watch.c \
-	include/batch/word.h src/batch/word.c \
+	src/batch/delete_words.h src/batch/delete_words.c \
+	src/batch/deletion_item.h src/batch/deletion_item.c \
+	src/batch/job.h src/batch/job.c \
+	src/batch/print.h src/batch/print.c \
+	src/batch/watch.h src/batch/watch.c \
+	src/batch/word.h src/batch/word.c \
 	src/batch/cmd_brokers.c src/batch/cmd_delete.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
 	src/batch/cmd_throttles.c src/batch/cmd_topics.c
 

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/gate_parts.h"
+#include "gate_parts.h"
 #include "base/err.h"
 #include "base/log.h"
 #include "base/mem.h"

@@ -2,7 +2,7 @@
 /* What the gate writes to the journal, and asks of it. */
 #include <string.h>
 
-#include "app/gate_parts.h"
+#include "gate_parts.h"
 #include "base/err.h"
 #include "base/log.h"
 #include "base/mem.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/gate_parts.h"
+#include "gate_parts.h"
 #include "base/mem.h"
 #include "core/zookeeper/ids.h"
 #include "core/cluster/outcome.h"

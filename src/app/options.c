@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The command line, driven by app/options.def. */
-#include "app/options_parts.h"
+#include "options_parts.h"
 
 #include <stddef.h>
 #include <stdint.h>

@@ -3,7 +3,7 @@
  * People type what they know from Kafka's tools or from kubectl. A line that isn't understood is rewritten by a table of such
  * habits; if the result is a valid line, the error offers it.
  */
-#include "app/options_parts.h"
+#include "options_parts.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a profile adds to the options, and what may be done by it. */
-#include "app/options_parts.h"
+#include "options_parts.h"
 
 #include <string.h>
 

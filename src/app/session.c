@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One cluster being looked at: live over ZooKeeper and its brokers (session_live.c), or from a trace (session_replay.c). */
-#include "app/session_parts.h"
+#include "session_parts.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "io/clock.h"

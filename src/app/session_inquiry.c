@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Questions about topics that librdkafka asks (io/kafka/rdk): of whom, and of which partitions. */
 #include "app/reach.h"
-#include "app/session_parts.h"
+#include "session_parts.h"
 #include "base/mem.h"
 #include "core/cluster/appraisal.h"
 #include "core/settings/client_config.h"

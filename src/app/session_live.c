@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "app/reach.h"
-#include "app/session_parts.h"
+#include "session_parts.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"

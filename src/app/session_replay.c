@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A session that plays a trace, by the trace's clock. */
-#include "app/session_parts.h"
+#include "session_parts.h"
 #include "base/str.h"
 #include "io/clock.h"
 #include "io/files/trace.h"

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "batch/asked_before.h"
+#include "asked_before.h"
 
 #include "app/operate.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "batch/job.h"
+#include "job.h"
 #include "core/cluster/cluster.h"
 #include "core/change/command.h"
 

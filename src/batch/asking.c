@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "batch/asking.h"
+#include "asking.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -8,7 +8,7 @@
 #include "app/exit.h"
 #include "app/reach.h"
 #include "base/str.h"
-#include "batch/job.h"
+#include "job.h"
 #include "core/settings/servers.h"
 
 /* ---- whom ------------------------------------------------------------------------------ */

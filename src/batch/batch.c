@@ -15,10 +15,10 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "batch/asking.h"
-#include "batch/job.h"
-#include "batch/print.h"
-#include "batch/watch.h"
+#include "asking.h"
+#include "job.h"
+#include "print.h"
+#include "watch.h"
 #include "core/change/record.h"
 
 static const struct { const char *name, *words; const struct batch_command *command; } commands[] = {

@@ -4,9 +4,9 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "batch/deletion_item.h"
-#include "batch/job.h"
-#include "batch/watch.h"
+#include "deletion_item.h"
+#include "job.h"
+#include "watch.h"
 #include "view/deletions/deletion_text.h"
 
 static const char *const fields[] = {

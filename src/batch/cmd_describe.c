@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops describe: an item a partition, equal to what kafka-topics --describe says of it. Tables have marks besides. */
 #include "base/str.h"
-#include "batch/job.h"
-#include "batch/word.h"
+#include "job.h"
+#include "word.h"
 #include "core/cluster/disks.h"
 #include "core/cluster/health.h"
 #include "view/topics/partition_text.h"

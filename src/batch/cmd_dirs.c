@@ -5,8 +5,8 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "batch/job.h"
-#include "batch/word.h"
+#include "job.h"
+#include "word.h"
 #include "core/cluster/disks.h"
 
 static const char *const fields[] = {

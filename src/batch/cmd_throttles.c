@@ -6,7 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "batch/job.h"
+#include "job.h"
 #include "core/cluster/health.h"
 #include "core/problems/under_cause.h"
 

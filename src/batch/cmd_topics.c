@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops topics: an item a topic, the fields of design in their order. */
-#include "batch/job.h"
-#include "batch/word.h"
+#include "job.h"
+#include "word.h"
 #include "core/cluster/health.h"
 #include "view/text/topic_facts.h"
 

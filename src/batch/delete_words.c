@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "batch/delete_words.h"
+#include "delete_words.h"
 
 #include <string.h>
 
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/units.h"
-#include "batch/job.h"
+#include "job.h"
 #include "core/change/command.h"
 #include "view/changes/finding_text.h"
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "batch/deletion_item.h"
+#include "deletion_item.h"
 
 #include <string.h>
 
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "batch/job.h"
+#include "job.h"
 #include "core/deletion/deletion.h"
 
 /* ---- the item ------------------------------------------------------------------------------- */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "batch/job.h"
+#include "job.h"
 
 #include <stdarg.h>
 #include <string.h>
@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "batch/word.h"
+#include "word.h"
 #include "core/cluster/health.h"
 #include "core/pattern/pattern.h"
 #include "core/select/preview.h"

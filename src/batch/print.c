@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One string is made of the whole answer, then written: there is no half answer but for a device that breaks off. */
-#include "batch/print.h"
+#include "print.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "batch/watch.h"
+#include "watch.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -11,7 +11,7 @@
 #include "app/session.h"
 #include "base/err.h"
 #include "base/str.h"
-#include "batch/print.h"
+#include "print.h"
 
 enum { TOPICS_MAX = 200 };
 

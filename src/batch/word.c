@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "batch/word.h"
+#include "word.h"
 
 #include <string.h>
 

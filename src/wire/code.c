@@ -9,7 +9,7 @@
 
 static const struct wire_code codes[] = {
 #define CODE(value, name, act, meaning) { value, #name, WIRE_ACT_##act, meaning },
-#include "wire/codes.def"
+#include "codes.def"
 };
 
 const struct wire_code *wire_code_find(int16_t value)

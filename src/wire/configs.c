@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "wire/pass.h"
+#include "pass.h"
 
 enum { RESOURCES, CONFIGS, SYNONYMS };
 

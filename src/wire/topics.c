@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wire/topics.h"
 
-#include "wire/pass.h"
+#include "pass.h"
 
 enum { TOPICS };
 

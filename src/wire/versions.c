@@ -2,7 +2,7 @@
 #include "wire/versions.h"
 
 #include "wire/code.h"
-#include "wire/pass.h"
+#include "pass.h"
 
 enum { RANGES };
 
