@@ -179,43 +179,43 @@ libbatch_a_SOURCES = \
 	src/batch/cmd_brokers.c src/batch/cmd_delete.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
 	src/batch/cmd_throttles.c src/batch/cmd_topics.c
 
-libui_a_SOURCES = ui/actions.def \
-	ui/canvas.h ui/canvas.c \
-	ui/console.h ui/console.c \
-	ui/console_parts.h ui/console_change.c ui/console_marks.c ui/console_out.c ui/console_want.c ui/console_keys.c ui/console_pattern.c ui/console_query.c \
-	ui/console_told.c \
-	ui/export.h ui/export.c \
-	ui/frame.h ui/frame.c \
-	ui/frozen.h ui/frozen.c \
-	ui/help.h ui/help.c \
-	ui/keymap.h ui/keymap.c \
-	ui/layout.h ui/layout.c \
-	ui/lineedit.h ui/lineedit.c \
-	ui/mouse.h ui/mouse.c \
-	ui/escape.h ui/escape.c \
-	ui/terminfo.h ui/terminfo.c ui/terminfo.def \
-	ui/paste.h ui/paste.c \
-	ui/prompt.h ui/prompt.c \
-	ui/change.h ui/change.c \
-	ui/scr_broker.h ui/scr_broker.c \
-	ui/scr_acts.h ui/scr_acts.c \
-	ui/scr_confirm.h ui/scr_confirm.c \
-	ui/scr_brokers.h ui/scr_brokers.c \
-	ui/scr_deletion.h ui/scr_deletion.c \
-	ui/scr_deletions.h ui/scr_deletions.c \
-	ui/scr_dir.h ui/scr_dir.c \
-	ui/scr_dirs.h ui/scr_dirs.c \
-	ui/scr_journal.h ui/scr_journal.c \
-	ui/scr_overview.h ui/scr_overview.c \
-	ui/scr_topic.h ui/scr_topic.c \
-	ui/scr_throttles.h ui/scr_throttles.c \
-	ui/scr_topics.h ui/scr_topics.c \
-	ui/scr_truth.h ui/scr_truth.c \
-	ui/screen.h ui/screen.c \
-	ui/status.h ui/status.c \
-	ui/tablewin.h ui/tablewin.c \
-	ui/term.h ui/term.c \
-	ui/term_keys.h ui/term_keys.c \
+libui_a_SOURCES = ui/terminal/actions.def \
+	ui/terminal/canvas.h ui/terminal/canvas.c \
+	ui/console/console.h ui/console/console.c \
+	ui/console/console_parts.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
+	ui/console/console_told.c \
+	ui/console/export.h ui/console/export.c \
+	ui/console/frame.h ui/console/frame.c \
+	ui/views/frozen.h ui/views/frozen.c \
+	ui/views/help.h ui/views/help.c \
+	ui/terminal/keymap.h ui/terminal/keymap.c \
+	ui/terminal/layout.h ui/terminal/layout.c \
+	ui/terminal/lineedit.h ui/terminal/lineedit.c \
+	ui/terminal/mouse.h ui/terminal/mouse.c \
+	ui/terminal/escape.h ui/terminal/escape.c \
+	ui/terminal/terminfo.h ui/terminal/terminfo.c ui/terminal/terminfo.def \
+	ui/terminal/paste.h ui/terminal/paste.c \
+	ui/console/prompt.h ui/console/prompt.c \
+	ui/console/change.h ui/console/change.c \
+	ui/views/scr_broker.h ui/views/scr_broker.c \
+	ui/views/scr_acts.h ui/views/scr_acts.c \
+	ui/views/scr_confirm.h ui/views/scr_confirm.c \
+	ui/views/scr_brokers.h ui/views/scr_brokers.c \
+	ui/views/scr_deletion.h ui/views/scr_deletion.c \
+	ui/views/scr_deletions.h ui/views/scr_deletions.c \
+	ui/views/scr_dir.h ui/views/scr_dir.c \
+	ui/views/scr_dirs.h ui/views/scr_dirs.c \
+	ui/views/scr_journal.h ui/views/scr_journal.c \
+	ui/views/scr_overview.h ui/views/scr_overview.c \
+	ui/views/scr_topic.h ui/views/scr_topic.c \
+	ui/views/scr_throttles.h ui/views/scr_throttles.c \
+	ui/views/scr_topics.h ui/views/scr_topics.c \
+	ui/views/scr_truth.h ui/views/scr_truth.c \
+	ui/views/screen.h ui/views/screen.c \
+	ui/console/status.h ui/console/status.c \
+	ui/views/tablewin.h ui/views/tablewin.c \
+	ui/terminal/term.h ui/terminal/term.c \
+	ui/terminal/term_keys.h ui/terminal/term_keys.c \
 	ui/ui.h ui/ui.c
 libui_a_CFLAGS = $(AM_CFLAGS) $(NCURSES_CFLAGS)
 

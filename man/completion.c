@@ -31,7 +31,7 @@ static const char *views(void)
 {
 	static const struct { const char *id, *name; } actions[] = {
 #define ACTION(id, name, keys, label, where, help) { #id, name },
-#include "ui/actions.def"
+#include "ui/terminal/actions.def"
 	};
 	static char list[256];
 	size_t n = 0;

@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "ui/help.h"
-#include "ui/keymap.h"
+#include "ui/views/help.h"
+#include "ui/terminal/keymap.h"
 
 enum { DOCGEN_LINE_MAX = 4096 };
 

@@ -19,7 +19,7 @@
 #include "commit.h"
 #include "io/clock.h"
 #include "io/kafka/rdk.h"
-#include "ui/term.h"
+#include "ui/terminal/term.h"
 #include "ui/ui.h"
 
 static void print_command_help(const char *command)

@@ -82,7 +82,7 @@ make_plain_tree() {
 	put src/io/net/sasl_kerberos.c '#include <gssapi/gssapi_ext.h>' '#include <krb5/krb5.h>'
 	put src/app/gate.c '#include "core/change/port_write.h"'
 	put src/app/session.c '#include "io/zookeeper/zk_write.h"'
-	put ui/canvas.c '#include <curses.h>' '#include "view/table.h"'
+	put ui/terminal/canvas.c '#include <curses.h>' '#include "view/table.h"'
 	put src/main.c '#include "base/err.h"'
 	for layer in base core wire view io app batch ui; do
 		archive "$layer" one malloc free || return 1
@@ -237,7 +237,7 @@ plant src/view/h.c '#include <pcre2.h>' "PCRE2 only"
 plant include/io/zookeeper/zk.h '#include <zookeeper/zookeeper.h>' "zookeeper only"
 plant src/app/i.c '#include <zookeeper/zookeeper_version.h>' "zookeeper only"
 plant ui/tablewin.c '#include <curses.h>' "curses only"
-plant ui/term.h '#include <ncursesw/curses.h>' "curses only"
+plant ui/terminal/term.h '#include <ncursesw/curses.h>' "curses only"
 plant src/app/j.c '#include <term.h>' "curses only"
 plant src/io/kclient.c '#include <librdkafka/rdkafka.h>' "librdkafka only"
 plant include/io/kafka/rdk.h '#include <librdkafka/rdkafka.h>' "librdkafka only"

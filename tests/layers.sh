@@ -131,9 +131,9 @@ library "PCRE2 only in core/pattern" '^pcre2' \
 	'^(src\/core\/pattern\/pattern\.c|include\/core\/pattern\/pattern\.h)$'
 library "zookeeper only in io/zk*.c" '^(zookeeper\/|zookeeper|recordio|proto\.h)' \
 	'^(src\/io\/zookeeper\/zk[a-z0-9_]*\.c|src\/io\/zookeeper\/zk_parts\.h)$'
-library "curses only in ui/canvas.c and ui/term*.c" \
+library "curses only in ui/terminal/canvas.c and term*.c" \
 	'^(ncursesw?\/)?(n?curses|ncurses_dll|panel|form|menu|eti|term|termcap|unctrl)\.h$' \
-	'^ui\/(canvas|term|term_keys)\.c$'
+	'^ui\/terminal\/(canvas|term|term_keys)\.c$'
 library "librdkafka only in io/rdk" '^(librdkafka\/|rdkafka)' \
 	'^(src\/io\/kafka\/rdk[a-z0-9_]*\.c|src\/io\/kafka\/rdk_parts\.h)$'
 library "OpenSSL only in io/net_tls* and io/stores*" '^openssl\/' \

@@ -22,10 +22,10 @@
 #include "core/deletion/deletion.h"
 #include "core/model/model.h"
 #include "core/problems/truths.h"
-#include "ui/console.h"
-#include "ui/frame.h"
-#include "ui/keymap.h"
-#include "ui/term.h"
+#include "ui/console/console.h"
+#include "ui/console/frame.h"
+#include "ui/terminal/keymap.h"
+#include "ui/terminal/term.h"
 
 enum { UI_FRAME_MS = 60, UI_FRAMES_AHEAD = 3, UI_GAP_MS = 15, UI_DELAY_MIN_MS = 100, UI_AWAY_MS = 200 };
 _Static_assert(1000 / UI_FRAME_MS + UI_FRAMES_AHEAD <= 20, "20 frames a second at most");

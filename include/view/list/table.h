@@ -6,7 +6,7 @@
  *
  * A table is a window on a view model: the model keeps its rows sorted and
  * filtered as keys; `fill` makes the cells of one row when asked. Cost grows with the rows on view.
- * Cell text may be hostile (topic names): whoever paints makes it printable (ui/canvas, table_print).
+ * Cell text may be hostile (topic names): whoever paints makes it printable (ui/terminal/canvas, table_print).
  * Thread: UI thread.
  */
 #ifndef VIEW_LIST_TABLE_H

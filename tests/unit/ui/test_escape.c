@@ -5,8 +5,8 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "ui/escape.h"
-#include "ui/keymap.h"
+#include "ui/terminal/escape.h"
+#include "ui/terminal/keymap.h"
 
 static struct escape es;
 static mono_ms now;
@@ -138,5 +138,5 @@ int main(void)
 		cmocka_unit_test(the_rest_of_a_sequence_that_does_not_end_never_becomes_keys),
 	};
 
-	return cmocka_run_group_tests_name("ui/escape", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("ui/terminal/escape", tests, NULL, NULL);
 }

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "base/utf8.h"
-#include "ui/keymap.h"
+#include "ui/terminal/keymap.h"
 
 static void no_key_is_bound_twice_in_one_place(void **state)
 {

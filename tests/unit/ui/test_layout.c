@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "base/str.h"
-#include "ui/layout.h"
+#include "ui/terminal/layout.h"
 
 static const char *frame(int width, int height)
 {

@@ -8,9 +8,9 @@
 #include <cmocka.h>
 
 #include "base/utf8.h"
-#include "ui/keymap.h"
-#include "ui/lineedit.h"
-#include "ui/prompt.h"
+#include "ui/terminal/keymap.h"
+#include "ui/terminal/lineedit.h"
+#include "ui/console/prompt.h"
 
 static struct lineedit le;
 

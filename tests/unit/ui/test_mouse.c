@@ -5,8 +5,8 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "ui/keymap.h"
-#include "ui/mouse.h"
+#include "ui/terminal/keymap.h"
+#include "ui/terminal/mouse.h"
 
 static struct mouse mo;
 static mono_ms now = { 1000 };
@@ -87,5 +87,5 @@ int main(void)
 		cmocka_unit_test(a_report_whose_rest_does_not_come_is_given_up),
 	};
 
-	return cmocka_run_group_tests_name("ui/mouse", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("ui/terminal/mouse", tests, NULL, NULL);
 }

@@ -5,7 +5,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "ui/paste.h"
+#include "ui/terminal/paste.h"
 
 static struct paste pa;
 static mono_ms now;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* ui/scr_journal: what this console itself is carrying out is under way, not unknown. The gate is the real one, over a write port that never answers. */
-#include "ui/scr_journal.h"
+/* ui/views/scr_journal: what this console itself is carrying out is under way, not unknown. The gate is the real one, over a write port that never answers. */
+#include "ui/views/scr_journal.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -20,7 +20,7 @@
 #include "core/change/record.h"
 #include "io/files/journal.h"
 #include "tests/lib/fixture.h"
-#include "ui/change.h"
+#include "ui/console/change.h"
 #include "view/list/table.h"
 
 enum { OUTCOME_COLUMN = 3 };
@@ -173,5 +173,5 @@ int main(void)
 		cmocka_unit_test(what_another_one_left_is_unknown),
 	};
 
-	return cmocka_run_group_tests_name("ui/scr_journal", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("ui/views/scr_journal", tests, NULL, NULL);
 }

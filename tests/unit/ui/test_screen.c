@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "core/model/model.h"
-#include "ui/screen.h"
+#include "ui/views/screen.h"
 #include "view/list/table.h"
 
 struct counting {

@@ -9,7 +9,7 @@
 #include "core/cluster/cluster.h"
 #include "core/pattern/policy.h"
 #include "tests/lib/fixture.h"
-#include "ui/status.h"
+#include "ui/console/status.h"
 
 static const char tree[] =
 	"/brokers/ids/1\t{\"host\":\"b1\",\"port\":9092,\"jmx_port\":-1,\"timestamp\":\"1\",\"version\":1}\n"
@@ -174,5 +174,5 @@ int main(void)
 		cmocka_unit_test(another_cluster_than_the_profiles_is_told_and_not_operated),
 	};
 
-	return cmocka_run_group_tests_name("ui/status", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("ui/console/status", tests, NULL, NULL);
 }

@@ -9,8 +9,8 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "ui/frozen.h"
-#include "ui/tablewin.h"
+#include "ui/views/frozen.h"
+#include "ui/views/tablewin.h"
 #include "view/list/table.h"
 
 static char letters[64][2];

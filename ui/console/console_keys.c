@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the console says about a key that does nothing here. */
+#include "ui/console/console_parts.h"
+
+#include <string.h>
+
+#include "ui/views/scr_confirm.h"
+
+/* The view where the key has a meaning of its own; NULL: it has none, or the key works in many places. */
+static const struct console_view *view_with_key(int32_t key)
+{
+	size_t n;
+	const struct console_view *v = console_views(&n);
+
+	for (size_t i = 0; i < n; i++) {
+		enum action a = keymap_find(v[i].ops->where, key);
+
+		if (a != ACTION_NONE && keymap_row(a)->where == v[i].ops->where)
+			return &v[i];
+	}
+	return NULL;
+}
+
+void console_say_elsewhere(struct console *co, int32_t key)
+{
+	const struct console_view *v = view_with_key(key);
+	char text[KEYMAP_KEY_MAX];
+
+	keymap_key_text(key, text);
+	if ((console_where(co) & IN_DELETIONS) && keymap_find(IN_DELETION, key) != ACTION_NONE)
+		console_say(co, false, "%s works in an opened deletion. Press Enter to open one.", text);
+	else if (v && v->ops->where != IN_HELP)
+		console_say(co, false, "%s does nothing here. It works in %s: press %s.", text, v->name, v->key);
+	else
+		console_say(co, false, "%s does nothing here. Press ? for the keys.", text);
+}
+
+/* ---- an answer that is typed too early ------------------------------------------------------- */
+
+/* The next Enter asks for the answer. */
+static bool is_before_question(const struct console *co)
+{
+	return co->change.cm && co->change.step == CONFIRM_CHECK && console_key_works(co, ACTION_GO_ON);
+}
+
+bool console_key_is_text(const struct console *co, int32_t key)
+{
+	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", others[] = "0123456789._-";
+	enum action a = keymap_find(IN_CONFIRM, key);
+
+	if (screens_top(&co->st)->ops != &scr_confirm || key <= 0 || key > 127 || (a != ACTION_NONE && keymap_row(a)->where == IN_CONFIRM))
+		return false;
+	if (is_before_question(co))
+		return strchr(letters, (int)key) || strchr(others, (int)key);
+	return strchr(letters, (int)key) && a != ACTION_BACK;
+}
+
+bool console_say_too_early(struct console *co, int32_t key)
+{
+	if (!console_key_is_text(co, key))
+		return false;
+	if (is_before_question(co))
+		console_say(co, false, "Press Enter to continue, then type %s.", change_answer(&co->change));
+	else
+		console_say_elsewhere(co, key);
+	return true;
+}

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "ui/console/console_parts.h"
+
+#include <string.h>
+
+#include "app/markfile.h"
+#include "app/options.h"
+#include "app/session.h"
+#include "base/err.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/cluster/cluster.h"
+#include "core/model/model.h"
+#include "core/pattern/policy.h"
+#include "view/list/table.h"
+
+static const struct policy *console_policy(const struct console *co)
+{
+	return &co->opt->policy;
+}
+
+void console_marks_count(struct console *co)
+{
+	co->marked = choice_totals(co->marks, session_cluster(co->ss));
+}
+
+/* Topics that this console has requested to delete are no news. */
+static void console_unmark_gone(void *ctx, const char *topic)
+{
+	struct console *co = ctx;
+
+	if (!cluster_topic_find(session_cluster(co->ss), topic))
+		choice_unmark(co->marks, topic);
+}
+
+void console_marks_update(struct console *co, const struct changes *ch)
+{
+	size_t gone;
+
+	if (ch->bits & CHG_TOPICS)
+		change_each_sent(&co->change, console_unmark_gone, co);
+	gone = choice_sync(co->marks, session_cluster(co->ss), ch);
+	if (gone > 0)
+		console_say(co, false, "%zu selected topic%s been deleted or recreated, and %s no longer selected.", gone, gone == 1 ? " has" : "s have",
+			    gone == 1 ? "is" : "are");
+	if (gone > 0 || (ch->bits & (CHG_TOPICS | CHG_TOPIC | CHG_DISKS | CHG_COUNTS)))
+		console_marks_count(co);
+}
+
+/* ---- one ------------------------------------------------------------------------------ */
+
+static void console_say_why(struct console *co, enum choice_why why, const char *name)
+{
+	switch (why) {
+	case CHOICE_INTERNAL:
+		console_say(co, true, "%s is an internal topic. To select it, set internal-by-hand = yes in the profile.", name);
+		break;
+	case CHOICE_PROTECTED:
+		console_say(co, true, "%s is protected. To select it, set protected-by-hand = yes in the profile.", name);
+		break;
+	case CHOICE_UNREAD:
+		console_say(co, true, "%s has not been read from ZooKeeper yet. Try again in a moment.", name);
+		break;
+	default:
+		break;
+	}
+}
+
+void console_mark(struct console *co)
+{
+	struct screen *sc = screens_top(&co->st);
+	const struct table *tb = screen_table(sc);
+	const char *key = tablewin_key(&sc->tw, tb);
+	const struct topic *tp = key ? cluster_topic_find(session_cluster(co->ss), key) : NULL;
+	enum choice_why why;
+
+	if (!tp || console_is_frozen(co))
+		return;
+	why = choice_may(console_policy(co), tp, true);
+	if (choice_has(co->marks, tp))
+		choice_unmark(co->marks, tp->name);
+	else if (why == CHOICE_OK)
+		choice_mark(co->marks, tp, true);
+	else
+		console_say_why(co, why, tp->name);
+	console_marks_count(co);
+	tablewin_move(&sc->tw, tb, 1);
+}
+
+/* ---- many -------------------------------------------------------------------------------- */
+
+void console_marks_say(struct console *co, const struct choice_tally *tally)
+{
+	char text[CONSOLE_MESSAGE_MAX];
+	struct strbuf sb;
+
+	console_marks_count(co);
+	console_marks_text(co, text, sizeof(text));
+	strbuf_init(&sb);
+	choice_tally_text(tally, &sb);
+	console_say(co, false, "%s%s%s", text[0] ? text : "no topic selected", sb.len ? "; " : "", sb.s);
+	strbuf_fini(&sb);
+}
+
+static const char *console_row_name(const void *list, size_t i)
+{
+	const struct table *tb = list;
+
+	return tb->key(tb, i);
+}
+
+bool console_range_drop(struct console *co)
+{
+	bool had = co->range_from != NULL;
+
+	mem_free(&co->range_from);
+	return had;
+}
+
+/* The rows of the range, from *from to before *to. False: its beginning is not on view any more. */
+static bool console_range(const struct console *co, size_t *from, size_t *to)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const struct table *tb = screen_table(sc);
+	size_t at = tb->find(tb, co->range_from), row = sc->tw.row;
+
+	if (at >= tb->n_rows || row >= tb->n_rows)
+		return false;
+	*from = at < row ? at : row;
+	*to = (at < row ? row : at) + 1;
+	return true;
+}
+
+void console_mark_range(struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const struct table *tb = screen_table(sc);
+	const char *key = tablewin_key(&sc->tw, tb);
+	struct choice_tally tally = { 0 };
+	size_t from, to;
+
+	if (!key || console_is_frozen(co))
+		return;
+	if (!co->range_from) {
+		co->range_from = mem_strdup(key);
+		return;
+	}
+	if (console_range(co, &from, &to)) {
+		choice_mark_span(co->marks, session_cluster(co->ss), console_policy(co), console_row_name, tb, from, to, &tally);
+		console_range_drop(co);
+		console_marks_say(co, &tally);
+		return;
+	}
+	console_say(co, true, "%s, where the range started, is no longer listed. Nothing was selected.", co->range_from);
+	console_range_drop(co);
+}
+
+void console_mark_all(struct console *co)
+{
+	const struct table *tb = screen_table(screens_top(&co->st));
+	struct choice_tally tally = { 0 };
+
+	if (console_is_frozen(co))
+		return;
+	console_range_drop(co);
+	choice_mark_span(co->marks, session_cluster(co->ss), console_policy(co), console_row_name, tb, 0, tb->n_rows, &tally);
+	console_marks_say(co, &tally);
+}
+
+void console_mark_invert(struct console *co)
+{
+	const struct table *tb = screen_table(screens_top(&co->st));
+	struct choice_tally tally = { 0 };
+
+	if (console_is_frozen(co))
+		return;
+	console_range_drop(co);
+	choice_invert_span(co->marks, session_cluster(co->ss), console_policy(co), console_row_name, tb, 0, tb->n_rows, &tally);
+	console_marks_say(co, &tally);
+}
+
+void console_mark_none(struct console *co)
+{
+	size_t n = choice_count(co->marks);
+	char count[UNITS_TEXT_MAX];
+
+	if (console_is_frozen(co))
+		return;
+	choice_clear(co->marks);
+	console_range_drop(co);
+	console_marks_count(co);
+	console_say(co, false, "%s topic%s unselected", units_count(count, (int64_t)n), n == 1 ? "" : "s");
+}
+
+/* How many selected topics the filter hides. They are deleted too. */
+static size_t count_hidden(const struct console *co)
+{
+	const struct cluster *cl = session_cluster(co->ss);
+	const struct table *tb = screen_table(screens_top(&co->st));
+	size_t n = choice_count(co->marks);
+
+	if (tb->n_rows >= cl->n_topics)
+		return 0;
+	for (size_t i = 0; i < tb->n_rows && n > 0; i++) {
+		const struct topic *tp = cluster_topic_find(cl, tb->key(tb, i));
+
+		n -= tp != NULL && choice_has(co->marks, tp);
+	}
+	return n;
+}
+
+/* "2 topics selected: 8 partitions, 800 GiB", "5 topics selected, 4 hidden by the filter: 49 partitions, 1.5 MiB" */
+void console_marks_text(const struct console *co, char *out, size_t size)
+{
+	const struct choice_totals *ct = &co->marked;
+	char topics[UNITS_TEXT_MAX], parts[UNITS_TEXT_MAX], bytes[UNITS_TEXT_MAX], hidden[UNITS_TEXT_MAX + 32] = "";
+	size_t from, to, n_hidden;
+
+	out[0] = '\0';
+	if (!screens_top(&co->st)->ops->take_marks)
+		return;
+	if (co->range_from && console_range(co, &from, &to))
+		str_printf(out, size, "range of %s row%s: press v to select it, Esc to cancel", units_count(topics, (int64_t)(to - from)), to - from == 1 ? "" : "s");
+	if (out[0] != '\0' || ct->topics == 0)
+		return;
+	n_hidden = count_hidden(co);
+	if (n_hidden > 0)
+		str_printf(hidden, sizeof(hidden), ", %s hidden by the filter", units_count(topics, (int64_t)n_hidden));
+	str_printf(out, size, "%s topic%s selected%s: %s partition%s, %s", units_count(topics, (int64_t)ct->topics), ct->topics == 1 ? "" : "s", hidden,
+		   units_count(parts, (int64_t)ct->partitions), ct->partitions == 1 ? "" : "s", units_bytes_so_far(bytes, ct->bytes, ct->is_whole));
+}
+
+/* ---- files ---------------------------------------------------------------------------------- */
+
+void console_marks_save(struct console *co, const char *path, bool overwrite)
+{
+	size_t n = choice_count(co->marks), left_out;
+	struct err err;
+
+	err_init(&err);
+	if (!*path) {
+		console_say(co, true, "Name a file, for example :save-selection team12.txt");
+	} else if (n == 0) {
+		console_say(co, true, "No topic is selected. No file was written.");
+	} else if (markfile_save(path, overwrite, co->marks, session_cluster(co->ss), console_policy(co), session_now(co->ss), &left_out, &err)) {
+		console_say(co, left_out > 0, "%zu topic%s saved to %s%s", n - left_out, n - left_out == 1 ? "" : "s", path,
+			    left_out > 0 ? "; names that Kafka doesn't allow were left out" : "");
+	} else if (err.code == ERR_REFUSED) {
+		str_printf(co->file, sizeof(co->file), "%s", path);
+		co->file_is_marks = true;
+		prompt_open(&co->pr, PROMPT_OVERWRITE, "");
+	} else {
+		console_say(co, true, "%s", err.text);
+	}
+}
+
+/* "57 of 60 topics selected; 1 was already; 2 don't exist (a, b)" */
+static void console_say_loaded(struct console *co, const struct choice_loaded *lo)
+{
+	const char *id = session_cluster(co->ss)->cluster_id;
+	bool is_foreign = lo->cluster_id[0] && id && strcmp(lo->cluster_id, id) != 0;
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	strbuf_printf(&sb, "%zu of %zu topic%s selected", lo->tally.marked, lo->n_names, lo->n_names == 1 ? "" : "s");
+	if (is_foreign)
+		strbuf_printf(&sb, "; SAVED ON ANOTHER CLUSTER (%.6s)", lo->cluster_id);
+	if (lo->n_already > 0)
+		strbuf_printf(&sb, "; %zu already selected", lo->n_already);
+	if (lo->n_gone > 0)
+		strbuf_printf(&sb, "; %zu not found (", lo->n_gone);
+	for (size_t i = 0; i < lo->n_gone && i < CHOICE_NAMES_SHOWN; i++)
+		strbuf_printf(&sb, "%s%s", i ? ", " : "", lo->gone[i]);
+	if (lo->n_gone > 0)
+		strbuf_put(&sb, lo->n_gone > CHOICE_NAMES_SHOWN ? ", ...)" : ")");
+	for (int why = CHOICE_OK + 1; why < CHOICE_WHYS; why++)
+		if (lo->tally.n_struck[why] > 0) {
+			strbuf_put(&sb, "; ");
+			choice_tally_text(&lo->tally, &sb);
+			break;
+		}
+	console_say(co, is_foreign || lo->n_gone > 0, "%s", sb.s);
+	strbuf_fini(&sb);
+}
+
+void console_marks_load(struct console *co, const char *path)
+{
+	struct choice_loaded lo;
+	struct err err;
+
+	err_init(&err);
+	if (!*path)
+		console_say(co, true, "Name a file, for example :load-selection team12.txt");
+	else if (!markfile_load(path, co->marks, session_cluster(co->ss), console_policy(co), &lo, &err))
+		console_say(co, true, "%s", err.text);
+	else if (lo.n_names == 0)
+		console_say(co, true, "%s names no topic. The selection is unchanged.", path);
+	else
+		console_say_loaded(co, &lo);
+	console_marks_count(co);
+}

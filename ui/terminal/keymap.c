@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "ui/terminal/keymap.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "ui/terminal/lineedit.h"
+
+static const struct action_row keymap_rows[] = {
+#define ACTION(id, name, keys, label, where, help) { ACTION_##id, name, keys, label, where, help },
+#include "ui/terminal/actions.def"
+};
+
+static const struct {
+	const char *name;
+	enum action id;
+} keymap_old_names[] = {
+#define OLD_NAME(name, id) { name, ACTION_##id },
+#include "ui/terminal/actions.def"
+};
+
+enum { KEYMAP_ROWS = sizeof(keymap_rows) / sizeof(keymap_rows[0]) };
+
+static const struct {
+	const char *name;
+	int32_t key;
+} keymap_names[] = {
+	{ "Up", KEYS_UP }, { "Down", KEYS_DOWN }, { "Left", KEYS_LEFT }, { "Right", KEYS_RIGHT },
+	{ "PgUp", KEYS_PGUP }, { "PgDn", KEYS_PGDN }, { "Home", KEYS_HOME }, { "End", KEYS_END },
+	{ "Enter", KEYS_ENTER }, { "Esc", KEYS_ESC }, { "Tab", KEYS_TAB }, { "Backspace", KEYS_BACKSPACE },
+	{ "Del", KEYS_DEL }, { "Space", ' ' },
+};
+
+const struct action_row *keymap_row(enum action a)
+{
+	assert(a > ACTION_NONE && a < ACTION_COUNT);
+	return &keymap_rows[a - 1];
+}
+
+static int32_t keymap_named(const char *name, size_t n)
+{
+	int32_t cp;
+
+	for (size_t i = 0; i < sizeof(keymap_names) / sizeof(keymap_names[0]); i++)
+		if (strlen(keymap_names[i].name) == n && !memcmp(keymap_names[i].name, name, n))
+			return keymap_names[i].key;
+	if (n == 6 && !memcmp(name, "Ctrl-", 5) && name[5] >= 'A' && name[5] <= 'Z')
+		return name[5] - 'A' + 1;
+	if (n == 2 && name[0] == 'F' && name[1] >= '1' && name[1] <= '9')
+		return KEYS_F0 + (name[1] - '0');
+	if (utf8_decode(name, n, &cp) == n)
+		return cp;
+	return KEYS_NONE;
+}
+
+bool keymap_next_key(const char **at, int32_t *key)
+{
+	const char *s = *at + strspn(*at, " ");
+	size_t n = strcspn(s, " ");
+
+	if (!n)
+		return false;
+	*key = keymap_named(s, n);
+	*at = s + n;
+	return true;
+}
+
+enum action keymap_find(unsigned where, int32_t key)
+{
+	for (size_t i = 0; i < KEYMAP_ROWS; i++) {
+		const char *at = keymap_rows[i].keys;
+		int32_t k;
+
+		if (!(keymap_rows[i].where & where))
+			continue;
+		while (keymap_next_key(&at, &k))
+			if (k == key && k != KEYS_NONE)
+				return keymap_rows[i].id;
+	}
+	return ACTION_NONE;
+}
+
+enum action keymap_by_name(unsigned where, const char *name)
+{
+	for (size_t i = 0; i < KEYMAP_ROWS; i++)
+		if ((keymap_rows[i].where & where) && *keymap_rows[i].name && !strcmp(keymap_rows[i].name, name))
+			return keymap_rows[i].id;
+	for (size_t i = 0; i < sizeof(keymap_old_names) / sizeof(keymap_old_names[0]); i++)
+		if ((keymap_row(keymap_old_names[i].id)->where & where) && !strcmp(keymap_old_names[i].name, name))
+			return keymap_old_names[i].id;
+	return ACTION_NONE;
+}
+
+const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX])
+{
+	struct lineedit le;
+
+	out[0] = '\0';
+	lineedit_clear(&le);
+	for (size_t i = 0; i < sizeof(keymap_names) / sizeof(keymap_names[0]); i++)
+		if (keymap_names[i].key == key)
+			str_printf(out, KEYMAP_KEY_MAX, "%s", keymap_names[i].name);
+	if (out[0])
+		return out;
+	if (key > 0 && key < ' ')
+		str_printf(out, KEYMAP_KEY_MAX, "Ctrl-%c", key + '@');
+	else if (key > KEYS_F0 && key <= KEYS_F_LAST)
+		str_printf(out, KEYMAP_KEY_MAX, "F%d", key - KEYS_F0);
+	else if (key < KEYS_UP && lineedit_insert(&le, key))
+		str_printf(out, KEYMAP_KEY_MAX, "%s", le.text);
+	else
+		str_printf(out, KEYMAP_KEY_MAX, "This key");
+	return out;
+}
+
+const char *keymap_place(unsigned where)
+{
+	switch (where) {
+	case IN_ALL: return "Everywhere";
+	case IN_LISTS: return "Lists";
+	case IN_OPENING: return "Rows that can be opened";
+	case IN_OVERVIEW: return "Overview";
+	case IN_TRUTH: return "A problem";
+	case IN_TOPICS: return "Topics";
+	case IN_TOPIC: return "A topic";
+	case IN_BROKERS: return "Brokers";
+	case IN_BROKER: return "A broker";
+	case IN_DIRS: return "Log dirs";
+	case IN_THROTTLES: return "Throttles";
+	case IN_DELETIONS: return "Deletions";
+	case IN_DELETION: return "A deletion";
+	case IN_CONFIRM: return "Before and during a change";
+	case IN_JOURNAL: return "Journal";
+	case IN_RECORD: return "A journal entry";
+	case IN_DIR: return "A log dir";
+	case IN_HELP: return "Help";
+	case IN_REPLAY: return "In a replay";
+	case IN_PROMPT: return "While you type a line";
+	default: return "In some places";
+	}
+}
