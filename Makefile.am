@@ -56,9 +56,9 @@ libcore_a_SOURCES = \
 	include/core/settings/servers.h src/core/settings/span.h src/core/settings/servers.c \
 	include/core/reassign/throttle.h src/core/reassign/throttle.c src/core/reassign/throttle_command.c src/core/reassign/throttle_list.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
-	include/core/problems/truths.h src/core/problems/truths_parts.h src/core/problems/truths.c src/core/problems/truths_rules.c \
-	src/core/problems/truths_configs.c src/core/problems/truths_controller.c src/core/problems/truths_disks.c src/core/problems/truths_list.c src/core/problems/truths_lost.c \
-	src/core/problems/truths_poison.c src/core/problems/truths_throttles.c src/core/problems/truths_words.c \
+	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
+	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
+	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
 	include/core/cluster/witness.h src/core/cluster/witness.c src/core/model/model_witness.c src/core/model/model_attempts.c src/core/model/model_refuser.c src/core/model/model_observe.c \
 	include/core/settings/zkconnect.h src/core/settings/zkconnect.c \
@@ -112,7 +112,7 @@ libview_a_SOURCES = \
 	include/view/topics/vm_topic.h src/view/topics/vm_topic.c \
 	include/view/moves/vm_throttles.h src/view/moves/vm_throttles.c \
 	include/view/topics/vm_topics.h src/view/topics/vm_topics.c \
-	include/view/overview/vm_truth.h src/view/overview/vm_truth.c
+	include/view/overview/vm_problem.h src/view/overview/vm_problem.c
 
 libio_a_SOURCES = \
 	include/io/net/resolve.h src/io/net/resolve.c \
@@ -210,7 +210,7 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/views/scr_topic.h ui/views/scr_topic.c \
 	ui/views/scr_throttles.h ui/views/scr_throttles.c \
 	ui/views/scr_topics.h ui/views/scr_topics.c \
-	ui/views/scr_truth.h ui/views/scr_truth.c \
+	ui/views/scr_problem.h ui/views/scr_problem.c \
 	ui/views/screen.h ui/views/screen.c \
 	ui/console/status.h ui/console/status.c \
 	ui/views/tablewin.h ui/views/tablewin.c \
@@ -541,9 +541,9 @@ model_claims = \
 	tests/model/307-a-marker-taken-away-at-once-was-refused.t \
 	tests/model/308-a-broker-that-is-back-and-not-read-yet-holds-nothing-up.t
 EXTRA_DIST += tests/model/README tests/model/a-on-three-brokers.scene tests/model/three-brokers.scene tests/model/run.sh tests/model/traces.sh tests/model/deletion-traces.sh tests/model/traces $(model_claims)
-check_PROGRAMS += tests/unit/core/test_truths
-tests_unit_core_test_truths_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
-TESTS += tests/unit/core/test_truths
+check_PROGRAMS += tests/unit/core/test_problems
+tests_unit_core_test_problems_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+TESTS += tests/unit/core/test_problems
 deletion_tests = tests/unit/core/test_deletion tests/unit/core/test_deletion_replicas tests/unit/core/test_deletion_topics tests/unit/core/test_deletion_twins \
 	tests/unit/core/test_deletion_cases tests/unit/view/test_vm_deletions
 check_PROGRAMS += $(deletion_tests)

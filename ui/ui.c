@@ -21,7 +21,7 @@
 #include "base/log.h"
 #include "core/deletion/deletion.h"
 #include "core/model/model.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "ui/console/console.h"
 #include "ui/console/frame.h"
 #include "ui/terminal/keymap.h"
@@ -82,7 +82,7 @@ static int64_t ui_tick(const struct ui *ui, mono_ms real, dur_ms *wait)
 static dur_ms ui_ripe_wait(const struct console *co)
 {
 	struct replay_info re = session_replay(co->ss);
-	dur_ms wait = dur_sooner(truths_wait(co->truths, session_mono(co->ss)), deletions_wait(co->deletions, session_mono(co->ss)));
+	dur_ms wait = dur_sooner(problems_wait(co->problems, session_mono(co->ss)), deletions_wait(co->deletions, session_mono(co->ss)));
 
 	wait = dur_sooner(wait, session_settle_wait(co->ss));
 	if (wait <= 0 || !re.is_replay)

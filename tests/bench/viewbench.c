@@ -15,7 +15,7 @@
 #include "base/str.h"
 #include "core/cluster/disks.h"
 #include "core/model/model.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "view/brokers/vm_broker.h"
 #include "view/brokers/vm_dir.h"
 #include "view/brokers/vm_dirs.h"
@@ -295,9 +295,9 @@ static void begin_session(struct model *md)
 }
 
 /* With log dirs told. */
-static void bench_truths(struct model *md, size_t topics)
+static void bench_problems(struct model *md, size_t topics)
 {
-	struct truths *tr = truths_new();
+	struct problems *tr = problems_new();
 	struct changes log_dirs = { .bits = CHG_DISKS | CHG_BROKERS };
 	double all[ROUNDS], changed[ROUNDS], disks[ROUNDS];
 
@@ -306,25 +306,25 @@ static void bench_truths(struct model *md, size_t topics)
 		struct changes ch;
 		double begun = now_ms();
 
-		truths_update(tr, model_cluster(md), NULL, (mono_ms){ (int64_t)i }, bench_now);
+		problems_update(tr, model_cluster(md), NULL, (mono_ms){ (int64_t)i }, bench_now);
 		all[i] = now_ms() - begun;
 		model_changes_clear(md);
 		for (size_t k = 0; k < CHANGED; k++)
 			set_state(md, (i * 7919 + k * 104729) % topics, 0, (i + k) % 2 == 0);
 		ch = model_changes(md);
 		begun = now_ms();
-		truths_update(tr, model_cluster(md), &ch, (mono_ms){ (int64_t)i }, bench_now);
+		problems_update(tr, model_cluster(md), &ch, (mono_ms){ (int64_t)i }, bench_now);
 		changed[i] = now_ms() - begun;
 		begun = now_ms();
-		truths_update(tr, model_cluster(md), &log_dirs, (mono_ms){ (int64_t)i }, bench_now);
+		problems_update(tr, model_cluster(md), &log_dirs, (mono_ms){ (int64_t)i }, bench_now);
 		disks[i] = now_ms() - begun;
 	}
 	model_changes_clear(md);
 	report("core.truths.all", all);
 	report("core.truths.update_of_20", changed);
 	report("core.truths.log_dirs", disks);
-	printf("core.truths.found\t%zu\ttruths\n", truths_count(tr));
-	truths_free(&tr);
+	printf("core.truths.found\t%zu\ttruths\n", problems_count(tr));
+	problems_free(&tr);
 }
 
 static struct query query_of(const char *text, int col)
@@ -408,7 +408,7 @@ int main(int argc, char **argv)
 	bench_screen(vm, "view.topics.screen_of_50_sized");
 	bench_rebuild(vm, &by_size, "view.topics.rebuild_by_size");
 	bench_update(md, vm, &by_size, topics, "view.topics.update_of_20_by_size");
-	bench_truths(md, topics);
+	bench_problems(md, topics);
 	bench_dirs(&worst);
 	bench_overview(md, &worst, topics, partitions);
 	vm_topics_free(&vm);

@@ -396,7 +396,7 @@ static void expect_changed(struct script *sc)
 /* ---- truths ---------------------------------------------------------------------------- */
 
 /* All that changed since the last look, as the loop tells it. */
-static void look_at_truths(struct script *sc)
+static void look_at_problems(struct script *sc)
 {
 	struct changes ch = model_changes(sc->md);
 
@@ -406,9 +406,9 @@ static void look_at_truths(struct script *sc)
 
 static void do_tick(struct script *sc)
 {
-	look_at_truths(sc);
+	look_at_problems(sc);
 	sc->at += number(sc, 1);
-	look_at_truths(sc);
+	look_at_problems(sc);
 }
 
 /* "truth KIND: SUBJECT", "no truths", "its ..." */
@@ -418,7 +418,7 @@ static bool expect_told(struct script *sc)
 
 	if (!told_is_ours(word(sc, 1), word(sc, 2)))
 		return false;
-	look_at_truths(sc);
+	look_at_problems(sc);
 	strbuf_init(&wrong);
 	told_expect(sc->told, word(sc, 1), sc->rest, &wrong);
 	if (wrong.len > 0)

@@ -6,7 +6,7 @@
 #include "base/mem.h"
 
 struct told {
-	struct truths *tr;
+	struct problems *tr;
 	char *key;        /* of the one that "its" is about */
 };
 
@@ -14,20 +14,20 @@ struct told *told_new(void)
 {
 	struct told *to = mem_zalloc(sizeof(*to));
 
-	to->tr = truths_new();
+	to->tr = problems_new();
 	return to;
 }
 
 void told_free(struct told **pp)
 {
-	truths_free(&(*pp)->tr);
+	problems_free(&(*pp)->tr);
 	mem_free(&(*pp)->key);
 	mem_free(pp);
 }
 
 void told_look(struct told *to, const struct cluster *cl, const struct changes *ch, mono_ms mono, wall_ms now)
 {
-	truths_update(to->tr, cl, ch, mono, now);
+	problems_update(to->tr, cl, ch, mono, now);
 }
 
 bool told_is_ours(const char *verb, const char *next)
@@ -38,10 +38,10 @@ bool told_is_ours(const char *verb, const char *next)
 
 static void list_all(const struct told *to, struct strbuf *wrong)
 {
-	for (size_t i = 0; i < truths_count(to->tr); i++) {
-		const struct truth *tt = truths_at(to->tr, i);
+	for (size_t i = 0; i < problems_count(to->tr); i++) {
+		const struct problem *tt = problems_at(to->tr, i);
 
-		strbuf_printf(wrong, "%s'%s: %s'", i > 0 ? ", " : "", truth_kind_name(tt->kind), tt->subject);
+		strbuf_printf(wrong, "%s'%s: %s'", i > 0 ? ", " : "", problem_kind_name(tt->kind), tt->subject);
 	}
 }
 
@@ -50,10 +50,10 @@ static void expect_one(struct told *to, const char *wanted, struct strbuf *wrong
 	char found[1024];
 
 	mem_free(&to->key);
-	for (size_t i = 0; i < truths_count(to->tr) && to->key == NULL; i++) {
-		const struct truth *tt = truths_at(to->tr, i);
+	for (size_t i = 0; i < problems_count(to->tr) && to->key == NULL; i++) {
+		const struct problem *tt = problems_at(to->tr, i);
 
-		str_printf(found, sizeof(found), "%s: %s", truth_kind_name(tt->kind), tt->subject);
+		str_printf(found, sizeof(found), "%s: %s", problem_kind_name(tt->kind), tt->subject);
 		if (strcmp(found, wanted) == 0)
 			to->key = mem_strdup(tt->key);
 	}
@@ -63,16 +63,16 @@ static void expect_one(struct told *to, const char *wanted, struct strbuf *wrong
 	list_all(to, wrong);
 }
 
-static const struct truth *its(const struct told *to)
+static const struct problem *its(const struct told *to)
 {
-	for (size_t i = 0; i < truths_count(to->tr); i++)
-		if (to->key != NULL && strcmp(truths_at(to->tr, i)->key, to->key) == 0)
-			return truths_at(to->tr, i);
+	for (size_t i = 0; i < problems_count(to->tr); i++)
+		if (to->key != NULL && strcmp(problems_at(to->tr, i)->key, to->key) == 0)
+			return problems_at(to->tr, i);
 	return NULL;
 }
 
 /* "TEXT" in what the problem joins: "kind: subject" of each. */
-static void put_parts(const struct truth *tt, char *found, size_t size)
+static void put_parts(const struct problem *tt, char *found, size_t size)
 {
 	struct strbuf sb;
 
@@ -86,7 +86,7 @@ static void put_parts(const struct truth *tt, char *found, size_t size)
 /* "since MS exact|bound", "poison yes|no", "moves yes|no", "joins N", "what|next|mends|command|parts TEXT": a part of it */
 static void expect_its(const struct told *to, const char *rest, struct strbuf *wrong)
 {
-	const struct truth *tt = its(to);
+	const struct problem *tt = its(to);
 	size_t len = strcspn(rest, " ");
 	const char *text = rest + len + (rest[len] == ' ');
 	char found[4096];
@@ -128,7 +128,7 @@ void told_expect(struct told *to, const char *verb, const char *rest, struct str
 	else if (strcmp(verb, "its") == 0)
 		expect_its(to, rest, wrong);
 	else if (strcmp(verb, "truths") == 0)
-		expect_number(rest, (int64_t)truths_count(to->tr), wrong);
+		expect_number(rest, (int64_t)problems_count(to->tr), wrong);
 	else if (strcmp(verb, "no") == 0)
 		list_all(to, wrong);
 }

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What core/problems/truths tells, looked at and compared with the lines of a script (tests/model/README). */
+/* What core/problems/problems tells, looked at and compared with the lines of a script (tests/model/README). */
 #ifndef TESTS_TOLD_H
 #define TESTS_TOLD_H
 
 #include <stdbool.h>
 
 #include "base/str.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 
 struct told;
 

@@ -17,7 +17,7 @@
 #include "core/settings/client_config.h"
 #include "core/model/model.h"
 #include "core/settings/properties.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
@@ -26,7 +26,7 @@
 enum { ADDRESSES = 64 };
 
 static struct model *md;
-static struct truths *tr;
+static struct problems *tr;
 static struct kclient *kc;
 static mono_ms begun;
 static bool is_told;
@@ -34,10 +34,10 @@ static bool is_told;
 static void print_list(mono_ms now)
 {
 	printf("at %.1f\n", (double)mono_since(now, begun) / 1000);
-	for (size_t i = 0; i < truths_count(tr); i++) {
-		const struct truth *tt = truths_at(tr, i);
+	for (size_t i = 0; i < problems_count(tr); i++) {
+		const struct problem *tt = problems_at(tr, i);
 
-		printf("%s %s: %s | %s\n", tt->is_poison ? "POISON" : "-", truth_kind_name(tt->kind), tt->subject, tt->what);
+		printf("%s %s: %s | %s\n", tt->is_poison ? "POISON" : "-", problem_kind_name(tt->kind), tt->subject, tt->what);
 	}
 	printf("end\n");
 	fflush(stdout);
@@ -74,7 +74,7 @@ static void turn(struct evq *q)
 	if (ch.bits & CHG_BROKERS)
 		name_brokers();
 	now = clock_mono();
-	if (truths_update(tr, model_cluster(md), &ch, now, clock_wall()) || (!is_told && !cluster_is_stale(model_cluster(md)))) {
+	if (problems_update(tr, model_cluster(md), &ch, now, clock_wall()) || (!is_told && !cluster_is_stale(model_cluster(md)))) {
 		print_list(now);
 		is_told = true;
 	}
@@ -87,7 +87,7 @@ static void loop(struct evq *q)
 	char rest[64];
 
 	for (;;) {
-		dur_ms wait = truths_wait(tr, clock_mono());
+		dur_ms wait = problems_wait(tr, clock_mono());
 
 		if (poll(fds, 2, (int)wait) < 0)
 			continue;
@@ -124,7 +124,7 @@ int main(int argc, char **argv)
 	}
 	begun = clock_mono();
 	md = model_new();
-	tr = truths_new();
+	tr = problems_new();
 	q = evq_new(&err);
 	kc = q != NULL ? kclient_new(&ko, q, &err) : NULL;
 	zk = kc != NULL ? zk_new(&zo, q, &err) : NULL;
@@ -138,7 +138,7 @@ int main(int argc, char **argv)
 	kclient_free(&kc);
 	evq_free(&q);
 	client_config_fini(&cc);
-	truths_free(&tr);
+	problems_free(&tr);
 	model_free(&md);
 	return 0;
 }

@@ -12,25 +12,25 @@
 #include "base/err.h"
 #include "core/cluster/event.h"
 #include "core/model/model.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "io/files/trace.h"
 
 static struct model *md;
-static struct truths *tr;
+static struct problems *tr;
 static wall_ms started;
 static size_t n_lists, n_told;
 
 static void print_list(dur_ms at)
 {
 	printf("at %.1f\n", (double)at / 1000);
-	for (size_t i = 0; i < truths_count(tr); i++) {
-		const struct truth *tt = truths_at(tr, i);
+	for (size_t i = 0; i < problems_count(tr); i++) {
+		const struct problem *tt = problems_at(tr, i);
 
-		printf("%s %s: %s | %s\n", tt->is_poison ? "POISON" : "-", truth_kind_name(tt->kind), tt->subject, tt->what);
+		printf("%s %s: %s | %s\n", tt->is_poison ? "POISON" : "-", problem_kind_name(tt->kind), tt->subject, tt->what);
 	}
 	printf("end\n");
 	n_lists++;
-	n_told += truths_count(tr);
+	n_told += problems_count(tr);
 }
 
 /* One look at that moment. */
@@ -38,7 +38,7 @@ static void look(dur_ms at)
 {
 	struct changes ch = model_changes(md);
 
-	if (truths_update(tr, model_cluster(md), &ch, (mono_ms){ 1 + at }, (wall_ms){ started.ms + at }))
+	if (problems_update(tr, model_cluster(md), &ch, (mono_ms){ 1 + at }, (wall_ms){ started.ms + at }))
 		print_list(at);
 	model_changes_clear(md);
 }
@@ -47,7 +47,7 @@ static void look(dur_ms at)
 static void wait_until(dur_ms at, dur_ms next)
 {
 	for (;;) {
-		dur_ms wait = truths_wait(tr, (mono_ms){ 1 + at });
+		dur_ms wait = problems_wait(tr, (mono_ms){ 1 + at });
 
 		if (wait < 0 || at + wait >= next)
 			return;
@@ -72,7 +72,7 @@ int main(int argc, char **argv)
 	}
 	started = trace_started_at(trace);
 	md = model_new();
-	tr = truths_new();
+	tr = problems_new();
 	for (size_t i = 0; i < trace_count(trace); i++) {
 		wait_until(at, trace_time(trace, i));
 		at = trace_time(trace, i);
@@ -84,7 +84,7 @@ int main(int argc, char **argv)
 		fprintf(stderr, "truthreplay: %s: nothing was read\n", argv[1]);
 	at = model_cluster(md)->loaded_once ? n_told > 0 : 2;
 	trace_free(&trace);
-	truths_free(&tr);
+	problems_free(&tr);
 	model_free(&md);
 	return (int)at;
 }

@@ -11,7 +11,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/deletion/deletion.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"
 #include "ui/views/scr_brokers.h"
@@ -152,14 +152,14 @@ bool console_is_frozen(struct console *co)
 /* What is inferred from the facts, anew. */
 static void console_infer_anew(struct console *co)
 {
-	screens_take_truths(&co->st, NULL);
+	screens_take_problems(&co->st, NULL);
 	screens_take_deletions(&co->st, NULL);
-	truths_free(&co->truths);
+	problems_free(&co->problems);
 	deletions_free(&co->deletions);
-	co->truths = truths_new();
+	co->problems = problems_new();
 	co->deletions = deletions_new();
-	co->truths_begun = false;
-	screens_take_truths(&co->st, co->truths);
+	co->problems_begun = false;
+	screens_take_problems(&co->st, co->problems);
 	screens_take_deletions(&co->st, co->deletions);
 	co->change.ds = co->deletions;
 }
@@ -168,12 +168,12 @@ void console_update(struct console *co, const struct changes *ch)
 {
 	bool differs;
 
-	if (truths_update(co->truths, session_cluster(co->ss), co->truths_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss)))
-		screens_take_truths(&co->st, co->truths); /* time alone may have ripened it */
-	differs = deletions_update(co->deletions, session_cluster(co->ss), co->truths_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss));
+	if (problems_update(co->problems, session_cluster(co->ss), co->problems_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss)))
+		screens_take_problems(&co->st, co->problems); /* time alone may have ripened it */
+	differs = deletions_update(co->deletions, session_cluster(co->ss), co->problems_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss));
 	if (differs)
 		screens_take_deletions(&co->st, co->deletions);
-	co->truths_begun = true;
+	co->problems_begun = true;
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_change_update(co, differs ? NULL : ch);
@@ -588,7 +588,7 @@ void console_fini(struct console *co)
 	console_pattern_close(co);
 	console_range_drop(co);
 	choice_free(&co->marks);
-	truths_free(&co->truths);
+	problems_free(&co->problems);
 	deletions_free(&co->deletions);
 	prompt_fini(&co->pr);
 	tablewin_saved_fini(&co->before_tw);

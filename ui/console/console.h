@@ -25,7 +25,7 @@ struct options;
 struct session;
 struct changes;
 struct deletions;
-struct truths;
+struct problems;
 struct term_event;
 
 enum { CONSOLE_MESSAGE_MAX = 320, CONSOLE_VIEW_MAX = 32 };
@@ -34,9 +34,9 @@ struct console {
 	struct session *ss;
 	const struct options *opt;
 	struct screens st;
-	struct truths *truths;
+	struct problems *problems;
 	struct deletions *deletions;
-	bool truths_begun;               /* both have looked everywhere once */
+	bool problems_begun;               /* both have looked everywhere once */
 	struct choice *marks;            /* topics */
 	struct choice_totals marked;     /* what they hold */
 	char *range_from;                /* the topic where a range begins; NULL: none does */

@@ -21,7 +21,7 @@
 #include "ui/views/scr_confirm.h"
 #include "ui/views/scr_deletion.h"
 #include "ui/views/scr_deletions.h"
-#include "ui/views/scr_truth.h"
+#include "ui/views/scr_problem.h"
 #include "ui/terminal/term.h"
 #include "view/list/table.h"
 #include "view/deletions/vm_deletions.h"
@@ -151,9 +151,9 @@ bool console_key_works(const struct console *co, enum action a)
 	const struct change *cg = &co->change;
 
 	if (a == ACTION_MOVE_CONTROLLER)
-		return co->st.n > 0 && co->st.v[co->st.n - 1]->ops == &scr_truth && scr_truth_moves_controller(co->st.v[co->st.n - 1]->self);
+		return co->st.n > 0 && co->st.v[co->st.n - 1]->ops == &scr_problem && scr_problem_moves_controller(co->st.v[co->st.n - 1]->self);
 	if (a == ACTION_COPY_COMMAND)
-		return co->st.n > 0 && co->st.v[co->st.n - 1]->ops == &scr_truth && scr_truth_has_command(co->st.v[co->st.n - 1]->self);
+		return co->st.n > 0 && co->st.v[co->st.n - 1]->ops == &scr_problem && scr_problem_has_command(co->st.v[co->st.n - 1]->self);
 	if (a == ACTION_GO_ON)
 		return cg->cm && (cg->step == CONFIRM_END || (cg->step == CONFIRM_CHECK && cg->findings.n_errors == 0 && !change_read_only(cg)));
 	return a != ACTION_STOP || change_is_sending(cg);
@@ -172,7 +172,7 @@ static void console_begin_controller(struct console *co)
 
 void console_move_controller(struct console *co)
 {
-	if (scr_truth_moves_controller(screens_top(&co->st)->self))
+	if (scr_problem_moves_controller(screens_top(&co->st)->self))
 		console_begin_controller(co);
 	else
 		console_say(co, false, "moving the controller doesn't solve this problem");
@@ -347,7 +347,7 @@ void console_change_turn(struct console *co)
 		co->dirty = true;
 		if (is_well && console_is_confirming(co)) {
 			console_change_leave(co);
-			if (screens_top(&co->st)->ops != &scr_truth) /* the page of a problem shows by itself whether it is solved */
+			if (screens_top(&co->st)->ops != &scr_problem) /* the page of a problem shows by itself whether it is solved */
 				console_change_follow(co);
 		}
 	}

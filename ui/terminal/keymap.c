@@ -122,7 +122,7 @@ const char *keymap_place(unsigned where)
 	case IN_LISTS: return "Lists";
 	case IN_OPENING: return "Rows that can be opened";
 	case IN_OVERVIEW: return "Overview";
-	case IN_TRUTH: return "A problem";
+	case IN_PROBLEM: return "A problem";
 	case IN_TOPICS: return "Topics";
 	case IN_TOPIC: return "A topic";
 	case IN_BROKERS: return "Brokers";

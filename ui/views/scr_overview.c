@@ -14,7 +14,7 @@
 #include "ui/views/scr_dirs.h"
 #include "ui/views/scr_throttles.h"
 #include "ui/views/scr_topics.h"
-#include "ui/views/scr_truth.h"
+#include "ui/views/scr_problem.h"
 #include "view/overview/overview_facts.h"
 #include "view/overview/vm_overview.h"
 
@@ -84,9 +84,9 @@ static bool scr_overview_update(void *self, const struct changes *ch, const stru
 	return vm_overview_update(scr_overview_of(self)->vm, ch, qu, now);
 }
 
-static void scr_overview_take_truths(void *self, const struct truths *tr)
+static void scr_overview_take_problems(void *self, const struct problems *tr)
 {
-	vm_overview_take_truths(scr_overview_of(self)->vm, tr);
+	vm_overview_take_problems(scr_overview_of(self)->vm, tr);
 }
 
 static void scr_overview_take_deletions(void *self, const struct deletions *ds)
@@ -113,7 +113,7 @@ static bool scr_overview_enter_to(const void *self, const char *key, struct scre
 		return true;
 	}
 	if (str_starts(key, "truth:")) {
-		to->ops = &scr_truth;
+		to->ops = &scr_problem;
 		return str_copy(to->arg, sizeof(to->arg), key + sizeof("truth:") - 1);
 	}
 	for (size_t i = 0; i < sizeof(scr_overview_targets) / sizeof(scr_overview_targets[0]); i++)
@@ -131,7 +131,7 @@ const struct screen_ops scr_overview = {
 	.has_cursor = true,
 	.open = scr_overview_open,
 	.close = scr_overview_close,
-	.take_truths = scr_overview_take_truths,
+	.take_problems = scr_overview_take_problems,
 	.take_deletions = scr_overview_take_deletions,
 	.resize = scr_overview_resize,
 	.update = scr_overview_update,

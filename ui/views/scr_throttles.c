@@ -24,9 +24,9 @@ static void scr_throttles_close(void **self)
 	*self = NULL;
 }
 
-static void scr_throttles_take_truths(void *self, const struct truths *tr)
+static void scr_throttles_take_problems(void *self, const struct problems *tr)
 {
-	vm_throttles_take_truths(self, tr);
+	vm_throttles_take_problems(self, tr);
 }
 
 static bool scr_throttles_update(void *self, const struct changes *ch, const struct query *qu, wall_ms now)
@@ -66,7 +66,7 @@ const struct screen_ops scr_throttles = {
 	.has_cursor = true,
 	.open = scr_throttles_open,
 	.close = scr_throttles_close,
-	.take_truths = scr_throttles_take_truths,
+	.take_problems = scr_throttles_take_problems,
 	.update = scr_throttles_update,
 	.table = scr_throttles_table,
 	.row_head = scr_throttles_row_head,

@@ -132,12 +132,12 @@ void screens_init(struct screens *st, const struct cluster *cl)
 	*st = (struct screens){ .cl = cl };
 }
 
-void screens_take_truths(struct screens *st, const struct truths *tr)
+void screens_take_problems(struct screens *st, const struct problems *tr)
 {
-	st->truths = tr;
+	st->problems = tr;
 	for (size_t i = 0; i < st->n; i++)
-		if (st->v[i]->ops->take_truths)
-			st->v[i]->ops->take_truths(st->v[i]->self, tr);
+		if (st->v[i]->ops->take_problems)
+			st->v[i]->ops->take_problems(st->v[i]->self, tr);
 }
 
 void screens_take_deletions(struct screens *st, const struct deletions *ds)
@@ -166,8 +166,8 @@ struct screen *screens_push(struct screens *st, const struct screen_ops *ops, co
 
 	if (st->n == SCREENS_MAX)
 		screen_free(&st->v[--st->n]);
-	if (ops->take_truths)
-		ops->take_truths(sc->self, st->truths);
+	if (ops->take_problems)
+		ops->take_problems(sc->self, st->problems);
 	if (ops->take_deletions)
 		ops->take_deletions(sc->self, st->deletions);
 	if (ops->take_marks)

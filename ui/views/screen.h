@@ -26,7 +26,7 @@ struct deletions;
 struct frozen;
 struct strbuf;
 struct table;
-struct truths;
+struct problems;
 
 enum { SCREEN_HEAD_MAX = 12, SCREENS_MAX = 8 };
 
@@ -46,7 +46,7 @@ struct screen_ops {
 	void *(*open)(const struct cluster *cl, const char *arg);
 	void (*close)(void **self);
 	/* The list of disagreements, right after `open`, and again when it is another one; NULL: has no use for it. */
-	void (*take_truths)(void *self, const struct truths *tr);
+	void (*take_problems)(void *self, const struct problems *tr);
 	/* The same of the deletions. */
 	void (*take_deletions)(void *self, const struct deletions *ds);
 	/* The marked topics, right after `open`; NULL: its rows can't be marked. */
@@ -99,7 +99,7 @@ struct screen {
 
 struct screens {
 	const struct cluster *cl;
-	const struct truths *truths;
+	const struct problems *problems;
 	const struct deletions *deletions;
 	const struct choice *marks; /* handed to each that is opened; NULL: none */
 	const struct change *change; /* the same */
@@ -110,7 +110,7 @@ struct screens {
 void screens_init(struct screens *st, const struct cluster *cl);
 void screens_fini(struct screens *st);
 /* Hands it to all that are open, and to those that will be. */
-void screens_take_truths(struct screens *st, const struct truths *tr);
+void screens_take_problems(struct screens *st, const struct problems *tr);
 void screens_take_deletions(struct screens *st, const struct deletions *ds);
 struct screen *screens_top(const struct screens *st); /* never NULL after the first push */
 /* Opens a screen on top and fills it. A full stack gives up the one under the top. */

@@ -18,7 +18,7 @@
 #include "view/list/table.h"
 
 struct strbuf;
-struct truths;
+struct problems;
 struct vm_throttles;
 
 enum { VM_THROTTLES_HEAD = 4 };
@@ -30,7 +30,7 @@ extern const size_t vm_throttles_n_words;
 struct vm_throttles *vm_throttles_new(const struct cluster *cl);
 void vm_throttles_free(struct vm_throttles **pp);
 /* With it the throttles that it has found already are used. Borrowed until another or NULL is given. */
-void vm_throttles_take_truths(struct vm_throttles *vm, const struct truths *tr);
+void vm_throttles_take_problems(struct vm_throttles *vm, const struct problems *tr);
 /* As vm_topics_update. */
 bool vm_throttles_update(struct vm_throttles *vm, const struct changes *ch, const struct query *qu, wall_ms now);
 const struct table *vm_throttles_table(const struct vm_throttles *vm);

@@ -13,7 +13,7 @@
 
 #include "base/str.h"
 #include "core/cluster/cluster.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "core/problems/under_cause.h"
 
 struct changes;
@@ -75,7 +75,7 @@ void overview_throttles_fini(struct overview_throttles *ot);
 void overview_throttles_look(struct overview_throttles *ot, struct throttles_memo *me, const struct cluster *cl);
 
 /* "3 orphan replicas" */
-void overview_put_kind(struct strbuf *sb, enum truth_kind kind, size_t n);
+void overview_put_kind(struct strbuf *sb, enum problem_kind kind, size_t n);
 
 /* The verdict is open for no partition of the cluster, so that its total is no lower bound. */
 bool overview_is_whole(const struct cluster *cl, unsigned flag);

@@ -10,7 +10,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/reassign/throttle.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 
 enum { VM_THROTTLES_MAGIC = 0x766d7468 };
 
@@ -32,7 +32,7 @@ struct trow {
 struct vm_throttles {
 	uint32_t magic;
 	const struct cluster *cl;
-	const struct truths *truths;
+	const struct problems *problems;
 	struct throttles_memo memo; /* without a list of problems to share one with */
 	struct query qu;
 	wall_ms now;
@@ -174,7 +174,7 @@ static int row_cmp(const void *a, const void *b, void *ctx)
 
 static void make_rows(struct vm_throttles *vm)
 {
-	const struct throttles *th = throttles_memo_of(vm->truths ? truths_throttles(vm->truths) : &vm->memo, vm->cl);
+	const struct throttles *th = throttles_memo_of(vm->problems ? problems_throttles(vm->problems) : &vm->memo, vm->cl);
 	struct order or = { vm->qu.sort_col, vm->qu.sort_desc };
 	size_t n = 0;
 
@@ -352,9 +352,9 @@ void vm_throttles_free(struct vm_throttles **pp)
 	mem_free(pp);
 }
 
-void vm_throttles_take_truths(struct vm_throttles *vm, const struct truths *tr)
+void vm_throttles_take_problems(struct vm_throttles *vm, const struct problems *tr)
 {
-	vm->truths = tr;
+	vm->problems = tr;
 	vm->is_built = false;
 }
 

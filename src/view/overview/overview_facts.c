@@ -7,7 +7,7 @@
 #include "core/cluster/health.h"
 #include "core/model/model.h"
 #include "core/reassign/throttle.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"
 
@@ -283,9 +283,9 @@ void overview_throttles_look(struct overview_throttles *ot, struct throttles_mem
 
 /* ---- problems ------------------------------------------------------------------------ */
 
-void overview_put_kind(struct strbuf *sb, enum truth_kind kind, size_t n)
+void overview_put_kind(struct strbuf *sb, enum problem_kind kind, size_t n)
 {
-	const char *one = truth_kind_name(kind), *many = truth_kind_names(kind);
+	const char *one = problem_kind_name(kind), *many = problem_kind_names(kind);
 
 	/* What there can be only one of is not counted: "no working controller". */
 	if (strcmp(one, many) == 0)

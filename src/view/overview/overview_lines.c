@@ -6,7 +6,7 @@
 #include "base/utf8.h"
 #include "core/cluster/health.h"
 #include "core/deletion/deletion.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "view/text/broker_facts.h"
 #include "view/deletions/deletion_text.h"
 #include "view/text/disk_text.h"
@@ -483,14 +483,14 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 /* "reassignment node without a list, 3 orphan replicas" */
 static void put_kinds(struct strbuf *sb, const struct overview_look *lo)
 {
-	size_t n = truths_count(lo->truths), said = 0;
+	size_t n = problems_count(lo->problems), said = 0;
 
 	for (size_t i = 0, end; i < n; i = end) {
-		enum truth_kind kind = truths_at(lo->truths, i)->kind;
+		enum problem_kind kind = problems_at(lo->problems, i)->kind;
 		size_t findings = 0;
 
-		for (end = i; end < n && truths_at(lo->truths, end)->kind == kind; end++)
-			findings += truths_at(lo->truths, end)->n_own;
+		for (end = i; end < n && problems_at(lo->problems, end)->kind == kind; end++)
+			findings += problems_at(lo->problems, end)->n_own;
 		if (said++ >= NAMED)
 			continue;
 		strbuf_put(sb, said > 1 ? ", " : "");
@@ -500,16 +500,16 @@ static void put_kinds(struct strbuf *sb, const struct overview_look *lo)
 		strbuf_printf(sb, " and %zu more kinds", said - NAMED);
 }
 
-static void line_truths(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
+static void line_problems(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	size_t n = lo->truths ? truths_count(lo->truths) : 0;
+	size_t n = lo->problems ? problems_count(lo->problems) : 0;
 
-	set_count(lo, li, (int64_t)n, lo->truths && lo->cl->loaded_once, CELL_DEGRADED);
+	set_count(lo, li, (int64_t)n, lo->problems && lo->cl->loaded_once, CELL_DEGRADED);
 	if (n == 0)
 		return;
 	put_kinds(sb, lo);
 	li->text = keep(lo, sb);
-	if (truths_at(lo->truths, 0)->is_poison)
+	if (problems_at(lo->problems, 0)->is_poison)
 		li->count_style = li->text_style = CELL_WRONG;
 }
 
@@ -538,7 +538,7 @@ static const struct line_def line_defs[] = {
 	{ "moves", "Moves", line_moves, false },
 	{ "throttles", "Throttles", line_throttles, false },
 	{ "dirs", "Log dirs", line_dirs, false },
-	{ "truths", "Other problems", line_truths, false },
+	{ "truths", "Other problems", line_problems, false },
 };
 _Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "room for every line");
 

@@ -19,7 +19,7 @@ struct deletions;
 struct overview_dirs;
 struct overview_sums;
 struct overview_throttles;
-struct truths;
+struct problems;
 
 enum { OVERVIEW_LINES_MAX = 24 };
 
@@ -37,7 +37,7 @@ struct overview_look {
 	const struct overview_sums *sums;
 	const struct overview_dirs *dirs;
 	const struct overview_throttles *throttles;
-	const struct truths *truths;    /* NULL: none was looked for yet */
+	const struct problems *problems;    /* NULL: none was looked for yet */
 	const struct deletions *deletions; /* NULL: only the names of the queued topics are known */
 	wall_ms now;
 	int width;            /* of the terminal: VM_OVERVIEW_NARROW and VM_OVERVIEW_WIDE, view/overview/vm_overview.h */

@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/deletion/deletion.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "view/overview/overview_facts.h"
 #include "overview_lines.h"
 
@@ -23,26 +23,26 @@ static void put_count(struct strbuf *sb, size_t n, const char *one, const char *
 }
 
 /* Problems that can lose data or break the next controller election: what the first is, and how many more. */
-static void put_critical(struct strbuf *sb, const struct truths *tr)
+static void put_critical(struct strbuf *sb, const struct problems *tr)
 {
-	size_t n = tr ? truths_poison(tr) : 0;
+	size_t n = tr ? problems_poison(tr) : 0;
 
 	if (n == 0)
 		return;
-	put_piece(sb, truth_kind_name(truths_at(tr, 0)->kind));
+	put_piece(sb, problem_kind_name(problems_at(tr, 0)->kind));
 	if (n > 1)
 		strbuf_printf(sb, " and %zu more critical problem%s", n - 1, n == 2 ? "" : "s");
 }
 
-static bool has_critical(const struct truths *tr, enum truth_kind kind)
+static bool has_critical(const struct problems *tr, enum problem_kind kind)
 {
-	for (size_t i = 0; tr && i < truths_poison(tr); i++)
-		if (truths_at(tr, i)->kind == kind)
+	for (size_t i = 0; tr && i < problems_poison(tr); i++)
+		if (problems_at(tr, i)->kind == kind)
 			return true;
 	return false;
 }
 
-static void put_wrong(struct strbuf *sb, const struct cluster *cl, const struct overview_dirs *od, const struct truths *tr)
+static void put_wrong(struct strbuf *sb, const struct cluster *cl, const struct overview_dirs *od, const struct problems *tr)
 {
 	size_t n_silent = 0;
 
@@ -51,7 +51,7 @@ static void put_wrong(struct strbuf *sb, const struct cluster *cl, const struct 
 	if (cl->broker_ids_fact.know == KNOW_PRESENT && cl->n_brokers == 0)
 		put_piece(sb, "no broker is registered");
 	put_critical(sb, tr);
-	if (cl->controller_fact.know == KNOW_ABSENT && cl->n_brokers > 0 && !has_critical(tr, TRUTH_NO_CONTROLLER))
+	if (cl->controller_fact.know == KNOW_ABSENT && cl->n_brokers > 0 && !has_critical(tr, PROBLEM_NO_CONTROLLER))
 		put_piece(sb, "no controller");
 	if (cluster_brokers_are_known(cl))
 		put_count(sb, cl->n_brokers - cluster_brokers_up(cl), "broker", "brokers", " down");
@@ -111,8 +111,8 @@ static void put_minor(struct strbuf *sb, const struct overview_look *lo)
 
 	for (size_t i = 0; lo->deletions && i < deletions_count(lo->deletions); i++)
 		waiting += deletions_at(lo->deletions, i)->state == DELETION_WAITING;
-	for (size_t i = 0; lo->truths && i < truths_count(lo->truths); i++)
-		others += truths_at(lo->truths, i)->kind != TRUTH_THROTTLE_LEFT;
+	for (size_t i = 0; lo->problems && i < problems_count(lo->problems); i++)
+		others += problems_at(lo->problems, i)->kind != PROBLEM_THROTTLE_LEFT;
 	put_count(sb, waiting, "deletion", "deletions", " waiting");
 	put_count(sb, lo->throttles->n_left, "leftover throttle", "leftover throttles", "");
 	put_count(sb, others, "problem", "problems", "");
@@ -133,7 +133,7 @@ static enum overview_verdict judge(const struct overview_look *lo, struct strbuf
 	enum overview_verdict ve = OVERVIEW_UNKNOWN;
 
 	strbuf_init(&wrong);
-	put_wrong(&wrong, cl, lo->dirs, lo->truths);
+	put_wrong(&wrong, cl, lo->dirs, lo->problems);
 	if (cluster_is_stale(cl)) {
 		put_piece(sb, stale_text(cl));
 		if (wrong.len > 0)

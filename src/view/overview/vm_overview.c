@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/reassign/throttle.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "view/overview/overview_facts.h"
 #include "overview_lines.h"
 #include "overview_verdict.h"
@@ -23,7 +23,7 @@ enum {
 	COUNT_MIN = 5,        /* "11/12" */
 	TEXT_MIN = 14,        /* "since 03:09:51" */
 	TEXT_MAX = 400,
-	TRUTH_COLUMNS = 52    /* kind and subject, where what disagrees stands beside it */
+	PROBLEM_COLUMNS = 52    /* kind and subject, where what disagrees stands beside it */
 };
 
 /* What throttles hang on. */
@@ -41,7 +41,7 @@ struct vm_overview {
 	struct overview_throttles throttles;
 	struct throttles_memo memo; /* without a list of problems to share one with */
 	struct arena *text;   /* of the lines */
-	const struct truths *truths;
+	const struct problems *problems;
 	const struct deletions *deletions;
 	struct overview_line *lines; /* those that are always there, then one a problem */
 	size_t n_lines, cap_lines;
@@ -79,7 +79,7 @@ static void push_line(struct vm_overview *vm, struct overview_line li)
 
 /* "03:09:51  ! orphan replica: payments 3 on broker 2", and where there is room what is wrong. All is copied: the list may change
  * before the next update. */
-static struct overview_line line_of_truth(const struct vm_overview *vm, const struct truth *t)
+static struct overview_line line_of_problem(const struct vm_overview *vm, const struct problem *t)
 {
 	uint8_t style = t->is_poison ? CELL_WRONG : CELL_DEGRADED;
 	char since[UNITS_TEXT_MAX];
@@ -87,12 +87,12 @@ static struct overview_line line_of_truth(const struct vm_overview *vm, const st
 	const char *text;
 
 	strbuf_init(&sb);
-	strbuf_printf(&sb, "%s%s%s", truth_kind_name(t->kind), *t->subject ? ": " : "", t->subject);
+	strbuf_printf(&sb, "%s%s%s", problem_kind_name(t->kind), *t->subject ? ": " : "", t->subject);
 	if (vm->width >= VM_OVERVIEW_WIDE) {
 		strbuf_put(&sb, "  ");
 		do
 			strbuf_putc(&sb, ' ');
-		while (utf8_columns(sb.s) < TRUTH_COLUMNS);
+		while (utf8_columns(sb.s) < PROBLEM_COLUMNS);
 		strbuf_put(&sb, t->what);
 	}
 	text = arena_strdup(vm->text, sb.s);
@@ -106,7 +106,7 @@ static struct overview_line line_of_truth(const struct vm_overview *vm, const st
 
 static struct overview_look look_of(const struct vm_overview *vm)
 {
-	return (struct overview_look){ .cl = vm->cl, .sums = &vm->sums, .dirs = &vm->dirs, .throttles = &vm->throttles, .truths = vm->truths,
+	return (struct overview_look){ .cl = vm->cl, .sums = &vm->sums, .dirs = &vm->dirs, .throttles = &vm->throttles, .problems = vm->problems,
 		.deletions = vm->deletions, .now = vm->now, .width = vm->width, .text = vm->text };
 }
 
@@ -121,8 +121,8 @@ static void make_lines(struct vm_overview *vm)
 	vm->n_lines = 0;
 	for (size_t i = 0; i < n; i++)
 		push_line(vm, all[i]);
-	for (size_t i = 0; vm->truths && i < truths_count(vm->truths); i++)
-		push_line(vm, line_of_truth(vm, truths_at(vm->truths, i)));
+	for (size_t i = 0; vm->problems && i < problems_count(vm->problems); i++)
+		push_line(vm, line_of_problem(vm, problems_at(vm->problems, i)));
 	vm->tb.n_rows = vm->n_lines;
 }
 
@@ -237,9 +237,9 @@ void vm_overview_resize(struct vm_overview *vm, int width)
 	vm->width = width;
 }
 
-void vm_overview_take_truths(struct vm_overview *vm, const struct truths *tr)
+void vm_overview_take_problems(struct vm_overview *vm, const struct problems *tr)
 {
-	vm->truths = tr;
+	vm->problems = tr;
 	vm->is_built = false;
 }
 
@@ -255,7 +255,7 @@ bool vm_overview_update(struct vm_overview *vm, const struct changes *ch, const 
 	bool ticked = now.ms / 1000 != vm->now.ms / 1000;
 
 	if (!vm->is_built || !ch || (ch->bits & throttle_bits))
-		overview_throttles_look(&vm->throttles, vm->truths ? truths_throttles(vm->truths) : &vm->memo, vm->cl);
+		overview_throttles_look(&vm->throttles, vm->problems ? problems_throttles(vm->problems) : &vm->memo, vm->cl);
 	vm->qu = *qu;
 	vm->now = now;
 	overview_sums_update(&vm->sums, vm->cl, ch);

@@ -185,7 +185,7 @@ static size_t expect_states(void)
 }
 
 /* All that was told is what the tree says, and nothing else was. */
-static void expect_truth(void)
+static void expect_problem(void)
 {
 	size_t n = 13;
 
@@ -229,7 +229,7 @@ static void run_seed(uint64_t seed)
 		fake.now_ms += 60000; /* what is tried once a minute */
 		zk_watch_tick(fake.w);
 		fake_settle();
-		expect_truth();
+		expect_problem();
 	}
 	fake_finish();
 }

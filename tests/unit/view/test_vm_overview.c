@@ -10,15 +10,15 @@
 #include "base/utf8.h"
 #include "core/cluster/disks.h"
 #include "core/reassign/throttle.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
 #include "view/overview/vm_overview.h"
-#include "view/overview/vm_truth.h"
+#include "view/overview/vm_problem.h"
 
 struct over {
 	struct fixture *fx;
 	struct vm_overview *vm;
-	struct truths *truths;
+	struct problems *problems;
 	bool has_looked;
 	const struct table *tb;
 };
@@ -29,15 +29,15 @@ static struct over over_new(void)
 
 	ov.vm = vm_overview_new(fixture_cluster(ov.fx));
 	ov.tb = vm_overview_table(ov.vm);
-	ov.truths = truths_new();
-	vm_overview_take_truths(ov.vm, ov.truths);
+	ov.problems = problems_new();
+	vm_overview_take_problems(ov.vm, ov.problems);
 	return ov;
 }
 
 static void over_free(struct over *ov)
 {
 	vm_overview_free(&ov->vm);
-	truths_free(&ov->truths);
+	problems_free(&ov->problems);
 	fixture_free(&ov->fx);
 }
 
@@ -46,7 +46,7 @@ static void look(struct over *ov, const char *filter)
 	struct changes ch = model_changes(ov->fx->md);
 	struct query qu = fixture_query(filter, -1, false);
 
-	truths_update(ov->truths, fixture_cluster(ov->fx), ov->has_looked ? &ch : NULL, (mono_ms){ 1 + ov->fx->at }, fixture_now(ov->fx));
+	problems_update(ov->problems, fixture_cluster(ov->fx), ov->has_looked ? &ch : NULL, (mono_ms){ 1 + ov->fx->at }, fixture_now(ov->fx));
 	ov->has_looked = true;
 	vm_overview_update(ov->vm, &ch, &qu, fixture_now(ov->fx));
 	model_changes_clear(ov->fx->md);
@@ -265,7 +265,7 @@ static void changes_give_what_a_new_look_gives(void **state)
 	fixture_znode(ov.fx, "/brokers/topics/a", "{\"version\":3,\"partitions\":{\"0\":[1,2,3],\"1\":[4,2,1]},\"adding_replicas\":{\"1\":[4]},\"removing_replicas\":{}}");
 	look(&ov, "");
 	fresh = vm_overview_new(fixture_cluster(ov.fx));
-	vm_overview_take_truths(fresh, ov.truths);
+	vm_overview_take_problems(fresh, ov.problems);
 	vm_overview_update(fresh, NULL, &qu, fixture_now(ov.fx));
 	for (size_t i = 0; i < ov.tb->n_rows; i++) {
 		struct arena *ar = arena_new(0);
@@ -536,13 +536,13 @@ static void the_throttles_of_a_turn_are_found_once(void **state)
 
 	fixture_load_text(ov.fx, healthy);
 	look(&ov, "");
-	before = truths_throttles(ov.truths)->n_made;
+	before = problems_throttles(ov.problems)->n_made;
 	fixture_znode(ov.fx, "/config/topics/a", "{\"version\":1,\"config\":{\"leader.replication.throttled.replicas\":\"0:1\"}}");
 	look(&ov, "");
 	assert_line(&ov, "throttles", "1", "1 leftover: topic a");
-	assert_int_equal(truths_throttles(ov.truths)->n_made, before + 1);
+	assert_int_equal(problems_throttles(ov.problems)->n_made, before + 1);
 	look(&ov, "");
-	assert_int_equal(truths_throttles(ov.truths)->n_made, before + 1);
+	assert_int_equal(problems_throttles(ov.problems)->n_made, before + 1);
 	over_free(&ov);
 }
 
@@ -597,13 +597,13 @@ static void assert_cell(const struct table *tb, size_t i, const char *label, con
 static void a_disagreement_opened_says_all_and_what_to_open_and_when_it_is_over(void **state)
 {
 	struct over ov = over_new();
-	struct vm_truth *vm;
+	struct vm_problem *vm;
 	const struct table *tb;
 
 	spoil(&ov);
-	vm = vm_truth_new(ov.tb->key(ov.tb, ov.tb->n_rows - 1) + strlen("truth:"));
-	tb = vm_truth_table(vm);
-	vm_truth_update(vm, ov.truths, fixture_now(ov.fx));
+	vm = vm_problem_new(ov.tb->key(ov.tb, ov.tb->n_rows - 1) + strlen("truth:"));
+	tb = vm_problem_table(vm);
+	vm_problem_update(vm, ov.problems, fixture_now(ov.fx));
 	assert_string_equal(tb->title, "deletion marker without a topic: nosuch");
 	assert_cell(tb, 0, "Since", "22:13:46 or earlier, for at least 1h");
 	assert_cell(tb, 2, "What", "/admin/delete_topics/nosuch exists, but the topic doesn't.");
@@ -615,36 +615,36 @@ static void a_disagreement_opened_says_all_and_what_to_open_and_when_it_is_over(
 	/* The marker goes. */
 	fixture_children(ov.fx, "/admin/delete_topics", (const char *const[]){ NULL });
 	look(&ov, "");
-	vm_truth_update(vm, ov.truths, fixture_now(ov.fx));
+	vm_problem_update(vm, ov.problems, fixture_now(ov.fx));
 	assert_cell(tb, 0, "Solved", "23:13:48. It was:");
 	assert_int_equal(tb->find(tb, "0/topic:nosuch"), tb->n_rows - 1);
-	vm_truth_free(&vm);
+	vm_problem_free(&vm);
 	over_free(&ov);
 }
 
 static void a_disagreement_that_never_was_says_so(void **state)
 {
-	struct vm_truth *vm = vm_truth_new("none");
+	struct vm_problem *vm = vm_problem_new("none");
 
-	vm_truth_update(vm, NULL, (wall_ms){ FIXTURE_START });
-	assert_int_equal(vm_truth_table(vm)->n_rows, 0);
-	assert_string_equal(vm_truth_table(vm)->empty, "this problem no longer exists");
-	vm_truth_free(&vm);
+	vm_problem_update(vm, NULL, (wall_ms){ FIXTURE_START });
+	assert_int_equal(vm_problem_table(vm)->n_rows, 0);
+	assert_string_equal(vm_problem_table(vm)->empty, "this problem no longer exists");
+	vm_problem_free(&vm);
 }
 
 static void text_of_a_disagreement_wraps_at_any_width(void **state)
 {
 	struct over ov = over_new();
-	struct vm_truth *vm;
+	struct vm_problem *vm;
 
 	spoil(&ov);
-	vm = vm_truth_new(ov.tb->key(ov.tb, ov.tb->n_rows - 2) + strlen("truth:"));
+	vm = vm_problem_new(ov.tb->key(ov.tb, ov.tb->n_rows - 2) + strlen("truth:"));
 	for (int width = 1; width < 300; width += 7) {
-		vm_truth_resize(vm, width);
-		vm_truth_update(vm, ov.truths, fixture_now(ov.fx));
-		assert_true(vm_truth_table(vm)->n_rows > 3);
+		vm_problem_resize(vm, width);
+		vm_problem_update(vm, ov.problems, fixture_now(ov.fx));
+		assert_true(vm_problem_table(vm)->n_rows > 3);
 	}
-	vm_truth_free(&vm);
+	vm_problem_free(&vm);
 	over_free(&ov);
 }
 

@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What the files of core/problems/truths share, and nobody else.
+ * What the files of core/problems/problems share, and nobody else.
  *
- * The kinds are looked for in groups (enum truth_group): a group is looked through as a whole when something changed that
- * it depends on, and calls truths_see for each finding. What was found before and isn't any more is over.
- * core/problems/truths.c keeps what is found by its key, counts answers and lets it ripen; core/problems/truths_list.c makes problems of it.
+ * The kinds are looked for in groups (enum problem_group): a group is looked through as a whole when something changed that
+ * it depends on, and calls problems_see for each finding. What was found before and isn't any more is over.
+ * core/problems/problems.c keeps what is found by its key, counts answers and lets it ripen; core/problems/problems_list.c makes problems of it.
  */
-#ifndef CORE_PROBLEMS_TRUTHS_PARTS_H
-#define CORE_PROBLEMS_TRUTHS_PARTS_H
+#ifndef CORE_PROBLEMS_PROBLEMS_PARTS_H
+#define CORE_PROBLEMS_PROBLEMS_PARTS_H
 
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 
 struct arena;
 struct strbuf;
 
-enum truth_group {
+enum problem_group {
 	GROUP_REASSIGN,  /* /admin/reassign_partitions */
 	GROUP_CLUSTER,   /* elections, the brokers' cluster and controller */
 	GROUP_TOPICS,    /* topic by topic */
@@ -23,7 +23,7 @@ enum truth_group {
 	GROUP_DISKS,
 	GROUP_THROTTLES,
 	GROUP_CONFIGS,   /* values that Kafka can't read */
-	TRUTH_GROUPS
+	PROBLEM_GROUPS
 };
 
 /*
@@ -31,7 +31,7 @@ enum truth_group {
  * {n} (findings), {plan} (see sighting; {data}: the same as one value), {kafka} and {zk} (where the tools connect to). What several findings don't share, and names that
  * a shell would take for something else, are a word in capitals.
  */
-struct truth_advice {
+struct problem_advice {
 	const char *next, *mends;
 	const char *command;   /* a command a line; NULL: none. With {plan} one for all findings, else one for each */
 	bool moves_controller; /* the console offers to move the controller */
@@ -45,26 +45,26 @@ enum { PLANS_MAX = 40 };
 #define NEEDS_2_6 " The command needs the tools of Kafka 2.6 or later."
 
 /* Which findings of a kind with the same advice are one problem. */
-enum truth_join { JOIN_ALL, JOIN_BROKER, JOIN_NONE };
+enum problem_join { JOIN_ALL, JOIN_BROKER, JOIN_NONE };
 
 /* The texts of a kind, and for how long a finding is held back. */
-struct truth_rule {
+struct problem_rule {
 	const char *name, *names; /* of one and of several */
-	enum truth_group group;
-	enum truth_join join;
+	enum problem_group group;
+	enum problem_join join;
 	bool is_poison;
 	dur_ms hold;         /* at least so long after it was found */
 	int32_t answers;     /* and in so many answers of a broker in a row; 0: it doesn't come from a broker */
 	bool by_controller;  /* restarts when the controller changes */
 	uint32_t causes;     /* 1 << kind: what it causes is a part of it */
 	const char *many;    /* what is wrong, of several; {n} is their number */
-	struct truth_advice advice;
+	struct problem_advice advice;
 };
-extern const struct truth_rule truth_rules[TRUTH_KINDS];
+extern const struct problem_rule problem_rules[PROBLEM_KINDS];
 
 /* One finding. Everything is borrowed. */
 struct sighting {
-	enum truth_kind kind;
+	enum problem_kind kind;
 	const char *topic;   /* NULL: none */
 	int32_t partition;   /* -1: none */
 	int32_t broker;      /* BROKER_NONE: none */
@@ -76,21 +76,21 @@ struct sighting {
 	int32_t answers;     /* how many had it in a row, where the model counts them; 0: counted here */
 	dur_ms hold;         /* 0: as the rule says */
 	bool is_harmless;    /* not critical, though its kind is */
-	const struct truth_advice *advice; /* static; NULL: as the rule has it. Those with the same `mends` are joined */
-	const char *plan;    /* for the command: entries of a reassignment, as truths_plan writes them, or the data of a node; NULL: none */
+	const struct problem_advice *advice; /* static; NULL: as the rule has it. Those with the same `mends` are joined */
+	const char *plan;    /* for the command: entries of a reassignment, as problems_plan writes them, or the data of a node; NULL: none */
 };
 #define SIGHTING(kind_) (struct sighting){ .kind = (kind_), .partition = -1, .broker = BROKER_NONE }
 
-/* One finding as it is kept (core/problems/truths.c). Ripe ones are listed. */
+/* One finding as it is kept (core/problems/problems.c). Ripe ones are listed. */
 struct found {
-	enum truth_kind kind;
-	enum truth_group group;
+	enum problem_kind kind;
+	enum problem_group group;
 	char *key;             /* of this finding alone */
 	char *subject, *what;
 	char *topic, *place;   /* NULL: none */
 	int32_t partition, broker;
 	bool is_poison;
-	const struct truth_advice *advice;
+	const struct problem_advice *advice;
 	char *plan;            /* NULL: none */
 	wall_ms since;
 	bool since_exact;
@@ -103,25 +103,25 @@ struct found {
 	bool is_seen;          /* in the look that goes on */
 };
 
-/* Findings as problems (core/problems/truths_list.c). */
-struct truth_list {
-	struct truth *v;
+/* Findings as problems (core/problems/problems_list.c). */
+struct problem_list {
+	struct problem *v;
 	size_t n, cap;
 	struct map *by_key;    /* of a problem or a part of one -> its index + 1 */
 	struct arena *text;
 	char *kafka, *zk;         /* addresses for commands */
 };
-void truth_list_init(struct truth_list *tl);
-void truth_list_fini(struct truth_list *tl);
+void problem_list_init(struct problem_list *tl);
+void problem_list_fini(struct problem_list *tl);
 /* From those found (key -> struct found). */
-void truth_list_make(struct truth_list *tl, const struct map *found);
+void problem_list_make(struct problem_list *tl, const struct map *found);
 /* Where the tools connect to. True: it changed. */
-bool truth_list_connect(struct truth_list *tl, const struct cluster *cl);
+bool problem_list_connect(struct problem_list *tl, const struct cluster *cl);
 
 /* Found once more, or for the first time. `fmt`: what is wrong, one sentence. */
-void truths_see(struct truths *tr, const struct sighting *si, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+void problems_see(struct problems *tr, const struct sighting *si, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
 /* What was found of this kind and is still held back restarts: things are moving. */
-void truths_restart(struct truths *tr, enum truth_kind kind);
+void problems_restart(struct problems *tr, enum problem_kind kind);
 
 /* Elections as they are noticed: how often the epoch rose, and when. */
 enum { STORM_RISES = 8 };
@@ -137,37 +137,37 @@ void storm_note(struct storm *st, const struct cluster *cl, mono_ms mono, wall_m
 mono_ms storm_end(const struct storm *st);
 
 /* What a look has to go by. */
-struct look {
-	struct truths *tr;
+struct problem_scan {
+	struct problems *tr;
 	const struct cluster *cl;
 	mono_ms mono;
 	wall_ms now;
 	const struct storm *storm;
 	size_t *n_idle;       /* entries of /admin/reassign_partitions that nothing ran at the last look */
 };
-void look_reassign(const struct look *lo);
-void look_cluster(const struct look *lo);
-void look_epoch(const struct look *lo);  /* a part of look_cluster */
-void look_election_request(const struct look *lo); /* a part of look_cluster */
-void look_storm(const struct look *lo);  /* a part of look_cluster */
-void look_elections(const struct look *lo); /* a part of look_topics */
-void look_configs(const struct look *lo);
-void look_controller(const struct look *lo); /* a part of look_cluster */
-void look_topics(const struct look *lo);
-void look_moves(const struct look *lo);
-void look_names(const struct look *lo);
-void look_disks(const struct look *lo);
-void look_lost(const struct look *lo);       /* a part of look_disks */
-void look_throttles(const struct look *lo);
+void scan_reassign(const struct problem_scan *scan);
+void scan_cluster(const struct problem_scan *scan);
+void scan_epoch(const struct problem_scan *scan);  /* a part of scan_cluster */
+void scan_election_request(const struct problem_scan *scan); /* a part of scan_cluster */
+void scan_storm(const struct problem_scan *scan);  /* a part of scan_cluster */
+void scan_elections(const struct problem_scan *scan); /* a part of scan_topics */
+void scan_configs(const struct problem_scan *scan);
+void scan_controller(const struct problem_scan *scan); /* a part of scan_cluster */
+void scan_topics(const struct problem_scan *scan);
+void scan_moves(const struct problem_scan *scan);
+void scan_names(const struct problem_scan *scan);
+void scan_disks(const struct problem_scan *scan);
+void scan_lost(const struct problem_scan *scan);       /* a part of scan_disks */
+void scan_throttles(const struct problem_scan *scan);
 
 /* ZooKeeper says it, over the connection of now. */
-bool truths_zk_says(const struct cluster *cl, const struct fact *fact);
+bool problems_zk_says(const struct cluster *cl, const struct fact *fact);
 /* The broker was registered within the last minute: what it says may be older than its start. */
-bool truths_just_started(const struct look *lo, int32_t broker);
+bool problems_just_started(const struct problem_scan *scan, int32_t broker);
 /* Adds the entry that moves a partition to these replicas. False: the name can't stand in a command. */
-bool truths_plan(struct strbuf *out, const char *topic, int32_t partition, const int32_t *replicas, size_t n);
+bool problems_plan(struct strbuf *out, const char *topic, int32_t partition, const int32_t *replicas, size_t n);
 /* "[1,2,3]"; cut where it doesn't fit. */
 enum { IDS_TEXT_MAX = 128 };
-char *truths_ids(char out[IDS_TEXT_MAX], const int32_t *v, size_t n);
+char *problems_ids(char out[IDS_TEXT_MAX], const int32_t *v, size_t n);
 
 #endif

@@ -12,7 +12,7 @@
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
 /* Of topics. */
 static const char mends[] = "Write the node again, with the value as a string or without it. Without it, the brokers' default applies, which can delete "
@@ -25,19 +25,19 @@ static const char broker_next[] = "A broker that uses this config exits with an 
 static const char broker_mends[] = "Don't restart these brokers before the node is corrected. Read the node, and write it again with `set` and without this value. "
 	"Kafka's config tool can't do it, because it can't read the node.";
 
-static const struct truth_advice topic_advice = { topic_next, mends, "zookeeper-shell {zk} set /config/topics/{topic} '{data}'", false };
+static const struct problem_advice topic_advice = { topic_next, mends, "zookeeper-shell {zk} set /config/topics/{topic} '{data}'", false };
 /* Values in these nodes can be secrets: they are not shown. */
-static const struct truth_advice broker_advice = { broker_next, broker_mends, "zookeeper-shell {zk} get {place}", false };
+static const struct problem_advice broker_advice = { broker_next, broker_mends, "zookeeper-shell {zk} get {place}", false };
 
-static void see_bad(const struct look *lo, struct sighting *si, const char *path, const struct zk_config *cfg)
+static void see_bad(const struct problem_scan *scan, struct sighting *si, const char *path, const struct zk_config *cfg)
 {
-	truths_see(lo->tr, si, "%s: the value of %s is %s, not a string.%s", path, cfg->bad_key, cfg->bad_kind,
+	problems_see(scan->tr, si, "%s: the value of %s is %s, not a string.%s", path, cfg->bad_key, cfg->bad_kind,
 		cfg->n_bad > 1 ? " There are more values like this in the node." : "");
 }
 
-static void look_topic(const struct look *lo, const struct topic *tp)
+static void scan_topic(const struct problem_scan *scan, const struct topic *tp)
 {
-	struct sighting si = SIGHTING(TRUTH_CONFIG_TYPE);
+	struct sighting si = SIGHTING(PROBLEM_CONFIG_TYPE);
 	char path[300];
 
 	if (tp->config.bad_key == NULL)
@@ -48,12 +48,12 @@ static void look_topic(const struct look *lo, const struct topic *tp)
 	si.since = tp->config_changed;
 	si.advice = &topic_advice;
 	si.plan = tp->config.without_bad;
-	see_bad(lo, &si, path, &tp->config);
+	see_bad(scan, &si, path, &tp->config);
 }
 
-static void look_broker(const struct look *lo, int32_t broker, const struct zk_config *cfg)
+static void scan_broker(const struct problem_scan *scan, int32_t broker, const struct zk_config *cfg)
 {
-	struct sighting si = SIGHTING(TRUTH_CONFIG_TYPE);
+	struct sighting si = SIGHTING(PROBLEM_CONFIG_TYPE);
 	char path[64] = "/config/brokers/<default>";
 
 	if (cfg->bad_key == NULL)
@@ -63,7 +63,7 @@ static void look_broker(const struct look *lo, int32_t broker, const struct zk_c
 	si.broker = broker;
 	si.place = path;
 	si.advice = &broker_advice;
-	see_bad(lo, &si, path, cfg);
+	see_bad(scan, &si, path, cfg);
 }
 
 /* ---- values that Kafka rejects --------------------------------------------------------------- */
@@ -181,16 +181,16 @@ static char *without_rejected(const struct zk_config *cfg)
 	return NULL;
 }
 
-static const struct truth_advice value_advice = {
+static const struct problem_advice value_advice = {
 	"No broker can start, not even one without replicas of this topic. Running brokers continue.",
 	"Don't stop or restart a broker before the config is corrected. Write the node again, with a valid value or without the setting. Without it, the "
 	"brokers' default applies, which can delete records earlier. Kafka's config tool can't do it: the brokers reject its request.",
 	"zookeeper-shell {zk} set /config/topics/{topic} '{data}'", false,
 };
 
-static void see_rejected(const struct look *lo, const struct topic *tp, const struct value_rule *ru)
+static void see_rejected(const struct problem_scan *scan, const struct topic *tp, const struct value_rule *ru)
 {
-	struct sighting si = SIGHTING(TRUTH_CONFIG_VALUE);
+	struct sighting si = SIGHTING(PROBLEM_CONFIG_VALUE);
 	char *instead = without_rejected(&tp->config);
 	char must[64];
 
@@ -207,31 +207,31 @@ static void see_rejected(const struct look *lo, const struct topic *tp, const st
 	si.since = tp->config_changed;
 	si.advice = &value_advice;
 	si.plan = instead;
-	truths_see(lo->tr, &si, "/config/topics/%s: %s must be %s.", tp->name, ru->key, must);
+	problems_see(scan->tr, &si, "/config/topics/%s: %s must be %s.", tp->name, ru->key, must);
 	mem_free(&instead);
 }
 
-static void look_values(const struct look *lo, const struct topic *tp)
+static void scan_values(const struct problem_scan *scan, const struct topic *tp)
 {
 	for (size_t i = 0; i < tp->config.n; i++) {
 		const struct value_rule *ru = rule_of(tp->config.v[i].key);
 
 		if (!is_accepted(ru, tp->config.v[i].value))
-			see_rejected(lo, tp, ru);
+			see_rejected(scan, tp, ru);
 	}
 }
 
-void look_configs(const struct look *lo)
+void scan_configs(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 
 	for (size_t i = 0; i < cl->n_topics; i++) {
-		look_topic(lo, cl->topics[i]);
-		look_values(lo, cl->topics[i]);
+		scan_topic(scan, cl->topics[i]);
+		scan_values(scan, cl->topics[i]);
 	}
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		look_broker(lo, cl->brokers[i]->id, &cl->brokers[i]->config);
+		scan_broker(scan, cl->brokers[i]->id, &cl->brokers[i]->config);
 	for (size_t i = 0; i < cl->n_configs_only; i++)
-		look_broker(lo, cl->configs_only[i].id, &cl->configs_only[i].config);
-	look_broker(lo, BROKER_NONE, &cl->default_config);
+		scan_broker(scan, cl->configs_only[i].id, &cl->configs_only[i].config);
+	scan_broker(scan, BROKER_NONE, &cl->default_config);
 }

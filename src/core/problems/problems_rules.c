@@ -9,17 +9,17 @@
  * Advice must be safe in every situation in which it is shown. A broker is restarted or stopped only while a controller works
  * (or what it leads goes offline), and a directory is moved out of a log dir, not deleted: that can be undone.
  */
-#include "truths_parts.h"
+#include "problems_parts.h"
 
 enum { SECOND = 1000, MINUTE = 60000 };
 
-#define KIND(kind) (1u << TRUTH_##kind)
+#define KIND(kind) (1u << PROBLEM_##kind)
 /* What stays as it is while no controller works. */
 #define WITHOUT_CONTROLLER (KIND(CONTROLLER_DIFFERS) | KIND(NO_ELECTION) | KIND(ZOMBIE_REASSIGNMENT) | KIND(NO_STATE_NODES) | \
 	KIND(MARKER_WITHOUT_TOPIC) | KIND(METADATA_LISTS_GONE) | KIND(METADATA_MISSES) | KIND(STATE_DIFFERS))
 
-const struct truth_rule truth_rules[TRUTH_KINDS] = {
-	[TRUTH_NO_CONTROLLER] = {
+const struct problem_rule problem_rules[PROBLEM_KINDS] = {
+	[PROBLEM_NO_CONTROLLER] = {
 		.name = "no working controller", .names = "no working controller", .group = GROUP_TOPICS, .is_poison = true,
 		.hold = 15 * SECOND, .by_controller = true, .causes = WITHOUT_CONTROLLER,
 		.advice = {
@@ -28,7 +28,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, true,
 		},
 	},
-	[TRUTH_DATA_LOST] = {
+	[PROBLEM_DATA_LOST] = {
 		.name = "topics missing in ZooKeeper", .names = "topics missing in ZooKeeper", .group = GROUP_DISKS, .is_poison = true,
 		.hold = 15 * SECOND, .causes = KIND(ORPHAN_REPLICA) | KIND(ORPHAN_ADOPTED) | KIND(METADATA_LISTS_GONE),
 		.advice = {
@@ -40,18 +40,18 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			"zookeeper-shell {zk} get /cluster/id", false,
 		},
 	},
-	[TRUTH_CONFIG_TYPE] = {
+	[PROBLEM_CONFIG_TYPE] = {
 		.name = "config that Kafka can't read", .names = "configs that Kafka can't read", .group = GROUP_CONFIGS, .is_poison = true,
 		.causes = KIND(NO_ELECTION),
 		.many = "{n} configs in ZooKeeper have a value that is no JSON string. Kafka can't read any of these configs.",
 		.advice = { "", "", NULL, false },
 	},
-	[TRUTH_CONFIG_VALUE] = {
+	[PROBLEM_CONFIG_VALUE] = {
 		.name = "config value that Kafka rejects", .names = "config values that Kafka rejects", .group = GROUP_CONFIGS, .is_poison = true,
 		.many = "{n} settings of topics have a value that Kafka rejects.",
 		.advice = { "", "", NULL, false },
 	},
-	[TRUTH_REASSIGN_NO_LIST] = {
+	[PROBLEM_REASSIGN_NO_LIST] = {
 		.name = "reassignment node without a list", .names = "reassignment nodes without a list", .group = GROUP_REASSIGN, .is_poison = true,
 		.causes = KIND(ELECTION_STORM),
 		.advice = {
@@ -62,7 +62,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			"zookeeper-shell {zk} delete /admin/reassign_partitions", false,
 		},
 	},
-	[TRUTH_REASSIGN_QUOTED] = {
+	[PROBLEM_REASSIGN_QUOTED] = {
 		.name = "reassignment node with quoted broker ids", .names = "reassignment nodes with quoted broker ids", .group = GROUP_REASSIGN,
 		.is_poison = true, .causes = KIND(ELECTION_STORM),
 		.advice = {
@@ -74,7 +74,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			REASSIGN_COMMAND " --reassignment-json-file PLAN.json --execute --additional", false,
 		},
 	},
-	[TRUTH_TOPIC_QUOTED] = {
+	[PROBLEM_TOPIC_QUOTED] = {
 		.name = "topic node with quoted broker ids", .names = "topic nodes with quoted broker ids", .group = GROUP_TOPICS, .is_poison = true,
 		.causes = KIND(ELECTION_STORM),
 		.many = "The nodes of {n} topics in /brokers/topics have broker ids as strings (\"1\" for 1).",
@@ -87,13 +87,13 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			PLAN_COMMAND " --execute --additional", false,
 		},
 	},
-	[TRUTH_TOPIC_TYPE] = {
+	[PROBLEM_TOPIC_TYPE] = {
 		.name = "topic data that Kafka can't read", .names = "topic data that Kafka can't read", .group = GROUP_TOPICS, .is_poison = true,
 		.causes = KIND(ELECTION_STORM),
 		.many = "{n} nodes in /brokers/topics have data that Kafka can't read.",
 		.advice = { "", "", NULL, false },
 	},
-	[TRUTH_TOPIC_NEGATIVE] = {
+	[PROBLEM_TOPIC_NEGATIVE] = {
 		.name = "negative partition number", .names = "negative partition numbers", .group = GROUP_TOPICS, .is_poison = true,
 		.many = "{n} nodes in /brokers/topics have a partition with a negative number.",
 		.advice = {
@@ -105,7 +105,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			"zookeeper-shell {zk} get /brokers/topics/{topic}", true,
 		},
 	},
-	[TRUTH_EPOCH_TYPE] = {
+	[PROBLEM_EPOCH_TYPE] = {
 		.name = "controller epoch that Kafka can't read", .names = "controller epochs that Kafka can't read", .group = GROUP_CLUSTER, .is_poison = true,
 		.advice = {
 			"The controller works until the next election. After that no controller can start: no partition gets a new leader, and no topic is "
@@ -115,7 +115,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			"zookeeper-shell {zk} set /controller_epoch NUMBER", false,
 		},
 	},
-	[TRUTH_ELECTION_TYPE] = {
+	[PROBLEM_ELECTION_TYPE] = {
 		.name = "leader election request that Kafka can't read", .names = "leader election requests that Kafka can't read", .group = GROUP_CLUSTER,
 		.is_poison = true, .causes = KIND(ELECTION_STORM),
 		.advice = {
@@ -124,7 +124,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			"zookeeper-shell {zk} delete /admin/preferred_replica_election", false,
 		},
 	},
-	[TRUTH_REASSIGN_LEFTOVER] = {
+	[PROBLEM_REASSIGN_LEFTOVER] = {
 		.name = "leftover reassignment entry", .names = "leftover reassignment entries", .group = GROUP_REASSIGN, .is_poison = true,
 		.hold = 30 * SECOND, .by_controller = true,
 		.many = "/admin/reassign_partitions has {n} entries that the controller doesn't work on.",
@@ -136,7 +136,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			PLAN_COMMAND " --execute --additional", false,
 		},
 	},
-	[TRUTH_ELECTION_STORM] = {
+	[PROBLEM_ELECTION_STORM] = {
 		.name = "repeated controller elections", .names = "repeated controller elections", .group = GROUP_CLUSTER, .is_poison = true,
 		.causes = WITHOUT_CONTROLLER | KIND(NO_CONTROLLER),
 		.advice = {
@@ -147,7 +147,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, false,
 		},
 	},
-	[TRUTH_NO_ELECTION] = {
+	[PROBLEM_NO_ELECTION] = {
 		.name = "stuck leader elections", .names = "stuck leader elections", .group = GROUP_TOPICS, .is_poison = true,
 		.hold = 30 * SECOND, .by_controller = true,
 		.advice = {
@@ -157,7 +157,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, true,
 		},
 	},
-	[TRUTH_FOREIGN_BROKERS] = {
+	[PROBLEM_FOREIGN_BROKERS] = {
 		.name = "brokers of another cluster", .names = "brokers of another cluster", .group = GROUP_CLUSTER,
 		.advice = {
 			"kafops ignores what these brokers report. Log dirs, sizes and the controller's moves are unknown.",
@@ -166,7 +166,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			"zookeeper-shell {zk} get /cluster/id", false,
 		},
 	},
-	[TRUTH_CONTROLLER_DIFFERS] = {
+	[PROBLEM_CONTROLLER_DIFFERS] = {
 		.name = "another controller in metadata", .names = "another controller in metadata", .group = GROUP_CLUSTER, .hold = 15 * SECOND,
 		.answers = 3, .by_controller = true,
 		.advice = {
@@ -176,12 +176,12 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, false,
 		},
 	},
-	[TRUTH_NEW_ID] = {
+	[PROBLEM_NEW_ID] = {
 		.name = "broker with a new id", .names = "brokers with a new id", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 15 * SECOND,
 		.causes = KIND(ORPHAN_ADOPTED),
 		.advice = { "", "", NULL, false },
 	},
-	[TRUTH_ZOMBIE_REASSIGNMENT] = {
+	[PROBLEM_ZOMBIE_REASSIGNMENT] = {
 		.name = "stuck reassignment", .names = "stuck reassignments", .group = GROUP_MOVES, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
 		.many = "{n} partitions have adding or removing replicas in ZooKeeper, but the controller doesn't list them as moving.",
 		.advice = {
@@ -190,18 +190,18 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			PLAN_COMMAND " --execute --additional", false,
 		},
 	},
-	[TRUTH_ORPHAN_REPLICA] = {
+	[PROBLEM_ORPHAN_REPLICA] = {
 		.name = "orphan replica", .names = "orphan replicas", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 45 * SECOND, .answers = 2,
 		.many = "Broker {broker} has {n} replicas on its disks whose topics don't exist in ZooKeeper.",
 		.advice = { "", "", NULL, false },
 	},
-	[TRUTH_ORPHAN_ADOPTED] = {
+	[PROBLEM_ORPHAN_ADOPTED] = {
 		.name = "orphan replica of an existing topic", .names = "orphan replicas of existing topics", .group = GROUP_DISKS, .join = JOIN_BROKER,
 		.hold = 45 * SECOND, .answers = 2,
 		.many = "Broker {broker} has {n} replicas on its disks that ZooKeeper assigns to other brokers.",
 		.advice = { "", "", NULL, false },
 	},
-	[TRUTH_NO_STATE_NODES] = {
+	[PROBLEM_NO_STATE_NODES] = {
 		.name = "topic without a leader election", .names = "topics without a leader election", .group = GROUP_TOPICS, .hold = MINUTE, .by_controller = true,
 		.many = "{n} topics have partitions that never had a leader.",
 		.advice = {
@@ -211,7 +211,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, false,
 		},
 	},
-	[TRUTH_MARKER_WITHOUT_TOPIC] = {
+	[PROBLEM_MARKER_WITHOUT_TOPIC] = {
 		.name = "deletion marker without a topic", .names = "deletion markers without a topic", .group = GROUP_NAMES, .hold = 30 * SECOND, .by_controller = true,
 		.many = "/admin/delete_topics has {n} markers for topics that don't exist.",
 		.advice = {
@@ -221,7 +221,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			"zookeeper-shell {zk} ls /admin/delete_topics/{topic}", false,
 		},
 	},
-	[TRUTH_METADATA_LISTS_GONE] = {
+	[PROBLEM_METADATA_LISTS_GONE] = {
 		.name = "topic only in metadata", .names = "topics only in metadata", .group = GROUP_NAMES, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
 		.many = "Brokers still list {n} topics that don't exist in ZooKeeper.",
 		.advice = {
@@ -233,7 +233,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, false,
 		},
 	},
-	[TRUTH_METADATA_MISSES] = {
+	[PROBLEM_METADATA_MISSES] = {
 		.name = "topic missing in metadata", .names = "topics missing in metadata", .group = GROUP_TOPICS, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
 		.many = "ZooKeeper has {n} topics without a deletion marker that brokers no longer list.",
 		.advice = {
@@ -244,7 +244,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, false,
 		},
 	},
-	[TRUTH_STATE_DIFFERS] = {
+	[PROBLEM_STATE_DIFFERS] = {
 		.name = "leader or ISR differs", .names = "leaders or ISRs differ", .group = GROUP_TOPICS, .hold = 20 * SECOND, .answers = 4, .by_controller = true,
 		.many = "The leader or ISR of {n} partitions in ZooKeeper differs from the metadata of brokers.",
 		.advice = {
@@ -255,7 +255,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, true,
 		},
 	},
-	[TRUTH_DIR_OFFLINE] = {
+	[PROBLEM_DIR_OFFLINE] = {
 		.name = "log dir offline", .names = "log dirs offline", .group = GROUP_DISKS, .join = JOIN_BROKER,
 		.many = "Broker {broker} can't use {n} of its log dirs (KAFKA_STORAGE_ERROR).",
 		.advice = {
@@ -267,7 +267,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, false,
 		},
 	},
-	[TRUTH_DUPLICATE_FUTURE] = {
+	[PROBLEM_DUPLICATE_FUTURE] = {
 		.name = "replica twice on one broker", .names = "replicas twice on one broker", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 45 * SECOND, .answers = 2,
 		.many = "Broker {broker} has {n} replicas twice in its log dirs.",
 		.advice = {
@@ -277,7 +277,7 @@ const struct truth_rule truth_rules[TRUTH_KINDS] = {
 			NULL, false,
 		},
 	},
-	[TRUTH_THROTTLE_LEFT] = {
+	[PROBLEM_THROTTLE_LEFT] = {
 		.name = "throttle without a move", .names = "throttles without a move", .group = GROUP_THROTTLES, .hold = 5 * MINUTE,
 		.many = "{n} replication throttles are set, but no replica is being moved.",
 		.advice = { "", "", NULL, false },

@@ -6,42 +6,42 @@
  */
 #include "base/str.h"
 #include "core/reassign/throttle.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
 static const char next[] = "It limits the next move, and followers that have fallen behind. They may never catch up.";
 static const char dir_next[] = "It limits the next move between the log dirs of a broker.";
 static const char mends[] = "If no move is about to start, remove it. Don't use kafka-reassign-partitions --verify for this: it also removes throttles that "
 	"are set on purpose, on all brokers.";
 
-static const struct truth_advice advice = { next, mends, "{data}", false }, dir_advice = { dir_next, mends, "{data}", false };
+static const struct problem_advice advice = { next, mends, "{data}", false }, dir_advice = { dir_next, mends, "{data}", false };
 
-static void see_left(const struct look *lo, const struct throttle *to)
+static void see_left(const struct problem_scan *scan, const struct throttle *to)
 {
-	struct sighting si = SIGHTING(TRUTH_THROTTLE_LEFT);
+	struct sighting si = SIGHTING(PROBLEM_THROTTLE_LEFT);
 	const char *name = throttle_setting_name(to->setting);
 	struct strbuf command;
 
 	strbuf_init(&command);
-	throttle_put_command(&command, lo->cl, to, 1u << to->setting, NULL);
+	throttle_put_command(&command, scan->cl, to, 1u << to->setting, NULL);
 	si.topic = to->topic;
 	si.broker = to->broker;
 	si.place = name;
 	si.advice = to->setting == THROTTLE_DIR_RATE ? &dir_advice : &advice;
 	si.plan = command.s;
 	if (to->topic != NULL)
-		truths_see(lo->tr, &si, "%s of the topic is %.60s, but none of these replicas is being moved.", name, to->value);
+		problems_see(scan->tr, &si, "%s of the topic is %.60s, but none of these replicas is being moved.", name, to->value);
 	else if (to->broker != BROKER_NONE)
-		truths_see(lo->tr, &si, "%s of the broker is %.60s, but no replica is being moved.", name, to->value);
+		problems_see(scan->tr, &si, "%s of the broker is %.60s, but no replica is being moved.", name, to->value);
 	else
-		truths_see(lo->tr, &si, "%s of all brokers (<default>) is %.60s, but no replica is being moved.", name, to->value);
+		problems_see(scan->tr, &si, "%s of all brokers (<default>) is %.60s, but no replica is being moved.", name, to->value);
 	strbuf_fini(&command);
 }
 
-void look_throttles(const struct look *lo)
+void scan_throttles(const struct problem_scan *scan)
 {
-	const struct throttles *th = throttles_memo_of(truths_throttles(lo->tr), lo->cl);
+	const struct throttles *th = throttles_memo_of(problems_throttles(scan->tr), scan->cl);
 
 	for (size_t i = 0; i < th->n; i++)
 		if (th->v[i].use == THROTTLE_LEFT)
-			see_left(lo, &th->v[i]);
+			see_left(scan, &th->v[i]);
 }

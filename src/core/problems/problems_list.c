@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/tool_command.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
 /* ---- order ---------------------------------------------------------------------------------- */
 
@@ -52,7 +52,7 @@ static struct sorted sorted_new(const struct map *found)
 	if (so.n > 1)
 		qsort(so.v, so.n, sizeof(*so.v), found_cmp);
 	for (size_t i = 0; i < so.n; i++)
-		if (truth_rules[so.v[i]->kind].causes != 0)
+		if (problem_rules[so.v[i]->kind].causes != 0)
 			so.causes[so.n_causes++] = so.v[i];
 	return so;
 }
@@ -62,7 +62,7 @@ static struct found *cause_of(const struct sorted *so, const struct found *fo)
 {
 	for (size_t i = 0; i < so->n_causes; i++) {
 		struct found *by = so->causes[i];
-		const struct truth_rule *rule = &truth_rules[by->kind];
+		const struct problem_rule *rule = &problem_rules[by->kind];
 
 		if ((rule->causes & 1u << fo->kind) != 0 && (rule->join != JOIN_BROKER || by->broker == fo->broker))
 			return by;
@@ -84,9 +84,9 @@ static struct found *top_of(const struct sorted *so, struct found *fo)
 }
 
 /* The same for findings that are one problem. */
-static const char *problem_key(struct truth_list *tl, const struct found *fo)
+static const char *problem_key(struct problem_list *tl, const struct found *fo)
 {
-	enum truth_join join = truth_rules[fo->kind].join;
+	enum problem_join join = problem_rules[fo->kind].join;
 
 	if (join == JOIN_NONE)
 		return fo->key;
@@ -154,7 +154,7 @@ static void put_plan(const struct joined *jo, struct strbuf *sb)
 			strbuf_printf(sb, "%s%s", n++ > 0 ? "," : "", jo->v[i]->plan);
 }
 
-static void put_value(const struct truth_list *tl, const struct joined *jo, const char *name, size_t n, struct strbuf *sb)
+static void put_value(const struct problem_list *tl, const struct joined *jo, const char *name, size_t n, struct strbuf *sb)
 {
 	char count[UNITS_TEXT_MAX];
 
@@ -179,7 +179,7 @@ static void put_value(const struct truth_list *tl, const struct joined *jo, cons
 }
 
 /* Braces in a template are placeholders where a small letter follows; JSON has none there. */
-static void fill_into(const struct truth_list *tl, const struct joined *jo, const char *text, struct strbuf *sb)
+static void fill_into(const struct problem_list *tl, const struct joined *jo, const char *text, struct strbuf *sb)
 {
 	while (*text != '\0') {
 		size_t n = strcspn(text, "{");
@@ -197,7 +197,7 @@ static void fill_into(const struct truth_list *tl, const struct joined *jo, cons
 	}
 }
 
-static const char *kept(struct truth_list *tl, struct strbuf *sb)
+static const char *kept(struct problem_list *tl, struct strbuf *sb)
 {
 	const char *out = arena_strdup(tl->text, sb->s);
 
@@ -205,7 +205,7 @@ static const char *kept(struct truth_list *tl, struct strbuf *sb)
 	return out;
 }
 
-static const char *fill(struct truth_list *tl, const struct joined *jo, const char *text)
+static const char *fill(struct problem_list *tl, const struct joined *jo, const char *text)
 {
 	struct strbuf sb;
 
@@ -217,7 +217,7 @@ static const char *fill(struct truth_list *tl, const struct joined *jo, const ch
 }
 
 /* A command for each finding, without those that say the same as the one before; or one with a plan of all. */
-static const char *commands(struct truth_list *tl, const struct joined *jo)
+static const char *commands(struct problem_list *tl, const struct joined *jo)
 {
 	const char *text = jo->first->advice->command;
 	struct strbuf sb, line;
@@ -255,7 +255,7 @@ static void put_short(struct strbuf *sb, const struct joined *jo, const struct f
 }
 
 /* "pay 0, pay 1 and 7 more on broker 3" */
-static const char *subject_of(struct truth_list *tl, const struct joined *jo)
+static const char *subject_of(struct problem_list *tl, const struct joined *jo)
 {
 	enum { NAMED = 2 };
 	char count[UNITS_TEXT_MAX];
@@ -275,10 +275,10 @@ static const char *subject_of(struct truth_list *tl, const struct joined *jo)
 	return kept(tl, &sb);
 }
 
-static void put_parts(struct truth_list *tl, const struct joined *jo, struct truth *t)
+static void put_parts(struct problem_list *tl, const struct joined *jo, struct problem *t)
 {
-	size_t n = jo->n < TRUTH_PARTS_MAX ? jo->n : TRUTH_PARTS_MAX;
-	struct truth_part *parts;
+	size_t n = jo->n < PROBLEM_PARTS_MAX ? jo->n : PROBLEM_PARTS_MAX;
+	struct problem_part *parts;
 
 	t->n = jo->n;
 	t->n_own = jo->n_own;
@@ -288,8 +288,8 @@ static void put_parts(struct truth_list *tl, const struct joined *jo, struct tru
 	for (size_t i = 0; i < n; i++) {
 		const struct found *fo = jo->v[i];
 
-		parts[i] = (struct truth_part){
-			.kind = truth_kind_name(fo->kind), .subject = arena_strdup(tl->text, fo->subject), .what = arena_strdup(tl->text, fo->what),
+		parts[i] = (struct problem_part){
+			.kind = problem_kind_name(fo->kind), .subject = arena_strdup(tl->text, fo->subject), .what = arena_strdup(tl->text, fo->what),
 			.topic = fo->topic != NULL ? arena_strdup(tl->text, fo->topic) : NULL, .broker = fo->broker,
 		};
 	}
@@ -297,7 +297,7 @@ static void put_parts(struct truth_list *tl, const struct joined *jo, struct tru
 	t->n_parts = n;
 }
 
-static void put_since(const struct joined *jo, struct truth *t)
+static void put_since(const struct joined *jo, struct problem *t)
 {
 	t->since = jo->first->since;
 	t->since_exact = jo->first->since_exact;
@@ -308,12 +308,12 @@ static void put_since(const struct joined *jo, struct truth *t)
 		}
 }
 
-static void put_problem(struct truth_list *tl, const struct joined *jo, struct truth *t)
+static void put_problem(struct problem_list *tl, const struct joined *jo, struct problem *t)
 {
 	const struct found *first = jo->first;
-	const struct truth_rule *rule = &truth_rules[first->kind];
+	const struct problem_rule *rule = &problem_rules[first->kind];
 
-	*t = (struct truth){
+	*t = (struct problem){
 		.kind = first->kind, .is_poison = first->is_poison, .key = problem_key(tl, first), .subject = subject_of(tl, jo),
 		.what = jo->n_own > 1 ? fill(tl, jo, rule->many) : arena_strdup(tl->text, first->what),
 		.next = fill(tl, jo, first->advice->next), .mends = fill(tl, jo, first->advice->mends), .command = commands(tl, jo),
@@ -326,12 +326,12 @@ static void put_problem(struct truth_list *tl, const struct joined *jo, struct t
 
 /* ---- the list ---------------------------------------------------------------------------------------- */
 
-void truth_list_init(struct truth_list *tl)
+void problem_list_init(struct problem_list *tl)
 {
-	*tl = (struct truth_list){ .by_key = map_new(), .text = arena_new(0), .kafka = mem_strdup(""), .zk = mem_strdup("") };
+	*tl = (struct problem_list){ .by_key = map_new(), .text = arena_new(0), .kafka = mem_strdup(""), .zk = mem_strdup("") };
 }
 
-void truth_list_fini(struct truth_list *tl)
+void problem_list_fini(struct problem_list *tl)
 {
 	map_free(&tl->by_key, NULL);
 	arena_free(&tl->text);
@@ -341,7 +341,7 @@ void truth_list_fini(struct truth_list *tl)
 }
 
 /* The index of the problem with this key, which is made if need be. */
-static size_t index_of(struct truth_list *tl, const char *key, size_t *n)
+static size_t index_of(struct problem_list *tl, const char *key, size_t *n)
 {
 	uintptr_t at = (uintptr_t)map_find(tl->by_key, key);
 
@@ -353,7 +353,7 @@ static size_t index_of(struct truth_list *tl, const char *key, size_t *n)
 }
 
 /* Problems first, in order, then what they cause. */
-static size_t join_all(struct truth_list *tl, const struct sorted *so, struct joined *jos)
+static size_t join_all(struct problem_list *tl, const struct sorted *so, struct joined *jos)
 {
 	size_t n = 0;
 
@@ -373,7 +373,7 @@ static size_t join_all(struct truth_list *tl, const struct sorted *so, struct jo
 	return n;
 }
 
-void truth_list_make(struct truth_list *tl, const struct map *found)
+void problem_list_make(struct problem_list *tl, const struct map *found)
 {
 	struct sorted so = sorted_new(found);
 	struct joined *jos = mem_zalloc((so.n + 1) * sizeof(*jos));
@@ -404,7 +404,7 @@ static bool set_address(char **address, struct strbuf *text)
 	return is_changed;
 }
 
-bool truth_list_connect(struct truth_list *tl, const struct cluster *cl)
+bool problem_list_connect(struct problem_list *tl, const struct cluster *cl)
 {
 	struct strbuf kafka, zk;
 	bool is_changed;
@@ -417,12 +417,12 @@ bool truth_list_connect(struct truth_list *tl, const struct cluster *cl)
 	return set_address(&tl->zk, &zk) || is_changed;
 }
 
-const char *truth_kind_name(enum truth_kind kind)
+const char *problem_kind_name(enum problem_kind kind)
 {
-	return truth_rules[kind].name;
+	return problem_rules[kind].name;
 }
 
-const char *truth_kind_names(enum truth_kind kind)
+const char *problem_kind_names(enum problem_kind kind)
 {
-	return truth_rules[kind].names;
+	return problem_rules[kind].names;
 }

@@ -6,26 +6,26 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
 static const char reassign_path[] = "/admin/reassign_partitions";
 
 /* Nothing is moved by these entries. */
 #define REFUSES_PLANS "Nothing is moved by it. Until it is removed, kafka-reassign-partitions --zookeeper refuses new plans."
 
-static const struct truth_advice done_advice = {
+static const struct problem_advice done_advice = {
 	REFUSES_PLANS,
 	"The next election of a controller removes the entry. To remove it now, reassign the partition to the replicas that it has." NEEDS_2_6,
 	PLAN_COMMAND " --execute --additional", false,
 };
 
-static const struct truth_advice void_advice = {
+static const struct problem_advice void_advice = {
 	REFUSES_PLANS,
 	"The next reassignment with --bootstrap-server removes the node, and so does the next election of a controller. Nothing needs to be done.",
 	NULL, false,
 };
 
-static const struct truth_advice homeless_advice = {
+static const struct problem_advice homeless_advice = {
 	"The next election of a controller removes the entry. If a topic of this name is created before that, the election moves its replicas "
 	"as the entry says.",
 	"Don't create a topic of this name before the next election. If you need it now, create the topic, then reassign the partition to the replicas that it got.",
@@ -34,7 +34,7 @@ static const struct truth_advice homeless_advice = {
 
 /* ---- the node as a whole --------------------------------------------------------------------- */
 
-static struct sighting node_sighting(const struct cluster *cl, enum truth_kind kind)
+static struct sighting node_sighting(const struct cluster *cl, enum problem_kind kind)
 {
 	struct sighting si = SIGHTING(kind);
 
@@ -43,27 +43,27 @@ static struct sighting node_sighting(const struct cluster *cl, enum truth_kind k
 	return si;
 }
 
-static void see_void_node(const struct look *lo)
+static void see_void_node(const struct problem_scan *scan)
 {
-	struct sighting si = node_sighting(lo->cl, TRUTH_REASSIGN_LEFTOVER);
+	struct sighting si = node_sighting(scan->cl, PROBLEM_REASSIGN_LEFTOVER);
 
 	si.is_harmless = true;
 	si.advice = &void_advice;
-	truths_see(lo->tr, &si, "The controller ignores the node: %s.", lo->cl->reassign.why);
+	problems_see(scan->tr, &si, "The controller ignores the node: %s.", scan->cl->reassign.why);
 }
 
-static void see_no_list(const struct look *lo)
+static void see_no_list(const struct problem_scan *scan)
 {
-	struct sighting si = node_sighting(lo->cl, TRUTH_REASSIGN_NO_LIST);
+	struct sighting si = node_sighting(scan->cl, PROBLEM_REASSIGN_NO_LIST);
 
-	truths_see(lo->tr, &si, "The node has no list that a controller can read: %s.", lo->cl->reassign.why);
+	problems_see(scan->tr, &si, "The node has no list that a controller can read: %s.", scan->cl->reassign.why);
 }
 
-static void see_quoted(const struct look *lo)
+static void see_quoted(const struct problem_scan *scan)
 {
-	struct sighting si = node_sighting(lo->cl, TRUTH_REASSIGN_QUOTED);
+	struct sighting si = node_sighting(scan->cl, PROBLEM_REASSIGN_QUOTED);
 
-	truths_see(lo->tr, &si, "The node has broker ids as strings: %s.", lo->cl->reassign.why);
+	problems_see(scan->tr, &si, "The node has broker ids as strings: %s.", scan->cl->reassign.why);
 }
 
 /* ---- its entries ------------------------------------------------------------------------------- */
@@ -84,7 +84,7 @@ static bool is_target(const struct partition *pt, const struct ids *wanted)
 
 static struct sighting entry_sighting(const struct cluster *cl, const struct zk_move *mv, const char *key)
 {
-	struct sighting si = SIGHTING(TRUTH_REASSIGN_LEFTOVER);
+	struct sighting si = SIGHTING(PROBLEM_REASSIGN_LEFTOVER);
 
 	si.topic = mv->topic;
 	si.partition = mv->partition;
@@ -93,37 +93,37 @@ static struct sighting entry_sighting(const struct cluster *cl, const struct zk_
 	return si;
 }
 
-static void see_homeless(const struct look *lo, const struct zk_move *mv, const char *what)
+static void see_homeless(const struct problem_scan *scan, const struct zk_move *mv, const char *what)
 {
-	struct sighting si = entry_sighting(lo->cl, mv, "homeless");
+	struct sighting si = entry_sighting(scan->cl, mv, "homeless");
 	char wanted[IDS_TEXT_MAX];
 
 	si.advice = &homeless_advice;
-	truths_see(lo->tr, &si, "%s wants replicas %s, but the %s doesn't exist.", reassign_path,
-		truths_ids(wanted, mv->replicas.v, mv->replicas.n), what);
+	problems_see(scan->tr, &si, "%s wants replicas %s, but the %s doesn't exist.", reassign_path,
+		problems_ids(wanted, mv->replicas.v, mv->replicas.n), what);
 }
 
-static void see_idle(const struct look *lo, const struct zk_move *mv, const struct partition *pt)
+static void see_idle(const struct problem_scan *scan, const struct zk_move *mv, const struct partition *pt)
 {
 	bool is_done = is_target(pt, &mv->replicas);
-	struct sighting si = entry_sighting(lo->cl, mv, is_done ? "done" : "idle");
+	struct sighting si = entry_sighting(scan->cl, mv, is_done ? "done" : "idle");
 	char wanted[IDS_TEXT_MAX], has[IDS_TEXT_MAX];
 
 	struct strbuf plan;
 
-	truths_ids(wanted, mv->replicas.v, mv->replicas.n);
-	truths_ids(has, pt->ids, pt->n_replicas);
+	problems_ids(wanted, mv->replicas.v, mv->replicas.n);
+	problems_ids(has, pt->ids, pt->n_replicas);
 	strbuf_init(&plan);
-	truths_plan(&plan, mv->topic, pt->id, pt->ids, pt->n_replicas);
+	problems_plan(&plan, mv->topic, pt->id, pt->ids, pt->n_replicas);
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	if (is_done) {
 		si.is_harmless = true;
 		si.advice = &done_advice;
-		truths_see(lo->tr, &si, "%s wants replicas %s, which the partition has. The entry is still there.", reassign_path, wanted);
+		problems_see(scan->tr, &si, "%s wants replicas %s, which the partition has. The entry is still there.", reassign_path, wanted);
 	} else if (pt->n_adding + pt->n_removing > 0) {
-		truths_see(lo->tr, &si, "%s wants replicas %s, but the partition is being moved to others (now %s).", reassign_path, wanted, has);
+		problems_see(scan->tr, &si, "%s wants replicas %s, but the partition is being moved to others (now %s).", reassign_path, wanted, has);
 	} else {
-		truths_see(lo->tr, &si, "%s wants replicas %s. The partition has %s, and the controller doesn't move it.", reassign_path, wanted, has);
+		problems_see(scan->tr, &si, "%s wants replicas %s. The partition has %s, and the controller doesn't move it.", reassign_path, wanted, has);
 	}
 	strbuf_fini(&plan);
 }
@@ -135,64 +135,64 @@ static bool shows_moves(const struct cluster *cl, const struct topic *tp)
 }
 
 /* True when nothing runs the entry, as far as is known. */
-static bool look_entry(const struct look *lo, const struct zk_move *mv)
+static bool scan_entry(const struct problem_scan *scan, const struct zk_move *mv)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 	const struct topic *tp = cluster_topic_find(cl, mv->topic);
 	const struct partition *pt;
 
 	if (tp == NULL) {
-		if (truths_zk_says(cl, &cl->topics_fact))
-			see_homeless(lo, mv, "topic");
+		if (problems_zk_says(cl, &cl->topics_fact))
+			see_homeless(scan, mv, "topic");
 		return false;
 	}
-	if (!truths_zk_says(cl, &tp->node) || tp->deleting)
+	if (!problems_zk_says(cl, &tp->node) || tp->deleting)
 		return false;
 	pt = topic_partition_find(tp, mv->partition);
 	if (pt == NULL) {
-		see_homeless(lo, mv, "partition");
+		see_homeless(scan, mv, "partition");
 		return false;
 	}
 	if (!shows_moves(cl, tp) || (pt->n_adding + pt->n_removing > 0 && is_target(pt, &mv->replicas)))
 		return false;
-	see_idle(lo, mv, pt);
+	see_idle(scan, mv, pt);
 	return true;
 }
 
 /* A plan is taken up entry by entry: as long as that goes on, the rest isn't left. */
-static void look_entries(const struct look *lo)
+static void scan_entries(const struct problem_scan *scan)
 {
-	const struct zk_reassign *re = &lo->cl->reassign;
+	const struct zk_reassign *re = &scan->cl->reassign;
 	size_t n_idle = 0;
 
 	for (size_t i = 0; i < re->n; i++)
-		n_idle += look_entry(lo, &re->v[i]);
-	if (n_idle < *lo->n_idle)
-		truths_restart(lo->tr, TRUTH_REASSIGN_LEFTOVER);
-	*lo->n_idle = n_idle;
+		n_idle += scan_entry(scan, &re->v[i]);
+	if (n_idle < *scan->n_idle)
+		problems_restart(scan->tr, PROBLEM_REASSIGN_LEFTOVER);
+	*scan->n_idle = n_idle;
 }
 
-void look_reassign(const struct look *lo)
+void scan_reassign(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 
-	if (!truths_zk_says(cl, &cl->reassign_fact) || cl->reassign_fact.know != KNOW_PRESENT || cluster_in_migration(cl)) {
-		*lo->n_idle = 0;
+	if (!problems_zk_says(cl, &cl->reassign_fact) || cl->reassign_fact.know != KNOW_PRESENT || cluster_in_migration(cl)) {
+		*scan->n_idle = 0;
 		return;
 	}
 	switch (cl->reassign.shape) {
 	case ZK_REASSIGN_NO_LIST:
-		see_no_list(lo);
+		see_no_list(scan);
 		break;
 	case ZK_REASSIGN_QUOTED_IDS:
-		see_quoted(lo);
+		see_quoted(scan);
 		break;
 	case ZK_REASSIGN_EMPTY:
 	case ZK_REASSIGN_IGNORED:
-		see_void_node(lo);
+		see_void_node(scan);
 		break;
 	case ZK_REASSIGN_OK:
-		look_entries(lo);
+		scan_entries(scan);
 		break;
 	}
 }
@@ -232,7 +232,7 @@ void storm_note(struct storm *st, const struct cluster *cl, mono_ms mono, wall_m
 		st->begun = (wall_ms){ 0 };
 		memset(st->rises, 0, sizeof(st->rises)); /* or one election more would be another storm */
 	}
-	if (!truths_zk_says(cl, &cl->controller_epoch_fact) || cl->controller_epoch_fact.know != KNOW_PRESENT)
+	if (!problems_zk_says(cl, &cl->controller_epoch_fact) || cl->controller_epoch_fact.know != KNOW_PRESENT)
 		return;
 	st->epoch = cl->controller_epoch;
 	if (st->is_known && st->epoch > before)
@@ -248,34 +248,34 @@ mono_ms storm_end(const struct storm *st)
 	return st->begun.ms != 0 ? (mono_ms){ st->rises[0].ms + CALM_MS } : (mono_ms){ 0 };
 }
 
-void look_epoch(const struct look *lo)
+void scan_epoch(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
-	struct sighting si = SIGHTING(TRUTH_EPOCH_TYPE);
+	const struct cluster *cl = scan->cl;
+	struct sighting si = SIGHTING(PROBLEM_EPOCH_TYPE);
 
 	if (!cl->controller_epoch_is_bad || cluster_in_migration(cl))
 		return;
 	si.place = "/controller_epoch";
-	truths_see(lo->tr, &si, "/controller_epoch must be a decimal number, and it isn't one.");
+	problems_see(scan->tr, &si, "/controller_epoch must be a decimal number, and it isn't one.");
 }
 
-void look_election_request(const struct look *lo)
+void scan_election_request(const struct problem_scan *scan)
 {
-	struct sighting si = SIGHTING(TRUTH_ELECTION_TYPE);
+	struct sighting si = SIGHTING(PROBLEM_ELECTION_TYPE);
 
-	if (lo->cl->election_bad == NULL || cluster_in_migration(lo->cl))
+	if (scan->cl->election_bad == NULL || cluster_in_migration(scan->cl))
 		return;
 	si.place = "/admin/preferred_replica_election";
-	truths_see(lo->tr, &si, "Kafka can't read the node: %s.", lo->cl->election_bad);
+	problems_see(scan->tr, &si, "Kafka can't read the node: %s.", scan->cl->election_bad);
 }
 
-void look_storm(const struct look *lo)
+void scan_storm(const struct problem_scan *scan)
 {
-	struct sighting si = SIGHTING(TRUTH_ELECTION_STORM);
+	struct sighting si = SIGHTING(PROBLEM_ELECTION_STORM);
 
-	if (lo->storm->begun.ms == 0 || cluster_in_migration(lo->cl))
+	if (scan->storm->begun.ms == 0 || cluster_in_migration(scan->cl))
 		return;
 	si.place = "/controller_epoch";
-	si.since = lo->storm->begun;
-	truths_see(lo->tr, &si, "Controllers are elected again and again: the controller epoch is %d now.", lo->storm->epoch);
+	si.since = scan->storm->begun;
+	problems_see(scan->tr, &si, "Controllers are elected again and again: the controller epoch is %d now.", scan->storm->epoch);
 }

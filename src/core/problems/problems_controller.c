@@ -6,9 +6,9 @@
  */
 #include "base/str.h"
 #include "core/cluster/health.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
-static const struct truth_advice absent_advice = {
+static const struct problem_advice absent_advice = {
 	WITHOUT_ELECTIONS,
 	"The brokers should elect a controller within a second. Look in controller.log and server.log of each broker for the error after the last "
 	"election, and check that the brokers reach ZooKeeper. When the cause is fixed and /controller still doesn't exist, create and delete it: this "
@@ -17,7 +17,7 @@ static const struct truth_advice absent_advice = {
 	"zookeeper-shell {zk} delete /controller", false,
 };
 
-static const struct truth_advice denied_advice = {
+static const struct problem_advice denied_advice = {
 	"If the broker doesn't work as controller, partitions get no new leader when another broker fails.",
 	"This usually ends within a second of an election, in a very large cluster within a minute. If it stays, move the controller: press a. "
 	"Don't restart brokers before that: the partitions that they lead could go offline.",
@@ -38,7 +38,7 @@ static bool can_lead(const struct cluster *cl, const struct partition *pt, int32
 
 static bool is_stuck(const struct cluster *cl, const struct partition *pt)
 {
-	if ((pt->flags & PT_OFFLINE) == 0 || !truths_zk_says(cl, &pt->state) || pt->state.know != KNOW_PRESENT)
+	if ((pt->flags & PT_OFFLINE) == 0 || !problems_zk_says(cl, &pt->state) || pt->state.know != KNOW_PRESENT)
 		return false;
 	for (uint32_t i = 0; i < pt->n_isr; i++)
 		if (can_lead(cl, pt, pt->isr[i]))
@@ -92,19 +92,19 @@ static void put_stuck(struct strbuf *sb, const struct stuck *st)
 		st->n == 1 ? " has" : "s have", st->n == 1 ? ": " : ", for example ", st->topic->name, st->partition->id);
 }
 
-static void see_none(const struct look *lo)
+static void see_none(const struct problem_scan *scan)
 {
-	struct sighting si = SIGHTING(TRUTH_NO_CONTROLLER);
+	struct sighting si = SIGHTING(PROBLEM_NO_CONTROLLER);
 
 	si.place = "/controller";
 	si.advice = &absent_advice;
-	truths_see(lo->tr, &si, "/controller doesn't exist: none of the %zu brokers that are up is the controller.", cluster_brokers_up(lo->cl));
+	problems_see(scan->tr, &si, "/controller doesn't exist: none of the %zu brokers that are up is the controller.", cluster_brokers_up(scan->cl));
 }
 
-static void see_idle(const struct look *lo, const struct stuck *st)
+static void see_idle(const struct problem_scan *scan, const struct stuck *st)
 {
-	const struct cluster *cl = lo->cl;
-	struct sighting si = SIGHTING(TRUTH_NO_CONTROLLER);
+	const struct cluster *cl = scan->cl;
+	struct sighting si = SIGHTING(PROBLEM_NO_CONTROLLER);
 	struct strbuf sb;
 
 	si.place = "/controller";
@@ -122,13 +122,13 @@ static void see_idle(const struct look *lo, const struct stuck *st)
 		strbuf_put(&sb, " ");
 		put_stuck(&sb, st);
 	}
-	truths_see(lo->tr, &si, "%s", sb.s);
+	problems_see(scan->tr, &si, "%s", sb.s);
 	strbuf_fini(&sb);
 }
 
-static void see_no_election(const struct look *lo, const struct stuck *st)
+static void see_no_election(const struct problem_scan *scan, const struct stuck *st)
 {
-	struct sighting si = SIGHTING(TRUTH_NO_ELECTION);
+	struct sighting si = SIGHTING(PROBLEM_NO_ELECTION);
 	struct strbuf sb;
 
 	si.place = "/controller"; /* one finding, whatever partitions there are */
@@ -136,40 +136,40 @@ static void see_no_election(const struct look *lo, const struct stuck *st)
 	si.since_exact = st->partition->offline_since.exact;
 	strbuf_init(&sb);
 	put_stuck(&sb, st);
-	truths_see(lo->tr, &si, "%s The controller, broker %d, doesn't elect one.", sb.s, lo->cl->controller.broker);
+	problems_see(scan->tr, &si, "%s The controller, broker %d, doesn't elect one.", sb.s, scan->cl->controller.broker);
 	strbuf_fini(&sb);
 }
 
-void look_elections(const struct look *lo)
+void scan_elections(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 	struct stuck st;
 
-	if (!truths_zk_says(cl, &cl->controller_fact) || cluster_in_migration(cl) || cluster_brokers_up(cl) == 0)
+	if (!problems_zk_says(cl, &cl->controller_fact) || cluster_in_migration(cl) || cluster_brokers_up(cl) == 0)
 		return;
 	if (cl->controller_fact.know == KNOW_ABSENT) {
-		see_none(lo);
+		see_none(scan);
 		return;
 	}
 	st = stuck_of(cl);
 	if (cluster_broker_alive(cl, cl->controller.broker) == KNOW_ABSENT || (st.n > 0 && cluster_controller_is_denied(cl)))
-		see_idle(lo, &st);
+		see_idle(scan, &st);
 	else if (st.n > 0)
-		see_no_election(lo, &st);
+		see_no_election(scan, &st);
 }
 
 /* ---- another one in metadata --------------------------------------------------------------------------------- */
 
 /* The pair is the key: where either changes, it restarts. Which broker reports it does not matter: where it is another one than in
  * ZooKeeper, kclient queries both in turn. */
-void look_controller(const struct look *lo)
+void scan_controller(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
-	struct sighting si = SIGHTING(TRUTH_CONTROLLER_DIFFERS);
+	const struct cluster *cl = scan->cl;
+	struct sighting si = SIGHTING(PROBLEM_CONTROLLER_DIFFERS);
 	char key[64];
 
-	if (cl->controller_polls == 0 || cl->controller_fact.know != KNOW_PRESENT || !truths_zk_says(cl, &cl->controller_fact) ||
-	    cl->metadata_fact.know != KNOW_PRESENT || cluster_in_migration(cl) || truths_just_started(lo, cl->metadata_from))
+	if (cl->controller_polls == 0 || cl->controller_fact.know != KNOW_PRESENT || !problems_zk_says(cl, &cl->controller_fact) ||
+	    cl->metadata_fact.know != KNOW_PRESENT || cluster_in_migration(cl) || problems_just_started(scan, cl->metadata_from))
 		return;
 	str_printf(key, sizeof(key), "%d/%d", cl->controller.broker, cl->metadata_controller);
 	si.key = key;
@@ -177,8 +177,8 @@ void look_controller(const struct look *lo)
 	si.answer = cl->metadata_fact.seen;
 	si.advice = cl->controller_denials > 0 ? &denied_advice : NULL;
 	if (cl->metadata_controller == BROKER_NONE)
-		truths_see(lo->tr, &si, "/controller names broker %d; metadata of broker %d names none.", cl->controller.broker, cl->metadata_from);
+		problems_see(scan->tr, &si, "/controller names broker %d; metadata of broker %d names none.", cl->controller.broker, cl->metadata_from);
 	else
-		truths_see(lo->tr, &si, "/controller names broker %d; metadata of broker %d names %d.", cl->controller.broker, cl->metadata_from,
+		problems_see(scan->tr, &si, "/controller names broker %d; metadata of broker %d names %d.", cl->controller.broker, cl->metadata_from,
 			cl->metadata_controller);
 }

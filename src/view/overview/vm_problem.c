@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "view/overview/vm_truth.h"
+#include "view/overview/vm_problem.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -7,33 +7,33 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/problems/truths.h"
+#include "core/problems/problems.h"
 #include "view/list/page.h"
 
-enum { VM_TRUTH_MAGIC = 0x766d7472 };
+enum { VM_PROBLEM_MAGIC = 0x766d7472 };
 
 enum { LABEL_COLUMNS = 6, COMMAND_MIN = 40 };
 
-struct vm_truth {
+struct vm_problem {
 	uint32_t magic;
-	char *truth;          /* its key */
+	char *problem;          /* its key */
 	wall_ms now, over;    /* over {0}: it is not, or was never seen */
 	struct arena *was;    /* of the texts in `t` */
 	bool is_seen;
-	struct truth t;       /* as it was last seen */
+	struct problem t;       /* as it was last seen */
 	struct page page;
 };
 
 /* ---- what it is ----------------------------------------------------------------- */
 
-static const char *copy(struct vm_truth *vm, const char *text)
+static const char *copy(struct vm_problem *vm, const char *text)
 {
 	return text ? arena_strdup(vm->was, text) : NULL;
 }
 
-static void take(struct vm_truth *vm, const struct truth *t)
+static void take(struct vm_problem *vm, const struct problem *t)
 {
-	struct truth_part *parts;
+	struct problem_part *parts;
 
 	arena_clear(vm->was);
 	vm->is_seen = true;
@@ -50,12 +50,12 @@ static void take(struct vm_truth *vm, const struct truth *t)
 		return;
 	vm->t.parts = parts = arena_alloc(vm->was, t->n_parts * sizeof(*parts));
 	for (size_t i = 0; i < t->n_parts; i++)
-		parts[i] = (struct truth_part){ t->parts[i].kind, copy(vm, t->parts[i].subject), copy(vm, t->parts[i].what), copy(vm, t->parts[i].topic), t->parts[i].broker };
+		parts[i] = (struct problem_part){ t->parts[i].kind, copy(vm, t->parts[i].subject), copy(vm, t->parts[i].what), copy(vm, t->parts[i].topic), t->parts[i].broker };
 }
 
 /* ---- rows ------------------------------------------------------------------------ */
 
-static void push_text(struct vm_truth *vm, const char *label, const char *s, enum cell_style style)
+static void push_text(struct vm_problem *vm, const char *label, const char *s, enum cell_style style)
 {
 	if (!s || !*s)
 		return;
@@ -63,7 +63,7 @@ static void push_text(struct vm_truth *vm, const char *label, const char *s, enu
 	page_gap(&vm->page);
 }
 
-static void push_since(struct vm_truth *vm)
+static void push_since(struct vm_problem *vm)
 {
 	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
 	const char *text;
@@ -106,7 +106,7 @@ static size_t command_fit(const char *s, size_t width, bool *in_quotes, bool *is
 	return strlen(s);
 }
 
-static void push_command(struct vm_truth *vm, size_t at, const char *s)
+static void push_command(struct vm_problem *vm, size_t at, const char *s)
 {
 	int room = vm->page.width - LABEL_COLUMNS - 8;
 	const char *key = arena_printf(vm->page.text, "%zu/command:", at);
@@ -122,7 +122,7 @@ static void push_command(struct vm_truth *vm, size_t at, const char *s)
 	}
 }
 
-static void push_commands(struct vm_truth *vm)
+static void push_commands(struct vm_problem *vm)
 {
 	const char *s = vm->t.command;
 
@@ -137,7 +137,7 @@ static void push_commands(struct vm_truth *vm)
 }
 
 /* "topic:" and "broker:" lead to their pages; the number makes the key of each row another one. */
-static void push_open(struct vm_truth *vm, size_t at, const char *label, const char *text, const char *topic, int32_t broker)
+static void push_open(struct vm_problem *vm, size_t at, const char *label, const char *text, const char *topic, int32_t broker)
 {
 	const char *key = "";
 
@@ -148,14 +148,14 @@ static void push_open(struct vm_truth *vm, size_t at, const char *label, const c
 	page_row(&vm->page, key, label, text, CELL_NORMAL);
 }
 
-static void push_parts(struct vm_truth *vm)
+static void push_parts(struct vm_problem *vm)
 {
-	const struct truth *t = &vm->t;
+	const struct problem *t = &vm->t;
 	char count[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; i < t->n_parts; i++) {
-		const struct truth_part *pa = &t->parts[i];
-		const char *text = strcmp(pa->kind, truth_kind_name(t->kind)) ? arena_printf(vm->page.text, "%s: %s", pa->kind, pa->subject) : pa->subject;
+		const struct problem_part *pa = &t->parts[i];
+		const char *text = strcmp(pa->kind, problem_kind_name(t->kind)) ? arena_printf(vm->page.text, "%s: %s", pa->kind, pa->subject) : pa->subject;
 
 		push_open(vm, i, i == 0 ? "Open" : "", text, pa->topic, pa->broker);
 	}
@@ -163,10 +163,10 @@ static void push_parts(struct vm_truth *vm)
 		page_row(&vm->page, "", "", arena_printf(vm->page.text, "and %s more", units_count(count, (int64_t)(t->n - t->n_parts))), CELL_DIM);
 }
 
-static void make_rows(struct vm_truth *vm)
+static void make_rows(struct vm_problem *vm)
 {
 	struct table *tb = &vm->page.tb;
-	const struct truth *t = &vm->t;
+	const struct problem *t = &vm->t;
 
 	page_begin(&vm->page);
 	if (vm->is_seen) {
@@ -181,7 +181,7 @@ static void make_rows(struct vm_truth *vm)
 			push_open(vm, 0, "Open", arena_printf(vm->page.text, "topic %s", t->topic), t->topic, BROKER_NONE);
 		if (t->n_parts == 0 && t->broker != BROKER_NONE)
 			push_open(vm, 1, t->topic ? "" : "Open", arena_printf(vm->page.text, "broker %d", t->broker), NULL, t->broker);
-		str_printf(tb->title, sizeof(tb->title), "%s%s%s%.200s", t->is_poison ? "CRITICAL   " : "", t->n_own > 1 ? truth_kind_names(t->kind) : truth_kind_name(t->kind), *t->subject ? ": " : "", t->subject);
+		str_printf(tb->title, sizeof(tb->title), "%s%s%s%.200s", t->is_poison ? "CRITICAL   " : "", t->n_own > 1 ? problem_kind_names(t->kind) : problem_kind_name(t->kind), *t->subject ? ": " : "", t->subject);
 	} else {
 		str_printf(tb->title, sizeof(tb->title), "Problem");
 	}
@@ -191,40 +191,40 @@ static void make_rows(struct vm_truth *vm)
 
 /* ---- life ------------------------------------------------------------------------ */
 
-struct vm_truth *vm_truth_new(const char *key)
+struct vm_problem *vm_problem_new(const char *key)
 {
-	struct vm_truth *vm = mem_zalloc(sizeof(*vm));
+	struct vm_problem *vm = mem_zalloc(sizeof(*vm));
 
-	vm->magic = VM_TRUTH_MAGIC;
-	vm->truth = mem_strdup(key);
+	vm->magic = VM_PROBLEM_MAGIC;
+	vm->problem = mem_strdup(key);
 	vm->was = arena_new(0);
 	page_init(&vm->page, LABEL_COLUMNS);
 	str_printf(vm->page.tb.empty, sizeof(vm->page.tb.empty), "this problem no longer exists");
 	return vm;
 }
 
-void vm_truth_free(struct vm_truth **pp)
+void vm_problem_free(struct vm_problem **pp)
 {
-	struct vm_truth *vm = *pp;
+	struct vm_problem *vm = *pp;
 
 	if (!vm)
 		return;
-	assert(vm->magic == VM_TRUTH_MAGIC);
+	assert(vm->magic == VM_PROBLEM_MAGIC);
 	vm->magic = 0;
 	arena_free(&vm->was);
 	page_fini(&vm->page);
-	mem_free(&vm->truth);
+	mem_free(&vm->problem);
 	mem_free(pp);
 }
 
-void vm_truth_resize(struct vm_truth *vm, int width)
+void vm_problem_resize(struct vm_problem *vm, int width)
 {
 	vm->page.width = width;
 }
 
-bool vm_truth_update(struct vm_truth *vm, const struct truths *tr, wall_ms now)
+bool vm_problem_update(struct vm_problem *vm, const struct problems *tr, wall_ms now)
 {
-	const struct truth *t = tr ? truths_find(tr, vm->truth) : NULL;
+	const struct problem *t = tr ? problems_find(tr, vm->problem) : NULL;
 
 	vm->now = now;
 	if (t)
@@ -235,17 +235,17 @@ bool vm_truth_update(struct vm_truth *vm, const struct truths *tr, wall_ms now)
 	return true;
 }
 
-const struct table *vm_truth_table(const struct vm_truth *vm)
+const struct table *vm_problem_table(const struct vm_problem *vm)
 {
 	return &vm->page.tb;
 }
 
-bool vm_truth_moves_controller(const struct vm_truth *vm)
+bool vm_problem_moves_controller(const struct vm_problem *vm)
 {
 	return vm->is_seen && !vm->over.ms && vm->t.moves_controller;
 }
 
-const char *vm_truth_command(const struct vm_truth *vm, const char *key, size_t *n)
+const char *vm_problem_command(const struct vm_problem *vm, const char *key, size_t *n)
 {
 	const char *s = vm->is_seen ? vm->t.command : "";
 	size_t at = strtoul(key, NULL, 10);

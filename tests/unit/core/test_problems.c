@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * core/problems/truths beside the model scripts (tests/model/1*.t): looking where something changed finds what looking everywhere does;
+ * core/problems/problems beside the model scripts (tests/model/1*.t): looking where something changed finds what looking everywhere does;
  * the order, the wait, the texts.
  */
 #include <setjmp.h>
@@ -14,7 +14,7 @@
 #include "base/str.h"
 #include "core/cluster/metadata.h"
 #include "core/model/model.h"
-#include "src/core/problems/truths_parts.h"
+#include "src/core/problems/problems_parts.h"
 
 enum { TOPICS = 5, PARTS = 3, BROKERS = 4, STEPS = 6000 };
 
@@ -200,11 +200,11 @@ static struct event *some_event(int64_t at)
 
 /* ---- the claims ---------------------------------------------------------------------------------------- */
 
-static void check_same(const struct truths *a, const struct truths *b)
+static void check_same(const struct problems *a, const struct problems *b)
 {
-	assert_int_equal(truths_count(a), truths_count(b));
-	for (size_t i = 0; i < truths_count(a); i++) {
-		const struct truth *p = truths_at(a, i), *q = truths_at(b, i);
+	assert_int_equal(problems_count(a), problems_count(b));
+	for (size_t i = 0; i < problems_count(a); i++) {
+		const struct problem *p = problems_at(a, i), *q = problems_at(b, i);
 
 		assert_string_equal(p->key, q->key);
 		assert_string_equal(p->what, q->what);
@@ -215,16 +215,16 @@ static void check_same(const struct truths *a, const struct truths *b)
 		assert_int_equal(p->n, q->n);
 		assert_true(p->n >= 1 && p->n_parts <= p->n);
 		if (i > 0)
-			assert_true(truths_at(a, i - 1)->is_poison >= p->is_poison);
+			assert_true(problems_at(a, i - 1)->is_poison >= p->is_poison);
 	}
 }
 
 static void looking_where_it_changed_finds_what_looking_everywhere_does(void **state)
 {
 	struct model *md = model_new();
-	struct truths *part = truths_new(), *all = truths_new();
+	struct problems *part = problems_new(), *all = problems_new();
 	const char *seed = getenv("KAFOPS_SEED");
-	bool kinds[TRUTH_KINDS] = { false };
+	bool kinds[PROBLEM_KINDS] = { false };
 	size_t n_kinds = 0;
 
 	rng = seed != NULL ? strtoull(seed, NULL, 10) : (uint64_t)time(NULL) * 2654435761u + 1;
@@ -236,20 +236,20 @@ static void looking_where_it_changed_finds_what_looking_everywhere_does(void **s
 
 		model_apply(md, some_event(at));
 		ch = model_changes(md);
-		is_new = truths_update(part, model_cluster(md), &ch, (mono_ms){ at }, (wall_ms){ at });
-		assert_int_equal(truths_update(all, model_cluster(md), NULL, (mono_ms){ at }, (wall_ms){ at }), is_new);
+		is_new = problems_update(part, model_cluster(md), &ch, (mono_ms){ at }, (wall_ms){ at });
+		assert_int_equal(problems_update(all, model_cluster(md), NULL, (mono_ms){ at }, (wall_ms){ at }), is_new);
 		model_changes_clear(md);
 		check_same(part, all);
-		for (size_t j = 0; j < truths_count(all); j++)
-			kinds[truths_at(all, j)->kind] = true;
+		for (size_t j = 0; j < problems_count(all); j++)
+			kinds[problems_at(all, j)->kind] = true;
 		if (roll(2000) == 0)
 			model_reset(md);
 	}
-	for (int k = 0; k < TRUTH_KINDS; k++)
+	for (int k = 0; k < PROBLEM_KINDS; k++)
 		n_kinds += kinds[k];
-	assert_in_range(n_kinds, 8, TRUTH_KINDS);
-	truths_free(&part);
-	truths_free(&all);
+	assert_in_range(n_kinds, 8, PROBLEM_KINDS);
+	problems_free(&part);
+	problems_free(&all);
 	model_free(&md);
 }
 
@@ -275,55 +275,55 @@ static void put_marker(struct model *md, const char *name)
 static void the_wait_says_when_something_ripens(void **state)
 {
 	struct model *md = quiet_model();
-	struct truths *tr = truths_new();
+	struct problems *tr = problems_new();
 
-	assert_int_equal(truths_wait(tr, (mono_ms){ 5 }), -1);
+	assert_int_equal(problems_wait(tr, (mono_ms){ 5 }), -1);
 	put_marker(md, "ghost");
-	assert_false(truths_update(tr, model_cluster(md), NULL, (mono_ms){ 1000 }, (wall_ms){ 1000 }));
-	assert_int_equal(truths_wait(tr, (mono_ms){ 11000 }), 20000);
-	assert_false(truths_update(tr, model_cluster(md), &(struct changes){ 0 }, (mono_ms){ 30999 }, (wall_ms){ 30999 }));
-	assert_int_equal(truths_wait(tr, (mono_ms){ 30999 }), 1);
-	assert_true(truths_update(tr, model_cluster(md), &(struct changes){ 0 }, (mono_ms){ 31000 }, (wall_ms){ 31000 }));
-	assert_int_equal(truths_count(tr), 1);
-	assert_int_equal(truths_wait(tr, (mono_ms){ 31000 }), -1);
+	assert_false(problems_update(tr, model_cluster(md), NULL, (mono_ms){ 1000 }, (wall_ms){ 1000 }));
+	assert_int_equal(problems_wait(tr, (mono_ms){ 11000 }), 20000);
+	assert_false(problems_update(tr, model_cluster(md), &(struct changes){ 0 }, (mono_ms){ 30999 }, (wall_ms){ 30999 }));
+	assert_int_equal(problems_wait(tr, (mono_ms){ 30999 }), 1);
+	assert_true(problems_update(tr, model_cluster(md), &(struct changes){ 0 }, (mono_ms){ 31000 }, (wall_ms){ 31000 }));
+	assert_int_equal(problems_count(tr), 1);
+	assert_int_equal(problems_wait(tr, (mono_ms){ 31000 }), -1);
 	put_marker(md, NULL);
-	assert_true(truths_update(tr, model_cluster(md), NULL, (mono_ms){ 31001 }, (wall_ms){ 31001 }));
-	assert_int_equal(truths_count(tr), 0);
-	truths_free(&tr);
+	assert_true(problems_update(tr, model_cluster(md), NULL, (mono_ms){ 31001 }, (wall_ms){ 31001 }));
+	assert_int_equal(problems_count(tr), 0);
+	problems_free(&tr);
 	model_free(&md);
 }
 
 static void what_is_forgotten_is_told_no_more(void **state)
 {
 	struct model *md = quiet_model();
-	struct truths *tr = truths_new();
+	struct problems *tr = problems_new();
 	struct changes ch;
 
 	put_marker(md, "a\x1b[31m%s%n\xff");
-	truths_update(tr, model_cluster(md), NULL, (mono_ms){ 1000 }, (wall_ms){ 1000 });
-	truths_update(tr, model_cluster(md), NULL, (mono_ms){ 90000 }, (wall_ms){ 90000 });
-	assert_int_equal(truths_count(tr), 1);
-	assert_string_equal(truths_at(tr, 0)->subject, "a\x1b[31m%s%n\xff");
+	problems_update(tr, model_cluster(md), NULL, (mono_ms){ 1000 }, (wall_ms){ 1000 });
+	problems_update(tr, model_cluster(md), NULL, (mono_ms){ 90000 }, (wall_ms){ 90000 });
+	assert_int_equal(problems_count(tr), 1);
+	assert_string_equal(problems_at(tr, 0)->subject, "a\x1b[31m%s%n\xff");
 	model_reset(md);
 	ch = model_changes(md);
-	assert_true(truths_update(tr, model_cluster(md), &ch, (mono_ms){ 90001 }, (wall_ms){ 90001 }));
-	assert_int_equal(truths_count(tr), 0);
-	truths_free(&tr);
+	assert_true(problems_update(tr, model_cluster(md), &ch, (mono_ms){ 90001 }, (wall_ms){ 90001 }));
+	assert_int_equal(problems_count(tr), 0);
+	problems_free(&tr);
 	model_free(&md);
 }
 
 static void every_kind_has_its_words(void **state)
 {
-	for (int k = 0; k < TRUTH_KINDS; k++) {
-		const struct truth_rule *rule = &truth_rules[k];
+	for (int k = 0; k < PROBLEM_KINDS; k++) {
+		const struct problem_rule *rule = &problem_rules[k];
 
 		assert_non_null(rule->name);
-		assert_ptr_equal(truth_kind_name((enum truth_kind)k), rule->name);
+		assert_ptr_equal(problem_kind_name((enum problem_kind)k), rule->name);
 		assert_non_null(rule->names);
 		assert_true(rule->advice.next[0] == '\0' || str_ends(rule->advice.next, "."));
 		assert_true(rule->advice.mends[0] == '\0' || str_ends(rule->advice.mends, "."));
 		for (int j = 0; j < k; j++)
-			assert_string_not_equal(truth_rules[j].name, rule->name);
+			assert_string_not_equal(problem_rules[j].name, rule->name);
 	}
 }
 
@@ -334,9 +334,9 @@ static void long_lists_of_ids_are_cut(void **state)
 
 	for (size_t i = 0; i < REPLICAS_MAX; i++)
 		ids[i] = INT32_MIN;
-	assert_string_equal(truths_ids(text, ids, 0), "[]");
-	assert_string_equal(truths_ids(text, ids, 2), "[-2147483648,-2147483648]");
-	assert_non_null(strstr(truths_ids(text, ids, REPLICAS_MAX), ",...]"));
+	assert_string_equal(problems_ids(text, ids, 0), "[]");
+	assert_string_equal(problems_ids(text, ids, 2), "[-2147483648,-2147483648]");
+	assert_non_null(strstr(problems_ids(text, ids, REPLICAS_MAX), ",...]"));
 }
 
 int main(void)

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What brokers have in their log dirs compared with ZooKeeper's assignments, and with itself. Topics that are lost: truths_lost.c. */
+/* What brokers have in their log dirs compared with ZooKeeper's assignments, and with itself. Topics that are lost: problems_lost.c. */
 #include <string.h>
 
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/zookeeper/ids.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
 /* ---- replicas that nothing assigns to their broker -------------------------------------------------------- */
 
@@ -14,14 +14,14 @@
 /* {data}: the end of the directory's name, which a copy between log dirs has (LocalLog.logFutureDirName). */
 #define MOVE_COMMAND "mv {place}/{topic}-{partition}{data} BACKUP-DIR/"
 
-static const struct truth_advice deleted_advice = {
+static const struct problem_advice deleted_advice = {
 	"The replica stays on the disk, also after a restart. If a topic of this name is created again and this broker gets the partition, up to "
 	"Kafka 2.8 the old records appear in the new topic. Later versions refuse the replica.",
 	"The topic was deleted. To free the space, " MOVE_AWAY,
 	MOVE_COMMAND, false,
 };
 
-static const struct truth_advice unsure_advice = {
+static const struct problem_advice unsure_advice = {
 	"The replica stays on the disk. It may be the only copy of the records.",
 	"Delete nothing before you know why the topic is missing. Was it deleted on purpose? If not, check that the broker uses the right ZooKeeper and chroot "
 	"(zookeeper.connect), that ZooKeeper's data was not restored from an old backup, and that no one deleted the topic's node by hand. "
@@ -29,14 +29,14 @@ static const struct truth_advice unsure_advice = {
 	NULL, false,
 };
 
-static const struct truth_advice moved_advice = {
+static const struct problem_advice moved_advice = {
 	"The replica stays on the disk, also after a restart. If this broker gets the partition again, it begins with these records.",
 	"The replica is probably left from a move or from an earlier topic of this name. First make sure that the assigned replicas are in sync. Then "
 	MOVE_AWAY,
 	MOVE_COMMAND, false,
 };
 
-static const struct truth_advice only_copy_advice = {
+static const struct problem_advice only_copy_advice = {
 	"The partition has no leader, so this replica may be the newest copy of its records.",
 	"Keep the replica. First bring the brokers and log dirs back to which the partition is assigned. If their data is lost, copy this directory to a "
 	"safe place before you do anything else.",
@@ -51,7 +51,7 @@ static bool is_of_deleted(const struct cluster *cl, const char *topic)
 	return wi != NULL && (wi->end == WITNESS_GONE || wi->end == WITNESS_RECREATED);
 }
 
-static const struct truth_advice *orphan_advice(const struct cluster *cl, const struct disk_replica *dr, const struct partition *pt)
+static const struct problem_advice *orphan_advice(const struct cluster *cl, const struct disk_replica *dr, const struct partition *pt)
 {
 	if (pt != NULL && (pt->flags & PT_OFFLINE))
 		return &only_copy_advice;
@@ -61,11 +61,11 @@ static const struct truth_advice *orphan_advice(const struct cluster *cl, const 
 }
 
 /* An answer may be older than the end of a deletion or a move: counted are those that came after (struct disk_replica). */
-static void see_orphan(const struct look *lo, const struct broker *br, const struct disk_replica *dr)
+static void see_orphan(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr)
 {
-	const struct topic *tp = cluster_topic_find(lo->cl, dr->topic);
+	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
 	const struct partition *pt = tp != NULL ? topic_partition_find(tp, dr->partition) : NULL;
-	struct sighting si = SIGHTING(tp != NULL ? TRUTH_ORPHAN_ADOPTED : TRUTH_ORPHAN_REPLICA);
+	struct sighting si = SIGHTING(tp != NULL ? PROBLEM_ORPHAN_ADOPTED : PROBLEM_ORPHAN_REPLICA);
 	char size[UNITS_TEXT_MAX], has[IDS_TEXT_MAX];
 
 	si.topic = dr->topic;
@@ -74,27 +74,27 @@ static void see_orphan(const struct look *lo, const struct broker *br, const str
 	si.place = br->disks->dirs[dr->dir].path;
 	si.key = dr->is_future ? "future" : NULL;
 	si.answers = dr->orphan_polls;
-	si.advice = orphan_advice(lo->cl, dr, pt);
+	si.advice = orphan_advice(scan->cl, dr, pt);
 	si.plan = dr->is_future ? ".*-future" : "";
 	units_bytes(size, dr->size_bytes);
 	if (tp == NULL)
-		truths_see(lo->tr, &si, "The broker has %s of this partition on its disk, but the topic doesn't exist in ZooKeeper.", size);
+		problems_see(scan->tr, &si, "The broker has %s of this partition on its disk, but the topic doesn't exist in ZooKeeper.", size);
 	else if (pt == NULL)
-		truths_see(lo->tr, &si, "The broker has %s of this partition on its disk, but the topic has no such partition in ZooKeeper.", size);
+		problems_see(scan->tr, &si, "The broker has %s of this partition on its disk, but the topic has no such partition in ZooKeeper.", size);
 	else
-		truths_see(lo->tr, &si, "The broker has %s of this partition on its disk, but ZooKeeper assigns it to %s.", size, truths_ids(has, pt->ids, pt->n_replicas));
+		problems_see(scan->tr, &si, "The broker has %s of this partition on its disk, but ZooKeeper assigns it to %s.", size, problems_ids(has, pt->ids, pt->n_replicas));
 }
 
 /* ---- a broker under a new id ----------------------------------------------------------------------------------- */
 
-static const struct truth_advice old_id_advice = {
+static const struct problem_advice old_id_advice = {
 	"Replicas that are assigned to the old id stay out of sync, and deletions of their topics wait, until a broker with the old id is up.",
 	"Give the broker its old id back: stop it, write the old id as broker.id into server.properties and into meta.properties of each log dir, and start it. "
 	"If the log dirs are new and empty, first check for offline partitions: the old disks may have the only copy of their records.",
 	NULL, false,
 };
 
-static const struct truth_advice new_id_advice = {
+static const struct problem_advice new_id_advice = {
 	"Replicas that are assigned to the old id stay out of sync, and deletions of their topics wait, until they are reassigned.",
 	"The broker already has replicas under the new id, so keep this id. Reassign the replicas of the old id to it, up to 40 partitions at a time. Partitions "
 	"without a leader come first: if the old disks have the only copy of their records, bring these disks back." NEEDS_2_6,
@@ -115,15 +115,15 @@ static void put_new_plan(struct strbuf *plan, const struct cluster *cl, int32_t 
 				continue;
 			for (uint32_t k = 0; k < pt->n_replicas; k++)
 				ids_push(&to, pt->ids[k] == old ? new : pt->ids[k]);
-			n += truths_plan(plan, cl->topics[i]->name, pt->id, to.v, to.n);
+			n += problems_plan(plan, cl->topics[i]->name, pt->id, to.v, to.n);
 			ids_fini(&to);
 		}
 }
 
-static void see_new_id(const struct look *lo, const struct broker *old, const struct broker *br)
+static void see_new_id(const struct problem_scan *scan, const struct broker *old, const struct broker *br)
 {
-	struct sighting si = SIGHTING(TRUTH_NEW_ID);
-	uint32_t n = cluster_replicas_held_for(lo->cl, br, old->id);
+	struct sighting si = SIGHTING(PROBLEM_NEW_ID);
+	uint32_t n = cluster_replicas_held_for(scan->cl, br, old->id);
 	char before[64];
 	struct strbuf plan, what;
 
@@ -136,35 +136,35 @@ static void see_new_id(const struct look *lo, const struct broker *old, const st
 	strbuf_init(&plan);
 	strbuf_init(&what);
 	if (br->replicas > 0)
-		put_new_plan(&plan, lo->cl, old->id, br->id);
+		put_new_plan(&plan, scan->cl, old->id, br->id);
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	strbuf_printf(&what, "Broker %d is down, and broker %d is up in its place: ", old->id, br->id);
 	if (n > 0)
 		strbuf_printf(&what, "it has %u replica%s on its disks that %s assigned to broker %d.", n, n == 1 ? "" : "s", n == 1 ? "is" : "are", old->id);
 	else
 		strbuf_put(&what, "it has the same address.");
-	truths_see(lo->tr, &si, "%s", what.s);
+	problems_see(scan->tr, &si, "%s", what.s);
 	strbuf_fini(&plan);
 	strbuf_fini(&what);
 }
 
-static void look_ids(const struct look *lo)
+static void scan_ids(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cluster_broker_returned_as(cl, cl->brokers[i]);
 
 		if (br != NULL)
-			see_new_id(lo, cl->brokers[i], br);
+			see_new_id(scan, cl->brokers[i], br);
 	}
 }
 
 /* ---- twice --------------------------------------------------------------------------------------------------------- */
 
-static void see_twice(const struct look *lo, const struct broker *br, const struct disk_replica *dr, const struct disk_replica *other)
+static void see_twice(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr, const struct disk_replica *other)
 {
-	struct sighting si = SIGHTING(TRUTH_DUPLICATE_FUTURE);
+	struct sighting si = SIGHTING(PROBLEM_DUPLICATE_FUTURE);
 	const char *kind = !dr->is_future ? "two current logs" : other->is_future ? "two future logs" : "a future log in the dir of its current one";
 
 	si.topic = dr->topic;
@@ -173,7 +173,7 @@ static void see_twice(const struct look *lo, const struct broker *br, const stru
 	si.place = br->disks->dirs[dr->dir].path;
 	if (br->disks_fact.know == KNOW_PRESENT)
 		si.answer = br->disks_fact.seen;
-	truths_see(lo->tr, &si, "The broker lists %s: in %s and in %s.", kind, br->disks->dirs[other->dir].path, br->disks->dirs[dr->dir].path);
+	problems_see(scan->tr, &si, "The broker lists %s: in %s and in %s.", kind, br->disks->dirs[other->dir].path, br->disks->dirs[dr->dir].path);
 }
 
 /* Replicas that ZooKeeper assigns to the broker and that it does not list. Those being added or deleted may not be there yet, or any more. */
@@ -183,7 +183,7 @@ static void count_missed(const struct cluster *cl, const struct broker *br, uint
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		const struct topic *tp = cl->topics[i];
 
-		if (tp->deleting || !truths_zk_says(cl, &tp->node))
+		if (tp->deleting || !problems_zk_says(cl, &tp->node))
 			continue;
 		for (size_t j = 0; j < tp->n_parts; j++) {
 			const struct partition *pt = &tp->parts[j];
@@ -198,17 +198,17 @@ static void count_missed(const struct cluster *cl, const struct broker *br, uint
 
 /* A broker that is down reports nothing about its dirs, nor does an answer from before its start: it checks them again then. Its
  * registration has the time of its start; it is read after the broker was seen to be up. */
-static bool is_dirs_word(const struct look *lo, const struct broker *br)
+static bool is_dirs_word(const struct problem_scan *scan, const struct broker *br)
 {
-	return br->up && br->reg.know != KNOW_UNKNOWN && (br->disks_seen.ms >= br->since.ms || br->since.ms > lo->now.ms);
+	return br->up && br->reg.know != KNOW_UNKNOWN && (br->disks_seen.ms >= br->since.ms || br->since.ms > scan->now.ms);
 }
 
-static void look_dirs(const struct look *lo, const struct broker *br)
+static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
 {
-	struct sighting si = SIGHTING(TRUTH_DIR_OFFLINE);
+	struct sighting si = SIGHTING(PROBLEM_DIR_OFFLINE);
 	uint32_t n_assigned, n_missed;
 
-	count_missed(lo->cl, br, &n_assigned, &n_missed);
+	count_missed(scan->cl, br, &n_assigned, &n_missed);
 	si.broker = br->id;
 	for (size_t i = 0; i < br->disks->n_dirs; i++) {
 		const struct disk_dir *dir = &br->disks->dirs[i];
@@ -216,7 +216,7 @@ static void look_dirs(const struct look *lo, const struct broker *br)
 		if (!disk_dir_is_offline(dir))
 			continue;
 		si.place = dir->path;
-		truths_see(lo->tr, &si, "The broker can't use the dir (KAFKA_STORAGE_ERROR). Of the broker's %u replicas, %u "
+		problems_see(scan->tr, &si, "The broker can't use the dir (KAFKA_STORAGE_ERROR). Of the broker's %u replicas, %u "
 			"are probably in this dir.", n_assigned, n_missed);
 	}
 }
@@ -229,18 +229,18 @@ static bool is_worth_a_look(const struct disks *ds)
 	return ds->n_twice > 0;
 }
 
-void look_disks(const struct look *lo)
+void scan_disks(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 
-	look_lost(lo);
-	look_ids(lo);
+	scan_lost(scan);
+	scan_ids(scan);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 		const struct disks *ds = br->disks;
 
-		if (ds != NULL && disks_offline(ds) > 0 && is_dirs_word(lo, br))
-			look_dirs(lo, br);
+		if (ds != NULL && disks_offline(ds) > 0 && is_dirs_word(scan, br))
+			scan_dirs(scan, br);
 		/* A broker that is down or does not answer still has what it had. */
 		if (ds == NULL || !is_worth_a_look(ds))
 			continue;
@@ -248,9 +248,9 @@ void look_disks(const struct look *lo)
 			const struct disk_replica *dr = &ds->replicas[j];
 
 			if (dr->is_orphan && dr->orphan_polls > 0)
-				see_orphan(lo, br, dr);
+				see_orphan(scan, br, dr);
 			if (disks_is_twice(ds, j))
-				see_twice(lo, br, dr, dr - 1);
+				see_twice(scan, br, dr, dr - 1);
 		}
 	}
 }

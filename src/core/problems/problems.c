@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps what was found and lets it ripen. Where it is looked for: truths_controller.c, truths_poison.c, truths_words.c, truths_disks.c, truths_throttles.c. */
-#include "core/problems/truths.h"
+/* Keeps what was found and lets it ripen. Where it is looked for: problems_controller.c, problems_poison.c, problems_metadata.c, problems_disks.c, problems_throttles.c. */
+#include "core/problems/problems.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -11,11 +11,11 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/reassign/throttle.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
-struct truths {
+struct problems {
 	struct map *by_key;    /* key -> struct found; owns them */
-	struct truth_list list; /* of the ripe ones */
+	struct problem_list list; /* of the ripe ones */
 	struct storm storm;
 	size_t n_idle;
 	struct throttles_memo *throttles;
@@ -62,7 +62,7 @@ static void put_subject(struct strbuf *sb, const struct sighting *si)
 		strbuf_printf(sb, "%s%s", sb->len > 0 ? ", " : "", si->place);
 }
 
-static struct found *found_new(struct truths *tr, const struct sighting *si, const char *key)
+static struct found *found_new(struct problems *tr, const struct sighting *si, const char *key)
 {
 	struct found *fo = mem_zalloc(sizeof(*fo));
 	struct strbuf subject;
@@ -70,19 +70,19 @@ static struct found *found_new(struct truths *tr, const struct sighting *si, con
 	strbuf_init(&subject);
 	put_subject(&subject, si);
 	*fo = (struct found){
-		.kind = si->kind, .is_poison = truth_rules[si->kind].is_poison && !si->is_harmless, .key = mem_strdup(key),
+		.kind = si->kind, .is_poison = problem_rules[si->kind].is_poison && !si->is_harmless, .key = mem_strdup(key),
 		.subject = strbuf_take(&subject), .broker = si->broker, .partition = si->partition, .since = tr->now,
 		.topic = si->topic != NULL ? mem_strdup(si->topic) : NULL, .place = si->place != NULL ? mem_strdup(si->place) : NULL,
 	};
-	fo->group = truth_rules[si->kind].group;
+	fo->group = problem_rules[si->kind].group;
 	fo->first = tr->mono;
-	tr->is_changed |= truth_rules[si->kind].causes != 0; /* what it may cause is held back */
+	tr->is_changed |= problem_rules[si->kind].causes != 0; /* what it may cause is held back */
 	map_set(tr->by_key, key, fo);
 	return fo;
 }
 
 /* Takes `text`. */
-static void set_text(struct truths *tr, struct found *fo, char **dst, char *text)
+static void set_text(struct problems *tr, struct found *fo, char **dst, char *text)
 {
 	if (str_same(*dst, text)) {
 		mem_free(&text);
@@ -93,7 +93,7 @@ static void set_text(struct truths *tr, struct found *fo, char **dst, char *text
 	tr->is_changed |= fo->is_ripe;
 }
 
-static void set_advice(struct truths *tr, struct found *fo, const struct truth_advice *advice)
+static void set_advice(struct problems *tr, struct found *fo, const struct problem_advice *advice)
 {
 	tr->is_changed |= fo->is_ripe && fo->advice != advice;
 	fo->advice = advice;
@@ -108,9 +108,9 @@ static void count_answer(struct found *fo, const struct sighting *si)
 	fo->answer = si->answer;
 }
 
-void truths_see(struct truths *tr, const struct sighting *si, const char *fmt, ...)
+void problems_see(struct problems *tr, const struct sighting *si, const char *fmt, ...)
 {
-	const struct truth_rule *rule = &truth_rules[si->kind];
+	const struct problem_rule *rule = &problem_rules[si->kind];
 	struct strbuf key, what;
 	struct found *fo;
 	va_list ap;
@@ -139,7 +139,7 @@ void truths_see(struct truths *tr, const struct sighting *si, const char *fmt, .
 
 /* ---- ripening --------------------------------------------------------------------------------- */
 
-static void restart(struct truths *tr, struct found *fo)
+static void restart(struct problems *tr, struct found *fo)
 {
 	if (fo->is_ripe)
 		return;
@@ -147,7 +147,7 @@ static void restart(struct truths *tr, struct found *fo)
 	fo->answers = 0;
 }
 
-void truths_restart(struct truths *tr, enum truth_kind kind)
+void problems_restart(struct problems *tr, enum problem_kind kind)
 {
 	struct map_iter it = map_iter(tr->by_key);
 	void *p;
@@ -157,14 +157,14 @@ void truths_restart(struct truths *tr, enum truth_kind kind)
 			restart(tr, p);
 }
 
-static void restart_all(struct truths *tr, bool by_controller)
+static void restart_all(struct problems *tr, bool by_controller)
 {
-	for (int k = 0; k < TRUTH_KINDS; k++)
-		if (!by_controller || truth_rules[k].by_controller)
-			truths_restart(tr, (enum truth_kind)k);
+	for (int k = 0; k < PROBLEM_KINDS; k++)
+		if (!by_controller || problem_rules[k].by_controller)
+			problems_restart(tr, (enum problem_kind)k);
 }
 
-static void ripen(struct truths *tr)
+static void ripen(struct problems *tr)
 {
 	struct map_iter it = map_iter(tr->by_key);
 	void *p;
@@ -172,7 +172,7 @@ static void ripen(struct truths *tr)
 	while (map_next(&it, NULL, &p)) {
 		struct found *fo = p;
 
-		if (fo->is_ripe || mono_since(tr->mono, fo->first) < fo->hold || fo->answers < truth_rules[fo->kind].answers)
+		if (fo->is_ripe || mono_since(tr->mono, fo->first) < fo->hold || fo->answers < problem_rules[fo->kind].answers)
 			continue;
 		fo->is_ripe = true;
 		tr->is_changed = true;
@@ -184,44 +184,44 @@ static void ripen(struct truths *tr)
 /* What each group hangs on. */
 static const struct {
 	uint32_t bits;
-	void (*look)(const struct look *lo);
-} groups[TRUTH_GROUPS] = {
-	[GROUP_REASSIGN] = { CHG_REASSIGN | CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, look_reassign },
-	[GROUP_CLUSTER] = { CHG_CLUSTER | CHG_METADATA | CHG_COUNTS | CHG_BROKERS, look_cluster },
-	[GROUP_TOPICS] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_COUNTS | CHG_BROKERS | CHG_CLUSTER, look_topics },
-	[GROUP_MOVES] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, look_moves },
-	[GROUP_NAMES] = { CHG_LINKS | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_BROKERS | CHG_CLUSTER, look_names },
-	[GROUP_DISKS] = { CHG_DISKS | CHG_TOPICS | CHG_TOPIC | CHG_DELETIONS | CHG_BROKERS | CHG_METADATA | CHG_COUNTS, look_disks },
-	[GROUP_CONFIGS] = { CHG_TOPIC | CHG_TOPICS | CHG_BROKERS, look_configs },
-	[GROUP_THROTTLES] = { CHG_TOPIC | CHG_TOPICS | CHG_BROKERS | CHG_REASSIGN | CHG_DISKS | CHG_CLUSTER, look_throttles },
+	void (*look)(const struct problem_scan *scan);
+} groups[PROBLEM_GROUPS] = {
+	[GROUP_REASSIGN] = { CHG_REASSIGN | CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, scan_reassign },
+	[GROUP_CLUSTER] = { CHG_CLUSTER | CHG_METADATA | CHG_COUNTS | CHG_BROKERS, scan_cluster },
+	[GROUP_TOPICS] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_COUNTS | CHG_BROKERS | CHG_CLUSTER, scan_topics },
+	[GROUP_MOVES] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, scan_moves },
+	[GROUP_NAMES] = { CHG_LINKS | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_BROKERS | CHG_CLUSTER, scan_names },
+	[GROUP_DISKS] = { CHG_DISKS | CHG_TOPICS | CHG_TOPIC | CHG_DELETIONS | CHG_BROKERS | CHG_METADATA | CHG_COUNTS, scan_disks },
+	[GROUP_CONFIGS] = { CHG_TOPIC | CHG_TOPICS | CHG_BROKERS, scan_configs },
+	[GROUP_THROTTLES] = { CHG_TOPIC | CHG_TOPICS | CHG_BROKERS | CHG_REASSIGN | CHG_DISKS | CHG_CLUSTER, scan_throttles },
 };
 
-static void forget(struct truths *tr, struct found *fo)
+static void forget(struct problems *tr, struct found *fo)
 {
-	tr->is_changed |= fo->is_ripe || truth_rules[fo->kind].causes != 0;
+	tr->is_changed |= fo->is_ripe || problem_rules[fo->kind].causes != 0;
 	map_remove(tr->by_key, fo->key);
 	found_free(fo);
 }
 
-static void look_group(const struct look *lo, enum truth_group group)
+static void scan_group(const struct problem_scan *scan, enum problem_group group)
 {
-	struct map_iter it = map_iter(lo->tr->by_key);
+	struct map_iter it = map_iter(scan->tr->by_key);
 	void *p;
 
 	while (map_next(&it, NULL, &p))
 		((struct found *)p)->is_seen = false;
-	groups[group].look(lo);
-	it = map_iter(lo->tr->by_key);
+	groups[group].look(scan);
+	it = map_iter(scan->tr->by_key);
 	while (map_next(&it, NULL, &p)) {
 		struct found *fo = p;
 
 		if (fo->group == group && !fo->is_seen)
-			forget(lo->tr, fo);
+			forget(scan->tr, fo);
 	}
 }
 
 /* A new controller takes up what the one before left, and says its own. */
-static void note_controller(struct truths *tr, const struct cluster *cl)
+static void note_controller(struct problems *tr, const struct cluster *cl)
 {
 	if (tr->controller != cl->controller.broker || tr->controller_since.ms != cl->controller_since.ms ||
 	    tr->controller_epoch != cl->controller_epoch)
@@ -233,31 +233,31 @@ static void note_controller(struct truths *tr, const struct cluster *cl)
 
 /* ---- what others call ------------------------------------------------------------------------------- */
 
-struct truths *truths_new(void)
+struct problems *problems_new(void)
 {
-	struct truths *tr = mem_zalloc(sizeof(*tr));
+	struct problems *tr = mem_zalloc(sizeof(*tr));
 
 	tr->by_key = map_new();
-	truth_list_init(&tr->list);
+	problem_list_init(&tr->list);
 	tr->throttles = mem_zalloc(sizeof(*tr->throttles));
 	tr->is_frozen = true;
 	tr->controller = BROKER_NONE;
 	return tr;
 }
 
-void truths_free(struct truths **pp)
+void problems_free(struct problems **pp)
 {
 	if (*pp == NULL)
 		return;
 	map_free(&(*pp)->by_key, found_free);
-	truth_list_fini(&(*pp)->list);
+	problem_list_fini(&(*pp)->list);
 	throttles_memo_fini((*pp)->throttles);
 	mem_free(&(*pp)->throttles);
 	mem_free(pp);
 }
 
 /* Nothing new can be known. What is told stands, unless all is forgotten (a trace that is wound back). */
-static void freeze(struct truths *tr, const struct cluster *cl)
+static void freeze(struct problems *tr, const struct cluster *cl)
 {
 	tr->is_frozen = true;
 	tr->storm = (struct storm){ .is_known = false };
@@ -267,22 +267,22 @@ static void freeze(struct truths *tr, const struct cluster *cl)
 	map_clear(tr->by_key, found_free);
 }
 
-static void look_again(struct truths *tr, const struct cluster *cl, uint32_t bits)
+static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t bits)
 {
-	struct look lo = { tr, cl, tr->mono, tr->now, &tr->storm, &tr->n_idle };
+	struct problem_scan scan = { tr, cl, tr->mono, tr->now, &tr->storm, &tr->n_idle };
 
 	if (tr->is_frozen)
 		restart_all(tr, false);
 	tr->is_frozen = false;
 	note_controller(tr, cl);
 	storm_note(&tr->storm, cl, tr->mono, tr->now);
-	for (int g = 0; g < TRUTH_GROUPS; g++)
+	for (int g = 0; g < PROBLEM_GROUPS; g++)
 		if (bits & groups[g].bits)
-			look_group(&lo, (enum truth_group)g);
+			scan_group(&scan, (enum problem_group)g);
 	ripen(tr);
 }
 
-bool truths_update(struct truths *tr, const struct cluster *cl, const struct changes *ch, mono_ms mono, wall_ms now)
+bool problems_update(struct problems *tr, const struct cluster *cl, const struct changes *ch, mono_ms mono, wall_ms now)
 {
 	mono_ms over = storm_end(&tr->storm);
 	uint32_t bits = ch == NULL || tr->is_frozen ? ~(uint32_t)0 : ch->bits;
@@ -295,11 +295,11 @@ bool truths_update(struct truths *tr, const struct cluster *cl, const struct cha
 	if (cluster_is_stale(cl))
 		freeze(tr, cl);
 	else
-		look_again(tr, cl, bits);
-	if (truth_list_connect(&tr->list, cl) && tr->list.n > 0)
+		scan_again(tr, cl, bits);
+	if (problem_list_connect(&tr->list, cl) && tr->list.n > 0)
 		tr->is_changed = true;
 	if (tr->is_changed)
-		truth_list_make(&tr->list, tr->by_key);
+		problem_list_make(&tr->list, tr->by_key);
 	return tr->is_changed;
 }
 
@@ -309,7 +309,7 @@ static void sooner(dur_ms *wait, dur_ms d)
 		*wait = d > 0 ? d : 0;
 }
 
-dur_ms truths_wait(const struct truths *tr, mono_ms mono)
+dur_ms problems_wait(const struct problems *tr, mono_ms mono)
 {
 	struct map_iter it = map_iter(tr->by_key);
 	mono_ms over = storm_end(&tr->storm);
@@ -321,7 +321,7 @@ dur_ms truths_wait(const struct truths *tr, mono_ms mono)
 	while (map_next(&it, NULL, &p)) {
 		const struct found *fo = p;
 
-		if (!fo->is_ripe && fo->answers >= truth_rules[fo->kind].answers)
+		if (!fo->is_ripe && fo->answers >= problem_rules[fo->kind].answers)
 			sooner(&wait, fo->hold - mono_since(mono, fo->first));
 	}
 	if (over.ms != 0)
@@ -329,17 +329,17 @@ dur_ms truths_wait(const struct truths *tr, mono_ms mono)
 	return wait;
 }
 
-struct throttles_memo *truths_throttles(const struct truths *tr)
+struct throttles_memo *problems_throttles(const struct problems *tr)
 {
 	return tr->throttles;
 }
 
-size_t truths_count(const struct truths *tr)
+size_t problems_count(const struct problems *tr)
 {
 	return tr->list.n;
 }
 
-size_t truths_poison(const struct truths *tr)
+size_t problems_poison(const struct problems *tr)
 {
 	size_t n = 0;
 
@@ -348,13 +348,13 @@ size_t truths_poison(const struct truths *tr)
 	return n;
 }
 
-const struct truth *truths_at(const struct truths *tr, size_t i)
+const struct problem *problems_at(const struct problems *tr, size_t i)
 {
 	assert(i < tr->list.n);
 	return &tr->list.v[i];
 }
 
-const struct truth *truths_find(const struct truths *tr, const char *key)
+const struct problem *problems_find(const struct problems *tr, const char *key)
 {
 	uintptr_t at = (uintptr_t)map_find(tr->list.by_key, key);
 
@@ -363,29 +363,29 @@ const struct truth *truths_find(const struct truths *tr, const char *key)
 
 /* ---- what the looks share ------------------------------------------------------------------------------ */
 
-bool truths_zk_says(const struct cluster *cl, const struct fact *fact)
+bool problems_zk_says(const struct cluster *cl, const struct fact *fact)
 {
 	return fact->source == SOURCE_ZOOKEEPER && fact->epoch == cl->epoch && fact_is_known(fact);
 }
 
-bool truths_just_started(const struct look *lo, int32_t broker)
+bool problems_just_started(const struct problem_scan *scan, int32_t broker)
 {
-	const struct broker *br = cluster_broker_find(lo->cl, broker);
+	const struct broker *br = cluster_broker_find(scan->cl, broker);
 
-	return br == NULL || !br->up || lo->now.ms - br->since.ms < 60000;
+	return br == NULL || !br->up || scan->now.ms - br->since.ms < 60000;
 }
 
-bool truths_plan(struct strbuf *out, const char *topic, int32_t partition, const int32_t *replicas, size_t n)
+bool problems_plan(struct strbuf *out, const char *topic, int32_t partition, const int32_t *replicas, size_t n)
 {
 	char ids[IDS_TEXT_MAX];
 
 	if (topic[strspn(topic, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-")] != '\0' || n == 0 || n > 16)
 		return false;
-	strbuf_printf(out, "%s{\"topic\":\"%s\",\"partition\":%d,\"replicas\":%s}", out->len > 0 ? "," : "", topic, partition, truths_ids(ids, replicas, n));
+	strbuf_printf(out, "%s{\"topic\":\"%s\",\"partition\":%d,\"replicas\":%s}", out->len > 0 ? "," : "", topic, partition, problems_ids(ids, replicas, n));
 	return true;
 }
 
-char *truths_ids(char out[IDS_TEXT_MAX], const int32_t *v, size_t n)
+char *problems_ids(char out[IDS_TEXT_MAX], const int32_t *v, size_t n)
 {
 	size_t len = 1;
 

@@ -9,7 +9,7 @@
 
 #include "base/map.h"
 #include "base/str.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
 enum { LOST_MIN = 3, LOST_SHARE = 4 /* one in so many */, LOST_NAMED = 3 };
 
@@ -62,9 +62,9 @@ static bool is_loss(const struct lost *ls, const struct cluster *cl)
 	return ls->has_offsets || (n >= LOST_MIN && n * LOST_SHARE >= n + cl->n_topics);
 }
 
-static void see_lost(const struct look *lo, const struct lost *ls)
+static void see_lost(const struct problem_scan *scan, const struct lost *ls)
 {
-	struct sighting si = SIGHTING(TRUTH_DATA_LOST);
+	struct sighting si = SIGHTING(PROBLEM_DATA_LOST);
 	size_t n = map_count(ls->names);
 	char count[UNITS_TEXT_MAX], size[UNITS_TEXT_MAX];
 	struct strbuf where;
@@ -76,7 +76,7 @@ static void see_lost(const struct look *lo, const struct lost *ls)
 			units_bytes(size, ls->size_bytes));
 	else
 		strbuf_printf(&where, "%s still listed by brokers", n == 1 ? "is" : "are");
-	truths_see(lo->tr, &si, "%s topic%s %s, but not in ZooKeeper: %s%s%s. ZooKeeper lost its data, or the brokers use another ZooKeeper or chroot than before.",
+	problems_see(scan->tr, &si, "%s topic%s %s, but not in ZooKeeper: %s%s%s. ZooKeeper lost its data, or the brokers use another ZooKeeper or chroot than before.",
 		units_count(count, (int64_t)n), n == 1 ? "" : "s", where.s, ls->first.s, n > LOST_NAMED ? " and others" : "",
 		ls->has_offsets && strstr(ls->first.s, "__consumer_offsets") == NULL ? ", also __consumer_offsets" : "");
 	strbuf_fini(&where);
@@ -90,9 +90,9 @@ static bool has_orphans(const struct disks *ds)
 	return false;
 }
 
-void look_lost(const struct look *lo)
+void scan_lost(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 	struct lost ls = { .names = map_new() };
 
 	strbuf_init(&ls.first);
@@ -100,13 +100,13 @@ void look_lost(const struct look *lo)
 		if (has_orphans(cl->brokers[i]->disks))
 			add_disks(&ls, cl, cl->brokers[i]->disks);
 	/* Log dirs are queried less often than metadata, or not at all. */
-	for (size_t i = 0; truths_zk_says(cl, &cl->topics_fact) && i < cl->n_md_only; i++)
+	for (size_t i = 0; problems_zk_says(cl, &cl->topics_fact) && i < cl->n_md_only; i++)
 		if (cl->md_only[i].polls > 0 && !event_list_has(&cl->markers, cl->md_only[i].name) && is_missing(cl, cl->md_only[i].name)) {
 			add_name(&ls, cl->md_only[i].name);
 			ls.n_listed++;
 		}
 	if (is_loss(&ls, cl))
-		see_lost(lo, &ls);
+		see_lost(scan, &ls);
 	strbuf_fini(&ls.first);
 	map_free(&ls.names, NULL);
 }

@@ -2,33 +2,33 @@
 /* Where ZooKeeper differs from what brokers report by the Kafka protocol. */
 #include "base/str.h"
 #include "core/cluster/health.h"
-#include "truths_parts.h"
+#include "problems_parts.h"
 
 /* ---- the cluster ------------------------------------------------------------------------------- */
 
-static void look_foreign(const struct look *lo)
+static void scan_foreign(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
-	struct sighting si = SIGHTING(TRUTH_FOREIGN_BROKERS);
+	const struct cluster *cl = scan->cl;
+	struct sighting si = SIGHTING(PROBLEM_FOREIGN_BROKERS);
 
 	if (cl->foreign_id == NULL || cl->cluster_id == NULL)
 		return;
 	si.place = "/cluster/id";
-	truths_see(lo->tr, &si, "ZooKeeper has cluster %s, but the brokers that answer belong to cluster %s.", cl->cluster_id, cl->foreign_id);
+	problems_see(scan->tr, &si, "ZooKeeper has cluster %s, but the brokers that answer belong to cluster %s.", cl->cluster_id, cl->foreign_id);
 }
 
-void look_cluster(const struct look *lo)
+void scan_cluster(const struct problem_scan *scan)
 {
-	look_storm(lo);
-	look_epoch(lo);
-	look_election_request(lo);
-	look_foreign(lo);
-	look_controller(lo);
+	scan_storm(scan);
+	scan_epoch(scan);
+	scan_election_request(scan);
+	scan_foreign(scan);
+	scan_controller(scan);
 }
 
 /* ---- topics ------------------------------------------------------------------------------------ */
 
-static struct sighting topic_sighting(enum truth_kind kind, const struct topic *tp)
+static struct sighting topic_sighting(enum problem_kind kind, const struct topic *tp)
 {
 	struct sighting si = SIGHTING(kind);
 
@@ -40,12 +40,12 @@ static struct sighting topic_sighting(enum truth_kind kind, const struct topic *
 static void put_origin(struct strbuf *plan, const struct topic *tp, const struct partition *pt)
 {
 	if (pt->n_adding > 0 && pt->n_adding < pt->n_replicas)
-		truths_plan(plan, tp->name, pt->id, pt->ids + pt->n_adding, (size_t)pt->n_replicas - pt->n_adding);
+		problems_plan(plan, tp->name, pt->id, pt->ids + pt->n_adding, (size_t)pt->n_replicas - pt->n_adding);
 }
 
-static void see_quoted(const struct look *lo, const struct topic *tp)
+static void see_quoted(const struct problem_scan *scan, const struct topic *tp)
 {
-	struct sighting si = topic_sighting(TRUTH_TOPIC_QUOTED, tp);
+	struct sighting si = topic_sighting(PROBLEM_TOPIC_QUOTED, tp);
 
 	struct strbuf plan;
 
@@ -54,30 +54,30 @@ static void see_quoted(const struct look *lo, const struct topic *tp)
 	for (size_t i = 0; i < tp->n_parts; i++)
 		put_origin(&plan, tp, &tp->parts[i]);
 	si.plan = plan.len > 0 ? plan.s : NULL;
-	truths_see(lo->tr, &si, "/brokers/topics/%s has broker ids as strings (\"1\" instead of 1).", tp->name);
+	problems_see(scan->tr, &si, "/brokers/topics/%s has broker ids as strings (\"1\" instead of 1).", tp->name);
 	strbuf_fini(&plan);
 }
 
-static void see_negative(const struct look *lo, const struct topic *tp)
+static void see_negative(const struct problem_scan *scan, const struct topic *tp)
 {
-	struct sighting si = topic_sighting(TRUTH_TOPIC_NEGATIVE, tp);
+	struct sighting si = topic_sighting(PROBLEM_TOPIC_NEGATIVE, tp);
 
 	si.since = tp->changed;
-	truths_see(lo->tr, &si, "/brokers/topics/%s has a partition with the number %d.", tp->name, (int)tp->negative_partition);
+	problems_see(scan->tr, &si, "/brokers/topics/%s has a partition with the number %d.", tp->name, (int)tp->negative_partition);
 }
 
 #define UNTIL_ELECTION "Partitions work until the next election of a controller. After that no controller can start: no partition gets a new leader, and no topic " \
 	"is created, moved or deleted."
 #define CORRECT_NODE "Don't restart the controller. Before the next election, read the node and write it again with `set`. Kafka's tools can't do it. "
 
-static const struct truth_advice node_advice = {
+static const struct problem_advice node_advice = {
 	UNTIL_ELECTION,
 	CORRECT_NODE "The node needs `partitions`: an object with a list of broker ids, as numbers, for each partition. Keep the replicas that the partitions have. "
 	"`topic_id` must be the id in the file partition.metadata of the topic's replicas. If no replica has this file, remove `topic_id`.",
 	"zookeeper-shell {zk} get /brokers/topics/{topic}", false,
 };
 
-static const struct truth_advice state_advice = {
+static const struct problem_advice state_advice = {
 	UNTIL_ELECTION,
 	CORRECT_NODE "The node needs `leader`, `leader_epoch` and `controller_epoch` as numbers, and `isr` as a list of numbers. Change only what is wrong. "
 	"If `leader_epoch` is missing, take the last one in the file leader-epoch-checkpoint of the leader's replica.",
@@ -85,13 +85,13 @@ static const struct truth_advice state_advice = {
 };
 
 /* Also where the brokers' metadata has filled in for the node. */
-static void look_data(const struct look *lo, const struct topic *tp)
+static void scan_data(const struct problem_scan *scan, const struct topic *tp)
 {
-	struct sighting si = topic_sighting(TRUTH_TOPIC_TYPE, tp);
+	struct sighting si = topic_sighting(PROBLEM_TOPIC_TYPE, tp);
 
 	if (tp->stops_controllers != NULL) {
 		si.advice = &node_advice;
-		truths_see(lo->tr, &si, "/brokers/topics/%s: %s.", tp->name, tp->stops_controllers);
+		problems_see(scan->tr, &si, "/brokers/topics/%s: %s.", tp->name, tp->stops_controllers);
 	}
 	si.advice = &state_advice;
 	for (size_t i = 0; i < tp->n_parts && topic_count(&tp->counts, PT_STOPS_CONTROLLERS) > 0; i++) {
@@ -100,41 +100,41 @@ static void look_data(const struct look *lo, const struct topic *tp)
 		if (!pt->stops_controllers)
 			continue;
 		si.partition = pt->id;
-		truths_see(lo->tr, &si, "The state node of the partition has data that Kafka can't read%s%s.", pt->why != NULL ? ": " : "", pt->why != NULL ? pt->why : "");
+		problems_see(scan->tr, &si, "The state node of the partition has data that Kafka can't read%s%s.", pt->why != NULL ? ": " : "", pt->why != NULL ? pt->why : "");
 	}
 }
 
-static void see_no_state(const struct look *lo, const struct topic *tp, uint32_t n)
+static void see_no_state(const struct problem_scan *scan, const struct topic *tp, uint32_t n)
 {
-	struct sighting si = topic_sighting(TRUTH_NO_STATE_NODES, tp);
+	struct sighting si = topic_sighting(PROBLEM_NO_STATE_NODES, tp);
 
 	si.since = tp->changed;
 	if (n == tp->n_parts)
-		truths_see(lo->tr, &si, "None of the %u partitions ever had a leader: they have no state node in ZooKeeper.", n);
+		problems_see(scan->tr, &si, "None of the %u partitions ever had a leader: they have no state node in ZooKeeper.", n);
 	else
-		truths_see(lo->tr, &si, "%u of %zu partitions never had a leader: they have no state node in ZooKeeper.", n, tp->n_parts);
+		problems_see(scan->tr, &si, "%u of %zu partitions never had a leader: they have no state node in ZooKeeper.", n, tp->n_parts);
 }
 
 /* Partitions without a state node are not in metadata either: that is told of them already. */
-static void look_missing(const struct look *lo, const struct topic *tp)
+static void scan_missing(const struct problem_scan *scan, const struct topic *tp)
 {
-	const struct cluster *cl = lo->cl;
-	struct sighting si = topic_sighting(TRUTH_METADATA_MISSES, tp);
+	const struct cluster *cl = scan->cl;
+	struct sighting si = topic_sighting(PROBLEM_METADATA_MISSES, tp);
 
 	if (tp->md_missing == 0 || !tp->md_visible || topic_count(&tp->counts, PT_NO_STATE) > 0 ||
-	    topic_count(&tp->counts, PT_KNOWN) == 0 || cl->metadata_fact.know != KNOW_PRESENT || truths_just_started(lo, cl->metadata_from))
+	    topic_count(&tp->counts, PT_KNOWN) == 0 || cl->metadata_fact.know != KNOW_PRESENT || problems_just_started(scan, cl->metadata_from))
 		return;
 	si.since = tp->md_missing_since;
 	si.answers = tp->md_missing;
-	truths_see(lo->tr, &si, "ZooKeeper has the topic, without a deletion marker, but broker %d no longer lists it.", cl->metadata_from);
+	problems_see(scan->tr, &si, "ZooKeeper has the topic, without a deletion marker, but broker %d no longer lists it.", cl->metadata_from);
 }
 
 /* An ISR that leaders wrote themselves (before 2.7) reaches metadata up to a minute later. */
 enum { ISR_HOLD_MS = 90000 };
 
-static void see_differing(const struct look *lo, const struct topic *tp, const struct partition *pt)
+static void see_differing(const struct problem_scan *scan, const struct topic *tp, const struct partition *pt)
 {
-	struct sighting si = topic_sighting(TRUTH_STATE_DIFFERS, tp);
+	struct sighting si = topic_sighting(PROBLEM_STATE_DIFFERS, tp);
 	const struct word *wd = pt->word;
 	char theirs[IDS_TEXT_MAX], ours[IDS_TEXT_MAX];
 
@@ -144,60 +144,60 @@ static void see_differing(const struct look *lo, const struct topic *tp, const s
 	si.answer = wd->seen;
 	si.hold = wd->leader == pt->leader ? ISR_HOLD_MS : 0;
 	si.key = wd->leader == pt->leader ? "isr" : "leader";
-	truths_ids(theirs, wd->isr, wd->n_isr);
-	truths_ids(ours, pt->isr, pt->n_isr);
+	problems_ids(theirs, wd->isr, wd->n_isr);
+	problems_ids(ours, pt->isr, pt->n_isr);
 	if (pt->state.know == KNOW_ABSENT)
-		truths_see(lo->tr, &si, "There is no state node; metadata of broker %d has leader %d, ISR %s.", wd->from, wd->leader, theirs);
+		problems_see(scan->tr, &si, "There is no state node; metadata of broker %d has leader %d, ISR %s.", wd->from, wd->leader, theirs);
 	else
-		truths_see(lo->tr, &si, "The state node has leader %d, ISR %s; metadata of broker %d has leader %d, ISR %s.",
+		problems_see(scan->tr, &si, "The state node has leader %d, ISR %s; metadata of broker %d has leader %d, ISR %s.",
 			pt->leader, ours, wd->from, wd->leader, theirs);
 }
 
-static void look_differing(const struct look *lo, const struct topic *tp)
+static void scan_differing(const struct problem_scan *scan, const struct topic *tp)
 {
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		const struct partition *pt = &tp->parts[i];
 
-		if (pt->word != NULL && pt->word->differs && pt->word->polls > 0 && truths_zk_says(lo->cl, &pt->state) &&
-		    !truths_just_started(lo, pt->word->from))
-			see_differing(lo, tp, pt);
+		if (pt->word != NULL && pt->word->differs && pt->word->polls > 0 && problems_zk_says(scan->cl, &pt->state) &&
+		    !problems_just_started(scan, pt->word->from))
+			see_differing(scan, tp, pt);
 	}
 }
 
 /* Topics that are being deleted lose their leaders, their place in metadata, their states in an order of their own. */
-static void look_topic(const struct look *lo, const struct topic *tp)
+static void scan_topic(const struct problem_scan *scan, const struct topic *tp)
 {
 	uint32_t n_no_state = topic_count(&tp->counts, PT_NO_STATE);
 
-	if (!cluster_in_migration(lo->cl))
-		look_data(lo, tp);
+	if (!cluster_in_migration(scan->cl))
+		scan_data(scan, tp);
 	if (!tp->quoted_ids && tp->negative_partition == 0 && n_no_state == 0 && tp->md_missing == 0 && topic_count(&tp->counts, PT_DIFFERS) == 0)
 		return; /* nearly all, nearly always */
-	if (!truths_zk_says(lo->cl, &tp->node))
+	if (!problems_zk_says(scan->cl, &tp->node))
 		return;
-	if (tp->quoted_ids && !cluster_in_migration(lo->cl))
-		see_quoted(lo, tp);
+	if (tp->quoted_ids && !cluster_in_migration(scan->cl))
+		see_quoted(scan, tp);
 	if (tp->negative_partition != 0)
-		see_negative(lo, tp);
+		see_negative(scan, tp);
 	if (tp->deleting)
 		return;
 	if (n_no_state > 0)
-		see_no_state(lo, tp, n_no_state);
-	look_missing(lo, tp);
+		see_no_state(scan, tp, n_no_state);
+	scan_missing(scan, tp);
 	if (topic_count(&tp->counts, PT_DIFFERS) > 0)
-		look_differing(lo, tp);
+		scan_differing(scan, tp);
 }
 
-void look_topics(const struct look *lo)
+void scan_topics(const struct problem_scan *scan)
 {
-	look_elections(lo);
-	for (size_t i = 0; i < lo->cl->n_topics; i++)
-		look_topic(lo, lo->cl->topics[i]);
+	scan_elections(scan);
+	for (size_t i = 0; i < scan->cl->n_topics; i++)
+		scan_topic(scan, scan->cl->topics[i]);
 }
 
 /* ---- moves --------------------------------------------------------------------------------------- */
 
-static const struct truth_advice theirs_advice = {
+static const struct problem_advice theirs_advice = {
 	"ZooKeeper has nothing about this move, so the next election of a controller drops it. Until then it can block what waits for the end of moves.",
 	"This usually ends with the move. If it stays, cancel the move." NEEDS_2_6,
 	PLAN_COMMAND " --cancel --preserve-throttles", false,
@@ -212,16 +212,16 @@ static int move_cmp(const struct reassigning *mv, const char *topic, int32_t par
 
 static bool is_listed(const struct cluster *cl, const char *topic, int32_t partition)
 {
-	size_t lo = 0, hi = cl->reassigning.n;
+	size_t scan = 0, hi = cl->reassigning.n;
 
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
+	while (scan < hi) {
+		size_t mid = scan + (hi - scan) / 2;
 		int by = move_cmp(&cl->reassigning.v[mid], topic, partition);
 
 		if (by == 0)
 			return true;
 		if (by < 0)
-			lo = mid + 1;
+			scan = mid + 1;
 		else
 			hi = mid;
 	}
@@ -230,7 +230,7 @@ static bool is_listed(const struct cluster *cl, const char *topic, int32_t parti
 
 static struct sighting move_sighting(const struct cluster *cl, const char *topic, int32_t partition, const char *key)
 {
-	struct sighting si = SIGHTING(TRUTH_ZOMBIE_REASSIGNMENT);
+	struct sighting si = SIGHTING(PROBLEM_ZOMBIE_REASSIGNMENT);
 
 	si.topic = topic;
 	si.partition = partition;
@@ -247,13 +247,13 @@ static void put_target(struct strbuf *plan, const struct topic *tp, const struct
 	for (uint32_t i = 0; i < pt->n_replicas; i++)
 		if (!ids_has(partition_removing(pt), pt->n_removing, pt->ids[i]))
 			ids_push(&to, pt->ids[i]);
-	truths_plan(plan, tp->name, pt->id, to.v, to.n);
+	problems_plan(plan, tp->name, pt->id, to.v, to.n);
 	ids_fini(&to);
 }
 
-static void see_unlisted(const struct look *lo, const struct topic *tp, const struct partition *pt)
+static void see_unlisted(const struct problem_scan *scan, const struct topic *tp, const struct partition *pt)
 {
-	struct sighting si = move_sighting(lo->cl, tp->name, pt->id, "unlisted");
+	struct sighting si = move_sighting(scan->cl, tp->name, pt->id, "unlisted");
 	char adding[IDS_TEXT_MAX], removing[IDS_TEXT_MAX];
 	struct strbuf plan;
 
@@ -261,103 +261,103 @@ static void see_unlisted(const struct look *lo, const struct topic *tp, const st
 	strbuf_init(&plan);
 	put_target(&plan, tp, pt);
 	si.plan = plan.len > 0 ? plan.s : NULL;
-	truths_see(lo->tr, &si, "The topic node has adding replicas %s and removing replicas %s, but the controller, broker %d, doesn't list the partition as moving.",
-		truths_ids(adding, partition_adding(pt), pt->n_adding), truths_ids(removing, partition_removing(pt), pt->n_removing),
-		lo->cl->controller.broker);
+	problems_see(scan->tr, &si, "The topic node has adding replicas %s and removing replicas %s, but the controller, broker %d, doesn't list the partition as moving.",
+		problems_ids(adding, partition_adding(pt), pt->n_adding), problems_ids(removing, partition_removing(pt), pt->n_removing),
+		scan->cl->controller.broker);
 	strbuf_fini(&plan);
 }
 
 /* The answer must be younger than the node's reading. */
-static void look_unlisted(const struct look *lo, const struct topic *tp)
+static void scan_unlisted(const struct problem_scan *scan, const struct topic *tp)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 
-	if (topic_count(&tp->counts, PT_MOVING) == 0 || tp->deleting || !truths_zk_says(cl, &tp->node) ||
+	if (topic_count(&tp->counts, PT_MOVING) == 0 || tp->deleting || !problems_zk_says(cl, &tp->node) ||
 	    cl->reassigning_fact.seen.ms <= tp->node.seen.ms)
 		return;
 	for (size_t i = 0; i < tp->n_parts; i++)
 		if ((tp->parts[i].flags & PT_MOVING) && !is_listed(cl, tp->name, tp->parts[i].id))
-			see_unlisted(lo, tp, &tp->parts[i]);
+			see_unlisted(scan, tp, &tp->parts[i]);
 }
 
-static void look_listed(const struct look *lo, const struct reassigning *mv)
+static void scan_listed(const struct problem_scan *scan, const struct reassigning *mv)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 	const struct topic *tp = cluster_topic_find(cl, mv->topic);
 	const struct partition *pt = tp != NULL ? topic_partition_find(tp, mv->as.partition) : NULL;
 	struct sighting si = move_sighting(cl, mv->topic, mv->as.partition, "listed");
 	char adding[IDS_TEXT_MAX], removing[IDS_TEXT_MAX];
 	struct strbuf plan;
 
-	if (tp != NULL ? tp->deleting || !truths_zk_says(cl, &tp->node) : !truths_zk_says(cl, &cl->topics_fact))
+	if (tp != NULL ? tp->deleting || !problems_zk_says(cl, &tp->node) : !problems_zk_says(cl, &cl->topics_fact))
 		return;
 	if (pt != NULL && pt->n_adding + pt->n_removing > 0)
 		return;
 	strbuf_init(&plan);
 	if (mv->as.replicas.n > 0)
-		truths_plan(&plan, mv->topic, mv->as.partition, mv->as.replicas.v, mv->as.replicas.n);
+		problems_plan(&plan, mv->topic, mv->as.partition, mv->as.replicas.v, mv->as.replicas.n);
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	si.advice = &theirs_advice;
-	truths_see(lo->tr, &si, "The controller, broker %d, lists the partition as moving (adding %s, removing %s), but %s.", cl->controller.broker,
-		truths_ids(adding, mv->as.adding.v, mv->as.adding.n), truths_ids(removing, mv->as.removing.v, mv->as.removing.n),
+	problems_see(scan->tr, &si, "The controller, broker %d, lists the partition as moving (adding %s, removing %s), but %s.", cl->controller.broker,
+		problems_ids(adding, mv->as.adding.v, mv->as.adding.n), problems_ids(removing, mv->as.removing.v, mv->as.removing.n),
 		pt != NULL ? "the topic node has neither" : tp != NULL ? "the topic node has no such partition" : "ZooKeeper has no such topic");
 	strbuf_fini(&plan);
 }
 
-void look_moves(const struct look *lo)
+void scan_moves(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 
 	if (cl->reassigning_fact.know != KNOW_PRESENT || cluster_in_migration(cl) || cl->controller_fact.know != KNOW_PRESENT)
 		return;
 	if (topic_count(&cl->totals, PT_MOVING) > 0)
 		for (size_t i = 0; i < cl->n_topics; i++)
-			look_unlisted(lo, cl->topics[i]);
+			scan_unlisted(scan, cl->topics[i]);
 	for (size_t i = 0; i < cl->reassigning.n; i++)
-		look_listed(lo, &cl->reassigning.v[i]);
+		scan_listed(scan, &cl->reassigning.v[i]);
 }
 
 /* ---- names ------------------------------------------------------------------------------------------ */
 
 /* The same cause as the deletion has. */
-static const struct truth_advice silent_advice = {
+static const struct problem_advice silent_advice = {
 	"The controller doesn't answer. The marker stays until the controller works again, or another broker becomes the controller.",
 	"Look at the machine of the controller: long pauses of the JVM, a full disk, overload. If the controller stays silent, move it to another broker: press a.",
 	NULL, true,
 };
 
-static void look_marker(const struct look *lo, const char *name)
+static void scan_marker(const struct problem_scan *scan, const char *name)
 {
-	const struct broker *controller = lo->cl->controller_fact.know == KNOW_PRESENT ? cluster_broker_find(lo->cl, lo->cl->controller.broker) : NULL;
-	struct sighting si = SIGHTING(TRUTH_MARKER_WITHOUT_TOPIC);
+	const struct broker *controller = scan->cl->controller_fact.know == KNOW_PRESENT ? cluster_broker_find(scan->cl, scan->cl->controller.broker) : NULL;
+	struct sighting si = SIGHTING(PROBLEM_MARKER_WITHOUT_TOPIC);
 
-	if (cluster_topic_find(lo->cl, name) != NULL)
+	if (cluster_topic_find(scan->cl, name) != NULL)
 		return;
 	si.topic = name;
-	si.advice = controller != NULL && cluster_broker_is_silent(lo->cl, controller) ? &silent_advice : NULL;
-	truths_see(lo->tr, &si, "/admin/delete_topics/%s exists, but the topic doesn't.", name);
+	si.advice = controller != NULL && cluster_broker_is_silent(scan->cl, controller) ? &silent_advice : NULL;
+	problems_see(scan->tr, &si, "/admin/delete_topics/%s exists, but the topic doesn't.", name);
 }
 
-static void look_gone(const struct look *lo, const struct md_only *mo)
+static void scan_gone(const struct problem_scan *scan, const struct md_only *mo)
 {
-	struct sighting si = SIGHTING(TRUTH_METADATA_LISTS_GONE);
+	struct sighting si = SIGHTING(PROBLEM_METADATA_LISTS_GONE);
 
-	if (event_list_has(&lo->cl->markers, mo->name) || truths_just_started(lo, mo->from))
+	if (event_list_has(&scan->cl->markers, mo->name) || problems_just_started(scan, mo->from))
 		return;
 	si.topic = mo->name;
 	si.since = mo->since;
 	si.answers = mo->polls;
-	truths_see(lo->tr, &si, "Broker %d lists the topic with %u partitions, but ZooKeeper doesn't have it.", mo->from, mo->n_partitions);
+	problems_see(scan->tr, &si, "Broker %d lists the topic with %u partitions, but ZooKeeper doesn't have it.", mo->from, mo->n_partitions);
 }
 
-void look_names(const struct look *lo)
+void scan_names(const struct problem_scan *scan)
 {
-	const struct cluster *cl = lo->cl;
+	const struct cluster *cl = scan->cl;
 
-	if (!truths_zk_says(cl, &cl->topics_fact) || !truths_zk_says(cl, &cl->markers_fact))
+	if (!problems_zk_says(cl, &cl->topics_fact) || !problems_zk_says(cl, &cl->markers_fact))
 		return;
 	for (size_t i = 0; i < cl->markers.n && !cluster_in_migration(cl); i++)
-		look_marker(lo, cl->markers.v[i]);
+		scan_marker(scan, cl->markers.v[i]);
 	for (size_t i = 0; i < cl->n_md_only; i++)
-		look_gone(lo, &cl->md_only[i]);
+		scan_gone(scan, &cl->md_only[i]);
 }
