@@ -35,7 +35,7 @@ libcore_a_SOURCES = \
 	src/core/change/command_difference.c \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
-	src/core/deletion/deletion_scene.c src/core/deletion/deletion_end.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
+	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
 	include/core/cluster/disks.h src/core/cluster/disks.c \
 	include/core/cluster/event.h src/core/cluster/event.c \
 	include/core/cluster/health.h src/core/cluster/health.c \
@@ -60,7 +60,7 @@ libcore_a_SOURCES = \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
 	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
-	include/core/cluster/witness.h src/core/cluster/witness.c src/core/model/model_witness.c src/core/model/model_attempts.c src/core/model/model_refuser.c src/core/model/model_observe.c \
+	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_refuser.c src/core/model/model_observe.c \
 	include/core/settings/zkconnect.h src/core/settings/zkconnect.c \
 	include/core/zookeeper/zkdata.h src/core/zookeeper/zkdata.c \
 	src/core/zookeeper/zkdata_read.h src/core/zookeeper/zkdata_assign.c src/core/zookeeper/zkdata_broker.c src/core/zookeeper/zkdata_secrets.c \
@@ -544,7 +544,7 @@ EXTRA_DIST += tests/model/README tests/model/a-on-three-brokers.scene tests/mode
 check_PROGRAMS += tests/unit/core/test_problems
 tests_unit_core_test_problems_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 TESTS += tests/unit/core/test_problems
-deletion_tests = tests/unit/core/test_deletion tests/unit/core/test_deletion_replicas tests/unit/core/test_deletion_topics tests/unit/core/test_deletion_twins \
+deletion_tests = tests/unit/core/test_deletion tests/unit/core/test_deletion_replicas tests/unit/core/test_deletion_topics tests/unit/core/test_deletion_lookalikes \
 	tests/unit/core/test_deletion_cases tests/unit/view/test_vm_deletions
 check_PROGRAMS += $(deletion_tests)
 TESTS += $(deletion_tests)
@@ -552,14 +552,14 @@ tests_unit_core_test_deletion_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_deletion_cases_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_deletion_replicas_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_deletion_topics_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_core_test_deletion_twins_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_deletion_lookalikes_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_vm_deletions_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 check_PROGRAMS += tests/unit/core/test_model
 tests_unit_core_test_model_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 TESTS += tests/unit/core/test_model
-check_PROGRAMS += tests/unit/core/test_witness
-tests_unit_core_test_witness_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
-TESTS += tests/unit/core/test_witness
+check_PROGRAMS += tests/unit/core/test_history
+tests_unit_core_test_history_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+TESTS += tests/unit/core/test_history
 
 # tools of the end-to-end tests
 check_PROGRAMS += tests/tools/deletionreplay tests/tools/fakeserver tests/tools/truthprint tests/tools/truthreplay tests/tools/watchreplay tests/tools/zkstat

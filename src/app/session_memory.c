@@ -20,7 +20,7 @@ static void say(struct session *ss, const char *what, const struct err *err)
 	str_printf(ss->message, sizeof(ss->message), "%s: %s", what, err->text);
 }
 
-static void remember(void *ctx, struct witness *wi)
+static void remember(void *ctx, struct deletion_history *wi)
 {
 	struct session *ss = ctx;
 
@@ -55,8 +55,8 @@ static void begin(struct session *ss, const char *cluster_id)
 
 static bool is_dirty(const struct cluster *cl)
 {
-	for (size_t i = 0; i < cl->n_witnesses; i++)
-		if (cl->witnesses[i]->is_dirty)
+	for (size_t i = 0; i < cl->n_histories; i++)
+		if (cl->histories[i]->is_dirty)
 			return true;
 	return false;
 }
@@ -66,8 +66,8 @@ static void write_now(struct session *ss)
 	const struct cluster *cl = model_cluster(ss->model);
 	struct keeper *ke = &ss->live.keeper;
 
-	memory_write(ke->memory, (const struct witness *const *)cl->witnesses, cl->n_witnesses);
-	model_witnesses_kept(ss->model);
+	memory_write(ke->memory, (const struct deletion_history *const *)cl->histories, cl->n_histories);
+	model_histories_kept(ss->model);
 	ke->is_due = false;
 	ke->is_writing = true;
 	ke->next = (mono_ms){ clock_mono().ms + EVERY_MS };

@@ -41,13 +41,13 @@ static void later(mono_ms *at, mono_ms t)
 }
 
 /* A marker that was taken away is of interest until the controller lists the topic again, or nobody asks. */
-static bool is_followed(const struct witness *wi)
+static bool is_followed(const struct deletion_history *wi)
 {
-	return wi->end == WITNESS_OPEN || (wi->end == WITNESS_MARKER_GONE && !(wi->ctrl_lists == KNOW_PRESENT && wi->ctrl_polls >= 3));
+	return wi->end == HISTORY_OPEN || (wi->end == HISTORY_MARKER_GONE && !(wi->ctrl_lists == KNOW_PRESENT && wi->ctrl_polls >= 3));
 }
 
 /* hosts[i] is of cl->brokers[i] for now. */
-static void add_hosts(struct queue *qu, const struct cluster *cl, const struct witness *wi)
+static void add_hosts(struct queue *qu, const struct cluster *cl, const struct deletion_history *wi)
 {
 	mono_ms hot = hot_until(qu, wi->changed);
 
@@ -73,12 +73,12 @@ static void pack_hosts(struct queue *qu, size_t n)
 
 static void gather(struct queue *qu, const struct cluster *cl)
 {
-	qu->topics = mem_array(cl->n_witnesses + 1, sizeof(*qu->topics));
+	qu->topics = mem_array(cl->n_histories + 1, sizeof(*qu->topics));
 	qu->hosts = mem_array(cl->n_brokers + 1, sizeof(*qu->hosts));
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		qu->hosts[i].id = BROKER_NONE;
-	for (size_t i = 0; i < cl->n_witnesses; i++) {
-		const struct witness *wi = cl->witnesses[i];
+	for (size_t i = 0; i < cl->n_histories; i++) {
+		const struct deletion_history *wi = cl->histories[i];
 
 		if (!is_followed(wi))
 			continue;
@@ -132,6 +132,6 @@ void queue_tell(struct session *ss)
 	uint32_t bits = model_changes(ss->model).bits;
 
 	/* Once in any case: a command's first round waits for it. Then also who the brokers are counts: they were told before. */
-	if (is_known(cl) && (ss->live.told_queue == NULL || ((bits & (CHG_DELETIONS | CHG_CLUSTER)) && (cl->n_witnesses > 0 || ss->live.told_queue[0] != ' '))))
+	if (is_known(cl) && (ss->live.told_queue == NULL || ((bits & (CHG_DELETIONS | CHG_CLUSTER)) && (cl->n_histories > 0 || ss->live.told_queue[0] != ' '))))
 		tell(ss, cl);
 }

@@ -41,9 +41,9 @@ struct stage *stage_new(void)
 
 static void drop_list(struct stage *st)
 {
-	witness_free(&st->list[0]);
-	witness_free(&st->list[1]);
-	witness_free(&st->list[2]);
+	history_free(&st->list[0]);
+	history_free(&st->list[1]);
+	history_free(&st->list[2]);
 }
 
 void stage_free(struct stage **pp)
@@ -51,7 +51,7 @@ void stage_free(struct stage **pp)
 	struct stage *st = *pp;
 
 	drop_list(st);
-	witness_free(&st->other);
+	history_free(&st->other);
 	deletions_free(&st->ds);
 	fixture_free(&st->fx);
 	mem_free(pp);
@@ -189,16 +189,16 @@ void stage_rest(struct stage *st, int64_t ms)
 
 /* ---- what is told ----------------------------------------------------------------------- */
 
-static void take_witness(struct stage *st)
+static void take_history(struct stage *st)
 {
-	const struct witness *wi = cluster_witness_find(fixture_cluster(st->fx), "t");
+	const struct deletion_history *wi = cluster_history_find(fixture_cluster(st->fx), "t");
 	size_t n = 0;
 
 	drop_list(st);
 	if (st->other != NULL && strcmp(st->other->topic, "t") < 0)
-		st->list[n++] = witness_copy(st->other);
+		st->list[n++] = history_copy(st->other);
 	if (wi != NULL) {
-		struct witness *own = witness_copy(wi);
+		struct deletion_history *own = history_copy(wi);
 
 		if (st->ctrl != KNOW_UNKNOWN) {
 			own->ctrl_lists = st->ctrl;
@@ -210,15 +210,15 @@ static void take_witness(struct stage *st)
 		st->list[n++] = own;
 	}
 	if (st->other != NULL && strcmp(st->other->topic, "t") > 0)
-		st->list[n++] = witness_copy(st->other);
+		st->list[n++] = history_copy(st->other);
 	st->cl = *fixture_cluster(st->fx);
-	st->cl.witnesses = st->list;
-	st->cl.n_witnesses = n;
+	st->cl.histories = st->list;
+	st->cl.n_histories = n;
 }
 
 void stage_turn(struct stage *st)
 {
-	take_witness(st);
+	take_history(st);
 	deletions_update(st->ds, &st->cl, NULL, (mono_ms){ 1 + st->fx->at }, fixture_now(st->fx));
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A topic that is being deleted, for tests of core/deletion/deletion: topic "t", partition 0 on brokers 1, 2 and 3 (in /d1 of each, which have a /d2 as well),
- * controller 4 in epoch 7, everything well and known. The model is real; its witness is copied at each look, and `edit` may change the copy to
+ * controller 4 in epoch 7, everything well and known. The model is real; its history is copied at each look, and `edit` may change the copy to
  * what an earlier run of the program, or none, would have seen.
  */
 #ifndef TESTS_LIB_FIXTURE_DELETION_H
@@ -14,10 +14,10 @@ struct stage {
 	struct fixture *fx;
 	struct deletions *ds;
 	struct cluster cl;         /* the model's, with the copies below */
-	struct witness *list[3];
+	struct deletion_history *list[3];
 	uint8_t ctrl;              /* enum know: whether the controller's broker lists the topic, in every answer; KNOW_UNKNOWN as the model says */
-	void (*edit)(struct witness *wi);
-	struct witness *other;     /* of another topic; NULL none; owned */
+	void (*edit)(struct deletion_history *wi);
+	struct deletion_history *other;     /* of another topic; NULL none; owned */
 	unsigned up;               /* bits of the brokers that are registered */
 	int32_t epoch;
 	const struct deletion *de; /* of the last look */

@@ -43,14 +43,14 @@ static void same_yes(const struct look *lo, size_t i, bool found)
 	same(lo, i, found ? "yes" : "no");
 }
 
-static const char *end_word(const struct witness *wi)
+static const char *end_word(const struct deletion_history *wi)
 {
 	static const char *const words[] = { "open", "gone", "recreated", "marker-gone" };
 
 	return wi != NULL ? words[wi->end] : "none";
 }
 
-static bool expect_number(const struct look *lo, const struct witness *wi)
+static bool expect_number(const struct look *lo, const struct deletion_history *wi)
 {
 	const struct { const char *name; int64_t found; } all[] = {
 		{ "czxid", wi->czxid }, { "marker", wi->marker_czxid }, { "marked", wi->marked.ms }, { "first-seen", wi->first_seen.ms },
@@ -68,7 +68,7 @@ static bool expect_number(const struct look *lo, const struct witness *wi)
 	return false;
 }
 
-static void expect_witness(const struct look *lo, const struct witness *wi)
+static void expect_history(const struct look *lo, const struct deletion_history *wi)
 {
 	static const char *const knows[] = { "unknown", "absent", "known", "unreadable" };
 	const char *what = word(lo, 3);
@@ -88,11 +88,11 @@ static void expect_witness(const struct look *lo, const struct witness *wi)
 		strbuf_printf(lo->wrong, "a witness has no '%s'", what);
 }
 
-static void expect_attempt(const struct look *lo, const struct witness *wi)
+static void expect_attempt(const struct look *lo, const struct deletion_history *wi)
 {
 	static const char *const words[] = { "marked", "started", "elected", "reassigned", "found" };
 	size_t i = (size_t)number(lo, 3);
-	const struct witness_attempt *at;
+	const struct history_attempt *at;
 
 	if (wi == NULL || i >= wi->n_attempts) {
 		strbuf_printf(lo->wrong, "there is no such attempt");
@@ -116,9 +116,9 @@ static void expect_attempt(const struct look *lo, const struct witness *wi)
 	}
 }
 
-static void expect_seen(const struct look *lo, const struct witness *wi)
+static void expect_seen(const struct look *lo, const struct deletion_history *wi)
 {
-	const struct witness_replica *wr = wi != NULL ? witness_replica_find(wi, (int32_t)number(lo, 3), (int32_t)number(lo, 4)) : NULL;
+	const struct history_replica *wr = wi != NULL ? history_replica_find(wi, (int32_t)number(lo, 3), (int32_t)number(lo, 4)) : NULL;
 	const char *what = word(lo, 5);
 
 	if (wr == NULL)
@@ -148,16 +148,16 @@ static void expect_seen(const struct look *lo, const struct witness *wi)
 bool watched_expect(const struct cluster *cl, char **words, size_t n, struct strbuf *wrong)
 {
 	struct look lo = { words, n, wrong };
-	const struct witness *wi = n > 2 ? cluster_witness_find(cl, words[2]) : NULL;
+	const struct deletion_history *wi = n > 2 ? cluster_history_find(cl, words[2]) : NULL;
 
 	if (strcmp(word(&lo, 1), "witness") == 0)
-		expect_witness(&lo, wi);
+		expect_history(&lo, wi);
 	else if (strcmp(word(&lo, 1), "attempt") == 0)
 		expect_attempt(&lo, wi);
 	else if (strcmp(word(&lo, 1), "seen") == 0)
 		expect_seen(&lo, wi);
 	else if (strcmp(word(&lo, 1), "witnesses") == 0)
-		same_n(&lo, 2, (int64_t)cl->n_witnesses);
+		same_n(&lo, 2, (int64_t)cl->n_histories);
 	else
 		return false;
 	return true;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What is expected of witnesses (core/cluster/witness.h), by the words of a script's line (tests/model/README). */
+/* What is expected of histories (core/cluster/history.h), by the words of a script's line (tests/model/README). */
 #ifndef TESTS_WATCHED_H
 #define TESTS_WATCHED_H
 

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "core/change/command.h"
 #include "core/cluster/metadata.h"
-#include "core/cluster/witness.h"
+#include "core/cluster/history.h"
 
 /* ---- a turn ----------------------------------------------------------------------------------------------------- */
 
@@ -217,8 +217,8 @@ void sim_console_begin(struct sim *si, bool with_memory)
 	if (old != NULL && with_memory) {
 		const struct cluster *cl = model_cluster(old->md);
 
-		for (size_t i = 0; i < cl->n_witnesses && co->n_kept < SIM_KEPT; i++)
-			co->kept[co->n_kept++] = witness_copy(cl->witnesses[i]);
+		for (size_t i = 0; i < cl->n_histories && co->n_kept < SIM_KEPT; i++)
+			co->kept[co->n_kept++] = history_copy(cl->histories[i]);
 	}
 	sim_console_end(si);
 	si->con = co;
@@ -248,7 +248,7 @@ void sim_console_end(struct sim *si)
 	deletions_free(&co->whole);
 	model_free(&co->md);
 	for (size_t i = 0; i < co->n_kept; i++)
-		witness_free(&co->kept[i]);
+		history_free(&co->kept[i]);
 	mem_free(&co->told);
 	mem_free(&si->con);
 }

@@ -80,7 +80,7 @@ struct sim_console {
 	struct outcome *out;       /* of the request that is out, to be told when it ends */
 	uint32_t out_no;
 	/* what an earlier one saw */
-	struct witness *kept[SIM_KEPT];
+	struct deletion_history *kept[SIM_KEPT];
 	size_t n_kept;
 	int64_t shown_zk, shown_of[SIM_BROKERS + 1]; /* how old what the last turn had to go by was: ZooKeeper's word, a broker's ([0] the controller's) */
 	char *told;                /* of deletions, at the last turn */

@@ -235,9 +235,9 @@ static void ask(struct sim *si, enum kpoll kind, int32_t id)
 	struct sim_ask as = { .kind = kind, .broker = id, .conn = links(si)->v[id].conn, .asked = si->now, .from = si->con->no };
 	const struct cluster *cl = model_cluster(si->con->md);
 
-	for (size_t i = 0; kind == KPOLL_QUEUED && i < cl->n_witnesses && as.n_names < SIM_ASK_NAMES; i++)
-		if (witness_is_live(cl->witnesses[i]) && strlen(cl->witnesses[i]->topic) < sizeof(as.names[0]))
-			str_printf(as.names[as.n_names++], sizeof(as.names[0]), "%s", cl->witnesses[i]->topic);
+	for (size_t i = 0; kind == KPOLL_QUEUED && i < cl->n_histories && as.n_names < SIM_ASK_NAMES; i++)
+		if (history_is_live(cl->histories[i]) && strlen(cl->histories[i]->topic) < sizeof(as.names[0]))
+			str_printf(as.names[as.n_names++], sizeof(as.names[0]), "%s", cl->histories[i]->topic);
 	again(si, sim_between(si, 1, 5), taken, &as);
 }
 
@@ -372,11 +372,11 @@ static void tell_queue(struct sim *si, const struct cluster *cl)
 		mono_ms until = { 0 };
 		bool is_host = false;
 
-		for (size_t i = 0; i < cl->n_witnesses; i++) {
-			const struct witness *wi = cl->witnesses[i];
+		for (size_t i = 0; i < cl->n_histories; i++) {
+			const struct deletion_history *wi = cl->histories[i];
 			mono_ms at = hot_until(si, wi->changed);
 
-			for (size_t k = 0; witness_is_live(wi) && k < wi->n_replicas; k++)
+			for (size_t k = 0; history_is_live(wi) && k < wi->n_replicas; k++)
 				if (wi->replicas[k].broker == id) {
 					is_host = true;
 					until = at.ms > until.ms ? at : until;
@@ -385,9 +385,9 @@ static void tell_queue(struct sim *si, const struct cluster *cl)
 		if (is_host)
 			hosts[n++] = (struct kpolls_host){ id, until };
 	}
-	for (size_t i = 0; i < cl->n_witnesses; i++)
-		if (witness_is_live(cl->witnesses[i])) {
-			mono_ms at = hot_until(si, cl->witnesses[i]->first_seen);
+	for (size_t i = 0; i < cl->n_histories; i++)
+		if (history_is_live(cl->histories[i])) {
+			mono_ms at = hot_until(si, cl->histories[i]->first_seen);
 
 			n_topics++;
 			hot = at.ms > hot.ms ? at : hot;

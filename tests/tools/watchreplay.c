@@ -20,14 +20,14 @@
 
 static const char *yes(bool is) { return is ? "yes" : "no"; }
 
-static const char *since(char out[32], const struct witness *wi, wall_ms at)
+static const char *since(char out[32], const struct deletion_history *wi, wall_ms at)
 {
 	if (at.ms == 0 || !str_printf(out, 32, "%.1f", (double)(at.ms - wi->marked.ms) / 1000))
 		str_printf(out, 32, "-");
 	return out;
 }
 
-static void print_witness(const struct witness *wi)
+static void print_history(const struct deletion_history *wi)
 {
 	static const char *const ends[] = { "open", "gone", "recreated", "marker-gone" };
 	static const char *const triggers[] = { "marked", "started", "elected", "reassigned", "found" };
@@ -35,15 +35,15 @@ static void print_witness(const struct witness *wi)
 	char a[32], b[32];
 
 	printf("deletion %s %s came=%s alive=%s pass=%s lists=%s polls=%d replicas=%zu gone=%u epoch=%d\n", wi->topic, ends[wi->end], yes(wi->came),
-	       yes(wi->was_alive), yes(wi->pass_seen.ms != 0), knows[wi->ctrl_lists], wi->ctrl_polls, wi->n_replicas, witness_gone(wi), wi->epoch_first);
+	       yes(wi->was_alive), yes(wi->pass_seen.ms != 0), knows[wi->ctrl_lists], wi->ctrl_polls, wi->n_replicas, history_gone(wi), wi->epoch_first);
 	for (size_t i = 0; i < wi->n_attempts; i++) {
-		const struct witness_attempt *at = &wi->attempts[i];
+		const struct history_attempt *at = &wi->attempts[i];
 
 		printf("attempt %s %s id=%d epoch=%d after=%s effect=%s done=%u left=%u\n", wi->topic, triggers[at->trigger], at->id, at->epoch,
 		       since(a, wi, at->at), yes(at->effect_seen), at->done, at->left);
 	}
 	for (size_t i = 0; i < wi->n_replicas; i++) {
-		const struct witness_replica *wr = &wi->replicas[i];
+		const struct history_replica *wr = &wi->replicas[i];
 
 		printf("replica %s %d %d dir=%s size=%lld gone=%s failed=%s refilled=%s\n", wi->topic, wr->partition, wr->broker,
 		       wr->dir != NULL ? wr->dir : "-", (long long)wr->size_bytes, since(a, wi, wr->gone), since(b, wi, wr->dir_failed), yes(wr->refilled));
@@ -66,8 +66,8 @@ int main(int argc, char **argv)
 	md = model_new();
 	for (size_t i = 0; i < trace_count(trace) && trace_time(trace, i) <= until * 1000; i++)
 		model_apply(md, trace_event(trace, i));
-	for (size_t i = 0; i < model_cluster(md)->n_witnesses; i++)
-		print_witness(model_cluster(md)->witnesses[i]);
+	for (size_t i = 0; i < model_cluster(md)->n_histories; i++)
+		print_history(model_cluster(md)->histories[i]);
 	printf("events %zu, seconds %.0f\n", trace_count(trace), (double)trace_length(trace) / 1000);
 	model_free(&md);
 	trace_free(&trace);

@@ -16,7 +16,7 @@
 #include "core/cluster/disks.h"
 #include "core/cluster/event.h"
 #include "core/zookeeper/ids.h"
-#include "core/cluster/witness.h"
+#include "core/cluster/history.h"
 #include "core/zookeeper/zkdata.h"
 
 struct map;
@@ -214,8 +214,8 @@ struct cluster {
 	struct event_list markers;   /* children of /admin/delete_topics, sorted */
 
 	/* Deletions that are watched, and those that ended a while ago: by topic, then czxid. */
-	struct witness **witnesses;
-	size_t n_witnesses;
+	struct deletion_history **histories;
+	size_t n_histories;
 
 	struct broker **brokers;     /* sorted by id: registered, seen before, or named in an assignment */
 	size_t n_brokers;
@@ -253,9 +253,9 @@ struct cluster {
 const struct topic *cluster_topic_find(const struct cluster *cl, const char *name);
 /* Its index in `topics`, or that at which it would stand (`is_there` may be NULL). */
 size_t cluster_topic_place(const struct cluster *cl, const char *name, bool *is_there);
-/* The witness of the deletion that is not ended, else of one whose marker alone is gone, else of the one that ended last; NULL: none. */
-const struct witness *cluster_witness_find(const struct cluster *cl, const char *topic);
-/* Topics that are queued for deletion beyond those that are followed (WITNESSES_MAX): nothing is told of them but this number. */
+/* The history of the deletion that is not ended, else of one whose marker alone is gone, else of the one that ended last; NULL: none. */
+const struct deletion_history *cluster_history_find(const struct cluster *cl, const char *topic);
+/* Topics that are queued for deletion beyond those that are followed (HISTORIES_MAX): nothing is told of them but this number. */
 size_t cluster_unfollowed(const struct cluster *cl);
 /* Where `id` stands in `brokers`, or would. */
 size_t cluster_broker_place(const struct cluster *cl, int32_t id);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * How far the deletion of a topic is, and why it doesn't go on: inferred from what ZooKeeper, the brokers and their disks
- * say, and from what was seen since it was asked for (core/cluster/witness). The reference's tables 2.13 (replicas, R1 to R12) and 2.14 (topics, T1 to T15)
+ * say, and from what was seen since it was asked for (core/cluster/history). The reference's tables 2.13 (replicas, R1 to R12) and 2.14 (topics, T1 to T15)
  * as functions over the cluster. The controller's own states (kafka.controller.ReplicaStateMachine) are in its memory
  * alone: they are told with how sure that is, and where another situation looks the same from outside, with that one.
  * What is not known (a source not asked, refused or silent, data that is old) is never made certain.
@@ -146,7 +146,7 @@ void deletions_free(struct deletions **pp);
 bool deletions_update(struct deletions *ds, const struct cluster *cl, const struct changes *ch, mono_ms mono, wall_ms now);
 /* Milliseconds until time alone may change something; -1: nothing will. */
 dur_ms deletions_wait(const struct deletions *ds, mono_ms mono);
-/* Queued ones and those that ended since we watched (as long as core/cluster/witness keeps them); sorted by name, then czxid. Borrowed until the next update. */
+/* Queued ones and those that ended since we watched (as long as core/cluster/history keeps them); sorted by name, then czxid. Borrowed until the next update. */
 size_t deletions_count(const struct deletions *ds);
 const struct deletion *deletions_at(const struct deletions *ds, size_t i);
 /* The one that is not ended, or the last that is; NULL when there is none. */

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What was seen of deletions (core/cluster/witness), kept over a restart of the program: one file a cluster,
+ * What was seen of deletions (core/cluster/history), kept over a restart of the program: one file a cluster,
  * $XDG_STATE_HOME/kafops/memory/<cluster id>.json (else ~/.local/state/...), readable by its owner alone. In read-only mode, too: it is evidence, not an act.
  *
  * Several programs may keep the same file. Each write is read, merge, write under a lock (<file>.lock): what another one saw and we did not
- * stays; what both saw is joined (witness_merge). A deletion that ended is left out, and one whose topic's identity is not known; one whose marker alone went is kept. The file is written anew beside
+ * stays; what both saw is joined (history_merge). A deletion that ended is left out, and one whose topic's identity is not known; one whose marker alone went is kept. The file is written anew beside
  * the old one, synced and put in its place: whoever reads finds one or the other, whole.
  * A file that can't be understood is set aside (<file>.bad-<time>) and said; one by a newer version of the program is left alone.
  *
@@ -21,7 +21,7 @@
 
 struct err;
 struct memory;
-struct witness;
+struct deletion_history;
 
 enum { MEMORY_MAX_BYTES = 8 * 1024 * 1024, MEMORY_LOCK_MS = 1000 };
 
@@ -32,10 +32,10 @@ void memory_close(struct memory **pp);
 
 /* Hands out what is kept, the taker's to own. Without a file that is nothing. False: it can't be used, and what became of it (nothing was handed out).
  * ERR_FORMAT: it was set aside. Others: nothing is to be written. */
-bool memory_read(struct memory *me, void (*take)(void *ctx, struct witness *wi), void *ctx, struct err *err) __attribute__((warn_unused_result));
+bool memory_read(struct memory *me, void (*take)(void *ctx, struct deletion_history *wi), void *ctx, struct err *err) __attribute__((warn_unused_result));
 
 /* Begins to write; copies. Ended ones among them say what is to be left out. Not while one goes on. */
-void memory_write(struct memory *me, const struct witness *const *v, size_t n);
+void memory_write(struct memory *me, const struct deletion_history *const *v, size_t n);
 bool memory_is_busy(struct memory *me);
 /* Waits for the write that goes on, as memory_close does. */
 void memory_wait(struct memory *me);

@@ -177,9 +177,9 @@ static void check_resurrected(struct check *ck)
 				say_resurrects(ck, deletions_at(ck->ds, i)->topic);
 		return;
 	}
-	for (size_t i = 0; i < cl->n_witnesses; i++)
-		if (cl->witnesses[i]->end == WITNESS_MARKER_GONE && cl->witnesses[i]->ctrl_lists != KNOW_PRESENT)
-			say_resurrects(ck, cl->witnesses[i]->topic);
+	for (size_t i = 0; i < cl->n_histories; i++)
+		if (cl->histories[i]->end == HISTORY_MARKER_GONE && cl->histories[i]->ctrl_lists != KNOW_PRESENT)
+			say_resurrects(ck, cl->histories[i]->topic);
 }
 
 /* The nodes that a starting controller can't read. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Keeps what is told of each deletion, looks again at those that something changed for, and says whether anything told differs.
- * From what: deletion_scene.c. How it is inferred: deletion_replica.c, deletion_topic.c, deletion_end.c; in which words: deletion_words.c, deletion_advice.c.
+ * From what: deletion_snapshot.c. How it is inferred: deletion_replica.c, deletion_topic.c, deletion_end.c; in which words: deletion_words.c, deletion_advice.c.
  */
 #include "core/deletion/deletion.h"
 
@@ -12,8 +12,8 @@
 #include "base/str.h"
 #include "deletion_parts.h"
 
-/* What is told hangs on of a witness beyond its replicas; the model dates what it observes (dirtied). */
-struct witness_stamp {
+/* What is told hangs on of a history beyond its replicas; the model dates what it observes (dirtied). */
+struct history_stamp {
 	int64_t dirtied, pass_seen, ended;
 	int32_t n_children, ctrl_epoch, epoch_first;
 	uint8_t end, ctrl_lists;
@@ -21,12 +21,12 @@ struct witness_stamp {
 	size_t n_attempts;
 };
 
-/* A witness and what is told of it. */
+/* A history and what is told of it. */
 struct entry {
 	struct deletion de;     /* first: what is handed out; all it points to lies in `ar` */
 	struct arena *ar;
-	const struct witness *wi; /* of this update */
-	struct witness_stamp stamp; /* of the last look */
+	const struct deletion_history *wi; /* of this update */
+	struct history_stamp stamp; /* of the last look */
 	wall_ms moved;          /* the last change, by the times of nodes and answers */
 	mono_ms moved_at;       /* when that was, by the monotonic clock */
 	mono_ms due;            /* time alone may change it then; {0} never */
@@ -36,19 +36,19 @@ struct entry {
 /* What is told hangs on of a broker. */
 struct host_stamp {
 	int32_t id;
-	uint8_t word;
+	uint8_t reach;
 	uint16_t n_unread;
 	int64_t since, czxid, told, answered, silent;
 	uint64_t texts;         /* of its error, its name, its settings */
 };
 
 struct deletions {
-	struct entry **v;       /* as cl->witnesses */
+	struct entry **v;       /* as cl->histories */
 	size_t n;
 	struct host_stamp *stamps; /* of the last update, by id */
 	size_t n_stamps;
 	struct clock_memo memos[CLOCK_MEMOS];
-	struct scene was;       /* what hung over all of them at the last update; its pointers are not to be followed */
+	struct snapshot was;       /* what hung over all of them at the last update; its pointers are not to be followed */
 	bool is_begun;
 };
 
@@ -87,25 +87,25 @@ static uint64_t mix(uint64_t sum, const char *text)
 }
 
 /* When it last answered counts while it is silent only: else it would be news with every answer. */
-static struct host_stamp stamp_of(const struct host *ho)
+static struct host_stamp stamp_of(const struct broker_status *ho)
 {
 	const struct broker *br = ho->br;
 	uint64_t texts = mix(UINT64_C(14695981039346656037), ho->name);
 
-	if (ho->word == HOST_SILENT)
+	if (ho->reach == BROKER_SILENT)
 		texts = mix(texts, br->link.error);
 	texts = mix(texts, br->disks_why);
 	texts = mix(texts, broker_setting(br, "delete.topic.enable"));
 	texts = mix(texts, zk_config_find(&br->settings, "log.segment.delete.delay.ms"));
 	return (struct host_stamp){
-		.id = ho->id, .word = ho->word, .n_unread = ho->n_unread, .since = br->since.ms, .czxid = br->czxid, .told = ho->told.ms,
-		.answered = ho->word == HOST_SILENT ? br->link.last_answer.ms : 0, .silent = ho->silent.ms, .texts = texts,
+		.id = ho->id, .reach = ho->reach, .n_unread = ho->n_unread, .since = br->since.ms, .czxid = br->czxid, .told = ho->told.ms,
+		.answered = ho->reach == BROKER_SILENT ? br->link.last_answer.ms : 0, .silent = ho->silent.ms, .texts = texts,
 	};
 }
 
 static bool same_stamp(const struct host_stamp *a, const struct host_stamp *b)
 {
-	return a->word == b->word && a->n_unread == b->n_unread && a->since == b->since && a->czxid == b->czxid && a->told == b->told &&
+	return a->reach == b->reach && a->n_unread == b->n_unread && a->since == b->since && a->czxid == b->czxid && a->told == b->told &&
 		a->answered == b->answered && a->silent == b->silent && a->texts == b->texts;
 }
 
@@ -127,44 +127,44 @@ static const struct host_stamp *stamp_find(const struct deletions *ds, int32_t i
 }
 
 /* When a broker fell silent is seen here alone; it goes on when its session is over. */
-static void time_silence(const struct deletions *ds, struct scene *sc)
+static void time_silence(const struct deletions *ds, struct snapshot *sc)
 {
-	for (size_t i = 0; i < sc->n_hosts; i++) {
-		struct host *ho = &sc->hosts[i];
+	for (size_t i = 0; i < sc->n_brokers; i++) {
+		struct broker_status *ho = &sc->brokers[i];
 		const struct host_stamp *was = stamp_find(ds, ho->id);
 
-		if (ho->word != HOST_SILENT && ho->word != HOST_DOWN)
+		if (ho->reach != BROKER_SILENT && ho->reach != BROKER_IS_DOWN)
 			continue;
 		if (was != NULL && was->silent != 0)
 			ho->silent = (wall_ms){ was->silent };
-		else if (ho->word == HOST_SILENT)
+		else if (ho->reach == BROKER_SILENT)
 			ho->silent = sc->now;
 	}
 }
 
 /* Ids of the brokers that differ since the last update; also those that are known no more. *n of them, sorted. */
-static int32_t *changed_hosts(const struct deletions *ds, const struct scene *sc, size_t *n)
+static int32_t *changed_hosts(const struct deletions *ds, const struct snapshot *sc, size_t *n)
 {
-	int32_t *out = mem_array(sc->n_hosts + ds->n_stamps + 1, sizeof(*out));
+	int32_t *out = mem_array(sc->n_brokers + ds->n_stamps + 1, sizeof(*out));
 
 	*n = 0;
-	for (size_t i = 0; i < sc->n_hosts; i++) {
-		struct host_stamp now = stamp_of(&sc->hosts[i]);
+	for (size_t i = 0; i < sc->n_brokers; i++) {
+		struct host_stamp now = stamp_of(&sc->brokers[i]);
 		const struct host_stamp *was = stamp_find(ds, now.id);
 
 		if (was == NULL || !same_stamp(was, &now))
 			out[(*n)++] = now.id;
 	}
 	for (size_t i = 0; i < ds->n_stamps; i++)
-		if (scene_host(sc, ds->stamps[i].id) == NULL)
+		if (snapshot_broker(sc, ds->stamps[i].id) == NULL)
 			out[(*n)++] = ds->stamps[i].id;
 	qsort(out, *n, sizeof(*out), ids_cmp);
 	return out;
 }
 
-static struct witness_stamp witness_stamp(const struct witness *wi)
+static struct history_stamp history_stamp(const struct deletion_history *wi)
 {
-	struct witness_stamp ws;
+	struct history_stamp ws;
 
 	memset(&ws, 0, sizeof(ws)); /* compared as bytes */
 	ws.dirtied = wi->dirtied.ms;
@@ -180,14 +180,14 @@ static struct witness_stamp witness_stamp(const struct witness *wi)
 	return ws;
 }
 
-static bool has_changed_witness(const struct entry *en)
+static bool has_changed_history(const struct entry *en)
 {
-	struct witness_stamp now = witness_stamp(en->wi);
+	struct history_stamp now = history_stamp(en->wi);
 
 	return memcmp(&now, &en->stamp, sizeof(now)) != 0;
 }
 
-static bool has_changed_host(const struct witness *wi, const int32_t *ids, size_t n)
+static bool has_changed_host(const struct deletion_history *wi, const int32_t *ids, size_t n)
 {
 	for (size_t i = 0; n > 0 && i < wi->n_replicas; i++)
 		if (bsearch(&wi->replicas[i].broker, ids, n, sizeof(*ids), ids_cmp) != NULL)
@@ -195,9 +195,9 @@ static bool has_changed_host(const struct witness *wi, const int32_t *ids, size_
 	return false;
 }
 
-static bool scene_differs(const struct deletions *ds, const struct scene *sc)
+static bool snapshot_differs(const struct deletions *ds, const struct snapshot *sc)
 {
-	const struct scene *was = &ds->was;
+	const struct snapshot *was = &ds->was;
 
 	return !ds->is_begun || was->is_fresh != sc->is_fresh || was->in_migration != sc->in_migration || was->is_alone != sc->is_alone || was->has_offline != sc->has_offline ||
 		was->has_none_up != sc->has_none_up || was->keeper != sc->keeper || was->kept_czxid != sc->kept_czxid || was->disabled_id != sc->disabled_id ||
@@ -224,20 +224,20 @@ static void mark_named(struct deletions *ds, const struct changes *ch)
 			ds->v[at]->is_stale = true;
 }
 
-static void mark_stale(struct deletions *ds, const struct scene *sc, const struct changes *ch)
+static void mark_stale(struct deletions *ds, const struct snapshot *sc, const struct changes *ch)
 {
 	/* A topic that went is named no more. */
 	const uint32_t of_all = CHG_TOPICS | CHG_REASSIGN | CHG_CONN;
 	/* Replicas in log dirs become orphans, or are none any more, with these. */
 	bool is_ended = ch != NULL && (ch->bits & CHG_DISKS) != 0 && (ch->bits & (CHG_DELETIONS | CHG_TOPIC | CHG_TOPICS)) != 0;
-	bool is_all = ch == NULL || scene_differs(ds, sc) || (ch->bits & of_all) != 0;
+	bool is_all = ch == NULL || snapshot_differs(ds, sc) || (ch->bits & of_all) != 0;
 	size_t n;
 	int32_t *ids = changed_hosts(ds, sc, &n);
 
 	for (size_t i = 0; i < ds->n; i++) {
 		struct entry *en = ds->v[i];
 
-		en->is_stale |= en->is_new || is_all || (en->due.ms != 0 && en->due.ms <= sc->mono.ms) || has_changed_witness(en) ||
+		en->is_stale |= en->is_new || is_all || (en->due.ms != 0 && en->due.ms <= sc->mono.ms) || has_changed_history(en) ||
 			has_changed_host(en->wi, ids, n) || (is_ended && deletion_state_is_end(en->de.state));
 	}
 	if (!is_all)
@@ -245,27 +245,27 @@ static void mark_stale(struct deletions *ds, const struct scene *sc, const struc
 	mem_free(&ids);
 }
 
-static void keep_scene(struct deletions *ds, const struct scene *sc)
+static void keep_snapshot(struct deletions *ds, const struct snapshot *sc)
 {
 	ds->is_begun = true;
 	ds->was = *sc;
 	mem_free(&ds->stamps);
-	ds->n_stamps = sc->n_hosts;
-	ds->stamps = sc->n_hosts > 0 ? mem_array(sc->n_hosts, sizeof(*ds->stamps)) : NULL;
-	for (size_t i = 0; i < sc->n_hosts; i++)
-		ds->stamps[i] = stamp_of(&sc->hosts[i]);
+	ds->n_stamps = sc->n_brokers;
+	ds->stamps = sc->n_brokers > 0 ? mem_array(sc->n_brokers, sizeof(*ds->stamps)) : NULL;
+	for (size_t i = 0; i < sc->n_brokers; i++)
+		ds->stamps[i] = stamp_of(&sc->brokers[i]);
 }
 
 /* ---- the list ---------------------------------------------------------------------------------------------- */
 
-static int entry_cmp(const struct entry *en, const struct witness *wi)
+static int entry_cmp(const struct entry *en, const struct deletion_history *wi)
 {
 	int by = topic_name_cmp(en->de.topic, wi->topic);
 
 	return by != 0 ? by : (en->de.czxid > wi->czxid) - (en->de.czxid < wi->czxid);
 }
 
-static struct entry *entry_new(const struct witness *wi)
+static struct entry *entry_new(const struct deletion_history *wi)
 {
 	struct entry *en = mem_zalloc(sizeof(*en));
 
@@ -277,14 +277,14 @@ static struct entry *entry_new(const struct witness *wi)
 }
 
 /* Both lists are sorted. True when one came or went. */
-static bool follow_witnesses(struct deletions *ds, const struct cluster *cl)
+static bool follow_histories(struct deletions *ds, const struct cluster *cl)
 {
-	struct entry **v = mem_array(cl->n_witnesses + 1, sizeof(*v));
+	struct entry **v = mem_array(cl->n_histories + 1, sizeof(*v));
 	bool differs = false;
 	size_t old = 0;
 
-	for (size_t i = 0; i < cl->n_witnesses; i++) {
-		const struct witness *wi = cl->witnesses[i];
+	for (size_t i = 0; i < cl->n_histories; i++) {
+		const struct deletion_history *wi = cl->histories[i];
 
 		for (; old < ds->n && entry_cmp(ds->v[old], wi) < 0; old++) {
 			entry_free(&ds->v[old]);
@@ -304,7 +304,7 @@ static bool follow_witnesses(struct deletions *ds, const struct cluster *cl)
 	}
 	mem_free(&ds->v);
 	ds->v = v;
-	ds->n = cl->n_witnesses;
+	ds->n = cl->n_histories;
 	return differs;
 }
 
@@ -318,9 +318,9 @@ static void later(wall_ms *at, wall_ms other)
 
 /* When something last happened that a deletion can hang on; and when the last pass that is known of may have begun: the marker, an
  * attempt, an election, a broker's start. */
-static wall_ms last_move(struct look *lk)
+static wall_ms last_move(struct deletion_analysis *lk)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 	wall_ms at = wi->marked.ms != 0 ? wi->marked : wi->first_seen;
 
 	later(&at, lk->sc->elected);
@@ -331,26 +331,26 @@ static wall_ms last_move(struct look *lk)
 		later(&at, lk->tp->last_change);
 	later(&at, wi->ended);
 	for (size_t i = 0; i < wi->n_replicas; i++) {
-		const struct host *ho = lk->hosts[i];
+		const struct broker_status *ho = lk->brokers[i];
 
 		later(&at, wi->replicas[i].dir_failed);
-		if (ho == NULL || ho->word == HOST_UNKNOWN)
+		if (ho == NULL || ho->reach == BROKER_STATUS_UNKNOWN)
 			continue;
 		later(&at, ho->br->since);
-		if (ho->word == HOST_DOWN) {
+		if (ho->reach == BROKER_IS_DOWN) {
 			lk->was_down_at_election |= ho->br->since.ms != 0 && ho->br->since.ms <= lk->sc->elected.ms;
 			continue;
 		}
 		if (ho->br->reg.know == KNOW_UNKNOWN && ho->br->since.ms == 0)
 			later(&at, lk->sc->now); /* it came back into the list, and since when is being read */
 		later(&lk->begun, ho->br->since);
-		lk->has_host_started |= ho->br->since.ms > lk->sc->elected.ms;
+		lk->has_broker_started |= ho->br->since.ms > lk->sc->elected.ms;
 	}
 	return at;
 }
 
 /* At the first look by the nodes' times; what is seen to change later counts from then. */
-static void time_rest(struct entry *en, struct look *lk)
+static void time_rest(struct entry *en, struct deletion_analysis *lk)
 {
 	wall_ms moved = last_move(lk);
 	mono_ms mono = lk->sc->mono;
@@ -365,7 +365,7 @@ static void time_rest(struct entry *en, struct look *lk)
 	lk->quiet = (wall_ms){ lk->sc->now.ms - lk->rest };
 }
 
-static enum know was_failed_over(const struct scene *sc, const struct witness *wi)
+static enum know was_failed_over(const struct snapshot *sc, const struct deletion_history *wi)
 {
 	if (wi->epoch_first >= 0 && sc->epoch >= 0 && (wi->came || sc->epoch > wi->epoch_first))
 		return sc->epoch > wi->epoch_first ? KNOW_PRESENT : KNOW_ABSENT;
@@ -374,7 +374,7 @@ static enum know was_failed_over(const struct scene *sc, const struct witness *w
 	return sc->elected.ms > wi->marked.ms ? KNOW_PRESENT : KNOW_ABSENT;
 }
 
-static enum know node_word(const struct cluster *cl, const struct witness *wi, const struct topic *tp)
+static enum know node_word(const struct cluster *cl, const struct deletion_history *wi, const struct topic *tp)
 {
 	if (tp != NULL && tp->czxid != 0 && wi->czxid != 0 && tp->czxid != wi->czxid)
 		return KNOW_ABSENT;
@@ -386,27 +386,27 @@ static enum know node_word(const struct cluster *cl, const struct witness *wi, c
 	return tp->node.know == KNOW_PRESENT && tp->node.source == SOURCE_ZOOKEEPER ? KNOW_PRESENT : KNOW_UNKNOWN;
 }
 
-static void begin_look(struct look *lk, const struct scene *sc, struct entry *en)
+static void begin_look(struct deletion_analysis *lk, const struct snapshot *sc, struct entry *en)
 {
-	const struct witness *wi = en->wi;
+	const struct deletion_history *wi = en->wi;
 	const struct topic *tp = cluster_topic_find(sc->cl, wi->topic);
 
 	lk->sc = sc;
 	lk->wi = wi;
-	lk->has_marker = wi->end == WITNESS_OPEN;
+	lk->has_marker = wi->end == HISTORY_OPEN;
 	lk->node = node_word(sc->cl, wi, tp);
 	lk->tp = lk->node == KNOW_ABSENT ? NULL : tp;
 	lk->failed_over = was_failed_over(sc, wi);
-	lk->hosts = sc->of;
+	lk->brokers = sc->of;
 	for (size_t i = 0; i < wi->n_replicas; i++)
-		lk->hosts[i] = scene_host(sc, wi->replicas[i].broker);
+		lk->brokers[i] = snapshot_broker(sc, wi->replicas[i].broker);
 	time_rest(en, lk);
 }
 
 /* When the controller will have heard of the first of the replicas that were just seen gone; {0} none. */
-static mono_ms heard_at(const struct look *lk)
+static mono_ms heard_at(const struct deletion_analysis *lk)
 {
-	const struct scene *sc = lk->sc;
+	const struct snapshot *sc = lk->sc;
 	mono_ms at = { 0 };
 
 	for (size_t i = 0; i < lk->wi->n_replicas; i++) {
@@ -425,7 +425,7 @@ static mono_ms first_of(mono_ms a, mono_ms b)
 }
 
 /* When time alone may change what is told: the controller has heard, things come to rest, or are stuck. */
-static mono_ms due(const struct entry *en, const struct look *lk)
+static mono_ms due(const struct entry *en, const struct deletion_analysis *lk)
 {
 	static const dur_ms steps[] = { DELETION_ANSWER_MS, DELETION_SETTLE_MS, DELETION_STUCK_MS };
 	mono_ms heard = first_of(heard_at(lk), deletion_comes_at(lk));
@@ -439,7 +439,7 @@ static mono_ms due(const struct entry *en, const struct look *lk)
 	return heard;
 }
 
-static void fill_head(struct deletion *de, const struct witness *wi)
+static void fill_head(struct deletion *de, const struct deletion_history *wi)
 {
 	de->marked_at = wi->marked;
 	de->is_unmarked = wi->is_unmarked;
@@ -497,7 +497,7 @@ static bool same_deletion(const struct deletion *a, const struct deletion *b)
 /* ---- the update ------------------------------------------------------------------------------------------------- */
 
 /* Of thousands that are over each has room of its own: no more than it needs. */
-static size_t text_bytes(const struct witness *wi)
+static size_t text_bytes(const struct deletion_history *wi)
 {
 	size_t bytes = 2048 + 640 * wi->n_replicas; /* as measured: evidence with a blocker, an attempt or two */
 
@@ -505,9 +505,9 @@ static size_t text_bytes(const struct witness *wi)
 }
 
 /* True when what is told differs from before. */
-static bool look_again(struct entry *en, const struct scene *sc)
+static bool look_again(struct entry *en, const struct snapshot *sc)
 {
-	struct look lk;
+	struct deletion_analysis lk;
 	struct deletion de;
 	bool differs;
 
@@ -519,7 +519,7 @@ static bool look_again(struct entry *en, const struct scene *sc)
 	de.czxid = en->wi->czxid;
 	begin_look(&lk, sc, en);
 	fill_head(&de, en->wi);
-	deletion_look(&lk);
+	deletion_analyse(&lk);
 	if (deletion_state_is_end(de.state))
 		de.ended_at = en->wi->ended;
 	deletion_advise(&lk);
@@ -530,29 +530,29 @@ static bool look_again(struct entry *en, const struct scene *sc)
 	arena_free(&en->ar);
 	en->ar = lk.ar;
 	en->de = de;
-	en->stamp = witness_stamp(en->wi);
+	en->stamp = history_stamp(en->wi);
 	en->is_new = en->is_stale = false;
 	return differs;
 }
 
 bool deletions_update(struct deletions *ds, const struct cluster *cl, const struct changes *ch, mono_ms mono, wall_ms now)
 {
-	struct scene sc = { .cl = cl, .mono = mono, .now = now };
-	bool differs = follow_witnesses(ds, cl);
+	struct snapshot sc = { .cl = cl, .mono = mono, .now = now };
+	bool differs = follow_histories(ds, cl);
 
 	/* Without a deletion it is only watched who falls silent. */
 	if (ds->is_begun && !differs && ch != NULL && deletions_wait(ds, mono) != 0 &&
 	    (ch->bits == 0 || (ds->n == 0 && (ch->bits & (CHG_LINKS | CHG_BROKERS | CHG_CLUSTER | CHG_CONN)) == 0)))
 		return false;
 	sc.memos = ds->memos;
-	scene_fill(&sc, ds->is_begun ? &ds->was : NULL);
+	snapshot_fill(&sc, ds->is_begun ? &ds->was : NULL);
 	time_silence(ds, &sc);
 	mark_stale(ds, &sc, ch);
 	for (size_t i = 0; i < ds->n; i++)
 		if (ds->v[i]->is_stale)
 			differs |= look_again(ds->v[i], &sc);
-	keep_scene(ds, &sc);
-	scene_fini(&sc);
+	keep_snapshot(ds, &sc);
+	snapshot_fini(&sc);
 	return differs;
 }
 

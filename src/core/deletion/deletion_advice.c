@@ -72,38 +72,38 @@ static void say_dirs(struct say *sy, const struct deletion *de)
 
 /* In braces: what the blocker is about. {brokers} and {dirs} are those of all blockers of its kind, and {s} ends the verb behind
  * {brokers}. {(id)} is " (broker 3)", or nothing. {is}: "has been" where a duration follows. */
-static void put_word(struct say *sy, const struct look *lk, const struct deletion_blocker *bl, const char *word, bool is_lasting)
+static void put_word(struct say *sy, const struct deletion_analysis *lk, const struct deletion_blocker *bl, const char *reach, bool is_lasting)
 {
-	if (str_starts(word, "brokers}"))
+	if (str_starts(reach, "brokers}"))
 		say_brokers(sy, lk->de, bl->kind);
-	else if (str_starts(word, "s}"))
+	else if (str_starts(reach, "s}"))
 		say_text(sy, count_of(lk->de, bl->kind) == 1 ? "s" : "");
-	else if (str_starts(word, "broker}"))
-		say_host(sy, scene_host(lk->sc, bl->broker), bl->broker);
-	else if (str_starts(word, "id}"))
+	else if (str_starts(reach, "broker}"))
+		say_broker(sy, snapshot_broker(lk->sc, bl->broker), bl->broker);
+	else if (str_starts(reach, "id}"))
 		say_int(sy, bl->broker);
-	else if (str_starts(word, "(id)}") && bl->broker != BROKER_NONE) {
+	else if (str_starts(reach, "(id)}") && bl->broker != BROKER_NONE) {
 		say_text(sy, " (broker ");
 		say_int(sy, bl->broker);
 		say_text(sy, ")");
 	}
-	else if (str_starts(word, "partition}"))
+	else if (str_starts(reach, "partition}"))
 		say_int(sy, bl->partition);
-	else if (str_starts(word, "dirs}"))
+	else if (str_starts(reach, "dirs}"))
 		say_dirs(sy, lk->de);
-	else if (str_starts(word, "dir name}"))
-		say_text(sy, witness_dir_name(bl->log_dir));
-	else if (str_starts(word, "dir}"))
+	else if (str_starts(reach, "dir name}"))
+		say_text(sy, history_dir_name(bl->log_dir));
+	else if (str_starts(reach, "dir}"))
 		say_text(sy, bl->log_dir != NULL ? bl->log_dir : "(unknown)");
-	else if (str_starts(word, "kept}"))
+	else if (str_starts(reach, "kept}"))
 		say_text(sy, lk->sc->kept);
-	else if (str_starts(word, "topic}"))
+	else if (str_starts(reach, "topic}"))
 		say_text(sy, lk->wi->topic);
-	else if (str_starts(word, "is}"))
+	else if (str_starts(reach, "is}"))
 		say_text(sy, is_lasting ? "has been" : "is");
 }
 
-static void put_words(struct say *sy, const struct look *lk, const struct deletion_blocker *bl, const char *text, bool is_lasting)
+static void put_words(struct say *sy, const struct deletion_analysis *lk, const struct deletion_blocker *bl, const char *text, bool is_lasting)
 {
 	while (*text != '\0') {
 		size_t n = strcspn(text, "{");
@@ -117,7 +117,7 @@ static void put_words(struct say *sy, const struct look *lk, const struct deleti
 	}
 }
 
-void deletion_say(struct say *sy, const struct look *lk, const struct deletion_blocker *bl, const char *sentence)
+void deletion_say(struct say *sy, const struct deletion_analysis *lk, const struct deletion_blocker *bl, const char *sentence)
 {
 	if (sy->n > 0)
 		say_text(sy, " ");
@@ -171,7 +171,7 @@ static const char *unsure_text(const struct deletion_blocker *bl)
 	}
 }
 
-static char *clause(struct look *lk, const struct deletion_blocker *bl, bool is_lasting)
+static char *clause(struct deletion_analysis *lk, const struct deletion_blocker *bl, bool is_lasting)
 {
 	const char *unsure = unsure_text(bl), *text = unsure != NULL ? unsure : words[bl->kind].text;
 	struct say sy;
@@ -185,7 +185,7 @@ static char *clause(struct look *lk, const struct deletion_blocker *bl, bool is_
 	return say_take(&sy, lk->ar);
 }
 
-static void say_why(struct say *sy, const struct look *lk)
+static void say_why(struct say *sy, const struct deletion_analysis *lk)
 {
 	const struct deletion_blocker *bl = &lk->de->blockers[0];
 
@@ -202,7 +202,7 @@ static void say_why(struct say *sy, const struct look *lk)
 /* ---- what to do, by the blocker that counts most ----------------------------------------------------------------- */
 
 /* A dir that the broker reported offline before it stopped: started as it is, the broker waits again, or halts where no other dir is left. */
-static char *bad_dir_of(const struct host *ho)
+static char *bad_dir_of(const struct broker_status *ho)
 {
 	const struct disks *ds = ho != NULL && ho->n_unread > 0 ? ho->br->disks : NULL;
 
@@ -212,12 +212,12 @@ static char *bad_dir_of(const struct host *ho)
 	return NULL;
 }
 
-static void act_broker_down(struct look *lk, const struct deletion_blocker *first, struct say *act)
+static void act_broker_down(struct deletion_analysis *lk, const struct deletion_blocker *first, struct say *act)
 {
 	for (size_t i = 0; i < lk->de->n_blockers; i++) {
 		struct deletion_blocker bl = lk->de->blockers[i];
 
-		bl.log_dir = bl.kind == BLOCKER_BROKER_DOWN ? bad_dir_of(scene_host(lk->sc, bl.broker)) : NULL;
+		bl.log_dir = bl.kind == BLOCKER_BROKER_DOWN ? bad_dir_of(snapshot_broker(lk->sc, bl.broker)) : NULL;
 		if (bl.log_dir != NULL)
 			deletion_say(act, lk, &bl, "Repair log dir {dir} on broker {id} first: it was offline before the broker stopped.");
 		if (bl.kind == BLOCKER_BROKER_DOWN && bl.broker == lk->sc->keeper)
@@ -230,14 +230,14 @@ static void act_broker_down(struct look *lk, const struct deletion_blocker *firs
 		deletion_say(act, lk, first, "If a broker is lost for good, check that no partition of the cluster is offline. Then start an empty broker with the same id.");
 }
 
-static bool has_other_dir(const struct look *lk, const struct deletion_blocker *bl)
+static bool has_other_dir(const struct deletion_analysis *lk, const struct deletion_blocker *bl)
 {
-	const struct host *ho = scene_host(lk->sc, bl->broker);
+	const struct broker_status *ho = snapshot_broker(lk->sc, bl->broker);
 
 	return ho != NULL && ho->br->disks != NULL && ho->br->disks->n_dirs > ho->n_unread;
 }
 
-static void act_dir(struct look *lk, const struct deletion_blocker *bl, struct say *act)
+static void act_dir(struct deletion_analysis *lk, const struct deletion_blocker *bl, struct say *act)
 {
 	if (lk->sc->has_offline)
 		deletion_say(act, lk, bl, "Repair {dirs} without losing its data: it may have the only copy of the partitions that are offline.");
@@ -250,7 +250,7 @@ static void act_dir(struct look *lk, const struct deletion_blocker *bl, struct s
 	lk->de->acts |= DELETION_ACT_RESTART;
 }
 
-static void act_move_controller(struct look *lk, struct say *act, const char *sentence)
+static void act_move_controller(struct deletion_analysis *lk, struct say *act, const char *sentence)
 {
 	struct deletion_blocker bl = { .broker = lk->sc->disabled_id };
 
@@ -262,19 +262,19 @@ static void act_move_controller(struct look *lk, struct say *act, const char *se
 	lk->de->acts |= DELETION_ACT_MOVE_CONTROLLER;
 }
 
-int32_t deletion_down_host(const struct look *lk)
+int32_t deletion_down_broker(const struct deletion_analysis *lk)
 {
 	for (size_t i = 0; i < lk->wi->n_replicas; i++)
-		if (lk->hosts[i] != NULL && lk->hosts[i]->word == HOST_DOWN)
-			return lk->hosts[i]->id;
+		if (lk->brokers[i] != NULL && lk->brokers[i]->reach == BROKER_IS_DOWN)
+			return lk->brokers[i]->id;
 	return BROKER_NONE;
 }
 
 /* Any broker that holds a replica makes the controller retry when it starts: one that is down is better than a restart, and without it another
  * controller doesn't retry. `bl->broker` BROKER_NONE: none in particular. */
-static void act_restart(struct look *lk, const struct deletion_blocker *bl, struct say *act, bool may_move)
+static void act_restart(struct deletion_analysis *lk, const struct deletion_blocker *bl, struct say *act, bool may_move)
 {
-	struct deletion_blocker down = { .broker = deletion_down_host(lk) };
+	struct deletion_blocker down = { .broker = deletion_down_broker(lk) };
 
 	if (down.broker != BROKER_NONE) {
 		deletion_say(act, lk, &down, "Start broker {id}.");
@@ -287,7 +287,7 @@ static void act_restart(struct look *lk, const struct deletion_blocker *bl, stru
 		act_move_controller(lk, act, "If that doesn't help, move the controller: press a.");
 }
 
-static void act_silent(struct look *lk, const struct deletion_blocker *bl, struct say *act)
+static void act_silent(struct deletion_analysis *lk, const struct deletion_blocker *bl, struct say *act)
 {
 	if (lk->sc->is_alone) {
 		deletion_say(act, lk, bl, "Check the network and the settings of kafops first: it can't connect to any broker.");
@@ -302,14 +302,14 @@ static void act_silent(struct look *lk, const struct deletion_blocker *bl, struc
 		act_move_controller(lk, act, "If you can't, move the controller: press a.");
 }
 
-static const char *unknown_next(const struct look *lk)
+static const char *unknown_next(const struct deletion_analysis *lk)
 {
 	if (lk->sc->in_migration)
 		return "Unknown: the cluster is migrating to KRaft, and ZooKeeper doesn't show what its controller does.";
 	return lk->sc->is_alone ? "Unknown: kafops can't connect to any broker." : "Unknown: the brokers that kafops can reach don't show it.";
 }
 
-static const char *unknown_act(const struct look *lk)
+static const char *unknown_act(const struct deletion_analysis *lk)
 {
 	if (lk->sc->in_migration)
 		return "See the log of the KRaft controller.";
@@ -317,7 +317,7 @@ static const char *unknown_act(const struct look *lk)
 		"Search for the topic's name in controller.log on the controller.";
 }
 
-static void say_act(struct look *lk, const struct deletion_blocker *bl, struct say *act)
+static void say_act(struct deletion_analysis *lk, const struct deletion_blocker *bl, struct say *act)
 {
 	switch (bl->kind) {
 	case BLOCKER_BROKER_DOWN: act_broker_down(lk, bl, act); break;
@@ -353,7 +353,7 @@ static void say_act(struct look *lk, const struct deletion_blocker *bl, struct s
 	}
 }
 
-static void say_blocked(struct look *lk, struct say *next, struct say *act)
+static void say_blocked(struct deletion_analysis *lk, struct say *next, struct say *act)
 {
 	const struct deletion_blocker *bl = &lk->de->blockers[0], *dir = first_of(lk->de, BLOCKER_LOG_DIR_OFFLINE);
 	const struct deletion_blocker *silent = first_of(lk->de, BLOCKER_CONTROLLER_SILENT);
@@ -377,7 +377,7 @@ static void say_blocked(struct look *lk, struct say *next, struct say *act)
 		act_dir(lk, dir, act);
 }
 
-static void say_going(const struct look *lk, struct say *next)
+static void say_going(const struct deletion_analysis *lk, struct say *next)
 {
 	switch (lk->de->state) {
 	case DELETION_QUEUED:
@@ -394,7 +394,7 @@ static void say_going(const struct look *lk, struct say *next)
 	}
 }
 
-void deletion_advise(struct look *lk)
+void deletion_advise(struct deletion_analysis *lk)
 {
 	struct deletion *de = lk->de;
 	struct say why, next, act;
@@ -422,28 +422,28 @@ void deletion_advise(struct look *lk)
 
 /* ---- attempts --------------------------------------------------------------------------------------------------------- */
 
-static char *trigger_text(struct look *lk, const struct witness_attempt *wa)
+static char *trigger_text(struct deletion_analysis *lk, const struct history_attempt *wa)
 {
 	struct say sy;
 
 	say_begin(&sy);
 	switch (wa->trigger) {
-	case WITNESS_MARKED:
+	case HISTORY_MARKED:
 		say_text(&sy, "requested");
 		break;
-	case WITNESS_BROKER_STARTED:
+	case HISTORY_BROKER_STARTED:
 		say_text(&sy, "broker ");
 		say_int(&sy, wa->id);
 		say_text(&sy, " registered");
 		break;
-	case WITNESS_CONTROLLER:
+	case HISTORY_CONTROLLER:
 		say_text(&sy, wa->id == BROKER_NONE ? "a controller" : "controller ");
 		if (wa->id != BROKER_NONE)
 			say_int(&sy, wa->id);
 		say_text(&sy, " elected, epoch ");
 		say_int(&sy, wa->epoch);
 		break;
-	case WITNESS_REASSIGNED:
+	case HISTORY_REASSIGNED:
 		say_text(&sy, "reassignment finished");
 		break;
 	default:
@@ -454,7 +454,7 @@ static char *trigger_text(struct look *lk, const struct witness_attempt *wa)
 }
 
 /* What holds it up now holds up the last attempt, while it goes on; of the others it is kept. */
-static char *outcome_text(struct look *lk, const struct witness_attempt *wa, bool is_last)
+static char *outcome_text(struct deletion_analysis *lk, const struct history_attempt *wa, bool is_last)
 {
 	bool is_end = deletion_state_is_end(lk->de->state);
 	const char *why = is_last && !is_end ? lk->de->why : wa->why;
@@ -483,9 +483,9 @@ static char *outcome_text(struct look *lk, const struct witness_attempt *wa, boo
 }
 
 /* What comes after its end is none of one that is over. */
-static size_t count_attempts(const struct look *lk)
+static size_t count_attempts(const struct deletion_analysis *lk)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 	size_t n = wi->n_attempts;
 
 	while (n > 0 && deletion_state_is_end(lk->de->state) && wi->ended.ms != 0 && wi->attempts[n - 1].at.ms > wi->ended.ms)
@@ -494,18 +494,18 @@ static size_t count_attempts(const struct look *lk)
 }
 
 /* Not those that were found in the times of nodes. */
-static int32_t count_seen(const struct witness *wi, size_t n)
+static int32_t count_seen(const struct deletion_history *wi, size_t n)
 {
 	int32_t seen = 0;
 
 	for (size_t i = 0; i < n; i++)
-		seen += wi->attempts[i].trigger == WITNESS_MARKED || (wi->attempts[i].trigger != WITNESS_FOUND && wi->attempts[i].at.ms >= wi->first_seen.ms);
+		seen += wi->attempts[i].trigger == HISTORY_MARKED || (wi->attempts[i].trigger != HISTORY_FOUND && wi->attempts[i].at.ms >= wi->first_seen.ms);
 	return seen;
 }
 
-void deletion_attempts(struct look *lk)
+void deletion_attempts(struct deletion_analysis *lk)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 	struct deletion *de = lk->de;
 
 	de->tries = de->is_followed ? 0 : -1;

@@ -16,21 +16,21 @@ enum left { LEFT_NO, LEFT_YES, LEFT_UNKNOWN };
 
 /* The broker was asked after the end. One answer that comes after it may have been made before: of two in a row the second was not, nor one of a broker
  * that has registered since. */
-static bool is_asked_since(const struct look *lk, const struct host *ho, const struct disk_replica *dr)
+static bool is_asked_since(const struct deletion_analysis *lk, const struct broker_status *ho, const struct disk_replica *dr)
 {
 	return dr->orphan_polls >= 2 || (ho->br->since.ms > lk->wi->ended.ms && ho->br->since.ms <= lk->sc->now.ms);
 }
 
 /* Whether the replica lies on its broker's disks after the end. A topic made again under the name has replicas there of its own: the model
  * says which are in no assignment. */
-static enum left left_behind(const struct look *lk, const struct witness_replica *wr)
+static enum left left_behind(const struct deletion_analysis *lk, const struct history_replica *wr)
 {
-	const struct host *ho = scene_host(lk->sc, wr->broker);
+	const struct broker_status *ho = snapshot_broker(lk->sc, wr->broker);
 	const struct disk_replica *dr;
 
 	if (wr->gone.ms != 0)
 		return LEFT_NO;
-	if (ho == NULL || ho->word != HOST_TELLS || ho->told.ms <= lk->wi->ended.ms)
+	if (ho == NULL || ho->reach != BROKER_REPORTS || ho->told.ms <= lk->wi->ended.ms)
 		return LEFT_UNKNOWN;
 	dr = disks_replica(ho->br->disks, lk->wi->topic, wr->partition, false);
 	if (dr != NULL && dr->is_orphan)
@@ -43,7 +43,7 @@ static enum left left_behind(const struct look *lk, const struct witness_replica
 	return LEFT_NO;
 }
 
-static void count_orphans(struct look *lk)
+static void count_orphans(struct deletion_analysis *lk)
 {
 	bool is_open = lk->wi->n_replicas == 0;
 	int32_t n = 0;
@@ -58,21 +58,21 @@ static void count_orphans(struct look *lk)
 }
 
 /* From the moment that a directory was renamed until its broker removes it; by that broker's own setting, never the topic's (3.3). */
-static dur_ms delete_delay(const struct look *lk, int32_t broker)
+static dur_ms delete_delay(const struct deletion_analysis *lk, int32_t broker)
 {
-	const struct host *ho = scene_host(lk->sc, broker);
+	const struct broker_status *ho = snapshot_broker(lk->sc, broker);
 	const char *set = ho != NULL && ho->br != NULL ? zk_config_find(&ho->br->settings, "log.segment.delete.delay.ms") : NULL;
 	dur_ms ms;
 
 	return set != NULL && str_to_i64(set, 0, INT64_C(86400000) * 3650, &ms) ? ms : DELETE_DELAY_MS;
 }
 
-static void find_space(struct look *lk)
+static void find_space(struct deletion_analysis *lk)
 {
 	int64_t at = 0;
 
 	for (size_t i = 0; i < lk->wi->n_replicas && lk->wi->ended.ms != 0; i++) {
-		const struct witness_replica *wr = &lk->wi->replicas[i];
+		const struct history_replica *wr = &lk->wi->replicas[i];
 		int64_t gone = wr->gone.ms != 0 && wr->gone.ms < lk->wi->ended.ms ? wr->gone.ms : lk->wi->ended.ms;
 		int64_t free_at = gone + delete_delay(lk, wr->broker);
 
@@ -84,7 +84,7 @@ static void find_space(struct look *lk)
 
 /* ---- replicas of what ended ----------------------------------------------------------------------------- */
 
-static const char *evidence_done(const struct look *lk, enum left left, struct deletion_replica *dr)
+static const char *evidence_done(const struct deletion_analysis *lk, enum left left, struct deletion_replica *dr)
 {
 	dr->state = RSM_NON_EXISTENT;
 	dr->certainty = lk->wi->is_unmarked && lk->cap > CERTAINTY_LIKELY ? CERTAINTY_LIKELY : lk->cap;
@@ -104,7 +104,7 @@ static const char *evidence_done(const struct look *lk, enum left left, struct d
 	}
 }
 
-static const char *evidence_resurrected(const struct look *lk, const struct witness_replica *wr, struct deletion_replica *dr)
+static const char *evidence_resurrected(const struct deletion_analysis *lk, const struct history_replica *wr, struct deletion_replica *dr)
 {
 	dr->state = RSM_ONLINE;
 	dr->certainty = CERTAINTY_LIKELY;
@@ -117,7 +117,7 @@ static const char *evidence_resurrected(const struct look *lk, const struct witn
 	return "The replica was deleted, and created again without data.";
 }
 
-static void put_ended(struct look *lk, struct deletion_replica *dr, const struct witness_replica *wr)
+static void put_ended(struct deletion_analysis *lk, struct deletion_replica *dr, const struct history_replica *wr)
 {
 	const char *text;
 
@@ -132,7 +132,7 @@ static void put_ended(struct look *lk, struct deletion_replica *dr, const struct
 		lk->de->bytes_left = wr->size_bytes >= 0 ? disk_bytes_plus(lk->de->bytes_left, wr->size_bytes) : -1;
 }
 
-static void ended_replicas(struct look *lk)
+static void ended_replicas(struct deletion_analysis *lk)
 {
 	struct deletion *de = lk->de;
 	size_t n = lk->wi->n_replicas;
@@ -149,7 +149,7 @@ static void ended_replicas(struct look *lk)
 
 /* ---- why it ended, and what to do then ----------------------------------------------------------------------- */
 
-static const char *reason_done(const struct look *lk)
+static const char *reason_done(const struct deletion_analysis *lk)
 {
 	if (lk->de->is_unmarked)
 		return "The topic disappeared from ZooKeeper without a deletion marker. The deletion was too fast to follow, or the topic's node was removed by hand.";
@@ -158,7 +158,7 @@ static const char *reason_done(const struct look *lk)
 	return lk->de->orphans > 0 ? "The topic was deleted. Some of its replicas are still on disk." : "The topic was deleted.";
 }
 
-static const char *reason_marker_removed(const struct look *lk)
+static const char *reason_marker_removed(const struct deletion_analysis *lk)
 {
 	if (strcmp(lk->de->rule, "T13") != 0)
 		return "The deletion marker was removed. kafops can't tell whether the controller is still deleting the topic.";
@@ -167,7 +167,7 @@ static const char *reason_marker_removed(const struct look *lk)
 		"The topic is unchanged.";
 }
 
-static const char *end_reason(const struct look *lk)
+static const char *end_reason(const struct deletion_analysis *lk)
 {
 	switch (lk->de->state) {
 	case DELETION_REFUSED:
@@ -182,13 +182,13 @@ static const char *end_reason(const struct look *lk)
 	}
 }
 
-static const char *end_act(const struct look *lk)
+static const char *end_act(const struct deletion_analysis *lk)
 {
 	switch (lk->de->state) {
 	case DELETION_REFUSED:
 		return lk->de->certainty == CERTAINTY_CERTAIN ? ENABLE_DELETION : "Check delete.topic.enable in server.properties of every broker. " IF_DISABLED;
 	case DELETION_RESURRECTED:
-		return deletion_down_host(lk) != BROKER_NONE ? "If you need the data, don't start the brokers that are down: they may still have it, and delete it when they start." :
+		return deletion_down_broker(lk) != BROKER_NONE ? "If you need the data, don't start the brokers that are down: they may still have it, and delete it when they start." :
 			"If you don't need the topic, delete it again.";
 	case DELETION_MARKER_REMOVED:
 		if (strcmp(lk->de->rule, "T13") == 0)
@@ -202,7 +202,7 @@ static const char *end_act(const struct look *lk)
 	}
 }
 
-void deletion_say_end(struct look *lk, struct say *act)
+void deletion_say_end(struct deletion_analysis *lk, struct say *act)
 {
 	struct deletion_blocker who = { .broker = lk->wi->end_controller };
 	struct say reason;
@@ -215,9 +215,9 @@ void deletion_say_end(struct look *lk, struct say *act)
 
 /* ---- the rows ---------------------------------------------------------------------------------------------- */
 
-static void done(struct look *lk)
+static void done(struct deletion_analysis *lk)
 {
-	if (lk->wi->end == WITNESS_RECREATED) {
+	if (lk->wi->end == HISTORY_RECREATED) {
 		deletion_set(lk, DELETION_RECREATED, CERTAINTY_CERTAIN, "T12");
 		lk->de->new_czxid = lk->wi->new_czxid;
 	} else {
@@ -231,14 +231,14 @@ static void done(struct look *lk)
 }
 
 /* A new controller reads all before it tells the brokers anything: until then its own broker says what the one before told it. */
-static bool is_own_word(const struct look *lk)
+static bool is_own_word(const struct deletion_analysis *lk)
 {
 	return lk->failed_over == KNOW_ABSENT || (lk->wi->ctrl_polls >= 3 && lk->sc->elected.ms != 0 &&
 		lk->sc->now.ms - lk->sc->elected.ms >= DELETION_SETTLE_MS);
 }
 
 /* T10a: the marker was taken away, and the controller goes on. An election now would bring the topic back. */
-static void marker_taken(struct look *lk)
+static void marker_taken(struct deletion_analysis *lk)
 {
 	deletion_replicas(lk);
 	deletion_after_pass(lk);
@@ -250,9 +250,9 @@ static void marker_taken(struct look *lk)
 
 /* T13, or somebody was quicker than the controller (2.11): that the controller refuses to delete is only known by its own setting, as it was
  * when the marker went. */
-static void never_begun(struct look *lk)
+static void never_begun(struct deletion_analysis *lk)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 	int enabled = wi->end_enabled;
 	bool is_quick = wi->marked.ms != 0 && wi->ended.ms - wi->marked.ms <= REFUSED_WITHIN_MS;
 
@@ -267,7 +267,7 @@ static void never_begun(struct look *lk)
 }
 
 /* P8: without the controller's word it may go on, or be forgotten. */
-static void marker_gone_unknown(struct look *lk)
+static void marker_gone_unknown(struct deletion_analysis *lk)
 {
 	deletion_replicas(lk);
 	deletion_unblock(lk);
@@ -278,7 +278,7 @@ static void marker_gone_unknown(struct look *lk)
 }
 
 /* A replica was seen to go: a pass has run. Leaders alone may have gone with their brokers, and come back with them (P13). */
-static bool has_lost_some(const struct witness *wi)
+static bool has_lost_some(const struct deletion_history *wi)
 {
 	for (size_t i = 0; i < wi->n_replicas; i++)
 		if (wi->replicas[i].refilled || (wi->replicas[i].gone.ms != 0 && wi->replicas[i].gone.ms >= wi->first_seen.ms))
@@ -286,11 +286,11 @@ static bool has_lost_some(const struct witness *wi)
 	return false;
 }
 
-void deletion_end(struct look *lk)
+void deletion_end(struct deletion_analysis *lk)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 
-	if (wi->end != WITNESS_MARKER_GONE || lk->node == KNOW_ABSENT) {
+	if (wi->end != HISTORY_MARKER_GONE || lk->node == KNOW_ABSENT) {
 		done(lk);
 	} else if (lk->listed == KNOW_ABSENT && is_own_word(lk)) {
 		marker_taken(lk);

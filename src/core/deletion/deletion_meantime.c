@@ -6,7 +6,7 @@
 #include "deletion_parts.h"
 
 /* Made again by an election after they had been deleted, and not deleted since. */
-static uint32_t count_refilled(const struct look *lk)
+static uint32_t count_refilled(const struct deletion_analysis *lk)
 {
 	uint32_t n = 0;
 
@@ -33,7 +33,7 @@ static const char *others(const struct deletion *de)
 	return bl->kind != BLOCKER_UNKNOWN && bl->certainty >= CERTAINTY_LIKELY ? "Other deletions are not blocked." : NULL;
 }
 
-void deletion_meantime(struct look *lk)
+void deletion_meantime(struct deletion_analysis *lk)
 {
 	const struct deletion *de = lk->de;
 	struct say sy;

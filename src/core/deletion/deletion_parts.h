@@ -3,7 +3,7 @@
  * What the files of core/deletion/deletion share, and nobody else.
  *
  * A look goes down in four steps, each a pure function of what the one before made:
- *   scene   what holds for all topics: brokers one by one, the controller, whether ZooKeeper's data is of now   deletion_scene.c
+ *   snapshot   what holds for all topics: brokers one by one, the controller, whether ZooKeeper's data is of now   deletion_snapshot.c
  *   look    one topic: its state nodes, the controller's word, how long nothing has changed                     deletion_topic.c
  *   finding one replica: reference 2.13                                                                          deletion_replica.c
  *   deletion the topic: reference 2.14, its blockers                                    deletion_topic.c, deletion_end.c
@@ -26,22 +26,22 @@ enum {
 	DELETION_ANSWER_MS = 3000    /* an answer so long after the last change tells how things came to rest */
 };
 
-/* ---- the scene -------------------------------------------------------------------------------- */
+/* ---- the snapshot -------------------------------------------------------------------------------- */
 
-enum host_word {
-	HOST_UNKNOWN = 0,  /* the list of brokers isn't known */
-	HOST_DOWN,
-	HOST_SILENT,       /* registered, and the connection to it fails */
-	HOST_REFUSES,      /* we have no right to ask for its log dirs, or it can't tell */
-	HOST_UNASKED,      /* registered; not asked, or no answer since it registered */
-	HOST_TELLS
+enum reachability {
+	BROKER_STATUS_UNKNOWN = 0,  /* the list of brokers isn't known */
+	BROKER_IS_DOWN,
+	BROKER_SILENT,       /* registered, and the connection to it fails */
+	BROKER_REFUSES,      /* we have no right to ask for its log dirs, or it can't tell */
+	BROKER_NOT_QUERIED,      /* registered; not asked, or no answer since it registered */
+	BROKER_REPORTS
 };
 
 /* A broker, as far as deletions hang on it. */
-struct host {
+struct broker_status {
 	int32_t id;
 	const struct broker *br;
-	uint8_t word;          /* enum host_word */
+	uint8_t reach;          /* enum reachability */
 	bool has_future;       /* some log dir holds a future replica */
 	uint16_t n_unread;     /* log dirs with an error, by its last answer */
 	wall_ms told;          /* that answer; {0} none */
@@ -50,20 +50,20 @@ struct host {
 	char name[48];         /* "broker 7 (kafka07.example)", cut */
 };
 
-enum controller_word { CONTROLLER_UNKNOWN = 0, CONTROLLER_ABSENT, CONTROLLER_SILENT, CONTROLLER_THERE };
+enum controller_status { CONTROLLER_UNKNOWN = 0, CONTROLLER_ABSENT, CONTROLLER_SILENT, CONTROLLER_THERE };
 
 /* Moments as text: the same few stand in the evidence of thousands of replicas. */
 enum { CLOCK_MEMOS = 16 };
 struct clock_memo { int64_t ms; bool is_today; char text[UNITS_TEXT_MAX]; };
 
-struct scene {
+struct snapshot {
 	const struct cluster *cl;
 	mono_ms mono;
 	wall_ms now;
 	struct clock_memo *memos; /* [CLOCK_MEMOS] */
-	struct host *hosts;    /* of cl->brokers, one by one */
-	size_t n_hosts;
-	const struct host **of; /* room for look.hosts, of the largest topic */
+	struct broker_status *brokers;    /* of cl->brokers, one by one */
+	size_t n_brokers;
+	const struct broker_status **of; /* room for look.hosts, of the largest topic */
 	bool is_fresh;         /* ZooKeeper's data is of now */
 	bool in_migration;
 	bool is_alone;         /* no broker can be reached */
@@ -71,10 +71,10 @@ struct scene {
 	/* A topic that is in use again after half its deletion, and a broker that is down with replicas of it: it may have the last of the data, and
 	 * empties them when it starts (reference 2.11). BROKER_NONE: there is none. */
 	int32_t keeper;
-	const char *kept;      /* borrowed from the witness */
+	const char *kept;      /* borrowed from the history */
 	int64_t kept_czxid;
 	bool has_none_up;      /* the list of brokers is known, and empty */
-	uint8_t controller;    /* enum controller_word */
+	uint8_t controller;    /* enum controller_status */
 	bool is_denied;        /* CONTROLLER_SILENT: /controller names the broker, whose own metadata names another one, or none */
 	bool controller_lasts; /* absent or silent, and no election that was seen to begin a moment ago is why */
 	bool controller_settled; /* as it is for more than a moment */
@@ -88,12 +88,12 @@ struct scene {
 	wall_ms processed;     /* when the youngest marker was put of which is known that this controller has taken it up; {0} none */
 };
 
-/* From sc->cl, mono, now and memos; `was`: the scene before, NULL at the first look (its pointers are not followed). */
-void scene_fill(struct scene *sc, const struct scene *was);
-void scene_fini(struct scene *sc);
-const struct host *scene_host(const struct scene *sc, int32_t id); /* NULL: nothing is known of it */
+/* From sc->cl, mono, now and memos; `was`: the snapshot before, NULL at the first look (its pointers are not followed). */
+void snapshot_fill(struct snapshot *sc, const struct snapshot *was);
+void snapshot_fini(struct snapshot *sc);
+const struct broker_status *snapshot_broker(const struct snapshot *sc, int32_t id); /* NULL: nothing is known of it */
 /* Whether this deletion was taken up by the present controller, as far as can be seen. */
-bool scene_is_processed(const struct scene *sc, const struct witness *wi);
+bool snapshot_is_processed(const struct snapshot *sc, const struct deletion_history *wi);
 
 /* ---- a topic ---------------------------------------------------------------------------------- */
 
@@ -106,14 +106,14 @@ enum sign {
 	SIGN_NO_STATE      /* no state node */
 };
 
-struct look {
-	const struct scene *sc;
-	const struct witness *wi;
+struct deletion_analysis {
+	const struct snapshot *sc;
+	const struct deletion_history *wi;
 	const struct topic *tp;      /* the one that is deleted; NULL: its node isn't there, or another has its name */
 	struct arena *ar;            /* all that the deletion holds */
 	struct deletion *de;         /* being made */
-	const struct host **hosts;   /* of wi->replicas, one by one; NULL: nothing is known of it */
-	bool has_host_started;       /* a broker that holds a replica registered after the present controller was elected: a pass ran since */
+	const struct broker_status **brokers;   /* of wi->replicas, one by one; NULL: nothing is known of it */
+	bool has_broker_started;       /* a broker that holds a replica registered after the present controller was elected: a pass ran since */
 	bool has_marker;
 	enum know node;              /* the topic node */
 	uint32_t n_alive, n_passed, n_leaderless, n_no_state, n_unread; /* partitions by enum sign */
@@ -132,50 +132,50 @@ struct look {
 	const char *cap_why;         /* a sentence; NULL: nothing caps */
 };
 
-enum sign deletion_sign(const struct scene *sc, const struct partition *pt);
-bool deletion_is_settled(const struct look *lk);
+enum sign deletion_sign(const struct snapshot *sc, const struct partition *pt);
+bool deletion_is_settled(const struct deletion_analysis *lk);
 /* When the first of the moments that ZooKeeper dates in our future has come: only then can it be compared with what we saw; or when the controller will have
  * heard of a broker's start. {0} there is none. */
-mono_ms deletion_comes_at(const struct look *lk);
+mono_ms deletion_comes_at(const struct deletion_analysis *lk);
 
 /* ---- a replica -------------------------------------------------------------------------------- */
 
 /* Rows of the table of look-alikes, and what else an evidence names. */
-enum twin {
-	TWIN_NONE = 0, TWIN_P0, TWIN_P1, TWIN_P2, TWIN_P3, TWIN_P4, TWIN_P6, TWIN_P8, TWIN_P13, TWIN_P14, TWIN_P15, TWIN_P21,
-	TWIN_STARTED, /* R4: the request is in flight, was refused as stale, or the topic halted earlier */
-	TWINS
+enum lookalike {
+	LOOKALIKE_NONE = 0, LOOKALIKE_P0, LOOKALIKE_P1, LOOKALIKE_P2, LOOKALIKE_P3, LOOKALIKE_P4, LOOKALIKE_P6, LOOKALIKE_P8, LOOKALIKE_P13, LOOKALIKE_P14, LOOKALIKE_P15, LOOKALIKE_P21,
+	LOOKALIKE_STARTED, /* R4: the request is in flight, was refused as stale, or the topic halted earlier */
+	LOOKALIKES
 };
 
 /* What a broker's last answer said of a replica. */
-enum lies { LIES_UNKNOWN = 0, LIES_LISTED, LIES_GONE /* in no dir, and none has an error */, LIES_HIDDEN /* in no dir; some have an error */ };
+enum presence { PRESENCE_UNKNOWN = 0, PRESENCE_LISTED, PRESENCE_GONE /* in no dir, and none has an error */, PRESENCE_HIDDEN /* in no dir; some have an error */ };
 
-struct finding {
+struct replica_verdict {
 	const char *rule;
 	uint8_t phase, phase_certainty, state, certainty;
 	uint8_t sign;          /* enum sign */
 	uint8_t cause;         /* enum blocker_kind, BLOCKER_KINDS: nothing that can be named */
-	uint8_t lies;          /* enum lies */
-	uint8_t twins[3];      /* enum twin: of the phase, of the state, of all of the topic */
+	uint8_t presence;          /* enum presence */
+	uint8_t lookalikes[3];      /* enum lookalike: of the phase, of the state, of all of the topic */
 	const char *also;      /* a sentence beside what was seen; static; NULL */
 };
 
-struct finding deletion_judge(const struct look *lk, const struct witness_replica *wr, const struct partition *pt, const struct host *ho);
+struct replica_verdict deletion_judge(const struct deletion_analysis *lk, const struct history_replica *wr, const struct partition *pt, const struct broker_status *ho);
 /* The log dir of its broker's list that has an error: the replica's own when it is known; NULL: none, or which one isn't known. */
-const char *deletion_bad_dir(const struct host *ho, const struct witness_replica *wr);
+const char *deletion_bad_dir(const struct broker_status *ho, const struct history_replica *wr);
 
 /* ---- the topic's part ------------------------------------------------------------------------- */
 
 /* Fills lk->de (zeroed but for topic and czxid). */
-void deletion_look(struct look *lk);
-void deletion_end(struct look *lk);       /* the marker is gone */
-void deletion_after_pass(struct look *lk); /* T3 to T7, after deletion_replicas */
-void deletion_replicas(struct look *lk);  /* findings of all, with evidence */
-void deletion_set(struct look *lk, enum deletion_state st, enum certainty c, const char *rule);
+void deletion_analyse(struct deletion_analysis *lk);
+void deletion_end(struct deletion_analysis *lk);       /* the marker is gone */
+void deletion_after_pass(struct deletion_analysis *lk); /* T3 to T7, after deletion_replicas */
+void deletion_replicas(struct deletion_analysis *lk);  /* findings of all, with evidence */
+void deletion_set(struct deletion_analysis *lk, enum deletion_state st, enum certainty c, const char *rule);
 /* Takes all of them back: of a queue that is not known the blockers can't be. */
-void deletion_unblock(struct look *lk);
+void deletion_unblock(struct deletion_analysis *lk);
 /* Adds one; `n` replicas wait for it. Of the same kind, broker and dir the first stays and counts on. */
-struct deletion_blocker *deletion_block(struct look *lk, enum blocker_kind k, enum certainty c, int32_t broker, const char *dir, uint32_t n);
+struct deletion_blocker *deletion_block(struct deletion_analysis *lk, enum blocker_kind k, enum certainty c, int32_t broker, const char *dir, uint32_t n);
 
 /* ---- words -------------------------------------------------------------------------------------- */
 
@@ -186,24 +186,24 @@ void say_n(struct say *sy, const char *text, size_t n);
 /* Tens of thousands of replicas have their evidence written at a time: a literal's length is known when this is compiled. */
 static inline void say_text(struct say *sy, const char *text) { say_n(sy, text, strlen(text)); }
 void say_int(struct say *sy, int64_t n);
-void say_host(struct say *sy, const struct host *ho, int32_t id); /* "broker 7 (kafka07.example)"; `ho` may be NULL */
-void say_time(struct say *sy, const struct scene *sc, wall_ms at); /* "22:13:20", or with the date when over a day ago */
+void say_broker(struct say *sy, const struct broker_status *ho, int32_t id); /* "broker 7 (kafka07.example)"; `ho` may be NULL */
+void say_time(struct say *sy, const struct snapshot *sc, wall_ms at); /* "22:13:20", or with the date when over a day ago */
 char *say_take(const struct say *sy, struct arena *ar);
 
 /* The evidence for a finding. */
-char *deletion_evidence(const struct look *lk, const struct witness_replica *wr, const struct host *ho, const struct finding *fi);
+char *deletion_evidence(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, const struct replica_verdict *fi);
 /* The sentence of a row: what looks the same and what would tell it apart. */
-const char *deletion_twin_text(enum twin tw);
+const char *deletion_lookalike_text(enum lookalike tw);
 /* Advice of more than one place. */
 #define IF_DISABLED "Where it is false, set it to true and restart the broker. Then delete the topic again."
 #define ENABLE_DELETION "Set delete.topic.enable=true in server.properties of every broker, and restart the brokers one at a time. Then delete the topic again."
 /* A sentence, behind those that are there. What stands in braces is replaced by names: see deletion_advice.c. */
-void deletion_say(struct say *sy, const struct look *lk, const struct deletion_blocker *bl, const char *sentence);
+void deletion_say(struct say *sy, const struct deletion_analysis *lk, const struct deletion_blocker *bl, const char *sentence);
 /* A broker of the topic that is down; BROKER_NONE: none. */
-int32_t deletion_down_host(const struct look *lk);
-void deletion_advise(struct look *lk);    /* why, next, act, acts, restart, texts of blockers; end_reason */
-void deletion_say_end(struct look *lk, struct say *act); /* of one that ended: end_reason, and what to do */
-void deletion_meantime(struct look *lk);  /* that alone */
-void deletion_attempts(struct look *lk);  /* from the witness; after deletion_advise */
+int32_t deletion_down_broker(const struct deletion_analysis *lk);
+void deletion_advise(struct deletion_analysis *lk);    /* why, next, act, acts, restart, texts of blockers; end_reason */
+void deletion_say_end(struct deletion_analysis *lk, struct say *act); /* of one that ended: end_reason, and what to do */
+void deletion_meantime(struct deletion_analysis *lk);  /* that alone */
+void deletion_attempts(struct deletion_analysis *lk);  /* from the history; after deletion_advise */
 
 #endif

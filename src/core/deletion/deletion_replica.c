@@ -10,30 +10,30 @@
 #include "deletion_parts.h"
 
 #define FINDING(rule_, phase_, pc_, state_, c_) \
-	(struct finding){ .rule = (rule_), .phase = (phase_), .phase_certainty = (pc_), .state = (state_), .certainty = (c_), .cause = BLOCKER_KINDS }
+	(struct replica_verdict){ .rule = (rule_), .phase = (phase_), .phase_certainty = (pc_), .state = (state_), .certainty = (c_), .cause = BLOCKER_KINDS }
 
 enum { SEEN_APART_MS = 5000 }; /* log dirs and state nodes are seen by different ways */
 
 /* ---- what was seen of it ------------------------------------------------------------------------ */
 
 /* The model keeps step with the last answer; only where it says neither must the log dirs themselves be asked. */
-static enum lies last_word(const struct look *lk, const struct witness_replica *wr, const struct host *ho)
+static enum presence last_word(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho)
 {
 	const struct disks *ds = ho != NULL && ho->br != NULL ? ho->br->disks : NULL;
 
 	if (wr->gone.ms != 0)
-		return ho != NULL && ho->n_unread > 0 ? LIES_HIDDEN : LIES_GONE;
+		return ho != NULL && ho->n_unread > 0 ? PRESENCE_HIDDEN : PRESENCE_GONE;
 	if (ds == NULL)
-		return wr->listed.ms != 0 ? LIES_LISTED : LIES_UNKNOWN;
+		return wr->listed.ms != 0 ? PRESENCE_LISTED : PRESENCE_UNKNOWN;
 	if (wr->listed.ms != 0 && wr->listed.ms == ho->told.ms)
-		return LIES_LISTED;
+		return PRESENCE_LISTED;
 	if (disks_replica(ds, lk->wi->topic, wr->partition, false) != NULL)
-		return LIES_LISTED;
-	return ho->n_unread > 0 ? LIES_HIDDEN : LIES_GONE;
+		return PRESENCE_LISTED;
+	return ho->n_unread > 0 ? PRESENCE_HIDDEN : PRESENCE_GONE;
 }
 
 /* When that word was said. */
-static wall_ms word_time(const struct witness_replica *wr, const struct host *ho)
+static wall_ms word_time(const struct history_replica *wr, const struct broker_status *ho)
 {
 	if (ho != NULL && ho->told.ms != 0)
 		return ho->told;
@@ -41,15 +41,15 @@ static wall_ms word_time(const struct witness_replica *wr, const struct host *ho
 }
 
 /* An answer from after things came to rest: what it shows stays so until something happens. */
-static bool is_at_rest(const struct look *lk, wall_ms told)
+static bool is_at_rest(const struct deletion_analysis *lk, wall_ms told)
 {
 	return told.ms != 0 && deletion_is_settled(lk) && told.ms >= lk->quiet.ms + DELETION_ANSWER_MS;
 }
 
 /* An answer from after the marker was there, by our clock or ZooKeeper's: what isn't there any more was deleted by a pass. */
-static bool is_after_marker(const struct look *lk, const struct witness_replica *wr, wall_ms told)
+static bool is_after_marker(const struct deletion_analysis *lk, const struct history_replica *wr, wall_ms told)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 
 	if (wr->listed.ms != 0 && wr->gone.ms > wr->listed.ms && wr->listed.ms >= wi->first_seen.ms)
 		return true;
@@ -57,19 +57,19 @@ static bool is_after_marker(const struct look *lk, const struct witness_replica 
 }
 
 /* `then` is ZooKeeper's clock, `seen` ours: what ZooKeeper dates in our future can't be compared. */
-static bool is_before(const struct look *lk, wall_ms seen, wall_ms then)
+static bool is_before(const struct deletion_analysis *lk, wall_ms seen, wall_ms then)
 {
 	return seen.ms != 0 && then.ms != 0 && seen.ms <= then.ms && then.ms <= lk->sc->now.ms;
 }
 
 /* The controller was elected while the broker was down: it holds the replica for not deleted, whatever it was before (2.8). */
-static bool is_down_since_election(const struct look *lk, const struct host *ho)
+static bool is_down_since_election(const struct deletion_analysis *lk, const struct broker_status *ho)
 {
 	return is_before(lk, ho->br->since, lk->sc->elected);
 }
 
 /* Whether the present controller is the one that saw it go. */
-static enum know same_epoch(const struct look *lk, int32_t then)
+static enum know same_epoch(const struct deletion_analysis *lk, int32_t then)
 {
 	if (then < 0 || lk->sc->epoch < 0)
 		return KNOW_UNKNOWN;
@@ -77,34 +77,34 @@ static enum know same_epoch(const struct look *lk, int32_t then)
 }
 
 /* It was seen not to answer before the marker came, and has not since: no pass can have reached it. */
-static bool is_silent_since_marker(const struct look *lk, const struct host *ho)
+static bool is_silent_since_marker(const struct deletion_analysis *lk, const struct broker_status *ho)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 
 	return is_before(lk, ho->silent, wi->marked) && (!wi->came || is_before(lk, ho->silent, wi->first_seen));
 }
 
 /* ---- broker down: R1, R1b, R12 --------------------------------------------------------------------- */
 
-static struct finding waits_for_broker(const struct look *lk, const struct host *ho, enum certainty pc)
+static struct replica_verdict waits_for_broker(const struct deletion_analysis *lk, const struct broker_status *ho, enum certainty pc)
 {
-	struct finding fi = FINDING("R1", PHASE_WAITING, pc, RSM_OFFLINE, CERTAINTY_LIKELY);
+	struct replica_verdict fi = FINDING("R1", PHASE_WAITING, pc, RSM_OFFLINE, CERTAINTY_LIKELY);
 
 	fi.cause = BLOCKER_BROKER_DOWN;
 	/* Elected when it was queued: no pass ran since, and the replica is Offline from the start. A pass of a controller before which it was put leaves
 	 * it Ineligible where nothing is deleted elsewhere. */
-	if (pc == CERTAINTY_CERTAIN && lk->failed_over == KNOW_PRESENT && is_down_since_election(lk, ho) && !lk->has_host_started)
+	if (pc == CERTAINTY_CERTAIN && lk->failed_over == KNOW_PRESENT && is_down_since_election(lk, ho) && !lk->has_broker_started)
 		fi.certainty = CERTAINTY_CERTAIN;
 	else
-		fi.twins[1] = TWIN_P4;
+		fi.lookalikes[1] = LOOKALIKE_P4;
 	return fi;
 }
 
 /* It was seen gone before its broker went. */
-static struct finding gone_before(const struct look *lk, const struct witness_replica *wr, const struct host *ho)
+static struct replica_verdict gone_before(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho)
 {
 	enum know same = same_epoch(lk, wr->gone_epoch);
-	struct finding fi;
+	struct replica_verdict fi;
 
 	if (same == KNOW_ABSENT || is_down_since_election(lk, ho)) {
 		fi = waits_for_broker(lk, ho, is_down_since_election(lk, ho) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY);
@@ -115,18 +115,18 @@ static struct finding gone_before(const struct look *lk, const struct witness_re
 	if (same == KNOW_PRESENT)
 		fi.phase_certainty = fi.certainty = CERTAINTY_CERTAIN;
 	if (same != KNOW_PRESENT)
-		fi.twins[0] = TWIN_P1;
+		fi.lookalikes[0] = LOOKALIKE_P1;
 	else if (wr->dir_failed.ms != 0 && wr->gone.ms >= wr->dir_failed.ms) {
 		fi.phase_certainty = CERTAINTY_LIKELY;
-		fi.twins[0] = TWIN_P21;
+		fi.lookalikes[0] = LOOKALIKE_P21;
 	}
 	return fi;
 }
 
 /* The last pass that can have reached it began then. */
-static wall_ms last_pass_before(const struct look *lk, wall_ms down)
+static wall_ms last_pass_before(const struct deletion_analysis *lk, wall_ms down)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 	wall_ms begun = wi->marked.ms != 0 ? wi->marked : wi->first_seen;
 
 	if (down.ms == 0 || lk->begun.ms <= down.ms)
@@ -138,7 +138,7 @@ static wall_ms last_pass_before(const struct look *lk, wall_ms down)
 }
 
 /* P1: dead before the marker, dead at an election, or still there when all had come to rest. */
-static bool is_surely_left(const struct look *lk, const struct witness_replica *wr, const struct host *ho)
+static bool is_surely_left(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho)
 {
 	wall_ms down = ho->br->since, begun = last_pass_before(lk, down);
 
@@ -151,7 +151,7 @@ static bool is_surely_left(const struct look *lk, const struct witness_replica *
 }
 
 /* Not one that was missing before the pass, and is waited for like any other. */
-static bool was_gone_by_pass(const struct look *lk, const struct witness_replica *wr)
+static bool was_gone_by_pass(const struct deletion_analysis *lk, const struct history_replica *wr)
 {
 	wall_ms pass = lk->wi->pass_seen;
 
@@ -159,10 +159,10 @@ static bool was_gone_by_pass(const struct look *lk, const struct witness_replica
 }
 
 /* The topic node is gone, or going: the controller removes it after the last replica only. */
-static struct finding judge_finishing(const struct look *lk, const struct witness_replica *wr)
+static struct replica_verdict judge_finishing(const struct deletion_analysis *lk, const struct history_replica *wr)
 {
 	enum certainty c = wr->gone.ms != 0 && wr->gone.ms >= lk->wi->first_seen.ms ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
-	struct finding fi;
+	struct replica_verdict fi;
 
 	/* A controller that is elected while the nodes go makes the replicas again. */
 	if (lk->node != KNOW_ABSENT && lk->failed_over != KNOW_ABSENT)
@@ -173,15 +173,15 @@ static struct finding judge_finishing(const struct look *lk, const struct witnes
 }
 
 /* A pass has been over partitions of the topic, now or before their nodes went. */
-static bool is_passed_over(const struct look *lk)
+static bool is_passed_over(const struct deletion_analysis *lk)
 {
 	return lk->is_sure && (lk->n_passed + lk->n_leaderless > 0 || lk->wi->pass_seen.ms != 0);
 }
 
-static struct finding judge_down(const struct look *lk, const struct witness_replica *wr, const struct host *ho, enum sign sign)
+static struct replica_verdict judge_down(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, enum sign sign)
 {
-	struct finding fi;
-	bool is_gone = (last_word(lk, wr, ho) == LIES_GONE || wr->gone.ms != 0) && is_after_marker(lk, wr, word_time(wr, ho)) && was_gone_by_pass(lk, wr);
+	struct replica_verdict fi;
+	bool is_gone = (last_word(lk, wr, ho) == PRESENCE_GONE || wr->gone.ms != 0) && is_after_marker(lk, wr, word_time(wr, ho)) && was_gone_by_pass(lk, wr);
 
 	/* One that was seen on a disk had a leader once: its state node goes with the topic. */
 	if (sign == SIGN_NO_STATE && is_passed_over(lk) && wr->dir != NULL)
@@ -189,10 +189,10 @@ static struct finding judge_down(const struct look *lk, const struct witness_rep
 	if (sign == SIGN_NO_STATE) {
 		fi = FINDING("R12", PHASE_WAITING, CERTAINTY_LIKELY, RSM_ONLINE, CERTAINTY_LIKELY);
 		fi.cause = BLOCKER_BROKER_DOWN;
-		if (scene_is_processed(lk->sc, lk->wi) && !is_passed_over(lk))
+		if (snapshot_is_processed(lk->sc, lk->wi) && !is_passed_over(lk))
 			fi.phase_certainty = fi.certainty = CERTAINTY_CERTAIN;
 		else
-			fi.twins[0] = TWIN_P14;
+			fi.lookalikes[0] = LOOKALIKE_P14;
 		return fi;
 	}
 	if (is_gone && sign == SIGN_PASSED)
@@ -200,51 +200,51 @@ static struct finding judge_down(const struct look *lk, const struct witness_rep
 	if (is_surely_left(lk, wr, ho))
 		return waits_for_broker(lk, ho, CERTAINTY_CERTAIN);
 	fi = waits_for_broker(lk, ho, CERTAINTY_LIKELY);
-	fi.twins[0] = TWIN_P1;
+	fi.lookalikes[0] = LOOKALIKE_P1;
 	return fi;
 }
 
 /* ---- not begun: R5, R3, R7 of partitions that have their leader ----------------------------------------- */
 
-static bool was_down_when_queued(const struct look *lk, const struct host *ho)
+static bool was_down_when_queued(const struct deletion_analysis *lk, const struct broker_status *ho)
 {
 	return is_down_since_election(lk, ho) || (is_before(lk, ho->br->since, lk->wi->marked) && (!lk->wi->came || is_before(lk, ho->br->since, lk->wi->first_seen)));
 }
 
 /* The broker went while the topic was queued: its replica is to become Ineligible, which is refused for one that is Online (2.3). */
-static bool is_kept_online(const struct look *lk, const struct host *ho)
+static bool is_kept_online(const struct deletion_analysis *lk, const struct broker_status *ho)
 {
-	return !was_down_when_queued(lk, ho) && (lk->listed == KNOW_ABSENT || scene_is_processed(lk->sc, lk->wi));
+	return !was_down_when_queued(lk, ho) && (lk->listed == KNOW_ABSENT || snapshot_is_processed(lk->sc, lk->wi));
 }
 
 /* The controller's word on a broker that went comes from a watch of its own, and a busy one takes its time. */
-static bool is_noticed(const struct look *lk)
+static bool is_noticed(const struct deletion_analysis *lk)
 {
 	return lk->sc->controller == CONTROLLER_THERE && lk->rest >= DELETION_ANSWER_MS;
 }
 
-static struct finding judge_alive(const struct look *lk, const struct witness_replica *wr, const struct host *ho, enum sign sign)
+static struct replica_verdict judge_alive(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, enum sign sign)
 {
-	struct finding fi = FINDING("R5", PHASE_NOT_BEGUN, CERTAINTY_CERTAIN, RSM_ONLINE, CERTAINTY_LIKELY);
-	enum lies lies = last_word(lk, wr, ho);
+	struct replica_verdict fi = FINDING("R5", PHASE_NOT_BEGUN, CERTAINTY_CERTAIN, RSM_ONLINE, CERTAINTY_LIKELY);
+	enum presence presence = last_word(lk, wr, ho);
 
 	if (sign != SIGN_ALIVE && lk->listed == KNOW_UNKNOWN)
 		fi.phase_certainty = CERTAINTY_LIKELY;
-	if (ho == NULL || ho->word == HOST_UNKNOWN)
+	if (ho == NULL || ho->reach == BROKER_STATUS_UNKNOWN)
 		return fi;
-	if (ho->word == HOST_DOWN) {
+	if (ho->reach == BROKER_IS_DOWN) {
 		fi.rule = "R1";
 		fi.state = (uint8_t)(is_kept_online(lk, ho) ? RSM_ONLINE : RSM_OFFLINE);
 		fi.certainty = was_down_when_queued(lk, ho) && is_noticed(lk) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
 		fi.cause = BLOCKER_BROKER_DOWN;
-	} else if (ho->word == HOST_TELLS && lies == LIES_LISTED) {
+	} else if (ho->reach == BROKER_REPORTS && presence == PRESENCE_LISTED) {
 		/* Of one that just registered the controller hears in a moment. */
 		if (lk->sc->now.ms - ho->br->since.ms >= DELETION_ANSWER_MS)
 			fi.certainty = CERTAINTY_CERTAIN;
-	} else if (ho->word == HOST_TELLS && lies == LIES_GONE) {
+	} else if (ho->reach == BROKER_REPORTS && presence == PRESENCE_GONE) {
 		fi.rule = "R3";
 		fi.phase_certainty = CERTAINTY_LIKELY;
-	} else if (ho->word == HOST_TELLS && lies == LIES_HIDDEN) {
+	} else if (ho->reach == BROKER_REPORTS && presence == PRESENCE_HIDDEN) {
 		fi.rule = "R7";
 		fi.state = RSM_OFFLINE;
 		fi.cause = BLOCKER_LOG_DIR_OFFLINE;
@@ -254,7 +254,7 @@ static struct finding judge_alive(const struct look *lk, const struct witness_re
 
 /* ---- brokers that tell: R2, R4, R6, R7, R9 to R11 --------------------------------------------------------- */
 
-const char *deletion_bad_dir(const struct host *ho, const struct witness_replica *wr)
+const char *deletion_bad_dir(const struct broker_status *ho, const struct history_replica *wr)
 {
 	const struct disks *ds = ho != NULL && ho->br != NULL ? ho->br->disks : NULL;
 	const char *bad = NULL;
@@ -271,7 +271,7 @@ const char *deletion_bad_dir(const struct host *ho, const struct witness_replica
 	return wr->dir == NULL && n == 1 ? bad : NULL;
 }
 
-static bool has_dir(const struct host *ho, const char *path)
+static bool has_dir(const struct broker_status *ho, const char *path)
 {
 	for (size_t i = 0; i < ho->br->disks->n_dirs; i++)
 		if (strcmp(ho->br->disks->dirs[i].path, path) == 0)
@@ -280,7 +280,7 @@ static bool has_dir(const struct host *ho, const char *path)
 }
 
 /* P21: a dir that failed may have been taken out of log.dirs, at a restart since the marker. */
-static bool may_lie_outside(const struct look *lk, const struct witness_replica *wr, const struct host *ho)
+static bool may_lie_outside(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho)
 {
 	if (wr->dir_failed.ms != 0 && wr->gone.ms >= wr->dir_failed.ms)
 		return true;
@@ -290,14 +290,14 @@ static bool may_lie_outside(const struct look *lk, const struct witness_replica 
 }
 
 /* Elected while a broker of the topic was down, and none registered since: the controller runs no pass, and all replicas are Online or Offline (2.8). */
-static bool is_reset(const struct look *lk)
+static bool is_reset(const struct deletion_analysis *lk)
 {
-	return lk->failed_over == KNOW_PRESENT && lk->was_down_at_election && !lk->has_host_started;
+	return lk->failed_over == KNOW_PRESENT && lk->was_down_at_election && !lk->has_broker_started;
 }
 
-static struct finding judge_gone(const struct look *lk, const struct witness_replica *wr, const struct host *ho, enum sign sign)
+static struct replica_verdict judge_gone(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, enum sign sign)
 {
-	struct finding fi = FINDING("R2", PHASE_DONE, CERTAINTY_CERTAIN, RSM_DELETION_SUCCESSFUL, CERTAINTY_CERTAIN);
+	struct replica_verdict fi = FINDING("R2", PHASE_DONE, CERTAINTY_CERTAIN, RSM_DELETION_SUCCESSFUL, CERTAINTY_CERTAIN);
 	bool is_new = is_after_marker(lk, wr, ho->told) &&
 		(lk->failed_over == KNOW_ABSENT || (lk->sc->elected.ms != 0 && ho->told.ms >= lk->sc->elected.ms + DELETION_ANSWER_MS));
 
@@ -312,21 +312,21 @@ static struct finding judge_gone(const struct look *lk, const struct witness_rep
 	}
 	if (may_lie_outside(lk, wr, ho)) {
 		fi.phase_certainty = CERTAINTY_LIKELY;
-		fi.twins[0] = TWIN_P21;
+		fi.lookalikes[0] = LOOKALIKE_P21;
 	}
 	return fi;
 }
 
 /* The controller has changed since a pass wrote the state node: every log that was deleted was made again, empty (2.8). */
-static bool is_refilled(const struct look *lk, const struct witness_replica *wr, const struct partition *pt)
+static bool is_refilled(const struct deletion_analysis *lk, const struct history_replica *wr, const struct partition *pt)
 {
 	return wr->size_bytes == 0 && pt != NULL && lk->sc->epoch > pt->controller_epoch && pt->controller_epoch >= 0;
 }
 
-static struct finding judge_listed(const struct look *lk, const struct witness_replica *wr, const struct partition *pt, const struct host *ho)
+static struct replica_verdict judge_listed(const struct deletion_analysis *lk, const struct history_replica *wr, const struct partition *pt, const struct broker_status *ho)
 {
 	bool has_bounced = lk->begun.ms != 0 && ho->br->since.ms != 0 && ho->br->since.ms >= lk->begun.ms;
-	struct finding fi = FINDING(has_bounced ? "R10" : "R4", PHASE_RUNNING, CERTAINTY_LIKELY, RSM_DELETION_STARTED, CERTAINTY_LIKELY);
+	struct replica_verdict fi = FINDING(has_bounced ? "R10" : "R4", PHASE_RUNNING, CERTAINTY_LIKELY, RSM_DELETION_STARTED, CERTAINTY_LIKELY);
 
 	if (is_refilled(lk, wr, pt) && ho->told.ms >= lk->sc->elected.ms) {
 		fi = FINDING(wr->refilled ? "R11" : "R6", PHASE_WAITING, CERTAINTY_CERTAIN, RSM_ONLINE, CERTAINTY_CERTAIN);
@@ -343,7 +343,7 @@ static struct finding judge_listed(const struct look *lk, const struct witness_r
 		return fi;
 	}
 	fi.rule = "R4";
-	fi.twins[0] = TWIN_STARTED;
+	fi.lookalikes[0] = LOOKALIKE_STARTED;
 	if (lk->rest < DELETION_STUCK_MS && !lk->is_halted_else)
 		return fi;
 	fi.phase = PHASE_WAITING;
@@ -354,7 +354,7 @@ static struct finding judge_listed(const struct look *lk, const struct witness_r
 }
 
 /* The lowest epoch under which one of its bad dirs was first seen bad; -1 unknown. A dir that was bad when we first looked may have failed earlier. */
-static int32_t failed_epoch(const struct host *ho)
+static int32_t failed_epoch(const struct broker_status *ho)
 {
 	const struct disks *ds = ho->br->disks;
 	int32_t epoch = -1;
@@ -366,10 +366,10 @@ static int32_t failed_epoch(const struct host *ho)
 }
 
 /* A replica was seen in its dir before that failed, under this epoch. */
-static bool is_seen_to_fail(const struct look *lk, int32_t broker)
+static bool is_seen_to_fail(const struct deletion_analysis *lk, int32_t broker)
 {
 	for (size_t i = 0; i < lk->wi->n_replicas; i++) {
-		const struct witness_replica *wr = &lk->wi->replicas[i];
+		const struct history_replica *wr = &lk->wi->replicas[i];
 
 		if (wr->broker == broker && wr->dir_failed.ms != 0 && wr->listed.ms != 0 && wr->dir_failed_epoch >= 0 && wr->dir_failed_epoch == lk->sc->epoch)
 			return true;
@@ -378,7 +378,7 @@ static bool is_seen_to_fail(const struct look *lk, int32_t broker)
 }
 
 /* Another controller than the one under which the dir failed: all of the topic's replicas on that broker are Offline again. */
-static enum know is_elected_since_failure(const struct look *lk, const struct host *ho)
+static enum know is_elected_since_failure(const struct deletion_analysis *lk, const struct broker_status *ho)
 {
 	int32_t then = failed_epoch(ho);
 
@@ -391,7 +391,7 @@ static enum know is_elected_since_failure(const struct look *lk, const struct ho
 
 /* Its dir failed before the marker came, or it was still there when the last pass was over. Otherwise it may have been deleted just before
  * the dir failed; where nothing else holds the topic up it was not, as the topic would be gone. */
-static bool was_there_late(const struct look *lk, const struct witness_replica *wr)
+static bool was_there_late(const struct deletion_analysis *lk, const struct history_replica *wr)
 {
 	if (wr->dir_failed.ms != 0 && lk->wi->came && wr->dir_failed.ms <= lk->wi->first_seen.ms)
 		return true;
@@ -399,20 +399,20 @@ static bool was_there_late(const struct look *lk, const struct witness_replica *
 }
 
 /* The one bad dir of that broker is all that can hold the topic up. */
-static bool is_only_obstacle(const struct look *lk, const struct host *ho)
+static bool is_only_obstacle(const struct deletion_analysis *lk, const struct broker_status *ho)
 {
 	for (size_t i = 0; i < lk->wi->n_replicas; i++) {
-		const struct host *other = lk->hosts[i];
+		const struct broker_status *other = lk->brokers[i];
 
-		if (other != ho && (other == NULL || other->word != HOST_TELLS || other->n_unread > 0))
+		if (other != ho && (other == NULL || other->reach != BROKER_REPORTS || other->n_unread > 0))
 			return false;
 	}
 	return ho->n_unread == 1 && !lk->is_moving;
 }
 
-static struct finding judge_hidden(const struct look *lk, const struct witness_replica *wr, const struct host *ho)
+static struct replica_verdict judge_hidden(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho)
 {
-	struct finding fi = FINDING("R7", PHASE_WAITING, CERTAINTY_CERTAIN, RSM_OFFLINE, CERTAINTY_LIKELY);
+	struct replica_verdict fi = FINDING("R7", PHASE_WAITING, CERTAINTY_CERTAIN, RSM_OFFLINE, CERTAINTY_LIKELY);
 	enum know since = is_elected_since_failure(lk, ho);
 	bool is_own = wr->gone.ms == 0 && (wr->dir_failed.ms != 0 || (wr->dir != NULL && deletion_bad_dir(ho, wr) != NULL));
 
@@ -422,10 +422,10 @@ static struct finding judge_hidden(const struct look *lk, const struct witness_r
 		fi.certainty = CERTAINTY_CERTAIN;
 		fi.also = "The controller changed after a log dir of this broker failed. The new one counts all replicas of the topic on this broker as not deleted.";
 	} else if (is_own) {
-		fi.twins[1] = TWIN_P3;
+		fi.lookalikes[1] = LOOKALIKE_P3;
 		if (!is_only_obstacle(lk, ho) && !was_there_late(lk, wr)) {
 			fi.phase_certainty = CERTAINTY_LIKELY;
-			fi.twins[0] = TWIN_P2;
+			fi.lookalikes[0] = LOOKALIKE_P2;
 		}
 	} else if ((wr->dir != NULL || wr->gone.ms != 0) && since == KNOW_ABSENT) {
 		fi = FINDING("R7", PHASE_DONE, CERTAINTY_CERTAIN, RSM_DELETION_SUCCESSFUL, CERTAINTY_CERTAIN);
@@ -435,21 +435,21 @@ static struct finding judge_hidden(const struct look *lk, const struct witness_r
 		fi.phase_certainty = wr->dir != NULL ? CERTAINTY_GUESS : CERTAINTY_NONE;
 		fi.state = RSM_UNKNOWN;
 		fi.certainty = CERTAINTY_NONE;
-		fi.twins[0] = TWIN_P2;
+		fi.lookalikes[0] = LOOKALIKE_P2;
 	}
 	return fi;
 }
 
 /* ---- brokers that don't tell: R8, R8b, R10 ------------------------------------------------------------------ */
 
-static struct finding judge_silent(const struct look *lk, const struct witness_replica *wr, const struct host *ho, enum sign sign)
+static struct replica_verdict judge_silent(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, enum sign sign)
 {
-	struct finding fi = FINDING("R8b", PHASE_UNKNOWN, CERTAINTY_NONE, RSM_UNKNOWN, CERTAINTY_NONE);
-	enum lies lies = last_word(lk, wr, ho);
+	struct replica_verdict fi = FINDING("R8b", PHASE_UNKNOWN, CERTAINTY_NONE, RSM_UNKNOWN, CERTAINTY_NONE);
+	enum presence presence = last_word(lk, wr, ho);
 	enum certainty c;
 
 	fi.cause = BLOCKER_BROKER_SILENT;
-	if (lies == LIES_GONE && sign == SIGN_PASSED && is_after_marker(lk, wr, word_time(wr, ho))) {
+	if (presence == PRESENCE_GONE && sign == SIGN_PASSED && is_after_marker(lk, wr, word_time(wr, ho))) {
 		fi = FINDING("R2", PHASE_DONE, CERTAINTY_LIKELY, RSM_DELETION_SUCCESSFUL, CERTAINTY_LIKELY);
 		if (same_epoch(lk, wr->gone_epoch) == KNOW_PRESENT)
 			fi.phase_certainty = fi.certainty = CERTAINTY_CERTAIN;
@@ -460,7 +460,7 @@ static struct finding judge_silent(const struct look *lk, const struct witness_r
 		if (lk->rest < DELETION_ANSWER_MS)
 			fi.phase_certainty = fi.certainty = CERTAINTY_LIKELY; /* the state nodes are written before the brokers are asked */
 		if (lk->is_halted_else)
-			fi.twins[0] = TWIN_P6;
+			fi.lookalikes[0] = LOOKALIKE_P6;
 		else if (c != CERTAINTY_CERTAIN)
 			fi.also = "The broker may have deleted the replica before it stopped answering.";
 	}
@@ -468,14 +468,14 @@ static struct finding judge_silent(const struct look *lk, const struct witness_r
 }
 
 /* Refused, not asked, or not answered since it registered. */
-static struct finding judge_untold(const struct look *lk, const struct witness_replica *wr, const struct host *ho, enum sign sign)
+static struct replica_verdict judge_untold(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, enum sign sign)
 {
 	wall_ms up = ho->br != NULL ? ho->br->since : (wall_ms){ 0 };
-	struct finding fi = FINDING("R8b", PHASE_UNKNOWN, CERTAINTY_NONE, RSM_UNKNOWN, CERTAINTY_NONE);
+	struct replica_verdict fi = FINDING("R8b", PHASE_UNKNOWN, CERTAINTY_NONE, RSM_UNKNOWN, CERTAINTY_NONE);
 
-	if (ho->word == HOST_UNKNOWN)
+	if (ho->reach == BROKER_STATUS_UNKNOWN)
 		return fi;
-	if (last_word(lk, wr, ho) == LIES_GONE && sign == SIGN_PASSED && is_after_marker(lk, wr, word_time(wr, ho)) &&
+	if (last_word(lk, wr, ho) == PRESENCE_GONE && sign == SIGN_PASSED && is_after_marker(lk, wr, word_time(wr, ho)) &&
 	    same_epoch(lk, wr->gone_epoch) == KNOW_PRESENT) {
 		fi = FINDING("R2", PHASE_DONE, CERTAINTY_LIKELY, RSM_DELETION_SUCCESSFUL, CERTAINTY_LIKELY);
 		fi.also = "The replica was deleted before the broker registered again.";
@@ -487,39 +487,39 @@ static struct finding judge_untold(const struct look *lk, const struct witness_r
 
 /* ---- what looks the same as all of the topic ----------------------------------------------------------------------- */
 
-static enum twin topic_twin(const struct look *lk, const struct finding *fi, enum sign sign)
+static enum lookalike topic_lookalike(const struct deletion_analysis *lk, const struct replica_verdict *fi, enum sign sign)
 {
 	if (!lk->has_marker && lk->listed == KNOW_UNKNOWN)
-		return TWIN_P8;
+		return LOOKALIKE_P8;
 	if (fi->phase == PHASE_NOT_BEGUN && lk->listed == KNOW_UNKNOWN)
-		return TWIN_P15;
-	if (fi->phase == PHASE_NOT_BEGUN && lk->listed == KNOW_PRESENT && deletion_is_settled(lk) && !scene_is_processed(lk->sc, lk->wi))
-		return TWIN_P0;
+		return LOOKALIKE_P15;
+	if (fi->phase == PHASE_NOT_BEGUN && lk->listed == KNOW_PRESENT && deletion_is_settled(lk) && !snapshot_is_processed(lk->sc, lk->wi))
+		return LOOKALIKE_P0;
 	if ((sign == SIGN_PASSED || sign == SIGN_LEADERLESS) && !lk->is_sure && !lk->is_untouched)
-		return TWIN_P13;
-	return TWIN_NONE;
+		return LOOKALIKE_P13;
+	return LOOKALIKE_NONE;
 }
 
 /* ---- all of them ---------------------------------------------------------------------------------------------- */
 
 /* A partition without a state node whose broker is up. */
-static struct finding judge_no_state(const struct look *lk, const struct witness_replica *wr)
+static struct replica_verdict judge_no_state(const struct deletion_analysis *lk, const struct history_replica *wr)
 {
 	if (is_passed_over(lk))
 		return judge_finishing(lk, wr);
 	return FINDING("R3", PHASE_NOT_BEGUN, CERTAINTY_LIKELY, RSM_ONLINE, CERTAINTY_LIKELY);
 }
 
-static struct finding judge_told(const struct look *lk, const struct witness_replica *wr, const struct partition *pt, const struct host *ho, enum sign sign)
+static struct replica_verdict judge_told(const struct deletion_analysis *lk, const struct history_replica *wr, const struct partition *pt, const struct broker_status *ho, enum sign sign)
 {
 	switch (last_word(lk, wr, ho)) {
-	case LIES_GONE: return judge_gone(lk, wr, ho, sign);
-	case LIES_HIDDEN: return judge_hidden(lk, wr, ho);
+	case PRESENCE_GONE: return judge_gone(lk, wr, ho, sign);
+	case PRESENCE_HIDDEN: return judge_hidden(lk, wr, ho);
 	default: return judge_listed(lk, wr, pt, ho);
 	}
 }
 
-static struct finding judge(const struct look *lk, const struct witness_replica *wr, const struct partition *pt, const struct host *ho, enum sign sign)
+static struct replica_verdict judge(const struct deletion_analysis *lk, const struct history_replica *wr, const struct partition *pt, const struct broker_status *ho, enum sign sign)
 {
 	if (lk->node == KNOW_ABSENT || (pt == NULL && lk->tp != NULL && lk->tp->node.know == KNOW_PRESENT))
 		return judge_finishing(lk, wr);
@@ -529,20 +529,20 @@ static struct finding judge(const struct look *lk, const struct witness_replica 
 		return judge_alive(lk, wr, ho, sign);
 	if (ho == NULL || ho->br == NULL)
 		return FINDING("R8b", PHASE_UNKNOWN, CERTAINTY_NONE, RSM_UNKNOWN, CERTAINTY_NONE);
-	if (ho->word == HOST_DOWN)
+	if (ho->reach == BROKER_IS_DOWN)
 		return judge_down(lk, wr, ho, sign);
 	if (sign == SIGN_NO_STATE)
 		return judge_no_state(lk, wr);
-	if (ho->word == HOST_SILENT)
+	if (ho->reach == BROKER_SILENT)
 		return judge_silent(lk, wr, ho, sign);
-	if (ho->word != HOST_TELLS)
+	if (ho->reach != BROKER_REPORTS)
 		return judge_untold(lk, wr, ho, sign);
 	return judge_told(lk, wr, pt, ho, sign);
 }
 
 /* A broker tells us as soon as it has deleted; its answer to the controller, which makes it Successful, comes a little before or after. One that was
  * gone when a pass began is asked for once more, if a controller was elected meanwhile. */
-static bool is_heard(const struct look *lk, const struct witness_replica *wr)
+static bool is_heard(const struct deletion_analysis *lk, const struct history_replica *wr)
 {
 	int64_t since = wr->gone.ms > lk->begun.ms ? wr->gone.ms : lk->begun.ms;
 
@@ -551,7 +551,7 @@ static bool is_heard(const struct look *lk, const struct witness_replica *wr)
 	return wr->gone.ms != 0 ? lk->sc->now.ms - since >= DELETION_ANSWER_MS : deletion_is_settled(lk);
 }
 
-static void cap(struct finding *fi, uint8_t most)
+static void cap(struct replica_verdict *fi, uint8_t most)
 {
 	if (fi->phase_certainty > most)
 		fi->phase_certainty = most;
@@ -559,11 +559,11 @@ static void cap(struct finding *fi, uint8_t most)
 		fi->certainty = most;
 }
 
-struct finding deletion_judge(const struct look *lk, const struct witness_replica *wr, const struct partition *pt, const struct host *ho)
+struct replica_verdict deletion_judge(const struct deletion_analysis *lk, const struct history_replica *wr, const struct partition *pt, const struct broker_status *ho)
 {
 	enum sign sign = deletion_sign(lk->sc, pt);
-	struct finding fi = judge(lk, wr, pt, ho, sign);
-	enum twin twin;
+	struct replica_verdict fi = judge(lk, wr, pt, ho, sign);
+	enum lookalike lookalike;
 
 	if (fi.state == RSM_DELETION_SUCCESSFUL && fi.certainty == CERTAINTY_CERTAIN && !is_heard(lk, wr)) {
 		fi.certainty = CERTAINTY_LIKELY;
@@ -571,7 +571,7 @@ struct finding deletion_judge(const struct look *lk, const struct witness_replic
 			fi.also = "The controller may not know this yet.";
 	}
 	fi.sign = (uint8_t)sign;
-	fi.lies = (uint8_t)last_word(lk, wr, ho);
+	fi.presence = (uint8_t)last_word(lk, wr, ho);
 	cap(&fi, lk->cap);
 	if (sign == SIGN_UNKNOWN && lk->node != KNOW_ABSENT)
 		cap(&fi, CERTAINTY_LIKELY);
@@ -581,9 +581,9 @@ struct finding deletion_judge(const struct look *lk, const struct witness_replic
 	}
 	if (lk->node == KNOW_ABSENT)
 		return fi;
-	twin = topic_twin(lk, &fi, sign);
-	if (twin == TWIN_P13 || twin == TWIN_P8)
+	lookalike = topic_lookalike(lk, &fi, sign);
+	if (lookalike == LOOKALIKE_P13 || lookalike == LOOKALIKE_P8)
 		cap(&fi, CERTAINTY_LIKELY);
-	fi.twins[2] = (uint8_t)twin;
+	fi.lookalikes[2] = (uint8_t)lookalike;
 	return fi;
 }

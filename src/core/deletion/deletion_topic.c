@@ -10,7 +10,7 @@
 
 /* ---- what its nodes show --------------------------------------------------------------------------- */
 
-enum sign deletion_sign(const struct scene *sc, const struct partition *pt)
+enum sign deletion_sign(const struct snapshot *sc, const struct partition *pt)
 {
 	if (pt == NULL || pt->state.source == SOURCE_BROKERS || fact_is_old(sc->cl, &pt->state))
 		return SIGN_UNKNOWN;
@@ -24,27 +24,27 @@ enum sign deletion_sign(const struct scene *sc, const struct partition *pt)
 }
 
 /* The last member of the ISR is up with all its log dirs, or was after the signature was first seen: the controller would have let it lead. */
-static bool could_lead(const struct look *lk, const struct partition *pt)
+static bool could_lead(const struct deletion_analysis *lk, const struct partition *pt)
 {
-	const struct host *ho = scene_host(lk->sc, pt->isr[0]);
+	const struct broker_status *ho = snapshot_broker(lk->sc, pt->isr[0]);
 
 	if (ho == NULL || ho->told.ms == 0 || ho->n_unread > 0)
 		return false;
-	return ho->word == HOST_TELLS || (ho->word == HOST_DOWN && lk->wi->pass_seen.ms != 0 && ho->told.ms > lk->wi->pass_seen.ms);
+	return ho->reach == BROKER_REPORTS || (ho->reach == BROKER_IS_DOWN && lk->wi->pass_seen.ms != 0 && ho->told.ms > lk->wi->pass_seen.ms);
 }
 
 /* Without a leader though somebody could lead: a pass took it away, if the controller works and has had the time, or leaders were seen while
  * the marker was there. Where others still have theirs, only if the broker told its log dirs after this one went. */
-static bool is_pass_for_sure(const struct look *lk, const struct partition *pt)
+static bool is_pass_for_sure(const struct deletion_analysis *lk, const struct partition *pt)
 {
 	if (!could_lead(lk, pt))
 		return false;
-	if (lk->n_alive > 0 && scene_host(lk->sc, pt->isr[0])->told.ms <= pt->changed.ms)
+	if (lk->n_alive > 0 && snapshot_broker(lk->sc, pt->isr[0])->told.ms <= pt->changed.ms)
 		return false;
 	return (lk->wi->pass_seen.ms != 0 && lk->wi->was_alive) || (lk->sc->controller == CONTROLLER_THERE && deletion_is_settled(lk));
 }
 
-static void count_signs(struct look *lk)
+static void count_signs(struct deletion_analysis *lk)
 {
 	for (size_t i = 0; lk->tp != NULL && i < lk->tp->n_parts; i++) {
 		const struct partition *pt = &lk->tp->parts[i];
@@ -62,34 +62,34 @@ static void count_signs(struct look *lk)
 }
 
 /* An answer of the controller before this one says nothing of this one's queue. */
-static enum know listed_by_controller(const struct look *lk)
+static enum know listed_by_controller(const struct deletion_analysis *lk)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 
 	if (wi->ctrl_polls == 0 || lk->sc->controller != CONTROLLER_THERE || wi->ctrl_epoch < 0 || wi->ctrl_epoch != lk->sc->epoch)
 		return KNOW_UNKNOWN;
 	return wi->ctrl_lists == KNOW_PRESENT || wi->ctrl_lists == KNOW_ABSENT ? (enum know)wi->ctrl_lists : KNOW_UNKNOWN;
 }
 
-static bool is_obstacle(const struct host *ho)
+static bool is_obstacle(const struct broker_status *ho)
 {
-	return ho != NULL && (ho->word == HOST_DOWN || (ho->word == HOST_TELLS && ho->n_unread > 0));
+	return ho != NULL && (ho->reach == BROKER_IS_DOWN || (ho->reach == BROKER_REPORTS && ho->n_unread > 0));
 }
 
 /* What would hold it up whatever became of a replica elsewhere. */
-static bool has_obstacle(const struct look *lk)
+static bool has_obstacle(const struct deletion_analysis *lk)
 {
 	if (lk->is_moving && lk->failed_over != KNOW_ABSENT)
 		return true;
 	for (size_t i = 0; i < lk->wi->n_replicas; i++)
-		if (is_obstacle(lk->hosts[i]))
+		if (is_obstacle(lk->brokers[i]))
 			return true;
 	return false;
 }
 
-static void read_facts(struct look *lk)
+static void read_facts(struct deletion_analysis *lk)
 {
-	const struct witness *wi = lk->wi;
+	const struct deletion_history *wi = lk->wi;
 
 	lk->listed = (uint8_t)listed_by_controller(lk);
 	count_signs(lk);
@@ -111,7 +111,7 @@ static void read_facts(struct look *lk)
 
 /* ---- blockers ----------------------------------------------------------------------------------------- */
 
-struct deletion_blocker *deletion_block(struct look *lk, enum blocker_kind k, enum certainty c, int32_t broker, const char *dir, uint32_t n)
+struct deletion_blocker *deletion_block(struct deletion_analysis *lk, enum blocker_kind k, enum certainty c, int32_t broker, const char *dir, uint32_t n)
 {
 	struct deletion *de = lk->de;
 	struct deletion_blocker *bl = NULL, *all;
@@ -144,7 +144,7 @@ static void since(struct deletion_blocker *bl, wall_ms at, bool is_exact)
 }
 
 /* Not deleted, or not known to be: those a broker or dir keeps. */
-static void block_by_replica(struct look *lk, const struct witness_replica *wr, const struct host *ho, const struct finding *fi)
+static void block_by_replica(struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, const struct replica_verdict *fi)
 {
 	struct deletion_blocker *bl;
 	const char *dir;
@@ -198,20 +198,20 @@ static void sum_up(struct deletion *de)
 }
 
 /* Few dirs have many replicas: the one before often has the same. */
-static char *dir_text(struct look *lk, const char *dir, char *before)
+static char *dir_text(struct deletion_analysis *lk, const char *dir, char *before)
 {
 	if (dir == NULL)
 		return NULL;
 	return before != NULL && strcmp(before, dir) == 0 ? before : arena_strdup(lk->ar, dir);
 }
 
-static void put_replica(struct look *lk, size_t i)
+static void put_replica(struct deletion_analysis *lk, size_t i)
 {
-	const struct witness_replica *wr = &lk->wi->replicas[i];
+	const struct history_replica *wr = &lk->wi->replicas[i];
 	struct deletion_replica *dr = &lk->de->replicas[i];
 	const struct partition *pt = lk->tp != NULL ? topic_partition_find(lk->tp, wr->partition) : NULL;
-	const struct host *ho = lk->hosts[i];
-	struct finding fi = deletion_judge(lk, wr, pt, ho);
+	const struct broker_status *ho = lk->brokers[i];
+	struct replica_verdict fi = deletion_judge(lk, wr, pt, ho);
 
 	*dr = (struct deletion_replica){
 		.partition = wr->partition, .broker = wr->broker, .phase = fi.phase, .phase_certainty = fi.phase_certainty,
@@ -230,7 +230,7 @@ static void put_replica(struct look *lk, size_t i)
 		block_by_replica(lk, wr, ho, &fi);
 }
 
-void deletion_replicas(struct look *lk)
+void deletion_replicas(struct deletion_analysis *lk)
 {
 	struct deletion *de = lk->de;
 	size_t n = lk->wi->n_replicas;
@@ -248,14 +248,14 @@ void deletion_replicas(struct look *lk)
 
 /* ---- the rows ---------------------------------------------------------------------------------------------- */
 
-void deletion_set(struct look *lk, enum deletion_state st, enum certainty c, const char *rule)
+void deletion_set(struct deletion_analysis *lk, enum deletion_state st, enum certainty c, const char *rule)
 {
 	lk->de->state = st;
 	lk->de->certainty = (uint8_t)(c < lk->cap ? c : lk->cap);
 	lk->de->rule = rule;
 }
 
-bool deletion_is_settled(const struct look *lk)
+bool deletion_is_settled(const struct deletion_analysis *lk)
 {
 	return lk->rest >= DELETION_SETTLE_MS;
 }
@@ -269,9 +269,9 @@ static bool has_blocker(const struct deletion *de, enum blocker_kind k)
 }
 
 /* Nothing goes on without a controller; for the moment of an election that is no reason to say so. */
-static bool block_by_controller(struct look *lk)
+static bool block_by_controller(struct deletion_analysis *lk)
 {
-	const struct scene *sc = lk->sc;
+	const struct snapshot *sc = lk->sc;
 
 	if (!sc->controller_lasts || sc->in_migration)
 		return false;
@@ -285,7 +285,7 @@ static bool block_by_controller(struct look *lk)
 	return true;
 }
 
-static void block_by_move(struct look *lk, enum certainty c)
+static void block_by_move(struct deletion_analysis *lk, enum certainty c)
 {
 	struct deletion_blocker *bl = deletion_block(lk, BLOCKER_REASSIGNING, c, BROKER_NONE, NULL, 0);
 
@@ -298,16 +298,16 @@ static void block_by_move(struct look *lk, enum certainty c)
 }
 
 /* What was found broker by broker stands aside. */
-void deletion_unblock(struct look *lk)
+void deletion_unblock(struct deletion_analysis *lk)
 {
 	lk->de->n_blockers = 0;
 	lk->de->blockers = NULL;
 }
 
 /* T1, T15: not taken up. P0 keeps the two apart only where a marker put later was taken up. */
-static void not_taken_up(struct look *lk)
+static void not_taken_up(struct deletion_analysis *lk)
 {
-	bool is_left_over = scene_is_processed(lk->sc, lk->wi);
+	bool is_left_over = snapshot_is_processed(lk->sc, lk->wi);
 	enum certainty c = lk->listed == KNOW_PRESENT || lk->n_alive > 0 ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
 
 	deletion_set(lk, DELETION_QUEUED, c, is_left_over ? "T15" : "T1");
@@ -323,7 +323,7 @@ static void not_taken_up(struct look *lk)
 }
 
 /* T2: in the queue since an election, and no pass has run. */
-static void queued_without_pass(struct look *lk)
+static void queued_without_pass(struct deletion_analysis *lk)
 {
 	deletion_set(lk, DELETION_QUEUED, deletion_is_settled(lk) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T2");
 	block_by_controller(lk);
@@ -334,7 +334,7 @@ static void queued_without_pass(struct look *lk)
 }
 
 /* The controller's word is not known (P15, P16, and T1): what would hold it up is told as likely at most. */
-static void queued_somehow(struct look *lk)
+static void queued_somehow(struct deletion_analysis *lk)
 {
 	bool is_controller = false;
 
@@ -353,7 +353,7 @@ static void queued_somehow(struct look *lk)
 }
 
 /* All replicas are deleted as far as is known, or nothing is known to keep those that aren't. */
-static void nothing_in_the_way(struct look *lk)
+static void nothing_in_the_way(struct deletion_analysis *lk)
 {
 	struct deletion *de = lk->de;
 	bool is_done = de->n_by_phase[PHASE_DONE] == de->n_replicas && de->n_replicas > 0;
@@ -372,7 +372,7 @@ static void nothing_in_the_way(struct look *lk)
 }
 
 /* One broker in the way and all else known to be done: it is that one, whatever it deleted before it went. */
-static void settle_blockers(struct look *lk)
+static void settle_blockers(struct deletion_analysis *lk)
 {
 	struct deletion *de = lk->de;
 	uint32_t n = 0;
@@ -386,7 +386,7 @@ static void settle_blockers(struct look *lk)
 }
 
 /* A pass has run: T3 to T7. */
-void deletion_after_pass(struct look *lk)
+void deletion_after_pass(struct deletion_analysis *lk)
 {
 	struct deletion *de = lk->de;
 	enum certainty c = lk->is_sure ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
@@ -412,7 +412,7 @@ void deletion_after_pass(struct look *lk)
 }
 
 /* T8, T9: the last steps. */
-static void finishing(struct look *lk, const char *rule, enum certainty c)
+static void finishing(struct deletion_analysis *lk, const char *rule, enum certainty c)
 {
 	deletion_set(lk, DELETION_FINISHING, c, rule);
 	deletion_unblock(lk);
@@ -430,9 +430,9 @@ static void finishing(struct look *lk, const char *rule, enum certainty c)
 }
 
 /* T14, or not taken up (P14). */
-static void never_elected(struct look *lk)
+static void never_elected(struct deletion_analysis *lk)
 {
-	enum certainty c = scene_is_processed(lk->sc, lk->wi) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
+	enum certainty c = snapshot_is_processed(lk->sc, lk->wi) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
 
 	if (!has_blocker(lk->de, BLOCKER_BROKER_DOWN)) {
 		not_taken_up(lk);
@@ -444,7 +444,7 @@ static void never_elected(struct look *lk)
 }
 
 /* State nodes are missing beside partitions that a pass has been over, and not for want of brokers. */
-static bool is_going(const struct look *lk)
+static bool is_going(const struct deletion_analysis *lk)
 {
 	if (lk->n_no_state == 0 || !lk->is_sure)
 		return false;
@@ -484,7 +484,7 @@ static void order_blockers(struct deletion *de)
 /* ---- the row ---------------------------------------------------------------------------------------------------- */
 
 /* Which row it is. The order: what is gone, what was never begun, what a pass has been over. */
-void deletion_look(struct look *lk)
+void deletion_analyse(struct deletion_analysis *lk)
 {
 	bool is_passed;
 

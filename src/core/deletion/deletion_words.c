@@ -108,7 +108,7 @@ void say_int(struct say *sy, int64_t n)
 	say_n(sy, digits + at, sizeof(digits) - at);
 }
 
-void say_host(struct say *sy, const struct host *ho, int32_t id)
+void say_broker(struct say *sy, const struct broker_status *ho, int32_t id)
 {
 	if (ho != NULL) {
 		say_text(sy, ho->name);
@@ -118,7 +118,7 @@ void say_host(struct say *sy, const struct host *ho, int32_t id)
 	say_int(sy, id);
 }
 
-void say_time(struct say *sy, const struct scene *sc, wall_ms at)
+void say_time(struct say *sy, const struct snapshot *sc, wall_ms at)
 {
 	struct clock_memo *memo = &sc->memos[(uint64_t)at.ms % CLOCK_MEMOS];
 	int64_t ago = sc->now.ms - at.ms;
@@ -145,28 +145,28 @@ char *say_take(const struct say *sy, struct arena *ar)
 
 /* ---- what looks the same ------------------------------------------------------------------------------------ */
 
-const char *deletion_twin_text(enum twin tw)
+const char *deletion_lookalike_text(enum lookalike tw)
 {
-	static const char *const texts[TWINS] = {
-		[TWIN_P0] = "The controller may be busy or hang, or it may skip this topic after an earlier deletion of the name. Its metric "
+	static const char *const texts[LOOKALIKES] = {
+		[LOOKALIKE_P0] = "The controller may be busy or hang, or it may skip this topic after an earlier deletion of the name. Its metric "
 			"TopicsToDeleteCount counts the topic only in the last case.",
-		[TWIN_P1] = "The broker may have deleted the replica before it stopped. The controller's metric ReplicasToDeleteCount shows it if only one topic is queued.",
-		[TWIN_P2] = "The replica may have been deleted before the log dir failed. The controller's metric ReplicasToDeleteCount shows it if only one topic is queued.",
-		[TWIN_P3] = "The state is OfflineReplica if the log dir failed before the deletion began, and OnlineReplica if it failed later. "
+		[LOOKALIKE_P1] = "The broker may have deleted the replica before it stopped. The controller's metric ReplicasToDeleteCount shows it if only one topic is queued.",
+		[LOOKALIKE_P2] = "The replica may have been deleted before the log dir failed. The controller's metric ReplicasToDeleteCount shows it if only one topic is queued.",
+		[LOOKALIKE_P3] = "The state is OfflineReplica if the log dir failed before the deletion began, and OnlineReplica if it failed later. "
 			"Only the controller knows. The repair is the same.",
-		[TWIN_P4] = "The state may also be ReplicaDeletionIneligible: then the controller's metric ReplicasIneligibleToDeleteCount is above 0. "
+		[LOOKALIKE_P4] = "The state may also be ReplicaDeletionIneligible: then the controller's metric ReplicasIneligibleToDeleteCount is above 0. "
 			"The repair is the same.",
-		[TWIN_P6] = "The topic may be waiting for something else if the broker stopped answering earlier. The controller's metric "
+		[LOOKALIKE_P6] = "The topic may be waiting for something else if the broker stopped answering earlier. The controller's metric "
 			"TopicsIneligibleToDeleteCount is 0 if the topic is waiting for this broker, else 1.",
-		[TWIN_P8] = "The controller may still be deleting the topic, or it may have forgotten the deletion. If it has forgotten it, the metadata of the "
+		[LOOKALIKE_P8] = "The controller may still be deleting the topic, or it may have forgotten the deletion. If it has forgotten it, the metadata of the "
 			"controller's own broker lists the topic, and its metric TopicsToDeleteCount doesn't count it.",
-		[TWIN_P13] = "A partition can also have no leader before its deletion begins. Then the metadata of the controller's own broker still lists the "
+		[LOOKALIKE_P13] = "A partition can also have no leader before its deletion begins. Then the metadata of the controller's own broker still lists the "
 			"partition, with an error.",
-		[TWIN_P14] = "The controller may not have started the deletion. Its metric TopicsIneligibleToDeleteCount counts the topic once it has.",
-		[TWIN_P15] = "The controller may not have seen the deletion marker, or the topic may be waiting since a controller election. Only if it has not "
+		[LOOKALIKE_P14] = "The controller may not have started the deletion. Its metric TopicsIneligibleToDeleteCount counts the topic once it has.",
+		[LOOKALIKE_P15] = "The controller may not have seen the deletion marker, or the topic may be waiting since a controller election. Only if it has not "
 			"seen the marker, the metadata of the controller's own broker lists the topic. Other brokers may be wrong.",
-		[TWIN_P21] = "If the log dir was removed from log.dirs, the replica's files still exist there. Nothing shows this until the log dir is back.",
-		[TWIN_STARTED] = "The broker may still be deleting the replica, it may have refused the request as outdated, or the deletion may have stopped "
+		[LOOKALIKE_P21] = "If the log dir was removed from log.dirs, the replica's files still exist there. Nothing shows this until the log dir is back.",
+		[LOOKALIKE_STARTED] = "The broker may still be deleting the replica, it may have refused the request as outdated, or the deletion may have stopped "
 			"earlier. Only if it stopped, the controller's metric TopicsIneligibleToDeleteCount is 1. controller.log shows the other cases.",
 	};
 
@@ -175,7 +175,7 @@ const char *deletion_twin_text(enum twin tw)
 
 /* ---- evidence -------------------------------------------------------------------------------------------------- */
 
-static void say_since(struct say *sy, const struct scene *sc, wall_ms at, bool is_exact)
+static void say_since(struct say *sy, const struct snapshot *sc, wall_ms at, bool is_exact)
 {
 	if (at.ms == 0)
 		return;
@@ -185,22 +185,22 @@ static void say_since(struct say *sy, const struct scene *sc, wall_ms at, bool i
 		say_text(sy, " or earlier");
 }
 
-static void say_host_word(struct say *sy, const struct look *lk, const struct host *ho, int32_t id)
+static void say_reachability(struct say *sy, const struct deletion_analysis *lk, const struct broker_status *ho, int32_t id)
 {
-	if (ho == NULL || ho->br == NULL || ho->word == HOST_UNKNOWN) {
+	if (ho == NULL || ho->br == NULL || ho->reach == BROKER_STATUS_UNKNOWN) {
 		say_text(sy, "kafops doesn't know whether broker ");
 		say_int(sy, id);
 		say_text(sy, " is up. ");
 		return;
 	}
-	say_host(sy, ho, id);
+	say_broker(sy, ho, id);
 	sy->s[0] = 'B';
-	switch (ho->word) {
-	case HOST_DOWN:
+	switch (ho->reach) {
+	case BROKER_IS_DOWN:
 		say_text(sy, ho->br->since.ms != 0 ? " has been down" : " is down");
 		say_since(sy, lk->sc, ho->br->since, ho->br->since_exact);
 		break;
-	case HOST_SILENT:
+	case BROKER_SILENT:
 		say_text(sy, " is registered, but kafops can't connect to it");
 		if (ho->br->link.error[0] != '\0') {
 			say_text(sy, " (");
@@ -212,11 +212,11 @@ static void say_host_word(struct say *sy, const struct look *lk, const struct ho
 			say_time(sy, lk->sc, ho->answered);
 		}
 		break;
-	case HOST_REFUSES:
+	case BROKER_REFUSES:
 		say_text(sy, " doesn't report its log dirs: ");
 		say_text(sy, why_text(ho->br->disks_why));
 		break;
-	case HOST_UNASKED:
+	case BROKER_NOT_QUERIED:
 		say_text(sy, " has not reported its log dirs since it registered");
 		break;
 	default:
@@ -226,7 +226,7 @@ static void say_host_word(struct say *sy, const struct look *lk, const struct ho
 	say_text(sy, ". ");
 }
 
-static void say_last_seen(struct say *sy, const struct look *lk, const struct witness_replica *wr)
+static void say_last_seen(struct say *sy, const struct deletion_analysis *lk, const struct history_replica *wr)
 {
 	if (wr->listed.ms == 0) {
 		say_text(sy, ". kafops never saw the replica's log dir");
@@ -238,24 +238,24 @@ static void say_last_seen(struct say *sy, const struct look *lk, const struct wi
 	say_text(sy, wr->dir != NULL ? wr->dir : "one of them");
 }
 
-static void say_lies(struct say *sy, const struct look *lk, const struct witness_replica *wr, const struct host *ho, const struct finding *fi)
+static void say_presence(struct say *sy, const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, const struct replica_verdict *fi)
 {
 	const char *bad;
 
-	switch (fi->lies) {
-	case LIES_LISTED:
+	switch (fi->presence) {
+	case PRESENCE_LISTED:
 		say_text(sy, "At ");
 		say_time(sy, lk->sc, wr->listed.ms != 0 || ho == NULL ? wr->listed : ho->told);
 		say_text(sy, wr->size_bytes == 0 ? " the replica was there, empty, in " : " the replica was there, in ");
 		say_text(sy, wr->dir != NULL ? wr->dir : "one of the log dirs");
 		break;
-	case LIES_GONE:
+	case PRESENCE_GONE:
 		say_text(sy, "At ");
 		say_time(sy, lk->sc, wr->gone.ms != 0 || ho == NULL ? wr->gone : ho->told);
 		say_text(sy, " its log dirs had no error, and the replica was not there");
 		say_last_seen(sy, lk, wr);
 		break;
-	case LIES_HIDDEN:
+	case PRESENCE_HIDDEN:
 		bad = deletion_bad_dir(ho, wr);
 		say_text(sy, "At ");
 		say_time(sy, lk->sc, ho->told);
@@ -270,7 +270,7 @@ static void say_lies(struct say *sy, const struct look *lk, const struct witness
 	say_text(sy, ". ");
 }
 
-static void say_sign(struct say *sy, const struct look *lk, enum sign sign)
+static void say_sign(struct say *sy, const struct deletion_analysis *lk, enum sign sign)
 {
 	switch (sign) {
 	case SIGN_ALIVE:
@@ -293,18 +293,18 @@ static void say_sign(struct say *sy, const struct look *lk, enum sign sign)
 	}
 }
 
-static bool lists_future(const struct look *lk, const struct witness_replica *wr, const struct host *ho)
+static bool lists_future(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho)
 {
 	return ho != NULL && ho->has_future && disks_replica(ho->br->disks, lk->wi->topic, wr->partition, true) != NULL;
 }
 
-char *deletion_evidence(const struct look *lk, const struct witness_replica *wr, const struct host *ho, const struct finding *fi)
+char *deletion_evidence(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, const struct replica_verdict *fi)
 {
 	struct say sy;
 
 	say_begin(&sy);
-	say_host_word(&sy, lk, ho, wr->broker);
-	say_lies(&sy, lk, wr, ho, fi);
+	say_reachability(&sy, lk, ho, wr->broker);
+	say_presence(&sy, lk, wr, ho, fi);
 	say_sign(&sy, lk, (enum sign)fi->sign);
 	if (lists_future(lk, wr, ho))
 		say_text(&sy, "The replica is being copied to another log dir. Both copies are deleted together. ");
@@ -312,9 +312,9 @@ char *deletion_evidence(const struct look *lk, const struct witness_replica *wr,
 		say_text(&sy, fi->also);
 		say_text(&sy, " ");
 	}
-	for (size_t i = 0; i < sizeof(fi->twins) / sizeof(fi->twins[0]); i++)
-		if (fi->twins[i] != TWIN_NONE) {
-			say_text(&sy, deletion_twin_text((enum twin)fi->twins[i]));
+	for (size_t i = 0; i < sizeof(fi->lookalikes) / sizeof(fi->lookalikes[0]); i++)
+		if (fi->lookalikes[i] != LOOKALIKE_NONE) {
+			say_text(&sy, deletion_lookalike_text((enum lookalike)fi->lookalikes[i]));
 			say_text(&sy, " ");
 		}
 	if (lk->cap_why != NULL)

@@ -218,7 +218,7 @@ static void on_broker(struct model *md, struct event *ev)
 	}
 	if (cluster_broker_alive(&md->cl, ev->id) != was)
 		model_judge_all(md, ev);
-	model_witness_broker(md, br);
+	model_history_broker(md, br);
 }
 
 /* ---- connection and the cluster's own facts ------------------------------------ */
@@ -265,7 +265,7 @@ static void on_controller(struct model *md, struct event *ev)
 	cl->controller_persistent = ev->stat.ephemeral_owner == 0;
 	cl->controller_since = ev->stat.ctime;
 	cl->controller_czxid = ev->stat.czxid;
-	model_witness_controller(md);
+	model_history_controller(md);
 }
 
 void model_broker_forget_info(struct broker *br)
@@ -305,7 +305,7 @@ static void on_cluster_id(struct model *md, struct event *ev)
 		model_text_take(&cl->cluster_id_before, &cl->cluster_id);
 		cl->cluster_id_changed = ev->seen_wall;
 		forget_brokers_down(md);
-		model_witnesses_clear(md); /* its deletions are not these */
+		model_histories_clear(md); /* its deletions are not these */
 	}
 	model_text_take(&cl->cluster_id, &ev->u.text);
 }
@@ -357,7 +357,7 @@ static void on_controller_epoch(struct model *md, struct event *ev)
 		return;
 	cl->controller_epoch = (int32_t)ev->u.number;
 	md->epoch_written = ev->stat.mtime.ms != 0 || !rose ? ev->stat.mtime : ev->seen_wall;
-	model_witness_controller(md);
+	model_history_controller(md);
 	if (!rose)
 		return;
 	memmove(&cl->epoch_rises[1], &cl->epoch_rises[0], (EPOCH_RISES - 1) * sizeof(*cl->epoch_rises));
@@ -395,7 +395,7 @@ static void (*const handlers[])(struct model *md, struct event *ev) = {
 	[EV_BROKER_IDS] = on_broker_ids, [EV_BROKER] = on_broker,
 	[EV_TOPICS] = model_topics_list, [EV_TOPIC] = model_topic_node, [EV_STATE] = model_state,
 	[EV_CONTROLLER] = on_controller, [EV_CONTROLLER_EPOCH] = on_controller_epoch, [EV_CLUSTER_ID] = on_cluster_id,
-	[EV_DELETE_TOPICS] = model_markers, [EV_MARKER] = model_witness_marker, [EV_REASSIGN] = on_reassign,
+	[EV_DELETE_TOPICS] = model_markers, [EV_MARKER] = model_history_marker, [EV_REASSIGN] = on_reassign,
 	[EV_ELECTION] = on_election,
 	[EV_CONFIG_TOPICS] = model_topic_configs_list, [EV_TOPIC_CONFIG] = model_topic_config,
 	[EV_CONFIG_BROKERS] = model_broker_configs_list, [EV_BROKER_CONFIG] = model_broker_config, [EV_CONFIG_CHANGES] = on_config_changes,
@@ -438,7 +438,7 @@ bool model_apply_part(struct model *md, struct event **pp)
 	md->cl.facts_gen++;
 	if (!model_metadata_part(md, ev))
 		return false;
-	model_witness_due(md);
+	model_history_due(md);
 	event_free(pp);
 	return true;
 }
@@ -457,7 +457,7 @@ void model_apply(struct model *md, struct event *ev)
 		if (ev->source != SOURCE_BROKERS && ev->epoch > md->cl.epoch)
 			begin_epoch(md, ev->epoch);
 		apply(md, ev);
-		model_witness_due(md);
+		model_history_due(md);
 	}
 	event_free(&ev);
 }
@@ -480,7 +480,7 @@ static void model_fini(struct model *md)
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		disks_free(&cl->brokers[i]->disks);
 	cl->n_disks = 0;
-	model_witnesses_clear(md);
+	model_histories_clear(md);
 	model_topics_clear(md);
 	mem_free(&cl->topics);
 	map_free(&cl->topic_by_name, NULL);

@@ -21,12 +21,12 @@ static bool has_id(const int32_t *ids, size_t n, int32_t id)
 }
 
 /* Brokers of replicas that are left and not registered. */
-static size_t find_down(const struct cluster *cl, const struct witness *wi, int32_t ids[NAMED_MAX])
+static size_t find_down(const struct cluster *cl, const struct deletion_history *wi, int32_t ids[NAMED_MAX])
 {
 	size_t n = 0;
 
 	for (size_t i = 0; i < wi->n_replicas && n < NAMED_MAX; i++) {
-		const struct witness_replica *wr = &wi->replicas[i];
+		const struct history_replica *wr = &wi->replicas[i];
 
 		if (wr->gone.ms == 0 && cluster_broker_alive(cl, wr->broker) == KNOW_ABSENT && !has_id(ids, n, wr->broker))
 			ids[n++] = wr->broker;
@@ -42,7 +42,7 @@ static void say_down(struct strbuf *sb, const int32_t *ids, size_t n)
 	strbuf_put(sb, " down");
 }
 
-static const struct witness_replica *find_failed(const struct witness *wi)
+static const struct history_replica *find_failed(const struct deletion_history *wi)
 {
 	for (size_t i = 0; i < wi->n_replicas; i++)
 		if (wi->replicas[i].gone.ms == 0 && wi->replicas[i].dir_failed.ms != 0)
@@ -50,7 +50,7 @@ static const struct witness_replica *find_failed(const struct witness *wi)
 	return NULL;
 }
 
-static bool is_moving(const struct model *md, const struct witness *wi)
+static bool is_moving(const struct model *md, const struct deletion_history *wi)
 {
 	const struct topic *tp = map_find(md->cl.topic_by_name, wi->topic);
 
@@ -60,10 +60,10 @@ static bool is_moving(const struct model *md, const struct witness *wi)
 	return false;
 }
 
-bool model_attempt_note(const struct model *md, struct witness *wi)
+bool model_attempt_note(const struct model *md, struct deletion_history *wi)
 {
-	struct witness_attempt *last = wi->n_attempts > 0 ? &wi->attempts[wi->n_attempts - 1] : NULL;
-	const struct witness_replica *failed = find_failed(wi);
+	struct history_attempt *last = wi->n_attempts > 0 ? &wi->attempts[wi->n_attempts - 1] : NULL;
+	const struct history_replica *failed = find_failed(wi);
 	int32_t down[NAMED_MAX];
 	size_t n = find_down(&md->cl, wi, down);
 	struct strbuf sb;
@@ -75,20 +75,20 @@ bool model_attempt_note(const struct model *md, struct witness *wi)
 	if (n > 0)
 		say_down(&sb, down, n);
 	else if (failed != NULL)
-		strbuf_printf(&sb, "broker %d: %s offline", failed->broker, witness_dir_name(failed->dir));
+		strbuf_printf(&sb, "broker %d: %s offline", failed->broker, history_dir_name(failed->dir));
 	else if (is_moving(md, wi))
 		strbuf_put(&sb, "the topic is moving");
-	differs = witness_attempt_say(last, sb.s);
+	differs = history_attempt_say(last, sb.s);
 	strbuf_fini(&sb);
 	return differs;
 }
 
 void model_attempts_lost(struct model *md)
 {
-	for (size_t i = 0; i < md->cl.n_witnesses; i++) {
-		struct witness *wi = md->cl.witnesses[i];
+	for (size_t i = 0; i < md->cl.n_histories; i++) {
+		struct deletion_history *wi = md->cl.histories[i];
 
-		if (witness_is_live(wi) && model_attempt_note(md, wi))
-			model_witness_touch(md, wi);
+		if (history_is_live(wi) && model_attempt_note(md, wi))
+			model_history_touch(md, wi);
 	}
 }

@@ -13,7 +13,7 @@ enum { DIRTY_AT_MOST_MS = 60000 }; /* that it was listed again as before is not 
 
 /* ---- the assignment --------------------------------------------------------------------- */
 
-static void listed(struct witness_replica *wr, const struct disks *ds, const struct disk_replica *dr, wall_ms at)
+static void listed(struct history_replica *wr, const struct disks *ds, const struct disk_replica *dr, wall_ms at)
 {
 	const char *dir = ds->dirs[dr->dir].path;
 
@@ -35,8 +35,8 @@ static const struct disk_dir *dir_find(const struct disks *ds, const char *path)
 	return NULL;
 }
 
-/* It lay in a dir that failed before there was a witness. What is kept of such a dir may be of an earlier topic of the name. */
-static void find_lost(struct witness_replica *wr, const struct broker *br, const struct topic *tp)
+/* It lay in a dir that failed before there was a history. What is kept of such a dir may be of an earlier topic of the name. */
+static void find_lost(struct history_replica *wr, const struct broker *br, const struct topic *tp)
 {
 	const struct disk_replica *dr = br->lost != NULL ? disks_replica(br->lost, tp->name, wr->partition, false) : NULL;
 	const struct disk_dir *dir = dr != NULL ? dir_find(br->disks, br->lost->dirs[dr->dir].path) : NULL;
@@ -48,10 +48,10 @@ static void find_lost(struct witness_replica *wr, const struct broker *br, const
 	wr->dir_failed_epoch = dir->failed_epoch;
 }
 
-/* Its broker's last answer, from before there was a witness: where it lay. That it was not listed then says nothing, as it may be younger. */
-static struct witness_replica replica_new(struct model *md, const struct topic *tp, int32_t partition, int32_t broker)
+/* Its broker's last answer, from before there was a history: where it lay. That it was not listed then says nothing, as it may be younger. */
+static struct history_replica replica_new(struct model *md, const struct topic *tp, int32_t partition, int32_t broker)
 {
-	struct witness_replica wr = { .partition = partition, .broker = broker, .size_bytes = -1, .gone_epoch = -1, .dir_failed_epoch = -1 };
+	struct history_replica wr = { .partition = partition, .broker = broker, .size_bytes = -1, .gone_epoch = -1, .dir_failed_epoch = -1 };
 	const struct broker *br = model_broker_find(md, broker);
 	const struct disk_replica *dr;
 
@@ -67,17 +67,17 @@ static struct witness_replica replica_new(struct model *md, const struct topic *
 	return wr;
 }
 
-static bool has_all(const struct witness *wi, const struct topic *tp)
+static bool has_all(const struct deletion_history *wi, const struct topic *tp)
 {
 	for (size_t i = 0; i < tp->n_parts; i++)
 		for (uint32_t j = 0; j < tp->parts[i].n_replicas; j++)
-			if (witness_replica_find(wi, tp->parts[i].id, tp->parts[i].ids[j]) == NULL)
+			if (history_replica_find(wi, tp->parts[i].id, tp->parts[i].ids[j]) == NULL)
 				return false;
 	return true;
 }
 
 /* Replicas that are no longer assigned stay, behind the others of their partition. */
-static size_t put_leftovers(struct witness_replica *fresh, size_t n, struct witness *old)
+static size_t put_leftovers(struct history_replica *fresh, size_t n, struct deletion_history *old)
 {
 	for (size_t i = 0; i < old->n_replicas; i++) {
 		size_t at = n;
@@ -92,9 +92,9 @@ static size_t put_leftovers(struct witness_replica *fresh, size_t n, struct witn
 	return n;
 }
 
-void model_observe_assignment(struct model *md, struct witness *wi, const struct topic *tp)
+void model_observe_assignment(struct model *md, struct deletion_history *wi, const struct topic *tp)
 {
-	struct witness_replica *fresh;
+	struct history_replica *fresh;
 	size_t n = wi->n_replicas;
 
 	if (has_all(wi, tp))
@@ -105,7 +105,7 @@ void model_observe_assignment(struct model *md, struct witness *wi, const struct
 	n = 0;
 	for (size_t i = 0; i < tp->n_parts; i++)
 		for (uint32_t j = 0; j < tp->parts[i].n_replicas; j++) {
-			const struct witness_replica *is = witness_replica_find(wi, tp->parts[i].id, tp->parts[i].ids[j]);
+			const struct history_replica *is = history_replica_find(wi, tp->parts[i].id, tp->parts[i].ids[j]);
 
 			fresh[n++] = is != NULL ? *is : replica_new(md, tp, tp->parts[i].id, tp->parts[i].ids[j]);
 			if (is != NULL)
@@ -115,13 +115,13 @@ void model_observe_assignment(struct model *md, struct witness *wi, const struct
 	mem_free(&wi->replicas);
 	wi->replicas = fresh;
 	wi->n_replicas = n;
-	model_witness_touch(md, wi);
+	model_history_touch(md, wi);
 }
 
 /* ---- log dirs ------------------------------------------------------------------------------ */
 
 /* The broker does not list it. True when that is news. */
-static bool unlisted(const struct model *md, struct witness_replica *wr, const struct disks *ds)
+static bool unlisted(const struct model *md, struct history_replica *wr, const struct disks *ds)
 {
 	const struct disk_dir *dir = wr->dir != NULL ? dir_find(ds, wr->dir) : NULL;
 
@@ -140,7 +140,7 @@ static bool unlisted(const struct model *md, struct witness_replica *wr, const s
 }
 
 /* True when that is news; that it grew is none: while nothing is deleted it is written to. */
-static bool seen_listed(const struct model *md, struct witness_replica *wr, const struct disks *ds, const struct disk_replica *dr)
+static bool seen_listed(const struct model *md, struct history_replica *wr, const struct disks *ds, const struct disk_replica *dr)
 {
 	bool is_news = wr->gone.ms != 0 || wr->dir_failed.ms != 0 || wr->dir == NULL || strcmp(wr->dir, ds->dirs[dr->dir].path) != 0;
 
@@ -151,7 +151,7 @@ static bool seen_listed(const struct model *md, struct witness_replica *wr, cons
 }
 
 /* What one answer says of one replica that its broker is to hold. True when that is news. */
-static bool observe_replica(const struct model *md, const char *topic, struct witness_replica *wr, const struct broker *br)
+static bool observe_replica(const struct model *md, const char *topic, struct history_replica *wr, const struct broker *br)
 {
 	const struct disk_replica *dr = disks_replica(br->disks, topic, wr->partition, false);
 
@@ -161,32 +161,32 @@ static bool observe_replica(const struct model *md, const char *topic, struct wi
 	return disks_replica(br->disks, topic, wr->partition, true) == NULL && unlisted(md, wr, br->disks);
 }
 
-enum presence { PRESENCE_UNKNOWN, PRESENCE_LISTED, PRESENCE_AWAY };
+enum listing { LISTING_UNKNOWN, LISTING_LISTED, LISTING_AWAY };
 
-static enum presence presence_of(const struct witness_replica *wr)
+static enum listing listing_of(const struct history_replica *wr)
 {
-	return wr->gone.ms != 0 || wr->dir_failed.ms != 0 ? PRESENCE_AWAY : wr->listed.ms != 0 ? PRESENCE_LISTED : PRESENCE_UNKNOWN;
+	return wr->gone.ms != 0 || wr->dir_failed.ms != 0 ? LISTING_AWAY : wr->listed.ms != 0 ? LISTING_LISTED : LISTING_UNKNOWN;
 }
 
 /* The replicas of one deletion on one broker. What is seen for the first time is news, and no move. */
-static void observe_host(struct model *md, struct witness *wi, const struct broker *br)
+static void observe_host(struct model *md, struct deletion_history *wi, const struct broker *br)
 {
 	bool has_moved = false, has_news = false, has_any = false;
 
 	for (size_t i = 0; i < wi->n_replicas; i++) {
-		struct witness_replica *wr = &wi->replicas[i];
-		enum presence was = presence_of(wr);
+		struct history_replica *wr = &wi->replicas[i];
+		enum listing was = listing_of(wr);
 
 		if (wr->broker != br->id)
 			continue;
 		has_any = true;
 		has_news |= observe_replica(md, wi->topic, wr, br);
-		has_moved |= was != PRESENCE_UNKNOWN && presence_of(wr) != was;
+		has_moved |= was != LISTING_UNKNOWN && listing_of(wr) != was;
 	}
 	if (has_moved)
-		model_witness_moved(md, wi);
+		model_history_moved(md, wi);
 	else if (has_news)
-		model_witness_touch(md, wi);
+		model_history_touch(md, wi);
 	else if (has_any && md->seen.ms - wi->dirtied.ms >= DIRTY_AT_MOST_MS) {
 		wi->is_dirty = true;
 		wi->dirtied = md->seen;
@@ -198,9 +198,9 @@ void model_observe_disks(struct model *md, const struct broker *br)
 {
 	if (br->disks->n_dirs == 0)
 		return; /* a broker has at least one: this one told nothing */
-	for (size_t i = 0; i < md->cl.n_witnesses; i++)
-		if (witness_is_live(md->cl.witnesses[i]))
-			observe_host(md, md->cl.witnesses[i], br);
+	for (size_t i = 0; i < md->cl.n_histories; i++)
+		if (history_is_live(md->cl.histories[i]))
+			observe_host(md, md->cl.histories[i], br);
 }
 
 /* ---- state nodes ------------------------------------------------------------------------------ */
@@ -234,27 +234,27 @@ static bool pass_has_run(const struct cluster *cl, const struct topic *tp)
 	return has_all && n > 0;
 }
 
-void model_observe_states(struct model *md, struct witness *wi, const struct topic *tp)
+void model_observe_states(struct model *md, struct deletion_history *wi, const struct topic *tp)
 {
 	bool is_alive = false;
 
-	if (wi->end != WITNESS_OPEN)
+	if (wi->end != HISTORY_OPEN)
 		return;
 	for (size_t i = 0; i < tp->n_parts && !wi->was_alive; i++)
 		is_alive |= tp->parts[i].state.know == KNOW_PRESENT && tp->parts[i].state.source == SOURCE_ZOOKEEPER && tp->parts[i].leader >= 0;
 	if (is_alive) {
 		wi->was_alive = true;
-		model_witness_touch(md, wi);
+		model_history_touch(md, wi);
 	}
 	if (wi->pass_seen.ms == 0 && pass_has_run(&md->cl, tp)) {
 		wi->pass_seen = md->seen;
-		model_witness_touch(md, wi);
+		model_history_touch(md, wi);
 	}
 }
 
 void model_observe_state(struct model *md, const struct topic *tp, const struct state_was *was, const struct partition *pt)
 {
-	struct witness *wi = model_witness_live(md, tp->name);
+	struct deletion_history *wi = model_history_live(md, tp->name);
 
 	if (wi == NULL || wi->czxid != tp->czxid)
 		return;
@@ -262,7 +262,7 @@ void model_observe_state(struct model *md, const struct topic *tp, const struct 
 	/* A leader elsewhere, or another ISR, is life going on. */
 	if (pt->leader < 0 && was->know != KNOW_UNKNOWN && was->source == SOURCE_ZOOKEEPER &&
 	    (was->know != pt->state.know || was->leader != pt->leader || was->leader_epoch != pt->leader_epoch || was->n_isr != pt->n_isr))
-		model_witness_moved(md, wi);
+		model_history_moved(md, wi);
 }
 
 /* ---- the controller's own word ------------------------------------------------------------------ */
@@ -276,7 +276,7 @@ static bool is_controllers(const struct cluster *cl, const struct event *ev)
 
 void model_observe_word(struct model *md, const struct event *ev, const char *topic, enum know says)
 {
-	struct witness *wi = model_witness_live(md, topic);
+	struct deletion_history *wi = model_history_live(md, topic);
 	int32_t epoch = model_controller_epoch(&md->cl);
 
 	if (wi == NULL || !is_controllers(&md->cl, ev))
@@ -290,25 +290,25 @@ void model_observe_word(struct model *md, const struct event *ev, const char *to
 	if (wi->ctrl_polls < UINT16_MAX)
 		wi->ctrl_polls++;
 	if (wi->ctrl_polls <= 3) /* later ones say no more */
-		model_witness_touch(md, wi);
+		model_history_touch(md, wi);
 }
 
 void model_observe_forget(struct model *md)
 {
-	for (size_t i = 0; i < md->cl.n_witnesses; i++) {
-		struct witness *wi = md->cl.witnesses[i];
+	for (size_t i = 0; i < md->cl.n_histories; i++) {
+		struct deletion_history *wi = md->cl.histories[i];
 
 		wi->ctrl_lists = KNOW_UNKNOWN;
 		wi->ctrl_polls = 0;
 		wi->ctrl_epoch = -1;
 		wi->ctrl_since = (wall_ms){ 0 };
 		for (size_t k = 0; k < wi->n_replicas; k++) {
-			struct witness_replica *wr = &wi->replicas[k];
+			struct history_replica *wr = &wi->replicas[k];
 
 			mem_free(&wr->dir);
-			*wr = (struct witness_replica){ .partition = wr->partition, .broker = wr->broker, .size_bytes = -1,
+			*wr = (struct history_replica){ .partition = wr->partition, .broker = wr->broker, .size_bytes = -1,
 				.gone_epoch = -1, .dir_failed_epoch = -1 };
 		}
-		model_witness_touch(md, wi);
+		model_history_touch(md, wi);
 	}
 }

@@ -30,7 +30,7 @@ struct model {
 	wall_ms epoch_written;    /* mtime of /controller_epoch; {0} unknown */
 	bool waits_for_new;       /* model_wait_for_new_topics */
 	wall_ms creating_due;     /* the first topic.creating_until; {0}: none */
-	wall_ms witness_due;      /* when time alone changes a witness; {0}: none */
+	wall_ms history_due;      /* when time alone changes a history; {0}: none */
 };
 
 /* model.c */
@@ -96,41 +96,41 @@ void model_disks_reflag(struct model *md, const char *name);
 /* The same for all names: whether it is known what topics there are, and which go, changed. */
 void model_disks_reflag_all(struct model *md);
 
-/* model_witness.c: what is kept of deletions */
+/* model_history.c: what is kept of deletions */
 /* The list of markers changed from `old`; `was_read`: that was known. */
-void model_witness_markers(struct model *md, const struct event_list *old, bool was_read);
-void model_witness_marker(struct model *md, struct event *ev);
+void model_history_markers(struct model *md, const struct event_list *old, bool was_read);
+void model_history_marker(struct model *md, struct event *ev);
 /* A topic's node was read, or a topic of this name came or went. */
-void model_witness_topic(struct model *md, const char *name);
+void model_history_topic(struct model *md, const char *name);
 /* The list of topics was read. */
-void model_witness_topics(struct model *md);
+void model_history_topics(struct model *md);
 /* A reassignment of one of its partitions ended. */
-void model_witness_reassigned(struct model *md, const struct topic *tp, wall_ms at);
+void model_history_reassigned(struct model *md, const struct topic *tp, wall_ms at);
 /* A registration was read; the controller or its epoch was. */
-void model_witness_broker(struct model *md, const struct broker *br);
-void model_witness_controller(struct model *md);
+void model_history_broker(struct model *md, const struct broker *br);
+void model_history_controller(struct model *md);
 /* What time alone changes. After every event. */
-void model_witness_due(struct model *md);
+void model_history_due(struct model *md);
 /* A topic is not there any more, and was by a list read over the same connection; right before it is dropped. */
-void model_witness_vanished(struct model *md, const struct topic *tp);
-void model_witnesses_clear(struct model *md);
+void model_history_vanished(struct model *md, const struct topic *tp);
+void model_histories_clear(struct model *md);
 /* The one that goes on; NULL: none. */
-struct witness *model_witness_live(struct model *md, const char *topic);
+struct deletion_history *model_history_live(struct model *md, const char *topic);
 /* It changed, for whoever looks; and: what it watches moved. */
-void model_witness_touch(struct model *md, struct witness *wi);
-void model_witness_moved(struct model *md, struct witness *wi);
+void model_history_touch(struct model *md, struct deletion_history *wi);
+void model_history_moved(struct model *md, struct deletion_history *wi);
 int32_t model_controller_epoch(const struct cluster *cl); /* -1 unknown */
 
 /* model_attempts.c: what held up an attempt, by what the model sees of those left */
 /* Of the last one, when it is counted. True: it is another than before. */
-bool model_attempt_note(const struct model *md, struct witness *wi);
+bool model_attempt_note(const struct model *md, struct deletion_history *wi);
 /* A broker went: what rests may have been held up by it before its session was over. */
 void model_attempts_lost(struct model *md);
 
 /* model_refuser.c: who refused a deletion */
 /* At the end of one whose topic node stays; when the controller changed; when a broker's settings came. */
-void model_refuser_note(struct model *md, struct witness *wi);
-void model_refuser_controller(struct model *md, struct witness *wi);
+void model_refuser_note(struct model *md, struct deletion_history *wi);
+void model_refuser_controller(struct model *md, struct deletion_history *wi);
 void model_refuser_settings(struct model *md, const struct broker *br);
 
 /* model_observe.c: what is seen of them */
@@ -139,8 +139,8 @@ struct state_was {
 	int32_t leader, leader_epoch;
 	uint16_t n_isr;
 };
-void model_observe_assignment(struct model *md, struct witness *wi, const struct topic *tp);
-void model_observe_states(struct model *md, struct witness *wi, const struct topic *tp);
+void model_observe_assignment(struct model *md, struct deletion_history *wi, const struct topic *tp);
+void model_observe_states(struct model *md, struct deletion_history *wi, const struct topic *tp);
 /* A state node was read; what it was before. */
 void model_observe_state(struct model *md, const struct topic *tp, const struct state_was *was, const struct partition *pt);
 /* The broker's log dirs were told. */

@@ -14,7 +14,7 @@ static bool controller_is_known(const struct cluster *cl)
 	return cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER;
 }
 
-void model_refuser_note(struct model *md, struct witness *wi)
+void model_refuser_note(struct model *md, struct deletion_history *wi)
 {
 	const struct cluster *cl = &md->cl;
 
@@ -23,31 +23,31 @@ void model_refuser_note(struct model *md, struct witness *wi)
 }
 
 /* One that was elected before the marker went, and was told later, is the one; if it says otherwise than the one before, it is not known which. */
-void model_refuser_controller(struct model *md, struct witness *wi)
+void model_refuser_controller(struct model *md, struct deletion_history *wi)
 {
 	const struct cluster *cl = &md->cl;
 	int8_t enabled;
 
-	if (wi->end != WITNESS_MARKER_GONE || wi->end_is_open || !controller_is_known(cl) || wi->end_controller == cl->controller.broker ||
+	if (wi->end != HISTORY_MARKER_GONE || wi->end_is_open || !controller_is_known(cl) || wi->end_controller == cl->controller.broker ||
 	    md->seen.ms > wi->ended.ms + SAME_MOMENT_MS)
 		return;
 	enabled = broker_may_delete(model_broker_find(md, cl->controller.broker));
 	wi->end_is_open = wi->end_controller != BROKER_NONE && enabled != wi->end_enabled;
 	wi->end_controller = wi->end_is_open ? BROKER_NONE : cl->controller.broker;
 	wi->end_enabled = wi->end_is_open ? -1 : enabled;
-	model_witness_touch(md, wi);
+	model_history_touch(md, wi);
 }
 
 void model_refuser_settings(struct model *md, const struct broker *br)
 {
-	for (size_t i = 0; i < md->cl.n_witnesses; i++) {
-		struct witness *wi = md->cl.witnesses[i];
+	for (size_t i = 0; i < md->cl.n_histories; i++) {
+		struct deletion_history *wi = md->cl.histories[i];
 
 		/* What it says after another start it did not say before. */
-		if (wi->end != WITNESS_MARKER_GONE || wi->end_controller != br->id || wi->end_enabled >= 0 || br->since.ms > wi->ended.ms)
+		if (wi->end != HISTORY_MARKER_GONE || wi->end_controller != br->id || wi->end_enabled >= 0 || br->since.ms > wi->ended.ms)
 			continue;
 		wi->end_enabled = broker_may_delete(br);
 		if (wi->end_enabled >= 0)
-			model_witness_touch(md, wi);
+			model_history_touch(md, wi);
 	}
 }

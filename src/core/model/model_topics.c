@@ -125,7 +125,7 @@ static void topic_drop(struct model *md, struct topic *tp)
 	mem_free(&tp->why);
 	mem_free(&tp->stops_controllers);
 	model_disks_reflag(md, tp->name);
-	model_witness_topic(md, tp->name);
+	model_history_topic(md, tp->name);
 	mem_free(&tp->name);
 	mem_free(&tp);
 	md->cl.topics_gen++;
@@ -172,7 +172,7 @@ static bool topics_are_watched(const struct cluster *cl)
 static void topic_vanish(struct model *md, struct topic *tp, bool was_read)
 {
 	if (was_read)
-		model_witness_vanished(md, tp);
+		model_history_vanished(md, tp);
 	topic_drop(md, tp);
 }
 
@@ -220,7 +220,7 @@ void model_topics_list(struct model *md, struct event *ev)
 		topics_merge(md, &(struct event_list){ NULL, 0 }, false);
 	if (is_other) {
 		model_disks_reflag_all(md);
-		model_witness_topics(md);
+		model_history_topics(md);
 	}
 }
 
@@ -338,7 +338,7 @@ void model_topic_node(struct model *md, struct event *ev)
 
 	if (ev->know == KNOW_ABSENT) {
 		if (tp != NULL && topics_are_watched(&md->cl))
-			model_witness_vanished(md, tp);
+			model_history_vanished(md, tp);
 		if (tp != NULL)
 			model_topic_remove(md, tp);
 		return;
@@ -365,9 +365,9 @@ void model_topic_node(struct model *md, struct event *ev)
 	}
 	model_text_take(&tp->why, &ev->why);
 	model_topic_mark(md, tp);
-	model_witness_topic(md, tp->name);
+	model_history_topic(md, tp->name);
 	if (ev->know == KNOW_PRESENT && was == tp->czxid && parts_moving(tp) < n_moving)
-		model_witness_reassigned(md, tp, ev->stat.mtime.ms != 0 ? ev->stat.mtime : ev->seen_wall);
+		model_history_reassigned(md, tp, ev->stat.mtime.ms != 0 ? ev->stat.mtime : ev->seen_wall);
 }
 
 /* ---- partition state ------------------------------------------------------------------ */
@@ -528,7 +528,7 @@ static void take_markers(struct model *md, struct event *ev, bool was_read)
 	for (size_t i = 0; i < md->cl.markers.n; i++)
 		if (!event_list_has(&old, md->cl.markers.v[i]))
 			set_deleting(md, md->cl.markers.v[i], true, ev);
-	model_witness_markers(md, &old, was_read);
+	model_history_markers(md, &old, was_read);
 	model_list_take(&old, NULL);
 }
 

@@ -49,9 +49,9 @@ static bool is_stuck(const struct cluster *cl, const struct partition *pt)
 /* A deletion takes the leaders away, and goes on without its marker. Another controller would bring the topic back, empty. */
 static bool is_being_deleted(const struct cluster *cl, const struct topic *tp)
 {
-	const struct witness *wi = cluster_witness_find(cl, tp->name);
+	const struct deletion_history *wi = cluster_history_find(cl, tp->name);
 
-	return tp->deleting || tp->md_missing > 0 || (wi != NULL && (wi->end == WITNESS_OPEN || wi->end == WITNESS_MARKER_GONE));
+	return tp->deleting || tp->md_missing > 0 || (wi != NULL && (wi->end == HISTORY_OPEN || wi->end == HISTORY_MARKER_GONE));
 }
 
 /* Partitions without a leader that an in-sync replica on a broker that is up could lead, and the first of them. */

@@ -46,9 +46,9 @@ static const struct problem_advice only_copy_advice = {
 /* kafops saw the deletion of the topic that this replica belongs to: there is none of this name, or a later one. */
 static bool is_of_deleted(const struct cluster *cl, const char *topic)
 {
-	const struct witness *wi = cluster_witness_find(cl, topic);
+	const struct deletion_history *wi = cluster_history_find(cl, topic);
 
-	return wi != NULL && (wi->end == WITNESS_GONE || wi->end == WITNESS_RECREATED);
+	return wi != NULL && (wi->end == HISTORY_GONE || wi->end == HISTORY_RECREATED);
 }
 
 static const struct problem_advice *orphan_advice(const struct cluster *cl, const struct disk_replica *dr, const struct partition *pt)

@@ -34,7 +34,7 @@ static void add_name(struct lost *ls, const char *name)
 
 static bool is_missing(const struct cluster *cl, const char *name)
 {
-	return cluster_topic_find(cl, name) == NULL && cluster_witness_find(cl, name) == NULL;
+	return cluster_topic_find(cl, name) == NULL && cluster_history_find(cl, name) == NULL;
 }
 
 static void add_disks(struct lost *ls, const struct cluster *cl, const struct disks *ds)

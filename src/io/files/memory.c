@@ -17,7 +17,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/witness.h"
+#include "core/cluster/history.h"
 #include "io/clock.h"
 #include "memory_parts.h"
 #include "state_dir.h"
@@ -32,7 +32,7 @@ struct memory {
 	pthread_t thread;
 	bool is_begun;
 	atomic_bool is_over;
-	struct witness_list list; /* the thread's until it is over */
+	struct history_list list; /* the thread's until it is over */
 	struct err err;           /* likewise */
 	bool has_news;
 };
@@ -119,7 +119,7 @@ static void set_aside(const char *path, struct err *err)
 	err->code = ERR_FORMAT;
 }
 
-static bool read_file(const struct memory *me, struct witness_list *out, struct err *err)
+static bool read_file(const struct memory *me, struct history_list *out, struct err *err)
 {
 	struct strbuf text;
 	bool ok;
@@ -141,9 +141,9 @@ static bool read_file(const struct memory *me, struct witness_list *out, struct 
 	return false;
 }
 
-bool memory_read(struct memory *me, void (*take)(void *ctx, struct witness *wi), void *ctx, struct err *err)
+bool memory_read(struct memory *me, void (*take)(void *ctx, struct deletion_history *wi), void *ctx, struct err *err)
 {
-	struct witness_list list;
+	struct history_list list;
 
 	assert(me->magic == MEMORY_MAGIC);
 	if (!read_file(me, &list, err))
@@ -152,7 +152,7 @@ bool memory_read(struct memory *me, void (*take)(void *ctx, struct witness *wi),
 		take(ctx, list.v[i]);
 		list.v[i] = NULL;
 	}
-	witness_list_fini(&list);
+	history_list_fini(&list);
 	return true;
 }
 
@@ -249,7 +249,7 @@ static bool put_file(const struct memory *me, const struct strbuf *text, struct 
 }
 
 /* Ours of the same deletion; NULL: none. */
-static struct witness *same_of(const struct witness_list *l, const struct witness *wi)
+static struct deletion_history *same_of(const struct history_list *l, const struct deletion_history *wi)
 {
 	for (size_t i = 0; i < l->n; i++)
 		if (l->v[i]->czxid == wi->czxid && strcmp(l->v[i]->topic, wi->topic) == 0)
@@ -258,23 +258,23 @@ static struct witness *same_of(const struct witness_list *l, const struct witnes
 }
 
 /* A deletion goes by its topic's identity: without one (the node was not read yet, or there is none) nobody could join it later. */
-static bool is_to_keep(const struct witness *wi)
+static bool is_to_keep(const struct deletion_history *wi)
 {
-	return witness_is_live(wi) && wi->czxid != 0;
+	return history_is_live(wi) && wi->czxid != 0;
 }
 
 /* What others saw comes to ours, and their own ones; what ended goes. */
-static void merge(struct witness_list *ours, struct witness_list *theirs)
+static void merge(struct history_list *ours, struct history_list *theirs)
 {
 	size_t n = ours->n, keep = 0;
 
 	ours->v = mem_realloc_array(ours->v, ours->n + theirs->n + 1, sizeof(*ours->v));
 	for (size_t i = 0; i < theirs->n; i++) {
-		struct witness_list mine = { ours->v, n };
-		struct witness *same = same_of(&mine, theirs->v[i]);
+		struct history_list mine = { ours->v, n };
+		struct deletion_history *same = same_of(&mine, theirs->v[i]);
 
 		if (same != NULL) {
-			witness_merge(same, theirs->v[i]);
+			history_merge(same, theirs->v[i]);
 		} else {
 			ours->v[ours->n++] = theirs->v[i];
 			theirs->v[i] = NULL;
@@ -284,14 +284,14 @@ static void merge(struct witness_list *ours, struct witness_list *theirs)
 		if (is_to_keep(ours->v[i]))
 			ours->v[keep++] = ours->v[i];
 		else
-			witness_free(&ours->v[i]);
+			history_free(&ours->v[i]);
 	ours->n = keep;
 }
 
 /* With the lock held. */
 static bool put_merged(struct memory *me, struct err *err)
 {
-	struct witness_list theirs;
+	struct history_list theirs;
 	struct strbuf text;
 	bool ok = true;
 
@@ -302,7 +302,7 @@ static bool put_merged(struct memory *me, struct err *err)
 		err_init(err);
 	}
 	merge(&me->list, &theirs);
-	witness_list_fini(&theirs);
+	history_list_fini(&theirs);
 	if (me->list.n == 0)
 		return unlink(me->path) == 0 || errno == ENOENT || err_set(err, ERR_IO, "%s: %s", me->path, strerror(errno));
 	strbuf_init(&text);
@@ -312,7 +312,7 @@ static bool put_merged(struct memory *me, struct err *err)
 	return ok;
 }
 
-static bool has_any(const struct witness_list *l)
+static bool has_any(const struct history_list *l)
 {
 	for (size_t i = 0; i < l->n; i++)
 		if (is_to_keep(l->v[i]))
@@ -353,7 +353,7 @@ void memory_wait(struct memory *me)
 	pthread_join(me->thread, NULL);
 	me->is_begun = false;
 	me->has_news = true;
-	witness_list_fini(&me->list);
+	history_list_fini(&me->list);
 }
 
 bool memory_is_busy(struct memory *me)
@@ -364,7 +364,7 @@ bool memory_is_busy(struct memory *me)
 	return me->is_begun;
 }
 
-void memory_write(struct memory *me, const struct witness *const *v, size_t n)
+void memory_write(struct memory *me, const struct deletion_history *const *v, size_t n)
 {
 	sigset_t all, before;
 	int rc;
@@ -372,7 +372,7 @@ void memory_write(struct memory *me, const struct witness *const *v, size_t n)
 	assert(!memory_is_busy(me));
 	me->list.v = mem_array(n + 1, sizeof(*me->list.v));
 	for (size_t i = 0; i < n; i++)
-		me->list.v[me->list.n++] = witness_copy(v[i]);
+		me->list.v[me->list.n++] = history_copy(v[i]);
 	err_init(&me->err);
 	atomic_store(&me->is_over, false);
 	sigfillset(&all);
@@ -384,7 +384,7 @@ void memory_write(struct memory *me, const struct witness *const *v, size_t n)
 		return;
 	err_set(&me->err, ERR_IO, "can't start a thread to write it: %s", strerror(rc));
 	me->has_news = true;
-	witness_list_fini(&me->list);
+	history_list_fini(&me->list);
 }
 
 bool memory_written(struct memory *me, struct err *err)

@@ -10,20 +10,20 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/event.h"
-#include "core/cluster/witness.h"
+#include "core/cluster/history.h"
 #include "base64.h"
 
 enum { MEMORY_VERSION = 1, WORDS = 5 };
 
 static const char *const trigger_words[WORDS] = {
-	[WITNESS_MARKED] = "marked", [WITNESS_BROKER_STARTED] = "broker started", [WITNESS_CONTROLLER] = "controller elected",
-	[WITNESS_REASSIGNED] = "reassigned", [WITNESS_FOUND] = "found",
+	[HISTORY_MARKED] = "marked", [HISTORY_BROKER_STARTED] = "broker started", [HISTORY_CONTROLLER] = "controller elected",
+	[HISTORY_REASSIGNED] = "reassigned", [HISTORY_FOUND] = "found",
 };
 
-void witness_list_fini(struct witness_list *l)
+void history_list_fini(struct history_list *l)
 {
 	for (size_t i = 0; i < l->n; i++)
-		witness_free(&l->v[i]);
+		history_free(&l->v[i]);
 	mem_free(&l->v);
 	l->n = 0;
 }
@@ -59,7 +59,7 @@ static void put_true(json_t *obj, const char *key, bool v)
 		json_put(obj, key, json_true());
 }
 
-static json_t *replica_object(const struct witness_replica *wr)
+static json_t *replica_object(const struct history_replica *wr)
 {
 	json_t *obj = json_object();
 
@@ -78,7 +78,7 @@ static json_t *replica_object(const struct witness_replica *wr)
 	return obj;
 }
 
-static json_t *attempt_object(const struct witness_attempt *at)
+static json_t *attempt_object(const struct history_attempt *at)
 {
 	json_t *obj = json_object();
 
@@ -95,7 +95,7 @@ static json_t *attempt_object(const struct witness_attempt *at)
 	return obj;
 }
 
-static void put_controller(json_t *obj, const struct witness *wi)
+static void put_controller(json_t *obj, const struct deletion_history *wi)
 {
 	json_t *word;
 
@@ -109,7 +109,7 @@ static void put_controller(json_t *obj, const struct witness *wi)
 	json_put(obj, "controller", word);
 }
 
-static json_t *witness_object(const struct witness *wi)
+static json_t *history_object(const struct deletion_history *wi)
 {
 	json_t *obj = json_object(), *replicas = json_array(), *attempts = json_array();
 
@@ -124,7 +124,7 @@ static json_t *witness_object(const struct witness *wi)
 	put_controller(obj, wi);
 	put_number(obj, "pass_seen", wi->pass_seen.ms, 0);
 	put_true(obj, "was_alive", wi->was_alive);
-	put_true(obj, "marker_gone", wi->end == WITNESS_MARKER_GONE);
+	put_true(obj, "marker_gone", wi->end == HISTORY_MARKER_GONE);
 	put_number(obj, "end_controller", wi->end_controller, BROKER_NONE);
 	put_number(obj, "end_enabled", wi->end_enabled, -1);
 	put_true(obj, "end_is_open", wi->end_is_open);
@@ -142,14 +142,14 @@ static json_t *witness_object(const struct witness *wi)
 
 static int newest_first(const void *a, const void *b)
 {
-	const struct witness *wa = *(const struct witness *const *)a, *wb = *(const struct witness *const *)b;
+	const struct deletion_history *wa = *(const struct deletion_history *const *)a, *wb = *(const struct deletion_history *const *)b;
 
 	return wa->changed.ms > wb->changed.ms ? -1 : wa->changed.ms < wb->changed.ms;
 }
 
-void memory_text(struct strbuf *out, const char *cluster_id, const struct witness_list *l, size_t max_bytes)
+void memory_text(struct strbuf *out, const char *cluster_id, const struct history_list *l, size_t max_bytes)
 {
-	const struct witness **order = mem_array(l->n + 1, sizeof(*order));
+	const struct deletion_history **order = mem_array(l->n + 1, sizeof(*order));
 	json_t *id = json_text(cluster_id);
 	const char *before = "\n";
 
@@ -161,7 +161,7 @@ void memory_text(struct strbuf *out, const char *cluster_id, const struct witnes
 	json_write(out, id);
 	strbuf_put(out, ",\"deletions\":[");
 	for (size_t i = 0; i < l->n; i++) {
-		json_t *obj = witness_object(order[i]);
+		json_t *obj = history_object(order[i]);
 		struct strbuf line;
 
 		strbuf_init(&line);
@@ -239,11 +239,11 @@ static bool is_true(const json_t *obj, const char *key)
 	return json_is_true(json_object_get(obj, key));
 }
 
-static bool read_replica(const json_t *obj, struct witness_replica *wr, struct err *err)
+static bool read_replica(const json_t *obj, struct history_replica *wr, struct err *err)
 {
 	int64_t partition, broker;
 
-	*wr = (struct witness_replica){ .size_bytes = -1, .gone_epoch = -1, .dir_failed_epoch = -1 };
+	*wr = (struct history_replica){ .size_bytes = -1, .gone_epoch = -1, .dir_failed_epoch = -1 };
 	if (!json_is_object(obj))
 		return err_set(err, ERR_FORMAT, "expected an object, found %s", json_kind(obj));
 	if (!json_need_i64(obj, "partition", 0, INT32_MAX, &partition, err) || !json_need_i64(obj, "broker", 0, INT32_MAX, &broker, err) ||
@@ -258,14 +258,14 @@ static bool read_replica(const json_t *obj, struct witness_replica *wr, struct e
 	return get_name(obj, "dir", 4096, &wr->dir, err);
 }
 
-static bool read_replicas(const json_t *arr, struct witness *wi, struct err *err)
+static bool read_replicas(const json_t *arr, struct deletion_history *wi, struct err *err)
 {
 	size_t n = json_array_size(arr);
 
 	if (n > 0)
 		wi->replicas = mem_array(n, sizeof(*wi->replicas));
 	for (size_t i = 0; i < n; i++) {
-		struct witness_replica *wr = &wi->replicas[wi->n_replicas];
+		struct history_replica *wr = &wi->replicas[wi->n_replicas];
 
 		if (!read_replica(json_array_get(arr, i), wr, err))
 			return err_wrap(err, "replicas[%zu]", i);
@@ -276,23 +276,23 @@ static bool read_replicas(const json_t *arr, struct witness *wi, struct err *err
 	return true;
 }
 
-static bool read_attempt(const json_t *obj, struct witness_attempt *at, struct err *err)
+static bool read_attempt(const json_t *obj, struct history_attempt *at, struct err *err)
 {
 	const char *trigger;
 	char *why = NULL;
 	int64_t when;
 
-	*at = (struct witness_attempt){ .id = BROKER_NONE, .epoch = -1 };
+	*at = (struct history_attempt){ .id = BROKER_NONE, .epoch = -1 };
 	if (!json_is_object(obj))
 		return err_set(err, ERR_FORMAT, "expected an object, found %s", json_kind(obj));
 	if (!json_need_str(obj, "trigger", &trigger, err) || !json_need_i64(obj, "at", 0, INT64_MAX / 4, &when, err) ||
 	    !get_i32(obj, "broker", 0, &at->id, err) || !get_i32(obj, "epoch", 0, &at->epoch, err) ||
 	    !get_u32(obj, "done", &at->done, err) || !get_u32(obj, "left", &at->left, err) || !get_time(obj, "rested", &at->rested, err))
 		return false;
-	if (!get_name(obj, "why", WITNESS_WHY_MAX - 1, &why, err))
+	if (!get_name(obj, "why", HISTORY_WHY_MAX - 1, &why, err))
 		return false;
 	if (why != NULL)
-		(void)witness_attempt_say(at, why);
+		(void)history_attempt_say(at, why);
 	mem_free(&why);
 	at->at.ms = when;
 	at->effect_seen = is_true(obj, "effect");
@@ -304,19 +304,19 @@ static bool read_attempt(const json_t *obj, struct witness_attempt *at, struct e
 	return err_set(err, ERR_FORMAT, "trigger: \"%.40s\" is not known", trigger);
 }
 
-static bool read_attempts(const json_t *arr, struct witness *wi, struct err *err)
+static bool read_attempts(const json_t *arr, struct deletion_history *wi, struct err *err)
 {
 	for (size_t i = 0; i < json_array_size(arr); i++) {
-		struct witness_attempt at;
+		struct history_attempt at;
 
 		if (!read_attempt(json_array_get(arr, i), &at, err))
 			return err_wrap(err, "attempts[%zu]", i);
-		witness_attempt_add(wi, &at);
+		history_attempt_add(wi, &at);
 	}
 	return true;
 }
 
-static bool read_controller(const json_t *obj, struct witness *wi, struct err *err)
+static bool read_controller(const json_t *obj, struct deletion_history *wi, struct err *err)
 {
 	json_t *word = NULL;
 	int64_t polls = 0;
@@ -333,7 +333,7 @@ static bool read_controller(const json_t *obj, struct witness *wi, struct err *e
 	return true;
 }
 
-static bool read_fields(const json_t *obj, struct witness *wi, struct err *err)
+static bool read_fields(const json_t *obj, struct deletion_history *wi, struct err *err)
 {
 	json_t *replicas = NULL, *attempts = NULL;
 	int64_t enabled = -1;
@@ -351,15 +351,15 @@ static bool read_fields(const json_t *obj, struct witness *wi, struct err *err)
 	wi->end_is_open = is_true(obj, "end_is_open");
 	wi->came = is_true(obj, "came");
 	wi->was_alive = is_true(obj, "was_alive");
-	wi->end = is_true(obj, "marker_gone") ? WITNESS_MARKER_GONE : WITNESS_OPEN;
-	if ((wi->end == WITNESS_OPEN) != (wi->ended.ms == 0))
+	wi->end = is_true(obj, "marker_gone") ? HISTORY_MARKER_GONE : HISTORY_OPEN;
+	if ((wi->end == HISTORY_OPEN) != (wi->ended.ms == 0))
 		return err_set(err, ERR_FORMAT, "ended: does not go with marker_gone");
 	return (replicas == NULL || read_replicas(replicas, wi, err)) && (attempts == NULL || read_attempts(attempts, wi, err));
 }
 
-static struct witness *read_witness(const json_t *obj, struct err *err)
+static struct deletion_history *read_history(const json_t *obj, struct err *err)
 {
-	struct witness *wi;
+	struct deletion_history *wi;
 	char *topic = NULL;
 
 	if (!json_is_object(obj)) {
@@ -372,10 +372,10 @@ static struct witness *read_witness(const json_t *obj, struct err *err)
 		err_set(err, ERR_FORMAT, "topic: missing");
 		return NULL;
 	}
-	wi = witness_new(topic, 0);
+	wi = history_new(topic, 0);
 	mem_free(&topic);
 	if (!read_fields(obj, wi, err))
-		witness_free(&wi);
+		history_free(&wi);
 	return wi;
 }
 
@@ -393,7 +393,7 @@ static bool read_head(const json_t *top, const char *cluster_id, struct err *err
 	return strcmp(cluster, cluster_id) == 0 || err_set(err, ERR_FORMAT, "belongs to another cluster, %.64s", cluster);
 }
 
-bool memory_parse(const char *text, size_t n, const char *cluster_id, struct witness_list *out, struct err *err)
+bool memory_parse(const char *text, size_t n, const char *cluster_id, struct history_list *out, struct err *err)
 {
 	json_t *top = json_read_object(text, n, err), *arr = NULL;
 
@@ -403,7 +403,7 @@ bool memory_parse(const char *text, size_t n, const char *cluster_id, struct wit
 	if (read_head(top, cluster_id, err) && json_need_arr(top, "deletions", &arr, err) && json_array_size(arr) > 0)
 		out->v = mem_array(json_array_size(arr), sizeof(*out->v));
 	for (size_t i = 0; arr != NULL && i < json_array_size(arr) && (err == NULL || err->code == ERR_NONE); i++) {
-		struct witness *wi = read_witness(json_array_get(arr, i), err);
+		struct deletion_history *wi = read_history(json_array_get(arr, i), err);
 
 		if (wi != NULL)
 			out->v[out->n++] = wi;
@@ -413,6 +413,6 @@ bool memory_parse(const char *text, size_t n, const char *cluster_id, struct wit
 	json_decref(top);
 	if (err->code == ERR_NONE)
 		return true;
-	witness_list_fini(out);
+	history_list_fini(out);
 	return false;
 }

@@ -10,7 +10,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/witness.h"
+#include "core/cluster/history.h"
 #include "tests/lib/fixture_deletion.h"
 
 struct watched {
@@ -111,14 +111,14 @@ static void a_marker_put_again_is_told_as_queued_again(void **state)
 }
 
 /* The marker was found, and a broker registered before that. */
-static void found(struct witness *wi)
+static void found(struct deletion_history *wi)
 {
-	const struct witness_attempt started = { .trigger = WITNESS_BROKER_STARTED, .id = 2, .at = { wi->first_seen.ms - 1000 } };
+	const struct history_attempt started = { .trigger = HISTORY_BROKER_STARTED, .id = 2, .at = { wi->first_seen.ms - 1000 } };
 
 	wi->came = false;
-	wi->attempts[0].trigger = WITNESS_FOUND;
+	wi->attempts[0].trigger = HISTORY_FOUND;
 	wi->attempts[0].at.ms = wi->first_seen.ms - 5000;
-	(void)witness_attempt_add(wi, &started);
+	(void)history_attempt_add(wi, &started);
 }
 
 /* ---- items ------------------------------------------------------------------------------------------- */

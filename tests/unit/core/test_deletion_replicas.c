@@ -221,7 +221,7 @@ static void r6_empty_under_a_newer_controller_was_made_again(void **state)
 	stage_free(&st);
 }
 
-static void forget_gone(struct witness *wi)
+static void forget_gone(struct deletion_history *wi)
 {
 	for (size_t i = 0; i < wi->n_replicas; i++)
 		wi->replicas[i].refilled = false;
@@ -380,7 +380,7 @@ static void r12_never_elected_and_its_broker_down_is_likely_to_wait(void **state
 }
 
 /* ZooKeeper's clock is ahead of ours: by its time the marker is younger than a death that we saw after it. */
-static void eight_seconds_ahead(struct witness *wi)
+static void eight_seconds_ahead(struct deletion_history *wi)
 {
 	wi->marked.ms += 8000;
 }

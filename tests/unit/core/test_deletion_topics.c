@@ -8,7 +8,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/witness.h"
+#include "core/cluster/history.h"
 #include "tests/lib/scene.h"
 
 
@@ -158,7 +158,7 @@ static void t3_while_no_broker_has_told_is_not_certain(void **state)
 	static const char *const none[] = { NULL }, *const marked[] = { "t", NULL };
 	struct fixture *fx = fixture_new();
 	struct deletions *ds = deletions_new();
-	struct witness *wi;
+	struct deletion_history *wi;
 	struct cluster cl;
 
 	fixture_load_text(fx,
@@ -171,17 +171,17 @@ static void t3_while_no_broker_has_told_is_not_certain(void **state)
 	fixture_children(fx, "/admin/delete_topics", marked);
 	fixture_znode(fx, "/admin/delete_topics/t", "");
 	cl = *fixture_cluster(fx);
-	wi = witness_copy(cl.witnesses[0]);
+	wi = history_copy(cl.histories[0]);
 	wi->ctrl_lists = KNOW_ABSENT;
 	wi->ctrl_polls = 3;
 	wi->ctrl_epoch = 7;
-	cl.witnesses = &wi;
+	cl.histories = &wi;
 	deletions_update(ds, &cl, NULL, (mono_ms){ 1 + fx->at }, fixture_now(fx));
 	assert_int_equal(deletions_find(ds, "t")->n_by_phase[PHASE_UNKNOWN], 1);
 	assert_string_equal(deletions_find(ds, "t")->rule, "T3");
 	assert_int_equal(deletions_find(ds, "t")->certainty, CERTAINTY_LIKELY);
 	deletions_free(&ds);
-	witness_free(&wi);
+	history_free(&wi);
 	fixture_free(&fx);
 }
 
@@ -455,7 +455,7 @@ static void of_many_that_go_without_a_marker_the_last_ones_are_told(void **state
 	for (int i = 0; i <= 300; i += 20)
 		fixture_children(st->fx, "/brokers/topics", &names[i]);
 	deletions_update(ds, fixture_cluster(st->fx), NULL, (mono_ms){ 1 + st->fx->at }, fixture_now(st->fx));
-	assert_int_equal(deletions_count(ds), WITNESSES_UNMARKED_MAX);
+	assert_int_equal(deletions_count(ds), HISTORIES_UNMARKED_MAX);
 	assert_null(deletions_find(ds, "x000"));
 	assert_non_null(deletions_find(ds, "x299"));
 	deletions_free(&ds);
@@ -574,7 +574,7 @@ static void t11_one_answer_after_the_end_may_have_been_asked_for_before(void **s
 
 /* ---- attempts -------------------------------------------------------------------------------------- */
 
-static void first_uncounted(struct witness *wi)
+static void first_uncounted(struct deletion_history *wi)
 {
 	wi->attempts[0].done = wi->attempts[0].left = 0;
 }
@@ -838,12 +838,12 @@ static void data_that_the_start_of_a_broker_would_delete_is_named(void **state)
 {
 	static const char *const both[] = { "t", "used", NULL };
 	struct stage *st = scene_down_before();
-	struct witness *wi = witness_new("used", 99);
+	struct deletion_history *wi = history_new("used", 99);
 
-	wi->end = WITNESS_MARKER_GONE;
+	wi->end = HISTORY_MARKER_GONE;
 	wi->pass_seen = wi->ended = fixture_now(st->fx);
 	wi->replicas = mem_zalloc(sizeof(*wi->replicas));
-	wi->replicas[0] = (struct witness_replica){ .broker = 3 };
+	wi->replicas[0] = (struct history_replica){ .broker = 3 };
 	wi->n_replicas = 1;
 	stage_look(st);
 	assert_true(str_starts(st->de->act, "Start broker 3."));

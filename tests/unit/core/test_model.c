@@ -175,35 +175,35 @@ static void check_brokers(const struct cluster *cl)
 	}
 }
 
-static void check_witness(const struct witness *wi)
+static void check_history(const struct deletion_history *wi)
 {
 	for (size_t i = 1; i < wi->n_replicas; i++)
 		assert_true(wi->replicas[i - 1].partition <= wi->replicas[i].partition);
 	for (size_t i = 0; i < wi->n_replicas; i++)
-		assert_ptr_equal(witness_replica_find(wi, wi->replicas[i].partition, wi->replicas[i].broker) == NULL, false);
+		assert_ptr_equal(history_replica_find(wi, wi->replicas[i].partition, wi->replicas[i].broker) == NULL, false);
 	for (size_t i = 1; i < wi->n_attempts; i++) {
 		assert_true(wi->attempts[i - 1].at.ms <= wi->attempts[i].at.ms);
 		assert_true(wi->attempts[i - 1].rested.ms != 0);
 	}
-	assert_true(wi->n_attempts <= WITNESS_ATTEMPTS_MAX);
-	assert_int_equal(wi->end == WITNESS_OPEN, wi->ended.ms == 0);
+	assert_true(wi->n_attempts <= HISTORY_ATTEMPTS_MAX);
+	assert_int_equal(wi->end == HISTORY_OPEN, wi->ended.ms == 0);
 }
 
 /* One that is open for each marker, and for nothing else that is known to be without. */
-static void check_witnesses(const struct cluster *cl)
+static void check_histories(const struct cluster *cl)
 {
-	for (size_t i = 0; i < cl->n_witnesses; i++) {
-		const struct witness *wi = cl->witnesses[i];
+	for (size_t i = 0; i < cl->n_histories; i++) {
+		const struct deletion_history *wi = cl->histories[i];
 
 		if (i > 0) {
-			int by = topic_name_cmp(cl->witnesses[i - 1]->topic, wi->topic);
+			int by = topic_name_cmp(cl->histories[i - 1]->topic, wi->topic);
 
-			assert_true(by < 0 || (by == 0 && cl->witnesses[i - 1]->czxid < wi->czxid));
+			assert_true(by < 0 || (by == 0 && cl->histories[i - 1]->czxid < wi->czxid));
 		}
-		check_witness(wi);
+		check_history(wi);
 	}
 	for (size_t i = 0; i < cl->markers.n; i++)
-		assert_int_equal(cluster_witness_find(cl, cl->markers.v[i])->end, WITNESS_OPEN);
+		assert_int_equal(cluster_history_find(cl, cl->markers.v[i])->end, HISTORY_OPEN);
 }
 
 static void check(const struct model *md)
@@ -246,7 +246,7 @@ static void check(const struct model *md)
 	for (size_t i = 0; i < ch.n_topics; i++)
 		assert_ptr_equal(cluster_topic_find(cl, ch.topics[i]->name), ch.topics[i]);
 	check_brokers(cl);
-	check_witnesses(cl);
+	check_histories(cl);
 }
 
 static void any_events_in_any_order_leave_counts_equal_to_a_recount(void **state)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* In a folder of its own. What becomes of what is read: tests/unit/core/test_witness.c. */
+/* In a folder of its own. What becomes of what is read: tests/unit/core/test_history.c. */
 #include "io/files/memory.h"
 
 #include <errno.h>
@@ -22,7 +22,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/event.h"
-#include "core/cluster/witness.h"
+#include "core/cluster/history.h"
 #include "src/io/files/memory_parts.h"
 
 static char state_dir[] = "/tmp/kafops-memory-XXXXXX";
@@ -54,30 +54,30 @@ static struct memory *open_of(const char *cluster)
 	return me;
 }
 
-static struct witness *deletion(const char *topic, int64_t czxid)
+static struct deletion_history *deletion(const char *topic, int64_t czxid)
 {
-	struct witness *wi = witness_new(topic, czxid);
+	struct deletion_history *wi = history_new(topic, czxid);
 
 	wi->first_seen.ms = 1000;
 	wi->changed.ms = 2000;
 	wi->replicas = mem_array(2, sizeof(*wi->replicas));
 	wi->n_replicas = 2;
 	for (int32_t i = 0; i < 2; i++)
-		wi->replicas[i] = (struct witness_replica){ .partition = 0, .broker = 1 + i, .size_bytes = -1, .gone_epoch = -1, .dir_failed_epoch = -1 };
+		wi->replicas[i] = (struct history_replica){ .partition = 0, .broker = 1 + i, .size_bytes = -1, .gone_epoch = -1, .dir_failed_epoch = -1 };
 	return wi;
 }
 
 /* Writes and waits. */
-static bool write_out(struct memory *me, struct witness *const *v, size_t n, struct err *err)
+static bool write_out(struct memory *me, struct deletion_history *const *v, size_t n, struct err *err)
 {
 	err_init(err);
-	memory_write(me, (const struct witness *const *)v, n);
+	memory_write(me, (const struct deletion_history *const *)v, n);
 	while (memory_is_busy(me))
 		(void)poll(NULL, 0, 1); /* for the thread */
 	return memory_written(me, err);
 }
 
-static void write_well(struct memory *me, struct witness *const *v, size_t n)
+static void write_well(struct memory *me, struct deletion_history *const *v, size_t n)
 {
 	struct err err;
 
@@ -85,18 +85,18 @@ static void write_well(struct memory *me, struct witness *const *v, size_t n)
 		fail_msg("%s", err.text);
 }
 
-static void keep(void *ctx, struct witness *wi)
+static void keep(void *ctx, struct deletion_history *wi)
 {
-	struct witness_list *l = ctx;
+	struct history_list *l = ctx;
 
 	l->v = mem_realloc_array(l->v, l->n + 1, sizeof(*l->v));
 	l->v[l->n++] = wi;
 }
 
-static struct witness_list read_back(const char *cluster)
+static struct history_list read_back(const char *cluster)
 {
 	struct memory *me = open_of(cluster);
-	struct witness_list l = { NULL, 0 };
+	struct history_list l = { NULL, 0 };
 	struct err err;
 
 	err_init(&err);
@@ -125,9 +125,9 @@ static void put_text(const char *path, const char *text)
 static void what_is_kept_comes_back_whole(void **state)
 {
 	struct memory *me = open_of("whole");
-	struct witness *wi = deletion("bad\xff\x1b[31m\"name", 77);
-	struct witness_replica *wr = &wi->replicas[1];
-	struct witness_list l;
+	struct deletion_history *wi = deletion("bad\xff\x1b[31m\"name", 77);
+	struct history_replica *wr = &wi->replicas[1];
+	struct history_list l;
 	struct stat st;
 
 	wi->marker_czxid = 80;
@@ -141,11 +141,11 @@ static void what_is_kept_comes_back_whole(void **state)
 	wi->ctrl_epoch = 5;
 	wi->pass_seen.ms = 1100;
 	wi->was_alive = true;
-	*wr = (struct witness_replica){ .partition = 3, .broker = 9, .dir = mem_strdup("/d\xfe"), .size_bytes = 1LL << 40, .listed = { 1200 }, .gone = { 1300 },
+	*wr = (struct history_replica){ .partition = 3, .broker = 9, .dir = mem_strdup("/d\xfe"), .size_bytes = 1LL << 40, .listed = { 1200 }, .gone = { 1300 },
 		.gone_epoch = 5, .dir_failed = { 1250 }, .dir_failed_epoch = 4, .broker_czxid = 66, .refilled = true };
-	witness_attempt_add(wi, &(struct witness_attempt){ .trigger = WITNESS_MARKED, .id = -1, .epoch = 4, .at = { 990 }, .effect_seen = true, .done = 1,
+	history_attempt_add(wi, &(struct history_attempt){ .trigger = HISTORY_MARKED, .id = -1, .epoch = 4, .at = { 990 }, .effect_seen = true, .done = 1,
 		.left = 1, .rested = { 1400 }, .why = "broker 9: dir \u2026/d1 offline" });
-	witness_attempt_add(wi, &(struct witness_attempt){ .trigger = WITNESS_CONTROLLER, .id = 2, .epoch = 5, .at = { 1450 } });
+	history_attempt_add(wi, &(struct history_attempt){ .trigger = HISTORY_CONTROLLER, .id = 2, .epoch = 5, .at = { 1450 } });
 	write_well(me, &wi, 1);
 	assert_int_equal(stat(memory_path(me), &st), 0);
 	assert_int_equal(st.st_mode & 0777, 0600);
@@ -164,44 +164,44 @@ static void what_is_kept_comes_back_whole(void **state)
 	assert_null(l.v[0]->replicas[0].dir);
 	assert_int_equal(l.v[0]->replicas[0].gone_epoch, -1);
 	assert_string_equal(l.v[0]->replicas[1].dir, "/d\xfe");
-	assert_memory_equal(&l.v[0]->replicas[1].size_bytes, &wr->size_bytes, sizeof(*wr) - offsetof(struct witness_replica, size_bytes));
+	assert_memory_equal(&l.v[0]->replicas[1].size_bytes, &wr->size_bytes, sizeof(*wr) - offsetof(struct history_replica, size_bytes));
 	assert_int_equal(l.v[0]->n_attempts, 2);
-	assert_int_equal(l.v[0]->attempts[1].trigger, WITNESS_CONTROLLER);
+	assert_int_equal(l.v[0]->attempts[1].trigger, HISTORY_CONTROLLER);
 	assert_int_equal(l.v[0]->attempts[1].id, 2);
 	assert_int_equal(l.v[0]->attempts[0].rested.ms, 1400);
 	assert_string_equal(l.v[0]->attempts[0].why, "broker 9: dir \u2026/d1 offline");
 	assert_string_equal(l.v[0]->attempts[1].why, "");
-	witness_list_fini(&l);
+	history_list_fini(&l);
 	memory_close(&me);
-	witness_free(&wi);
+	history_free(&wi);
 }
 
 static void what_ended_is_left_out_and_without_anything_there_is_no_file(void **state)
 {
 	struct memory *me = open_of("ends");
-	struct witness *v[3] = { deletion("a", 1), deletion("b", 2), deletion("c", 3) };
-	struct witness_list l;
+	struct deletion_history *v[3] = { deletion("a", 1), deletion("b", 2), deletion("c", 3) };
+	struct history_list l;
 
-	v[2]->end = WITNESS_MARKER_GONE; /* the controller may go on with it */
+	v[2]->end = HISTORY_MARKER_GONE; /* the controller may go on with it */
 	v[2]->end_is_open = true;
 	v[2]->ended.ms = 2000;
 	write_well(me, v, 3);
-	v[0]->end = WITNESS_GONE;
+	v[0]->end = HISTORY_GONE;
 	v[0]->ended.ms = 3000;
 	write_well(me, v, 3);
 	l = read_back("ends");
 	assert_int_equal(l.n, 2);
 	assert_string_equal(l.v[0]->topic, "b");
-	assert_int_equal(l.v[1]->end, WITNESS_MARKER_GONE);
+	assert_int_equal(l.v[1]->end, HISTORY_MARKER_GONE);
 	assert_true(l.v[1]->end_is_open);
 	assert_int_equal(l.v[1]->ended.ms, 2000);
-	witness_list_fini(&l);
-	v[1]->end = v[2]->end = WITNESS_RECREATED;
+	history_list_fini(&l);
+	v[1]->end = v[2]->end = HISTORY_RECREATED;
 	v[1]->ended.ms = 3000;
 	write_well(me, v, 3);
 	assert_false(is_there(memory_path(me)));
 	for (int i = 0; i < 3; i++)
-		witness_free(&v[i]);
+		history_free(&v[i]);
 	memory_close(&me);
 }
 
@@ -224,8 +224,8 @@ static void with_nothing_to_keep_nothing_is_made(void **state)
 static void two_programs_lose_nothing_of_each_other(void **state)
 {
 	struct memory *one = open_of("two"), *two = open_of("two");
-	struct witness *a = deletion("a", 1), *a2 = deletion("a", 1), *b = deletion("b", 2), *v[2];
-	struct witness_list l;
+	struct deletion_history *a = deletion("a", 1), *a2 = deletion("a", 1), *b = deletion("b", 2), *v[2];
+	struct history_list l;
 
 	a->replicas[0].gone.ms = 1500;
 	a->replicas[0].gone_epoch = 7;
@@ -243,10 +243,10 @@ static void two_programs_lose_nothing_of_each_other(void **state)
 			assert_int_equal(l.v[i]->replicas[0].gone.ms, 1500);
 			assert_int_equal(l.v[i]->replicas[0].gone_epoch, 7);
 		}
-	witness_list_fini(&l);
-	witness_free(&a);
-	witness_free(&a2);
-	witness_free(&b);
+	history_list_fini(&l);
+	history_free(&a);
+	history_free(&a2);
+	history_free(&b);
 	memory_close(&one);
 	memory_close(&two);
 }
@@ -255,27 +255,27 @@ static void two_programs_lose_nothing_of_each_other(void **state)
 static void a_deletion_whose_topic_is_not_known_yet_is_not_kept(void **state)
 {
 	struct memory *me = open_of("early");
-	struct witness *early = deletion("a", 0), *wi = deletion("b", 7), *v[] = { early, wi };
-	struct witness_list l;
+	struct deletion_history *early = deletion("a", 0), *wi = deletion("b", 7), *v[] = { early, wi };
+	struct history_list l;
 
 	write_well(me, v, 2);
 	l = read_back("early");
 	assert_int_equal(l.n, 1);
 	assert_string_equal(l.v[0]->topic, "b");
-	witness_list_fini(&l);
-	wi->end = WITNESS_GONE;
+	history_list_fini(&l);
+	wi->end = HISTORY_GONE;
 	wi->ended.ms = 4000;
 	write_well(me, &wi, 1);
 	assert_false(is_there(memory_path(me)));
-	witness_free(&early);
-	witness_free(&wi);
+	history_free(&early);
+	history_free(&wi);
 	memory_close(&me);
 }
 
 static void of_too_much_what_changed_last_stays(void **state)
 {
-	struct witness *v[3] = { deletion("old", 1), deletion("new", 2), deletion("older", 3) };
-	struct witness_list l = { v, 3 }, back;
+	struct deletion_history *v[3] = { deletion("old", 1), deletion("new", 2), deletion("older", 3) };
+	struct history_list l = { v, 3 }, back;
 	struct strbuf text;
 	struct err err;
 
@@ -290,10 +290,10 @@ static void of_too_much_what_changed_last_stays(void **state)
 	assert_int_equal(back.n, 2);
 	assert_string_equal(back.v[0]->topic, "new");
 	assert_string_equal(back.v[1]->topic, "old");
-	witness_list_fini(&back);
+	history_list_fini(&back);
 	strbuf_fini(&text);
 	for (int i = 0; i < 3; i++)
-		witness_free(&v[i]);
+		history_free(&v[i]);
 }
 
 /* tests/released/README says what was seen. */
@@ -301,8 +301,8 @@ static void a_file_of_the_first_release_is_taken_over(void **state)
 {
 	const char *top = getenv("top_srcdir");
 	struct memory *me = open_of("mQ4vT1xNSdWkR7c2LhB9eA");
-	struct witness *wi = deletion("a", 1); /* makes the folder */
-	struct witness_list l;
+	struct deletion_history *wi = deletion("a", 1); /* makes the folder */
+	struct history_list l;
 	char cmd[2 * PATH_MAX];
 
 	write_well(me, &wi, 1);
@@ -326,8 +326,8 @@ static void a_file_of_the_first_release_is_taken_over(void **state)
 	assert_string_equal(l.v[0]->attempts[0].why, "broker 2 down");
 	assert_string_equal(l.v[1]->topic, "team.b");
 	assert_int_equal(l.v[1]->n_replicas, 3);
-	witness_list_fini(&l);
-	witness_free(&wi);
+	history_list_fini(&l);
+	history_free(&wi);
 	memory_close(&me);
 }
 
@@ -335,12 +335,12 @@ static void a_file_of_the_first_release_is_taken_over(void **state)
 
 static void a_file_cut_anywhere_is_an_error_and_no_more(void **state)
 {
-	struct witness *wi = deletion("a", 1);
-	struct witness_list l = { &wi, 1 }, back;
+	struct deletion_history *wi = deletion("a", 1);
+	struct history_list l = { &wi, 1 }, back;
 	struct strbuf text;
 	struct err err;
 
-	witness_attempt_add(wi, &(struct witness_attempt){ .trigger = WITNESS_MARKED, .id = -1, .at = { 990 } });
+	history_attempt_add(wi, &(struct history_attempt){ .trigger = HISTORY_MARKED, .id = -1, .at = { 990 } });
 	wi->replicas[0].dir = mem_strdup("/d");
 	strbuf_init(&text);
 	memory_text(&text, "c", &l, MEMORY_MAX_BYTES);
@@ -351,7 +351,7 @@ static void a_file_cut_anywhere_is_an_error_and_no_more(void **state)
 		assert_int_equal(back.n, 0);
 	}
 	strbuf_fini(&text);
-	witness_free(&wi);
+	history_free(&wi);
 }
 
 static void values_that_can_not_be_are_errors(void **state)
@@ -373,7 +373,7 @@ static void values_that_can_not_be_are_errors(void **state)
 		"{\"kafops_memory\":1,\"cluster\":\"c\",\"deletions\":[{\"topic\":\"a\",\"attempts\":[{\"trigger\":\"boredom\",\"at\":1}]}]}",
 		"{\"kafops_memory\":1,\"cluster\":\"c\",\"deletions\":[{\"topic\":\"a\",\"attempts\":[{\"trigger\":\"marked\"}]}]}",
 	};
-	struct witness_list l;
+	struct history_list l;
 	struct err err;
 
 	for (size_t i = 0; i < sizeof(bad) / sizeof(*bad); i++) {
@@ -388,8 +388,8 @@ static void values_that_can_not_be_are_errors(void **state)
 static void a_bad_file_is_set_aside_and_said(void **state)
 {
 	struct memory *me = open_of("bad");
-	struct witness *wi = deletion("a", 1);
-	struct witness_list l = { NULL, 0 };
+	struct deletion_history *wi = deletion("a", 1);
+	struct history_list l = { NULL, 0 };
 	char aside[PATH_MAX], *name;
 	struct err err;
 
@@ -410,8 +410,8 @@ static void a_bad_file_is_set_aside_and_said(void **state)
 	write_well(me, &wi, 1);
 	l = read_back("bad");
 	assert_int_equal(l.n, 1);
-	witness_list_fini(&l);
-	witness_free(&wi);
+	history_list_fini(&l);
+	history_free(&wi);
 	memory_close(&me);
 }
 
@@ -419,8 +419,8 @@ static void a_file_of_a_newer_version_is_left_alone(void **state)
 {
 	static const char newer[] = "{\"kafops_memory\":2,\"cluster\":\"newer\",\"things\":[]}";
 	struct memory *me = open_of("newer");
-	struct witness *wi = deletion("a", 1);
-	struct witness_list l = { NULL, 0 };
+	struct deletion_history *wi = deletion("a", 1);
+	struct history_list l = { NULL, 0 };
 	char text[100] = "";
 	struct err err;
 	FILE *f;
@@ -435,7 +435,7 @@ static void a_file_of_a_newer_version_is_left_alone(void **state)
 	assert_non_null(fgets(text, sizeof(text), f));
 	fclose(f);
 	assert_string_equal(text, newer);
-	witness_free(&wi);
+	history_free(&wi);
 	memory_close(&me);
 }
 
@@ -460,9 +460,9 @@ static void an_id_from_outside_leads_nowhere_else(void **state)
 static void a_full_disk_is_told_once_and_the_old_file_stays(void **state)
 {
 	struct memory *me = open_of("full");
-	struct witness *wi = deletion("a", 1), *v[40];
+	struct deletion_history *wi = deletion("a", 1), *v[40];
 	struct rlimit before, small;
-	struct witness_list l;
+	struct history_list l;
 	struct err err;
 
 	signal(SIGXFSZ, SIG_IGN);
@@ -483,21 +483,21 @@ static void a_full_disk_is_told_once_and_the_old_file_stays(void **state)
 	assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
 	l = read_back("full");
 	assert_int_equal(l.n, 1);
-	witness_list_fini(&l);
+	history_list_fini(&l);
 	write_well(me, v, 40); /* there is room again */
 	l = read_back("full");
 	assert_int_equal(l.n, 41);
-	witness_list_fini(&l);
+	history_list_fini(&l);
 	for (int i = 0; i < 40; i++)
-		witness_free(&v[i]);
-	witness_free(&wi);
+		history_free(&v[i]);
+	history_free(&wi);
 	memory_close(&me);
 }
 
 static void what_is_in_the_way_is_named(void **state)
 {
 	char other[] = "/tmp/kafops-memory-XXXXXX", path[64], cmd[80];
-	struct witness *wi = deletion("a", 1);
+	struct deletion_history *wi = deletion("a", 1);
 	struct memory *me;
 	struct err err;
 
@@ -510,7 +510,7 @@ static void what_is_in_the_way_is_named(void **state)
 	assert_int_equal(err.code, ERR_IO);
 	assert_non_null(strstr(err.text, path));
 	memory_close(&me);
-	witness_free(&wi);
+	history_free(&wi);
 	assert_int_equal(setenv("XDG_STATE_HOME", state_dir, 1), 0);
 	str_printf(cmd, sizeof(cmd), "rm -rf %s", other);
 	assert_int_equal(system(cmd), 0);
@@ -519,7 +519,7 @@ static void what_is_in_the_way_is_named(void **state)
 static void a_lock_that_stays_held_is_given_up_on_in_time(void **state)
 {
 	struct memory *me = open_of("held");
-	struct witness *wi = deletion("a", 1);
+	struct deletion_history *wi = deletion("a", 1);
 	char path[PATH_MAX];
 	struct err err;
 	int fd;
@@ -533,7 +533,7 @@ static void a_lock_that_stays_held_is_given_up_on_in_time(void **state)
 	assert_int_equal(err.code, ERR_TIMEOUT);
 	close(fd);
 	write_well(me, &wi, 1);
-	witness_free(&wi);
+	history_free(&wi);
 	memory_close(&me);
 }
 

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/deletion/deletion.h"
-#include "core/cluster/witness.h"
+#include "core/cluster/history.h"
 #include "tests/lib/fixture.h"
 #include "view/deletions/deletion_text.h"
 #include "view/list/table.h"
@@ -49,9 +49,9 @@ static const char *title_of(size_t n)
 static void topics_beyond_those_that_are_followed_are_counted_apart(void **state)
 {
 	(void)state;
-	assert_null(strstr(title_of(WITNESSES_MAX), "not shown"));
-	assert_non_null(strstr(title_of(WITNESSES_MAX + 10), "5,000 topics queued: 5,000 queued"));
-	assert_non_null(strstr(title_of(WITNESSES_MAX + 10), "; 10 more queued, not shown"));
+	assert_null(strstr(title_of(HISTORIES_MAX), "not shown"));
+	assert_non_null(strstr(title_of(HISTORIES_MAX + 10), "5,000 topics queued: 5,000 queued"));
+	assert_non_null(strstr(title_of(HISTORIES_MAX + 10), "; 10 more queued, not shown"));
 }
 
 static void list_at(struct model *md, const char *path, const char *const *names, size_t n, int64_t at)

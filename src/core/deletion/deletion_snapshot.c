@@ -7,7 +7,7 @@
 
 /* ---- brokers --------------------------------------------------------------------------------------- */
 
-static wall_ms wall_of(const struct scene *sc, mono_ms at)
+static wall_ms wall_of(const struct snapshot *sc, mono_ms at)
 {
 	return at.ms != 0 ? (wall_ms){ sc->now.ms - mono_since(sc->mono, at) } : (wall_ms){ 0 };
 }
@@ -19,24 +19,24 @@ static bool tells(const struct broker *br)
 	return br->disks != NULL && br->disks_fact.know == KNOW_PRESENT && (br->since.ms == 0 || br->disks_seen.ms >= br->since.ms);
 }
 
-static enum host_word host_word(const struct scene *sc, const struct broker *br)
+static enum reachability host_word(const struct snapshot *sc, const struct broker *br)
 {
 	enum know alive = cluster_broker_alive(sc->cl, br->id);
 
 	if (alive != KNOW_PRESENT)
-		return alive == KNOW_ABSENT ? HOST_DOWN : HOST_UNKNOWN;
+		return alive == KNOW_ABSENT ? BROKER_IS_DOWN : BROKER_STATUS_UNKNOWN;
 	if (br->link.state == LINK_FAILED || (br->link.state == LINK_CONNECTING && br->link.error[0] != '\0'))
-		return HOST_SILENT;
+		return BROKER_SILENT;
 	if (br->disks_fact.know == KNOW_UNREADABLE)
-		return HOST_REFUSES;
-	return tells(br) ? HOST_TELLS : HOST_UNASKED;
+		return BROKER_REFUSES;
+	return tells(br) ? BROKER_REPORTS : BROKER_NOT_QUERIED;
 }
 
-static void fill_host(const struct scene *sc, struct host *ho, const struct broker *br)
+static void fill_host(const struct snapshot *sc, struct broker_status *ho, const struct broker *br)
 {
 	const struct zk_endpoint *ep = br->has_info ? zk_broker_main_endpoint(&br->info) : NULL;
 
-	*ho = (struct host){ .id = br->id, .br = br, .word = (uint8_t)host_word(sc, br) };
+	*ho = (struct broker_status){ .id = br->id, .br = br, .reach = (uint8_t)host_word(sc, br) };
 	if (br->disks != NULL) {
 		ho->n_unread = (uint16_t)disks_unread(br->disks);
 		ho->told = br->disks_seen;
@@ -48,20 +48,20 @@ static void fill_host(const struct scene *sc, struct host *ho, const struct brok
 		str_printf(ho->name, sizeof(ho->name), "broker %d", br->id);
 }
 
-const struct host *scene_host(const struct scene *sc, int32_t id)
+const struct broker_status *snapshot_broker(const struct snapshot *sc, int32_t id)
 {
-	size_t lo = 0, hi = sc->n_hosts;
-	int64_t at = hi > 0 ? (int64_t)id - sc->hosts[0].id : -1;
+	size_t lo = 0, hi = sc->n_brokers;
+	int64_t at = hi > 0 ? (int64_t)id - sc->brokers[0].id : -1;
 
 	/* Most clusters number their brokers without gaps. */
-	if (at >= 0 && (uint64_t)at < hi && sc->hosts[at].id == id)
-		return &sc->hosts[at];
+	if (at >= 0 && (uint64_t)at < hi && sc->brokers[at].id == id)
+		return &sc->brokers[at];
 	while (lo < hi) {
 		size_t mid = lo + (hi - lo) / 2;
 
-		if (sc->hosts[mid].id == id)
-			return &sc->hosts[mid];
-		if (sc->hosts[mid].id < id)
+		if (sc->brokers[mid].id == id)
+			return &sc->brokers[mid];
+		if (sc->brokers[mid].id < id)
 			lo = mid + 1;
 		else
 			hi = mid;
@@ -71,10 +71,10 @@ const struct host *scene_host(const struct scene *sc, int32_t id)
 
 /* ---- the controller ---------------------------------------------------------------------------------- */
 
-static enum controller_word controller_word(const struct scene *sc)
+static enum controller_status controller_word(const struct snapshot *sc)
 {
 	const struct cluster *cl = sc->cl;
-	const struct host *ho;
+	const struct broker_status *ho;
 
 	if (fact_is_old(cl, &cl->controller_fact))
 		return CONTROLLER_UNKNOWN;
@@ -82,34 +82,34 @@ static enum controller_word controller_word(const struct scene *sc)
 		return CONTROLLER_ABSENT;
 	if (cl->controller_fact.know != KNOW_PRESENT)
 		return CONTROLLER_UNKNOWN;
-	ho = scene_host(sc, cl->controller.broker);
-	return (ho != NULL && (ho->word == HOST_SILENT || ho->word == HOST_DOWN)) || sc->is_denied ? CONTROLLER_SILENT : CONTROLLER_THERE;
+	ho = snapshot_broker(sc, cl->controller.broker);
+	return (ho != NULL && (ho->reach == BROKER_SILENT || ho->reach == BROKER_IS_DOWN)) || sc->is_denied ? CONTROLLER_SILENT : CONTROLLER_THERE;
 }
 
 /* The present controller has begun with it, or ended it. */
-static bool is_taken_up(const struct scene *sc, const struct witness *wi)
+static bool is_taken_up(const struct snapshot *sc, const struct deletion_history *wi)
 {
 	if (wi->epoch_first < 0 || wi->epoch_first != sc->epoch || !wi->came)
 		return false;
-	return wi->end == WITNESS_GONE || wi->end == WITNESS_RECREATED || wi->pass_seen.ms != 0 ||
+	return wi->end == HISTORY_GONE || wi->end == HISTORY_RECREATED || wi->pass_seen.ms != 0 ||
 		(wi->ctrl_lists == KNOW_ABSENT && wi->ctrl_epoch == sc->epoch);
 }
 
 /* P0, P14: markers are taken in one read of the list; one that was put later was taken up, so this one was seen. */
-bool scene_is_processed(const struct scene *sc, const struct witness *wi)
+bool snapshot_is_processed(const struct snapshot *sc, const struct deletion_history *wi)
 {
 	return wi->marked.ms != 0 && sc->processed.ms > wi->marked.ms;
 }
 
-static void fill_controller(struct scene *sc, const struct scene *was)
+static void fill_controller(struct snapshot *sc, const struct snapshot *was)
 {
 	const struct cluster *cl = sc->cl;
-	enum controller_word word = controller_word(sc);
-	int32_t id = word == CONTROLLER_UNKNOWN || word == CONTROLLER_ABSENT ? BROKER_NONE : cl->controller.broker;
+	enum controller_status reach = controller_word(sc);
+	int32_t id = reach == CONTROLLER_UNKNOWN || reach == CONTROLLER_ABSENT ? BROKER_NONE : cl->controller.broker;
 	bool is_same;
 
 	sc->epoch = cl->controller_epoch_fact.know == KNOW_PRESENT && !fact_is_old(cl, &cl->controller_epoch_fact) ? cl->controller_epoch : -1;
-	sc->controller = (uint8_t)word;
+	sc->controller = (uint8_t)reach;
 	sc->controller_id = id;
 	sc->enabled = broker_may_delete(cluster_broker_find(cl, id));
 	sc->disabled_id = BROKER_NONE;
@@ -129,8 +129,8 @@ static void fill_controller(struct scene *sc, const struct scene *was)
 	sc->controller_at = is_same ? was->controller_at : sc->mono;
 	sc->controller_settled = mono_since(sc->mono, sc->controller_at) >= DELETION_SETTLE_MS;
 	/* Found so at the first look, it is told at once: a batch command looks once, and an election is short. */
-	sc->controller_lasts = (word == CONTROLLER_ABSENT || word == CONTROLLER_SILENT) &&
-		(sc->controller_settled || was == NULL || (is_same && was->controller_lasts) || (word == CONTROLLER_ABSENT && was->controller == CONTROLLER_UNKNOWN));
+	sc->controller_lasts = (reach == CONTROLLER_ABSENT || reach == CONTROLLER_SILENT) &&
+		(sc->controller_settled || was == NULL || (is_same && was->controller_lasts) || (reach == CONTROLLER_ABSENT && was->controller == CONTROLLER_UNKNOWN));
 }
 
 static bool has_leader(const struct topic *tp)
@@ -141,9 +141,9 @@ static bool has_leader(const struct topic *tp)
 	return false;
 }
 
-static void find_keeper(struct scene *sc, const struct witness *wi)
+static void find_keeper(struct snapshot *sc, const struct deletion_history *wi)
 {
-	if (wi->end != WITNESS_MARKER_GONE || wi->pass_seen.ms == 0 || sc->keeper != BROKER_NONE || !has_leader(cluster_topic_find(sc->cl, wi->topic)))
+	if (wi->end != HISTORY_MARKER_GONE || wi->pass_seen.ms == 0 || sc->keeper != BROKER_NONE || !has_leader(cluster_topic_find(sc->cl, wi->topic)))
 		return;
 	for (size_t i = 0; i < wi->n_replicas; i++)
 		if (wi->replicas[i].gone.ms == 0 && cluster_broker_alive(sc->cl, wi->replicas[i].broker) == KNOW_ABSENT) {
@@ -154,13 +154,13 @@ static void find_keeper(struct scene *sc, const struct witness *wi)
 		}
 }
 
-static void fill_witnessed(struct scene *sc)
+static void fill_history(struct snapshot *sc)
 {
 	size_t most = 0;
 
 	sc->keeper = BROKER_NONE;
-	for (size_t i = 0; i < sc->cl->n_witnesses; i++) {
-		const struct witness *wi = sc->cl->witnesses[i];
+	for (size_t i = 0; i < sc->cl->n_histories; i++) {
+		const struct deletion_history *wi = sc->cl->histories[i];
 
 		find_keeper(sc, wi);
 		if (wi->marked.ms > sc->processed.ms && is_taken_up(sc, wi))
@@ -171,7 +171,7 @@ static void fill_witnessed(struct scene *sc)
 	sc->of = mem_array(most + 1, sizeof(*sc->of));
 }
 
-void scene_fill(struct scene *sc, const struct scene *was)
+void snapshot_fill(struct snapshot *sc, const struct snapshot *was)
 {
 	const struct cluster *cl = sc->cl;
 
@@ -181,23 +181,23 @@ void scene_fill(struct scene *sc, const struct scene *was)
 	sc->is_denied = !sc->is_alone && cluster_controller_is_denied(cl);
 	sc->has_none_up = cluster_brokers_are_known(cl) && cluster_brokers_up(cl) == 0;
 	sc->has_offline = cl->totals.by_flag[__builtin_ctz(PT_OFFLINE)] > 0;
-	sc->n_hosts = cl->n_brokers;
-	sc->hosts = cl->n_brokers > 0 ? mem_array(cl->n_brokers, sizeof(*sc->hosts)) : NULL;
+	sc->n_brokers = cl->n_brokers;
+	sc->brokers = cl->n_brokers > 0 ? mem_array(cl->n_brokers, sizeof(*sc->brokers)) : NULL;
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		fill_host(sc, &sc->hosts[i], cl->brokers[i]);
+		fill_host(sc, &sc->brokers[i], cl->brokers[i]);
 	fill_controller(sc, was);
-	fill_witnessed(sc);
+	fill_history(sc);
 }
 
-void scene_fini(struct scene *sc)
+void snapshot_fini(struct snapshot *sc)
 {
-	mem_free(&sc->hosts);
+	mem_free(&sc->brokers);
 	mem_free(&sc->of);
 }
 
 /* ---- clocks ------------------------------------------------------------------------------------------ */
 
-static void sooner(mono_ms *at, const struct scene *sc, wall_ms then)
+static void sooner(mono_ms *at, const struct snapshot *sc, wall_ms then)
 {
 	int64_t left = then.ms - sc->now.ms;
 
@@ -205,16 +205,16 @@ static void sooner(mono_ms *at, const struct scene *sc, wall_ms then)
 		at->ms = sc->mono.ms + left;
 }
 
-mono_ms deletion_comes_at(const struct look *lk)
+mono_ms deletion_comes_at(const struct deletion_analysis *lk)
 {
 	mono_ms at = { 0 };
 
 	sooner(&at, lk->sc, lk->wi->marked);
 	sooner(&at, lk->sc, lk->sc->elected);
 	for (size_t i = 0; i < lk->wi->n_replicas; i++)
-		if (lk->hosts[i] != NULL) {
-			sooner(&at, lk->sc, lk->hosts[i]->br->since);
-			sooner(&at, lk->sc, (wall_ms){ lk->hosts[i]->br->since.ms + DELETION_ANSWER_MS });
+		if (lk->brokers[i] != NULL) {
+			sooner(&at, lk->sc, lk->brokers[i]->br->since);
+			sooner(&at, lk->sc, (wall_ms){ lk->brokers[i]->br->since.ms + DELETION_ANSWER_MS });
 		}
 	return at;
 }

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A witness by itself: made, copied, joined with another one. What is seen is written by core/model/model_witness.c and core/model/model_observe.c. */
-#include "core/cluster/witness.h"
+/* A history by itself: made, copied, joined with another one. What is seen is written by core/model/model_history.c and core/model/model_observe.c. */
+#include "core/cluster/history.h"
 
 #include <string.h>
 
 #include "base/mem.h"
 
-struct witness *witness_new(const char *topic, int64_t czxid)
+struct deletion_history *history_new(const char *topic, int64_t czxid)
 {
-	struct witness *wi = mem_zalloc(sizeof(*wi));
+	struct deletion_history *wi = mem_zalloc(sizeof(*wi));
 
 	wi->topic = mem_strdup(topic);
 	wi->czxid = czxid;
@@ -19,9 +19,9 @@ struct witness *witness_new(const char *topic, int64_t czxid)
 	return wi;
 }
 
-struct witness *witness_copy(const struct witness *wi)
+struct deletion_history *history_copy(const struct deletion_history *wi)
 {
-	struct witness *out = mem_dup(wi, sizeof(*wi));
+	struct deletion_history *out = mem_dup(wi, sizeof(*wi));
 
 	out->topic = mem_strdup(wi->topic);
 	if (wi->n_replicas > 0)
@@ -34,9 +34,9 @@ struct witness *witness_copy(const struct witness *wi)
 	return out;
 }
 
-void witness_free(struct witness **pp)
+void history_free(struct deletion_history **pp)
 {
-	struct witness *wi = *pp;
+	struct deletion_history *wi = *pp;
 
 	if (wi == NULL)
 		return;
@@ -48,13 +48,13 @@ void witness_free(struct witness **pp)
 	mem_free(pp);
 }
 
-bool witness_is_live(const struct witness *wi)
+bool history_is_live(const struct deletion_history *wi)
 {
-	return wi->end == WITNESS_OPEN || wi->end == WITNESS_MARKER_GONE;
+	return wi->end == HISTORY_OPEN || wi->end == HISTORY_MARKER_GONE;
 }
 
 /* Where the replicas of a partition begin, or would. */
-static size_t partition_place(const struct witness *wi, int32_t partition)
+static size_t partition_place(const struct deletion_history *wi, int32_t partition)
 {
 	size_t lo = 0, hi = wi->n_replicas;
 
@@ -69,7 +69,7 @@ static size_t partition_place(const struct witness *wi, int32_t partition)
 	return lo;
 }
 
-const struct witness_replica *witness_replica_find(const struct witness *wi, int32_t partition, int32_t broker)
+const struct history_replica *history_replica_find(const struct deletion_history *wi, int32_t partition, int32_t broker)
 {
 	for (size_t i = partition_place(wi, partition); i < wi->n_replicas && wi->replicas[i].partition == partition; i++)
 		if (wi->replicas[i].broker == broker)
@@ -77,7 +77,7 @@ const struct witness_replica *witness_replica_find(const struct witness *wi, int
 	return NULL;
 }
 
-uint32_t witness_gone(const struct witness *wi)
+uint32_t history_gone(const struct deletion_history *wi)
 {
 	uint32_t n = 0;
 
@@ -89,17 +89,17 @@ uint32_t witness_gone(const struct witness *wi)
 /* ---- attempts ------------------------------------------------------------------------- */
 
 /* That the marker came is one attempt, seen or found. */
-static bool is_beginning(const struct witness_attempt *at)
+static bool is_beginning(const struct history_attempt *at)
 {
-	return at->trigger == WITNESS_MARKED || at->trigger == WITNESS_FOUND;
+	return at->trigger == HISTORY_MARKED || at->trigger == HISTORY_FOUND;
 }
 
-static struct witness_attempt *attempt_find(const struct witness *wi, const struct witness_attempt *at)
+static struct history_attempt *attempt_find(const struct deletion_history *wi, const struct history_attempt *at)
 {
 	for (size_t i = 0; i < wi->n_attempts; i++) {
-		struct witness_attempt *is = &wi->attempts[i];
+		struct history_attempt *is = &wi->attempts[i];
 
-		if (at->trigger == WITNESS_CONTROLLER ? is->trigger == WITNESS_CONTROLLER && is->epoch == at->epoch :
+		if (at->trigger == HISTORY_CONTROLLER ? is->trigger == HISTORY_CONTROLLER && is->epoch == at->epoch :
 		    is->at.ms == at->at.ms && ((is_beginning(is) && is_beginning(at)) || (is->trigger == at->trigger && is->id == at->id)))
 			return is;
 	}
@@ -107,19 +107,19 @@ static struct witness_attempt *attempt_find(const struct witness *wi, const stru
 }
 
 /* The first one tells how it began, the last ones how it stands. */
-static void drop_one(struct witness *wi)
+static void drop_one(struct deletion_history *wi)
 {
 	memmove(&wi->attempts[1], &wi->attempts[2], (--wi->n_attempts - 1) * sizeof(*wi->attempts));
 	wi->n_dropped++;
 }
 
 /* Both are of one attempt. */
-static bool attempt_merge(struct witness_attempt *at, const struct witness_attempt *other)
+static bool attempt_merge(struct history_attempt *at, const struct history_attempt *other)
 {
-	struct witness_attempt was = *at;
+	struct history_attempt was = *at;
 
-	if (at->trigger == WITNESS_FOUND && other->trigger == WITNESS_MARKED)
-		at->trigger = WITNESS_MARKED;
+	if (at->trigger == HISTORY_FOUND && other->trigger == HISTORY_MARKED)
+		at->trigger = HISTORY_MARKED;
 	if (at->id < 0)
 		at->id = other->id;
 	at->effect_seen |= other->effect_seen;
@@ -132,9 +132,9 @@ static bool attempt_merge(struct witness_attempt *at, const struct witness_attem
 	return was.trigger != at->trigger || was.id != at->id || was.effect_seen != at->effect_seen || was.rested.ms != at->rested.ms;
 }
 
-bool witness_attempt_say(struct witness_attempt *at, const char *why)
+bool history_attempt_say(struct history_attempt *at, const char *why)
 {
-	char was[WITNESS_WHY_MAX];
+	char was[HISTORY_WHY_MAX];
 	size_t n = strlen(why);
 
 	memcpy(was, at->why, sizeof(was));
@@ -146,7 +146,7 @@ bool witness_attempt_say(struct witness_attempt *at, const char *why)
 	return memcmp(was, at->why, sizeof(was)) != 0;
 }
 
-const char *witness_dir_name(const char *dir)
+const char *history_dir_name(const char *dir)
 {
 	const char *slash = dir != NULL ? strrchr(dir, '/') : NULL;
 
@@ -155,9 +155,9 @@ const char *witness_dir_name(const char *dir)
 	return slash != NULL && slash[1] != '\0' ? slash + 1 : dir;
 }
 
-bool witness_attempt_add(struct witness *wi, const struct witness_attempt *at)
+bool history_attempt_add(struct deletion_history *wi, const struct history_attempt *at)
 {
-	struct witness_attempt *is = attempt_find(wi, at);
+	struct history_attempt *is = attempt_find(wi, at);
 	size_t i = wi->n_attempts;
 
 	if (is != NULL) {
@@ -174,7 +174,7 @@ bool witness_attempt_add(struct witness *wi, const struct witness_attempt *at)
 	for (size_t k = 0; k + 1 < wi->n_attempts; k++)
 		if (wi->attempts[k].rested.ms == 0)
 			wi->attempts[k].rested = wi->attempts[k + 1].at;
-	if (wi->n_attempts > WITNESS_ATTEMPTS_MAX)
+	if (wi->n_attempts > HISTORY_ATTEMPTS_MAX)
 		drop_one(wi);
 	return true;
 }
@@ -193,16 +193,16 @@ static bool is_earlier(wall_ms a, wall_ms b)
 }
 
 /* The last answer of which it has something. */
-static wall_ms newest(const struct witness_replica *wr)
+static wall_ms newest(const struct history_replica *wr)
 {
 	return latest(wr->listed, latest(wr->gone, wr->dir_failed));
 }
 
 /* What happened first is of interest, unless it was listed again after that. */
-static bool replica_merge(struct witness_replica *wr, const struct witness_replica *other)
+static bool replica_merge(struct history_replica *wr, const struct history_replica *other)
 {
 	bool changed = newest(other).ms > newest(wr).ms, refilled = other->refilled || wr->refilled;
-	struct witness_replica old = *wr, in = *other;
+	struct history_replica old = *wr, in = *other;
 
 	if (changed) { /* the other is the basis */
 		*wr = in;
@@ -234,7 +234,7 @@ static bool replica_merge(struct witness_replica *wr, const struct witness_repli
 	return changed;
 }
 
-static void replica_insert(struct witness *wi, const struct witness_replica *wr)
+static void replica_insert(struct deletion_history *wi, const struct history_replica *wr)
 {
 	size_t at = partition_place(wi, wr->partition);
 
@@ -247,12 +247,12 @@ static void replica_insert(struct witness *wi, const struct witness_replica *wr)
 		wi->replicas[at].dir = mem_strdup(wr->dir);
 }
 
-static bool replicas_merge(struct witness *wi, const struct witness *other)
+static bool replicas_merge(struct deletion_history *wi, const struct deletion_history *other)
 {
 	bool changed = false;
 
 	for (size_t i = 0; i < other->n_replicas; i++) {
-		const struct witness_replica *wr = &other->replicas[i], *is = witness_replica_find(wi, wr->partition, wr->broker);
+		const struct history_replica *wr = &other->replicas[i], *is = history_replica_find(wi, wr->partition, wr->broker);
 
 		if (is != NULL) {
 			changed |= replica_merge(&wi->replicas[is - wi->replicas], wr);
@@ -264,15 +264,15 @@ static bool replicas_merge(struct witness *wi, const struct witness *other)
 	return changed;
 }
 
-static bool attempts_merge(struct witness *wi, const struct witness *other)
+static bool attempts_merge(struct deletion_history *wi, const struct deletion_history *other)
 {
 	bool changed = false;
 
 	for (size_t i = 0; i < other->n_attempts; i++) {
-		struct witness_attempt *is = attempt_find(wi, &other->attempts[i]);
+		struct history_attempt *is = attempt_find(wi, &other->attempts[i]);
 
 		changed |= is != NULL ? attempt_merge(is, &other->attempts[i]) :
-			   wi->n_dropped == 0 && witness_attempt_add(wi, &other->attempts[i]);
+			   wi->n_dropped == 0 && history_attempt_add(wi, &other->attempts[i]);
 	}
 	if (wi->n_dropped < other->n_dropped)
 		wi->n_dropped = other->n_dropped;
@@ -280,7 +280,7 @@ static bool attempts_merge(struct witness *wi, const struct witness *other)
 }
 
 /* Who the controller was when the marker went. That two were it, and said different things, can't become known again. */
-static bool refuser_merge(struct witness *wi, const struct witness *other)
+static bool refuser_merge(struct deletion_history *wi, const struct deletion_history *other)
 {
 	if (wi->end != other->end || wi->end_is_open || (!other->end_is_open && (wi->end_enabled >= 0 || other->end_enabled < 0)))
 		return false;
@@ -290,7 +290,7 @@ static bool refuser_merge(struct witness *wi, const struct witness *other)
 	return true;
 }
 
-static bool head_merge(struct witness *wi, const struct witness *other)
+static bool head_merge(struct deletion_history *wi, const struct deletion_history *other)
 {
 	bool changed = false;
 
@@ -324,7 +324,7 @@ static bool head_merge(struct witness *wi, const struct witness *other)
 	return changed;
 }
 
-bool witness_merge(struct witness *wi, const struct witness *other)
+bool history_merge(struct deletion_history *wi, const struct deletion_history *other)
 {
 	bool changed = head_merge(wi, other);
 

@@ -2,12 +2,12 @@
 /*
  * What was seen of each deletion while it was watched: observations that can't be read again later, such as where a replica lay before it
  * went, when it was seen gone, when a log dir failed, under which controller epoch. They are facts and evidence; what follows
- * from them is core/deletion/deletion's. The model keeps one witness a deletion, from the moment that its marker (or its memory) is there
- * until WITNESS_KEPT_MS after its end (WITNESS_MARKER_GONE: for as long as the controller goes on with it, by its own word); io/files/memory keeps them over a restart of the program, under cluster id, topic and czxid.
+ * from them is core/deletion/deletion's. The model keeps one history a deletion, from the moment that its marker (or its memory) is there
+ * until HISTORY_KEPT_MS after its end (HISTORY_MARKER_GONE: for as long as the controller goes on with it, by its own word); io/files/memory keeps them over a restart of the program, under cluster id, topic and czxid.
  * Written by core/model/model alone. Thread: UI thread.
  */
-#ifndef CORE_CLUSTER_WITNESS_H
-#define CORE_CLUSTER_WITNESS_H
+#ifndef CORE_CLUSTER_HISTORY_H
+#define CORE_CLUSTER_HISTORY_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -16,10 +16,10 @@
 #include "base/units.h"
 #include "core/zookeeper/ids.h"
 
-enum { WITNESS_KEPT_MS = 3600000, WITNESS_REST_MS = 3000, WITNESS_ATTEMPTS_MAX = 200, WITNESS_WHY_MAX = 64 /* bytes, the final 0 included */, WITNESSES_MAX = 5000, WITNESSES_UNMARKED_MAX = 200 };
+enum { HISTORY_KEPT_MS = 3600000, HISTORY_REST_MS = 3000, HISTORY_ATTEMPTS_MAX = 200, HISTORY_WHY_MAX = 64 /* bytes, the final 0 included */, HISTORIES_MAX = 5000, HISTORIES_UNMARKED_MAX = 200 };
 
 /* One replica of the assignment as it was when the marker came (adding and removing ones too). */
-struct witness_replica {
+struct history_replica {
 	int32_t partition, broker;
 	char *dir;               /* where its broker last listed it (DescribeLogDirs, current log); NULL: never seen */
 	int64_t size_bytes;      /* then; -1 never */
@@ -34,32 +34,32 @@ struct witness_replica {
 	bool refilled;           /* gone, and listed again with size 0 (a failover re-creates the log) */
 };
 
-enum witness_trigger { WITNESS_MARKED, WITNESS_BROKER_STARTED, WITNESS_CONTROLLER, WITNESS_REASSIGNED, WITNESS_FOUND };
+enum history_trigger { HISTORY_MARKED, HISTORY_BROKER_STARTED, HISTORY_CONTROLLER, HISTORY_REASSIGNED, HISTORY_FOUND };
 
 /*
  * Something that can make the controller run a pass. A broker's start, and the last election, are known by the times
  * of their nodes, so also those from before we looked: they are attempts if they came after the marker.
  */
-struct witness_attempt {
-	uint8_t trigger;         /* enum witness_trigger; WITNESS_FOUND: it was under way when we began to look */
-	int32_t id;              /* the broker; of WITNESS_CONTROLLER the new controller; BROKER_NONE none */
+struct history_attempt {
+	uint8_t trigger;         /* enum history_trigger; HISTORY_FOUND: it was under way when we began to look */
+	int32_t id;              /* the broker; of HISTORY_CONTROLLER the new controller; BROKER_NONE none */
 	int32_t epoch;           /* controller epoch */
 	wall_ms at;
 	bool effect_seen;        /* state nodes or log dirs changed after it, and before the next one */
 	uint32_t done, left;     /* replicas seen gone, and not, when it was at rest; both 0 while it is not, or where that was not seen */
-	wall_ms rested;          /* nothing changed any more since (so for WITNESS_REST_MS, or until the next one); {0}: not over. What is seen later takes it back */
-	char why[WITNESS_WHY_MAX]; /* what held up those left then, as far as it was in sight (a broker down, a log dir offline, a reassignment):
+	wall_ms rested;          /* nothing changed any more since (so for HISTORY_REST_MS, or until the next one); {0}: not over. What is seen later takes it back */
+	char why[HISTORY_WHY_MAX]; /* what held up those left then, as far as it was in sight (a broker down, a log dir offline, a reassignment):
 	                          * "broker 3 down", valid UTF-8 where a path is; "" nothing was */
 };
 
-enum witness_end {
-	WITNESS_OPEN = 0,
-	WITNESS_GONE,            /* topic node and marker are gone */
-	WITNESS_RECREATED,       /* the same, and the name came back with another czxid */
-	WITNESS_MARKER_GONE      /* the marker went and the topic node of the same czxid stayed: refused, taken away by hand, or resurrected; core/deletion/deletion tells which as far as it can */
+enum history_end {
+	HISTORY_OPEN = 0,
+	HISTORY_GONE,            /* topic node and marker are gone */
+	HISTORY_RECREATED,       /* the same, and the name came back with another czxid */
+	HISTORY_MARKER_GONE      /* the marker went and the topic node of the same czxid stayed: refused, taken away by hand, or resurrected; core/deletion/deletion tells which as far as it can */
 };
 
-struct witness {
+struct deletion_history {
 	char *topic;
 	int64_t czxid;           /* of the topic node; 0: there was none when the marker was first seen */
 	int64_t marker_czxid;    /* 0: not read */
@@ -70,9 +70,9 @@ struct witness {
 	bool came;               /* it was seen to come: the list of markers had been read without it before, in this session */
 	int32_t n_children;      /* of the marker; -1 unknown */
 	int32_t epoch_first;     /* controller epoch when it was first seen; -1 unknown */
-	struct witness_replica *replicas; /* by partition, then in the order of the assignment; [n_replicas]; of topics whose node was never read none */
+	struct history_replica *replicas; /* by partition, then in the order of the assignment; [n_replicas]; of topics whose node was never read none */
 	size_t n_replicas;
-	struct witness_attempt *attempts; /* oldest first; at most WITNESS_ATTEMPTS_MAX, the oldest of the middle are dropped */
+	struct history_attempt *attempts; /* oldest first; at most HISTORY_ATTEMPTS_MAX, the oldest of the middle are dropped */
 	size_t n_attempts;
 	uint32_t n_dropped;
 	/* Whether the controller's own broker lists the topic in Metadata (other brokers mislead: reference 2.10). */
@@ -83,10 +83,10 @@ struct witness {
 	wall_ms pass_seen;       /* a pass left its signature (reference 2.9: leader -1, one member in the ISR) in every state node, or in one whose last member's broker is
 	                          * up with no dir offline: when first seen with the marker there; {0} no. Without was_alive an ordinary leaderless topic looks the same (P13) */
 	bool was_alive;          /* leaders were seen while the marker was there */
-	uint8_t end;             /* enum witness_end */
+	uint8_t end;             /* enum history_end */
 	wall_ms ended;
-	int64_t new_czxid;       /* WITNESS_RECREATED */
-	int32_t end_controller;  /* WITNESS_MARKER_GONE: who was the controller then; BROKER_NONE unknown */
+	int64_t new_czxid;       /* HISTORY_RECREATED */
+	int32_t end_controller;  /* HISTORY_MARKER_GONE: who was the controller then; BROKER_NONE unknown */
 	int8_t end_enabled;      /* its delete.topic.enable then: 1 true, 0 false, -1 unknown */
 	bool end_is_open;        /* two were the controller at about that moment, of which the settings differ: the two above stay unknown */
 	wall_ms changed;         /* when something of this was last seen to change (a replica gone or back, a state node, an attempt); not: that it was listed again as before */
@@ -95,23 +95,23 @@ struct witness {
 	wall_ms dirtied;         /* since when, or when last */
 };
 
-struct witness *witness_new(const char *topic, int64_t czxid);  /* nothing seen yet */
-struct witness *witness_copy(const struct witness *wi);
-void witness_free(struct witness **pp);
+struct deletion_history *history_new(const char *topic, int64_t czxid);  /* nothing seen yet */
+struct deletion_history *history_copy(const struct deletion_history *wi);
+void history_free(struct deletion_history **pp);
 /* Not ended, as far as this one tells: marker or topic node may go on. */
-bool witness_is_live(const struct witness *wi);
+bool history_is_live(const struct deletion_history *wi);
 /* Takes over what another one of the same deletion has seen and this one has not (or later, or earlier where the first time counts).
  * True when that was anything. */
-bool witness_merge(struct witness *wi, const struct witness *other);
+bool history_merge(struct deletion_history *wi, const struct deletion_history *other);
 /* Puts the text there, cut between two characters. True when it differs from what was there. */
-bool witness_attempt_say(struct witness_attempt *at, const char *why);
+bool history_attempt_say(struct history_attempt *at, const char *why);
 /* "d2" of "/data/d2", for a few words; NULL: which log dir isn't known. */
-const char *witness_dir_name(const char *dir);
+const char *history_dir_name(const char *dir);
 /* Adds it, in order of time; false: it is there. The last one before is over by it. */
-bool witness_attempt_add(struct witness *wi, const struct witness_attempt *at);
+bool history_attempt_add(struct deletion_history *wi, const struct history_attempt *at);
 /* The replicas seen gone. */
-uint32_t witness_gone(const struct witness *wi);
+uint32_t history_gone(const struct deletion_history *wi);
 /* NULL when that replica is not part of it. */
-const struct witness_replica *witness_replica_find(const struct witness *wi, int32_t partition, int32_t broker);
+const struct history_replica *history_replica_find(const struct deletion_history *wi, int32_t partition, int32_t broker);
 
 #endif
