@@ -175,7 +175,7 @@ libbatch_a_SOURCES = \
 	src/batch/job.h src/batch/job.c \
 	src/batch/print.h src/batch/print.c \
 	src/batch/watch.h src/batch/watch.c \
-	src/batch/word.h src/batch/word.c \
+	src/batch/reported.h src/batch/reported.c \
 	src/batch/cmd_brokers.c src/batch/cmd_delete.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
 	src/batch/cmd_throttles.c src/batch/cmd_topics.c
 
@@ -952,11 +952,11 @@ EXTRA_DIST += $(install_tests) tests/install/deb.sh tests/install/demo.sh tests/
 
 # batch tests
 if HAVE_CMOCKA
-batch_tests = tests/unit/batch/test_batch_items tests/unit/batch/test_batch_print tests/unit/batch/test_batch_word tests/unit/batch/test_deletion_item
+batch_tests = tests/unit/batch/test_batch_items tests/unit/batch/test_batch_print tests/unit/batch/test_batch_reported tests/unit/batch/test_deletion_item
 check_PROGRAMS += $(batch_tests)
 TESTS += $(batch_tests)
 tests_unit_batch_test_batch_items_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
-tests_unit_batch_test_batch_word_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
+tests_unit_batch_test_batch_reported_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
 tests_unit_batch_test_batch_print_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
 tests_unit_batch_test_deletion_item_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
 endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops brokers: an item a broker, registered or only named in an assignment. */
 #include "job.h"
-#include "word.h"
+#include "reported.h"
 #include "core/cluster/disks.h"
 
 static const char *const fields[] = {

@@ -2,7 +2,7 @@
 /* kafops describe: an item a partition, equal to what kafka-topics --describe says of it. Tables have marks besides. */
 #include "base/str.h"
 #include "job.h"
-#include "word.h"
+#include "reported.h"
 #include "core/cluster/disks.h"
 #include "core/cluster/health.h"
 #include "view/topics/partition_text.h"
@@ -38,7 +38,7 @@ static json_t *offline_replicas(const struct cluster *cl, const struct partition
 	list = json_array();
 	for (size_t i = 0; i < pt->n_replicas; i++)
 		if (cluster_broker_alive(cl, pt->ids[i]) == KNOW_ABSENT ||
-		    (pt->word != NULL && ids_has(pt->word->offline, pt->word->n_offline, pt->ids[i])))
+		    (pt->reported != NULL && ids_has(pt->reported->offline, pt->reported->n_offline, pt->ids[i])))
 			json_push(list, json_integer(pt->ids[i]));
 	return list;
 }
@@ -241,7 +241,7 @@ static void describe_partitions(struct batch_job *job, const struct topic *tp)
 
 		if (ve == VERDICT_YES) {
 			json_push(job->items, partition_item(job, tp, &tp->parts[i]));
-			batch_warn_word(job, tp, &tp->parts[i]);
+			batch_warn_reported(job, tp, &tp->parts[i]);
 		}
 		undecided += ve == VERDICT_UNDECIDED;
 	}

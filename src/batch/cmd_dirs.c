@@ -6,7 +6,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "job.h"
-#include "word.h"
+#include "reported.h"
 #include "core/cluster/disks.h"
 
 static const char *const fields[] = {

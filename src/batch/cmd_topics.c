@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops topics: an item a topic, the fields of design in their order. */
 #include "job.h"
-#include "word.h"
+#include "reported.h"
 #include "core/cluster/health.h"
 #include "view/text/topic_facts.h"
 
@@ -75,7 +75,7 @@ static void run(struct batch_job *job)
 		switch (batch_wants_topic(job, tp)) {
 		case VERDICT_YES:
 			json_push(job->items, topic_item(job, &un, tp));
-			batch_warn_words(job, tp);
+			batch_warn_all_reported(job, tp);
 			break;
 		case VERDICT_UNDECIDED:
 			batch_undecided(job, tp, undecided_partitions(job, tp));

@@ -228,7 +228,7 @@ static void expect_since(struct script *sc, struct since since, size_t i)
 }
 
 /* "word leader N", "word polls N", "word since MS", "word -" */
-static void expect_word(struct script *sc, const struct word *wd)
+static void expect_word(struct script *sc, const struct reported_state *wd)
 {
 	const char *what = word(sc, 5);
 
@@ -273,7 +273,7 @@ static void expect_partition(struct script *sc)
 	else if (strcmp(what, "from") == 0)
 		want(sc, what, source_words[pt->state.source], word(sc, 5));
 	else if (strcmp(what, "word") == 0)
-		expect_word(sc, pt->word);
+		expect_word(sc, pt->reported);
 	else if (strcmp(what, "since") == 0)
 		expect_since(sc, pt->under_since, 5);
 	else if (strcmp(what, "offline-since") == 0)

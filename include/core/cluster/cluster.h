@@ -35,7 +35,7 @@ enum {
 	PT_RECOVERING   = 1 << 9,
 	PT_NO_LEADER    = 1 << 10, /* leader -1 or no state node; PT_OFFLINE says more */
 	PT_ALIVE_UNKNOWN = 1 << 11, /* has a leader, and whether that is up isn't known, or is being created: neither is PT_OFFLINE */
-	PT_DIFFERS      = 1 << 12, /* the brokers' metadata says another leader or ISR than the state node (struct word) */
+	PT_DIFFERS      = 1 << 12, /* the brokers' metadata says another leader or ISR than the state node (struct reported_state) */
 	PT_NO_STATE     = 1 << 13, /* there is no state node: no leader was ever elected */
 	PT_AT_MIN_OPEN  = 1 << 14, /* has no live leader, so it is under min; the effective min.insync.replicas isn't known, so it may be at min, too */
 	PT_STOPS_CONTROLLERS = 1 << 15, /* no controller can start with the state node's data */
@@ -54,7 +54,7 @@ struct since {
  * What the brokers' metadata says of a partition beyond its state node: kept where it differs, or names replicas whose log dir
  * is offline. The state node is the owner's word (struct partition); this is the other one.
  */
-struct word {
+struct reported_state {
 	int32_t from;              /* the broker that said it */
 	int32_t leader, leader_epoch; /* leader_epoch -1: it is too old to say */
 	int32_t *isr;
@@ -79,7 +79,7 @@ struct partition {
 	char *why;         /* state unreadable: why */
 	wall_ms changed;   /* mtime of the state node */
 	struct since offline_since, under_since, under_min_since; /* of PT_OFFLINE, PT_UNDER, PT_UNDER_MIN */
-	struct word *word; /* NULL: nothing beyond */
+	struct reported_state *reported; /* NULL: nothing beyond */
 };
 
 static inline const int32_t *partition_adding(const struct partition *pt) { return pt->ids + pt->n_replicas; }

@@ -209,7 +209,7 @@ static void held_of(const struct cluster *cl, const struct topic *tp, struct hel
 			if (cluster_broker_alive(cl, pt->ids[j]) == KNOW_ABSENT) {
 				ids_add(&he->dead, pt->ids[j]);
 				he->n_dead++;
-			} else if (pt->word != NULL && ids_has(pt->word->offline, pt->word->n_offline, pt->ids[j])) {
+			} else if (pt->reported != NULL && ids_has(pt->reported->offline, pt->reported->n_offline, pt->ids[j])) {
 				ids_add(&he->dirs, pt->ids[j]);
 				he->n_dirs++;
 			}

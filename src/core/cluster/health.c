@@ -68,7 +68,7 @@ uint16_t health_partition(const struct cluster *cl, const struct topic *tp, cons
 		flags |= PT_NO_STATE;
 	if (pt->state.know == KNOW_ABSENT && tp->creating_until.ms != 0 && !tp->deleting)
 		return flags | PT_NO_LEADER | PT_ALIVE_UNKNOWN;
-	if (pt->word != NULL && pt->word->differs)
+	if (pt->reported != NULL && pt->reported->differs)
 		flags |= PT_DIFFERS;
 	if (pt->leader < 0)
 		flags |= PT_NO_LEADER;
@@ -157,7 +157,7 @@ enum replica_state health_replica(const struct cluster *cl, const struct partiti
 {
 	if (cluster_broker_alive(cl, broker) == KNOW_ABSENT)
 		return REPLICA_BROKER_DOWN;
-	if (pt->word != NULL && ids_has(pt->word->offline, pt->word->n_offline, broker))
+	if (pt->reported != NULL && ids_has(pt->reported->offline, pt->reported->n_offline, broker))
 		return REPLICA_DIR_OFFLINE;
 	if (!fact_is_known(&pt->state))
 		return REPLICA_UNKNOWN;

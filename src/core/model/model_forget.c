@@ -14,10 +14,10 @@ static void forget_states(struct model *md, struct topic *tp)
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		struct partition *pt = &tp->parts[i];
 
-		if (pt->word == NULL && pt->state.source != SOURCE_BROKERS)
+		if (pt->reported == NULL && pt->state.source != SOURCE_BROKERS)
 			continue;
 		model_tally(md, tp, pt, -1);
-		model_word_free(&pt->word);
+		model_reported_free(&pt->reported);
 		if (pt->state.source == SOURCE_BROKERS) {
 			pt->leader = BROKER_NONE;
 			pt->leader_epoch = -1;
@@ -52,7 +52,7 @@ static void forget_fact(struct fact *fa)
 		*fa = (struct fact){ .know = KNOW_UNKNOWN };
 }
 
-void model_forget_brokers_word(struct model *md, const struct event *ev)
+void model_forget_reported(struct model *md, const struct event *ev)
 {
 	struct cluster *cl = &md->cl;
 

@@ -2,7 +2,7 @@
 /*
  * The model's other word: what brokers say by the Kafka protocol. ZooKeeper owns
  * assignment, leader and ISR; the brokers' word fills in while the owner's isn't known,
- * and stands beside it where the two differ (struct word).
+ * and stands beside it where the two differ (struct reported_state).
  */
 #include <string.h>
 
@@ -28,7 +28,7 @@ static uint16_t one_more(uint16_t polls)
 
 /* ---- a partition's word ---------------------------------------------------------------- */
 
-void model_word_free(struct word **pp)
+void model_reported_free(struct reported_state **pp)
 {
 	if (*pp == NULL)
 		return;
@@ -48,28 +48,28 @@ static bool is_same_set(const int32_t *a, size_t n_a, const int32_t *b, size_t n
 	return true;
 }
 
-static bool word_differs(const struct partition *pt, int32_t leader, const int32_t *isr, size_t n_isr)
+static bool reported_differs(const struct partition *pt, int32_t leader, const int32_t *isr, size_t n_isr)
 {
 	return pt->leader != leader || !is_same_set(pt->isr, pt->n_isr, isr, n_isr);
 }
 
-static void set_differs(struct partition *pt, struct word *wd, bool differs)
+static void set_differs(struct partition *pt, struct reported_state *wd, bool differs)
 {
 	wd->differs = differs;
 	if (!differs)
 		wd->polls = 0;
 	if (!differs && wd->n_offline == 0)
-		model_word_free(&pt->word);
+		model_reported_free(&pt->reported);
 }
 
-void model_word_meets_state(struct partition *pt)
+void model_reported_meets_state(struct partition *pt)
 {
-	struct word *wd = pt->word;
+	struct reported_state *wd = pt->reported;
 
 	if (wd == NULL)
 		return;
 	wd->polls = 0; /* counted against this state, from the next answer on */
-	if (pt->state.know != KNOW_PRESENT || pt->state.source != SOURCE_ZOOKEEPER || !word_differs(pt, wd->leader, wd->isr, wd->n_isr))
+	if (pt->state.know != KNOW_PRESENT || pt->state.source != SOURCE_ZOOKEEPER || !reported_differs(pt, wd->leader, wd->isr, wd->n_isr))
 		set_differs(pt, wd, false);
 }
 
@@ -99,16 +99,16 @@ static bool take_word(const struct telling *te, struct partition *pt, const stru
 {
 	int32_t offline[REPLICAS_MAX];
 	uint16_t n_offline = mp->n_offline > 0 ? dirs_offline(te->says, mp, offline) : 0;
-	struct word *wd = pt->word;
+	struct reported_state *wd = pt->reported;
 	bool is_new = wd == NULL || !wd->differs || wd->leader != mp->leader || !is_same_set(wd->isr, wd->n_isr, mp->isr, mp->n_isr);
 	bool changed;
 
 	if (!differs && n_offline == 0) {
-		model_word_free(&pt->word);
+		model_reported_free(&pt->reported);
 		return wd != NULL;
 	}
 	if (wd == NULL)
-		wd = pt->word = mem_zalloc(sizeof(*wd));
+		wd = pt->reported = mem_zalloc(sizeof(*wd));
 	changed = is_new || !is_same_set(wd->offline, wd->n_offline, offline, n_offline);
 	if (differs && wd->polls == 0)
 		wd->since = te->ev->seen_wall;
@@ -126,7 +126,7 @@ static bool take_word(const struct telling *te, struct partition *pt, const stru
 /* The state node isn't known: what the brokers say is all there is. */
 static bool fill_state(const struct telling *te, struct partition *pt, const struct md_partition *mp)
 {
-	bool changed = pt->state.know != KNOW_PRESENT || word_differs(pt, mp->leader, mp->isr, mp->n_isr) ||
+	bool changed = pt->state.know != KNOW_PRESENT || reported_differs(pt, mp->leader, mp->isr, mp->n_isr) ||
 		pt->leader_epoch != mp->leader_epoch;
 
 	pt->leader = mp->leader;
@@ -154,7 +154,7 @@ static bool differs_from_state(const struct cluster *cl, const struct partition 
 		return mp->leader >= 0;
 	if (is_leaderless_in_both(cl, pt, mp))
 		return false;
-	return pt->state.know == KNOW_PRESENT && word_differs(pt, mp->leader, mp->isr, mp->n_isr);
+	return pt->state.know == KNOW_PRESENT && reported_differs(pt, mp->leader, mp->isr, mp->n_isr);
 }
 
 static bool take_partition(const struct telling *te, struct topic *tp, struct partition *pt, const struct md_partition *mp)
@@ -164,7 +164,7 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 	bool differs = !fills && differs_from_state(&te->md->cl, pt, mp);
 	uint16_t flags = pt->flags;
 
-	if (!fills && !differs && mp->n_offline == 0 && pt->word == NULL)
+	if (!fills && !differs && mp->n_offline == 0 && pt->reported == NULL)
 		return false; /* nearly all, nearly always */
 	model_tally(te->md, tp, pt, -1);
 	if (fills)
@@ -315,11 +315,11 @@ static void take_told(const struct telling *te, const struct md_topic *mt)
 			miss_topic(te, tp);
 		}
 		if (mt->error == UNKNOWN_TOPIC_OR_PARTITION)
-			model_observe_word(te->md, te->ev, mt->name, KNOW_ABSENT);
+			model_observe_report(te->md, te->ev, mt->name, KNOW_ABSENT);
 		return;
 	}
 	if (mt->n_partitions > 0)
-		model_observe_word(te->md, te->ev, mt->name, KNOW_PRESENT);
+		model_observe_report(te->md, te->ev, mt->name, KNOW_PRESENT);
 	if (tp == NULL && may_fill(&cl->topics_fact))
 		tp = model_topic_add(te->md, mt->name);
 	if (tp != NULL)
@@ -360,7 +360,7 @@ static void take_absences(const struct telling *te)
 		else
 			miss_topic(te, cl->topics[i]);
 		if (!fills && cl->topics[i]->md_visible)
-			model_observe_word(te->md, te->ev, cl->topics[i]->name, KNOW_ABSENT);
+			model_observe_report(te->md, te->ev, cl->topics[i]->name, KNOW_ABSENT);
 	}
 	if (fills)
 		cl->topics_fact = model_fact(te->ev);
@@ -488,7 +488,7 @@ static bool take_cluster_id(const struct telling *te)
 	if (cl->cluster_id != NULL && strcmp(cl->cluster_id, says) != 0) {
 		char *copy = mem_strdup(says);
 
-		model_forget_brokers_word(te->md, te->ev);
+		model_forget_reported(te->md, te->ev);
 		model_text_take(&cl->foreign_id, &copy);
 		te->md->bits |= CHG_CLUSTER;
 		return false;

@@ -274,7 +274,7 @@ static bool is_controllers(const struct cluster *cl, const struct event *ev)
 		cl->controller_fact.epoch == cl->epoch && ev->id >= 0 && cl->controller.broker == ev->id;
 }
 
-void model_observe_word(struct model *md, const struct event *ev, const char *topic, enum know says)
+void model_observe_report(struct model *md, const struct event *ev, const char *topic, enum know says)
 {
 	struct deletion_history *wi = model_history_live(md, topic);
 	int32_t epoch = model_controller_epoch(&md->cl);

@@ -71,12 +71,12 @@ void model_reassigning(struct model *md, struct event *ev);
 void model_broker_settings(struct model *md, struct event *ev);
 void model_brokers_asked(struct model *md, struct event *ev);
 /* The state node was read: what the brokers said is another's word, or the same. */
-void model_word_meets_state(struct partition *pt);
-void model_word_free(struct word **pp);
+void model_reported_meets_state(struct partition *pt);
+void model_reported_free(struct reported_state **pp);
 
 /* model_forget.c */
 /* The brokers turned out to be of another cluster, or this one another, as `ev` tells: nothing they said is kept. */
-void model_forget_brokers_word(struct model *md, const struct event *ev);
+void model_forget_reported(struct model *md, const struct event *ev);
 
 /* model_configs.c: configs of brokers */
 void model_broker_config(struct model *md, struct event *ev);
@@ -146,7 +146,7 @@ void model_observe_state(struct model *md, const struct topic *tp, const struct 
 /* The broker's log dirs were told. */
 void model_observe_disks(struct model *md, const struct broker *br);
 /* An answer to Metadata lists the topic (KNOW_PRESENT), or would if the broker knew it (KNOW_ABSENT). */
-void model_observe_word(struct model *md, const struct event *ev, const char *topic, enum know says);
+void model_observe_report(struct model *md, const struct event *ev, const char *topic, enum know says);
 /* The brokers were others. */
 void model_observe_forget(struct model *md);
 

@@ -91,7 +91,7 @@ static void partition_fini(struct partition *pt)
 	mem_free(&pt->ids);
 	mem_free(&pt->isr);
 	mem_free(&pt->why);
-	model_word_free(&pt->word);
+	model_reported_free(&pt->reported);
 }
 
 /* The topic's config node may outlive it, and serve the next of its name. */
@@ -427,7 +427,7 @@ void model_state(struct model *md, struct event *ev)
 	if (was_written_unseen(pt, ev)) /* and may have been well in between */
 		pt->offline_since = pt->under_since = pt->under_min_since = (struct since){ { 0 }, false };
 	partition_take_state(pt, ev);
-	model_word_meets_state(pt);
+	model_reported_meets_state(pt);
 	model_judge(md, tp, pt, &tu);
 	model_tally(md, tp, pt, 1);
 	later(&tp->last_change, pt->changed);

@@ -135,7 +135,7 @@ enum { ISR_HOLD_MS = 90000 };
 static void see_differing(const struct problem_scan *scan, const struct topic *tp, const struct partition *pt)
 {
 	struct sighting si = topic_sighting(PROBLEM_STATE_DIFFERS, tp);
-	const struct word *wd = pt->word;
+	const struct reported_state *wd = pt->reported;
 	char theirs[IDS_TEXT_MAX], ours[IDS_TEXT_MAX];
 
 	si.partition = pt->id;
@@ -158,8 +158,8 @@ static void scan_differing(const struct problem_scan *scan, const struct topic *
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		const struct partition *pt = &tp->parts[i];
 
-		if (pt->word != NULL && pt->word->differs && pt->word->polls > 0 && problems_zk_says(scan->cl, &pt->state) &&
-		    !problems_just_started(scan, pt->word->from))
+		if (pt->reported != NULL && pt->reported->differs && pt->reported->polls > 0 && problems_zk_says(scan->cl, &pt->state) &&
+		    !problems_just_started(scan, pt->reported->from))
 			see_differing(scan, tp, pt);
 	}
 }

@@ -614,5 +614,5 @@ int main(void)
 		cmocka_unit_test(a_table_of_throttles_has_units_and_few_moves),
 	};
 
-	return cmocka_run_group_tests_name("batch/word", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("batch/reported", tests, NULL, NULL);
 }

@@ -4,8 +4,8 @@
  * came from, and warnings where brokers and ZooKeeper said different things.
  * Thread: UI thread; pure.
  */
-#ifndef BATCH_WORD_H
-#define BATCH_WORD_H
+#ifndef BATCH_REPORTED_H
+#define BATCH_REPORTED_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -46,7 +46,7 @@ bool batch_is_sized(const struct batch_job *job, struct batch_unsized *un, const
 void batch_warn_unsized(struct batch_job *job, struct batch_unsized *un); /* and empties it */
 
 /* Names the brokers' word where it differs from the state node's for certain. */
-void batch_warn_word(struct batch_job *job, const struct topic *tp, const struct partition *pt);
-void batch_warn_words(struct batch_job *job, const struct topic *tp); /* one for all of a topic */
+void batch_warn_reported(struct batch_job *job, const struct topic *tp, const struct partition *pt);
+void batch_warn_all_reported(struct batch_job *job, const struct topic *tp); /* one for all of a topic */
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "word.h"
+#include "reported.h"
 
 #include <string.h>
 
@@ -185,7 +185,7 @@ enum { SETTLE_MS = 5000, POLLS_CERTAIN = 3 };
 
 static bool differs_for_certain(const struct partition *pt)
 {
-	const struct word *wd = pt->word;
+	const struct reported_state *wd = pt->reported;
 
 	if (wd == NULL || !wd->differs || pt->state.know != KNOW_PRESENT || wd->leader_epoch > pt->leader_epoch)
 		return false;
@@ -203,7 +203,7 @@ static void put_leader(struct strbuf *out, int32_t leader, const int32_t *isr, s
 	strbuf_put(out, n ? "" : "none");
 }
 
-void batch_warn_word(struct batch_job *job, const struct topic *tp, const struct partition *pt)
+void batch_warn_reported(struct batch_job *job, const struct topic *tp, const struct partition *pt)
 {
 	struct strbuf ours, theirs;
 
@@ -212,22 +212,22 @@ void batch_warn_word(struct batch_job *job, const struct topic *tp, const struct
 	strbuf_init(&ours);
 	strbuf_init(&theirs);
 	put_leader(&ours, pt->leader, pt->isr, pt->n_isr);
-	put_leader(&theirs, pt->word->leader, pt->word->isr, pt->word->n_isr);
-	batch_warn(job, "%s partition %d: ZooKeeper has %s, but broker %d reports %s. This can be a passing difference, so run the command again", tp->name, pt->id, ours.s, pt->word->from, theirs.s);
+	put_leader(&theirs, pt->reported->leader, pt->reported->isr, pt->reported->n_isr);
+	batch_warn(job, "%s partition %d: ZooKeeper has %s, but broker %d reports %s. This can be a passing difference, so run the command again", tp->name, pt->id, ours.s, pt->reported->from, theirs.s);
 	strbuf_fini(&ours);
 	strbuf_fini(&theirs);
 }
 
-void batch_warn_words(struct batch_job *job, const struct topic *tp)
+void batch_warn_all_reported(struct batch_job *job, const struct topic *tp)
 {
-	const struct word *first = NULL;
+	const struct reported_state *first = NULL;
 	size_t n = 0;
 
 	if (topic_count(&tp->counts, PT_DIFFERS) == 0)
 		return;
 	for (size_t i = 0; i < tp->n_parts; i++)
 		if (differs_for_certain(&tp->parts[i])) {
-			first = first != NULL ? first : tp->parts[i].word;
+			first = first != NULL ? first : tp->parts[i].reported;
 			n++;
 		}
 	if (n > 0)
