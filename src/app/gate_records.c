@@ -138,7 +138,7 @@ bool gate_write(struct gate *g, struct record *re, struct err *err)
 
 /* ---- what is written of a topic from before ---------------------------------------------------------- */
 
-struct memory {
+struct recall {
 	struct command *cm;
 	const char *cluster_id;
 	struct past {
@@ -169,7 +169,7 @@ static void recall_item(struct command_topic *ct, struct past *pa, const struct 
 
 static void recall(void *ctx, const struct record *re)
 {
-	struct memory *me = ctx;
+	struct recall *me = ctx;
 
 	if ((re->phase != RECORD_INTENT && re->phase != RECORD_OUTCOME) || re->way == NULL || strcmp(re->way, "api") != 0)
 		return;
@@ -185,7 +185,7 @@ static void recall(void *ctx, const struct record *re)
 	}
 }
 
-static bool look_back(const struct gate_journal *jo, struct memory *me, struct err *err)
+static bool look_back(const struct gate_journal *jo, struct recall *me, struct err *err)
 {
 	for (size_t i = 0; i < me->cm->n_topics; i++)
 		me->cm->topics[i].asked = (struct command_asked){ .id = 0 };
@@ -194,7 +194,7 @@ static bool look_back(const struct gate_journal *jo, struct memory *me, struct e
 
 bool gate_journal_recall(const struct gate_journal *jo, const char *cluster_id, struct command *cm, struct err *err)
 {
-	struct memory me = { .cm = cm, .cluster_id = cluster_id, .past = mem_array(cm->n_topics + 1, sizeof(*me.past)) };
+	struct recall me = { .cm = cm, .cluster_id = cluster_id, .past = mem_array(cm->n_topics + 1, sizeof(*me.past)) };
 	bool ok = look_back(jo, &me, err);
 
 	mem_free(&me.past);
@@ -225,7 +225,7 @@ static bool judge(const struct command_topic *ct, const struct past *pa, wall_ms
 
 bool gate_look_back(const struct gate *g, struct command *cm, const struct gate_facts *fa, struct err *err)
 {
-	struct memory me = { .cm = cm, .cluster_id = fa->cl->cluster_id, .past = mem_array(cm->n_topics + 1, sizeof(*me.past)) };
+	struct recall me = { .cm = cm, .cluster_id = fa->cl->cluster_id, .past = mem_array(cm->n_topics + 1, sizeof(*me.past)) };
 	bool ok = look_back(&g->opt.journal, &me, err);
 
 	for (size_t i = 0; ok && cm->kind == COMMAND_MARK_TOPICS && i < cm->n_topics; i++)

@@ -13,7 +13,7 @@
 
 enum kind { FLAG, TEXT, CUSTOM };
 
-struct row {
+struct option_row {
 	const char *name, *arg, *env, *commands, *help;
 	enum kind kind;
 	size_t offset;
@@ -187,7 +187,7 @@ static bool set_from(struct options *opt, enum option_id id, const char *value, 
 #define SET_FLAG(field) NULL
 #define SET_TEXT(field) NULL
 #define SET_CUSTOM(field) set_##field
-static const struct row rows[] = {
+static const struct option_row rows[] = {
 #define OPTION(id, name, arg, env, kind, field, commands, help) \
 	[OPT_##id] = { name, arg, env, commands, help, kind, offsetof(struct options, field), SET_##kind(field) },
 #include "app/options.def"
@@ -214,7 +214,7 @@ static bool word_in(const char *list, const char *word)
 	return false;
 }
 
-static bool applies(const struct row *row, const char *command)
+static bool applies(const struct option_row *row, const char *command)
 {
 	return row->commands == NULL || command == NULL || word_in(row->commands, command);
 }
@@ -229,12 +229,12 @@ static bool is_known(const char *command)
 }
 
 /* --json, of --output. */
-static bool is_short_for_a_value(const struct row *row)
+static bool is_short_for_a_value(const struct option_row *row)
 {
 	return row->kind == CUSTOM && row->arg == NULL;
 }
 
-static enum option_id main_option(const struct row *row)
+static enum option_id main_option(const struct option_row *row)
 {
 	for (int i = 0; i < OPTIONS_COUNT; i++)
 		if (rows[i].offset == row->offset && !is_short_for_a_value(&rows[i]))
@@ -257,7 +257,7 @@ static bool wrap_value(struct err *err, const char *name, const char *value)
 
 bool options_set(struct options *opt, enum option_id id, const char *value, const char *by, enum options_origin origin, struct err *err)
 {
-	const struct row *row = &rows[id];
+	const struct option_row *row = &rows[id];
 	char *field = (char *)opt + row->offset;
 
 	if (row->kind == FLAG)
@@ -540,7 +540,7 @@ static void put_wrapped(FILE *out, const char *text)
 
 static void put_option(FILE *out, int id)
 {
-	const struct row *row = &rows[id];
+	const struct option_row *row = &rows[id];
 
 	fprintf(out, "  %s", row->name);
 	for (size_t j = 0; j < sizeof(aliases) / sizeof(*aliases); j++)
@@ -602,7 +602,7 @@ void options_each(const struct options *opt, void (*fn)(const char *name, const 
 
 	strbuf_init(&by);
 	for (int i = 0; i < OPTIONS_COUNT; i++) {
-		const struct row *row = &rows[i];
+		const struct option_row *row = &rows[i];
 
 		if (i == OPT_HELP || i == OPT_VERSION || is_short_for_a_value(row) || !(applies(row, "console") || applies(row, "info")))
 			continue;

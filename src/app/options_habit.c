@@ -50,7 +50,7 @@ static const struct habit *habit_find(const char *word)
 }
 
 /* A line in the making: the command first, then the options, then the topics that were named without an option. */
-struct line {
+struct command_line {
 	const char *command;
 	const char **words;
 	size_t n;
@@ -58,21 +58,21 @@ struct line {
 	bool is_changed;
 };
 
-static void take_command(struct line *ln, const char *name)
+static void take_command(struct command_line *ln, const char *name)
 {
 	/* "topics --describe": what is to be done with them is the command. */
 	if (ln->command == NULL || strcmp(ln->command, "topics") == 0)
 		ln->command = name;
 }
 
-static void take_topic(struct line *ln, const char *name, bool is_option)
+static void take_topic(struct command_line *ln, const char *name, bool is_option)
 {
 	ln->is_changed |= !is_option || ln->topics.len > 0;
 	strbuf_printf(&ln->topics, "%s%s", ln->topics.len > 0 ? "," : "", name);
 }
 
 /* Takes argv[i], and what follows if it is the value of an option. Returns the last index taken. */
-static int take_word(struct line *ln, int argc, char **argv, int i)
+static int take_word(struct command_line *ln, int argc, char **argv, int i)
 {
 	const struct habit *ha = habit_find(argv[i]);
 	const char *name = ha != NULL && ha->use == HABIT_OPTION ? ha->here : argv[i];
@@ -97,7 +97,7 @@ static int take_word(struct line *ln, int argc, char **argv, int i)
 }
 
 /* The same words, checked as a command line. */
-static bool is_valid(const struct line *ln)
+static bool is_valid(const struct command_line *ln)
 {
 	static char program[] = "kafops", topic[] = "--topic";
 	char **argv = mem_array(ln->n + 5, sizeof(*argv));
@@ -126,7 +126,7 @@ static bool is_valid(const struct line *ln)
 
 bool options_offer(int argc, char **argv, struct err *err)
 {
-	struct line ln = { .words = mem_array((size_t)argc * 2 + 1, sizeof(*ln.words)) };
+	struct command_line ln = { .words = mem_array((size_t)argc * 2 + 1, sizeof(*ln.words)) };
 	struct strbuf text;
 	bool is_offered;
 

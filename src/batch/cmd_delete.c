@@ -36,7 +36,7 @@ static const char *const fields[] = {
 static const char *const table_fields[] = { "topic", "action", "partitions=PARTS", "replicas", "size_bytes=SIZE", "error", NULL };
 
 /* A topic that matches. */
-struct target {
+struct delete_target {
 	char *name;
 	enum choice_why why;
 	char *why_text;                 /* NULL: it may be deleted */
@@ -48,7 +48,7 @@ struct deleting {
 	struct batch_job *job;
 	struct session *ss;
 	struct deletions *ds;
-	struct target *targets;         /* by name; the cluster may lose them meanwhile */
+	struct delete_target *targets;         /* by name; the cluster may lose them meanwhile */
 	size_t n_targets;
 	struct command *cm;             /* what would be asked for */
 	struct appraise *asking;        /* what is asked of brokers before; NULL: nothing */
@@ -62,7 +62,7 @@ struct deleting {
 	int signal;
 };
 
-static void target_fini(struct target *ta)
+static void target_fini(struct delete_target *ta)
 {
 	mem_free(&ta->name);
 	mem_free(&ta->why_text);
@@ -109,7 +109,7 @@ static void choose(struct deleting *dg)
 		if (why == CHOICE_OK && !command_add_topic(dg->cm, cl, tp->name, is_literal(dg, tp->name)))
 			continue;
 		dg->targets = mem_realloc_array(dg->targets, dg->n_targets + 1, sizeof(*dg->targets));
-		dg->targets[dg->n_targets++] = (struct target){
+		dg->targets[dg->n_targets++] = (struct delete_target){
 			.name = mem_strdup(tp->name), .why = why, .why_text = why != CHOICE_OK ? choice_why_text(&dg->job->opt->policy, tp->name, is_literal(dg, tp->name), why) : NULL,
 		};
 	}
@@ -211,7 +211,7 @@ static const char *action_sent(const struct gate_item *it, const struct gate_pro
 }
 
 /* The action, and *error why not. */
-static const char *action_of(const struct deleting *dg, const struct gate_progress *pr, const struct target *ta, const char **error)
+static const char *action_of(const struct deleting *dg, const struct gate_progress *pr, const struct delete_target *ta, const char **error)
 {
 	const struct gate_item *it = sent_item(pr, ta->name);
 
@@ -234,7 +234,7 @@ static const char *kind_of(enum choice_why why)
 	return why == CHOICE_QUEUED ? "already-queued" : why == CHOICE_UNREAD ? "unread" : choice_why_word(why);
 }
 
-static json_t *findings_of(const struct deleting *dg, const struct target *ta)
+static json_t *findings_of(const struct deleting *dg, const struct delete_target *ta)
 {
 	json_t *list = json_array();
 	char text[ASKED_BEFORE_MAX];
@@ -251,7 +251,7 @@ static json_t *findings_of(const struct deleting *dg, const struct target *ta)
 	return list;
 }
 
-static void put_item(struct deleting *dg, const struct gate_progress *pr, const struct target *ta)
+static void put_item(struct deleting *dg, const struct gate_progress *pr, const struct delete_target *ta)
 {
 	const struct command_topic *ct = ta->ct;
 	const char *error, *action = action_of(dg, pr, ta, &error);
@@ -441,7 +441,7 @@ static void execute(struct deleting *dg)
 
 /* ---- following them ---------------------------------------------------------------------------------------------- */
 
-static bool was_taken(const struct deleting *dg, const struct gate_progress *pr, const struct target *ta)
+static bool was_taken(const struct deleting *dg, const struct gate_progress *pr, const struct delete_target *ta)
 {
 	const struct gate_item *it = sent_item(pr, ta->name);
 
@@ -453,7 +453,7 @@ static bool was_taken(const struct deleting *dg, const struct gate_progress *pr,
 enum follow { FOLLOW_OPEN, FOLLOW_DONE, FOLLOW_BAD };
 
 /* *de: what is told of it; NULL: nothing. */
-static enum follow follow_one(const struct deleting *dg, const struct target *ta, const struct deletion **de)
+static enum follow follow_one(const struct deleting *dg, const struct delete_target *ta, const struct deletion **de)
 {
 	*de = deletions_find(dg->ds, ta->name);
 	if (*de == NULL || (ta->ct != NULL && (*de)->czxid != 0 && (*de)->czxid != ta->ct->czxid))
@@ -488,7 +488,7 @@ static int tell_rest(struct deleting *dg)
 	size_t n = 0, n_gone = 0, n_bad = 0;
 
 	for (size_t i = 0; i < dg->n_targets; i++) {
-		const struct target *ta = &dg->targets[i];
+		const struct delete_target *ta = &dg->targets[i];
 		const struct deletion *de;
 		enum follow fo;
 		struct strbuf why;

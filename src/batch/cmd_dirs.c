@@ -97,7 +97,7 @@ static void put_dirs(struct batch_job *job, const struct broker *br, const struc
 /* ---- replicas ------------------------------------------------------------------------- */
 
 /* What stands in the answer, before it is sorted. */
-struct found {
+struct found_replica {
 	const struct broker *br;
 	const struct disk_replica *dr; /* NULL: what lies in `path` isn't known */
 	const char *path;              /* NULL: nor which dirs there are */
@@ -105,11 +105,11 @@ struct found {
 };
 
 struct founds {
-	struct found *v;
+	struct found_replica *v;
 	size_t n, cap;
 };
 
-static void found_add(struct founds *fs, struct found fo)
+static void found_add(struct founds *fs, struct found_replica fo)
 {
 	if (fs->n == fs->cap) {
 		fs->cap = fs->cap ? fs->cap * 2 : 256;
@@ -121,7 +121,7 @@ static void found_add(struct founds *fs, struct found fo)
 /* By topic, partition, broker, path; what isn't known last. */
 static int found_cmp(const void *a, const void *b)
 {
-	const struct found *x = a, *y = b;
+	const struct found_replica *x = a, *y = b;
 	int by;
 
 	if (x->dr == NULL || y->dr == NULL) {
@@ -152,14 +152,14 @@ static void find_replicas(struct batch_job *job, struct founds *fs, const struct
 			has_owner = cluster_owner_is_known(job->cl, dr->topic);
 		}
 		if (is_wanted)
-			found_add(fs, (struct found){ br, dr, ds->dirs[dr->dir].path, has_owner });
+			found_add(fs, (struct found_replica){ br, dr, ds->dirs[dr->dir].path, has_owner });
 	}
 	for (size_t i = 0; i < ds->n_dirs; i++)
 		if (ds->dirs[i].error != 0)
-			found_add(fs, (struct found){ br, NULL, ds->dirs[i].path, false });
+			found_add(fs, (struct found_replica){ br, NULL, ds->dirs[i].path, false });
 }
 
-static json_t *replica_item(const struct found *fo)
+static json_t *replica_item(const struct found_replica *fo)
 {
 	const struct disk_replica *dr = fo->dr;
 	json_t *item = json_object();
@@ -212,7 +212,7 @@ static void run(struct batch_job *job)
 		const struct disks *ds = batch_disks(job, br, why);
 
 		if (ds == NULL && job->opt->with_replicas)
-			found_add(&fs, (struct found){ .br = br });
+			found_add(&fs, (struct found_replica){ .br = br });
 		else if (ds == NULL)
 			json_push(job->items, unknown_item(br, why));
 		else if (job->opt->with_replicas)

@@ -15,14 +15,14 @@ static const char *const table_fields[] = { "scope", "name", "setting", "value",
 
 /* ---- replicas that can't catch up ------------------------------------------------------------ */
 
-struct held {
+struct held_back {
 	const struct topic *tp;
 	int32_t partition, broker, leader;
 	uint8_t sides;       /* as in struct under_item */
 };
 
 struct held_list {
-	struct held *v;      /* in the order of the cluster's topics */
+	struct held_back *v;      /* in the order of the cluster's topics */
 	size_t n, cap;
 };
 
@@ -39,7 +39,7 @@ static void hold_partition(struct held_list *hl, const struct cluster *cl, const
 			hl->cap = hl->cap ? 2 * hl->cap : 16;
 			hl->v = mem_realloc_array(hl->v, hl->cap, sizeof(*hl->v));
 		}
-		hl->v[hl->n++] = (struct held){ tp, pt->id, v[i].broker, pt->leader, v[i].sides };
+		hl->v[hl->n++] = (struct held_back){ tp, pt->id, v[i].broker, pt->leader, v[i].sides };
 	}
 }
 
@@ -79,7 +79,7 @@ static bool is_rate_of(const struct cluster *cl, const struct throttle *to, int3
 	return to->broker == broker || (to->broker == BROKER_NONE && br && !zk_config_find(&br->config, throttle_setting_name(to->setting)));
 }
 
-static bool holds(const struct cluster *cl, const struct throttle *to, const struct held *he)
+static bool holds(const struct cluster *cl, const struct throttle *to, const struct held_back *he)
 {
 	switch (to->setting) {
 	case THROTTLE_LEADER_LIST: return he->sides & UNDER_LEADER_LIST;

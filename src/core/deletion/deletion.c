@@ -22,7 +22,7 @@ struct history_stamp {
 };
 
 /* A history and what is told of it. */
-struct entry {
+struct deletion_entry {
 	struct deletion de;     /* first: what is handed out; all it points to lies in `ar` */
 	struct arena *ar;
 	const struct deletion_history *wi; /* of this update */
@@ -43,7 +43,7 @@ struct host_stamp {
 };
 
 struct deletions {
-	struct entry **v;       /* as cl->histories */
+	struct deletion_entry **v;       /* as cl->histories */
 	size_t n;
 	struct host_stamp *stamps; /* of the last update, by id */
 	size_t n_stamps;
@@ -57,7 +57,7 @@ struct deletions *deletions_new(void)
 	return mem_zalloc(sizeof(struct deletions));
 }
 
-static void entry_free(struct entry **pp)
+static void entry_free(struct deletion_entry **pp)
 {
 	arena_free(&(*pp)->ar);
 	mem_free(pp);
@@ -180,7 +180,7 @@ static struct history_stamp history_stamp(const struct deletion_history *wi)
 	return ws;
 }
 
-static bool has_changed_history(const struct entry *en)
+static bool has_changed_history(const struct deletion_entry *en)
 {
 	struct history_stamp now = history_stamp(en->wi);
 
@@ -235,7 +235,7 @@ static void mark_stale(struct deletions *ds, const struct snapshot *sc, const st
 	int32_t *ids = changed_hosts(ds, sc, &n);
 
 	for (size_t i = 0; i < ds->n; i++) {
-		struct entry *en = ds->v[i];
+		struct deletion_entry *en = ds->v[i];
 
 		en->is_stale |= en->is_new || is_all || (en->due.ms != 0 && en->due.ms <= sc->mono.ms) || has_changed_history(en) ||
 			has_changed_host(en->wi, ids, n) || (is_ended && deletion_state_is_end(en->de.state));
@@ -258,16 +258,16 @@ static void keep_snapshot(struct deletions *ds, const struct snapshot *sc)
 
 /* ---- the list ---------------------------------------------------------------------------------------------- */
 
-static int entry_cmp(const struct entry *en, const struct deletion_history *wi)
+static int entry_cmp(const struct deletion_entry *en, const struct deletion_history *wi)
 {
 	int by = topic_name_cmp(en->de.topic, wi->topic);
 
 	return by != 0 ? by : (en->de.czxid > wi->czxid) - (en->de.czxid < wi->czxid);
 }
 
-static struct entry *entry_new(const struct deletion_history *wi)
+static struct deletion_entry *entry_new(const struct deletion_history *wi)
 {
-	struct entry *en = mem_zalloc(sizeof(*en));
+	struct deletion_entry *en = mem_zalloc(sizeof(*en));
 
 	en->ar = arena_new(1); /* the least */
 	en->de.topic = arena_strdup(en->ar, wi->topic);
@@ -279,7 +279,7 @@ static struct entry *entry_new(const struct deletion_history *wi)
 /* Both lists are sorted. True when one came or went. */
 static bool follow_histories(struct deletions *ds, const struct cluster *cl)
 {
-	struct entry **v = mem_array(cl->n_histories + 1, sizeof(*v));
+	struct deletion_entry **v = mem_array(cl->n_histories + 1, sizeof(*v));
 	bool differs = false;
 	size_t old = 0;
 
@@ -350,7 +350,7 @@ static wall_ms last_move(struct deletion_analysis *lk)
 }
 
 /* At the first look by the nodes' times; what is seen to change later counts from then. */
-static void time_rest(struct entry *en, struct deletion_analysis *lk)
+static void time_rest(struct deletion_entry *en, struct deletion_analysis *lk)
 {
 	wall_ms moved = last_move(lk);
 	mono_ms mono = lk->sc->mono;
@@ -386,7 +386,7 @@ static enum know node_word(const struct cluster *cl, const struct deletion_histo
 	return tp->node.know == KNOW_PRESENT && tp->node.source == SOURCE_ZOOKEEPER ? KNOW_PRESENT : KNOW_UNKNOWN;
 }
 
-static void begin_look(struct deletion_analysis *lk, const struct snapshot *sc, struct entry *en)
+static void begin_look(struct deletion_analysis *lk, const struct snapshot *sc, struct deletion_entry *en)
 {
 	const struct deletion_history *wi = en->wi;
 	const struct topic *tp = cluster_topic_find(sc->cl, wi->topic);
@@ -425,7 +425,7 @@ static mono_ms first_of(mono_ms a, mono_ms b)
 }
 
 /* When time alone may change what is told: the controller has heard, things come to rest, or are stuck. */
-static mono_ms due(const struct entry *en, const struct deletion_analysis *lk)
+static mono_ms due(const struct deletion_entry *en, const struct deletion_analysis *lk)
 {
 	static const dur_ms steps[] = { DELETION_ANSWER_MS, DELETION_SETTLE_MS, DELETION_STUCK_MS };
 	mono_ms heard = first_of(heard_at(lk), deletion_comes_at(lk));
@@ -505,7 +505,7 @@ static size_t text_bytes(const struct deletion_history *wi)
 }
 
 /* True when what is told differs from before. */
-static bool look_again(struct entry *en, const struct snapshot *sc)
+static bool look_again(struct deletion_entry *en, const struct snapshot *sc)
 {
 	struct deletion_analysis lk;
 	struct deletion de;

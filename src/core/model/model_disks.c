@@ -15,14 +15,14 @@
 /* ---- runs ----------------------------------------------------------------------------- */
 
 /* The replicas of one name in an answer. */
-struct run {
+struct disk_run {
 	struct disk_replica *v;
 	size_t n;
 };
 
-static struct run run_at(const struct disks *ds, size_t at)
+static struct disk_run run_at(const struct disks *ds, size_t at)
 {
-	struct run r = { NULL, 0 };
+	struct disk_run r = { NULL, 0 };
 
 	if (ds == NULL || at >= ds->n_replicas)
 		return r;
@@ -68,7 +68,7 @@ static void set_orphan(struct disks *ds, struct disk_replica *dr, bool orphan)
 	ds->dirs[dr->dir].n_orphans += orphan ? 1u : (uint32_t)-1;
 }
 
-static void reflag_run(struct model *md, struct broker *br, struct run r, const struct owner *ow)
+static void reflag_run(struct model *md, struct broker *br, struct disk_run r, const struct owner *ow)
 {
 	for (size_t i = 0; i < r.n; i++)
 		set_orphan(br->disks, &r.v[i], is_orphan(ow, r.v[i].partition, br->id));
@@ -98,7 +98,7 @@ void model_disks_reflag_all(struct model *md)
 {
 	for (size_t i = 0; i < md->cl.n_brokers; i++) {
 		struct broker *br = md->cl.brokers[i];
-		struct run r = run_at(br->disks, 0);
+		struct disk_run r = run_at(br->disks, 0);
 
 		for (size_t at = r.n; r.n > 0; r = run_at(br->disks, at), at += r.n) {
 			struct owner ow = owner_of(&md->cl, r.v[0].topic);
@@ -110,7 +110,7 @@ void model_disks_reflag_all(struct model *md)
 
 /* ---- an answer ------------------------------------------------------------------------ */
 
-static int64_t current_bytes(struct run r, uint32_t *n)
+static int64_t current_bytes(struct disk_run r, uint32_t *n)
 {
 	int64_t sum = 0;
 
@@ -124,7 +124,7 @@ static int64_t current_bytes(struct run r, uint32_t *n)
 }
 
 /* The size of a topic moves on by what changed on this broker. Sums wrap and unwrap alike, so nothing is lost. */
-static void resize(struct model *md, const char *name, struct run before, struct run now)
+static void resize(struct model *md, const char *name, struct disk_run before, struct disk_run now)
 {
 	struct topic *tp = map_find(md->cl.topic_by_name, name);
 	uint32_t n_before = 0, n_now = 0;
@@ -147,12 +147,12 @@ void model_disks_size_topic(struct model *md, struct topic *tp)
 		const struct disk_replica *of = ds != NULL ? disks_topic(ds, tp->name, &n) : NULL;
 
 		if (n > 0)
-			resize(md, tp->name, (struct run){ NULL, 0 }, run_at(ds, (size_t)(of - ds->replicas)));
+			resize(md, tp->name, (struct disk_run){ NULL, 0 }, run_at(ds, (size_t)(of - ds->replicas)));
 	}
 }
 
 /* Which are orphans, and for how many answers they have been. Both runs are of one name, in one order. */
-static void flag_run(struct model *md, struct disks *ds, int32_t broker, struct run before, struct run now)
+static void flag_run(struct model *md, struct disks *ds, int32_t broker, struct disk_run before, struct disk_run now)
 {
 	struct owner ow = owner_of(&md->cl, now.v[0].topic);
 	size_t j = 0;
@@ -177,9 +177,9 @@ static void merge(struct model *md, struct broker *br, struct disks *fresh)
 	size_t i = 0, j = 0;
 
 	for (;;) {
-		struct run before = run_at(old, i), now = run_at(fresh, j);
+		struct disk_run before = run_at(old, i), now = run_at(fresh, j);
 		int by = before.n == 0 ? 1 : now.n == 0 ? -1 : topic_name_cmp(before.v[0].topic, now.v[0].topic);
-		struct run none = { NULL, 0 };
+		struct disk_run none = { NULL, 0 };
 
 		if (before.n == 0 && now.n == 0)
 			break;

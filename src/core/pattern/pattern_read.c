@@ -38,7 +38,7 @@ struct open_group {
 	bool outer_before, outer_branch;
 };
 
-struct reader {
+struct pattern_reader {
 	const char *s;
 	size_t at;
 	struct strbuf *out;
@@ -53,14 +53,14 @@ struct reader {
 	int n_open;
 	int n_captures;
 	bool is_closed[10]; /* by number of capture, for \1 to \9 */
-	struct span { size_t at, n; bool is_closed; } names[NAMES_MAX];
+	struct pattern_span { size_t at, n; bool is_closed; } names[NAMES_MAX];
 	int n_names;
 	struct err *err;
 };
 
 /* Always false. Columns count from 1. */
 __attribute__((format(printf, 3, 4)))
-static bool refuse(struct reader *rd, size_t at, const char *fmt, ...)
+static bool refuse(struct pattern_reader *rd, size_t at, const char *fmt, ...)
 {
 	struct strbuf text;
 	va_list ap;
@@ -76,7 +76,7 @@ static bool refuse(struct reader *rd, size_t at, const char *fmt, ...)
 }
 
 /* A new item, of which these hold. */
-static void item(struct reader *rd, bool can_repeat, bool can_be_empty)
+static void item(struct pattern_reader *rd, bool can_repeat, bool can_be_empty)
 {
 	rd->before_empty = rd->before_empty && rd->last_empty;
 	rd->last_empty = can_be_empty;
@@ -99,18 +99,18 @@ static bool is_one_of(char c, const char *set)
 	return c != '\0' && strchr(set, c) != NULL;
 }
 
-static bool is_ascii(const struct reader *rd)
+static bool is_ascii(const struct pattern_reader *rd)
 {
 	return (unsigned char)rd->s[rd->at] < 0x80;
 }
 
-static bool refuse_byte(struct reader *rd)
+static bool refuse_byte(struct pattern_reader *rd)
 {
 	return refuse(rd, rd->at, "topic names are ASCII, this is not");
 }
 
 /* Writes one character so that it stands for itself, in a class or out of it. */
-static void put_literal(struct reader *rd, unsigned char c)
+static void put_literal(struct pattern_reader *rd, unsigned char c)
 {
 	if (is_letter((char)c) || is_digit((char)c))
 		strbuf_putc(rd->out, (char)c);
@@ -128,7 +128,7 @@ static int hex_value(char c)
 }
 
 /* \xhh or \x{h...}, `at` on what follows the x. */
-static bool read_hex(struct reader *rd, size_t from, unsigned char *out)
+static bool read_hex(struct pattern_reader *rd, size_t from, unsigned char *out)
 {
 	bool is_braced = rd->s[rd->at] == '{';
 	size_t digits = 0;
@@ -147,7 +147,7 @@ static bool read_hex(struct reader *rd, size_t from, unsigned char *out)
 
 /* An escape that is one character, in a class or out of it. `at` is on the backslash;
  * false without an error when it is another kind of escape, and `at` is left alone. */
-static bool read_char_escape(struct reader *rd, unsigned char *out)
+static bool read_char_escape(struct pattern_reader *rd, unsigned char *out)
 {
 	static const char names[] = "tnrfae";
 	static const char values[] = "\t\n\r\f\a\033";
@@ -167,7 +167,7 @@ static bool read_char_escape(struct reader *rd, unsigned char *out)
 	return true;
 }
 
-static bool refuse_escape(struct reader *rd)
+static bool refuse_escape(struct pattern_reader *rd)
 {
 	char c = rd->s[rd->at + 1];
 
@@ -182,7 +182,7 @@ static bool refuse_escape(struct reader *rd)
 }
 
 /* \Q...\E: all of it stands for itself. */
-static bool read_quoted(struct reader *rd)
+static bool read_quoted(struct pattern_reader *rd)
 {
 	for (rd->at += 2; rd->s[rd->at] != '\0'; rd->at++) {
 		if (rd->s[rd->at] == '\\' && rd->s[rd->at + 1] == 'E') {
@@ -197,13 +197,13 @@ static bool read_quoted(struct reader *rd)
 	return true;
 }
 
-static bool is_behind(const struct reader *rd)
+static bool is_behind(const struct pattern_reader *rd)
 {
 	return rd->n_open > 0 && rd->open[rd->n_open - 1].is_behind;
 }
 
 /* \1: to a group that is closed already; else the two differ in what it means. */
-static bool read_back_reference(struct reader *rd)
+static bool read_back_reference(struct pattern_reader *rd)
 {
 	int number = rd->s[rd->at + 1] - '0';
 
@@ -223,7 +223,7 @@ static bool read_back_reference(struct reader *rd)
 }
 
 /* A group's name and the `end` behind it. */
-static bool read_name(struct reader *rd, struct span *out)
+static bool read_name(struct pattern_reader *rd, struct pattern_span *out)
 {
 	out->at = rd->at;
 	if (!is_letter(rd->s[rd->at]))
@@ -236,7 +236,7 @@ static bool read_name(struct reader *rd, struct span *out)
 	return true;
 }
 
-static int find_name(const struct reader *rd, struct span name)
+static int find_name(const struct pattern_reader *rd, struct pattern_span name)
 {
 	for (int i = 0; i < rd->n_names; i++)
 		if (rd->names[i].n == name.n &&
@@ -245,10 +245,10 @@ static int find_name(const struct reader *rd, struct span name)
 	return -1;
 }
 
-static bool read_named_reference(struct reader *rd)
+static bool read_named_reference(struct pattern_reader *rd)
 {
 	size_t from = rd->at;
-	struct span name;
+	struct pattern_span name;
 	int i;
 
 	if (is_behind(rd))
@@ -267,7 +267,7 @@ static bool read_named_reference(struct reader *rd)
 	return true;
 }
 
-static bool read_escape(struct reader *rd)
+static bool read_escape(struct pattern_reader *rd)
 {
 	char c = rd->s[rd->at + 1];
 	unsigned char literal;
@@ -294,7 +294,7 @@ static bool read_escape(struct reader *rd)
 /* ---- classes -------------------------------------------------------------- */
 
 /* One member: a character (*is_set false) or an escape for a set of them, which is written at once. */
-static bool read_member(struct reader *rd, size_t open, bool *is_set, unsigned char *out)
+static bool read_member(struct pattern_reader *rd, size_t open, bool *is_set, unsigned char *out)
 {
 	char c = rd->s[rd->at];
 
@@ -325,7 +325,7 @@ static bool read_member(struct reader *rd, size_t open, bool *is_set, unsigned c
 }
 
 /* A member, or two with a hyphen between. A hyphen before the closing bracket is itself. */
-static bool read_range(struct reader *rd, size_t open)
+static bool read_range(struct pattern_reader *rd, size_t open)
 {
 	size_t from = rd->at;
 	unsigned char low = 0, high = 0;
@@ -349,7 +349,7 @@ static bool read_range(struct reader *rd, size_t open)
 	return true;
 }
 
-static bool read_class(struct reader *rd)
+static bool read_class(struct pattern_reader *rd)
 {
 	size_t open = rd->at++;
 
@@ -371,7 +371,7 @@ static bool read_class(struct reader *rd)
 
 /* ---- groups --------------------------------------------------------------- */
 
-static bool open_group(struct reader *rd, struct open_group group)
+static bool open_group(struct pattern_reader *rd, struct open_group group)
 {
 	if (rd->n_open == NEST_MAX)
 		return refuse(rd, group.at, "groups are nested more than %d deep", NEST_MAX);
@@ -386,9 +386,9 @@ static bool open_group(struct reader *rd, struct open_group group)
 	return true;
 }
 
-static bool open_named(struct reader *rd, struct open_group group)
+static bool open_named(struct pattern_reader *rd, struct open_group group)
 {
-	struct span name;
+	struct pattern_span name;
 
 	rd->at += 3;
 	if (!read_name(rd, &name))
@@ -407,7 +407,7 @@ static bool open_named(struct reader *rd, struct open_group group)
 
 /* (?i) holds to the end of the group round it, (?i:...) is a group. i and s mean the
  * same to both; m, u and x do not, and the others only one knows. */
-static bool read_flags(struct reader *rd, struct open_group group)
+static bool read_flags(struct pattern_reader *rd, struct open_group group)
 {
 	size_t n = strspn(rd->s + rd->at + 2, "is-");
 	const char *flags = rd->s + rd->at + 2;
@@ -424,7 +424,7 @@ static bool read_flags(struct reader *rd, struct open_group group)
 	return true;
 }
 
-static bool read_open(struct reader *rd)
+static bool read_open(struct pattern_reader *rd)
 {
 	static const struct { const char *text; bool is_assertion; } kinds[] = {
 		{ "(?:", false }, { "(?>", false }, { "(?=", true },
@@ -452,7 +452,7 @@ static bool read_open(struct reader *rd)
 	return open_group(rd, group);
 }
 
-static bool read_close(struct reader *rd)
+static bool read_close(struct pattern_reader *rd)
 {
 	struct open_group group;
 
@@ -476,7 +476,7 @@ static bool read_close(struct reader *rd)
 
 /* ---- the rest ------------------------------------------------------------- */
 
-static bool refuse_brace(struct reader *rd)
+static bool refuse_brace(struct pattern_reader *rd)
 {
 	const char *s = rd->s + rd->at + 1;
 	size_t n = strspn(s, "0123456789");
@@ -489,7 +489,7 @@ static bool refuse_brace(struct reader *rd)
 
 /* Repetitions that the two go about in different ways. `n` bytes of quantifier, without the
  * sign behind it that makes it lazy or possessive. */
-static bool check_repeat(struct reader *rd, size_t n)
+static bool check_repeat(struct pattern_reader *rd, size_t n)
 {
 	bool is_count = rd->s[rd->at] == '{';
 
@@ -507,7 +507,7 @@ static bool check_repeat(struct reader *rd, size_t n)
 	return true;
 }
 
-static bool read_quantifier(struct reader *rd)
+static bool read_quantifier(struct pattern_reader *rd)
 {
 	char c = rd->s[rd->at];
 	size_t n = 1;
@@ -534,7 +534,7 @@ static bool read_quantifier(struct reader *rd)
 	return true;
 }
 
-static bool read_item(struct reader *rd)
+static bool read_item(struct pattern_reader *rd)
 {
 	char c = rd->s[rd->at];
 
@@ -574,7 +574,7 @@ static bool read_item(struct reader *rd)
 	return true;
 }
 
-static bool read_all(struct reader *rd)
+static bool read_all(struct pattern_reader *rd)
 {
 	if (rd->s[0] == '\0')
 		return err_set(rd->err, ERR_USAGE, "the pattern is empty and matches nothing; "
@@ -593,7 +593,7 @@ static bool read_all(struct reader *rd)
 
 bool pattern_rewrite(const char *prepared, struct strbuf *out, struct err *err)
 {
-	struct reader rd = { .s = prepared, .out = out, .err = err };
+	struct pattern_reader rd = { .s = prepared, .out = out, .err = err };
 
 	return read_all(&rd);
 }

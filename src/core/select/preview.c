@@ -14,7 +14,7 @@
 enum { NAMES_PER_ASK = 4 };
 
 /* Copied out of the cluster, for what matters is to walk over it fast. */
-struct entry {
+struct preview_entry {
 	const char *name;
 	uint32_t partitions, replicas;
 	int64_t bytes;
@@ -27,7 +27,7 @@ struct previewer {
 	const struct cluster *cl;
 	const struct policy *po;
 	struct arena *names;
-	struct entry *v;     /* by name, as in the cluster */
+	struct preview_entry *v;     /* by name, as in the cluster */
 	size_t n;
 	uint64_t gen;        /* of the list of topics */
 	bool is_filled;
@@ -59,7 +59,7 @@ void previewer_free(struct previewer **pp)
 
 /* ---- what there is ---------------------------------------------------------------- */
 
-static void fill(const struct previewer *pv, struct entry *en, const struct topic *tp)
+static void fill(const struct previewer *pv, struct preview_entry *en, const struct topic *tp)
 {
 	en->why = (uint8_t)choice_judge(pv->po, tp, false, PROTECTION_NONE);
 	en->partitions = (uint32_t)tp->n_parts;
@@ -73,7 +73,7 @@ static void fill(const struct previewer *pv, struct entry *en, const struct topi
 }
 
 /* Both lists are by name. */
-static void keep_protection(struct entry *now, size_t n_now, const struct entry *before, size_t n_before)
+static void keep_protection(struct preview_entry *now, size_t n_now, const struct preview_entry *before, size_t n_before)
 {
 	for (size_t i = 0, j = 0; i < n_now && j < n_before;) {
 		int order = topic_name_cmp(now[i].name, before[j].name);
@@ -89,7 +89,7 @@ static void load(struct previewer *pv)
 {
 	struct arena *names = arena_new(0);
 	size_t n = pv->cl->n_topics;
-	struct entry *v = mem_array(n + 1, sizeof(*v));
+	struct preview_entry *v = mem_array(n + 1, sizeof(*v));
 
 	for (size_t i = 0; i < n; i++) {
 		const struct topic *tp = pv->cl->topics[i];
@@ -126,7 +126,7 @@ bool previewer_update(struct previewer *pv, const struct changes *changes)
 	return changes->n_topics > 0;
 }
 
-static enum choice_why why_not(const struct previewer *pv, struct entry *en)
+static enum choice_why why_not(const struct previewer *pv, struct preview_entry *en)
 {
 	if (en->why == CHOICE_INTERNAL)
 		return CHOICE_INTERNAL;
@@ -282,7 +282,7 @@ static void set_hint(const struct previewer *pv, const char *prepared, const str
 
 static void take(struct previewer *pv, size_t i, struct preview *out)
 {
-	struct entry *en = &pv->v[i];
+	struct preview_entry *en = &pv->v[i];
 	enum choice_why why = why_not(pv, en);
 
 	if (why != CHOICE_OK) {

@@ -75,7 +75,7 @@ static void mask_quoted(struct strbuf *text)
 
 bool config_fail(const struct config_build *cb, enum setting setting, enum err_code code, struct err *err, const char *fmt, ...)
 {
-	const struct config_value *cv = config_value(cb, setting);
+	const struct client_value *cv = config_value(cb, setting);
 	struct strbuf text;
 	va_list ap;
 
@@ -235,7 +235,7 @@ static bool check_fetched(const struct config_build *cb, enum setting setting, c
 /* Puts the value that env:NAME or file:PATH stands for in its place. */
 static bool fetch_value(struct config_build *cb, enum setting setting, struct err *err)
 {
-	struct config_value *cv = &cb->values[setting];
+	struct client_value *cv = &cb->values[setting];
 	const char *s = secret_reveal(&cv->v);
 	enum client_value_kind kind = str_starts(s, "env:") ? CLIENT_VALUE_ENV : CLIENT_VALUE_FILE;
 	char *name;
@@ -268,7 +268,7 @@ static bool has_blank_ends(const struct secret *sc)
 
 static bool keep_value(struct config_build *cb, enum setting setting, const struct property *pr, size_t entry, struct err *err)
 {
-	struct config_value *cv = &cb->values[setting];
+	struct client_value *cv = &cb->values[setting];
 	bool is_expanded;
 
 	if (cv->key) {
@@ -276,7 +276,7 @@ static bool keep_value(struct config_build *cb, enum setting setting, const stru
 			    pr->key, pr->key_at.line);
 		cb->cc->settings[cv->entry].use = CLIENT_OVERRIDDEN;
 	}
-	*cv = (struct config_value){ pr->key, pr->key_at, pr->value_at, entry, cv->v, false };
+	*cv = (struct client_value){ pr->key, pr->key_at, pr->value_at, entry, cv->v, false };
 	secret_setn(&cv->v, secret_reveal(&pr->value), pr->value.n);
 	if (!is_password(setting))
 		trim(&cv->v); /* before, for Kafka cuts what stands in the file */

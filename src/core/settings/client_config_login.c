@@ -49,7 +49,7 @@ static bool read_mechanism(struct config_build *cb, struct err *err)
 /* The options that count, and that the module is one that can do the mechanism. */
 static bool read_jaas(struct config_build *cb, struct jaas *ja, struct err *err)
 {
-	const struct config_value *cv = config_value(cb, SETTING_JAAS);
+	const struct client_value *cv = config_value(cb, SETTING_JAAS);
 
 	if (jaas_read(secret_reveal(&cv->v), ja, err))
 		return true;

@@ -8,7 +8,7 @@
 #include "core/settings/config_keys.h"
 
 /* The value of a setting that has a meaning here. */
-struct config_value {
+struct client_value {
 	const char *key;                  /* the name as written; NULL when the setting is not in the file */
 	struct properties_place at, value_at;
 	size_t entry;                     /* index of its client_setting */
@@ -19,12 +19,12 @@ struct config_value {
 struct config_build {
 	struct client_config *cc;
 	const struct properties *pp;
-	struct config_value values[SETTINGS];
+	struct client_value values[SETTINGS];
 	client_fetch *fetch;
 	void *ctx;
 };
 
-static inline const struct config_value *config_value(const struct config_build *cb, enum setting setting)
+static inline const struct client_value *config_value(const struct config_build *cb, enum setting setting)
 {
 	return &cb->values[setting];
 }

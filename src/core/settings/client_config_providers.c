@@ -303,7 +303,7 @@ static bool resolve(struct config_build *cb, enum setting setting, const struct 
 		    struct secret *out, struct err *err)
 {
 	const struct provider *pv = find_provider(cb, setting, ph->alias, err);
-	const struct config_value *cv = config_value(cb, setting);
+	const struct client_value *cv = config_value(cb, setting);
 	int n = (int)ph->alias.n;
 
 	if (!pv)

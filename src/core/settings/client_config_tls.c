@@ -15,7 +15,7 @@
 
 static void take_secret(const struct config_build *cb, enum setting setting, struct secret *out)
 {
-	const struct config_value *cv = config_value(cb, setting);
+	const struct client_value *cv = config_value(cb, setting);
 
 	if (cv->key)
 		secret_setn(out, secret_reveal(&cv->v), cv->v.n);

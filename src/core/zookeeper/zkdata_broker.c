@@ -75,7 +75,7 @@ static bool is_host_byte(char c)
 	       (c != '\0' && strchr("-%._:", c));
 }
 
-struct span {
+struct endpoint_span {
 	const char *s;
 	size_t n;
 };
@@ -85,20 +85,20 @@ struct span {
  * A host holds no slash, so the last "://" is the one; the port stands behind
  * the last colon.
  */
-static bool split_endpoint(const char *s, struct span *listener, struct span *host, int32_t *port)
+static bool split_endpoint(const char *s, struct endpoint_span *listener, struct endpoint_span *host, int32_t *port)
 {
 	const char *end = s + strlen(s), *slash = strrchr(s, '/'), *colon = strrchr(s, ':');
 
 	if (!slash || slash - s < 2 || slash[-1] != '/' || slash[-2] != ':' || colon < slash)
 		return false;
-	*listener = (struct span){ s, (size_t)(slash - 2 - s) };
+	*listener = (struct endpoint_span){ s, (size_t)(slash - 2 - s) };
 	if (strcspn(s, "\r\n") < listener->n)
 		return false;
 	if (colon[1] == '+' || !zkread_parse_int(colon + 1, (size_t)(end - colon - 1), port))
 		return false;
-	*host = (struct span){ slash + 1, (size_t)(colon - slash - 1) };
+	*host = (struct endpoint_span){ slash + 1, (size_t)(colon - slash - 1) };
 	if (host->n > 0 && host->s[0] == '[')
-		*host = (struct span){ host->s + 1, host->n - 1 };
+		*host = (struct endpoint_span){ host->s + 1, host->n - 1 };
 	if (host->n > 0 && host->s[host->n - 1] == ']')
 		host->n--;
 	for (size_t i = 0; i < host->n; i++)
@@ -121,7 +121,7 @@ static void endpoint_fini(struct zk_endpoint *ep)
 
 static bool read_endpoint(const char *s, const json_t *map, struct zk_endpoint *ep, struct err *err)
 {
-	struct span listener, host;
+	struct endpoint_span listener, host;
 	const char *protocol;
 
 	if (!split_endpoint(s, &listener, &host, &ep->port))

@@ -32,7 +32,7 @@ enum { KEYS = sizeof(keys) / sizeof(keys[0]) };
 
 static const char *const tints[] = { "red", "green", "yellow", "blue", "magenta", "cyan" };
 
-struct reader {
+struct config_reader {
 	struct config *cf;
 	const char *wanted;           /* the profile asked for, NULL: none */
 	const char *line;             /* being read */
@@ -50,7 +50,7 @@ const char *config_key(size_t i)
 }
 
 /* From 1, counting characters; `at` is a byte of the line. */
-static unsigned column_of(const struct reader *rd, size_t at)
+static unsigned column_of(const struct config_reader *rd, size_t at)
 {
 	unsigned column = 1;
 	int32_t cp;
@@ -62,7 +62,7 @@ static unsigned column_of(const struct reader *rd, size_t at)
 
 /* Always false. */
 __attribute__((format(printf, 3, 4)))
-static bool refuse(struct reader *rd, size_t at, const char *fmt, ...)
+static bool refuse(struct config_reader *rd, size_t at, const char *fmt, ...)
 {
 	struct strbuf text;
 	va_list ap;
@@ -81,7 +81,7 @@ static bool is_blank(char c)
 	return c == ' ' || c == '\t';
 }
 
-static size_t past_blanks(const struct reader *rd, size_t at)
+static size_t past_blanks(const struct config_reader *rd, size_t at)
 {
 	while (at < rd->len && is_blank(rd->line[at]))
 		at++;
@@ -95,7 +95,7 @@ static bool is_name_byte(char c)
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
 }
 
-static bool begin_profile(struct reader *rd, size_t at, const char *name)
+static bool begin_profile(struct config_reader *rd, size_t at, const char *name)
 {
 	struct config *cf = rd->cf;
 
@@ -114,7 +114,7 @@ static bool begin_profile(struct reader *rd, size_t at, const char *name)
 	return true;
 }
 
-static bool take_section(struct reader *rd, size_t open)
+static bool take_section(struct config_reader *rd, size_t open)
 {
 	static const char word[] = "profile";
 	size_t at = past_blanks(rd, open + 1), name_at, n = 0;
@@ -140,7 +140,7 @@ static bool take_section(struct reader *rd, size_t open)
 
 /* ---- key = value ---------------------------------------------------------------------------- */
 
-static bool unknown_key(struct reader *rd, size_t at, const char *name)
+static bool unknown_key(struct config_reader *rd, size_t at, const char *name)
 {
 	const char *best = NULL;
 	size_t least = SIZE_MAX, d;
@@ -164,7 +164,7 @@ static const struct key *key_find(const char *name)
 }
 
 /* The bytes of a value: in quotes, or up to a comment. *at moves to its first byte. */
-static bool find_value(struct reader *rd, size_t *at, size_t *n)
+static bool find_value(struct config_reader *rd, size_t *at, size_t *n)
 {
 	size_t end, from = past_blanks(rd, *at);
 
@@ -207,7 +207,7 @@ static bool take_yes_no(char *text)
 }
 
 /* Puts `text` as others read it. */
-static bool check_kind(struct reader *rd, const struct key *key, size_t at, char *text)
+static bool check_kind(struct config_reader *rd, const struct key *key, size_t at, char *text)
 {
 	int64_t number;
 
@@ -262,7 +262,7 @@ static char *resolve(const struct config *cf, const struct key *key, const char 
 	return strbuf_take(&sb);
 }
 
-static void keep_value(struct reader *rd, const struct key *key, size_t at, const char *text)
+static void keep_value(struct config_reader *rd, const struct key *key, size_t at, const char *text)
 {
 	struct config *cf = rd->cf;
 	struct strbuf place;
@@ -276,7 +276,7 @@ static void keep_value(struct reader *rd, const struct key *key, size_t at, cons
 	strbuf_fini(&place);
 }
 
-static bool take_value(struct reader *rd, const struct key *key, size_t key_at, size_t at)
+static bool take_value(struct config_reader *rd, const struct key *key, size_t key_at, size_t at)
 {
 	unsigned *set_in = &rd->set_in[key - keys];
 	char text[CONFIG_VALUE_MAX + 1];
@@ -300,7 +300,7 @@ static bool take_value(struct reader *rd, const struct key *key, size_t key_at, 
 	return true;
 }
 
-static bool take_setting(struct reader *rd, size_t at)
+static bool take_setting(struct config_reader *rd, size_t at)
 {
 	size_t n = 0, equals;
 	const struct key *key;
@@ -323,7 +323,7 @@ static bool take_setting(struct reader *rd, size_t at)
 
 /* ---- the file --------------------------------------------------------------------------------- */
 
-static bool check_bytes(struct reader *rd)
+static bool check_bytes(struct config_reader *rd)
 {
 	for (size_t i = 0; i < rd->len;) {
 		int32_t cp;
@@ -338,7 +338,7 @@ static bool check_bytes(struct reader *rd)
 	return true;
 }
 
-static bool take_line(struct reader *rd)
+static bool take_line(struct config_reader *rd)
 {
 	size_t at;
 
@@ -362,7 +362,7 @@ static bool no_such_profile(const struct config *cf, const char *profile, struct
 	return false;
 }
 
-static bool take_all(struct reader *rd, const char *data, size_t n)
+static bool take_all(struct config_reader *rd, const char *data, size_t n)
 {
 	for (size_t at = 0; at < n;) {
 		const char *end = memchr(data + at, '\n', n - at);
@@ -379,7 +379,7 @@ static bool take_all(struct reader *rd, const char *data, size_t n)
 
 bool config_parse(const char *data, size_t n, const char *file, const char *profile, struct config *out, struct err *err)
 {
-	struct reader rd = { .cf = out, .wanted = profile, .err = err };
+	struct config_reader rd = { .cf = out, .wanted = profile, .err = err };
 	struct secret text;
 	bool is_ok;
 

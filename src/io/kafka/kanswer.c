@@ -40,7 +40,7 @@ const char *const kanswer_settings[] = {
 const size_t kanswer_n_settings = COUNT(kanswer_settings);
 
 /* Of the APIs that we ask: what their answers become, and what a refusal means. */
-static const struct row {
+static const struct answer_row {
 	enum wire_api api;
 	enum event_kind kind;
 	const char *right;
@@ -64,7 +64,7 @@ static size_t row_at(enum wire_api api)
 	return i;
 }
 
-static const struct row *row_of(enum wire_api api)
+static const struct answer_row *row_of(enum wire_api api)
 {
 	assert(kanswer_takes(api));
 	return &rows[row_at(api)];

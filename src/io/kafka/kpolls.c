@@ -10,12 +10,12 @@
 
 /* ---- what there is ------------------------------------------------------------------- */
 
-static bool is_bootstrap(const struct broker *br)
+static bool is_bootstrap(const struct polled_broker *br)
 {
 	return br->id < BROKER_NONE;
 }
 
-static struct broker *find(const struct kpolls *kp, int32_t id)
+static struct polled_broker *find(const struct kpolls *kp, int32_t id)
 {
 	for (size_t i = 0; i < kp->n; i++)
 		if (kp->v[i].id == id)
@@ -24,7 +24,7 @@ static struct broker *find(const struct kpolls *kp, int32_t id)
 }
 
 /* Of a broker's own kinds `br` must be one. */
-static struct poll *poll_of(struct kpolls *kp, enum kpoll kind, struct broker *br)
+static struct poll *poll_of(struct kpolls *kp, enum kpoll kind, struct polled_broker *br)
 {
 	switch (kind) {
 	case KPOLL_METADATA:
@@ -45,7 +45,7 @@ static struct poll *poll_of(struct kpolls *kp, enum kpoll kind, struct broker *b
 }
 
 /* A request may go to it now. */
-static bool is_open(const struct broker *br, mono_ms now)
+static bool is_open(const struct polled_broker *br, mono_ms now)
 {
 	return br->link == KPOLLS_LINK_UP && now.ms >= br->silence.ms;
 }
@@ -62,15 +62,15 @@ static bool nobody_is_left(const struct kpolls *kp)
 }
 
 /* How welcome a broker is for what any can answer: the controller before others, a bootstrap server last. */
-static int welcome(const struct kpolls *kp, const struct broker *br)
+static int welcome(const struct kpolls *kp, const struct polled_broker *br)
 {
 	return is_bootstrap(br) ? 0 : br->id == kp->controller ? 2 : 1;
 }
 
 /* Who is up, may be asked and is most welcome; NULL when nobody is. */
-static struct broker *anybody_up(const struct kpolls *kp, mono_ms now)
+static struct polled_broker *anybody_up(const struct kpolls *kp, mono_ms now)
 {
-	struct broker *best = NULL;
+	struct polled_broker *best = NULL;
 
 	for (size_t i = 0; i < kp->n; i++)
 		if (is_open(&kp->v[i], now) && (kp->metadata.is_first_over || !kp->v[i].is_useless) &&
@@ -81,7 +81,7 @@ static struct broker *anybody_up(const struct kpolls *kp, mono_ms now)
 
 /* Among those that are tried for what any can answer: the most welcome that has not failed, after a while the next one, too; everybody
  * when all have failed. */
-static bool is_candidate(const struct kpolls *kp, const struct broker *br, mono_ms now)
+static bool is_candidate(const struct kpolls *kp, const struct polled_broker *br, mono_ms now)
 {
 	size_t before = 0, tried = 1;
 
@@ -91,22 +91,22 @@ static bool is_candidate(const struct kpolls *kp, const struct broker *br, mono_
 		return false;
 	if (kp->begun.ms && kp->times.next_candidate > 0)
 		tried += (size_t)(mono_since(now, kp->begun) / kp->times.next_candidate);
-	for (const struct broker *other = kp->v; other < kp->v + kp->n; other++)
+	for (const struct polled_broker *other = kp->v; other < kp->v + kp->n; other++)
 		before += !other->has_failed && !other->is_useless &&
 			  (welcome(kp, other) > welcome(kp, br) || (welcome(kp, other) == welcome(kp, br) && other < br));
 	return before < tried;
 }
 
 /* The broker whose word on queued topics counts; NULL when it can't be asked. */
-static struct broker *queued_at(const struct kpolls *kp)
+static struct polled_broker *queued_at(const struct kpolls *kp)
 {
-	struct broker *br = find(kp, kp->named != BROKER_NONE ? kp->named : kp->controller);
+	struct polled_broker *br = find(kp, kp->named != BROKER_NONE ? kp->named : kp->controller);
 
 	return br && !is_bootstrap(br) ? br : NULL;
 }
 
 /* Metadata or reassignments are due and need `br`. */
-static bool cluster_needs(const struct kpolls *kp, const struct broker *br, mono_ms now)
+static bool cluster_needs(const struct kpolls *kp, const struct polled_broker *br, mono_ms now)
 {
 	bool any = when_is_due(kp, KPOLL_METADATA, &kp->metadata, now) || when_is_due(kp, KPOLL_TOPICS, &kp->topics, now) ||
 		   when_is_due(kp, KPOLL_WHO, &kp->who, now);
@@ -121,7 +121,7 @@ static bool cluster_needs(const struct kpolls *kp, const struct broker *br, mono
 
 bool kpolls_needs(const struct kpolls *kp, int32_t id, mono_ms now)
 {
-	const struct broker *br = find(kp, id);
+	const struct polled_broker *br = find(kp, id);
 
 	if (!br)
 		return false;
@@ -130,9 +130,9 @@ bool kpolls_needs(const struct kpolls *kp, int32_t id, mono_ms now)
 	return cluster_needs(kp, br, now);
 }
 
-static struct broker *whom(struct kpolls *kp, enum kpoll kind, mono_ms now)
+static struct polled_broker *whom(struct kpolls *kp, enum kpoll kind, mono_ms now)
 {
-	struct broker *br;
+	struct polled_broker *br;
 
 	if (kind != KPOLL_REASSIGNING && kind != KPOLL_QUEUED)
 		return anybody_up(kp, now);
@@ -151,7 +151,7 @@ bool kpolls_next(struct kpolls *kp, mono_ms now, enum kpoll *kind, int32_t *id)
 {
 	for (int k = KPOLL_METADATA; k <= KPOLL_REASSIGNING; k++) {
 		struct poll *po = poll_of(kp, (enum kpoll)k, NULL);
-		const struct broker *br = when_is_due(kp, (enum kpoll)k, po, now) ? whom(kp, (enum kpoll)k, now) : NULL;
+		const struct polled_broker *br = when_is_due(kp, (enum kpoll)k, po, now) ? whom(kp, (enum kpoll)k, now) : NULL;
 
 		if (!br)
 			continue;
@@ -160,7 +160,7 @@ bool kpolls_next(struct kpolls *kp, mono_ms now, enum kpoll *kind, int32_t *id)
 		*id = br->id;
 		return true;
 	}
-	for (struct broker *br = kp->v; br < kp->v + kp->n; br++)
+	for (struct polled_broker *br = kp->v; br < kp->v + kp->n; br++)
 		for (int k = KPOLL_DISKS; k <= KPOLL_SETTINGS; k++) {
 			struct poll *po = poll_of(kp, (enum kpoll)k, br);
 
@@ -178,7 +178,7 @@ bool kpolls_next(struct kpolls *kp, mono_ms now, enum kpoll *kind, int32_t *id)
 
 void kpolls_answered(struct kpolls *kp, enum kpoll kind, int32_t id, size_t bytes, bool is_refused, mono_ms now)
 {
-	struct broker *br = find(kp, id);
+	struct polled_broker *br = find(kp, id);
 	struct poll *po = br ? poll_of(kp, kind, br) : NULL;
 
 	if (!po || !po->is_out || po->at != id)
@@ -198,7 +198,7 @@ void kpolls_answered(struct kpolls *kp, enum kpoll kind, int32_t id, size_t byte
 
 void kpolls_useless(struct kpolls *kp, enum kpoll kind, int32_t id, mono_ms now)
 {
-	struct broker *br = find(kp, id);
+	struct polled_broker *br = find(kp, id);
 
 	if (br && kind == KPOLL_METADATA && !kp->metadata.is_first_over && kp->metadata.is_out) {
 		br->is_useless = true;
@@ -210,7 +210,7 @@ void kpolls_useless(struct kpolls *kp, enum kpoll kind, int32_t id, mono_ms now)
 
 void kpolls_throttled(struct kpolls *kp, int32_t id, dur_ms d, mono_ms now)
 {
-	struct broker *br = find(kp, id);
+	struct polled_broker *br = find(kp, id);
 	mono_ms until = { now.ms + (d < KPOLLS_THROTTLE_MAX_MS ? d : KPOLLS_THROTTLE_MAX_MS) };
 
 	if (br && d > 0 && until.ms > br->silence.ms)
@@ -253,7 +253,7 @@ static void call_back(struct kpolls *kp, enum kpoll kind, struct poll *po, int32
 	}
 }
 
-static void call_all_back(struct kpolls *kp, struct broker *br, mono_ms now)
+static void call_all_back(struct kpolls *kp, struct polled_broker *br, mono_ms now)
 {
 	call_back(kp, KPOLL_METADATA, &kp->metadata, br->id, now);
 	call_back(kp, KPOLL_TOPICS, &kp->topics, br->id, now);
@@ -264,7 +264,7 @@ static void call_all_back(struct kpolls *kp, struct broker *br, mono_ms now)
 	call_back(kp, KPOLL_SETTINGS, &br->settings, br->id, now);
 }
 
-static unsigned give_up_own(const struct kpolls *kp, struct broker *br)
+static unsigned give_up_own(const struct kpolls *kp, struct polled_broker *br)
 {
 	unsigned given = 0;
 
@@ -280,7 +280,7 @@ static unsigned give_up_own(const struct kpolls *kp, struct broker *br)
 
 unsigned kpolls_link(struct kpolls *kp, int32_t id, enum kpolls_link link, mono_ms now)
 {
-	struct broker *br = find(kp, id);
+	struct polled_broker *br = find(kp, id);
 	enum kpolls_link was;
 
 	if (!br)
@@ -323,7 +323,7 @@ static bool awaits_queued(const struct kpolls *kp)
 
 unsigned kpolls_give_up(struct kpolls *kp)
 {
-	const struct broker *br;
+	const struct polled_broker *br;
 	unsigned given = 0;
 
 	if (!kp->is_known)
@@ -351,7 +351,7 @@ bool kpolls_is_first_over(const struct kpolls *kp)
 	if (!kp->is_known || (has_kind(kp, KPOLL_METADATA) && !kp->metadata.is_first_over) ||
 	    (has_kind(kp, KPOLL_REASSIGNING) && !kp->reassigning.is_first_over) || awaits_queued(kp))
 		return false;
-	for (const struct broker *br = kp->v; br < kp->v + kp->n; br++)
+	for (const struct polled_broker *br = kp->v; br < kp->v + kp->n; br++)
 		if (!is_bootstrap(br) && ((has_kind(kp, KPOLL_DISKS) && !br->disks.is_first_over) ||
 					  (has_kind(kp, KPOLL_SETTINGS) && !br->settings.is_first_over)))
 			return false;
@@ -362,11 +362,11 @@ bool kpolls_is_first_over(const struct kpolls *kp)
 
 void kpolls_brokers(struct kpolls *kp, const int32_t *ids, size_t n, mono_ms now)
 {
-	struct broker *v = mem_array(n + 1, sizeof(*v));
+	struct polled_broker *v = mem_array(n + 1, sizeof(*v));
 	bool has_new = false;
 
 	for (size_t i = 0; i < n; i++) {
-		const struct broker *old = find(kp, ids[i]);
+		const struct polled_broker *old = find(kp, ids[i]);
 
 		if (old)
 			v[i] = *old;
@@ -410,7 +410,7 @@ void kpolls_queued(struct kpolls *kp, bool has_topics, mono_ms hot_until, int32_
 	kp->has_queued = has_topics;
 	kp->queued.hot_until = hot_until;
 	kp->named = controller;
-	for (struct broker *br = kp->v; br < kp->v + kp->n; br++) {
+	for (struct polled_broker *br = kp->v; br < kp->v + kp->n; br++) {
 		br->disks.is_host = false;
 		br->disks.hot_until = (mono_ms){ 0 };
 		for (size_t i = 0; i < n; i++)
@@ -452,7 +452,7 @@ mono_ms kpolls_deadline(const struct kpolls *kp, mono_ms now)
 	sooner(kp, KPOLL_TOPICS, &kp->topics, now, &best);
 	sooner(kp, KPOLL_QUEUED, &kp->queued, now, &best);
 	sooner(kp, KPOLL_REASSIGNING, &kp->reassigning, now, &best);
-	for (const struct broker *br = kp->v; br < kp->v + kp->n; br++) {
+	for (const struct polled_broker *br = kp->v; br < kp->v + kp->n; br++) {
 		/* What waits for it alone is due then; the cluster's polls may be. */
 		if (br->silence.ms > now.ms && (!best.ms || br->silence.ms < best.ms))
 			best = br->silence;

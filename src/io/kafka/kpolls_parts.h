@@ -18,7 +18,7 @@ struct poll {
 	bool is_given_up;
 };
 
-struct broker {
+struct polled_broker {
 	int32_t id;
 	enum kpolls_link link;
 	bool has_failed;   /* since the list was made, or since it was up */
@@ -43,7 +43,7 @@ struct kpolls {
 	int not_controller; /* times that somebody was not, in the first round */
 	mono_ms begun;      /* when the cluster's polls began to look for somebody; {0}: not */
 	struct poll metadata, topics, who, queued, reassigning;
-	struct broker *v;
+	struct polled_broker *v;
 	size_t n;
 };
 

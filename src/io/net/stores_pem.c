@@ -135,14 +135,14 @@ static bool label_ends(const struct block *bl, const char *word)
 
 /* ---- keys ---------------------------------------------------------------------------- */
 
-struct asked {
+struct password_request {
 	const struct secret *password;
 	bool was_asked;
 };
 
 static int give_password(char *buf, int size, int rwflag, void *ctx)
 {
-	struct asked *as = ctx;
+	struct password_request *as = ctx;
 
 	as->was_asked = true;
 	if (as->password->n > (size_t)size)
@@ -151,7 +151,7 @@ static int give_password(char *buf, int size, int rwflag, void *ctx)
 	return (int)as->password->n;
 }
 
-static EVP_PKEY *read_key_once(const struct secret *text, struct asked *as, OSSL_LIB_CTX *ctx)
+static EVP_PKEY *read_key_once(const struct secret *text, struct password_request *as, OSSL_LIB_CTX *ctx)
 {
 	BIO *bio = BIO_new_mem_buf(secret_reveal(text), (int)text->n);
 	EVP_PKEY *key = PEM_read_bio_PrivateKey_ex(bio, NULL, give_password, as, ctx, NULL);
@@ -164,7 +164,7 @@ static EVP_PKEY *read_key_once(const struct secret *text, struct asked *as, OSSL
 static EVP_PKEY *read_key(struct pem *pm, const struct secret *text, bool *was_asked)
 {
 	struct secret password;
-	struct asked as = { &password, false };
+	struct password_request as = { &password, false };
 	EVP_PKEY *key = NULL;
 
 	secret_init(&password);

@@ -51,7 +51,7 @@ static char in_set; /* the value of each name of a want */
 /* ---- telling ---- */
 
 /* What an answer brought. */
-struct answer {
+struct watch_answer {
 	enum znode_rc rc;
 	const char *rc_text;
 	const char *data;
@@ -62,7 +62,7 @@ struct answer {
 };
 
 /* The fact of an answer, for the caller to look at and emit. */
-static struct event *fact(struct zk_watch *w, const struct wpath *p, const struct answer *an)
+static struct event *fact(struct zk_watch *w, const struct wpath *p, const struct watch_answer *an)
 {
 	char path[ZKPATH_MAX];
 	bool is_list = zkpath_is_list((enum zkpath_kind)p->kind);
@@ -87,7 +87,7 @@ static void settle(struct zk_watch *w, struct wpath *p)
 	zk_tree_set_counted(p, P_READ, &w->n_read, true);
 }
 
-static void tell(struct zk_watch *w, struct wpath *p, const struct answer *an)
+static void tell(struct zk_watch *w, struct wpath *p, const struct watch_answer *an)
 {
 	w->ops->emit(w->ctx, fact(w, p, an));
 	settle(w, p);
@@ -95,7 +95,7 @@ static void tell(struct zk_watch *w, struct wpath *p, const struct answer *an)
 
 static void tell_absent(struct zk_watch *w, struct wpath *p)
 {
-	static const struct answer absent = { .rc = ZNODE_ABSENT };
+	static const struct watch_answer absent = { .rc = ZNODE_ABSENT };
 
 	tell(w, p, &absent);
 }
@@ -103,13 +103,13 @@ static void tell_absent(struct zk_watch *w, struct wpath *p)
 /* ---- answers ---- */
 
 /* A watch of a get does not fire for children: whether a marker has any matters once its topic is gone. */
-static bool may_get_children(const struct zk_watch *w, const struct wpath *p, const struct answer *an)
+static bool may_get_children(const struct zk_watch *w, const struct wpath *p, const struct watch_answer *an)
 {
 	return p->kind == ZKPATH_MARKER && !w->once &&
 		((an->stat != NULL && an->stat->n_children > 0) || map_find(w->topics, p->of->name) == NULL);
 }
 
-static void note_soon(struct zk_watch *w, struct wpath *p, const struct answer *an)
+static void note_soon(struct zk_watch *w, struct wpath *p, const struct watch_answer *an)
 {
 	if ((p->flags & P_READ) || !may_get_children(w, p, an) || (an->stat != NULL && an->stat->n_children > 0))
 		return;
@@ -125,7 +125,7 @@ static void park(struct zk_watch *w, struct wpath *p)
 	zk_tree_look_again(w, &p->of->path);
 }
 
-static void answer_list(struct zk_watch *w, struct wpath *p, const struct answer *an)
+static void answer_list(struct zk_watch *w, struct wpath *p, const struct watch_answer *an)
 {
 	if (an->rc == ZNODE_ABSENT && !w->once) {
 		p->flags |= P_LOOK;
@@ -161,7 +161,7 @@ static void unpark(struct zk_watch *w, struct wnode *nd, bool is_made_anew)
 	}
 }
 
-static void answer_present(struct zk_watch *w, struct wpath *p, const struct answer *an)
+static void answer_present(struct zk_watch *w, struct wpath *p, const struct watch_answer *an)
 {
 	struct event *ev = fact(w, p, an);
 	struct wnode *nd = p->of;
@@ -208,7 +208,7 @@ static void answer_missing(struct zk_watch *w, struct wpath *p)
 	}
 }
 
-static void answer_data(struct zk_watch *w, struct wpath *p, const struct answer *an)
+static void answer_data(struct zk_watch *w, struct wpath *p, const struct watch_answer *an)
 {
 	if (an->rc == ZNODE_OK) {
 		answer_present(w, p, an);
@@ -222,7 +222,7 @@ static void answer_data(struct zk_watch *w, struct wpath *p, const struct answer
 	}
 }
 
-static void answer_exists(struct zk_watch *w, struct wpath *p, const struct answer *an)
+static void answer_exists(struct zk_watch *w, struct wpath *p, const struct watch_answer *an)
 {
 	bool is_list = zkpath_is_list((enum zkpath_kind)p->kind);
 
@@ -307,7 +307,7 @@ static void report_progress(struct zk_watch *w)
 void zk_watch_answer(struct zk_watch *w, struct wpath *token, enum wread how, enum znode_rc rc, const char *rc_text,
 	const char *data, size_t len, const char *const *children, size_t n_children, const struct znode_stat *stat)
 {
-	struct answer an = { rc, rc_text, data, len, children, n_children, stat };
+	struct watch_answer an = { rc, rc_text, data, len, children, n_children, stat };
 	struct wnode *nd = token->of;
 
 	assert(w->magic == WATCH_MAGIC);

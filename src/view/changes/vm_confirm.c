@@ -100,11 +100,11 @@ static void put_topics(struct page *pg, const struct command *cm)
 	}
 }
 
-struct sums { uint64_t partitions, replicas, cluster; int64_t bytes; bool is_whole; };
+struct confirm_sums { uint64_t partitions, replicas, cluster; int64_t bytes; bool is_whole; };
 
-static struct sums sums_of(const struct confirm_facts *fa)
+static struct confirm_sums sums_of(const struct confirm_facts *fa)
 {
-	struct sums su = { .bytes = -1, .is_whole = true };
+	struct confirm_sums su = { .bytes = -1, .is_whole = true };
 
 	for (size_t i = 0; i < fa->cm->n_topics; i++) {
 		const struct command_topic *ct = &fa->cm->topics[i];
@@ -132,7 +132,7 @@ static const char *share_of(struct arena *ar, uint64_t part, uint64_t all)
 /* "Together 8 of 856 partitions (0.9 %), 105 GiB." */
 static void put_sums(struct page *pg, const struct confirm_facts *fa)
 {
-	struct sums su = sums_of(fa);
+	struct confirm_sums su = sums_of(fa);
 	char part[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
 
 	page_text(pg, "", arena_printf(pg->text, "%s%s of %s partitions%s, %s.", fa->cm->n_topics > 1 ? "Together " : "", units_count(part, (int64_t)su.partitions),

@@ -94,12 +94,12 @@ static int cmp_own(const struct jrow *x, const struct jrow *y)
 	return strcmp(y->id, x->id);
 }
 
-struct order {
+struct journal_order {
 	int col;
 	bool desc;
 };
 
-static int cmp(const struct jrow *x, const struct jrow *y, const struct order *by)
+static int cmp(const struct jrow *x, const struct jrow *y, const struct journal_order *by)
 {
 	int c = by->col < 0 || by->col == COL_WHEN ? 0 : strcmp(text_of(x, by->col), text_of(y, by->col));
 
@@ -109,7 +109,7 @@ static int cmp(const struct jrow *x, const struct jrow *y, const struct order *b
 }
 
 /* A merge sort: stable, and told what to sort by. */
-static void sort(struct jrow *v, struct jrow *spare, size_t n, const struct order *by)
+static void sort(struct jrow *v, struct jrow *spare, size_t n, const struct journal_order *by)
 {
 	size_t half = n / 2, i = 0, j = half, k = 0;
 
@@ -275,7 +275,7 @@ static void keep_shown(struct vm_journal *vm)
 
 static void make_rows(struct vm_journal *vm, const struct journal_facts *jf)
 {
-	struct order by = { vm->qu.sort_col < COLS ? vm->qu.sort_col : -1, vm->qu.sort_desc };
+	struct journal_order by = { vm->qu.sort_col < COLS ? vm->qu.sort_col : -1, vm->qu.sort_desc };
 	struct map *by_id = map_new();
 	struct jrow *spare;
 
