@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* kafops topics: an item a topic, the fields of design in their order. */
+/* kafops topics: one item per topic, with the fields of kafops-output(5). */
 #include "job.h"
 #include "reported.h"
 #include "core/cluster/health.h"

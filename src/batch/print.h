@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Items (JSON objects, keys in the order of design) as table, tsv, or JSON in
+ * Items (JSON objects, keys in the order of kafops-output(5)) as table, tsv, or JSON in
  * the envelope. Nothing is printed before the answer is whole.
  * Thread: UI thread.
  */

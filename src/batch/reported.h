@@ -27,7 +27,7 @@ void batch_warn_disks(struct batch_job *job, const struct broker *br);
 const struct disk_replica *batch_disk_replicas(const struct batch_job *job, int32_t broker, const struct topic *tp, int32_t partition,
 	size_t *n, bool *is_known);
 
-/* Offsets that a future replica has left to copy. Null for a current one, whose lag says nothing (reference 3.5: it is no follower lag),
+/* Offsets that a future replica has left to copy. Null for a current one, whose lag says nothing (it is no follower lag),
  * and while it is not known (-1: the broker does not host the replica, or not yet again). */
 json_t *batch_lag(const struct disk_replica *dr);
 

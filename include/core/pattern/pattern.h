@@ -2,7 +2,7 @@
 /*
  * Kafka's topic pattern: prepared as kafka-topics does (TopicFilter / IncludeList: blanks and outer quotes dropped, commas
  * become "|"), matched on the whole name by PCRE2 with JIT in bounded time. Syntax that Java and PCRE2 read
- * differently is refused, never silently reinterpreted. Reference section 7.
+ * differently is refused, never silently reinterpreted.
  * Thread: one at a time per pattern.
  */
 #ifndef CORE_PATTERN_PATTERN_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Replication throttles that are set, by ZooKeeper's config nodes (reference 4.5): on brokers two rates of
+ * Replication throttles that are set, by ZooKeeper's config nodes: on brokers two rates of
  * replication and one of moves between log dirs, on topics two lists of throttled replicas; and which running moves each serves.
  * Kafka never removes them itself: who set them must, and often doesn't.
  *

@@ -98,7 +98,7 @@ void kclient_controller(struct kclient *kc, int32_t id);
  * Without anybody looking nothing is asked (but for what is asked at first); everything that is due is at once when somebody looks again. */
 void kclient_want(struct kclient *kc, const char *const *topics, size_t n, unsigned often, bool is_looking);
 /* Whose deletions are watched (copied): Metadata of these topics is asked of the controller's own broker, KCLIENT_WANT_MAX names at a time,
- * one after the other (others' word on them means nothing: reference 2.10); log dirs of who hosts them more often. Needs ASK_METADATA, ASK_DISKS. */
+ * one after the other (others' word on them means nothing); log dirs of who hosts them more often. Needs ASK_METADATA, ASK_DISKS. */
 void kclient_queued(struct kclient *kc, const struct kclient_queue *qu);
 
 #endif

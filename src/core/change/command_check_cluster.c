@@ -155,7 +155,7 @@ static void check_term(struct check *ck)
 			  (int)cl->controller.broker);
 }
 
-/* A topic that the controller still deletes and whose marker is gone comes back emptied by an election (reference 2.11). */
+/* A topic that the controller still deletes and whose marker is gone comes back emptied by an election. */
 static bool would_resurrect(const struct deletion *de)
 {
 	return de->state == DELETION_MARKER_REMOVED || (!deletion_state_is_end(de->state) && (de->acts & DELETION_ACT_PUT_MARKER) != 0);
@@ -203,7 +203,7 @@ static void check_data(struct check *ck)
 	}
 }
 
-/* What stops the next controller from starting (reference 1.12), or is obeyed by it. */
+/* What stops the next controller from starting, or is obeyed by it. */
 static void check_poison(struct check *ck)
 {
 	const struct cluster *cl = ck->cl;

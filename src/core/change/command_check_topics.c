@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * What is looked at of each topic that is to be deleted: whether it is the one that was chosen, may be deleted at all,
- * and what would keep its deletion from going on (reference 2.1, 2.12, 2.14).
+ * and what would keep its deletion from going on.
  */
 #include <string.h>
 
@@ -161,8 +161,8 @@ static void asked_moves_of(const struct check *ck, const struct topic *tp, struc
 }
 
 /*
- * A deletion would go through, and leave the move in the controller and on the disks (reference 2.12). The tool of 2.6 is the first
- * that can cancel; without --preserve-throttles it takes the throttles of every other move away, too (reference 4.5, 4.8).
+ * A deletion would go through, and leave the move in the controller and on the disks. The tool of 2.6 is the first
+ * that can cancel; without --preserve-throttles it takes the throttles of every other move away, too.
  */
 static void check_moving(struct check *ck, const struct target *ta)
 {
@@ -332,13 +332,13 @@ static void check_length(struct check *ck, const struct target *ta)
 	ids_fini(&unsure);
 }
 
-/* Brokers don't know a topic none of whose partitions ever had a leader, nor one without partitions: the API answers 3 (reference 2.1). */
+/* Brokers don't know a topic none of whose partitions ever had a leader, nor one without partitions: the API answers 3. */
 static bool was_never_elected(const struct topic *tp)
 {
 	return count_of(tp, PT_NO_STATE) == tp->n_parts;
 }
 
-/* The controller goes on with it, its marker was taken away, and brokers no longer list it (T10a): putting it again is all that can be done. */
+/* The controller goes on with it, its marker was taken away, and brokers no longer list it: putting it again is all that can be done. */
 static bool lacks_marker(const struct check *ck, const char *name)
 {
 	const struct deletion *de = ck->ds != NULL ? deletions_find(ck->ds, name) : NULL;

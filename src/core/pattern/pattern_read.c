@@ -5,7 +5,7 @@
  * same sense. What the reader does not know is refused; so PCRE2's own
  * extensions never show.
  *
- * Where they would part (reference 7.2, and tried side by side with Java 17 on
+ * Where they would part (tried side by side with Java 17 on
  * a million random patterns): a brace that is no {n} is an error in Java and
  * text in PCRE2; a quantifier behind a quantifier or an assertion; "(*VERB)",
  * recursion, conditions; && and brackets inside a class; \p, \0, \c, \u; bytes

@@ -698,7 +698,7 @@ static void a_marker_is_put_where_no_broker_answers(void **state)
 	world_free(w);
 }
 
-/* Lookalikes and T10a of the reference: the controller goes on, and its broker no longer lists the topic, so that the API would answer 3. */
+/* The marker was removed: the controller goes on, and its broker no longer lists the topic, so that the API would answer 3. */
 static void a_marker_that_was_taken_away_is_put_again(void **state)
 {
 	struct stage *st = stage_new();

@@ -54,7 +54,7 @@ static void set_state(struct fixture *fx, const char *topic, int partition, int 
 
 static const char *const brokers_124_5_9[] = { "1", "2", "4", "5", "8", "9", "11", NULL };
 
-/* The drawing of design: broker 7 is down; one partition off its preferred leader, one moving. */
+/* Broker 7 is down; one partition off its preferred leader, one moving. */
 static void load_orders(struct fixture *fx)
 {
 	fixture_children(fx, "/brokers/ids", (const char *const[]){ "2", "4", "5", "7", "8", "9", "11", NULL });
