@@ -12,7 +12,9 @@ AM_LDFLAGS = $(SAN_CFLAGS)
 noinst_LIBRARIES = libbase.a libcore.a libwire.a libview.a libio.a libapp.a libbatch.a libui.a
 
 libbase_a_SOURCES = \
+	include/base/array.h src/base/array.c \
 	include/base/banned.h \
+	include/base/hash.h \
 	include/base/err.h src/base/err.c \
 	include/base/json.h src/base/json.c \
 	include/base/log.h src/base/log.c \
@@ -20,6 +22,8 @@ libbase_a_SOURCES = \
 	include/base/mem.h src/base/mem.c \
 	include/base/secret.h src/base/secret.c \
 	include/base/str.h src/base/str.c \
+	include/base/strset.h src/base/strset.c \
+	include/base/thread.h src/base/thread.c \
 	include/base/typed.h src/base/typed.c \
 	include/base/units.h src/base/units.c \
 	include/base/utf8.h src/base/utf8.c src/base/utf8_width.h
@@ -314,6 +318,8 @@ base_tests = \
 	tests/unit/base/test_mem \
 	tests/unit/base/test_secret \
 	tests/unit/base/test_str \
+	tests/unit/base/test_kit \
+	tests/unit/base/test_thread \
 	tests/unit/base/test_typed \
 	tests/unit/base/test_units \
 	tests/unit/base/test_utf8
@@ -326,6 +332,8 @@ tests_unit_base_test_map_LDADD = $(BASE_TEST_LIBS)
 tests_unit_base_test_mem_LDADD = $(BASE_TEST_LIBS)
 tests_unit_base_test_secret_LDADD = $(BASE_TEST_LIBS)
 tests_unit_base_test_str_LDADD = $(BASE_TEST_LIBS)
+tests_unit_base_test_kit_LDADD = $(BASE_TEST_LIBS)
+tests_unit_base_test_thread_LDADD = $(BASE_TEST_LIBS)
 tests_unit_base_test_typed_LDADD = $(BASE_TEST_LIBS)
 tests_unit_base_test_units_LDADD = $(BASE_TEST_LIBS)
 tests_unit_base_test_utf8_LDADD = $(BASE_TEST_LIBS)

@@ -17,6 +17,10 @@ typedef struct { int64_t ms; } wall_ms; /* since 1970-01-01 UTC; {0} is "unknown
 typedef int64_t dur_ms;                 /* elapsed */
 
 static inline dur_ms mono_since(mono_ms now, mono_ms then) { return now.ms - then.ms; }
+/* The earlier or later of two times. {0} is the result only if both are {0}. */
+static inline mono_ms mono_earliest(mono_ms a, mono_ms b) { return a.ms == 0 || (b.ms != 0 && b.ms < a.ms) ? b : a; }
+static inline mono_ms mono_latest(mono_ms a, mono_ms b) { return a.ms > b.ms ? a : b; }
+static inline wall_ms wall_latest(wall_ms a, wall_ms b) { return a.ms > b.ms ? a : b; }
 /* The shorter of two waits; below 0 is "for ever". */
 static inline dur_ms dur_sooner(dur_ms a, dur_ms b) { return a < 0 || (b >= 0 && b < a) ? b : a; }
 
