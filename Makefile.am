@@ -932,6 +932,13 @@ completion/_kafops: man/completion$(EXEEXT)
 completion/kafops.fish: man/completion$(EXEEXT)
 	@$(MKDIR_P) completion && man/completion$(EXEEXT) fish >$@.new && mv $@.new $@
 
+# clang-tidy and shellcheck, in a git checkout
+check-lint:
+	$(srcdir)/scripts/lint
+	@$(MAKE) $(AM_MAKEFLAGS) check-TESTS TESTS=tests/lint/selftest.sh TEST_SUITE_LOG=test-suite-lint.log
+.PHONY: check-lint
+EXTRA_DIST += .clang-format .clang-tidy scripts/lint tests/lint/exempt.txt tests/lint/selftest.sh
+
 # manual
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-journal.5
 noinst_PROGRAMS += man/docgen

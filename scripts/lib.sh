@@ -20,7 +20,7 @@ packages_build="gcc make autoconf automake pkg-config libncurses-dev
     libsasl2-modules libsasl2-modules-gssapi-mit"
 packages_sandbox="procps"
 packages_check="fish zsh build-essential debhelper liblz4-dev libzstd-dev zlib1g-dev clang libclang-rt-dev libcmocka-dev openssl tmux jq python3 man-db
-    groff-base binutils krb5-kdc krb5-admin-server"
+    groff-base binutils krb5-kdc krb5-admin-server git clang-tidy shellcheck"
 
 # ---- progress and errors ----
 
