@@ -332,6 +332,16 @@ expect "an API that writes reads" "$named" "DELETE_TOPICS: no such row that writ
 expect "the encoder has another name" "$named" "wire_topics_encode_delete: kafka_write.o does not call it"
 run "an encoder that nobody calls"
 
+for n in $(seq 21); do put "src/core/full/$n.c" ''; done
+expect "21 files" "no folder has more" "src/core/full: 21"
+put include/core/a/a.h '#include "core/b/b.h"' 'struct twice {'
+put include/core/b/b.h 'struct twice {'
+put src/core/b/b.c '#include "core/a/a.h"'
+expect "a includes b" "no folders of src" "core/a"
+expect "b includes a" "no folders of src" "core/b"
+expect "a struct is defined twice" "no two structs" "twice"
+run "folders"
+
 # What only the linked program shows.
 printf 'void zoo_multi(void) {}\n' >"$scratch/zoo.c"
 printf 'void zoo_multi(void); int main(void) { zoo_multi(); return 0; }\n' >"$scratch/prog.c"

@@ -251,5 +251,22 @@ symbols_where "GSSAPI is called from io/sasl_kerberos only" '^(gss|krb5)_' '^lib
 # Of ours: the program itself also holds a sanitizer's runtime.
 symbols_where "nobody loads code at run time" '^(dlopen|dlmopen|dlsym|dlvsym)$' '^kafops$'
 
+# ---- folders -----------------------------------------------------------------
+
+awk -F'\t' '$2 ~ /\.c$/ { sub(/\/[^\/]*$/, "", $2); n[$2]++ }
+	END { for (folder in n) if (n[folder] > 20) print folder ": " n[folder] }' "$scratch/files" >"$scratch/bad"
+claim "no folder has more than 20 .c files" "$scratch/bad"
+
+# A circle between layers breaks a rule above, so only folders of one layer are compared.
+awk -F'\t' '$1 != "ui" && $4 == "quoted" && index($5, $1 "/") == 1 {
+	sub(/^(src|include)\//, "", $2); sub(/\/[^\/]*$/, "", $2); sub(/\/[^\/]*$/, "", $5)
+	print $2, $5 }' "$scratch/includes" | sort -u | tsort 2>&1 >/dev/null |
+	sed '/contains a loop/d; s/^tsort: //' | sort -u >"$scratch/bad"
+claim "no folders of src include each other in a circle" "$scratch/bad"
+
+(cd "$top_srcdir" && cut -f2 "$scratch/files" | xargs grep -ohE '\bstruct [a-z0-9_]+ \{' /dev/null) |
+	cut -d' ' -f2 | sort | uniq -d >"$scratch/bad"
+claim "no two structs share a name" "$scratch/bad"
+
 echo "1..$tap_count"
 exit $tap_failed
