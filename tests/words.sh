@@ -49,8 +49,8 @@ finds_its_own_sample()
 
 files=("$@")
 if [ $# = 0 ]; then
-    mapfile -t files < <(find src include ui man scripts README -type f \
-        \( -name '*.[ch]' -o -name '*.def' -o -path 'man/*.[0-9]' -o -path 'scripts/*' -o -name README \) ! -path include/README | sort)
+    mapfile -t files < <(find src include ui doc man scripts README -type f \
+        \( -name '*.[ch]' -o -name '*.def' -o -name '*.md' -o -path 'man/*.[0-9]' -o -path 'scripts/*' -o -name README \) ! -path include/README | sort)
 fi
 found=$(for file in "${files[@]}"; do find_words "$file"; done)
 
