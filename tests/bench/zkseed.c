@@ -10,7 +10,7 @@
  * `seed` and the brokers of mdserve: --port N says that broker 1 listens on 127.0.0.1 at N, the next one at N+1.
  *
  * CONNECT is host:port[,host:port][/chroot]; the chroot is made. `seed` makes
- * topics PREFIX00000 and on, in Kafka's layout (kafka.md 1.2 to 1.10), pipelined.
+ * topics PREFIX00000 and on, in Kafka's layout (doc/kafka-in-zookeeper.md#znodes), pipelined.
  * `delete` takes these topics away as a controller does: their markers, then each
  * from below, its config and its marker.
  * `change` writes the state nodes of the first T topics (default: all) in turn and

@@ -127,7 +127,7 @@ quick()
 told_or_missed() { told "$1" "[.events[]? | select(. == \"$2\")] | length > 0" || was_missed "$1"; }
 was_missed() { ! lines "$1" | grep -q . && reached "$1-0" '[0-9]+' NonExistentReplica; }
 
-# at_rest TOPIC [BROKER...]: the phase of every replica is certain, but for those on brokers of which an outsider can't know (reference/lookalikes). How
+# at_rest TOPIC [BROKER...]: the phase of every replica is certain, but for those on brokers of which an outsider can't know (doc/deletion-rules.md#lookalikes). How
 # many are is kept for the share.
 at_rest()
 {

@@ -1,4 +1,4 @@
-# Whether the controller still lists the topic is asked of its own broker: others may have missed that it went (reference 2.10).
+# Whether the controller still lists the topic is asked of its own broker: others may have missed that it went.
 at 1000000
 conn up
 children /brokers/ids 1 2 3

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Brokers: processes with a registration, log dirs that can fail, logs, a metadata cache; and what they do when the controller sends them something
- * (reference 2.5, 2.8, 3.4). Requests to one broker go one by one, and are tried again as long as its channel stands.
+ * (doc/kafka-in-zookeeper.md#deletion-pass, doc/kafka-in-zookeeper.md#log-dirs).
+ * Requests to one broker go one by one, and are tried again as long as its channel stands.
  */
 #include <string.h>
 
@@ -281,7 +282,7 @@ static void take_metadata(struct sim_broker *br, const struct sim_request *rq)
 
 static const char *const kinds[] = { "LeaderAndIsr", "StopReplica", "StopReplica(delete)", "UpdateMetadata" };
 
-/* False: refused as stale, so that the answer names no partition (reference 2.14). */
+/* False: refused as stale, so that the answer names no partition. */
 static bool handle(struct sim *si, struct sim_broker *br, const struct sim_request *rq, struct sim_response *rs)
 {
 	*rs = (struct sim_response){ .broker = br->id, .kind = rq->kind, .epoch = rq->epoch };

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * The controller: its elections, its one thread that takes events in their order, brokers that come and go (kafka.controller.KafkaController;
- * reference 2.2, 2.6, 2.8). What it holds of replicas and partitions: sim_states.c; the deletions themselves: sim_tdm.c.
+ * doc/kafka-in-zookeeper.md#retries, doc/kafka-in-zookeeper.md#failover).
+ * What it holds of replicas and partitions: sim_states.c; the deletions themselves: sim_tdm.c.
  */
 #include <string.h>
 

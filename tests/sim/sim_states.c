@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * What the controller holds of replicas and partitions, what it sends to brokers for a change of it, and what it writes into the topic's nodes
- * (kafka.controller.ReplicaStateMachine, PartitionStateMachine; reference 2.3).
+ * (kafka.controller.ReplicaStateMachine, PartitionStateMachine).
+ * See doc/kafka-in-zookeeper.md#replica-states.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The controller's deletions (kafka.controller.TopicDeletionManager; reference 2.4 to 2.7, function by function), its reassignments as far as deletions hang on
+ * The controller's deletions (kafka.controller.TopicDeletionManager, function by function;
+ * doc/kafka-in-zookeeper.md#deletion-pass), its reassignments as far as deletions hang on
  * them, and topics that are made.
  */
 #include <string.h>
@@ -242,7 +243,7 @@ static void caught_up(struct sim *si, int64_t key, int64_t czxid, void *p)
 	for (size_t i = 0; i < tp->p[part].n; i++)
 		if (tp->p[part].adding & (1u << tp->p[part].r[i].broker))
 			may_end &= sim_replica_is_live(si, &tp->p[part].r[i]) && sim_broker_works(&si->b[tp->p[part].r[i].broker]);
-	/* A queued topic is in no cache any more: its followers' fetches fail (reference 2.8). */
+	/* A queued topic is in no cache any more: its followers' fetches fail. */
 	if (!may_end || tp->is_queued || tp->p[part].leader == BROKER_NONE || !sim_broker_works(&si->b[tp->p[part].leader]))
 		sim_after(si, 2000, caught_up, key, czxid, NULL);
 	else

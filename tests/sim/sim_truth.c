@@ -143,7 +143,8 @@ static const struct sim_replica *in_memory(const struct sim *si, const struct si
 	return NULL;
 }
 
-/* What a controller elected now will take it for, if it doesn't begin at once (reference 2.8). */
+/* What a controller elected now will take it for, if it doesn't begin at once.
+ * See doc/kafka-in-zookeeper.md#failover. */
 static uint32_t to_be(const struct sim *si, const struct sim_true_replica *r)
 {
 	return (is_registered(si, r->broker) ? STATE(RSM_ONLINE) : STATE(RSM_OFFLINE)) | PHASE(PHASE_WAITING);

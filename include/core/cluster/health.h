@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Health of partitions and topics from ZooKeeper's facts, by Kafka's own
- * definitions (reference section 8), as pure functions.
+ * definitions (doc/kafka-in-zookeeper.md#health), as pure functions.
  *
  *   offline       no leader, no state node, or the leader isn't registered (TopicCommand, unavailable)
  *   under         some member of replicas that isn't being added is not in the ISR

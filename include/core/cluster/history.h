@@ -26,7 +26,7 @@ struct history_replica {
 	wall_ms listed;          /* the last answer that listed it; {0} never */
 	wall_ms gone;            /* the first answer after that, or (in answers since the marker was seen) ever, that told every dir without error, or at least
 	                          * `dir`, and did not list it; {0}: not so, or it was listed again since. An offline dir that is taken out of the broker's
-	                          * configuration looks the same: then dir_failed stands beside it (lookalikes, P21) */
+	                          * configuration looks the same: then dir_failed stands beside it (P21 in doc/deletion-rules.md) */
 	int32_t gone_epoch;      /* controller epoch then; -1 unknown */
 	wall_ms dir_failed;      /* its dir was seen to be offline, or with another error; {0} no, or it was listed again since */
 	int32_t dir_failed_epoch;
@@ -75,12 +75,12 @@ struct deletion_history {
 	struct history_attempt *attempts; /* oldest first; at most HISTORY_ATTEMPTS_MAX, the oldest of the middle are dropped */
 	size_t n_attempts;
 	uint32_t n_dropped;
-	/* Whether the controller's own broker lists the topic in Metadata (other brokers mislead: reference 2.10). */
+	/* Whether the controller's own broker lists the topic in Metadata (other brokers can be wrong). */
 	uint8_t ctrl_lists;      /* enum know: KNOW_PRESENT, KNOW_ABSENT (error 3 by name, or missing in a list of all that may be seen), else unknown */
 	wall_ms ctrl_since;      /* of this word */
 	uint16_t ctrl_polls;     /* answers in a row, all from who was controller then */
 	int32_t ctrl_epoch;      /* controller epoch of them */
-	wall_ms pass_seen;       /* a pass left its signature (reference 2.9: leader -1, one member in the ISR) in every state node, or in one whose last member's broker is
+	wall_ms pass_seen;       /* a pass left its signature (leader -1, one member in the ISR) in every state node, or in one whose last member's broker is
 	                          * up with no dir offline: when first seen with the marker there; {0} no. Without was_alive an ordinary leaderless topic looks the same (P13) */
 	bool was_alive;          /* leaders were seen while the marker was there */
 	uint8_t end;             /* enum history_end */

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * How far the deletion of a topic is, and why it doesn't go on: inferred from what ZooKeeper, the brokers and their disks
- * say, and from what was seen since it was asked for (core/cluster/history). The reference's tables 2.13 (replicas, R1 to R12) and 2.14 (topics, T1 to T15)
- * as functions over the cluster. The controller's own states (kafka.controller.ReplicaStateMachine) are in its memory
+ * say, and from what was seen since it was asked for (core/cluster/history).
+ * doc/deletion-rules.md defines the rules and their codes.
+ * The controller's own states (kafka.controller.ReplicaStateMachine) are in its memory
  * alone: they are told with how sure that is, and where another situation looks the same from outside, with that one.
  * What is not known (a source not asked, refused or silent, data that is old) is never made certain.
  *
@@ -33,7 +34,7 @@ enum deletion_phase {
 
 /*
  * Kafka's six names (kafka.controller.ReplicaState); New is no state of a topic being deleted. No rule sets RSM_DELETION_INELIGIBLE: which replicas
- * the controller has set aside is in its memory and its counters alone, and looks from outside like RSM_OFFLINE (lookalikes, P4). It is here for the words.
+ * the controller has set aside is in its memory and its counters alone, and looks from outside like RSM_OFFLINE (P4). It is here for the words.
  */
 enum rsm_state {
 	RSM_UNKNOWN = 0,
@@ -45,7 +46,7 @@ enum rsm_state {
 enum deletion_state {
 	DELETION_QUEUED = 0,      /* the marker is there; the controller has not begun (T1, T2, T15) */
 	DELETION_RUNNING,         /* T3 */
-	DELETION_WAITING,         /* halted until something happens (T4 to T7, T10a, T14) */
+	DELETION_WAITING,         /* halted until something happens (T4 to T7b, T10a, T14) */
 	DELETION_FINISHING,       /* its znodes are going (T8, T9) */
 	/* At the end. */
 	DELETION_DONE,            /* topic node and marker are gone (T11) */
@@ -57,7 +58,7 @@ enum deletion_state {
 };
 
 /*
- * As batch.md names them, "broker-down" and so on. No rule sets BLOCKER_REPLICA_ERROR: that a broker answered StopReplica with an error is told to the
+ * As kafops-output(5) names them, "broker-down" and so on. No rule sets BLOCKER_REPLICA_ERROR: that a broker answered StopReplica with an error is told to the
  * controller alone (its state-change log has it); what is seen, a replica that stays listed, is told as the blockers that look the same. The name
  * belongs to the batch contract.
  */
@@ -73,7 +74,7 @@ struct deletion_replica {
 	uint8_t phase, phase_certainty;  /* enum deletion_phase, enum certainty */
 	uint8_t state, certainty;        /* enum rsm_state, enum certainty */
 	bool is_adding, is_removing;
-	const char *rule;                /* row of the reference's table, "R1b"; static */
+	const char *rule;                /* code in doc/deletion-rules.md, "R1b"; static */
 	char *evidence;                  /* sentences: what was seen, when; and what looks the same, with what would tell it apart */
 	char *dir;                       /* where it was last seen; NULL: never */
 	int64_t size_bytes;              /* when last seen there; -1 never */
@@ -109,7 +110,7 @@ struct deletion {
 	int64_t czxid;                   /* of the topic node: identity; 0 unknown (the node was gone before we looked) */
 	enum deletion_state state;
 	uint8_t certainty;               /* of the state */
-	const char *rule;                /* row of the reference's table, "T4"; static */
+	const char *rule;                /* code in doc/deletion-rules.md, "T4"; static */
 	wall_ms marked_at;               /* ctime of the marker; {0} unknown */
 	wall_ms ended_at;                /* {0}: not ended */
 	bool is_unmarked;                /* no marker was seen, only that the topic went: nothing before that is known */
@@ -152,7 +153,7 @@ const struct deletion *deletions_at(const struct deletions *ds, size_t i);
 /* The one that is not ended, or the last that is; NULL when there is none. */
 const struct deletion *deletions_find(const struct deletions *ds, const char *topic);
 
-/* Names, static: of batch.md ("broker-down", "waiting", "not-begun", "certain"), and Kafka's ("ReplicaDeletionStarted") with a short form ("Started"). */
+/* Names, static: of kafops-output(5) ("broker-down", "waiting", "not-begun", "certain"), and Kafka's ("ReplicaDeletionStarted") with a short form ("Started"). */
 const char *deletion_state_name(enum deletion_state st);
 bool deletion_state_is_end(enum deletion_state st);
 const char *deletion_phase_name(enum deletion_phase ph);

@@ -32,7 +32,8 @@ struct znode_stat {
 	int64_t ephemeral_owner; /* session id, 0 when persistent */
 };
 
-/* /brokers/ids/N, JSON versions 1 to 5 (reference 1.3). Versions above 5 are read as 5. */
+/* /brokers/ids/N, JSON versions 1 to 5. Versions above 5 are read as 5.
+ * See doc/kafka-in-zookeeper.md#broker-registration. */
 struct zk_endpoint {
 	char *listener;  /* "INTERNAL" */
 	char *protocol;  /* from listener_security_protocol_map, else the listener's name */
@@ -61,10 +62,11 @@ const struct zk_endpoint *zk_broker_endpoint_next(const struct zk_broker *b, enu
  * out[size] always terminated. */
 void zk_endpoint_text(const struct zk_endpoint *ep, char *out, size_t size);
 
-/* /brokers/topics/T, JSON versions 1 to 3 (reference 1.5). The version is never looked at;
+/* /brokers/topics/T, JSON versions 1 to 3 (doc/kafka-in-zookeeper.md#topic-node).
+ * The version is never looked at;
  * missing adding/removing = empty, missing topic_id = none, missing partitions = no partitions.
  * Broker ids that stand as strings are read as the numbers they spell and noted in `quoted_ids` (they
- * break the next controller election: reference 1.12). */
+ * break the next controller election: doc/kafka-in-zookeeper.md#reassignment-node). */
 struct zk_assignment {
 	int32_t partition;
 	struct ids replicas, adding, removing;
@@ -86,7 +88,7 @@ void zk_topic_fini(struct zk_topic *t);
  */
 bool zk_stops_controllers(const char *data, size_t n, const struct err *why);
 
-/* /brokers/topics/T/partitions/P/state (reference 1.6). */
+/* /brokers/topics/T/partitions/P/state (doc/kafka-in-zookeeper.md#state-node). */
 struct zk_state {
 	int32_t leader;           /* BROKER_NONE when none */
 	int32_t leader_epoch;
@@ -97,7 +99,7 @@ struct zk_state {
 bool zk_state_decode(const char *data, size_t n, struct zk_state *out, struct err *err) __attribute__((warn_unused_result));
 void zk_state_fini(struct zk_state *s);
 
-/* /controller, JSON versions 1 and 2 (reference 1.2). */
+/* /controller, JSON versions 1 and 2 (doc/kafka-in-zookeeper.md#controller). */
 struct zk_controller {
 	int32_t broker;
 	wall_ms timestamp;   /* {0} when missing */
@@ -134,7 +136,8 @@ const char *zk_setting_shown(const char *key, const char *value);
 char *zk_config_masked(const char *data, size_t n);
 const char *zk_config_find(const struct zk_config *c, const char *key); /* NULL when not set */
 
-/* /admin/reassign_partitions (reference 1.12). Decoding succeeds for every payload: `shape` says what the
+/* /admin/reassign_partitions (doc/kafka-in-zookeeper.md#reassignment-node).
+ * Decoding succeeds for every payload: `shape` says what the
  * controller makes of it and `why` is a sentence about it when it isn't ZK_REASSIGN_OK. */
 enum zk_reassign_shape {
 	ZK_REASSIGN_OK = 0,
@@ -160,7 +163,7 @@ void zk_reassign_fini(struct zk_reassign *r);
 /* /admin/preferred_replica_election: true when a controller can read it. Of what it says nothing is kept. */
 bool zk_election_check(const char *data, size_t n, struct err *err) __attribute__((warn_unused_result));
 
-/* /feature, versions 1 and 2 (reference 1.10). Another version is an error. */
+/* /feature, versions 1 and 2. Another version is an error. */
 struct zk_feature {
 	int32_t json_version;
 	bool enabled;
@@ -168,7 +171,7 @@ struct zk_feature {
 };
 bool zk_feature_decode(const char *data, size_t n, struct zk_feature *out, struct err *err) __attribute__((warn_unused_result));
 
-/* /migration, version 0 (reference 1.10). Another version is an error. */
+/* /migration, version 0. Another version is an error. */
 struct zk_migration {
 	int32_t kraft_controller_id;
 	int32_t kraft_controller_epoch;

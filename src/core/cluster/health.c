@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Verdicts on partitions and topics (reference section 8; kafka.admin.TopicCommand, kafka.controller.ControllerContext). */
+/* Verdicts on partitions and topics (doc/kafka-in-zookeeper.md#health). */
 #include "core/cluster/health.h"
 
 #include <assert.h>
@@ -21,7 +21,7 @@ bool health_misses(const struct partition *pt, int32_t broker)
 	return ids_has(pt->ids, pt->n_replicas, broker) && !is_adding(pt, broker) && !isr_has(pt, broker);
 }
 
-/* Better than |R| - |ISR|: an adding member that has joined would hide one that is missing (reference 8.1). */
+/* Better than |R| - |ISR|: an adding member that has joined would hide one that is missing. */
 static bool is_under(const struct partition *pt)
 {
 	for (uint32_t i = 0; i < pt->n_replicas; i++)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Why a deletion is waiting, what happens next, and what a person can do; and the attempts.
- * What continues a deletion is reference 2.6 and 2.8, what helps 2.14. Never advised:
+ * doc/kafka-in-zookeeper.md#retries lists what continues a deletion. Never advised:
  * - removing the marker: that cancels nothing, and the next controller brings the topic back, emptied
  * - another controller while a broker is down or a reassignment is unfinished: a step back
  * - a restart while the controller can't be reached: it may hang, and then the partitions that the broker leads stay without a leader

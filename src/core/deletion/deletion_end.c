@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A topic whose marker is gone: T10 to T13 of reference 2.14, and what is left on disks. */
+/* Infers how a deletion ended and what is left on disk (doc/deletion-rules.md#without-a-marker). */
 #include <string.h>
 
 #include "base/str.h"
 #include "deletion_parts.h"
 
 enum {
-	DELETE_DELAY_MS = 60000,  /* default of log.segment.delete.delay.ms (reference 3.3) */
-	REFUSED_WITHIN_MS = 5000  /* the controller takes a marker that it refuses away in less than 40 ms (2.2); a new controller a little later */
+	DELETE_DELAY_MS = 60000,  /* default of log.segment.delete.delay.ms */
+	REFUSED_WITHIN_MS = 5000  /* the controller takes a marker that it refuses away in less than 40 ms; a new controller a little later */
 };
 
 /* ---- what is left on disks -------------------------------------------------------------------------- */
@@ -57,7 +57,7 @@ static void count_orphans(struct deletion_analysis *lk)
 	lk->de->orphans = is_open && n == 0 ? -1 : n;
 }
 
-/* From the moment that a directory was renamed until its broker removes it; by that broker's own setting, never the topic's (3.3). */
+/* From the moment that a directory was renamed until its broker removes it; by that broker's own setting, never the topic's. */
 static dur_ms delete_delay(const struct deletion_analysis *lk, int32_t broker)
 {
 	const struct broker_status *ho = snapshot_broker(lk->sc, broker);
@@ -248,7 +248,7 @@ static void marker_taken(struct deletion_analysis *lk)
 	deletion_block(lk, BLOCKER_FORGOTTEN, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
 }
 
-/* T13, or somebody was quicker than the controller (2.11): that the controller refuses to delete is only known by its own setting, as it was
+/* T13, or somebody was quicker than the controller: that the controller refuses to delete is only known by its own setting, as it was
  * when the marker went. */
 static void never_begun(struct deletion_analysis *lk)
 {

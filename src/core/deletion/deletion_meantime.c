@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What holds while a deletion waits: what people ask who find one. Reference 2.5 and 2.6 (others do not wait), 2.8 (an election is a step
- * back), 2.11 and 2.12 (Metadata, CreateTopics, reassignments meanwhile).
+ * Describes how a waiting deletion affects other deletions, the topic's name and its reassignment.
+ * See doc/kafka-in-zookeeper.md#topic-deletion.
  */
 #include "deletion_parts.h"
 
@@ -44,7 +44,7 @@ void deletion_meantime(struct deletion_analysis *lk)
 			others(de),
 			count_refilled(lk) > 0 ? "The last controller election created deleted replicas again, without data." : NULL,
 			lk->is_sure ? "The topic's name can't be used again until this deletion is done." : NULL,
-			/* Reference 2.12: cancelling answers UNKNOWN_TOPIC_OR_PARTITION. */
+			/* Cancelling returns UNKNOWN_TOPIC_OR_PARTITION. */
 			lk->is_sure && lk->is_moving ? "Its reassignment can't be finished or cancelled any more." : NULL,
 		};
 

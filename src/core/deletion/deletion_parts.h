@@ -2,12 +2,13 @@
 /*
  * What the files of core/deletion/deletion share, and nobody else.
  *
- * A look goes down in four steps, each a pure function of what the one before made:
- *   snapshot   what holds for all topics: brokers one by one, the controller, whether ZooKeeper's data is of now   deletion_snapshot.c
- *   look    one topic: its state nodes, the controller's word, how long nothing has changed                     deletion_topic.c
- *   finding one replica: reference 2.13                                                                          deletion_replica.c
- *   deletion the topic: reference 2.14, its blockers                                    deletion_topic.c, deletion_end.c
- * and sentences about it (deletion_words.c, deletion_advice.c).
+ * The inference has four steps. Each is a pure function of the steps before it:
+ *   snapshot  brokers, controller and age of the data, for all topics  deletion_snapshot.c
+ *   analysis  one topic's state nodes, metadata and last change        deletion_topic.c
+ *   verdict   the rule that fits one replica                           deletion_replica.c
+ *   deletion  the rule that fits the topic, and its blockers           deletion_topic.c
+ * deletion_end.c does the last step for a topic without a marker. deletion_words.c and
+ * deletion_advice.c write the sentences. doc/deletion-rules.md defines the rules and their codes.
  *
  * Times: those of nodes are ZooKeeper's clock, those of answers ours. Where only "since the last change" counts, a change that is seen to
  * come counts from then by the monotonic clock, so that a difference between the two hurts at the first look only.
@@ -21,7 +22,7 @@
 #include "core/deletion/deletion.h"
 
 enum {
-	DELETION_SETTLE_MS = 10000,  /* after the last change: a pass on a healthy cluster takes 0.3 s, one after a broker's start 1.4 s (reference 2.5) */
+	DELETION_SETTLE_MS = 10000,  /* after the last change: a pass on a healthy cluster takes 0.3 s, one after a broker's start 1.4 s */
 	DELETION_STUCK_MS = 30000,   /* T7a, T7b */
 	DELETION_ANSWER_MS = 3000    /* an answer so long after the last change tells how things came to rest */
 };
@@ -69,7 +70,7 @@ struct snapshot {
 	bool is_alone;         /* no broker can be reached */
 	bool has_offline;      /* partitions of other topics are offline: a replica that is down may be their only copy */
 	/* A topic that is in use again after half its deletion, and a broker that is down with replicas of it: it may have the last of the data, and
-	 * empties them when it starts (reference 2.11). BROKER_NONE: there is none. */
+	 * empties them when it starts. BROKER_NONE: there is none. */
 	int32_t keeper;
 	const char *kept;      /* borrowed from the history */
 	int64_t kept_czxid;
@@ -81,7 +82,7 @@ struct snapshot {
 	mono_ms controller_at; /* since when it is as it is, as far as was seen */
 	int32_t controller_id; /* BROKER_NONE unknown */
 	int8_t enabled;        /* delete.topic.enable on the controller: 1 true, 0 false, -1 unknown */
-	int32_t disabled_id;   /* a broker that is up, is not the controller, and has it false: an election may stop deletions halfway (reference 2.8); BROKER_NONE none */
+	int32_t disabled_id;   /* a broker that is up, is not the controller, and has it false: an election may stop deletions halfway; BROKER_NONE none */
 	int32_t epoch;         /* of the controller; -1 unknown */
 	wall_ms elected;       /* the present controller; {0} unknown. By ZooKeeper's clock, or by ours if it was seen to come */
 	bool elected_seen;
@@ -97,7 +98,7 @@ bool snapshot_is_processed(const struct snapshot *sc, const struct deletion_hist
 
 /* ---- a topic ---------------------------------------------------------------------------------- */
 
-/* What a state node shows (reference 2.9). */
+/* What a state node shows (doc/kafka-in-zookeeper.md#signature-of-a-pass). */
 enum sign {
 	SIGN_UNKNOWN = 0,  /* not read, unreadable, or of an older connection */
 	SIGN_ALIVE,        /* a leader: no pass has run */
@@ -169,7 +170,7 @@ const char *deletion_bad_dir(const struct broker_status *ho, const struct histor
 /* Fills lk->de (zeroed but for topic and czxid). */
 void deletion_analyse(struct deletion_analysis *lk);
 void deletion_end(struct deletion_analysis *lk);       /* the marker is gone */
-void deletion_after_pass(struct deletion_analysis *lk); /* T3 to T7, after deletion_replicas */
+void deletion_after_pass(struct deletion_analysis *lk); /* T3 to T7b, after deletion_replicas */
 void deletion_replicas(struct deletion_analysis *lk);  /* findings of all, with evidence */
 void deletion_set(struct deletion_analysis *lk, enum deletion_state st, enum certainty c, const char *rule);
 /* Takes all of them back: of a queue that is not known the blockers can't be. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * One replica of a topic that is being deleted: reference 2.13, row by row, with lookalikes' rows where they apply.
+ * Infers how far the deletion of one replica is (doc/deletion-rules.md#replica-rules).
  *
  * Two sureties: of the phase, which an operator needs, and of the controller's own state. Where it is only the
  * latter that an outsider can't know (P3, P4: what waits is Offline, Online or Ineligible), the phase is certain all the same.
@@ -62,7 +62,7 @@ static bool is_before(const struct deletion_analysis *lk, wall_ms seen, wall_ms 
 	return seen.ms != 0 && then.ms != 0 && seen.ms <= then.ms && then.ms <= lk->sc->now.ms;
 }
 
-/* The controller was elected while the broker was down: it holds the replica for not deleted, whatever it was before (2.8). */
+/* The controller was elected while the broker was down: it holds the replica for not deleted, whatever it was before. */
 static bool is_down_since_election(const struct deletion_analysis *lk, const struct broker_status *ho)
 {
 	return is_before(lk, ho->br->since, lk->sc->elected);
@@ -211,7 +211,7 @@ static bool was_down_when_queued(const struct deletion_analysis *lk, const struc
 	return is_down_since_election(lk, ho) || (is_before(lk, ho->br->since, lk->wi->marked) && (!lk->wi->came || is_before(lk, ho->br->since, lk->wi->first_seen)));
 }
 
-/* The broker went while the topic was queued: its replica is to become Ineligible, which is refused for one that is Online (2.3). */
+/* The broker went while the topic was queued: its replica is to become Ineligible, which is refused for one that is Online. */
 static bool is_kept_online(const struct deletion_analysis *lk, const struct broker_status *ho)
 {
 	return !was_down_when_queued(lk, ho) && (lk->listed == KNOW_ABSENT || snapshot_is_processed(lk->sc, lk->wi));
@@ -289,7 +289,7 @@ static bool may_lie_outside(const struct deletion_analysis *lk, const struct his
 	return lk->wi->marked.ms == 0 || ho->br->since.ms > lk->wi->marked.ms;
 }
 
-/* Elected while a broker of the topic was down, and none registered since: the controller runs no pass, and all replicas are Online or Offline (2.8). */
+/* Elected while a broker of the topic was down, and none registered since: the controller runs no pass, and all replicas are Online or Offline. */
 static bool is_reset(const struct deletion_analysis *lk)
 {
 	return lk->failed_over == KNOW_PRESENT && lk->was_down_at_election && !lk->has_broker_started;
@@ -317,7 +317,7 @@ static struct replica_verdict judge_gone(const struct deletion_analysis *lk, con
 	return fi;
 }
 
-/* The controller has changed since a pass wrote the state node: every log that was deleted was made again, empty (2.8). */
+/* The controller has changed since a pass wrote the state node: every log that was deleted was made again, empty. */
 static bool is_refilled(const struct deletion_analysis *lk, const struct history_replica *wr, const struct partition *pt)
 {
 	return wr->size_bytes == 0 && pt != NULL && lk->sc->epoch > pt->controller_epoch && pt->controller_epoch >= 0;

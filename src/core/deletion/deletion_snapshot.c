@@ -95,7 +95,8 @@ static bool is_taken_up(const struct snapshot *sc, const struct deletion_history
 		(wi->ctrl_lists == KNOW_ABSENT && wi->ctrl_epoch == sc->epoch);
 }
 
-/* P0, P14: markers are taken in one read of the list; one that was put later was taken up, so this one was seen. */
+/* The controller reads all markers at once. If it has processed a later marker, it has seen this
+ * marker too (P0 and P14 in doc/deletion-rules.md). */
 bool snapshot_is_processed(const struct snapshot *sc, const struct deletion_history *wi)
 {
 	return wi->marked.ms != 0 && sc->processed.ms > wi->marked.ms;

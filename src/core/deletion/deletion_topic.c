@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A topic whose marker is there: which row of reference 2.14 it is, and what holds it up. What became of one whose marker went:
- * deletion_end.c. Sentences: deletion_advice.c.
+ * Infers the state and the blockers of a deletion (doc/deletion-rules.md#with-a-marker).
+ * deletion_end.c handles topics without a marker, and deletion_advice.c writes the sentences.
  */
 #include <string.h>
 
@@ -385,7 +385,7 @@ static void settle_blockers(struct deletion_analysis *lk)
 	de->blockers[0].certainty = lk->cap;
 }
 
-/* A pass has run: T3 to T7. */
+/* A pass has run: T3 to T7b. */
 void deletion_after_pass(struct deletion_analysis *lk)
 {
 	struct deletion *de = lk->de;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * What is seen of a deletion while it goes on or waits: its replicas by what their brokers list, what a pass leaves in state nodes, and
- * whether the controller still lists the topic. The rules are those of reference 2.9, 2.10, 3.5; where they look the same, see lookalikes.
+ * whether the controller still lists the topic.
+ * See doc/kafka-in-zookeeper.md#signature-of-a-pass and doc/deletion-rules.md#lookalikes.
  */
 #include <string.h>
 
@@ -267,7 +268,7 @@ void model_observe_state(struct model *md, const struct topic *tp, const struct 
 
 /* ---- the controller's own word ------------------------------------------------------------------ */
 
-/* Of others it means nothing: they may have missed that the topic went, or hear of it late (reference 2.10). */
+/* Of others it means nothing: they may have missed that the topic went, or hear of it late. */
 static bool is_controllers(const struct cluster *cl, const struct event *ev)
 {
 	return cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER &&

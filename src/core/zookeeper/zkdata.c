@@ -4,7 +4,7 @@
  * configs, features, migration; and the reading of JSON that all decoders
  * share. Brokers are in zkdata_broker.c, who holds which partition in
  * zkdata_assign.c. Source of each rule: the *ZNode object of that name in
- * kafka.zk.ZkData, 2.5 to 3.9; the reference sections are in the header.
+ * kafka.zk.ZkData, 2.5 to 3.9 (doc/kafka-in-zookeeper.md#znodes).
  */
 #include "core/zookeeper/zkdata.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * core/deletion/deletion, deletions that look alike from outside (the reference's look-alikes, P0 to P21). Of each pair: what both look like gives one
+ * core/deletion/deletion, deletions that look alike from outside (doc/deletion-rules.md#lookalikes).
+ * Of each pair: what both look like gives one
  * word, that is certain of nothing the pair leaves open, and names the other; and where a fact tells them apart, it does.
  */
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* core/deletion/deletion, the rows of the reference's table of replicas (2.13), one test a row at least. */
+/* Tests each rule of doc/deletion-rules.md#replica-rules. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* core/deletion/deletion, the rows of the reference's table of topics (2.14), what is advised, attempts, ends. Rows not here: test_deletion_twins.c. */
+/* Tests doc/deletion-rules.md#topic-rules, the advice and the attempts.
+ * test_deletion_lookalikes.c tests the remaining rules. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
