@@ -341,6 +341,8 @@ endif
 base_scripts = tests/words.sh tests/headers.sh tests/layers.sh tests/layers-selftest.sh
 TESTS += $(base_scripts)
 EXTRA_DIST += $(base_scripts)
+TESTS += tests/citations.sh
+EXTRA_DIST += tests/citations.sh tests/citations.pl
 
 # core tests (znodes, patterns)
 if HAVE_CMOCKA
