@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Keeps what is told of each deletion, looks again at those that something changed for, and says whether anything told differs.
+ * Keeps the deletions, analyses those whose facts changed, and reports whether a result differs.
  * From what: deletion_snapshot.c. How it is inferred: deletion_replica.c, deletion_topic.c, deletion_end.c; in which words: deletion_words.c, deletion_advice.c.
  */
 #include "core/deletion/deletion.h"
@@ -12,7 +12,7 @@
 #include "base/str.h"
 #include "deletion_parts.h"
 
-/* What is told hangs on of a history beyond its replicas; the model dates what it observes (dirtied). */
+/* The fields of a history that the analysis depends on. `dirtied` covers its replicas. */
 struct history_stamp {
 	int64_t dirtied, pass_seen, ended;
 	int32_t n_children, ctrl_epoch, epoch_first;
@@ -21,20 +21,20 @@ struct history_stamp {
 	size_t n_attempts;
 };
 
-/* A history and what is told of it. */
+/* A history and the deletion inferred from it. */
 struct deletion_entry {
 	struct deletion de;     /* first: what is handed out; all it points to lies in `ar` */
 	struct arena *ar;
-	const struct deletion_history *wi; /* of this update */
-	struct history_stamp stamp; /* of the last look */
+	const struct deletion_history *hist; /* of this update */
+	struct history_stamp stamp; /* at the last analysis */
 	wall_ms moved;          /* the last change, by the times of nodes and answers */
 	mono_ms moved_at;       /* when that was, by the monotonic clock */
 	mono_ms due;            /* time alone may change it then; {0} never */
-	bool is_new, is_stale;  /* to be looked at */
+	bool is_new, is_stale;  /* needs an analysis */
 };
 
-/* What is told hangs on of a broker. */
-struct host_stamp {
+/* The facts about a broker that the analysis depends on. */
+struct broker_stamp {
 	int32_t id;
 	uint8_t reach;
 	uint16_t n_unread;
@@ -45,7 +45,7 @@ struct host_stamp {
 struct deletions {
 	struct deletion_entry **v;       /* as cl->histories */
 	size_t n;
-	struct host_stamp *stamps; /* of the last update, by id */
+	struct broker_stamp *stamps; /* of the last update, by id */
 	size_t n_stamps;
 	struct clock_memo memos[CLOCK_MEMOS];
 	struct snapshot was;       /* what hung over all of them at the last update; its pointers are not to be followed */
@@ -87,29 +87,29 @@ static uint64_t mix(uint64_t sum, const char *text)
 }
 
 /* When it last answered counts while it is silent only: else it would be news with every answer. */
-static struct host_stamp stamp_of(const struct broker_status *ho)
+static struct broker_stamp stamp_of(const struct broker_status *bs)
 {
-	const struct broker *br = ho->br;
-	uint64_t texts = mix(UINT64_C(14695981039346656037), ho->name);
+	const struct broker *br = bs->br;
+	uint64_t texts = mix(UINT64_C(14695981039346656037), bs->name);
 
-	if (ho->reach == BROKER_SILENT)
+	if (bs->reach == BROKER_SILENT)
 		texts = mix(texts, br->link.error);
 	texts = mix(texts, br->disks_why);
 	texts = mix(texts, broker_setting(br, "delete.topic.enable"));
 	texts = mix(texts, zk_config_find(&br->settings, "log.segment.delete.delay.ms"));
-	return (struct host_stamp){
-		.id = ho->id, .reach = ho->reach, .n_unread = ho->n_unread, .since = br->since.ms, .czxid = br->czxid, .told = ho->told.ms,
-		.answered = ho->reach == BROKER_SILENT ? br->link.last_answer.ms : 0, .silent = ho->silent.ms, .texts = texts,
+	return (struct broker_stamp){
+		.id = bs->id, .reach = bs->reach, .n_unread = bs->n_unread, .since = br->since.ms, .czxid = br->czxid, .told = bs->told.ms,
+		.answered = bs->reach == BROKER_SILENT ? br->link.last_answer.ms : 0, .silent = bs->silent.ms, .texts = texts,
 	};
 }
 
-static bool same_stamp(const struct host_stamp *a, const struct host_stamp *b)
+static bool same_stamp(const struct broker_stamp *a, const struct broker_stamp *b)
 {
 	return a->reach == b->reach && a->n_unread == b->n_unread && a->since == b->since && a->czxid == b->czxid && a->told == b->told &&
 		a->answered == b->answered && a->silent == b->silent && a->texts == b->texts;
 }
 
-static const struct host_stamp *stamp_find(const struct deletions *ds, int32_t id)
+static const struct broker_stamp *stamp_find(const struct deletions *ds, int32_t id)
 {
 	size_t lo = 0, hi = ds->n_stamps;
 
@@ -127,83 +127,83 @@ static const struct host_stamp *stamp_find(const struct deletions *ds, int32_t i
 }
 
 /* When a broker fell silent is seen here alone; it goes on when its session is over. */
-static void time_silence(const struct deletions *ds, struct snapshot *sc)
+static void time_silence(const struct deletions *ds, struct snapshot *snap)
 {
-	for (size_t i = 0; i < sc->n_brokers; i++) {
-		struct broker_status *ho = &sc->brokers[i];
-		const struct host_stamp *was = stamp_find(ds, ho->id);
+	for (size_t i = 0; i < snap->n_brokers; i++) {
+		struct broker_status *bs = &snap->brokers[i];
+		const struct broker_stamp *was = stamp_find(ds, bs->id);
 
-		if (ho->reach != BROKER_SILENT && ho->reach != BROKER_IS_DOWN)
+		if (bs->reach != BROKER_SILENT && bs->reach != BROKER_IS_DOWN)
 			continue;
 		if (was != NULL && was->silent != 0)
-			ho->silent = (wall_ms){ was->silent };
-		else if (ho->reach == BROKER_SILENT)
-			ho->silent = sc->now;
+			bs->silent = (wall_ms){ was->silent };
+		else if (bs->reach == BROKER_SILENT)
+			bs->silent = snap->now;
 	}
 }
 
 /* Ids of the brokers that differ since the last update; also those that are known no more. *n of them, sorted. */
-static int32_t *changed_hosts(const struct deletions *ds, const struct snapshot *sc, size_t *n)
+static int32_t *changed_brokers(const struct deletions *ds, const struct snapshot *snap, size_t *n)
 {
-	int32_t *out = mem_array(sc->n_brokers + ds->n_stamps + 1, sizeof(*out));
+	int32_t *out = mem_array(snap->n_brokers + ds->n_stamps + 1, sizeof(*out));
 
 	*n = 0;
-	for (size_t i = 0; i < sc->n_brokers; i++) {
-		struct host_stamp now = stamp_of(&sc->brokers[i]);
-		const struct host_stamp *was = stamp_find(ds, now.id);
+	for (size_t i = 0; i < snap->n_brokers; i++) {
+		struct broker_stamp now = stamp_of(&snap->brokers[i]);
+		const struct broker_stamp *was = stamp_find(ds, now.id);
 
 		if (was == NULL || !same_stamp(was, &now))
 			out[(*n)++] = now.id;
 	}
 	for (size_t i = 0; i < ds->n_stamps; i++)
-		if (snapshot_broker(sc, ds->stamps[i].id) == NULL)
+		if (snapshot_broker(snap, ds->stamps[i].id) == NULL)
 			out[(*n)++] = ds->stamps[i].id;
 	qsort(out, *n, sizeof(*out), ids_cmp);
 	return out;
 }
 
-static struct history_stamp history_stamp(const struct deletion_history *wi)
+static struct history_stamp history_stamp(const struct deletion_history *hist)
 {
-	struct history_stamp ws;
+	struct history_stamp hs;
 
-	memset(&ws, 0, sizeof(ws)); /* compared as bytes */
-	ws.dirtied = wi->dirtied.ms;
-	ws.pass_seen = wi->pass_seen.ms;
-	ws.ended = wi->ended.ms;
-	ws.n_children = wi->n_children;
-	ws.ctrl_epoch = wi->ctrl_epoch;
-	ws.epoch_first = wi->epoch_first;
-	ws.end = wi->end;
-	ws.ctrl_lists = wi->ctrl_lists;
-	ws.has_polls = wi->ctrl_polls > 0;
-	ws.n_attempts = wi->n_attempts;
-	return ws;
+	memset(&hs, 0, sizeof(hs)); /* compared as bytes */
+	hs.dirtied = hist->dirtied.ms;
+	hs.pass_seen = hist->pass_seen.ms;
+	hs.ended = hist->ended.ms;
+	hs.n_children = hist->n_children;
+	hs.ctrl_epoch = hist->ctrl_epoch;
+	hs.epoch_first = hist->epoch_first;
+	hs.end = hist->end;
+	hs.ctrl_lists = hist->ctrl_lists;
+	hs.has_polls = hist->ctrl_polls > 0;
+	hs.n_attempts = hist->n_attempts;
+	return hs;
 }
 
 static bool has_changed_history(const struct deletion_entry *en)
 {
-	struct history_stamp now = history_stamp(en->wi);
+	struct history_stamp now = history_stamp(en->hist);
 
 	return memcmp(&now, &en->stamp, sizeof(now)) != 0;
 }
 
-static bool has_changed_host(const struct deletion_history *wi, const int32_t *ids, size_t n)
+static bool has_changed_broker(const struct deletion_history *hist, const int32_t *ids, size_t n)
 {
-	for (size_t i = 0; n > 0 && i < wi->n_replicas; i++)
-		if (bsearch(&wi->replicas[i].broker, ids, n, sizeof(*ids), ids_cmp) != NULL)
+	for (size_t i = 0; n > 0 && i < hist->n_replicas; i++)
+		if (bsearch(&hist->replicas[i].broker, ids, n, sizeof(*ids), ids_cmp) != NULL)
 			return true;
 	return false;
 }
 
-static bool snapshot_differs(const struct deletions *ds, const struct snapshot *sc)
+static bool snapshot_differs(const struct deletions *ds, const struct snapshot *snap)
 {
 	const struct snapshot *was = &ds->was;
 
-	return !ds->is_begun || was->is_fresh != sc->is_fresh || was->in_migration != sc->in_migration || was->is_alone != sc->is_alone || was->has_offline != sc->has_offline ||
-		was->has_none_up != sc->has_none_up || was->keeper != sc->keeper || was->kept_czxid != sc->kept_czxid || was->disabled_id != sc->disabled_id ||
-		was->enabled != sc->enabled || was->controller != sc->controller || was->is_denied != sc->is_denied ||
-		was->controller_lasts != sc->controller_lasts || was->controller_settled != sc->controller_settled || was->controller_id != sc->controller_id || was->epoch != sc->epoch ||
-		was->elected.ms != sc->elected.ms || was->processed.ms != sc->processed.ms;
+	return !ds->is_begun || was->is_fresh != snap->is_fresh || was->in_migration != snap->in_migration || was->is_alone != snap->is_alone || was->has_offline != snap->has_offline ||
+		was->has_none_up != snap->has_none_up || was->keeper != snap->keeper || was->kept_czxid != snap->kept_czxid || was->disabled_id != snap->disabled_id ||
+		was->enabled != snap->enabled || was->controller != snap->controller || was->is_denied != snap->is_denied ||
+		was->controller_lasts != snap->controller_lasts || was->controller_settled != snap->controller_settled || was->controller_id != snap->controller_id || was->epoch != snap->epoch ||
+		was->elected.ms != snap->elected.ms || was->processed.ms != snap->processed.ms;
 }
 
 static const char *topic_at(const void *list, size_t i)
@@ -224,54 +224,54 @@ static void mark_named(struct deletions *ds, const struct changes *ch)
 			ds->v[at]->is_stale = true;
 }
 
-static void mark_stale(struct deletions *ds, const struct snapshot *sc, const struct changes *ch)
+static void mark_stale(struct deletions *ds, const struct snapshot *snap, const struct changes *ch)
 {
 	/* A topic that went is named no more. */
 	const uint32_t of_all = CHG_TOPICS | CHG_REASSIGN | CHG_CONN;
 	/* Replicas in log dirs become orphans, or are none any more, with these. */
 	bool is_ended = ch != NULL && (ch->bits & CHG_DISKS) != 0 && (ch->bits & (CHG_DELETIONS | CHG_TOPIC | CHG_TOPICS)) != 0;
-	bool is_all = ch == NULL || snapshot_differs(ds, sc) || (ch->bits & of_all) != 0;
+	bool is_all = ch == NULL || snapshot_differs(ds, snap) || (ch->bits & of_all) != 0;
 	size_t n;
-	int32_t *ids = changed_hosts(ds, sc, &n);
+	int32_t *ids = changed_brokers(ds, snap, &n);
 
 	for (size_t i = 0; i < ds->n; i++) {
 		struct deletion_entry *en = ds->v[i];
 
-		en->is_stale |= en->is_new || is_all || (en->due.ms != 0 && en->due.ms <= sc->mono.ms) || has_changed_history(en) ||
-			has_changed_host(en->wi, ids, n) || (is_ended && deletion_state_is_end(en->de.state));
+		en->is_stale |= en->is_new || is_all || (en->due.ms != 0 && en->due.ms <= snap->mono.ms) || has_changed_history(en) ||
+			has_changed_broker(en->hist, ids, n) || (is_ended && deletion_state_is_end(en->de.state));
 	}
 	if (!is_all)
 		mark_named(ds, ch);
 	mem_free(&ids);
 }
 
-static void keep_snapshot(struct deletions *ds, const struct snapshot *sc)
+static void keep_snapshot(struct deletions *ds, const struct snapshot *snap)
 {
 	ds->is_begun = true;
-	ds->was = *sc;
+	ds->was = *snap;
 	mem_free(&ds->stamps);
-	ds->n_stamps = sc->n_brokers;
-	ds->stamps = sc->n_brokers > 0 ? mem_array(sc->n_brokers, sizeof(*ds->stamps)) : NULL;
-	for (size_t i = 0; i < sc->n_brokers; i++)
-		ds->stamps[i] = stamp_of(&sc->brokers[i]);
+	ds->n_stamps = snap->n_brokers;
+	ds->stamps = snap->n_brokers > 0 ? mem_array(snap->n_brokers, sizeof(*ds->stamps)) : NULL;
+	for (size_t i = 0; i < snap->n_brokers; i++)
+		ds->stamps[i] = stamp_of(&snap->brokers[i]);
 }
 
 /* ---- the list ---------------------------------------------------------------------------------------------- */
 
-static int entry_cmp(const struct deletion_entry *en, const struct deletion_history *wi)
+static int entry_cmp(const struct deletion_entry *en, const struct deletion_history *hist)
 {
-	int by = topic_name_cmp(en->de.topic, wi->topic);
+	int by = topic_name_cmp(en->de.topic, hist->topic);
 
-	return by != 0 ? by : (en->de.czxid > wi->czxid) - (en->de.czxid < wi->czxid);
+	return by != 0 ? by : (en->de.czxid > hist->czxid) - (en->de.czxid < hist->czxid);
 }
 
-static struct deletion_entry *entry_new(const struct deletion_history *wi)
+static struct deletion_entry *entry_new(const struct deletion_history *hist)
 {
 	struct deletion_entry *en = mem_zalloc(sizeof(*en));
 
 	en->ar = arena_new(1); /* the least */
-	en->de.topic = arena_strdup(en->ar, wi->topic);
-	en->de.czxid = wi->czxid;
+	en->de.topic = arena_strdup(en->ar, hist->topic);
+	en->de.czxid = hist->czxid;
 	en->is_new = true;
 	return en;
 }
@@ -284,19 +284,19 @@ static bool follow_histories(struct deletions *ds, const struct cluster *cl)
 	size_t old = 0;
 
 	for (size_t i = 0; i < cl->n_histories; i++) {
-		const struct deletion_history *wi = cl->histories[i];
+		const struct deletion_history *hist = cl->histories[i];
 
-		for (; old < ds->n && entry_cmp(ds->v[old], wi) < 0; old++) {
+		for (; old < ds->n && entry_cmp(ds->v[old], hist) < 0; old++) {
 			entry_free(&ds->v[old]);
 			differs = true;
 		}
-		if (old < ds->n && entry_cmp(ds->v[old], wi) == 0) {
+		if (old < ds->n && entry_cmp(ds->v[old], hist) == 0) {
 			v[i] = ds->v[old++];
 		} else {
-			v[i] = entry_new(wi);
+			v[i] = entry_new(hist);
 			differs = true;
 		}
-		v[i]->wi = wi;
+		v[i]->hist = hist;
 	}
 	for (; old < ds->n; old++) {
 		entry_free(&ds->v[old]);
@@ -308,7 +308,7 @@ static bool follow_histories(struct deletions *ds, const struct cluster *cl)
 	return differs;
 }
 
-/* ---- looking ------------------------------------------------------------------------------------------------ */
+/* ---- analysis ----------------------------------------------------------------------------------------------- */
 
 static void later(wall_ms *at, wall_ms other)
 {
@@ -318,65 +318,65 @@ static void later(wall_ms *at, wall_ms other)
 
 /* When something last happened that a deletion can hang on; and when the last pass that is known of may have begun: the marker, an
  * attempt, an election, a broker's start. */
-static wall_ms last_move(struct deletion_analysis *lk)
+static wall_ms last_move(struct deletion_analysis *an)
 {
-	const struct deletion_history *wi = lk->wi;
-	wall_ms at = wi->marked.ms != 0 ? wi->marked : wi->first_seen;
+	const struct deletion_history *hist = an->hist;
+	wall_ms at = hist->marked.ms != 0 ? hist->marked : hist->first_seen;
 
-	later(&at, lk->sc->elected);
-	if (wi->n_attempts > 0)
-		later(&at, wi->attempts[wi->n_attempts - 1].at);
-	lk->begun = at;
-	if (lk->tp != NULL)
-		later(&at, lk->tp->last_change);
-	later(&at, wi->ended);
-	for (size_t i = 0; i < wi->n_replicas; i++) {
-		const struct broker_status *ho = lk->brokers[i];
+	later(&at, an->snap->elected);
+	if (hist->n_attempts > 0)
+		later(&at, hist->attempts[hist->n_attempts - 1].at);
+	an->begun = at;
+	if (an->tp != NULL)
+		later(&at, an->tp->last_change);
+	later(&at, hist->ended);
+	for (size_t i = 0; i < hist->n_replicas; i++) {
+		const struct broker_status *bs = an->brokers[i];
 
-		later(&at, wi->replicas[i].dir_failed);
-		if (ho == NULL || ho->reach == BROKER_STATUS_UNKNOWN)
+		later(&at, hist->replicas[i].dir_failed);
+		if (bs == NULL || bs->reach == BROKER_STATUS_UNKNOWN)
 			continue;
-		later(&at, ho->br->since);
-		if (ho->reach == BROKER_IS_DOWN) {
-			lk->was_down_at_election |= ho->br->since.ms != 0 && ho->br->since.ms <= lk->sc->elected.ms;
+		later(&at, bs->br->since);
+		if (bs->reach == BROKER_IS_DOWN) {
+			an->was_down_at_election |= bs->br->since.ms != 0 && bs->br->since.ms <= an->snap->elected.ms;
 			continue;
 		}
-		if (ho->br->reg.know == KNOW_UNKNOWN && ho->br->since.ms == 0)
-			later(&at, lk->sc->now); /* it came back into the list, and since when is being read */
-		later(&lk->begun, ho->br->since);
-		lk->has_broker_started |= ho->br->since.ms > lk->sc->elected.ms;
+		if (bs->br->reg.know == KNOW_UNKNOWN && bs->br->since.ms == 0)
+			later(&at, an->snap->now); /* it came back into the list, and since when is being read */
+		later(&an->begun, bs->br->since);
+		an->has_broker_started |= bs->br->since.ms > an->snap->elected.ms;
 	}
 	return at;
 }
 
-/* At the first look by the nodes' times; what is seen to change later counts from then. */
-static void time_rest(struct deletion_entry *en, struct deletion_analysis *lk)
+/* At the first analysis by the nodes' times; what is seen to change later counts from then. */
+static void time_rest(struct deletion_entry *en, struct deletion_analysis *an)
 {
-	wall_ms moved = last_move(lk);
-	mono_ms mono = lk->sc->mono;
-	dur_ms ago = lk->sc->now.ms > moved.ms && moved.ms != 0 ? lk->sc->now.ms - moved.ms : 0;
+	wall_ms moved = last_move(an);
+	mono_ms mono = an->snap->mono;
+	dur_ms ago = an->snap->now.ms > moved.ms && moved.ms != 0 ? an->snap->now.ms - moved.ms : 0;
 
 	if (en->is_new)
 		en->moved_at = (mono_ms){ mono.ms - ago };
 	else if (moved.ms != en->moved.ms)
 		en->moved_at = mono;
 	en->moved = moved;
-	lk->rest = mono_since(mono, en->moved_at);
-	lk->quiet = (wall_ms){ lk->sc->now.ms - lk->rest };
+	an->rest = mono_since(mono, en->moved_at);
+	an->quiet = (wall_ms){ an->snap->now.ms - an->rest };
 }
 
-static enum know was_failed_over(const struct snapshot *sc, const struct deletion_history *wi)
+static enum know was_failed_over(const struct snapshot *snap, const struct deletion_history *hist)
 {
-	if (wi->epoch_first >= 0 && sc->epoch >= 0 && (wi->came || sc->epoch > wi->epoch_first))
-		return sc->epoch > wi->epoch_first ? KNOW_PRESENT : KNOW_ABSENT;
-	if (sc->elected.ms == 0 || wi->marked.ms == 0)
+	if (hist->epoch_first >= 0 && snap->epoch >= 0 && (hist->came || snap->epoch > hist->epoch_first))
+		return snap->epoch > hist->epoch_first ? KNOW_PRESENT : KNOW_ABSENT;
+	if (snap->elected.ms == 0 || hist->marked.ms == 0)
 		return KNOW_UNKNOWN;
-	return sc->elected.ms > wi->marked.ms ? KNOW_PRESENT : KNOW_ABSENT;
+	return snap->elected.ms > hist->marked.ms ? KNOW_PRESENT : KNOW_ABSENT;
 }
 
-static enum know node_word(const struct cluster *cl, const struct deletion_history *wi, const struct topic *tp)
+static enum know topic_node_state(const struct cluster *cl, const struct deletion_history *hist, const struct topic *tp)
 {
-	if (tp != NULL && tp->czxid != 0 && wi->czxid != 0 && tp->czxid != wi->czxid)
+	if (tp != NULL && tp->czxid != 0 && hist->czxid != 0 && tp->czxid != hist->czxid)
 		return KNOW_ABSENT;
 	if (tp == NULL || tp->node.know == KNOW_ABSENT) {
 		bool is_read = cl->topics_fact.source == SOURCE_ZOOKEEPER && fact_is_known(&cl->topics_fact);
@@ -386,35 +386,35 @@ static enum know node_word(const struct cluster *cl, const struct deletion_histo
 	return tp->node.know == KNOW_PRESENT && tp->node.source == SOURCE_ZOOKEEPER ? KNOW_PRESENT : KNOW_UNKNOWN;
 }
 
-static void begin_look(struct deletion_analysis *lk, const struct snapshot *sc, struct deletion_entry *en)
+static void begin_analysis(struct deletion_analysis *an, const struct snapshot *snap, struct deletion_entry *en)
 {
-	const struct deletion_history *wi = en->wi;
-	const struct topic *tp = cluster_topic_find(sc->cl, wi->topic);
+	const struct deletion_history *hist = en->hist;
+	const struct topic *tp = cluster_topic_find(snap->cl, hist->topic);
 
-	lk->sc = sc;
-	lk->wi = wi;
-	lk->has_marker = wi->end == HISTORY_OPEN;
-	lk->node = node_word(sc->cl, wi, tp);
-	lk->tp = lk->node == KNOW_ABSENT ? NULL : tp;
-	lk->failed_over = was_failed_over(sc, wi);
-	lk->brokers = sc->of;
-	for (size_t i = 0; i < wi->n_replicas; i++)
-		lk->brokers[i] = snapshot_broker(sc, wi->replicas[i].broker);
-	time_rest(en, lk);
+	an->snap = snap;
+	an->hist = hist;
+	an->has_marker = hist->end == HISTORY_OPEN;
+	an->node = topic_node_state(snap->cl, hist, tp);
+	an->tp = an->node == KNOW_ABSENT ? NULL : tp;
+	an->failed_over = was_failed_over(snap, hist);
+	an->brokers = snap->of;
+	for (size_t i = 0; i < hist->n_replicas; i++)
+		an->brokers[i] = snapshot_broker(snap, hist->replicas[i].broker);
+	time_rest(en, an);
 }
 
 /* When the controller will have heard of the first of the replicas that were just seen gone; {0} none. */
-static mono_ms heard_at(const struct deletion_analysis *lk)
+static mono_ms heard_at(const struct deletion_analysis *an)
 {
-	const struct snapshot *sc = lk->sc;
+	const struct snapshot *snap = an->snap;
 	mono_ms at = { 0 };
 
-	for (size_t i = 0; i < lk->wi->n_replicas; i++) {
-		wall_ms gone = lk->wi->replicas[i].gone;
-		int64_t left = gone.ms + DELETION_ANSWER_MS - sc->now.ms;
+	for (size_t i = 0; i < an->hist->n_replicas; i++) {
+		wall_ms gone = an->hist->replicas[i].gone;
+		int64_t left = gone.ms + DELETION_ANSWER_MS - snap->now.ms;
 
-		if (gone.ms != 0 && left > 0 && left <= DELETION_ANSWER_MS && (at.ms == 0 || sc->mono.ms + left < at.ms))
-			at.ms = sc->mono.ms + left;
+		if (gone.ms != 0 && left > 0 && left <= DELETION_ANSWER_MS && (at.ms == 0 || snap->mono.ms + left < at.ms))
+			at.ms = snap->mono.ms + left;
 	}
 	return at;
 }
@@ -425,25 +425,25 @@ static mono_ms first_of(mono_ms a, mono_ms b)
 }
 
 /* When time alone may change what is told: the controller has heard, things come to rest, or are stuck. */
-static mono_ms due(const struct deletion_entry *en, const struct deletion_analysis *lk)
+static mono_ms due(const struct deletion_entry *en, const struct deletion_analysis *an)
 {
 	static const dur_ms steps[] = { DELETION_ANSWER_MS, DELETION_SETTLE_MS, DELETION_STUCK_MS };
-	mono_ms heard = first_of(heard_at(lk), deletion_comes_at(lk));
+	mono_ms heard = first_of(heard_at(an), deletion_comes_at(an));
 
 	/* Of what may have been forgotten replicas are told as of one that goes on. */
-	if (deletion_state_is_end(lk->de->state) && lk->de->state != DELETION_MARKER_REMOVED && lk->de->state != DELETION_REFUSED)
+	if (deletion_state_is_end(an->de->state) && an->de->state != DELETION_MARKER_REMOVED && an->de->state != DELETION_REFUSED)
 		return (mono_ms){ 0 };
 	for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
-		if (lk->rest < steps[i])
+		if (an->rest < steps[i])
 			return first_of(heard, (mono_ms){ en->moved_at.ms + steps[i] });
 	return heard;
 }
 
-static void fill_head(struct deletion *de, const struct deletion_history *wi)
+static void fill_head(struct deletion *de, const struct deletion_history *hist)
 {
-	de->marked_at = wi->marked;
-	de->is_unmarked = wi->is_unmarked;
-	de->is_followed = wi->came && !wi->is_remembered && wi->n_dropped == 0;
+	de->marked_at = hist->marked;
+	de->is_unmarked = hist->is_unmarked;
+	de->is_followed = hist->came && !hist->is_remembered && hist->n_dropped == 0;
 	de->orphans = -1;
 }
 
@@ -497,62 +497,62 @@ static bool same_deletion(const struct deletion *a, const struct deletion *b)
 /* ---- the update ------------------------------------------------------------------------------------------------- */
 
 /* Of thousands that are over each has room of its own: no more than it needs. */
-static size_t text_bytes(const struct deletion_history *wi)
+static size_t text_bytes(const struct deletion_history *hist)
 {
-	size_t bytes = 2048 + 640 * wi->n_replicas; /* as measured: evidence with a blocker, an attempt or two */
+	size_t bytes = 2048 + 640 * hist->n_replicas; /* as measured: evidence with a blocker, an attempt or two */
 
 	return bytes < 65536 ? bytes : 65536;
 }
 
 /* True when what is told differs from before. */
-static bool look_again(struct deletion_entry *en, const struct snapshot *sc)
+static bool analyse_again(struct deletion_entry *en, const struct snapshot *snap)
 {
-	struct deletion_analysis lk;
+	struct deletion_analysis an;
 	struct deletion de;
 	bool differs;
 
-	memset(&lk, 0, sizeof(lk));
+	memset(&an, 0, sizeof(an));
 	memset(&de, 0, sizeof(de));
-	lk.ar = arena_new(text_bytes(en->wi));
-	lk.de = &de;
-	de.topic = arena_strdup(lk.ar, en->wi->topic);
-	de.czxid = en->wi->czxid;
-	begin_look(&lk, sc, en);
-	fill_head(&de, en->wi);
-	deletion_analyse(&lk);
+	an.ar = arena_new(text_bytes(en->hist));
+	an.de = &de;
+	de.topic = arena_strdup(an.ar, en->hist->topic);
+	de.czxid = en->hist->czxid;
+	begin_analysis(&an, snap, en);
+	fill_head(&de, en->hist);
+	deletion_analyse(&an);
 	if (deletion_state_is_end(de.state))
-		de.ended_at = en->wi->ended;
-	deletion_advise(&lk);
-	deletion_meantime(&lk);
-	deletion_attempts(&lk);
-	en->due = due(en, &lk);
+		de.ended_at = en->hist->ended;
+	deletion_advise(&an);
+	deletion_meantime(&an);
+	deletion_attempts(&an);
+	en->due = due(en, &an);
 	differs = en->is_new || !same_deletion(&en->de, &de);
 	arena_free(&en->ar);
-	en->ar = lk.ar;
+	en->ar = an.ar;
 	en->de = de;
-	en->stamp = history_stamp(en->wi);
+	en->stamp = history_stamp(en->hist);
 	en->is_new = en->is_stale = false;
 	return differs;
 }
 
 bool deletions_update(struct deletions *ds, const struct cluster *cl, const struct changes *ch, mono_ms mono, wall_ms now)
 {
-	struct snapshot sc = { .cl = cl, .mono = mono, .now = now };
+	struct snapshot snap = { .cl = cl, .mono = mono, .now = now };
 	bool differs = follow_histories(ds, cl);
 
 	/* Without a deletion it is only watched who falls silent. */
 	if (ds->is_begun && !differs && ch != NULL && deletions_wait(ds, mono) != 0 &&
 	    (ch->bits == 0 || (ds->n == 0 && (ch->bits & (CHG_LINKS | CHG_BROKERS | CHG_CLUSTER | CHG_CONN)) == 0)))
 		return false;
-	sc.memos = ds->memos;
-	snapshot_fill(&sc, ds->is_begun ? &ds->was : NULL);
-	time_silence(ds, &sc);
-	mark_stale(ds, &sc, ch);
+	snap.memos = ds->memos;
+	snapshot_fill(&snap, ds->is_begun ? &ds->was : NULL);
+	time_silence(ds, &snap);
+	mark_stale(ds, &snap, ch);
 	for (size_t i = 0; i < ds->n; i++)
 		if (ds->v[i]->is_stale)
-			differs |= look_again(ds->v[i], &sc);
-	keep_snapshot(ds, &sc);
-	snapshot_fini(&sc);
+			differs |= analyse_again(ds->v[i], &snap);
+	keep_snapshot(ds, &snap);
+	snapshot_fini(&snap);
 	return differs;
 }
 

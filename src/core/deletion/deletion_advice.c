@@ -72,38 +72,38 @@ static void say_dirs(struct say *sy, const struct deletion *de)
 
 /* In braces: what the blocker is about. {brokers} and {dirs} are those of all blockers of its kind, and {s} ends the verb behind
  * {brokers}. {(id)} is " (broker 3)", or nothing. {is}: "has been" where a duration follows. */
-static void put_word(struct say *sy, const struct deletion_analysis *lk, const struct deletion_blocker *bl, const char *reach, bool is_lasting)
+static void put_word(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *name, bool is_lasting)
 {
-	if (str_starts(reach, "brokers}"))
-		say_brokers(sy, lk->de, bl->kind);
-	else if (str_starts(reach, "s}"))
-		say_text(sy, count_of(lk->de, bl->kind) == 1 ? "s" : "");
-	else if (str_starts(reach, "broker}"))
-		say_broker(sy, snapshot_broker(lk->sc, bl->broker), bl->broker);
-	else if (str_starts(reach, "id}"))
+	if (str_starts(name, "brokers}"))
+		say_brokers(sy, an->de, bl->kind);
+	else if (str_starts(name, "s}"))
+		say_text(sy, count_of(an->de, bl->kind) == 1 ? "s" : "");
+	else if (str_starts(name, "broker}"))
+		say_broker(sy, snapshot_broker(an->snap, bl->broker), bl->broker);
+	else if (str_starts(name, "id}"))
 		say_int(sy, bl->broker);
-	else if (str_starts(reach, "(id)}") && bl->broker != BROKER_NONE) {
+	else if (str_starts(name, "(id)}") && bl->broker != BROKER_NONE) {
 		say_text(sy, " (broker ");
 		say_int(sy, bl->broker);
 		say_text(sy, ")");
 	}
-	else if (str_starts(reach, "partition}"))
+	else if (str_starts(name, "partition}"))
 		say_int(sy, bl->partition);
-	else if (str_starts(reach, "dirs}"))
-		say_dirs(sy, lk->de);
-	else if (str_starts(reach, "dir name}"))
+	else if (str_starts(name, "dirs}"))
+		say_dirs(sy, an->de);
+	else if (str_starts(name, "dir name}"))
 		say_text(sy, history_dir_name(bl->log_dir));
-	else if (str_starts(reach, "dir}"))
+	else if (str_starts(name, "dir}"))
 		say_text(sy, bl->log_dir != NULL ? bl->log_dir : "(unknown)");
-	else if (str_starts(reach, "kept}"))
-		say_text(sy, lk->sc->kept);
-	else if (str_starts(reach, "topic}"))
-		say_text(sy, lk->wi->topic);
-	else if (str_starts(reach, "is}"))
+	else if (str_starts(name, "kept}"))
+		say_text(sy, an->snap->kept);
+	else if (str_starts(name, "topic}"))
+		say_text(sy, an->hist->topic);
+	else if (str_starts(name, "is}"))
 		say_text(sy, is_lasting ? "has been" : "is");
 }
 
-static void put_words(struct say *sy, const struct deletion_analysis *lk, const struct deletion_blocker *bl, const char *text, bool is_lasting)
+static void put_words(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *text, bool is_lasting)
 {
 	while (*text != '\0') {
 		size_t n = strcspn(text, "{");
@@ -112,16 +112,16 @@ static void put_words(struct say *sy, const struct deletion_analysis *lk, const 
 		text += n;
 		if (*text == '\0')
 			break;
-		put_word(sy, lk, bl, text + 1, is_lasting);
+		put_word(sy, an, bl, text + 1, is_lasting);
 		text = strchr(text, '}') + 1;
 	}
 }
 
-void deletion_say(struct say *sy, const struct deletion_analysis *lk, const struct deletion_blocker *bl, const char *sentence)
+void deletion_say(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *sentence)
 {
 	if (sy->n > 0)
 		say_text(sy, " ");
-	put_words(sy, lk, bl, sentence, false);
+	put_words(sy, an, bl, sentence, false);
 }
 
 /* ---- blockers ----------------------------------------------------------------------------------------- */
@@ -171,40 +171,40 @@ static const char *unsure_text(const struct deletion_blocker *bl)
 	}
 }
 
-static char *clause(struct deletion_analysis *lk, const struct deletion_blocker *bl, bool is_lasting)
+static char *clause(struct deletion_analysis *an, const struct deletion_blocker *bl, bool is_lasting)
 {
 	const char *unsure = unsure_text(bl), *text = unsure != NULL ? unsure : words[bl->kind].text;
 	struct say sy;
 
-	if (bl->kind == BLOCKER_CONTROLLER_SILENT && lk->sc->is_denied)
+	if (bl->kind == BLOCKER_CONTROLLER_SILENT && an->snap->is_denied)
 		text = "/controller in ZooKeeper names {broker}, but this broker doesn't work as controller";
 	if (bl->kind == BLOCKER_LOG_DIR_OFFLINE && bl->log_dir == NULL)
 		text = "a log dir on {broker} {is} offline";
 	say_begin(&sy);
-	put_words(&sy, lk, bl, text, is_lasting);
-	return say_take(&sy, lk->ar);
+	put_words(&sy, an, bl, text, is_lasting);
+	return say_take(&sy, an->ar);
 }
 
-static void say_why(struct say *sy, const struct deletion_analysis *lk)
+static void say_why(struct say *sy, const struct deletion_analysis *an)
 {
-	const struct deletion_blocker *bl = &lk->de->blockers[0];
+	const struct deletion_blocker *bl = &an->de->blockers[0];
 
-	if (bl->kind == BLOCKER_LOG_DIR_OFFLINE && count_of(lk->de, bl->kind) == 1)
-		put_words(sy, lk, bl, "broker {id}: {dir name} offline", false);
-	else if (bl->kind == BLOCKER_CONTROLLER_SILENT && lk->sc->is_denied)
-		put_words(sy, lk, bl, "controller {id} doesn't work", false);
+	if (bl->kind == BLOCKER_LOG_DIR_OFFLINE && count_of(an->de, bl->kind) == 1)
+		put_words(sy, an, bl, "broker {id}: {dir name} offline", false);
+	else if (bl->kind == BLOCKER_CONTROLLER_SILENT && an->snap->is_denied)
+		put_words(sy, an, bl, "controller {id} doesn't work", false);
 	else if (bl->kind == BLOCKER_INELIGIBLE_LEFT_OVER && bl->certainty != CERTAINTY_CERTAIN)
 		say_text(sy, "not started by the controller");
 	else
-		put_words(sy, lk, bl, words[bl->kind].why, false);
+		put_words(sy, an, bl, words[bl->kind].why, false);
 }
 
 /* ---- what to do, by the blocker that counts most ----------------------------------------------------------------- */
 
 /* A dir that the broker reported offline before it stopped: started as it is, the broker waits again, or halts where no other dir is left. */
-static char *bad_dir_of(const struct broker_status *ho)
+static char *bad_dir_of(const struct broker_status *bs)
 {
-	const struct disks *ds = ho != NULL && ho->n_unread > 0 ? ho->br->disks : NULL;
+	const struct disks *ds = bs != NULL && bs->n_unread > 0 ? bs->br->disks : NULL;
 
 	for (size_t i = 0; ds != NULL && i < ds->n_dirs; i++)
 		if (ds->dirs[i].error != 0)
@@ -212,176 +212,176 @@ static char *bad_dir_of(const struct broker_status *ho)
 	return NULL;
 }
 
-static void act_broker_down(struct deletion_analysis *lk, const struct deletion_blocker *first, struct say *act)
+static void act_broker_down(struct deletion_analysis *an, const struct deletion_blocker *first, struct say *act)
 {
-	for (size_t i = 0; i < lk->de->n_blockers; i++) {
-		struct deletion_blocker bl = lk->de->blockers[i];
+	for (size_t i = 0; i < an->de->n_blockers; i++) {
+		struct deletion_blocker bl = an->de->blockers[i];
 
-		bl.log_dir = bl.kind == BLOCKER_BROKER_DOWN ? bad_dir_of(snapshot_broker(lk->sc, bl.broker)) : NULL;
+		bl.log_dir = bl.kind == BLOCKER_BROKER_DOWN ? bad_dir_of(snapshot_broker(an->snap, bl.broker)) : NULL;
 		if (bl.log_dir != NULL)
-			deletion_say(act, lk, &bl, "Repair log dir {dir} on broker {id} first: it was offline before the broker stopped.");
-		if (bl.kind == BLOCKER_BROKER_DOWN && bl.broker == lk->sc->keeper)
-			deletion_say(act, lk, &bl, "If you need the data of {kept}, copy it from the disks of broker {id} first: the broker deletes it when it starts.");
+			deletion_say(act, an, &bl, "Repair log dir {dir} on broker {id} first: it was offline before the broker stopped.");
+		if (bl.kind == BLOCKER_BROKER_DOWN && bl.broker == an->snap->keeper)
+			deletion_say(act, an, &bl, "If you need the data of {kept}, copy it from the disks of broker {id} first: the broker deletes it when it starts.");
 	}
-	deletion_say(act, lk, first, "Start {brokers}.");
-	if (lk->sc->has_offline)
-		deletion_say(act, lk, first, "Don't replace a lost broker with an empty one now: it may have the only copy of the partitions that are offline.");
+	deletion_say(act, an, first, "Start {brokers}.");
+	if (an->snap->has_offline)
+		deletion_say(act, an, first, "Don't replace a lost broker with an empty one now: it may have the only copy of the partitions that are offline.");
 	else
-		deletion_say(act, lk, first, "If a broker is lost for good, check that no partition of the cluster is offline. Then start an empty broker with the same id.");
+		deletion_say(act, an, first, "If a broker is lost for good, check that no partition of the cluster is offline. Then start an empty broker with the same id.");
 }
 
-static bool has_other_dir(const struct deletion_analysis *lk, const struct deletion_blocker *bl)
+static bool has_other_dir(const struct deletion_analysis *an, const struct deletion_blocker *bl)
 {
-	const struct broker_status *ho = snapshot_broker(lk->sc, bl->broker);
+	const struct broker_status *bs = snapshot_broker(an->snap, bl->broker);
 
-	return ho != NULL && ho->br->disks != NULL && ho->br->disks->n_dirs > ho->n_unread;
+	return bs != NULL && bs->br->disks != NULL && bs->br->disks->n_dirs > bs->n_unread;
 }
 
-static void act_dir(struct deletion_analysis *lk, const struct deletion_blocker *bl, struct say *act)
+static void act_dir(struct deletion_analysis *an, const struct deletion_blocker *bl, struct say *act)
 {
-	if (lk->sc->has_offline)
-		deletion_say(act, lk, bl, "Repair {dirs} without losing its data: it may have the only copy of the partitions that are offline.");
-	else if (has_other_dir(lk, bl))
-		deletion_say(act, lk, bl, "Repair the disk, or remove {dirs} from log.dirs.");
+	if (an->snap->has_offline)
+		deletion_say(act, an, bl, "Repair {dirs} without losing its data: it may have the only copy of the partitions that are offline.");
+	else if (has_other_dir(an, bl))
+		deletion_say(act, an, bl, "Repair the disk, or remove {dirs} from log.dirs.");
 	else
-		deletion_say(act, lk, bl, "Repair {dirs}.");
-	deletion_say(act, lk, bl, "Then restart {brokers}. A restart alone doesn't help.");
-	lk->de->restart = bl->broker;
-	lk->de->acts |= DELETION_ACT_RESTART;
+		deletion_say(act, an, bl, "Repair {dirs}.");
+	deletion_say(act, an, bl, "Then restart {brokers}. A restart alone doesn't help.");
+	an->de->restart = bl->broker;
+	an->de->acts |= DELETION_ACT_RESTART;
 }
 
-static void act_move_controller(struct deletion_analysis *lk, struct say *act, const char *sentence)
+static void act_move_controller(struct deletion_analysis *an, struct say *act, const char *sentence)
 {
-	struct deletion_blocker bl = { .broker = lk->sc->disabled_id };
+	struct deletion_blocker bl = { .broker = an->snap->disabled_id };
 
 	if (bl.broker != BROKER_NONE) {
-		deletion_say(act, lk, &bl, "Don't move the controller: delete.topic.enable is false on broker {id}, which would stop the deletion halfway.");
+		deletion_say(act, an, &bl, "Don't move the controller: delete.topic.enable is false on broker {id}, which would stop the deletion halfway.");
 		return;
 	}
-	deletion_say(act, lk, &bl, sentence);
-	lk->de->acts |= DELETION_ACT_MOVE_CONTROLLER;
+	deletion_say(act, an, &bl, sentence);
+	an->de->acts |= DELETION_ACT_MOVE_CONTROLLER;
 }
 
-int32_t deletion_down_broker(const struct deletion_analysis *lk)
+int32_t deletion_down_broker(const struct deletion_analysis *an)
 {
-	for (size_t i = 0; i < lk->wi->n_replicas; i++)
-		if (lk->brokers[i] != NULL && lk->brokers[i]->reach == BROKER_IS_DOWN)
-			return lk->brokers[i]->id;
+	for (size_t i = 0; i < an->hist->n_replicas; i++)
+		if (an->brokers[i] != NULL && an->brokers[i]->reach == BROKER_IS_DOWN)
+			return an->brokers[i]->id;
 	return BROKER_NONE;
 }
 
 /* Any broker that holds a replica makes the controller retry when it starts: one that is down is better than a restart, and without it another
  * controller doesn't retry. `bl->broker` BROKER_NONE: none in particular. */
-static void act_restart(struct deletion_analysis *lk, const struct deletion_blocker *bl, struct say *act, bool may_move)
+static void act_restart(struct deletion_analysis *an, const struct deletion_blocker *bl, struct say *act, bool may_move)
 {
-	struct deletion_blocker down = { .broker = deletion_down_broker(lk) };
+	struct deletion_blocker down = { .broker = deletion_down_broker(an) };
 
 	if (down.broker != BROKER_NONE) {
-		deletion_say(act, lk, &down, "Start broker {id}.");
+		deletion_say(act, an, &down, "Start broker {id}.");
 		return;
 	}
-	deletion_say(act, lk, bl, bl->broker != BROKER_NONE ? "Restart broker {id}." : "Restart one broker that has a replica of the topic.");
-	lk->de->restart = bl->broker;
-	lk->de->acts |= DELETION_ACT_RESTART;
+	deletion_say(act, an, bl, bl->broker != BROKER_NONE ? "Restart broker {id}." : "Restart one broker that has a replica of the topic.");
+	an->de->restart = bl->broker;
+	an->de->acts |= DELETION_ACT_RESTART;
 	if (may_move)
-		act_move_controller(lk, act, "If that doesn't help, move the controller: press a.");
+		act_move_controller(an, act, "If that doesn't help, move the controller: press a.");
 }
 
-static void act_silent(struct deletion_analysis *lk, const struct deletion_blocker *bl, struct say *act)
+static void act_silent(struct deletion_analysis *an, const struct deletion_blocker *bl, struct say *act)
 {
-	if (lk->sc->is_alone) {
-		deletion_say(act, lk, bl, "Check the network and the settings of kafops first: it can't connect to any broker.");
+	if (an->snap->is_alone) {
+		deletion_say(act, an, bl, "Check the network and the settings of kafops first: it can't connect to any broker.");
 		return;
 	}
-	if (bl->kind == BLOCKER_CONTROLLER_SILENT && lk->sc->is_denied) {
-		act_move_controller(lk, act, "Move the controller: press a. Don't restart a broker before that: the partitions that it leads could go offline.");
+	if (bl->kind == BLOCKER_CONTROLLER_SILENT && an->snap->is_denied) {
+		act_move_controller(an, act, "Move the controller: press a. Don't restart a broker before that: the partitions that it leads could go offline.");
 		return;
 	}
-	deletion_say(act, lk, bl, "Check broker {id} on its host: kafops may only be unable to reach it. If it is stopped, start it. If it hangs, restart it.");
+	deletion_say(act, an, bl, "Check broker {id} on its host: kafops may only be unable to reach it. If it is stopped, start it. If it hangs, restart it.");
 	if (bl->kind == BLOCKER_CONTROLLER_SILENT)
-		act_move_controller(lk, act, "If you can't, move the controller: press a.");
+		act_move_controller(an, act, "If you can't, move the controller: press a.");
 }
 
-static const char *unknown_next(const struct deletion_analysis *lk)
+static const char *unknown_next(const struct deletion_analysis *an)
 {
-	if (lk->sc->in_migration)
+	if (an->snap->in_migration)
 		return "Unknown: the cluster is migrating to KRaft, and ZooKeeper doesn't show what its controller does.";
-	return lk->sc->is_alone ? "Unknown: kafops can't connect to any broker." : "Unknown: the brokers that kafops can reach don't show it.";
+	return an->snap->is_alone ? "Unknown: kafops can't connect to any broker." : "Unknown: the brokers that kafops can reach don't show it.";
 }
 
-static const char *unknown_act(const struct deletion_analysis *lk)
+static const char *unknown_act(const struct deletion_analysis *an)
 {
-	if (lk->sc->in_migration)
+	if (an->snap->in_migration)
 		return "See the log of the KRaft controller.";
-	return lk->sc->is_alone ? "Let kafops connect to the brokers. They know whether the deletion has begun, and which log dirs are offline." :
+	return an->snap->is_alone ? "Let kafops connect to the brokers. They know whether the deletion has begun, and which log dirs are offline." :
 		"Search for the topic's name in controller.log on the controller.";
 }
 
-static void say_act(struct deletion_analysis *lk, const struct deletion_blocker *bl, struct say *act)
+static void say_act(struct deletion_analysis *an, const struct deletion_blocker *bl, struct say *act)
 {
 	switch (bl->kind) {
-	case BLOCKER_BROKER_DOWN: act_broker_down(lk, bl, act); break;
-	case BLOCKER_LOG_DIR_OFFLINE: act_dir(lk, bl, act); break;
+	case BLOCKER_BROKER_DOWN: act_broker_down(an, bl, act); break;
+	case BLOCKER_LOG_DIR_OFFLINE: act_dir(an, bl, act); break;
 	case BLOCKER_REASSIGNING:
-		if (lk->listed == KNOW_UNKNOWN && !lk->is_sure) {
+		if (an->listed == KNOW_UNKNOWN && !an->is_sure) {
 			say_text(act, "Let kafops connect to the controller: only its metadata shows whether the deletion has begun.");
 			break;
 		}
-		act_restart(lk, bl, act, false);
-		deletion_say(act, lk, bl, "A controller election doesn't help.");
+		act_restart(an, bl, act, false);
+		deletion_say(act, an, bl, "A controller election doesn't help.");
 		break;
 	case BLOCKER_CONTROLLER_ABSENT:
-		deletion_say(act, lk, bl, lk->sc->has_none_up ? "Start the brokers." :
+		deletion_say(act, an, bl, an->snap->has_none_up ? "Start the brokers." :
 			"Check that the brokers reach ZooKeeper. If they do, controller.log on the brokers shows why no controller can start. Don't restart a "
 			"broker before that: the partitions that it leads would go offline.");
 		break;
 	case BLOCKER_CONTROLLER_SILENT:
-	case BLOCKER_BROKER_SILENT: act_silent(lk, bl, act); break;
+	case BLOCKER_BROKER_SILENT: act_silent(an, bl, act); break;
 	case BLOCKER_MARKER_HAS_CHILD:
-		deletion_say(act, lk, bl, bl->certainty == CERTAINTY_CERTAIN ? "Delete the child nodes of /admin/delete_topics/{topic} in ZooKeeper, but not the node itself. See Other problems in view 1 for the command." :
+		deletion_say(act, an, bl, bl->certainty == CERTAINTY_CERTAIN ? "Delete the child nodes of /admin/delete_topics/{topic} in ZooKeeper, but not the node itself. See Other problems in view 1 for the command." :
 			"Look for child nodes of /admin/delete_topics/{topic} in ZooKeeper and delete them, but not the node itself. See Other problems in view 1 for the command.");
 		break;
 	case BLOCKER_INELIGIBLE_LEFT_OVER:
 		if (bl->certainty != CERTAINTY_CERTAIN)
 			say_text(act, "Create a test topic and delete it. If it stays too, the controller is busy or hangs: see its controller.log. If only this topic stays:");
-		act_restart(lk, bl, act, true);
+		act_restart(an, bl, act, true);
 		break;
 	case BLOCKER_NO_TRIGGER:
-	case BLOCKER_REFUSED_STALE: act_restart(lk, bl, act, true); break;
+	case BLOCKER_REFUSED_STALE: act_restart(an, bl, act, true); break;
 	case BLOCKER_DELETION_DISABLED: say_text(act, ENABLE_DELETION); break;
 	default: break;
 	}
 }
 
-static void say_blocked(struct deletion_analysis *lk, struct say *next, struct say *act)
+static void say_blocked(struct deletion_analysis *an, struct say *next, struct say *act)
 {
-	const struct deletion_blocker *bl = &lk->de->blockers[0], *dir = first_of(lk->de, BLOCKER_LOG_DIR_OFFLINE);
-	const struct deletion_blocker *silent = first_of(lk->de, BLOCKER_CONTROLLER_SILENT);
+	const struct deletion_blocker *bl = &an->de->blockers[0], *dir = first_of(an->de, BLOCKER_LOG_DIR_OFFLINE);
+	const struct deletion_blocker *silent = first_of(an->de, BLOCKER_CONTROLLER_SILENT);
 
-	if (lk->sc->in_migration || bl->kind == BLOCKER_UNKNOWN) {
-		say_text(next, unknown_next(lk));
-		say_text(act, unknown_act(lk));
+	if (an->snap->in_migration || bl->kind == BLOCKER_UNKNOWN) {
+		say_text(next, unknown_next(an));
+		say_text(act, unknown_act(an));
 		return;
 	}
-	deletion_say(next, lk, bl, words[bl->kind].next);
+	deletion_say(next, an, bl, words[bl->kind].next);
 	/* All else can wait: what it sets off may need another controller. */
-	if (first_of(lk->de, BLOCKER_FORGOTTEN) != NULL) {
+	if (first_of(an->de, BLOCKER_FORGOTTEN) != NULL) {
 		say_text(act, "Write the deletion marker again: press a. If the controller changes before that, the topic comes back empty.");
-		lk->de->acts = DELETION_ACT_PUT_MARKER;
+		an->de->acts = DELETION_ACT_PUT_MARKER;
 		return;
 	}
 	if (silent != NULL && bl->kind != BLOCKER_BROKER_DOWN && bl->kind != BLOCKER_MARKER_HAS_CHILD)
 		bl = silent;
-	say_act(lk, bl, act);
+	say_act(an, bl, act);
 	if (bl->kind == BLOCKER_BROKER_DOWN && dir != NULL && silent == NULL)
-		act_dir(lk, dir, act);
+		act_dir(an, dir, act);
 }
 
-static void say_going(const struct deletion_analysis *lk, struct say *next)
+static void say_going(const struct deletion_analysis *an, struct say *next)
 {
-	switch (lk->de->state) {
+	switch (an->de->state) {
 	case DELETION_QUEUED:
-		say_text(next, lk->sc->in_migration ? unknown_next(lk) : "The controller starts the deletion, usually within a second.");
+		say_text(next, an->snap->in_migration ? unknown_next(an) : "The controller starts the deletion, usually within a second.");
 		break;
 	case DELETION_RUNNING:
 		say_text(next, "The brokers delete their replicas. Then the controller removes the topic from ZooKeeper.");
@@ -394,9 +394,9 @@ static void say_going(const struct deletion_analysis *lk, struct say *next)
 	}
 }
 
-void deletion_advise(struct deletion_analysis *lk)
+void deletion_advise(struct deletion_analysis *an)
 {
-	struct deletion *de = lk->de;
+	struct deletion *de = an->de;
 	struct say why, next, act;
 
 	say_begin(&why);
@@ -404,44 +404,44 @@ void deletion_advise(struct deletion_analysis *lk)
 	say_begin(&act);
 	de->restart = BROKER_NONE;
 	for (size_t i = 0; i < de->n_blockers; i++) {
-		de->blockers[i].text = clause(lk, &de->blockers[i], false);
-		de->blockers[i].lasting = clause(lk, &de->blockers[i], true);
+		de->blockers[i].text = clause(an, &de->blockers[i], false);
+		de->blockers[i].lasting = clause(an, &de->blockers[i], true);
 	}
 	if (deletion_state_is_end(de->state)) {
-		deletion_say_end(lk, &act);
+		deletion_say_end(an, &act);
 	} else if (de->n_blockers > 0) {
-		say_why(&why, lk);
-		say_blocked(lk, &next, &act);
+		say_why(&why, an);
+		say_blocked(an, &next, &act);
 	} else {
-		say_going(lk, &next);
+		say_going(an, &next);
 	}
-	de->why = say_take(&why, lk->ar);
-	de->next = say_take(&next, lk->ar);
-	de->act = say_take(&act, lk->ar);
+	de->why = say_take(&why, an->ar);
+	de->next = say_take(&next, an->ar);
+	de->act = say_take(&act, an->ar);
 }
 
 /* ---- attempts --------------------------------------------------------------------------------------------------------- */
 
-static char *trigger_text(struct deletion_analysis *lk, const struct history_attempt *wa)
+static char *trigger_text(struct deletion_analysis *an, const struct history_attempt *ha)
 {
 	struct say sy;
 
 	say_begin(&sy);
-	switch (wa->trigger) {
+	switch (ha->trigger) {
 	case HISTORY_MARKED:
 		say_text(&sy, "requested");
 		break;
 	case HISTORY_BROKER_STARTED:
 		say_text(&sy, "broker ");
-		say_int(&sy, wa->id);
+		say_int(&sy, ha->id);
 		say_text(&sy, " registered");
 		break;
 	case HISTORY_CONTROLLER:
-		say_text(&sy, wa->id == BROKER_NONE ? "a controller" : "controller ");
-		if (wa->id != BROKER_NONE)
-			say_int(&sy, wa->id);
+		say_text(&sy, ha->id == BROKER_NONE ? "a controller" : "controller ");
+		if (ha->id != BROKER_NONE)
+			say_int(&sy, ha->id);
 		say_text(&sy, " elected, epoch ");
-		say_int(&sy, wa->epoch);
+		say_int(&sy, ha->epoch);
 		break;
 	case HISTORY_REASSIGNED:
 		say_text(&sy, "reassignment finished");
@@ -450,74 +450,74 @@ static char *trigger_text(struct deletion_analysis *lk, const struct history_att
 		say_text(&sy, "found by kafops");
 		break;
 	}
-	return say_take(&sy, lk->ar);
+	return say_take(&sy, an->ar);
 }
 
 /* What holds it up now holds up the last attempt, while it goes on; of the others it is kept. */
-static char *outcome_text(struct deletion_analysis *lk, const struct history_attempt *wa, bool is_last)
+static char *outcome_text(struct deletion_analysis *an, const struct history_attempt *ha, bool is_last)
 {
-	bool is_end = deletion_state_is_end(lk->de->state);
-	const char *why = is_last && !is_end ? lk->de->why : wa->why;
+	bool is_end = deletion_state_is_end(an->de->state);
+	const char *why = is_last && !is_end ? an->de->why : ha->why;
 	struct say sy;
 
 	say_begin(&sy);
-	if (is_last && lk->de->state == DELETION_REFUSED) {
+	if (is_last && an->de->state == DELETION_REFUSED) {
 		say_text(&sy, "refused");
-		return say_take(&sy, lk->ar);
+		return say_take(&sy, an->ar);
 	}
-	if (wa->rested.ms == 0)
+	if (ha->rested.ms == 0)
 		return NULL;
-	if (wa->done + wa->left == 0) {
-		say_text(&sy, wa->effect_seen ? "result unknown" : "no change seen");
+	if (ha->done + ha->left == 0) {
+		say_text(&sy, ha->effect_seen ? "result unknown" : "no change seen");
 	} else {
-		say_int(&sy, wa->done);
+		say_int(&sy, ha->done);
 		say_text(&sy, " done, ");
-		say_int(&sy, wa->left);
+		say_int(&sy, ha->left);
 		say_text(&sy, " waiting");
 	}
-	if (why[0] != '\0' && wa->left > 0) {
+	if (why[0] != '\0' && ha->left > 0) {
 		say_text(&sy, ": ");
 		say_text(&sy, why);
 	}
-	return say_take(&sy, lk->ar);
+	return say_take(&sy, an->ar);
 }
 
 /* What comes after its end is none of one that is over. */
-static size_t count_attempts(const struct deletion_analysis *lk)
+static size_t count_attempts(const struct deletion_analysis *an)
 {
-	const struct deletion_history *wi = lk->wi;
-	size_t n = wi->n_attempts;
+	const struct deletion_history *hist = an->hist;
+	size_t n = hist->n_attempts;
 
-	while (n > 0 && deletion_state_is_end(lk->de->state) && wi->ended.ms != 0 && wi->attempts[n - 1].at.ms > wi->ended.ms)
+	while (n > 0 && deletion_state_is_end(an->de->state) && hist->ended.ms != 0 && hist->attempts[n - 1].at.ms > hist->ended.ms)
 		n--;
 	return n;
 }
 
 /* Not those that were found in the times of nodes. */
-static int32_t count_seen(const struct deletion_history *wi, size_t n)
+static int32_t count_seen(const struct deletion_history *hist, size_t n)
 {
 	int32_t seen = 0;
 
 	for (size_t i = 0; i < n; i++)
-		seen += wi->attempts[i].trigger == HISTORY_MARKED || (wi->attempts[i].trigger != HISTORY_FOUND && wi->attempts[i].at.ms >= wi->first_seen.ms);
+		seen += hist->attempts[i].trigger == HISTORY_MARKED || (hist->attempts[i].trigger != HISTORY_FOUND && hist->attempts[i].at.ms >= hist->first_seen.ms);
 	return seen;
 }
 
-void deletion_attempts(struct deletion_analysis *lk)
+void deletion_attempts(struct deletion_analysis *an)
 {
-	const struct deletion_history *wi = lk->wi;
-	struct deletion *de = lk->de;
+	const struct deletion_history *hist = an->hist;
+	struct deletion *de = an->de;
 
 	de->tries = de->is_followed ? 0 : -1;
-	if (wi->n_attempts == 0)
+	if (hist->n_attempts == 0)
 		return;
-	de->attempts = arena_alloc(lk->ar, wi->n_attempts * sizeof(*de->attempts));
-	de->n_attempts = count_attempts(lk);
-	if (de->is_followed || count_seen(wi, de->n_attempts) > 0)
-		de->tries = count_seen(wi, de->n_attempts);
+	de->attempts = arena_alloc(an->ar, hist->n_attempts * sizeof(*de->attempts));
+	de->n_attempts = count_attempts(an);
+	if (de->is_followed || count_seen(hist, de->n_attempts) > 0)
+		de->tries = count_seen(hist, de->n_attempts);
 	for (size_t i = 0; i < de->n_attempts; i++)
 		de->attempts[i] = (struct deletion_attempt){
-			.began = wi->attempts[i].at, .is_seen = wi->attempts[i].effect_seen, .trigger = trigger_text(lk, &wi->attempts[i]),
-			.outcome = outcome_text(lk, &wi->attempts[i], i + 1 == de->n_attempts),
+			.began = hist->attempts[i].at, .is_seen = hist->attempts[i].effect_seen, .trigger = trigger_text(an, &hist->attempts[i]),
+			.outcome = outcome_text(an, &hist->attempts[i], i + 1 == de->n_attempts),
 		};
 }

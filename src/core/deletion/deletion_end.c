@@ -16,86 +16,86 @@ enum left { LEFT_NO, LEFT_YES, LEFT_UNKNOWN };
 
 /* The broker was asked after the end. One answer that comes after it may have been made before: of two in a row the second was not, nor one of a broker
  * that has registered since. */
-static bool is_asked_since(const struct deletion_analysis *lk, const struct broker_status *ho, const struct disk_replica *dr)
+static bool is_asked_since(const struct deletion_analysis *an, const struct broker_status *bs, const struct disk_replica *dr)
 {
-	return dr->orphan_polls >= 2 || (ho->br->since.ms > lk->wi->ended.ms && ho->br->since.ms <= lk->sc->now.ms);
+	return dr->orphan_polls >= 2 || (bs->br->since.ms > an->hist->ended.ms && bs->br->since.ms <= an->snap->now.ms);
 }
 
 /* Whether the replica lies on its broker's disks after the end. A topic made again under the name has replicas there of its own: the model
  * says which are in no assignment. */
-static enum left left_behind(const struct deletion_analysis *lk, const struct history_replica *wr)
+static enum left left_behind(const struct deletion_analysis *an, const struct history_replica *hr)
 {
-	const struct broker_status *ho = snapshot_broker(lk->sc, wr->broker);
+	const struct broker_status *bs = snapshot_broker(an->snap, hr->broker);
 	const struct disk_replica *dr;
 
-	if (wr->gone.ms != 0)
+	if (hr->gone.ms != 0)
 		return LEFT_NO;
-	if (ho == NULL || ho->reach != BROKER_REPORTS || ho->told.ms <= lk->wi->ended.ms)
+	if (bs == NULL || bs->reach != BROKER_REPORTS || bs->told.ms <= an->hist->ended.ms)
 		return LEFT_UNKNOWN;
-	dr = disks_replica(ho->br->disks, lk->wi->topic, wr->partition, false);
+	dr = disks_replica(bs->br->disks, an->hist->topic, hr->partition, false);
 	if (dr != NULL && dr->is_orphan)
-		return is_asked_since(lk, ho, dr) ? LEFT_YES : LEFT_UNKNOWN;
+		return is_asked_since(an, bs, dr) ? LEFT_YES : LEFT_UNKNOWN;
 	if (dr != NULL)
 		return LEFT_NO;
 	/* In a log dir that can't be read, or one that was taken out of the broker's list (P21). */
-	if (ho->n_unread > 0 || wr->dir_failed.ms != 0)
+	if (bs->n_unread > 0 || hr->dir_failed.ms != 0)
 		return LEFT_UNKNOWN;
 	return LEFT_NO;
 }
 
-static void count_orphans(struct deletion_analysis *lk)
+static void count_orphans(struct deletion_analysis *an)
 {
-	bool is_open = lk->wi->n_replicas == 0;
+	bool is_open = an->hist->n_replicas == 0;
 	int32_t n = 0;
 
-	for (size_t i = 0; i < lk->wi->n_replicas; i++) {
-		enum left left = left_behind(lk, &lk->wi->replicas[i]);
+	for (size_t i = 0; i < an->hist->n_replicas; i++) {
+		enum left left = left_behind(an, &an->hist->replicas[i]);
 
 		n += left == LEFT_YES;
 		is_open |= left == LEFT_UNKNOWN;
 	}
-	lk->de->orphans = is_open && n == 0 ? -1 : n;
+	an->de->orphans = is_open && n == 0 ? -1 : n;
 }
 
 /* From the moment that a directory was renamed until its broker removes it; by that broker's own setting, never the topic's. */
-static dur_ms delete_delay(const struct deletion_analysis *lk, int32_t broker)
+static dur_ms delete_delay(const struct deletion_analysis *an, int32_t broker)
 {
-	const struct broker_status *ho = snapshot_broker(lk->sc, broker);
-	const char *set = ho != NULL && ho->br != NULL ? zk_config_find(&ho->br->settings, "log.segment.delete.delay.ms") : NULL;
+	const struct broker_status *bs = snapshot_broker(an->snap, broker);
+	const char *set = bs != NULL && bs->br != NULL ? zk_config_find(&bs->br->settings, "log.segment.delete.delay.ms") : NULL;
 	dur_ms ms;
 
 	return set != NULL && str_to_i64(set, 0, INT64_C(86400000) * 3650, &ms) ? ms : DELETE_DELAY_MS;
 }
 
-static void find_space(struct deletion_analysis *lk)
+static void find_space(struct deletion_analysis *an)
 {
 	int64_t at = 0;
 
-	for (size_t i = 0; i < lk->wi->n_replicas && lk->wi->ended.ms != 0; i++) {
-		const struct history_replica *wr = &lk->wi->replicas[i];
-		int64_t gone = wr->gone.ms != 0 && wr->gone.ms < lk->wi->ended.ms ? wr->gone.ms : lk->wi->ended.ms;
-		int64_t free_at = gone + delete_delay(lk, wr->broker);
+	for (size_t i = 0; i < an->hist->n_replicas && an->hist->ended.ms != 0; i++) {
+		const struct history_replica *hr = &an->hist->replicas[i];
+		int64_t gone = hr->gone.ms != 0 && hr->gone.ms < an->hist->ended.ms ? hr->gone.ms : an->hist->ended.ms;
+		int64_t free_at = gone + delete_delay(an, hr->broker);
 
 		if (free_at > at)
 			at = free_at;
 	}
-	lk->de->space_free_at = (wall_ms){ at };
+	an->de->space_free_at = (wall_ms){ at };
 }
 
 /* ---- replicas of what ended ----------------------------------------------------------------------------- */
 
-static const char *evidence_done(const struct deletion_analysis *lk, enum left left, struct deletion_replica *dr)
+static const char *evidence_done(const struct deletion_analysis *an, enum left left, struct deletion_replica *dr)
 {
 	dr->state = RSM_NON_EXISTENT;
-	dr->certainty = lk->wi->is_unmarked && lk->cap > CERTAINTY_LIKELY ? CERTAINTY_LIKELY : lk->cap;
+	dr->certainty = an->hist->is_unmarked && an->cap > CERTAINTY_LIKELY ? CERTAINTY_LIKELY : an->cap;
 	dr->phase = PHASE_DONE;
 	switch (left) {
 	case LEFT_YES:
 		dr->phase = PHASE_WAITING;
-		dr->phase_certainty = lk->cap;
+		dr->phase_certainty = an->cap;
 		return "The topic is deleted, but its broker still has this replica. Kafka never deletes it.";
 	case LEFT_NO:
-		dr->phase_certainty = lk->cap;
+		dr->phase_certainty = an->cap;
 		return "The topic is deleted, and its broker doesn't have this replica any more.";
 	default:
 		dr->phase_certainty = CERTAINTY_LIKELY;
@@ -104,206 +104,206 @@ static const char *evidence_done(const struct deletion_analysis *lk, enum left l
 	}
 }
 
-static const char *evidence_resurrected(const struct deletion_analysis *lk, const struct history_replica *wr, struct deletion_replica *dr)
+static const char *evidence_resurrected(const struct deletion_analysis *an, const struct history_replica *hr, struct deletion_replica *dr)
 {
 	dr->state = RSM_ONLINE;
 	dr->certainty = CERTAINTY_LIKELY;
-	if (wr->gone.ms == 0 && !wr->refilled) {
+	if (hr->gone.ms == 0 && !hr->refilled) {
 		dr->phase = PHASE_UNKNOWN;
 		return "The topic is in use again. kafops didn't see whether this replica was deleted before.";
 	}
 	dr->phase = PHASE_DONE;
-	dr->phase_certainty = lk->cap;
+	dr->phase_certainty = an->cap;
 	return "The replica was deleted, and created again without data.";
 }
 
-static void put_ended(struct deletion_analysis *lk, struct deletion_replica *dr, const struct history_replica *wr)
+static void put_ended(struct deletion_analysis *an, struct deletion_replica *dr, const struct history_replica *hr)
 {
 	const char *text;
 
 	*dr = (struct deletion_replica){
-		.partition = wr->partition, .broker = wr->broker, .rule = lk->de->rule, .size_bytes = wr->size_bytes, .size_seen = wr->listed,
+		.partition = hr->partition, .broker = hr->broker, .rule = an->de->rule, .size_bytes = hr->size_bytes, .size_seen = hr->listed,
 	};
-	text = lk->de->state == DELETION_RESURRECTED ? evidence_resurrected(lk, wr, dr) : evidence_done(lk, left_behind(lk, wr), dr);
-	dr->evidence = arena_strdup(lk->ar, text);
-	dr->dir = wr->dir != NULL ? arena_strdup(lk->ar, wr->dir) : NULL;
-	lk->de->n_by_phase[dr->phase]++;
-	if (dr->phase != PHASE_DONE && lk->de->bytes_left >= 0)
-		lk->de->bytes_left = wr->size_bytes >= 0 ? disk_bytes_plus(lk->de->bytes_left, wr->size_bytes) : -1;
+	text = an->de->state == DELETION_RESURRECTED ? evidence_resurrected(an, hr, dr) : evidence_done(an, left_behind(an, hr), dr);
+	dr->evidence = arena_strdup(an->ar, text);
+	dr->dir = hr->dir != NULL ? arena_strdup(an->ar, hr->dir) : NULL;
+	an->de->n_by_phase[dr->phase]++;
+	if (dr->phase != PHASE_DONE && an->de->bytes_left >= 0)
+		an->de->bytes_left = hr->size_bytes >= 0 ? disk_bytes_plus(an->de->bytes_left, hr->size_bytes) : -1;
 }
 
-static void ended_replicas(struct deletion_analysis *lk)
+static void ended_replicas(struct deletion_analysis *an)
 {
-	struct deletion *de = lk->de;
-	size_t n = lk->wi->n_replicas;
+	struct deletion *de = an->de;
+	size_t n = an->hist->n_replicas;
 
 	de->n_replicas = n;
 	if (n == 0) {
 		de->bytes_left = -1;
 		return;
 	}
-	de->replicas = arena_alloc(lk->ar, n * sizeof(*de->replicas));
+	de->replicas = arena_alloc(an->ar, n * sizeof(*de->replicas));
 	for (size_t i = 0; i < n; i++)
-		put_ended(lk, &de->replicas[i], &lk->wi->replicas[i]);
+		put_ended(an, &de->replicas[i], &an->hist->replicas[i]);
 }
 
 /* ---- why it ended, and what to do then ----------------------------------------------------------------------- */
 
-static const char *reason_done(const struct deletion_analysis *lk)
+static const char *reason_done(const struct deletion_analysis *an)
 {
-	if (lk->de->is_unmarked)
+	if (an->de->is_unmarked)
 		return "The topic disappeared from ZooKeeper without a deletion marker. The deletion was too fast to follow, or the topic's node was removed by hand.";
-	if (lk->wi->czxid == 0)
+	if (an->hist->czxid == 0)
 		return "No topic had this name. The controller removes such a marker at once.";
-	return lk->de->orphans > 0 ? "The topic was deleted. Some of its replicas are still on disk." : "The topic was deleted.";
+	return an->de->orphans > 0 ? "The topic was deleted. Some of its replicas are still on disk." : "The topic was deleted.";
 }
 
-static const char *reason_marker_removed(const struct deletion_analysis *lk)
+static const char *reason_marker_removed(const struct deletion_analysis *an)
 {
-	if (strcmp(lk->de->rule, "T13") != 0)
+	if (strcmp(an->de->rule, "T13") != 0)
 		return "The deletion marker was removed. kafops can't tell whether the controller is still deleting the topic.";
-	return lk->wi->end_enabled > 0 ? "The deletion marker was removed before the deletion began. The topic is unchanged." :
+	return an->hist->end_enabled > 0 ? "The deletion marker was removed before the deletion began. The topic is unchanged." :
 		"The deletion marker was removed before the deletion began: by hand, or by the controller{(id)} if delete.topic.enable is false there. "
 		"The topic is unchanged.";
 }
 
-static const char *end_reason(const struct deletion_analysis *lk)
+static const char *end_reason(const struct deletion_analysis *an)
 {
-	switch (lk->de->state) {
+	switch (an->de->state) {
 	case DELETION_REFUSED:
-		return lk->de->certainty == CERTAINTY_CERTAIN ? "The controller{(id)} refused the deletion: delete.topic.enable was false. The topic is unchanged." :
+		return an->de->certainty == CERTAINTY_CERTAIN ? "The controller{(id)} refused the deletion: delete.topic.enable was false. The topic is unchanged." :
 			"The controller{(id)} probably refused the deletion: it removed the marker at once. The topic is unchanged.";
 	case DELETION_RESURRECTED:
 		return "The controller changed before the deletion was done. The next controller found no deletion marker, or delete.topic.enable was false "
 		       "there. The topic is in use again, without the deleted data.";
-	case DELETION_MARKER_REMOVED: return reason_marker_removed(lk);
+	case DELETION_MARKER_REMOVED: return reason_marker_removed(an);
 	case DELETION_RECREATED: return "The topic was deleted. Then a topic with the same name was created.";
-	default: return reason_done(lk);
+	default: return reason_done(an);
 	}
 }
 
-static const char *end_act(const struct deletion_analysis *lk)
+static const char *end_act(const struct deletion_analysis *an)
 {
-	switch (lk->de->state) {
+	switch (an->de->state) {
 	case DELETION_REFUSED:
-		return lk->de->certainty == CERTAINTY_CERTAIN ? ENABLE_DELETION : "Check delete.topic.enable in server.properties of every broker. " IF_DISABLED;
+		return an->de->certainty == CERTAINTY_CERTAIN ? ENABLE_DELETION : "Check delete.topic.enable in server.properties of every broker. " IF_DISABLED;
 	case DELETION_RESURRECTED:
-		return deletion_down_broker(lk) != BROKER_NONE ? "If you need the data, don't start the brokers that are down: they may still have it, and delete it when they start." :
+		return deletion_down_broker(an) != BROKER_NONE ? "If you need the data, don't start the brokers that are down: they may still have it, and delete it when they start." :
 			"If you don't need the topic, delete it again.";
 	case DELETION_MARKER_REMOVED:
-		if (strcmp(lk->de->rule, "T13") == 0)
+		if (strcmp(an->de->rule, "T13") == 0)
 			return "If you want to delete the topic, request it again.";
 		return "Let kafops connect to the controller: only its metadata shows whether it is still deleting the topic.";
 	case DELETION_RECREATED:
-		return lk->de->orphans > 0 ? "Old replicas are still on disk. Up to Kafka 2.8 the new topic may serve their records. Later brokers refuse the new replica: "
+		return an->de->orphans > 0 ? "Old replicas are still on disk. Up to Kafka 2.8 the new topic may serve their records. Later brokers refuse the new replica: "
 					     "view 6 shows it with offset lag -1." :
 			"If you don't want the new topic, stop the clients that use it. Then delete it.";
-	default: return lk->de->orphans > 0 ? "Kafka never deletes these replicas. View 6 lists them as orphans." : "";
+	default: return an->de->orphans > 0 ? "Kafka never deletes these replicas. View 6 lists them as orphans." : "";
 	}
 }
 
-void deletion_say_end(struct deletion_analysis *lk, struct say *act)
+void deletion_say_end(struct deletion_analysis *an, struct say *act)
 {
-	struct deletion_blocker who = { .broker = lk->wi->end_controller };
+	struct deletion_blocker who = { .broker = an->hist->end_controller };
 	struct say reason;
 
 	say_begin(&reason);
-	deletion_say(&reason, lk, &who, end_reason(lk));
-	lk->de->end_reason = say_take(&reason, lk->ar);
-	say_text(act, end_act(lk));
+	deletion_say(&reason, an, &who, end_reason(an));
+	an->de->end_reason = say_take(&reason, an->ar);
+	say_text(act, end_act(an));
 }
 
-/* ---- the rows ---------------------------------------------------------------------------------------------- */
+/* ---- the rules --------------------------------------------------------------------------------------------- */
 
-static void done(struct deletion_analysis *lk)
+static void done(struct deletion_analysis *an)
 {
-	if (lk->wi->end == HISTORY_RECREATED) {
-		deletion_set(lk, DELETION_RECREATED, CERTAINTY_CERTAIN, "T12");
-		lk->de->new_czxid = lk->wi->new_czxid;
+	if (an->hist->end == HISTORY_RECREATED) {
+		deletion_set(an, DELETION_RECREATED, CERTAINTY_CERTAIN, "T12");
+		an->de->new_czxid = an->hist->new_czxid;
 	} else {
 		/* Of a topic that was never there, or gone before we looked, only the marker was seen to go (P10); of one whose marker was not seen only
 		 * the topic, which may have been removed by hand. */
-		deletion_set(lk, DELETION_DONE, lk->wi->czxid != 0 && !lk->wi->is_unmarked ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T11");
+		deletion_set(an, DELETION_DONE, an->hist->czxid != 0 && !an->hist->is_unmarked ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T11");
 	}
-	ended_replicas(lk);
-	count_orphans(lk);
-	find_space(lk);
+	ended_replicas(an);
+	count_orphans(an);
+	find_space(an);
 }
 
 /* A new controller reads all before it tells the brokers anything: until then its own broker says what the one before told it. */
-static bool is_own_word(const struct deletion_analysis *lk)
+static bool is_metadata_current(const struct deletion_analysis *an)
 {
-	return lk->failed_over == KNOW_ABSENT || (lk->wi->ctrl_polls >= 3 && lk->sc->elected.ms != 0 &&
-		lk->sc->now.ms - lk->sc->elected.ms >= DELETION_SETTLE_MS);
+	return an->failed_over == KNOW_ABSENT || (an->hist->ctrl_polls >= 3 && an->snap->elected.ms != 0 &&
+		an->snap->now.ms - an->snap->elected.ms >= DELETION_SETTLE_MS);
 }
 
 /* T10a: the marker was taken away, and the controller goes on. An election now would bring the topic back. */
-static void marker_taken(struct deletion_analysis *lk)
+static void marker_taken(struct deletion_analysis *an)
 {
-	deletion_replicas(lk);
-	deletion_after_pass(lk);
-	if (lk->n_alive > 0 && lk->n_passed == 0)
-		deletion_set(lk, DELETION_QUEUED, CERTAINTY_CERTAIN, "T10a");
-	lk->de->rule = "T10a";
-	deletion_block(lk, BLOCKER_FORGOTTEN, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
+	deletion_replicas(an);
+	deletion_after_pass(an);
+	if (an->n_alive > 0 && an->n_passed == 0)
+		deletion_set(an, DELETION_QUEUED, CERTAINTY_CERTAIN, "T10a");
+	an->de->rule = "T10a";
+	deletion_block(an, BLOCKER_FORGOTTEN, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
 }
 
 /* T13, or somebody was quicker than the controller: that the controller refuses to delete is only known by its own setting, as it was
  * when the marker went. */
-static void never_begun(struct deletion_analysis *lk)
+static void never_begun(struct deletion_analysis *an)
 {
-	const struct deletion_history *wi = lk->wi;
-	int enabled = wi->end_enabled;
-	bool is_quick = wi->marked.ms != 0 && wi->ended.ms - wi->marked.ms <= REFUSED_WITHIN_MS;
+	const struct deletion_history *hist = an->hist;
+	int enabled = hist->end_enabled;
+	bool is_quick = hist->marked.ms != 0 && hist->ended.ms - hist->marked.ms <= REFUSED_WITHIN_MS;
 
-	deletion_replicas(lk);
-	deletion_unblock(lk);
+	deletion_replicas(an);
+	deletion_unblock(an);
 	if (enabled == 0)
-		deletion_set(lk, DELETION_REFUSED, CERTAINTY_CERTAIN, "T13");
-	else if (enabled < 0 && (is_quick || lk->failed_over == KNOW_PRESENT))
-		deletion_set(lk, DELETION_REFUSED, CERTAINTY_LIKELY, "T13");
+		deletion_set(an, DELETION_REFUSED, CERTAINTY_CERTAIN, "T13");
+	else if (enabled < 0 && (is_quick || an->failed_over == KNOW_PRESENT))
+		deletion_set(an, DELETION_REFUSED, CERTAINTY_LIKELY, "T13");
 	else
-		deletion_set(lk, DELETION_MARKER_REMOVED, CERTAINTY_LIKELY, "T13");
+		deletion_set(an, DELETION_MARKER_REMOVED, CERTAINTY_LIKELY, "T13");
 }
 
-/* P8: without the controller's word it may go on, or be forgotten. */
-static void marker_gone_unknown(struct deletion_analysis *lk)
+/* P8: without the controller's metadata it may go on, or be forgotten. */
+static void marker_gone_unknown(struct deletion_analysis *an)
 {
-	deletion_replicas(lk);
-	deletion_unblock(lk);
-	deletion_set(lk, DELETION_MARKER_REMOVED, CERTAINTY_LIKELY, "T10a");
-	for (size_t i = 0; i < lk->de->n_replicas; i++)
-		if (lk->de->replicas[i].phase_certainty > CERTAINTY_LIKELY && lk->de->replicas[i].phase != PHASE_DONE)
-			lk->de->replicas[i].phase_certainty = CERTAINTY_LIKELY;
+	deletion_replicas(an);
+	deletion_unblock(an);
+	deletion_set(an, DELETION_MARKER_REMOVED, CERTAINTY_LIKELY, "T10a");
+	for (size_t i = 0; i < an->de->n_replicas; i++)
+		if (an->de->replicas[i].phase_certainty > CERTAINTY_LIKELY && an->de->replicas[i].phase != PHASE_DONE)
+			an->de->replicas[i].phase_certainty = CERTAINTY_LIKELY;
 }
 
 /* A replica was seen to go: a pass has run. Leaders alone may have gone with their brokers, and come back with them (P13). */
-static bool has_lost_some(const struct deletion_history *wi)
+static bool has_lost_some(const struct deletion_history *hist)
 {
-	for (size_t i = 0; i < wi->n_replicas; i++)
-		if (wi->replicas[i].refilled || (wi->replicas[i].gone.ms != 0 && wi->replicas[i].gone.ms >= wi->first_seen.ms))
+	for (size_t i = 0; i < hist->n_replicas; i++)
+		if (hist->replicas[i].refilled || (hist->replicas[i].gone.ms != 0 && hist->replicas[i].gone.ms >= hist->first_seen.ms))
 			return true;
 	return false;
 }
 
-void deletion_end(struct deletion_analysis *lk)
+void deletion_end(struct deletion_analysis *an)
 {
-	const struct deletion_history *wi = lk->wi;
+	const struct deletion_history *hist = an->hist;
 
-	if (wi->end != HISTORY_MARKER_GONE || lk->node == KNOW_ABSENT) {
-		done(lk);
-	} else if (lk->listed == KNOW_ABSENT && is_own_word(lk)) {
-		marker_taken(lk);
-	} else if (wi->pass_seen.ms != 0 && lk->n_alive > 0) {
-		deletion_set(lk, DELETION_RESURRECTED, lk->n_passed == 0 && wi->was_alive && has_lost_some(wi) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T10b");
-		ended_replicas(lk);
-	} else if (wi->pass_seen.ms != 0 && lk->listed == KNOW_PRESENT) {
+	if (hist->end != HISTORY_MARKER_GONE || an->node == KNOW_ABSENT) {
+		done(an);
+	} else if (an->listed == KNOW_ABSENT && is_metadata_current(an)) {
+		marker_taken(an);
+	} else if (hist->pass_seen.ms != 0 && an->n_alive > 0) {
+		deletion_set(an, DELETION_RESURRECTED, an->n_passed == 0 && hist->was_alive && has_lost_some(hist) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T10b");
+		ended_replicas(an);
+	} else if (hist->pass_seen.ms != 0 && an->listed == KNOW_PRESENT) {
 		/* The controller has forgotten it; those that could lead are down. */
-		deletion_set(lk, DELETION_RESURRECTED, CERTAINTY_LIKELY, "T10b");
-		ended_replicas(lk);
-	} else if (wi->pass_seen.ms == 0 && lk->n_passed == 0 && lk->n_alive > 0) {
-		never_begun(lk);
+		deletion_set(an, DELETION_RESURRECTED, CERTAINTY_LIKELY, "T10b");
+		ended_replicas(an);
+	} else if (hist->pass_seen.ms == 0 && an->n_passed == 0 && an->n_alive > 0) {
+		never_begun(an);
 	} else {
-		marker_gone_unknown(lk);
+		marker_gone_unknown(an);
 	}
 }

@@ -6,12 +6,12 @@
 #include "deletion_parts.h"
 
 /* Made again by an election after they had been deleted, and not deleted since. */
-static uint32_t count_refilled(const struct deletion_analysis *lk)
+static uint32_t count_refilled(const struct deletion_analysis *an)
 {
 	uint32_t n = 0;
 
-	for (size_t i = 0; i < lk->de->n_replicas; i++)
-		n += lk->wi->replicas[i].refilled && lk->de->replicas[i].phase != PHASE_DONE;
+	for (size_t i = 0; i < an->de->n_replicas; i++)
+		n += an->hist->replicas[i].refilled && an->de->replicas[i].phase != PHASE_DONE;
 	return n;
 }
 
@@ -33,24 +33,24 @@ static const char *others(const struct deletion *de)
 	return bl->kind != BLOCKER_UNKNOWN && bl->certainty >= CERTAINTY_LIKELY ? "Other deletions are not blocked." : NULL;
 }
 
-void deletion_meantime(struct deletion_analysis *lk)
+void deletion_meantime(struct deletion_analysis *an)
 {
-	const struct deletion *de = lk->de;
+	const struct deletion *de = an->de;
 	struct say sy;
 
 	say_begin(&sy);
 	if (de->n_blockers > 0 && (de->state == DELETION_WAITING || de->state == DELETION_QUEUED)) {
 		const char *sentences[] = {
 			others(de),
-			count_refilled(lk) > 0 ? "The last controller election created deleted replicas again, without data." : NULL,
-			lk->is_sure ? "The topic's name can't be used again until this deletion is done." : NULL,
+			count_refilled(an) > 0 ? "The last controller election created deleted replicas again, without data." : NULL,
+			an->is_sure ? "The topic's name can't be used again until this deletion is done." : NULL,
 			/* Cancelling returns UNKNOWN_TOPIC_OR_PARTITION. */
-			lk->is_sure && lk->is_moving ? "Its reassignment can't be finished or cancelled any more." : NULL,
+			an->is_sure && an->is_moving ? "Its reassignment can't be finished or cancelled any more." : NULL,
 		};
 
 		for (size_t i = 0; i < sizeof(sentences) / sizeof(sentences[0]); i++)
 			if (sentences[i] != NULL)
-				deletion_say(&sy, lk, &de->blockers[0], sentences[i]);
+				deletion_say(&sy, an, &de->blockers[0], sentences[i]);
 	}
-	lk->de->meantime = say_take(&sy, lk->ar);
+	an->de->meantime = say_take(&sy, an->ar);
 }

@@ -11,7 +11,7 @@
  * deletion_advice.c write the sentences. doc/deletion-rules.md defines the rules and their codes.
  *
  * Times: those of nodes are ZooKeeper's clock, those of answers ours. Where only "since the last change" counts, a change that is seen to
- * come counts from then by the monotonic clock, so that a difference between the two hurts at the first look only.
+ * come counts from then by the monotonic clock, so that a difference between the two hurts at the first update only.
  */
 #ifndef CORE_DELETION_DELETION_PARTS_H
 #define CORE_DELETION_DELETION_PARTS_H
@@ -34,7 +34,7 @@ enum reachability {
 	BROKER_IS_DOWN,
 	BROKER_SILENT,       /* registered, and the connection to it fails */
 	BROKER_REFUSES,      /* we have no right to ask for its log dirs, or it can't tell */
-	BROKER_NOT_QUERIED,      /* registered; not asked, or no answer since it registered */
+	BROKER_NOT_QUERIED,  /* registered; not asked, or no answer since it registered */
 	BROKER_REPORTS
 };
 
@@ -42,7 +42,7 @@ enum reachability {
 struct broker_status {
 	int32_t id;
 	const struct broker *br;
-	uint8_t reach;          /* enum reachability */
+	uint8_t reach;         /* enum reachability */
 	bool has_future;       /* some log dir holds a future replica */
 	uint16_t n_unread;     /* log dirs with an error, by its last answer */
 	wall_ms told;          /* that answer; {0} none */
@@ -62,9 +62,9 @@ struct snapshot {
 	mono_ms mono;
 	wall_ms now;
 	struct clock_memo *memos; /* [CLOCK_MEMOS] */
-	struct broker_status *brokers;    /* of cl->brokers, one by one */
+	struct broker_status *brokers; /* of cl->brokers, one by one */
 	size_t n_brokers;
-	const struct broker_status **of; /* room for look.hosts, of the largest topic */
+	const struct broker_status **of; /* room for deletion_analysis.brokers of the largest topic */
 	bool is_fresh;         /* ZooKeeper's data is of now */
 	bool in_migration;
 	bool is_alone;         /* no broker can be reached */
@@ -89,12 +89,12 @@ struct snapshot {
 	wall_ms processed;     /* when the youngest marker was put of which is known that this controller has taken it up; {0} none */
 };
 
-/* From sc->cl, mono, now and memos; `was`: the snapshot before, NULL at the first look (its pointers are not followed). */
-void snapshot_fill(struct snapshot *sc, const struct snapshot *was);
-void snapshot_fini(struct snapshot *sc);
-const struct broker_status *snapshot_broker(const struct snapshot *sc, int32_t id); /* NULL: nothing is known of it */
+/* From snap->cl, mono, now and memos; `was`: the snapshot before, NULL at the first update (its pointers are not followed). */
+void snapshot_fill(struct snapshot *snap, const struct snapshot *was);
+void snapshot_fini(struct snapshot *snap);
+const struct broker_status *snapshot_broker(const struct snapshot *snap, int32_t id); /* NULL: nothing is known of it */
 /* Whether this deletion was taken up by the present controller, as far as can be seen. */
-bool snapshot_is_processed(const struct snapshot *sc, const struct deletion_history *wi);
+bool snapshot_is_processed(const struct snapshot *snap, const struct deletion_history *hist);
 
 /* ---- a topic ---------------------------------------------------------------------------------- */
 
@@ -108,13 +108,13 @@ enum sign {
 };
 
 struct deletion_analysis {
-	const struct snapshot *sc;
-	const struct deletion_history *wi;
+	const struct snapshot *snap;
+	const struct deletion_history *hist;
 	const struct topic *tp;      /* the one that is deleted; NULL: its node isn't there, or another has its name */
 	struct arena *ar;            /* all that the deletion holds */
 	struct deletion *de;         /* being made */
-	const struct broker_status **brokers;   /* of wi->replicas, one by one; NULL: nothing is known of it */
-	bool has_broker_started;       /* a broker that holds a replica registered after the present controller was elected: a pass ran since */
+	const struct broker_status **brokers; /* of hist->replicas, one by one; NULL: nothing is known of it */
+	bool has_broker_started;     /* a broker that holds a replica registered after the present controller was elected: a pass ran since */
 	bool has_marker;
 	enum know node;              /* the topic node */
 	uint32_t n_alive, n_passed, n_leaderless, n_no_state, n_unread; /* partitions by enum sign */
@@ -133,18 +133,29 @@ struct deletion_analysis {
 	const char *cap_why;         /* a sentence; NULL: nothing caps */
 };
 
-enum sign deletion_sign(const struct snapshot *sc, const struct partition *pt);
-bool deletion_is_settled(const struct deletion_analysis *lk);
+enum sign deletion_sign(const struct snapshot *snap, const struct partition *pt);
+bool deletion_is_settled(const struct deletion_analysis *an);
 /* When the first of the moments that ZooKeeper dates in our future has come: only then can it be compared with what we saw; or when the controller will have
  * heard of a broker's start. {0} there is none. */
-mono_ms deletion_comes_at(const struct deletion_analysis *lk);
+mono_ms deletion_comes_at(const struct deletion_analysis *an);
 
 /* ---- a replica -------------------------------------------------------------------------------- */
 
-/* Rows of the table of look-alikes, and what else an evidence names. */
+/* The lookalikes that the evidence can name (doc/deletion-rules.md#lookalikes). */
 enum lookalike {
-	LOOKALIKE_NONE = 0, LOOKALIKE_P0, LOOKALIKE_P1, LOOKALIKE_P2, LOOKALIKE_P3, LOOKALIKE_P4, LOOKALIKE_P6, LOOKALIKE_P8, LOOKALIKE_P13, LOOKALIKE_P14, LOOKALIKE_P15, LOOKALIKE_P21,
-	LOOKALIKE_STARTED, /* R4: the request is in flight, was refused as stale, or the topic halted earlier */
+	LOOKALIKE_NONE = 0,
+	LOOKALIKE_BUSY_OR_SKIPPED,           /* P0 */
+	LOOKALIKE_DELETED_BEFORE_STOP,       /* P1 */
+	LOOKALIKE_DELETED_BEFORE_DIR_FAILED, /* P2 */
+	LOOKALIKE_OFFLINE_OR_ONLINE,         /* P3 */
+	LOOKALIKE_OFFLINE_OR_INELIGIBLE,     /* P4 */
+	LOOKALIKE_OTHER_BLOCKER,             /* P6 */
+	LOOKALIKE_DELETING_OR_FORGOTTEN,     /* P8 */
+	LOOKALIKE_ALREADY_LEADERLESS,        /* P13 */
+	LOOKALIKE_NEVER_ELECTED,             /* P14 */
+	LOOKALIKE_UNSEEN_OR_QUEUED,          /* P15 */
+	LOOKALIKE_DIR_REMOVED,               /* P21 */
+	LOOKALIKE_STARTED_OR_HALTED,         /* P22 */
 	LOOKALIKES
 };
 
@@ -156,27 +167,27 @@ struct replica_verdict {
 	uint8_t phase, phase_certainty, state, certainty;
 	uint8_t sign;          /* enum sign */
 	uint8_t cause;         /* enum blocker_kind, BLOCKER_KINDS: nothing that can be named */
-	uint8_t presence;          /* enum presence */
-	uint8_t lookalikes[3];      /* enum lookalike: of the phase, of the state, of all of the topic */
+	uint8_t presence;      /* enum presence */
+	uint8_t lookalikes[3]; /* enum lookalike: of the phase, of the state, of all of the topic */
 	const char *also;      /* a sentence beside what was seen; static; NULL */
 };
 
-struct replica_verdict deletion_judge(const struct deletion_analysis *lk, const struct history_replica *wr, const struct partition *pt, const struct broker_status *ho);
+struct replica_verdict deletion_judge(const struct deletion_analysis *an, const struct history_replica *hr, const struct partition *pt, const struct broker_status *bs);
 /* The log dir of its broker's list that has an error: the replica's own when it is known; NULL: none, or which one isn't known. */
-const char *deletion_bad_dir(const struct broker_status *ho, const struct history_replica *wr);
+const char *deletion_bad_dir(const struct broker_status *bs, const struct history_replica *hr);
 
 /* ---- the topic's part ------------------------------------------------------------------------- */
 
-/* Fills lk->de (zeroed but for topic and czxid). */
-void deletion_analyse(struct deletion_analysis *lk);
-void deletion_end(struct deletion_analysis *lk);       /* the marker is gone */
-void deletion_after_pass(struct deletion_analysis *lk); /* T3 to T7b, after deletion_replicas */
-void deletion_replicas(struct deletion_analysis *lk);  /* findings of all, with evidence */
-void deletion_set(struct deletion_analysis *lk, enum deletion_state st, enum certainty c, const char *rule);
+/* Fills an->de (zeroed but for topic and czxid). */
+void deletion_analyse(struct deletion_analysis *an);
+void deletion_end(struct deletion_analysis *an);       /* the marker is gone */
+void deletion_after_pass(struct deletion_analysis *an); /* T3 to T7b, after deletion_replicas */
+void deletion_replicas(struct deletion_analysis *an);  /* verdicts of all, with evidence */
+void deletion_set(struct deletion_analysis *an, enum deletion_state st, enum certainty c, const char *rule);
 /* Takes all of them back: of a queue that is not known the blockers can't be. */
-void deletion_unblock(struct deletion_analysis *lk);
+void deletion_unblock(struct deletion_analysis *an);
 /* Adds one; `n` replicas wait for it. Of the same kind, broker and dir the first stays and counts on. */
-struct deletion_blocker *deletion_block(struct deletion_analysis *lk, enum blocker_kind k, enum certainty c, int32_t broker, const char *dir, uint32_t n);
+struct deletion_blocker *deletion_block(struct deletion_analysis *an, enum blocker_kind k, enum certainty c, int32_t broker, const char *dir, uint32_t n);
 
 /* ---- words -------------------------------------------------------------------------------------- */
 
@@ -187,24 +198,24 @@ void say_n(struct say *sy, const char *text, size_t n);
 /* Tens of thousands of replicas have their evidence written at a time: a literal's length is known when this is compiled. */
 static inline void say_text(struct say *sy, const char *text) { say_n(sy, text, strlen(text)); }
 void say_int(struct say *sy, int64_t n);
-void say_broker(struct say *sy, const struct broker_status *ho, int32_t id); /* "broker 7 (kafka07.example)"; `ho` may be NULL */
-void say_time(struct say *sy, const struct snapshot *sc, wall_ms at); /* "22:13:20", or with the date when over a day ago */
+void say_broker(struct say *sy, const struct broker_status *bs, int32_t id); /* "broker 7 (kafka07.example)"; `bs` may be NULL */
+void say_time(struct say *sy, const struct snapshot *snap, wall_ms at); /* "22:13:20", or with the date when over a day ago */
 char *say_take(const struct say *sy, struct arena *ar);
 
-/* The evidence for a finding. */
-char *deletion_evidence(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, const struct replica_verdict *fi);
-/* The sentence of a row: what looks the same and what would tell it apart. */
-const char *deletion_lookalike_text(enum lookalike tw);
+/* The evidence for a verdict. */
+char *deletion_evidence(const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, const struct replica_verdict *rv);
+/* The sentence of a lookalike: what looks the same and what would tell it apart. */
+const char *deletion_lookalike_text(enum lookalike lookalike);
 /* Advice of more than one place. */
 #define IF_DISABLED "Where it is false, set it to true and restart the broker. Then delete the topic again."
 #define ENABLE_DELETION "Set delete.topic.enable=true in server.properties of every broker, and restart the brokers one at a time. Then delete the topic again."
 /* A sentence, behind those that are there. What stands in braces is replaced by names: see deletion_advice.c. */
-void deletion_say(struct say *sy, const struct deletion_analysis *lk, const struct deletion_blocker *bl, const char *sentence);
+void deletion_say(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *sentence);
 /* A broker of the topic that is down; BROKER_NONE: none. */
-int32_t deletion_down_broker(const struct deletion_analysis *lk);
-void deletion_advise(struct deletion_analysis *lk);    /* why, next, act, acts, restart, texts of blockers; end_reason */
-void deletion_say_end(struct deletion_analysis *lk, struct say *act); /* of one that ended: end_reason, and what to do */
-void deletion_meantime(struct deletion_analysis *lk);  /* that alone */
-void deletion_attempts(struct deletion_analysis *lk);  /* from the history; after deletion_advise */
+int32_t deletion_down_broker(const struct deletion_analysis *an);
+void deletion_advise(struct deletion_analysis *an);    /* why, next, act, acts, restart, texts of blockers; end_reason */
+void deletion_say_end(struct deletion_analysis *an, struct say *act); /* of one that ended: end_reason, and what to do */
+void deletion_meantime(struct deletion_analysis *an);  /* that alone */
+void deletion_attempts(struct deletion_analysis *an);  /* from the history; after deletion_advise */
 
 #endif

@@ -10,9 +10,9 @@
 
 /* ---- what its nodes show --------------------------------------------------------------------------- */
 
-enum sign deletion_sign(const struct snapshot *sc, const struct partition *pt)
+enum sign deletion_sign(const struct snapshot *snap, const struct partition *pt)
 {
-	if (pt == NULL || pt->state.source == SOURCE_BROKERS || fact_is_old(sc->cl, &pt->state))
+	if (pt == NULL || pt->state.source == SOURCE_BROKERS || fact_is_old(snap->cl, &pt->state))
 		return SIGN_UNKNOWN;
 	if (pt->state.know == KNOW_ABSENT)
 		return SIGN_NO_STATE;
@@ -24,96 +24,96 @@ enum sign deletion_sign(const struct snapshot *sc, const struct partition *pt)
 }
 
 /* The last member of the ISR is up with all its log dirs, or was after the signature was first seen: the controller would have let it lead. */
-static bool could_lead(const struct deletion_analysis *lk, const struct partition *pt)
+static bool could_lead(const struct deletion_analysis *an, const struct partition *pt)
 {
-	const struct broker_status *ho = snapshot_broker(lk->sc, pt->isr[0]);
+	const struct broker_status *bs = snapshot_broker(an->snap, pt->isr[0]);
 
-	if (ho == NULL || ho->told.ms == 0 || ho->n_unread > 0)
+	if (bs == NULL || bs->told.ms == 0 || bs->n_unread > 0)
 		return false;
-	return ho->reach == BROKER_REPORTS || (ho->reach == BROKER_IS_DOWN && lk->wi->pass_seen.ms != 0 && ho->told.ms > lk->wi->pass_seen.ms);
+	return bs->reach == BROKER_REPORTS || (bs->reach == BROKER_IS_DOWN && an->hist->pass_seen.ms != 0 && bs->told.ms > an->hist->pass_seen.ms);
 }
 
 /* Without a leader though somebody could lead: a pass took it away, if the controller works and has had the time, or leaders were seen while
  * the marker was there. Where others still have theirs, only if the broker told its log dirs after this one went. */
-static bool is_pass_for_sure(const struct deletion_analysis *lk, const struct partition *pt)
+static bool is_pass_for_sure(const struct deletion_analysis *an, const struct partition *pt)
 {
-	if (!could_lead(lk, pt))
+	if (!could_lead(an, pt))
 		return false;
-	if (lk->n_alive > 0 && snapshot_broker(lk->sc, pt->isr[0])->told.ms <= pt->changed.ms)
+	if (an->n_alive > 0 && snapshot_broker(an->snap, pt->isr[0])->told.ms <= pt->changed.ms)
 		return false;
-	return (lk->wi->pass_seen.ms != 0 && lk->wi->was_alive) || (lk->sc->controller == CONTROLLER_THERE && deletion_is_settled(lk));
+	return (an->hist->pass_seen.ms != 0 && an->hist->was_alive) || (an->snap->controller == CONTROLLER_THERE && deletion_is_settled(an));
 }
 
-static void count_signs(struct deletion_analysis *lk)
+static void count_signs(struct deletion_analysis *an)
 {
-	for (size_t i = 0; lk->tp != NULL && i < lk->tp->n_parts; i++) {
-		const struct partition *pt = &lk->tp->parts[i];
-		enum sign sign = deletion_sign(lk->sc, pt);
+	for (size_t i = 0; an->tp != NULL && i < an->tp->n_parts; i++) {
+		const struct partition *pt = &an->tp->parts[i];
+		enum sign sign = deletion_sign(an->snap, pt);
 
-		lk->n_alive += sign == SIGN_ALIVE;
-		lk->n_passed += sign == SIGN_PASSED;
-		lk->n_leaderless += sign == SIGN_LEADERLESS;
-		lk->n_no_state += sign == SIGN_NO_STATE;
-		lk->n_unread += sign == SIGN_UNKNOWN;
-		lk->is_moving |= pt->n_adding + pt->n_removing > 0;
+		an->n_alive += sign == SIGN_ALIVE;
+		an->n_passed += sign == SIGN_PASSED;
+		an->n_leaderless += sign == SIGN_LEADERLESS;
+		an->n_no_state += sign == SIGN_NO_STATE;
+		an->n_unread += sign == SIGN_UNKNOWN;
+		an->is_moving |= pt->n_adding + pt->n_removing > 0;
 	}
-	for (size_t i = 0; lk->n_passed > 0 && i < lk->tp->n_parts && !lk->is_passed; i++)
-		lk->is_passed = deletion_sign(lk->sc, &lk->tp->parts[i]) == SIGN_PASSED && is_pass_for_sure(lk, &lk->tp->parts[i]);
+	for (size_t i = 0; an->n_passed > 0 && i < an->tp->n_parts && !an->is_passed; i++)
+		an->is_passed = deletion_sign(an->snap, &an->tp->parts[i]) == SIGN_PASSED && is_pass_for_sure(an, &an->tp->parts[i]);
 }
 
 /* An answer of the controller before this one says nothing of this one's queue. */
-static enum know listed_by_controller(const struct deletion_analysis *lk)
+static enum know listed_by_controller(const struct deletion_analysis *an)
 {
-	const struct deletion_history *wi = lk->wi;
+	const struct deletion_history *hist = an->hist;
 
-	if (wi->ctrl_polls == 0 || lk->sc->controller != CONTROLLER_THERE || wi->ctrl_epoch < 0 || wi->ctrl_epoch != lk->sc->epoch)
+	if (hist->ctrl_polls == 0 || an->snap->controller != CONTROLLER_THERE || hist->ctrl_epoch < 0 || hist->ctrl_epoch != an->snap->epoch)
 		return KNOW_UNKNOWN;
-	return wi->ctrl_lists == KNOW_PRESENT || wi->ctrl_lists == KNOW_ABSENT ? (enum know)wi->ctrl_lists : KNOW_UNKNOWN;
+	return hist->ctrl_lists == KNOW_PRESENT || hist->ctrl_lists == KNOW_ABSENT ? (enum know)hist->ctrl_lists : KNOW_UNKNOWN;
 }
 
-static bool is_obstacle(const struct broker_status *ho)
+static bool is_obstacle(const struct broker_status *bs)
 {
-	return ho != NULL && (ho->reach == BROKER_IS_DOWN || (ho->reach == BROKER_REPORTS && ho->n_unread > 0));
+	return bs != NULL && (bs->reach == BROKER_IS_DOWN || (bs->reach == BROKER_REPORTS && bs->n_unread > 0));
 }
 
 /* What would hold it up whatever became of a replica elsewhere. */
-static bool has_obstacle(const struct deletion_analysis *lk)
+static bool has_obstacle(const struct deletion_analysis *an)
 {
-	if (lk->is_moving && lk->failed_over != KNOW_ABSENT)
+	if (an->is_moving && an->failed_over != KNOW_ABSENT)
 		return true;
-	for (size_t i = 0; i < lk->wi->n_replicas; i++)
-		if (is_obstacle(lk->brokers[i]))
+	for (size_t i = 0; i < an->hist->n_replicas; i++)
+		if (is_obstacle(an->brokers[i]))
 			return true;
 	return false;
 }
 
-static void read_facts(struct deletion_analysis *lk)
+static void read_facts(struct deletion_analysis *an)
 {
-	const struct deletion_history *wi = lk->wi;
+	const struct deletion_history *hist = an->hist;
 
-	lk->listed = (uint8_t)listed_by_controller(lk);
-	count_signs(lk);
+	an->listed = (uint8_t)listed_by_controller(an);
+	count_signs(an);
 	/* State nodes that were there without a leader, and are gone, all of them: nobody else takes them away. */
-	lk->is_sure = lk->is_passed || lk->listed == KNOW_ABSENT ||
-		(wi->pass_seen.ms != 0 && lk->tp != NULL && lk->n_no_state > 0 && lk->n_no_state == lk->tp->n_parts);
-	lk->is_untouched = (lk->n_alive > 0 && !lk->is_passed && (lk->n_passed == 0 || deletion_is_settled(lk))) ||
-		(lk->listed == KNOW_PRESENT && (deletion_is_settled(lk) || wi->pass_seen.ms == 0));
-	lk->is_halted_else = has_obstacle(lk);
-	lk->cap = CERTAINTY_CERTAIN;
-	if (lk->sc->in_migration) {
-		lk->cap = CERTAINTY_LIKELY;
-		lk->cap_why = "The cluster is migrating to KRaft, and ZooKeeper doesn't show what its controller does.";
-	} else if (!lk->sc->is_fresh) {
-		lk->cap = CERTAINTY_LIKELY;
-		lk->cap_why = "kafops has lost its ZooKeeper session, so this may be old.";
+	an->is_sure = an->is_passed || an->listed == KNOW_ABSENT ||
+		(hist->pass_seen.ms != 0 && an->tp != NULL && an->n_no_state > 0 && an->n_no_state == an->tp->n_parts);
+	an->is_untouched = (an->n_alive > 0 && !an->is_passed && (an->n_passed == 0 || deletion_is_settled(an))) ||
+		(an->listed == KNOW_PRESENT && (deletion_is_settled(an) || hist->pass_seen.ms == 0));
+	an->is_halted_else = has_obstacle(an);
+	an->cap = CERTAINTY_CERTAIN;
+	if (an->snap->in_migration) {
+		an->cap = CERTAINTY_LIKELY;
+		an->cap_why = "The cluster is migrating to KRaft, and ZooKeeper doesn't show what its controller does.";
+	} else if (!an->snap->is_fresh) {
+		an->cap = CERTAINTY_LIKELY;
+		an->cap_why = "kafops has lost its ZooKeeper session, so this may be old.";
 	}
 }
 
 /* ---- blockers ----------------------------------------------------------------------------------------- */
 
-struct deletion_blocker *deletion_block(struct deletion_analysis *lk, enum blocker_kind k, enum certainty c, int32_t broker, const char *dir, uint32_t n)
+struct deletion_blocker *deletion_block(struct deletion_analysis *an, enum blocker_kind k, enum certainty c, int32_t broker, const char *dir, uint32_t n)
 {
-	struct deletion *de = lk->de;
+	struct deletion *de = an->de;
 	struct deletion_blocker *bl = NULL, *all;
 
 	for (size_t i = 0; i < de->n_blockers; i++)
@@ -121,17 +121,17 @@ struct deletion_blocker *deletion_block(struct deletion_analysis *lk, enum block
 			bl = &de->blockers[i];
 	if (bl == NULL) {
 		/* Few: one a broker or dir at most, so that growing by one is no cost. */
-		all = arena_alloc(lk->ar, (de->n_blockers + 1) * sizeof(*all));
+		all = arena_alloc(an->ar, (de->n_blockers + 1) * sizeof(*all));
 		if (de->n_blockers > 0)
 			memcpy(all, de->blockers, de->n_blockers * sizeof(*all));
 		de->blockers = all;
 		bl = &all[de->n_blockers++];
 		*bl = (struct deletion_blocker){ .kind = k, .broker = broker, .partition = -1 };
-		bl->log_dir = dir != NULL ? arena_strdup(lk->ar, dir) : NULL;
+		bl->log_dir = dir != NULL ? arena_strdup(an->ar, dir) : NULL;
 	}
 	bl->n_replicas += n;
 	if (c > bl->certainty)
-		bl->certainty = (uint8_t)(c < lk->cap ? c : lk->cap);
+		bl->certainty = (uint8_t)(c < an->cap ? c : an->cap);
 	return bl;
 }
 
@@ -144,28 +144,28 @@ static void since(struct deletion_blocker *bl, wall_ms at, bool is_exact)
 }
 
 /* Not deleted, or not known to be: those a broker or dir keeps. */
-static void block_by_replica(struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, const struct replica_verdict *fi)
+static void block_by_replica(struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, const struct replica_verdict *rv)
 {
 	struct deletion_blocker *bl;
 	const char *dir;
 
-	switch (fi->cause) {
+	switch (rv->cause) {
 	case BLOCKER_BROKER_DOWN:
-		bl = deletion_block(lk, BLOCKER_BROKER_DOWN, (enum certainty)fi->phase_certainty, wr->broker, NULL, 1);
-		since(bl, ho->br->since, ho->br->since_exact);
+		bl = deletion_block(an, BLOCKER_BROKER_DOWN, (enum certainty)rv->phase_certainty, hr->broker, NULL, 1);
+		since(bl, bs->br->since, bs->br->since_exact);
 		break;
 	case BLOCKER_BROKER_SILENT:
-		bl = deletion_block(lk, BLOCKER_BROKER_SILENT, fi->phase == PHASE_RUNNING ? (enum certainty)fi->phase_certainty : CERTAINTY_LIKELY, wr->broker, NULL, 1);
-		since(bl, ho->answered, true);
+		bl = deletion_block(an, BLOCKER_BROKER_SILENT, rv->phase == PHASE_RUNNING ? (enum certainty)rv->phase_certainty : CERTAINTY_LIKELY, hr->broker, NULL, 1);
+		since(bl, bs->answered, true);
 		break;
 	case BLOCKER_LOG_DIR_OFFLINE:
-		dir = deletion_bad_dir(ho, wr);
-		bl = deletion_block(lk, BLOCKER_LOG_DIR_OFFLINE, fi->phase == PHASE_UNKNOWN ? CERTAINTY_GUESS : (enum certainty)fi->phase_certainty, wr->broker, dir, 1);
-		since(bl, wr->dir_failed, false);
+		dir = deletion_bad_dir(bs, hr);
+		bl = deletion_block(an, BLOCKER_LOG_DIR_OFFLINE, rv->phase == PHASE_UNKNOWN ? CERTAINTY_GUESS : (enum certainty)rv->phase_certainty, hr->broker, dir, 1);
+		since(bl, hr->dir_failed, false);
 		break;
 	case BLOCKER_NO_TRIGGER:
-		deletion_block(lk, BLOCKER_NO_TRIGGER, CERTAINTY_LIKELY, wr->broker, NULL, 1);
-		deletion_block(lk, BLOCKER_REFUSED_STALE, CERTAINTY_GUESS, wr->broker, NULL, 1);
+		deletion_block(an, BLOCKER_NO_TRIGGER, CERTAINTY_LIKELY, hr->broker, NULL, 1);
+		deletion_block(an, BLOCKER_REFUSED_STALE, CERTAINTY_GUESS, hr->broker, NULL, 1);
 		break;
 	default:
 		break;
@@ -198,66 +198,66 @@ static void sum_up(struct deletion *de)
 }
 
 /* Few dirs have many replicas: the one before often has the same. */
-static char *dir_text(struct deletion_analysis *lk, const char *dir, char *before)
+static char *dir_text(struct deletion_analysis *an, const char *dir, char *before)
 {
 	if (dir == NULL)
 		return NULL;
-	return before != NULL && strcmp(before, dir) == 0 ? before : arena_strdup(lk->ar, dir);
+	return before != NULL && strcmp(before, dir) == 0 ? before : arena_strdup(an->ar, dir);
 }
 
-static void put_replica(struct deletion_analysis *lk, size_t i)
+static void put_replica(struct deletion_analysis *an, size_t i)
 {
-	const struct history_replica *wr = &lk->wi->replicas[i];
-	struct deletion_replica *dr = &lk->de->replicas[i];
-	const struct partition *pt = lk->tp != NULL ? topic_partition_find(lk->tp, wr->partition) : NULL;
-	const struct broker_status *ho = lk->brokers[i];
-	struct replica_verdict fi = deletion_judge(lk, wr, pt, ho);
+	const struct history_replica *hr = &an->hist->replicas[i];
+	struct deletion_replica *dr = &an->de->replicas[i];
+	const struct partition *pt = an->tp != NULL ? topic_partition_find(an->tp, hr->partition) : NULL;
+	const struct broker_status *bs = an->brokers[i];
+	struct replica_verdict rv = deletion_judge(an, hr, pt, bs);
 
 	*dr = (struct deletion_replica){
-		.partition = wr->partition, .broker = wr->broker, .phase = fi.phase, .phase_certainty = fi.phase_certainty,
-		.state = fi.state, .certainty = fi.certainty, .rule = fi.rule, .size_bytes = wr->size_bytes, .size_seen = wr->listed,
+		.partition = hr->partition, .broker = hr->broker, .phase = rv.phase, .phase_certainty = rv.phase_certainty,
+		.state = rv.state, .certainty = rv.certainty, .rule = rv.rule, .size_bytes = hr->size_bytes, .size_seen = hr->listed,
 	};
 	if (pt != NULL && pt->n_adding + pt->n_removing > 0) {
-		dr->is_adding = ids_has(partition_adding(pt), pt->n_adding, wr->broker);
-		dr->is_removing = ids_has(partition_removing(pt), pt->n_removing, wr->broker);
+		dr->is_adding = ids_has(partition_adding(pt), pt->n_adding, hr->broker);
+		dr->is_removing = ids_has(partition_removing(pt), pt->n_removing, hr->broker);
 	}
 	/* A replica being added is New until it has joined the ISR. */
 	if (dr->is_adding && dr->certainty > CERTAINTY_LIKELY)
 		dr->certainty = CERTAINTY_LIKELY;
-	dr->dir = dir_text(lk, wr->dir, i > 0 ? dr[-1].dir : NULL);
-	dr->evidence = deletion_evidence(lk, wr, ho, &fi);
-	if (fi.phase != PHASE_DONE && fi.cause != BLOCKER_KINDS && ho != NULL && ho->br != NULL)
-		block_by_replica(lk, wr, ho, &fi);
+	dr->dir = dir_text(an, hr->dir, i > 0 ? dr[-1].dir : NULL);
+	dr->evidence = deletion_evidence(an, hr, bs, &rv);
+	if (rv.phase != PHASE_DONE && rv.cause != BLOCKER_KINDS && bs != NULL && bs->br != NULL)
+		block_by_replica(an, hr, bs, &rv);
 }
 
-void deletion_replicas(struct deletion_analysis *lk)
+void deletion_replicas(struct deletion_analysis *an)
 {
-	struct deletion *de = lk->de;
-	size_t n = lk->wi->n_replicas;
+	struct deletion *de = an->de;
+	size_t n = an->hist->n_replicas;
 
 	if (n == 0) {
 		de->bytes_left = -1;
 		return;
 	}
-	de->replicas = arena_alloc(lk->ar, n * sizeof(*de->replicas));
+	de->replicas = arena_alloc(an->ar, n * sizeof(*de->replicas));
 	de->n_replicas = n;
 	for (size_t i = 0; i < n; i++)
-		put_replica(lk, i);
+		put_replica(an, i);
 	sum_up(de);
 }
 
-/* ---- the rows ---------------------------------------------------------------------------------------------- */
+/* ---- the rules --------------------------------------------------------------------------------------------- */
 
-void deletion_set(struct deletion_analysis *lk, enum deletion_state st, enum certainty c, const char *rule)
+void deletion_set(struct deletion_analysis *an, enum deletion_state st, enum certainty c, const char *rule)
 {
-	lk->de->state = st;
-	lk->de->certainty = (uint8_t)(c < lk->cap ? c : lk->cap);
-	lk->de->rule = rule;
+	an->de->state = st;
+	an->de->certainty = (uint8_t)(c < an->cap ? c : an->cap);
+	an->de->rule = rule;
 }
 
-bool deletion_is_settled(const struct deletion_analysis *lk)
+bool deletion_is_settled(const struct deletion_analysis *an)
 {
-	return lk->rest >= DELETION_SETTLE_MS;
+	return an->rest >= DELETION_SETTLE_MS;
 }
 
 static bool has_blocker(const struct deletion *de, enum blocker_kind k)
@@ -269,189 +269,189 @@ static bool has_blocker(const struct deletion *de, enum blocker_kind k)
 }
 
 /* Nothing goes on without a controller; for the moment of an election that is no reason to say so. */
-static bool block_by_controller(struct deletion_analysis *lk)
+static bool block_by_controller(struct deletion_analysis *an)
 {
-	const struct snapshot *sc = lk->sc;
+	const struct snapshot *snap = an->snap;
 
-	if (!sc->controller_lasts || sc->in_migration)
+	if (!snap->controller_lasts || snap->in_migration)
 		return false;
 	/* Its metadata alone proves nothing: a deletion that it doesn't begin, or doesn't end, is the second sign. */
-	if (sc->is_denied && lk->de->state != DELETION_QUEUED && lk->de->state != DELETION_FINISHING)
+	if (snap->is_denied && an->de->state != DELETION_QUEUED && an->de->state != DELETION_FINISHING)
 		return false;
-	if (sc->controller == CONTROLLER_ABSENT)
-		deletion_block(lk, BLOCKER_CONTROLLER_ABSENT, sc->controller_settled ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
+	if (snap->controller == CONTROLLER_ABSENT)
+		deletion_block(an, BLOCKER_CONTROLLER_ABSENT, snap->controller_settled ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
 	else
-		deletion_block(lk, BLOCKER_CONTROLLER_SILENT, CERTAINTY_LIKELY, sc->controller_id, NULL, 0);
+		deletion_block(an, BLOCKER_CONTROLLER_SILENT, CERTAINTY_LIKELY, snap->controller_id, NULL, 0);
 	return true;
 }
 
-static void block_by_move(struct deletion_analysis *lk, enum certainty c)
+static void block_by_move(struct deletion_analysis *an, enum certainty c)
 {
-	struct deletion_blocker *bl = deletion_block(lk, BLOCKER_REASSIGNING, c, BROKER_NONE, NULL, 0);
+	struct deletion_blocker *bl = deletion_block(an, BLOCKER_REASSIGNING, c, BROKER_NONE, NULL, 0);
 
-	since(bl, lk->tp->changed, false);
-	for (size_t i = 0; i < lk->tp->n_parts; i++)
-		if (lk->tp->parts[i].n_adding + lk->tp->parts[i].n_removing > 0) {
-			bl->partition = lk->tp->parts[i].id;
-			bl->n_replicas += lk->tp->parts[i].n_replicas;
+	since(bl, an->tp->changed, false);
+	for (size_t i = 0; i < an->tp->n_parts; i++)
+		if (an->tp->parts[i].n_adding + an->tp->parts[i].n_removing > 0) {
+			bl->partition = an->tp->parts[i].id;
+			bl->n_replicas += an->tp->parts[i].n_replicas;
 		}
 }
 
 /* What was found broker by broker stands aside. */
-void deletion_unblock(struct deletion_analysis *lk)
+void deletion_unblock(struct deletion_analysis *an)
 {
-	lk->de->n_blockers = 0;
-	lk->de->blockers = NULL;
+	an->de->n_blockers = 0;
+	an->de->blockers = NULL;
 }
 
 /* T1, T15: not taken up. P0 keeps the two apart only where a marker put later was taken up. */
-static void not_taken_up(struct deletion_analysis *lk)
+static void not_taken_up(struct deletion_analysis *an)
 {
-	bool is_left_over = snapshot_is_processed(lk->sc, lk->wi);
-	enum certainty c = lk->listed == KNOW_PRESENT || lk->n_alive > 0 ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
+	bool is_left_over = snapshot_is_processed(an->snap, an->hist);
+	enum certainty c = an->listed == KNOW_PRESENT || an->n_alive > 0 ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
 
-	deletion_set(lk, DELETION_QUEUED, c, is_left_over ? "T15" : "T1");
-	deletion_unblock(lk);
-	if (block_by_controller(lk) || lk->sc->in_migration)
+	deletion_set(an, DELETION_QUEUED, c, is_left_over ? "T15" : "T1");
+	deletion_unblock(an);
+	if (block_by_controller(an) || an->snap->in_migration)
 		return;
-	if (lk->sc->enabled == 0)
-		deletion_block(lk, BLOCKER_DELETION_DISABLED, CERTAINTY_LIKELY, lk->sc->controller_id, NULL, 0);
+	if (an->snap->enabled == 0)
+		deletion_block(an, BLOCKER_DELETION_DISABLED, CERTAINTY_LIKELY, an->snap->controller_id, NULL, 0);
 	else if (is_left_over)
-		deletion_block(lk, BLOCKER_INELIGIBLE_LEFT_OVER, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
-	else if (lk->rest >= DELETION_STUCK_MS)
-		deletion_block(lk, BLOCKER_INELIGIBLE_LEFT_OVER, CERTAINTY_GUESS, BROKER_NONE, NULL, 0);
+		deletion_block(an, BLOCKER_INELIGIBLE_LEFT_OVER, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
+	else if (an->rest >= DELETION_STUCK_MS)
+		deletion_block(an, BLOCKER_INELIGIBLE_LEFT_OVER, CERTAINTY_GUESS, BROKER_NONE, NULL, 0);
 }
 
 /* T2: in the queue since an election, and no pass has run. */
-static void queued_without_pass(struct deletion_analysis *lk)
+static void queued_without_pass(struct deletion_analysis *an)
 {
-	deletion_set(lk, DELETION_QUEUED, deletion_is_settled(lk) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T2");
-	block_by_controller(lk);
-	if (lk->is_moving)
-		block_by_move(lk, lk->failed_over == KNOW_PRESENT ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY);
-	if (lk->de->n_blockers == 0 && deletion_is_settled(lk))
-		deletion_block(lk, BLOCKER_NO_TRIGGER, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
+	deletion_set(an, DELETION_QUEUED, deletion_is_settled(an) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T2");
+	block_by_controller(an);
+	if (an->is_moving)
+		block_by_move(an, an->failed_over == KNOW_PRESENT ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY);
+	if (an->de->n_blockers == 0 && deletion_is_settled(an))
+		deletion_block(an, BLOCKER_NO_TRIGGER, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
 }
 
-/* The controller's word is not known (P15, P16, and T1): what would hold it up is told as likely at most. */
-static void queued_somehow(struct deletion_analysis *lk)
+/* The controller's metadata is unknown (P15, P16, and T1): what would hold it up is told as likely at most. */
+static void queued_somehow(struct deletion_analysis *an)
 {
 	bool is_controller = false;
 
-	deletion_set(lk, DELETION_QUEUED, lk->n_alive > 0 ? CERTAINTY_CERTAIN : CERTAINTY_GUESS,
-		lk->n_alive > 0 && lk->n_unread == 0 && lk->failed_over == KNOW_PRESENT ? "T2" : "T1");
-	if (!deletion_is_settled(lk))
-		deletion_unblock(lk); /* a moment ago the marker came */
-	is_controller = block_by_controller(lk);
-	for (size_t i = 0; i < lk->de->n_blockers; i++)
-		if (!is_controller && lk->de->blockers[i].certainty > CERTAINTY_LIKELY)
-			lk->de->blockers[i].certainty = CERTAINTY_LIKELY;
-	if (lk->is_moving && deletion_is_settled(lk))
-		block_by_move(lk, CERTAINTY_LIKELY);
-	if (lk->de->n_blockers == 0 && deletion_is_settled(lk))
-		deletion_block(lk, BLOCKER_UNKNOWN, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
+	deletion_set(an, DELETION_QUEUED, an->n_alive > 0 ? CERTAINTY_CERTAIN : CERTAINTY_GUESS,
+		an->n_alive > 0 && an->n_unread == 0 && an->failed_over == KNOW_PRESENT ? "T2" : "T1");
+	if (!deletion_is_settled(an))
+		deletion_unblock(an); /* a moment ago the marker came */
+	is_controller = block_by_controller(an);
+	for (size_t i = 0; i < an->de->n_blockers; i++)
+		if (!is_controller && an->de->blockers[i].certainty > CERTAINTY_LIKELY)
+			an->de->blockers[i].certainty = CERTAINTY_LIKELY;
+	if (an->is_moving && deletion_is_settled(an))
+		block_by_move(an, CERTAINTY_LIKELY);
+	if (an->de->n_blockers == 0 && deletion_is_settled(an))
+		deletion_block(an, BLOCKER_UNKNOWN, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
 }
 
 /* All replicas are deleted as far as is known, or nothing is known to keep those that aren't. */
-static void nothing_in_the_way(struct deletion_analysis *lk)
+static void nothing_in_the_way(struct deletion_analysis *an)
 {
-	struct deletion *de = lk->de;
+	struct deletion *de = an->de;
 	bool is_done = de->n_by_phase[PHASE_DONE] == de->n_replicas && de->n_replicas > 0;
 	bool is_known = de->n_by_phase[PHASE_UNKNOWN] == 0;
 
-	if (!deletion_is_settled(lk)) {
+	if (!deletion_is_settled(an)) {
 		/* Whom nothing is known of may be what it waits for. */
-		deletion_set(lk, DELETION_RUNNING, lk->is_sure && is_known ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T3");
-	} else if (lk->rest < DELETION_STUCK_MS) {
-		deletion_set(lk, DELETION_RUNNING, CERTAINTY_LIKELY, "T3");
+		deletion_set(an, DELETION_RUNNING, an->is_sure && is_known ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T3");
+	} else if (an->rest < DELETION_STUCK_MS) {
+		deletion_set(an, DELETION_RUNNING, CERTAINTY_LIKELY, "T3");
 	} else {
-		deletion_set(lk, DELETION_WAITING, CERTAINTY_LIKELY, is_done ? "T7b" : "T7a");
+		deletion_set(an, DELETION_WAITING, CERTAINTY_LIKELY, is_done ? "T7b" : "T7a");
 		if (de->n_blockers == 0)
-			deletion_block(lk, is_known ? BLOCKER_NO_TRIGGER : BLOCKER_UNKNOWN, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
+			deletion_block(an, is_known ? BLOCKER_NO_TRIGGER : BLOCKER_UNKNOWN, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
 	}
 }
 
 /* One broker in the way and all else known to be done: it is that one, whatever it deleted before it went. */
-static void settle_blockers(struct deletion_analysis *lk)
+static void settle_blockers(struct deletion_analysis *an)
 {
-	struct deletion *de = lk->de;
+	struct deletion *de = an->de;
 	uint32_t n = 0;
 
 	for (size_t i = 0; i < de->n_replicas; i++)
 		n += de->replicas[i].phase == PHASE_DONE && de->replicas[i].phase_certainty == CERTAINTY_CERTAIN;
-	if (de->n_blockers != 1 || !deletion_is_settled(lk) || !lk->is_sure || lk->sc->controller != CONTROLLER_THERE ||
+	if (de->n_blockers != 1 || !deletion_is_settled(an) || !an->is_sure || an->snap->controller != CONTROLLER_THERE ||
 	    n + de->blockers[0].n_replicas != de->n_replicas)
 		return;
-	de->blockers[0].certainty = lk->cap;
+	de->blockers[0].certainty = an->cap;
 }
 
 /* A pass has run: T3 to T7b. */
-void deletion_after_pass(struct deletion_analysis *lk)
+void deletion_after_pass(struct deletion_analysis *an)
 {
-	struct deletion *de = lk->de;
-	enum certainty c = lk->is_sure ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
+	struct deletion *de = an->de;
+	enum certainty c = an->is_sure ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
 	bool is_certain = false;
 
-	if (lk->is_moving && (deletion_is_settled(lk) || lk->failed_over == KNOW_PRESENT))
-		block_by_move(lk, lk->failed_over == KNOW_PRESENT && deletion_is_settled(lk) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY);
-	settle_blockers(lk);
+	if (an->is_moving && (deletion_is_settled(an) || an->failed_over == KNOW_PRESENT))
+		block_by_move(an, an->failed_over == KNOW_PRESENT && deletion_is_settled(an) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY);
+	settle_blockers(an);
 	for (size_t i = 0; i < de->n_blockers; i++)
 		is_certain |= de->blockers[i].certainty == CERTAINTY_CERTAIN;
 	if (has_blocker(de, BLOCKER_BROKER_DOWN))
-		deletion_set(lk, DELETION_WAITING, is_certain || deletion_is_settled(lk) ? c : CERTAINTY_LIKELY, "T4");
+		deletion_set(an, DELETION_WAITING, is_certain || deletion_is_settled(an) ? c : CERTAINTY_LIKELY, "T4");
 	else if (has_blocker(de, BLOCKER_LOG_DIR_OFFLINE))
-		deletion_set(lk, DELETION_WAITING, is_certain || deletion_is_settled(lk) ? c : CERTAINTY_LIKELY, "T5");
+		deletion_set(an, DELETION_WAITING, is_certain || deletion_is_settled(an) ? c : CERTAINTY_LIKELY, "T5");
 	else if (has_blocker(de, BLOCKER_REASSIGNING))
-		deletion_set(lk, DELETION_WAITING, is_certain ? c : CERTAINTY_LIKELY, "T6");
+		deletion_set(an, DELETION_WAITING, is_certain ? c : CERTAINTY_LIKELY, "T6");
 	else if (has_blocker(de, BLOCKER_BROKER_SILENT))
-		deletion_set(lk, DELETION_RUNNING, deletion_is_settled(lk) ? CERTAINTY_LIKELY : c, "T3");
+		deletion_set(an, DELETION_RUNNING, deletion_is_settled(an) ? CERTAINTY_LIKELY : c, "T3");
 	else
-		nothing_in_the_way(lk);
-	if (block_by_controller(lk) && lk->sc->controller == CONTROLLER_ABSENT)
+		nothing_in_the_way(an);
+	if (block_by_controller(an) && an->snap->controller == CONTROLLER_ABSENT)
 		de->state = DELETION_WAITING;
 }
 
 /* T8, T9: the last steps. */
-static void finishing(struct deletion_analysis *lk, const char *rule, enum certainty c)
+static void finishing(struct deletion_analysis *an, const char *rule, enum certainty c)
 {
-	deletion_set(lk, DELETION_FINISHING, c, rule);
-	deletion_unblock(lk);
-	if (lk->node == KNOW_ABSENT && lk->wi->n_children > 0) {
-		deletion_block(lk, BLOCKER_MARKER_HAS_CHILD, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
-		block_by_controller(lk);
+	deletion_set(an, DELETION_FINISHING, c, rule);
+	deletion_unblock(an);
+	if (an->node == KNOW_ABSENT && an->hist->n_children > 0) {
+		deletion_block(an, BLOCKER_MARKER_HAS_CHILD, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
+		block_by_controller(an);
 		return;
 	}
-	if (block_by_controller(lk) || !deletion_is_settled(lk))
+	if (block_by_controller(an) || !deletion_is_settled(an))
 		return;
-	if (lk->node == KNOW_ABSENT && lk->wi->n_children < 0)
-		deletion_block(lk, BLOCKER_MARKER_HAS_CHILD, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
+	if (an->node == KNOW_ABSENT && an->hist->n_children < 0)
+		deletion_block(an, BLOCKER_MARKER_HAS_CHILD, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
 	else
-		deletion_block(lk, BLOCKER_UNKNOWN, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
+		deletion_block(an, BLOCKER_UNKNOWN, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
 }
 
 /* T14, or not taken up (P14). */
-static void never_elected(struct deletion_analysis *lk)
+static void never_elected(struct deletion_analysis *an)
 {
-	enum certainty c = snapshot_is_processed(lk->sc, lk->wi) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
+	enum certainty c = snapshot_is_processed(an->snap, an->hist) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
 
-	if (!has_blocker(lk->de, BLOCKER_BROKER_DOWN)) {
-		not_taken_up(lk);
+	if (!has_blocker(an->de, BLOCKER_BROKER_DOWN)) {
+		not_taken_up(an);
 		return;
 	}
-	deletion_set(lk, DELETION_WAITING, c, "T14");
-	deletion_block(lk, BLOCKER_NEVER_ELECTED, c, BROKER_NONE, NULL, lk->de->n_by_phase[PHASE_WAITING]);
-	block_by_controller(lk);
+	deletion_set(an, DELETION_WAITING, c, "T14");
+	deletion_block(an, BLOCKER_NEVER_ELECTED, c, BROKER_NONE, NULL, an->de->n_by_phase[PHASE_WAITING]);
+	block_by_controller(an);
 }
 
 /* State nodes are missing beside partitions that a pass has been over, and not for want of brokers. */
-static bool is_going(const struct deletion_analysis *lk)
+static bool is_going(const struct deletion_analysis *an)
 {
-	if (lk->n_no_state == 0 || !lk->is_sure)
+	if (an->n_no_state == 0 || !an->is_sure)
 		return false;
-	for (size_t i = 0; i < lk->de->n_replicas; i++)
-		if (strcmp(lk->de->replicas[i].rule, "R12") == 0)
+	for (size_t i = 0; i < an->de->n_replicas; i++)
+		if (strcmp(an->de->replicas[i].rule, "R12") == 0)
 			return false;
-	return lk->n_passed + lk->n_leaderless > 0 || lk->wi->pass_seen.ms != 0;
+	return an->n_passed + an->n_leaderless > 0 || an->hist->pass_seen.ms != 0;
 }
 
 /* ---- which blocker counts most --------------------------------------------------------------------------- */
@@ -481,36 +481,36 @@ static void order_blockers(struct deletion *de)
 		}
 }
 
-/* ---- the row ---------------------------------------------------------------------------------------------------- */
+/* ---- the rule --------------------------------------------------------------------------------------------------- */
 
-/* Which row it is. The order: what is gone, what was never begun, what a pass has been over. */
-void deletion_analyse(struct deletion_analysis *lk)
+/* Selects the rule. The order: what is gone, what was never begun, what a pass has been over. */
+void deletion_analyse(struct deletion_analysis *an)
 {
 	bool is_passed;
 
-	read_facts(lk);
-	if (!lk->has_marker) {
-		deletion_end(lk);
-		order_blockers(lk->de);
+	read_facts(an);
+	if (!an->has_marker) {
+		deletion_end(an);
+		order_blockers(an->de);
 		return;
 	}
-	deletion_replicas(lk);
-	is_passed = lk->n_passed + lk->n_leaderless > 0 && !lk->is_untouched;
-	if (lk->node == KNOW_ABSENT)
-		finishing(lk, "T9", lk->wi->czxid != 0 ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY);
-	else if (is_going(lk))
-		finishing(lk, "T8", CERTAINTY_LIKELY);
+	deletion_replicas(an);
+	is_passed = an->n_passed + an->n_leaderless > 0 && !an->is_untouched;
+	if (an->node == KNOW_ABSENT)
+		finishing(an, "T9", an->hist->czxid != 0 ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY);
+	else if (is_going(an))
+		finishing(an, "T8", CERTAINTY_LIKELY);
 	else if (is_passed)
-		deletion_after_pass(lk);
-	else if (lk->listed == KNOW_PRESENT)
-		not_taken_up(lk);
-	else if (lk->n_alive > 0 && lk->listed == KNOW_ABSENT)
-		queued_without_pass(lk);
-	else if (lk->n_no_state > 0 && lk->n_alive == 0)
-		never_elected(lk);
+		deletion_after_pass(an);
+	else if (an->listed == KNOW_PRESENT)
+		not_taken_up(an);
+	else if (an->n_alive > 0 && an->listed == KNOW_ABSENT)
+		queued_without_pass(an);
+	else if (an->n_no_state > 0 && an->n_alive == 0)
+		never_elected(an);
 	else
-		queued_somehow(lk);
-	if (lk->sc->in_migration)
-		lk->de->certainty = CERTAINTY_GUESS;
-	order_blockers(lk->de);
+		queued_somehow(an);
+	if (an->snap->in_migration)
+		an->de->certainty = CERTAINTY_GUESS;
+	order_blockers(an->de);
 }

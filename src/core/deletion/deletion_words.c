@@ -108,20 +108,20 @@ void say_int(struct say *sy, int64_t n)
 	say_n(sy, digits + at, sizeof(digits) - at);
 }
 
-void say_broker(struct say *sy, const struct broker_status *ho, int32_t id)
+void say_broker(struct say *sy, const struct broker_status *bs, int32_t id)
 {
-	if (ho != NULL) {
-		say_text(sy, ho->name);
+	if (bs != NULL) {
+		say_text(sy, bs->name);
 		return;
 	}
 	say_text(sy, "broker ");
 	say_int(sy, id);
 }
 
-void say_time(struct say *sy, const struct snapshot *sc, wall_ms at)
+void say_time(struct say *sy, const struct snapshot *snap, wall_ms at)
 {
-	struct clock_memo *memo = &sc->memos[(uint64_t)at.ms % CLOCK_MEMOS];
-	int64_t ago = sc->now.ms - at.ms;
+	struct clock_memo *memo = &snap->memos[(uint64_t)at.ms % CLOCK_MEMOS];
+	int64_t ago = snap->now.ms - at.ms;
 	bool is_today = ago < 86400000 && ago > -86400000; /* ZooKeeper's clock may be a little ahead of ours */
 
 	if (memo->ms != at.ms || memo->is_today != is_today || memo->text[0] == '\0') {
@@ -145,76 +145,76 @@ char *say_take(const struct say *sy, struct arena *ar)
 
 /* ---- what looks the same ------------------------------------------------------------------------------------ */
 
-const char *deletion_lookalike_text(enum lookalike tw)
+const char *deletion_lookalike_text(enum lookalike lookalike)
 {
 	static const char *const texts[LOOKALIKES] = {
-		[LOOKALIKE_P0] = "The controller may be busy or hang, or it may skip this topic after an earlier deletion of the name. Its metric "
+		[LOOKALIKE_BUSY_OR_SKIPPED] = "The controller may be busy or hang, or it may skip this topic after an earlier deletion of the name. Its metric "
 			"TopicsToDeleteCount counts the topic only in the last case.",
-		[LOOKALIKE_P1] = "The broker may have deleted the replica before it stopped. The controller's metric ReplicasToDeleteCount shows it if only one topic is queued.",
-		[LOOKALIKE_P2] = "The replica may have been deleted before the log dir failed. The controller's metric ReplicasToDeleteCount shows it if only one topic is queued.",
-		[LOOKALIKE_P3] = "The state is OfflineReplica if the log dir failed before the deletion began, and OnlineReplica if it failed later. "
+		[LOOKALIKE_DELETED_BEFORE_STOP] = "The broker may have deleted the replica before it stopped. The controller's metric ReplicasToDeleteCount shows it if only one topic is queued.",
+		[LOOKALIKE_DELETED_BEFORE_DIR_FAILED] = "The replica may have been deleted before the log dir failed. The controller's metric ReplicasToDeleteCount shows it if only one topic is queued.",
+		[LOOKALIKE_OFFLINE_OR_ONLINE] = "The state is OfflineReplica if the log dir failed before the deletion began, and OnlineReplica if it failed later. "
 			"Only the controller knows. The repair is the same.",
-		[LOOKALIKE_P4] = "The state may also be ReplicaDeletionIneligible: then the controller's metric ReplicasIneligibleToDeleteCount is above 0. "
+		[LOOKALIKE_OFFLINE_OR_INELIGIBLE] = "The state may also be ReplicaDeletionIneligible: then the controller's metric ReplicasIneligibleToDeleteCount is above 0. "
 			"The repair is the same.",
-		[LOOKALIKE_P6] = "The topic may be waiting for something else if the broker stopped answering earlier. The controller's metric "
+		[LOOKALIKE_OTHER_BLOCKER] = "The topic may be waiting for something else if the broker stopped answering earlier. The controller's metric "
 			"TopicsIneligibleToDeleteCount is 0 if the topic is waiting for this broker, else 1.",
-		[LOOKALIKE_P8] = "The controller may still be deleting the topic, or it may have forgotten the deletion. If it has forgotten it, the metadata of the "
+		[LOOKALIKE_DELETING_OR_FORGOTTEN] = "The controller may still be deleting the topic, or it may have forgotten the deletion. If it has forgotten it, the metadata of the "
 			"controller's own broker lists the topic, and its metric TopicsToDeleteCount doesn't count it.",
-		[LOOKALIKE_P13] = "A partition can also have no leader before its deletion begins. Then the metadata of the controller's own broker still lists the "
+		[LOOKALIKE_ALREADY_LEADERLESS] = "A partition can also have no leader before its deletion begins. Then the metadata of the controller's own broker still lists the "
 			"partition, with an error.",
-		[LOOKALIKE_P14] = "The controller may not have started the deletion. Its metric TopicsIneligibleToDeleteCount counts the topic once it has.",
-		[LOOKALIKE_P15] = "The controller may not have seen the deletion marker, or the topic may be waiting since a controller election. Only if it has not "
+		[LOOKALIKE_NEVER_ELECTED] = "The controller may not have started the deletion. Its metric TopicsIneligibleToDeleteCount counts the topic once it has.",
+		[LOOKALIKE_UNSEEN_OR_QUEUED] = "The controller may not have seen the deletion marker, or the topic may be waiting since a controller election. Only if it has not "
 			"seen the marker, the metadata of the controller's own broker lists the topic. Other brokers may be wrong.",
-		[LOOKALIKE_P21] = "If the log dir was removed from log.dirs, the replica's files still exist there. Nothing shows this until the log dir is back.",
-		[LOOKALIKE_STARTED] = "The broker may still be deleting the replica, it may have refused the request as outdated, or the deletion may have stopped "
+		[LOOKALIKE_DIR_REMOVED] = "If the log dir was removed from log.dirs, the replica's files still exist there. Nothing shows this until the log dir is back.",
+		[LOOKALIKE_STARTED_OR_HALTED] = "The broker may still be deleting the replica, it may have refused the request as outdated, or the deletion may have stopped "
 			"earlier. Only if it stopped, the controller's metric TopicsIneligibleToDeleteCount is 1. controller.log shows the other cases.",
 	};
 
-	return texts[tw] != NULL ? texts[tw] : "";
+	return texts[lookalike] != NULL ? texts[lookalike] : "";
 }
 
 /* ---- evidence -------------------------------------------------------------------------------------------------- */
 
-static void say_since(struct say *sy, const struct snapshot *sc, wall_ms at, bool is_exact)
+static void say_since(struct say *sy, const struct snapshot *snap, wall_ms at, bool is_exact)
 {
 	if (at.ms == 0)
 		return;
 	say_text(sy, " since ");
-	say_time(sy, sc, at);
+	say_time(sy, snap, at);
 	if (!is_exact)
 		say_text(sy, " or earlier");
 }
 
-static void say_reachability(struct say *sy, const struct deletion_analysis *lk, const struct broker_status *ho, int32_t id)
+static void say_reachability(struct say *sy, const struct deletion_analysis *an, const struct broker_status *bs, int32_t id)
 {
-	if (ho == NULL || ho->br == NULL || ho->reach == BROKER_STATUS_UNKNOWN) {
+	if (bs == NULL || bs->br == NULL || bs->reach == BROKER_STATUS_UNKNOWN) {
 		say_text(sy, "kafops doesn't know whether broker ");
 		say_int(sy, id);
 		say_text(sy, " is up. ");
 		return;
 	}
-	say_broker(sy, ho, id);
+	say_broker(sy, bs, id);
 	sy->s[0] = 'B';
-	switch (ho->reach) {
+	switch (bs->reach) {
 	case BROKER_IS_DOWN:
-		say_text(sy, ho->br->since.ms != 0 ? " has been down" : " is down");
-		say_since(sy, lk->sc, ho->br->since, ho->br->since_exact);
+		say_text(sy, bs->br->since.ms != 0 ? " has been down" : " is down");
+		say_since(sy, an->snap, bs->br->since, bs->br->since_exact);
 		break;
 	case BROKER_SILENT:
 		say_text(sy, " is registered, but kafops can't connect to it");
-		if (ho->br->link.error[0] != '\0') {
+		if (bs->br->link.error[0] != '\0') {
 			say_text(sy, " (");
-			say_text(sy, ho->br->link.error);
+			say_text(sy, bs->br->link.error);
 			say_text(sy, ")");
 		}
-		if (ho->answered.ms != 0) {
+		if (bs->answered.ms != 0) {
 			say_text(sy, ". Its last answer came at ");
-			say_time(sy, lk->sc, ho->answered);
+			say_time(sy, an->snap, bs->answered);
 		}
 		break;
 	case BROKER_REFUSES:
 		say_text(sy, " doesn't report its log dirs: ");
-		say_text(sy, why_text(ho->br->disks_why));
+		say_text(sy, why_text(bs->br->disks_why));
 		break;
 	case BROKER_NOT_QUERIED:
 		say_text(sy, " has not reported its log dirs since it registered");
@@ -226,43 +226,43 @@ static void say_reachability(struct say *sy, const struct deletion_analysis *lk,
 	say_text(sy, ". ");
 }
 
-static void say_last_seen(struct say *sy, const struct deletion_analysis *lk, const struct history_replica *wr)
+static void say_last_seen(struct say *sy, const struct deletion_analysis *an, const struct history_replica *hr)
 {
-	if (wr->listed.ms == 0) {
+	if (hr->listed.ms == 0) {
 		say_text(sy, ". kafops never saw the replica's log dir");
 		return;
 	}
 	say_text(sy, ". At ");
-	say_time(sy, lk->sc, wr->listed);
+	say_time(sy, an->snap, hr->listed);
 	say_text(sy, " the replica was in ");
-	say_text(sy, wr->dir != NULL ? wr->dir : "one of them");
+	say_text(sy, hr->dir != NULL ? hr->dir : "one of them");
 }
 
-static void say_presence(struct say *sy, const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, const struct replica_verdict *fi)
+static void say_presence(struct say *sy, const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, const struct replica_verdict *rv)
 {
 	const char *bad;
 
-	switch (fi->presence) {
+	switch (rv->presence) {
 	case PRESENCE_LISTED:
 		say_text(sy, "At ");
-		say_time(sy, lk->sc, wr->listed.ms != 0 || ho == NULL ? wr->listed : ho->told);
-		say_text(sy, wr->size_bytes == 0 ? " the replica was there, empty, in " : " the replica was there, in ");
-		say_text(sy, wr->dir != NULL ? wr->dir : "one of the log dirs");
+		say_time(sy, an->snap, hr->listed.ms != 0 || bs == NULL ? hr->listed : bs->told);
+		say_text(sy, hr->size_bytes == 0 ? " the replica was there, empty, in " : " the replica was there, in ");
+		say_text(sy, hr->dir != NULL ? hr->dir : "one of the log dirs");
 		break;
 	case PRESENCE_GONE:
 		say_text(sy, "At ");
-		say_time(sy, lk->sc, wr->gone.ms != 0 || ho == NULL ? wr->gone : ho->told);
+		say_time(sy, an->snap, hr->gone.ms != 0 || bs == NULL ? hr->gone : bs->told);
 		say_text(sy, " its log dirs had no error, and the replica was not there");
-		say_last_seen(sy, lk, wr);
+		say_last_seen(sy, an, hr);
 		break;
 	case PRESENCE_HIDDEN:
-		bad = deletion_bad_dir(ho, wr);
+		bad = deletion_bad_dir(bs, hr);
 		say_text(sy, "At ");
-		say_time(sy, lk->sc, ho->told);
+		say_time(sy, an->snap, bs->told);
 		say_text(sy, bad != NULL ? " log dir " : " a log dir");
 		say_text(sy, bad != NULL ? bad : "");
 		say_text(sy, " was offline, and the replica was not in the others");
-		say_last_seen(sy, lk, wr);
+		say_last_seen(sy, an, hr);
 		break;
 	default:
 		return;
@@ -270,14 +270,14 @@ static void say_presence(struct say *sy, const struct deletion_analysis *lk, con
 	say_text(sy, ". ");
 }
 
-static void say_sign(struct say *sy, const struct deletion_analysis *lk, enum sign sign)
+static void say_sign(struct say *sy, const struct deletion_analysis *an, enum sign sign)
 {
 	switch (sign) {
 	case SIGN_ALIVE:
 		say_text(sy, "The partition has a leader, so its deletion has not begun. ");
 		break;
 	case SIGN_PASSED:
-		say_text(sy, lk->is_untouched ? "The partition has no leader. " :
+		say_text(sy, an->is_untouched ? "The partition has no leader. " :
 			"The partition has no leader and one replica in the ISR, as when its deletion has begun. ");
 		break;
 	case SIGN_LEADERLESS:
@@ -287,39 +287,39 @@ static void say_sign(struct say *sy, const struct deletion_analysis *lk, enum si
 		say_text(sy, "The partition has no state node in ZooKeeper. ");
 		break;
 	default:
-		if (lk->node != KNOW_ABSENT)
+		if (an->node != KNOW_ABSENT)
 			say_text(sy, "kafops has not read the partition's state node. ");
 		break;
 	}
 }
 
-static bool lists_future(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho)
+static bool lists_future(const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs)
 {
-	return ho != NULL && ho->has_future && disks_replica(ho->br->disks, lk->wi->topic, wr->partition, true) != NULL;
+	return bs != NULL && bs->has_future && disks_replica(bs->br->disks, an->hist->topic, hr->partition, true) != NULL;
 }
 
-char *deletion_evidence(const struct deletion_analysis *lk, const struct history_replica *wr, const struct broker_status *ho, const struct replica_verdict *fi)
+char *deletion_evidence(const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, const struct replica_verdict *rv)
 {
 	struct say sy;
 
 	say_begin(&sy);
-	say_reachability(&sy, lk, ho, wr->broker);
-	say_presence(&sy, lk, wr, ho, fi);
-	say_sign(&sy, lk, (enum sign)fi->sign);
-	if (lists_future(lk, wr, ho))
+	say_reachability(&sy, an, bs, hr->broker);
+	say_presence(&sy, an, hr, bs, rv);
+	say_sign(&sy, an, (enum sign)rv->sign);
+	if (lists_future(an, hr, bs))
 		say_text(&sy, "The replica is being copied to another log dir. Both copies are deleted together. ");
-	if (fi->also != NULL) {
-		say_text(&sy, fi->also);
+	if (rv->also != NULL) {
+		say_text(&sy, rv->also);
 		say_text(&sy, " ");
 	}
-	for (size_t i = 0; i < sizeof(fi->lookalikes) / sizeof(fi->lookalikes[0]); i++)
-		if (fi->lookalikes[i] != LOOKALIKE_NONE) {
-			say_text(&sy, deletion_lookalike_text((enum lookalike)fi->lookalikes[i]));
+	for (size_t i = 0; i < sizeof(rv->lookalikes) / sizeof(rv->lookalikes[0]); i++)
+		if (rv->lookalikes[i] != LOOKALIKE_NONE) {
+			say_text(&sy, deletion_lookalike_text((enum lookalike)rv->lookalikes[i]));
 			say_text(&sy, " ");
 		}
-	if (lk->cap_why != NULL)
-		say_text(&sy, lk->cap_why);
+	if (an->cap_why != NULL)
+		say_text(&sy, an->cap_why);
 	if (sy.n > 0 && sy.s[sy.n - 1] == ' ')
 		sy.s[--sy.n] = '\0';
-	return say_take(&sy, lk->ar);
+	return say_take(&sy, an->ar);
 }

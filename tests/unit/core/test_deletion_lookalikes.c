@@ -51,10 +51,10 @@ static void p0_not_taken_up_is_a_busy_controller_or_a_name_left_over(void **stat
 	assert_topic(st, "T1 queued certain: ineligible-left-over guess");
 	assert_string_equal(st->de->why, "not started by the controller");
 	assert_replica(st, 1, "R5 not-begun certain Online certain");
-	assert_names(st, 1, LOOKALIKE_P0);
+	assert_names(st, 1, LOOKALIKE_BUSY_OR_SKIPPED);
 	st->other = taken_up(st, "later");
 	assert_topic(st, "T15 queued certain: ineligible-left-over certain");
-	assert_names_not(st, 1, LOOKALIKE_P0);
+	assert_names_not(st, 1, LOOKALIKE_BUSY_OR_SKIPPED);
 	st->other->epoch_first = st->epoch - 1; /* by another controller: that says nothing of this one */
 	assert_topic(st, "T1 queued certain: ineligible-left-over guess");
 	stage_free(&st);
@@ -69,7 +69,7 @@ static void p0_a_broker_that_goes_leaves_its_replica_online_where_the_topic_is_p
 	stage_down(st, 3);
 	stage_rest(st, REST);
 	assert_replica(st, 3, "R1 not-begun certain Offline likely");
-	assert_names(st, 3, LOOKALIKE_P0);
+	assert_names(st, 3, LOOKALIKE_BUSY_OR_SKIPPED);
 	st->other = taken_up(st, "later");
 	assert_replica(st, 3, "R1 not-begun certain Online likely");
 	stage_elect(st, 1);
@@ -84,12 +84,12 @@ static void p1_a_dead_broker_may_have_deleted_its_replica_before(void **state)
 	struct stage *st = scene_died_after();
 
 	assert_replica(st, 3, "R1 waiting likely Offline likely");
-	assert_names(st, 3, LOOKALIKE_P1);
+	assert_names(st, 3, LOOKALIKE_DELETED_BEFORE_STOP);
 	assert_topic(st, "T4 waiting certain: broker-down 3 certain"); /* all others are done, so that it is this one */
 	stage_elect(st, 1);
 	stage_rest(st, REST);
 	assert_replica(st, 3, "R1 waiting certain Offline certain");
-	assert_names_not(st, 3, LOOKALIKE_P1);
+	assert_names_not(st, 3, LOOKALIKE_DELETED_BEFORE_STOP);
 	stage_free(&st);
 }
 
@@ -112,7 +112,7 @@ static void p1_what_was_seen_before_it_died_tells(void **state)
 	stage_down(st, 3);
 	stage_rest(st, REST);
 	assert_replica(st, 3, "R1 waiting certain Offline likely");
-	assert_names_not(st, 3, LOOKALIKE_P1);
+	assert_names_not(st, 3, LOOKALIKE_DELETED_BEFORE_STOP);
 	stage_free(&st);
 }
 
@@ -158,10 +158,10 @@ static void p2_beside_a_bad_dir_who_did_not_watch_can_not_know(void **state)
 	assert_replica(st, 3, "R7 done certain Successful certain");
 	st->edit = forget_all;
 	assert_replica(st, 3, "R7 unknown none ? none");
-	assert_names(st, 3, LOOKALIKE_P2);
+	assert_names(st, 3, LOOKALIKE_DELETED_BEFORE_DIR_FAILED);
 	st->edit = forget_epochs; /* its own dir is well; whether another controller came since isn't known */
 	assert_replica(st, 3, "R7 waiting guess ? none");
-	assert_names(st, 3, LOOKALIKE_P2);
+	assert_names(st, 3, LOOKALIKE_DELETED_BEFORE_DIR_FAILED);
 	stage_free(&st);
 }
 
@@ -187,7 +187,7 @@ static void p2_beside_another_bad_dir_one_that_fails_late_may_have_been_emptied(
 	stage_pass(st);
 	stage_bad_dir(st, 3, "/d1", -1);
 	assert_replica(st, 3, "R7 waiting likely Offline likely");
-	assert_names(st, 3, LOOKALIKE_P2);
+	assert_names(st, 3, LOOKALIKE_DELETED_BEFORE_DIR_FAILED);
 	assert_replica(st, 2, "R7 waiting certain Offline likely");
 	stage_free(&st);
 }
@@ -210,8 +210,8 @@ static void p3_a_dir_known_bad_before_and_one_that_failed_during_the_pass(void *
 	assert_replica(before, 3, "R7 waiting certain Offline likely");
 	str_printf(told, sizeof(told), "%s", stage_replica(before, 3));
 	assert_replica(during, 3, told);
-	assert_names(before, 3, LOOKALIKE_P3);
-	assert_names(during, 3, LOOKALIKE_P3);
+	assert_names(before, 3, LOOKALIKE_OFFLINE_OR_ONLINE);
+	assert_names(during, 3, LOOKALIKE_OFFLINE_OR_ONLINE);
 	stage_free(&before);
 	stage_free(&during);
 }
@@ -221,12 +221,12 @@ static void p4_a_first_pass_and_a_retry_with_nothing_to_send(void **state)
 	struct stage *st = scene_down_before();
 
 	assert_replica(st, 3, "R1 waiting certain Offline likely");
-	assert_names(st, 3, LOOKALIKE_P4);
+	assert_names(st, 3, LOOKALIKE_OFFLINE_OR_INELIGIBLE);
 	stage_up(st, 2); /* retry: nothing to send */
 	stage_rest(st, REST);
 	stage_holds(st, 2, -1);
 	assert_replica(st, 3, "R1 waiting certain Offline likely");
-	assert_names(st, 3, LOOKALIKE_P4);
+	assert_names(st, 3, LOOKALIKE_OFFLINE_OR_INELIGIBLE);
 	stage_free(&st);
 }
 
@@ -243,7 +243,7 @@ static void p4_an_election_before_the_marker_is_none_that_makes_it_offline(void 
 	stage_rest(st, REST);
 	stage_all_gone(st);
 	assert_replica(st, 3, "R1 waiting certain Offline likely");
-	assert_names(st, 3, LOOKALIKE_P4);
+	assert_names(st, 3, LOOKALIKE_OFFLINE_OR_INELIGIBLE);
 	stage_free(&st);
 }
 
@@ -285,7 +285,7 @@ static void p6_a_silent_broker_of_a_topic_that_waits_for_another_is_not_certain(
 	stage_down(st, 2);
 	stage_rest(st, REST);
 	assert_replica(st, 3, "R8 running likely Started likely");
-	assert_names(st, 3, LOOKALIKE_P6);
+	assert_names(st, 3, LOOKALIKE_OTHER_BLOCKER);
 	stage_free(&st);
 }
 
@@ -321,7 +321,7 @@ static void p8_a_marker_taken_away_without_the_controllers_word(void **state)
 	struct stage *st = marker_taken_away();
 
 	assert_topic(st, "T10a marker-removed likely");
-	assert_names(st, 3, LOOKALIKE_P8);
+	assert_names(st, 3, LOOKALIKE_DELETING_OR_FORGOTTEN);
 	assert_non_null(strstr(st->de->act, "Let kafops connect to the controller"));
 	st->ctrl = KNOW_ABSENT;
 	assert_topic(st, "T10a waiting certain: broker-down 3 certain, forgotten certain");
@@ -479,14 +479,14 @@ static void p13_leaderless_and_marked_is_not_certain_to_have_been_passed(void **
 	stage_holds(st, 2, 2000);
 	st->edit = never_alive;
 	assert_topic(st, "T4 waiting likely: broker-down 1 likely");
-	assert_names(st, 2, LOOKALIKE_P13);
-	assert_names(st, 1, LOOKALIKE_P13);
+	assert_names(st, 2, LOOKALIKE_ALREADY_LEADERLESS);
+	assert_names(st, 1, LOOKALIKE_ALREADY_LEADERLESS);
 	st->ctrl = KNOW_PRESENT;
 	assert_topic(st, "T1 queued certain");
 	assert_replica(st, 2, "R5 not-begun certain Online certain");
 	st->ctrl = KNOW_ABSENT;
 	assert_topic(st, "T4 waiting certain: broker-down 1 certain");
-	assert_names_not(st, 1, LOOKALIKE_P13);
+	assert_names_not(st, 1, LOOKALIKE_ALREADY_LEADERLESS);
 	stage_free(&st);
 }
 
@@ -520,7 +520,7 @@ static void p13_leaderless_for_want_of_a_dir_is_not_certain_to_have_been_passed(
 	stage_bad_dir(st, 1, "/d1", -1);
 	stage_look(st);
 	assert_int_equal(st->de->certainty, CERTAINTY_LIKELY);
-	assert_names(st, 1, LOOKALIKE_P13);
+	assert_names(st, 1, LOOKALIKE_ALREADY_LEADERLESS);
 	st->ctrl = KNOW_ABSENT;
 	stage_look(st);
 	assert_int_equal(st->de->certainty, CERTAINTY_CERTAIN);
@@ -548,7 +548,7 @@ static void p14_never_elected_is_not_certain_to_have_been_taken_up(void **state)
 	struct stage *st = scene_never_elected();
 
 	assert_topic(st, "T14 waiting likely: broker-down 1 likely, broker-down 2 likely, broker-down 3 likely, never-elected likely");
-	assert_names(st, 1, LOOKALIKE_P14);
+	assert_names(st, 1, LOOKALIKE_NEVER_ELECTED);
 	st->other = taken_up(st, "later");
 	assert_topic(st, "T14 waiting certain: broker-down 1 certain, broker-down 2 certain, broker-down 3 certain, never-elected certain");
 	assert_replica(st, 1, "R12 waiting certain Online certain");
@@ -596,10 +596,10 @@ static void p15_queued_without_a_pass_is_told_by_the_controllers_broker_alone(vo
 	assert_int_equal(st->de->state, DELETION_QUEUED);
 	assert_int_equal(st->de->n_blockers, 1);
 	assert_int_equal(st->de->blockers[0].certainty, CERTAINTY_LIKELY);
-	assert_names(st, 1, LOOKALIKE_P15);
+	assert_names(st, 1, LOOKALIKE_UNSEEN_OR_QUEUED);
 	st->ctrl = KNOW_ABSENT;
 	assert_topic(st, "T2 queued certain: broker-down 3 certain");
-	assert_names_not(st, 1, LOOKALIKE_P15);
+	assert_names_not(st, 1, LOOKALIKE_UNSEEN_OR_QUEUED);
 	st->ctrl = KNOW_PRESENT;
 	assert_topic(st, "T1 queued certain");
 	stage_free(&st);
@@ -616,7 +616,7 @@ static void p16_under_a_reassignment_the_controllers_broker_tells(void **state)
 	stage_rest(st, REST);
 	stage_holds(st, 1, 1000);
 	assert_topic(st, "T2 queued certain: reassigning likely");
-	assert_names(st, 1, LOOKALIKE_P15);
+	assert_names(st, 1, LOOKALIKE_UNSEEN_OR_QUEUED);
 	st->ctrl = KNOW_ABSENT;
 	assert_topic(st, "T2 queued certain: reassigning certain");
 	assert_string_equal(st->de->why, "partition 0 is moving");
@@ -642,9 +642,9 @@ static void p17_the_controllers_reason_is_never_told(void **state)
 
 static void p18_a_count_of_replicas_is_said_to_tell_with_one_topic_queued_only(void **state)
 {
-	for (int tw = 0; tw < LOOKALIKES; tw++)
-		if (strstr(deletion_lookalike_text((enum lookalike)tw), "ReplicasToDeleteCount") != NULL)
-			assert_non_null(strstr(deletion_lookalike_text((enum lookalike)tw), "if only one topic is queued"));
+	for (int lookalike = 0; lookalike < LOOKALIKES; lookalike++)
+		if (strstr(deletion_lookalike_text((enum lookalike)lookalike), "ReplicasToDeleteCount") != NULL)
+			assert_non_null(strstr(deletion_lookalike_text((enum lookalike)lookalike), "if only one topic is queued"));
 }
 
 static void p19_p20_over_orphans_a_topic_made_again_is_warned_of(void **state)
@@ -677,14 +677,14 @@ static void p21_a_dir_taken_out_of_the_brokers_list_may_keep_the_files(void **st
 	stage_rest(st, REST);
 	stage_all_gone(st);
 	assert_replica(st, 2, "R2 done certain Successful certain");
-	assert_names_not(st, 2, LOOKALIKE_P21);
+	assert_names_not(st, 2, LOOKALIKE_DIR_REMOVED);
 	stage_bad_dir(st, 3, "/d1", 0);
 	stage_up(st, 3);
 	stage_rest(st, REST);
 	stage_said(st, "dir /d2\ndisks 3\n");
 	stage_rest(st, 3000); /* the controller has heard of it */
 	assert_replica(st, 3, "R2 done likely Successful certain");
-	assert_names(st, 3, LOOKALIKE_P21);
+	assert_names(st, 3, LOOKALIKE_DIR_REMOVED);
 	stage_free(&st);
 }
 
