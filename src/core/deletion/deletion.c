@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "deletion_parts.h"
@@ -78,25 +80,17 @@ void deletions_free(struct deletions **pp)
 
 /* ---- what changed ----------------------------------------------------------------------------------------- */
 
-/* FNV-1a; NULL and "" differ. */
-static uint64_t mix(uint64_t sum, const char *text)
-{
-	for (; text != NULL && *text != '\0'; text++)
-		sum = (sum ^ (unsigned char)*text) * UINT64_C(1099511628211);
-	return (sum ^ (text == NULL ? 256u : 257u)) * UINT64_C(1099511628211);
-}
-
 /* When it last answered counts while it is silent only: else it would be news with every answer. */
 static struct broker_stamp stamp_of(const struct broker_status *bs)
 {
 	const struct broker *br = bs->br;
-	uint64_t texts = mix(UINT64_C(14695981039346656037), bs->name);
+	uint64_t texts = hash_text(HASH_START, bs->name);
 
 	if (bs->reach == BROKER_SILENT)
-		texts = mix(texts, br->link.error);
-	texts = mix(texts, br->disks_why);
-	texts = mix(texts, broker_setting(br, "delete.topic.enable"));
-	texts = mix(texts, zk_config_find(&br->settings, "log.segment.delete.delay.ms"));
+		texts = hash_text(texts, br->link.error);
+	texts = hash_text(texts, br->disks_why);
+	texts = hash_text(texts, broker_setting(br, "delete.topic.enable"));
+	texts = hash_text(texts, zk_config_find(&br->settings, "log.segment.delete.delay.ms"));
 	return (struct broker_stamp){
 		.id = bs->id, .reach = bs->reach, .n_unread = bs->n_unread, .since = br->since.ms, .czxid = br->czxid, .told = bs->told.ms,
 		.answered = bs->reach == BROKER_SILENT ? br->link.last_answer.ms : 0, .silent = bs->silent.ms, .texts = texts,
@@ -111,19 +105,9 @@ static bool same_stamp(const struct broker_stamp *a, const struct broker_stamp *
 
 static const struct broker_stamp *stamp_find(const struct deletions *ds, int32_t id)
 {
-	size_t lo = 0, hi = ds->n_stamps;
+	size_t at = lower_bound(i, ds->n_stamps, ds->stamps[i].id < id);
 
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (ds->stamps[mid].id == id)
-			return &ds->stamps[mid];
-		if (ds->stamps[mid].id < id)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return NULL;
+	return at < ds->n_stamps && ds->stamps[at].id == id ? &ds->stamps[at] : NULL;
 }
 
 /* When a broker fell silent is seen here alone; it goes on when its session is over. */
@@ -206,9 +190,9 @@ static bool snapshot_differs(const struct deletions *ds, const struct snapshot *
 		was->elected.ms != snap->elected.ms || was->processed.ms != snap->processed.ms;
 }
 
-static const char *topic_at(const void *list, size_t i)
+static size_t first_entry(const struct deletions *ds, const char *topic)
 {
-	return ((const struct deletions *)list)->v[i]->de.topic;
+	return lower_bound(i, ds->n, topic_name_cmp(ds->v[i]->de.topic, topic) < 0);
 }
 
 static bool is_of(const struct deletions *ds, size_t at, const char *topic)
@@ -220,7 +204,7 @@ static bool is_of(const struct deletions *ds, size_t at, const char *topic)
 static void mark_named(struct deletions *ds, const struct changes *ch)
 {
 	for (size_t i = 0; i < ch->n_topics; i++)
-		for (size_t at = names_place(ds, ds->n, topic_at, ch->topics[i]->name, NULL); is_of(ds, at, ch->topics[i]->name); at++)
+		for (size_t at = first_entry(ds, ch->topics[i]->name); is_of(ds, at, ch->topics[i]->name); at++)
 			ds->v[at]->is_stale = true;
 }
 
@@ -310,12 +294,6 @@ static bool follow_histories(struct deletions *ds, const struct cluster *cl)
 
 /* ---- analysis ----------------------------------------------------------------------------------------------- */
 
-static void later(wall_ms *at, wall_ms other)
-{
-	if (other.ms > at->ms)
-		*at = other;
-}
-
 /* When something last happened that a deletion can hang on; and when the last pass that is known of may have begun: the marker, an
  * attempt, an election, a broker's start. */
 static wall_ms last_move(struct deletion_analysis *an)
@@ -323,27 +301,27 @@ static wall_ms last_move(struct deletion_analysis *an)
 	const struct deletion_history *hist = an->hist;
 	wall_ms at = hist->marked.ms != 0 ? hist->marked : hist->first_seen;
 
-	later(&at, an->snap->elected);
+	at = wall_latest(at, an->snap->elected);
 	if (hist->n_attempts > 0)
-		later(&at, hist->attempts[hist->n_attempts - 1].at);
+		at = wall_latest(at, hist->attempts[hist->n_attempts - 1].at);
 	an->begun = at;
 	if (an->tp != NULL)
-		later(&at, an->tp->last_change);
-	later(&at, hist->ended);
+		at = wall_latest(at, an->tp->last_change);
+	at = wall_latest(at, hist->ended);
 	for (size_t i = 0; i < hist->n_replicas; i++) {
 		const struct broker_status *bs = an->brokers[i];
 
-		later(&at, hist->replicas[i].dir_failed);
+		at = wall_latest(at, hist->replicas[i].dir_failed);
 		if (bs == NULL || bs->reach == BROKER_STATUS_UNKNOWN)
 			continue;
-		later(&at, bs->br->since);
+		at = wall_latest(at, bs->br->since);
 		if (bs->reach == BROKER_IS_DOWN) {
 			an->was_down_at_election |= bs->br->since.ms != 0 && bs->br->since.ms <= an->snap->elected.ms;
 			continue;
 		}
 		if (bs->br->reg.know == KNOW_UNKNOWN && bs->br->since.ms == 0)
-			later(&at, an->snap->now); /* it came back into the list, and since when is being read */
-		later(&an->begun, bs->br->since);
+			at = wall_latest(at, an->snap->now); /* it came back into the list, and since when is being read */
+		an->begun = wall_latest(an->begun, bs->br->since);
 		an->has_broker_started |= bs->br->since.ms > an->snap->elected.ms;
 	}
 	return at;
@@ -413,29 +391,24 @@ static mono_ms heard_at(const struct deletion_analysis *an)
 		wall_ms gone = an->hist->replicas[i].gone;
 		int64_t left = gone.ms + DELETION_ANSWER_MS - snap->now.ms;
 
-		if (gone.ms != 0 && left > 0 && left <= DELETION_ANSWER_MS && (at.ms == 0 || snap->mono.ms + left < at.ms))
-			at.ms = snap->mono.ms + left;
+		if (gone.ms != 0 && left > 0 && left <= DELETION_ANSWER_MS)
+			at = mono_earliest(at, (mono_ms){ snap->mono.ms + left });
 	}
 	return at;
-}
-
-static mono_ms first_of(mono_ms a, mono_ms b)
-{
-	return a.ms == 0 || (b.ms != 0 && b.ms < a.ms) ? b : a;
 }
 
 /* When time alone may change what is told: the controller has heard, things come to rest, or are stuck. */
 static mono_ms due(const struct deletion_entry *en, const struct deletion_analysis *an)
 {
 	static const dur_ms steps[] = { DELETION_ANSWER_MS, DELETION_SETTLE_MS, DELETION_STUCK_MS };
-	mono_ms heard = first_of(heard_at(an), deletion_comes_at(an));
+	mono_ms heard = mono_earliest(heard_at(an), deletion_comes_at(an));
 
 	/* Of what may have been forgotten replicas are told as of one that goes on. */
 	if (deletion_state_is_end(an->de->state) && an->de->state != DELETION_MARKER_REMOVED && an->de->state != DELETION_REFUSED)
 		return (mono_ms){ 0 };
 	for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
 		if (an->rest < steps[i])
-			return first_of(heard, (mono_ms){ en->moved_at.ms + steps[i] });
+			return mono_earliest(heard, (mono_ms){ en->moved_at.ms + steps[i] });
 	return heard;
 }
 
@@ -558,17 +531,15 @@ bool deletions_update(struct deletions *ds, const struct cluster *cl, const stru
 
 dur_ms deletions_wait(const struct deletions *ds, mono_ms mono)
 {
-	int64_t at = INT64_MAX;
+	mono_ms at = { 0 };
 
 	for (size_t i = 0; i < ds->n; i++)
-		if (ds->v[i]->due.ms != 0 && ds->v[i]->due.ms < at)
-			at = ds->v[i]->due.ms;
-	if (ds->n > 0 && !ds->was.controller_settled && (ds->was.controller == CONTROLLER_ABSENT || ds->was.controller == CONTROLLER_SILENT) &&
-	    ds->was.controller_at.ms + DELETION_SETTLE_MS < at)
-		at = ds->was.controller_at.ms + DELETION_SETTLE_MS;
-	if (at == INT64_MAX)
+		at = mono_earliest(at, ds->v[i]->due);
+	if (ds->n > 0 && !ds->was.controller_settled && (ds->was.controller == CONTROLLER_ABSENT || ds->was.controller == CONTROLLER_SILENT))
+		at = mono_earliest(at, (mono_ms){ ds->was.controller_at.ms + DELETION_SETTLE_MS });
+	if (at.ms == 0)
 		return -1;
-	return at > mono.ms ? at - mono.ms : 0;
+	return at.ms > mono.ms ? at.ms - mono.ms : 0;
 }
 
 size_t deletions_count(const struct deletions *ds)
@@ -585,7 +556,7 @@ const struct deletion *deletions_find(const struct deletions *ds, const char *to
 {
 	const struct deletion *found = NULL;
 
-	for (size_t i = names_place(ds, ds->n, topic_at, topic, NULL); is_of(ds, i, topic); i++) {
+	for (size_t i = first_entry(ds, topic); is_of(ds, i, topic); i++) {
 		const struct deletion *de = &ds->v[i]->de;
 
 		if (!deletion_state_is_end(de->state))

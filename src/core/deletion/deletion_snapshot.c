@@ -2,6 +2,7 @@
 /* What holds for all deletions: the brokers one by one, the controller, and which markers it has taken up. */
 #include <string.h>
 
+#include "base/array.h"
 #include "base/str.h"
 #include "deletion_parts.h"
 
@@ -50,23 +51,13 @@ static void fill_broker(const struct snapshot *snap, struct broker_status *bs, c
 
 const struct broker_status *snapshot_broker(const struct snapshot *snap, int32_t id)
 {
-	size_t lo = 0, hi = snap->n_brokers;
-	int64_t at = hi > 0 ? (int64_t)id - snap->brokers[0].id : -1;
+	size_t n = snap->n_brokers;
+	size_t at = n > 0 ? (size_t)id - (size_t)snap->brokers[0].id : 0;
 
 	/* Most clusters number their brokers without gaps. */
-	if (at >= 0 && (uint64_t)at < hi && snap->brokers[at].id == id)
-		return &snap->brokers[at];
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (snap->brokers[mid].id == id)
-			return &snap->brokers[mid];
-		if (snap->brokers[mid].id < id)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return NULL;
+	if (at >= n || snap->brokers[at].id != id)
+		at = lower_bound(i, n, snap->brokers[i].id < id);
+	return at < n && snap->brokers[at].id == id ? &snap->brokers[at] : NULL;
 }
 
 /* ---- the controller ---------------------------------------------------------------------------------- */
@@ -202,8 +193,8 @@ static void sooner(mono_ms *at, const struct snapshot *snap, wall_ms then)
 {
 	int64_t left = then.ms - snap->now.ms;
 
-	if (left > 0 && (at->ms == 0 || snap->mono.ms + left < at->ms))
-		at->ms = snap->mono.ms + left;
+	if (left > 0)
+		*at = mono_earliest(*at, (mono_ms){ snap->mono.ms + left });
 }
 
 mono_ms deletion_comes_at(const struct deletion_analysis *an)
