@@ -18,4 +18,9 @@ void strset_fini(struct strset *set);
 /* The member that equals `name`, or NULL. */
 char *const *strset_find(const struct strset *set, const char *name);
 
+static inline bool strset_has(const struct strset *set, const char *name)
+{
+	return strset_find(set, name) != NULL;
+}
+
 #endif

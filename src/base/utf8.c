@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/str.h"
 #include "utf8_width.h"
 
@@ -94,18 +95,10 @@ bool utf8_is_valid(const char *s, size_t n)
 /* Class of a code point past ASCII, up to U+10FFFF. */
 static unsigned utf8_class(int32_t cp)
 {
-	size_t low = 0, high = sizeof(utf8_width_runs) / sizeof(utf8_width_runs[0]);
+	size_t n = sizeof(utf8_width_runs) / sizeof(utf8_width_runs[0]);
 
 	/* The last run that starts at or before cp; the first starts at U+0080. */
-	while (high - low > 1) {
-		size_t mid = low + (high - low) / 2;
-
-		if (utf8_width_runs[mid] >> 2 <= (uint32_t)cp)
-			low = mid;
-		else
-			high = mid;
-	}
-	return utf8_width_runs[low] & 3;
+	return utf8_width_runs[lower_bound(i, n - 1, utf8_width_runs[i + 1] >> 2 <= (uint32_t)cp)] & 3;
 }
 
 int utf8_cp_columns(int32_t cp)

@@ -312,7 +312,7 @@ const char *fake_fact(enum event_kind kind, const char *name, int32_t id)
 }
 
 /* Facts of `kind` whose name is not in the list go. */
-static void facts_keep(enum event_kind kind, const struct event_list *l)
+static void facts_keep(enum event_kind kind, const struct strset *l)
 {
 	struct map_iter it = map_iter(fake.facts);
 	const char *key, *word = event_kind_name(kind);
@@ -349,7 +349,7 @@ static void states_keep(const char *name, const struct zk_topic *tp)
 	}
 }
 
-char *fake_list_text(const struct event_list *l)
+char *fake_list_text(const struct strset *l)
 {
 	struct strbuf sb;
 	char *out;
@@ -385,7 +385,7 @@ static void brokers_keep(const struct event *ev)
 
 static void apply_list(const struct event *ev)
 {
-	const struct event_list *l = ev->know == KNOW_PRESENT ? &ev->u.list : NULL;
+	const struct strset *l = ev->know == KNOW_PRESENT ? &ev->u.list : NULL;
 
 	if (ev->kind == EV_TOPICS) {
 		facts_keep(EV_TOPIC, l);

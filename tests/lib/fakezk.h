@@ -100,6 +100,6 @@ size_t fake_asked_at(const char *line);
 /* "present MZXID", "present NAMES..." for a list, "absent", "unreadable", "unknown". */
 const char *fake_fact(enum event_kind kind, const char *name, int32_t id);
 bool fake_is_present(enum event_kind kind, const char *name, int32_t id);
-char *fake_list_text(const struct event_list *l);
+char *fake_list_text(const struct strset *l);
 
 #endif

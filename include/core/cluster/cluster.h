@@ -211,7 +211,7 @@ struct cluster {
 	struct fact markers_fact; char *markers_why;
 	struct fact config_topics_fact; char *config_topics_why;
 	struct fact config_brokers_fact; char *config_brokers_why;
-	struct event_list markers;   /* children of /admin/delete_topics, sorted */
+	struct strset markers;   /* children of /admin/delete_topics, sorted */
 
 	/* Deletions that are watched, and those that ended a while ago: by topic, then czxid. */
 	struct deletion_history **histories;

@@ -19,6 +19,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/strset.h"
 #include "core/zookeeper/ids.h"
 #include "core/zookeeper/zkdata.h"
 
@@ -120,11 +121,6 @@ struct conn_info {
 	char error[160];         /* last error: "refused", "name does not resolve", "" when none */
 };
 
-struct event_list { /* names sorted as bytes, each once */
-	char **v;
-	size_t n;
-};
-
 /* The bytes behind an event, kept only while a trace is recorded. */
 enum raw_kind { RAW_DATA, RAW_CHILDREN, RAW_ANSWER };
 struct event_raw {
@@ -157,7 +153,7 @@ struct event {
 	union {
 		struct conn_info *conn;
 		struct { uint32_t done, total; } progress;
-		struct event_list list;
+		struct strset list;
 		struct zk_broker broker;
 		struct zk_topic topic;
 		struct zk_state state;
@@ -180,8 +176,6 @@ struct event {
 };
 
 /* Empties it. */
-void event_list_fini(struct event_list *l);
-bool event_list_has(const struct event_list *l, const char *name);
 
 struct event *event_new(enum event_kind kind, uint32_t epoch, mono_ms seen, wall_ms wall);
 /* Of the brokers: one of EV_LINK and what follows it. With `why` (copied) it is unreadable and has no payload. */

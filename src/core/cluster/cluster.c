@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
@@ -27,17 +28,7 @@ size_t cluster_topic_place(const struct cluster *cl, const char *name, bool *is_
 
 size_t cluster_broker_place(const struct cluster *cl, int32_t id)
 {
-	size_t lo = 0, hi = cl->n_brokers;
-
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (cl->brokers[mid]->id < id)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo;
+	return lower_bound(i, cl->n_brokers, cl->brokers[i]->id < id);
 }
 
 const struct broker *cluster_broker_find(const struct cluster *cl, int32_t id)
@@ -63,22 +54,13 @@ int8_t broker_may_delete(const struct broker *br)
 
 const struct partition *topic_partition_find(const struct topic *tp, int32_t id)
 {
-	size_t lo = 0, hi = tp->n_parts;
+	size_t at;
 
 	/* Nearly every topic has partitions 0 to n - 1. */
 	if (id >= 0 && (size_t)id < tp->n_parts && tp->parts[id].id == id)
 		return &tp->parts[id];
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (tp->parts[mid].id == id)
-			return &tp->parts[mid];
-		if (tp->parts[mid].id < id)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return NULL;
+	at = lower_bound(i, tp->n_parts, tp->parts[i].id < id);
+	return at < tp->n_parts && tp->parts[at].id == id ? &tp->parts[at] : NULL;
 }
 
 bool cluster_brokers_are_known(const struct cluster *cl)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "core/zookeeper/ids.h"
 
@@ -46,15 +47,6 @@ void disks_free(struct disks **pp)
 	mem_free(pp);
 }
 
-/* Room for one more of n. */
-static void *grown(void *v, size_t n, size_t *cap, size_t size)
-{
-	if (n < *cap)
-		return v;
-	*cap = *cap ? *cap * 2 : 16;
-	return mem_realloc_array(v, *cap, size);
-}
-
 int disks_add_dir(struct disks *ds, const char *path, int16_t error, int64_t total_bytes, int64_t usable_bytes)
 {
 	struct making *mk = making_of(ds);
@@ -64,7 +56,7 @@ int disks_add_dir(struct disks *ds, const char *path, int16_t error, int64_t tot
 			return (int)i;
 	if (ds->n_dirs >= DISK_DIRS_MAX)
 		return -1;
-	ds->dirs = grown(ds->dirs, ds->n_dirs, &mk->cap_dirs, sizeof(*ds->dirs));
+	array_reserve(ds->dirs, mk->cap_dirs, ds->n_dirs + 1);
 	ds->dirs[ds->n_dirs] = (struct disk_dir){
 		.path = mem_strdup(path), .error = error, .total_bytes = total_bytes, .usable_bytes = usable_bytes,
 	};
@@ -76,7 +68,7 @@ void disks_add_topic(struct disks *ds, int dir, const char *name)
 	struct making *mk = making_of(ds);
 
 	assert(dir >= 0 && (size_t)dir < ds->n_dirs);
-	ds->names = grown(ds->names, ds->n_names, &mk->cap_names, sizeof(*ds->names));
+	array_reserve(ds->names, mk->cap_names, ds->n_names + 1);
 	ds->names[ds->n_names++] = mem_strdup(name);
 	mk->dir = dir;
 }
@@ -86,7 +78,7 @@ void disks_add_replica(struct disks *ds, int32_t partition, bool is_future, int6
 	struct making *mk = making_of(ds);
 
 	assert(mk->dir >= 0);
-	ds->replicas = grown(ds->replicas, ds->n_replicas, &mk->cap_replicas, sizeof(*ds->replicas));
+	array_reserve(ds->replicas, mk->cap_replicas, ds->n_replicas + 1);
 	ds->replicas[ds->n_replicas++] = (struct disk_replica){
 		.topic = ds->names[ds->n_names - 1], .size_bytes = size_bytes, .lag = lag, .partition = partition,
 		.dir = (uint16_t)mk->dir, .is_future = is_future,
@@ -191,22 +183,17 @@ void disks_finish(struct disks *ds)
 
 /* ---- looking ----------------------------------------------------------------------- */
 
+static bool is_before(const struct disk_replica *dr, const char *topic, int32_t partition)
+{
+	int by = topic_name_cmp(dr->topic, topic);
+
+	return by < 0 || (by == 0 && dr->partition < partition);
+}
+
 /* The first replica that does not stand before (topic, partition). */
 static size_t first_from(const struct disks *ds, const char *topic, int32_t partition)
 {
-	size_t lo = 0, hi = ds->n_replicas;
-
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-		const struct disk_replica *dr = &ds->replicas[mid];
-		int by = topic_name_cmp(dr->topic, topic);
-
-		if (by < 0 || (by == 0 && dr->partition < partition))
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo;
+	return lower_bound(i, ds->n_replicas, is_before(&ds->replicas[i], topic, partition));
 }
 
 const struct disk_replica *disks_topic(const struct disks *ds, const char *topic, size_t *n)

@@ -20,29 +20,6 @@
 
 enum { EVENT_MAGIC = 0x6b6f6576 };
 
-void event_list_fini(struct event_list *l)
-{
-	for (size_t i = 0; i < l->n; i++)
-		mem_free(&l->v[i]);
-	mem_free(&l->v);
-	l->n = 0;
-}
-
-static const char *list_name_at(const void *list, size_t i)
-{
-	const struct event_list *l = list;
-
-	return l->v[i];
-}
-
-bool event_list_has(const struct event_list *l, const char *name)
-{
-	bool is_there;
-
-	names_place(l, l->n, list_name_at, name, &is_there);
-	return is_there;
-}
-
 static void assignment_fini(struct zk_assignment *as)
 {
 	ids_fini(&as->replicas);
@@ -86,7 +63,7 @@ static void payload_fini(struct event *ev)
 	case EV_CONFIG_TOPICS:
 	case EV_CONFIG_BROKERS:
 	case EV_CONFIG_CHANGES:
-		event_list_fini(&ev->u.list);
+		strset_fini(&ev->u.list);
 		break;
 	case EV_BROKER:
 		zk_broker_fini(&ev->u.broker);
@@ -373,11 +350,6 @@ struct event *event_from_znode(const char *path, enum znode_rc rc, const char *r
 	return ev;
 }
 
-static int name_cmp(const void *a, const void *b)
-{
-	return topic_name_cmp(*(char *const *)a, *(char *const *)b);
-}
-
 /* Children of /brokers/ids that are no broker ids are left out. */
 static bool list_takes(const struct event *ev, const char *name)
 {
@@ -395,18 +367,17 @@ struct event *event_from_children(const char *path, enum znode_rc rc, const char
 	uint32_t epoch, mono_ms seen, wall_ms wall)
 {
 	struct event *ev = from_path(path, rc, rc_text, stat, epoch, seen, wall);
-	struct event_list *l;
+	const char **taken;
+	size_t n_taken = 0;
 
 	if (ev == NULL || ev->know != KNOW_PRESENT)
 		return ev;
-	l = &ev->u.list;
-	if (n > 0)
-		l->v = mem_array(n, sizeof(*l->v));
+	taken = mem_array(n + 1, sizeof(*taken));
 	for (size_t i = 0; i < n; i++)
 		if (list_takes(ev, names[i]))
-			l->v[l->n++] = mem_strdup(names[i]);
-	if (l->n > 1)
-		qsort(l->v, l->n, sizeof(*l->v), name_cmp);
+			taken[n_taken++] = names[i];
+	strset_fill(&ev->u.list, taken, n_taken);
+	mem_free(&taken);
 	return ev;
 }
 

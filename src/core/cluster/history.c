@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 
 struct deletion_history *history_new(const char *topic, int64_t czxid)
@@ -56,17 +57,7 @@ bool history_is_live(const struct deletion_history *wi)
 /* Where the replicas of a partition begin, or would. */
 static size_t partition_place(const struct deletion_history *wi, int32_t partition)
 {
-	size_t lo = 0, hi = wi->n_replicas;
-
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (wi->replicas[mid].partition < partition)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo;
+	return lower_bound(i, wi->n_replicas, wi->replicas[i].partition < partition);
 }
 
 const struct history_replica *history_replica_find(const struct deletion_history *wi, int32_t partition, int32_t broker)
@@ -181,11 +172,6 @@ bool history_attempt_add(struct deletion_history *wi, const struct history_attem
 
 /* ---- joining ---------------------------------------------------------------------------- */
 
-static wall_ms latest(wall_ms a, wall_ms b)
-{
-	return a.ms > b.ms ? a : b;
-}
-
 /* The earlier of two of which {0} is none. */
 static bool is_earlier(wall_ms a, wall_ms b)
 {
@@ -195,7 +181,7 @@ static bool is_earlier(wall_ms a, wall_ms b)
 /* The last answer of which it has something. */
 static wall_ms newest(const struct history_replica *wr)
 {
-	return latest(wr->listed, latest(wr->gone, wr->dir_failed));
+	return wall_latest(wr->listed, wall_latest(wr->gone, wr->dir_failed));
 }
 
 /* What happened first is of interest, unless it was listed again after that. */
@@ -240,8 +226,7 @@ static void replica_insert(struct deletion_history *wi, const struct history_rep
 
 	while (at < wi->n_replicas && wi->replicas[at].partition == wr->partition)
 		at++;
-	wi->replicas = mem_realloc_array(wi->replicas, wi->n_replicas + 1, sizeof(*wi->replicas));
-	memmove(&wi->replicas[at + 1], &wi->replicas[at], (wi->n_replicas++ - at) * sizeof(*wi->replicas));
+	array_insert(wi->replicas, wi->n_replicas, at);
 	wi->replicas[at] = *wr;
 	if (wr->dir != NULL)
 		wi->replicas[at].dir = mem_strdup(wr->dir);
@@ -320,7 +305,7 @@ static bool head_merge(struct deletion_history *wi, const struct deletion_histor
 		changed = true;
 	}
 	changed |= refuser_merge(wi, other);
-	wi->changed = latest(wi->changed, other->changed);
+	wi->changed = wall_latest(wi->changed, other->changed);
 	return changed;
 }
 

@@ -9,6 +9,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -43,9 +44,9 @@ void model_ids_set(int32_t **dst, uint16_t *n_dst, const int32_t *v, uint32_t n)
 		memcpy(*dst, v, *n_dst * sizeof(*v));
 }
 
-void model_list_take(struct event_list *dst, struct event_list *src)
+void model_list_take(struct strset *dst, struct strset *src)
 {
-	event_list_fini(dst);
+	strset_fini(dst);
 	if (src == NULL)
 		return;
 	*dst = *src;
@@ -69,15 +70,13 @@ struct broker *model_broker_need(struct model *md, int32_t id)
 
 	if (at < cl->n_brokers && cl->brokers[at]->id == id)
 		return cl->brokers[at];
-	cl->brokers = mem_realloc_array(cl->brokers, cl->n_brokers + 1, sizeof(struct broker *));
-	memmove(&cl->brokers[at + 1], &cl->brokers[at], (cl->n_brokers - at) * sizeof(struct broker *));
+	array_insert(cl->brokers, cl->n_brokers, at);
 	br = mem_zalloc(sizeof(*br));
 	br->id = id;
 	br->min_isr = -1;
 	br->link.latency = -1;
 	br->config_fact.know = cl->config_brokers_fact.know == KNOW_PRESENT ? KNOW_ABSENT : KNOW_UNKNOWN;
 	cl->brokers[at] = br;
-	cl->n_brokers++;
 	model_broker_config_meet(md, br);
 	md->bits |= CHG_BROKERS;
 	return br;

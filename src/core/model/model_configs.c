@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "model_priv.h"
 #include "core/reassign/throttle.h"
@@ -27,8 +28,7 @@ static void entry_fini(struct broker_config *bc)
 
 static void drop(struct cluster *cl, size_t at)
 {
-	cl->n_configs_only--;
-	memmove(&cl->configs_only[at], &cl->configs_only[at + 1], (cl->n_configs_only - at) * sizeof(*cl->configs_only));
+	array_remove(cl->configs_only, cl->n_configs_only, at);
 }
 
 /* The entry of a broker that isn't there, made if need be. */
@@ -39,10 +39,7 @@ static struct broker_config *need(struct cluster *cl, int32_t id)
 
 	if (is_there)
 		return &cl->configs_only[at];
-	cl->configs_only = mem_realloc_array(cl->configs_only, cl->n_configs_only + 1, sizeof(*cl->configs_only));
-	memmove(&cl->configs_only[at + 1], &cl->configs_only[at], (cl->n_configs_only - at) * sizeof(*cl->configs_only));
-	cl->n_configs_only++;
-	memset(&cl->configs_only[at], 0, sizeof(*cl->configs_only));
+	array_insert(cl->configs_only, cl->n_configs_only, at);
 	cl->configs_only[at].id = id;
 	return &cl->configs_only[at];
 }

@@ -8,6 +8,7 @@
  */
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "model_priv.h"
@@ -29,17 +30,7 @@ static bool is_before(const struct deletion_history *wi, const char *topic, int6
 /* Where it stands, or would. */
 static size_t place(const struct cluster *cl, const char *topic, int64_t czxid)
 {
-	size_t lo = 0, hi = cl->n_histories;
-
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (is_before(cl->histories[mid], topic, czxid))
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo;
+	return lower_bound(i, cl->n_histories, is_before(cl->histories[i], topic, czxid));
 }
 
 static bool is_of(const struct cluster *cl, size_t at, const char *topic)
@@ -86,7 +77,7 @@ static void take_out(struct model *md, size_t at)
 {
 	struct cluster *cl = &md->cl;
 
-	memmove(&cl->histories[at], &cl->histories[at + 1], (--cl->n_histories - at) * sizeof(*cl->histories));
+	array_remove(cl->histories, cl->n_histories, at);
 	md->bits |= CHG_DELETIONS;
 }
 
@@ -95,8 +86,7 @@ static void put_in(struct model *md, struct deletion_history *wi)
 	struct cluster *cl = &md->cl;
 	size_t at = place(cl, wi->topic, wi->czxid);
 
-	cl->histories = mem_realloc_array(cl->histories, cl->n_histories + 1, sizeof(*cl->histories));
-	memmove(&cl->histories[at + 1], &cl->histories[at], (cl->n_histories++ - at) * sizeof(*cl->histories));
+	array_insert(cl->histories, cl->n_histories, at);
 	cl->histories[at] = wi;
 }
 
@@ -397,7 +387,7 @@ static void settle(struct model *md, struct deletion_history *wi)
 {
 	const struct cluster *cl = &md->cl;
 	const struct topic *tp = topic_read(md, wi->topic);
-	bool is_marked = event_list_has(&cl->markers, wi->topic);
+	bool is_marked = strset_has(&cl->markers, wi->topic);
 
 	if (!list_is_read(&cl->markers_fact))
 		return;
@@ -464,7 +454,7 @@ void model_history_vanished(struct model *md, const struct topic *tp)
 	const struct cluster *cl = &md->cl;
 	struct deletion_history *wi;
 
-	if (!list_is_read(&cl->markers_fact) || cl->markers_fact.epoch != cl->epoch || event_list_has(&cl->markers, tp->name) ||
+	if (!list_is_read(&cl->markers_fact) || cl->markers_fact.epoch != cl->epoch || strset_has(&cl->markers, tp->name) ||
 	    model_history_live(md, tp->name) != NULL)
 		return;
 	/* Where nodes are removed by the thousand, the last ones stand for the rest. */
@@ -475,15 +465,15 @@ void model_history_vanished(struct model *md, const struct topic *tp)
 		wi->is_unmarked = true;
 }
 
-void model_history_markers(struct model *md, const struct event_list *old, bool was_read)
+void model_history_markers(struct model *md, const struct strset *old, bool was_read)
 {
-	const struct event_list *now = &md->cl.markers;
+	const struct strset *now = &md->cl.markers;
 
 	for (size_t i = md->cl.n_histories; i-- > 0;)
 		if (i < md->cl.n_histories)
 			settle_name(md, md->cl.histories[i]->topic);
 	for (size_t i = 0; i < now->n; i++)
-		need(md, now->v[i], was_read && !event_list_has(old, now->v[i]));
+		need(md, now->v[i], was_read && !strset_has(old, now->v[i]));
 }
 
 void model_history_marker(struct model *md, struct event *ev)
@@ -513,7 +503,7 @@ void model_history_topic(struct model *md, const char *name)
 	if (md->cl.n_histories == 0)
 		return;
 	settle_name(md, name);
-	if (event_list_has(&md->cl.markers, name))
+	if (strset_has(&md->cl.markers, name))
 		need(md, name, false);
 	tp = topic_read(md, name);
 	wi = model_history_live(md, name);

@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -264,7 +265,7 @@ static void md_only_drop(struct model *md, size_t at)
 	struct cluster *cl = &md->cl;
 
 	mem_free(&cl->md_only[at].name);
-	memmove(&cl->md_only[at], &cl->md_only[at + 1], (--cl->n_md_only - at) * sizeof(*cl->md_only));
+	array_remove(cl->md_only, cl->n_md_only, at);
 	md->bits |= CHG_METADATA;
 }
 
@@ -276,8 +277,7 @@ static void md_only_note(const struct telling *te, const struct md_topic *mt)
 	struct md_only *mo;
 
 	if (!is_there) {
-		cl->md_only = mem_realloc_array(cl->md_only, cl->n_md_only + 1, sizeof(*cl->md_only));
-		memmove(&cl->md_only[at + 1], &cl->md_only[at], (cl->n_md_only++ - at) * sizeof(*cl->md_only));
+		array_insert(cl->md_only, cl->n_md_only, at);
 		cl->md_only[at] = (struct md_only){ .name = mem_strdup(mt->name), .since = te->ev->seen_wall };
 	}
 	mo = &cl->md_only[at];

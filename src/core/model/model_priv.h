@@ -25,7 +25,7 @@ struct model {
 	struct topic **changed;   /* topics with `dirty` */
 	size_t n_changed, cap_changed;
 	struct map *waiting;      /* name -> struct waiting_config */
-	struct event_list configs; /* children of /config/topics, sorted */
+	struct strset configs; /* children of /config/topics, sorted */
 	wall_ms seen;             /* of the event being applied */
 	wall_ms epoch_written;    /* mtime of /controller_epoch; {0} unknown */
 	bool waits_for_new;       /* model_wait_for_new_topics */
@@ -45,7 +45,7 @@ uint16_t model_bounded(uint32_t n);               /* at most REPLICAS_MAX */
 void model_ids_set(int32_t **dst, uint16_t *n_dst, const int32_t *v, uint32_t n); /* copies the first REPLICAS_MAX */
 void model_broker_forget_info(struct broker *br); /* its registration, as if it had never been seen */
 
-void model_list_take(struct event_list *dst, struct event_list *src); /* frees *dst, moves *src there; src NULL: empties it */
+void model_list_take(struct strset *dst, struct strset *src); /* frees *dst, moves *src there; src NULL: empties it */
 
 /* model_topics.c */
 void model_topics_list(struct model *md, struct event *ev);
@@ -98,7 +98,7 @@ void model_disks_reflag_all(struct model *md);
 
 /* model_history.c: what is kept of deletions */
 /* The list of markers changed from `old`; `was_read`: that was known. */
-void model_history_markers(struct model *md, const struct event_list *old, bool was_read);
+void model_history_markers(struct model *md, const struct strset *old, bool was_read);
 void model_history_marker(struct model *md, struct event *ev);
 /* A topic's node was read, or a topic of this name came or went. */
 void model_history_topic(struct model *md, const char *name);

@@ -3,16 +3,11 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "model_priv.h"
-
-static void later(wall_ms *at, wall_ms t)
-{
-	if (t.ms > at->ms)
-		at->ms = t.ms;
-}
 
 /* ---- life of topics ----------------------------------------------------------------- */
 
@@ -49,7 +44,7 @@ static void topic_take_config(struct topic *tp, struct waiting_config *wc)
 	tp->config_fact = wc->fact;
 	model_text_take(&tp->config_why, &wc->why);
 	tp->config_changed = wc->changed;
-	later(&tp->last_change, wc->changed);
+	tp->last_change = wall_latest(tp->last_change, wc->changed);
 	memset(&wc->config, 0, sizeof(wc->config));
 	waiting_config_free(wc);
 	set_min_isr(tp);
@@ -69,13 +64,13 @@ static struct topic *topic_new(struct model *md, const char *name)
 
 	tp->name = mem_strdup(name);
 	tp->internal = topic_is_internal(name);
-	tp->deleting = event_list_has(&md->cl.markers, name);
+	tp->deleting = strset_has(&md->cl.markers, name);
 	tp->rf = -1;
 	tp->min_isr = -1;
 	if (wc != NULL)
 		topic_take_config(tp, wc);
 	else if (md->cl.config_topics_fact.know == KNOW_ABSENT ||
-		 (md->cl.config_topics_fact.know == KNOW_PRESENT && !event_list_has(&md->configs, name)))
+		 (md->cl.config_topics_fact.know == KNOW_PRESENT && !strset_has(&md->configs, name)))
 		topic_has_no_config(md, tp);
 	map_set(md->cl.topic_by_name, name, tp);
 	model_disks_size_topic(md, tp);
@@ -143,12 +138,11 @@ struct topic *model_topic_add(struct model *md, const char *name)
 {
 	struct cluster *cl = &md->cl;
 	size_t at = cluster_topic_place(cl, name, NULL);
+	struct topic *tp = topic_new(md, name);
 
-	cl->topics = mem_realloc_array(cl->topics, cl->n_topics + 1, sizeof(struct topic *));
-	memmove(&cl->topics[at + 1], &cl->topics[at], (cl->n_topics - at) * sizeof(struct topic *));
-	cl->topics[at] = topic_new(md, name);
-	cl->n_topics++;
-	return cl->topics[at];
+	array_insert(cl->topics, cl->n_topics, at);
+	cl->topics[at] = tp;
+	return tp;
 }
 
 void model_topic_remove(struct model *md, struct topic *tp)
@@ -157,8 +151,7 @@ void model_topic_remove(struct model *md, struct topic *tp)
 	size_t at = cluster_topic_place(cl, tp->name, NULL);
 
 	assert(cl->topics[at] == tp);
-	memmove(&cl->topics[at], &cl->topics[at + 1], (cl->n_topics - at - 1) * sizeof(struct topic *));
-	cl->n_topics--;
+	array_remove(cl->topics, cl->n_topics, at);
 	topic_drop(md, tp);
 	model_brokers_prune(md);
 }
@@ -177,7 +170,7 @@ static void topic_vanish(struct model *md, struct topic *tp, bool was_read)
 }
 
 /* Merges the sorted list with the sorted topics: drops, keeps, adds. */
-static void topics_merge(struct model *md, const struct event_list *l, bool was_read)
+static void topics_merge(struct model *md, const struct strset *l, bool was_read)
 {
 	struct cluster *cl = &md->cl;
 	struct topic **old = cl->topics, **fresh = NULL;
@@ -217,7 +210,7 @@ void model_topics_list(struct model *md, struct event *ev)
 	if (ev->know == KNOW_PRESENT)
 		topics_merge(md, &ev->u.list, was_read && ev->source == SOURCE_ZOOKEEPER);
 	else if (ev->know == KNOW_ABSENT)
-		topics_merge(md, &(struct event_list){ NULL, 0 }, false);
+		topics_merge(md, &(struct strset){ NULL, 0 }, false);
 	if (is_other) {
 		model_disks_reflag_all(md);
 		model_history_topics(md);
@@ -302,7 +295,7 @@ void model_topic_assign(struct model *md, struct topic *tp, const struct zk_topi
 	tp->czxid = ev->stat.czxid;
 	tp->created = ev->stat.ctime;
 	tp->changed = ev->stat.mtime;
-	later(&tp->last_change, ev->stat.mtime);
+	tp->last_change = wall_latest(tp->last_change, ev->stat.mtime);
 	topic_merge_parts(tp, zt);
 	topic_summarise(tp);
 	for (size_t i = 0; i < tp->n_parts; i++)
@@ -430,7 +423,7 @@ void model_state(struct model *md, struct event *ev)
 	model_reported_meets_state(pt);
 	model_judge(md, tp, pt, &tu);
 	model_tally(md, tp, pt, 1);
-	later(&tp->last_change, pt->changed);
+	tp->last_change = wall_latest(tp->last_change, pt->changed);
 	model_topic_mark(md, tp);
 	model_observe_state(md, tp, &was, pt);
 }
@@ -494,10 +487,10 @@ void model_topic_configs_list(struct model *md, struct event *ev)
 		return;
 	model_list_take(&md->configs, ev->know == KNOW_PRESENT ? &ev->u.list : NULL);
 	for (size_t i = 0; i < md->cl.n_topics; i++)
-		if (!event_list_has(&md->configs, md->cl.topics[i]->name))
+		if (!strset_has(&md->configs, md->cl.topics[i]->name))
 			topic_drop_config(md, md->cl.topics[i], ev);
 	while (map_next(&it, &name, NULL))
-		if (!event_list_has(&md->configs, name))
+		if (!strset_has(&md->configs, name))
 			waiting_config_free(map_remove(md->waiting, name));
 }
 
@@ -518,15 +511,15 @@ static void set_deleting(struct model *md, const char *name, bool deleting, cons
 
 static void take_markers(struct model *md, struct event *ev, bool was_read)
 {
-	struct event_list old = { NULL, 0 };
+	struct strset old = { NULL, 0 };
 
 	model_list_take(&old, &md->cl.markers);
 	model_list_take(&md->cl.markers, ev->know == KNOW_PRESENT ? &ev->u.list : NULL);
 	for (size_t i = 0; i < old.n; i++)
-		if (!event_list_has(&md->cl.markers, old.v[i]))
+		if (!strset_has(&md->cl.markers, old.v[i]))
 			set_deleting(md, old.v[i], false, ev);
 	for (size_t i = 0; i < md->cl.markers.n; i++)
-		if (!event_list_has(&old, md->cl.markers.v[i]))
+		if (!strset_has(&old, md->cl.markers.v[i]))
 			set_deleting(md, md->cl.markers.v[i], true, ev);
 	model_history_markers(md, &old, was_read);
 	model_list_take(&old, NULL);

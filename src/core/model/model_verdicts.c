@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Verdicts on partitions, the counts of them, and the topics that changed. Counts by tallies: see core/model/model_priv.h. */
+#include "base/array.h"
 #include "base/mem.h"
 #include "core/cluster/health.h"
 #include "model_priv.h"
@@ -47,10 +48,7 @@ void model_topic_mark(struct model *md, struct topic *tp)
 	md->bits |= CHG_TOPIC;
 	if (tp->dirty)
 		return;
-	if (md->n_changed == md->cap_changed) {
-		md->cap_changed = md->cap_changed ? md->cap_changed * 2 : 64;
-		md->changed = mem_realloc_array(md->changed, md->cap_changed, sizeof(struct topic *));
-	}
+	array_reserve(md->changed, md->cap_changed, md->n_changed + 1);
 	tp->dirty = true;
 	tp->dirty_at = (uint32_t)md->n_changed;
 	md->changed[md->n_changed++] = tp;
@@ -75,11 +73,6 @@ struct turn model_turn(const struct event *ev, bool was_sure)
 	return (struct turn){ was_sure, ev->stat.mtime.ms != 0 ? ev->stat.mtime : ev->seen_wall, ev->seen_wall };
 }
 
-static wall_ms latest(wall_ms a, wall_ms b)
-{
-	return a.ms > b.ms ? a : b;
-}
-
 /* The last write of a partition's state; of the assignment that named it, where there never was a state. */
 static wall_ms state_write(const struct topic *tp, const struct partition *pt)
 {
@@ -97,13 +90,13 @@ static wall_ms leaderless_from(const struct cluster *cl, const struct topic *tp,
 
 	if (pt->leader < 0)
 		return state_write(tp, pt);
-	return br != NULL && br->since.ms != 0 ? latest(br->since, pt->changed) : (wall_ms){ 0 };
+	return br != NULL && br->since.ms != 0 ? wall_latest(br->since, pt->changed) : (wall_ms){ 0 };
 }
 
 static wall_ms under_min_from(const struct topic *tp, const struct partition *pt)
 {
 	if (tp->min_isr >= 0 && pt->n_isr < tp->min_isr)
-		return latest(state_write(tp, pt), tp->config_changed);
+		return wall_latest(state_write(tp, pt), tp->config_changed);
 	return pt->offline_since.at;
 }
 
@@ -137,7 +130,7 @@ void model_judge(struct model *md, struct topic *tp, struct partition *pt, const
 
 	pt->flags = health_partition(cl, tp, pt);
 	since_keep(&pt->offline_since, &ju, PT_OFFLINE, leaderless_from(cl, tp, pt));
-	since_keep(&pt->under_since, &ju, PT_UNDER, latest(tp->changed, pt->changed));
+	since_keep(&pt->under_since, &ju, PT_UNDER, wall_latest(tp->changed, pt->changed));
 	since_keep(&pt->under_min_since, &ju, PT_UNDER_MIN, under_min_from(tp, pt));
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -111,10 +112,7 @@ static const char *common(const char *a, const char *b)
 
 static void join(struct joined *jo, struct found *fo)
 {
-	if (jo->n == jo->cap) {
-		jo->cap = jo->cap > 0 ? 2 * jo->cap : 4;
-		jo->v = mem_realloc_array(jo->v, jo->cap, sizeof(*jo->v));
-	}
+	array_reserve(jo->v, jo->cap, jo->n + 1);
 	jo->v[jo->n++] = fo;
 	fo->is_listed = true;
 	if (jo->first == NULL) {
@@ -381,10 +379,7 @@ void problem_list_make(struct problem_list *tl, const struct map *found)
 	map_clear(tl->by_key, NULL);
 	arena_clear(tl->text);
 	tl->n = join_all(tl, &so, jos);
-	if (tl->n > tl->cap) {
-		tl->cap = 2 * tl->n;
-		tl->v = mem_realloc_array(tl->v, tl->cap, sizeof(*tl->v));
-	}
+	array_reserve(tl->v, tl->cap, tl->n);
 	for (size_t i = 0; i < tl->n; i++) {
 		put_problem(tl, &jos[i], &tl->v[i]);
 		mem_free(&jos[i].v);

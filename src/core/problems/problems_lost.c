@@ -101,7 +101,7 @@ void scan_lost(const struct problem_scan *scan)
 			add_disks(&ls, cl, cl->brokers[i]->disks);
 	/* Log dirs are queried less often than metadata, or not at all. */
 	for (size_t i = 0; problems_zk_says(cl, &cl->topics_fact) && i < cl->n_md_only; i++)
-		if (cl->md_only[i].polls > 0 && !event_list_has(&cl->markers, cl->md_only[i].name) && is_missing(cl, cl->md_only[i].name)) {
+		if (cl->md_only[i].polls > 0 && !strset_has(&cl->markers, cl->md_only[i].name) && is_missing(cl, cl->md_only[i].name)) {
 			add_name(&ls, cl->md_only[i].name);
 			ls.n_listed++;
 		}

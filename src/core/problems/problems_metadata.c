@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Where ZooKeeper differs from what brokers report by the Kafka protocol. */
+#include "base/array.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "problems_parts.h"
@@ -212,20 +213,9 @@ static int move_cmp(const struct reassigning *mv, const char *topic, int32_t par
 
 static bool is_listed(const struct cluster *cl, const char *topic, int32_t partition)
 {
-	size_t scan = 0, hi = cl->reassigning.n;
+	size_t at = lower_bound(i, cl->reassigning.n, move_cmp(&cl->reassigning.v[i], topic, partition) < 0);
 
-	while (scan < hi) {
-		size_t mid = scan + (hi - scan) / 2;
-		int by = move_cmp(&cl->reassigning.v[mid], topic, partition);
-
-		if (by == 0)
-			return true;
-		if (by < 0)
-			scan = mid + 1;
-		else
-			hi = mid;
-	}
-	return false;
+	return at < cl->reassigning.n && move_cmp(&cl->reassigning.v[at], topic, partition) == 0;
 }
 
 static struct sighting move_sighting(const struct cluster *cl, const char *topic, int32_t partition, const char *key)
@@ -342,7 +332,7 @@ static void scan_gone(const struct problem_scan *scan, const struct md_only *mo)
 {
 	struct sighting si = SIGHTING(PROBLEM_METADATA_LISTS_GONE);
 
-	if (event_list_has(&scan->cl->markers, mo->name) || problems_just_started(scan, mo->from))
+	if (strset_has(&scan->cl->markers, mo->name) || problems_just_started(scan, mo->from))
 		return;
 	si.topic = mo->name;
 	si.since = mo->since;

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
@@ -31,17 +32,8 @@ void under_causes_clear(struct under_causes *uc)
 /* Where the item stands, or would. */
 static size_t place_of(const struct under_causes *uc, uint8_t cause, int32_t broker, bool *is_there)
 {
-	size_t low = 0, high = uc->n;
+	size_t low = lower_bound(i, uc->n, uc->v[i].cause < cause || (uc->v[i].cause == cause && uc->v[i].broker < broker));
 
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-		const struct under_item *it = &uc->v[mid];
-
-		if (it->cause < cause || (it->cause == cause && it->broker < broker))
-			low = mid + 1;
-		else
-			high = mid;
-	}
 	*is_there = low < uc->n && uc->v[low].cause == cause && uc->v[low].broker == broker;
 	return low;
 }
@@ -53,10 +45,7 @@ static void add_item(struct under_causes *uc, const struct under_item *more)
 	struct under_item *it;
 
 	if (!is_there) {
-		if (uc->n == uc->cap) {
-			uc->cap = uc->cap ? 2 * uc->cap : 4;
-			uc->v = mem_realloc_array(uc->v, uc->cap, sizeof(*uc->v));
-		}
+		array_reserve(uc->v, uc->cap, uc->n + 1);
 		memmove(uc->v + at + 1, uc->v + at, (uc->n - at) * sizeof(*uc->v));
 		uc->v[at] = *more;
 		uc->n++;

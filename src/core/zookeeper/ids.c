@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -84,16 +85,8 @@ int topic_name_cmp(const char *a, const char *b)
 
 size_t names_place(const void *list, size_t n, const char *(*at)(const void *list, size_t i), const char *name, bool *is_there)
 {
-	size_t low = 0, high = n;
+	size_t low = lower_bound(i, n, topic_name_cmp(at(list, i), name) < 0);
 
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-
-		if (topic_name_cmp(at(list, mid), name) < 0)
-			low = mid + 1;
-		else
-			high = mid;
-	}
 	if (is_there)
 		*is_there = low < n && topic_name_cmp(at(list, low), name) == 0;
 	return low;

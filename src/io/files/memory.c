@@ -5,9 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <pthread.h>
-#include <signal.h>
-#include <stdatomic.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -17,6 +14,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/thread.h"
 #include "core/cluster/history.h"
 #include "io/clock.h"
 #include "memory_parts.h"
@@ -29,9 +27,7 @@ struct memory {
 	char *cluster_id;
 	char folder[PATH_MAX], path[PATH_MAX], lock_path[PATH_MAX], new_path[PATH_MAX];
 	/* A write that goes on, or of which nobody has heard the end. */
-	pthread_t thread;
-	bool is_begun;
-	atomic_bool is_over;
+	struct thread *thread;
 	struct history_list list; /* the thread's until it is over */
 	struct err err;           /* likewise */
 	bool has_news;
@@ -336,22 +332,17 @@ static void write_all(struct memory *me)
 	close(fd);
 }
 
-static void *thread_main(void *arg)
+static void thread_main(void *arg)
 {
-	struct memory *me = arg;
-
-	write_all(me);
-	atomic_store(&me->is_over, true);
-	return NULL;
+	write_all(arg);
 }
 
 void memory_wait(struct memory *me)
 {
 	assert(me->magic == MEMORY_MAGIC);
-	if (!me->is_begun)
+	if (me->thread == NULL)
 		return;
-	pthread_join(me->thread, NULL);
-	me->is_begun = false;
+	thread_join(&me->thread);
 	me->has_news = true;
 	history_list_fini(&me->list);
 }
@@ -359,30 +350,22 @@ void memory_wait(struct memory *me)
 bool memory_is_busy(struct memory *me)
 {
 	assert(me->magic == MEMORY_MAGIC);
-	if (me->is_begun && atomic_load(&me->is_over))
+	if (me->thread != NULL && thread_is_done(me->thread))
 		memory_wait(me);
-	return me->is_begun;
+	return me->thread != NULL;
 }
 
 void memory_write(struct memory *me, const struct deletion_history *const *v, size_t n)
 {
-	sigset_t all, before;
-	int rc;
-
 	assert(!memory_is_busy(me));
 	me->list.v = mem_array(n + 1, sizeof(*me->list.v));
 	for (size_t i = 0; i < n; i++)
 		me->list.v[me->list.n++] = history_copy(v[i]);
 	err_init(&me->err);
-	atomic_store(&me->is_over, false);
-	sigfillset(&all);
-	pthread_sigmask(SIG_SETMASK, &all, &before); /* the thread takes none */
-	rc = pthread_create(&me->thread, NULL, thread_main, me);
-	pthread_sigmask(SIG_SETMASK, &before, NULL);
-	me->is_begun = rc == 0;
-	if (rc == 0)
+	me->thread = thread_start(thread_main, me);
+	if (me->thread != NULL)
 		return;
-	err_set(&me->err, ERR_IO, "can't start a thread to write it: %s", strerror(rc));
+	err_set(&me->err, ERR_IO, "can't start a thread to write it: %s", strerror(errno));
 	me->has_news = true;
 	history_list_fini(&me->list);
 }

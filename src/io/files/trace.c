@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/array.h"
 #include "base/err.h"
 #include "base/json.h"
 #include "base/mem.h"
@@ -104,7 +105,7 @@ static bool get_stat(const json_t *obj, struct znode_stat *st, struct err *err)
 }
 
 /* The names of a children line; `names` owns what it holds, also after a failure. */
-static bool get_children(const json_t *obj, struct event_list *names, struct err *err)
+static bool get_children(const json_t *obj, struct strset *names, struct err *err)
 {
 	json_t *arr = NULL, *arr64 = NULL, *use;
 
@@ -145,7 +146,7 @@ struct when {
 static struct event *read_children(const json_t *obj, const char *path, enum znode_rc rc, const char *why,
 	const struct znode_stat *st, const struct when *w, struct err *err)
 {
-	struct event_list names = { NULL, 0 };
+	struct strset names = { NULL, 0 };
 	struct event *ev = NULL;
 
 	if (rc != ZNODE_OK || get_children(obj, &names, err)) {
@@ -323,10 +324,7 @@ static struct event *read_event(const struct trace *tr, const json_t *obj, dur_m
 
 static void add_line(struct trace *tr, size_t at, size_t len, dur_ms t)
 {
-	if (tr->n == tr->cap) {
-		tr->cap = tr->cap ? tr->cap * 2 : 256;
-		tr->lines = mem_realloc_array(tr->lines, tr->cap, sizeof(*tr->lines));
-	}
+	array_reserve(tr->lines, tr->cap, tr->n + 1);
 	tr->lines[tr->n++] = (struct trace_line){ at, len, t };
 }
 

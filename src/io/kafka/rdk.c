@@ -4,7 +4,7 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <signal.h>
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +15,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/thread.h"
 #include "core/cluster/event.h"
 #include "io/clock.h"
 #include "io/evq.h"
@@ -303,7 +304,7 @@ static void give_up(struct rdk *rd)
 		appraisal_give_up(&rd->ap, "the queries didn't finish in time");
 }
 
-static void *thread_main(void *ctx)
+static void thread_main(void *ctx)
 {
 	struct rdk *rd = ctx;
 
@@ -318,7 +319,6 @@ static void *thread_main(void *ctx)
 		rd_kafka_destroy_flags(rd->rk, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
 	rdk_let_go(rd);
 	running_remove();
-	return NULL;
 }
 
 /* ---- beginning ------------------------------------------------------------------------------------------------- */
@@ -384,10 +384,6 @@ static struct rdk *rdk_make(const struct rdk_options *opt, struct evq *q)
 struct rdk *rdk_begin(const struct rdk_options *opt, struct evq *q, struct err *err)
 {
 	struct rdk *rd;
-	sigset_t all, before;
-	pthread_attr_t attr;
-	pthread_t thread;
-	int rc;
 
 	assert(opt->n_servers > 0);
 	if (!running_add()) {
@@ -395,18 +391,11 @@ struct rdk *rdk_begin(const struct rdk_options *opt, struct evq *q, struct err *
 		return NULL;
 	}
 	rd = rdk_make(opt, q);
-	pthread_attr_init(&attr);
-	pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED);
-	sigfillset(&all);
-	pthread_sigmask(SIG_SETMASK, &all, &before); /* the thread takes none, nor do those that librdkafka starts from it */
-	rc = pthread_create(&thread, &attr, thread_main, rd);
-	pthread_sigmask(SIG_SETMASK, &before, NULL);
-	pthread_attr_destroy(&attr);
-	if (rc == 0)
+	if (thread_start_released(thread_main, rd))
 		return rd;
+	err_set(err, ERR_IO, "can't start a thread for the queries: %s", strerror(errno));
 	running_remove();
 	rdk_free(rd);
-	err_set(err, ERR_IO, "can't start a thread for the queries: %s", strerror(rc));
 	return NULL;
 }
 

@@ -50,8 +50,8 @@ static void ask_more(struct rdk *rd)
 {
 	struct rdk_groups *gr = &rd->groups;
 
-	for (; gr->n_asked < gr->n_names && gr->n_out < RDK_IN_FLIGHT; gr->n_asked++)
-		ask_offsets(rd, gr->names[gr->n_asked], gr->n_asked + FIRST_MARK);
+	for (; gr->n_asked < gr->names.n && gr->n_out < RDK_IN_FLIGHT; gr->n_asked++)
+		ask_offsets(rd, gr->names.v[gr->n_asked], gr->n_asked + FIRST_MARK);
 }
 
 void rdk_groups_begin(struct rdk *rd)
@@ -87,32 +87,13 @@ static void note(const struct rdk *rd, struct err *err, rd_kafka_resp_err_t code
 		err_set(err, ERR_REFUSED, "%s", text != NULL && *text != '\0' ? text : rd_kafka_err2str(code));
 }
 
-static int name_cmp(const void *a, const void *b)
-{
-	return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
-/* Two brokers may list one group while its coordinator moves. */
-static void sort_names(struct rdk_groups *gr)
-{
-	size_t n = 0;
-
-	if (gr->n_names > 1)
-		qsort(gr->names, gr->n_names, sizeof(*gr->names), name_cmp);
-	for (size_t i = 0; i < gr->n_names; i++)
-		if (n > 0 && strcmp(gr->names[n - 1], gr->names[i]) == 0)
-			mem_free(&gr->names[i]);
-		else
-			gr->names[n++] = gr->names[i];
-	gr->n_names = n;
-}
-
 static void take_list(struct rdk *rd, rd_kafka_event_t *ev)
 {
 	struct rdk_groups *gr = &rd->groups;
 	const rd_kafka_ListConsumerGroups_result_t *result = rd_kafka_event_ListConsumerGroups_result(ev);
 	const rd_kafka_ConsumerGroupListing_t **v;
 	const rd_kafka_error_t **errors;
+	const char **ids;
 	size_t n, n_errors;
 
 	gr->is_list_out = false;
@@ -124,11 +105,12 @@ static void take_list(struct rdk *rd, rd_kafka_event_t *ev)
 	errors = rd_kafka_ListConsumerGroups_result_errors(result, &n_errors);
 	if (n_errors > 0)
 		note(rd, &gr->list, rd_kafka_error_code(errors[0]), rd_kafka_error_string(errors[0]));
-	gr->names = mem_array(n + 1, sizeof(*gr->names));
+	ids = mem_array(n + 1, sizeof(*ids));
 	gr->has_offsets = mem_array(n + 1, sizeof(*gr->has_offsets));
 	for (size_t i = 0; i < n; i++)
-		gr->names[gr->n_names++] = mem_strdup(rd_kafka_ConsumerGroupListing_group_id(v[i]));
-	sort_names(gr);
+		ids[i] = rd_kafka_ConsumerGroupListing_group_id(v[i]);
+	strset_fill(&gr->names, ids, n); /* two brokers may list a group while its coordinator moves */
+	mem_free(&ids);
 	gr->is_listed = n > 0 || n_errors == 0;
 }
 
@@ -167,7 +149,7 @@ static void take_offsets(struct rdk *rd, rd_kafka_event_t *ev)
 			note(rd, &gr->probe, code, rd_kafka_err2str(code));
 	} else if (code != RD_KAFKA_RESP_ERR_NO_ERROR) {
 		note(rd, &gr->refused, code, text);
-	} else if (mark - FIRST_MARK < gr->n_names) {
+	} else if (mark - FIRST_MARK < gr->names.n) {
 		gr->n_seen++;
 		gr->has_offsets[mark - FIRST_MARK] = has_any(rd, rd_kafka_group_result_partitions(v[0]));
 	}
@@ -192,7 +174,7 @@ bool rdk_groups_are_over(const struct rdk *rd)
 		return true;
 	if (clock_mono().ms >= gr->until.ms)
 		return true;
-	return !gr->is_list_out && !gr->is_probe_out && gr->n_out == 0 && gr->n_asked == gr->n_names;
+	return !gr->is_list_out && !gr->is_probe_out && gr->n_out == 0 && gr->n_asked == gr->names.n;
 }
 
 static void tell_progress(struct rdk *rd)
@@ -203,7 +185,7 @@ static void tell_progress(struct rdk *rd)
 		return;
 	rd->groups.told = now;
 	rd->ap.groups_seen = rd->groups.n_seen;
-	rd->ap.groups_total = rd->groups.n_names;
+	rd->ap.groups_total = rd->groups.names.n;
 	rdk_tell(rd);
 }
 
@@ -262,12 +244,12 @@ void rdk_groups_judge(struct rdk *rd)
 		return;
 	ap->groups_pending = false;
 	ap->groups_seen = gr->n_seen;
-	ap->groups_total = gr->n_names;
-	for (size_t i = 0; i < gr->n_names; i++)
+	ap->groups_total = gr->names.n;
+	for (size_t i = 0; i < gr->names.n; i++)
 		if (gr->has_offsets[i])
-			appraisal_add_group(ap, gr->names[i]);
+			appraisal_add_group(ap, gr->names.v[i]);
 	/* Nothing was seen of any: a list alone tells nothing. */
-	ap->groups_known = gr->is_listed && (gr->n_seen > 0 || (gr->n_names == 0 && gr->probe.code == ERR_NONE));
+	ap->groups_known = gr->is_listed && (gr->n_seen > 0 || (gr->names.n == 0 && gr->probe.code == ERR_NONE));
 	if (ap->groups_known)
 		ap->why_groups = why != NULL ? mem_strdup(why) : NULL;
 	else
@@ -281,9 +263,6 @@ void rdk_groups_fini(struct rdk *rd)
 	if (gr->queue != NULL)
 		rd_kafka_queue_destroy(gr->queue);
 	gr->queue = NULL;
-	for (size_t i = 0; i < gr->n_names; i++)
-		mem_free(&gr->names[i]);
-	gr->n_names = 0;
-	mem_free(&gr->names);
+	strset_fini(&gr->names);
 	mem_free(&gr->has_offsets);
 }

@@ -14,6 +14,7 @@
 #include <librdkafka/rdkafka.h>
 
 #include "base/err.h"
+#include "base/strset.h"
 #include "core/cluster/appraisal.h"
 #include "core/settings/client_config.h"
 #include "io/kafka/rdk.h"
@@ -36,9 +37,9 @@ struct rdk_part {
 /* Consumer groups, as far as they are. */
 struct rdk_groups {
 	rd_kafka_queue_t *queue; /* answers; NULL: not begun, or not needed */
-	char **names;            /* [n_names], sorted */
-	size_t n_names, n_asked, n_seen, n_out;
-	bool *has_offsets;       /* [n_names] */
+	struct strset names;
+	size_t n_asked, n_seen, n_out;
+	bool *has_offsets;       /* [names.n] */
 	bool is_listed;          /* the list came */
 	bool is_list_out, is_probe_out;
 	struct err list;         /* what is missing from it */

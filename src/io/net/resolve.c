@@ -19,6 +19,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/thread.h"
 #include "base/units.h"
 #include "io/clock.h"
 
@@ -88,14 +89,13 @@ static void ask(struct question *qu)
 	pthread_mutex_unlock(&lu->lock);
 }
 
-static void *ask_thread(void *arg)
+static void ask_thread(void *arg)
 {
 	struct question *qu = arg;
 	struct resolve_lookup *lu = qu->of;
 
 	ask(qu);
 	lookup_unref(lu);
-	return NULL;
 }
 
 static bool is_numeric(const char *host)
@@ -112,16 +112,13 @@ static bool is_numeric(const char *host)
 static void start(struct question *qu)
 {
 	struct resolve_lookup *lu = qu->of;
-	pthread_t thread;
 
 	if (!is_numeric(qu->host)) {
 		pthread_mutex_lock(&lu->lock);
 		lu->refs++;
 		pthread_mutex_unlock(&lu->lock);
-		if (pthread_create(&thread, NULL, ask_thread, qu) == 0) {
-			pthread_detach(thread);
+		if (thread_start_released(ask_thread, qu))
 			return;
-		}
 		lookup_unref(lu);
 	}
 	ask(qu);
@@ -130,13 +127,9 @@ static void start(struct question *qu)
 static struct resolve_lookup *lookup_new(const struct zkserver *servers, size_t n)
 {
 	struct resolve_lookup *lu = mem_zalloc(sizeof(*lu) + n * sizeof(lu->v[0]));
-	pthread_condattr_t attr;
 
 	pthread_mutex_init(&lu->lock, NULL);
-	pthread_condattr_init(&attr);
-	pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
-	pthread_cond_init(&lu->answered, &attr);
-	pthread_condattr_destroy(&attr);
+	thread_cond_init(&lu->answered);
 	lu->refs = 1;
 	lu->wake = -1;
 	lu->n = n;
@@ -156,12 +149,11 @@ static void lookup_wait(struct resolve_lookup *lu, const atomic_bool *stop)
 	pthread_mutex_lock(&lu->lock);
 	while (lu->n_done < lu->n && !atomic_load(stop)) {
 		dur_ms waited = mono_since(clock_mono(), begin);
-		int64_t until = begin.ms + waited + WAIT_STEP_MS;
-		struct timespec ts = { until / 1000, until % 1000 * 1000000 };
+		mono_ms until = { begin.ms + waited + WAIT_STEP_MS };
 
 		if (waited >= WAIT_ALL_MS || (lu->n_found > 0 && waited >= WAIT_REST_MS))
 			break;
-		pthread_cond_timedwait(&lu->answered, &lu->lock, &ts);
+		thread_cond_wait(&lu->answered, &lu->lock, until);
 	}
 	pthread_mutex_unlock(&lu->lock);
 }

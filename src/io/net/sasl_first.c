@@ -3,7 +3,6 @@
 
 #include <assert.h>
 #include <pthread.h>
-#include <signal.h>
 #include <stdatomic.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -14,6 +13,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/thread.h"
 #include "core/settings/client_config.h"
 #include "io/net/sasl.h"
 
@@ -90,7 +90,7 @@ static void done(struct sasl_first *sf)
 	pthread_mutex_unlock(&sf->lock);
 }
 
-static void *step_thread(void *arg)
+static void step_thread(void *arg)
 {
 	struct sasl_first *sf = arg;
 	bool is_kerberos = sf->how.mechanism == CLIENT_GSSAPI;
@@ -104,28 +104,16 @@ static void *step_thread(void *arg)
 	done(sf);
 	unref(sf);
 	atomic_fetch_sub(&n_threads, 1);
-	return NULL;
 }
 
-/* Signals are for others. */
 static bool start(struct sasl_first *sf)
 {
-	pthread_t thread;
-	sigset_t all, before;
-	int rc;
-
 	if (atomic_load(&n_threads) >= THREADS_MAX)
 		return false;
 	sf->refs++;
-	sigfillset(&all);
-	pthread_sigmask(SIG_SETMASK, &all, &before);
 	atomic_fetch_add(&n_threads, 1);
-	rc = pthread_create(&thread, NULL, step_thread, sf);
-	pthread_sigmask(SIG_SETMASK, &before, NULL);
-	if (rc == 0) {
-		pthread_detach(thread);
+	if (thread_start_released(step_thread, sf))
 		return true;
-	}
 	atomic_fetch_sub(&n_threads, 1);
 	sf->refs--;
 	return false;

@@ -57,6 +57,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/thread.h"
 #include "io/clock.h"
 #include "zk_parts.h"
 
@@ -72,11 +73,6 @@ enum {
 	DRAIN_MS = 500,
 	FREE_WAIT_MS = 2000
 };
-
-static struct timespec timespec_of(int64_t ms)
-{
-	return (struct timespec){ ms / 1000, ms % 1000 * 1000000 };
-}
 
 /* ---- owner: handles ---- */
 
@@ -141,11 +137,11 @@ static struct zk_handle *handle_open(struct zk *zk, unsigned attempt, bool with_
 /* Until the library owes us no answer, or it takes too long. */
 static void handle_drain(struct zk *zk, struct zk_handle *h)
 {
-	struct timespec until = timespec_of(clock_mono().ms + DRAIN_MS);
+	mono_ms until = { clock_mono().ms + DRAIN_MS };
 
 	pthread_mutex_lock(&zk->lock);
 	while (atomic_load(&h->out) > 0)
-		if (pthread_cond_timedwait(&zk->changed, &zk->lock, &until) == ETIMEDOUT)
+		if (!thread_cond_wait(&zk->changed, &zk->lock, until))
 			break;
 	pthread_mutex_unlock(&zk->lock);
 }
@@ -227,7 +223,6 @@ static bool resolve(struct zk *zk)
 /* Waits until `until` or a signal. Tells what was held back when its time has come. Under the lock. */
 static void owner_wait(struct zk *zk, int64_t until)
 {
-	struct timespec ts;
 
 	if (zk->is_untold) {
 		int64_t due = zk->told_at.ms + TELL_FAILURE_EVERY_MS;
@@ -237,8 +232,7 @@ static void owner_wait(struct zk *zk, int64_t until)
 		else if (due < until)
 			until = due;
 	}
-	ts = timespec_of(until);
-	pthread_cond_timedwait(&zk->changed, &zk->lock, &ts);
+	thread_cond_wait(&zk->changed, &zk->lock, (mono_ms){ until });
 }
 
 static void owner_pause(struct zk *zk, dur_ms d)
@@ -403,8 +397,10 @@ static void owner_loop(struct zk *zk)
 	}
 }
 
-static void zk_destroy(struct zk *zk)
+static void zk_destroy(void *arg)
 {
+	struct zk *zk = arg;
+
 	for (size_t i = 0; i < zk->n_want; i++)
 		mem_free(&zk->want[i]);
 	mem_free(&zk->want);
@@ -419,21 +415,10 @@ static void zk_destroy(struct zk *zk)
 	mem_free(&zk);
 }
 
-static void *owner_main(void *arg)
+static void owner_main(void *arg)
 {
-	struct zk *zk = arg;
-	bool is_abandoned;
-
-	owner_loop(zk);
-	zk_unregister(zk);
-	pthread_mutex_lock(&zk->lock);
-	zk->is_owner_done = true;
-	is_abandoned = zk->is_abandoned;
-	pthread_cond_signal(&zk->changed);
-	pthread_mutex_unlock(&zk->lock);
-	if (is_abandoned)
-		zk_destroy(zk);
-	return NULL;
+	owner_loop(arg);
+	zk_unregister(arg);
 }
 
 /* ---- the UI's side ---- */
@@ -454,27 +439,15 @@ static void shuffle(struct zkconnect *zc)
 
 static void init_locks(struct zk *zk)
 {
-	pthread_condattr_t attr;
-
 	pthread_mutex_init(&zk->lock, NULL);
 	pthread_mutex_init(&zk->out_lock, NULL);
 	pthread_mutex_init(&zk->want_lock, NULL);
-	pthread_condattr_init(&attr);
-	pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
-	pthread_cond_init(&zk->changed, &attr);
-	pthread_condattr_destroy(&attr);
-}
-
-/* Signals are as the caller has them: this thread and those the library starts leave all but a crash's to the UI thread. */
-static int start_owner(struct zk *zk)
-{
-	return pthread_create(&zk->owner, NULL, owner_main, zk);
+	thread_cond_init(&zk->changed);
 }
 
 struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err)
 {
 	struct zk *zk = mem_zalloc(sizeof(*zk));
-	int rc;
 
 	assert(opt->connect.n_servers > 0 && opt->connect.n_servers <= ZKCONNECT_SERVERS_MAX);
 	zk->magic = ZK_MAGIC;
@@ -497,10 +470,10 @@ struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err)
 	zoo_deterministic_conn_order(1);         /* our order, not another shuffle */
 	zk_register(zk);
 	zk_tell_conn(zk);
-	rc = start_owner(zk);
-	if (rc == 0)
+	zk->owner = thread_start(owner_main, zk);
+	if (zk->owner != NULL)
 		return zk;
-	err_set(err, ERR_IO, "can't start a thread for the ZooKeeper session: %s", strerror(rc));
+	err_set(err, ERR_IO, "can't start a thread for the ZooKeeper session: %s", strerror(errno));
 	zk_unregister(zk);
 	zk_destroy(zk);
 	return NULL;
@@ -509,8 +482,7 @@ struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err)
 void zk_free(struct zk **pp)
 {
 	struct zk *zk = *pp;
-	struct timespec until = timespec_of(clock_mono().ms + FREE_WAIT_MS);
-	bool is_done;
+	mono_ms until = { clock_mono().ms + FREE_WAIT_MS };
 
 	if (zk == NULL)
 		return;
@@ -521,21 +493,12 @@ void zk_free(struct zk **pp)
 	zk->conn.state = CONN_CLOSED;
 	zk_tell_conn(zk);
 	pthread_cond_broadcast(&zk->changed);
-	while (!zk->is_owner_done)
-		if (pthread_cond_timedwait(&zk->changed, &zk->lock, &until) == ETIMEDOUT)
-			break;
-	is_done = zk->is_owner_done;
-	zk->is_abandoned = !is_done;
+	pthread_mutex_unlock(&zk->lock);
+	thread_wait(zk->owner, until);
 	pthread_mutex_lock(&zk->out_lock);
 	zk->q = NULL;
 	pthread_mutex_unlock(&zk->out_lock);
-	if (!is_done)
-		pthread_detach(zk->owner); /* before it can end and free zk */
-	pthread_mutex_unlock(&zk->lock);
-	if (is_done) {
-		pthread_join(zk->owner, NULL);
-		zk_destroy(zk);
-	}
+	thread_release(&zk->owner, zk_destroy);
 }
 
 void zk_want(struct zk *zk, const char *const *topics, size_t n)

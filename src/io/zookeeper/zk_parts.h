@@ -84,7 +84,7 @@ struct zk {
 	uint32_t magic;
 	struct zk_options opt;
 	struct secret digest;   /* opt.digest is this, or NULL */
-	pthread_t owner;
+	struct thread *owner;
 	atomic_bool stop;
 	struct zk *next_registered;
 
@@ -95,7 +95,6 @@ struct zk {
 	bool is_lost;           /* h is to be replaced */
 	bool is_all_read;       /* of a batch command: no session is needed any more, unless something may be changed */
 	struct zk_write *write; /* NULL: nothing can be changed. What is in it is under the lock, itself not. With it a batch command has one session */
-	bool is_owner_done, is_abandoned;
 	struct conn_info conn;
 	uint32_t epoch;
 	mono_ms told_at;        /* last EV_CONN */

@@ -7,6 +7,7 @@
 
 #include <assert.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "io/clock.h"
@@ -159,10 +160,7 @@ static void on_exists(int rc, const struct Stat *st, const void *data)
 
 static void refuse(struct zk_handle *h, struct wpath *token, enum wread how, int rc)
 {
-	if (h->n_refused == h->cap_refused) {
-		h->cap_refused = h->cap_refused ? h->cap_refused * 2 : 16;
-		h->refused = mem_realloc_array(h->refused, h->cap_refused, sizeof(*h->refused));
-	}
+	array_reserve(h->refused, h->cap_refused, h->n_refused + 1);
 	h->refused[h->n_refused++] = (struct zk_refused){ token, how, rc };
 }
 

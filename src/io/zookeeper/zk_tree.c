@@ -12,6 +12,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
 #include "base/mem.h"
 
@@ -216,15 +217,8 @@ void zk_tree_node_drop(struct zk_watch *w, struct wnode *nd)
 struct wpath *zk_tree_find_partition(const struct wnode *nd, int32_t id)
 {
 	for (struct wchunk *ck = nd->chunks; ck != NULL; ck = ck->next) {
-		uint32_t lo = 0, hi = ck->n;
+		size_t lo = lower_bound(i, ck->n, ck->p[i].id < id);
 
-		while (lo < hi) {
-			uint32_t mid = lo + (hi - lo) / 2;
-			if (ck->p[mid].id < id)
-				lo = mid + 1;
-			else
-				hi = mid;
-		}
 		if (lo < ck->n && ck->p[lo].id == id)
 			return &ck->p[lo];
 	}

@@ -91,7 +91,7 @@ static enum role role_of(const struct vm_dir *vm, const struct disk_replica *dr)
 	tp = cluster_topic_find(vm->cl, dr->topic);
 	pt = tp ? topic_partition_find(tp, dr->partition) : NULL;
 	if (!pt)
-		return (tp && tp->deleting) || event_list_has(&vm->cl->markers, dr->topic) ? ROLE_DELETING : ROLE_UNKNOWN;
+		return (tp && tp->deleting) || strset_has(&vm->cl->markers, dr->topic) ? ROLE_DELETING : ROLE_UNKNOWN;
 	if (ids_has(partition_adding(pt), pt->n_adding, vm->broker))
 		return ROLE_ADDING;
 	if (ids_has(partition_removing(pt), pt->n_removing, vm->broker))
