@@ -338,7 +338,7 @@ tests_unit_base_test_typed_LDADD = $(BASE_TEST_LIBS)
 tests_unit_base_test_units_LDADD = $(BASE_TEST_LIBS)
 tests_unit_base_test_utf8_LDADD = $(BASE_TEST_LIBS)
 endif
-base_scripts = tests/words.sh tests/headers.sh tests/layers.sh tests/layers-selftest.sh
+base_scripts = tests/listed.sh tests/words.sh tests/headers.sh tests/layers.sh tests/layers-selftest.sh
 TESTS += $(base_scripts)
 EXTRA_DIST += $(base_scripts)
 TESTS += tests/citations.sh
@@ -966,7 +966,7 @@ check-demo:
 check-packages: kafops$(EXEEXT) deb portable
 	@$(MAKE) $(AM_MAKEFLAGS) check-TESTS TESTS='tests/install/deb.sh tests/install/portable.sh' TEST_SUITE_LOG=test-suite-packages.log
 .PHONY: check-packages
-EXTRA_DIST += $(install_tests) tests/install/deb.sh tests/install/demo.sh tests/install/portable.sh
+EXTRA_DIST += $(install_tests) tests/install/deb.sh tests/install/demo.sh tests/install/fresh.sh tests/install/portable.sh
 
 # batch tests
 if HAVE_CMOCKA

@@ -1,0 +1,66 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# tests/install/fresh.sh ROOT: follows the README on a fresh Debian, with the last commit.
+# Create ROOT with `debootstrap --variant=minbase RELEASE ROOT`; this test changes only copies.
+# Needs root and about ten minutes. Kafka's jars are copied from this machine's cache.
+
+# shellcheck source=../e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+
+[ -f "${1:-}/etc/debian_version" ] || bail_out "usage: $0 ROOT, a folder that debootstrap made"
+
+# inside SYSTEM LINE: runs a shell line in a copy of ROOT. The mounts end with the line.
+# shellcheck disable=SC2016  # the inner shell expands them
+inside()
+{
+    unshare -m sh -c 'mount -t proc proc "$1/proc" &&
+        mount -t devpts -o newinstance devpts "$1/dev/pts" &&
+        exec env -i PATH=/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive \
+            chroot "$1" bash -ec "$2"' _ "$scratch/$1" "$2" >"$scratch/out" 2>&1 </dev/null && return
+    tail -n 30 "$scratch/out" | diag
+    return 1
+}
+
+# deletes SYSTEM PROGRAM TOPIC
+deletes()
+{
+    sandbox zk-get "/brokers/topics/$3" >/dev/null &&
+        env -i PATH="$PATH" HOME=/root chroot "$scratch/$1" "$2" delete --zookeeper "$KAFOPS_ZK" \
+            --topic "$3" --operate --execute --expect-count 1 --wait --for 2m >&2 &&
+        znode_is "/brokers/topics/$3" absent
+}
+
+install='apt-get install -qy --no-install-recommends'
+tree=$scratch/builder/kafops
+for system in builder user; do
+    cp -a "$1" "$scratch/$system"
+    printf '127.0.0.1 localhost %s\n' "$(hostname)" >"$scratch/$system/etc/hosts"
+done
+mkdir -p "$tree" "$scratch/builder/root/.cache/kafops/jars" "$scratch/bare/root"
+git -C "$e2e_top" archive HEAD | tar -xC "$tree"
+sandbox prepare --kafka 2.8.2
+cp -a "${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}/jars/2.8.2" \
+    "$scratch/builder/root/.cache/kafops/jars"
+
+plan 7
+diag "Debian $(cat "$1/etc/debian_version"), commit $(git -C "$e2e_top" rev-parse --short HEAD)"
+inside builder 'setpriv --reuid 65534 /kafops/scripts/demo --shot' >/dev/null
+is 'a user without root gets one command' "$(grep -c 'apt-get install' "$scratch/out")" 1
+ok 'that command works' inside builder "$(grep 'apt-get install' "$scratch/out" || echo false)"
+ok 'scripts/demo --shot then prints its screens without installing more' inside builder \
+    '/kafops/scripts/demo --shot >/screens 2>&1 || { cat /screens; exit 1; }
+    grep "^help, 160 x 50" /screens && ! grep "installing packages" /screens'
+ok 'make deb and make portable succeed' inside builder \
+    "$install build-essential debhelper liblz4-dev libzstd-dev zlib1g-dev
+    make -C /kafops/build/demo deb portable"
+cp "$tree"/build/demo/deb/kafops_*.deb "$scratch/user/kafops.deb"
+ok 'the package installs on another fresh system' inside user "apt-get update; $install /kafops.deb"
+
+cp "$tree/build/demo/kafops-portable" "$scratch/bare/kafops"
+inside builder 'ldd /kafops/build/demo/kafops-portable | grep -o "/[^ ]*" | tar -chf /glibc.tar -T -'
+tar -xf "$scratch/builder/glibc.tar" -C "$scratch/bare"
+kafka_up 2.8.2 3
+sandbox topics >/dev/null
+ok 'the installed program deletes a topic' deletes user /usr/bin/kafops audit.access
+ok 'the portable program deletes a topic with nothing but glibc' deletes bare /kafops orders.events
