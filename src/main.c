@@ -64,7 +64,7 @@ static int end_of_text(void)
 	errno = 0;
 	if ((fflush(stdout) == 0 && !ferror(stdout)) || errno == EPIPE)
 		return EXIT_DONE;
-	fprintf(stderr, "kafops: write to standard output: %s\n", errno ? strerror(errno) : "it took only a part");
+	fprintf(stderr, "kafops: write to standard output: %s\n", errno ? strerror(errno) : "only a part was written");
 	return EXIT_FAILED;
 }
 

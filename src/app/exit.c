@@ -91,7 +91,7 @@ static void on_continue(int sig)
 
 static void on_crash(int sig)
 {
-	static const char text[] = "kafops: stopped by a fault of its own (signal ";
+	static const char text[] = "kafops: crashed (signal ";
 	char digits[] = "00).\n";
 	ssize_t n;
 

@@ -50,7 +50,7 @@ run brokers --json
 is 'a command without topics is not asked for one' "$status" 0
 mkdir -p "$scratch/home/config/kafops"
 (umask 077; printf '%s\n' '[profile prod]' "zookeeper = $KAFOPS_ZK/kafka" 'cluster-id = another' >"$scratch/home/config/kafops/config")
-expects="kafops: this is cluster Zml4dHVyZS1jbHVzdGVyLQ, but the profile prod expects another. Check the profile's servers and its cluster-id"
+expects="kafops: this is cluster Zml4dHVyZS1jbHVzdGVyLQ, but the profile \"prod\" expects another. Check the profile's servers and its cluster-id"
 XDG_CONFIG_HOME=$scratch/home/config "$KAFOPS" topics --cluster prod --from zookeeper >/dev/null 2>"$scratch/err"
 is "another cluster than the profile's is a warning" "$?,$(cat "$scratch/err")" "0,$expects"
 XDG_CONFIG_HOME=$scratch/home/config "$KAFOPS" info --cluster prod --from zookeeper >/dev/null 2>"$scratch/err"

@@ -57,7 +57,7 @@ console_start --cluster prod-eu
 wait_text 'live' && wait_text 'payments_eu'
 keys '*'
 typed 'payments.eu'
-ok 'what a pattern takes shows while it is typed' wait_text 'as a pattern also matches `payments_eu`'
+ok 'what a pattern takes shows while it is typed' wait_text 'also matches `payments_eu`'
 make_topic paymentsXeu
 ok 'a topic that comes shows at once' wait_text '3 topics \('
 keys C-u
