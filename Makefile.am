@@ -34,9 +34,14 @@ libcore_a_SOURCES = \
 	include/core/settings/client_config.h src/core/settings/client_config.c \
 	src/core/settings/client_config_parts.h src/core/settings/client_config_login.c src/core/settings/client_config_providers.c src/core/settings/client_config_tls.c \
 	include/core/cluster/cluster.h src/core/cluster/cluster.c \
-	include/core/change/command.h include/core/change/commands.def src/core/change/command_parts.h src/core/change/command.c \
-	src/core/change/command_check.c src/core/change/command_check_cluster.c src/core/change/command_check_topics.c \
+	include/core/change/command.h include/core/change/commands.def src/core/change/command.c \
 	src/core/change/command_difference.c \
+	include/core/change/change.h include/core/change/request.h \
+	src/core/change/check.h src/core/change/check.c \
+	src/core/change/deletion_check.h src/core/change/deletion_check.c \
+	src/core/change/delete_topics.c \
+	src/core/change/mark_topics.c \
+	src/core/change/move_controller.c \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
 	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
@@ -56,7 +61,7 @@ libcore_a_SOURCES = \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
 	include/core/select/preview.h src/core/select/preview.c \
 	include/core/settings/properties.h src/core/settings/properties.c \
-	include/core/change/record.h src/core/change/record.c src/core/change/record_read.c \
+	include/core/change/record.h src/core/change/record.c \
 	include/core/settings/servers.h src/core/settings/span.h src/core/settings/servers.c \
 	include/core/reassign/throttle.h src/core/reassign/throttle.c src/core/reassign/throttle_command.c src/core/reassign/throttle_list.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
@@ -81,7 +86,8 @@ libwire_a_SOURCES = \
 	src/wire/pass.h src/wire/pass.c \
 	include/wire/reassign.h src/wire/reassign.c \
 	include/wire/sasl.h src/wire/sasl.c \
-	include/wire/topics.h src/wire/topics.c \
+	include/wire/change.h src/wire/change.c \
+	src/wire/delete_topics.c \
 	include/wire/versions.h src/wire/versions.c
 
 libview_a_SOURCES = \
@@ -157,10 +163,10 @@ libio_a_SOURCES = \
 	include/io/zookeeper/zk_write.h src/io/zookeeper/zk_write.c
 
 libapp_a_SOURCES = \
-	include/app/appraise.h src/app/appraise.c \
 	include/app/audit.h src/app/audit.c \
 	include/app/exit.h src/app/exit.c \
-	include/app/gate.h src/app/gate_parts.h src/app/gate.c src/app/gate_records.c src/app/gate_run.c \
+	include/app/gate.h src/app/gate_parts.h src/app/gate.c \
+	src/app/gate_send.c \
 	include/app/operate.h src/app/operate.c \
 	include/app/libraries.h src/app/libraries.c \
 	include/app/loop.h src/app/loop.c \
@@ -172,15 +178,15 @@ libapp_a_SOURCES = \
 	src/app/session_parts.h src/app/session_inquiry.c src/app/session_live.c src/app/session_memory.c src/app/session_queue.c src/app/session_replay.c
 
 libbatch_a_SOURCES = \
-	src/batch/asked_before.h src/batch/asking.h src/batch/asked_before.c src/batch/asking.c \
+	src/batch/asking.h src/batch/asking.c \
 	include/batch/batch.h include/batch/commands.def src/batch/batch.c \
-	src/batch/delete_words.h src/batch/delete_words.c \
 	src/batch/deletion_item.h src/batch/deletion_item.c \
 	src/batch/job.h src/batch/job.c \
 	src/batch/print.h src/batch/print.c \
 	src/batch/watch.h src/batch/watch.c \
 	src/batch/reported.h src/batch/reported.c \
-	src/batch/cmd_brokers.c src/batch/cmd_delete.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
+	src/batch/cmd_brokers.c src/batch/cmd_delete.c \
+	src/batch/cmd_delete.h src/batch/change.h src/batch/change.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
 	src/batch/cmd_throttles.c src/batch/cmd_topics.c
 
 libui_a_SOURCES = ui/terminal/actions.def \
@@ -200,7 +206,6 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/terminfo.h ui/terminal/terminfo.c ui/terminal/terminfo.def \
 	ui/terminal/paste.h ui/terminal/paste.c \
 	ui/console/prompt.h ui/console/prompt.c \
-	ui/console/change.h ui/console/change.c \
 	ui/views/scr_broker.h ui/views/scr_broker.c \
 	ui/views/scr_acts.h ui/views/scr_acts.c \
 	ui/views/scr_confirm.h ui/views/scr_confirm.c \
@@ -289,6 +294,7 @@ tests_lib_libfixtures_a_SOURCES = \
 	tests/lib/vectors.h \
 	tests/lib/wire_dump.h tests/lib/wire_dump.c \
 	tests/lib/wirecase.h \
+	tests/lib/change.h \
 	tests/lib/zkdata_check.h
 
 LOG_COMPILER =

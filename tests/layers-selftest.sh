@@ -91,7 +91,7 @@ make_plain_tree() {
 		archive io zk zoo_aget zoo_awget zookeeper_init zoo_set_log_callback &&
 		archive io zk_session zoo_add_auth &&
 		archive io zk_write zoo_aget_acl zoo_acreate zoo_amulti zoo_check_op_init zoo_delete_op_init &&
-		archive io kafka_write wire_topics_encode_delete &&
+		archive io kafka_write wire_delete_topics &&
 		archive io rdk rd_kafka_new rd_kafka_DescribeConfigs &&
 		archive io stores_p12 d2i_PKCS12 PKCS12_free
 }
@@ -168,7 +168,7 @@ rm -rf "$src/src" "$src/include" "$src/ui"
 expect "no sources" "looked at 0 sources" "fewer than 10 sources in $src"
 expect "no sources" "looked at 0 sources" "fewer than 20 include lines"
 expect "no sources" "looked at 0 sources" "the jansson.h of base/json.h was not seen"
-expect "no sources" "each API that writes" "DELETE_TOPICS: no such row that writes"
+expect "no sources" "each API that writes" "wire_delete_topics: no such row that writes"
 run "no sources"
 
 rm -f "$build"/lib*.a
@@ -177,7 +177,7 @@ expect "no archives" "looked at 0 objects" "the json_loadb of libbase.a[json.o] 
 for layer in base core wire view io app batch ui; do
 	expect "no archives" "looked at 0 objects" "lib$layer.a is not built"
 done
-expect "no archives" "each API that writes" "wire_topics_encode_delete: kafka_write.o does not call it"
+expect "no archives" "each API that writes" "wire_delete_topics: kafka_write.o does not call it"
 run "no archives"
 
 echo 'not an archive' >"$build/libcore.a"
@@ -314,22 +314,24 @@ expect "zk_write.o sets a znode" "$set" "libio.a[zk_write.o]: zoo_aset"
 for symbol in zoo_aset zoo_create zoo_adelete; do
 	expect "zk_write.o calls $symbol" "$listed" "libio.a[zk_write.o]: $symbol"
 done
-archive io kclient_asks wire_topics_encode_delete
-expect "kclient_asks.o deletes topics" "encoders of APIs that write" "libio.a[kclient_asks.o]: wire_topics_encode_delete"
-archive wire topics wire_topics_encode_delete
-expect "another layer deletes topics" "encoders of APIs that write" "libwire.a[topics.o]: wire_topics_encode_delete"
+archive io kclient_asks wire_delete_topics
+expect "kclient_asks.o deletes topics" "encoders of APIs that write" "libio.a[kclient_asks.o]: wire_delete_topics"
+archive wire topics wire_delete_topics
+expect "another layer deletes topics" "encoders of APIs that write" "libwire.a[topics.o]: wire_delete_topics"
+archive app operate gate_hand_over
+expect "operate.o sends" "only the gate hands" "libapp.a[operate.o]: gate_hand_over"
 archive base zk zerror
 expect "zk.o of another layer" "the ZooKeeper client is called" "libbase.a[zk.o]: zerror"
 run "symbols"
 
 named="each API that writes has its encoder named"
 echo 'API(ELECT_LEADERS, 43, "ElectLeaders", VERSIONS(1, 2), 2, CONTROLLER, WRITES, "2.4")' >>"$src/include/wire/apis.def"
-expect "an API that writes is new" "$named" "ELECT_LEADERS: its encoder is not named here"
+expect "an API that writes is new" "$named" "wire_elect_leaders: not declared in wire/change.h"
 run "an API without its encoder"
 put include/wire/apis.def 'API(DELETE_TOPICS, 20, "DeleteTopics", VERSIONS(1, 5), 4, CONTROLLER, READS, "0.10.1")'
 archive io kafka_write malloc
-expect "an API that writes reads" "$named" "DELETE_TOPICS: no such row that writes"
-expect "the encoder has another name" "$named" "wire_topics_encode_delete: kafka_write.o does not call it"
+expect "an API that writes reads" "$named" "wire_delete_topics: no such row that writes"
+expect "the encoder has another name" "$named" "wire_delete_topics: kafka_write.o does not call it"
 run "an encoder that nobody calls"
 
 for n in $(seq 21); do put "src/core/full/$n.c" ''; done

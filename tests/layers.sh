@@ -205,17 +205,20 @@ symbols_where "nobody sets a znode" '^zoo_(a?set|a?set2|a?set_acl|set_op_init)$'
 symbols_where "znodes are deleted from io/zk_write only" '^zoo_(a?delete|a?delete_container|delete_op_init)$' "$zk_write"
 symbols_where "multis are sent from io/zk_write only" '^zoo_(a?multi|[a-z0-9]+_op_init)$' "$zk_write"
 
-# Encoders of the APIs that change a cluster, by the id of their row in wire/apis.def.
-writing_encoders='DELETE_TOPICS:wire_topics_encode_delete'
-sed -n 's/^API(\([A-Z_]*\),.*[ ,]WRITES[ ,].*/\1/p' "$top_srcdir/include/wire/apis.def" 2>/dev/null | sort >"$scratch/rows"
-printf '%s\n' $writing_encoders | sed 's/:.*//' | sort >"$scratch/named"
-diff "$scratch/rows" "$scratch/named" | sed -n 's/^< \(.*\)/\1: its encoder is not named here/p; s/^> \(.*\)/\1: no such row that writes/p' >"$scratch/bad"
-for row in $writing_encoders; do
-	grep -q "^libio\.a\[kafka_write\.o\]	${row#*:}$" "$scratch/symbols" || echo "${row#*:}: kafka_write.o does not call it" >>"$scratch/bad"
-done
+# The codec of an API that writes is named after its row in wire/apis.def: wire_delete_topics.
+sed -n 's/^API(\([A-Z_]*\),.*[ ,]WRITES[ ,].*/wire_\1/p' "$top_srcdir/include/wire/apis.def" 2>/dev/null | tr A-Z a-z | sort >"$scratch/rows"
+{
+	echo wire_delete_topics
+	sed -n 's/^extern const struct wire_change \(.*\);/\1/p' "$top_srcdir/include/wire/change.h" 2>/dev/null
+} | sort -u >"$scratch/named"
+diff "$scratch/rows" "$scratch/named" | sed -n 's/^< \(.*\)/\1: not declared in wire\/change.h/p; s/^> \(.*\)/\1: no such row that writes/p' >"$scratch/bad"
+while read -r codec; do
+	grep -q "^libio\.a\[kafka_write\.o\]	$codec$" "$scratch/symbols" || echo "$codec: kafka_write.o does not call it" >>"$scratch/bad"
+done <"$scratch/named"
 claim "each API that writes has its encoder named" "$scratch/bad"
 symbols_where "encoders of APIs that write are called from io/kafka_write only" \
-	"^($(printf '%s\n' $writing_encoders | sed 's/.*://' | paste -sd'|' -))\$" '^libio\.a\[kafka_write\.o\]$'
+	"^($(paste -sd'|' "$scratch/named"))\$" '^libio\.a\[kafka_write\.o\]$'
+symbols_where "only the gate hands a request to the write port" '^gate_hand_over$' '^libapp\.a\[gate_send\.o\]$'
 symbols_where "nobody reconfigures the ensemble" '^zoo_a?reconfig$'
 symbols_where "zoo_add_auth only in zk_session.o" '^zoo_add_auth$' '^libio\.a\[zk_session\.o\]$'
 symbols_where "the ZooKeeper client is called from io/zk* only" '^(zoo_|zookeeper_|zerror$)' \

@@ -150,7 +150,7 @@ static dur_ms ui_turn(struct ui *ui)
 		return UI_AWAY_MS;
 	}
 	ui_take_message(&ui->co);
-	ui->co.dirty |= change_has_news(&ui->co.change);
+	ui->co.dirty |= ui->co.op.has_news;
 	if (!ui->co.dirty && tick == ui->tick && !session_changes(ui->co.ss).bits && ripe != 0)
 		return dur_sooner(wait, ripe);
 	if (rest > 0) {
@@ -184,10 +184,11 @@ static void ui_say_no_view(const struct options *opt)
 /* Nobody waits for the answer any more; on the terminal as it was before. */
 static void ui_say_unanswered(const struct console *co)
 {
-	char what[CHANGE_LABEL_MAX];
+	char id[RECORD_ID_MAX];
 
-	if (change_running_text(&co->change, what))
-		fprintf(stderr, "kafops: no answer yet to %s. Check the outcome with: kafops deletions; kafops journal\n", what);
+	if (change_running(co->op.change))
+		fprintf(stderr, "kafops: no answer yet to %s %s. Check the outcome with: kafops %s; kafops journal\n",
+			co->op.change->cm->ops->name, record_id_text(id, co->op.change->id), co->op.change->cm->ops->view);
 }
 
 int ui_run(struct session *ss, const struct options *opt)

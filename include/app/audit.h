@@ -46,12 +46,15 @@ struct audit_unknown {
 	wall_ms at;
 	char command[32];
 };
-/* Reads the journal once; what can't be read has none. */
-struct audit_unknown audit_last_unknown(wall_ms now);
+/* Reads what is new; what can't be read has none. */
+struct audit_unknown audit_last_unknown(struct audit *au, wall_ms now);
 /* An intent without an outcome of another program that is alive on this host, within AUDIT_UNKNOWN_MS of it: its outcome may still come. */
 bool audit_is_under_way(const struct record *re, wall_ms now);
 
 struct audit *audit_new(void);  /* of the default place (io/files/journal); reads nothing yet */
+struct audit *audit_new_index(void); /* the same, but keeps only the index and no records */
+/* Reads what is new. NULL: the journal can't be read. */
+const struct intents *audit_index(struct audit *au, struct err *err);
 void audit_free(struct audit **pp);
 /* Reads what came since. True when anything differs. */
 bool audit_refresh(struct audit *au);

@@ -1,25 +1,44 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The gate of this program on a cluster: with the journal of this user on this host, and the session's write port where it has one. A
- * session without it has a gate, too, which refuses and writes that down.
- * Thread: UI thread.
+ * Connects the gate to a session: its facts, its write port if it has one, the user's journal, and
+ * the appraisal of topics before their deletion. The gate never waits for the appraisal.
  */
 #ifndef APP_OPERATE_H
 #define APP_OPERATE_H
 
 #include "app/gate.h"
+#include "base/err.h"
+#include "core/change/record.h"
+#include "core/cluster/appraisal.h"
 
-struct err;
-struct operate;
 struct options;
-struct session;
 
-/* Borrows both until operate_free. NULL: there is no place for the journal, so that nothing can be changed. */
-struct operate *operate_new(const struct options *opt, struct session *ss, struct err *err) __attribute__((warn_unused_result));
-/* Before the session: what was not sent is written down so. */
-void operate_free(struct operate **pp, const struct gate_facts *fa);
-struct gate *operate_gate(const struct operate *op);
-/* gate_journal_recall by that journal, without a gate. */
-bool operate_recall(const char *cluster_id, struct command *cm, struct err *err) __attribute__((warn_unused_result));
+/* The owner sets `ds`, and may use the fields up to `has_news`. */
+struct operate {
+	const struct deletions *ds; /* NULL: unknown */
+	struct gate *gate;
+	const struct change *change; /* of the gate */
+	struct audit *journal;
+	bool has_news; /* an outcome or a part of the appraisal came since operate_update */
+
+	struct session *ss;
+	const struct policy *po;
+	struct record_who who;
+	struct err no_journal;
+	struct appraisal ap;
+	uint64_t ap_gen;
+	mono_ms ap_begun;
+	dur_ms ap_limit; /* 0: there is no appraisal */
+};
+
+/* Borrows `opt` and `ss` until operate_fini. */
+void operate_init(struct operate *op, const struct options *opt, struct session *ss);
+void operate_fini(struct operate *op);
+struct command_facts operate_facts(const struct operate *op);
+/* gate_begin, with an appraisal of at most `appraise_ms` (0: none) if the command needs one. */
+bool operate_begin(struct operate *op, struct command *cm, dur_ms appraise_ms);
+bool operate_is_appraising(const struct operate *op);
+/* gate_update. Also ends an appraisal that is late or no longer needed. */
+enum gate_verdict operate_update(struct operate *op, const struct changes *ch);
 
 #endif

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/err.h"
-#include "base/mem.h"
+#include "base/array.h"
 #include "base/str.h"
 #include "core/cluster/outcome.h"
 #include "io/files/journal.h"
@@ -16,6 +16,8 @@ struct audit {
 	struct record **records;
 	size_t n, cap, n_items, n_left_out;
 	struct intents open;
+	struct audit_unknown unknown; /* the last outcome that is recorded as unknown */
+	bool is_index;
 	struct audit_bad bad[AUDIT_BAD_MAX];
 	size_t n_bad, n_bad_all;
 	struct err error;         /* code ERR_NONE: none */
@@ -24,11 +26,12 @@ struct audit {
 
 struct audit *audit_new(void)
 {
-	struct audit *au = mem_zalloc(sizeof(*au));
+	return mem_zalloc(sizeof(struct audit));
+}
 
-	err_init(&au->error);
-	intents_init(&au->open);
-	return au;
+struct audit *audit_new_index(void)
+{
+	return mem_dup(&(struct audit){ .is_index = true }, sizeof(struct audit));
 }
 
 static void forget(struct audit *au)
@@ -37,6 +40,7 @@ static void forget(struct audit *au)
 		record_free(&au->records[i]);
 	intents_fini(&au->open);
 	intents_init(&au->open);
+	au->unknown = (struct audit_unknown){ .id = 0 };
 	au->n = au->n_items = au->n_left_out = au->n_bad = au->n_bad_all = 0;
 }
 
@@ -65,19 +69,31 @@ static void make_room(struct audit *au)
 	au->n_left_out += n;
 }
 
+static void keep_later(struct audit_unknown *un, const struct record *re)
+{
+	if (re->at.ms < un->at.ms)
+		return;
+	un->id = re->id;
+	un->at = re->at;
+	str_printf(un->command, sizeof(un->command), "%.30s", re->command != NULL ? re->command : "?");
+}
+
 static void take_record(void *ctx, struct record *re, uint64_t offset)
 {
 	struct audit *au = ctx;
 
 	(void)offset;
 	intents_take(&au->open, re);
+	for (size_t i = 0; re->phase == RECORD_OUTCOME && i < re->n_items; i++)
+		if (re->items[i].outcome == OUTCOME_UNKNOWN)
+			keep_later(&au->unknown, re);
+	if (au->is_index) {
+		record_free(&re);
+		return;
+	}
 	if (au->n == AUDIT_RECORDS_MAX || (au->n > 0 && au->n_items > AUDIT_ITEMS_MAX))
 		make_room(au);
-	if (au->n == au->cap) {
-		au->cap = au->cap > 0 ? 2 * au->cap : 64;
-		au->records = mem_realloc_array(au->records, au->cap, sizeof(*au->records));
-	}
-	au->records[au->n++] = re;
+	*array_push(au->records, au->n, au->cap) = re;
 	au->n_items += re->n_items;
 	au->version++;
 }
@@ -128,39 +144,25 @@ bool audit_is_under_way(const struct record *re, wall_ms now)
 	return now.ms - re->at.ms < AUDIT_UNKNOWN_MS && who_is_alive(&re->who);
 }
 
-static void keep_later(struct audit_unknown *un, const struct record *re)
+const struct intents *audit_index(struct audit *au, struct err *err)
 {
-	if (re->at.ms < un->at.ms)
-		return;
-	un->id = re->id;
-	un->at = re->at;
-	str_printf(un->command, sizeof(un->command), "%.30s", re->command != NULL ? re->command : "?");
+	audit_refresh(au);
+	if (au->error.code == ERR_NONE)
+		return &au->open;
+	err_set(err, au->error.code, "%s", au->error.text);
+	return NULL;
 }
 
-static bool has_unknown(const struct record *re)
+struct audit_unknown audit_last_unknown(struct audit *au, wall_ms now)
 {
-	for (size_t i = 0; i < re->n_items; i++)
-		if (re->phase == RECORD_OUTCOME && re->items[i].outcome == OUTCOME_UNKNOWN)
-			return true;
-	return false;
-}
-
-struct audit_unknown audit_last_unknown(wall_ms now)
-{
-	struct audit_unknown un = { .id = 0, .at = { now.ms - AUDIT_UNKNOWN_MS } };
-	struct audit *au = audit_new();
+	struct audit_unknown un;
 
 	audit_refresh(au);
-	for (size_t i = 0; i < au->n; i++)
-		if (has_unknown(au->records[i]))
-			keep_later(&un, au->records[i]);
+	un = au->unknown;
 	for (size_t i = 0; i < au->open.n; i++)
 		if (!audit_is_under_way(au->open.v[i], now))
 			keep_later(&un, au->open.v[i]);
-	audit_free(&au);
-	if (un.id == 0)
-		un.at = (wall_ms){ 0 };
-	return un;
+	return now.ms - un.at.ms <= AUDIT_UNKNOWN_MS ? un : (struct audit_unknown){ .id = 0 };
 }
 
 struct audit_state audit_state(const struct audit *au)

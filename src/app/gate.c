@@ -1,529 +1,374 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * The gate, step by step: known, allowed, checked, confirmed, checked again, journaled, sent, outcome. Of app only this file knows the write port.
- */
-#include "app/gate.h"
+/* The steps of a change until it is sent, and its records. Only this file knows the write port. */
+#include "gate_parts.h"
 
 #include <assert.h>
-#include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
 
-#include "gate_parts.h"
-#include "base/err.h"
-#include "base/log.h"
-#include "base/mem.h"
-#include "base/str.h"
-#include "core/cluster/outcome.h"
-#include "core/pattern/policy.h"
+#include "base/array.h"
+#include "core/change/intents.h"
 #include "core/change/port_write.h"
-#include "core/change/record.h"
-
-enum { GATE_MAGIC = 0x67617465 };
-
-/* ---- life ------------------------------------------------------------------------------------------- */
+#include "core/cluster/outcome.h"
+#include "core/model/model.h"
+#include "core/pattern/policy.h"
 
 struct gate *gate_new(const struct gate_options *opt)
 {
 	struct gate *g = mem_zalloc(sizeof(*g));
 
-	g->magic = GATE_MAGIC;
 	g->opt = *opt;
-	g->last_token = opt->seed;
-	strbuf_init(&g->wait.effect);
-	strbuf_init(&g->wait.difference);
+	strbuf_init(&g->change.difference);
+	strbuf_init(&g->message);
 	return g;
 }
 
-void gate_drop(struct gate *g)
-{
-	struct waiting *wa = &g->wait;
-
-	appraisal_fini(&wa->ap);
-	command_free(&wa->cm);
-	mem_free(&wa->first);
-	mem_free(&wa->second);
-	strbuf_clear(&wa->effect);
-	strbuf_clear(&wa->difference);
-	wa->is_appraised = false;
-	wa->token = 0;
-}
-
-static bool tell_journal(struct gate *g, int32_t broker, const struct gate_facts *fa);
-
-void gate_free(struct gate **pp, const struct gate_facts *fa)
+void gate_free(struct gate **pp)
 {
 	struct gate *g = *pp;
 
 	if (g == NULL)
 		return;
-	assert(g->magic == GATE_MAGIC);
-	if (g->run.is_running) {
-		run_stop(&g->run, "kafops exited");
-		(void)run_look(&g->run, fa, true);
-		run_leave_rest(&g->run);
-		tell_journal(g, BROKER_NONE, fa);
-	}
-	gate_drop(g);
-	strbuf_fini(&g->wait.effect);
-	strbuf_fini(&g->wait.difference);
-	run_fini(&g->run);
-	findings_fini(&g->findings);
-	g->magic = 0;
+	if (g->change.step == CHANGE_SENDING)
+		gate_abandon(g);
+	findings_fini(&g->seen);
+	findings_fini(&g->change.findings);
+	command_free(&g->change.cm);
+	strbuf_fini(&g->change.difference);
+	strbuf_fini(&g->message);
 	mem_free(pp);
 }
 
-/* ---- messages and refusals ---------------------------------------------------------------------------- */
-
-static void say(struct gate *g, bool is_bad, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
-static void say(struct gate *g, bool is_bad, const char *fmt, ...)
+const struct change *gate_change(const struct gate *g)
 {
-	size_t len = strlen(g->message);
-	va_list ap;
-
-	if (len > 0 && len + 3 < sizeof(g->message)) {
-		memcpy(g->message + len, "; ", 3);
-		len += 2;
-	}
-	va_start(ap, fmt);
-	vsnprintf(g->message + len, sizeof(g->message) - len, fmt, ap);
-	va_end(ap);
-	g->is_bad |= is_bad;
-	log_put(is_bad ? LOG_ERROR : LOG_INFO, "gate", "%s", g->message);
+	return &g->change;
 }
 
-bool gate_take_message(struct gate *g, char *out, size_t size, bool *is_bad)
+bool gate_hand_over(struct gate *g, const struct request *rq, struct err *err)
 {
-	if (g->message[0] == '\0')
-		return false;
-	str_printf(out, size, "%s", g->message);
-	*is_bad = g->is_bad;
-	g->message[0] = '\0';
-	g->is_bad = false;
-	return true;
+	assert(g->change.step == CHANGE_SENDING && rq->id == g->change.id);
+	return g->opt.port->send(g->opt.port->ctx, rq, err);
 }
 
-/* Written down, whatever comes of that: a refusal stands. */
-static struct gate_answer refuse(struct gate *g, const struct command *cm, const struct findings *fs, const struct gate_facts *fa, const char *fmt, ...)
-	__attribute__((format(printf, 5, 6)));
-static struct gate_answer refuse(struct gate *g, const struct command *cm, const struct findings *fs, const struct gate_facts *fa, const char *fmt, ...)
-{
-	struct gate_answer an = { .verdict = GATE_REFUSED, .id = gate_new_id(g, fa->now) };
-	struct record *re = gate_record(g, RECORD_REFUSED, an.id, cm, fa);
-	struct err err;
-	va_list ap;
-	size_t len;
+/* ---- the journal ---- */
 
-	va_start(ap, fmt);
-	vsnprintf(an.why, sizeof(an.why), fmt, ap);
-	va_end(ap);
-	re->text = mem_strdup(an.why);
-	gate_record_topics(re, cm);
-	if (fs != NULL)
-		gate_record_findings(re, fs);
-	err_init(&err);
-	if (!gate_write(g, re, &err)) {
-		len = strlen(an.why);
-		an.id = 0;
-		snprintf(an.why + len, sizeof(an.why) - len, " (not in the journal: %s)", err.text);
-		log_put(LOG_ERROR, "gate", "%s", an.why);
+static struct record_item record_item_of(const struct command_item *it)
+{
+	struct record_item out = { it->topic, it->czxid, -1, -1, it->size_bytes, RECORD_NO_OUTCOME,
+		it->kafka_error, it->text, NULL, it->before, it->after };
+
+	if (it->detail != NULL) {
+		out.name = it->name;
+		out.czxid = 0; /* older versions take topic and czxid for a deletion */
+	} else if (*it->topic != '\0') {
+		out.partitions = it->n_partitions;
+		out.replicas = it->n_replicas;
 	}
-	return an;
+	if (it->state == ITEM_DONE || it->state == ITEM_UNKNOWN)
+		out.outcome = it->state == ITEM_DONE ? OUTCOME_DONE : OUTCOME_UNKNOWN;
+	else if (it->state == ITEM_FAILED || it->state == ITEM_NOT_SENT)
+		out.outcome = OUTCOME_REFUSED;
+	return out;
 }
 
-/* ---- allowed, checked ------------------------------------------------------------------------------------ */
-
-bool gate_can(const struct gate *g, enum command_kind kind)
+/* An intent or a refusal: gets a new id, and has what the operator saw. */
+static void record_decision(struct gate *g, struct record *re, const struct command_facts *fa)
 {
-	return command_danger(kind) == DANGER_LOOK || (g->opt.port != NULL && g->opt.policy->operate);
+	const struct command *cm = g->change.cm;
+	const struct findings *fs = &g->change.findings;
+	struct command_words words = cm->ops->words(cm, fa, fs->text);
+	uint64_t id = (uint64_t)fa->now.ms << 20 | (g->opt.seed & 0xfffff);
+
+	re->id = g->last_id = id > g->last_id ? id : g->last_id + 1;
+	re->effect = words.effect;
+	re->text = g->change.refused;
+	re->findings = mem_array(fs->n + 1, sizeof(*re->findings));
+	for (; re->n_findings < fs->n; re->n_findings++) {
+		const struct finding *fi = &fs->v[re->n_findings];
+
+		re->findings[re->n_findings] = (struct record_finding){ severity_name(fi->severity),
+			fi->kind, fi->topic, fi->text };
+	}
+	if (re->phase != RECORD_INTENT)
+		return;
+	re->request = words.request;
+	if (!cm->ops->to_zookeeper && fa->cl->controller_fact.know == KNOW_PRESENT)
+		re->broker = fa->cl->controller.broker;
+	if (fa->cl->controller_epoch_fact.know == KNOW_PRESENT)
+		re->controller_epoch = fa->cl->controller_epoch;
 }
 
-static void check(struct gate *g, const struct command *cm, const struct appraisal *ap, const struct gate_facts *fa)
+bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struct err *err)
 {
-	findings_fini(&g->findings);
-	command_check(cm, fa->cl, fa->ds, g->opt.policy, ap, fa->now, &g->findings);
-}
-
-/* True: nothing stands against it. */
-static bool pass(struct gate *g, struct command *cm, const struct appraisal *ap, const struct gate_facts *fa, struct gate_answer *out)
-{
-	const struct findings *fs = &g->findings;
-	struct err err;
-	bool is_open;
-
-	err_init(&err);
-	if (!gate_can(g, cm->kind)) {
-		*out = refuse(g, cm, NULL, fa, "read-only: start with --operate");
-		return false;
-	}
-	if (g->run.is_running) {
-		*out = refuse(g, cm, NULL, fa, "Another change is still being sent (%s, %zu of %zu answered). Wait until it is done, or stop it.",
-			      command_name(g->run.cm->kind), run_count(&g->run, GATE_ANSWERED), g->run.n);
-		return false;
-	}
-	is_open = gate_look_back(g, cm, fa, &err);
-	if (!is_open && err.code == ERR_IO) { /* the journal can't be read: no refusal is written to it */
-		*out = (struct gate_answer){ .verdict = GATE_REFUSED };
-		str_printf(out->why, sizeof(out->why), "Not sent: %s", err.text);
-		log_put(LOG_ERROR, "gate", "%s", out->why);
-		return false;
-	}
-	check(g, cm, ap, fa);
-	if (fs->n_errors > 0) {
-		*out = refuse(g, cm, fs, fa, "%.249s%s%.600s%s", fs->v[0].topic != NULL ? fs->v[0].topic : "", fs->v[0].topic != NULL ? ": " : "",
-			      fs->v[0].text, fs->n_errors > 1 ? " There are more errors." : "");
-		return false;
-	}
-	if (!is_open) {
-		*out = refuse(g, cm, fs, fa, "%s", err.code != ERR_NONE ? err.text : "Can't read the journal.");
-		return false;
-	}
-	return true;
-}
-
-/* ---- to be confirmed ----------------------------------------------------------------------------------------- */
-
-static struct gate_answer wait_for(struct gate *g, const struct gate_facts *fa)
-{
-	struct waiting *wa = &g->wait;
-
-	mem_free(&wa->first);
-	mem_free(&wa->second);
-	strbuf_clear(&wa->effect);
-	command_describe(wa->cm, &wa->effect);
-	command_to_type(wa->cm, fa->cl, g->opt.policy, &wa->first, &wa->second);
-	/* Bound to the command and to what the check saw; never the same twice. */
-	do
-		g->last_token = g->last_token * 6364136223846793005u + (g->findings.digest | 1);
-	while (g->last_token == 0);
-	wa->token = g->last_token;
-	wa->shown = (struct gate_pending){
-		.cm = wa->cm, .findings = &g->findings, .effect = wa->effect.s, .confirm = command_confirm(wa->cm->kind), .first = wa->first, .second = wa->second,
-		.difference = wa->difference.len > 0 ? wa->difference.s : NULL, .token = wa->token,
+	struct command_facts fa = g->opt.facts(g->opt.ctx);
+	struct command *cm = g->change.cm;
+	struct record re = {
+		.id = g->change.id,
+		.at = fa.now,
+		.phase = phase,
+		.who = *g->opt.who,
+		.cluster_id = fa.cl->cluster_id,
+		.zookeeper = g->opt.zookeeper,
+		.mode = g->opt.port != NULL ? "operate" : "read-only",
+		.command = cm->ops->name,
+		.danger = (int)cm->ops->danger,
+		.pattern = cm->pattern,
+		.way = cm->ops->to_zookeeper ? "znode" : "api",
+		.broker = broker,
+		.controller_epoch = -1,
 	};
-	return (struct gate_answer){ .verdict = GATE_CONFIRM, .token = wa->token };
-}
+	bool is_outcome = phase == RECORD_OUTCOME, ok;
+	size_t cap = 0;
 
-struct gate_answer gate_submit(struct gate *g, const struct command *cm, const struct appraisal *ap, const struct gate_facts *fa)
-{
-	struct waiting *wa = &g->wait;
-	struct gate_answer an;
+	for (size_t i = 0; i < cm->n_items; i++) {
+		struct record_item it = record_item_of(&cm->items[i]);
 
-	assert(g->magic == GATE_MAGIC && cm->kind < COMMAND_KINDS);
-	gate_drop(g);
-	wa->cm = command_copy(cm);
-	if (!pass(g, wa->cm, ap, fa, &an)) {
-		gate_drop(g);
-		return an;
+		if (is_outcome && (cm->items[i].is_journaled || it.outcome == RECORD_NO_OUTCOME))
+			continue;
+		cm->items[i].is_journaled = is_outcome;
+		*array_push(re.items, re.n_items, cap) = it;
 	}
-	wa->is_appraised = ap != NULL;
-	if (ap != NULL)
-		appraisal_copy(ap, &wa->ap);
-	return wait_for(g, fa);
+	if (!is_outcome)
+		record_decision(g, &re, &fa);
+	ok = (is_outcome && re.n_items == 0) || g->opt.write(g->opt.ctx, &re, err);
+	g->change.id = ok || is_outcome ? re.id : 0;
+	mem_free(&re.items);
+	mem_free(&re.findings);
+	return ok;
 }
 
-const struct gate_pending *gate_pending(const struct gate *g)
+/* A refusal that isn't journaled. */
+static enum gate_verdict decline(struct gate *g, const char *what, const char *why)
 {
-	return g->wait.cm != NULL ? &g->wait.shown : NULL;
+	g->change.refused = arena_printf(g->change.cm->text, "%s%s", what, why);
+	log_put(LOG_ERROR, "gate", "%s", g->change.refused);
+	return GATE_REFUSED;
 }
 
-const struct findings *gate_findings(const struct gate *g)
+static enum gate_verdict refuse(struct gate *g, const char *why)
 {
-	return &g->findings;
+	struct arena *ar = g->change.cm->text;
+	struct err err = { ERR_NONE };
+
+	g->change.refused = arena_strdup(ar, why);
+	if (g->opt.no_journal != NULL || gate_journal(g, RECORD_REFUSED, BROKER_NONE, &err))
+		return GATE_REFUSED;
+	return decline(g, why, arena_printf(ar, " (not in the journal: %s)", err.text));
 }
 
-/* ---- checked again ----------------------------------------------------------------------------------------------- */
-
-/* The cluster may have become smaller, or its id known, without anything that was found being another thing. */
-static bool types_the_same(const struct gate *g, const struct gate_facts *fa)
+/* True: the journal has news about the items. Sets `err` if it can't be read. */
+static bool recall(struct gate *g, const struct command_facts *fa, struct err *err)
 {
-	char *first, *second;
-	bool same;
+	const struct intents *index = NULL;
 
-	command_to_type(g->wait.cm, fa->cl, g->opt.policy, &first, &second);
-	same = str_same(first, g->wait.first) && str_same(second, g->wait.second);
-	mem_free(&first);
-	mem_free(&second);
-	return same;
+	if (g->opt.no_journal == NULL && g->change.cm->ops->deletes_topics)
+		index = g->opt.index(g->opt.ctx, err);
+	return index != NULL && intents_recall(index, g->change.cm, fa);
 }
 
-/* True: what was shown still holds. False: *out says what now. */
-static bool still_holds(struct gate *g, const struct gate_facts *fa, struct gate_answer *out)
-{
-	struct waiting *wa = &g->wait;
-	struct findings before = g->findings;
-	bool holds;
+/* ---- the check ---- */
 
-	g->findings = (struct findings){ .n = 0 };
-	strbuf_clear(&wa->difference);
-	holds = pass(g, wa->cm, wa->is_appraised ? &wa->ap : NULL, fa, out);
-	if (!holds) {
-		gate_drop(g);
-	} else if (findings_differ(&before, &g->findings, &wa->difference) || !types_the_same(g, fa)) {
-		holds = false;
-		if (wa->difference.len == 0)
-			strbuf_put(&wa->difference, "you have to type something else now");
-		*out = wait_for(g, fa);
+/* Overwrites the findings. */
+static void check(struct gate *g, const struct command_facts *fa)
+{
+	struct change *cg = &g->change;
+	struct command other = *cg->cm;
+
+	g->facts_gen = fa->cl->facts_gen;
+	g->ap_gen = fa->ap_gen;
+	cg->findings = command_check(cg->cm, fa);
+	cg->offers_fallback = false;
+	other.ops = cg->cm->ops->fallback;
+	if (other.ops != NULL && cg->findings.n_errors > 0) {
+		struct findings fs = command_check(&other, fa);
+
+		cg->offers_fallback = fs.n_errors == 0;
+		findings_fini(&fs);
 	}
-	wa->shown.difference = wa->difference.len > 0 ? wa->difference.s : NULL;
-	findings_fini(&before);
-	return holds;
 }
 
-static bool is_typed(const char *expected, const char *typed)
+static enum gate_verdict check_again(struct gate *g, const struct command_facts *fa)
 {
-	return expected == NULL ? typed == NULL || *typed == '\0' : typed != NULL && strcmp(expected, typed) == 0;
+	struct change *cg = &g->change;
+	size_t n_warnings = cg->findings.n_warnings;
+	char *before = strbuf_take(&cg->difference);
+	bool is_same;
+
+	if (g->seen.text == NULL)
+		g->seen = cg->findings;
+	else
+		findings_fini(&cg->findings);
+	check(g, fa);
+	if (!findings_differ(&g->seen, &cg->findings, &cg->difference) &&
+		!str_same(g->seen.words.cluster, cg->findings.words.cluster))
+		strbuf_put(&cg->difference, "you have to type something else now");
+	is_same = str_same(before, cg->difference.s);
+	mem_free(&before);
+	if (is_same)
+		return cg->findings.n_warnings > n_warnings ? GATE_WARNED : GATE_OK;
+	cg->step = CHANGE_CHECKED;
+	return GATE_CHANGED;
 }
 
-/* ---- sent ------------------------------------------------------------------------------------------------------------ */
-
-/* Marks the first `max` that wait as out, and gives their names. */
-static size_t take_out(struct run *ru, size_t max, const char **names)
+/* From here on the operator goes by the current findings. */
+static void enter(struct gate *g, enum change_step step)
 {
-	size_t n = 0;
-
-	for (size_t i = 0; i < ru->n && n < max; i++)
-		if (ru->items[i].state == GATE_WAITS) {
-			ru->items[i].state = GATE_OUT;
-			names[n++] = ru->items[i].topic;
-		}
-	return n;
+	findings_fini(&g->seen);
+	strbuf_clear(&g->change.difference);
+	g->change.refused = NULL;
+	g->change.step = step;
 }
 
-static bool hand_over(struct gate *g, const char *const *names, size_t n, struct err *err)
+static void restart(struct gate *g)
 {
-	const struct port_write *port = g->opt.port;
-	const struct command *cm = g->run.cm;
+	struct command_facts fa = g->opt.facts(g->opt.ctx);
+	struct change *cg = &g->change;
 
-	switch (cm->kind) {
-	case COMMAND_DELETE_TOPICS:
-		return port->delete_topics(port->ctx, g->run.id, names, n, GATE_TIMEOUT_MS, err);
-	case COMMAND_MARK_TOPICS:
-		return port->create_marker(port->ctx, g->run.id, names[0], err);
-	case COMMAND_MOVE_CONTROLLER:
-		return port->move_controller(port->ctx, g->run.id, cm->controller_czxid, err);
-	case COMMAND_KINDS:
-		break;
+	cg->read_only = g->opt.port && fa.po->operate ? NULL : "read-only: start with --operate";
+	if (g->opt.no_journal != NULL)
+		cg->read_only = g->opt.is_practice ? NULL : g->opt.no_journal;
+	cg->stopped = NULL;
+	g->from = g->to = 0;
+	g->was_sent = false;
+	command_set_aside(cg->cm);
+	recall(g, &fa, NULL);
+	findings_fini(&cg->findings);
+	check(g, &fa);
+	enter(g, CHANGE_CHECKED);
+}
+
+bool gate_begin(struct gate *g, struct command *cm)
+{
+	if (g->change.step == CHANGE_SENDING) {
+		command_free(&cm);
+		return false;
 	}
-	return err_set(err, ERR_UNSUPPORTED, "no such command");
+	command_free(&g->change.cm);
+	g->change.cm = cm;
+	g->change.id = 0;
+	restart(g);
+	return true;
 }
 
-static size_t group_of(const struct gate *g)
+void gate_fall_back(struct gate *g)
 {
-	size_t group = g->opt.policy->group_topics;
-
-	return g->run.cm->kind == COMMAND_DELETE_TOPICS && group > 1 ? group : 1;
+	assert(change_is_open(&g->change) && g->change.offers_fallback);
+	g->change.cm->ops = g->change.cm->ops->fallback;
+	restart(g);
 }
 
-/* The next request. False: there is none, or it can't be handed over and all of it is settled. */
-static bool send_group(struct gate *g, size_t max)
+void gate_drop(struct gate *g)
 {
-	size_t n;
-	const char **names = mem_array(max, sizeof(*names));
-	char text[GATE_TEXT_MAX];
-	struct err err;
-	bool ok;
-
-	err_init(&err);
-	n = take_out(&g->run, max, names);
-	ok = n > 0 && hand_over(g, names, n, &err);
-	mem_free(&names);
-	if (ok)
-		g->run.n_sent += n;
-	if (ok || n == 0)
-		return ok;
-	str_printf(text, sizeof(text), "not sent: %s", err.text);
-	for (size_t i = 0; i < g->run.n; i++)
-		if (g->run.items[i].state == GATE_OUT)
-			run_settle(&g->run.items[i], GATE_NOT_SENT, OUTCOME_REFUSED, 0, text);
-	run_stop(&g->run, "%s", err.text);
-	return false;
+	if (g->change.step != CHANGE_SENDING)
+		g->change.step = CHANGE_NONE;
 }
 
-/* What is settled and not in the journal yet goes there. It was sent: the operator must know that this is missing. */
-static bool tell_journal(struct gate *g, int32_t broker, const struct gate_facts *fa)
+/* On a busy cluster other topics change all the time. Rarer changes always count. */
+static bool is_touched(const struct command *cm, const struct changes *ch)
 {
-	struct record *re = run_untold(g, broker, fa);
-	char id[RECORD_ID_MAX];
-	struct err err;
+	const uint32_t frequent = CHG_TOPIC | CHG_PROGRESS | CHG_COUNTS | CHG_DISKS;
+	bool is = ch == NULL || (ch->bits & ~frequent) != 0;
 
-	err_init(&err);
-	if (re == NULL || gate_write(g, re, &err))
-		return true;
-	say(g, true, "%s (%s) %s, but the outcome is not in the journal: %s", command_name(g->run.cm->kind), record_id_text(id, g->run.id),
-	    g->run.n_sent > 0 ? "WAS SENT" : "was not sent", err.text);
-	run_stop(&g->run, "can't write to the journal");
-	return false;
+	for (size_t i = 0; !is && i < ch->n_topics; i++)
+		is = command_has_topic(cm, ch->topics[i]->name);
+	return is;
 }
 
-static const char *first_text(const struct run *ru, int code)
+enum gate_verdict gate_update(struct gate *g, const struct changes *ch)
 {
-	for (size_t i = 0; i < ru->n; i++)
-		if (ru->items[i].code == code && ru->items[i].state != GATE_WAITS && ru->items[i].state != GATE_OUT && ru->items[i].text != NULL)
-			return ru->items[i].text;
-	return "";
+	struct command_facts fa = g->opt.facts(g->opt.ctx);
+
+	if (g->change.step == CHANGE_SENDING)
+		gate_look(g);
+	if (change_is_open(&g->change) && (fa.ap_gen != g->ap_gen || is_touched(g->change.cm, ch)))
+		return check_again(g, &fa);
+	return GATE_OK;
 }
 
-static void say_end(struct gate *g)
+/* ---- the two steps of the operator ---- */
+
+/* Whether the change may go on from `step`, by the current facts. Leaves it at CHECKED. */
+static enum gate_verdict pass(struct gate *g, enum change_step step)
 {
-	struct gate_progress pr = gate_progress(g);
-	struct strbuf out;
+	struct command_facts fa = g->opt.facts(g->opt.ctx);
+	struct change *cg = &g->change;
+	const struct command *cm = cg->cm;
+	enum gate_verdict verdict = GATE_OK;
+	struct err err = { ERR_NONE };
 
-	strbuf_init(&out);
-	if (pr.kind == COMMAND_MOVE_CONTROLLER)
-		strbuf_printf(&out, "%s", pr.n_taken ? "/controller is deleted, and the brokers elect a controller" : pr.n_unknown ? "OUTCOME UNKNOWN: /controller may be deleted" : "The controller was not moved");
-	else if (pr.n_taken > 0 || pr.n_refused + pr.n_unknown == 0)
-		strbuf_printf(&out, "%zu topic%s %s queued for deletion", pr.n_taken, pr.n_taken == 1 ? "" : "s", pr.n_taken == 1 ? "is" : "are");
-	if (pr.n_refused > 0)
-		strbuf_printf(&out, "%s%zu refused or not sent: %.200s", out.len > 0 ? "; " : "", pr.n_refused, outcome_reason(first_text(&g->run, OUTCOME_REFUSED)));
-	if (pr.n_unknown > 0)
-		strbuf_printf(&out, "%sOUTCOME UNKNOWN for %zu topic%s. Check the deletions before you try again.", out.len > 0 ? "; " : "", pr.n_unknown, pr.n_unknown == 1 ? "" : "s");
-	say(g, pr.n_refused + pr.n_unknown > 0, "%s", out.s);
-	strbuf_fini(&out);
-}
-
-/* After something was settled: writes that down, then sends what comes next, or ends it. */
-static void go_on(struct gate *g, int32_t broker, const struct gate_facts *fa, bool is_first)
-{
-	struct run *ru = &g->run;
-
-	tell_journal(g, broker, fa);
-	while (!ru->is_stopping && run_count(ru, GATE_WAITS) > 0) {
-		size_t n = is_first ? group_of(g) : run_look_again(g, group_of(g), fa);
-
-		if (n > 0 && !ru->is_stopping && send_group(g, n))
-			return;
+	if (cg->step != step) {
+		cg->refused = "This confirmation has expired. Start again.";
+		return GATE_REFUSED;
 	}
-	if (ru->is_stopping)
-		run_leave_rest(ru);
-	tell_journal(g, BROKER_NONE, fa);
-	ru->is_running = false;
-	say_end(g);
+	cg->step = CHANGE_CHECKED;
+	if (cg->read_only != NULL)
+		return refuse(g, cg->read_only);
+	if (recall(g, &fa, &err) || fa.cl->facts_gen != g->facts_gen || fa.ap_gen != g->ap_gen)
+		verdict = check_again(g, &fa);
+	if (err.code != ERR_NONE)
+		return decline(g, "Not sent: ", err.text);
+	if (cg->findings.n_errors > 0) {
+		const struct finding *fi = &cg->findings.v[0];
+		const char *more = cg->findings.n_errors > 1 ? " There are more errors." : "";
+
+		return refuse(g,
+			arena_printf(cm->text, "%.249s%s%.600s%s", fi->topic ? fi->topic : "",
+				fi->topic ? ": " : "", fi->text, more));
+	}
+	for (size_t i = 0; cm->ops->allows != NULL && i < cm->n_items; i++)
+		if (!cm->ops->allows(&cm->items[i], fa.now, &err))
+			return refuse(g, err.text);
+	return verdict;
+}
+
+enum gate_verdict gate_accept(struct gate *g)
+{
+	enum gate_verdict verdict = pass(g, CHANGE_CHECKED);
+
+	if (verdict == GATE_CHANGED || verdict == GATE_REFUSED)
+		return verdict;
+	enter(g, CHANGE_CONFIRMING); /* the question shows a new warning, too */
+	return GATE_OK;
 }
 
 /* The intent is on the disk before anything leaves. */
-static bool write_intent(struct gate *g, uint64_t id, const struct gate_facts *fa, struct err *err)
+static enum gate_verdict start_sending(struct gate *g)
 {
-	struct record *re;
+	struct change *cg = &g->change;
+	struct err err = { ERR_NONE };
+	const char *why;
 
-	run_begin(&g->run, id, g->wait.cm, &g->findings);
-	re = gate_record(g, RECORD_INTENT, id, g->run.cm, fa);
-	gate_record_topics(re, g->run.cm);
-	gate_record_findings(re, &g->findings);
-	if (gate_write(g, re, err))
-		return true;
-	run_fini(&g->run);
-	return false;
-}
-
-static struct gate_answer send(struct gate *g, const struct gate_facts *fa)
-{
-	struct gate_answer an = { .verdict = GATE_SENT, .id = gate_new_id(g, fa->now) };
-	struct err err;
-
-	err_init(&err);
-	if (!write_intent(g, an.id, fa, &err)) {
-		an.verdict = GATE_REFUSED;
-		an.id = 0;
-		str_printf(an.why, sizeof(an.why), "Not sent: %s", err.text);
-		log_put(LOG_ERROR, "gate", "%s", an.why);
-	} else {
-		go_on(g, BROKER_NONE, fa, true);
-		if (!g->run.is_running) {
-			an.verdict = GATE_REFUSED;
-			str_printf(an.why, sizeof(an.why), "Nothing was sent: %s", g->run.stopped);
-			g->message[0] = '\0'; /* that it ended is the answer */
-			g->is_bad = false;
-		}
+	for (size_t i = 0; i < cg->findings.n; i++)
+		if (cg->findings.v[i].skips)
+			command_leave_out(cg->findings.v[i].item, ITEM_NOT_NEEDED,
+				cg->findings.v[i].kind, NULL);
+	command_set_aside(cg->cm);
+	if (!gate_journal(g, RECORD_INTENT, BROKER_NONE, &err)) {
+		restart(g);
+		return decline(g, "Not sent: ", err.text);
 	}
-	gate_drop(g);
-	return an;
-}
-
-struct gate_answer gate_confirm(struct gate *g, uint64_t token, const char *first, const char *second, const struct gate_facts *fa)
-{
-	struct waiting *wa = &g->wait;
-	struct gate_answer an = { .verdict = GATE_REFUSED };
-
-	assert(g->magic == GATE_MAGIC);
-	if (wa->cm == NULL || token != wa->token) {
-		str_printf(an.why, sizeof(an.why), "This confirmation has expired. Start again.");
-		return an;
+	cg->step = CHANGE_SENDING;
+	gate_send_next(g);
+	if (g->was_sent)
+		return GATE_OK;
+	why = cg->stopped;
+	for (size_t i = 0; i < cg->cm->n_items; i++) { /* the operator may try again */
+		cg->cm->items[i].state = ITEM_PENDING;
+		cg->cm->items[i].text = NULL;
 	}
-	if (!still_holds(g, fa, &an))
-		return an;
-	if (!is_typed(wa->first, first) || !is_typed(wa->second, second))
-		return refuse(g, wa->cm, NULL, fa, "Not confirmed. Type exactly %.249s%s%.100s", wa->first, wa->second != NULL ? ", then " : "",
-			      wa->second != NULL ? wa->second : "");
-	return send(g, fa);
+	restart(g);
+	return decline(g, "Nothing was sent: ", why);
 }
 
-/* ---- outcome ------------------------------------------------------------------------------------------------------------ */
-
-bool gate_outcome(struct gate *g, const struct outcome *oc, const struct gate_facts *fa)
+enum gate_verdict gate_confirm(struct gate *g, const char *answer, const char *cluster)
 {
-	assert(g->magic == GATE_MAGIC);
-	if (!run_take(&g->run, oc, fa->now)) {
-		log_put(LOG_WARN, "gate", "ignored an outcome that belongs to no request (%016llx)", (unsigned long long)oc->id);
-		return false;
-	}
-	if (run_look(&g->run, fa, false))
-		go_on(g, oc->broker, fa, false);
-	else
-		tell_journal(g, oc->broker, fa);
-	return true;
-}
+	const struct command_words *words = &g->change.findings.words;
+	/* Compared first, because the arguments may point into findings that `pass` replaces. */
+	bool is_typed = str_same(answer, words->answer) && str_same(cluster, words->cluster);
+	enum gate_verdict verdict = pass(g, CHANGE_CONFIRMING);
 
-void gate_look(struct gate *g, const struct gate_facts *fa)
-{
-	bool has_lost = false;
-
-	for (size_t i = 0; g->run.is_running && i < g->run.n; i++)
-		has_lost |= g->run.items[i].is_lost;
-	if (has_lost && run_look(&g->run, fa, false))
-		go_on(g, BROKER_NONE, fa, false);
-}
-
-void gate_stop(struct gate *g)
-{
-	if (g->run.is_running)
-		run_stop(&g->run, "stopped by the user");
-}
-
-bool gate_has_deleted(const struct gate *g, const struct cluster *cl)
-{
-	const struct run *ru = &g->run;
-	size_t n_taken = 0;
-
-	for (size_t i = 0; !ru->is_running && ru->cm != NULL && i < ru->cm->n_topics; i++) {
-		const struct command_topic *ct = &ru->cm->topics[i];
-		const struct topic *tp = cluster_topic_find(cl, ct->name);
-
-		if (ru->items[i].state != GATE_ANSWERED || ru->items[i].code != OUTCOME_DONE)
-			continue;
-		if (tp != NULL && tp->czxid == ct->czxid)
-			return false;
-		n_taken++;
-	}
-	return n_taken > 0;
-}
-
-struct gate_progress gate_progress(const struct gate *g)
-{
-	const struct run *ru = &g->run;
-	struct gate_progress pr = {
-		.id = ru->id, .is_running = ru->is_running, .is_stopping = ru->is_stopping, .kind = ru->cm != NULL ? ru->cm->kind : COMMAND_DELETE_TOPICS,
-		.n = ru->n, .items = ru->items, .stopped = ru->stopped[0] != '\0' ? ru->stopped : NULL,
-	};
-
-	for (size_t i = 0; i < ru->n; i++) {
-		bool is_settled = ru->items[i].state == GATE_ANSWERED || ru->items[i].state == GATE_NOT_SENT;
-
-		pr.n_out += ru->items[i].state == GATE_OUT;
-		pr.n_waiting += ru->items[i].state == GATE_WAITS;
-		pr.n_taken += is_settled && ru->items[i].code == OUTCOME_DONE;
-		pr.n_refused += is_settled && ru->items[i].code == OUTCOME_REFUSED;
-		pr.n_unknown += is_settled && ru->items[i].code == OUTCOME_UNKNOWN;
-	}
-	return pr;
+	if (verdict != GATE_OK)
+		return verdict;
+	if (g->opt.no_journal != NULL)
+		return refuse(g, g->opt.no_journal);
+	enter(g, CHANGE_CONFIRMING);
+	return is_typed ? start_sending(g) : refuse(g, "Not confirmed. Type the answer exactly.");
 }

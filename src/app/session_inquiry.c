@@ -48,7 +48,7 @@ static bool may_have_leader(const struct partition *pt)
 }
 
 /* False: it is not the one that was chosen, or goes already: nothing is asked. */
-static bool put_topic(const struct cluster *cl, const struct command_topic *ct, struct rdk_topic *out)
+static bool put_topic(const struct cluster *cl, const struct command_item *ct, struct rdk_topic *out)
 {
 	const struct topic *tp = cluster_topic_find(cl, ct->name);
 	int32_t *ids;
@@ -67,14 +67,14 @@ static bool put_topic(const struct cluster *cl, const struct command_topic *ct, 
 static bool begin(struct session *ss, const struct command *cm, const struct kclient_address *servers, size_t n_servers, struct err *err)
 {
 	const struct cluster *cl = session_cluster(ss);
-	struct rdk_topic *topics = mem_array(cm->n_topics + 1, sizeof(*topics));
+	struct rdk_topic *topics = mem_array(cm->n_items + 1, sizeof(*topics));
 	struct rdk_options opt = {
 		.id = ++ss->live.inquiry.id, .config = reach_config(ss->live.reach), .servers = servers, .n_servers = n_servers,
 		.client_id = reach_client_id(ss->live.reach), .topics = topics, .has_offsets = cluster_topic_find(cl, offsets_topic) != NULL,
 	};
 
-	for (size_t i = 0; i < cm->n_topics; i++)
-		opt.n_topics += put_topic(cl, &cm->topics[i], &topics[opt.n_topics]);
+	for (size_t i = 0; i < cm->n_items; i++)
+		opt.n_topics += put_topic(cl, &cm->items[i], &topics[opt.n_topics]);
 	ss->live.inquiry.rd = rdk_begin(&opt, ss->live.queue, err);
 	for (size_t i = 0; i < opt.n_topics; i++)
 		mem_free(&topics[i].partitions);

@@ -48,15 +48,20 @@ console_look 0
 keys q q
 ok 'q says that there is no answer yet' wait_text 'delete-topics [0-9a-f]{16} has no answer yet. Press q again to quit anyway'
 keys q
+pid=$(console_pid)
 ok 'q again ends it' console_ends
 ok 'with a line on the terminal' wait_text 'no answer yet to delete-topics [0-9a-f]{16}'
+# tmux sometimes leaves a zombie, which the next console would take for a running kafops.
+tmux -L "$e2e_socket" kill-server
+poll test ! -e "/proc/$pid"
 
 console_start "${cluster[@]}" --operate
 ok 'the next start says so at once' wait_text 'delete-topics [0-9a-f]{16}: OUTCOME UNKNOWN. Press 8 to see how to find out'
 ok 'and marks the view that tells more' screen_has '8journal!'
+wait_text 'quiet\.00 +1 .* 0 B'
 keys D
 ok 'asked for again, the check warns' wait_text 'already requested this deletion at .*outcome unknown|already requested this deletion at'
-ok 'and the broker is named' screen_has 'Broker 1 may|roker 1'
+ok 'and the broker is named' grep -q 'Broker 1 may' <<<"$(screen | tr -s ' \n' ' ')"
 keys Escape
 keys C-c
 is 'kafops delete does not ask for it again' \

@@ -9,7 +9,7 @@
 #include "wire/metadata.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
-#include "wire/topics.h"
+#include "wire/change.h"
 #include "wire/versions.h"
 
 static void put_text(struct strbuf *sb, const char *path, const char *field, const char *v)
@@ -228,7 +228,7 @@ static void dump_authenticate(struct strbuf *sb, const struct wire_authenticate 
 	put_number(sb, "", "sessionLifetimeMs", au->lifetime_ms);
 }
 
-static void dump_deletes(struct strbuf *sb, const struct wire_deletes *ds)
+static void dump_deletes(struct strbuf *sb, const struct wire_results *ds)
 {
 	char path[64];
 
@@ -242,6 +242,8 @@ static void dump_deletes(struct strbuf *sb, const struct wire_deletes *ds)
 		put_text(sb, path, "errorMessage", ds->v[i].message);
 	}
 }
+
+#define decode_deletes(...) wire_change_decode(&wire_delete_topics, __VA_ARGS__)
 
 #define DECODE(type, decode, dump) \
 	do { \
@@ -266,7 +268,7 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		DECODE(wire_versions, wire_versions_decode, dump_versions(sb, &out));
 		break;
 	case WIRE_DELETE_TOPICS:
-		DECODE(wire_deletes, wire_topics_decode_delete, dump_deletes(sb, &out));
+		DECODE(wire_results, decode_deletes, dump_deletes(sb, &out));
 		break;
 	case WIRE_DESCRIBE_CONFIGS:
 		DECODE(wire_configs, wire_configs_decode, dump_configs(sb, version, &out));

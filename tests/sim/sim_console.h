@@ -7,6 +7,7 @@
 #include "core/model/model.h"
 #include "core/cluster/outcome.h"
 #include "core/pattern/policy.h"
+#include "core/change/intents.h"
 #include "core/change/port_write.h"
 #include "core/change/record.h"
 #include "src/io/kafka/kpolls.h"
@@ -71,6 +72,7 @@ struct sim_console {
 	/* the gate */
 	struct policy po;
 	struct port_write port;
+	struct intents index;
 	struct record_who who;
 	struct gate *gate;
 	struct record *records[SIM_RECORDS];

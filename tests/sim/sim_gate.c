@@ -10,9 +10,11 @@
 #include "core/change/command.h"
 #include "tests/sim/sim_console.h"
 
-static struct gate_facts facts(const struct sim *si)
+static struct command_facts facts(void *ctx)
 {
-	return (struct gate_facts){ .cl = model_cluster(si->con->md), .ds = si->con->ds, .now = sim_wall(si) };
+	struct sim *si = ctx;
+
+	return (struct command_facts){ .cl = model_cluster(si->con->md), .ds = si->con->ds, .po = &si->con->po, .now = sim_wall(si) };
 }
 
 /* ---- the journal -------------------------------------------------------------------------------------------------- */
@@ -30,17 +32,13 @@ static bool journal_write(void *ctx, const struct record *re, struct err *err)
 		return true;
 	sim_say(si, "journal: %s %s %s", record_phase_name(re->phase), re->command, re->text != NULL ? re->text : "");
 	co->records[co->n_records++] = record_copy(re);
+	intents_take(&co->index, re);
 	return true;
 }
 
-static bool journal_each(void *ctx, void (*fn)(void *fn_ctx, const struct record *re), void *fn_ctx, struct err *err)
+static const struct intents *journal_index(void *ctx, struct err *err)
 {
-	struct sim *si = ctx;
-
-	(void)err;
-	for (size_t i = 0; i < si->con->n_records; i++)
-		fn(fn_ctx, si->con->records[i]);
-	return true;
+	return &((struct sim *)ctx)->con->index;
 }
 
 static bool names_it(const struct record *re, const char *topic)
@@ -64,12 +62,10 @@ static bool has_intent(const struct sim_console *co, uint64_t id, const char *to
 /* What a turn of the console does. */
 static void look(struct sim *si, int64_t no, int64_t from, void *p)
 {
-	struct gate_facts fa = facts(si);
-
 	(void)p, (void)no;
-	if (si->con == NULL || si->con->no != from || !gate_progress(si->con->gate).is_running)
+	if (si->con == NULL || si->con->no != from || !change_running(gate_change(si->con->gate)))
 		return;
-	gate_look(si->con->gate, &fa);
+	gate_update(si->con->gate, NULL);
 	sim_after(si, 1000, look, 0, from, NULL);
 }
 
@@ -77,15 +73,13 @@ static void tell(struct sim *si, int64_t no, int64_t from, void *p)
 {
 	struct sim_console *co = si->con;
 	struct outcome *oc;
-	struct gate_facts fa;
 
 	(void)p;
 	if (co == NULL || co->no != from || co->out_no != (uint32_t)no || co->out == NULL)
 		return;
 	oc = co->out;
 	co->out = NULL; /* the gate may send the next one at once */
-	fa = facts(si);
-	if (!gate_outcome(co->gate, oc, &fa))
+	if (!gate_outcome(co->gate, oc))
 		sim_fail(si, "the gate does not know the request %llx that it sent", (unsigned long long)oc->id);
 	outcome_free(&oc);
 	look(si, 0, from, NULL);
@@ -136,7 +130,7 @@ static void take_delete(struct sim *si, int64_t no, int64_t broker, void *p)
 
 /* ---- the write port ------------------------------------------------------------------------------------------------------- */
 
-static void hand_over(struct sim *si, uint64_t id, const char *const *names, size_t n)
+static void hand_over(struct sim *si, const struct request *rq)
 {
 	struct sim_console *co = si->con;
 
@@ -145,57 +139,59 @@ static void hand_over(struct sim *si, uint64_t id, const char *const *names, siz
 	if (co->out != NULL)
 		sim_fail(si, "the gate sends a request before the last one has its outcome");
 	outcome_free(&co->out);
-	co->out = outcome_new(id, n);
-	for (size_t i = 0; i < n; i++) {
-		sim_say(si, "console: asks for %s", names[i]);
-		if (!has_intent(co, id, names[i]))
-			sim_fail(si, "%s is sent, and the journal has no intent for it", *names[i] != '\0' ? names[i] : "an election");
-		co->out->items[i].name = mem_strdup(names[i]);
+	co->out = outcome_new(rq->id, rq->n);
+	for (size_t i = 0; i < rq->n; i++) {
+		sim_say(si, "console: asks for %s", rq->items[i].name);
+		if (!has_intent(co, rq->id, rq->items[i].name))
+			sim_fail(si, "%s is sent, and the journal has no intent for it", *rq->items[i].name != '\0' ? rq->items[i].name : "an election");
+		co->out->items[i].name = mem_strdup(rq->items[i].name);
 	}
 	co->out->broker = BROKER_NONE;
 }
 
-static bool port_delete(void *ctx, uint64_t id, const char *const *names, size_t n, dur_ms timeout_ms, struct err *err)
+static bool port_delete(struct sim *si, const struct request *rq, struct err *err)
 {
-	struct sim *si = ctx;
 	int32_t to = model_cluster(si->con->md)->controller.broker;
 
-	(void)timeout_ms;
 	if (to < 1 || to > si->n_brokers || !sim_links_is_up(si, to))
 		return err_set(err, ERR_NET, "the controller is not connected");
-	hand_over(si, id, names, n);
+	hand_over(si, rq);
 	sim_after(si, sim_between(si, 1, 20), take_delete, si->con->out_no, to, NULL);
 	return true;
 }
 
-static bool port_marker(void *ctx, uint64_t id, const char *name, struct err *err)
+static bool port_marker(struct sim *si, const struct request *rq, struct err *err)
 {
-	struct sim *si = ctx;
 	char path[SIM_PATH];
 
 	if (!si->zk.is_up)
 		return err_set(err, ERR_NET, "no session");
-	hand_over(si, id, &name, 1);
-	str_printf(path, sizeof(path), "/admin/delete_topics/%s", name);
+	hand_over(si, rq);
+	str_printf(path, sizeof(path), "/admin/delete_topics/%s", rq->items[0].topic);
 	if (sim_zk_find(si, path) == NULL)
 		sim_zk_put(si, path, "", 0);
 	settle(si, 5, OUTCOME_DONE, 0);
 	return true;
 }
 
-static bool port_move(void *ctx, uint64_t id, int64_t czxid, struct err *err)
+static bool port_move(struct sim *si, const struct request *rq, struct err *err)
 {
-	static const char *const none = "";
-	struct sim *si = ctx;
 	struct sim_znode *zn = sim_zk_find(si, "/controller");
 
 	if (!si->zk.is_up)
 		return err_set(err, ERR_NET, "no session");
-	hand_over(si, id, &none, 1);
-	if (zn != NULL && zn->stat.czxid == czxid)
+	hand_over(si, rq);
+	if (zn != NULL && zn->stat.czxid == rq->items[0].czxid)
 		sim_controller_gone(si);
-	settle(si, 5, zn != NULL && zn->stat.czxid == czxid ? OUTCOME_DONE : OUTCOME_REFUSED, 0);
+	settle(si, 5, zn != NULL && zn->stat.czxid == rq->items[0].czxid ? OUTCOME_DONE : OUTCOME_REFUSED, 0);
 	return true;
+}
+
+static bool port_send(void *ctx, const struct request *rq, struct err *err)
+{
+	if (rq->api == REQUEST_DELETE_TOPICS)
+		return port_delete(ctx, rq, err);
+	return rq->api == REQUEST_CREATE_MARKER ? port_marker(ctx, rq, err) : port_move(ctx, rq, err);
 }
 
 /* ---- what the operator does -------------------------------------------------------------------------------------------------- */
@@ -203,38 +199,31 @@ static bool port_move(void *ctx, uint64_t id, int64_t czxid, struct err *err)
 static void submit(struct sim *si, struct command **cm)
 {
 	struct sim_console *co = si->con;
+	const struct change *cg = gate_change(co->gate);
 	unsigned calls = co->n_calls;
-	struct gate_facts fa = facts(si);
-	struct gate_answer an = gate_submit(co->gate, *cm, NULL, &fa);
+	bool is_begun = gate_begin(co->gate, *cm);
+	enum gate_verdict verdict = is_begun ? gate_accept(co->gate) : GATE_REFUSED;
 
-	if (an.verdict != GATE_CONFIRM && co->n_calls != calls)
-		sim_fail(si, "the gate refuses, and sends");
-	if (an.verdict == GATE_CONFIRM && co->n_calls != calls)
-		sim_fail(si, "the gate sends before it is confirmed");
-	if (an.verdict == GATE_CONFIRM) {
-		const struct gate_pending *pe = gate_pending(co->gate);
-		char *first = mem_strdup(pe->first), *second = pe->second != NULL ? mem_strdup(pe->second) : NULL;
-
-		an = gate_confirm(co->gate, an.token, first, second, &fa);
-		if (an.verdict != GATE_SENT && co->n_calls != calls && co->out != NULL)
+	if (co->n_calls != calls)
+		sim_fail(si, verdict == GATE_OK ? "the gate sends before it is confirmed" : "the gate refuses, and sends");
+	if (verdict == GATE_OK) {
+		verdict = gate_confirm(co->gate, cg->findings.words.answer, cg->findings.words.cluster);
+		if (verdict != GATE_OK && co->n_calls != calls && co->out != NULL)
 			sim_fail(si, "the gate refuses after it was confirmed, and sends");
-		mem_free(&first);
-		mem_free(&second);
 	}
-	if (an.verdict == GATE_REFUSED)
-		sim_say(si, "console: refused: %s", an.why);
-	command_free(cm);
+	if (verdict == GATE_REFUSED)
+		sim_say(si, "console: refused: %s", is_begun ? cg->refused : "another change is being sent");
 }
 
 void sim_console_delete(struct sim *si, uint8_t topics, bool by_znode)
 {
 	const struct cluster *cl = model_cluster(si->con->md);
-	struct command *cm = command_new(by_znode ? COMMAND_MARK_TOPICS : COMMAND_DELETE_TOPICS);
+	struct command *cm = command_new(by_znode ? &command_mark_topics : &command_delete_topics);
 	bool has_any = false;
 
 	for (int t = 0; t < SIM_TOPICS; t++)
 		if (topics & (1u << t))
-			has_any |= command_add_topic(cm, cl, sim_name(t), true);
+			has_any |= command_add_topic(cm, cl, sim_name(t), true) != NULL;
 	if (has_any)
 		submit(si, &cm);
 	else
@@ -243,9 +232,10 @@ void sim_console_delete(struct sim *si, uint8_t topics, bool by_znode)
 
 void sim_console_move_controller(struct sim *si)
 {
-	struct command *cm = command_new(COMMAND_MOVE_CONTROLLER);
+	struct command *cm = command_new(&command_move_controller);
+	struct command_facts fa = facts(si);
 
-	cm->controller_czxid = model_cluster(si->con->md)->controller_czxid;
+	cm->ops->select(cm, &fa, NULL, true);
 	submit(si, &cm);
 }
 
@@ -264,20 +254,20 @@ void sim_gate_begin(struct sim *si)
 	policy_init(&co->po);
 	co->po.operate = true;
 	co->po.group_topics = 1 + sim_below(si, 3);
-	co->port = (struct port_write){ .ctx = si, .delete_topics = port_delete, .create_marker = port_marker, .move_controller = port_move };
+	co->port = (struct port_write){ .ctx = si, .send = port_send };
 	co->who = (struct record_who){ .login = login, .uid = 1000, .host = host, .pid = 1, .version = version };
-	co->gate = gate_new(&(struct gate_options){ .policy = &co->po, .port = &co->port,
-		.journal = { .ctx = si, .write = journal_write, .each = journal_each }, .who = &co->who, .seed = si->plan.seed });
+	co->gate = gate_new(&(struct gate_options){ .facts = facts, .port = &co->port,
+		.ctx = si, .write = journal_write, .index = journal_index, .who = &co->who, .seed = si->plan.seed });
 }
 
 void sim_gate_end(struct sim *si)
 {
 	struct sim_console *co = si->con;
-	struct gate_facts fa = facts(si);
 
-	gate_free(&co->gate, &fa);
+	gate_free(&co->gate);
 	outcome_free(&co->out);
 	for (size_t i = 0; i < co->n_records; i++)
 		record_free(&co->records[i]);
+	intents_fini(&co->index);
 	policy_fini(&co->po);
 }

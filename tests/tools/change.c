@@ -37,6 +37,7 @@
 #include "io/slurp.h"
 #include "io/zookeeper/zk.h"
 #include "io/zookeeper/zk_write.h"
+#include "tests/lib/change.h"
 
 enum { ADDRESSES_MAX = 16, NAMES_MAX = 600, LINE_MAX_BYTES = 65536, IDS_MAX = 1000 };
 
@@ -112,7 +113,7 @@ static bool ask(const char *what, uint64_t id, char **save, struct err *err)
 		return zk_write_move_controller(zk, id, number, err);
 	while (n < NAMES_MAX && (word = strtok_r(NULL, " ", save)) != NULL)
 		names[n++] = word;
-	return kafka_write_delete_topics(kc, id, names, n, number, err);
+	return kafka_write_send(kc, delete_request(id, names, n, number), err);
 }
 
 /* False to quit. */

@@ -161,7 +161,7 @@ static void console_infer_anew(struct console *co)
 	co->problems_begun = false;
 	screens_take_problems(&co->st, co->problems);
 	screens_take_deletions(&co->st, co->deletions);
-	co->change.ds = co->deletions;
+	co->op.ds = co->deletions;
 }
 
 void console_update(struct console *co, const struct changes *ch)
@@ -177,7 +177,6 @@ void console_update(struct console *co, const struct changes *ch)
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_change_update(co, differs ? NULL : ch);
-	console_change_turn(co);
 	screens_update(&co->st, ch, session_now(co->ss));
 }
 
@@ -570,9 +569,8 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	screens_init(&co->st, session_cluster(ss));
 	co->marks = choice_new();
 	co->st.marks = co->marks;
-	change_init(&co->change, ss, opt);
-	co->st.change = &co->change;
-	session_on_outcome(ss, console_on_outcome, co);
+	operate_init(&co->op, opt, ss);
+	co->st.change = &co->op;
 	console_infer_anew(co);
 	console_open(co, first->ops, NULL);
 	if (options_note(opt, 0, note, sizeof(note)))
@@ -582,9 +580,8 @@ void console_init(struct console *co, struct session *ss, const struct options *
 
 void console_fini(struct console *co)
 {
-	session_on_outcome(co->ss, NULL, NULL);
 	screens_fini(&co->st);
-	change_fini(&co->change);
+	operate_fini(&co->op);
 	console_pattern_close(co);
 	console_range_drop(co);
 	choice_free(&co->marks);

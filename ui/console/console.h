@@ -13,7 +13,7 @@
 
 #include "core/select/choice.h"
 #include "core/select/preview.h"
-#include "ui/console/change.h"
+#include "app/operate.h"
 #include "ui/terminal/keymap.h"
 #include "ui/console/prompt.h"
 #include "ui/views/screen.h"
@@ -42,7 +42,8 @@ struct console {
 	char *range_from;                /* the topic where a range begins; NULL: none does */
 	struct previewer *previewer;     /* while a pattern is being typed, else NULL */
 	struct preview preview;          /* its last look */
-	struct change change;            /* of the cluster, that is on its way */
+	struct operate op;               /* the gate, with the change in progress */
+	bool asks_cluster;               /* the confirmation is at its second question */
 	struct prompt pr;
 	struct query before;             /* the filter before the prompt that changes it, */
 	struct tablewin_saved before_tw; /* and where the cursor was */

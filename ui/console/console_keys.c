@@ -40,7 +40,7 @@ void console_say_elsewhere(struct console *co, int32_t key)
 /* The next Enter asks for the answer. */
 static bool is_before_question(const struct console *co)
 {
-	return co->change.cm && co->change.step == CONFIRM_CHECK && console_key_works(co, ACTION_GO_ON);
+	return co->op.change->step == CHANGE_CHECKED && co->op.change->findings.words.answer && console_key_works(co, ACTION_GO_ON);
 }
 
 bool console_key_is_text(const struct console *co, int32_t key)
@@ -60,7 +60,7 @@ bool console_say_too_early(struct console *co, int32_t key)
 	if (!console_key_is_text(co, key))
 		return false;
 	if (is_before_question(co))
-		console_say(co, false, "Press Enter to continue, then type %s.", change_answer(&co->change));
+		console_say(co, false, "Press Enter to continue, then type %s.", co->op.change->findings.words.answer_name);
 	else
 		console_say_elsewhere(co, key);
 	return true;

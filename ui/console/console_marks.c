@@ -25,20 +25,22 @@ void console_marks_count(struct console *co)
 }
 
 /* Topics that this console has requested to delete are no news. */
-static void console_unmark_gone(void *ctx, const char *topic)
+static void console_unmark_deleted(struct console *co, const struct command *cm)
 {
-	struct console *co = ctx;
+	for (size_t i = 0; cm->ops->deletes_topics && i < cm->n_items; i++) {
+		const struct command_item *it = &cm->items[i];
 
-	if (!cluster_topic_find(session_cluster(co->ss), topic))
-		choice_unmark(co->marks, topic);
+		if (it->state != ITEM_PENDING && it->state != ITEM_NOT_SENT && !cluster_topic_find(session_cluster(co->ss), it->topic))
+			choice_unmark(co->marks, it->topic);
+	}
 }
 
 void console_marks_update(struct console *co, const struct changes *ch)
 {
 	size_t gone;
 
-	if (ch->bits & CHG_TOPICS)
-		change_each_sent(&co->change, console_unmark_gone, co);
+	if ((ch->bits & CHG_TOPICS) && co->op.change->step >= CHANGE_SENDING)
+		console_unmark_deleted(co, co->op.change->cm);
 	gone = choice_sync(co->marks, session_cluster(co->ss), ch);
 	if (gone > 0)
 		console_say(co, false, "%zu selected topic%s been deleted or recreated, and %s no longer selected.", gone, gone == 1 ? " has" : "s have",

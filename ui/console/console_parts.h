@@ -5,8 +5,6 @@
 
 #include "ui/console/console.h"
 
-struct outcome;
-
 /* console.c */
 void console_move(struct console *co, enum action a);
 
@@ -59,7 +57,7 @@ void console_pattern_close(struct console *co);
 void console_pattern_update(struct console *co, const struct changes *ch);
 bool console_is_frozen(struct console *co);
 
-/* console_change.c: changes of the cluster, through ui/console/change */
+/* console_change.c: changes of the cluster, through app/gate */
 void console_delete(struct console *co);        /* the marked topics, else the one under the cursor */
 void console_move_controller(struct console *co);
 void console_acts(struct console *co);          /* what would help a deletion */
@@ -70,9 +68,6 @@ bool console_change_key(struct console *co, const struct term_event *ev); /* whi
 void console_change_leave(struct console *co);
 void console_change_away(struct console *co);
 void console_change_stop(struct console *co);
-void console_change_follow(struct console *co);
 void console_change_update(struct console *co, const struct changes *ch); /* what the facts do to it; `ch` NULL: look anyway */
-void console_change_turn(struct console *co);   /* with every change, and after what is typed */
-void console_on_outcome(void *ctx, const struct outcome *oc);
 
 #endif

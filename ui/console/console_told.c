@@ -42,7 +42,7 @@ void console_look_back(struct console *co, bool is_start)
 
 	if (session_replay(co->ss).is_replay)
 		return;
-	un = audit_last_unknown(session_now(co->ss));
+	un = audit_last_unknown(co->op.journal, session_now(co->ss));
 	co->unknown_at = un.at;
 	if (!is_start || un.id == 0 || co->message[0])
 		return;
@@ -59,13 +59,13 @@ bool console_needs_look(const struct console *co, const char *view)
 /* What came of a request that is out is written down by this program alone: the first time that is said. */
 void console_quit(struct console *co)
 {
-	uint64_t out = change_running(&co->change);
-	char what[CHANGE_LABEL_MAX];
+	uint64_t out = change_running(co->op.change);
+	char id[RECORD_ID_MAX];
 
-	if (out == co->quit_told || !change_running_text(&co->change, what)) {
+	if (out == co->quit_told || out == 0) {
 		co->quit = true;
 		return;
 	}
 	co->quit_told = out;
-	console_say(co, true, "%s has no answer yet. Press q again to quit anyway.", what);
+	console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.", co->op.change->cm->ops->name, record_id_text(id, out));
 }

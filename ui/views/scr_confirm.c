@@ -1,60 +1,53 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ui/views/scr_confirm.h"
 
+#include "app/operate.h"
+#include "app/session.h"
 #include "base/mem.h"
-#include "ui/console/change.h"
 #include "ui/terminal/keymap.h"
+#include "view/changes/vm_confirm.h"
 
 struct scr_confirm {
-	struct vm_confirm *vm;
-	const struct change *cg;
-	struct arena *ar;
+	struct vm_confirm vm;
+	const struct operate *op;
 };
 
 static void *scr_confirm_open(const struct cluster *cl, const char *arg)
 {
 	struct scr_confirm *sc = mem_zalloc(sizeof(*sc));
 
-	(void)cl, (void)arg;
-	sc->vm = vm_confirm_new();
-	sc->ar = arena_new(0);
+	vm_confirm_init(&sc->vm);
 	return sc;
 }
 
 static void scr_confirm_close(void **self)
 {
-	struct scr_confirm *sc = *self;
-
-	vm_confirm_free(&sc->vm);
-	arena_free(&sc->ar);
+	page_fini(&((struct scr_confirm *)*self)->vm.page);
 	mem_free(self);
 }
 
-static void scr_confirm_take(void *self, const struct change *cg)
+static void scr_confirm_take(void *self, const struct operate *op)
 {
-	((struct scr_confirm *)self)->cg = cg;
+	((struct scr_confirm *)self)->op = op;
 }
 
 static void scr_confirm_resize(void *self, int width)
 {
-	vm_confirm_resize(((struct scr_confirm *)self)->vm, width);
+	((struct scr_confirm *)self)->vm.page.width = width;
 }
 
-static bool scr_confirm_update(void *self, const struct changes *ch, const struct query *qu, wall_ms now)
+static bool scr_confirm_update(
+	void *self, const struct changes *ch, const struct query *qu, wall_ms now)
 {
 	struct scr_confirm *sc = self;
-	struct confirm_facts fa;
-	bool has;
+	struct command_facts fa = operate_facts(sc->op);
 
-	(void)ch, (void)qu, (void)now;
-	arena_clear(sc->ar);
-	has = sc->cg && change_facts(sc->cg, sc->ar, &fa);
-	return vm_confirm_update(sc->vm, has ? &fa : NULL);
+	return vm_confirm_update(&sc->vm, sc->op->change, &fa, session_mono(sc->op->ss));
 }
 
 static const struct table *scr_confirm_table(const void *self)
 {
-	return vm_confirm_table(((const struct scr_confirm *)self)->vm);
+	return &((const struct scr_confirm *)self)->vm.page.tb;
 }
 
 const struct screen_ops scr_confirm = {

@@ -6,7 +6,7 @@
 #include "app/audit.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "ui/console/change.h"
+#include "app/operate.h"
 #include "ui/terminal/keymap.h"
 #include "ui/views/scr_topic.h"
 #include "view/changes/vm_journal.h"
@@ -70,9 +70,9 @@ static void scr_journal_close(void **self)
 	mem_free(self);
 }
 
-static void scr_journal_take(void *self, const struct change *cg)
+static void scr_journal_take(void *self, const struct operate *op)
 {
-	scr_journal_of(self)->cg = cg;
+	scr_journal_of(self)->cg = op ? op->change : NULL;
 }
 
 /* How many of them other programs carry out: one of these may end without a word. */

@@ -1,129 +1,153 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A change that was asked for, as a value: what it is, on what, and what it would do. Checking it is pure: against the cluster as it is known, what is inferred
- * of deletions, and the policy. Rows of core/change/commands.def: a command without a danger level does not compile.
- * Thread: UI thread.
+ * A command that changes a cluster: its table of functions, its items and its check. Pure.
+ *
+ * To add a command, write one file like src/core/change/move_controller.c and add its row to
+ * commands.def. A new Kafka API also needs a codec, see wire/change.h.
  */
 #ifndef CORE_CHANGE_COMMAND_H
 #define CORE_CHANGE_COMMAND_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include "base/units.h"
+#include "core/change/request.h"
 #include "core/cluster/cluster.h"
 
-struct appraisal;
-struct deletions;
-struct policy;
-struct strbuf;
+struct arena;
+struct check;
+struct command;
+struct err;
 
-/* 0 looks, 1 can be taken back, 2 disturbs, 3 destroys data. */
-enum danger { DANGER_LOOK = 0, DANGER_REVERSIBLE, DANGER_DISRUPTIVE, DANGER_DESTROYS };
+enum danger { DANGER_REVERSIBLE = 1, DANGER_DISRUPTIVE, DANGER_DESTROYS };
 
-enum command_kind {
-#define COMMAND(id, name, danger, confirm) COMMAND_##id,
+/* All that a command may look at. */
+struct command_facts {
+	const struct cluster *cl;
+	const struct deletions *ds; /* NULL: unknown */
+	const struct policy *po;
+	const struct appraisal *ap; /* NULL: not queried */
+	uint64_t ap_gen;            /* rises when `ap` has other results */
+	wall_ms now;
+};
+
+/* A command with its items, in words. Only the first three are required. */
+struct command_words {
+	const char *title;            /* "Delete 2 topics" */
+	const char *effect, *request; /* one line each, for the journal */
+	const char *how;              /* a paragraph for the page */
+	const char *warning;          /* the last line before the question */
+	const char *question;         /* "Type how many topics to delete: " */
+	const char *answer_name;      /* "the number of topics" */
+	const char *answer;           /* what to type; NULL: Enter confirms */
+	const char *cluster; /* the cluster's name, if it must be typed next; "" if unknown */
+};
+
+struct command_ops {
+	const char *name; /* in the journal: "delete-topics" */
+	enum danger danger;
+	enum request_api api;
+	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
+	size_t group; /* items in a request, but a topic is never split; 0: policy.group_topics */
+	bool deletes_topics; /* the check needs an appraisal and the earlier requests */
+	const struct command_ops *fallback; /* offered for the same items if the check fails */
+
+	const char *key;              /* that starts it in the console */
+	const char *view;             /* of the console, which shows the result */
+	bool opens_view;              /* afterwards; else the console returns to where it was */
+	const char *noun;             /* of an item: "topic" */
+	const char *done, *done_long; /* "queued", "queued for deletion" */
+	const char *summary[3];       /* by enum outcome_code, in place of the number of items */
+
+	/* Adds the items for a topic (NULL: the cluster), and decides which are left out. */
+	void (*select)(struct command *cm, const struct command_facts *fa, const struct topic *tp,
+		bool by_hand);
+	void (*check)(struct check *ck);
+	struct command_words (*words)(
+		const struct command *cm, const struct command_facts *fa, struct arena *ar);
+	/* Optional. False: an earlier request in the journal forbids this item. */
+	bool (*allows)(const struct command_item *it, wall_ms now, struct err *err);
+	/* Optional. For a request without an answer: how ZooKeeper shows it as done, or NULL. */
+	const char *(*evidence)(const struct command_item *it, const struct cluster *cl);
+};
+
+#define COMMAND(id) extern const struct command_ops command_##id;
 #include "core/change/commands.def"
-	COMMAND_KINDS
-};
 
-enum way { WAY_API, WAY_ZNODE };
-
-/* A request for it of a little while ago of which nobody knows what came: read from the journal (app/gate, gate_recall). */
-enum { COMMAND_ASKED_HOLDS_MS = 600000, COMMAND_ASKED_BY_MAX = 64 };
-struct command_asked {
-	uint64_t id;              /* of the journal; 0: there is none */
-	wall_ms at;
-	int32_t broker;           /* to which it went; BROKER_NONE: not known */
-	int32_t epoch;            /* controller epoch then; -1: not known */
-	char by[COMMAND_ASKED_BY_MAX];
-};
-
-/* A topic as it was when it was chosen. */
-struct command_topic {
-	char *name;
-	int64_t czxid;            /* identity: another one refuses */
-	uint32_t n_partitions, n_replicas;
-	int64_t size_bytes;       /* -1 unknown */
-	bool size_is_whole;
-	bool by_hand;             /* marked by itself, or named literally; false: a pattern took it */
-	struct command_asked asked;
-};
+/* NULL: `name` is NULL, or no command of this version. */
+const struct command_ops *command_ops_find(const char *name);
 
 struct command {
-	enum command_kind kind;
-	struct command_topic *topics; /* sorted by name, each once; none for COMMAND_MOVE_CONTROLLER */
-	size_t n_topics;
-	int64_t controller_czxid;     /* COMMAND_MOVE_CONTROLLER */
-	char *pattern;                /* prepared pattern it came from; NULL: none */
+	const struct command_ops *ops;
+	struct command_item *items, *left_out; /* `items` is sorted by command_item_cmp */
+	size_t n_items, n_left_out, cap_items, cap_left_out;
+	const char *pattern; /* that selected the topics; borrowed; NULL: none */
+	struct arena *text;  /* owns the strings of the items */
 };
 
-struct command *command_new(enum command_kind kind);
-/* Takes what the cluster knows of the topic. False: there is none of that name. */
-bool command_add_topic(struct command *cm, const struct cluster *cl, const char *name, bool by_hand) __attribute__((warn_unused_result));
-/* NULL: it is about none of that name. */
-const struct command_topic *command_topic_find(const struct command *cm, const char *name);
-struct command *command_copy(const struct command *cm);
+struct command *command_new(const struct command_ops *ops);
 void command_free(struct command **pp);
-/* It was asked for before, and the request may still lie unread in a broker. COMMAND_ASKED_HOLDS_MS after it was sent it does not any more. */
-bool command_topic_is_asked(const struct command_topic *ct, wall_ms now);
+/* Adds a pending item, or finds it. `setting` is static. Valid until the next call. */
+struct command_item *command_add(struct command *cm, const char *topic, int32_t partition,
+	int32_t broker, const char *setting);
+/* The same for a whole topic. NULL: the cluster has no topic with this name. */
+struct command_item *command_add_topic(
+	struct command *cm, const struct cluster *cl, const char *name, bool by_hand);
+bool command_has_topic(const struct command *cm, const char *topic);
+int command_item_cmp(const void *a, const void *b);
+/* `state` is ITEM_EXCLUDED or ITEM_NOT_NEEDED. The strings must live as long as the command. */
+void command_leave_out(
+	struct command_item *it, enum item_state state, const char *reason, const char *text);
+/* Moves the items that are left out from `items` to `left_out`. */
+void command_set_aside(struct command *cm);
+size_t command_group(const struct command *cm, const struct policy *po);
 
-enum danger command_danger(enum command_kind kind);
-const char *command_name(enum command_kind kind);        /* "delete-topics"; static */
-const char *command_confirm(enum command_kind kind);     /* last line of the confirmation; static */
-void command_describe(const struct command *cm, struct strbuf *out); /* one line: "delete 2 topics: team12.clicks.v1, team12.clicks.v2" */
+struct command_totals {
+	size_t n[ITEM_STATES];
+	size_t n_refused, n_unanswered; /* failed or not sent; sent or lost */
+	uint64_t partitions, replicas;  /* of whole topics */
+	int64_t bytes;                  /* -1: unknown */
+	bool is_whole;                  /* all sizes are known */
+};
+struct command_totals command_totals(const struct command *cm);
+
+/* "1 topic", "1,200 topics" */
+const char *command_counted(struct arena *ar, uint64_t n, const char *noun);
+/* "12 topics: a, b, ... and 2 more" */
+const char *command_names(struct arena *ar, const struct command *cm);
+/* The profile's name, else the first six characters of the cluster id; "" if unknown. */
+const char *command_cluster_name(struct arena *ar, const struct command_facts *fa);
 
 enum severity { SEVERITY_INFO, SEVERITY_WARNING, SEVERITY_ERROR };
+const char *severity_name(enum severity sv);
 
 struct finding {
 	enum severity severity;
-	const char *kind;        /* "under-reassignment", for scripts; static */
-	char *topic;             /* NULL: of the command as a whole */
-	char *text;              /* what, why, and what to do */
-	const char *text_of_many; /* the same for several topics; static; NULL: `text` fits these, too */
-	char *cause;             /* of replica-on-*: "Broker 3 is down."; NULL: any other */
-	struct ids brokers;      /* the same: that the deletion waits for, sorted */
-	size_t n_replicas;       /* the same: how many of the topic's replicas wait */
-	uint64_t digest;         /* of what it says, but for how long ago that was: what to compare two checks by */
+	const char *kind;          /* for scripts: "under-reassignment" */
+	const char *topic;         /* name of the item or topic; NULL: the command as a whole */
+	const char *text;          /* what, why, and what to do */
+	const char *text_of_many;  /* the same for several topics; NULL: `text` fits */
+	struct command_item *item; /* valid until command_set_aside; NULL: none */
+	bool skips;                /* the item isn't sent, but the others are */
+	bool is_volatile;          /* the text changes by itself, so the digest ignores it */
+	const char *cause;         /* why a deletion will wait: "Broker 3 is down."; else NULL */
+	struct ids brokers;        /* that it will wait for, sorted */
+	size_t n_replicas;         /* on these brokers */
+	uint64_t digest;
 };
 
-/* All there is, errors first, then warnings; within these by topic. */
+/* The result of a check. Errors come first, then warnings, each sorted by topic. */
 struct findings {
 	struct finding *v;
-	size_t n, n_errors, n_warnings;
-	uint64_t digest;         /* of all of them and of what the command is about: another one means that the facts changed underneath */
+	size_t n, cap, n_errors, n_warnings;
+	struct command_words words;
+	uint64_t digest;    /* differs if the items or the findings differ */
+	struct arena *text; /* owns all strings */
 };
 
-/*
- * `ds` and `ap` may be NULL: not known, and nobody asked (core/cluster/appraisal). Kinds of findings:
- *   errors    nothing, wrong-cluster, stale, zookeeper-read-only, foreign-brokers, migration (of a znode), no-controller, controller-changed,
- *             deletion-disabled (on the controller), poison, markers-unreadable (of a znode), brokers-answer (of a znode);
- *             of a topic: gone, unread, recreated, under-reassignment, internal, protected, never-elected (by the API),
- *             marker-removed (by the API; before an election of any topic that is so), poison (before an election, likewise)
- *   warnings  migration (by the API), deletion-disabled (on other brokers), controller-silent, markers-unreadable, entries-left-over,
- *             last-writes-unknown, consumer-groups, consumer-groups-unknown; of a topic: replica-on-dead-broker,
- *             replica-on-offline-dir, auto-create, last-writes, internal, protected, changed, asked-before, long-name
- *   info      many-topics, deletion-enabled-unknown, last-writes-unknown and consumer-groups-unknown (nobody asked, or being asked),
- *             no-writes, no-consumer-groups;
- *             of a topic: already-queued (it is left out of what is sent), long-name (no harm on these brokers)
- */
-void command_check(const struct command *cm, const struct cluster *cl, const struct deletions *ds, const struct policy *po,
-	const struct appraisal *ap, wall_ms now, struct findings *out);
+struct findings command_check(const struct command *cm, const struct command_facts *fa);
+/* An error for each excluded item, and an info for each other left-out item with a text. */
+struct findings command_left_out(const struct command *cm);
 void findings_fini(struct findings *fs);
-/* Of that kind, about that topic (NULL: about the command as a whole); NULL: none. */
 const struct finding *findings_find(const struct findings *fs, const char *kind, const char *topic);
-/* What changed from one check of a command to the next, in plain sentences, a line each ("broker 3 is down: 4 replicas will wait"). False: nothing that
- * counts; what is found for information alone, and what was asked beyond the model, does not. */
+/* What changed between two checks, one line each. False: nothing that matters. */
 bool findings_differ(const struct findings *before, const struct findings *now, struct strbuf *out);
-const char *severity_name(enum severity sv);   /* "info", "warning", "error" */
-
-/* What the cluster is called where it has to be typed: the profile, else the first six characters of its id. "" unknown. */
-void command_cluster_name(const struct cluster *cl, const struct policy *po, struct strbuf *out);
-/* More topics, or a larger share of the partitions, than the policy lets go without the cluster's name. */
-bool command_is_large(const struct command *cm, const struct cluster *cl, const struct policy *po);
-/* What has to be typed to confirm it: the topic's name, or the number of topics, or (of COMMAND_MOVE_CONTROLLER) "move"; and then the
- * cluster's name (NULL: not asked for, or not known). Both allocated. */
-void command_to_type(const struct command *cm, const struct cluster *cl, const struct policy *po, char **first, char **second);
 
 #endif

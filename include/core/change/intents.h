@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Intents of a journal that have no outcome, or not of all their items: what was asked for, and nobody has written down what came
+ * The index of the journal. Intents of a journal that have no outcome, or not of all their items: what was asked for, and nobody has written down what came
  * of it. Fed with records, oldest first; keeps copies of those that are open, at most INTENTS_MAX (the oldest go first).
  * Pure. Thread: the owner's.
  */
@@ -11,11 +11,16 @@
 
 #include "core/change/record.h"
 
-enum { INTENTS_MAX = 1000 };
+struct command;
+struct command_facts;
+
+/* A request can wait unread in a paused broker for INTENT_HOLDS_MS. */
+enum { INTENTS_MAX = 1000, INTENT_HOLDS_MS = 600000 };
 
 struct intents {
 	struct record **v;    /* in the order of the journal; items that are done with have their outcome */
 	size_t n, n_dropped;
+	struct map *earlier;  /* struct earlier_request by cluster and topic; NULL: none yet */
 };
 
 void intents_init(struct intents *in);
@@ -25,5 +30,7 @@ void intents_take(struct intents *in, const struct record *re);
 const struct record *intents_find(const struct intents *in, uint64_t id);
 /* Items of it without an outcome. */
 size_t intent_n_open(const struct record *re);
+/* Sets `earlier` of the topics that `cm` would delete. True: it differs for a topic. */
+bool intents_recall(const struct intents *in, struct command *cm, const struct command_facts *fa);
 
 #endif

@@ -30,28 +30,36 @@ enum record_phase { RECORD_INTENT = 0, RECORD_OUTCOME, RECORD_REFUSED, RECORD_NO
 
 /* Who sat at the keyboard, as far as the system tells. */
 struct record_who {
-	char *login;           /* by the login, which sudo leaves alone; else by the uid; NULL unknown */
+	const char *login;           /* by the login, which sudo leaves alone; else by the uid; NULL unknown */
 	int64_t uid;           /* -1 unknown */
-	char *host;            /* this machine's name */
-	char *ssh_client;      /* address that the SSH connection came from; NULL: none */
-	char *tty;             /* NULL: none */
+	const char *host;            /* this machine's name */
+	const char *ssh_client;      /* address that the SSH connection came from; NULL: none */
+	const char *tty;             /* NULL: none */
 	int64_t pid;
-	char *version;         /* of the program: "kafops 0.1" */
+	const char *version;         /* of the program: "kafops 0.1" */
 };
 
 enum { RECORD_NO_OUTCOME = -1 };
 
 struct record_item {
-	char *topic;           /* "" of a command that is about none */
+	const char *topic;           /* "" of a command that is about none */
 	int64_t czxid;         /* 0 unknown */
 	int64_t partitions, replicas, size_bytes; /* -1 unknown */
 	int outcome;           /* enum outcome_code, or RECORD_NO_OUTCOME */
-	int16_t kafka_error;   /* 0 none */
-	char *text;            /* the sentence that came with the outcome; NULL: none */
+	int kafka_error;       /* 0 none */
+	const char *text;            /* the sentence that came with the outcome; NULL: none */
+	/* Only if the item is not a whole topic; else NULL, and not written. */
+	const char *name, *before, *after;
 };
 
+/* Unique in the record: "orders", "orders:3". */
+static inline const char *record_item_name(const struct record_item *it)
+{
+	return it->name != NULL ? it->name : it->topic;
+}
+
 struct record_finding {
-	char *severity, *kind, *topic, *text; /* topic NULL: of the command as a whole */
+	const char *severity, *kind, *topic, *text; /* topic NULL: of the command as a whole */
 };
 
 struct record {
@@ -59,28 +67,27 @@ struct record {
 	wall_ms at;
 	enum record_phase phase;
 	struct record_who who;
-	char *cluster_id;      /* NULL unknown */
-	char *zookeeper;       /* servers and chroot as given; NULL: none */
-	char *mode;            /* "operate" or "read-only" */
-	char *command;         /* "delete-topics" */
+	const char *cluster_id;      /* NULL unknown */
+	const char *zookeeper;       /* servers and chroot as given; NULL: none */
+	const char *mode;            /* "operate" or "read-only" */
+	const char *command;         /* "delete-topics" */
 	int danger;            /* enum danger */
-	char *effect;          /* one line, as it was shown */
-	char *pattern;         /* that chose the topics; NULL: none */
+	const char *effect;          /* one line, as it was shown */
+	const char *pattern;         /* that chose the topics; NULL: none */
 	struct record_item *items;
 	size_t n_items;
 	struct record_finding *findings;
 	size_t n_findings;
-	char *request;         /* what is sent, or was; NULL: nothing */
-	char *way;             /* "api" or "znode"; NULL: none */
+	const char *request;         /* what is sent, or was; NULL: nothing */
+	const char *way;             /* "api" or "znode"; NULL: none */
 	int32_t broker;        /* of an outcome: who answered; of an intent: the controller then; BROKER_NONE: ZooKeeper, or nobody */
 	int32_t controller_epoch; /* of an intent: then; -1 unknown, or none */
-	char *text;            /* of a refusal or a note: why, what; NULL: none */
+	const char *text;            /* of a refusal or a note: why, what; NULL: none */
 };
 
 struct record *record_new(void);
 struct record *record_copy(const struct record *re);
 void record_free(struct record **pp);
-void record_who_copy(struct record_who *to, const struct record_who *from);
 void record_who_fini(struct record_who *who);
 
 json_t *record_json(const struct record *re);                   /* new reference */

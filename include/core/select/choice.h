@@ -20,6 +20,7 @@
 #include "core/cluster/cluster.h"
 #include "core/pattern/policy.h"
 
+struct arena;
 struct changes;
 struct choice;
 struct err;
@@ -65,8 +66,8 @@ enum choice_why choice_may(const struct policy *po, const struct topic *tp, bool
 enum choice_why choice_judge(const struct policy *po, const struct topic *tp, bool by_hand, enum protection protection);
 const char *choice_why_word(enum choice_why why); /* "internal", "protected", "already queued", "not read yet"; static */
 
-/* The same as sentences: what protects it, and how it can be deleted all the same. Allocated. */
-char *choice_why_text(const struct policy *po, const char *name, bool by_hand, enum choice_why why);
+/* The same as sentences: what protects it, and how it can be deleted all the same. */
+const char *choice_why_text(struct arena *ar, const struct policy *po, const char *name, bool by_hand, enum choice_why why);
 
 /* False: it was marked already. The topic may be marked (choice_may). */
 bool choice_mark(struct choice *ch, const struct topic *tp, bool by_hand);

@@ -21,7 +21,6 @@
 #include "base/units.h"
 
 struct err;
-struct intents;
 struct record;
 
 enum { JOURNAL_PATH_MAX = 4096, JOURNAL_LOCK_MS = 2000, JOURNAL_LOOK_MS = 50, JOURNAL_LINE_MAX_BYTES = 16 * 1024 * 1024 };
@@ -55,8 +54,5 @@ struct journal_place {
  */
 bool journal_read(const char *path, struct journal_place *place, const struct journal_reader *rd, bool *is_new, struct err *err)
 	__attribute__((warn_unused_result));
-
-/* All intents without an outcome (core/change/intents); `out` is initialised here. */
-bool journal_open_intents(const char *path, struct intents *out, struct err *err) __attribute__((warn_unused_result));
 
 #endif

@@ -3,7 +3,7 @@
  * The requests that change a cluster through its brokers: part of the kafka thread (io/kafka/kclient), there only in a kclient that was made
  * with may_write.
  *
- * A request goes to the controller, as ZooKeeper names it (kclient_controller), else as Metadata does, else as any broker says when
+ * A request goes to the broker that it names, or to the controller, as ZooKeeper names it (kclient_controller), else as Metadata does, else as any broker says when
  * asked; over a connection of its own, so that it waits behind no poll and no poll behind it. Requests are done one after the other.
  * What came of each is one EV_OUTCOME (io/kafka/kafka_outcome), whatever happens:
  *   no connection, no login, no version in common     OUTCOME_REFUSED: nothing was sent
@@ -17,20 +17,16 @@
 #ifndef IO_KAFKA_KAFKA_WRITE_H
 #define IO_KAFKA_KAFKA_WRITE_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include "base/units.h"
+#include "core/change/request.h"
 
 struct err;
 struct kclient;
 
 enum { KAFKA_WRITE_MOVES = 2 };
 
-/* DeleteTopics of all names (copied) in one request. `timeout_ms` (> 0): how long the controller may take to begin; the answer is due
- * that long and request.timeout.ms after the request. False (ERR_USAGE): a name that no topic can have. Thread: as kclient's. */
-bool kafka_write_delete_topics(struct kclient *kc, uint64_t id, const char *const *names, size_t n, dur_ms timeout_ms, struct err *err)
+/* Copies the request. The answer is due after its time-out plus request.timeout.ms.
+ * False (ERR_USAGE): a name that no topic can have. Thread: as kclient's. */
+bool kafka_write_send(struct kclient *kc, const struct request *what, struct err *err)
 	__attribute__((warn_unused_result));
 
 #endif

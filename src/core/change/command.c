@@ -1,215 +1,169 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A change that was asked for, as a value. What is found when it is checked: command_check*.c. */
+/* The items of a command. */
 #include "core/change/command.h"
 
-#include <assert.h>
 #include <string.h>
 
-#include "base/mem.h"
+#include "base/array.h"
 #include "base/str.h"
-#include "command_parts.h"
 #include "core/pattern/policy.h"
 
-static const struct { const char *name; enum danger danger; const char *confirm; } rows[] = {
-#define COMMAND(id, name, danger, confirm) [COMMAND_##id] = { name, danger, confirm },
+const struct command_ops *command_ops_find(const char *name)
+{
+	static const struct command_ops *const all[] = {
+#define COMMAND(id) &command_##id,
 #include "core/change/commands.def"
-};
+	};
 
-enum danger command_danger(enum command_kind kind)
-{
-	assert(kind < COMMAND_KINDS);
-	return rows[kind].danger;
+	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++)
+		if (str_same(all[i]->name, name))
+			return all[i];
+	return NULL;
 }
 
-const char *command_name(enum command_kind kind)
+struct command *command_new(const struct command_ops *ops)
 {
-	assert(kind < COMMAND_KINDS);
-	return rows[kind].name;
-}
+	struct command cm = { .ops = ops, .text = arena_new(0) };
 
-const char *command_confirm(enum command_kind kind)
-{
-	assert(kind < COMMAND_KINDS);
-	return rows[kind].confirm;
-}
-
-bool command_is_znode(enum command_kind kind)
-{
-	return kind != COMMAND_DELETE_TOPICS;
-}
-
-struct command *command_new(enum command_kind kind)
-{
-	struct command *cm = mem_zalloc(sizeof(*cm));
-
-	assert(kind < COMMAND_KINDS);
-	cm->kind = kind;
-	return cm;
-}
-
-static const char *name_at(const void *list, size_t i)
-{
-	const struct command *cm = list;
-
-	return cm->topics[i].name;
-}
-
-static void topic_take(struct command_topic *ct, const struct cluster *cl, const struct topic *tp)
-{
-	ct->name = mem_strdup(tp->name);
-	ct->czxid = tp->czxid;
-	ct->n_partitions = (uint32_t)tp->n_parts;
-	for (size_t i = 0; i < tp->n_parts; i++)
-		ct->n_replicas += tp->parts[i].n_replicas;
-	ct->size_is_whole = cluster_size_is_whole(cl, tp);
-	ct->size_bytes = tp->n_sized > 0 || ct->size_is_whole ? tp->size_bytes : -1;
-}
-
-bool command_add_topic(struct command *cm, const struct cluster *cl, const char *name, bool by_hand)
-{
-	const struct topic *tp = cluster_topic_find(cl, name);
-	struct command_topic *ct;
-	bool is_there;
-	size_t at;
-
-	assert(cm->kind != COMMAND_MOVE_CONTROLLER);
-	if (tp == NULL)
-		return false;
-	at = names_place(cm, cm->n_topics, name_at, name, &is_there);
-	if (is_there) {
-		cm->topics[at].by_hand |= by_hand;
-		return true;
-	}
-	cm->topics = mem_realloc_array(cm->topics, cm->n_topics + 1, sizeof(*cm->topics));
-	ct = &cm->topics[at];
-	memmove(ct + 1, ct, (cm->n_topics - at) * sizeof(*ct));
-	memset(ct, 0, sizeof(*ct));
-	cm->n_topics++;
-	ct->by_hand = by_hand;
-	topic_take(ct, cl, tp);
-	return true;
-}
-
-const struct command_topic *command_topic_find(const struct command *cm, const char *name)
-{
-	bool is_there;
-	size_t at = names_place(cm, cm->n_topics, name_at, name, &is_there);
-
-	return is_there ? &cm->topics[at] : NULL;
-}
-
-struct command *command_copy(const struct command *cm)
-{
-	struct command *copy = command_new(cm->kind);
-
-	copy->controller_czxid = cm->controller_czxid;
-	copy->pattern = cm->pattern != NULL ? mem_strdup(cm->pattern) : NULL;
-	copy->n_topics = cm->n_topics;
-	if (cm->n_topics > 0)
-		copy->topics = mem_array(cm->n_topics, sizeof(*copy->topics));
-	for (size_t i = 0; i < cm->n_topics; i++) {
-		copy->topics[i] = cm->topics[i];
-		copy->topics[i].name = mem_strdup(cm->topics[i].name);
-	}
-	return copy;
+	return mem_dup(&cm, sizeof(cm));
 }
 
 void command_free(struct command **pp)
 {
-	struct command *cm = *pp;
-
-	if (cm == NULL)
+	if (*pp == NULL)
 		return;
-	for (size_t i = 0; i < cm->n_topics; i++)
-		mem_free(&cm->topics[i].name);
-	mem_free(&cm->topics);
-	mem_free(&cm->pattern);
+	arena_free(&(*pp)->text);
+	mem_free(&(*pp)->items);
+	mem_free(&(*pp)->left_out);
 	mem_free(pp);
 }
 
-bool command_topic_is_asked(const struct command_topic *ct, wall_ms now)
+int command_item_cmp(const void *a, const void *b)
 {
-	return ct->asked.id != 0 && now.ms - ct->asked.at.ms < COMMAND_ASKED_HOLDS_MS;
+	const struct command_item *x = a, *y = b;
+	int order = topic_name_cmp(x->topic, y->topic);
+
+	if (order == 0)
+		order = ids_cmp(&x->partition, &y->partition);
+	if (order == 0)
+		order = ids_cmp(&x->broker, &y->broker);
+	return order == 0 && x->setting != NULL ? strcmp(x->setting, y->setting) : order;
 }
 
-static void put_sum(const struct command *cm, struct strbuf *out)
+struct command_item *command_add(struct command *cm, const char *topic, int32_t partition,
+	int32_t broker, const char *setting)
 {
-	uint64_t partitions = 0, replicas = 0;
-	bool is_sized = false, is_whole = true;
-	char text[UNITS_TEXT_MAX];
-	int64_t bytes = 0;
+	struct command_item it = { .topic = topic,
+		.partition = partition,
+		.broker = broker,
+		.setting = setting,
+		.size_bytes = -1,
+		.state = ITEM_PENDING };
+	size_t at = lower_bound(i, cm->n_items, command_item_cmp(&cm->items[i], &it) < 0);
 
-	for (size_t i = 0; i < cm->n_topics; i++) {
-		const struct command_topic *ct = &cm->topics[i];
-
-		partitions += ct->n_partitions;
-		replicas += ct->n_replicas;
-		is_sized |= ct->size_bytes >= 0;
-		is_whole &= ct->size_is_whole;
-		bytes = disk_bytes_plus(bytes, ct->size_bytes);
+	if (at == cm->n_items || command_item_cmp(&cm->items[at], &it) != 0) {
+		it.name = it.topic = arena_strdup(cm->text, topic);
+		array_reserve(cm->items, cm->cap_items, cm->n_items + 1);
+		memmove(&cm->items[at + 1], &cm->items[at], (cm->n_items++ - at) * sizeof(it));
+		cm->items[at] = it;
 	}
-	strbuf_printf(out, "; %s partition%s", units_count(text, (int64_t)partitions), partitions == 1 ? "" : "s");
-	strbuf_printf(out, ", %s replica%s", units_count(text, (int64_t)replicas), replicas == 1 ? "" : "s");
-	if (is_sized)
-		strbuf_printf(out, ", %s", units_bytes_so_far(text, bytes, is_whole));
+	return &cm->items[at];
 }
 
-void command_describe(const struct command *cm, struct strbuf *out)
+struct command_item *command_add_topic(
+	struct command *cm, const struct cluster *cl, const char *name, bool by_hand)
 {
-	enum { NAMED_MAX = 10 };
-	char text[UNITS_TEXT_MAX];
+	const struct topic *tp = cluster_topic_find(cl, name);
+	struct command_item *it;
 
-	if (cm->kind == COMMAND_MOVE_CONTROLLER) {
-		strbuf_put(out, "delete /controller, so that the brokers elect a controller");
-		return;
+	if (tp == NULL)
+		return NULL;
+	it = command_add(cm, name, PARTITION_NONE, BROKER_NONE, NULL);
+	it->by_hand |= by_hand;
+	if (it->czxid != 0) /* added before */
+		return it;
+	it->czxid = tp->czxid;
+	it->n_partitions = (uint32_t)tp->n_parts;
+	for (size_t i = 0; i < tp->n_parts; i++)
+		it->n_replicas += tp->parts[i].n_replicas;
+	it->size_is_whole = cluster_size_is_whole(cl, tp);
+	it->size_bytes = tp->n_sized > 0 || it->size_is_whole ? tp->size_bytes : -1;
+	return it;
+}
+
+bool command_has_topic(const struct command *cm, const char *topic)
+{
+	size_t at = lower_bound(i, cm->n_items, topic_name_cmp(cm->items[i].topic, topic) < 0);
+
+	return at < cm->n_items && strcmp(cm->items[at].topic, topic) == 0;
+}
+
+void command_leave_out(
+	struct command_item *it, enum item_state state, const char *reason, const char *text)
+{
+	it->state = state;
+	it->reason = reason;
+	it->text = text;
+}
+
+void command_set_aside(struct command *cm)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		if (cm->items[i].reason != NULL)
+			*array_push(cm->left_out, cm->n_left_out, cm->cap_left_out) = cm->items[i];
+		else
+			cm->items[n++] = cm->items[i];
+	cm->n_items = n;
+}
+
+size_t command_group(const struct command *cm, const struct policy *po)
+{
+	return cm->ops->group > 0 ? cm->ops->group : po->group_topics > 0 ? po->group_topics : 1;
+}
+
+struct command_totals command_totals(const struct command *cm)
+{
+	struct command_totals sum = { .bytes = -1, .is_whole = true };
+
+	for (size_t i = 0; i < cm->n_items; i++) {
+		const struct command_item *it = &cm->items[i];
+
+		sum.n[it->state]++;
+		sum.partitions += it->n_partitions;
+		sum.replicas += it->n_replicas;
+		sum.is_whole &= it->size_is_whole;
+		if (it->size_bytes >= 0)
+			sum.bytes = disk_bytes_plus(it->size_bytes, sum.bytes);
 	}
-	strbuf_put(out, cm->kind == COMMAND_MARK_TOPICS ? "write the deletion marker of " : "delete ");
-	strbuf_printf(out, "%s topic%s:", units_count(text, (int64_t)cm->n_topics), cm->n_topics == 1 ? "" : "s");
-	for (size_t i = 0; i < cm->n_topics && i < NAMED_MAX; i++)
-		strbuf_printf(out, "%s %s", i > 0 ? "," : "", cm->topics[i].name);
-	if (cm->n_topics > NAMED_MAX)
-		strbuf_printf(out, " and %s more", units_count(text, (int64_t)(cm->n_topics - NAMED_MAX)));
-	put_sum(cm, out);
+	sum.n_refused = sum.n[ITEM_FAILED] + sum.n[ITEM_NOT_SENT];
+	sum.n_unanswered = sum.n[ITEM_SENT] + sum.n[ITEM_LOST];
+	return sum;
 }
 
-/* ---- what has to be typed ---------------------------------------------------------------- */
-
-enum { CLUSTER_ID_SHOWN = 6 };
-
-void command_cluster_name(const struct cluster *cl, const struct policy *po, struct strbuf *out)
+const char *command_counted(struct arena *ar, uint64_t n, const char *noun)
 {
-	if (po->profile != NULL && *po->profile != '\0')
-		strbuf_put(out, po->profile);
-	else if (cl->cluster_id != NULL)
-		strbuf_putn(out, cl->cluster_id, strnlen(cl->cluster_id, CLUSTER_ID_SHOWN));
+	char count[UNITS_TEXT_MAX];
+
+	return arena_printf(ar, "%s %s%s", units_count(count, (int64_t)n), noun, n == 1 ? "" : "s");
 }
 
-bool command_is_large(const struct command *cm, const struct cluster *cl, const struct policy *po)
+const char *command_names(struct arena *ar, const struct command *cm)
 {
-	uint64_t partitions = 0;
+	const char *text = command_counted(ar, cm->n_items, cm->ops->noun);
+	char more[UNITS_TEXT_MAX];
+	size_t n;
 
-	for (size_t i = 0; i < cm->n_topics; i++)
-		partitions += cm->topics[i].n_partitions;
-	return cm->n_topics > po->many_topics || partitions * 100 > (uint64_t)cl->n_partitions * po->many_percent;
+	for (n = 0; n < cm->n_items && n < 10; n++)
+		text = arena_printf(ar, "%s%c %s", text, n > 0 ? ',' : ':', cm->items[n].name);
+	units_count(more, (int64_t)(cm->n_items - n));
+	return n < cm->n_items ? arena_printf(ar, "%s and %s more", text, more) : text;
 }
 
-void command_to_type(const struct command *cm, const struct cluster *cl, const struct policy *po, char **first, char **second)
+const char *command_cluster_name(struct arena *ar, const struct command_facts *fa)
 {
-	struct strbuf name;
-
-	strbuf_init(&name);
-	*second = NULL;
-	if (cm->kind == COMMAND_MOVE_CONTROLLER)
-		strbuf_put(&name, "move");
-	else if (cm->n_topics == 1)
-		strbuf_put(&name, cm->topics[0].name);
-	else
-		strbuf_printf(&name, "%zu", cm->n_topics);
-	*first = strbuf_take(&name);
-	if (cm->kind == COMMAND_MOVE_CONTROLLER || command_is_large(cm, cl, po)) {
-		command_cluster_name(cl, po, &name);
-		if (name.len > 0)
-			*second = strbuf_take(&name);
-	}
-	strbuf_fini(&name);
+	if (fa->po->profile != NULL && *fa->po->profile != '\0')
+		return fa->po->profile;
+	return fa->cl->cluster_id != NULL ? arena_printf(ar, "%.6s", fa->cl->cluster_id) : "";
 }

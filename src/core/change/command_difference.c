@@ -10,9 +10,9 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/units.h"
-#include "command_parts.h"
+#include "core/change/command.h"
 
-enum { NAMED_MAX = 3, TOLD_MAX = 6 };
+enum { NAMED_MAX = 3, TOLD_MAX = 6, IDS_MAX = 8 };
 
 struct digests {
 	uint64_t *v;              /* sorted */
@@ -45,7 +45,7 @@ static bool is_appraised(const struct finding *fi)
 
 static bool counts(const struct finding *fi)
 {
-	return !is_appraised(fi) && (fi->severity != SEVERITY_INFO || is_kind(fi, "already-queued") || is_kind(fi, "many-topics"));
+	return !is_appraised(fi) && (fi->severity != SEVERITY_INFO || fi->skips || is_kind(fi, "many-topics"));
 }
 
 static int digest_cmp(const void *a, const void *b)
@@ -74,7 +74,7 @@ static bool has(const struct digests *dg, uint64_t digest)
 /* Says that the topic is not to be asked for, or is another one: the rest was not looked at. */
 static bool is_final(const struct finding *fi)
 {
-	return is_kind(fi, "gone") || is_kind(fi, "recreated") || is_kind(fi, "unread") || is_kind(fi, "already-queued");
+	return is_kind(fi, "gone") || is_kind(fi, "recreated") || is_kind(fi, "unread") || fi->skips;
 }
 
 static bool is_out(const struct findings *fs, const char *topic)
@@ -148,12 +148,12 @@ static void put_held(struct difference *df, const char *kind, bool is_dir)
 	strbuf_init(&text);
 	ids_less(&is, &was, &came);
 	ids_less(&was, &is, &went);
-	check_put_ids(&text, &came);
+	ids_put(&text, &came, IDS_MAX);
 	if (came.n > 0)
 		put_line(df, "%sbroker%s %s %s %s: %s replica%s will wait", is_dir ? "a log dir of " : "", came.n == 1 ? "" : "s", text.s, is_dir || came.n == 1 ? "is" : "are",
 			 is_dir ? "offline" : "down", units_count(count, (int64_t)more), more == 1 ? "" : "s");
 	strbuf_clear(&text);
-	check_put_ids(&text, &went);
+	ids_put(&text, &went, IDS_MAX);
 	if (went.n > 0)
 		put_line(df, "the deletion no longer waits for %sbroker%s %s", is_dir ? "a log dir of " : "", went.n == 1 ? "" : "s", text.s);
 	if (came.n + went.n == 0 && before != now)

@@ -3,15 +3,25 @@
 
 #include <string.h>
 
-#include "base/mem.h"
+#include "base/array.h"
+#include "base/map.h"
+#include "base/str.h"
+#include "core/change/command.h"
+#include "core/cluster/outcome.h"
 
 void intents_init(struct intents *in)
 {
 	*in = (struct intents){ .n = 0 };
 }
 
+static void free_value(void *value)
+{
+	mem_free(&value);
+}
+
 void intents_fini(struct intents *in)
 {
+	map_free(&in->earlier, free_value);
 	for (size_t i = 0; i < in->n; i++)
 		record_free(&in->v[i]);
 	mem_free(&in->v);
@@ -30,8 +40,7 @@ static size_t place_of(const struct intents *in, uint64_t id)
 static void drop(struct intents *in, size_t at)
 {
 	record_free(&in->v[at]);
-	memmove(&in->v[at], &in->v[at + 1], (in->n - at - 1) * sizeof(in->v[0]));
-	in->n--;
+	array_remove(in->v, in->n, at);
 }
 
 static void open_one(struct intents *in, const struct record *re)
@@ -53,7 +62,7 @@ static void settle(struct record *open, const struct record *re)
 		if (re->items[i].outcome == RECORD_NO_OUTCOME)
 			continue;
 		for (size_t tries = 0; tries < open->n_items; tries++, at = (at + 1) % open->n_items)
-			if (strcmp(open->items[at].topic, re->items[i].topic) == 0) {
+			if (strcmp(record_item_name(&open->items[at]), record_item_name(&re->items[i])) == 0) {
 				open->items[at].outcome = re->items[i].outcome;
 				break;
 			}
@@ -69,10 +78,71 @@ size_t intent_n_open(const struct record *re)
 	return n;
 }
 
+enum { KEY_MAX = 2 * ZNODE_NAME_MAX };
+
+static const char *key_of(char key[KEY_MAX], const char *cluster, const char *topic, int64_t czxid)
+{
+	str_printf(key, KEY_MAX, "%lld/%s/%s", (long long)czxid, topic, cluster);
+	return key;
+}
+
+/* A request stays open until it is refused, or until any request has queued the topic. */
+static void index_deletion(struct intents *in, const struct record *re, const struct record_item *it)
+{
+	struct earlier_request *er;
+	char key[KEY_MAX];
+
+	if (in->earlier == NULL)
+		in->earlier = map_new();
+	er = map_find(in->earlier, key_of(key, re->cluster_id, it->topic, it->czxid));
+	if (er == NULL)
+		map_set(in->earlier, key, er = mem_zalloc(sizeof(*er)));
+	if (re->phase == RECORD_INTENT) {
+		er->id = re->id;
+		er->at = re->at;
+		er->broker = re->broker;
+		er->epoch = re->controller_epoch;
+		str_printf(er->by, sizeof(er->by), "%.60s", re->who.login ? re->who.login : "Someone");
+	} else if (re->phase == RECORD_OUTCOME && it->outcome != RECORD_NO_OUTCOME) {
+		int16_t error = it->outcome == OUTCOME_REFUSED ? (int16_t)it->kafka_error : 0;
+
+		if (it->outcome == OUTCOME_DONE || (it->outcome == OUTCOME_REFUSED && er->id == re->id))
+			er->id = 0;
+		er->refusal = outcome_meaning(error) & OUTCOME_IS_A_NO ? error : 0;
+		er->refused_at = re->at;
+	}
+	if (er->id == 0 && er->refusal == 0)
+		free_value(map_remove(in->earlier, key));
+}
+
+bool intents_recall(const struct intents *in, struct command *cm, const struct command_facts *fa)
+{
+	const char *cluster = fa->cl->cluster_id;
+	bool differs = false;
+	char key[KEY_MAX];
+
+	for (size_t i = 0; i < cm->n_items; i++) {
+		struct command_item *it = &cm->items[i];
+		const struct earlier_request *er = NULL;
+		uint64_t before = it->earlier.id;
+
+		if (in->earlier != NULL && cluster != NULL)
+			er = map_find(in->earlier, key_of(key, cluster, it->topic, it->czxid));
+		it->earlier = er != NULL ? *er : (struct earlier_request){ .id = 0 };
+		if (fa->now.ms - it->earlier.at.ms >= INTENT_HOLDS_MS)
+			it->earlier.id = 0;
+		differs |= it->earlier.id != before;
+	}
+	return differs;
+}
+
 void intents_take(struct intents *in, const struct record *re)
 {
 	size_t at = place_of(in, re->id);
 
+	if (re->cluster_id != NULL && str_same(re->command, command_delete_topics.name))
+		for (size_t i = 0; i < re->n_items; i++)
+			index_deletion(in, re, &re->items[i]);
 	if (re->phase == RECORD_INTENT && at == in->n && intent_n_open(re) > 0)
 		open_one(in, re);
 	if ((re->phase != RECORD_OUTCOME && re->phase != RECORD_NOTE) || at == in->n)

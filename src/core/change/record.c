@@ -1,20 +1,83 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A line of the journal as a struct, and as JSON to be written. Reading it: record_read.c. */
+/* Writes, reads, copies and frees a journal record, by one table of fields for each struct. */
 #include "core/change/record.h"
 
 #include <assert.h>
+#include <string.h>
+#include <time.h>
 
+#include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zookeeper/ids.h"
 #include "core/cluster/outcome.h"
+#include "core/zookeeper/ids.h"
 
-const char *const record_fields[] = {
-	"v", "id", "at", "phase", "user", "pid", "version", "cluster_id", "zookeeper", "mode", "command", "danger", "effect", "pattern",
-	"items", "findings", "request", "way", "broker", "controller_epoch", "text", NULL
+const char *const record_fields[] = { "v", "id", "at", "phase", "user", "pid", "version",
+	"cluster_id", "zookeeper", "mode", "command", "danger", "effect", "pattern", "items",
+	"findings", "request", "way", "broker", "controller_epoch", "text", NULL };
+
+/* An EXTRA is a text that is written only if it is set. */
+enum member_type { TEXT, EXTRA, INT32, INT64, OUTCOME };
+
+struct record_member {
+	const char *key; /* NULL ends a table */
+	enum member_type type;
+	size_t offset;
+	int64_t null;     /* the number that stands for null */
+	int32_t min, max; /* of an INT32 */
 };
 
-/* ---- life ---------------------------------------------------------------------------------- */
+static const struct record_member user_members[] = {
+	{ "login", TEXT, .offset = offsetof(struct record_who, login) },
+	{ "uid", INT64, .offset = offsetof(struct record_who, uid), -1 },
+	{ "host", TEXT, .offset = offsetof(struct record_who, host) },
+	{ "ssh_client", TEXT, .offset = offsetof(struct record_who, ssh_client) },
+	{ "tty", TEXT, .offset = offsetof(struct record_who, tty) },
+	{ NULL },
+};
+
+static const struct record_member item_members[] = {
+	{ "topic", TEXT, .offset = offsetof(struct record_item, topic) },
+	{ "outcome", OUTCOME, .offset = offsetof(struct record_item, outcome) },
+	{ "czxid", INT64, .offset = offsetof(struct record_item, czxid), 0 },
+	{ "partitions", INT64, .offset = offsetof(struct record_item, partitions), -1 },
+	{ "replicas", INT64, .offset = offsetof(struct record_item, replicas), -1 },
+	{ "size_bytes", INT64, .offset = offsetof(struct record_item, size_bytes), -1 },
+	{ "kafka_error", INT32, .offset = offsetof(struct record_item, kafka_error), 0, INT16_MIN,
+		INT16_MAX },
+	{ "text", TEXT, .offset = offsetof(struct record_item, text) },
+	{ "name", EXTRA, .offset = offsetof(struct record_item, name) },
+	{ "before", EXTRA, .offset = offsetof(struct record_item, before) },
+	{ "after", EXTRA, .offset = offsetof(struct record_item, after) },
+	{ NULL },
+};
+
+static const struct record_member finding_members[] = {
+	{ "severity", TEXT, .offset = offsetof(struct record_finding, severity) },
+	{ "kind", TEXT, .offset = offsetof(struct record_finding, kind) },
+	{ "topic", TEXT, .offset = offsetof(struct record_finding, topic) },
+	{ "text", TEXT, .offset = offsetof(struct record_finding, text) },
+	{ NULL },
+};
+
+static const struct record_member top_members[] = {
+	{ "pid", INT64, .offset = offsetof(struct record, who.pid), -1 },
+	{ "version", TEXT, .offset = offsetof(struct record, who.version) },
+	{ "cluster_id", TEXT, .offset = offsetof(struct record, cluster_id) },
+	{ "zookeeper", TEXT, .offset = offsetof(struct record, zookeeper) },
+	{ "mode", TEXT, .offset = offsetof(struct record, mode) },
+	{ "command", TEXT, .offset = offsetof(struct record, command) },
+	{ "effect", TEXT, .offset = offsetof(struct record, effect) },
+	{ "pattern", TEXT, .offset = offsetof(struct record, pattern) },
+	{ "request", TEXT, .offset = offsetof(struct record, request) },
+	{ "way", TEXT, .offset = offsetof(struct record, way) },
+	{ "text", TEXT, .offset = offsetof(struct record, text) },
+	{ "danger", INT32, .offset = offsetof(struct record, danger), -1, 0, 3 },
+	{ "broker", INT32, .offset = offsetof(struct record, broker), BROKER_NONE, 0, INT32_MAX },
+	{ "controller_epoch", INT32, .offset = offsetof(struct record, controller_epoch), -1, 0,
+		INT32_MAX },
+	{ NULL },
+};
 
 struct record *record_new(void)
 {
@@ -26,94 +89,60 @@ struct record *record_new(void)
 	return re;
 }
 
-static char *copy_text(const char *s)
+static void each_text_in(void *base, const struct record_member *m, void (*fn)(const char **))
 {
-	return s != NULL ? mem_strdup(s) : NULL;
+	for (; m->key != NULL; m++)
+		if (m->type == TEXT || m->type == EXTRA)
+			fn((void *)((char *)base + m->offset));
 }
 
-void record_who_copy(struct record_who *to, const struct record_who *from)
+static void each_text(struct record *re, void (*fn)(const char **))
 {
-	*to = (struct record_who){
-		.login = copy_text(from->login), .uid = from->uid, .host = copy_text(from->host), .ssh_client = copy_text(from->ssh_client),
-		.tty = copy_text(from->tty), .pid = from->pid, .version = copy_text(from->version),
-	};
+	each_text_in(re, top_members, fn);
+	each_text_in(&re->who, user_members, fn);
+	for (size_t i = 0; i < re->n_items; i++)
+		each_text_in(&re->items[i], item_members, fn);
+	for (size_t i = 0; i < re->n_findings; i++)
+		each_text_in(&re->findings[i], finding_members, fn);
+}
+
+static void copy_text(const char **text)
+{
+	*text = *text != NULL ? mem_strdup(*text) : NULL;
+}
+
+static void free_text(const char **text)
+{
+	mem_free(text);
 }
 
 void record_who_fini(struct record_who *who)
 {
-	mem_free(&who->login);
-	mem_free(&who->host);
-	mem_free(&who->ssh_client);
-	mem_free(&who->tty);
+	each_text_in(who, user_members, free_text);
 	mem_free(&who->version);
-}
-
-static void copy_lists(struct record *to, const struct record *from)
-{
-	to->items = from->n_items > 0 ? mem_dup(from->items, from->n_items * sizeof(*from->items)) : NULL;
-	to->findings = from->n_findings > 0 ? mem_dup(from->findings, from->n_findings * sizeof(*from->findings)) : NULL;
-	for (size_t i = 0; i < to->n_items; i++) {
-		to->items[i].topic = copy_text(from->items[i].topic);
-		to->items[i].text = copy_text(from->items[i].text);
-	}
-	for (size_t i = 0; i < to->n_findings; i++) {
-		to->findings[i].severity = copy_text(from->findings[i].severity);
-		to->findings[i].kind = copy_text(from->findings[i].kind);
-		to->findings[i].topic = copy_text(from->findings[i].topic);
-		to->findings[i].text = copy_text(from->findings[i].text);
-	}
 }
 
 struct record *record_copy(const struct record *re)
 {
 	struct record *copy = mem_dup(re, sizeof(*re));
 
-	record_who_copy(&copy->who, &re->who);
-	copy->cluster_id = copy_text(re->cluster_id);
-	copy->zookeeper = copy_text(re->zookeeper);
-	copy->mode = copy_text(re->mode);
-	copy->command = copy_text(re->command);
-	copy->effect = copy_text(re->effect);
-	copy->pattern = copy_text(re->pattern);
-	copy->request = copy_text(re->request);
-	copy->way = copy_text(re->way);
-	copy->text = copy_text(re->text);
-	copy_lists(copy, re);
+	copy->items = re->n_items ? mem_dup(re->items, re->n_items * sizeof(*re->items)) : NULL;
+	copy->findings = re->n_findings
+		? mem_dup(re->findings, re->n_findings * sizeof(*re->findings))
+		: NULL;
+	each_text(copy, copy_text);
 	return copy;
 }
 
 void record_free(struct record **pp)
 {
-	struct record *re = *pp;
-
-	if (re == NULL)
+	if (*pp == NULL)
 		return;
-	for (size_t i = 0; i < re->n_items; i++) {
-		mem_free(&re->items[i].topic);
-		mem_free(&re->items[i].text);
-	}
-	for (size_t i = 0; i < re->n_findings; i++) {
-		mem_free(&re->findings[i].severity);
-		mem_free(&re->findings[i].kind);
-		mem_free(&re->findings[i].topic);
-		mem_free(&re->findings[i].text);
-	}
-	mem_free(&re->items);
-	mem_free(&re->findings);
-	record_who_fini(&re->who);
-	mem_free(&re->cluster_id);
-	mem_free(&re->zookeeper);
-	mem_free(&re->mode);
-	mem_free(&re->command);
-	mem_free(&re->effect);
-	mem_free(&re->pattern);
-	mem_free(&re->request);
-	mem_free(&re->way);
-	mem_free(&re->text);
+	each_text(*pp, free_text);
+	mem_free(&(*pp)->items);
+	mem_free(&(*pp)->findings);
 	mem_free(pp);
 }
-
-/* ---- words --------------------------------------------------------------------------------- */
 
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id)
 {
@@ -124,7 +153,10 @@ const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id)
 const char *record_phase_name(enum record_phase ph)
 {
 	static const char *const names[] = {
-		[RECORD_INTENT] = "intent", [RECORD_OUTCOME] = "outcome", [RECORD_REFUSED] = "refused", [RECORD_NOTE] = "note",
+		[RECORD_INTENT] = "intent",
+		[RECORD_OUTCOME] = "outcome",
+		[RECORD_REFUSED] = "refused",
+		[RECORD_NOTE] = "note",
 	};
 
 	assert(ph < RECORD_PHASES);
@@ -145,89 +177,45 @@ const char *record_outcome_name(int outcome)
 	}
 }
 
-/* ---- JSON ---------------------------------------------------------------------------------- */
+/* ---- writing ---- */
 
-static json_t *number_or_null(bool is_known, int64_t n)
+static json_t *put_members(json_t *obj, const void *base, const struct record_member *m)
 {
-	return is_known ? json_integer(n) : json_null();
-}
+	for (; m->key != NULL; m++) {
+		const void *at = (const char *)base + m->offset;
 
-static json_t *who_json(const struct record_who *who)
-{
-	json_t *obj = json_object();
+		if (m->type == INT32 || m->type == INT64) {
+			int64_t n = m->type == INT32 ? *(const int32_t *)at : *(const int64_t *)at;
 
-	json_put(obj, "login", json_text(who->login));
-	json_put(obj, "uid", number_or_null(who->uid >= 0, who->uid));
-	json_put(obj, "host", json_text(who->host));
-	json_put(obj, "ssh_client", json_text(who->ssh_client));
-	json_put(obj, "tty", json_text(who->tty));
+			json_put(obj, m->key, n != m->null ? json_integer(n) : json_null());
+		} else if (m->type == OUTCOME) {
+			json_put(obj, m->key, json_text(record_outcome_name(*(const int *)at)));
+		} else if (m->type == TEXT || *(const char *const *)at != NULL) {
+			json_put(obj, m->key, json_text(*(const char *const *)at));
+		}
+	}
 	return obj;
-}
-
-static json_t *item_json(const struct record_item *it)
-{
-	json_t *obj = json_object();
-
-	json_put(obj, "topic", json_text(it->topic));
-	json_put(obj, "outcome", json_text(record_outcome_name(it->outcome)));
-	json_put(obj, "czxid", number_or_null(it->czxid != 0, it->czxid));
-	json_put(obj, "partitions", number_or_null(it->partitions >= 0, it->partitions));
-	json_put(obj, "replicas", number_or_null(it->replicas >= 0, it->replicas));
-	json_put(obj, "size_bytes", number_or_null(it->size_bytes >= 0, it->size_bytes));
-	json_put(obj, "kafka_error", number_or_null(it->kafka_error != 0, it->kafka_error));
-	json_put(obj, "text", json_text(it->text));
-	return obj;
-}
-
-static json_t *finding_json(const struct record_finding *fi)
-{
-	json_t *obj = json_object();
-
-	json_put(obj, "severity", json_text(fi->severity));
-	json_put(obj, "kind", json_text(fi->kind));
-	json_put(obj, "topic", json_text(fi->topic));
-	json_put(obj, "text", json_text(fi->text));
-	return obj;
-}
-
-static void put_command(json_t *obj, const struct record *re)
-{
-	json_t *items = json_array(), *findings = json_array();
-
-	for (size_t i = 0; i < re->n_items; i++)
-		json_push(items, item_json(&re->items[i]));
-	for (size_t i = 0; i < re->n_findings; i++)
-		json_push(findings, finding_json(&re->findings[i]));
-	json_put(obj, "command", json_text(re->command));
-	json_put(obj, "danger", json_integer(re->danger));
-	json_put(obj, "effect", json_text(re->effect));
-	json_put(obj, "pattern", json_text(re->pattern));
-	json_put(obj, "items", items);
-	json_put(obj, "findings", findings);
-	json_put(obj, "request", json_text(re->request));
-	json_put(obj, "way", json_text(re->way));
-	json_put(obj, "broker", number_or_null(re->broker != BROKER_NONE, re->broker));
-	json_put(obj, "controller_epoch", number_or_null(re->controller_epoch >= 0, re->controller_epoch));
-	json_put(obj, "text", json_text(re->text));
 }
 
 json_t *record_json(const struct record *re)
 {
+	json_t *obj = json_object(), *items = json_array(), *findings = json_array();
 	char id[RECORD_ID_MAX], at[UNITS_TEXT_MAX];
-	json_t *obj = json_object();
 
+	for (size_t i = 0; record_fields[i] != NULL; i++) /* fixes the order */
+		json_put(obj, record_fields[i], json_null());
+	for (size_t i = 0; i < re->n_items; i++)
+		json_push(items, put_members(json_object(), &re->items[i], item_members));
+	for (size_t i = 0; i < re->n_findings; i++)
+		json_push(findings, put_members(json_object(), &re->findings[i], finding_members));
 	json_put(obj, "v", json_integer(RECORD_VERSION));
 	json_put(obj, "id", json_text(record_id_text(id, re->id)));
 	json_put(obj, "at", json_text(units_rfc3339(at, re->at)));
 	json_put(obj, "phase", json_text(record_phase_name(re->phase)));
-	json_put(obj, "user", who_json(&re->who));
-	json_put(obj, "pid", json_integer(re->who.pid));
-	json_put(obj, "version", json_text(re->who.version));
-	json_put(obj, "cluster_id", json_text(re->cluster_id));
-	json_put(obj, "zookeeper", json_text(re->zookeeper));
-	json_put(obj, "mode", json_text(re->mode));
-	put_command(obj, re);
-	return obj;
+	json_put(obj, "user", put_members(json_object(), &re->who, user_members));
+	json_put(obj, "items", items);
+	json_put(obj, "findings", findings);
+	return put_members(obj, re, top_members);
 }
 
 void record_write(const struct record *re, struct strbuf *out)
@@ -236,4 +224,169 @@ void record_write(const struct record *re, struct strbuf *out)
 
 	json_write(out, obj);
 	json_decref(obj);
+}
+
+/* ---- reading: the file may be edited, or written by another version ---- */
+
+static bool read_id(const json_t *obj, uint64_t *out, struct err *err)
+{
+	const char *s;
+
+	if (!json_need_str(obj, "id", &s, err))
+		return false;
+	*out = 0;
+	for (const char *c = s; *c != '\0'; c++) {
+		int digit = *c >= '0' && *c <= '9' ? *c - '0'
+			: *c >= 'a' && *c <= 'f'   ? *c - 'a' + 10
+						   : -1;
+
+		if (digit < 0)
+			return err_set(err, ERR_FORMAT, "id: not 16 hexadecimal digits");
+		*out = *out << 4 | (uint64_t)digit;
+	}
+	return strlen(s) == RECORD_ID_MAX - 1 ||
+		err_set(err, ERR_FORMAT, "id: not 16 hexadecimal digits");
+}
+
+/* "2026-01-02T03:04:05.678Z", as units_rfc3339 writes it. */
+static bool read_time(const json_t *obj, wall_ms *out, struct err *err)
+{
+	static const char form[] = "dddd-dd-ddTdd:dd:dd.dddZ";
+	static const struct {
+		size_t at, n;
+	} parts[] = { { 0, 4 }, { 5, 2 }, { 8, 2 }, { 11, 2 }, { 14, 2 }, { 17, 2 }, { 20, 3 } };
+	int v[sizeof(parts) / sizeof(parts[0])] = { 0 };
+	struct tm tm = { .tm_isdst = 0 };
+	const char *s;
+	size_t i = 0;
+
+	if (!json_need_str(obj, "at", &s, err))
+		return false;
+	while (form[i] != '\0' && (form[i] == 'd' ? s[i] >= '0' && s[i] <= '9' : s[i] == form[i]))
+		i++;
+	if (form[i] != '\0' || s[i] != '\0')
+		return err_set(err, ERR_FORMAT, "at: not a time");
+	for (size_t p = 0; p < sizeof(parts) / sizeof(parts[0]); p++)
+		for (size_t d = 0; d < parts[p].n; d++)
+			v[p] = v[p] * 10 + (s[parts[p].at + d] - '0');
+	tm = (struct tm){ .tm_year = v[0] - 1900,
+		.tm_mon = v[1] - 1,
+		.tm_mday = v[2],
+		.tm_hour = v[3],
+		.tm_min = v[4],
+		.tm_sec = v[5] };
+	*out = (wall_ms){ (int64_t)timegm(&tm) * 1000 + v[6] };
+	return true;
+}
+
+static bool read_phase(const json_t *obj, enum record_phase *out, struct err *err)
+{
+	const char *s;
+
+	if (!json_need_str(obj, "phase", &s, err))
+		return false;
+	for (int ph = 0; ph < RECORD_PHASES; ph++)
+		if (strcmp(record_phase_name((enum record_phase)ph), s) == 0) {
+			*out = (enum record_phase)ph;
+			return true;
+		}
+	return err_set(err, ERR_FORMAT, "phase: \"%.20s\" is none", s);
+}
+
+static bool read_outcome(const json_t *obj, int *out, struct err *err)
+{
+	const char *s = NULL;
+
+	*out = RECORD_NO_OUTCOME;
+	if (!json_opt_str(obj, "outcome", &s, err))
+		return false;
+	for (int i = OUTCOME_DONE; s != NULL && i <= OUTCOME_UNKNOWN; i++)
+		if (strcmp(record_outcome_name(i), s) == 0)
+			*out = i;
+	return s == NULL || *out != RECORD_NO_OUTCOME ||
+		err_set(err, ERR_FORMAT, "outcome: \"%.20s\" is none", s);
+}
+
+/* A member that is missing or null keeps its value. */
+static bool read_members(
+	const json_t *obj, void *base, const struct record_member *m, struct err *err)
+{
+	bool ok = json_is_object(obj) ||
+		err_set(err, ERR_FORMAT, "expected an object, found %s", json_kind(obj));
+
+	for (; ok && m->key != NULL; m++) {
+		void *at = (char *)base + m->offset;
+
+		if (m->type == INT32) {
+			int64_t n = *(int32_t *)at;
+
+			ok = json_opt_i64(obj, m->key, m->min, m->max, &n, err);
+			*(int32_t *)at = (int32_t)n;
+		} else if (m->type == INT64) {
+			ok = json_opt_i64(obj, m->key, INT64_MIN, INT64_MAX, at, err);
+		} else if (m->type == OUTCOME) {
+			ok = read_outcome(obj, at, err);
+		} else {
+			ok = json_opt_str(obj, m->key, at, err);
+			copy_text(at);
+		}
+	}
+	return ok;
+}
+
+static bool need_list(const json_t *obj, const char *key, json_t **list, struct err *err)
+{
+	*list = NULL;
+	if (!json_opt_arr(obj, key, list, err))
+		return false;
+	return json_array_size(*list) <= RECORD_ITEMS_MAX ||
+		err_set(err, ERR_LIMIT, "%s: more than %d", key, RECORD_ITEMS_MAX);
+}
+
+static bool read_parts(const json_t *obj, struct record *re, struct err *err)
+{
+	json_t *user = NULL, *items, *findings;
+
+	if (!json_opt_obj(obj, "user", &user, err) || !need_list(obj, "items", &items, err) ||
+		!need_list(obj, "findings", &findings, err))
+		return false;
+	re->n_items = json_array_size(items);
+	re->items = re->n_items > 0 ? mem_array(re->n_items, sizeof(*re->items)) : NULL;
+	for (size_t i = 0; i < re->n_items; i++) {
+		struct record_item *it = &re->items[i];
+
+		it->partitions = it->replicas = it->size_bytes = -1;
+		if (!read_members(json_array_get(items, i), it, item_members, err))
+			return err_wrap(err, "items[%zu]", i);
+		if (it->topic == NULL)
+			it->topic = mem_strdup("");
+	}
+	re->n_findings = json_array_size(findings);
+	re->findings = re->n_findings > 0 ? mem_array(re->n_findings, sizeof(*re->findings)) : NULL;
+	for (size_t i = 0; i < re->n_findings; i++)
+		if (!read_members(
+			    json_array_get(findings, i), &re->findings[i], finding_members, err))
+			return err_wrap(err, "findings[%zu]", i);
+	return user == NULL || read_members(user, &re->who, user_members, err);
+}
+
+bool record_read(const char *line, size_t n, struct record **out, struct err *err)
+{
+	json_t *obj = json_read_object(line, n, err);
+	struct record *re = record_new();
+	int64_t version = 0;
+	bool ok;
+
+	ok = obj != NULL && json_need_i64(obj, "v", 1, INT32_MAX, &version, err);
+	if (ok && version > RECORD_VERSION)
+		ok = err_set(err, ERR_UNSUPPORTED, "written by a later version of kafops (v %lld)",
+			(long long)version);
+	ok = ok && read_id(obj, &re->id, err) && read_time(obj, &re->at, err) &&
+		read_phase(obj, &re->phase, err) && read_members(obj, re, top_members, err) &&
+		read_parts(obj, re, err);
+	json_decref(obj);
+	if (!ok)
+		record_free(&re);
+	*out = re;
+	return ok;
 }

@@ -67,43 +67,24 @@ const char *choice_why_word(enum choice_why why)
 	return words[why];
 }
 
-static void put_remedy(struct strbuf *out, bool by_hand, bool may_by_name, const char *key)
+const char *choice_why_text(struct arena *ar, const struct policy *po, const char *name, bool by_hand, enum choice_why why)
 {
-	if (!by_hand)
-		strbuf_put(out, ", so no pattern selects it");
-	if (may_by_name)
-		strbuf_put(out, ". Select it by hand, or give its exact name.");
-	else
-		strbuf_printf(out, ". To delete it by its exact name, set %s = yes in the profile.", key);
-}
+	const char *what = "An internal topic of Kafka", *so = by_hand ? "" : ", so no pattern selects it", *rule;
+	bool may_by_name = po->internal_by_hand;
 
-char *choice_why_text(const struct policy *po, const char *name, bool by_hand, enum choice_why why)
-{
-	struct strbuf out;
-	const char *rule;
-	bool is_default;
-	char *text;
+	if (why == CHOICE_QUEUED)
+		return "Already queued for deletion. kafops doesn't request the deletion again.";
+	if (why == CHOICE_UNREAD)
+		return "kafops has not read the topic's node in ZooKeeper yet. Try again in a moment.";
+	if (why == CHOICE_PROTECTED) {
+		bool is_default = policy_protection(po, name, &rule) == PROTECTION_DEFAULT;
 
-	strbuf_init(&out);
-	switch (why) {
-	case CHOICE_INTERNAL:
-		strbuf_put(&out, "An internal topic of Kafka");
-		put_remedy(&out, by_hand, po->internal_by_hand, "internal-by-hand");
-		break;
-	case CHOICE_PROTECTED:
-		is_default = policy_protection(po, name, &rule) == PROTECTION_DEFAULT;
-		strbuf_printf(&out, "Protected by %s (%s)", is_default ? "default" : "the profile", rule);
-		put_remedy(&out, by_hand, is_default || po->protected_by_hand, "protected-by-hand");
-		break;
-	case CHOICE_QUEUED:
-		strbuf_put(&out, "Already queued for deletion. kafops doesn't request the deletion again.");
-		break;
-	default:
-		strbuf_put(&out, "kafops has not read the topic's node in ZooKeeper yet. Try again in a moment.");
+		what = arena_printf(ar, "Protected by %s (%s)", is_default ? "default" : "the profile", rule);
+		may_by_name = is_default || po->protected_by_hand;
 	}
-	text = strbuf_take(&out);
-	strbuf_fini(&out);
-	return text;
+	if (may_by_name)
+		return arena_printf(ar, "%s%s. Select it by hand, or give its exact name.", what, so);
+	return arena_printf(ar, "%s%s. To delete it by its exact name, set %s-by-hand = yes in the profile.", what, so, choice_why_word(why));
 }
 
 /* ---- marks ----------------------------------------------------------------------- */

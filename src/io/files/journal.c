@@ -189,7 +189,7 @@ bool journal_write(const char *path, const struct record *re, struct err *err)
 	record_write(re, &line);
 	strbuf_putc(&line, '\n');
 	if (line.len > JOURNAL_LINE_MAX_BYTES || re->n_items > RECORD_ITEMS_MAX || re->n_findings > RECORD_ITEMS_MAX)
-		ok = err_set(err, ERR_LIMIT, "too many topics for one journal record (%zu topics, %zu bytes). Select fewer topics at a time", re->n_items, line.len);
+		ok = err_set(err, ERR_LIMIT, "too many topics for one journal record (%zu items, %zu bytes). Select fewer topics at a time", re->n_items, line.len);
 	else
 		ok = lock(fd, path, err) && append(fd, path, &line, err);
 	strbuf_fini(&line);

@@ -13,7 +13,6 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/change/intents.h"
 #include "core/change/record.h"
 #include "io/clock.h"
 
@@ -161,27 +160,4 @@ bool journal_read(const char *path, struct journal_place *place, const struct jo
 	strbuf_fini(&re.line);
 	close(fd);
 	return ok || fail(path, error, err);
-}
-
-/* ---- intents without outcome ------------------------------------------------------------------------ */
-
-static void open_record(void *ctx, struct record *re, uint64_t offset)
-{
-	(void)offset;
-	intents_take(ctx, re);
-	record_free(&re);
-}
-
-static void open_bad(void *ctx, uint64_t offset, const char *why)
-{
-	(void)ctx, (void)offset, (void)why;
-}
-
-bool journal_open_intents(const char *path, struct intents *out, struct err *err)
-{
-	struct journal_reader rd = { .ctx = out, .record = open_record, .bad = open_bad };
-	struct journal_place place = { .offset = 0 };
-
-	intents_init(out);
-	return journal_read(path, &place, &rd, NULL, err);
 }

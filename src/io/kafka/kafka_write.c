@@ -25,14 +25,16 @@
 #include "kconn.h"
 #include "io/net/net.h"
 #include "wire/metadata.h"
-#include "wire/topics.h"
+
+static const struct wire_change *const codecs[] = {
+	[REQUEST_DELETE_TOPICS] = &wire_delete_topics,
+};
 
 struct kwrite_request {
 	struct kwrite_request *next;
-	uint64_t id;
-	char **names;
-	size_t n;
-	dur_ms timeout_ms;
+	struct request what;
+	const struct wire_change *codec;
+	struct arena *ar; /* for the items and the answers */
 };
 
 enum kwrite_step {
@@ -62,32 +64,34 @@ struct kafka_write {
 
 /* ---- requests ------------------------------------------------------------------------------- */
 
-static void request_free(struct kwrite_request **pp)
+/* What a codec reads of an item. */
+static struct command_item copy_item(struct arena *ar, const struct command_item *it)
 {
-	for (size_t i = 0; i < (*pp)->n; i++)
-		mem_free(&(*pp)->names[i]);
-	mem_free(&(*pp)->names);
-	mem_free(pp);
+	struct command_item copy = { .partition = it->partition, .broker = it->broker };
+
+	copy.name = arena_strdup(ar, it->name);
+	copy.topic = arena_strdup(ar, it->topic);
+	copy.setting = it->setting ? arena_strdup(ar, it->setting) : NULL;
+	copy.after = it->after ? arena_strdup(ar, it->after) : NULL;
+	return copy;
 }
 
-static struct kafka_asked asked(const struct kwrite_request *rq)
-{
-	return (struct kafka_asked){ rq->id, (const char *const *)rq->names, rq->n };
-}
-
-bool kafka_write_delete_topics(struct kclient *kc, uint64_t id, const char *const *names, size_t n, dur_ms timeout_ms, struct err *err)
+bool kafka_write_send(struct kclient *kc, const struct request *what, struct err *err)
 {
 	struct kafka_write *kw = kc->write;
 	struct kwrite_request *rq;
+	struct command_item *items;
 
-	assert(kc->magic == KCLIENT_MAGIC && kw && n > 0 && timeout_ms > 0 && timeout_ms <= INT32_MAX);
-	for (size_t i = 0; i < n; i++)
-		if (names[i][0] == '\0' || strlen(names[i]) > TOPIC_NAME_MAX)
-			return err_set(err, ERR_USAGE, "Kafka doesn't allow the topic name \"%s\"", names[i]);
-	rq = mem_zalloc(sizeof(*rq));
-	*rq = (struct kwrite_request){ .id = id, .names = mem_array(n, sizeof(*rq->names)), .n = n, .timeout_ms = timeout_ms };
-	for (size_t i = 0; i < n; i++)
-		rq->names[i] = mem_strdup(names[i]);
+	assert(kc->magic == KCLIENT_MAGIC && kw && what->n > 0 && codecs[what->api]);
+	assert(what->timeout_ms > 0 && what->timeout_ms <= INT32_MAX);
+	for (size_t i = 0; i < what->n; i++)
+		if (what->items[i].name[0] == '\0' || strlen(what->items[i].topic) > TOPIC_NAME_MAX)
+			return err_set(err, ERR_USAGE, "Kafka doesn't allow the topic name \"%s\"", what->items[i].topic);
+	rq = mem_alloc(sizeof(*rq));
+	*rq = (struct kwrite_request){ NULL, *what, codecs[what->api], arena_new(0) };
+	rq->what.items = items = arena_alloc(rq->ar, what->n * sizeof(*items));
+	for (size_t i = 0; i < what->n; i++)
+		items[i] = copy_item(rq->ar, &what->items[i]);
 	pthread_mutex_lock(&kc->lock);
 	*kw->in_end = rq;
 	kw->in_end = &rq->next;
@@ -122,10 +126,11 @@ static struct kwrite_request *take_request(struct kafka_write *kw)
 static void tell(struct kafka_write *kw, struct kwrite_request **rq, struct outcome *oc)
 {
 	for (size_t i = 0; i < oc->n; i++)
-		log_put(oc->items[i].code == OUTCOME_DONE ? LOG_INFO : LOG_WARN, "kafka_write", "request %llu: DeleteTopics %s: %s: %s",
-			(unsigned long long)oc->id, oc->items[i].name, record_outcome_name(oc->items[i].code), oc->items[i].text);
+		log_put(oc->items[i].code == OUTCOME_DONE ? LOG_INFO : LOG_WARN, "kafka_write", "request %llu: %s %s: %s: %s",
+			(unsigned long long)oc->id, wire_api_get((*rq)->codec->api)->name, oc->items[i].name, record_outcome_name(oc->items[i].code), oc->items[i].text);
 	kclient_emit(kw->kc, event_outcome(oc, clock_mono(), clock_wall()));
-	request_free(rq);
+	arena_free(&(*rq)->ar);
+	mem_free(rq);
 }
 
 static void over(struct kafka_write *kw, struct outcome *oc)
@@ -135,19 +140,15 @@ static void over(struct kafka_write *kw, struct outcome *oc)
 	kw->step = KWRITE_OVER;
 }
 
-static void refuse(struct kafka_write *kw, const char *why)
+/* Ends the request without an answer. */
+static void give_up(struct kafka_write *kw, const char *why)
 {
-	struct kafka_asked as = asked(kw->rq);
+	const struct kwrite_request *rq = kw->rq;
+	bool is_sent = kw->step == KWRITE_SENT;
+	const char *text = is_sent ? arena_printf(rq->ar, "sent, no answer: %s; %s", why, rq->codec->find_out)
+				   : arena_printf(rq->ar, "nothing was %s: %s", kw->moves > 0 ? "done" : "sent", why);
 
-	over(kw, kafka_outcome_undone(&as, kw->moves > 0, why));
-}
-
-/* The connection is lost, or was given up. */
-static void lost(struct kafka_write *kw, const char *why)
-{
-	struct kafka_asked as = asked(kw->rq);
-
-	over(kw, kw->step == KWRITE_SENT ? kafka_outcome_unanswered(&as, why) : kafka_outcome_undone(&as, kw->moves > 0, why));
+	over(kw, kafka_outcome_of_all(&rq->what, is_sent ? OUTCOME_UNKNOWN : OUTCOME_REFUSED, text));
 }
 
 /* ---- whom to ask ----------------------------------------------------------------------------- */
@@ -209,18 +210,19 @@ static void begin(struct kafka_write *kw, struct kwrite_request *rq)
 {
 	const struct kclient *kc = kw->kc;
 	int32_t named = atomic_load(&kc->named_controller);
-	const struct kclient_address *ad = address_of(kc, named != BROKER_NONE ? named : kc->controller);
-	bool asks_who = ad == NULL;
+	int32_t controller = named != BROKER_NONE ? named : kc->controller;
+	const struct kclient_address *ad = address_of(kc, rq->what.to == TO_BROKER ? rq->what.broker : controller);
+	bool asks_who = ad == NULL && rq->what.to == TO_CONTROLLER;
 
 	kw->rq = rq;
 	kw->moves = 0;
 	kw->step = KWRITE_CONNECTING;
-	if (!ad)
+	if (asks_who)
 		ad = anybody(kc);
 	if (ad)
 		connect_to(kw, ad, asks_who);
 	else
-		refuse(kw, "kafops knows no broker's address");
+		give_up(kw, asks_who ? "kafops knows no broker's address" : "the broker's address is unknown");
 }
 
 /* ---- who is the controller? -------------------------------------------------------------------- */
@@ -230,11 +232,11 @@ static void take_who(struct kafka_write *kw, const struct metadata *md)
 	const struct kclient_address *known = address_of(kw->kc, md->controller);
 
 	if (md->controller < 0) {
-		refuse(kw, "no broker is the controller at the moment. Try again in a moment");
+		give_up(kw, "no broker is the controller at the moment. Try again in a moment");
 		return;
 	}
 	if (md->controller == kw->broker && kw->moves > 0) {
-		refuse(kw, "the controller is moving. Try again in a moment");
+		give_up(kw, "the controller is moving. Try again in a moment");
 		return;
 	}
 	for (uint32_t i = 0; i < md->n_brokers; i++) {
@@ -248,52 +250,46 @@ static void take_who(struct kafka_write *kw, const struct metadata *md)
 		kw->step = KWRITE_MOVES;
 		return;
 	}
-	refuse(kw, "the controller is not among the live brokers. Try again in a moment");
+	give_up(kw, "the controller is not among the live brokers. Try again in a moment");
 }
 
 static void on_who(void *ctx, const struct kconn_answer *an)
 {
 	struct kafka_write *kw = ctx;
-	struct arena *ar;
 	struct metadata md;
 	struct err err;
 
 	if (an->err)
 		return; /* the turn sees to it */
 	err_init(&err);
-	ar = arena_new(0);
-	if (wire_metadata_decode(an->rd, an->version, ar, &md, &err))
+	if (wire_metadata_decode(an->rd, an->version, kw->rq->ar, &md, &err))
 		take_who(kw, &md);
 	else
-		refuse(kw, err.text);
-	arena_free(&ar);
+		give_up(kw, err.text);
 }
 
 /* ---- the request itself -------------------------------------------------------------------------- */
 
-static void on_deleted(void *ctx, const struct kconn_answer *an)
+static void on_answer(void *ctx, const struct kconn_answer *an)
 {
 	struct kafka_write *kw = ctx;
-	struct kafka_asked as = asked(kw->rq);
-	struct wire_deletes ds;
-	struct arena *ar;
+	const struct kwrite_request *rq = kw->rq;
+	struct wire_results ds;
 	struct err err;
 
 	if (an->err)
 		return;
 	err_init(&err);
-	ar = arena_new(0);
-	if (!wire_topics_decode_delete(an->rd, an->version, ar, &ds, &err)) {
-		lost(kw, err.text);
-	} else if (kafka_outcome_is_elsewhere(&ds) && kw->moves < KAFKA_WRITE_MOVES) {
+	if (!wire_change_decode(rq->codec, an->rd, an->version, rq->ar, &ds, &err)) {
+		give_up(kw, err.text);
+	} else if (rq->what.to == TO_CONTROLLER && kafka_outcome_is_elsewhere(&ds) && kw->moves < KAFKA_WRITE_MOVES) {
 		kw->moves++;
 		kw->asks_who = true;
 		kw->step = KWRITE_CONNECTING; /* it is up: the turn asks it */
-		log_put(LOG_INFO, "kafka_write", "request %llu: %s is not the controller", (unsigned long long)as.id, kconn_name(kw->conn));
+		log_put(LOG_INFO, "kafka_write", "request %llu: %s is not the controller", (unsigned long long)rq->what.id, kconn_name(kw->conn));
 	} else {
-		over(kw, kafka_outcome_answered(&as, kw->broker, an->version, &ds));
+		over(kw, kafka_outcome_answered(rq->codec, &rq->what, kw->broker, an->version, &ds));
 	}
-	arena_free(&ar);
 }
 
 static bool send_who(struct kafka_write *kw, struct err *err)
@@ -308,21 +304,20 @@ static bool send_who(struct kafka_write *kw, struct err *err)
 	return kconn_send(kw->conn, kc->now, kclient_patience(kc), on_who, kw, err);
 }
 
-static bool send_delete(struct kafka_write *kw, struct err *err)
+static bool send_request(struct kafka_write *kw, struct err *err)
 {
 	struct kclient *kc = kw->kc;
 	const struct kwrite_request *rq = kw->rq;
 	int16_t version;
 
-	if (!kconn_choose(kw->conn, WIRE_DELETE_TOPICS, &version, err))
+	if (!kconn_choose(kw->conn, rq->codec->api, &version, err))
 		return false;
-	wire_topics_encode_delete(kconn_begin(kw->conn, WIRE_DELETE_TOPICS, version), version, (const char *const *)rq->names, rq->n,
-				  (int32_t)rq->timeout_ms);
-	if (!kconn_send(kw->conn, kc->now, rq->timeout_ms + kclient_patience(kc), on_deleted, kw, err))
+	rq->codec->encode(kconn_begin(kw->conn, rq->codec->api, version), &rq->what);
+	if (!kconn_send(kw->conn, kc->now, rq->what.timeout_ms + kclient_patience(kc), on_answer, kw, err))
 		return false;
 	kw->step = KWRITE_SENT;
-	log_put(LOG_INFO, "kafka_write", "request %llu: DeleteTopics v%d of %zu topics, to %s", (unsigned long long)rq->id, version, rq->n,
-		kconn_name(kw->conn));
+	log_put(LOG_INFO, "kafka_write", "request %llu: %s v%d of %zu %ss, to %s", (unsigned long long)rq->what.id,
+		wire_api_get(rq->codec->api)->name, version, rq->what.n, rq->codec->noun, kconn_name(kw->conn));
 	return true;
 }
 
@@ -336,14 +331,14 @@ static void conn_turn(struct kafka_write *kw)
 	err_init(&err);
 	if (!kconn_on_ready(kw->conn, kw->kc->now, &err)) {
 		if (kw->step != KWRITE_OVER && kw->step != KWRITE_MOVES)
-			lost(kw, err.text);
+			give_up(kw, err.text);
 		return;
 	}
 	if (kw->step != KWRITE_CONNECTING || kconn_state(kw->conn) != KCONN_READY)
 		return;
 	kw->is_ready = true;
-	if (!(kw->asks_who ? send_who(kw, &err) : send_delete(kw, &err)))
-		lost(kw, err.text);
+	if (!(kw->asks_who ? send_who(kw, &err) : send_request(kw, &err)))
+		give_up(kw, err.text);
 }
 
 /* What is due after a turn of the connection. */
@@ -418,18 +413,15 @@ void kafka_write_end(struct kafka_write *kw)
 
 	if (kw->rq) {
 		if (kw->step != KWRITE_OVER)
-			lost(kw, "kafops exited");
+			give_up(kw, "kafops exited");
 		kw->step = KWRITE_OVER;
 		act(kw);
 	}
 	pthread_mutex_lock(&kw->kc->lock);
 	kafka_write_take_inbox(kw);
 	pthread_mutex_unlock(&kw->kc->lock);
-	while ((rq = take_request(kw)) != NULL) {
-		struct kafka_asked as = asked(rq);
-
-		tell(kw, &rq, kafka_outcome_undone(&as, false, "kafops exited"));
-	}
+	while ((rq = take_request(kw)) != NULL)
+		tell(kw, &rq, kafka_outcome_of_all(&rq->what, OUTCOME_REFUSED, "nothing was sent: kafops exited"));
 }
 
 void kafka_write_free(struct kafka_write **pp)

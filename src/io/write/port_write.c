@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "io/write/port_write.h"
 
+#include <assert.h>
+
 #include "base/err.h"
 #include "base/mem.h"
 #include "core/change/port_write.h"
@@ -13,38 +15,27 @@ struct writers {
 	struct kclient *kc;
 };
 
-static bool delete_topics(void *ctx, uint64_t id, const char *const *names, size_t n, dur_ms timeout_ms, struct err *err)
+static bool send_request(void *ctx, const struct request *rq, struct err *err)
 {
 	struct writers *wr = ctx;
 
-	if (wr->kc == NULL)
+	if (rq->to != TO_ZOOKEEPER && wr->kc == NULL)
 		return err_set(err, ERR_UNSUPPORTED, "kafops has no connection to the brokers");
-	return kafka_write_delete_topics(wr->kc, id, names, n, timeout_ms, err);
-}
-
-static bool create_marker(void *ctx, uint64_t id, const char *name, struct err *err)
-{
-	struct writers *wr = ctx;
-
+	if (rq->to != TO_ZOOKEEPER)
+		return kafka_write_send(wr->kc, rq, err);
 	if (wr->zk == NULL)
 		return err_set(err, ERR_UNSUPPORTED, "kafops has no connection to ZooKeeper. Give --zookeeper");
-	return zk_write_create_marker(wr->zk, id, name, err);
-}
-
-static bool move_controller(void *ctx, uint64_t id, int64_t czxid, struct err *err)
-{
-	struct writers *wr = ctx;
-
-	if (wr->zk == NULL)
-		return err_set(err, ERR_UNSUPPORTED, "kafops has no connection to ZooKeeper. Give --zookeeper");
-	return zk_write_move_controller(wr->zk, id, czxid, err);
+	if (rq->api == REQUEST_CREATE_MARKER)
+		return zk_write_create_marker(wr->zk, rq->id, rq->items[0].topic, err);
+	assert(rq->api == REQUEST_DELETE_CONTROLLER);
+	return zk_write_move_controller(wr->zk, rq->id, rq->items[0].czxid, err);
 }
 
 struct port_write *port_write_new(struct zk *zk, struct kclient *kc)
 {
 	struct writers *wr = mem_zalloc(sizeof(*wr));
 
-	*wr = (struct writers){ { wr, delete_topics, create_marker, move_controller }, zk, kc };
+	*wr = (struct writers){ { wr, send_request }, zk, kc };
 	return &wr->port;
 }
 

@@ -1,123 +1,85 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/changes/vm_confirm.h"
 
-#include <assert.h>
-#include <string.h>
-
+#include "base/hash.h"
 #include "base/mem.h"
-#include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/appraisal.h"
-#include "core/cluster/cluster.h"
-#include "core/change/command.h"
 #include "core/cluster/outcome.h"
-#include "core/pattern/policy.h"
 #include "view/changes/appraisal_text.h"
 #include "view/changes/finding_text.h"
-#include "view/list/page.h"
 
-enum { VM_CONFIRM_MAGIC = 0x766d636f, LABEL_COLUMNS = 1, FIRST_SHOWN = 5, FOUND_SHOWN = 4, NAME_MAX_COLUMNS = 40 };
+enum { SHORT_LIST = 6, FINDINGS_SHOWN = 4, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46 };
 
-struct vm_confirm {
-	uint32_t magic;
-	uint64_t made_of;      /* print of the facts that the page was made of; 0: it was not made yet */
-	struct page page;
+/* All that one page is made of. */
+struct confirm_page {
+	struct page *pg;
+	struct arena *ar;
+	const struct change *cg;
+	const struct command *cm;
+	const struct command_facts *fa;
+	struct finding_group *groups;
+	size_t n_groups;
+	struct strbuf appraisal[2]; /* consumer groups and writes */
+	bool warns[2];
 };
 
-/* ---- words --------------------------------------------------------------------------------------- */
+#define put(cp, style, ...) page_text((cp)->pg, "", arena_printf((cp)->ar, __VA_ARGS__), style)
 
-static const char *counted(struct arena *ar, uint64_t n, const char *one, const char *more)
+/* ---- the items ---- */
+
+static const char *size_text(
+	char out[UNITS_TEXT_MAX], int64_t bytes, bool is_whole, const char *unknown)
 {
-	char count[UNITS_TEXT_MAX];
-
-	return arena_printf(ar, "%s %s", units_count(count, (int64_t)n), n == 1 ? one : more);
+	return bytes < 0 || (bytes == 0 && !is_whole) ? unknown
+						      : units_bytes_so_far(out, bytes, is_whole);
 }
 
-static const char *sized(struct arena *ar, int64_t bytes, bool is_whole)
-{
-	char text[UNITS_TEXT_MAX];
-
-	return bytes < 0 || (bytes == 0 && !is_whole) ? "size unknown" : arena_strdup(ar, units_bytes_so_far(text, bytes, is_whole));
-}
-
-/* "Delete 2 topics", "Write the deletion markers of 2 topics", "Move the controller" */
-static const char *verb_of(struct arena *ar, const struct command *cm)
-{
-	switch (cm->kind) {
-	case COMMAND_DELETE_TOPICS: return arena_printf(ar, "Delete %s", counted(ar, cm->n_topics, "topic", "topics"));
-	case COMMAND_MARK_TOPICS:
-		return arena_printf(ar, "Write the deletion marker%s of %s", cm->n_topics == 1 ? "" : "s", counted(ar, cm->n_topics, "topic", "topics"));
-	default: return "Move the controller";
-	}
-}
-
-static const char *where_of(struct arena *ar, const struct confirm_facts *fa)
-{
-	struct strbuf name;
-	const char *text;
-
-	strbuf_init(&name);
-	command_cluster_name(fa->cl, fa->po, &name);
-	text = name.len > 0 ? arena_printf(ar, " in %s", name.s) : "";
-	strbuf_fini(&name);
-	return text;
-}
-
-/* ---- topics ---------------------------------------------------------------------------------------- */
-
-/* The widest name, at most `most`: a longer one gets a line of its own, for names are shown whole where they are confirmed. */
+/* The widest name, at most `most`: a longer one gets a line of its own, for names are shown whole
+ * where they are confirmed. */
 static size_t name_columns(const struct command *cm, size_t most)
 {
 	size_t widest = 0;
 
-	for (size_t i = 0; i < cm->n_topics; i++) {
-		size_t w = utf8_columns(cm->topics[i].name);
+	for (size_t i = 0; i < cm->n_items; i++) {
+		size_t w = utf8_columns(cm->items[i].name);
 
 		widest = w > widest && w <= most ? w : widest;
 	}
 	return widest;
 }
 
-static void put_topics(struct page *pg, const struct command *cm)
+static const char *detail_of(struct arena *ar, const struct command_item *it)
 {
-	enum { NUMBERS_COLUMNS = 46 };
-	size_t room = page_columns(pg), columns = name_columns(cm, room > NUMBERS_COLUMNS ? room - NUMBERS_COLUMNS : 0);
+	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX], c[UNITS_TEXT_MAX];
 
-	for (size_t i = 0; i < cm->n_topics; i++) {
-		const struct command_topic *ct = &cm->topics[i];
-		size_t w = utf8_columns(ct->name);
-		char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
-		const char *name = ct->name;
-
-		if (w > columns) {
-			page_text(pg, "", name, CELL_NORMAL);
-			name = "";
-			w = 0;
-		}
-		page_row(pg, "", "", arena_printf(pg->text, "%s%*s  %5s partition%s %6s replica%s  %s", name, (int)(columns - w), "",
-						  units_count(a, ct->n_partitions), ct->n_partitions == 1 ? " " : "s", units_count(b, ct->n_replicas),
-						  ct->n_replicas == 1 ? " " : "s", ct->size_bytes < 0 || (ct->size_bytes == 0 && !ct->size_is_whole) ? "?" : sized(pg->text, ct->size_bytes, ct->size_is_whole)), CELL_NORMAL);
-	}
+	if (it->detail != NULL)
+		return it->detail;
+	return arena_printf(ar, "%5s partition%s %6s replica%s  %s",
+		units_count(a, it->n_partitions), it->n_partitions == 1 ? " " : "s",
+		units_count(b, it->n_replicas), it->n_replicas == 1 ? " " : "s",
+		size_text(c, it->size_bytes, it->size_is_whole, "?"));
 }
 
-struct confirm_sums { uint64_t partitions, replicas, cluster; int64_t bytes; bool is_whole; };
-
-static struct confirm_sums sums_of(const struct confirm_facts *fa)
+static void put_items(struct confirm_page *cp)
 {
-	struct confirm_sums su = { .bytes = -1, .is_whole = true };
+	size_t room = page_columns(cp->pg),
+	       rest = cp->cm->items[0].detail != NULL ? DETAIL_COLUMNS : NUMBERS_COLUMNS;
+	size_t columns = name_columns(cp->cm, room > rest ? room - rest : 0);
 
-	for (size_t i = 0; i < fa->cm->n_topics; i++) {
-		const struct command_topic *ct = &fa->cm->topics[i];
+	for (size_t i = 0; i < cp->cm->n_items; i++) {
+		const char *name = cp->cm->items[i].name,
+			   *detail = detail_of(cp->ar, &cp->cm->items[i]);
 
-		su.partitions += ct->n_partitions;
-		su.replicas += ct->n_replicas;
-		if (ct->size_bytes >= 0)
-			su.bytes = (su.bytes > 0 ? su.bytes : 0) + ct->size_bytes;
-		su.is_whole &= ct->size_bytes >= 0 && ct->size_is_whole;
+		if (utf8_columns(name) > columns) {
+			put(cp, CELL_NORMAL, "%s", name);
+			name = "";
+		}
+		page_row(cp->pg, "", "",
+			arena_printf(cp->ar, "%s%*s  %s", name, (int)(columns - utf8_columns(name)),
+				"", detail),
+			CELL_NORMAL);
 	}
-	for (size_t i = 0; i < fa->cl->n_topics; i++)
-		su.cluster += fa->cl->topics[i]->n_parts;
-	return su;
 }
 
 static const char *share_of(struct arena *ar, uint64_t part, uint64_t all)
@@ -126,405 +88,291 @@ static const char *share_of(struct arena *ar, uint64_t part, uint64_t all)
 		return "";
 	if (part * 1000 < all)
 		return " (under 0.1 %)";
-	return arena_printf(ar, " (%u.%u %%)", (unsigned)(part * 1000 / all / 10), (unsigned)(part * 1000 / all % 10));
+	return arena_printf(ar, " (%u.%u %%)", (unsigned)(part * 1000 / all / 10),
+		(unsigned)(part * 1000 / all % 10));
 }
 
 /* "Together 8 of 856 partitions (0.9 %), 105 GiB." */
-static void put_sums(struct page *pg, const struct confirm_facts *fa)
+static void put_totals(struct confirm_page *cp)
 {
-	struct confirm_sums su = sums_of(fa);
-	char part[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
+	struct command_totals sum = command_totals(cp->cm);
+	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX], c[UNITS_TEXT_MAX];
+	size_t all = cp->fa->cl->n_partitions;
 
-	page_text(pg, "", arena_printf(pg->text, "%s%s of %s partitions%s, %s.", fa->cm->n_topics > 1 ? "Together " : "", units_count(part, (int64_t)su.partitions),
-				       units_count(all, (int64_t)su.cluster), share_of(pg->text, su.partitions, su.cluster), sized(pg->text, su.bytes, su.is_whole)), CELL_NORMAL);
+	put(cp, CELL_NORMAL, "%s%s of %s partitions%s, %s.", cp->cm->n_items > 1 ? "Together " : "",
+		units_count(a, (int64_t)sum.partitions), units_count(b, (int64_t)all),
+		share_of(cp->ar, sum.partitions, all),
+		size_text(c, sum.bytes, sum.is_whole, "size unknown"));
 }
 
-/* ---- what was found ---------------------------------------------------------------------------------- */
+/* ---- the findings ---- */
 
-static void put_group(struct page *pg, const struct finding_group *fg, size_t n_topics)
+static void put_group(struct page *pg, const char *before, const struct finding_group *fg,
+	enum severity sv, size_t n_items)
 {
-	static const struct { const char *label; enum cell_style style; } looks[] = {
-		[SEVERITY_INFO] = { "", CELL_DIM }, [SEVERITY_WARNING] = { "!", CELL_BUSY }, [SEVERITY_ERROR] = { "E", CELL_WRONG },
-	};
+	static const char *const labels[] = { "", "!", "E" };
+	static const enum cell_style styles[] = { CELL_DIM, CELL_BUSY, CELL_WRONG };
 	struct strbuf text;
 
 	strbuf_init(&text);
-	finding_group_text(fg, n_topics, &text);
-	page_text(pg, looks[fg->first->severity].label, text.s, looks[fg->first->severity].style);
+	strbuf_put(&text, before);
+	finding_group_text(fg, n_items, &text);
+	page_text(pg, labels[sv], text.s, styles[sv]);
 	strbuf_fini(&text);
 }
 
-static void put_line(struct page *pg, const char *text, bool is_warning)
+static void put_left_out(struct confirm_page *cp)
 {
-	page_text(pg, is_warning ? "!" : "", text, is_warning ? CELL_BUSY : CELL_NORMAL);
+	struct findings fs = command_left_out(cp->cm);
+	size_t n;
+	struct finding_group *groups = finding_groups(fs.v, fs.n, &n);
+
+	for (size_t i = 0; i < n; i++)
+		put_group(cp->pg, "Left out: ", &groups[i], SEVERITY_WARNING, 0);
+	mem_free(&groups);
+	findings_fini(&fs);
 }
 
-/* What brokers were asked: writes, consumer groups. The check lists their warnings with the others. */
-static void put_appraisal(struct page *pg, const struct confirm_facts *fa)
+/* False: a line of the appraisal or the question says the same. */
+static bool is_listed(const struct confirm_page *cp, const struct finding *fi)
 {
-	bool has_warnings = fa->step != CONFIRM_CHECK, is_warning;
-	struct strbuf text;
+	bool is_check = cp->cg->step == CHANGE_CHECKED;
 
-	if (fa->ap == NULL)
-		return;
-	strbuf_init(&text);
-	is_warning = appraisal_text_groups(fa->ap, fa->cm->n_topics, &text);
-	if (!is_warning || has_warnings)
-		put_line(pg, text.s, is_warning);
-	strbuf_clear(&text);
-	is_warning = appraisal_text_writes(fa->ap, fa->cm->n_topics, fa->now, &text);
-	if (!is_warning || has_warnings)
-		put_line(pg, text.s, is_warning);
-	strbuf_fini(&text);
+	if (str_same(fi->kind, "many-topics"))
+		return is_check && cp->cg->read_only == NULL;
+	return (is_check && fi->severity == SEVERITY_WARNING) ||
+		!appraisal_text_covers(cp->fa->ap, fi);
 }
 
-/* The question itself says that the cluster's name is needed. */
-static bool is_asked_below(const struct confirm_facts *fa, const struct finding *fi)
+/* Returns the number of lines, which may be more than are shown above the question. */
+static size_t put_findings(struct confirm_page *cp, enum severity sv, const char *title)
 {
-	return (fa->step == CONFIRM_TYPE || fa->is_read_only) && strcmp(fi->kind, "many-topics") == 0;
-}
+	size_t n = 0, most = cp->cg->step == CHANGE_CHECKED ? SIZE_MAX : FINDINGS_SHOWN;
 
-/* The page has a line of its own for it: in the list, and in the count above it. */
-static bool is_listed(const struct confirm_facts *fa, const struct finding *fi, enum severity sv)
-{
-	bool is_in_appraisal = (fa->step != CONFIRM_CHECK || sv != SEVERITY_WARNING) && appraisal_text_covers(fa->ap, fi);
+	for (size_t i = 0; i < cp->n_groups; i++) {
+		const struct finding *fi = cp->groups[i].first;
 
-	return fi->severity == sv && !is_in_appraisal && !is_asked_below(fa, fi);
-}
-
-/* What is of that severity and not told of by the lines of put_appraisal: at most `most` of them, under a title (NULL: none). Returns how many there are. */
-static size_t put_findings(struct page *pg, const struct confirm_facts *fa, enum severity sv, const char *title, size_t most)
-{
-	size_t n_groups, n = 0;
-	struct finding_group *groups = finding_groups(fa->fs->v, fa->fs->n, &n_groups);
-
-	for (size_t i = 0; i < n_groups; i++) {
-		if (!is_listed(fa, groups[i].first, sv) || n++ >= most)
+		if (fi->severity != sv || !is_listed(cp, fi) || n++ >= most)
 			continue;
-		if (n == 1 && title != NULL)
-			page_row(pg, "", "", title, CELL_NORMAL);
-		put_group(pg, &groups[i], fa->cm->n_topics);
+		page_text(cp->pg, "", n == 1 ? title : NULL, CELL_NORMAL);
+		put_group(cp->pg, "", &cp->groups[i], sv, cp->cm->n_items);
 	}
-	mem_free(&groups);
+	if (n > most)
+		page_text(cp->pg, sv == SEVERITY_WARNING ? "!" : "",
+			arena_printf(cp->ar, "%zu more. Press Esc, then %s to see all.", n - most,
+				cp->cm->ops->key),
+			CELL_DIM);
+	if (n > 0 && most == SIZE_MAX)
+		page_gap(cp->pg);
 	return n;
 }
 
-static void put_all(struct page *pg, const struct confirm_facts *fa, enum severity sv, const char *title)
+static void put_alert(struct confirm_page *cp, const char *title, const char *lines)
 {
-	if (put_findings(pg, fa, sv, title, SIZE_MAX) > 0)
-		page_gap(pg);
-}
-
-static void put_difference(struct page *pg, const char *difference)
-{
-	if (difference == NULL)
+	if (lines == NULL || *lines == '\0')
 		return;
-	page_row(pg, "", "", "CHANGED since you pressed D. Nothing was sent.", CELL_WRONG);
-	while (*difference) {
-		size_t n = strcspn(difference, "\n");
+	page_row(cp->pg, "", "", title, CELL_WRONG);
+	while (*lines != '\0') {
+		size_t n = strcspn(lines, "\n");
 
-		page_text(pg, "", arena_strndup(pg->text, difference, n), CELL_WRONG);
-		difference += n + (difference[n] == '\n');
+		put(cp, CELL_WRONG, "%.*s", (int)n, lines);
+		lines += n + (lines[n] == '\n');
 	}
-	page_gap(pg);
+	page_gap(cp->pg);
 }
 
-/* In full: the line for messages may be too short for what is to be done. */
-static void put_refused(struct page *pg, const char *refused)
+/* Returns the end of the title: ": 1 error, 2 warnings". */
+static const char *put_check(struct confirm_page *cp)
 {
-	if (refused == NULL)
+	const struct change *cg = cp->cg;
+	size_t errors, warnings;
+
+	put_alert(cp, "NOT SENT", cg->refused);
+	put_alert(cp,
+		arena_printf(cp->ar, "CHANGED since you pressed %s. Nothing was sent.",
+			cp->cm->ops->key),
+		cg->difference.s);
+	errors = put_findings(cp, SEVERITY_ERROR, "ERRORS");
+	warnings = put_findings(cp, SEVERITY_WARNING, "WARNINGS");
+	if (cg->read_only != NULL)
+		put(cp, CELL_WRONG, "Nothing can be sent in read-only mode.");
+	else if (cg->offers_fallback)
+		put(cp, CELL_NORMAL,
+			"Kafka can't delete this topic on request. Press z to write the deletion "
+			"marker in ZooKeeper instead. This bypasses Kafka's ACLs.");
+	else if (errors > 0)
+		put(cp, CELL_NORMAL,
+			"Nothing can be sent until the errors are resolved. Press Esc to go back.");
+	else
+		put(cp, CELL_NORMAL,
+			"Nothing has been sent yet. Press Enter to %s, or Esc to cancel.",
+			cg->findings.words.answer != NULL ? "continue" : "send this change");
+	page_gap(cp->pg);
+	cp->pg->tb.title_style = errors > 0 ? CELL_WRONG : CELL_NORMAL;
+	return arena_printf(cp->ar, "%s%s%s%s", errors + warnings > 0 ? ": " : "",
+		errors > 0 ? command_counted(cp->ar, errors, "error") : "",
+		errors > 0 && warnings > 0 ? ", " : "",
+		warnings > 0 ? command_counted(cp->ar, warnings, "warning") : "");
+}
+
+/* A long list of items comes last, below what must be read. */
+static void put_effect(struct confirm_page *cp)
+{
+	const struct command *cm = cp->cm;
+	bool asks = cp->cg->step == CHANGE_CONFIRMING;
+
+	if (cm->n_items > 0 && cm->n_items <= SHORT_LIST && *cm->items[0].name != '\0') {
+		put_items(cp);
+		page_gap(cp->pg);
+	}
+	if (cm->n_items > 0 && cm->ops->deletes_topics)
+		put_totals(cp);
+	page_text(cp->pg, "", cp->cg->findings.words.how, CELL_NORMAL);
+	for (size_t i = 0; i < 2; i++)
+		if (asks || !cp->warns[i]) /* the check lists all warnings together */
+			page_text(cp->pg, cp->warns[i] ? "!" : "", cp->appraisal[i].s,
+				cp->warns[i] ? CELL_BUSY : CELL_NORMAL);
+	if (asks)
+		put_findings(cp, SEVERITY_WARNING, NULL);
+	put_left_out(cp);
+	put_findings(cp, SEVERITY_INFO, NULL);
+	page_text(cp->pg, "", asks ? cp->cg->findings.words.warning : NULL, CELL_WRONG);
+	if (cm->n_items <= SHORT_LIST)
 		return;
-	page_row(pg, "", "", "NOT SENT", CELL_WRONG);
-	page_text(pg, "", refused, CELL_WRONG);
-	page_gap(pg);
+	page_gap(cp->pg);
+	put(cp, CELL_NORMAL, "All %zu %ss (PgDn shows more):", cm->n_items, cm->ops->noun);
+	put_items(cp);
 }
 
-/* ---- the effect ------------------------------------------------------------------------------------------ */
+/* ---- the outcome ---- */
 
-static void put_way(struct page *pg, const struct command *cm)
+static void put_outcome(struct confirm_page *cp, const struct command_item *it, size_t columns)
 {
-	if (cm->kind == COMMAND_MARK_TOPICS)
-		page_text(pg, "", cm->n_topics == 1 ? "kafops creates the node /admin/delete_topics/NAME in ZooKeeper. The controller then deletes the topic. No broker checks your permissions."
-						   : "kafops creates a node /admin/delete_topics/NAME in ZooKeeper for each topic. The controller then deletes the topics. No broker checks your permissions.",
-			  CELL_NORMAL);
-	else if (cm->kind == COMMAND_MOVE_CONTROLLER)
-		page_text(pg, "", "kafops deletes the node /controller, unless another controller was elected meanwhile. The brokers then elect a controller, which reads all "
-				  "metadata. Until it is ready, no partition gets a new leader, and no topic is created or deleted. Deletions start again from the beginning: "
-				  "replicas that are already deleted are created again, empty, where their broker is up, and then deleted.", CELL_NORMAL);
+	const struct {
+		const char *word;
+		enum cell_style style;
+	} states[] = {
+		[ITEM_UNKNOWN] = { "OUTCOME UNKNOWN", CELL_WRONG },
+		[ITEM_FAILED] = { "refused or not sent", CELL_WRONG },
+		[ITEM_NOT_SENT] = { "refused or not sent", CELL_WRONG },
+		[ITEM_SENT] = { "sent, no answer yet", CELL_BUSY },
+		[ITEM_LOST] = { "sent, no answer yet", CELL_BUSY },
+		[ITEM_DONE] = { cp->cm->ops->done_long, CELL_NORMAL },
+		[ITEM_PENDING] = { "not sent yet", CELL_DIM },
+	};
+	const char *text = states[it->state].word;
+	size_t width = utf8_columns(it->name), gap = width < columns ? columns - width + 2 : 2;
+
+	if (it->text != NULL)
+		text = str_starts(it->text, text)
+			? it->text
+			: arena_printf(cp->ar, "%s: %s", text, outcome_reason(it->text));
+	text = arena_printf(cp->ar, "%s%*s%s", it->name, width > 0 ? (int)gap : 0, "", text);
+	page_text(cp->pg, states[it->state].style == CELL_WRONG ? "E" : "", text,
+		states[it->state].style);
 }
 
-/* What would happen, without what was found. */
-static void put_what(struct page *pg, const struct confirm_facts *fa)
+static void put_progress(struct confirm_page *cp)
 {
-	const struct command *cm = fa->cm;
+	const struct command *cm = cp->cm;
+	struct command_totals sum = command_totals(cm);
+	size_t n = cm->n_items, pending = sum.n[ITEM_PENDING], columns = name_columns(cm, 40);
+	size_t group = command_group(cm, cp->fa->po);
+	const char *which = "",
+		   *hint = pending > 0 ? " Press x to stop before the next group." : "";
 
-	if (cm->n_topics > 0 && cm->n_topics <= FIRST_SHOWN + 1) {
-		put_topics(pg, cm);
-		page_gap(pg);
-	}
-	if (cm->n_topics > 0)
-		put_sums(pg, fa);
-	put_way(pg, cm);
-}
-
-/* Below what must be read. */
-static void put_long_list(struct page *pg, const struct command *cm)
-{
-	if (cm->n_topics <= FIRST_SHOWN + 1)
-		return;
-	page_gap(pg);
-	page_row(pg, "", "", arena_printf(pg->text, "All %zu topics (PgDn shows more):", cm->n_topics), CELL_NORMAL);
-	put_topics(pg, cm);
-}
-
-/* As many as leave room for the rest: the check has shown them all. */
-static void put_some(struct page *pg, const struct confirm_facts *fa, enum severity sv)
-{
-	size_t n = put_findings(pg, fa, sv, NULL, FOUND_SHOWN);
-
-	if (n > FOUND_SHOWN)
-		page_text(pg, sv == SEVERITY_WARNING ? "!" : "", arena_printf(pg->text, "%zu more. Press Esc, then D to see all.", n - FOUND_SHOWN), CELL_DIM);
-}
-
-static void put_effect(struct page *pg, const struct confirm_facts *fa)
-{
-	put_what(pg, fa);
-	put_appraisal(pg, fa);
-	put_some(pg, fa, SEVERITY_WARNING);
-	put_some(pg, fa, SEVERITY_INFO);
-	page_text(pg, "", fa->confirm, CELL_WRONG);
-	put_long_list(pg, fa->cm);
-}
-
-/* ---- the check ------------------------------------------------------------------------------------------- */
-
-/* What to do now. */
-static void put_next(struct page *pg, const struct confirm_facts *fa)
-{
-	if (fa->is_read_only)
-		page_text(pg, "", "Nothing can be sent in read-only mode.", CELL_WRONG);
-	else if (fa->offers_znode)
-		page_text(pg, "", "Kafka can't delete this topic on request. Press z to write the deletion marker in ZooKeeper instead. This bypasses Kafka's ACLs.", CELL_NORMAL);
-	else if (fa->fs->n_errors > 0)
-		page_text(pg, "", "Nothing can be sent until the errors are resolved. Press Esc to go back.", CELL_NORMAL);
+	if (cm->ops->group == 0 && n > group)
+		which = arena_printf(cp->ar, "group %zu of %zu, ",
+			(n - pending + group - 1) / group, (n + group - 1) / group);
+	if (cp->cg->step == CHANGE_SENDING)
+		put(cp, CELL_BUSY,
+			"Sending: %s%zu of %zu answered, %zu without an answer yet, %zu not sent "
+			"yet.%s",
+			which, n - pending - sum.n_unanswered, n, sum.n_unanswered, pending,
+			cp->cg->stopped != NULL ? " kafops stops after this answer." : hint);
 	else
-		page_text(pg, "", "Nothing has been sent yet. Press Enter to continue, or Esc to cancel.", CELL_NORMAL);
+		put(cp, CELL_NORMAL,
+			"Finished: %zu %s, %zu refused or not sent, %zu with unknown outcome. "
+			"Press Enter %s.",
+			sum.n[ITEM_DONE], cm->ops->done, sum.n_refused, sum.n[ITEM_UNKNOWN],
+			cm->ops->opens_view ? arena_printf(cp->ar, "for the %s", cm->ops->view)
+					    : "to go back");
+	if (cp->cg->stopped != NULL)
+		put(cp, CELL_WRONG, "Stopped: %s.", cp->cg->stopped);
+	page_gap(cp->pg);
+	for (enum item_state state = 0; state <= ITEM_PENDING; state++)
+		for (size_t i = 0; i < n; i++)
+			if (cm->items[i].state == state)
+				put_outcome(cp, &cm->items[i], columns);
 }
 
-static void put_check(struct page *pg, const struct confirm_facts *fa)
-{
-	put_refused(pg, fa->refused);
-	put_difference(pg, fa->difference);
-	put_all(pg, fa, SEVERITY_ERROR, "ERRORS");
-	put_all(pg, fa, SEVERITY_WARNING, "WARNINGS");
-	put_next(pg, fa);
-	page_gap(pg);
-	put_what(pg, fa);
-	put_appraisal(pg, fa);
-	put_all(pg, fa, SEVERITY_INFO, NULL);
-	put_long_list(pg, fa->cm);
-}
+/* ---- the page ---- */
 
-/* ---- what came of it ---------------------------------------------------------------------------------------- */
-
-static const char *state_word(const struct command *cm, const struct confirm_item *it, enum cell_style *style)
+static void put_page(struct confirm_page *cp)
 {
-	switch (it->state) {
-	case CONFIRM_WAITS: *style = CELL_DIM; return "not sent yet";
-	case CONFIRM_OUT: *style = CELL_BUSY; return "sent, no answer yet";
-	case CONFIRM_TAKEN: *style = CELL_NORMAL; return cm->kind == COMMAND_MOVE_CONTROLLER ? "done" : "queued for deletion";
-	case CONFIRM_REFUSED: *style = CELL_WRONG; return "refused or not sent";
-	default: *style = CELL_WRONG; return "OUTCOME UNKNOWN";
+	const struct change *cg = cp->cg;
+	const char *cluster = command_cluster_name(cp->ar, cp->fa), *end = "";
+
+	cp->groups = finding_groups(cg->findings.v, cg->findings.n, &cp->n_groups);
+	cp->pg->tb.title_style = CELL_NORMAL;
+	if (change_is_open(cg)) {
+		end = cg->step == CHANGE_CHECKED ? put_check(cp) : "?";
+		put_effect(cp);
+	} else {
+		put_progress(cp);
 	}
+	str_printf(cp->pg->tb.title, sizeof(cp->pg->tb.title), "%s%s%s%s", cg->findings.words.title,
+		*cluster != '\0' ? " in " : "", cluster, end);
+	mem_free(&cp->groups);
 }
 
-static size_t count_of(const struct confirm_facts *fa, enum confirm_state st)
+/* For 10,000 topics this takes a tenth of the time that their page takes. */
+static uint64_t digest_of(const struct confirm_page *cp)
 {
-	size_t n = 0;
+	const struct change *cg = cp->cg;
+	const char *texts[] = { cg->difference.s, cg->refused, cg->stopped, cg->read_only,
+		cp->fa->cl->cluster_id, cp->appraisal[0].s, cp->appraisal[1].s };
+	uint64_t numbers[] = { cg->step, cg->offers_fallback, cg->findings.digest,
+		cp->cm->n_left_out, cp->fa->cl->n_partitions, (uint64_t)cp->pg->width };
+	uint64_t hash = hash_bytes(HASH_START, numbers, sizeof(numbers));
 
-	for (size_t i = 0; i < fa->n_items; i++)
-		n += fa->items[i].state == st;
-	return n;
+	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
+		hash = hash_text(hash, texts[i]);
+	for (size_t i = 0; i < cp->cm->n_items; i++)
+		hash = hash_int(hash, cp->cm->items[i].state);
+	for (size_t i = 0; i < cg->findings.n; i++)
+		hash = hash_text(hash, cg->findings.v[i].text);
+	return hash;
 }
 
-static void put_progress(struct page *pg, const struct confirm_facts *fa)
+bool vm_confirm_update(
+	struct vm_confirm *vm, const struct change *cg, const struct command_facts *fa, mono_ms now)
 {
-	size_t waits = count_of(fa, CONFIRM_WAITS), out = count_of(fa, CONFIRM_OUT), group = fa->po->group_topics > 0 ? fa->po->group_topics : 1;
-	bool in_groups = fa->cm->kind == COMMAND_DELETE_TOPICS && fa->n_items > group;
-	const char *of = in_groups ? arena_printf(pg->text, "group %zu of %zu, ", (fa->n_items - waits + group - 1) / group, (fa->n_items + group - 1) / group) : "";
+	struct confirm_page cp = { &vm->page, vm->page.text, cg, cg->cm, .fa = fa };
+	uint64_t before = vm->digest;
 
-	if (fa->step == CONFIRM_SEND)
-		page_text(pg, "", arena_printf(pg->text, "Sending: %s%zu of %zu answered, %zu without an answer yet, %zu not sent yet.%s", of, fa->n_items - waits - out, fa->n_items, out,
-					       waits, fa->stopped != NULL ? " kafops stops after this answer." : waits > 0 ? " Press x to stop before the next group." : ""), CELL_BUSY);
-	else
-		page_text(pg, "", arena_printf(pg->text, "Finished: %zu %s, %zu refused or not sent, %zu with unknown outcome. Press Enter for the deletions.", count_of(fa, CONFIRM_TAKEN),
-					       fa->cm->kind == COMMAND_MOVE_CONTROLLER ? "done" : "queued", count_of(fa, CONFIRM_REFUSED) + waits, count_of(fa, CONFIRM_UNKNOWN) + out), CELL_NORMAL);
-	if (fa->stopped != NULL)
-		page_text(pg, "", arena_printf(pg->text, "Stopped: %s.", fa->stopped), CELL_WRONG);
-	page_gap(pg);
-}
-
-static void put_items(struct page *pg, const struct confirm_facts *fa)
-{
-	static const uint8_t order[] = { CONFIRM_UNKNOWN, CONFIRM_REFUSED, CONFIRM_OUT, CONFIRM_TAKEN, CONFIRM_WAITS };
-	size_t columns = name_columns(fa->cm, NAME_MAX_COLUMNS);
-
-	for (size_t o = 0; o < sizeof(order); o++)
-		for (size_t i = 0; i < fa->n_items; i++) {
-			const struct confirm_item *it = &fa->items[i];
-			enum cell_style style;
-			const char *word = state_word(fa->cm, it, &style);
-			bool has_word = it->text != NULL && str_starts(it->text, word);
-			size_t w = utf8_columns(it->topic);
-
-			if (it->state == order[o])
-				page_text(pg, style == CELL_WRONG ? "E" : "", arena_printf(pg->text, "%s%*s%s%s%s%s", it->topic, w < columns ? (int)(columns - w) : 0, "",
-											   *it->topic ? "  " : "", has_word ? "" : word,
-											   it->text != NULL && !has_word ? ": " : "", it->text != NULL ? outcome_reason(it->text) : ""), style);
-		}
-}
-
-/* ---- all ------------------------------------------------------------------------------------------------------ */
-
-/* As many as there are lines: the same finding of several topics is one. */
-static size_t count_groups(const struct confirm_facts *fa, enum severity sv)
-{
-	size_t n_groups, n = 0;
-	struct finding_group *groups = finding_groups(fa->fs->v, fa->fs->n, &n_groups);
-
-	for (size_t i = 0; i < n_groups; i++)
-		n += is_listed(fa, groups[i].first, sv);
-	mem_free(&groups);
-	return n;
-}
-
-static void set_title(struct page *pg, const struct confirm_facts *fa)
-{
-	const char *verb = verb_of(pg->text, fa->cm), *where = where_of(pg->text, fa);
-	size_t n_errors = count_groups(fa, SEVERITY_ERROR), n_warnings = count_groups(fa, SEVERITY_WARNING);
-	struct table *tb = &pg->tb;
-
-	tb->title_style = CELL_NORMAL;
-	if (fa->step == CONFIRM_CHECK && fa->fs->n_errors > 0)
-		tb->title_style = CELL_WRONG;
-	if (fa->step == CONFIRM_CHECK && n_errors + n_warnings > 0)
-		str_printf(tb->title, sizeof(tb->title), "%s%s: %s%s%s", verb, where, n_errors > 0 ? counted(pg->text, n_errors, "error", "errors") : "",
-			   n_errors > 0 && n_warnings > 0 ? ", " : "", n_warnings > 0 ? counted(pg->text, n_warnings, "warning", "warnings") : "");
-	else if (fa->step == CONFIRM_TYPE)
-		str_printf(tb->title, sizeof(tb->title), "%s%s?", verb, where);
-	else
-		str_printf(tb->title, sizeof(tb->title), "%s%s", verb, where);
-}
-
-/* ---- whether it is the same page ---------------------------------------------------------------------------------- */
-
-static uint64_t mix(uint64_t h, uint64_t v)
-{
-	h = (h ^ v) * 0x9e3779b97f4a7c15u;
-	return h ^ (h >> 29);
-}
-
-static uint64_t mix_text(uint64_t h, const char *s)
-{
-	h = mix(h, s == NULL);
-	for (; s != NULL && *s; s++)
-		h = (h ^ (unsigned char)*s) * 1099511628211u;
-	return h;
-}
-
-static uint64_t mix_appraisal(uint64_t h, const struct confirm_facts *fa)
-{
-	struct strbuf text;
-
-	if (fa->ap == NULL)
-		return mix(h, 0);
-	strbuf_init(&text);
-	h = mix(h, 1 + appraisal_text_writes(fa->ap, fa->cm->n_topics, fa->now, &text));
-	h = mix(h, appraisal_text_groups(fa->ap, fa->cm->n_topics, &text));
-	h = mix(mix_text(h, text.s), fa->ap->n_active);
-	strbuf_fini(&text);
-	return h;
-}
-
-/* All that is read below; 10,000 topics are printed in a tenth of the time that their page takes. */
-static uint64_t print_of(const struct confirm_facts *fa)
-{
-	const struct command *cm = fa->cm;
-	uint64_t h = mix(mix(fa->step, cm->kind), cm->n_topics);
-
-	for (size_t i = 0; i < cm->n_topics; i++) {
-		const struct command_topic *ct = &cm->topics[i];
-
-		h = mix_text(mix(mix(h, ct->n_partitions), ct->n_replicas), ct->name);
-		h = mix(mix(h, (uint64_t)ct->size_bytes), ct->size_is_whole);
+	strbuf_init(&cp.appraisal[0]);
+	strbuf_init(&cp.appraisal[1]);
+	if (change_is_open(cg) && fa->ap != NULL) {
+		cp.warns[0] = appraisal_text_groups(fa->ap, cg->cm->n_items, &cp.appraisal[0]);
+		cp.warns[1] = appraisal_text_writes(fa->ap, cg->cm->n_items, now, &cp.appraisal[1]);
 	}
-	h = mix(mix(h, fa->fs->n_errors), fa->fs->n_warnings);
-	for (size_t i = 0; i < fa->fs->n; i++) {
-		const struct finding *fi = &fa->fs->v[i];
-
-		h = mix_text(mix_text(mix_text(mix(h, fi->severity), fi->topic), fi->kind), fi->text);
-		h = mix(h, fi->n_replicas);
+	vm->digest = cg->step != CHANGE_NONE ? digest_of(&cp) : 1;
+	if (vm->digest != before) {
+		page_begin(cp.pg);
+		cp.pg->tb.title[0] = '\0';
+		if (cg->step != CHANGE_NONE)
+			put_page(&cp);
+		page_end(cp.pg);
 	}
-	h = mix_text(mix(h, fa->cl->n_partitions), fa->cl->cluster_id);
-	h = mix(h, fa->is_read_only);
-	h = mix_text(mix_text(mix_text(mix_text(h, fa->confirm), fa->difference), fa->refused), fa->stopped);
-	h = mix_appraisal(mix(h, fa->offers_znode), fa);
-	for (size_t i = 0; i < fa->n_items; i++)
-		h = mix_text(mix(h, fa->items[i].state), fa->items[i].text);
-	return h;
+	strbuf_fini(&cp.appraisal[0]);
+	strbuf_fini(&cp.appraisal[1]);
+	return vm->digest != before;
 }
 
-bool vm_confirm_update(struct vm_confirm *vm, const struct confirm_facts *fa)
+void vm_confirm_init(struct vm_confirm *vm)
 {
-	struct page *pg = &vm->page;
-	uint64_t made_of = mix(fa != NULL && fa->cm != NULL ? print_of(fa) : 1, (uint64_t)pg->width) | 1;
-
-	if (made_of == vm->made_of)
-		return false;
-	vm->made_of = made_of;
-	page_begin(pg);
-	pg->tb.title[0] = '\0';
-	if (fa != NULL && fa->cm != NULL) {
-		set_title(pg, fa);
-		if (fa->step == CONFIRM_CHECK)
-			put_check(pg, fa);
-		else if (fa->step == CONFIRM_TYPE)
-			put_effect(pg, fa);
-		else
-			put_progress(pg, fa), put_items(pg, fa);
-	}
-	page_end(pg);
-	return true;
-}
-
-struct vm_confirm *vm_confirm_new(void)
-{
-	struct vm_confirm *vm = mem_zalloc(sizeof(*vm));
-
-	vm->magic = VM_CONFIRM_MAGIC;
-	page_init(&vm->page, LABEL_COLUMNS);
+	vm->digest = 0;
+	page_init(&vm->page, 1);
 	str_printf(vm->page.tb.empty, sizeof(vm->page.tb.empty), "No change is in progress");
-	return vm;
-}
-
-void vm_confirm_free(struct vm_confirm **pp)
-{
-	struct vm_confirm *vm = *pp;
-
-	if (vm == NULL)
-		return;
-	assert(vm->magic == VM_CONFIRM_MAGIC);
-	vm->magic = 0;
-	page_fini(&vm->page);
-	mem_free(pp);
-}
-
-void vm_confirm_resize(struct vm_confirm *vm, int width)
-{
-	vm->page.width = width;
-}
-
-const struct table *vm_confirm_table(const struct vm_confirm *vm)
-{
-	return &vm->page.tb;
 }

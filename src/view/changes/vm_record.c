@@ -99,7 +99,7 @@ static void push_findings(struct vm_record *vm, const struct record *re)
 		const struct record_finding *fi = &re->findings[i];
 
 		v[i] = (struct finding){
-			.severity = severity_of(fi->severity), .kind = or_unknown(fi->kind), .topic = fi->topic, .text = (char *)(uintptr_t)or_unknown(fi->text),
+			.severity = severity_of(fi->severity), .kind = or_unknown(fi->kind), .topic = fi->topic, .text = or_unknown(fi->text),
 		};
 	}
 	push_groups(vm, re, v);

@@ -26,6 +26,7 @@
 #include "core/change/record.h"
 #include "io/files/journal.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/change.h"
 
 /* ---- the fakes ------------------------------------------------------------------------------------- */
 
@@ -47,13 +48,18 @@ struct world {
 	uint64_t id;                       /* of the last request */
 	char *out[NAMES_MAX];              /* the names in it */
 	size_t n_out;
-	struct gate_answer an;
+	const struct change *cg;
+	struct intents index;
+	size_t n_indexed;
+	const char *path;                  /* of a real journal; NULL: none */
 };
 
 static bool fake_write(void *ctx, const struct record *re, struct err *err)
 {
 	struct world *w = ctx;
 
+	if (w->path != NULL)
+		return journal_write(w->path, re, err);
 	if (w->journal_fails_at && --w->journal_fails_at == 0) {
 		strbuf_printf(&w->told, "journal full\n");
 		w->journal_fails_at = 1; /* and stays so */
@@ -69,15 +75,17 @@ static bool fake_write(void *ctx, const struct record *re, struct err *err)
 	return true;
 }
 
-static bool fake_each(void *ctx, void (*fn)(void *fn_ctx, const struct record *re), void *fn_ctx, struct err *err)
+static const struct intents *fake_index(void *ctx, struct err *err)
 {
 	struct world *w = ctx;
 
-	if (w->journal_is_unreadable)
-		return err_set(err, ERR_IO, "can't read the journal /j: Permission denied. Check who owns it");
-	for (size_t i = 0; i < w->n_records; i++)
-		fn(fn_ctx, w->records[i]);
-	return true;
+	if (w->journal_is_unreadable) {
+		err_set(err, ERR_IO, "can't read the journal /j: Permission denied. Check who owns it");
+		return NULL;
+	}
+	while (w->n_indexed < w->n_records)
+		intents_take(&w->index, w->records[w->n_indexed++]);
+	return &w->index;
 }
 
 static void forget_out(struct world *w)
@@ -86,132 +94,117 @@ static void forget_out(struct world *w)
 		mem_free(&w->out[--w->n_out]);
 }
 
-static bool fake_call(struct world *w, const char *call, uint64_t id, const char *const *names, size_t n, struct err *err)
+static bool fake_send(void *ctx, const struct request *rq, struct err *err)
 {
-	strbuf_printf(&w->told, "port %s", call);
+	static const char *const calls[] = { [REQUEST_CREATE_MARKER] = "mark", [REQUEST_DELETE_CONTROLLER] = "move", [REQUEST_DELETE_TOPICS] = "delete" };
+	struct world *w = ctx;
+
+	assert_true(rq->timeout_ms > 0);
+	assert_int_equal(rq->to, rq->api == REQUEST_DELETE_TOPICS ? TO_CONTROLLER : TO_ZOOKEEPER);
+	if (rq->api == REQUEST_DELETE_CONTROLLER)
+		assert_true(rq->items[0].czxid == fixture_cluster(w->fx)->controller_czxid);
+	strbuf_printf(&w->told, "port %s", calls[rq->api]);
 	forget_out(w);
-	w->id = id;
-	for (size_t i = 0; i < n; i++) {
-		strbuf_printf(&w->told, " %s", *names[i] ? names[i] : "-");
-		w->out[w->n_out++] = mem_strdup(names[i]);
+	w->id = rq->id;
+	for (size_t i = 0; i < rq->n; i++) {
+		strbuf_printf(&w->told, " %s", *rq->items[i].name ? rq->items[i].name : "-");
+		w->out[w->n_out++] = mem_strdup(rq->items[i].name);
 	}
 	strbuf_put(&w->told, w->port_fails ? ": can't\n" : "\n");
 	return !w->port_fails || err_set(err, ERR_NET, "the controller is not connected");
 }
 
-static bool fake_delete(void *ctx, uint64_t id, const char *const *names, size_t n, dur_ms timeout_ms, struct err *err)
+static struct command_facts facts(void *ctx)
 {
-	assert_true(timeout_ms > 0);
-	return fake_call(ctx, "delete", id, names, n, err);
-}
-
-static bool fake_marker(void *ctx, uint64_t id, const char *name, struct err *err)
-{
-	return fake_call(ctx, "mark", id, &name, 1, err);
-}
-
-static bool fake_move(void *ctx, uint64_t id, int64_t czxid, struct err *err)
-{
-	static const char *const none[] = { "" };
 	struct world *w = ctx;
 
-	assert_true(czxid == fixture_cluster(w->fx)->controller_czxid);
-	return fake_call(w, "move", id, none, 1, err);
+	return (struct command_facts){ .cl = fixture_cluster(w->fx), .po = &w->po, .now = fixture_now(w->fx) };
 }
 
 /* ---- the world ---------------------------------------------------------------------------------------- */
 
-static struct world *world_new(enum command_kind kind, bool operate)
+static struct world *world_new(const struct command_ops *kind, bool operate)
 {
 	static char login[] = "oncall", host[] = "ops1", version[] = "kafops test";
 	struct world *w = mem_zalloc(sizeof(*w));
 
 	w->fx = fixture_new();
 	fixture_load(w->fx, fixture_case("fixture-a.zktree"));
-	fixture_said(w->fx, kind == COMMAND_MARK_TOPICS ? "link 2 failed refused\nasked\n" : "link 2 up\nasked\nsettings 2 delete.topic.enable=true\n");
+	fixture_said(w->fx, kind == &command_mark_topics ? "link 2 failed refused\nasked\n" : "link 2 up\nasked\nsettings 2 delete.topic.enable=true\n");
 	policy_init(&w->po);
 	w->po.operate = operate;
 	w->po.many_percent = 100;
-	w->port = (struct port_write){ .ctx = w, .delete_topics = fake_delete, .create_marker = fake_marker, .move_controller = fake_move };
+	w->port = (struct port_write){ .ctx = w, .send = fake_send };
 	w->who = (struct record_who){ .login = login, .uid = 1000, .host = host, .pid = 1, .version = version };
 	strbuf_init(&w->told);
 	w->g = gate_new(&(struct gate_options){
-		.policy = &w->po, .port = operate ? &w->port : NULL, .journal = { .ctx = w, .write = fake_write, .each = fake_each }, .who = &w->who, .seed = 5,
+		.facts = facts, .port = operate ? &w->port : NULL, .ctx = w, .write = fake_write, .index = fake_index, .who = &w->who, .seed = 5,
 	});
 	w->cm = command_new(kind);
-	w->cm->controller_czxid = kind == COMMAND_MOVE_CONTROLLER ? fixture_cluster(w->fx)->controller_czxid : 0;
+	w->cg = gate_change(w->g);
+	if (kind == &command_move_controller)
+		kind->select(w->cm, &(struct command_facts){ .cl = fixture_cluster(w->fx) }, NULL, true);
 	return w;
-}
-
-static struct gate_facts facts(struct world *w)
-{
-	return (struct gate_facts){ .cl = fixture_cluster(w->fx), .now = fixture_now(w->fx) };
 }
 
 static void world_free(struct world *w)
 {
-	struct gate_facts fa = facts(w);
-
-	gate_free(&w->g, &fa);
+	gate_free(&w->g);
 	forget_out(w);
 	for (size_t i = 0; i < w->n_records; i++)
 		record_free(&w->records[i]);
 	command_free(&w->cm);
 	strbuf_fini(&w->told);
+	intents_fini(&w->index);
 	policy_fini(&w->po);
 	fixture_free(&w->fx);
 	mem_free(&w);
 }
 
-static struct world *world_with(enum command_kind kind, bool operate)
+static struct world *world_with(const struct command_ops *kind, bool operate)
 {
 	struct world *w = world_new(kind, operate);
 
-	if (kind != COMMAND_MOVE_CONTROLLER) {
+	if (kind != &command_move_controller) {
 		assert_true(command_add_topic(w->cm, fixture_cluster(w->fx), "orders", true));
 		assert_true(command_add_topic(w->cm, fixture_cluster(w->fx), "payments_eu", true));
 	}
 	return w;
 }
 
-static enum gate_verdict submit(struct world *w)
+/* The gate takes its command, so it gets one that borrows the strings of the world's. */
+static bool begin(struct world *w)
 {
-	struct gate_facts fa = facts(w);
+	struct command *cm = command_new(w->cm->ops);
 
-	w->an = gate_submit(w->g, w->cm, NULL, &fa);
-	return w->an.verdict;
+	cm->items = mem_dup(w->cm->items, w->cm->n_items * sizeof(*cm->items));
+	cm->n_items = w->cm->n_items;
+	cm->pattern = w->cm->pattern;
+	return gate_begin(w->g, cm);
 }
 
-static enum gate_verdict confirm_as(struct world *w, const char *first, const char *second)
+static enum gate_verdict submit(struct world *w)
 {
-	struct gate_facts fa = facts(w);
-
-	w->an = gate_confirm(w->g, gate_pending(w->g)->token, first, second, &fa);
-	return w->an.verdict;
+	assert_true(begin(w));
+	return gate_accept(w->g);
 }
 
 /* What is asked for, whatever it is. */
 static enum gate_verdict confirm(struct world *w)
 {
-	char *first = mem_strdup(gate_pending(w->g)->first), *second = gate_pending(w->g)->second ? mem_strdup(gate_pending(w->g)->second) : NULL;
-	enum gate_verdict ve = confirm_as(w, first, second);
-
-	mem_free(&first);
-	mem_free(&second);
-	return ve;
+	return gate_confirm(w->g, w->cg->findings.words.answer, w->cg->findings.words.cluster);
 }
 
 static void must_send(struct world *w)
 {
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	assert_int_equal(confirm(w), GATE_SENT);
-	assert_true(w->an.id == w->id);
+	assert_int_equal(submit(w), GATE_OK);
+	assert_int_equal(confirm(w), GATE_OK);
+	assert_true(w->cg->id == w->id);
 }
 
 /* The answer to the request that is out: the same for each of its names. */
 static bool answer(struct world *w, enum outcome_code code, int16_t kafka_error, const char *text)
 {
-	struct gate_facts fa = facts(w);
 	struct outcome *oc = outcome_new(w->id, w->n_out);
 	bool taken;
 
@@ -219,12 +212,11 @@ static bool answer(struct world *w, enum outcome_code code, int16_t kafka_error,
 	for (size_t i = 0; i < w->n_out; i++)
 		oc->items[i] = (struct outcome_item){ .name = mem_strdup(w->out[i]), .code = (uint8_t)code, .kafka_error = kafka_error, .text = text ? mem_strdup(text) : NULL,
 			.is_for_all = code == OUTCOME_REFUSED && (outcome_meaning(kafka_error) & OUTCOME_SAME_FOR_ALL) };
-	taken = gate_outcome(w->g, oc, &fa);
+	taken = gate_outcome(w->g, oc);
 	outcome_free(&oc);
 	if (taken && code == OUTCOME_UNKNOWN && !w->keeps_time) { /* until the gate stops looking */
 		w->fx->at += GATE_LOOK_MS;
-		fa = facts(w);
-		gate_look(w->g, &fa);
+		gate_update(w->g, NULL);
 	}
 	return taken;
 }
@@ -257,55 +249,55 @@ static const char *message(struct world *w, bool is_bad)
 enum answer_kind { TAKEN, REFUSED, UNKNOWN, CANT_BE_HANDED_OVER, FULL_AT_INTENT, FULL_AT_OUTCOME, READ_ONLY, NOT_TYPED, CHECK_FAILS };
 
 static const struct row {
-	enum command_kind kind;
+	const struct command_ops *kind;
 	enum answer_kind answer;
 	const char *told;
 } table[] = {
-	{ COMMAND_DELETE_TOPICS, TAKEN,
+	{ &command_delete_topics, TAKEN,
 	  "journal intent delete-topics orders payments_eu\nport delete orders payments_eu\njournal outcome delete-topics orders=taken payments_eu=taken\n" },
-	{ COMMAND_DELETE_TOPICS, REFUSED,
+	{ &command_delete_topics, REFUSED,
 	  "journal intent delete-topics orders payments_eu\nport delete orders payments_eu\njournal outcome delete-topics orders=refused payments_eu=refused\n" },
-	{ COMMAND_DELETE_TOPICS, UNKNOWN,
+	{ &command_delete_topics, UNKNOWN,
 	  "journal intent delete-topics orders payments_eu\nport delete orders payments_eu\njournal outcome delete-topics orders=unknown payments_eu=unknown\n" },
-	{ COMMAND_DELETE_TOPICS, CANT_BE_HANDED_OVER,
+	{ &command_delete_topics, CANT_BE_HANDED_OVER,
 	  "journal intent delete-topics orders payments_eu\nport delete orders payments_eu: can't\njournal outcome delete-topics orders=refused payments_eu=refused\n" },
-	{ COMMAND_DELETE_TOPICS, FULL_AT_INTENT, "journal full\n" },
-	{ COMMAND_DELETE_TOPICS, FULL_AT_OUTCOME, "journal intent delete-topics orders payments_eu\nport delete orders payments_eu\njournal full\n" },
-	{ COMMAND_DELETE_TOPICS, READ_ONLY, "journal refused delete-topics orders payments_eu\n" },
-	{ COMMAND_DELETE_TOPICS, NOT_TYPED, "journal refused delete-topics orders payments_eu\n" },
-	{ COMMAND_DELETE_TOPICS, CHECK_FAILS, "journal refused delete-topics orders payments_eu\n" },
+	{ &command_delete_topics, FULL_AT_INTENT, "journal full\n" },
+	{ &command_delete_topics, FULL_AT_OUTCOME, "journal intent delete-topics orders payments_eu\nport delete orders payments_eu\njournal full\n" },
+	{ &command_delete_topics, READ_ONLY, "journal refused delete-topics orders payments_eu\n" },
+	{ &command_delete_topics, NOT_TYPED, "journal refused delete-topics orders payments_eu\n" },
+	{ &command_delete_topics, CHECK_FAILS, "journal refused delete-topics orders payments_eu\n" },
 
-	{ COMMAND_MARK_TOPICS, TAKEN,
+	{ &command_mark_topics, TAKEN,
 	  "journal intent mark-topics orders payments_eu\nport mark orders\njournal outcome mark-topics orders=taken\n"
 	  "port mark payments_eu\njournal outcome mark-topics payments_eu=taken\n" },
-	{ COMMAND_MARK_TOPICS, REFUSED,
+	{ &command_mark_topics, REFUSED,
 	  "journal intent mark-topics orders payments_eu\nport mark orders\njournal outcome mark-topics orders=refused\n"
 	  "port mark payments_eu\njournal outcome mark-topics payments_eu=refused\n" },
-	{ COMMAND_MARK_TOPICS, UNKNOWN,
+	{ &command_mark_topics, UNKNOWN,
 	  "journal intent mark-topics orders payments_eu\nport mark orders\njournal outcome mark-topics orders=unknown\n"
 	  "journal outcome mark-topics payments_eu=refused\n" },
-	{ COMMAND_MARK_TOPICS, CANT_BE_HANDED_OVER,
+	{ &command_mark_topics, CANT_BE_HANDED_OVER,
 	  "journal intent mark-topics orders payments_eu\nport mark orders: can't\njournal outcome mark-topics orders=refused payments_eu=refused\n" },
-	{ COMMAND_MARK_TOPICS, FULL_AT_INTENT, "journal full\n" },
-	{ COMMAND_MARK_TOPICS, FULL_AT_OUTCOME, "journal intent mark-topics orders payments_eu\nport mark orders\njournal full\njournal full\n" },
-	{ COMMAND_MARK_TOPICS, READ_ONLY, "journal refused mark-topics orders payments_eu\n" },
-	{ COMMAND_MARK_TOPICS, NOT_TYPED, "journal refused mark-topics orders payments_eu\n" },
-	{ COMMAND_MARK_TOPICS, CHECK_FAILS, "journal refused mark-topics orders payments_eu\n" },
+	{ &command_mark_topics, FULL_AT_INTENT, "journal full\n" },
+	{ &command_mark_topics, FULL_AT_OUTCOME, "journal intent mark-topics orders payments_eu\nport mark orders\njournal full\njournal full\n" },
+	{ &command_mark_topics, READ_ONLY, "journal refused mark-topics orders payments_eu\n" },
+	{ &command_mark_topics, NOT_TYPED, "journal refused mark-topics orders payments_eu\n" },
+	{ &command_mark_topics, CHECK_FAILS, "journal refused mark-topics orders payments_eu\n" },
 
-	{ COMMAND_MOVE_CONTROLLER, TAKEN, "journal intent move-controller -\nport move -\njournal outcome move-controller -=taken\n" },
-	{ COMMAND_MOVE_CONTROLLER, REFUSED, "journal intent move-controller -\nport move -\njournal outcome move-controller -=refused\n" },
-	{ COMMAND_MOVE_CONTROLLER, UNKNOWN, "journal intent move-controller -\nport move -\njournal outcome move-controller -=unknown\n" },
-	{ COMMAND_MOVE_CONTROLLER, CANT_BE_HANDED_OVER, "journal intent move-controller -\nport move -: can't\njournal outcome move-controller -=refused\n" },
-	{ COMMAND_MOVE_CONTROLLER, FULL_AT_INTENT, "journal full\n" },
-	{ COMMAND_MOVE_CONTROLLER, FULL_AT_OUTCOME, "journal intent move-controller -\nport move -\njournal full\n" },
-	{ COMMAND_MOVE_CONTROLLER, READ_ONLY, "journal refused move-controller -\n" },
-	{ COMMAND_MOVE_CONTROLLER, NOT_TYPED, "journal refused move-controller -\n" },
-	{ COMMAND_MOVE_CONTROLLER, CHECK_FAILS, "journal refused move-controller -\n" },
+	{ &command_move_controller, TAKEN, "journal intent move-controller -\nport move -\njournal outcome move-controller -=taken\n" },
+	{ &command_move_controller, REFUSED, "journal intent move-controller -\nport move -\njournal outcome move-controller -=refused\n" },
+	{ &command_move_controller, UNKNOWN, "journal intent move-controller -\nport move -\njournal outcome move-controller -=unknown\n" },
+	{ &command_move_controller, CANT_BE_HANDED_OVER, "journal intent move-controller -\nport move -: can't\njournal outcome move-controller -=refused\n" },
+	{ &command_move_controller, FULL_AT_INTENT, "journal full\n" },
+	{ &command_move_controller, FULL_AT_OUTCOME, "journal intent move-controller -\nport move -\njournal full\n" },
+	{ &command_move_controller, READ_ONLY, "journal refused move-controller -\n" },
+	{ &command_move_controller, NOT_TYPED, "journal refused move-controller -\n" },
+	{ &command_move_controller, CHECK_FAILS, "journal refused move-controller -\n" },
 };
 
 static void answer_all(struct world *w, enum outcome_code code)
 {
-	while (gate_progress(w->g).is_running)
+	while (change_running(w->cg))
 		assert_true(answer(w, code, code == OUTCOME_REFUSED ? 29 : 0, code == OUTCOME_DONE ? NULL : "so it is"));
 	assert_false(answer(w, code, 0, NULL)); /* a second answer is nobody's */
 }
@@ -324,16 +316,16 @@ static void play(struct world *w, enum answer_kind answer_kind)
 		break;
 	case CANT_BE_HANDED_OVER:
 		w->port_fails = true;
-		assert_int_equal(submit(w), GATE_CONFIRM);
+		assert_int_equal(submit(w), GATE_OK);
 		assert_int_equal(confirm(w), GATE_REFUSED);
-		assert_has(w->an.why, "Nothing was sent: the controller is not connected");
+		assert_has(w->cg->refused, "Nothing was sent: the controller is not connected");
 		break;
 	case FULL_AT_INTENT:
-		assert_int_equal(submit(w), GATE_CONFIRM);
+		assert_int_equal(submit(w), GATE_OK);
 		w->journal_fails_at = 1;
 		assert_int_equal(confirm(w), GATE_REFUSED);
-		assert_has(w->an.why, "Not sent: ");
-		assert_has(w->an.why, "No space left on device");
+		assert_has(w->cg->refused, "Not sent: ");
+		assert_has(w->cg->refused, "No space left on device");
 		break;
 	case FULL_AT_OUTCOME:
 		must_send(w);
@@ -343,22 +335,22 @@ static void play(struct world *w, enum answer_kind answer_kind)
 		break;
 	case READ_ONLY:
 		assert_int_equal(submit(w), GATE_REFUSED);
-		assert_string_equal(w->an.why, "read-only: start with --operate");
-		assert_null(gate_pending(w->g));
+		assert_string_equal(w->cg->refused, "read-only: start with --operate");
+		assert_int_equal(w->cg->step, CHANGE_CHECKED);
 		break;
 	case NOT_TYPED:
-		assert_int_equal(submit(w), GATE_CONFIRM);
-		assert_int_equal(confirm_as(w, "yes", NULL), GATE_REFUSED);
-		assert_has(w->an.why, "Not confirmed");
+		assert_int_equal(submit(w), GATE_OK);
+		assert_int_equal(gate_confirm(w->g, "yes", NULL), GATE_REFUSED);
+		assert_has(w->cg->refused, "Not confirmed");
 		break;
 	case CHECK_FAILS:
 		fixture_new_epoch(w->fx);
 		assert_int_equal(submit(w), GATE_REFUSED);
-		assert_has(w->an.why, "ZooKeeper");
-		assert_true(gate_findings(w->g)->n_errors > 0);
+		assert_has(w->cg->refused, "ZooKeeper");
+		assert_true(w->cg->findings.n_errors > 0);
 		break;
 	}
-	assert_false(gate_progress(w->g).is_running);
+	assert_false(change_running(w->cg));
 }
 
 static void every_command_and_answer_gives_exactly_its_calls_and_lines(void **state)
@@ -378,77 +370,117 @@ static void every_command_and_answer_gives_exactly_its_calls_and_lines(void **st
 static void nothing_but_the_exact_words_confirm(void **state)
 {
 	static const char *const wrong[] = { "", "2 ", " 2", "2\n", "02", "orders", "3", "y" };
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
-	uint64_t token;
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
 	w->po.many_topics = 1;
 	w->po.profile = mem_strdup("prod-eu");
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	token = w->an.token;
-	assert_string_equal(gate_pending(w->g)->first, "2");
-	assert_string_equal(gate_pending(w->g)->second, "prod-eu");
+	assert_int_equal(submit(w), GATE_OK);
+	assert_string_equal(w->cg->findings.words.answer, "2");
+	assert_string_equal(w->cg->findings.words.cluster, "prod-eu");
 	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++)
-		assert_int_equal(confirm_as(w, wrong[i], "prod-eu"), GATE_REFUSED);
-	assert_int_equal(confirm_as(w, NULL, "prod-eu"), GATE_REFUSED);
-	assert_int_equal(confirm_as(w, "2", NULL), GATE_REFUSED);
-	assert_int_equal(confirm_as(w, "2", "prod-eu\n"), GATE_REFUSED);
-	assert_int_equal(confirm_as(w, "2", "prod"), GATE_REFUSED);
-	assert_true(gate_pending(w->g)->token == token); /* one may correct oneself */
-	assert_int_equal(confirm_as(w, "2", "prod-eu"), GATE_SENT);
+		assert_int_equal(gate_confirm(w->g, wrong[i], "prod-eu"), GATE_REFUSED);
+	assert_int_equal(gate_confirm(w->g, NULL, "prod-eu"), GATE_REFUSED);
+	assert_int_equal(gate_confirm(w->g, "2", NULL), GATE_REFUSED);
+	assert_int_equal(gate_confirm(w->g, "2", "prod-eu\n"), GATE_REFUSED);
+	assert_int_equal(gate_confirm(w->g, "2", "prod"), GATE_REFUSED);
+	assert_true(w->cg->step == CHANGE_CONFIRMING); /* one may correct oneself */
+	assert_int_equal(gate_confirm(w->g, "2", "prod-eu"), GATE_OK);
 	world_free(w);
 }
 
-static void a_token_is_good_for_its_command_alone_and_once(void **state)
+static void a_confirmation_is_good_for_its_command_alone_and_once(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
-	struct gate_facts fa = facts(w);
-	uint64_t first;
+	struct world *w = world_with(&command_delete_topics, true);
 
-	(void)state;
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	first = w->an.token;
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	assert_false(w->an.token == first);
-	assert_int_equal(gate_confirm(w->g, first, "2", NULL, &fa).verdict, GATE_REFUSED);
+	assert_int_equal(gate_confirm(w->g, NULL, NULL), GATE_REFUSED);
+	assert_int_equal(submit(w), GATE_OK);
+	assert_true(begin(w));
+	assert_int_equal(confirm(w), GATE_REFUSED);
+	assert_int_equal(gate_accept(w->g), GATE_OK);
 	gate_drop(w->g);
-	assert_int_equal(gate_confirm(w->g, w->an.token, "2", NULL, &fa).verdict, GATE_REFUSED);
-	assert_int_equal(gate_confirm(w->g, 0, "2", NULL, &fa).verdict, GATE_REFUSED);
+	assert_int_equal(confirm(w), GATE_REFUSED);
 	assert_told(w, "");
+	must_send(w);
+	assert_int_equal(confirm(w), GATE_REFUSED);
+	answer_all(w, OUTCOME_DONE);
+	assert_int_equal(gate_accept(w->g), GATE_REFUSED);
+	assert_int_equal(confirm(w), GATE_REFUSED);
+	assert_int_equal(w->n_records, 2);
+	world_free(w);
+}
+
+static unsigned n_checks;
+
+static void count_check(struct check *ck)
+{
+	n_checks++;
+	command_delete_topics.check(ck);
+}
+
+static void the_check_runs_once_for_each_change_of_facts(void **state)
+{
+	struct command_ops counting = command_delete_topics;
+	struct world *w = world_with(&counting, true);
+
+	counting.check = count_check;
+	must_send(w);
+	answer_all(w, OUTCOME_DONE);
+	assert_int_equal(n_checks, 1);
+	assert_int_equal(submit(w), GATE_OK);
+	fixture_said(w->fx, "link 1 up\n");
+	assert_int_equal(confirm(w), GATE_OK);
+	assert_int_equal(n_checks, 3);
+	world_free(w);
+}
+
+static void a_change_that_could_not_be_sent_can_be_tried_again(void **state)
+{
+	struct world *w = world_with(&command_delete_topics, true);
+
+	play(w, CANT_BE_HANDED_OVER);
+	strbuf_clear(&w->told);
+	w->port_fails = false;
+	assert_int_equal(gate_accept(w->g), GATE_OK);
+	assert_int_equal(confirm(w), GATE_OK);
+	answer_all(w, OUTCOME_DONE);
+	assert_told(w, table[0].told);
 	world_free(w);
 }
 
 static void facts_that_changed_are_shown_before_anything_is_sent(void **state)
 {
 	static const char *const markers[] = { "orders", NULL };
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
-	assert_int_equal(submit(w), GATE_CONFIRM);
+	assert_int_equal(submit(w), GATE_OK);
 	fixture_children(w->fx, "/admin/delete_topics", markers);
-	assert_int_equal(confirm(w), GATE_CONFIRM);
-	assert_has(gate_pending(w->g)->difference, "orders was queued for deletion outside this console");
+	assert_int_equal(confirm(w), GATE_CHANGED);
+	assert_has(w->cg->difference.s, "orders was queued for deletion outside this console");
+	assert_int_equal(gate_accept(w->g), GATE_OK);
 	assert_told(w, "");
 	fixture_children(w->fx, "/admin/delete_topics", (const char *const[]){ NULL });
-	assert_int_equal(confirm(w), GATE_CONFIRM);
-	assert_has(gate_pending(w->g)->difference, "orders is no longer queued for deletion");
-	assert_int_equal(confirm(w), GATE_SENT);
+	assert_int_equal(confirm(w), GATE_CHANGED);
+	assert_has(w->cg->difference.s, "orders is no longer queued for deletion");
+	assert_int_equal(gate_accept(w->g), GATE_OK);
+	assert_int_equal(confirm(w), GATE_OK);
 	world_free(w);
 }
 
 static void a_topic_made_again_between_check_and_act_is_refused(void **state)
 {
 	static const char *const without[] = { "orders", NULL }, *const with[] = { "orders", "payments_eu", NULL };
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
-	assert_int_equal(submit(w), GATE_CONFIRM);
+	assert_int_equal(submit(w), GATE_OK);
 	fixture_children(w->fx, "/brokers/topics", without);
 	fixture_children(w->fx, "/brokers/topics", with);
 	fixture_znode(w->fx, "/brokers/topics/payments_eu", "{\"version\":3,\"partitions\":{\"0\":[2,3]}}");
 	assert_int_equal(confirm(w), GATE_REFUSED);
-	assert_has(w->an.why, "payments_eu: The topic was deleted and recreated");
-	assert_null(gate_pending(w->g));
+	assert_has(w->cg->refused, "payments_eu: The topic was deleted and recreated");
+	assert_int_equal(w->cg->step, CHANGE_CHECKED);
 	assert_told(w, "journal refused delete-topics orders payments_eu\n");
 	world_free(w);
 }
@@ -456,7 +488,7 @@ static void a_topic_made_again_between_check_and_act_is_refused(void **state)
 static void one_that_is_queued_already_is_never_asked_for(void **state)
 {
 	static const char *const markers[] = { "orders", NULL };
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
 	fixture_children(w->fx, "/admin/delete_topics", markers);
@@ -471,7 +503,7 @@ static void one_that_is_queued_already_is_never_asked_for(void **state)
 static struct world *world_of_five(uint32_t group)
 {
 	static const char *const names[] = { "legacy.audit", "orders", "payments.eu", "payments_eu", "tmp-load-01" };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_new(&command_delete_topics, true);
 
 	w->po.group_topics = group;
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
@@ -482,20 +514,20 @@ static struct world *world_of_five(uint32_t group)
 static void groups_go_one_after_the_answer_of_the_other(void **state)
 {
 	struct world *w = world_of_five(2);
-	struct gate_progress pr;
+	struct command_totals pr;
 
 	(void)state;
 	must_send(w);
-	pr = gate_progress(w->g);
-	assert_int_equal(pr.n_out, 2);
-	assert_int_equal(pr.n_waiting, 3);
+	pr = command_totals(w->cg->cm);
+	assert_int_equal(pr.n_unanswered, 2);
+	assert_int_equal(pr.n[ITEM_PENDING], 3);
 	answer_all(w, OUTCOME_DONE);
 	assert_told(w, "journal intent delete-topics legacy.audit orders payments.eu payments_eu tmp-load-01\n"
 		"port delete legacy.audit orders\njournal outcome delete-topics legacy.audit=taken orders=taken\n"
 		"port delete payments.eu payments_eu\njournal outcome delete-topics payments.eu=taken payments_eu=taken\n"
 		"port delete tmp-load-01\njournal outcome delete-topics tmp-load-01=taken\n");
-	pr = gate_progress(w->g);
-	assert_int_equal(pr.n_taken, 5);
+	pr = command_totals(w->cg->cm);
+	assert_int_equal(pr.n[ITEM_DONE], 5);
 	for (size_t i = 0; i < w->n_records; i++)
 		assert_true(w->records[i]->id == w->id);
 	world_free(w);
@@ -507,14 +539,14 @@ static void queued_topics_are_deleted_when_none_of_them_exists(void **state)
 	struct world *w = world_of_five(2);
 
 	(void)state;
-	assert_false(gate_has_deleted(w->g, fixture_cluster(w->fx)));
+	assert_false(gate_has_deleted(w->g));
 	must_send(w);
 	answer_all(w, OUTCOME_DONE);
-	assert_false(gate_has_deleted(w->g, fixture_cluster(w->fx)));
+	assert_false(gate_has_deleted(w->g));
 	fixture_children(w->fx, "/brokers/topics", last);
-	assert_false(gate_has_deleted(w->g, fixture_cluster(w->fx)));
+	assert_false(gate_has_deleted(w->g));
 	fixture_children(w->fx, "/brokers/topics", none);
-	assert_true(gate_has_deleted(w->g, fixture_cluster(w->fx)));
+	assert_true(gate_has_deleted(w->g));
 	world_free(w);
 }
 
@@ -525,7 +557,7 @@ static void an_operator_stops_between_two_groups(void **state)
 	(void)state;
 	must_send(w);
 	gate_stop(w->g);
-	assert_true(gate_progress(w->g).is_stopping);
+	assert_true(w->cg->stopped);
 	assert_true(answer(w, OUTCOME_DONE, 0, NULL));
 	assert_told(w, "journal intent delete-topics legacy.audit orders payments.eu payments_eu tmp-load-01\n"
 		"port delete legacy.audit orders\njournal outcome delete-topics legacy.audit=taken orders=taken\n"
@@ -542,24 +574,22 @@ static void an_outcome_that_is_not_known_stops_the_rest(void **state)
 	(void)state;
 	must_send(w);
 	assert_true(answer(w, OUTCOME_UNKNOWN, 0, "the connection was lost"));
-	assert_false(gate_progress(w->g).is_running);
-	assert_int_equal(gate_progress(w->g).n_unknown, 2);
-	assert_int_equal(gate_progress(w->g).n_refused, 3);
+	assert_false(change_running(w->cg));
+	assert_int_equal(command_totals(w->cg->cm).n[ITEM_UNKNOWN], 2);
+	assert_int_equal(command_totals(w->cg->cm).n_refused, 3);
 	assert_has(message(w, true), "OUTCOME UNKNOWN for 2 topics");
 	world_free(w);
 }
 
 static void look(struct world *w)
 {
-	struct gate_facts fa = facts(w);
-
-	gate_look(w->g, &fa);
+	gate_update(w->g, NULL);
 }
 
 /* The broker closes the connection after it wrote the marker of one topic; another one is deleted already, and of the third there is no sign. */
 static void without_an_answer_the_marker_or_the_missing_topic_is_the_outcome(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_new(&command_delete_topics, true);
 	const char *const topics[] = { "orders", "legacy.audit", NULL }, *const marker[] = { "orders", NULL };
 
 	(void)state;
@@ -568,17 +598,17 @@ static void without_an_answer_the_marker_or_the_missing_topic_is_the_outcome(voi
 	must_send(w);
 	w->keeps_time = true;
 	assert_true(answer(w, OUTCOME_UNKNOWN, 0, "sent, no answer"));
-	assert_true(gate_progress(w->g).is_running);
-	assert_int_equal(gate_progress(w->g).n_out, 3);
+	assert_true(change_running(w->cg));
+	assert_int_equal(command_totals(w->cg->cm).n_unanswered, 3);
 	fixture_children(w->fx, "/admin/delete_topics", marker);
 	fixture_children(w->fx, "/brokers/topics", topics);
 	look(w);
-	assert_int_equal(gate_progress(w->g).n_out, 1);
-	assert_int_equal(gate_progress(w->g).n_taken, 2);
+	assert_int_equal(command_totals(w->cg->cm).n_unanswered, 1);
+	assert_int_equal(command_totals(w->cg->cm).n[ITEM_DONE], 2);
 	w->fx->at += GATE_LOOK_MS;
 	look(w);
-	assert_false(gate_progress(w->g).is_running);
-	assert_int_equal(gate_progress(w->g).n_unknown, 1);
+	assert_false(change_running(w->cg));
+	assert_int_equal(command_totals(w->cg->cm).n[ITEM_UNKNOWN], 1);
 	assert_told(w, "journal intent delete-topics legacy.audit orders payments_eu\nport delete legacy.audit orders payments_eu\n"
 		"journal outcome delete-topics legacy.audit=unknown orders=taken payments_eu=taken\n");
 	assert_has(w->records[1]->items[1].text, "the deletion marker is in ZooKeeper");
@@ -600,9 +630,9 @@ static void an_outcome_that_zookeeper_shows_lets_the_rest_go_on(void **state)
 	strbuf_init(&sent);
 	strbuf_printf(&sent, "port delete %s %s\n", w->out[0], w->out[1]);
 	look(w);
-	assert_true(gate_progress(w->g).is_running);
-	assert_int_equal(gate_progress(w->g).n_taken, 2);
-	assert_int_equal(gate_progress(w->g).n_out, 2);
+	assert_true(change_running(w->cg));
+	assert_int_equal(command_totals(w->cg->cm).n[ITEM_DONE], 2);
+	assert_int_equal(command_totals(w->cg->cm).n_unanswered, 2);
 	assert_null(strstr(strstr(w->told.s, sent.s) + 1, sent.s));
 	strbuf_fini(&sent);
 	world_free(w);
@@ -611,7 +641,7 @@ static void an_outcome_that_zookeeper_shows_lets_the_rest_go_on(void **state)
 /* A session that was lost shows nothing: what is old may be wrong. */
 static void old_facts_are_no_outcome(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
 	must_send(w);
@@ -620,7 +650,7 @@ static void old_facts_are_no_outcome(void **state)
 	assert_true(answer(w, OUTCOME_UNKNOWN, 0, "sent, no answer"));
 	fixture_children(w->fx, "/brokers/topics", (const char *const[]){ NULL });
 	look(w);
-	assert_int_equal(gate_progress(w->g).n_out, 2);
+	assert_int_equal(command_totals(w->cg->cm).n_unanswered, 2);
 	world_free(w);
 }
 
@@ -631,24 +661,23 @@ static void a_refusal_of_one_topic_does_not_stop_the_rest_but_one_of_all_does(vo
 	(void)state;
 	must_send(w);
 	assert_true(answer(w, OUTCOME_REFUSED, 29, "no permission to delete it"));
-	assert_true(gate_progress(w->g).is_running);
+	assert_true(change_running(w->cg));
 	assert_true(answer(w, OUTCOME_REFUSED, 73, "deletion is off"));
-	assert_false(gate_progress(w->g).is_running);
-	assert_string_equal(gate_progress(w->g).stopped, "deletion is off");
+	assert_false(change_running(w->cg));
+	assert_string_equal(w->cg->stopped, "deletion is off");
 	world_free(w);
 }
 
 static void an_answer_that_leaves_a_topic_out_is_not_known_of_it(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
-	struct gate_facts fa = facts(w);
+	struct world *w = world_with(&command_delete_topics, true);
 	struct outcome *oc;
 
 	(void)state;
 	must_send(w);
 	oc = outcome_new(w->id, 1);
 	oc->items[0].name = mem_strdup("payments_eu");
-	assert_true(gate_outcome(w->g, oc, &fa));
+	assert_true(gate_outcome(w->g, oc));
 	outcome_free(&oc);
 	w->fx->at += GATE_LOOK_MS;
 	look(w);
@@ -659,15 +688,14 @@ static void an_answer_that_leaves_a_topic_out_is_not_known_of_it(void **state)
 
 static void an_outcome_of_something_else_is_passed_over(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
-	struct gate_facts fa = facts(w);
+	struct world *w = world_with(&command_delete_topics, true);
 	struct outcome *oc = outcome_new(1, 0);
 
 	(void)state;
-	assert_false(gate_outcome(w->g, oc, &fa));
+	assert_false(gate_outcome(w->g, oc));
 	must_send(w);
-	assert_false(gate_outcome(w->g, oc, &fa));
-	assert_true(gate_progress(w->g).is_running);
+	assert_false(gate_outcome(w->g, oc));
+	assert_true(change_running(w->cg));
 	outcome_free(&oc);
 	world_free(w);
 }
@@ -697,9 +725,9 @@ static void facts_that_went_stale_stop_the_next_group(void **state)
 	must_send(w);
 	fixture_new_epoch(w->fx);
 	assert_true(answer(w, OUTCOME_DONE, 0, NULL));
-	assert_false(gate_progress(w->g).is_running);
-	assert_int_equal(gate_progress(w->g).n_taken, 2);
-	assert_has(gate_progress(w->g).stopped, "still reading ZooKeeper");
+	assert_false(change_running(w->cg));
+	assert_int_equal(command_totals(w->cg->cm).n[ITEM_DONE], 2);
+	assert_has(w->cg->stopped, "still reading ZooKeeper");
 	world_free(w);
 }
 
@@ -711,7 +739,7 @@ static void a_full_disk_at_an_outcome_stops_the_next_group(void **state)
 	must_send(w);
 	w->journal_fails_at = 1;
 	assert_true(answer(w, OUTCOME_DONE, 0, NULL));
-	assert_false(gate_progress(w->g).is_running);
+	assert_false(change_running(w->cg));
 	assert_told(w, "journal intent delete-topics legacy.audit orders payments.eu payments_eu tmp-load-01\nport delete legacy.audit orders\njournal full\njournal full\n");
 	assert_has(message(w, true), "WAS SENT");
 	world_free(w);
@@ -719,26 +747,25 @@ static void a_full_disk_at_an_outcome_stops_the_next_group(void **state)
 
 static void one_command_at_a_time(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
 	must_send(w);
-	assert_int_equal(submit(w), GATE_REFUSED);
-	assert_has(w->an.why, "Another change is still being sent (delete-topics, 0 of 2 answered)");
+	assert_false(begin(w));
+	assert_true(change_running(w->cg) == w->id);
 	answer_all(w, OUTCOME_DONE);
-	assert_int_equal(submit(w), GATE_CONFIRM);
+	assert_int_equal(submit(w), GATE_OK);
 	world_free(w);
 }
 
 static void an_end_in_between_leaves_the_rest_unsent_and_the_request_open(void **state)
 {
 	struct world *w = world_of_five(2);
-	struct gate_facts fa = facts(w);
 	struct intents in;
 
 	(void)state;
 	must_send(w);
-	gate_free(&w->g, &fa);
+	gate_free(&w->g);
 	assert_told(w, "journal intent delete-topics legacy.audit orders payments.eu payments_eu tmp-load-01\nport delete legacy.audit orders\n"
 		"journal outcome delete-topics payments.eu=refused payments_eu=refused tmp-load-01=refused\n");
 	intents_init(&in);
@@ -752,35 +779,36 @@ static void an_end_in_between_leaves_the_rest_unsent_and_the_request_open(void *
 
 static void a_refusal_that_cannot_be_written_says_so(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, false);
+	struct world *w = world_with(&command_delete_topics, false);
 
 	(void)state;
 	w->journal_fails_at = 1;
 	assert_int_equal(submit(w), GATE_REFUSED);
-	assert_has(w->an.why, "read-only: start with --operate (not in the journal: ");
-	assert_int_equal(w->an.id, 0);
+	assert_has(w->cg->refused, "read-only: start with --operate (not in the journal: ");
+	assert_int_equal(w->cg->id, 0);
 	world_free(w);
 }
 
 static void a_policy_that_does_not_operate_refuses_even_with_a_port(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
 	w->po.operate = false;
-	assert_false(gate_can(w->g, COMMAND_DELETE_TOPICS));
+	assert_true(begin(w));
+	assert_non_null(w->cg->read_only);
 	assert_int_equal(submit(w), GATE_REFUSED);
-	assert_string_equal(w->an.why, "read-only: start with --operate");
+	assert_string_equal(w->cg->refused, "read-only: start with --operate");
 	world_free(w);
 }
 
 static void the_record_tells_who_what_and_how(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 	const struct record *re;
 
 	(void)state;
-	w->cm->pattern = mem_strdup("orders|payments_eu");
+	w->cm->pattern = "orders|payments_eu";
 	must_send(w);
 	re = w->records[0];
 	assert_string_equal(re->who.login, "oncall");
@@ -798,13 +826,13 @@ static void the_record_tells_who_what_and_how(void **state)
 
 static void a_journal_that_cannot_be_read_is_said_once(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
 	w->journal_is_unreadable = true;
 	w->journal_fails_at = 1;
 	assert_int_equal(submit(w), GATE_REFUSED);
-	assert_string_equal(w->an.why, "Not sent: can't read the journal /j: Permission denied. Check who owns it");
+	assert_string_equal(w->cg->refused, "Not sent: can't read the journal /j: Permission denied. Check who owns it");
 	world_free(w);
 }
 
@@ -812,9 +840,8 @@ static void a_journal_that_cannot_be_read_is_said_once(void **state)
 
 enum dies { DIES_BEFORE_INTENT, DIES_AT_THE_PORT, DIES_AFTER_THE_PORT, DIES_AFTER_OUTCOME, DEATHS };
 
-static bool deadly_delete(void *ctx, uint64_t id, const char *const *names, size_t n, dur_ms timeout_ms, struct err *err)
+static bool deadly_delete(void *ctx, const struct request *rq, struct err *err)
 {
-	(void)ctx, (void)id, (void)names, (void)n, (void)timeout_ms, (void)err;
 	raise(SIGKILL);
 	return true;
 }
@@ -822,17 +849,15 @@ static bool deadly_delete(void *ctx, uint64_t id, const char *const *names, size
 /* Goes as far as that, with a journal in a file, and dies. */
 static void live_and_die(const char *path, enum dies dies)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
-	struct gate_facts fa = facts(w);
+	struct world *w = world_with(&command_delete_topics, true);
 
-	gate_free(&w->g, &fa);
+	w->path = path;
 	if (dies == DIES_AT_THE_PORT)
-		w->port.delete_topics = deadly_delete;
-	w->g = gate_new(&(struct gate_options){ .policy = &w->po, .port = &w->port, .journal = gate_journal_file(path), .who = &w->who, .seed = 5 });
-	assert_int_equal(submit(w), GATE_CONFIRM);
+		w->port.send = deadly_delete;
+	assert_int_equal(submit(w), GATE_OK);
 	if (dies == DIES_BEFORE_INTENT)
 		raise(SIGKILL);
-	assert_int_equal(confirm(w), GATE_SENT);
+	assert_int_equal(confirm(w), GATE_OK);
 	if (dies == DIES_AFTER_THE_PORT)
 		raise(SIGKILL);
 	answer_all(w, OUTCOME_DONE);
@@ -885,7 +910,7 @@ static void answered_before(struct world *w, int outcome, int16_t kafka_error)
 	re->cluster_id = mem_strdup(fixture_cluster(w->fx)->cluster_id);
 	re->n_items = 1;
 	re->items = mem_array(1, sizeof(*re->items));
-	re->items[0] = (struct record_item){ .topic = mem_strdup("orders"), .czxid = w->cm->topics[0].czxid, .outcome = outcome, .kafka_error = kafka_error };
+	re->items[0] = (struct record_item){ .topic = mem_strdup("orders"), .czxid = w->cm->items[0].czxid, .outcome = outcome, .kafka_error = kafka_error };
 	w->records[w->n_records++] = re;
 }
 
@@ -895,87 +920,87 @@ static void a_marker_never_goes_around_an_answer_that_refuses(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(noes) / sizeof(noes[0]); i++) {
-		struct world *w = world_with(COMMAND_MARK_TOPICS, true);
+		struct world *w = world_with(&command_mark_topics, true);
 
 		answered_before(w, OUTCOME_REFUSED, noes[i]);
 		assert_int_equal(submit(w), GATE_REFUSED);
-		assert_has(w->an.why, "kafops doesn't bypass that");
+		assert_has(w->cg->refused, "kafops doesn't bypass that");
 		world_free(w);
 	}
 }
 
 static void a_marker_waits_for_what_came_of_a_request(void **state)
 {
-	struct world *w = world_with(COMMAND_MARK_TOPICS, true);
+	struct world *w = world_with(&command_mark_topics, true);
 
 	(void)state;
 	answered_before(w, RECORD_NO_OUTCOME, 0);
 	assert_int_equal(submit(w), GATE_REFUSED);
-	assert_has(w->an.why, "is unknown");
+	assert_has(w->cg->refused, "is unknown");
 	answered_before(w, OUTCOME_UNKNOWN, 0);
 	assert_int_equal(submit(w), GATE_REFUSED);
 	w->fx->at += 600000;
-	assert_int_equal(submit(w), GATE_CONFIRM);
+	assert_int_equal(submit(w), GATE_OK);
 	world_free(w);
 }
 
 static void what_was_said_of_another_topic_of_that_name_does_not_count(void **state)
 {
-	struct world *w = world_with(COMMAND_MARK_TOPICS, true);
+	struct world *w = world_with(&command_mark_topics, true);
 
 	(void)state;
 	answered_before(w, OUTCOME_REFUSED, 29);
 	w->records[0]->items[0].czxid++;
-	assert_int_equal(submit(w), GATE_CONFIRM);
+	assert_int_equal(submit(w), GATE_OK);
 	answered_before(w, OUTCOME_REFUSED, 3);
-	assert_int_equal(submit(w), GATE_CONFIRM);
+	assert_int_equal(submit(w), GATE_OK);
 	world_free(w);
 }
 
 /* A console was killed between sending and the answer: the second request is a conscious one. */
 static void a_request_without_an_outcome_is_told_before_the_next(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 	const struct finding *fi;
 
 	(void)state;
 	answered_before(w, RECORD_NO_OUTCOME, 0);
 	w->records[0]->who.login = mem_strdup("night");
 	w->records[0]->broker = 3;
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	fi = findings_find(gate_findings(w->g), "asked-before", "orders");
+	assert_int_equal(submit(w), GATE_OK);
+	fi = findings_find(&w->cg->findings, "asked-before", "orders");
 	assert_non_null(fi);
 	assert_int_equal(fi->severity, SEVERITY_WARNING);
 	assert_has(fi->text, "(journal 0000000000000001), outcome unknown. Broker 3 may still execute that request");
-	assert_null(findings_find(gate_findings(w->g), "asked-before", "payments_eu"));
+	assert_null(findings_find(&w->cg->findings, "asked-before", "payments_eu"));
 	answered_before(w, OUTCOME_UNKNOWN, 0);
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	assert_non_null(findings_find(gate_findings(w->g), "asked-before", "orders"));
-	w->fx->at += COMMAND_ASKED_HOLDS_MS;
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	assert_null(findings_find(gate_findings(w->g), "asked-before", "orders"));
+	assert_int_equal(submit(w), GATE_OK);
+	assert_non_null(findings_find(&w->cg->findings, "asked-before", "orders"));
+	w->fx->at += INTENT_HOLDS_MS;
+	assert_int_equal(submit(w), GATE_OK);
+	assert_null(findings_find(&w->cg->findings, "asked-before", "orders"));
 	world_free(w);
 }
 
 static void a_request_is_open_until_its_own_outcome(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 
 	(void)state;
 	answered_before(w, RECORD_NO_OUTCOME, 0);
 	answered_before(w, OUTCOME_REFUSED, 29);
 	w->records[1]->id = 2;
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	assert_non_null(findings_find(gate_findings(w->g), "asked-before", "orders"));
+	assert_int_equal(submit(w), GATE_OK);
+	assert_non_null(findings_find(&w->cg->findings, "asked-before", "orders"));
 	answered_before(w, OUTCOME_REFUSED, 29);
-	assert_int_equal(submit(w), GATE_CONFIRM);
-	assert_null(findings_find(gate_findings(w->g), "asked-before", "orders"));
+	assert_int_equal(submit(w), GATE_OK);
+	assert_null(findings_find(&w->cg->findings, "asked-before", "orders"));
 	world_free(w);
 }
 
 static void an_intent_says_to_whom_it_goes(void **state)
 {
-	struct world *w = world_with(COMMAND_DELETE_TOPICS, true);
+	struct world *w = world_with(&command_delete_topics, true);
 	const struct cluster *cl = fixture_cluster(w->fx);
 
 	(void)state;
@@ -990,7 +1015,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_command_and_answer_gives_exactly_its_calls_and_lines),
 		cmocka_unit_test(nothing_but_the_exact_words_confirm),
-		cmocka_unit_test(a_token_is_good_for_its_command_alone_and_once),
+		cmocka_unit_test(the_check_runs_once_for_each_change_of_facts),
+		cmocka_unit_test(a_change_that_could_not_be_sent_can_be_tried_again),
+		cmocka_unit_test(a_confirmation_is_good_for_its_command_alone_and_once),
 		cmocka_unit_test(facts_that_changed_are_shown_before_anything_is_sent),
 		cmocka_unit_test(a_topic_made_again_between_check_and_act_is_refused),
 		cmocka_unit_test(one_that_is_queued_already_is_never_asked_for),

@@ -17,6 +17,7 @@
 #include "core/change/port_write.h"
 #include "core/settings/zkconnect.h"
 #include "io/clock.h"
+#include "tests/lib/change.h"
 
 enum { PATIENCE_MS = 20000 };
 
@@ -85,7 +86,7 @@ static void what_came_of_a_request_reaches_who_asked(void **unused)
 	port = session_port(op.ss);
 	assert_non_null(port);
 	session_on_outcome(op.ss, hear, &heard);
-	assert_true(port->delete_topics(port->ctx, 17, names, 1, 1000, NULL));
+	assert_true(port->send(port->ctx, delete_request(17, names, 1, 1000), NULL));
 	while (heard.n == 0) {
 		struct pollfd fd = { .fd = session_fd(op.ss), .events = POLLIN };
 
@@ -110,20 +111,20 @@ static void what_cannot_be_handed_over_is_said_at_once(void **unused)
 	open_session(&op, ask);
 	port = session_port(op.ss);
 	err_init(&err);
-	assert_false(port->create_marker(port->ctx, 1, "t", &err));
+	assert_false(port->send(port->ctx, topics_request(REQUEST_CREATE_MARKER, 1, names, 1, 1000), &err));
 	assert_string_equal(err.text, "no ZooKeeper session at the moment");
 	err_init(&err);
-	assert_false(port->move_controller(port->ctx, 2, 5, &err));
+	assert_false(port->send(port->ctx, topics_request(REQUEST_DELETE_CONTROLLER, 2, names, 1, 1000), &err));
 	assert_string_equal(err.text, "no ZooKeeper session at the moment");
 	err_init(&err);
-	assert_false(port->delete_topics(port->ctx, 3, names, 1, 1000, &err));
+	assert_false(port->send(port->ctx, delete_request(3, names, 1, 1000), &err));
 	assert_string_equal(err.text, "kafops has no connection to the brokers");
 	close_session(&op);
 	ask = (struct session_ask){ .brokers = ASK_METADATA, .operate = true };
 	open_session(&op, ask);
 	port = session_port(op.ss);
 	err_init(&err);
-	assert_false(port->create_marker(port->ctx, 1, "t", &err));
+	assert_false(port->send(port->ctx, topics_request(REQUEST_CREATE_MARKER, 1, names, 1, 1000), &err));
 	assert_string_equal(err.text, "kafops has no connection to ZooKeeper. Give --zookeeper");
 	close_session(&op);
 }

@@ -8,7 +8,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "src/batch/delete_words.h"
+#include "src/batch/cmd_delete.h"
 #include "src/batch/job.h"
 #include "core/change/command.h"
 #include "tests/lib/answer.h"
@@ -534,7 +534,7 @@ static void a_dry_run_says_that_it_is_one_and_what_comes_next(void **state)
 {
 	struct fixture *fx = fixture_a();
 	struct options opt = no_options();
-	struct command *cm = command_new(COMMAND_DELETE_TOPICS);
+	struct command *cm = command_new(&command_delete_topics);
 	struct batch_job job;
 	struct err err;
 

@@ -27,7 +27,7 @@ struct world {
 };
 
 /* Fixture A, all of it known: orders 3 x 3 on 1 to 4, legacy.audit in part on broker 5, which is down. */
-static struct world *world_new(enum command_kind kind)
+static struct world *world_new(const struct command_ops *kind)
 {
 	struct world *w = mem_zalloc(sizeof(*w));
 
@@ -36,7 +36,8 @@ static struct world *world_new(enum command_kind kind)
 	fixture_said(w->fx, "link 1 up\nlink 2 up\nasked\nsettings 2 delete.topic.enable=true\n");
 	policy_init(&w->po);
 	w->cm = command_new(kind);
-	w->cm->controller_czxid = fixture_cluster(w->fx)->controller_czxid;
+	if (kind == &command_move_controller)
+		kind->select(w->cm, &(struct command_facts){ .cl = fixture_cluster(w->fx) }, NULL, true);
 	return w;
 }
 
@@ -58,7 +59,7 @@ static void choose(struct world *w, const char *name, bool by_hand)
 static const struct findings *check(struct world *w)
 {
 	findings_fini(&w->fs);
-	command_check(w->cm, fixture_cluster(w->fx), w->ds, &w->po, w->ap, fixture_now(w->fx), &w->fs);
+	w->fs = command_check(w->cm, &(struct command_facts){ fixture_cluster(w->fx), w->ds, &w->po, w->ap, 0, fixture_now(w->fx) });
 	return &w->fs;
 }
 
@@ -99,67 +100,66 @@ static void infer(struct world *w)
 
 static void a_topic_is_in_a_command_once_and_sorted(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "payments_eu", false);
 	choose(w, "orders", true);
 	choose(w, "payments_eu", true);
 	assert_false(command_add_topic(w->cm, fixture_cluster(w->fx), "none", true));
-	assert_int_equal(w->cm->n_topics, 2);
-	assert_string_equal(w->cm->topics[0].name, "orders");
-	assert_int_equal(w->cm->topics[0].n_partitions, 3);
-	assert_int_equal(w->cm->topics[0].n_replicas, 9);
-	assert_int_equal(w->cm->topics[0].size_bytes, -1);
-	assert_true(w->cm->topics[0].czxid != 0);
-	assert_true(w->cm->topics[1].by_hand);
+	assert_int_equal(w->cm->n_items, 2);
+	assert_string_equal(w->cm->items[0].name, "orders");
+	assert_int_equal(w->cm->items[0].n_partitions, 3);
+	assert_int_equal(w->cm->items[0].n_replicas, 9);
+	assert_int_equal(w->cm->items[0].size_bytes, -1);
+	assert_true(w->cm->items[0].czxid != 0);
+	assert_true(w->cm->items[1].by_hand);
 	world_free(w);
 }
 
 static void it_is_described_in_one_line(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
-	struct command *copy;
-	struct strbuf out;
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	fixture_said(w->fx, "dir /d\nholds payments_eu 0 size=2048\ndisks 2\ndir /d\nholds payments_eu 0 size=2048\ndisks 3\n");
 	choose(w, "payments_eu", true);
 	choose(w, "orders", true);
-	strbuf_init(&out);
-	copy = command_copy(w->cm);
-	command_describe(copy, &out);
-	assert_string_equal(out.s, "delete 2 topics: orders, payments_eu; 4 partitions, 11 replicas, 4.0 KiB?");
-	command_free(&copy);
-	strbuf_fini(&out);
+	assert_string_equal(check(w)->words.effect, "delete 2 topics: orders, payments_eu; 4 partitions, 11 replicas, 4.0 KiB?");
 	world_free(w);
 }
 
-static void every_command_has_a_name_and_destroys(void **state)
+static void every_command_has_a_name_and_a_danger_level(void **state)
 {
-	(void)state;
-	assert_string_equal(command_name(COMMAND_DELETE_TOPICS), "delete-topics");
-	for (int i = 0; i < COMMAND_KINDS; i++)
-		assert_int_equal(command_danger(i), DANGER_DESTROYS);
+	static const struct command_ops *const all[] = {
+#define COMMAND(id) &command_##id,
+#include "core/change/commands.def"
+	};
+
+	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
+		assert_ptr_equal(command_ops_find(all[i]->name), all[i]);
+		assert_in_range(all[i]->danger, DANGER_REVERSIBLE, DANGER_DESTROYS);
+		assert_true(all[i]->key && all[i]->view && all[i]->noun && all[i]->done && all[i]->done_long);
+	}
+	assert_int_equal(command_ops_find("delete-topics")->danger, DANGER_DESTROYS);
+	assert_int_equal(command_ops_find("mark-topics")->danger, DANGER_DESTROYS);
+	assert_int_equal(command_ops_find("move-controller")->danger, DANGER_DESTROYS);
 }
 
 static void typed(struct world *w, const char *first, const char *second)
 {
-	char *a, *b;
+	const char *a = check(w)->words.answer, *b = w->fs.words.cluster;
 
-	command_to_type(w->cm, fixture_cluster(w->fx), &w->po, &a, &b);
 	assert_string_equal(a, first);
 	if (second)
 		assert_string_equal(b, second);
 	else
 		assert_null(b);
-	mem_free(&a);
-	mem_free(&b);
 }
 
 static void one_topic_wants_its_name_and_several_their_count(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	w->po.many_percent = 100;
@@ -172,7 +172,7 @@ static void one_topic_wants_its_name_and_several_their_count(void **state)
 
 static void many_topics_or_partitions_want_the_clusters_name_too(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -191,7 +191,7 @@ static void many_topics_or_partitions_want_the_clusters_name_too(void **state)
 /* Without an id there is no name to ask for: then nothing large goes, rather than the guard going. */
 static void a_cluster_without_a_name_loses_nothing_large(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -200,12 +200,12 @@ static void a_cluster_without_a_name_loses_nothing_large(void **state)
 	w->fx = fixture_new();
 	fixture_load_text(w->fx, "/brokers/topics/orders\t{\"version\":1,\"partitions\":{\"0\":[1],\"1\":[1],\"2\":[1]}}\n/cluster/id\tgarbage{\n");
 	assert_has(found(w, SEVERITY_ERROR, "cluster-unnamed", NULL), "/cluster/id can't be read: bad JSON");
-	w->cm->kind = COMMAND_MOVE_CONTROLLER;
+	w->cm->ops = &command_move_controller;
 	found(w, SEVERITY_ERROR, "cluster-unnamed", NULL);
 	w->po.profile = mem_strdup("prod-eu");
 	not_found(w, "cluster-unnamed", NULL);
 	mem_free(&w->po.profile);
-	w->cm->kind = COMMAND_DELETE_TOPICS;
+	w->cm->ops = &command_delete_topics;
 	w->po.many_percent = 100;
 	not_found(w, "cluster-unnamed", NULL);
 	world_free(w);
@@ -213,7 +213,7 @@ static void a_cluster_without_a_name_loses_nothing_large(void **state)
 
 static void moving_the_controller_wants_a_word_and_the_clusters_name(void **state)
 {
-	struct world *w = world_new(COMMAND_MOVE_CONTROLLER);
+	struct world *w = world_new(&command_move_controller);
 
 	(void)state;
 	typed(w, "move", "Zml4dH");
@@ -224,7 +224,7 @@ static void moving_the_controller_wants_a_word_and_the_clusters_name(void **stat
 
 static void nothing_stands_against_a_topic_that_is_well(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	struct appraisal ap = { .writes_known = true, .groups_known = true };
 
 	(void)state;
@@ -240,7 +240,7 @@ static void nothing_stands_against_a_topic_that_is_well(void **state)
 
 static void no_topic_is_nothing_to_do(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	found(w, SEVERITY_ERROR, "nothing", NULL);
@@ -249,7 +249,7 @@ static void no_topic_is_nothing_to_do(void **state)
 
 static void another_cluster_than_the_profiles_is_refused(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -263,7 +263,7 @@ static void another_cluster_than_the_profiles_is_refused(void **state)
 
 static void old_facts_are_refused(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -275,7 +275,7 @@ static void old_facts_are_refused(void **state)
 
 static void brokers_of_another_cluster_are_not_asked(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -286,7 +286,7 @@ static void brokers_of_another_cluster_are_not_asked(void **state)
 
 static void without_a_controller_nobody_is_asked(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -297,7 +297,7 @@ static void without_a_controller_nobody_is_asked(void **state)
 
 static void deletion_disabled_on_the_controller_is_an_error_elsewhere_a_warning(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -312,7 +312,7 @@ static void deletion_disabled_on_the_controller_is_an_error_elsewhere_a_warning(
 
 static void a_migration_forbids_znodes_and_warns_of_the_rest(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS), *z = world_new(COMMAND_MARK_TOPICS), *m = world_new(COMMAND_MOVE_CONTROLLER);
+	struct world *w = world_new(&command_delete_topics), *z = world_new(&command_mark_topics), *m = world_new(&command_move_controller);
 	static const char node[] = "{\"version\":0,\"kraft_controller_id\":3000,\"kraft_controller_epoch\":1,\"kraft_metadata_offset\":1,\"kraft_metadata_epoch\":1}";
 
 	(void)state;
@@ -331,7 +331,7 @@ static void a_migration_forbids_znodes_and_warns_of_the_rest(void **state)
 
 static void groups_and_writers_are_warned_of_by_name(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	static const char *const active[] = { "orders" }, *const groups[] = { "analytics-nightly", "billing" };
 	struct appraisal ap = {
 		.active = active, .n_active = 1, .writes_known = true,
@@ -352,7 +352,7 @@ static void groups_and_writers_are_warned_of_by_name(void **state)
 
 static void what_nobody_asked_is_not_called_known(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	char why[] = "no permission";
 	struct appraisal ap = { .why_writes = why, .why_groups = why };
 
@@ -368,7 +368,7 @@ static void what_nobody_asked_is_not_called_known(void **state)
 
 static void what_is_being_asked_is_no_warning(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	struct appraisal ap = { .writes_pending = true, .groups_pending = true };
 
 	(void)state;
@@ -381,7 +381,7 @@ static void what_is_being_asked_is_no_warning(void **state)
 
 static void a_writer_that_was_seen_is_told_though_not_all_could_be_asked(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	static const char *const active[] = { "orders" };
 	char why[] = "broker 3 does not answer";
 	struct appraisal ap = { .active = active, .n_active = 1, .why_writes = why, .groups_known = true, .groups_seen = 3, .groups_total = 3, .why_groups = why };
@@ -422,7 +422,7 @@ static void a_topic_that_is_gone_or_was_made_again_is_refused(void **state)
 {
 	static const char *const without[] = { "orders", "payments.eu", NULL };
 	static const char *const with[] = { "orders", "payments.eu", "payments_eu", NULL };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "payments_eu", true);
@@ -439,7 +439,7 @@ static void a_topic_that_is_gone_or_was_made_again_is_refused(void **state)
 static void a_name_that_no_topic_can_have_is_refused_before(void **state)
 {
 	char tree[512], name[TOPIC_NAME_MAX + 2];
-	struct world *w = world_new(COMMAND_MARK_TOPICS);
+	struct world *w = world_new(&command_mark_topics);
 
 	(void)state;
 	memset(name, 'L', sizeof(name) - 1);
@@ -452,7 +452,7 @@ static void a_name_that_no_topic_can_have_is_refused_before(void **state)
 	choose(w, name, true);
 	found(w, SEVERITY_ERROR, "illegal-name", "a b");
 	found(w, SEVERITY_ERROR, "illegal-name", name);
-	w->cm->kind = COMMAND_DELETE_TOPICS;
+	w->cm->ops = &command_delete_topics;
 	found(w, SEVERITY_ERROR, "illegal-name", "a b"); /* never elected: a marker would be all there is */
 	fixture_znode(w->fx, "/brokers/topics/a b/partitions/0/state", "{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[1]}");
 	not_found(w, "illegal-name", "a b"); /* brokers know it by now, and take it away */
@@ -462,7 +462,7 @@ static void a_name_that_no_topic_can_have_is_refused_before(void **state)
 
 static void a_topic_that_grew_is_told(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "payments_eu", true);
@@ -474,7 +474,7 @@ static void a_topic_that_grew_is_told(void **state)
 static void one_queued_already_is_left_out_and_all_of_them_is_nothing_to_do(void **state)
 {
 	static const char *const markers[] = { "orders", NULL };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -483,7 +483,7 @@ static void one_queued_already_is_left_out_and_all_of_them_is_nothing_to_do(void
 	found(w, SEVERITY_INFO, "already-queued", "orders");
 	assert_int_equal(w->fs.n_errors, 0);
 	command_free(&w->cm);
-	w->cm = command_new(COMMAND_DELETE_TOPICS);
+	w->cm = command_new(&command_delete_topics);
 	choose(w, "orders", true);
 	found(w, SEVERITY_ERROR, "nothing", NULL);
 	world_free(w);
@@ -492,7 +492,7 @@ static void one_queued_already_is_left_out_and_all_of_them_is_nothing_to_do(void
 static void of_one_that_is_queued_it_says_since_when_and_what_it_waits_for(void **state)
 {
 	static const char *const markers[] = { "legacy.audit", NULL };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	const char *text;
 
 	(void)state;
@@ -515,7 +515,7 @@ static void of_one_that_is_queued_it_says_since_when_and_what_it_waits_for(void 
 static void the_controller_stays_while_a_marker_is_missing(void **state)
 {
 	static const char *const markers[] = { "legacy.audit", NULL }, *const none[] = { NULL };
-	struct world *w = world_new(COMMAND_MOVE_CONTROLLER);
+	struct world *w = world_new(&command_move_controller);
 
 	(void)state;
 	fixture_children(w->fx, "/admin/delete_topics", markers);
@@ -532,7 +532,7 @@ static void the_controller_stays_while_a_marker_is_missing(void **state)
 
 static void a_topic_being_moved_is_refused_whoever_says_so(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -556,7 +556,7 @@ static void a_topic_being_moved_is_refused_whoever_says_so(void **state)
 
 static void what_it_will_wait_for_is_said_before(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 
 	(void)state;
 	choose(w, "legacy.audit", true);
@@ -573,7 +573,7 @@ static void what_it_will_wait_for_is_said_before(void **state)
 
 static void internal_and_protected_topics_go_by_hand_and_with_consent_alone(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	struct err err;
 
 	(void)state;
@@ -601,7 +601,7 @@ static void a_topic_that_is_protected_by_default_goes_by_its_exact_name_alone(vo
 {
 	static const char *const names[] = { "_schemas", "eu.connect-status", "_confluent-metrics", "mm2-offsets.eu.internal" };
 	static const char *const rules[] = { "(_schemas)", "(.*[._-])?connect-(configs|offsets|status)", "(_confluent.*)", "(mm2-.*\\.internal)" };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	const char *children[] = { "_schemas", "_confluent-metrics", "eu.connect-status", "mm2-offsets.eu.internal", NULL };
 
 	(void)state;
@@ -635,7 +635,7 @@ static void a_name_too_long_for_old_brokers_is_a_warning_unless_all_are_known_to
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		struct world *w = world_new(COMMAND_DELETE_TOPICS);
+		struct world *w = world_new(&command_delete_topics);
 		char name[250], path[300], data[100];
 		const char *children[] = { name, NULL };
 
@@ -666,7 +666,7 @@ static void a_name_too_long_for_old_brokers_is_a_warning_unless_all_are_known_to
 
 static void a_topic_never_elected_goes_by_its_marker_alone(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS), *z = world_new(COMMAND_MARK_TOPICS);
+	struct world *w = world_new(&command_delete_topics), *z = world_new(&command_mark_topics);
 
 	(void)state;
 	fixture_znode(w->fx, "/brokers/topics/payments_eu/partitions/0/state", NULL);
@@ -683,7 +683,7 @@ static void a_topic_never_elected_goes_by_its_marker_alone(void **state)
 
 static void a_marker_is_put_where_no_broker_answers(void **state)
 {
-	struct world *w = world_new(COMMAND_MARK_TOPICS);
+	struct world *w = world_new(&command_mark_topics);
 
 	(void)state;
 	choose(w, "orders", true);
@@ -702,7 +702,7 @@ static void a_marker_is_put_where_no_broker_answers(void **state)
 static void a_marker_that_was_taken_away_is_put_again(void **state)
 {
 	struct stage *st = stage_new();
-	struct command *mark = command_new(COMMAND_MARK_TOPICS), *ask = command_new(COMMAND_DELETE_TOPICS);
+	struct command *mark = command_new(&command_mark_topics), *ask = command_new(&command_delete_topics);
 	struct policy po;
 	struct findings fs;
 
@@ -716,10 +716,10 @@ static void a_marker_that_was_taken_away_is_put_again(void **state)
 	stage_look(st);
 	assert_true(st->de->acts & DELETION_ACT_PUT_MARKER);
 	assert_true(command_add_topic(mark, &st->cl, "t", true) && command_add_topic(ask, &st->cl, "t", true));
-	command_check(mark, &st->cl, st->ds, &po, NULL, fixture_now(st->fx), &fs);
+	fs = command_check(mark, &(struct command_facts){ &st->cl, st->ds, &po, NULL, 0, fixture_now(st->fx) });
 	assert_null(findings_find(&fs, "brokers-answer", "t"));
 	findings_fini(&fs);
-	command_check(ask, &st->cl, st->ds, &po, NULL, fixture_now(st->fx), &fs);
+	fs = command_check(ask, &(struct command_facts){ &st->cl, st->ds, &po, NULL, 0, fixture_now(st->fx) });
 	assert_non_null(findings_find(&fs, "marker-removed", "t"));
 	assert_int_equal(findings_find(&fs, "marker-removed", "t")->severity, SEVERITY_ERROR);
 	findings_fini(&fs);
@@ -731,7 +731,7 @@ static void a_marker_that_was_taken_away_is_put_again(void **state)
 
 static void the_controller_is_moved_only_while_it_is_the_one_that_was_seen(void **state)
 {
-	struct world *w = world_new(COMMAND_MOVE_CONTROLLER);
+	struct world *w = world_new(&command_move_controller);
 
 	(void)state;
 	assert_int_equal(check(w)->n_errors, 0);
@@ -744,7 +744,7 @@ static void the_controller_is_moved_only_while_it_is_the_one_that_was_seen(void 
 
 static void what_would_stop_the_next_controller_keeps_this_one(void **state)
 {
-	struct world *w = world_new(COMMAND_MOVE_CONTROLLER);
+	struct world *w = world_new(&command_move_controller);
 
 	(void)state;
 	fixture_znode(w->fx, "/admin/reassign_partitions", "{\"version\":1}");
@@ -767,7 +767,7 @@ static void what_would_stop_the_next_controller_keeps_this_one(void **state)
 static void the_digest_is_that_of_the_facts_and_not_of_the_hour(void **state)
 {
 	static const char *const markers[] = { "orders", NULL };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	uint64_t before;
 
 	(void)state;
@@ -814,7 +814,7 @@ static struct findings keep(struct world *w)
 static void what_changed_underneath_is_a_sentence(void **state)
 {
 	static const char *const markers[] = { "orders", NULL };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	struct findings before;
 
 	(void)state;
@@ -837,7 +837,7 @@ static void what_changed_underneath_is_a_sentence(void **state)
 static void a_move_is_told_when_it_begins_and_ends_and_not_as_it_goes_on(void **state)
 {
 	static const char orders[] = "/brokers/topics/orders", still[] = "{\"version\":3,\"partitions\":{\"0\":[1,2,3],\"1\":[2,3,4],\"2\":[3,4,1]}}";
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	struct findings before;
 
 	(void)state;
@@ -859,7 +859,7 @@ static void a_move_is_told_when_it_begins_and_ends_and_not_as_it_goes_on(void **
 static void what_is_gone_hides_what_was_found_of_it(void **state)
 {
 	static const char *const with[] = { "payments_eu", NULL };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	struct findings before;
 
 	(void)state;
@@ -881,7 +881,7 @@ static void more_that_is_known_is_no_change_underneath(void **state)
 {
 	static const char *const active[] = { "orders" };
 	struct appraisal ap = { .why_writes = NULL };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	struct findings before;
 
 	(void)state;
@@ -901,7 +901,7 @@ static void more_that_is_known_is_no_change_underneath(void **state)
 
 static void a_lost_session_is_all_that_is_told(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	struct findings before;
 
 	(void)state;
@@ -916,7 +916,7 @@ static void a_lost_session_is_all_that_is_told(void **state)
 static void of_many_topics_the_first_are_named(void **state)
 {
 	static const char *const with[] = { "legacy.audit", NULL };
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	const struct cluster *cl = fixture_cluster(w->fx);
 	struct findings before;
 
@@ -924,7 +924,7 @@ static void of_many_topics_the_first_are_named(void **state)
 	for (size_t i = 0; i < cl->n_topics; i++)
 		if (!cl->topics[i]->internal)
 			choose(w, cl->topics[i]->name, true);
-	assert_true(w->cm->n_topics >= 3);
+	assert_true(w->cm->n_items >= 3);
 	before = keep(w);
 	fixture_children(w->fx, "/brokers/topics", with);
 	assert_has(differs(w, &before), "topics no longer exist: ");
@@ -933,7 +933,7 @@ static void of_many_topics_the_first_are_named(void **state)
 
 static void errors_come_first_then_warnings_by_topic(void **state)
 {
-	struct world *w = world_new(COMMAND_DELETE_TOPICS);
+	struct world *w = world_new(&command_delete_topics);
 	const struct findings *fs;
 
 	(void)state;
@@ -956,7 +956,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_topic_is_in_a_command_once_and_sorted),
 		cmocka_unit_test(it_is_described_in_one_line),
-		cmocka_unit_test(every_command_has_a_name_and_destroys),
+		cmocka_unit_test(every_command_has_a_name_and_a_danger_level),
 		cmocka_unit_test(one_topic_wants_its_name_and_several_their_count),
 		cmocka_unit_test(many_topics_or_partitions_want_the_clusters_name_too),
 		cmocka_unit_test(a_cluster_without_a_name_loses_nothing_large),

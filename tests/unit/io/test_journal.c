@@ -23,6 +23,7 @@
 #include "core/cluster/outcome.h"
 #include "core/change/record.h"
 #include "io/who.h"
+#include "tests/lib/change.h"
 
 /* ---- a folder of its own -------------------------------------------------------------------- */
 
@@ -287,14 +288,15 @@ static void an_intent_without_outcome_is_found(void **state)
 
 static void a_record_that_could_not_be_read_back_is_not_written(void **state)
 {
+	char *text;
 	struct place *pl = *state;
 	struct record *re = record_of(RECORD_INTENT, 1);
 	struct err err;
 
 	err_init(&err);
-	re->text = mem_alloc(JOURNAL_LINE_MAX_BYTES + 1);
-	memset(re->text, 'x', JOURNAL_LINE_MAX_BYTES);
-	re->text[JOURNAL_LINE_MAX_BYTES] = '\0';
+	re->text = text = mem_alloc(JOURNAL_LINE_MAX_BYTES + 1);
+	memset(text, 'x', JOURNAL_LINE_MAX_BYTES);
+	text[JOURNAL_LINE_MAX_BYTES] = '\0';
 	assert_false(journal_write(pl->path, re, &err));
 	assert_non_null(strstr(err.text, "Select fewer topics"));
 	assert_int_equal(size_of(pl->path), 0);

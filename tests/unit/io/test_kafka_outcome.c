@@ -8,16 +8,16 @@
 #include <cmocka.h>
 
 #include "core/cluster/outcome.h"
-#include "wire/topics.h"
+#include "wire/change.h"
+#include "tests/lib/change.h"
 
 static const char *const names[] = { "t" };
-static const struct kafka_asked one = { 7, names, 1 };
 
 static void assert_says(int16_t error, int16_t version, const char *message, int32_t throttle_ms, enum outcome_code code, const char *text)
 {
-	struct wire_deleted de = { "t", error, message };
-	struct wire_deletes ds = { throttle_ms, &de, 1 };
-	struct outcome *oc = kafka_outcome_answered(&one, 3, version, &ds);
+	struct wire_result de = { "t", error, .message = message };
+	struct wire_results ds = { throttle_ms, &de, 1, 0 };
+	struct outcome *oc = kafka_outcome_answered(&wire_delete_topics, delete_request(7, names, 1, 1000), 3, version, &ds);
 
 	assert_int_equal(oc->id, 7);
 	assert_int_equal(oc->n, 1);
@@ -70,8 +70,8 @@ static void what_may_have_been_done_all_the_same_is_not_known(void **unused)
 static void the_brokers_own_words_are_made_printable(void **unused)
 {
 	char long_words[1000];
-	struct wire_deleted de = { "t", 29, long_words };
-	struct wire_deletes ds = { 0, &de, 1 };
+	struct wire_result de = { "t", 29, .message = long_words };
+	struct wire_results ds = { 0, &de, 1, 0 };
 	struct outcome *oc;
 
 	assert_says(29, 5, "No \x1b[31m.", 0, OUTCOME_REFUSED, "no permission: the ACL for DELETE on this topic is missing (the broker says: No ^[[31m.)");
@@ -79,16 +79,16 @@ static void the_brokers_own_words_are_made_printable(void **unused)
 	assert_says(0, 5, "Fine.", 0, OUTCOME_DONE, "queued for deletion");
 	memset(long_words, 'w', sizeof(long_words) - 1);
 	long_words[sizeof(long_words) - 1] = '\0';
-	oc = kafka_outcome_answered(&one, 3, 5, &ds);
+	oc = kafka_outcome_answered(&wire_delete_topics, delete_request(7, names, 1, 1000), 3, 5, &ds);
 	assert_true(strlen(oc->items[0].text) < 400);
 	outcome_free(&oc);
 }
 
 static void of_a_topic_named_twice_the_first_counts(void **unused)
 {
-	struct wire_deleted de[] = { { "t", 29, NULL }, { "t", 0, NULL } };
-	struct wire_deletes ds = { 0, de, 2 };
-	struct outcome *oc = kafka_outcome_answered(&one, 3, 5, &ds);
+	struct wire_result de[] = { { "t", 29, .message = NULL }, { "t", 0, .message = NULL } };
+	struct wire_results ds = { 0, de, 2, 0 };
+	struct outcome *oc = kafka_outcome_answered(&wire_delete_topics, delete_request(7, names, 1, 1000), 3, 5, &ds);
 
 	assert_int_equal(oc->n, 1);
 	assert_int_equal(oc->items[0].kafka_error, 29);
@@ -97,12 +97,12 @@ static void of_a_topic_named_twice_the_first_counts(void **unused)
 
 static void only_when_every_topic_says_so_is_the_controller_elsewhere(void **unused)
 {
-	struct wire_deleted de[] = { { "t", 41, NULL }, { "u", 41, NULL } };
+	struct wire_result de[] = { { "t", 41, .message = NULL }, { "u", 41, .message = NULL } };
 
-	assert_true(kafka_outcome_is_elsewhere(&(struct wire_deletes){ 0, de, 2 }));
+	assert_true(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, de, 2, 0 }));
 	de[1].error = 0;
-	assert_false(kafka_outcome_is_elsewhere(&(struct wire_deletes){ 0, de, 2 }));
-	assert_false(kafka_outcome_is_elsewhere(&(struct wire_deletes){ 0, NULL, 0 }));
+	assert_false(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, de, 2, 0 }));
+	assert_false(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, NULL, 0, 0 }));
 }
 
 int main(void)

@@ -20,6 +20,7 @@
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
 #include "tests/lib/peer.h"
+#include "tests/lib/change.h"
 
 /* Metadata to v5, ApiVersions to v3, DeleteTopics to v3. */
 #define HELLO "accept; expect ApiVersions 3; answer 0000 04 000300000005 00 001200000003 00 001400000003 00 00000000 00;"
@@ -105,7 +106,7 @@ static void ask(struct call *ca, uint64_t id, size_t n, dur_ms timeout_ms)
 {
 	static const char *const names[] = { "t", "uv" };
 
-	assert_true(kafka_write_delete_topics(ca->kc, id, names, n, timeout_ms, NULL));
+	assert_true(kafka_write_send(ca->kc, delete_request(id, names, n, timeout_ms), NULL));
 }
 
 /* The next of this kind; others are passed by. */
@@ -384,10 +385,10 @@ static void a_name_that_no_topic_can_have_is_not_handed_over(void **unused)
 	begin(&ca, NULL, NULL);
 	start(&ca);
 	err_init(&err);
-	assert_false(kafka_write_delete_topics(ca.kc, 1, names, 2, 30000, &err));
+	assert_false(kafka_write_send(ca.kc, delete_request(1, names, 2, 30000), &err));
 	assert_int_equal(err.code, ERR_USAGE);
 	name[0] = '\0';
-	assert_false(kafka_write_delete_topics(ca.kc, 1, names, 2, 30000, NULL));
+	assert_false(kafka_write_send(ca.kc, delete_request(1, names, 2, 30000), NULL));
 	end(&ca);
 }
 

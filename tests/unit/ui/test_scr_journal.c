@@ -20,35 +20,13 @@
 #include "core/change/record.h"
 #include "io/files/journal.h"
 #include "tests/lib/fixture.h"
-#include "ui/console/change.h"
 #include "view/list/table.h"
+#include "core/change/intents.h"
 
 enum { OUTCOME_COLUMN = 3 };
 
-/* In place of app/operate, which needs a session. */
-struct operate {
-	struct gate *gate;
-};
-
-struct operate *operate_new(const struct options *opt, struct session *ss, struct err *err)
+static bool take_request(void *ctx, const struct request *rq, struct err *err)
 {
-	(void)opt, (void)ss, (void)err;
-	return NULL;
-}
-
-void operate_free(struct operate **pp, const struct gate_facts *fa)
-{
-	(void)pp, (void)fa;
-}
-
-struct gate *operate_gate(const struct operate *op)
-{
-	return op->gate;
-}
-
-static bool take_request(void *ctx, uint64_t id, const char *const *names, size_t n, dur_ms timeout_ms, struct err *err)
-{
-	(void)ctx, (void)id, (void)names, (void)n, (void)timeout_ms, (void)err;
 	return true;
 }
 
@@ -61,13 +39,26 @@ struct console_like {
 	struct port_write port;
 	struct record_who who;
 	struct operate op;
-	struct change cg;
 	void *list;
 };
 
-static struct gate_facts facts(const struct console_like *co)
+static struct command_facts facts(void *ctx)
 {
-	return (struct gate_facts){ .cl = fixture_cluster(co->fx), .now = fixture_now(co->fx) };
+	struct console_like *co = ctx;
+
+	return (struct command_facts){ .cl = fixture_cluster(co->fx), .po = &co->po, .now = fixture_now(co->fx) };
+}
+
+static bool write_record(void *ctx, const struct record *re, struct err *err)
+{
+	return journal_write(((struct console_like *)ctx)->path, re, err);
+}
+
+static const struct intents *empty_index(void *ctx, struct err *err)
+{
+	static const struct intents none;
+
+	return &none;
 }
 
 static void begin(struct console_like *co)
@@ -86,21 +77,20 @@ static void begin(struct console_like *co)
 	policy_init(&co->po);
 	co->po.operate = true;
 	co->po.many_percent = 100;
-	co->port = (struct port_write){ .ctx = co, .delete_topics = take_request };
+	co->port = (struct port_write){ .ctx = co, .send = take_request };
 	co->who = (struct record_who){ .uid = -1, .pid = 1 };
 	co->op.gate = gate_new(&(struct gate_options){
-		.policy = &co->po, .port = &co->port, .journal = gate_journal_file(co->path), .who = &co->who, .seed = 5 });
-	co->cg.op = &co->op;
+		.ctx = co, .facts = facts, .port = &co->port, .write = write_record, .index = empty_index, .who = &co->who, .seed = 5 });
+	co->op.change = gate_change(co->op.gate);
 	co->list = scr_journal.open(fixture_cluster(co->fx), NULL);
-	scr_journal.take_change(co->list, &co->cg);
+	scr_journal.take_change(co->list, &co->op);
 }
 
 static void end(struct console_like *co)
 {
-	struct gate_facts fa = facts(co);
 	char command[128];
 
-	gate_free(&co->op.gate, &fa);
+	gate_free(&co->op.gate);
 	scr_journal.close(&co->list);
 	policy_fini(&co->po);
 	fixture_free(&co->fx);
@@ -110,16 +100,12 @@ static void end(struct console_like *co)
 
 static void send(struct console_like *co)
 {
-	struct command *cm = command_new(COMMAND_DELETE_TOPICS);
-	struct gate_facts fa = facts(co);
-	struct gate_answer an;
+	struct command *cm = command_new(&command_delete_topics);
 
-	assert_true(command_add_topic(cm, fa.cl, "orders", true));
-	an = gate_submit(co->op.gate, cm, NULL, &fa);
-	assert_int_equal(an.verdict, GATE_CONFIRM);
-	an = gate_confirm(co->op.gate, an.token, "orders", NULL, &fa);
-	assert_int_equal(an.verdict, GATE_SENT);
-	command_free(&cm);
+	assert_true(command_add_topic(cm, fixture_cluster(co->fx), "orders", true));
+	assert_true(gate_begin(co->op.gate, cm));
+	assert_int_equal(gate_accept(co->op.gate), GATE_OK);
+	assert_int_equal(gate_confirm(co->op.gate, "orders", NULL), GATE_OK);
 }
 
 /* Of the first row. Static storage. */

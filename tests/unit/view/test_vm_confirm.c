@@ -21,14 +21,14 @@
 struct bench {
 	struct cluster cl;
 	struct policy po;
-	struct command_topic topics[60];
+	struct command_item topics[60];
 	char names[60][16];
 	struct command cm;
 	struct finding found[60];
-	struct findings fs;
-	struct confirm_item items[60];
-	struct confirm_facts fa;
-	struct vm_confirm *vm;
+	struct change cg;
+	struct command_facts fa;
+	mono_ms now;
+	struct vm_confirm vm;
 };
 
 static int32_t three[] = { 3 };
@@ -41,29 +41,37 @@ static void begin(struct bench *be)
 	policy_init(&be->po);
 	for (size_t i = 0; i < 60; i++) {
 		str_printf(be->names[i], sizeof(be->names[i]), "team12.%02zu", i);
-		be->topics[i] = (struct command_topic){ .name = be->names[i], .n_partitions = 1, .n_replicas = 3, .size_bytes = 100, .size_is_whole = true };
+		be->topics[i] = (struct command_item){ .name = be->names[i], .n_partitions = 1, .n_replicas = 3, .size_bytes = 100, .size_is_whole = true };
 		be->found[i] = (struct finding){
 			.severity = SEVERITY_WARNING, .kind = "replica-on-dead-broker", .topic = be->names[i], .text = waits, .cause = down, .brokers = { three, 1 }, .n_replicas = 2,
 		};
 	}
 	be->found[41] = (struct finding){ .severity = SEVERITY_WARNING, .kind = "last-writes", .topic = be->names[40], .text = written };
-	be->cm = (struct command){ .kind = COMMAND_DELETE_TOPICS, .topics = be->topics, .n_topics = 60 };
-	be->fs = (struct findings){ .v = be->found, .n = 60, .n_warnings = 60 };
+	be->cm = (struct command){ .ops = &command_delete_topics, .items = be->topics, .n_items = 60 };
+	be->cg = (struct change){ .step = CHANGE_CONFIRMING, .cm = &be->cm };
+	strbuf_init(&be->cg.difference);
+	be->cg.findings = (struct findings){ .v = be->found, .n = 60, .n_warnings = 60, .words = { .title = "Delete", .warning = "This can't be undone." } };
 	be->cl.n_partitions = 200;
-	be->fa = (struct confirm_facts){ .step = CONFIRM_TYPE, .cm = &be->cm, .fs = &be->fs, .cl = &be->cl, .po = &be->po, .confirm = "This can't be undone." };
-	be->vm = vm_confirm_new();
+	be->fa = (struct command_facts){ .cl = &be->cl, .po = &be->po };
+	vm_confirm_init(&be->vm);
+}
+
+static bool remade(struct bench *be)
+{
+	return vm_confirm_update(&be->vm, &be->cg, &be->fa, be->now);
 }
 
 static void end(struct bench *be)
 {
-	vm_confirm_free(&be->vm);
+	page_fini(&be->vm.page);
+	strbuf_fini(&be->cg.difference);
 	policy_fini(&be->po);
 }
 
 /* The line that has `text`, from 1; 0: none has. */
 static size_t line_of(const struct bench *be, const char *text)
 {
-	const struct table *tb = vm_confirm_table(be->vm);
+	const struct table *tb = &be->vm.page.tb;
 	struct arena *ar = arena_new(0);
 	size_t at = 0;
 
@@ -83,7 +91,7 @@ static void with_a_broker_dead_the_effect_and_the_first_topics_fit_a_small_scree
 
 	(void)state;
 	begin(&be);
-	assert_true(vm_confirm_update(be.vm, &be.fa));
+	assert_true(remade(&be));
 	assert_in_range(line_of(&be, "Broker 3 is down. The deletion will wait for the 118 replicas there"), 1, 4);
 	assert_in_range(line_of(&be, "team12.40: Still receives writes"), 1, 7);
 	assert_in_range(line_of(&be, "team12.00  "), 1, 14);
@@ -101,11 +109,11 @@ static void all_warnings_that_the_title_counts_are_in_the_list(void **state)
 
 	(void)state;
 	begin(&be);
-	be.fa.step = CONFIRM_CHECK;
+	be.cg.step = CHANGE_CHECKED;
 	be.fa.ap = &ap;
 	be.found[59] = (struct finding){ .severity = SEVERITY_WARNING, .kind = "consumer-groups", .text = groups };
-	assert_true(vm_confirm_update(be.vm, &be.fa));
-	assert_non_null(strstr(vm_confirm_table(be.vm)->title, ": 3 warnings"));
+	assert_true(remade(&be));
+	assert_non_null(strstr(be.vm.page.tb.title, ": 3 warnings"));
 	assert_in_range(line_of(&be, groups), line_of(&be, "WARNINGS"), line_of(&be, "Nothing has been sent yet"));
 	end(&be);
 }
@@ -117,20 +125,14 @@ static void that_nothing_was_sent_is_said_once(void **state)
 
 	(void)state;
 	begin(&be);
-	be.fa.step = CONFIRM_END;
-	be.fa.items = be.items;
-	be.fa.n_items = 2;
+	be.cg.step = CHANGE_DONE;
+	be.cm.n_items = 2;
 	for (size_t i = 0; i < 2; i++)
-		be.items[i] = (struct confirm_item){ .topic = "t", .state = CONFIRM_REFUSED, .text = texts[i] };
-	assert_true(vm_confirm_update(be.vm, &be.fa));
+		be.topics[i] = (struct command_item){ .name = "t", .state = ITEM_NOT_SENT, .text = texts[i] };
+	assert_true(remade(&be));
 	assert_in_range(line_of(&be, "refused or not sent: stopped by the user"), 1, 14);
 	assert_in_range(line_of(&be, "refused or not sent: no broker is the controller"), 1, 14);
 	end(&be);
-}
-
-static bool remade(struct bench *be)
-{
-	return vm_confirm_update(be->vm, &be->fa);
 }
 
 static void a_page_is_made_again_only_when_something_on_it_differs(void **state)
@@ -143,35 +145,35 @@ static void a_page_is_made_again_only_when_something_on_it_differs(void **state)
 	begin(&be);
 	assert_true(remade(&be));
 	assert_false(remade(&be));
-	vm_confirm_resize(be.vm, 120);
+	be.vm.page.width = 120;
 	assert_true(remade(&be));
-	be.fa.step = CONFIRM_CHECK;
+	be.cg.step = CHANGE_CHECKED;
 	assert_true(remade(&be));
-	be.fa.difference = "one";
+	strbuf_put(&be.cg.difference, "one");
 	assert_true(remade(&be));
-	be.fa.difference = NULL;
-	be.fa.refused = "one";
+	strbuf_clear(&be.cg.difference);
+	be.cg.refused = "one";
 	assert_true(remade(&be));
 	be.found[7].text = dir;
 	assert_true(remade(&be));
 	be.cl.n_partitions++;
 	assert_true(remade(&be));
-	be.fa.offers_znode = true;
+	be.cg.offers_fallback = true;
 	assert_true(remade(&be));
 	assert_false(remade(&be));
 	be.fa.ap = &ap;
 	assert_true(remade(&be));
-	be.fa.now.ms += 1000;
+	be.now.ms += 1000;
 	assert_true(remade(&be)); /* "asking again in 8 s" */
 	assert_false(remade(&be));
-	be.fa.items = be.items;
-	be.fa.n_items = 60;
+	be.cg.step = CHANGE_SENDING;
 	assert_true(remade(&be));
-	be.items[59].state = CONFIRM_TAKEN;
+	be.topics[59].state = ITEM_DONE;
 	assert_true(remade(&be));
 	assert_false(remade(&be));
-	assert_true(vm_confirm_update(be.vm, NULL));
-	assert_false(vm_confirm_update(be.vm, NULL));
+	be.cg.step = CHANGE_NONE;
+	assert_true(remade(&be));
+	assert_false(remade(&be));
 	end(&be);
 }
 

@@ -228,7 +228,8 @@ static void a_record_says_what_the_cluster_says_of_an_unknown_outcome(void **sta
 	fixture_children(w->fx, "/admin/delete_topics", markers);
 	assert_has(record_text(w, 1), "now: queued for deletion");
 	assert_has(record_text(w, 2), "now: the topic no longer exists");
-	w->records[0]->cluster_id[0] = 'X';
+	mem_free(&w->records[0]->cluster_id);
+	w->records[0]->cluster_id = mem_strdup("another");
 	assert_null(strstr(record_text(w, 9), "OUTCOME"));
 }
 

@@ -28,8 +28,9 @@
 #include "wire/metadata.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
-#include "wire/topics.h"
+#include "wire/change.h"
 #include "wire/versions.h"
+#include "tests/lib/change.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
@@ -154,7 +155,7 @@ static void put_deletes(struct wire_writer *wr, const struct vector *v)
 {
 	static const char *const names[] = { "orders", "payments.v2" };
 
-	wire_topics_encode_delete(wr, v->version, names, strcmp(v->what, "two") == 0 ? 2 : 0, 30000);
+	wire_delete_topics.encode(wr, delete_request(1, names, strcmp(v->what, "two") == 0 ? 2 : 0, 30000));
 }
 
 static void put_request(struct wire_writer *wr, const struct vector *v)

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The items of a change, and the request that carries some of them to the cluster. */
+#ifndef CORE_CHANGE_REQUEST_H
+#define CORE_CHANGE_REQUEST_H
+
+#include "core/zookeeper/ids.h"
+
+/* The API of a request. io/kafka/kafka_write has the codec of each Kafka API. */
+enum request_api {
+	REQUEST_CREATE_MARKER,
+	REQUEST_DELETE_CONTROLLER,
+	REQUEST_DELETE_TOPICS,
+};
+
+enum request_target { TO_CONTROLLER, TO_BROKER, TO_ZOOKEEPER };
+
+/* In the order in which the page of a change lists them. */
+enum item_state {
+	ITEM_UNKNOWN,  /* sent, and the outcome stays unknown */
+	ITEM_FAILED,   /* certainly not done */
+	ITEM_NOT_SENT, /* confirmed, but stopped before its request */
+	ITEM_SENT,
+	ITEM_LOST, /* no answer will come, but ZooKeeper may still show the outcome */
+	ITEM_DONE,
+	ITEM_PENDING,
+	ITEM_EXCLUDED,   /* left out: the command must not or can't change it */
+	ITEM_NOT_NEEDED, /* left out: there is nothing to change */
+	ITEM_STATES
+};
+
+/* What the journal has about earlier requests to delete a topic. */
+struct earlier_request {
+	uint64_t
+		id; /* of a request with unknown outcome that a broker may still execute; 0: none */
+	wall_ms at;
+	int32_t broker; /* that got it; BROKER_NONE: unknown */
+	int32_t epoch;  /* of the controller then; -1: unknown */
+	char by[64];
+	int16_t refusal; /* Kafka's error, if its last answer forbade the deletion; else 0 */
+	wall_ms refused_at;
+};
+
+enum { PARTITION_NONE = -1 };
+
+/* One thing that a command changes, as it was when selected. The command owns the strings. */
+struct command_item {
+	const char *name;  /* unique in the command: "orders", "orders:3" */
+	const char *topic; /* "" if none */
+	int32_t partition; /* PARTITION_NONE if none */
+	int32_t broker;    /* that must get the request; BROKER_NONE: the command's usual target */
+	const char *setting;        /* NULL if none */
+	int64_t czxid;              /* of the topic or znode: a recreated one is another item */
+	const char *before, *after; /* the values, for the journal; NULL: none */
+	const char *detail;         /* the same for the screen; NULL for a whole topic */
+
+	/* Only for a whole topic. */
+	uint32_t n_partitions, n_replicas;
+	int64_t size_bytes; /* -1: unknown */
+	bool size_is_whole;
+	bool by_hand; /* selected alone or by its exact name, not by a pattern */
+	struct earlier_request earlier;
+
+	enum item_state state;
+	const char *reason; /* why it is left out, for scripts: "internal" */
+	const char *text;   /* explains the state; may be NULL */
+	int16_t kafka_error;
+	bool is_journaled; /* its outcome is */
+};
+
+struct request {
+	uint64_t id; /* of the change in the journal */
+	enum request_api api;
+	enum request_target to;
+	int32_t broker;                   /* with TO_BROKER */
+	dur_ms timeout_ms;                /* how long the broker may work on it; > 0 */
+	const struct command_item *items; /* those of one topic are next to each other */
+	size_t n;
+};
+
+#endif

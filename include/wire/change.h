@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The codecs of the APIs that change a cluster. Only io/kafka/kafka_write may use them, which
+ * tests/layers.sh checks. Thread: any (pure).
+ *
+ * A new codec is one file src/wire/x.c with the table wire_x. It needs a row here, in apis.def,
+ * in enum request_api and in the table of kafka_write.c, and vectors in tests/wire/messages.json.
+ */
+#ifndef WIRE_CHANGE_H
+#define WIRE_CHANGE_H
+
+#include "core/change/request.h"
+#include "core/cluster/outcome.h"
+#include "wire/api.h"
+#include "wire/buf.h"
+
+struct wire_pass;
+
+/* The answer for one topic, partition or broker. */
+struct wire_result {
+	const char *name;
+	int16_t error;
+	const char *message; /* may be NULL */
+	int32_t partition;   /* only if the request has partitions */
+	bool is_broker;      /* `name` is a broker id */
+};
+
+struct wire_results {
+	int32_t throttle_ms;
+	struct wire_result *v;
+	uint32_t n;
+	int16_t error; /* of the whole request */
+};
+
+/* What an error code means in one API. */
+struct wire_meaning {
+	int16_t error;
+	enum outcome_code code;
+	const char *text;       /* NULL ends a table */
+	int16_t before_version; /* 0: in all versions */
+};
+
+struct wire_change {
+	enum wire_api api;
+	const char *noun; /* of an item */
+	void (*encode)(struct wire_writer *wr, const struct request *rq);
+	/* Reads the answer into a struct wire_results, with wire_result_next. */
+	void (*read)(struct wire_pass *ps, void *results);
+	const struct wire_meaning *meanings;
+	const char *find_out; /* how the operator finds out an unknown outcome */
+};
+
+extern const struct wire_change wire_delete_topics;
+
+/* All pointers of `out` lead into the arena. */
+bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,
+	struct arena *ar, struct wire_results *out, struct err *err)
+	__attribute__((warn_unused_result));
+
+/* For the codecs. */
+struct wire_result *wire_result_next(struct wire_pass *ps, struct wire_results *results);
+
+#endif

@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Sends a confirmed change request by request, and records the outcome of each item. */
+#include "gate_parts.h"
+
+#include "core/cluster/outcome.h"
+
+enum { REQUEST_TIMEOUT_MS = 15000 };
+
+/* ---- messages ---- */
+
+static struct strbuf *message(struct gate *g, bool is_bad)
+{
+	strbuf_put(&g->message, g->message.len > 0 ? "; " : "");
+	g->is_bad |= is_bad;
+	return &g->message;
+}
+
+bool gate_take_message(struct gate *g, char *out, size_t size, bool *is_bad)
+{
+	if (g->message.len == 0)
+		return false;
+	str_printf(out, size, "%s", g->message.s);
+	strbuf_clear(&g->message);
+	*is_bad = g->is_bad;
+	g->is_bad = false;
+	return true;
+}
+
+static const char *first_refusal(const struct command *cm)
+{
+	for (const struct command_item *it = cm->items; it < cm->items + cm->n_items; it++)
+		if ((it->state == ITEM_FAILED || it->state == ITEM_NOT_SENT) && it->text != NULL)
+			return outcome_reason(it->text);
+	return "";
+}
+
+static void say_end(struct gate *g)
+{
+	const struct command *cm = g->change.cm;
+	const struct command_ops *ops = cm->ops;
+	struct command_totals sum = command_totals(cm);
+	size_t done = sum.n[ITEM_DONE], unknown = sum.n[ITEM_UNKNOWN];
+	const char *summary = ops->summary[done ? OUTCOME_DONE
+			: unknown               ? OUTCOME_UNKNOWN
+						: OUTCOME_REFUSED];
+
+	if (summary != NULL)
+		strbuf_put(message(g, false), summary);
+	else if (done > 0)
+		strbuf_printf(message(g, false), "%zu %s%s %s", done, ops->noun,
+			done == 1 ? " is" : "s are", ops->done_long);
+	if (sum.n_refused > 0)
+		strbuf_printf(message(g, true), "%zu refused or not sent: %.200s", sum.n_refused,
+			first_refusal(cm));
+	if (unknown > 0)
+		strbuf_printf(message(g, true),
+			"OUTCOME UNKNOWN for %zu %s%s. Check the %s before you try again.", unknown,
+			ops->noun, unknown == 1 ? "" : "s", ops->view);
+	log_put(g->is_bad ? LOG_ERROR : LOG_INFO, "gate", "%s", g->message.s);
+}
+
+/* ---- requests ---- */
+
+/* The first reason counts. */
+static void stop(struct gate *g, const char *why)
+{
+	if (g->change.step == CHANGE_SENDING && g->change.stopped == NULL)
+		g->change.stopped = arena_strdup(g->change.cm->text, why);
+}
+
+void gate_stop(struct gate *g)
+{
+	stop(g, "stopped by the user");
+}
+
+static void journal_outcomes(struct gate *g, int32_t broker)
+{
+	struct err err = { ERR_NONE };
+	char id[RECORD_ID_MAX];
+
+	if (gate_journal(g, RECORD_OUTCOME, broker, &err))
+		return;
+	strbuf_printf(message(g, true), "%s (%s) %s, but the outcome is not in the journal: %s",
+		g->change.cm->ops->name, record_id_text(id, g->change.id),
+		g->was_sent ? "WAS SENT" : "was not sent", err.text);
+	stop(g, "can't write to the journal");
+}
+
+static void hold_back(struct gate *g, struct command_item *it, const char *why)
+{
+	if (it->state != ITEM_PENDING)
+		return;
+	it->state = ITEM_NOT_SENT;
+	it->text = arena_printf(g->change.cm->text, "not sent: %s", why);
+}
+
+/* The items of the next request, as a command that borrows them. */
+static struct command next_group(struct gate *g, const struct policy *po)
+{
+	struct command group = *g->change.cm;
+	const struct command_item *v = group.items;
+	size_t most = command_group(&group, po);
+
+	g->from = g->to++;
+	while (g->to < group.n_items && v[g->to].broker == v[g->from].broker &&
+		(g->to - g->from < most || str_same(v[g->to].topic, v[g->to - 1].topic)))
+		g->to++;
+	group.items += g->from;
+	group.n_items = g->to - g->from;
+	return group;
+}
+
+static void check_group(struct gate *g, const struct command *group, const struct command_facts *fa)
+{
+	struct findings fs = command_check(group, fa);
+
+	for (size_t i = 0; i < fs.n; i++) {
+		const struct finding *fi = &fs.v[i];
+
+		if (fi->item != NULL && (fi->severity == SEVERITY_ERROR || fi->skips))
+			hold_back(g, fi->item, fi->text);
+		else if (fi->severity == SEVERITY_ERROR && !str_same(fi->kind, "nothing"))
+			stop(g, fi->text);
+	}
+	findings_fini(&fs);
+}
+
+/* False: no item of the group is pending, or the port doesn't take the request. */
+static bool send_group(struct gate *g, const struct command *group)
+{
+	struct command_item *items = mem_array(group->n_items, sizeof(*items));
+	struct request rq = { g->change.id, group->ops->api, TO_ZOOKEEPER, group->items[0].broker,
+		REQUEST_TIMEOUT_MS, items, 0 };
+	struct err err = { ERR_NONE };
+	bool is_sent;
+
+	if (!group->ops->to_zookeeper)
+		rq.to = rq.broker != BROKER_NONE ? TO_BROKER : TO_CONTROLLER;
+	for (size_t i = 0; i < group->n_items; i++)
+		if (group->items[i].state == ITEM_PENDING)
+			items[rq.n++] = group->items[i];
+	is_sent = rq.n > 0 && gate_hand_over(g, &rq, &err);
+	if (rq.n > 0 && !is_sent)
+		stop(g, err.text);
+	for (size_t i = 0; is_sent && i < group->n_items; i++)
+		if (group->items[i].state == ITEM_PENDING)
+			group->items[i].state = ITEM_SENT;
+	mem_free(&items);
+	g->was_sent |= is_sent;
+	return is_sent;
+}
+
+void gate_send_next(struct gate *g)
+{
+	struct command_facts fa = g->opt.facts(g->opt.ctx);
+	struct change *cg = &g->change;
+
+	while (cg->stopped == NULL && g->to < cg->cm->n_items) {
+		struct command group = next_group(g, fa.po);
+
+		if (g->from > 0)
+			check_group(g, &group, &fa);
+		if (cg->stopped == NULL && send_group(g, &group))
+			return;
+	}
+	for (size_t i = g->from; i < cg->cm->n_items; i++)
+		hold_back(g, &cg->cm->items[i], cg->stopped);
+	journal_outcomes(g, BROKER_NONE);
+	cg->step = CHANGE_DONE;
+	if (g->was_sent)
+		say_end(g);
+}
+
+/* ---- outcomes ---- */
+
+/* True: every item of the current request has its outcome. */
+static bool settle_lost(struct gate *g, bool is_last)
+{
+	struct command_facts fa = g->opt.facts(g->opt.ctx);
+	const struct command *cm = g->change.cm;
+	int64_t since = fa.now.ms - g->answered_at.ms;
+	bool is_settled = true;
+
+	is_last |= cm->ops->evidence == NULL || since >= GATE_LOOK_MS || since < 0;
+	for (struct command_item *it = cm->items + g->from; it < cm->items + g->to; it++) {
+		const char *evidence = NULL;
+
+		if (it->state == ITEM_LOST && cm->ops->evidence != NULL && !cluster_is_stale(fa.cl))
+			evidence = cm->ops->evidence(it, fa.cl);
+		if (evidence != NULL) {
+			it->state = ITEM_DONE;
+			it->kafka_error = 0;
+			it->text = evidence;
+		} else if (it->state == ITEM_LOST && is_last) {
+			it->state = ITEM_UNKNOWN;
+			stop(g, "the outcome of the last request is unknown");
+		}
+		is_settled &= it->state != ITEM_LOST && it->state != ITEM_SENT;
+	}
+	return is_settled;
+}
+
+void gate_look(struct gate *g)
+{
+	if (!settle_lost(g, false))
+		return;
+	journal_outcomes(g, BROKER_NONE);
+	gate_send_next(g);
+}
+
+void gate_abandon(struct gate *g)
+{
+	stop(g, "kafops exited");
+	settle_lost(g, true);
+	gate_send_next(g);
+}
+
+static void take_outcome(struct gate *g, struct command_item *it, const struct outcome *oc)
+{
+	const struct outcome_item *answer = NULL;
+
+	for (size_t i = 0; answer == NULL && i < oc->n; i++)
+		if (str_same(oc->items[i].name, it->name))
+			answer = &oc->items[i];
+	it->state = ITEM_LOST;
+	if (answer == NULL)
+		return;
+	if (answer->code != OUTCOME_UNKNOWN)
+		it->state = answer->code == OUTCOME_DONE ? ITEM_DONE : ITEM_FAILED;
+	it->kafka_error = answer->kafka_error;
+	it->text = answer->text != NULL ? arena_strdup(g->change.cm->text, answer->text) : NULL;
+	if (it->state == ITEM_FAILED && answer->is_for_all)
+		stop(g, it->text != NULL ? it->text : "the next request would be refused, too");
+}
+
+bool gate_outcome(struct gate *g, const struct outcome *oc)
+{
+	const struct command *cm = g->change.cm;
+
+	if (g->change.step != CHANGE_SENDING || oc->id != g->change.id) {
+		log_put(LOG_WARN, "gate", "ignored an outcome that belongs to no request (%016llx)",
+			(unsigned long long)oc->id);
+		return false;
+	}
+	g->answered_at = g->opt.facts(g->opt.ctx).now;
+	for (size_t i = g->from; i < g->to; i++)
+		if (cm->items[i].state == ITEM_SENT)
+			take_outcome(g, &cm->items[i], oc);
+	settle_lost(g, false);
+	journal_outcomes(g, oc->broker);
+	gate_look(g);
+	return true;
+}
+
+bool gate_take_end(struct gate *g)
+{
+	if (!g->was_sent || g->change.step == CHANGE_SENDING)
+		return false;
+	g->was_sent = false;
+	return true;
+}
+
+bool gate_has_deleted(const struct gate *g)
+{
+	const struct cluster *cl = g->opt.facts(g->opt.ctx).cl;
+	const struct command *cm = g->change.cm;
+
+	if (cm == NULL || !cm->ops->deletes_topics || g->change.step == CHANGE_SENDING)
+		return false;
+	for (size_t i = 0; i < cm->n_items; i++) {
+		const struct topic *tp = cluster_topic_find(cl, cm->items[i].topic);
+
+		if (cm->items[i].state == ITEM_DONE && tp && tp->czxid == cm->items[i].czxid)
+			return false;
+	}
+	return command_totals(cm).n[ITEM_DONE] > 0;
+}

@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "change.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/exit.h"
+#include "base/mem.h"
+#include "core/deletion/deletion.h"
+#include "view/changes/finding_text.h"
+
+enum { TURN_MS = 1000, STOPPING_MS = 5000, APPRAISE_MS = 13000 };
+
+void batch_change_init(struct batch_change *bc, struct batch_job *job, struct session *ss,
+	const struct command_ops *ops)
+{
+	const char *pattern = job->opt->topic_pattern;
+	struct command_facts fa;
+
+	*bc = (struct batch_change){ .job = job, .ds = deletions_new(), .cm = command_new(ops) };
+	(void)deletions_update(bc->ds, job->cl, NULL, job->mono, job->now);
+	session_changes_clear(ss);
+	operate_init(&bc->op, job->opt, ss);
+	bc->op.ds = bc->ds;
+	bc->cm->pattern = pattern;
+	fa = operate_facts(&bc->op);
+	if (pattern == NULL)
+		ops->select(bc->cm, &fa, NULL, false);
+	for (size_t i = 0; pattern != NULL && i < job->cl->n_topics; i++)
+		if (batch_wants_name(job, job->cl->topics[i]))
+			ops->select(bc->cm, &fa, job->cl->topics[i],
+				str_same(pattern, job->cl->topics[i]->name));
+	command_set_aside(bc->cm);
+}
+
+void batch_change_turn(struct batch_change *bc, dur_ms most_ms)
+{
+	struct session *ss = bc->op.ss;
+	struct pollfd fds[] = { { session_fd(ss), POLLIN, 0 }, { exit_fd(), POLLIN, 0 } };
+	int wait = most_ms < 0 ? 0 : most_ms < TURN_MS ? (int)most_ms : TURN_MS;
+	struct changes ch;
+
+	/* After a signal its descriptor stays readable. */
+	if (poll(fds, bc->signal != 0 ? 1 : 2, wait) < 0 && errno != EINTR)
+		exit_die(EXIT_FAILED, "poll: %s", strerror(errno));
+	session_tick(ss);
+	while (session_drain(ss))
+		;
+	bc->signal = exit_signal();
+	ch = session_changes(ss);
+	(void)deletions_update(bc->ds, session_cluster(ss), &ch, session_mono(ss), session_now(ss));
+	operate_update(&bc->op, &ch);
+	session_changes_clear(ss);
+}
+
+/* Findings about items are warnings only next to a table, which has no column for them. */
+static void warn_findings(struct batch_job *job, const struct findings *fs, bool of_items)
+{
+	size_t n;
+	struct finding_group *groups = finding_groups(fs->v, fs->n, &n);
+	struct strbuf text;
+
+	strbuf_init(&text);
+	for (size_t i = 0; i < n && (!of_items || job->opt->output == OUTPUT_TABLE); i++) {
+		if ((groups[i].n_names > 0) != of_items ||
+			groups[i].first->severity == SEVERITY_INFO)
+			continue;
+		strbuf_clear(&text);
+		finding_group_text(&groups[i], 0, &text);
+		batch_warn(job, "%s: %s", severity_name(groups[i].first->severity), text.s);
+	}
+	strbuf_fini(&text);
+	mem_free(&groups);
+}
+
+/* Two options stand for what is typed in the console. */
+static bool is_expected(struct batch_change *bc, const struct command_words *words)
+{
+	const struct options *opt = bc->job->opt;
+	int64_t n = (int64_t)bc->cm->n_items, expected;
+
+	if (words->answer != NULL && !str_to_i64(opt->expect_count, n, n, &expected)) {
+		batch_warn(bc->job,
+			"Nothing was sent: --expect-count is %s, but %zu topic%s would be deleted.",
+			opt->expect_count, bc->cm->n_items, n == 1 ? "" : "s");
+		bc->unfit = "--expect-count";
+	} else if (words->cluster != NULL && !str_same(opt->expect_cluster, words->cluster)) {
+		batch_warn(bc->job,
+			"Nothing was sent: a deletion this large also needs the cluster's name. "
+			"Add --expect-cluster NAME, with the name from line 1 of the console.");
+		bc->unfit = "--expect-cluster";
+	}
+	return bc->unfit == NULL;
+}
+
+static void execute(struct batch_change *bc)
+{
+	const struct change *cg = bc->op.change;
+	const struct command_words *words = &cg->findings.words;
+	enum gate_verdict verdict = gate_accept(bc->op.gate);
+	char text[GATE_TEXT_MAX];
+	mono_ms stopped;
+
+	if (verdict == GATE_OK && is_expected(bc, words))
+		verdict = gate_confirm(bc->op.gate, words->answer, words->cluster);
+	if (verdict == GATE_REFUSED)
+		batch_warn(bc->job, "%s", cg->refused);
+	else if (verdict != GATE_OK)
+		batch_warn(bc->job,
+			"Nothing was sent: the cluster changed during the check. Run the command "
+			"again.");
+	bc->job->sent_id = change_running(cg);
+	bc->is_refused = !change_running(cg);
+	while (change_running(cg) && bc->signal == 0)
+		batch_change_turn(bc, TURN_MS);
+	/* After a signal, waits a little for the answer to the current request. */
+	gate_stop(bc->op.gate);
+	stopped = session_mono(bc->op.ss);
+	while (change_running(cg) && mono_since(session_mono(bc->op.ss), stopped) <= STOPPING_MS)
+		batch_change_turn(bc, TURN_MS);
+	if (gate_take_message(bc->op.gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
+		batch_warn(bc->job, "%s", text);
+}
+
+void batch_change_run(struct batch_change *bc)
+{
+	const struct options *opt = bc->job->opt;
+	const struct findings *fs = &bc->op.change->findings;
+	dur_ms most = opt->execute ? 0 : opt->timeout < APPRAISE_MS ? opt->timeout : APPRAISE_MS;
+	struct findings left_out;
+
+	operate_begin(&bc->op, bc->cm, most);
+	left_out = command_left_out(bc->cm);
+	warn_findings(bc->job, &left_out, true);
+	findings_fini(&left_out);
+	if (bc->cm->n_items == 0) {
+		gate_drop(bc->op.gate);
+		return;
+	}
+	while (operate_is_appraising(&bc->op) && bc->signal == 0)
+		batch_change_turn(bc, most - mono_since(session_mono(bc->op.ss), bc->job->mono));
+	warn_findings(bc->job, fs, false);
+	warn_findings(bc->job, fs, true);
+	if (opt->execute)
+		execute(bc);
+	else if (fs->n_errors > 0)
+		batch_warn(bc->job, "Nothing can be sent until the errors are resolved.");
+	else if (fs->words.answer == NULL)
+		batch_note(
+			bc->job, "Nothing was sent. To make this change, add: --operate --execute");
+}
+
+static const char *action_of(const struct batch_change *bc, const struct batch_change_form *form,
+	const struct command_item *it, const char **error)
+{
+	const struct change *cg = bc->op.change;
+	bool is_refused = bc->is_refused || cg->stopped != NULL;
+
+	if (it->state == ITEM_DONE || it->state == ITEM_NOT_NEEDED)
+		return it->state == ITEM_DONE ? form->done : form->not_needed;
+	*error = it->reason != NULL ? it->reason : it->text;
+	if (it->state == ITEM_EXCLUDED || it->state == ITEM_NOT_SENT)
+		return "refused";
+	if (it->state != ITEM_PENDING)
+		return it->state == ITEM_FAILED ? "failed" : "unknown";
+	*error = cg->stopped != NULL ? cg->stopped : bc->unfit;
+	for (size_t i = 0; i < cg->findings.n_errors; i++)
+		is_refused |= str_same(cg->findings.v[i].topic, it->name);
+	return is_refused ? "refused" : form->would;
+}
+
+static void put_item(struct batch_change *bc, const struct batch_change_form *form,
+	const struct command_item *it)
+{
+	json_t *out = json_object();
+	const char *error = NULL;
+	char id[RECORD_ID_MAX];
+
+	for (const char *const *field = bc->job->command->fields; *field != NULL; field++)
+		json_put(out, *field, json_null());
+	json_put(out, "action", json_text(action_of(bc, form, it, &error)));
+	json_put(out, "error", json_text(error));
+	if (bc->op.change->id != 0 && it->reason == NULL)
+		json_put(out, "journal_id", json_text(record_id_text(id, bc->op.change->id)));
+	if (form->fill(bc, it, out))
+		json_push(bc->job->items, out);
+	else
+		json_decref(out);
+}
+
+static int status_of(const struct batch_change *bc)
+{
+	const struct command *cm = bc->cm;
+	bool has_excluded = false;
+
+	for (size_t i = 0; i < cm->n_left_out; i++)
+		has_excluded |= cm->left_out[i].state == ITEM_EXCLUDED;
+	if (bc->signal != 0)
+		return exit_status_of_signal(bc->signal);
+	if (cm->n_items == 0 && has_excluded)
+		return EXIT_REFUSED;
+	if (cm->n_items > 0 && (bc->is_refused || bc->op.change->findings.n_errors > 0))
+		return EXIT_REFUSED;
+	if (cm->n_items > 0 && command_totals(cm).n_refused == cm->n_items)
+		return EXIT_FAILED;
+	return bc->has_failed || has_excluded ? EXIT_SOME_FAILED : EXIT_DONE;
+}
+
+int batch_change_end(struct batch_change *bc, const struct batch_change_form *form)
+{
+	const struct command *cm = bc->cm;
+	int status = status_of(bc);
+
+	if (cm->n_left_out > 1)
+		qsort(cm->left_out, cm->n_left_out, sizeof(*cm->left_out), command_item_cmp);
+	for (size_t i = 0, k = 0; i < cm->n_items || k < cm->n_left_out;)
+		if (k == cm->n_left_out ||
+			(i < cm->n_items && command_item_cmp(&cm->items[i], &cm->left_out[k]) < 0))
+			put_item(bc, form, &cm->items[i++]);
+		else
+			put_item(bc, form, &cm->left_out[k++]);
+	operate_fini(&bc->op);
+	deletions_free(&bc->ds);
+	return status;
+}

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs the check of a command, with the rules that apply to every command. */
+#include "check.h"
+
+#include <stdlib.h>
+
+#include "base/array.h"
+#include "base/hash.h"
+#include "core/pattern/policy.h"
+
+struct finding *check_say(
+	struct check *ck, enum severity sv, const char *kind, const char *fmt, ...)
+{
+	struct findings *fs = &ck->out;
+	struct finding *fi = array_push(fs->v, fs->n, fs->cap);
+	struct strbuf text;
+	va_list ap;
+
+	strbuf_init(&text);
+	va_start(ap, fmt);
+	strbuf_vprintf(&text, fmt, ap);
+	va_end(ap);
+	*fi = (struct finding){ .severity = sv, .kind = kind, .item = ck->item };
+	fi->topic = ck->item != NULL ? ck->item->name : NULL;
+	fi->text = arena_strdup(fs->text, text.s);
+	strbuf_fini(&text);
+	fs->n_errors += sv == SEVERITY_ERROR;
+	fs->n_warnings += sv == SEVERITY_WARNING;
+	return fi;
+}
+
+const char *check_ids(struct arena *ar, const char *noun, struct ids *ids)
+{
+	struct strbuf list;
+	const char *text;
+
+	strbuf_init(&list);
+	ids_sort(ids);
+	ids_put(&list, ids, 8);
+	text = arena_printf(ar, "%s%s %s", noun, ids->n == 1 ? "" : "s", list.s);
+	strbuf_fini(&list);
+	return text;
+}
+
+const char *check_missing(struct check *ck, const struct fact *fact, const char *why)
+{
+	if (fact->know == KNOW_UNREADABLE)
+		return arena_printf(ck->out.text, "can't be read: %s", why_text(why));
+	return fact->know == KNOW_ABSENT ? "doesn't exist" : "has not been read yet";
+}
+
+void check_items(
+	struct check *ck, void (*fn)(struct check *ck, const struct topic *tp), const char *nothing)
+{
+	size_t n_skipped = 0;
+
+	for (size_t i = 0; i < ck->cm->n_items; i++) {
+		ck->item = &ck->cm->items[i];
+		fn(ck, cluster_topic_find(ck->cl, ck->item->topic));
+	}
+	ck->item = NULL;
+	for (size_t i = 0; i < ck->out.n; i++)
+		n_skipped += ck->out.v[i].skips;
+	if (n_skipped == ck->cm->n_items)
+		check_error(ck, "nothing", "%s", nothing);
+}
+
+bool check_controller(struct check *ck, const char *task)
+{
+	const struct cluster *cl = ck->cl;
+	const struct broker *br = cluster_broker_find(cl, cl->controller.broker);
+
+	if (cl->controller_fact.know == KNOW_UNREADABLE)
+		check_error(ck, "no-controller",
+			"Can't read /controller: %s. kafops doesn't know which broker is the "
+			"controller.",
+			why_text(cl->controller_why));
+	else if (cl->controller_fact.know != KNOW_PRESENT)
+		check_error(ck, "no-controller",
+			"No broker is the controller, so no broker would %s. Find out why no "
+			"controller is elected, then try again.",
+			task);
+	else if (!ck->cm->ops->to_zookeeper && br != NULL && br->link.state == LINK_FAILED)
+		check_warn(ck, "controller-silent",
+			"Can't connect to the controller (broker %d): %s. The request may fail.",
+			br->id, br->link.error)
+			->is_volatile = true;
+	return cl->controller_fact.know == KNOW_PRESENT;
+}
+
+static void check_identity(struct check *ck)
+{
+	const char *expected = ck->fa->po->expected_cluster_id, *is = ck->cl->cluster_id;
+
+	if (expected != NULL && (is == NULL || strcmp(expected, is) != 0))
+		check_error(ck, "wrong-cluster",
+			"The profile expects the cluster id %s, but this cluster's id is %s. Use "
+			"the profile of this cluster.",
+			expected, is != NULL ? is : "unknown");
+	if (ck->cl->foreign_id != NULL && !ck->cm->ops->to_zookeeper)
+		check_error(ck, "foreign-brokers",
+			"The brokers that answer belong to another cluster (id %s). Check "
+			"--bootstrap-server and --zookeeper.",
+			ck->cl->foreign_id);
+}
+
+static void check_freshness(struct check *ck)
+{
+	const struct cluster *cl = ck->cl;
+
+	if (cl->conn.state != CONN_UP)
+		check_error(ck, "stale",
+			"No ZooKeeper session, so the data may be old. Try again when the "
+			"connection is live.");
+	else if (!cl->loaded)
+		check_error(
+			ck, "stale", "kafops is still reading ZooKeeper. Try again in a moment.");
+	if (cl->conn.state == CONN_UP && cl->conn.readonly_server)
+		check_error(ck, "zookeeper-read-only",
+			"The ZooKeeper server has lost its quorum, so its data may be old. Try "
+			"again when the quorum is back.");
+}
+
+static void check_migration(struct check *ck)
+{
+	if (!cluster_in_migration(ck->cl))
+		return;
+	if (ck->cm->ops->to_zookeeper)
+		check_error(ck, "migration",
+			"The cluster is migrating to KRaft. kafops writes nothing to ZooKeeper "
+			"until the migration is done.");
+	else
+		check_warn(ck, "migration",
+			"The cluster is migrating to KRaft. The KRaft controller gets the request, "
+			"and the progress shown here may be wrong.");
+}
+
+static int finding_cmp(const void *a, const void *b)
+{
+	const struct finding *x = a, *y = b;
+	int by_topic;
+
+	if (x->severity != y->severity)
+		return x->severity > y->severity ? -1 : 1;
+	if (x->topic == NULL || y->topic == NULL)
+		by_topic = (x->topic != NULL) - (y->topic != NULL);
+	else
+		by_topic = topic_name_cmp(x->topic, y->topic);
+	if (by_topic != 0)
+		return by_topic;
+	return strcmp(x->kind, y->kind);
+}
+
+struct findings command_check(const struct command *cm, const struct command_facts *fa)
+{
+	struct check ck = { .cm = cm, .cl = fa->cl, .fa = fa, .out.text = arena_new(0) };
+	struct findings *fs = &ck.out;
+
+	fs->words = cm->ops->words(cm, fa, fs->text);
+	if (str_same(fs->words.cluster, ""))
+		check_error(&ck, "cluster-unnamed",
+			"You would have to type the cluster's name, but its name is unknown: "
+			"/cluster/id %s. Repair the node, or use a profile.",
+			check_missing(&ck, &fa->cl->cluster_id_fact, fa->cl->cluster_id_why));
+	check_identity(&ck);
+	check_freshness(&ck);
+	check_migration(&ck);
+	cm->ops->check(&ck);
+	if (fs->n > 1)
+		qsort(fs->v, fs->n, sizeof(*fs->v), finding_cmp);
+	fs->digest = hash_text(HASH_START, cm->ops->name);
+	for (size_t i = 0; i < cm->n_items; i++)
+		fs->digest = hash_int(hash_text(fs->digest, cm->items[i].name), cm->items[i].czxid);
+	for (size_t i = 0; i < fs->n; i++) {
+		struct finding *fi = &fs->v[i];
+		uint64_t kind = hash_text(hash_int(HASH_START, fi->severity), fi->kind);
+
+		fi->digest = hash_text(hash_text(kind, fi->topic), fi->is_volatile ? "" : fi->text);
+		fs->digest = hash_int(fs->digest, (int64_t)fi->digest);
+	}
+	return *fs;
+}
+
+struct findings command_left_out(const struct command *cm)
+{
+	struct check ck = { .out.text = arena_new(0) };
+
+	for (size_t i = 0; i < cm->n_left_out; i++) {
+		ck.item = &cm->left_out[i];
+		if (ck.item->text != NULL)
+			check_say(&ck,
+				ck.item->state == ITEM_EXCLUDED ? SEVERITY_ERROR : SEVERITY_INFO,
+				ck.item->reason, "%s", ck.item->text);
+	}
+	return ck.out;
+}
+
+void findings_fini(struct findings *fs)
+{
+	for (size_t i = 0; i < fs->n; i++)
+		ids_fini(&fs->v[i].brokers);
+	mem_free(&fs->v);
+	arena_free(&fs->text);
+	*fs = (struct findings){ .n = 0 };
+}
+
+const struct finding *findings_find(const struct findings *fs, const char *kind, const char *topic)
+{
+	for (size_t i = 0; i < fs->n; i++)
+		if (str_same(fs->v[i].kind, kind) && str_same(fs->v[i].topic, topic))
+			return &fs->v[i];
+	return NULL;
+}
+
+const char *severity_name(enum severity sv)
+{
+	return sv == SEVERITY_ERROR ? "error" : sv == SEVERITY_WARNING ? "warning" : "info";
+}

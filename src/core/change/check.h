@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the commands use to check themselves. */
+#ifndef CORE_CHANGE_CHECK_H
+#define CORE_CHANGE_CHECK_H
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/change/command.h"
+
+struct check {
+	const struct command *cm;
+	const struct cluster *cl;
+	const struct command_facts *fa;
+	struct command_item *item; /* that new findings are about; NULL: the whole command */
+	void *own;                 /* for the command's use */
+	struct findings out;
+};
+
+/* Adds a finding, valid until the next one. `kind` is static. */
+struct finding *check_say(struct check *ck, enum severity sv, const char *kind, const char *fmt,
+	...) __attribute__((format(printf, 4, 5)));
+#define check_error(ck, ...) check_say(ck, SEVERITY_ERROR, __VA_ARGS__)
+#define check_warn(ck, ...) check_say(ck, SEVERITY_WARNING, __VA_ARGS__)
+#define check_info(ck, ...) check_say(ck, SEVERITY_INFO, __VA_ARGS__)
+
+/* Calls `fn` for each item with its topic or NULL. If none is left to send, reports `nothing`. */
+void check_items(struct check *ck, void (*fn)(struct check *ck, const struct topic *tp),
+	const char *nothing);
+/* False: there is no controller that would do `task`. Warns if a request can't reach it. */
+bool check_controller(struct check *ck, const char *task);
+/* Sorts the ids: "broker 3", "brokers 1, 4, 7 and 12 more". */
+const char *check_ids(struct arena *ar, const char *noun, struct ids *ids);
+/* Why a znode isn't available: "doesn't exist". */
+const char *check_missing(struct check *ck, const struct fact *fact, const char *why);
+
+#endif

@@ -1,0 +1,501 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks whether topics may be deleted, and what would block their deletion. */
+#include "deletion_check.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/array.h"
+#include "core/cluster/appraisal.h"
+#include "core/cluster/health.h"
+#include "core/cluster/tool_command.h"
+#include "core/deletion/deletion.h"
+#include "core/select/choice.h"
+
+struct deletion_checker {
+	void (*check_way)(struct check *, enum topic_standing);
+	struct zk_move *entries; /* of /admin/reassign_partitions, sorted by topic */
+	size_t n_entries;
+};
+
+/* ---- one topic ---- */
+
+/* False: this is not the topic that was selected, so no other rule applies. */
+static bool check_same(struct check *ck, const struct topic *tp)
+{
+	if (tp == NULL || tp->node.know == KNOW_ABSENT) {
+		check_error(ck, "gone", "The topic no longer exists. Remove it from the selection.")
+			->text_of_many =
+			"These topics no longer exist. Remove them from the selection.";
+		return false;
+	}
+	if (tp->node.know == KNOW_UNREADABLE) {
+		check_error(ck, "unread",
+			"Can't read the topic's node in ZooKeeper, so kafops can't tell whether it "
+			"is the topic you selected: %s.",
+			why_text(tp->why));
+		return false;
+	}
+	if (tp->czxid == 0 || ck->item->czxid == 0) {
+		check_error(ck, "unread",
+			"kafops has not read the topic's node in ZooKeeper yet. Try again in a "
+			"moment.");
+		return false;
+	}
+	if (tp->czxid != ck->item->czxid) {
+		check_error(ck, "recreated",
+			"The topic was deleted and recreated after you selected it. If you still "
+			"want to delete it, select it again.")
+			->text_of_many =
+			"These topics were deleted and recreated after you selected them. If you "
+			"still want to delete them, select them again.";
+		return false;
+	}
+	if (tp->n_parts != ck->item->n_partitions)
+		check_warn(ck, "changed",
+			"Had %u partition%s when you selected it, and has %zu now.",
+			(unsigned)ck->item->n_partitions, ck->item->n_partitions == 1 ? "" : "s",
+			tp->n_parts);
+	return true;
+}
+
+static void skip_queued(struct check *ck, const struct deletion *de)
+{
+	bool has_time = de != NULL && de->marked_at.ms != 0, waits = de != NULL && *de->why;
+	char at[UNITS_TEXT_MAX];
+	struct finding *fi = check_info(ck, "already-queued",
+		"Already queued for deletion%s%s%s%s. kafops doesn't request the deletion again.",
+		has_time ? " since " : "",
+		has_time ? units_moment(at, de->marked_at, ck->fa->now) : "",
+		waits ? ", waiting: " : "", waits ? de->why : "");
+
+	fi->skips = fi->is_volatile = true;
+}
+
+/* A paused broker may read an old request only now. The request has only the topic's name. */
+static void check_asked(struct check *ck)
+{
+	const struct earlier_request *as = &ck->item->earlier;
+	char at[UNITS_TEXT_MAX], where[32] = "A broker";
+
+	if (as->id == 0)
+		return;
+	if (as->broker != BROKER_NONE)
+		str_printf(where, sizeof(where), "Broker %d", (int)as->broker);
+	check_warn(ck, "asked-before",
+		"%s already requested this deletion at %s (journal %016llx), outcome unknown. %s "
+		"may still execute that request, even on a new topic with the same name.",
+		as->by, units_moment(at, as->at, ck->fa->now), (unsigned long long)as->id, where)
+		->is_volatile = true;
+}
+
+static void check_allowed(struct check *ck, const struct topic *tp)
+{
+	const struct policy *po = ck->fa->po;
+	const char *rule;
+	enum protection pr = policy_protection(po, tp->name, &rule);
+	bool by_hand = ck->item->by_hand;
+	enum choice_why why = choice_judge(po, tp, by_hand, pr);
+
+	if (why == CHOICE_INTERNAL || why == CHOICE_PROTECTED) {
+		check_error(ck, choice_why_word(why), "%s",
+			choice_why_text(ck->out.text, po, tp->name, by_hand, why));
+		return;
+	}
+	if (tp->internal)
+		check_warn(ck, "internal", "Kafka itself stores its data in this topic.");
+	if (pr > PROTECTION_NONE)
+		check_warn(ck, "protected", "Protected by %s (%s).",
+			pr == PROTECTION_DEFAULT ? "default" : "the profile", rule);
+}
+
+/*
+ * A deletion would leave the move behind in the controller and on the disks. Without
+ * --preserve-throttles, Kafka's tool also removes the throttles of all other moves.
+ */
+static void check_moving(struct check *ck, const struct topic *tp)
+{
+	const struct deletion_checker *own = ck->own;
+	const struct reassigning_list *reported = &ck->cl->reassigning;
+	size_t n = ck->cl->reassigning_fact.know == KNOW_PRESENT ? reported->n : 0;
+	size_t at = lower_bound(i, n, topic_name_cmp(reported->v[i].topic, tp->name) < 0);
+	struct ids moving = { NULL, 0 }, entries = { NULL, 0 };
+	struct strbuf server;
+
+	for (; at < n && str_same(reported->v[at].topic, tp->name); at++)
+		ids_add(&moving, reported->v[at].as.partition);
+	for (size_t i = 0; i < tp->n_parts; i++)
+		if ((tp->parts[i].flags & PT_MOVING) ||
+			tp->parts[i].n_adding + tp->parts[i].n_removing > 0)
+			ids_add(&moving, tp->parts[i].id);
+	at = lower_bound(i, own->n_entries, topic_name_cmp(own->entries[i].topic, tp->name) < 0);
+	for (; at < own->n_entries && str_same(own->entries[at].topic, tp->name); at++)
+		ids_add(&entries, own->entries[at].partition);
+	strbuf_init(&server);
+	tool_put_server(&server, ck->cl, BROKER_NONE);
+	if (moving.n > 0)
+		check_error(ck, "under-reassignment",
+			"%s %s being reassigned. Deleting the topic now would leave parts of the "
+			"reassignment behind. Wait until it is done, or cancel it first. PLAN.json "
+			"is the plan of the reassignment (Kafka 2.6 or later): "
+			"kafka-reassign-partitions --bootstrap-server %s --cancel "
+			"--preserve-throttles --reassignment-json-file PLAN.json",
+			check_ids(ck->out.text, "Partition", &moving), moving.n == 1 ? "is" : "are",
+			server.s)
+			->is_volatile = true;
+	else if (entries.n > 0)
+		check_error(ck, "under-reassignment",
+			"/admin/reassign_partitions still has an entry for %s. The next controller "
+			"would apply it to a new topic with the same name. Remove the entry first.",
+			check_ids(ck->out.text, "partition", &entries))
+			->is_volatile = true;
+	strbuf_fini(&server);
+	ids_fini(&moving);
+	ids_fini(&entries);
+}
+
+static const char *blocker_text(struct check *ck, struct ids *brokers, bool is_dir)
+{
+	const struct broker *br = cluster_broker_find(ck->cl, brokers->v[0]);
+	struct arena *ar = ck->out.text;
+	const char *who = check_ids(ar, is_dir ? "broker" : "Broker", brokers), *path = NULL;
+	size_t n = 0;
+
+	if (!is_dir)
+		return arena_printf(ar, "%s %s down.", who, brokers->n == 1 ? "is" : "are");
+	if (brokers->n > 1)
+		return arena_printf(ar, "Log dirs on %s are offline.", who);
+	for (size_t i = 0; br != NULL && br->disks != NULL && i < br->disks->n_dirs; i++)
+		if (disk_dir_is_offline(&br->disks->dirs[i]) && n++ == 0)
+			path = br->disks->dirs[i].path;
+	return n == 1 ? arena_printf(ar, "Log dir %s on %s is offline.", path, who)
+		      : arena_printf(ar, "A log dir on %s is offline.", who);
+}
+
+/* Replicas in offline log dirs (`is_dir`), or on brokers that are down. */
+static void check_blocked(struct check *ck, const struct topic *tp, bool is_dir)
+{
+	struct ids brokers = { NULL, 0 };
+	struct finding *fi;
+	const char *cause;
+	size_t n = 0;
+
+	for (size_t i = 0; i < tp->n_parts; i++)
+		for (size_t j = 0; j < tp->parts[i].n_replicas; j++) {
+			const struct reported_state *re = tp->parts[i].reported;
+			int32_t id = tp->parts[i].ids[j];
+			bool is_down = cluster_broker_alive(ck->cl, id) == KNOW_ABSENT;
+			bool is_offline = re != NULL && ids_has(re->offline, re->n_offline, id);
+
+			if (is_dir ? is_offline && !is_down : is_down) {
+				ids_add(&brokers, id);
+				n++;
+			}
+		}
+	if (n == 0)
+		return;
+	cause = blocker_text(ck, &brokers, is_dir);
+	fi = check_warn(ck, is_dir ? "replica-on-offline-dir" : "replica-on-dead-broker",
+		"%s The deletion will wait for the %zu replica%s there.", cause, n,
+		n == 1 ? "" : "s");
+	fi->cause = cause;
+	fi->brokers = brokers;
+	fi->n_replicas = n;
+}
+
+/*
+ * A broker renames the folder of a deleted partition to NAME-PARTITION.<32 digits>-delete. Up to
+ * Kafka 2.2.1 that name may be too long for a file, and the broker takes the log dir offline.
+ */
+enum { RENAMED_ADDS = 41, FILE_NAME_MAX = 255 };
+
+/* Reads digits, at most 1,000; leaves *s behind them. */
+static int read_number(const char **s)
+{
+	int n = 0;
+
+	for (; **s >= '0' && **s <= '9'; (*s)++)
+		n = n < 1000 ? n * 10 + (**s - '0') : n;
+	return n;
+}
+
+/* "2.8-IV1". A broker can't speak a protocol that is newer than itself, so
+ * inter.broker.protocol.version is the least that its version can be. */
+static bool is_after_2_2(const struct broker *br)
+{
+	const char *value = br != NULL ? broker_setting(br, "inter.broker.protocol.version") : NULL;
+	int major = value != NULL ? read_number(&value) : 0;
+
+	return major > 2 || (major == 2 && *value++ == '.' && read_number(&value) > 2);
+}
+
+static void check_length(struct check *ck, const struct topic *tp)
+{
+	struct ids unsure = { NULL, 0 };
+	int32_t most = 0;
+	char digits[16];
+
+	for (size_t i = 0; i < tp->n_parts; i++)
+		most = tp->parts[i].id > most ? tp->parts[i].id : most;
+	str_printf(digits, sizeof(digits), "%d", (int)most);
+	if (strlen(tp->name) + strlen(digits) + RENAMED_ADDS <= FILE_NAME_MAX)
+		return;
+	for (size_t i = 0; i < tp->n_parts; i++)
+		for (size_t j = 0; j < tp->parts[i].n_replicas; j++)
+			if (!is_after_2_2(cluster_broker_find(ck->cl, tp->parts[i].ids[j])))
+				ids_add(&unsure, tp->parts[i].ids[j]);
+	if (unsure.n > 0)
+		check_warn(ck, "long-name",
+			"With Kafka 2.2.1 or older, deleting this topic takes log dirs offline on "
+			"%s: the name's length (%zu) plus the digits of the highest partition "
+			"number (%zu) is more than %d. Delete it only if these brokers run Kafka "
+			"2.2.2 or newer.",
+			check_ids(ck->out.text, "broker", &unsure), strlen(tp->name),
+			strlen(digits), FILE_NAME_MAX - RENAMED_ADDS);
+	else
+		check_info(ck, "long-name",
+			"The name is too long for Kafka 2.2.1 or older, but all brokers of this "
+			"topic are newer: their inter.broker.protocol.version is 2.3 or higher.");
+	ids_fini(&unsure);
+}
+
+static bool creates_by_itself(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const char *value = broker_setting(cl->brokers[i], "auto.create.topics.enable");
+
+		if (cl->brokers[i]->up && value != NULL && strcmp(value, "true") == 0)
+			return true;
+	}
+	return false;
+}
+
+static void check_writers(struct check *ck, const struct topic *tp)
+{
+	const struct appraisal *ap = ck->fa->ap;
+
+	for (size_t i = 0; ap != NULL && i < ap->n_active; i++) {
+		if (strcmp(ap->active[i], tp->name) != 0)
+			continue;
+		if (creates_by_itself(ck->cl))
+			check_warn(ck, "auto-create",
+				"Still receives writes, and auto.create.topics.enable is on, so "
+				"the topic may come back empty at once. Stop the producers first.");
+		else
+			check_warn(ck, "last-writes",
+				"Still receives writes: the last one was less than 10 s ago.");
+	}
+}
+
+static void check_standing(struct check *ck, const struct topic *tp, const struct deletion *de)
+{
+	const struct deletion_checker *own = ck->own;
+	bool was_elected = topic_count(&tp->counts, PT_NO_STATE) != tp->n_parts;
+
+	/* Brokers delete a topic whose name is only odd, if they know the topic. */
+	if (!topic_name_is_legal(tp->name) &&
+		(ck->cm->ops->to_zookeeper || !was_elected || strlen(tp->name) > TOPIC_NAME_MAX))
+		check_error(ck, "illegal-name",
+			"Kafka doesn't allow this topic name, so it can't delete the topic. Remove "
+			"it from the selection. Its node in ZooKeeper was created by hand.");
+	else if (de && !deletion_state_is_end(de->state) && (de->acts & DELETION_ACT_PUT_MARKER))
+		own->check_way(ck, TOPIC_MARKER_REMOVED);
+	else
+		own->check_way(ck, was_elected ? TOPIC_KNOWN : TOPIC_NEVER_ELECTED);
+}
+
+static void check_topic(struct check *ck, const struct topic *tp)
+{
+	const struct deletion *de = ck->fa->ds ? deletions_find(ck->fa->ds, ck->item->name) : NULL;
+
+	if (!check_same(ck, tp))
+		return;
+	check_allowed(ck, tp);
+	if (tp->deleting) {
+		skip_queued(ck, de);
+		return;
+	}
+	check_asked(ck);
+	check_moving(ck, tp);
+	check_blocked(ck, tp, false);
+	check_blocked(ck, tp, true);
+	check_standing(ck, tp, de);
+	check_length(ck, tp);
+	check_writers(ck, tp);
+}
+
+/* ---- all topics ---- */
+
+/* delete.topic.enable elsewhere than where the controller is counts after the next election. */
+static void check_enabled(struct check *ck)
+{
+	const struct cluster *cl = ck->cl;
+	int32_t controller =
+		cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker : BROKER_NONE;
+	int8_t may_delete = broker_may_delete(cluster_broker_find(cl, controller));
+	struct ids others = { NULL, 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->id != controller && cl->brokers[i]->up &&
+			broker_may_delete(cl->brokers[i]) == 0)
+			ids_push(&others, cl->brokers[i]->id);
+	if (may_delete == 0)
+		check_error(ck, "deletion-disabled",
+			"delete.topic.enable is false on the controller (broker %d), so it would "
+			"refuse the request. Set it to true there and restart that broker.",
+			(int)controller);
+	else if (controller != BROKER_NONE && may_delete < 0)
+		check_info(ck, "deletion-enabled-unknown",
+			"Can't read delete.topic.enable on the controller (broker %d). If it is "
+			"off, the request will be refused.",
+			(int)controller);
+	if (others.n > 0)
+		check_warn(ck, "deletion-disabled",
+			"delete.topic.enable is false on %s. If %s becomes the controller before "
+			"the deletion is done, the topics stay or come back empty.",
+			check_ids(ck->out.text, "broker", &others),
+			others.n == 1 ? "it" : "one of them");
+	ids_fini(&others);
+}
+
+static const char *these(const struct check *ck)
+{
+	return ck->cm->n_items == 1 ? "this topic" : "these topics";
+}
+
+/* What is unknown, or not known yet. A question that was never asked is no warning. */
+static void say_unknown(
+	struct check *ck, const char *kind, bool is_pending, const char *what, const char *why)
+{
+	if (is_pending)
+		check_info(ck, kind, "Still checking %s.", what);
+	else if (ck->fa->ap != NULL)
+		check_warn(ck, kind, "Can't tell %s%s%s.", what, why != NULL ? ": " : "",
+			why != NULL ? why : "");
+	else
+		check_info(ck, kind, "Not checked: %s.", what);
+}
+
+static void check_writes(struct check *ck, const struct appraisal *ap)
+{
+	if (!ap->writes_known)
+		say_unknown(ck, "last-writes-unknown", ap->writes_pending,
+			ap->n_active > 0               ? "whether the other topics receive writes"
+				: ck->cm->n_items == 1 ? "whether this topic receives writes"
+						       : "whether these topics receive writes",
+			ap->why_writes);
+	else if (ap->n_active == 0)
+		check_info(ck, "no-writes", "No writes to %s in the last %d s.", these(ck),
+			APPRAISAL_APART_S);
+}
+
+static void say_groups(struct check *ck)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	appraisal_put_groups(ck->fa->ap, &text);
+	check_warn(ck, "consumer-groups", "Consumer groups with offsets on %s: %s.", these(ck),
+		text.s);
+	strbuf_fini(&text);
+}
+
+static void check_groups(struct check *ck, const struct appraisal *ap)
+{
+	bool is_all = ap->groups_seen == ap->groups_total && ap->why_groups == NULL;
+	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
+
+	if (ap->n_groups > 0)
+		say_groups(ck);
+	if (!ap->groups_known)
+		say_unknown(ck, "consumer-groups-unknown", ap->groups_pending,
+			ck->cm->n_items == 1 ? "which consumer groups have offsets on this topic"
+					     : "which consumer groups have offsets on these topics",
+			ap->why_groups);
+	else if (!is_all)
+		check_warn(ck, "consumer-groups-unknown",
+			"Checked %s of %s consumer groups. Others may have offsets on %s, "
+			"too%s%s%s.",
+			units_count(a, (int64_t)ap->groups_seen),
+			units_count(b, (int64_t)ap->groups_total), these(ck),
+			ap->why_groups != NULL ? " (" : "",
+			ap->why_groups != NULL ? ap->why_groups : "",
+			ap->why_groups != NULL ? ")" : "");
+	else if (ap->n_groups == 0)
+		check_info(ck, "no-consumer-groups", "No consumer group has offsets on %s.",
+			these(ck));
+}
+
+static int entry_cmp(const void *a, const void *b)
+{
+	const struct zk_move *x = a, *y = b;
+
+	return topic_name_cmp(x->topic, y->topic);
+}
+
+void deletion_check(struct check *ck, void (*check_way)(struct check *, enum topic_standing))
+{
+	static const struct appraisal not_queried;
+	const struct appraisal *ap = ck->fa->ap != NULL ? ck->fa->ap : &not_queried;
+	struct deletion_checker own = { .check_way = check_way };
+
+	if (ck->cm->n_items == 0) {
+		check_error(ck, "nothing",
+			ck->cm->n_left_out > 0 ? "All selected topics are left out."
+					       : "No topic is selected.");
+		return;
+	}
+	check_enabled(ck);
+	check_writes(ck, ap);
+	check_groups(ck, ap);
+	if (ck->out.words.cluster != NULL)
+		check_info(ck, "many-topics",
+			"More than %u topics or %u %% of the partitions, so you type the cluster's "
+			"name, too.",
+			ck->fa->po->many_topics, ck->fa->po->many_percent);
+	if (ck->cl->reassign_fact.know == KNOW_PRESENT && ck->cl->reassign.n > 0) {
+		own.n_entries = ck->cl->reassign.n;
+		own.entries = mem_dup(ck->cl->reassign.v, own.n_entries * sizeof(*own.entries));
+		qsort(own.entries, own.n_entries, sizeof(*own.entries), entry_cmp);
+	}
+	ck->own = &own;
+	check_items(ck, check_topic, "All selected topics are already queued for deletion.");
+	ck->own = NULL;
+	mem_free(&own.entries);
+}
+
+struct command_words deletion_confirmation(const struct command *cm, const struct command_facts *fa,
+	struct arena *ar, const char *effect, const char *verb)
+{
+	struct command_totals sum = command_totals(cm);
+	struct command_words words = { .cluster = NULL };
+	bool is_one = cm->n_items == 1;
+	char size[UNITS_TEXT_MAX];
+
+	words.effect = arena_printf(ar, "%s %s; %s, %s%s%s", effect, command_names(ar, cm),
+		command_counted(ar, sum.partitions, "partition"),
+		command_counted(ar, sum.replicas, "replica"), sum.bytes >= 0 ? ", " : "",
+		sum.bytes >= 0 ? units_bytes_so_far(size, sum.bytes, sum.is_whole) : "");
+	words.question = arena_printf(ar,
+		is_one ? "Type the topic's name to %s it: " : "Type how many topics to %s: ", verb);
+	words.answer_name = is_one ? "the topic's name" : "the number of topics";
+	words.answer = is_one ? cm->items[0].name : arena_printf(ar, "%zu", cm->n_items);
+	if (cm->n_items > fa->po->many_topics ||
+		sum.partitions * 100 > (uint64_t)fa->cl->n_partitions * fa->po->many_percent)
+		words.cluster = command_cluster_name(ar, fa);
+	return words;
+}
+
+const char *deletion_shown(const struct command_item *it, const struct cluster *cl)
+{
+	const struct topic *tp = cluster_topic_find(cl, it->topic);
+
+	if (cl->topics_fact.know != KNOW_PRESENT || cl->topics_fact.source != SOURCE_ZOOKEEPER)
+		return NULL;
+	if (tp == NULL || (tp->czxid != 0 && it->czxid != 0 && tp->czxid != it->czxid))
+		return "queued for deletion and already deleted: no answer, but the topic no "
+		       "longer exists in ZooKeeper";
+	if (tp->deleting && cl->markers_fact.know == KNOW_PRESENT)
+		return "queued for deletion: no answer, but the deletion marker is in ZooKeeper";
+	return NULL;
+}
