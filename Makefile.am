@@ -68,6 +68,7 @@ libcore_a_SOURCES = \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
 	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
+	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
 	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_refuser.c src/core/model/model_observe.c \
 	include/core/settings/zkconnect.h src/core/settings/zkconnect.c \
@@ -91,38 +92,44 @@ libwire_a_SOURCES = \
 	include/wire/versions.h src/wire/versions.c
 
 libview_a_SOURCES = \
+	src/view/brokers/broker_list.c \
+	src/view/brokers/broker_replica_list.c \
+	src/view/brokers/dir_list.c \
+	src/view/brokers/dir_replica_list.c \
 	include/view/changes/appraisal_text.h src/view/changes/appraisal_text.c \
 	include/view/changes/finding_text.h src/view/changes/finding_text.c \
+	src/view/changes/journal_list.c \
+	include/view/changes/journal_views.h \
+	include/view/changes/vm_confirm.h src/view/changes/vm_confirm.c \
+	src/view/changes/vm_record.c \
+	src/view/deletions/deletion_list.c \
+	src/view/deletions/deletion_page.c \
+	include/view/deletions/deletion_text.h src/view/deletions/deletion_text.c \
+	include/view/deletions/deletion_views.h \
+	include/view/list/field.h src/view/list/field.c \
+	src/view/list/list.h src/view/list/list.c \
+	include/view/list/page.h src/view/list/page.c \
 	include/view/list/query.h src/view/list/query.c \
 	include/view/list/table.h src/view/list/table.c \
-	include/view/text/broker_facts.h src/view/text/broker_facts.c \
-	include/view/deletions/deletion_text.h src/view/deletions/deletion_text.c \
-	include/view/brokers/dir_row.h src/view/brokers/dir_row.c \
-	include/view/text/disk_text.h src/view/text/disk_text.c \
+	include/view/list/view.h src/view/list/view.c \
+	include/view/list/views.h include/view/list/views.def \
+	src/view/moves/throttle_list.c \
+	src/view/moves/throttle_text.h src/view/moves/throttle_text.c \
 	include/view/overview/overview_facts.h src/view/overview/overview_facts.c \
 	src/view/overview/overview_lines.h src/view/overview/overview_lines.c \
+	src/view/overview/overview_page.c \
 	src/view/overview/overview_verdict.h src/view/overview/overview_verdict.c \
-	include/view/list/page.h src/view/list/page.c \
-	include/view/topics/partition_text.h src/view/topics/partition_text.c \
-	include/view/topics/preview_text.h src/view/topics/preview_text.c \
+	include/view/overview/overview_views.h \
+	src/view/overview/problem_page.c \
+	include/view/text/broker_facts.h src/view/text/broker_facts.c \
+	include/view/text/disk_text.h src/view/text/disk_text.c \
 	include/view/text/topic_facts.h src/view/text/topic_facts.c \
-	src/view/topics/topic_row.h src/view/topics/topic_row.c \
-	include/view/brokers/vm_broker.h src/view/brokers/vm_broker.c \
-	src/view/topics/topic_head.h src/view/topics/topic_head.c \
-	include/view/changes/vm_confirm.h src/view/changes/vm_confirm.c \
-	include/view/deletions/vm_deletion.h src/view/deletions/vm_deletion.c \
-	include/view/deletions/vm_deletions.h src/view/deletions/vm_deletions.c \
-	include/view/brokers/vm_dir.h src/view/brokers/vm_dir.c \
 	include/view/text/under_text.h src/view/text/under_text.c \
-	include/view/brokers/vm_dirs.h src/view/brokers/vm_dirs.c \
-	include/view/brokers/vm_brokers.h src/view/brokers/vm_brokers.c \
-	include/view/changes/vm_journal.h src/view/changes/vm_journal.c \
-	include/view/changes/vm_record.h src/view/changes/vm_record.c \
-	include/view/overview/vm_overview.h src/view/overview/vm_overview.c \
-	include/view/topics/vm_topic.h src/view/topics/vm_topic.c \
-	include/view/moves/vm_throttles.h src/view/moves/vm_throttles.c \
-	include/view/topics/vm_topics.h src/view/topics/vm_topics.c \
-	include/view/overview/vm_problem.h src/view/overview/vm_problem.c
+	include/view/topics/partition_fields.h src/view/topics/partition_fields.c \
+	src/view/topics/partition_list.c \
+	include/view/topics/preview_text.h src/view/topics/preview_text.c \
+	src/view/topics/topic_head.h src/view/topics/topic_head.c \
+	src/view/topics/topic_list.c
 
 libio_a_SOURCES = \
 	include/io/net/resolve.h src/io/net/resolve.c \
@@ -197,6 +204,7 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/console/export.h ui/console/export.c \
 	ui/console/frame.h ui/console/frame.c \
 	ui/views/frozen.h ui/views/frozen.c \
+	ui/views/journal_source.h ui/views/journal_source.c \
 	ui/views/help.h ui/views/help.c \
 	ui/terminal/keymap.h ui/terminal/keymap.c \
 	ui/terminal/layout.h ui/terminal/layout.c \
@@ -206,20 +214,8 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/terminfo.h ui/terminal/terminfo.c ui/terminal/terminfo.def \
 	ui/terminal/paste.h ui/terminal/paste.c \
 	ui/console/prompt.h ui/console/prompt.c \
-	ui/views/scr_broker.h ui/views/scr_broker.c \
 	ui/views/scr_acts.h ui/views/scr_acts.c \
 	ui/views/scr_confirm.h ui/views/scr_confirm.c \
-	ui/views/scr_brokers.h ui/views/scr_brokers.c \
-	ui/views/scr_deletion.h ui/views/scr_deletion.c \
-	ui/views/scr_deletions.h ui/views/scr_deletions.c \
-	ui/views/scr_dir.h ui/views/scr_dir.c \
-	ui/views/scr_dirs.h ui/views/scr_dirs.c \
-	ui/views/scr_journal.h ui/views/scr_journal.c \
-	ui/views/scr_overview.h ui/views/scr_overview.c \
-	ui/views/scr_topic.h ui/views/scr_topic.c \
-	ui/views/scr_throttles.h ui/views/scr_throttles.c \
-	ui/views/scr_topics.h ui/views/scr_topics.c \
-	ui/views/scr_problem.h ui/views/scr_problem.c \
 	ui/views/screen.h ui/views/screen.c \
 	ui/console/status.h ui/console/status.c \
 	ui/views/tablewin.h ui/views/tablewin.c \
@@ -561,7 +557,7 @@ check_PROGRAMS += tests/unit/core/test_problems
 tests_unit_core_test_problems_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 TESTS += tests/unit/core/test_problems
 deletion_tests = tests/unit/core/test_deletion tests/unit/core/test_deletion_replicas tests/unit/core/test_deletion_topics tests/unit/core/test_deletion_lookalikes \
-	tests/unit/core/test_deletion_cases tests/unit/view/test_vm_deletions
+	tests/unit/core/test_deletion_cases tests/unit/view/test_deletion_list
 check_PROGRAMS += $(deletion_tests)
 TESTS += $(deletion_tests)
 tests_unit_core_test_deletion_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
@@ -569,7 +565,7 @@ tests_unit_core_test_deletion_cases_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_deletion_replicas_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_deletion_topics_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_deletion_lookalikes_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_deletions_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_deletion_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 check_PROGRAMS += tests/unit/core/test_model
 tests_unit_core_test_model_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 TESTS += tests/unit/core/test_model
@@ -689,33 +685,33 @@ view_tests = \
 	tests/unit/view/test_preview_text \
 	tests/unit/view/test_query \
 	tests/unit/view/test_table \
-	tests/unit/view/test_vm_broker \
-	tests/unit/view/test_vm_brokers \
-	tests/unit/view/test_vm_dir \
-	tests/unit/view/test_vm_dirs \
-	tests/unit/view/test_vm_throttles \
-	tests/unit/view/test_vm_journal \
-	tests/unit/view/test_vm_overview \
-	tests/unit/view/test_vm_topic \
-	tests/unit/view/test_vm_topics
+	tests/unit/view/test_broker_replica_list \
+	tests/unit/view/test_broker_list \
+	tests/unit/view/test_dir_replica_list \
+	tests/unit/view/test_dir_list \
+	tests/unit/view/test_throttle_list \
+	tests/unit/view/test_journal_list \
+	tests/unit/view/test_overview_page \
+	tests/unit/view/test_partition_list \
+	tests/unit/view/test_topic_list
 check_PROGRAMS += $(view_tests)
 TESTS += $(view_tests)
 tests_unit_view_test_query_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_table_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_broker_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_brokers_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_dir_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_journal_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_throttles_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_dirs_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_overview_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_broker_replica_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_broker_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_dir_replica_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_journal_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_throttle_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_dir_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_overview_page_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_appraisal_text_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_finding_text_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_vm_confirm_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_preview_text_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_disk_text_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_topic_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
-tests_unit_view_test_vm_topics_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_partition_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_view_test_topic_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 endif
 EXTRA_PROGRAMS += tests/bench/deletionbench tests/bench/markbench tests/bench/viewbench tests/bench/wirebench
 tests_bench_deletionbench_SOURCES = tests/bench/deletionbench.c
@@ -865,7 +861,7 @@ ui_tests = \
 	tests/unit/ui/test_escape \
 	tests/unit/ui/test_mouse \
 	tests/unit/ui/test_paste \
-	tests/unit/ui/test_scr_journal \
+	tests/unit/ui/test_journal_source \
 	tests/unit/ui/test_screen \
 	tests/unit/ui/test_status \
 	tests/unit/ui/test_tablewin
@@ -876,7 +872,7 @@ tests_unit_ui_test_layout_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
 tests_unit_ui_test_escape_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
 tests_unit_ui_test_mouse_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
 tests_unit_ui_test_paste_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
-tests_unit_ui_test_scr_journal_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
+tests_unit_ui_test_journal_source_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
 tests_unit_ui_test_screen_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
 tests_unit_ui_test_status_LDADD = $(FIXTURES) $(UI_TEST_LIBS)
 tests_unit_ui_test_lineedit_LDADD = $(FIXTURES) $(UI_TEST_LIBS)

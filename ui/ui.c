@@ -111,8 +111,7 @@ static void ui_frame(struct console *co)
 
 	/* The help wraps by the width, which only the last frame knows; a resize is followed by a second update. */
 	term_size(&co->width, &co->height);
-	if (screens_top(&co->st)->ops->resize)
-		screens_top(&co->st)->ops->resize(screens_top(&co->st)->self, co->width);
+	view_resize(screens_top(&co->st)->view, co->width);
 	console_update(co, &ch);
 	session_changes_clear(co->ss);
 	frame_paint(co);

@@ -7,7 +7,6 @@
 #include "deletion_item.h"
 #include "job.h"
 #include "watch.h"
-#include "view/deletions/deletion_text.h"
 
 static const char *const fields[] = {
 	"topic", "czxid", "state", "marked_at", "attempts", "replicas_total", "replicas_by_phase", "bytes_left", "bytes_left_as_of", "blockers",
@@ -15,48 +14,6 @@ static const char *const fields[] = {
 };
 static const char *const table_fields[] = { "topic", "state", "marked_at=REQUESTED", "attempts=TRY", "replicas_by_phase=REPLICAS",
 	"bytes_left=LEFT", "blockers=WHY", NULL };
-
-/* "2 done, 1 waiting" */
-static json_t *phases_text(const struct deletion *dl)
-{
-	static const uint8_t order[] = { PHASE_DONE, PHASE_WAITING, PHASE_RUNNING, PHASE_NOT_BEGUN, PHASE_UNKNOWN };
-	struct strbuf out;
-	json_t *v;
-
-	strbuf_init(&out);
-	for (size_t i = 0; i < sizeof(order) / sizeof(order[0]); i++)
-		if (dl->n_by_phase[order[i]] > 0)
-			strbuf_printf(&out, "%s%u %s", out.len > 0 ? ", " : "", dl->n_by_phase[order[i]],
-				      order[i] == PHASE_NOT_BEGUN ? "not begun" : deletion_phase_name((enum deletion_phase)order[i]));
-	v = json_text(out.len > 0 ? out.s : NULL);
-	strbuf_fini(&out);
-	return v;
-}
-
-/* "broker 3 down", and how many blockers of other kinds there are. */
-static json_t *why_text_of(const struct deletion *dl, wall_ms now)
-{
-	struct arena *ar = arena_new(0);
-	const char *why = deletion_why_text(dl, now, ar);
-	size_t others = 0;
-	json_t *v;
-
-	for (size_t i = 1; i < dl->n_blockers; i++)
-		others += dl->blockers[i].kind != dl->blockers[0].kind;
-	v = json_text(*why == '\0' ? NULL : others > 0 ? arena_printf(ar, "%s, and %zu more", why, others) : why);
-	arena_free(&ar);
-	return v;
-}
-
-/* The table is for people, on 80 columns where it can be; the other forms have it all. */
-static void for_people(json_t *item, const struct deletion *dl, wall_ms now)
-{
-	char when[UNITS_TEXT_MAX];
-
-	json_object_set_new(item, "marked_at", json_text(dl->marked_at.ms != 0 ? units_moment(when, dl->marked_at, now) : NULL));
-	json_object_set_new(item, "replicas_by_phase", phases_text(dl));
-	json_object_set_new(item, "blockers", why_text_of(dl, now));
-}
 
 static void run(struct batch_job *job)
 {
@@ -68,14 +25,13 @@ static void run(struct batch_job *job)
 	(void)deletions_update(ds, job->cl, NULL, job->mono, job->now);
 	for (size_t i = 0; i < deletions_count(ds); i++) {
 		const struct deletion *dl = deletions_at(ds, i);
-		json_t *item;
 
 		if (!batch_wants_text(job, dl->topic, topic_is_internal(dl->topic)))
 			continue;
-		item = batch_deletion_item(dl);
-		if (job->opt->output == OUTPUT_TABLE)
-			for_people(item, dl, job->now);
-		json_push(job->items, item);
+		if (job->opt->output == OUTPUT_JSON)
+			json_push(job->items, batch_deletion_item(dl));
+		else
+			batch_add(job, (struct item){ .of = dl });
 	}
 	deletions_free(&ds);
 }
@@ -152,6 +108,6 @@ const struct watch_ops watch_deletions = {
 };
 
 const struct batch_command cmd_deletions = {
-	.list = BATCH_NO_LIST, .nothing = "no topic is queued for deletion", .fields = fields, .table_fields = table_fields,
+	.list = BATCH_NO_LIST, .nothing = "no topic is queued for deletion", .entity = &deletion_list, .fields = fields, .table_fields = table_fields,
 	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING, .needs_zookeeper = true, .remembers = true, .run = run, .watch = &watch_deletions,
 };

@@ -18,7 +18,7 @@ static size_t count(const struct record *re, int outcome)
 	return n;
 }
 
-/* The console's words (view/changes/vm_journal): a topic that was taken is queued; of /controller there is nothing to queue. */
+/* The console's words (view/changes/journal_list): a topic that was taken is queued; of /controller there is nothing to queue. */
 static const char *word_of(const struct record *re, int code)
 {
 	return code == OUTCOME_DONE && re->n_items > 0 && *re->items[0].topic != '\0' ? "queued" : record_outcome_name(code);

@@ -7,82 +7,23 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "job.h"
-#include "core/deletion/deletion.h"
+#include "view/deletions/deletion_views.h"
 
 /* ---- the item ------------------------------------------------------------------------------- */
 
-static json_t *name_or_unknown(bool is_known, const char *name)
-{
-	return json_text(is_known ? name : "unknown");
-}
-
-static json_t *certainty_of(uint8_t certainty)
-{
-	return certainty == CERTAINTY_NONE ? json_null() : json_text(certainty_name((enum certainty)certainty));
-}
-
-static json_t *replica_of(const struct deletion_replica *re)
-{
-	json_t *v = json_object();
-
-	json_put(v, "partition", json_integer(re->partition));
-	json_put(v, "broker", json_integer(re->broker));
-	json_put(v, "phase", json_text(deletion_phase_name((enum deletion_phase)re->phase)));
-	json_put(v, "phase_certainty", certainty_of(re->phase_certainty));
-	json_put(v, "state", name_or_unknown(re->state != RSM_UNKNOWN, rsm_state_name((enum rsm_state)re->state)));
-	json_put(v, "certainty", certainty_of(re->certainty));
-	json_put(v, "evidence", json_text(re->evidence));
-	return v;
-}
-
-static json_t *blocker_of(const struct deletion_blocker *bl)
-{
-	json_t *v = json_object();
-
-	json_put(v, "kind", json_text(blocker_kind_name(bl->kind)));
-	json_put(v, "broker", batch_count(bl->broker != BROKER_NONE, bl->broker));
-	json_put(v, "log_dir", json_text(bl->log_dir));
-	json_put(v, "partition", batch_count(bl->partition >= 0, bl->partition));
-	json_put(v, "since", batch_time(bl->since));
-	json_put(v, "text", json_text(bl->text));
-	json_put(v, "certainty", certainty_of(bl->certainty));
-	return v;
-}
-
-static json_t *phases_of(const struct deletion *dl)
-{
-	json_t *v = json_object();
-
-	for (int ph = 0; ph < PHASES; ph++)
-		json_put(v, deletion_phase_name((enum deletion_phase)ph), json_integer(dl->n_by_phase[ph]));
-	return v;
-}
-
+/* JSON has the end next to the request. TSV has it last, because its columns can't move. */
 json_t *batch_deletion_item(const struct deletion *dl)
 {
-	json_t *item = json_object(), *blockers = json_array(), *replicas = json_array();
-	bool has_replicas = dl->n_replicas > 0;
+	static const char *const names[] = { "topic", "czxid", "state", "marked_at", "ended_at",
+		"end_reason", "attempts", "replicas_total", "replicas_by_phase", "bytes_left",
+		"bytes_left_as_of", "blockers", "next_trigger", "replica_states", NULL };
+	struct item it = { .of = dl, .form = FORM_DATA, .ar = arena_new(0) };
+	struct field_set set;
+	json_t *item;
 
-	for (size_t i = 0; i < dl->n_blockers; i++)
-		json_push(blockers, blocker_of(&dl->blockers[i]));
-	for (size_t i = 0; i < dl->n_replicas; i++)
-		json_push(replicas, replica_of(&dl->replicas[i]));
-	json_put(item, "topic", json_text(dl->topic));
-	json_put(item, "czxid", batch_count(dl->czxid != 0, dl->czxid));
-	json_put(item, "state", json_text(deletion_state_name(dl->state)));
-	json_put(item, "marked_at", batch_time(dl->marked_at));
-	json_put(item, "ended_at", batch_time(dl->ended_at));
-	json_put(item, "end_reason", json_text(dl->end_reason));
-	json_put(item, "attempts", batch_count(dl->tries >= 0, dl->tries));
-	json_put(item, "replicas_total", batch_count(has_replicas, (int64_t)dl->n_replicas));
-	json_put(item, "replicas_by_phase", has_replicas ? phases_of(dl) : json_null());
-	json_put(item, "bytes_left", batch_count(dl->bytes_left >= 0, dl->bytes_left));
-	json_put(item, "bytes_left_as_of", batch_time(dl->bytes_as_of));
-	json_put(item, "blockers", blockers);
-	json_put(item, "next_trigger", json_text(dl->next && *dl->next ? dl->next : NULL));
-	json_put(item, "replica_states", has_replicas ? replicas : json_null());
-	if (!has_replicas)
-		json_decref(replicas);
+	field_set_init(&set, deletion_list.fields, names);
+	item = field_set_json(&set, &it);
+	arena_free(&it.ar);
 	return item;
 }
 
@@ -211,7 +152,7 @@ static void look_replicas(struct looking *lk, struct told *to, const struct dele
 			continue;
 		line = line_new(lk, "replica", dl);
 		json_put(line, "before", was ? json_text(deletion_phase_name((enum deletion_phase)was->phase)) : json_null());
-		json_put(line, "replica", replica_of(re));
+		json_put(line, "replica", deletion_replica_json(re));
 		tell(lk, line);
 	}
 	to->replicas = mem_realloc_array(to->replicas, dl->n_replicas + 1, sizeof(*to->replicas));
@@ -241,11 +182,9 @@ static void look_blockers(struct looking *lk, struct told *to, const struct dele
 	char *key = blockers_key(dl);
 
 	if (to->blockers ? strcmp(key, to->blockers) != 0 : *key != '\0') {
-		json_t *line = line_new(lk, dl->n_blockers > 0 ? "blocked" : "unblocked", dl), *list = json_array();
+		json_t *line = line_new(lk, dl->n_blockers > 0 ? "blocked" : "unblocked", dl);
 
-		for (size_t i = 0; i < dl->n_blockers; i++)
-			json_push(list, blocker_of(&dl->blockers[i]));
-		json_put(line, "blockers", list);
+		json_put(line, "blockers", deletion_blockers_json(dl));
 		json_put(line, "next_trigger", json_text(dl->next && *dl->next ? dl->next : NULL));
 		tell(lk, line);
 	}

@@ -11,6 +11,7 @@
 #include "reported.h"
 #include "core/cluster/health.h"
 #include "core/pattern/pattern.h"
+#include "core/reassign/throttle.h"
 #include "core/select/preview.h"
 #include "view/text/topic_facts.h"
 
@@ -54,6 +55,7 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return err_set(err, ERR_USAGE, "dirs --topic needs --replicas");
 	if (opt->topic_pattern && !(job->pattern = pattern_new(opt->topic_pattern, err)))
 		return err_wrap(err, "--topic");
+	job->ar = arena_new(0);
 	job->items = json_array();
 	job->warnings = json_array();
 	job->notes = json_array();
@@ -63,6 +65,7 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 void batch_job_fini(struct batch_job *job)
 {
 	pattern_free(&job->pattern);
+	arena_free(&job->ar);
 	json_decref(job->items);
 	json_decref(job->warnings);
 	json_decref(job->notes);
@@ -320,6 +323,71 @@ void batch_warn_unreadable(struct batch_job *job, const struct topic *tp)
 				   why_text(tp->parts[i].why));
 }
 
+static void warn_unread_configs(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+
+	if (cl->config_brokers_fact.know == KNOW_UNREADABLE)
+		batch_warn(job, "/config/brokers can't be read: %s", why_text(cl->config_brokers_why));
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE)
+			batch_warn(job, "/config/brokers/%d can't be read: %s", cl->brokers[i]->id, why_text(cl->brokers[i]->config_why));
+	for (size_t i = 0; i < cl->n_configs_only; i++)
+		if (cl->configs_only[i].fact.know == KNOW_UNREADABLE)
+			batch_warn(job, "/config/brokers/%d can't be read: %s", cl->configs_only[i].id, why_text(cl->configs_only[i].why));
+	for (size_t i = 0; i < cl->n_topics; i++)
+		if (cl->topics[i]->config_fact.know == KNOW_UNREADABLE)
+			batch_warn(job, "/config/topics/%s can't be read: %s", cl->topics[i]->name, why_text(cl->topics[i]->config_why));
+}
+
+void batch_warn_throttles(struct batch_job *job, const struct throttles *all)
+{
+	for (size_t i = 0; i < all->n; i++) {
+		const struct throttle *to = &all->v[i];
+		char name[ZNODE_NAME_MAX + 1];
+
+		if (to->use == THROTTLE_UNCERTAIN)
+			batch_warn(job, "%s %s, %s: unknown whether a move needs it: %s", throttle_scope(to),
+				   throttle_name(to, name, sizeof(name)), throttle_setting_name(to->setting), to->why);
+	}
+	warn_unread_configs(job);
+	job->is_undecided |= all->n_unread > 0 || job->cl->config_topics_fact.know == KNOW_UNREADABLE;
+}
+
+/* ---- items ----------------------------------------------------------------------- */
+
+static const struct field_set *fields_of(struct batch_job *job)
+{
+	const struct batch_command *command = job->command;
+
+	if (job->fields.n == 0 && job->opt->with_replicas && command->detail_fields)
+		field_set_init(&job->fields, command->detail_entity->fields, command->detail_fields);
+	else if (job->fields.n == 0)
+		field_set_init(&job->fields, command->entity->fields, command->fields);
+	return &job->fields;
+}
+
+void batch_add(struct batch_job *job, struct item it)
+{
+	it.cl = job->cl;
+	it.now = job->now;
+	it.ar = job->ar;
+	it.form = job->opt->output == OUTPUT_TABLE ? FORM_TABLE : FORM_DATA;
+	json_push(job->items, field_set_json(fields_of(job), &it));
+	arena_clear(job->ar);
+}
+
+json_t *batch_add_unknown(struct batch_job *job)
+{
+	const struct field_set *set = fields_of(job);
+	json_t *item = json_object();
+
+	for (size_t i = 0; i < set->n; i++)
+		json_put(item, set->v[i]->json, json_null());
+	json_push(job->items, item);
+	return item;
+}
+
 /* ---- values ---------------------------------------------------------------------- */
 
 json_t *batch_time(wall_ms at)
@@ -337,22 +405,4 @@ json_t *batch_bool(bool is_known, bool value)
 json_t *batch_count(bool is_known, int64_t n)
 {
 	return is_known ? json_integer(n) : json_null();
-}
-
-json_t *batch_ids(const int32_t *ids, size_t n)
-{
-	json_t *list = json_array();
-
-	for (size_t i = 0; i < n; i++)
-		json_push(list, json_integer(ids[i]));
-	return list;
-}
-
-json_t *batch_settings(const struct zk_config *config)
-{
-	json_t *settings = json_object();
-
-	for (size_t i = 0; i < config->n; i++)
-		json_put(settings, config->v[i].key, json_text(config->v[i].value));
-	return settings;
 }

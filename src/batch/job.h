@@ -16,12 +16,14 @@
 #include "base/json.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
+#include "view/list/view.h"
 
 struct batch_command;
 struct err;
 struct pattern;
 struct reach;
 struct session;
+struct throttles;
 struct watch_ops;
 
 struct batch_job {
@@ -35,6 +37,8 @@ struct batch_job {
 	const struct session_stats *stats; /* NULL when there are none */
 	struct pattern *pattern;           /* NULL: all topics */
 	json_t *items;                     /* array of objects */
+	struct field_set fields;           /* of the items; set by the first batch_add */
+	struct arena *ar;                  /* for the texts of one item */
 	json_t *warnings;                  /* array of strings */
 	json_t *notes;                     /* the same: said to people besides, in no envelope */
 	size_t n_warned;                   /* some may be counted only */
@@ -54,6 +58,7 @@ enum batch_list { BATCH_TOPICS, BATCH_BROKERS, BATCH_NO_LIST };
 struct batch_command {
 	enum batch_list list;
 	const char *nothing;               /* said to people when there is no item; NULL: "nothing matches" */
+	const struct view_type *entity, *detail_entity; /* the lists whose fields batch_add reads */
 	const char *const *fields;         /* of an item, in order, NULL-terminated */
 	const char *const *table_fields;   /* columns of the table form, "field" or "field=TITLE" */
 	const char *const *detail_fields, *const *detail_table_fields; /* the same with --replicas, NULL: no difference */
@@ -108,11 +113,17 @@ void batch_undecided(struct batch_job *job, const struct topic *tp, size_t n);
 /* Says what of a topic can't be read. */
 void batch_warn_unreadable(struct batch_job *job, const struct topic *tp);
 
+/* Warns of throttles whose use is unknown, and of configs that may hide more. */
+void batch_warn_throttles(struct batch_job *job, const struct throttles *all);
+
+/* Adds an item with the command's fields. The caller sets only the entity in `it`. */
+void batch_add(struct batch_job *job, struct item it);
+/* Adds an item in which every field is null. The result is borrowed, to fill in what is known. */
+json_t *batch_add_unknown(struct batch_job *job);
+
 /* Values. */
 json_t *batch_time(wall_ms at);                            /* RFC 3339, null when unknown */
 json_t *batch_bool(bool is_known, bool value);
 json_t *batch_count(bool is_known, int64_t n);
-json_t *batch_ids(const int32_t *ids, size_t n);
-json_t *batch_settings(const struct zk_config *config);    /* object */
 
 #endif

@@ -58,59 +58,7 @@ void batch_warn_disks(struct batch_job *job, const struct broker *br)
 		batch_warn(job, "can't read the log dirs of broker %d: %s", br->id, why);
 }
 
-const struct disk_replica *batch_disk_replicas(const struct batch_job *job, int32_t broker, const struct topic *tp, int32_t partition,
-	size_t *n, bool *is_known)
-{
-	const struct broker *br = cluster_broker_find(job->cl, broker);
-	const struct disk_replica *first;
-	const struct disks *ds;
-	char why[BATCH_WHY_MAX];
-
-	ds = br != NULL ? batch_disks(job, br, why) : NULL;
-	*n = 0;
-	*is_known = ds != NULL;
-	if (ds == NULL)
-		return NULL;
-	/* Current ones stand before future ones. */
-	first = disks_replica(ds, tp->name, partition, false);
-	if (first == NULL)
-		first = disks_replica(ds, tp->name, partition, true);
-	while (first != NULL && &first[*n] < &ds->replicas[ds->n_replicas] && first[*n].topic == first->topic && first[*n].partition == partition)
-		(*n)++;
-	return first;
-}
-
-json_t *batch_lag(const struct disk_replica *dr)
-{
-	return batch_count(dr->lag >= 0, dr->lag);
-}
-
-/* ---- sources ------------------------------------------------------------------------- */
-
-static bool is_of_brokers(const struct fact *fa)
-{
-	return fa->source == SOURCE_BROKERS && fa->know != KNOW_UNKNOWN;
-}
-
-json_t *batch_from(const struct topic *tp, const struct partition *pt)
-{
-	bool brokers = is_of_brokers(&tp->node) || (pt != NULL && is_of_brokers(&pt->state));
-
-	for (size_t i = 0; pt == NULL && !brokers && i < tp->n_parts; i++)
-		brokers = is_of_brokers(&tp->parts[i].state);
-	return json_text(brokers ? "brokers" : "zookeeper");
-}
-
 /* ---- sizes ------------------------------------------------------------------------------ */
-
-json_t *batch_size(const struct batch_job *job, bool is_part_known, bool is_whole, int64_t bytes)
-{
-	char text[UNITS_TEXT_MAX];
-
-	if (job->opt->output != OUTPUT_TABLE || !is_part_known)
-		return batch_count(is_whole, bytes);
-	return json_text(units_bytes_so_far(text, bytes, is_whole));
-}
 
 static void note_unsized(const struct batch_job *job, struct batch_unsized *un, const struct topic *tp)
 {

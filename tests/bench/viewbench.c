@@ -16,12 +16,8 @@
 #include "core/cluster/disks.h"
 #include "core/model/model.h"
 #include "core/problems/problems.h"
-#include "view/brokers/vm_broker.h"
-#include "view/brokers/vm_dir.h"
-#include "view/brokers/vm_dirs.h"
-#include "view/overview/vm_overview.h"
-#include "src/view/topics/topic_row.h"
-#include "view/topics/vm_topics.h"
+#include "view/list/view.h"
+#include "view/overview/overview_views.h"
 
 enum { ROUNDS = 20, CHANGED = 20, SCREEN = 50, DIR_BROKERS = 300, DIRS = 12, DIR_REPLICAS = 20000 };
 
@@ -99,20 +95,20 @@ static void report(const char *name, double *ms)
 	printf("%s\t%.3f\tms\n", name, ms[ROUNDS / 2]);
 }
 
-static void bench_rebuild(struct vm_topics *vm, const struct query *qu, const char *name)
+static void bench_rebuild(struct view *vm, const struct query *qu, const char *name)
 {
 	double ms[ROUNDS];
 
 	for (size_t i = 0; i < ROUNDS; i++) {
 		double begun = now_ms();
 
-		vm_topics_update(vm, NULL, qu, bench_now);
+		view_update(vm, NULL, qu, bench_now);
 		ms[i] = now_ms() - begun;
 	}
 	report(name, ms);
 }
 
-static void bench_update(struct model *md, struct vm_topics *vm, const struct query *qu, size_t topics, const char *name)
+static void bench_update(struct model *md, struct view *vm, const struct query *qu, size_t topics, const char *name)
 {
 	double ms[ROUNDS];
 
@@ -125,14 +121,14 @@ static void bench_update(struct model *md, struct vm_topics *vm, const struct qu
 			set_state(md, (i * 7919 + k * 104729) % topics, 0, (i + k) % 2 == 0);
 		ch = model_changes(md);
 		begun = now_ms();
-		vm_topics_update(vm, &ch, qu, bench_now);
+		view_update(vm, &ch, qu, bench_now);
 		ms[i] = now_ms() - begun;
 	}
 	model_changes_clear(md);
 	report(name, ms);
 }
 
-static void bench_screen(struct vm_topics *vm, const char *name)
+static void bench_screen(struct view *vm, const char *name)
 {
 	double ms[ROUNDS];
 
@@ -141,7 +137,7 @@ static void bench_screen(struct vm_topics *vm, const char *name)
 		double begun = now_ms();
 
 		strbuf_init(&out);
-		table_print(vm_topics_table(vm), 160, i * SCREEN, SCREEN, false, &out);
+		table_print(view_table(vm), 160, i * SCREEN, SCREEN, false, &out);
 		strbuf_fini(&out);
 		ms[i] = now_ms() - begun;
 	}
@@ -151,7 +147,7 @@ static void bench_screen(struct vm_topics *vm, const char *name)
 /* A broker that holds a replica of everything: built; a few topics changed; the answer to a probe, which changes nothing. */
 static void bench_broker(struct model *md, const struct query *qu, size_t topics)
 {
-	struct vm_broker *vm = vm_broker_new(model_cluster(md), 1);
+	struct view *vm = view_new(&broker_replica_list, model_cluster(md), "1");
 	struct changes probe = { .bits = CHG_CONN };
 	double built[ROUNDS], changed[ROUNDS], probed[ROUNDS];
 
@@ -159,24 +155,24 @@ static void bench_broker(struct model *md, const struct query *qu, size_t topics
 		struct changes ch;
 		double begun = now_ms();
 
-		vm_broker_update(vm, NULL, qu, bench_now);
+		view_update(vm, NULL, qu, bench_now);
 		built[i] = now_ms() - begun;
 		model_changes_clear(md);
 		for (size_t k = 0; k < CHANGED; k++)
 			set_state(md, (i * 7919 + k * 104729) % topics, 0, (i + k) % 2 == 0);
 		ch = model_changes(md);
 		begun = now_ms();
-		vm_broker_update(vm, &ch, qu, bench_now);
+		view_update(vm, &ch, qu, bench_now);
 		changed[i] = now_ms() - begun;
 		begun = now_ms();
-		vm_broker_update(vm, &probe, qu, bench_now);
+		view_update(vm, &probe, qu, bench_now);
 		probed[i] = now_ms() - begun;
 	}
 	model_changes_clear(md);
 	report("view.broker.rebuild", built);
 	report("view.broker.update_of_20", changed);
 	report("view.broker.probe", probed);
-	vm_broker_free(&vm);
+	view_free(&vm);
 }
 
 /* ---- log dirs ------------------------------------------------------------------ */
@@ -250,34 +246,34 @@ static void print_rows(const struct table *tb)
 static void bench_dirs(const struct query *qu)
 {
 	struct model *md = model_new();
-	struct vm_dirs *vm = vm_dirs_new(model_cluster(md));
-	struct vm_dir *one = vm_dir_new(model_cluster(md), 1, "/data/disk00/kafka-logs");
+	struct view *vm = view_new(&dir_list, model_cluster(md), NULL);
+	struct view *one = view_new(&dir_replica_list, model_cluster(md), "1:/data/disk00/kafka-logs");
 	double built[ROUNDS], screen[ROUNDS], opened[ROUNDS], rows[ROUNDS];
 
 	tell_many(md);
 	for (size_t i = 0; i < ROUNDS; i++) {
 		double begun = now_ms();
 
-		vm_dirs_update(vm, NULL, qu, bench_now);
+		view_update(vm, NULL, qu, bench_now);
 		built[i] = now_ms() - begun;
 		begun = now_ms();
-		print_rows(vm_dirs_table(vm));
+		print_rows(view_table(vm));
 		screen[i] = now_ms() - begun;
 		begun = now_ms();
-		vm_dir_update(one, NULL, qu, bench_now);
+		view_update(one, NULL, qu, bench_now);
 		opened[i] = now_ms() - begun;
 		begun = now_ms();
-		print_rows(vm_dir_table(one));
+		print_rows(view_table(one));
 		rows[i] = now_ms() - begun;
 	}
-	printf("view.dirs.count\t%zu\tdirs\n", vm_dirs_table(vm)->n_rows);
+	printf("view.dirs.count\t%zu\tdirs\n", view_table(vm)->n_rows);
 	report("view.dirs.rebuild", built);
 	report("view.dirs.screen_of_50", screen);
-	printf("view.dir.count\t%zu\treplicas\n", vm_dir_table(one)->n_rows);
+	printf("view.dir.count\t%zu\treplicas\n", view_table(one)->n_rows);
 	report("view.dir.rebuild", opened);
 	report("view.dir.screen_of_50", rows);
-	vm_dir_free(&one);
-	vm_dirs_free(&vm);
+	view_free(&one);
+	view_free(&vm);
 	model_free(&md);
 }
 
@@ -343,7 +339,7 @@ static struct query query_of(const char *text, int col)
 /* The worst night: every partition misses broker 3, which is down. */
 static void bench_overview(struct model *md, const struct query *qu, size_t topics, size_t partitions)
 {
-	struct vm_overview *vm = vm_overview_new(model_cluster(md));
+	struct view *vm = view_new(&overview_page, model_cluster(md), NULL);
 	struct changes log_dirs = { .bits = CHG_DISKS };
 	double all[ROUNDS], changed[ROUNDS], disks[ROUNDS];
 	static const char *const ids[] = { "1", "2" };
@@ -356,24 +352,24 @@ static void bench_overview(struct model *md, const struct query *qu, size_t topi
 		struct changes ch;
 		double begun = now_ms();
 
-		vm_overview_update(vm, NULL, qu, bench_now);
+		view_update(vm, NULL, qu, bench_now);
 		all[i] = now_ms() - begun;
 		model_changes_clear(md);
 		for (size_t k = 0; k < CHANGED; k++)
 			set_state(md, (i * 7919 + k * 104729) % topics, 0, (i + k) % 2 == 0);
 		ch = model_changes(md);
 		begun = now_ms();
-		vm_overview_update(vm, &ch, qu, bench_now);
+		view_update(vm, &ch, qu, bench_now);
 		changed[i] = now_ms() - begun;
 		begun = now_ms();
-		vm_overview_update(vm, &log_dirs, qu, bench_now);
+		view_update(vm, &log_dirs, qu, bench_now);
 		disks[i] = now_ms() - begun;
 	}
 	model_changes_clear(md);
 	report("view.overview.all", all);
 	report("view.overview.update_of_20", changed);
 	report("view.overview.log_dirs", disks);
-	vm_overview_free(&vm);
+	view_free(&vm);
 }
 
 static size_t argument(int argc, char **argv, int i, size_t otherwise)
@@ -387,9 +383,9 @@ int main(int argc, char **argv)
 {
 	size_t topics = argument(argc, argv, 1, 30000), partitions = argument(argc, argv, 2, 6);
 	struct model *md = model_new();
-	struct vm_topics *vm = vm_topics_new(model_cluster(md));
-	struct query worst = query_of("", -1), by_leaders = query_of("", TOPIC_COL_LEADERS), filtered = query_of("things v1", -1),
-		by_size = query_of("", TOPIC_COL_SIZE);
+	struct view *vm = view_new(&topic_list, model_cluster(md), NULL);
+	struct query worst = query_of("", -1), by_leaders = query_of("", view_column(&topic_list, "leaders")), filtered = query_of("things v1", -1),
+		by_size = query_of("", view_column(&topic_list, "bytes"));
 
 	list_topics(md, topics);
 	for (size_t i = 0; i < topics; i++)
@@ -411,7 +407,7 @@ int main(int argc, char **argv)
 	bench_problems(md, topics);
 	bench_dirs(&worst);
 	bench_overview(md, &worst, topics, partitions);
-	vm_topics_free(&vm);
+	view_free(&vm);
 	model_free(&md);
 	return 0;
 }

@@ -39,15 +39,15 @@ static void look_at_one(struct sim_console *co)
 	char key[64];
 
 	if (de == NULL) {
-		vm_deletion_free(&co->vm_one);
+		view_free(&co->vm_one);
 		return;
 	}
 	str_printf(key, sizeof(key), "%s/%lld", de->topic, (long long)de->czxid);
-	if (co->vm_one != NULL && strcmp(vm_deletion_key(co->vm_one), key) == 0)
+	if (co->vm_one != NULL && strcmp(co->vm_one->arg, key) == 0)
 		return;
-	vm_deletion_free(&co->vm_one);
-	co->vm_one = vm_deletion_new(model_cluster(co->md), key, -1);
-	vm_deletion_resize(co->vm_one, 100);
+	view_free(&co->vm_one);
+	co->vm_one = view_new(&deletion_page, model_cluster(co->md), key);
+	view_resize(co->vm_one, 100);
 }
 
 static void update_views(struct sim *si, const struct changes *ch)
@@ -55,16 +55,16 @@ static void update_views(struct sim *si, const struct changes *ch)
 	struct sim_console *co = si->con;
 	bool is_told = si->broken != SIM_BROKEN_VIEW || si->now < SIM_BROKEN_MS;
 
-	vm_deletions_take(co->vm_list, co->ds);
+	view_take_deletions(co->vm_list, co->ds);
 	if (is_told) {
-		vm_deletions_update(co->vm_list, ch, &co->qu, sim_view_clock(si));
-		vm_topics_update(co->vm_topics, ch, &co->qu, sim_view_clock(si));
-		vm_brokers_update(co->vm_brokers, ch, &co->qu, sim_view_clock(si));
+		view_update(co->vm_list, ch, &co->qu, sim_view_clock(si));
+		view_update(co->vm_topics, ch, &co->qu, sim_view_clock(si));
+		view_update(co->vm_brokers, ch, &co->qu, sim_view_clock(si));
 	}
 	look_at_one(co);
 	if (co->vm_one != NULL) {
-		vm_deletion_take(co->vm_one, co->ds);
-		vm_deletion_update(co->vm_one, ch, sim_view_clock(si));
+		view_take_deletions(co->vm_one, co->ds);
+		view_update(co->vm_one, ch, NULL, sim_view_clock(si));
 	}
 }
 
@@ -205,9 +205,9 @@ static void begin_views(struct sim_console *co)
 	const struct cluster *cl = model_cluster(co->md);
 
 	query_init(&co->qu);
-	co->vm_list = vm_deletions_new(cl);
-	co->vm_topics = vm_topics_new(cl);
-	co->vm_brokers = vm_brokers_new(cl);
+	co->vm_list = view_new(&deletion_list, cl, NULL);
+	co->vm_topics = view_new(&topic_list, cl, NULL);
+	co->vm_brokers = view_new(&broker_list, cl, NULL);
 }
 
 void sim_console_begin(struct sim *si, bool with_memory)
@@ -239,10 +239,10 @@ void sim_console_end(struct sim *si)
 		return;
 	sim_gate_end(si);
 	sim_links_end(si);
-	vm_deletion_free(&co->vm_one);
-	vm_deletions_free(&co->vm_list);
-	vm_topics_free(&co->vm_topics);
-	vm_brokers_free(&co->vm_brokers);
+	view_free(&co->vm_one);
+	view_free(&co->vm_list);
+	view_free(&co->vm_topics);
+	view_free(&co->vm_brokers);
 	zk_watch_free(&co->w);
 	deletions_free(&co->ds);
 	deletions_free(&co->whole);

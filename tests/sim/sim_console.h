@@ -13,10 +13,8 @@
 #include "src/io/kafka/kpolls.h"
 #include "src/io/zookeeper/zk_watch.h"
 #include "tests/sim/sim.h"
-#include "view/brokers/vm_brokers.h"
-#include "view/deletions/vm_deletion.h"
-#include "view/deletions/vm_deletions.h"
-#include "view/topics/vm_topics.h"
+#include "view/list/view.h"
+#include "view/deletions/deletion_views.h"
 
 enum { SIM_RECORDS = 256, SIM_ANSWERS = 128, SIM_KEPT = 32, SIM_ASK_NAMES = 6 };
 
@@ -65,10 +63,10 @@ struct sim_console {
 	struct sim_links li;
 	/* views, as screens hold them */
 	struct query qu;
-	struct vm_deletions *vm_list;
-	struct vm_topics *vm_topics;
-	struct vm_brokers *vm_brokers;
-	struct vm_deletion *vm_one;
+	struct view *vm_list;
+	struct view *vm_topics;
+	struct view *vm_brokers;
+	struct view *vm_one;
 	/* the gate */
 	struct policy po;
 	struct port_write port;

@@ -182,51 +182,64 @@ static void compare_tables(struct sim *si, const char *what, const struct table 
 
 static const struct changes everything = { .bits = UINT32_MAX };
 
+static bool is_deletion(const struct deletions *ds, const char *key)
+{
+	char topic[DELETION_TOPIC_MAX];
+	int64_t czxid;
+
+	if (!deletion_key_parse(key, topic, &czxid))
+		return false;
+	for (size_t i = 0; i < deletions_count(ds); i++)
+		if (deletions_at(ds, i)->czxid == czxid && str_same(deletions_at(ds, i)->topic, topic))
+			return true;
+	return false;
+}
+
 static void check_list(struct sim *si)
 {
 	struct sim_console *co = si->con;
-	const struct table *tb = vm_deletions_table(co->vm_list);
-	struct vm_deletions *anew = vm_deletions_new(model_cluster(co->md));
+	const struct table *tb = view_table(co->vm_list);
+	struct view *anew = view_new(&deletion_list, model_cluster(co->md), NULL);
 
 	if (tb->n_rows != deletions_count(co->ds))
 		sim_fail(si, "the list has %zu rows for %zu deletions", tb->n_rows, deletions_count(co->ds));
 	for (size_t i = 0; i < tb->n_rows && !si->has_failed; i++)
-		if (deletion_of_key(co->ds, tb->key(tb, i)) == NULL)
+		if (!is_deletion(co->ds, tb->key(tb, i)))
 			sim_fail(si, "the list has a row %s that is no deletion", tb->key(tb, i));
-	vm_deletions_take(anew, co->ds);
-	vm_deletions_update(anew, &everything, &co->qu, sim_view_clock(si));
+	view_take_deletions(anew, co->ds);
+	view_update(anew, &everything, &co->qu, sim_view_clock(si));
 	if (!si->has_failed)
-		compare_tables(si, "list of deletions", tb, vm_deletions_table(anew));
-	vm_deletions_free(&anew);
+		compare_tables(si, "list of deletions", tb, view_table(anew));
+	view_free(&anew);
 }
 
 static void check_one(struct sim *si)
 {
 	struct sim_console *co = si->con;
-	struct vm_deletion *anew;
+	struct view *anew;
 
 	if (co->vm_one == NULL)
 		return;
-	anew = vm_deletion_new(model_cluster(co->md), vm_deletion_key(co->vm_one), -1);
-	vm_deletion_resize(anew, 100);
-	vm_deletion_take(anew, co->ds);
-	vm_deletion_update(anew, &everything, sim_view_clock(si));
-	compare_tables(si, "page of a deletion", vm_deletion_table(co->vm_one), vm_deletion_table(anew));
-	vm_deletion_free(&anew);
+	anew = view_new(&deletion_page, model_cluster(co->md), co->vm_one->arg);
+	view_resize(anew, 100);
+	view_take_deletions(anew, co->ds);
+	view_update(anew, &everything, NULL, sim_view_clock(si));
+	compare_tables(si, "page of a deletion", view_table(co->vm_one), view_table(anew));
+	view_free(&anew);
 }
 
 static void check_topics(struct sim *si)
 {
 	struct sim_console *co = si->con;
-	struct vm_topics *anew = vm_topics_new(model_cluster(co->md));
-	struct vm_brokers *brokers = vm_brokers_new(model_cluster(co->md));
+	struct view *anew = view_new(&topic_list, model_cluster(co->md), NULL);
+	struct view *brokers = view_new(&broker_list, model_cluster(co->md), NULL);
 
-	vm_topics_update(anew, &everything, &co->qu, sim_view_clock(si));
-	compare_tables(si, "topics", vm_topics_table(co->vm_topics), vm_topics_table(anew));
-	vm_brokers_update(brokers, &everything, &co->qu, sim_view_clock(si));
-	compare_tables(si, "brokers", vm_brokers_table(co->vm_brokers), vm_brokers_table(brokers));
-	vm_topics_free(&anew);
-	vm_brokers_free(&brokers);
+	view_update(anew, &everything, &co->qu, sim_view_clock(si));
+	compare_tables(si, "topics", view_table(co->vm_topics), view_table(anew));
+	view_update(brokers, &everything, &co->qu, sim_view_clock(si));
+	compare_tables(si, "brokers", view_table(co->vm_brokers), view_table(brokers));
+	view_free(&anew);
+	view_free(&brokers);
 }
 
 void sim_check_views(struct sim *si)

@@ -14,15 +14,8 @@
 #include "core/problems/problems.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"
-#include "ui/views/scr_brokers.h"
 #include "ui/views/scr_confirm.h"
-#include "ui/views/scr_deletions.h"
-#include "ui/views/scr_dirs.h"
-#include "ui/views/scr_journal.h"
-#include "ui/views/scr_overview.h"
-#include "ui/views/scr_throttles.h"
-#include "ui/views/scr_topic.h"
-#include "ui/views/scr_topics.h"
+#include "view/overview/overview_views.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
 #include "view/list/table.h"
@@ -30,13 +23,13 @@
 enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 
 static const struct console_view console_view_list[] = {
-	{ "1", "overview", ACTION_VIEW_OVERVIEW, &scr_overview },
-	{ "2", "topics", ACTION_VIEW_TOPICS, &scr_topics },
-	{ "3", "brokers", ACTION_VIEW_BROKERS, &scr_brokers },
-	{ "4", "deletions", ACTION_VIEW_DELETIONS, &scr_deletions },
-	{ "6", "dirs", ACTION_VIEW_DIRS, &scr_dirs },
-	{ "8", "journal", ACTION_VIEW_JOURNAL, &scr_journal },
-	{ "?", "help", ACTION_HELP, &scr_help },
+	{ "1", "overview", ACTION_VIEW_OVERVIEW, &overview_page },
+	{ "2", "topics", ACTION_VIEW_TOPICS, &topic_list },
+	{ "3", "brokers", ACTION_VIEW_BROKERS, &broker_list },
+	{ "4", "deletions", ACTION_VIEW_DELETIONS, &deletion_list },
+	{ "6", "dirs", ACTION_VIEW_DIRS, &dir_list },
+	{ "8", "journal", ACTION_VIEW_JOURNAL, &journal_list },
+	{ "?", "help", ACTION_HELP, &help_page },
 };
 
 const struct console_view *console_views(size_t *n)
@@ -47,7 +40,7 @@ const struct console_view *console_views(size_t *n)
 
 unsigned console_where(const struct console *co)
 {
-	unsigned where = screens_top(&co->st)->ops->where;
+	unsigned where = screens_top(&co->st)->type->where;
 
 	return where | (session_replay(co->ss).is_replay ? IN_REPLAY : 0);
 }
@@ -61,20 +54,20 @@ static void console_unfreeze(struct console *co)
 		screen_freeze(screens_top(&co->st), false, session_now(co->ss));
 }
 
-static void console_open(struct console *co, const struct screen_ops *ops, const char *arg)
+static void console_open(struct console *co, const struct view_type *type, const char *arg)
 {
 	console_unfreeze(co);
-	screens_push(&co->st, ops, arg, session_now(co->ss));
+	screens_push(&co->st, type, arg, session_now(co->ss));
 }
 
 /* All of a view: a filter that the row of another view set is dropped, one that was typed stays. */
-static void console_view(struct console *co, const struct screen_ops *ops)
+static void console_view(struct console *co, const struct view_type *type)
 {
-	if (screens_top(&co->st)->ops != ops) {
+	if (screens_top(&co->st)->type != type) {
 		console_change_away(co);
 		console_unfreeze(co);
-		if (!screens_pop_to(&co->st, ops, session_now(co->ss)))
-			console_open(co, ops, NULL);
+		if (!screens_pop_to(&co->st, type, session_now(co->ss)))
+			console_open(co, type, NULL);
 	}
 	if (screens_top(&co->st)->is_filtered_by_row)
 		console_filter(co, "");
@@ -83,17 +76,17 @@ static void console_view(struct console *co, const struct screen_ops *ops)
 /* A view that is opened from a row shows what the row is about: its filter is that, whatever it was. */
 static void console_enter_to(struct console *co, const struct screen *sc, const char *key)
 {
-	struct screen_target to = { .ops = NULL };
+	struct view_target to = { .type = NULL };
 
-	if (!sc->ops->enter_to(sc->self, key, &to)) {
+	if (!sc->type->enter(sc->view, key, &to)) {
 		console_say(co, false, "No view has more about this line.");
 		return;
 	}
 	if (to.arg[0]) {
-		console_open(co, to.ops, to.arg);
+		console_open(co, to.type, to.arg);
 		return;
 	}
-	console_view(co, to.ops);
+	console_view(co, to.type);
 	if (to.filter) {
 		console_filter(co, to.filter);
 		screens_top(&co->st)->is_filtered_by_row = *to.filter != '\0';
@@ -104,19 +97,11 @@ static void console_enter(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
 	const char *key = tablewin_key(&sc->tw, screen_table(sc));
-	struct strbuf arg;
 
-	if (key && sc->ops->enter_to)
+	if (key && sc->type->enter)
 		console_enter_to(co, sc, key);
-	if (!sc->ops->enter || !key)
-		return;
-	strbuf_init(&arg);
-	if (sc->ops->enter_arg)
-		sc->ops->enter_arg(sc->self, key, &arg);
-	else
-		strbuf_put(&arg, key);
-	console_open(co, sc->ops->enter, arg.s);
-	strbuf_fini(&arg);
+	else if (key && sc->type->opens)
+		console_open(co, sc->type->opens, key);
 }
 
 /* Of the view one is in, over it. */
@@ -126,7 +111,7 @@ static void console_help(struct console *co)
 
 	str_printf(where, sizeof(where), "%u", console_where(co));
 	console_change_away(co);
-	console_open(co, &scr_help, where);
+	console_open(co, &help_page, where);
 }
 
 static void console_open_topic(struct console *co, const char *name)
@@ -136,7 +121,7 @@ static void console_open_topic(struct console *co, const char *name)
 	else if (!cluster_topic_find(session_cluster(co->ss), name))
 		console_say(co, true, "No topic is named %s.", name);
 	else
-		console_open(co, &scr_topic, name);
+		console_open(co, &partition_list, name);
 }
 
 bool console_is_frozen(struct console *co)
@@ -195,7 +180,7 @@ static void console_escape(struct console *co)
 
 	if (console_range_drop(co))
 		return;
-	if (sc->ops == &scr_confirm) {
+	if (sc->type == &scr_confirm) {
 		console_change_leave(co);
 		return;
 	}
@@ -276,25 +261,19 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_MARKS_LOAD: console_marks_load(co, arg); break;
 	case ACTION_COMMAND: prompt_open(&co->pr, PROMPT_COMMAND, ""); break;
 	case ACTION_HELP:
-		if (screens_top(&co->st)->ops == &scr_help)
+		if (screens_top(&co->st)->type == &help_page)
 			screens_pop(&co->st, session_now(co->ss));
 		else
 			console_help(co);
 		break;
 	case ACTION_BACK:
-		if (screens_top(&co->st)->ops == &scr_confirm)
+		if (screens_top(&co->st)->type == &scr_confirm)
 			console_change_leave(co);
 		else if (!screens_pop(&co->st, session_now(co->ss)))
 			console_quit(co);
 		break;
 	case ACTION_ESCAPE: console_escape(co); break;
-	case ACTION_VIEW_OVERVIEW: console_view(co, &scr_overview); break;
-	case ACTION_VIEW_TOPICS: console_view(co, &scr_topics); break;
-	case ACTION_VIEW_BROKERS: console_view(co, &scr_brokers); break;
-	case ACTION_VIEW_DELETIONS: console_view(co, &scr_deletions); break;
-	case ACTION_VIEW_DIRS: console_view(co, &scr_dirs); break;
-	case ACTION_VIEW_JOURNAL: console_view(co, &scr_journal); break;
-	case ACTION_VIEW_THROTTLES: console_view(co, &scr_throttles); break;
+	case ACTION_VIEW_OVERVIEW ... ACTION_TOPIC - 1: console_view(co, view_named(keymap_row(a)->name)); break;
 	case ACTION_TOPIC: console_open_topic(co, arg); break;
 	case ACTION_PAUSE: console_freeze(co); break;
 	case ACTION_COPY:
@@ -402,7 +381,7 @@ static void console_candidates(void *ctx, prompt_take_fn *take, void *take_ctx)
 	char line[LINEEDIT_MAX];
 
 	if (co->pr.kind == PROMPT_FILTER) {
-		screen_each_word(screens_top(&co->st)->ops, console_take_word, &ct);
+		view_each_word(screens_top(&co->st)->type, console_take_word, &ct);
 		return;
 	}
 	for (size_t i = 0; co->pr.kind == PROMPT_PATTERN && i < cl->n_topics; i++)
@@ -504,7 +483,7 @@ static void console_click(struct console *co, int x, int y)
 			tablewin_move_to(&sc->tw, tb, which);
 		break;
 	case TABLEWIN_HEADER:
-		if ((sc->ops->where & IN_LISTS) && !console_is_frozen(co))
+		if ((sc->type->where & IN_LISTS) && !console_is_frozen(co))
 			console_sort_by(co, (int)which);
 		break;
 	case TABLEWIN_NOTHING:
@@ -572,7 +551,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	operate_init(&co->op, opt, ss);
 	co->st.change = &co->op;
 	console_infer_anew(co);
-	console_open(co, first->ops, NULL);
+	console_open(co, first->type, NULL);
 	if (options_note(opt, 0, note, sizeof(note)))
 		console_say(co, true, "%s", note);
 	console_look_back(co, true);

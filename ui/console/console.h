@@ -68,7 +68,7 @@ struct console {
 struct console_view {
 	const char *key, *name;
 	enum action action;
-	const struct screen_ops *ops;
+	const struct view_type *type;
 };
 const struct console_view *console_views(size_t *n);
 /* NULL: there is none of that name. */

@@ -13,9 +13,8 @@
 #include "ui/terminal/term.h"
 #include "ui/views/scr_acts.h"
 #include "ui/views/scr_confirm.h"
-#include "ui/views/scr_deletions.h"
-#include "ui/views/scr_problem.h"
-#include "view/deletions/vm_deletions.h"
+#include "view/deletions/deletion_views.h"
+#include "view/overview/overview_views.h"
 
 #define SINCE_THE_CHECK "Changed since you pressed "
 
@@ -23,7 +22,7 @@ enum { APPRAISE_MS = 14000 };
 
 static bool console_is_confirming(const struct console *co)
 {
-	return screens_top(&co->st)->ops == &scr_confirm;
+	return screens_top(&co->st)->type == &scr_confirm;
 }
 
 /* Shows the page from its first line. */
@@ -89,7 +88,7 @@ void console_change_leave(struct console *co)
 static void show_result(struct console *co)
 {
 	const struct command_ops *ops = co->op.change->cm->ops;
-	const struct screen_ops *view = ops->opens_view ? console_view_named(ops->view)->ops : NULL;
+	const struct view_type *view = ops->opens_view ? console_view_named(ops->view)->type : NULL;
 
 	if (view != NULL && !screens_pop_to(&co->st, view, session_now(co->ss)))
 		screens_push(&co->st, view, NULL, session_now(co->ss));
@@ -189,11 +188,11 @@ bool console_key_works(const struct console *co, enum action a)
 	const struct change *cg = co->op.change;
 
 	if (a == ACTION_MOVE_CONTROLLER)
-		return co->st.n > 0 && co->st.v[co->st.n - 1]->ops == &scr_problem &&
-			scr_problem_moves_controller(co->st.v[co->st.n - 1]->self);
+		return co->st.n > 0 && co->st.v[co->st.n - 1]->type == &problem_page &&
+			problem_page_moves_controller(co->st.v[co->st.n - 1]->view);
 	if (a == ACTION_COPY_COMMAND)
-		return co->st.n > 0 && co->st.v[co->st.n - 1]->ops == &scr_problem &&
-			scr_problem_has_command(co->st.v[co->st.n - 1]->self);
+		return co->st.n > 0 && co->st.v[co->st.n - 1]->type == &problem_page &&
+			problem_page_has_command(co->st.v[co->st.n - 1]->view);
 	if (a == ACTION_GO_ON)
 		return cg->step == CHANGE_DONE ||
 			(cg->step == CHANGE_CHECKED && cg->findings.n_errors == 0 &&
@@ -284,7 +283,7 @@ void console_delete(struct console *co)
 
 void console_move_controller(struct console *co)
 {
-	if (scr_problem_moves_controller(screens_top(&co->st)->self))
+	if (problem_page_moves_controller(screens_top(&co->st)->view))
 		begin(co, draft(co, &command_move_controller, NULL));
 	else
 		console_say(co, false, "moving the controller doesn't solve this problem");
@@ -293,13 +292,13 @@ void console_move_controller(struct console *co)
 void console_acts(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
-	const char *key =
-		sc->ops == &scr_deletions ? tablewin_key(&sc->tw, screen_table(sc)) : sc->arg;
-	char arg[SCREEN_ARG_MAX];
+	const char *key = sc->type == &deletion_list ? tablewin_key(&sc->tw, screen_table(sc))
+						     : sc->view->arg;
+	char arg[VIEW_ARG_MAX];
 
-	if (!key || sc->ops == &scr_acts ||
+	if (!key || sc->type == &scr_acts ||
 		!str_copyn(arg, sizeof(arg), key,
-			sc->ops == &scr_deletions ? strlen(key) : strcspn(key, "#")))
+			sc->type == &deletion_list ? strlen(key) : strcspn(key, "#")))
 		return;
 	screens_push(&co->st, &scr_acts, arg, session_now(co->ss));
 }
@@ -308,14 +307,14 @@ bool console_acts_enter(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
 	const char *key = cursor_key(co);
-	char topic[VM_DELETIONS_TOPIC_MAX];
+	char topic[DELETION_TOPIC_MAX];
 	int64_t czxid;
 
-	if (sc->ops != &scr_acts || key == NULL)
+	if (sc->type != &scr_acts || key == NULL)
 		return false;
 	if (str_same(key, SCR_ACTS_CONTROLLER))
 		begin(co, draft(co, &command_move_controller, NULL));
-	else if (str_same(key, SCR_ACTS_MARKER) && vm_deletions_key_parse(sc->arg, topic, &czxid))
+	else if (str_same(key, SCR_ACTS_MARKER) && deletion_key_parse(sc->view->arg, topic, &czxid))
 		begin_with_topic(co, &command_mark_topics, topic, &czxid);
 	return true;
 }
@@ -355,7 +354,8 @@ static void finish(struct console *co, const struct command *cm)
 	if (command_totals(cm).n[ITEM_DONE] < cm->n_items || !console_is_confirming(co))
 		return;
 	console_change_leave(co);
-	if (screens_top(&co->st)->ops != &scr_problem) /* which shows by itself that it is solved */
+	if (screens_top(&co->st)->type !=
+		&problem_page) /* which shows by itself that it is solved */
 		show_result(co);
 }
 

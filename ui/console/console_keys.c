@@ -13,9 +13,9 @@ static const struct console_view *view_with_key(int32_t key)
 	const struct console_view *v = console_views(&n);
 
 	for (size_t i = 0; i < n; i++) {
-		enum action a = keymap_find(v[i].ops->where, key);
+		enum action a = keymap_find(v[i].type->where, key);
 
-		if (a != ACTION_NONE && keymap_row(a)->where == v[i].ops->where)
+		if (a != ACTION_NONE && keymap_row(a)->where == v[i].type->where)
 			return &v[i];
 	}
 	return NULL;
@@ -29,7 +29,7 @@ void console_say_elsewhere(struct console *co, int32_t key)
 	keymap_key_text(key, text);
 	if ((console_where(co) & IN_DELETIONS) && keymap_find(IN_DELETION, key) != ACTION_NONE)
 		console_say(co, false, "%s works in an opened deletion. Press Enter to open one.", text);
-	else if (v && v->ops->where != IN_HELP)
+	else if (v && v->type->where != IN_HELP)
 		console_say(co, false, "%s does nothing here. It works in %s: press %s.", text, v->name, v->key);
 	else
 		console_say(co, false, "%s does nothing here. Press ? for the keys.", text);
@@ -48,7 +48,7 @@ bool console_key_is_text(const struct console *co, int32_t key)
 	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", others[] = "0123456789._-";
 	enum action a = keymap_find(IN_CONFIRM, key);
 
-	if (screens_top(&co->st)->ops != &scr_confirm || key <= 0 || key > 127 || (a != ACTION_NONE && keymap_row(a)->where == IN_CONFIRM))
+	if (screens_top(&co->st)->type != &scr_confirm || key <= 0 || key > 127 || (a != ACTION_NONE && keymap_row(a)->where == IN_CONFIRM))
 		return false;
 	if (is_before_question(co))
 		return strchr(letters, (int)key) || strchr(others, (int)key);

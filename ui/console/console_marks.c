@@ -219,7 +219,7 @@ void console_marks_text(const struct console *co, char *out, size_t size)
 	size_t from, to, n_hidden;
 
 	out[0] = '\0';
-	if (!screens_top(&co->st)->ops->take_marks)
+	if (screens_top(&co->st)->type != &topic_list)
 		return;
 	if (co->range_from && console_range(co, &from, &to))
 		str_printf(out, size, "range of %s row%s: press v to select it, Esc to cancel", units_count(topics, (int64_t)(to - from)), to - from == 1 ? "" : "s");

@@ -29,8 +29,8 @@ void console_copy(struct console *co)
 		return;
 	}
 	strbuf_init(&sb);
-	if (sc->ops->copy)
-		sc->ops->copy(sc->self, key, &sb);
+	if (sc->type->copy)
+		sc->type->copy(sc->view, key, &sb);
 	else
 		strbuf_put(&sb, key);
 	if (term_copy(sb.s, sb.len))
@@ -44,7 +44,7 @@ void console_write_open(struct console *co)
 {
 	char name[64];
 
-	str_printf(name, sizeof(name), "kafops-%s.txt", screens_top(&co->st)->ops->name);
+	str_printf(name, sizeof(name), "kafops-%s.txt", screens_top(&co->st)->type->tab);
 	prompt_open(&co->pr, PROMPT_FILE, name);
 }
 
@@ -65,14 +65,14 @@ void console_write(struct console *co, const char *path, bool overwrite)
 {
 	static const struct changes none;
 	struct screen *sc = screens_top(&co->st);
-	struct cell head[SCREEN_HEAD_MAX];
+	struct cell head[VIEW_HEAD_MAX];
 	char about[CONSOLE_ABOUT_MAX];
 	struct err err;
 	size_t n;
 
 	err_init(&err);
 	console_about(co, about, sizeof(about));
-	sc->ops->update(sc->self, &none, &sc->qu, session_now(co->ss)); /* the cells must be of this turn */
+	view_update(sc->view, &none, &sc->qu, session_now(co->ss)); /* the cells must be of this turn */
 	n = screen_head(sc, head);
 	if (export_write(path, overwrite, about, screen_table(sc), head, n, term_is_ascii(), &err)) {
 		console_say(co, false, "%zu rows written to %s", screen_table(sc)->n_rows, path);

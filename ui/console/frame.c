@@ -128,7 +128,7 @@ static void frame_views(const struct console *co, const struct layout *lo)
 	int x = 0, w;
 
 	for (size_t i = 0; i < n; i++) {
-		unsigned style = strcmp(v[i].name, sc->ops->name) ? STYLE_NORMAL : STYLE_PLACE;
+		unsigned style = strcmp(v[i].name, sc->type->tab) ? STYLE_NORMAL : STYLE_PLACE;
 
 		console_view_text(co, &v[i], text);
 		x += canvas_put(x, lo->views, canvas_columns(text), style, text) + 1;
@@ -168,7 +168,7 @@ static bool frame_is_view(const struct screen *sc)
 	const struct console_view *v = console_views(&n);
 
 	for (size_t i = 0; i < n; i++)
-		if (v[i].ops == sc->ops)
+		if (v[i].type == sc->type)
 			return true;
 	return false;
 }
@@ -185,7 +185,7 @@ static void frame_title(const struct console *co, const struct layout *lo)
 		canvas_put(1, lo->title, lo->width - 1, STYLE_BANNER, banner);
 		return;
 	}
-	if (sc->qu.text[0] && !sc->frozen && sc->ops->has_cursor) {
+	if (sc->qu.text[0] && !sc->frozen && !sc->type->is_text) {
 		str_printf(text, sizeof(text), "/%s/", sc->qu.text);
 		w = canvas_columns(text);
 		x += canvas_put(x, lo->title, w < lo->width / 3 ? w : lo->width / 3, STYLE_PLACE, text) + 1;
@@ -193,7 +193,7 @@ static void frame_title(const struct console *co, const struct layout *lo)
 	if (!str_copyn(text, sizeof(text), tb->title, frame_title_len(tb->title, lo->width - x)))
 		text[0] = '\0';
 	title = x - 1 + canvas_put(x, lo->title, lo->width - x, frame_cell(tb->title_style), text);
-	if (!sc->ops->has_cursor && tb->n_rows > sc->tw.page)
+	if (sc->type->is_text && tb->n_rows > sc->tw.page)
 		str_printf(right, sizeof(right), "lines %zu to %zu of %zu", sc->tw.top + 1, sc->tw.top + sc->tw.page, tb->n_rows);
 	else
 		str_printf(right, sizeof(right), "%s", tb->sort_text);
@@ -249,7 +249,7 @@ static int frame_head(const struct console *co, const struct screen *sc, const s
 {
 	int room = lo->content_height - (screen_table(sc)->n_rows ? FRAME_TABLE_MIN : 0), used = 0;
 	int most = lo->content_height >= FRAME_WRAP_HEIGHT ? FRAME_HEAD_LINES : 1;
-	struct cell head[SCREEN_HEAD_MAX];
+	struct cell head[VIEW_HEAD_MAX];
 	size_t n = screen_head(sc, head);
 	char banner[STATUS_TEXT_MAX];
 
@@ -266,7 +266,7 @@ static void frame_content(struct console *co, const struct layout *lo)
 	struct screen *sc = screens_top(&co->st);
 	const struct table *tb = screen_table(sc);
 	char nothing[STATUS_LINES_MAX][STATUS_TEXT_MAX];
-	size_t n = sc->ops->has_cursor ? status_nothing(session_cluster(co->ss), session_zookeeper(co->ss), nothing) : 0;
+	size_t n = !sc->type->is_text ? status_nothing(session_cluster(co->ss), session_zookeeper(co->ss), nothing) : 0;
 	int y = lo->content, end = lo->content + lo->content_height;
 
 	if (n) {

@@ -121,21 +121,9 @@ const char *keymap_place(unsigned where)
 	case IN_ALL: return "Everywhere";
 	case IN_LISTS: return "Lists";
 	case IN_OPENING: return "Rows that can be opened";
-	case IN_OVERVIEW: return "Overview";
-	case IN_PROBLEM: return "A problem";
-	case IN_TOPICS: return "Topics";
-	case IN_TOPIC: return "A topic";
-	case IN_BROKERS: return "Brokers";
-	case IN_BROKER: return "A broker";
-	case IN_DIRS: return "Log dirs";
-	case IN_THROTTLES: return "Throttles";
-	case IN_DELETIONS: return "Deletions";
-	case IN_DELETION: return "A deletion";
-	case IN_CONFIRM: return "Before and during a change";
-	case IN_JOURNAL: return "Journal";
-	case IN_RECORD: return "A journal entry";
-	case IN_DIR: return "A log dir";
-	case IN_HELP: return "Help";
+#define PAGE(id, title) case IN_##id: return title;
+#define LIST(id, type, title, words) PAGE(id, title)
+#include "view/list/views.def"
 	case IN_REPLAY: return "In a replay";
 	case IN_PROMPT: return "While you type a line";
 	default: return "In some places";

@@ -11,6 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "view/list/views.h"
+
 /* Keys that are no characters. Enter, Esc, Tab and Backspace are here too, however the terminal sends them. */
 enum key {
 	KEYS_NONE = 0,
@@ -23,28 +25,11 @@ enum key {
 	KEYS_OTHER /* something was pressed that has no name here */
 };
 
-/* Where an action works. A screen asks with its own bit, and IN_REPLAY besides while a trace is played. */
+/* Where an action works. A screen asks with its own bit (view/list/views.def), and IN_REPLAY besides while a trace is played. */
 enum {
-	IN_TOPICS = 1 << 0,
-	IN_TOPIC = 1 << 1,
-	IN_BROKERS = 1 << 2,
-	IN_HELP = 1 << 3,
-	IN_REPLAY = 1 << 4,
-	IN_PROMPT = 1 << 5,
-	IN_BROKER = 1 << 6,
-	IN_DIRS = 1 << 7,
-	IN_DIR = 1 << 8,
-	IN_THROTTLES = 1 << 9,
-	IN_OVERVIEW = 1 << 10,
-	IN_PROBLEM = 1 << 11,
-	IN_DELETIONS = 1 << 12,
-	IN_DELETION = 1 << 13,
-	IN_JOURNAL = 1 << 14,
-	IN_RECORD = 1 << 15,
-	IN_CONFIRM = 1 << 16,
-	IN_LISTS = IN_TOPICS | IN_DELETIONS | IN_BROKERS | IN_BROKER | IN_DIRS | IN_DIR | IN_TOPIC | IN_JOURNAL | IN_THROTTLES,
-	IN_OPENING = IN_OVERVIEW | IN_PROBLEM | IN_DELETIONS | IN_DELETION | IN_TOPICS | IN_BROKERS | IN_BROKER | IN_DIRS | IN_DIR | IN_JOURNAL | IN_RECORD | IN_THROTTLES, /* where a row can be opened */
-	IN_ALL = IN_OVERVIEW | IN_PROBLEM | IN_DELETION | IN_RECORD | IN_CONFIRM | IN_LISTS | IN_HELP
+	IN_REPLAY = 1 << PLACES,
+	IN_PROMPT = IN_REPLAY << 1,
+	IN_OPENING = IN_ALL & ~(IN_TOPIC | IN_CONFIRM | IN_HELP) /* where a row can be opened */
 };
 
 enum action {

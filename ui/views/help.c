@@ -10,15 +10,7 @@
 #include "base/utf8.h"
 #include "core/cluster/health.h"
 #include "ui/terminal/keymap.h"
-#include "ui/views/scr_brokers.h"
-#include "ui/views/scr_deletions.h"
-#include "ui/views/scr_dir.h"
-#include "ui/views/scr_dirs.h"
-#include "ui/views/scr_journal.h"
-#include "ui/views/scr_throttles.h"
 #include "view/list/table.h"
-
-enum { HELP_MAGIC = 0x48454c50, HELP_LINES_MAX = 300 };
 
 /* ---- lines ------------------------------------------------------------------- */
 
@@ -107,37 +99,28 @@ static void help_keys_here(const struct help_sink *si, unsigned where)
 	help_range(si, "Moving around", view, ACTION_UP, ACTION_RIGHT);
 }
 
-/* The screen whose filter words a view has; NULL: those for topics. */
-static const struct screen_ops *help_screen(unsigned where)
-{
-	static const struct screen_ops *const own[] = { &scr_brokers, &scr_dirs, &scr_dir, &scr_deletions, &scr_journal, &scr_throttles };
-
-	for (size_t i = 0; i < sizeof(own) / sizeof(own[0]); i++)
-		if (own[i]->where & where)
-			return own[i];
-	return NULL;
-}
-
 static void help_filter(const struct help_sink *si, unsigned where)
 {
-	static const struct { const struct screen_ops *ops; const char *title; } more[] = {
-		{ &scr_brokers, "Filter words in brokers" }, { &scr_deletions, "Filter words in deletions" }, { &scr_dirs, "Filter words in dirs" },
-		{ &scr_dir, "Filter words in a log dir" }, { &scr_journal, "Filter words in the journal" },
-		{ &scr_throttles, "Filter words in throttles" },
+	static const struct { const struct view_type *type; const char *words; } lists[] = {
+#define LIST(id, type, title, words) { &type, words },
+#include "view/list/views.def"
 	};
-	const struct screen_ops *here = help_screen(where);
+	const struct view_type *here = &topic_list;
+	char title[64];
 
 	help_title(si, "Filter (/): rows match all words");
 	help_entry(si, "text", "has the text anywhere in its name");
 	help_entry(si, "!word", "doesn't match the word");
 	help_entry(si, "\"ok\"", "text in quotes is never a filter word");
-	if (here)
-		screen_each_word(here, help_word, (void *)(uintptr_t)si);
-	else
-		query_each_word(help_word, (void *)(uintptr_t)si);
-	for (size_t i = 0; !where && i < sizeof(more) / sizeof(more[0]); i++) {
-		help_title(si, more[i].title);
-		screen_each_word(more[i].ops, help_word, (void *)(uintptr_t)si);
+	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)
+		here = lists[i].type->where & where ? lists[i].type : here;
+	view_each_word(here, help_word, (void *)(uintptr_t)si);
+	for (size_t i = 0; !where && i < sizeof(lists) / sizeof(lists[0]); i++) {
+		if (!lists[i].words)
+			continue;
+		str_printf(title, sizeof(title), "Filter words in %s", lists[i].words);
+		help_title(si, title);
+		view_each_word(lists[i].type, help_word, (void *)(uintptr_t)si);
 	}
 }
 
@@ -225,194 +208,54 @@ void help_each(enum help_part part, unsigned where, void (*fn)(const struct help
 
 enum { HELP_KEY_NARROW = 14, HELP_KEY_WIDE = 16, HELP_NARROW = 70, HELP_TEXT_MIN = 16, HELP_TEXT_MAX = 100, HELP_MARGIN = 3 };
 
-struct help_row {
-	const char *key, *text; /* both NULL: blank; text NULL: the key over the whole width */
-};
-
-struct help {
-	uint32_t magic;
-	struct help_line *lines;
-	size_t n_lines;
-	struct arena *ar;       /* of the rows */
-	struct help_row *rows;  /* the lines that match, wrapped */
-	size_t cap;
-	char filter[QUERY_TEXT_MAX];
-	int width, built_width;
-	struct column cols[2];
-	struct table tb;
-};
-
-static const struct help *help_of(const struct table *tb)
+/* The filter is plain text here, because the help explains the filter words. */
+static bool help_matches(struct view *view, const struct help_line *hl)
 {
-	const struct help *he = tb->vm;
-
-	assert(he->magic == HELP_MAGIC);
-	return he;
+	return !*view->qu.text || (*hl->key && str_casefind(arena_printf(view->page.text, "%s %s", hl->key, hl->text), view->qu.text));
 }
 
-static void help_fill(const struct table *tb, size_t i, struct row *out, struct arena *ar)
+/* A label without a text is painted over the whole width. */
+static void help_put(const struct help_line *hl, void *ctx)
 {
-	const struct help_row *hr = &help_of(tb)->rows[i];
+	struct page *pg = &((struct view *)ctx)->page;
+	const char *label = arena_strdup(pg->text, hl->is_title ? hl->text : hl->key);
 
-	(void)ar;
-	*out = (struct row){ .mark = ' ' };
-	out->cells[0].text = hr->key;
-	out->cells[1].text = hr->text;
-}
-
-static const char *help_row_key(const struct table *tb, size_t i)
-{
-	const struct help_row *hr = &help_of(tb)->rows[i];
-
-	return hr->text ? hr->text : hr->key ? hr->key : "";
-}
-
-static size_t help_find(const struct table *tb, const char *key)
-{
-	size_t i = 0;
-
-	while (i < tb->n_rows && strcmp(help_row_key(tb, i), key) != 0)
-		i++;
-	return i;
-}
-
-static void help_push(struct help *he, const char *key, const char *text)
-{
-	if (he->tb.n_rows == he->cap) {
-		he->cap = he->cap ? 2 * he->cap : 128;
-		he->rows = mem_realloc_array(he->rows, he->cap, sizeof(*he->rows));
-	}
-	he->rows[he->tb.n_rows++] = (struct help_row){ key, text };
-}
-
-static void help_wrap(struct help *he, const struct help_line *hl, size_t key_width, size_t text_width)
-{
-	const char *s = hl->text, *key = hl->key;
-
-	if (hl->is_title || !*s) {
-		help_push(he, *s ? s : NULL, NULL);
+	if (!help_matches(ctx, hl))
 		return;
+	if (hl->is_title && pg->n_rows > 0)
+		page_row(pg, "", NULL, NULL, CELL_NORMAL);
+	if (hl->is_title || utf8_columns(label) > pg->cols[0].min) {
+		page_row(pg, "", label, NULL, CELL_NORMAL);
+		label = "";
 	}
-	if (utf8_columns(key) > key_width) {
-		help_push(he, key, NULL);
-		key = "";
-	}
-	while (*s) {
-		size_t n = utf8_fit_words(s, text_width);
+	for (const char *s = hl->text; *s && !hl->is_title; label = "") {
+		size_t n = utf8_fit_words(s, pg->cols[1].min);
 
-		help_push(he, key, arena_strndup(he->ar, s, n));
+		page_row(pg, "", label, arena_strndup(pg->text, s, n), CELL_NORMAL);
 		s += n + strspn(s + n, " ");
-		key = "";
 	}
 }
 
-static bool help_matches(const struct query *qu, const struct help_line *hl)
+static void help_describe(struct view *view)
 {
-	char all[400];
+	int keys = view->page.width < HELP_NARROW ? HELP_KEY_NARROW : HELP_KEY_WIDE;
+	int text = view->page.width - HELP_MARGIN - keys;
 
-	str_printf(all, sizeof(all), "%s %s", hl->key, hl->text);
-	/* As plain text: the words of the filter language are what one looks for here. */
-	return !*qu->text || (!hl->is_title && *hl->key && str_casefind(all, qu->text));
-}
-
-static void help_build(struct help *he, const struct query *qu)
-{
-	size_t key_width = he->width < HELP_NARROW ? HELP_KEY_NARROW : HELP_KEY_WIDE;
-	size_t text_width = he->width - HELP_MARGIN > (int)key_width + HELP_TEXT_MIN ?
-		(size_t)(he->width - HELP_MARGIN) - key_width : HELP_TEXT_MIN;
-
-	text_width = text_width < HELP_TEXT_MAX ? text_width : HELP_TEXT_MAX;
-	arena_clear(he->ar);
-	he->tb.n_rows = 0;
-	for (size_t i = 0; i < he->n_lines; i++)
-		if (help_matches(qu, &he->lines[i]))
-			help_wrap(he, &he->lines[i], key_width, text_width);
-	he->cols[0].min = he->cols[0].max = (uint16_t)key_width;
-	he->cols[1].min = he->cols[1].max = (uint16_t)text_width;
-	str_printf(he->tb.title, sizeof(he->tb.title), "Help%s%s%s", *qu->text ? ": lines that match /" : "", qu->text,
-		   *qu->text ? "/" : "");
-	str_printf(he->tb.empty, sizeof(he->tb.empty), "No line of the help matches /%s/.", qu->text);
-}
-
-static void help_add(const struct help_line *hl, void *ctx)
-{
-	struct help *he = ctx;
-
-	assert(he->n_lines < HELP_LINES_MAX);
-	he->lines[he->n_lines++] = *hl;
-}
-
-static void help_collect(const struct help_line *hl, void *ctx)
-{
-	struct help *he = ctx;
-	struct help_line blank = { .is_title = false };
-
-	if (hl->is_title && he->n_lines)
-		help_add(&blank, he);
-	help_add(hl, he);
-}
-
-static void *help_open(const struct cluster *cl, const char *arg)
-{
-	struct help *he = mem_zalloc(sizeof(*he));
-
-	(void)cl;
-	he->magic = HELP_MAGIC;
-	he->ar = arena_new(0);
-	he->lines = mem_array(HELP_LINES_MAX, sizeof(*he->lines));
-	he->width = 80;
+	text = text < HELP_TEXT_MIN ? HELP_TEXT_MIN : text > HELP_TEXT_MAX ? HELP_TEXT_MAX : text;
+	view->page.cols[0] = (struct column){ "KEY", "key", .min = keys, .max = keys };
+	view->page.cols[1] = (struct column){ "MEANS", "help", .min = text, .max = text };
 	for (enum help_part p = HELP_KEYS; p < HELP_PARTS; p++)
-		help_each(p, arg ? (unsigned)strtoul(arg, NULL, 10) : 0, help_collect, he);
-	he->cols[0] = (struct column){ .title = "KEY", .name = "key" };
-	he->cols[1] = (struct column){ .title = "MEANS", .name = "help" };
-	he->tb = (struct table){
-		.cols = he->cols, .n_cols = 2, .sort_col = -1,
-		.fill = help_fill, .key = help_row_key, .find = help_find, .vm = he,
-	};
-	return he;
+		help_each(p, view->arg ? (unsigned)strtoul(view->arg, NULL, 10) : 0, help_put, view);
+	view_title(view, "Help");
+	if (*view->qu.text)
+		view_title(view, ": lines that match /%s/", view->qu.text);
+	view_empty(view, "No line of the help matches /%s/.", view->qu.text);
 }
 
-static void help_close(void **self)
-{
-	struct help *he = *self;
-
-	arena_free(&he->ar);
-	mem_free(&he->lines);
-	mem_free(&he->rows);
-	he->magic = 0;
-	mem_free(self);
-}
-
-static void help_resize(void *self, int width)
-{
-	((struct help *)self)->width = width;
-}
-
-static bool help_update(void *self, const struct changes *ch, const struct query *qu, wall_ms now)
-{
-	struct help *he = self;
-
-	(void)ch, (void)now;
-	if (he->built_width == he->width && !strcmp(he->filter, qu->text))
-		return false;
-	help_build(he, qu);
-	he->built_width = he->width;
-	str_printf(he->filter, sizeof(he->filter), "%s", qu->text);
-	return true;
-}
-
-static const struct table *help_table(const void *self)
-{
-	return &((const struct help *)self)->tb;
-}
-
-const struct screen_ops scr_help = {
-	.name = "help",
+const struct view_type help_page = {
+	.tab = "help",
 	.where = IN_HELP,
-	.has_cursor = false,
-	.open = help_open,
-	.close = help_close,
-	.resize = help_resize,
-	.update = help_update,
-	.table = help_table,
+	.is_text = true,
+	.describe_on = VIEW_WIDTH,
+	.describe = help_describe,
 };

@@ -11,7 +11,7 @@
 
 #include "ui/views/screen.h"
 
-extern const struct screen_ops scr_help;
+extern const struct view_type help_page;
 
 /* A line of help: a title ("" as key), or a key (word, mark) and what it means. */
 struct help_line {
@@ -23,7 +23,7 @@ struct help_line {
 enum help_part { HELP_KEYS, HELP_FILTER, HELP_STATES, HELP_MARKS, HELP_TYPING, HELP_PARTS };
 
 /* Calls back with each line of a part, in order: keys and filter words that work `where` (IN_*, with IN_REPLAY in a replay), or 0: all, for the
- * manual. scr_help takes `where` as its `arg`, a decimal number. */
+ * manual. help_page takes `where` as its `arg`, a decimal number. */
 void help_each(enum help_part part, unsigned where, void (*fn)(const struct help_line *hl, void *ctx), void *ctx);
 
 #endif

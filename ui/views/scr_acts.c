@@ -1,53 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ui/views/scr_acts.h"
 
+#include <string.h>
+
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/deletion/deletion.h"
 #include "ui/terminal/keymap.h"
 #include "view/deletions/deletion_text.h"
 #include "view/list/page.h"
-#include "view/deletions/vm_deletions.h"
-
-enum { SCR_ACTS_LABEL_COLUMNS = 6 };
-
-struct scr_acts {
-	char topic[VM_DELETIONS_TOPIC_MAX];
-	const struct cluster *cl;
-	const struct deletions *ds;
-	struct page page;
-};
-
-static void *scr_acts_open(const struct cluster *cl, const char *arg)
-{
-	struct scr_acts *sa = mem_zalloc(sizeof(*sa));
-	int64_t czxid;
-
-	sa->cl = cl;
-	if (!vm_deletions_key_parse(arg, sa->topic, &czxid))
-		sa->topic[0] = '\0';
-	page_init(&sa->page, SCR_ACTS_LABEL_COLUMNS);
-	str_printf(sa->page.tb.empty, sizeof(sa->page.tb.empty), "kafops doesn't follow this deletion any more");
-	return sa;
-}
-
-static void scr_acts_close(void **self)
-{
-	struct scr_acts *sa = *self;
-
-	page_fini(&sa->page);
-	mem_free(self);
-}
-
-static void scr_acts_take(void *self, const struct deletions *ds)
-{
-	((struct scr_acts *)self)->ds = ds;
-}
-
-static void scr_acts_resize(void *self, int width)
-{
-	((struct scr_acts *)self)->page.width = width;
-}
+#include "view/deletions/deletion_views.h"
 
 static void scr_acts_put(struct page *pg, const struct cluster *cl, const struct deletion *de)
 {
@@ -69,42 +31,29 @@ static void scr_acts_put(struct page *pg, const struct cluster *cl, const struct
 			     "comes back empty.", CELL_DIM);
 }
 
-static bool scr_acts_update(void *self, const struct changes *ch, const struct query *qu, wall_ms now)
+static void scr_acts_describe(struct view *view)
 {
-	struct scr_acts *sa = self;
-	const struct deletion *de = sa->ds ? deletions_find(sa->ds, sa->topic) : NULL;
-	struct table *tb = &sa->page.tb;
+	const char *topic = arena_strndup(view->page.text, view->arg, strcspn(view->arg, "/"));
+	const struct deletion *de = view->deletions ? deletions_find(view->deletions, topic) : NULL;
+	struct table *tb = &view->page.tb;
 
-	(void)ch, (void)qu, (void)now;
-	page_begin(&sa->page);
-	if (!str_printf(tb->title, sizeof(tb->title), "%s   %s   actions", sa->topic, de ? deletion_state_name(de->state) : "-"))
+	if (!str_printf(tb->title, sizeof(tb->title), "%s   %s   actions", topic, de ? deletion_state_name(de->state) : "-"))
 		str_printf(tb->title, sizeof(tb->title), "actions");
+	view_empty(view, "kafops doesn't follow this deletion any more");
 	if (de)
-		scr_acts_put(&sa->page, sa->cl, de);
-	page_end(&sa->page);
-	return true;
+		scr_acts_put(&view->page, view->cl, de);
 }
 
-static const struct table *scr_acts_table(const void *self)
+static void scr_acts_copy(const struct view *view, const char *key, struct strbuf *out)
 {
-	return &((const struct scr_acts *)self)->page.tb;
+	strbuf_putn(out, view->arg, strcspn(view->arg, "/"));
 }
 
-static void scr_acts_copy(const void *self, const char *key, struct strbuf *out)
-{
-	(void)key;
-	strbuf_put(out, ((const struct scr_acts *)self)->topic);
-}
-
-const struct screen_ops scr_acts = {
-	.name = "deletions",
+const struct view_type scr_acts = {
+	.tab = "deletions",
 	.where = IN_DELETION,
-	.has_cursor = true,
-	.open = scr_acts_open,
-	.close = scr_acts_close,
-	.take_deletions = scr_acts_take,
-	.resize = scr_acts_resize,
-	.update = scr_acts_update,
-	.table = scr_acts_table,
+	.describe_on = VIEW_ALWAYS,
+	.describe = scr_acts_describe,
+	.label_columns = 6,
 	.copy = scr_acts_copy,
 };

@@ -8,6 +8,6 @@
 #define SCR_ACTS_MARKER "act:marker"
 #define SCR_ACTS_CONTROLLER "act:controller"
 
-extern const struct screen_ops scr_acts;
+extern const struct view_type scr_acts;
 
 #endif

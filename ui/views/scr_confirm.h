@@ -5,6 +5,6 @@
 
 #include "ui/views/screen.h"
 
-extern const struct screen_ops scr_confirm;
+extern const struct view_type scr_confirm;
 
 #endif

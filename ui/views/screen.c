@@ -13,16 +13,15 @@ enum { SCREEN_MAGIC = 0x5343524e };
 
 /* ---- one --------------------------------------------------------------------- */
 
-static struct screen *screen_new(const struct cluster *cl, const struct screen_ops *ops, const char *arg)
+static struct screen *screen_new(const struct cluster *cl, const struct view_type *type, const char *arg)
 {
 	struct screen *sc = mem_zalloc(sizeof(*sc));
 
 	sc->magic = SCREEN_MAGIC;
-	sc->ops = ops;
-	sc->arg = arg ? mem_strdup(arg) : NULL;
-	sc->self = ops->open(cl, sc->arg);
+	sc->type = type;
+	sc->view = view_new(type, cl, arg);
 	query_init(&sc->qu);
-	tablewin_init(&sc->tw, ops->has_cursor);
+	tablewin_init(&sc->tw, !type->is_text);
 	return sc;
 }
 
@@ -34,16 +33,28 @@ static void screen_free(struct screen **pp)
 		return;
 	assert(sc->magic == SCREEN_MAGIC);
 	frozen_free(&sc->frozen);
-	sc->ops->close(&sc->self);
+	view_free(&sc->view);
 	tablewin_fini(&sc->tw);
-	mem_free(&sc->arg);
+	journal_source_fini(&sc->journal);
 	sc->magic = 0;
 	mem_free(pp);
 }
 
 const struct table *screen_table(const struct screen *sc)
 {
-	return sc->frozen ? frozen_table(sc->frozen) : sc->ops->table(sc->self);
+	return sc->frozen ? frozen_table(sc->frozen) : view_table(sc->view);
+}
+
+const char *screen_key(const struct screen *sc)
+{
+	const char *key = tablewin_key(&sc->tw, screen_table(sc));
+
+	return key ? key : "";
+}
+
+bool screen_item(const struct screen *sc, struct item *it)
+{
+	return view_item(sc->view, screen_key(sc), it);
 }
 
 size_t screen_head(const struct screen *sc, struct cell *lines)
@@ -51,13 +62,8 @@ size_t screen_head(const struct screen *sc, struct cell *lines)
 	const struct cell *head;
 	size_t n;
 
-	if (!sc->frozen && sc->ops->row_head) {
-		const char *key = tablewin_key(&sc->tw, sc->ops->table(sc->self));
-
-		return sc->ops->row_head(sc->self, key ? key : "", lines);
-	}
 	if (!sc->frozen)
-		return sc->ops->head ? sc->ops->head(sc->self, lines) : 0;
+		return view_head(sc->view, screen_key(sc), lines);
 	head = frozen_head(sc->frozen, &n);
 	if (n)
 		memcpy(lines, head, n * sizeof(*lines));
@@ -66,7 +72,7 @@ size_t screen_head(const struct screen *sc, struct cell *lines)
 
 void screen_freeze(struct screen *sc, bool on, wall_ms now)
 {
-	struct cell head[SCREEN_HEAD_MAX];
+	struct cell head[VIEW_HEAD_MAX];
 	size_t n;
 
 	if (on == (sc->frozen != NULL))
@@ -82,8 +88,11 @@ void screen_freeze(struct screen *sc, bool on, wall_ms now)
 
 static bool screen_update(struct screen *sc, const struct changes *ch, wall_ms now)
 {
-	bool differs = sc->ops->update(sc->self, sc->is_behind ? NULL : ch, &sc->qu, now);
+	bool differs;
 
+	if (sc->type->reads_journal)
+		journal_source_read(&sc->journal, sc->view, now);
+	differs = view_update(sc->view, sc->is_behind ? NULL : ch, &sc->qu, now);
 	sc->is_behind = false;
 	return differs && !sc->frozen;
 }
@@ -94,35 +103,6 @@ void screen_requery(struct screen *sc, wall_ms now)
 
 	screen_update(sc, &none, now);
 	tablewin_sync(&sc->tw, screen_table(sc), sc->tw.page);
-}
-
-struct screen_words {
-	const struct screen_ops *ops;
-	void (*fn)(const char *word, const char *help, void *ctx);
-	void *ctx;
-};
-
-/* A word for topics, unless the view has its own of that name. */
-static void screen_add_word(const char *word, const char *help, void *ctx)
-{
-	const struct screen_words *sw = ctx;
-
-	for (size_t i = 0; i < *sw->ops->n_words; i++)
-		if (!strcmp(sw->ops->words[i].word, word))
-			return;
-	sw->fn(word, help, sw->ctx);
-}
-
-void screen_each_word(const struct screen_ops *ops, void (*fn)(const char *word, const char *help, void *ctx), void *ctx)
-{
-	if (!ops->words) {
-		query_each_word(fn, ctx);
-		return;
-	}
-	for (size_t i = 0; i < *ops->n_words; i++)
-		fn(ops->words[i].word, ops->words[i].help, ctx);
-	if (ops->has_topic_words)
-		query_each_word(screen_add_word, &(struct screen_words){ ops, fn, ctx });
 }
 
 /* ---- the stack ------------------------------------------------------------------- */
@@ -136,16 +116,14 @@ void screens_take_problems(struct screens *st, const struct problems *tr)
 {
 	st->problems = tr;
 	for (size_t i = 0; i < st->n; i++)
-		if (st->v[i]->ops->take_problems)
-			st->v[i]->ops->take_problems(st->v[i]->self, tr);
+		view_take_problems(st->v[i]->view, tr);
 }
 
 void screens_take_deletions(struct screens *st, const struct deletions *ds)
 {
 	st->deletions = ds;
 	for (size_t i = 0; i < st->n; i++)
-		if (st->v[i]->ops->take_deletions)
-			st->v[i]->ops->take_deletions(st->v[i]->self, ds);
+		view_take_deletions(st->v[i]->view, ds);
 }
 
 void screens_fini(struct screens *st)
@@ -160,20 +138,16 @@ struct screen *screens_top(const struct screens *st)
 	return st->v[st->n - 1];
 }
 
-struct screen *screens_push(struct screens *st, const struct screen_ops *ops, const char *arg, wall_ms now)
+struct screen *screens_push(struct screens *st, const struct view_type *type, const char *arg, wall_ms now)
 {
-	struct screen *sc = screen_new(st->cl, ops, arg);
+	struct screen *sc = screen_new(st->cl, type, arg);
 
 	if (st->n == SCREENS_MAX)
 		screen_free(&st->v[--st->n]);
-	if (ops->take_problems)
-		ops->take_problems(sc->self, st->problems);
-	if (ops->take_deletions)
-		ops->take_deletions(sc->self, st->deletions);
-	if (ops->take_marks)
-		ops->take_marks(sc->self, st->marks);
-	if (ops->take_change)
-		ops->take_change(sc->self, st->change);
+	view_take_problems(sc->view, st->problems);
+	view_take_deletions(sc->view, st->deletions);
+	sc->view->marks = st->marks;
+	sc->view->operate = st->change;
 	st->v[st->n++] = sc;
 	screen_requery(sc, now);
 	return sc;
@@ -197,11 +171,11 @@ bool screens_pop(struct screens *st, wall_ms now)
 	return true;
 }
 
-bool screens_pop_to(struct screens *st, const struct screen_ops *ops, wall_ms now)
+bool screens_pop_to(struct screens *st, const struct view_type *type, wall_ms now)
 {
 	size_t i = st->n;
 
-	while (i > 0 && st->v[i - 1]->ops != ops)
+	while (i > 0 && st->v[i - 1]->type != type)
 		i--;
 	if (!i)
 		return false;

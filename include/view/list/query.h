@@ -48,35 +48,22 @@ bool query_set_text(struct query *qu, const char *text, struct err *err) __attri
 /* Next column in turn (of n), direction back to the column's natural one; the view says which columns sort. */
 void query_sort_by(struct query *qu, int col, bool desc);
 
-enum verdict query_topic(const struct query *qu, const struct topic *tp);
+/* These decide one word. query_and applies its "!". */
+enum verdict query_word_topic(const struct query_word *qw, const struct topic *tp);
 /* For the partitions of one topic: state words are held against the partition's own verdicts, text against its number;
  * the words about whole topics (deleting, internal, overrides) hold for each. */
-enum verdict query_partition(const struct query *qu, const struct partition *pt);
+enum verdict query_word_partition(const struct query_word *qw, const struct partition *pt);
 /* For the replica of a partition on a broker: text is held against "topic-partition", a partition's verdict against its own, words about
  * whole topics against the topic, leader, follower, adding and removing against the replica. */
-enum verdict query_replica(const struct query *qu, const struct topic *tp, const struct partition *pt, int32_t broker);
+enum verdict query_word_replica(const struct query_word *qw, const struct topic *tp, const struct partition *pt, int32_t broker);
 
-/* Words that a view of rows of its own kind has, and what they mean, for help and completion. */
-struct query_own {
-	const char *word, *help;
-};
-/* For such a row: holds(row, i) decides the i-th of the view's words; any other word is text, held against `text`. */
-enum verdict query_row(const struct query *qu, const struct query_own *words, size_t n_words,
-	enum verdict (*holds)(const void *row, size_t i), const void *row, const char *text);
-
-/* The same for rows that are replicas, and may be of none that the cluster knows (`tp` or `pt` NULL): a word that isn't the view's own is decided
- * as in query_replica. */
-enum verdict query_replica_row(const struct query *qu, const struct query_own *words, size_t n_words,
-	enum verdict (*holds)(const void *row, size_t i), const void *row, const struct topic *tp, const struct partition *pt, int32_t broker,
-	const char *text);
+/* Combines the result of the words so far with the result of one more word. */
+enum verdict query_and(enum verdict all, const struct query_word *qw, enum verdict word);
 
 /* A filter takes plain text: what to say if a word has a star, as if that were a wildcard. False: none has. */
 enum { QUERY_HINT_MAX = 160 };
 bool query_star_hint(const struct query *qu, char out[QUERY_HINT_MAX]);
 
-/* ", 3 unknown" for rows that are not shown because they are undecided; "" for none. */
-enum { QUERY_OPEN_MAX = 48 };
-const char *query_open_text(char out[QUERY_OPEN_MAX], size_t n);
 /* The same text and the same order. */
 bool query_equal(const struct query *a, const struct query *b);
 

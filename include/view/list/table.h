@@ -75,17 +75,8 @@ struct table {
 	void *vm;
 };
 
-/* Filling a row. Texts are borrowed, or made in `ar`. */
+/* Filling a row. Texts are borrowed. */
 void row_put(struct row *ro, size_t col, const char *text, enum cell_style style);
-void row_unknown(struct row *ro, size_t col);            /* "?", dim */
-void row_absent(struct row *ro, size_t col);             /* "-", dim */
-/* A count; zero is dim, else `style`. */
-void row_count(struct row *ro, size_t col, int64_t n, enum cell_style style, struct arena *ar);
-/* The same where it may still grow: a "?" behind it, alone before there is any. */
-void row_count_so_far(struct row *ro, size_t col, int64_t n, bool is_whole, enum cell_style style, struct arena *ar);
-/* A size, "1.2 TiB"; zero is dim. And one that may still grow, "1.2 TiB?", which is dim, too. */
-void row_bytes(struct row *ro, size_t col, int64_t bytes, enum cell_style style, struct arena *ar);
-void row_bytes_so_far(struct row *ro, size_t col, int64_t bytes, bool is_whole, enum cell_style style, struct arena *ar);
 /* Every cell and the row itself: what is in it is old. */
 void row_set_old(struct row *ro);
 /* The order and its words, from the query: `own` where no column of the table is sorted by ("worst, then name"), else "by URP,
@@ -93,6 +84,8 @@ void row_set_old(struct row *ro);
 void table_set_sort(struct table *tb, const struct query *qu, const char *own, int tie_col, const char *tie);
 /* Columns that units_count takes for n. */
 uint16_t table_count_columns(uint64_t n);
+/* The same without commas. */
+uint16_t table_number_columns(int64_t n);
 
 /* Pure arithmetic: widths[n_cols] in terminal columns for a total `width`, 0 = not shown. One blank between
  * columns; a mark column of 2 stands before the first. Where even the columns with need 0 don't fit, those that

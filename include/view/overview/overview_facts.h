@@ -45,7 +45,7 @@ struct overview_sums {
 
 void overview_sums_init(struct overview_sums *os);
 void overview_sums_fini(struct overview_sums *os);
-/* `ch` as vm_topics_update. */
+/* `ch` as in view_update. */
 void overview_sums_update(struct overview_sums *os, const struct cluster *cl, const struct changes *ch);
 
 /* The log dirs that brokers have told of, now or before. */

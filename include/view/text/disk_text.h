@@ -16,6 +16,8 @@ struct arena;
 
 /* Why the log dirs of a broker are not known, or not as they are now: a sentence without a full stop. NULL: they are. */
 const char *broker_disks_why(const struct cluster *cl, const struct broker *br, struct arena *ar);
+/* The last report; NULL if there is none, or the broker is down or refused the last request. */
+const struct disks *broker_current_disks(const struct cluster *cl, const struct broker *br);
 /* They are known from before, and by now it can't be asked. */
 bool broker_disks_are_old(const struct cluster *cl, const struct broker *br);
 
@@ -24,6 +26,8 @@ const struct disk_dir *disks_dir_find(const struct disks *ds, const char *path, 
 /* The end of its path that tells it from the broker's other dirs, without what all of them end in: "d1" of /data/d1; "d1" of
  * /data/d1/kafka beside /data/d2/kafka, and "d1/kafka" where there is /data/d2/other as well. */
 const char *disk_dir_label(const struct disks *ds, size_t dir, struct arena *ar);
+/* The width of the longest label; 0 if `ds` is NULL. */
+size_t disks_label_columns(const struct disks *ds, struct arena *ar);
 /* "offline", "error", "online" */
 const char *disk_dir_word(const struct disk_dir *dir);
 /* Thousandths of the volume that are used, by whomever; -1 unknown. 1000 only when it is full. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "view/changes/vm_record.h"
+#include "view/changes/journal_views.h"
 
 #include <assert.h>
 #include <string.h>
@@ -12,26 +12,20 @@
 #include "view/changes/finding_text.h"
 #include "view/list/page.h"
 
-enum { VM_RECORD_MAGIC = 0x766d7264 };
-
-enum { LABEL_COLUMNS = 8 };
-
-struct vm_record {
-	uint32_t magic;
-	const struct cluster *cl;
-	uint64_t id;            /* 0: of no record */
-	wall_ms now;
-	struct page page;
-};
+/* The command's id; 0 matches no record. */
+static uint64_t shown_id(const struct view *view)
+{
+	return *(const uint64_t *)view->state;
+}
 
 /* ---- rows --------------------------------------------------------------------------------------- */
 
-static void push_text(struct vm_record *vm, const char *label, const char *s)
+static void push_text(struct view *vm, const char *label, const char *s)
 {
 	page_text(&vm->page, label, s, CELL_NORMAL);
 }
 
-static const char *moment(struct vm_record *vm, wall_ms at)
+static const char *moment(struct view *vm, wall_ms at)
 {
 	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
 
@@ -43,7 +37,7 @@ static const char *or_unknown(const char *s)
 	return s != NULL && *s ? s : "unknown";
 }
 
-static void push_head(struct vm_record *vm, const struct record *re)
+static void push_head(struct view *vm, const struct record *re)
 {
 	const struct record_who *who = &re->who;
 	char uid[32] = "uid unknown";
@@ -74,7 +68,7 @@ static enum severity severity_of(const char *name)
 	return SEVERITY_ERROR;
 }
 
-static void push_groups(struct vm_record *vm, const struct record *re, const struct finding *v)
+static void push_groups(struct view *vm, const struct record *re, const struct finding *v)
 {
 	size_t n;
 	struct finding_group *groups = finding_groups(v, re->n_findings, &n);
@@ -91,7 +85,7 @@ static void push_groups(struct vm_record *vm, const struct record *re, const str
 	mem_free(&groups);
 }
 
-static void push_findings(struct vm_record *vm, const struct record *re)
+static void push_findings(struct view *vm, const struct record *re)
 {
 	struct finding *v = mem_array(re->n_findings + 1, sizeof(*v));
 
@@ -109,7 +103,7 @@ static void push_findings(struct vm_record *vm, const struct record *re)
 /* ---- what came of it -------------------------------------------------------------------------------- */
 
 /* What the cluster says of a topic whose outcome is not known; NULL: nothing can be said. */
-static const char *now_of(const struct vm_record *vm, const struct record *re, const struct record_item *it)
+static const char *now_of(const struct view *vm, const struct record *re, const struct record_item *it)
 {
 	const struct cluster *cl = vm->cl;
 	const struct topic *tp;
@@ -125,7 +119,7 @@ static const char *now_of(const struct vm_record *vm, const struct record *re, c
 }
 
 /* The same of one that was queued: that it is gone by now; NULL otherwise. */
-static const char *gone_of(const struct vm_record *vm, const struct record *re, const struct record_item *it)
+static const char *gone_of(const struct view *vm, const struct record *re, const struct record_item *it)
 {
 	const struct cluster *cl = vm->cl;
 	const struct topic *tp;
@@ -136,7 +130,7 @@ static const char *gone_of(const struct vm_record *vm, const struct record *re, 
 	return tp == NULL ? "now deleted" : it->czxid != 0 && tp->czxid != 0 && tp->czxid != it->czxid ? "now deleted; a new topic has this name" : NULL;
 }
 
-static void push_item(struct vm_record *vm, const struct record *re, const struct record_item *it, const char *label)
+static void push_item(struct view *vm, const struct record *re, const struct record_item *it, const char *label)
 {
 	static const char *const words[] = { [OUTCOME_DONE] = "queued", [OUTCOME_REFUSED] = "refused", [OUTCOME_UNKNOWN] = "OUTCOME UNKNOWN" };
 	bool is_unknown = it->outcome == RECORD_NO_OUTCOME || it->outcome == OUTCOME_UNKNOWN;
@@ -158,14 +152,14 @@ static void push_item(struct vm_record *vm, const struct record *re, const struc
 	strbuf_fini(&out);
 }
 
-static void push_outcome(struct vm_record *vm, const struct record *re)
+static void push_outcome(struct view *vm, const struct record *re)
 {
 	push_text(vm, "Outcome", arena_printf(vm->page.text, "%s%s", moment(vm, re->at), re->broker == BROKER_NONE ? "" : arena_printf(vm->page.text, ", by broker %d", re->broker)));
 	for (size_t i = 0; i < re->n_items; i++)
 		push_item(vm, re, &re->items[i], "");
 }
 
-static void push_refused_topics(struct vm_record *vm, const struct record *re)
+static void push_refused_topics(struct view *vm, const struct record *re)
 {
 	for (size_t i = 0; i < re->n_items; i++)
 		if (*re->items[i].topic)
@@ -173,7 +167,7 @@ static void push_refused_topics(struct vm_record *vm, const struct record *re)
 }
 
 /* How to find out. */
-static void push_open(struct vm_record *vm, const struct record *in, const struct journal_facts *jf)
+static void push_open(struct view *vm, const struct record *in, const struct journal_facts *jf)
 {
 	bool is_running = jf->running == in->id;
 
@@ -196,16 +190,15 @@ static void push_open(struct vm_record *vm, const struct record *in, const struc
 			push_item(vm, in, &in->items[i], "");
 }
 
-static void make_rows(struct vm_record *vm, const struct journal_facts *jf)
+static void make_rows(struct view *vm, const struct journal_facts *jf)
 {
 	char id[RECORD_ID_MAX];
 	size_t n = 0;
 
-	page_begin(&vm->page);
 	for (size_t i = 0; i < jf->n; i++) {
 		const struct record *re = jf->records[i];
 
-		if (re->id != vm->id)
+		if (re->id != shown_id(vm))
 			continue;
 		if (n++ == 0) {
 			const struct record *open = intents_find(jf->open, re->id);
@@ -222,8 +215,7 @@ static void make_rows(struct vm_record *vm, const struct journal_facts *jf)
 		else if (re->phase == RECORD_NOTE)
 			push_text(vm, "Note", arena_printf(vm->page.text, "%s: %s", moment(vm, re->at), or_unknown(re->text)));
 	}
-	page_end(&vm->page);
-	str_printf(vm->page.tb.title, sizeof(vm->page.tb.title), "Record %s", record_id_text(id, vm->id));
+	str_printf(vm->page.tb.title, sizeof(vm->page.tb.title), "Record %s", record_id_text(id, shown_id(vm)));
 }
 
 /* As record_id_text writes it. */
@@ -238,45 +230,25 @@ static uint64_t id_of(const char *text)
 	return id;
 }
 
-/* ---- life ------------------------------------------------------------------------------------------------- */
-
-struct vm_record *vm_record_new(const struct cluster *cl, const char *id)
+static void describe(struct view *view)
 {
-	struct vm_record *vm = mem_zalloc(sizeof(*vm));
-
-	vm->magic = VM_RECORD_MAGIC;
-	vm->cl = cl;
-	vm->id = id_of(id);
-	page_init(&vm->page, LABEL_COLUMNS);
-	str_printf(vm->page.tb.empty, sizeof(vm->page.tb.empty), "The journal has no record with this id");
-	return vm;
+	view_empty(view, "The journal has no record with this id");
+	*(uint64_t *)view->state = id_of(view->arg);
+	make_rows(view, view->journal);
 }
 
-void vm_record_free(struct vm_record **pp)
+static bool enter(const struct view *view, const char *key, struct view_target *to)
 {
-	struct vm_record *vm = *pp;
-
-	if (!vm)
-		return;
-	assert(vm->magic == VM_RECORD_MAGIC);
-	vm->magic = 0;
-	page_fini(&vm->page);
-	mem_free(pp);
+	return str_starts(key, "topic:") && view_target_set(to, &partition_list, key + strlen("topic:"));
 }
 
-void vm_record_resize(struct vm_record *vm, int width)
-{
-	vm->page.width = width;
-}
-
-bool vm_record_update(struct vm_record *vm, const struct journal_facts *jf, wall_ms now)
-{
-	vm->now = now;
-	make_rows(vm, jf);
-	return true;
-}
-
-const struct table *vm_record_table(const struct vm_record *vm)
-{
-	return &vm->page.tb;
-}
+const struct view_type record_page = {
+	.tab = "journal",
+	.where = IN_RECORD,
+	.reads_journal = true,
+	.state_size = sizeof(uint64_t),
+	.describe_on = VIEW_ALWAYS,
+	.describe = describe,
+	.label_columns = 8,
+	.enter = enter,
+};

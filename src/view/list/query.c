@@ -206,7 +206,7 @@ static enum verdict query_topic_has_role(const struct topic *tp, enum query_role
 	return ve;
 }
 
-static enum verdict query_word_topic(const struct query_word *qw, const struct topic *tp)
+enum verdict query_word_topic(const struct query_word *qw, const struct topic *tp)
 {
 	const struct query_kind *qk = &query_kinds[qw->what];
 
@@ -228,7 +228,7 @@ static enum verdict query_partition_is_ok(const struct partition *pt)
 	return (pt->flags & PT_KNOWN) && !(pt->flags & PT_ALIVE_UNKNOWN) ? VERDICT_YES : VERDICT_UNDECIDED;
 }
 
-static enum verdict query_word_partition(const struct query_word *qw, const struct partition *pt)
+enum verdict query_word_partition(const struct query_word *qw, const struct partition *pt)
 {
 	const struct query_kind *qk = &query_kinds[qw->what];
 	char number[16];
@@ -246,7 +246,7 @@ static enum verdict query_word_partition(const struct query_word *qw, const stru
 	return query_verdict(!qw->negated);
 }
 
-static enum verdict query_word_replica(const struct query_word *qw, const struct topic *tp, const struct partition *pt, int32_t broker)
+enum verdict query_word_replica(const struct query_word *qw, const struct topic *tp, const struct partition *pt, int32_t broker)
 {
 	const struct query_kind *qk = &query_kinds[qw->what];
 	char name[QUERY_REPLICA_MAX];
@@ -261,84 +261,11 @@ static enum verdict query_word_replica(const struct query_word *qw, const struct
 }
 
 /* All words so far, and one more. */
-static enum verdict query_and(enum verdict all, const struct query_word *qw, enum verdict word)
+enum verdict query_and(enum verdict all, const struct query_word *qw, enum verdict word)
 {
 	if (word == VERDICT_UNDECIDED)
 		return all == VERDICT_NO ? VERDICT_NO : VERDICT_UNDECIDED;
 	return (word == VERDICT_YES) == qw->negated ? VERDICT_NO : all;
-}
-
-enum verdict query_topic(const struct query *qu, const struct topic *tp)
-{
-	enum verdict all = VERDICT_YES;
-
-	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++)
-		all = query_and(all, &qu->words[i], query_word_topic(&qu->words[i], tp));
-	return all;
-}
-
-enum verdict query_partition(const struct query *qu, const struct partition *pt)
-{
-	enum verdict all = VERDICT_YES;
-
-	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++)
-		all = query_and(all, &qu->words[i], query_word_partition(&qu->words[i], pt));
-	return all;
-}
-
-enum verdict query_replica(const struct query *qu, const struct topic *tp, const struct partition *pt, int32_t broker)
-{
-	enum verdict all = VERDICT_YES;
-
-	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++)
-		all = query_and(all, &qu->words[i], query_word_replica(&qu->words[i], tp, pt, broker));
-	return all;
-}
-
-/* The place of a view's own word, n_words where it is none. */
-static size_t query_own_at(const struct query_word *qw, const struct query_own *words, size_t n_words)
-{
-	size_t i = 0;
-
-	while (!qw->quoted && i < n_words && strcasecmp(qw->text, words[i].word) != 0)
-		i++;
-	return qw->quoted ? n_words : i;
-}
-
-enum verdict query_row(const struct query *qu, const struct query_own *words, size_t n_words,
-	enum verdict (*holds)(const void *row, size_t i), const void *row, const char *text)
-{
-	enum verdict all = VERDICT_YES;
-
-	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++) {
-		const struct query_word *qw = &qu->words[i];
-		size_t own = query_own_at(qw, words, n_words);
-
-		all = query_and(all, qw, own < n_words ? holds(row, own) : query_verdict(str_casefind(text, qw->text) != NULL));
-	}
-	return all;
-}
-
-enum verdict query_replica_row(const struct query *qu, const struct query_own *words, size_t n_words,
-	enum verdict (*holds)(const void *row, size_t i), const void *row, const struct topic *tp, const struct partition *pt, int32_t broker,
-	const char *text)
-{
-	enum verdict all = VERDICT_YES;
-
-	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++) {
-		const struct query_word *qw = &qu->words[i];
-		size_t own = query_own_at(qw, words, n_words);
-		enum verdict ve;
-
-		if (own < n_words)
-			ve = holds(row, own);
-		else if (qw->what == QUERY_IS_TEXT)
-			ve = query_verdict(str_casefind(text, qw->text) != NULL);
-		else
-			ve = tp && pt ? query_word_replica(qw, tp, pt, broker) : VERDICT_UNDECIDED;
-		all = query_and(all, qw, ve);
-	}
-	return all;
 }
 
 bool query_star_hint(const struct query *qu, char out[QUERY_HINT_MAX])
@@ -356,16 +283,6 @@ bool query_star_hint(const struct query *qu, char out[QUERY_HINT_MAX])
 		return str_printf(out, QUERY_HINT_MAX, "* is no wildcard here: %.*s finds all names with %.*s", (int)n, qw->text, (int)n, qw->text);
 	}
 	return false;
-}
-
-const char *query_open_text(char out[QUERY_OPEN_MAX], size_t n)
-{
-	char count[UNITS_TEXT_MAX];
-
-	out[0] = '\0';
-	if (n > 0)
-		str_printf(out, QUERY_OPEN_MAX, ", %s unknown", units_count(count, (int64_t)n));
-	return out;
 }
 
 bool query_equal(const struct query *a, const struct query *b)

@@ -21,42 +21,6 @@ void row_put(struct row *ro, size_t col, const char *text, enum cell_style style
 	ro->cells[col].style = (uint8_t)style;
 }
 
-void row_unknown(struct row *ro, size_t col)
-{
-	row_put(ro, col, "?", CELL_DIM);
-}
-
-void row_absent(struct row *ro, size_t col)
-{
-	row_put(ro, col, "-", CELL_DIM);
-}
-
-void row_count(struct row *ro, size_t col, int64_t n, enum cell_style style, struct arena *ar)
-{
-	char text[UNITS_TEXT_MAX];
-
-	row_put(ro, col, arena_strdup(ar, units_count(text, n)), n == 0 ? CELL_DIM : style);
-}
-
-void row_count_so_far(struct row *ro, size_t col, int64_t n, bool is_whole, enum cell_style style, struct arena *ar)
-{
-	char text[UNITS_TEXT_MAX];
-
-	row_put(ro, col, arena_strdup(ar, units_count_so_far(text, n, is_whole)), n == 0 ? CELL_DIM : style);
-}
-
-void row_bytes(struct row *ro, size_t col, int64_t bytes, enum cell_style style, struct arena *ar)
-{
-	row_bytes_so_far(ro, col, bytes, true, style, ar);
-}
-
-void row_bytes_so_far(struct row *ro, size_t col, int64_t bytes, bool is_whole, enum cell_style style, struct arena *ar)
-{
-	char text[UNITS_TEXT_MAX];
-
-	row_put(ro, col, arena_strdup(ar, units_bytes_so_far(text, bytes, is_whole)), bytes == 0 || !is_whole ? CELL_DIM : style);
-}
-
 void row_set_old(struct row *ro)
 {
 	for (size_t i = 0; i < TABLE_COLUMNS_MAX; i++)
@@ -78,11 +42,22 @@ void table_set_sort(struct table *tb, const struct query *qu, const char *own, i
 			   col == tie_col ? "" : ", then ", col == tie_col ? "" : tie);
 }
 
+uint16_t table_number_columns(int64_t n)
+{
+	uint16_t columns = n < 0 ? 2 : 1;
+
+	for (; n >= 10 || n <= -10; n /= 10)
+		columns++;
+	return columns;
+}
+
 uint16_t table_count_columns(uint64_t n)
 {
-	char text[UNITS_TEXT_MAX];
+	uint16_t columns = 0;
 
-	return (uint16_t)strlen(units_count(text, n > INT64_MAX ? INT64_MAX : (int64_t)n));
+	for (; n >= 1000; n /= 1000)
+		columns += strlen(",000");
+	return columns + table_number_columns((int64_t)n);
 }
 
 /* ---- layout -------------------------------------------------------------- */

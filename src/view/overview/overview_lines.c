@@ -14,7 +14,7 @@
 #include "view/list/table.h"
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
-#include "view/overview/vm_overview.h"
+#include "view/overview/overview_views.h"
 
 enum {
 	SINCE_COLUMNS = 16,   /* "since 03:09:51", then what else there is */
@@ -43,13 +43,13 @@ static void put_blanks_to(struct strbuf *sb, size_t columns)
 /* Up to where the second half of a text begins. */
 static void put_pad(struct strbuf *sb, const struct overview_look *lo)
 {
-	put_blanks_to(sb, lo->width >= VM_OVERVIEW_NARROW ? SINCE_COLUMNS : 0);
+	put_blanks_to(sb, lo->width >= OVERVIEW_NARROW ? SINCE_COLUMNS : 0);
 }
 
 /* "since 03:09:51"; narrow "03:09:51". */
 static void put_since(struct strbuf *sb, const struct overview_look *lo, struct since si)
 {
-	bool is_narrow = lo->width < VM_OVERVIEW_NARROW;
+	bool is_narrow = lo->width < OVERVIEW_NARROW;
 	char text[UNITS_TEXT_MAX];
 
 	if (!si.at.ms)
@@ -134,7 +134,7 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		return;
 	}
 	li->count = arena_printf(lo->text, "%zu/%zu", up, cl->n_brokers);
-	if (brokers_put_down(sb, cl, lo->now, lo->width >= VM_OVERVIEW_NARROW))
+	if (brokers_put_down(sb, cl, lo->now, lo->width >= OVERVIEW_NARROW))
 		put_returned(sb, lo, down);
 	if (cl->n_brokers == 0)
 		strbuf_put(sb, "no broker is registered");
@@ -551,9 +551,9 @@ size_t overview_lines(const struct overview_look *lo, struct overview_line out[O
 	for (size_t i = 0; i < sizeof(line_defs) / sizeof(line_defs[0]); i++) {
 		struct overview_line *li = &out[n];
 
-		if (line_defs[i].only_wide && lo->width < VM_OVERVIEW_WIDE)
+		if (line_defs[i].only_wide && lo->width < OVERVIEW_WIDE)
 			continue;
-		if (!line_defs[i].make && lo->width < VM_OVERVIEW_NARROW) /* a row is worth more there */
+		if (!line_defs[i].make && lo->width < OVERVIEW_NARROW) /* a row is worth more there */
 			continue;
 		*li = (struct overview_line){ .key = line_defs[i].key, .label = line_defs[i].label, .count = "", .text = "" };
 		if (line_defs[i].make)

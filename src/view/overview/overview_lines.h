@@ -24,7 +24,7 @@ struct problems;
 enum { OVERVIEW_LINES_MAX = 24 };
 
 struct overview_line {
-	const char *key;      /* "" is a gap; static, the keys of view/overview/vm_overview.h */
+	const char *key;      /* "" is a gap; static, the keys of view/overview/overview_views.h */
 	const char *label;    /* static */
 	const char *count;    /* "" where there is nothing to count */
 	const char *text;     /* may be hostile */
@@ -40,7 +40,7 @@ struct overview_look {
 	const struct problems *problems;    /* NULL: none was looked for yet */
 	const struct deletions *deletions; /* NULL: only the names of the queued topics are known */
 	wall_ms now;
-	int width;            /* of the terminal: VM_OVERVIEW_NARROW and VM_OVERVIEW_WIDE, view/overview/vm_overview.h */
+	int width;            /* of the terminal: OVERVIEW_NARROW and OVERVIEW_WIDE, view/overview/overview_views.h */
 	struct arena *text;   /* takes the texts */
 };
 

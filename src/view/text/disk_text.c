@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/utf8.h"
 
 enum { PER_MILLE = 1000, PERCENT = 100 };
 
@@ -34,6 +35,13 @@ const char *broker_disks_why(const struct cluster *cl, const struct broker *br, 
 	if (cl->asked_fact.know == KNOW_UNREADABLE)
 		return why_text(cl->asked_why);
 	return br->link.state == LINK_UP ? "no answer yet" : br->link.state == LINK_CONNECTING ? "connecting" : "not queried yet";
+}
+
+const struct disks *broker_current_disks(const struct cluster *cl, const struct broker *br)
+{
+	bool is_down = cluster_broker_alive(cl, br->id) == KNOW_ABSENT;
+
+	return is_down || br->disks_fact.know == KNOW_UNREADABLE ? NULL : br->disks;
 }
 
 bool broker_disks_are_old(const struct cluster *cl, const struct broker *br)
@@ -126,6 +134,18 @@ const char *disk_dir_label(const struct disks *ds, size_t dir, struct arena *ar)
 	while (from > 0 && is_shared(ds, dir, path + from, n - from))
 		from = component_before(path, from);
 	return from >= end ? arena_strdup(ar, path) : arena_strndup(ar, path + from, end - from);
+}
+
+size_t disks_label_columns(const struct disks *ds, struct arena *ar)
+{
+	size_t most = 0;
+
+	for (size_t i = 0; ds && i < ds->n_dirs; i++) {
+		size_t columns = utf8_columns(disk_dir_label(ds, i, ar));
+
+		most = columns > most ? columns : most;
+	}
+	return most;
 }
 
 const char *disk_dir_word(const struct disk_dir *dir)

@@ -174,6 +174,7 @@ static void assert_no_topic(const struct fixture *fx, const struct batch_command
 
 	err_init(&err);
 	assert_true(batch_job_init(&job, opt, fixture_cluster(fx), &err));
+	job.command = command;
 	command->run(&job);
 	assert_int_equal(json_array_size(job.items), 0);
 	assert_int_equal(batch_job_found_no_topic(&job, &err), expected != NULL);
@@ -335,6 +336,7 @@ static void warnings_are_kept_to_a_number_one_can_read(void **state)
 	}
 	err_init(&err);
 	assert_true(batch_job_init(&job, &opt, fixture_cluster(fx), &err));
+	job.command = &cmd_topics;
 	cmd_topics.run(&job);
 	batch_job_end(&job);
 	assert_int_equal(json_array_size(job.items), 50);

@@ -212,6 +212,7 @@ static void replicas_in_dirs_are_chosen_by_topic(void **state)
 	opt.topic_pattern = "nosuch";
 	err_init(&err);
 	assert_true(batch_job_init(&job, &opt, fixture_cluster(fx), &err));
+	job.command = &cmd_dirs;
 	cmd_dirs.run(&job);
 	assert_true(batch_job_found_no_topic(&job, &err));
 	batch_job_fini(&job);
@@ -221,6 +222,7 @@ static void replicas_in_dirs_are_chosen_by_topic(void **state)
 	opt.topic_pattern = "tmp-load-01";
 	err_init(&err);
 	assert_true(batch_job_init(&job, &opt, fixture_cluster(fx), &err));
+	job.command = &cmd_dirs;
 	cmd_dirs.run(&job);
 	assert_false(batch_job_found_no_topic(&job, &err));
 	batch_job_fini(&job);

@@ -13,47 +13,35 @@
 
 struct counting {
 	int n_updates, n_whole; /* n_whole: of these without a list of changes */
-	struct table tb;
 };
 
 static struct counting below, above;
 
-static void *open_below(const struct cluster *cl, const char *arg)
+static struct counting *counting_of(const struct view *view)
 {
-	(void)cl, (void)arg;
-	below = (struct counting){ 0 };
-	return &below;
+	return str_same(view->type->tab, "below") ? &below : &above;
 }
 
-static void *open_above(const struct cluster *cl, const char *arg)
+static void open_one(struct view *view)
 {
-	(void)cl, (void)arg;
-	above = (struct counting){ 0 };
-	return &above;
+	*counting_of(view) = (struct counting){ 0 };
 }
 
-static void close_one(void **self)
+/* A view's first update is always whole, and isn't counted as such. */
+static bool count(struct view *view, const struct changes *ch)
 {
-	*self = NULL;
-}
-
-static bool count(void *self, const struct changes *ch, const struct query *qu, wall_ms now)
-{
-	struct counting *co = self;
-
-	(void)qu, (void)now;
-	co->n_updates++;
-	co->n_whole += ch == NULL;
+	counting_of(view)->n_updates++;
+	counting_of(view)->n_whole += ch == NULL && view->is_built;
 	return true;
 }
 
-static const struct table *table_of(const void *self)
+static void describe(struct view *view)
 {
-	return &((const struct counting *)self)->tb;
+	view_title(view, "%s", view->type->tab);
 }
 
-static const struct screen_ops ops_below = { .name = "below", .open = open_below, .close = close_one, .update = count, .table = table_of };
-static const struct screen_ops ops_above = { .name = "above", .open = open_above, .close = close_one, .update = count, .table = table_of };
+static const struct view_type ops_below = { .tab = "below", .open = open_one, .is_outdated = count, .describe = describe };
+static const struct view_type ops_above = { .tab = "above", .open = open_one, .is_outdated = count, .describe = describe };
 
 static const struct changes nothing = { .bits = 0 }, something = { .bits = CHG_TOPIC };
 static const wall_ms now = { 1000 };

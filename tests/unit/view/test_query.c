@@ -8,7 +8,17 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "tests/lib/fixture.h"
-#include "view/list/query.h"
+#include "view/list/view.h"
+
+/* All words of a query: for a topic (`pt` NULL), a partition (`tp` NULL) or a replica. */
+static enum verdict decide(const struct query *qu, const struct topic *tp, const struct partition *pt, int32_t broker)
+{
+	enum verdict all = VERDICT_YES;
+
+	for (const struct query_word *qw = qu->words; qw < qu->words + qu->n_words; qw++)
+		all = query_and(all, qw, !pt ? query_word_topic(qw, tp) : !tp ? query_word_partition(qw, pt) : query_word_replica(qw, tp, pt, broker));
+	return all;
+}
 
 static const char tree[] =
 	"/brokers/ids/1\t{\"endpoints\":[\"PLAINTEXT://b1.example:9092\"],\"jmx_port\":-1,\"port\":9092,\"host\":\"b1.example\",\"version\":4,\"timestamp\":\"1\"}\n"
@@ -40,7 +50,7 @@ static const char *names_of(const char *text)
 	assert_true(query_set_text(&qu, text, &err));
 	out[0] = '\0';
 	for (size_t i = 0; i < cl->n_topics; i++)
-		if (query_topic(&qu, cl->topics[i]) == VERDICT_YES) {
+		if (decide(&qu, cl->topics[i], NULL, BROKER_NONE) == VERDICT_YES) {
 			str_printf(out + len, sizeof(out) - len, "%s ", cl->topics[i]->name);
 			len = strlen(out);
 		}
@@ -128,18 +138,18 @@ static void partitions_answer_for_themselves(void **state)
 	fixture_load_text(fx, tree);
 	tp = cluster_topic_find(fixture_cluster(fx), "dead");
 	assert_true(query_set_text(&qu, "offline", &err));
-	assert_int_equal(query_partition(&qu, &tp->parts[0]), VERDICT_YES);
-	assert_int_equal(query_partition(&qu, &tp->parts[1]), VERDICT_NO);
+	assert_int_equal(decide(&qu, NULL, &tp->parts[0], BROKER_NONE), VERDICT_YES);
+	assert_int_equal(decide(&qu, NULL, &tp->parts[1], BROKER_NONE), VERDICT_NO);
 	assert_true(query_set_text(&qu, "ok", &err));
-	assert_int_equal(query_partition(&qu, &tp->parts[0]), VERDICT_NO);
-	assert_int_equal(query_partition(&qu, &tp->parts[1]), VERDICT_YES);
+	assert_int_equal(decide(&qu, NULL, &tp->parts[0], BROKER_NONE), VERDICT_NO);
+	assert_int_equal(decide(&qu, NULL, &tp->parts[1], BROKER_NONE), VERDICT_YES);
 	assert_true(query_set_text(&qu, "1", &err));
-	assert_int_equal(query_partition(&qu, &tp->parts[0]), VERDICT_NO);
-	assert_int_equal(query_partition(&qu, &tp->parts[1]), VERDICT_YES);
+	assert_int_equal(decide(&qu, NULL, &tp->parts[0], BROKER_NONE), VERDICT_NO);
+	assert_int_equal(decide(&qu, NULL, &tp->parts[1], BROKER_NONE), VERDICT_YES);
 	assert_true(query_set_text(&qu, "internal", &err));
-	assert_int_equal(query_partition(&qu, &tp->parts[0]), VERDICT_YES);
+	assert_int_equal(decide(&qu, NULL, &tp->parts[0], BROKER_NONE), VERDICT_YES);
 	assert_true(query_set_text(&qu, "!internal", &err));
-	assert_int_equal(query_partition(&qu, &tp->parts[0]), VERDICT_YES);
+	assert_int_equal(decide(&qu, NULL, &tp->parts[0], BROKER_NONE), VERDICT_YES);
 	fixture_free(&fx);
 }
 
@@ -153,9 +163,9 @@ static enum verdict verdict_of(const struct fixture *fx, const char *text, const
 	query_init(&qu);
 	assert_true(query_set_text(&qu, text, &err));
 	if (partition < 0)
-		return query_topic(&qu, tp);
-	assert_int_equal(query_replica(&qu, tp, &tp->parts[partition], 1), query_partition(&qu, &tp->parts[partition]));
-	return query_partition(&qu, &tp->parts[partition]);
+		return decide(&qu, tp, NULL, BROKER_NONE);
+	assert_int_equal(decide(&qu, tp, &tp->parts[partition], 1), decide(&qu, NULL, &tp->parts[partition], BROKER_NONE));
+	return decide(&qu, NULL, &tp->parts[partition], BROKER_NONE);
 }
 
 /* As in batch: what isn't known is neither, and turning it round doesn't make it known. */
@@ -197,7 +207,7 @@ static enum verdict replica_of(const struct fixture *fx, const char *text, const
 	const struct topic *tp = cluster_topic_find(fixture_cluster(fx), topic);
 	struct query qu = fixture_query(text, -1, false);
 
-	return query_replica(&qu, tp, &tp->parts[partition], broker);
+	return decide(&qu, tp, &tp->parts[partition], broker);
 }
 
 static void roles_are_filter_words_in_every_list(void **state)
@@ -257,16 +267,25 @@ static void every_word_has_help(void **state)
 	assert_int_equal(n, 20);
 }
 
-static enum verdict holds(const void *row, size_t word)
+/* A list of one entity. The view's state is the index of the word that matches; -1 is unknown. */
+static struct value holds(const struct item *it)
 {
-	const int *n = row;
+	const int *n = it->view->state;
 
-	return *n < 0 ? VERDICT_UNDECIDED : (size_t)*n == word ? VERDICT_YES : VERDICT_NO;
+	return value_if(*n >= 0, VALUE_BOOL, *n == (int)it->arg);
 }
+
+static size_t count_one(struct view *view) { return 1; }
+static bool load_one(struct item *it) { return true; }
+static const char *key_of_one(const struct item *it, int32_t *partition) { return "one"; }
+static const char *text_of_one(const struct item *it) { return "3:/data offline"; }
+static void describe_one(struct view *view) { view_title(view, "one"); }
 
 static void a_view_of_other_things_has_words_of_its_own(void **state)
 {
-	static const struct query_own words[] = { { "offline", "" }, { "orphans", "" } };
+	static const struct field words[] = { { holds, .word = "offline" }, { holds, .arg = 1, .word = "orphans" }, { 0 } };
+	static const struct view_type one = { .state_size = sizeof(int), .describe = describe_one, .fields = words, .count = count_one,
+		.load = load_one, .key = key_of_one, .search_text = text_of_one };
 	static const struct { const char *text; int row; enum verdict verdict; } cases[] = {
 		{ "", 0, VERDICT_YES }, { "offline", 0, VERDICT_YES }, { "OFFLINE", 0, VERDICT_YES }, { "offline", 1, VERDICT_NO },
 		{ "!offline", 1, VERDICT_YES }, { "offline", -1, VERDICT_UNDECIDED }, { "!offline", -1, VERDICT_UNDECIDED },
@@ -276,8 +295,13 @@ static void a_view_of_other_things_has_words_of_its_own(void **state)
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		struct query qu = fixture_query(cases[i].text, -1, false);
+		struct view *view = view_new(&one, NULL, NULL);
 
-		assert_int_equal(query_row(&qu, words, 2, holds, &cases[i].row, "3:/data offline"), cases[i].verdict);
+		*(int *)view->state = cases[i].row;
+		view_update(view, NULL, &qu, (wall_ms){ FIXTURE_START });
+		assert_int_equal(view_table(view)->n_rows, cases[i].verdict == VERDICT_YES);
+		assert_int_equal(view->n_undecided, cases[i].verdict == VERDICT_UNDECIDED);
+		view_free(&view);
 	}
 }
 

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "view/list/table.h"
+#include "view/list/field.h"
 
 static const char *const hostile[][3] = {
 	{ "plain", "1", "a" },
@@ -201,14 +201,19 @@ static void tab_separated_text_has_no_control_byte(void **state)
 	strbuf_fini(&out);
 }
 
+static struct value get_count(const struct item *it)
+{
+	return value_styled(CELL_WRONG, value_of(VALUE_COUNT, it->arg));
+}
+
 static void zero_of_a_count_is_dim(void **state)
 {
 	struct arena *ar = arena_new(0);
 	struct row ro;
 
 	memset(&ro, 0, sizeof(ro));
-	row_count(&ro, 0, 0, CELL_WRONG, ar);
-	row_count(&ro, 1, 1204, CELL_WRONG, ar);
+	ro.cells[0] = field_cell(&(struct field){ get_count, .arg = 0 }, &(struct item){ .ar = ar });
+	ro.cells[1] = field_cell(&(struct field){ get_count, .arg = 1204 }, &(struct item){ .ar = ar });
 	assert_string_equal(ro.cells[0].text, "0");
 	assert_int_equal(ro.cells[0].style, CELL_DIM);
 	assert_string_equal(ro.cells[1].text, "1,204");

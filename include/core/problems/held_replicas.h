@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The replicas that are out of sync and throttled. All is borrowed until the cluster changes. */
+#ifndef CORE_PROBLEMS_HELD_REPLICAS_H
+#define CORE_PROBLEMS_HELD_REPLICAS_H
+
+#include "core/reassign/throttle.h"
+
+struct held_replicas {
+	struct held_replica *v; /* sorted by topic; the caller frees it with mem_free */
+	size_t n, cap;
+};
+
+struct held_replicas held_replicas_of(const struct cluster *cl);
+/* Calls `fn` with each replica that this throttle limits. */
+void held_replicas_each(const struct held_replicas *held, const struct cluster *cl,
+	const struct throttle *to, void (*fn)(const struct throttle_move *replica, void *ctx),
+	void *ctx);
+
+#endif

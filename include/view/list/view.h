@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A view is the content of a screen, without curses: a list of entities, or a page of text.
+ *
+ * A struct view_type describes a view. For a list, the engine filters, sorts, measures columns,
+ * finds rows by key, and makes cells only for the rows that are painted.
+ *
+ * To add a column, add a getter and a row to the list's table of fields (view/list/field.h).
+ * To add a list, write one file like src/view/moves/throttle_list.c. Then add a row each to
+ * views.def, to Makefile.am and, for its `:` command, to ui/terminal/actions.def.
+ * Thread: UI thread; pure.
+ */
+#ifndef VIEW_LIST_VIEW_H
+#define VIEW_LIST_VIEW_H
+
+#include "core/model/model.h"
+#include "view/list/field.h"
+#include "view/list/page.h"
+#include "view/list/query.h"
+#include "view/list/views.h"
+
+enum { VIEW_HEAD_MAX = 12, VIEW_ARG_MAX = 1100 };
+
+/* Reasons for an update, next to the model's CHG_* bits. */
+enum {
+	VIEW_TICK = 1 << 24, /* another second has begun */
+	VIEW_QUERY = 1 << 25,
+	VIEW_WIDTH = 1 << 26,
+	VIEW_PROBLEMS = 1 << 27,
+	VIEW_DELETIONS = 1 << 28,
+	VIEW_ALWAYS = 1 << 29, /* set in every update */
+	VIEW_ANY_CHANGE = VIEW_ALWAYS - 1,
+	VIEW_THROTTLE_CHANGES = CHG_BROKERS | CHG_TOPICS | CHG_TOPIC | CHG_REASSIGN | CHG_DISKS |
+		CHG_METADATA | CHG_CONN | VIEW_PROBLEMS
+};
+
+struct view {
+	const struct view_type *type;
+	char *arg;   /* what was opened, such as a topic's name; NULL if nothing */
+	void *state; /* type->state_size bytes, cleared at first */
+
+	/* The sources, all borrowed. All but the cluster may be NULL. */
+	const struct cluster *cl;
+	const struct problems *problems;
+	const struct deletions *deletions;
+	const struct choice *marks;
+	const struct journal_facts *journal;
+	const struct operate *operate; /* only code in ui can look into it */
+
+	/* The current update. */
+	struct query qu;
+	wall_ms now;
+	uint32_t reasons; /* CHG_* and VIEW_* */
+	bool is_built;
+
+	struct page page;                /* a list uses only its table, its width and its arena */
+	struct list *list;               /* NULL in a page */
+	struct arena *kept;              /* a list's own data; cleared before type->count */
+	size_t n_all, n_undecided;       /* entities before the filter; those it can't decide */
+	struct cell head[VIEW_HEAD_MAX]; /* the lines above the table */
+	size_t n_head;
+};
+
+/* What Enter opens. */
+struct view_target {
+	const struct view_type *type;
+	char arg[VIEW_ARG_MAX]; /* "" for a whole list */
+	const char *filter;     /* static; NULL keeps the list's filter */
+};
+
+/* Every view needs `tab`, `where` and `describe`. Other members may be left out. */
+struct view_type {
+	const char *name;   /* of the `:` command and of the overview's line that open it */
+	const char *tab;    /* the entry that is highlighted in the line of views */
+	unsigned where;     /* IN_*: decides which keys work */
+	unsigned asks;      /* ASK_*: what brokers are polled for more often while it is shown */
+	bool is_text;       /* scrolls without a cursor */
+	bool reads_journal; /* needs view->journal in every update */
+
+	size_t state_size;
+	void (*open)(struct view *view);
+	void (*close)(struct view *view);
+
+	/* The reasons to make the rows again, and to call only `describe`. A new query always makes
+	 * the rows again, and a new second always calls `describe`. */
+	uint32_t rebuild_on, describe_on;
+	/* Called first in every update. Returns true to make the rows again. */
+	bool (*is_outdated)(struct view *view, const struct changes *ch);
+	/* Writes the title, the head lines, why there is no row, and a page's text. */
+	void (*describe)(struct view *view);
+	uint16_t label_columns; /* of a page */
+
+	/* Enter opens `opens` with the row's key, or what `enter` fills in. */
+	const struct view_type *opens;
+	bool (*enter)(const struct view *view, const char *key, struct view_target *to);
+	/* Appends a row's text for the clipboard. The default is the key. */
+	void (*copy)(const struct view *view, const char *key, struct strbuf *out);
+
+	/* The rest is for lists. */
+	const struct field *fields;
+	/* The number of entities. Their order breaks ties. Without `count`, `load` and `key`, the
+	 * entities are the cluster's topics, and an update reads only the topics that changed. */
+	size_t (*count)(struct view *view);
+	/* Fills in entity it->at. Returns false if the list doesn't have it. The cluster may have
+	 * changed since `count`. */
+	bool (*load)(struct item *it);
+	/* Names the entity, so that the cursor can follow it. If *partition is set to a number that
+	 * isn't negative, the key is "name-partition". */
+	const char *(*key)(const struct item *it, int32_t *partition);
+	/* Over topics: gives a row to each partition for which this is true. */
+	bool (*has_partition)(const struct item *it);
+
+	/* Decide the filter words that aren't fields: the text to search, and the words for topics
+	 * (view/list/query.h). A list that has neither isn't filtered. */
+	const char *(*search_text)(const struct item *it);
+	enum verdict (*topic_word)(const struct item *it, const struct query_word *word);
+
+	struct value (*order)(const struct item *it); /* the default order */
+	const char *order_text, *tie_text;            /* "worst, then name" and "name" */
+	bool fits_shown; /* only the rows that pass the filter widen columns */
+	void (*style)(const struct item *it, struct row *row); /* after the cells are made */
+	/* Writes head lines about the row under the cursor, and returns their number. */
+	size_t (*row_head)(const struct item *it, struct cell lines[VIEW_HEAD_MAX]);
+};
+
+/* Copies `arg`. */
+struct view *view_new(const struct view_type *type, const struct cluster *cl, const char *arg);
+void view_free(struct view **pp);
+/* These take effect in the next update. Call view_take_* again when the content has changed. */
+void view_resize(struct view *view, int width);
+void view_take_problems(struct view *view, const struct problems *problems);
+void view_take_deletions(struct view *view, const struct deletions *deletions);
+/* `ch` has all changes since the view's last update, or is NULL if they are unknown. A NULL `qu`
+ * keeps the query. Returns true if the view may look different. */
+bool view_update(struct view *view, const struct changes *ch, const struct query *qu, wall_ms now);
+const struct table *view_table(const struct view *view);
+/* The lines above the table, with the cursor on `key`. Valid until the next call or update. */
+size_t view_head(const struct view *view, const char *key, struct cell lines[VIEW_HEAD_MAX]);
+/* The entity of a list's row. Returns false in a page, or if the row or the entity is gone. */
+bool view_item(const struct view *view, const char *key, struct item *it);
+/* Calls `fn` with each filter word of a view and its help. */
+void view_each_word(const struct view_type *type,
+	void (*fn)(const char *word, const char *help, void *ctx), void *ctx);
+
+/* For `describe`. view_title appends. Head lines after VIEW_HEAD_MAX are dropped. */
+void view_title(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+void view_title_style(struct view *view, enum cell_style style);
+void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
+	__attribute__((format(printf, 3, 4)));
+/* Appends to the last head line. */
+void view_append(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+void view_empty(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Sets the reason for an empty list to "6 topics, none match /x/". `all` is "6 topics". */
+void view_no_match(struct view *view, const char *all);
+/* Lets a column of a list widen only into spare room. */
+void view_narrow(struct view *view, const char *name);
+
+/* Texts that are valid until the next `describe`. */
+const char *view_count(const struct view *view, size_t n);                     /* "1,204" */
+const char *view_counted(const struct view *view, size_t n, const char *noun); /* "2 topics" */
+/* "2? topics" unless the count is whole. */
+const char *view_so_far(const struct view *view, size_t n, bool is_whole, const char *noun);
+const char *view_shown(const struct view *view);     /* the number of rows */
+const char *view_undecided(const struct view *view); /* ", 3 unknown" or "" */
+
+/* For `enter`. Returns false if `arg` is too long. */
+bool view_target_set(struct view_target *to, const struct view_type *type, const char *arg);
+/* For a field's `has_data`: some broker has reported its log dirs. */
+bool view_has_disks(const struct view *view);
+/* The index of a column that the list must have. */
+int view_column(const struct view_type *type, const char *name);
+bool view_is_sorted_by(const struct view *view, const char *name);
+
+#endif

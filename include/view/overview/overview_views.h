@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The first screen, and the page of one problem. */
+#ifndef VIEW_OVERVIEW_OVERVIEW_VIEWS_H
+#define VIEW_OVERVIEW_OVERVIEW_VIEWS_H
+
+#include "view/list/view.h"
+
+/* Terminal widths: narrower ones get shorter texts, wider ones more lines and details. */
+enum { OVERVIEW_NARROW = 60, OVERVIEW_WIDE = 120 };
+
+/* A row's key names its line (overview_lines.c), or is "problem:" and a problem's key. */
+extern const struct view_type overview_page;
+/* The argument is a problem's key. The page stays when the problem is solved. */
+extern const struct view_type problem_page;
+
+/* The overview or a list, by its `name`; NULL if there is none. */
+const struct view_type *view_named(const char *name);
+
+/* Both return false for any other view. */
+bool problem_page_moves_controller(const struct view *view); /* another controller would help */
+bool problem_page_has_command(const struct view *view);
+
+#endif

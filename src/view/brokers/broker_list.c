@@ -1,0 +1,308 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The list of brokers, and the fields of `kafops brokers`. A row's key is the broker's id. */
+#include "view/list/view.h"
+#include "view/text/broker_facts.h"
+#include "view/text/disk_text.h"
+
+static enum know alive(const struct item *it)
+{
+	return cluster_broker_alive(it->cl, it->br->id);
+}
+
+/* The screen keeps the last registration of a broker that is down. Batch output doesn't. */
+static bool has_info(const struct item *it)
+{
+	return it->br->has_info &&
+		(!item_is_batch(it) || (it->br->up && it->br->reg.know == KNOW_PRESENT));
+}
+
+static struct value get_id(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, it->br->id);
+}
+
+static struct value get_address(const struct item *it)
+{
+	return value_ranked(0, broker_is_unreadable(it->br) ? CELL_WRONG : CELL_NORMAL,
+		broker_address_text(it->br, it->ar));
+}
+
+static struct value get_host(const struct item *it)
+{
+	const struct zk_endpoint *ep = has_info(it) ? zk_broker_main_endpoint(&it->br->info) : NULL;
+
+	return value_text(ep ? ep->host : NULL);
+}
+
+static struct value get_port(const struct item *it)
+{
+	const struct zk_endpoint *ep = has_info(it) ? zk_broker_main_endpoint(&it->br->info) : NULL;
+
+	return ep ? value_of(VALUE_NUMBER, ep->port) : value_unknown();
+}
+
+static struct value get_state(const struct item *it)
+{
+	if (alive(it) == KNOW_ABSENT)
+		return value_ranked(0, CELL_WRONG, "down");
+	return value_ranked(1, CELL_NORMAL, alive(it) == KNOW_PRESENT ? "up" : NULL);
+}
+
+static struct value is_controller(const struct item *it)
+{
+	const struct fact *fact = &it->cl->controller_fact;
+
+	return value_if(item_is_batch(it) ? fact_is_known(fact) : fact->know != KNOW_UNKNOWN,
+		VALUE_BOOL, broker_is_controller(it->cl, it->br));
+}
+
+static struct value get_controller_sign(const struct item *it)
+{
+	bool is = broker_is_controller(it->cl, it->br);
+
+	return value_ranked(!is, CELL_NORMAL, is ? "ctrl" : "");
+}
+
+static struct value get_since(const struct item *it)
+{
+	if (alive(it) == KNOW_UNKNOWN && it->form == FORM_SCREEN)
+		return value_unknown();
+	return value_since(broker_since(it->cl, it->br));
+}
+
+static struct value get_leaders(const struct item *it)
+{
+	return value_so_far(cluster_counts_are_whole(it->cl), VALUE_COUNT, it->br->leaders);
+}
+
+static struct value get_replicas(const struct item *it)
+{
+	return value_so_far(cluster_assignments_are_whole(it->cl), VALUE_COUNT, it->br->replicas);
+}
+
+static struct value get_under(const struct item *it)
+{
+	return value_styled(CELL_WRONG,
+		value_so_far(
+			cluster_counts_are_whole(it->cl), VALUE_COUNT, it->br->under_followers));
+}
+
+/* Room for all replicas and a "?", so that a change of state moves no column. */
+static size_t count_width(const struct item *it)
+{
+	return table_count_columns(it->br->replicas) + 1u;
+}
+
+/* The screen shows the last report while the broker is up. Batch output needs a current one. */
+static const struct disks *disks_of(const struct item *it)
+{
+	if (item_is_batch(it))
+		return broker_current_disks(it->cl, it->br);
+	return alive(it) == KNOW_ABSENT ? NULL : it->br->disks;
+}
+
+static struct value reported(const struct item *it, struct value value)
+{
+	return broker_disks_are_old(it->cl, it->br) ? value_styled(CELL_OLD, value) : value;
+}
+
+/* A broker doesn't report the replicas in a log dir that has an error. */
+static struct value get_size(const struct item *it)
+{
+	const struct disks *ds = disks_of(it);
+
+	if (!ds)
+		return value_unknown();
+	if (!item_is_batch(it))
+		return reported(it, value_of(VALUE_BYTES, disks_size(ds)));
+	if (disks_unread(ds) == ds->n_dirs)
+		return value_if(ds->n_dirs == 0, VALUE_BYTES, 0);
+	return value_size(it, disks_unread(ds) == 0, disks_size(ds));
+}
+
+/* "3", or "2/3" if one is offline. Brokers with offline log dirs sort first. */
+static struct value get_dirs(const struct item *it)
+{
+	const struct disks *ds = disks_of(it);
+	int64_t n, offline;
+
+	if (!ds)
+		return value_unknown();
+	n = (int64_t)ds->n_dirs;
+	offline = (int64_t)disks_offline(ds);
+	if (offline == 0 || item_is_batch(it))
+		return reported(it, value_of(VALUE_COUNT, n));
+	return reported(it,
+		value_printf(it, n - offline * (DISK_DIRS_MAX + 1), CELL_WRONG, "%d/%d",
+			(int)(n - offline), (int)n));
+}
+
+static struct value get_offline_dirs(const struct item *it)
+{
+	const struct disks *ds = item_is_batch(it) ? disks_of(it) : it->br->disks;
+
+	return ds ? value_of(VALUE_COUNT, (int64_t)disks_offline(ds)) : value_unknown();
+}
+
+static struct value get_rack(const struct item *it)
+{
+	return has_info(it) && it->br->info.rack ? value_text(it->br->info.rack)
+						 : value_none(has_info(it));
+}
+
+static struct value get_listeners(const struct item *it)
+{
+	json_t *list;
+
+	if (!has_info(it))
+		return value_unknown();
+	if (!item_is_batch(it))
+		return value_text(broker_listeners_text(it->br, it->ar));
+	list = json_array();
+	for (size_t i = 0; i < it->br->info.n_endpoints; i++) {
+		const struct zk_endpoint *ep = &it->br->info.endpoints[i];
+		json_t *one = json_object();
+
+		json_put(one, "listener", json_text(ep->listener));
+		json_put(one, "protocol", json_text(ep->protocol));
+		json_put(one, "host", json_text(ep->host));
+		json_put(one, "port", json_integer(ep->port));
+		json_push(list, one);
+	}
+	return value_json(list);
+}
+
+static struct value get_overrides(const struct item *it)
+{
+	return value_if(
+		fact_is_known(&it->br->config_fact), VALUE_COUNT, (int64_t)it->br->config.n);
+}
+
+static struct value get_epoch(const struct item *it)
+{
+	return value_if(it->br->czxid != 0, VALUE_NUMBER, it->br->czxid);
+}
+
+static const struct field fields[] = {
+	{ get_id, "BROKER", "broker", FIELD_RIGHT, .min = 6, .fit = 11, .json = "broker" },
+	{ get_address, "ADDRESS", "address", FIELD_NAME | FIELD_BY_TEXT, .min = 10, .fit = 18,
+		.max = 270 },
+	{ get_state, "STATE", "state", .min = 5, .json = "state" },
+	{ get_controller_sign, "CTRL", "controller", .min = 4, .need = 1 },
+	{ get_since, "SINCE", "since", .min = 11, .need = 2, .json = "since" },
+	{ get_leaders, "LEADERS", "leaders", FIELD_AMOUNT, .min = 7, .fit = 16, .need = 6,
+		.width = count_width, .json = "leaders" },
+	{ get_replicas, "REPLICAS", "replicas", FIELD_AMOUNT, .min = 8, .fit = 16, .need = 7,
+		.width = count_width, .json = "replicas" },
+	{ get_under, "UNDER", "under_replicated_followers", FIELD_AMOUNT, .min = 5, .fit = 16,
+		.need = 3, .width = count_width, .json = "under_replicated_followers" },
+	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 7, .need = 5, .has_data = view_has_disks,
+		.json = "size_bytes" },
+	{ get_dirs, "DIRS", "dirs", FIELD_RIGHT, .min = 5, .need = 4, .has_data = view_has_disks,
+		.json = "log_dirs" },
+	{ get_rack, "RACK", "rack", FIELD_BY_TEXT | FIELD_IF_ANY, .min = 4, .fit = 20, .need = 8,
+		.json = "rack" },
+	{ get_listeners, "LISTENERS", "listeners", FIELD_GROWS | FIELD_BY_TEXT, .min = 9, .fit = 40,
+		.max = 240, .need = 9, .json = "endpoints" },
+	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT, .min = 5, .need = 10 },
+	{ get_epoch, "EPOCH", "czxid", FIELD_AMOUNT, .min = 14, .need = 11 },
+	{ get_host, .json = "host" },
+	{ get_port, .json = "port" },
+	{ get_state, .word = "up", "is registered in ZooKeeper" },
+	{ get_state, .word = "down", "is not registered" },
+	{ is_controller, .json = "controller", .word = "controller", "is the controller" },
+	{ get_leaders, .word = "leader", "leads partitions" },
+	{ get_under, .word = "under", "has replicas out of sync" },
+	{ get_offline_dirs, .json = "log_dirs_offline", .word = "offline",
+		"has an offline log dir" },
+	{ get_overrides, .word = "overrides", "has dynamic config overrides" },
+	{ 0 },
+};
+
+static size_t count(struct view *view)
+{
+	return view->cl->n_brokers;
+}
+
+static bool load(struct item *it)
+{
+	it->br = it->at < it->cl->n_brokers ? it->cl->brokers[it->at] : NULL;
+	return it->br != NULL;
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	return item_number(it, it->br->id);
+}
+
+static const char *search_text(const struct item *it)
+{
+	const char *address = get_address(it).text, *rack = get_rack(it).text;
+
+	return item_printf(it, "%d %s %s", it->br->id, address ? address : "?", rack ? rack : "");
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (fact_is_old(it->cl, &it->br->reg))
+		row_set_old(row);
+	else if (alive(it) == KNOW_ABSENT)
+		row->style = CELL_WRONG;
+}
+
+static void describe(struct view *view)
+{
+	const struct cluster *cl = view->cl;
+	const char *all = view_counted(view, cl->n_brokers, "broker");
+	size_t up = cluster_brokers_up(cl);
+	char text[UNITS_TEXT_MAX];
+
+	if (view->qu.n_words > 0)
+		view_title(view, "%s of ", view_shown(view));
+	view_title(view, "%s", all);
+	if (cluster_brokers_are_known(cl)) {
+		view_title(view, ": %zu up, %zu down", up, cl->n_brokers - up);
+		view_title_style(view, up < cl->n_brokers ? CELL_WRONG : CELL_NORMAL);
+	}
+	if (cl->controller_fact.know == KNOW_PRESENT) {
+		view_title(view, "; controller %d", cl->controller.broker);
+		if (cl->controller_since.ms)
+			view_title(view, " for %s",
+				units_dur(text, view->now.ms - cl->controller_since.ms));
+	} else if (cl->controller_fact.know == KNOW_ABSENT) {
+		view_title(view, "; no controller");
+		view_title_style(view, CELL_WRONG);
+	} else if (cl->controller_fact.know == KNOW_UNREADABLE) {
+		view_title(view, "; controller unreadable: %s", why_text(cl->controller_why));
+	}
+
+	if (cl->n_brokers > 0)
+		view_no_match(view, all);
+	else if (cl->broker_ids_fact.know == KNOW_UNREADABLE)
+		view_empty(view, "/brokers/ids can't be read: %s", why_text(cl->broker_ids_why));
+	else if (cl->broker_ids_fact.know == KNOW_ABSENT)
+		view_empty(view,
+			"/brokers/ids doesn't exist: this is not the root of a Kafka cluster.");
+	else if (cl->broker_ids_fact.know == KNOW_UNKNOWN)
+		view_empty(view, "The list of brokers has not been read yet.");
+	else
+		view_empty(view, "No broker is registered, and no topic has replicas.");
+}
+
+const struct view_type broker_list = {
+	.name = "brokers",
+	.tab = "brokers",
+	.where = IN_BROKERS,
+	.rebuild_on = CHG_BROKERS | CHG_COUNTS | CHG_CLUSTER | CHG_CONN | CHG_DISKS | CHG_LINKS,
+	.describe = describe,
+	.opens = &broker_replica_list,
+	.fields = fields,
+	.count = count,
+	.load = load,
+	.key = key_of,
+	.search_text = search_text,
+	.order = get_state,
+	.order_text = "down, then broker",
+	.tie_text = "broker",
+	.style = style,
+};

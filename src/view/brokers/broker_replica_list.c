@@ -1,0 +1,279 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The replicas that are assigned to one broker, below some lines about the broker.
+ * The view's argument is the broker's id. A row's key is "orders-3".
+ */
+#include <stdlib.h>
+
+#include "core/zookeeper/ids.h"
+#include "view/text/broker_facts.h"
+#include "view/text/disk_text.h"
+#include "view/topics/partition_fields.h"
+
+struct opened_broker {
+	int32_t id;
+	enum know alive; /* when the rows were made */
+	mono_ms sized;   /* the report that the order by size is based on */
+};
+
+static int32_t id_of(const struct view *view)
+{
+	return ((const struct opened_broker *)view->state)->id;
+}
+
+/* "follower*" is the preferred leader. */
+static struct value get_role(const struct item *it)
+{
+	const struct partition *pt = it->pt;
+	int32_t id = id_of(it->view);
+
+	if (!(pt->flags & PT_KNOWN))
+		return value_unknown();
+	if (pt->leader == id)
+		return value_ranked(0, CELL_NORMAL, "leader");
+	if (pt->flags & PT_NO_LEADER)
+		return value_ranked(1, CELL_NORMAL, "no leader");
+	return value_ranked(
+		1, CELL_NORMAL, pt->n_replicas > 0 && pt->ids[0] == id ? "follower*" : "follower");
+}
+
+static struct value get_state(const struct item *it)
+{
+	static const struct {
+		uint8_t rank, style, style_offline;
+	} states[] = {
+		[REPLICA_BROKER_DOWN] = { 1, CELL_WRONG, CELL_WRONG },
+		[REPLICA_DIR_OFFLINE] = { 2, CELL_WRONG, CELL_WRONG },
+		[REPLICA_OUT_OF_SYNC] = { 3, CELL_DEGRADED, CELL_WRONG },
+		[REPLICA_ADDING] = { 4, CELL_BUSY, CELL_BUSY },
+		[REPLICA_REMOVING] = { 5, CELL_BUSY, CELL_BUSY },
+		[REPLICA_UNKNOWN] = { 6, CELL_DIM, CELL_DIM },
+		[REPLICA_IN_SYNC] = { 6, CELL_NORMAL, CELL_WRONG },
+	};
+	enum replica_state state = health_replica(it->cl, it->pt, id_of(it->view));
+
+	if (it->pt->flags & PT_OFFLINE)
+		return value_ranked(0, states[state].style_offline, "offline");
+	return value_ranked(states[state].rank, states[state].style, health_replica_word(state));
+}
+
+/* A broker doesn't report the replicas in a log dir that has an error. */
+static struct value get_size(const struct item *it)
+{
+	const struct broker *br = cluster_broker_find(it->cl, id_of(it->view));
+	const struct disk_replica *dr;
+	bool is_known;
+
+	if (!br)
+		return value_unknown();
+	dr = cluster_disk_replica(it->cl, br->id, it->tp->name, it->pt->id, false, &is_known);
+	return value_styled(it->form == FORM_SCREEN && broker_disks_are_old(it->cl, br)
+			? CELL_OLD
+			: CELL_NORMAL,
+		dr ? value_of(VALUE_BYTES, dr->size_bytes)
+		   : value_none(is_known && disks_unread(br->disks) == 0));
+}
+
+static bool has_disks(const struct view *view)
+{
+	const struct broker *br = cluster_broker_find(view->cl, id_of(view));
+
+	return br && br->disks;
+}
+
+static struct value get_replicas(const struct item *it)
+{
+	return value_ranked(it->pt->n_replicas, CELL_NORMAL, partition_replicas_text(it));
+}
+
+/* Room for the highest broker id and it->arg more characters per replica. */
+static size_t ids_width(const struct item *it)
+{
+	const struct cluster *cl = it->cl;
+	int32_t highest = cl->n_brokers > 0 ? cl->brokers[cl->n_brokers - 1]->id : 0;
+
+	return (size_t)(it->tp->rf > 1 ? it->tp->rf : 1) *
+		(table_number_columns(highest) + it->arg);
+}
+
+static const struct field fields[] = {
+	{ topic_get_name, "TOPIC", "topic", FIELD_NAME, .min = 8, .fit = 30, .max = 256 },
+	{ partition_get_number, "PART", "partition", FIELD_RIGHT, .min = 5 },
+	{ get_role, "ROLE", "role", .min = 9, .need = 1 },
+	{ get_state, "STATE", "state", .min = 11 },
+	{ partition_get_isr, "ISR", "isr", FIELD_GROWS, .min = 3, .fit = 12, .max = 256, .need = 2,
+		.width = ids_width, .arg = 1 },
+	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 7, .need = 3, .has_data = has_disks },
+	{ partition_get_under_since, "UNDER SINCE", "under_since", .min = 11, .need = 4 },
+	{ get_replicas, "REPLICAS", "replicas", FIELD_GROWS, .min = 8, .fit = 12, .max = 256,
+		.need = 5, .width = ids_width, .arg = 2 },
+	{ 0 },
+};
+
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	struct opened_broker *opened = view->state, before = *opened;
+	const struct broker *br;
+
+	opened->id = (int32_t)strtol(view->arg, NULL, 10);
+	opened->alive = cluster_broker_alive(view->cl, opened->id);
+	br = cluster_broker_find(view->cl, opened->id);
+	opened->sized =
+		br && view_is_sorted_by(view, "bytes") ? br->disks_fact.seen : (mono_ms){ 0 };
+	return opened->alive != before.alive || opened->sized.ms != before.sized.ms;
+}
+
+static bool has_partition(const struct item *it)
+{
+	const struct partition *pt = it->pt;
+
+	return ids_has(
+		pt->ids, (size_t)pt->n_replicas + pt->n_adding + pt->n_removing, id_of(it->view));
+}
+
+static enum verdict topic_word(const struct item *it, const struct query_word *word)
+{
+	return query_word_replica(word, it->tp, it->pt, id_of(it->view));
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (fact_is_old(it->cl, &it->pt->state))
+		row_set_old(row);
+	else if (it->pt->state.source == SOURCE_BROKERS)
+		row->style = CELL_DIM;
+}
+
+/* "broker 7   kafka07.example:9092   down since 03:09:51" */
+static void title(struct view *view, const struct broker *br)
+{
+	enum know alive = cluster_broker_alive(view->cl, br->id);
+	const char *address = broker_address_text(br, view->page.text);
+	struct since since = broker_since(view->cl, br);
+	char when[UNITS_TEXT_MAX];
+
+	view_title(view, "broker %d   %s   %s", br->id, address ? address : "address unknown",
+		alive == KNOW_UNKNOWN ? "state unknown" : broker_state_word(alive));
+	if (alive != KNOW_UNKNOWN && since.at.ms)
+		view_title(view, " since %s", units_since(when, since.at, since.exact, view->now));
+	if (broker_is_controller(view->cl, br))
+		view_title(view, "   controller");
+	if (br->has_info && br->info.rack)
+		view_title(view, "   rack %s", br->info.rack);
+	view_title_style(view, alive == KNOW_ABSENT ? CELL_WRONG : CELL_NORMAL);
+}
+
+/* The offline partitions that get a leader when this broker starts. */
+static void head_waiting(struct view *view, int32_t id)
+{
+	const struct cluster *cl = view->cl;
+	size_t n = 0;
+
+	if (cluster_broker_alive(cl, id) != KNOW_ABSENT ||
+		topic_count(&cl->totals, PT_OFFLINE) == 0)
+		return;
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+
+		for (size_t j = 0; j < tp->n_parts && topic_count(&tp->counts, PT_OFFLINE) > 0; j++)
+			n += health_waits_for(cl, &tp->parts[j], id);
+	}
+	if (n > 0)
+		view_line(view, CELL_WRONG, "%s %s waiting for this broker",
+			view_counted(view, n, "offline partition"), n == 1 ? "is" : "are");
+}
+
+static void head_counts(struct view *view, const struct broker *br, const char *replicas)
+{
+	bool has_states = cluster_counts_are_whole(view->cl), is_filtered = view->qu.n_words > 0;
+	char text[UNITS_TEXT_MAX];
+
+	view_line(view, br->under_followers > 0 ? CELL_DEGRADED : CELL_NORMAL, "%s%s%s%s, %s",
+		is_filtered ? view_shown(view) : "", is_filtered ? " of " : "", replicas,
+		view_undecided(view), view_so_far(view, br->leaders, has_states, "leader"));
+	if (br->under_followers > 0)
+		view_append(view, ", %s out of sync",
+			units_count_so_far(text, br->under_followers, has_states));
+}
+
+/* "1.8 TiB in 3 log dirs, 1 offline" */
+static void head_disks(struct view *view, const struct broker *br)
+{
+	const char *why = broker_disks_why(view->cl, br, view->page.text);
+	enum cell_style plain = why ? CELL_DIM : CELL_NORMAL;
+	char text[UNITS_TEXT_MAX];
+
+	if (br->disks) {
+		size_t offline = disks_offline(br->disks);
+
+		view_line(view, offline > 0 ? CELL_WRONG : plain, "%s in %s",
+			units_bytes(text, disks_size(br->disks)),
+			view_counted(view, br->disks->n_dirs, "log dir"));
+		if (offline > 0)
+			view_append(view, ", %zu offline", offline);
+		if (why)
+			view_append(view, "; last known data, as of %s: %s",
+				units_moment(text, br->disks_seen, view->now), why);
+	} else if (why && br->disks_fact.know == KNOW_UNREADABLE) {
+		view_line(view, CELL_DIM, "log dirs unknown: %s", why);
+	}
+}
+
+static void head_settings(struct view *view, const struct broker *br)
+{
+	const char *listeners = broker_listeners_text(br, view->page.text);
+	struct strbuf sb;
+
+	if (listeners)
+		view_line(view, CELL_DIM, "listeners %s", listeners);
+	strbuf_init(&sb);
+	for (size_t i = 0; i < br->config.n; i++)
+		strbuf_printf(
+			&sb, "%s%s %s", i ? "  " : "", br->config.v[i].key, br->config.v[i].value);
+	if (sb.len > 0)
+		view_line(view, CELL_NORMAL, "overrides %s", sb.s);
+	strbuf_fini(&sb);
+}
+
+static void describe(struct view *view)
+{
+	const struct broker *br = cluster_broker_find(view->cl, id_of(view));
+	bool is_whole = cluster_assignments_are_whole(view->cl);
+	const char *replicas;
+
+	view_empty(view, "No topic %shas a replica on broker %d.", is_whole ? "" : "read so far ",
+		id_of(view));
+	if (!br) {
+		view_title(view, "broker %d   not registered, and no topic has a replica on it",
+			id_of(view));
+		view_title_style(view, CELL_WRONG);
+		return;
+	}
+	replicas = view_so_far(view, br->replicas, is_whole, "replica");
+	if (view->qu.n_words > 0 && br->replicas > 0)
+		view_no_match(view, replicas);
+	title(view, br);
+	head_waiting(view, br->id);
+	head_counts(view, br, replicas);
+	head_disks(view, br);
+	head_settings(view, br);
+}
+
+const struct view_type broker_replica_list = {
+	.tab = "brokers",
+	.where = IN_BROKER,
+	.asks = ASK_METADATA,
+	.state_size = sizeof(struct opened_broker),
+	.describe_on = VIEW_ANY_CHANGE,
+	.is_outdated = is_outdated,
+	.describe = describe,
+	.enter = partition_enter_topic,
+	.fields = fields,
+	.has_partition = has_partition,
+	.topic_word = topic_word,
+	.order = get_state,
+	.order_text = "worst, then topic",
+	.tie_text = "topic",
+	.fits_shown = true,
+	.style = style,
+};

@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The log dirs of all brokers, and the fields of `kafops dirs`. A row's key is "3:/data/d2".
+ * A broker whose log dirs are unknown has one row, "3:", in which it->dir is NULL.
+ */
+#include <string.h>
+
+#include "base/array.h"
+#include "base/utf8.h"
+#include "view/list/view.h"
+#include "view/text/broker_facts.h"
+#include "view/text/disk_text.h"
+
+enum { FULL = 900 /* thousandths of a volume */, BAR_COLUMNS = 10 };
+
+struct dir_totals {
+	size_t *ends;                       /* by broker: the index after its last row */
+	size_t n_brokers, n_unknown, n_old; /* brokers */
+	size_t n_dirs, n_offline, n_errors, n_orphans;
+	bool has_volumes; /* Kafka reports them since 3.3 */
+};
+
+/* A broker doesn't report the content of a log dir that has an error. */
+static bool is_read(const struct item *it)
+{
+	return it->dir && it->dir->error == 0;
+}
+
+static struct value is_down(const struct item *it)
+{
+	return value_of(VALUE_BOOL, cluster_broker_alive(it->cl, it->br->id) == KNOW_ABSENT);
+}
+
+static struct value is_old(const struct item *it)
+{
+	return value_of(VALUE_BOOL, broker_disks_are_old(it->cl, it->br));
+}
+
+static struct value is_unknown(const struct item *it)
+{
+	return value_of(VALUE_BOOL, !it->dir);
+}
+
+static struct value has_error(const struct item *it)
+{
+	return value_if(it->dir, VALUE_BOOL, !is_read(it));
+}
+
+static struct value get_broker(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, it->br->id);
+}
+
+static struct value get_path(const struct item *it)
+{
+	return value_text(it->dir ? it->dir->path : NULL);
+}
+
+static struct value get_state(const struct item *it)
+{
+	if (!it->dir)
+		return value_if(it->form == FORM_ORDER, VALUE_NUMBER, 3);
+	if (disk_dir_is_offline(it->dir))
+		return value_ranked(0, CELL_WRONG, "offline");
+	if (it->dir->error)
+		return value_ranked(1, CELL_WRONG, item_is_batch(it) ? "unknown" : "error");
+	return is_down(it).n ? value_ranked(2, CELL_WRONG, "down")
+			     : value_ranked(4, CELL_NORMAL, "online");
+}
+
+static struct value get_error(const struct item *it)
+{
+	if (disk_dir_is_offline(it->dir))
+		return value_text("KAFKA_STORAGE_ERROR");
+	return value_text(it->dir->error ? item_printf(it, "error %d", it->dir->error) : NULL);
+}
+
+static int used_of(const struct item *it)
+{
+	return it->dir ? disk_dir_used(it->dir) : -1;
+}
+
+/* "[#########-]  91%" */
+static struct value get_used(const struct item *it)
+{
+	int used = used_of(it), filled = (used * BAR_COLUMNS + 500) / 1000;
+
+	if (used < 0)
+		return value_unknown();
+	return value_printf(it, used, used >= FULL ? CELL_WRONG : CELL_NORMAL, "[%.*s%.*s] %3d%%",
+		filled, "##########", BAR_COLUMNS - filled, "----------", used / 10);
+}
+
+static struct value is_full(const struct item *it)
+{
+	return value_if(used_of(it) >= 0, VALUE_BOOL, used_of(it) >= FULL);
+}
+
+static struct value get_size(const struct item *it)
+{
+	return is_read(it) ? value_of(VALUE_BYTES_SHORT, it->dir->size_bytes) : value_unknown();
+}
+
+static struct value volume_bytes(const struct item *it, int64_t bytes)
+{
+	return value_if(bytes >= 0 && (is_read(it) || item_is_batch(it)), VALUE_BYTES_SHORT, bytes);
+}
+
+static struct value get_free(const struct item *it)
+{
+	return volume_bytes(it, it->dir ? it->dir->usable_bytes : -1);
+}
+
+static struct value get_total(const struct item *it)
+{
+	return volume_bytes(it, it->dir ? it->dir->total_bytes : -1);
+}
+
+static bool has_volumes(const struct view *view)
+{
+	return ((const struct dir_totals *)view->state)->has_volumes;
+}
+
+static struct value get_replicas(const struct item *it)
+{
+	return is_read(it) ? value_of(VALUE_COUNT, it->dir->n_replicas) : value_unknown();
+}
+
+static struct value get_future(const struct item *it)
+{
+	if (!is_read(it))
+		return value_unknown();
+	return value_styled(CELL_BUSY, value_of(VALUE_COUNT, it->dir->n_future));
+}
+
+/* In batch, `extra` points to a bool: the assignments of all topics in the log dir are known. */
+static struct value get_orphans(const struct item *it)
+{
+	if (!is_read(it) || (it->extra && !*(const bool *)it->extra))
+		return value_unknown();
+	return value_styled(CELL_WRONG, value_of(VALUE_COUNT, it->dir->n_orphans));
+}
+
+static struct value get_as_of(const struct item *it)
+{
+	return it->dir ? value_of(VALUE_TIME, it->br->disks_seen.ms) : value_none(true);
+}
+
+static struct value get_host(const struct item *it)
+{
+	const char *address = broker_address_text(it->br, it->ar);
+
+	return value_text(!address && it->br->link.address[0] ? it->br->link.address : address);
+}
+
+/* Measures once per broker. */
+static size_t host_width(const struct item *it)
+{
+	const char *host = !it->dir || it->dir == it->br->disks->dirs ? get_host(it).text : NULL;
+
+	return host ? utf8_columns(host) : 0;
+}
+
+static struct value get_why(const struct item *it)
+{
+	const char *why = broker_disks_why(it->cl, it->br, it->ar);
+	char when[UNITS_TEXT_MAX];
+
+	if (why && is_old(it).n)
+		why = item_printf(
+			it, "%s; as of %s", why, units_moment(when, it->br->disks_seen, it->now));
+	else if (!why && it->dir && it->dir->error && !disk_dir_is_offline(it->dir))
+		why = item_printf(it, "Kafka error %d", it->dir->error);
+	return why ? value_text(why) : value_ranked(RANK_LAST, CELL_NORMAL, "");
+}
+
+static const struct field fields[] = {
+	{ get_broker, "BROKER", "broker", FIELD_RIGHT, .min = 6, .fit = 11, .json = "broker" },
+	{ get_path, "DIR", "dir", FIELD_PATH | FIELD_BY_TEXT, .min = 8, .fit = 24, .max = 200,
+		.json = "log_dir" },
+	{ get_state, "STATE", "state", .min = 8, .json = "state" },
+	{ get_used, "USED", "used", FIELD_BIG_FIRST, .min = 17, .need = 2,
+		.has_data = has_volumes },
+	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 6, .json = "size_bytes" },
+	{ get_free, "FREE", "free", FIELD_RIGHT, .min = 6, .need = 3, .has_data = has_volumes,
+		.json = "usable_bytes" },
+	{ get_replicas, "REPL", "replicas", FIELD_AMOUNT, .min = 4, .fit = 16, .need = 4,
+		.json = "replicas" },
+	{ get_future, "FUTURE", "future", FIELD_AMOUNT, .min = 6, .need = 5,
+		.json = "future_replicas" },
+	{ get_orphans, "ORPH", "orphans", FIELD_AMOUNT, .min = 4, .need = 6, .json = "orphans" },
+	{ get_total, "TOTAL", "total", FIELD_AMOUNT, .min = 6, .need = 7, .has_data = has_volumes,
+		.json = "total_bytes" },
+	{ get_as_of, "AS OF", "told", .min = 10, .need = 8 },
+	{ get_host, "HOST", "host", FIELD_NAME | FIELD_BY_TEXT, .min = 9, .fit = 24, .max = 120,
+		.need = 9, .width = host_width },
+	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 20, .fit = 44,
+		.max = 240, .need = 1 },
+	{ get_error, .json = "error" },
+	{ has_error, .word = "offline", "is offline, or has another error" },
+	{ get_state, .word = "online", "is in use" },
+	{ is_down, .word = "down", "is on a broker that is down" },
+	{ is_old, .word = "old", "shows last known data: the broker doesn't answer" },
+	{ is_unknown, .word = "unknown", "is unknown: the broker hasn't reported its log dirs" },
+	{ is_full, .word = "full", "uses 90 % of its volume or more" },
+	{ get_future, .word = "future", "has replicas being copied into it" },
+	{ get_orphans, .word = "orphans", "has replicas on disk that no assignment lists" },
+	{ 0 },
+};
+
+static size_t count(struct view *view)
+{
+	const struct cluster *cl = view->cl;
+	struct dir_totals *all = view->state;
+
+	*all = (struct dir_totals){ .n_brokers = cl->n_brokers };
+	all->ends = arena_alloc(view->kept, (cl->n_brokers + 1) * sizeof(*all->ends));
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct disks *ds = cl->brokers[i]->disks;
+
+		all->n_old += broker_disks_are_old(cl, cl->brokers[i]);
+		all->n_unknown += !ds;
+		for (size_t j = 0; ds && j < ds->n_dirs; j++) {
+			all->n_dirs++;
+			all->n_errors += ds->dirs[j].error != 0;
+			all->n_offline += disk_dir_is_offline(&ds->dirs[j]);
+			all->n_orphans += ds->dirs[j].n_orphans;
+			all->has_volumes |= ds->dirs[j].total_bytes > 0;
+		}
+		all->ends[i] = all->n_dirs + all->n_unknown;
+	}
+	return all->n_dirs + all->n_unknown;
+}
+
+static bool load(struct item *it)
+{
+	const struct dir_totals *all = it->view->state;
+	size_t broker = lower_bound(i, all->n_brokers, all->ends[i] <= it->at);
+	size_t dir = it->at - (broker > 0 ? all->ends[broker - 1] : 0);
+
+	if (broker >= it->cl->n_brokers)
+		return false;
+	it->br = it->cl->brokers[broker];
+	it->dir = it->br->disks && dir < it->br->disks->n_dirs ? &it->br->disks->dirs[dir] : NULL;
+	return true;
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	return item_printf(it, "%d:%s", it->br->id, it->dir ? it->dir->path : "");
+}
+
+static const char *search_text(const struct item *it)
+{
+	const char *host = get_host(it).text, *state = get_state(it).text;
+
+	return item_printf(it, "%d:%s %s %s", it->br->id, it->dir ? it->dir->path : "?",
+		state ? state : "?", host ? host : "?");
+}
+
+/* Offline log dirs, then those with another error, then the fullest. */
+static struct value order(const struct item *it)
+{
+	if (!it->dir)
+		return value_unknown();
+	return it->dir->error ? get_state(it) : value_of(VALUE_NUMBER, 2000 - used_of(it));
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (is_old(it).n)
+		row_set_old(row);
+	else if (it->dir && it->dir->error)
+		row->style = CELL_WRONG;
+}
+
+static void describe(struct view *view)
+{
+	const struct dir_totals *all = view->state;
+	const char *dirs = view_counted(view, all->n_dirs, "log dir");
+
+	/* The numbers of known log dirs matter more. Enter shows the whole reason. */
+	if (all->n_dirs > 0)
+		view_narrow(view, "why");
+	if (view->qu.n_words > 0)
+		view_title(view, "%s shown; ", view_shown(view));
+	view_title(view, "%s, %s, %s offline", view_counted(view, all->n_brokers, "broker"), dirs,
+		view_count(view, all->n_offline));
+	if (all->n_errors > all->n_offline)
+		view_title(view, ", %s with an error",
+			view_count(view, all->n_errors - all->n_offline));
+	if (all->n_unknown > 0)
+		view_title(view, "; %s unknown", view_counted(view, all->n_unknown, "broker"));
+	if (all->n_old > 0)
+		view_title(
+			view, "; last known data of %s", view_counted(view, all->n_old, "broker"));
+	if (all->n_orphans > 0)
+		view_title(view, "; %s", view_counted(view, all->n_orphans, "orphan"));
+	view_title_style(view, all->n_errors > 0 ? CELL_WRONG : CELL_NORMAL);
+
+	if (view->n_all > 0)
+		view_no_match(view, dirs);
+	else if (all->n_brokers > 0)
+		view_empty(view, "The brokers report no log dirs.");
+	else if (cluster_brokers_are_known(view->cl))
+		view_empty(view, "No broker is registered, so there is none to ask for log dirs.");
+	else
+		view_empty(
+			view, "Log dirs are unknown: the list of brokers has not been read yet.");
+}
+
+const struct view_type dir_list = {
+	.name = "dirs",
+	.tab = "dirs",
+	.where = IN_DIRS,
+	.asks = ASK_DISKS,
+	.state_size = sizeof(struct dir_totals),
+	.rebuild_on = CHG_BROKERS | CHG_DISKS | CHG_LINKS | CHG_CLUSTER | CHG_CONN,
+	.describe = describe,
+	.opens = &dir_replica_list,
+	.fields = fields,
+	.count = count,
+	.load = load,
+	.key = key_of,
+	.search_text = search_text,
+	.order = order,
+	.order_text = "by use, then broker",
+	.tie_text = "broker",
+	.style = style,
+};

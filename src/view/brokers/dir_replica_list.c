@@ -1,0 +1,329 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The replicas in one log dir, and the fields of `kafops dirs --replicas`.
+ * The view's argument is "3:/data/d2". A row's key is "orders-3" or "orders-3 future".
+ * it->of is a struct disk_replica.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/zookeeper/ids.h"
+#include "view/text/broker_facts.h"
+#include "view/text/disk_text.h"
+#include "view/topics/partition_fields.h"
+
+struct opened_dir {
+	int32_t broker;
+	const char *path;
+	/* The report that the rows are made from. Check the pointer before following it. */
+	const struct disks *disks;
+	mono_ms seen;
+	size_t dir;
+	uint32_t n_orphans;
+	uint32_t *replicas; /* the log dir's indexes in disks->replicas */
+	size_t label_width;
+};
+
+static const struct disk_replica *replica(const struct item *it)
+{
+	return it->of;
+}
+
+static struct value get_broker(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, it->br->id);
+}
+
+static struct value get_path(const struct item *it)
+{
+	return value_text(it->br->disks->dirs[replica(it)->dir].path);
+}
+
+/* A report is sorted by topic and partition. */
+static struct value get_topic(const struct item *it)
+{
+	return value_ranked((int64_t)it->at, CELL_NORMAL, replica(it)->topic);
+}
+
+static struct value get_partition(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, replica(it)->partition);
+}
+
+static struct value get_size(const struct item *it)
+{
+	return value_if(replica(it)->size_bytes >= 0, VALUE_BYTES, replica(it)->size_bytes);
+}
+
+static struct value get_role(const struct item *it)
+{
+	const struct disk_replica *dr = replica(it);
+	const struct topic *tp = cluster_topic_find(it->cl, dr->topic);
+	const struct partition *pt = tp ? topic_partition_find(tp, dr->partition) : NULL;
+	int32_t id = it->br->id;
+	bool is_assigned = pt && ids_has(pt->ids, pt->n_replicas, id);
+
+	if (dr->is_orphan)
+		return value_ranked(0, CELL_WRONG, "orphan");
+	if (dr->is_future)
+		return value_ranked(1, CELL_BUSY, "future");
+	if (pt && ids_has(partition_adding(pt), pt->n_adding, id))
+		return value_ranked(2, CELL_BUSY, "adding");
+	if (pt && ids_has(partition_removing(pt), pt->n_removing, id))
+		return value_ranked(3, CELL_BUSY, "removing");
+	if (is_assigned && (pt->flags & PT_KNOWN))
+		return pt->leader == id ? value_ranked(4, CELL_NORMAL, "leader")
+					: value_ranked(5, CELL_NORMAL, "follower");
+	if (!is_assigned &&
+		((tp && tp->deleting) || (!pt && strset_has(&it->cl->markers, dr->topic))))
+		return value_ranked(6, CELL_BUSY, "deleting");
+	return value_if(it->form == FORM_ORDER, VALUE_NUMBER, 7);
+}
+
+static struct value is_deleting(const struct item *it)
+{
+	const struct topic *tp = cluster_topic_find(it->cl, replica(it)->topic);
+
+	return tp && tp->deleting ? value_of(VALUE_BOOL, true) : get_role(it);
+}
+
+/* "to d2 63%" for a replica that moves, "from d1 63%" for its future replica. */
+static struct value get_copy(const struct item *it)
+{
+	const struct disks *ds = it->br->disks;
+	const struct disk_replica *dr = replica(it);
+	const struct disk_replica *other =
+		disks_replica(ds, dr->topic, dr->partition, !dr->is_future);
+	int percent =
+		dr->is_future ? disk_future_percent(other, dr) : disk_future_percent(dr, other);
+
+	/* The source of a future replica is missing when its log dir is offline. */
+	if (!other)
+		return dr->is_future ? value_ranked(0, CELL_WRONG, "from ?") : value_none(true);
+	return value_printf(it, !dr->is_future, CELL_BUSY, "%s %s%s", dr->is_future ? "from" : "to",
+		disk_dir_label(ds, other->dir, it->ar),
+		percent >= 0 ? item_printf(it, " %d%%", percent) : "");
+}
+
+static size_t copy_width(const struct item *it)
+{
+	return ((const struct opened_dir *)it->view->state)->label_width + strlen("from  99%");
+}
+
+/* The offsets that a future replica has left to copy. It isn't a follower's lag. */
+static struct value get_lag(const struct item *it)
+{
+	const struct disk_replica *dr = replica(it);
+	bool has_lag = item_is_batch(it) ? dr->lag >= 0 : dr->is_future && dr->lag > 0;
+
+	return has_lag ? value_of(VALUE_COUNT, dr->lag) : value_none(true);
+}
+
+static struct value is_future(const struct item *it)
+{
+	return value_of(VALUE_BOOL, replica(it)->is_future);
+}
+
+/* `extra` points to a bool: the topic's assignment is known. */
+static struct value is_orphan(const struct item *it)
+{
+	return value_if(*(const bool *)it->extra, VALUE_BOOL, replica(it)->is_orphan);
+}
+
+static const struct field fields[] = {
+	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 8, .fit = 40, .max = 256,
+		.json = "topic" },
+	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 5, .json = "partition" },
+	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .json = "size_bytes" },
+	{ get_role, "ROLE", "role", .min = 8 },
+	{ get_copy, "COPY", "copy", FIELD_GROWS, .min = 9, .fit = 16, .max = 60, .need = 1,
+		.width = copy_width },
+	{ get_lag, "LAG", "lag", FIELD_AMOUNT, .min = 11, .need = 2, .json = "offset_lag" },
+	{ get_broker, .json = "broker" },
+	{ get_path, .json = "log_dir" },
+	{ is_future, .json = "future" },
+	{ is_orphan, .json = "orphan" },
+	{ get_role, .word = "leader", "leads the partition" },
+	{ get_role, .word = "follower", "follows" },
+	{ get_role, .word = "adding", "is being added by a reassignment" },
+	{ get_role, .word = "removing", "is being removed by a reassignment" },
+	{ get_role, .word = "orphan", "is on disk, but in no assignment" },
+	{ get_role, .word = "future", "is being copied from another log dir of the broker" },
+	{ is_deleting, .word = "deleting", "belongs to a topic that is queued for deletion" },
+	{ 0 },
+};
+
+/* Topics matter only to the filter and to the order by role. */
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	struct opened_dir *opened = view->state, before = *opened;
+	const struct disk_dir *dir;
+	const struct broker *br;
+	char *end;
+
+	opened->broker = (int32_t)strtol(view->arg, &end, 10);
+	opened->path = end + (*end == ':');
+	br = cluster_broker_find(view->cl, opened->broker);
+	opened->disks = br ? br->disks : NULL;
+	opened->seen = br ? br->disks_fact.seen : (mono_ms){ 0 };
+	dir = disks_dir_find(opened->disks, opened->path, &opened->dir);
+	opened->n_orphans = dir ? dir->n_orphans : 0;
+	if (!ch || opened->disks != before.disks || opened->seen.ms != before.seen.ms ||
+		opened->n_orphans != before.n_orphans)
+		return true;
+	return ((ch->bits & CHG_TOPICS) || ch->n_topics > 0) &&
+		(view->qu.n_words > 0 || view_is_sorted_by(view, "role"));
+}
+
+static size_t count(struct view *view)
+{
+	struct opened_dir *opened = view->state;
+	const struct disks *ds = opened->disks;
+	size_t n = 0, most;
+
+	if (opened->dir == SIZE_MAX)
+		return 0;
+	most = (size_t)ds->dirs[opened->dir].n_replicas + ds->dirs[opened->dir].n_future;
+	opened->replicas = arena_alloc(view->kept, (most + 1) * sizeof(*opened->replicas));
+	opened->label_width = disks_label_columns(ds, view->kept);
+	for (size_t i = 0; i < ds->n_replicas; i++)
+		if (ds->replicas[i].dir == opened->dir && n < most)
+			opened->replicas[n++] = (uint32_t)i;
+	return n;
+}
+
+static bool load(struct item *it)
+{
+	const struct opened_dir *opened = it->view->state;
+	size_t at = opened->replicas[it->at];
+
+	if (!it->br)
+		it->br = cluster_broker_find(it->cl, opened->broker);
+	if (!it->br || it->br->disks != opened->disks || at >= opened->disks->n_replicas)
+		return false;
+	it->of = &opened->disks->replicas[at];
+	return true;
+}
+
+static const char *search_text(const struct item *it)
+{
+	return item_printf(it, "%s-%d", replica(it)->topic, replica(it)->partition);
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	if (replica(it)->is_future)
+		return item_printf(it, "%s future", search_text(it));
+	*partition = replica(it)->partition;
+	return replica(it)->topic;
+}
+
+static enum verdict topic_word(const struct item *it, const struct query_word *word)
+{
+	const struct topic *tp = cluster_topic_find(it->cl, replica(it)->topic);
+	const struct partition *pt = tp ? topic_partition_find(tp, replica(it)->partition) : NULL;
+
+	return pt ? query_word_replica(word, tp, pt, it->br->id) : VERDICT_UNDECIDED;
+}
+
+static struct value order(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, replica(it)->size_bytes > 0 ? -replica(it)->size_bytes : 0);
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (broker_disks_are_old(it->cl, it->br))
+		row_set_old(row);
+}
+
+/* "1.8 TiB in 431 replicas, 2 future, 1 orphan; the disk is 91% full, 180 GiB of 2.0 TiB free" */
+static void head_content(struct view *view, const struct disk_dir *dir)
+{
+	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
+
+	view_line(view, CELL_NORMAL, "%s", "");
+	if (view->qu.n_words > 0)
+		view_append(view, "%s of %s shown%s; ", view_shown(view),
+			view_count(view, view->n_all), view_undecided(view));
+	view_append(view, "%s in %s", units_bytes(a, dir->size_bytes),
+		view_counted(view, dir->n_replicas, "replica"));
+	if (dir->n_future > 0)
+		view_append(view, ", %s future", view_count(view, dir->n_future));
+	if (dir->n_orphans > 0)
+		view_append(view, ", %s", view_counted(view, dir->n_orphans, "orphan"));
+	if (disk_dir_used(dir) >= 0)
+		view_append(view, "; the disk is %d%% full, %s of %s free", disk_dir_used(dir) / 10,
+			units_bytes(a, dir->usable_bytes), units_bytes(b, dir->total_bytes));
+}
+
+static void describe(struct view *view)
+{
+	const struct opened_dir *opened = view->state;
+	int32_t id = opened->broker;
+	const struct broker *br = cluster_broker_find(view->cl, id);
+	const struct disk_dir *dir = disks_dir_find(opened->disks, opened->path, NULL);
+	const char *address = br ? broker_address_text(br, view->page.text) : NULL;
+	const char *why = br ? broker_disks_why(view->cl, br, view->page.text) : NULL;
+	char when[UNITS_TEXT_MAX];
+
+	view_title(view, "broker %d   %s", id, opened->path[0] ? opened->path : "log dirs unknown");
+	if (dir || opened->path[0])
+		view_title(view, "   %s", dir ? disk_dir_word(dir) : "doesn't exist");
+	if (dir && dir->error && !disk_dir_is_offline(dir))
+		view_title(view, " (Kafka error %d)", dir->error);
+	if (address)
+		view_title(view, "   %s", address);
+	view_title_style(view, dir && dir->error ? CELL_WRONG : CELL_NORMAL);
+
+	if (dir && !dir->error)
+		head_content(view, dir);
+	if (why && br->disks)
+		view_line(view, CELL_DIM, "last known data, as of %s: %s",
+			units_moment(when, br->disks_seen, view->now), why);
+	else if (why)
+		view_line(view, CELL_DIM, "%s", why);
+
+	if (!br)
+		view_empty(
+			view, "Broker %d is not registered, and no topic has a replica on it.", id);
+	else if (!br->disks && why)
+		view_empty(view, "The log dirs of broker %d are unknown: %s.", id, why);
+	else if (!dir)
+		view_empty(view, "Broker %d has no such log dir.", id);
+	else if (dir->error)
+		view_empty(view, "Broker %d doesn't report the replicas of a log dir that %s.", id,
+			disk_dir_is_offline(dir) ? "is offline" : "has an error");
+	else if (view->n_all > 0)
+		view_no_match(view, view_counted(view, view->n_all, "replica"));
+	else
+		view_empty(view, "This log dir has no replicas.");
+}
+
+static void copy(const struct view *view, const char *key, struct strbuf *out)
+{
+	strbuf_putn(out, key, strlen(key) - (str_ends(key, " future") ? strlen(" future") : 0));
+}
+
+const struct view_type dir_replica_list = {
+	.tab = "dirs",
+	.where = IN_DIR,
+	.asks = ASK_DISKS,
+	.state_size = sizeof(struct opened_dir),
+	.describe_on = VIEW_ANY_CHANGE,
+	.is_outdated = is_outdated,
+	.describe = describe,
+	.enter = partition_enter_topic,
+	.copy = copy,
+	.fields = fields,
+	.count = count,
+	.load = load,
+	.key = key_of,
+	.search_text = search_text,
+	.topic_word = topic_word,
+	.order = order,
+	.order_text = "by size, then topic",
+	.tie_text = "topic",
+	.fits_shown = true,
+	.style = style,
+};

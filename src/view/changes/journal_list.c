@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The journal, with one row per command. A row's key is the command's id.
+ * it->of is a struct journal_row.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/map.h"
+#include "base/utf8.h"
+#include "core/cluster/outcome.h"
+#include "view/changes/journal_views.h"
+
+enum { CLUSTER_COLUMNS = 7, NAME_COLUMNS = 40 };
+enum { TEXT_USER, TEXT_HOST, TEXT_COMMAND, TEXT_OUTCOME, TEXT_CLUSTER, TEXT_WHAT, TEXTS };
+enum { HAS_UNKNOWN = 1, HAS_REFUSED = 2, HAS_QUEUED = 4 };
+
+/* All records of one command. The texts are copies, because the journal drops old records. */
+struct journal_row {
+	char id[RECORD_ID_MAX];
+	wall_ms at;
+	const char *texts[TEXTS];
+	unsigned outcomes; /* HAS_* */
+	uint8_t style;
+
+	/* Valid only while the rows are made. */
+	const struct record *first;
+	size_t done, refused, unknown;
+	const char *why; /* of the first refusal */
+};
+
+struct journal_rows {
+	uint64_t version, running; /* of the facts that the rows are made from */
+	struct journal_row **v;    /* newest first */
+	size_t n_unknown;
+};
+
+static const struct journal_row *row_of(const struct item *it)
+{
+	return it->of;
+}
+
+static struct value get_when(const struct item *it)
+{
+	return value_of(VALUE_TIME, it->form == FORM_ORDER ? -(int64_t)it->at : row_of(it)->at.ms);
+}
+
+static struct value get_text(const struct item *it)
+{
+	return value_ranked(0, it->arg == TEXT_OUTCOME ? row_of(it)->style : CELL_NORMAL,
+		row_of(it)->texts[it->arg]);
+}
+
+static struct value has_outcome(const struct item *it)
+{
+	return value_of(VALUE_BOOL, row_of(it)->outcomes & it->arg);
+}
+
+static const struct field fields[] = {
+	{ get_when, "WHEN", "at", FIELD_BIG_FIRST, .min = 10 },
+	{ get_text, "USER", "user", FIELD_BY_TEXT, TEXT_USER, .min = 6, .fit = 16, .need = 2 },
+	{ get_text, "COMMAND", "command", FIELD_BY_TEXT, TEXT_COMMAND, .min = 15, .need = 3 },
+	{ get_text, "OUTCOME", "outcome", FIELD_BY_TEXT, TEXT_OUTCOME, .min = 15, .fit = 24 },
+	{ get_text, "CLUSTER", "cluster", FIELD_BY_TEXT, TEXT_CLUSTER, .min = CLUSTER_COLUMNS,
+		.need = 1 },
+	{ get_text, "HOST", "host", FIELD_BY_TEXT, TEXT_HOST, .min = 8, .fit = 24, .need = 4 },
+	{ get_text, "WHAT", "what", FIELD_BY_TEXT | FIELD_GROWS, TEXT_WHAT, .min = 32, .max = 400 },
+	{ has_outcome, .arg = HAS_UNKNOWN, .word = "unknown", "the outcome is unknown" },
+	{ has_outcome, .arg = HAS_REFUSED, .word = "refused", "all or some topics were refused" },
+	{ has_outcome, .arg = HAS_QUEUED, .word = "queued",
+		"all or some topics were queued for deletion" },
+	{ 0 },
+};
+
+static void add_record(struct journal_row *row, const struct record *re)
+{
+	row->outcomes |= re->phase == RECORD_REFUSED ? HAS_REFUSED : 0;
+	for (size_t i = 0; re->phase == RECORD_OUTCOME && i < re->n_items; i++) {
+		row->done += re->items[i].outcome == OUTCOME_DONE;
+		row->refused += re->items[i].outcome == OUTCOME_REFUSED;
+		row->unknown += re->items[i].outcome == OUTCOME_UNKNOWN;
+		if (re->items[i].outcome == OUTCOME_REFUSED && !row->why)
+			row->why = re->items[i].text;
+	}
+}
+
+static void put_count(struct strbuf *out, size_t n, const char *word)
+{
+	if (n > 0)
+		strbuf_printf(out, "%s%zu %s", out->len > 0 ? ", " : "", n, word);
+}
+
+/* A command without an outcome is unknown, unless a running kafops is still sending it. */
+static void put_outcome(struct strbuf *out, const struct view *view, struct journal_row *row)
+{
+	const struct journal_facts *jf = view->journal;
+	const struct record *re = row->first, *intent = intents_find(jf->open, re->id);
+	bool is_open = intent && intent_n_open(intent) > 0;
+
+	if (re->phase == RECORD_REFUSED) {
+		strbuf_put(out, "refused");
+		return;
+	}
+	if (is_open && jf->running == re->id) {
+		strbuf_put(out, "sending");
+	} else if (is_open && jf->is_elsewhere && jf->is_elsewhere(intent, view->now)) {
+		strbuf_printf(out, "sending, process %lld", (long long)re->who.pid);
+	} else if (is_open) {
+		strbuf_put(out, "OUTCOME UNKNOWN");
+		row->outcomes |= HAS_UNKNOWN;
+	}
+	row->outcomes |= (row->unknown ? HAS_UNKNOWN : 0) | (row->refused ? HAS_REFUSED : 0) |
+		(row->done ? HAS_QUEUED : 0);
+	row->style = row->outcomes & HAS_UNKNOWN ? CELL_WRONG : is_open ? CELL_BUSY : CELL_NORMAL;
+	if (str_same(re->command, "move-controller")) {
+		strbuf_put(out,
+			row->done              ? "moved"
+				: row->refused ? "refused"
+				: row->unknown ? "OUTCOME UNKNOWN"
+					       : "");
+		return;
+	}
+	put_count(out, row->unknown, "unknown");
+	put_count(out, row->refused, "refused");
+	put_count(out, row->done, "queued");
+}
+
+/* The effect as it was shown. Long names are shortened so that they still differ. */
+static void put_what(struct strbuf *out, const struct journal_row *row)
+{
+	const struct record *re = row->first;
+	const char *rest = re->effect ? re->effect : "";
+	bool has_reason = re->phase != RECORD_INTENT && re->text;
+
+	if (has_reason)
+		strbuf_printf(out, "%s%s", re->text, *rest ? ": " : "");
+	for (size_t i = 0; i < re->n_items; i++) {
+		const char *name = re->items[i].topic, *at;
+
+		if (strlen(name) <= NAME_COLUMNS)
+			continue;
+		if (!(at = strstr(rest, name)))
+			break;
+		strbuf_putn(out, rest, (size_t)(at - rest));
+		utf8_shorten(out, name, NAME_COLUMNS,
+			utf8_difference(name, i > 0 ? re->items[i - 1].topic : NULL,
+				i + 1 < re->n_items ? re->items[i + 1].topic : NULL),
+			false);
+		rest = at + strlen(name);
+	}
+	strbuf_put(out, rest);
+	if (!has_reason && row->why)
+		strbuf_printf(out, "; %s", row->why);
+}
+
+static void set_texts(struct view *view, struct journal_row *row)
+{
+	const struct record *re = row->first;
+	struct arena *ar = view->kept;
+	struct strbuf sb;
+
+	row->texts[TEXT_USER] = re->who.login ? arena_strdup(ar, re->who.login) : "?";
+	row->texts[TEXT_HOST] = re->who.host ? arena_strdup(ar, re->who.host) : "?";
+	row->texts[TEXT_COMMAND] = re->command ? arena_strdup(ar, re->command) : "?";
+	row->texts[TEXT_CLUSTER] =
+		re->cluster_id ? arena_strndup(ar, re->cluster_id, CLUSTER_COLUMNS - 1) : "?";
+	strbuf_init(&sb);
+	put_outcome(&sb, view, row);
+	row->texts[TEXT_OUTCOME] = arena_strdup(ar, sb.s);
+	strbuf_clear(&sb);
+	put_what(&sb, row);
+	row->texts[TEXT_WHAT] = arena_strdup(ar, sb.s);
+	strbuf_fini(&sb);
+}
+
+/* Ids grow with time, so they order commands of the same millisecond. */
+static int newest_first(const void *a, const void *b)
+{
+	const struct journal_row *x = *(struct journal_row *const *)a;
+	const struct journal_row *y = *(struct journal_row *const *)b;
+
+	return x->at.ms == y->at.ms ? strcmp(y->id, x->id) : x->at.ms > y->at.ms ? -1 : 1;
+}
+
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	const struct journal_facts *jf = view->journal;
+	const struct journal_rows *rows = view->state;
+
+	return jf->version == 0 || jf->version != rows->version || jf->running != rows->running;
+}
+
+static size_t count(struct view *view)
+{
+	const struct journal_facts *jf = view->journal;
+	struct journal_rows *rows = view->state;
+	struct map *by_id = map_new();
+	size_t n = 0;
+
+	*rows = (struct journal_rows){ jf->version, jf->running,
+		.v = arena_alloc(view->kept, (jf->n + 1) * sizeof(*rows->v)) };
+	for (size_t i = 0; i < jf->n; i++) {
+		struct journal_row fresh = { .first = jf->records[i], .at = jf->records[i]->at };
+		struct journal_row *row =
+			map_find(by_id, record_id_text(fresh.id, fresh.first->id));
+
+		if (!row) {
+			row = rows->v[n++] = arena_alloc(view->kept, sizeof(*row));
+			*row = fresh;
+			map_set(by_id, row->id, row);
+		}
+		add_record(row, jf->records[i]);
+	}
+	map_free(&by_id, NULL);
+	for (size_t i = 0; i < n; i++) {
+		set_texts(view, rows->v[i]);
+		rows->n_unknown += (rows->v[i]->outcomes & HAS_UNKNOWN) != 0;
+	}
+	qsort(rows->v, n, sizeof(*rows->v), newest_first);
+	return n;
+}
+
+static bool load(struct item *it)
+{
+	it->of = ((const struct journal_rows *)it->view->state)->v[it->at];
+	return true;
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	return row_of(it)->id;
+}
+
+static const char *search_text(const struct item *it)
+{
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	strbuf_put(&sb, row_of(it)->id);
+	for (size_t i = 0; i < TEXTS; i++) {
+		strbuf_putc(&sb, ' ');
+		strbuf_put(&sb, row_of(it)->texts[i]);
+	}
+	return item_take(it, &sb);
+}
+
+static void describe(struct view *view)
+{
+	const struct journal_facts *jf = view->journal;
+	const struct journal_rows *rows = view->state;
+	const char *all = view_counted(view, view->n_all, "command");
+
+	if (jf->error || rows->n_unknown > 0 || jf->n_bad > 0)
+		view_title_style(view, CELL_WRONG);
+	if (jf->error) {
+		view_title(view, "%s", jf->error);
+		view_empty(view, "%s", jf->error);
+		return;
+	}
+	view_title(view, "%s in the journal", all);
+	if (rows->n_unknown > 0)
+		view_title(view, ", %s with unknown outcome", view_count(view, rows->n_unknown));
+	if (jf->n_bad > 0)
+		view_title(view, ", %s (byte %s)", view_counted(view, jf->n_bad, "unreadable line"),
+			view_count(view, jf->bad_at));
+	if (jf->n_left_out > 0)
+		view_title(view, ", %s older records not shown", view_count(view, jf->n_left_out));
+	if (view->n_all > 0)
+		view_no_match(view, all);
+	else
+		view_empty(view, "No change was requested from this account on this host");
+}
+
+const struct view_type journal_list = {
+	.name = "journal",
+	.tab = "journal",
+	.where = IN_JOURNAL,
+	.reads_journal = true,
+	.state_size = sizeof(struct journal_rows),
+	.is_outdated = is_outdated,
+	.describe = describe,
+	.opens = &record_page,
+	.fields = fields,
+	.count = count,
+	.load = load,
+	.key = key_of,
+	.search_text = search_text,
+	.order_text = "newest first",
+	.tie_text = "newest",
+	.fits_shown = true,
+};

@@ -1,0 +1,455 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The deletions that are queued or have ended recently, and the fields of `kafops deletions`.
+ * it->of is a struct deletion.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "view/deletions/deletion_text.h"
+#include "view/deletions/deletion_views.h"
+
+/* A deletion's place in the default order. The view's state points to an array of these. */
+struct deletion_place {
+	int rank;
+	int64_t time;
+	const char *key;
+	size_t at;
+};
+
+static const uint8_t state_ranks[DELETION_STATES] = {
+	[DELETION_WAITING] = 0,
+	[DELETION_QUEUED] = 1,
+	[DELETION_RUNNING] = 2,
+	[DELETION_FINISHING] = 3,
+	[DELETION_RESURRECTED] = 4,
+	[DELETION_REFUSED] = 4,
+	[DELETION_MARKER_REMOVED] = 4,
+	[DELETION_RECREATED] = 5,
+	[DELETION_DONE] = 5,
+};
+
+static const struct deletion *deletion(const struct item *it)
+{
+	return it->of;
+}
+
+static struct value get_topic(const struct item *it)
+{
+	return value_text(deletion(it)->topic);
+}
+
+static struct value get_czxid(const struct item *it)
+{
+	return value_if(deletion(it)->czxid != 0, VALUE_NUMBER, deletion(it)->czxid);
+}
+
+static struct value get_state(const struct item *it)
+{
+	return value_ranked(state_ranks[deletion(it)->state], deletion_state_style(it->of),
+		deletion_state_name(deletion(it)->state));
+}
+
+static struct value replica_count(const struct item *it, size_t n)
+{
+	return value_if(
+		deletion(it)->n_replicas > 0 || it->form == FORM_ORDER, VALUE_COUNT, (int64_t)n);
+}
+
+static struct value get_replicas(const struct item *it)
+{
+	return replica_count(it, deletion(it)->n_replicas);
+}
+
+/* The number of replicas in the phase it->arg. */
+static struct value get_in_phase(const struct item *it)
+{
+	static const uint8_t styles[PHASES] = {
+		[PHASE_WAITING] = CELL_WRONG, [PHASE_RUNNING] = CELL_BUSY
+	};
+
+	return value_styled(styles[it->arg], replica_count(it, deletion(it)->n_by_phase[it->arg]));
+}
+
+static size_t phase_width(const struct item *it)
+{
+	return table_count_columns(deletion(it)->n_replicas);
+}
+
+/* In a table "2 done, 1 waiting". */
+static struct value get_phases(const struct item *it)
+{
+	static const uint8_t order[] = { PHASE_DONE, PHASE_WAITING, PHASE_RUNNING, PHASE_NOT_BEGUN,
+		PHASE_UNKNOWN };
+	const struct deletion *dl = it->of;
+	struct strbuf sb;
+
+	if (dl->n_replicas == 0)
+		return value_unknown();
+	if (it->form == FORM_DATA) {
+		json_t *counts = json_object();
+
+		for (int i = 0; i < PHASES; i++)
+			json_put(counts, deletion_phase_name(i), json_integer(dl->n_by_phase[i]));
+		return value_json(counts);
+	}
+	strbuf_init(&sb);
+	for (size_t i = 0; i < sizeof(order); i++)
+		if (dl->n_by_phase[order[i]] > 0)
+			strbuf_printf(&sb, "%s%u %s", sb.len ? ", " : "", dl->n_by_phase[order[i]],
+				order[i] == PHASE_NOT_BEGUN ? "not begun"
+							    : deletion_phase_name(order[i]));
+	return value_text(item_take(it, &sb));
+}
+
+static struct value get_left(const struct item *it)
+{
+	return value_if(deletion(it)->bytes_left >= 0, VALUE_BYTES, deletion(it)->bytes_left);
+}
+
+static struct value get_left_as_of(const struct item *it)
+{
+	return value_time(VALUE_TIME, deletion(it)->bytes_as_of);
+}
+
+/* The time since the request, or since the end. */
+static struct value get_age(const struct item *it)
+{
+	const struct deletion *dl = it->of;
+	bool has_ended = deletion_state_is_end(dl->state) && dl->ended_at.ms;
+
+	return value_time(VALUE_AGE, has_ended && dl->marked_at.ms ? dl->ended_at : dl->marked_at);
+}
+
+static struct value get_requested(const struct item *it)
+{
+	wall_ms at = deletion(it)->marked_at;
+
+	if (it->form == FORM_TABLE && at.ms)
+		return value_text(units_moment(arena_alloc(it->ar, UNITS_TEXT_MAX), at, it->now));
+	return value_time(VALUE_TIME, at);
+}
+
+static struct value get_ended(const struct item *it)
+{
+	return value_time(VALUE_TIME, deletion(it)->ended_at);
+}
+
+static struct value get_end_reason(const struct item *it)
+{
+	return value_text(deletion(it)->end_reason);
+}
+
+static struct value get_attempts(const struct item *it)
+{
+	const struct deletion *dl = it->of;
+
+	if (dl->tries < 0)
+		return value_unknown();
+	return value_so_far(dl->is_followed || it->form != FORM_SCREEN, VALUE_COUNT, dl->tries);
+}
+
+static json_t *certainty_json(uint8_t certainty)
+{
+	return json_text(certainty == CERTAINTY_NONE ? NULL : certainty_name(certainty));
+}
+
+json_t *deletion_blockers_json(const struct deletion *dl)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < dl->n_blockers; i++) {
+		const struct deletion_blocker *bl = &dl->blockers[i];
+		json_t *one = json_object();
+
+		json_put(one, "kind", json_text(blocker_kind_name(bl->kind)));
+		json_put(one, "broker",
+			bl->broker != BROKER_NONE ? json_integer(bl->broker) : json_null());
+		json_put(one, "log_dir", json_text(bl->log_dir));
+		json_put(one, "partition",
+			bl->partition >= 0 ? json_integer(bl->partition) : json_null());
+		json_put(one, "since", value_to_json(value_time(VALUE_TIME, bl->since)));
+		json_put(one, "text", json_text(bl->text));
+		json_put(one, "certainty", certainty_json(bl->certainty));
+		json_push(list, one);
+	}
+	return list;
+}
+
+/* "broker 3 down". A batch table adds the number of blockers of other kinds. */
+static struct value get_why(const struct item *it)
+{
+	const struct deletion *dl = it->of;
+	const char *why = deletion_why_text(dl, it->now, it->ar);
+	size_t others = 0;
+
+	if (it->form == FORM_DATA)
+		return value_json(deletion_blockers_json(dl));
+	if (it->form == FORM_TABLE && !*why)
+		return value_none(true);
+	for (size_t i = 1; it->form == FORM_TABLE && i < dl->n_blockers; i++)
+		others += dl->blockers[i].kind != dl->blockers[0].kind;
+	return value_text(others > 0 ? item_printf(it, "%s, and %zu more", why, others) : why);
+}
+
+static struct value get_next(const struct item *it)
+{
+	const char *next = deletion(it)->next;
+
+	return value_text(next && *next ? next : item_is_batch(it) ? NULL : "");
+}
+
+json_t *deletion_replica_json(const struct deletion_replica *re)
+{
+	json_t *one = json_object();
+
+	json_put(one, "partition", json_integer(re->partition));
+	json_put(one, "broker", json_integer(re->broker));
+	json_put(one, "phase", json_text(deletion_phase_name(re->phase)));
+	json_put(one, "phase_certainty", certainty_json(re->phase_certainty));
+	json_put(one, "state",
+		json_text(re->state == RSM_UNKNOWN ? "unknown" : rsm_state_name(re->state)));
+	json_put(one, "certainty", certainty_json(re->certainty));
+	json_put(one, "evidence", json_text(re->evidence));
+	return one;
+}
+
+static struct value get_replica_states(const struct item *it)
+{
+	const struct deletion *dl = it->of;
+	json_t *list = dl->n_replicas > 0 ? json_array() : json_null();
+
+	for (size_t i = 0; i < dl->n_replicas; i++)
+		json_push(list, deletion_replica_json(&dl->replicas[i]));
+	return value_json(list);
+}
+
+static struct value is_running(const struct item *it)
+{
+	return value_of(VALUE_BOOL,
+		deletion(it)->state == DELETION_RUNNING ||
+			deletion(it)->state == DELETION_FINISHING);
+}
+
+static struct value is_ended(const struct item *it)
+{
+	return value_of(VALUE_BOOL, deletion_state_is_end(deletion(it)->state));
+}
+
+static struct value is_unsure(const struct item *it)
+{
+	bool is = false;
+
+	for (size_t i = 0; i < deletion(it)->n_replicas && !is; i++)
+		is = deletion(it)->replicas[i].phase_certainty != CERTAINTY_CERTAIN;
+	return value_of(VALUE_BOOL, is && !is_ended(it).n);
+}
+
+/* it->arg has a bit for each kind of blocker. */
+static struct value is_blocked(const struct item *it)
+{
+	unsigned kinds = 0;
+
+	for (size_t i = 0; i < deletion(it)->n_blockers; i++)
+		kinds |= 1u << deletion(it)->blockers[i].kind;
+	return value_of(VALUE_BOOL, kinds & it->arg);
+}
+
+static const struct field fields[] = {
+	{ get_topic, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT, .min = 12, .fit = 24, .max = 260,
+		.json = "topic" },
+	{ get_state, "STATE", "state", .min = 9, .fit = 24, .json = "state" },
+	{ get_in_phase, "DONE", "done", FIELD_AMOUNT, PHASE_DONE, .min = 4, .fit = 16, .need = 2,
+		.width = phase_width },
+	{ get_in_phase, "WAIT", "waiting", FIELD_AMOUNT, PHASE_WAITING, .min = 4, .fit = 16,
+		.need = 1, .width = phase_width },
+	{ get_left, "LEFT", "bytes_left", FIELD_AMOUNT, .min = 8, .need = 3, .json = "bytes_left" },
+	{ get_age, "AGE", "age", FIELD_AMOUNT, .min = 4 },
+	{ get_attempts, "TRY", "attempts", FIELD_AMOUNT, .min = 3, .fit = 16, .need = 4,
+		.json = "attempts" },
+	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT, .min = 14, .fit = 30, .max = 120,
+		.json = "blockers" },
+	{ get_replicas, "REPL", "replicas", FIELD_AMOUNT, .min = 4, .fit = 16, .need = 6,
+		.json = "replicas_total" },
+	{ get_in_phase, "RUN", "running", FIELD_AMOUNT, PHASE_RUNNING, .min = 3, .need = 7 },
+	{ get_in_phase, "UNKN", "unknown", FIELD_AMOUNT, PHASE_UNKNOWN, .min = 4, .fit = 16,
+		.need = 8, .width = phase_width },
+	{ get_requested, "REQUESTED", "marked", .min = 10, .need = 9, .json = "marked_at" },
+	{ get_next, "NEXT", "next", FIELD_GROWS | FIELD_BY_TEXT, .min = 20, .fit = 20, .max = 160,
+		.need = 5, .json = "next_trigger" },
+	{ get_czxid, .json = "czxid" },
+	{ get_phases, .json = "replicas_by_phase" },
+	{ get_left_as_of, .json = "bytes_left_as_of" },
+	{ get_replica_states, .json = "replica_states" },
+	{ get_ended, .json = "ended_at" },
+	{ get_end_reason, .json = "end_reason" },
+	{ get_state, .word = "waiting",
+		"a replica is waiting for a broker, a log dir or another event" },
+	{ get_state, .word = "queued", "the controller has not started the deletion" },
+	{ is_running, .word = "running", "the brokers are deleting replicas" },
+	{ is_ended, .word = "ended", "the deletion has ended: done, refused or another way" },
+	{ is_unsure, .word = "unsure", "kafops isn't certain about some replicas" },
+	{ is_blocked, .word = "broker-down", "waiting for a broker that is down or unreachable",
+		.arg = 1 << BLOCKER_BROKER_DOWN | 1 << BLOCKER_BROKER_SILENT },
+	{ is_blocked, .word = "log-dir-offline", "waiting for an offline log dir",
+		.arg = 1 << BLOCKER_LOG_DIR_OFFLINE },
+	{ is_blocked, .word = "reassigning", "waiting for a reassignment",
+		.arg = 1 << BLOCKER_REASSIGNING },
+	{ is_blocked, .word = "controller", "waiting for the controller",
+		.arg = 1 << BLOCKER_CONTROLLER_ABSENT | 1 << BLOCKER_CONTROLLER_SILENT |
+			1 << BLOCKER_INELIGIBLE_LEFT_OVER | 1 << BLOCKER_NO_TRIGGER },
+	{ 0 },
+};
+
+static int compare_places(const void *a, const void *b)
+{
+	const struct deletion_place *x = a, *y = b;
+
+	if (x->rank != y->rank)
+		return x->rank - y->rank;
+	return x->time == y->time ? strcmp(x->key, y->key) : x->time < y->time ? -1 : 1;
+}
+
+/* Within a state, the oldest request or the latest end comes first. */
+static size_t count(struct view *view)
+{
+	size_t n = view->deletions ? deletions_count(view->deletions) : 0;
+	struct deletion_place *places = arena_alloc(view->kept, (n + 1) * sizeof(*places));
+
+	for (size_t i = 0; i < n; i++) {
+		const struct deletion *dl = deletions_at(view->deletions, i);
+		int64_t requested = dl->marked_at.ms ? dl->marked_at.ms : INT64_MAX;
+
+		places[i] = (struct deletion_place){ state_ranks[dl->state],
+			deletion_state_is_end(dl->state) ? -dl->ended_at.ms : requested,
+			arena_printf(view->kept, "%s/%lld", dl->topic, (long long)dl->czxid), i };
+	}
+	qsort(places, n, sizeof(*places), compare_places);
+	*(struct deletion_place **)view->state = places;
+	return n;
+}
+
+static const struct deletion_place *place_of(const struct item *it)
+{
+	return *(struct deletion_place **)it->view->state + it->at;
+}
+
+static bool load(struct item *it)
+{
+	const struct deletions *all = it->view->deletions;
+	size_t at = place_of(it)->at;
+
+	it->of = all && at < deletions_count(all) ? deletions_at(all, at) : NULL;
+	return it->of != NULL;
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	return place_of(it)->key;
+}
+
+bool deletion_key_parse(const char *key, char topic[DELETION_TOPIC_MAX], int64_t *czxid)
+{
+	const char *slash = strrchr(key, '/');
+
+	if (!slash)
+		return false;
+	*czxid = strtoll(slash + 1, NULL, 10);
+	return str_copyn(topic, DELETION_TOPIC_MAX, key, (size_t)(slash - key));
+}
+
+static const char *search_text(const struct item *it)
+{
+	const struct deletion *dl = it->of;
+
+	return item_printf(
+		it, "%s %s %s", dl->topic, deletion_state_name(dl->state), dl->why ? dl->why : "");
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (cluster_is_stale(it->cl))
+		row_set_old(row);
+	else if (deletion(it)->state == DELETION_DONE)
+		row->style = CELL_DIM;
+}
+
+static void title(struct view *view)
+{
+	size_t by_state[DELETION_STATES] = { 0 }, queued = 0, replicas = 0, done = 0;
+	size_t more = cluster_unfollowed(view->cl);
+	char text[UNITS_TEXT_MAX];
+	struct strbuf states;
+	bool is_whole = true;
+	int64_t bytes = 0;
+
+	for (size_t i = 0; i < view->n_all; i++) {
+		const struct deletion *dl = deletions_at(view->deletions, i);
+
+		by_state[dl->state]++;
+		if (deletion_state_is_end(dl->state))
+			continue;
+		queued++;
+		replicas += dl->n_replicas;
+		done += dl->n_by_phase[PHASE_DONE];
+		bytes = disk_bytes_plus(bytes, dl->bytes_left);
+		is_whole &= dl->bytes_left >= 0 && dl->n_replicas > 0;
+	}
+	if (view->qu.n_words > 0)
+		view_title(view, "%s shown; ", view_shown(view));
+	strbuf_init(&states);
+	deletion_put_counts(&states, ": ", by_state);
+	view_title(view, "%s queued%s", view_counted(view, queued, "topic"), states.s);
+	strbuf_fini(&states);
+	if (replicas > 0)
+		view_title(view, "; %s of %s replicas left", view_count(view, replicas - done),
+			view_count(view, replicas));
+	if (queued > 0 && (bytes > 0 || is_whole))
+		view_title(view, ", %s", units_bytes_so_far(text, bytes, is_whole));
+	if (more > 0)
+		view_title(view, "; %s more queued, not shown", view_count(view, more));
+	if (view->n_all > queued)
+		view_title(view, "; %s ended", view_count(view, view->n_all - queued));
+	if (by_state[DELETION_WAITING] + by_state[DELETION_RESURRECTED] + more > 0)
+		view_title_style(view, CELL_WRONG);
+}
+
+static void describe(struct view *view)
+{
+	const struct cluster *cl = view->cl;
+
+	title(view);
+	if (view->n_all > 0)
+		view_no_match(view, view_counted(view, view->n_all, "deletion"));
+	else if (cl->markers_fact.know == KNOW_UNREADABLE)
+		view_empty(view, "Can't read /admin/delete_topics: %s", why_text(cl->markers_why));
+	else if (cl->markers_fact.know == KNOW_UNKNOWN)
+		view_empty(view, "Reading the queued deletions");
+	else
+		view_empty(view, "No topic is queued for deletion");
+}
+
+static void copy(const struct view *view, const char *key, struct strbuf *out)
+{
+	strbuf_putn(out, key, strcspn(key, "/"));
+}
+
+const struct view_type deletion_list = {
+	.name = "deletions",
+	.tab = "deletions",
+	.where = IN_DELETIONS,
+	.asks = ASK_DISKS | ASK_METADATA,
+	.state_size = sizeof(struct deletion_place *),
+	.rebuild_on = VIEW_ANY_CHANGE & ~(CHG_PROGRESS | CHG_COUNTS | VIEW_PROBLEMS),
+	.describe = describe,
+	.opens = &deletion_page,
+	.copy = copy,
+	.fields = fields,
+	.count = count,
+	.load = load,
+	.key = key_of,
+	.search_text = search_text,
+	.order_text = "waiting first, then by age",
+	.tie_text = "topic",
+	.style = style,
+};

@@ -1,0 +1,252 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns the values of fields into cells, ranks, filter results and JSON. */
+#include "view/list/field.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/utf8.h"
+
+__attribute__((format(printf, 2, 0))) static const char *format(
+	struct arena *ar, const char *fmt, va_list ap)
+{
+	char small[128], *text;
+	va_list again;
+	size_t size;
+
+	va_copy(again, ap);
+	size = (size_t)vsnprintf(small, sizeof(small), fmt, ap) + 1;
+	text = arena_alloc(ar, size);
+	if (size <= sizeof(small))
+		memcpy(text, small, size);
+	else
+		vsnprintf(text, size, fmt, again);
+	va_end(again);
+	return text;
+}
+
+const char *item_printf(const struct item *it, const char *fmt, ...)
+{
+	const char *text;
+	va_list ap;
+
+	va_start(ap, fmt);
+	text = format(it->ar, fmt, ap);
+	va_end(ap);
+	return text;
+}
+
+/* Faster than printf, because lists need a key for every row. */
+const char *item_number(const struct item *it, int32_t n)
+{
+	size_t len = table_number_columns(n);
+	char *text = arena_alloc(it->ar, len + 1);
+
+	for (int32_t rest = n; len-- > 0; rest /= 10)
+		text[len] = (char)('0' + abs(rest % 10));
+	if (n < 0)
+		text[0] = '-';
+	return text;
+}
+
+const char *item_take(const struct item *it, struct strbuf *sb)
+{
+	const char *text = arena_strndup(it->ar, sb->s, sb->len);
+
+	strbuf_fini(sb);
+	return text;
+}
+
+struct value value_printf(
+	const struct item *it, int64_t rank, enum cell_style style, const char *fmt, ...)
+{
+	const char *text;
+	va_list ap;
+
+	va_start(ap, fmt);
+	text = it->form == FORM_ORDER ? "" : format(it->ar, fmt, ap);
+	va_end(ap);
+	return value_ranked(rank, style, text);
+}
+
+struct value value_time(enum value_type type, wall_ms at)
+{
+	return value_if(at.ms != 0, type, at.ms);
+}
+
+struct value value_since(struct since since)
+{
+	return since.at.ms ? value_so_far(since.exact, VALUE_TIME, since.at.ms) : value_unknown();
+}
+
+struct value value_size(const struct item *it, bool is_whole, int64_t bytes)
+{
+	if (it->form != FORM_TABLE)
+		return value_so_far(is_whole, VALUE_BYTES, bytes);
+	return value_text(units_bytes_so_far(arena_alloc(it->ar, UNITS_TEXT_MAX), bytes, is_whole));
+}
+
+struct value value_json(json_t *json)
+{
+	return (struct value){ VALUE_JSON, .json = json };
+}
+
+struct value value_ids(const int32_t *ids, size_t n)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < n; i++)
+		json_push(list, json_integer(ids[i]));
+	return value_json(list);
+}
+
+static bool is_missing(struct value value)
+{
+	return value.type == VALUE_UNKNOWN || value.type == VALUE_ABSENT;
+}
+
+/* A count of "at least 0" says nothing. */
+static bool is_unknown(struct value value)
+{
+	return value.type == VALUE_UNKNOWN ||
+		(value.type == VALUE_COUNT && value.is_bound && value.n == 0);
+}
+
+json_t *value_to_json(struct value value)
+{
+	char text[UNITS_TEXT_MAX];
+
+	if (is_missing(value) || value.is_bound)
+		return json_null();
+	switch (value.type) {
+	case VALUE_BOOL:
+		return json_boolean(value.n);
+	case VALUE_TIME:
+	case VALUE_AGE:
+		return json_text(units_rfc3339(text, (wall_ms){ value.n }));
+	case VALUE_TEXT:
+		return json_text(value.text);
+	case VALUE_JSON:
+		return value.json;
+	default:
+		return json_integer(value.n);
+	}
+}
+
+static const char *text_of(struct value value, wall_ms now, char out[UNITS_TEXT_MAX])
+{
+	assert(value.type != VALUE_JSON);
+	switch (value.type) {
+	case VALUE_ABSENT:
+		return "-";
+	case VALUE_BOOL:
+		return value.n ? "yes" : "no";
+	case VALUE_NUMBER:
+		snprintf(out, UNITS_TEXT_MAX, "%lld", (long long)value.n);
+		return out;
+	case VALUE_COUNT:
+		return units_count_so_far(out, value.n, !value.is_bound);
+	case VALUE_BYTES:
+		return units_bytes_so_far(out, value.n, !value.is_bound);
+	case VALUE_BYTES_SHORT:
+		return units_bytes_short(out, value.n);
+	case VALUE_TIME:
+		return units_since(out, (wall_ms){ value.n }, !value.is_bound, now);
+	case VALUE_AGE:
+		return units_age(out, now.ms - value.n);
+	case VALUE_TEXT:
+		return value.text;
+	default:
+		return "?";
+	}
+}
+
+static bool is_dim(struct value value)
+{
+	if (value.type == VALUE_BYTES || value.type == VALUE_BYTES_SHORT)
+		return value.n == 0 || value.is_bound;
+	return is_missing(value) || (value.type == VALUE_COUNT && value.n == 0);
+}
+
+static struct value get(const struct field *field, struct item *it)
+{
+	it->arg = field->arg;
+	return field->get(it);
+}
+
+struct cell field_cell(const struct field *field, struct item *it)
+{
+	struct value value = get(field, it);
+	char buf[UNITS_TEXT_MAX];
+	const char *text = text_of(value, it->now, buf);
+
+	return (struct cell){ text == buf ? arena_strdup(it->ar, buf) : text,
+		value.style != CELL_OLD && is_dim(value) ? CELL_DIM : value.style };
+}
+
+size_t field_width(const struct field *field, struct item *it)
+{
+	char buf[UNITS_TEXT_MAX];
+	struct value value;
+	const char *text;
+	size_t n = 0;
+
+	it->arg = field->arg;
+	if (field->width)
+		return field->width(it);
+	value = get(field, it);
+	if (value.type == VALUE_NUMBER)
+		return table_number_columns(value.n);
+	if (value.type == VALUE_COUNT)
+		return table_count_columns((uint64_t)value.n);
+	text = is_missing(value) ? "" : text_of(value, it->now, buf);
+	while (text[n] >= ' ' && text[n] <= '~')
+		n++;
+	return text[n] ? utf8_columns(text) : n;
+}
+
+int64_t field_rank(const struct field *field, struct item *it)
+{
+	struct value value;
+
+	it->form = FORM_ORDER;
+	value = get(field, it);
+	it->form = FORM_SCREEN;
+	if (is_missing(value) || is_unknown(value))
+		return RANK_LAST;
+	return value.type == VALUE_AGE ? -value.n : value.n;
+}
+
+enum verdict field_matches(const struct field *field, struct item *it)
+{
+	struct value value = get(field, it);
+
+	if (is_unknown(value))
+		return VERDICT_UNDECIDED;
+	if (value.type == VALUE_TEXT)
+		return strcmp(value.text, field->word) == 0 ? VERDICT_YES : VERDICT_NO;
+	return value.n != 0 ? VERDICT_YES : VERDICT_NO;
+}
+
+void field_set_init(struct field_set *set, const struct field *fields, const char *const *names)
+{
+	for (set->n = 0; names[set->n]; set->n++) {
+		const struct field *field = fields;
+
+		while (field->get && !str_same(field->json, names[set->n]))
+			field++;
+		assert(field->get && set->n < FIELD_SET_MAX);
+		set->v[set->n] = field;
+	}
+}
+
+json_t *field_set_json(const struct field_set *set, struct item *it)
+{
+	json_t *object = json_object();
+
+	for (size_t i = 0; i < set->n; i++)
+		json_put(object, set->v[i]->json, value_to_json(get(set->v[i], it)));
+	return object;
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The rows of a view that is a list. Only view.c calls these functions. */
+#ifndef VIEW_LIST_LIST_H
+#define VIEW_LIST_LIST_H
+
+#include "view/list/view.h"
+
+/* Takes over the view's table. */
+struct list *list_new(struct view *view);
+void list_free(struct list **pp);
+/* Returns true if it has made all rows again. */
+bool list_update(struct list *list, const struct changes *ch, bool is_outdated);
+void list_set_widths(struct list *list);
+/* The entity of a row. Its arena is cleared by the next call or update. */
+bool list_item(const struct list *list, size_t row, struct item *it);
+const struct field *list_word_find(const struct view_type *type, const char *word);
+
+#endif

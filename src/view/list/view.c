@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What lists and pages share: their life, when they are updated, their title and head lines. */
+#include "view/list/view.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "list.h"
+
+struct view *view_new(const struct view_type *type, const struct cluster *cl, const char *arg)
+{
+	struct view *view = mem_zalloc(sizeof(*view));
+
+	view->type = type;
+	view->cl = cl;
+	view->arg = arg ? mem_strdup(arg) : NULL;
+	view->state = type->state_size ? mem_zalloc(type->state_size) : NULL;
+	view->kept = arena_new(0);
+	query_init(&view->qu);
+	page_init(&view->page, type->label_columns);
+	if (type->fields)
+		view->list = list_new(view);
+	if (type->open)
+		type->open(view);
+	return view;
+}
+
+void view_free(struct view **pp)
+{
+	struct view *view = *pp;
+
+	if (!view)
+		return;
+	if (view->type->close)
+		view->type->close(view);
+	if (view->list)
+		list_free(&view->list);
+	page_fini(&view->page);
+	arena_free(&view->kept);
+	mem_free(&view->state);
+	mem_free(&view->arg);
+	mem_free(pp);
+}
+
+void view_resize(struct view *view, int width)
+{
+	view->reasons |= width != view->page.width ? VIEW_WIDTH : 0;
+	view->page.width = width;
+}
+
+void view_take_problems(struct view *view, const struct problems *problems)
+{
+	view->problems = problems;
+	view->reasons |= VIEW_PROBLEMS;
+}
+
+void view_take_deletions(struct view *view, const struct deletions *deletions)
+{
+	view->deletions = deletions;
+	view->reasons |= VIEW_DELETIONS;
+}
+
+static void describe(struct view *view)
+{
+	page_begin(&view->page);
+	view->page.tb.title[0] = '\0';
+	view->page.tb.title_style = CELL_NORMAL;
+	view->n_head = 0;
+	if (view->list)
+		list_set_widths(view->list);
+	view->type->describe(view);
+	if (view->page.tb.vm == &view->page) /* else the rows come from elsewhere */
+		page_end(&view->page);
+}
+
+bool view_update(struct view *view, const struct changes *ch, const struct query *qu, wall_ms now)
+{
+	const struct view_type *type = view->type;
+	bool differs;
+
+	if (!view->is_built)
+		ch = NULL;
+	view->reasons |= VIEW_ALWAYS | (ch ? ch->bits : VIEW_ANY_CHANGE);
+	if (now.ms / 1000 != view->now.ms / 1000)
+		view->reasons |= VIEW_TICK;
+	if (qu && !query_equal(&view->qu, qu)) {
+		view->reasons |= VIEW_QUERY;
+		view->qu = *qu;
+	}
+	view->now = now;
+	differs = (type->is_outdated && type->is_outdated(view, ch)) ||
+		(view->reasons & (type->rebuild_on | VIEW_QUERY));
+	if (view->list)
+		differs = list_update(view->list, ch, differs);
+	differs |= (view->reasons & (type->describe_on | VIEW_TICK)) != 0;
+	if (differs)
+		describe(view);
+	view->reasons = 0;
+	view->is_built = true;
+	return differs;
+}
+
+const struct table *view_table(const struct view *view)
+{
+	return &view->page.tb;
+}
+
+bool view_item(const struct view *view, const char *key, struct item *it)
+{
+	return view->list && list_item(view->list, view->page.tb.find(&view->page.tb, key), it);
+}
+
+size_t view_head(const struct view *view, const char *key, struct cell lines[VIEW_HEAD_MAX])
+{
+	struct item it;
+
+	if (view->type->row_head && (view_item(view, key, &it) || list_item(view->list, 0, &it)))
+		return view->type->row_head(&it, lines);
+	memcpy(lines, view->head, view->n_head * sizeof(*lines));
+	return view->n_head;
+}
+
+struct word_sink {
+	const struct view_type *type;
+	void (*fn)(const char *word, const char *help, void *ctx);
+	void *ctx;
+};
+
+static void add_topic_word(const char *word, const char *help, void *ctx)
+{
+	const struct word_sink *sink = ctx;
+
+	if (!list_word_find(sink->type, word))
+		sink->fn(word, help, sink->ctx);
+}
+
+void view_each_word(const struct view_type *type,
+	void (*fn)(const char *word, const char *help, void *ctx), void *ctx)
+{
+	for (const struct field *field = type->fields; field && field->get; field++)
+		if (field->word)
+			fn(field->word, field->help, ctx);
+	if (type->topic_word || !type->search_text)
+		query_each_word(add_topic_word, &(struct word_sink){ type, fn, ctx });
+}
+
+void view_title(struct view *view, const char *fmt, ...)
+{
+	struct table *tb = &view->page.tb;
+	size_t len = strlen(tb->title);
+	va_list ap;
+
+	va_start(ap, fmt);
+	vsnprintf(tb->title + len, sizeof(tb->title) - len, fmt, ap);
+	va_end(ap);
+}
+
+void view_title_style(struct view *view, enum cell_style style)
+{
+	view->page.tb.title_style = style;
+}
+
+__attribute__((format(printf, 2, 0))) static void append(
+	struct view *view, const char *fmt, va_list ap)
+{
+	struct cell *line = &view->head[view->n_head - 1];
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	strbuf_put(&sb, line->text);
+	strbuf_vprintf(&sb, fmt, ap);
+	line->text = arena_strdup(view->page.text, sb.s);
+	strbuf_fini(&sb);
+}
+
+void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
+{
+	va_list ap;
+
+	if (view->n_head == VIEW_HEAD_MAX)
+		return;
+	view->head[view->n_head++] = (struct cell){ "", style };
+	va_start(ap, fmt);
+	append(view, fmt, ap);
+	va_end(ap);
+}
+
+void view_append(struct view *view, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	append(view, fmt, ap);
+	va_end(ap);
+}
+
+void view_empty(struct view *view, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	vsnprintf(view->page.tb.empty, sizeof(view->page.tb.empty), fmt, ap);
+	va_end(ap);
+}
+
+void view_no_match(struct view *view, const char *all)
+{
+	view_empty(view, "%s, none match%s /%s/%s", all, str_ends(all, "s") ? "" : "es",
+		view->qu.text, view->type->topic_word ? view_undecided(view) : "");
+}
+
+const char *view_count(const struct view *view, size_t n)
+{
+	return units_count(arena_alloc(view->page.text, UNITS_TEXT_MAX), (int64_t)n);
+}
+
+const char *view_so_far(const struct view *view, size_t n, bool is_whole, const char *noun)
+{
+	size_t size = UNITS_TEXT_MAX + strlen(noun) + 2;
+	char count[UNITS_TEXT_MAX], *text = arena_alloc(view->page.text, size);
+
+	str_printf(text, size, "%s %s%s", units_count_so_far(count, (int64_t)n, is_whole), noun,
+		n == 1 && is_whole ? "" : "s");
+	return text;
+}
+
+const char *view_counted(const struct view *view, size_t n, const char *noun)
+{
+	return view_so_far(view, n, true, noun);
+}
+
+const char *view_shown(const struct view *view)
+{
+	return view_count(view, view->page.tb.n_rows);
+}
+
+const char *view_undecided(const struct view *view)
+{
+	if (view->n_undecided == 0)
+		return "";
+	return arena_printf(view->page.text, ", %s unknown", view_count(view, view->n_undecided));
+}
+
+bool view_target_set(struct view_target *to, const struct view_type *type, const char *arg)
+{
+	to->type = type;
+	return str_copy(to->arg, sizeof(to->arg), arg);
+}
+
+bool view_has_disks(const struct view *view)
+{
+	return view->cl->n_disks > 0;
+}
+
+int view_column(const struct view_type *type, const char *name)
+{
+	int col = 0;
+
+	while (type->fields[col].title && strcmp(type->fields[col].name, name) != 0)
+		col++;
+	assert(type->fields[col].title);
+	return col;
+}
+
+bool view_is_sorted_by(const struct view *view, const char *name)
+{
+	return view->qu.sort_col >= 0 && view->qu.sort_col == view_column(view->type, name);
+}

@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Getters for topics and partitions that several lists share, and those that list replicas. */
+#include "view/topics/partition_fields.h"
+
+#include <string.h>
+
+#include "view/text/disk_text.h"
+
+enum topic_state partition_state(const struct partition *pt)
+{
+	if (pt->flags & PT_UNREADABLE)
+		return TOPIC_UNREADABLE;
+	if (pt->flags & PT_OFFLINE)
+		return TOPIC_OFFLINE;
+	if (pt->flags & PT_UNDER_MIN)
+		return TOPIC_UNDER_MIN;
+	if (pt->flags & PT_UNDER)
+		return TOPIC_UNDER;
+	if (pt->flags & PT_MOVING)
+		return TOPIC_MOVING;
+	return (pt->flags & PT_KNOWN) && !(pt->flags & PT_ALIVE_UNKNOWN) ? TOPIC_OK : TOPIC_UNKNOWN;
+}
+
+enum cell_style state_style(enum topic_state state)
+{
+	if (state == TOPIC_OFFLINE || state == TOPIC_UNREADABLE)
+		return CELL_WRONG;
+	if (state == TOPIC_UNDER_MIN || state == TOPIC_UNDER)
+		return CELL_DEGRADED;
+	return state == TOPIC_OK ? CELL_NORMAL : state == TOPIC_UNKNOWN ? CELL_DIM : CELL_BUSY;
+}
+
+struct value state_value(const struct item *it, enum topic_state state)
+{
+	if (state == TOPIC_UNKNOWN && item_is_batch(it))
+		return value_unknown();
+	return value_ranked(state, state_style(state), health_topic_word(state));
+}
+
+/* The cluster keeps its topics sorted by name. */
+struct value topic_get_name(const struct item *it)
+{
+	return value_ranked((int64_t)it->at, CELL_NORMAL, it->tp->name);
+}
+
+static bool is_reported(const struct fact *fact)
+{
+	return fact->source == SOURCE_BROKERS && fact->know != KNOW_UNKNOWN;
+}
+
+struct value topic_get_source(const struct item *it)
+{
+	bool reported = is_reported(&it->tp->node) || (it->pt && is_reported(&it->pt->state));
+
+	for (size_t i = 0; !it->pt && !reported && i < it->tp->n_parts; i++)
+		reported = is_reported(&it->tp->parts[i].state);
+	return value_text(reported ? "brokers" : "zookeeper");
+}
+
+struct value partition_get_number(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, it->pt->id);
+}
+
+struct value partition_get_under_since(const struct item *it)
+{
+	if (!(it->pt->flags & PT_KNOWN) || !(it->pt->flags & PT_UNDER))
+		return value_none(it->pt->flags & PT_KNOWN);
+	return value_styled(CELL_DEGRADED, value_since(it->pt->under_since));
+}
+
+const char *partition_replicas_text(const struct item *it)
+{
+	const char *separator = item_is_batch(it) ? "," : " ";
+	const struct partition *pt = it->pt;
+	struct strbuf sb;
+
+	if (it->form == FORM_ORDER)
+		return "";
+	strbuf_init(&sb);
+	for (size_t i = 0; i < pt->n_replicas; i++)
+		strbuf_printf(&sb, "%s%d%s", i ? separator : "", pt->ids[i],
+			health_replica_mark(health_replica(it->cl, pt, pt->ids[i])));
+	return item_take(it, &sb);
+}
+
+struct value partition_get_isr(const struct item *it)
+{
+	const struct partition *pt = it->pt;
+	struct strbuf sb;
+
+	if (!(pt->flags & PT_KNOWN) || it->form == FORM_ORDER)
+		return value_if(pt->flags & PT_KNOWN, VALUE_NUMBER, pt->n_isr);
+	if (it->form == FORM_TABLE && pt->n_isr == 0)
+		return value_text("none");
+	if (item_is_batch(it))
+		return value_ids(pt->isr, pt->n_isr);
+	strbuf_init(&sb);
+	for (size_t i = 0; i < pt->n_isr; i++)
+		strbuf_printf(&sb, "%s%d", i ? "," : "", pt->isr[i]);
+	strbuf_put(&sb, pt->n_isr ? "" : "-");
+	return value_ranked(
+		0, pt->flags & PT_UNDER_MIN ? CELL_DEGRADED : CELL_NORMAL, item_take(it, &sb));
+}
+
+static void put_where(struct strbuf *sb, const struct item *it, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(it->cl, id);
+	const struct disks *ds = br ? br->disks : NULL;
+	const char *topic = it->tp->name;
+	const struct disk_replica *now = ds ? disks_replica(ds, topic, it->pt->id, false) : NULL;
+	const struct disk_replica *future = ds ? disks_replica(ds, topic, it->pt->id, true) : NULL;
+	int percent = disk_future_percent(now, future);
+
+	strbuf_printf(sb, "%s%d:", sb->len ? " " : "", id);
+	if (now)
+		strbuf_put(sb, disk_dir_label(ds, now->dir, it->ar));
+	else if (health_replica(it->cl, it->pt, id) == REPLICA_DIR_OFFLINE)
+		strbuf_putc(sb, 'x');
+	else
+		strbuf_putc(sb, ds && disks_unread(ds) == 0 ? '-' : '?');
+	if (future)
+		strbuf_printf(sb, ">%s", disk_dir_label(ds, future->dir, it->ar));
+	if (percent >= 0)
+		strbuf_printf(sb, " %d%%", percent);
+}
+
+struct value partition_get_where(const struct item *it)
+{
+	struct strbuf sb;
+
+	if (it->form == FORM_ORDER)
+		return partition_get_number(it);
+	strbuf_init(&sb);
+	for (size_t i = 0; i < it->pt->n_replicas; i++)
+		put_where(&sb, it, it->pt->ids[i]);
+	return value_text(item_take(it, &sb));
+}
+
+/* A replica and its place on disk. */
+struct replica_place {
+	int32_t broker;
+	const char *state;
+	const struct disks *ds;        /* NULL if the broker's log dirs are unknown */
+	const struct disk_replica *dr; /* NULL if no known log dir has the replica */
+};
+
+/* Appends to `list`, or without a list as "1:in-sync /data/d1 954 MiB" to `sb`. */
+static void put_place(const struct replica_place *place, json_t *list, struct strbuf *sb)
+{
+	const struct disk_replica *dr = place->dr;
+	const char *path = dr ? place->ds->dirs[dr->dir].path : NULL;
+	int64_t size = dr ? dr->size_bytes : -1, lag = dr ? dr->lag : -1;
+	bool is_future = dr && dr->is_future;
+	char text[UNITS_TEXT_MAX];
+
+	if (list) {
+		json_t *one = json_object();
+
+		json_put(one, "broker", json_integer(place->broker));
+		json_put(one, "state", json_text(place->state));
+		json_put(one, "log_dir", json_text(path));
+		json_put(one, "size_bytes", size >= 0 ? json_integer(size) : json_null());
+		json_put(one, "offset_lag", lag >= 0 ? json_integer(lag) : json_null());
+		json_put(one, "future", place->ds ? json_boolean(is_future) : json_null());
+		json_push(list, one);
+		return;
+	}
+	strbuf_printf(sb, "%s%d:%s", sb->len ? ", " : "", place->broker,
+		is_future ? "copy to" : place->state);
+	if (path)
+		strbuf_printf(sb, " %s", path);
+	if (size >= 0)
+		strbuf_printf(sb, " %s", units_bytes(text, size));
+	if (lag >= 0 && is_future)
+		strbuf_printf(sb, " lag %s", units_count(text, lag));
+}
+
+static void put_places(const struct item *it, int32_t id, json_t *list, struct strbuf *sb)
+{
+	const struct broker *br = cluster_broker_find(it->cl, id);
+	const struct disks *ds = br ? broker_current_disks(it->cl, br) : NULL;
+	struct replica_place place = { id, health_replica_word(health_replica(it->cl, it->pt, id)),
+		ds, NULL };
+	const struct disk_replica *first =
+		ds ? disks_replica(ds, it->tp->name, it->pt->id, false) : NULL;
+
+	if (!first) {
+		put_place(&place, list, sb);
+		first = ds ? disks_replica(ds, it->tp->name, it->pt->id, true) : NULL;
+	}
+	for (place.dr = first; first && place.dr < ds->replicas + ds->n_replicas &&
+		place.dr->topic == first->topic && place.dr->partition == first->partition;
+		place.dr++)
+		put_place(&place, list, sb);
+}
+
+struct value partition_get_replica_states(const struct item *it)
+{
+	json_t *list = it->form == FORM_DATA ? json_array() : NULL;
+	const char *text;
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	for (size_t i = 0; i < it->pt->n_replicas; i++)
+		put_places(it, it->pt->ids[i], list, &sb);
+	text = item_take(it, &sb);
+	return list ? value_json(list) : value_text(text);
+}
+
+bool partition_enter_topic(const struct view *view, const char *key, struct view_target *to)
+{
+	const char *dash = strrchr(key, '-');
+
+	to->type = &partition_list;
+	return dash && str_copyn(to->arg, sizeof(to->arg), key, (size_t)(dash - key));
+}

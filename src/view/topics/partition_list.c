@@ -1,0 +1,402 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The partitions of one topic, and the fields of `kafops describe`.
+ * The view's argument is the topic's name. A row's key is the partition's number.
+ */
+#include "base/array.h"
+#include "core/zookeeper/ids.h"
+#include "topic_head.h"
+#include "view/text/disk_text.h"
+#include "view/topics/partition_fields.h"
+
+enum { LIST_FIT = 28, LIST_MAX = 120 }; /* columns for a list of brokers */
+
+struct opened_topic {
+	bool was_there;
+	int64_t czxid; /* tells a recreated topic from the one that was opened */
+	wall_ms deleted, recreated;
+	size_t place; /* in cluster.topics, while topics_gen is the same */
+	uint64_t topics_gen;
+	size_t *labels; /* by broker: the width of its log dirs' labels, 0 until needed */
+};
+
+static struct value get_leader(const struct item *it)
+{
+	const struct partition *pt = it->pt;
+	const char *sign = pt->flags & PT_NOT_PREFERRED ? "*" : "";
+
+	if (!(pt->flags & PT_KNOWN))
+		return value_unknown();
+	if (it->form == FORM_DATA)
+		return value_of(VALUE_NUMBER, pt->leader < 0 ? BROKER_NONE : pt->leader);
+	if (pt->flags & PT_NO_LEADER)
+		return value_ranked(
+			pt->leader, pt->flags & PT_OFFLINE ? CELL_WRONG : CELL_BUSY, "none");
+	if (cluster_broker_alive(it->cl, pt->leader) == KNOW_ABSENT)
+		return value_printf(it, pt->leader, CELL_WRONG, "%d!", pt->leader);
+	if ((pt->flags & PT_ALIVE_UNKNOWN) && it->form == FORM_SCREEN)
+		sign = "?";
+	return value_printf(it, pt->leader, CELL_NORMAL, "%d%s", pt->leader, sign);
+}
+
+static struct value get_replicas(const struct item *it)
+{
+	const struct partition *pt = it->pt;
+	enum cell_style style = pt->flags & PT_MOVING ? CELL_BUSY : CELL_NORMAL;
+
+	if (it->form == FORM_DATA)
+		return value_ids(pt->ids, pt->n_replicas);
+	if (pt->n_replicas == 0)
+		return value_ranked(RANK_LAST, CELL_WRONG, "none");
+	return value_ranked(pt->ids[0], pt->flags & PT_UNDER ? CELL_DEGRADED : style,
+		partition_replicas_text(it));
+}
+
+static struct value get_isr(const struct item *it)
+{
+	if ((it->pt->flags & PT_UNREADABLE) && it->form == FORM_SCREEN)
+		return value_printf(it, 0, CELL_WRONG, "unreadable: %s", why_text(it->pt->why));
+	if (it->pt->n_isr == 0)
+		return value_styled(CELL_WRONG, partition_get_isr(it));
+	return partition_get_isr(it);
+}
+
+static const struct disk_replica *replica_on(const struct item *it, int32_t broker)
+{
+	return cluster_disk_replica(it->cl, broker, it->tp->name, it->pt->id, false, NULL);
+}
+
+/* The size of the leader's replica. While that is unknown, the largest known size. */
+static struct value get_size(const struct item *it)
+{
+	const struct disk_replica *dr = it->pt->leader >= 0 ? replica_on(it, it->pt->leader) : NULL;
+	int64_t most = -1;
+
+	if (dr)
+		return value_if(dr->size_bytes >= 0, VALUE_BYTES, dr->size_bytes);
+	for (size_t i = 0; i < it->pt->n_replicas; i++) {
+		dr = replica_on(it, it->pt->ids[i]);
+		most = dr && dr->size_bytes > most ? dr->size_bytes : most;
+	}
+	return most < 0 ? value_unknown() : value_so_far(false, VALUE_BYTES, most);
+}
+
+static struct value get_state(const struct item *it)
+{
+	return state_value(it, partition_state(it->pt));
+}
+
+/* A number from the partition's state node. */
+static struct value state_number(const struct item *it, int32_t n)
+{
+	if (it->form == FORM_ORDER)
+		return value_if(it->pt->flags & PT_KNOWN, VALUE_NUMBER, n);
+	if (it->pt->state.know != KNOW_PRESENT)
+		return value_none(it->pt->state.know == KNOW_ABSENT);
+	return value_if(n >= 0 || !item_is_batch(it), VALUE_NUMBER, n);
+}
+
+static struct value get_leader_epoch(const struct item *it)
+{
+	return state_number(it, it->pt->leader_epoch);
+}
+
+static struct value get_controller_epoch(const struct item *it)
+{
+	return state_number(it, it->pt->controller_epoch);
+}
+
+static struct value get_changed(const struct item *it)
+{
+	if (it->form == FORM_ORDER)
+		return value_time(VALUE_AGE, it->pt->changed);
+	return it->pt->changed.ms ? value_time(VALUE_TIME, it->pt->changed) : state_number(it, 0);
+}
+
+/* The brokers' metadata doesn't say which replicas are being added or removed. */
+static bool knows_moves(const struct item *it)
+{
+	return it->tp->node.source == SOURCE_ZOOKEEPER;
+}
+
+static struct value get_adding(const struct item *it)
+{
+	return knows_moves(it) ? value_ids(partition_adding(it->pt), it->pt->n_adding)
+			       : value_unknown();
+}
+
+static struct value get_removing(const struct item *it)
+{
+	return knows_moves(it) ? value_ids(partition_removing(it->pt), it->pt->n_removing)
+			       : value_unknown();
+}
+
+static struct value is_moving(const struct item *it)
+{
+	return value_if(knows_moves(it), VALUE_BOOL, it->pt->flags & PT_MOVING);
+}
+
+static struct value is_under(const struct item *it)
+{
+	return value_if(it->pt->flags & PT_KNOWN, VALUE_BOOL, it->pt->flags & PT_UNDER);
+}
+
+static struct value replicas_where(
+	const struct item *it, bool (*test)(const struct item *it, int32_t id))
+{
+	json_t *list;
+
+	if (!cluster_brokers_are_known(it->cl))
+		return value_unknown();
+	list = json_array();
+	for (size_t i = 0; i < it->pt->n_replicas; i++)
+		if (test(it, it->pt->ids[i]))
+			json_push(list, json_integer(it->pt->ids[i]));
+	return value_json(list);
+}
+
+/* The broker is down, or the metadata reports the replica's log dir as offline. */
+static bool is_offline(const struct item *it, int32_t id)
+{
+	const struct reported_state *reported = it->pt->reported;
+
+	return cluster_broker_alive(it->cl, id) == KNOW_ABSENT ||
+		(reported && ids_has(reported->offline, reported->n_offline, id));
+}
+
+static struct value get_offline(const struct item *it)
+{
+	return replicas_where(it, is_offline);
+}
+
+/* The broker must return to lead, or must catch up. A deletion has blockers instead. */
+static bool is_awaited(const struct item *it, int32_t id)
+{
+	const struct partition *pt = it->pt;
+
+	if (it->tp->deleting)
+		return false;
+	if (pt->flags & PT_OFFLINE)
+		return health_waits_for(it->cl, pt, id);
+	return !ids_has(pt->isr, pt->n_isr, id) &&
+		!ids_has(partition_removing(pt), pt->n_removing, id);
+}
+
+static struct value get_waiting_for(const struct item *it)
+{
+	return it->pt->flags & PT_KNOWN ? replicas_where(it, is_awaited) : value_unknown();
+}
+
+/* Widths depend only on the assignment, so that a change of state moves no column. */
+static size_t ids_width(const struct partition *pt)
+{
+	size_t width = 0;
+
+	for (size_t i = 0; i < pt->n_replicas; i++)
+		width += table_number_columns(pt->ids[i]) + (i > 0);
+	return width;
+}
+
+static size_t leader_width(const struct item *it)
+{
+	int32_t highest = 0;
+
+	for (size_t i = 0; i < it->pt->n_replicas; i++)
+		highest = it->pt->ids[i] > highest ? it->pt->ids[i] : highest;
+	return table_number_columns(highest) + 2u;
+}
+
+static size_t replicas_width(const struct item *it)
+{
+	return ids_width(it->pt) + it->pt->n_replicas;
+}
+
+static size_t isr_width(const struct item *it)
+{
+	return it->pt->flags & PT_UNREADABLE ? LIST_MAX : ids_width(it->pt);
+}
+
+static size_t label_width(const struct item *it, int32_t id)
+{
+	const struct opened_topic *opened = it->view->state;
+	const struct cluster *cl = it->cl;
+	size_t at = lower_bound(i, cl->n_brokers, cl->brokers[i]->id < id);
+
+	if (at == cl->n_brokers || cl->brokers[at]->id != id)
+		return 1;
+	if (opened->labels[at] == 0)
+		opened->labels[at] = disks_label_columns(cl->brokers[at]->disks, it->ar);
+	return opened->labels[at] ? opened->labels[at] : 1;
+}
+
+/* Room for each replica in any log dir of its broker, and for one replica that moves. */
+static size_t where_width(const struct item *it)
+{
+	size_t width = replicas_width(it) + sizeof("> 100%") - 1, widest = 0;
+
+	for (size_t i = 0; i < it->pt->n_replicas; i++) {
+		size_t label = label_width(it, it->pt->ids[i]);
+
+		width += label;
+		widest = label > widest ? label : widest;
+	}
+	return width + widest;
+}
+
+static const struct field fields[] = {
+	{ partition_get_number, "PART", "partition", FIELD_RIGHT, .min = 5, .json = "partition" },
+	{ get_leader, "LEADER", "leader", FIELD_RIGHT, .min = 6, .fit = 13, .width = leader_width,
+		.json = "leader" },
+	{ get_replicas, "REPLICAS", "replicas", FIELD_GROWS, .min = 8, .fit = LIST_FIT,
+		.max = LIST_MAX, .width = replicas_width, .json = "replicas" },
+	{ get_isr, "ISR", "isr", FIELD_GROWS, .min = 3, .fit = LIST_FIT, .max = LIST_MAX,
+		.width = isr_width, .json = "isr" },
+	{ partition_get_under_since, "UNDER SINCE", "under_since", .min = 11, .need = 1 },
+	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .need = 2,
+		.has_data = view_has_disks },
+	{ partition_get_where, "WHERE", "where", FIELD_GROWS, .min = 8, .fit = LIST_FIT,
+		.max = LIST_MAX, .need = 3, .width = where_width, .has_data = view_has_disks },
+	{ get_state, "STATE", "state", .min = 10, .need = 4, .json = "state" },
+	{ get_leader_epoch, "EPOCH", "leader_epoch", FIELD_AMOUNT, .min = 6, .need = 5,
+		.json = "leader_epoch" },
+	{ get_controller_epoch, "CTRL EPOCH", "controller_epoch", FIELD_AMOUNT, .min = 10,
+		.need = 7 },
+	{ get_changed, "CHANGED", "changed", FIELD_RIGHT, .min = 10, .need = 6 },
+	{ topic_get_name, .json = "topic" },
+	{ topic_get_source, .json = "from" },
+	{ get_adding, .json = "adding_replicas" },
+	{ get_removing, .json = "removing_replicas" },
+	{ get_offline, .json = "offline_replicas" },
+	{ get_waiting_for, .json = "waiting_for" },
+	{ partition_get_replica_states, .json = "replica_states" },
+	{ is_under, .json = "under_replicated" },
+	{ is_moving, .json = "moving" },
+	{ 0 },
+};
+
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	const struct topic *tp = cluster_topic_find(view->cl, view->arg);
+
+	for (size_t i = 0; ch && i < ch->n_topics; i++)
+		if (ch->topics[i] == tp)
+			return true;
+	return false;
+}
+
+static size_t count(struct view *view)
+{
+	const struct topic *tp = cluster_topic_find(view->cl, view->arg);
+	struct opened_topic *opened = view->state;
+
+	if (!tp) {
+		if (opened->was_there && opened->deleted.ms == 0)
+			opened->deleted = view->now;
+		return 0;
+	}
+	opened->was_there = true;
+	opened->deleted = (wall_ms){ 0 };
+	if (opened->czxid != 0 && tp->czxid != 0 && tp->czxid != opened->czxid)
+		opened->recreated = tp->created.ms ? tp->created : view->now;
+	if (tp->czxid != 0)
+		opened->czxid = tp->czxid;
+	opened->place = cluster_topic_place(view->cl, view->arg, NULL);
+	opened->topics_gen = view->cl->topics_gen;
+	opened->labels = arena_alloc(view->kept, (view->cl->n_brokers + 1) * sizeof(size_t));
+	return tp->n_parts;
+}
+
+static bool load(struct item *it)
+{
+	const struct opened_topic *opened = it->view->state;
+
+	if (opened->topics_gen == it->cl->topics_gen && opened->place < it->cl->n_topics)
+		it->tp = it->cl->topics[opened->place];
+	else
+		it->tp = cluster_topic_find(it->cl, it->view->arg);
+	it->pt = it->tp && it->at < it->tp->n_parts ? &it->tp->parts[it->at] : NULL;
+	return it->pt != NULL;
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	return item_number(it, it->pt->id);
+}
+
+static enum verdict topic_word(const struct item *it, const struct query_word *word)
+{
+	return query_word_partition(word, it->pt);
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (fact_is_old(it->cl, &it->pt->state))
+		row_set_old(row);
+	else if (it->pt->flags & PT_OFFLINE)
+		row->style = CELL_WRONG;
+	else if (it->pt->state.source == SOURCE_BROKERS)
+		row->style = CELL_DIM;
+}
+
+static void describe_missing(struct view *view, wall_ms deleted)
+{
+	char when[UNITS_TEXT_MAX];
+
+	view_title_style(view, CELL_WRONG);
+	if (deleted.ms) {
+		view_title(view, "deleted %s", units_moment(when, deleted, view->now));
+		view_empty(view, "The topic was deleted %s.", when);
+	} else if (view->cl->topics_fact.know == KNOW_UNKNOWN) {
+		view_title(view, "not read yet");
+		view_empty(view, "The list of topics hasn't been read yet.");
+	} else {
+		view_title(view, "no such topic");
+		view_empty(view, "The cluster has no topic with this name.");
+	}
+}
+
+static void describe(struct view *view)
+{
+	const struct topic *tp = cluster_topic_find(view->cl, view->arg);
+	const struct opened_topic *opened = view->state;
+
+	view_title(view, "%s   ", view->arg);
+	if (!tp) {
+		describe_missing(view, opened->deleted);
+		return;
+	}
+	topic_head(view, tp, opened->recreated);
+	if (view->n_all > 0)
+		view_no_match(view, view_counted(view, view->n_all, "partition"));
+	else if (tp->node.know == KNOW_UNREADABLE)
+		view_empty(view, "The topic's node can't be read: %s", why_text(tp->why));
+	else if (tp->node.know == KNOW_UNKNOWN)
+		view_empty(view, "The topic hasn't been read yet.");
+	else
+		view_empty(view, "The topic has no partitions.");
+}
+
+/* "orders-3", as Kafka names a partition. */
+static void copy(const struct view *view, const char *key, struct strbuf *out)
+{
+	strbuf_printf(out, "%s-%s", view->arg, key);
+}
+
+const struct view_type partition_list = {
+	.tab = "topics",
+	.where = IN_TOPIC,
+	.asks = ASK_METADATA | ASK_DISKS,
+	.state_size = sizeof(struct opened_topic),
+	.rebuild_on = CHG_TOPICS | CHG_BROKERS | CHG_DISKS,
+	.is_outdated = is_outdated,
+	.describe = describe,
+	.copy = copy,
+	.fields = fields,
+	.count = count,
+	.load = load,
+	.key = key_of,
+	.topic_word = topic_word,
+	.order_text = "by partition",
+	.tie_text = "partition",
+	.style = style,
+};

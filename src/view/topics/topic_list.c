@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The list of topics, and the fields of `kafops topics`. A row's key is the topic's name. */
+#include "core/select/choice.h"
+#include "view/list/view.h"
+#include "view/text/broker_facts.h"
+#include "view/text/topic_facts.h"
+#include "view/topics/partition_fields.h"
+
+enum { MINUTE_MS = 60000 };
+
+static struct value get_partitions(const struct item *it)
+{
+	return value_if(topic_is_read(it->tp), VALUE_COUNT, (int64_t)it->tp->n_parts);
+}
+
+static struct value get_factor(const struct item *it)
+{
+	bool is_known = topic_is_read(it->tp) && it->tp->rf >= 0;
+	int32_t low = 0, high = 0;
+
+	if (is_known && it->form == FORM_SCREEN)
+		topic_rf_range(it->tp, &low, &high);
+	if (low != high)
+		return value_text(item_printf(it, "%d-%d", low, high));
+	return value_if(is_known, VALUE_NUMBER, it->tp->rf);
+}
+
+/* An unknown state sorts as ok, so that rows don't jump while details arrive. */
+static struct value get_state(const struct item *it)
+{
+	enum topic_state state = health_topic(it->tp);
+
+	if (it->form == FORM_ORDER)
+		return value_of(VALUE_NUMBER, state == TOPIC_UNKNOWN ? TOPIC_OK : state);
+	return state_value(it, state);
+}
+
+/* How long the state has lasted. Seconds would make a list of unhealthy topics flicker. */
+static struct value get_state_for(const struct item *it)
+{
+	enum topic_state state = health_topic(it->tp);
+	struct since since = topic_state_since(it->tp);
+	dur_ms lasted = it->now.ms - since.at.ms;
+	char age[UNITS_TEXT_MAX];
+
+	if (since.at.ms == 0)
+		return value_none(state == TOPIC_OK);
+	if (it->form == FORM_ORDER)
+		return value_time(VALUE_AGE, since.at);
+	if (lasted < MINUTE_MS)
+		return value_ranked(0, state_style(state), since.exact ? "<1m" : NULL);
+	return value_printf(
+		it, 0, state_style(state), "%s%s", since.exact ? "" : "≥", units_age(age, lasted));
+}
+
+/* The number of partitions that have the flag it->arg. */
+static struct value get_flagged(const struct item *it)
+{
+	return value_styled(it->arg == PT_OFFLINE ? CELL_WRONG : CELL_DEGRADED,
+		value_so_far(topic_count_is_whole(it->tp, it->arg), VALUE_COUNT,
+			topic_count(&it->tp->counts, it->arg)));
+}
+
+/* Room for all partitions and a "?", so that a change of state moves no column. */
+static size_t flagged_width(const struct item *it)
+{
+	return table_count_columns(it->tp->n_parts) + 1u;
+}
+
+static struct value get_known_size(const struct item *it)
+{
+	return value_if(it->tp->n_sized > 0, VALUE_BYTES, it->tp->size_bytes);
+}
+
+/* In batch, `extra` points to the result of cluster_size_is_whole. */
+static struct value get_size(const struct item *it)
+{
+	bool is_whole;
+
+	if (it->form == FORM_ORDER)
+		return get_known_size(it);
+	is_whole = it->extra ? *(const bool *)it->extra : cluster_size_is_whole(it->cl, it->tp);
+	if (!is_whole && it->tp->n_sized == 0 && item_is_batch(it))
+		return value_unknown();
+	return value_size(it, is_whole, it->tp->size_bytes);
+}
+
+static struct value get_created(const struct item *it)
+{
+	return value_time(VALUE_AGE, it->tp->created);
+}
+
+static struct value get_changed(const struct item *it)
+{
+	return value_time(VALUE_AGE, it->tp->last_change);
+}
+
+/* Partitions that aren't read yet may be worse, and may have other leaders. */
+static const char *doubt(const struct item *it)
+{
+	return it->form == FORM_ORDER || topic_is_whole(it->tp) ? "" : "?";
+}
+
+static struct value get_worst_isr(const struct item *it)
+{
+	const struct partition *pt = topic_worst(it->tp);
+	int32_t factor;
+
+	if (!pt)
+		return value_unknown();
+	factor = partition_rf(pt);
+	return value_printf(it, (int64_t)pt->n_isr * (REPLICAS_MAX + 1) - factor,
+		pt->n_isr < factor ? CELL_DEGRADED : CELL_NORMAL, "%d/%d%s", pt->n_isr, factor,
+		doubt(it));
+}
+
+static struct value get_leaders(const struct item *it)
+{
+	size_t n;
+
+	if (topic_count(&it->tp->counts, PT_KNOWN) == 0)
+		return value_unknown();
+	n = topic_leaders(it->tp);
+	return value_printf(
+		it, (int64_t)n, CELL_NORMAL, "%zu%s broker%s", n, doubt(it), n == 1 ? "" : "s");
+}
+
+static struct value get_overrides(const struct item *it)
+{
+	const struct zk_config *config = &it->tp->config;
+	bool is_known = fact_is_known(&it->tp->config_fact);
+	json_t *settings;
+
+	if (!is_known || !item_is_batch(it))
+		return value_if(is_known, VALUE_COUNT, (int64_t)config->n);
+	settings = json_object();
+	for (size_t i = 0; i < config->n; i++)
+		json_put(settings, config->v[i].key, json_text(config->v[i].value));
+	return value_json(settings);
+}
+
+/* Sorts by the first 8 bytes. With FIELD_BY_TEXT, every change would sort all topics. */
+static struct value get_id(const struct item *it)
+{
+	const char *s = it->tp->topic_id;
+	uint64_t rank = 0;
+
+	if (!s)
+		return value_none(topic_is_read(it->tp));
+	for (size_t i = 0; i < sizeof(rank); i++, s += *s != '\0')
+		rank = rank << 8 | (unsigned char)*s;
+	return value_ranked((int64_t)(rank >> 1), CELL_NORMAL, it->tp->topic_id);
+}
+
+static struct value is_mixed(const struct item *it)
+{
+	return value_if(topic_is_read(it->tp), VALUE_BOOL, it->tp->mixed_replication);
+}
+
+static struct value is_deleting(const struct item *it)
+{
+	return value_if(fact_is_known(&it->cl->markers_fact), VALUE_BOOL, it->tp->deleting);
+}
+
+static struct value is_moving(const struct item *it)
+{
+	return value_if(topic_is_read(it->tp) && it->tp->node.source == SOURCE_ZOOKEEPER,
+		VALUE_BOOL, topic_count(&it->tp->counts, PT_MOVING));
+}
+
+static struct value is_internal(const struct item *it)
+{
+	return value_of(VALUE_BOOL, it->tp->internal);
+}
+
+static const struct field fields[] = {
+	{ topic_get_name, "TOPIC", "topic", FIELD_NAME, .min = 8, .fit = 42, .max = 256,
+		.json = "topic" },
+	{ get_partitions, "PARTS", "partitions", FIELD_AMOUNT, .min = 5, .fit = 16, .need = 3,
+		.json = "partitions" },
+	{ get_factor, "RF", "replication_factor", FIELD_RIGHT, .min = 3, .need = 4,
+		.json = "replication_factor" },
+	{ get_state, "STATE", "state", .min = 10, .json = "state" },
+	{ get_state_for, "FOR", "state_for", FIELD_AMOUNT, .min = 5, .need = 2 },
+	{ get_flagged, "URP", "under_replicated", FIELD_AMOUNT, PT_UNDER, .min = 4, .fit = 16,
+		.width = flagged_width, .json = "under_replicated" },
+	{ get_flagged, "OFFL", "offline", FIELD_AMOUNT, PT_OFFLINE, .min = 4, .fit = 16, .need = 1,
+		.width = flagged_width, .json = "offline" },
+	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .need = 5, .json = "size_bytes" },
+	{ get_created, "AGE", "age", FIELD_AMOUNT, .min = 4, .need = 6, .json = "created_at" },
+	{ get_worst_isr, "WORST ISR", "worst_isr", FIELD_RIGHT, .min = 9, .need = 7 },
+	{ get_leaders, "LEADERS", "leaders", FIELD_RIGHT, .min = 11, .need = 8 },
+	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT, .min = 5, .need = 9,
+		.json = "overrides" },
+	{ get_id, "TOPIC ID", "topic_id", .min = 22, .need = 10, .json = "topic_id" },
+	{ get_changed, "CHANGED", "changed", FIELD_RIGHT, .min = 7, .need = 11 },
+	{ get_flagged, .arg = PT_UNDER_MIN, .json = "under_min_isr" },
+	{ get_flagged, .arg = PT_AT_MIN, .json = "at_min_isr" },
+	{ get_flagged, .arg = PT_NOT_PREFERRED, .json = "not_preferred" },
+	{ get_known_size, .json = "size_bytes_known" },
+	{ topic_get_source, .json = "from" },
+	{ is_mixed, .json = "mixed_replication" },
+	{ is_deleting, .json = "deleting" },
+	{ is_moving, .json = "moving" },
+	{ is_internal, .json = "internal" },
+	{ 0 },
+};
+
+static enum verdict topic_word(const struct item *it, const struct query_word *word)
+{
+	return query_word_topic(word, it->tp);
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (it->view->marks && choice_has(it->view->marks, it->tp))
+		row->mark = '*';
+	if (topic_is_old(it->cl, it->tp))
+		row_set_old(row);
+	else if (topic_is_said(it->tp))
+		row->style = CELL_DIM;
+}
+
+/* "2 partitions offline, 214 under; broker 7 down; ". Returns false if nothing is wrong. */
+static bool title_problems(struct view *view)
+{
+	static const struct {
+		unsigned flag;
+		const char *word;
+	} states[] = { { PT_OFFLINE, "offline" }, { PT_UNDER_MIN, "under-min" },
+		{ PT_UNDER, "under" }, { PT_UNREADABLE, "unreadable" } };
+	bool is_wrong = false;
+	struct strbuf down;
+
+	for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++) {
+		uint32_t n = topic_count(&view->cl->totals, states[i].flag);
+
+		if (n > 0 && is_wrong)
+			view_title(view, ", %s %s", view_count(view, n), states[i].word);
+		else if (n > 0)
+			view_title(view, "%s%s %s", view->qu.n_words > 0 ? "cluster: " : "",
+				view_counted(view, n, "partition"), states[i].word);
+		is_wrong |= n > 0;
+	}
+	if (is_wrong)
+		view_title(view, "; ");
+	strbuf_init(&down);
+	if (brokers_put_down(&down, view->cl, view->now, false)) {
+		view_title(view, "%s; ", down.s);
+		is_wrong = true;
+	}
+	strbuf_fini(&down);
+	return is_wrong;
+}
+
+/* Problems come first, because a narrow terminal cuts off the end. */
+static void title(struct view *view)
+{
+	const struct cluster *cl = view->cl;
+	bool is_wrong;
+
+	if (view->qu.n_words > 0)
+		view_title(view, "%s of %s topics%s; ", view_shown(view),
+			view_count(view, view->n_all), view_undecided(view));
+	is_wrong = title_problems(view);
+	if (!cl->loaded && cl->load_total > 0)
+		view_title(view, "reading %s of %s; ", view_count(view, cl->load_done),
+			view_count(view, cl->load_total));
+	if (view->qu.n_words == 0)
+		view_title(view, "%s, ", view_counted(view, view->n_all, "topic"));
+	view_title(view, "%s",
+		view_so_far(
+			view, cl->n_partitions, cluster_assignments_are_whole(cl), "partition"));
+	if (is_wrong)
+		view_title_style(view,
+			topic_count(&cl->totals, PT_OFFLINE) > 0 ? CELL_WRONG : CELL_DEGRADED);
+	else if (cl->n_partitions > 0 && cluster_counts_are_whole(cl) &&
+		topic_count(&cl->totals, PT_ALIVE_UNKNOWN) == 0)
+		view_title(view, ": all in sync");
+}
+
+static void describe(struct view *view)
+{
+	const struct cluster *cl = view->cl;
+
+	if (cl->topics_fact.know == KNOW_UNKNOWN && view->n_all == 0)
+		view_title(view, "not read yet");
+	else
+		title(view);
+	if (cl->root.know == KNOW_ABSENT)
+		view_empty(view,
+			"Write the chroot once, after the last server, for example "
+			"zk1:2181,zk2:2181/kafka");
+	else if (view->n_all > 0)
+		view_no_match(view, view_counted(view, view->n_all, "topic"));
+	else if (cl->topics_fact.know == KNOW_UNREADABLE)
+		view_empty(view, "/brokers/topics can't be read: %s", why_text(cl->topics_why));
+	else if (cl->topics_fact.know == KNOW_ABSENT)
+		view_empty(view,
+			"/brokers/topics doesn't exist: this is not the root of a Kafka cluster.");
+	else if (cl->topics_fact.know == KNOW_UNKNOWN)
+		view_empty(view, "The list of topics hasn't been read yet.");
+	else
+		view_empty(view, "The cluster has no topics.");
+}
+
+const struct view_type topic_list = {
+	.name = "topics",
+	.tab = "topics",
+	.where = IN_TOPICS,
+	.asks = ASK_METADATA,
+	.describe_on = VIEW_ANY_CHANGE,
+	.describe = describe,
+	.opens = &partition_list,
+	.fields = fields,
+	.topic_word = topic_word,
+	.order = get_state,
+	.order_text = "worst, then name",
+	.tie_text = "name",
+	.style = style,
+};
