@@ -1064,9 +1064,13 @@ bench: all tests/bench/zkseed tests/bench/zkread tests/bench/deletionbench tests
 if HAVE_VTERM
 	$(MAKE) $(AM_MAKEFLAGS) tests/bench/ptybench
 	KAFOPS=$(abs_top_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_builddir=$(abs_top_builddir) \
-		bash -o pipefail -c 'bash $(srcdir)/tests/bench/bench.sh $(BENCH) | tee bench.txt'
+		bash -o pipefail -c 'if [ -n "$(AGAINST)" ]; \
+			then bash $(srcdir)/tests/bench/against.sh "$(AGAINST)" | tee bench-against.txt; \
+			else bash $(srcdir)/tests/bench/bench.sh $(BENCH) | tee bench.txt; fi'
 else
 	@echo 'make bench needs libvterm (Debian: libvterm-dev), and configure run again'; exit 1
 endif
 .PHONY: bench
-EXTRA_DIST += tests/bench/bench.sh tests/results/bench.txt
+TESTS += tests/bench/compare-test.sh
+EXTRA_DIST += tests/bench/against.sh tests/bench/bench.sh tests/bench/compare.sh tests/bench/compare-test.sh \
+	tests/bench/lib.sh tests/results/bench.txt

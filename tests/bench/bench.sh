@@ -7,11 +7,11 @@
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
 #   bench.sh [NAME...]      load first latency idle scale brokers real view mark deletion wire; all without a name
+#
+# IDLE_SECONDS: how long `idle` measures (default: 180, which includes Metadata of all 200,000 partitions).
 
-. "$(dirname "$0")/../e2e/lib.sh"
+. "$(dirname "$0")/lib.sh"
 
-build=${top_builddir:?}
-bench=$build/tests/bench
 missed=0
 names=${*:-load first latency idle scale brokers real view mark deletion wire}
 
@@ -58,22 +58,6 @@ timed()
     [ "$(wc -l <"$scratch/$name.out")" -ge "$lines" ] || bail_out "$* printed too little"
 }
 
-# serve CHROOT OPTIONS...: a tree and the brokers to it; sets served, their process.
-serve()
-{
-    local chroot=$1
-    shift
-    rm -f "$scratch/served"
-    "$bench/mdserve" "$@" >"$scratch/served" &
-    served=$!
-    poll test -s "$scratch/served" || bail_out "mdserve didn't start"
-    "$bench/zkseed" "$servers/$chroot" seed --rf 3 --port "$(head -n 1 "$scratch/served")" "$@" >/dev/null
-}
-served_end()
-{
-    kill "$served"
-    wait "$served" 2>/dev/null
-}
 # served_most: the most that a broker was asked in the last span told.
 served_most()
 {
@@ -85,13 +69,11 @@ is_told_whole() { [ $(($(grep -c '^end' "$scratch/served") % 2)) -eq 0 ]; }
 printf 'kafops bench, %s, commit %s, %s cores\n\n' "$(date -u +%FT%TZ)" \
     "$(git -C "$e2e_top" rev-parse --short HEAD 2>/dev/null || echo none)" "$(nproc)"
 if wanted first || wanted load || wanted latency || wanted idle || wanted scale || wanted brokers; then
-    # The heap is for 200,000 partitions and their watches.
-    zk_up --kafka 2.5.1 --zk-jvm -Xmx2g
-    servers=$KAFOPS_ZK
+    bench_zookeeper
 fi
 
 if wanted first; then
-    "$bench/zkseed" "$servers/first" seed --topics 1000 --partitions 6 >/dev/null
+    serve first refusing --topics 1000 --partitions 6
     for _ in 1 2 3; do console first "$KAFOPS" --zookeeper "$servers/first" >/dev/null; done   # the server warms up
     for _ in $(seq 15); do console first "$KAFOPS" --zookeeper "$servers/first"; done >"$scratch/first"
     figure 'first useful screen, 1,000 topics x 6 (median of 15)' "$(median <"$scratch/first")" ms '<' 150
@@ -104,9 +86,8 @@ if wanted first; then
 fi
 
 if wanted load || wanted latency || wanted idle; then
-    "$bench/zkseed" "$servers/big" seed --topics 2000 --partitions 25 --rf 3 >/dev/null
-    # The topic whose changes are timed: first by name, so always on view.
-    "$bench/zkseed" "$servers/big" seed --topics 1 --partitions 1 --rf 3 --prefix aaa- >/dev/null
+    serve big refusing --topics 2000 --partitions 25
+    seed_timed_topic big
 fi
 
 if wanted load; then
@@ -138,9 +119,29 @@ if wanted latency; then
     figure 'a key is answered, 99th percentile' "$p99" ms '<' 50
 fi
 
-if wanted idle; then
-    "$bench/zkseed" "$servers/none" seed --topics 1 --partitions 1 >/dev/null
+if wanted idle || wanted brokers; then
+    serve none refusing --topics 1 --partitions 1
     empty=$(console rss "$KAFOPS" --zookeeper "$servers/none")
+fi
+
+# idle_with_60 LABEL TOPICS: one console for each mode of the brokers. Processor time is measured, so they can run together.
+idle_with_60()
+{
+    local mode consoles=() modes='answering refusing silent'
+    for mode in $modes; do
+        serve "$mode-$2" "$mode" --topics "$2" --partitions 50 --brokers 60
+    done
+    for mode in $modes; do
+        KAFOPS_VIEW='' "$bench/ptybench" idle "${IDLE_SECONDS:-180}" "$KAFOPS" --zookeeper "$servers/$mode-$2" >"$scratch/$mode" &
+        consoles+=($!)
+    done
+    wait "${consoles[@]}"
+    for mode in $modes; do
+        figure "idle with $1 partitions, 60 $mode brokers" "$(cut -d' ' -f1 "$scratch/$mode")" '%core' '<' 0.2
+    done
+}
+
+if wanted idle; then
     read -r cpu full bytes < <(KAFOPS_VIEW='' "$bench/ptybench" idle 30 "$KAFOPS" --zookeeper "$servers/big")
     note "resident: empty $empty KiB, 50,000 partitions x 3 $full KiB; $bytes bytes to the terminal in 30 s"
     figure 'idle with 50,000 partitions' "$cpu" '%core' '<' 0.2
@@ -149,7 +150,7 @@ fi
 
 if wanted scale; then
     # The public case SL-01.
-    "$bench/zkseed" "$servers/scale" seed --topics 4000 --partitions 50 --rf 3 --brokers 12 --prefix app- >/dev/null
+    serve scale refusing --topics 4000 --partitions 50 --brokers 12 --prefix app-
     read -r first live key peak < <(console load "$KAFOPS" --zookeeper "$servers/scale")
     note "SL-01: 200,000 partitions: first screen $first ms, live $live ms, slowest key while loading $key ms, peak $peak KiB"
     figure 'SL-01: first useful screen' "$first" ms '<' 10000
@@ -158,7 +159,7 @@ if wanted scale; then
 fi
 
 if wanted brokers; then
-    serve told --topics 2000 --partitions 25
+    serve told answering --topics 2000 --partitions 25
     for _ in 1 2 3; do console sized "$KAFOPS" --zookeeper "$servers/told" >/dev/null; done
     for _ in $(seq 15); do
         console sized "$KAFOPS" --zookeeper "$servers/told" >>"$scratch/sized"
@@ -174,18 +175,21 @@ if wanted brokers; then
         figure "idle with brokers, $view" "$cpu" '%core' '<' 0.2
         figure "requests to a broker, $view" "$(ratio "$asked" 60)" /s '<=' 1
     done
-    served_end
-    "$bench/zkseed" "$servers/none" seed --topics 1 --partitions 1 >/dev/null
-    empty=$(console rss "$KAFOPS" --zookeeper "$servers/none")
-    serve large --topics 4000 --partitions 50 --brokers 12 --prefix app-
+    serve large answering --topics 4000 --partitions 50 --brokers 12 --prefix app-
     read -r first live key peak < <(console load "$KAFOPS" --zookeeper "$servers/large")
     note "200,000 partitions x 3 with brokers: first screen $first ms, live $live ms, peak $peak KiB"
     figure '... a key while loading, slowest' "$key" ms '<' 100
     read -r cpu full bytes < <(KAFOPS_VIEW='' "$bench/ptybench" idle 180 "$KAFOPS" --zookeeper "$servers/large")
-    note "after 3 minutes: $cpu %core, resident $full KiB"
+    note "after 3 minutes: resident $full KiB"
+    figure '... idle' "$cpu" '%core' '<' 0.2
     figure '... memory, log dirs known' "$((full / 1024))" MiB '<' 200
     figure '... memory per replica, log dirs known' "$(awk -v a="$full" -v b="$empty" 'BEGIN { printf "%.0f", (a - b) * 1024 / 600000 }')" B '<' 250
-    served_end
+fi
+
+# The last to use this ZooKeeper, because these trees fill its heap.
+if wanted idle; then
+    idle_with_60 50,000 1000
+    idle_with_60 200,000 4000
 fi
 
 if wanted real; then

@@ -4,7 +4,10 @@
  * asks (ApiVersions, Metadata, DescribeLogDirs, DescribeConfigs, ListPartitionReassignments) at once, from bytes made
  * once (tests/bench/answers). So what is measured is the console.
  *
- *   mdserve [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S]      as of zkseed
+ *   mdserve MODE [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S]      as of zkseed
+ *
+ * MODE is `answering`, `silent` (brokers accept connections and never answer) or `refusing` (the
+ * ports are reserved, and connections are refused).
  *
  * Prints the first broker's port (the next ones follow it), to be given to zkseed as --port. On SIGUSR1 it prints a line a broker:
  *   id TAB requests since the last SIGUSR1 TAB name=requests for each API
@@ -35,6 +38,7 @@ struct client {
 };
 
 static struct {
+	bool is_silent, is_refusing;
 	struct answers an;
 	int listeners[BROKERS_MAX];
 	struct wire_writer metadata, logdirs[BROKERS_MAX], configs[BROKERS_MAX], reassigning;
@@ -57,8 +61,10 @@ static int listen_at(int port)
 	struct sockaddr_in sa = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port), .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), one = 1;
 
-	setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one));
-	if (bind(fd, (struct sockaddr *)&sa, sizeof(sa)) == 0 && listen(fd, 64) == 0)
+	/* With SO_REUSEADDR another process could bind a port on which we don't listen. */
+	if (!sv.is_refusing)
+		setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one));
+	if (bind(fd, (struct sockaddr *)&sa, sizeof(sa)) == 0 && (sv.is_refusing || listen(fd, 64) == 0))
 		return fd;
 	close(fd);
 	return -1;
@@ -212,6 +218,8 @@ static bool read_client(struct client *cl)
 
 	if (got <= 0)
 		return false;
+	if (sv.is_silent)
+		return true;
 	cl->n += (size_t)got;
 	while (cl->n >= 4) {
 		size_t n = (size_t)cl->buf[0] << 24 | (size_t)cl->buf[1] << 16 | (size_t)cl->buf[2] << 8 | cl->buf[3];
@@ -271,7 +279,7 @@ static void serve(void)
 
 		fds[n++] = (struct pollfd){ .fd = sv.signals, .events = POLLIN };
 		for (int64_t b = 0; b < sv.an.brokers; b++)
-			fds[n++] = (struct pollfd){ .fd = sv.listeners[b], .events = POLLIN };
+			fds[n++] = (struct pollfd){ .fd = sv.is_refusing ? -1 : sv.listeners[b], .events = POLLIN };
 		for (size_t i = 0; i < n_clients; i++)
 			fds[n++] = (struct pollfd){ .fd = sv.clients[i].fd, .events = POLLIN };
 		if (poll(fds, n, -1) < 0 && errno != EINTR)
@@ -315,8 +323,13 @@ static void options(int argc, char **argv)
 		{ "--topics", &sv.an.topics, 100000 }, { "--partitions", &sv.an.partitions, 100000 }, { "--rf", &sv.an.rf, 16 },
 		{ "--brokers", &sv.an.brokers, BROKERS_MAX },
 	};
+	const char *mode = argc > 1 ? argv[1] : "";
 
-	for (int i = 1; i < argc; i += 2) {
+	sv.is_silent = strcmp(mode, "silent") == 0;
+	sv.is_refusing = strcmp(mode, "refusing") == 0;
+	if (!sv.is_silent && !sv.is_refusing && strcmp(mode, "answering") != 0)
+		die("the first argument must be answering, silent or refusing");
+	for (int i = 2; i < argc; i += 2) {
 		bool ok = i + 1 < argc && strcmp(argv[i], "--prefix") == 0;
 
 		if (ok)
@@ -325,7 +338,7 @@ static void options(int argc, char **argv)
 			if (strcmp(argv[i], numbers[k].name) == 0)
 				ok = str_to_i64(argv[i + 1], 1, numbers[k].most, numbers[k].v);
 		if (!ok)
-			die("usage: mdserve [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S]");
+			die("usage: mdserve MODE [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S]");
 	}
 }
 

@@ -21,7 +21,10 @@
  *                                           PTYBENCH_TELL names when they begin and when they end
  *   ptybench rss PROGRAM ARGS...            resident KiB when loaded
  *   ptybench key N PROGRAM ARGS...          N times: ms from a key to the bytes that answer it; "median p99 max"
- * `live` in line 1 says that all is loaded. A wait is over after 60 s, with exit status 1.
+ *   ptybench tour KEYS PROGRAM ARGS...      "live load_cpu keys_cpu peak_kib": ms to live, processor ms until then, processor
+ *                                           ms for KEYS typed after that, peak resident KiB
+ *   ptybench batch FILE PROGRAM ARGS...     "ms cpu peak_kib" of a command without a terminal; its output goes to FILE
+ * `live` in line 1 says that all is loaded. A wait is over after 3 minutes, with exit status 1.
  */
 #include <ctype.h>
 #include <errno.h>
@@ -36,13 +39,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 #include <vterm.h>
 #include <zookeeper/zookeeper.h>
 
-enum { ROWS = 24, COLS = 80, WAIT_MS = 60000, SETTLE_MS = 3000, FIRST_ROW = 4, LAST_ROW = ROWS - 3 };
+enum { ROWS = 24, COLS = 80, WAIT_MS = 180000, SETTLE_MS = 3000, FIRST_ROW = 4, LAST_ROW = ROWS - 3 };
 
 struct console {
 	pid_t pid;
@@ -222,6 +226,17 @@ static void settle(struct console *co, double ms)
 	}
 }
 
+/* Processor time of the console so far, including threads that have ended. */
+static double cpu_ms(pid_t pid)
+{
+	struct timespec ts;
+	clockid_t clock;
+
+	if (clock_getcpuclockid(pid, &clock) != 0 || clock_gettime(clock, &ts) != 0)
+		die("can't read the processor time of the console");
+	return (double)ts.tv_sec * 1e3 + (double)ts.tv_nsec / 1e6;
+}
+
 /* ---- modes --------------------------------------------------------------------------- */
 
 static int mode_first(char **argv)
@@ -303,6 +318,15 @@ static double key_ms(struct console *co, char key)
 	return now_ms() - begun;
 }
 
+/* Each key gets a frame of its own. */
+static void type_keys(struct console *co, const char *keys)
+{
+	for (; *keys != '\0'; keys++) {
+		key_ms(co, *keys);
+		settle(co, 20);
+	}
+}
+
 static long peak_kib(pid_t pid);
 
 static int mode_load(char **argv)
@@ -337,7 +361,7 @@ static int cmp_double(const void *a, const void *b)
 static void print_spread(double *v, size_t n)
 {
 	qsort(v, n, sizeof(*v), cmp_double);
-	printf("%.1f %.1f %.1f\n", v[n / 2], v[n * 99 / 100], v[n - 1]);
+	printf("%.2f %.2f %.2f\n", v[n / 2], v[n * 99 / 100], v[n - 1]);
 }
 
 static void set_done(int rc, const struct Stat *st, const void *ctx)
@@ -385,8 +409,7 @@ static int mode_latency(const char *hosts, const char *topic, int n, char **argv
 	console_start(&co, argv);
 	wait_for(&co, is_live, "never live");
 	settle(&co, 300);
-	if (write(co.fd, "s", 1) != 1)
-		die("a key could not be sent");
+	type_keys(&co, ":sort topic\r");
 	settle(&co, 300);
 	srand(1);
 	for (int i = 0; i < n; i++) {
@@ -409,39 +432,6 @@ static int mode_latency(const char *hosts, const char *topic, int n, char **argv
 	zookeeper_close(zh);
 	free(took);
 	return 0;
-}
-
-/* Processor time of the console so far, in ms. */
-static double cpu_ms(pid_t pid)
-{
-	char path[64], line[1024];
-	unsigned long ut = 0, st = 0;
-	FILE *f;
-
-	snprintf(path, sizeof(path), "/proc/%d/stat", (int)pid);
-	f = fopen(path, "r");
-	if (f == NULL || fgets(line, sizeof(line), f) == NULL ||
-	    sscanf(strrchr(line, ')'), ") %*c %*d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lu %lu", &ut, &st) != 2)
-		die("no /proc/PID/stat");
-	fclose(f);
-	return (double)(ut + st) * 1000.0 / (double)sysconf(_SC_CLK_TCK);
-}
-
-/* The same by the scheduler's own count, in ms: finer than ticks. Sums the threads. */
-static double sched_ms(pid_t pid)
-{
-	char cmd[128], line[128];
-	double ns = 0;
-	FILE *p;
-
-	snprintf(cmd, sizeof(cmd), "cat /proc/%d/task/*/schedstat 2>/dev/null", (int)pid);
-	p = popen(cmd, "r");
-	if (p == NULL)
-		return cpu_ms(pid);
-	while (fgets(line, sizeof(line), p) != NULL)
-		ns += strtod(line, NULL);
-	pclose(p);
-	return ns > 0 ? ns / 1e6 : cpu_ms(pid);
 }
 
 static long status_kib(pid_t pid, const char *key)
@@ -487,14 +477,15 @@ static int mode_idle(int seconds, char **argv)
 	console_start(&co, argv);
 	wait_for(&co, is_live, "never live");
 	settle(&co, 2000);
-	cpu = sched_ms(co.pid);
+	cpu = cpu_ms(co.pid);
 	bytes = co.bytes;
 	begun = now_ms();
 	tell();
 	while (now_ms() - begun < seconds * 1000)
-		console_read(&co, 50);
+		if (!console_read(&co, 250))
+			die("the console ended");
 	tell();
-	printf("%.3f %ld %zu\n", (sched_ms(co.pid) - cpu) / (now_ms() - begun) * 100, rss_kib(co.pid), co.bytes - bytes);
+	printf("%.3f %ld %zu\n", (cpu_ms(co.pid) - cpu) / (now_ms() - begun) * 100, rss_kib(co.pid), co.bytes - bytes);
 	console_end(&co);
 	return 0;
 }
@@ -531,6 +522,46 @@ static int mode_key(int n, char **argv)
 	return 0;
 }
 
+static int mode_tour(const char *keys, char **argv)
+{
+	struct console co;
+	double begun = now_ms(), live, cpu;
+
+	console_start(&co, argv);
+	wait_for(&co, is_live, "never live");
+	live = now_ms() - begun;
+	settle(&co, 100);
+	cpu = cpu_ms(co.pid);
+	type_keys(&co, keys);
+	printf("%.1f %.1f %.1f %ld\n", live, cpu, cpu_ms(co.pid) - cpu, peak_kib(co.pid));
+	console_end(&co);
+	return 0;
+}
+
+static double timeval_ms(struct timeval tv)
+{
+	return (double)tv.tv_sec * 1e3 + (double)tv.tv_usec / 1e3;
+}
+
+static int mode_batch(const char *file, char **argv)
+{
+	int status, out = open(file, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	double begun = now_ms();
+	struct rusage used;
+	pid_t pid = fork();
+
+	if (pid == 0) {
+		if (dup2(out, STDOUT_FILENO) >= 0)
+			execv(argv[0], argv);
+		_exit(127);
+	}
+	if (pid < 0 || wait4(pid, &status, 0, &used) < 0 || status != 0)
+		die("the command failed");
+	printf("%.1f %.1f %ld\n", now_ms() - begun,
+	       timeval_ms(used.ru_utime) + timeval_ms(used.ru_stime), used.ru_maxrss);
+	return 0;
+}
+
 int main(int argc, char **argv)
 {
 	signal(SIGPIPE, SIG_IGN);
@@ -554,6 +585,10 @@ int main(int argc, char **argv)
 		return mode_rss(argv + 2);
 	if (argc >= 4 && strcmp(argv[1], "key") == 0)
 		return mode_key((int)strtol(argv[2], NULL, 10), argv + 3);
+	if (argc >= 4 && strcmp(argv[1], "tour") == 0)
+		return mode_tour(argv[2], argv + 3);
+	if (argc >= 4 && strcmp(argv[1], "batch") == 0)
+		return mode_batch(argv[2], argv + 3);
 	fprintf(stderr, "ptybench: see the head of the source\n");
 	return 2;
 }

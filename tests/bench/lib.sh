@@ -1,0 +1,41 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The clusters of bench.sh and against.sh: trees in a real ZooKeeper, with brokers on 127.0.0.1.
+
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../e2e/lib.sh"
+
+bench=${top_builddir:?}/tests/bench
+# Your own profiles and journals stay out of the measurement.
+export XDG_CONFIG_HOME=${scratch:?}/config XDG_STATE_HOME=$scratch/state
+
+# bench_zookeeper: sets `servers`. The heap is for several trees of 200,000 partitions.
+bench_zookeeper()
+{
+    zk_up --kafka 2.5.1 --zk-jvm -Xmx3g
+    servers=$KAFOPS_ZK
+}
+
+# serve CHROOT MODE OPTIONS...: seeds a tree and starts its brokers, which end with the script.
+# MODE and OPTIONS are those of mdserve. Sets `served` to the process of the brokers.
+serve()
+{
+    local chroot=$1 mode=$2
+    shift 2
+    rm -f "$scratch/served"
+    "$bench/mdserve" "$mode" "$@" >"$scratch/served" &
+    served=$!
+    poll test -s "$scratch/served" || bail_out "mdserve (process $served) didn't start"
+    seed "$chroot" "$@"
+}
+
+# seed CHROOT OPTIONS...: adds topics on the brokers that were started last.
+seed()
+{
+    "$bench/zkseed" "$servers/$1" seed --port "$(head -n 1 "$scratch/served")" "${@:2}" \
+        >/dev/null || bail_out "can't seed /$1"
+}
+
+# seed_timed_topic CHROOT: adds aaa-00000, which is the first by name and so always on the screen.
+seed_timed_topic() { seed "$1" --topics 1 --partitions 1 --prefix aaa-; }
