@@ -145,7 +145,7 @@ static dur_ms ui_turn(struct ui *ui)
 
 	ui->hooks.is_holding = false;
 	if (!term_is_ours()) {
-		console_look_away(&ui->co);
+		session_look_away(ui->co.ss);
 		return UI_AWAY_MS;
 	}
 	ui_take_message(&ui->co);

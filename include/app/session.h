@@ -61,7 +61,7 @@ const struct cluster *session_cluster(const struct session *ss);
 struct changes session_changes(const struct session *ss);
 void session_changes_clear(struct session *ss);
 
-/* The topics on view, to be read first; and what of the brokers' word is (ASK_*), to be asked more often. */
+/* The topics on view, to be read first; and what of the brokers' word is (ASK_*), to be asked more often. Repeating a call is cheap. */
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks);
 /* Nobody looks until the next session_want: brokers are asked nothing. */
 void session_look_away(struct session *ss);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One cluster being looked at: live over ZooKeeper and its brokers (session_live.c), or from a trace (session_replay.c). */
 #include "session_parts.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "io/clock.h"
@@ -84,6 +85,13 @@ void session_changes_clear(struct session *ss)
 
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks)
 {
+	uint64_t hash = hash_int(HASH_START, asks);
+
+	for (size_t i = 0; i < n; i++)
+		hash = hash_text(hash, topics[i]);
+	if (hash == ss->live.wanted)
+		return;
+	ss->live.wanted = hash;
 	if (ss->live.zk != NULL)
 		zk_want(ss->live.zk, topics, n);
 	if (ss->live.kafka != NULL)
@@ -92,8 +100,9 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 
 void session_look_away(struct session *ss)
 {
-	if (ss->live.kafka != NULL)
+	if (ss->live.kafka != NULL && ss->live.wanted != 0)
 		kclient_want(ss->live.kafka, NULL, 0, 0, false);
+	ss->live.wanted = 0;
 }
 
 void session_reconnect(struct session *ss)

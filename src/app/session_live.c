@@ -6,10 +6,9 @@
  * Brokers are those that are registered in ZooKeeper, by the endpoint that fits security.protocol; with bootstrap
  * servers given, those that these name: the operator has said which listener is theirs.
  */
-#include <string.h>
-
 #include "app/reach.h"
 #include "session_parts.h"
+#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -109,8 +108,6 @@ void live_close(struct live *li)
 	free_taken(li);
 	evq_free(&li->queue);
 	trace_close(&li->record);
-	mem_free(&li->told);
-	mem_free(&li->told_queue);
 }
 
 /* ---- events ----------------------------------------------------------------------------- */
@@ -219,7 +216,7 @@ static void tell_brokers(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
 	enum client_protocol protocol = reach_config(ss->live.reach)->protocol;
-	struct strbuf text;
+	uint64_t hash = HASH_START;
 	size_t n;
 	struct kclient_address *list = live_addresses(ss, &n);
 
@@ -229,15 +226,11 @@ static void tell_brokers(struct session *ss)
 		if (is_registered(br) && br->link.state == LINK_NONE && zk_broker_endpoint_for(&br->info, protocol) == NULL)
 			say_no_endpoint(ss, br, protocol);
 	}
-	strbuf_init(&text);
 	for (size_t i = 0; i < n; i++)
-		strbuf_printf(&text, "%d %s %d\n", list[i].id, list[i].host, list[i].port);
-	if (ss->live.told == NULL || strcmp(ss->live.told, text.s) != 0) {
+		hash = hash_int(hash_text(hash_int(hash, list[i].id), list[i].host), list[i].port);
+	if (hash != ss->live.sent_brokers)
 		kclient_brokers(ss->live.kafka, list, n);
-		mem_free(&ss->live.told);
-		ss->live.told = mem_strdup(text.s);
-	}
-	strbuf_fini(&text);
+	ss->live.sent_brokers = hash;
 	mem_free(&list);
 }
 

@@ -49,9 +49,9 @@ struct live {
 	struct inquiry inquiry;
 	struct event *taken;     /* from the queue, not yet with the model */
 	bool is_begun;           /* the first of them is with the model in part */
-	char *told;              /* the brokers that the kafka thread was told of, as text to compare with; NULL before the first time */
-	char *told_queue;        /* and of what is watched of deletions; NULL before the first time */
-	mono_ms told_hot;        /* the latest time until which something of that is asked for very often */
+	uint64_t sent_brokers;   /* hash of the last kclient_brokers; 0: none yet */
+	uint64_t wanted;         /* hash of the last session_want; 0: none is in force */
+	bool has_sent_queue;
 	bool by_bootstrap;       /* brokers are those that the bootstrap servers name */
 };
 

@@ -1,137 +1,79 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * What the kafka thread is told of deletions: topics whose controller is asked about them, and brokers whose log dirs are asked more often. Both
- * very often for a while: topics after a marker came, log dirs after something changed.
- */
-#include <string.h>
-
-#include "session_parts.h"
-#include "base/map.h"
+/* Passes the topics that are queued for deletion, and their brokers, to the kafka thread. */
 #include "base/mem.h"
-#include "base/str.h"
 #include "io/clock.h"
 #include "io/kafka/kclient.h"
+#include "session_parts.h"
 
+/* Polls are more frequent for HOT_MS: of topics after a new marker, of log dirs after a change. */
 enum { HOT_MS = 30000 };
 
-/* What is being put together. */
-struct queue {
-	const char **topics;
-	size_t n;
-	struct kclient_host *hosts;
-	size_t n_hosts;
-	mono_ms hot_until;
-	wall_ms now;
-	mono_ms mono;
-	struct strbuf text;      /* all but the times, to compare with */
-};
-
-/* On the monotonic clock; {0} when that is over. */
-static mono_ms hot_until(const struct queue *qu, wall_ms since)
+/* {0} if the time is over. */
+static mono_ms hot_until(wall_ms since)
 {
-	int64_t left = since.ms + HOT_MS - qu->now.ms;
+	dur_ms left = since.ms + HOT_MS - clock_wall().ms;
 
-	return (mono_ms){ left <= 0 ? 0 : qu->mono.ms + (left < HOT_MS ? left : HOT_MS) };
+	return (mono_ms){ left <= 0 ? 0 : clock_mono().ms + (left < HOT_MS ? left : HOT_MS) };
 }
 
-static void later(mono_ms *at, mono_ms t)
+/* A removed marker is of interest until the controller lists the topic again. */
+static bool is_followed(const struct deletion_history *history)
 {
-	if (t.ms > at->ms)
-		*at = t;
+	bool is_listed = history->ctrl_lists == KNOW_PRESENT && history->ctrl_polls >= 3;
+
+	return history->end == HISTORY_OPEN || (history->end == HISTORY_MARKER_GONE && !is_listed);
 }
 
-/* A marker that was taken away is of interest until the controller lists the topic again, or nobody asks. */
-static bool is_followed(const struct deletion_history *wi)
+/* hosts[i] belongs to cl->brokers[i]. */
+static void add_hosts(struct kclient_host *hosts, const struct cluster *cl,
+	const struct deletion_history *history)
 {
-	return wi->end == HISTORY_OPEN || (wi->end == HISTORY_MARKER_GONE && !(wi->ctrl_lists == KNOW_PRESENT && wi->ctrl_polls >= 3));
-}
+	mono_ms hot = hot_until(history->changed);
 
-/* hosts[i] is of cl->brokers[i] for now. */
-static void add_hosts(struct queue *qu, const struct cluster *cl, const struct deletion_history *wi)
-{
-	mono_ms hot = hot_until(qu, wi->changed);
+	for (size_t i = 0; i < history->n_replicas; i++) {
+		size_t at = cluster_broker_place(cl, history->replicas[i].broker);
 
-	for (size_t i = 0; i < wi->n_replicas; i++) {
-		size_t at = cluster_broker_place(cl, wi->replicas[i].broker);
-
-		if (at == cl->n_brokers || cl->brokers[at]->id != wi->replicas[i].broker)
+		if (at == cl->n_brokers || cl->brokers[at]->id != history->replicas[i].broker)
 			continue;
-		qu->hosts[at].id = wi->replicas[i].broker;
-		later(&qu->hosts[at].hot_until, hot);
+		hosts[at].id = history->replicas[i].broker;
+		hosts[at].hot_until = mono_latest(hosts[at].hot_until, hot);
 	}
 }
 
-/* Those found, to the front. */
-static void pack_hosts(struct queue *qu, size_t n)
+static struct kclient_queue queue_of(const struct cluster *cl)
 {
-	for (size_t i = 0; i < n; i++)
-		if (qu->hosts[i].id != BROKER_NONE)
-			qu->hosts[qu->n_hosts++] = qu->hosts[i];
-	for (size_t i = 0; i < qu->n_hosts; i++)
-		strbuf_printf(&qu->text, " %d", qu->hosts[i].id);
-}
+	struct kclient_queue queue = { .hosts =
+					       mem_array(cl->n_brokers + 1, sizeof(*queue.hosts)) };
+	const char **topics = mem_array(cl->n_histories + 1, sizeof(*topics));
+	size_t n = 0;
 
-static void gather(struct queue *qu, const struct cluster *cl)
-{
-	qu->topics = mem_array(cl->n_histories + 1, sizeof(*qu->topics));
-	qu->hosts = mem_array(cl->n_brokers + 1, sizeof(*qu->hosts));
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		qu->hosts[i].id = BROKER_NONE;
+		queue.hosts[i].id = BROKER_NONE;
 	for (size_t i = 0; i < cl->n_histories; i++) {
-		const struct deletion_history *wi = cl->histories[i];
+		const struct deletion_history *history = cl->histories[i];
 
-		if (!is_followed(wi))
+		if (!is_followed(history))
 			continue;
-		qu->topics[qu->n++] = wi->topic;
-		strbuf_printf(&qu->text, "%s/", wi->topic);
-		later(&qu->hot_until, hot_until(qu, wi->first_seen));
-		add_hosts(qu, cl, wi);
+		topics[n++] = history->topic;
+		queue.hot_until = mono_latest(queue.hot_until, hot_until(history->first_seen));
+		add_hosts(queue.hosts, cl, history);
 	}
-	pack_hosts(qu, cl->n_brokers);
-}
-
-static mono_ms latest(const struct queue *qu)
-{
-	mono_ms at = qu->hot_until;
-
-	for (size_t i = 0; i < qu->n_hosts; i++)
-		later(&at, qu->hosts[i].hot_until);
-	return at;
-}
-
-/* The list of markers was read, or can't be. */
-static bool is_known(const struct cluster *cl)
-{
-	return cl->markers_fact.know != KNOW_UNKNOWN;
-}
-
-static void tell(struct session *ss, const struct cluster *cl)
-{
-	struct queue qu = { .now = clock_wall(), .mono = clock_mono() };
-	struct live *li = &ss->live;
-	struct kclient_queue out;
-
-	strbuf_init(&qu.text);
-	gather(&qu, cl);
-	out = (struct kclient_queue){ .topics = qu.topics, .n = qu.n, .hot_until = qu.hot_until, .hosts = qu.hosts, .n_hosts = qu.n_hosts };
-	/* Times that move on a little are told when they matter. */
-	if (li->told_queue == NULL || strcmp(li->told_queue, qu.text.s) != 0 || mono_since(latest(&qu), li->told_hot) > 1000) {
-		kclient_queued(li->kafka, &out);
-		mem_free(&li->told_queue);
-		li->told_queue = mem_strdup(qu.text.s);
-		li->told_hot = latest(&qu);
-	}
-	strbuf_fini(&qu.text);
-	mem_free(&qu.topics);
-	mem_free(&qu.hosts);
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (queue.hosts[i].id != BROKER_NONE)
+			queue.hosts[queue.n_hosts++] = queue.hosts[i];
+	strset_fill(&queue.topics, topics, n);
+	mem_free(&topics);
+	return queue;
 }
 
 void queue_tell(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
-	uint32_t bits = model_changes(ss->model).bits;
+	bool has_changed = model_changes(ss->model).bits & (CHG_DELETIONS | CHG_CLUSTER);
 
-	/* Once in any case: a command's first round waits for it. Then also who the brokers are counts: they were told before. */
-	if (is_known(cl) && (ss->live.told_queue == NULL || ((bits & (CHG_DELETIONS | CHG_CLUSTER)) && (cl->n_histories > 0 || ss->live.told_queue[0] != ' '))))
-		tell(ss, cl);
+	/* The first round of a batch command waits for the queue, even if the queue is empty. */
+	if (cl->markers_fact.know == KNOW_UNKNOWN || (ss->live.has_sent_queue && !has_changed))
+		return;
+	kclient_queued(ss->live.kafka, queue_of(cl));
+	ss->live.has_sent_queue = true;
 }

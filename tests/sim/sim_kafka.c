@@ -363,7 +363,7 @@ static mono_ms hot_until(const struct sim *si, wall_ms since)
 
 static void tell_queue(struct sim *si, const struct cluster *cl)
 {
-	struct kpolls_host hosts[SIM_BROKERS];
+	struct kclient_host hosts[SIM_BROKERS];
 	size_t n = 0, n_topics = 0;
 	mono_ms hot = { 0 };
 	bool is_known = cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER;
@@ -383,7 +383,7 @@ static void tell_queue(struct sim *si, const struct cluster *cl)
 				}
 		}
 		if (is_host)
-			hosts[n++] = (struct kpolls_host){ id, until };
+			hosts[n++] = (struct kclient_host){ id, until };
 	}
 	for (size_t i = 0; i < cl->n_histories; i++)
 		if (history_is_live(cl->histories[i])) {

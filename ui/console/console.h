@@ -60,7 +60,6 @@ struct console {
 	uint64_t quit_told;              /* the request that has no answer yet, of which was said that another q leaves it alone; 0 none */
 	int width, height;               /* of the terminal, as last painted */
 	int table_y;                     /* line of the table's header, as last painted */
-	uint64_t wanted;                 /* hash of the topics last asked for */
 	struct arena *ar;                /* scratch */
 };
 
@@ -94,9 +93,7 @@ void console_marks_text(const struct console *co, char *out, size_t size);
 void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX]);
 /* Brings all that is looked at up to date with what changed. */
 void console_update(struct console *co, const struct changes *ch);
-/* Tells the session which topics and what of the brokers' word are on view, when that changed. */
+/* Tells the session which topics and what of the brokers' word are on view. */
 void console_want(struct console *co);
-/* The screen is not ours for now: nobody looks. */
-void console_look_away(struct console *co);
 
 #endif

@@ -21,8 +21,8 @@
  * Errors that come as `why` or in EV_LINK begin with the address where the id says the broker, with "broker 3: " in EV_BROKERS_ASKED.
  * They never hold a secret, neither does the log.
  *
- * Thread: UI thread, or any one at a time for a kclient; nothing here waits but kclient_free. The thread that it starts takes the signals that
- * its maker does not block. A KDC and a command for a token are waited for in threads of their own (io/net/sasl_first).
+ * Thread: UI thread, or any one at a time for a kclient; nothing here waits but kclient_free.
+ * A KDC and a command for a token are waited for in threads of their own (io/net/sasl_first).
  */
 #ifndef IO_KAFKA_KCLIENT_H
 #define IO_KAFKA_KCLIENT_H
@@ -31,6 +31,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/strset.h"
 #include "core/cluster/event.h"
 
 struct client_config;
@@ -54,10 +55,9 @@ struct kclient_host {
 	mono_ms hot_until;       /* its log dirs are asked very often until then (io/kafka/kpolls) */
 };
 struct kclient_queue {
-	const char *const *topics; /* queued ones */
-	size_t n;
+	struct strset topics;    /* queued for deletion */
 	mono_ms hot_until;       /* they are asked for very often until then */
-	const struct kclient_host *hosts; /* brokers that host them */
+	struct kclient_host *hosts; /* brokers that host them; on the heap */
 	size_t n_hosts;
 };
 
@@ -97,8 +97,8 @@ void kclient_controller(struct kclient *kc, int32_t id);
 /* What is on view: topics whose Metadata is wanted often (copied, the first KCLIENT_WANT_MAX), and ASK_* of what else is.
  * Without anybody looking nothing is asked (but for what is asked at first); everything that is due is at once when somebody looks again. */
 void kclient_want(struct kclient *kc, const char *const *topics, size_t n, unsigned often, bool is_looking);
-/* Whose deletions are watched (copied): Metadata of these topics is asked of the controller's own broker, KCLIENT_WANT_MAX names at a time,
- * one after the other (others' word on them means nothing); log dirs of who hosts them more often. Needs ASK_METADATA, ASK_DISKS. */
-void kclient_queued(struct kclient *kc, const struct kclient_queue *qu);
+/* Whose deletions are watched (takes the content of `queue`): Metadata of these topics is asked of the controller's own broker, KCLIENT_WANT_MAX names at a time,
+ * one after the other (other brokers may list a topic that the controller is deleting); log dirs of who hosts them more often. Needs ASK_METADATA, ASK_DISKS. */
+void kclient_queued(struct kclient *kc, struct kclient_queue queue);
 
 #endif

@@ -8,10 +8,11 @@
 #include <string.h>
 #include <sys/eventfd.h>
 #include <sys/random.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "base/array.h"
 #include "base/mem.h"
+#include "base/thread.h"
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
 #include "io/clock.h"
@@ -52,21 +53,21 @@ void klist_add_listener(struct klist *l, int32_t id, const char *host, int port)
 	l->v[l->n++] = (struct kclient_address){ .id = id, .host = mem_strdup(host), .port = port };
 }
 
-static void kwant_clear(struct kwant *wa)
+static void queue_fini(struct kclient_queue *queue)
 {
-	for (size_t i = 0; i < wa->n; i++)
-		mem_free(&wa->topics[i]);
-	mem_free(&wa->topics);
-	wa->n = 0;
+	strset_fini(&queue->topics);
+	mem_free(&queue->hosts);
 }
 
-static void kqueue_clear(struct kqueue *qu)
+/* A znode can have a name that no broker accepts. */
+static void remove_invalid(struct strset *topics)
 {
-	for (size_t i = 0; i < qu->n; i++)
-		mem_free(&qu->topics[i]);
-	mem_free(&qu->topics);
-	mem_free(&qu->hosts);
-	qu->n = qu->n_hosts = 0;
+	for (size_t i = topics->n; i-- > 0;) {
+		if (topics->v[i][0] && strlen(topics->v[i]) <= TOPIC_NAME_MAX)
+			continue;
+		mem_free(&topics->v[i]);
+		array_remove(topics->v, topics->n, i);
+	}
 }
 
 /* ---- out -------------------------------------------------------------------------------- */
@@ -113,78 +114,67 @@ void kclient_wake(struct kclient *kc)
 	(void)n;
 }
 
-static void take_want(struct kclient *kc, struct kwant *wa)
-{
-	kwant_clear(&kc->want);
-	kc->want = *wa;
-	kpolls_want(kc->polls, wa->n > 0, wa->often & ASK_DISKS, wa->is_looking);
-}
-
 void kclient_apply_queue(struct kclient *kc)
 {
-	const struct kqueue *qu = &kc->queue;
+	const struct kclient_queue *qu = &kc->queue;
 
 	kc->queue_controller = atomic_load(&kc->named_controller);
-	kpolls_queued(kc->polls, qu->n > 0, qu->hot_until, kc->queue_controller, qu->hosts, qu->n_hosts);
-}
-
-static void take_queue(struct kclient *kc, struct kqueue *qu)
-{
-	kqueue_clear(&kc->queue);
-	kc->queue = *qu;
-	kc->awaits_queue = false;
-	kclient_apply_queue(kc);
+	kpolls_queued(kc->polls, qu->topics.n > 0, qu->hot_until, kc->queue_controller, qu->hosts, qu->n_hosts);
 }
 
 static void take_inbox(struct kclient *kc)
 {
-	struct klist *brokers;
-	struct kwant *want;
-	struct kqueue *queue;
+	struct kinbox in;
 
 	pthread_mutex_lock(&kc->lock);
-	brokers = kc->in_brokers;
-	want = kc->in_want;
-	queue = kc->in_queue;
-	kc->in_brokers = NULL;
-	kc->in_want = NULL;
-	kc->in_queue = NULL;
+	in = kc->inbox;
+	kc->inbox = (struct kinbox){ 0 };
 	if (kc->write)
 		kafka_write_take_inbox(kc->write);
 	pthread_mutex_unlock(&kc->lock);
-	if (want)
-		take_want(kc, want);
-	mem_free(&want);
-	if (queue)
-		take_queue(kc, queue);
-	else if (kc->queue_controller != atomic_load(&kc->named_controller))
+	if (in.has_want) {
+		strset_fini(&kc->want.topics);
+		kc->want = in.want;
+		kpolls_want(kc->polls, in.want.topics.n > 0, in.want.often & ASK_DISKS, in.want.is_looking);
+	}
+	if (in.has_queue) {
+		queue_fini(&kc->queue);
+		kc->queue = in.queue;
+		kc->awaits_queue = false;
+	}
+	if (in.has_queue || kc->queue_controller != atomic_load(&kc->named_controller))
 		kclient_apply_queue(kc);
-	mem_free(&queue);
-	if (!brokers)
-		return;
-	klist_clear(&kc->registered);
-	kc->registered = *brokers;
-	mem_free(&brokers);
-	kc->awaits = false;
-	kc->is_list_new = true;
+	if (in.has_brokers) {
+		klist_clear(&kc->registered);
+		kc->registered = in.brokers;
+		kc->awaits = false;
+		kc->is_list_new = true;
+	}
+}
+
+static struct kinbox *inbox_open(struct kclient *kc)
+{
+	assert(kc->magic == KCLIENT_MAGIC);
+	pthread_mutex_lock(&kc->lock);
+	return &kc->inbox;
+}
+
+static void inbox_close(struct kclient *kc)
+{
+	pthread_mutex_unlock(&kc->lock);
+	kclient_wake(kc);
 }
 
 void kclient_brokers(struct kclient *kc, const struct kclient_address *v, size_t n)
 {
-	struct klist *fresh = mem_zalloc(sizeof(*fresh)), *old;
+	struct kinbox *in = inbox_open(kc);
 
-	assert(kc->magic == KCLIENT_MAGIC);
+	klist_clear(&in->brokers);
 	for (size_t i = 0; i < n; i++)
 		if (v[i].id >= 0)
-			klist_add_listener(fresh, v[i].id, v[i].host, v[i].port);
-	pthread_mutex_lock(&kc->lock);
-	old = kc->in_brokers;
-	kc->in_brokers = fresh;
-	pthread_mutex_unlock(&kc->lock);
-	if (old)
-		klist_clear(old);
-	mem_free(&old);
-	kclient_wake(kc);
+			klist_add_listener(&in->brokers, v[i].id, v[i].host, v[i].port);
+	in->has_brokers = true;
+	inbox_close(kc);
 }
 
 void kclient_retry(struct kclient *kc)
@@ -203,69 +193,35 @@ void kclient_controller(struct kclient *kc, int32_t id)
 
 void kclient_want(struct kclient *kc, const char *const *topics, size_t n, unsigned often, bool is_looking)
 {
-	struct kwant *fresh = mem_zalloc(sizeof(*fresh)), *old;
+	struct kinbox *in = inbox_open(kc);
 
-	assert(kc->magic == KCLIENT_MAGIC);
-	fresh->topics = mem_array(KCLIENT_WANT_MAX, sizeof(*fresh->topics));
-	for (size_t i = 0; i < n && fresh->n < KCLIENT_WANT_MAX; i++)
-		if (topics[i][0] && strlen(topics[i]) <= TOPIC_NAME_MAX) /* no broker has others */
-			fresh->topics[fresh->n++] = mem_strdup(topics[i]);
-	fresh->often = often;
-	fresh->is_looking = is_looking;
-	pthread_mutex_lock(&kc->lock);
-	old = kc->in_want;
-	kc->in_want = fresh;
-	pthread_mutex_unlock(&kc->lock);
-	if (old)
-		kwant_clear(old);
-	mem_free(&old);
-	kclient_wake(kc);
+	strset_fill(&in->want.topics, topics, n < KCLIENT_WANT_MAX ? n : KCLIENT_WANT_MAX);
+	remove_invalid(&in->want.topics);
+	in->want.often = often;
+	in->want.is_looking = is_looking;
+	in->has_want = true;
+	inbox_close(kc);
 }
 
-static struct kqueue *queue_copy(const struct kclient_queue *qu)
+void kclient_queued(struct kclient *kc, struct kclient_queue queue)
 {
-	struct kqueue *out = mem_zalloc(sizeof(*out));
+	struct kinbox *in = inbox_open(kc);
 
-	out->topics = mem_array(qu->n + 1, sizeof(*out->topics));
-	for (size_t i = 0; i < qu->n; i++)
-		if (qu->topics[i][0] && strlen(qu->topics[i]) <= TOPIC_NAME_MAX) /* no broker has others */
-			out->topics[out->n++] = mem_strdup(qu->topics[i]);
-	out->hosts = mem_array(qu->n_hosts + 1, sizeof(*out->hosts));
-	for (size_t i = 0; i < qu->n_hosts; i++)
-		out->hosts[out->n_hosts++] = (struct kpolls_host){ qu->hosts[i].id, qu->hosts[i].hot_until };
-	out->hot_until = qu->hot_until;
-	return out;
-}
-
-void kclient_queued(struct kclient *kc, const struct kclient_queue *qu)
-{
-	struct kqueue *fresh = queue_copy(qu), *old;
-
-	assert(kc->magic == KCLIENT_MAGIC);
-	pthread_mutex_lock(&kc->lock);
-	old = kc->in_queue;
-	kc->in_queue = fresh;
-	pthread_mutex_unlock(&kc->lock);
-	if (old)
-		kqueue_clear(old);
-	mem_free(&old);
-	kclient_wake(kc);
+	queue_fini(&in->queue);
+	in->queue = queue;
+	remove_invalid(&in->queue.topics);
+	in->has_queue = true;
+	inbox_close(kc);
 }
 
 /* ---- the loop ------------------------------------------------------------------------------ */
-
-static void sooner(mono_ms *best, mono_ms at)
-{
-	if (at.ms && (!best->ms || at.ms < best->ms))
-		*best = at;
-}
 
 static size_t poll_write(struct kclient *kc, size_t at, mono_ms *until)
 {
 	mono_ms due;
 	size_t n = kafka_write_poll(kc->write, &kc->fds[at], &due);
 
-	sooner(until, due);
+	*until = mono_earliest(*until, due);
 	return n;
 }
 
@@ -280,9 +236,9 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 	if (kc->write)
 		n += poll_write(kc, n, &until);
 	if (is_held)
-		sooner(&until, (mono_ms){ kc->now.ms + FULL_WAIT_MS });
+		until = mono_earliest(until, (mono_ms){ kc->now.ms + FULL_WAIT_MS });
 	else
-		sooner(&until, kpolls_deadline(kc->polls, kc->now));
+		until = mono_earliest(until, kpolls_deadline(kc->polls, kc->now));
 	left = until.ms - clock_mono().ms;
 	kc->fds[0] = (struct pollfd){ .fd = kc->wake, .events = POLLIN };
 	rc = poll(kc->fds, n, !until.ms ? -1 : left <= 0 ? 0 : left < 60000 ? (int)left : 60000);
@@ -320,51 +276,37 @@ static void loop(struct kclient *kc)
 	}
 }
 
-static void kclient_destroy(struct kclient *kc)
+static void kclient_destroy(void *arg)
 {
-	if (kc->in_brokers)
-		klist_clear(kc->in_brokers);
-	if (kc->in_want)
-		kwant_clear(kc->in_want);
-	if (kc->in_queue)
-		kqueue_clear(kc->in_queue);
-	mem_free(&kc->in_brokers);
-	mem_free(&kc->in_want);
-	mem_free(&kc->in_queue);
+	struct kclient *kc = arg;
+
+	klist_clear(&kc->inbox.brokers);
+	strset_fini(&kc->inbox.want.topics);
+	queue_fini(&kc->inbox.queue);
 	klist_clear(&kc->bootstrap);
 	klist_clear(&kc->registered);
 	klist_clear(&kc->told);
-	kwant_clear(&kc->want);
-	kqueue_clear(&kc->queue);
+	strset_fini(&kc->want.topics);
+	queue_fini(&kc->queue);
 	kpolls_free(&kc->polls);
 	kafka_write_free(&kc->write);
 	mem_free(&kc->client_id);
 	mem_free(&kc->fds);
 	close(kc->wake);
-	pthread_cond_destroy(&kc->changed);
 	pthread_mutex_destroy(&kc->lock);
 	pthread_mutex_destroy(&kc->out_lock);
 	kc->magic = 0;
 	mem_free(&kc);
 }
 
-static void *thread_main(void *arg)
+static void thread_main(void *arg)
 {
 	struct kclient *kc = arg;
-	bool is_abandoned;
 
 	loop(kc);
 	if (kc->write)
 		kafka_write_end(kc->write);
 	klinks_free(kc);
-	pthread_mutex_lock(&kc->lock);
-	kc->is_done = true;
-	is_abandoned = kc->is_abandoned;
-	pthread_cond_signal(&kc->changed);
-	pthread_mutex_unlock(&kc->lock);
-	if (is_abandoned)
-		kclient_destroy(kc);
-	return NULL;
 }
 
 /* ---- life ---------------------------------------------------------------------------------------- */
@@ -395,18 +337,6 @@ static uint64_t seed_of_now(void)
 	return seed;
 }
 
-static void init_locks(struct kclient *kc)
-{
-	pthread_condattr_t attr;
-
-	pthread_mutex_init(&kc->lock, NULL);
-	pthread_mutex_init(&kc->out_lock, NULL);
-	pthread_condattr_init(&attr);
-	pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
-	pthread_cond_init(&kc->changed, &attr);
-	pthread_condattr_destroy(&attr);
-}
-
 static void copy_options(struct kclient *kc, const struct kclient_options *opt)
 {
 	const char *client_id = opt->client_id ? opt->client_id : opt->config->client_id;
@@ -433,51 +363,31 @@ static void copy_options(struct kclient *kc, const struct kclient_options *opt)
 struct kclient *kclient_new(const struct kclient_options *opt, struct evq *q, struct err *err)
 {
 	struct kclient *kc = mem_zalloc(sizeof(*kc));
-	int rc = 0;
 
 	kc->magic = KCLIENT_MAGIC;
 	kc->q = q;
 	copy_options(kc, opt);
-	init_locks(kc);
+	pthread_mutex_init(&kc->lock, NULL);
+	pthread_mutex_init(&kc->out_lock, NULL);
 	kc->wake = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
 	if (kc->wake < 0) {
 		err_set(err, ERR_IO, "can't open a descriptor for the broker connections: %s", strerror(errno));
 		kclient_destroy(kc);
 		return NULL;
 	}
-	rc = pthread_create(&kc->thread, NULL, thread_main, kc);
-	if (rc == 0)
+	kc->thread = thread_start(thread_main, kc);
+	if (kc->thread)
 		return kc;
-	err_set(err, ERR_IO, "can't start a thread for the broker connections: %s", strerror(rc));
+	err_set(err, ERR_IO, "can't start a thread for the broker connections: %s", strerror(errno));
 	kclient_destroy(kc);
 	return NULL;
-}
-
-/* False when it still runs: then it is on its own. */
-static bool wait_for_end(struct kclient *kc)
-{
-	int64_t ms = clock_mono().ms + KCLIENT_FREE_WAIT_MS;
-	struct timespec until = { ms / 1000, ms % 1000 * 1000000 };
-	bool is_done;
-
-	pthread_mutex_lock(&kc->lock);
-	while (!kc->is_done)
-		if (pthread_cond_timedwait(&kc->changed, &kc->lock, &until) == ETIMEDOUT)
-			break;
-	is_done = kc->is_done;
-	kc->is_abandoned = !is_done;
-	pthread_mutex_lock(&kc->out_lock);
-	kc->q = NULL;
-	pthread_mutex_unlock(&kc->out_lock);
-	if (!is_done)
-		pthread_detach(kc->thread); /* before it can end and free kc */
-	pthread_mutex_unlock(&kc->lock);
-	return is_done;
 }
 
 bool kclient_free(struct kclient **pp)
 {
 	struct kclient *kc = *pp;
+	struct thread *thread;
+	bool is_done;
 
 	if (!kc)
 		return true;
@@ -485,9 +395,11 @@ bool kclient_free(struct kclient **pp)
 	*pp = NULL;
 	atomic_store(&kc->stop, true);
 	kclient_wake(kc);
-	if (!wait_for_end(kc))
-		return false;
-	pthread_join(kc->thread, NULL);
-	kclient_destroy(kc);
-	return true;
+	thread = kc->thread;
+	is_done = thread_wait(thread, (mono_ms){ clock_mono().ms + KCLIENT_FREE_WAIT_MS });
+	pthread_mutex_lock(&kc->out_lock);
+	kc->q = NULL;
+	pthread_mutex_unlock(&kc->out_lock);
+	thread_release(&thread, kclient_destroy);
+	return is_done;
 }

@@ -202,9 +202,7 @@ mono_ms kasks_silent_at(const struct klink *ln)
 
 	if (!as || expected(ln, as) < 0 || kconn_is_hearing(ln->conn))
 		return (mono_ms){ 0 };
-	from = as->asked.ms > ln->last_answer.ms ? as->asked : ln->last_answer;
-	if (ln->listened.ms > from.ms)
-		from = ln->listened;
+	from = mono_latest(mono_latest(as->asked, ln->last_answer), ln->listened);
 	return (mono_ms){ from.ms + silence_limit(ln, as) };
 }
 
@@ -297,11 +295,11 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 static void encode_queued(struct kclient *kc, struct wire_writer *wr, int16_t version)
 {
 	const char *names[KCLIENT_WANT_MAX];
-	size_t n = kc->queue.n < KCLIENT_WANT_MAX ? kc->queue.n : KCLIENT_WANT_MAX;
+	size_t n = kc->queue.topics.n < KCLIENT_WANT_MAX ? kc->queue.topics.n : KCLIENT_WANT_MAX;
 
 	for (size_t i = 0; i < n; i++)
-		names[i] = kc->queue.topics[kc->queue_at++ % kc->queue.n];
-	kc->queue_at = kc->queue.n > 0 ? kc->queue_at % kc->queue.n : 0;
+		names[i] = kc->queue.topics.v[kc->queue_at++ % kc->queue.topics.n];
+	kc->queue_at = kc->queue.topics.n > 0 ? kc->queue_at % kc->queue.topics.n : 0;
 	wire_metadata_encode(wr, version, names, n);
 }
 
@@ -315,7 +313,7 @@ static void encode(struct kclient *kc, struct wire_writer *wr, enum kpoll kind, 
 		wire_metadata_encode(wr, version, NULL, 0);
 		break;
 	case KPOLL_TOPICS:
-		wire_metadata_encode(wr, version, (const char *const *)kc->want.topics, kc->want.n);
+		wire_metadata_encode(wr, version, (const char *const *)kc->want.topics.v, kc->want.topics.n);
 		break;
 	case KPOLL_WHO:
 		wire_metadata_encode(wr, version, (const char *const[]){ NULL }, 0);

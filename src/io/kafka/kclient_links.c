@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -101,7 +102,7 @@ static void plan_retry(struct klink *ln)
 /* It was closed with nothing asked, after long enough for that to be the reason (connections.max.idle.ms). */
 static bool was_idle(const struct klink *ln, const struct err *err)
 {
-	mono_ms used = ln->last_answer.ms > ln->up_at.ms ? ln->last_answer : ln->up_at;
+	mono_ms used = mono_latest(ln->last_answer, ln->up_at);
 
 	return ln->state == LINK_UP && !ln->has_lost && err->code == ERR_NET && mono_since(ln->kc->now, used) >= ln->kc->times.idle;
 }
@@ -214,9 +215,7 @@ struct klink *klink_find(const struct kclient *kc, int32_t id)
 /* When to connect to it again; {0}: at once. */
 static mono_ms retry_due(const struct klink *ln)
 {
-	mono_ms login = klogin_due(ln);
-
-	return login.ms > ln->retry_at.ms ? login : ln->retry_at;
+	return mono_latest(klogin_due(ln), ln->retry_at);
 }
 
 static bool is_wanted(const struct klink *ln)
@@ -262,32 +261,21 @@ void klinks_turn(struct kclient *kc)
 	let_go_of_bootstrap(kc);
 }
 
-static mono_ms link_deadline(const struct klink *ln)
-{
-	mono_ms due = kconn_deadline(ln->conn), silent = kasks_silent_at(ln);
-
-	return silent.ms && (!due.ms || silent.ms < due.ms) ? silent : due;
-}
-
 size_t klinks_poll(struct kclient *kc, size_t at, mono_ms *until)
 {
 	size_t n = at;
 
 	*until = (mono_ms){ 0 };
-	if (kc->cap_fds < at + (kc->n_links + 1) * NET_FDS_MAX) {
-		kc->cap_fds = at + (kc->n_links + 1) * NET_FDS_MAX; /* one more for kafka_write's */
-		kc->fds = mem_realloc_array(kc->fds, kc->cap_fds, sizeof(*kc->fds));
-	}
+	array_reserve(kc->fds, kc->cap_fds, at + (kc->n_links + 1) * NET_FDS_MAX); /* one more for kafka_write's */
 	for (size_t i = 0; i < kc->n_links; i++) {
 		const struct klink *ln = kc->links[i];
 		mono_ms due = { 0 };
 
 		if (ln->conn)
-			due = ln->is_ready ? kc->now : link_deadline(ln);
+			due = ln->is_ready ? kc->now : mono_earliest(kconn_deadline(ln->conn), kasks_silent_at(ln));
 		else if (is_wanted(ln))
 			due = retry_due(ln).ms ? retry_due(ln) : kc->now;
-		if (due.ms && (!until->ms || due.ms < until->ms))
-			*until = due;
+		*until = mono_earliest(*until, due);
 		if (ln->conn)
 			n += kconn_poll(ln->conn, &kc->fds[n]);
 	}

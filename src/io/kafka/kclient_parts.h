@@ -30,18 +30,17 @@ struct klist {
 };
 
 struct kwant {
-	char **topics;
-	size_t n;
+	struct strset topics;
 	unsigned often;
 	bool is_looking;
 };
 
-struct kqueue {
-	char **topics;
-	size_t n;
-	mono_ms hot_until;
-	struct kpolls_host *hosts;
-	size_t n_hosts;
+/* What other threads have passed since the last turn. A later value replaces an earlier one. */
+struct kinbox {
+	bool has_brokers, has_want, has_queue;
+	struct klist brokers;
+	struct kwant want;
+	struct kclient_queue queue;
 };
 
 struct klink;
@@ -87,15 +86,11 @@ struct kclient {
 	char *client_id;
 	struct kpolls_times times;
 
-	pthread_t thread;
+	struct thread *thread;
 	int wake;                 /* eventfd */
 	atomic_bool stop;
 	pthread_mutex_t lock;     /* guards the following */
-	pthread_cond_t changed;
-	bool is_done, is_abandoned;
-	struct klist *in_brokers; /* the inbox; NULL: nothing new */
-	struct kwant *in_want;
-	struct kqueue *in_queue;
+	struct kinbox inbox;
 	struct kafka_write *write; /* NULL: nothing can be changed. Its inbox is under the lock, the rest of it the thread's */
 	atomic_int named_controller; /* by kclient_controller */
 	pthread_mutex_t out_lock; /* guards q */
@@ -111,7 +106,7 @@ struct kclient {
 	bool is_list_new;         /* to be taken after the turn */
 	bool awaits;              /* kclient_brokers was not called yet, and will be */
 	struct kwant want;
-	struct kqueue queue;
+	struct kclient_queue queue;
 	int32_t queue_controller; /* that polls of the queue go by: named_controller, at the last look */
 	size_t queue_at;          /* the next of its topics to ask for */
 	bool awaits_queue;        /* kclient_queued was not called yet, and will be */

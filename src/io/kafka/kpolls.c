@@ -405,7 +405,7 @@ void kpolls_want(struct kpolls *kp, bool has_topics, bool disks_often, bool is_l
 	kp->is_looking = is_looking;
 }
 
-void kpolls_queued(struct kpolls *kp, bool has_topics, mono_ms hot_until, int32_t controller, const struct kpolls_host *hosts, size_t n)
+void kpolls_queued(struct kpolls *kp, bool has_topics, mono_ms hot_until, int32_t controller, const struct kclient_host *hosts, size_t n)
 {
 	kp->has_queued = has_topics;
 	kp->queued.hot_until = hot_until;
@@ -438,10 +438,8 @@ static void sooner(const struct kpolls *kp, enum kpoll kind, const struct poll *
 {
 	mono_ms at = when_due_at(kp, kind, po);
 
-	if (at.ms <= now.ms || !when_is_due(kp, kind, po, at))
-		return;
-	if (!best->ms || at.ms < best->ms)
-		*best = at;
+	if (at.ms > now.ms && when_is_due(kp, kind, po, at))
+		*best = mono_earliest(*best, at);
 }
 
 mono_ms kpolls_deadline(const struct kpolls *kp, mono_ms now)
@@ -454,8 +452,8 @@ mono_ms kpolls_deadline(const struct kpolls *kp, mono_ms now)
 	sooner(kp, KPOLL_REASSIGNING, &kp->reassigning, now, &best);
 	for (const struct polled_broker *br = kp->v; br < kp->v + kp->n; br++) {
 		/* What waits for it alone is due then; the cluster's polls may be. */
-		if (br->silence.ms > now.ms && (!best.ms || br->silence.ms < best.ms))
-			best = br->silence;
+		if (br->silence.ms > now.ms)
+			best = mono_earliest(best, br->silence);
 		if (is_bootstrap(br))
 			continue;
 		sooner(kp, KPOLL_DISKS, &br->disks, now, &best);
@@ -466,8 +464,8 @@ mono_ms kpolls_deadline(const struct kpolls *kp, mono_ms now)
 		dur_ms step = larger(kp->times.next_candidate, 1);
 		mono_ms at = { kp->begun.ms + (mono_since(now, kp->begun) / step + 1) * step };
 
-		if ((size_t)(mono_since(at, kp->begun) / step) < kp->n && (!best.ms || at.ms < best.ms))
-			best = at;
+		if ((size_t)(mono_since(at, kp->begun) / step) < kp->n)
+			best = mono_earliest(best, at);
 	}
 	return best;
 }

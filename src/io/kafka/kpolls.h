@@ -30,6 +30,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
+#include "io/kafka/kclient.h"
 
 struct kpolls;
 
@@ -67,14 +68,9 @@ void kpolls_brokers(struct kpolls *kp, const int32_t *ids, size_t n, mono_ms now
 /* BROKER_NONE: none, or unknown. */
 void kpolls_controller(struct kpolls *kp, int32_t id);
 void kpolls_want(struct kpolls *kp, bool has_topics, bool disks_often, bool is_looking);
-/* A broker that hosts a topic whose deletion is watched. */
-struct kpolls_host {
-	int32_t id;
-	mono_ms hot_until;       /* something changed there a short while ago: its log dirs are asked very often until then */
-};
 /* What is watched of deletions: whether there are topics, and until when they are asked for very often; who the controller is by ZooKeeper (BROKER_NONE:
  * unknown, then as brokers say); who hosts them. */
-void kpolls_queued(struct kpolls *kp, bool has_topics, mono_ms hot_until, int32_t controller, const struct kpolls_host *hosts, size_t n);
+void kpolls_queued(struct kpolls *kp, bool has_topics, mono_ms hot_until, int32_t controller, const struct kclient_host *hosts, size_t n);
 /* Whether answers wait to be taken, and how often some were so far. While they lie there for long (a terminal that takes nothing
  * holds the reader up) it is as if nobody looked. False then. */
 bool kpolls_read(struct kpolls *kp, bool has_unread, uint64_t takes, mono_ms now);

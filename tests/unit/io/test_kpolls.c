@@ -667,7 +667,7 @@ static void one_that_refuses_us_is_tried_again_every_half_minute(void **state)
 
 /* ---- deletions ----------------------------------------------------------------------------- */
 
-static void queue(struct world *wo, dur_ms hot, int32_t controller, const struct kpolls_host *hosts, size_t n)
+static void queue(struct world *wo, dur_ms hot, int32_t controller, const struct kclient_host *hosts, size_t n)
 {
 	kpolls_queued(wo->kp, true, (mono_ms){ wo->now.ms + hot }, controller, hosts, n);
 }
@@ -719,7 +719,7 @@ static void a_new_marker_is_asked_about_soon_though_the_next_time_was_planned_la
 
 static void log_dirs_of_hosts_are_asked_very_often_while_something_changes(void **state)
 {
-	struct kpolls_host hosts[2] = { { 1, { 0 } }, { 2, { 0 } } };
+	struct kclient_host hosts[2] = { { 1, { 0 } }, { 2, { 0 } } };
 	struct world wo;
 
 	begin(&wo, ALL, false, 4);
@@ -744,7 +744,7 @@ static void log_dirs_of_hosts_are_asked_very_often_while_something_changes(void 
 
 static void a_host_that_answers_slowly_or_much_is_asked_gently(void **state)
 {
-	struct kpolls_host host = { 1, { 10000000 } };
+	struct kclient_host host = { 1, { 10000000 } };
 	struct world wo;
 
 	begin(&wo, ALL, false, 2);
