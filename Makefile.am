@@ -362,6 +362,7 @@ core_tests = \
 	tests/unit/core/test_record \
 	tests/unit/core/test_servers \
 	tests/unit/core/test_throttle \
+	tests/unit/core/test_idle \
 	tests/unit/core/test_under_cause \
 	tests/unit/core/test_zkconnect \
 	tests/unit/core/test_zkdata \
@@ -381,6 +382,7 @@ tests_unit_core_test_preview_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_properties_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 tests_unit_core_test_record_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
 tests_unit_core_test_servers_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)
+tests_unit_core_test_idle_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_under_cause_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_throttle_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_core_test_zkconnect_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)

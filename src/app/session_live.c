@@ -73,7 +73,6 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 	ss->live.reach = reach;
 	ss->live.keeper.is_on = ask.memory && ask.zookeeper;
 	ss->live.may_write = ask.operate;
-	ss->live.controller = BROKER_NONE;
 	if (!str_copy(ss->zookeeper, sizeof(ss->zookeeper), ask.zookeeper ? opt->zookeeper : ""))
 		return err_set(err, ERR_LIMIT, "--zookeeper is too long");
 	if (opt->record_file != NULL) {
@@ -238,12 +237,14 @@ static void tell_brokers(struct session *ss)
 static void tell_controller(struct live *li, const struct cluster *cl)
 {
 	bool is_known = cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER;
-	int32_t id = is_known ? cl->controller.broker : BROKER_NONE;
 
-	if (id == li->controller)
-		return;
-	li->controller = id;
-	kclient_controller(li->kafka, id);
+	kclient_controller(li->kafka, is_known ? cl->controller.broker : BROKER_NONE);
+}
+
+/* An inquiry means that an operator is about to delete topics, and needs current log dirs. */
+static void tell_quiet(struct live *li, const struct cluster *cl)
+{
+	kclient_quiet(li->kafka, li->inquiry.rd != NULL ? (mono_ms){ 0 } : cluster_quiet_from(cl));
 }
 
 /* If it has changed and is known in full. */
@@ -268,6 +269,7 @@ bool live_drain(struct session *ss)
 	look_at_brokers(ss);
 	if (ss->live.kafka != NULL) {
 		tell_controller(&ss->live, model_cluster(ss->model));
+		tell_quiet(&ss->live, model_cluster(ss->model));
 		queue_tell(ss);
 	}
 	keeper_turn(ss);

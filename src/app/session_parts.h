@@ -42,7 +42,6 @@ struct live {
 	struct zk *zk;           /* NULL: ZooKeeper is not asked */
 	struct kclient *kafka;   /* NULL: brokers are not asked */
 	bool may_write;          /* the adapters were made so */
-	int32_t controller;      /* that the kafka thread was told of */
 	struct reach *reach;
 	struct trace_writer *record;
 	struct keeper keeper;

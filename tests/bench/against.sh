@@ -8,7 +8,7 @@
 # The commit is configured like this build. Its program is kept in against/ for the next run.
 # ROUNDS: turns of each program (default: 9). IDLE_SECONDS: how long consoles idle (default: 30).
 
-# shellcheck source=tests/bench/lib.sh
+# shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
 rounds=${ROUNDS:-9}

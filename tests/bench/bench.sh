@@ -8,7 +8,7 @@
 #
 #   bench.sh [NAME...]      load first latency idle scale brokers real view mark deletion wire; all without a name
 #
-# IDLE_SECONDS: how long `idle` measures (default: 180, which includes Metadata of all 200,000 partitions).
+# IDLE_SECONDS: how long large clusters idle (default: 300, which includes the rarest poll).
 
 . "$(dirname "$0")/lib.sh"
 
@@ -124,23 +124,6 @@ if wanted idle || wanted brokers; then
     empty=$(console rss "$KAFOPS" --zookeeper "$servers/none")
 fi
 
-# idle_with_60 LABEL TOPICS: one console for each mode of the brokers. Processor time is measured, so they can run together.
-idle_with_60()
-{
-    local mode consoles=() modes='answering refusing silent'
-    for mode in $modes; do
-        serve "$mode-$2" "$mode" --topics "$2" --partitions 50 --brokers 60
-    done
-    for mode in $modes; do
-        KAFOPS_VIEW='' "$bench/ptybench" idle "${IDLE_SECONDS:-180}" "$KAFOPS" --zookeeper "$servers/$mode-$2" >"$scratch/$mode" &
-        consoles+=($!)
-    done
-    wait "${consoles[@]}"
-    for mode in $modes; do
-        figure "idle with $1 partitions, 60 $mode brokers" "$(cut -d' ' -f1 "$scratch/$mode")" '%core' '<' 0.2
-    done
-}
-
 if wanted idle; then
     read -r cpu full bytes < <(KAFOPS_VIEW='' "$bench/ptybench" idle 30 "$KAFOPS" --zookeeper "$servers/big")
     note "resident: empty $empty KiB, 50,000 partitions x 3 $full KiB; $bytes bytes to the terminal in 30 s"
@@ -179,8 +162,8 @@ if wanted brokers; then
     read -r first live key peak < <(console load "$KAFOPS" --zookeeper "$servers/large")
     note "200,000 partitions x 3 with brokers: first screen $first ms, live $live ms, peak $peak KiB"
     figure '... a key while loading, slowest' "$key" ms '<' 100
-    read -r cpu full bytes < <(KAFOPS_VIEW='' "$bench/ptybench" idle 180 "$KAFOPS" --zookeeper "$servers/large")
-    note "after 3 minutes: resident $full KiB"
+    read -r cpu full bytes < <(KAFOPS_VIEW='' "$bench/ptybench" idle "${IDLE_SECONDS:-300}" "$KAFOPS" --zookeeper "$servers/large")
+    note "after ${IDLE_SECONDS:-300} s: resident $full KiB"
     figure '... idle' "$cpu" '%core' '<' 0.2
     figure '... memory, log dirs known' "$((full / 1024))" MiB '<' 200
     figure '... memory per replica, log dirs known' "$(awk -v a="$full" -v b="$empty" 'BEGIN { printf "%.0f", (a - b) * 1024 / 600000 }')" B '<' 250
@@ -188,8 +171,19 @@ fi
 
 # The last to use this ZooKeeper, because these trees fill its heap.
 if wanted idle; then
-    idle_with_60 50,000 1000
-    idle_with_60 200,000 4000
+    clusters=({50,200}-{answering,refusing,silent}) consoles=()
+    for name in "${clusters[@]}"; do
+        serve "$name" "${name#*-}" --topics $((${name%-*} * 20)) --partitions 50 --brokers 60
+    done
+    # Processor time is measured, so the consoles can run together.
+    for name in "${clusters[@]}"; do
+        KAFOPS_VIEW='' "$bench/ptybench" idle "${IDLE_SECONDS:-300}" "$KAFOPS" --zookeeper "$servers/$name" >"$scratch/$name" &
+        consoles+=($!)
+    done
+    wait "${consoles[@]}"
+    for name in "${clusters[@]}"; do
+        figure "idle with ${name%-*},000 partitions, 60 ${name#*-} brokers" "$(cut -d' ' -f1 "$scratch/$name")" '%core' '<' 0.2
+    done
 fi
 
 if wanted real; then

@@ -3,7 +3,7 @@
 #
 # The verdict of `make bench AGAINST=COMMIT`.
 
-# shellcheck source=tests/e2e/lib.sh
+# shellcheck source=../e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 
 # status OLD NEW: the exit status for these runs of one figure.

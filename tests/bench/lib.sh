@@ -3,7 +3,7 @@
 #
 # The clusters of bench.sh and against.sh: trees in a real ZooKeeper, with brokers on 127.0.0.1.
 
-# shellcheck source=tests/e2e/lib.sh
+# shellcheck source=../e2e/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../e2e/lib.sh"
 
 bench=${top_builddir:?}/tests/bench

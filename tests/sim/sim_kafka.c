@@ -65,7 +65,7 @@ static void fail(struct sim *si, int32_t id, const char *why)
 		ln->backoff = 0;
 	ln->conn++;
 	str_printf(ln->error, sizeof(ln->error), "%s", why);
-	ln->retry_at = si->now + kpolls_retry(li->polls, &ln->backoff, false);
+	ln->retry_at = si->now + kpolls_retry(li->polls, &ln->backoff, false, sim_mono(si));
 	given = kpolls_link(li->polls, id, KPOLLS_LINK_FAILED, sim_mono(si));
 	set_state(si, id, LINK_FAILED);
 	give_up(si, id, given);

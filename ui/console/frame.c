@@ -134,6 +134,8 @@ static void frame_views(const struct console *co, const struct layout *lo)
 		x += canvas_put(x, lo->views, canvas_columns(text), style, text) + 1;
 	}
 	status_replay_state(co->ss, session_cluster(co->ss), session_mono(co->ss), note, brief);
+	if (!session_replay(co->ss).is_replay)
+		status_dirs_age(session_cluster(co->ss), session_mono(co->ss), note, brief);
 	if (sc->frozen) {
 		str_printf(note, sizeof(note), "PAUSED at %s, P resumes", units_clock(clock, sc->frozen_at));
 		str_printf(brief, sizeof(brief), "PAUSED");

@@ -12,7 +12,7 @@
 #include "core/pattern/policy.h"
 
 /* The probe goes out every 2 s (io/zookeeper/zk): two of them without an answer are worth a word. */
-enum { STATUS_ID_SHOWN = 6, STATUS_SILENT_MS = 5000, STATUS_OTHER_CLUSTER_MS = 600000, STATUS_NAME_BRIEF = 10 };
+enum { STATUS_ID_SHOWN = 6, STATUS_SILENT_MS = 5000, STATUS_OTHER_CLUSTER_MS = 600000, STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000 };
 
 /* ---- line 1 ------------------------------------------------------------------ */
 
@@ -152,6 +152,22 @@ bool status_needs_look(const struct cluster *cl, const struct deletions *ds, con
 	if (!strcmp(view, "deletions"))
 		return status_has_waiting(ds);
 	return !strcmp(view, "dirs") && status_has_offline_dir(cl);
+}
+
+void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX])
+{
+	char age[UNITS_TEXT_MAX];
+	mono_ms oldest = now;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.state == LINK_UP && cl->brokers[i]->disks_fact.know == KNOW_PRESENT)
+			oldest = mono_earliest(oldest, cl->brokers[i]->disks_fact.seen);
+	out[0] = brief[0] = '\0';
+	if (mono_since(now, oldest) < STATUS_DIRS_OLD_MS)
+		return;
+	units_age(age, mono_since(now, oldest));
+	str_printf(out, STATUS_TEXT_MAX, "sizes and log dirs %s old", age);
+	str_printf(brief, STATUS_WORD_MAX, "sizes %s old", age);
 }
 
 /* ---- line 3, when something must be known ------------------------------------------ */

@@ -41,6 +41,9 @@ enum status_mood status_controller(const struct cluster *cl, char out[STATUS_WOR
 /* Something is wrong that the view of that name (line 2) tells more of: it is marked. */
 bool status_needs_look(const struct cluster *cl, const struct deletions *ds, const char *view);
 
+/* "sizes and log dirs 4m old", in brief "sizes 4m old": the oldest answer of a connected broker, from one minute on. Otherwise "". */
+void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX]);
+
 /* What must be known, worst first; false when nothing must. */
 bool status_banner(const struct cluster *cl, mono_ms now, wall_ms now_wall, char out[STATUS_TEXT_MAX]);
 

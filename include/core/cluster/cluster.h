@@ -178,6 +178,8 @@ enum { EPOCH_RISES = 8 };
 
 struct cluster {
 	uint64_t facts_gen;          /* rises with each event, or part of one, that the model takes */
+	uint64_t structure_gen;      /* rises when topics, brokers, assignments, markers or configs may have changed */
+	mono_ms last_activity;       /* a znode changed after the first reading, or metadata lacked a topic; {0}: never */
 	uint32_t epoch;              /* of the ZooKeeper connection now; facts with an older one are not yet read again */
 	struct conn_info conn;       /* state of the session */
 	mono_ms conn_seen;
@@ -311,6 +313,12 @@ bool cluster_counts_are_whole(const struct cluster *cl);
 
 /* The data on screen may be old: no session, or this epoch's reading isn't complete. */
 bool cluster_is_stale(const struct cluster *cl);
+
+/*
+ * Answers of brokers from this time on are expected to differ only in sizes: the cluster is healthy,
+ * nothing moves, and brokers agree with ZooKeeper. {0}: the cluster isn't quiet.
+ */
+mono_ms cluster_quiet_from(const struct cluster *cl);
 
 /* A KRaft controller owns the cluster: /controller persistent or kraftControllerEpoch > 0, or /migration there. */
 bool cluster_in_migration(const struct cluster *cl);

@@ -44,6 +44,7 @@ struct disks {
 	char **names;                /* of the topics, each once, sorted */
 	size_t n_names;
 	size_t n_twice;              /* replicas for which disks_is_twice holds */
+	mono_ms last_activity;       /* by the model: of the cluster when the answer arrived */
 };
 
 enum { DISK_DIRS_MAX = 4096 };  /* per broker, bound on input */

@@ -76,7 +76,7 @@ void throttles_fini(struct throttles *th);
 struct throttles_memo {
 	struct throttles th;
 	bool is_made;
-	uint64_t facts_gen;  /* of the cluster when it was made */
+	uint64_t facts_gen, structure_gen; /* of the cluster when it was made */
 	unsigned n_made;     /* times so far, for tests */
 };
 const struct throttles *throttles_memo_of(struct throttles_memo *me, const struct cluster *cl);

@@ -94,6 +94,8 @@ bool kclient_is_login_refused(struct kclient *kc, struct err *err);
 /* Who is the controller, as ZooKeeper says; BROKER_NONE (at first): it does not, and Metadata counts. It is asked of queued topics, and
  * changes go there (io/kafka/kafka_write). */
 void kclient_controller(struct kclient *kc, int32_t id);
+/* Passes cluster_quiet_from: a large, quiet cluster is queried more rarely. */
+void kclient_quiet(struct kclient *kc, mono_ms from);
 /* What is on view: topics whose Metadata is wanted often (copied, the first KCLIENT_WANT_MAX), and ASK_* of what else is.
  * Without anybody looking nothing is asked (but for what is asked at first); everything that is due is at once when somebody looks again. */
 void kclient_want(struct kclient *kc, const char *const *topics, size_t n, unsigned often, bool is_looking);

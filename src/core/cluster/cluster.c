@@ -233,6 +233,33 @@ bool cluster_is_stale(const struct cluster *cl)
 	return cl->conn.state != CONN_UP || !cl->loaded;
 }
 
+static bool is_quiet(const struct disks *ds)
+{
+	for (size_t i = 0; i < ds->n_dirs; i++)
+		if (ds->dirs[i].error != 0 || ds->dirs[i].n_future > 0 || ds->dirs[i].n_orphans > 0)
+			return false;
+	return ds->n_twice == 0;
+}
+
+mono_ms cluster_quiet_from(const struct cluster *cl)
+{
+	/* Brokers get one to two steps to apply a change. Steps keep the result stable in a burst. */
+	const dur_ms step = 10000;
+	const int64_t changed = cl->last_activity.ms;
+
+	if (cluster_is_stale(cl) || cl->controller_fact.know != KNOW_PRESENT ||
+	    topic_count(&cl->totals, PT_OFFLINE) > 0 || topic_count(&cl->totals, PT_UNDER) > 0 ||
+	    topic_count(&cl->totals, PT_MOVING) > 0)
+		return (mono_ms){ 0 };
+	if (topic_count(&cl->totals, PT_DIFFERS) > 0 || cl->n_md_only > 0 || cl->controller_polls > 0 ||
+	    cl->controller_denials > 0 || cl->foreign_id != NULL)
+		return (mono_ms){ 0 };
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->disks != NULL && !is_quiet(cl->brokers[i]->disks))
+			return (mono_ms){ 0 };
+	return (mono_ms){ changed == 0 ? 1 : (changed / step + 2) * step };
+}
+
 bool cluster_in_migration(const struct cluster *cl)
 {
 	if (cl->migration_fact.know == KNOW_PRESENT || cl->migration_fact.know == KNOW_UNREADABLE)

@@ -111,13 +111,11 @@ static void sort_dirs(struct disks *ds)
 	mem_free(&place);
 }
 
+/* Within one topic. */
 static int replica_cmp(const void *a, const void *b)
 {
 	const struct disk_replica *p = a, *q = b;
-	int by = p->topic == q->topic ? 0 : topic_name_cmp(p->topic, q->topic);
 
-	if (by != 0)
-		return by;
 	if (p->partition != q->partition)
 		return p->partition < q->partition ? -1 : 1;
 	if (p->is_future != q->is_future)
@@ -125,30 +123,64 @@ static int replica_cmp(const void *a, const void *b)
 	return (p->dir > q->dir) - (p->dir < q->dir);
 }
 
-/* A name stood once a dir: the replicas, in order now, take the first of equal ones, and the others go. */
-static void share_names(struct disks *ds)
+/* The replicas that were added after one disks_add_topic. */
+struct added_topic {
+	char *name;
+	size_t first, n;
+};
+
+static int added_cmp(const void *a, const void *b)
 {
-	char **kept = NULL;
-	size_t n = 0;
+	const struct added_topic *p = a, *q = b;
 
-	if (ds->n_names > 0)
-		kept = mem_array(ds->n_names, sizeof(*kept));
-	for (size_t i = 0; i < ds->n_replicas; i++) {
-		struct disk_replica *dr = &ds->replicas[i];
+	return topic_name_cmp(p->name, q->name);
+}
 
-		if (n == 0 || strcmp(kept[n - 1], dr->topic) != 0)
-			kept[n++] = mem_strdup(dr->topic);
+/* Sorted by name. Takes the names, and frees those without replicas. */
+static struct added_topic *take_topics(struct disks *ds, size_t *n)
+{
+	struct added_topic *topics = mem_array(ds->n_names + 1, sizeof(*topics));
+
+	*n = 0;
+	for (size_t i = 0, end = 0; i < ds->n_names; i++) {
+		size_t first = end;
+
+		while (end < ds->n_replicas && ds->replicas[end].topic == ds->names[i])
+			end++;
+		if (end > first)
+			topics[(*n)++] = (struct added_topic){ ds->names[i], first, end - first };
+		else
+			mem_free(&ds->names[i]);
 	}
-	for (size_t i = 0, k = 0; i < ds->n_replicas; i++) {
-		while (strcmp(kept[k], ds->replicas[i].topic) != 0)
-			k++;
-		ds->replicas[i].topic = kept[k];
+	ds->n_names = 0;
+	qsort(topics, *n, sizeof(*topics), added_cmp);
+	return topics;
+}
+
+/* Compares names once for each topic, not for each replica. A topic in several dirs keeps one name. */
+static void sort_replicas(struct disks *ds)
+{
+	struct disk_replica *sorted = mem_array(ds->n_replicas + 1, sizeof(*sorted));
+	size_t n;
+	struct added_topic *topics = take_topics(ds, &n);
+
+	for (size_t i = 0, end = 0; i < n;) {
+		char *name = ds->names[ds->n_names++] = topics[i].name;
+		size_t first = end;
+
+		for (; i < n && strcmp(topics[i].name, name) == 0; i++) {
+			for (size_t k = 0; k < topics[i].n; k++) {
+				sorted[end] = ds->replicas[topics[i].first + k];
+				sorted[end++].topic = name;
+			}
+			if (topics[i].name != name)
+				mem_free(&topics[i].name);
+		}
+		qsort(&sorted[first], end - first, sizeof(*sorted), replica_cmp);
 	}
-	for (size_t i = 0; i < ds->n_names; i++)
-		mem_free(&ds->names[i]);
-	mem_free(&ds->names);
-	ds->names = kept;
-	ds->n_names = n;
+	mem_free(&topics);
+	mem_free(&ds->replicas);
+	ds->replicas = sorted;
 }
 
 int64_t disk_bytes_plus(int64_t a, int64_t b)
@@ -174,9 +206,7 @@ static void sum_up(struct disks *ds)
 void disks_finish(struct disks *ds)
 {
 	sort_dirs(ds);
-	if (ds->n_replicas > 1)
-		qsort(ds->replicas, ds->n_replicas, sizeof(*ds->replicas), replica_cmp);
-	share_names(ds);
+	sort_replicas(ds);
 	sum_up(ds);
 	making_of(ds)->dir = -1;
 }

@@ -77,6 +77,7 @@ struct broker *model_broker_need(struct model *md, int32_t id)
 	br->link.latency = -1;
 	br->config_fact.know = cl->config_brokers_fact.know == KNOW_PRESENT ? KNOW_ABSENT : KNOW_UNKNOWN;
 	cl->brokers[at] = br;
+	cl->structure_gen++;
 	model_broker_config_meet(md, br);
 	md->bits |= CHG_BROKERS;
 	return br;
@@ -448,6 +449,16 @@ static bool is_old(const struct model *md, const struct event *ev)
 	return ev->source != SOURCE_BROKERS && ev->epoch < md->cl.epoch;
 }
 
+/* Probes of the session and answers of brokers arrive all the time, also when nothing changes. */
+static void note_znode(struct cluster *cl, const struct event *ev)
+{
+	if (ev->source == SOURCE_BROKERS || ev->kind == EV_CONN || ev->kind == EV_PROGRESS)
+		return;
+	cl->structure_gen += ev->kind != EV_STATE;
+	if (cl->loaded_once)
+		cl->last_activity = ev->seen;
+}
+
 void model_apply(struct model *md, struct event *ev)
 {
 	md->cl.facts_gen++;
@@ -455,6 +466,7 @@ void model_apply(struct model *md, struct event *ev)
 		md->seen = ev->seen_wall;
 		if (ev->source != SOURCE_BROKERS && ev->epoch > md->cl.epoch)
 			begin_epoch(md, ev->epoch);
+		note_znode(&md->cl, ev);
 		apply(md, ev);
 		model_history_due(md);
 	}
@@ -536,7 +548,7 @@ void model_free(struct model **pp)
 
 void model_reset(struct model *md)
 {
-	uint64_t gen = md->cl.topics_gen, facts = md->cl.facts_gen;
+	uint64_t gen = md->cl.topics_gen, facts = md->cl.facts_gen, structure = md->cl.structure_gen;
 	bool waits_for_new = md->waits_for_new;
 
 	model_fini(md);
@@ -544,6 +556,7 @@ void model_reset(struct model *md)
 	md->waits_for_new = waits_for_new;
 	md->cl.topics_gen = gen + 1;
 	md->cl.facts_gen = facts + 1;
+	md->cl.structure_gen = structure + 1;
 	md->bits = ~(uint32_t)0;
 }
 

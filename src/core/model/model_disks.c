@@ -126,11 +126,11 @@ static int64_t current_bytes(struct disk_run r, uint32_t *n)
 /* The size of a topic moves on by what changed on this broker. Sums wrap and unwrap alike, so nothing is lost. */
 static void resize(struct model *md, const char *name, struct disk_run before, struct disk_run now)
 {
-	struct topic *tp = map_find(md->cl.topic_by_name, name);
 	uint32_t n_before = 0, n_now = 0;
 	int64_t was = current_bytes(before, &n_before), is = current_bytes(now, &n_now);
+	struct topic *tp = was == is && n_before == n_now ? NULL : map_find(md->cl.topic_by_name, name);
 
-	if (tp == NULL || (was == is && n_before == n_now))
+	if (tp == NULL)
 		return;
 	tp->size_bytes = (int64_t)((uint64_t)tp->size_bytes + (uint64_t)is - (uint64_t)was);
 	tp->n_sized += n_now - n_before;
@@ -171,11 +171,23 @@ static void flag_run(struct model *md, struct disks *ds, int32_t broker, struct 
 	}
 }
 
+static bool is_same_without_orphans(struct disk_run before, struct disk_run now)
+{
+	if (before.n != now.n)
+		return false;
+	for (size_t i = 0; i < now.n; i++)
+		if (before.v[i].is_orphan || before.v[i].partition != now.v[i].partition)
+			return false;
+	return true;
+}
+
 static void merge(struct model *md, struct broker *br, struct disks *fresh)
 {
 	const struct disks *old = br->disks;
+	bool has_same_owners = old != NULL && old->last_activity.ms == md->cl.last_activity.ms;
 	size_t i = 0, j = 0;
 
+	fresh->last_activity = md->cl.last_activity;
 	for (;;) {
 		struct disk_run before = run_at(old, i), now = run_at(fresh, j);
 		int by = before.n == 0 ? 1 : now.n == 0 ? -1 : topic_name_cmp(before.v[0].topic, now.v[0].topic);
@@ -184,7 +196,7 @@ static void merge(struct model *md, struct broker *br, struct disks *fresh)
 		if (before.n == 0 && now.n == 0)
 			break;
 		resize(md, by <= 0 ? before.v[0].topic : now.v[0].topic, by <= 0 ? before : none, by >= 0 ? now : none);
-		if (by >= 0)
+		if (by > 0 || (by == 0 && !(has_same_owners && is_same_without_orphans(before, now))))
 			flag_run(md, fresh, br->id, by == 0 ? before : none, now);
 		i += by <= 0 ? before.n : 0;
 		j += by >= 0 ? now.n : 0;

@@ -248,6 +248,8 @@ static void miss_topic(const struct telling *te, struct topic *tp)
 		tp->md_missing_since = te->ev->seen_wall;
 	if (tp->md_missing < UINT8_MAX)
 		tp->md_missing++;
+	if (tp->md_visible)
+		te->md->cl.last_activity = te->ev->seen;
 	te->md->bits |= CHG_METADATA;
 }
 

@@ -76,6 +76,7 @@ static struct topic *topic_new(struct model *md, const char *name)
 	model_disks_size_topic(md, tp);
 	model_disks_reflag(md, name);
 	md->cl.topics_gen++;
+	md->cl.structure_gen++;
 	md->bits |= CHG_TOPICS;
 	model_topic_mark(md, tp);
 	return tp;
@@ -124,6 +125,7 @@ static void topic_drop(struct model *md, struct topic *tp)
 	mem_free(&tp->name);
 	mem_free(&tp);
 	md->cl.topics_gen++;
+	md->cl.structure_gen++;
 	md->bits |= CHG_TOPICS;
 }
 

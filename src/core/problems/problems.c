@@ -19,6 +19,7 @@ struct problems {
 	struct storm storm;
 	size_t n_idle;
 	struct throttles_memo *throttles;
+	uint64_t structure_gen; /* of the cluster at the last scan */
 	bool is_frozen;        /* the data was stale at the last update */
 	bool is_changed;       /* the list differs since the last update */
 	mono_ms mono;          /* of this update */
@@ -181,6 +182,9 @@ static void ripen(struct problems *tr)
 
 /* ---- looking ------------------------------------------------------------------------------------- */
 
+/* In addition to the bits of the model: cluster.structure_gen has risen. */
+enum { CHG_STRUCTURE = 1 << 30 };
+
 /* What each group hangs on. */
 static const struct {
 	uint32_t bits;
@@ -192,7 +196,7 @@ static const struct {
 	[GROUP_MOVES] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, scan_moves },
 	[GROUP_NAMES] = { CHG_LINKS | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_BROKERS | CHG_CLUSTER, scan_names },
 	[GROUP_DISKS] = { CHG_DISKS | CHG_TOPICS | CHG_TOPIC | CHG_DELETIONS | CHG_BROKERS | CHG_METADATA | CHG_COUNTS, scan_disks },
-	[GROUP_CONFIGS] = { CHG_TOPIC | CHG_TOPICS | CHG_BROKERS, scan_configs },
+	[GROUP_CONFIGS] = { CHG_STRUCTURE, scan_configs },
 	[GROUP_THROTTLES] = { CHG_TOPIC | CHG_TOPICS | CHG_BROKERS | CHG_REASSIGN | CHG_DISKS | CHG_CLUSTER, scan_throttles },
 };
 
@@ -274,6 +278,9 @@ static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t b
 	if (tr->is_frozen)
 		restart_all(tr, false);
 	tr->is_frozen = false;
+	if (tr->structure_gen != cl->structure_gen)
+		bits |= CHG_STRUCTURE;
+	tr->structure_gen = cl->structure_gen;
 	note_controller(tr, cl);
 	storm_note(&tr->storm, cl, tr->mono, tr->now);
 	for (int g = 0; g < PROBLEM_GROUPS; g++)

@@ -598,12 +598,15 @@ void throttles_fini(struct throttles *th)
 
 const struct throttles *throttles_memo_of(struct throttles_memo *me, const struct cluster *cl)
 {
-	if (me->is_made && me->facts_gen == cl->facts_gen)
+	bool is_still_empty = me->th.n + me->th.n_unread == 0 && me->structure_gen == cl->structure_gen;
+
+	if (me->is_made && (is_still_empty || me->facts_gen == cl->facts_gen))
 		return &me->th;
 	throttles_memo_fini(me);
 	me->th = throttles_of(cl);
 	me->is_made = true;
 	me->facts_gen = cl->facts_gen;
+	me->structure_gen = cl->structure_gen;
 	me->n_made++;
 	return &me->th;
 }

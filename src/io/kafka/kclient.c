@@ -132,6 +132,7 @@ static void take_inbox(struct kclient *kc)
 	if (kc->write)
 		kafka_write_take_inbox(kc->write);
 	pthread_mutex_unlock(&kc->lock);
+	kpolls_quiet(kc->polls, (mono_ms){ atomic_load(&kc->quiet_from) });
 	if (in.has_want) {
 		strset_fini(&kc->want.topics);
 		kc->want = in.want;
@@ -187,8 +188,15 @@ void kclient_retry(struct kclient *kc)
 void kclient_controller(struct kclient *kc, int32_t id)
 {
 	assert(kc->magic == KCLIENT_MAGIC);
-	atomic_store(&kc->named_controller, id);
-	kclient_wake(kc);
+	if (atomic_exchange(&kc->named_controller, id) != id)
+		kclient_wake(kc);
+}
+
+void kclient_quiet(struct kclient *kc, mono_ms from)
+{
+	assert(kc->magic == KCLIENT_MAGIC);
+	if (atomic_exchange(&kc->quiet_from, from.ms) != from.ms)
+		kclient_wake(kc);
 }
 
 void kclient_want(struct kclient *kc, const char *const *topics, size_t n, unsigned often, bool is_looking)

@@ -96,7 +96,7 @@ static void on_up(struct klink *ln)
 
 static void plan_retry(struct klink *ln)
 {
-	ln->retry_at = (mono_ms){ ln->kc->now.ms + kpolls_retry(ln->kc->polls, &ln->backoff, ln->err.code == ERR_REFUSED) };
+	ln->retry_at = (mono_ms){ ln->kc->now.ms + kpolls_retry(ln->kc->polls, &ln->backoff, ln->err.code == ERR_REFUSED, ln->kc->now) };
 }
 
 /* It was closed with nothing asked, after long enough for that to be the reason (connections.max.idle.ms). */

@@ -184,6 +184,9 @@ void kpolls_answered(struct kpolls *kp, enum kpoll kind, int32_t id, size_t byte
 	if (!po || !po->is_out || po->at != id)
 		return;
 	po->is_out = false;
+	if (kind == KPOLL_DISKS)
+		kp->disks_bytes = kp->disks_bytes - po->bytes + (is_refused ? 0 : bytes);
+	po->bytes = is_refused ? 0 : bytes;
 	po->wait = larger(when_moved(kp, kind, bytes), mono_since(now, po->asked) * kp->times.slow);
 	if (is_refused)
 		po->wait = larger(po->wait, kp->times.refused);
@@ -382,8 +385,10 @@ void kpolls_brokers(struct kpolls *kp, const int32_t *ids, size_t n, mono_ms now
 
 		for (size_t k = 0; k < n && !stays; k++)
 			stays = ids[k] == kp->v[i].id;
-		if (!stays)
-			call_all_back(kp, &kp->v[i], now);
+		if (stays)
+			continue;
+		call_all_back(kp, &kp->v[i], now);
+		kp->disks_bytes -= kp->v[i].disks.bytes;
 	}
 	mem_free(&kp->v);
 	kp->v = v;
@@ -403,6 +408,11 @@ void kpolls_want(struct kpolls *kp, bool has_topics, bool disks_often, bool is_l
 	kp->has_topics = has_topics;
 	kp->disks_often = disks_often;
 	kp->is_looking = is_looking;
+}
+
+void kpolls_quiet(struct kpolls *kp, mono_ms from)
+{
+	kp->quiet_from = from;
 }
 
 void kpolls_queued(struct kpolls *kp, bool has_topics, mono_ms hot_until, int32_t controller, const struct kclient_host *hosts, size_t n)

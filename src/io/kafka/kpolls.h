@@ -11,9 +11,11 @@
  *   log dirs                 of each broker every 30 s, 10 s when wanted often; of brokers that host queued topics every 2 s for a while, then every
  *                            10 s; or as long as the last answer takes at 20 kB/s
  *   settings                 of each broker every minute, and when its connection is up again
+ * In a quiet cluster (kpolls_quiet) large answers come more rarely, up to 5 minutes apart: Metadata of all topics at 25 kB/s, and
+ * log dirs that aren't wanted often at 50 kB/s for all brokers together.
  * A broker that takes longer than a fifth of the time between two answers is asked more rarely; one that refuses, every 30 s at most.
  * One that says that it is asked too much is left alone for as long as it says, at most KPOLLS_THROTTLE_MAX_MS.
- * At most one poll of a kind is out per broker. Times are spread by a jitter.
+ * At most one poll of a kind is out per broker. Times are spread by a jitter, on a grid so that brokers share wake-ups.
  *
  * At first everything is due at once. The first round is over when each poll was answered or given up:
  * of a broker when its connection fails, Metadata when it failed everywhere, reassignments when there is no controller to ask. With `once` that
@@ -41,6 +43,8 @@ struct kpolls_times {
 	dur_ms metadata, topics, reassigning, disks, disks_often, settings; /* between two of a kind */
 	dur_ms queued, queued_hot, disks_hot; /* Metadata of queued topics; for a while (kpolls_queued); log dirs of who hosts them, for a while */
 	int64_t metadata_bytes_per_s, disks_bytes_per_s;
+	int64_t quiet_metadata_bytes_per_s, quiet_disks_bytes_per_s;
+	dur_ms quiet_most;
 	int32_t slow;            /* not asked again before so many times the time that the answer took */
 	int32_t jitter_percent;  /* up or down */
 	dur_ms refused;          /* at least so long after a refusal, of an answer or a connection */
@@ -68,6 +72,8 @@ void kpolls_brokers(struct kpolls *kp, const int32_t *ids, size_t n, mono_ms now
 /* BROKER_NONE: none, or unknown. */
 void kpolls_controller(struct kpolls *kp, int32_t id);
 void kpolls_want(struct kpolls *kp, bool has_topics, bool disks_often, bool is_looking);
+/* Metadata and log dirs that were queried at `from` or later may be queried more rarely; {0}: none. */
+void kpolls_quiet(struct kpolls *kp, mono_ms from);
 /* What is watched of deletions: whether there are topics, and until when they are asked for very often; who the controller is by ZooKeeper (BROKER_NONE:
  * unknown, then as brokers say); who hosts them. */
 void kpolls_queued(struct kpolls *kp, bool has_topics, mono_ms hot_until, int32_t controller, const struct kclient_host *hosts, size_t n);
@@ -100,6 +106,6 @@ mono_ms kpolls_deadline(const struct kpolls *kp, mono_ms now);
 dur_ms kpolls_jitter(struct kpolls *kp, dur_ms d);
 /* How long to wait before a broker is tried again, with the jitter: *backoff, 0 at the first failure, doubles; after a refusal at least as
  * long as `refused`, so that a wrong password locks nobody out and fills no broker's log. */
-dur_ms kpolls_retry(struct kpolls *kp, dur_ms *backoff, bool is_refused);
+dur_ms kpolls_retry(struct kpolls *kp, dur_ms *backoff, bool is_refused, mono_ms now);
 
 #endif

@@ -12,6 +12,7 @@ struct poll {
 	mono_ms hot_until; /* what was asked before then is asked again very soon */
 	bool is_host;      /* of log dirs: of a broker with queued topics */
 	dur_ms wait;       /* at least so long after `asked`, for what the last answer was */
+	size_t bytes;      /* of the last answer; 0: it was refused */
 	int32_t at;        /* whom it is out at */
 	bool is_out;
 	bool is_first_over; /* its first answer came, or was given up */
@@ -37,6 +38,8 @@ struct kpolls {
 	bool is_unread;    /* nobody takes the answers */
 	uint64_t takes;    /* and how often somebody did, at `taken` */
 	mono_ms taken;
+	mono_ms quiet_from;
+	size_t disks_bytes; /* of the last answers of all brokers */
 	int32_t controller;
 	int32_t named;     /* the controller by ZooKeeper; BROKER_NONE unknown */
 	bool wants_who;    /* the controller, which answered that it is not */

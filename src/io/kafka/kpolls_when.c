@@ -6,6 +6,7 @@ const struct kpolls_times kpolls_times_usual = {
 	.metadata = 5000, .topics = 5000, .reassigning = 5000, .disks = 30000, .disks_often = 10000, .settings = 60000,
 	.queued = 5000, .queued_hot = 2000, .disks_hot = 2000,
 	.metadata_bytes_per_s = 100 * 1000, .disks_bytes_per_s = 20 * 1000,
+	.quiet_metadata_bytes_per_s = 25 * 1000, .quiet_disks_bytes_per_s = 50 * 1000, .quiet_most = 5 * 60 * 1000,
 	.slow = 5,
 	.jitter_percent = 10,
 	.refused = 30000,
@@ -35,10 +36,26 @@ dur_ms kpolls_jitter(struct kpolls *kp, dur_ms d)
 	return most > 0 ? d - most + (dur_ms)(chance(kp) % (uint64_t)(2 * most + 1)) : d;
 }
 
-dur_ms kpolls_retry(struct kpolls *kp, dur_ms *backoff, bool is_refused)
+/*
+ * Moves the end of a wait towards `usual`, to a grid that is finer than the jitter. Steps are powers
+ * of two, so all grids share their points, and the number of wake-ups doesn't grow with the brokers.
+ */
+static dur_ms on_grid(const struct kpolls *kp, mono_ms from, dur_ms wait, dur_ms usual)
 {
+	dur_ms step = 1, end = from.ms + wait;
+
+	while (step * 2 <= usual * kp->times.jitter_percent / 100)
+		step *= 2;
+	return (wait < usual ? end + step - 1 : end) / step * step - from.ms;
+}
+
+dur_ms kpolls_retry(struct kpolls *kp, dur_ms *backoff, bool is_refused, mono_ms now)
+{
+	dur_ms wait;
+
 	*backoff = dur_doubled(*backoff, kp->times.backoff_first, kp->times.backoff_most);
-	return kpolls_jitter(kp, is_refused ? larger(*backoff, kp->times.refused) : *backoff);
+	wait = is_refused ? larger(*backoff, kp->times.refused) : *backoff;
+	return on_grid(kp, now, kpolls_jitter(kp, wait), wait);
 }
 
 static dur_ms usual(const struct kpolls *kp, enum kpoll kind, const struct poll *po)
@@ -77,12 +94,37 @@ static dur_ms interval(const struct kpolls *kp, enum kpoll kind, const struct po
 	return larger(usual(kp, kind, po), po->wait);
 }
 
+/* Between two polls in a quiet cluster; 0: as usual. */
+static dur_ms quiet_interval(const struct kpolls *kp, enum kpoll kind, const struct poll *po)
+{
+	if (!kp->quiet_from.ms || po->asked.ms < kp->quiet_from.ms || !po->due.ms || po->bytes == 0)
+		return 0;
+	if (kind == KPOLL_DISKS)
+		return (int64_t)kp->disks_bytes * 1000 / kp->times.quiet_disks_bytes_per_s;
+	/* Only where the topics on the screen have a poll of their own. */
+	if (kind == KPOLL_METADATA && po->wait > kp->times.topics)
+		return (int64_t)po->bytes * 1000 / kp->times.quiet_metadata_bytes_per_s;
+	return 0;
+}
+
+/* The planned wait is stretched, so the brokers stay spread. */
+static mono_ms unhurried_due_at(const struct kpolls *kp, enum kpoll kind, const struct poll *po)
+{
+	dur_ms busy = interval(kp, kind, po), quiet = dur_sooner(quiet_interval(kp, kind, po), kp->times.quiet_most);
+
+	if (quiet <= busy)
+		return po->due;
+	return (mono_ms){ po->asked.ms + on_grid(kp, po->asked, mono_since(po->due, po->asked) * quiet / busy, quiet) };
+}
+
 mono_ms when_due_at(const struct kpolls *kp, enum kpoll kind, const struct poll *po)
 {
 	bool may_hurry = kind == KPOLL_QUEUED || (kind == KPOLL_DISKS && (kp->disks_often || po->is_host));
 	mono_ms often = { po->asked.ms + interval(kp, kind, po) };
 
-	return may_hurry && po->asked.ms && often.ms < po->due.ms ? often : po->due;
+	if (!may_hurry)
+		return unhurried_due_at(kp, kind, po);
+	return po->asked.ms && often.ms < po->due.ms ? often : po->due;
 }
 
 static bool is_watched(const struct kpolls *kp)
@@ -111,5 +153,5 @@ void when_plan_next(struct kpolls *kp, enum kpoll kind, struct poll *po)
 	/* All were asked at once at first: the second time is anywhere in the latter half, so that they spread. */
 	if (!po->is_first_over && (kind == KPOLL_DISKS || kind == KPOLL_SETTINGS))
 		d = larger(d / 2 + (dur_ms)(chance(kp) % (uint64_t)(d / 2 + 1)), po->wait);
-	po->due = (mono_ms){ po->asked.ms + d };
+	po->due = (mono_ms){ po->asked.ms + on_grid(kp, po->asked, d, interval(kp, kind, po)) };
 }

@@ -648,7 +648,7 @@ static void a_broker_out_of_reach_is_tried_again_less_and_less(void **state)
 	dur_ms backoff = 0;
 
 	for (size_t i = 0; i < sizeof(waits) / sizeof(waits[0]); i++)
-		assert_within_a_tenth(kpolls_retry(kp, &backoff, false), waits[i]);
+		assert_within_a_tenth(kpolls_retry(kp, &backoff, false, (mono_ms){ 1000 }), waits[i]);
 	kpolls_free(&kp);
 }
 
@@ -658,10 +658,10 @@ static void one_that_refuses_us_is_tried_again_every_half_minute(void **state)
 	dur_ms backoff = 0;
 
 	for (int i = 0; i < 20; i++)
-		assert_within_a_tenth(kpolls_retry(kp, &backoff, true), 30000);
+		assert_within_a_tenth(kpolls_retry(kp, &backoff, true, (mono_ms){ 1000 }), 30000);
 	backoff = 0;
-	assert_within_a_tenth(kpolls_retry(kp, &backoff, false), 250);
-	assert_within_a_tenth(kpolls_retry(kp, &backoff, true), 30000);
+	assert_within_a_tenth(kpolls_retry(kp, &backoff, false, (mono_ms){ 1000 }), 250);
+	assert_within_a_tenth(kpolls_retry(kp, &backoff, true, (mono_ms){ 1000 }), 30000);
 	kpolls_free(&kp);
 }
 
@@ -817,6 +817,84 @@ static void without_a_controller_who_asks_once_gives_up_on_queued_topics(void **
 	kpolls_free(&wo.kp);
 }
 
+/* ---- idle cost ----------------------------------------------------------------------------- */
+
+static void sixty_unreachable_brokers_are_retried_in_a_few_wake_ups(void **state)
+{
+	struct kpolls *kp = polls(ALL, false, 1, (mono_ms){ 1000 });
+	struct ids times = { NULL, 0 };
+
+	for (mono_ms now = { 1000 }; now.ms < 1060; now.ms++) {
+		dur_ms backoff = 30000;
+		int32_t at = (int32_t)(now.ms + kpolls_retry(kp, &backoff, false, now));
+
+		if (!ids_has(times.v, times.n, at))
+			ids_push(&times, at);
+	}
+	assert_in_range(times.n, 2, 4);
+	ids_fini(&times);
+	kpolls_free(&kp);
+}
+
+/* Eight brokers, after their first answers. */
+static void begin_quiet(struct world *wo, size_t bytes)
+{
+	begin(wo, DISKS, false, 8);
+	wo->bytes[KPOLL_DISKS] = bytes;
+	kpolls_quiet(wo->kp, (mono_ms){ 1 });
+	serve(wo);
+	forget_asked(wo);
+}
+
+static void log_dirs_of_a_quiet_cluster_share_one_rate(void **state)
+{
+	static const struct {
+		size_t bytes;
+		dur_ms every;
+	} cases[] = { { 1000, 30000 }, { 600000, 96000 }, { 4000000, 300000 } };
+	struct world wo;
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		begin_quiet(&wo, cases[i].bytes);
+		run(&wo, 100 * cases[i].every);
+		assert_in_range(wo.asked[KPOLL_DISKS][3], 95, 105);
+		kpolls_free(&wo.kp);
+	}
+}
+
+static void only_large_metadata_comes_more_rarely_in_a_quiet_cluster(void **state)
+{
+	struct world wo;
+
+	for (int is_large = 0; is_large < 2; is_large++) {
+		begin(&wo, MD, false, 3);
+		wo.bytes[KPOLL_METADATA] = is_large ? 2000000 : 400000;
+		kpolls_quiet(wo.kp, (mono_ms){ 1 });
+		run(&wo, 100 * (is_large ? 80000 : 5000));
+		assert_in_range(total(&wo, KPOLL_METADATA), 95, 105);
+		kpolls_free(&wo.kp);
+	}
+}
+
+static void a_problem_a_change_or_a_view_ends_the_longer_wait_at_once(void **state)
+{
+	enum { PROBLEM, CHANGE, VIEW };
+	struct world wo;
+
+	for (int cause = PROBLEM; cause <= VIEW; cause++) {
+		begin_quiet(&wo, 600000);
+		run(&wo, 35000);
+		assert_int_equal(total(&wo, KPOLL_DISKS), 0);
+		if (cause == VIEW)
+			kpolls_want(wo.kp, false, true, true);
+		else
+			kpolls_quiet(wo.kp, cause == CHANGE ? wo.now : (mono_ms){ 0 });
+		serve(&wo);
+		assert_int_equal(total(&wo, KPOLL_DISKS), 8);
+		kpolls_free(&wo.kp);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -857,6 +935,10 @@ int main(void)
 		cmocka_unit_test(while_nobody_looks_queued_topics_are_not_asked_about),
 		cmocka_unit_test(who_asks_once_asks_the_controller_once_about_queued_topics),
 		cmocka_unit_test(without_a_controller_who_asks_once_gives_up_on_queued_topics),
+		cmocka_unit_test(sixty_unreachable_brokers_are_retried_in_a_few_wake_ups),
+		cmocka_unit_test(log_dirs_of_a_quiet_cluster_share_one_rate),
+		cmocka_unit_test(only_large_metadata_comes_more_rarely_in_a_quiet_cluster),
+		cmocka_unit_test(a_problem_a_change_or_a_view_ends_the_longer_wait_at_once),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

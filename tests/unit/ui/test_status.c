@@ -162,6 +162,23 @@ static void the_connection_says_how_it_is(void **state)
 	assert_string_equal(out, "STALE 15 s");
 }
 
+static void log_dirs_show_the_age_of_the_oldest_answer_from_one_minute_on(void **state)
+{
+	struct fixture *fx = fixture_new();
+	char out[STATUS_TEXT_MAX], brief[STATUS_WORD_MAX];
+
+	fixture_load_text(fx, tree);
+	fixture_said(fx, "link 1 up\nlink 2 up\ndir /d\ndisks 1\n");
+	status_dirs_age(fixture_cluster(fx), (mono_ms){ fx->at + 50000 }, out, brief);
+	assert_string_equal(out, "");
+	fx->at += 250000;
+	fixture_said(fx, "dir /d\ndisks 2\n");
+	status_dirs_age(fixture_cluster(fx), (mono_ms){ fx->at }, out, brief);
+	assert_string_equal(out, "sizes and log dirs 4m old");
+	assert_string_equal(brief, "sizes 4m old");
+	fixture_free(&fx);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -172,6 +189,7 @@ int main(void)
 		cmocka_unit_test(brokers_of_another_cluster_are_named),
 		cmocka_unit_test(the_name_is_the_profiles_or_the_beginning_of_the_id),
 		cmocka_unit_test(another_cluster_than_the_profiles_is_told_and_not_operated),
+		cmocka_unit_test(log_dirs_show_the_age_of_the_oldest_answer_from_one_minute_on),
 	};
 
 	return cmocka_run_group_tests_name("ui/console/status", tests, NULL, NULL);

@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The work that kafops skips while nothing changes, and what it must still notice. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#include "core/problems/problems.h"
+#include "core/reassign/throttle.h"
+#include "tests/lib/fixture.h"
+
+#define BROKER "{\"host\":\"b\",\"port\":9092,\"jmx_port\":-1,\"timestamp\":\"1\",\"version\":1}"
+#define STATE_PATH "/brokers/topics/a/partitions/0/state"
+#define STATE(isr) \
+	"{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[" isr "]}"
+#define CONFIG(key, value) "{\"version\":1,\"config\":{\"" key "\":\"" value "\"}}"
+
+static const char tree[] = "/brokers/ids/1\t" BROKER "\n"
+			   "/brokers/ids/2\t" BROKER "\n"
+			   "/controller\t{\"version\":1,\"brokerid\":1,\"timestamp\":\"1\"}\n"
+			   "/admin/delete_topics\t\n"
+			   "/brokers/topics/a\t{\"version\":1,\"partitions\":{\"0\":[1,2]}}\n"
+			   "/brokers/topics/a/partitions/0/state\t" STATE("1,2") "\n";
+static const char usual_answers[] = "link 1 up\ndir /d\nholds a 0 size=5\ndisks 1\nreassigning 1\n";
+
+static struct fixture *healthy(void)
+{
+	struct fixture *fx = fixture_new();
+
+	fixture_load_text(fx, tree);
+	fixture_said(fx, usual_answers);
+	return fx;
+}
+
+static int64_t quiet_from(const struct fixture *fx)
+{
+	return cluster_quiet_from(fixture_cluster(fx)).ms;
+}
+
+static void a_cluster_stays_quiet_while_only_sizes_change(void **state)
+{
+	struct fixture *fx = healthy();
+
+	fixture_said(fx, "dir /d\nholds a 0 size=9\ndisks 1\n");
+	assert_int_equal(cluster_topic_find(fixture_cluster(fx), "a")->size_bytes, 9);
+	assert_int_equal(quiet_from(fx), 1);
+	fixture_free(&fx);
+}
+
+static void a_cluster_is_quiet_only_a_while_after_its_last_problem(void **state)
+{
+	struct fixture *fx = healthy();
+
+	fixture_znode(fx, STATE_PATH, STATE("1"));
+	assert_int_equal(quiet_from(fx), 0);
+	fixture_znode(fx, STATE_PATH, STATE("1,2"));
+	assert_in_range(quiet_from(fx) - fx->at, 10000, 20001);
+	fixture_new_epoch(fx);
+	assert_int_equal(quiet_from(fx), 0);
+	fixture_free(&fx);
+}
+
+static void offline_dirs_orphans_and_future_replicas_are_not_quiet(void **state)
+{
+	static const char *const answers[] = {
+		"dir /d\nholds a 0 size=5\ndir /e error=56\ndisks 1\n",
+		"dir /d\nholds a 7 size=5\ndisks 1\n",
+		"dir /d\nholds a 0 size=5\ndir /e\nholds a 0 size=1 future\ndisks 1\n",
+	};
+	struct fixture *fx = healthy();
+
+	for (size_t i = 0; i < sizeof(answers) / sizeof(*answers); i++) {
+		for (int repeat = 0; repeat < 2; repeat++) {
+			fixture_said(fx, answers[i]);
+			assert_int_equal(quiet_from(fx), 0);
+		}
+		fixture_said(fx, usual_answers);
+		assert_int_equal(quiet_from(fx), 1);
+	}
+	fixture_free(&fx);
+}
+
+static void brokers_that_disagree_with_zookeeper_are_queried_again_as_usual(void **state)
+{
+	static const char *const answers[] = {
+		"says a 0 leader=2 replicas=1,2 isr=1,2\nmetadata 1 all controller=1\n",
+		"says other 0 leader=1 replicas=1 isr=1\nmetadata 1 some controller=1\n",
+		"metadata 2 some controller=2\n",
+		"metadata 1 all controller=1\n",
+	};
+
+	for (size_t i = 0; i < sizeof(answers) / sizeof(*answers); i++) {
+		struct fixture *fx = healthy();
+
+		fixture_said(fx,
+			"says a 0 leader=1 replicas=1,2 isr=1,2\nmetadata 1 all controller=1\n");
+		assert_int_equal(quiet_from(fx), 1);
+		fixture_said(fx, answers[i]);
+		assert_true(quiet_from(fx) == 0 || quiet_from(fx) > fx->at);
+		fixture_free(&fx);
+	}
+}
+
+static void only_a_changed_znode_starts_a_search_for_the_first_throttle(void **state)
+{
+	struct fixture *fx = healthy();
+	struct throttles_memo memo = { 0 };
+
+	assert_int_equal(throttles_memo_of(&memo, fixture_cluster(fx))->n, 0);
+	fixture_said(fx, usual_answers);
+	assert_int_equal(throttles_memo_of(&memo, fixture_cluster(fx))->n, 0);
+	assert_int_equal(memo.n_made, 1);
+	fixture_znode(fx, "/config/topics/a", CONFIG("leader.replication.throttled.replicas", "*"));
+	assert_int_equal(throttles_memo_of(&memo, fixture_cluster(fx))->n, 1);
+	throttles_memo_fini(&memo);
+	fixture_free(&fx);
+}
+
+static size_t count_problems(struct problems *problems, struct fixture *fx)
+{
+	struct changes changes = model_changes(fx->md);
+
+	problems_update(
+		problems, fixture_cluster(fx), &changes, (mono_ms){ 1 + fx->at }, fixture_now(fx));
+	model_changes_clear(fx->md);
+	return problems_count(problems);
+}
+
+static void a_rejected_config_is_a_problem_until_its_znode_changes(void **state)
+{
+	struct fixture *fx = healthy();
+	struct problems *problems = problems_new();
+
+	assert_int_equal(count_problems(problems, fx), 0);
+	fixture_znode(fx, "/config/topics/a", CONFIG("retention.ms", "long"));
+	count_problems(problems, fx);
+	fx->at += 60000;
+	fixture_said(fx, usual_answers);
+	assert_int_equal(count_problems(problems, fx), 1);
+	fixture_znode(fx, "/config/topics/a", CONFIG("retention.ms", "1"));
+	assert_int_equal(count_problems(problems, fx), 0);
+	problems_free(&problems);
+	fixture_free(&fx);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_cluster_stays_quiet_while_only_sizes_change),
+		cmocka_unit_test(a_cluster_is_quiet_only_a_while_after_its_last_problem),
+		cmocka_unit_test(offline_dirs_orphans_and_future_replicas_are_not_quiet),
+		cmocka_unit_test(brokers_that_disagree_with_zookeeper_are_queried_again_as_usual),
+		cmocka_unit_test(only_a_changed_znode_starts_a_search_for_the_first_throttle),
+		cmocka_unit_test(a_rejected_config_is_a_problem_until_its_znode_changes),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
