@@ -129,11 +129,15 @@ struct zk_config {
 	char *without_bad;    /* the node without these, as JSON to write; NULL: none are, it has a quote (a shell's) or a secret */
 };
 bool zk_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err) __attribute__((warn_unused_result));
+/* For /config/brokers/N: also masks every setting that Kafka doesn't define. */
+bool zk_broker_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err)
+	__attribute__((warn_unused_result));
 void zk_config_fini(struct zk_config *c);
+enum zk_entity { ZK_ENTITY_TOPIC, ZK_ENTITY_BROKER };
 /* How a setting may be kept and shown: "***" for a secret (static), else `value`. Decoded settings are so already. */
-const char *zk_setting_shown(const char *key, const char *value);
+const char *zk_setting_shown(enum zk_entity entity, const char *key, const char *value);
 /* The bytes of such a node for a recording: the version and the settings, secrets masked; mem_free it. NULL when it isn't JSON. */
-char *zk_config_masked(const char *data, size_t n);
+char *zk_config_masked(enum zk_entity entity, const char *data, size_t n);
 const char *zk_config_find(const struct zk_config *c, const char *key); /* NULL when not set */
 
 /* /admin/reassign_partitions (doc/kafka-in-zookeeper.md#reassignment-node).

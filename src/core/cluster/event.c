@@ -261,8 +261,9 @@ static bool decode(struct event *ev, const char *data, size_t len, struct err *e
 	case EV_ELECTION:
 		return zk_election_check(data, len, err);
 	case EV_TOPIC_CONFIG:
-	case EV_BROKER_CONFIG:
 		return zk_config_decode(data, len, &ev->u.config, err);
+	case EV_BROKER_CONFIG:
+		return zk_broker_config_decode(data, len, &ev->u.config, err);
 	case EV_FEATURE:
 		return zk_feature_decode(data, len, &ev->u.feature, err);
 	case EV_MIGRATION:
@@ -396,7 +397,8 @@ static void raw_set(struct event *ev, struct event_raw *raw, const void *data, s
 /* Secrets stop here. Of what isn't JSON nothing is kept: who reads it again is told why it could not be read. */
 static void keep_masked(struct event *ev, struct event_raw *raw, const char *data, size_t len)
 {
-	char *masked = zk_config_masked(data, len);
+	enum zk_entity entity = ev->kind == EV_BROKER_CONFIG ? ZK_ENTITY_BROKER : ZK_ENTITY_TOPIC;
+	char *masked = zk_config_masked(entity, data, len);
 
 	if (masked == NULL && len > 0)
 		raw->rc = ZNODE_FAILED;

@@ -327,13 +327,14 @@ static int setting_cmp(const void *a, const void *b)
 	return strcmp(((const struct zk_setting *)a)->key, ((const struct zk_setting *)b)->key);
 }
 
-static void take_setting(struct zk_config *cfg, const char *key, const json_t *value)
+static void take_setting(struct zk_config *cfg, enum zk_entity entity, const char *key,
+			 const json_t *value)
 {
 	if (json_is_string(value)) {
 		char *text = zkread_text(value);
 
 		cfg->v[cfg->n].key = mem_strdup(key);
-		cfg->v[cfg->n++].value = mem_strdup(zk_setting_shown(key, text));
+		cfg->v[cfg->n++].value = mem_strdup(zk_setting_shown(entity, key, text));
 		mem_free(&text);
 		return;
 	}
@@ -366,7 +367,7 @@ static bool hide_quoted(struct err *err)
 }
 
 /* What to write instead. Takes the values out of `config`, which is in `top`. NULL where a secret would have to be shown. */
-static char *without_bad(const json_t *top, json_t *config)
+static char *without_bad(enum zk_entity entity, const json_t *top, json_t *config)
 {
 	struct strbuf text;
 	json_t *value;
@@ -376,7 +377,7 @@ static char *without_bad(const json_t *top, json_t *config)
 	json_object_foreach_safe(config, next, key, value) {
 		if (!json_is_string(value))
 			json_object_del(config, key);
-		else if (strcmp(zk_setting_shown(key, json_string_value(value)), json_string_value(value)) != 0)
+		else if (strcmp(zk_setting_shown(entity, key, json_string_value(value)), json_string_value(value)) != 0)
 			return NULL;
 	}
 	strbuf_init(&text);
@@ -389,7 +390,8 @@ static char *without_bad(const json_t *top, json_t *config)
 
 /* ConfigEntityZNode.decode looks for an object in an object and is content with
  * neither; no data is no overrides. Broken JSON is too for Kafka: we say so. */
-bool zk_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err)
+static bool decode_config(enum zk_entity entity, const char *data, size_t n, struct zk_config *out,
+			  struct err *err)
 {
 	json_t *top, *config, *value;
 	const char *key;
@@ -406,16 +408,26 @@ bool zk_config_decode(const char *data, size_t n, struct zk_config *out, struct 
 	if (json_object_size(config) > 0) {
 		cfg.v = mem_array(json_object_size(config), sizeof(*cfg.v));
 		json_object_foreach(config, key, value)
-			take_setting(&cfg, key, value);
+			take_setting(&cfg, entity, key, value);
 		qsort(cfg.v, cfg.n, sizeof(*cfg.v), setting_cmp);
 	}
 	if (cfg.n_bad > 0) {
 		settings_fini(&cfg);
-		cfg.without_bad = without_bad(top, config);
+		cfg.without_bad = without_bad(entity, top, config);
 	}
 	json_decref(top);
 	*out = cfg;
 	return true;
+}
+
+bool zk_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err)
+{
+	return decode_config(ZK_ENTITY_TOPIC, data, n, out, err);
+}
+
+bool zk_broker_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err)
+{
+	return decode_config(ZK_ENTITY_BROKER, data, n, out, err);
 }
 
 void zk_config_fini(struct zk_config *c)

@@ -82,17 +82,57 @@ static bool is_secret_value(const char *value)
 	return has_any(value, words) || has_login_in_url(value);
 }
 
-const char *zk_setting_shown(const char *key, const char *value)
+/*
+ * The settings that a broker reads from ZooKeeper (DynamicBrokerConfig.AllDynamicConfigs and
+ * DynamicConfig.Broker, up to Kafka 3.9). Those that clients also have are in config_keys.def.
+ */
+static bool is_known_to_brokers(const char *name)
 {
-	return value[0] != '\0' && (is_secret_name(key) || is_secret_value(value)) ? mask : value;
+	static const char *const names[] = {
+		"advertised.listeners", "background.threads", "follower.replication.throttled.rate",
+		"leader.replication.throttled.rate", "listener.security.protocol.map", "listeners",
+		"log.cleaner.backoff.ms", "log.cleaner.dedupe.buffer.size",
+		"log.cleaner.delete.retention.ms", "log.cleaner.io.buffer.load.factor",
+		"log.cleaner.io.buffer.size", "log.cleaner.io.max.bytes.per.second",
+		"log.cleaner.max.compaction.lag.ms", "log.cleaner.min.cleanable.ratio",
+		"log.cleaner.min.compaction.lag.ms", "log.cleaner.threads", "log.cleanup.policy",
+		"log.flush.interval.messages", "log.flush.interval.ms", "log.index.interval.bytes",
+		"log.index.size.max.bytes", "log.local.retention.bytes", "log.local.retention.ms",
+		"log.message.downconversion.enable", "log.message.format.version",
+		"log.message.timestamp.after.max.ms", "log.message.timestamp.before.max.ms",
+		"log.message.timestamp.difference.max.ms", "log.message.timestamp.type",
+		"log.preallocate", "log.retention.bytes", "log.retention.ms", "log.roll.jitter.ms",
+		"log.roll.ms", "log.segment.bytes", "log.segment.delete.delay.ms",
+		"max.connection.creation.rate", "max.connections", "max.connections.per.ip",
+		"max.connections.per.ip.overrides", "min.insync.replicas", "num.io.threads",
+		"num.network.threads", "num.recovery.threads.per.data.dir", "num.replica.fetchers",
+		"principal.builder.class", "producer.id.expiration.ms", "remote.fetch.max.wait.ms",
+		"remote.log.index.file.cache.total.size.bytes",
+		"remote.log.manager.copy.max.bytes.per.second",
+		"remote.log.manager.fetch.max.bytes.per.second",
+		"replica.alter.log.dirs.io.max.bytes.per.second",
+		"sasl.kerberos.principal.to.local.rules", "sasl.mechanism.inter.broker.protocol",
+		"transaction.partition.verification.enable", "unclean.leader.election.enable", NULL
+	};
+
+	return is_any(name, names) || config_key_find(name);
+}
+
+const char *zk_setting_shown(enum zk_entity entity, const char *key, const char *value)
+{
+	/* Any setting of a plug-in may be a secret. Kafka's DescribeConfigs hides them, too. */
+	bool is_unknown = entity == ZK_ENTITY_BROKER && !is_known_to_brokers(without_listener(key));
+	bool is_secret = is_unknown || is_secret_name(key) || is_secret_value(value);
+
+	return value[0] != '\0' && is_secret ? mask : value;
 }
 
 /* Of the same kind, so that a value of the wrong kind stays one. */
-static json_t *masked(const char *key, json_t *value)
+static json_t *masked(enum zk_entity entity, const char *key, json_t *value)
 {
 	if (json_is_string(value)) {
 		char *text = zkread_text(value); /* one that holds a NUL is JSON here */
-		json_t *out = zk_setting_shown(key, text) == mask ? json_text(mask) : json_incref(value);
+		json_t *out = zk_setting_shown(entity, key, text) == mask ? json_text(mask) : json_incref(value);
 
 		mem_free(&text);
 		return out;
@@ -104,7 +144,7 @@ static json_t *masked(const char *key, json_t *value)
 	return json_is_number(value) ? json_integer(0) : json_incref(value);
 }
 
-char *zk_config_masked(const char *data, size_t n)
+char *zk_config_masked(enum zk_entity entity, const char *data, size_t n)
 {
 	json_t *top = zkread_value(data, n, NULL), *config = json_object_get(top, "config"), *value, *out;
 	struct strbuf sb;
@@ -119,7 +159,7 @@ char *zk_config_masked(const char *data, size_t n)
 		json_t *shown = json_object();
 
 		json_object_foreach(config, key, value)
-			json_put(shown, key, masked(key, value));
+			json_put(shown, key, masked(entity, key, value));
 		json_put(out, "config", shown);
 	}
 	strbuf_init(&sb);

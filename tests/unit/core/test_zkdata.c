@@ -263,9 +263,9 @@ static void secrets_of_a_config_are_masked_and_nothing_else_is(void **unused)
 	};
 
 	for (size_t i = 0; i < COUNT(secrets); i++)
-		assert_string_equal(zk_setting_shown(secrets[i][0], secrets[i][1]), "***");
+		assert_string_equal(zk_setting_shown(ZK_ENTITY_TOPIC, secrets[i][0], secrets[i][1]), "***");
 	for (size_t i = 0; i < COUNT(shown); i++)
-		assert_string_equal(zk_setting_shown(shown[i][0], shown[i][1]), shown[i][1]);
+		assert_string_equal(zk_setting_shown(ZK_ENTITY_TOPIC, shown[i][0], shown[i][1]), shown[i][1]);
 }
 
 static void a_decoded_config_holds_no_secret_and_neither_does_an_error_about_it(void **unused)

@@ -617,6 +617,30 @@ static void dev_full_is_reported(void **state)
 	assert_int_equal(err.code, ERR_IO);
 }
 
+static void unknown_broker_settings_are_neither_shown_nor_recorded(void **state)
+{
+	static const char node[] =
+		"{\"config\":{\"x.auth.header\":\"Bearer hunter2\",\"log.shipper.id\":\"hunter2\","
+		"\"listener.name.a.x.connection.string\":\"Name=a;AccountKey=hunter2\","
+		"\"num.io.threads\":\"16\",\"listener.name.a.ssl.keystore.type\":\"JKS\"}}";
+	static const char bad[] = "{\"config\":{\"x.auth.header\":\"hunter2\",\"log.roll.ms\":1}}";
+	struct event *ev = znode(0, "/config/brokers/1", node, strlen(node));
+	struct trace_writer *tw = create();
+	struct trace *tr;
+
+	assert_string_equal(zk_config_find(&ev->u.config, "x.auth.header"), "***");
+	assert_string_equal(zk_config_find(&ev->u.config, "num.io.threads"), "16");
+	write_event(tw, ev);
+	write_event(tw, znode(1, "/config/brokers/<default>", node, strlen(node)));
+	ev = znode(2, "/config/brokers/2", bad, strlen(bad));
+	assert_null(ev->u.config.without_bad);
+	write_event(tw, ev);
+	tr = reopen(&tw);
+	assert_null(strstr(get_file(), "hunter2"));
+	assert_non_null(strstr(get_file(), "JKS"));
+	trace_free(&tr);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -640,6 +664,7 @@ int main(void)
 		cmocka_unit_test(file_is_for_its_owner_only),
 		cmocka_unit_test(full_disk_is_reported_with_the_event_that_did_not_fit),
 		cmocka_unit_test(dev_full_is_reported),
+		cmocka_unit_test(unknown_broker_settings_are_neither_shown_nor_recorded),
 	};
 
 	return cmocka_run_group_tests(tests, make_dir, remove_dir);
