@@ -57,7 +57,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
 	include/core/cluster/outcome.h src/core/cluster/outcome.c \
 	include/core/pattern/pattern.h src/core/pattern/pattern.c \
-	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c \
+	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c src/core/pattern/pattern_typo.c \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
 	include/core/select/preview.h src/core/select/preview.c \
 	include/core/settings/properties.h src/core/settings/properties.c \

@@ -37,6 +37,9 @@ const struct err *reach_error(const struct reach *re);
 /* What is no error but good to know, a sentence each, with its place where it has one: "FILE:3: ...". NULL behind the last.
  * Quotes what stands in files: to be made printable like any text from outside. */
 const char *reach_note(const struct reach *re, size_t i);
+/* The next warning that the user must see: unintended plaintext, a mistyped `protected` line, a
+ * weak certificate. Each comes once and is not a note. After NULL, a connection may add another. */
+const char *reach_take_warning(struct reach *re);
 
 /* ---- brokers ---- */
 

@@ -26,6 +26,11 @@
 
 enum { NOTES_MAX = 512, DIGEST_FILE_MAX_BYTES = 4096 };
 
+struct reach_texts {
+	char *v[NOTES_MAX];
+	size_t n;
+};
+
 struct reach {
 	const char *file;            /* borrowed from the options */
 	struct client_config config;
@@ -33,34 +38,34 @@ struct reach {
 	struct bootstrap bootstrap;
 	struct secret digest;
 	struct err err;
-	char *notes[NOTES_MAX];
-	size_t n_notes;
+	struct reach_texts notes, warnings;
+	size_t n_taken;              /* of the warnings */
 	bool is_left;
 };
 
-static void note(struct reach *re, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-static void note(struct reach *re, const char *fmt, ...)
+static void note(struct reach_texts *texts, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+static void note(struct reach_texts *texts, const char *fmt, ...)
 {
 	struct strbuf text;
-	bool is_new = re->n_notes < NOTES_MAX;
+	bool is_new = texts->n < NOTES_MAX;
 	va_list ap;
 
 	strbuf_init(&text);
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
-	for (size_t i = 0; i < re->n_notes; i++)
-		is_new = is_new && strcmp(re->notes[i], text.s) != 0;
+	for (size_t i = 0; i < texts->n; i++)
+		is_new = is_new && strcmp(texts->v[i], text.s) != 0;
 	if (is_new) {
 		log_put(LOG_WARN, "reach", "%s", text.s);
-		re->notes[re->n_notes++] = strbuf_take(&text);
+		texts->v[texts->n++] = strbuf_take(&text);
 	}
 	strbuf_fini(&text);
 }
 
 static void note_readable(struct reach *re, const char *path)
 {
-	note(re, "%s: every user of this machine can read this file, and it holds a password. Run chmod o-r on it", path);
+	note(&re->notes, "%s: every user of this machine can read this file, and it holds a password. Run chmod o-r on it", path);
 }
 
 /* ---- the file ------------------------------------------------------------------------ */
@@ -79,6 +84,7 @@ static bool fetch_real_path(const char *path, struct secret *out, struct err *er
 /* core/settings/client_config asks for what env:NAME or file:PATH stand for. */
 static bool fetch(void *ctx, enum client_value_kind kind, const char *name, struct secret *out, struct err *err)
 {
+	struct reach *re = ctx;
 	const char *value;
 	bool others_may_read;
 
@@ -88,7 +94,7 @@ static bool fetch(void *ctx, enum client_value_kind kind, const char *name, stru
 		if (!slurp_file(name, PROPERTIES_INPUT_MAX_BYTES, out, &others_may_read, err))
 			return false;
 		if (others_may_read)
-			note(ctx, "%s: every user of this machine can read this file. If it holds a secret, run chmod o-r on it", name);
+			note(&re->notes, "%s: every user of this machine can read this file. If it holds a secret, run chmod o-r on it", name);
 		return true;
 	}
 	value = getenv(name);
@@ -117,6 +123,24 @@ static bool is_of_security(const struct client_setting *st)
 	return st->use == CLIENT_USED && (str_starts(name, "ssl.") || str_starts(name, "sasl."));
 }
 
+/* The line that counts for a setting by Kafka's name; NULL when it is not in the file. */
+static const struct client_setting *setting_find(const struct client_config *cc, const char *name)
+{
+	for (size_t i = 0; i < cc->n_settings; i++) {
+		const struct client_setting *st = &cc->settings[i];
+
+		if (st->use == CLIENT_USED && strcmp(st->means ? st->means : st->key, name) == 0)
+			return st;
+	}
+	return NULL;
+}
+
+/* A sign of another protocol is a warning, unless the file chooses its protocol. */
+static struct reach_texts *protocol_texts(struct reach *re)
+{
+	return setting_find(&re->config, "security.protocol") ? &re->notes : &re->warnings;
+}
+
 /* Kafka's default is PLAINTEXT, whatever else is set; who set it meant otherwise. */
 static void note_no_protocol(struct reach *re)
 {
@@ -127,7 +151,7 @@ static void note_no_protocol(struct reach *re)
 
 		if (cc->protocol != CLIENT_PLAINTEXT || !is_of_security(st))
 			continue;
-		note(re, "%s:%u: %s has no effect because security.protocol is PLAINTEXT. Is SSL, SASL_PLAINTEXT or SASL_SSL meant?",
+		note(protocol_texts(re), "%s:%u: %s has no effect because security.protocol is PLAINTEXT. Is SSL, SASL_PLAINTEXT or SASL_SSL meant?",
 		     re->file, st->at.line, st->key);
 		return;
 	}
@@ -144,7 +168,7 @@ static void note_unused(struct reach *re, enum client_use use, const char *what)
 		if (cc->settings[i].use == use)
 			strbuf_printf(&list, "%s%s (line %u)", list.len > 0 ? ", " : "", cc->settings[i].key, cc->settings[i].at.line);
 	if (list.len > 0)
-		note(re, "%s: %s: %s", re->file, what, list.s);
+		note(&re->notes, "%s: %s: %s", re->file, what, list.s);
 	strbuf_fini(&list);
 }
 
@@ -156,9 +180,10 @@ static void note_settings(struct reach *re)
 		const struct client_note *cn = &cc->notes[i];
 
 		if (cn->at.line > 0)
-			note(re, "%s:%u: %s", re->file, cn->at.line, cn->text);
+			note(cn->is_warning ? &re->warnings : &re->notes, "%s:%u: %s", re->file,
+			     cn->at.line, cn->text);
 		else
-			note(re, "%s: %s", re->file, cn->text);
+			note(&re->notes, "%s: %s", re->file, cn->text);
 	}
 	note_unused(re, CLIENT_UNKNOWN, "unknown settings, ignored");
 	note_unused(re, CLIENT_NO_MEANING, "settings that kafops ignores");
@@ -198,18 +223,6 @@ static bool read_file(struct reach *re, struct err *err)
 }
 
 /* ---- places of settings ----------------------------------------------------------------- */
-
-/* The line that counts for a setting by Kafka's name; NULL when it is not in the file. */
-static const struct client_setting *setting_find(const struct client_config *cc, const char *name)
-{
-	for (size_t i = 0; i < cc->n_settings; i++) {
-		const struct client_setting *st = &cc->settings[i];
-
-		if (st->use == CLIENT_USED && strcmp(st->means ? st->means : st->key, name) == 0)
-			return st;
-	}
-	return NULL;
-}
 
 /* Puts the setting with its place before an error that hasn't got it; where there is no room for both, it stays as it is, for
  * it may end in a command to be copied. Always false. */
@@ -261,7 +274,7 @@ static bool open_tls(struct reach *re, wall_ms now, struct err *err)
 	if (!re->tls)
 		return wrap_setting(re, blamed_setting(&re->config.tls, err), err);
 	for (size_t i = 0; (text = net_tls_note(re->tls, i)) != NULL; i++)
-		note(re, "%s", text);
+		note(&re->notes, "%s", text);
 	return true;
 }
 
@@ -280,7 +293,7 @@ static void note_protocols(struct reach *re, const struct client_setting *st)
 			continue;
 		}
 		if (st)
-			note(re, "%s:%u: %s: \"%.*s://\" has no effect. security.protocol is %s", re->file, st->at.line, st->key,
+			note(protocol_texts(re), "%s:%u: %s: \"%.*s://\" has no effect. security.protocol is %s", re->file, st->at.line, st->key,
 			     (int)(end - begin), begin, name);
 		return;
 	}
@@ -294,7 +307,7 @@ static bool find_bootstrap(struct reach *re, const struct options *opt, struct e
 	if (opt->bootstrap.n > 0) {
 		re->bootstrap = opt->bootstrap;
 		if (st)
-			note(re, "%s:%u: %s is ignored because %s is given", re->file, st->at.line, st->key,
+			note(&re->notes, "%s:%u: %s is ignored because %s is given", re->file, st->at.line, st->key,
 			     opt->set_by[OPT_BOOTSTRAP_SERVER] ? opt->set_by[OPT_BOOTSTRAP_SERVER] : "--bootstrap-server");
 		return true;
 	}
@@ -344,7 +357,10 @@ static void note_options(struct reach *re, const struct options *opt)
 	char text[ERR_TEXT_MAX];
 
 	for (size_t i = 0; options_note(opt, i, text, sizeof(text)); i++)
-		note(re, "%s", text);
+		note(&re->notes, "%s", text);
+	for (size_t i = 0; i < opt->config.n; i++)
+		if (config_value_warning(&opt->config.v[i], text, sizeof(text)))
+			note(&re->warnings, "%s", text);
 }
 
 struct reach *reach_new(const struct options *opt, wall_ms now)
@@ -376,8 +392,10 @@ void reach_free(struct reach **pp)
 	net_tls_free(&re->tls);
 	client_config_fini(&re->config);
 	secret_fini(&re->digest);
-	for (size_t i = 0; i < re->n_notes; i++)
-		mem_free(&re->notes[i]);
+	for (size_t i = 0; i < NOTES_MAX; i++) {
+		mem_free(&re->notes.v[i]);
+		mem_free(&re->warnings.v[i]);
+	}
 	mem_free(pp);
 }
 
@@ -388,7 +406,17 @@ const struct err *reach_error(const struct reach *re)
 
 const char *reach_note(const struct reach *re, size_t i)
 {
-	return i < re->n_notes ? re->notes[i] : NULL;
+	return i < re->notes.n ? re->notes.v[i] : NULL;
+}
+
+const char *reach_take_warning(struct reach *re)
+{
+	const char *text = re->n_taken < re->warnings.n ? re->warnings.v[re->n_taken] : NULL;
+
+	if (re->n_taken == re->warnings.n && re->tls)
+		text = net_tls_warning(re->tls);
+	re->n_taken += text != NULL;
+	return text;
 }
 
 const char *reach_file(const struct reach *re)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One cluster being looked at: live over ZooKeeper and its brokers (session_live.c), or from a trace (session_replay.c). */
 #include "session_parts.h"
+#include "app/reach.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -162,7 +163,12 @@ const char *session_zookeeper(const struct session *ss)
 bool session_take_message(struct session *ss, char *out, size_t size)
 {
 	bool has = ss->message[0] != '\0' && size > 0;
+	const char *warning = !has && ss->live.reach ? reach_take_warning(ss->live.reach) : NULL;
 
+	if (warning) {
+		str_printf(out, size, "%s", warning);
+		return true;
+	}
 	if (has) {
 		str_printf(out, size, "%s", ss->message);
 		ss->message[0] = '\0';

@@ -86,6 +86,12 @@ static bool is_list_readable(const struct cluster *cl, const struct batch_comman
 	return err_set(err, ERR_REFUSED, "can't read %s: %s", is_brokers ? "/brokers/ids" : "/brokers/topics", why_text(why));
 }
 
+static void warn_settings(struct answer *an)
+{
+	for (const char *text; (text = reach_take_warning(an->reach)) != NULL;)
+		batch_warn(&an->job, "%s", text);
+}
+
 /* Lists that items lean on but don't come from. */
 static void warn_lists(struct batch_job *job)
 {
@@ -293,6 +299,7 @@ static int run_with_session(struct answer *an, struct session *ss)
 			an->command->run(&an->job);
 	}
 	an->env.taken_at = an->job.now;
+	warn_settings(an);
 	if (session_take_message(ss, message, sizeof(message)))
 		say(message);
 	return an->job.opt->watch && an->is_made && !an->job.has_given_up ? answer_watch(an, ss) : answer_print(an);
@@ -367,6 +374,7 @@ int batch_run(const struct options *opt, struct reach *reach)
 	}
 	an.job.command = an.command;
 	an.job.reach = an.reach = reach;
+	warn_settings(&an);
 	status = run_command(&an, opt);
 	batch_job_fini(&an.job);
 	return status;

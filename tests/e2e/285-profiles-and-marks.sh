@@ -23,7 +23,22 @@ make_topic() { printf 'create-r\t/kafka/brokers/topics/%s\t%s\n' "$1" "$data" >"
 drop_topic() { sandbox zk deleteall "/kafka/brokers/topics/$1" >/dev/null 2>&1; }
 gone_mark() { ! screen_has "^>?\\* $1"; }
 
-plan 25
+plan 29
+
+# ---- mistyped settings ----
+printf '%s\n' client.id=a consumer.security.protocol=SASL_SSL >"$scratch/client"
+profile 'protected = pay*' "command-config = $scratch/client"
+"$KAFOPS" topics --from zookeeper --config "$config" --cluster prod-eu >/dev/null 2>"$scratch/err"
+is 'a command works with mistyped settings' $? 0
+is '... and warns of each mistake' "$(cat "$scratch/err")" \
+    "kafops: $config:3: this line may protect nothing. The wildcard is .*, as in a regular expression. Write: protected = pay.*
+kafops: $scratch/client:2: kafops connects in PLAINTEXT, because \"consumer.security.protocol\" is an unknown setting. Write security.protocol"
+console_start --cluster prod-eu
+ok 'the console shows the first warning' wait_text ' ?pay\.\*$'
+keys Down
+ok '... and the next warning after a key' wait_text '"consumer.security.protocol"'
+keys q
+console_ends
 
 # ---- the mode and the cluster ----
 profile 'operate = yes' 'cluster-id = Zml4dHVyZS1jbHVzdGVyLQ' 'protected = legacy\..*'

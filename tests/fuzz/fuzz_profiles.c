@@ -110,6 +110,8 @@ static void fuzz_way(int which, size_t way, const uint8_t *bytes, size_t n)
 		check(&one);
 		check_policy(&one, &err);
 		config_file_note(&one, 0, note, sizeof(note));
+		for (size_t k = 0; k < one.n; k++)
+			config_value_warning(&one.v[k], note, sizeof(note));
 		config_fini(&one);
 	}
 	config_fini(&cf);

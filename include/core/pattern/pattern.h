@@ -29,6 +29,9 @@ enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err
 
 /* People type "orders*" as in a shell. Appends the pattern that was probably meant, "orders.*", to `out`. False: no star of that kind. */
 bool pattern_star_meant(const char *typed, struct strbuf *out);
+/* Looks for the syntax of shells, lists and string literals in a valid pattern. Returns the rule
+ * that was overlooked (static), or NULL. Appends the pattern that was probably meant. */
+const char *pattern_find_typo(const char *typed, struct strbuf *meant);
 
 /* The library and its version, for `kafops --version`: "PCRE2 10.42 2022-12-11". Static storage; main thread only. */
 const char *pattern_library(void);

@@ -103,6 +103,7 @@ struct client_setting {
 struct client_note {
 	struct properties_place at; /* {0, 0} for the whole file */
 	char *text;
+	bool is_warning;            /* the connection is less secure than the file suggests */
 };
 
 struct client_config {

@@ -66,5 +66,7 @@ const char *config_key(size_t i);
 bool config_policy(const struct config *cf, struct policy *po, struct err *err) __attribute__((warn_unused_result));
 /* The i-th thing about the file itself that the operator should know, a sentence; "" behind the last. */
 void config_file_note(const struct config *cf, size_t i, char *out, size_t size);
+/* True for a valid value that is probably mistyped. `out` says where it is and what to write. */
+bool config_value_warning(const struct config_value *cv, char *out, size_t size);
 
 #endif

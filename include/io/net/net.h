@@ -43,6 +43,8 @@ struct net_tls *net_tls_new(const struct client_tls *from, wall_ms now, struct e
 void net_tls_free(struct net_tls **pp); /* after the nets that use it */
 /* What is no error, sentence by sentence (io/net/stores: to be made printable); NULL behind the last. Borrowed. */
 const char *net_tls_note(const struct net_tls *tls, size_t i);
+/* A sentence about the first weak certificate that was accepted, or NULL. Borrowed. Thread: any. */
+const char *net_tls_warning(struct net_tls *tls);
 
 /* Begins. `tls` NULL: plain; else borrowed. Until NET_OPEN it may take `timeout_ms`. What fails at once is told by net_on_ready, too. */
 struct net *net_new(const char *host, int port, struct net_tls *tls, dur_ms timeout_ms, mono_ms now);

@@ -104,7 +104,7 @@ void config_note(struct client_config *cc, struct properties_place at, const cha
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
-	cc->notes[cc->n_notes++] = (struct client_note){ at, strbuf_take(&text) };
+	cc->notes[cc->n_notes++] = (struct client_note){ at, strbuf_take(&text), false };
 }
 
 bool config_bool(const struct config_build *cb, enum setting setting, bool otherwise, bool *out, struct err *err)
@@ -295,15 +295,31 @@ static bool keep_value(struct config_build *cb, enum setting setting, const stru
 
 /* ---- the entries ------------------------------------------------------------------ */
 
+/* The name resembles security.protocol, or the value is a secure protocol. */
+static bool is_meant_as_protocol(const struct property *pr, const char *near)
+{
+	const char *value = secret_reveal(&pr->value);
+
+	if (strcasecmp(value, "PLAINTEXT") == 0)
+		return false;
+	return str_same(near, "security.protocol") ||
+	       (str_casefind(pr->key, "security") && str_casefind(pr->key, "protocol")) ||
+	       str_ends(value, "SSL") || str_ends(value, "SASL_PLAINTEXT");
+}
+
 static void note_unknown(struct client_config *cc, const struct properties *pp, const struct property *pr, unsigned *lookups)
 {
 	const char *near = *lookups > 0 ? config_key_near(pr->key) : NULL;
 
 	*lookups -= *lookups > 0;
-	if (near)
+	if (is_meant_as_protocol(pr, near) && !properties_find(pp, "security.protocol")) {
+		config_note(cc, pr->key_at, "kafops connects in PLAINTEXT, because \"%s\" is an unknown "
+			    "setting%s. Write security.protocol", pr->key,
+			    strstr(pr->key, "\xc2\xa0") ? " (it has a no-break space)" : "");
+		cc->notes[cc->n_notes - 1].is_warning = true;
+	} else if (near) {
 		config_note(cc, pr->key_at, "unknown setting %s. Did you mean %s?", pr->key, near);
-	else if (str_ends(pr->key, ".security.protocol") && !properties_find(pp, "security.protocol"))
-		config_note(cc, pr->key_at, "%s has no effect. Kafka's own tools and kafops read security.protocol, which isn't set", pr->key);
+	}
 }
 
 static void note_raw(struct client_config *cc, const struct properties *pp, const struct property *pr)

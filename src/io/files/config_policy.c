@@ -88,3 +88,19 @@ void config_file_note(const struct config *cf, size_t i, char *out, size_t size)
 	else if (names != NULL && cf->others_may_read && i == 0)
 		str_printf(out, size, "%s: other users can read this file, and its %s names a file with passwords. Run chmod go-r on it", cf->file, names);
 }
+
+bool config_value_warning(const struct config_value *cv, char *out, size_t size)
+{
+	struct strbuf meant;
+	const char *rule;
+
+	if (strcmp(cv->key, "protected") != 0)
+		return false;
+	strbuf_init(&meant);
+	rule = pattern_find_typo(cv->text, &meant);
+	if (rule)
+		str_printf(out, size, "%s: this line may protect nothing. %s. Write: protected = %s",
+			   cv->place, rule, meant.len > 0 ? meant.s : "PATTERN");
+	strbuf_fini(&meant);
+	return rule != NULL;
+}

@@ -181,6 +181,8 @@ struct net_tls *net_tls_new(const struct client_tls *from, wall_ms now, struct e
 
 void net_tls_free(struct net_tls **pp)
 {
+	char *weak;
+
 	if (*pp == NULL)
 		return;
 	SSL_CTX_free((*pp)->ctx);
@@ -190,7 +192,14 @@ void net_tls_free(struct net_tls **pp)
 	mem_free(&(*pp)->old_ciphers);
 	store_notes_fini(&(*pp)->trust_notes);
 	store_notes_fini(&(*pp)->own_notes);
+	weak = atomic_load(&(*pp)->weak);
+	mem_free(&weak);
 	mem_free(pp);
+}
+
+const char *net_tls_warning(struct net_tls *tls)
+{
+	return atomic_load(&tls->weak);
 }
 
 const char *net_tls_note(const struct net_tls *tls, size_t i)

@@ -188,13 +188,20 @@ static int weakness(const struct net_session *ns, X509 *x)
 static void note_weak(const struct net_session *ns, X509 *x)
 {
 	int key_bits = EVP_PKEY_get_bits(X509_get0_pubkey(x)), bits = STRONG_BITS;
+	bool is_sha1 = X509_get_signature_info(x, NULL, NULL, &bits, NULL) && bits < STRONG_BITS;
+	bool is_short = EVP_PKEY_is_a(X509_get0_pubkey(x), "RSA") && key_bits < 2048;
+	struct strbuf text;
+	char *none = NULL;
 
-	if (X509_get_signature_info(x, NULL, NULL, &bits, NULL) == 1 && bits < STRONG_BITS)
-		log_put(LOG_WARN, "net", "%s: the broker's certificate is signed with SHA-1, which "
-			"is weak. Replace it", ns->host);
-	if (EVP_PKEY_get_base_id(X509_get0_pubkey(x)) == EVP_PKEY_RSA && key_bits < 2048)
-		log_put(LOG_WARN, "net", "%s: the broker's certificate has an RSA key of %d bits, "
-			"which is weak. Replace it", ns->host, key_bits);
+	if (!is_sha1 && !is_short)
+		return;
+	strbuf_init(&text);
+	strbuf_printf(&text, "%s: the broker's certificate is weak (%s%s%s). Replace it", ns->host,
+		      is_sha1 ? "SHA-1 signature" : "", is_sha1 && is_short ? ", " : "",
+		      is_short ? "RSA key below 2048 bits" : "");
+	log_put(LOG_WARN, "net", "%s", text.s);
+	if (!atomic_compare_exchange_strong(&ns->tls->weak, &none, text.s))
+		strbuf_fini(&text);
 }
 
 /* ---- the judgement ----------------------------------------------------------------------- */
@@ -232,11 +239,8 @@ static bool is_accepted(const struct net_session *ns, X509_STORE_CTX *sc, int *f
 		return net_tls_host_fits(x, ns->host);
 	if (*fault == X509_V_OK)
 		*fault = weakness(ns, x);
-	if (*fault == X509_V_OK) {
-		if (depth == 0)
-			note_weak(ns, x);
+	if (*fault == X509_V_OK)
 		return true;
-	}
 	/* What signs must be a CA with a strong key, also in the trust store. */
 	if (*fault == X509_V_ERR_INVALID_CA || (*fault == X509_V_ERR_EE_KEY_TOO_SMALL && depth > 0))
 		depth--;
@@ -248,6 +252,8 @@ bool net_tls_judge(struct net_session *ns, bool is_ok, X509_STORE_CTX *sc)
 	int fault = is_ok ? X509_V_OK : X509_STORE_CTX_get_error(sc);
 	bool is_good = is_accepted(ns, sc, &fault);
 
+	if (is_good && X509_STORE_CTX_get_error_depth(sc) == 0)
+		note_weak(ns, X509_STORE_CTX_get_current_cert(sc));
 	X509_STORE_CTX_set_error(sc, is_good ? X509_V_OK : fault);
 	if (!is_good)
 		net_tls_blame(ns, sc);

@@ -5,6 +5,7 @@
 
 #include <openssl/ssl.h>
 #include <pthread.h>
+#include <stdatomic.h>
 #include <stdbool.h>
 
 #include "base/err.h"
@@ -25,12 +26,13 @@ struct net_tls {
 	bool has_identity;
 	struct store_notes trust_notes, own_notes;
 	char *old_ciphers;    /* up to TLS 1.2, by OpenSSL's names; NULL for its own choice */
+	char *_Atomic weak;   /* the warning about the first weak certificate; set once */
 	pthread_mutex_t lock; /* guards what follows */
 	STACK_OF(X509) *seen; /* issuers that brokers sent to librdkafka; NULL for none */
 };
 
 struct net_session {
-	const struct net_tls *tls; /* borrowed */
+	struct net_tls *tls;       /* borrowed */
 	SSL *ssl;
 	int fd;                    /* borrowed */
 	char host[ZKCONNECT_HOST_MAX];

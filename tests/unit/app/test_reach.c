@@ -89,6 +89,16 @@ static void assert_note(const struct reach *re, const char *expected)
 	fail_msg("no note: %s", expected);
 }
 
+/* The only warning, without the folder. */
+static void assert_warning(struct reach *re, const char *expected)
+{
+	const char *text = reach_take_warning(re);
+
+	assert_non_null(text);
+	assert_string_equal(text + strlen(folder) + 1, expected);
+	assert_null(reach_take_warning(re));
+}
+
 static void assert_no_note(const struct reach *re)
 {
 	if (reach_note(re, 0))
@@ -152,7 +162,7 @@ static void a_protocol_that_the_settings_contradict_is_noted(void **state)
 
 	assert_no_error(re);
 	assert_string_equal(reach_bootstrap(re)->servers[1].host, "b2");
-	assert_note(re, "c:1: bootstrap.servers: \"SASL_SSL://\" has no effect. security.protocol is PLAINTEXT");
+	assert_warning(re, "c:1: bootstrap.servers: \"SASL_SSL://\" has no effect. security.protocol is PLAINTEXT");
 	reach_free(&re);
 }
 
@@ -223,7 +233,7 @@ static void settings_for_security_without_it_are_noted(void **state)
 	struct reach *re = reach_of("ssl.ca.location=/ca.pem\nsasl.mechanism=PLAIN\n");
 
 	assert_no_error(re);
-	assert_note(re, "c:1: ssl.ca.location has no effect because security.protocol is PLAINTEXT. Is SSL, SASL_PLAINTEXT or SASL_SSL meant?");
+	assert_warning(re, "c:1: ssl.ca.location has no effect because security.protocol is PLAINTEXT. Is SSL, SASL_PLAINTEXT or SASL_SSL meant?");
 	assert_null(reach_note(re, 1));
 	reach_free(&re);
 }
@@ -395,6 +405,39 @@ static int remove_folder(void **state)
 	return system(command);
 }
 
+static void unintended_plaintext_is_a_warning(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "consumer.security.protocol=SASL_SSL", "\"consumer.security.protocol\"" },
+		{ "security.protocol\xc2\xa0=SSL", "it has a no-break space" },
+		{ "securty.protocol=ssl", "\"securty.protocol\"" },
+		{ "KAFKA_SECURITY_PROTOCOL=ssl", "\"KAFKA_SECURITY_PROTOCOL\"" },
+		{ "export security.protocol=SASL_PLAINTEXT", "\"export\"" },
+		{ "consumer.security.protocol=PLAINTEXT", NULL },
+		{ "consumer.security.protocol=SSL\nsecurity.protocol=SSL", NULL },
+		{ "sasl.mechanism=PLAIN\nsecurity.protocol=PLAINTEXT", NULL },
+		{ "my.setting=1", NULL },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		const char *warning;
+		struct reach *re;
+		char text[128];
+
+		str_printf(text, sizeof(text), "client.id=a\n%s\n", cases[i][0]);
+		re = reach_of(text);
+		assert_no_error(re);
+		if (cases[i][1]) {
+			warning = reach_take_warning(re);
+			assert_non_null(warning);
+			assert_non_null(strstr(warning, "/c:2: kafops connects in PLAINTEXT"));
+			assert_non_null(strstr(warning, cases[i][1]));
+		}
+		assert_null(reach_take_warning(re));
+		reach_free(&re);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -414,6 +457,7 @@ int main(void)
 		cmocka_unit_test(handed_cases_are_refused_or_read_as_demanded),
 		cmocka_unit_test(the_user_for_zookeeper_is_the_first_line_of_a_file),
 		cmocka_unit_test(a_file_of_a_user_that_everybody_may_read_is_noted),
+		cmocka_unit_test(unintended_plaintext_is_a_warning),
 	};
 
 	return cmocka_run_group_tests_name("app/reach", tests, make_folder, remove_folder);

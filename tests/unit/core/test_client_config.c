@@ -476,7 +476,7 @@ static void settings_of_which_none_is_known_are_refused(void **state)
 	for (size_t i = 0; i < COUNT(cases); i++)
 		assert_refused(cases[i].s, cases[i].text);
 	read_text("bootstrap.servers=b:1\nproducer.security.protocol=SSL\n", &cc);
-	assert_note(&cc, 2, "producer.security.protocol has no effect. Kafka's own tools and kafops read security.protocol, which isn't set");
+	assert_note(&cc, 2, "kafops connects in PLAINTEXT, because \"producer.security.protocol\" is an unknown setting. Write security.protocol");
 	client_config_fini(&cc);
 }
 

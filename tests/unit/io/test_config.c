@@ -416,6 +416,61 @@ static void the_manual_has_every_key(void **state)
 	}
 }
 
+static void a_mistyped_protected_line_gets_a_correction(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "pay*", "pay.*" },
+		{ "pay%", "pay.*" },
+		{ "pay\\.*", "pay\\..*" },
+		{ "pay.a gold.a", "pay.a,gold.a" },
+		{ "pay.a ; money", "pay.a,money" },
+		{ "pay.a;gold.a", "pay.a,gold.a" },
+		{ "pay.a;", "pay.a" },
+		{ "/pay.*/", "pay.*" },
+		{ "[pay.a, gold.a]", "pay.a,gold.a" },
+		{ "[\"pay*\", \"gold.a\"]", "pay.*,gold.a" },
+		{ "\"pay\\\\..*\"", "pay\\..*" },
+		{ "\"pay\\..*\" # money", NULL },
+		{ "pay.a, gold.a | ( x|y )", NULL },
+		{ "[a-z]*\\d*x{1, 3}[^/ ]", NULL },
+		{ "(?i)pay.*", NULL },
+	};
+	char text[256];
+	struct config cf;
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		str_printf(text, sizeof(text), "[profile a]\nprotected = %s\n", cases[i][0]);
+		parse(text, "a", &cf);
+		if (config_value_warning(&cf.v[0], text, sizeof(text)) != (cases[i][1] != NULL))
+			fail_msg("%s", text);
+		if (cases[i][1]) {
+			assert_true(str_starts(text, "/etc/c:2: this line may protect nothing. "));
+			assert_string_equal(strstr(text, " = ") + 3, cases[i][1]);
+		}
+		config_fini(&cf);
+	}
+}
+
+static void assert_schemas_protection(const char *text, enum protection expected)
+{
+	struct config cf;
+	struct policy po;
+
+	policy_init(&po);
+	assert_true(config_read(put_file(text, 0600), "a", &cf, NULL));
+	assert_true(config_policy(&cf, &po, NULL));
+	assert_int_equal(policy_protection(&po, "_schemas", NULL), expected);
+	policy_fini(&po);
+	config_fini(&cf);
+}
+
+static void a_profile_file_can_drop_the_default_protection(void **state)
+{
+	assert_schemas_protection("[profile a]\n", PROTECTION_DEFAULT);
+	assert_schemas_protection("[profile a]\nprotect-defaults = Yes\n", PROTECTION_DEFAULT);
+	assert_schemas_protection("[profile a]\nprotect-defaults = no\n", PROTECTION_NONE);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -436,6 +491,8 @@ int main(void)
 		cmocka_unit_test(what_is_no_file_says_so),
 		cmocka_unit_test(the_file_is_where_xdg_says_or_below_home),
 		cmocka_unit_test(the_manual_has_every_key),
+		cmocka_unit_test(a_mistyped_protected_line_gets_a_correction),
+		cmocka_unit_test(a_profile_file_can_drop_the_default_protection),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
