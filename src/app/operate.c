@@ -120,7 +120,13 @@ enum gate_verdict operate_update(struct operate *op, const struct changes *ch)
 	if (operate_is_appraising(op) &&
 		mono_since(session_mono(op->ss), op->ap_begun) >= op->ap_limit) {
 		units_limit(limit, op->ap_limit);
-		str_printf(why, sizeof(why), "not all brokers answered within %s", limit);
+		if (op->ap_limit < (APPRAISAL_APART_S + 2) * 1000) /* with time to connect */
+			str_printf(why, sizeof(why),
+				"--timeout %s is too short. The check for writes takes %d s, "
+				"so use --timeout 15s or more",
+				limit, APPRAISAL_APART_S);
+		else
+			str_printf(why, sizeof(why), "not all brokers answered within %s", limit);
 		session_inquire_end(op->ss);
 		appraisal_give_up(&op->ap, why);
 		op->ap_gen++;

@@ -88,7 +88,7 @@ ok '... and the group' wait_text '! Consumer groups with offsets on these topics
 ok '... beside what has to be typed' screen_has 'Type how many topics to delete'
 typed 2
 ok '... then which topic was written to' wait_text '! team\.busy received writes in the last 10 s'
-ok '... and what was typed before that has to be typed anew' wait_text 'delete them: +new warning: type it again'
+ok '... and what was typed before that has to be typed anew' wait_text 'to delete: +new warning: type it again'
 keys Escape
 wait_text '2 topics selected'
 keys u
@@ -101,7 +101,7 @@ ok 'who may not see topics is told so' eval 'warnings nobody | grep -q "tell whe
 ok 'a wrong password is told as the reason' eval 'warnings wrong | grep -q "SCRAM-SHA-256"'
 ok '... once for each' test "$(warnings wrong | wc -l)" = 2
 ok 'what librdkafka can not do is told as the reason' eval 'warnings keytab | grep -q "default ticket cache, and the settings name a keytab"'
-ok '--timeout bounds it' eval 'warnings short | grep -q "tell whether this topic receives writes: not all brokers answered within 6s"'
+ok '--timeout bounds it' eval 'warnings short | grep -q "tell whether this topic receives writes: --timeout 6s is too short. The check for writes takes 10 s"'
 ok 'no password is in a log or a message' eval '! grep -l -e "-secret" -e guessed "$scratch"/*.log "$scratch"/*.err "$scratch"/*.out'
 ok 'none of it was in the way' test "$(jq -rs '[.[].items[].action] | unique | join(" ")' "$scratch"/{all,quiet,watcher,keytab,short}.out)" = would-delete
 
