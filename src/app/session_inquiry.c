@@ -91,6 +91,8 @@ bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(vo
 	session_inquire_end(ss);
 	if (kclient_is_login_refused(ss->live.kafka, err))
 		return false; /* librdkafka would send it again */
+	if (!ss->live.by_bootstrap && live_why_no_brokers(ss))
+		return err_set(err, ERR_NOT_FOUND, "%s", live_why_no_brokers(ss));
 	servers = servers_of(ss, &n);
 	is_begun = n > 0 ? begin(ss, cm, servers, n, err) :
 			   err_set(err, ERR_NOT_FOUND, "no registered broker has a %s listener", client_protocol_name(reach_config(ss->live.reach)->protocol));

@@ -211,6 +211,15 @@ struct kclient_address *live_addresses(const struct session *ss, size_t *n)
 	return list;
 }
 
+const char *live_why_no_brokers(const struct session *ss)
+{
+	const struct cluster *cl = model_cluster(ss->model);
+
+	if (!cluster_brokers_are_known(cl))
+		return "can't read the list of brokers in ZooKeeper";
+	return cluster_brokers_up(cl) == 0 ? "all brokers are down" : NULL;
+}
+
 static void tell_brokers(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
@@ -227,6 +236,7 @@ static void tell_brokers(struct session *ss)
 	}
 	for (size_t i = 0; i < n; i++)
 		hash = hash_int(hash_text(hash_int(hash, list[i].id), list[i].host), list[i].port);
+	kclient_why_no_brokers(ss->live.kafka, live_why_no_brokers(ss));
 	if (hash != ss->live.sent_brokers)
 		kclient_brokers(ss->live.kafka, list, n);
 	ss->live.sent_brokers = hash;

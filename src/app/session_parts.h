@@ -85,6 +85,8 @@ void live_close(struct live *li);
 bool live_drain(struct session *ss);
 /* The addresses of the brokers that are registered: each listener for security.protocol. Free the array; the hosts stay the cluster's. */
 struct kclient_address *live_addresses(const struct session *ss, size_t *n);
+/* A static text; NULL when a broker is up. */
+const char *live_why_no_brokers(const struct session *ss);
 
 /* session_inquiry.c */
 void inquiry_take(struct session *ss, const struct event *ev); /* EV_APPRAISAL */

@@ -87,6 +87,8 @@ bool kclient_free(struct kclient **pp);
  * another address is connected to anew. Several with one id are listeners of one broker: when one can't be
  * reached, the next is tried. None at all: the bootstrap servers stand. */
 void kclient_brokers(struct kclient *kc, const struct kclient_address *v, size_t n);
+/* Why the next list is empty, as a static text. NULL: no broker has a listener for the protocol. */
+void kclient_why_no_brokers(struct kclient *kc, const char *why);
 /* Connects at once to all that failed, also where a refused login is waited for. */
 void kclient_retry(struct kclient *kc);
 /* True if a broker refused the login and none has accepted it since; err says why. Then nothing else may send the login: servers count refusals. */

@@ -166,6 +166,11 @@ static void inbox_close(struct kclient *kc)
 	kclient_wake(kc);
 }
 
+void kclient_why_no_brokers(struct kclient *kc, const char *why)
+{
+	atomic_store(&kc->why_no_brokers, why);
+}
+
 void kclient_brokers(struct kclient *kc, const struct kclient_address *v, size_t n)
 {
 	struct kinbox *in = inbox_open(kc);

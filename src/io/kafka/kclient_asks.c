@@ -66,8 +66,10 @@ static void tell_no_controller(struct kclient *kc)
 /* Without an error no connection was tried: who calls kclient_brokers leaves out brokers that have no listener for us. */
 static const char *best_why(const struct kclient *kc, char out[ERR_TEXT_MAX])
 {
-	if (kc->best.code != ERR_NONE)
-		return kc->best.text;
+	const char *why = kc->best.code != ERR_NONE ? kc->best.text : kc->why_no_brokers;
+
+	if (why)
+		return why;
 	str_printf(out, ERR_TEXT_MAX, "no broker is registered with a listener for security.protocol %s, and no bootstrap server is given",
 		   client_protocol_name(kc->opt.config->protocol));
 	return out;

@@ -94,6 +94,7 @@ struct kclient {
 	struct kafka_write *write; /* NULL: nothing can be changed. Its inbox is under the lock, the rest of it the thread's */
 	atomic_int named_controller; /* by kclient_controller */
 	_Atomic int64_t quiet_from; /* by kclient_quiet */
+	const char *_Atomic why_no_brokers;
 	pthread_mutex_t out_lock; /* guards q */
 	struct evq *q;            /* NULL when nobody listens any more */
 
