@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "job.h"
 #include "core/settings/servers.h"
+#include "core/settings/zkconnect.h"
 
 /* ---- whom ------------------------------------------------------------------------------ */
 
@@ -98,14 +99,16 @@ static bool is_wrong_root(const struct cluster *cl, const char *zookeeper, struc
 static void set_refused(const struct cluster *cl, const char *zookeeper, struct err *err)
 {
 	const struct conn_info *co = &cl->conn;
+	const char *advice = zkconnect_advice(co->error);
 
-	err_set(err, ERR_NET, "%s: no ZooKeeper session: %s %s%s", zookeeper, co->server, co->error,
-		strstr(co->error, "refused") ? ". Does ZooKeeper run there, and is that its client port?" : "");
+	err_set(err, ERR_NET, "%s: no ZooKeeper session: %s %s%s%s", zookeeper, co->server, co->error,
+		*advice ? ". " : "", advice);
 }
 
 static void set_timed_out(const struct cluster *cl, const char *zookeeper, const char *within, struct err *err)
 {
 	const struct conn_info *co = &cl->conn;
+	const char *advice = zkconnect_advice(co->error);
 	char tries[32] = "";
 
 	if (co->tries > 0)
@@ -114,8 +117,8 @@ static void set_timed_out(const struct cluster *cl, const char *zookeeper, const
 		err_set(err, ERR_TIMEOUT, "%s: read only %u of %u nodes within %s. Allow more time with --timeout",
 			zookeeper, cl->load_done, cl->load_total, within);
 	else if (co->error[0])
-		err_set(err, ERR_TIMEOUT, "%s: no ZooKeeper session within %s: %s %s%s%s", zookeeper, within,
-			co->server[0] ? co->server : "server", co->error, tries, strstr(co->error, "resolve") ? "" : ". Is that ZooKeeper's client port?");
+		err_set(err, ERR_TIMEOUT, "%s: no ZooKeeper session within %s: %s %s%s%s%s", zookeeper, within,
+			co->server[0] ? co->server : "server", co->error, tries, *advice ? ". " : "", advice);
 	else
 		err_set(err, ERR_TIMEOUT, "%s: no ZooKeeper session within %s: no server answered", zookeeper, within);
 }

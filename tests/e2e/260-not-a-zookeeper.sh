@@ -36,7 +36,7 @@ says()
     is "$1: a command ends with status 5" "$status" 5
     # The client library waits up to 1.5 s for an answer to its good-bye.
     ok '... within its time' in_time "$1" "$took" $((limit * 1000 + 1500))
-    ok "... and says what the server does" grep -Eqx "kafops: $server: no ZooKeeper session within ${limit}s: $server $2( \([0-9]+ tr(y|ies)\))?. Is that ZooKeeper's client port\?" "$scratch/err" ||
+    ok "... and says what the server does" grep -Eqx "kafops: $server: no ZooKeeper session within ${limit}s: $server $2( \([0-9]+ tr(y|ies)\))?. Is that ZooKeeper's client port, without TLS\?${3:-}" "$scratch/err" ||
         diag <"$scratch/err"
     console_start --zookeeper "$server"
     ok '... so does the console' wait_text "last error  $2" && ok '... it goes on trying' wait_text 'attempts +([2-9]|[1-9][0-9])'
@@ -46,10 +46,10 @@ says()
 }
 
 plan 42
-says http 'answers, but not as ZooKeeper does'
-says garbage 'answers, but not as ZooKeeper does'
-says zeros 'answers, but not as ZooKeeper does'
+says http 'is not a ZooKeeper server'
+says garbage 'is not a ZooKeeper server'
+says zeros 'is not a ZooKeeper server'
 says half 'accepts the connection, but does not answer'
 says silent 'accepts the connection, but does not answer'
-says close '(reset|closed) by the server'
-says reset 'reset by the server'
+says close '(reset|closed) by the server' ' Is maxClientCnxns reached\?'
+says reset 'reset by the server' ' Is maxClientCnxns reached\?'

@@ -10,6 +10,7 @@
 #include "core/cluster/disks.h"
 #include "core/cluster/health.h"
 #include "core/pattern/policy.h"
+#include "core/settings/zkconnect.h"
 
 /* The probe goes out every 2 s (io/zookeeper/zk): two of them without an answer are worth a word. */
 enum { STATUS_ID_SHOWN = 6, STATUS_SILENT_MS = 5000, STATUS_OTHER_CLUSTER_MS = 600000, STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000 };
@@ -310,19 +311,6 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 
 /* ---- nothing yet ------------------------------------------------------------------------ */
 
-static size_t status_advice(const struct cluster *cl, char lines[STATUS_LINES_MAX][STATUS_TEXT_MAX], size_t n)
-{
-	if (strstr(cl->conn.error, "resolve"))
-		str_printf(lines[n++], STATUS_TEXT_MAX, " Check the name. This host can't resolve it.");
-	else if (strstr(cl->conn.error, "refused"))
-		str_printf(lines[n++], STATUS_TEXT_MAX, " The host answers, but the port is closed. Is it ZooKeeper's client port?");
-	else if (strstr(cl->conn.error, "not as ZooKeeper") || strstr(cl->conn.error, "does not answer"))
-		str_printf(lines[n++], STATUS_TEXT_MAX, " The port is open. Is it ZooKeeper's client port, and without TLS?");
-	else if (strstr(cl->conn.error, "by the server"))
-		str_printf(lines[n++], STATUS_TEXT_MAX, " Is it ZooKeeper's port, without TLS? Or has it reached maxClientCnxns?");
-	return n;
-}
-
 size_t status_nothing(const struct cluster *cl, const char *zookeeper, char lines[STATUS_LINES_MAX][STATUS_TEXT_MAX])
 {
 	const struct conn_info *co = &cl->conn;
@@ -340,7 +328,8 @@ size_t status_nothing(const struct cluster *cl, const char *zookeeper, char line
 		str_printf(lines[n++], STATUS_TEXT_MAX, " last error  %s", co->error);
 	if (co->error[0]) {
 		str_printf(lines[n++], STATUS_TEXT_MAX, "%s", "");
-		n = status_advice(cl, lines, n);
+		if (*zkconnect_advice(co->error))
+			str_printf(lines[n++], STATUS_TEXT_MAX, " %s", zkconnect_advice(co->error));
 		str_printf(lines[n++], STATUS_TEXT_MAX, " kafops keeps trying. Press q to quit.");
 	}
 	return n;

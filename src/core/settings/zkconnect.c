@@ -109,3 +109,18 @@ bool zkconnect_parse(const char *s, struct zkconnect *out, struct err *err)
 	*out = zc;
 	return true;
 }
+
+/* Recordings have only the text of an error, so the text decides. */
+const char *zkconnect_advice(const char *error)
+{
+	if (strstr(error, "resolve"))
+		return "Check the name. This host can't resolve it.";
+	if (strstr(error, "refused"))
+		return "Does ZooKeeper run there, and is that its client port?";
+	if (strstr(error, "not a ZooKeeper") || strstr(error, "does not answer") ||
+	    strstr(error, "not as ZooKeeper") /* in old recordings */)
+		return "Is that ZooKeeper's client port, without TLS?";
+	if (strstr(error, "by the server"))
+		return "Is that ZooKeeper's client port, without TLS? Is maxClientCnxns reached?";
+	return "";
+}

@@ -362,14 +362,14 @@ static void handle_stranger(struct zk_handle *h)
 		zk->is_lost = true;
 		zk->stranger = zk->tried;
 		zk_set_server(zk, zk->tried);
-		zk_set_error(zk, "answers, but not as ZooKeeper does");
+		zk_set_error(zk, "is not a ZooKeeper server");
 		zk->conn.tries++;
 		zk->failures++;
 		zk_tell_failure(zk);
 		pthread_cond_signal(&zk->changed);
 	}
 	pthread_mutex_unlock(&zk->lock);
-	log_put(LOG_WARN, "zk", "the server answers, but not as ZooKeeper does: the session is not used");
+	log_put(LOG_WARN, "zk", "the peer is not a ZooKeeper server: the session is not used");
 }
 
 /* Before the owner may probe and anything is read. Nobody waits for the answer: the server refuses only what is no digest, by ending
