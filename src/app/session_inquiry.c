@@ -3,6 +3,7 @@
 #include "app/reach.h"
 #include "session_parts.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "core/cluster/appraisal.h"
 #include "core/settings/client_config.h"
 #include "core/change/command.h"
@@ -25,6 +26,28 @@ void session_inquire_end(struct session *ss)
 
 /* ---- of whom ------------------------------------------------------------------------------ */
 
+/* The listeners that have answered, else all. librdkafka may pick any address, and the inquiry
+ * ends at the first listener that refuses our certificate or login. */
+static struct kclient_address *working_addresses(const struct session *ss, size_t *n)
+{
+	struct kclient_address *list = live_addresses(ss, n);
+	size_t n_working = 0;
+
+	for (size_t i = 0; i < *n; i++) {
+		const struct broker *broker = cluster_broker_find(session_cluster(ss), list[i].id);
+		const struct link_info *link = &broker->link;
+		bool has_answered = link->state == LINK_UP || link->last_answer.ms != 0;
+		char address[sizeof(link->address)];
+
+		servers_text(list[i].host, list[i].port, address, sizeof(address));
+		if (has_answered && !link->error[0] && str_same(address, link->address))
+			list[n_working++] = list[i];
+	}
+	if (n_working > 0)
+		*n = n_working;
+	return list;
+}
+
 /* The same that the kafka thread asks: librdkafka asks whom it reaches first for the rest. Free the array. */
 static struct kclient_address *servers_of(const struct session *ss, size_t *n)
 {
@@ -32,7 +55,7 @@ static struct kclient_address *servers_of(const struct session *ss, size_t *n)
 	struct kclient_address *out;
 
 	if (!ss->live.by_bootstrap)
-		return live_addresses(ss, n);
+		return working_addresses(ss, n);
 	out = mem_array(bs->n, sizeof(*out));
 	for (*n = 0; *n < bs->n; (*n)++)
 		out[*n] = (struct kclient_address){ BROKER_NONE, bs->servers[*n].host, bs->servers[*n].port };
