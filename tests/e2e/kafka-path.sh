@@ -204,23 +204,23 @@ silent_broker()
     sandbox pause-broker 3
     # Three quarters of it for one broker, so that the command has the rest to say so.
     ok 'a silent broker is named within --timeout, and others are there' \
-        asked 5 6000 'log dirs of broker 3 not known: .*timed out: no answer to ApiVersions within 4\.5s' --bootstrap-server "$KAFOPS_BOOTSTRAP" --timeout 6s
+        asked 5 6000 'can.t read the log dirs of broker 3: .*timed out: no answer to ApiVersions within 4\.5s' --bootstrap-server "$KAFOPS_BOOTSTRAP" --timeout 6s
     sandbox resume-broker 3
     poll describe_by --from brokers --bootstrap-server "127.0.0.1:$BROKER3_PORT" >/dev/null
     sandbox pause-broker 3
     ok '... by ZooKeeper, too, and after 10 s' \
-        asked 5 12000 'log dirs of broker 3 not known: .*timed out: no answer to ApiVersions within 10s' --zookeeper "$KAFOPS_ZK"
+        asked 5 12000 'can.t read the log dirs of broker 3: .*timed out: no answer to ApiVersions within 10s' --zookeeper "$KAFOPS_ZK"
     sandbox resume-broker 3
     # The controller is asked every five seconds.
     sandbox move-controller 3
     keys 1
     ok 'the overview knows the controller' wait_text '^. *Controller +3 '
-    answered() { ! screen_has 'does not answer|do not answer'; }
+    answered() { ! screen_has 'doesn.t answer|don.t answer'; }
     ok '... and of nobody who does not answer' poll_or_tell answered
     sandbox pause-broker 3
     begun=$(now_ms)
     ok 'a broker that hangs is said before it times out' \
-        wait_text '^. *Brokers .* 3 does not answer: no answer to [A-Za-z]+'
+        wait_text '^. *Brokers .* 3 doesn.t answer: no answer to [A-Za-z]+'
     ok '... and in time' in_time 'the sentence' $(($(now_ms) - begun)) 15000
     sandbox resume-broker 3
     ok '... and no more when it answers again' poll_or_tell answered
