@@ -56,6 +56,12 @@ static bool ui_input(void *ctx)
 	while (!ui->co.quit && term_next(&ev)) {
 		ev.is_behind = is_behind;
 		is_behind |= ev.key != KEYS_RESIZE;
+		/* Rows borrow from problems and deletions, which a replay step may have replaced. */
+		if (!ev.is_behind && ui->co.dirty && session_replay(ui->co.ss).is_replay) {
+			struct changes ch = session_changes(ui->co.ss);
+
+			screens_update(&ui->co.st, &ch, session_now(ui->co.ss));
+		}
 		console_key(&ui->co, &ev);
 		ui->is_keyed = true;
 	}

@@ -87,6 +87,8 @@ struct replay_info {
 struct replay_info session_replay(const struct session *ss);
 void session_replay_pause(struct session *ss, bool paused);
 void session_replay_seek(struct session *ss, dur_ms to);
+/* session_drain calls `fn` as it passes through a trace's time, so that hold times run as they did live. */
+void session_on_replay_step(struct session *ss, void (*fn)(void *ctx), void *ctx);
 
 /* Brokers are reached by bootstrap servers, whatever ZooKeeper says. */
 bool session_has_bootstrap(const struct session *ss);

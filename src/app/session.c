@@ -118,9 +118,7 @@ void session_tick(struct session *ss)
 		ss->mono = clock_mono();
 		ss->now = clock_wall();
 	} else {
-		player_move(&ss->play);
-		ss->mono = (mono_ms){ 1 + ss->play.at };
-		ss->now = (wall_ms){ trace_started_at(ss->play.trace).ms + ss->play.at };
+		player_tick(ss);
 	}
 	model_settle(ss->model, ss->now);
 }

@@ -63,6 +63,9 @@ struct player {
 	bool paused;
 	double speed;
 	mono_ms real;            /* when `at` was last moved */
+	dur_ms reached;          /* the session's clock; behind `at` until the events up to there are applied */
+	void (*on_step)(void *ctx);
+	void *step_ctx;
 };
 
 struct session {
@@ -104,7 +107,7 @@ void queue_tell(struct session *ss);
 
 /* session_replay.c */
 bool player_open(struct session *ss, const struct options *opt, struct err *err) __attribute__((warn_unused_result));
-void player_move(struct player *pl); /* moves the trace's clock on by what really went by; it stops at the last event */
+void player_tick(struct session *ss); /* moves the trace's clock on by what really went by; it stops at the last event */
 bool player_drain(struct session *ss);
 dur_ms player_wait(const struct player *pl);
 

@@ -27,8 +27,42 @@ bool player_open(struct session *ss, const struct options *opt, struct err *err)
 		err_set(err, ERR_FORMAT, "%s: the ZooKeeper address is too long", opt->replay_file);
 }
 
-void player_move(struct player *pl)
+static bool has_due_event(const struct player *pl)
 {
+	return pl->next < trace_count(pl->trace) && trace_time(pl->trace, pl->next) <= pl->at;
+}
+
+static void set_clock(struct session *ss, dur_ms to)
+{
+	ss->play.reached = to;
+	ss->mono = (mono_ms){ 1 + to };
+	ss->now = (wall_ms){ trace_started_at(ss->play.trace).ms + to };
+}
+
+/* Hold times start in the step before a gap, and end in the step after it. */
+static void advance(struct session *ss, dur_ms to)
+{
+	enum { STEP_MS = 1000 };
+	const struct player *pl = &ss->play;
+	bool is_step = pl->on_step != NULL && to / STEP_MS > pl->reached / STEP_MS;
+
+	if (is_step)
+		pl->on_step(pl->step_ctx);
+	set_clock(ss, to);
+	model_settle(ss->model, ss->now);
+	if (is_step)
+		pl->on_step(pl->step_ctx);
+}
+
+void session_on_replay_step(struct session *ss, void (*fn)(void *ctx), void *ctx)
+{
+	ss->play.on_step = fn;
+	ss->play.step_ctx = ctx;
+}
+
+void player_tick(struct session *ss)
+{
+	struct player *pl = &ss->play;
 	mono_ms real = clock_mono();
 	dur_ms end = trace_length(pl->trace);
 
@@ -42,6 +76,7 @@ void player_move(struct player *pl)
 		}
 	}
 	pl->real = real;
+	set_clock(ss, has_due_event(pl) ? pl->reached : pl->at);
 }
 
 bool player_drain(struct session *ss)
@@ -50,11 +85,13 @@ bool player_drain(struct session *ss)
 	mono_ms begun = clock_mono();
 	size_t n = 0;
 
-	while (pl->next < trace_count(pl->trace) && trace_time(pl->trace, pl->next) <= pl->at) {
+	while (has_due_event(pl)) {
 		if (++n % SESSION_DRAIN_CHUNK == 0 && mono_since(clock_mono(), begun) >= SESSION_DRAIN_MS)
 			return true;
+		advance(ss, trace_time(pl->trace, pl->next));
 		model_apply(ss->model, trace_event(pl->trace, pl->next++));
 	}
+	advance(ss, pl->at);
 	return false;
 }
 
@@ -101,6 +138,7 @@ void session_replay_seek(struct session *ss, dur_ms to)
 	if (to < pl->at) {
 		model_reset(ss->model);
 		pl->next = 0;
+		set_clock(ss, 0);
 	}
 	pl->at = to;
 	pl->real = clock_mono();

@@ -13,6 +13,14 @@ keys q
 check "q ends it" ended_with 0
 check "it did no work but that" awk '{ exit !($1 + $2 < 1) }' "$T/cpu"
 
+check "a replay starts after a minute" start 80 24 KAFOPS_VIEW= -- replay "$TRACES/ripening.trace" --at 60s
+check "the skipped time counts" wait_text "Other problems        1"
+keys '['
+check "[ goes back" wait_text "REPLAY 50s"
+check "... and the time before still counts" wait_text "Other problems        1"
+keys q
+wait_ended >/dev/null
+
 # A topic that is created in the second second, and whose partition never gets a leader; again nothing but time can wake the screen.
 at() { sed "s/^{\"t\":0/{\"t\":$1/"; }
 {

@@ -149,7 +149,8 @@ static void console_infer_anew(struct console *co)
 	co->op.ds = co->deletions;
 }
 
-void console_update(struct console *co, const struct changes *ch)
+/* Returns true if the deletions changed. */
+static bool console_infer(struct console *co, const struct changes *ch)
 {
 	bool differs;
 
@@ -159,6 +160,22 @@ void console_update(struct console *co, const struct changes *ch)
 	if (differs)
 		screens_take_deletions(&co->st, co->deletions);
 	co->problems_begun = true;
+	return differs;
+}
+
+static void console_on_replay_step(void *ctx)
+{
+	struct console *co = ctx;
+	struct changes ch = session_changes(co->ss);
+
+	console_infer(co, &ch);
+	co->dirty = true;
+}
+
+void console_update(struct console *co, const struct changes *ch)
+{
+	bool differs = console_infer(co, ch);
+
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_change_update(co, differs ? NULL : ch);
@@ -550,6 +567,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	co->st.marks = co->marks;
 	operate_init(&co->op, opt, ss);
 	co->st.change = &co->op;
+	session_on_replay_step(ss, console_on_replay_step, co);
 	console_infer_anew(co);
 	console_open(co, first->type, NULL);
 	if (options_note(opt, 0, note, sizeof(note)))
@@ -559,6 +577,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 
 void console_fini(struct console *co)
 {
+	session_on_replay_step(co->ss, NULL, NULL);
 	screens_fini(&co->st);
 	operate_fini(&co->op);
 	console_pattern_close(co);
