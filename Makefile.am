@@ -69,6 +69,7 @@ libcore_a_SOURCES = \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
 	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
 	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
+	src/core/problems/topic_config.h src/core/problems/topic_config.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
 	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_refuser.c src/core/model/model_observe.c \
 	include/core/settings/zkconnect.h src/core/settings/zkconnect.c \
@@ -511,6 +512,13 @@ model_claims = \
 	tests/model/177-a-marker-waits-for-a-controller-that-is-silent.t \
 	tests/model/178-without-its-marker-a-deletion-is-no-stuck-election.t \
 	tests/model/179-topics-that-brokers-list-and-zookeeper-lost.t \
+	tests/model/180-a-config-repair-never-drops-an-override.t \
+	tests/model/181-config-values-are-checked-as-kafka-checks-them.t \
+	tests/model/182-a-topic-that-brokers-still-store-was-not-deleted.t \
+	tests/model/183-a-topic-that-brokers-still-list-was-not-deleted.t \
+	tests/model/184-lost-topics-stay-lost-when-clients-create-them-again.t \
+	tests/model/185-the-only-in-sync-replica-needs-its-old-broker-id.t \
+	tests/model/186-a-topic-with-an-unreadable-config-is-unreadable.t \
 	tests/model/200-where-a-replica-lay-is-kept-when-it-goes.t \
 	tests/model/201-an-answer-from-before-the-marker-says-not-that-a-replica-is-gone.t \
 	tests/model/202-a-failover-that-makes-an-empty-log-again-is-seen.t \
@@ -553,7 +561,8 @@ model_claims = \
 	tests/model/305-without-its-marker-a-deletion-goes-on-until-an-election.t \
 	tests/model/306-the-controllers-own-broker-tells-whether-it-is-queued.t \
 	tests/model/307-a-marker-taken-away-at-once-was-refused.t \
-	tests/model/308-a-broker-that-is-back-and-not-read-yet-holds-nothing-up.t
+	tests/model/308-a-broker-that-is-back-and-not-read-yet-holds-nothing-up.t \
+	tests/model/309-a-marker-without-a-topic-waits-for-a-controller.t
 EXTRA_DIST += tests/model/README tests/model/a-on-three-brokers.scene tests/model/three-brokers.scene tests/model/run.sh tests/model/traces.sh tests/model/deletion-traces.sh tests/model/traces $(model_claims)
 check_PROGRAMS += tests/unit/core/test_problems
 tests_unit_core_test_problems_LDADD = $(FIXTURES) $(CORE_TEST_LIBS)

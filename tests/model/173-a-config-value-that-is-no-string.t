@@ -1,4 +1,4 @@
-# It stops elections of leaders, of other topics too: one cause, with what to write instead.
+# It stops elections of leaders, of other topics too: one cause, with the override to correct.
 scene three-brokers
 children /config/topics pay
 stat mtime=1000000
@@ -6,7 +6,8 @@ znode /config/topics/pay {"version":1,"config":{"cleanup.policy":null,"retention
 expect truth config that Kafka can't read: pay, cleanup.policy
 expect its poison yes
 expect its what cleanup.policy is null
-expect its command zookeeper-shell HOST:PORT set /config/topics/pay '{"version":1,"config":{"retention.ms":"1000"}}'
+expect its command zookeeper-shell HOST:PORT get /config/topics/pay
+expect its what Correct or remove the override cleanup.policy.
 dir /d1
 holds pay 0 size=1
 disks 1

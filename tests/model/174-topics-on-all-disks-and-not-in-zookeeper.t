@@ -18,6 +18,7 @@ expect truth topics missing in ZooKeeper: /brokers/topics
 expect its poison yes
 expect its what 3 topics are on the disks of 2 brokers (2.0 MiB), but not in ZooKeeper: a, b, c
 expect its mends Delete nothing
+expect its mends If the ids differ
 expect truths 1
 tick 30000
 dir /d1

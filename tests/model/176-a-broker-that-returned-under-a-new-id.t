@@ -27,3 +27,12 @@ expect truths 1
 expect truth broker with a new id: broker 1001, before: broker 3
 expect its what it has 1 replica on its disks that is assigned to broker 3
 expect its parts orphan replica of an existing topic: pay 0 on broker 1001, /d1
+# The replica of a topic that is being deleted counts too.
+children /brokers/topics old pay
+znode /brokers/topics/old {"version":1,"partitions":{"0":[3]}}
+children /admin/delete_topics old
+dir /d1
+holds old 0 size=5
+holds pay 0 size=5
+disks 1001
+expect truth broker with a new id: broker 1001, before: broker 3

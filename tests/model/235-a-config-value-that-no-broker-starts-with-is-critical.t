@@ -6,7 +6,7 @@ znode /config/topics/pay {"version":1,"config":{"retention.ms":"abc","min.insync
 expect truth config value that Kafka rejects: pay, retention.ms
 expect its poison yes
 expect its what retention.ms must be a number, -1 or larger
-expect its command zookeeper-shell HOST:PORT set /config/topics/pay '{"version":1,"config":{"min.insync.replicas":"1"}}'
+expect its command zookeeper-shell HOST:PORT get /config/topics/pay
 znode /config/topics/pay {"version":1,"config":{"min.insync.replicas":"3000000000"}}
 expect its what min.insync.replicas must be a number from 1 to 2147483647
 znode /config/topics/pay {"version":1,"config":{"unclean.leader.election.enable":"maybe"}}

@@ -126,7 +126,8 @@ struct zk_config {
 	char *bad_key;        /* the first by name whose value isn't a string; NULL: there is none */
 	const char *bad_kind; /* what the value is: "null", "a number"; static */
 	size_t n_bad;         /* how many settings are like that */
-	char *without_bad;    /* the node without these, as JSON to write; NULL: none are, it has a quote (a shell's) or a secret */
+	struct zk_setting *intended; /* with bad_key: all settings as strings; a value that isn't evident is NULL */
+	size_t n_intended;
 };
 bool zk_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err) __attribute__((warn_unused_result));
 /* For /config/brokers/N: also masks every setting that Kafka doesn't define. */

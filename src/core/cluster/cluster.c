@@ -118,10 +118,11 @@ uint32_t cluster_replicas_held_for(const struct cluster *cl, const struct broker
 		n_orphans += br->disks->dirs[i].n_orphans;
 	for (size_t i = 0; n_orphans > 0 && i < br->disks->n_replicas; i++) {
 		const struct disk_replica *dr = &br->disks->replicas[i];
-		const struct topic *tp = dr->is_orphan && !dr->is_future ? cluster_topic_find(cl, dr->topic) : NULL;
+		const struct topic *tp = !dr->is_future ? cluster_topic_find(cl, dr->topic) : NULL;
 		const struct partition *pt = tp != NULL ? topic_partition_find(tp, dr->partition) : NULL;
 
-		n += pt != NULL && ids_has(pt->ids, pt->n_replicas, other);
+		/* Replicas of a topic that is being deleted are no orphans, but they count. */
+		n += pt != NULL && ids_has(pt->ids, pt->n_replicas, other) && !ids_has(pt->ids, pt->n_replicas, br->id);
 	}
 	return n;
 }

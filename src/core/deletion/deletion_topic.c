@@ -421,7 +421,12 @@ static void finishing(struct deletion_analysis *an, const char *rule, enum certa
 		block_by_controller(an);
 		return;
 	}
-	if (block_by_controller(an) || !deletion_is_settled(an))
+	if (block_by_controller(an)) {
+		if (an->hist->czxid == 0) /* no topic was seen, so nothing may have begun */
+			an->de->state = DELETION_WAITING;
+		return;
+	}
+	if (!deletion_is_settled(an))
 		return;
 	if (an->node == KNOW_ABSENT && an->hist->n_children < 0)
 		deletion_block(an, BLOCKER_MARKER_HAS_CHILD, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);

@@ -163,11 +163,11 @@ const char *deletion_lookalike_text(enum lookalike lookalike)
 		[LOOKALIKE_ALREADY_LEADERLESS] = "A partition can also have no leader before its deletion begins. Then the metadata of the controller's own broker still lists the "
 			"partition, with an error.",
 		[LOOKALIKE_NEVER_ELECTED] = "The controller may not have started the deletion. Its metric TopicsIneligibleToDeleteCount counts the topic once it has.",
-		[LOOKALIKE_UNSEEN_OR_QUEUED] = "The controller may not have seen the deletion marker, or the topic may be waiting since a controller election. Only if it has not "
-			"seen the marker, the metadata of the controller's own broker lists the topic. Other brokers may be wrong.",
+		[LOOKALIKE_UNSEEN_OR_QUEUED] = "The controller may not have seen the deletion marker, or the topic may be waiting since a controller election. The metadata of the "
+			"controller's own broker lists the topic only in the first case. Other brokers may be wrong.",
 		[LOOKALIKE_DIR_REMOVED] = "If the log dir was removed from log.dirs, the replica's files still exist there. Nothing shows this until the log dir is back.",
 		[LOOKALIKE_STARTED_OR_HALTED] = "The broker may still be deleting the replica, it may have refused the request as outdated, or the deletion may have stopped "
-			"earlier. Only if it stopped, the controller's metric TopicsIneligibleToDeleteCount is 1. controller.log shows the other cases.",
+			"earlier. The controller's metric TopicsIneligibleToDeleteCount is 1 only in the last case. controller.log shows the other cases.",
 	};
 
 	return texts[lookalike] != NULL ? texts[lookalike] : "";

@@ -168,6 +168,8 @@ static void flag_run(struct model *md, struct disks *ds, int32_t broker, struct 
 		dr->orphan_polls = 1;
 		if (j < before.n && before.v[j].partition == dr->partition && before.v[j].is_orphan)
 			dr->orphan_polls = before.v[j].orphan_polls < UINT8_MAX ? (uint8_t)(before.v[j].orphan_polls + 1) : UINT8_MAX;
+		if (dr->orphan_polls > 1)
+			model_history_disprove(md, dr->topic);
 	}
 }
 
@@ -262,6 +264,23 @@ static void note_failures(const struct model *md, struct broker *br, struct disk
 		disks_free(&br->lost);
 }
 
+/* The same disks must not count under two ids. New disks at the old address have no old replica. */
+static void forget_old_id(struct model *md, const struct broker *br)
+{
+	for (size_t i = 0; i < md->cl.n_brokers; i++) {
+		struct broker *old = md->cl.brokers[i];
+
+		if (old->disks == NULL || cluster_broker_returned_as(&md->cl, old) != br)
+			continue;
+		for (size_t j = 0; old->disks != NULL && j < old->disks->n_replicas; j++) {
+			const struct disk_replica *dr = &old->disks->replicas[j];
+
+			if (disks_replica(br->disks, dr->topic, dr->partition, false) != NULL)
+				model_disks_forget(md, old);
+		}
+	}
+}
+
 void model_disks(struct model *md, struct event *ev)
 {
 	struct broker *br = model_broker_need(md, ev->id);
@@ -279,6 +298,7 @@ void model_disks(struct model *md, struct event *ev)
 	br->disks = ev->u.disks;
 	br->disks_seen = ev->seen_wall;
 	ev->u.disks = NULL;
+	forget_old_id(md, br);
 	model_observe_disks(md, br);
 }
 

@@ -465,6 +465,20 @@ void model_history_vanished(struct model *md, const struct topic *tp)
 		wi->is_unmarked = true;
 }
 
+void model_history_disprove(struct model *md, const char *name)
+{
+	const struct deletion_history *last = cluster_history_find(&md->cl, name);
+	struct deletion_history *hist;
+	size_t at;
+
+	if (last == NULL || !last->is_unmarked || history_is_live(last) || md->seen.ms - last->ended.ms <= UNMARKED_MS)
+		return;
+	at = place(&md->cl, name, last->czxid);
+	hist = md->cl.histories[at];
+	take_out(md, at);
+	history_free(&hist);
+}
+
 void model_history_markers(struct model *md, const struct strset *old, bool was_read)
 {
 	const struct strset *now = &md->cl.markers;

@@ -287,6 +287,8 @@ static void md_only_note(const struct telling *te, const struct md_topic *mt)
 	mo->n_partitions = mt->n_partitions;
 	mo->polls = one_more(mo->polls);
 	mo->is_told = true;
+	if (mo->polls > 1)
+		model_history_disprove(te->md, mo->name);
 	te->md->bits |= CHG_METADATA;
 }
 

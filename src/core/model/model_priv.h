@@ -113,6 +113,8 @@ void model_history_controller(struct model *md);
 void model_history_due(struct model *md);
 /* A topic is not there any more, and was by a list read over the same connection; right before it is dropped. */
 void model_history_vanished(struct model *md, const struct topic *tp);
+/* A broker still lists or stores the topic. If it vanished without a marker, that was no deletion. */
+void model_history_disprove(struct model *md, const char *name);
 void model_histories_clear(struct model *md);
 /* The one that goes on; NULL: none. */
 struct deletion_history *model_history_live(struct model *md, const char *topic);

@@ -43,21 +43,24 @@ static const struct problem_advice only_copy_advice = {
 	NULL, false,
 };
 
-/* kafops saw the deletion of the topic that this replica belongs to: there is none of this name, or a later one. */
-static bool is_of_deleted(const struct cluster *cl, const char *topic)
-{
-	const struct deletion_history *wi = cluster_history_find(cl, topic);
+static const struct problem_advice other_records_advice = {
+	"The assigned replicas may not have these records, even if they are in sync. This replica may be the only copy.",
+	"Delete nothing before you know where the replica comes from. If ZooKeeper lost the topic and a client created it again, copy this directory to a "
+	"safe place. If you are sure that you don't need the records, " MOVE_AWAY,
+	NULL, false,
+};
 
-	return wi != NULL && (wi->end == HISTORY_GONE || wi->end == HISTORY_RECREATED);
-}
-
-static const struct problem_advice *orphan_advice(const struct cluster *cl, const struct disk_replica *dr, const struct partition *pt)
+static const struct problem_advice *orphan_advice(const struct cluster *cl, const struct disk_replica *dr, const struct topic *tp, const struct partition *pt)
 {
 	if (pt != NULL && (pt->flags & PT_OFFLINE))
 		return &only_copy_advice;
-	if (is_of_deleted(cl, dr->topic))
+	if (problems_was_deleted(cl, dr->topic))
 		return &deleted_advice;
-	return pt != NULL ? &moved_advice : &unsure_advice;
+	if (pt == NULL)
+		return &unsure_advice;
+	if (dr->size_bytes > 0 && (!problems_may_have_moved(tp) || dr->size_bytes > problems_assigned_bytes(cl, tp, pt)))
+		return &other_records_advice;
+	return &moved_advice;
 }
 
 /* An answer may be older than the end of a deletion or a move: counted are those that came after (struct disk_replica). */
@@ -74,7 +77,7 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 	si.place = br->disks->dirs[dr->dir].path;
 	si.key = dr->is_future ? "future" : NULL;
 	si.answers = dr->orphan_polls;
-	si.advice = orphan_advice(scan->cl, dr, pt);
+	si.advice = orphan_advice(scan->cl, dr, tp, pt);
 	si.plan = dr->is_future ? ".*-future" : "";
 	units_bytes(size, dr->size_bytes);
 	if (tp == NULL)
@@ -87,37 +90,87 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 
 /* ---- a broker under a new id ----------------------------------------------------------------------------------- */
 
+#define RESTORE_ID "stop it, write the old id as broker.id into server.properties and into meta.properties of each log dir, and start it. "
+
 static const struct problem_advice old_id_advice = {
 	"Replicas that are assigned to the old id stay out of sync, and deletions of their topics wait, until a broker with the old id is up.",
-	"Give the broker its old id back: stop it, write the old id as broker.id into server.properties and into meta.properties of each log dir, and start it. "
+	"Give the broker its old id back: " RESTORE_ID
 	"If the log dirs are new and empty, first check for offline partitions: the old disks may have the only copy of their records.",
 	NULL, false,
 };
 
-static const struct problem_advice new_id_advice = {
-	"Replicas that are assigned to the old id stay out of sync, and deletions of their topics wait, until they are reassigned.",
-	"The broker already has replicas under the new id, so keep this id. Reassign the replicas of the old id to it, up to 40 partitions at a time. Partitions "
-	"without a leader come first: if the old disks have the only copy of their records, bring these disks back." NEEDS_2_6,
+static const struct problem_advice way_back_advice = {
+	"Partitions whose only in-sync replica has the old id stay offline until a broker with the old id is up. A reassignment can't move them.",
+	"The broker needs its old id back. First move the replicas of broker {broker} to other brokers, where possible. Wait until the moves are done and "
+	"no partition has broker {broker} as its only in-sync replica. Check that the broker has its old disks. Then " RESTORE_ID
+	"Don't enable unclean leader election." NEEDS_2_6,
 	PLAN_COMMAND " --execute --additional", false,
 };
 
-/* Its partitions, with the new id in the place of the old one. */
-static void put_new_plan(struct strbuf *plan, const struct cluster *cl, int32_t old, int32_t new)
+static const struct problem_advice new_id_advice = {
+	"Replicas that are assigned to the old id stay out of sync until they are reassigned. Deletions of their topics wait for the old id.",
+	"The broker already has replicas under the new id, so keep this id. Reassign the replicas of the old id to it, up to 40 partitions at a time. You can't "
+	"reassign offline partitions or topics that are being deleted. For these, start another broker with the old id. It needs the old disks if any "
+	"partition is offline." NEEDS_2_6,
+	PLAN_COMMAND " --execute --additional", false,
+};
+
+/* An offline partition waits for the old id, and `br` has its records or may have them. */
+static bool needs_old_id(const struct cluster *cl, int32_t old, const struct broker *br)
+{
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+
+		for (size_t j = 0; j < tp->n_parts; j++)
+			if (health_waits_for(cl, &tp->parts[j], old) &&
+			    (br->disks == NULL || disks_replica(br->disks, tp->name, tp->parts[j].id, false) != NULL))
+				return true;
+	}
+	return false;
+}
+
+/* A live broker without a replica of the partition. `turn` spreads the choices over the brokers. */
+static int32_t spare_broker(const struct cluster *cl, const struct partition *pt, size_t turn)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[(turn + i) % cl->n_brokers];
+
+		if (br->up && !ids_has(pt->ids, pt->n_replicas, br->id))
+			return br->id;
+	}
+	return BROKER_NONE;
+}
+
+/* A move ends only if the partition has a leader and all its new replicas are up. */
+static bool put_move(struct strbuf *plan, const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t from, int32_t to)
+{
+	struct ids replicas = { NULL, 0 };
+	bool can_move = health_verdict(pt, PT_OFFLINE) == VERDICT_NO && !(pt->flags & PT_MOVING) && !ids_has(pt->ids, pt->n_replicas, to);
+
+	for (uint32_t i = 0; i < pt->n_replicas && can_move; i++) {
+		ids_push(&replicas, pt->ids[i] == from ? to : pt->ids[i]);
+		can_move = cluster_broker_alive(cl, replicas.v[i]) == KNOW_PRESENT;
+	}
+	can_move = can_move && problems_plan(plan, tp->name, pt->id, replicas.v, replicas.n);
+	ids_fini(&replicas);
+	return can_move;
+}
+
+/* Moves the replicas of broker `from` to broker `to`; BROKER_NONE: to any other broker. */
+static void put_moves(struct strbuf *plan, const struct cluster *cl, int32_t from, int32_t to)
 {
 	uint32_t n = 0;
 
-	for (size_t i = 0; i < cl->n_topics && n < PLANS_MAX; i++)
-		for (size_t j = 0; j < cl->topics[i]->n_parts && n < PLANS_MAX; j++) {
-			const struct partition *pt = &cl->topics[i]->parts[j];
-			struct ids to = { NULL, 0 };
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
 
-			if (cl->topics[i]->deleting || !ids_has(pt->ids, pt->n_replicas, old) || ids_has(pt->ids, pt->n_replicas, new))
-				continue;
-			for (uint32_t k = 0; k < pt->n_replicas; k++)
-				ids_push(&to, pt->ids[k] == old ? new : pt->ids[k]);
-			n += problems_plan(plan, cl->topics[i]->name, pt->id, to.v, to.n);
-			ids_fini(&to);
+		for (size_t j = 0; j < tp->n_parts && n < PLANS_MAX && !tp->deleting; j++) {
+			const struct partition *pt = &tp->parts[j];
+
+			if (ids_has(pt->ids, pt->n_replicas, from))
+				n += put_move(plan, cl, tp, pt, from, to != BROKER_NONE ? to : spare_broker(cl, pt, i + j));
 		}
+	}
 }
 
 static void see_new_id(const struct problem_scan *scan, const struct broker *old, const struct broker *br)
@@ -132,11 +185,17 @@ static void see_new_id(const struct problem_scan *scan, const struct broker *old
 	si.place = before;
 	si.since = br->since;
 	si.since_exact = br->since_exact;
-	si.advice = br->replicas > 0 ? &new_id_advice : &old_id_advice;
 	strbuf_init(&plan);
 	strbuf_init(&what);
-	if (br->replicas > 0)
-		put_new_plan(&plan, scan->cl, old->id, br->id);
+	if (br->replicas == 0) {
+		si.advice = &old_id_advice;
+	} else if (needs_old_id(scan->cl, old->id, br)) {
+		si.advice = &way_back_advice;
+		put_moves(&plan, scan->cl, br->id, BROKER_NONE);
+	} else {
+		si.advice = &new_id_advice;
+		put_moves(&plan, scan->cl, old->id, br->id);
+	}
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	strbuf_printf(&what, "Broker %d is down, and broker %d is up in its place: ", old->id, br->id);
 	if (n > 0)
@@ -155,7 +214,7 @@ static void scan_ids(const struct problem_scan *scan)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cluster_broker_returned_as(cl, cl->brokers[i]);
 
-		if (br != NULL)
+		if (br != NULL && cl->brokers[i]->replicas > 0)
 			see_new_id(scan, cl->brokers[i], br);
 	}
 }
@@ -165,7 +224,7 @@ static void scan_ids(const struct problem_scan *scan)
 static void see_twice(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr, const struct disk_replica *other)
 {
 	struct sighting si = SIGHTING(PROBLEM_DUPLICATE_FUTURE);
-	const char *kind = !dr->is_future ? "two current logs" : other->is_future ? "two future logs" : "a future log in the dir of its current one";
+	const char *kind = !dr->is_future ? "two current logs" : other->is_future ? "two future logs" : "a current and a future log in the same log dir";
 
 	si.topic = dr->topic;
 	si.partition = dr->partition;

@@ -318,6 +318,8 @@ static void put_problem(struct problem_list *tl, const struct joined *jo, struct
 		.moves_controller = first->advice->moves_controller, .broker = jo->broker, .partition = jo->partition,
 		.topic = jo->topic != NULL ? arena_strdup(tl->text, jo->topic) : NULL,
 	};
+	if (t->command[0] == '\0' && str_ends(t->mends, NEEDS_2_6))
+		t->mends = arena_strndup(tl->text, t->mends, strlen(t->mends) - strlen(NEEDS_2_6));
 	put_since(jo, t);
 	put_parts(tl, jo, t);
 }

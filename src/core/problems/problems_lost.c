@@ -4,10 +4,12 @@
  * one than before. Then each orphan replica may be the only copy. Signs of it, where no deletion of these topics was seen:
  * the internal topic with the consumer offsets is missing, which is never deleted in normal operation; or a large share of all topics.
  * And brokers still list them, or half of the brokers or more have them: a single broker with many orphans was down while their topics were deleted.
+ * A topic that clients created again on other brokers counts while its old replicas are larger than the new ones.
  */
 #include <string.h>
 
 #include "base/map.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "problems_parts.h"
 
@@ -18,35 +20,92 @@ struct lost {
 	struct strbuf first;     /* a few of them */
 	size_t n_brokers;        /* that have replicas of them */
 	size_t n_listed;         /* topics that brokers still list */
+	size_t n_recreated;      /* topics whose name is in ZooKeeper again */
 	int64_t size_bytes;
 	bool has_offsets;
 };
 
-static void add_name(struct lost *ls, const char *name)
+static void add_name(struct lost *ls, const struct cluster *cl, const char *name)
 {
 	if (map_find(ls->names, name) != NULL)
 		return;
 	map_set(ls->names, name, ls);
+	ls->n_recreated += cluster_topic_find(cl, name) != NULL;
 	ls->has_offsets |= str_same(name, "__consumer_offsets");
 	if (map_count(ls->names) <= LOST_NAMED)
 		strbuf_printf(&ls->first, "%s%s", ls->first.len > 0 ? ", " : "", name);
 }
 
-static bool is_missing(const struct cluster *cl, const char *name)
+bool problems_was_deleted(const struct cluster *cl, const char *topic)
 {
-	return cluster_topic_find(cl, name) == NULL && cluster_history_find(cl, name) == NULL;
+	const struct deletion_history *hist = cluster_history_find(cl, topic);
+	const struct topic *tp = cluster_topic_find(cl, topic);
+
+	if (hist == NULL || hist->is_unmarked || hist->czxid == 0)
+		return false;
+	return tp == NULL ? hist->end == HISTORY_GONE : hist->end == HISTORY_RECREATED && hist->new_czxid == tp->czxid;
 }
 
-static void add_disks(struct lost *ls, const struct cluster *cl, const struct disks *ds)
+bool problems_may_have_moved(const struct topic *tp)
 {
-	bool has_any = false;
+	enum { CREATION_MS = 1000 }; /* the controller may add a topic id to a new node */
 
+	return tp->changed.ms - tp->created.ms > CREATION_MS;
+}
+
+int64_t problems_assigned_bytes(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	int64_t largest = -1;
+
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		const struct disk_replica *dr = cluster_disk_replica(cl, pt->ids[i], tp->name, pt->id, false, NULL);
+
+		if (dr != NULL && dr->size_bytes > largest)
+			largest = dr->size_bytes;
+	}
+	return largest;
+}
+
+/* A fast deletion shows no marker. The model drops its history when brokers disprove it. */
+static bool may_be_deleted(const struct cluster *cl, const char *name)
+{
+	const struct deletion_history *hist = cluster_history_find(cl, name);
+
+	return hist != NULL && (hist->is_unmarked || hist->czxid == 0 || problems_was_deleted(cl, name));
+}
+
+static bool is_lost(const struct cluster *cl, const struct disk_replica *orphan, bool has_new_id)
+{
+	const struct topic *tp = cluster_topic_find(cl, orphan->topic);
+	const struct partition *pt;
+	int64_t assigned;
+
+	if (may_be_deleted(cl, orphan->topic))
+		return false;
+	if (tp == NULL)
+		return true;
+	pt = topic_partition_find(tp, orphan->partition);
+	if (pt == NULL)
+		return orphan->size_bytes > 0;
+	if (has_new_id || problems_may_have_moved(tp))
+		return false;
+	assigned = problems_assigned_bytes(cl, tp, pt);
+	return assigned >= 0 && orphan->size_bytes > assigned;
+}
+
+static void add_disks(struct lost *ls, const struct cluster *cl, const struct broker *br, int min_polls)
+{
+	const struct disks *ds = br->disks;
+	bool has_any = false, has_new_id = false;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		has_new_id |= cluster_broker_returned_as(cl, cl->brokers[i]) == br;
 	for (size_t i = 0; i < ds->n_replicas; i++) {
 		const struct disk_replica *dr = &ds->replicas[i];
 
-		if (!dr->is_orphan || dr->orphan_polls == 0 || !is_missing(cl, dr->topic))
+		if (!dr->is_orphan || dr->orphan_polls < min_polls || !is_lost(cl, dr, has_new_id))
 			continue;
-		add_name(ls, dr->topic);
+		add_name(ls, cl, dr->topic);
 		ls->size_bytes = disk_bytes_plus(ls->size_bytes, dr->size_bytes);
 		has_any = true;
 	}
@@ -59,27 +118,27 @@ static bool is_loss(const struct lost *ls, const struct cluster *cl)
 
 	if (n == 0 || (ls->n_listed < LOST_MIN && ls->n_brokers * 2 < cl->n_disks))
 		return false;
-	return ls->has_offsets || (n >= LOST_MIN && n * LOST_SHARE >= n + cl->n_topics);
+	return ls->has_offsets || (n >= LOST_MIN && n * LOST_SHARE >= n - ls->n_recreated + cl->n_topics);
 }
 
-static void see_lost(const struct problem_scan *scan, const struct lost *ls)
+static char *describe_loss(const struct lost *ls)
 {
-	struct sighting si = SIGHTING(PROBLEM_DATA_LOST);
 	size_t n = map_count(ls->names);
 	char count[UNITS_TEXT_MAX], size[UNITS_TEXT_MAX];
-	struct strbuf where;
+	struct strbuf text;
 
-	si.place = "/brokers/topics";
-	strbuf_init(&where);
+	strbuf_init(&text);
+	strbuf_printf(&text, "%s %s ", units_count(count, (int64_t)n), n == 1 ? "topic is" : "topics are");
 	if (ls->n_brokers > 0)
-		strbuf_printf(&where, "%s on the disks of %zu broker%s (%s)", n == 1 ? "is" : "are", ls->n_brokers, ls->n_brokers == 1 ? "" : "s",
-			units_bytes(size, ls->size_bytes));
+		strbuf_printf(&text, "on the disks of %zu broker%s (%s)", ls->n_brokers, ls->n_brokers == 1 ? "" : "s", units_bytes(size, ls->size_bytes));
 	else
-		strbuf_printf(&where, "%s still listed by brokers", n == 1 ? "is" : "are");
-	problems_see(scan->tr, &si, "%s topic%s %s, but not in ZooKeeper: %s%s%s. ZooKeeper lost its data, or the brokers use another ZooKeeper or chroot than before.",
-		units_count(count, (int64_t)n), n == 1 ? "" : "s", where.s, ls->first.s, n > LOST_NAMED ? " and others" : "",
+		strbuf_put(&text, "still listed by brokers");
+	strbuf_printf(&text, ", but not in ZooKeeper: %s%s%s. ", ls->first.s, n > LOST_NAMED ? " and others" : "",
 		ls->has_offsets && strstr(ls->first.s, "__consumer_offsets") == NULL ? ", also __consumer_offsets" : "");
-	strbuf_fini(&where);
+	if (ls->n_recreated > 0)
+		strbuf_printf(&text, "For %zu of them, ZooKeeper has a new topic with the same name. ", ls->n_recreated);
+	strbuf_put(&text, "ZooKeeper lost its data, or the brokers use another ZooKeeper or chroot than before.");
+	return strbuf_take(&text);
 }
 
 static bool has_orphans(const struct disks *ds)
@@ -90,23 +149,42 @@ static bool has_orphans(const struct disks *ds)
 	return false;
 }
 
-void scan_lost(const struct problem_scan *scan)
+/* `min_polls`: the answers that a broker must have given since ZooKeeper was read. */
+static char *find_loss(const struct cluster *cl, int min_polls)
 {
-	const struct cluster *cl = scan->cl;
+	char *text = NULL;
 	struct lost ls = { .names = map_new() };
 
 	strbuf_init(&ls.first);
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (has_orphans(cl->brokers[i]->disks))
-			add_disks(&ls, cl, cl->brokers[i]->disks);
+			add_disks(&ls, cl, cl->brokers[i], min_polls);
 	/* Log dirs are queried less often than metadata, or not at all. */
 	for (size_t i = 0; problems_zk_says(cl, &cl->topics_fact) && i < cl->n_md_only; i++)
-		if (cl->md_only[i].polls > 0 && !strset_has(&cl->markers, cl->md_only[i].name) && is_missing(cl, cl->md_only[i].name)) {
-			add_name(&ls, cl->md_only[i].name);
+		if (cl->md_only[i].polls >= min_polls && !strset_has(&cl->markers, cl->md_only[i].name) && cluster_topic_find(cl, cl->md_only[i].name) == NULL &&
+		    !may_be_deleted(cl, cl->md_only[i].name)) {
+			add_name(&ls, cl, cl->md_only[i].name);
 			ls.n_listed++;
 		}
 	if (is_loss(&ls, cl))
-		see_lost(scan, &ls);
+		text = describe_loss(&ls);
 	strbuf_fini(&ls.first);
 	map_free(&ls.names, NULL);
+	return text;
+}
+
+char *problems_data_loss(const struct cluster *cl)
+{
+	return find_loss(cl, 0);
+}
+
+void scan_lost(const struct problem_scan *scan)
+{
+	struct sighting si = SIGHTING(PROBLEM_DATA_LOST);
+	char *text = find_loss(scan->cl, 1);
+
+	si.place = "/brokers/topics";
+	if (text != NULL)
+		problems_see(scan->tr, &si, "%s", text);
+	mem_free(&text);
 }

@@ -160,6 +160,13 @@ void scan_disks(const struct problem_scan *scan);
 void scan_lost(const struct problem_scan *scan);       /* a part of scan_disks */
 void scan_throttles(const struct problem_scan *scan);
 
+/* kafops saw the topic, its marker and the end of its deletion. A later topic may have the name. */
+bool problems_was_deleted(const struct cluster *cl, const char *topic);
+/* The topic's node was written after its creation, so a move can have left an orphan. */
+bool problems_may_have_moved(const struct topic *tp);
+/* The size of the largest assigned replica; -1: unknown. */
+int64_t problems_assigned_bytes(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
+
 /* ZooKeeper says it, over the connection of now. */
 bool problems_zk_says(const struct cluster *cl, const struct fact *fact);
 /* The broker was registered within the last minute: what it says may be older than its start. */

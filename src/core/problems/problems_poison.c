@@ -11,7 +11,7 @@
 static const char reassign_path[] = "/admin/reassign_partitions";
 
 /* Nothing is moved by these entries. */
-#define REFUSES_PLANS "Nothing is moved by it. Until it is removed, kafka-reassign-partitions --zookeeper refuses new plans."
+#define REFUSES_PLANS "This entry moves no replica. Until the entry is removed, kafka-reassign-partitions --zookeeper refuses new plans."
 
 static const struct problem_advice done_advice = {
 	REFUSES_PLANS,

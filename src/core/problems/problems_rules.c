@@ -34,9 +34,10 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			"These disks may hold the only copy. If a client creates a topic with one of these names, the old records can be lost.",
 			"Delete nothing, neither topics nor directories, and don't restart brokers. First compare zookeeper.connect of each broker, with its "
-			"chroot, with what it was before. Then compare the cluster id in ZooKeeper with cluster.id in the file meta.properties of each log dir. If "
-			"both are right, ZooKeeper lost its data: stop the clients and the brokers, restore ZooKeeper from a backup (snapshot and "
-			"transaction log) from before the loss, then start the brokers.",
+			"chroot, with what it was before, and correct it. If it was right and you have a backup, stop the clients and the brokers, restore ZooKeeper "
+			"(snapshot and transaction log) from before the loss, then start the brokers. Before the start, compare the cluster id in ZooKeeper with "
+			"cluster.id in meta.properties of each log dir. If the ids differ, ZooKeeper doesn't have the old data yet: don't edit or delete "
+			"meta.properties. Without a backup, leave the brokers running and copy all log dirs to a safe place first.",
 			"zookeeper-shell {zk} get /cluster/id", false,
 		},
 	},

@@ -327,17 +327,45 @@ static int setting_cmp(const void *a, const void *b)
 	return strcmp(((const struct zk_setting *)a)->key, ((const struct zk_setting *)b)->key);
 }
 
-static void take_setting(struct zk_config *cfg, enum zk_entity entity, const char *key,
-			 const json_t *value)
+/* Returns false if the value has no evident form as a string. */
+static bool put_as_string(struct strbuf *out, const json_t *value)
 {
 	if (json_is_string(value)) {
 		char *text = zkread_text(value);
 
-		cfg->v[cfg->n].key = mem_strdup(key);
-		cfg->v[cfg->n++].value = mem_strdup(zk_setting_shown(entity, key, text));
+		strbuf_put(out, text);
 		mem_free(&text);
-		return;
+	} else if (json_is_integer(value)) {
+		strbuf_printf(out, "%lld", (long long)json_integer_value(value));
+	} else if (json_is_real(value)) {
+		strbuf_printf(out, "%.15g", json_real_value(value));
+	} else if (json_is_boolean(value)) {
+		strbuf_put(out, json_is_true(value) ? "true" : "false");
+	} else {
+		for (size_t i = 0; i < json_array_size(value); i++) {
+			const json_t *item = json_array_get(value, i);
+
+			strbuf_put(out, i > 0 ? "," : "");
+			if (!json_is_string(item) || !put_as_string(out, item))
+				return false;
+		}
+		return json_array_size(value) > 0;
 	}
+	return true;
+}
+
+static void take_setting(struct zk_config *cfg, enum zk_entity entity, const char *key,
+			 const json_t *value)
+{
+	struct zk_setting *setting = &cfg->v[cfg->n++];
+	struct strbuf text;
+
+	strbuf_init(&text);
+	setting->key = mem_strdup(key);
+	setting->value = put_as_string(&text, value) ? mem_strdup(zk_setting_shown(entity, key, text.s)) : NULL;
+	strbuf_fini(&text);
+	if (json_is_string(value))
+		return;
 	cfg->n_bad++;
 	if (cfg->bad_key && strcmp(cfg->bad_key, key) < 0)
 		return;
@@ -346,14 +374,14 @@ static void take_setting(struct zk_config *cfg, enum zk_entity entity, const cha
 	cfg->bad_kind = json_kind(value);
 }
 
-static void settings_fini(struct zk_config *c)
+static void settings_free(struct zk_setting **settings, size_t *n)
 {
-	for (size_t i = 0; i < c->n; i++) {
-		mem_free(&c->v[i].key);
-		mem_free(&c->v[i].value);
+	for (size_t i = 0; i < *n; i++) {
+		mem_free(&(*settings)[i].key);
+		mem_free(&(*settings)[i].value);
 	}
-	mem_free(&c->v);
-	c->n = 0;
+	mem_free(settings);
+	*n = 0;
 }
 
 /* Always false. The parser quotes the bytes it stopped at, which may be part of a password. */
@@ -364,28 +392,6 @@ static bool hide_quoted(struct err *err)
 	if (quoted)
 		*quoted = '\0';
 	return false;
-}
-
-/* What to write instead. Takes the values out of `config`, which is in `top`. NULL where a secret would have to be shown. */
-static char *without_bad(enum zk_entity entity, const json_t *top, json_t *config)
-{
-	struct strbuf text;
-	json_t *value;
-	const char *key;
-	void *next;
-
-	json_object_foreach_safe(config, next, key, value) {
-		if (!json_is_string(value))
-			json_object_del(config, key);
-		else if (strcmp(zk_setting_shown(entity, key, json_string_value(value)), json_string_value(value)) != 0)
-			return NULL;
-	}
-	strbuf_init(&text);
-	json_write(&text, top);
-	if (!strchr(text.s, '\''))
-		return strbuf_take(&text);
-	strbuf_fini(&text);
-	return NULL;
 }
 
 /* ConfigEntityZNode.decode looks for an object in an object and is content with
@@ -412,8 +418,10 @@ static bool decode_config(enum zk_entity entity, const char *data, size_t n, str
 		qsort(cfg.v, cfg.n, sizeof(*cfg.v), setting_cmp);
 	}
 	if (cfg.n_bad > 0) {
-		settings_fini(&cfg);
-		cfg.without_bad = without_bad(entity, top, config);
+		cfg.intended = cfg.v;
+		cfg.n_intended = cfg.n;
+		cfg.v = NULL;
+		cfg.n = 0;
 	}
 	json_decref(top);
 	*out = cfg;
@@ -432,9 +440,9 @@ bool zk_broker_config_decode(const char *data, size_t n, struct zk_config *out, 
 
 void zk_config_fini(struct zk_config *c)
 {
-	settings_fini(c);
+	settings_free(&c->v, &c->n);
+	settings_free(&c->intended, &c->n_intended);
 	mem_free(&c->bad_key);
-	mem_free(&c->without_bad);
 	c->n_bad = 0;
 }
 

@@ -16,7 +16,12 @@ static void put_blocker(struct view *view, const struct deletion *dl,
 	const struct deletion_blocker *bl, const char *label)
 {
 	struct arena *ar = view->page.text;
-	const char *unsure = bl->certainty == CERTAINTY_CERTAIN
+	/* These are facts. Only their effect on the deletion can be in doubt. */
+	bool is_fact = bl->n_replicas > 0 &&
+		(bl->kind == BLOCKER_BROKER_DOWN || bl->kind == BLOCKER_LOG_DIR_OFFLINE);
+	bool is_certain = bl->certainty == CERTAINTY_CERTAIN;
+	const char *doubt = bl->certainty == CERTAINTY_LIKELY ? " probably" : " possibly";
+	const char *unsure = is_fact || is_certain
 		? ""
 		: arena_printf(ar, " (%s)", deletion_certainty_text(bl->certainty));
 	char ago[UNITS_TEXT_MAX], n[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
@@ -27,9 +32,9 @@ static void put_blocker(struct view *view, const struct deletion *dl,
 
 	text[0] = (char)toupper((unsigned char)text[0]);
 	if (bl->n_replicas > 0)
-		text = arena_printf(ar, "%s %s of the %s replicas %s waiting for it.", text,
+		text = arena_printf(ar, "%s %s of the %s replicas %s%s waiting for it.", text,
 			units_count(n, bl->n_replicas), units_count(all, (int64_t)dl->n_replicas),
-			bl->n_replicas == 1 ? "is" : "are");
+			bl->n_replicas == 1 ? "is" : "are", is_fact && !is_certain ? doubt : "");
 	page_text(&view->page, label, text, CELL_WRONG);
 }
 
@@ -106,8 +111,7 @@ static void put_partitions(struct view *view, const struct deletion *dl)
 	page_gap(&view->page);
 	if (dl->n_replicas == 0)
 		page_text(&view->page, "PART",
-			"Unknown: the topic was removed from ZooKeeper before kafops could read "
-			"it.",
+			"Unknown: kafops has not seen this topic's partitions in ZooKeeper.",
 			CELL_DIM);
 	measure(view, dl, widths);
 	for (size_t i = 0; i < dl->n_replicas;) {

@@ -39,7 +39,7 @@ static const char *end_text(const struct deletion *dl, wall_ms now, struct arena
 	char left[UNITS_TEXT_MAX];
 
 	if (dl->is_unmarked)
-		return "too fast to follow";
+		return "no marker seen";
 	if (dl->state == DELETION_DONE && dl->czxid == 0)
 		return "no such topic";
 	if (dl->state == DELETION_REFUSED)
@@ -119,7 +119,7 @@ static const char *returned_text(const struct cluster *cl, const struct deletion
 		const struct broker *as = br ? cluster_broker_returned_as(cl, br) : NULL;
 
 		if (as)
-			return arena_printf(ar, "Broker %d is back under a new id, %d: see Other problems in view 1 first. ", br->id, as->id);
+			return arena_printf(ar, "Broker %d is back under a new id, %d, but the deletion needs the old id. First follow the steps under Other problems in view 1. If the deletion still waits: ", br->id, as->id);
 	}
 	return "";
 }

@@ -328,7 +328,22 @@ static void line_only_moving(const struct overview_look *lo, struct overview_lin
 
 static void line_at_min(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	set_verdict(lo, li, PT_AT_MIN, CELL_NORMAL, sb);
+	char count[UNITS_TEXT_MAX];
+	int64_t n_offline = 0;
+
+	if (!set_verdict(lo, li, PT_AT_MIN, CELL_NORMAL, sb) || topic_count(&lo->cl->totals, PT_OFFLINE) == 0)
+		return;
+	/* As in kafka-topics, an offline partition can be both at and under min ISR. */
+	for (size_t i = 0; i < lo->cl->n_topics; i++) {
+		const struct topic *tp = lo->cl->topics[i];
+
+		for (size_t j = 0; j < tp->n_parts && topic_count(&tp->counts, PT_OFFLINE) > 0; j++)
+			n_offline += (tp->parts[j].flags & PT_OFFLINE) && (tp->parts[j].flags & PT_AT_MIN);
+	}
+	if (n_offline == 0)
+		return;
+	strbuf_printf(sb, "includes %s offline, counted by the last ISR", units_count(count, n_offline));
+	li->text = keep(lo, sb);
 }
 
 static void line_not_preferred(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)

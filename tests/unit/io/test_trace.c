@@ -633,7 +633,7 @@ static void unknown_broker_settings_are_neither_shown_nor_recorded(void **state)
 	write_event(tw, ev);
 	write_event(tw, znode(1, "/config/brokers/<default>", node, strlen(node)));
 	ev = znode(2, "/config/brokers/2", bad, strlen(bad));
-	assert_null(ev->u.config.without_bad);
+	assert_string_equal(ev->u.config.intended[1].value, "***");
 	write_event(tw, ev);
 	tr = reopen(&tw);
 	assert_null(strstr(get_file(), "hunter2"));

@@ -146,7 +146,7 @@ static void a_broker_that_is_back_under_a_new_id_is_not_simply_started(void **st
 	assert_string_equal(deletion_act_text(fixture_cluster(fx), &dl, ar), act);
 	fixture_children(fx, "/brokers/ids", left);
 	assert_string_equal(deletion_act_text(fixture_cluster(fx), &dl, ar),
-		"Broker 5 is back under a new id, 1: see Other problems in view 1 first. Start broker 5.");
+		"Broker 5 is back under a new id, 1, but the deletion needs the old id. First follow the steps under Other problems in view 1. If the deletion still waits: Start broker 5.");
 	arena_free(&ar);
 	fixture_free(&fx);
 }

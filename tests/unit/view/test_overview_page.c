@@ -190,6 +190,18 @@ static void lose_broker_3(struct fixture *fx)
 	fixture_znode(fx, "/brokers/topics/b/partitions/0/state", "{\"controller_epoch\":1,\"leader\":-1,\"version\":1,\"leader_epoch\":1,\"isr\":[3]}");
 }
 
+static void at_min_isr_says_how_many_partitions_are_offline(void **state)
+{
+	struct over ov = over_new();
+
+	fixture_load_text(ov.fx, healthy);
+	lose_broker_3(ov.fx);
+	fixture_children(ov.fx, "/brokers/ids", (const char *const[]){ NULL });
+	look(&ov, "last ISR");
+	assert_text(&ov, 80, "\n  At min ISR            2   includes 2 offline, counted by the last ISR\n");
+	over_free(&ov);
+}
+
 static void a_broker_down_is_not_well_and_says_what_of_it(void **state)
 {
 	struct over ov = over_new();
@@ -856,6 +868,7 @@ int main(void)
 		cmocka_unit_test(a_healthy_cluster_is_well_and_its_zeros_are_dim),
 		cmocka_unit_test(a_topic_that_is_being_created_is_no_problem_until_it_takes_too_long),
 		cmocka_unit_test(a_command_that_answers_once_reports_a_new_topic_as_it_is),
+		cmocka_unit_test(at_min_isr_says_how_many_partitions_are_offline),
 		cmocka_unit_test(a_broker_down_is_not_well_and_says_what_of_it),
 		cmocka_unit_test(several_offline_topics_are_counted_before_one_is_named),
 		cmocka_unit_test(narrow_keeps_what_and_how_many_and_since),
