@@ -165,6 +165,7 @@ static void run(struct batch_job *job)
 	bool was_asked = batch_brokers_were_asked(job);
 	struct founds fs = { NULL, 0, 0 };
 
+	batch_warn_data_loss(job);
 	for (size_t i = 0; i < job->cl->n_brokers; i++) {
 		const struct broker *br = job->cl->brokers[i];
 		char why[BATCH_WHY_MAX];

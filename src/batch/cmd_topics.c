@@ -26,6 +26,7 @@ static void run(struct batch_job *job)
 {
 	struct batch_unsized un = { 0 };
 
+	batch_warn_data_loss(job);
 	for (size_t i = 0; i < job->cl->n_topics; i++) {
 		const struct topic *tp = job->cl->topics[i];
 		bool is_sized;

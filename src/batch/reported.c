@@ -7,6 +7,8 @@
 #include "core/cluster/disks.h"
 #include "core/cluster/health.h"
 #include "view/text/topic_facts.h"
+#include "base/mem.h"
+#include "core/problems/problems.h"
 
 bool batch_brokers_were_asked(const struct batch_job *job)
 {
@@ -181,4 +183,13 @@ void batch_warn_all_reported(struct batch_job *job, const struct topic *tp)
 	if (n > 0)
 		batch_warn(job, "%s: for %zu partition%s broker %d reports another leader or ISR than ZooKeeper. See kafops describe",
 			   tp->name, n, n == 1 ? "" : "s", first->from);
+}
+
+void batch_warn_data_loss(struct batch_job *job)
+{
+	char *text = problems_data_loss(job->cl);
+
+	if (text != NULL)
+		batch_warn(job, "%s Delete nothing: the disks may hold the only copy", text);
+	mem_free(&text);
 }

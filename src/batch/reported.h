@@ -22,6 +22,8 @@ const struct disks *batch_disks(const struct batch_job *job, const struct broker
 
 /* Warns of a broker that was to be asked, is up, and whose log dirs are not known. */
 void batch_warn_disks(struct batch_job *job, const struct broker *br);
+/* Warns if brokers have many topics that ZooKeeper lost. */
+void batch_warn_data_loss(struct batch_job *job);
 
 
 

@@ -83,7 +83,7 @@ static struct value get_size(const struct item *it)
 
 static struct value get_state(const struct item *it)
 {
-	return state_value(it, partition_state(it->pt));
+	return state_value(it, it->tp->deleting ? TOPIC_DELETING : partition_state(it->pt));
 }
 
 /* A number from the partition's state node. */

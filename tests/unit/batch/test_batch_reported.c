@@ -586,6 +586,29 @@ static void a_table_of_throttles_has_units_and_few_moves(void **state)
 	fixture_free(&fx);
 }
 
+static void topics_that_zookeeper_lost_are_a_warning(void **state)
+{
+	struct fixture *fx = fixture_new();
+	struct options opt = no_options();
+
+	fixture_load_text(fx, "/brokers/topics\t\n/admin/delete_topics\t\n");
+	load_log_dirs(fx, "fixture-a.logdirs.json");
+	assert_has(fx, &cmd_topics, &opt, "Delete nothing", true);
+	assert_has(fx, &cmd_dirs, &opt, "Delete nothing", true);
+	fixture_free(&fx);
+}
+
+static void a_partition_of_a_topic_being_deleted_is_deleting(void **state)
+{
+	static const char *const markers[] = { "orders", NULL };
+	struct fixture *fx = orders_on("1");
+	struct options opt = no_options();
+
+	fixture_children(fx, "/admin/delete_topics", markers);
+	assert_has(fx, &cmd_describe, &opt, "\"state\":\"deleting\"", true);
+	fixture_free(&fx);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -614,6 +637,8 @@ int main(void)
 		cmocka_unit_test(a_throttle_names_the_replicas_that_it_holds_back),
 		cmocka_unit_test(throttles_are_not_complete_while_a_config_cannot_be_read),
 		cmocka_unit_test(a_table_of_throttles_has_units_and_few_moves),
+		cmocka_unit_test(topics_that_zookeeper_lost_are_a_warning),
+		cmocka_unit_test(a_partition_of_a_topic_being_deleted_is_deleting),
 	};
 
 	return cmocka_run_group_tests_name("batch/reported", tests, NULL, NULL);

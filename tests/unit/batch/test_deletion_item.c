@@ -185,6 +185,24 @@ static void attempts_that_no_kafops_saw_are_null(void **state)
 	stage_free(&st);
 }
 
+static void the_item_names_a_missing_controller(void **state)
+{
+	struct stage *st = stage_new();
+	json_t *item, *blocker;
+
+	(void)state;
+	stage_no_controller(st);
+	stage_mark(st);
+	stage_look(st);
+	stage_rest(st, 30000);
+	item = batch_deletion_item(stage_look(st));
+	blocker = json_array_get(json_object_get(item, "blockers"), 0);
+	assert_non_null(blocker);
+	assert_string_equal(json_string_value(json_object_get(blocker, "kind")), "controller-absent");
+	json_decref(item);
+	stage_free(&st);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -193,6 +211,7 @@ int main(void)
 		cmocka_unit_test(a_marker_put_again_is_told_as_queued_again),
 		cmocka_unit_test(why_and_when_a_deletion_ended_is_in_its_item),
 		cmocka_unit_test(attempts_that_no_kafops_saw_are_null),
+		cmocka_unit_test(the_item_names_a_missing_controller),
 	};
 
 	return cmocka_run_group_tests_name("batch/deletion_item", tests, NULL, NULL);
