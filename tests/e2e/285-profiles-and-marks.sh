@@ -77,7 +77,7 @@ make_topic paymentsXeu
 ok 'a topic that comes shows at once' wait_text '3 topics \('
 keys C-u
 typed '.*'
-ok 'internal and protected topics are excluded' wait_text 'excluded: 1 internal \(__consumer_offsets\), 1 protected \(legacy.audit\)'
+ok 'internal and protected topics are named' wait_text 'D skips 1 internal \(__consumer_offsets\), 1 protected \(legacy.audit\)'
 keys C-u
 typed 'payments.eu'
 wait_text '3 topics \('

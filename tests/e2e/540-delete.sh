@@ -10,7 +10,7 @@
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 WAIT=90
-plan 56
+plan 58
 
 kafka_up "${version:=2.8.2}" 3 --set '*:log.segment.delete.delay.ms=3000' --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
@@ -69,16 +69,16 @@ wait_text 'live' && keys 2
 wait_text 'team\.a'
 keys '*'
 typed 'team\..*,__.*'
-ok 'internal topics are excluded' wait_text 'excluded: 1 internal \(__consumer_offsets\)'
+ok 'internal topics are named' wait_text 'D skips 1 internal \(__consumer_offsets\)'
 keys Enter
-wait_text '^ 4 topics selected'
+wait_text '^ 5 topics selected'
 keys D
 ok 'in read-only mode D says so at once' wait_text '^ read-only: start with --operate'
 ok '... below the check' screen_has 'Delete 4 topics in '
 keys Enter
 ok '... and nothing asks for a confirmation' screen_lacks 'Type the '
 keys Escape 2
-wait_text '^ 4 topics selected'
+wait_text '^ 5 topics selected'
 press_every_key 1 2 3 4 6 8 '?'
 keys 2
 ok 'after every key in every view it is there' wait_text 'team\.a'
@@ -98,14 +98,15 @@ keys 2
 wait_text 'team\.a'
 keys '*'
 typed 'team\..*,__.*'
-ok 'internal topics are excluded' wait_text 'excluded: 1 internal'
+ok 'internal topics are named' wait_text 'D skips 1 internal'
 keys Enter
-wait_text '^ 4 topics selected'
+wait_text '^ 5 topics selected'
 keys D
 ok 'the check says that two will wait, and for whom' wait_text "Broker $dead is down. The deletion will wait for the 3 replicas there \\(team.a and team.b\\)"
 ok '... and of the others nothing' screen_lacks 'replicas there .*team\.c'
 keys Enter
 ok 'then the effect' wait_text 'Together 6 of [0-9,]+ partitions'
+ok '... which names what is left out' wait_text 'Left out: __consumer_offsets: An internal topic'
 ok '... with the last word' wait_text "This can't be undone"
 answer 3
 ok 'another number is not taken' wait_text "3 isn't the number of topics. Nothing was sent"
@@ -125,6 +126,7 @@ ok '... of both' wait_text "team\.b +waiting .*broker $dead down"
 ok 'one that is queued is no refusal' status 0 --topic team.a --operate --execute --expect-count 1
 is '... by its own name' "$(actions)" 'team.a=already-queued'
 ok '... and is followed like any other' status 4 --topic team.a --operate --execute --expect-count 1 --wait --for 1s
+ok 'the selected internal topic is not queued' znode_is /admin/delete_topics/__consumer_offsets absent
 is 'the one that was not marked is there' "$(exists keep.me && echo yes)" yes
 sandbox start-broker "$dead"
 ok 'the broker is back, and the first goes' poll is_gone team.a

@@ -40,10 +40,15 @@ keys U
 check 'U takes all away' says '2 topics unselected'
 check '... all of them' wait_marks ''
 keys g Down Space
-check 'an internal topic says what allows it' wait_text '__consumer_offsets is an internal topic. To select it, set internal-by-hand'
+check 'an internal topic can be selected' wait_marks __consumer_offsets
 filter gold
 keys Space
-check 'a protected one, too' wait_text 'team12.gold is protected. To select it, set protected-by-hand'
+check 'a protected one, too' wait_marks team12.gold
+keys D
+check 'a deletion leaves both out' wait_text 'All selected topics are left out'
+check '... and says what allows the internal topic' has internal-by-hand
+check '... and the protected topic' has protected-by-hand
+keys q U
 keys Escape
 wait_text web.sessions >/dev/null
 
@@ -56,11 +61,12 @@ check '... and ends it' wait_marks 'team12.clicks.v1 team12.clicks.v2'
 keys g v G Escape
 check 'Esc leaves it' says '2 topics selected'
 keys i
-check 'i turns round what the filter shows, but for what is protected' wait_marks ''
-check '... and says so' says 'no topic selected; excluded: 1 protected (team12.gold)'
-keys A
-check 'A marks all that the filter shows' wait_marks 'team12.clicks.v1 team12.clicks.v2'
+check 'i turns round what the filter shows' wait_marks team12.gold
+check '... and names what a deletion skips' says '; D skips 1 protected (team12.gold)'
+keys U A
+check 'A marks all that the filter shows' wait_marks 'team12.clicks.v1 team12.clicks.v2 team12.gold'
 check 'marks at 80x24' shot marks-80x24
+keys G Space
 keys s t
 check 'marks survive another order' wait_marks 'team12.clicks.v1 team12.clicks.v2'
 keys Escape
@@ -90,6 +96,8 @@ check 'the profile may allow an internal one by hand' says '1 topic selected: 5 
 filter gold
 keys Space
 check '... and a protected one' says '2 topics selected, 1 hidden by the filter: 6 partitions'
+keys D
+check '... and a deletion includes both' wait_text 'Delete 2 topics'
 stop
 
 # ---- with the cluster ----
@@ -122,10 +130,10 @@ check 'Esc leaves all as it was' wait_gone 'select by pattern'
 check '... without a mark' are_marked ''
 keys '*'
 keys -l 'team12\..*,__.*'
-wait_text 'xcluded' >/dev/null
+wait_text 'D skips 1 internal' >/dev/null
 keys Enter
-check 'Enter marks the matches, but for those excluded' wait_marks '__audit team12.clicks.v1 team12.clicks.v2'
-check '... and says which' wait_text '3 topics selected: 9 partitions'
+check 'Enter marks the matches' wait_marks '__audit __consumer_offsets team12.clicks.v1 team12.clicks.v2 team12.gold'
+check '... and says which' wait_text '5 topics selected: 15 partitions'
 keys U '*'
 keys -l 'payments.eu'
 check 'a name that takes more as a pattern is called out' wait_text 'A dot matches any character, so `payments.eu` also matches `payments_eu`.'
@@ -206,7 +214,7 @@ keys U :
 keys -l 'load-marks ~/other.txt'
 keys Enter
 check 'a set of another cluster, with names that are gone, says so' \
-	wait_text '1 of 3 topics selected; SAVED ON ANOTHER CLUSTER (ZZZZZZ); 1 not found'
+	wait_text '2 of 3 topics selected; SAVED ON ANOTHER CLUSTER (ZZZZZZ); 1 not found'
 printf '# nothing\n' >"$T/none.txt"
 keys U :
 keys -l 'load-selection ~/none.txt'

@@ -33,8 +33,7 @@ stop
 
 # ---- errors and warnings ----
 begin_at 80 24 cluster 30
-keys A
-says '12 topics selected' >/dev/null
+mark '(?!__|team12.clicks.v1).*' >/dev/null
 keys D
 check 'errors and warnings stand apart' wait_text '1 error, 1 warning'
 check 'the check at 80x24' shot check-80x24
@@ -71,7 +70,7 @@ wait_text '1 error' >/dev/null
 keys w
 check 'nor do letters where errors forbid the deletion' says 'w does nothing here'
 keys q
-check '... but q, which goes back' says '12 topics selected'
+check '... but q, which goes back' says '14 topics selected'
 stop
 
 # ---- the effect ----
@@ -125,10 +124,15 @@ keys F3
 check 'another view leaves it' wait_text kafka01.example
 keys 2
 check '... for good' wait_cursor audit.log
-mark '.*' >/dev/null
+mark '(?!__c).*' >/dev/null
 keys D
 wait_text 'Delete 17 topics' >/dev/null
 check 'a long list stands below what must be read' shot confirm-many-80x24
+keys Escape
+says '17 topics selected' >/dev/null
+keys A D
+check 'a deletion names the internal topic that it leaves out' wait_text 'Left out: __consumer_offsets: An internal topic'
+check '... and does not count it' has 'Delete 17 topics'
 stop
 
 # ---- keys of other views ----

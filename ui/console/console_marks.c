@@ -51,40 +51,21 @@ void console_marks_update(struct console *co, const struct changes *ch)
 
 /* ---- one ------------------------------------------------------------------------------ */
 
-static void console_say_why(struct console *co, enum choice_why why, const char *name)
-{
-	switch (why) {
-	case CHOICE_INTERNAL:
-		console_say(co, true, "%s is an internal topic. To select it, set internal-by-hand = yes in the profile.", name);
-		break;
-	case CHOICE_PROTECTED:
-		console_say(co, true, "%s is protected. To select it, set protected-by-hand = yes in the profile.", name);
-		break;
-	case CHOICE_UNREAD:
-		console_say(co, true, "%s has not been read from ZooKeeper yet. Try again in a moment.", name);
-		break;
-	default:
-		break;
-	}
-}
-
 void console_mark(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
 	const struct table *tb = screen_table(sc);
 	const char *key = tablewin_key(&sc->tw, tb);
 	const struct topic *tp = key ? cluster_topic_find(session_cluster(co->ss), key) : NULL;
-	enum choice_why why;
 
 	if (!tp || console_is_frozen(co))
 		return;
-	why = choice_may(console_policy(co), tp, true);
 	if (choice_has(co->marks, tp))
 		choice_unmark(co->marks, tp->name);
-	else if (why == CHOICE_OK)
+	else if (tp->czxid != 0)
 		choice_mark(co->marks, tp, true);
 	else
-		console_say_why(co, why, tp->name);
+		console_say(co, true, "%s has not been read from ZooKeeper yet. Try again in a moment.", tp->name);
 	console_marks_count(co);
 	tablewin_move(&sc->tw, tb, 1);
 }

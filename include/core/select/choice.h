@@ -3,9 +3,8 @@
  * Topics that are marked, by hand or by a pattern. A mark is on the thing, not on its name: a topic that went and was made again
  * (another czxid) is not marked any more. Filters and orders of a view do not touch it.
  *
- * What may not be marked is struck out: by a pattern, a span or a file neither Kafka's internal topics nor the profile's
- * protected ones, nor one that is queued for deletion already; by hand (one topic, on purpose) what the profile allows, and what only the
- * default rules protect.
+ * Any topic can be selected once its node is read. Each command decides what it leaves out. The tally names in advance what a deletion
+ * leaves out: internal, protected and queued topics, unless the profile allows them by hand.
  * A set of names can be saved and loaded: plain text, see choice_put_text.
  * Thread: UI thread; pure.
  */
@@ -26,7 +25,7 @@ struct choice;
 struct err;
 struct strbuf;
 
-/* Why a topic can't be marked. */
+/* Why a deletion leaves a topic out. Only CHOICE_UNREAD also prevents selecting it. */
 enum choice_why {
 	CHOICE_OK = 0,
 	CHOICE_INTERNAL,    /* Kafka's own (core/zookeeper/ids) */
@@ -69,8 +68,10 @@ const char *choice_why_word(enum choice_why why); /* "internal", "protected", "a
 /* The same as sentences: what protects it, and how it can be deleted all the same. */
 const char *choice_why_text(struct arena *ar, const struct policy *po, const char *name, bool by_hand, enum choice_why why);
 
-/* False: it was marked already. The topic may be marked (choice_may). */
+/* False: it was marked already. The topic must have a czxid. */
 bool choice_mark(struct choice *ch, const struct topic *tp, bool by_hand);
+/* Selects one of many, and adds it to `tally`. */
+void choice_mark_counted(struct choice *ch, const struct policy *po, const struct topic *tp, struct choice_tally *tally);
 bool choice_unmark(struct choice *ch, const char *name);
 void choice_clear(struct choice *ch);
 bool choice_has(const struct choice *ch, const struct topic *tp);
@@ -88,7 +89,7 @@ void choice_invert_span(struct choice *ch, const struct cluster *cl, const struc
 	size_t from, size_t to, struct choice_tally *tally);
 /* Counts a topic that is struck out. */
 void choice_tally_strike(struct choice_tally *tally, enum choice_why why, const char *name);
-/* "excluded: 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)"; nothing where nothing was. */
+/* "D skips 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)"; nothing where nothing was. */
 void choice_tally_text(const struct choice_tally *tally, struct strbuf *out);
 
 /* Drops marks whose topic is gone, or is another one by now; `changes` NULL: looks at all. Returns how many.

@@ -42,7 +42,7 @@ struct preview {
 	size_t n_topics, n_looked;  /* names there are; looked at */
 	size_t n_match;             /* names that match, struck out or not */
 	struct choice_totals takes; /* those that would be marked */
-	struct choice_tally struck; /* the others */
+	struct choice_tally struck; /* those that a deletion leaves out */
 	const char *first[PREVIEW_FIRST]; /* of those that would be marked; borrowed until the next update */
 	size_t n_first;
 	const char *last[PREVIEW_LAST]; /* of a whole look: the last of those that are not among `first`, by name */

@@ -48,13 +48,13 @@ enum choice_why choice_may(const struct policy *po, const struct topic *tp, bool
 
 enum choice_why choice_judge(const struct policy *po, const struct topic *tp, bool by_hand, enum protection protection)
 {
+	if (tp->czxid == 0)
+		return CHOICE_UNREAD;
 	if (tp->internal && !(by_hand && po->internal_by_hand))
 		return CHOICE_INTERNAL;
 	if (protection > PROTECTION_NONE && !(by_hand && (protection == PROTECTION_DEFAULT || po->protected_by_hand)))
 		return CHOICE_PROTECTED;
-	if (tp->deleting && !by_hand)
-		return CHOICE_QUEUED;
-	return tp->czxid == 0 ? CHOICE_UNREAD : CHOICE_OK;
+	return tp->deleting && !by_hand ? CHOICE_QUEUED : CHOICE_OK;
 }
 
 const char *choice_why_word(enum choice_why why)
@@ -69,7 +69,7 @@ const char *choice_why_word(enum choice_why why)
 
 const char *choice_why_text(struct arena *ar, const struct policy *po, const char *name, bool by_hand, enum choice_why why)
 {
-	const char *what = "An internal topic of Kafka", *so = by_hand ? "" : ", so no pattern selects it", *rule;
+	const char *what = "An internal topic of Kafka", *so = by_hand ? "" : ", so no pattern deletes it", *rule;
 	bool may_by_name = po->internal_by_hand;
 
 	if (why == CHOICE_QUEUED)
@@ -161,7 +161,7 @@ void choice_tally_strike(struct choice_tally *tally, enum choice_why why, const 
 
 void choice_tally_text(const struct choice_tally *tally, struct strbuf *out)
 {
-	const char *before = "excluded: ";
+	const char *before = "D skips ";
 	char count[UNITS_TEXT_MAX];
 
 	for (int why = CHOICE_OK + 1; why < CHOICE_WHYS; why++) {
@@ -169,6 +169,8 @@ void choice_tally_text(const struct choice_tally *tally, struct strbuf *out)
 
 		if (n == 0)
 			continue;
+		if (why == CHOICE_UNREAD)
+			before = *before == ',' ? "; not selected: " : "not selected: ";
 		strbuf_printf(out, "%s%s %s (", before, units_count(count, (int64_t)n), choice_why_word((enum choice_why)why));
 		for (size_t i = 0; i < n && i < CHOICE_NAMES_SHOWN; i++)
 			strbuf_printf(out, "%s%s", i > 0 ? ", " : "", tally->struck[why][i]);
@@ -177,13 +179,13 @@ void choice_tally_text(const struct choice_tally *tally, struct strbuf *out)
 	}
 }
 
-static void try_mark(struct choice *ch, const struct policy *po, const struct topic *tp, struct choice_tally *tally)
+void choice_mark_counted(struct choice *ch, const struct policy *po, const struct topic *tp, struct choice_tally *tally)
 {
 	enum choice_why why = choice_may(po, tp, false);
 
 	if (why != CHOICE_OK)
 		choice_tally_strike(tally, why, tp->name);
-	else
+	if (why != CHOICE_UNREAD)
 		tally->marked += choice_mark(ch, tp, false);
 }
 
@@ -194,7 +196,7 @@ void choice_mark_span(struct choice *ch, const struct cluster *cl, const struct 
 		const struct topic *tp = cluster_topic_find(cl, at(list, i));
 
 		if (tp != NULL && !choice_has(ch, tp))
-			try_mark(ch, po, tp, tally);
+			choice_mark_counted(ch, po, tp, tally);
 	}
 }
 
@@ -209,7 +211,7 @@ void choice_invert_span(struct choice *ch, const struct cluster *cl, const struc
 		if (choice_has(ch, tp))
 			tally->unmarked += choice_unmark(ch, tp->name);
 		else
-			try_mark(ch, po, tp, tally);
+			choice_mark_counted(ch, po, tp, tally);
 	}
 }
 

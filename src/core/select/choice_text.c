@@ -120,7 +120,6 @@ static void mark_names(struct choice *ch, const struct cluster *cl, const struct
 
 	while (map_next(&it, &name, NULL)) {
 		const struct topic *tp = cluster_topic_find(cl, name);
-		enum choice_why why = tp != NULL ? choice_may(po, tp, false) : CHOICE_OK;
 
 		out->n_names++;
 		if (tp == NULL) {
@@ -129,10 +128,8 @@ static void mark_names(struct choice *ch, const struct cluster *cl, const struct
 			out->n_gone++;
 		} else if (choice_has(ch, tp)) {
 			out->n_already++;
-		} else if (why != CHOICE_OK) {
-			choice_tally_strike(&out->tally, why, tp->name);
 		} else {
-			out->tally.marked += choice_mark(ch, tp, false);
+			choice_mark_counted(ch, po, tp, &out->tally);
 		}
 	}
 }

@@ -128,8 +128,8 @@ bool previewer_update(struct previewer *pv, const struct changes *changes)
 
 static enum choice_why why_not(const struct previewer *pv, struct preview_entry *en)
 {
-	if (en->why == CHOICE_INTERNAL)
-		return CHOICE_INTERNAL;
+	if (en->why == CHOICE_INTERNAL || en->why == CHOICE_UNREAD)
+		return (enum choice_why)en->why;
 	if (en->protection == PROTECTION_UNKNOWN)
 		en->protection = (uint8_t)policy_protection(pv->po, en->name, NULL);
 	return en->protection > PROTECTION_NONE ? CHOICE_PROTECTED : (enum choice_why)en->why;
@@ -242,7 +242,7 @@ static size_t count_taken(struct previewer *pv, const char *typed, bool (*is_lat
 			n = 0;
 			break;
 		}
-		n += found == PATTERN_YES && why_not(pv, &pv->v[i]) == CHOICE_OK;
+		n += found == PATTERN_YES && pv->v[i].why != CHOICE_UNREAD;
 	}
 	pattern_free(&pn);
 	return n;
@@ -285,10 +285,10 @@ static void take(struct previewer *pv, size_t i, struct preview *out)
 	struct preview_entry *en = &pv->v[i];
 	enum choice_why why = why_not(pv, en);
 
-	if (why != CHOICE_OK) {
+	if (why != CHOICE_OK)
 		choice_tally_strike(&out->struck, why, en->name);
+	if (why == CHOICE_UNREAD)
 		return;
-	}
 	if (out->n_first < PREVIEW_FIRST)
 		out->first[out->n_first++] = en->name;
 	out->takes.topics++;
@@ -442,7 +442,7 @@ bool previewer_mark(const struct previewer *pv, struct choice *ch, size_t *n)
 	for (size_t i = 0; i < pv->n_hits; i++) {
 		const struct topic *tp = pv->cl->topics[pv->hits[i]];
 
-		if (choice_may(pv->po, tp, false) == CHOICE_OK)
+		if (tp->czxid != 0)
 			*n += choice_mark(ch, tp, false);
 	}
 	return true;

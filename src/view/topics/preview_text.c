@@ -79,7 +79,7 @@ static void put_takes(const struct preview *pr, struct preview_line *li)
 	else if (pr->takes.topics > 0)
 		put_amount(pr, &sb);
 	else if (pr->n_match > 0)
-		strbuf_put(&sb, " to select: all matches are excluded");
+		strbuf_put(&sb, " to select: the matches are not read yet");
 	else
 		strbuf_printf(&sb, " match, of %s", units_count(all, (int64_t)pr->n_topics));
 	put(li, pr->is_late ? CELL_BUSY : CELL_NORMAL, sb.s);

@@ -155,16 +155,16 @@ static void a_topic_that_zookeeper_has_not_told_is_not_marked(void **state)
 	assert_int_equal(choice_may(&be->po, topic(be, "new"), true), CHOICE_UNREAD);
 }
 
-static void a_span_marks_what_may_be_marked_and_tells_the_rest(void **state)
+static void a_span_selects_all_and_names_what_a_deletion_skips(void **state)
 {
 	struct bench *be = *state;
 	struct choice_tally tally = { 0 };
 
 	choice_mark(be->ch, topic(be, "a"), true);
 	choice_mark_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, &tally);
-	assert_marked(be, "a* b c");
-	assert_int_equal(tally.marked, 2);
-	assert_struck(&tally, "excluded: 1 internal (__consumer_offsets), 1 protected (gold.x), 1 already queued (old)");
+	assert_marked(be, "__consumer_offsets a* b c gold.x old");
+	assert_int_equal(tally.marked, 5);
+	assert_struck(&tally, "D skips 1 internal (__consumer_offsets), 1 protected (gold.x), 1 already queued (old)");
 }
 
 static void inverting_twice_gives_the_same_marks(void **state)
@@ -174,8 +174,8 @@ static void inverting_twice_gives_the_same_marks(void **state)
 
 	choice_mark(be->ch, topic(be, "b"), false);
 	choice_invert_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, &tally);
-	assert_marked(be, "a c");
-	assert_int_equal(tally.marked, 2);
+	assert_marked(be, "__consumer_offsets a c gold.x old");
+	assert_int_equal(tally.marked, 5);
 	assert_int_equal(tally.unmarked, 1);
 	choice_invert_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, &tally);
 	assert_marked(be, "b");
@@ -189,7 +189,7 @@ static void what_is_struck_is_named_up_to_a_number(void **state)
 	assert_struck(&tally, "");
 	for (size_t i = 0; i < 4; i++)
 		choice_tally_strike(&tally, CHOICE_PROTECTED, names[i]);
-	assert_struck(&tally, "excluded: 4 protected (w, x, y, ...)");
+	assert_struck(&tally, "D skips 4 protected (w, x, y, ...)");
 }
 
 /* ---- the cluster moves on --------------------------------------------------------------- */
@@ -353,15 +353,15 @@ static void a_set_is_read_as_any_editor_saves_it(void **state)
 	assert_marked(be, "a c");
 }
 
-static void a_set_marks_nothing_that_a_pattern_would_not(void **state)
+static void a_file_selects_nothing_by_hand(void **state)
 {
 	struct bench *be = *state;
 	struct choice_loaded lo;
 
 	be->po.internal_by_hand = be->po.protected_by_hand = true;
 	load(be, "__consumer_offsets\ngold.x\nold\na\n", &lo);
-	assert_marked(be, "a");
-	assert_struck(&lo.tally, "excluded: 1 internal (__consumer_offsets), 1 protected (gold.x), 1 already queued (old)");
+	assert_marked(be, "__consumer_offsets a gold.x old");
+	assert_struck(&lo.tally, "D skips 1 internal (__consumer_offsets), 1 protected (gold.x), 1 already queued (old)");
 }
 
 static void assert_not_read(struct bench *be, const char *text, size_t n, const char *why)
@@ -410,7 +410,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(what_may_not_be_marked_says_why, setup, teardown),
 		cmocka_unit_test_setup_teardown(the_profile_allows_by_hand_what_no_pattern_takes, setup, teardown),
 		cmocka_unit_test_setup_teardown(a_topic_that_zookeeper_has_not_told_is_not_marked, setup, teardown),
-		cmocka_unit_test_setup_teardown(a_span_marks_what_may_be_marked_and_tells_the_rest, setup, teardown),
+		cmocka_unit_test_setup_teardown(a_span_selects_all_and_names_what_a_deletion_skips, setup, teardown),
 		cmocka_unit_test_setup_teardown(inverting_twice_gives_the_same_marks, setup, teardown),
 		cmocka_unit_test(what_is_struck_is_named_up_to_a_number),
 		cmocka_unit_test_setup_teardown(a_mark_goes_with_its_topic, setup, teardown),
@@ -422,7 +422,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(names_that_kafka_does_not_allow_are_not_written, setup, teardown),
 		cmocka_unit_test_setup_teardown(a_set_is_read_back, setup, teardown),
 		cmocka_unit_test_setup_teardown(a_set_is_read_as_any_editor_saves_it, setup, teardown),
-		cmocka_unit_test_setup_teardown(a_set_marks_nothing_that_a_pattern_would_not, setup, teardown),
+		cmocka_unit_test_setup_teardown(a_file_selects_nothing_by_hand, setup, teardown),
 		cmocka_unit_test_setup_teardown(what_is_no_list_of_names_marks_nothing, setup, teardown),
 		cmocka_unit_test_setup_teardown(names_are_read_up_to_kafkas_length, setup, teardown),
 	};

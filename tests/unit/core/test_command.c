@@ -584,8 +584,8 @@ static void internal_and_protected_topics_go_by_hand_and_with_consent_alone(void
 	choose(w, "__consumer_offsets", false);
 	choose(w, "payments_eu", false);
 	w->po.internal_by_hand = w->po.protected_by_hand = true;
-	assert_has(found(w, SEVERITY_ERROR, "internal", "__consumer_offsets"), "no pattern selects it. Select it by hand");
-	assert_has(found(w, SEVERITY_ERROR, "protected", "payments_eu"), "Protected by the profile (pay.*), so no pattern selects it");
+	assert_has(found(w, SEVERITY_ERROR, "internal", "__consumer_offsets"), "no pattern deletes it. Select it by hand");
+	assert_has(found(w, SEVERITY_ERROR, "protected", "payments_eu"), "Protected by the profile (pay.*), so no pattern deletes it");
 	choose(w, "__consumer_offsets", true);
 	choose(w, "payments_eu", true);
 	found(w, SEVERITY_WARNING, "internal", "__consumer_offsets");

@@ -136,14 +136,14 @@ static void a_look_counts_what_would_be_marked_and_tells_the_rest(void **state)
 	assert_int_equal(be->pr.n_topics, 6);
 	assert_int_equal(be->pr.n_looked, 6);
 	assert_int_equal(be->pr.n_match, 5);
-	assert_int_equal(be->pr.takes.topics, 2);
-	assert_int_equal(be->pr.takes.partitions, 3);
-	assert_int_equal(be->pr.takes.replicas, 3);
-	assert_int_equal(be->pr.takes.bytes, 157);
+	assert_int_equal(be->pr.takes.topics, 5);
+	assert_int_equal(be->pr.takes.partitions, 6);
+	assert_int_equal(be->pr.takes.replicas, 6);
+	assert_int_equal(be->pr.takes.bytes, 166);
 	assert_true(be->pr.takes.is_whole);
 	assert_int_equal(be->pr.cluster_partitions, 7);
-	assert_first(be, "team12.a team12.b");
-	assert_struck(be, "excluded: 1 internal (__consumer_offsets), 1 protected (team12.ledger), 1 already queued (team12.old)");
+	assert_first(be, "__consumer_offsets team12.a team12.b team12.ledger team12.old");
+	assert_struck(be, "D skips 1 internal (__consumer_offsets), 1 protected (team12.ledger), 1 already queued (team12.old)");
 	bench_free(&be);
 }
 
@@ -156,10 +156,10 @@ static void what_is_marked_is_what_was_seen(void **state)
 
 	protect(be, ".*\\.ledger");
 	look(be, "team12.*");
-	assert_int_equal(marked(be, ch), 2);
+	assert_int_equal(marked(be, ch), 4);
 	assert_int_equal(marked(be, ch), 0);
 	list = choice_list(ch, &n);
-	assert_int_equal(n, 2);
+	assert_int_equal(n, 4);
 	assert_string_equal(list[0].name, "team12.a");
 	assert_string_equal(list[1].name, "team12.b");
 	assert_false(list[0].by_hand);
@@ -198,7 +198,7 @@ static void what_changes_shows_in_the_next_look(void **state)
 	struct changes ch;
 
 	look(be, "team12.*");
-	assert_int_equal(be->pr.takes.topics, 3);
+	assert_int_equal(be->pr.takes.topics, 4);
 	model_changes_clear(be->fx->md);
 	ch = model_changes(be->fx->md);
 	assert_false(previewer_update(be->pv, &ch));
@@ -206,8 +206,8 @@ static void what_changes_shows_in_the_next_look(void **state)
 	ch = model_changes(be->fx->md);
 	assert_true(previewer_update(be->pv, &ch));
 	previewer_look(be->pv, "team12.*", is_late, be, &be->pr);
-	assert_first(be, "team12.a team12.ledger");
-	assert_struck(be, "excluded: 2 already queued (team12.b, team12.old)");
+	assert_first(be, "team12.a team12.b team12.ledger team12.old");
+	assert_struck(be, "D skips 2 already queued (team12.b, team12.old)");
 	fixture_children(be->fx, "/brokers/topics", (const char *const[]){ "team12.a", NULL });
 	ch = model_changes(be->fx->md);
 	assert_true(previewer_update(be->pv, &ch));
@@ -275,7 +275,7 @@ static void a_star_that_was_meant_as_any_text_is_called_out(void **state)
 {
 	struct bench *be = bench_new(team_tree);
 
-	assert_hint(be, "team*", "`*` repeats the character before it. Any text is `.*`: `team.*` matches 4");
+	assert_hint(be, "team*", "`*` repeats the character before it. Any text is `.*`: `team.*` matches 5");
 	assert_hint(be, "team12.(a|b|x)*", "");
 	assert_hint(be, "team12.(a|l*)", "");
 	assert_hint(be, "(team12|team13)\\.l*", "`*` repeats the character before it. Any text is `.*`: `(team12|team13)\\.l.*` matches 1");
@@ -390,7 +390,7 @@ static void a_late_look_is_cut_off_and_marks_nothing(void **state)
 	be->late_after = SIZE_MAX;
 	look(be, "team.*");
 	assert_false(be->pr.is_late);
-	assert_int_equal(marked(be, ch), 4);
+	assert_int_equal(marked(be, ch), 5);
 	choice_free(&ch);
 	bench_free(&be);
 }
@@ -440,15 +440,15 @@ static struct bench *bench_of_case(const char *file, char *typed, size_t size)
 	return be;
 }
 
-static void case_all_strikes_internal_topics_out(void **state)
+static void case_all_names_internal_topics(void **state)
 {
 	char typed[64];
 	struct bench *be = bench_of_case("RX-01-all.rx", typed, sizeof(typed));
 
 	look(be, typed);
 	assert_int_equal(be->pr.n_match, 11);
-	assert_int_equal(be->pr.takes.topics, 9);
-	assert_struck(be, "excluded: 2 internal (__consumer_offsets, __transaction_state)");
+	assert_int_equal(be->pr.takes.topics, 11);
+	assert_struck(be, "D skips 2 internal (__consumer_offsets, __transaction_state)");
 	bench_free(&be);
 }
 
@@ -481,8 +481,8 @@ static void case_internal_by_prefix_leaves_an_ordinary_topic(void **state)
 
 	look(be, typed);
 	assert_int_equal(be->pr.n_match, 3);
-	assert_first(be, "__audit_app");
-	assert_struck(be, "excluded: 2 internal (__consumer_offsets, __transaction_state)");
+	assert_first(be, "__audit_app __consumer_offsets __transaction_state");
+	assert_struck(be, "D skips 2 internal (__consumer_offsets, __transaction_state)");
 	bench_free(&be);
 }
 
@@ -525,7 +525,7 @@ int main(void)
 		cmocka_unit_test(a_late_look_is_cut_off_and_marks_nothing),
 		cmocka_unit_test(names_with_metacharacters_are_names),
 		cmocka_unit_test(a_stray_blank_changes_nothing),
-		cmocka_unit_test(case_all_strikes_internal_topics_out),
+		cmocka_unit_test(case_all_names_internal_topics),
 		cmocka_unit_test(case_dot_points_out_that_a_dot_is_any_character),
 		cmocka_unit_test(case_escaped_dot_takes_one),
 		cmocka_unit_test(case_internal_by_prefix_leaves_an_ordinary_topic),

@@ -50,7 +50,7 @@ static void five_lines_tell_all(void **state)
 		"Whole name must match, as in kafka-topics --topic: team12\\..*|\n"
 		"60 topics (5.0 % of all), 480 partitions (2.6 %), 1.2 TiB|\n"
 		"team12.clicks.v1 team12.clicks.v2 team12.export team12.orders and 56 more|\n"
-		"excluded: 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)|\n"
+		"D skips 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)|\n"
 		"|\n");
 }
 
@@ -63,7 +63,7 @@ static void what_was_meant_stands_last(void **state)
 		"Whole name must match, as in kafka-topics --topic: team12\\..*|\n"
 		"60 topics (5.0 % of all), 480 partitions (2.6 %), 1.2 TiB|\n"
 		"team12.clicks.v1 team12.clicks.v2 team12.export team12.orders and 56 more|\n"
-		"excluded: 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)|\n"
+		"D skips 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)|\n"
 		"did you mean that?|\n");
 	assert_lines(&pr, 78, 2, "60 topics (5.0 % of all), 480 partitions (2.6 %), 1.2 TiB|\ndid you mean that?|\n");
 }
@@ -170,7 +170,7 @@ static void more_lines_have_more_names(void **state)
 		"team13.evidence, 60 begin with team13.events.|\n"
 		"team13.events.00 team13.events.01 team13.events.02 team13.events.03, 56 more|\n"
 		"and team13.evidence|\n"
-		"excluded: 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)|\n"
+		"D skips 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)|\n"
 		"|\n");
 }
 
@@ -197,8 +197,8 @@ static void nothing_that_matches_is_said(void **state)
 
 	assert_lines(&pr, 78, 2, "0 topics match, of 12|\n|\n");
 	pr.n_match = 1;
-	choice_tally_strike(&pr.struck, CHOICE_INTERNAL, "__consumer_offsets");
-	assert_lines(&pr, 78, 3, "0 topics to select: all matches are excluded|\n|\nexcluded: 1 internal (__consumer_offsets)|\n");
+	choice_tally_strike(&pr.struck, CHOICE_UNREAD, "__consumer_offsets");
+	assert_lines(&pr, 78, 3, "0 topics to select: the matches are not read yet|\n|\nnot selected: 1 not read yet (__consumer_offsets)|\n");
 }
 
 static void what_is_wrong_takes_the_lines_there_are(void **state)
