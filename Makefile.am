@@ -42,6 +42,8 @@ libcore_a_SOURCES = \
 	src/core/change/delete_topics.c \
 	src/core/change/mark_topics.c \
 	src/core/change/move_controller.c \
+	src/core/change/elect_leaders.c \
+	src/core/change/clear_throttles.c \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
 	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
@@ -90,6 +92,8 @@ libwire_a_SOURCES = \
 	include/wire/sasl.h src/wire/sasl.c \
 	include/wire/change.h src/wire/change.c \
 	src/wire/delete_topics.c \
+	src/wire/elect_leaders.c \
+	src/wire/alter_configs.c \
 	include/wire/versions.h src/wire/versions.c
 
 libview_a_SOURCES = \
@@ -194,7 +198,8 @@ libbatch_a_SOURCES = \
 	src/batch/watch.h src/batch/watch.c \
 	src/batch/reported.h src/batch/reported.c \
 	src/batch/cmd_brokers.c src/batch/cmd_delete.c \
-	src/batch/cmd_delete.h src/batch/change.h src/batch/change.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
+	src/batch/cmd_delete.h src/batch/change.h src/batch/change.c \
+	src/batch/cmd_change.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
 	src/batch/cmd_throttles.c src/batch/cmd_topics.c
 
 libui_a_SOURCES = ui/terminal/actions.def \
@@ -796,9 +801,10 @@ tests_tools_kwatch_LDADD = libio.a libwire.a libcore.a libbase.a $(RDKAFKA_LIBS)
 
 # app tests
 if HAVE_CMOCKA
-app_tests = tests/unit/app/test_gate tests/unit/app/test_markfile tests/unit/app/test_options tests/unit/app/test_profile tests/unit/app/test_reach tests/unit/app/test_session
+app_tests = tests/unit/app/test_commands tests/unit/app/test_gate tests/unit/app/test_markfile tests/unit/app/test_options tests/unit/app/test_profile tests/unit/app/test_reach tests/unit/app/test_session
 check_PROGRAMS += $(app_tests)
 TESTS += $(app_tests)
+tests_unit_app_test_commands_LDADD = $(FIXTURES) libview.a $(APP_TEST_LIBS)
 tests_unit_app_test_gate_LDADD = $(FIXTURES) libview.a $(APP_TEST_LIBS)
 tests_unit_app_test_markfile_LDADD = $(FIXTURES) $(APP_TEST_LIBS)
 tests_unit_app_test_options_LDADD = $(FIXTURES) $(APP_TEST_LIBS)
@@ -1008,6 +1014,9 @@ E2E_TESTS = \
 	tests/e2e/519-truth-3.9.1.sh \
 	tests/e2e/628-delete-topics-2.8.2.sh \
 	tests/e2e/639-delete-topics-3.9.1.sh \
+	tests/e2e/645-elect-and-clear-2.5.1.sh \
+	tests/e2e/648-elect-and-clear-2.8.2.sh \
+	tests/e2e/659-elect-and-clear-3.9.1.sh \
 	tests/e2e/540-delete.sh \
 	tests/e2e/550-question.sh \
 	tests/e2e/551-console-delete-2.5.1.sh \
@@ -1043,7 +1052,7 @@ E2E_TESTS = \
 	tests/e2e/220-full-disk.sh \
 	tests/e2e/250-batch-answers.sh \
 	tests/e2e/280-info-of-settings.sh
-EXTRA_DIST += $(E2E_TESTS) tests/e2e/kafka-path.sh tests/e2e/security-path.sh tests/e2e/lib.sh tests/e2e/change.sh tests/e2e/delete-topics.sh tests/e2e/console-delete.sh tests/e2e/told.sh tests/e2e/two-truths.sh tests/e2e/whose-word.sh tests/e2e/healthy.sh tests/e2e/soak.sh tests/results/fuzz.txt tests/results/soak.txt
+EXTRA_DIST += $(E2E_TESTS) tests/e2e/kafka-path.sh tests/e2e/security-path.sh tests/e2e/lib.sh tests/e2e/change.sh tests/e2e/delete-topics.sh tests/e2e/console-delete.sh tests/e2e/elect-and-clear.sh tests/e2e/told.sh tests/e2e/two-truths.sh tests/e2e/whose-word.sh tests/e2e/healthy.sh tests/e2e/soak.sh tests/results/fuzz.txt tests/results/soak.txt
 EXTRA_DIST += tests/e2e/truth.sh tests/e2e/truth-scenarios.sh tests/e2e/truth-table.sh tests/e2e/truth-compare.awk tests/e2e/truth.jq tests/truth-selftest.sh tests/results/truth.txt
 TESTS += tests/truth-selftest.sh
 check-e2e: all $(check_PROGRAMS)

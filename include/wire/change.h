@@ -3,7 +3,7 @@
  * The codecs of the APIs that change a cluster. Only io/kafka/kafka_write may use them, which
  * tests/layers.sh checks. Thread: any (pure).
  *
- * A new codec is one file src/wire/x.c with the table wire_x. It needs a row here, in apis.def,
+ * A new codec is one file like src/wire/elect_leaders.c. It needs a row here, in apis.def,
  * in enum request_api and in the table of kafka_write.c, and vectors in tests/wire/messages.json.
  */
 #ifndef WIRE_CHANGE_H
@@ -51,6 +51,8 @@ struct wire_change {
 };
 
 extern const struct wire_change wire_delete_topics;
+extern const struct wire_change wire_elect_leaders;
+extern const struct wire_change wire_alter_configs;
 
 /* All pointers of `out` lead into the arena. */
 bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,
@@ -59,5 +61,8 @@ bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd,
 
 /* For the codecs. */
 struct wire_result *wire_result_next(struct wire_pass *ps, struct wire_results *results);
+/* The index after the items that have the topic of item `from`. */
+size_t wire_topic_end(const struct request *rq, size_t from);
+size_t wire_count_topics(const struct request *rq);
 
 #endif

@@ -158,6 +158,7 @@ void options_each_policy(const struct options *opt, void (*fn)(const char *name,
 	const struct policy *po = &opt->policy;
 	const struct { const char *key; uint32_t n; } numbers[] = {
 		{ "many-topics", po->many_topics }, { "many-percent", po->many_percent }, { "group-topics", po->group_topics },
+		{ "leftover-minutes", po->leftover_minutes },
 	};
 	char text[16];
 

@@ -353,7 +353,7 @@ int batch_run(const struct options *opt, struct reach *reach)
 	memset(&an, 0, sizeof(an));
 	an.acted = -1;
 	err_init(&err);
-	an.command = command_find(opt->command);
+	an.command = opt->clear_leftover ? &cmd_clear_leftover : command_find(opt->command);
 	if (!an.command) {
 		say("unknown command; see kafops --help");
 		return EXIT_USAGE;

@@ -135,7 +135,8 @@ void batch_change_run(struct batch_change *bc)
 	left_out = command_left_out(bc->cm);
 	warn_findings(bc->job, &left_out, true);
 	findings_fini(&left_out);
-	if (bc->cm->n_items == 0) {
+	/* "Nothing to do" is wrong if, for example, this is another cluster. */
+	if (bc->cm->n_items == 0 && (bc->cm->ops->deletes_topics || fs->n_errors == 1)) {
 		gate_drop(bc->op.gate);
 		return;
 	}
@@ -201,7 +202,8 @@ static int status_of(const struct batch_change *bc)
 		return exit_status_of_signal(bc->signal);
 	if (cm->n_items == 0 && has_excluded)
 		return EXIT_REFUSED;
-	if (cm->n_items > 0 && (bc->is_refused || bc->op.change->findings.n_errors > 0))
+	if (bc->is_refused ||
+		(change_is_open(bc->op.change) && bc->op.change->findings.n_errors > 0))
 		return EXIT_REFUSED;
 	if (cm->n_items > 0 && command_totals(cm).n_refused == cm->n_items)
 		return EXIT_FAILED;
@@ -224,4 +226,14 @@ int batch_change_end(struct batch_change *bc, const struct batch_change_form *fo
 	operate_fini(&bc->op);
 	deletions_free(&bc->ds);
 	return status;
+}
+
+int batch_change(struct batch_job *job, struct session *ss, const struct command_ops *ops,
+	const struct batch_change_form *form)
+{
+	struct batch_change bc;
+
+	batch_change_init(&bc, job, ss, ops);
+	batch_change_run(&bc);
+	return batch_change_end(&bc, form);
 }

@@ -34,5 +34,8 @@ struct batch_change_form {
 
 /* Makes the items of the answer, frees all, and returns the exit status. */
 int batch_change_end(struct batch_change *bc, const struct batch_change_form *form);
+/* All three steps. */
+int batch_change(struct batch_job *job, struct session *ss, const struct command_ops *ops,
+	const struct batch_change_form *form);
 
 #endif

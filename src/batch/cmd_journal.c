@@ -21,7 +21,7 @@ static size_t count(const struct record *re, int outcome)
 /* The console's words (view/changes/journal_list): a topic that was taken is queued; of /controller there is nothing to queue. */
 static const char *word_of(const struct record *re, int code)
 {
-	return code == OUTCOME_DONE && re->n_items > 0 && *re->items[0].topic != '\0' ? "queued" : record_outcome_name(code);
+	return code == OUTCOME_DONE && re->n_items > 0 && *record_item_name(re->items) != '\0' ? record_ops(re)->done : record_outcome_name(code);
 }
 
 /* "18 queued, 2 refused: orders: no permission" */
@@ -39,7 +39,7 @@ static void put_outcome(struct strbuf *out, const struct record *re)
 	}
 	for (size_t i = 0; i < re->n_items; i++)
 		if (re->items[i].text != NULL && re->items[i].outcome != OUTCOME_DONE) {
-			strbuf_printf(out, ": %s%s%s", re->items[i].topic, *re->items[i].topic ? ": " : "", re->items[i].text);
+			strbuf_printf(out, ": %s%s%s", record_item_name(&re->items[i]), *record_item_name(&re->items[i]) ? ": " : "", re->items[i].text);
 			break;
 		}
 }
@@ -74,13 +74,16 @@ static json_t *who(const struct record *re)
 	return v;
 }
 
-static void warn_unknown(struct batch_job *job, const char *command, uint64_t id, size_t n, size_t n_all)
+static void warn_unknown(struct batch_job *job, const struct record *re, size_t n)
 {
+	const struct command_ops *ops = record_ops(re);
 	char text[RECORD_ID_MAX];
 
 	if (n > 0)
-		batch_warn(job, "%s %s: outcome unknown for %zu of %zu topics. Check whether they still exist or are queued for deletion (kafops topics)",
-			   command != NULL ? command : "?", record_id_text(text, id), n, n_all);
+		batch_warn(job, "%s %s: outcome unknown for %zu of %zu %ss. Check %s (kafops %s)", re->command != NULL ? re->command : "?",
+			   record_id_text(text, re->id), n, re->n_items, ops->noun,
+			   ops->deletes_topics ? "whether they still exist or are queued for deletion" : "the current state",
+			   ops->deletes_topics ? "topics" : ops->view);
 }
 
 /* ---- all ------------------------------------------------------------------------------------------ */
@@ -98,9 +101,9 @@ static void warn(struct batch_job *job, const struct audit_state *st)
 	/* An outcome that was recorded as unknown counts as much as none. */
 	for (size_t i = 0; i < st->n; i++)
 		if (st->records[i]->phase == RECORD_OUTCOME)
-			warn_unknown(job, st->records[i]->command, st->records[i]->id, count(st->records[i], OUTCOME_UNKNOWN), st->records[i]->n_items);
+			warn_unknown(job, st->records[i], count(st->records[i], OUTCOME_UNKNOWN));
 	for (size_t i = 0; i < st->open->n; i++)
-		warn_unknown(job, st->open->v[i]->command, st->open->v[i]->id, intent_n_open(st->open->v[i]), st->open->v[i]->n_items);
+		warn_unknown(job, st->open->v[i], intent_n_open(st->open->v[i]));
 }
 
 static void run(struct batch_job *job)

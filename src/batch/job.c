@@ -51,6 +51,12 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return false;
 	if (opt->command && strcmp(opt->command, "delete") == 0 && !check_delete(opt, err))
 		return false;
+	if (str_same(opt->command, "elect") && !opt->topic_pattern)
+		return err_set(err, ERR_USAGE, "which topics? Write --topic PATTERN, or --topic '.*' for all");
+	if (str_same(opt->command, "throttles") && opt->execute && !opt->clear_leftover)
+		return err_set(err, ERR_USAGE, "throttles --execute needs --clear-leftover");
+	if (opt->clear_leftover && opt->value[OPT_FROM])
+		return err_set(err, ERR_USAGE, "--clear-leftover needs ZooKeeper and the brokers, so it doesn't work with --from");
 	if (opt->command && strcmp(opt->command, "dirs") == 0 && opt->topic_pattern && !opt->with_replicas)
 		return err_set(err, ERR_USAGE, "dirs --topic needs --replicas");
 	if (opt->topic_pattern && !(job->pattern = pattern_new(opt->topic_pattern, err)))

@@ -2,7 +2,26 @@
 /* What the codecs of the APIs that change a cluster share. */
 #include "wire/change.h"
 
+#include "base/str.h"
 #include "pass.h"
+
+size_t wire_topic_end(const struct request *rq, size_t from)
+{
+	size_t end = from + 1;
+
+	while (end < rq->n && str_same(rq->items[end].topic, rq->items[from].topic))
+		end++;
+	return end;
+}
+
+size_t wire_count_topics(const struct request *rq)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < rq->n; i = wire_topic_end(rq, i))
+		n++;
+	return n;
+}
 
 struct wire_result *wire_result_next(struct wire_pass *ps, struct wire_results *results)
 {

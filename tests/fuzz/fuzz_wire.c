@@ -138,7 +138,7 @@ static void check_configs(const struct wire_configs *cf)
 	}
 }
 
-static void check_deletes(const struct wire_results *ds)
+static void check_results(const struct wire_results *ds)
 {
 	assert((ds->n == 0) == !ds->v);
 	for (uint32_t i = 0; i < ds->n; i++) {
@@ -173,6 +173,8 @@ static void check_versions(const struct wire_versions *vs)
 			assert(wire_api_speaks((enum wire_api)api, version));
 }
 
+#define decode_elections(...) wire_change_decode(&wire_elect_leaders, __VA_ARGS__)
+#define decode_altered(...) wire_change_decode(&wire_alter_configs, __VA_ARGS__)
 #define decode_deletes(...) wire_change_decode(&wire_delete_topics, __VA_ARGS__)
 
 #define FUZZ(type, decode, check) \
@@ -200,7 +202,13 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		FUZZ(wire_versions, wire_versions_decode, check_versions);
 		break;
 	case WIRE_DELETE_TOPICS:
-		FUZZ(wire_results, decode_deletes, check_deletes);
+		FUZZ(wire_results, decode_deletes, check_results);
+		break;
+	case WIRE_ELECT_LEADERS:
+		FUZZ(wire_results, decode_elections, check_results);
+		break;
+	case WIRE_ALTER_CONFIGS:
+		FUZZ(wire_results, decode_altered, check_results);
 		break;
 	case WIRE_DESCRIBE_CONFIGS:
 		FUZZ(wire_configs, wire_configs_decode, check_configs);

@@ -243,6 +243,49 @@ static void dump_deletes(struct strbuf *sb, const struct wire_results *ds)
 	}
 }
 
+/* The partitions of a topic share its name's memory. */
+static void dump_elections(struct strbuf *sb, const struct wire_results *rs)
+{
+	unsigned topics = 0;
+	char path[96];
+
+	for (uint32_t i = 0; i < rs->n; i++)
+		topics += i == 0 || rs->v[i].name != rs->v[i - 1].name;
+	put_number(sb, "", "throttleTimeMs", rs->throttle_ms);
+	put_number(sb, "", "errorCode", rs->error);
+	put_number(sb, "", "replicaElectionResults.size", topics);
+	for (unsigned t = 0, i = 0, end = 0; t < topics; t++) {
+		while (end < rs->n && rs->v[end].name == rs->v[i].name)
+			end++;
+		str_printf(path, sizeof(path), "replicaElectionResults[%u].", t);
+		put_text(sb, path, "topic", rs->v[i].name);
+		put_number(sb, path, "partitionResult.size", end - i);
+		for (unsigned k = 0; i < end; i++, k++) {
+			str_printf(path, sizeof(path), "replicaElectionResults[%u].partitionResult[%u].", t, k);
+			put_number(sb, path, "partitionId", rs->v[i].partition);
+			put_number(sb, path, "errorCode", rs->v[i].error);
+			put_text(sb, path, "errorMessage", rs->v[i].message);
+		}
+	}
+}
+
+static void dump_altered(struct strbuf *sb, const struct wire_results *rs)
+{
+	char path[64];
+
+	put_number(sb, "", "throttleTimeMs", rs->throttle_ms);
+	put_number(sb, "", "responses.size", rs->n);
+	for (uint32_t i = 0; i < rs->n; i++) {
+		str_printf(path, sizeof(path), "responses[%u].", (unsigned)i);
+		put_number(sb, path, "errorCode", rs->v[i].error);
+		put_text(sb, path, "errorMessage", rs->v[i].message);
+		put_number(sb, path, "resourceType", rs->v[i].is_broker ? WIRE_RESOURCE_BROKER : WIRE_RESOURCE_TOPIC);
+		put_text(sb, path, "resourceName", rs->v[i].name);
+	}
+}
+
+#define decode_elections(...) wire_change_decode(&wire_elect_leaders, __VA_ARGS__)
+#define decode_altered(...) wire_change_decode(&wire_alter_configs, __VA_ARGS__)
 #define decode_deletes(...) wire_change_decode(&wire_delete_topics, __VA_ARGS__)
 
 #define DECODE(type, decode, dump) \
@@ -269,6 +312,12 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		break;
 	case WIRE_DELETE_TOPICS:
 		DECODE(wire_results, decode_deletes, dump_deletes(sb, &out));
+		break;
+	case WIRE_ELECT_LEADERS:
+		DECODE(wire_results, decode_elections, dump_elections(sb, &out));
+		break;
+	case WIRE_ALTER_CONFIGS:
+		DECODE(wire_results, decode_altered, dump_altered(sb, &out));
 		break;
 	case WIRE_DESCRIBE_CONFIGS:
 		DECODE(wire_configs, wire_configs_decode, dump_configs(sb, version, &out));

@@ -245,6 +245,10 @@ static void console_act(struct console *co, enum action a, const char *arg)
 			console_enter(co);
 		break;
 	case ACTION_DELETE: console_delete(co); break;
+	case ACTION_ELECT:
+	case ACTION_ELECT_PARTITION:
+	case ACTION_ELECT_ALL: console_elect(co, a); break;
+	case ACTION_CLEAR_LEFTOVER: console_change_cluster(co, &command_clear_throttles); break;
 	case ACTION_ACTS: console_acts(co); break;
 	case ACTION_MOVE_CONTROLLER: console_move_controller(co); break;
 	case ACTION_GO_ON: console_change_go_on(co); break;
@@ -534,7 +538,7 @@ void console_key(struct console *co, const struct term_event *ev)
 		console_click(co, ev->x, ev->y);
 	else if (ev->key == KEYS_PASTE)
 		console_say(co, false, "Pasted text does nothing here. Press / or : first.");
-	else if (!console_say_too_early(co, ev->key)) {
+	else if (!console_say_too_early(co, ev)) {
 		enum action a = keymap_find(console_where(co), ev->key);
 
 		if (a != ACTION_NONE)

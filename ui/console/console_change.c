@@ -10,6 +10,7 @@
 #include "app/session.h"
 #include "base/mem.h"
 #include "base/utf8.h"
+#include "core/cluster/health.h"
 #include "ui/terminal/term.h"
 #include "ui/views/scr_acts.h"
 #include "ui/views/scr_confirm.h"
@@ -183,6 +184,31 @@ void console_change_stop(struct console *co)
 					      : "Nothing is being sent.");
 }
 
+static const char *cursor_key(const struct console *co)
+{
+	return tablewin_key(&screens_top(&co->st)->tw, screen_table(screens_top(&co->st)));
+}
+
+static const char not_preferred_line[] = "not-preferred";
+
+static const struct topic *cursor_topic(const struct console *co, enum action a)
+{
+	const char *name = a == ACTION_ELECT ? cursor_key(co) : screens_top(&co->st)->view->arg;
+
+	return name != NULL ? cluster_topic_find(session_cluster(co->ss), name) : NULL;
+}
+
+/* The line of keys offers E only where a leader may change. */
+static bool offers_election(const struct console *co, enum action a)
+{
+	const struct topic *tp = cursor_topic(co, a);
+
+	if (a == ACTION_ELECT_ALL ? str_same(cursor_key(co), not_preferred_line)
+				  : a == ACTION_ELECT && co->marked.topics > 0)
+		return topic_count(&session_cluster(co->ss)->totals, PT_NOT_PREFERRED) > 0;
+	return tp != NULL && topic_count(&tp->counts, PT_NOT_PREFERRED) > 0;
+}
+
 bool console_key_works(const struct console *co, enum action a)
 {
 	const struct change *cg = co->op.change;
@@ -193,6 +219,8 @@ bool console_key_works(const struct console *co, enum action a)
 	if (a == ACTION_COPY_COMMAND)
 		return co->st.n > 0 && co->st.v[co->st.n - 1]->type == &problem_page &&
 			problem_page_has_command(co->st.v[co->st.n - 1]->view);
+	if (a == ACTION_ELECT || a == ACTION_ELECT_PARTITION || a == ACTION_ELECT_ALL)
+		return offers_election(co, a);
 	if (a == ACTION_GO_ON)
 		return cg->step == CHANGE_DONE ||
 			(cg->step == CHANGE_CHECKED && cg->findings.n_errors == 0 &&
@@ -265,11 +293,6 @@ static struct command *draft(
 	return cm;
 }
 
-static const char *cursor_key(struct console *co)
-{
-	return tablewin_key(&screens_top(&co->st)->tw, screen_table(screens_top(&co->st)));
-}
-
 void console_delete(struct console *co)
 {
 	if (console_is_frozen(co))
@@ -279,6 +302,37 @@ void console_delete(struct console *co)
 		begin_with_selection(co, &command_delete_topics);
 	else if (cursor_key(co) != NULL)
 		begin_with_topic(co, &command_delete_topics, cursor_key(co), NULL);
+}
+
+void console_change_cluster(struct console *co, const struct command_ops *ops)
+{
+	if (!console_is_frozen(co))
+		begin(co, draft(co, ops, NULL));
+}
+
+void console_elect(struct console *co, enum action a)
+{
+	const struct topic *tp = cursor_topic(co, a);
+	const char *key = cursor_key(co);
+	int64_t partition;
+
+	if (console_is_frozen(co))
+		return;
+	console_range_drop(co);
+	if (a == ACTION_ELECT_ALL && str_same(key, not_preferred_line)) {
+		console_change_cluster(co, &command_elect_leaders);
+	} else if (a == ACTION_ELECT_ALL) {
+		console_say(co, false, "To elect leaders, press E on the line Not preferred.");
+	} else if (a == ACTION_ELECT && choice_count(co->marks) > 0) {
+		begin_with_selection(co, &command_elect_leaders);
+	} else if (a == ACTION_ELECT && tp != NULL) {
+		begin(co, draft(co, &command_elect_leaders, tp));
+	} else if (tp != NULL && key != NULL && str_to_i64(key, 0, INT32_MAX, &partition)) {
+		struct command *cm = draft(co, &command_elect_leaders, tp);
+
+		command_keep_partition(cm, (int32_t)partition);
+		begin(co, cm);
+	}
 }
 
 void console_move_controller(struct console *co)

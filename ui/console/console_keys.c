@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "ui/terminal/term.h"
 #include "ui/views/scr_confirm.h"
 
 /* The view where the key has a meaning of its own; NULL: it has none, or the key works in many places. */
@@ -55,8 +56,16 @@ bool console_key_is_text(const struct console *co, int32_t key)
 	return strchr(letters, (int)key) && a != ACTION_BACK;
 }
 
-bool console_say_too_early(struct console *co, int32_t key)
+bool console_say_too_early(struct console *co, const struct term_event *ev)
 {
+	const struct change *cg = co->op.change;
+	int32_t key = ev->key;
+
+	/* Where Enter alone confirms, pasted text must not send the change. */
+	if (key == KEYS_ENTER && ev->is_behind && cg->step == CHANGE_CHECKED && !cg->findings.words.answer) {
+		console_say(co, false, "Nothing was sent, because this Enter may be pasted. Press Enter again.");
+		return true;
+	}
 	if (!console_key_is_text(co, key))
 		return false;
 	if (is_before_question(co))

@@ -14,7 +14,7 @@ void console_look_back(struct console *co, bool is_start); /* at the start, and 
 bool console_needs_look(const struct console *co, const char *view); /* line 2 marks it */
 
 /* console_keys.c */
-bool console_say_too_early(struct console *co, int32_t key); /* true: the key belongs to the answer that confirms a change, and isn't asked for yet */
+bool console_say_too_early(struct console *co, const struct term_event *ev); /* true: the key belongs to the answer that confirms a change, and isn't asked for yet */
 void console_say_elsewhere(struct console *co, int32_t key); /* a key does nothing here: says so, and where it works */
 
 /* console_query.c: filter and order of the screen on view */
@@ -59,6 +59,8 @@ bool console_is_frozen(struct console *co);
 
 /* console_change.c: changes of the cluster, through app/gate */
 void console_delete(struct console *co);        /* the marked topics, else the one under the cursor */
+void console_elect(struct console *co, enum action a);
+void console_change_cluster(struct console *co, const struct command_ops *ops); /* a command that selects its items itself */
 void console_move_controller(struct console *co);
 void console_acts(struct console *co);          /* what would help a deletion */
 bool console_acts_enter(struct console *co);    /* false: that is not on view */

@@ -441,7 +441,7 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 		const struct action_row *ar = keymap_row(a);
 		bool clears = a == ACTION_ESCAPE && screens_top(&co->st)->qu.text[0];
 		bool cancels = a == ACTION_ESCAPE && frame_is_text(co, ACTION_BACK);
-		bool is_next = a == ACTION_DELETE && co->marked.topics > 0;
+		bool is_next = (a == ACTION_DELETE || a == ACTION_ELECT) && co->marked.topics > 0;
 		bool keep = a == ACTION_HELP || a == ACTION_BACK || clears || cancels || is_next || where == IN_PROMPT;
 
 		if (!(ar->where & where) || !(*ar->label || clears || cancels) || !console_key_works(co, a) || frame_is_text(co, a))

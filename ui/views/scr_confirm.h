@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The change that is on its way (ui/console/change): what the check found, the effect, and what came of it. */
+/* The change that is on its way (core/change/change): what the check found, the effect, and what came of it. */
 #ifndef UI_VIEWS_SCR_CONFIRM_H
 #define UI_VIEWS_SCR_CONFIRM_H
 

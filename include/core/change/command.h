@@ -2,7 +2,7 @@
 /*
  * A command that changes a cluster: its table of functions, its items and its check. Pure.
  *
- * To add a command, write one file like src/core/change/move_controller.c and add its row to
+ * To add a command, write one file like src/core/change/elect_leaders.c and add its row to
  * commands.def. A new Kafka API also needs a codec, see wire/change.h.
  */
 #ifndef CORE_CHANGE_COMMAND_H
@@ -90,6 +90,11 @@ struct command_item *command_add(struct command *cm, const char *topic, int32_t 
 /* The same for a whole topic. NULL: the cluster has no topic with this name. */
 struct command_item *command_add_topic(
 	struct command *cm, const struct cluster *cl, const char *name, bool by_hand);
+/* The item about the same thing as `like`, or NULL. */
+const struct command_item *command_item_find(
+	const struct command *cm, const struct command_item *like);
+/* Drops the items that aren't about this partition. */
+void command_keep_partition(struct command *cm, int32_t partition);
 bool command_has_topic(const struct command *cm, const char *topic);
 int command_item_cmp(const void *a, const void *b);
 /* `state` is ITEM_EXCLUDED or ITEM_NOT_NEEDED. The strings must live as long as the command. */

@@ -20,6 +20,7 @@
 
 #include "base/json.h"
 #include "base/units.h"
+#include "core/change/command.h"
 
 struct err;
 struct strbuf;
@@ -94,6 +95,9 @@ json_t *record_json(const struct record *re);                   /* new reference
 void record_write(const struct record *re, struct strbuf *out); /* appends it as one line, without the line's end */
 /* Reads what record_write wrote, and lines of which fields are missing. False: it is none, or of a later version. */
 bool record_read(const char *line, size_t n, struct record **out, struct err *err) __attribute__((warn_unused_result));
+
+/* The command of a record, for its words. One that this version doesn't know gets neutral words. */
+const struct command_ops *record_ops(const struct record *re);
 
 enum { RECORD_ID_MAX = 17 };
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id);

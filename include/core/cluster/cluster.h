@@ -141,6 +141,7 @@ struct broker {
 	struct fact config_fact;  /* of /config/brokers/N */
 	char *config_why;
 	struct zk_config config;
+	wall_ms config_changed;   /* mtime of it; {0} unknown */
 	mono_ms dir_rate_seen;    /* when its rate for moves between log dirs was seen to change; {0}: it is as it was first read */
 	/* By its own word. */
 	struct link_info link;
@@ -160,6 +161,7 @@ struct broker {
 struct broker_config {
 	int32_t id;
 	struct fact fact;            /* present or unreadable */
+	wall_ms changed;
 	char *why;
 	struct zk_config config;
 };

@@ -21,7 +21,7 @@ enum protection {
 	PROTECTION_PROFILE      /* `protected` in the profile: by its exact name only with protected-by-hand */
 };
 
-enum { POLICY_MANY_TOPICS = 20, POLICY_MANY_PERCENT = 5, POLICY_GROUP_TOPICS = 20 };
+enum { POLICY_MANY_TOPICS = 20, POLICY_MANY_PERCENT = 5, POLICY_GROUP_TOPICS = 20, POLICY_LEFTOVER_MINUTES = 5 };
 
 struct policy {
 	bool operate;                   /* the write port may be built: --operate, or the profile's `operate = yes` without --read-only */
@@ -35,6 +35,7 @@ struct policy {
 	uint32_t many_topics;           /* above so many, or so many percent of the partitions, the cluster's name is asked for as well */
 	uint32_t many_percent;
 	uint32_t group_topics;          /* topics in one DeleteTopics request; the next group waits for its answer */
+	uint32_t leftover_minutes;      /* a leftover throttle is removed only if it has been unchanged for so long */
 };
 
 void policy_init(struct policy *po);   /* the defaults above: read only */

@@ -2,6 +2,7 @@
 /* The items of a command. */
 #include "core/change/command.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/array.h"
@@ -89,6 +90,24 @@ struct command_item *command_add_topic(
 	it->size_is_whole = cluster_size_is_whole(cl, tp);
 	it->size_bytes = tp->n_sized > 0 || it->size_is_whole ? tp->size_bytes : -1;
 	return it;
+}
+
+const struct command_item *command_item_find(
+	const struct command *cm, const struct command_item *like)
+{
+	return cm->n_items > 0
+		? bsearch(like, cm->items, cm->n_items, sizeof(*like), command_item_cmp)
+		: NULL;
+}
+
+void command_keep_partition(struct command *cm, int32_t partition)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		if (cm->items[i].partition == partition)
+			cm->items[n++] = cm->items[i];
+	cm->n_items = n;
 }
 
 bool command_has_topic(const struct command *cm, const char *topic)

@@ -144,6 +144,17 @@ void record_free(struct record **pp)
 	mem_free(pp);
 }
 
+const struct command_ops *record_ops(const struct record *re)
+{
+	static const struct command_ops other = {
+		.view = "topics", .noun = "item", .done = "done"
+	};
+	const struct command_ops *ops =
+		re->command ? command_ops_find(re->command) : &command_delete_topics;
+
+	return ops != NULL ? ops : &other;
+}
+
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id)
 {
 	str_printf(out, RECORD_ID_MAX, "%016llx", (unsigned long long)id);

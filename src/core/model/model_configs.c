@@ -54,6 +54,7 @@ void model_broker_config_meet(struct model *md, struct broker *br)
 		return;
 	br->config_fact = cl->configs_only[at].fact;
 	br->config_why = cl->configs_only[at].why;
+	br->config_changed = cl->configs_only[at].changed;
 	br->config = cl->configs_only[at].config;
 	drop(cl, at);
 }
@@ -68,6 +69,7 @@ void model_broker_config_leave(struct model *md, struct broker *br)
 	entry_fini(bc);
 	bc->fact = br->config_fact;
 	bc->why = br->config_why;
+	bc->changed = br->config_changed;
 	bc->config = br->config;
 	br->config_why = NULL;
 	memset(&br->config, 0, sizeof(br->config));
@@ -100,6 +102,7 @@ static void take_only(struct cluster *cl, int32_t id, struct event *ev)
 	}
 	bc = need(cl, id);
 	bc->fact = model_fact(ev);
+	bc->changed = ev->stat.mtime;
 	model_text_take(&bc->why, &ev->why);
 	take_config(&bc->config, ev);
 }
@@ -134,6 +137,7 @@ void model_broker_config(struct model *md, struct event *ev)
 		return;
 	}
 	note_dir_rate(br, ev);
+	br->config_changed = ev->stat.mtime;
 	br->config_fact = model_fact(ev);
 	model_text_take(&br->config_why, &ev->why);
 	take_config(&br->config, ev);

@@ -12,6 +12,7 @@ void policy_init(struct policy *po)
 {
 	*po = (struct policy){
 		.many_topics = POLICY_MANY_TOPICS, .many_percent = POLICY_MANY_PERCENT, .group_topics = POLICY_GROUP_TOPICS,
+		.leftover_minutes = POLICY_LEFTOVER_MINUTES,
 	};
 }
 

@@ -26,7 +26,8 @@ static const struct key {
 	{ "zookeeper", TEXT, 0, 0 }, { "bootstrap-server", TEXT, 0, 0 }, { "command-config", FILE_NAME, 0, 0 }, { "zk-auth", SCHEME_FILE, 0, 0 },
 	{ "cluster-id", TEXT, 0, 0 }, { "operate", YES_NO, 0, 0 }, { "protected", PATTERN, 0, 0 }, { "internal-by-hand", YES_NO, 0, 0 },
 	{ "protect-defaults", YES_NO, 0, 0 }, { "protected-by-hand", YES_NO, 0, 0 }, { "many-topics", NUMBER, 1, 100000 }, { "many-percent", NUMBER, 1, 100 },
-	{ "group-topics", NUMBER, 1, 1000 }, { "tint", TINT, 0, 0 }, { "log-file", FILE_NAME, 0, 0 }, { "view", TEXT, 0, 0 },
+	{ "group-topics", NUMBER, 1, 1000 }, { "leftover-minutes", NUMBER, 0, 10080 },
+	{ "tint", TINT, 0, 0 }, { "log-file", FILE_NAME, 0, 0 }, { "view", TEXT, 0, 0 },
 };
 enum { KEYS = sizeof(keys) / sizeof(keys[0]) };
 

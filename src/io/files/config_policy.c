@@ -71,6 +71,7 @@ bool config_policy(const struct config *cf, struct policy *po, struct err *err)
 	take_number(cf, "many-topics", &po->many_topics);
 	take_number(cf, "many-percent", &po->many_percent);
 	take_number(cf, "group-topics", &po->group_topics);
+	take_number(cf, "leftover-minutes", &po->leftover_minutes);
 	for (size_t i = 0; i < cf->n; i++)
 		if (strcmp(cf->v[i].key, "protected") == 0 && !add_pattern(cf, &cf->v[i], po, err))
 			return false;

@@ -28,6 +28,8 @@
 
 static const struct wire_change *const codecs[] = {
 	[REQUEST_DELETE_TOPICS] = &wire_delete_topics,
+	[REQUEST_ELECT_LEADERS] = &wire_elect_leaders,
+	[REQUEST_ALTER_CONFIGS] = &wire_alter_configs,
 };
 
 struct kwrite_request {

@@ -110,7 +110,7 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 		row->outcomes |= HAS_UNKNOWN;
 	}
 	row->outcomes |= (row->unknown ? HAS_UNKNOWN : 0) | (row->refused ? HAS_REFUSED : 0) |
-		(row->done ? HAS_QUEUED : 0);
+		(row->done && record_ops(re)->deletes_topics ? HAS_QUEUED : 0);
 	row->style = row->outcomes & HAS_UNKNOWN ? CELL_WRONG : is_open ? CELL_BUSY : CELL_NORMAL;
 	if (str_same(re->command, "move-controller")) {
 		strbuf_put(out,
@@ -122,7 +122,7 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 	}
 	put_count(out, row->unknown, "unknown");
 	put_count(out, row->refused, "refused");
-	put_count(out, row->done, "queued");
+	put_count(out, row->done, record_ops(re)->done);
 }
 
 /* The effect as it was shown. Long names are shortened so that they still differ. */

@@ -206,7 +206,7 @@ static const char *put_check(struct confirm_page *cp)
 	else
 		put(cp, CELL_NORMAL,
 			"Nothing has been sent yet. Press Enter to %s, or Esc to cancel.",
-			cg->findings.words.answer != NULL ? "continue" : "send this change");
+			cg->findings.words.answer != NULL ? "continue" : "send it");
 	page_gap(cp->pg);
 	cp->pg->tb.title_style = errors > 0 ? CELL_WRONG : CELL_NORMAL;
 	return arena_printf(cp->ar, "%s%s%s%s", errors + warnings > 0 ? ": " : "",

@@ -108,7 +108,7 @@ static const char *now_of(const struct view *vm, const struct record *re, const 
 	const struct cluster *cl = vm->cl;
 	const struct topic *tp;
 
-	if (re->cluster_id == NULL || cl->cluster_id == NULL || strcmp(re->cluster_id, cl->cluster_id) != 0 || cluster_is_stale(cl) || *it->topic == '\0')
+	if (re->cluster_id == NULL || cl->cluster_id == NULL || strcmp(re->cluster_id, cl->cluster_id) != 0 || cluster_is_stale(cl) || !record_ops(re)->deletes_topics)
 		return NULL;
 	tp = cluster_topic_find(cl, it->topic);
 	if (tp == NULL)
@@ -132,19 +132,20 @@ static const char *gone_of(const struct view *vm, const struct record *re, const
 
 static void push_item(struct view *vm, const struct record *re, const struct record_item *it, const char *label)
 {
-	static const char *const words[] = { [OUTCOME_DONE] = "queued", [OUTCOME_REFUSED] = "refused", [OUTCOME_UNKNOWN] = "OUTCOME UNKNOWN" };
 	bool is_unknown = it->outcome == RECORD_NO_OUTCOME || it->outcome == OUTCOME_UNKNOWN;
-	const char *word = is_unknown ? "OUTCOME UNKNOWN" : *it->topic == '\0' && it->outcome == OUTCOME_DONE ? "done" : words[it->outcome];
+	const char *word = is_unknown ? "OUTCOME UNKNOWN" : it->outcome == OUTCOME_DONE ? record_ops(re)->done : "refused";
 	const char *now = is_unknown ? now_of(vm, re, it) : it->outcome == OUTCOME_DONE ? gone_of(vm, re, it) : NULL;
 	struct strbuf out;
 
 	strbuf_init(&out);
-	strbuf_printf(&out, "%s%s", it->topic, *it->topic ? ": " : "");
+	strbuf_printf(&out, "%s%s", record_item_name(it), *record_item_name(it) ? ": " : "");
 	if (it->text == NULL || !str_starts(it->text, word)) /* "queued for deletion" has the word */
 		strbuf_printf(&out, "%s%s", word, it->text != NULL ? ": " : "");
 	strbuf_put(&out, it->text != NULL ? it->text : "");
 	if (it->kafka_error != 0)
 		strbuf_printf(&out, " (error %d)", it->kafka_error);
+	if (it->before != NULL)
+		strbuf_printf(&out, "; previous value: %s", it->before);
 	if (now != NULL)
 		strbuf_printf(&out, "%s %s", is_unknown ? ";" : ",", now);
 	page_text_keyed(&vm->page, *it->topic ? arena_printf(vm->page.text, "topic:%s", it->topic) : "", label, arena_strdup(vm->page.text, out.s),
@@ -162,8 +163,9 @@ static void push_outcome(struct view *vm, const struct record *re)
 static void push_refused_topics(struct view *vm, const struct record *re)
 {
 	for (size_t i = 0; i < re->n_items; i++)
-		if (*re->items[i].topic)
-			page_row(&vm->page, arena_printf(vm->page.text, "topic:%s", re->items[i].topic), i == 0 ? "Topics" : "", arena_strdup(vm->page.text, re->items[i].topic), CELL_NORMAL);
+		if (*record_item_name(&re->items[i]))
+			page_row(&vm->page, *re->items[i].topic ? arena_printf(vm->page.text, "topic:%s", re->items[i].topic) : "", i > 0 ? "" : re->items[i].name ? "Items" : "Topics",
+				 arena_strdup(vm->page.text, record_item_name(&re->items[i])), CELL_NORMAL);
 }
 
 /* How to find out. */
@@ -180,9 +182,10 @@ static void push_open(struct view *vm, const struct record *in, const struct jou
 		page_text_keyed(&vm->page, "", "Outcome", "This console is still sending this change.", CELL_BUSY);
 		return;
 	}
-	page_text_keyed(&vm->page, "", "Unknown", arena_printf(vm->page.text, "No outcome recorded for %zu topic%s. kafops exited or lost the connection after sending the request.",
-						  intent_n_open(in), intent_n_open(in) == 1 ? "" : "s"), CELL_WRONG);
-	push_text(vm, "", "If a topic is deleted or queued for deletion now, the request was executed. If it is still there, a broker may execute the request until "
+	page_text_keyed(&vm->page, "", "Unknown", arena_printf(vm->page.text, "No outcome recorded for %zu %s%s. kafops exited or lost the connection after sending the request.",
+						  intent_n_open(in), record_ops(in)->noun, intent_n_open(in) == 1 ? "" : "s"), CELL_WRONG);
+	push_text(vm, "", !record_ops(in)->deletes_topics ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
+		  "If a topic is deleted or queued for deletion now, the request was executed. If it is still there, a broker may execute the request until "
 		  "ten minutes after it was sent, or until another broker becomes the controller, whichever is first. Wait that long, then delete the topic again if you still want to. "
 		  "kafops never repeats a request by itself.");
 	for (size_t i = 0; i < in->n_items; i++)

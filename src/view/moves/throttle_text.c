@@ -111,7 +111,8 @@ static const char *advice(const struct item *it)
 	switch (to->use) {
 	case THROTTLE_LEFT:
 		if (!is_new(it, &age))
-			return "Leftover: the moves it was set for are over. To remove it:";
+			return "Leftover: its moves are over. C clears all leftovers. To remove "
+			       "only this one:";
 		return item_printf(it,
 			"Set %s ago, and no move uses it yet. To remove it:", units_dur(text, age));
 	case THROTTLE_UNUSED:

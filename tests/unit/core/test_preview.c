@@ -282,7 +282,7 @@ static void a_star_that_was_meant_as_any_text_is_called_out(void **state)
 	assert_hint(be, "team1[23*]", "");
 	assert_hint(be, "\\d*", "");
 	assert_hint(be, "nobody*", "");
-	assert_hint(be, "_*", "");
+	assert_hint(be, "_*", "`*` repeats the character before it. Any text is `.*`: `_.*` matches 1");
 	bench_free(&be);
 }
 

@@ -105,6 +105,25 @@ static void only_when_every_topic_says_so_is_the_controller_elsewhere(void **unu
 	assert_false(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, NULL, 0, 0 }));
 }
 
+static void each_partition_and_resource_gets_its_own_answer(void **unused)
+{
+	const struct command_item items[] = { { "3:0", "3", .partition = 0 }, { "3:1", "3", .partition = 1 }, { "rate", "", PARTITION_NONE, .broker = 3 } };
+	struct wire_result v[] = { { "3", 80, .partition = 1 }, { "3", 84, .partition = 0 }, { "3", 31, .is_broker = true } };
+	struct request rq = { .items = items, .n = 2 };
+	struct outcome *oc = kafka_outcome_answered(&wire_elect_leaders, &rq, 3, 2, &(struct wire_results){ 0, v, 2, 0 });
+
+	assert_int_equal(oc->items[0].code, OUTCOME_DONE);
+	assert_int_equal(oc->items[1].code, OUTCOME_REFUSED);
+	outcome_free(&oc);
+	oc = kafka_outcome_answered(&wire_elect_leaders, &rq, 3, 2, &(struct wire_results){ .error = 31 });
+	assert_true(oc->items[1].code == OUTCOME_REFUSED && oc->items[1].is_for_all);
+	outcome_free(&oc);
+	rq = (struct request){ .items = &items[2], .n = 1 };
+	oc = kafka_outcome_answered(&wire_alter_configs, &rq, 3, 1, &(struct wire_results){ 0, v, 3, 0 });
+	assert_int_equal(oc->items[0].kafka_error, 31);
+	outcome_free(&oc);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -114,6 +133,7 @@ int main(void)
 		cmocka_unit_test(over_the_quota_says_when_to_ask_again),
 		cmocka_unit_test(what_may_have_been_done_all_the_same_is_not_known),
 		cmocka_unit_test(the_brokers_own_words_are_made_printable),
+		cmocka_unit_test(each_partition_and_resource_gets_its_own_answer),
 		cmocka_unit_test(of_a_topic_named_twice_the_first_counts),
 		cmocka_unit_test(only_when_every_topic_says_so_is_the_controller_elsewhere),
 	};

@@ -158,6 +158,20 @@ static void put_deletes(struct wire_writer *wr, const struct vector *v)
 	wire_delete_topics.encode(wr, delete_request(1, names, strcmp(v->what, "two") == 0 ? 2 : 0, 30000));
 }
 
+static void put_change(struct wire_writer *wr, const struct wire_change *codec, const char *what)
+{
+	static const struct command_item rate = { .topic = "", .broker = 3, .setting = "a" }, two[] = {
+		{ .topic = "orders", .partition = 0, .setting = "a" },
+		{ .topic = "orders", .partition = 7, .setting = "b" },
+		{ .topic = "t", .partition = 999999, .setting = "a", .after = "9" },
+	};
+
+	if (strcmp(what, "broker") == 0)
+		codec->encode(wr, &(struct request){ .broker = 3, .items = &rate, .n = 1 });
+	else
+		codec->encode(wr, &(struct request){ .timeout_ms = 30000, .items = two, .n = 3 });
+}
+
 static void put_request(struct wire_writer *wr, const struct vector *v)
 {
 	const struct wire_topic_parts *topics = strcmp(v->what, "two") == 0 ? two_topics : NULL;
@@ -174,6 +188,12 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 		break;
 	case WIRE_DELETE_TOPICS:
 		put_deletes(wr, v);
+		break;
+	case WIRE_ELECT_LEADERS:
+		put_change(wr, &wire_elect_leaders, v->what);
+		break;
+	case WIRE_ALTER_CONFIGS:
+		put_change(wr, &wire_alter_configs, v->what);
 		break;
 	case WIRE_DESCRIBE_CONFIGS:
 		put_configs(wr, v->version, v->what);

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The batch commands that only run a change: kafops elect, kafops throttles --clear-leftover. */
+#include "change.h"
+#include "core/reassign/throttle.h"
+
+enum { ELECTION_NOT_NEEDED = 84 };
+
+static json_t *broker_of(const char *text)
+{
+	int64_t id;
+
+	return text != NULL && str_to_i64(text, -1, INT32_MAX, &id) ? json_integer(id)
+								    : json_null();
+}
+
+/* A table omits the partitions that have their preferred leader. */
+static bool fill_election(const struct batch_change *bc, const struct command_item *it, json_t *out)
+{
+	json_put(out, "topic", json_text(it->topic));
+	json_put(out, "partition", batch_count(it->partition != PARTITION_NONE, it->partition));
+	json_put(out, "leader", broker_of(it->before));
+	json_put(out, "preferred", broker_of(it->after));
+	if (it->kafka_error == ELECTION_NOT_NEEDED)
+		json_put(out, "action", json_text("not-needed"));
+	return it->state != ITEM_NOT_NEEDED || bc->job->opt->output != OUTPUT_TABLE;
+}
+
+static int elect(struct batch_job *job, struct session *ss)
+{
+	static const struct batch_change_form form = { "would-elect", "elected", "not-needed",
+		fill_election };
+
+	return batch_change(job, ss, &command_elect_leaders, &form);
+}
+
+const struct batch_command cmd_elect = {
+	.list = BATCH_TOPICS,
+	.nothing = "all these partitions have their preferred leader",
+	.fields = (const char *const[]){ "topic", "partition", "leader", "preferred", "action",
+		"error", "journal_id", NULL },
+	.table_fields = (const char *const[]){ "topic", "partition=PART", "leader", "preferred",
+		"action", "error", NULL },
+	.asks = ASK_METADATA,
+	.needs_zookeeper = true,
+	.act = elect,
+};
+
+static bool fill_throttle(const struct batch_change *bc, const struct command_item *it, json_t *out)
+{
+	char broker[16];
+
+	str_printf(broker, sizeof(broker), "%d", it->broker);
+	json_put(out, "scope", json_text(it->broker != BROKER_NONE ? "broker" : "topic"));
+	json_put(out, "name", json_text(it->broker != BROKER_NONE ? broker : it->topic));
+	json_put(out, "setting", json_text(it->setting));
+	json_put(out, "value", json_text(it->before));
+	return true;
+}
+
+static int clear_leftover(struct batch_job *job, struct session *ss)
+{
+	static const struct batch_change_form form = { "would-remove", "removed", "not-needed",
+		fill_throttle };
+	struct throttles all = throttles_of(job->cl);
+
+	job->is_undecided = all.n_unread > 0;
+	if (job->is_undecided)
+		batch_warn(job,
+			"Some configs can't be read, so more throttles may be leftover. See kafops "
+			"throttles.");
+	throttles_fini(&all);
+	return batch_change(job, ss, &command_clear_throttles, &form);
+}
+
+const struct batch_command cmd_clear_leftover = {
+	.list = BATCH_TOPICS,
+	.nothing = "no throttle is leftover",
+	.fields = (const char *const[]){ "scope", "name", "setting", "value", "action", "error",
+		"journal_id", NULL },
+	.table_fields = (const char *const[]){ "scope", "name", "setting", "value", "action",
+		"error", NULL },
+	.asks = ASK_METADATA | ASK_REASSIGNING,
+	.needs_zookeeper = true,
+	.act = clear_leftover,
+};

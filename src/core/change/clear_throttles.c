@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Removes the throttles that moves have left behind (THROTTLE_LEFT). A broker's rate is leftover
+ * only while a topic's list names the broker. The rates sort first, so they are removed first.
+ */
+#include "check.h"
+
+#include "core/pattern/policy.h"
+#include "core/reassign/throttle.h"
+
+static const char *name_of(struct arena *ar, const struct throttle *to)
+{
+	char name[ZNODE_NAME_MAX + 1];
+
+	return arena_printf(ar, "%s %s %s", throttle_scope(to),
+		throttle_name(to, name, sizeof(name)), throttle_setting_name(to->setting));
+}
+
+/* Tools set the throttles before the moves start, so a new throttle only looks leftover. */
+static bool is_recent(const struct command_facts *fa, wall_ms changed)
+{
+	int64_t least_ms = (int64_t)fa->po->leftover_minutes * 60000;
+
+	return least_ms > 0 && (changed.ms == 0 || fa->now.ms - changed.ms < least_ms);
+}
+
+/* Whether a move may still need a list. Then its brokers are added to `needed`. */
+static bool is_list_needed(const struct command_facts *fa, const struct throttle *to,
+	const struct ids *recent, struct ids *needed)
+{
+	const struct topic *tp = cluster_topic_find(fa->cl, to->topic);
+	struct throttle_list list;
+	bool is_needed =
+		!throttle_list_of(tp, to->setting, &list) || is_recent(fa, tp->config_changed);
+
+	for (size_t i = 0; i < list.n; i++) {
+		const struct partition *pt = topic_partition_find(tp, list.v[i].partition);
+
+		is_needed |= pt != NULL && (pt->flags & PT_MOVING);
+		is_needed |= ids_has(recent->v, recent->n, list.v[i].broker);
+	}
+	for (size_t i = 0; is_needed && i < list.n; i++)
+		ids_add(needed, list.v[i].broker);
+	throttle_list_fini(&list);
+	return is_needed;
+}
+
+static void add_throttle(struct command *cm, const struct command_facts *fa,
+	const struct throttle *to, bool is_needed)
+{
+	struct command_item *it = command_add(cm, to->topic != NULL ? to->topic : "",
+		PARTITION_NONE, to->broker, throttle_setting_name(to->setting));
+
+	it->name = name_of(cm->text, to);
+	it->detail = it->before = arena_strdup(cm->text, to->value);
+	if (is_needed)
+		command_leave_out(it, ITEM_EXCLUDED, "may-be-needed",
+			arena_printf(cm->text,
+				"A move may still need this. The config of its topic or broker "
+				"changed in the last %u min, or a listed partition is moving.",
+				fa->po->leftover_minutes));
+	else if (to->topic != NULL && cluster_topic_find(fa->cl, to->topic)->deleting)
+		command_leave_out(it, ITEM_NOT_NEEDED, "deleting", "The topic is being deleted.");
+	else if (to->topic == NULL && cluster_broker_alive(fa->cl, to->broker) != KNOW_PRESENT)
+		command_leave_out(it, ITEM_EXCLUDED, "broker-down",
+			"The broker is down, so its rate stays. A rate limits nothing while no "
+			"list names the broker.");
+}
+
+static void select_leftover(
+	struct command *cm, const struct command_facts *fa, const struct topic *tp, bool by_hand)
+{
+	struct throttles all = throttles_of(fa->cl);
+	struct ids recent = { NULL, 0 }, needed = { NULL, 0 };
+
+	for (size_t i = 0; i < all.n; i++) { /* the rates come before the lists */
+		const struct throttle *to = &all.v[i];
+		const struct broker *br = cluster_broker_find(fa->cl, to->broker);
+
+		if (to->use == THROTTLE_LEFT && br != NULL && is_recent(fa, br->config_changed))
+			ids_add(&recent, br->id);
+		if (to->use == THROTTLE_LEFT && to->topic != NULL)
+			add_throttle(cm, fa, to, is_list_needed(fa, to, &recent, &needed));
+	}
+	for (size_t i = 0; i < all.n; i++)
+		if (all.v[i].use == THROTTLE_LEFT && all.v[i].topic == NULL)
+			add_throttle(
+				cm, fa, &all.v[i], ids_has(needed.v, needed.n, all.v[i].broker));
+	ids_fini(&recent);
+	ids_fini(&needed);
+	throttles_fini(&all);
+}
+
+static void check_throttle(struct check *ck, const struct topic *tp)
+{
+	const struct command_item *now = command_item_find(ck->own, ck->item);
+
+	if (now == NULL || !str_same(now->before, ck->item->before))
+		check_warn(ck, "throttle-changed",
+			"The throttle has changed, or a move needs it now. kafops leaves it as it "
+			"is.")
+			->skips = true;
+	else if (now->reason != NULL)
+		check_warn(ck, now->reason, "%s", now->text)->skips = true;
+}
+
+/* Each throttle must be one that would be selected now, with the value that the journal gets. */
+static void check(struct check *ck)
+{
+	struct command *now = ck->own = command_new(ck->cm->ops);
+
+	select_leftover(now, ck->fa, NULL, false);
+	check_controller(ck, "get the request");
+	check_items(ck, check_throttle, "There is no leftover throttle that can be removed now.");
+	command_free(&now);
+}
+
+static const char *evidence(const struct command_item *it, const struct cluster *cl)
+{
+	const struct topic *tp = cluster_topic_find(cl, it->topic);
+	const struct broker *br = cluster_broker_find(cl, it->broker);
+
+	if ((tp == NULL && br == NULL) ||
+		!fact_is_known(tp ? &tp->config_fact : &br->config_fact) ||
+		zk_config_find(tp ? &tp->config : &br->config, it->setting) != NULL)
+		return NULL;
+	return "removed: no answer, but ZooKeeper no longer has the setting";
+}
+
+static struct command_words words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	const char *count = command_counted(ar, cm->n_items, "leftover throttle");
+
+	return (struct command_words){
+		.title = arena_printf(ar, "Remove %s", count),
+		.effect = arena_printf(ar, "remove %s", count),
+		.request = "IncrementalAlterConfigs (DELETE) to each broker for its rates, then to "
+			   "the controller for the topics",
+		.how = "Other settings stay as they are. The journal keeps the removed values.",
+	};
+}
+
+const struct command_ops command_clear_throttles = {
+	.name = "clear-throttles",
+	.danger = DANGER_REVERSIBLE,
+	.api = REQUEST_ALTER_CONFIGS,
+	.group = 100,
+	.key = "C",
+	.view = "throttles",
+	.noun = "throttle",
+	.done = "removed",
+	.done_long = "removed",
+	.select = select_leftover,
+	.check = check,
+	.words = words,
+	.evidence = evidence,
+};

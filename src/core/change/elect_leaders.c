@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Makes the preferred replica, the first of a partition's list, its leader. */
+#include "check.h"
+
+static const char *id_text(struct arena *ar, int32_t broker)
+{
+	return arena_printf(ar, "%d", broker);
+}
+
+static bool is_preferred(const struct partition *pt)
+{
+	return pt->n_replicas > 0 && pt->leader == pt->ids[0] && !(pt->flags & PT_OFFLINE);
+}
+
+/* Why the controller can't elect the preferred replica: the kind and `text`. NULL: it can. */
+static const char *obstacle(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, struct arena *ar, const char **text)
+{
+	if (tp->deleting) {
+		*text = "The topic is being deleted.";
+		return "deleting";
+	}
+	if (!(pt->flags & PT_KNOWN) || pt->n_replicas == 0) {
+		*text = "The partition's state is unknown.";
+		return "unread";
+	}
+	if (cluster_broker_alive(cl, pt->ids[0]) == KNOW_ABSENT) {
+		*text = arena_printf(ar, "The preferred broker %d is down.", pt->ids[0]);
+		return "preferred-down";
+	}
+	if (!ids_has(pt->isr, pt->n_isr, pt->ids[0])) {
+		*text = arena_printf(
+			ar, "The preferred replica on broker %d is not in sync.", pt->ids[0]);
+		return "preferred-not-in-sync";
+	}
+	return NULL;
+}
+
+static void select_topic(
+	struct command *cm, const struct cluster *cl, const struct topic *tp, bool wants_all)
+{
+	if (tp->node.know != KNOW_PRESENT)
+		command_leave_out(command_add(cm, tp->name, PARTITION_NONE, BROKER_NONE, NULL),
+			ITEM_EXCLUDED, "unread", "The topic's partitions are unknown.");
+	for (size_t i = 0; tp->node.know == KNOW_PRESENT && i < tp->n_parts; i++) {
+		const struct partition *pt = &tp->parts[i];
+		const char *reason, *text;
+		struct command_item *it;
+
+		if (!wants_all && !(pt->flags & PT_NOT_PREFERRED))
+			continue;
+		it = command_add(cm, tp->name, pt->id, BROKER_NONE, NULL);
+		it->name = arena_printf(cm->text, "%s:%d", tp->name, pt->id);
+		it->czxid = tp->czxid;
+		it->before = pt->flags & PT_KNOWN ? id_text(cm->text, pt->leader) : NULL;
+		it->after = pt->n_replicas > 0 ? id_text(cm->text, pt->ids[0]) : NULL;
+		if (is_preferred(pt))
+			command_leave_out(it, ITEM_NOT_NEEDED, "not-needed", NULL);
+		else if ((reason = obstacle(cl, tp, pt, cm->text, &text)) != NULL)
+			command_leave_out(it, ITEM_EXCLUDED, reason, text);
+		else
+			it->detail = arena_printf(cm->text, "leader %s -> %s",
+				pt->leader != BROKER_NONE ? it->before : "none", it->after);
+	}
+}
+
+static void select_partitions(
+	struct command *cm, const struct command_facts *fa, const struct topic *tp, bool by_hand)
+{
+	if (tp != NULL)
+		select_topic(cm, fa->cl, tp, true);
+	for (size_t i = 0; tp == NULL && i < fa->cl->n_topics; i++)
+		select_topic(cm, fa->cl, fa->cl->topics[i], false);
+}
+
+/* NULL: the partition no longer exists, or it prefers another broker than when it was selected. */
+static const struct partition *partition_of(const struct command_item *it, const struct topic *tp)
+{
+	const struct partition *pt = NULL;
+	int64_t id;
+
+	if (tp != NULL && tp->czxid == it->czxid)
+		pt = topic_partition_find(tp, it->partition);
+	if (pt == NULL || pt->n_replicas == 0)
+		return NULL;
+	return str_to_i64(it->after, pt->ids[0], pt->ids[0], &id) ? pt : NULL;
+}
+
+/* A partition that got its preferred leader meanwhile is sent, too: Kafka changes nothing then. */
+static void check_partition(struct check *ck, const struct topic *tp)
+{
+	const struct partition *pt = partition_of(ck->item, tp);
+	const char *text = "The partition was deleted or reassigned after you selected it.";
+	const char *kind = pt ? obstacle(ck->cl, tp, pt, ck->out.text, &text) : "partition-changed";
+
+	if (kind != NULL)
+		check_warn(ck, kind, "%s kafops leaves the leader as it is.", text)->skips = true;
+}
+
+static void check(struct check *ck)
+{
+	check_controller(ck, "elect the leaders");
+	check_items(ck, check_partition,
+		"No leader would change. Each partition has its preferred leader already, or is "
+		"left out.");
+}
+
+static const char *evidence(const struct command_item *it, const struct cluster *cl)
+{
+	const struct partition *pt = partition_of(it, cluster_topic_find(cl, it->topic));
+
+	return pt != NULL && is_preferred(pt)
+		? "elected: no answer, but ZooKeeper shows the preferred leader"
+		: NULL;
+}
+
+static struct command_words words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	return (struct command_words){
+		.title = arena_printf(
+			ar, "Elect %s", command_counted(ar, cm->n_items, "preferred leader")),
+		.effect = arena_printf(ar, "elect %s", command_names(ar, cm)),
+		.request = "ElectLeaders (preferred) to the controller",
+		.how = "No data is copied. Clients switch to the new leader after a short pause.",
+	};
+}
+
+const struct command_ops command_elect_leaders = {
+	.name = "elect-leaders",
+	.danger = DANGER_REVERSIBLE,
+	.api = REQUEST_ELECT_LEADERS,
+	.group = 500,
+	.key = "E",
+	.view = "topics",
+	.noun = "leader",
+	.done = "elected",
+	.done_long = "elected",
+	.select = select_partitions,
+	.check = check,
+	.words = words,
+	.evidence = evidence,
+};

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * ElectLeaders (43), versions 1 and 2, always of the preferred replicas. The list of partitions is
+ * never null, which would mean all partitions.
+ * Source: ElectLeadersRequest.json, ElectLeadersResponse.json, KafkaController, 2.5 to 3.9.
+ */
+#include "pass.h"
+#include "wire/change.h"
+
+enum { ELECTION_PREFERRED = 0 };
+
+static void encode(struct wire_writer *wr, const struct request *rq)
+{
+	wire_put_i8(wr, ELECTION_PREFERRED);
+	wire_put_count(wr, wire_count_topics(rq), "topics");
+	for (size_t i = 0; i < rq->n;) {
+		size_t end = wire_topic_end(rq, i);
+
+		wire_put_string(wr, rq->items[i].topic, "topic");
+		wire_put_count(wr, end - i, "partitions");
+		for (; i < end; i++)
+			wire_put_i32(wr, rq->items[i].partition);
+		wire_put_tags(wr);
+	}
+	wire_put_i32(wr, (int32_t)rq->timeout_ms);
+	wire_put_tags(wr);
+}
+
+static void read_answer(struct wire_pass *ps, void *out)
+{
+	struct wire_results *results = out;
+
+	results->throttle_ms = wire_get_i32(ps->rd, "throttle time");
+	results->error = wire_get_i16(ps->rd, "error code");
+	for (uint32_t n = wire_get_count(ps->rd, 2 + 4, 1 + 1 + 1, "topics"); n > 0; n--) {
+		const char *topic = wire_get_name(ps->rd, ps->ar, "topic");
+
+		for (uint32_t k = wire_get_count(ps->rd, 8, 8, "partitions"); k > 0; k--) {
+			struct wire_result *result = wire_result_next(ps, results);
+
+			result->name = topic;
+			result->partition = wire_get_i32(ps->rd, "partition");
+			result->error = wire_get_i16(ps->rd, "partition's error code");
+			result->message = wire_get_text_or_null(ps->rd, ps->ar, "error message");
+			wire_skip_tags(ps->rd);
+		}
+		wire_skip_tags(ps->rd);
+	}
+	wire_skip_tags(ps->rd);
+}
+
+static const struct wire_meaning meanings[] = {
+	{ 0, OUTCOME_DONE, "elected", 0 },
+	{ 31, OUTCOME_REFUSED, "no permission: the ACL for ALTER on the cluster is missing", 0 },
+	{ 80, OUTCOME_REFUSED, "the preferred replica is down or not in sync", 0 },
+	{ 84, OUTCOME_DONE, "elected before this request", 0 },
+	{ 0 },
+};
+
+const struct wire_change wire_elect_leaders = {
+	.api = WIRE_ELECT_LEADERS,
+	.noun = "partition",
+	.encode = encode,
+	.read = read_answer,
+	.meanings = meanings,
+	.find_out = "if the preferred replica leads the partition, the request was executed",
+};

@@ -1,0 +1,279 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Elections and the removal of throttles, from the selection through the gate to the journal. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "app/gate.h"
+#include "base/mem.h"
+#include "core/change/intents.h"
+#include "core/change/port_write.h"
+#include "core/cluster/outcome.h"
+#include "core/pattern/policy.h"
+#include "tests/lib/fixture.h"
+
+#define STATE(leader, isr) \
+	"{\"controller_epoch\":1,\"leader\":" leader \
+	",\"version\":1,\"leader_epoch\":9,\"isr\":[" isr "]}"
+#define CONFIG(key, value) "{\"version\":1,\"config\":{\"" key "\":\"" value "\"}}"
+#define RATE "leader.replication.throttled.rate"
+#define LIST "leader.replication.throttled.replicas"
+#define ORDERS "/brokers/topics/orders"
+
+/* Brokers 1 to 4 are up, and broker 5 is down. */
+struct gate_bench {
+	struct fixture *fx;
+	struct policy po;
+	struct port_write port;
+	struct gate *gate;
+	const struct change *cg;
+	struct intents index;
+	struct strbuf journal, sent;
+	struct outcome *answer; /* to the last request */
+};
+
+static struct command_facts facts(void *ctx)
+{
+	struct gate_bench *be = ctx;
+
+	return (struct command_facts){ fixture_cluster(be->fx), .po = &be->po,
+		.now = fixture_now(be->fx) };
+}
+
+static bool write_record(void *ctx, const struct record *re, struct err *err)
+{
+	struct gate_bench *be = ctx;
+	size_t at = be->journal.len;
+	struct record *back;
+
+	record_write(re, &be->journal);
+	assert_true(record_read(be->journal.s + at, be->journal.len - at, &back, err));
+	intents_take(&be->index, back);
+	record_free(&back);
+	return true;
+}
+
+static bool send_request(void *ctx, const struct request *rq, struct err *err)
+{
+	struct gate_bench *be = ctx;
+
+	assert_non_null(intents_find(&be->index, rq->id));
+	assert_int_equal(rq->to, rq->broker == BROKER_NONE ? TO_CONTROLLER : TO_BROKER);
+	be->answer = outcome_new(rq->id, rq->n);
+	strbuf_printf(&be->sent, "to %d:", rq->broker);
+	for (size_t i = 0; i < rq->n; i++) {
+		be->answer->items[i].name = mem_strdup(rq->items[i].name);
+		strbuf_printf(&be->sent, " %s;", rq->items[i].name);
+	}
+	return true;
+}
+
+static int set_up(void **state)
+{
+	static const struct record_who who;
+	struct gate_bench *be = *state = mem_zalloc(sizeof(*be));
+
+	be->fx = fixture_new();
+	fixture_load(be->fx, fixture_case("fixture-a.zktree"));
+	fixture_znode(be->fx, ORDERS,
+		"{\"version\":1,\"partitions\":{\"0\":[1,2],\"1\":[1,2],\"2\":[3,2],\"3\":[5,2],"
+		"\"4\":[2,1]}}");
+	for (char path[] = ORDERS "/partitions/0/state", *id = strchr(path, '0'); *id < '5'; ++*id)
+		fixture_znode(be->fx, path, STATE("2", "2,1"));
+	fixture_children(be->fx, "/config/brokers", (const char *const[]){ "1", "2", "5", NULL });
+	fixture_znode(be->fx, "/config/brokers/1", CONFIG(RATE, "1000"));
+	fixture_znode(be->fx, "/config/brokers/2", CONFIG(RATE, "2000"));
+	fixture_znode(be->fx, "/config/brokers/5", CONFIG(RATE, "5000"));
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "0:1,3:5"));
+	be->fx->at += 300001;
+	policy_init(&be->po);
+	be->po.operate = true;
+	be->port = (struct port_write){ be, send_request };
+	be->gate = gate_new(
+		&(struct gate_options){ be, facts, write_record, .port = &be->port, .who = &who });
+	be->cg = gate_change(be->gate);
+	strbuf_init(&be->journal);
+	strbuf_init(&be->sent);
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	struct gate_bench *be = *state;
+
+	gate_free(&be->gate);
+	outcome_free(&be->answer);
+	intents_fini(&be->index);
+	strbuf_fini(&be->journal);
+	strbuf_fini(&be->sent);
+	policy_fini(&be->po);
+	fixture_free(&be->fx);
+	mem_free(&be);
+	return 0;
+}
+
+static const struct command *begin(
+	struct gate_bench *be, const struct command_ops *ops, const char *topic)
+{
+	struct command_facts fa = facts(be);
+	struct command *cm = command_new(ops);
+
+	ops->select(cm, &fa, topic != NULL ? cluster_topic_find(fa.cl, topic) : NULL, false);
+	assert_true(gate_begin(be->gate, cm));
+	return cm;
+}
+
+static void confirm(struct gate_bench *be)
+{
+	assert_int_equal(gate_accept(be->gate), GATE_OK);
+	assert_int_equal(gate_confirm(be->gate, NULL, NULL), GATE_OK);
+}
+
+static void answer(struct gate_bench *be, enum outcome_code code)
+{
+	struct outcome *oc = be->answer;
+
+	be->answer = NULL;
+	for (size_t i = 0; i < oc->n; i++)
+		oc->items[i].code = (uint8_t)code;
+	assert_true(gate_outcome(be->gate, oc));
+	outcome_free(&oc);
+}
+
+static void only_a_preferred_replica_in_sync_is_elected(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm = begin(be, &command_elect_leaders, "orders");
+
+	assert_int_equal(cm->n_left_out, 3);
+	assert_string_equal(cm->left_out[0].reason, "preferred-not-in-sync");
+	assert_string_equal(cm->left_out[1].reason, "preferred-down");
+	assert_string_equal(cm->left_out[2].reason, "not-needed");
+	confirm(be);
+	assert_string_equal(be->sent.s, "to -1: orders:0; orders:1;");
+	assert_non_null(strstr(be->journal.s, "\"orders:1\",\"before\":\"2\",\"after\":\"1\""));
+	assert_null(be->index.earlier); /* it is not taken for a deletion */
+	answer(be, OUTCOME_DONE);
+	assert_int_equal(be->index.n, 0);
+}
+
+static void a_replica_that_falls_behind_is_shown_and_skipped(void **state)
+{
+	struct gate_bench *be = *state;
+
+	begin(be, &command_elect_leaders, "orders");
+	fixture_znode(be->fx, ORDERS "/partitions/0/state", STATE("2", "2"));
+	assert_int_equal(gate_accept(be->gate), GATE_CHANGED);
+	assert_non_null(strstr(be->cg->difference.s, "orders:0: The preferred replica"));
+	confirm(be);
+	assert_string_equal(be->sent.s, "to -1: orders:1;");
+}
+
+static void no_other_broker_is_elected_than_was_shown(void **state)
+{
+	struct gate_bench *be = *state;
+
+	begin(be, &command_elect_leaders, "orders");
+	fixture_znode(be->fx, ORDERS, "{\"version\":1,\"partitions\":{\"0\":[2,1]}}");
+	assert_int_equal(gate_accept(be->gate), GATE_REFUSED);
+	assert_non_null(findings_find(&be->cg->findings, "partition-changed", "orders:0"));
+}
+
+static void zookeeper_shows_an_election_without_an_answer(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm = begin(be, &command_elect_leaders, "orders");
+
+	confirm(be);
+	answer(be, OUTCOME_UNKNOWN);
+	fixture_znode(be->fx, ORDERS "/partitions/1/state", STATE("1", "2,1"));
+	be->fx->at += GATE_LOOK_MS;
+	gate_update(be->gate, NULL);
+	assert_int_equal(cm->items[0].state, ITEM_UNKNOWN);
+	assert_int_equal(cm->items[1].state, ITEM_DONE);
+}
+
+static void a_rate_goes_to_its_broker_before_the_lists(void **state)
+{
+	struct gate_bench *be = *state;
+
+	assert_string_equal(
+		begin(be, &command_clear_throttles, NULL)->left_out[0].reason, "broker-down");
+	confirm(be);
+	assert_non_null(strstr(be->journal.s, "\"before\":\"1000\""));
+	assert_non_null(strstr(be->journal.s, "\"before\":\"0:1,3:5\""));
+	answer(be, OUTCOME_UNKNOWN);
+	assert_null(be->answer);
+	fixture_znode(be->fx, "/config/brokers/1", CONFIG("other", "1"));
+	gate_update(be->gate, NULL);
+	answer(be, OUTCOME_DONE);
+	assert_string_equal(be->sent.s, "to 1: broker 1 " RATE ";to -1: topic orders " LIST ";");
+	assert_int_equal(be->index.n, 0);
+}
+
+static void list_and_rate_must_be_five_minutes_old(void **state)
+{
+	struct gate_bench *be = *state;
+
+	fixture_znode(be->fx, "/config/brokers/1", CONFIG(RATE, "1001"));
+	be->fx->at += 299000;
+	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 0);
+	be->fx->at += 2000;
+	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 2);
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "0:1"));
+	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 0);
+}
+
+static void a_list_of_all_replicas_and_its_rates_stay(void **state)
+{
+	struct gate_bench *be = *state;
+
+	be->po.leftover_minutes = 0;
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "*"));
+	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 0);
+}
+
+static void only_the_value_in_the_journal_is_removed(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm = begin(be, &command_clear_throttles, NULL);
+
+	be->po.leftover_minutes = 0;
+	confirm(be);
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "1:1"));
+	answer(be, OUTCOME_DONE);
+	assert_int_equal(cm->items[1].state, ITEM_NOT_SENT);
+}
+
+static void a_move_that_starts_keeps_its_throttles(void **state)
+{
+	struct gate_bench *be = *state;
+
+	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 2);
+	fixture_znode(be->fx, ORDERS,
+		"{\"version\":2,\"partitions\":{\"0\":[1,2,3]},\"adding_replicas\":{\"0\":[3]},"
+		"\"removing_replicas\":{}}");
+	assert_int_equal(gate_accept(be->gate), GATE_REFUSED);
+}
+
+#define CLAIM(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		CLAIM(only_a_preferred_replica_in_sync_is_elected),
+		CLAIM(a_replica_that_falls_behind_is_shown_and_skipped),
+		CLAIM(no_other_broker_is_elected_than_was_shown),
+		CLAIM(zookeeper_shows_an_election_without_an_answer),
+		CLAIM(a_rate_goes_to_its_broker_before_the_lists),
+		CLAIM(list_and_rate_must_be_five_minutes_old),
+		CLAIM(a_list_of_all_replicas_and_its_rates_stay),
+		CLAIM(only_the_value_in_the_journal_is_removed),
+		CLAIM(a_move_that_starts_keeps_its_throttles),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
