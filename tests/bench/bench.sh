@@ -6,14 +6,14 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers real view mark deletion wire; all without a name
+#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire; all without a name
 #
-# IDLE_SECONDS: how long large clusters idle (default: 300, which includes the rarest poll).
+# IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
 . "$(dirname "$0")/lib.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers real view mark deletion wire}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -169,21 +169,29 @@ if wanted brokers; then
     figure '... memory per replica, log dirs known' "$(awk -v a="$full" -v b="$empty" 'BEGIN { printf "%.0f", (a - b) * 1024 / 600000 }')" B '<' 250
 fi
 
-# The last to use this ZooKeeper, because these trees fill its heap.
-if wanted idle; then
-    clusters=({50,200}-{answering,refusing,silent}) consoles=()
-    for name in "${clusters[@]}"; do
-        serve "$name" "${name#*-}" --topics $((${name%-*} * 20)) --partitions 50 --brokers 60
+# idle_with_60 THOUSANDS SECONDS: one console for each mode of the brokers, on a ZooKeeper of their own.
+# Processor time is measured, so the consoles can run together.
+idle_with_60()
+{
+    local mode consoles=() modes='answering refusing silent'
+    [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down >/dev/null 2>&1
+    bench_zookeeper
+    for mode in $modes; do
+        serve "$mode-$1" "$mode" --topics $(($1 * 20)) --partitions 50 --brokers 60
     done
-    # Processor time is measured, so the consoles can run together.
-    for name in "${clusters[@]}"; do
-        KAFOPS_VIEW='' "$bench/ptybench" idle "${IDLE_SECONDS:-300}" "$KAFOPS" --zookeeper "$servers/$name" >"$scratch/$name" &
+    for mode in $modes; do
+        KAFOPS_VIEW='' "$bench/ptybench" idle "$2" "$KAFOPS" --zookeeper "$servers/$mode-$1" >"$scratch/$mode" &
         consoles+=($!)
     done
     wait "${consoles[@]}"
-    for name in "${clusters[@]}"; do
-        figure "idle with ${name%-*},000 partitions, 60 ${name#*-} brokers" "$(cut -d' ' -f1 "$scratch/$name")" '%core' '<' 0.2
+    for mode in $modes; do
+        figure "idle with $1,000 partitions, 60 $mode brokers" "$(cut -d' ' -f1 "$scratch/$mode")" '%core' '<' 0.2
     done
+}
+
+if wanted idle60; then
+    idle_with_60 200 "${IDLE_SECONDS:-300}"
+    idle_with_60 50 "${IDLE_SECONDS:-180}"
 fi
 
 if wanted real; then

@@ -11,9 +11,10 @@ bench=${top_builddir:?}/tests/bench
 export XDG_CONFIG_HOME=${scratch:?}/config XDG_STATE_HOME=$scratch/state
 
 # bench_zookeeper: sets `servers`. The heap is for several trees of 200,000 partitions.
+# It starts at its full size, because each step of growth pauses ZooKeeper.
 bench_zookeeper()
 {
-    zk_up --kafka 2.5.1 --zk-jvm -Xmx3g
+    zk_up --kafka 2.5.1 --zk-jvm -Xms3g --zk-jvm -Xmx3g
     servers=$KAFOPS_ZK
 }
 

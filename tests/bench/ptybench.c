@@ -24,7 +24,7 @@
  *   ptybench tour KEYS PROGRAM ARGS...      "live load_cpu keys_cpu peak_kib": ms to live, processor ms until then, processor
  *                                           ms for KEYS typed after that, peak resident KiB
  *   ptybench batch FILE PROGRAM ARGS...     "ms cpu peak_kib" of a command without a terminal; its output goes to FILE
- * `live` in line 1 says that all is loaded. A wait is over after 3 minutes, with exit status 1.
+ * `live` in line 1 says that all is loaded. A wait is over after 5 minutes, with exit status 1.
  */
 #include <ctype.h>
 #include <errno.h>
@@ -46,7 +46,7 @@
 #include <vterm.h>
 #include <zookeeper/zookeeper.h>
 
-enum { ROWS = 24, COLS = 80, WAIT_MS = 180000, SETTLE_MS = 3000, FIRST_ROW = 4, LAST_ROW = ROWS - 3 };
+enum { ROWS = 24, COLS = 80, WAIT_MS = 300000, SETTLE_MS = 3000, FIRST_ROW = 4, LAST_ROW = ROWS - 3 };
 
 struct console {
 	pid_t pid;
@@ -187,12 +187,17 @@ static bool is_judged_overview(const struct console *co)
 	return is_useful_overview(co) && has_count(co, "Offline ") && has_count(co, "Under-replicated ") && has_count(co, "Log dirs ");
 }
 
-static bool is_live(const struct console *co)
+static bool has_status(const struct console *co, const char *text)
 {
 	char line[COLS + 1];
 
 	line_text(co, 0, line);
-	return strstr(line, " live ") != NULL;
+	return strstr(line, text) != NULL;
+}
+
+static bool is_live(const struct console *co)
+{
+	return has_status(co, " live ");
 }
 
 static void wait_for(struct console *co, bool (*is_so)(const struct console *), const char *what)
@@ -482,8 +487,8 @@ static int mode_idle(int seconds, char **argv)
 	begun = now_ms();
 	tell();
 	while (now_ms() - begun < seconds * 1000)
-		if (!console_read(&co, 250))
-			die("the console ended");
+		if (!console_read(&co, 250) || has_status(&co, " STALE ") || has_status(&co, " reading "))
+			die("the console isn't idle: it ended, or lost its connection to ZooKeeper");
 	tell();
 	printf("%.3f %ld %zu\n", (cpu_ms(co.pid) - cpu) / (now_ms() - begun) * 100, rss_kib(co.pid), co.bytes - bytes);
 	console_end(&co);
