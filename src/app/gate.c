@@ -146,7 +146,7 @@ static enum gate_verdict decline(struct gate *g, const char *what, const char *w
 static enum gate_verdict refuse(struct gate *g, const char *why)
 {
 	struct arena *ar = g->change.cm->text;
-	struct err err = { ERR_NONE };
+	struct err err = { 0 };
 
 	g->change.refused = arena_strdup(ar, why);
 	if (g->opt.no_journal != NULL || gate_journal(g, RECORD_REFUSED, BROKER_NONE, &err))
@@ -292,7 +292,7 @@ static enum gate_verdict pass(struct gate *g, enum change_step step)
 	struct change *cg = &g->change;
 	const struct command *cm = cg->cm;
 	enum gate_verdict verdict = GATE_OK;
-	struct err err = { ERR_NONE };
+	struct err err = { 0 };
 
 	if (cg->step != step) {
 		cg->refused = "This confirmation has expired. Start again.";
@@ -333,7 +333,7 @@ enum gate_verdict gate_accept(struct gate *g)
 static enum gate_verdict start_sending(struct gate *g)
 {
 	struct change *cg = &g->change;
-	struct err err = { ERR_NONE };
+	struct err err = { 0 };
 	const char *why;
 
 	for (size_t i = 0; i < cg->findings.n; i++)

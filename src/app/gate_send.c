@@ -75,7 +75,7 @@ void gate_stop(struct gate *g)
 
 static void journal_outcomes(struct gate *g, int32_t broker)
 {
-	struct err err = { ERR_NONE };
+	struct err err = { 0 };
 	char id[RECORD_ID_MAX];
 
 	if (gate_journal(g, RECORD_OUTCOME, broker, &err))
@@ -131,7 +131,7 @@ static bool send_group(struct gate *g, const struct command *group)
 	struct command_item *items = mem_array(group->n_items, sizeof(*items));
 	struct request rq = { g->change.id, group->ops->api, TO_ZOOKEEPER, group->items[0].broker,
 		REQUEST_TIMEOUT_MS, items, 0 };
-	struct err err = { ERR_NONE };
+	struct err err = { 0 };
 	bool is_sent;
 
 	if (!group->ops->to_zookeeper)

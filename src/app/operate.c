@@ -90,7 +90,7 @@ static void on_appraisal(void *ctx, const struct appraisal *ap)
 
 bool operate_begin(struct operate *op, struct command *cm, dur_ms appraise_ms)
 {
-	struct err err = { ERR_NONE };
+	struct err err = { 0 };
 
 	end_appraisal(op);
 	command_set_aside(cm);

@@ -23,7 +23,7 @@ static const char *const table_fields[] = { "topic", "action", "partitions=PARTS
 static void leave_out_repeats(struct batch_change *bc)
 {
 	struct command_facts fa = operate_facts(&bc->op);
-	struct err err = { ERR_NONE };
+	struct err err = { 0 };
 	const struct intents *index = audit_index(bc->op.journal, &err);
 	char at[UNITS_TEXT_MAX], until[UNITS_TEXT_MAX];
 

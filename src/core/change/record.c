@@ -33,7 +33,7 @@ static const struct record_member user_members[] = {
 	{ "host", TEXT, .offset = offsetof(struct record_who, host) },
 	{ "ssh_client", TEXT, .offset = offsetof(struct record_who, ssh_client) },
 	{ "tty", TEXT, .offset = offsetof(struct record_who, tty) },
-	{ NULL },
+	{ 0 },
 };
 
 static const struct record_member item_members[] = {
@@ -49,7 +49,7 @@ static const struct record_member item_members[] = {
 	{ "name", EXTRA, .offset = offsetof(struct record_item, name) },
 	{ "before", EXTRA, .offset = offsetof(struct record_item, before) },
 	{ "after", EXTRA, .offset = offsetof(struct record_item, after) },
-	{ NULL },
+	{ 0 },
 };
 
 static const struct record_member finding_members[] = {
@@ -57,7 +57,7 @@ static const struct record_member finding_members[] = {
 	{ "kind", TEXT, .offset = offsetof(struct record_finding, kind) },
 	{ "topic", TEXT, .offset = offsetof(struct record_finding, topic) },
 	{ "text", TEXT, .offset = offsetof(struct record_finding, text) },
-	{ NULL },
+	{ 0 },
 };
 
 static const struct record_member top_members[] = {
@@ -76,7 +76,7 @@ static const struct record_member top_members[] = {
 	{ "broker", INT32, .offset = offsetof(struct record, broker), BROKER_NONE, 0, INT32_MAX },
 	{ "controller_epoch", INT32, .offset = offsetof(struct record, controller_epoch), -1, 0,
 		INT32_MAX },
-	{ NULL },
+	{ 0 },
 };
 
 struct record *record_new(void)

@@ -36,7 +36,7 @@ static enum outcome_code explain(const struct wire_change *codec, int16_t versio
 	dur_ms throttle_ms, struct strbuf *out)
 {
 	char wait[UNITS_TEXT_MAX] = "a moment";
-	struct err err = { ERR_NONE };
+	struct err err = { 0 };
 
 	for (const struct wire_meaning *me = codec->meanings; me->text != NULL; me++)
 		if (me->error == error && (!me->before_version || version < me->before_version)) {
