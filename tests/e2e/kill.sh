@@ -202,7 +202,7 @@ look_by_console()
     typed "clear; $(console_line "${env[@]}" TERM=screen-256color "$KAFOPS" "${to_cluster[@]}" --operate --view journal); printf 'it en''ded %s\\n' \$?"
     keys Enter
     WAIT=20 poll screen_has 'in the journal|journal (has no records|is empty)|no command' || note view "view 8 does not come: $(screen)"
-    if grep -Eq 'what came of [0-9]+ of' "$run/said.journal.out"; then
+    if grep -Eq 'outcome unknown for [0-9]+ of' "$run/said.journal.out"; then
         poll screen_has 'OUTCOME UNKNOWN|unknown outcome' || note view "no unknown outcome there: $(screen)"
         keys Enter
         poll screen_has 'No outcome recorded' || note view "how to find out is not there: $(screen)"

@@ -165,7 +165,7 @@ def judge_journal():
         bad("journal", f"kafops journal ended with {Said('journal').status} and {table.status}: {warnings} {table.err}")
     if len(js["items"]) != len(records):
         bad("journal", f"{len(records)} lines, {len(js['items'])} are shown")
-    if ("has no end" in warnings) != is_torn:
+    if ("is incomplete" in warnings) != is_torn:
         bad("journal", f"a torn line: {is_torn}; told: {warnings}")
     for end, rec in intents:
         if sorted(it["topic"] for it in rec["items"]) != sorted(topics):
@@ -173,7 +173,7 @@ def judge_journal():
         done = {it["topic"] for oc in outcomes if oc["id"] == rec["id"] for it in oc["items"]}
         n, n_open = len(rec["items"]), len(rec["items"]) - len(done)
         print(f"asked {n} known {len(done)} unknown {n_open}")
-        is_told = f"{rec['id']}: what came of {n_open} of {n} is not known: see whether they are still there, or queued for deletion" in warnings
+        is_told = f"{rec['id']}: outcome unknown for {n_open} of {n} topics. Check whether they still exist or are queued for deletion" in warnings
         if is_told != (n_open > 0) or ("OUTCOME UNKNOWN" in table.out) != (n_open > 0):
             bad("unknown", f"{n_open} of {n} without outcome; told: {warnings} {table.out}")
     for oc in outcomes:
