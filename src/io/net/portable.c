@@ -50,6 +50,25 @@ NO_PLUG_IN(ldapdb_auxprop_plug_init)
 NO_PLUG_IN(sasldb_auxprop_plug_init)
 NO_PLUG_IN(sql_auxprop_plug_init)
 
+/* ---- curl ------------------------------------------------------------------------------------ */
+
+/* Debian 13's librdkafka fetches OIDC tokens with curl. kafops supplies tokens itself, so only curl_global_init is ever called. */
+int curl_global_init(long flags);
+int curl_global_init(long flags)
+{
+	return 0;
+}
+
+#define NO_CURL(name) void name(void); void name(void) { abort(); }
+
+NO_CURL(curl_easy_cleanup)
+NO_CURL(curl_easy_getinfo)
+NO_CURL(curl_easy_init)
+NO_CURL(curl_easy_perform)
+NO_CURL(curl_easy_setopt)
+NO_CURL(curl_slist_append)
+NO_CURL(curl_slist_free_all)
+
 /* ---- paths ----------------------------------------------------------------------------------- */
 
 /* OpenSSL looks for CA certificates where Debian has them. Other systems have one of these files. */
