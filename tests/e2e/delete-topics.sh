@@ -22,7 +22,7 @@ took() { awk -v id="$2" '$1 == id { print $6; exit }' "$scratch/$1.out"; }
 at() { local port=BROKER${1}_PORT; printf '%s=localhost:%s' "$1" "${!port}"; }
 controller_czxid() { sed -n "s/^controller $1 //p" "$scratch/zk.out" | tail -n 1; }
 # make_controller N
-make_controller() { [ "$(sandbox controller)" = "$1" ] || sandbox move-controller "$1" >"$scratch/move.out" 2>&1 || bail_out "broker $1 is not the controller"; }
+make_controller() { [ "$(sandbox controller)" = "$1" ] || sandbox move-controller "$1" >"$scratch/move.out" 2>&1 || bail_out "broker $1 is not the controller: $(tail -n 1 "$scratch/move.out")"; }
 
 plan "$([ "$version" = 2.5.1 ] && echo 33 || echo 34)"
 kafka_up "$version" 3 --sasl --set 3:delete.topic.enable=false
@@ -46,7 +46,7 @@ ok '... each of them' seen k '^1 done two 0 1 [0-9]+ queued for deletion$'
 ok '... and they go' eval 'is_deleted one && is_deleted two'
 ok "... asked in $asked_in" grep -q "request 1: DeleteTopics $asked_in of 2 topics, to broker 1" "$scratch/k.log"
 ask k delete 2 30000 one nosuch three
-ok 'one that is gone is refused, for a reason that leaves both open' seen k '^2 refused one 3 1 [0-9]+ gone, or already being deleted, or never had a leader: see Deletions'
+ok 'one that is gone is refused, for a reason that leaves both open' seen k '^2 refused one 3 1 [0-9]+ the broker doesn.t know this topic: it is deleted, is being deleted, or never had a leader'
 ok '... one that never was, too' seen k '^2 refused nosuch 3 1 '
 ok '... and the third one goes all the same' eval 'seen k "^2 done three 0 1 " && is_deleted three'
 ask k delete 3 1 quick
@@ -93,14 +93,14 @@ ok 'a controller that moved is followed' eval 'PAUSE=0.5 poll follows && is_dele
 watcher=$KAFOPS_CLIENTS/sasl-watcher.properties
 change watcher --command-config "$watcher" --bootstrap "$(sed -n 's/^bootstrap\.servers=//p' "$watcher" | cut -d, -f2)"
 ask watcher delete 1 30000 kept
-ok 'who may not delete is told which right is missing' seen watcher '^1 refused kept 29 2 [0-9]+ no permission: DELETE on the topic is missing'
+ok 'who may not delete is told which right is missing' seen watcher '^1 refused kept 29 2 [0-9]+ no permission: the ACL for DELETE on this topic is missing'
 ok '... and the topic stays' not is_there /admin/delete_topics/kept
 ok '... and no password is in a log' eval '! grep -qs -- -secret "$scratch"/*.log "$scratch"/*.out "$scratch"/*.err'
 quit watcher
 make_controller 3
 change off --controller 3 --broker "$(at 3)"
 ask off delete 1 30000 kept
-ok 'deletion switched off on the controller is told so' seen off '^1 refused kept 73 3 [0-9]+ deletion is switched off: delete.topic.enable is false on the controller'
+ok 'deletion switched off on the controller is told so' seen off '^1 refused kept 73 3 [0-9]+ deletion is disabled: delete.topic.enable is false on the controller'
 diag "$(sed -n 's/^1 refused kept //p' "$scratch/off.out")"
 ok '... and the topic stays' not is_there /admin/delete_topics/kept
 quit off
@@ -113,7 +113,7 @@ if [ "$version" != 2.5.1 ]; then
     {
         n=$((${n:-0} % 40 + 1))
         ask k delete $((100 + n)) 30000 "quota$n"
-        seen k "^$((100 + n)) " && e2e_printed k "^$((100 + n)) refused quota$n 89 1 [0-9]+ nothing was done: over the quota on changes of topics; ask again in [0-9]"
+        seen k "^$((100 + n)) " && e2e_printed k "^$((100 + n)) refused quota$n 89 1 [0-9]+ nothing was done: over the quota for topic changes. Try again in [0-9]"
     }
     n=0
     ok 'over the quota it is told when to ask again' poll over_quota
@@ -147,7 +147,7 @@ sandbox resume-broker 1
 sandbox pause-zk
 ask patient delete 2 500 slow
 ok 'one that can not write the marker does not answer in time: not known' \
-    seen patient '^2 unknown slow 0 -1 [0-9]+ sent, and no answer: broker 1: .* no answer to DeleteTopics within .*; it was taken, if the topic is queued under Deletions, or gone$'
+    seen patient '^2 unknown slow 0 -1 [0-9]+ sent, no answer: broker 1: .* no answer to DeleteTopics within .*; if the topic is queued for deletion or no longer exists, the request was executed$'
 sandbox resume-zk
 ok '... and it was taken after all' is_deleted slow
 ok 'all end cleanly' eval 'quit patient && quit k && quit zk'
