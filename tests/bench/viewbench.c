@@ -379,6 +379,20 @@ static size_t argument(int argc, char **argv, int i, size_t otherwise)
 	return argc > i && str_to_i64(argv[i], 1, 1000000, &n) ? (size_t)n : otherwise;
 }
 
+/* One topic with very many partitions. */
+static void bench_partitions(const struct query *qu)
+{
+	struct model *md = model_new();
+	struct view *vm = view_new(&partition_list, model_cluster(md), "team00.stream-of-things.v0");
+
+	list_topics(md, 1);
+	add_topic(md, 0, 5000);
+	bench_rebuild(vm, qu, "view.partitions.rebuild");
+	bench_screen(vm, "view.partitions.screen_of_50");
+	view_free(&vm);
+	model_free(&md);
+}
+
 int main(int argc, char **argv)
 {
 	size_t topics = argument(argc, argv, 1, 30000), partitions = argument(argc, argv, 2, 6);
@@ -405,6 +419,7 @@ int main(int argc, char **argv)
 	bench_rebuild(vm, &by_size, "view.topics.rebuild_by_size");
 	bench_update(md, vm, &by_size, topics, "view.topics.update_of_20_by_size");
 	bench_problems(md, topics);
+	bench_partitions(&worst);
 	bench_dirs(&worst);
 	bench_overview(md, &worst, topics, partitions);
 	view_free(&vm);
