@@ -699,6 +699,7 @@ view_tests = \
 	tests/unit/view/test_finding_text \
 	tests/unit/view/test_vm_confirm \
 	tests/unit/view/test_preview_text \
+	tests/unit/view/test_list \
 	tests/unit/view/test_query \
 	tests/unit/view/test_table \
 	tests/unit/view/test_broker_replica_list \
@@ -712,6 +713,7 @@ view_tests = \
 	tests/unit/view/test_topic_list
 check_PROGRAMS += $(view_tests)
 TESTS += $(view_tests)
+tests_unit_view_test_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_query_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_table_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
 tests_unit_view_test_broker_replica_list_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)

@@ -181,6 +181,13 @@ size_t field_width(const struct field *field, struct item *it); /* 0 without a v
 int64_t field_rank(const struct field *field, struct item *it);
 enum verdict field_matches(const struct field *field, struct item *it);
 
+/* NULL if the table, which may be NULL, has no such filter word. */
+const struct field *field_of_word(const struct field *fields, const char *word);
+/* A field's column. field_fit sets its widths, given the width of its widest value. */
+struct column field_column(const struct field *field);
+void field_fit(
+	const struct field *field, const struct view *view, size_t widest, struct column *col);
+
 /* The fields that a batch command prints, in its order. */
 enum { FIELD_SET_MAX = 32 };
 struct field_set {

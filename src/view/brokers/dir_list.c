@@ -245,9 +245,17 @@ static bool load(struct item *it)
 	return true;
 }
 
+/* Without printf, because a cluster can have thousands of log dirs. */
 static const char *key_of(const struct item *it, int32_t *partition)
 {
-	return item_printf(it, "%d:%s", it->br->id, it->dir ? it->dir->path : "");
+	const char *id = item_number(it, it->br->id), *path = it->dir ? it->dir->path : "";
+	size_t n_id = strlen(id), n_path = strlen(path);
+	char *key = arena_alloc(it->ar, n_id + n_path + 2);
+
+	memcpy(key, id, n_id + 1);
+	key[n_id] = ':';
+	memcpy(key + n_id + 1, path, n_path + 1);
+	return key;
 }
 
 static const char *search_text(const struct item *it)

@@ -6,8 +6,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/utf8.h"
+
+enum { NEED_LAST = 200 }; /* of a column that has no data */
 
 __attribute__((format(printf, 2, 0))) static const char *format(
 	struct arena *ar, const char *fmt, va_list ap)
@@ -228,6 +231,38 @@ enum verdict field_matches(const struct field *field, struct item *it)
 	if (value.type == VALUE_TEXT)
 		return strcmp(value.text, field->word) == 0 ? VERDICT_YES : VERDICT_NO;
 	return value.n != 0 ? VERDICT_YES : VERDICT_NO;
+}
+
+const struct field *field_of_word(const struct field *fields, const char *word)
+{
+	for (const struct field *field = fields; field && field->get; field++)
+		if (field->word && strcasecmp(field->word, word) == 0)
+			return field;
+	return NULL;
+}
+
+struct column field_column(const struct field *field)
+{
+	return (struct column){ field->title, field->name, .right = field->flags & FIELD_RIGHT,
+		.grows = field->flags & (FIELD_GROWS | FIELD_NAME | FIELD_PATH),
+		.is_name = field->flags & FIELD_NAME, .is_path = field->flags & FIELD_PATH,
+		.big_first = field->flags & FIELD_BIG_FIRST };
+}
+
+static uint16_t clamp(size_t n, uint16_t low, uint16_t high)
+{
+	return n < low || high < low ? low : n > high ? high : (uint16_t)n;
+}
+
+void field_fit(
+	const struct field *field, const struct view *view, size_t widest, struct column *col)
+{
+	bool is_empty = field->has_data ? !field->has_data(view)
+					: (field->flags & FIELD_IF_ANY) && widest == 0;
+
+	col->min = clamp(widest, field->min, field->fit);
+	col->max = clamp(field->fit ? widest : field->max, col->min, field->max);
+	col->need = is_empty ? NEED_LAST : field->need;
 }
 
 void field_set_init(struct field_set *set, const struct field *fields, const char *const *names)

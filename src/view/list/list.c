@@ -16,7 +16,6 @@
 
 enum {
 	NO_PARTITION = -1,
-	NEED_LAST = 200,  /* of a column that has no data */
 	REBUILD_SHARE = 8 /* if more than 1/8 of the topics changed, sorting again is cheaper */
 };
 
@@ -70,14 +69,6 @@ static struct item item_of(const struct list *list, struct arena *ar)
 
 /* ---- filter and order ---- */
 
-const struct field *list_word_find(const struct view_type *type, const char *word)
-{
-	for (const struct field *field = type->fields; field && field->get; field++)
-		if (field->word && strcasecmp(field->word, word) == 0)
-			return field;
-	return NULL;
-}
-
 static void take_query(struct list *list)
 {
 	const struct view_type *type = list->type;
@@ -86,7 +77,7 @@ static void take_query(struct list *list)
 
 	for (size_t i = 0; i < qu->n_words; i++)
 		list->words[i] =
-			qu->words[i].quoted ? NULL : list_word_find(type, qu->words[i].text);
+			qu->words[i].quoted ? NULL : field_of_word(type->fields, qu->words[i].text);
 	/* The first column is unique, unless a topic has several rows. */
 	if (type->order_text)
 		table_set_sort(
@@ -175,34 +166,21 @@ static size_t place_of(const struct list *list, size_t n, struct list_row row)
 
 /* ---- columns ---- */
 
-static void measure(struct list *list, struct item *it)
+static void measure(struct list *list, struct item *it, size_t first_column)
 {
 	for (size_t i = 0; i < list->n_measured; i++) {
-		size_t col = list->measured[i], width = field_width(&list->type->fields[col], it);
+		size_t col = list->measured[i];
+		size_t width = col < first_column ? 0 : field_width(&list->type->fields[col], it);
 
 		if (width > list->widest[col])
 			list->widest[col] = width;
 	}
 }
 
-static uint16_t clamp(size_t n, uint16_t low, uint16_t high)
-{
-	return n < low || high < low ? low : n > high ? high : (uint16_t)n;
-}
-
 void list_set_widths(struct list *list)
 {
-	for (size_t i = 0; i < list->view->page.tb.n_cols; i++) {
-		const struct field *field = &list->type->fields[i];
-		struct column *col = &list->cols[i];
-		bool is_empty = field->has_data
-			? !field->has_data(list->view)
-			: (field->flags & FIELD_IF_ANY) && list->widest[i] == 0;
-
-		col->min = clamp(list->widest[i], field->min, field->fit);
-		col->max = clamp(field->fit ? list->widest[i] : field->max, col->min, field->max);
-		col->need = is_empty ? NEED_LAST : field->need;
-	}
+	for (size_t i = 0; i < list->view->page.tb.n_cols; i++)
+		field_fit(&list->type->fields[i], list->view, list->widest[i], &list->cols[i]);
 }
 
 void view_narrow(struct view *view, const char *name)
@@ -223,7 +201,7 @@ static void add_entity(struct list *list, struct item *it)
 	list->view->n_all++;
 	list->view->n_undecided += verdict == VERDICT_UNDECIDED;
 	if (verdict == VERDICT_YES || !list->type->fits_shown)
-		measure(list, it);
+		measure(list, it, 0);
 	if (verdict != VERDICT_YES)
 		return;
 	name = list->type->key(it, &partition);
@@ -274,7 +252,7 @@ static void add_topic(struct list *list, struct item *it, struct list_rows *out)
 	if (!list->names[it->at])
 		list->names[it->at] = arena_strdup(list->view->kept, it->tp->name);
 	if (list->type->fits_shown)
-		measure(list, it);
+		measure(list, it, 0);
 }
 
 /* Forgets all about the previous entities. */
@@ -404,12 +382,12 @@ static void patch(struct list *list, const struct changes *ch)
 	size_t n_stale = 0;
 
 	for (size_t i = 0; i < ch->n_topics; i++) {
+		const char *name = ch->topics[i]->name;
 		size_t from = fresh.n;
 		struct list_topic old;
-		bool is_there;
 
-		it.at = cluster_topic_place(it.cl, ch->topics[i]->name, &is_there);
-		if (!is_there || list->topics[it.at].is_stale)
+		it.at = lower_bound(t, list->n_entities, strcmp(it.cl->topics[t]->name, name) < 0);
+		if (it.at == list->n_entities || list->topics[it.at].is_stale)
 			continue;
 		old = list->topics[it.at];
 		add_topic(list, &it, &fresh);
@@ -452,7 +430,7 @@ static bool update_topics(struct list *list, const struct changes *ch, bool is_o
 		reload(list);
 	for (size_t i = 0; i < n_changed && !list->type->fits_shown; i++) {
 		it.tp = is_new ? it.cl->topics[i] : ch->topics[i];
-		measure(list, &it);
+		measure(list, &it, is_new ? 0 : 1); /* a topic's name never changes */
 	}
 	if (is_new || is_outdated || n_changed > list->n_entities / REBUILD_SHARE ||
 		(n_changed > 0 && (list->order.flags & FIELD_BY_TEXT))) {
@@ -578,11 +556,7 @@ struct list *list_new(struct view *view)
 	strbuf_init(&list->key);
 	for (const struct field *field = view->type->fields; field->title; field++, n++) {
 		assert(n < TABLE_COLUMNS_MAX);
-		list->cols[n] = (struct column){ field->title, field->name,
-			.right = field->flags & FIELD_RIGHT,
-			.grows = field->flags & (FIELD_GROWS | FIELD_NAME | FIELD_PATH),
-			.is_name = field->flags & FIELD_NAME, .is_path = field->flags & FIELD_PATH,
-			.big_first = field->flags & FIELD_BIG_FIRST };
+		list->cols[n] = field_column(field);
 		if (field->fit)
 			list->measured[list->n_measured++] = n;
 	}

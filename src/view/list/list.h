@@ -13,6 +13,5 @@ bool list_update(struct list *list, const struct changes *ch, bool is_outdated);
 void list_set_widths(struct list *list);
 /* The entity of a row. Its arena is cleared by the next call or update. */
 bool list_item(const struct list *list, size_t row, struct item *it);
-const struct field *list_word_find(const struct view_type *type, const char *word);
 
 #endif

@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/mem.h"
+#include "base/array.h"
 #include "base/utf8.h"
 
 enum { PAGE_MAGIC = 0x70616765 };
@@ -69,11 +69,7 @@ void page_begin(struct page *pg)
 
 void page_row(struct page *pg, const char *key, const char *label, const char *text, enum cell_style style)
 {
-	if (pg->n_rows == pg->cap_rows) {
-		pg->cap_rows = pg->cap_rows ? 2 * pg->cap_rows : 32;
-		pg->rows = mem_realloc_array(pg->rows, pg->cap_rows, sizeof(*pg->rows));
-	}
-	pg->rows[pg->n_rows++] = (struct page_row){ key, label, text, (uint8_t)style };
+	*array_push(pg->rows, pg->n_rows, pg->cap_rows) = (struct page_row){ key, label, text, (uint8_t)style };
 }
 
 size_t page_columns(const struct page *pg)

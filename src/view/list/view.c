@@ -131,7 +131,7 @@ static void add_topic_word(const char *word, const char *help, void *ctx)
 {
 	const struct word_sink *sink = ctx;
 
-	if (!list_word_find(sink->type, word))
+	if (!field_of_word(sink->type->fields, word))
 		sink->fn(word, help, sink->ctx);
 }
 

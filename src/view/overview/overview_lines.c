@@ -25,14 +25,6 @@ static const dur_ms hour_ms = 3600 * 1000;
 
 /* ---- pieces of a line ------------------------------------------------------------ */
 
-static const char *keep(const struct overview_look *lo, struct strbuf *sb)
-{
-	const char *text = arena_strdup(lo->text, sb->s);
-
-	strbuf_clear(sb);
-	return text;
-}
-
 static void put_blanks_to(struct strbuf *sb, size_t columns)
 {
 	do
@@ -142,7 +134,6 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		li->count_style = li->text_style = CELL_WRONG;
 	else
 		strbuf_put(sb, "all up");
-	li->text = keep(lo, sb);
 }
 
 /* "for 3d2h, no change in the last hour". Of changes before kafops started only the last one is known, by its time. */
@@ -186,7 +177,6 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 	} else {
 		put_elections(sb, lo);
 	}
-	li->text = keep(lo, sb);
 }
 
 /* What is left once all that can be read has been. */
@@ -220,7 +210,6 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 	if (lo->dirs->n_brokers > 0 && lo->dirs->n_brokers == cl->n_brokers)
 		strbuf_printf(sb, ", %s%s", units_bytes(text, lo->dirs->size_bytes), lo->dirs->n_offline > 0 ? "?" : "");
 	put_unreadable(lo, li, sb);
-	li->text = keep(lo, sb);
 }
 
 static void line_zookeeper(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -239,7 +228,6 @@ static void line_zookeeper(const struct overview_look *lo, struct overview_line 
 		strbuf_printf(sb, ", session 0x%llx, timeout %s", (unsigned long long)co->session_id, units_dur(text, co->session_timeout));
 	if (co->state != CONN_UP && co->error[0])
 		strbuf_printf(sb, ": %s", co->error);
-	li->text = keep(lo, sb);
 }
 
 /* ---- partitions ------------------------------------------------------------------------ */
@@ -277,10 +265,8 @@ static bool set_verdict(const struct overview_look *lo, struct overview_line *li
 	set_count(lo, li, n, overview_is_whole(lo->cl, flag), style);
 	if (n > 0)
 		return true;
-	if (flag == PT_UNDER_MIN && doubts > 0) {
+	if (flag == PT_UNDER_MIN && doubts > 0)
 		strbuf_printf(sb, "min.insync.replicas is unknown for %s partition%s", units_count(text, doubts), doubts == 1 ? "" : "s");
-		li->text = keep(lo, sb);
-	}
 	return false;
 }
 
@@ -292,7 +278,6 @@ static void line_offline(const struct overview_look *lo, struct overview_line *l
 		return;
 	put_since(sb, lo, su->since);
 	put_partitions(sb, lo, su, PT_OFFLINE);
-	li->text = keep(lo, sb);
 }
 
 static void line_under_min(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -303,7 +288,6 @@ static void line_under_min(const struct overview_look *lo, struct overview_line 
 		return;
 	put_since(sb, lo, su->since);
 	put_topics(sb, lo, su);
-	li->text = keep(lo, sb);
 }
 
 static void line_under(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -315,7 +299,6 @@ static void line_under(const struct overview_look *lo, struct overview_line *li,
 	put_since(sb, lo, su->since);
 	put_topics(sb, lo, su);
 	under_put_short(sb, &lo->sums->causes, topic_count(&lo->cl->totals, PT_UNDER));
-	li->text = keep(lo, sb);
 }
 
 static void line_only_moving(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -343,7 +326,6 @@ static void line_at_min(const struct overview_look *lo, struct overview_line *li
 	if (n_offline == 0)
 		return;
 	strbuf_printf(sb, "includes %s offline, counted by the last ISR", units_count(count, n_offline));
-	li->text = keep(lo, sb);
 }
 
 static void line_not_preferred(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -355,7 +337,6 @@ static void line_not_preferred(const struct overview_look *lo, struct overview_l
 	strbuf_printf(sb, "%.1f %% of the partitions", 100.0 * n / (double)lo->cl->n_partitions);
 	if (lo->sums->prefers >= 0 && n > 1)
 		strbuf_printf(sb, ", all prefer broker %d", lo->sums->prefers);
-	li->text = keep(lo, sb);
 }
 
 /* ---- what is under way ----------------------------------------------------------------- */
@@ -400,15 +381,12 @@ static void line_deletions(const struct overview_look *lo, struct overview_line 
 	set_count(lo, li, (int64_t)n, cl->markers_fact.know != KNOW_UNKNOWN, CELL_BUSY);
 	if (n == 0)
 		return;
-	if (put_deletions(lo, li, sb)) {
-		li->text = keep(lo, sb);
+	if (put_deletions(lo, li, sb))
 		return;
-	}
 	for (size_t i = 0; i < n && i < NAMED; i++)
 		strbuf_printf(sb, "%s%s", i ? ", " : "queued: ", cl->markers.v[i]);
 	if (n > NAMED)
 		strbuf_printf(sb, " and %zu more", n - NAMED);
-	li->text = keep(lo, sb);
 }
 
 /* Entries of /admin/reassign_partitions are counted apart: the controller may not have started them, or never will. */
@@ -427,7 +405,6 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 		strbuf_printf(sb, "%s%zu in /admin/reassign_partitions", sb->len ? ", " : "", cl->reassign.n);
 	if (sb->len == 0)
 		return;
-	li->text = keep(lo, sb);
 	li->text_style = CELL_BUSY;
 }
 
@@ -444,8 +421,6 @@ static void line_throttles(const struct overview_look *lo, struct overview_line 
 	}
 	if (ot->n_unread > 0 && lo->cl->loaded_once)
 		strbuf_printf(sb, "%s%zu config%s can't be read", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s");
-	if (sb->len > 0)
-		li->text = keep(lo, sb);
 }
 
 /* "broker 2 …/broker-2/d1": dirs of a broker differ at their ends. */
@@ -491,8 +466,6 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 	}
 	if (od->n_brokers < cl->n_brokers)
 		strbuf_printf(sb, "%s%zu of %zu brokers reported theirs", sb->len ? "; " : "", od->n_brokers, cl->n_brokers);
-	if (sb->len > 0)
-		li->text = keep(lo, sb);
 }
 
 /* "reassignment node without a list, 3 orphan replicas" */
@@ -523,7 +496,6 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 	if (n == 0)
 		return;
 	put_kinds(sb, lo);
-	li->text = keep(lo, sb);
 	if (problems_at(lo->problems, 0)->is_poison)
 		li->count_style = li->text_style = CELL_WRONG;
 }
@@ -532,6 +504,7 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 
 struct line_def {
 	const char *key, *label; /* "": a gap */
+	/* What it writes to `sb` becomes the line's text. */
 	void (*make)(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb);
 	bool only_wide;
 };
@@ -573,6 +546,9 @@ size_t overview_lines(const struct overview_look *lo, struct overview_line out[O
 		*li = (struct overview_line){ .key = line_defs[i].key, .label = line_defs[i].label, .count = "", .text = "" };
 		if (line_defs[i].make)
 			line_defs[i].make(lo, li, &sb);
+		if (sb.len > 0)
+			li->text = arena_strdup(lo->text, sb.s);
+		strbuf_clear(&sb);
 		n++;
 	}
 	strbuf_fini(&sb);

@@ -31,7 +31,7 @@ static const struct overview_line *line_of(const struct item *it)
 
 static struct value get_label(const struct item *it)
 {
-	return value_text(line_of(it)->label ? line_of(it)->label : "");
+	return value_text(line_of(it)->label);
 }
 
 static struct value get_count(const struct item *it)

@@ -287,6 +287,8 @@ static void describe(struct view *view)
 		view_title(view, "not read yet");
 	else
 		title(view);
+	if (view_table(view)->n_rows > 0)
+		return;
 	if (cl->root.know == KNOW_ABSENT)
 		view_empty(view,
 			"Write the chroot once, after the last server, for example "

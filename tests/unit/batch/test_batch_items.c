@@ -579,6 +579,25 @@ static void of_those_that_are_left_each_reason_is_said_once(void **state)
 	batch_job_fini(&job);
 }
 
+/* A TSV line has the values in the item's order, below a header in the command's order. */
+static void tsv_values_of_a_deletion_are_below_their_names(void **state)
+{
+	struct fixture *fx = fixture_a();
+	struct options opt = no_options();
+	const char *at;
+	char *answer;
+
+	fixture_children(fx, "/admin/delete_topics", (const char *[]){ "orders", NULL });
+	opt.output = OUTPUT_TSV;
+	opt.topic_pattern = "orders";
+	at = answer = answer_of(fx, &cmd_deletions, &opt, true);
+	for (const char *const *name = cmd_deletions.fields; *name && at; name++)
+		at = strstr(at, *name);
+	assert_non_null(at);
+	mem_free(&answer);
+	fixture_free(&fx);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -602,6 +621,7 @@ int main(void)
 		cmocka_unit_test(never_elected_and_unreadable_differ),
 		cmocka_unit_test(a_table_marks_brokers_as_the_screen_does),
 		cmocka_unit_test(describe_lists_matching_partitions_alone),
+		cmocka_unit_test(tsv_values_of_a_deletion_are_below_their_names),
 		cmocka_unit_test(a_broker_item_has_the_fields_of_design_in_their_order),
 		cmocka_unit_test(info_says_how_each_broker_was_reached),
 		cmocka_unit_test(info_says_what_was_found),
