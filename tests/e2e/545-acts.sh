@@ -37,8 +37,8 @@ poll eval '! sandbox zk-get /brokers/topics/quick >/dev/null 2>&1 && ! sandbox z
 kill -CONT "$watch"
 poll grep -q '"event":"done","topic":"quick"' "$scratch/watch"
 is 'a deletion that was too quick to follow is told as what it is' \
-    "$(jq -rs 'map(select(.topic == "quick") | .event + (.text // "" | capture("(?<t> no marker was seen: its deletion was too quick to follow)").t // "")) | join(",")' "$scratch/watch")" \
-    'znode-gone,done no marker was seen: its deletion was too quick to follow'
+    "$(jq -rs 'map(select(.topic == "quick") | .event + (.text // "" | capture("(?<t> without a deletion marker. The deletion was too fast to follow)").t // "")) | join(",")' "$scratch/watch")" \
+    'znode-gone,done without a deletion marker. The deletion was too fast to follow'
 kill "$watch"
 wait "$watch"
 
@@ -53,7 +53,7 @@ answer there
 wait_text "Type the cluster's name, too:"
 answer "$cluster"
 ok 'what can not be written down is not sent' wait_text 'NOT SENT'
-ok '... and it is said to the end, with what to do' wait_text 'move it away'
+ok '... and it is said to the end, with what to do' wait_text 'Move it away'
 rmdir "$scratch/home/state/kafops/journal"
 keys Enter
 ok '... which is gone on from' wait_text "Type the topic's name to delete it:"

@@ -48,7 +48,7 @@ up
 marks moving 1
 keys D
 ok 'what moves is named' wait_text 'Partitions 0, 2 are being reassigned'
-ok '... and with what that is cancelled' wait_text 'kafka-reassign-partitions.sh --cancel'
+ok '... and with what that is cancelled' wait_text 'kafka-reassign-partitions --bootstrap-server [^ ]+ --cancel'
 keys Enter
 ok '... and it is refused' wait_text 'Nothing can be sent until the errors are resolved'
 tool --cancel --preserve-throttles
@@ -72,7 +72,7 @@ sandbox pause-broker "$controller"
 keys Enter
 ok 'the first group is out' wait_text 'group 1 of 3, 0 of 45 answered, 20 without an answer yet, 25 not sent yet'
 keys x
-ok 'x stops' wait_text 'kafops stops after this answer'
+ok 'x stops' wait_text 'Stopped: stopped by the user'
 sandbox resume-broker "$controller"
 ok '... after the answer to that group' wait_text 'Finished: 20 queued, 25 refused or not sent'
 ok '... and says why' wait_text 'Stopped: stopped by the user'
@@ -137,7 +137,7 @@ keys C-z
 ok 'Ctrl-Z at the question' wait_text Stopped
 typed fg
 keys Enter
-ok '... and fg: it is still asked, with what was typed' wait_text 'delete them: 6'
+ok '... and fg: it is still asked, with what was typed' wait_text 'topics to delete: 6'
 keys Enter
 wait_text "Type the cluster's name, too:"
 typed "$cluster"
@@ -166,7 +166,7 @@ ok 'then moving the controller is on offer, as the last resort' wait_text 'ACTIO
 keys Enter
 ok 'what that does is said' wait_text 'kafops deletes the node /controller'
 ok '... to the end' wait_text 'Every broker reloads its metadata'
-wait_text 'Type move to move the controller:' || keys Enter
+screen_has 'Type move to move the controller:' || keys Enter
 answer move
 wait_text "Type the cluster's name, too:"
 answer "$cluster"
