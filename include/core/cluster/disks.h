@@ -60,6 +60,8 @@ void disks_add_replica(struct disks *ds, int32_t partition, bool is_future, int6
 /* Sorts and sums up. */
 void disks_finish(struct disks *ds);
 
+/* The log dir with this path, or NULL. `ds` may be NULL. */
+struct disk_dir *disks_dir(const struct disks *ds, const char *path);
 /* The replicas of a topic, *n of them; NULL when none. */
 const struct disk_replica *disks_topic(const struct disks *ds, const char *topic, size_t *n);
 /* One replica; NULL when it isn't there. With more than one future replica the first by dir. */

@@ -81,6 +81,7 @@ struct zk_topic {
 };
 bool zk_topic_decode(const char *data, size_t n, struct zk_topic *out, struct err *err) __attribute__((warn_unused_result));
 void zk_topic_fini(struct zk_topic *t);
+void zk_assignment_fini(struct zk_assignment *as);
 
 /*
  * Of a topic, state or preferred election node that could not be decoded: the next controller can't start, and neither can those after it. Kafka's decoders ignore

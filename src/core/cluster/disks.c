@@ -292,3 +292,11 @@ int64_t disks_size(const struct disks *ds)
 		sum = disk_bytes_plus(sum, ds->dirs[i].size_bytes);
 	return sum;
 }
+
+struct disk_dir *disks_dir(const struct disks *ds, const char *path)
+{
+	for (size_t i = 0; ds != NULL && i < ds->n_dirs; i++)
+		if (strcmp(ds->dirs[i].path, path) == 0)
+			return &ds->dirs[i];
+	return NULL;
+}

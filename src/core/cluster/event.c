@@ -20,18 +20,11 @@
 
 enum { EVENT_MAGIC = 0x6b6f6576 };
 
-static void assignment_fini(struct zk_assignment *as)
-{
-	ids_fini(&as->replicas);
-	ids_fini(&as->adding);
-	ids_fini(&as->removing);
-}
-
 void reassigning_list_fini(struct reassigning_list *l)
 {
 	for (size_t i = 0; i < l->n; i++) {
 		mem_free(&l->v[i].topic);
-		assignment_fini(&l->v[i].as);
+		zk_assignment_fini(&l->v[i].as);
 	}
 	mem_free(&l->v);
 	l->n = 0;

@@ -14,14 +14,6 @@
 #include "base/str.h"
 #include "deletion_parts.h"
 
-static const struct deletion_blocker *first_of(const struct deletion *de, enum blocker_kind k)
-{
-	for (size_t i = 0; i < de->n_blockers; i++)
-		if (de->blockers[i].kind == k)
-			return &de->blockers[i];
-	return NULL;
-}
-
 static uint32_t count_of(const struct deletion *de, enum blocker_kind k)
 {
 	uint32_t n = 0;
@@ -355,8 +347,8 @@ static void say_act(struct deletion_analysis *an, const struct deletion_blocker 
 
 static void say_blocked(struct deletion_analysis *an, struct say *next, struct say *act)
 {
-	const struct deletion_blocker *bl = &an->de->blockers[0], *dir = first_of(an->de, BLOCKER_LOG_DIR_OFFLINE);
-	const struct deletion_blocker *silent = first_of(an->de, BLOCKER_CONTROLLER_SILENT);
+	const struct deletion_blocker *bl = &an->de->blockers[0], *dir = deletion_blocker_of(an->de, BLOCKER_LOG_DIR_OFFLINE);
+	const struct deletion_blocker *silent = deletion_blocker_of(an->de, BLOCKER_CONTROLLER_SILENT);
 
 	if (an->snap->in_migration || bl->kind == BLOCKER_UNKNOWN) {
 		say_text(next, unknown_next(an));
@@ -365,7 +357,7 @@ static void say_blocked(struct deletion_analysis *an, struct say *next, struct s
 	}
 	deletion_say(next, an, bl, words[bl->kind].next);
 	/* All else can wait: what it sets off may need another controller. */
-	if (first_of(an->de, BLOCKER_FORGOTTEN) != NULL) {
+	if (deletion_blocker_of(an->de, BLOCKER_FORGOTTEN) != NULL) {
 		say_text(act, "Write the deletion marker again: press a. If the controller changes before that, the topic comes back empty.");
 		an->de->acts = DELETION_ACT_PUT_MARKER;
 		return;

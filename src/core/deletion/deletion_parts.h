@@ -211,6 +211,8 @@ const char *deletion_lookalike_text(enum lookalike lookalike);
 #define ENABLE_DELETION "Set delete.topic.enable=true in server.properties of every broker, and restart the brokers one at a time. Then delete the topic again."
 /* A sentence, behind those that are there. What stands in braces is replaced by names: see deletion_advice.c. */
 void deletion_say(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *sentence);
+/* The first blocker of this kind, or NULL. */
+const struct deletion_blocker *deletion_blocker_of(const struct deletion *de, enum blocker_kind k);
 /* A broker of the topic that is down; BROKER_NONE: none. */
 int32_t deletion_down_broker(const struct deletion_analysis *an);
 void deletion_advise(struct deletion_analysis *an);    /* why, next, act, acts, restart, texts of blockers; end_reason */

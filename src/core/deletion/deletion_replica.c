@@ -271,21 +271,13 @@ const char *deletion_bad_dir(const struct broker_status *bs, const struct histor
 	return hr->dir == NULL && n == 1 ? bad : NULL;
 }
 
-static bool has_dir(const struct broker_status *bs, const char *path)
-{
-	for (size_t i = 0; i < bs->br->disks->n_dirs; i++)
-		if (strcmp(bs->br->disks->dirs[i].path, path) == 0)
-			return true;
-	return false;
-}
-
 /* P21: a dir that failed may have been taken out of log.dirs, at a restart since the marker. */
 static bool may_be_in_removed_dir(const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs)
 {
 	if (hr->dir_failed.ms != 0 && hr->gone.ms >= hr->dir_failed.ms)
 		return true;
 	if (hr->dir != NULL && bs->br->disks != NULL)
-		return !has_dir(bs, hr->dir);
+		return disks_dir(bs->br->disks, hr->dir) == NULL;
 	return an->hist->marked.ms == 0 || bs->br->since.ms > an->hist->marked.ms;
 }
 

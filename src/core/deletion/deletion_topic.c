@@ -260,14 +260,6 @@ bool deletion_is_settled(const struct deletion_analysis *an)
 	return an->rest >= DELETION_SETTLE_MS;
 }
 
-static bool has_blocker(const struct deletion *de, enum blocker_kind k)
-{
-	for (size_t i = 0; i < de->n_blockers; i++)
-		if (de->blockers[i].kind == k)
-			return true;
-	return false;
-}
-
 /* Nothing goes on without a controller; for the moment of an election that is no reason to say so. */
 static bool block_by_controller(struct deletion_analysis *an)
 {
@@ -397,13 +389,13 @@ void deletion_after_pass(struct deletion_analysis *an)
 	settle_blockers(an);
 	for (size_t i = 0; i < de->n_blockers; i++)
 		is_certain |= de->blockers[i].certainty == CERTAINTY_CERTAIN;
-	if (has_blocker(de, BLOCKER_BROKER_DOWN))
+	if (deletion_blocker_of(de, BLOCKER_BROKER_DOWN))
 		deletion_set(an, DELETION_WAITING, is_certain || deletion_is_settled(an) ? c : CERTAINTY_LIKELY, "T4");
-	else if (has_blocker(de, BLOCKER_LOG_DIR_OFFLINE))
+	else if (deletion_blocker_of(de, BLOCKER_LOG_DIR_OFFLINE))
 		deletion_set(an, DELETION_WAITING, is_certain || deletion_is_settled(an) ? c : CERTAINTY_LIKELY, "T5");
-	else if (has_blocker(de, BLOCKER_REASSIGNING))
+	else if (deletion_blocker_of(de, BLOCKER_REASSIGNING))
 		deletion_set(an, DELETION_WAITING, is_certain ? c : CERTAINTY_LIKELY, "T6");
-	else if (has_blocker(de, BLOCKER_BROKER_SILENT))
+	else if (deletion_blocker_of(de, BLOCKER_BROKER_SILENT))
 		deletion_set(an, DELETION_RUNNING, deletion_is_settled(an) ? CERTAINTY_LIKELY : c, "T3");
 	else
 		nothing_in_the_way(an);
@@ -439,7 +431,7 @@ static void never_elected(struct deletion_analysis *an)
 {
 	enum certainty c = snapshot_is_processed(an->snap, an->hist) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
 
-	if (!has_blocker(an->de, BLOCKER_BROKER_DOWN)) {
+	if (!deletion_blocker_of(an->de, BLOCKER_BROKER_DOWN)) {
 		not_taken_up(an);
 		return;
 	}
@@ -518,4 +510,12 @@ void deletion_analyse(struct deletion_analysis *an)
 	if (an->snap->in_migration)
 		an->de->certainty = CERTAINTY_GUESS;
 	order_blockers(an->de);
+}
+
+const struct deletion_blocker *deletion_blocker_of(const struct deletion *de, enum blocker_kind k)
+{
+	for (size_t i = 0; i < de->n_blockers; i++)
+		if (de->blockers[i].kind == k)
+			return &de->blockers[i];
+	return NULL;
 }

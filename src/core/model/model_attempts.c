@@ -12,14 +12,6 @@
 
 enum { NAMED_MAX = 8 }; /* brokers; more don't fit into the text */
 
-static bool has_id(const int32_t *ids, size_t n, int32_t id)
-{
-	for (size_t i = 0; i < n; i++)
-		if (ids[i] == id)
-			return true;
-	return false;
-}
-
 /* Brokers of replicas that are left and not registered. */
 static size_t find_down(const struct cluster *cl, const struct deletion_history *wi, int32_t ids[NAMED_MAX])
 {
@@ -28,7 +20,7 @@ static size_t find_down(const struct cluster *cl, const struct deletion_history 
 	for (size_t i = 0; i < wi->n_replicas && n < NAMED_MAX; i++) {
 		const struct history_replica *wr = &wi->replicas[i];
 
-		if (wr->gone.ms == 0 && cluster_broker_alive(cl, wr->broker) == KNOW_ABSENT && !has_id(ids, n, wr->broker))
+		if (wr->gone.ms == 0 && cluster_broker_alive(cl, wr->broker) == KNOW_ABSENT && !ids_has(ids, n, wr->broker))
 			ids[n++] = wr->broker;
 	}
 	return n;

@@ -207,14 +207,6 @@ static void merge(struct model *md, struct broker *br, struct disks *fresh)
 
 /* ---- dirs that fail ------------------------------------------------------------------------ */
 
-static struct disk_dir *dir_of(struct disks *ds, const char *path)
-{
-	for (size_t i = 0; ds != NULL && i < ds->n_dirs; i++)
-		if (strcmp(ds->dirs[i].path, path) == 0)
-			return &ds->dirs[i];
-	return NULL;
-}
-
 /* The current replicas of `from` in `dir` (-1: in all) are added to those being put together. */
 static void add_replicas(struct disks *to, const struct disks *from, int dir)
 {
@@ -251,7 +243,7 @@ static void keep_lost(struct broker *br, const struct disk_dir *dir)
 static void note_failures(const struct model *md, struct broker *br, struct disks *fresh)
 {
 	for (size_t i = 0; i < fresh->n_dirs; i++) {
-		struct disk_dir *dir = &fresh->dirs[i], *was = dir_of(br->disks, dir->path);
+		struct disk_dir *dir = &fresh->dirs[i], *was = disks_dir(br->disks, dir->path);
 
 		if (dir->error == 0)
 			continue;

@@ -28,19 +28,11 @@ static void listed(struct history_replica *wr, const struct disks *ds, const str
 	wr->gone_epoch = wr->dir_failed_epoch = -1;
 }
 
-static const struct disk_dir *dir_find(const struct disks *ds, const char *path)
-{
-	for (size_t i = 0; i < ds->n_dirs; i++)
-		if (strcmp(ds->dirs[i].path, path) == 0)
-			return &ds->dirs[i];
-	return NULL;
-}
-
 /* It lay in a dir that failed before there was a history. What is kept of such a dir may be of an earlier topic of the name. */
 static void find_lost(struct history_replica *wr, const struct broker *br, const struct topic *tp)
 {
 	const struct disk_replica *dr = br->lost != NULL ? disks_replica(br->lost, tp->name, wr->partition, false) : NULL;
-	const struct disk_dir *dir = dr != NULL ? dir_find(br->disks, br->lost->dirs[dr->dir].path) : NULL;
+	const struct disk_dir *dir = dr != NULL ? disks_dir(br->disks, br->lost->dirs[dr->dir].path) : NULL;
 
 	if (dir == NULL || dir->error == 0 || tp->created.ms > br->lost_seen.ms)
 		return;
@@ -124,7 +116,7 @@ void model_observe_assignment(struct model *md, struct deletion_history *wi, con
 /* The broker does not list it. True when that is news. */
 static bool unlisted(const struct model *md, struct history_replica *wr, const struct disks *ds)
 {
-	const struct disk_dir *dir = wr->dir != NULL ? dir_find(ds, wr->dir) : NULL;
+	const struct disk_dir *dir = wr->dir != NULL ? disks_dir(ds, wr->dir) : NULL;
 
 	if (dir != NULL && dir->error != 0) {
 		if (wr->dir_failed.ms != 0)

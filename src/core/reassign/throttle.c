@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
@@ -135,16 +136,8 @@ static void sort_orders(struct scan *sc)
 static const struct zk_move *order_from(const struct scan *sc, const char *topic, int32_t partition)
 {
 	const struct zk_move key = { .topic = (char *)(uintptr_t)topic, .partition = partition }, *at = &key;
-	size_t lo = 0, hi = sc->cl->reassign.n;
+	size_t lo = lower_bound(i, sc->cl->reassign.n, order_cmp(&sc->orders[i], &at) < 0);
 
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (order_cmp(&sc->orders[mid], &at) < 0)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
 	return lo < sc->cl->reassign.n && strcmp(sc->orders[lo]->topic, topic) == 0 ? sc->orders[lo] : NULL;
 }
 
@@ -157,20 +150,14 @@ static const struct zk_move *asked_for(const struct scan *sc, const struct topic
 
 static void add_move(struct scan *sc, const struct partition *pt, const struct zk_move *asked)
 {
-	if (sc->n == sc->cap) {
-		sc->cap = sc->cap ? sc->cap * 2 : 64;
-		sc->v = mem_realloc_array(sc->v, sc->cap, sizeof(*sc->v));
-	}
+	array_reserve(sc->v, sc->cap, sc->n + 1);
 	sc->v[sc->n++] = (struct moving){ sc->n_topics - 1, pt, asked };
 	sc->topics[sc->n_topics - 1].n++;
 }
 
 static void add_topic(struct scan *sc, const struct topic *tp)
 {
-	if (sc->n_topics == sc->cap_topics) {
-		sc->cap_topics = sc->cap_topics ? sc->cap_topics * 2 : 16;
-		sc->topics = mem_realloc_array(sc->topics, sc->cap_topics, sizeof(*sc->topics));
-	}
+	array_reserve(sc->topics, sc->cap_topics, sc->n_topics + 1);
 	sc->topics[sc->n_topics++] = (struct moving_topic){
 		tp, sc->n, 0, { side_of(tp, THROTTLE_LEADER_LIST), side_of(tp, THROTTLE_FOLLOWER_LIST) },
 	};
@@ -232,18 +219,7 @@ static void share_moves(struct scan *sc)
 
 static size_t first_share(const struct scan *sc, int32_t broker)
 {
-	const struct share key = { broker, 0 };
-	size_t lo = 0, hi = sc->n_shares;
-
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-
-		if (share_cmp(&sc->shares[mid], &key) < 0)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return lo;
+	return lower_bound(i, sc->n_shares, sc->shares[i].broker < broker);
 }
 
 /* Whether the broker's replica, if it is one, is throttled by a list of that side. */
@@ -279,10 +255,7 @@ static struct throttle *add_throttle(struct scan *sc, enum throttle_setting sett
 {
 	struct throttles *th = sc->out;
 
-	if (th->n == sc->cap_out) {
-		sc->cap_out = sc->cap_out ? sc->cap_out * 2 : 16;
-		th->v = mem_realloc_array(th->v, sc->cap_out, sizeof(*th->v));
-	}
+	array_reserve(th->v, sc->cap_out, th->n + 1);
 	th->v[th->n] = (struct throttle){ .setting = setting, .broker = broker, .topic = topic, .value = value, .is_whole = true };
 	return &th->v[th->n++];
 }
@@ -421,20 +394,10 @@ static void look_at_brokers(struct scan *sc)
 
 static const struct moving_topic *moving_find(const struct scan *sc, const char *name)
 {
-	size_t lo = 0, hi = sc->n_topics;
+	const struct moving_topic *v = sc->topics;
+	size_t at = lower_bound(i, sc->n_topics, topic_name_cmp(v[i].tp->name, name) < 0);
 
-	while (lo < hi) {
-		size_t mid = lo + (hi - lo) / 2;
-		int by = topic_name_cmp(sc->topics[mid].tp->name, name);
-
-		if (by == 0)
-			return &sc->topics[mid];
-		if (by < 0)
-			lo = mid + 1;
-		else
-			hi = mid;
-	}
-	return NULL;
+	return at < sc->n_topics && strcmp(v[at].tp->name, name) == 0 ? &v[at] : NULL;
 }
 
 static bool is_served(const struct scan *sc, const struct moving *mo, enum throttle_setting setting)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -67,10 +68,7 @@ bool throttle_list_parse(const char *text, struct throttle_list *out)
 		member = next_member(&s, &len);
 		if (len == 0)
 			continue;
-		if (out->n == cap) {
-			cap = cap ? cap * 2 : 16;
-			out->v = mem_realloc_array(out->v, cap, sizeof(*out->v));
-		}
+		array_reserve(out->v, cap, out->n + 1);
 		if (!parse_pair(member, len, &out->v[out->n].partition, &out->v[out->n].broker)) {
 			throttle_list_fini(out);
 			return false;

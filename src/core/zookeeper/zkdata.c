@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -448,20 +449,9 @@ void zk_config_fini(struct zk_config *c)
 
 const char *zk_config_find(const struct zk_config *c, const char *key)
 {
-	size_t low = 0, high = c->n;
+	size_t at = lower_bound(i, c->n, strcmp(c->v[i].key, key) < 0);
 
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-		int order = strcmp(key, c->v[middle].key);
-
-		if (order == 0)
-			return c->v[middle].value;
-		if (order < 0)
-			high = middle;
-		else
-			low = middle + 1;
-	}
-	return NULL;
+	return at < c->n && strcmp(c->v[at].key, key) == 0 ? c->v[at].value : NULL;
 }
 
 /* ---- /feature, /migration ------------------------------------------------- */

@@ -37,7 +37,7 @@ static int placed_cmp(const void *a, const void *b)
 	return x->at < y->at ? -1 : x->at > y->at;
 }
 
-static void assignment_fini(struct zk_assignment *as)
+void zk_assignment_fini(struct zk_assignment *as)
 {
 	ids_fini(&as->replicas);
 	ids_fini(&as->adding);
@@ -90,7 +90,7 @@ static bool read_placed(json_t *parts, const json_t *adding, const json_t *remov
 			return false;
 		if (pl->as.partition < 0) { /* Kafka takes it */
 			tp->negative_partition = pl->as.partition;
-			assignment_fini(&pl->as);
+			zk_assignment_fini(&pl->as);
 			(*n)--;
 		}
 	}
@@ -104,7 +104,7 @@ static void take_placed(struct zk_topic *tp, struct placed *v, size_t n)
 	tp->parts = mem_array(n, sizeof(*tp->parts));
 	for (size_t i = 0; i < n; i++) {
 		if (i + 1 < n && v[i].as.partition == v[i + 1].as.partition)
-			assignment_fini(&v[i].as);
+			zk_assignment_fini(&v[i].as);
 		else
 			tp->parts[tp->n_parts++] = v[i].as;
 	}
@@ -132,7 +132,7 @@ static bool read_parts(const json_t *node, struct zk_topic *tp, struct err *err)
 	if (ok && n_read > 0)
 		take_placed(tp, v, n_read);
 	for (size_t i = 0; !ok && i < n_read; i++)
-		assignment_fini(&v[i].as);
+		zk_assignment_fini(&v[i].as);
 	mem_free(&v);
 	return ok;
 }
@@ -174,7 +174,7 @@ bool zk_topic_decode(const char *data, size_t n, struct zk_topic *out, struct er
 void zk_topic_fini(struct zk_topic *t)
 {
 	for (size_t i = 0; i < t->n_parts; i++)
-		assignment_fini(&t->parts[i]);
+		zk_assignment_fini(&t->parts[i]);
 	mem_free(&t->parts);
 	mem_free(&t->topic_id);
 	t->n_parts = 0;
