@@ -242,7 +242,6 @@ struct cluster {
 	int32_t metadata_from;       /* who gave it */
 	int32_t metadata_controller; /* whom it names as controller; BROKER_NONE none or unknown */
 	uint16_t controller_polls;   /* answers in a row that named another than /controller */
-	wall_ms controller_differs_since;
 	uint16_t controller_denials; /* answers in a row in which the broker that /controller names itself named another, or none */
 	wall_ms controller_denied_since; /* of the first of them */
 	struct md_only *md_only;     /* sorted by name */

@@ -468,8 +468,6 @@ static void take_controller(const struct telling *te)
 		cl->controller_polls = 0;
 		return;
 	}
-	if (cl->controller_polls == 0)
-		cl->controller_differs_since = te->ev->seen_wall;
 	cl->controller_polls = one_more(cl->controller_polls);
 	te->md->bits |= CHG_METADATA;
 }

@@ -30,7 +30,6 @@ struct tokens {
 	int32_t c;             /* TOKEN_OTHER: the character, or '0' for a number */
 	unsigned begin;
 	struct secret text;    /* TOKEN_TEXT */
-	bool is_quoted;
 	/* Of the whole. */
 	unsigned open_quote;   /* where a quote begins that its line doesn't close; 0 for none */
 };
@@ -174,7 +173,6 @@ static void take_quoted(struct tokens *tk)
 		take(tk);
 	else if (tk->open_quote == 0)
 		tk->open_quote = tk->begin;
-	tk->is_quoted = true;
 	tk->kind = TOKEN_TEXT;
 }
 
@@ -210,7 +208,6 @@ static enum token_kind next(struct tokens *tk)
 
 	skip_blanks(tk);
 	tk->begin = tk->at;
-	tk->is_quoted = false;
 	c = peek(tk);
 	if (c == END) {
 		tk->kind = TOKEN_END;
