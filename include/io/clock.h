@@ -7,5 +7,7 @@
 
 mono_ms clock_mono(void);
 wall_ms clock_wall(void);
+/* Unlike clock_mono, this clock also runs while the machine is suspended. */
+int64_t clock_boot_ms(void);
 
 #endif

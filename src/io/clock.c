@@ -7,7 +7,7 @@ static int64_t read_ms(clockid_t which)
 {
 	struct timespec ts;
 
-	clock_gettime(which, &ts); /* can't fail for these two clocks */
+	clock_gettime(which, &ts); /* can't fail for these clocks */
 	return (int64_t)ts.tv_sec * 1000 + ts.tv_nsec / 1000000;
 }
 
@@ -19,4 +19,9 @@ mono_ms clock_mono(void)
 wall_ms clock_wall(void)
 {
 	return (wall_ms){ read_ms(CLOCK_REALTIME) };
+}
+
+int64_t clock_boot_ms(void)
+{
+	return read_ms(CLOCK_BOOTTIME);
 }

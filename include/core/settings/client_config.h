@@ -139,6 +139,8 @@ void client_config_list(const struct properties *pp, struct client_config *out);
 /* For who logs in longer than the settings live. */
 void client_login_copy(const struct client_login *from, struct client_login *to);
 void client_login_fini(struct client_login *lg);
+void client_tls_copy(const struct client_tls *from, struct client_tls *to);
+void client_tls_fini(struct client_tls *tls);
 
 bool client_protocol_has_tls(enum client_protocol protocol);
 bool client_protocol_has_sasl(enum client_protocol protocol);

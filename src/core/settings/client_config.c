@@ -518,17 +518,40 @@ void client_login_fini(struct client_login *lg)
 	mem_free(&lg->unsecured_subject);
 }
 
+static void copy_material(const struct client_material *from, struct client_material *to)
+{
+	to->location = copy_text(from->location);
+	copy_secret(&from->pem, &to->pem);
+	copy_secret(&from->password, &to->password);
+}
+
+void client_tls_copy(const struct client_tls *from, struct client_tls *to)
+{
+	*to = *from;
+	copy_material(&from->trust, &to->trust);
+	copy_material(&from->keystore, &to->keystore);
+	copy_material(&from->key, &to->key);
+	copy_material(&from->chain, &to->chain);
+	copy_secret(&from->key_password, &to->key_password);
+	to->ciphers = copy_text(from->ciphers);
+}
+
+void client_tls_fini(struct client_tls *tls)
+{
+	material_fini(&tls->trust);
+	material_fini(&tls->keystore);
+	material_fini(&tls->key);
+	material_fini(&tls->chain);
+	secret_fini(&tls->key_password);
+	mem_free(&tls->ciphers);
+}
+
 void client_config_fini(struct client_config *cc)
 {
 	mem_free(&cc->bootstrap);
 	mem_free(&cc->client_id);
 	client_login_fini(&cc->login);
-	material_fini(&cc->tls.trust);
-	material_fini(&cc->tls.keystore);
-	material_fini(&cc->tls.key);
-	material_fini(&cc->tls.chain);
-	secret_fini(&cc->tls.key_password);
-	mem_free(&cc->tls.ciphers);
+	client_tls_fini(&cc->tls);
 	for (size_t i = 0; i < cc->n_settings; i++) {
 		mem_free(&cc->settings[i].key);
 		mem_free(&cc->settings[i].shown);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 
 static const char digits_of[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
@@ -51,4 +52,20 @@ bool base64_read(struct strbuf *out, const char *s)
 			strbuf_putc(out, (char)(v & 255));
 	}
 	return true;
+}
+
+void base64_put_field(json_t *obj, const char *key, const char *data, size_t len)
+{
+	char key64[32];
+	struct strbuf b64;
+
+	if (memchr(data, '\0', len) == NULL && utf8_is_valid(data, len)) {
+		json_put(obj, key, json_text(data));
+		return;
+	}
+	strbuf_init(&b64);
+	base64_write(&b64, data, len);
+	if (str_printf(key64, sizeof(key64), "%s64", key))
+		json_put(obj, key64, json_text(b64.s));
+	strbuf_fini(&b64);
 }

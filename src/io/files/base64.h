@@ -9,10 +9,14 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/json.h"
+
 struct strbuf;
 
 void base64_write(struct strbuf *out, const void *bytes, size_t n);
 /* Appends what `s` stands for; false when it isn't base64, `out` then holds a part. */
 bool base64_read(struct strbuf *out, const char *s) __attribute__((warn_unused_result));
+/* Stores text under `key`, other bytes as base64 under `key`64. data[len] must be a NUL. */
+void base64_put_field(json_t *obj, const char *key, const char *data, size_t len);
 
 #endif

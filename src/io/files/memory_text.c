@@ -30,22 +30,6 @@ void history_list_fini(struct history_list *l)
 
 /* ---- writing ------------------------------------------------------------------------------ */
 
-static void put_name(json_t *obj, const char *key, const char *name)
-{
-	char key64[16];
-	struct strbuf b64;
-
-	if (utf8_is_valid(name, strlen(name))) {
-		json_put(obj, key, json_text(name));
-		return;
-	}
-	strbuf_init(&b64);
-	base64_write(&b64, name, strlen(name));
-	if (str_printf(key64, sizeof(key64), "%s64", key))
-		json_put(obj, key64, json_text(b64.s));
-	strbuf_fini(&b64);
-}
-
 /* Nothing for `none`. */
 static void put_number(json_t *obj, const char *key, int64_t v, int64_t none)
 {
@@ -66,7 +50,7 @@ static json_t *replica_object(const struct history_replica *wr)
 	json_put(obj, "partition", json_integer(wr->partition));
 	json_put(obj, "broker", json_integer(wr->broker));
 	if (wr->dir != NULL)
-		put_name(obj, "dir", wr->dir);
+		base64_put_field(obj, "dir", wr->dir, strlen(wr->dir));
 	put_number(obj, "size", wr->size_bytes, -1);
 	put_number(obj, "listed", wr->listed.ms, 0);
 	put_number(obj, "gone", wr->gone.ms, 0);
@@ -91,7 +75,7 @@ static json_t *attempt_object(const struct history_attempt *at)
 	put_number(obj, "left", at->left, 0);
 	put_number(obj, "rested", at->rested.ms, 0);
 	if (at->why[0] != '\0')
-		put_name(obj, "why", at->why);
+		base64_put_field(obj, "why", at->why, strlen(at->why));
 	return obj;
 }
 
@@ -113,7 +97,7 @@ static json_t *history_object(const struct deletion_history *wi)
 {
 	json_t *obj = json_object(), *replicas = json_array(), *attempts = json_array();
 
-	put_name(obj, "topic", wi->topic);
+	base64_put_field(obj, "topic", wi->topic, strlen(wi->topic));
 	put_number(obj, "czxid", wi->czxid, 0);
 	put_number(obj, "marker_czxid", wi->marker_czxid, 0);
 	put_number(obj, "marked", wi->marked.ms, 0);

@@ -50,23 +50,6 @@ static bool write_line(struct trace_writer *tw, json_t *obj, struct err *err)
 	return true;
 }
 
-/* `key` for text; `key`64 for bytes that JSON can't hold. */
-static void put_bytes(json_t *obj, const char *key, const char *data, size_t len)
-{
-	char key64[32];
-	struct strbuf b64;
-
-	if (memchr(data, '\0', len) == NULL && utf8_is_valid(data, len)) {
-		json_put(obj, key, json_text(data));
-		return;
-	}
-	strbuf_init(&b64);
-	base64_write(&b64, data, len);
-	if (str_printf(key64, sizeof(key64), "%s64", key))
-		json_put(obj, key64, json_text(b64.s));
-	strbuf_fini(&b64);
-}
-
 static void put_children(json_t *obj, const struct event_raw *raw)
 {
 	json_t *arr = json_array();
@@ -133,7 +116,7 @@ static void put_znode(json_t *obj, const struct event *ev)
 	const struct event_raw *raw = ev->raw;
 
 	assert(raw->rc >= 0 && (size_t)raw->rc < TRACE_N_WORDS(trace_rc_words));
-	put_bytes(obj, "path", raw->path, strlen(raw->path));
+	base64_put_field(obj, "path", raw->path, strlen(raw->path));
 	json_put(obj, "rc", json_text(trace_rc_words[raw->rc]));
 	if (raw->rc != ZNODE_OK) {
 		if (ev->why != NULL && raw->rc != ZNODE_ABSENT)
@@ -143,7 +126,7 @@ static void put_znode(json_t *obj, const struct event *ev)
 	if (raw->kind == RAW_CHILDREN)
 		put_children(obj, raw);
 	else if (raw->data != NULL)
-		put_bytes(obj, "data", raw->data, raw->len);
+		base64_put_field(obj, "data", raw->data, raw->len);
 	json_put(obj, "stat", stat_object(&ev->stat));
 }
 
@@ -217,7 +200,7 @@ static void put_root(json_t *obj, const struct event *ev)
 	if (ev->why != NULL)
 		json_put(obj, "why", json_text(ev->why));
 	if (ev->name != NULL)
-		put_bytes(obj, "missing", ev->name, strlen(ev->name));
+		base64_put_field(obj, "missing", ev->name, strlen(ev->name));
 }
 
 bool trace_write(struct trace_writer *tw, const struct event *ev, struct err *err)

@@ -21,54 +21,17 @@
 
 /* ---- copies ---------------------------------------------------------------------------- */
 
-static char *copy_text(const char *s)
-{
-	return s != NULL ? mem_strdup(s) : NULL;
-}
-
-static void copy_secret(const struct secret *from, struct secret *to)
-{
-	secret_init(to);
-	if (secret_is_set(from))
-		secret_setn(to, secret_reveal(from), from->n);
-}
-
-static void copy_material(const struct client_material *from, struct client_material *to)
-{
-	to->location = copy_text(from->location);
-	copy_secret(&from->pem, &to->pem);
-	copy_secret(&from->password, &to->password);
-}
-
-static void free_material(struct client_material *cm)
-{
-	mem_free(&cm->location);
-	secret_fini(&cm->pem);
-	secret_fini(&cm->password);
-}
-
 void rdk_settings_copy(struct rdk *rd, const struct client_config *cc)
 {
 	rd->protocol = cc->protocol;
 	client_login_copy(&cc->login, &rd->login);
-	rd->tls = cc->tls;
-	copy_material(&cc->tls.trust, &rd->tls.trust);
-	copy_material(&cc->tls.keystore, &rd->tls.keystore);
-	copy_material(&cc->tls.key, &rd->tls.key);
-	copy_material(&cc->tls.chain, &rd->tls.chain);
-	copy_secret(&cc->tls.key_password, &rd->tls.key_password);
-	rd->tls.ciphers = copy_text(cc->tls.ciphers);
+	client_tls_copy(&cc->tls, &rd->tls);
 }
 
 void rdk_settings_fini(struct rdk *rd)
 {
 	client_login_fini(&rd->login);
-	free_material(&rd->tls.trust);
-	free_material(&rd->tls.keystore);
-	free_material(&rd->tls.key);
-	free_material(&rd->tls.chain);
-	secret_fini(&rd->tls.key_password);
-	mem_free(&rd->tls.ciphers);
+	client_tls_fini(&rd->tls);
 	net_tls_free(&rd->checker);
 	if (rd->chain_fd >= 0)
 		close(rd->chain_fd);

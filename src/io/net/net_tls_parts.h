@@ -14,6 +14,7 @@
 #include "io/net/stores.h"
 
 struct client_tls;
+struct strbuf;
 
 enum { NET_FIRST_BYTES = 4 };
 
@@ -69,5 +70,7 @@ X509 *net_tls_next_cert(BIO *bio);
 
 /* Ciphers of ssl.cipher.suites into tls->ctx and old_ciphers; takes from *versions (CLIENT_TLS_*) what has none left. */
 bool net_tls_set_ciphers(struct net_tls *tls, const char *names, unsigned *versions, struct err *err) __attribute__((warn_unused_result));
+/* Appends a date of a certificate: "2026-01-02". */
+void net_tls_put_day(struct strbuf *out, const ASN1_TIME *at);
 
 #endif

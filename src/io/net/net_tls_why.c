@@ -40,7 +40,7 @@ static void put_name(struct strbuf *out, const X509_NAME *name)
 	BIO_free(bio);
 }
 
-static void put_day(struct strbuf *out, const ASN1_TIME *at)
+void net_tls_put_day(struct strbuf *out, const ASN1_TIME *at)
 {
 	struct tm tm = { .tm_year = 0 };
 
@@ -104,7 +104,7 @@ static void put_validity(struct strbuf *out, X509 *x, int depth, bool is_over)
 	strbuf_put(out, " (");
 	put_name(out, X509_get_subject_name(x));
 	strbuf_put(out, is_over ? ") expired on " : ") isn't valid before ");
-	put_day(out, is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x));
+	net_tls_put_day(out, is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x));
 }
 
 static void put_wrong_host(struct strbuf *out, const struct net_session *ns, X509 *x)

@@ -20,6 +20,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "io/slurp.h"
+#include "net_tls_parts.h"
 #include "stores_parts.h"
 
 enum { EXPIRED_NAMED_MAX = 8 };
@@ -104,16 +105,6 @@ static const char *subject(const X509 *x, struct strbuf *out)
 	return out->s;
 }
 
-static void put_day(struct strbuf *out, const ASN1_TIME *at)
-{
-	struct tm tm = { .tm_year = 0 };
-
-	if (ASN1_TIME_to_tm(at, &tm) == 1)
-		strbuf_printf(out, "%04d-%02d-%02d", tm.tm_year + 1900, tm.tm_mon + 1, tm.tm_mday);
-	else
-		strbuf_put(out, "an unreadable date");
-}
-
 /* True when there was something to say. */
 static bool note_validity(struct store_notes *notes, const char *name, const X509 *x, wall_ms now)
 {
@@ -126,7 +117,7 @@ static bool note_validity(struct store_notes *notes, const char *name, const X50
 		return false;
 	strbuf_init(&who);
 	strbuf_init(&day);
-	put_day(&day, is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x));
+	net_tls_put_day(&day, is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x));
 	note(notes, "%s: the certificate of %s %s %s", name, subject(x, &who), is_over ? "expired on" : "isn't valid before", day.s);
 	strbuf_fini(&day);
 	strbuf_fini(&who);

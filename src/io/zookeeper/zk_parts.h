@@ -130,8 +130,6 @@ struct zk {
 
 /* ---- zk_tell.c ---- */
 
-/* The clock that runs on while the machine sleeps. */
-int64_t zk_boot_ms(void);
 /* Takes `ev`. Thread: any. */
 void zk_emit(struct zk *zk, struct event *ev);
 /* The following six: under zk->lock. */

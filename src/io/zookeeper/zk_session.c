@@ -24,7 +24,7 @@ enum {
 /* Dropped, or gone for longer than the server keeps a session. */
 static enum conn_loss loss_kind(const struct zk_handle *h, int state)
 {
-	int64_t now = zk_boot_ms(), timeout = atomic_load(&h->timeout_ms);
+	int64_t now = clock_boot_ms(), timeout = atomic_load(&h->timeout_ms);
 	int64_t silence = atomic_load(&h->silence_boot);
 
 	if (state == ZOO_AUTH_FAILED_STATE || state == ZK_LOGIN_DEMANDED)
@@ -82,7 +82,7 @@ bool zk_is_session_gone(int rc)
 
 static void note_answer(struct zk_handle *h)
 {
-	int64_t now = zk_boot_ms(), before = atomic_load_explicit(&h->answer_boot, memory_order_relaxed);
+	int64_t now = clock_boot_ms(), before = atomic_load_explicit(&h->answer_boot, memory_order_relaxed);
 
 	if (before != 0 && now - before > atomic_load(&h->timeout_ms))
 		atomic_store(&h->silence_boot, now);

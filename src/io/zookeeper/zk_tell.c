@@ -12,14 +12,6 @@
 #include "io/clock.h"
 #include "io/evq.h"
 
-int64_t zk_boot_ms(void)
-{
-	struct timespec ts;
-
-	clock_gettime(CLOCK_BOOTTIME, &ts);
-	return (int64_t)ts.tv_sec * 1000 + ts.tv_nsec / 1000000;
-}
-
 void zk_emit(struct zk *zk, struct event *ev)
 {
 	pthread_mutex_lock(&zk->out_lock);
