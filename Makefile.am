@@ -16,6 +16,7 @@ libbase_a_SOURCES = \
 	include/base/banned.h \
 	include/base/hash.h \
 	include/base/err.h src/base/err.c \
+	include/base/fd.h src/base/fd.c \
 	include/base/json.h src/base/json.c \
 	include/base/log.h src/base/log.c \
 	include/base/map.h src/base/map.c \

@@ -243,7 +243,7 @@ symbols_where "nobody joins a group or reads records" '^rd_kafka_(subscribe|assi
 symbols_where "nobody changes topics, configs, groups or ACLs through librdkafka" \
 	'^rd_kafka_((Create|Delete|Alter|Incremental|Elect|Set|Add|Remove)[A-Z]|commit|offsets?_store)'
 symbols_where "nobody in wire opens, reads or sends" \
-	'^(socket|connect|accept4?|(send|recv)(to|from|msg)?|p?read|readv|p?write|writev|poll|open(64)?|fopen(64)?)$' \
+	'^(socket|connect|accept4?|(send|recv)(to|from|msg)?|p?read|readv|p?write|writev|fd_write_all|poll|open(64)?|fopen(64)?)$' \
 	'^(lib(base|core|view|io|app|batch|ui)\.a|src\/main\.o)'
 symbols_where "OpenSSL is called from io/net_tls* and io/stores* only" \
 	'^((SSL|TLS|X509V?3?|EVP|PEM|PKCS[0-9]+|BIO|OSSL|ERR|OBJ|ASN1|OPENSSL|CRYPTO|RAND|HMAC|d2i|i2d)_|(DTLS|TLS)v?[0-9_]*_)' \

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
@@ -61,22 +62,6 @@ static bool find_place(char full[PATH_BYTES_MAX], const char *path, bool overwri
 	return S_ISREG(st.st_mode) || err_set(err, ERR_IO, "can't write %s: not a regular file", path);
 }
 
-static bool write_all(int fd, const struct strbuf *sb)
-{
-	for (size_t at = 0; at < sb->len;) {
-		ssize_t n = write(fd, sb->s + at, sb->len - at);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n == 0)
-			errno = ENOSPC;
-		if (n <= 0)
-			return false;
-		at += (size_t)n;
-	}
-	return fsync(fd) == 0;
-}
-
 /* On a file system without links: the name is taken first, and what is there then is ours. */
 static bool put_without_links(const char *beside, const char *full)
 {
@@ -107,7 +92,7 @@ static bool write_file(const char *full, const char *path, bool overwrite, const
 	fd = open(beside, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0666);
 	if (fd < 0)
 		return fail(path, err);
-	is_ok = write_all(fd, sb) || fail(path, err);
+	is_ok = (fd_write_all(fd, sb->s, sb->len) && fsync(fd) == 0) || fail(path, err);
 	if (close(fd) != 0 && is_ok)
 		is_ok = fail(path, err);
 	is_ok = is_ok && put_there(beside, full, path, overwrite, err);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "view/list/table.h"
@@ -32,22 +33,6 @@ static void export_text(struct strbuf *out, const char *about, const struct tabl
 		table_print(tb, EXPORT_WIDTH, 0, tb->n_rows, ascii, out);
 	else
 		export_line(out, tb->empty, ascii);
-}
-
-static bool export_all(int fd, const struct strbuf *sb)
-{
-	size_t at = 0;
-
-	while (at < sb->len) {
-		ssize_t n = write(fd, sb->s + at, sb->len - at);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n <= 0)
-			return false;
-		at += (size_t)n;
-	}
-	return true;
 }
 
 static bool export_path(const char *path, char *out, size_t size, struct err *err)
@@ -81,7 +66,7 @@ bool export_write(const char *path, bool overwrite, const char *about, const str
 		table_tsv(tb, &sb);
 	else
 		export_text(&sb, about, tb, head, n_head, ascii);
-	ok = export_all(fd, &sb);
+	ok = fd_write_all(fd, sb.s, sb.len);
 	if (close(fd) < 0)
 		ok = false;
 	strbuf_fini(&sb);

@@ -26,6 +26,7 @@
 #include "app/exit.h"
 #include "app/options.h"
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/log.h"
 #include "base/str.h"
 #include "ui/terminal/canvas.h"
@@ -152,24 +153,10 @@ static void term_catch_stop(bool on)
 
 /* ---- what goes past curses ------------------------------------------------- */
 
-static void term_write(const char *s, size_t n)
-{
-	while (n) {
-		ssize_t w = write(STDOUT_FILENO, s, n);
-
-		if (w < 0 && errno == EINTR)
-			continue;
-		if (w <= 0)
-			return;
-		s += w;
-		n -= (size_t)w;
-	}
-}
-
 static void term_write_text(const char *s)
 {
 	fflush(stdout);
-	term_write(s, strlen(s));
+	fd_write_all(STDOUT_FILENO, s, strlen(s));
 }
 
 static void term_endwin(void)
@@ -404,7 +391,7 @@ static void term_give_back(void)
 	if (term_is_foreground())
 		term_endwin();
 	else
-		term_write(term.restore, term.restore_len);
+		fd_write_all(STDOUT_FILENO, term.restore, term.restore_len);
 	term.is_up = false;
 	fflush(stdout);
 }
@@ -534,7 +521,7 @@ bool term_copy(const char *text, size_t n)
 		out[len++] = i + 2 < n ? digits[v & 63] : '=';
 	}
 	out[len++] = '\a';
-	term_write(out, len);
+	fd_write_all(STDOUT_FILENO, out, len);
 	return true;
 }
 

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/str.h"
 #include "core/change/record.h"
 #include "io/clock.h"
@@ -140,22 +141,6 @@ static bool begins_anew(int fd, off_t size)
 	return size == 0 || (pread(fd, &last, 1, size - 1) == 1 && last == '\n');
 }
 
-/* One write takes it all, or else the next one says why not. Returns an errno, 0: all is written. */
-static int write_all(int fd, const char *s, size_t n)
-{
-	while (n > 0) {
-		ssize_t done = write(fd, s, n);
-
-		if (done < 0 && errno == EINTR)
-			continue;
-		if (done <= 0)
-			return done < 0 ? errno : EIO;
-		s += done;
-		n -= (size_t)done;
-	}
-	return 0;
-}
-
 static bool append(int fd, const char *path, const struct strbuf *line, struct err *err)
 {
 	struct stat st;
@@ -165,11 +150,9 @@ static bool append(int fd, const char *path, const struct strbuf *line, struct e
 	if (fstat(fd, &st) != 0)
 		return fail(path, errno, err);
 	skip = begins_anew(fd, st.st_size) ? 1 : 0; /* the line comes with a line's end before it */
-	error = write_all(fd, line->s + skip, line->len - skip);
-	if (error == 0 && fdatasync(fd) != 0)
-		error = errno;
-	if (error == 0)
+	if (fd_write_all(fd, line->s + skip, line->len - skip) && fdatasync(fd) == 0)
 		return true;
+	error = errno;
 	/* What could not be written is not sent, so none of it shall stand there. If it can't be taken back it stays: as a torn line, or as a record without an outcome. */
 	if (ftruncate(fd, st.st_size) == 0)
 		fdatasync(fd);

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -198,20 +199,6 @@ static int lock(const struct memory *me, struct err *err)
 	return fd;
 }
 
-static bool put_bytes(int fd, const struct strbuf *text)
-{
-	for (size_t done = 0; done < text->len;) {
-		ssize_t n = write(fd, text->s + done, text->len - done);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n <= 0)
-			return false;
-		done += (size_t)n;
-	}
-	return fsync(fd) == 0;
-}
-
 static void sync_folder(const char *folder)
 {
 	int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -228,7 +215,7 @@ static bool put_file(const struct memory *me, const struct strbuf *text, struct 
 
 	if (fd < 0)
 		return err_set(err, ERR_IO, "%s: %s", me->new_path, strerror(errno));
-	if (!put_bytes(fd, text)) {
+	if (!fd_write_all(fd, text->s, text->len) || fsync(fd) != 0) {
 		err_set(err, ERR_IO, "%s: %s", me->new_path, strerror(errno));
 		close(fd);
 		unlink(me->new_path);
@@ -316,8 +303,9 @@ static bool has_any(const struct history_list *l)
 	return false;
 }
 
-static void write_all(struct memory *me)
+static void write_all(void *arg)
 {
+	struct memory *me = arg;
 	int fd;
 
 	/* Nothing to keep, and nothing kept: nothing is made. */
@@ -330,11 +318,6 @@ static void write_all(struct memory *me)
 		return;
 	(void)!put_merged(me, &me->err);
 	close(fd);
-}
-
-static void thread_main(void *arg)
-{
-	write_all(arg);
 }
 
 void memory_wait(struct memory *me)
@@ -362,7 +345,7 @@ void memory_write(struct memory *me, const struct deletion_history *const *v, si
 	for (size_t i = 0; i < n; i++)
 		me->list.v[me->list.n++] = history_copy(v[i]);
 	err_init(&me->err);
-	me->thread = thread_start(thread_main, me);
+	me->thread = thread_start(write_all, me);
 	if (me->thread != NULL)
 		return;
 	err_set(&me->err, ERR_IO, "can't start a thread to write it: %s", strerror(errno));

@@ -8,7 +8,6 @@
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/utf8.h"
 #include "core/cluster/event.h"
 #include "core/cluster/history.h"
 #include "base64.h"

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -33,21 +34,12 @@ struct trace_writer {
 
 static bool write_line(struct trace_writer *tw, json_t *obj, struct err *err)
 {
-	size_t done = 0;
-
 	strbuf_clear(&tw->line);
 	json_write(&tw->line, obj);
 	strbuf_putc(&tw->line, '\n');
 	json_decref(obj);
-	while (done < tw->line.len) {
-		ssize_t n = write(tw->fd, tw->line.s + done, tw->line.len - done);
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n <= 0)
-			return err_set(err, ERR_IO, "%s: %s", tw->path, n < 0 ? strerror(errno) : "nothing was written");
-		done += (size_t)n;
-	}
-	return true;
+	return fd_write_all(tw->fd, tw->line.s, tw->line.len) ||
+		err_set(err, ERR_IO, "%s: %s", tw->path, strerror(errno));
 }
 
 static void put_children(json_t *obj, const struct event_raw *raw)
