@@ -99,6 +99,28 @@ keys Escape
 check '... and then it is a key' wait_text '14 topics'
 stop
 
+# ---- filtering by leader, with broker 3 down ----
+filter() { keys / C-u; keys -l "$1"; keys Enter; wait_text "/$1/"; }
+# column_is N VALUES: the distinct values in column N of the table
+column() { screen | sed -n '/^  .*[A-Z] [A-Z]/,/^$/p' | cut -c3- | awk -v n="$1" 'NR > 1 && NF { print $n }' | sort -u | xargs; }
+column_has() { [ "$(column "$1")" = "$2" ]; }
+column_is() { until_true column_has "$@" || { shown; return 1; }; }
+start 80 24 -- replay "$TRACES/cluster.trace" --at 13
+wait_text web.sessions >/dev/null
+filter leader
+check '/leader leaves out a topic without one' wait_text '13 of 14 topics'
+filter inventory; keys Enter; wait_text 'PART LEADER' >/dev/null
+filter 'leader 2'
+check '/leader 2 in a topic: the partitions that broker 2 leads' column_is 1 0
+filter leader:1
+check '/leader:1 works too' column_is 1 '1 2'
+keys 3; filter leader
+check '/leader leaves out a broker that leads nothing' column_is 1 '1 2'
+filter leader:1
+check '/leader:1 in the brokers' wait_text '1 of 3 brokers'
+keys Enter; filter 'inventory leader 2'
+check '/leader 2 in broker 1: the replicas that follow broker 2' column_is 2 0
+
 # ---- 2 shows all topics ----
 start 80 24 KAFOPS_VIEW= -- replay "$TRACES/cluster.trace" --at 13
 wait_text Under-replicated >/dev/null

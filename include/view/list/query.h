@@ -31,6 +31,7 @@ struct query_word {
 	bool negated;
 	bool quoted;        /* plain text, whatever it says */
 	uint8_t what;       /* 0: text, else a word of the table in query.c */
+	int32_t leader;     /* the broker in "leader 2" or "leader:2", else BROKER_NONE */
 	char text[QUERY_TEXT_MAX];
 };
 

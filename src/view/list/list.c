@@ -87,25 +87,33 @@ static void take_query(struct list *list)
 	list->is_descending = tb->sort_desc;
 }
 
+static bool has_text(const struct list *list, const struct item *it, const char *text)
+{
+	return str_casefind(list->type->search_text(it), text) != NULL;
+}
+
 static enum verdict filter(const struct list *list, struct item *it)
 {
 	const struct view_type *type = list->type;
 	const struct query *qu = &list->view->qu;
 	enum verdict all = VERDICT_YES;
-	const char *text = NULL;
 
 	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++) {
 		const struct query_word *word = &qu->words[i];
+		bool names_leader = word->leader != BROKER_NONE;
 
-		if (list->words[i]) {
-			all = query_and(all, word, field_matches(list->words[i], it));
-		} else if (type->topic_word && (word->what || !type->search_text)) {
+		if (names_leader && type->topic_word)
 			all = query_and(all, word, type->topic_word(it, word));
-		} else if (type->search_text) {
-			text = text ? text : type->search_text(it);
+		else if (names_leader && type->search_text &&
+			!has_text(list, it, item_number(it, word->leader)))
+			all = query_and(all, word, VERDICT_NO); /* here the id is plain text */
+		else if (list->words[i])
+			all = query_and(all, word, field_matches(list->words[i], it));
+		else if (type->topic_word && (word->what || !type->search_text))
+			all = query_and(all, word, type->topic_word(it, word));
+		else if (type->search_text)
 			all = query_and(all, word,
-				str_casefind(text, word->text) ? VERDICT_YES : VERDICT_NO);
-		}
+				has_text(list, it, word->text) ? VERDICT_YES : VERDICT_NO);
 	}
 	return all;
 }
