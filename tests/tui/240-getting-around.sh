@@ -132,8 +132,12 @@ keys 1 Enter; keys 1 Home Down Down Down Enter; wait_text '/offline/' >/dev/null
 keys Escape
 check 'Esc goes back to the line at once' wait_text Under-replicated
 keys 2 /; keys -l web; keys Enter; wait_text '/web/' >/dev/null
+keys Enter; wait_text 'PART LEADER' >/dev/null
+keys Escape
+check 'Esc returns to the filter that was typed' wait_text '/web/'
+keys Enter; wait_text 'PART LEADER' >/dev/null
 keys 2
-check 'a filter that was typed stays' has '/web/'
+check '2 clears it' wait_text audit.log
 
 # ---- a replay is never live ----
 check 'a replay says REPLAY in line 1' eval 'line 1 | grep -q "REPLAY 13s"'

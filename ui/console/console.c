@@ -73,6 +73,14 @@ static void console_view(struct console *co, const struct view_type *type)
 		console_filter(co, "");
 }
 
+/* The key of the topics shows all topics, also after a filter was typed. */
+static void console_view_by_key(struct console *co, const struct view_type *type)
+{
+	console_view(co, type);
+	if (type == &topic_list && screens_top(&co->st)->qu.text[0])
+		console_filter(co, "");
+}
+
 /* A view that is opened from a row shows what the row is about: its filter is that, whatever it was. */
 static void console_enter_to(struct console *co, const struct screen *sc, const char *key)
 {
@@ -294,7 +302,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 			console_quit(co);
 		break;
 	case ACTION_ESCAPE: console_escape(co); break;
-	case ACTION_VIEW_OVERVIEW ... ACTION_TOPIC - 1: console_view(co, view_named(keymap_row(a)->name)); break;
+	case ACTION_VIEW_OVERVIEW ... ACTION_TOPIC - 1: console_view_by_key(co, view_named(keymap_row(a)->name)); break;
 	case ACTION_TOPIC: console_open_topic(co, arg); break;
 	case ACTION_PAUSE: console_freeze(co); break;
 	case ACTION_COPY:
