@@ -155,6 +155,8 @@ start 80 24 -- replay "$T/long.trace" --at 13
 wait_text web.sessions >/dev/null
 differ() { [ "$(screen | sed -n 's/^[> ] \(team12[^ ]*\).*/\1/p' | sort -u | wc -l)" = 2 ] || { shown; return 1; }; }
 check 'two long names stay different in the topics' differ
+check 'they leave no room for SIZE' has_not SIZE
+check '... until it is the sort column' order_is i 'SIZE↓'
 keys 3 Enter / ; keys -l team12; keys Enter; wait_text '8 of 50 replicas' >/dev/null
 check '... and in a broker' differ
 stop

@@ -187,8 +187,12 @@ static void measure(struct list *list, struct item *it, size_t first_column)
 
 void list_set_widths(struct list *list)
 {
-	for (size_t i = 0; i < list->view->page.tb.n_cols; i++)
+	const struct table *tb = &list->view->page.tb;
+
+	for (size_t i = 0; i < tb->n_cols; i++)
 		field_fit(&list->type->fields[i], list->view, list->widest[i], &list->cols[i]);
+	if (tb->sort_col >= 0)
+		list->cols[tb->sort_col].need = 0;
 }
 
 void view_narrow(struct view *view, const char *name)
