@@ -43,6 +43,7 @@ check '... and that nothing happened' reads '1: not begun 2: not begun 3: not be
 at "$MODEL/dead-broker-2.8.2.trace" 11
 check 'the list names the broker that is waited for' reads 'broker 1 down'
 keys Enter
+check '... with headings above the replicas' reads 'PART BROKER: REPLICA STATE'
 check '... since when, and how much waits' reads 'Broker 1 (127.0.0.1) has been down for 6s. 2 of the 6 replicas are waiting for it.'
 check 'why it does not retry: what will set it off' reads 'The controller retries when broker 1 starts.'
 check 'does anything wait behind it' reads 'Other deletions are not blocked.'
@@ -80,5 +81,6 @@ check '... and that the topic is gone all the same' reads 'The topic itself is d
 # Do the others go on?
 at "$TRACES/ten.trace" 6
 check 'of ten topics the one that waits stands first' reads 'ten.10 waiting 1 1'
+check '... under a heading that means bytes' reads 'WAIT ON DISK'
 check '... and the others are gone' reads '1 topic queued: 1 waiting; 1 of 2 replicas left, 12 KiB; 9 ended'
 done_testing

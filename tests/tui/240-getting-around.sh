@@ -110,6 +110,7 @@ wait_text web.sessions >/dev/null
 filter leader
 check '/leader leaves out a topic without one' wait_text '13 of 14 topics'
 filter inventory; keys Enter; wait_text 'PART LEADER' >/dev/null
+check 'a topic explains its signs' says '* not preferred   ! broker down'
 filter 'leader 2'
 check '/leader 2 in a topic: the partitions that broker 2 leads' column_is 1 0
 filter leader:1
@@ -124,6 +125,7 @@ check '/leader 2 in broker 1: the replicas that follow broker 2' column_is 2 0
 # ---- 2 shows all topics ----
 start 80 24 KAFOPS_VIEW= -- replay "$TRACES/cluster.trace" --at 13
 wait_text Under-replicated >/dev/null
+check 'the overview explains a ? after a number' says 'number? at least'
 keys Down Down Down Enter
 check 'the overview opens the topics that a line is about' wait_text '/offline/'
 keys 2

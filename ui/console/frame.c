@@ -366,9 +366,10 @@ static void frame_prompt(const struct console *co, const struct layout *lo)
 	canvas_cursor(x + (int)cursor, lo->message);
 }
 
-/* What is marked, and behind it what must be known of the brokers. */
+/* What is marked, and behind it what must be known of the brokers. Without both, the legend. */
 static void frame_state(const struct console *co, const struct layout *lo)
 {
+	const struct screen *sc = screens_top(&co->st);
 	char marks[STATUS_TEXT_MAX], brokers[STATUS_TEXT_MAX];
 	int x = 1;
 
@@ -377,6 +378,8 @@ static void frame_state(const struct console *co, const struct layout *lo)
 		x += canvas_put(x, lo->message, lo->width - x, STYLE_PLACE, marks) + 2;
 	if (x < lo->width && status_broker_side(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), brokers))
 		canvas_put(x, lo->message, lo->width - x, STYLE_WRONG, brokers);
+	else if (!marks[0] && !sc->frozen && sc->view->legend)
+		canvas_put(x, lo->message, lo->width - x, STYLE_DIM, sc->view->legend);
 }
 
 /* What doesn't fit into its line goes over the last lines of the content, until the next key: what to do stands at the end. */

@@ -60,6 +60,7 @@ struct view {
 	size_t n_all, n_undecided;       /* entities before the filter; those it can't decide */
 	struct cell head[VIEW_HEAD_MAX]; /* the lines above the table */
 	size_t n_head;
+	const char *legend; /* explains the signs in the table; NULL if there are none */
 };
 
 /* What Enter opens. */
@@ -150,6 +151,8 @@ void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
 /* Appends to the last head line. */
 void view_append(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Adds a sign and its meaning to the legend, unless the legend has it. */
+void view_legend(struct view *view, const char *entry);
 void view_empty(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Sets the reason for an empty list to "6 topics, none match /x/". `all` is "6 topics". */
 void view_no_match(struct view *view, const char *all);

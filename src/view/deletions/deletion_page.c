@@ -89,6 +89,9 @@ static size_t put_abreast(struct view *view, const struct deletion *dl, size_t i
 			deletion_replica_text(re, view->page.text));
 		enum cell_style mine = deletion_replica_style(re);
 
+		if (str_ends(text, "?"))
+			view_legend(
+				view, "? not certain; press Enter on a partition for the evidence");
 		strbuf_put(sb, text);
 		for (size_t pad = utf8_columns(text);
 			place < ABREAST_MAX && pad < widths[place] + 2; pad++)
@@ -113,6 +116,8 @@ static void put_partitions(struct view *view, const struct deletion *dl)
 		page_text(&view->page, "PART",
 			"Unknown: kafops has not seen this topic's partitions in ZooKeeper.",
 			CELL_DIM);
+	else
+		page_text(&view->page, "    PART", "BROKER: REPLICA STATE", CELL_NORMAL);
 	measure(view, dl, widths);
 	for (size_t i = 0; i < dl->n_replicas;) {
 		enum cell_style style;
@@ -125,8 +130,7 @@ static void put_partitions(struct view *view, const struct deletion *dl)
 		while (n > 0 && sb.s[n - 1] == ' ')
 			n--;
 		page_row(&view->page, arena_printf(ar, "partition:%d", dl->replicas[i].partition),
-			i == 0 ? arena_printf(ar, "PART %3d", dl->replicas[i].partition)
-			       : arena_printf(ar, "%8d", dl->replicas[i].partition),
+			arena_printf(ar, "%8d", dl->replicas[i].partition),
 			arena_strndup(ar, sb.s, n), style);
 		strbuf_fini(&sb);
 		i = next;
@@ -218,9 +222,8 @@ static void title_progress(struct view *view, const struct deletion *dl, bool ha
 	if (dl->ended_at.ms)
 		view_title(view, ", ended %s", units_moment(text, dl->ended_at, view->now));
 	else if (dl->tries > 0 && has_attempts)
-		view_title(view, ", %s attempt%s",
-			units_count_so_far(text, dl->tries, dl->is_followed),
-			dl->tries == 1 ? "" : "s");
+		view_title(view, ", %s%s attempt%s", dl->is_followed ? "" : "at least ",
+			units_count(text, dl->tries), dl->tries == 1 ? "" : "s");
 	if (!deletion_state_is_end(dl->state) && dl->bytes_left >= 0)
 		view_title(view, ", %s left", units_bytes(text, dl->bytes_left));
 	view_title_style(view, deletion_state_style(dl));

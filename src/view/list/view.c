@@ -67,6 +67,7 @@ static void describe(struct view *view)
 	view->page.tb.title[0] = '\0';
 	view->page.tb.title_style = CELL_NORMAL;
 	view->n_head = 0;
+	view->legend = NULL;
 	if (view->list)
 		list_set_widths(view->list);
 	view->type->describe(view);
@@ -193,6 +194,14 @@ void view_append(struct view *view, const char *fmt, ...)
 	va_start(ap, fmt);
 	append(view, fmt, ap);
 	va_end(ap);
+}
+
+void view_legend(struct view *view, const char *entry)
+{
+	if (!view->legend)
+		view->legend = arena_strdup(view->page.text, entry);
+	else if (!strstr(view->legend, entry))
+		view->legend = arena_printf(view->page.text, "%s   %s", view->legend, entry);
 }
 
 void view_empty(struct view *view, const char *fmt, ...)

@@ -22,6 +22,7 @@ struct overview_state {
 	struct throttles_memo memo; /* used while there is no list of problems to share one */
 	struct overview_look look;
 	struct overview_line *lines;
+	size_t n_lines;
 };
 
 static const struct overview_line *line_of(const struct item *it)
@@ -139,6 +140,7 @@ static size_t count(struct view *view)
 	n = overview_lines(&ov->look, ov->lines);
 	for (size_t i = 0; i < n_problems; i++)
 		ov->lines[n++] = problem_line(view, problems_at(view->problems, i));
+	ov->n_lines = n;
 	return n;
 }
 
@@ -178,6 +180,14 @@ static void describe(struct view *view)
 
 	tb->title_style = styles[overview_verdict(&ov->look, tb->title, sizeof(tb->title))];
 	view_empty(view, "no line matches /%s/", view->qu.text);
+	for (size_t i = 0; i < ov->n_lines; i++) {
+		const struct overview_line *line = &ov->lines[i];
+
+		if (line->count[0] != '?' && str_ends(line->count, "?"))
+			view_legend(view, "number? at least; the rest is unknown");
+		if (strstr(line->text, "≤") || strstr(line->label, "≤"))
+			view_legend(view, "≤ at that time or earlier");
+	}
 }
 
 const struct view_type *view_named(const char *name)

@@ -355,6 +355,30 @@ static void describe_missing(struct view *view, wall_ms deleted)
 	}
 }
 
+static void explain_signs(struct view *view, const struct topic *tp)
+{
+	static const char *const signs[] = { [REPLICA_IN_SYNC] = NULL,
+		[REPLICA_OUT_OF_SYNC] = "~ out of sync",
+		[REPLICA_ADDING] = "+ being added",
+		[REPLICA_REMOVING] = "- being removed",
+		[REPLICA_BROKER_DOWN] = "! broker down",
+		[REPLICA_DIR_OFFLINE] = "x log dir offline",
+		[REPLICA_UNKNOWN] = "? unknown" };
+	bool is_sized = !view_has_disks(view) || cluster_size_is_whole(view->cl, tp);
+	unsigned seen = is_sized ? 0 : 1u << REPLICA_UNKNOWN;
+
+	for (size_t i = 0; i < tp->n_parts; i++)
+		for (size_t j = 0; j < tp->parts[i].n_replicas; j++)
+			seen |= 1u << health_replica(view->cl, &tp->parts[i], tp->parts[i].ids[j]);
+	if (topic_count(&tp->counts, PT_NOT_PREFERRED) > 0)
+		view_legend(view, "* not preferred");
+	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++)
+		if (signs[i] && (seen & 1u << i))
+			view_legend(view, signs[i]);
+	if (!is_sized || (tp->n_sized > 0 && topic_count(&tp->counts, PT_NO_LEADER) > 0))
+		view_legend(view, "size? at least");
+}
+
 static void describe(struct view *view)
 {
 	const struct topic *tp = cluster_topic_find(view->cl, view->arg);
@@ -366,6 +390,7 @@ static void describe(struct view *view)
 		return;
 	}
 	topic_head(view, tp, opened->recreated);
+	explain_signs(view, tp);
 	if (view->n_all > 0)
 		view_no_match(view, view_counted(view, view->n_all, "partition"));
 	else if (tp->node.know == KNOW_UNREADABLE)
