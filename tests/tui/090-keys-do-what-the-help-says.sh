@@ -85,7 +85,7 @@ keys : ; keys b r o Tab; check "Tab completes" wait_text ":brokers"
 keys Enter; check ":brokers" wait_text "3 brokers: 2 up"
 keys : ; keys -l "topic orders.e"; keys Tab Enter; check ":topic NAME, completed" wait_text "orders.events   6 partitions"
 keys : ; keys -l "topic nope"; keys Enter; check ":topic of nothing" wait_text "No topic is named nope"
-keys : ; keys -l "frobnicate"; keys Enter; check "an unknown command says so" wait_text ":frobnicate is no command"
+keys : ; keys -l "frobnicate"; keys Enter; check "an unknown command says so" wait_text ":frobnicate is not a command"
 keys 2; wait_text "broker 3 down" >/dev/null
 
 keys w; keys -l "$T/view.txt"; keys Enter; check "w writes the view, and what is typed replaces the name proposed" wait_text "14 rows written"

@@ -30,9 +30,9 @@ keys /; keys -l '!leader'; keys Enter
 check '/!leader in a topic: partitions without one' wait_text 'none match /!leader/'
 keys Escape Escape
 keys /; keys -l 'orders*'
-check 'a star is no wildcard, and the filter says so' says '* is no wildcard here: orders finds all names with orders'
+check 'a star is no wildcard, and the filter says so' says '* is not a wildcard. Type orders to find names that contain it.'
 keys Enter
-check '... also when it is taken' says '* is no wildcard here'
+check '... also when it is taken' says '* is not a wildcard'
 keys Escape; wait_text '14 topics' >/dev/null
 
 # ---- any column in three keys ----
@@ -133,6 +133,8 @@ check '2 shows all of them' wait_text 'web.sessions'
 keys 1 Enter; keys 1 Home Down Down Down Enter; wait_text '/offline/' >/dev/null
 keys Escape
 check 'Esc goes back to the line at once' wait_text Under-replicated
+keys End Enter
+check 'Enter says when it has nothing to open' says 'This line has no details to open.'
 keys 2 /; keys -l web; keys Enter; wait_text '/web/' >/dev/null
 keys Enter; wait_text 'PART LEADER' >/dev/null
 keys Escape

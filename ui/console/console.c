@@ -87,7 +87,7 @@ static void console_enter_to(struct console *co, const struct screen *sc, const 
 	struct view_target to = { .type = NULL };
 
 	if (!sc->type->enter(sc->view, key, &to)) {
-		console_say(co, false, "No view has more about this line.");
+		console_say(co, false, "This line has no details to open.");
 		return;
 	}
 	if (to.arg[0]) {
@@ -339,7 +339,7 @@ static void console_run(struct console *co, char *line)
 		return;
 	a = !strcmp(line, "q") ? ACTION_QUIT : keymap_by_name(console_where(co), line);
 	if (a == ACTION_NONE)
-		console_say(co, true, ":%s is no command here. Press : and Tab for a list.", line);
+		console_say(co, true, ":%s is not a command here. Press : and Tab for a list.", line);
 	else
 		console_act(co, a, line + n + strspn(line + n, " "));
 }

@@ -32,7 +32,8 @@ void broker_put_reason(struct strbuf *sb, const char *error);
 /* "broker 7", "brokers 3, 7", "brokers 1, 2, 3, 4 and 5 more" */
 void brokers_put(struct strbuf *sb, const struct ids *l);
 /* "broker 7 down since 03:09:51", "brokers 3, 7 down since 03:09:51": the time is that of the first. With room for it the host of a
- * single one is named. False: none is down. */
-bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, bool has_room);
+ * single one is named. False: none is down.
+ * "or earlier" is written out if the text then fits into `columns`. */
+bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, bool has_room, int columns);
 
 #endif

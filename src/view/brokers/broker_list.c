@@ -302,7 +302,7 @@ const struct view_type broker_list = {
 	.key = key_of,
 	.search_text = search_text,
 	.order = get_state,
-	.order_text = "down, then broker",
+	.order_text = "by state, then id",
 	.tie_text = "broker",
 	.style = style,
 };

@@ -155,7 +155,8 @@ static void title(struct view *view, const struct broker *br)
 	view_title(view, "broker %d   %s   %s", br->id, address ? address : "address unknown",
 		alive == KNOW_UNKNOWN ? "state unknown" : broker_state_word(alive));
 	if (alive != KNOW_UNKNOWN && since.at.ms)
-		view_title(view, " since %s", units_since(when, since.at, since.exact, view->now));
+		view_title(view, " since %s%s", units_moment(when, since.at, view->now),
+			since.exact ? "" : " or earlier");
 	if (broker_is_controller(view->cl, br))
 		view_title(view, "   controller");
 	if (br->has_info && br->info.rack)

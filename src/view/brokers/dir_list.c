@@ -14,8 +14,8 @@
 enum { FULL = 900 /* thousandths of a volume */, BAR_COLUMNS = 10 };
 
 struct dir_totals {
-	size_t *ends;                       /* by broker: the index after its last row */
-	size_t n_brokers, n_unknown, n_old; /* brokers */
+	size_t *ends;                /* by broker: the index after its last row */
+	size_t n_brokers, n_unknown; /* brokers */
 	size_t n_dirs, n_offline, n_errors, n_orphans;
 	bool has_volumes; /* Kafka reports them since 3.3 */
 };
@@ -218,7 +218,6 @@ static size_t count(struct view *view)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct disks *ds = cl->brokers[i]->disks;
 
-		all->n_old += broker_disks_are_old(cl, cl->brokers[i]);
 		all->n_unknown += !ds;
 		for (size_t j = 0; ds && j < ds->n_dirs; j++) {
 			all->n_dirs++;
@@ -282,6 +281,23 @@ static void style(const struct item *it, struct row *row)
 		row->style = CELL_WRONG;
 }
 
+static void title_old(struct view *view)
+{
+	struct ids old = { NULL, 0 };
+	struct strbuf sb;
+
+	for (size_t i = 0; i < view->cl->n_brokers; i++)
+		if (broker_disks_are_old(view->cl, view->cl->brokers[i]))
+			ids_push(&old, view->cl->brokers[i]->id);
+	if (old.n == 0)
+		return;
+	strbuf_init(&sb);
+	brokers_put(&sb, &old);
+	view_title(view, "; %s: last known data", sb.s);
+	strbuf_fini(&sb);
+	ids_fini(&old);
+}
+
 static void describe(struct view *view)
 {
 	const struct dir_totals *all = view->state;
@@ -299,9 +315,7 @@ static void describe(struct view *view)
 			view_count(view, all->n_errors - all->n_offline));
 	if (all->n_unknown > 0)
 		view_title(view, "; %s unknown", view_counted(view, all->n_unknown, "broker"));
-	if (all->n_old > 0)
-		view_title(
-			view, "; last known data of %s", view_counted(view, all->n_old, "broker"));
+	title_old(view);
 	if (all->n_orphans > 0)
 		view_title(view, "; %s", view_counted(view, all->n_orphans, "orphan"));
 	view_title_style(view, all->n_errors > 0 ? CELL_WRONG : CELL_NORMAL);

@@ -122,7 +122,9 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 	}
 	put_count(out, row->unknown, "unknown");
 	put_count(out, row->refused, "refused");
-	put_count(out, row->done, record_ops(re)->done);
+	/* "queued" would read as the present state of the topics. */
+	put_count(
+		out, row->done, record_ops(re)->deletes_topics ? "accepted" : record_ops(re)->done);
 }
 
 /* The effect as it was shown. Long names are shortened so that they still differ. */

@@ -304,8 +304,8 @@ bool query_star_hint(const struct query *qu, char out[QUERY_HINT_MAX])
 		if (n > 0 && qw->text[n - 1] == '.')
 			n--; /* "orders.*" */
 		if (n == 0)
-			return str_printf(out, QUERY_HINT_MAX, "* is no wildcard here: any part of a name matches");
-		return str_printf(out, QUERY_HINT_MAX, "* is no wildcard here: %.*s finds all names with %.*s", (int)n, qw->text, (int)n, qw->text);
+			return str_printf(out, QUERY_HINT_MAX, "* is not a wildcard. Type any part of a name.");
+		return str_printf(out, QUERY_HINT_MAX, "* is not a wildcard. Type %.*s to find names that contain it.", (int)n, qw->text);
 	}
 	return false;
 }

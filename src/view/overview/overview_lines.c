@@ -17,6 +17,7 @@
 #include "view/overview/overview_views.h"
 
 enum {
+	TEXT_INDENT = 28,     /* the columns of the label and the count */
 	SINCE_COLUMNS = 16,   /* "since 03:09:51", then what else there is */
 	NAMED = 4,            /* things named one by one */
 	DIR_SHOWN = 18        /* bytes of a log dir's path */
@@ -126,7 +127,7 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		return;
 	}
 	li->count = arena_printf(lo->text, "%zu/%zu", up, cl->n_brokers);
-	if (brokers_put_down(sb, cl, lo->now, lo->width >= OVERVIEW_NARROW))
+	if (brokers_put_down(sb, cl, lo->now, lo->width >= OVERVIEW_NARROW, lo->width - TEXT_INDENT))
 		put_returned(sb, lo, down);
 	if (cl->n_brokers == 0)
 		strbuf_put(sb, "no broker is registered");

@@ -86,7 +86,7 @@ void brokers_put(struct strbuf *sb, const struct ids *l)
 	ids_put(sb, l, NAMED);
 }
 
-bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, bool has_room)
+bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, bool has_room, int columns)
 {
 	struct since first = { { 0 }, true };
 	struct ids down = { NULL, 0 };
@@ -111,7 +111,9 @@ bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, 
 		if (ep && ep->host && ep->host[0])
 			strbuf_printf(sb, " (%s)", ep->host);
 		strbuf_put(sb, " down");
-		if (first.at.ms)
+		if (first.at.ms && (int)(sb->len + sizeof(" since 03:09:51 or earlier")) <= columns)
+			strbuf_printf(sb, " since %s%s", units_moment(text, first.at, now), first.exact ? "" : " or earlier");
+		else if (first.at.ms)
 			strbuf_printf(sb, " since %s", units_since(text, first.at, first.exact, now));
 	}
 	ids_fini(&down);

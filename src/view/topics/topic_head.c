@@ -99,7 +99,7 @@ static void put_since(struct strbuf *sb, const struct view *view, const struct t
 	char text[UNITS_TEXT_MAX];
 
 	if (since.at.ms)
-		strbuf_printf(sb, " since %s", units_since(text, since.at, since.exact, view->now));
+		strbuf_printf(sb, " since %s%s", units_moment(text, since.at, view->now), since.exact ? "" : " or earlier");
 }
 
 /* "12 under-replicated since 03:09:51, all missing broker 7" */

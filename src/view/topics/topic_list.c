@@ -221,14 +221,15 @@ static void style(const struct item *it, struct row *row)
 		row->style = CELL_DIM;
 }
 
-/* "2 partitions offline, 214 under; broker 7 down; ". Returns false if nothing is wrong. */
+/* "2 partitions offline, 214 under-replicated; broker 7 down; ". Returns false if nothing is wrong.
+ */
 static bool title_problems(struct view *view)
 {
 	static const struct {
 		unsigned flag;
 		const char *word;
-	} states[] = { { PT_OFFLINE, "offline" }, { PT_UNDER_MIN, "under-min" },
-		{ PT_UNDER, "under" }, { PT_UNREADABLE, "unreadable" } };
+	} states[] = { { PT_OFFLINE, "offline" }, { PT_UNDER_MIN, "under min ISR" },
+		{ PT_UNDER, "under-replicated" }, { PT_UNREADABLE, "unreadable" } };
 	bool is_wrong = false;
 	struct strbuf down;
 
@@ -245,7 +246,8 @@ static bool title_problems(struct view *view)
 	if (is_wrong)
 		view_title(view, "; ");
 	strbuf_init(&down);
-	if (brokers_put_down(&down, view->cl, view->now, false)) {
+	if (brokers_put_down(&down, view->cl, view->now, false,
+		    view->page.width - (int)strlen(view_table(view)->title) - 2)) {
 		view_title(view, "%s; ", down.s);
 		is_wrong = true;
 	}

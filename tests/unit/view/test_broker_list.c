@@ -41,7 +41,7 @@ static void fixture_a_at_80_columns(void **state)
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->title, "5 brokers: 4 up, 1 down; controller 2 for 24s");
 	assert_int_equal(view_table(vm)->title_style, CELL_WRONG);
-	assert_string_equal(view_table(vm)->sort_text, "down, then broker");
+	assert_string_equal(view_table(vm)->sort_text, "by state, then id");
 	assert_text(vm, 80,
 		"  BROKER ADDRESS         STATE CTRL SINCE       LEADERS REPLICAS UNDER\n"
 		"       5 ?               down       ≤22:13:22         0        2     2\n"

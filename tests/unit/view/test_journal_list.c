@@ -102,7 +102,7 @@ static void a_command_is_one_row_with_what_came_of_it(void **state)
 	shown(w, "");
 	assert_int_equal(view_table(w->vm)->n_rows, 2);
 	assert_string_equal(view_table(w->vm)->key(view_table(w->vm), 0), "0000000000000002"); /* newest first */
-	assert_has(w->text.s, "1 queued");
+	assert_has(w->text.s, "1 accepted");
 	assert_has(w->text.s, "read-only: start with --operate");
 	assert_string_equal(view_table(w->vm)->title, "2 commands in the journal");
 }

@@ -138,7 +138,7 @@ static void a_time_that_is_a_bound_is_marked(void **state)
 	update(vm, fx, &qu);
 	assert_text(vm, 44,
 		"legacy.audit   2 partitions   RF 2\n"
-		"2 under-replicated since ≤22:13:44, all missing broker 5, 1 not preferred\n"
+		"2 under-replicated since 22:13:44 or earlier, all missing broker 5, 1 not preferred\n"
 		"topic id 5vJ1kqUqTfW0pJm3c9b2Aw, created 13s ago, last change 11s ago\n"
 		"   PART LEADER REPLICAS ISR UNDER SINCE\n"
 		"      0      4 4 5!     4   \xe2\x89\xa4" "22:13:44\n"
@@ -187,7 +187,7 @@ static void found_offline_is_a_bound_and_a_moving_controller_moves_it_not(void *
 		set_state(fx, "a", 0, -1, "1");
 		update(vm, fx, &qu);
 		head(vm, lines);
-		assert_string_equal(lines[1].text, "1 offline since ≤22:13:25, 1 under min ISR, 1 not preferred");
+		assert_string_equal(lines[1].text, "1 offline since 22:13:25 or earlier, 1 under min ISR, 1 not preferred");
 	}
 	view_free(&vm);
 	fixture_free(&fx);
@@ -476,7 +476,7 @@ static void different_brokers_are_counted(void **state)
 	set_state(fx, "t", 3, 5, "5,8");
 	update(vm, fx, &qu);
 	head(vm, lines);
-	assert_string_equal(lines[1].text, "4 under-replicated since ≤22:13:25, out of sync on brokers 2, 4, 9, cause unknown, 2 not preferred");
+	assert_string_equal(lines[1].text, "4 under-replicated since 22:13:25 or earlier, out of sync on brokers 2, 4, 9, cause unknown, 2 not preferred");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -500,7 +500,7 @@ static void a_partition_has_its_leaders_size_and_where_its_replicas_lie(void **s
 	update(vm, fx, &qu);
 	assert_text(vm, 100,
 		"orders   2 partitions   RF 2 to 3   25 GiB?\n"
-		"1 under-replicated since ≤22:13:31, missing broker 7\n"
+		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 16s ago, last change 13s ago\n"
 		"   PART LEADER REPLICAS ISR   UNDER SINCE     SIZE WHERE                STATE       EPOCH    CHANGED\n"
 		"      0      9 9 4 7!   9,4   ≤22:13:31     25 GiB 9:d1 4:? 7:?         under           5   22:13:31\n"
@@ -509,7 +509,7 @@ static void a_partition_has_its_leaders_size_and_where_its_replicas_lie(void **s
 	update(vm, fx, &qu);
 	assert_text(vm, 100,
 		"orders   2 partitions   RF 2 to 3   25 GiB?\n"
-		"1 under-replicated since ≤22:13:31, missing broker 7\n"
+		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 23s ago, last change 20s ago\n"
 		"   PART LEADER REPLICAS ISR   UNDER SINCE     SIZE WHERE                 STATE       EPOCH\n"
 		"      0      9 9 4 7!   9,4   ≤22:13:31     25 GiB 9:d1 4:d1>d2 63% 7:?  under           5\n"
@@ -531,7 +531,7 @@ static void a_replica_in_an_offline_dir_has_its_mark(void **state)
 	update(vm, fx, &qu);
 	assert_text(vm, 100,
 		"orders   2 partitions   RF 2 to 3   9 B?\n"
-		"1 under-replicated since ≤22:13:31, missing broker 7\n"
+		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 23s ago, last change 20s ago\n"
 		"   PART LEADER REPLICAS ISR   UNDER SINCE     SIZE WHERE                 STATE       EPOCH\n"
 		"      0      9 9 4 7!   9,4   ≤22:13:31        4 B 9:d1 4:- 7:?          under           5\n"

@@ -247,10 +247,10 @@ static void roles_are_filter_words_in_every_list(void **state)
 static void a_star_gets_a_hint(void **state)
 {
 	static const struct { const char *text, *hint; } cases[] = {
-		{ "orders*", "* is no wildcard here: orders finds all names with orders" },
-		{ "under pay.*", "* is no wildcard here: pay finds all names with pay" },
-		{ "*", "* is no wildcard here: any part of a name matches" },
-		{ "*.log", "* is no wildcard here: any part of a name matches" },
+		{ "orders*", "* is not a wildcard. Type orders to find names that contain it." },
+		{ "under pay.*", "* is not a wildcard. Type pay to find names that contain it." },
+		{ "*", "* is not a wildcard. Type any part of a name." },
+		{ "*.log", "* is not a wildcard. Type any part of a name." },
 		{ "orders", NULL }, { "\"a*\"", NULL }, { "", NULL },
 	};
 	char out[QUERY_HINT_MAX];
