@@ -993,10 +993,12 @@ EXTRA_DIST += $(install_tests) tests/install/deb.sh tests/install/demo.sh tests/
 # batch tests
 if HAVE_CMOCKA
 batch_tests = tests/unit/batch/test_batch_items tests/unit/batch/test_batch_print tests/unit/batch/test_batch_reported tests/unit/batch/test_deletion_item
+batch_tests += tests/unit/batch/test_output_manual
 check_PROGRAMS += $(batch_tests)
 TESTS += $(batch_tests)
 tests_unit_batch_test_batch_items_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
 tests_unit_batch_test_batch_reported_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
+tests_unit_batch_test_output_manual_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
 tests_unit_batch_test_batch_print_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
 tests_unit_batch_test_deletion_item_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
 endif

@@ -173,5 +173,7 @@ check 'offline is red, also under the cursor' eval 'painted "> tmp.load-test" | 
 check '... which is reversed' eval 'painted "> tmp.load-test" | grep -q "7m"'
 check 'degraded is yellow' eval 'painted "  audit.log" | grep -q "38;5;136m"'
 check '... and not red' eval '! painted "  audit.log" | grep -q "31m"'
+keys Down Down; wait_cursor audit.log >/dev/null
+check '... also under the cursor' eval 'painted "> audit.log" | grep -q "38;5;136m"'
 stop
 done_testing
