@@ -45,6 +45,8 @@ profile 'operate = yes' 'cluster-id = Zml4dHVyZS1jbHVzdGVyLQ' 'protected = legac
 console_start --cluster prod-eu
 ok 'the profile says where the cluster is' wait_text 'payments_eu'
 ok '... what it is called, and that it may be changed' wait_text '^kafops +prod-eu .*OPERATE'
+operate_stands_out() { tmux -L "$e2e_socket" capture-pane -pe | grep -qP '\e\[(0;)?1;7m(\e\[[1-9][0-9;]*m)*OPERATE'; }
+ok '... in bold and reverse' operate_stands_out
 keys q
 ok 'it ends' console_ends
 console_start --cluster prod-eu --read-only

@@ -182,7 +182,7 @@ static void what_a_broker_told_before_it_went_stays_as_old(void **state)
 	fixture_children(fx, "/brokers/ids", (const char *const[]){ "2", "3", NULL });
 	update(vm, fx, &qu);
 	assert_string_equal(keys_of(vm), "8:/data/d1 8:/data/d2 ");
-	assert_string_equal(view_table(vm)->title, "2 shown; 3 brokers, 5 log dirs, 1 offline; last known data of 1 broker; 1 orphan");
+	assert_string_equal(view_table(vm)->title, "2 shown; 3 brokers, 5 log dirs, 1 offline; broker 8: last known data; 1 orphan");
 	assert_string_equal(cell_of(vm, 0, COL_STATE, &style, ar), "down");
 	assert_int_equal(style, CELL_OLD);
 	assert_string_equal(cell_of(vm, 0, COL_SIZE, NULL, ar), "1.4T");
