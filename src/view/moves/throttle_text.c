@@ -114,9 +114,13 @@ static const char *advice(const struct item *it)
 			return "Leftover: its moves are over. C clears all leftovers. To remove "
 			       "only this one:";
 		return item_printf(it,
-			"Set %s ago, and no move uses it yet. To remove it:", units_dur(text, age));
+			"Looks leftover, but was set %s ago: a move may still start. To remove it:",
+			units_dur(text, age));
 	case THROTTLE_UNUSED:
-		return "No move uses this throttle now. If no one set it on purpose, remove it:";
+		if (to->topic)
+			return "Not leftover: moves don't throttle all replicas. If unintended, "
+			       "remove it:";
+		return "Not leftover: no finished move explains it. If unintended, remove it:";
 	case THROTTLE_SERVES:
 		return item_printf(it,
 			"%s running %s it. To remove it and let %s run at full speed:",

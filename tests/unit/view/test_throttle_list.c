@@ -100,7 +100,7 @@ static void a_throttle_that_was_just_set_is_not_left_over_yet(void **state)
 	li.tb->fill(li.tb, 0, &ro, ar);
 	assert_string_equal(ro.cells[2].text, "new");
 	view_head(li.vm, li.tb->key(li.tb, 0), lines);
-	assert_non_null(strstr(lines[0].text, " ago, and no move uses it yet. To remove it:"));
+	assert_non_null(strstr(lines[0].text, " ago: a move may still start. To remove it:"));
 	arena_free(&ar);
 	shown_free(&li);
 }
@@ -119,7 +119,7 @@ static void the_row_under_the_cursor_has_its_command(void **state)
 	assert_string_equal(lines[2].text, "    --entity-type topics --entity-name b \\");
 	assert_string_equal(lines[3].text, "    --delete-config follower.replication.throttled.replicas");
 	view_head(li.vm, "broker:4/2", lines);
-	assert_string_equal(lines[0].text, "No move uses this throttle now. If no one set it on purpose, remove it:");
+	assert_string_equal(lines[0].text, "Not leftover: no finished move explains it. If unintended, remove it:");
 	view_head(li.vm, "topic:a/4", lines);
 	assert_string_equal(lines[0].text, "1 running move uses it. To remove it and let it run at full speed:");
 	strbuf_init(&out);
