@@ -67,6 +67,7 @@ libcore_a_SOURCES = \
 	include/core/change/record.h src/core/change/record.c \
 	include/core/settings/servers.h src/core/settings/span.h src/core/settings/servers.c \
 	include/core/reassign/throttle.h src/core/reassign/throttle.c src/core/reassign/throttle_command.c src/core/reassign/throttle_list.c \
+	include/core/reassign/throttle_advice.h src/core/reassign/throttle_advice.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
@@ -120,7 +121,6 @@ libview_a_SOURCES = \
 	include/view/list/view.h src/view/list/view.c \
 	include/view/list/views.h include/view/list/views.def \
 	src/view/moves/throttle_list.c \
-	src/view/moves/throttle_text.h src/view/moves/throttle_text.c \
 	include/view/overview/overview_facts.h src/view/overview/overview_facts.c \
 	src/view/overview/overview_lines.h src/view/overview/overview_lines.c \
 	src/view/overview/overview_page.c \

@@ -42,14 +42,15 @@ struct throttle_move {
 	int32_t broker;      /* the one whose rate it is, or that has the future replica; BROKER_NONE: of a list */
 };
 
+/* Which moves a throttle serves. Later values need more attention. */
 enum throttle_use {
-	THROTTLE_SERVES,     /* a move, at least one */
-	THROTTLE_BESIDE,     /* none, but the same rate serves one on another broker: the tools set it on all of a plan at once */
 	THROTTLE_EMPTY,      /* it limits nothing: a list of none, a rate without bound */
-	THROTTLE_LEFT,       /* none, and a tool has set it for moves that are over: a list of single replicas, or the rate of a broker that
+	THROTTLE_BESIDE,     /* no move, but the same rate serves one on another broker: the tools set it on all of a plan at once */
+	THROTTLE_SERVES,     /* a move, at least one */
+	THROTTLE_UNCERTAIN,  /* not known, `why` says for want of what: never left over */
+	THROTTLE_UNUSED,     /* no move, and it may be meant to stay: a list of all replicas ("*"), any other rate, or that of <default> */
+	THROTTLE_LEFT,       /* no move, and a tool has set it for moves that are over: a list of single replicas, or the rate of a broker that
 	                      * only such lists name */
-	THROTTLE_UNUSED,     /* none, and it may be meant to stay: a list of all replicas ("*"), any other rate, or that of <default> */
-	THROTTLE_UNCERTAIN   /* not known, `why` says for want of what: never left over */
 };
 
 struct throttle {

@@ -121,8 +121,8 @@ struct view_type {
 	const char *order_text, *tie_text;            /* "worst, then name" and "name" */
 	bool fits_shown; /* only the rows that pass the filter widen columns */
 	void (*style)(const struct item *it, struct row *row); /* after the cells are made */
-	/* Writes head lines about the row under the cursor, and returns their number. */
-	size_t (*row_head)(const struct item *it, struct cell lines[VIEW_HEAD_MAX]);
+	/* Writes head lines about the row under the cursor, separated by newlines. */
+	void (*row_head)(const struct item *it, struct strbuf *out);
 };
 
 /* Copies `arg`. */

@@ -112,12 +112,29 @@ bool view_item(const struct view *view, const char *key, struct item *it)
 	return view->list && list_item(view->list, view->page.tb.find(&view->page.tb, key), it);
 }
 
+static size_t head_of_row(const struct item *it, struct cell lines[VIEW_HEAD_MAX])
+{
+	struct strbuf sb;
+	size_t n = 0;
+
+	strbuf_init(&sb);
+	it->view->type->row_head(it, &sb);
+	for (const char *rest = sb.s; *rest && n < VIEW_HEAD_MAX; rest += *rest == '\n') {
+		size_t len = strcspn(rest, "\n");
+
+		lines[n++] = (struct cell){ arena_strndup(it->ar, rest, len), CELL_NORMAL };
+		rest += len;
+	}
+	strbuf_fini(&sb);
+	return n;
+}
+
 size_t view_head(const struct view *view, const char *key, struct cell lines[VIEW_HEAD_MAX])
 {
 	struct item it;
 
 	if (view->type->row_head && (view_item(view, key, &it) || list_item(view->list, 0, &it)))
-		return view->type->row_head(&it, lines);
+		return head_of_row(&it, lines);
 	memcpy(lines, view->head, view->n_head * sizeof(*lines));
 	return view->n_head;
 }

@@ -99,6 +99,7 @@ static void a_throttle_that_was_just_set_is_not_left_over_yet(void **state)
 	look(&li, "topic leftover", -1);
 	li.tb->fill(li.tb, 0, &ro, ar);
 	assert_string_equal(ro.cells[2].text, "new");
+	assert_string_equal(li.tb->title, "5 throttles, 2 leftover (2 new: a move may still start)");
 	view_head(li.vm, li.tb->key(li.tb, 0), lines);
 	assert_non_null(strstr(lines[0].text, " ago: a move may still start. To remove it:"));
 	arena_free(&ar);

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a throttle limits, and whether to remove it. */
+#include "core/reassign/throttle_advice.h"
+
+#include "base/str.h"
+#include "core/cluster/cluster.h"
+
+enum { SETTLED_MS = 5 * 60 * 1000 };
+
+int64_t throttle_rate(const struct throttle *to)
+{
+	int64_t rate;
+
+	return !to->topic && str_to_i64(to->value, 0, INT64_MAX, &rate) ? rate : -1;
+}
+
+const char *throttle_limit_text(const struct throttle *to, struct arena *ar)
+{
+	int64_t rate = throttle_rate(to);
+	char text[UNITS_TEXT_MAX];
+	struct throttle_list list;
+	const char *limit = "all";
+
+	if (rate == INT64_MAX)
+		return "unlimited";
+	if (rate >= 0)
+		return arena_printf(ar, "%s/s", units_bytes(text, rate));
+	if (!to->topic || !throttle_list_parse(to->value, &list))
+		return to->value;
+	if (!list.is_all)
+		limit = arena_printf(ar, "%s replica%s", units_count(text, (int64_t)list.n),
+			list.n == 1 ? "" : "s");
+	throttle_list_fini(&list);
+	return limit;
+}
+
+/* ZooKeeper has only the time of the last change to the whole config. */
+static dur_ms age_of(const struct cluster *cl, const struct throttle *to, wall_ms now)
+{
+	const struct topic *tp = to->topic ? cluster_topic_find(cl, to->topic) : NULL;
+	const struct broker *br = cluster_broker_find(cl, to->broker);
+	int64_t changed = tp ? tp->config_changed.ms : br ? br->config_changed.ms : 0;
+
+	return changed ? now.ms - changed : SETTLED_MS;
+}
+
+bool throttle_is_new(const struct cluster *cl, const struct throttle *to, wall_ms now)
+{
+	return to->use == THROTTLE_LEFT && age_of(cl, to, now) < SETTLED_MS;
+}
+
+const char *throttle_advice(
+	const struct cluster *cl, const struct throttle *to, wall_ms now, struct arena *ar)
+{
+	bool is_one = to->n_serves == 1;
+	char text[UNITS_TEXT_MAX];
+
+	switch (to->use) {
+	case THROTTLE_LEFT:
+		if (!throttle_is_new(cl, to, now))
+			return "Leftover: its moves are over. C clears all leftovers. To remove "
+			       "only this one:";
+		return arena_printf(ar,
+			"Looks leftover, but was set %s ago: a move may still start. To remove it:",
+			units_dur(text, age_of(cl, to, now)));
+	case THROTTLE_UNUSED:
+		if (to->topic)
+			return "Not leftover: moves don't throttle all replicas. If unintended, "
+			       "remove it:";
+		return "Not leftover: no finished move explains it. If unintended, remove it:";
+	case THROTTLE_SERVES:
+		return arena_printf(ar,
+			"%s running %s it. To remove it and let %s run at full speed:",
+			units_count(text, (int64_t)to->n_serves),
+			is_one ? "move uses" : "moves use", is_one ? "it" : "them");
+	case THROTTLE_BESIDE:
+		return "Set together with a throttle that running moves use. To remove it:";
+	case THROTTLE_EMPTY:
+		return "It limits nothing. To remove it:";
+	default:
+		return arena_printf(
+			ar, "Unknown whether a move needs it: %s. To remove it:", to->why);
+	}
+}
