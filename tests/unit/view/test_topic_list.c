@@ -59,7 +59,7 @@ static void fixture_a_at_80_columns(void **state)
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
 	update(vm, fx, &qu);
-	assert_string_equal(view_table(vm)->title, "2 partitions under-replicated; broker 5 down since ≤22:13:22; 6 topics, 11 partitions");
+	assert_string_equal(view_table(vm)->title, "2 partitions under-replicated; broker 5 down since 22:13:22 or earlier; 6 topics, 11 partitions");
 	assert_string_equal(view_table(vm)->sort_text, "worst, then name");
 	assert_text(vm, 80,
 		"  TOPIC              PARTS  RF STATE        FOR  URP OFFL     SIZE  AGE\n"
@@ -230,7 +230,7 @@ static void of_several_brokers_that_are_down_each_is_named(void **state)
 		"/brokers/topics/a\t{\"version\":1,\"partitions\":{\"0\":[1,2,3]}}\n"
 		"/brokers/topics/a/partitions/0/state\t{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":0,\"isr\":[1]}\n");
 	view_update(vm, NULL, &qu, fixture_now(fx));
-	assert_non_null(strstr(view_table(vm)->title, "1 partition under; brokers 2, 3 down since "));
+	assert_non_null(strstr(view_table(vm)->title, "1 partition under-replicated; brokers 2, 3 down since "));
 	view_free(&vm);
 	fixture_free(&fx);
 }
