@@ -23,7 +23,7 @@ make_topic() { printf 'create-r\t/kafka/brokers/topics/%s\t%s\n' "$1" "$data" >"
 drop_topic() { sandbox zk deleteall "/kafka/brokers/topics/$1" >/dev/null 2>&1; }
 gone_mark() { ! screen_has "^>?\\* $1"; }
 
-plan 29
+plan 30
 
 # ---- mistyped settings ----
 printf '%s\n' client.id=a consumer.security.protocol=SASL_SSL >"$scratch/client"

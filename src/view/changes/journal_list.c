@@ -64,7 +64,7 @@ static const struct field fields[] = {
 	{ get_text, "CLUSTER", "cluster", FIELD_BY_TEXT, TEXT_CLUSTER, .min = CLUSTER_COLUMNS,
 		.need = 1 },
 	{ get_text, "HOST", "host", FIELD_BY_TEXT, TEXT_HOST, .min = 8, .fit = 24, .need = 4 },
-	{ get_text, "WHAT", "what", FIELD_BY_TEXT | FIELD_GROWS, TEXT_WHAT, .min = 32, .max = 400 },
+	{ get_text, "WHAT", "what", FIELD_BY_TEXT | FIELD_GROWS, TEXT_WHAT, .min = 30, .max = 400 },
 	{ has_outcome, .arg = HAS_UNKNOWN, .word = "unknown", "the outcome is unknown" },
 	{ has_outcome, .arg = HAS_REFUSED, .word = "refused", "all or some topics were refused" },
 	{ has_outcome, .arg = HAS_QUEUED, .word = "queued",

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The list of topics, and the fields of `kafops topics`. A row's key is the topic's name. */
+#include "base/utf8.h"
 #include "core/select/choice.h"
 #include "view/list/view.h"
 #include "view/text/broker_facts.h"
@@ -221,7 +222,7 @@ static void style(const struct item *it, struct row *row)
 		row->style = CELL_DIM;
 }
 
-/* "2 partitions offline, 214 under-replicated; broker 7 down; ". Returns false if nothing is wrong.
+/* "2 partitions offline; 214 under-replicated; broker 7 down; ". Returns false if nothing is wrong.
  */
 static bool title_problems(struct view *view)
 {
@@ -232,12 +233,13 @@ static bool title_problems(struct view *view)
 		{ PT_UNDER, "under-replicated" }, { PT_UNREADABLE, "unreadable" } };
 	bool is_wrong = false;
 	struct strbuf down;
+	int room;
 
 	for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++) {
 		uint32_t n = topic_count(&view->cl->totals, states[i].flag);
 
 		if (n > 0 && is_wrong)
-			view_title(view, ", %s %s", view_count(view, n), states[i].word);
+			view_title(view, "; %s %s", view_count(view, n), states[i].word);
 		else if (n > 0)
 			view_title(view, "%s%s %s", view->qu.n_words > 0 ? "cluster: " : "",
 				view_counted(view, n, "partition"), states[i].word);
@@ -246,9 +248,12 @@ static bool title_problems(struct view *view)
 	if (is_wrong)
 		view_title(view, "; ");
 	strbuf_init(&down);
-	if (brokers_put_down(&down, view->cl, view->now, false,
-		    view->page.width - (int)strlen(view_table(view)->title) - 2)) {
-		view_title(view, "%s; ", down.s);
+	room = view->page.width - (int)strlen(view_table(view)->title) - 1;
+	if (brokers_put_down(&down, view->cl, view->now, false, room)) {
+		const char *since = strstr(down.s, " since ");
+		bool fits = !since || (int)utf8_columns(down.s) <= room;
+
+		view_title(view, "%.*s; ", fits ? (int)down.len : (int)(since - down.s), down.s);
 		is_wrong = true;
 	}
 	strbuf_fini(&down);

@@ -101,7 +101,7 @@ static void narrow_screens_keep_name_state_and_urp(void **state)
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
 	update(vm, fx, &qu);
-	assert_string_equal(view_table(vm)->title, "1 of 6 topics; cluster: 2 partitions under-replicated; broker 5 down since ≤22:13:22; 11 partitions");
+	assert_string_equal(view_table(vm)->title, "1 of 6 topics; cluster: 2 partitions under-replicated; broker 5 down; 11 partitions");
 	assert_text(vm, 42,
 		"  TOPIC              STATE       URP OFFL\n"
 		"  legacy.audit       under         2    0\n");
@@ -179,7 +179,7 @@ static void without_the_list_of_brokers_nothing_is_well(void **state)
 	set_state(fx, "b", 0, 1, "1");
 	set_state(fx, "b", 1, -1, "1");
 	update(vm, fx, &qu);
-	assert_string_equal(view_table(vm)->title, "1 partition offline, 1 under min ISR; 2 topics, 3 partitions");
+	assert_string_equal(view_table(vm)->title, "1 partition offline; 1 under min ISR; 2 topics, 3 partitions");
 	assert_text(vm, 50,
 		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL\n"
 		"  b            2   1 offline        ?    0   1?\n"
@@ -347,7 +347,7 @@ static void an_empty_list_says_why(void **state)
 	update(vm, fx, &qu);
 	assert_int_equal(view_table(vm)->n_rows, 0);
 	assert_string_equal(view_table(vm)->empty, "6 topics, none match /nothing-like-it/");
-	assert_string_equal(view_table(vm)->title, "0 of 6 topics; cluster: 2 partitions under-replicated; broker 5 down since ≤22:13:22; 11 partitions");
+	assert_string_equal(view_table(vm)->title, "0 of 6 topics; cluster: 2 partitions under-replicated; broker 5 down; 11 partitions");
 	fixture_children(fx, "/brokers/topics", (const char *const[]){ NULL });
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->empty, "The cluster has no topics.");
