@@ -107,8 +107,10 @@ column_has() { [ "$(column "$1")" = "$2" ]; }
 column_is() { until_true column_has "$@" || { shown; return 1; }; }
 start 80 24 -- replay "$TRACES/cluster.trace" --at 13
 wait_text web.sessions >/dev/null
-filter leader
-check '/leader leaves out a topic without one' wait_text '13 of 14 topics'
+filter 'audit leader 1'
+check '/leader 1 finds a topic that broker 1 leads' wait_text ' 1 of 14 topics'
+filter 'audit leader 2'
+check '... and /leader 2 does not' wait_text ' 0 of 14 topics'
 filter inventory; keys Enter; wait_text 'PART LEADER' >/dev/null
 check 'a topic explains its signs' says '* not preferred   ! broker down'
 filter 'leader 2'
@@ -160,7 +162,7 @@ wait_text web.sessions >/dev/null
 differ() { [ "$(screen | sed -n 's/^[> ] \(team12[^ ]*\).*/\1/p' | sort -u | wc -l)" = 2 ] || { shown; return 1; }; }
 check 'two long names stay different in the topics' differ
 check 'they leave no room for SIZE' has_not SIZE
-check '... until it is the sort column' order_is i 'SIZE↓'
+check '... until it is the sort column' order_is i 'OFFL     SIZE'
 keys 3 Enter / ; keys -l team12; keys Enter; wait_text '8 of 50 replicas' >/dev/null
 check '... and in a broker' differ
 stop
