@@ -199,7 +199,7 @@ static enum gate_verdict check_again(struct gate *g, const struct command_facts 
 	check(g, fa);
 	if (!findings_differ(&g->seen, &cg->findings, &cg->difference) &&
 		!str_same(g->seen.words.cluster, cg->findings.words.cluster))
-		strbuf_put(&cg->difference, "you have to type something else now");
+		strbuf_put(&cg->difference, "the confirmation now asks for different input");
 	is_same = str_same(before, cg->difference.s);
 	mem_free(&before);
 	if (is_same)

@@ -412,7 +412,7 @@ static bool take_option(struct options *opt, int argc, char **argv, int *i, stru
 	if (value[0] == '\0')
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
 	if (id == OPT_TOPIC && opt->value[id] != NULL)
-		return err_set(err, ERR_USAGE, "--topic is there twice; put a comma between patterns");
+		return err_set(err, ERR_USAGE, "--topic is given twice; put a comma between patterns");
 	return options_set(opt, id, value, rows[id].name, BY_OPTION, err);
 }
 
@@ -429,7 +429,7 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 	else if (strcmp(opt->command, "replay") == 0 && opt->replay_file == NULL)
 		opt->replay_file = word;
 	else
-		return err_set(err, ERR_USAGE, "'%s' is one word too many%s; see kafops %s --help", word, why, opt->command);
+		return err_set(err, ERR_USAGE, "'%s' is an unexpected argument%s; see kafops %s --help", word, why, opt->command);
 	return true;
 }
 

@@ -56,6 +56,8 @@ struct command_line {
 	size_t n;
 	struct strbuf topics;
 	bool is_changed;
+	size_t n_names;
+	bool has_bare_name, has_topic_word;
 };
 
 static void take_command(struct command_line *ln, const char *name)
@@ -67,6 +69,8 @@ static void take_command(struct command_line *ln, const char *name)
 
 static void take_topic(struct command_line *ln, const char *name, bool is_option)
 {
+	ln->n_names++;
+	ln->has_bare_name |= !is_option;
 	ln->is_changed |= !is_option || ln->topics.len > 0;
 	strbuf_printf(&ln->topics, "%s%s", ln->topics.len > 0 ? "," : "", name);
 }
@@ -78,6 +82,7 @@ static int take_word(struct command_line *ln, int argc, char **argv, int i)
 	const char *name = ha != NULL && ha->use == HABIT_OPTION ? ha->here : argv[i];
 
 	ln->is_changed |= ha != NULL;
+	ln->has_topic_word |= str_same(name, "topic") || str_same(name, "topics");
 	if (ha != NULL && ha->use == HABIT_DROP)
 		return i;
 	if (ha != NULL && ha->use == HABIT_COMMAND) {
@@ -124,6 +129,13 @@ static bool is_valid(const struct command_line *ln)
 	return ok;
 }
 
+/* In "delete group orders", neither word is a topic. */
+static bool is_unsafe_guess(const struct command_line *ln)
+{
+	return str_same(ln->command, "delete") && ln->n_names > 1 && ln->has_bare_name &&
+		!ln->has_topic_word;
+}
+
 bool options_offer(int argc, char **argv, struct err *err)
 {
 	struct command_line ln = { .words = mem_array((size_t)argc * 2 + 1, sizeof(*ln.words)) };
@@ -133,7 +145,7 @@ bool options_offer(int argc, char **argv, struct err *err)
 	strbuf_init(&ln.topics);
 	for (int i = 1; i < argc; i++)
 		i = take_word(&ln, argc, argv, i);
-	is_offered = ln.is_changed && ln.command != NULL && is_valid(&ln);
+	is_offered = ln.is_changed && ln.command != NULL && !is_unsafe_guess(&ln) && is_valid(&ln);
 	if (is_offered) {
 		strbuf_init(&text);
 		strbuf_printf(&text, "%.*s. Write: kafops %s", (int)strcspn(err->text, ";"), err->text, ln.command);

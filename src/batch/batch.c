@@ -71,6 +71,7 @@ struct answer {
 	struct asking asking;
 	bool is_made;                /* there are items, or it is known that there are none */
 	struct err no_topic;         /* set: no topic has a name as asked for */
+	size_t n_printed;            /* warnings that are on standard error already */
 	int acted;                   /* the exit status of a command that changes the cluster; -1: it is none */
 };
 
@@ -135,7 +136,8 @@ static void answer_make(struct answer *an, struct session *ss)
 
 	err_init(&err);
 	an->env.complete = !asking_warn(&an->asking, &an->job);
-	an->env.complete &= is_expected_cluster(an);
+	if (an->command->act == NULL) /* the check of a change reports a wrong cluster itself */
+		an->env.complete &= is_expected_cluster(an);
 	if (!is_list_readable(an->job.cl, an->command, &err)) {
 		answer_failed(an, &an->asking.zookeeper, &err);
 		return;
@@ -180,7 +182,7 @@ static void say_warnings(const struct answer *an)
 		say_failed(an);
 	if (opt->output == OUTPUT_JSON)
 		return;
-	for (size_t i = 0; i < n; i++)
+	for (size_t i = an->n_printed; i < n; i++)
 		say(json_string_value(json_array_get(an->job.warnings, i)));
 	for (size_t i = 0; i < json_array_size(an->job.notes); i++)
 		say(json_string_value(json_array_get(an->job.notes, i)));
@@ -375,6 +377,9 @@ int batch_run(const struct options *opt, struct reach *reach)
 	an.job.command = an.command;
 	an.job.reach = an.reach = reach;
 	warn_settings(&an);
+	/* After the change, a warning about a mistyped `protected` line would come too late. */
+	while (opt->execute && an.n_printed < json_array_size(an.job.warnings))
+		say(json_string_value(json_array_get(an.job.warnings, an.n_printed++)));
 	status = run_command(&an, opt);
 	batch_job_fini(&an.job);
 	return status;

@@ -33,6 +33,7 @@ void batch_change_init(struct batch_change *bc, struct batch_job *job, struct se
 			ops->select(bc->cm, &fa, job->cl->topics[i],
 				str_same(pattern, job->cl->topics[i]->name));
 	command_set_aside(bc->cm);
+	batch_warn_unmatched(job);
 }
 
 void batch_change_turn(struct batch_change *bc, dur_ms most_ms)
@@ -95,6 +96,17 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 	return bc->unfit == NULL;
 }
 
+/* Doesn't repeat an error of the whole command, which warn_findings has reported. */
+static void warn_refused(struct batch_job *job, const struct change *cg)
+{
+	const struct finding *first = cg->findings.n_errors > 0 ? &cg->findings.v[0] : NULL;
+
+	if (first != NULL && first->topic == NULL && str_starts(cg->refused, first->text))
+		batch_warn(job, "Nothing was sent.%s", cg->refused + strlen(first->text));
+	else
+		batch_warn(job, "%s", cg->refused);
+}
+
 static void execute(struct batch_change *bc)
 {
 	const struct change *cg = bc->op.change;
@@ -106,7 +118,7 @@ static void execute(struct batch_change *bc)
 	if (verdict == GATE_OK && is_expected(bc, words))
 		verdict = gate_confirm(bc->op.gate, words->answer, words->cluster);
 	if (verdict == GATE_REFUSED)
-		batch_warn(bc->job, "%s", cg->refused);
+		warn_refused(bc->job, cg);
 	else if (verdict != GATE_OK)
 		batch_warn(bc->job,
 			"Nothing was sent: the cluster changed during the check. Run the command "
@@ -137,6 +149,9 @@ void batch_change_run(struct batch_change *bc)
 	findings_fini(&left_out);
 	/* "Nothing to do" is wrong if, for example, this is another cluster. */
 	if (bc->cm->n_items == 0 && (bc->cm->ops->deletes_topics || fs->n_errors == 1)) {
+		for (size_t i = 0; i < fs->n_errors; i++)
+			if (str_same(fs->v[i].kind, "wrong-cluster"))
+				batch_warn(bc->job, "error: %s", fs->v[i].text);
 		gate_drop(bc->op.gate);
 		return;
 	}

@@ -71,6 +71,7 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	const struct appraisal *ap = operate_facts(&bc->op).ap;
 	bool is_in = it->reason == NULL;
 	json_t *list = json_array();
+	char size[UNITS_TEXT_MAX];
 
 	if (it->state == ITEM_NOT_NEEDED)
 		json_push(list, finding_of("info", "already-queued", it->text));
@@ -95,6 +96,10 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	json_put(out, "partitions", batch_count(is_in, it->n_partitions));
 	json_put(out, "replicas", batch_count(is_in, it->n_replicas));
 	json_put(out, "size_bytes", batch_count(is_in && it->size_is_whole, it->size_bytes));
+	if (is_in && !it->size_is_whole && it->size_bytes > 0 &&
+		bc->job->opt->output == OUTPUT_TABLE)
+		json_put(out, "size_bytes",
+			json_text(units_bytes_so_far(size, it->size_bytes, false)));
 	json_put(out, "findings", list);
 	return true;
 }
@@ -140,6 +145,19 @@ void delete_say_dry_run(struct batch_job *job, const struct command *cm)
 
 /* ---- --wait ---- */
 
+static void warn_left(struct batch_job *job, const struct delete_left *left, size_t more)
+{
+	const char *subject = more > 0
+		? arena_printf(job->ar, "%s and %zu more are", left->topic, more)
+		: arena_printf(job->ar, "%s is", left->topic);
+
+	if (left->has_ended)
+		batch_warn(job, "%s not deleted: %s", subject, left->why);
+	else
+		batch_warn(job, "%s not deleted yet (%s). Kafka continues as soon as it can.",
+			subject, left->why);
+}
+
 void delete_say_left(struct batch_job *job, const struct delete_left *left, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
@@ -148,11 +166,8 @@ void delete_say_left(struct batch_job *job, const struct delete_left *left, size
 		for (size_t k = 0; k < n && before == 0; k++)
 			if (k != i && strcmp(left[k].why, left[i].why) == 0)
 				before += k<i, more += k> i;
-		if (before == 0 && more > 0)
-			batch_warn(job, "%s and %zu more are not deleted: %s", left[i].topic, more,
-				left[i].why);
-		else if (before == 0)
-			batch_warn(job, "%s is not deleted: %s", left[i].topic, left[i].why);
+		if (before == 0)
+			warn_left(job, &left[i], more);
 	}
 }
 
@@ -188,6 +203,7 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 			i < cm->n_items ? &cm->items[i] : &cm->left_out[i - cm->n_items];
 		const struct deletion *de = deletions_find(bc->ds, it->topic);
 		const char *why = "queued";
+		bool has_ended;
 
 		if (it->state != ITEM_DONE && it->state != ITEM_NOT_NEEDED)
 			continue;
@@ -202,8 +218,9 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 		if (de != NULL)
 			why = arena_printf(ar, "%s%s%s", deletion_state_name(de->state),
 				*de->why != '\0' ? ": " : "", de->why);
-		pr.left[pr.n_open + pr.n_bad] = (struct delete_left){ it->topic, why };
-		if (de != NULL && deletion_state_is_end(de->state))
+		has_ended = de != NULL && deletion_state_is_end(de->state);
+		pr.left[pr.n_open + pr.n_bad] = (struct delete_left){ it->topic, why, has_ended };
+		if (has_ended)
 			pr.n_bad++;
 		else if (pr.n_open++ < TOPICS_WANTED_MAX)
 			wanted[n_wanted++] = it->topic;

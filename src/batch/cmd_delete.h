@@ -9,6 +9,7 @@
 struct delete_left {
 	const char *topic;
 	const char *why; /* "waiting: broker 3 down" */
+	bool has_ended;  /* Kafka won't continue the deletion */
 };
 
 /* "Nothing was sent. To delete 60 topics (92 partitions), add: ..." */

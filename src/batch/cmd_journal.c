@@ -56,7 +56,7 @@ static json_t *what(const struct record *re, const struct intents *open)
 	else if (re->phase == RECORD_INTENT)
 		strbuf_printf(&out, "%s%s", re->effect != NULL ? re->effect : "", in != NULL ? "; OUTCOME UNKNOWN" : "");
 	else
-		strbuf_printf(&out, "%s%s%s", re->text != NULL ? re->text : "", re->effect != NULL ? ": " : "", re->effect != NULL ? re->effect : "");
+		strbuf_printf(&out, "%s%s%s", re->text != NULL ? re->text : "", record_separator(re), re->effect != NULL ? re->effect : "");
 	v = json_text(out.s);
 	strbuf_fini(&out);
 	return v;

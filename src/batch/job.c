@@ -146,6 +146,23 @@ static size_t count_matches(const struct cluster *cl, const char *typed)
 	return n;
 }
 
+void batch_warn_unmatched(struct batch_job *job)
+{
+	const char *rest = job->has_match ? pattern_prepared(job->pattern) : "";
+
+	/* Inside brackets or quotes, a bar doesn't separate patterns. */
+	if (strpbrk(rest, "([") || strstr(rest, "\\|") || strstr(rest, "\\Q"))
+		return;
+	while (*(rest += strspn(rest, "|")) != '\0') {
+		char *part = mem_strndup(rest, strcspn(rest, "|"));
+
+		if (count_matches(job->cl, part) == 0)
+			batch_warn(job, "no topic matches %s", part);
+		rest += strlen(part);
+		mem_free(&part);
+	}
+}
+
 void batch_hint_star(struct batch_job *job)
 {
 	struct strbuf meant, text;

@@ -105,6 +105,8 @@ bool batch_job_found_no_topic(const struct batch_job *job, struct err *err);
 void batch_hint_star(struct batch_job *job);
 /* No topic matches: a note when the pattern is a part of topics' names. */
 void batch_hint_part(struct batch_job *job);
+/* If a list such as "a,b" matches topics, warns about each entry that matches none. */
+void batch_warn_unmatched(struct batch_job *job);
 
 /* By the one report filter that was asked for. */
 enum verdict batch_wants_partition(const struct batch_job *job, const struct topic *tp, const struct partition *pt);

@@ -10,7 +10,7 @@
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 WAIT=90
-plan 58
+plan 71
 
 kafka_up "${version:=2.8.2}" 3 --set '*:log.segment.delete.delay.ms=3000' --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
@@ -61,6 +61,33 @@ for full in '>/dev/full' '>&-'; do
     ok '... which is said' grep -q 'standard output' "$scratch/err"
 done
 ok 'a topic that there is none of is said' status 1 --topic nothing
+delete --topic team.c,typo --operate --execute --expect-count 2
+is 'an entry of a list that matches nothing is named' "$(jq -r '.warnings[]' "$scratch/out" | grep matches)" 'no topic matches typo'
+
+# The first two names match, and sort before the name that reaches the match limit.
+printf "%s 1 @$controller\n" 0ab 0aab "a$(printf 'a%.0s' {1..40})c" _schemas connect-offsets | sandbox make
+ok 'an undecidable pattern fails' status 5 --topic '0?(a+)+b' --operate --execute --expect-count 2 --expect-cluster "$cluster"
+ok '... says why' warns 'No topic is selected'
+ok '... and deletes nothing' eval '[ -z "$(actions)" ] && exists 0ab && exists 0aab'
+ok 'a list of protected topics is refused' status 3 --topic _schemas,connect-offsets --output table
+ok '... with the reason and the remedy' grep -q '_schemas: Schema Registry stores .* this one name only' "$scratch/err"
+
+(umask 077; printf '%s\n' '[profile p]' 'cluster-id = another' 'protected = pay*' >"$scratch/config")
+mistaken=(--config "$scratch/config" --cluster p --operate --execute --expect-count 1 --output table)
+rm "$scratch/err"
+sandbox pause-zk
+delete "${mistaken[@]}" --topic team.c &
+deleting=$!
+ok 'a mistyped protected line is reported before ZooKeeper answers' \
+    eval 'poll grep -qs "may protect nothing" "$scratch/err" && kill -0 "$deleting"'
+sandbox resume-zk
+wait "$deleting"
+is 'a wrong cluster id is refused and reported once' "$?,$(grep -c another "$scratch/err")" 3,1
+is '... as is the mistyped line' "$(grep -c 'may protect nothing' "$scratch/err")" 1
+ok '... and the journal separates the reason from the change' \
+    grep -q 'this cluster\. Refused: delete 1 topic' <(XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal)
+delete "${mistaken[@]}" --topic nothing
+is 'a wrong cluster id is also reported if no topic matches' "$(grep -c another "$scratch/err")" 1
 is 'nothing was asked of Kafka' "$(markers)" '[]'
 
 # ---- read-only: every key, the dialog among them ----
@@ -76,7 +103,9 @@ keys D
 ok 'in read-only mode D says so at once' wait_text '^ read-only: start with --operate'
 ok '... below the check' screen_has 'Delete 4 topics in '
 keys Enter
-ok '... and nothing asks for a confirmation' screen_lacks 'Type the '
+typed ':nosuch' # a confirmation would take these keys as its answer
+ok '... and nothing asks for a confirmation' eval 'wait_text :nosuch && screen_lacks "Type how many"'
+keys C-u Enter
 keys Escape 2
 wait_text '^ 5 topics selected'
 press_every_key 1 2 3 4 6 8 '?'
@@ -92,6 +121,7 @@ sandbox kill-broker "$dead"
 WAIT=60 poll is_not_registered "$dead"
 "$KAFOPS" delete --zookeeper "$KAFOPS_ZK" --topic 'team\..*' >"$scratch/out" 2>"$scratch/err"
 ok 'a dry run for people says it, too' grep -q "warning: Broker $dead is down. The deletion will wait for the [0-9]* replicas there (team\.a and " "$scratch/err"
+ok '... and shows the known part of a size' grep -q '^team\.a .*iB?' "$scratch/out"
 console_start --zookeeper "$KAFOPS_ZK" --operate
 ok 'it may operate' wait_text '^kafops .*OPERATE'
 keys 2
@@ -133,6 +163,8 @@ ok 'the broker is back, and the first goes' poll is_gone team.a
 ok '... and the second' poll is_gone team.b
 keys 8
 ok 'the journal tells of it' wait_text 'delete'
+keys g Enter
+ok '... and counts the waiting replicas as the confirmation did' wait_text 'will wait for the 3 replicas there'
 keys 2 q
 ok 'it ends' console_ends
 is 'an intent before, an outcome of each after, under one id' \

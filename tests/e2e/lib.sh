@@ -379,6 +379,8 @@ console_status()
         return 1
     }
     # The terminal closes before the program is reaped, and tmux now and then never learns the status.
+    # The end of another child makes tmux reap all its children.
+    e2e_died_of || tmux -L "$e2e_socket" run-shell true
     WAIT=3 poll e2e_died_of || { printf 'lost\n'; return 1; }
     status=$(tmux -L "$e2e_socket" display-message -p '#{pane_dead_status}')
     [ -n "$status" ] || status=$((128 + $(tmux -L "$e2e_socket" display-message -p '#{pane_dead_signal}')))

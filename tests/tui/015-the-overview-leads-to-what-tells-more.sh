@@ -66,6 +66,8 @@ check "--view names the first one" start 80 24 KAFOPS_VIEW= -- replay --view bro
 check "which it is" wait_text "3 brokers: 2 up"
 keys q
 check "and q ends from there" ended_with 0
+check "the console with --bootstrap-server alone names a command that works" \
+	says_once "as in: kafops topics --bootstrap-server b1.invalid:9092" 2 "$KAFOPS" --bootstrap-server b1.invalid:9092
 check "a view that is none is a sentence" says_once "--view: no view is named nosuch. Views: overview, topics, brokers, deletions, dirs, journal, help" 2 \
 	"$KAFOPS" replay --view nosuch "$TRACES/cluster.trace"
 

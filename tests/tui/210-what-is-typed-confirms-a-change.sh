@@ -28,7 +28,9 @@ check 'in read-only mode D says so at once' says 'read-only: this is a recording
 check '... below the check' has 'Delete 2 topics in 9lkx3A'
 check '... which has the topics' has team12.clicks.v1
 keys Enter
-check '... and no confirmation comes' eval '! has "Type the"'
+# A confirmation would take these keys as its answer.
+keys -l ':nosuch'
+check '... and no confirmation comes' eval 'wait_text :nosuch && ! has "Type how many"'
 stop
 
 # ---- errors and warnings ----

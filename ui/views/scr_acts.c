@@ -25,7 +25,7 @@ static void scr_acts_put(struct page *pg, const struct cluster *cl, const struct
 	if (de->acts & (DELETION_ACT_PUT_MARKER | DELETION_ACT_MOVE_CONTROLLER))
 		page_text(pg, "", "Enter shows the effect, and what to type. Nothing is sent before that.", CELL_DIM);
 	else
-		page_text(pg, "ACTION", "None from kafops.", CELL_NORMAL);
+		page_text(pg, "ACTION", "kafops has no action for this deletion.", CELL_NORMAL);
 	page_gap(pg);
 	page_text(pg, "NOTE", "Don't remove the deletion marker in /admin/delete_topics. That doesn't cancel the deletion, and after the next controller election the topic "
 			     "comes back empty.", CELL_DIM);

@@ -112,6 +112,8 @@ struct command_totals {
 	bool is_whole;                  /* all sizes are known */
 };
 struct command_totals command_totals(const struct command *cm);
+/* "809 KiB", "at least 809 KiB" or "size unknown". */
+const char *command_size_text(struct arena *ar, const struct command_totals *sum);
 
 /* "1 topic", "1,200 topics" */
 const char *command_counted(struct arena *ar, uint64_t n, const char *noun);

@@ -99,6 +99,9 @@ bool record_read(const char *line, size_t n, struct record **out, struct err *er
 /* The command of a record, for its words. One that this version doesn't know gets neutral words. */
 const struct command_ops *record_ops(const struct record *re);
 
+/* What goes between the text of a refusal and its effect, in one line. */
+const char *record_separator(const struct record *re);
+
 enum { RECORD_ID_MAX = 17 };
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id);
 const char *record_phase_name(enum record_phase ph);

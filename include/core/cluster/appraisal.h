@@ -12,7 +12,7 @@
 
 #include "base/units.h"
 
-struct strbuf;
+struct arena;
 
 /* End offsets that went up in so much time are writes. */
 enum { APPRAISAL_APART_S = 10 };
@@ -40,11 +40,18 @@ void appraisal_fini(struct appraisal *ap);
 /* Copies the name; only of an appraisal whose lists were made so. */
 void appraisal_add_active(struct appraisal *ap, const char *topic);
 void appraisal_add_group(struct appraisal *ap, const char *group);
-/* "billing, audit and 3 more": the consumer groups. */
-void appraisal_put_groups(const struct appraisal *ap, struct strbuf *out);
 /* The checks of a command find the same in both: only how far the asking is may differ. */
 bool appraisal_says_same(const struct appraisal *a, const struct appraisal *b);
 /* Every half that is pending is over, and not known for this reason (copied). */
 void appraisal_give_up(struct appraisal *ap, const char *why);
+
+/* Texts about `n` topics, for the findings and the confirmation. A question is a clause. */
+const char *appraisal_writes_question(const struct appraisal *ap, size_t n);
+const char *appraisal_writes_unknown(struct arena *ar, const struct appraisal *ap, size_t n);
+const char *appraisal_no_writes(struct arena *ar, size_t n);
+const char *appraisal_groups_question(size_t n);
+const char *appraisal_groups_found(struct arena *ar, const struct appraisal *ap, size_t n);
+/* NULL: all groups were checked. */
+const char *appraisal_groups_unknown(struct arena *ar, const struct appraisal *ap, size_t n);
 
 #endif

@@ -11,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct arena;
 struct pattern;
 
 /* Who protects a topic. Patterns never delete a protected topic. */
@@ -42,6 +43,8 @@ void policy_init(struct policy *po);   /* the defaults above: read only */
 void policy_fini(struct policy *po);
 /* *rule (may be NULL): the pattern that matches the name; borrowed from the policy. A name counts as protected, too, where a pattern can't be decided. */
 enum protection policy_protection(const struct policy *po, const char *topic, const char **rule);
+/* Why the topic is protected, without a final full stop. */
+const char *policy_protection_text(struct arena *ar, const struct policy *po, const char *topic);
 /* The patterns that protect by default, NULL after the last. */
 const char *policy_default_rule(size_t i);
 

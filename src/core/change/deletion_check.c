@@ -92,8 +92,7 @@ static void check_asked(struct check *ck)
 static void check_allowed(struct check *ck, const struct topic *tp)
 {
 	const struct policy *po = ck->fa->po;
-	const char *rule;
-	enum protection pr = policy_protection(po, tp->name, &rule);
+	enum protection pr = policy_protection(po, tp->name, NULL);
 	bool by_hand = ck->item->by_hand;
 	enum choice_why why = choice_judge(po, tp, by_hand, pr);
 
@@ -105,8 +104,8 @@ static void check_allowed(struct check *ck, const struct topic *tp)
 	if (tp->internal)
 		check_warn(ck, "internal", "Kafka itself stores its data in this topic.");
 	if (pr > PROTECTION_NONE)
-		check_warn(ck, "protected", "Protected by %s (%s).",
-			pr == PROTECTION_DEFAULT ? "default" : "the profile", rule);
+		check_warn(
+			ck, "protected", "%s.", policy_protection_text(ck->out.text, po, tp->name));
 }
 
 /*
@@ -358,72 +357,39 @@ static void check_enabled(struct check *ck)
 	ids_fini(&others);
 }
 
-static const char *these(const struct check *ck)
+/* A question that is still open, or was never asked, is no warning. */
+static void say_open(struct check *ck, const char *kind, const char *question)
 {
-	return ck->cm->n_items == 1 ? "this topic" : "these topics";
-}
-
-/* What is unknown, or not known yet. A question that was never asked is no warning. */
-static void say_unknown(
-	struct check *ck, const char *kind, bool is_pending, const char *what, const char *why)
-{
-	if (is_pending)
-		check_info(ck, kind, "Still checking %s.", what);
-	else if (ck->fa->ap != NULL)
-		check_warn(ck, kind, "Can't tell %s%s%s.", what, why != NULL ? ": " : "",
-			why != NULL ? why : "");
-	else
-		check_info(ck, kind, "Not checked: %s.", what);
+	check_info(ck, kind, "%s %s.", ck->fa->ap ? "Still checking" : "Not checked:", question);
 }
 
 static void check_writes(struct check *ck, const struct appraisal *ap)
 {
-	if (!ap->writes_known)
-		say_unknown(ck, "last-writes-unknown", ap->writes_pending,
-			ap->n_active > 0               ? "whether the other topics receive writes"
-				: ck->cm->n_items == 1 ? "whether this topic receives writes"
-						       : "whether these topics receive writes",
-			ap->why_writes);
+	struct arena *ar = ck->out.text;
+	size_t n = ck->cm->n_items;
+
+	if (!ap->writes_known && (ap->writes_pending || ck->fa->ap == NULL))
+		say_open(ck, "last-writes-unknown", appraisal_writes_question(ap, n));
+	else if (!ap->writes_known)
+		check_warn(ck, "last-writes-unknown", "%s", appraisal_writes_unknown(ar, ap, n));
 	else if (ap->n_active == 0)
-		check_info(ck, "no-writes", "No writes to %s in the last %d s.", these(ck),
-			APPRAISAL_APART_S);
-}
-
-static void say_groups(struct check *ck)
-{
-	struct strbuf text;
-
-	strbuf_init(&text);
-	appraisal_put_groups(ck->fa->ap, &text);
-	check_warn(ck, "consumer-groups", "Consumer groups with offsets on %s: %s.", these(ck),
-		text.s);
-	strbuf_fini(&text);
+		check_info(ck, "no-writes", "%s", appraisal_no_writes(ar, n));
 }
 
 static void check_groups(struct check *ck, const struct appraisal *ap)
 {
-	bool is_all = ap->groups_seen == ap->groups_total && ap->why_groups == NULL;
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
+	size_t n = ck->cm->n_items;
+	const char *found = appraisal_groups_found(ck->out.text, ap, n);
+	const char *unknown = appraisal_groups_unknown(ck->out.text, ap, n);
 
 	if (ap->n_groups > 0)
-		say_groups(ck);
-	if (!ap->groups_known)
-		say_unknown(ck, "consumer-groups-unknown", ap->groups_pending,
-			ck->cm->n_items == 1 ? "which consumer groups have offsets on this topic"
-					     : "which consumer groups have offsets on these topics",
-			ap->why_groups);
-	else if (!is_all)
-		check_warn(ck, "consumer-groups-unknown",
-			"Checked %s of %s consumer groups. Others may have offsets on %s, "
-			"too%s%s%s.",
-			units_count(a, (int64_t)ap->groups_seen),
-			units_count(b, (int64_t)ap->groups_total), these(ck),
-			ap->why_groups != NULL ? " (" : "",
-			ap->why_groups != NULL ? ap->why_groups : "",
-			ap->why_groups != NULL ? ")" : "");
+		check_warn(ck, "consumer-groups", "%s", found);
+	if (!ap->groups_known && (ap->groups_pending || ck->fa->ap == NULL))
+		say_open(ck, "consumer-groups-unknown", appraisal_groups_question(n));
+	else if (unknown != NULL)
+		check_warn(ck, "consumer-groups-unknown", "%s", unknown);
 	else if (ap->n_groups == 0)
-		check_info(ck, "no-consumer-groups", "No consumer group has offsets on %s.",
-			these(ck));
+		check_info(ck, "no-consumer-groups", "%s", found);
 }
 
 static int entry_cmp(const void *a, const void *b)
@@ -470,12 +436,11 @@ struct command_words deletion_confirmation(const struct command *cm, const struc
 	struct command_totals sum = command_totals(cm);
 	struct command_words words = { .cluster = NULL };
 	bool is_one = cm->n_items == 1;
-	char size[UNITS_TEXT_MAX];
 
 	words.effect = arena_printf(ar, "%s %s; %s, %s%s%s", effect, command_names(ar, cm),
 		command_counted(ar, sum.partitions, "partition"),
 		command_counted(ar, sum.replicas, "replica"), sum.bytes >= 0 ? ", " : "",
-		sum.bytes >= 0 ? units_bytes_so_far(size, sum.bytes, sum.is_whole) : "");
+		sum.bytes >= 0 ? command_size_text(ar, &sum) : "");
 	words.question = arena_printf(ar,
 		is_one ? "Type the topic's name to %s it: " : "Type how many topics to %s: ", verb);
 	words.answer_name = is_one ? "the topic's name" : "the number of topics";

@@ -122,6 +122,13 @@ void record_who_fini(struct record_who *who)
 	mem_free(&who->version);
 }
 
+const char *record_separator(const struct record *re)
+{
+	if (re->text == NULL || re->effect == NULL || *re->effect == '\0')
+		return "";
+	return str_ends(re->text, ".") ? " Refused: " : ": ";
+}
+
 struct record *record_copy(const struct record *re)
 {
 	struct record *copy = mem_dup(re, sizeof(*re));
@@ -301,7 +308,7 @@ static bool read_phase(const json_t *obj, enum record_phase *out, struct err *er
 			*out = (enum record_phase)ph;
 			return true;
 		}
-	return err_set(err, ERR_FORMAT, "phase: \"%.20s\" is none", s);
+	return err_set(err, ERR_FORMAT, "phase: unknown value \"%.20s\"", s);
 }
 
 static bool read_outcome(const json_t *obj, int *out, struct err *err)
@@ -315,7 +322,7 @@ static bool read_outcome(const json_t *obj, int *out, struct err *err)
 		if (strcmp(record_outcome_name(i), s) == 0)
 			*out = i;
 	return s == NULL || *out != RECORD_NO_OUTCOME ||
-		err_set(err, ERR_FORMAT, "outcome: \"%.20s\" is none", s);
+		err_set(err, ERR_FORMAT, "outcome: unknown value \"%.20s\"", s);
 }
 
 /* A member that is missing or null keeps its value. */

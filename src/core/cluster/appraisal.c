@@ -101,13 +101,68 @@ void appraisal_give_up(struct appraisal *ap, const char *why)
 	}
 }
 
-void appraisal_put_groups(const struct appraisal *ap, struct strbuf *out)
+static const char *these(size_t n)
+{
+	return n == 1 ? "this topic" : "these topics";
+}
+
+static const char *cannot_tell(struct arena *ar, const char *question, const char *why)
+{
+	return arena_printf(ar, "Can't tell %s%s%s.", question, why ? ": " : "", why ? why : "");
+}
+
+const char *appraisal_writes_question(const struct appraisal *ap, size_t n)
+{
+	if (ap->n_active > 0)
+		return "whether the other topics receive writes";
+	return n == 1 ? "whether this topic receives writes"
+		      : "whether these topics receive writes";
+}
+
+const char *appraisal_writes_unknown(struct arena *ar, const struct appraisal *ap, size_t n)
+{
+	return cannot_tell(ar, appraisal_writes_question(ap, n), ap->why_writes);
+}
+
+const char *appraisal_no_writes(struct arena *ar, size_t n)
+{
+	return arena_printf(ar, "No writes to %s in the last %d s.", these(n), APPRAISAL_APART_S);
+}
+
+const char *appraisal_groups_question(size_t n)
+{
+	return n == 1 ? "which consumer groups have offsets on this topic"
+		      : "which consumer groups have offsets on these topics";
+}
+
+const char *appraisal_groups_found(struct arena *ar, const struct appraisal *ap, size_t n)
 {
 	enum { NAMED_MAX = 8 };
 	char more[UNITS_TEXT_MAX];
+	const char *names;
 
-	for (size_t i = 0; i < ap->n_groups && i < NAMED_MAX; i++)
-		strbuf_printf(out, "%s%s", i > 0 ? ", " : "", ap->groups[i]);
+	if (ap->n_groups == 0)
+		return arena_printf(ar, "No consumer group has offsets on %s.", these(n));
+	names = ap->groups[0];
+	for (size_t i = 1; i < ap->n_groups && i < NAMED_MAX; i++)
+		names = arena_printf(ar, "%s, %s", names, ap->groups[i]);
 	if (ap->n_groups > NAMED_MAX)
-		strbuf_printf(out, " and %s more", units_count(more, (int64_t)(ap->n_groups - NAMED_MAX)));
+		names = arena_printf(ar, "%s and %s more", names,
+			units_count(more, (int64_t)(ap->n_groups - NAMED_MAX)));
+	return arena_printf(ar, "Consumer groups with offsets on %s: %s.", these(n), names);
+}
+
+const char *appraisal_groups_unknown(struct arena *ar, const struct appraisal *ap, size_t n)
+{
+	char seen[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX];
+
+	if (!ap->groups_known)
+		return cannot_tell(ar, appraisal_groups_question(n), ap->why_groups);
+	if (ap->groups_seen == ap->groups_total && ap->why_groups == NULL)
+		return NULL;
+	return arena_printf(ar,
+		"Checked %s of %s consumer groups. Others may have offsets on %s, too%s.",
+		units_count(seen, (int64_t)ap->groups_seen),
+		units_count(total, (int64_t)ap->groups_total), these(n),
+		ap->why_groups ? arena_printf(ar, " (%s)", ap->why_groups) : "");
 }

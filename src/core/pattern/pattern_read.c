@@ -106,7 +106,7 @@ static bool is_ascii(const struct pattern_reader *rd)
 
 static bool refuse_byte(struct pattern_reader *rd)
 {
-	return refuse(rd, rd->at, "topic names are ASCII, this is not");
+	return refuse(rd, rd->at, "topic names contain only ASCII characters");
 }
 
 /* Writes one character so that it stands for itself, in a class or out of it. */
@@ -137,7 +137,7 @@ static bool read_hex(struct pattern_reader *rd, size_t from, unsigned char *out)
 	rd->at += is_braced;
 	for (; hex_value(rd->s[rd->at]) >= 0 && (is_braced || digits < 2); rd->at++, digits++)
 		if ((v = v * 16 + (unsigned)hex_value(rd->s[rd->at])) > 0x7f)
-			return refuse(rd, from, "topic names are ASCII, this is not");
+			return refuse(rd, from, "topic names contain only ASCII characters");
 	if (digits == 0 || (!is_braced && digits < 2) || (is_braced && rd->s[rd->at] != '}'))
 		return refuse(rd, from, "expected \\xhh or \\x{hh}");
 	rd->at += is_braced;
@@ -208,7 +208,7 @@ static bool read_back_reference(struct pattern_reader *rd)
 	int number = rd->s[rd->at + 1] - '0';
 
 	if (is_behind(rd))
-		return refuse(rd, rd->at, "no back reference can stand in a look-behind");
+		return refuse(rd, rd->at, "a look-behind can't contain a back reference");
 	if (number == 0)
 		return refuse(rd, rd->at, "\\0 is not supported");
 	if (is_digit(rd->s[rd->at + 2]))
@@ -252,7 +252,7 @@ static bool read_named_reference(struct pattern_reader *rd)
 	int i;
 
 	if (is_behind(rd))
-		return refuse(rd, from, "no back reference can stand in a look-behind");
+		return refuse(rd, from, "a look-behind can't contain a back reference");
 	if (rd->s[from + 2] != '<')
 		return refuse(rd, from, "expected \\k<name>");
 	rd->at += 3;
@@ -484,7 +484,7 @@ static bool refuse_brace(struct pattern_reader *rd)
 	if (s[n] == '|' && strspn(s, "0123456789|}") > n)
 		return refuse(rd, rd->at, "a comma means \"or\" in a topic pattern, so {n,m} can't be "
 			      "written; {n} can");
-	return refuse(rd, rd->at, "a brace is for repeating: {n}; itself it is \\{");
+	return refuse(rd, rd->at, "a brace starts a repeat count, as in {3}. For a literal brace, write \\{");
 }
 
 /* Repetitions that the two go about in different ways. `n` bytes of quantifier, without the

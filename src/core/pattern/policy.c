@@ -30,13 +30,13 @@ void policy_fini(struct policy *po)
  * Topics that other programs keep their state in. Each rule is a pattern for people and, to be decided at once for any name, its parts: what
  * the name begins with, what it ends in, and whether something ending in a separator may stand before it.
  */
-static const struct { const char *rule, *start, *end; bool has_prefix; } defaults[] = {
-	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-configs", "", true },
-	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-offsets", "", true },
-	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-status", "", true },
-	{ "_schemas", "_schemas", "", false },
-	{ "_confluent.*", "_confluent", NULL, false },
-	{ "mm2-.*\\.internal", "mm2-", ".internal", false },
+static const struct { const char *rule, *start, *end; bool has_prefix; const char *owner; } defaults[] = {
+	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-configs", "", true, "Kafka Connect" },
+	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-offsets", "", true, "Kafka Connect" },
+	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-status", "", true, "Kafka Connect" },
+	{ "_schemas", "_schemas", "", false, "Schema Registry" },
+	{ "_confluent.*", "_confluent", NULL, false, "Confluent Platform" },
+	{ "mm2-.*\\.internal", "mm2-", ".internal", false, "MirrorMaker 2" },
 };
 enum { DEFAULTS = sizeof(defaults) / sizeof(defaults[0]) };
 
@@ -80,4 +80,17 @@ enum protection policy_protection(const struct policy *po, const char *topic, co
 			return PROTECTION_DEFAULT;
 		}
 	return PROTECTION_NONE;
+}
+
+const char *policy_protection_text(struct arena *ar, const struct policy *po, const char *topic)
+{
+	const char *rule;
+
+	if (policy_protection(po, topic, &rule) == PROTECTION_PROFILE)
+		return arena_printf(ar, "Protected by the profile (%s)", rule);
+	for (size_t i = 0; i < DEFAULTS; i++)
+		if (rule == defaults[i].rule)
+			return arena_printf(ar, "%s stores its state here. Protected by default (%s)",
+				defaults[i].owner, rule);
+	return "Not protected";
 }

@@ -69,7 +69,7 @@ const char *choice_why_word(enum choice_why why)
 
 const char *choice_why_text(struct arena *ar, const struct policy *po, const char *name, bool by_hand, enum choice_why why)
 {
-	const char *what = "An internal topic of Kafka", *so = by_hand ? "" : ", so no pattern deletes it", *rule;
+	const char *what = "An internal topic of Kafka", *so = by_hand ? "" : ", so no pattern deletes it";
 	bool may_by_name = po->internal_by_hand;
 
 	if (why == CHOICE_QUEUED)
@@ -77,13 +77,13 @@ const char *choice_why_text(struct arena *ar, const struct policy *po, const cha
 	if (why == CHOICE_UNREAD)
 		return "kafops has not read the topic's node in ZooKeeper yet. Try again in a moment.";
 	if (why == CHOICE_PROTECTED) {
-		bool is_default = policy_protection(po, name, &rule) == PROTECTION_DEFAULT;
+		bool is_default = policy_protection(po, name, NULL) == PROTECTION_DEFAULT;
 
-		what = arena_printf(ar, "Protected by %s (%s)", is_default ? "default" : "the profile", rule);
+		what = policy_protection_text(ar, po, name);
 		may_by_name = is_default || po->protected_by_hand;
 	}
 	if (may_by_name)
-		return arena_printf(ar, "%s%s. Select it by hand, or give its exact name.", what, so);
+		return arena_printf(ar, "%s%s. Select it by hand, or give --topic this one name only.", what, so);
 	return arena_printf(ar, "%s%s. To delete it by its exact name, set %s-by-hand = yes in the profile.", what, so, choice_why_word(why));
 }
 

@@ -3,19 +3,10 @@
 
 #include <string.h>
 
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/appraisal.h"
 #include "core/change/command.h"
-
-static const char *these(size_t n_topics)
-{
-	return n_topics == 1 ? "this topic" : "these topics";
-}
-
-static void put_why(struct strbuf *out, const char *why)
-{
-	strbuf_printf(out, "%s%s.", why != NULL ? ": " : "", why != NULL ? why : "");
-}
 
 static void put_active(const struct appraisal *ap, struct strbuf *out)
 {
@@ -25,15 +16,13 @@ static void put_active(const struct appraisal *ap, struct strbuf *out)
 	if (ap->n_active > 1)
 		strbuf_printf(out, " and %s more", units_count(more, (int64_t)ap->n_active - 1));
 	strbuf_printf(out, " received writes in the last %d s.", APPRAISAL_APART_S);
-	if (!ap->writes_known && !ap->writes_pending) {
-		strbuf_put(out, " Can't tell for the other topics");
-		put_why(out, ap->why_writes);
-	}
 }
 
 bool appraisal_text_writes(const struct appraisal *ap, size_t n_topics, mono_ms now, struct strbuf *out)
 {
 	dur_ms left = ap->writes_again.ms != 0 ? ap->writes_again.ms - now.ms : 0;
+	bool is_unknown = !ap->writes_pending && !ap->writes_known;
+	struct arena *ar = arena_new(0);
 
 	if (ap->n_active > 0) {
 		put_active(ap, out);
@@ -42,17 +31,20 @@ bool appraisal_text_writes(const struct appraisal *ap, size_t n_topics, mono_ms 
 	} else if (ap->writes_pending) {
 		strbuf_put(out, "Checking for writes.");
 	} else if (ap->writes_known) {
-		strbuf_printf(out, "No writes in the last %d s.", APPRAISAL_APART_S);
-	} else {
-		strbuf_printf(out, "Can't tell whether %s receive%s writes", these(n_topics), n_topics == 1 ? "s" : "");
-		put_why(out, ap->why_writes);
+		strbuf_put(out, appraisal_no_writes(ar, n_topics));
 	}
-	return ap->n_active > 0 || (!ap->writes_pending && !ap->writes_known);
+	if (is_unknown)
+		strbuf_printf(out, "%s%s", ap->n_active > 0 ? " " : "",
+			appraisal_writes_unknown(ar, ap, n_topics));
+	arena_free(&ar);
+	return ap->n_active > 0 || is_unknown;
 }
 
 bool appraisal_text_groups(const struct appraisal *ap, size_t n_topics, struct strbuf *out)
 {
-	bool is_all = ap->groups_seen == ap->groups_total && ap->why_groups == NULL;
+	const char *unknown;
+	struct arena *ar;
+	bool has_groups = ap->groups_known && ap->n_groups > 0, is_warning;
 	char seen[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX];
 
 	units_count(seen, (int64_t)ap->groups_seen);
@@ -64,23 +56,15 @@ bool appraisal_text_groups(const struct appraisal *ap, size_t n_topics, struct s
 		strbuf_putc(out, '.');
 		return false;
 	}
-	if (!ap->groups_known) {
-		strbuf_printf(out, "Can't tell which consumer groups have offsets on %s", these(n_topics));
-		put_why(out, ap->why_groups);
-		return true;
-	}
-	if (ap->n_groups > 0) {
-		strbuf_printf(out, "Consumer groups with offsets on %s: ", these(n_topics));
-		appraisal_put_groups(ap, out);
-		strbuf_putc(out, '.');
-	} else {
-		strbuf_printf(out, "No consumer group has offsets on %s.", these(n_topics));
-	}
-	if (!is_all) {
-		strbuf_printf(out, " Checked only %s of %s groups", seen, total);
-		put_why(out, ap->why_groups);
-	}
-	return ap->n_groups > 0 || !is_all;
+	ar = arena_new(0);
+	unknown = appraisal_groups_unknown(ar, ap, n_topics);
+	is_warning = has_groups || unknown != NULL;
+	if (has_groups || unknown == NULL)
+		strbuf_put(out, appraisal_groups_found(ar, ap, n_topics));
+	if (unknown != NULL)
+		strbuf_printf(out, "%s%s", has_groups ? " " : "", unknown);
+	arena_free(&ar);
+	return is_warning;
 }
 
 bool appraisal_text_covers(const struct appraisal *ap, const struct finding *fi)

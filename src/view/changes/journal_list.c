@@ -135,7 +135,7 @@ static void put_what(struct strbuf *out, const struct journal_row *row)
 	bool has_reason = re->phase != RECORD_INTENT && re->text;
 
 	if (has_reason)
-		strbuf_printf(out, "%s%s", re->text, *rest ? ": " : "");
+		strbuf_printf(out, "%s%s", re->text, record_separator(re));
 	for (size_t i = 0; i < re->n_items; i++) {
 		const char *name = re->items[i].topic, *at;
 

@@ -28,13 +28,6 @@ struct confirm_page {
 
 /* ---- the items ---- */
 
-static const char *size_text(
-	char out[UNITS_TEXT_MAX], int64_t bytes, bool is_whole, const char *unknown)
-{
-	return bytes < 0 || (bytes == 0 && !is_whole) ? unknown
-						      : units_bytes_so_far(out, bytes, is_whole);
-}
-
 /* The widest name, at most `most`: a longer one gets a line of its own, for names are shown whole
  * where they are confirmed. */
 static size_t name_columns(const struct command *cm, size_t most)
@@ -58,7 +51,8 @@ static const char *detail_of(struct arena *ar, const struct command_item *it)
 	return arena_printf(ar, "%5s partition%s %6s replica%s  %s",
 		units_count(a, it->n_partitions), it->n_partitions == 1 ? " " : "s",
 		units_count(b, it->n_replicas), it->n_replicas == 1 ? " " : "s",
-		size_text(c, it->size_bytes, it->size_is_whole, "?"));
+		it->size_bytes < 0 ? "?"
+				   : units_bytes_so_far(c, it->size_bytes, it->size_is_whole));
 }
 
 static void put_items(struct confirm_page *cp)
@@ -96,13 +90,12 @@ static const char *share_of(struct arena *ar, uint64_t part, uint64_t all)
 static void put_totals(struct confirm_page *cp)
 {
 	struct command_totals sum = command_totals(cp->cm);
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX], c[UNITS_TEXT_MAX];
+	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
 	size_t all = cp->fa->cl->n_partitions;
 
 	put(cp, CELL_NORMAL, "%s%s of %s partitions%s, %s.", cp->cm->n_items > 1 ? "Together " : "",
 		units_count(a, (int64_t)sum.partitions), units_count(b, (int64_t)all),
-		share_of(cp->ar, sum.partitions, all),
-		size_text(c, sum.bytes, sum.is_whole, "size unknown"));
+		share_of(cp->ar, sum.partitions, all), command_size_text(cp->ar, &sum));
 }
 
 /* ---- the findings ---- */

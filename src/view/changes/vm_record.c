@@ -54,12 +54,12 @@ static void push_head(struct view *vm, const struct record *re)
 	push_text(vm, "Effect", re->effect);
 	push_text(vm, "Pattern", re->pattern);
 	push_text(vm, "Request", re->request);
-	push_text(vm, "Way", re->way);
+	push_text(vm, "Via", str_same(re->way, "api") ? "Kafka's admin API" :
+		str_same(re->way, "znode") ? "a direct write to ZooKeeper" : re->way);
 	if (re->phase == RECORD_REFUSED)
 		page_text_keyed(&vm->page, "", "Refused", or_unknown(re->text), CELL_WRONG);
 }
 
-/* The record tells severities by name, and not for which brokers a topic would wait: what is said in the same words stands once. */
 static enum severity severity_of(const char *name)
 {
 	for (enum severity sv = SEVERITY_INFO; name != NULL && sv < SEVERITY_ERROR; sv++)
@@ -95,6 +95,7 @@ static void push_findings(struct view *vm, const struct record *re)
 		v[i] = (struct finding){
 			.severity = severity_of(fi->severity), .kind = or_unknown(fi->kind), .topic = fi->topic, .text = or_unknown(fi->text),
 		};
+		finding_read_cause(&v[i], vm->page.text);
 	}
 	push_groups(vm, re, v);
 	mem_free(&v);

@@ -69,17 +69,20 @@ static void what_other_tools_take_is_answered_by_the_line_to_write(void **state)
 	assert_refused("--describe --topic x --zookeeper a:1", "unknown option --describe. Write: kafops describe --zookeeper a:1 --topic x");
 	assert_refused("--zookeeper a:1 --list", "unknown option --list. Write: kafops topics --zookeeper a:1");
 	assert_refused("list", "unknown command list. Write: kafops topics");
-	assert_refused("topics orders", "'orders' is one word too many. Write: kafops topics --topic orders");
-	assert_refused("describe orders* --json", "'orders*' is one word too many. Write: kafops describe --json --topic 'orders*'");
-	assert_refused("topics it's", "'it's' is one word too many. Write: kafops topics --topic 'it'\\''s'");
+	assert_refused("topics orders", "'orders' is an unexpected argument. Write: kafops topics --topic orders");
+	assert_refused("describe orders* --json", "'orders*' is an unexpected argument. Write: kafops describe --json --topic 'orders*'");
+	assert_refused("topics it's", "'it's' is an unexpected argument. Write: kafops topics --topic 'it'\\''s'");
 	assert_refused("topics -o json", "unknown option -o. Write: kafops topics --output json");
 	assert_refused("get topics -o json", "unknown command get. Write: kafops topics --output json");
-	assert_refused("describe topic orders", "'topic' is one word too many. Write: kafops describe --topic orders");
-	assert_refused("topics --topic a --topic b", "--topic is there twice. Write: kafops topics --topic a,b");
+	assert_refused("describe topic orders", "'topic' is an unexpected argument. Write: kafops describe --topic orders");
+	assert_refused("topics --topic a --topic b", "--topic is given twice. Write: kafops topics --topic a,b");
 	assert_refused("--delete --topic x --operate", "unknown option --delete. Write: kafops delete --operate --topic x");
 	/* Where the rest isn't right either, nothing is offered. */
 	assert_refused("topics -o yaml", "unknown option -o; see kafops topics --help");
-	assert_refused("brokers orders", "'orders' is one word too many; see kafops brokers --help");
+	assert_refused("delete group orders", "'group' is an unexpected argument; see kafops delete --help");
+	assert_refused("delete acl --topic a", "'acl' is an unexpected argument; see kafops delete --help");
+	assert_refused("delete topic a b", "'topic' is an unexpected argument. Write: kafops delete --topic a,b");
+	assert_refused("brokers orders", "'orders' is an unexpected argument; see kafops brokers --help");
 }
 
 static void what_is_too_far_is_not_offered(void **state)
@@ -265,9 +268,9 @@ static void variables_are_asked_only_where_the_command_line_is_silent(void **sta
 
 static void a_word_too_many_is_named(void **state)
 {
-	assert_refused("topics extra", "'extra' is one word too many. Write: kafops topics --topic extra");
-	assert_refused("replay a b", "'b' is one word too many; see kafops replay --help");
-	assert_refused("topics -- --json", "'--json' is one word too many (after -- there are no options); see kafops topics --help");
+	assert_refused("topics extra", "'extra' is an unexpected argument. Write: kafops topics --topic extra");
+	assert_refused("replay a b", "'b' is an unexpected argument; see kafops replay --help");
+	assert_refused("topics -- --json", "'--json' is an unexpected argument (after -- there are no options); see kafops topics --help");
 	assert_refused("-- --json", "unknown command --json (after -- there are no options); see kafops --help");
 }
 
@@ -288,7 +291,7 @@ static void help_and_version_have_their_other_spellings(void **state)
 	assert_true(opt.version);
 	assert_refused("help topcis", "unknown command topcis; did you mean topics?");
 	assert_refused("hlep", "unknown command hlep; did you mean help?");
-	assert_refused("topics help", "'help' is one word too many. Write: kafops topics --help");
+	assert_refused("topics help", "'help' is an unexpected argument. Write: kafops topics --help");
 }
 
 static void replay_takes_a_file(void **state)

@@ -561,7 +561,7 @@ static void a_dry_run_says_that_it_is_one_and_what_comes_next(void **state)
 static void of_those_that_are_left_each_reason_is_said_once(void **state)
 {
 	static char down[] = "waiting: broker 3 down", also[] = "waiting: broker 3 down", refused[] = "refused";
-	const struct delete_left left[] = { { "a", down }, { "b", refused }, { "c", also } };
+	const struct delete_left left[] = { { "a", down, false }, { "b", refused, true }, { "c", also, false } };
 	struct options opt = no_options();
 	struct batch_job job;
 	struct err err;
@@ -570,7 +570,7 @@ static void of_those_that_are_left_each_reason_is_said_once(void **state)
 	assert_true(batch_job_init(&job, &opt, NULL, &err));
 	delete_say_left(&job, left, 3);
 	assert_int_equal(json_array_size(job.warnings), 2);
-	assert_string_equal(said(job.warnings, 0), "a and 1 more are not deleted: waiting: broker 3 down");
+	assert_string_equal(said(job.warnings, 0), "a and 1 more are not deleted yet (waiting: broker 3 down). Kafka continues as soon as it can.");
 	assert_string_equal(said(job.warnings, 1), "b is not deleted: refused");
 	delete_say_followed(&job, 58, 2, 1);
 	delete_say_followed(&job, 1, 0, 0);

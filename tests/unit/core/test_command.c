@@ -125,7 +125,7 @@ static void it_is_described_in_one_line(void **state)
 	fixture_said(w->fx, "dir /d\nholds payments_eu 0 size=2048\ndisks 2\ndir /d\nholds payments_eu 0 size=2048\ndisks 3\n");
 	choose(w, "payments_eu", true);
 	choose(w, "orders", true);
-	assert_string_equal(check(w)->words.effect, "delete 2 topics: orders, payments_eu; 4 partitions, 11 replicas, 4.0 KiB?");
+	assert_string_equal(check(w)->words.effect, "delete 2 topics: orders, payments_eu; 4 partitions, 11 replicas, at least 4.0 KiB");
 	world_free(w);
 }
 

@@ -174,8 +174,8 @@ static void what_java_takes_for_an_error_is_refused(void **state)
 		{ "tmp-[0-9", "pattern \"tmp-[0-9\", column 5: the bracket is never closed" },
 		{ "[z-a]", "pattern \"[z-a]\", column 2: the range runs backwards" },
 		{ "a\\", "pattern \"a\\\", column 2: nothing after the backslash" },
-		{ "a{", "pattern \"a{\", column 2: a brace is for repeating: {n}; itself it is \\{" },
-		{ "a{x}", "pattern \"a{x}\", column 2: a brace is for repeating: {n}; itself it is \\{" },
+		{ "a{", "pattern \"a{\", column 2: a brace starts a repeat count, as in {3}. For a literal brace, write \\{" },
+		{ "a{x}", "pattern \"a{x}\", column 2: a brace starts a repeat count, as in {3}. For a literal brace, write \\{" },
 		{ "a{1,3}", "pattern \"a{1|3}\", column 2: a comma means \"or\" in a topic pattern, so {n,m} "
 		  "can't be written; {n} can" },
 		{ "a{2,}", "pattern \"a{2|}\", column 2: a comma means \"or\" in a topic pattern, so {n,m} "
@@ -221,7 +221,7 @@ static void a_refusal_says_what_to_write_instead(void **state)
 	assert_refused("[a[b]]", "pattern \"[a[b]]\", column 3: a bracket inside brackets is not supported; "
 		       "write \\[");
 	assert_refused("\xe2\x80\x9corders\xe2\x80\x9d", "pattern \"\xe2\x80\x9corders\xe2\x80\x9d\", column 1: "
-		       "topic names are ASCII, this is not");
+		       "topic names contain only ASCII characters");
 }
 
 static void deep_nesting_is_refused(void **state)

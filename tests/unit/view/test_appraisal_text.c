@@ -54,7 +54,7 @@ static void what_was_written_to_is_named_and_counted(void **state)
 	struct appraisal ap = { .writes_known = true };
 
 	(void)state;
-	assert_writes(&ap, 0, false, "No writes in the last 10 s.");
+	assert_writes(&ap, 0, false, "No writes to these topics in the last 10 s.");
 	ap.active = three;
 	ap.n_active = 1;
 	assert_writes(&ap, 0, true, "orders.a received writes in the last 10 s.");
@@ -62,7 +62,7 @@ static void what_was_written_to_is_named_and_counted(void **state)
 	assert_writes(&ap, 0, true, "orders.a and 2 more received writes in the last 10 s.");
 	ap.writes_known = false;
 	ap.why_writes = why;
-	assert_writes(&ap, 0, true, "orders.a and 2 more received writes in the last 10 s. Can't tell for the other topics: no permission.");
+	assert_writes(&ap, 0, true, "orders.a and 2 more received writes in the last 10 s. Can't tell whether the other topics receive writes: no permission.");
 	ap.n_active = 0;
 	assert_writes(&ap, 0, true, "Can't tell whether these topics receive writes: no permission.");
 }
@@ -78,7 +78,7 @@ static void groups_are_named_with_how_many_were_looked_at(void **state)
 	assert_groups(&ap, false, "Checking consumer groups, 900 of 5,000 done.");
 	ap.groups_pending = false;
 	ap.groups_known = true;
-	assert_groups(&ap, true, "No consumer group has offsets on these topics. Checked only 900 of 5,000 groups.");
+	assert_groups(&ap, true, "Checked 900 of 5,000 consumer groups. Others may have offsets on these topics, too.");
 	ap.groups_seen = 5000;
 	assert_groups(&ap, false, "No consumer group has offsets on these topics.");
 	ap.groups = groups;
@@ -88,7 +88,7 @@ static void groups_are_named_with_how_many_were_looked_at(void **state)
 	assert_groups(&ap, true, "Consumer groups with offsets on these topics: analytics, audit, billing, export, search, stock.");
 	ap.why_groups = why;
 	ap.groups_seen = 4999;
-	assert_groups(&ap, true, "Consumer groups with offsets on these topics: analytics, audit, billing, export, search, stock. Checked only 4,999 of 5,000 groups: no permission.");
+	assert_groups(&ap, true, "Consumer groups with offsets on these topics: analytics, audit, billing, export, search, stock. Checked 4,999 of 5,000 consumer groups. Others may have offsets on these topics, too (no permission).");
 	ap.groups_known = false;
 	assert_groups(&ap, true, "Can't tell which consumer groups have offsets on these topics: no permission.");
 }

@@ -100,6 +100,40 @@ static void with_a_broker_dead_the_effect_and_the_first_topics_fit_a_small_scree
 	end(&be);
 }
 
+static void similar_long_names_are_shown_whole(void **state)
+{
+	struct bench be;
+	char names[2][201] = { "", "" };
+
+	(void)state;
+	begin(&be);
+	be.cm.n_items = 2;
+	be.cg.findings.n = be.cg.findings.n_warnings = 0;
+	for (size_t i = 0; i < 2; i++) {
+		memset(names[i], 'x', 200);
+		names[i][100] = (char)('1' + i);
+		names[i][199] = (char)('3' + i);
+		be.topics[i].name = names[i];
+	}
+	assert_true(remade(&be));
+	assert_in_range(line_of(&be, "x1x"), 1, line_of(&be, "x3") - 1);
+	assert_in_range(line_of(&be, "x3"), 1, line_of(&be, "x2x"));
+	assert_true(line_of(&be, "x2x") < line_of(&be, "x4"));
+	end(&be);
+}
+
+static void a_partly_known_total_is_a_lower_bound(void **state)
+{
+	struct bench be;
+
+	(void)state;
+	begin(&be);
+	be.topics[0].size_is_whole = false;
+	assert_true(remade(&be));
+	assert_int_not_equal(line_of(&be, ", at least 5.9 KiB."), 0);
+	end(&be);
+}
+
 static void all_warnings_that_the_title_counts_are_in_the_list(void **state)
 {
 	static char groups[] = "Consumer groups with offsets on these topics: billing.";
@@ -181,6 +215,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(all_warnings_that_the_title_counts_are_in_the_list),
+		cmocka_unit_test(similar_long_names_are_shown_whole),
+		cmocka_unit_test(a_partly_known_total_is_a_lower_bound),
 		cmocka_unit_test(that_nothing_was_sent_is_said_once),
 		cmocka_unit_test(with_a_broker_dead_the_effect_and_the_first_topics_fit_a_small_screen),
 		cmocka_unit_test(a_page_is_made_again_only_when_something_on_it_differs),
