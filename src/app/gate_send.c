@@ -229,7 +229,7 @@ static void take_outcome(struct gate *g, struct command_item *it, const struct o
 		it->state = answer->code == OUTCOME_DONE ? ITEM_DONE : ITEM_FAILED;
 	it->kafka_error = answer->kafka_error;
 	it->text = answer->text != NULL ? arena_strdup(g->change.cm->text, answer->text) : NULL;
-	if (it->state == ITEM_FAILED && answer->is_for_all)
+	if (it->state == ITEM_FAILED && (answer->is_for_all || g->change.cm->ops->needs_order))
 		stop(g, it->text != NULL ? it->text : "the next request would be refused, too");
 }
 

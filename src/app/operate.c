@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Joins the gate with the session, the journal and the appraisal. */
 #include "app/operate.h"
 
 #include <sys/random.h>

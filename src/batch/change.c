@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Drives a command through the gate without a screen. */
 #include "change.h"
 
 #include <errno.h>

@@ -3,7 +3,8 @@
  * A command that changes a cluster: its table of functions, its items and its check. Pure.
  *
  * To add a command, write one file like src/core/change/elect_leaders.c and add its row to
- * commands.def. A new Kafka API also needs a codec, see wire/change.h.
+ * commands.def. A new Kafka API also needs a codec, see wire/change.h. include/README says where
+ * its key and its batch command go.
  */
 #ifndef CORE_CHANGE_COMMAND_H
 #define CORE_CHANGE_COMMAND_H
@@ -46,6 +47,7 @@ struct command_ops {
 	enum request_api api;
 	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
 	size_t group; /* items in a request, but a topic is never split; 0: policy.group_topics */
+	bool needs_order;    /* no request follows one in which an item failed */
 	bool deletes_topics; /* the check needs an appraisal and the earlier requests */
 	const struct command_ops *fallback; /* offered for the same items if the check fails */
 

@@ -151,6 +151,17 @@ static int finding_cmp(const void *a, const void *b)
 	return strcmp(x->kind, y->kind);
 }
 
+/* The title counts only what would be sent. A typed answer counts all items, so its title stays. */
+static void retitle(struct check *ck)
+{
+	struct command rest = *ck->cm;
+
+	for (size_t i = 0; i < ck->out.n; i++)
+		rest.n_items -= ck->out.v[i].skips;
+	if (rest.n_items < ck->cm->n_items && ck->out.words.answer == NULL)
+		ck->out.words.title = rest.ops->words(&rest, ck->fa, ck->out.text).title;
+}
+
 struct findings command_check(const struct command *cm, const struct command_facts *fa)
 {
 	struct check ck = { .cm = cm, .cl = fa->cl, .fa = fa, .out.text = arena_new(0) };
@@ -166,6 +177,7 @@ struct findings command_check(const struct command *cm, const struct command_fac
 	check_freshness(&ck);
 	check_migration(&ck);
 	cm->ops->check(&ck);
+	retitle(&ck);
 	if (fs->n > 1)
 		qsort(fs->v, fs->n, sizeof(*fs->v), finding_cmp);
 	fs->digest = hash_text(HASH_START, cm->ops->name);

@@ -146,6 +146,7 @@ const struct command_ops command_clear_throttles = {
 	.danger = DANGER_REVERSIBLE,
 	.api = REQUEST_ALTER_CONFIGS,
 	.group = 100,
+	.needs_order = true, /* without its lists, a rate would no longer count as leftover */
 	.key = "C",
 	.view = "throttles",
 	.noun = "throttle",

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The index of the journal: open intents and earlier requests. */
 #include "core/change/intents.h"
 
 #include <string.h>

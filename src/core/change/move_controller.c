@@ -78,7 +78,7 @@ static void check(struct check *ck)
 	const struct cluster *cl = ck->cl;
 	const struct zk_reassign *plan = &cl->reassign;
 
-	if (check_controller(ck, "delete the topics") &&
+	if (check_controller(ck, "hand over its role") &&
 		(cl->controller_czxid == 0 || cl->controller_czxid != ck->cm->items[0].czxid))
 		check_error(ck, "controller-changed",
 			"Another controller was elected since you started this (now broker %d). "

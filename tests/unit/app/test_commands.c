@@ -168,6 +168,7 @@ static void a_replica_that_falls_behind_is_shown_and_skipped(void **state)
 	fixture_znode(be->fx, ORDERS "/partitions/0/state", STATE("2", "2"));
 	assert_int_equal(gate_accept(be->gate), GATE_CHANGED);
 	assert_non_null(strstr(be->cg->difference.s, "orders:0: The preferred replica"));
+	assert_string_equal(be->cg->findings.words.title, "Elect 1 preferred leader");
 	confirm(be);
 	assert_string_equal(be->sent.s, "to -1: orders:1;");
 }
@@ -212,6 +213,16 @@ static void a_rate_goes_to_its_broker_before_the_lists(void **state)
 	answer(be, OUTCOME_DONE);
 	assert_string_equal(be->sent.s, "to 1: broker 1 " RATE ";to -1: topic orders " LIST ";");
 	assert_int_equal(be->index.n, 0);
+}
+
+static void the_lists_stay_if_a_rate_is_refused(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm = begin(be, &command_clear_throttles, NULL);
+
+	confirm(be);
+	answer(be, OUTCOME_REFUSED);
+	assert_int_equal(cm->items[1].state, ITEM_NOT_SENT);
 }
 
 static void list_and_rate_must_be_five_minutes_old(void **state)
@@ -269,6 +280,7 @@ int main(void)
 		CLAIM(no_other_broker_is_elected_than_was_shown),
 		CLAIM(zookeeper_shows_an_election_without_an_answer),
 		CLAIM(a_rate_goes_to_its_broker_before_the_lists),
+		CLAIM(the_lists_stay_if_a_rate_is_refused),
 		CLAIM(list_and_rate_must_be_five_minutes_old),
 		CLAIM(a_list_of_all_replicas_and_its_rates_stay),
 		CLAIM(only_the_value_in_the_journal_is_removed),
