@@ -68,8 +68,10 @@ static void describe(struct view *view)
 	view->page.tb.title_style = CELL_NORMAL;
 	view->n_head = 0;
 	view->legend = NULL;
-	if (view->list)
+	if (view->list) {
 		list_set_widths(view->list);
+		view->page.tb.empty[0] = '\0';
+	}
 	view->type->describe(view);
 	if (view->page.tb.vm == &view->page) /* else the rows come from elsewhere */
 		page_end(&view->page);
