@@ -255,7 +255,7 @@ of_scenario() { awk -v name="$1" '{ split($2, topic, "."); if (topic[1] == name)
 tells_ends()
 {
     awk '/^ended/ && $3 < 10000 { print $3 }' "$scratch/compared" | sort -n |
-        awk '{ ms[NR] = $1 } END { if (NR) printf "%d ends told, %d ms after the controller'"'"'s last state change (median; the last %d ms)\n", NR, ms[int((NR + 1) / 2)], ms[NR] }'
+        awk '{ ms[NR] = $1 } END { if (NR) printf "%d ends reported, %d ms after the controller'"'"'s last state change (median; the last %d ms)\n", NR, ms[int((NR + 1) / 2)], ms[NR] }'
 }
 
 # ---- the run ----

@@ -127,7 +127,7 @@ check '/leader 2 in broker 1: the replicas that follow broker 2' column_is 2 0
 # ---- 2 shows all topics ----
 start 80 24 KAFOPS_VIEW= -- replay "$TRACES/cluster.trace" --at 13
 wait_text Under-replicated >/dev/null
-check 'the overview explains a ? after a number' says 'number? at least'
+check 'the overview explains a ? after a number' says 'there might be more'
 keys Down Down Down Enter
 check 'the overview opens the topics that a line is about' wait_text '/offline/'
 keys 2

@@ -184,7 +184,7 @@ static void describe(struct view *view)
 		const struct overview_line *line = &ov->lines[i];
 
 		if (line->count[0] != '?' && str_ends(line->count, "?"))
-			view_legend(view, "number? at least; the rest is unknown");
+			view_legend(view, "? after a number: there might be more");
 		if (strstr(line->text, "≤") || strstr(line->label, "≤"))
 			view_legend(view, "≤ at that time or earlier");
 	}
