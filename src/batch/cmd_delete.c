@@ -164,8 +164,10 @@ void delete_say_left(struct batch_job *job, const struct delete_left *left, size
 		size_t before = 0, more = 0;
 
 		for (size_t k = 0; k < n && before == 0; k++)
-			if (k != i && strcmp(left[k].why, left[i].why) == 0)
-				before += k<i, more += k> i;
+			if (strcmp(left[k].why, left[i].why) == 0) {
+				before += k < i;
+				more += k > i;
+			}
 		if (before == 0)
 			warn_left(job, &left[i], more);
 	}

@@ -52,11 +52,6 @@ const char *screen_key(const struct screen *sc)
 	return key ? key : "";
 }
 
-bool screen_item(const struct screen *sc, struct item *it)
-{
-	return view_item(sc->view, screen_key(sc), it);
-}
-
 size_t screen_head(const struct screen *sc, struct cell *lines)
 {
 	const struct cell *head;

@@ -63,8 +63,6 @@ bool screens_update(struct screens *st, const struct changes *ch, wall_ms now);
 const struct table *screen_table(const struct screen *sc);
 /* At most VIEW_HEAD_MAX lines above the table. */
 size_t screen_head(const struct screen *sc, struct cell *lines);
-/* The entity under the cursor of a list: it->tp, it->pt, it->br or it->of. False if there is none. */
-bool screen_item(const struct screen *sc, struct item *it);
 /* The key of the row under the cursor, in a page too; "" if there is none. */
 const char *screen_key(const struct screen *sc);
 void screen_freeze(struct screen *sc, bool on, wall_ms now);

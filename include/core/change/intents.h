@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The index of the journal. Intents of a journal that have no outcome, or not of all their items: what was asked for, and nobody has written down what came
- * of it. Fed with records, oldest first; keeps copies of those that are open, at most INTENTS_MAX (the oldest go first).
+ * The index of the journal: the intents with items that have no recorded outcome.
+ * Takes records, oldest first, and keeps copies of the newest INTENTS_MAX open intents.
  * Pure. Thread: the owner's.
  */
 #ifndef CORE_CHANGE_INTENTS_H
