@@ -988,7 +988,7 @@ check-demo:
 check-packages: kafops$(EXEEXT) deb portable
 	@$(MAKE) $(AM_MAKEFLAGS) check-TESTS TESTS='tests/install/deb.sh tests/install/portable.sh' TEST_SUITE_LOG=test-suite-packages.log
 .PHONY: check-packages
-EXTRA_DIST += $(install_tests) tests/install/deb.sh tests/install/demo.sh tests/install/fresh.sh tests/install/portable.sh
+EXTRA_DIST += $(install_tests) tests/install/deb.sh tests/install/demo.sh tests/install/fresh.sh tests/results/fresh.txt tests/install/portable.sh
 
 # batch tests
 if HAVE_CMOCKA
