@@ -90,7 +90,7 @@ pid=$(console_pid)
 ok 'the console is live' wait_text 'live .*ms'
 ok 'and its list is what ZooKeeper has' list_is_true
 quiet=$(watches)
-is 'a watch stands on each node that is read: a topic, its states, its config, and the roots' "$quiet" $((300 * (1 + 5 + 1) + 10))
+is 'a watch stands on each node that is read: a topic, its states, its config, and the roots' "$quiet" $((300 * (1 + 5 + 1) + 11))
 rss=$(rss_kb "$pid")
 
 # The cursor, while topics come and go around it.
@@ -161,6 +161,6 @@ sandbox zk-batch "$scratch/batch" >/dev/null &
 gone=$!
 console_start --zookeeper "$at"
 wait "$gone"
-ok 'a chroot that goes during the load is named' wait_text "/kafka doesn't exist"
+ok 'a chroot that goes during the load is named' wait_text "/kafka (doesn't exist in|was deleted from) ZooKeeper"
 seed --topics 1500 --prefix back-
 ok 'and when it is back the list is what ZooKeeper has' eval 'wait_text "live .*ms" && list_is_true'

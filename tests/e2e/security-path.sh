@@ -188,7 +188,7 @@ if ! has 2.0; then
         'sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="admin";' \
         >>"$scratch/oauth.properties"
     ok 'a mechanism that is off' fails \
-        'this port does.t support OAUTHBEARER. Set sasl.mechanism to one of these: .*SCRAM-SHA-512.*' oauth
+        'this port doesn.t support OAUTHBEARER. Set sasl.mechanism to one of these: .*SCRAM-SHA-512.*' oauth
 fi
 
 # ---- what goes wrong: TLS ----
