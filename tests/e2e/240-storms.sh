@@ -73,7 +73,7 @@ stays_on()
 fingers()
 {
     while kill -0 "$@" 2>/dev/null; do
-        keys j j j NPage k G k k PPage g j NPage NPage s S /
+        keys j j j NPage k G k k PPage g j NPage NPage s t S /
         typed base-0001
         keys Enter j j k G Escape Escape Enter j G Escape 3 j Enter Escape 2 : C-u Escape
         e2e_is_dead && return 1
@@ -102,7 +102,7 @@ ok 'it stays there while a hundred topics at a time come and go' stays_on base-0
 ok '(they did)' wait "$storm"
 
 # Things that go from under it. Sorted by name, as a topic that is being deleted would go to the top, the cursor with it.
-keys s
+keys s t
 seed --topics 50 --prefix zzz-
 ok 'the last topic can be gone to' poll_or_tell last_is zzz-00049
 delete --topics 50 --prefix zzz-
