@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/strset.h"
 #include "base/utf8.h"
 #include "ui/terminal/canvas.h"
 #include "view/list/table.h"
@@ -279,59 +280,40 @@ static bool tablewin_is_title(const struct row *row)
 /* Names on view, sorted, each once: where one is shortened, what differs from its neighbours stays visible. */
 struct tablewin_names {
 	size_t col;      /* of the layout; n_cols: no name is shortened */
-	char **v;
-	size_t n;
+	struct strset set;
 };
-
-static int tablewin_name_cmp(const void *a, const void *b)
-{
-	return strcmp(*(char *const *)a, *(char *const *)b);
-}
 
 static struct tablewin_names tablewin_names(const struct tablewin *tw, const struct tablewin_cols *tc, size_t rows, struct arena *ar)
 {
 	struct tablewin_names na = { .col = 0 };
+	const char **texts;
 	size_t n = 0;
 
 	while (na.col < tc->tb.n_cols && !(tc->cols[na.col].is_name && tc->widths[na.col] > 0 && tc->widths[na.col] < tc->cols[na.col].max))
 		na.col++;
 	if (na.col == tc->tb.n_cols)
 		return na;
-	na.v = mem_array(rows + 1, sizeof(*na.v));
+	arena_clear(ar);
+	texts = arena_alloc(ar, (rows + 1) * sizeof(*texts));
 	for (size_t i = 0; i < rows && tw->top + i < tc->tb.n_rows; i++) {
 		struct row row = { .mark = ' ' };
 		const char *text;
 
-		arena_clear(ar);
 		tc->tb.fill(&tc->tb, tw->top + i, &row, ar);
 		text = row.cells[tc->map[na.col]].text;
-		na.v[na.n++] = mem_strdup(text ? text : "");
+		texts[n++] = arena_strdup(ar, text ? text : "");
 	}
-	qsort(na.v, na.n, sizeof(*na.v), tablewin_name_cmp);
-	for (size_t i = 0; i < na.n; i++) {
-		if (n > 0 && !strcmp(na.v[n - 1], na.v[i]))
-			mem_free(&na.v[i]);
-		else
-			na.v[n++] = na.v[i];
-	}
-	na.n = n;
+	strset_fill(&na.set, texts, n);
 	return na;
-}
-
-static void tablewin_names_fini(struct tablewin_names *na)
-{
-	for (size_t i = 0; i < na->n; i++)
-		mem_free(&na->v[i]);
-	mem_free(&na->v);
 }
 
 static size_t tablewin_keep(const struct tablewin_names *na, size_t col, const char *text)
 {
-	char *const *at = col == na->col && na->n > 0 ? bsearch(&text, na->v, na->n, sizeof(*na->v), tablewin_name_cmp) : NULL;
+	char *const *at = col == na->col ? strset_find(&na->set, text) : NULL;
 
 	if (!at)
 		return 0;
-	return utf8_difference(text, at > na->v ? at[-1] : NULL, at + 1 < na->v + na->n ? at[1] : NULL);
+	return utf8_difference(text, at > na->set.v ? at[-1] : NULL, at + 1 < na->set.v + na->set.n ? at[1] : NULL);
 }
 
 static void tablewin_paint_row(const struct tablewin *tw, const struct tablewin_cols *tc, const struct tablewin_names *na, const struct row *row,
@@ -384,7 +366,7 @@ void tablewin_paint(const struct tablewin *tw, const struct table *tb, int x, in
 		tablewin_paint_row(tw, &tc, &na, &row, tw->has_cursor && tw->top + i == tw->row && *tb->key(tb, tw->row),
 				   x, y + 1 + (int)i, width);
 	}
-	tablewin_names_fini(&na);
+	strset_fini(&na.set);
 }
 
 enum tablewin_hit tablewin_hit(const struct tablewin *tw, const struct table *tb, int width, int dx, int dy, size_t *which)
