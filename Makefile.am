@@ -66,6 +66,9 @@ libcore_a_SOURCES = \
 	include/core/settings/properties.h src/core/settings/properties.c \
 	include/core/change/record.h src/core/change/record.c \
 	include/core/settings/servers.h src/core/settings/span.h src/core/settings/servers.c \
+	include/core/cluster/severity.h \
+	include/core/reassign/plan.h src/core/reassign/plan.c \
+	include/core/reassign/plan_facts.h src/core/reassign/plan_facts.c \
 	include/core/reassign/throttle.h src/core/reassign/throttle.c src/core/reassign/throttle_command.c src/core/reassign/throttle_list.c \
 	include/core/reassign/throttle_advice.h src/core/reassign/throttle_advice.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
@@ -1099,3 +1102,9 @@ endif
 TESTS += tests/bench/compare-test.sh
 EXTRA_DIST += tests/bench/against.sh tests/bench/bench.sh tests/bench/compare.sh tests/bench/compare-test.sh \
 	tests/bench/lib.sh tests/results/bench.txt
+include mk/file.am
+include mk/goals.am
+include mk/check.am
+include mk/form.am
+include mk/real.am
+include mk/pipeline.am

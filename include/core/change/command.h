@@ -11,6 +11,7 @@
 
 #include "core/change/request.h"
 #include "core/cluster/cluster.h"
+#include "core/cluster/severity.h"
 
 struct arena;
 struct check;
@@ -123,9 +124,6 @@ const char *command_counted(struct arena *ar, uint64_t n, const char *noun);
 const char *command_names(struct arena *ar, const struct command *cm);
 /* The profile's name, else the first six characters of the cluster id; "" if unknown. */
 const char *command_cluster_name(struct arena *ar, const struct command_facts *fa);
-
-enum severity { SEVERITY_INFO, SEVERITY_WARNING, SEVERITY_ERROR };
-const char *severity_name(enum severity sv);
 
 struct finding {
 	enum severity severity;

@@ -223,8 +223,3 @@ const struct finding *findings_find(const struct findings *fs, const char *kind,
 			return &fs->v[i];
 	return NULL;
 }
-
-const char *severity_name(enum severity sv)
-{
-	return sv == SEVERITY_ERROR ? "error" : sv == SEVERITY_WARNING ? "warning" : "info";
-}

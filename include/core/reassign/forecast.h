@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a plan will copy, how full it makes the disks, and how long it takes. Pure. */
+#ifndef CORE_REASSIGN_FORECAST_H
+#define CORE_REASSIGN_FORECAST_H
+
+#include "core/reassign/plan_check.h"
+
+/* Every int64_t is -1 if it is unknown. */
+
+struct forecast_dir {
+	const char *path;
+	int64_t now, peak, final, total; /* bytes */
+};
+
+struct forecast_broker {
+	int32_t id;
+	int64_t bytes_in, bytes_out; /* what it receives, and what it sends as a leader */
+	uint32_t replicas_now, replicas_final, leaders_now, leaders_final; /* preferred leaders */
+	struct forecast_dir *dirs;
+	size_t n_dirs;
+};
+
+struct forecast {
+	int64_t bytes;
+	int64_t throttle; /* that the times assume: given, or chosen for `within`; 0: none */
+	int64_t proposed_throttle;
+	int64_t seconds_min, seconds_max;
+	bool never;          /* a copy can't catch up with the producers */
+	int64_t lowest_rate; /* with which every copy would catch up */
+	bool knows_writes;   /* else the times assume that nothing is produced */
+	struct forecast_broker *brokers; /* sorted by id */
+	size_t n_brokers;
+};
+
+/* All lists and texts are in `ar`. */
+struct forecast forecast_of(const struct plan_check *ck, struct arena *ar);
+
+#endif

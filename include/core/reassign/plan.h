@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A plan says where replicas shall be. It holds no pointer into the cluster, so it outlives every
+ * change there, and it may be wrong: plan_check.h finds out. Pure.
+ */
+#ifndef CORE_REASSIGN_PLAN_H
+#define CORE_REASSIGN_PLAN_H
+
+#include "core/cluster/severity.h"
+#include "core/zookeeper/ids.h"
+
+/* One partition. The plan owns all that an entry points to, and never changes or frees it before
+ * plan_free. So a copy of an entry stays valid. */
+struct plan_entry {
+	const char *topic;
+	const int32_t *replicas; /* the first is the preferred leader */
+	const char *const *dirs; /* one per replica, NULL for "any"; NULL if all are "any" */
+	const int32_t *from;     /* the replicas when the plan was made; NULL if unknown */
+	int32_t partition;
+	uint16_t n_replicas, n_from;
+	uint32_t line, column; /* in the file, from 1; 0 if the entry isn't from a file */
+};
+
+struct plan_finding {
+	enum severity severity;
+	const char *kind;          /* static; for scripts: "duplicate-replica" */
+	const char *topic;         /* NULL: none */
+	int32_t partition, broker; /* -1: none */
+	uint32_t line, column;     /* 0: none */
+	const char *text;  /* sentences: what, why, what to do. Without partition and position */
+	const char *brief; /* a few words for a row of the form: "broker 2 twice"; may be NULL */
+};
+
+struct plan {
+	struct plan_entry *v; /* sorted by topic and partition, each partition once */
+	size_t n, cap;
+	const char *goal; /* "drain 8,9"; NULL: none */
+	/* What only the file's reader or the goal can find. The check reports these, too. */
+	struct plan_finding *findings;
+	size_t n_findings, cap_findings;
+	struct arena *ar; /* owns the lists and texts */
+};
+
+struct plan *plan_new(void);
+void plan_free(struct plan **pp);
+/* Orders entries by topic and partition, for qsort. */
+int plan_entry_cmp(const void *a, const void *b);
+/* The index of a partition's entry, or the index that the entry would get. */
+size_t plan_place(const struct plan *plan, const char *topic, int32_t partition);
+const struct plan_entry *plan_find(const struct plan *plan, const char *topic, int32_t partition);
+/* Copies the entry, in place of the partition's earlier entry. Appending in order is cheap. */
+void plan_set(struct plan *plan, const struct plan_entry *entry);
+void plan_remove(struct plan *plan, const char *topic, int32_t partition);
+
+/* The log dir that the entry names for its replica `i`, or NULL for "any". */
+static inline const char *plan_dir(const struct plan_entry *entry, size_t i)
+{
+	return entry->dirs ? entry->dirs[i] : NULL;
+}
+
+/* Adds a finding about `entry`, or about the whole plan if that is NULL. The caller may fill in
+ * the rest until the next call. */
+struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *entry,
+	enum severity severity, const char *kind, const char *fmt, ...)
+	__attribute__((format(printf, 5, 6)));
+
+#endif

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Checks a plan against the cluster, and keeps the result up to date: a change costs what it
+ * changes. The check holds no pointer into the cluster's topics or brokers between calls. Pure.
+ */
+#ifndef CORE_REASSIGN_PLAN_CHECK_H
+#define CORE_REASSIGN_PLAN_CHECK_H
+
+#include "core/reassign/plan.h"
+#include "core/reassign/plan_facts.h"
+
+enum plan_change { PLAN_NONE, PLAN_DIR, PLAN_ORDER, PLAN_MOVE };
+
+/* What one entry does. */
+struct plan_effect {
+	int64_t bytes;    /* to copy, between brokers and between log dirs; -1 unknown */
+	uint8_t change;   /* enum plan_change */
+	uint8_t severity; /* of its worst finding; SEVERITY_INFO also without a finding */
+};
+
+struct plan_totals {
+	size_t n_changed, n_errors, n_warnings;
+	int64_t bytes;    /* the known part */
+	size_t n_unsized; /* entries whose bytes are unknown */
+};
+
+/* Borrows the plan and the facts. From here on, only plan_check_set may change the plan. */
+struct plan_check *plan_check_new(struct plan *plan, const struct plan_facts *fa);
+void plan_check_free(struct plan_check **pp);
+
+/*
+ * Sets the partition's entry, or removes it if `entry` is NULL. What reader or goal found about a
+ * partition counts only while its entry is as it was then.
+ */
+void plan_check_set(struct plan_check *ck, const char *topic, int32_t partition,
+	const struct plan_entry *entry);
+/* Call these when a topic has changed, and when brokers, log dirs or the list of topics have. */
+void plan_check_topic(struct plan_check *ck, const char *topic);
+void plan_check_all(struct plan_check *ck);
+
+/* These read the settings and the growth as they are now. `at` is an index into the plan. */
+struct plan_totals plan_check_totals(const struct plan_check *ck);
+struct plan_effect plan_check_effect(const struct plan_check *ck, size_t at);
+
+/* Texts are made only on request. A finding is valid during the call; false ends the walk. */
+typedef bool plan_finding_fn(const struct plan_finding *finding, void *ctx);
+/* The findings about one entry, worst first. */
+void plan_check_entry(const struct plan_check *ck, size_t at, plan_finding_fn *fn, void *ctx);
+/* All findings: errors first; those about the file and the whole plan before those of entries. */
+void plan_check_each(const struct plan_check *ck, plan_finding_fn *fn, void *ctx);
+
+#endif

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What goals, check and forecast know about the cluster, defined once for all three. Pure. */
+#ifndef CORE_REASSIGN_PLAN_FACTS_H
+#define CORE_REASSIGN_PLAN_FACTS_H
+
+#include "core/cluster/cluster.h"
+
+enum { PLAN_FILL_PERCENT = 85, PLAN_FULL_PERCENT = 95 };
+
+/* A value of --log-dir-size. */
+struct dir_size {
+	int32_t broker;   /* BROKER_NONE: every broker */
+	const char *path; /* NULL: every log dir */
+	int64_t bytes;
+};
+
+/* From the options and the profile. A cleared struct has the defaults. */
+struct plan_settings {
+	const struct dir_size *sizes; /* the most specific match counts, then the last */
+	size_t n_sizes;
+	int fill_percent;               /* 0: PLAN_FILL_PERCENT */
+	int64_t throttle, dir_throttle; /* bytes per second; 0: none */
+	dur_ms within;                  /* choose the throttle for this time; 0: none */
+};
+
+struct plan_facts {
+	const struct cluster *cl;
+	struct plan_settings settings;
+	const struct growth *growth; /* NULL: nothing is measured */
+};
+
+/* The disk under a log dir. */
+struct volume {
+	int64_t used;
+	int64_t total, limit; /* -1: unknown. Goals fill a volume up to `limit` */
+};
+
+/* If the broker and the settings both give a size, the size that leaves less room counts. */
+struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir);
+/* What a new replica must copy: the leader's size, else the largest replica's; -1 unknown. */
+int64_t plan_partition_bytes(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt);
+/* Writes the present replicas, or the target of a partition that is moving. Returns how many. */
+uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX]);
+/* False if the name of the future replica's folder would be too long for a file system. */
+bool plan_can_name_dir(const char *topic, int32_t partition);
+
+#endif

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Stores the entries of a plan. */
+#include "core/reassign/plan.h"
+
+#include <string.h>
+
+#include "base/array.h"
+#include "base/str.h"
+
+struct plan *plan_new(void)
+{
+	struct plan *plan = mem_zalloc(sizeof(*plan));
+
+	plan->ar = arena_new(0);
+	return plan;
+}
+
+void plan_free(struct plan **pp)
+{
+	if (!*pp)
+		return;
+	mem_free(&(*pp)->v);
+	mem_free(&(*pp)->findings);
+	arena_free(&(*pp)->ar);
+	mem_free(pp);
+}
+
+int plan_entry_cmp(const void *a, const void *b)
+{
+	const struct plan_entry *x = a, *y = b;
+	int order = topic_name_cmp(x->topic, y->topic);
+
+	return order ? order : ids_cmp(&x->partition, &y->partition);
+}
+
+size_t plan_place(const struct plan *plan, const char *topic, int32_t partition)
+{
+	struct plan_entry key = { .topic = topic, .partition = partition };
+
+	if (plan->n == 0 || plan_entry_cmp(&plan->v[plan->n - 1], &key) < 0)
+		return plan->n;
+	return lower_bound(i, plan->n, plan_entry_cmp(&plan->v[i], &key) < 0);
+}
+
+const struct plan_entry *plan_find(const struct plan *plan, const char *topic, int32_t partition)
+{
+	size_t at = plan_place(plan, topic, partition);
+
+	if (at == plan->n || plan->v[at].partition != partition)
+		return NULL;
+	return str_same(plan->v[at].topic, topic) ? &plan->v[at] : NULL;
+}
+
+static const int32_t *copy_ids(struct arena *ar, const int32_t *ids, size_t n)
+{
+	return n > 0 ? memcpy(arena_alloc(ar, n * sizeof(*ids)), ids, n * sizeof(*ids)) : NULL;
+}
+
+static const char *const *copy_dirs(struct arena *ar, const struct plan_entry *entry)
+{
+	const char **dirs = NULL;
+
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		if (!plan_dir(entry, i))
+			continue;
+		if (!dirs)
+			dirs = arena_alloc(ar, entry->n_replicas * sizeof(*dirs));
+		dirs[i] = arena_strdup(ar, entry->dirs[i]);
+	}
+	return dirs;
+}
+
+void plan_set(struct plan *plan, const struct plan_entry *entry)
+{
+	size_t at = plan_place(plan, entry->topic, entry->partition);
+	bool shares_topic = at > 0 && str_same(plan->v[at - 1].topic, entry->topic);
+	struct plan_entry copy = *entry;
+
+	copy.topic = shares_topic ? plan->v[at - 1].topic : arena_strdup(plan->ar, entry->topic);
+	copy.replicas = copy_ids(plan->ar, entry->replicas, entry->n_replicas);
+	copy.from = copy_ids(plan->ar, entry->from, entry->n_from);
+	copy.dirs = copy_dirs(plan->ar, entry);
+	if (at == plan->n || plan_entry_cmp(&plan->v[at], &copy) != 0) {
+		array_reserve(plan->v, plan->cap, plan->n + 1);
+		memmove(&plan->v[at + 1], &plan->v[at], (plan->n++ - at) * sizeof(copy));
+	}
+	plan->v[at] = copy;
+}
+
+void plan_remove(struct plan *plan, const char *topic, int32_t partition)
+{
+	const struct plan_entry *entry = plan_find(plan, topic, partition);
+
+	if (entry)
+		array_remove(plan->v, plan->n, (size_t)(entry - plan->v));
+}
+
+struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *entry,
+	enum severity severity, const char *kind, const char *fmt, ...)
+{
+	struct plan_finding *fi = array_push(plan->findings, plan->n_findings, plan->cap_findings);
+	struct strbuf text;
+	va_list ap;
+
+	*fi = (struct plan_finding){ severity, kind, .partition = -1, .broker = BROKER_NONE };
+	if (entry) {
+		fi->topic = entry->topic ? arena_strdup(plan->ar, entry->topic) : NULL;
+		fi->partition = entry->partition;
+		fi->line = entry->line;
+		fi->column = entry->column;
+	}
+	strbuf_init(&text);
+	va_start(ap, fmt);
+	strbuf_vprintf(&text, fmt, ap);
+	va_end(ap);
+	fi->text = arena_strdup(plan->ar, text.s);
+	strbuf_fini(&text);
+	return fi;
+}

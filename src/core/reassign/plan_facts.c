@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Sizes of partitions and volumes for plans. */
+#include "core/reassign/plan_facts.h"
+
+#include <string.h>
+
+#include "base/str.h"
+
+/* 255, less "-", and ".<32 hex digits>-future" (Kafka's Log.logFutureDirName). */
+enum { FUTURE_NAME_MAX = 214 };
+
+static int64_t given_size(const struct plan_settings *settings, int32_t broker, const char *path)
+{
+	int64_t bytes = -1;
+	int best = 0;
+
+	for (size_t i = 0; i < settings->n_sizes; i++) {
+		const struct dir_size *size = &settings->sizes[i];
+		int rank = (size->broker != BROKER_NONE) * 2 + (size->path != NULL);
+
+		if (rank >= best && (size->broker == BROKER_NONE || size->broker == broker) &&
+			(!size->path || str_same(size->path, path))) {
+			best = rank;
+			bytes = size->bytes;
+		}
+	}
+	return bytes;
+}
+
+struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir)
+{
+	struct volume vo = { dir->size_bytes, given_size(&fa->settings, broker, dir->path), -1 };
+	int percent = fa->settings.fill_percent ? fa->settings.fill_percent : PLAN_FILL_PERCENT;
+
+	if (dir->total_bytes > 0 && dir->usable_bytes >= 0 &&
+		(vo.total < 0 || dir->usable_bytes < vo.total - vo.used)) {
+		vo.total = dir->total_bytes;
+		vo.used = dir->total_bytes - dir->usable_bytes;
+	}
+	if (vo.total >= 0)
+		vo.limit = vo.total / 100 * percent + vo.total % 100 * percent / 100;
+	return vo;
+}
+
+static int64_t replica_bytes(
+	const struct cluster *cl, int32_t broker, const char *topic, int32_t partition)
+{
+	const struct disk_replica *re =
+		cluster_disk_replica(cl, broker, topic, partition, false, NULL);
+
+	return re ? re->size_bytes : -1;
+}
+
+int64_t plan_partition_bytes(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	int64_t most = replica_bytes(cl, pt->leader, tp->name, pt->id);
+
+	if (most >= 0)
+		return most;
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		int64_t bytes = replica_bytes(cl, pt->ids[i], tp->name, pt->id);
+
+		most = bytes > most ? bytes : most;
+	}
+	return most;
+}
+
+uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX])
+{
+	uint16_t n = 0;
+
+	for (size_t i = 0; i < pt->n_replicas; i++)
+		if (!ids_has(partition_removing(pt), pt->n_removing, pt->ids[i]))
+			out[n++] = pt->ids[i];
+	return n;
+}
+
+bool plan_can_name_dir(const char *topic, int32_t partition)
+{
+	size_t length = strlen(topic) + 1;
+
+	for (; partition >= 10; partition /= 10)
+		length++;
+	return length <= FUTURE_NAME_MAX;
+}
