@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The result of a plan's check as text, for batch and console. All results are in `ar`. */
+#ifndef VIEW_PLANS_FORECAST_TEXT_H
+#define VIEW_PLANS_FORECAST_TEXT_H
+
+#include "core/reassign/forecast.h"
+
+struct plan_line {
+	const char *text;       /* without indentation; may hold unprintable text from a file */
+	enum severity severity; /* for the colour */
+	bool is_heading;
+	const char *topic; /* the partition that the line is about; NULL: none */
+	int32_t partition;
+};
+
+struct plan_lines {
+	struct plan_line *v;
+	size_t n;
+};
+
+/* "214 partitions change, 980 GiB to copy; 1 error, 2 warnings" */
+const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar);
+/* The first `per_kind` findings of each kind, then "and 132 more". Wrapped at `width` columns. */
+struct plan_lines plan_finding_lines(
+	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar);
+/* Bytes, time, and a table of the brokers that change, in 78 columns. */
+struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar);
+
+#endif
