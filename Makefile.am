@@ -169,7 +169,7 @@ libio_a_SOURCES = \
 	include/io/net/sasl_first.h src/io/net/sasl_first.c \
 	include/io/net/sasl_kerberos.h src/io/net/sasl_kerberos.c \
 	include/io/slurp.h src/io/slurp.c \
-	src/io/files/state_dir.h src/io/files/state_dir.c \
+	include/io/files/state_dir.h src/io/files/state_dir.c \
 	include/io/net/stores.h src/io/net/stores.c \
 	src/io/net/stores_parts.h src/io/net/stores_p12.c src/io/net/stores_pem.c \
 	include/io/files/trace.h src/io/files/trace.c \

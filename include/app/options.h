@@ -15,6 +15,8 @@
 
 #include "base/units.h"
 #include "core/pattern/policy.h"
+#include "core/reassign/plan_facts.h"
+#include "core/reassign/plan_json.h"
 #include "core/settings/servers.h"
 #include "core/settings/zkconnect.h"
 #include "io/files/config.h"
@@ -28,7 +30,7 @@ enum option_id {
 };
 
 enum from { FROM_BOTH, FROM_ZOOKEEPER, FROM_BROKERS };
-enum output { OUTPUT_TABLE, OUTPUT_TSV, OUTPUT_JSON };
+enum output { OUTPUT_TABLE, OUTPUT_TSV, OUTPUT_JSON, OUTPUT_PLAN };
 enum color_mode { COLOR_AUTO, COLOR_ALWAYS, COLOR_NEVER };
 
 struct options {
@@ -73,6 +75,14 @@ struct options {
 	const char *topic_pattern;    /* NULL: all */
 	bool under_replicated, unavailable, under_min_isr, at_min_isr, with_overrides;
 	bool exclude_internal, with_replicas;
+	/* plans */
+	struct plan_settings plan;
+	struct dir_size *dir_sizes;   /* owns plan.sizes */
+	const char *goal_arg;         /* of the goal's option */
+	bool fix_racks, spread_leaders, ignores_racks;
+	const char *plan_file, *topics_file, *output_file;
+	enum plan_use use;
+	int64_t start, shift;         /* -1: not given */
 	bool help, version;
 	/* Per option: the text of its value (NULL: default), the option, variable or "FILE:LINE" that set it, and which of these it was. */
 	const char *value[OPTIONS_COUNT];

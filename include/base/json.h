@@ -53,6 +53,8 @@ void json_push(json_t *arr, json_t *v);                 /* takes v */
 /* Appends as compact JSON on one line, keys in order of insertion. Safe on a
  * terminal: what utf8_printable would mark stands as \uNNNN. */
 void json_write(struct strbuf *out, const json_t *v);
+/* Appends a string in the same way. */
+void json_write_text(struct strbuf *out, const char *s);
 
 /* The library behind it and its version: "jansson 2.14". Static storage. */
 const char *json_library(void);

@@ -66,5 +66,8 @@ char *units_since(char out[UNITS_TEXT_MAX], wall_ms at, bool is_exact, wall_ms n
 /* "500ms", "10s", "2m", "1h", "1d", a bare number is seconds (a fraction allowed: "0.5";
  * what is finer than a millisecond is cut off, unless nothing would be left). */
 bool units_parse_dur(const char *s, dur_ms *out) __attribute__((warn_unused_result));
+/* A size or a rate: "1000", "50MB", "1.5 TiB", "12MiB/s". kB, MB, ... are powers of 1000.
+ * KiB, MiB, ... and K, M, ... are powers of 1024. "Mb" may mean bits, and is refused. */
+bool units_parse_bytes(const char *s, int64_t *out) __attribute__((warn_unused_result));
 
 #endif

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/err.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "io/zookeeper/zk.h"
@@ -162,7 +163,7 @@ static bool set_color(struct options *opt, enum option_id id, const char *value,
 
 static bool set_output(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
-	static const char *const words[] = { "table", "tsv", "json", NULL };
+	static const char *const words[] = { "table", "tsv", "json", "plan", NULL };
 	int i = id == OPT_JSON ? OUTPUT_JSON : pick(value, words, err);
 
 	if (i < 0)
@@ -180,6 +181,37 @@ static bool set_from(struct options *opt, enum option_id id, const char *value, 
 		return false;
 	opt->from = (enum from)i;
 	return true;
+}
+
+static bool set_use(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	static const char *const words[] = { "current", "proposed", NULL };
+	int i = pick(value, words, err);
+
+	opt->use = i == 0 ? PLAN_USE_CURRENT : PLAN_USE_PROPOSED;
+	return i >= 0;
+}
+
+static bool need_number(const char *value, int min, int max, int64_t *out, struct err *err)
+{
+	return str_to_i64(value, min, max, out) || err_set(err, ERR_USAGE, "not a number from %d to %d", min, max);
+}
+
+static bool set_start(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	return need_number(value, 0, PARTITIONS_MAX, &opt->start, err);
+}
+
+static bool set_shift(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	return need_number(value, 0, PARTITIONS_MAX, &opt->shift, err);
+}
+
+static bool set_plan(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	if (id == OPT_WITHIN)
+		return need_duration(value, 1000, 365LL * 86400000, &opt->plan.within, err);
+	return options_set_plan(opt, id, value, err);
 }
 
 /* ---- the table ------------------------------------------------------------------------ */
@@ -413,6 +445,9 @@ static bool take_option(struct options *opt, int argc, char **argv, int *i, stru
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
 	if (id == OPT_TOPIC && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "--topic is given twice; put a comma between patterns");
+	if (str_same(rows[id].commands, "plan") && opt->value[id] != NULL)
+		return err_set(err, ERR_USAGE, "%s is given twice%s", rows[id].name,
+			str_same(rows[id].arg, "BROKERS") || id == OPT_REPLACE ? "; put a comma between the values" : "");
 	return options_set(opt, id, value, rows[id].name, BY_OPTION, err);
 }
 
@@ -463,6 +498,10 @@ static bool check(const struct options *opt, struct err *err)
 				opt->command != NULL ? "kafops " : "the console", opt->command != NULL ? command : "");
 	if (opt->command != NULL && strcmp(opt->command, "replay") == 0 && (opt->replay_file == NULL || opt->replay_file[0] == '\0'))
 		return err_set(err, ERR_USAGE, "replay needs a file: kafops replay FILE");
+	if (opt->output == OUTPUT_PLAN && !str_same(command, "plan"))
+		return err_set(err, ERR_USAGE, "--output plan works only with kafops plan");
+	if (opt->plan.throttle != 0 && opt->plan.within != 0)
+		return err_set(err, ERR_USAGE, "--within chooses the throttle, so it doesn't work with --throttle");
 	return true;
 }
 
@@ -473,12 +512,15 @@ static void defaults(struct options *opt)
 	opt->delay = 1000;
 	opt->timeout = 30000;
 	opt->speed = 1;
-	opt->at = -1;
+	opt->at = opt->start = opt->shift = -1;
 	policy_init(&opt->policy);
 }
 
 void options_fini(struct options *opt)
 {
+	while (opt->plan.n_sizes > 0)
+		mem_free(&opt->dir_sizes[--opt->plan.n_sizes].path);
+	mem_free(&opt->dir_sizes);
 	config_fini(&opt->config);
 	policy_fini(&opt->policy);
 }
@@ -569,6 +611,8 @@ static const char *default_text(const struct options *opt, enum option_id id)
 		return opt->config.file != NULL ? opt->config.file : "";
 	case OPT_ZK_SESSION_TIMEOUT:
 		return "10s";
+	case OPT_MAX_FILL:
+		return "85";
 	case OPT_SPEED:
 		return "1";
 	case OPT_COLOR:

@@ -11,7 +11,7 @@
 /* Keys that are options, too. */
 static const struct { const char *key; enum option_id id; } shared[] = {
 	{ "zookeeper", OPT_ZOOKEEPER }, { "bootstrap-server", OPT_BOOTSTRAP_SERVER }, { "command-config", OPT_COMMAND_CONFIG },
-	{ "zk-auth", OPT_ZK_AUTH }, { "log-file", OPT_LOG_FILE }, { "view", OPT_VIEW },
+	{ "zk-auth", OPT_ZK_AUTH }, { "log-file", OPT_LOG_FILE }, { "view", OPT_VIEW }, { "max-fill", OPT_MAX_FILL },
 };
 enum { SHARED = sizeof(shared) / sizeof(shared[0]) };
 
@@ -66,6 +66,26 @@ static bool take_shared(struct options *opt, struct err *err)
 	return true;
 }
 
+/* The profile's sizes go before those of the command line, which therefore win a tie. */
+static bool take_dir_sizes(struct options *opt, struct err *err)
+{
+	for (size_t i = opt->config.n; i-- > 0;) {
+		const struct config_value *cv = &opt->config.v[i];
+		struct dir_size added;
+
+		if (strcmp(cv->key, "log-dir-size") != 0)
+			continue;
+		if (!options_set_plan(opt, OPT_LOG_DIR_SIZE, cv->text, err))
+			return config_wrap(&opt->config, cv, err);
+		added = opt->dir_sizes[opt->plan.n_sizes - 1];
+		memmove(opt->dir_sizes + 1, opt->dir_sizes, (opt->plan.n_sizes - 1) * sizeof(added));
+		opt->dir_sizes[0] = added;
+		if (opt->value[OPT_LOG_DIR_SIZE] == NULL)
+			options_note_value(opt, OPT_LOG_DIR_SIZE, cv->text, cv->place, BY_FILE);
+	}
+	return true;
+}
+
 /* Who forbids wins; else who allows. */
 static void decide_mode(struct options *opt, bool is_replay)
 {
@@ -90,7 +110,8 @@ bool options_take_profile(struct options *opt, struct err *err)
 		return true; /* a variable is meant for what is live, and this may be of another cluster */
 	if (opt->cluster == NULL && opt->config_file != NULL && opt->origin[OPT_CONFIG] == BY_OPTION)
 		return ask_which(opt, err);
-	if (opt->cluster != NULL && (!read_profile(opt, err) || !take_shared(opt, err) || !config_policy(&opt->config, &opt->policy, err)))
+	if (opt->cluster != NULL && (!read_profile(opt, err) || !take_shared(opt, err) || !take_dir_sizes(opt, err) ||
+				     !config_policy(&opt->config, &opt->policy, err)))
 		return false;
 	tint = config_find(&opt->config, "tint");
 	opt->tint = tint != NULL ? tint->text : NULL;

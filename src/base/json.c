@@ -331,6 +331,24 @@ void json_write(struct strbuf *out, const json_t *v)
 	strbuf_fini(&raw);
 }
 
+void json_write_text(struct strbuf *out, const char *s)
+{
+	size_t plain = 0;
+
+	while (s[plain] >= ' ' && s[plain] <= '~' && s[plain] != '"' && s[plain] != '\\')
+		plain++;
+	if (s[plain] == '\0') {
+		strbuf_putc(out, '"');
+		strbuf_putn(out, s, plain);
+		strbuf_putc(out, '"');
+	} else {
+		json_t *v = json_text(s);
+
+		json_write(out, v);
+		json_decref(v);
+	}
+}
+
 const char *json_library(void)
 {
 	return "jansson " JANSSON_VERSION;

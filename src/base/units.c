@@ -317,3 +317,45 @@ bool units_parse_dur(const char *s, dur_ms *out)
 	*out = ms;
 	return true;
 }
+
+/* Bytes of the unit that `s` names, 0 when it names none. */
+static int64_t units_unit_bytes(const char *s)
+{
+	static const char prefixes[] = "KkMmGgTtPp";
+	const char *prefix = *s != '\0' ? strchr(prefixes, *s) : NULL;
+	int64_t bytes = 1, base = 1024;
+
+	if (prefix != NULL) {
+		s++;
+		if (*s == 'b' && *prefix < 'a')
+			return 0;
+		if (*s == 'B' || *s == 'b')
+			base = 1000;
+		s += *s == 'i' || *s == 'I';
+		for (const char *p = prefixes; p <= prefix; p += 2)
+			bytes *= base;
+	}
+	s += *s == 'B' || *s == 'b';
+	return *s == '\0' || strcmp(s, "/s") == 0 ? bytes : 0;
+}
+
+bool units_parse_bytes(const char *s, int64_t *out)
+{
+	int64_t whole, part = 0, scale = 1, unit, bytes;
+	size_t digits = 0, unused;
+
+	if (!units_read_digits(&s, 19, &whole, &unused))
+		return false;
+	if (*s == '.' && (s++, !units_read_digits(&s, 3, &part, &digits)))
+		return false;
+	unit = units_unit_bytes(s + (*s == ' '));
+	if (unit == 0 || (unit == 1 && digits > 0))
+		return false;
+	while (digits-- > 0)
+		scale *= 10;
+	if (__builtin_mul_overflow(whole, unit, &bytes) ||
+	    __builtin_add_overflow(bytes, part * unit / scale, &bytes))
+		return false;
+	*out = bytes;
+	return true;
+}

@@ -16,7 +16,7 @@
 #include "base/utf8.h"
 #include "io/slurp.h"
 
-enum kind { TEXT, YES_NO, NUMBER, FILE_NAME, SCHEME_FILE, PATTERN, TINT };
+enum kind { TEXT, TEXTS, YES_NO, NUMBER, FILE_NAME, SCHEME_FILE, PATTERN, TINT };
 
 static const struct key {
 	const char *name;
@@ -28,6 +28,7 @@ static const struct key {
 	{ "protect-defaults", YES_NO, 0, 0 }, { "protected-by-hand", YES_NO, 0, 0 }, { "many-topics", NUMBER, 1, 100000 }, { "many-percent", NUMBER, 1, 100 },
 	{ "group-topics", NUMBER, 1, 1000 }, { "leftover-minutes", NUMBER, 0, 10080 },
 	{ "tint", TINT, 0, 0 }, { "log-file", FILE_NAME, 0, 0 }, { "view", TEXT, 0, 0 },
+	{ "log-dir-size", TEXTS, 0, 0 }, { "max-fill", TEXT, 0, 0 },
 };
 enum { KEYS = sizeof(keys) / sizeof(keys[0]) };
 
@@ -285,7 +286,7 @@ static bool take_value(struct config_reader *rd, const struct key *key, size_t k
 
 	if (!find_value(rd, &at, &n))
 		return false;
-	if (*set_in != 0 && key->kind != PATTERN)
+	if (*set_in != 0 && key->kind != PATTERN && key->kind != TEXTS)
 		return refuse(rd, key_at, "%s is already set in line %u", key->name, *set_in);
 	if (n == 0)
 		return refuse(rd, at, "%s needs a value", key->name);

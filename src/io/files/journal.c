@@ -15,7 +15,7 @@
 #include "base/str.h"
 #include "core/change/record.h"
 #include "io/clock.h"
-#include "state_dir.h"
+#include "io/files/state_dir.h"
 
 bool journal_default_path(char out[JOURNAL_PATH_MAX], struct err *err)
 {

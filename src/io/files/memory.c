@@ -19,7 +19,7 @@
 #include "core/cluster/history.h"
 #include "io/clock.h"
 #include "memory_parts.h"
-#include "state_dir.h"
+#include "io/files/state_dir.h"
 
 enum { MEMORY_MAGIC = 0x6d656d6f, ID_MAX = 100, LOCK_EVERY_MS = 20, READ_MAX_BYTES = 15 * 1024 * 1024 };
 
@@ -36,16 +36,6 @@ struct memory {
 
 /* ---- where ---------------------------------------------------------------------------------- */
 
-/* The id as the name of a file: Kafka's are base64url, but this one is read from a znode. */
-static void put_id(struct strbuf *out, const char *id)
-{
-	for (const char *p = id; *p != '\0'; p++)
-		if ((*p >= 'a' && *p <= 'z') || (*p >= 'A' && *p <= 'Z') || (*p >= '0' && *p <= '9') || *p == '-' || *p == '_')
-			strbuf_putc(out, *p);
-		else
-			strbuf_printf(out, "%%%02X", (unsigned char)*p);
-}
-
 struct memory *memory_open(const char *cluster_id, struct err *err)
 {
 	struct memory *me = mem_zalloc(sizeof(*me));
@@ -55,7 +45,7 @@ struct memory *memory_open(const char *cluster_id, struct err *err)
 	me->magic = MEMORY_MAGIC;
 	me->cluster_id = mem_strdup(cluster_id);
 	strbuf_init(&id);
-	put_id(&id, cluster_id);
+	state_dir_put_id(&id, cluster_id);
 	ok = state_dir_path(me->folder, sizeof(me->folder), "memory", err);
 	if (ok && (id.len == 0 || id.len > ID_MAX || !str_printf(me->path, sizeof(me->path), "%s/%s.json", me->folder, id.s) ||
 		   !str_printf(me->lock_path, sizeof(me->lock_path), "%s.lock", me->path) ||
@@ -156,26 +146,6 @@ bool memory_read(struct memory *me, void (*take)(void *ctx, struct deletion_hist
 /* ---- writing ---------------------------------------------------------------------------------- */
 
 /* The folder and those above it. */
-static bool make_folders(const char *folder, struct err *err)
-{
-	char path[PATH_MAX];
-
-	if (!str_copy(path, sizeof(path), folder))
-		return err_set(err, ERR_USAGE, "%s: the path is too long", folder);
-	for (char *p = path + 1;; p++) {
-		char c = *p;
-
-		if (c != '/' && c != '\0')
-			continue;
-		*p = '\0';
-		if (mkdir(path, 0700) != 0 && errno != EEXIST && errno != EISDIR && !(errno == EROFS && access(path, X_OK) == 0))
-			return err_set(err, ERR_IO, "%s: %s", path, strerror(errno));
-		*p = c;
-		if (c == '\0')
-			return true;
-	}
-}
-
 /* -1 with the error. */
 static int lock(const struct memory *me, struct err *err)
 {
@@ -311,7 +281,7 @@ static void write_all(void *arg)
 	/* Nothing to keep, and nothing kept: nothing is made. */
 	if (!has_any(&me->list) && access(me->path, F_OK) != 0 && errno == ENOENT)
 		return;
-	if (!make_folders(me->folder, &me->err))
+	if (!state_dir_make(me->folder, &me->err))
 		return;
 	fd = lock(me, &me->err);
 	if (fd < 0)

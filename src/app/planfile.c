@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads and saves the files of plans. */
+#include "app/planfile.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "app/exit.h"
+#include "core/reassign/plan_json.h"
+#include "io/files/state_dir.h"
+#include "io/files/userfile.h"
+
+static bool fail(struct err *err)
+{
+	enum err_code code = errno == ENOENT || errno == ENOTDIR ? ERR_NOT_FOUND : ERR_IO;
+	char reason[128];
+
+	return err_set(err, code, "%s", strerror_r(errno, reason, sizeof(reason)));
+}
+
+static bool too_large(struct err *err)
+{
+	return err_set(err, ERR_LIMIT, "it is larger than %d MiB, the limit for a plan",
+		PLAN_FILE_MAX_BYTES / (1024 * 1024));
+}
+
+static bool wait_for_input(int fd, struct err *err)
+{
+	struct pollfd fds[] = { { fd, POLLIN, 0 }, { exit_fd(), POLLIN, 0 } };
+
+	while (exit_signal() == 0)
+		if (poll(fds, 2, -1) > 0 && fds[0].revents != 0)
+			return true;
+	return err_set(err, ERR_IO, "interrupted");
+}
+
+static bool read_all(int fd, bool may_wait, struct strbuf *text, struct err *err)
+{
+	char chunk[64 * 1024];
+	struct stat st;
+
+	if (fstat(fd, &st) != 0)
+		return fail(err);
+	if (S_ISDIR(st.st_mode))
+		return err_set(err, ERR_IO, "this is a folder. Name a file");
+	if (!S_ISREG(st.st_mode) && !may_wait)
+		return err_set(err, ERR_IO, "not a regular file");
+	if (st.st_size > PLAN_FILE_MAX_BYTES)
+		return too_large(err);
+	while (S_ISREG(st.st_mode) || wait_for_input(fd, err)) {
+		ssize_t n = read(fd, chunk, sizeof(chunk));
+
+		if (n < 0 && (errno == EINTR || errno == EAGAIN))
+			continue;
+		if (n <= 0)
+			return n == 0 || fail(err);
+		if (text->len + (size_t)n > PLAN_FILE_MAX_BYTES)
+			return too_large(err);
+		strbuf_putn(text, chunk, (size_t)n);
+	}
+	return false;
+}
+
+static bool read_path(const char *path, bool may_wait, struct strbuf *text, struct err *err)
+{
+	char full[USERFILE_PATH_MAX];
+	bool is_ok;
+	int fd;
+
+	if (!userfile_path(path, full, err))
+		return false;
+	fd = open(full, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
+	is_ok = fd >= 0 ? read_all(fd, may_wait, text, err) : fail(err);
+	if (fd >= 0)
+		close(fd);
+	return is_ok || err_wrap(err, "can't read %s", path);
+}
+
+bool planfile_read(const char *path, struct strbuf *text, struct err *err)
+{
+	return read_path(path, false, text, err);
+}
+
+bool planfile_read_stream(const char *path, struct strbuf *text, struct err *err)
+{
+	if (!str_same(path, "-"))
+		return read_path(path, true, text, err);
+	return read_all(STDIN_FILENO, true, text, err) ||
+		err_wrap(err, "can't read standard input");
+}
+
+bool planfile_save(const char *path, bool overwrite, const struct plan *plan, struct err *err)
+{
+	struct strbuf text;
+	bool is_ok;
+
+	strbuf_init(&text);
+	plan_write(&text, plan, true);
+	is_ok = userfile_save(path, overwrite, &text, err);
+	strbuf_fini(&text);
+	return is_ok;
+}
+
+bool planfile_draft_path(
+	const char *cluster_id, bool make_folder, struct strbuf *path, struct err *err)
+{
+	char folder[USERFILE_PATH_MAX];
+
+	if (!cluster_id)
+		return err_set(err, ERR_USAGE, "the cluster id is unknown");
+	if (!state_dir_path(folder, sizeof(folder), "drafts", err))
+		return false;
+	strbuf_printf(path, "%s/", folder);
+	state_dir_put_id(path, cluster_id);
+	strbuf_put(path, ".json");
+	return !make_folder || state_dir_make(folder, err);
+}

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes a plan in the format of kafka-reassign-partitions. */
+#include "core/reassign/plan_json.h"
+
+#include "base/json.h"
+#include "base/str.h"
+
+static void put_ids(struct strbuf *out, const char *field, const int32_t *ids, size_t n)
+{
+	strbuf_printf(out, ",\"%s\":[", field);
+	for (size_t i = 0; i < n; i++)
+		strbuf_printf(out, i ? ",%d" : "%d", ids[i]);
+	strbuf_putc(out, ']');
+}
+
+static void put_entry(struct strbuf *out, const struct plan_entry *entry, bool with_origin)
+{
+	strbuf_put(out, "{\"topic\":");
+	json_write_text(out, entry->topic);
+	strbuf_printf(out, ",\"partition\":%d", entry->partition);
+	put_ids(out, "replicas", entry->replicas, entry->n_replicas);
+	if (with_origin && entry->from)
+		put_ids(out, "from", entry->from, entry->n_from);
+	strbuf_put(out, ",\"log_dirs\":[");
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		strbuf_put(out, i ? "," : "");
+		json_write_text(out, plan_dir(entry, i) ? plan_dir(entry, i) : "any");
+	}
+	strbuf_put(out, "]}");
+}
+
+void plan_write(struct strbuf *out, const struct plan *plan, bool with_origin)
+{
+	strbuf_put(out, "{\"version\":1,");
+	if (with_origin && plan->goal) {
+		strbuf_put(out, "\"goal\":");
+		json_write_text(out, plan->goal);
+		strbuf_putc(out, ',');
+	}
+	strbuf_put(out, "\"partitions\":[");
+	for (size_t i = 0; i < plan->n; i++) {
+		strbuf_put(out, i ? ",\n" : "\n");
+		put_entry(out, &plan->v[i], with_origin);
+	}
+	strbuf_put(out, "\n]}\n");
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Saves files atomically. */
+#include "io/files/userfile.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/fd.h"
+
+static bool fail(const char *path, struct err *err)
+{
+	char reason[128];
+
+	return err_set(
+		err, ERR_IO, "can't write %s: %s", path, strerror_r(errno, reason, sizeof(reason)));
+}
+
+bool userfile_path(const char *path, char out[USERFILE_PATH_MAX], struct err *err)
+{
+	const char *home = getenv("HOME");
+	bool at_home = str_starts(path, "~/") && home != NULL && home[0] != '\0';
+
+	if (path[0] == '\0')
+		return err_set(err, ERR_USAGE, "type the name of a file");
+	if (!(at_home ? str_printf(out, USERFILE_PATH_MAX, "%s%s", home, path + 1)
+		      : str_copy(out, USERFILE_PATH_MAX, path)))
+		return err_set(err, ERR_USAGE, "the file name is too long");
+	return true;
+}
+
+/* Follows a symbolic link. Only a regular file may be replaced. */
+static bool find_place(
+	char full[USERFILE_PATH_MAX], const char *path, bool overwrite, struct err *err)
+{
+	struct stat st;
+	char *real;
+	bool fits;
+
+	if (lstat(full, &st) != 0)
+		return errno == ENOENT || fail(path, err);
+	if (!overwrite)
+		return err_set(err, ERR_REFUSED, "%s already exists", path);
+	real = realpath(full, NULL);
+	if (real == NULL)
+		return fail(path, err);
+	fits = str_copy(full, USERFILE_PATH_MAX, real);
+	free(real);
+	if (!fits)
+		return err_set(err, ERR_USAGE, "the file name is too long");
+	if (stat(full, &st) != 0)
+		return fail(path, err);
+	return S_ISREG(st.st_mode) ||
+		err_set(err, ERR_IO, "can't write %s: not a regular file", path);
+}
+
+/* Without hard links, an empty file reserves the name. */
+static bool put_without_links(const char *temporary, const char *full)
+{
+	int fd = open(full, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+
+	return fd >= 0 && close(fd) == 0 && rename(temporary, full) == 0;
+}
+
+/* link() fails if the file exists, and rename() replaces it. */
+static bool put_there(
+	const char *temporary, const char *full, const char *path, bool overwrite, struct err *err)
+{
+	bool is_ok = overwrite ? rename(temporary, full) == 0 : link(temporary, full) == 0;
+
+	if (!is_ok && !overwrite && (errno == EPERM || errno == EOPNOTSUPP || errno == ENOSYS))
+		is_ok = put_without_links(temporary, full);
+	if (!is_ok && !overwrite && errno == EEXIST)
+		return err_set(err, ERR_REFUSED, "%s already exists", path);
+	return is_ok || fail(path, err);
+}
+
+static bool write_file(const char *full, const char *path, bool overwrite, const struct strbuf *sb,
+	struct err *err)
+{
+	char temporary[USERFILE_PATH_MAX + 32];
+	bool is_ok;
+	int fd;
+
+	str_printf(temporary, sizeof(temporary), "%s.%ld.new", full, (long)getpid());
+	fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0666);
+	if (fd < 0)
+		return fail(path, err);
+	is_ok = (fd_write_all(fd, sb->s, sb->len) && fsync(fd) == 0) || fail(path, err);
+	if (close(fd) != 0 && is_ok)
+		is_ok = fail(path, err);
+	is_ok = is_ok && put_there(temporary, full, path, overwrite, err);
+	if (!is_ok || !overwrite)
+		unlink(temporary);
+	return is_ok;
+}
+
+bool userfile_save(const char *path, bool overwrite, const struct strbuf *text, struct err *err)
+{
+	char full[USERFILE_PATH_MAX];
+
+	return userfile_path(path, full, err) && find_place(full, path, overwrite, err) &&
+		write_file(full, path, overwrite, text, err);
+}

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Getters for a plan's entries. it->of is the entry or NULL, and it->extra its struct checked. */
+#include "view/plans/plan_fields.h"
+
+#include <string.h>
+
+struct checked {
+	const struct plan_check *ck;
+	size_t at;
+};
+
+enum side { NOW, NEW };
+
+void plan_item_load(
+	struct item *it, const struct plan *plan, const struct plan_check *ck, size_t at)
+{
+	const struct plan_entry *entry = &plan->v[at];
+	struct checked *checked = arena_alloc(it->ar, sizeof(*checked));
+
+	*checked = (struct checked){ ck, at };
+	it->of = entry;
+	it->extra = checked;
+	it->tp = cluster_topic_find(it->cl, entry->topic);
+	it->pt = it->tp ? topic_partition_find(it->tp, entry->partition) : NULL;
+}
+
+static struct plan_effect effect_of(const struct item *it)
+{
+	const struct checked *checked = it->extra;
+
+	return it->of ? plan_check_effect(checked->ck, checked->at) : (struct plan_effect){ 0 };
+}
+
+static size_t replicas_of(const struct item *it, enum side side, int32_t ids[REPLICAS_MAX])
+{
+	const struct plan_entry *entry = it->of;
+
+	if (side == NOW || !entry)
+		return it->pt ? plan_present_replicas(it->pt, ids) : 0;
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		ids[i] = entry->replicas[i];
+	return entry->n_replicas;
+}
+
+static struct value get_topic(const struct item *it)
+{
+	const struct plan_entry *entry = it->of;
+
+	return value_ranked((int64_t)it->at, CELL_NORMAL, entry ? entry->topic : it->tp->name);
+}
+
+static struct value get_partition(const struct item *it)
+{
+	const struct plan_entry *entry = it->of;
+
+	return value_of(VALUE_NUMBER, entry ? entry->partition : it->pt->id);
+}
+
+static struct value get_replicas(const struct item *it)
+{
+	int32_t ids[REPLICAS_MAX];
+	size_t n = replicas_of(it, it->arg, ids);
+	bool is_same = it->arg == NEW && effect_of(it).change == PLAN_NONE;
+	struct strbuf sb;
+
+	if (it->arg == NOW && !it->pt)
+		return value_none(true);
+	if (item_is_batch(it))
+		return value_ids(ids, n);
+	strbuf_init(&sb);
+	for (size_t i = 0; i < n && it->form != FORM_ORDER; i++) {
+		strbuf_put(&sb, i ? "," : "");
+		strbuf_put(&sb, item_number(it, ids[i]));
+	}
+	return value_ranked(
+		n ? ids[0] : RANK_LAST, is_same ? CELL_DIM : CELL_NORMAL, item_take(it, &sb));
+}
+
+/* The replicas that only the side it->arg has. */
+static struct value get_difference(const struct item *it)
+{
+	int32_t ids[REPLICAS_MAX], others[REPLICAS_MAX];
+	size_t n = replicas_of(it, it->arg, ids), n_kept = 0;
+	size_t n_others = replicas_of(it, it->arg == NOW ? NEW : NOW, others);
+
+	for (size_t i = 0; i < n; i++)
+		if (!ids_has(others, n_others, ids[i]) && !ids_has(ids, n_kept, ids[i]))
+			ids[n_kept++] = ids[i];
+	return it->pt ? value_ids(ids, n_kept) : value_unknown();
+}
+
+static const char *present_dir(const struct item *it, int32_t broker)
+{
+	const struct disk_replica *re =
+		cluster_disk_replica(it->cl, broker, it->tp->name, it->pt->id, false, NULL);
+
+	return re ? cluster_broker_find(it->cl, broker)->disks->dirs[re->dir].path : NULL;
+}
+
+static struct value get_present_dirs(const struct item *it)
+{
+	int32_t ids[REPLICAS_MAX];
+	size_t n = replicas_of(it, NOW, ids);
+	json_t *list = json_array();
+	bool is_known = false;
+
+	for (size_t i = 0; i < n; i++) {
+		const char *dir = present_dir(it, ids[i]);
+
+		json_push(list, json_text(dir));
+		is_known |= dir != NULL;
+	}
+	if (!is_known)
+		json_decref(list);
+	return is_known ? value_json(list) : value_unknown();
+}
+
+/* "d1" for /data/d1, but the whole path if that is ambiguous or the broker has no such dir. */
+static const char *short_dir(const struct cluster *cl, int32_t broker, const char *path)
+{
+	const struct broker *br = cluster_broker_find(cl, broker);
+	const char *tail = strrchr(path, '/');
+	size_t n_alike = 0;
+
+	if (!br || !tail || !disks_dir(br->disks, path))
+		return path;
+	for (size_t i = 0; i < br->disks->n_dirs; i++)
+		n_alike += str_ends(br->disks->dirs[i].path, tail);
+	return n_alike == 1 ? tail + 1 : path;
+}
+
+static struct value get_new_dirs(const struct item *it)
+{
+	const struct plan_entry *entry = it->of;
+	struct strbuf sb;
+
+	if (entry && it->form == FORM_DATA) {
+		json_t *list = json_array();
+
+		for (size_t i = 0; i < entry->n_replicas; i++)
+			json_push(list, json_text(plan_dir(entry, i) ? plan_dir(entry, i) : "any"));
+		return value_json(list);
+	}
+	if (!entry || !entry->dirs)
+		return value_ranked(0, CELL_DIM, "any");
+	strbuf_init(&sb);
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		if (entry->dirs[i])
+			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", entry->replicas[i],
+				short_dir(it->cl, entry->replicas[i], entry->dirs[i]));
+	return value_text(item_take(it, &sb));
+}
+
+static struct value get_bytes(const struct item *it)
+{
+	int64_t bytes = effect_of(it).bytes;
+
+	return value_if(bytes >= 0, VALUE_BYTES, bytes);
+}
+
+static struct value get_change(const struct item *it)
+{
+	static const char *const names[] = { [PLAN_NONE] = "none",
+		[PLAN_DIR] = "dir",
+		[PLAN_ORDER] = "order",
+		[PLAN_MOVE] = "move" };
+
+	return value_text(names[effect_of(it).change]);
+}
+
+static bool put_first_finding(const struct plan_finding *finding, void *out)
+{
+	if (finding->severity != SEVERITY_INFO)
+		strbuf_printf(out, "%s: ", severity_name(finding->severity));
+	strbuf_put(out, finding->brief ? finding->brief : finding->text);
+	return false;
+}
+
+static struct value get_finding(const struct item *it)
+{
+	static const enum cell_style styles[] = { CELL_DIM, CELL_DEGRADED, CELL_WRONG };
+	const struct checked *checked = it->extra;
+	enum severity severity = effect_of(it).severity;
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	if (it->of && it->form != FORM_ORDER)
+		plan_check_entry(checked->ck, checked->at, put_first_finding, &sb);
+	return value_ranked(severity, styles[severity], item_take(it, &sb));
+}
+
+const struct field plan_fields[] = {
+	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12, .fit = 16, .max = 60,
+		.json = "topic" },
+	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4, .fit = 7,
+		.json = "partition" },
+	{ get_replicas, "NOW", "now", .arg = NOW, .min = 7, .fit = 20, .json = "replicas" },
+	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .fit = 20, .json = "target_replicas" },
+	{ get_new_dirs, "LOG DIRS", "dirs", FIELD_GROWS | FIELD_BY_TEXT, .min = 8, .fit = 10,
+		.max = 40, .need = 2, .json = "target_log_dirs" },
+	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 3, .json = "bytes_to_copy" },
+	{ get_finding, "FINDING", "finding", FIELD_GROWS | FIELD_BIG_FIRST, .min = 16, .max = 100,
+		.need = 1 },
+	{ get_present_dirs, .json = "log_dirs" },
+	{ get_difference, .arg = NEW, .json = "adding" },
+	{ get_difference, .arg = NOW, .json = "removing" },
+	{ get_change, .json = "change" },
+	{ 0 },
+};
