@@ -41,6 +41,11 @@ bool str_is_near(const char *typed, const char *meant, size_t *distance) __attri
  * no sign but '-', no blanks. */
 bool str_to_i64(const char *s, int64_t min, int64_t max, int64_t *out) __attribute__((warn_unused_result));
 
+struct arena;
+/* "1 topic", "1,204 topics". A count that isn't whole gives "2? topics". */
+const char *str_counted(struct arena *ar, uint64_t n, const char *noun);
+const char *str_counted_so_far(struct arena *ar, uint64_t n, bool is_whole, const char *noun);
+
 struct strbuf {
 	char *s;     /* never NULL after strbuf_init */
 	size_t len;  /* bytes before the NUL */

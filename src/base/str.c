@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/units.h"
 
 enum { STRBUF_FIRST_BYTES = 64 };
 
@@ -48,6 +49,19 @@ bool str_printf(char *dst, size_t size, const char *fmt, ...)
 	va_end(ap);
 	assert(n >= 0);
 	return (size_t)n < size;
+}
+
+const char *str_counted_so_far(struct arena *ar, uint64_t n, bool is_whole, const char *noun)
+{
+	char count[UNITS_TEXT_MAX];
+
+	return arena_printf(ar, "%s %s%s", units_count_so_far(count, (int64_t)n, is_whole), noun,
+		n == 1 && is_whole ? "" : "s");
+}
+
+const char *str_counted(struct arena *ar, uint64_t n, const char *noun)
+{
+	return str_counted_so_far(ar, n, true, noun);
 }
 
 bool str_same(const char *a, const char *b)

@@ -133,8 +133,8 @@ void delete_say_dry_run(struct batch_job *job, const struct command *cm)
 	strbuf_init(&text);
 	strbuf_printf(&text,
 		"Nothing was sent. To delete %s (%s), add: --operate --execute --expect-count %zu",
-		command_counted(cm->text, cm->n_items, "topic"),
-		command_counted(cm->text, command_totals(cm).partitions, "partition"), cm->n_items);
+		str_counted(cm->text, cm->n_items, "topic"),
+		str_counted(cm->text, command_totals(cm).partitions, "partition"), cm->n_items);
 	if (cluster != NULL) {
 		strbuf_put(&text, " --expect-cluster ");
 		strbuf_put_shell(&text, cluster);

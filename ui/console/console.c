@@ -575,6 +575,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	co->ar = arena_new(0);
 	prompt_init(&co->pr);
 	screens_init(&co->st, session_cluster(ss));
+	co->st.policy = &opt->policy;
 	co->marks = choice_new();
 	co->st.marks = co->marks;
 	operate_init(&co->op, opt, ss);

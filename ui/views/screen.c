@@ -143,6 +143,7 @@ struct screen *screens_push(struct screens *st, const struct view_type *type, co
 	view_take_deletions(sc->view, st->deletions);
 	sc->view->marks = st->marks;
 	sc->view->operate = st->change;
+	sc->view->policy = st->policy;
 	st->v[st->n++] = sc;
 	screen_requery(sc, now);
 	return sc;

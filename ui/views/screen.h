@@ -35,6 +35,7 @@ struct screen {
 
 struct screens {
 	const struct cluster *cl;
+	const struct policy *policy;
 	const struct problems *problems;
 	const struct deletions *deletions;
 	const struct choice *marks; /* handed to each that is opened; NULL: none */

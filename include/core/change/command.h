@@ -118,8 +118,6 @@ struct command_totals command_totals(const struct command *cm);
 /* "809 KiB", "at least 809 KiB" or "size unknown". */
 const char *command_size_text(struct arena *ar, const struct command_totals *sum);
 
-/* "1 topic", "1,200 topics" */
-const char *command_counted(struct arena *ar, uint64_t n, const char *noun);
 /* "12 topics: a, b, ... and 2 more" */
 const char *command_names(struct arena *ar, const struct command *cm);
 /* The profile's name, else the first six characters of the cluster id; "" if unknown. */

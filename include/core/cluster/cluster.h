@@ -66,6 +66,12 @@ struct reported_state {
 	mono_ms seen;              /* of the last answer */
 };
 
+/* Names a replica, or with BROKER_NONE a whole partition. The topic is borrowed. */
+struct replica_name {
+	const char *topic;
+	int32_t partition, broker;
+};
+
 struct partition {
 	int32_t id;
 	int32_t leader, leader_epoch, controller_epoch; /* leader BROKER_NONE when none or unknown */

@@ -3,6 +3,7 @@
 #ifndef CORE_PROBLEMS_HELD_REPLICAS_H
 #define CORE_PROBLEMS_HELD_REPLICAS_H
 
+#include "base/mem.h"
 #include "core/reassign/throttle.h"
 
 struct held_replicas {
@@ -11,9 +12,8 @@ struct held_replicas {
 };
 
 struct held_replicas held_replicas_of(const struct cluster *cl);
-/* Calls `fn` with each replica that this throttle limits. */
-void held_replicas_each(const struct held_replicas *held, const struct cluster *cl,
-	const struct throttle *to, void (*fn)(const struct throttle_move *replica, void *ctx),
-	void *ctx);
+/* The *n replicas that this throttle limits. */
+const struct replica_name *held_replicas_by(const struct held_replicas *held,
+	const struct cluster *cl, const struct throttle *to, struct arena *ar, size_t *n);
 
 #endif

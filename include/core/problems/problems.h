@@ -110,6 +110,7 @@ const struct problem *problems_at(const struct problems *tr, size_t i);
 const struct problem *problems_find(const struct problems *tr, const char *key);
 /* The throttles that it looks at, for others in the same turn. */
 struct throttles_memo *problems_throttles(const struct problems *tr);
+const struct throttles *problems_throttles_of(const struct problems *tr, const struct cluster *cl); /* through that memo */
 /* Describes PROBLEM_DATA_LOST from one reading, without a hold time; NULL: no loss. The caller frees it. */
 char *problems_data_loss(const struct cluster *cl);
 /* "orphan replica": the name of a kind, in few words; and for several ("orphan replicas"). Static. */

@@ -21,9 +21,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct cluster;
+#include "core/cluster/cluster.h"
+
 struct strbuf;
-struct topic;
 
 enum throttle_setting {
 	THROTTLE_LEADER_RATE,   /* bytes/s a broker sends of replicas in the leader lists */
@@ -34,13 +34,6 @@ enum throttle_setting {
 };
 /* "leader.replication.throttled.rate": Kafka's name. Static. */
 const char *throttle_setting_name(enum throttle_setting setting);
-
-/* A move that a throttle serves. */
-struct throttle_move {
-	const char *topic;
-	int32_t partition;
-	int32_t broker;      /* the one whose rate it is, or that has the future replica; BROKER_NONE: of a list */
-};
 
 /* Which moves a throttle serves. Later values need more attention. */
 enum throttle_use {
@@ -57,8 +50,10 @@ struct throttle {
 	enum throttle_setting setting;
 	int32_t broker;      /* BROKER_NONE: a topic's, or <default> */
 	const char *topic;   /* NULL: a broker's */
+	const char *scope, *name, *setting_name; /* as throttle_scope, throttle_name and throttle_setting_name return them */
+	const char *owner;   /* "broker 3", "topic orders" or "all brokers" */
 	const char *value;   /* as it stands; hostile text */
-	struct throttle_move *serves; /* sorted by topic, partition, broker; what is known of them */
+	struct replica_name *serves; /* sorted by topic, partition, broker; what is known of them. A list's have no broker */
 	size_t n_serves;
 	bool is_whole;       /* those are all */
 	enum throttle_use use;
@@ -67,7 +62,8 @@ struct throttle {
 
 struct throttles {
 	struct throttle *v;  /* brokers' first, <default> before all, by broker and setting; then topics', by name and setting */
-	size_t n;
+	struct arena *names;
+	size_t n, n_leftover;
 	size_t n_unread;     /* config nodes of brokers and topics (and lists of such) that are not known: more may be set there */
 };
 

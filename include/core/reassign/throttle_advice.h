@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/units.h"
+#include "core/pattern/policy.h"
 #include "core/reassign/throttle.h"
 
 /* Bytes per second. -1 for a list, and for a value that brokers refuse. */
@@ -12,9 +13,10 @@ int64_t throttle_rate(const struct throttle *to);
 /* "1.0 MiB/s", "2 replicas" or "all". A value that brokers refuse is returned as it is. */
 const char *throttle_limit_text(const struct throttle *to, struct arena *ar);
 /* Tools set throttles before they start the moves, so a new throttle may only look leftover. */
-bool throttle_is_new(const struct cluster *cl, const struct throttle *to, wall_ms now);
+bool throttle_is_new(
+	const struct cluster *cl, const struct policy *po, const struct throttle *to, wall_ms now);
 /* One line that introduces the command to remove the throttle. */
-const char *throttle_advice(
-	const struct cluster *cl, const struct throttle *to, wall_ms now, struct arena *ar);
+const char *throttle_advice(const struct cluster *cl, const struct policy *po,
+	const struct throttle *to, wall_ms now, struct arena *ar);
 
 #endif

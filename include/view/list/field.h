@@ -28,7 +28,8 @@ enum form {
 /* One entity, as getters see it. All is borrowed until the cluster changes. */
 struct item {
 	const struct cluster *cl;
-	const struct view *view; /* NULL in batch commands */
+	const struct view *view;     /* NULL in batch commands */
+	const struct policy *policy; /* the view's */
 	wall_ms now;
 	struct arena *ar; /* for the texts of values */
 	enum form form;
@@ -80,6 +81,7 @@ enum {
 	FIELD_PATH = 1 << 4,      /* grows; is shortened at the left */
 	FIELD_BY_TEXT = 1 << 5,   /* sorts by its text, not by its rank */
 	FIELD_IF_ANY = 1 << 6,    /* is shown last while no row has a value; needs `fit` */
+	FIELD_SEARCH = 1 << 7,    /* the filter searches its text */
 	FIELD_AMOUNT = FIELD_RIGHT | FIELD_BIG_FIRST
 };
 
@@ -173,13 +175,21 @@ struct value value_since(struct since since);
 struct value value_size(const struct item *it, bool is_whole, int64_t bytes);
 struct value value_json(json_t *json); /* takes `json` */
 struct value value_ids(const int32_t *ids, size_t n);
+/* For batch: objects in JSON, and "orders:0 orders:1 orders:2 and 40 more" in a table. */
+struct value value_replicas(const struct item *it, const struct replica_name *v, size_t n);
 json_t *value_to_json(struct value value);
+
+/* A getter for a `const char *` member of it->of. The field's `arg` is the member's offset.
+ * Without FIELD_BY_TEXT, it sorts in the order of the entities. */
+struct value field_text(const struct item *it);
 
 /* Each of these reads a field of an item, and sets it->arg for that. */
 struct cell field_cell(const struct field *field, struct item *it);
 size_t field_width(const struct field *field, struct item *it); /* 0 without a value */
 int64_t field_rank(const struct field *field, struct item *it);
 enum verdict field_matches(const struct field *field, struct item *it);
+/* The texts of the fields with FIELD_SEARCH, separated by blanks. */
+const char *field_search_text(const struct field *fields, struct item *it);
 
 /* NULL if the table, which may be NULL, has no such filter word. */
 const struct field *field_of_word(const struct field *fields, const char *word);

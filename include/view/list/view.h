@@ -40,11 +40,12 @@ struct view {
 	char *arg;   /* what was opened, such as a topic's name; NULL if nothing */
 	void *state; /* type->state_size bytes, cleared at first */
 
-	/* The sources, all borrowed. All but the cluster may be NULL. */
+	/* The sources, all borrowed. A source that the view doesn't read may be NULL. */
 	const struct cluster *cl;
 	const struct problems *problems;
 	const struct deletions *deletions;
 	const struct choice *marks;
+	const struct policy *policy;
 	const struct journal_facts *journal;
 	const struct operate *operate; /* only code in ui can look into it */
 
@@ -58,6 +59,7 @@ struct view {
 	struct list *list;               /* NULL in a page */
 	struct arena *kept;              /* a list's own data; cleared before type->count */
 	size_t n_all, n_undecided;       /* entities before the filter; those it can't decide */
+	bool is_partial;                 /* more entities may exist; set by `describe` */
 	struct cell head[VIEW_HEAD_MAX]; /* the lines above the table */
 	size_t n_head;
 	const char *legend; /* explains the signs in the table; NULL if there are none */
@@ -100,8 +102,11 @@ struct view_type {
 
 	/* The rest is for lists. */
 	const struct field *fields;
-	/* The number of entities. Their order breaks ties. Without `count`, `load` and `key`, the
-	 * entities are the cluster's topics, and an update reads only the topics that changed. */
+	/* "topic". If the filter hides all entities, the engine says so, not `describe`. */
+	const char *noun;
+	/* The number of entities. Their order breaks ties. Without `count`, the list ends where
+	 * `load` first fails. Without `load` and `key` too, the entities are the cluster's topics,
+	 * and an update reads only the topics that changed. */
 	size_t (*count)(struct view *view);
 	/* Fills in entity it->at. Returns false if the list doesn't have it. The cluster may have
 	 * changed since `count`. */
@@ -112,8 +117,9 @@ struct view_type {
 	/* Over topics: gives a row to each partition for which this is true. */
 	bool (*has_partition)(const struct item *it);
 
-	/* Decide the filter words that aren't fields: the text to search, and the words for topics
-	 * (view/list/query.h). A list that has neither isn't filtered. */
+	/* Decide the filter words that aren't fields: the text to search (default: the fields with
+	 * FIELD_SEARCH), and the words for topics (view/list/query.h). A list that has neither
+	 * isn't filtered. */
 	const char *(*search_text)(const struct item *it);
 	enum verdict (*topic_word)(const struct item *it, const struct query_word *word);
 
@@ -164,11 +170,14 @@ const char *view_count(const struct view *view, size_t n);                     /
 const char *view_counted(const struct view *view, size_t n, const char *noun); /* "2 topics" */
 /* "2? topics" unless the count is whole. */
 const char *view_so_far(const struct view *view, size_t n, bool is_whole, const char *noun);
-const char *view_shown(const struct view *view);     /* the number of rows */
+const char *view_all(const struct view *view);   /* "6 topics", before the filter; needs `noun` */
+const char *view_shown(const struct view *view); /* the number of rows */
 const char *view_undecided(const struct view *view); /* ", 3 unknown" or "" */
 
 /* For `enter`. Returns false if `arg` is too long. */
 bool view_target_set(struct view_target *to, const struct view_type *type, const char *arg);
+/* An `enter` for the keys "topic:NAME" and "broker:ID", which may continue after a slash. */
+bool view_enter_named(const struct view *view, const char *key, struct view_target *to);
 /* For a field's `has_data`: some broker has reported its log dirs. */
 bool view_has_disks(const struct view *view);
 /* The index of a column that the list must have. */

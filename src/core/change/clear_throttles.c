@@ -8,14 +8,6 @@
 #include "core/pattern/policy.h"
 #include "core/reassign/throttle.h"
 
-static const char *name_of(struct arena *ar, const struct throttle *to)
-{
-	char name[ZNODE_NAME_MAX + 1];
-
-	return arena_printf(ar, "%s %s %s", throttle_scope(to),
-		throttle_name(to, name, sizeof(name)), throttle_setting_name(to->setting));
-}
-
 /* Tools set the throttles before the moves start, so a new throttle only looks leftover. */
 static bool is_recent(const struct command_facts *fa, wall_ms changed)
 {
@@ -49,9 +41,9 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 	const struct throttle *to, bool is_needed)
 {
 	struct command_item *it = command_add(cm, to->topic != NULL ? to->topic : "",
-		PARTITION_NONE, to->broker, throttle_setting_name(to->setting));
+		PARTITION_NONE, to->broker, to->setting_name);
 
-	it->name = name_of(cm->text, to);
+	it->name = arena_printf(cm->text, "%s %s", to->owner, to->setting_name);
 	it->detail = it->before = arena_strdup(cm->text, to->value);
 	if (is_needed)
 		command_leave_out(it, ITEM_EXCLUDED, "may-be-needed",
@@ -130,7 +122,7 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 static struct command_words words(
 	const struct command *cm, const struct command_facts *fa, struct arena *ar)
 {
-	const char *count = command_counted(ar, cm->n_items, "leftover throttle");
+	const char *count = str_counted(ar, cm->n_items, "leftover throttle");
 
 	return (struct command_words){
 		.title = arena_printf(ar, "Remove %s", count),

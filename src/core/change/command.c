@@ -171,16 +171,9 @@ const char *command_size_text(struct arena *ar, const struct command_totals *sum
 		ar, "%s%s", sum->is_whole ? "" : "at least ", units_bytes(size, sum->bytes));
 }
 
-const char *command_counted(struct arena *ar, uint64_t n, const char *noun)
-{
-	char count[UNITS_TEXT_MAX];
-
-	return arena_printf(ar, "%s %s%s", units_count(count, (int64_t)n), noun, n == 1 ? "" : "s");
-}
-
 const char *command_names(struct arena *ar, const struct command *cm)
 {
-	const char *text = command_counted(ar, cm->n_items, cm->ops->noun);
+	const char *text = str_counted(ar, cm->n_items, cm->ops->noun);
 	char more[UNITS_TEXT_MAX];
 	size_t n;
 

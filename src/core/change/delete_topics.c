@@ -45,7 +45,7 @@ static struct command_words words(
 {
 	struct command_words out = deletion_confirmation(cm, fa, ar, "delete", "delete");
 
-	out.title = arena_printf(ar, "Delete %s", command_counted(ar, cm->n_items, "topic"));
+	out.title = arena_printf(ar, "Delete %s", str_counted(ar, cm->n_items, "topic"));
 	out.request =
 		arena_printf(ar, "DeleteTopics to the controller, at most %u topics at a time",
 			fa->po->group_topics);

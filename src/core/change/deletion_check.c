@@ -438,8 +438,8 @@ struct command_words deletion_confirmation(const struct command *cm, const struc
 	bool is_one = cm->n_items == 1;
 
 	words.effect = arena_printf(ar, "%s %s; %s, %s%s%s", effect, command_names(ar, cm),
-		command_counted(ar, sum.partitions, "partition"),
-		command_counted(ar, sum.replicas, "replica"), sum.bytes >= 0 ? ", " : "",
+		str_counted(ar, sum.partitions, "partition"),
+		str_counted(ar, sum.replicas, "replica"), sum.bytes >= 0 ? ", " : "",
 		sum.bytes >= 0 ? command_size_text(ar, &sum) : "");
 	words.question = arena_printf(ar,
 		is_one ? "Type the topic's name to %s it: " : "Type how many topics to %s: ", verb);

@@ -119,7 +119,7 @@ static struct command_words words(
 {
 	return (struct command_words){
 		.title = arena_printf(
-			ar, "Elect %s", command_counted(ar, cm->n_items, "preferred leader")),
+			ar, "Elect %s", str_counted(ar, cm->n_items, "preferred leader")),
 		.effect = arena_printf(ar, "elect %s", command_names(ar, cm)),
 		.request = "ElectLeaders (preferred) to the controller",
 		.how = "No data is copied. Clients switch to the new leader after a short pause.",

@@ -51,7 +51,7 @@ static struct command_words words(
 	bool is_one = cm->n_items == 1;
 
 	out.title = arena_printf(ar, "Write the deletion marker%s of %s", is_one ? "" : "s",
-		command_counted(ar, cm->n_items, "topic"));
+		str_counted(ar, cm->n_items, "topic"));
 	out.request = "create /admin/delete_topics/<topic>, one after the other";
 	out.how = arena_printf(ar,
 		"kafops creates %s node /admin/delete_topics/NAME in ZooKeeper%s. The controller "

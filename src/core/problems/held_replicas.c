@@ -8,7 +8,7 @@
 #include "core/problems/under_cause.h"
 
 struct held_replica {
-	struct throttle_move replica;
+	struct replica_name replica;
 	int32_t leader;
 	uint8_t sides; /* as in struct under_item */
 };
@@ -68,18 +68,20 @@ static bool limits(
 	}
 }
 
-void held_replicas_each(const struct held_replicas *held, const struct cluster *cl,
-	const struct throttle *to, void (*fn)(const struct throttle_move *replica, void *ctx),
-	void *ctx)
+const struct replica_name *held_replicas_by(const struct held_replicas *held,
+	const struct cluster *cl, const struct throttle *to, struct arena *ar, size_t *n)
 {
 	const struct held_replica *v = held->v;
 	size_t at = 0, end = held->n;
+	struct replica_name *out;
 
 	if (to->topic) {
 		at = lower_bound(i, held->n, topic_name_cmp(v[i].replica.topic, to->topic) < 0);
 		end = lower_bound(i, held->n, topic_name_cmp(v[i].replica.topic, to->topic) <= 0);
 	}
-	for (; at < end; at++)
+	out = arena_alloc(ar, (end - at + 1) * sizeof(*out));
+	for (*n = 0; at < end; at++)
 		if (limits(cl, to, &v[at]))
-			fn(&v[at].replica, ctx);
+			out[(*n)++] = v[at].replica;
+	return out;
 }

@@ -39,9 +39,14 @@ static void see_left(const struct problem_scan *scan, const struct throttle *to)
 
 void scan_throttles(const struct problem_scan *scan)
 {
-	const struct throttles *th = throttles_memo_of(problems_throttles(scan->tr), scan->cl);
+	const struct throttles *th = problems_throttles_of(scan->tr, scan->cl);
 
 	for (size_t i = 0; i < th->n; i++)
 		if (th->v[i].use == THROTTLE_LEFT)
 			see_left(scan, &th->v[i]);
+}
+
+const struct throttles *problems_throttles_of(const struct problems *tr, const struct cluster *cl)
+{
+	return throttles_memo_of(problems_throttles(tr), cl);
 }

@@ -248,16 +248,19 @@ static void add_serves(struct throttle *to, const char *topic, int32_t partition
 	/* Grows by doubling from 8: full exactly at 0 and at each power of two from 8 on. */
 	if (to->n_serves == 0 || (to->n_serves >= 8 && (to->n_serves & (to->n_serves - 1)) == 0))
 		to->serves = mem_realloc_array(to->serves, to->n_serves ? to->n_serves * 2 : 8, sizeof(*to->serves));
-	to->serves[to->n_serves++] = (struct throttle_move){ topic, partition, broker };
+	to->serves[to->n_serves++] = (struct replica_name){ topic, partition, broker };
 }
 
 static struct throttle *add_throttle(struct scan *sc, enum throttle_setting setting, int32_t broker, const char *topic, const char *value)
 {
-	struct throttles *th = sc->out;
+	struct throttle *to = array_push(sc->out->v, sc->out->n, sc->cap_out);
+	char id[16];
 
-	array_reserve(th->v, sc->cap_out, th->n + 1);
-	th->v[th->n] = (struct throttle){ .setting = setting, .broker = broker, .topic = topic, .value = value, .is_whole = true };
-	return &th->v[th->n++];
+	*to = (struct throttle){ setting, broker, topic, .setting_name = names[setting], .value = value, .is_whole = true };
+	to->scope = throttle_scope(to);
+	to->name = topic ? topic : arena_strdup(sc->out->names, throttle_name(to, id, sizeof(id)));
+	to->owner = topic || broker != BROKER_NONE ? arena_printf(sc->out->names, "%s %s", to->scope, to->name) : "all brokers";
+	return to;
 }
 
 static void set_doubt(struct throttle *to, const char *why)
@@ -313,7 +316,7 @@ static void serve_broker(const struct scan *sc, struct throttle *to, const struc
 
 static int serves_cmp(const void *a, const void *b)
 {
-	const struct throttle_move *x = a, *y = b;
+	const struct replica_name *x = a, *y = b;
 	int by = topic_name_cmp(x->topic, y->topic);
 
 	if (by != 0)
@@ -531,7 +534,7 @@ static void scan_fini(struct scan *sc)
 
 struct throttles throttles_of(const struct cluster *cl)
 {
-	struct throttles th = { NULL, 0, 0 };
+	struct throttles th = { .names = arena_new(256) };
 	struct scan sc = { .cl = cl, .out = &th };
 	bool has_all_lists = fact_is_known(&cl->topics_fact);
 
@@ -547,6 +550,8 @@ struct throttles throttles_of(const struct cluster *cl)
 	}
 	set_beside(&th);
 	set_unused(&th, has_all_lists);
+	for (size_t i = 0; i < th.n; i++)
+		th.n_leftover += th.v[i].use == THROTTLE_LEFT;
 	scan_fini(&sc);
 	return th;
 }
@@ -556,6 +561,7 @@ void throttles_fini(struct throttles *th)
 	for (size_t i = 0; i < th->n; i++)
 		mem_free(&th->v[i].serves);
 	mem_free(&th->v);
+	arena_free(&th->names);
 	memset(th, 0, sizeof(*th));
 }
 

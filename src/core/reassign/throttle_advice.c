@@ -5,8 +5,6 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 
-enum { SETTLED_MS = 5 * 60 * 1000 };
-
 int64_t throttle_rate(const struct throttle *to)
 {
 	int64_t rate;
@@ -28,8 +26,7 @@ const char *throttle_limit_text(const struct throttle *to, struct arena *ar)
 	if (!to->topic || !throttle_list_parse(to->value, &list))
 		return to->value;
 	if (!list.is_all)
-		limit = arena_printf(ar, "%s replica%s", units_count(text, (int64_t)list.n),
-			list.n == 1 ? "" : "s");
+		limit = str_counted(ar, list.n, "replica");
 	throttle_list_fini(&list);
 	return limit;
 }
@@ -41,23 +38,25 @@ static dur_ms age_of(const struct cluster *cl, const struct throttle *to, wall_m
 	const struct broker *br = cluster_broker_find(cl, to->broker);
 	int64_t changed = tp ? tp->config_changed.ms : br ? br->config_changed.ms : 0;
 
-	return changed ? now.ms - changed : SETTLED_MS;
+	return changed ? now.ms - changed : INT64_MAX;
 }
 
-bool throttle_is_new(const struct cluster *cl, const struct throttle *to, wall_ms now)
+bool throttle_is_new(
+	const struct cluster *cl, const struct policy *po, const struct throttle *to, wall_ms now)
 {
-	return to->use == THROTTLE_LEFT && age_of(cl, to, now) < SETTLED_MS;
+	return to->use == THROTTLE_LEFT && po->leftover_minutes > 0 &&
+		age_of(cl, to, now) < (dur_ms)po->leftover_minutes * 60000;
 }
 
-const char *throttle_advice(
-	const struct cluster *cl, const struct throttle *to, wall_ms now, struct arena *ar)
+const char *throttle_advice(const struct cluster *cl, const struct policy *po,
+	const struct throttle *to, wall_ms now, struct arena *ar)
 {
 	bool is_one = to->n_serves == 1;
 	char text[UNITS_TEXT_MAX];
 
 	switch (to->use) {
 	case THROTTLE_LEFT:
-		if (!throttle_is_new(cl, to, now))
+		if (!throttle_is_new(cl, po, to, now))
 			return "Leftover: its moves are over. C clears all leftovers. To remove "
 			       "only this one:";
 		return arena_printf(ar,

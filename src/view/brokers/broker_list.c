@@ -184,9 +184,10 @@ static struct value get_epoch(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_id, "BROKER", "broker", FIELD_RIGHT, .min = 6, .fit = 11, .json = "broker" },
-	{ get_address, "ADDRESS", "address", FIELD_NAME | FIELD_BY_TEXT, .min = 10, .fit = 18,
-		.max = 270 },
+	{ get_id, "BROKER", "broker", FIELD_RIGHT | FIELD_SEARCH, .min = 6, .fit = 11,
+		.json = "broker" },
+	{ get_address, "ADDRESS", "address", FIELD_SEARCH | FIELD_NAME | FIELD_BY_TEXT, .min = 10,
+		.fit = 18, .max = 270 },
 	{ get_state, "STATE", "state", .min = 5, .json = "state" },
 	{ get_controller_sign, "CTRL", "controller", .min = 4, .need = 1 },
 	{ get_since, "SINCE", "since", .min = 11, .need = 2, .json = "since" },
@@ -200,8 +201,8 @@ static const struct field fields[] = {
 		.json = "size_bytes" },
 	{ get_dirs, "DIRS", "dirs", FIELD_RIGHT, .min = 5, .need = 4, .has_data = view_has_disks,
 		.json = "log_dirs" },
-	{ get_rack, "RACK", "rack", FIELD_BY_TEXT | FIELD_IF_ANY, .min = 4, .fit = 20, .need = 8,
-		.json = "rack" },
+	{ get_rack, "RACK", "rack", FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 4,
+		.fit = 20, .need = 8, .json = "rack" },
 	{ get_listeners, "LISTENERS", "listeners", FIELD_GROWS | FIELD_BY_TEXT, .min = 9, .fit = 40,
 		.max = 240, .need = 9, .json = "endpoints" },
 	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT, .min = 5, .need = 10 },
@@ -219,11 +220,6 @@ static const struct field fields[] = {
 	{ 0 },
 };
 
-static size_t count(struct view *view)
-{
-	return view->cl->n_brokers;
-}
-
 static bool load(struct item *it)
 {
 	it->br = it->at < it->cl->n_brokers ? it->cl->brokers[it->at] : NULL;
@@ -233,13 +229,6 @@ static bool load(struct item *it)
 static const char *key_of(const struct item *it, int32_t *partition)
 {
 	return item_number(it, it->br->id);
-}
-
-static const char *search_text(const struct item *it)
-{
-	const char *address = get_address(it).text, *rack = get_rack(it).text;
-
-	return item_printf(it, "%d %s %s", it->br->id, address ? address : "?", rack ? rack : "");
 }
 
 static void style(const struct item *it, struct row *row)
@@ -253,13 +242,12 @@ static void style(const struct item *it, struct row *row)
 static void describe(struct view *view)
 {
 	const struct cluster *cl = view->cl;
-	const char *all = view_counted(view, cl->n_brokers, "broker");
 	size_t up = cluster_brokers_up(cl);
 	char text[UNITS_TEXT_MAX];
 
 	if (view->qu.n_words > 0)
 		view_title(view, "%s of ", view_shown(view));
-	view_title(view, "%s", all);
+	view_title(view, "%s", view_all(view));
 	if (cluster_brokers_are_known(cl)) {
 		view_title(view, ": %zu up, %zu down", up, cl->n_brokers - up);
 		view_title_style(view, up < cl->n_brokers ? CELL_WRONG : CELL_NORMAL);
@@ -276,9 +264,7 @@ static void describe(struct view *view)
 		view_title(view, "; controller unreadable: %s", why_text(cl->controller_why));
 	}
 
-	if (cl->n_brokers > 0)
-		view_no_match(view, all);
-	else if (cl->broker_ids_fact.know == KNOW_UNREADABLE)
+	if (cl->broker_ids_fact.know == KNOW_UNREADABLE)
 		view_empty(view, "/brokers/ids can't be read: %s", why_text(cl->broker_ids_why));
 	else if (cl->broker_ids_fact.know == KNOW_ABSENT)
 		view_empty(view,
@@ -297,10 +283,9 @@ const struct view_type broker_list = {
 	.describe = describe,
 	.opens = &broker_replica_list,
 	.fields = fields,
-	.count = count,
+	.noun = "broker",
 	.load = load,
 	.key = key_of,
-	.search_text = search_text,
 	.order = get_state,
 	.order_text = "by state, then id",
 	.tie_text = "broker",

@@ -250,7 +250,6 @@ static void describe(struct view *view)
 {
 	const struct journal_facts *jf = view->journal;
 	const struct journal_rows *rows = view->state;
-	const char *all = view_counted(view, view->n_all, "command");
 
 	if (jf->error || rows->n_unknown > 0 || jf->n_bad > 0)
 		view_title_style(view, CELL_WRONG);
@@ -259,7 +258,7 @@ static void describe(struct view *view)
 		view_empty(view, "%s", jf->error);
 		return;
 	}
-	view_title(view, "%s in the journal", all);
+	view_title(view, "%s in the journal", view_all(view));
 	if (rows->n_unknown > 0)
 		view_title(view, ", %s with unknown outcome", view_count(view, rows->n_unknown));
 	if (jf->n_bad > 0)
@@ -267,10 +266,7 @@ static void describe(struct view *view)
 			view_count(view, jf->bad_at));
 	if (jf->n_left_out > 0)
 		view_title(view, ", %s older records not shown", view_count(view, jf->n_left_out));
-	if (view->n_all > 0)
-		view_no_match(view, all);
-	else
-		view_empty(view, "No change was requested from this account on this host");
+	view_empty(view, "No change was requested from this account on this host");
 }
 
 const struct view_type journal_list = {
@@ -283,6 +279,7 @@ const struct view_type journal_list = {
 	.describe = describe,
 	.opens = &record_page,
 	.fields = fields,
+	.noun = "command",
 	.count = count,
 	.load = load,
 	.key = key_of,

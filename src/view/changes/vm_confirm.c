@@ -203,9 +203,9 @@ static const char *put_check(struct confirm_page *cp)
 	page_gap(cp->pg);
 	cp->pg->tb.title_style = errors > 0 ? CELL_WRONG : CELL_NORMAL;
 	return arena_printf(cp->ar, "%s%s%s%s", errors + warnings > 0 ? ": " : "",
-		errors > 0 ? command_counted(cp->ar, errors, "error") : "",
+		errors > 0 ? str_counted(cp->ar, errors, "error") : "",
 		errors > 0 && warnings > 0 ? ", " : "",
-		warnings > 0 ? command_counted(cp->ar, warnings, "warning") : "");
+		warnings > 0 ? str_counted(cp->ar, warnings, "warning") : "");
 }
 
 /* A long list of items comes last, below what must be read. */

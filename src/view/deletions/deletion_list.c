@@ -34,11 +34,6 @@ static const struct deletion *deletion(const struct item *it)
 	return it->of;
 }
 
-static struct value get_topic(const struct item *it)
-{
-	return value_text(deletion(it)->topic);
-}
-
 static struct value get_czxid(const struct item *it)
 {
 	return value_if(deletion(it)->czxid != 0, VALUE_NUMBER, deletion(it)->czxid);
@@ -133,11 +128,6 @@ static struct value get_requested(const struct item *it)
 static struct value get_ended(const struct item *it)
 {
 	return value_time(VALUE_TIME, deletion(it)->ended_at);
-}
-
-static struct value get_end_reason(const struct item *it)
-{
-	return value_text(deletion(it)->end_reason);
 }
 
 static struct value get_attempts(const struct item *it)
@@ -256,8 +246,8 @@ static struct value is_blocked(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_topic, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT, .min = 12, .fit = 24, .max = 260,
-		.json = "topic" },
+	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT, .min = 12, .fit = 24,
+		.max = 260, .json = "topic", .arg = offsetof(struct deletion, topic) },
 	{ get_state, "STATE", "state", .min = 9, .fit = 24, .json = "state" },
 	{ get_in_phase, "DONE", "done", FIELD_AMOUNT, PHASE_DONE, .min = 4, .fit = 16, .need = 2,
 		.width = phase_width },
@@ -283,7 +273,7 @@ static const struct field fields[] = {
 	{ get_left_as_of, .json = "bytes_left_as_of" },
 	{ get_replica_states, .json = "replica_states" },
 	{ get_ended, .json = "ended_at" },
-	{ get_end_reason, .json = "end_reason" },
+	{ field_text, .json = "end_reason", .arg = offsetof(struct deletion, end_reason) },
 	{ get_state, .word = "waiting",
 		"a replica is waiting for a broker, a log dir or another event" },
 	{ get_state, .word = "queued", "the controller has not started the deletion" },
@@ -420,9 +410,7 @@ static void describe(struct view *view)
 	const struct cluster *cl = view->cl;
 
 	title(view);
-	if (view->n_all > 0)
-		view_no_match(view, view_counted(view, view->n_all, "deletion"));
-	else if (cl->markers_fact.know == KNOW_UNREADABLE)
+	if (cl->markers_fact.know == KNOW_UNREADABLE)
 		view_empty(view, "Can't read /admin/delete_topics: %s", why_text(cl->markers_why));
 	else if (cl->markers_fact.know == KNOW_UNKNOWN)
 		view_empty(view, "Reading the queued deletions");
@@ -446,6 +434,7 @@ const struct view_type deletion_list = {
 	.opens = &deletion_page,
 	.copy = copy,
 	.fields = fields,
+	.noun = "deletion",
 	.count = count,
 	.load = load,
 	.key = key_of,

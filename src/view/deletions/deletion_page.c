@@ -270,7 +270,7 @@ static void describe(struct view *view)
 static bool enter(const struct view *view, const char *key, struct view_target *to)
 {
 	if (str_starts(key, "broker:"))
-		return view_target_set(to, &broker_replica_list, key + strlen("broker:"));
+		return view_enter_named(view, key, to);
 	to->type = &deletion_page;
 	return str_starts(key, "partition:") &&
 		str_printf(

@@ -10,6 +10,7 @@
 
 #include "base/utf8.h"
 
+enum { REPLICAS_NAMED = 3 };
 enum { NEED_LAST = 200 }; /* of a column that has no data */
 
 __attribute__((format(printf, 2, 0))) static const char *format(
@@ -103,6 +104,42 @@ struct value value_ids(const int32_t *ids, size_t n)
 	for (size_t i = 0; i < n; i++)
 		json_push(list, json_integer(ids[i]));
 	return value_json(list);
+}
+
+static json_t *replicas_json(const struct replica_name *v, size_t n)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < n; i++) {
+		json_t *one = json_object();
+
+		json_put(one, "topic", json_text(v[i].topic));
+		json_put(one, "partition", json_integer(v[i].partition));
+		json_put(one, "broker",
+			v[i].broker == BROKER_NONE ? json_null() : json_integer(v[i].broker));
+		json_push(list, one);
+	}
+	return list;
+}
+
+struct value value_replicas(const struct item *it, const struct replica_name *v, size_t n)
+{
+	const char *text = n > 0 ? "" : "none";
+
+	if (it->form == FORM_DATA)
+		return value_json(replicas_json(v, n));
+	for (size_t i = 0; i < n && i < REPLICAS_NAMED; i++)
+		text = item_printf(it, "%s%s%s:%d", text, i ? " " : "", v[i].topic, v[i].partition);
+	if (n > REPLICAS_NAMED)
+		text = item_printf(it, "%s and %zu more", text, n - REPLICAS_NAMED);
+	return value_text(text);
+}
+
+struct value field_text(const struct item *it)
+{
+	const void *member = (const char *)it->of + it->arg;
+
+	return value_ranked((int64_t)it->at, CELL_NORMAL, *(const char *const *)member);
 }
 
 static bool is_missing(struct value value)
@@ -231,6 +268,24 @@ enum verdict field_matches(const struct field *field, struct item *it)
 	if (value.type == VALUE_TEXT)
 		return strcmp(value.text, field->word) == 0 ? VERDICT_YES : VERDICT_NO;
 	return value.n != 0 ? VERDICT_YES : VERDICT_NO;
+}
+
+const char *field_search_text(const struct field *fields, struct item *it)
+{
+	char buf[UNITS_TEXT_MAX];
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	for (const struct field *field = fields; field->get; field++) {
+		struct value value =
+			field->flags & FIELD_SEARCH ? get(field, it) : value_none(true);
+
+		if (value.type == VALUE_ABSENT)
+			continue;
+		strbuf_put(&sb, sb.len > 0 ? " " : "");
+		strbuf_put(&sb, text_of(value, it->now, buf));
+	}
+	return item_take(it, &sb);
 }
 
 const struct field *field_of_word(const struct field *fields, const char *word)

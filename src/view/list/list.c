@@ -50,7 +50,7 @@ struct list {
 
 	const struct field *words[QUERY_WORDS_MAX]; /* of the query; NULL if it is no field */
 	struct field order;
-	bool is_descending;
+	bool is_descending, can_search;
 	struct strbuf texts;
 
 	struct column cols[TABLE_COLUMNS_MAX];
@@ -64,7 +64,9 @@ static struct item item_of(const struct list *list, struct arena *ar)
 {
 	const struct view *view = list->view;
 
-	return (struct item){ .cl = view->cl, .view = view, .now = view->now, .ar = ar };
+	return (struct item){
+		.cl = view->cl, .view = view, .policy = view->policy, .now = view->now, .ar = ar
+	};
 }
 
 /* ---- filter and order ---- */
@@ -87,9 +89,19 @@ static void take_query(struct list *list)
 	list->is_descending = tb->sort_desc;
 }
 
-static bool has_text(const struct list *list, const struct item *it, const char *text)
+bool list_can_search(const struct view_type *type)
 {
-	return str_casefind(list->type->search_text(it), text) != NULL;
+	for (const struct field *field = type->fields; field && field->get; field++)
+		if (field->flags & FIELD_SEARCH)
+			return true;
+	return type->search_text != NULL;
+}
+
+static bool has_text(const struct view_type *type, struct item *it, const char *text)
+{
+	return str_casefind(type->search_text ? type->search_text(it)
+					      : field_search_text(type->fields, it),
+		       text) != NULL;
 }
 
 static enum verdict filter(const struct list *list, struct item *it)
@@ -104,16 +116,16 @@ static enum verdict filter(const struct list *list, struct item *it)
 
 		if (names_leader && type->topic_word)
 			all = query_and(all, word, type->topic_word(it, word));
-		else if (names_leader && type->search_text &&
-			!has_text(list, it, item_number(it, word->leader)))
+		else if (names_leader && list->can_search &&
+			!has_text(type, it, item_number(it, word->leader)))
 			all = query_and(all, word, VERDICT_NO); /* here the id is plain text */
 		else if (list->words[i])
 			all = query_and(all, word, field_matches(list->words[i], it));
-		else if (type->topic_word && (word->what || !type->search_text))
+		else if (type->topic_word && (word->what || !list->can_search))
 			all = query_and(all, word, type->topic_word(it, word));
-		else if (type->search_text)
+		else if (list->can_search)
 			all = query_and(all, word,
-				has_text(list, it, word->text) ? VERDICT_YES : VERDICT_NO);
+				has_text(type, it, word->text) ? VERDICT_YES : VERDICT_NO);
 	}
 	return all;
 }
@@ -267,6 +279,15 @@ static void add_topic(struct list *list, struct item *it, struct list_rows *out)
 		measure(list, it, 0);
 }
 
+static size_t count_by_loading(const struct list *list)
+{
+	struct item it = item_of(list, list->scratch);
+
+	while (list->type->load(&it))
+		it.at++;
+	return it.at;
+}
+
 /* Forgets all about the previous entities. */
 static void reload(struct list *list)
 {
@@ -278,8 +299,9 @@ static void reload(struct list *list)
 	memset(list->widest, 0, sizeof(list->widest));
 	view->n_all = view->n_undecided = 0;
 	list->last_name = "";
-	if (list->type->count) {
-		list->n_entities = list->type->count(view);
+	if (list->type->load) {
+		list->n_entities =
+			list->type->count ? list->type->count(view) : count_by_loading(list);
 	} else {
 		list->n_entities = view->n_all = view->cl->n_topics;
 		list->topics = mem_array(list->n_entities + 1, sizeof(*list->topics));
@@ -456,7 +478,7 @@ static bool update_topics(struct list *list, const struct changes *ch, bool is_o
 
 bool list_update(struct list *list, const struct changes *ch, bool is_outdated)
 {
-	if (!list->type->count) {
+	if (!list->type->load) {
 		is_outdated = update_topics(list, ch, is_outdated);
 	} else if (is_outdated) {
 		reload(list);
@@ -563,6 +585,7 @@ struct list *list_new(struct view *view)
 
 	list->view = view;
 	list->type = view->type;
+	list->can_search = list_can_search(view->type);
 	list->scratch = arena_new(0);
 	strbuf_init(&list->texts);
 	strbuf_init(&list->key);

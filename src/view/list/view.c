@@ -73,6 +73,8 @@ static void describe(struct view *view)
 		view->page.tb.empty[0] = '\0';
 	}
 	view->type->describe(view);
+	if (view->type->noun && view->n_all > 0)
+		view_no_match(view, view_all(view));
 	if (view->page.tb.vm == &view->page) /* else the rows come from elsewhere */
 		page_end(&view->page);
 }
@@ -161,7 +163,7 @@ void view_each_word(const struct view_type *type,
 	for (const struct field *field = type->fields; field && field->get; field++)
 		if (field->word)
 			fn(field->word, field->help, ctx);
-	if (type->topic_word || !type->search_text)
+	if (type->topic_word || !list_can_search(type))
 		query_each_word(add_topic_word, &(struct word_sink){ type, fn, ctx });
 }
 
@@ -245,17 +247,17 @@ const char *view_count(const struct view *view, size_t n)
 
 const char *view_so_far(const struct view *view, size_t n, bool is_whole, const char *noun)
 {
-	size_t size = UNITS_TEXT_MAX + strlen(noun) + 2;
-	char count[UNITS_TEXT_MAX], *text = arena_alloc(view->page.text, size);
-
-	str_printf(text, size, "%s %s%s", units_count_so_far(count, (int64_t)n, is_whole), noun,
-		n == 1 && is_whole ? "" : "s");
-	return text;
+	return str_counted_so_far(view->page.text, n, is_whole, noun);
 }
 
 const char *view_counted(const struct view *view, size_t n, const char *noun)
 {
 	return view_so_far(view, n, true, noun);
+}
+
+const char *view_all(const struct view *view)
+{
+	return view_so_far(view, view->n_all, !view->is_partial, view->type->noun);
 }
 
 const char *view_shown(const struct view *view)
@@ -274,6 +276,19 @@ bool view_target_set(struct view_target *to, const struct view_type *type, const
 {
 	to->type = type;
 	return str_copy(to->arg, sizeof(to->arg), arg);
+}
+
+bool view_enter_named(const struct view *view, const char *key, struct view_target *to)
+{
+	const char *colon = strchr(key, ':');
+	bool is_topic = str_starts(key, "topic:");
+	int64_t id;
+
+	to->type = is_topic ? &partition_list : &broker_replica_list;
+	if (!colon || !str_copyn(to->arg, sizeof(to->arg), colon + 1, strcspn(colon + 1, "/")))
+		return false;
+	return is_topic ||
+		(str_starts(key, "broker:") && str_to_i64(to->arg, INT32_MIN, INT32_MAX, &id));
 }
 
 bool view_has_disks(const struct view *view)

@@ -260,7 +260,8 @@ void overview_throttles_look(struct overview_throttles *ot, struct throttles_mem
 	char name[THROTTLE_NAME_SHOWN];
 	size_t owners = 0;
 
-	ot->n = ot->n_left = ot->n_unused = 0;
+	ot->n = ot->n_unused = 0;
+	ot->n_left = th->n_leftover;
 	ot->n_unread = th->n_unread;
 	strbuf_clear(&ot->left);
 	for (size_t i = 0; i < th->n; i++) {
@@ -268,10 +269,7 @@ void overview_throttles_look(struct overview_throttles *ot, struct throttles_mem
 
 		ot->n += to->use != THROTTLE_EMPTY;
 		ot->n_unused += to->use == THROTTLE_UNUSED;
-		if (to->use != THROTTLE_LEFT)
-			continue;
-		ot->n_left++;
-		if (last && is_same_owner(last, to))
+		if (to->use != THROTTLE_LEFT || (last && is_same_owner(last, to)))
 			continue;
 		last = to;
 		if (owners++ < THROTTLES_NAMED)

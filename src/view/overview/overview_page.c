@@ -30,11 +30,6 @@ static const struct overview_line *line_of(const struct item *it)
 	return it->of;
 }
 
-static struct value get_label(const struct item *it)
-{
-	return value_text(line_of(it)->label);
-}
-
 static struct value get_count(const struct item *it)
 {
 	return value_ranked(0, line_of(it)->count_style, line_of(it)->count);
@@ -69,7 +64,7 @@ static struct value get_text(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_label, "", "line", .min = 17 },
+	{ field_text, "", "line", .min = 17, .arg = offsetof(struct overview_line, label) },
 	{ get_count, "", "count", FIELD_RIGHT, .min = 5, .fit = 24, .width = count_width },
 	{ get_mark, "", "mark", .min = 1, .need = 1 },
 	{ get_text, "", "text", FIELD_GROWS, .min = 14, .max = 400 },

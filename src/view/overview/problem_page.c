@@ -213,10 +213,7 @@ static void describe(struct view *view)
 static bool enter(const struct view *view, const char *key, struct view_target *to)
 {
 	key += strcspn(key, "/");
-	if (str_starts(key, "/topic:"))
-		return view_target_set(to, &partition_list, key + strlen("/topic:"));
-	return str_starts(key, "/broker:") &&
-		view_target_set(to, &broker_replica_list, key + strlen("/broker:"));
+	return *key && view_enter_named(view, key + 1, to);
 }
 
 /* The whole command of a row, or the name of its topic or broker. */

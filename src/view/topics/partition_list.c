@@ -391,9 +391,7 @@ static void describe(struct view *view)
 	}
 	topic_head(view, tp, opened->recreated);
 	explain_signs(view, tp);
-	if (view->n_all > 0)
-		view_no_match(view, view_counted(view, view->n_all, "partition"));
-	else if (tp->node.know == KNOW_UNREADABLE)
+	if (tp->node.know == KNOW_UNREADABLE)
 		view_empty(view, "The topic's node can't be read: %s", why_text(tp->why));
 	else if (tp->node.know == KNOW_UNKNOWN)
 		view_empty(view, "The topic hasn't been read yet.");
@@ -417,6 +415,7 @@ const struct view_type partition_list = {
 	.describe = describe,
 	.copy = copy,
 	.fields = fields,
+	.noun = "partition",
 	.count = count,
 	.load = load,
 	.key = key_of,

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/pattern/policy.h"
 #include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
 #include "view/list/view.h"
@@ -24,6 +25,8 @@ static const char tree[] =
 	"/config/brokers/3\t{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"1048577\"}}\n"
 	"/config/brokers/4\t{\"version\":1,\"config\":{\"replica.alter.log.dirs.io.max.bytes.per.second\":\"5\"}}\n";
 
+static const struct policy five_minutes = { .leftover_minutes = 5 };
+
 struct shown {
 	struct fixture *fx;
 	struct problems *problems;
@@ -37,6 +40,7 @@ static struct shown shown_new(const char *text)
 
 	li.vm = view_new(&throttle_list, fixture_cluster(li.fx), NULL);
 	view_take_problems(li.vm, li.problems);
+	li.vm->policy = &five_minutes;
 	li.tb = view_table(li.vm);
 	fixture_load_text(li.fx, text);
 	fixture_said(li.fx, "dir /d1\ndisks 4\n");
@@ -106,6 +110,32 @@ static void a_throttle_that_was_just_set_is_not_left_over_yet(void **state)
 	shown_free(&li);
 }
 
+static void the_profile_decides_how_long_a_throttle_is_new(void **state)
+{
+	struct shown li = shown_new(tree);
+	struct policy po = { .leftover_minutes = 0 };
+
+	li.vm->policy = &po;
+	look(&li, "", -1);
+	assert_string_equal(li.tb->title, "5 throttles, 2 leftover");
+	po.leftover_minutes = 60;
+	li.fx->at += 59 * 60 * 1000;
+	look(&li, "", -1);
+	assert_non_null(strstr(li.tb->title, "2 new"));
+	shown_free(&li);
+}
+
+static void enter_opens_the_topic_or_broker_but_not_the_default(void **state)
+{
+	struct view_target to;
+
+	assert_true(throttle_list.enter(NULL, "topic:b/4", &to) && to.type == &partition_list);
+	assert_string_equal(to.arg, "b");
+	assert_true(throttle_list.enter(NULL, "broker:2/1", &to) && to.type == &broker_replica_list);
+	assert_string_equal(to.arg, "2");
+	assert_false(throttle_list.enter(NULL, "broker:<default>/1", &to));
+}
+
 static void the_row_under_the_cursor_has_its_command(void **state)
 {
 	struct shown li = shown_new(tree);
@@ -162,6 +192,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(leftover_throttles_come_first_and_others_may_be_permanent),
 		cmocka_unit_test(a_throttle_that_was_just_set_is_not_left_over_yet),
+		cmocka_unit_test(the_profile_decides_how_long_a_throttle_is_new),
+		cmocka_unit_test(enter_opens_the_topic_or_broker_but_not_the_default),
 		cmocka_unit_test(the_row_under_the_cursor_has_its_command),
 		cmocka_unit_test(configs_that_cannot_be_read_are_no_zero),
 		cmocka_unit_test(rows_sort_by_any_column),
