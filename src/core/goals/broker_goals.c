@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The goals that change replica lists: which replicas each goal hands to which optimiser. */
+#include <string.h>
+
+#include "optimise.h"
+#include "planner.h"
+
+static int32_t id_of(const struct planner *pl, int node)
+{
+	return pl->cl->brokers[node]->id;
+}
+
+/* Reports each broker that the goal names as a target but that may not receive replicas. */
+static bool can_receive(struct planner *pl, const struct ids *brokers)
+{
+	bool ok = true;
+
+	for (uint32_t i = 0; i < brokers->n; i++) {
+		const struct node *node =
+			&pl->la.nodes[cluster_broker_place(pl->cl, brokers->v[i])];
+
+		if (node->is_open)
+			continue;
+		ok = false;
+		plan_report(pl->plan, NULL, SEVERITY_ERROR,
+			node->is_up ? "offline-dir" : "broker-down",
+			"Broker %d %s, so it can't receive replicas. Repair it or choose another "
+			"broker.",
+			brokers->v[i], node->is_up ? "has an offline log dir" : "is down")
+			->broker = brokers->v[i];
+	}
+	return ok;
+}
+
+static struct plan_entry key_of(const struct part *part)
+{
+	return (struct plan_entry){ .topic = part->tp->name, .partition = part->pt->id };
+}
+
+static void send_to_replacement(struct planner *pl, struct replica *re, int32_t id)
+{
+	int node = (int)cluster_broker_place(pl->cl, id);
+	struct plan_entry key = key_of(re->part);
+
+	if (layout_is_candidate(&pl->la, re, node)) {
+		re->only = node;
+		return;
+	}
+	struct plan_finding *fi =
+		plan_report(pl->plan, &key, SEVERITY_WARNING, "replacement-has-replica",
+			"Broker %d already has a replica of this partition, so the replica from "
+			"broker %d needs another broker.",
+			id, id_of(pl, re->home));
+
+	fi->broker = id;
+	fi->brief = "not to the replacement";
+}
+
+static void drain_broker(struct planner *pl, uint32_t nth)
+{
+	struct layout *la = &pl->la;
+	int32_t id = pl->goal->brokers.v[nth];
+	int node = (int)cluster_broker_place(pl->cl, id);
+	size_t n_leaving = 0, n_unselected = 0;
+
+	la->nodes[node].is_open = false;
+	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++) {
+		n_leaving += ids_has(partition_removing(part->pt), part->pt->n_removing, id);
+		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
+			n_unselected += re->home == node && part->is_fixed;
+			if (re->home != node || part->is_fixed ||
+				planner_skips_deletion(pl, part->tp))
+				continue;
+			layout_move(la, re, NOWHERE);
+			if (pl->goal->kind == GOAL_REPLACE)
+				send_to_replacement(pl, re, pl->goal->replacements.v[nth]);
+		}
+	}
+	if (n_leaving > 0)
+		plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+			"Kafka is already moving %zu replica%s off broker %d. Wait for that too "
+			"before you stop the broker.",
+			n_leaving, n_leaving == 1 ? "" : "s", id)
+			->broker = id;
+	if (n_unselected > 0)
+		plan_report(pl->plan, NULL, SEVERITY_INFO, "not-selected",
+			"Broker %d keeps %zu replica%s of topics that aren't selected.", id,
+			n_unselected, n_unselected == 1 ? "" : "s")
+			->broker = id;
+}
+
+void goal_drain(struct planner *pl)
+{
+	if (!can_receive(pl, &pl->goal->replacements))
+		return;
+	for (uint32_t i = 0; i < pl->goal->brokers.n; i++)
+		drain_broker(pl, i);
+	place_replicas(&pl->la);
+}
+
+/*
+ * The replica that its partition misses least, of those with at least `mates` rack mates; or NULL.
+ * The ISR counts before life: the last member of the ISR has all the data, even while it is down.
+ */
+static struct replica *most_dispensable(const struct planner *pl, struct part *part, int mates)
+{
+	enum { CRITERIA = 7 };
+	struct replica *best = NULL;
+	int64_t best_rank[CRITERIA] = { INT64_MAX };
+
+	for (struct replica *re = part->replicas + part->n; re != part->replicas;) {
+		if ((--re)->node == NOWHERE || layout_rack_mates(&pl->la, re, re->node) < mates)
+			continue;
+		const struct node *node = &pl->la.nodes[re->node];
+		int64_t rank[CRITERIA] = {
+			ids_has(part->pt->isr, part->pt->n_isr, id_of(pl, re->node)),
+			node->is_up,
+			replica_leads(re),
+			-layout_rack_mates(&pl->la, re, re->node),
+			id_of(pl, re->node) == part->pt->leader,
+			part->weight > 0 ? -node->load : 0,
+			-node->n_replicas,
+		};
+
+		if (ranks_before(rank, best_rank, CRITERIA)) {
+			memcpy(best_rank, rank, sizeof(rank));
+			best = re;
+		}
+	}
+	return best;
+}
+
+static void remove_replica(struct layout *la, struct replica *re)
+{
+	struct part *part = re->part;
+
+	if (replica_leads(re))
+		layout_set_leader(la, part, 1);
+	layout_move(la, re, NOWHERE);
+	part->n--;
+	memmove(re, re + 1, (size_t)(part->replicas + part->n - re) * sizeof(*re));
+	part->leader = 0;
+}
+
+void goal_set_factor(struct planner *pl)
+{
+	struct layout *la = &pl->la;
+	struct replicas leaders = layout_select(la, replica_leads);
+
+	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
+		if (!part->is_fixed && part->n != pl->goal->factor)
+			part->is_fixed = planner_skips_deletion(pl, part->tp);
+	for (size_t i = 0; i < leaders.n; i++) {
+		struct part *part = leaders.v[i]->part;
+
+		while (!part->is_fixed && part->n > pl->goal->factor)
+			remove_replica(la, most_dispensable(pl, part, 0));
+		while (!part->is_fixed && part->n < pl->goal->factor)
+			layout_add_replica(la, part, NOWHERE);
+	}
+	place_replicas(la);
+}
+
+/* For goals that need no particular partition: leaves alone those that can't move now. */
+static void fix_busy_partitions(struct planner *pl)
+{
+	size_t n = 0;
+
+	for (struct part *part = pl->la.parts; part < pl->la.parts + pl->la.n_parts; part++)
+		if (!part->is_fixed &&
+			(part->tp->deleting || part->pt->flags & (PT_MOVING | PT_OFFLINE))) {
+			part->is_fixed = true;
+			n++;
+		}
+	if (n > 0)
+		plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+			"The plan leaves out %zu %s moving, offline or queued for deletion.", n,
+			n == 1 ? "partition that is" : "partitions that are");
+}
+
+/* Takes one replica out of a shared rack for each rack that the partition isn't in. */
+static void free_crowded_replicas(struct planner *pl, struct part *part, const struct ids *racks)
+{
+	const struct replica outsider = { .part = part };
+
+	for (uint32_t i = 0; i < racks->n; i++) {
+		if (layout_rack_mates(&pl->la, &outsider, racks->v[i]) > 0)
+			continue;
+		struct replica *re = most_dispensable(pl, part, 1);
+
+		if (re)
+			layout_move(&pl->la, re, NOWHERE);
+	}
+}
+
+static void keep_unplaced_replicas(struct planner *pl)
+{
+	const struct part *example = NULL;
+	size_t n = 0;
+
+	for (struct part *part = pl->la.parts; part < pl->la.parts + pl->la.n_parts; part++) {
+		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			if (re->node == NOWHERE) {
+				layout_move(&pl->la, re, re->home);
+				n += example != part;
+				example = part;
+			}
+	}
+	if (example)
+		plan_report(pl->plan, NULL, SEVERITY_WARNING, "racks-not-fixed",
+			"Replicas still share a rack in %zu partition%s, such as %s-%d. The "
+			"brokers in the other racks are down, have an offline log dir or would be "
+			"more than %d%% full.",
+			n, n == 1 ? "" : "s", example->tp->name, example->pt->id,
+			planner_fill_percent(pl));
+}
+
+void goal_fix_racks(struct planner *pl)
+{
+	struct layout *la = &pl->la;
+	struct ids racks = { 0 };
+
+	fix_busy_partitions(pl);
+	for (int i = 0; i < la->n_nodes; i++) {
+		if (broker_layout_rack(pl, i))
+			ids_add(&racks, la->nodes[i].rack);
+		else
+			la->nodes[i].is_open = false; /* a copy there may gain nothing */
+	}
+	if (racks.n == 0)
+		plan_report(pl->plan, NULL, SEVERITY_WARNING, "rack-unknown",
+			"No broker has a rack. Set broker.rack on every broker.");
+	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
+		if (!part->is_fixed && part->crowding > 0)
+			free_crowded_replicas(pl, part, &racks);
+	ids_fini(&racks);
+	la->needs_own_rack = true;
+	place_replicas(la);
+	keep_unplaced_replicas(pl);
+}

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns the cluster into a layout whose nodes are the brokers, and that layout into a plan. */
+#include "base/str.h"
+#include "planner.h"
+
+const char *broker_layout_rack(const struct planner *pl, int node)
+{
+	const struct broker *br = pl->cl->brokers[node];
+
+	return br->has_info && br->info.rack && br->info.rack[0] ? br->info.rack : NULL;
+}
+
+static int node_of(const struct planner *pl, int32_t id)
+{
+	size_t at = cluster_broker_place(pl->cl, id);
+
+	return at < pl->cl->n_brokers && pl->cl->brokers[at]->id == id ? (int)at : NOWHERE;
+}
+
+static void read_broker(struct planner *pl, int at)
+{
+	const struct broker *br = pl->cl->brokers[at];
+	const char *rack = broker_layout_rack(pl, at);
+	struct node *node = &pl->la.nodes[at];
+	int n_dirs = br->disks ? (int)br->disks->n_dirs : 0;
+
+	node->is_up = cluster_broker_alive(pl->cl, br->id) == KNOW_PRESENT;
+	node->is_open = node->is_up && !(br->disks && disks_offline(br->disks));
+	for (int i = 0; rack && i < node->rack; i++)
+		if (str_same(rack, broker_layout_rack(pl, i)))
+			node->rack = i;
+	node->n_disks = n_dirs ? n_dirs : 1;
+	node->disks = layout_array(&pl->la, node->n_disks, struct disk);
+	for (int i = 0; i < n_dirs; i++) {
+		const struct disk_dir *dirs = br->disks->dirs;
+
+		node->disks[i] = planner_disk(pl, br->id, &dirs[i]);
+		if (dirs[i].n_replicas < dirs[node->default_disk].n_replicas)
+			node->default_disk = i;
+	}
+	if (n_dirs == 1)
+		node->disks[0].path = NULL;
+}
+
+static void read_partition(
+	struct planner *pl, const struct topic *tp, const struct partition *pt, bool is_selected)
+{
+	int32_t ids[REPLICAS_MAX];
+	int nodes[REPLICAS_MAX], n = plan_present_replicas(pt, ids);
+	bool is_valid = n > 0;
+
+	for (int i = 0; i < n; i++) {
+		nodes[i] = node_of(pl, ids[i]);
+		is_valid &= nodes[i] != NOWHERE;
+	}
+	if (!is_valid) {
+		if (is_selected)
+			plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+				"The plan leaves out %s-%d, whose replica list is invalid. Assign "
+				"its replicas by hand.",
+				tp->name, pt->id);
+		return;
+	}
+	struct part *part = layout_add_part(
+		&pl->la, tp, pt, is_selected ? (int)larger(n, pl->goal->factor) : n);
+
+	for (int i = 0; i < n; i++) {
+		layout_add_replica(&pl->la, part, nodes[i]);
+		/* Metadata shows an offline dir even if the broker's log dirs are unknown. */
+		if (pt->reported && !pl->cl->brokers[nodes[i]]->disks &&
+			ids_has(pt->reported->offline, pt->reported->n_offline, ids[i]))
+			pl->la.nodes[nodes[i]].is_open = false;
+	}
+	part->is_fixed = !is_selected;
+	part->crowding = layout_crowding(&pl->la, part);
+}
+
+/* Copies that are in progress will take more room than they have taken so far. */
+static void reserve_room(struct planner *pl, const struct part *part)
+{
+	for (size_t i = 0; i < part->pt->n_adding; i++) {
+		int32_t id = partition_adding(part->pt)[i];
+		const struct disk_replica *log =
+			cluster_disk_replica(pl->cl, id, part->tp->name, part->pt->id, false, NULL);
+
+		if (log)
+			pl->la.nodes[node_of(pl, id)].disks[log->dir].room -=
+				above(part->bytes, larger(log->size_bytes, 0));
+	}
+}
+
+static bool is_on_unread_broker(const struct planner *pl, const struct part *part)
+{
+	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+		if (pl->la.nodes[re->home].is_up && !pl->cl->brokers[re->home]->disks)
+			return true;
+	return false;
+}
+
+/* A partition that is new or offline has no size either, but is no reason to ignore all sizes. */
+static void read_sizes(struct planner *pl)
+{
+	struct layout *la = &pl->la;
+	int64_t total = 0;
+	size_t n_unsized = 0;
+
+	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++) {
+		int64_t bytes = plan_partition_bytes(pl->cl, part->tp, part->pt);
+		int64_t n = larger(part->n, pl->goal->factor);
+
+		if (bytes < 0 || bytes > (LAYOUT_BYTES_MAX - total) / n) {
+			n_unsized++;
+			la->counts_replicas |= is_on_unread_broker(pl, part);
+			continue;
+		}
+		part->bytes = bytes;
+		total += bytes * n;
+		reserve_room(pl, part);
+	}
+	la->counts_replicas |= total == 0;
+	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
+		layout_set_weight(la, part, la->counts_replicas ? 1 : part->bytes);
+	if (n_unsized > 0)
+		plan_report(pl->plan, NULL, SEVERITY_WARNING, "planned-by-count",
+			"The size is unknown for %zu of %zu partitions. The plan spreads %s by "
+			"replica count, not by bytes.",
+			n_unsized, la->n_parts, la->counts_replicas ? "all partitions" : "these");
+}
+
+static void report_missing_racks(struct planner *pl)
+{
+	struct ids without = { 0 };
+	struct strbuf list;
+
+	for (int i = 0; i < pl->la.n_nodes; i++)
+		if (pl->la.nodes[i].is_up && !broker_layout_rack(pl, i))
+			ids_push(&without, pl->cl->brokers[i]->id);
+	if (without.n > 0 && without.n < cluster_brokers_up(pl->cl)) {
+		strbuf_init(&list);
+		ids_put(&list, &without, 10);
+		plan_report(pl->plan, NULL, SEVERITY_WARNING, "rack-unknown",
+			"Some brokers have no rack: %s. The plan assumes that they share a rack "
+			"with no other broker. Set broker.rack on every broker.",
+			list.s);
+		strbuf_fini(&list);
+	}
+	ids_fini(&without);
+}
+
+void broker_layout_read(struct planner *pl)
+{
+	const struct cluster *cl = pl->cl;
+
+	layout_init(&pl->la, cl->n_brokers, cl->n_partitions);
+	for (int i = 0; i < pl->la.n_nodes; i++)
+		read_broker(pl, i);
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+		bool is_selected = planner_selects(pl, tp);
+
+		for (size_t p = 0; p < tp->n_parts; p++)
+			read_partition(pl, tp, &tp->parts[p], is_selected);
+	}
+	if (pl->goal->kind != GOAL_SPREAD_LEADERS) {
+		read_sizes(pl);
+		report_missing_racks(pl);
+	}
+}
+
+static void report_unplaced(
+	struct planner *pl, const struct plan_entry *entry, const struct replica *re)
+{
+	char what[80] = "a new replica";
+
+	if (re->only != NOWHERE)
+		str_printf(what, sizeof(what), "the replica on broker %d",
+			pl->cl->brokers[re->only]->id);
+	else if (re->home != NOWHERE)
+		str_printf(what, sizeof(what), "the replica from broker %d",
+			pl->cl->brokers[re->home]->id);
+	for (int node = 0; node < pl->la.n_nodes; node++)
+		if (layout_is_candidate(&pl->la, re, node)) {
+			planner_report_no_room(pl, entry, re, what);
+			return;
+		}
+	plan_report(pl->plan, entry, SEVERITY_ERROR, "cannot-place",
+		"Can't place %s: the partition needs %d brokers. Every remaining broker already "
+		"has a replica, is down or has an offline log dir. Add or repair a broker, then "
+		"plan again.",
+		what, re->part->n)
+		->brief = "no broker left";
+}
+
+static bool is_changed(const struct part *part)
+{
+	int32_t from[REPLICAS_MAX];
+
+	for (int i = 0; i < part->n; i++)
+		if (part->replicas[i].node == NOWHERE || replica_is_copy(&part->replicas[i]))
+			return true;
+	return part->leader != 0 || part->n != plan_present_replicas(part->pt, from);
+}
+
+/* A replica without a place stays where it is, so that the entry loses no data. */
+static void write_partition(struct planner *pl, const struct part *part)
+{
+	int32_t ids[REPLICAS_MAX], from[REPLICAS_MAX];
+	const char *dirs[REPLICAS_MAX];
+	struct plan_entry entry = { part->tp->name, ids, dirs, from, .partition = part->pt->id };
+	const struct replica *unplaced = NULL;
+
+	entry.n_from = plan_present_replicas(part->pt, from);
+	for (int i = 0; i < part->n; i++) {
+		/* The leader comes first, and the others keep their order. */
+		const struct replica *re =
+			&part->replicas[i == 0 ? part->leader : i - (i <= part->leader)];
+		int node = re->node == NOWHERE ? re->home : re->node;
+		bool names_dir = replica_is_copy(re) && part->can_name_dir;
+
+		if (re->node == NOWHERE)
+			unplaced = re;
+		if (node == NOWHERE)
+			continue;
+		dirs[entry.n_replicas] = names_dir ? pl->la.nodes[node].disks[re->disk].path : NULL;
+		ids[entry.n_replicas++] = pl->cl->brokers[node]->id;
+	}
+	plan_set(pl->plan, &entry);
+	if (unplaced)
+		report_unplaced(pl, &entry, unplaced);
+}
+
+void broker_layout_write(struct planner *pl)
+{
+	for (size_t i = 0; i < pl->la.n_parts; i++)
+		if (is_changed(&pl->la.parts[i]))
+			write_partition(pl, &pl->la.parts[i]);
+}

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks that a goal fits the cluster, and hands it to the code that plans it. */
+#include "base/str.h"
+#include "kafka_layout.h"
+#include "planner.h"
+
+static void use_kafka_layout(struct planner *pl)
+{
+	kafka_layout_plan(pl->plan, pl->goal, pl->fa);
+}
+
+static const struct {
+	const char *name;
+	void (*plan)(struct planner *pl);
+	bool needs_broker_layout;
+} kinds[GOAL_KINDS] = {
+	[GOAL_DRAIN] = { "drain", goal_drain, true },
+	[GOAL_REPLACE] = { "replace", goal_drain, true },
+	[GOAL_ADD] = { "add", goal_add, true },
+	[GOAL_FACTOR] = { "replication-factor", goal_set_factor, true },
+	[GOAL_FIX_RACKS] = { "fix-racks", goal_fix_racks, true },
+	[GOAL_SPREAD_LEADERS] = { "spread-leaders", goal_spread_leaders, true },
+	[GOAL_DRAIN_DIR] = { "drain-dir", goal_move_dirs, false },
+	[GOAL_BALANCE_DIRS] = { "balance-dirs", goal_move_dirs, false },
+	[GOAL_KAFKA_LAYOUT] = { "broker-list", use_kafka_layout, false },
+};
+
+const char *goal_name(enum goal_kind kind)
+{
+	return kinds[kind].name;
+}
+
+static void describe(struct plan *plan, const struct goal *goal)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	strbuf_put(&text, goal_name(goal->kind));
+	for (uint32_t i = 0; i < goal->brokers.n; i++) {
+		strbuf_printf(&text, "%c%d", i ? ',' : ' ', goal->brokers.v[i]);
+		if (i < goal->replacements.n)
+			strbuf_printf(&text, "=%d", goal->replacements.v[i]);
+	}
+	if (goal->dir)
+		strbuf_printf(&text, ":%s", goal->dir);
+	if (goal->factor)
+		strbuf_printf(&text, " %d", goal->factor);
+	plan->goal = arena_strdup(plan->ar, text.s);
+	strbuf_fini(&text);
+}
+
+static void check_brokers(struct planner *pl, const struct ids *ids)
+{
+	for (uint32_t i = 0; i < ids->n; i++)
+		if (!cluster_broker_find(pl->cl, ids->v[i]))
+			plan_report(pl->plan, NULL, SEVERITY_ERROR, "unknown-broker",
+				"Broker %d is unknown: it isn't registered and has no replicas. "
+				"Check the id.",
+				ids->v[i])
+				->broker = ids->v[i];
+}
+
+static void check_topics(struct planner *pl)
+{
+	const struct strset *names = pl->goal->topics;
+
+	for (size_t i = 0; names && i < names->n; i++)
+		if (!cluster_topic_find(pl->cl, names->v[i]))
+			plan_report(pl->plan, NULL, SEVERITY_ERROR, "unknown-topic",
+				"Topic %s doesn't exist. Remove it from the selection.",
+				names->v[i]);
+	for (size_t i = 0; i < pl->cl->n_topics; i++) {
+		const struct topic *tp = pl->cl->topics[i];
+
+		if (tp->n_parts == 0 && !fact_is_known(&tp->node) && planner_selects(pl, tp))
+			plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+				"The plan leaves out topic %s, whose assignment is unknown. Any "
+				"broker may have replicas of it.",
+				tp->name);
+	}
+}
+
+static void check_goal(struct planner *pl)
+{
+	if (!cluster_brokers_are_known(pl->cl) ||
+		(pl->cl->n_topics == 0 && !fact_is_known(&pl->cl->topics_fact))) {
+		plan_report(pl->plan, NULL, SEVERITY_ERROR, "cluster-unknown",
+			"The list of brokers or of topics is unknown. Plan again when kafops can "
+			"read both from ZooKeeper.");
+		return;
+	}
+	check_brokers(pl, &pl->goal->brokers);
+	check_brokers(pl, &pl->goal->replacements);
+	check_topics(pl);
+	if ((size_t)pl->goal->factor > pl->cl->n_brokers)
+		plan_report(pl->plan, NULL, SEVERITY_ERROR, "cannot-place",
+			"Replication factor %d is larger than the number of brokers (%zu up). "
+			"Choose a smaller factor or add brokers.",
+			pl->goal->factor, cluster_brokers_up(pl->cl));
+}
+
+static bool has_finding(const struct plan *plan, enum severity severity)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (plan->findings[i].severity == severity)
+			return true;
+	return false;
+}
+
+void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa)
+{
+	struct planner pl = { .plan = plan, .goal = goal, .fa = fa, .cl = fa->cl };
+
+	describe(plan, goal);
+	if (goal->kind != GOAL_KAFKA_LAYOUT) /* which follows the rules of Kafka's tool */
+		check_goal(&pl);
+	if (has_finding(plan, SEVERITY_ERROR))
+		return;
+	if (kinds[goal->kind].needs_broker_layout) {
+		broker_layout_read(&pl);
+		kinds[goal->kind].plan(&pl);
+		broker_layout_write(&pl);
+		layout_fini(&pl.la);
+	} else {
+		kinds[goal->kind].plan(&pl);
+	}
+	if (plan->n == 0 && !has_finding(plan, SEVERITY_ERROR))
+		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "Nothing to do: %s.",
+			has_finding(plan, SEVERITY_WARNING) ? "the goal changes no partition"
+							    : "the goal is already met");
+}

@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the sums of a layout, and knows where a replica may go. */
+#include "layout.h"
+
+#include <stdlib.h>
+
+#include "core/reassign/plan_facts.h"
+
+void layout_init(struct layout *la, size_t n_nodes, size_t most_parts)
+{
+	*la = (struct layout){ .n_nodes = (int)n_nodes, .ar = arena_new(0) };
+	la->nodes = layout_array(la, n_nodes, struct node);
+	la->parts = layout_array(la, most_parts, struct part);
+	for (int i = 0; i < la->n_nodes; i++)
+		la->nodes[i].rack = i;
+}
+
+void layout_fini(struct layout *la)
+{
+	arena_free(&la->ar);
+}
+
+struct part *layout_add_part(
+	struct layout *la, const struct topic *tp, const struct partition *pt, int most_replicas)
+{
+	struct part *part = &la->parts[la->n_parts++];
+
+	part->tp = tp;
+	part->pt = pt;
+	part->replicas = arena_alloc(la->ar, (size_t)most_replicas * sizeof(*part->replicas));
+	part->can_name_dir = plan_can_name_dir(tp->name, pt->id);
+	return part;
+}
+
+static void count(struct layout *la, const struct replica *re, int sign)
+{
+	if (re->node == NOWHERE)
+		return;
+	struct node *node = &la->nodes[re->node];
+
+	node->load += sign * re->part->weight;
+	node->n_replicas += sign;
+	node->n_leaders += replica_leads(re) ? sign : 0;
+	if (replica_is_copy(re)) {
+		/* An empty replica counts as a byte in `bytes`, so empty replicas take turns. */
+		node->disks[re->disk].bytes += sign * larger(re->part->bytes, 1);
+		node->disks[re->disk].room -= sign * re->part->bytes;
+	}
+}
+
+struct replica *layout_add_replica(struct layout *la, struct part *part, int home)
+{
+	struct replica *re = &part->replicas[part->n++];
+
+	*re = (struct replica){ part, home, home, NOWHERE, NOWHERE };
+	count(la, re, 1);
+	return re;
+}
+
+void layout_set_weight(struct layout *la, struct part *part, int64_t weight)
+{
+	for (int i = 0; i < part->n; i++)
+		if (part->replicas[i].node != NOWHERE)
+			la->nodes[part->replicas[i].node].load += weight - part->weight;
+	part->weight = weight;
+}
+
+static int heaviest_first(const void *a, const void *b)
+{
+	const struct part *x = *(struct part *const *)a, *y = *(struct part *const *)b;
+
+	if (x->weight != y->weight)
+		return x->weight > y->weight ? -1 : 1;
+	if (x->bytes != y->bytes)
+		return x->bytes > y->bytes ? -1 : 1;
+	return (x > y) - (x < y);
+}
+
+struct replicas layout_select(struct layout *la, bool (*is_wanted)(const struct replica *))
+{
+	struct part **parts = mem_array(la->n_parts + 1, sizeof(*parts));
+	size_t n_parts = 0, n = 0;
+
+	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++) {
+		size_t before = n;
+
+		for (int i = 0; i < part->n && !part->is_fixed; i++)
+			n += is_wanted(&part->replicas[i]);
+		if (n > before)
+			parts[n_parts++] = part;
+	}
+	struct replicas set = { layout_array(la, n, struct replica *), 0 };
+
+	qsort(parts, n_parts, sizeof(*parts), heaviest_first);
+	for (size_t p = 0; p < n_parts; p++)
+		for (int i = 0; i < parts[p]->n; i++)
+			if (is_wanted(&parts[p]->replicas[i]))
+				set.v[set.n++] = &parts[p]->replicas[i];
+	mem_free(&parts);
+	return set;
+}
+
+void layout_put(struct layout *la, struct replica *re, struct spot to)
+{
+	if (re->node == to.node && re->disk == to.disk)
+		return;
+	count(la, re, -1);
+	re->node = to.node;
+	re->disk = to.disk;
+	count(la, re, 1);
+}
+
+void layout_move(struct layout *la, struct replica *re, int node)
+{
+	struct spot to = { node, NOWHERE };
+
+	if (node != NOWHERE && node != re->home)
+		to.disk = layout_best_disk(la, re->part, node);
+	layout_put(la, re, to);
+}
+
+void layout_set_leader(struct layout *la, struct part *part, int leader)
+{
+	la->nodes[part->replicas[part->leader].node].n_leaders--;
+	la->nodes[part->replicas[leader].node].n_leaders++;
+	part->leader = leader;
+}
+
+void layout_save(struct replicas set, struct spot *spots)
+{
+	for (size_t i = 0; i < set.n; i++)
+		spots[i] = replica_spot(set.v[i]);
+}
+
+void layout_restore(struct layout *la, struct replicas set, const struct spot *spots)
+{
+	for (size_t i = 0; i < set.n; i++)
+		layout_put(la, set.v[i], spots[i]);
+}
+
+bool layout_fits(const struct layout *la, const struct part *part, struct spot spot)
+{
+	const struct node *node = &la->nodes[spot.node];
+	const struct disk *disk = &node->disks[spot.disk];
+
+	return (part->can_name_dir || spot.disk == node->default_disk) &&
+		(!disk->has_limit || disk->room >= part->bytes);
+}
+
+static bool is_roomier(const struct disk *a, const struct disk *b)
+{
+	if (a->has_limit && b->has_limit && a->room != b->room)
+		return a->room > b->room;
+	return a->bytes < b->bytes;
+}
+
+int layout_best_disk(const struct layout *la, const struct part *part, int node)
+{
+	const struct disk *disks = la->nodes[node].disks;
+	int best = NOWHERE;
+
+	for (int i = 0; i < la->nodes[node].n_disks; i++)
+		if (layout_fits(la, part, (struct spot){ node, i }) &&
+			(best == NOWHERE || is_roomier(&disks[i], &disks[best])))
+			best = i;
+	return best;
+}
+
+bool layout_is_candidate(const struct layout *la, const struct replica *re, int node)
+{
+	if (!la->nodes[node].is_open || (re->only != NOWHERE && re->only != node))
+		return false;
+	for (int i = 0; i < re->part->n; i++) {
+		const struct replica *other = &re->part->replicas[i];
+
+		if (other->node == node || other->home == node ||
+			(other != re && other->only == node))
+			return false;
+	}
+	return !la->needs_own_rack || layout_rack_mates(la, re, node) == 0;
+}
+
+bool layout_accepts(const struct layout *la, const struct replica *re, int node)
+{
+	return layout_is_candidate(la, re, node) && layout_best_disk(la, re->part, node) != NOWHERE;
+}
+
+int layout_rack_mates(const struct layout *la, const struct replica *re, int node)
+{
+	int mates = 0;
+
+	for (int i = 0; i < re->part->n; i++) {
+		const struct replica *other = &re->part->replicas[i];
+
+		mates += other != re && other->node != NOWHERE &&
+			la->nodes[other->node].rack == la->nodes[node].rack;
+	}
+	return mates;
+}
+
+int64_t layout_crowding(const struct layout *la, const struct part *part)
+{
+	int64_t repeats = 0, pairs = 0;
+
+	for (int i = 1; i < part->n; i++) {
+		int64_t before = pairs;
+
+		for (int j = 0; j < i; j++) {
+			int a = part->replicas[i].node, b = part->replicas[j].node;
+
+			pairs += a != NOWHERE && b != NOWHERE &&
+				la->nodes[a].rack == la->nodes[b].rack;
+		}
+		repeats += pairs > before;
+	}
+	return repeats * REPLICAS_MAX * REPLICAS_MAX + pairs;
+}
+
+int64_t layout_unevenness(const struct layout *la)
+{
+	int64_t total = 0, sum = 0;
+	int shift = 0;
+
+	for (int i = 0; i < la->n_nodes; i++)
+		total += la->nodes[i].load;
+	while (total >> shift > INT32_MAX)
+		shift++;
+	for (int i = 0; i < la->n_nodes; i++)
+		sum += (la->nodes[i].load >> shift) * (la->nodes[i].load >> shift);
+	return sum;
+}
+
+static struct band band_of(const struct layout *la, bool of_leaders)
+{
+	int64_t total = 0, n = 0;
+
+	for (const struct node *node = la->nodes; node < la->nodes + la->n_nodes; node++)
+		if (node->is_up) {
+			total += of_leaders ? node->n_leaders : node->load;
+			n++;
+		}
+	if (n == 0)
+		return (struct band){ 0, 0 };
+	int64_t low = (19 * total + 20 * n - 1) / (20 * n), high = 21 * total / (20 * n);
+
+	return (struct band){ low < total / n ? low : total / n,
+		larger(high, (total + n - 1) / n) };
+}
+
+struct band layout_load_band(const struct layout *la)
+{
+	return band_of(la, false);
+}
+
+struct band layout_leader_band(const struct layout *la)
+{
+	return band_of(la, true);
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The optimisers. Each states its objective at the head of its file. Their budgets count steps,
+ * not time, so the result is the same on every machine.
+ */
+#ifndef CORE_GOALS_OPTIMISE_H
+#define CORE_GOALS_OPTIMISE_H
+
+#include "layout.h"
+
+/* Finds a node for each replica that is NOWHERE. A replica that fits nowhere stays so. */
+void place_replicas(struct layout *la);
+/* Sends copies to emptier nodes and disks. Copies no more, and makes no rack spread worse. */
+void even_out(struct layout *la, struct replicas copies);
+/* Whether `a` is a better node than `b` for a replica that is NOWHERE, racks aside. */
+bool even_prefers(const struct layout *la, const struct replica *re, int a, int b);
+
+#endif

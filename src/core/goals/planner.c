@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Rules and findings that the goals for brokers and for log dirs share. */
+#include "planner.h"
+
+bool planner_selects(const struct planner *pl, const struct topic *tp)
+{
+	return !pl->goal->topics || strset_has(pl->goal->topics, tp->name);
+}
+
+bool planner_skips_deletion(struct planner *pl, const struct topic *tp)
+{
+	if (tp->deleting && pl->skipped != tp) {
+		pl->skipped = tp;
+		plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+			"The plan leaves out topic %s, which is queued for deletion. Its replicas "
+			"stay where they are until the deletion finishes.",
+			tp->name);
+	}
+	return tp->deleting;
+}
+
+struct disk planner_disk(const struct planner *pl, int32_t broker, const struct disk_dir *dir)
+{
+	struct volume vo = plan_volume(pl->fa, broker, dir);
+	struct disk disk = { dir->path, .room = -1, .has_limit = true };
+
+	if (dir->error || dir->size_bytes > LAYOUT_BYTES_MAX)
+		return disk;
+	disk.bytes = dir->size_bytes;
+	disk.has_limit = vo.limit >= 0;
+	disk.room = disk.has_limit ? larger(vo.limit - larger(vo.used, 0), -1) : 0;
+	return disk;
+}
+
+int planner_fill_percent(const struct planner *pl)
+{
+	return pl->fa->settings.fill_percent ? pl->fa->settings.fill_percent : PLAN_FILL_PERCENT;
+}
+
+void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
+	const struct replica *re, const char *what)
+{
+	char size[UNITS_TEXT_MAX];
+	bool is_sized = plan_partition_bytes(pl->cl, re->part->tp, re->part->pt) >= 0;
+
+	plan_report(pl->plan, entry, SEVERITY_ERROR, "cannot-place",
+		"Can't place %s (%s): every log dir that could take it would be more than %d%% "
+		"full. Free disk space or add capacity, then plan again.",
+		what, is_sized ? units_bytes(size, re->part->bytes) : "size unknown",
+		planner_fill_percent(pl))
+		->brief = "no room";
+}
