@@ -13,8 +13,5 @@ bool planfile_read(const char *path, struct strbuf *text, struct err *err);
 bool planfile_read_stream(const char *path, struct strbuf *text, struct err *err);
 /* Saves atomically, with `from` and `goal`. ERR_REFUSED: it exists, and `overwrite` is false. */
 bool planfile_save(const char *path, bool overwrite, const struct plan *plan, struct err *err);
-/* Appends the path of the cluster's draft. `make_folder` prepares for saving there. */
-bool planfile_draft_path(
-	const char *cluster_id, bool make_folder, struct strbuf *path, struct err *err);
 
 #endif

@@ -11,7 +11,6 @@
 
 #include "app/exit.h"
 #include "core/reassign/plan_json.h"
-#include "io/files/state_dir.h"
 #include "io/files/userfile.h"
 
 static bool fail(struct err *err)
@@ -103,19 +102,4 @@ bool planfile_save(const char *path, bool overwrite, const struct plan *plan, st
 	is_ok = userfile_save(path, overwrite, &text, err);
 	strbuf_fini(&text);
 	return is_ok;
-}
-
-bool planfile_draft_path(
-	const char *cluster_id, bool make_folder, struct strbuf *path, struct err *err)
-{
-	char folder[USERFILE_PATH_MAX];
-
-	if (!cluster_id)
-		return err_set(err, ERR_USAGE, "the cluster id is unknown");
-	if (!state_dir_path(folder, sizeof(folder), "drafts", err))
-		return false;
-	strbuf_printf(path, "%s/", folder);
-	state_dir_put_id(path, cluster_id);
-	strbuf_put(path, ".json");
-	return !make_folder || state_dir_make(folder, err);
 }

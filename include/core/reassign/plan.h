@@ -50,6 +50,8 @@ size_t plan_place(const struct plan *plan, const char *topic, int32_t partition)
 const struct plan_entry *plan_find(const struct plan *plan, const char *topic, int32_t partition);
 /* Copies the entry, in place of the partition's earlier entry. Appending in order is cheap. */
 void plan_set(struct plan *plan, const struct plan_entry *entry);
+/* Copies the entry to the end. The caller restores the order before any other call. */
+void plan_append(struct plan *plan, const struct plan_entry *entry);
 void plan_remove(struct plan *plan, const char *topic, int32_t partition);
 
 /* The log dir that the entry names for its replica `i`, or NULL for "any". */
@@ -63,5 +65,7 @@ static inline const char *plan_dir(const struct plan_entry *entry, size_t i)
 struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *entry,
 	enum severity severity, const char *kind, const char *fmt, ...)
 	__attribute__((format(printf, 5, 6)));
+/* Looks only at plan->findings. */
+bool plan_has_error(const struct plan *plan);
 
 #endif

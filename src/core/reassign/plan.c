@@ -70,9 +70,9 @@ static const char *const *copy_dirs(struct arena *ar, const struct plan_entry *e
 	return dirs;
 }
 
-void plan_set(struct plan *plan, const struct plan_entry *entry)
+/* `at` is the index that the copy will get. */
+static struct plan_entry copy_entry(struct plan *plan, size_t at, const struct plan_entry *entry)
 {
-	size_t at = plan_place(plan, entry->topic, entry->partition);
 	bool shares_topic = at > 0 && str_same(plan->v[at - 1].topic, entry->topic);
 	struct plan_entry copy = *entry;
 
@@ -80,6 +80,21 @@ void plan_set(struct plan *plan, const struct plan_entry *entry)
 	copy.replicas = copy_ids(plan->ar, entry->replicas, entry->n_replicas);
 	copy.from = copy_ids(plan->ar, entry->from, entry->n_from);
 	copy.dirs = copy_dirs(plan->ar, entry);
+	return copy;
+}
+
+void plan_append(struct plan *plan, const struct plan_entry *entry)
+{
+	struct plan_entry copy = copy_entry(plan, plan->n, entry);
+
+	*array_push(plan->v, plan->n, plan->cap) = copy;
+}
+
+void plan_set(struct plan *plan, const struct plan_entry *entry)
+{
+	size_t at = plan_place(plan, entry->topic, entry->partition);
+	struct plan_entry copy = copy_entry(plan, at, entry);
+
 	if (at == plan->n || plan_entry_cmp(&plan->v[at], &copy) != 0) {
 		array_reserve(plan->v, plan->cap, plan->n + 1);
 		memmove(&plan->v[at + 1], &plan->v[at], (plan->n++ - at) * sizeof(copy));
@@ -116,4 +131,12 @@ struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *ent
 	fi->text = arena_strdup(plan->ar, text.s);
 	strbuf_fini(&text);
 	return fi;
+}
+
+bool plan_has_error(const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (plan->findings[i].severity == SEVERITY_ERROR)
+			return true;
+	return false;
 }

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Names the characters that chat programs and word processors put into pasted text. Pure. */
+#ifndef BASE_ODDCHAR_H
+#define BASE_ODDCHAR_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct oddchar {
+	int32_t first, last;
+	char plain;       /* the character that was meant */
+	const char *name; /* "a curly quote" */
+};
+
+/* NULL for any other code point. */
+const struct oddchar *oddchar_of(int32_t cp);
+/* The first odd character in s[0..n), and its code point. */
+const struct oddchar *oddchar_find(const char *s, size_t n, int32_t *cp);
+
+#endif

@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Separates JSON documents from the headings, prompts and other text around them. */
+#include "plan_json_paste.h"
+
+#include <string.h>
+
+#include "base/oddchar.h"
+
+enum { USES = PLAN_USE_PROPOSED + 1 };
+
+/* As Kafka's ReassignPartitionsCommand prints them. */
+static const char *const headings[USES] = {
+	[PLAN_USE_CURRENT] = "Current partition replica assignment",
+	[PLAN_USE_PROPOSED] = "Proposed partition reassignment configuration",
+};
+static const char rollback_hint[] = "Save this to use as the --reassignment-json-file";
+
+/* Each pointer is to the first of its kind, or NULL. */
+struct paste {
+	const char *documents[USES]; /* by their heading */
+	const char *first, *second;
+	size_t n_documents;
+	bool has_heading[USES];
+	const char *known_text, *other_text;
+	const char *loose_json; /* a piece of JSON outside the documents */
+};
+
+static bool is_one_of(char c, const char *set)
+{
+	return c != '\0' && strchr(set, c);
+}
+
+static const char *past_blanks(const char *p, const char *end)
+{
+	while (p < end && is_one_of(*p, " \t\r\n"))
+		p++;
+	return p;
+}
+
+static const char *find(const char *p, const char *end, const char *word)
+{
+	return memmem(p, (size_t)(end - p), word, strlen(word));
+}
+
+static bool starts(const char *p, const char *end, const char *word)
+{
+	return (size_t)(end - p) >= strlen(word) && memcmp(p, word, strlen(word)) == 0;
+}
+
+static bool is_followed_by(const char *p, const char *end, const char *set)
+{
+	p = past_blanks(p + 1, end);
+	return p < end && is_one_of(*p, set);
+}
+
+/* Prompts and log lines begin with a bracket, too. */
+static bool starts_document(const char *p, const char *end)
+{
+	return *p == '{' || (*p == '[' && is_followed_by(p, end, "{[]\""));
+}
+
+static const char *end_of_text(const char *p, const char *end)
+{
+	while (p < end && *p != '\n' && *p != '\r' && !(*p == '{' && is_followed_by(p, end, "\"")))
+		p++;
+	return p;
+}
+
+static bool is_comment(const char *p, const char *end)
+{
+	return *p == '#' || starts(p, end, "//") || starts(p, end, "/*");
+}
+
+static bool is_from_terminal(const char *p, const char *end)
+{
+	if (is_comment(p, end))
+		return starts(p, end, "# cat ");
+	return find(p, end, "$ ") || end[-1] == '$' || starts(p, end, "```") ||
+		(find(p, end, "@") && (find(p, end, "#") || find(p, end, "%"))) ||
+		starts(p, end, rollback_hint) || starts(p, end, "Successfully started");
+}
+
+static void keep_first(const char **first, const char *p)
+{
+	if (!*first)
+		*first = p;
+}
+
+/* Returns the heading that applies after the text. */
+static enum plan_use note_text(
+	struct paste *pa, const char *p, const char *end, enum plan_use heading)
+{
+	for (int use = PLAN_USE_CURRENT; use < USES; use++) {
+		if (find(p, end, headings[use])) {
+			keep_first(&pa->known_text, p);
+			pa->has_heading[use] = true;
+			return use;
+		}
+	}
+	if (is_one_of(*p, ",]}\""))
+		keep_first(&pa->loose_json, p);
+	keep_first(is_from_terminal(p, end) ? &pa->known_text : &pa->other_text, p);
+	return heading;
+}
+
+static void note_document(struct paste *pa, struct json_walk *wk, enum plan_use heading)
+{
+	const char *from = wk->at, *next;
+	struct walk_value top = json_walk_value(wk);
+
+	keep_first(pa->n_documents++ ? &pa->second : &pa->first, from);
+	keep_first(&pa->documents[heading], from);
+	json_walk_skip(wk, &top);
+	if (!wk->is_lost)
+		return;
+	next = find(from, wk->end, headings[PLAN_USE_PROPOSED]);
+	wk->at = next ? next : wk->end;
+	wk->is_lost = false;
+}
+
+static struct paste survey(const char *text, const char *end)
+{
+	enum plan_use heading = PLAN_USE_NONE;
+	struct paste pa = { 0 };
+	struct json_walk wk;
+
+	json_walk_init(&wk, text, (size_t)(end - text));
+	while (pa.n_documents <= 2 && (wk.at = past_blanks(wk.at, end)) < end) {
+		const char *from = wk.at;
+
+		if (starts_document(from, end)) {
+			note_document(&pa, &wk, heading);
+		} else {
+			wk.at = end_of_text(from, end);
+			heading = note_text(&pa, from, wk.at, heading);
+		}
+	}
+	json_walk_fini(&wk);
+	return pa;
+}
+
+/* Gives the finding the position of `p`, and leaves the walk where it is. */
+static void locate(const struct json_walk *wk, const char *p, struct plan_finding *finding)
+{
+	struct json_walk copy = *wk;
+
+	copy.at = p;
+	finding->line = json_walk_place(&copy).line;
+	finding->column = json_walk_place(&copy).column;
+}
+
+static bool check_encoding(struct plan *plan, struct json_walk *wk)
+{
+	const struct plan_entry start = { .partition = -1, .line = 1, .column = 1 };
+	const char *p = wk->at, *end = wk->end;
+
+	if (starts(p, end, "\xff\xfe") || starts(p, end, "\xfe\xff") ||
+		(end - p >= 4 && !p[0] != !p[1] && !p[0] == !p[2] && !p[1] == !p[3])) {
+		plan_report(plan, &start, SEVERITY_ERROR, "encoding",
+			"The file is in UTF-16, which Kafka's tool can't read. Save it as UTF-8.");
+		return false;
+	}
+	if (starts(p, end, "\xef\xbb\xbf")) {
+		plan_report(plan, &start, SEVERITY_WARNING, "byte-order-mark",
+			"The file begins with a byte order mark (BOM). kafops ignores it, but "
+			"Kafka's tool refuses the file.");
+		wk->at = wk->counted = p + 3;
+	}
+	return true;
+}
+
+static struct plan_finding *report_text(
+	struct plan *plan, const char *p, const char *end, const char *example)
+{
+	int32_t cp;
+	const struct oddchar *odd = oddchar_find(p, end - p < 3 ? (size_t)(end - p) : 3, &cp);
+
+	if (odd)
+		return plan_report(plan, NULL, SEVERITY_ERROR, "not-json",
+			"Found %s (U+%04X). Remove it.", odd->name, (unsigned)cp);
+	if (p < end && is_comment(p, end))
+		return plan_report(plan, NULL, SEVERITY_ERROR, "not-json",
+			"JSON has no comments. Remove this comment.");
+	if (!example)
+		return plan_report(plan, NULL, SEVERITY_ERROR, "not-json",
+			"This text is outside the JSON object. Remove it, or check the brackets.");
+	return plan_report(plan, NULL, SEVERITY_ERROR, "not-json", "The file %s. Expected: %s",
+		p == end ? "is empty" : "has no JSON object", example);
+}
+
+static struct plan_finding *report_paste(
+	struct plan *plan, const struct paste *pa, const char *document, const char *end)
+{
+	const char *what = "The JSON has other text around it";
+
+	if (document == pa->documents[PLAN_USE_PROPOSED])
+		what = "This is the proposed plan, under a heading of Kafka's tool";
+	else if (find(document, end, rollback_hint))
+		what = "This is the rollback plan that --execute printed, which undoes that move";
+	else if (document == pa->documents[PLAN_USE_CURRENT])
+		what = "This plan is under the heading \"Current\", so it isn't Kafka's proposal";
+	return plan_report(plan, NULL, SEVERITY_WARNING, "pasted-output",
+		"%s. kafops reads only the JSON. Remove the other text for Kafka's tool.", what);
+}
+
+static bool has_headings(const struct paste *pa)
+{
+	return pa->has_heading[PLAN_USE_CURRENT] || pa->has_heading[PLAN_USE_PROPOSED];
+}
+
+/* Sets *document, or reports why none can be chosen. */
+static enum plan_text choose(struct plan *plan, const struct json_walk *wk, const struct paste *pa,
+	enum plan_use use, const char **document)
+{
+	const char *proposed = pa->documents[PLAN_USE_PROPOSED];
+	bool is_generated = pa->has_heading[PLAN_USE_PROPOSED] && pa->first != proposed;
+
+	if (pa->n_documents > (is_generated && proposed ? 2U : 1U)) {
+		locate(wk, pa->second,
+			plan_report(plan, NULL, SEVERITY_ERROR, "several-documents",
+				"A second JSON document begins here. Kafka's tool would ignore it. "
+				"Keep one "
+				"document, or merge their lists."));
+		return PLAN_TEXT_UNREADABLE;
+	}
+	if (is_generated && use == PLAN_USE_NONE) {
+		locate(wk, pa->known_text,
+			plan_report(plan, NULL, SEVERITY_ERROR, "two-plans",
+				"This is output of --generate, which has two plans. Choose one "
+				"with "
+				"--use proposed or --use current."));
+		return PLAN_TEXT_TWO_PLANS;
+	}
+	*document = pa->first;
+	if (use == PLAN_USE_PROPOSED && has_headings(pa))
+		*document = proposed;
+	else if (use == PLAN_USE_CURRENT && pa->first == proposed)
+		*document = NULL;
+	if (*document)
+		return PLAN_TEXT_PLAN;
+	locate(wk, pa->known_text,
+		plan_report(plan, NULL, SEVERITY_ERROR, "missing-plan",
+			"The text has no plan under the heading \"%s\". Paste the whole output of "
+			"--generate.",
+			headings[use]));
+	return PLAN_TEXT_UNREADABLE;
+}
+
+enum plan_text plan_paste_find(
+	struct plan *plan, struct json_walk *wk, enum plan_use use, const char *example)
+{
+	const char *stray, *document = NULL;
+	enum plan_text found;
+	struct paste pa;
+
+	if (!check_encoding(plan, wk))
+		return PLAN_TEXT_UNREADABLE;
+	pa = survey(wk->at, wk->end);
+	if (!pa.first) {
+		stray = past_blanks(wk->at, wk->end);
+		locate(wk, stray, report_text(plan, stray, wk->end, example));
+		return PLAN_TEXT_UNREADABLE;
+	}
+	/* Next to its headings, Kafka's tool prints warnings and log lines of any form. */
+	stray = has_headings(&pa) || !pa.other_text ? pa.loose_json : pa.other_text;
+	if (stray)
+		locate(wk, stray, report_text(plan, stray, wk->end, NULL));
+	if (stray && pa.second)
+		return PLAN_TEXT_UNREADABLE;
+	found = choose(plan, wk, &pa, use, &document);
+	if (found != PLAN_TEXT_PLAN)
+		return found;
+	if (pa.known_text)
+		locate(wk, pa.known_text, report_paste(plan, &pa, document, wk->end));
+	wk->at = document;
+	return found;
+}
