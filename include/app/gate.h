@@ -50,6 +50,9 @@ const struct change *gate_change(const struct gate *g);
 bool gate_begin(struct gate *g, struct command *cm);
 /* Begins again with the same items and the command's fallback. */
 void gate_fall_back(struct gate *g);
+/* Deselects an item or selects it again, and checks again. False: no such item can be deselected.
+ */
+bool gate_toggle(struct gate *g, const char *name);
 /* Leaves the change, unless it is being sent. */
 void gate_drop(struct gate *g);
 

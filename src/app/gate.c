@@ -57,7 +57,7 @@ static struct record_item record_item_of(const struct command_item *it)
 
 	if (it->detail != NULL) {
 		out.name = it->name;
-		out.czxid = 0; /* older versions take topic and czxid for a deletion */
+		out.czxid = 0;
 	} else if (*it->topic != '\0') {
 		out.partitions = it->n_partitions;
 		out.replicas = it->n_replicas;
@@ -96,6 +96,26 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 		re->controller_epoch = fa->cl->controller_epoch;
 }
 
+/* A line of the journal has a limit, so a large record becomes several with the same id. */
+static bool write_parts(struct gate *g, struct record rest, struct err *err)
+{
+	size_t most = rest.is_format_2 ? RECORD_PART_MAX : SIZE_MAX;
+
+	do {
+		struct record part = rest;
+
+		part.n_items = rest.n_items < most ? rest.n_items : most;
+		part.n_findings = rest.n_findings < most ? rest.n_findings : most;
+		if (!g->opt.write(g->opt.ctx, &part, err))
+			return false;
+		rest.n_items -= part.n_items;
+		rest.n_findings -= part.n_findings;
+		rest.items = rest.n_items > 0 ? rest.items + most : NULL;
+		rest.findings = rest.n_findings > 0 ? rest.findings + most : NULL;
+	} while (rest.n_items + rest.n_findings > 0);
+	return true;
+}
+
 bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struct err *err)
 {
 	struct command_facts fa = g->opt.facts(g->opt.ctx);
@@ -104,6 +124,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		.id = g->change.id,
 		.at = fa.now,
 		.phase = phase,
+		.is_format_2 = !cm->ops->has_format_1,
 		.who = *g->opt.who,
 		.cluster_id = fa.cl->cluster_id,
 		.zookeeper = g->opt.zookeeper,
@@ -128,7 +149,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 	}
 	if (!is_outcome)
 		record_decision(g, &re, &fa);
-	ok = (is_outcome && re.n_items == 0) || g->opt.write(g->opt.ctx, &re, err);
+	ok = (is_outcome && re.n_items == 0) || write_parts(g, re, err);
 	g->change.id = ok || is_outcome ? re.id : 0;
 	mem_free(&re.items);
 	mem_free(&re.findings);
@@ -255,6 +276,20 @@ void gate_fall_back(struct gate *g)
 	restart(g);
 }
 
+bool gate_toggle(struct gate *g, const char *name)
+{
+	const struct command *cm = g->change.cm;
+
+	for (size_t i = 0; change_can_deselect(&g->change) && i < cm->n_items; i++) {
+		if (!str_same(cm->items[i].name, name))
+			continue;
+		cm->items[i].is_deselected = !cm->items[i].is_deselected;
+		restart(g);
+		return true;
+	}
+	return false;
+}
+
 void gate_drop(struct gate *g)
 {
 	if (g->change.step != CHANGE_SENDING)
@@ -339,7 +374,8 @@ static enum gate_verdict start_sending(struct gate *g)
 	for (size_t i = 0; i < cg->findings.n; i++)
 		if (cg->findings.v[i].skips)
 			command_leave_out(cg->findings.v[i].item, ITEM_NOT_NEEDED,
-				cg->findings.v[i].kind, NULL);
+				cg->findings.v[i].kind,
+				arena_strdup(cg->cm->text, cg->findings.v[i].text));
 	command_set_aside(cg->cm);
 	if (!gate_journal(g, RECORD_INTENT, BROKER_NONE, &err)) {
 		restart(g);

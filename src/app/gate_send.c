@@ -230,7 +230,9 @@ static void take_outcome(struct gate *g, struct command_item *it, const struct o
 	it->kafka_error = answer->kafka_error;
 	it->text = answer->text != NULL ? arena_strdup(g->change.cm->text, answer->text) : NULL;
 	if (it->state == ITEM_FAILED && (answer->is_for_all || g->change.cm->ops->needs_order))
-		stop(g, it->text != NULL ? it->text : "the next request would be refused, too");
+		stop(g,
+			it->text != NULL ? outcome_reason(it->text)
+					 : "the next request would be refused, too");
 }
 
 bool gate_outcome(struct gate *g, const struct outcome *oc)

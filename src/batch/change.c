@@ -84,13 +84,14 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 	int64_t n = (int64_t)bc->cm->n_items, expected;
 
 	if (words->answer != NULL && !str_to_i64(opt->expect_count, n, n, &expected)) {
-		batch_warn(bc->job,
-			"Nothing was sent: --expect-count is %s, but %zu topic%s would be deleted.",
-			opt->expect_count, bc->cm->n_items, n == 1 ? "" : "s");
+		batch_warn(bc->job, "Nothing was sent: --expect-count is %s, but %s would be %s.",
+			opt->expect_count,
+			str_counted(bc->cm->text, bc->cm->n_items, bc->cm->ops->noun),
+			bc->cm->ops->done_long);
 		bc->unfit = "--expect-count";
 	} else if (words->cluster != NULL && !str_same(opt->expect_cluster, words->cluster)) {
 		batch_warn(bc->job,
-			"Nothing was sent: a deletion this large also needs the cluster's name. "
+			"Nothing was sent: a change this large also needs the cluster's name. "
 			"Add --expect-cluster NAME, with the name from line 1 of the console.");
 		bc->unfit = "--expect-cluster";
 	}

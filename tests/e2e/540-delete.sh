@@ -10,7 +10,7 @@
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 WAIT=90
-plan 71
+plan 72
 
 kafka_up "${version:=2.8.2}" 3 --set '*:log.segment.delete.delay.ms=3000' --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
@@ -48,6 +48,7 @@ ok '--execute wants the number' status 2 --topic 'team\..*' --execute
 ok '... and --operate' status 3 --topic 'team\..*' --execute --expect-count 4 --expect-cluster "$cluster"
 ok '... which is said' warns 'read-only: start with --operate'
 ok 'another number deletes none' status 3 --topic 'team\..*' --operate --execute --expect-count 3 --expect-cluster "$cluster"
+ok '... and the message has both numbers' warns 'is 3, but 4 topics would be queued for deletion'
 is '... not one' "$(actions)" 'team.a=refused team.b=refused team.c=refused team.d=refused'
 ok 'a large share wants the name of the cluster, too' status 3 --topic 'team\..*' --operate --execute --expect-count 4
 delete --topic 'team\..*' --operate --execute --expect-count 4 --output table

@@ -8,7 +8,7 @@
 . "$(dirname "$0")/lib.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
 WAIT=60
-plan 27
+plan 29
 
 kafka_up "${version:?}" 2 --set '*:auto.leader.rebalance.enable=false'
 stays=$(sandbox controller)
@@ -85,9 +85,14 @@ keys 1 / && typed 'Not preferred' && keys Enter && wait_text '^> Not preferred'
 ok 'E on the overview elects the rest' sends E 'Elect 2 preferred leaders' '2 leaders are elected'
 ok '... as ZooKeeper shows' all_have '.leader == .replicas[0]'
 
-write_configs set "brokers/$stays" "\"$rate\":\"3000000\"" set topics/one "\"$list\":\"0:$stops\""
-typed ':throttles' && keys Enter && wait_text '3 throttles, 2 leftover'
-ok 'C removes the leftover throttles' sends C 'Remove 2 leftover throttles' '2 throttles are removed'
+write_configs set "brokers/$stays" "\"$rate\":\"3000000\"" set topics/one "\"$list\":\"0:$stops\"" \
+    set topics/rest "\"$list\":\"0:$stops\""
+typed ':throttles' && keys Enter && wait_text '4 throttles, 3 leftover'
+keys C && wait_text 'Remove 3 leftover throttles' && keys Down Down Space
+ok 'Space deselects a throttle' wait_text 'topic rest .* stays: '
+keys Enter
+ok 'C removes the leftover throttles' wait_text '2 throttles are removed'
+is '... except the deselected one' "$(config topics/rest)" "$list"
 is '... also on a broker that is not the controller' "$(config "brokers/$stops")$(config topics/one)" ''
 is '... but no rate that no list names' "$(config "brokers/$stays")" "$rate"
 keys 8

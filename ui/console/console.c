@@ -261,6 +261,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_MOVE_CONTROLLER: console_move_controller(co); break;
 	case ACTION_GO_ON: console_change_go_on(co); break;
 	case ACTION_BY_ZNODE: console_change_znode(co); break;
+	case ACTION_TOGGLE_ITEM: console_change_toggle(co); break;
 	case ACTION_STOP: console_change_stop(co); break;
 	case ACTION_FILTER:
 		if (*arg)

@@ -32,6 +32,7 @@ static void console_change_page(struct console *co)
 	if (!console_is_confirming(co) &&
 		!screens_pop_to(&co->st, &scr_confirm, session_now(co->ss)))
 		screens_push(&co->st, &scr_confirm, NULL, session_now(co->ss));
+	screens_top(&co->st)->tw.has_cursor = change_can_deselect(co->op.change);
 	tablewin_reset(&screens_top(&co->st)->tw);
 	screen_requery(screens_top(&co->st), session_now(co->ss));
 	co->dirty = true;
@@ -189,6 +190,16 @@ static const char *cursor_key(const struct console *co)
 	return tablewin_key(&screens_top(&co->st)->tw, screen_table(screens_top(&co->st)));
 }
 
+void console_change_toggle(struct console *co)
+{
+	struct screen *sc = screens_top(&co->st);
+
+	if (console_is_frozen(co) || !gate_toggle(co->op.gate, cursor_key(co)))
+		return;
+	screen_requery(sc, session_now(co->ss));
+	co->dirty = true;
+}
+
 static const char not_preferred_line[] = "not-preferred";
 
 static const struct topic *cursor_topic(const struct console *co, enum action a)
@@ -221,6 +232,8 @@ bool console_key_works(const struct console *co, enum action a)
 			problem_page_has_command(co->st.v[co->st.n - 1]->view);
 	if (a == ACTION_ELECT || a == ACTION_ELECT_PARTITION || a == ACTION_ELECT_ALL)
 		return offers_election(co, a);
+	if (a == ACTION_TOGGLE_ITEM)
+		return change_can_deselect(cg);
 	if (a == ACTION_GO_ON)
 		return cg->step == CHANGE_DONE ||
 			(cg->step == CHANGE_CHECKED && cg->findings.n_errors == 0 &&

@@ -38,4 +38,9 @@ static inline uint64_t change_running(const struct change *cg)
 	return cg->step == CHANGE_SENDING ? cg->id : 0;
 }
 
+static inline bool change_can_deselect(const struct change *cg)
+{
+	return cg->step == CHANGE_CHECKED && cg->cm->ops->can_deselect && cg->cm->n_items > 0;
+}
+
 #endif

@@ -50,6 +50,8 @@ struct command_ops {
 	size_t group; /* items in a request, but a topic is never split; 0: policy.group_topics */
 	bool needs_order;    /* no request follows one in which an item failed */
 	bool deletes_topics; /* the check needs an appraisal and the earlier requests */
+	bool can_deselect;   /* the operator may leave out single items; needs check_items */
+	bool has_format_1;   /* of the journal: only for the commands of the first release */
 	const struct command_ops *fallback; /* offered for the same items if the check fails */
 
 	const char *key;              /* that starts it in the console */

@@ -25,7 +25,9 @@
 struct err;
 struct strbuf;
 
-enum { RECORD_VERSION = 1, RECORD_ITEMS_MAX = 100000 };
+enum { RECORD_VERSION = 2, RECORD_ITEMS_MAX = 100000 };
+/* Items, and findings, in one record of format 2. So many fit into a line with the longest names. */
+enum { RECORD_PART_MAX = 5000 };
 
 enum record_phase { RECORD_INTENT = 0, RECORD_OUTCOME, RECORD_REFUSED, RECORD_NOTE, RECORD_PHASES };
 
@@ -67,6 +69,7 @@ struct record {
 	uint64_t id;           /* one command's; 16 hexadecimal digits in JSON */
 	wall_ms at;
 	enum record_phase phase;
+	bool is_format_2;      /* the first release skips it; more records may continue its items and findings */
 	struct record_who who;
 	const char *cluster_id;      /* NULL unknown */
 	const char *zookeeper;       /* servers and chroot as given; NULL: none */
@@ -88,6 +91,8 @@ struct record {
 
 struct record *record_new(void);
 struct record *record_copy(const struct record *re);
+/* Appends copies of the items and findings of `part`. */
+void record_append(struct record *re, const struct record *part);
 void record_free(struct record **pp);
 void record_who_fini(struct record_who *who);
 
@@ -104,6 +109,7 @@ const char *record_separator(const struct record *re);
 
 enum { RECORD_ID_MAX = 17 };
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id);
+bool record_id_parse(const char *text, uint64_t *id);
 const char *record_phase_name(enum record_phase ph);
 const char *record_outcome_name(int outcome);  /* "taken", "refused", "unknown"; NULL for none */
 /* The names of the fields, in their order, NULL-terminated. */

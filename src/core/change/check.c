@@ -56,6 +56,12 @@ void check_items(
 
 	for (size_t i = 0; i < ck->cm->n_items; i++) {
 		ck->item = &ck->cm->items[i];
+		if (ck->item->is_deselected) {
+			check_say(ck, SEVERITY_INFO, "deselected", "Deselected by you.")->skips =
+				true;
+			nothing = "Nothing that can be changed is selected.";
+			continue;
+		}
 		fn(ck, cluster_topic_find(ck->cl, ck->item->topic));
 	}
 	ck->item = NULL;

@@ -139,6 +139,7 @@ const struct command_ops command_clear_throttles = {
 	.api = REQUEST_ALTER_CONFIGS,
 	.group = 100,
 	.needs_order = true, /* without its lists, a rate would no longer count as leftover */
+	.can_deselect = true,
 	.key = "C",
 	.view = "throttles",
 	.noun = "throttle",

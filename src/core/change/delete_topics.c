@@ -55,6 +55,7 @@ static struct command_words words(
 
 const struct command_ops command_delete_topics = {
 	.name = "delete-topics",
+	.has_format_1 = true,
 	.danger = DANGER_DESTROYS,
 	.api = REQUEST_DELETE_TOPICS,
 	.deletes_topics = true,

@@ -146,6 +146,8 @@ void intents_take(struct intents *in, const struct record *re)
 			index_deletion(in, re, &re->items[i]);
 	if (re->phase == RECORD_INTENT && at == in->n && intent_n_open(re) > 0)
 		open_one(in, re);
+	else if (re->phase == RECORD_INTENT && at < in->n && re->is_format_2)
+		record_append(in->v[at], re);
 	if ((re->phase != RECORD_OUTCOME && re->phase != RECORD_NOTE) || at == in->n)
 		return;
 	settle(in->v[at], re);

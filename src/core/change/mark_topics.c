@@ -63,6 +63,7 @@ static struct command_words words(
 
 const struct command_ops command_mark_topics = {
 	.name = "mark-topics",
+	.has_format_1 = true,
 	.danger = DANGER_DESTROYS,
 	.api = REQUEST_CREATE_MARKER,
 	.to_zookeeper = true,

@@ -3,6 +3,7 @@
 #include "core/change/record.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -129,15 +130,31 @@ const char *record_separator(const struct record *re)
 	return str_ends(re->text, ".") ? " Refused: " : ": ";
 }
 
+void record_append(struct record *re, const struct record *part)
+{
+	re->items =
+		mem_realloc_array(re->items, re->n_items + part->n_items + 1, sizeof(*re->items));
+	for (size_t i = 0; i < part->n_items; i++) {
+		re->items[re->n_items] = part->items[i];
+		each_text_in(&re->items[re->n_items++], item_members, copy_text);
+	}
+	re->findings = mem_realloc_array(
+		re->findings, re->n_findings + part->n_findings + 1, sizeof(*re->findings));
+	for (size_t i = 0; i < part->n_findings; i++) {
+		re->findings[re->n_findings] = part->findings[i];
+		each_text_in(&re->findings[re->n_findings++], finding_members, copy_text);
+	}
+}
+
 struct record *record_copy(const struct record *re)
 {
 	struct record *copy = mem_dup(re, sizeof(*re));
 
-	copy->items = re->n_items ? mem_dup(re->items, re->n_items * sizeof(*re->items)) : NULL;
-	copy->findings = re->n_findings
-		? mem_dup(re->findings, re->n_findings * sizeof(*re->findings))
-		: NULL;
+	copy->items = NULL;
+	copy->findings = NULL;
+	copy->n_items = copy->n_findings = 0;
 	each_text(copy, copy_text);
+	record_append(copy, re);
 	return copy;
 }
 
@@ -226,7 +243,7 @@ json_t *record_json(const struct record *re)
 		json_push(items, put_members(json_object(), &re->items[i], item_members));
 	for (size_t i = 0; i < re->n_findings; i++)
 		json_push(findings, put_members(json_object(), &re->findings[i], finding_members));
-	json_put(obj, "v", json_integer(RECORD_VERSION));
+	json_put(obj, "v", json_integer(re->is_format_2 ? 2 : 1));
 	json_put(obj, "id", json_text(record_id_text(id, re->id)));
 	json_put(obj, "at", json_text(units_rfc3339(at, re->at)));
 	json_put(obj, "phase", json_text(record_phase_name(re->phase)));
@@ -246,24 +263,21 @@ void record_write(const struct record *re, struct strbuf *out)
 
 /* ---- reading: the file may be edited, or written by another version ---- */
 
+bool record_id_parse(const char *text, uint64_t *id)
+{
+	if (strspn(text, "0123456789abcdef") != RECORD_ID_MAX - 1 || text[RECORD_ID_MAX - 1])
+		return false;
+	*id = strtoull(text, NULL, 16);
+	return true;
+}
+
 static bool read_id(const json_t *obj, uint64_t *out, struct err *err)
 {
 	const char *s;
 
-	if (!json_need_str(obj, "id", &s, err))
-		return false;
-	*out = 0;
-	for (const char *c = s; *c != '\0'; c++) {
-		int digit = *c >= '0' && *c <= '9' ? *c - '0'
-			: *c >= 'a' && *c <= 'f'   ? *c - 'a' + 10
-						   : -1;
-
-		if (digit < 0)
-			return err_set(err, ERR_FORMAT, "id: not 16 hexadecimal digits");
-		*out = *out << 4 | (uint64_t)digit;
-	}
-	return strlen(s) == RECORD_ID_MAX - 1 ||
-		err_set(err, ERR_FORMAT, "id: not 16 hexadecimal digits");
+	return json_need_str(obj, "id", &s, err) &&
+		(record_id_parse(s, out) ||
+			err_set(err, ERR_FORMAT, "id: not 16 hexadecimal digits"));
 }
 
 /* "2026-01-02T03:04:05.678Z", as units_rfc3339 writes it. */
@@ -399,6 +413,7 @@ bool record_read(const char *line, size_t n, struct record **out, struct err *er
 	if (ok && version > RECORD_VERSION)
 		ok = err_set(err, ERR_UNSUPPORTED, "written by a later version of kafops (v %lld)",
 			(long long)version);
+	re->is_format_2 = version == 2;
 	ok = ok && read_id(obj, &re->id, err) && read_time(obj, &re->at, err) &&
 		read_phase(obj, &re->phase, err) && read_members(obj, re, top_members, err) &&
 		read_parts(obj, re, err);

@@ -62,17 +62,20 @@ static void put_items(struct confirm_page *cp)
 	size_t columns = name_columns(cp->cm, room > rest ? room - rest : 0);
 
 	for (size_t i = 0; i < cp->cm->n_items; i++) {
-		const char *name = cp->cm->items[i].name,
-			   *detail = detail_of(cp->ar, &cp->cm->items[i]);
+		const struct command_item *it = &cp->cm->items[i];
+		const char *name = it->name, *detail = detail_of(cp->ar, it);
+		bool has_key = change_can_deselect(cp->cg);
 
 		if (utf8_columns(name) > columns) {
 			put(cp, CELL_NORMAL, "%s", name);
 			name = "";
 		}
-		page_row(cp->pg, "", "",
-			arena_printf(cp->ar, "%s%*s  %s", name, (int)(columns - utf8_columns(name)),
-				"", detail),
-			CELL_NORMAL);
+		page_row(cp->pg, has_key ? arena_strdup(cp->ar, it->name) : "",
+			has_key && !it->is_deselected ? "*" : "",
+			arena_printf(cp->ar, "%s%*s  %s%s", name,
+				(int)(columns - utf8_columns(name)), "",
+				it->is_deselected ? "stays: " : "", detail),
+			it->is_deselected ? CELL_DIM : CELL_NORMAL);
 	}
 }
 
@@ -126,11 +129,13 @@ static void put_left_out(struct confirm_page *cp)
 	findings_fini(&fs);
 }
 
-/* False: a line of the appraisal or the question says the same. */
+/* False: the item's row, a line of the appraisal or the question says the same. */
 static bool is_listed(const struct confirm_page *cp, const struct finding *fi)
 {
 	bool is_check = cp->cg->step == CHANGE_CHECKED;
 
+	if (str_same(fi->kind, "deselected"))
+		return false;
 	if (str_same(fi->kind, "many-topics"))
 		return is_check && cp->cg->read_only == NULL;
 	return (is_check && fi->severity == SEVERITY_WARNING) ||
@@ -249,7 +254,7 @@ static void put_outcome(struct confirm_page *cp, const struct command_item *it, 
 		[ITEM_FAILED] = { "refused or not sent", CELL_WRONG },
 		[ITEM_NOT_SENT] = { "refused or not sent", CELL_WRONG },
 		[ITEM_SENT] = { "sent, no answer yet", CELL_BUSY },
-		[ITEM_LOST] = { "sent, no answer yet", CELL_BUSY },
+		[ITEM_LOST] = { "sent, checking the outcome", CELL_BUSY },
 		[ITEM_DONE] = { cp->cm->ops->done_long, CELL_NORMAL },
 		[ITEM_PENDING] = { "not sent yet", CELL_DIM },
 	};
@@ -292,6 +297,7 @@ static void put_progress(struct confirm_page *cp)
 					    : "to go back");
 	if (cp->cg->stopped != NULL)
 		put(cp, CELL_WRONG, "Stopped: %s.", cp->cg->stopped);
+	put_left_out(cp);
 	page_gap(cp->pg);
 	for (enum item_state state = 0; state <= ITEM_PENDING; state++)
 		for (size_t i = 0; i < n; i++)

@@ -57,7 +57,7 @@ static void push_head(struct view *vm, const struct record *re)
 	push_text(vm, "Via", str_same(re->way, "api") ? "Kafka's admin API" :
 		str_same(re->way, "znode") ? "a direct write to ZooKeeper" : re->way);
 	if (re->phase == RECORD_REFUSED)
-		page_text_keyed(&vm->page, "", "Refused", or_unknown(re->text), CELL_WRONG);
+		page_text(&vm->page, "Refused", or_unknown(re->text), CELL_WRONG);
 }
 
 static enum severity severity_of(const char *name)
@@ -79,7 +79,7 @@ static void push_groups(struct view *vm, const struct record *re, const struct f
 		strbuf_clear(&text);
 		strbuf_printf(&text, "%s: ", or_unknown(re->findings[groups[i].first - v].severity));
 		finding_group_text(&groups[i], 0, &text);
-		page_text_keyed(&vm->page, "", i == 0 ? "Findings" : "", text.s, CELL_NORMAL);
+		page_text(&vm->page, i == 0 ? "Findings" : "", text.s, CELL_NORMAL);
 	}
 	strbuf_fini(&text);
 	mem_free(&groups);
@@ -175,15 +175,15 @@ static void push_open(struct view *vm, const struct record *in, const struct jou
 	bool is_running = jf->running == in->id;
 
 	if (!is_running && jf->is_elsewhere != NULL && jf->is_elsewhere(in, vm->now)) {
-		page_text_keyed(&vm->page, "", "Outcome", arena_printf(vm->page.text, "Process %lld on this host is still sending this change.",
+		page_text(&vm->page, "Outcome", arena_printf(vm->page.text, "Process %lld on this host is still sending this change.",
 								       (long long)in->who.pid), CELL_BUSY);
 		return;
 	}
 	if (is_running) {
-		page_text_keyed(&vm->page, "", "Outcome", "This console is still sending this change.", CELL_BUSY);
+		page_text(&vm->page, "Outcome", "This console is still sending this change.", CELL_BUSY);
 		return;
 	}
-	page_text_keyed(&vm->page, "", "Unknown", arena_printf(vm->page.text, "No outcome recorded for %zu %s%s. kafops exited or lost the connection after sending the request.",
+	page_text(&vm->page, "Unknown", arena_printf(vm->page.text, "No outcome recorded for %zu %s%s. kafops exited or lost the connection after sending the request.",
 						  intent_n_open(in), record_ops(in)->noun, intent_n_open(in) == 1 ? "" : "s"), CELL_WRONG);
 	push_text(vm, "", !record_ops(in)->deletes_topics ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
 		  "If a topic is deleted or queued for deletion now, the request was executed. If it is still there, a broker may execute the request until "
@@ -211,6 +211,8 @@ static void make_rows(struct view *vm, const struct journal_facts *jf)
 			push_findings(vm, re);
 			if (open != NULL)
 				push_open(vm, open, jf);
+		} else {
+			push_findings(vm, re);
 		}
 		if (re->phase == RECORD_OUTCOME)
 			push_outcome(vm, re);
@@ -222,28 +224,11 @@ static void make_rows(struct view *vm, const struct journal_facts *jf)
 	str_printf(vm->page.tb.title, sizeof(vm->page.tb.title), "Record %s", record_id_text(id, shown_id(vm)));
 }
 
-/* As record_id_text writes it. */
-static uint64_t id_of(const char *text)
-{
-	uint64_t id = 0;
-
-	if (strlen(text) != RECORD_ID_MAX - 1 || strspn(text, "0123456789abcdef") != RECORD_ID_MAX - 1)
-		return 0;
-	for (; *text; text++)
-		id = id << 4 | (uint64_t)(*text <= '9' ? *text - '0' : *text - 'a' + 10);
-	return id;
-}
-
 static void describe(struct view *view)
 {
 	view_empty(view, "The journal has no record with this id");
-	*(uint64_t *)view->state = id_of(view->arg);
+	(void)record_id_parse(view->arg, view->state); /* else 0, which no record has */
 	make_rows(view, view->journal);
-}
-
-static bool enter(const struct view *view, const char *key, struct view_target *to)
-{
-	return str_starts(key, "topic:") && view_target_set(to, &partition_list, key + strlen("topic:"));
 }
 
 const struct view_type record_page = {
@@ -254,5 +239,5 @@ const struct view_type record_page = {
 	.describe_on = VIEW_ALWAYS,
 	.describe = describe,
 	.label_columns = 8,
-	.enter = enter,
+	.enter = view_enter_named,
 };

@@ -50,6 +50,7 @@ static bool write_record(void *ctx, const struct record *re, struct err *err)
 	struct record *back;
 
 	record_write(re, &be->journal);
+	assert_true(re->n_items <= RECORD_PART_MAX);
 	assert_true(record_read(be->journal.s + at, be->journal.len - at, &back, err));
 	intents_take(&be->index, back);
 	record_free(&back);
@@ -171,6 +172,7 @@ static void a_replica_that_falls_behind_is_shown_and_skipped(void **state)
 	assert_string_equal(be->cg->findings.words.title, "Elect 1 preferred leader");
 	confirm(be);
 	assert_string_equal(be->sent.s, "to -1: orders:1;");
+	assert_non_null(strstr(be->cg->cm->left_out[3].text, "not in sync"));
 }
 
 static void no_other_broker_is_elected_than_was_shown(void **state)
@@ -270,6 +272,69 @@ static void a_move_that_starts_keeps_its_throttles(void **state)
 	assert_int_equal(gate_accept(be->gate), GATE_REFUSED);
 }
 
+static void the_reason_to_stop_says_only_once_that_nothing_was_sent(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm = begin(be, &command_clear_throttles, NULL);
+
+	confirm(be);
+	be->answer->items[0].text = mem_strdup("nothing was sent: broker 1 is unreachable");
+	answer(be, OUTCOME_REFUSED);
+	assert_string_equal(cm->items[1].text, "not sent: broker 1 is unreachable");
+}
+
+static void a_deselected_throttle_is_neither_sent_nor_journaled_as_an_item(void **state)
+{
+	struct gate_bench *be = *state;
+
+	begin(be, &command_clear_throttles, NULL);
+	assert_true(gate_toggle(be->gate, "broker 1 " RATE));
+	assert_true(gate_toggle(be->gate, "topic orders " LIST));
+	assert_non_null(
+		strstr(findings_find(&be->cg->findings, "nothing", NULL)->text, "selected"));
+	assert_true(gate_toggle(be->gate, "topic orders " LIST));
+	assert_string_equal(be->cg->findings.words.title, "Remove 1 leftover throttle");
+	confirm(be);
+	assert_false(gate_toggle(be->gate, "topic orders " LIST));
+	assert_string_equal(be->sent.s, "to -1: topic orders " LIST ";");
+	assert_int_equal(be->index.v[0]->n_items, 1);
+}
+
+static void an_election_has_a_format_that_the_first_release_skips(void **state)
+{
+	struct gate_bench *be = *state;
+
+	begin(be, &command_elect_leaders, "orders");
+	confirm(be);
+	answer(be, OUTCOME_DONE);
+	assert_true(str_starts(be->journal.s, "{\"v\":2,"));
+	assert_null(strstr(be->journal.s, "\"v\":1"));
+}
+
+static void a_large_election_is_journaled_in_parts(void **state)
+{
+	struct gate_bench *be = *state;
+	struct strbuf node;
+	char path[100];
+
+	strbuf_init(&node);
+	strbuf_put(&node, "{\"version\":1,\"partitions\":{");
+	for (int i = 0; i <= RECORD_PART_MAX; i++)
+		strbuf_printf(&node, "\"%d\":[1,2]%s", i, i < RECORD_PART_MAX ? "," : "}}");
+	fixture_znode(be->fx, ORDERS, node.s);
+	strbuf_fini(&node);
+	for (int i = 0; i <= RECORD_PART_MAX; i++) {
+		str_printf(path, sizeof(path), ORDERS "/partitions/%d/state", i);
+		fixture_znode(be->fx, path, STATE("2", "2,1"));
+	}
+	begin(be, &command_elect_leaders, "orders");
+	confirm(be);
+	assert_int_equal(be->index.n, 1);
+	assert_int_equal(intent_n_open(be->index.v[0]), RECORD_PART_MAX + 1);
+	answer(be, OUTCOME_DONE);
+	assert_int_equal(be->index.n, 0);
+}
+
 #define CLAIM(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
 
 int main(void)
@@ -285,6 +350,10 @@ int main(void)
 		CLAIM(a_list_of_all_replicas_and_its_rates_stay),
 		CLAIM(only_the_value_in_the_journal_is_removed),
 		CLAIM(a_move_that_starts_keeps_its_throttles),
+		CLAIM(the_reason_to_stop_says_only_once_that_nothing_was_sent),
+		CLAIM(a_deselected_throttle_is_neither_sent_nor_journaled_as_an_item),
+		CLAIM(an_election_has_a_format_that_the_first_release_skips),
+		CLAIM(a_large_election_is_journaled_in_parts),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

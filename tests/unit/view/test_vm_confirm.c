@@ -152,6 +152,32 @@ static void all_warnings_that_the_title_counts_are_in_the_list(void **state)
 	end(&be);
 }
 
+static void an_unclear_answer_is_not_called_no_answer(void **state)
+{
+	struct bench be;
+
+	begin(&be);
+	be.cg.step = CHANGE_SENDING;
+	be.topics[0] = (struct command_item){ .name = "t", .state = ITEM_LOST, .text = "UNKNOWN_SERVER_ERROR" };
+	assert_true(remade(&be));
+	assert_true(line_of(&be, "sent, checking the outcome: UNKNOWN_SERVER_ERROR"));
+	end(&be);
+}
+
+static void the_result_names_the_skipped_items(void **state)
+{
+	struct command_item skipped = { .name = "t:0", .state = ITEM_NOT_NEEDED, .reason = "preferred-down", .text = down };
+	struct bench be;
+
+	begin(&be);
+	be.cg.step = CHANGE_DONE;
+	be.cm.left_out = &skipped;
+	be.cm.n_left_out = 1;
+	assert_true(remade(&be));
+	assert_in_range(line_of(&be, "Left out: t:0: Broker 3 is down."), 1, 5);
+	end(&be);
+}
+
 static void that_nothing_was_sent_is_said_once(void **state)
 {
 	static char texts[][60] = { "not sent: stopped by the user", "nothing was sent: no broker is the controller" };
@@ -217,6 +243,8 @@ int main(void)
 		cmocka_unit_test(all_warnings_that_the_title_counts_are_in_the_list),
 		cmocka_unit_test(similar_long_names_are_shown_whole),
 		cmocka_unit_test(a_partly_known_total_is_a_lower_bound),
+		cmocka_unit_test(an_unclear_answer_is_not_called_no_answer),
+		cmocka_unit_test(the_result_names_the_skipped_items),
 		cmocka_unit_test(that_nothing_was_sent_is_said_once),
 		cmocka_unit_test(with_a_broker_dead_the_effect_and_the_first_topics_fit_a_small_screen),
 		cmocka_unit_test(a_page_is_made_again_only_when_something_on_it_differs),
