@@ -18,16 +18,30 @@ struct forecast_broker {
 	uint32_t replicas_now, replicas_final, leaders_now, leaders_final; /* preferred leaders */
 	struct forecast_dir *dirs;
 	size_t n_dirs;
+	bool is_affected; /* the plan changes the broker or copies from it */
+};
+
+/* A rate that limits the copies of a broker. */
+struct forecast_limit {
+	int32_t broker;
+	int64_t rate;
+	const char *setting; /* that is set on the broker already; NULL: the plan's own throttle */
 };
 
 struct forecast {
 	int64_t bytes;
-	int64_t throttle; /* that the times assume: given, or chosen for `within`; 0: none */
+	size_t n_left_out; /* entries with an unknown partition or an invalid replica list */
+	int64_t throttle;  /* that the times assume: given, or chosen for `within`; 0: none */
 	int64_t proposed_throttle;
 	int64_t seconds_min, seconds_max;
 	bool never;          /* a copy can't catch up with the producers */
-	int64_t lowest_rate; /* with which every copy would catch up */
-	bool knows_writes;   /* else the times assume that nothing is produced */
+	int64_t lowest_rate; /* with `never`: the rate with which every copy would catch up */
+	/* With `never` the rate that is too low, else the lowest that is set already, if any. */
+	struct forecast_limit limit;
+	/* The times assume that busy partitions move a few at a time. If all move at once, new
+	 * writes need this rate on one broker. */
+	int64_t rate_at_once;
+	bool knows_writes;               /* else the times assume that nothing is produced */
 	struct forecast_broker *brokers; /* sorted by id */
 	size_t n_brokers;
 };

@@ -5,9 +5,19 @@
 
 #include "core/cluster/cluster.h"
 
+/* Brokers average their throttles over this time, so a shorter one gives no useful rate. */
+enum { GROWTH_WINDOW_MS = 11000 };
+
 struct growth *growth_new(void);
 void growth_free(struct growth **pp);
 /* Call it when brokers have reported their log dirs. Reads only the new reports. */
 void growth_sample(struct growth *gr, const struct cluster *cl);
+
+/* Rates are bytes per second, and -1 until they are measured. `gr` and `topic` may be NULL. */
+const struct topic_growth *growth_topic(const struct growth *gr, const struct topic *tp);
+/* What producers write to tp->parts[at]. */
+int64_t growth_writes(const struct topic_growth *topic, size_t at);
+/* The highest rate at which the broker has received new replicas. */
+int64_t growth_copy_rate(const struct growth *gr, int32_t broker);
 
 #endif

@@ -37,6 +37,13 @@ void plan_check_set(struct plan_check *ck, const char *topic, int32_t partition,
 /* Call these when a topic has changed, and when brokers, log dirs or the list of topics have. */
 void plan_check_topic(struct plan_check *ck, const char *topic);
 void plan_check_all(struct plan_check *ck);
+/*
+ * plan_check_all in slices. plan_check_later makes all entries due, also in the middle of a pass.
+ * plan_check_work checks up to `n_entries` of them, and returns true while more are due. All other
+ * calls work meanwhile; an entry that is due has its earlier result.
+ */
+void plan_check_later(struct plan_check *ck);
+bool plan_check_work(struct plan_check *ck, size_t n_entries);
 
 /* These read the settings and the growth as they are now. `at` is an index into the plan. */
 struct plan_totals plan_check_totals(const struct plan_check *ck);
@@ -48,5 +55,7 @@ typedef bool plan_finding_fn(const struct plan_finding *finding, void *ctx);
 void plan_check_entry(const struct plan_check *ck, size_t at, plan_finding_fn *fn, void *ctx);
 /* All findings: errors first; those about the file and the whole plan before those of entries. */
 void plan_check_each(const struct plan_check *ck, plan_finding_fn *fn, void *ctx);
+/* The same, but faster: after the first `n_texts` of a kind, `text` and `brief` may be NULL. */
+void plan_check_skim(const struct plan_check *ck, size_t n_texts, plan_finding_fn *fn, void *ctx);
 
 #endif

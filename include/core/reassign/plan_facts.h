@@ -4,6 +4,7 @@
 #define CORE_REASSIGN_PLAN_FACTS_H
 
 #include "core/cluster/cluster.h"
+#include "core/cluster/kafka_version.h"
 
 enum { PLAN_FILL_PERCENT = 85, PLAN_FULL_PERCENT = 95 };
 
@@ -44,5 +45,7 @@ int64_t plan_partition_bytes(
 uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX]);
 /* False if the name of the future replica's folder would be too long for a file system. */
 bool plan_can_name_dir(const char *topic, int32_t partition);
+/* Up to Kafka 2.6, a broker with an offline log dir creates no new log. True if in doubt. */
+bool plan_refuses_replicas(const struct broker *br);
 
 #endif

@@ -84,3 +84,9 @@ bool plan_can_name_dir(const char *topic, int32_t partition)
 		length++;
 	return length <= FUTURE_NAME_MAX;
 }
+
+bool plan_refuses_replicas(const struct broker *br)
+{
+	return br->disks && disks_offline(br->disks) > 0 &&
+		broker_least_version(br) < KAFKA_VERSION(2, 7);
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Infers the Kafka version of a broker. */
+#include "core/cluster/kafka_version.h"
+
+#include "core/cluster/cluster.h"
+
+enum { REGISTRATION_WITH_FEATURES = 5 }; /* KIP-584, Kafka 2.7 */
+
+static int read_part(const char **text)
+{
+	int part = 0;
+
+	for (int i = 0; i < 2 && **text >= '0' && **text <= '9'; i++)
+		part = part * 10 + *(*text)++ - '0';
+	return part;
+}
+
+int broker_protocol_version(const struct broker *br)
+{
+	const char *text = broker_setting(br, "inter.broker.protocol.version"); /* "2.8-IV1" */
+	int major;
+
+	if (!text)
+		return 0;
+	major = read_part(&text);
+	return *text++ == '.' ? KAFKA_VERSION(major, read_part(&text)) : 0;
+}
+
+int broker_least_version(const struct broker *br)
+{
+	int least = broker_protocol_version(br);
+
+	if (br->has_info && br->info.json_version >= REGISTRATION_WITH_FEATURES &&
+		least < KAFKA_VERSION(2, 7))
+		least = KAFKA_VERSION(2, 7);
+	return least;
+}

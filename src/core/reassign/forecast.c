@@ -1,0 +1,410 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Forecasts bytes, disk use and time from the rows of a check. Each copy passes several lanes: a
+ * lane is the traffic of one broker that shares one rate. The slowest lane decides the time.
+ */
+#include "core/reassign/forecast.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/reassign/growth.h"
+#include "core/reassign/throttle.h"
+#include "plan_check_impl.h"
+
+enum {
+	BURST_SECONDS = GROWTH_WINDOW_MS / 1000, /* throttled copies can be so much early or late */
+	SLACK_PERCENT = 10,                      /* an estimate: no lane is busy all the time */
+	WRITES_SHARE = 4, /* a run starts only so many copies that writes use 1/4 of the rate */
+	RATE_MIN = 1024,
+};
+#define RATE_MAX (INT64_C(1) << 50)
+
+/* The listed lanes have the copies that the throttle lists now on the topics name. */
+enum { LANE_IN, LANE_OUT, LANE_LISTED_IN, LANE_LISTED_OUT, LANE_DIRS, LANES };
+
+static const enum throttle_setting lane_settings[LANES] = {
+	[LANE_LISTED_IN] = THROTTLE_FOLLOWER_RATE,
+	[LANE_LISTED_OUT] = THROTTLE_LEADER_RATE,
+	[LANE_DIRS] = THROTTLE_DIR_RATE,
+};
+
+/* Rates are bytes per second. */
+struct lane {
+	bool is_used;
+	int64_t bytes;          /* -1: unknown */
+	double writes, busiest; /* to all partitions being copied, and to the busiest one */
+	double charged;         /* writes to in-sync followers that count against the rate */
+	int64_t set_rate;       /* in the broker's config now; -1: none */
+};
+
+struct traffic {
+	struct lane lanes[LANES];
+	int64_t measured;  /* the highest copy rate; -1: none */
+	bool has_unlisted; /* it receives a copy that no present throttle limits */
+};
+
+/* `traffic` and the forecast's brokers are in the order of the cluster's brokers. Both have one
+ * more element, which takes what belongs to no broker. */
+struct work {
+	const struct plan_check *ck;
+	const struct cluster *cl;
+	struct forecast fc;
+	struct traffic *traffic;
+	struct throttle_list leaders, followers; /* of the topic being added */
+};
+
+static double larger(double a, double b)
+{
+	return a > b ? a : b;
+}
+
+static int64_t whole(double value)
+{
+	return value < (double)RATE_MAX ? (int64_t)value : RATE_MAX;
+}
+
+static size_t place_of(const struct cluster *cl, int32_t id)
+{
+	size_t at = cluster_broker_place(cl, id);
+
+	return at < cl->n_brokers && cl->brokers[at]->id == id ? at : cl->n_brokers;
+}
+
+static int64_t set_rate(const struct cluster *cl, const struct broker *br, int lane)
+{
+	const char *key = throttle_setting_name(lane_settings[lane]);
+	const char *value = zk_config_find(&br->config, key);
+	int64_t rate;
+
+	if (!value)
+		value = zk_config_find(&cl->default_config, key);
+	return value && str_to_i64(value, 0, RATE_MAX, &rate) ? rate : -1;
+}
+
+static void add_dirs(struct forecast_broker *out, const struct plan_check *ck,
+	const struct broker *br, struct arena *ar)
+{
+	struct dir_use *uses = loads_use(ck->loads, ck->fa, br);
+
+	out->n_dirs = br->disks->n_dirs;
+	out->dirs = arena_alloc(ar, out->n_dirs * sizeof(*out->dirs));
+	for (size_t d = 0; d < out->n_dirs; d++) {
+		const struct disk_dir *dir = &br->disks->dirs[d];
+		bool is_known = !dir->error && !uses[d].has_unsized;
+
+		out->dirs[d] = (struct forecast_dir){
+			.path = arena_strdup(ar, dir->path),
+			.now = dir->error ? -1 : uses[d].volume.used,
+			.peak = is_known ? uses[d].peak : -1,
+			.final = is_known ? uses[d].final : -1,
+			.total = uses[d].volume.total,
+		};
+	}
+	mem_free(&uses);
+}
+
+static void add_broker(struct work *wk, size_t at, struct arena *ar)
+{
+	const struct broker *br = wk->cl->brokers[at];
+	struct forecast_broker *out = &wk->fc.brokers[at];
+	size_t n_added = loads_count(wk->ck->loads, br->id, STEP_ADD);
+	size_t n_removed = loads_count(wk->ck->loads, br->id, STEP_REMOVE);
+
+	out->id = br->id;
+	out->replicas_now = br->replicas;
+	if (br->replicas + n_added > n_removed)
+		out->replicas_final = (uint32_t)(br->replicas + n_added - n_removed);
+	out->is_affected = n_added || n_removed || loads_count(wk->ck->loads, br->id, STEP_DIR_IN);
+	if (br->disks && br->disks->n_dirs > 0)
+		add_dirs(out, wk->ck, br, ar);
+	wk->traffic[at].measured = growth_copy_rate(wk->ck->fa->growth, br->id);
+	for (int lane = 0; lane < LANES; lane++)
+		wk->traffic[at].lanes[lane].set_rate =
+			lane > LANE_OUT ? set_rate(wk->cl, br, lane) : -1;
+}
+
+/* `nth` counts the copies of this partition in the lane, from 1. */
+static void add_copy(struct lane *lane, const struct step *step, double writes, int nth)
+{
+	lane->is_used = true;
+	lane->bytes =
+		lane->bytes < 0 || step->bytes < 0 ? -1 : disk_bytes_plus(lane->bytes, step->bytes);
+	lane->writes += writes;
+	lane->busiest = larger(lane->busiest, writes * nth);
+}
+
+static void add_copies(
+	struct work *wk, const struct partition *pt, const struct row *row, double writes)
+{
+	struct lane *from = wk->traffic[place_of(wk->cl, pt->leader)].lanes;
+	bool is_out_listed = from[LANE_LISTED_OUT].set_rate >= 0 &&
+		throttle_list_has(&wk->leaders, pt->id, pt->leader);
+	int nth = 0;
+
+	for (const struct step *step = row->steps; step < row->steps + row->n_steps; step++) {
+		struct traffic *to = &wk->traffic[place_of(wk->cl, step->broker)];
+
+		if (step->type == STEP_DIR_IN)
+			add_copy(&to->lanes[LANE_DIRS], step, writes, 1);
+		if (step->type != STEP_ADD)
+			continue;
+		add_copy(&to->lanes[LANE_IN], step, writes, 1);
+		add_copy(&from[LANE_OUT], step, writes, ++nth);
+		if (is_out_listed)
+			add_copy(&from[LANE_LISTED_OUT], step, writes, nth);
+		if (to->lanes[LANE_LISTED_IN].set_rate >= 0 &&
+			throttle_list_has(&wk->followers, pt->id, step->broker))
+			add_copy(&to->lanes[LANE_LISTED_IN], step, writes, 1);
+		else if (!is_out_listed)
+			to->has_unlisted = true;
+	}
+}
+
+/* Kafka doesn't delay a listed replica that is in sync, but its bytes count against the rate. */
+static void charge_followers(struct work *wk, const struct partition *pt, double writes)
+{
+	for (size_t i = 0; i < pt->n_isr; i++) {
+		if (pt->isr[i] == pt->leader)
+			continue;
+		if (throttle_list_has(&wk->leaders, pt->id, pt->leader))
+			wk->traffic[place_of(wk->cl, pt->leader)].lanes[LANE_LISTED_OUT].charged +=
+				writes;
+		if (throttle_list_has(&wk->followers, pt->id, pt->isr[i])) {
+			struct lane *lanes = wk->traffic[place_of(wk->cl, pt->isr[i])].lanes;
+
+			lanes[LANE_IN].charged += writes;
+			lanes[LANE_LISTED_IN].charged += writes;
+		}
+	}
+}
+
+static void add_topic(struct work *wk, const struct topic *tp)
+{
+	const struct plan *plan = wk->ck->plan;
+	const struct topic_growth *growth = growth_topic(wk->ck->fa->growth, tp);
+	size_t at = plan_place(plan, tp->name, 0), end = plan_place(plan, tp->name, INT32_MAX);
+
+	throttle_list_of(tp, THROTTLE_LEADER_LIST, &wk->leaders);
+	throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &wk->followers);
+	for (size_t p = 0; p < tp->n_parts; p++) {
+		const struct partition *pt = &tp->parts[p];
+		int32_t preferred = pt->n_replicas ? pt->ids[0] : BROKER_NONE;
+		double writes = (double)growth_writes(growth, p);
+
+		wk->fc.brokers[place_of(wk->cl, preferred)].leaders_now++;
+		while (at < end && plan->v[at].partition < pt->id)
+			at++;
+		if (at < end && plan->v[at].partition == pt->id && wk->ck->rows[at]->n_target) {
+			const struct row *row = wk->ck->rows[at];
+
+			preferred = plan->v[at].replicas[0];
+			add_copies(wk, pt, row, larger(writes, 0));
+			if (writes < 0 && (row->marks & (1 << MARK_ADDS | 1 << MARK_CHANGES_DIR)))
+				wk->fc.knows_writes = false;
+		}
+		wk->fc.brokers[place_of(wk->cl, preferred)].leaders_final++;
+		if (writes > 0)
+			charge_followers(wk, pt, writes);
+	}
+	throttle_list_fini(&wk->leaders);
+	throttle_list_fini(&wk->followers);
+}
+
+/* The plan's own rate for a lane, or 0. It replaces the broker's rate for followers or log dirs. */
+static int64_t own_rate(const struct work *wk, int lane, int64_t throttle)
+{
+	if (lane == LANE_DIRS)
+		return wk->ck->fa->settings.dir_throttle;
+	return lane == LANE_LISTED_OUT ? 0 : throttle;
+}
+
+struct span {
+	double min, max; /* seconds */
+};
+
+/* Returns false if a copy can't catch up at this rate. */
+static bool extend_span(struct span *span, const struct lane *lane, double rate)
+{
+	double writes = larger(lane->busiest, rate / WRITES_SHARE);
+
+	if (rate <= lane->busiest)
+		return false;
+	if (lane->writes < writes)
+		writes = lane->writes;
+	span->min = larger(span->min, (double)lane->bytes / rate);
+	span->max = larger(span->max, (double)lane->bytes / (rate - writes));
+	return true;
+}
+
+struct timing {
+	struct span copies, dir_moves;
+	bool is_open; /* a copy has no known rate */
+	bool never;
+	struct forecast_limit limit; /* with `never`: the worst; else a foreign one, if any */
+	int64_t lowest_rate, rate_at_once;
+};
+
+static void time_lane(
+	struct timing *tm, const struct work *wk, size_t at, int type, int64_t throttle)
+{
+	const struct traffic *traffic = &wk->traffic[at];
+	const struct lane *lane = &traffic->lanes[type];
+	struct span *span = type == LANE_DIRS ? &tm->dir_moves : &tm->copies;
+	int64_t own = own_rate(wk, type, throttle),
+		needed = whole(lane->charged + lane->busiest) + 1;
+	struct forecast_limit limit = { wk->cl->brokers[at]->id, own > 0 ? own : lane->set_rate,
+		own > 0 ? NULL : throttle_setting_name(lane_settings[type]) };
+
+	if (type <= LANE_OUT)
+		tm->rate_at_once =
+			whole(larger((double)tm->rate_at_once, lane->charged + lane->writes));
+	if (limit.rate < 0) {
+		if (type == LANE_DIRS ||
+			(type == LANE_IN && traffic->has_unlisted &&
+				!extend_span(span, lane, (double)traffic->measured)))
+			tm->is_open = true;
+	} else if (!extend_span(span, lane, (double)limit.rate - lane->charged)) {
+		if (needed > tm->lowest_rate) {
+			tm->lowest_rate = needed;
+			tm->limit = limit;
+		}
+		tm->never = true;
+	} else if (!tm->never && limit.setting &&
+		(!tm->limit.setting || limit.rate < tm->limit.rate)) {
+		tm->limit = limit;
+	}
+}
+
+static struct timing timing_at(const struct work *wk, int64_t throttle)
+{
+	/* A copy without a leader waits for one. */
+	struct timing tm = { .lowest_rate = -1,
+		.is_open = wk->traffic[wk->cl->n_brokers].lanes[LANE_OUT].is_used };
+
+	for (size_t at = 0; at < wk->cl->n_brokers; at++)
+		for (int type = 0; type < LANES; type++)
+			if (wk->traffic[at].lanes[type].is_used)
+				time_lane(&tm, wk, at, type, throttle);
+	return tm;
+}
+
+static double with_slack(double seconds)
+{
+	return seconds > 0 ? seconds * (100 + SLACK_PERCENT) / 100 + BURST_SECONDS : 0;
+}
+
+/* Whether the lanes that the throttle limits finish in time. */
+static bool is_fast_enough(const struct work *wk, int64_t throttle, double seconds)
+{
+	struct span span = { 0 };
+
+	for (size_t at = 0; at < wk->cl->n_brokers; at++)
+		for (int type = LANE_IN; type <= LANE_OUT; type++) {
+			const struct lane *lane = &wk->traffic[at].lanes[type];
+
+			if (lane->is_used &&
+				!extend_span(&span, lane, (double)throttle - lane->charged))
+				return false;
+		}
+	return span.max <= seconds;
+}
+
+/* If the margins and the moves between log dirs leave too little, the copies get half the time. */
+static int64_t throttle_within(const struct work *wk, dur_ms within)
+{
+	double given = (double)within / 1000;
+	double left = (given - BURST_SECONDS) * 100 / (100 + SLACK_PERCENT) -
+		timing_at(wk, 0).dir_moves.max;
+	int64_t low = RATE_MIN, high = RATE_MAX;
+
+	while (low < high) {
+		int64_t middle = low + (high - low) / 2;
+
+		if (is_fast_enough(wk, middle, left >= given / 10 ? left : given / 2))
+			high = middle;
+		else
+			low = middle + 1;
+	}
+	return low;
+}
+
+/* Half of the slowest target's highest rate, unless the copies couldn't catch up with that. */
+static int64_t throttle_by_measure(const struct work *wk)
+{
+	int64_t slowest = RATE_MAX;
+
+	for (size_t at = 0; at < wk->cl->n_brokers; at++) {
+		const struct traffic *traffic = &wk->traffic[at];
+
+		if (traffic->lanes[LANE_IN].is_used && traffic->measured > 0 &&
+			traffic->measured < slowest)
+			slowest = traffic->measured;
+	}
+	if (slowest == RATE_MAX || slowest / 2 < RATE_MIN ||
+		!is_fast_enough(wk, slowest / 2, (double)RATE_MAX))
+		return -1;
+	return slowest / 2;
+}
+
+static void choose_throttle(struct work *wk)
+{
+	const struct plan_settings *settings = &wk->ck->fa->settings;
+	struct forecast *fc = &wk->fc;
+
+	fc->proposed_throttle = throttle_by_measure(wk);
+	if (settings->within > 0 && fc->bytes >= 0 && wk->ck->by_mark[MARK_ADDS]) {
+		fc->throttle = throttle_within(wk, settings->within);
+		if (fc->proposed_throttle < 0 || fc->throttle < fc->proposed_throttle)
+			fc->proposed_throttle = fc->throttle;
+	}
+	if (settings->throttle > 0)
+		fc->throttle = settings->throttle;
+}
+
+static void set_times(struct forecast *fc, const struct timing *tm)
+{
+	double least = larger(tm->copies.min, tm->dir_moves.min);
+
+	fc->never = tm->never;
+	fc->limit = tm->limit;
+	fc->lowest_rate = tm->lowest_rate;
+	fc->rate_at_once = fc->knows_writes ? tm->rate_at_once : -1;
+	fc->seconds_min = fc->seconds_max = fc->bytes == 0 && !tm->never ? 0 : -1;
+	if (tm->never || fc->bytes <= 0 || least <= 0)
+		return;
+	fc->seconds_min = whole(larger(least - BURST_SECONDS, 0));
+	/* A replica changes its log dir after its partition has moved. */
+	if (!tm->is_open)
+		fc->seconds_max = whole(with_slack(tm->copies.max + tm->dir_moves.max));
+}
+
+struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
+{
+	const struct cluster *cl = ck->fa->cl;
+	struct work wk = {
+		.ck = ck, .cl = cl, .fc = { .knows_writes = true, .n_brokers = cl->n_brokers }
+	};
+	struct timing timing;
+
+	wk.traffic = mem_array(cl->n_brokers + 1, sizeof(*wk.traffic));
+	wk.fc.brokers = arena_alloc(ar, (cl->n_brokers + 1) * sizeof(*wk.fc.brokers));
+	wk.fc.bytes =
+		ck->by_mark[MARK_UNSIZED] || ck->by_mark[MARK_UNREAD] ? -1 : sum_bytes(ck->bytes);
+	wk.fc.n_left_out = ck->by_mark[MARK_INVALID];
+	for (size_t at = 0; at < cl->n_brokers; at++)
+		add_broker(&wk, at, ar);
+	for (size_t i = 0; i < cl->n_topics; i++)
+		add_topic(&wk, cl->topics[i]);
+	for (size_t at = 0; at < cl->n_brokers; at++) {
+		struct forecast_broker *out = &wk.fc.brokers[at];
+
+		out->bytes_in = wk.traffic[at].lanes[LANE_IN].bytes;
+		out->bytes_out = wk.traffic[at].lanes[LANE_OUT].bytes;
+		out->is_affected |= out->bytes_out != 0 || out->leaders_now != out->leaders_final;
+	}
+	choose_throttle(&wk);
+	timing = timing_at(&wk, wk.fc.throttle);
+	set_times(&wk.fc, &timing);
+	mem_free(&wk.traffic);
+	return wk.fc;
+}

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Measures produce rates and copy rates from the sizes that brokers report. */
+#include "core/reassign/growth.h"
+
+#include "base/array.h"
+#include "base/map.h"
+#include "base/str.h"
+
+/* Bytes gained, until they cover enough time for a rate. */
+struct window {
+	int64_t bytes;
+	dur_ms time;
+};
+
+struct partition_growth {
+	int64_t size, rate;
+	mono_ms seen; /* {0}: never */
+	struct window window;
+	int32_t leader;
+	bool has_rate;
+};
+
+struct topic_growth {
+	int64_t czxid;
+	size_t n;
+	struct partition_growth parts[]; /* in the order of the topic's */
+};
+
+struct broker_growth {
+	int32_t id;
+	mono_ms seen;
+	struct map *copies; /* "partition topic" to the last size of a replica being added */
+	struct window window;
+	bool is_past_burst;
+	int64_t highest_rate; /* 0: none */
+};
+
+struct growth {
+	struct map *topics;
+	uint64_t topics_gen;
+	struct broker_growth *brokers; /* sorted by id */
+	size_t n_brokers;
+};
+
+static void free_value(void *value)
+{
+	mem_free(&value);
+}
+
+struct growth *growth_new(void)
+{
+	struct growth *gr = mem_zalloc(sizeof(*gr));
+
+	gr->topics = map_new();
+	return gr;
+}
+
+void growth_free(struct growth **pp)
+{
+	if (!*pp)
+		return;
+	for (size_t i = 0; i < (*pp)->n_brokers; i++)
+		map_free(&(*pp)->brokers[i].copies, free_value);
+	mem_free(&(*pp)->brokers);
+	map_free(&(*pp)->topics, free_value);
+	mem_free(pp);
+}
+
+/* Returns true with a rate, and starts again, when the window is long enough. */
+static bool window_add(struct window *window, int64_t bytes, dur_ms time, int64_t *rate)
+{
+	window->bytes = disk_bytes_plus(window->bytes, bytes);
+	window->time += time;
+	if (window->time < GROWTH_WINDOW_MS)
+		return false;
+	*rate = (int64_t)((double)window->bytes * 1000 / (double)window->time);
+	*window = (struct window){ 0 };
+	return true;
+}
+
+static bool is_current(const struct topic_growth *topic, const struct topic *tp)
+{
+	return topic && topic->czxid == tp->czxid && topic->n == tp->n_parts;
+}
+
+static struct topic_growth *topic_of(struct growth *gr, const struct topic *tp)
+{
+	struct topic_growth *topic = map_find(gr->topics, tp->name);
+
+	if (!is_current(topic, tp)) {
+		topic = mem_zalloc(sizeof(*topic) + tp->n_parts * sizeof(*topic->parts));
+		topic->czxid = tp->czxid;
+		topic->n = tp->n_parts;
+		free_value(map_set(gr->topics, tp->name, topic));
+	}
+	return topic;
+}
+
+/* A time in which retention shrank the log, or the leader changed, says nothing about writes. */
+static void sample_leader(struct partition_growth *part, const struct broker *br, int64_t size)
+{
+	dur_ms time = mono_since(br->disks_fact.seen, part->seen);
+
+	if (part->seen.ms && time > 0 && part->leader == br->id && size >= part->size)
+		part->has_rate |= window_add(&part->window, size - part->size, time, &part->rate);
+	part->seen = br->disks_fact.seen;
+	part->leader = br->id;
+	part->size = size;
+}
+
+/* Stores the size in `now`, and returns the bytes gained since `before`. */
+static int64_t sample_copy(const struct map *before, struct map *now, const struct disk_replica *re)
+{
+	char key[ZNODE_NAME_MAX + UNITS_TEXT_MAX];
+	const int64_t *size;
+
+	str_printf(key, sizeof(key), "%d %s", re->partition, re->topic);
+	size = map_find(before, key);
+	free_value(map_set(now, key, mem_dup(&re->size_bytes, sizeof(re->size_bytes))));
+	return size ? re->size_bytes - *size : 0;
+}
+
+/* A throttle that was idle allows a burst, so the first window of copying doesn't count. */
+static void add_copied(struct broker_growth *broker, int64_t bytes, dur_ms time)
+{
+	int64_t rate;
+
+	if (map_count(broker->copies) == 0 || time < 0) {
+		broker->window = (struct window){ 0 };
+		broker->is_past_burst = false;
+	} else if (window_add(&broker->window, bytes, time, &rate)) {
+		if (broker->is_past_burst && rate > broker->highest_rate)
+			broker->highest_rate = rate;
+		broker->is_past_burst = true;
+	}
+}
+
+static void sample_broker(struct growth *gr, struct broker_growth *broker, const struct cluster *cl,
+	const struct broker *br)
+{
+	struct map *copies = map_new();
+	struct topic_growth *topic = NULL;
+	const struct topic *tp = NULL;
+	int64_t copied = 0;
+
+	for (size_t i = 0; i < br->disks->n_replicas; i++) {
+		const struct disk_replica *re = &br->disks->replicas[i];
+		const struct partition *pt;
+
+		if (i == 0 || re->topic != re[-1].topic) {
+			tp = cluster_topic_find(cl, re->topic);
+			topic = tp ? topic_of(gr, tp) : NULL;
+		}
+		pt = tp ? topic_partition_find(tp, re->partition) : NULL;
+		if (!pt || re->is_future || re->size_bytes < 0)
+			continue;
+		if (pt->leader == br->id)
+			sample_leader(&topic->parts[pt - tp->parts], br, re->size_bytes);
+		else if (ids_has(partition_adding(pt), pt->n_adding, br->id) &&
+			!ids_has(pt->isr, pt->n_isr, br->id))
+			copied = disk_bytes_plus(copied, sample_copy(broker->copies, copies, re));
+	}
+	add_copied(broker, copied, mono_since(br->disks_fact.seen, broker->seen));
+	map_free(&broker->copies, free_value);
+	broker->copies = copies;
+	broker->seen = br->disks_fact.seen;
+}
+
+static void forget_deleted(struct growth *gr, const struct cluster *cl)
+{
+	struct map_iter it = map_iter(gr->topics);
+	const char *name;
+
+	while (map_next(&it, &name, NULL))
+		if (!cluster_topic_find(cl, name))
+			free_value(map_remove(gr->topics, name));
+	gr->topics_gen = cl->topics_gen;
+}
+
+void growth_sample(struct growth *gr, const struct cluster *cl)
+{
+	if (gr->topics_gen != cl->topics_gen)
+		forget_deleted(gr, cl);
+	for (size_t b = 0; b < cl->n_brokers; b++) {
+		const struct broker *br = cl->brokers[b];
+		size_t at = lower_bound(i, gr->n_brokers, gr->brokers[i].id < br->id);
+
+		if (!br->disks || br->disks_fact.know != KNOW_PRESENT)
+			continue;
+		if (at == gr->n_brokers || gr->brokers[at].id != br->id) {
+			array_insert(gr->brokers, gr->n_brokers, at);
+			gr->brokers[at] =
+				(struct broker_growth){ .id = br->id, .copies = map_new() };
+		}
+		if (gr->brokers[at].seen.ms != br->disks_fact.seen.ms)
+			sample_broker(gr, &gr->brokers[at], cl, br);
+	}
+}
+
+const struct topic_growth *growth_topic(const struct growth *gr, const struct topic *tp)
+{
+	const struct topic_growth *topic = gr ? map_find(gr->topics, tp->name) : NULL;
+
+	return is_current(topic, tp) ? topic : NULL;
+}
+
+int64_t growth_writes(const struct topic_growth *topic, size_t at)
+{
+	return topic && topic->parts[at].has_rate ? topic->parts[at].rate : -1;
+}
+
+int64_t growth_copy_rate(const struct growth *gr, int32_t broker)
+{
+	for (size_t i = 0; gr && i < gr->n_brokers; i++)
+		if (gr->brokers[i].id == broker && gr->brokers[i].highest_rate > 0)
+			return gr->brokers[i].highest_rate;
+	return -1;
+}

@@ -1,0 +1,425 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The rules for one entry of a plan. */
+#include <string.h>
+#include <strings.h>
+
+#include "base/array.h"
+#include "base/str.h"
+#include "plan_check_impl.h"
+
+/* The search for a similar name reads all topics, so only the first findings get it. */
+enum { SUGGESTIONS_MAX = 20 };
+
+#define BRIEF(...) arena_printf(rp->ar, __VA_ARGS__)
+
+static const char *list_text(struct report *rp, const int32_t *ids, size_t n)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	for (size_t i = 0; i < n; i++)
+		strbuf_printf(&text, "%s%d", i ? "," : "", ids[i]);
+	return report_take(rp, &text);
+}
+
+static const char *live_brokers(struct report *rp, const struct cluster *cl)
+{
+	struct ids live = { arena_alloc(rp->ar, (cl->n_brokers + 1) * sizeof(int32_t)), 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up)
+			live.v[live.n++] = cl->brokers[i]->id;
+	return live.n ? report_ids(rp, &live) : "none";
+}
+
+static const char *online_dirs(struct report *rp, const struct disks *ds)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	for (size_t d = 0; d < ds->n_dirs; d++)
+		if (!disk_dir_is_offline(&ds->dirs[d]))
+			strbuf_printf(&text, "%s%s", text.len ? ", " : "", ds->dirs[d].path);
+	if (text.len == 0)
+		strbuf_put(&text, "none");
+	return report_take(rp, &text);
+}
+
+static const char *topic_advice(struct report *rp, const struct diff *df)
+{
+	const char *name = df->entry->topic;
+
+	if (!topic_name_is_legal(name))
+		return "A topic name has 1 to 249 ASCII letters, digits, '.', '_' and '-'.";
+	if (rp->n_found[KIND_UNKNOWN_TOPIC] <= SUGGESTIONS_MAX)
+		for (size_t i = 0; i < df->cl->n_topics; i++)
+			if (strcasecmp(df->cl->topics[i]->name, name) == 0)
+				return arena_printf(rp->ar,
+					"Names are case-sensitive. Did you mean \"%s\"?",
+					df->cl->topics[i]->name);
+	return "Correct the name or remove the entry.";
+}
+
+static void check_exists(struct report *rp, const struct diff *df)
+{
+	const struct topic *tp = df->tp;
+
+	if (tp ? tp->node.know == KNOW_ABSENT : fact_is_known(&df->cl->topics_fact)) {
+		if (report_found(rp, KIND_UNKNOWN_TOPIC))
+			report_text(rp, BROKER_NONE, "no such topic",
+				"Topic \"%s\" doesn't exist. %s", df->entry->topic,
+				topic_advice(rp, df));
+	} else if (tp && !df->pt && tp->node.know == KNOW_PRESENT) {
+		if (report_found(rp, KIND_UNKNOWN_PARTITION))
+			report_text(rp, BROKER_NONE, "no such partition",
+				"Partition %d doesn't exist. The topic has %zu partition%s, "
+				"numbered from 0.",
+				df->entry->partition, tp->n_parts, tp->n_parts == 1 ? "" : "s");
+	}
+	if (tp && tp->deleting && report_found(rp, KIND_TOPIC_DELETING))
+		report_text(rp, BROKER_NONE, "being deleted",
+			"The topic is queued for deletion, so Kafka refuses to move it. Remove the "
+			"entry.");
+}
+
+static void check_length(struct report *rp, const struct diff *df)
+{
+	if (df->entry->n_replicas == 0 && report_found(rp, KIND_EMPTY_REPLICAS))
+		report_text(rp, BROKER_NONE, "no replicas",
+			"The replica list is empty. Name at least one broker.");
+	if (df->is_too_long && report_found(rp, KIND_TOO_MANY_REPLICAS))
+		report_text(rp, BROKER_NONE, "too many replicas",
+			"The list has %d replicas, more than the cluster has brokers.",
+			df->entry->n_replicas);
+}
+
+static void check_duplicate(struct report *rp, const struct plan_entry *entry, int32_t id)
+{
+	int n = 0;
+
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		n += entry->replicas[i] == id;
+	if (n > 1 && report_found(rp, KIND_DUPLICATE_REPLICA)) {
+		const char *times = n == 2 ? "twice" : arena_printf(rp->ar, "%d times", n);
+
+		report_text(rp, id, BRIEF("broker %d %s", id, times),
+			"Broker %d is in the replica list %s. Name each broker once.", id, times);
+	}
+}
+
+static void check_alive(struct report *rp, const struct diff *df, size_t i, const struct broker *br)
+{
+	int32_t id = df->entry->replicas[i];
+
+	if ((br && br->up) || (id >= 0 && !cluster_brokers_are_known(df->cl)))
+		return;
+	if (!br) {
+		if (report_found(rp, KIND_UNKNOWN_BROKER))
+			report_text(rp, id, BRIEF("no broker %d", id),
+				"Broker %d is not registered. Live brokers: %s.", id,
+				live_brokers(rp, df->cl));
+	} else if (diff_adds(df, i)) {
+		if (report_found(rp, KIND_BROKER_DOWN))
+			report_text(rp, id, BRIEF("broker %d is down", id),
+				"Broker %d is down and can't get a new replica. Start it or choose "
+				"another. Live brokers: %s.",
+				id, live_brokers(rp, df->cl));
+	} else if (df->pt && report_found(rp, KIND_DEAD_REPLICA)) {
+		report_text(rp, id, BRIEF("broker %d is down", id),
+			"Broker %d is down and stays in the list. %skafka-reassign-partitions "
+			"refuses a plan that names this broker. Start it or replace it.",
+			id,
+			df->change == PLAN_MOVE ? "Kafka completes the move only when the replica "
+						  "is back in sync, and "
+						: "");
+	}
+}
+
+static bool has_leader(const struct partition *pt)
+{
+	return (pt->flags & PT_KNOWN) && !(pt->flags & (PT_OFFLINE | PT_NO_LEADER));
+}
+
+static void check_in_sync(struct report *rp, const struct diff *df, size_t i)
+{
+	int32_t id = df->entry->replicas[i];
+
+	if (df->is_valid && df->change == PLAN_MOVE && has_leader(df->pt) && !df->pt->n_adding &&
+		!ids_has(df->pt->isr, df->pt->n_isr, id) && report_found(rp, KIND_OUT_OF_SYNC))
+		report_text(rp, id, BRIEF("%d is out of sync", id),
+			"The replica on broker %d is out of sync and stays in the list. Kafka "
+			"completes the move only when it is back in sync.",
+			id);
+}
+
+static void check_dir(struct report *rp, const struct diff *df, size_t i, const struct disks *ds)
+{
+	const char *path = plan_dir(df->entry, i);
+	const struct disk_dir *dir = disks_dir(ds, path);
+	int32_t id = df->entry->replicas[i];
+
+	if (!dir && path[0] != '/') {
+		if (report_found(rp, KIND_RELATIVE_DIR))
+			report_text(rp, id, "relative log dir",
+				"Log dir \"%s\" for broker %d is not an absolute path. Write the "
+				"full path, or \"any\" in lower case.",
+				path, id);
+	} else if (!dir) {
+		if (ds && report_found(rp, KIND_UNKNOWN_DIR))
+			report_text(rp, id, BRIEF("no such dir on %d", id),
+				"Broker %d has no log dir \"%s\". The path must match exactly%s. "
+				"Online log dirs: %s.",
+				id, path, str_ends(path, "/") ? ", without a trailing slash" : "",
+				online_dirs(rp, ds));
+	} else if (disk_dir_is_offline(dir)) {
+		if (report_found(rp, KIND_DIR_OFFLINE))
+			report_text(rp, id, BRIEF("dir offline on %d", id),
+				"Log dir %s of broker %d is offline. Online log dirs: %s.", path,
+				id, online_dirs(rp, ds));
+	} else if (disks_offline(ds) && diff_changes_dir(df, i)) {
+		if (report_found(rp, KIND_DIR_MOVE_BLOCKED))
+			report_text(rp, id, BRIEF("%d has an offline dir", id),
+				"Broker %d has an offline log dir, so it refuses every move "
+				"between its log dirs. Repair the log dir first, or move the "
+				"replica to another broker.",
+				id);
+	}
+}
+
+static void check_accepts_replica(struct report *rp, const struct broker *br)
+{
+	if (plan_refuses_replicas(br) && report_found(rp, KIND_NEW_REPLICA_BLOCKED))
+		report_text(rp, br->id, BRIEF("%d has an offline dir", br->id),
+			"Broker %d has an offline log dir and reports no version after Kafka 2.6. "
+			"Such a broker creates no new replica, so the move would be stuck. Repair "
+			"the log dir or choose another broker.",
+			br->id);
+}
+
+static void check_replica(struct report *rp, const struct diff *df, size_t i)
+{
+	int32_t id = df->entry->replicas[i];
+	const struct broker *br = cluster_broker_find(df->cl, id);
+
+	if (plan_dir(df->entry, i))
+		check_dir(rp, df, i, br ? br->disks : NULL);
+	if (ids_has(df->entry->replicas, i, id))
+		return;
+	check_duplicate(rp, df->entry, id);
+	check_alive(rp, df, i, br);
+	if (br && br->up && diff_adds(df, i))
+		check_accepts_replica(rp, br);
+	else if (br && br->up)
+		check_in_sync(rp, df, i);
+}
+
+/* The broker tests the name first, even if the replica is in that log dir already. */
+static void check_name(struct report *rp, const struct plan_entry *entry)
+{
+	if (entry->dirs && !plan_can_name_dir(entry->topic, entry->partition) &&
+		report_found(rp, KIND_NAME_TOO_LONG))
+		report_text(rp, BROKER_NONE, "name too long",
+			"The topic's name is too long for a move to a log dir: the copy's folder "
+			"name would have more than 255 characters. Use \"any\" as the log dir.");
+}
+
+static void check_reassigning(struct report *rp, const struct diff *df)
+{
+	const struct plan_entry *requested = df->requested;
+	const int32_t *target = requested ? requested->replicas : df->present;
+	size_t n = requested ? requested->n_replicas : df->n_present;
+	bool is_moving = df->pt->n_adding || df->pt->n_removing ||
+		!same_ids(target, n, df->present, df->n_present);
+
+	if (is_moving && report_found(rp, KIND_ALREADY_MOVING))
+		report_text(rp, BROKER_NONE, "already moving",
+			"The partition is already moving to %s, requested through %s. Wait for "
+			"that move to finish, or remove the entry.",
+			list_text(rp, target, n),
+			requested ? "/admin/reassign_partitions" : "the controller's API");
+}
+
+static void check_future_replica(struct report *rp, const struct diff *df, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(df->cl, id);
+	const struct disk_replica *future;
+	size_t n_future = 0;
+
+	for (size_t d = 0; br && br->up && br->disks && d < br->disks->n_dirs; d++)
+		n_future += br->disks->dirs[d].n_future;
+	future = n_future ? disks_replica(br->disks, df->tp->name, df->pt->id, true) : NULL;
+	if (future && report_found(rp, KIND_ALREADY_MOVING))
+		report_text(rp, id, "already moving",
+			"Broker %d is already moving its replica to log dir %s. Wait for that move "
+			"to finish, or remove the entry.",
+			id, br->disks->dirs[future->dir].path);
+}
+
+static void check_moving(struct report *rp, const struct diff *df)
+{
+	check_reassigning(rp, df);
+	/* Naming the present log dir would cancel a move between log dirs. */
+	if (df->change != PLAN_NONE || df->entry->dirs)
+		for (size_t i = 0; i < df->n_present; i++)
+			check_future_replica(rp, df, df->present[i]);
+}
+
+static void check_old_plan(struct report *rp, const struct diff *df)
+{
+	const struct plan_entry *entry = df->entry;
+
+	if (entry->from && !same_ids(df->present, df->n_present, entry->from, entry->n_from) &&
+		!same_ids(df->present, df->n_present, entry->replicas, entry->n_replicas) &&
+		report_found(rp, KIND_OLD_PLAN))
+		report_text(rp, BROKER_NONE, "changed since plan",
+			"The replicas were %s when the plan was made and are %s now. The plan "
+			"would overwrite that change with %s. Make the plan again.",
+			list_text(rp, entry->from, entry->n_from),
+			list_text(rp, df->present, df->n_present),
+			list_text(rp, entry->replicas, entry->n_replicas));
+}
+
+static void check_replication(struct report *rp, const struct diff *df)
+{
+	int n = df->entry->n_replicas;
+	const char *plural = n == 1 ? "" : "s";
+
+	if (n < df->min_isr) {
+		if (report_found(rp, KIND_BELOW_MIN_ISR))
+			report_text(rp, BROKER_NONE, BRIEF("min ISR is %d", df->min_isr),
+				"The list has %d replica%s, but min.insync.replicas is %d. "
+				"Producers with acks=all would fail. Add replicas or lower the "
+				"setting.",
+				n, plural, df->min_isr);
+	} else if (n < df->n_present && (n == 1 || n == df->min_isr)) {
+		if (report_found(rp, KIND_NO_SPARE_REPLICA))
+			report_text(rp, BROKER_NONE, "no spare replica",
+				"The partition keeps only %d replica%s. %s", n, plural,
+				n == 1 ? "If its disk fails, the data is lost."
+				       : "If one broker stops, producers with acks=all fail "
+					 "(min.insync.replicas).");
+	}
+	if (n != df->n_present && report_found(rp, KIND_MIXED_REPLICATION))
+		report_text(rp, BROKER_NONE,
+			BRIEF("%d replica%s, was %d", n, plural, df->n_present),
+			"The replication factor changes from %d to %d and then differs from other "
+			"partitions of the topic.",
+			df->n_present, n);
+}
+
+static const char *rack_of(const struct cluster *cl, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+
+	return br && br->has_info ? br->info.rack : NULL;
+}
+
+/* The first of the brokers that is in `rack`, or BROKER_NONE. */
+static int32_t first_in_rack(
+	const struct cluster *cl, const int32_t *ids, size_t n, const char *rack)
+{
+	for (size_t i = 0; rack && i < n; i++)
+		if (str_same(rack_of(cl, ids[i]), rack))
+			return ids[i];
+	return BROKER_NONE;
+}
+
+struct spread {
+	size_t n_racks;  /* a broker without a known rack counts as a rack */
+	int32_t pair[2]; /* two brokers in one rack */
+};
+
+static struct spread spread_of(const struct cluster *cl, const int32_t *ids, size_t n)
+{
+	struct spread spread = { .n_racks = n };
+
+	for (size_t i = 1; i < n; i++) {
+		int32_t other = first_in_rack(cl, ids, i, rack_of(cl, ids[i]));
+
+		if (other != BROKER_NONE)
+			spread = (struct spread){ spread.n_racks - 1, { other, ids[i] } };
+	}
+	return spread;
+}
+
+static bool has_unused_rack(const struct cluster *cl, const struct plan_entry *entry)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const char *rack = cl->brokers[i]->up ? cl->brokers[i]->info.rack : NULL;
+
+		if (rack &&
+			first_in_rack(cl, entry->replicas, entry->n_replicas, rack) == BROKER_NONE)
+			return true;
+	}
+	return false;
+}
+
+static void check_racks(struct report *rp, const struct diff *df)
+{
+	size_t n = df->entry->n_replicas;
+	struct spread now, then = spread_of(df->cl, df->entry->replicas, n);
+	const char *rack;
+
+	if (then.n_racks == n)
+		return;
+	now = spread_of(df->cl, df->present, df->n_present);
+	if (then.n_racks >= now.n_racks &&
+		(n - then.n_racks <= df->n_present - now.n_racks ||
+			!has_unused_rack(df->cl, df->entry)))
+		return;
+	rack = rack_of(df->cl, then.pair[0]);
+	if (report_found(rp, KIND_RACK_SPREAD))
+		report_text(rp, then.pair[1], BRIEF("2 replicas in %s", rack),
+			"Brokers %d and %d are both in rack %s.", then.pair[0], then.pair[1], rack);
+}
+
+static void check_source(struct report *rp, const struct diff *df)
+{
+	if ((df->pt->flags & PT_OFFLINE) && report_found(rp, KIND_NO_LEADER))
+		report_text(rp, BROKER_NONE, "no leader",
+			"The partition has no leader to copy from. The move is stuck until an "
+			"in-sync replica is back.");
+	if (df->n_added == df->entry->n_replicas && report_found(rp, KIND_ALL_REPLACED))
+		report_text(rp, BROKER_NONE, "all replicas replaced",
+			"All present replicas (%s) are replaced at once. The leader sends every "
+			"copy, and then the leader changes.",
+			list_text(rp, df->present, df->n_present));
+}
+
+static void note_order(struct report *rp, const struct diff *df)
+{
+	int32_t now = df->present[0], then = df->entry->replicas[0];
+
+	for (size_t i = 0; i < df->entry->n_replicas; i++)
+		if (diff_changes_dir(df, i))
+			return;
+	if (!report_found(rp, KIND_ORDER_ONLY))
+		return;
+	if (now == then)
+		report_text(rp, BROKER_NONE, "order only",
+			"Only the order of the followers changes, no data copied.");
+	else
+		report_text(rp, then, BRIEF("leader %d -> %d", now, then),
+			"Only the order changes: preferred leader %d -> %d, no data copied.", now,
+			then);
+}
+
+void check_entry_rules(struct report *rp, const struct diff *df)
+{
+	check_exists(rp, df);
+	check_length(rp, df);
+	for (size_t i = 0; !df->is_too_long && i < df->entry->n_replicas; i++)
+		check_replica(rp, df, i);
+	check_name(rp, df->entry);
+	if (df->pt) {
+		check_moving(rp, df);
+		check_old_plan(rp, df);
+	}
+	if (df->is_valid && df->change == PLAN_MOVE) {
+		check_source(rp, df);
+		check_replication(rp, df);
+		check_racks(rp, df);
+	}
+	if (df->change == PLAN_ORDER)
+		note_order(rp, df);
+}

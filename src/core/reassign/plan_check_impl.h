@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * What the files of check and forecast share. The check stores a row for each entry and sums the
+ * rows. To check an entry again, it subtracts the old row and adds a new one. Texts aren't stored:
+ * the rules run again when a caller wants them.
+ */
+#ifndef CORE_REASSIGN_PLAN_CHECK_IMPL_H
+#define CORE_REASSIGN_PLAN_CHECK_IMPL_H
+
+#include "core/reassign/forecast.h"
+
+enum kind {
+#define KIND(id, name, severity) KIND_##id,
+#include "plan_check_kinds.def"
+#undef KIND
+	KINDS
+};
+
+/* Properties of entries that the check only counts. */
+enum mark {
+	MARK_CHANGED,
+	MARK_INVALID,    /* Kafka would refuse the partition or the replica list */
+	MARK_UNREAD,     /* the present replicas are unknown */
+	MARK_UNSIZED,    /* neither of these, and the bytes to copy are unknown */
+	MARK_NO_MIN_ISR, /* min.insync.replicas matters and is unknown */
+	MARK_ADDS,
+	MARK_CHANGES_DIR,
+	MARKS
+};
+
+/* A log that a broker gains or loses. A move between log dirs is STEP_DIR_IN and STEP_DIR_OUT. */
+struct step {
+	int64_t bytes; /* -1: unknown */
+	int32_t broker;
+	uint16_t dir; /* from loads_dir */
+	enum __attribute__((packed)) { STEP_ADD, STEP_REMOVE, STEP_DIR_IN, STEP_DIR_OUT } type;
+};
+
+/* Sums of the replication factors and of their squares show whether all factors are equal. */
+struct factor_sums {
+	int64_t sum, squares;
+};
+
+struct topic_sums {
+	size_t n_rows, n_resized; /* n_resized: rows that change the replication factor */
+	uint64_t generation;      /* facts_gen of the cluster when the topic was read */
+	bool is_missing;
+	int64_t n_partitions;
+	struct factor_sums present, change;
+};
+
+struct row {
+	struct topic_sums *topic;
+	int64_t bytes;
+	struct step *steps;
+	uint8_t *kinds; /* of its findings */
+	uint32_t n_steps, n_kinds;
+	uint16_t n_present, n_target; /* both 0 with MARK_INVALID and MARK_UNREAD */
+	uint8_t change, marks;
+};
+
+/* A finding of reader or goal about a partition. */
+struct inherited {
+	const struct plan_finding *finding;
+	struct plan_entry entry; /* as it was; cleared if there was none */
+};
+
+struct plan_check {
+	struct plan *plan;
+	const struct plan_facts *fa;
+	struct row **rows; /* one per entry */
+	size_t n_rows, cap_rows;
+	size_t next, n_due;          /* plan_check_work has `n_due` rows left, from `next` on */
+	struct plan *requested;      /* the content of /admin/reassign_partitions */
+	struct inherited *inherited; /* sorted by partition */
+	size_t n_inherited;
+
+	/* Sums over the rows. */
+	struct map *topics; /* struct topic_sums */
+	size_t n_topics, n_missing_topics;
+	size_t by_severity[SEVERITY_ERROR + 1], by_mark[MARKS];
+	uint64_t bytes;
+	struct loads *loads;
+};
+
+/* Sums of sizes are unsigned, so that absurd sizes can't overflow. This reads such a sum. */
+static inline int64_t sum_bytes(uint64_t sum)
+{
+	return sum > INT64_MAX ? INT64_MAX : (int64_t)sum;
+}
+
+/* An entry next to the present state of its partition. */
+struct diff {
+	const struct cluster *cl;
+	const struct plan_entry *entry;
+	const struct plan_entry *requested; /* may be NULL, as may the next two */
+	const struct topic *tp;
+	const struct partition *pt;
+	bool is_too_long; /* the replica list is too long to examine */
+	bool is_valid;    /* the partition exists, and the list names different brokers */
+	enum plan_change change;
+	int32_t min_isr; /* -1: unknown */
+	uint16_t n_present, n_added;
+	int32_t present[REPLICAS_MAX];
+};
+
+/* Where rules report. Without `fn`, it only collects the kinds. */
+struct report {
+	uint8_t *kinds;
+	size_t n_kinds, cap_kinds;
+	plan_finding_fn *fn;
+	void *ctx;
+	enum severity severity; /* that `fn` wants */
+	bool is_stopped;
+	uint32_t n_found[KINDS];
+	const struct row *row;       /* NULL: the whole plan */
+	struct plan_finding finding; /* being made */
+	struct arena *ar;            /* for the parts of its texts */
+};
+
+/* plan_check.c */
+bool topic_is_mixed(const struct topic_sums *topic);
+/* The findings of reader and goal about a partition, unless its entry has changed since. */
+const struct inherited *inherited_of(
+	const struct plan_check *ck, const char *topic, int32_t partition, size_t *n);
+
+/* plan_check_row.c */
+void diff_init(struct diff *df, const struct plan_check *ck, size_t at);
+bool diff_adds(const struct diff *df, size_t replica);
+bool diff_changes_dir(const struct diff *df, size_t replica);
+bool same_ids(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b);
+/* One allocation. */
+struct row *row_new(struct plan_check *ck, size_t at);
+
+/* plan_check_report.c */
+enum severity kind_severity(enum kind kind);
+/* Notes a finding. If the result is true, the rule goes on with report_text. */
+bool report_found(struct report *rp, enum kind kind);
+void report_text(struct report *rp, int32_t broker, const char *brief, const char *fmt, ...)
+	__attribute__((format(printf, 4, 5)));
+/* Moves a text into the arena. */
+const char *report_take(struct report *rp, struct strbuf *text);
+/* "3, 7, 9", shortened if there are many. */
+const char *report_ids(struct report *rp, const struct ids *ids);
+
+/* plan_check_entry.c, plan_check_whole.c */
+void check_entry_rules(struct report *rp, const struct diff *df);
+void check_whole_rules(struct report *rp, const struct plan_check *ck);
+
+/* plan_check_loads.c */
+struct dir_use {
+	struct volume volume;
+	int64_t peak, final; /* without the logs of unknown size */
+	bool receives, has_unsized;
+};
+
+struct loads *loads_new(void);
+void loads_free(struct loads **pp);
+/* A lasting number for a log dir that the broker has reported, or for NULL: any or unknown. */
+uint16_t loads_dir(struct loads *loads, int32_t broker, const char *path);
+/* `sign` is 1, or -1 to take the step back. */
+void loads_add(struct loads *loads, const struct step *step, int sign);
+size_t loads_count(struct loads *loads, int32_t broker, int step_type);
+/* One for each of the broker's log dirs, of which there must be some. The caller frees them. */
+struct dir_use *loads_use(
+	struct loads *loads, const struct plan_facts *fa, const struct broker *br);
+
+#endif

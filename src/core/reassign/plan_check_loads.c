@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Sums what a plan adds to each log dir and removes from it. */
+#include <stdlib.h>
+
+#include "base/array.h"
+#include "base/str.h"
+#include "plan_check_impl.h"
+
+struct dir_load {
+	char *path; /* NULL: any or unknown */
+	uint64_t bytes_in, bytes_out;
+	size_t n_in, n_unsized;
+};
+
+struct sizes {
+	int64_t *v;
+	size_t n, cap;
+};
+
+struct broker_load {
+	int32_t id;
+	struct dir_load *dirs;
+	size_t n_dirs, cap_dirs;
+	size_t n_steps[STEP_DIR_OUT + 1];
+	/* The new replicas for which Kafka chooses the log dir, largest first. Changes wait in
+	 * `added` and `removed`, so that many changes cost one merge. */
+	struct sizes any, added, removed;
+};
+
+struct loads {
+	struct broker_load *v; /* sorted by id */
+	size_t n;
+};
+
+struct loads *loads_new(void)
+{
+	return mem_zalloc(sizeof(struct loads));
+}
+
+void loads_free(struct loads **pp)
+{
+	for (size_t i = 0; i < (*pp)->n; i++) {
+		struct broker_load *load = &(*pp)->v[i];
+
+		for (size_t d = 0; d < load->n_dirs; d++)
+			mem_free(&load->dirs[d].path);
+		mem_free(&load->dirs);
+		mem_free(&load->any.v);
+		mem_free(&load->added.v);
+		mem_free(&load->removed.v);
+	}
+	mem_free(&(*pp)->v);
+	mem_free(pp);
+}
+
+static struct broker_load *load_of(struct loads *loads, int32_t id)
+{
+	size_t at = lower_bound(i, loads->n, loads->v[i].id < id);
+
+	if (at == loads->n || loads->v[at].id != id) {
+		array_insert(loads->v, loads->n, at);
+		loads->v[at].id = id;
+	}
+	return &loads->v[at];
+}
+
+uint16_t loads_dir(struct loads *loads, int32_t broker, const char *path)
+{
+	struct broker_load *load = load_of(loads, broker);
+
+	for (size_t d = 0; d < load->n_dirs; d++)
+		if (str_same(load->dirs[d].path, path))
+			return (uint16_t)d;
+	*array_push(load->dirs, load->n_dirs, load->cap_dirs) =
+		(struct dir_load){ .path = path ? mem_strdup(path) : NULL };
+	return (uint16_t)(load->n_dirs - 1);
+}
+
+static int largest_first(const void *a, const void *b)
+{
+	const int64_t *x = a, *y = b;
+
+	return (*x < *y) - (*x > *y);
+}
+
+static void sort_sizes(struct sizes *sizes)
+{
+	if (sizes->n > 1)
+		qsort(sizes->v, sizes->n, sizeof(*sizes->v), largest_first);
+}
+
+static void merge_changes(struct broker_load *load)
+{
+	struct sizes *any = &load->any, *added = &load->added, *removed = &load->removed;
+	size_t n_old = any->n, n_all = any->n + added->n, n_removed = 0;
+
+	if (added->n + removed->n == 0)
+		return;
+	sort_sizes(added);
+	sort_sizes(removed);
+	array_reserve(any->v, any->cap, n_all);
+	for (size_t to = n_all; added->n > 0;) {
+		bool is_old = n_old > 0 && any->v[n_old - 1] < added->v[added->n - 1];
+
+		any->v[--to] = is_old ? any->v[--n_old] : added->v[--added->n];
+	}
+	for (size_t i = 0; i < n_all; i++)
+		if (n_removed < removed->n && any->v[i] == removed->v[n_removed])
+			n_removed++;
+		else
+			any->v[i - n_removed] = any->v[i];
+	any->n = n_all - n_removed;
+	removed->n = 0;
+}
+
+void loads_add(struct loads *loads, const struct step *step, int sign)
+{
+	struct broker_load *load = load_of(loads, step->broker);
+	struct dir_load *dir = &load->dirs[step->dir];
+	uint64_t bytes = step->bytes > 0 ? (uint64_t)(sign * step->bytes) : 0;
+
+	load->n_steps[step->type] += (size_t)sign;
+	if (step->type == STEP_ADD && !dir->path) {
+		struct sizes *changes = sign > 0 ? &load->added : &load->removed;
+
+		*array_push(changes->v, changes->n, changes->cap) = step->bytes;
+		if (load->removed.n > load->n_steps[STEP_ADD]) /* bounds the memory */
+			merge_changes(load);
+	} else if (step->type == STEP_ADD || step->type == STEP_DIR_IN) {
+		dir->bytes_in += bytes;
+		dir->n_in += (size_t)sign;
+		dir->n_unsized += step->bytes < 0 ? (size_t)sign : 0;
+	} else {
+		dir->bytes_out += bytes;
+	}
+}
+
+size_t loads_count(struct loads *loads, int32_t broker, int step_type)
+{
+	return load_of(loads, broker)->n_steps[step_type];
+}
+
+/*
+ * Kafka creates a log in the online dir with the fewest logs (LogManager.nextLogDirs). The order
+ * of the new logs is assumed to be largest first.
+ */
+static void place_any(const struct sizes *any, const struct disks *ds, struct dir_load *dirs)
+{
+	size_t next = 0;
+
+	if (disks_unread(ds) == ds->n_dirs)
+		return;
+	for (size_t level = 0; next < any->n;) {
+		size_t fewest = SIZE_MAX;
+
+		for (size_t d = 0; d < ds->n_dirs && next < any->n; d++) {
+			size_t n_logs =
+				dirs[d].n_in + ds->dirs[d].n_replicas + ds->dirs[d].n_future;
+
+			if (ds->dirs[d].error)
+				continue;
+			if (n_logs == level) {
+				int64_t bytes = any->v[next++];
+
+				dirs[d].bytes_in += bytes > 0 ? (uint64_t)bytes : 0;
+				dirs[d].n_unsized += bytes < 0;
+				dirs[d].n_in++;
+				n_logs++;
+			}
+			fewest = n_logs < fewest ? n_logs : fewest;
+		}
+		level = fewest;
+	}
+}
+
+struct dir_use *loads_use(struct loads *loads, const struct plan_facts *fa, const struct broker *br)
+{
+	const struct disks *ds = br->disks;
+	struct broker_load *load = load_of(loads, br->id);
+	struct dir_load *dirs = mem_array(ds->n_dirs, sizeof(*dirs));
+	struct dir_use *uses = mem_array(ds->n_dirs, sizeof(*uses));
+
+	for (size_t d = 0; d < ds->n_dirs; d++) {
+		uint16_t at = loads_dir(loads, br->id, ds->dirs[d].path);
+
+		dirs[d] = load->dirs[at];
+	}
+	merge_changes(load);
+	place_any(&load->any, ds, dirs);
+	for (size_t d = 0; d < ds->n_dirs; d++) {
+		struct dir_use *use = &uses[d];
+		int64_t freed = sum_bytes(dirs[d].bytes_out);
+
+		use->volume = plan_volume(fa, br->id, &ds->dirs[d]);
+		use->peak = disk_bytes_plus(sum_bytes(dirs[d].bytes_in), use->volume.used);
+		use->final = use->peak > freed ? use->peak - freed : 0;
+		use->receives = dirs[d].n_in > 0 && !ds->dirs[d].error;
+		use->has_unsized = dirs[d].n_unsized > 0;
+	}
+	mem_free(&dirs);
+	return uses;
+}

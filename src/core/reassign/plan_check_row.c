@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compares one entry of a plan with the cluster: what it changes, and what it copies where. */
+#include <string.h>
+
+#include "base/array.h"
+#include "base/str.h"
+#include "plan_check_impl.h"
+
+/* Lists up to this length are examined even if the cluster has fewer brokers. */
+enum { SHORT_LIST = 32 };
+
+bool same_ids(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
+{
+	return n_a == n_b && (n_a == 0 || memcmp(a, b, n_a * sizeof(*a)) == 0);
+}
+
+struct log {
+	const char *dir; /* NULL: unknown */
+	int64_t bytes;
+};
+
+static struct log log_on(const struct diff *df, int32_t broker)
+{
+	const struct broker *br = cluster_broker_find(df->cl, broker);
+	const struct disk_replica *re =
+		br && br->disks ? disks_replica(br->disks, df->tp->name, df->pt->id, false) : NULL;
+
+	if (!re)
+		return (struct log){ NULL, -1 };
+	return (struct log){ br->disks->dirs[re->dir].path, re->size_bytes };
+}
+
+bool diff_adds(const struct diff *df, size_t replica)
+{
+	return df->pt && !ids_has(df->present, df->n_present, df->entry->replicas[replica]);
+}
+
+bool diff_changes_dir(const struct diff *df, size_t replica)
+{
+	const char *dir = plan_dir(df->entry, replica);
+
+	return dir && df->pt && !diff_adds(df, replica) &&
+		!str_same(dir, log_on(df, df->entry->replicas[replica]).dir);
+}
+
+static enum plan_change change_of(const struct diff *df)
+{
+	const struct plan_entry *entry = df->entry;
+
+	if (!df->is_valid || df->n_added > 0 || entry->n_replicas != df->n_present)
+		return PLAN_MOVE;
+	if (!same_ids(entry->replicas, entry->n_replicas, df->present, df->n_present))
+		return PLAN_ORDER;
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		if (diff_changes_dir(df, i))
+			return PLAN_DIR;
+	return PLAN_NONE;
+}
+
+/* Without an override the leader's setting counts, so the new preferred leader comes first. */
+static int32_t min_isr_of(const struct diff *df)
+{
+	struct partition after = { .leader = df->entry->replicas[0] };
+	int32_t min_isr = cluster_min_isr(df->cl, df->tp, &after);
+
+	return min_isr >= 0 ? min_isr : cluster_min_isr(df->cl, df->tp, df->pt);
+}
+
+void diff_init(struct diff *df, const struct plan_check *ck, size_t at)
+{
+	const struct plan_entry *entry = &ck->plan->v[at];
+
+	df->cl = ck->fa->cl;
+	df->entry = entry;
+	df->requested = plan_find(ck->requested, entry->topic, entry->partition);
+	df->tp = cluster_topic_find(df->cl, entry->topic);
+	df->pt = df->tp ? topic_partition_find(df->tp, entry->partition) : NULL;
+	df->n_present = df->pt ? plan_present_replicas(df->pt, df->present) : 0;
+	df->is_too_long = entry->n_replicas > SHORT_LIST && entry->n_replicas > df->cl->n_brokers;
+	df->is_valid = df->pt && entry->n_replicas > 0 && !df->is_too_long;
+	df->n_added = 0;
+	for (size_t i = 0; df->is_valid && i < entry->n_replicas; i++) {
+		df->is_valid = !ids_has(entry->replicas, i, entry->replicas[i]);
+		df->n_added += diff_adds(df, i);
+	}
+	df->change = change_of(df);
+	df->min_isr = df->is_valid ? min_isr_of(df) : -1;
+}
+
+static void add_step(
+	struct plan_check *ck, struct row *row, int type, int32_t broker, struct log log)
+{
+	const struct broker *br = cluster_broker_find(ck->fa->cl, broker);
+
+	if (type == STEP_ADD || type == STEP_DIR_IN) {
+		row->marks |= 1 << (type == STEP_ADD ? MARK_ADDS : MARK_CHANGES_DIR);
+		row->marks |= (log.bytes < 0) << MARK_UNSIZED;
+		row->bytes = row->bytes < 0 || log.bytes < 0
+			? -1
+			: disk_bytes_plus(row->bytes, log.bytes);
+	}
+	if (!br)
+		return;
+	if (log.dir && !disks_dir(br->disks, log.dir))
+		log.dir = NULL;
+	row->steps[row->n_steps++] =
+		(struct step){ log.bytes, broker, loads_dir(ck->loads, broker, log.dir), type };
+}
+
+static void add_steps(struct plan_check *ck, struct row *row, const struct diff *df)
+{
+	const struct plan_entry *entry = df->entry;
+	int64_t bytes = df->n_added ? plan_partition_bytes(df->cl, df->tp, df->pt) : 0;
+
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		int32_t id = entry->replicas[i];
+
+		if (diff_adds(df, i)) {
+			add_step(ck, row, STEP_ADD, id, (struct log){ plan_dir(entry, i), bytes });
+		} else if (diff_changes_dir(df, i)) {
+			struct log log = log_on(df, id);
+
+			add_step(ck, row, STEP_DIR_OUT, id, log);
+			log.dir = plan_dir(entry, i);
+			add_step(ck, row, STEP_DIR_IN, id, log);
+		}
+	}
+	for (size_t i = 0; i < df->n_present; i++)
+		if (!ids_has(entry->replicas, entry->n_replicas, df->present[i]))
+			add_step(ck, row, STEP_REMOVE, df->present[i], log_on(df, df->present[i]));
+}
+
+static size_t most_steps(const struct diff *df)
+{
+	size_t n_kept = (size_t)df->entry->n_replicas - df->n_added;
+	size_t n = df->n_added + (df->n_present - n_kept);
+
+	for (size_t i = 0; i < df->entry->n_replicas; i++)
+		if (plan_dir(df->entry, i) && !diff_adds(df, i))
+			n += 2;
+	return n;
+}
+
+static bool is_unread(const struct diff *df)
+{
+	return !df->pt && !fact_is_known(df->tp ? &df->tp->node : &df->cl->topics_fact);
+}
+
+struct row *row_new(struct plan_check *ck, size_t at)
+{
+	struct report rp = { 0 };
+	struct diff df;
+	struct row *row;
+	size_t n_steps;
+
+	diff_init(&df, ck, at);
+	check_entry_rules(&rp, &df);
+	n_steps = df.is_valid ? most_steps(&df) : 0;
+	row = mem_zalloc(sizeof(*row) + n_steps * sizeof(struct step) + rp.n_kinds);
+	row->steps = (struct step *)(row + 1);
+	row->kinds = (uint8_t *)(row->steps + n_steps);
+	for (; row->n_kinds < rp.n_kinds; row->n_kinds++)
+		row->kinds[row->n_kinds] = rp.kinds[row->n_kinds];
+	mem_free(&rp.kinds);
+
+	row->change = (uint8_t)df.change;
+	row->marks = (df.change != PLAN_NONE) << MARK_CHANGED;
+	if (!df.is_valid) {
+		row->marks |= 1 << (is_unread(&df) ? MARK_UNREAD : MARK_INVALID);
+		row->bytes = -1;
+		return row;
+	}
+	row->n_present = df.n_present;
+	row->n_target = df.entry->n_replicas;
+	row->marks |= (df.change == PLAN_MOVE && df.min_isr < 0) << MARK_NO_MIN_ISR;
+	add_steps(ck, row, &df);
+	return row;
+}

@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes the summary, the findings and the forecast of a plan as lines. */
+#include "view/plans/forecast_text.h"
+
+#include <string.h>
+
+#include "base/array.h"
+#include "base/str.h"
+#include "base/utf8.h"
+
+enum { LABEL_COLUMNS = 9, TEXT_COLUMNS_MIN = 20, FORECAST_COLUMNS = 78, DIR_COLUMNS = 17 };
+
+struct writer {
+	struct arena *ar;
+	int width;
+	struct plan_line *v;
+	size_t n, cap;
+};
+
+static const struct plan_line plain = { .partition = -1 };
+
+static void add_line(struct writer *wr, struct plan_line line, const char *text)
+{
+	line.text = text;
+	*array_push(wr->v, wr->n, wr->cap) = line;
+}
+
+static void add_wrapped(
+	struct writer *wr, struct plan_line line, const char *label, const char *text)
+{
+	int room = wr->width - LABEL_COLUMNS;
+	size_t columns = (size_t)(room > TEXT_COLUMNS_MIN ? room : TEXT_COLUMNS_MIN);
+
+	for (; *text; label = "") {
+		size_t n = utf8_fit_words(text, columns), most = utf8_fit(text, columns);
+
+		n = n < most ? n : most;
+		add_line(wr, line,
+			arena_printf(wr->ar, "%-*s%.*s", LABEL_COLUMNS, label, (int)n, text));
+		text += n + strspn(text + n, " ");
+	}
+}
+
+static struct plan_lines take_lines(struct writer *wr)
+{
+	struct plan_lines lines = { NULL, wr->n };
+
+	if (wr->n > 0)
+		lines.v = memcpy(
+			arena_alloc(wr->ar, wr->n * sizeof(*wr->v)), wr->v, wr->n * sizeof(*wr->v));
+	mem_free(&wr->v);
+	return lines;
+}
+
+static const char *counted(struct arena *ar, size_t n, const char *noun)
+{
+	char count[UNITS_TEXT_MAX];
+
+	return arena_printf(ar, "%s %s%s", units_count(count, (int64_t)n), noun, n == 1 ? "" : "s");
+}
+
+static const char *bytes_text(struct arena *ar, int64_t bytes)
+{
+	return bytes < 0 ? "?" : units_bytes(arena_alloc(ar, UNITS_TEXT_MAX), bytes);
+}
+
+const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar)
+{
+	const char *copy = totals->n_unsized ? "size unknown" : "no data to copy";
+
+	if (totals->bytes > 0)
+		copy = arena_printf(ar, "%s%s to copy", totals->n_unsized ? "at least " : "",
+			bytes_text(ar, totals->bytes));
+	return arena_printf(ar, "%s change%s, %s; %s, %s",
+		counted(ar, totals->n_changed, "partition"), totals->n_changed == 1 ? "s" : "",
+		copy, counted(ar, totals->n_errors, "error"),
+		counted(ar, totals->n_warnings, "warning"));
+}
+
+/* The findings of one kind. */
+struct group {
+	const char *kind;
+	enum severity severity;
+	size_t n;
+	struct writer lines;
+};
+
+struct groups {
+	struct group *v;
+	size_t n, cap, per_kind;
+	struct writer empty;
+};
+
+static struct group *group_of(struct groups *groups, const struct plan_finding *finding)
+{
+	struct group *group;
+
+	for (size_t i = groups->n; i-- > 0;)
+		if (groups->v[i].severity == finding->severity &&
+			str_same(groups->v[i].kind, finding->kind))
+			return &groups->v[i];
+	group = array_push(groups->v, groups->n, groups->cap);
+	*group = (struct group){ finding->kind, finding->severity, 0, groups->empty };
+	return group;
+}
+
+/* "orders 3 (line 2, column 5): ", or the part of it that the finding has. */
+static const char *place_text(const struct plan_finding *finding, struct arena *ar)
+{
+	const char *name = finding->topic;
+
+	if (name && finding->partition >= 0)
+		name = arena_printf(ar, "%s %d", name, finding->partition);
+	if (name && finding->line)
+		return arena_printf(
+			ar, "%s (line %u, column %u): ", name, finding->line, finding->column);
+	if (finding->line)
+		return arena_printf(ar, "line %u, column %u: ", finding->line, finding->column);
+	return name ? arena_printf(ar, "%s: ", name) : "";
+}
+
+static bool add_finding(const struct plan_finding *finding, void *ctx)
+{
+	static const char *const labels[] = {
+		[SEVERITY_INFO] = "NOTE", [SEVERITY_WARNING] = "WARNING", [SEVERITY_ERROR] = "ERROR"
+	};
+	struct groups *groups = ctx;
+	struct group *group = group_of(groups, finding);
+	struct plan_line line = { .severity = finding->severity, .partition = finding->partition };
+	struct arena *ar = group->lines.ar;
+
+	if (group->n++ >= groups->per_kind)
+		return true;
+	line.topic = finding->topic ? arena_strdup(ar, finding->topic) : NULL;
+	add_wrapped(&group->lines, line, labels[finding->severity],
+		arena_printf(ar, "%s%s", place_text(finding, ar), finding->text));
+	return true;
+}
+
+struct plan_lines plan_finding_lines(
+	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar)
+{
+	struct writer wr = { .ar = ar, .width = width };
+	struct groups groups = { .per_kind = per_kind, .empty = wr };
+	char count[UNITS_TEXT_MAX];
+
+	plan_check_skim(ck, per_kind, add_finding, &groups);
+	for (size_t g = 0; g < groups.n; g++) {
+		struct group *group = &groups.v[g];
+		struct plan_line more = { .severity = group->severity, .partition = -1 };
+
+		for (size_t i = 0; i < group->lines.n; i++)
+			*array_push(wr.v, wr.n, wr.cap) = group->lines.v[i];
+		if (group->n > per_kind)
+			add_wrapped(&wr, more, "",
+				arena_printf(ar, "and %s more (%s)",
+					units_count(count, (int64_t)(group->n - per_kind)),
+					group->kind));
+		mem_free(&group->lines.v);
+	}
+	mem_free(&groups.v);
+	return take_lines(&wr);
+}
+
+static const char *copy_text(const struct forecast *fc, struct arena *ar)
+{
+	const char *size = fc->bytes < 0 ? "an unknown amount" : bytes_text(ar, fc->bytes);
+	size_t n_targets = 0;
+
+	for (size_t i = 0; i < fc->n_brokers; i++)
+		n_targets += fc->brokers[i].bytes_in != 0;
+	if (n_targets == 0)
+		return fc->bytes == 0 ? "no data" : size;
+	if (fc->throttle <= 0)
+		return arena_printf(
+			ar, "%s to %s, no throttle", size, counted(ar, n_targets, "broker"));
+	return arena_printf(ar, "%s to %s, at most %s/s%s", size, counted(ar, n_targets, "broker"),
+		bytes_text(ar, fc->throttle), n_targets > 1 ? " each" : "");
+}
+
+static const char *time_text(const struct forecast *fc, struct arena *ar)
+{
+	char least[UNITS_TEXT_MAX], most[UNITS_TEXT_MAX];
+
+	if (fc->never)
+		return arena_printf(ar,
+			"never: at %s/s, broker %d can't catch up with the producers. The rate "
+			"must be above %s/s.",
+			bytes_text(ar, fc->limit.rate), fc->limit.broker,
+			bytes_text(ar, fc->lowest_rate));
+	if (fc->bytes <= 0)
+		return fc->bytes == 0 ? "no copy to wait for" : "unknown without the sizes";
+	if (fc->seconds_min < 0)
+		return fc->throttle > 0 ? "unknown" : "unknown without a throttle";
+	units_dur(least, fc->seconds_min * 1000);
+	if (fc->seconds_max < 0)
+		return arena_printf(ar, "at least %s; the rate of some copies is unknown", least);
+	return arena_printf(ar, "%s to %s%s", least, units_dur(most, fc->seconds_max * 1000),
+		fc->knows_writes ? "" : ", longer if producers write (not measured)");
+}
+
+static void add_totals(struct writer *wr, const struct forecast *fc)
+{
+	const struct plan_line warning = { .severity = SEVERITY_WARNING, .partition = -1 };
+	struct arena *ar = wr->ar;
+
+	add_wrapped(wr, plain, "Copy", copy_text(fc, ar));
+	if (fc->n_left_out > 0)
+		add_wrapped(wr, plain, "",
+			arena_printf(ar, "not counted: %s with errors",
+				counted(ar, fc->n_left_out, "partition")));
+	add_wrapped(wr, fc->never ? warning : plain, "Time", time_text(fc, ar));
+	if (fc->limit.setting)
+		add_wrapped(wr, warning, "",
+			arena_printf(ar,
+				"A throttle that is already set limits the copies: %s is %s/s on "
+				"broker %d.",
+				fc->limit.setting, bytes_text(ar, fc->limit.rate),
+				fc->limit.broker));
+	if (!fc->never && fc->throttle > 0 && fc->rate_at_once >= fc->throttle)
+		add_wrapped(wr, warning, "",
+			arena_printf(ar,
+				"If all partitions start at once, as with "
+				"kafka-reassign-partitions, new writes alone need %s/s. Raise the "
+				"throttle or split the plan.",
+				bytes_text(ar, fc->rate_at_once)));
+}
+
+static const char *short_bytes(struct arena *ar, int64_t bytes)
+{
+	if (bytes <= 0)
+		return bytes < 0 ? "?" : "0";
+	return units_bytes_short(arena_alloc(ar, UNITS_TEXT_MAX), bytes);
+}
+
+static const char *fill_text(struct arena *ar, int64_t bytes, int64_t total)
+{
+	if (bytes < 0 || total <= 0)
+		return short_bytes(ar, bytes);
+	if (bytes / 10 >= total)
+		return ">999%";
+	return arena_printf(ar, "%.0f%%", 100.0 * (double)bytes / (double)total);
+}
+
+static const char *dir_text(struct arena *ar, const struct forecast_dir *dir, size_t columns)
+{
+	struct strbuf path;
+	const char *text;
+	size_t used;
+
+	strbuf_init(&path);
+	used = utf8_shorten(&path, dir->path, columns, 0, true);
+	text = arena_printf(ar, "%s%*s %5s %5s %5s", path.s, (int)(columns - used), "",
+		fill_text(ar, dir->now, dir->total), fill_text(ar, dir->peak, dir->total),
+		fill_text(ar, dir->final, dir->total));
+	strbuf_fini(&path);
+	return text;
+}
+
+static const char *count_change(struct arena *ar, uint32_t now, uint32_t final)
+{
+	return now == final ? arena_printf(ar, "%u", now) : arena_printf(ar, "%u>%u", now, final);
+}
+
+static void add_broker(struct writer *wr, const struct forecast_broker *br)
+{
+	struct arena *ar = wr->ar;
+	const char *start = arena_printf(ar, "%6d %11s %11s %5s %5s", br->id,
+		count_change(ar, br->replicas_now, br->replicas_final),
+		count_change(ar, br->leaders_now, br->leaders_final), short_bytes(ar, br->bytes_in),
+		short_bytes(ar, br->bytes_out));
+	int length = (int)strlen(start);
+
+	for (size_t d = 0; d < br->n_dirs; d++) {
+		const struct forecast_dir *dir = &br->dirs[d];
+
+		if (dir->peak == dir->now && dir->final == dir->now)
+			continue;
+		add_line(wr, plain,
+			arena_printf(ar, "%*s %s", length, start, dir_text(ar, dir, DIR_COLUMNS)));
+		start = "";
+	}
+	if (*start)
+		add_line(wr, plain,
+			arena_printf(ar, "%s %s", start, br->n_dirs ? "no change" : "unknown"));
+}
+
+struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
+{
+	const struct plan_line heading = { .is_heading = true, .partition = -1 };
+	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
+	bool has_heading = false;
+
+	add_totals(&wr, fc);
+	for (size_t i = 0; i < fc->n_brokers; i++) {
+		if (!fc->brokers[i].is_affected)
+			continue;
+		if (!has_heading) {
+			add_line(&wr, plain, "");
+			add_line(&wr, heading,
+				arena_printf(ar, "%6s %11s %11s %5s %5s %-*s %5s %5s %5s", "BROKER",
+					"REPLICAS", "LEADERS", "IN", "OUT", DIR_COLUMNS, "LOG DIR",
+					"NOW", "PEAK", "END"));
+		}
+		has_heading = true;
+		add_broker(&wr, &fc->brokers[i]);
+	}
+	return take_lines(&wr);
+}
