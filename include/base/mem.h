@@ -9,6 +9,7 @@
 #ifndef BASE_MEM_H
 #define BASE_MEM_H
 
+#include <stdarg.h>
 #include <stddef.h>
 
 void *mem_alloc(size_t size);                   /* not cleared */
@@ -16,6 +17,7 @@ void *mem_zalloc(size_t size);                  /* cleared */
 void *mem_array(size_t n, size_t size);         /* cleared; overflow ends the program */
 void *mem_realloc_array(void *p, size_t n, size_t size);
 char *mem_strdup(const char *s);
+char *mem_strdup_or_null(const char *s);
 char *mem_strndup(const char *s, size_t n);     /* copies at most n bytes, always terminated */
 void *mem_dup(const void *p, size_t size);
 /* Frees *pp (may be NULL) and nulls it. `pp` is the address of any object
@@ -47,6 +49,7 @@ void *arena_alloc(struct arena *ar, size_t size); /* cleared, aligned for any ty
 char *arena_strdup(struct arena *ar, const char *s);
 char *arena_strndup(struct arena *ar, const char *s, size_t n);
 char *arena_printf(struct arena *ar, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+char *arena_vprintf(struct arena *ar, const char *fmt, va_list ap) __attribute__((format(printf, 2, 0)));
 size_t arena_used(const struct arena *ar);        /* bytes handed out since the last clear */
 
 #endif

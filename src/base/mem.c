@@ -170,6 +170,11 @@ char *mem_strdup(const char *s)
 	return mem_dup(s, strlen(s) + 1);
 }
 
+char *mem_strdup_or_null(const char *s)
+{
+	return s != NULL ? mem_strdup(s) : NULL;
+}
+
 char *mem_strndup(const char *s, size_t n)
 {
 	size_t len = strnlen(s, n);
@@ -308,19 +313,31 @@ char *arena_strndup(struct arena *ar, const char *s, size_t n)
 	return copy;
 }
 
+char *arena_vprintf(struct arena *ar, const char *fmt, va_list ap)
+{
+	char small[128], *text;
+	va_list again;
+	size_t size;
+
+	va_copy(again, ap);
+	size = (size_t)vsnprintf(small, sizeof(small), fmt, ap) + 1;
+	assert(size > 0);
+	text = arena_alloc(ar, size);
+	if (size <= sizeof(small))
+		memcpy(text, small, size);
+	else
+		vsnprintf(text, size, fmt, again);
+	va_end(again);
+	return text;
+}
+
 char *arena_printf(struct arena *ar, const char *fmt, ...)
 {
 	char *text;
 	va_list ap;
-	int n;
 
 	va_start(ap, fmt);
-	n = vsnprintf(NULL, 0, fmt, ap);
-	va_end(ap);
-	assert(n >= 0);
-	text = arena_alloc(ar, (size_t)n + 1);
-	va_start(ap, fmt);
-	vsnprintf(text, (size_t)n + 1, fmt, ap);
+	text = arena_vprintf(ar, fmt, ap);
 	va_end(ap);
 	return text;
 }

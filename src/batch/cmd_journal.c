@@ -62,18 +62,6 @@ static json_t *what(const struct record *re, const struct intents *open)
 	return v;
 }
 
-static json_t *who(const struct record *re)
-{
-	struct strbuf out;
-	json_t *v;
-
-	strbuf_init(&out);
-	strbuf_printf(&out, "%s@%s", re->who.login != NULL ? re->who.login : "?", re->who.host != NULL ? re->who.host : "?");
-	v = json_text(out.s);
-	strbuf_fini(&out);
-	return v;
-}
-
 static void warn_unknown(struct batch_job *job, const struct record *re, size_t n)
 {
 	const struct command_ops *ops = record_ops(re);
@@ -116,10 +104,11 @@ static void run(struct batch_job *job)
 	if (st.error != NULL)
 		batch_fail(job, st.error);
 	for (size_t i = 0; i < st.n; i++) {
+		const struct record_who *who = &st.records[i]->who;
 		json_t *item = record_json(st.records[i]);
 
 		if (job->opt->output == OUTPUT_TABLE) {
-			json_put(item, "who", who(st.records[i]));
+			json_put(item, "who", json_text(arena_printf(job->ar, "%s@%s", who->login ? who->login : "?", who->host ? who->host : "?")));
 			json_put(item, "what", what(st.records[i], st.open));
 		}
 		json_push(job->items, item);

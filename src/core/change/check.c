@@ -13,17 +13,13 @@ struct finding *check_say(
 {
 	struct findings *fs = &ck->out;
 	struct finding *fi = array_push(fs->v, fs->n, fs->cap);
-	struct strbuf text;
 	va_list ap;
 
-	strbuf_init(&text);
-	va_start(ap, fmt);
-	strbuf_vprintf(&text, fmt, ap);
-	va_end(ap);
 	*fi = (struct finding){ .severity = sv, .kind = kind, .item = ck->item };
 	fi->topic = ck->item != NULL ? ck->item->name : NULL;
-	fi->text = arena_strdup(fs->text, text.s);
-	strbuf_fini(&text);
+	va_start(ap, fmt);
+	fi->text = arena_vprintf(fs->text, fmt, ap);
+	va_end(ap);
 	fs->n_errors += sv == SEVERITY_ERROR;
 	fs->n_warnings += sv == SEVERITY_WARNING;
 	return fi;

@@ -109,7 +109,7 @@ static void each_text(struct record *re, void (*fn)(const char **))
 
 static void copy_text(const char **text)
 {
-	*text = *text != NULL ? mem_strdup(*text) : NULL;
+	*text = mem_strdup_or_null(*text);
 }
 
 static void free_text(const char **text)
@@ -283,31 +283,15 @@ static bool read_id(const json_t *obj, uint64_t *out, struct err *err)
 /* "2026-01-02T03:04:05.678Z", as units_rfc3339 writes it. */
 static bool read_time(const json_t *obj, wall_ms *out, struct err *err)
 {
-	static const char form[] = "dddd-dd-ddTdd:dd:dd.dddZ";
-	static const struct {
-		size_t at, n;
-	} parts[] = { { 0, 4 }, { 5, 2 }, { 8, 2 }, { 11, 2 }, { 14, 2 }, { 17, 2 }, { 20, 3 } };
-	int v[sizeof(parts) / sizeof(parts[0])] = { 0 };
 	struct tm tm = { .tm_isdst = 0 };
-	const char *s;
-	size_t i = 0;
+	const char *s, *ms;
 
 	if (!json_need_str(obj, "at", &s, err))
 		return false;
-	while (form[i] != '\0' && (form[i] == 'd' ? s[i] >= '0' && s[i] <= '9' : s[i] == form[i]))
-		i++;
-	if (form[i] != '\0' || s[i] != '\0')
+	ms = strptime(s, "%Y-%m-%dT%H:%M:%S.", &tm);
+	if (ms == NULL || strspn(ms, "0123456789") != 3 || strcmp(ms + 3, "Z") != 0)
 		return err_set(err, ERR_FORMAT, "at: not a time");
-	for (size_t p = 0; p < sizeof(parts) / sizeof(parts[0]); p++)
-		for (size_t d = 0; d < parts[p].n; d++)
-			v[p] = v[p] * 10 + (s[parts[p].at + d] - '0');
-	tm = (struct tm){ .tm_year = v[0] - 1900,
-		.tm_mon = v[1] - 1,
-		.tm_mday = v[2],
-		.tm_hour = v[3],
-		.tm_min = v[4],
-		.tm_sec = v[5] };
-	*out = (wall_ms){ (int64_t)timegm(&tm) * 1000 + v[6] };
+	out->ms = (int64_t)timegm(&tm) * 1000 + strtol(ms, NULL, 10);
 	return true;
 }
 

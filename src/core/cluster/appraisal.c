@@ -44,18 +44,13 @@ static bool list_same(const char *const *a, size_t n_a, const char *const *b, si
 	return true;
 }
 
-static char *text_copy(const char *s)
-{
-	return s != NULL ? mem_strdup(s) : NULL;
-}
-
 void appraisal_copy(const struct appraisal *from, struct appraisal *to)
 {
 	*to = *from;
 	to->active = list_copy(from->active, from->n_active);
 	to->groups = list_copy(from->groups, from->n_groups);
-	to->why_writes = text_copy(from->why_writes);
-	to->why_groups = text_copy(from->why_groups);
+	to->why_writes = mem_strdup_or_null(from->why_writes);
+	to->why_groups = mem_strdup_or_null(from->why_groups);
 }
 
 void appraisal_fini(struct appraisal *ap)

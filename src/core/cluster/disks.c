@@ -68,8 +68,7 @@ void disks_add_topic(struct disks *ds, int dir, const char *name)
 	struct making *mk = making_of(ds);
 
 	assert(dir >= 0 && (size_t)dir < ds->n_dirs);
-	array_reserve(ds->names, mk->cap_names, ds->n_names + 1);
-	ds->names[ds->n_names++] = mem_strdup(name);
+	*array_push(ds->names, ds->n_names, mk->cap_names) = mem_strdup(name);
 	mk->dir = dir;
 }
 
@@ -78,8 +77,7 @@ void disks_add_replica(struct disks *ds, int32_t partition, bool is_future, int6
 	struct making *mk = making_of(ds);
 
 	assert(mk->dir >= 0);
-	array_reserve(ds->replicas, mk->cap_replicas, ds->n_replicas + 1);
-	ds->replicas[ds->n_replicas++] = (struct disk_replica){
+	*array_push(ds->replicas, ds->n_replicas, mk->cap_replicas) = (struct disk_replica){
 		.topic = ds->names[ds->n_names - 1], .size_bytes = size_bytes, .lag = lag, .partition = partition,
 		.dir = (uint16_t)mk->dir, .is_future = is_future,
 	};

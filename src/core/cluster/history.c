@@ -192,7 +192,7 @@ static bool replica_merge(struct history_replica *wr, const struct history_repli
 
 	if (changed) { /* the other is the basis */
 		*wr = in;
-		wr->dir = in.dir != NULL ? mem_strdup(in.dir) : NULL;
+		wr->dir = mem_strdup_or_null(in.dir);
 		in = old;
 	}
 	if (wr->dir == NULL && in.dir != NULL) {

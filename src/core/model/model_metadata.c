@@ -386,7 +386,7 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 	br->info.endpoints[0] = (struct zk_endpoint){
 		.listener = mem_strdup(""), .protocol = mem_strdup(""), .host = mem_strdup(mb->host), .port = mb->port,
 	};
-	br->info.rack = mb->rack != NULL ? mem_strdup(mb->rack) : NULL;
+	br->info.rack = mem_strdup_or_null(mb->rack);
 	br->has_info = true;
 	return !was_up;
 }

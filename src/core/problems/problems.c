@@ -73,7 +73,7 @@ static struct found *found_new(struct problems *tr, const struct sighting *si, c
 	*fo = (struct found){
 		.kind = si->kind, .is_poison = problem_rules[si->kind].is_poison && !si->is_harmless, .key = mem_strdup(key),
 		.subject = strbuf_take(&subject), .broker = si->broker, .partition = si->partition, .since = tr->now,
-		.topic = si->topic != NULL ? mem_strdup(si->topic) : NULL, .place = si->place != NULL ? mem_strdup(si->place) : NULL,
+		.topic = mem_strdup_or_null(si->topic), .place = mem_strdup_or_null(si->place),
 	};
 	fo->group = problem_rules[si->kind].group;
 	fo->first = tr->mono;

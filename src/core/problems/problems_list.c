@@ -112,8 +112,7 @@ static const char *common(const char *a, const char *b)
 
 static void join(struct joined *jo, struct found *fo)
 {
-	array_reserve(jo->v, jo->cap, jo->n + 1);
-	jo->v[jo->n++] = fo;
+	*array_push(jo->v, jo->n, jo->cap) = fo;
 	fo->is_listed = true;
 	if (jo->first == NULL) {
 		*jo = (struct joined){ fo, jo->v, jo->n, jo->cap, 1, fo->topic, fo->place, fo->partition, fo->broker };

@@ -150,15 +150,13 @@ static const struct zk_move *asked_for(const struct scan *sc, const struct topic
 
 static void add_move(struct scan *sc, const struct partition *pt, const struct zk_move *asked)
 {
-	array_reserve(sc->v, sc->cap, sc->n + 1);
-	sc->v[sc->n++] = (struct moving){ sc->n_topics - 1, pt, asked };
+	*array_push(sc->v, sc->n, sc->cap) = (struct moving){ sc->n_topics - 1, pt, asked };
 	sc->topics[sc->n_topics - 1].n++;
 }
 
 static void add_topic(struct scan *sc, const struct topic *tp)
 {
-	array_reserve(sc->topics, sc->cap_topics, sc->n_topics + 1);
-	sc->topics[sc->n_topics++] = (struct moving_topic){
+	*array_push(sc->topics, sc->n_topics, sc->cap_topics) = (struct moving_topic){
 		tp, sc->n, 0, { side_of(tp, THROTTLE_LEADER_LIST), side_of(tp, THROTTLE_FOLLOWER_LIST) },
 	};
 }

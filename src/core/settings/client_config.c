@@ -479,11 +479,6 @@ static void material_fini(struct client_material *cm)
 	secret_fini(&cm->password);
 }
 
-static char *copy_text(const char *s)
-{
-	return s ? mem_strdup(s) : NULL;
-}
-
 static void copy_secret(const struct secret *from, struct secret *to)
 {
 	secret_init(to);
@@ -494,15 +489,15 @@ static void copy_secret(const struct secret *from, struct secret *to)
 void client_login_copy(const struct client_login *from, struct client_login *to)
 {
 	*to = *from; /* what is no pointer */
-	to->username = copy_text(from->username);
+	to->username = mem_strdup_or_null(from->username);
 	copy_secret(&from->password, &to->password);
-	to->service = copy_text(from->service);
-	to->principal = copy_text(from->principal);
-	to->keytab = copy_text(from->keytab);
-	to->ticket_cache = copy_text(from->ticket_cache);
-	to->token_file = copy_text(from->token_file);
+	to->service = mem_strdup_or_null(from->service);
+	to->principal = mem_strdup_or_null(from->principal);
+	to->keytab = mem_strdup_or_null(from->keytab);
+	to->ticket_cache = mem_strdup_or_null(from->ticket_cache);
+	to->token_file = mem_strdup_or_null(from->token_file);
 	copy_secret(&from->token_command, &to->token_command);
-	to->unsecured_subject = copy_text(from->unsecured_subject);
+	to->unsecured_subject = mem_strdup_or_null(from->unsecured_subject);
 }
 
 void client_login_fini(struct client_login *lg)
@@ -520,7 +515,7 @@ void client_login_fini(struct client_login *lg)
 
 static void copy_material(const struct client_material *from, struct client_material *to)
 {
-	to->location = copy_text(from->location);
+	to->location = mem_strdup_or_null(from->location);
 	copy_secret(&from->pem, &to->pem);
 	copy_secret(&from->password, &to->password);
 }
@@ -533,7 +528,7 @@ void client_tls_copy(const struct client_tls *from, struct client_tls *to)
 	copy_material(&from->key, &to->key);
 	copy_material(&from->chain, &to->chain);
 	copy_secret(&from->key_password, &to->key_password);
-	to->ciphers = copy_text(from->ciphers);
+	to->ciphers = mem_strdup_or_null(from->ciphers);
 }
 
 void client_tls_fini(struct client_tls *tls)

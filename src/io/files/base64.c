@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/err.h"
 #include "base/str.h"
 #include "base/utf8.h"
 
@@ -68,4 +69,23 @@ void base64_put_field(json_t *obj, const char *key, const char *data, size_t len
 	if (str_printf(key64, sizeof(key64), "%s64", key))
 		json_put(obj, key64, json_text(b64.s));
 	strbuf_fini(&b64);
+}
+
+bool base64_get_field(const json_t *obj, const char *key, struct strbuf *out, bool *found, struct err *err)
+{
+	char key64[32];
+	const char *s = NULL, *s64 = NULL;
+
+	*found = false;
+	if (!str_printf(key64, sizeof(key64), "%s64", key) ||
+	    !json_opt_str(obj, key, &s, err) || !json_opt_str(obj, key64, &s64, err))
+		return false;
+	if (s == NULL && s64 == NULL)
+		return true;
+	*found = true;
+	if (s != NULL)
+		strbuf_put(out, s);
+	else if (!base64_read(out, s64))
+		return err_set(err, ERR_FORMAT, "%s: is not base64", key64);
+	return true;
 }

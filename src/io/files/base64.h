@@ -18,5 +18,7 @@ void base64_write(struct strbuf *out, const void *bytes, size_t n);
 bool base64_read(struct strbuf *out, const char *s) __attribute__((warn_unused_result));
 /* Stores text under `key`, other bytes as base64 under `key`64. data[len] must be a NUL. */
 void base64_put_field(json_t *obj, const char *key, const char *data, size_t len);
+/* Appends what base64_put_field stored. A missing field is no error. */
+bool base64_get_field(const json_t *obj, const char *key, struct strbuf *out, bool *found, struct err *err);
 
 #endif

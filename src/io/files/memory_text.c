@@ -167,29 +167,18 @@ void memory_text(struct strbuf *out, const char *cluster_id, const struct histor
 /* NULL without an error where it isn't there. */
 static bool get_name(const json_t *obj, const char *key, size_t max, char **out, struct err *err)
 {
-	const char *s = NULL, *s64 = NULL;
-	char key64[16];
 	struct strbuf sb;
+	bool found, ok;
 
-	*out = NULL;
-	if (!str_printf(key64, sizeof(key64), "%s64", key) || !json_opt_str(obj, key, &s, err) || !json_opt_str(obj, key64, &s64, err))
-		return false;
-	if (s == NULL && s64 == NULL)
-		return true;
 	strbuf_init(&sb);
-	if (s != NULL)
-		strbuf_put(&sb, s);
-	else if (!base64_read(&sb, s64) || memchr(sb.s, '\0', sb.len) != NULL) {
-		strbuf_fini(&sb);
-		return err_set(err, ERR_FORMAT, "%s64: is not base64 of a name", key);
-	}
-	if (sb.len == 0 || sb.len > max) {
-		strbuf_fini(&sb);
-		return err_set(err, ERR_FORMAT, "%s: is empty or too long", key);
-	}
-	*out = strbuf_take(&sb);
+	ok = base64_get_field(obj, key, &sb, &found, err);
+	if (ok && strlen(sb.s) != sb.len)
+		ok = err_set(err, ERR_FORMAT, "%s64: is not base64 of a name", key);
+	if (ok && found && (sb.len == 0 || sb.len > max))
+		ok = err_set(err, ERR_FORMAT, "%s: is empty or too long", key);
+	*out = ok && found ? strbuf_take(&sb) : NULL;
 	strbuf_fini(&sb);
-	return true;
+	return ok;
 }
 
 static bool get_time(const json_t *obj, const char *key, wall_ms *out, struct err *err)

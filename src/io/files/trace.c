@@ -59,26 +59,6 @@ bool trace_need_word(const json_t *obj, const char *key, const char *const *word
 	return json_need_str(obj, key, &s, err) && word_index(s, words, n, key, out, err);
 }
 
-/* Bytes under `key` or, base64, under `key`64. False without an error when neither is there. */
-static bool get_bytes(const json_t *obj, const char *key, struct strbuf *out, bool *found, struct err *err)
-{
-	char key64[32];
-	const char *s = NULL, *s64 = NULL;
-
-	*found = false;
-	if (!str_printf(key64, sizeof(key64), "%s64", key) ||
-	    !json_opt_str(obj, key, &s, err) || !json_opt_str(obj, key64, &s64, err))
-		return false;
-	if (s == NULL && s64 == NULL)
-		return true;
-	*found = true;
-	if (s != NULL)
-		strbuf_put(out, s);
-	else if (!base64_read(out, s64))
-		return err_set(err, ERR_FORMAT, "%s: is not base64", key64);
-	return true;
-}
-
 static bool get_stat(const json_t *obj, struct znode_stat *st, struct err *err)
 {
 	int64_t version = 0, cversion = 0, n_children = -1;
@@ -130,7 +110,6 @@ static bool get_children(const json_t *obj, struct strset *names, struct err *er
 			return err_set(err, ERR_FORMAT, "children64[%zu]: is not base64 of a name", i);
 		}
 		names->v[names->n++] = strbuf_take(&sb);
-		strbuf_fini(&sb);
 	}
 	return true;
 }
@@ -170,7 +149,7 @@ static struct event *read_data(const json_t *obj, const char *path, enum znode_r
 	bool found;
 
 	strbuf_init(&data);
-	if (get_bytes(obj, "data", &data, &found, err)) {
+	if (base64_get_field(obj, "data", &data, &found, err)) {
 		const char *bytes = found ? data.s : NULL;
 		ev = event_from_znode(path, rc, why, bytes, data.len, st, w->epoch, w->seen, w->wall);
 		if (ev == NULL)
@@ -192,7 +171,7 @@ static struct event *read_znode(const json_t *obj, bool is_list, const struct wh
 	size_t rc;
 
 	strbuf_init(&path);
-	if (get_bytes(obj, "path", &path, &found, err) && trace_need_word(obj, "rc", trace_rc_words, TRACE_N_WORDS(trace_rc_words), &rc, err) &&
+	if (base64_get_field(obj, "path", &path, &found, err) && trace_need_word(obj, "rc", trace_rc_words, TRACE_N_WORDS(trace_rc_words), &rc, err) &&
 	    json_opt_str(obj, "why", &why, err) && get_stat(obj, &st, err)) {
 		if (!found || is_list != zkpath_is_list(zkpath_parse(path.s).kind))
 			err_set(err, ERR_FORMAT, "path: does not fit this kind of line");
@@ -282,7 +261,7 @@ static struct event *read_root(const json_t *obj, const struct when *w, struct e
 
 	strbuf_init(&missing);
 	if (!trace_need_word(obj, "rc", trace_rc_words, TRACE_N_WORDS(trace_rc_words), &rc, err) ||
-	    !json_opt_str(obj, "why", &why, err) || !get_bytes(obj, "missing", &missing, &found, err)) {
+	    !json_opt_str(obj, "why", &why, err) || !base64_get_field(obj, "missing", &missing, &found, err)) {
 		strbuf_fini(&missing);
 		return NULL;
 	}
@@ -320,12 +299,6 @@ static struct event *read_event(const struct trace *tr, const json_t *obj, dur_m
 	if (strcmp(kind, "root") == 0)
 		return read_root(obj, &w, err);
 	return trace_brokers_read(kind, obj, w.seen, w.wall, err);
-}
-
-static void add_line(struct trace *tr, size_t at, size_t len, dur_ms t)
-{
-	array_reserve(tr->lines, tr->cap, tr->n + 1);
-	tr->lines[tr->n++] = (struct trace_line){ at, len, t };
 }
 
 /* "2026-01-02T03:04:05.678Z", the milliseconds may be missing. */
@@ -393,7 +366,7 @@ static bool read_line(struct trace *tr, size_t at, size_t len, struct err *err)
 		if (!ok)
 			err_set(err, bad.code, "%s", bad.text);
 		if (ev != NULL)
-			add_line(tr, at, len, t);
+			*array_push(tr->lines, tr->n, tr->cap) = (struct trace_line){ at, len, t };
 		event_free(&ev);
 	}
 	json_decref(obj);
@@ -403,11 +376,8 @@ static bool read_line(struct trace *tr, size_t at, size_t len, struct err *err)
 /* Whether data[0..n) is a whole JSON value: what a torn line is not. */
 static bool is_whole(const char *data, size_t n)
 {
-	struct err ignored;
-	json_t *v;
+	json_t *v = json_read(data, n, NULL);
 
-	err_init(&ignored);
-	v = json_read(data, n, &ignored);
 	json_decref(v);
 	return v != NULL;
 }

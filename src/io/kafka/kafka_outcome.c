@@ -19,7 +19,7 @@ struct outcome *kafka_outcome_of_all(
 		oc->items[i].name = mem_strdup(rq->items[i].name);
 		oc->items[i].code = (uint8_t)code;
 		oc->items[i].is_for_all = code == OUTCOME_REFUSED;
-		oc->items[i].text = text != NULL ? mem_strdup(text) : NULL;
+		oc->items[i].text = mem_strdup_or_null(text);
 	}
 	return oc;
 }

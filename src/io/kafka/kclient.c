@@ -356,7 +356,7 @@ static void copy_options(struct kclient *kc, const struct kclient_options *opt)
 
 	kc->opt = *opt;
 	kc->times = opt->times ? *opt->times : kpolls_times_usual;
-	kc->client_id = client_id ? mem_strdup(client_id) : NULL;
+	kc->client_id = mem_strdup_or_null(client_id);
 	for (size_t i = 0; i < opt->n_bootstrap; i++)
 		klist_add(&kc->bootstrap, kpolls_bootstrap_id(i), opt->bootstrap[i].host, opt->bootstrap[i].port);
 	kc->awaits = opt->awaits_brokers || opt->n_bootstrap == 0;

@@ -326,7 +326,6 @@ static void thread_main(void *ctx)
 static char *join_servers(const struct kclient_address *v, size_t n)
 {
 	struct strbuf text;
-	char *joined;
 
 	strbuf_init(&text);
 	for (size_t i = 0; i < n; i++) {
@@ -334,9 +333,7 @@ static char *join_servers(const struct kclient_address *v, size_t n)
 
 		strbuf_printf(&text, "%s%s%s%s:%d", i > 0 ? "," : "", is_v6 ? "[" : "", v[i].host, is_v6 ? "]" : "", v[i].port);
 	}
-	joined = strbuf_take(&text);
-	strbuf_fini(&text);
-	return joined;
+	return strbuf_take(&text);
 }
 
 static void copy_topics(struct rdk *rd, const struct rdk_topic *v, size_t n)

@@ -251,7 +251,7 @@ void rdk_groups_judge(struct rdk *rd)
 	/* Nothing was seen of any: a list alone tells nothing. */
 	ap->groups_known = gr->is_listed && (gr->n_seen > 0 || (gr->names.n == 0 && gr->probe.code == ERR_NONE));
 	if (ap->groups_known)
-		ap->why_groups = why != NULL ? mem_strdup(why) : NULL;
+		ap->why_groups = mem_strdup_or_null(why);
 	else
 		ap->why_groups = mem_strdup(gr->probe.code != ERR_NONE ? "no permission: this user needs DESCRIBE on the groups" : why_not(rd));
 }

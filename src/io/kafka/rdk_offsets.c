@@ -100,15 +100,12 @@ static char *why_unknown(const struct rdk *rd, bool is_answered)
 {
 	char n[UNITS_TEXT_MAX];
 	struct strbuf text;
-	char *why;
 
 	if (!is_answered)
 		return mem_strdup(rd->offsets.code != ERR_NONE ? rd->offsets.text : "the brokers didn't answer in time");
 	strbuf_init(&text);
 	strbuf_printf(&text, "%s partition%s no leader", units_count(n, (int64_t)rd->n_leaderless), rd->n_leaderless == 1 ? " has" : "s have");
-	why = strbuf_take(&text);
-	strbuf_fini(&text);
-	return why;
+	return strbuf_take(&text);
 }
 
 void rdk_offsets_judge(struct rdk *rd)

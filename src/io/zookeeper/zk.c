@@ -80,7 +80,6 @@ enum {
 static char *host_list(const struct resolve_result *addrs, unsigned first, size_t n)
 {
 	struct strbuf sb;
-	char *out;
 
 	strbuf_init(&sb);
 	for (size_t i = 0; i < n; i++) {
@@ -91,9 +90,7 @@ static char *host_list(const struct resolve_result *addrs, unsigned first, size_
 				NI_NUMERICHOST | NI_NUMERICSERV) == 0)
 			strbuf_printf(&sb, "%s%s:%s", sb.len > 0 ? "," : "", host, port);
 	}
-	out = strbuf_take(&sb);
-	strbuf_fini(&sb);
-	return out;
+	return strbuf_take(&sb);
 }
 
 /* NULL when the library fails; conn.error says why. */

@@ -160,8 +160,7 @@ static void on_exists(int rc, const struct Stat *st, const void *data)
 
 static void refuse(struct zk_handle *h, struct wpath *token, enum wread how, int rc)
 {
-	array_reserve(h->refused, h->cap_refused, h->n_refused + 1);
-	h->refused[h->n_refused++] = (struct zk_refused){ token, how, rc };
+	*array_push(h->refused, h->n_refused, h->cap_refused) = (struct zk_refused){ token, how, rc };
 }
 
 static int call_read(struct zk_handle *h, enum wread how, const char *path, struct zk_read *rd)

@@ -13,31 +13,13 @@
 enum { REPLICAS_NAMED = 3 };
 enum { NEED_LAST = 200 }; /* of a column that has no data */
 
-__attribute__((format(printf, 2, 0))) static const char *format(
-	struct arena *ar, const char *fmt, va_list ap)
-{
-	char small[128], *text;
-	va_list again;
-	size_t size;
-
-	va_copy(again, ap);
-	size = (size_t)vsnprintf(small, sizeof(small), fmt, ap) + 1;
-	text = arena_alloc(ar, size);
-	if (size <= sizeof(small))
-		memcpy(text, small, size);
-	else
-		vsnprintf(text, size, fmt, again);
-	va_end(again);
-	return text;
-}
-
 const char *item_printf(const struct item *it, const char *fmt, ...)
 {
 	const char *text;
 	va_list ap;
 
 	va_start(ap, fmt);
-	text = format(it->ar, fmt, ap);
+	text = arena_vprintf(it->ar, fmt, ap);
 	va_end(ap);
 	return text;
 }
@@ -70,7 +52,7 @@ struct value value_printf(
 	va_list ap;
 
 	va_start(ap, fmt);
-	text = it->form == FORM_ORDER ? "" : format(it->ar, fmt, ap);
+	text = it->form == FORM_ORDER ? "" : arena_vprintf(it->ar, fmt, ap);
 	va_end(ap);
 	return value_ranked(rank, style, text);
 }
