@@ -29,6 +29,8 @@ static const struct habit {
 	{ "--if-exists", HABIT_DROP, NULL },
 	{ "--topics", HABIT_OPTION, "--topic" },
 	{ "--under-min-isr", HABIT_OPTION, "--under-min-isr-partitions" },
+	/* kafka-reassign-partitions */
+	{ "--generate", HABIT_COMMAND, "plan" },
 	/* kubectl and shells */
 	{ "list", HABIT_COMMAND, "topics" },
 	{ "ls", HABIT_COMMAND, "topics" },

@@ -186,7 +186,7 @@ static void say_warnings(const struct answer *an)
 		say(json_string_value(json_array_get(an->job.warnings, i)));
 	for (size_t i = 0; i < json_array_size(an->job.notes); i++)
 		say(json_string_value(json_array_get(an->job.notes, i)));
-	if (an->no_topic.code != ERR_NONE || !an->is_made || (an->command->needs_zookeeper && an->asking.zookeeper.has_failed))
+	if (an->no_topic.code != ERR_NONE || !an->is_made || an->job.stream.item || (an->command->needs_zookeeper && an->asking.zookeeper.has_failed))
 		return;
 	if (opt->output == OUTPUT_TABLE && json_array_size(an->job.items) == 0 && an->command != &cmd_info && !an->job.has_failed && !an->job.has_given_up)
 		say(an->command->nothing && an->env.complete ? an->command->nothing : n > 0 ? "no certain match; see the warnings" : "nothing matches");
@@ -208,6 +208,7 @@ static void answer_end(struct answer *an)
 	an->env.brokers = an->asking.brokers.text;
 	an->env.warnings = an->job.warnings;
 	an->env.items = an->job.items;
+	an->env.stream = an->job.stream;
 	an->env.fields = is_detailed(an) ? an->command->detail_fields : an->command->fields;
 }
 
@@ -236,6 +237,8 @@ static int answer_print(struct answer *an)
 		return an->job.sent_id != 0 ? EXIT_SOME_FAILED : EXIT_FAILED;
 	}
 	say_warnings(an);
+	if (an->job.is_refused)
+		return EXIT_REFUSED;
 	if (an->no_topic.code != ERR_NONE || an->job.has_failed)
 		return EXIT_FAILED;
 	/* What was done was done, whoever was silent. */
@@ -309,6 +312,24 @@ static int run_with_session(struct answer *an, struct session *ss)
 
 /* ---- the command ----------------------------------------------------------------- */
 
+/* Input may come from a pipe or a terminal, so a signal must end the wait. */
+static int prepare(struct answer *an)
+{
+	struct err err;
+	bool is_ok;
+
+	err_init(&err);
+	exit_unblock();
+	is_ok = an->command->prepare(&an->job, &err);
+	exit_block();
+	if (exit_signal() != 0)
+		return exit_status_of_signal(exit_signal());
+	if (is_ok)
+		return EXIT_DONE;
+	say(err.text);
+	return err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED;
+}
+
 static int run_command(struct answer *an, const struct options *opt)
 {
 	struct session *ss;
@@ -327,6 +348,8 @@ static int run_command(struct answer *an, const struct options *opt)
 		say(err.text);
 		return EXIT_USAGE;
 	}
+	if (an->command->prepare && (status = prepare(an)) != EXIT_DONE)
+		return status;
 	ss = session_new(opt, an->reach, an->asking.ask, &err);
 	if (!ss) {
 		say(err.text);

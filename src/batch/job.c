@@ -70,6 +70,8 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 
 void batch_job_fini(struct batch_job *job)
 {
+	if (job->command && job->command->release)
+		job->command->release(job);
 	pattern_free(&job->pattern);
 	arena_free(&job->ar);
 	json_decref(job->items);
@@ -390,14 +392,22 @@ static const struct field_set *fields_of(struct batch_job *job)
 	return &job->fields;
 }
 
-void batch_add(struct batch_job *job, struct item it)
+json_t *batch_item(struct batch_job *job, struct item it)
 {
+	json_t *item;
+
 	it.cl = job->cl;
 	it.now = job->now;
 	it.ar = job->ar;
 	it.form = job->opt->output == OUTPUT_TABLE ? FORM_TABLE : FORM_DATA;
-	json_push(job->items, field_set_json(fields_of(job), &it));
+	item = field_set_json(fields_of(job), &it);
 	arena_clear(job->ar);
+	return item;
+}
+
+void batch_add(struct batch_job *job, struct item it)
+{
+	json_push(job->items, batch_item(job, it));
 }
 
 json_t *batch_add_unknown(struct batch_job *job)

@@ -16,6 +16,7 @@
 #include "base/json.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
+#include "print.h"
 #include "view/list/view.h"
 
 struct batch_command;
@@ -37,6 +38,8 @@ struct batch_job {
 	const struct session_stats *stats; /* NULL when there are none */
 	struct pattern *pattern;           /* NULL: all topics */
 	json_t *items;                     /* array of objects */
+	struct item_stream stream;         /* replaces `items` if it is set */
+	struct plan_request *plan;
 	struct field_set fields;           /* of the items; set by the first batch_add */
 	struct arena *ar;                  /* for the texts of one item */
 	json_t *warnings;                  /* array of strings */
@@ -46,6 +49,7 @@ struct batch_job {
 	bool is_undecided;                 /* a filter asked for could not be decided for something */
 	uint64_t sent_id;                  /* of the journal: a change was sent under it; 0 none was */
 	bool has_given_up;                 /* the pattern can't be decided for a name: nothing is selected, whatever else matches */
+	bool is_refused;                   /* the check found an error: exit status 3 */
 	bool has_failed;                   /* what the items come from can't be read (batch_fail) */
 	/* Left out for want of an effective min.insync.replicas, and of the list of brokers: one warning each for all. */
 	struct { size_t topics, partitions; } no_min, no_brokers;
@@ -68,6 +72,9 @@ struct batch_command {
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
+	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
+	bool (*prepare)(struct batch_job *job, struct err *err);
+	void (*release)(struct batch_job *job);
 	void (*run)(struct batch_job *job);
 	/* Once all is read: makes the items, and changes the cluster where that is asked for (--execute); NULL: it changes nothing. The exit status. */
 	int (*act)(struct batch_job *job, struct session *ss);
@@ -75,7 +82,7 @@ struct batch_command {
 };
 
 extern const struct batch_command cmd_topics, cmd_describe, cmd_brokers, cmd_deletions, cmd_delete, cmd_dirs, cmd_throttles, cmd_info, cmd_journal;
-extern const struct batch_command cmd_elect, cmd_clear_leftover;
+extern const struct batch_command cmd_elect, cmd_clear_leftover, cmd_plan;
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));
@@ -121,6 +128,8 @@ void batch_warn_throttles(struct batch_job *job, const struct throttles *all);
 
 /* Adds an item with the command's fields. The caller sets only the entity in `it`. */
 void batch_add(struct batch_job *job, struct item it);
+/* Returns the item instead of adding it. Clears job->ar. */
+json_t *batch_item(struct batch_job *job, struct item it);
 /* Adds an item in which every field is null. The result is borrowed, to fill in what is known. */
 json_t *batch_add_unknown(struct batch_job *job);
 

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One string is made of the whole answer, then written: there is no half answer but for a device that breaks off. */
+/* Formats the answer, and writes it in pieces. */
 #include "print.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -15,9 +16,32 @@
 #include "base/utf8.h"
 #include "view/list/table.h"
 
+enum { PIECE_BYTES = 64 * 1024, GAP = 2 };
+
+static void write_if_above(struct printer *pr, size_t bytes)
+{
+	if (pr->text.len <= bytes)
+		return;
+	errno = 0;
+	if (pr->error == 0 && (fwrite(pr->text.s, 1, pr->text.len, pr->out) != pr->text.len || fflush(pr->out) != 0))
+		pr->error = errno ? errno : EIO;
+	strbuf_clear(&pr->text);
+}
+
+static size_t count_items(const struct envelope *env)
+{
+	return env->stream.item ? env->stream.n_items : json_array_size(env->items);
+}
+
+/* A new reference. */
+static json_t *item_at(const struct envelope *env, size_t at)
+{
+	return env->stream.item ? env->stream.item(env->stream.ctx, at) : json_incref(json_array_get(env->items, at));
+}
+
 /* ---- JSON ------------------------------------------------------------------------ */
 
-json_t *envelope_json(const struct envelope *env)
+static json_t *head_json(const struct envelope *env)
 {
 	char taken_at[UNITS_TEXT_MAX];
 	json_t *sources = json_object(), *top = json_object();
@@ -31,17 +55,34 @@ json_t *envelope_json(const struct envelope *env)
 	json_put(top, "sources", sources);
 	json_put(top, "complete", json_boolean(env->complete));
 	json_put(top, "warnings", json_incref(env->warnings));
+	return top;
+}
+
+json_t *envelope_json(const struct envelope *env)
+{
+	json_t *top = head_json(env);
+
 	json_put(top, "items", json_incref(env->items));
 	return top;
 }
 
-static void put_json(struct strbuf *out, const struct envelope *env)
+void print_json(struct printer *pr, const char *before, json_t *value)
 {
-	json_t *top = envelope_json(env);
+	write_if_above(pr, PIECE_BYTES);
+	strbuf_put(&pr->text, before);
+	json_write(&pr->text, value);
+	json_decref(value);
+}
 
-	json_write(out, top);
-	strbuf_putc(out, '\n');
-	json_decref(top);
+/* Leaves the envelope open for more fields. */
+static void put_json(struct printer *pr, const struct envelope *env)
+{
+	print_json(pr, "", head_json(env));
+	pr->text.len--; /* the closing brace */
+	strbuf_put(&pr->text, ",\"items\":[");
+	for (size_t i = 0; i < count_items(env) && pr->error == 0; i++)
+		print_json(pr, i ? "," : "", item_at(env, i));
+	strbuf_putc(&pr->text, ']');
 }
 
 /* ---- values as text -------------------------------------------------------------- */
@@ -154,22 +195,27 @@ static void put_tsv_value(struct strbuf *out, json_t *v)
 	strbuf_fini(&text);
 }
 
-static void put_tsv(struct strbuf *out, const struct envelope *env)
+static void put_tsv(struct printer *pr, const struct envelope *env)
 {
+	struct strbuf *out = &pr->text;
 	const char *key, *before;
 	json_t *v;
 
 	for (size_t i = 0; env->fields[i]; i++)
 		strbuf_printf(out, "%s%s", i ? "\t" : "", env->fields[i]);
 	strbuf_putc(out, '\n');
-	for (size_t i = 0; i < json_array_size(env->items); i++) {
+	for (size_t i = 0; i < count_items(env) && pr->error == 0; i++) {
+		json_t *item = item_at(env, i);
+
 		before = "";
-		json_object_foreach(json_array_get(env->items, i), key, v) {
+		json_object_foreach(item, key, v) {
 			strbuf_put(out, before);
 			put_tsv_value(out, v);
 			before = "\t";
 		}
 		strbuf_putc(out, '\n');
+		json_decref(item);
+		write_if_above(pr, PIECE_BYTES);
 	}
 }
 
@@ -183,9 +229,11 @@ struct print_column {
 	bool is_bytes;
 };
 
-struct print_cell {
-	char *text;         /* printable */
-	size_t columns;
+struct print_table {
+	struct print_column *cols;
+	size_t n_cols;
+	size_t last_room;   /* for the last cell of a line */
+	struct strbuf cell; /* not yet printable */
 };
 
 static char *capitals(const char *field)
@@ -209,41 +257,28 @@ static void column_init(struct print_column *co, const char *field)
 	co->is_bytes = str_ends(co->field, "_bytes") || strncmp(co->field, "bytes_", strlen("bytes_")) == 0;
 }
 
-static void cell_init(struct print_cell *ce, struct print_column *co, json_t *item)
+/* Sets tb->cell, and returns its width. Without an item, the cell is the title. */
+static size_t load_cell(struct print_table *tb, struct print_column *co, json_t *item)
 {
-	json_t *v = json_object_get(item, co->field);
-	struct strbuf raw, safe;
+	json_t *v = item ? json_object_get(item, co->field) : NULL;
 	char size[UNITS_TEXT_MAX];
 
-	strbuf_init(&raw);
-	strbuf_init(&safe);
-	if (co->is_bytes && json_is_integer(v))
-		strbuf_put(&raw, units_bytes(size, json_integer_value(v)));
+	strbuf_clear(&tb->cell);
+	if (!item)
+		strbuf_put(&tb->cell, co->title);
+	else if (co->is_bytes && json_is_integer(v))
+		strbuf_put(&tb->cell, units_bytes(size, json_integer_value(v)));
 	else
-		put_value(&raw, v);
-	utf8_printable(&safe, raw.s, raw.len, false);
-	ce->columns = utf8_columns(safe.s);
-	ce->text = strbuf_take(&safe);
-	strbuf_fini(&raw);
-	if (ce->columns > co->width)
-		co->width = ce->columns;
+		put_value(&tb->cell, v);
 	if (v && !json_is_null(v) && !json_is_number(v))
 		co->is_right = false;
+	return utf8_columnsn(tb->cell.s, tb->cell.len);
 }
 
 static void put_blanks(struct strbuf *out, size_t n)
 {
 	while (n-- > 0)
 		strbuf_putc(out, ' ');
-}
-
-static void put_cell(struct strbuf *out, const struct print_column *co, const char *text, size_t columns)
-{
-	if (co->is_right)
-		put_blanks(out, co->width - columns);
-	strbuf_put(out, text);
-	if (!co->is_right)
-		put_blanks(out, co->width - columns);
 }
 
 static void end_line(struct strbuf *out)
@@ -253,70 +288,103 @@ static void end_line(struct strbuf *out)
 	strbuf_putc(out, '\n');
 }
 
-static void put_rows(struct strbuf *out, const struct print_column *cols, size_t n_cols, const struct print_cell *cells, size_t n_rows)
+/* Takes the item. */
+static void measure_row(struct print_table *tb, json_t *item)
 {
-	for (size_t c = 0; c < n_cols; c++) {
-		strbuf_put(out, c ? "  " : "");
-		put_cell(out, &cols[c], cols[c].title, strlen(cols[c].title));
+	for (size_t c = 0; c < tb->n_cols; c++) {
+		size_t columns = load_cell(tb, &tb->cols[c], item);
+
+		tb->cols[c].width = MAX(tb->cols[c].width, columns);
 	}
-	end_line(out);
-	for (size_t i = 0; i < n_rows; i++) {
-		for (size_t c = 0; c < n_cols; c++) {
-			strbuf_put(out, c ? "  " : "");
-			put_cell(out, &cols[c], cells[i * n_cols + c].text, cells[i * n_cols + c].columns);
-		}
-		end_line(out);
-	}
+	json_decref(item);
 }
 
-static void put_table(struct strbuf *out, const struct envelope *env, const char *const *fields)
+/* The first column gives way to the last one's title, and the last column gets what remains. */
+static void narrow(struct print_table *tb, size_t max_columns)
 {
-	size_t n_rows = json_array_size(env->items), n_cols = 0;
-	struct print_column *cols;
-	struct print_cell *cells;
+	struct print_column *first = &tb->cols[0];
+	size_t last_min = strlen(tb->cols[tb->n_cols - 1].title), between = GAP;
 
-	while (fields[n_cols])
-		n_cols++;
-	if (n_rows == 0 || n_cols == 0)
+	for (size_t c = 1; c + 1 < tb->n_cols; c++)
+		between += tb->cols[c].width + GAP;
+	if (strlen(first->title) + between + last_min > max_columns)
 		return;
-	cols = mem_array(n_cols, sizeof(*cols));
-	cells = mem_array(n_rows * n_cols, sizeof(*cells));
-	for (size_t c = 0; c < n_cols; c++)
-		column_init(&cols[c], fields[c]);
-	for (size_t i = 0; i < n_rows * n_cols; i++)
-		cell_init(&cells[i], &cols[i % n_cols], json_array_get(env->items, i / n_cols));
-	put_rows(out, cols, n_cols, cells, n_rows);
-	for (size_t i = 0; i < n_rows * n_cols; i++)
-		mem_free(&cells[i].text);
-	for (size_t c = 0; c < n_cols; c++) {
-		mem_free(&cols[c].field);
-		mem_free(&cols[c].title);
+	first->width = MIN(first->width, max_columns - between - last_min);
+	tb->last_room = max_columns - between - first->width;
+}
+
+/* Takes the item. */
+static void put_row(struct strbuf *out, struct print_table *tb, json_t *item)
+{
+	for (size_t c = 0; c < tb->n_cols; c++) {
+		struct print_column *co = &tb->cols[c];
+		size_t columns = load_cell(tb, co, item);
+		size_t padding = columns > co->width ? co->width : co->width - columns;
+
+		if (c + 1 == tb->n_cols && columns > tb->last_room)
+			end_line(out);
+		put_blanks(out, (c ? GAP : 0) + (co->is_right ? padding : 0));
+		utf8_printable(out, tb->cell.s, tb->cell.len, false);
+		if (columns > co->width)
+			end_line(out);
+		put_blanks(out, co->is_right ? 0 : padding);
 	}
-	mem_free(&cells);
-	mem_free(&cols);
+	end_line(out);
+	json_decref(item);
+}
+
+static void put_table(struct printer *pr, const struct envelope *env, const char *const *fields)
+{
+	struct print_table tb = { .last_room = SIZE_MAX };
+	size_t n_rows = count_items(env);
+
+	while (fields[tb.n_cols])
+		tb.n_cols++;
+	if (n_rows == 0 || tb.n_cols == 0)
+		return;
+	strbuf_init(&tb.cell);
+	tb.cols = mem_array(tb.n_cols, sizeof(*tb.cols));
+	for (size_t c = 0; c < tb.n_cols; c++)
+		column_init(&tb.cols[c], fields[c]);
+	for (size_t i = 0; i < n_rows; i++)
+		measure_row(&tb, item_at(env, i));
+	narrow(&tb, env->stream.max_columns);
+	put_row(&pr->text, &tb, NULL);
+	for (size_t i = 0; i < n_rows && pr->error == 0; i++) {
+		put_row(&pr->text, &tb, item_at(env, i));
+		write_if_above(pr, PIECE_BYTES);
+	}
+	for (size_t c = 0; c < tb.n_cols; c++) {
+		mem_free(&tb.cols[c].field);
+		mem_free(&tb.cols[c].title);
+	}
+	mem_free(&tb.cols);
+	strbuf_fini(&tb.cell);
 }
 
 /* ---- all ------------------------------------------------------------------------- */
 
 bool print_envelope(FILE *out, enum output form, const struct envelope *env, const char *const *table_fields, struct err *err)
 {
-	struct strbuf text;
-	bool ok;
+	struct printer pr = { .out = out };
 
-	strbuf_init(&text);
+	strbuf_init(&pr.text);
+	strbuf_init(&pr.messages);
 	if (form == OUTPUT_JSON)
-		put_json(&text, env);
+		put_json(&pr, env);
 	else if (form == OUTPUT_TSV)
-		put_tsv(&text, env);
-	else
-		put_table(&text, env, table_fields);
-	errno = 0;
+		put_tsv(&pr, env);
+	else if (form == OUTPUT_TABLE)
+		put_table(&pr, env, table_fields);
+	if (env->stream.put_rest)
+		env->stream.put_rest(env->stream.ctx, &pr);
+	strbuf_put(&pr.text, form == OUTPUT_JSON ? "}\n" : "");
+	write_if_above(&pr, 0);
+	fputs(pr.messages.s, stderr);
+	strbuf_fini(&pr.text);
+	strbuf_fini(&pr.messages);
 	/* A reader that has seen enough (head) is no failure. */
-	ok = (fwrite(text.s, 1, text.len, out) == text.len && fflush(out) == 0) || errno == EPIPE;
-	if (!ok)
-		err_set(err, ERR_IO, "can't write to standard output: %s", errno ? strerror(errno) : "only a part was written");
-	strbuf_fini(&text);
-	return ok;
+	return pr.error == 0 || pr.error == EPIPE || err_set(err, ERR_IO, "can't write to standard output: %s", strerror(pr.error));
 }
 
 enum { ANSWER_ROOM = 64 * 1024 }; /* bytes */

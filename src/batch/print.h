@@ -12,8 +12,29 @@
 
 #include "app/options.h"
 #include "base/json.h"
+#include "base/str.h"
 
 struct err;
+
+struct printer {
+	FILE *out;
+	struct strbuf text;     /* not yet written */
+	struct strbuf messages; /* for standard error, after the text */
+	int error;              /* errno of the first write that failed */
+};
+
+/* Prints `before` and the value, and takes the value. */
+void print_json(struct printer *pr, const char *before, json_t *value);
+
+/* Makes each item when it is printed, because a JSON tree of a large answer takes hundreds of MB. */
+struct item_stream {
+	json_t *(*item)(void *ctx, size_t at); /* a new object */
+	/* Prints what follows the items. In JSON, these are more fields of the envelope. */
+	void (*put_rest)(void *ctx, struct printer *pr);
+	void *ctx;
+	size_t n_items;
+	size_t max_columns; /* of the table; a first or last cell that is too wide gets its own line */
+};
 
 struct envelope {
 	const char *command;
@@ -25,6 +46,7 @@ struct envelope {
 	json_t *warnings;            /* array of strings */
 	json_t *items;               /* array of objects, all with the same fields */
 	const char *const *fields;   /* their names, NULL-terminated: the header of a tsv */
+	struct item_stream stream;   /* replaces `items` if it is set */
 };
 
 /* The whole answer as one JSON object, as --output json prints it. */

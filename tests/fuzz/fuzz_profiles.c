@@ -49,7 +49,7 @@ static void check(const struct config *cf)
 
 		assert(is_known_key(cv->key) && cv->text[0] && cv->line > 0 && cv->column > 0);
 		assert(utf8_is_valid(cv->text, strlen(cv->text)) && strncmp(cv->place, "/etc/c:", 7) == 0);
-		if (strcmp(cv->key, "protected") != 0)
+		if (strcmp(cv->key, "protected") != 0 && strcmp(cv->key, "log-dir-size") != 0)
 			assert(config_find(cf, cv->key) == cv);
 	}
 }

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* kafops plan: prints a plan with its findings and forecast. */
+#include <string.h>
+
+#include "app/planfile.h"
+#include "base/utf8.h"
+#include "plan_request.h"
+#include "view/plans/forecast_text.h"
+#include "view/plans/plan_fields.h"
+
+enum { COLUMNS = 80, FINDINGS_PER_KIND = 3 };
+
+static const char *const fields[] = { "topic", "partition", "replicas", "log_dirs",
+	"target_replicas", "target_log_dirs", "adding", "removing", "bytes_to_copy", "change",
+	NULL };
+
+static const char *const table_fields[] = { "topic", "partition=PART", "replicas=NOW",
+	"target_replicas=NEW", "change", "bytes_to_copy=COPY", "target_log_dirs=LOG DIRS", NULL };
+
+static json_t *make_item(void *ctx, size_t at)
+{
+	struct batch_job *job = ctx;
+	struct item it = { .cl = job->cl, .ar = job->ar };
+
+	plan_item_load(&it, job->plan->plan, job->plan->ck, at);
+	return batch_item(job, it);
+}
+
+static json_t *amount(int64_t n)
+{
+	return batch_count(n >= 0, n);
+}
+
+static json_t *broker_json(const struct forecast_broker *br)
+{
+	json_t *object = json_object(), *dirs = br->n_dirs ? json_array() : json_null();
+
+	for (size_t i = 0; i < br->n_dirs; i++) {
+		json_t *dir = json_object();
+
+		json_put(dir, "log_dir", json_text(br->dirs[i].path));
+		json_put(dir, "peak_bytes", amount(br->dirs[i].peak));
+		json_put(dir, "final_bytes", amount(br->dirs[i].final));
+		json_put(dir, "total_bytes", amount(br->dirs[i].total));
+		json_push(dirs, dir);
+	}
+	json_put(object, "broker", json_integer(br->id));
+	json_put(object, "bytes_in", amount(br->bytes_in));
+	json_put(object, "bytes_out", amount(br->bytes_out));
+	json_put(object, "log_dirs", dirs);
+	json_put(object, "final_replicas", json_integer(br->replicas_final));
+	json_put(object, "final_leaders", json_integer(br->leaders_final));
+	return object;
+}
+
+static json_t *forecast_json(struct forecast fc)
+{
+	json_t *object = json_object(), *brokers = json_array();
+
+	for (size_t i = 0; i < fc.n_brokers; i++)
+		json_push(brokers, broker_json(&fc.brokers[i]));
+	json_put(object, "bytes_to_copy", amount(fc.bytes));
+	json_put(object, "seconds_min", amount(fc.seconds_min));
+	json_put(object, "seconds_max", amount(fc.seconds_max));
+	json_put(object, "never",
+		batch_bool(fc.never || fc.knows_writes || fc.bytes == 0, fc.never));
+	json_put(object, "brokers", brokers);
+	json_put(object, "throttle", batch_count(fc.throttle > 0, fc.throttle));
+	return object;
+}
+
+struct finding_list {
+	struct printer *pr;
+	size_t n;
+};
+
+static bool put_finding(const struct plan_finding *finding, void *ctx)
+{
+	struct finding_list *list = ctx;
+	json_t *object = json_object();
+
+	json_put(object, "severity", json_text(severity_name(finding->severity)));
+	json_put(object, "kind", json_text(finding->kind));
+	json_put(object, "topic", json_text(finding->topic));
+	json_put(object, "partition", amount(finding->partition));
+	json_put(object, "broker", amount(finding->broker));
+	json_put(object, "line", batch_count(finding->line > 0, finding->line));
+	json_put(object, "column", batch_count(finding->column > 0, finding->column));
+	json_put(object, "text", json_text(finding->text));
+	print_json(list->pr, list->n++ ? "," : "", object);
+	return list->pr->error == 0;
+}
+
+static void put_envelope_fields(struct batch_job *job, struct printer *pr)
+{
+	const struct plan_request *rq = job->plan;
+	struct finding_list list = { pr, 0 };
+
+	strbuf_put(&pr->text, ",\"findings\":[");
+	if (rq->ck)
+		plan_check_each(rq->ck, put_finding, &list);
+	for (size_t i = 0; !rq->ck && i < rq->plan->n_findings; i++)
+		put_finding(&rq->plan->findings[i], &list);
+	print_json(pr, "],\"forecast\":",
+		rq->ck ? forecast_json(forecast_of(rq->ck, job->ar)) : json_null());
+}
+
+static void put_line(struct strbuf *out, const char *text)
+{
+	utf8_printable(out, text, strlen(text), false);
+	strbuf_putc(out, '\n');
+}
+
+static void put_paragraph(struct strbuf *out, struct plan_lines lines)
+{
+	for (size_t i = 0; i < lines.n; i++)
+		put_line(out, lines.v[i].text);
+	strbuf_put(out, lines.n > 0 ? "\n" : "");
+}
+
+static void put_findings(struct batch_job *job, struct strbuf *out)
+{
+	const struct plan_request *rq = job->plan;
+	struct plan_totals totals;
+
+	if (rq->ck) {
+		totals = plan_check_totals(rq->ck);
+		put_paragraph(out, plan_finding_lines(rq->ck, FINDINGS_PER_KIND, COLUMNS, job->ar));
+		put_line(out, plan_summary_text(&totals, job->ar));
+		return;
+	}
+	for (size_t i = 0; i < rq->plan->n_findings; i++) {
+		const struct plan_finding *fi = &rq->plan->findings[i];
+
+		strbuf_printf(out, "%s: ", severity_name(fi->severity));
+		if (fi->line > 0)
+			strbuf_printf(out, "line %u, column %u: ", fi->line, fi->column);
+		put_line(out, fi->text);
+	}
+}
+
+static void put_rest(void *ctx, struct printer *pr)
+{
+	struct batch_job *job = ctx;
+	const struct plan_request *rq = job->plan;
+	enum output form = job->opt->output;
+
+	if (form == OUTPUT_JSON) {
+		put_envelope_fields(job, pr);
+		return;
+	}
+	if (form == OUTPUT_PLAN && rq->ck && !job->is_refused)
+		plan_write(&pr->text, rq->plan, false);
+	if (form == OUTPUT_TABLE && job->stream.n_items > 0) {
+		struct forecast fc = forecast_of(rq->ck, job->ar);
+
+		strbuf_putc(&pr->text, '\n');
+		put_paragraph(&pr->text, forecast_lines(&fc, job->ar));
+	}
+	put_findings(job, form == OUTPUT_TABLE ? &pr->text : &pr->messages);
+}
+
+static bool prepare(struct batch_job *job, struct err *err)
+{
+	job->plan = plan_request_new(job->opt, err);
+	if (!job->plan)
+		return false;
+	job->is_refused = plan_has_error(job->plan->plan);
+	job->stream = (struct item_stream){ make_item, put_rest, job, .max_columns = COLUMNS };
+	field_set_init(&job->fields, plan_fields, fields);
+	return true;
+}
+
+static void save(struct batch_job *job, const char *path)
+{
+	struct err err;
+
+	err_init(&err);
+	if (job->is_refused)
+		batch_warn(job, "%s was not written, because the plan has errors", path);
+	else if (planfile_save(path, true, job->plan->plan, &err))
+		batch_note(job, arena_printf(job->ar, "saved the plan in %s", path));
+	else
+		batch_fail(job, err.text);
+}
+
+static void run(struct batch_job *job)
+{
+	if (!plan_request_check(job->plan, job))
+		return;
+	job->stream.n_items = job->plan->plan->n;
+	job->is_refused = plan_check_totals(job->plan->ck).n_errors > 0;
+	if (job->is_refused && job->opt->output == OUTPUT_PLAN)
+		batch_note(job, "the plan was not printed, because it has errors");
+	if (job->opt->output_file)
+		save(job, job->opt->output_file);
+}
+
+static void release(struct batch_job *job)
+{
+	plan_request_free(&job->plan);
+}
+
+const struct batch_command cmd_plan = {
+	.fields = fields,
+	.table_fields = table_fields,
+	.asks = ASK_ALL,
+	.prepare = prepare,
+	.run = run,
+	.release = release,
+};

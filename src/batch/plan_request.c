@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns the options of a batch command into a checked plan. */
+#include "plan_request.h"
+
+#include "app/planfile.h"
+
+enum { FROM_FILE = GOAL_KINDS, SOURCES };
+
+static const enum option_id sources[SOURCES] = {
+	[GOAL_DRAIN] = OPT_DRAIN,
+	[GOAL_REPLACE] = OPT_REPLACE,
+	[GOAL_ADD] = OPT_ADD,
+	[GOAL_FACTOR] = OPT_FACTOR,
+	[GOAL_FIX_RACKS] = OPT_FIX_RACKS,
+	[GOAL_SPREAD_LEADERS] = OPT_SPREAD_LEADERS,
+	[GOAL_DRAIN_DIR] = OPT_DRAIN_DIR,
+	[GOAL_BALANCE_DIRS] = OPT_BALANCE_DIRS,
+	[GOAL_KAFKA_LAYOUT] = OPT_BROKER_LIST,
+	[FROM_FILE] = OPT_PLAN_FILE,
+};
+
+static bool find_source(const struct options *opt, int *source, struct err *err)
+{
+	const char *first = NULL;
+
+	for (int i = 0; i < SOURCES; i++) {
+		const char *name = options_source(opt, sources[i]);
+
+		if (name && first)
+			return err_set(err, ERR_USAGE, "a plan has one goal. Use either %s or %s",
+				first, name);
+		if (name) {
+			first = name;
+			*source = i;
+		}
+	}
+	return first ||
+		err_set(err, ERR_USAGE,
+			"which goal? Write one of --drain, --replace, --add, --replication-factor, "
+			"--fix-racks, --spread-leaders, --drain-dir, --balance-dirs, --broker-list "
+			"or --reassignment-json-file; see kafops plan --help");
+}
+
+static bool check_options(const struct options *opt, int source, struct err *err)
+{
+	const char *wrong = NULL;
+
+	if (source != GOAL_KAFKA_LAYOUT &&
+		(opt->start >= 0 || opt->shift >= 0 || opt->ignores_racks))
+		wrong = "--start, --shift and --disable-rack-aware need --broker-list";
+	else if (source != FROM_FILE && opt->use != PLAN_USE_NONE)
+		wrong = "--use needs --reassignment-json-file";
+	else if (source == FROM_FILE && opt->topics_file)
+		wrong = "use either --reassignment-json-file or --topics-to-move-json-file";
+	else if (opt->topics_file && opt->topic_pattern)
+		wrong = "use either --topic or --topics-to-move-json-file";
+	else if (source == GOAL_KAFKA_LAYOUT && !opt->topics_file && !opt->topic_pattern)
+		wrong = "which topics? Write --topic PATTERN or --topics-to-move-json-file FILE";
+	else if (str_same(opt->output_file, "-"))
+		wrong = "--output-file needs a file. To print the plan, write --output plan";
+	return !wrong || err_set(err, ERR_USAGE, "%s", wrong);
+}
+
+static bool parse_goal(struct goal *goal, int source, const struct options *opt, struct err *err)
+{
+	const char *arg = opt->goal_arg ? opt->goal_arg : "";
+
+	if (!goal_parse(goal, source, arg, err))
+		return err_wrap(err, "--%s %.40s", goal_name(source), arg);
+	goal->start = (int32_t)opt->start;
+	goal->shift = (int32_t)opt->shift;
+	goal->ignores_racks = opt->ignores_racks;
+	return true;
+}
+
+static bool read_file(struct plan_request *rq, const struct options *opt, struct err *err)
+{
+	struct strbuf text;
+	bool is_ok;
+
+	strbuf_init(&text);
+	is_ok = planfile_read_stream(
+		opt->plan_file ? opt->plan_file : opt->topics_file, &text, err);
+	if (is_ok && opt->plan_file)
+		plan_read(rq->plan, text.s, text.len, opt->use);
+	else if (is_ok)
+		plan_read_topics(rq->plan, text.s, text.len, &rq->topics);
+	strbuf_fini(&text);
+	return is_ok;
+}
+
+struct plan_request *plan_request_new(const struct options *opt, struct err *err)
+{
+	struct plan_request *rq;
+	struct goal goal = { 0 };
+	int source = FROM_FILE;
+
+	if (!find_source(opt, &source, err) || !check_options(opt, source, err) ||
+		(source != FROM_FILE && !parse_goal(&goal, source, opt, err)))
+		return NULL;
+	rq = mem_zalloc(sizeof(*rq));
+	rq->goal = goal;
+	rq->plan = plan_new();
+	if ((opt->plan_file || opt->topics_file) && !read_file(rq, opt, err))
+		plan_request_free(&rq);
+	return rq;
+}
+
+void plan_request_free(struct plan_request **pp)
+{
+	if (!*pp)
+		return;
+	plan_check_free(&(*pp)->ck);
+	plan_free(&(*pp)->plan);
+	strset_fini(&(*pp)->topics);
+	goal_fini(&(*pp)->goal);
+	mem_free(pp);
+}
+
+static void select_topics(struct strset *topics, struct batch_job *job)
+{
+	const char **names = mem_array(job->cl->n_topics + 1, sizeof(*names));
+	size_t n = 0;
+
+	for (size_t i = 0; i < job->cl->n_topics; i++)
+		if (batch_wants_name(job, job->cl->topics[i]))
+			names[n++] = job->cl->topics[i]->name;
+	strset_fill(topics, names, n);
+	mem_free(&names);
+	batch_warn_unmatched(job);
+}
+
+static void select_entries(struct plan *plan, struct batch_job *job)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < plan->n; i++)
+		if (batch_wants_text(job, plan->v[i].topic, false))
+			plan->v[n++] = plan->v[i];
+	plan->n = n;
+	job->has_match |= plan_has_error(plan); /* the topic may be in an unreadable part */
+}
+
+/* Sets `from` where the file had none. */
+static void add_origins(struct plan *plan, const struct cluster *cl)
+{
+	int32_t present[REPLICAS_MAX];
+
+	for (size_t i = 0; i < plan->n; i++) {
+		struct plan_entry entry = plan->v[i];
+		const struct topic *tp = entry.from ? NULL : cluster_topic_find(cl, entry.topic);
+		const struct partition *pt = tp ? topic_partition_find(tp, entry.partition) : NULL;
+
+		if (!pt)
+			continue;
+		entry.n_from = plan_present_replicas(pt, present);
+		entry.from = present;
+		plan_set(plan, &entry);
+	}
+}
+
+static void check_cluster_id(struct plan *plan, const struct batch_job *job)
+{
+	const char *expected = job->opt->policy.expected_cluster_id, *id = job->cl->cluster_id;
+
+	if (expected && id && !str_same(expected, id))
+		plan_report(plan, NULL, SEVERITY_ERROR, "wrong-cluster",
+			"This is cluster %s, but the profile expects %s. Check the profile.", id,
+			expected);
+}
+
+bool plan_request_check(struct plan_request *rq, struct batch_job *job)
+{
+	const struct options *opt = job->opt;
+
+	if (!job->cl->loaded_once && job->cl->metadata_fact.know != KNOW_PRESENT) {
+		job->is_undecided = true;
+		return false;
+	}
+	if (job->pattern && opt->plan_file)
+		select_entries(rq->plan, job);
+	else if (job->pattern)
+		select_topics(&rq->topics, job);
+	if (job->pattern && (!job->has_match || job->has_given_up))
+		return false;
+	rq->facts = (struct plan_facts){ .cl = job->cl, .settings = opt->plan };
+	rq->goal.topics = job->pattern || opt->topics_file ? &rq->topics : NULL;
+	if (!opt->plan_file && !plan_has_error(rq->plan))
+		goal_plan(rq->plan, &rq->goal, &rq->facts);
+	if (opt->output_file)
+		add_origins(rq->plan, job->cl);
+	check_cluster_id(rq->plan, job);
+	rq->ck = plan_check_new(rq->plan, &rq->facts);
+	return true;
+}

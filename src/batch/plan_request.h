@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The plan that a command line requests: a goal, or a file. */
+#ifndef BATCH_PLAN_REQUEST_H
+#define BATCH_PLAN_REQUEST_H
+
+#include "core/goals/goal.h"
+#include "core/reassign/plan_check.h"
+#include "job.h"
+
+struct plan_request {
+	struct goal goal; /* unused for a file */
+	struct strset topics;
+	struct plan *plan;
+	struct plan_facts facts;
+	struct plan_check *ck; /* NULL until the plan is made and checked */
+};
+
+/* Checks the options and reads the files. A fault inside a file is a finding, not a failure. */
+struct plan_request *plan_request_new(const struct options *opt, struct err *err);
+void plan_request_free(struct plan_request **pp);
+/* Makes and checks the plan. Returns false if the cluster wasn't read, or no topic matches. */
+bool plan_request_check(struct plan_request *rq, struct batch_job *job);
+
+#endif
