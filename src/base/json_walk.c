@@ -8,7 +8,7 @@
 #include "base/oddchar.h"
 #include "base/utf8.h"
 
-enum { END = -1, OTHER = -2 };
+enum { END = -1, OTHER = -2, LOOK_AHEAD_BYTES = 256 };
 
 struct letter {
 	int plain; /* the ASCII character that it is or looks like, END or OTHER */
@@ -155,14 +155,19 @@ static enum walk_kind decode_string(struct json_walk *wk, const char *from, stru
 	return is_ok ? WALK_STRING : WALK_BROKEN;
 }
 
-/* A curly quote inside plain quotes is text, unless the JSON obviously continues after it. */
+/* A curly quote inside plain quotes is text if the next plain quote can end the string. */
 static bool closes_string(const struct json_walk *wk, struct letter opener, struct letter le)
 {
-	const char *after = wk->at + le.len;
+	static const char followers[] = ":,]} \t\r\n";
+	size_t left = (size_t)(wk->end - wk->at);
+	const char *quote;
 
 	if (le.plain != opener.plain || le.len == 1 || opener.len > 1)
 		return le.plain == opener.plain;
-	return wk->end - after > 1 && after[0] && strchr(":,]}", after[0]) && after[1] != ' ';
+	quote = memchr(wk->at, '"', left < LOOK_AHEAD_BYTES ? left - 1 : LOOK_AHEAD_BYTES - 1);
+	if (!quote)
+		return left < LOOK_AHEAD_BYTES;
+	return quote[-1] != '\\' && !strchr(followers, quote[1]);
 }
 
 static enum walk_kind read_string(struct json_walk *wk, struct letter opener)

@@ -1,0 +1,245 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tests the files of plans. In the texts, a backtick stands for a double quote. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/reassign/plan_json.h"
+
+#define ENTRY "{`topic`:`a`,`partition`:0,`replicas`:[1]}"
+#define PLAN "{`partitions`:[" ENTRY "]}"
+#define CURRENT "Current partition replica assignment\n"
+#define PROPOSED "Proposed partition reassignment configuration\n"
+/* The fields begin in line 2, column 1. */
+#define WITH(fields) "{`partitions`:[{`topic`:`a`,`partition`:0,\n" fields "}]}"
+
+static char *quoted(const char *text)
+{
+	char *copy = mem_strdup(text);
+
+	for (char *p = copy; (p = strchr(p, '`'));)
+		*p = '"';
+	return copy;
+}
+
+static struct plan *read_with(const char *text, enum plan_use use)
+{
+	struct plan *plan = plan_new();
+	char *json = quoted(text);
+
+	plan_read(plan, json, strlen(json), use);
+	mem_free(&json);
+	return plan;
+}
+
+/* Takes the plan. In `expected`, "?" marks a warning. The first finding must contain `words`. */
+static void assert_findings(struct plan *plan, const char *expected, const char *words)
+{
+	struct strbuf found;
+
+	strbuf_init(&found);
+	for (size_t i = 0; i < plan->n_findings; i++) {
+		const struct plan_finding *fi = &plan->findings[i];
+
+		strbuf_printf(&found, "%s%u:%u %s%s", i ? ", " : "", fi->line, fi->column, fi->kind,
+			fi->severity == SEVERITY_ERROR ? "" : "?");
+	}
+	assert_string_equal(found.s, expected);
+	if (plan->n_findings > 0 && !strstr(plan->findings[0].text, words))
+		fail_msg("no \"%s\" in: %s", words, plan->findings[0].text);
+	strbuf_fini(&found);
+	plan_free(&plan);
+}
+
+static void finds(const char *text, const char *expected, const char *words)
+{
+	assert_findings(read_with(text, PLAN_USE_NONE), expected, words);
+}
+
+static void a_plan_is_sorted_and_written_with_or_without_its_origin(void **state)
+{
+	struct plan *plan = read_with(
+		"{`partitions`:[{`log_dirs`:[`any`,`\\/d\\`\\u00e9`],`from`:[3],"
+		"`replicas`:[2,0],`partition`:10,`topic`:`a`}," ENTRY "],`goal`:`drain 3`}",
+		PLAN_USE_NONE);
+	char *expected = quoted("{`version`:1,`goal`:`drain 3`,`partitions`:[\n"
+				"{`topic`:`a`,`partition`:0,`replicas`:[1],`log_dirs`:[`any`]},\n"
+				"{`topic`:`a`,`partition`:10,`replicas`:[2,0],`from`:[3],`log_dirs`"
+				":[`any`,`/d\\`é`]}\n]}\n");
+	struct strbuf out;
+
+	strbuf_init(&out);
+	plan_write(&out, plan, true);
+	assert_string_equal(out.s, expected);
+	strbuf_clear(&out);
+	plan_write(&out, plan, false);
+	assert_false(strstr(out.s, "from") || strstr(out.s, "goal"));
+	strbuf_fini(&out);
+	mem_free(&expected);
+	assert_findings(plan, "", "");
+}
+
+static void slips_in_the_syntax_are_named(void **state)
+{
+	finds("", "1:1 not-json", "empty");
+	finds("a,0,1\n", "1:1 not-json", "no JSON object");
+	finds(WITH("`replicas`:[1,]"), "2:14 not-json", "no comma before ']'");
+	finds(WITH("`replicas`:[1,,2]"), "2:15 not-json", "No value");
+	finds(WITH("`replicas`:[1 2]"), "2:15 not-json", "comma is missing");
+	finds(WITH("`replicas`:[1"), "2:14 not-json", "found '}'");
+	finds(WITH("`replicas`:[01]"), "2:13 not-json", "leading zero");
+	finds(WITH("`replicas`:[$B]"), "2:13 not-json", "$B");
+	finds(WITH("'replicas':[1]"), "2:1 not-json", "single quotes");
+	finds(WITH("replicas:[1]"), "2:1 not-json", "double quotes");
+	finds(WITH("`repl\nicas`:[1]"), "2:6 not-json", "end of the line");
+	finds(WITH("`replicas`:[1/*,2*/]// x\n"), "2:14 not-json, 2:21 not-json", "comment");
+	finds(WITH("`replicas`:[1],`log_dirs`:[`C:\\d`]"), "2:28 not-json", "escape");
+	finds("# drain\n" PLAN, "1:1 not-json", "comment");
+	finds(PLAN "\n]}", "2:1 not-json", "outside");
+	finds(PLAN "\n" PLAN, "2:1 several-documents", "second");
+}
+
+static void a_file_that_is_cut_anywhere_has_one_error_and_no_entry(void **state)
+{
+	char text[] = PLAN;
+
+	for (size_t n = strlen(text); n-- > 0;) {
+		struct plan *plan;
+
+		text[n] = '\0';
+		plan = read_with(text, PLAN_USE_NONE);
+		assert_true(plan_has_error(plan) && plan->n_findings == 1 && plan->n == 0);
+		plan_free(&plan);
+	}
+}
+
+static void odd_characters_and_encodings_are_named(void **state)
+{
+	finds(WITH("“replicas”:[1]"), "2:1 not-json, 2:10 not-json", "curly quote (U+201C)");
+	finds(WITH("`replicas”:[1]"), "2:10 not-json", "curly quote");
+	finds(WITH("\u00a0`replicas`:[1]"), "2:1 not-json", "no-break space");
+	finds("\u200b" PLAN, "1:1 not-json", "zero-width");
+	finds("{`partitions`:[{`topic`:`a–b`,`partition`:0,`replicas`:[1]}]}", "1:25 odd-character",
+		"long dash");
+	finds(WITH("`replicas`:[1],`log_dirs`:[`/\xe9`]"), "2:28 not-json", "UTF-8");
+	finds("\ufeff" PLAN, "1:1 byte-order-mark?", "byte order mark");
+	finds("\xff\xfe{", "1:1 encoding", "UTF-16");
+	finds(WITH("`replicas`:[1],`x`:`see “a”,“b”`"), "2:16 unknown-field?", "");
+}
+
+static void all_faults_are_reported_at_once(void **state)
+{
+	finds(WITH("`replicas`:[`1`,\r\n1.0,\r-1,\n4294967297,\n99999999999999999999,\nnull,]"),
+		"2:13 wrong-type, 3:1 wrong-type, 4:1 wrong-type, 5:1 wrong-type, 6:1 wrong-type, "
+		"7:1 wrong-type, 7:5 not-json",
+		"without quotes");
+}
+
+static void fields_are_checked(void **state)
+{
+	finds(WITH("`replica`:[1]"), "2:1 unknown-field?, 1:16 missing-field", "\"replicas\"?");
+	finds(WITH("`replicas`:[1],`logDirs`:1,`logDirs`:1"), "2:16 unknown-field?", "log_dirs");
+	finds(WITH("`replicas`:[1],`replicas`:[2]"), "2:16 duplicate-field", "twice");
+	finds(WITH("`replicas`:[1],`log_dirs`:null"), "2:27 wrong-type", "not null");
+	finds(WITH("`replicas`:[1],`log_dirs`:[]"), "2:27 log-dirs-length", "length 0");
+	finds("{`partitions`:[\n" ENTRY ",\n" ENTRY "]}", "3:1 duplicate-partition", "line 2");
+	finds("{`version`:`1`}", "1:12 wrong-type, 1:1 missing-field", "version");
+}
+
+static void pasted_output_is_read_with_a_warning(void **state)
+{
+	finds(PROPOSED PLAN, "1:1 pasted-output?", "proposed");
+	finds("[ops@b1 ~]$ cat p.json\n" PLAN "[ops@b1 ~]$ ", "1:1 pasted-output?", "other text");
+	finds("[2024-01-01] WARN x\n" CURRENT "\n" PLAN
+	      "\n\nSave this to use as the --reassignment-json-file option during rollback\n",
+		"2:1 pasted-output?", "rollback");
+}
+
+static void one_of_two_plans_is_read_only_by_choice(void **state)
+{
+	const char *both = CURRENT PLAN "\n\n" PROPOSED WITH("`replicas`:[2]");
+	struct plan *current = read_with(both, PLAN_USE_CURRENT);
+	struct plan *proposed = read_with(both, PLAN_USE_PROPOSED);
+
+	assert_int_equal(current->v[0].replicas[0], 1);
+	assert_int_equal(proposed->v[0].replicas[0], 2);
+	assert_int_equal(proposed->v[0].line, 5);
+	assert_findings(current, "1:1 pasted-output?", "Current");
+	assert_findings(proposed, "1:1 pasted-output?", "proposed");
+	finds(both, "1:1 two-plans", "--use");
+	finds(CURRENT PLAN "\n" PROPOSED, "1:1 two-plans", "--use");
+	assert_findings(read_with(CURRENT PLAN, PLAN_USE_PROPOSED), "1:1 missing-plan", "Proposed");
+}
+
+static struct plan *read_repeated(const char *start, const char *piece, size_t n, const char *end)
+{
+	struct strbuf text;
+	struct plan *plan;
+
+	strbuf_init(&text);
+	strbuf_put(&text, start);
+	while (n-- > 0)
+		strbuf_put(&text, piece);
+	strbuf_put(&text, end);
+	plan = read_with(text.s, PLAN_USE_NONE);
+	strbuf_fini(&text);
+	return plan;
+}
+
+static void depth_lists_and_findings_are_bounded(void **state)
+{
+	struct plan *plan = read_repeated("{`partitions`:[", "1,", 49999, "1]}");
+
+	assert_int_equal(plan->n_findings, 1001);
+	assert_non_null(strstr(plan->findings[1000].text, "50,000 errors"));
+	plan_free(&plan);
+	assert_findings(
+		read_repeated("{`x`:", "[", 10000, ""), "1:2 unknown-field?, 1:69 not-json", "");
+	assert_findings(read_repeated("{`partitions`:[{`replicas`:[", "1,", REPLICAS_MAX,
+				"1],`topic`:`a`,`partition`:0}]}"),
+		"1:28 too-long", "4096");
+}
+
+static void topics_have(const char *text, size_t n, const char *expected, const char *words)
+{
+	struct plan *plan = plan_new();
+	struct strset topics = { 0 };
+	char *json = quoted(text);
+
+	assert_int_equal(plan_read_topics(plan, json, strlen(json), &topics), *expected == '\0');
+	assert_int_equal(topics.n, n);
+	assert_findings(plan, expected, words);
+	strset_fini(&topics);
+	mem_free(&json);
+}
+
+static void a_topics_file_is_read_by_the_same_rules(void **state)
+{
+	topics_have("{`topics`:[{`topic`:`b`},{`topic`:`a`}]}", 2, "", "");
+	topics_have("{`topics`:[`a`]}", 0, "1:12 wrong-type", "{\"topic\":");
+	topics_have("{`topics`:[]}", 0, "1:11 empty-list", "empty");
+	topics_have(PLAN, 0, "1:2 wrong-file", "--reassignment-json-file");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_plan_is_sorted_and_written_with_or_without_its_origin),
+		cmocka_unit_test(slips_in_the_syntax_are_named),
+		cmocka_unit_test(a_file_that_is_cut_anywhere_has_one_error_and_no_entry),
+		cmocka_unit_test(odd_characters_and_encodings_are_named),
+		cmocka_unit_test(all_faults_are_reported_at_once),
+		cmocka_unit_test(fields_are_checked),
+		cmocka_unit_test(pasted_output_is_read_with_a_warning),
+		cmocka_unit_test(one_of_two_plans_is_read_only_by_choice),
+		cmocka_unit_test(depth_lists_and_findings_are_bounded),
+		cmocka_unit_test(a_topics_file_is_read_by_the_same_rules),
+	};
+
+	return cmocka_run_group_tests_name("core/plan_json", tests, NULL, NULL);
+}
