@@ -32,15 +32,10 @@ static bool can_receive(struct planner *pl, const struct ids *brokers)
 	return ok;
 }
 
-static struct plan_entry key_of(const struct part *part)
-{
-	return (struct plan_entry){ .topic = part->tp->name, .partition = part->pt->id };
-}
-
 static void send_to_replacement(struct planner *pl, struct replica *re, int32_t id)
 {
 	int node = (int)cluster_broker_place(pl->cl, id);
-	struct plan_entry key = key_of(re->part);
+	struct plan_entry key = planner_key(re->part);
 
 	if (layout_is_candidate(&pl->la, re, node)) {
 		re->only = node;
@@ -237,4 +232,62 @@ void goal_fix_racks(struct planner *pl)
 	la->needs_own_rack = true;
 	place_replicas(la);
 	keep_unplaced_replicas(pl);
+}
+
+/* A broker that is down will probably return, so a balance takes nothing from it. */
+static void prepare_balance(struct planner *pl)
+{
+	fix_busy_partitions(pl);
+	for (int i = 0; i < pl->la.n_nodes; i++)
+		if (!pl->la.nodes[i].is_up && pl->la.nodes[i].n_replicas > 0)
+			plan_report(pl->plan, NULL, SEVERITY_WARNING, "broker-left-out",
+				"Broker %d is down. It keeps its replicas and preferred leaders, "
+				"and doesn't count for the mean.",
+				id_of(pl, i))
+				->broker = id_of(pl, i);
+}
+
+static void balance_leaders(struct planner *pl)
+{
+	struct band band = layout_leader_band(&pl->la);
+
+	if (spread_leaders(&pl->la) > 0)
+		plan_report(pl->plan, NULL, SEVERITY_WARNING, "leaders-not-balanced",
+			"No order of the replicas gives every broker %d to %d preferred leaders, "
+			"because a broker can only lead where it has an in-sync replica. The plan "
+			"comes as close as possible.",
+			(int)band.low, (int)band.high);
+}
+
+void goal_spread_leaders(struct planner *pl)
+{
+	prepare_balance(pl);
+	balance_leaders(pl);
+}
+
+/* Empty partitions cost nothing to copy and may grow, so the new brokers get their share. */
+static void share_empty_partitions(struct planner *pl)
+{
+	struct layout *la = &pl->la;
+
+	for (int i = 0; i < la->n_nodes; i++)
+		la->nodes[i].is_open =
+			ids_has(pl->goal->brokers.v, pl->goal->brokers.n, id_of(pl, i));
+	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
+		layout_set_weight(la, part, part->bytes == 0 && !part->is_fixed);
+	la->n_sharing = 10; /* a side issue gets a small part of the budget */
+	balance_loads(la);
+}
+
+void goal_add(struct planner *pl)
+{
+	if (!can_receive(pl, &pl->goal->brokers))
+		return;
+	prepare_balance(pl);
+	if (!balance_loads(&pl->la))
+		planner_report_unbalanced(
+			pl, "brokers", "Rack spread, large partitions, full disks");
+	if (!pl->la.counts_replicas)
+		share_empty_partitions(pl);
+	balance_leaders(pl);
 }

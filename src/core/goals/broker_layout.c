@@ -24,6 +24,7 @@ static void read_broker(struct planner *pl, int at)
 	struct node *node = &pl->la.nodes[at];
 	int n_dirs = br->disks ? (int)br->disks->n_dirs : 0;
 
+	node->id = br->id;
 	node->is_up = cluster_broker_alive(pl->cl, br->id) == KNOW_PRESENT;
 	node->is_open = node->is_up && !(br->disks && disks_offline(br->disks));
 	for (int i = 0; rack && i < node->rack; i++)

@@ -1,17 +1,257 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The goals that move replicas inside a broker. The nodes of their layout are its log dirs. */
+#include <stdlib.h>
+
+#include "base/array.h"
+#include "base/str.h"
+#include "optimise.h"
 #include "planner.h"
-void goal_add(struct planner *pl)
+
+/* Moves are collected over all brokers, because a plan is only cheap to write in order. */
+struct dir_move {
+	const struct topic *tp;
+	const struct partition *pt;
+	int32_t broker;
+	const char *path; /* NULL: the replica can't be placed */
+};
+
+struct dir_planner {
+	struct planner *pl;
+	struct layout *la;
+	const struct broker *br;
+	int drained; /* NOWHERE: the goal is a balance */
+	struct dir_move *moves;
+	size_t n_moves, cap_moves;
+};
+
+static void report_unknown_dir(struct planner *pl, const struct broker *br)
 {
-	plan_report(
-		pl->plan, NULL, SEVERITY_ERROR, "unsupported", "This goal isn't implemented yet.");
+	struct strbuf paths;
+
+	strbuf_init(&paths);
+	for (size_t i = 0; i < br->disks->n_dirs; i++)
+		strbuf_printf(&paths, "%s%s", i ? ", " : "", br->disks->dirs[i].path);
+	plan_report(pl->plan, NULL, SEVERITY_ERROR, "unknown-dir",
+		"Broker %d has no log dir %s. It has %s.", br->id, pl->goal->dir, paths.s);
+	strbuf_fini(&paths);
 }
-void goal_spread_leaders(struct planner *pl)
+
+static bool can_move_dirs(struct planner *pl, const struct broker *br)
 {
-	plan_report(
-		pl->plan, NULL, SEVERITY_ERROR, "unsupported", "This goal isn't implemented yet.");
+	struct plan *plan = pl->plan;
+
+	if (cluster_broker_alive(pl->cl, br->id) != KNOW_PRESENT)
+		plan_report(plan, NULL, SEVERITY_ERROR, "broker-down",
+			"Broker %d is down, so it can't move replicas between its log dirs. Start "
+			"or drain the broker.",
+			br->id);
+	else if (!br->disks || br->disks->n_dirs == 0)
+		plan_report(plan, NULL, SEVERITY_ERROR, "dirs-unknown",
+			"The log dirs of broker %d are unknown. Check that kafops can reach the "
+			"broker and may describe the cluster.",
+			br->id);
+	else if (pl->goal->dir && !disks_dir(br->disks, pl->goal->dir))
+		report_unknown_dir(pl, br);
+	else if (disks_unread(br->disks) > 0)
+		plan_report(plan, NULL, SEVERITY_ERROR, "offline-dir",
+			"Broker %d has an offline or unreadable log dir, so it can't move replicas "
+			"between its log dirs. Repair the log dir or drain the broker.",
+			br->id);
+	else if (pl->goal->dir && br->disks->n_dirs == 1)
+		plan_report(plan, NULL, SEVERITY_ERROR, "cannot-place",
+			"Broker %d has no other log dir. Add a log dir or drain the broker.",
+			br->id);
+	else if (disks_size(br->disks) > LAYOUT_BYTES_MAX / 2)
+		plan_report(plan, NULL, SEVERITY_ERROR, "dirs-unknown",
+			"Broker %d reports impossible sizes for its replicas. Check the broker's "
+			"log.",
+			br->id);
+	else
+		return true;
+	plan->findings[plan->n_findings - 1].broker = br->id;
+	return false;
 }
+
+/* A replica that is being copied counts in the dir that it goes to. False if it can't be planned.
+ */
+static bool read_log(
+	struct dir_planner *dp, const struct disk_replica *log, const struct disk_replica *future)
+{
+	const struct topic *tp = cluster_topic_find(dp->pl->cl, log->topic);
+	const struct partition *pt = tp ? topic_partition_find(tp, log->partition) : NULL;
+	int64_t bytes = larger(log->size_bytes, 0);
+	int32_t ids[REPLICAS_MAX];
+
+	if (!pt || !ids_has(ids, plan_present_replicas(pt, ids), dp->br->id)) {
+		dp->la->nodes[log->dir].load += bytes;
+		return false;
+	}
+	struct part *part = layout_add_part(dp->la, tp, pt, 1);
+
+	part->bytes = bytes;
+	part->weight = dp->la->counts_replicas ? 1 : bytes;
+	part->is_fixed = !planner_selects(dp->pl, tp);
+	if (dp->drained == NOWHERE)
+		part->is_fixed |=
+			future || tp->deleting || pt->flags & PT_MOVING || !part->can_name_dir;
+	layout_add_replica(dp->la, part, future ? future->dir : log->dir);
+	if (future)
+		dp->la->nodes[future->dir].disks->room -=
+			above(bytes, larger(future->size_bytes, 0));
+	return !future && !part->is_fixed;
+}
+
+static void read_broker(struct dir_planner *dp)
+{
+	const struct disks *ds = dp->br->disks;
+	const struct disk_replica *end =
+		ds->n_replicas ? ds->replicas + ds->n_replicas : ds->replicas;
+	size_t n_left = 0;
+
+	layout_init(dp->la, ds->n_dirs, ds->n_replicas);
+	dp->la->counts_replicas = disks_size(ds) == 0;
+	for (int i = 0; i < dp->la->n_nodes; i++) {
+		struct node *node = &dp->la->nodes[i];
+
+		node->is_up = node->is_open = i != dp->drained;
+		node->n_disks = 1;
+		node->default_disk = NOWHERE;
+		node->disks = layout_array(dp->la, 1, struct disk);
+		node->disks[0] = planner_disk(dp->pl, dp->br->id, &ds->dirs[i]);
+	}
+	for (const struct disk_replica *log = ds->replicas; log != end; log++) {
+		bool has_future = log + 1 != end && log[1].is_future &&
+			log[1].partition == log->partition && log[1].topic == log->topic;
+
+		if (!log->is_future && !read_log(dp, log, has_future ? log + 1 : NULL))
+			n_left += log->dir == dp->drained;
+	}
+	if (n_left > 0)
+		plan_report(dp->pl->plan, NULL, SEVERITY_WARNING, "left-out",
+			"The plan leaves out %zu replica%s in %s: not selected, already moving "
+			"away, or not assigned to broker %d. Check that the log dir is empty "
+			"before you remove it.",
+			n_left, n_left == 1 ? "" : "s", dp->pl->goal->dir, dp->br->id)
+			->broker = dp->br->id;
+}
+
+/* If the sizes of the volumes are known, the dir with the most room is the emptiest. */
+static void weigh_by_room(struct layout *la)
+{
+	int64_t most = 0;
+
+	for (const struct node *node = la->nodes; node < la->nodes + la->n_nodes; node++) {
+		if (node->is_open && !node->disks->has_limit)
+			return;
+		most = larger(most, node->disks->room);
+	}
+	if (la->counts_replicas || most > LAYOUT_BYTES_MAX / larger(la->n_nodes, 1))
+		return;
+	for (struct node *node = la->nodes; node < la->nodes + la->n_nodes; node++)
+		node->load = node->is_open ? most - node->disks->room : 0;
+}
+
+static void drain(struct dir_planner *dp)
+{
+	for (struct part *part = dp->la->parts; part < dp->la->parts + dp->la->n_parts; part++)
+		if (part->replicas->home == dp->drained && !part->is_fixed &&
+			!planner_skips_deletion(dp->pl, part->tp))
+			layout_move(dp->la, part->replicas, NOWHERE);
+	weigh_by_room(dp->la);
+	place_replicas(dp->la);
+}
+
+static void balance(struct dir_planner *dp)
+{
+	char what[48];
+
+	str_printf(what, sizeof(what), "log dirs of broker %d", dp->br->id);
+	if (!balance_loads(dp->la))
+		planner_report_unbalanced(dp->pl, what, "Large replicas, full disks");
+}
+
+static void report_unplaced(struct dir_planner *dp, const struct part *part)
+{
+	struct plan_entry key = planner_key(part);
+
+	if (part->can_name_dir)
+		planner_report_no_room(dp->pl, &key, part->replicas, "the replica");
+	else
+		plan_report(dp->pl->plan, &key, SEVERITY_ERROR, "cannot-place",
+			"Can't place the replica: the topic's name is too long for a move between "
+			"log dirs. Move the replica to another broker.")
+			->brief = "name too long";
+}
+
+static void collect_moves(struct dir_planner *dp)
+{
+	for (const struct part *part = dp->la->parts; part < dp->la->parts + dp->la->n_parts;
+		part++) {
+		struct dir_move move = { part->tp, part->pt, dp->br->id, NULL };
+		const struct replica *re = part->replicas;
+
+		if (re->node == re->home)
+			continue;
+		if (re->node == NOWHERE)
+			report_unplaced(dp, part);
+		else
+			move.path = dp->la->nodes[re->node].disks->path;
+		*array_push(dp->moves, dp->n_moves, dp->cap_moves) = move;
+	}
+}
+
+static int move_cmp(const void *a, const void *b)
+{
+	const struct dir_move *x = a, *y = b;
+
+	return x->tp == y->tp ? ids_cmp(&x->pt->id, &y->pt->id)
+			      : topic_name_cmp(x->tp->name, y->tp->name);
+}
+
+/* Writes the entry of the first move's partition. Returns how many moves that took. */
+static size_t write_entry(struct plan *plan, const struct dir_move *moves, size_t n_moves)
+{
+	int32_t ids[REPLICAS_MAX];
+	const char *dirs[REPLICAS_MAX];
+	struct plan_entry entry = { moves->tp->name, ids, dirs, ids, .partition = moves->pt->id };
+	size_t n = 1;
+
+	while (n < n_moves && moves[n].pt == moves->pt)
+		n++;
+	entry.n_replicas = entry.n_from = plan_present_replicas(moves->pt, ids);
+	for (size_t i = 0; i < entry.n_replicas; i++) {
+		dirs[i] = NULL;
+		for (size_t m = 0; m < n; m++)
+			if (moves[m].broker == ids[i])
+				dirs[i] = moves[m].path;
+	}
+	plan_set(plan, &entry);
+	return n;
+}
+
 void goal_move_dirs(struct planner *pl)
 {
-	plan_report(
-		pl->plan, NULL, SEVERITY_ERROR, "unsupported", "This goal isn't implemented yet.");
+	struct dir_planner dp = { .pl = pl, .la = &pl->la, .drained = NOWHERE };
+
+	for (uint32_t i = 0; i < pl->goal->brokers.n; i++) {
+		dp.br = cluster_broker_find(pl->cl, pl->goal->brokers.v[i]);
+		if (!can_move_dirs(pl, dp.br))
+			continue;
+		if (pl->goal->dir)
+			dp.drained =
+				(int)(disks_dir(dp.br->disks, pl->goal->dir) - dp.br->disks->dirs);
+		read_broker(&dp);
+		dp.la->n_sharing = (int)pl->goal->brokers.n;
+		if (pl->goal->dir)
+			drain(&dp);
+		else
+			balance(&dp);
+		collect_moves(&dp);
+		layout_fini(dp.la);
+	}
+	if (dp.n_moves > 0)
+		qsort(dp.moves, dp.n_moves, sizeof(*dp.moves), move_cmp);
+	for (size_t i = 0; i < dp.n_moves;)
+		i += write_entry(pl->plan, &dp.moves[i], dp.n_moves - i);
+	mem_free(&dp.moves);
 }

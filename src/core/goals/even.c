@@ -115,7 +115,7 @@ static void choose_disks(struct layout *la, struct replicas copies)
 
 void even_out(struct layout *la, struct replicas copies)
 {
-	long steps = SWAP_STEPS;
+	long steps = SWAP_STEPS / la->n_sharing;
 
 	do
 		move_all(la, copies);

@@ -8,7 +8,7 @@
 
 void layout_init(struct layout *la, size_t n_nodes, size_t most_parts)
 {
-	*la = (struct layout){ .n_nodes = (int)n_nodes, .ar = arena_new(0) };
+	*la = (struct layout){ .n_nodes = (int)n_nodes, .n_sharing = 1, .ar = arena_new(0) };
 	la->nodes = layout_array(la, n_nodes, struct node);
 	la->parts = layout_array(la, most_parts, struct part);
 	for (int i = 0; i < la->n_nodes; i++)

@@ -24,6 +24,7 @@ struct disk {
 struct node {
 	int64_t load; /* the sum of the weights */
 	int n_replicas, n_leaders;
+	int32_t id;   /* of a broker */
 	int rack;     /* the first node of its rack; a node without a rack is alone in one */
 	bool is_up;   /* counts for the mean */
 	bool is_open; /* may receive replicas */
@@ -53,6 +54,7 @@ struct layout {
 	int n_nodes;
 	struct part *parts; /* in the order of a plan */
 	size_t n_parts;
+	int n_sharing;        /* layouts that share one budget of steps */
 	bool counts_replicas; /* each weight is 1 */
 	bool needs_own_rack;  /* a copy may only go to a rack that its partition isn't in */
 	struct arena *ar;

@@ -10,6 +10,10 @@
 
 /* Finds a node for each replica that is NOWHERE. A replica that fits nowhere stays so. */
 void place_replicas(struct layout *la);
+/* Copies replicas until the loads are in their band. False if some load stays outside. */
+bool balance_loads(struct layout *la);
+/* Chooses each partition's `leader`, which must be 0. Returns the distance left from the band. */
+int64_t spread_leaders(struct layout *la);
 /* Sends copies to emptier nodes and disks. Copies no more, and makes no rack spread worse. */
 void even_out(struct layout *la, struct replicas copies);
 /* Whether `a` is a better node than `b` for a replica that is NOWHERE, racks aside. */

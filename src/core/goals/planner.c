@@ -50,3 +50,23 @@ void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
 		planner_fill_percent(pl))
 		->brief = "no room";
 }
+
+void planner_report_unbalanced(struct planner *pl, const char *what, const char *causes)
+{
+	const struct layout *la = &pl->la;
+	char *(*format)(char[UNITS_TEXT_MAX], int64_t) =
+		la->counts_replicas ? units_count : units_bytes;
+	char low[UNITS_TEXT_MAX], high[UNITS_TEXT_MAX];
+	int64_t least = INT64_MAX, most = 0;
+
+	for (const struct node *node = la->nodes; node < la->nodes + la->n_nodes; node++)
+		if (node->is_up) {
+			least = node->load < least ? node->load : least;
+			most = larger(most, node->load);
+		}
+	plan_report(pl->plan, NULL, SEVERITY_WARNING, "not-balanced",
+		"kafops found no plan that brings all %s within 5%% of the mean. They end with %s "
+		"to %s%s. %s or partitions that may not move prevent a closer balance.",
+		what, format(low, least), format(high, most),
+		la->counts_replicas ? " replicas" : "", causes);
+}

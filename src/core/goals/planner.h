@@ -15,6 +15,12 @@ struct planner {
 	const struct topic *skipped; /* the last topic that planner_skips_deletion reported */
 };
 
+/* For a finding about the partition. */
+static inline struct plan_entry planner_key(const struct part *part)
+{
+	return (struct plan_entry){ .topic = part->tp->name, .partition = part->pt->id };
+}
+
 /* planner.c */
 bool planner_selects(const struct planner *pl, const struct topic *tp);
 /* For a partition that the goal would change. Warns once per topic. */
@@ -24,6 +30,8 @@ int planner_fill_percent(const struct planner *pl);
 /* `what` names the replica: "the replica from broker 8". */
 void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
 	const struct replica *re, const char *what);
+/* `what` names the nodes, and `causes` begins a sentence. */
+void planner_report_unbalanced(struct planner *pl, const char *what, const char *causes);
 
 /* broker_layout.c: node i is cl->brokers[i]. */
 void broker_layout_read(struct planner *pl);

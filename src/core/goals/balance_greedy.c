@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The heuristic for the objective of balance.c. A copy of weight w brings the loads at most 2 w
+ * nearer to the band. An attempt makes those copies first, from the fullest node to the emptiest,
+ * and then the copies that gain w. Single moves and pairs of moves improve the result.
+ *
+ * The first attempt takes the replicas in a shuffled order, so that a new broker gets a sample of
+ * all sizes and not only the busiest partitions. The second takes the heaviest first, which packs
+ * better. Small layouts get more attempts.
+ */
+#include "balancer.h"
+
+enum { ATTEMPTS_MAX = 100, ALL_STEPS = 12000000, ATTEMPT_STEPS = 4000000, LARGE_SET = 1000 };
+
+/* A part of greedy.queue: the replicas whose home is one node. */
+struct range {
+	size_t first, next, end;
+};
+
+struct greedy {
+	struct layout *la;
+	struct replicas set;
+	struct band band, leader_band;
+	struct score score;
+	int64_t floor; /* no plan that reaches the band copies less */
+	int *order;    /* the nodes that are up, emptiest first */
+	int n_up;
+	struct replica **queue;
+	struct range *ranges;
+	uint64_t random;
+	long steps;
+};
+
+static int64_t load_of(const struct greedy *gr, int node)
+{
+	return gr->la->nodes[node].load;
+}
+
+static void sort_nodes(struct greedy *gr)
+{
+	for (int i = 1; i < gr->n_up; i++) {
+		int node = gr->order[i], at = i;
+
+		for (; at > 0 && load_of(gr, gr->order[at - 1]) > load_of(gr, node); at--)
+			gr->order[at] = gr->order[at - 1];
+		gr->order[at] = node;
+	}
+}
+
+static struct score score_after(const struct greedy *gr, const struct replica *re, int node)
+{
+	int64_t weight = re->part->weight, from = load_of(gr, re->node), to = load_of(gr, node);
+	struct score score = gr->score;
+
+	score.distance += band_distance(gr->band, from - weight) - band_distance(gr->band, from);
+	score.distance += band_distance(gr->band, to + weight) - band_distance(gr->band, to);
+	score.copied += weight * ((node != re->home) - replica_is_copy(re));
+	return score;
+}
+
+static void move(struct greedy *gr, struct replica *re, int node)
+{
+	gr->score = score_after(gr, re, node);
+	layout_move(gr->la, re, node);
+	sort_nodes(gr);
+}
+
+static bool keeps_racks(const struct layout *la, struct replica *re, int node)
+{
+	if (re->part->crowding == 0)
+		return layout_rack_mates(la, re, node) == 0;
+	int was = re->node;
+
+	re->node = node;
+	int64_t crowding = layout_crowding(la, re->part);
+
+	re->node = was;
+	return crowding <= re->part->crowding;
+}
+
+static bool may_go(const struct layout *la, struct replica *re, int node)
+{
+	return node != re->node && keeps_racks(la, re, node) &&
+		(node == re->home || layout_accepts(la, re, node));
+}
+
+/* Moves the replica home or to the emptiest node, if the score then beats `bar`. */
+static bool move_to_beat(struct greedy *gr, struct replica *re, struct score bar)
+{
+	int best = NOWHERE;
+
+	gr->steps--;
+	if (replica_is_copy(re) && score_is_better(score_after(gr, re, re->home), bar) &&
+		may_go(gr->la, re, re->home)) {
+		best = re->home;
+		bar = score_after(gr, re, best);
+	}
+	for (int i = 0; i < gr->n_up && score_is_better(score_after(gr, re, gr->order[i]), bar);
+		i++) {
+		gr->steps--;
+		if (may_go(gr->la, re, gr->order[i])) {
+			best = gr->order[i];
+			break;
+		}
+	}
+	if (best != NOWHERE)
+		move(gr, re, best);
+	return best != NOWHERE;
+}
+
+/* A preferred leader should only move if the balance of the leaders gains from that too. */
+static bool is_needed_leader(const struct greedy *gr, const struct replica *re)
+{
+	int here = gr->la->nodes[re->node].n_leaders, there = gr->la->nodes[gr->order[0]].n_leaders;
+
+	return re->part->n > 1 && replica_leads(re) &&
+		here <= (there < gr->leader_band.low ? gr->leader_band.low : gr->leader_band.high);
+}
+
+static bool give_one(struct greedy *gr, int node, int gain, bool spares_leaders)
+{
+	struct range *range = &gr->ranges[node];
+	int most = (load_of(gr, node) > gr->band.high) + (load_of(gr, gr->order[0]) < gr->band.low);
+
+	while (most >= gain && load_of(gr, node) > gr->band.low && range->next < range->end) {
+		struct replica *re = gr->queue[range->next++];
+		struct score bar = { gr->score.distance - gain * re->part->weight, INT64_MAX };
+
+		if (!replica_is_copy(re) && !(spares_leaders && is_needed_leader(gr, re)) &&
+			move_to_beat(gr, re, bar))
+			return true;
+	}
+	return false;
+}
+
+/* Makes the copies that gain at least `gain` times their weight. */
+static void pour(struct greedy *gr, int gain, bool spares_leaders)
+{
+	for (int i = 0; i < gr->la->n_nodes; i++)
+		gr->ranges[i].next = gr->ranges[i].first;
+	for (int i = gr->n_up; i-- > 0;)
+		if (give_one(gr, gr->order[i], gain, spares_leaders))
+			i = gr->n_up;
+}
+
+/* In a large layout, the last percent isn't worth the time. */
+static bool is_good_enough(const struct greedy *gr, struct score score)
+{
+	return score.distance == 0 &&
+		score.copied <= gr->floor + (gr->set.n > LARGE_SET ? gr->floor / 100 : 0);
+}
+
+static bool improve_singly(struct greedy *gr)
+{
+	bool has_moved = false;
+
+	for (size_t i = gr->set.n; i-- > 0 && gr->steps > 0 && !is_good_enough(gr, gr->score);)
+		has_moved |= move_to_beat(gr, gr->set.v[i], gr->score);
+	return has_moved;
+}
+
+/* Makes a move, and keeps it if a second move off its target or onto its source pays for it. */
+static bool try_pair(struct greedy *gr, struct replica *first, int node)
+{
+	struct score bar = gr->score;
+	struct spot was = replica_spot(first);
+
+	move(gr, first, node);
+	for (size_t i = gr->set.n; i-- > 0; gr->steps--) {
+		struct replica *re = gr->set.v[i];
+
+		if (re->node == node && move_to_beat(gr, re, bar))
+			return true;
+		if (score_is_better(score_after(gr, re, was.node), bar) &&
+			may_go(gr->la, re, was.node)) {
+			move(gr, re, was.node);
+			return true;
+		}
+	}
+	layout_put(gr->la, first, was);
+	sort_nodes(gr);
+	gr->score = bar;
+	return false;
+}
+
+static bool improve_in_pairs(struct greedy *gr)
+{
+	bool has_moved = false;
+
+	for (size_t i = gr->set.n; i-- > 0 && gr->steps > 0 && !is_good_enough(gr, gr->score);)
+		for (int node = 0; node < gr->la->n_nodes && gr->steps-- > 0; node++) {
+			struct replica *re = gr->set.v[i];
+			bool is_promising = node == re->home || load_of(gr, node) < gr->band.low ||
+				load_of(gr, re->node) > gr->band.high;
+
+			if (is_promising && may_go(gr->la, re, node))
+				has_moved |= try_pair(gr, re, node);
+		}
+	return has_moved;
+}
+
+/* A fixed sequence: Knuth's linear congruential generator for MMIX. */
+static size_t random_below(struct greedy *gr, size_t n)
+{
+	gr->random = gr->random * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
+	return (size_t)((gr->random >> 33) % n);
+}
+
+static void fill_queue(struct greedy *gr, bool shuffles)
+{
+	for (int i = 0; i < gr->la->n_nodes; i++)
+		gr->ranges[i].end = gr->ranges[i].first;
+	for (size_t i = 0; i < gr->set.n; i++) {
+		struct range *range = &gr->ranges[gr->set.v[i]->home];
+		size_t last = range->end++;
+		size_t at = shuffles ? range->first + random_below(gr, range->end - range->first)
+				     : last;
+
+		gr->queue[last] = gr->queue[at];
+		gr->queue[at] = gr->set.v[i];
+	}
+}
+
+/* Returns the steps that it took. */
+static long attempt(struct greedy *gr, bool shuffles)
+{
+	gr->steps = 0;
+	fill_queue(gr, shuffles);
+	sort_nodes(gr);
+	for (int gain = 2; gain > 0; gain--) {
+		if (shuffles)
+			pour(gr, gain, true);
+		pour(gr, gain, false);
+	}
+	long poured = (long)gr->set.n - gr->steps, budget = ATTEMPT_STEPS / gr->la->n_sharing;
+
+	gr->steps = budget;
+	while (improve_singly(gr) || improve_in_pairs(gr))
+		continue;
+	return poured + budget - gr->steps;
+}
+
+static void prepare(struct greedy *gr)
+{
+	struct layout *la = gr->la;
+	int64_t excess = 0, deficit = 0;
+	size_t first = 0;
+
+	gr->order = layout_array(la, la->n_nodes, int);
+	gr->ranges = layout_array(la, la->n_nodes, struct range);
+	for (int i = 0; i < la->n_nodes; i++) {
+		if (!la->nodes[i].is_up)
+			continue;
+		gr->order[gr->n_up++] = i;
+		gr->ranges[i].first = first;
+		first += (size_t)la->nodes[i].n_replicas;
+		excess += above(load_of(gr, i), gr->band.high);
+		deficit += above(gr->band.low, load_of(gr, i));
+	}
+	gr->queue = mem_array(first + 1, sizeof(*gr->queue));
+	gr->floor = larger(excess, deficit);
+	gr->leader_band = layout_leader_band(la);
+}
+
+void balance_greedily(struct balancer *ba)
+{
+	struct greedy gr = { .la = ba->la, .set = ba->set, .band = ba->band };
+	const struct score start = ba->best_score;
+	long steps = ALL_STEPS / ba->la->n_sharing;
+
+	prepare(&gr);
+	for (int i = 0; i < ATTEMPTS_MAX && steps > 0 && !is_good_enough(&gr, ba->best_score);
+		i++) {
+		gr.score = start;
+		steps -= attempt(&gr, i != 1);
+		if (score_is_better(gr.score, ba->best_score)) {
+			ba->best_score = gr.score;
+			layout_save(ba->set, ba->best);
+		}
+		for (size_t r = 0; r < ba->set.n; r++)
+			layout_move(ba->la, ba->set.v[r], ba->set.v[r]->home);
+	}
+	mem_free(&gr.queue);
+}

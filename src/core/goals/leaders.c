@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Spreads the preferred leaders. Objective, in this order: the smallest total distance of the
+ * brokers' numbers of leaders from the band, the fewest partitions with another preferred leader.
+ *
+ * The result is exact at any size: it is a minimum-cost flow, found by successive shortest paths.
+ * An edge from broker a to broker b is a partition that a leads and b could lead. The edge costs 1
+ * if it changes the partition, and -1 if it takes a change back.
+ */
+#include "base/array.h"
+#include "optimise.h"
+
+enum { COSTS = 3, NO_EDGE = 2 };
+
+/* An element of a stack of edges. It is out of date if its partition has another leader now. */
+struct edge {
+	struct replica *to;
+	uint32_t next; /* 0 ends the stack */
+};
+
+struct flow {
+	struct layout *la;
+	struct band band;
+	uint32_t *stacks; /* for each source, target and cost */
+	struct edge *edges;
+	size_t n_edges, cap_edges;
+	int64_t *reach; /* the least cost of bringing one more leader to each node */
+	int64_t least;  /* the cost of the cheapest path */
+	bool *is_visited;
+};
+
+static uint32_t *stack_of(const struct flow *fl, int from, int to, int cost)
+{
+	return &fl->stacks[((size_t)from * (size_t)fl->la->n_nodes + (size_t)to) * COSTS +
+		(size_t)(cost + 1)];
+}
+
+static bool can_lead(const struct layout *la, const struct replica *re)
+{
+	const struct partition *pt = re->part->pt;
+	const struct node *node = &la->nodes[re->node];
+
+	return node->is_up &&
+		(replica_is_copy(re) || pt->n_isr == 0 || ids_has(pt->isr, pt->n_isr, node->id));
+}
+
+static void add_edges(struct flow *fl, struct part *part)
+{
+	int from = part->replicas[part->leader].node, original = part->replicas[0].home;
+
+	for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
+
+		if (re->node == from || (re->node != original && !can_lead(fl->la, re)))
+			continue;
+		uint32_t *stack =
+			stack_of(fl, from, re->node, (from == original) - (re->node == original));
+
+		*array_push(fl->edges, fl->n_edges, fl->cap_edges) = (struct edge){ re, *stack };
+		*stack = (uint32_t)fl->n_edges - 1;
+	}
+}
+
+/* The cost of the cheapest edge, which is then on top of its stack; or NO_EDGE. */
+static int edge_cost(struct flow *fl, int from, int to)
+{
+	for (int cost = -1; cost < NO_EDGE; cost++)
+		for (uint32_t *top = stack_of(fl, from, to, cost); *top;
+			*top = fl->edges[*top].next) {
+			const struct part *part = fl->edges[*top].to->part;
+
+			if (part->replicas[part->leader].node == from)
+				return cost;
+		}
+	return NO_EDGE;
+}
+
+/* The cost of one leader more or fewer. A step towards the band outweighs any path. */
+static int64_t node_cost(const struct flow *fl, int node, int change)
+{
+	int now = fl->la->nodes[node].n_leaders;
+
+	return (band_distance(fl->band, now + change) - band_distance(fl->band, now)) * 2 *
+		fl->la->n_nodes;
+}
+
+/* Bellman and Ford's algorithm. False if no path improves the layout. */
+static bool find_costs(struct flow *fl)
+{
+	int n = fl->la->n_nodes;
+
+	for (int i = 0; i < n; i++) {
+		fl->reach[i] = node_cost(fl, i, -1);
+		fl->is_visited[i] = false;
+	}
+	for (bool has_changed = true; has_changed;) {
+		has_changed = false;
+		for (int from = 0; from < n; from++)
+			for (int to = 0; to < n; to++) {
+				int cost = edge_cost(fl, from, to);
+
+				if (cost != NO_EDGE && fl->reach[from] + cost < fl->reach[to]) {
+					fl->reach[to] = fl->reach[from] + cost;
+					has_changed = true;
+				}
+			}
+	}
+	fl->least = 0;
+	for (int i = 0; i < n; i++)
+		if (fl->reach[i] + node_cost(fl, i, 1) < fl->least)
+			fl->least = fl->reach[i] + node_cost(fl, i, 1);
+	return fl->least < 0;
+}
+
+/* Of the next nodes on a cheapest path, the one with the fewest leaders; or NOWHERE. */
+static int next_node(struct flow *fl, int from)
+{
+	const struct node *nodes = fl->la->nodes;
+	int best = NOWHERE;
+
+	for (int to = 0; to < fl->la->n_nodes; to++) {
+		int64_t cost = fl->reach[to] - fl->reach[from];
+
+		if (!fl->is_visited[to] && cost < NO_EDGE &&
+			(best == NOWHERE || nodes[to].n_leaders < nodes[best].n_leaders) &&
+			edge_cost(fl, from, to) == cost)
+			best = to;
+	}
+	return best;
+}
+
+/* Passes one leader along a cheapest path. A node without such a path stays visited. */
+static bool pass_on(struct flow *fl, int from)
+{
+	fl->is_visited[from] = true;
+	for (int to; (to = next_node(fl, from)) != NOWHERE;) {
+		struct replica *re = fl->edges[*stack_of(fl, from, to, edge_cost(fl, from, to))].to;
+
+		if (fl->reach[to] + node_cost(fl, to, 1) == fl->least || pass_on(fl, to)) {
+			layout_set_leader(fl->la, re->part, (int)(re - re->part->replicas));
+			add_edges(fl, re->part);
+			fl->is_visited[from] = false;
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Of the nodes where a cheapest path may begin, the one with the most leaders; or NOWHERE. */
+static int first_node(const struct flow *fl)
+{
+	const struct node *nodes = fl->la->nodes;
+	int best = NOWHERE;
+
+	for (int i = 0; i < fl->la->n_nodes; i++)
+		if (!fl->is_visited[i] &&
+			(best == NOWHERE || nodes[i].n_leaders > nodes[best].n_leaders) &&
+			fl->reach[i] == node_cost(fl, i, -1))
+			best = i;
+	return best;
+}
+
+int64_t spread_leaders(struct layout *la)
+{
+	struct flow fl = { .la = la, .band = layout_leader_band(la), .n_edges = 1 };
+	size_t n = (size_t)la->n_nodes + 1;
+	int64_t distance = 0;
+
+	fl.stacks = mem_array(n * n, COSTS * sizeof(*fl.stacks));
+	fl.reach = mem_array(n, sizeof(*fl.reach));
+	fl.is_visited = mem_array(n, sizeof(*fl.is_visited));
+	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
+		if (!part->is_fixed && la->nodes[part->replicas[0].node].is_up)
+			add_edges(&fl, part);
+	while (find_costs(&fl))
+		for (int from; (from = first_node(&fl)) != NOWHERE;)
+			pass_on(&fl, from);
+	for (int i = 0; i < la->n_nodes; i++)
+		distance += la->nodes[i].is_up ? band_distance(fl.band, la->nodes[i].n_leaders) : 0;
+	mem_free(&fl.stacks);
+	mem_free(&fl.edges);
+	mem_free(&fl.reach);
+	mem_free(&fl.is_visited);
+	return distance;
+}
