@@ -142,7 +142,7 @@ static void valid_files_are_accepted(void **state)
 	check_case("PV-14-crlf-tabs", false, "[1,2,4]", "\"move\"");
 	assert_null(strstr(output, "\\r"));
 	check_case("PV-33-order-only", false, "\"bytes_to_copy\":0,\"change\":\"order\"",
-		"from 1 to 3");
+		"preferred leader 1 -> 3, no data");
 }
 
 static void generate_case(const char *name)
@@ -167,10 +167,18 @@ static void assert_no_layout(const char *name, const char *words)
 
 static void an_impossible_layout_is_refused_with_the_reason(void **state)
 {
-	assert_no_layout("PG-01-dead-broker.generate.json", "Broker 5 is down");
-	assert_no_layout("PG-02-rf-too-big.generate.json", "factor 3");
-	assert_prints("2 brokers");
+	assert_no_layout("PG-02-rf-too-big.generate.json", "factor is 3");
+	assert_prints("2 live brokers");
 	assert_no_layout("PG-05-duplicate-topic.generate.json", "orders is listed twice");
+}
+
+static void a_layout_names_and_leaves_out_a_dead_broker(void **state)
+{
+	generate_case("PG-01-dead-broker.generate.json");
+	assert_prints("Broker 5 is down");
+	assert_int_equal(json_array_size(json_object_get(envelope, "items")), 2);
+	assert_prints("\"target_replicas\":[2,3]");
+	assert_prints("\"target_replicas\":[3,2]");
 }
 
 static void a_layout_is_even_over_racks_and_brokers(void **state)
@@ -308,6 +316,8 @@ static void wrong_usage_is_explained(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			a_layout_names_and_leaves_out_a_dead_broker, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			faulty_files_are_refused_with_the_reason, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(valid_files_are_accepted, set_up, tear_down),
