@@ -91,6 +91,10 @@ static int take_word(struct command_line *ln, int argc, char **argv, int i)
 		take_command(ln, ha->here);
 	} else if (name[0] != '-' && options_is_command(name)) {
 		take_command(ln, name);
+	} else if (name[0] != '-' && str_same(ln->command, "plan") && str_ends(name, ".json")) {
+		ln->words[ln->n++] = "--reassignment-json-file";
+		ln->words[ln->n++] = name;
+		ln->is_changed = true;
 	} else if (name[0] != '-') {
 		take_topic(ln, name, false);
 	} else if (strcmp(name, "--topic") == 0 && i + 1 < argc) {
@@ -131,9 +135,11 @@ static bool is_valid(const struct command_line *ln)
 	return ok;
 }
 
-/* In "delete group orders", neither word is a topic. */
+/* In "delete group orders", neither word is a topic. Nor is 9 in "plan --drain 8 9". */
 static bool is_unsafe_guess(const struct command_line *ln)
 {
+	if (str_same(ln->command, "plan"))
+		return ln->has_bare_name;
 	return str_same(ln->command, "delete") && ln->n_names > 1 && ln->has_bare_name &&
 		!ln->has_topic_word;
 }

@@ -291,6 +291,8 @@ static void wrong_usage_is_explained(void **state)
 		{ "--json", "which goal?" },
 		{ "--drain 1 --fix-racks", "one goal" },
 		{ "--drain 1 --drain 2", "given twice" },
+		{ "--drain 8 9", "argument; see kafops plan --help" },
+		{ "p.json", "plan --reassignment-json-file p.json" },
 		{ "--drain x", "--drain x: " },
 		{ "--drain 1 --start 0", "need --broker-list" },
 		{ "--drain 1 --use current", "--use needs" },
