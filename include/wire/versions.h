@@ -30,5 +30,7 @@ void wire_versions_encode(struct wire_writer *wr, int16_t version, const char *s
 /* `version` is that of the request. */
 bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_versions *out, struct err *err)
 	__attribute__((warn_unused_result));
+/* A broker with these APIs runs at least this KAFKA_VERSION: 2.4, 2.6, 2.7 or 3.5. Else 0. */
+int wire_versions_least_kafka(const struct wire_versions *vs);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "wire/code.h"
 #include "pass.h"
+#include "core/cluster/kafka_version.h"
 
 enum { RANGES };
 
@@ -47,4 +48,23 @@ bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena 
 
 	ps.kinds[RANGES].element_bytes = sizeof(struct wire_range);
 	return wire_pass_twice(&ps, WIRE_API_VERSIONS, read_answer, out, sizeof(*out), err);
+}
+
+int wire_versions_least_kafka(const struct wire_versions *vs)
+{
+	static const struct {
+		int16_t key, version;
+		int kafka;
+	} firsts[] = {
+		{ 1, 14, KAFKA_VERSION(3, 5) }, /* Fetch, KIP-405 */
+		{ 50, 0, KAFKA_VERSION(2, 7) }, /* DescribeUserScramCredentials, KIP-554 */
+		{ 48, 0, KAFKA_VERSION(2, 6) }, /* DescribeClientQuotas, KIP-546 */
+		{ 45, 0, KAFKA_VERSION(2, 4) }, /* AlterPartitionReassignments, KIP-455 */
+	};
+
+	for (size_t f = 0; f < sizeof(firsts) / sizeof(*firsts); f++)
+		for (uint32_t i = 0; i < vs->n; i++)
+			if (vs->v[i].key == firsts[f].key && vs->v[i].max >= firsts[f].version)
+				return firsts[f].kafka;
+	return 0;
 }

@@ -33,5 +33,5 @@ int broker_least_version(const struct broker *br)
 	if (br->has_info && br->info.json_version >= REGISTRATION_WITH_FEATURES &&
 		least < KAFKA_VERSION(2, 7))
 		least = KAFKA_VERSION(2, 7);
-	return least;
+	return least > br->link.least_version ? least : br->link.least_version;
 }

@@ -554,6 +554,8 @@ void model_link(struct model *md, struct event *ev)
 		return;
 	br = model_broker_need(md, ev->id);
 	md->cl.n_links_up -= br->link.state == LINK_UP;
+	if (ev->u.link->state != LINK_UP)
+		ev->u.link->least_version = br->link.least_version;
 	br->link = *ev->u.link;
 	md->cl.n_links_up += br->link.state == LINK_UP;
 }

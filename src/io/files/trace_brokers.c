@@ -56,6 +56,8 @@ static void put_link(json_t *obj, const struct event *ev)
 	json_put(obj, "tries", json_integer(li->tries));
 	json_put(obj, "last_answer_age", li->last_answer.ms == 0 ? json_null() : json_integer(mono_since(ev->seen, li->last_answer)));
 	json_put(obj, "latency", json_integer(li->latency));
+	if (li->least_version)
+		json_put(obj, "least_version", json_integer(li->least_version));
 	json_put(obj, "address", json_text(li->address));
 	json_put(obj, "error", json_text(li->error));
 }
@@ -118,18 +120,20 @@ static bool get_cut(const json_t *obj, const char *key, char *out, size_t size, 
 static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, wall_ms wall, struct err *err)
 {
 	struct link_info li = { .latency = -1 };
-	int64_t tries = 0, age = -1;
+	int64_t tries = 0, age = -1, least_version = 0;
 	size_t state;
 
 	if (!trace_need_word(obj, "state", trace_link_words, TRACE_N_WORDS(trace_link_words), &state, err) ||
 	    !json_opt_i64(obj, "tries", 0, INT32_MAX, &tries, err) ||
 	    !json_opt_i64(obj, "last_answer_age", 0, INT64_MAX / 2, &age, err) ||
 	    !json_opt_i64(obj, "latency", -1, INT32_MAX, &li.latency, err) ||
+	    !json_opt_i64(obj, "least_version", 0, INT32_MAX, &least_version, err) ||
 	    !get_cut(obj, "address", li.address, sizeof(li.address), err) ||
 	    !get_cut(obj, "error", li.error, sizeof(li.error), err))
 		return NULL;
 	li.state = (uint8_t)state;
 	li.tries = (int32_t)tries;
+	li.least_version = (int32_t)least_version;
 	if (age >= 0)
 		li.last_answer.ms = age < seen.ms ? seen.ms - age : 1;
 	return event_link(broker, &li, seen, wall);

@@ -210,6 +210,11 @@ mono_ms kconn_deadline(const struct kconn *kc)
 
 /* ---- requests --------------------------------------------------------------------------------- */
 
+int kconn_least_version(const struct kconn *kc)
+{
+	return kc->versions ? wire_versions_least_kafka(kc->versions) : 0;
+}
+
 bool kconn_choose(const struct kconn *kc, enum wire_api api, int16_t *version, struct err *err)
 {
 	assert(kc->versions != NULL);

@@ -196,6 +196,7 @@ static void the_end_of_the_first_round_comes_back(void **state)
 static void a_connection_comes_back_with_every_field(void **state)
 {
 	struct link_info li = { .state = LINK_FAILED, .tries = 3, .last_answer = mono_at(90), .latency = 12, .address = "kafka3.example:9093",
+		.least_version = 207,
 				.error = "refused" };
 	struct event *ev = and_back(event_link(3, &li, mono_at(100), wall_at(100)));
 
@@ -204,6 +205,7 @@ static void a_connection_comes_back_with_every_field(void **state)
 	assert_int_equal(ev->u.link->state, LINK_FAILED);
 	assert_int_equal(ev->u.link->tries, 3);
 	assert_int_equal(ev->u.link->latency, 12);
+	assert_int_equal(ev->u.link->least_version, 207);
 	assert_int_equal(ev->u.link->last_answer.ms, ev->seen.ms - 10);
 	assert_string_equal(ev->u.link->address, "kafka3.example:9093");
 	assert_string_equal(ev->u.link->error, "refused");

@@ -70,9 +70,24 @@ static void what_is_not_an_answer_is_refused_with_its_place(void **unused)
 	assert_refused(0, "0000000b 00000001 0000 00000000 00", "ApiVersions v0 answer: the end at byte 10 of 11: 1 bytes are left over");
 }
 
+static void the_apis_show_the_least_kafka_version(void **state)
+{
+	struct wire_range apis[] = { { 1, 0, 13 }, { 45, 0, 0 }, { 48, 0, 0 }, { 50, 0, 0 } };
+	static const int least[] = { 0, 0, 204, 206, 207 };
+	struct wire_versions vs = { .v = apis };
+
+	(void)state;
+	for (vs.n = 0; vs.n <= 4; vs.n++)
+		assert_int_equal(wire_versions_least_kafka(&vs), least[vs.n]);
+	apis[0].max = 15;
+	vs.n = 4;
+	assert_int_equal(wire_versions_least_kafka(&vs), 305);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_apis_show_the_least_kafka_version),
 		cmocka_unit_test(a_request_is_the_bytes_of_the_schema),
 		cmocka_unit_test(a_broker_that_lacks_the_version_answers_in_the_oldest_form),
 		cmocka_unit_test(what_is_not_an_answer_is_refused_with_its_place),
