@@ -30,6 +30,7 @@ struct forecast_limit {
 
 struct forecast {
 	int64_t bytes;
+	bool changes_dirs; /* some of the bytes go from one log dir to another */
 	size_t n_left_out; /* entries with an unknown partition or an invalid replica list */
 	int64_t throttle;  /* that the times assume: given, or chosen for `within`; 0: none */
 	int64_t proposed_throttle;

@@ -112,8 +112,7 @@ static void add_broker(struct work *wk, size_t at, struct arena *ar)
 
 	out->id = br->id;
 	out->replicas_now = br->replicas;
-	if (br->replicas + n_added > n_removed)
-		out->replicas_final = (uint32_t)(br->replicas + n_added - n_removed);
+	out->replicas_final = (uint32_t)loads_final_replicas(wk->ck->loads, br);
 	out->is_affected = n_added || n_removed || loads_count(wk->ck->loads, br->id, STEP_DIR_IN);
 	if (br->disks && br->disks->n_dirs > 0)
 		add_dirs(out, wk->ck, br, ar);
@@ -390,6 +389,7 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 	wk.fc.brokers = arena_alloc(ar, (cl->n_brokers + 1) * sizeof(*wk.fc.brokers));
 	wk.fc.bytes =
 		ck->by_mark[MARK_UNSIZED] || ck->by_mark[MARK_UNREAD] ? -1 : sum_bytes(ck->bytes);
+	wk.fc.changes_dirs = ck->by_mark[MARK_CHANGES_DIR] > 0;
 	wk.fc.n_left_out = ck->by_mark[MARK_INVALID];
 	for (size_t at = 0; at < cl->n_brokers; at++)
 		add_broker(&wk, at, ar);

@@ -245,6 +245,55 @@ void plan_check_set(
 	count_inherited(ck, topic, partition, 1);
 }
 
+/* The entries and rows that plan_check_set_many has taken from the check and not yet put back. */
+struct rest {
+	struct plan_entry *entries;
+	struct row **rows;
+	size_t at, n;
+};
+
+/* Puts back all up to the partition of `last`, or all if that is NULL. */
+static void put_back(struct plan_check *ck, struct rest *rest, const struct plan_entry *last)
+{
+	while (rest->at < rest->n &&
+		(!last || plan_entry_cmp(&rest->entries[rest->at], last) <= 0)) {
+		ck->plan->v[ck->plan->n++] = rest->entries[rest->at];
+		ck->rows[ck->n_rows++] = rest->rows[rest->at++];
+	}
+}
+
+/* Rebuilds the plan from the front, so that each edit happens at its end and moves nothing. */
+void plan_check_set_many(struct plan_check *ck, const struct plan_entry *set, size_t n_set,
+	const struct plan_entry *remove, size_t n_remove)
+{
+	struct plan *plan = ck->plan;
+	struct rest rest = { plan->v, ck->rows, 0, plan->n };
+	bool is_due = ck->n_due > 0;
+
+	if (n_set + n_remove == 1) {
+		const struct plan_entry *edit = n_set ? set : remove;
+
+		plan_check_set(ck, edit->topic, edit->partition, n_set ? edit : NULL);
+		return;
+	}
+	plan->cap = ck->cap_rows = plan->n + n_set + 1;
+	plan->n = ck->n_rows = 0;
+	plan->v = mem_array(plan->cap, sizeof(*plan->v));
+	ck->rows = mem_array(ck->cap_rows, sizeof(*ck->rows));
+	for (size_t s = 0, r = 0; s < n_set || r < n_remove;) {
+		bool is_set =
+			r == n_remove || (s < n_set && plan_entry_cmp(&set[s], &remove[r]) < 0);
+		const struct plan_entry *edit = is_set ? &set[s++] : &remove[r++];
+
+		put_back(ck, &rest, edit);
+		plan_check_set(ck, edit->topic, edit->partition, is_set ? edit : NULL);
+	}
+	put_back(ck, &rest, NULL);
+	ck->n_due = is_due ? ck->n_rows : 0;
+	mem_free(&rest.entries);
+	mem_free(&rest.rows);
+}
+
 void plan_check_topic(struct plan_check *ck, const char *topic)
 {
 	size_t at = plan_place(ck->plan, topic, INT32_MIN);

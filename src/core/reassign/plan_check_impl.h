@@ -161,6 +161,7 @@ uint16_t loads_dir(struct loads *loads, int32_t broker, const char *path);
 /* `sign` is 1, or -1 to take the step back. */
 void loads_add(struct loads *loads, const struct step *step, int sign);
 size_t loads_count(struct loads *loads, int32_t broker, int step_type);
+size_t loads_final_replicas(struct loads *loads, const struct broker *br);
 /* One for each of the broker's log dirs, of which there must be some. The caller frees them. */
 struct dir_use *loads_use(
 	struct loads *loads, const struct plan_facts *fa, const struct broker *br);

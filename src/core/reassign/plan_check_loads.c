@@ -140,6 +140,14 @@ size_t loads_count(struct loads *loads, int32_t broker, int step_type)
 	return load_of(loads, broker)->n_steps[step_type];
 }
 
+size_t loads_final_replicas(struct loads *loads, const struct broker *br)
+{
+	const size_t *n = load_of(loads, br->id)->n_steps;
+	size_t most = br->replicas + n[STEP_ADD];
+
+	return most > n[STEP_REMOVE] ? most - n[STEP_REMOVE] : 0;
+}
+
 /*
  * Kafka creates a log in the online dir with the fewest logs (LogManager.nextLogDirs). The order
  * of the new logs is assumed to be largest first.

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules for a plan as a whole. They read the sums, never the entries. */
+#include <string.h>
+
 #include "base/mem.h"
+#include "base/str.h"
 #include "core/cluster/health.h"
 #include "plan_check_impl.h"
 
@@ -21,10 +24,47 @@ static void check_other_cluster(struct report *rp, const struct plan_check *ck)
 			ck->n_missing_topics, ck->n_topics);
 }
 
+/* Whether the goal itself has said why the broker keeps replicas. */
+static bool is_explained(const struct plan *plan, int32_t broker)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (plan->findings[i].broker == broker && !plan->findings[i].topic)
+			return true;
+	return false;
+}
+
+static void check_emptied(struct report *rp, const struct plan_check *ck, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(ck->fa->cl, id);
+	size_t n = br ? loads_final_replicas(ck->loads, br) : 0;
+
+	if (n > 0 && !is_explained(ck->plan, id) && report_found(rp, KIND_BROKER_NOT_EMPTY))
+		report_text(rp, id, NULL,
+			"Broker %d still has %s after this plan. To empty the broker, make the "
+			"plan again for all topics.",
+			id, partitions_text(rp, n));
+}
+
+/* After edits, or with new partitions, "drain 8,9" and "replace 8=11" may miss their goal. */
+static void check_goal(struct report *rp, const struct plan_check *ck)
+{
+	const char *goal = ck->plan->goal;
+	char digits[UNITS_TEXT_MAX];
+	int64_t id;
+
+	if (!goal || ck->by_severity[SEVERITY_ERROR] ||
+		!(str_starts(goal, "drain ") || str_starts(goal, "replace ")))
+		return;
+	for (const char *at = strchr(goal, ' '); at; at = strchr(at + 1, ','))
+		if (str_copyn(digits, sizeof(digits), at + 1, strcspn(at + 1, ",= ")) &&
+			str_to_i64(digits, 0, INT32_MAX, &id))
+			check_emptied(rp, ck, (int32_t)id);
+}
+
 static void check_controller(struct report *rp, const struct cluster *cl)
 {
 	if (cluster_in_migration(cl)) {
-		if (report_found(rp, KIND_NO_CONTROLLER))
+		if (report_found(rp, KIND_KRAFT_MIGRATION))
 			report_text(rp, BROKER_NONE, NULL,
 				"The cluster is migrating to KRaft. The check used ZooKeeper's "
 				"data, which may be behind the KRaft controller's.");
@@ -197,6 +237,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	if (ck->n_rows == 0)
 		return;
 	check_other_cluster(rp, ck);
+	check_goal(rp, ck);
 	check_targets(rp, ck);
 	check_known(rp, ck);
 	check_throttle(rp, ck);

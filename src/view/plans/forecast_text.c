@@ -165,17 +165,21 @@ struct plan_lines plan_finding_lines(
 static const char *copy_text(const struct forecast *fc, struct arena *ar)
 {
 	const char *size = fc->bytes < 0 ? "an unknown amount" : bytes_text(ar, fc->bytes);
+	const char *targets;
 	size_t n_targets = 0;
 
 	for (size_t i = 0; i < fc->n_brokers; i++)
 		n_targets += fc->brokers[i].bytes_in != 0;
+	if (fc->bytes == 0)
+		return "no data";
 	if (n_targets == 0)
-		return fc->bytes == 0 ? "no data" : size;
+		return arena_printf(ar, "%s%s", size, fc->changes_dirs ? " between log dirs" : "");
+	targets = arena_printf(ar, "%s to %s%s", size, counted(ar, n_targets, "broker"),
+		fc->changes_dirs ? " and between log dirs" : "");
 	if (fc->throttle <= 0)
-		return arena_printf(
-			ar, "%s to %s, no throttle", size, counted(ar, n_targets, "broker"));
-	return arena_printf(ar, "%s to %s, at most %s/s%s", size, counted(ar, n_targets, "broker"),
-		bytes_text(ar, fc->throttle), n_targets > 1 ? " each" : "");
+		return arena_printf(ar, "%s, no throttle", targets);
+	return arena_printf(ar, "%s, at most %s/s%s", targets, bytes_text(ar, fc->throttle),
+		n_targets > 1 ? " each" : "");
 }
 
 static const char *time_text(const struct forecast *fc, struct arena *ar)

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The forecast of a plan, the measured rates behind it, and its text. */
+#include "plan_world.h"
+
+static struct forecast forecast(void)
+{
+	return forecast_of(check, ar);
+}
+
+static const char *forecast_text(void)
+{
+	struct forecast fc = forecast();
+
+	return joined(forecast_lines(&fc, ar));
+}
+
+/* Lets both partitions of "t" grow, and the brokers report. */
+static void produce(int seconds, int64_t rate)
+{
+	for (int p = 0; p < 2; p++)
+		fixture_plan_partition(fp, "t", p)->bytes += seconds * rate;
+	fp->fx->at += (seconds - 1) * INT64_C(1000);
+	apply();
+}
+
+static int64_t writes(void)
+{
+	return growth_writes(growth_topic(growth, cluster_topic_find(facts.cl, "t")), 0);
+}
+
+CLAIM(the_text_shows_each_affected_broker)
+{
+	struct plan_totals totals;
+
+	set("t", 0, "4,2/d2");
+	totals = plan_check_totals(check);
+	assert_string_equal(plan_summary_text(&totals, ar),
+		"1 partition changes, 191 MiB to copy; 0 errors, 0 warnings");
+	assert_string_equal(forecast_text(),
+		"Copy     191 MiB to 1 broker and between log dirs, at most 977 KiB/s\n"
+		"Time     1m29s to 3m51s, longer if producers write (not measured)\n\n"
+		"BROKER    REPLICAS     LEADERS    IN   OUT LOG DIR             NOW  PEAK   END\n"
+		"     1         1>0         1>0     0   95M /d1                 10%   10%    0%\n"
+		"     2           2           1     0     0 /d1                 20%   20%   10%\n"
+		"                                           /d2                  0%   10%   10%\n"
+		"     4         0>1         0>1   95M     0 /d1                  0%   10%   10%\n");
+}
+
+CLAIM(findings_of_one_kind_are_counted_and_wrapped)
+{
+	for (int p = 2; p < 135; p++)
+		set("t", p, "1,2");
+	assert_string_equal(joined(plan_finding_lines(check, 1, 60, ar)),
+		"ERROR    t 2: Partition 2 doesn't exist. The topic has 2\n"
+		"         partitions, numbered from 0.\n"
+		"         and 132 more (unknown-partition)\n");
+}
+
+CLAIM(any_is_the_online_dir_with_the_fewest_partitions_each_time)
+{
+	fixture_plan_dirs(fp, 3, 1000 * MB);
+	fixture_plan_broker(fp, 4)->offline_dirs = 1 << 2;
+	fixture_plan_topic(fp, "empty", "4 4 4", 0);
+	fixture_plan_topic(fp, "large", "4/d2", 500 * MB);
+	fixture_plan_topic(fp, "u", "1 1 1 1", 10 * MB);
+	apply();
+	for (int p = 0; p < 4; p++)
+		set("u", p, "4");
+	assert_int_equal(forecast().brokers[3].dirs[0].peak, 10 * MB);
+	assert_int_equal(forecast().brokers[3].dirs[1].peak, 530 * MB);
+	assert_int_equal(forecast().brokers[3].dirs[2].peak, -1);
+}
+
+CLAIM(a_leader_that_feeds_two_copies_takes_twice_as_long)
+{
+	set("t", 0, "3,4");
+	assert_int_equal(forecast().brokers[0].bytes_out, 200 * MB);
+	assert_int_equal(forecast().seconds_min, 189);
+	assert_int_equal(forecast().seconds_max, 231);
+}
+
+CLAIM(what_is_not_measured_is_unknown)
+{
+	facts.settings.throttle = 0;
+	set("t", 0, "1,4");
+	assert_int_equal(forecast().seconds_min, -1);
+	assert_int_equal(forecast().seconds_max, -1);
+	assert_int_equal(forecast().proposed_throttle, -1);
+	fixture_plan_broker(fp, 5)->n_dirs = 0;
+	fixture_plan_topic(fp, "u", "5", MB);
+	apply();
+	set("u", 0, "4/d2");
+	assert_int_equal(forecast().bytes, -1);
+	assert_int_equal(forecast().brokers[3].bytes_in, -1);
+	assert_int_equal(forecast().brokers[3].dirs[1].peak, -1);
+}
+
+CLAIM(a_produce_rate_needs_11_seconds_and_ignores_retention)
+{
+	apply();
+	produce(10, 500);
+	assert_int_equal(writes(), -1);
+	produce(5, -MB);
+	assert_int_equal(writes(), -1);
+	produce(1, 500);
+	assert_int_equal(writes(), 500);
+	produce(11, 0);
+	assert_int_equal(writes(), 0);
+	fixture_plan_delete(fp, "t");
+	fixture_plan_apply(fp);
+	fixture_plan_topic(fp, "t", "1,2 2,3", 900 * MB);
+	produce(20, 0);
+	assert_int_equal(writes(), -1);
+}
+
+CLAIM(a_copy_slower_than_the_producers_never_ends)
+{
+	set("t", 0, "1,4");
+	set("t", 1, "2,4");
+	apply();
+	produce(20, MB);
+	assert_true(forecast().never);
+	assert_int_equal(forecast().seconds_max, -1);
+	assert_int_equal(forecast().lowest_rate, MB + 1);
+	facts.settings.throttle = 2 * MB;
+	assert_false(forecast().never);
+	assert_int_equal(forecast().seconds_max, 275);
+	assert_contains(forecast_text(), "If all partitions start at once");
+}
+
+CLAIM(in_sync_followers_use_up_a_leader_throttle_that_is_already_set)
+{
+	facts.settings.throttle = 50 * MB;
+	set("t", 0, "1,4");
+	apply();
+	produce(20, MB);
+	configure("brokers/1", "leader.replication.throttled.rate", "1500000");
+	assert_false(forecast().never);
+	configure("topics/t", "leader.replication.throttled.replicas", "*");
+	assert_true(forecast().never);
+	assert_int_equal(forecast().lowest_rate, 2 * MB + 1);
+	assert_contains(forecast_text(), "leader.replication.throttled.rate is 1.4 MiB/s");
+}
+
+CLAIM(a_follower_list_of_all_replicas_uses_up_the_throttle)
+{
+	facts.settings.throttle = 2 * MB;
+	set("t", 0, "1,3");
+	apply();
+	produce(20, MB);
+	configure("topics/t", "follower.replication.throttled.replicas", "*");
+	assert_true(forecast().never);
+	facts.settings.throttle = 0;
+	configure("brokers/<default>", "follower.replication.throttled.rate", "3000000");
+	assert_int_equal(forecast().seconds_max, 143);
+}
+
+CLAIM(within_chooses_the_lowest_throttle_that_ends_in_time)
+{
+	facts.settings = (struct plan_settings){ .within = 600000 };
+	set("t", 0, "1,4");
+	assert_in_range(forecast().seconds_max, 599, 600);
+	assert_int_equal(forecast().proposed_throttle, forecast().throttle);
+	facts.settings.within = 2000;
+	assert_int_equal(forecast().throttle, 100 * MB);
+}
+
+CLAIM(half_of_the_highest_copy_rate_after_the_burst_is_proposed)
+{
+	static const int rates[] = { 0, 9, 4, 2 };
+
+	fixture_plan_topic(fp, "u", "1,4", 500 * MB);
+	fixture_plan_partition(fp, "u", 0)->adding = 1 << 1;
+	for (size_t i = 0; i < sizeof(rates) / sizeof(*rates); i++) {
+		fixture_plan_partition(fp, "u", 0)->copied += 11 * MB * rates[i];
+		produce(11, 0);
+	}
+	set("t", 0, "1,4");
+	assert_int_equal(forecast().proposed_throttle, 2 * MB);
+	facts.settings.within = 3600000;
+	assert_in_range(forecast().proposed_throttle, 28000, 32000);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		WORLD_TEST(the_text_shows_each_affected_broker),
+		WORLD_TEST(findings_of_one_kind_are_counted_and_wrapped),
+		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
+		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
+		WORLD_TEST(what_is_not_measured_is_unknown),
+		WORLD_TEST(a_produce_rate_needs_11_seconds_and_ignores_retention),
+		WORLD_TEST(a_copy_slower_than_the_producers_never_ends),
+		WORLD_TEST(in_sync_followers_use_up_a_leader_throttle_that_is_already_set),
+		WORLD_TEST(a_follower_list_of_all_replicas_uses_up_the_throttle),
+		WORLD_TEST(within_chooses_the_lowest_throttle_that_ends_in_time),
+		WORLD_TEST(half_of_the_highest_copy_rate_after_the_burst_is_proposed),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Each kind of finding of a plan's check, and when it stays away. */
+#include "plan_world.h"
+
+static bool add_kind(const struct plan_finding *finding, void *ctx)
+{
+	const char **text = ctx;
+
+	*text = arena_printf(ar, "%s%s%c:%s", *text, **text ? " " : "", "IWE"[finding->severity],
+		finding -> kind);
+	return true;
+}
+
+static const char *kinds(void)
+{
+	const char *text = "";
+
+	plan_check_all(check);
+	plan_check_each(check, add_kind, &text);
+	return text;
+}
+
+/* The plan has exactly these findings, and `part` is in their texts. */
+#define assert_found(expected, part) \
+	do { \
+		assert_string_equal(kinds(), expected); \
+		assert_contains(joined(plan_finding_lines(check, 9, 999, ar)), part); \
+	} while (0)
+
+/* The same after setting partition 0 of "t". */
+#define assert_list(list, expected, part) \
+	do { \
+		set("t", 0, list); \
+		assert_found(expected, part); \
+	} while (0)
+
+CLAIM(an_entry_has_a_change_and_bytes)
+{
+	static const struct {
+		const char *list;
+		enum plan_change change;
+		int64_t bytes;
+	} cases[] = {
+		{ "1/d1,2", PLAN_NONE, 0 },
+		{ "1/d2,2", PLAN_DIR, 100 * MB },
+		{ "2,1", PLAN_ORDER, 0 },
+		{ "1", PLAN_MOVE, 0 },
+		{ "1/d2,3,4", PLAN_MOVE, 300 * MB },
+		{ "1,1", PLAN_MOVE, -1 },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		set("t", 0, cases[i].list);
+		assert_int_equal(plan_check_effect(check, 0).change, cases[i].change);
+		assert_int_equal(plan_check_effect(check, 0).bytes, cases[i].bytes);
+	}
+}
+
+CLAIM(a_plan_without_copies_says_so)
+{
+	facts.settings = (struct plan_settings){ 0 };
+	assert_list("1,2", "I:no-change", "nothing to do");
+	assert_list("2,1", "I:order-only", "preferred leader 1 -> 2, no data copied");
+}
+
+CLAIM(a_list_names_different_brokers_that_exist)
+{
+	assert_list("1,4", "", "");
+	assert_list("", "E:empty-replicas", "empty");
+	assert_list("3,3,3", "E:duplicate-replica", "t 0: Broker 3 is in the replica list 3 times");
+	assert_list("1,9", "E:unknown-broker", "9 is not registered. Live brokers: 1, 2, 3, 4.");
+	assert_list("-1,9,9", "E:unknown-broker E:duplicate-replica E:unknown-broker", "Broker -1");
+	assert_list("1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1,1",
+		"E:too-many-replicas", "33 replicas");
+}
+
+CLAIM(topic_and_partition_must_exist)
+{
+	set("T", 0, "1,2");
+	assert_found("E:unknown-topic W:other-cluster", "Did you mean \"t\"?");
+	assert_found("E:unknown-topic W:other-cluster", "may belong to another cluster");
+	set("t", 7, "1,2");
+	assert_found("E:unknown-topic E:unknown-partition", "has 2 partitions");
+}
+
+CLAIM(a_broker_that_is_down_may_stay_but_not_be_added)
+{
+	fixture_plan_broker(fp, 2)->is_down = true;
+	fixture_plan_broker(fp, 3)->is_down = true;
+	apply();
+	assert_list("1,3", "E:broker-down", "Live brokers: 1, 4.");
+	assert_list("4,2", "W:dead-replica", "back in sync");
+	assert_list("1,4", "", "");
+	set("t", 1, "1,4");
+	assert_contains(kinds(), "W:no-leader W:all-replaced");
+}
+
+CLAIM(a_replica_that_stays_out_of_sync_is_a_warning)
+{
+	fixture_plan_partition(fp, "t", 0)->out_of_sync = 1 << 1;
+	apply();
+	assert_list("4,2", "W:out-of-sync", "broker 2");
+	assert_list("1,4", "", "");
+}
+
+CLAIM(a_log_dir_must_match_exactly)
+{
+	assert_list("1d2,2", "E:relative-dir", "\"d2\"");
+	assert_list("1/d2/,2", "E:unknown-dir", "trailing slash. Online log dirs: /d1, /d2.");
+}
+
+CLAIM(an_offline_dir_blocks_all_dir_moves_of_its_broker)
+{
+	fixture_plan_dirs(fp, 3, 1000 * MB);
+	fixture_plan_broker(fp, 1)->offline_dirs = 1 << 2;
+	apply();
+	assert_list("1/d3,2", "E:dir-offline", "/d3 of broker 1");
+	assert_list("1/d2,2", "E:dir-move-blocked", "Broker 1");
+	assert_list("1/d1,4", "", "");
+}
+
+CLAIM(the_version_of_a_target_decides)
+{
+	struct link_info link = { .state = LINK_UP, .least_version = KAFKA_VERSION(2, 7) };
+
+	fixture_plan_broker(fp, 3)->version = "2.8-IV1";
+	fixture_plan_broker(fp, 4)->version = "2.5-IV0";
+	fixture_plan_broker(fp, 4)->offline_dirs = 1;
+	apply();
+	assert_list("1,3", "W:cancel-leaves-data", "broker 3");
+	assert_list("1,4", "E:new-replica-blocked", "Broker 4");
+	model_apply(fp->fx->md, event_link(4, &link, (mono_ms){ 1 }, fixture_now(fp->fx)));
+	assert_found("W:target-has-offline-dir", "broker 4");
+	fixture_said(fp->fx, "link 4 connecting");
+	assert_found("W:target-has-offline-dir", "broker 4");
+}
+
+CLAIM(a_long_name_allows_no_log_dir)
+{
+	const char *name = arena_printf(ar, "%0214d", 0);
+
+	fixture_plan_topic(fp, name, "1,2", 1);
+	fixture_plan_topic(fp, name + 1, "1,2", 1);
+	apply();
+	set(name + 1, 0, "1/d2,2");
+	set(name, 0, "1,3");
+	assert_found("", "");
+	set(name, 0, "1/d2,2");
+	assert_found("E:name-too-long", "\"any\"");
+}
+
+CLAIM(a_topic_queued_for_deletion_is_refused)
+{
+	fixture_children(fp->fx, "/admin/delete_topics", (const char *[]){ "t", NULL });
+	assert_list("1,4", "E:topic-deleting", "queued for deletion");
+}
+
+CLAIM(a_partition_that_the_controller_moves_is_refused)
+{
+	fixture_plan_topic(fp, "t", "1,3,2 2,3", MB);
+	fixture_plan_partition(fp, "t", 0)->adding = 1 << 1;
+	fixture_plan_partition(fp, "t", 0)->removing = 1 << 2;
+	apply();
+	assert_list("1,4", "E:already-moving W:other-moves", "moving to 1,3,");
+}
+
+CLAIM(a_partition_in_the_reassignment_znode_is_refused)
+{
+	fixture_znode(fp->fx, "/admin/reassign_partitions",
+		"{\"version\":1,\"partitions\":[{\"topic\":\"t\",\"partition\":0,\"replicas\":[3,2]"
+		"}]}");
+	assert_list("1,4", "E:already-moving W:other-moves", "3,2, requested through /admin");
+}
+
+CLAIM(a_partition_with_a_future_replica_is_refused_unless_the_entry_does_nothing)
+{
+	fixture_plan_partition(fp, "t", 0)->future = 1;
+	apply();
+	assert_list("1,4", "E:already-moving", "to log dir /d2");
+	assert_list("1/d1,2", "E:already-moving", "Broker 1");
+	assert_list("1,2", "I:no-change", "");
+}
+
+CLAIM(min_isr_counts_where_the_replicas_change)
+{
+	assert_list("1", "W:no-spare-replica W:mixed-replication", "only 1 replica.");
+	configure("topics/t", "min.insync.replicas", "3");
+	assert_list("1,4", "E:below-min-isr", "2 replicas, but min.insync.replicas is 3");
+	assert_list("2,1", "I:order-only", "");
+}
+
+CLAIM(a_new_factor_for_the_whole_topic_is_no_finding)
+{
+	assert_list("1,2,3", "W:mixed-replication", "from 2 to 3");
+	set("t", 1, "2,3,4");
+	assert_found("", "");
+	set("t", 0, "1,2,3,4");
+	assert_found("W:mixed-replication W:mixed-replication", "");
+}
+
+CLAIM(a_plan_is_old_if_the_replicas_are_neither_origin_nor_target)
+{
+	struct plan_entry entry = entry_of("t", 0, "1,4");
+
+	entry.from = (const int32_t[]){ 1, 2 };
+	entry.n_from = 2;
+	plan_check_set(check, "t", 0, &entry);
+	assert_found("", "");
+	fixture_plan_topic(fp, "t", "2,1", 1);
+	apply();
+	assert_found("E:old-plan", "were 1,2 when the plan was made and are 2,1 now");
+	fixture_plan_topic(fp, "t", "1,4", 1);
+	apply();
+	assert_found("I:no-change", "");
+}
+
+CLAIM(sharing_a_rack_is_a_warning_if_it_can_be_avoided)
+{
+	for (int id = 1; id <= 4; id++)
+		fixture_plan_broker(fp, id)->rack = id % 2 ? "a" : "b";
+	fixture_plan_topic(fp, "t", "1,2", 1);
+	apply();
+	assert_list("1,3", "W:rack-spread", "Brokers 1 and 3 are both in rack a");
+	assert_list("1,2,3", "", "");
+	fixture_plan_broker(fp, 4)->rack = "c";
+	apply();
+	assert_found("W:rack-spread", "");
+}
+
+CLAIM(only_a_dir_that_receives_can_be_too_full_and_its_peak_counts)
+{
+	fixture_plan_topic(fp, "full", "4/d1", 990 * MB);
+	fixture_plan_topic(fp, "limit", "4/d2", 750 * MB);
+	fixture_plan_topic(fp, "u", "3/d2", 850 * MB);
+	apply();
+	assert_list("1,4/d2", "", "");
+	assert_list("1,3/d2", "W:dir-nearly-full", "Broker 3 /d2 reaches 95 %");
+	set("t", 1, "2,3/d2");
+	set("u", 0, "1/d2");
+	assert_found("E:dir-full W:all-replaced", "105 %");
+}
+
+CLAIM(copies_need_their_throttle)
+{
+	facts.settings = (struct plan_settings){ 0 };
+	assert_list("1/d2,2", "W:no-throttle", "between log dirs");
+	assert_list("1,4", "W:no-throttle", "--throttle");
+	facts.settings.within = 60000;
+	assert_found("", "");
+}
+
+CLAIM(a_missing_controller_is_a_warning)
+{
+	fixture_znode(fp->fx, "/controller", NULL);
+	assert_list("1,4", "W:no-controller", "");
+	fixture_znode(fp->fx, "/controller",
+		"{\"version\":2,\"brokerid\":9,\"timestamp\":\"1\",\"kraftControllerEpoch\":3}");
+	assert_found("W:kraft-migration", "KRaft");
+}
+
+CLAIM(what_brokers_did_not_report_is_one_warning_each)
+{
+	for (int id = 5; id <= 7; id++)
+		fixture_plan_broker(fp, id)->n_dirs = 0;
+	fixture_plan_topic(fp, "u", "5,6 6,5", MB);
+	apply();
+	set("u", 0, "5,7/x");
+	set("u", 1, "6,7");
+	assert_found("W:dirs-unknown W:sizes-unknown W:min-isr-unknown", "2 partitions");
+}
+
+CLAIM(a_volume_size_can_come_from_the_settings)
+{
+	const struct dir_size size = { BROKER_NONE, NULL, 101 * MB };
+
+	fixture_plan_dirs(fp, 2, 0);
+	apply();
+	assert_list("1,4", "W:volume-unknown", "--log-dir-size");
+	facts.settings.sizes = &size;
+	facts.settings.n_sizes = 1;
+	assert_found("E:dir-full", "99 %");
+}
+
+CLAIM(what_was_not_read_is_not_called_missing)
+{
+	fixture_children(fp->fx, "/brokers/topics", (const char *[]){ "t", "u", NULL });
+	set("u", 0, "1,2");
+	assert_found("W:not-checked", "1 partition whose");
+	fixture_new_epoch(fp->fx);
+	assert_found("W:stale W:not-checked", "stale");
+}
+
+CLAIM(a_drain_that_leaves_replicas_is_a_warning)
+{
+	plan->goal = "drain 9,2";
+	assert_list("1,4", "W:broker-not-empty", "Broker 2 still has 1 partition ");
+	set("t", 1, "4,3");
+	plan->goal = "replace 2=4";
+	assert_found("", "");
+}
+
+CLAIM(a_finding_of_the_goal_ends_with_an_edit_and_returns_with_its_undo)
+{
+	set("t", 0, "1,2");
+	plan_check_free(&check);
+	plan_report(plan, &plan->v[0], SEVERITY_ERROR, "cannot-place", "No room.");
+	check = plan_check_new(plan, &facts);
+	assert_list("1,4", "", "");
+	assert_int_equal(plan_check_totals(check).n_errors, 0);
+	assert_list("1,2", "E:cannot-place", "No room.");
+	assert_int_equal(plan_check_totals(check).n_errors, 1);
+	assert_int_equal(plan_check_effect(check, 0).severity, SEVERITY_ERROR);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		WORLD_TEST(an_entry_has_a_change_and_bytes),
+		WORLD_TEST(a_plan_without_copies_says_so),
+		WORLD_TEST(a_list_names_different_brokers_that_exist),
+		WORLD_TEST(topic_and_partition_must_exist),
+		WORLD_TEST(a_broker_that_is_down_may_stay_but_not_be_added),
+		WORLD_TEST(a_replica_that_stays_out_of_sync_is_a_warning),
+		WORLD_TEST(a_log_dir_must_match_exactly),
+		WORLD_TEST(an_offline_dir_blocks_all_dir_moves_of_its_broker),
+		WORLD_TEST(the_version_of_a_target_decides),
+		WORLD_TEST(a_long_name_allows_no_log_dir),
+		WORLD_TEST(a_topic_queued_for_deletion_is_refused),
+		WORLD_TEST(a_partition_that_the_controller_moves_is_refused),
+		WORLD_TEST(a_partition_in_the_reassignment_znode_is_refused),
+		WORLD_TEST(
+			a_partition_with_a_future_replica_is_refused_unless_the_entry_does_nothing),
+		WORLD_TEST(min_isr_counts_where_the_replicas_change),
+		WORLD_TEST(a_new_factor_for_the_whole_topic_is_no_finding),
+		WORLD_TEST(a_plan_is_old_if_the_replicas_are_neither_origin_nor_target),
+		WORLD_TEST(sharing_a_rack_is_a_warning_if_it_can_be_avoided),
+		WORLD_TEST(only_a_dir_that_receives_can_be_too_full_and_its_peak_counts),
+		WORLD_TEST(copies_need_their_throttle),
+		WORLD_TEST(a_missing_controller_is_a_warning),
+		WORLD_TEST(what_brokers_did_not_report_is_one_warning_each),
+		WORLD_TEST(a_volume_size_can_come_from_the_settings),
+		WORLD_TEST(what_was_not_read_is_not_called_missing),
+		WORLD_TEST(a_drain_that_leaves_replicas_is_a_warning),
+		WORLD_TEST(a_finding_of_the_goal_ends_with_an_edit_and_returns_with_its_undo),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
