@@ -24,6 +24,7 @@
 #include "core/problems/problems.h"
 #include "ui/console/console.h"
 #include "ui/console/frame.h"
+#include "ui/plan/planner.h"
 #include "ui/terminal/keymap.h"
 #include "ui/terminal/term.h"
 
@@ -90,6 +91,8 @@ static dur_ms ui_ripe_wait(const struct console *co)
 	struct replay_info re = session_replay(co->ss);
 	dur_ms wait = dur_sooner(problems_wait(co->problems, session_mono(co->ss)), deletions_wait(co->deletions, session_mono(co->ss)));
 
+	if (co->is_busy)
+		return 0;
 	wait = dur_sooner(wait, session_settle_wait(co->ss));
 	if (wait <= 0 || !re.is_replay)
 		return wait;
@@ -118,6 +121,7 @@ static void ui_frame(struct console *co)
 	/* The help wraps by the width, which only the last frame knows; a resize is followed by a second update. */
 	term_size(&co->width, &co->height);
 	view_resize(screens_top(&co->st)->view, co->width);
+	co->st.width = co->width;
 	console_update(co, &ch);
 	session_changes_clear(co->ss);
 	frame_paint(co);
@@ -221,6 +225,7 @@ int ui_run(struct session *ss, const struct options *opt)
 		sig = SIGHUP;
 	term_down();
 	ui_say_unanswered(&ui.co);
+	planner_report_unsaved(&ui.co);
 	console_fini(&ui.co);
 	return sig ? exit_status_of_signal(sig) : EXIT_DONE;
 }

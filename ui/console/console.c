@@ -12,6 +12,7 @@
 #include "core/cluster/cluster.h"
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
+#include "ui/plan/planner.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"
 #include "ui/views/scr_confirm.h"
@@ -19,6 +20,7 @@
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
 #include "view/list/table.h"
+#include "view/plans/plan_form.h"
 
 enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 
@@ -28,6 +30,7 @@ static const struct console_view console_view_list[] = {
 	{ "3", "brokers", ACTION_VIEW_BROKERS, &broker_list },
 	{ "4", "deletions", ACTION_VIEW_DELETIONS, &deletion_list },
 	{ "6", "dirs", ACTION_VIEW_DIRS, &dir_list },
+	{ "7", "plan", ACTION_VIEW_PLAN, &goal_page },
 	{ "8", "journal", ACTION_VIEW_JOURNAL, &journal_list },
 	{ "?", "help", ACTION_HELP, &help_page },
 };
@@ -61,7 +64,7 @@ static void console_open(struct console *co, const struct view_type *type, const
 }
 
 /* All of a view: a filter that the row of another view set is dropped, one that was typed stays. */
-static void console_view(struct console *co, const struct view_type *type)
+void console_view(struct console *co, const struct view_type *type)
 {
 	if (screens_top(&co->st)->type != type) {
 		console_change_away(co);
@@ -187,6 +190,7 @@ void console_update(struct console *co, const struct changes *ch)
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_change_update(co, differs ? NULL : ch);
+	planner_update(co, ch);
 	screens_update(&co->st, ch, session_now(co->ss));
 }
 
@@ -247,6 +251,8 @@ void console_move(struct console *co, enum action a)
 
 static void console_act(struct console *co, enum action a, const char *arg)
 {
+	if (planner_act(co, a, arg))
+		return;
 	switch (a) {
 	case ACTION_OPEN:
 		if (!console_acts_enter(co))
@@ -430,8 +436,10 @@ static void console_candidates(void *ctx, prompt_take_fn *take, void *take_ctx)
 			take(take_ctx, line);
 }
 
-static enum prompt_result console_prompt_paste(struct console *co, const struct term_event *ev)
+enum prompt_result console_prompt_edit(struct console *co, const struct term_event *ev)
 {
+	if (ev->key != KEYS_PASTE)
+		return prompt_key(&co->pr, ev->key);
 	if (ev->text)
 		return prompt_paste(&co->pr, ev->text, ev->n);
 	str_printf(co->pr.note, sizeof(co->pr.note), "not pasted: the text is too long or incomplete");
@@ -444,7 +452,7 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 
 	if (co->pr.kind == PROMPT_CONFIRM && console_change_key(co, ev))
 		return;
-	re = ev->key == KEYS_PASTE ? console_prompt_paste(co, ev) : prompt_key(&co->pr, ev->key);
+	re = console_prompt_edit(co, ev);
 
 	if (re == PROMPT_COMPLETE)
 		re = prompt_complete(&co->pr, console_candidates, co) ? PROMPT_EDITED : PROMPT_MOVED;
@@ -526,7 +534,7 @@ void console_key(struct console *co, const struct term_event *ev)
 	struct screen *sc = screens_top(&co->st);
 
 	co->dirty = true;
-	if (ev->key == KEYS_RESIZE)
+	if (ev->key == KEYS_RESIZE || planner_key(co, ev))
 		return;
 	if (co->pr.kind != PROMPT_NONE) {
 		if (keymap_find(IN_ALL, ev->key) == ACTION_REPAINT)
@@ -579,6 +587,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	co->st.policy = &opt->policy;
 	co->marks = choice_new();
 	co->st.marks = co->marks;
+	planner_init(co);
 	operate_init(&co->op, opt, ss);
 	co->st.change = &co->op;
 	session_on_replay_step(ss, console_on_replay_step, co);
@@ -593,6 +602,7 @@ void console_fini(struct console *co)
 {
 	session_on_replay_step(co->ss, NULL, NULL);
 	screens_fini(&co->st);
+	planner_fini(co);
 	operate_fini(&co->op);
 	console_pattern_close(co);
 	console_range_drop(co);

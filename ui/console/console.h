@@ -44,6 +44,7 @@ struct console {
 	struct preview preview;          /* its last look */
 	struct operate op;               /* the gate, with the change in progress */
 	bool asks_cluster;               /* the confirmation is at its second question */
+	struct planner *planner;
 	struct prompt pr;
 	struct query before;             /* the filter before the prompt that changes it, */
 	struct tablewin_saved before_tw; /* and where the cursor was */
@@ -54,6 +55,7 @@ struct console {
 	bool is_until_deleted;           /* the message says that topics are queued: it goes when they are deleted */
 	bool is_shown;                   /* it has been on the screen: the next key may take it away */
 	bool dirty;                      /* something typed shows */
+	bool is_busy;                    /* a plan is being checked, a slice in each frame */
 	bool is_sorting;                 /* the next key chooses the column to sort by */
 	bool quit;
 	wall_ms unknown_at;              /* the last request that nobody knows the outcome of; {0} none */

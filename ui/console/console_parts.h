@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the files of ui/console/console share, and nobody else. Thread: UI thread. */
+/* What the files of ui/console and ui/plan share. Thread: UI thread. */
 #ifndef UI_CONSOLE_CONSOLE_PARTS_H
 #define UI_CONSOLE_CONSOLE_PARTS_H
 
 #include "ui/console/console.h"
 
 /* console.c */
+void console_view(struct console *co, const struct view_type *type);
+enum prompt_result console_prompt_edit(struct console *co, const struct term_event *ev); /* a key or pasted text */
 void console_move(struct console *co, enum action a);
 
 /* console_told.c: the line of messages (console.h); requests of which nobody knows the outcome */

@@ -11,6 +11,7 @@
 #include "core/change/command.h"
 #include "core/change/record.h"
 #include "ui/console/status.h"
+#include "ui/plan/planner.h"
 
 /* ---- the line of messages ----------------------------------------------------------------------- */
 
@@ -63,7 +64,7 @@ void console_quit(struct console *co)
 	char id[RECORD_ID_MAX];
 
 	if (out == co->quit_told || out == 0) {
-		co->quit = true;
+		co->quit = planner_may_drop(co);
 		return;
 	}
 	co->quit_told = out;

@@ -5,10 +5,12 @@
 
 #include "app/options.h"
 #include "app/session.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "ui/terminal/canvas.h"
 #include "ui/console/console.h"
+#include "ui/plan/planner.h"
 #include "ui/terminal/layout.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
@@ -335,6 +337,40 @@ static void frame_sort(const struct console *co, const struct layout *lo)
 	}
 }
 
+/* Explains the plan's row or question, and takes its lines from the content. */
+static void frame_footer(const struct console *co, struct layout *lo)
+{
+	struct plan_footer footer = planner_footer(co);
+	int lines = footer.height < lo->content_height / 3 ? footer.height : lo->content_height / 3;
+	bool has_hint = footer.hint.text && (lines > 1 || !footer.text.text);
+
+	lo->content_height -= lines;
+	if (footer.text.text) {
+		int used = frame_paragraph(-1, lo->width, lines - has_hint, 0, footer.text.text);
+
+		frame_paragraph(lo->message - has_hint - used, lo->width, used, frame_cell(footer.text.style), footer.text.text);
+	}
+	if (has_hint)
+		canvas_put(1, lo->message - 1, lo->width - 1, frame_cell(footer.hint.style), footer.hint.text);
+}
+
+/* Paints the line editor over the cell that is being edited. False if there is none, or no room. */
+static bool frame_cell_editor(const struct console *co, const struct layout *lo)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const struct lineedit *le = &co->pr.le;
+	int col = planner_edited_column(co), need = canvas_columns(le->text) + 1, width = 0;
+	int x = col < 0 ? -1 : tablewin_column_x(&sc->tw, screen_table(sc), lo->width, (size_t)col, &width);
+	int y = co->table_y + 1 + (int)(sc->tw.row - sc->tw.top);
+
+	if (x < 0 || x + need > lo->width)
+		return false;
+	canvas_put(x, y, need > width ? need : width, STYLE_STRONG, le->text);
+	canvas_cursor(x + (int)utf8_columnsn(le->text, le->at), y);
+	canvas_put(1, lo->message, lo->width - 1, STYLE_DIM, co->pr.note);
+	return true;
+}
+
 /* ---- the last two lines --------------------------------------------------------------- */
 
 static void frame_prompt(const struct console *co, const struct layout *lo)
@@ -401,6 +437,8 @@ static void frame_say(const struct console *co, const struct layout *lo)
 
 static void frame_message(const struct console *co, const struct layout *lo)
 {
+	if (frame_cell_editor(co, lo))
+		return;
 	if (co->is_sorting)
 		canvas_put(1, lo->message, lo->width - 1, STYLE_STRONG, "Sort by which column? Press its letter.");
 	else if (co->pr.kind != PROMPT_NONE)
@@ -444,10 +482,10 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 		const struct action_row *ar = keymap_row(a);
 		bool clears = a == ACTION_ESCAPE && screens_top(&co->st)->qu.text[0];
 		bool cancels = a == ACTION_ESCAPE && frame_is_text(co, ACTION_BACK);
-		bool is_next = (a == ACTION_DELETE || a == ACTION_ELECT) && co->marked.topics > 0;
+		bool is_next = (a == ACTION_DELETE || a == ACTION_REASSIGN || a == ACTION_ELECT) && co->marked.topics > 0;
 		bool keep = a == ACTION_HELP || a == ACTION_BACK || clears || cancels || is_next || where == IN_PROMPT;
 
-		if (!(ar->where & where) || !(*ar->label || clears || cancels) || !console_key_works(co, a) || frame_is_text(co, a))
+		if (!(ar->where & where) || !(*ar->label || clears || cancels) || !console_key_works(co, a) || !planner_key_works(co, a) || frame_is_text(co, a))
 			continue;
 		if (co->pr.kind == PROMPT_CONFIRM && (a == ACTION_LINE_COMPLETE || a == ACTION_LINE_OLDER))
 			continue;
@@ -498,6 +536,8 @@ void frame_paint(struct console *co)
 	if (lo.too_small) {
 		frame_too_small(&lo);
 	} else {
+		arena_clear(co->ar);
+		frame_footer(co, &lo);
 		frame_sync(co, &lo);
 		frame_status(co, &lo);
 		frame_views(co, &lo);

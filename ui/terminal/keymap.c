@@ -120,6 +120,9 @@ const char *keymap_place(unsigned where)
 	switch (where) {
 	case IN_ALL: return "Everywhere";
 	case IN_LISTS: return "Lists";
+	case IN_WRITING: return "Everywhere but in a plan";
+	case IN_PLANNED: return "Plan: from the form on";
+	case IN_REASSIGNING: return "Topics, brokers, log dirs and their replicas";
 	case IN_OPENING: return "Rows that can be opened";
 #define PAGE(id, title) case IN_##id: return title;
 #define LIST(id, type, title, words) PAGE(id, title)

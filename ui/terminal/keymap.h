@@ -29,7 +29,11 @@ enum key {
 enum {
 	IN_REPLAY = 1 << PLACES,
 	IN_PROMPT = IN_REPLAY << 1,
-	IN_OPENING = IN_ALL & ~(IN_TOPIC | IN_CONFIRM | IN_HELP) /* where a row can be opened */
+	IN_PLANNED = IN_PLAN | IN_CHECK | IN_RUN, /* the screens of an open plan */
+	IN_PLANNING = IN_GOALS | IN_PLANNED,
+	IN_WRITING = IN_ALL & ~IN_PLANNED,
+	IN_REASSIGNING = IN_TOPICS | IN_TOPIC | IN_BROKERS | IN_BROKER | IN_DIRS | IN_DIR,
+	IN_OPENING = IN_ALL & ~(IN_PLANNING | IN_TOPIC | IN_CONFIRM | IN_HELP) /* where a row can be opened */
 };
 
 enum action {
@@ -61,7 +65,7 @@ bool keymap_next_key(const char **at, int32_t *key);
 enum { KEYMAP_KEY_MAX = 16 };
 const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX]);
 
-/* The title of a place, for help and manual: "Topics". `where` is one bit, IN_OPENING, IN_LISTS or IN_ALL. */
+/* The title of a place, for help and manual: "Topics". `where` is one bit, or a set that actions.def uses. */
 const char *keymap_place(unsigned where);
 
 #endif

@@ -1,12 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ui/terminal/paste.h"
 
+#include "base/array.h"
+
 static const char paste_end_mark[] = "\033[201~";
 
 enum { PASTE_MARK_LEN = sizeof(paste_end_mark) - 1 };
 
+void paste_fini(struct paste *pa)
+{
+	mem_free(&pa->text);
+	*pa = (struct paste){ 0 };
+}
+
 void paste_begin(struct paste *pa, mono_ms now)
 {
+	array_reserve(pa->text, pa->cap, 1); /* an empty paste has a text, too */
 	pa->is_under_way = true;
 	pa->n = pa->n_mark = 0;
 	pa->is_cut = false;
@@ -16,7 +25,7 @@ void paste_begin(struct paste *pa, mono_ms now)
 static void paste_add(struct paste *pa, char c)
 {
 	if (pa->n < PASTE_MAX)
-		pa->text[pa->n++] = c;
+		*array_push(pa->text, pa->n, pa->cap) = c;
 	else
 		pa->is_cut = true;
 }

@@ -14,12 +14,12 @@
 
 #include "base/units.h"
 
-enum { PASTE_MAX = 4096, PASTE_WAIT_MS = 2000 };
+enum { PASTE_MAX = 4 * 1024 * 1024 /* a pasted plan */, PASTE_WAIT_MS = 2000 };
 
 struct paste {
 	bool is_under_way;
-	char text[PASTE_MAX];          /* as sent: line ends and all */
-	size_t n;
+	char *text;                    /* as sent: line ends and all */
+	size_t n, cap;
 	bool is_cut;                   /* there was more than PASTE_MAX */
 	size_t n_mark;                 /* bytes of the end's mark that may be coming */
 	mono_ms last;                  /* byte */
@@ -32,6 +32,7 @@ enum paste_result {
 	PASTE_LOST      /* what did not end is over; `text` is nothing */
 };
 
+void paste_fini(struct paste *pa);
 void paste_begin(struct paste *pa, mono_ms now);
 /* The next byte; -1: a key that is none, such as an arrow. */
 enum paste_result paste_take(struct paste *pa, int byte, mono_ms now);

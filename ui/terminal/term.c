@@ -343,6 +343,7 @@ void term_down(void)
 	exit_on_restore(NULL);
 	term_return_stderr();
 	term_catch_stop(false);
+	paste_fini(&term.keys.paste);
 	delscreen(term.scr);
 	term.scr = NULL;
 }

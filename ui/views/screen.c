@@ -141,6 +141,9 @@ struct screen *screens_push(struct screens *st, const struct view_type *type, co
 		screen_free(&st->v[--st->n]);
 	view_take_problems(sc->view, st->problems);
 	view_take_deletions(sc->view, st->deletions);
+	if (st->width > 0)
+		view_resize(sc->view, st->width);
+	sc->view->form = st->form;
 	sc->view->marks = st->marks;
 	sc->view->operate = st->change;
 	sc->view->policy = st->policy;

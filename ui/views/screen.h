@@ -18,7 +18,7 @@
 #include "ui/views/tablewin.h"
 #include "view/list/view.h"
 
-enum { SCREENS_MAX = 8 };
+enum { SCREENS_MAX = 16 };
 
 struct screen {
 	uint32_t magic;
@@ -36,12 +36,14 @@ struct screen {
 struct screens {
 	const struct cluster *cl;
 	const struct policy *policy;
+	const struct plan_form *form;
 	const struct problems *problems;
 	const struct deletions *deletions;
 	const struct choice *marks; /* handed to each that is opened; NULL: none */
 	const struct operate *change; /* the same */
 	struct screen *v[SCREENS_MAX]; /* v[n - 1] is on view */
 	size_t n;
+	int width; /* of the terminal; 0: unknown */
 };
 
 void screens_init(struct screens *st, const struct cluster *cl);

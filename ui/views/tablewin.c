@@ -369,6 +369,21 @@ void tablewin_paint(const struct tablewin *tw, const struct table *tb, int x, in
 	strset_fini(&na.set);
 }
 
+int tablewin_column_x(const struct tablewin *tw, const struct table *tb, int width, size_t col, int *columns)
+{
+	struct tablewin_cols tc;
+	int at = TABLEWIN_MARK;
+
+	tablewin_cols(tw, tb, width, &tc);
+	for (size_t i = 0; i < tc.tb.n_cols; i++) {
+		*columns = tc.widths[i];
+		if (*columns > 0 && tc.map[i] == col)
+			return at;
+		at += *columns + (*columns > 0);
+	}
+	return -1;
+}
+
 enum tablewin_hit tablewin_hit(const struct tablewin *tw, const struct table *tb, int width, int dx, int dy, size_t *which)
 {
 	struct tablewin_cols tc;

@@ -59,6 +59,9 @@ void tablewin_saved_fini(struct tablewin_saved *saved);
 void tablewin_paint(const struct tablewin *tw, const struct table *tb, int x, int y, int width, int height,
 	struct arena *ar);
 
+/* Where a column begins, and its width in *columns. Returns -1 if it is hidden. */
+int tablewin_column_x(const struct tablewin *tw, const struct table *tb, int width, size_t col, int *columns);
+
 /* What stands at a place of the rectangle last painted into: TABLEWIN_HEADER with the column, a row, or nothing. */
 enum tablewin_hit { TABLEWIN_NOTHING, TABLEWIN_HEADER, TABLEWIN_ROW };
 enum tablewin_hit tablewin_hit(const struct tablewin *tw, const struct table *tb, int width, int dx, int dy, size_t *which);

@@ -46,6 +46,7 @@ struct view {
 	const struct deletions *deletions;
 	const struct choice *marks;
 	const struct policy *policy;
+	const struct plan_form *form;
 	const struct journal_facts *journal;
 	const struct operate *operate; /* only code in ui can look into it */
 
@@ -162,6 +163,8 @@ void view_legend(struct view *view, const char *entry);
 void view_empty(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Sets the reason for an empty list to "6 topics, none match /x/". `all` is "6 topics". */
 void view_no_match(struct view *view, const char *all);
+/* For a list that sets widths or titles itself. */
+struct column *view_column_at(struct view *view, int col);
 /* Lets a column of a list widen only into spare room. */
 void view_narrow(struct view *view, const char *name);
 

@@ -207,6 +207,11 @@ void list_set_widths(struct list *list)
 		list->cols[tb->sort_col].need = 0;
 }
 
+struct column *view_column_at(struct view *view, int col)
+{
+	return &view->list->cols[col];
+}
+
 void view_narrow(struct view *view, const char *name)
 {
 	int col = view_column(view->type, name);

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "view/plans/plan_form.h"
+
 struct checked {
 	const struct plan_check *ck;
 	size_t at;
@@ -20,7 +22,8 @@ void plan_item_load(
 	*checked = (struct checked){ ck, at };
 	it->of = entry;
 	it->extra = checked;
-	it->tp = cluster_topic_find(it->cl, entry->topic);
+	if (!it->tp || strcmp(it->tp->name, entry->topic) != 0)
+		it->tp = cluster_topic_find(it->cl, entry->topic);
 	it->pt = it->tp ? topic_partition_find(it->tp, entry->partition) : NULL;
 }
 
@@ -115,24 +118,9 @@ static struct value get_present_dirs(const struct item *it)
 	return is_known ? value_json(list) : value_unknown();
 }
 
-/* "d1" for /data/d1, but the whole path if that is ambiguous or the broker has no such dir. */
-static const char *short_dir(const struct cluster *cl, int32_t broker, const char *path)
-{
-	const struct broker *br = cluster_broker_find(cl, broker);
-	const char *tail = strrchr(path, '/');
-	size_t n_alike = 0;
-
-	if (!br || !tail || !disks_dir(br->disks, path))
-		return path;
-	for (size_t i = 0; i < br->disks->n_dirs; i++)
-		n_alike += str_ends(br->disks->dirs[i].path, tail);
-	return n_alike == 1 ? tail + 1 : path;
-}
-
 static struct value get_new_dirs(const struct item *it)
 {
 	const struct plan_entry *entry = it->of;
-	struct strbuf sb;
 
 	if (entry && it->form == FORM_DATA) {
 		json_t *list = json_array();
@@ -143,12 +131,7 @@ static struct value get_new_dirs(const struct item *it)
 	}
 	if (!entry || !entry->dirs)
 		return value_ranked(0, CELL_DIM, "any");
-	strbuf_init(&sb);
-	for (size_t i = 0; i < entry->n_replicas; i++)
-		if (entry->dirs[i])
-			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", entry->replicas[i],
-				short_dir(it->cl, entry->replicas[i], entry->dirs[i]));
-	return value_text(item_take(it, &sb));
+	return value_text(plan_dirs_text(it->cl, entry, it->ar));
 }
 
 static struct value get_bytes(const struct item *it)
@@ -189,15 +172,46 @@ static struct value get_finding(const struct item *it)
 	return value_ranked(severity, styles[severity], item_take(it, &sb));
 }
 
+static struct value get_severity(const struct item *it)
+{
+	return value_text(severity_name(effect_of(it).severity));
+}
+
+static struct value is_outdated(const struct item *it)
+{
+	return value_of(VALUE_BOOL, it->of && plan_entry_is_outdated(it->of, it->pt));
+}
+
+/* The role of the matrix's broker number it->arg. */
+static struct value get_role(const struct item *it)
+{
+	size_t at = it->view->form->first_broker + it->arg;
+	int32_t broker = at < it->cl->n_brokers ? it->cl->brokers[at]->id : BROKER_NONE;
+	int32_t ids[REPLICAS_MAX];
+	bool has_now = ids_has(ids, replicas_of(it, NOW, ids), broker);
+	size_t n = replicas_of(it, NEW, ids);
+
+	if (n == 0 || !ids_has(ids, n, broker))
+		return has_now ? value_ranked(2, CELL_BUSY, "-") : value_ranked(0, CELL_DIM, ".");
+	if (has_now)
+		return value_ranked(1, CELL_NORMAL, ids[0] == broker ? "L" : "R");
+	return value_ranked(3, CELL_BUSY, ids[0] == broker ? "L+" : "R+");
+}
+
+/* clang-format off */
+#define FILTER_WORDS \
+	{ get_severity, .word = "error", "has an error" }, \
+	{ get_severity, .word = "warning", "has a warning, and no error" }, \
+	{ is_outdated, .word = "outdated", "was reassigned since the plan was made" }
+/* clang-format on */
+
 const struct field plan_fields[] = {
-	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12, .fit = 16, .max = 60,
-		.json = "topic" },
-	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4, .fit = 7,
-		.json = "partition" },
-	{ get_replicas, "NOW", "now", .arg = NOW, .min = 7, .fit = 20, .json = "replicas" },
-	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .fit = 20, .json = "target_replicas" },
-	{ get_new_dirs, "LOG DIRS", "dirs", FIELD_GROWS | FIELD_BY_TEXT, .min = 8, .fit = 10,
-		.max = 40, .need = 2, .json = "target_log_dirs" },
+	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12, .max = 60, .json = "topic" },
+	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4, .json = "partition" },
+	{ get_replicas, "NOW", "now", .arg = NOW, .min = 7, .json = "replicas" },
+	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .json = "target_replicas" },
+	{ get_new_dirs, "LOG DIRS", "dirs", FIELD_GROWS | FIELD_BY_TEXT, .min = 8, .max = 40,
+		.need = 2, .json = "target_log_dirs" },
 	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 3, .json = "bytes_to_copy" },
 	{ get_finding, "FINDING", "finding", FIELD_GROWS | FIELD_BIG_FIRST, .min = 16, .max = 100,
 		.need = 1 },
@@ -205,5 +219,27 @@ const struct field plan_fields[] = {
 	{ get_difference, .arg = NEW, .json = "adding" },
 	{ get_difference, .arg = NOW, .json = "removing" },
 	{ get_change, .json = "change" },
+	FILTER_WORDS,
+	{ 0 },
+};
+
+#define BROKER(i) \
+	{ \
+		get_role, "", "", FIELD_AMOUNT, .arg = (i) \
+	}
+#define BROKERS(i) BROKER(i), BROKER((i) + 1), BROKER((i) + 2)
+
+const struct field matrix_fields[] = {
+	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12 },
+	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4 },
+	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7 },
+	BROKERS(0),
+	BROKERS(3),
+	BROKERS(6),
+	BROKERS(9),
+	BROKERS(12),
+	BROKERS(15),
+	BROKERS(18),
+	FILTER_WORDS,
 	{ 0 },
 };

@@ -12,7 +12,7 @@ static mono_ms now;
 
 static void begin(void)
 {
-	memset(&pa, 0, sizeof(pa));
+	paste_fini(&pa);
 	now = (mono_ms){ 1000 };
 	paste_begin(&pa, now);
 }

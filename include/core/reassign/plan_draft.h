@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A draft is a plan followed by its edits, so that keeping an edit costs what the edit changed.
+ *
+ * Each record is a line "KIND BYTES HASH" and that many bytes of JSON. A "finding" of the goal or
+ * the reader comes before the "plan". An edit is a "remove" and then a "set". Pure.
+ */
+#ifndef CORE_REASSIGN_PLAN_DRAFT_H
+#define CORE_REASSIGN_PLAN_DRAFT_H
+
+#include "core/reassign/plan_edit.h"
+
+/* A draft on disk. */
+struct draft_info {
+	const char *path, *name;
+	wall_ms changed;
+	bool is_open; /* in another console */
+};
+
+struct draft_list {
+	struct draft_info *v; /* newest first */
+	size_t n, cap;
+};
+
+void plan_draft_put_plan(struct strbuf *out, const struct plan *plan);
+void plan_draft_put_patch(struct strbuf *out, const struct plan_patch *patch);
+/* Restores all that precedes the first damaged record. Returns NULL if the plan is damaged. */
+struct plan_editor *plan_draft_read(
+	const struct strbuf *text, const struct plan_facts *fa, bool *is_whole);
+
+#endif

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Edits a checked plan, with undo and redo. Every edit is a patch, and applying a patch gives the
+ * patch that undoes it. Pure.
+ */
+#ifndef CORE_REASSIGN_PLAN_EDIT_H
+#define CORE_REASSIGN_PLAN_EDIT_H
+
+#include "base/err.h"
+#include "base/str.h"
+#include "core/reassign/plan_check.h"
+
+struct plan_key {
+	const char *topic;
+	int32_t partition;
+};
+
+struct plan_entries {
+	struct plan_entry *v;
+	size_t n, cap;
+};
+
+/* Names each partition once, and borrows what its entries point to. */
+struct plan_patch {
+	struct plan_entries set, remove;
+};
+
+struct plan_editor {
+	struct plan *plan;
+	struct plan_check *check;
+	const struct cluster *cl;
+	struct plan_patch staged;
+	struct arena *ar;          /* for the staged entries */
+	struct plan_patch preview; /* undoes the preview */
+	struct plan_patch *steps;  /* the first `n_done` undo, the others redo */
+	size_t n_done, n_steps, cap_steps;
+	struct plan_key last; /* a partition of the last step that was done, undone or redone */
+	struct strbuf draft;  /* the caller appends this to the draft's file, and clears it */
+};
+
+/* Sets `from` to the present replicas where a file had none. Call it before the check. */
+void plan_add_origins(struct plan *plan, const struct cluster *cl);
+
+/* Takes the plan, and borrows the facts. */
+struct plan_editor *plan_editor_new(struct plan *plan, const struct plan_facts *fa);
+void plan_editor_free(struct plan_editor **pp);
+
+/* The partition's entry, else its present assignment in `ar`. False if it has neither. */
+bool plan_edit_entry(const struct plan_editor *ed, struct plan_key key, struct arena *ar,
+	struct plan_entry *out);
+/* The present replicas are neither the entry's `from` nor its target. `pt` may be NULL. */
+bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt);
+
+/* These stage an edit. An entry that would leave its partition as it is now is removed. */
+void plan_edit_set(struct plan_editor *ed, const struct plan_entry *entry);
+void plan_edit_remove(struct plan_editor *ed, struct plan_key key);
+/* A broker that stays keeps its log dir. */
+void plan_edit_replicas(
+	struct plan_editor *ed, struct plan_key key, const int32_t *ids, uint16_t n);
+void plan_edit_replace(struct plan_editor *ed, struct plan_key key, const struct ids *brokers,
+	const struct ids *replacements);
+void plan_edit_copy(struct plan_editor *ed, struct plan_key key, struct plan_key source);
+/* Makes the present replicas the `from` of an outdated entry. */
+void plan_edit_accept(struct plan_editor *ed, struct plan_key key);
+
+/* Applies the staged edits until plan_edit_cancel, which must come before any other edit. */
+void plan_edit_preview(struct plan_editor *ed);
+void plan_edit_cancel(struct plan_editor *ed);
+/* These return the number of partitions that changed. All staged edits are one step. */
+size_t plan_edit_commit(struct plan_editor *ed);
+size_t plan_edit_undo(struct plan_editor *ed);
+size_t plan_edit_redo(struct plan_editor *ed);
+
+#endif

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the plan view, which outlives its screens, and the pages that show it. Pure. */
+#ifndef VIEW_PLANS_PLAN_FORM_H
+#define VIEW_PLANS_PLAN_FORM_H
+
+#include "core/goals/goal.h"
+#include "core/reassign/plan_draft.h"
+#include "view/list/view.h"
+#include "view/plans/plan_input.h"
+
+enum { PLAN_NAME_MAX = 40 };
+
+struct plan_form {
+	struct plan_facts fa;
+	struct growth *growth;
+
+	/* For the menu. */
+	struct strset scope;       /* goals move only these topics; empty: all */
+	char origin[VIEW_ARG_MAX]; /* "8" or "8:/data/d1", where R was pressed; may be "" */
+	struct draft_list drafts;
+	struct err drafts_error;
+
+	struct plan_editor *ed;   /* NULL: there is no plan */
+	char name[PLAN_NAME_MAX]; /* safe in a file name */
+	char path[VIEW_ARG_MAX];  /* of the file that it was loaded from or saved to; may be "" */
+	struct strset topics;     /* the scope that it was made with */
+	struct err draft_error;   /* why the draft lacks the last edits */
+	bool is_saved;
+	bool has_chosen_throttle; /* else the proposed throttle applies */
+
+	struct map *selected; /* a set of row keys */
+	bool shows_all, is_typing;
+	size_t first_broker;        /* index of the matrix's first column */
+	uint64_t version, rows_gen; /* rise with every change, and when rows must be listed again */
+	bool is_stale;              /* the cluster has changed since the last whole check */
+	bool is_checking;
+	mono_ms next_check, last_key;
+};
+
+void plan_form_init(
+	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings);
+void plan_form_fini(struct plan_form *form);
+/* Takes the editor, in place of the earlier plan. */
+void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name);
+/* Call this after a step that changed `n` partitions. */
+void plan_form_edited(struct plan_form *form, size_t n);
+/* Follows the cluster. Checks a plan that is shown in slices, and returns true if more are due. */
+bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_shown, mono_ms now);
+/* Checks the whole plan now, if the cluster has changed. */
+void plan_form_check(struct plan_form *form);
+
+/* A row's key is "topic-partition". plan_key_parse gives a NULL topic for any other text. */
+const char *plan_key_text(struct plan_key key, struct arena *ar);
+struct plan_key plan_key_parse(const char *text, struct arena *ar);
+
+/* Writes the five steps as the title. From step 2 on, also the plan's name and totals. */
+void plan_describe_step(struct view *view, int step);
+enum cell_style plan_severity_style(enum severity severity);
+
+/* A goal in the menu. Its row's key is goal_name(). */
+struct goal_row {
+	const char *title, *summary;
+	const char *question; /* NULL: the goal has no argument */
+	enum plan_input input;
+	const char *help;
+};
+
+extern const struct goal_row goal_rows[GOAL_KINDS];
+
+/* The keys of other rows. A draft's key is its path, and a finding's is "NUMBER:ROW-KEY". */
+#define PLAN_ROW_CONTINUE "continue"
+#define PLAN_ROW_LOAD "load"
+#define PLAN_ROW_BY_HAND "by-hand"
+
+extern const struct view_type goal_page, plan_matrix, check_page, run_page;
+
+#endif

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Prints, reads and completes what the operator types in the plan's form. Pure. */
+#ifndef VIEW_PLANS_PLAN_INPUT_H
+#define VIEW_PLANS_PLAN_INPUT_H
+
+#include "core/reassign/plan_edit.h"
+
+enum plan_input {
+	INPUT_OTHER,
+	INPUT_BROKERS, /* any broker */
+	INPUT_TARGETS, /* brokers that are up */
+	INPUT_PATH,    /* "3:/data/d1" */
+	INPUT_DIRS     /* "3:d1 5:d2", for the replicas of an entry */
+};
+
+/* "5,9,11" and "11:d1 5:d2", as they are typed. The second is "any" if the entry names no dir. */
+const char *plan_ids_text(const int32_t *ids, size_t n, struct arena *ar);
+const char *plan_dirs_text(
+	const struct cluster *cl, const struct plan_entry *entry, struct arena *ar);
+
+/* These stage an edit. They refuse only what an entry can't hold; the check finds the rest. */
+bool plan_input_replicas(
+	struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
+bool plan_input_dirs(
+	struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
+/* A rate, a time, or "none". */
+bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err);
+
+/* The words that can replace the text from `start` on. */
+struct completions {
+	const char **v;
+	size_t n, start;
+};
+
+/* Only INPUT_DIRS needs the entry. The result is in `ar`. */
+struct completions plan_complete(const struct cluster *cl, enum plan_input input,
+	const struct plan_entry *entry, const char *text, struct arena *ar);
+
+#endif

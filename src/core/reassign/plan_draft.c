@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes and reads the records of a draft. */
+#include "core/reassign/plan_draft.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/array.h"
+#include "base/hash.h"
+#include "base/json.h"
+#include "core/reassign/plan_json.h"
+
+struct draft_reader {
+	const char *at, *end; /* *end is NUL */
+	const char *body;     /* of the last record */
+	size_t size;
+};
+
+/* Frees `body`. */
+static void put_record(struct strbuf *out, const char *kind, struct strbuf *body)
+{
+	strbuf_printf(out, "%s %zu %" PRIx64 "\n", kind, body->len,
+		hash_bytes(HASH_START, body->s, body->len));
+	strbuf_putn(out, body->s, body->len);
+	strbuf_fini(body);
+}
+
+static void put_entries(struct strbuf *out, const char *kind, const struct plan *plan)
+{
+	struct strbuf body;
+
+	strbuf_init(&body);
+	plan_write(&body, plan, true);
+	put_record(out, kind, &body);
+}
+
+static void put_finding(struct strbuf *out, const struct plan_finding *fi)
+{
+	json_t *object = json_object();
+	struct strbuf body;
+
+	json_put(object, "severity", json_integer(fi->severity));
+	json_put(object, "kind", json_text(fi->kind));
+	json_put(object, "topic", json_text(fi->topic));
+	json_put(object, "partition", json_integer(fi->partition));
+	json_put(object, "line", json_integer(fi->line));
+	json_put(object, "column", json_integer(fi->column));
+	json_put(object, "text", json_text(fi->text));
+	strbuf_init(&body);
+	json_write(&body, object);
+	strbuf_putc(&body, '\n');
+	json_decref(object);
+	put_record(out, "finding", &body);
+}
+
+void plan_draft_put_plan(struct strbuf *out, const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		put_finding(out, &plan->findings[i]);
+	put_entries(out, "plan", plan);
+}
+
+void plan_draft_put_patch(struct strbuf *out, const struct plan_patch *patch)
+{
+	put_entries(out, "remove", &(struct plan){ .v = patch->remove.v, .n = patch->remove.n });
+	put_entries(out, "set", &(struct plan){ .v = patch->set.v, .n = patch->set.n });
+}
+
+/* Advances only over an undamaged record of this kind. */
+static bool read_record(struct draft_reader *rd, const char *kind)
+{
+	uint64_t size, hash;
+	char *rest;
+
+	if (!str_starts(rd->at, kind))
+		return false;
+	size = strtoull(rd->at + strlen(kind), &rest, 10);
+	hash = strtoull(rest, &rest, 16);
+	if (*rest != '\n' || size >= (uint64_t)(rd->end - rest) ||
+		hash != hash_bytes(HASH_START, rest + 1, size))
+		return false;
+	*rd = (struct draft_reader){ rest + 1 + size, rd->end, rest + 1, size };
+	return true;
+}
+
+static struct plan *read_entries(struct draft_reader *rd, const char *kind)
+{
+	struct plan *plan;
+
+	if (!read_record(rd, kind))
+		return NULL;
+	plan = plan_new();
+	plan_read(plan, rd->body, rd->size, PLAN_USE_NONE);
+	plan->n_findings = 0;
+	for (size_t i = 0; i < plan->n; i++)
+		plan->v[i].line = plan->v[i].column = 0;
+	return plan;
+}
+
+static int32_t number(const json_t *object, const char *key)
+{
+	return (int32_t)json_integer_value(json_object_get(object, key));
+}
+
+static const char *string(const json_t *object, const char *key)
+{
+	return json_string_value(json_object_get(object, key));
+}
+
+static void read_findings(struct draft_reader rd, struct plan *plan)
+{
+	while (read_record(&rd, "finding")) {
+		json_t *fi = json_read_object(rd.body, rd.size, NULL);
+		const char *kind = string(fi, "kind"), *text = string(fi, "text");
+		struct plan_entry about = { .topic = string(fi, "topic"),
+			.partition = number(fi, "partition"),
+			.line = number(fi, "line"),
+			.column = number(fi, "column") };
+		uint32_t severity = number(fi, "severity");
+
+		if (kind && text && severity <= SEVERITY_ERROR)
+			plan_report(
+				plan, &about, severity, arena_strdup(plan->ar, kind), "%s", text);
+		json_decref(fi);
+	}
+}
+
+static bool read_edit(struct draft_reader *rd, struct plan_editor *ed)
+{
+	struct plan *remove = read_entries(rd, "remove");
+	struct plan *set = remove ? read_entries(rd, "set") : NULL;
+	struct plan_entries *staged = &ed->staged.set;
+	bool is_whole = set != NULL;
+
+	for (size_t i = 0; is_whole && i < remove->n; i++)
+		plan_edit_remove(
+			ed, (struct plan_key){ remove->v[i].topic, remove->v[i].partition });
+	/* Not plan_edit_set: the edit must not depend on how the cluster is now. */
+	for (size_t i = 0; is_whole && i < set->n; i++)
+		*array_push(staged->v, staged->n, staged->cap) = set->v[i];
+	plan_edit_commit(ed);
+	plan_free(&remove);
+	plan_free(&set);
+	return is_whole;
+}
+
+struct plan_editor *plan_draft_read(
+	const struct strbuf *text, const struct plan_facts *fa, bool *is_whole)
+{
+	struct draft_reader start = { .at = text->s, .end = text->s + text->len }, rd = start;
+	struct plan_editor *ed;
+	struct plan *plan;
+
+	while (read_record(&rd, "finding"))
+		continue;
+	plan = read_entries(&rd, "plan");
+	*is_whole = plan != NULL;
+	if (!plan)
+		return NULL;
+	read_findings(start, plan);
+	ed = plan_editor_new(plan, fa);
+	while (*is_whole && rd.at < rd.end)
+		*is_whole = read_edit(&rd, ed);
+	return ed;
+}

@@ -1,0 +1,314 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Stages, applies and undoes the edits of a plan. */
+#include "core/reassign/plan_edit.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/array.h"
+#include "core/reassign/plan_draft.h"
+
+static void push(struct plan_entries *list, const struct plan_entry *entry)
+{
+	*array_push(list->v, list->n, list->cap) = *entry;
+}
+
+static void sort(struct plan_entries *list)
+{
+	if (list->n > 1)
+		qsort(list->v, list->n, sizeof(*list->v), plan_entry_cmp);
+}
+
+static void patch_fini(struct plan_patch *patch)
+{
+	mem_free(&patch->set.v);
+	mem_free(&patch->remove.v);
+	*patch = (struct plan_patch){ 0 };
+}
+
+struct plan_editor *plan_editor_new(struct plan *plan, const struct plan_facts *fa)
+{
+	struct plan_editor *ed = mem_zalloc(sizeof(*ed));
+
+	ed->plan = plan;
+	ed->check = plan_check_new(plan, fa);
+	ed->cl = fa->cl;
+	ed->ar = arena_new(0);
+	strbuf_init(&ed->draft);
+	plan_draft_put_plan(&ed->draft, plan);
+	return ed;
+}
+
+void plan_editor_free(struct plan_editor **pp)
+{
+	struct plan_editor *ed = *pp;
+
+	if (!ed)
+		return;
+	for (size_t i = 0; i < ed->n_steps; i++)
+		patch_fini(&ed->steps[i]);
+	mem_free(&ed->steps);
+	patch_fini(&ed->staged);
+	patch_fini(&ed->preview);
+	strbuf_fini(&ed->draft);
+	arena_free(&ed->ar);
+	plan_check_free(&ed->check);
+	plan_free(&ed->plan);
+	mem_free(pp);
+}
+
+/* ---- entries ---- */
+
+static bool same_ids(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
+{
+	return n_a == n_b && (n_a == 0 || memcmp(a, b, n_a * sizeof(*a)) == 0);
+}
+
+static bool same_target(const struct plan_entry *a, const struct plan_entry *b)
+{
+	if (!same_ids(a->replicas, a->n_replicas, b->replicas, b->n_replicas))
+		return false;
+	for (size_t i = 0; i < a->n_replicas; i++)
+		if (!str_same(plan_dir(a, i), plan_dir(b, i)))
+			return false;
+	return true;
+}
+
+static const struct partition *partition_of(const struct cluster *cl, struct plan_key key)
+{
+	const struct topic *tp = cluster_topic_find(cl, key.topic);
+
+	return tp ? topic_partition_find(tp, key.partition) : NULL;
+}
+
+static bool present_entry(
+	const struct cluster *cl, struct plan_key key, struct arena *ar, struct plan_entry *out)
+{
+	const struct partition *pt = partition_of(cl, key);
+	int32_t ids[REPLICAS_MAX];
+	uint16_t n;
+
+	if (!pt)
+		return false;
+	n = plan_present_replicas(pt, ids);
+	*out = (struct plan_entry){ .topic = arena_strdup(ar, key.topic),
+		.partition = key.partition,
+		.n_replicas = n,
+		.n_from = n };
+	out->replicas = out->from =
+		memcpy(arena_alloc(ar, (n + 1) * sizeof(*ids)), ids, n * sizeof(*ids));
+	return true;
+}
+
+bool plan_edit_entry(
+	const struct plan_editor *ed, struct plan_key key, struct arena *ar, struct plan_entry *out)
+{
+	const struct plan_entry *entry = plan_find(ed->plan, key.topic, key.partition);
+
+	if (entry)
+		*out = *entry;
+	return entry || present_entry(ed->cl, key, ar, out);
+}
+
+bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt)
+{
+	int32_t now[REPLICAS_MAX];
+	uint16_t n;
+
+	if (!pt || !entry->from)
+		return false;
+	n = plan_present_replicas(pt, now);
+	return !same_ids(now, n, entry->from, entry->n_from) &&
+		!same_ids(now, n, entry->replicas, entry->n_replicas);
+}
+
+void plan_add_origins(struct plan *plan, const struct cluster *cl)
+{
+	int32_t present[REPLICAS_MAX];
+
+	for (size_t i = 0; i < plan->n; i++) {
+		struct plan_entry entry = plan->v[i];
+		const struct topic *tp = entry.from ? NULL : cluster_topic_find(cl, entry.topic);
+		const struct partition *pt = tp ? topic_partition_find(tp, entry.partition) : NULL;
+
+		if (!pt)
+			continue;
+		entry.n_from = plan_present_replicas(pt, present);
+		entry.from = present;
+		plan_set(plan, &entry);
+	}
+}
+
+/* ---- staging ---- */
+
+void plan_edit_remove(struct plan_editor *ed, struct plan_key key)
+{
+	const struct plan_entry *entry = plan_find(ed->plan, key.topic, key.partition);
+
+	if (entry)
+		push(&ed->staged.remove, entry);
+}
+
+void plan_edit_set(struct plan_editor *ed, const struct plan_entry *entry)
+{
+	const struct plan_entry *old = plan_find(ed->plan, entry->topic, entry->partition);
+	struct plan_key key = { entry->topic, entry->partition };
+	struct plan_entry edited = *entry, now;
+
+	if (old && same_target(old, entry))
+		return;
+	edited.line = edited.column = 0;
+	if (present_entry(ed->cl, key, ed->ar, &now) && same_target(&now, entry))
+		plan_edit_remove(ed, key);
+	else
+		push(&ed->staged.set, &edited);
+}
+
+void plan_edit_replicas(struct plan_editor *ed, struct plan_key key, const int32_t *ids, uint16_t n)
+{
+	const char **dirs = arena_alloc(ed->ar, (n + 1) * sizeof(*dirs));
+	int32_t *replicas = arena_alloc(ed->ar, (n + 1) * sizeof(*replicas));
+	struct plan_entry entry;
+
+	if (!plan_edit_entry(ed, key, ed->ar, &entry))
+		return;
+	for (size_t i = 0; i < n; i++) {
+		replicas[i] = ids[i];
+		for (size_t k = 0; k < entry.n_replicas && !dirs[i]; k++)
+			if (entry.replicas[k] == ids[i])
+				dirs[i] = plan_dir(&entry, k);
+	}
+	entry.replicas = replicas;
+	entry.dirs = dirs;
+	entry.n_replicas = n;
+	plan_edit_set(ed, &entry);
+}
+
+void plan_edit_replace(struct plan_editor *ed, struct plan_key key, const struct ids *brokers,
+	const struct ids *replacements)
+{
+	int32_t ids[REPLICAS_MAX];
+	struct plan_entry entry;
+
+	if (!plan_edit_entry(ed, key, ed->ar, &entry) || entry.n_replicas == 0)
+		return;
+	for (size_t i = 0; i < entry.n_replicas; i++) {
+		ids[i] = entry.replicas[i];
+		for (size_t k = 0; k < brokers->n; k++)
+			if (entry.replicas[i] == brokers->v[k])
+				ids[i] = replacements->v[k];
+	}
+	plan_edit_replicas(ed, key, ids, entry.n_replicas);
+}
+
+void plan_edit_copy(struct plan_editor *ed, struct plan_key key, struct plan_key source)
+{
+	struct plan_entry entry, model;
+
+	if (!plan_edit_entry(ed, key, ed->ar, &entry) ||
+		!plan_edit_entry(ed, source, ed->ar, &model))
+		return;
+	entry.replicas = model.replicas;
+	entry.dirs = model.dirs;
+	entry.n_replicas = model.n_replicas;
+	plan_edit_set(ed, &entry);
+}
+
+void plan_edit_accept(struct plan_editor *ed, struct plan_key key)
+{
+	struct plan_entry entry, now;
+
+	if (!plan_edit_entry(ed, key, ed->ar, &entry) ||
+		!plan_entry_is_outdated(&entry, partition_of(ed->cl, key)) ||
+		!present_entry(ed->cl, key, ed->ar, &now))
+		return;
+	entry.from = now.from;
+	entry.n_from = now.n_from;
+	push(&ed->staged.set, &entry);
+}
+
+/* ---- applying ---- */
+
+/* Replaces the patch by its inverse, which borrows only from the plan. */
+static void apply(struct plan_editor *ed, struct plan_patch *patch)
+{
+	struct plan_patch inverse = { 0 };
+
+	for (size_t i = 0; i < patch->set.n; i++) {
+		const struct plan_entry *entry = &patch->set.v[i];
+		const struct plan_entry *old = plan_find(ed->plan, entry->topic, entry->partition);
+
+		push(old ? &inverse.set : &inverse.remove, old ? old : entry);
+	}
+	for (size_t i = 0; i < patch->remove.n; i++)
+		push(&inverse.set, &patch->remove.v[i]);
+	plan_check_set_many(
+		ed->check, patch->set.v, patch->set.n, patch->remove.v, patch->remove.n);
+	for (size_t i = 0; i < inverse.remove.n; i++) {
+		struct plan_entry *entry = &inverse.remove.v[i];
+
+		*entry = *plan_find(ed->plan, entry->topic, entry->partition);
+	}
+	sort(&inverse.set);
+	patch_fini(patch);
+	*patch = inverse;
+}
+
+static size_t apply_step(struct plan_editor *ed, struct plan_patch *step)
+{
+	const struct plan_entry *first;
+
+	plan_draft_put_patch(&ed->draft, step);
+	apply(ed, step);
+	first = step->set.n > 0 ? step->set.v : step->remove.v;
+	if (first)
+		ed->last = (struct plan_key){ first->topic, first->partition };
+	return step->set.n + step->remove.n;
+}
+
+static struct plan_patch take_staged(struct plan_editor *ed)
+{
+	struct plan_patch patch = ed->staged;
+
+	ed->staged = (struct plan_patch){ 0 };
+	sort(&patch.set);
+	sort(&patch.remove);
+	return patch;
+}
+
+void plan_edit_preview(struct plan_editor *ed)
+{
+	ed->preview = take_staged(ed);
+	apply(ed, &ed->preview);
+	arena_clear(ed->ar);
+}
+
+void plan_edit_cancel(struct plan_editor *ed)
+{
+	apply(ed, &ed->preview);
+	patch_fini(&ed->preview);
+}
+
+size_t plan_edit_commit(struct plan_editor *ed)
+{
+	size_t n = ed->staged.set.n + ed->staged.remove.n;
+
+	if (n > 0) {
+		while (ed->n_steps > ed->n_done)
+			patch_fini(&ed->steps[--ed->n_steps]);
+		*array_push(ed->steps, ed->n_steps, ed->cap_steps) = take_staged(ed);
+		plan_edit_redo(ed);
+	}
+	arena_clear(ed->ar);
+	return n;
+}
+
+size_t plan_edit_undo(struct plan_editor *ed)
+{
+	return ed->n_done > 0 ? apply_step(ed, &ed->steps[--ed->n_done]) : 0;
+}
+
+size_t plan_edit_redo(struct plan_editor *ed)
+{
+	return ed->n_done < ed->n_steps ? apply_step(ed, &ed->steps[ed->n_done++]) : 0;
+}

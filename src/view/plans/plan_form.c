@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the open plan checked, and decides when its rows are listed again. */
+#include "view/plans/plan_form.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "base/map.h"
+#include "core/reassign/growth.h"
+#include "view/plans/forecast_text.h"
+
+enum {
+	LARGE_PLAN = 4000, /* partitions; a pass over more would delay a key */
+	CHECK_PAUSE_MS = 1000,
+	ENTRIES_PER_MS = 20, /* on average, while the cluster keeps changing */
+	KEY_PAUSE_MS = 1000, /* many rows are listed again only between bursts of keys */
+	CHECKED_CHANGES = CHG_TOPIC | CHG_BROKERS | CHG_TOPICS | CHG_DISKS | CHG_DELETIONS |
+		CHG_REASSIGN | CHG_METADATA | CHG_CLUSTER | CHG_PROGRESS
+};
+
+void plan_form_init(
+	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings)
+{
+	*form = (struct plan_form){ .fa = { .cl = cl, .settings = *settings } };
+	form->fa.growth = form->growth = growth_new();
+	form->has_chosen_throttle = settings->throttle > 0 || settings->within > 0;
+	form->selected = map_new();
+}
+
+void plan_form_fini(struct plan_form *form)
+{
+	plan_editor_free(&form->ed);
+	growth_free(&form->growth);
+	map_free(&form->selected, NULL);
+	strset_fini(&form->scope);
+	strset_fini(&form->topics);
+	mem_free(&form->drafts.v);
+}
+
+/* "drain 8,9" becomes "drain-8-9". */
+static void set_name(struct plan_form *form, const char *name)
+{
+	size_t n = 0;
+
+	for (; *name && n + 1 < sizeof(form->name); name++)
+		if (isascii(*name) && isalnum((unsigned char)*name))
+			form->name[n++] = *name;
+		else if (n > 0 && form->name[n - 1] != '-')
+			form->name[n++] = '-';
+	form->name[n] = '\0';
+	if (n == 0)
+		str_printf(form->name, sizeof(form->name), "plan");
+}
+
+static void propose_throttle(struct plan_form *form)
+{
+	struct arena *ar;
+	int64_t rate;
+
+	if (form->has_chosen_throttle)
+		return;
+	ar = arena_new(0);
+	rate = forecast_of(form->ed->check, ar).proposed_throttle;
+	form->fa.settings.throttle = rate > 0 ? rate : 0;
+	arena_free(&ar);
+}
+
+void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name)
+{
+	set_name(form, name);
+	plan_editor_free(&form->ed);
+	form->ed = ed;
+	form->path[0] = '\0';
+	form->is_saved = form->shows_all = form->is_stale = false;
+	form->first_broker = 0;
+	form->version++;
+	form->rows_gen++;
+	strset_fill(&form->topics, (const char *const *)form->scope.v, form->scope.n);
+	map_clear(form->selected, NULL);
+	growth_sample(form->growth, form->fa.cl);
+	propose_throttle(form);
+}
+
+static bool is_large(const struct plan_form *form)
+{
+	return form->ed->plan->n > LARGE_PLAN ||
+		(form->shows_all && form->fa.cl->n_partitions > LARGE_PLAN);
+}
+
+/* In a large plan, an edited row keeps its place until the rows are listed for another reason. */
+void plan_form_edited(struct plan_form *form, size_t n)
+{
+	form->is_saved = false;
+	form->version++;
+	form->rows_gen += n > 1 || !is_large(form);
+}
+
+static void finish_check(struct plan_form *form)
+{
+	form->rows_gen += form->is_checking;
+	form->is_checking = false;
+	form->version++;
+	propose_throttle(form);
+}
+
+static void start_check(struct plan_form *form)
+{
+	plan_check_later(form->ed->check);
+	form->is_stale = false;
+	form->is_checking = true;
+}
+
+void plan_form_check(struct plan_form *form)
+{
+	if (form->is_stale)
+		start_check(form);
+	plan_check_work(form->ed->check, SIZE_MAX);
+	finish_check(form);
+}
+
+bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_shown, mono_ms now)
+{
+	bool is_paced;
+
+	if (!form->ed)
+		return false;
+	if (ch->bits & CHG_DISKS)
+		growth_sample(form->growth, form->fa.cl);
+	form->is_stale |= (ch->bits & CHECKED_CHANGES) != 0;
+	if (!is_shown)
+		return false;
+	is_paced = is_large(form) || form->fa.cl->n_partitions > LARGE_PLAN;
+	if (form->is_stale && (!is_paced || now.ms >= form->next_check.ms)) {
+		start_check(form);
+		form->next_check.ms =
+			now.ms + CHECK_PAUSE_MS + (dur_ms)form->ed->plan->n / ENTRIES_PER_MS;
+	}
+	if (plan_check_work(form->ed->check, LARGE_PLAN))
+		return true;
+	if (form->is_checking && (!is_paced || mono_since(now, form->last_key) >= KEY_PAUSE_MS))
+		finish_check(form);
+	return false;
+}
+
+const char *plan_key_text(struct plan_key key, struct arena *ar)
+{
+	const char *number = item_number(&(struct item){ .ar = ar }, key.partition);
+	char *text = arena_alloc(ar, strlen(key.topic) + strlen(number) + 2);
+
+	stpcpy(stpcpy(stpcpy(text, key.topic), "-"), number); /* printf would slow the filter */
+	return text;
+}
+
+struct plan_key plan_key_parse(const char *text, struct arena *ar)
+{
+	const char *dash = strrchr(text, '-');
+	int64_t partition;
+
+	if (!dash || !str_to_i64(dash + 1, 0, INT32_MAX, &partition))
+		return (struct plan_key){ 0 };
+	return (struct plan_key){ arena_strndup(ar, text, (size_t)(dash - text)),
+		(int32_t)partition };
+}
+
+enum cell_style plan_severity_style(enum severity severity)
+{
+	static const enum cell_style styles[] = { CELL_NORMAL, CELL_DEGRADED, CELL_WRONG };
+
+	return styles[severity];
+}
+
+void plan_describe_step(struct view *view, int step)
+{
+	static const char *const steps[] = { "Goal", "Plan", "Check", "Run", "Verify", NULL };
+	const struct plan_form *form = view->form;
+	struct table *tb = &view->page.tb;
+	struct plan_totals totals;
+
+	for (int i = 1; steps[i - 1]; i++)
+		view_title(view, i == step ? "%s[%d %s]" : "%s%d %s", i > 1 ? " > " : "", i,
+			steps[i - 1]);
+	if (step == 1)
+		return;
+	totals = plan_check_totals(form->ed->check);
+	str_printf(tb->sort_text, sizeof(tb->sort_text), "%s, %s",
+		table_cut(&(struct column){ .is_name = true }, form->name,
+			view->page.width < 104 ? 16 : PLAN_NAME_MAX, 0, false,
+			arena_alloc(view->page.text, TABLE_CUT_MAX)),
+		form->is_saved ? "saved" : "not saved");
+	view_line(view, totals.n_errors > 0 ? CELL_WRONG : CELL_NORMAL, "%s",
+		plan_summary_text(&totals, view->page.text));
+	if (form->draft_error.code && !form->is_saved)
+		view_line(view, CELL_WRONG, "Can't keep a draft: %s. Press w to save the plan.",
+			form->draft_error.text);
+}

@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Step 4 of a plan: the commands that run the saved plan with Kafka's own tool. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "core/cluster/tool_command.h"
+#include "core/reassign/forecast.h"
+#include "view/plans/plan_form.h"
+
+static bool names_dirs(const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n; i++)
+		if (plan->v[i].dirs)
+			return true;
+	return false;
+}
+
+/* Of the oldest broker whose version is known; 0 if there is none. */
+static int least_version(const struct cluster *cl)
+{
+	int least = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		int version = cl->brokers[i]->up ? broker_least_version(cl->brokers[i]) : 0;
+
+		if (version > 0 && (least == 0 || version < least))
+			least = version;
+	}
+	return least;
+}
+
+/* Up to 2.5 the tool needs --zookeeper. From 2.6 on it refuses that next to --bootstrap-server. */
+static bool needs_zookeeper(const struct cluster *cl)
+{
+	return least_version(cl) > 0 && least_version(cl) < KAFKA_VERSION(2, 6);
+}
+
+static void put_throttles(struct strbuf *out, const struct plan_form *form, const char *gap)
+{
+	struct arena *ar = arena_new(0);
+	int64_t rate = forecast_of(form->ed->check, ar).throttle;
+	int64_t dir_rate =
+		form->fa.settings.dir_throttle > 0 ? form->fa.settings.dir_throttle : rate;
+
+	if (rate > 0)
+		strbuf_printf(out, " --throttle %" PRId64, rate);
+	if (dir_rate > 0 && names_dirs(form->ed->plan))
+		strbuf_printf(out, "%s--replica-alter-log-dirs-throttle %" PRId64, gap, dir_rate);
+	arena_free(&ar);
+}
+
+/* `gap` goes where the line may break. view->arg is ZooKeeper's connect string. */
+static void put_command(
+	const struct view *view, const char *action, const char *gap, struct strbuf *out)
+{
+	const char *path = view->form->path;
+	bool is_in_home = str_starts(path, "~/");
+
+	strbuf_printf(out, "kafka-reassign-partitions.sh --%s", action);
+	if (str_same(action, "execute"))
+		put_throttles(out, view->form, gap);
+	if (needs_zookeeper(view->cl)) {
+		strbuf_printf(out, "%s--zookeeper ", gap);
+		strbuf_put_shell(out, view->arg);
+	}
+	strbuf_printf(out, "%s--bootstrap-server ", gap);
+	tool_put_server(out, view->cl, BROKER_NONE);
+	strbuf_printf(out, "%s--reassignment-json-file %s", gap,
+		is_in_home               ? "~/"
+			: path[0] == '-' ? "./"
+					 : "");
+	strbuf_put_shell(out, is_in_home ? path + 2 : path);
+}
+
+static void copy(const struct view *view, const char *key, struct strbuf *out)
+{
+	if (*key)
+		put_command(view, key, " ", out);
+}
+
+/* The cursor stands on the heading, so that the command can be selected with the mouse. */
+static void put_step(struct view *view, const char *action, const char *heading)
+{
+	struct page *pg = &view->page;
+	struct strbuf command;
+
+	strbuf_init(&command);
+	strbuf_put(&command, "  ");
+	put_command(view, action, " \\\n    ", &command);
+	page_text_keyed(pg, action, "", heading, CELL_NORMAL);
+	for (char *rest = command.s; rest;)
+		page_text(pg, "", strsep(&rest, "\n"), CELL_BUSY);
+	strbuf_fini(&command);
+}
+
+static void describe(struct view *view)
+{
+	struct page *pg = &view->page;
+
+	plan_describe_step(view, 4);
+	if (plan_check_totals(view->form->ed->check).n_errors > 0) {
+		page_text(pg, "",
+			"The cluster has changed, and the plan now has errors. If you have started "
+			"the plan, that is expected while its partitions move. If not, press Esc "
+			"to see the errors.",
+			CELL_WRONG);
+	} else {
+		view_line(view, CELL_NORMAL,
+			"kafops can't run plans yet, and has sent nothing. Use Kafka's own tool:");
+		put_step(view, "execute",
+			"Start all moves. Keep the output: it has the plan that undoes them.");
+	}
+	page_gap(pg);
+	put_step(view, "verify",
+		"Repeat this until all moves are complete. It then removes the throttle rates of "
+		"all brokers, also rates that others have set.");
+	page_gap(pg);
+	page_text(pg, "", "At the end, press E in topics to elect the new preferred leaders.",
+		CELL_NORMAL);
+	if (needs_zookeeper(view->cl))
+		page_text(pg, "", "With the tool of Kafka 2.6 or newer, leave out --zookeeper.",
+			CELL_NORMAL);
+	if (least_version(view->cl) == 0)
+		page_text(pg, "",
+			"Kafka's version is unknown. The tool of Kafka 2.5 or older also needs "
+			"--zookeeper.",
+			CELL_DEGRADED);
+	if (view->cl->reassigning.n > 0 && !needs_zookeeper(view->cl))
+		page_text(pg, "",
+			"Partitions are moving now. To start more moves next to them, add "
+			"--additional.",
+			CELL_DEGRADED);
+}
+
+const struct view_type run_page = {
+	.tab = "plan",
+	.where = IN_RUN,
+	.asks = ASK_REASSIGNING,
+	.describe_on = VIEW_ANY_CHANGE,
+	.describe = describe,
+	.copy = copy,
+};

@@ -1,0 +1,81 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# The plan view on a trace: its screens, its files and its drafts.
+# shellcheck source=/dev/null
+. "$(dirname "$0")/lib.sh"
+KAFOPS=$(realpath "$KAFOPS")
+cd "$T" || exit 1
+
+console() { # AT [NAME=VALUE]
+	start 80 24 "${@:2}" -- replay "$TRACES/disks.trace" --at "$1"
+	wait_text READ-ONLY
+}
+after() { keys "${@:3}" && check "$1" wait_text "$2"; } # CLAIM TEXT KEY...
+look() { # NAME KEY...
+	keys "${@:2}"
+	check "$1 at 80x24" shot "plan-$1-80x24"
+	resize 160 50
+	check "$1 at 160x50" shot "plan-$1-160x50"
+	resize 80 24
+}
+plan_of() { echo "{\"version\":1,\"partitions\":[{\"topic\":\"web.clicks\",\"partition\":0,$1}]}"; }
+drafts() { find "$T/.local/state/kafops/drafts" -name "$1.*.draft"; }
+
+console 8
+keys /web. Enter A
+wait_text '2 topics selected'
+look goals R
+look question Enter
+look form 1 Enter
+look edit Enter C-u 3,3
+after 'Esc takes the edit back' '0 errors' Escape
+look dirs d C-u 3 Tab
+look matrix 2 Enter m
+look check c t 50MiB/s Enter
+look run Enter Enter
+after 'a file is not overwritten silently' 'drain-1.json exists' w Enter
+after '... and stays after no' 'is unchanged' no Enter
+check 'a saved plan leaves no draft' test -z "$(drafts drain-1)"
+after 'r edits the selection' '8 errors' q q A r 2=3 Enter
+after '... as one step' '0 errors' u
+after 'f copies down' '1 partition changed' U g Down f
+after 'Enter on a finding goes to its row' '[2 Plan]' G Enter C-u 9,2 Enter g c Enter
+check '... which is under the cursor' wait_cursor web.sessions
+
+pid=$(pid)
+stop
+until_true gone "$pid"
+console 8
+exec {lock}<"$(drafts drain-1)"
+flock "$lock"
+after 'the draft of another console stays there' 'it is open in another console' 7 Enter
+exec {lock}<&-
+after 'a draft survives a hang-up' '1 error' Enter
+after 'a new plan keeps the earlier plan' 'drain-1 is now a draft' q G Enter
+truncate -s -9 "$(drafts drain-1)"
+after 'a draft without its end is reported' 'Later edits are missing' q Down Enter
+
+plan_of '"replicas":[3,2],"from":[7,8]' >old.json
+after 'n compares with now' '1 reassigned' ':plan old.json' Enter n
+after 'N accepts the present replicas' '0 errors' N
+after 'a missing file is reported' "can't read none.json" ':plan none.json' Enter
+printf '%s\n%s\n%5000s\n%s\n%s\n' 'Current partition replica assignment' \
+	"$(plan_of '"replicas":[1]')" '' 'Proposed partition reassignment configuration' \
+	"$(plan_of '"replicas":[3,2,1]')" | tmx load-buffer -
+tmx paste-buffer -p
+check 'pasted output of --generate asks for one of its plans' wait_text 'proposed or current'
+after '... and loads it' '3,2,1' proposed Enter
+echo '{"version":1,"topics":[{"topic":"audit.log"}]}' >topics.json
+after 'a topics file limits the goals' 'Only for audit.log' ':plan topics.json' Enter
+
+console 3 XDG_STATE_HOME="$T/old.json"
+after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter Enter
+after '... unless Enter says to plan now' 'to copy' Enter
+console 8 XDG_STATE_HOME="$T/old.json"
+after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R Enter
+after 'a draft that is not written is reported' "Can't keep a draft" Enter C-u 1 Enter
+after '... and quitting warns' 'has no draft' :quit Enter
+keys C-c
+wait_ended
+check 'Ctrl-C prints such a plan' stderr_has '"replicas":[1]'
+done_testing

@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tests the editing of plans, their drafts, and the views of the form. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+#include <string.h>
+
+#include "tests/lib/fixture_plan.h"
+#include "view/plans/plan_form.h"
+
+static const struct plan_key a0 = { "a", 0 }, a1 = { "a", 1 }, b0 = { "b-1", 0 };
+static const struct changes none;
+static struct fixture_plan *fp;
+static struct plan_form form;
+static struct arena *ar;
+static struct view *view;
+
+static int set_up(void **state)
+{
+	fp = fixture_plan_new(60);
+	ar = arena_new(0);
+	fixture_plan_dirs(fp, 2, 1000000);
+	fixture_plan_topic(fp, "a", "1,2 2,3", 1000);
+	fixture_plan_topic(fp, "b-1", "3,1", 1000);
+	plan_form_init(&form, fixture_plan_apply(fp), &(struct plan_settings){ 0 });
+	plan_form_take(&form, plan_editor_new(plan_new(), &form.fa), "drain ../8,9");
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	view_free(&view);
+	plan_form_fini(&form);
+	fixture_plan_free(&fp);
+	arena_free(&ar);
+	return 0;
+}
+
+static void commit(size_t n)
+{
+	assert_int_equal(plan_edit_commit(form.ed), n);
+	plan_form_edited(&form, n);
+}
+
+static void edit(struct plan_key key, const char *replicas)
+{
+	assert_true(plan_input_replicas(form.ed, key, replicas, NULL));
+	commit(1);
+}
+
+static const char *entries(const struct plan_editor *ed)
+{
+	const char *text = "";
+
+	for (size_t i = 0; i < ed->plan->n; i++) {
+		const struct plan_entry *e = &ed->plan->v[i];
+
+		text = arena_printf(ar, "%s%s %d %s %s;", text, e->topic, e->partition,
+			plan_ids_text(e->replicas, e->n_replicas, ar),
+			plan_dirs_text(ed->cl, e, ar));
+	}
+	return text;
+}
+
+static size_t errors(void)
+{
+	return plan_check_totals(form.ed->check).n_errors;
+}
+
+static bool change_cluster(void)
+{
+	struct changes ch;
+
+	model_changes_clear(fp->fx->md);
+	fixture_plan_apply(fp);
+	ch = model_changes(fp->fx->md);
+	return plan_form_update(&form, &ch, true, (mono_ms){ 1000000 });
+}
+
+static const char *shown(const struct view_type *type, const char *filter)
+{
+	struct query qu = fixture_query(filter, -1, false);
+	struct strbuf text;
+
+	if (!view)
+		view = view_new(type, form.fa.cl, "zk:2181/k");
+	view->form = &form;
+	view_update(view, NULL, &qu, fixture_now(fp->fx));
+	strbuf_init(&text);
+	table_print(view_table(view), 80, 0, 30, true, &text);
+	return item_take(&(struct item){ .ar = ar }, &text);
+}
+
+static void assert_has(const char *text, const char *part)
+{
+	if (!strstr(text, part))
+		fail_msg("no \"%s\" in:\n%s", part, text);
+}
+
+static void a_bulk_edit_is_one_step(void **state)
+{
+	struct ids old = { (int32_t[]){ 2, 4 }, 2 }, new = { (int32_t[]){ 5, 1 }, 2 };
+
+	edit(b0, "[3, 4]");
+	plan_edit_replace(form.ed, b0, &old, &new);
+	plan_edit_replace(form.ed, a1, &old, &new);
+	plan_edit_replace(form.ed, a0, &old, &new);
+	commit(3);
+	assert_int_equal(plan_edit_undo(form.ed), 3);
+	assert_string_equal(entries(form.ed), "b-1 0 3,4 any;");
+	assert_int_equal(plan_edit_redo(form.ed), 3);
+	assert_string_equal(entries(form.ed), "a 0 1,5 any;a 1 5,3 any;");
+	plan_edit_undo(form.ed);
+	edit(a0, "9");
+	assert_int_equal(plan_edit_redo(form.ed), 0);
+}
+
+static void a_preview_is_checked_and_leaves_no_trace(void **state)
+{
+	size_t drafted = form.ed->draft.len;
+
+	assert_true(plan_input_replicas(form.ed, a0, "1,1", NULL));
+	plan_edit_preview(form.ed);
+	assert_int_equal(errors(), 1);
+	plan_edit_cancel(form.ed);
+	assert_string_equal(entries(form.ed), "");
+	assert_int_equal(plan_edit_undo(form.ed), 0);
+	assert_int_equal(form.ed->draft.len, drafted);
+}
+
+static void a_log_dir_stays_with_its_broker(void **state)
+{
+	assert_true(plan_input_dirs(form.ed, a0, "1:/my disk, 2:d2 ", NULL));
+	commit(1);
+	assert_string_equal(form.ed->plan->v[0].dirs[0], "/my disk");
+	assert_string_equal(form.ed->plan->v[0].dirs[1], "/d2");
+	edit(a0, "2,7");
+	plan_edit_copy(form.ed, a1, a0);
+	commit(1);
+	assert_string_equal(entries(form.ed), "a 0 2,7 2:d2;a 1 2,7 2:d2;");
+}
+
+static void bad_input_stages_nothing(void **state)
+{
+	static const char *const bad[] = { "x", "-1", "1;2", "99999999999", "1:", ":d1", "9:d1",
+		"1:d9", "1:d1 1:d2", "0s", NULL };
+
+	for (size_t i = 0; bad[i]; i++) {
+		assert_false(plan_input_replicas(form.ed, a0, bad[i], NULL));
+		assert_false(plan_input_dirs(form.ed, a0, bad[i], NULL));
+		assert_false(plan_input_throttle(&form.fa.settings, bad[i], NULL));
+	}
+	assert_false(plan_input_replicas(form.ed, a0, " ,", NULL));
+	commit(0);
+	assert_string_equal(form.name, "drain-8-9");
+}
+
+static void a_throttle_is_a_rate_or_a_time(void **state)
+{
+	struct plan_settings se = { 0 };
+
+	assert_true(plan_input_throttle(&se, "2MiB/s", NULL) && se.throttle == 2 << 20);
+	assert_true(plan_input_throttle(&se, "2m", NULL) && se.within == 120000 && !se.throttle);
+	assert_true(plan_input_throttle(&se, "none", NULL) && !se.within);
+}
+
+static void completion_offers_live_brokers_that_are_not_named_yet(void **state)
+{
+	struct completions words;
+
+	fixture_plan_broker(fp, 50)->is_down = true;
+	words = plan_complete(fixture_plan_apply(fp), INPUT_TARGETS, NULL, "5,51,5", ar);
+	assert_int_equal(words.start, 5);
+	assert_int_equal(words.n, 8);
+	assert_string_equal(words.v[0], "52");
+}
+
+static void findings_follow_the_cluster_and_edits_stay(void **state)
+{
+	edit(a0, "1,4");
+	edit(b0, "3,5");
+	assert_null(strstr(shown(&plan_list, ""), "error"));
+	fixture_plan_broker(fp, 4)->is_down = true;
+	fixture_plan_delete(fp, "b-1");
+	change_cluster();
+	shown(&plan_list, "error");
+	assert_int_equal(view_table(view)->n_rows, 2);
+
+	fixture_plan_broker(fp, 4)->is_down = false;
+	fixture_plan_topic(fp, "b-1", "7,8 8,9", 1);
+	change_cluster();
+	assert_has(shown(&plan_list, "outdated"), "7,8     3,5");
+	assert_int_equal(errors(), 1);
+	plan_edit_accept(form.ed, a0);
+	plan_edit_accept(form.ed, b0);
+	commit(1);
+	assert_int_equal(errors(), 0);
+	assert_string_equal(entries(form.ed), "a 0 1,4 any;b-1 0 3,5 any;");
+	form.shows_all = true;
+	shown(&plan_list, "");
+	assert_int_equal(view_table(view)->n_rows, 4);
+}
+
+static void a_large_plan_is_checked_in_slices(void **state)
+{
+	fixture_plan_fill(fp, 1, 4100, 1, 1);
+	fixture_plan_broker(fp, 61);
+	fixture_plan_apply(fp);
+	for (int32_t i = 0; i < 4100; i++)
+		plan_edit_replicas(form.ed, (struct plan_key){ "t00000", i }, &(int32_t){ 61 }, 1);
+	commit(4100);
+	fixture_plan_broker(fp, 61)->is_down = true;
+	assert_true(change_cluster());
+	assert_false(plan_form_update(&form, &none, true, (mono_ms){ 1000001 }));
+	assert_int_equal(errors(), 4100);
+}
+
+static void a_cut_draft_keeps_its_whole_edits(void **state)
+{
+	const char *plans[3] = { "" };
+	size_t ends[3] = { form.ed->draft.len };
+
+	for (size_t i = 1; i < 3; i++) {
+		edit(a0, i == 1 ? "4,4" : "1,2");
+		plans[i] = entries(form.ed);
+		ends[i] = form.ed->draft.len;
+	}
+	for (size_t n = 0; n <= ends[2]; n++) {
+		struct strbuf text = { .s = arena_strndup(ar, form.ed->draft.s, n), .len = n };
+		size_t edits = (n >= ends[1]) + (n >= ends[2]);
+		bool is_whole;
+		struct plan_editor *ed = plan_draft_read(&text, &form.fa, &is_whole);
+
+		assert_int_equal(is_whole, n == ends[edits]);
+		assert_string_equal(ed ? entries(ed) : "none", n < ends[0] ? "none" : plans[edits]);
+		plan_editor_free(&ed);
+	}
+}
+
+static void a_draft_keeps_the_errors_of_the_goal(void **state)
+{
+	struct plan_entry entry = { "a", (int32_t[]){ 1, 2 }, .n_replicas = 2 };
+	struct plan *plan = plan_new();
+	bool is_whole;
+
+	plan_set(plan, &entry);
+	plan_report(plan, &entry, SEVERITY_ERROR, "no-target", "No broker has room.");
+	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
+	edit(a0, "1,4");
+	plan_form_take(&form, plan_draft_read(&form.ed->draft, &form.fa, &is_whole), "x");
+	assert_int_equal(errors(), 0);
+	plan_edit_undo(form.ed);
+	assert_int_equal(errors(), 1);
+	strstr(form.ed->draft.s, "[1,2]")[1] = '7';
+	assert_null(plan_draft_read(&form.ed->draft, &form.fa, &is_whole));
+}
+
+static void the_matrix_reaches_the_last_of_60_brokers(void **state)
+{
+	edit(a0, "60,2");
+	assert_has(shown(&plan_matrix, ""), "60,2      -   R   .");
+	form.first_broker = 50;
+	assert_has(shown(&plan_matrix, ""), " 59  60\n");
+	assert_has(shown(&plan_matrix, ""), "  .  L+\n");
+}
+
+static void the_commands_fit_the_version_of_kafka(void **state)
+{
+	edit(a0, "1,4");
+	str_printf(form.path, sizeof(form.path), "~/my plan");
+	form.fa.settings.throttle = 5000;
+	assert_has(shown(&run_page, ""), "--execute --throttle 5000");
+	assert_has(shown(&run_page, ""), "-file ~/'my plan'");
+	assert_null(strstr(shown(&run_page, ""), "--zookeeper"));
+	fixture_plan_broker(fp, 1)->version = "2.5";
+	change_cluster();
+	assert_has(shown(&run_page, ""), "--zookeeper zk:2181/k");
+}
+
+#define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_bulk_edit_is_one_step),
+		TEST(a_preview_is_checked_and_leaves_no_trace),
+		TEST(a_log_dir_stays_with_its_broker),
+		TEST(bad_input_stages_nothing),
+		TEST(a_throttle_is_a_rate_or_a_time),
+		TEST(completion_offers_live_brokers_that_are_not_named_yet),
+		TEST(findings_follow_the_cluster_and_edits_stay),
+		TEST(a_large_plan_is_checked_in_slices),
+		TEST(a_cut_draft_keeps_its_whole_edits),
+		TEST(a_draft_keeps_the_errors_of_the_goal),
+		TEST(the_matrix_reaches_the_last_of_60_brokers),
+		TEST(the_commands_fit_the_version_of_kafka),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The console's plan view: what its keys do. Nothing here writes to the cluster. */
+#ifndef UI_PLAN_PLANNER_H
+#define UI_PLAN_PLANNER_H
+
+#include "ui/console/console.h"
+
+void planner_init(struct console *co);
+void planner_fini(struct console *co);
+void planner_update(struct console *co, const struct changes *ch);
+/* Returns false if the action is not the planner's. */
+bool planner_act(struct console *co, enum action a, const char *arg);
+/* Sees every key first. Returns true if it took the key: an answer, or a pasted plan. */
+bool planner_key(struct console *co, const struct term_event *ev);
+bool planner_key_works(const struct console *co, enum action a);
+/* Returns false, and warns once, if closing the plan would lose it. */
+bool planner_may_drop(struct console *co);
+
+/* After the screen has closed: prints what became of an unsaved plan. */
+void planner_report_unsaved(const struct console *co);
+
+/* The column that the operator is typing into, or -1. */
+int planner_edited_column(const struct console *co);
+
+/* The lines below the table: a paragraph, and one line of completions or advice. In co->ar. */
+struct plan_footer {
+	struct cell text, hint;
+	int height;
+};
+
+struct plan_footer planner_footer(const struct console *co);
+
+#endif

@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The keys of the plan's form. */
+#include <string.h>
+
+#include "planner_parts.h"
+#include "view/plans/plan_fields.h"
+
+struct plan_keys {
+	struct plan_key *v;
+	size_t n;
+};
+
+static const char *partitions(const struct console *co, size_t n)
+{
+	return str_counted(co->planner->ar, n, "partition");
+}
+
+static struct plan_key cursor_of(const struct console *co)
+{
+	return plan_key_parse(screen_key(screens_top(&co->st)), co->planner->ar);
+}
+
+/* The selected partitions, else the one in pl->row. */
+static struct plan_keys targets_of(struct planner *pl)
+{
+	struct map_iter it = map_iter(pl->form.selected);
+	struct plan_keys keys = { .v = arena_alloc(
+					  pl->ar, (map_count(it.mp) + 1) * sizeof(*keys.v)) };
+	const char *text;
+
+	while (map_next(&it, &text, NULL)) {
+		keys.v[keys.n] = plan_key_parse(text, pl->ar);
+		keys.n += keys.v[keys.n].topic != NULL;
+	}
+	if (keys.n == 0 && pl->row.topic)
+		keys.v[keys.n++] = pl->row;
+	return keys;
+}
+
+static void finish_step(struct console *co, size_t n)
+{
+	if (n == 0)
+		return;
+	plan_form_edited(&co->planner->form, n);
+	co->planner->has_warned = false;
+	planner_keep_draft(co);
+}
+
+static void commit(struct console *co, const char *verb)
+{
+	size_t n = plan_edit_commit(co->planner->form.ed);
+
+	finish_step(co, n);
+	if (n > 0)
+		console_say(co, false, "%s %s. Press u to undo.", partitions(co, n), verb);
+	else
+		console_say(co, false, "No partition was %s.", verb);
+}
+
+static void apply_to_targets(struct console *co,
+	void (*edit)(struct plan_editor *ed, struct plan_key key), const char *verb)
+{
+	struct plan_keys keys = targets_of(co->planner);
+
+	for (size_t i = 0; i < keys.n; i++)
+		edit(co->planner->form.ed, keys.v[i]);
+	commit(co, verb);
+}
+
+/* ---- rows and columns ---- */
+
+void planner_reveal(struct console *co, const char *key)
+{
+	if (planner_move_to(co, key))
+		return;
+	co->planner->form.rows_gen++;
+	if (planner_move_to(co, key))
+		return;
+	console_filter(co, "");
+	planner_move_to(co, key);
+}
+
+static void toggle_matrix(struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const struct view_type *other = sc->type == &plan_list ? &plan_matrix : &plan_list;
+	const char *filter = arena_strdup(co->planner->ar, sc->qu.text);
+	struct tablewin_saved cursor = tablewin_save(&sc->tw);
+
+	screens_pop(&co->st, session_now(co->ss));
+	tablewin_restore(&planner_show(co, other)->tw, &cursor);
+	console_filter(co, filter);
+}
+
+static bool scroll_matrix(struct console *co, bool to_right)
+{
+	const struct screen *sc = screens_top(&co->st);
+	struct plan_form *form = &co->planner->form;
+	size_t shown = screen_table(sc)->n_cols - MATRIX_FIRST_BROKER, step = shown / 2 + 1;
+	size_t end = form->first_broker + shown, all = form->fa.cl->n_brokers;
+
+	if (sc->type != &plan_matrix || sc->frozen)
+		return false;
+	if (!to_right)
+		form->first_broker -= form->first_broker < step ? form->first_broker : step;
+	else if (end < all)
+		form->first_broker += all - end < step ? all - end : step;
+	return true;
+}
+
+static void select_row(struct console *co)
+{
+	struct map *selected = co->planner->form.selected;
+	const char *key = screen_key(screens_top(&co->st));
+
+	if (*key && !map_remove(selected, key))
+		map_set(selected, key, selected);
+	console_move(co, ACTION_DOWN);
+}
+
+static void select_all(struct console *co)
+{
+	const struct table *tb = screen_table(screens_top(&co->st));
+	struct map *selected = co->planner->form.selected;
+
+	for (size_t i = 0; i < tb->n_rows; i++)
+		map_set(selected, tb->key(tb, i), selected);
+}
+
+/* ---- edits ---- */
+
+static bool accept_cell(struct console *co, const char *text, struct err *err)
+{
+	struct planner *pl = co->planner;
+
+	if (!pl->question.stage(pl->form.ed, pl->row, text, err))
+		return false;
+	finish_step(co, plan_edit_commit(pl->form.ed));
+	return true;
+}
+
+static void edit_cell(struct console *co, bool is_dirs)
+{
+	static const struct question replicas = { "new replicas: ",
+		"Type broker ids with commas. The first is the preferred leader.", INPUT_TARGETS,
+		accept_cell, "new", plan_input_replicas };
+	static const struct question dirs = { "log dirs: ",
+		"Type BROKER:DIR for one or more replicas. The other replicas stay in their log "
+		"dir, or go where the broker chooses.",
+		INPUT_DIRS, accept_cell, "dirs", plan_input_dirs };
+	struct planner *pl = co->planner;
+	struct plan_entry entry;
+	const char *text = "";
+
+	if (!pl->row.topic || !plan_edit_entry(pl->form.ed, pl->row, pl->ar, &entry))
+		return;
+	planner_move_to(
+		co, plan_key_text(pl->row, pl->ar)); /* from now on, the cursor follows it */
+	if (is_dirs && screens_top(&co->st)->type == &plan_matrix)
+		toggle_matrix(co);
+	if (!is_dirs)
+		text = plan_ids_text(entry.replicas, entry.n_replicas, pl->ar);
+	else if (entry.dirs)
+		text = plan_dirs_text(pl->form.fa.cl, &entry, pl->ar);
+	if (strlen(text) < LINEEDIT_MAX)
+		planner_ask(co, is_dirs ? dirs : replicas, text);
+	else
+		console_say(
+			co, true, "This list is too long for the form. Edit it in the saved file.");
+}
+
+static bool replace(struct console *co, const char *text, struct err *err)
+{
+	struct plan_keys keys = targets_of(co->planner);
+	struct goal goal;
+
+	if (!goal_parse(&goal, GOAL_REPLACE, text, err))
+		return false;
+	for (size_t i = 0; i < keys.n; i++)
+		plan_edit_replace(
+			co->planner->form.ed, keys.v[i], &goal.brokers, &goal.replacements);
+	goal_fini(&goal);
+	commit(co, "changed");
+	return true;
+}
+
+static void ask_replace(struct console *co)
+{
+	size_t n = map_count(co->planner->form.selected);
+	const char *help = arena_printf(co->planner->ar,
+		"Type two broker ids, for example 8=11. This changes the column NEW of %s.",
+		n > 0 ? str_counted(co->planner->ar, n, "selected partition")
+		      : "this row. For more rows, first select them with Space or A");
+
+	planner_ask(co,
+		(struct question){ "replace OLD=NEW: ", help, INPUT_BROKERS, .answer = replace },
+		"");
+}
+
+static void copy_down(struct console *co)
+{
+	struct planner *pl = co->planner;
+	struct plan_key source = pl->row;
+	struct plan_keys keys;
+
+	if (map_count(pl->form.selected) == 0)
+		console_move(co, ACTION_DOWN);
+	pl->row = cursor_of(co);
+	keys = targets_of(pl);
+	for (size_t i = 0; source.topic && i < keys.n; i++)
+		plan_edit_copy(pl->form.ed, keys.v[i], source);
+	commit(co, "changed");
+}
+
+static void undo(struct console *co, bool is_redo)
+{
+	struct plan_editor *ed = co->planner->form.ed;
+	size_t n = is_redo ? plan_edit_redo(ed) : plan_edit_undo(ed);
+
+	if (n == 0) {
+		console_say(co, false, "Nothing to %s.", is_redo ? "redo" : "undo");
+		return;
+	}
+	finish_step(co, n);
+	if (plan_find(ed->plan, ed->last.topic, ed->last.partition))
+		planner_reveal(co, plan_key_text(ed->last, co->planner->ar));
+	console_say(co, false, is_redo ? "Redone for %s." : "Undone for %s. Press Ctrl-R to redo.",
+		partitions(co, n));
+}
+
+static void compare(struct console *co)
+{
+	struct plan_form *form = &co->planner->form;
+	const struct plan *plan = form->ed->plan;
+	size_t n_outdated = 0, n_done = 0, n_missing = 0;
+	struct item it = { .cl = form->fa.cl, .ar = co->planner->ar };
+
+	plan_form_check(form);
+	for (size_t i = 0; i < plan->n; i++) {
+		plan_item_load(&it, plan, form->ed->check, i);
+		n_missing += !it.pt;
+		n_outdated += plan_entry_is_outdated(it.of, it.pt);
+		n_done += it.pt && plan_check_effect(form->ed->check, i).change == PLAN_NONE;
+	}
+	if (n_outdated > 0)
+		console_filter(co, "outdated");
+	console_say(co, false,
+		"%s: %zu already as planned, %zu not found, %zu reassigned since kafops made or "
+		"first read the plan.%s",
+		partitions(co, plan->n), n_done, n_missing, n_outdated,
+		n_outdated > 0 ? " Press N to keep a target anyway, or A and N for all." : "");
+}
+
+bool planner_edit(struct console *co, enum action a)
+{
+	struct plan_form *form = &co->planner->form;
+
+	co->planner->row = cursor_of(co);
+	switch (a) {
+	case ACTION_PLAN_EDIT:
+	case ACTION_PLAN_DIRS:
+		edit_cell(co, a == ACTION_PLAN_DIRS);
+		break;
+	case ACTION_PLAN_REPLACE:
+		ask_replace(co);
+		break;
+	case ACTION_PLAN_COPY_DOWN:
+		copy_down(co);
+		break;
+	case ACTION_PLAN_REMOVE:
+		apply_to_targets(co, plan_edit_remove, "removed from the plan");
+		map_clear(form->selected, NULL);
+		break;
+	case ACTION_PLAN_ACCEPT:
+		apply_to_targets(
+			co, plan_edit_accept, "updated to start from the present replicas");
+		break;
+	case ACTION_PLAN_UNDO:
+	case ACTION_PLAN_REDO:
+		undo(co, a == ACTION_PLAN_REDO);
+		break;
+	case ACTION_PLAN_COMPARE:
+		compare(co);
+		break;
+	case ACTION_PLAN_ALL:
+		form->shows_all = !form->shows_all;
+		form->rows_gen++;
+		break;
+	case ACTION_PLAN_MATRIX:
+		toggle_matrix(co);
+		break;
+	case ACTION_PLAN_SELECT:
+		select_row(co);
+		break;
+	case ACTION_PLAN_SELECT_ALL:
+		select_all(co);
+		break;
+	case ACTION_PLAN_SELECT_NONE:
+		map_clear(form->selected, NULL);
+		break;
+	default:
+		return (a == ACTION_LEFT || a == ACTION_RIGHT) &&
+			scroll_matrix(co, a == ACTION_RIGHT);
+	}
+	return true;
+}

@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Opens the menu of goals, and makes a goal's plan once the cluster has been read. */
+#include <string.h>
+
+#include "planner_parts.h"
+
+enum { SIZES_MAX_AGE_MS = 10 * 60 * 1000 };
+
+/* ---- where R was pressed ---- */
+
+static void scope_selection(struct console *co, const char *cursor)
+{
+	size_t n;
+	struct choice_mark *marks = choice_list(co->marks, &n);
+	const char **names = arena_alloc(co->planner->ar, (n + 1) * sizeof(*names));
+
+	names[0] = cursor;
+	for (size_t i = 0; i < n; i++)
+		names[i] = marks[i].name;
+	strset_fill(&co->planner->form.scope, names, n > 0 ? n : *cursor != '\0');
+	mem_free(&marks);
+}
+
+/* Returns the menu's row that fits best. */
+static const char *take_origin(struct console *co, const struct screen *sc)
+{
+	struct planner *pl = co->planner;
+	const char *key = screen_key(sc), *arg = sc->view->arg;
+	unsigned where = sc->type->where;
+
+	if (where == IN_TOPICS) {
+		scope_selection(co, key);
+		return goal_name(GOAL_DRAIN);
+	}
+	if (where == IN_TOPIC) {
+		strset_fill(&pl->form.scope, &arg, 1);
+		pl->origin_row = mem_strdup(arena_printf(pl->ar, "%s-%s", arg, key));
+		return PLAN_ROW_BY_HAND;
+	}
+	str_printf(pl->form.origin, sizeof(pl->form.origin), "%s", arg ? arg : key);
+	if (!arg)
+		return goal_name(where == IN_DIRS ? GOAL_DRAIN_DIR : GOAL_DRAIN);
+	pl->origin_row = mem_strndup(key, strcspn(key, " ")); /* without " future" */
+	return PLAN_ROW_BY_HAND;
+}
+
+void planner_enter(struct console *co, bool has_origin)
+{
+	struct planner *pl = co->planner;
+	const char *row;
+
+	strset_fini(&pl->form.scope);
+	pl->form.origin[0] = '\0';
+	mem_free(&pl->origin_row);
+	row = has_origin ? take_origin(co, screens_top(&co->st)) : NULL;
+	planner_list_drafts(co);
+	tablewin_reset(&planner_show(co, &goal_page)->tw);
+	if (row)
+		planner_move_to(co, row);
+}
+
+/* ---- waiting for facts ---- */
+
+/* A report from before a topic was created or extended lacks its sizes. */
+static wall_ms oldest_useful_report(const struct console *co)
+{
+	const struct cluster *cl = session_cluster(co->ss);
+	wall_ms now = session_now(co->ss), since = { now.ms - SIZES_MAX_AGE_MS };
+
+	for (size_t i = 0; i < cl->n_topics; i++)
+		since = wall_latest(since, cl->topics[i]->changed);
+	return since.ms < now.ms ? since : now;
+}
+
+static bool lacks_sizes(const struct console *co, const struct broker *br)
+{
+	if (!br->up || br->disks_fact.know == KNOW_UNREADABLE)
+		return false;
+	return !br->disks ||
+		(!session_replay(co->ss).is_replay &&
+			br->disks_seen.ms < co->planner->sizes_since.ms);
+}
+
+/* What the goal is waiting for, or NULL. */
+static const char *missing_facts(const struct console *co)
+{
+	const struct cluster *cl = session_cluster(co->ss);
+
+	if (!cl->loaded_once)
+		return "kafops is still reading the cluster. The plan appears when that is done.";
+	if (cluster_is_stale(cl))
+		return "Waiting for ZooKeeper, because the assignment may have changed. Press "
+		       "Enter to plan with the stale assignment.";
+	for (size_t i = 0; co->planner->goal != GOAL_SPREAD_LEADERS && i < cl->n_brokers; i++)
+		if (lacks_sizes(co, cl->brokers[i]))
+			return "Waiting for the brokers to report the sizes of their replicas. The "
+			       "plan appears when they have. Press Enter to plan now; the plan may "
+			       "then fill the disks unevenly.";
+	return NULL;
+}
+
+static bool make_plan(struct console *co, const char *text, struct err *err)
+{
+	struct planner *pl = co->planner;
+	struct plan *plan;
+	struct goal goal;
+
+	if (!pl->form.fa.cl->loaded_once || !goal_parse(&goal, pl->goal, pl->subject, err))
+		return false;
+	goal.topics = pl->form.scope.n > 0 ? &pl->form.scope : NULL;
+	plan = plan_new();
+	goal_plan(plan, &goal, &pl->form.fa);
+	goal_fini(&goal);
+	planner_begin(co, plan_editor_new(plan, &pl->form.fa),
+		plan->goal ? plan->goal : goal_name(pl->goal), NULL);
+	return true;
+}
+
+void planner_goal_update(struct console *co)
+{
+	struct question *question = &co->planner->question;
+
+	if (co->pr.kind != PROMPT_PLAN || question->answer != make_plan)
+		return;
+	question->help = missing_facts(co);
+	if (question->help)
+		return;
+	prompt_close(&co->pr, false);
+	make_plan(co, "", NULL);
+}
+
+/* ---- choosing ---- */
+
+static bool start_goal(struct console *co, const char *text, struct err *err)
+{
+	struct planner *pl = co->planner;
+	struct goal goal;
+
+	if (!goal_parse(&goal, pl->goal, text, err))
+		return false;
+	goal_fini(&goal);
+	pl->subject = text;
+	pl->sizes_since = oldest_useful_report(co);
+	planner_ask(co, (struct question){ "waiting ", .answer = make_plan }, "");
+	planner_goal_update(co);
+	return true;
+}
+
+static const char *proposal(const struct planner *pl)
+{
+	const char *origin = pl->form.origin;
+	const char *broker = arena_strndup(pl->ar, origin, strcspn(origin, ":"));
+
+	if (!*origin || pl->goal == GOAL_FACTOR || pl->goal == GOAL_KAFKA_LAYOUT)
+		return "";
+	if (pl->goal == GOAL_DRAIN_DIR)
+		return strchr(origin, ':') ? origin : arena_printf(pl->ar, "%s:", broker);
+	return pl->goal == GOAL_REPLACE ? arena_printf(pl->ar, "%s=", broker) : broker;
+}
+
+void planner_ask_goal(struct console *co, enum goal_kind kind)
+{
+	const struct goal_row *row = &goal_rows[kind];
+
+	co->planner->goal = kind;
+	planner_move_to(co, goal_name(kind));
+	if (row->question)
+		planner_ask(co,
+			(struct question){
+				row->question, row->help, row->input, .answer = start_goal },
+			proposal(co->planner));
+	else
+		start_goal(co, "", NULL);
+}
+
+static void edit_by_hand(struct console *co)
+{
+	struct planner *pl = co->planner;
+
+	planner_begin(co, plan_editor_new(plan_new(), &pl->form.fa), "by-hand", NULL);
+	planner_edit(co, ACTION_PLAN_ALL);
+	if (pl->origin_row)
+		planner_move_to(co, pl->origin_row);
+}
+
+void planner_choose(struct console *co)
+{
+	const char *key = arena_strdup(co->planner->ar, screen_key(screens_top(&co->st)));
+
+	if (str_same(key, PLAN_ROW_CONTINUE))
+		planner_show(co, &plan_list);
+	else if (str_same(key, PLAN_ROW_LOAD))
+		planner_load(co, "");
+	else if (!planner_may_drop(co))
+		return;
+	else if (str_same(key, PLAN_ROW_BY_HAND))
+		edit_by_hand(co);
+	else if (key[0] == '/')
+		planner_open_draft(co, key);
+	for (enum goal_kind kind = 0; kind < GOAL_KINDS; kind++)
+		if (str_same(key, goal_name(kind)))
+			planner_ask_goal(co, kind);
+}

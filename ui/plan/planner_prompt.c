@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The planner's questions, and the lines that explain a question or the row under the cursor. */
+#include <string.h>
+
+#include "planner_parts.h"
+#include "ui/terminal/term.h"
+
+enum { FOOTER_HEIGHT = 3, CHECK_OTHER_LINES = 7 /* the frame, the header and the hint */ };
+
+void planner_ask(struct console *co, struct question question, const char *text)
+{
+	struct planner *pl = co->planner;
+
+	pl->question = question;
+	pl->form.is_typing = question.stage != NULL;
+	err_init(&pl->mistake);
+	prompt_open(&co->pr, PROMPT_PLAN, text);
+	str_printf(co->pr.question, sizeof(co->pr.question), "%s", question.label);
+}
+
+bool planner_is_yes(const char *text)
+{
+	return str_same(text, "y") || str_same(text, "yes");
+}
+
+static void close_question(struct console *co)
+{
+	struct plan_form *form = &co->planner->form;
+
+	if (form->is_typing)
+		plan_edit_cancel(form->ed);
+	form->is_typing = false;
+	prompt_close(&co->pr, false);
+}
+
+static void accept_answer(struct console *co)
+{
+	struct planner *pl = co->planner;
+	const char *text = arena_strdup(pl->ar, co->pr.le.text);
+	struct question question = pl->question;
+	struct err err;
+
+	err_init(&err);
+	close_question(co);
+	if (!question.answer(co, text, &err)) {
+		planner_ask(co, question, text);
+		pl->mistake = err;
+	}
+	screen_requery(screens_top(&co->st), session_now(co->ss));
+}
+
+static struct completions completions_of(const struct console *co)
+{
+	const struct planner *pl = co->planner;
+	struct plan_entry entry = { 0 };
+
+	if (pl->question.stage)
+		plan_edit_entry(pl->form.ed, pl->row, co->ar, &entry);
+	return plan_complete(pl->form.fa.cl, pl->question.input, &entry, co->pr.le.text, co->ar);
+}
+
+static void preview_answer(struct console *co)
+{
+	struct planner *pl = co->planner;
+
+	err_init(&pl->mistake);
+	if (!pl->question.stage)
+		return;
+	plan_edit_cancel(pl->form.ed);
+	if (pl->question.stage(pl->form.ed, pl->row, co->pr.le.text, &pl->mistake))
+		plan_edit_preview(pl->form.ed);
+	else if (completions_of(co).n > 0)
+		err_init(&pl->mistake); /* the word is only unfinished */
+}
+
+static void each_completion(void *ctx, prompt_take_fn *take, void *take_ctx)
+{
+	const struct console *co = ctx;
+	struct completions words = completions_of(co);
+
+	for (size_t i = 0; i < words.n; i++)
+		take(take_ctx,
+			arena_printf(
+				co->ar, "%.*s%s", (int)words.start, co->pr.le.text, words.v[i]));
+}
+
+static bool is_pasted_plan(const struct console *co, const struct term_event *ev)
+{
+	if (ev->key != KEYS_PASTE || !(console_where(co) & IN_GOALS))
+		return false;
+	return co->pr.kind == PROMPT_NONE ||
+		(co->pr.kind == PROMPT_PLAN && (!ev->text || memchr(ev->text, '{', ev->n)));
+}
+
+bool planner_key(struct console *co, const struct term_event *ev)
+{
+	co->planner->form.last_key = session_mono(co->ss);
+	if (is_pasted_plan(co, ev)) {
+		close_question(co);
+		planner_paste(co, ev);
+		return true;
+	}
+	if (co->pr.kind != PROMPT_PLAN || keymap_find(IN_ALL, ev->key) == ACTION_REPAINT)
+		return false;
+	switch (console_prompt_edit(co, ev)) {
+	case PROMPT_COMPLETE:
+		prompt_complete(&co->pr, each_completion, co);
+		co->pr.note[0] = '\0'; /* the footer lists the completions */
+		preview_answer(co);
+		break;
+	case PROMPT_EDITED:
+		preview_answer(co);
+		break;
+	case PROMPT_ACCEPTED:
+		accept_answer(co);
+		break;
+	case PROMPT_CANCELLED:
+		close_question(co);
+		break;
+	default:
+		break;
+	}
+	return true;
+}
+
+int planner_edited_column(const struct console *co)
+{
+	const struct planner *pl = co->planner;
+
+	return pl->form.is_typing ? view_column(screens_top(&co->st)->type, pl->question.column)
+				  : -1;
+}
+
+/* ---- the footer ---- */
+
+struct first_finding {
+	struct cell *cell;
+	struct arena *ar;
+};
+
+static bool take_finding(const struct plan_finding *fi, void *ctx)
+{
+	const struct first_finding *first = ctx;
+
+	*first->cell = (struct cell){ arena_strdup(first->ar, fi->text),
+		plan_severity_style(fi->severity) };
+	return false;
+}
+
+/* Leaves the cell as it is if the row under the cursor has no finding. */
+static void put_finding(const struct console *co, struct cell *cell)
+{
+	const struct plan_editor *ed = co->planner->form.ed;
+	struct plan_key key = plan_key_parse(screen_key(screens_top(&co->st)), co->ar);
+	const struct plan_entry *entry =
+		key.topic ? plan_find(ed->plan, key.topic, key.partition) : NULL;
+
+	if (entry)
+		plan_check_entry(ed->check, (size_t)(entry - ed->plan->v), take_finding,
+			&(struct first_finding){ cell, co->ar });
+}
+
+static struct plan_footer question_footer(const struct console *co)
+{
+	const struct planner *pl = co->planner;
+	struct plan_footer footer = { .text.text = pl->question.help, .height = FOOTER_HEIGHT };
+	struct completions words = completions_of(co);
+	struct strbuf line;
+
+	if (pl->mistake.code)
+		footer.text = (struct cell){ pl->mistake.text, CELL_WRONG };
+	else if (pl->form.is_typing)
+		put_finding(co, &footer.text);
+	strbuf_init(&line);
+	strbuf_put(&line, pl->question.input >= INPUT_PATH ? "log dirs:" : "brokers:");
+	for (size_t i = 0; i < words.n; i++)
+		strbuf_printf(&line, " %s", words.v[i]);
+	if (words.n > 0)
+		footer.hint = (struct cell){ arena_strdup(co->ar, line.s), CELL_BUSY };
+	strbuf_fini(&line);
+	return footer;
+}
+
+static struct plan_footer form_footer(const struct console *co)
+{
+	struct plan_footer footer = {
+		.text = { "NEW lists the brokers after the move. The first is the preferred "
+			  "leader.",
+			CELL_DIM },
+		.hint = { "Next: press c for all findings and the forecast.", CELL_NORMAL },
+		.height = FOOTER_HEIGHT,
+	};
+	const struct screen *sc = screens_top(&co->st);
+	size_t n_selected = map_count(co->planner->form.selected);
+	size_t n_topics = co->planner->form.topics.n;
+	struct item it;
+
+	if (n_topics > 0)
+		footer.hint.text = arena_printf(co->ar, "Planned for %s only. %s",
+			str_counted(co->ar, n_topics, "topic"), footer.hint.text);
+	put_finding(co, &footer.text);
+	if (n_selected > 0)
+		footer.hint.text = arena_printf(co->ar,
+			"%s selected: r replace, f copy this row, x remove, U unselect",
+			str_counted(co->ar, n_selected, "partition"));
+	else if (view_item(sc->view, screen_key(sc), &it) && it.of &&
+		plan_entry_is_outdated(it.of, it.pt))
+		footer.hint.text = "Press N to keep this target anyway, or x to remove the "
+				   "partition from the plan.";
+	else if (footer.text.style == CELL_WRONG)
+		footer.hint.text =
+			"Press Enter to edit the partition, or x to remove it from the plan.";
+	return footer;
+}
+
+static const char *check_hint(const struct console *co)
+{
+	struct plan_totals totals = plan_check_totals(co->planner->form.ed->check);
+	const struct screen *sc = screens_top(&co->st);
+	size_t page = (size_t)(co->height - CHECK_OTHER_LINES) - sc->view->n_head;
+	const char *hint = "No errors. Press Enter on NEXT to continue.";
+
+	if (totals.n_changed == 0)
+		hint = "There is nothing to run. Press Esc to go back.";
+	else if (totals.n_errors > 0)
+		hint = "Fix the errors first. Enter goes to the partition.";
+	return arena_printf(co->ar, "%s%s", hint,
+		sc->tw.top + page < screen_table(sc)->n_rows ? " PgDn shows more." : "");
+}
+
+struct plan_footer planner_footer(const struct console *co)
+{
+	struct plan_footer footer = { .height = 1 };
+
+	if (co->pr.kind == PROMPT_PLAN)
+		return question_footer(co);
+	switch (screens_top(&co->st)->type->where) {
+	case IN_PLAN:
+		return form_footer(co);
+	case IN_GOALS:
+		footer.hint.text =
+			"Choosing a goal only makes a plan. Nothing is sent to the cluster.";
+		return footer;
+	case IN_CHECK:
+		footer.hint.text = check_hint(co);
+		return footer;
+	default:
+		return (struct plan_footer){ 0 };
+	}
+}
