@@ -28,6 +28,11 @@ size_t cluster_topic_place(const struct cluster *cl, const char *name, bool *is_
 
 size_t cluster_broker_place(const struct cluster *cl, int32_t id)
 {
+	/* Most clusters number their brokers without gaps. */
+	size_t guess = cl->n_brokers > 0 ? (size_t)id - (size_t)cl->brokers[0]->id : 0;
+
+	if (guess < cl->n_brokers && cl->brokers[guess]->id == id)
+		return guess;
 	return lower_bound(i, cl->n_brokers, cl->brokers[i]->id < id);
 }
 

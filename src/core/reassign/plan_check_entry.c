@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules for one entry of a plan. */
-#include <string.h>
 #include <strings.h>
 
-#include "base/array.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "plan_check_impl.h"
 

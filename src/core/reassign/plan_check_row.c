@@ -2,7 +2,7 @@
 /* Compares one entry of a plan with the cluster: what it changes, and what it copies where. */
 #include <string.h>
 
-#include "base/array.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "plan_check_impl.h"
 

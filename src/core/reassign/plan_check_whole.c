@@ -156,12 +156,17 @@ static void check_fill(
 	char peak[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX];
 
 	if ((is_full || use->peak > use->volume.limit) &&
-		report_found(rp, is_full ? KIND_DIR_FULL : KIND_DIR_NEARLY_FULL))
+		report_found(rp, is_full ? KIND_DIR_FULL : KIND_DIR_NEARLY_FULL)) {
+		const char *advice = arena_printf(rp->ar,
+			" The limit is %d %%. Choose other log dirs or brokers, or free space "
+			"first.",
+			PLAN_FULL_PERCENT);
+
 		report_text(rp, broker, NULL,
 			"Broker %d %s reaches %.0f %% during the copy (%s of %s).%s", broker, path,
 			percent, units_bytes(peak, use->peak),
-			units_bytes(total, use->volume.total),
-			is_full ? " Choose other log dirs or brokers, or free space first." : "");
+			units_bytes(total, use->volume.total), is_full ? advice : "");
+	}
 }
 
 /* Returns false if a log dir that receives a replica has no known size. */
