@@ -52,7 +52,7 @@ __attribute__((format(printf, 3, 4))) static void fault(
 	va_end(ap);
 }
 
-static struct letter peek(const struct json_walk *wk)
+static inline struct letter peek(const struct json_walk *wk)
 {
 	struct letter le = { END, 0, 0 };
 
@@ -170,6 +170,17 @@ static bool closes_string(const struct json_walk *wk, struct letter opener, stru
 	return quote[-1] != '\\' && !strchr(followers, quote[1]);
 }
 
+/* Most of a file is plain strings, which need no decoding. */
+static struct letter skip_plain_text(struct json_walk *wk)
+{
+	const char *p = wk->at;
+
+	while (p < wk->end && *p > '\'' && *p <= '~' && *p != '\\')
+		p++;
+	wk->at = p;
+	return peek(wk);
+}
+
 static enum walk_kind read_string(struct json_walk *wk, struct letter opener)
 {
 	struct text_place place = json_walk_place(wk);
@@ -180,7 +191,8 @@ static enum walk_kind read_string(struct json_walk *wk, struct letter opener)
 	if (opener.plain == '\'')
 		fault(wk, place, "JSON has no single quotes. Write \" instead.");
 	pass(wk, opener);
-	for (le = peek(wk); is_escaped || !closes_string(wk, opener, le); le = peek(wk)) {
+	le = skip_plain_text(wk);
+	for (; is_escaped || !closes_string(wk, opener, le); le = peek(wk)) {
 		if (le.plain >= END && le.plain < ' ') {
 			give_up(wk, "a closing quote");
 			return WALK_BROKEN;
