@@ -147,6 +147,8 @@ static enum walk_kind decode_string(struct json_walk *wk, const char *from, stru
 
 	if (is_ok)
 		set_text(wk, json_string_value(v), json_string_length(v));
+	else if (v)
+		fault(wk, place, "This string contains a NUL character (\\u0000). Remove it.");
 	else if (!utf8_is_valid(from, n))
 		fault(wk, place, "This string isn't UTF-8. Save the file as UTF-8.");
 	else
@@ -175,7 +177,7 @@ static struct letter skip_plain_text(struct json_walk *wk)
 {
 	const char *p = wk->at;
 
-	while (p < wk->end && *p > '\'' && *p <= '~' && *p != '\\')
+	while (p<wk->end && * p> '\'' && *p <= '~' && *p != '\\')
 		p++;
 	wk->at = p;
 	return peek(wk);

@@ -3,6 +3,7 @@
 #include "plan_request.h"
 
 #include "app/planfile.h"
+#include "core/reassign/plan_edit.h"
 
 enum { FROM_FILE = GOAL_KINDS, SOURCES };
 
@@ -141,24 +142,6 @@ static void select_entries(struct plan *plan, struct batch_job *job)
 	job->has_match |= plan_has_error(plan); /* the topic may be in an unreadable part */
 }
 
-/* Sets `from` where the file had none. */
-static void add_origins(struct plan *plan, const struct cluster *cl)
-{
-	int32_t present[REPLICAS_MAX];
-
-	for (size_t i = 0; i < plan->n; i++) {
-		struct plan_entry entry = plan->v[i];
-		const struct topic *tp = entry.from ? NULL : cluster_topic_find(cl, entry.topic);
-		const struct partition *pt = tp ? topic_partition_find(tp, entry.partition) : NULL;
-
-		if (!pt)
-			continue;
-		entry.n_from = plan_present_replicas(pt, present);
-		entry.from = present;
-		plan_set(plan, &entry);
-	}
-}
-
 static void check_cluster_id(struct plan *plan, const struct batch_job *job)
 {
 	const char *expected = job->opt->policy.expected_cluster_id, *id = job->cl->cluster_id;
@@ -188,7 +171,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	if (!opt->plan_file && !plan_has_error(rq->plan))
 		goal_plan(rq->plan, &rq->goal, &rq->facts);
 	if (opt->output_file)
-		add_origins(rq->plan, job->cl);
+		plan_add_origins(rq->plan, job->cl);
 	check_cluster_id(rq->plan, job);
 	rq->ck = plan_check_new(rq->plan, &rq->facts);
 	return true;

@@ -6,7 +6,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <string.h>
-#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -294,7 +293,8 @@ static void measure_row(struct print_table *tb, json_t *item)
 	for (size_t c = 0; c < tb->n_cols; c++) {
 		size_t columns = load_cell(tb, &tb->cols[c], item);
 
-		tb->cols[c].width = MAX(tb->cols[c].width, columns);
+		if (columns > tb->cols[c].width)
+			tb->cols[c].width = columns;
 	}
 	json_decref(item);
 }
@@ -309,7 +309,8 @@ static void narrow(struct print_table *tb, size_t max_columns)
 		between += tb->cols[c].width + GAP;
 	if (strlen(first->title) + between + last_min > max_columns)
 		return;
-	first->width = MIN(first->width, max_columns - between - last_min);
+	if (first->width + between + last_min > max_columns)
+		first->width = max_columns - between - last_min;
 	tb->last_room = max_columns - between - first->width;
 }
 

@@ -21,7 +21,7 @@ struct format {
 	int list, other_list; /* TOP_* */
 	const char *list_name, *example, *if_other;
 	/* Appends the next member of the list to `into`, unless the member is unusable. */
-	void (*read_member)(struct reader *rd, struct plan *into, struct arena *ar);
+	void (*read_member)(struct plan_reader *rd, struct plan *into, struct arena *ar);
 };
 
 static struct text_place place_of(const struct plan_entry *entry)
@@ -46,7 +46,7 @@ static void name_errors(struct plan *plan, size_t first, const struct plan_entry
 }
 
 /* Returns the number of ids, or -1 after an error. */
-static int read_ids(struct reader *rd, const char *what, int32_t ids[REPLICAS_MAX])
+static int read_ids(struct plan_reader *rd, const char *what, int32_t ids[REPLICAS_MAX])
 {
 	struct walk_value list;
 	bool is_ok = true;
@@ -67,7 +67,7 @@ static int read_ids(struct reader *rd, const char *what, int32_t ids[REPLICAS_MA
 }
 
 static struct walk_value read_dirs(
-	struct reader *rd, const char *dirs[REPLICAS_MAX], struct arena *ar)
+	struct plan_reader *rd, const char *dirs[REPLICAS_MAX], struct arena *ar)
 {
 	struct walk_value list;
 
@@ -86,7 +86,7 @@ static struct walk_value read_dirs(
 	return list;
 }
 
-static bool dirs_fit(struct reader *rd, struct walk_value dirs, int n_replicas)
+static bool dirs_fit(struct plan_reader *rd, struct walk_value dirs, int n_replicas)
 {
 	if (dirs.kind != WALK_LIST || n_replicas < 0)
 		return false;
@@ -99,7 +99,7 @@ static bool dirs_fit(struct reader *rd, struct walk_value dirs, int n_replicas)
 	return dirs.n == n_replicas;
 }
 
-static void read_entry(struct reader *rd, struct plan *into, struct arena *ar)
+static void read_entry(struct plan_reader *rd, struct plan *into, struct arena *ar)
 {
 	struct reader_object object = { .names = entry_names };
 	int32_t replicas[REPLICAS_MAX], from[REPLICAS_MAX];
@@ -138,7 +138,7 @@ static void read_entry(struct reader *rd, struct plan *into, struct arena *ar)
 }
 
 /* A topic becomes an entry without a partition. */
-static void read_topic(struct reader *rd, struct plan *into, struct arena *ar)
+static void read_topic(struct plan_reader *rd, struct plan *into, struct arena *ar)
 {
 	struct reader_object object = { .names = topic_names };
 	struct plan_entry entry;
@@ -164,7 +164,7 @@ static int by_partition_then_place(const void *a, const void *b)
 }
 
 static void report_duplicate(
-	struct reader *rd, const struct plan_entry *first, const struct plan_entry *again)
+	struct plan_reader *rd, const struct plan_entry *first, const struct plan_entry *again)
 {
 	size_t first_finding = rd->plan->n_findings;
 	bool is_topic = first->partition < 0;
@@ -177,7 +177,7 @@ static void report_duplicate(
 	name_errors(rd->plan, first_finding, again);
 }
 
-static void sort_and_drop_duplicates(struct reader *rd, struct plan *plan)
+static void sort_and_drop_duplicates(struct plan_reader *rd, struct plan *plan)
 {
 	size_t last = 0;
 
@@ -193,7 +193,7 @@ static void sort_and_drop_duplicates(struct reader *rd, struct plan *plan)
 	plan->n = last + 1;
 }
 
-static void read_list(struct reader *rd, const struct format *format, struct plan *into)
+static void read_list(struct plan_reader *rd, const struct format *format, struct plan *into)
 {
 	struct walk_value list;
 	struct arena *ar;
@@ -212,7 +212,7 @@ static void read_list(struct reader *rd, const struct format *format, struct pla
 	sort_and_drop_duplicates(rd, into);
 }
 
-static void read_version(struct reader *rd)
+static void read_version(struct plan_reader *rd)
 {
 	struct walk_value version;
 
@@ -224,7 +224,8 @@ static void read_version(struct reader *rd)
 }
 
 /* Returns PLAN_TEXT_PLAN for the wanted format, and PLAN_TEXT_TOPICS for the other one. */
-static enum plan_text read_top(struct reader *rd, const struct format *format, struct plan *into)
+static enum plan_text read_top(
+	struct plan_reader *rd, const struct format *format, struct plan *into)
 {
 	struct reader_object top = { json_walk_value(&rd->wk), .names = top_names };
 	struct text_place other = { 0 };
@@ -263,7 +264,7 @@ static enum plan_text read_text(struct plan *plan, const char *text, size_t n, e
 	const struct format *format, struct plan *into)
 {
 	enum plan_text found;
-	struct reader rd;
+	struct plan_reader rd;
 
 	reader_init(&rd, plan, text, n);
 	found = plan_paste_find(plan, &rd.wk, use, format->example);

@@ -16,7 +16,7 @@ static const char *const headings[USES] = {
 static const char rollback_hint[] = "Save this to use as the --reassignment-json-file";
 
 /* Each pointer is to the first of its kind, or NULL. */
-struct paste {
+struct pasted_output {
 	const char *documents[USES]; /* by their heading */
 	const char *first, *second;
 	size_t n_documents;
@@ -88,7 +88,7 @@ static void keep_first(const char **first, const char *p)
 
 /* Returns the heading that applies after the text. */
 static enum plan_use note_text(
-	struct paste *pa, const char *p, const char *end, enum plan_use heading)
+	struct pasted_output *pa, const char *p, const char *end, enum plan_use heading)
 {
 	for (int use = PLAN_USE_CURRENT; use < USES; use++) {
 		if (find(p, end, headings[use])) {
@@ -103,7 +103,7 @@ static enum plan_use note_text(
 	return heading;
 }
 
-static void note_document(struct paste *pa, struct json_walk *wk, enum plan_use heading)
+static void note_document(struct pasted_output *pa, struct json_walk *wk, enum plan_use heading)
 {
 	const char *from = wk->at, *next;
 	struct walk_value top = json_walk_value(wk);
@@ -118,10 +118,10 @@ static void note_document(struct paste *pa, struct json_walk *wk, enum plan_use 
 	wk->is_lost = false;
 }
 
-static struct paste survey(const char *text, const char *end)
+static struct pasted_output survey(const char *text, const char *end)
 {
 	enum plan_use heading = PLAN_USE_NONE;
-	struct paste pa = { 0 };
+	struct pasted_output pa = { 0 };
 	struct json_walk wk;
 
 	json_walk_init(&wk, text, (size_t)(end - text));
@@ -189,7 +189,7 @@ static struct plan_finding *report_text(
 }
 
 static struct plan_finding *report_paste(
-	struct plan *plan, const struct paste *pa, const char *document, const char *end)
+	struct plan *plan, const struct pasted_output *pa, const char *document, const char *end)
 {
 	const char *what = "The JSON has other text around it";
 
@@ -203,14 +203,14 @@ static struct plan_finding *report_paste(
 		"%s. kafops reads only the JSON. Remove the other text for Kafka's tool.", what);
 }
 
-static bool has_headings(const struct paste *pa)
+static bool has_headings(const struct pasted_output *pa)
 {
 	return pa->has_heading[PLAN_USE_CURRENT] || pa->has_heading[PLAN_USE_PROPOSED];
 }
 
 /* Sets *document, or reports why none can be chosen. */
-static enum plan_text choose(struct plan *plan, const struct json_walk *wk, const struct paste *pa,
-	enum plan_use use, const char **document)
+static enum plan_text choose(struct plan *plan, const struct json_walk *wk,
+	const struct pasted_output *pa, enum plan_use use, const char **document)
 {
 	const char *proposed = pa->documents[PLAN_USE_PROPOSED];
 	bool is_generated = pa->has_heading[PLAN_USE_PROPOSED] && pa->first != proposed;
@@ -251,7 +251,7 @@ enum plan_text plan_paste_find(
 {
 	const char *stray, *document = NULL;
 	enum plan_text found;
-	struct paste pa;
+	struct pasted_output pa;
 
 	if (!check_encoding(plan, wk))
 		return PLAN_TEXT_UNREADABLE;

@@ -8,8 +8,9 @@
 #include "base/mem.h"
 #include "base/oddchar.h"
 
-__attribute__((format(printf, 5, 0))) static void report(struct reader *rd, struct text_place place,
-	enum severity severity, const char *kind, const char *fmt, va_list ap)
+__attribute__((format(printf, 5, 0))) static void report(struct plan_reader *rd,
+	struct text_place place, enum severity severity, const char *kind, const char *fmt,
+	va_list ap)
 {
 	struct plan_entry where = { .partition = -1, .line = place.line, .column = place.column };
 	struct strbuf text;
@@ -25,13 +26,13 @@ __attribute__((format(printf, 5, 0))) static void report(struct reader *rd, stru
 __attribute__((format(printf, 3, 0))) static void report_syntax(
 	void *ctx, struct text_place place, const char *fmt, va_list ap)
 {
-	struct reader *rd = ctx;
+	struct plan_reader *rd = ctx;
 
 	rd->is_not_json = true;
 	report(rd, place, SEVERITY_ERROR, "not-json", fmt, ap);
 }
 
-void reader_report(struct reader *rd, struct text_place place, enum severity severity,
+void reader_report(struct plan_reader *rd, struct text_place place, enum severity severity,
 	const char *kind, const char *fmt, ...)
 {
 	va_list ap;
@@ -42,15 +43,15 @@ void reader_report(struct reader *rd, struct text_place place, enum severity sev
 	va_end(ap);
 }
 
-void reader_init(struct reader *rd, struct plan *plan, const char *text, size_t n)
+void reader_init(struct plan_reader *rd, struct plan *plan, const char *text, size_t n)
 {
-	*rd = (struct reader){ .plan = plan };
+	*rd = (struct plan_reader){ .plan = plan };
 	json_walk_init(&rd->wk, text, n);
 	rd->wk.on_fault = report_syntax;
 	rd->wk.ctx = rd;
 }
 
-void reader_fini(struct reader *rd)
+void reader_fini(struct plan_reader *rd)
 {
 	char count[UNITS_TEXT_MAX];
 
@@ -71,7 +72,7 @@ static const char *const kind_names[] = {
 };
 
 bool reader_value(
-	struct reader *rd, enum walk_kind kind, const char *what, struct walk_value *value)
+	struct plan_reader *rd, enum walk_kind kind, const char *what, struct walk_value *value)
 {
 	*value = json_walk_value(&rd->wk);
 	if (value->kind == kind && value->n >= 0 && value->n <= INT32_MAX)
@@ -89,7 +90,7 @@ bool reader_value(
 	return false;
 }
 
-int32_t reader_number(struct reader *rd, const char *what)
+int32_t reader_number(struct plan_reader *rd, const char *what)
 {
 	struct walk_value value;
 
@@ -97,7 +98,7 @@ int32_t reader_number(struct reader *rd, const char *what)
 }
 
 const char *reader_string(
-	struct reader *rd, const char *what, enum severity if_odd, struct arena *ar)
+	struct plan_reader *rd, const char *what, enum severity if_odd, struct arena *ar)
 {
 	const struct strbuf *text = &rd->wk.text;
 	const struct oddchar *odd;
@@ -118,7 +119,7 @@ const char *reader_string(
 	return arena_strndup(ar, text->s, text->len);
 }
 
-void reader_skip(struct reader *rd)
+void reader_skip(struct plan_reader *rd)
 {
 	struct walk_value value = json_walk_value(&rd->wk);
 
@@ -134,7 +135,7 @@ static const char *nearest_name(const char *typed, const char *const *names)
 	return *names;
 }
 
-static void report_unknown(struct reader *rd, const char *const *names)
+static void report_unknown(struct plan_reader *rd, const char *const *names)
 {
 	const char *typed = rd->wk.text.s, *meant;
 	char hint[64] = "";
@@ -152,7 +153,7 @@ static void report_unknown(struct reader *rd, const char *const *names)
 		"The unknown field \"%.40s\" is ignored, here and below.%s", typed, hint);
 }
 
-bool reader_next_field(struct reader *rd, struct reader_object *object)
+bool reader_next_field(struct plan_reader *rd, struct reader_object *object)
 {
 	while (json_walk_next(&rd->wk, &object->value)) {
 		int i = 0;
@@ -176,7 +177,7 @@ bool reader_next_field(struct reader *rd, struct reader_object *object)
 	return false;
 }
 
-void reader_require(struct reader *rd, const struct reader_object *object, int field)
+void reader_require(struct plan_reader *rd, const struct reader_object *object, int field)
 {
 	if (!(object->seen & 1U << field))
 		reader_report(rd, object->value.place, SEVERITY_ERROR, "missing-field",

@@ -8,7 +8,7 @@
 
 enum { READER_FINDINGS_MAX = 1000, READER_UNKNOWN_MAX = 16, READER_STRING_MAX = 4096 };
 
-struct reader {
+struct plan_reader {
 	struct plan *plan;
 	struct json_walk wk;
 	size_t n_found[SEVERITY_ERROR + 1]; /* above READER_FINDINGS_MAX they are only counted */
@@ -24,24 +24,24 @@ struct reader_object {
 	int field;                /* the index of the name whose value comes next */
 };
 
-void reader_init(struct reader *rd, struct plan *plan, const char *text, size_t n);
+void reader_init(struct plan_reader *rd, struct plan *plan, const char *text, size_t n);
 /* Reports how many findings were only counted. */
-void reader_fini(struct reader *rd);
-void reader_report(struct reader *rd, struct text_place place, enum severity severity,
+void reader_fini(struct plan_reader *rd);
+void reader_report(struct plan_reader *rd, struct text_place place, enum severity severity,
 	const char *kind, const char *fmt, ...) __attribute__((format(printf, 5, 6)));
 
 /* These read the next value. `what` begins the error's sentence: "A broker id". */
 bool reader_value(
-	struct reader *rd, enum walk_kind kind, const char *what, struct walk_value *value);
-int32_t reader_number(struct reader *rd, const char *what); /* -1 after an error */
+	struct plan_reader *rd, enum walk_kind kind, const char *what, struct walk_value *value);
+int32_t reader_number(struct plan_reader *rd, const char *what); /* -1 after an error */
 /* NULL after an error. An odd character is a finding of severity `if_odd`. */
 const char *reader_string(
-	struct reader *rd, const char *what, enum severity if_odd, struct arena *ar);
-void reader_skip(struct reader *rd);
+	struct plan_reader *rd, const char *what, enum severity if_odd, struct arena *ar);
+void reader_skip(struct plan_reader *rd);
 
 /* Moves to the next known field, and reports unknown and repeated ones. */
-bool reader_next_field(struct reader *rd, struct reader_object *object);
+bool reader_next_field(struct plan_reader *rd, struct reader_object *object);
 /* After the last field: reports the field if it is missing. */
-void reader_require(struct reader *rd, const struct reader_object *object, int field);
+void reader_require(struct plan_reader *rd, const struct reader_object *object, int field);
 
 #endif

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "base/err.h"
+#include "app/planfile.h"
 #include "src/batch/job.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"
@@ -269,6 +269,19 @@ static void a_saved_plan_is_refused_after_the_replicas_have_changed(void **state
 	assert_true(is_refused);
 }
 
+static void saving_a_loaded_plan_adds_the_present_replicas(void **state)
+{
+	struct strbuf saved;
+	char words[128];
+
+	str_printf(words, sizeof(words), "--output-file %s --reassignment-json-file", scratch);
+	plan(words, fixture_case("PV-33-order-only.plan.json"));
+	strbuf_init(&saved);
+	assert_true(planfile_read(scratch, &saved, NULL));
+	assert_non_null(strstr(saved.s, "\"replicas\":[3,1,2],\"from\":[1,2,3]"));
+	strbuf_fini(&saved);
+}
+
 static void sizes_come_from_the_profile_and_the_options(void **state)
 {
 	FILE *file = fopen(scratch, "w");
@@ -337,6 +350,8 @@ int main(void)
 			a_saved_plan_is_refused_after_the_replicas_have_changed, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			sizes_come_from_the_profile_and_the_options, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			saving_a_loaded_plan_adds_the_present_replicas, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(wrong_usage_is_explained, set_up, tear_down),
 	};
 

@@ -99,6 +99,7 @@ static void slips_in_the_syntax_are_named(void **state)
 	finds(WITH("`repl\nicas`:[1]"), "2:6 not-json", "end of the line");
 	finds(WITH("`replicas`:[1/*,2*/]// x\n"), "2:14 not-json, 2:21 not-json", "comment");
 	finds(WITH("`replicas`:[1],`log_dirs`:[`C:\\d`]"), "2:28 not-json", "escape");
+	finds(WITH("`replicas`:[1],`log_dirs`:[`/d\\u0000`]"), "2:28 not-json", "NUL");
 	finds("# drain\n" PLAN, "1:1 not-json", "comment");
 	finds(PLAN "\n]}", "2:1 not-json", "outside");
 	finds(PLAN "\n" PLAN, "2:1 several-documents", "second");
