@@ -20,8 +20,8 @@ bool options_is_command(const char *word);
 /* Of an option's name or alias. */
 bool options_takes_value(const char *name);
 
-/* options_plan.c: sets a rate, a size or the fill limit in opt->plan. */
-bool options_set_plan(struct options *opt, enum option_id id, const char *value, struct err *err);
+/* Appends a value of --log-dir-size to opt->plan. */
+bool options_add_dir_size(struct options *opt, const char *value, struct err *err);
 
 /* options_habit.c: after an error of usage. If the line is right once it is written as kafops has it, the error says how. */
 bool options_offer(int argc, char **argv, struct err *err);

@@ -75,7 +75,7 @@ static bool take_dir_sizes(struct options *opt, struct err *err)
 
 		if (strcmp(cv->key, "log-dir-size") != 0)
 			continue;
-		if (!options_set_plan(opt, OPT_LOG_DIR_SIZE, cv->text, err))
+		if (!options_add_dir_size(opt, cv->text, err))
 			return config_wrap(&opt->config, cv, err);
 		added = opt->dir_sizes[opt->plan.n_sizes - 1];
 		memmove(opt->dir_sizes + 1, opt->dir_sizes, (opt->plan.n_sizes - 1) * sizeof(added));
