@@ -123,7 +123,7 @@ static void add_broker(struct work *wk, size_t at, struct arena *ar)
 }
 
 /* `nth` counts the copies of this partition in the lane, from 1. */
-static void add_copy(struct lane *lane, const struct step *step, double writes, int nth)
+static void add_copy(struct lane *lane, const struct log_step *step, double writes, int nth)
 {
 	lane->is_used = true;
 	lane->bytes =
@@ -133,14 +133,14 @@ static void add_copy(struct lane *lane, const struct step *step, double writes, 
 }
 
 static void add_copies(
-	struct work *wk, const struct partition *pt, const struct row *row, double writes)
+	struct work *wk, const struct partition *pt, const struct check_row *row, double writes)
 {
 	struct lane *from = wk->traffic[place_of(wk->cl, pt->leader)].lanes;
 	bool is_out_listed = from[LANE_LISTED_OUT].set_rate >= 0 &&
 		throttle_list_has(&wk->leaders, pt->id, pt->leader);
 	int nth = 0;
 
-	for (const struct step *step = row->steps; step < row->steps + row->n_steps; step++) {
+	for (const struct log_step *step = row->steps; step < row->steps + row->n_steps; step++) {
 		struct traffic *to = &wk->traffic[place_of(wk->cl, step->broker)];
 
 		if (step->type == STEP_DIR_IN)
@@ -194,7 +194,7 @@ static void add_topic(struct work *wk, const struct topic *tp)
 		while (at < end && plan->v[at].partition < pt->id)
 			at++;
 		if (at < end && plan->v[at].partition == pt->id && wk->ck->rows[at]->n_target) {
-			const struct row *row = wk->ck->rows[at];
+			const struct check_row *row = wk->ck->rows[at];
 
 			preferred = plan->v[at].replicas[0];
 			add_copies(wk, pt, row, larger(writes, 0));
@@ -217,12 +217,12 @@ static int64_t own_rate(const struct work *wk, int lane, int64_t throttle)
 	return lane == LANE_LISTED_OUT ? 0 : throttle;
 }
 
-struct span {
+struct time_range {
 	double min, max; /* seconds */
 };
 
 /* Returns false if a copy can't catch up at this rate. */
-static bool extend_span(struct span *span, const struct lane *lane, double rate)
+static bool extend_span(struct time_range *span, const struct lane *lane, double rate)
 {
 	double writes = larger(lane->busiest, rate / WRITES_SHARE);
 
@@ -236,7 +236,7 @@ static bool extend_span(struct span *span, const struct lane *lane, double rate)
 }
 
 struct timing {
-	struct span copies, dir_moves;
+	struct time_range copies, dir_moves;
 	bool is_open; /* a copy has no known rate */
 	bool never;
 	struct forecast_limit limit; /* with `never`: the worst; else a foreign one, if any */
@@ -248,7 +248,7 @@ static void time_lane(
 {
 	const struct traffic *traffic = &wk->traffic[at];
 	const struct lane *lane = &traffic->lanes[type];
-	struct span *span = type == LANE_DIRS ? &tm->dir_moves : &tm->copies;
+	struct time_range *span = type == LANE_DIRS ? &tm->dir_moves : &tm->copies;
 	int64_t own = own_rate(wk, type, throttle),
 		needed = whole(lane->charged + lane->busiest) + 1;
 	struct forecast_limit limit = { wk->cl->brokers[at]->id, own > 0 ? own : lane->set_rate,
@@ -295,7 +295,7 @@ static double with_slack(double seconds)
 /* Whether the lanes that the throttle limits finish in time. */
 static bool is_fast_enough(const struct work *wk, int64_t throttle, double seconds)
 {
-	struct span span = { 0 };
+	struct time_range span = { 0 };
 
 	for (size_t at = 0; at < wk->cl->n_brokers; at++)
 		for (int type = LANE_IN; type <= LANE_OUT; type++) {

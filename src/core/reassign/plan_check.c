@@ -34,7 +34,7 @@ static void count_topic(struct plan_check *ck, const struct topic_sums *topic, i
 			(size_t)sign * topic->n_resized;
 }
 
-static void count_row(struct plan_check *ck, const struct row *row, int sign)
+static void count_row(struct plan_check *ck, const struct check_row *row, int sign)
 {
 	count_topic(ck, row->topic, -1);
 	row->topic->n_rows += (size_t)sign;
@@ -91,7 +91,7 @@ static void drop_row(struct plan_check *ck, size_t at)
 	mem_free(&ck->rows[at]);
 }
 
-static void check_row(struct plan_check *ck, size_t at)
+static void update_row(struct plan_check *ck, size_t at)
 {
 	drop_row(ck, at);
 	ck->rows[at] = row_new(ck, at);
@@ -236,7 +236,7 @@ void plan_check_set(
 		plan_set(ck->plan, &named);
 		if (ck->plan->n > ck->n_rows)
 			insert_row(ck, at);
-		check_row(ck, at);
+		update_row(ck, at);
 	} else {
 		plan_remove(ck->plan, topic, partition);
 		if (ck->plan->n < ck->n_rows)
@@ -248,7 +248,7 @@ void plan_check_set(
 /* The entries and rows that plan_check_set_many has taken from the check and not yet put back. */
 struct rest {
 	struct plan_entry *entries;
-	struct row **rows;
+	struct check_row **rows;
 	size_t at, n;
 };
 
@@ -299,7 +299,7 @@ void plan_check_topic(struct plan_check *ck, const char *topic)
 	size_t at = plan_place(ck->plan, topic, INT32_MIN);
 
 	for (; at < ck->n_rows && str_same(ck->plan->v[at].topic, topic); at++)
-		check_row(ck, at);
+		update_row(ck, at);
 }
 
 static struct plan *plan_of_znode(const struct zk_reassign *node)
@@ -331,7 +331,7 @@ bool plan_check_work(struct plan_check *ck, size_t n_entries)
 	for (; ck->n_due > 0 && n_entries > 0; ck->n_due--, n_entries--) {
 		if (ck->next >= ck->n_rows)
 			ck->next = 0;
-		check_row(ck, ck->next++);
+		update_row(ck, ck->next++);
 	}
 	return ck->n_due > 0;
 }

@@ -44,7 +44,7 @@ static const char *online_dirs(struct report *rp, const struct disks *ds)
 	return report_take(rp, &text);
 }
 
-static const char *topic_advice(struct report *rp, const struct diff *df)
+static const char *topic_advice(struct report *rp, const struct entry_diff *df)
 {
 	const char *name = df->entry->topic;
 
@@ -59,7 +59,7 @@ static const char *topic_advice(struct report *rp, const struct diff *df)
 	return "Correct the name or remove the entry.";
 }
 
-static void check_exists(struct report *rp, const struct diff *df)
+static void check_exists(struct report *rp, const struct entry_diff *df)
 {
 	const struct topic *tp = df->tp;
 
@@ -81,7 +81,7 @@ static void check_exists(struct report *rp, const struct diff *df)
 			"entry.");
 }
 
-static void check_length(struct report *rp, const struct diff *df)
+static void check_length(struct report *rp, const struct entry_diff *df)
 {
 	if (df->entry->n_replicas == 0 && report_found(rp, KIND_EMPTY_REPLICAS))
 		report_text(rp, BROKER_NONE, "no replicas",
@@ -106,7 +106,8 @@ static void check_duplicate(struct report *rp, const struct plan_entry *entry, i
 	}
 }
 
-static void check_alive(struct report *rp, const struct diff *df, size_t i, const struct broker *br)
+static void check_alive(
+	struct report *rp, const struct entry_diff *df, size_t i, const struct broker *br)
 {
 	int32_t id = df->entry->replicas[i];
 
@@ -139,7 +140,7 @@ static bool has_leader(const struct partition *pt)
 	return (pt->flags & PT_KNOWN) && !(pt->flags & (PT_OFFLINE | PT_NO_LEADER));
 }
 
-static void check_in_sync(struct report *rp, const struct diff *df, size_t i)
+static void check_in_sync(struct report *rp, const struct entry_diff *df, size_t i)
 {
 	int32_t id = df->entry->replicas[i];
 
@@ -151,7 +152,8 @@ static void check_in_sync(struct report *rp, const struct diff *df, size_t i)
 			id);
 }
 
-static void check_dir(struct report *rp, const struct diff *df, size_t i, const struct disks *ds)
+static void check_dir(
+	struct report *rp, const struct entry_diff *df, size_t i, const struct disks *ds)
 {
 	const char *path = plan_dir(df->entry, i);
 	const struct disk_dir *dir = disks_dir(ds, path);
@@ -195,7 +197,7 @@ static void check_accepts_replica(struct report *rp, const struct broker *br)
 			br->id);
 }
 
-static void check_replica(struct report *rp, const struct diff *df, size_t i)
+static void check_replica(struct report *rp, const struct entry_diff *df, size_t i)
 {
 	int32_t id = df->entry->replicas[i];
 	const struct broker *br = cluster_broker_find(df->cl, id);
@@ -222,7 +224,7 @@ static void check_name(struct report *rp, const struct plan_entry *entry)
 			"name would have more than 255 characters. Use \"any\" as the log dir.");
 }
 
-static void check_reassigning(struct report *rp, const struct diff *df)
+static void check_reassigning(struct report *rp, const struct entry_diff *df)
 {
 	const struct plan_entry *requested = df->requested;
 	const int32_t *target = requested ? requested->replicas : df->present;
@@ -238,7 +240,7 @@ static void check_reassigning(struct report *rp, const struct diff *df)
 			requested ? "/admin/reassign_partitions" : "the controller's API");
 }
 
-static void check_future_replica(struct report *rp, const struct diff *df, int32_t id)
+static void check_future_replica(struct report *rp, const struct entry_diff *df, int32_t id)
 {
 	const struct broker *br = cluster_broker_find(df->cl, id);
 	const struct disk_replica *future;
@@ -254,7 +256,7 @@ static void check_future_replica(struct report *rp, const struct diff *df, int32
 			id, br->disks->dirs[future->dir].path);
 }
 
-static void check_moving(struct report *rp, const struct diff *df)
+static void check_moving(struct report *rp, const struct entry_diff *df)
 {
 	check_reassigning(rp, df);
 	/* Naming the present log dir would cancel a move between log dirs. */
@@ -263,7 +265,7 @@ static void check_moving(struct report *rp, const struct diff *df)
 			check_future_replica(rp, df, df->present[i]);
 }
 
-static void check_old_plan(struct report *rp, const struct diff *df)
+static void check_old_plan(struct report *rp, const struct entry_diff *df)
 {
 	const struct plan_entry *entry = df->entry;
 
@@ -278,7 +280,7 @@ static void check_old_plan(struct report *rp, const struct diff *df)
 			list_text(rp, entry->replicas, entry->n_replicas));
 }
 
-static void check_replication(struct report *rp, const struct diff *df)
+static void check_replication(struct report *rp, const struct entry_diff *df)
 {
 	int n = df->entry->n_replicas;
 	const char *plural = n == 1 ? "" : "s";
@@ -353,7 +355,7 @@ static bool has_unused_rack(const struct cluster *cl, const struct plan_entry *e
 	return false;
 }
 
-static void check_racks(struct report *rp, const struct diff *df)
+static void check_racks(struct report *rp, const struct entry_diff *df)
 {
 	size_t n = df->entry->n_replicas;
 	struct spread now, then = spread_of(df->cl, df->entry->replicas, n);
@@ -372,7 +374,7 @@ static void check_racks(struct report *rp, const struct diff *df)
 			"Brokers %d and %d are both in rack %s.", then.pair[0], then.pair[1], rack);
 }
 
-static void check_source(struct report *rp, const struct diff *df)
+static void check_source(struct report *rp, const struct entry_diff *df)
 {
 	if ((df->pt->flags & PT_OFFLINE) && report_found(rp, KIND_NO_LEADER))
 		report_text(rp, BROKER_NONE, "no leader",
@@ -385,7 +387,7 @@ static void check_source(struct report *rp, const struct diff *df)
 			list_text(rp, df->present, df->n_present));
 }
 
-static void note_order(struct report *rp, const struct diff *df)
+static void note_order(struct report *rp, const struct entry_diff *df)
 {
 	int32_t now = df->present[0], then = df->entry->replicas[0];
 
@@ -403,7 +405,7 @@ static void note_order(struct report *rp, const struct diff *df)
 			then);
 }
 
-void check_entry_rules(struct report *rp, const struct diff *df)
+void check_entry_rules(struct report *rp, const struct entry_diff *df)
 {
 	check_exists(rp, df);
 	check_length(rp, df);

@@ -29,7 +29,7 @@ enum mark {
 };
 
 /* A log that a broker gains or loses. A move between log dirs is STEP_DIR_IN and STEP_DIR_OUT. */
-struct step {
+struct log_step {
 	int64_t bytes; /* -1: unknown */
 	int32_t broker;
 	uint16_t dir; /* from loads_dir */
@@ -49,10 +49,10 @@ struct topic_sums {
 	struct factor_sums present, change;
 };
 
-struct row {
+struct check_row {
 	struct topic_sums *topic;
 	int64_t bytes;
-	struct step *steps;
+	struct log_step *steps;
 	uint8_t *kinds; /* of its findings */
 	uint32_t n_steps, n_kinds;
 	uint16_t n_present, n_target; /* both 0 with MARK_INVALID and MARK_UNREAD */
@@ -68,7 +68,7 @@ struct inherited {
 struct plan_check {
 	struct plan *plan;
 	const struct plan_facts *fa;
-	struct row **rows; /* one per entry */
+	struct check_row **rows; /* one per entry */
 	size_t n_rows, cap_rows;
 	size_t next, n_due;          /* plan_check_work has `n_due` rows left, from `next` on */
 	struct plan *requested;      /* the content of /admin/reassign_partitions */
@@ -80,7 +80,7 @@ struct plan_check {
 	size_t n_topics, n_missing_topics;
 	size_t by_severity[SEVERITY_ERROR + 1], by_mark[MARKS];
 	uint64_t bytes;
-	struct loads *loads;
+	struct plan_loads *loads;
 };
 
 /* Sums of sizes are unsigned, so that absurd sizes can't overflow. This reads such a sum. */
@@ -90,7 +90,7 @@ static inline int64_t sum_bytes(uint64_t sum)
 }
 
 /* An entry next to the present state of its partition. */
-struct diff {
+struct entry_diff {
 	const struct cluster *cl;
 	const struct plan_entry *entry;
 	const struct plan_entry *requested; /* may be NULL, as may the next two */
@@ -113,7 +113,7 @@ struct report {
 	enum severity severity; /* that `fn` wants */
 	bool is_stopped;
 	uint32_t n_found[KINDS];
-	const struct row *row;       /* NULL: the whole plan */
+	const struct check_row *row; /* NULL: the whole plan */
 	struct plan_finding finding; /* being made */
 	struct arena *ar;            /* for the parts of its texts */
 };
@@ -125,12 +125,12 @@ const struct inherited *inherited_of(
 	const struct plan_check *ck, const char *topic, int32_t partition, size_t *n);
 
 /* plan_check_row.c */
-void diff_init(struct diff *df, const struct plan_check *ck, size_t at);
-bool diff_adds(const struct diff *df, size_t replica);
-bool diff_changes_dir(const struct diff *df, size_t replica);
+void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at);
+bool diff_adds(const struct entry_diff *df, size_t replica);
+bool diff_changes_dir(const struct entry_diff *df, size_t replica);
 bool same_ids(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b);
 /* One allocation. */
-struct row *row_new(struct plan_check *ck, size_t at);
+struct check_row *row_new(struct plan_check *ck, size_t at);
 
 /* plan_check_report.c */
 enum severity kind_severity(enum kind kind);
@@ -144,7 +144,7 @@ const char *report_take(struct report *rp, struct strbuf *text);
 const char *report_ids(struct report *rp, const struct ids *ids);
 
 /* plan_check_entry.c, plan_check_whole.c */
-void check_entry_rules(struct report *rp, const struct diff *df);
+void check_entry_rules(struct report *rp, const struct entry_diff *df);
 void check_whole_rules(struct report *rp, const struct plan_check *ck);
 
 /* plan_check_loads.c */
@@ -154,16 +154,16 @@ struct dir_use {
 	bool receives, has_unsized;
 };
 
-struct loads *loads_new(void);
-void loads_free(struct loads **pp);
+struct plan_loads *loads_new(void);
+void loads_free(struct plan_loads **pp);
 /* A lasting number for a log dir that the broker has reported, or for NULL: any or unknown. */
-uint16_t loads_dir(struct loads *loads, int32_t broker, const char *path);
+uint16_t loads_dir(struct plan_loads *loads, int32_t broker, const char *path);
 /* `sign` is 1, or -1 to take the step back. */
-void loads_add(struct loads *loads, const struct step *step, int sign);
-size_t loads_count(struct loads *loads, int32_t broker, int step_type);
-size_t loads_final_replicas(struct loads *loads, const struct broker *br);
+void loads_add(struct plan_loads *loads, const struct log_step *step, int sign);
+size_t loads_count(struct plan_loads *loads, int32_t broker, int step_type);
+size_t loads_final_replicas(struct plan_loads *loads, const struct broker *br);
 /* One for each of the broker's log dirs, of which there must be some. The caller frees them. */
 struct dir_use *loads_use(
-	struct loads *loads, const struct plan_facts *fa, const struct broker *br);
+	struct plan_loads *loads, const struct plan_facts *fa, const struct broker *br);
 
 #endif

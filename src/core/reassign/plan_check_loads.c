@@ -27,17 +27,17 @@ struct broker_load {
 	struct sizes any, added, removed;
 };
 
-struct loads {
+struct plan_loads {
 	struct broker_load *v; /* sorted by id */
 	size_t n;
 };
 
-struct loads *loads_new(void)
+struct plan_loads *loads_new(void)
 {
-	return mem_zalloc(sizeof(struct loads));
+	return mem_zalloc(sizeof(struct plan_loads));
 }
 
-void loads_free(struct loads **pp)
+void loads_free(struct plan_loads **pp)
 {
 	for (size_t i = 0; i < (*pp)->n; i++) {
 		struct broker_load *load = &(*pp)->v[i];
@@ -53,7 +53,7 @@ void loads_free(struct loads **pp)
 	mem_free(pp);
 }
 
-static struct broker_load *load_of(struct loads *loads, int32_t id)
+static struct broker_load *load_of(struct plan_loads *loads, int32_t id)
 {
 	size_t at = lower_bound(i, loads->n, loads->v[i].id < id);
 
@@ -64,7 +64,7 @@ static struct broker_load *load_of(struct loads *loads, int32_t id)
 	return &loads->v[at];
 }
 
-uint16_t loads_dir(struct loads *loads, int32_t broker, const char *path)
+uint16_t loads_dir(struct plan_loads *loads, int32_t broker, const char *path)
 {
 	struct broker_load *load = load_of(loads, broker);
 
@@ -113,7 +113,7 @@ static void merge_changes(struct broker_load *load)
 	removed->n = 0;
 }
 
-void loads_add(struct loads *loads, const struct step *step, int sign)
+void loads_add(struct plan_loads *loads, const struct log_step *step, int sign)
 {
 	struct broker_load *load = load_of(loads, step->broker);
 	struct dir_load *dir = &load->dirs[step->dir];
@@ -135,12 +135,12 @@ void loads_add(struct loads *loads, const struct step *step, int sign)
 	}
 }
 
-size_t loads_count(struct loads *loads, int32_t broker, int step_type)
+size_t loads_count(struct plan_loads *loads, int32_t broker, int step_type)
 {
 	return load_of(loads, broker)->n_steps[step_type];
 }
 
-size_t loads_final_replicas(struct loads *loads, const struct broker *br)
+size_t loads_final_replicas(struct plan_loads *loads, const struct broker *br)
 {
 	const size_t *n = load_of(loads, br->id)->n_steps;
 	size_t most = br->replicas + n[STEP_ADD];
@@ -181,7 +181,8 @@ static void place_any(const struct sizes *any, const struct disks *ds, struct di
 	}
 }
 
-struct dir_use *loads_use(struct loads *loads, const struct plan_facts *fa, const struct broker *br)
+struct dir_use *loads_use(
+	struct plan_loads *loads, const struct plan_facts *fa, const struct broker *br)
 {
 	const struct disks *ds = br->disks;
 	struct broker_load *load = load_of(loads, br->id);

@@ -21,7 +21,7 @@ enum severity kind_severity(enum kind kind)
 }
 
 /* A new replication factor is no finding if the whole topic gets it. */
-static bool applies(const struct row *row, enum kind kind)
+static bool applies(const struct check_row *row, enum kind kind)
 {
 	return kind != KIND_MIXED_REPLICATION || topic_is_mixed(row->topic);
 }
@@ -110,7 +110,7 @@ struct plan_totals plan_check_totals(const struct plan_check *ck)
 struct plan_effect plan_check_effect(const struct plan_check *ck, size_t at)
 {
 	const struct plan_entry *entry = &ck->plan->v[at];
-	const struct row *row = ck->rows[at];
+	const struct check_row *row = ck->rows[at];
 	enum severity worst = SEVERITY_INFO;
 	size_t n;
 	const struct inherited *inherited = inherited_of(ck, entry->topic, entry->partition, &n);
@@ -127,8 +127,8 @@ struct plan_effect plan_check_effect(const struct plan_check *ck, size_t at)
 static void report_row(struct report *rp, const struct plan_check *ck, size_t at, size_t n_texts)
 {
 	const struct plan_entry *entry = &ck->plan->v[at];
-	const struct row *row = ck->rows[at];
-	struct diff df;
+	const struct check_row *row = ck->rows[at];
+	struct entry_diff df;
 
 	if (row->n_kinds == 0)
 		return;

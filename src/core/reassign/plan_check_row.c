@@ -19,7 +19,7 @@ struct log {
 	int64_t bytes;
 };
 
-static struct log log_on(const struct diff *df, int32_t broker)
+static struct log log_on(const struct entry_diff *df, int32_t broker)
 {
 	const struct broker *br = cluster_broker_find(df->cl, broker);
 	const struct disk_replica *re =
@@ -30,12 +30,12 @@ static struct log log_on(const struct diff *df, int32_t broker)
 	return (struct log){ br->disks->dirs[re->dir].path, re->size_bytes };
 }
 
-bool diff_adds(const struct diff *df, size_t replica)
+bool diff_adds(const struct entry_diff *df, size_t replica)
 {
 	return df->pt && !ids_has(df->present, df->n_present, df->entry->replicas[replica]);
 }
 
-bool diff_changes_dir(const struct diff *df, size_t replica)
+bool diff_changes_dir(const struct entry_diff *df, size_t replica)
 {
 	const char *dir = plan_dir(df->entry, replica);
 
@@ -43,7 +43,7 @@ bool diff_changes_dir(const struct diff *df, size_t replica)
 		!str_same(dir, log_on(df, df->entry->replicas[replica]).dir);
 }
 
-static enum plan_change change_of(const struct diff *df)
+static enum plan_change change_of(const struct entry_diff *df)
 {
 	const struct plan_entry *entry = df->entry;
 
@@ -58,7 +58,7 @@ static enum plan_change change_of(const struct diff *df)
 }
 
 /* Without an override the leader's setting counts, so the new preferred leader comes first. */
-static int32_t min_isr_of(const struct diff *df)
+static int32_t min_isr_of(const struct entry_diff *df)
 {
 	struct partition after = { .leader = df->entry->replicas[0] };
 	int32_t min_isr = cluster_min_isr(df->cl, df->tp, &after);
@@ -66,7 +66,7 @@ static int32_t min_isr_of(const struct diff *df)
 	return min_isr >= 0 ? min_isr : cluster_min_isr(df->cl, df->tp, df->pt);
 }
 
-void diff_init(struct diff *df, const struct plan_check *ck, size_t at)
+void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at)
 {
 	const struct plan_entry *entry = &ck->plan->v[at];
 
@@ -88,7 +88,7 @@ void diff_init(struct diff *df, const struct plan_check *ck, size_t at)
 }
 
 static void add_step(
-	struct plan_check *ck, struct row *row, int type, int32_t broker, struct log log)
+	struct plan_check *ck, struct check_row *row, int type, int32_t broker, struct log log)
 {
 	const struct broker *br = cluster_broker_find(ck->fa->cl, broker);
 
@@ -104,10 +104,10 @@ static void add_step(
 	if (log.dir && !disks_dir(br->disks, log.dir))
 		log.dir = NULL;
 	row->steps[row->n_steps++] =
-		(struct step){ log.bytes, broker, loads_dir(ck->loads, broker, log.dir), type };
+		(struct log_step){ log.bytes, broker, loads_dir(ck->loads, broker, log.dir), type };
 }
 
-static void add_steps(struct plan_check *ck, struct row *row, const struct diff *df)
+static void add_steps(struct plan_check *ck, struct check_row *row, const struct entry_diff *df)
 {
 	const struct plan_entry *entry = df->entry;
 	int64_t bytes = df->n_added ? plan_partition_bytes(df->cl, df->tp, df->pt) : 0;
@@ -130,7 +130,7 @@ static void add_steps(struct plan_check *ck, struct row *row, const struct diff 
 			add_step(ck, row, STEP_REMOVE, df->present[i], log_on(df, df->present[i]));
 }
 
-static size_t most_steps(const struct diff *df)
+static size_t most_steps(const struct entry_diff *df)
 {
 	size_t n_kept = (size_t)df->entry->n_replicas - df->n_added;
 	size_t n = df->n_added + (df->n_present - n_kept);
@@ -141,23 +141,23 @@ static size_t most_steps(const struct diff *df)
 	return n;
 }
 
-static bool is_unread(const struct diff *df)
+static bool is_unread(const struct entry_diff *df)
 {
 	return !df->pt && !fact_is_known(df->tp ? &df->tp->node : &df->cl->topics_fact);
 }
 
-struct row *row_new(struct plan_check *ck, size_t at)
+struct check_row *row_new(struct plan_check *ck, size_t at)
 {
 	struct report rp = { 0 };
-	struct diff df;
-	struct row *row;
+	struct entry_diff df;
+	struct check_row *row;
 	size_t n_steps;
 
 	diff_init(&df, ck, at);
 	check_entry_rules(&rp, &df);
 	n_steps = df.is_valid ? most_steps(&df) : 0;
-	row = mem_zalloc(sizeof(*row) + n_steps * sizeof(struct step) + rp.n_kinds);
-	row->steps = (struct step *)(row + 1);
+	row = mem_zalloc(sizeof(*row) + n_steps * sizeof(struct log_step) + rp.n_kinds);
+	row->steps = (struct log_step *)(row + 1);
 	row->kinds = (uint8_t *)(row->steps + n_steps);
 	for (; row->n_kinds < rp.n_kinds; row->n_kinds++)
 		row->kinds[row->n_kinds] = rp.kinds[row->n_kinds];
