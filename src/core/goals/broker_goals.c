@@ -23,7 +23,7 @@ static bool can_receive(struct planner *pl, const struct ids *brokers)
 			continue;
 		ok = false;
 		plan_report(pl->plan, NULL, SEVERITY_ERROR,
-			node->is_up ? "offline-dir" : "broker-down",
+			node->is_up ? "new-replica-blocked" : "broker-down",
 			"Broker %d %s, so it can't receive replicas. Repair it or choose another "
 			"broker.",
 			brokers->v[i], node->is_up ? "has an offline log dir" : "is down")

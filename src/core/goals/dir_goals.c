@@ -53,7 +53,7 @@ static bool can_move_dirs(struct planner *pl, const struct broker *br)
 	else if (pl->goal->dir && !disks_dir(br->disks, pl->goal->dir))
 		report_unknown_dir(pl, br);
 	else if (disks_unread(br->disks) > 0)
-		plan_report(plan, NULL, SEVERITY_ERROR, "offline-dir",
+		plan_report(plan, NULL, SEVERITY_ERROR, "dir-move-blocked",
 			"Broker %d has an offline or unreadable log dir, so it can't move replicas "
 			"between its log dirs. Repair the log dir or drain the broker.",
 			br->id);

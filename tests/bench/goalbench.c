@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Measures the quality of the goals' plans in random clusters, and their speed in a huge one.
+ * Prints name TAB value TAB unit, and exits with 1 if a plan breaks a rule.
+ *
+ *   goalbench               1,000 small clusters, 100 large ones, and the speed
+ *   goalbench SMALL LARGE   so many clusters, without the speed
+ */
+#include "goalbench.h"
+
+#include <inttypes.h>
+
+#include "base/str.h"
+#include "core/reassign/plan_json.h"
+#include "tests/lib/fixture_plan.h"
+
+static const enum goal_kind mix[] = { GOAL_ADD, GOAL_DRAIN, GOAL_ADD, GOAL_BALANCE_DIRS,
+	GOAL_SPREAD_LEADERS, GOAL_ADD, GOAL_FIX_RACKS, GOAL_FACTOR, GOAL_ADD, GOAL_DRAIN_DIR,
+	GOAL_REPLACE };
+
+static uint64_t seed;
+static char trial_name[128];
+static int n_violations;
+
+static int between(int low, int high)
+{
+	seed ^= seed << 13;
+	seed ^= seed >> 7;
+	seed ^= seed << 17;
+	return low + (int)((seed >> 11) % (uint64_t)(high - low + 1));
+}
+
+static void require(bool holds, const char *claim)
+{
+	if (!holds && n_violations++ < 50)
+		fprintf(stderr, "%s: violated: %s\n", trial_name, claim);
+}
+
+static void choose_shape(struct trial *tr, bool is_small)
+{
+	tr->has_sizes = moves_dirs(tr) || (tr->kind != GOAL_SPREAD_LEADERS && between(0, 3));
+	tr->has_volumes = tr->has_sizes && between(0, 1);
+	tr->n_nodes = is_small ? between(3, 6) : between(12, moves_dirs(tr) ? 16 : 30);
+	tr->n_parts = is_small ? between(3, tr->has_sizes ? 9 : 20) : between(1000, PARTS_MAX);
+	tr->n_dirs = is_small || moves_dirs(tr) ? 1 : between(1, DIRS_MAX);
+	if (tr->kind == GOAL_FIX_RACKS || (!moves_dirs(tr) && between(0, 2)))
+		tr->n_racks = between(2, is_small ? 3 : 4);
+	for (int i = 0; i < tr->n_nodes; i++)
+		tr->rack[i] = tr->n_racks ? i % tr->n_racks : i;
+	tr->factor = between(1, 3);
+
+	int n_named =
+		tr->kind == GOAL_ADD || tr->kind == GOAL_DRAIN ? between(1, is_small ? 2 : 4) : 1;
+
+	tr->named = (1u << n_named) - 1;
+	if (!is_small && tr->kind == GOAL_REPLACE && tr->n_racks)
+		tr->rack[tr->n_nodes - 1] = tr->rack[0];
+}
+
+/* Later nodes get more replicas. Large clusters have sizes over three orders of magnitude. */
+static void choose_partitions(struct trial *tr, bool is_small)
+{
+	int first = tr->kind == GOAL_ADD ? __builtin_popcount(tr->named) : 0,
+	    last = tr->n_nodes - 1;
+	int factor = moves_dirs(tr) ? 1 : between(is_small ? 1 : 2, 3),
+	    skew = is_small ? between(0, 4) : 10;
+	bool spreads = tr->kind != GOAL_FIX_RACKS && (!is_small || between(0, 1));
+
+	for (int p = 0; p < tr->n_parts; p++) {
+		struct assignment *as = &tr->before[p];
+		int n = is_small && !between(0, 3) ? between(1, factor) : factor;
+
+		tr->size[p] = tr->has_sizes ? between(1000, 9999) : 1;
+		tr->size[p] <<= tr->has_sizes ? between(0, skew) : 0;
+		for (int tries = 0; __builtin_popcount(as->nodes) < n && tries < 200; tries++) {
+			int node = between(between(0, 3) ? first : (first + last) / 2, last);
+
+			if (spreads && tries < 100 &&
+				oracle_racks(tr, as->nodes | 1u << node) ==
+					oracle_racks(tr, as->nodes))
+				continue;
+			as->leader = as->nodes ? as->leader : node;
+			as->nodes |= 1u << node;
+		}
+	}
+}
+
+static void describe_partition(struct trial *tr, int p, struct fixture_partition *pt)
+{
+	*pt = (struct fixture_partition){ .bytes = tr->size[p] };
+	for (int i = 0; i < tr->n_nodes; i++) {
+		int node = (tr->before[p].leader + i) % tr->n_nodes,
+		    dir = between(0, tr->n_dirs - 1);
+
+		if (!has(tr->before[p].nodes, node))
+			continue;
+		pt->dirs[pt->n_replicas] = (uint8_t)(moves_dirs(tr) ? node : dir);
+		pt->replicas[pt->n_replicas++] = moves_dirs(tr) ? 1 : node + 1;
+		tr->room[node][dir] -= tr->size[p];
+	}
+}
+
+/* Disks are tight in small clusters. In large ones, each broker has one log dir with room. */
+static struct fixture_plan *describe(struct trial *tr, bool is_small)
+{
+	static const char *const racks[] = { "a", "b", "c", "d" };
+	struct fixture_plan *fp = fixture_plan_new(moves_dirs(tr) ? 1 : tr->n_nodes);
+	int64_t total = 0;
+
+	for (int p = 0; p < tr->n_parts; p++) {
+		describe_partition(tr, p, fixture_plan_partition(fp, "t", p));
+		total += tr->size[p];
+	}
+	for (int i = 0; i < tr->n_nodes; i++) {
+		struct fixture_broker *br = fixture_plan_broker(fp, moves_dirs(tr) ? 1 : i + 1);
+
+		br->rack = tr->n_racks ? racks[tr->rack[i]] : NULL;
+		br->n_dirs = moves_dirs(tr) ? tr->n_nodes : tr->has_sizes ? tr->n_dirs : 0;
+		for (int d = 0; d < tr->n_dirs && tr->has_volumes; d++) {
+			int64_t room = total *
+				(is_small           ? between(0, 60)
+						: d ? between(0, 3)
+						    : 50) /
+				100;
+			int64_t percent = (room - tr->room[i][d]) / 85 + 1;
+
+			br->volume[moves_dirs(tr) ? i : d] = 100 * percent;
+			tr->room[i][d] += 85 * percent;
+		}
+	}
+	return fp;
+}
+
+static struct plan *make_plan(const struct trial *tr, const struct cluster *cl, struct strbuf *json)
+{
+	struct plan *plan = plan_new();
+	struct goal goal;
+	char arg[32] = "";
+
+	if (tr->kind == GOAL_FACTOR)
+		str_printf(arg, sizeof(arg), "%d", tr->factor);
+	else if (tr->kind == GOAL_REPLACE)
+		str_printf(arg, sizeof(arg), "1=%d", tr->n_nodes);
+	else if (tr->kind == GOAL_DRAIN_DIR)
+		str_printf(arg, sizeof(arg), "1:/d1");
+	else if (tr->kind != GOAL_FIX_RACKS && tr->kind != GOAL_SPREAD_LEADERS)
+		str_printf(
+			arg, sizeof(arg), "%.*s", 2 * __builtin_popcount(tr->named) - 1, "1,2,3,4");
+	require(goal_parse(&goal, tr->kind, arg, NULL), "the goal is valid");
+	goal_plan(plan, &goal, &(struct plan_facts){ .cl = cl });
+	goal_fini(&goal);
+	strbuf_init(json);
+	plan_write(json, plan, true);
+	return plan;
+}
+
+static void apply_entry(struct trial *tr, const struct plan_entry *entry)
+{
+	int p = entry->partition;
+	struct assignment *as = &tr->after[p], was = tr->before[p];
+
+	as->nodes = 0;
+	for (size_t i = entry->n_replicas; i-- > 0;) {
+		int dir =
+			plan_dir(entry, i) ? (int)strtol(plan_dir(entry, i) + 2, NULL, 10) - 1 : 0;
+		int node = moves_dirs(tr) ? dir : entry->replicas[i] - 1;
+		int64_t *room = &tr->room[node][moves_dirs(tr) ? 0 : dir];
+
+		require(!has(as->nodes, node), "replicas are on different brokers");
+		*as = (struct assignment){ as->nodes | 1u << node, node };
+		if (has(was.nodes, node))
+			continue;
+		*room -= tr->size[p];
+		require(!tr->has_volumes || *room >= 0, "no log dir passes 85 %");
+		require(!tr->has_sizes || tr->n_dirs == 1 || plan_dir(entry, i),
+			"a copy has a log dir");
+	}
+	if (tr->kind != GOAL_ADD && tr->kind != GOAL_SPREAD_LEADERS && !moves_dirs(tr))
+		require(as->leader == was.leader || (drains(tr) && has(tr->named, was.leader)),
+			"the preferred leader stays");
+}
+
+static bool has_emptier_target(const struct trial *tr, int p, int node, const int64_t *loads)
+{
+	for (int i = 0; i < tr->n_nodes; i++) {
+		uint32_t now = tr->after[p].nodes, other = (now & ~(1u << node)) | 1u << i;
+		bool by_room = tr->kind == GOAL_DRAIN_DIR && tr->has_volumes;
+		int64_t lead =
+			by_room ? tr->room[i][0] - tr->room[node][0] : loads[node] - loads[i];
+
+		if (lead > tr->size[p] && oracle_allows(tr, p, other) &&
+			oracle_racks(tr, other) >= oracle_racks(tr, now) &&
+			(!tr->has_volumes || tr->room[i][0] >= tr->size[p]))
+			return true;
+	}
+	return false;
+}
+
+static struct result judge(struct trial *tr, const struct plan *plan)
+{
+	int64_t loads[NODES_MAX];
+
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (plan->findings[i].severity == SEVERITY_ERROR)
+			return (struct result){ INT64_MAX, 0 };
+	memcpy(tr->after, tr->before, sizeof(tr->after));
+	for (size_t i = 0; i < plan->n; i++)
+		apply_entry(tr, &plan->v[i]);
+	oracle_loads(tr, tr->after, loads);
+	for (int p = 0; p < tr->n_parts; p++) {
+		require(oracle_allows(tr, p, tr->after[p].nodes),
+			"the goal allows the replica list");
+		for (int i = 0; i < tr->n_nodes; i++)
+			if (has(tr->after[p].nodes & ~tr->before[p].nodes, i))
+				require(!has_emptier_target(tr, p, i, loads),
+					"no target ends emptier");
+	}
+	return oracle_result(tr, tr->after);
+}
+
+/* Returns by how many percent the plan moves more than the best plan, or than the bound. */
+static double run_trial(int number, bool is_small)
+{
+	static struct trial tr;
+	struct strbuf json, json_again;
+
+	tr = (struct trial){ .kind = mix[(size_t)number % (sizeof(mix) / sizeof(*mix))] };
+	seed = ((uint64_t)number + 1) * UINT64_C(0x9e3779b97f4a7c15);
+	str_printf(trial_name, sizeof(trial_name), "%s cluster %d (%s)",
+		is_small ? "small" : "large", number, goal_name(tr.kind));
+	choose_shape(&tr, is_small);
+	choose_partitions(&tr, is_small);
+
+	struct fixture_plan *fp = describe(&tr, is_small);
+	struct result best = is_small ? oracle_best(&tr) : oracle_bound(&tr);
+	const struct cluster *cl = fixture_plan_apply(fp);
+	struct plan *plan = make_plan(&tr, cl, &json), *again = make_plan(&tr, cl, &json_again);
+	struct result got = judge(&tr, plan);
+	char claim[160];
+
+	require(str_same(json.s, json_again.s), "the same input gives the same plan");
+	str_printf(claim, sizeof(claim),
+		"miss %" PRId64 " and moved %" PRId64 " match %" PRId64 " and %" PRId64, got.miss,
+		got.moved, best.miss, best.moved);
+	require(got.miss == best.miss && got.moved >= best.moved &&
+			got.moved <= best.moved + (is_small ? 0 : best.moved / 20),
+		claim);
+	strbuf_fini(&json);
+	strbuf_fini(&json_again);
+	plan_free(&plan);
+	plan_free(&again);
+	fixture_plan_free(&fp);
+	return best.moved ? 100.0 * (double)(got.moved - best.moved) / (double)best.moved : 0;
+}
+
+static void run_trials(int64_t n, bool is_small, const char *figure)
+{
+	double worst = 0;
+
+	for (int i = 0; i < n; i++) {
+		double gap = run_trial(i, is_small);
+
+		worst = gap > worst ? gap : worst;
+	}
+	printf("%s\t%.2f\t%%\n", figure, worst);
+}
+
+int main(int argc, char **argv)
+{
+	int64_t n_small = 1000, n_large = 100;
+
+	if (argc != 1 &&
+		!(argc == 3 && str_to_i64(argv[1], 0, INT32_MAX, &n_small) &&
+			str_to_i64(argv[2], 0, INT32_MAX, &n_large))) {
+		fputs("usage: goalbench [SMALL LARGE]\n", stderr);
+		return 2;
+	}
+	if (argc == 1)
+		require(measure_speed(), "each goal has a plan for the huge cluster");
+	run_trials(n_small, true, "goal_small_above_least");
+	run_trials(n_large, false, "goal_large_above_bound");
+	printf("goal_violations\t%d\tcount\n", n_violations);
+	return n_violations > 0;
+}

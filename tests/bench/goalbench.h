@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A random cluster with a goal, in terms that share nothing with the optimisers. */
+#ifndef TESTS_BENCH_GOALBENCH_H
+#define TESTS_BENCH_GOALBENCH_H
+
+#include "core/goals/goal.h"
+
+enum { NODES_MAX = 32, PARTS_MAX = 4000, DIRS_MAX = 3 };
+
+/* Sets of nodes are bit masks. Node i is broker i + 1, or log dir i of broker 1. */
+struct assignment {
+	uint32_t nodes;
+	int leader;
+};
+
+struct trial {
+	enum goal_kind kind;
+	int n_nodes, n_parts, n_racks, n_dirs, factor;
+	int rack[NODES_MAX];
+	int64_t room[NODES_MAX][DIRS_MAX]; /* up to 85 % */
+	uint32_t named; /* the nodes in the goal; the last node is the replacement */
+	bool has_sizes, has_volumes;
+	int64_t size[PARTS_MAX];
+	struct assignment before[PARTS_MAX], after[PARTS_MAX];
+};
+
+/* Smaller is better, in this order. */
+struct result {
+	int64_t miss;  /* the distance from the band, or the replicas that repeat a rack */
+	int64_t moved; /* bytes, or changed leaders */
+};
+
+static inline bool has(uint32_t set, int node)
+{
+	return set >> node & 1;
+}
+
+static inline bool moves_dirs(const struct trial *tr)
+{
+	return tr->kind == GOAL_DRAIN_DIR || tr->kind == GOAL_BALANCE_DIRS;
+}
+
+static inline bool drains(const struct trial *tr)
+{
+	return tr->kind == GOAL_DRAIN || tr->kind == GOAL_REPLACE || tr->kind == GOAL_DRAIN_DIR;
+}
+
+/* goalbench_oracle.c */
+int oracle_racks(const struct trial *tr, uint32_t nodes);
+bool oracle_allows(const struct trial *tr, int part, uint32_t nodes);
+void oracle_loads(const struct trial *tr, const struct assignment *parts, int64_t loads[NODES_MAX]);
+struct result oracle_result(const struct trial *tr, const struct assignment *parts);
+/* By exhaustive search. `miss` is INT64_MAX if no plan exists. */
+struct result oracle_best(const struct trial *tr);
+/* No plan misses less, and no plan that misses so little moves less. */
+struct result oracle_bound(const struct trial *tr);
+
+/* goalbench_speed.c: false if a plan has errors or is empty. */
+bool measure_speed(void);
+
+#endif

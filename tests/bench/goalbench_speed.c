@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Processor time and memory of plans for 200,000 partitions with 3 replicas on 60 brokers. */
+#include <malloc.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/reassign/plan_check.h"
+#include "core/reassign/plan_json.h"
+#include "goalbench.h"
+#include "tests/lib/fixture_plan.h"
+
+enum { BROKERS = 60, NEW_BROKERS = 3, TOPICS = 10000, PARTITIONS = 20, FILE_ENTRIES = 20000 };
+
+static const struct job {
+	const char *name;
+	enum goal_kind kind;
+	const char *arg;
+} jobs[] = {
+	{ "drain", GOAL_DRAIN, "8,11,14" },
+	{ "replace", GOAL_REPLACE, "1=61" },
+	{ "add", GOAL_ADD, "61,62,63" },
+	{ "factor_up", GOAL_FACTOR, "4" },
+	{ "factor_down", GOAL_FACTOR, "2" },
+	{ "fix_racks", GOAL_FIX_RACKS, "" },
+	{ "spread_leaders", GOAL_SPREAD_LEADERS, "" },
+	{ "drain_dir", GOAL_DRAIN_DIR, "3:/d2" },
+	{ "balance_dirs", GOAL_BALANCE_DIRS, "1,2,3,4,5,6" },
+};
+
+static double now_ms(void)
+{
+	struct timespec ts;
+
+	clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &ts);
+	return (double)ts.tv_sec * 1e3 + (double)ts.tv_nsec / 1e6;
+}
+
+static long peak_mb(void)
+{
+	struct rusage usage;
+
+	getrusage(RUSAGE_SELF, &usage);
+	return usage.ru_maxrss / 1024;
+}
+
+static bool passes_check(struct plan *plan, const struct plan_facts *fa)
+{
+	struct plan_check *ck = plan_check_new(plan, fa);
+	struct plan_totals totals = plan_check_totals(ck);
+
+	plan_check_free(&ck);
+	return totals.n_errors == 0 && totals.n_changed > 0;
+}
+
+static bool measure_file(struct plan head, const struct plan_facts *fa)
+{
+	struct plan *plan = plan_new();
+	struct strbuf json;
+
+	head.n = head.n < FILE_ENTRIES ? head.n : FILE_ENTRIES;
+	strbuf_init(&json);
+	plan_write(&json, &head, true);
+	double start = now_ms();
+
+	plan_read(plan, json.s, json.len, PLAN_USE_NONE);
+	bool ok = passes_check(plan, fa) && plan->n == FILE_ENTRIES;
+
+	printf("plan_open_20k\t%.0f\tms\n", now_ms() - start);
+	strbuf_fini(&json);
+	plan_free(&plan);
+	return ok;
+}
+
+static bool measure_job(const struct job *job, const struct plan_facts *fa)
+{
+	long before = peak_mb();
+	double start = now_ms();
+	struct plan *plan = plan_new();
+	struct goal goal;
+	bool ok = goal_parse(&goal, job->kind, job->arg, NULL);
+
+	goal_plan(plan, &goal, fa);
+	printf("goal_%s_made\t%.0f\tms\n", job->name, now_ms() - start);
+	ok &= passes_check(plan, fa);
+	printf("goal_%s_checked\t%.0f\tms\n", job->name, now_ms() - start);
+	printf("goal_%s_memory\t%ld\tMB\n", job->name, peak_mb() - before);
+	if (job->kind == GOAL_DRAIN)
+		ok &= measure_file(*plan, fa);
+	goal_fini(&goal);
+	plan_free(&plan);
+	return ok;
+}
+
+/* A child process has its own peak of memory. */
+static bool measure_in_child(const struct job *job, const struct plan_facts *fa)
+{
+	int status;
+	pid_t child = fork();
+
+	if (child == 0) {
+		bool ok = measure_job(job, fa);
+
+		fflush(stdout);
+		_exit(!ok);
+	}
+	return child > 0 && waitpid(child, &status, 0) == child && status == 0;
+}
+
+/* Each goal has work to do: one rack leads everything, and the last log dirs are empty. */
+static void describe_partition(struct fixture_partition *pt, uint64_t number)
+{
+	uint64_t bits = (number + 1) * UINT64_C(0x9e3779b97f4a7c15);
+
+	pt->n_replicas = 3;
+	pt->bytes = (int64_t)(bits >> 40) << number % 11;
+	for (int i = 0; i < 3; i++) {
+		bits = (bits ^ bits >> 31) * UINT64_C(0x9e3779b97f4a7c15);
+		pt->replicas[i] = (int32_t)((bits >> 32) % (BROKERS / 3)) * 3 + i + 1;
+		pt->dirs[i] = (uint8_t)((bits >> 48) % 3);
+	}
+	if (number % 10 == 0) /* two replicas in one rack */
+		pt->replicas[2] = (pt->replicas[1] + 3) % BROKERS;
+}
+
+bool measure_speed(void)
+{
+	static const char *const racks[] = { "a", "b", "c" };
+	struct fixture_plan *fp = fixture_plan_new(BROKERS + NEW_BROKERS);
+	char name[32];
+	bool ok = true;
+
+	mem_return_large();
+	fixture_plan_dirs(fp, 4, INT64_C(20) << 40);
+	for (int id = 1; id <= BROKERS + NEW_BROKERS; id++)
+		fixture_plan_broker(fp, id)->rack = racks[id % 3];
+	for (int i = 0; i < TOPICS * PARTITIONS; i++) {
+		str_printf(name, sizeof(name), "team.events.%05d", i / PARTITIONS);
+		describe_partition(fixture_plan_partition(fp, name, i % PARTITIONS), (uint64_t)i);
+	}
+	struct plan_facts fa = { .cl = fixture_plan_apply(fp) };
+
+#ifdef __GLIBC__
+	malloc_trim(0); /* or the plans would reuse what the fixture has freed */
+#endif
+	for (size_t i = 0; i < sizeof(jobs) / sizeof(*jobs); i++)
+		ok &= measure_in_child(&jobs[i], &fa);
+	fixture_plan_free(&fp);
+	return ok;
+}
