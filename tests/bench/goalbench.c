@@ -41,7 +41,7 @@ static void choose_shape(struct trial *tr, bool is_small)
 	tr->has_sizes = moves_dirs(tr) || (tr->kind != GOAL_SPREAD_LEADERS && between(0, 3));
 	tr->has_volumes = tr->has_sizes && between(0, 1);
 	tr->n_nodes = is_small ? between(3, 6) : between(12, moves_dirs(tr) ? 16 : 30);
-	tr->n_parts = is_small ? between(3, tr->has_sizes ? 9 : 20) : between(1000, PARTS_MAX);
+	tr->n_parts = is_small ? between(3, tr->has_sizes ? 18 - 2 * tr->n_nodes : 20) : between(1000, PARTS_MAX);
 	tr->n_dirs = is_small || moves_dirs(tr) ? 1 : between(1, DIRS_MAX);
 	if (tr->kind == GOAL_FIX_RACKS || (!moves_dirs(tr) && between(0, 2)))
 		tr->n_racks = between(2, is_small ? 3 : 4);

@@ -123,6 +123,7 @@ struct exhaustion {
 	const struct trial *tr;
 	struct limits limits;
 	struct result best;
+struct result rest[SEARCH_PARTS + 1]; /* the cheapest options from each partition on */
 	struct assignment options[SEARCH_PARTS][SEARCH_OPTIONS + 1]; /* an empty set ends a list */
 	struct visit {
 		int64_t key;
@@ -156,7 +157,9 @@ static void try_all(struct exhaustion *ex, int part, const struct state *st)
 	struct limits so_far = { part == tr->n_parts ? ex->limits.low : 0, ex->limits.high };
 	struct result least = { st->cost.miss + distance(tr, so_far, st->loads), st->cost.moved };
 
-	if (!is_less(least, ex->best) || (ex->memo && is_repeat(ex, st)))
+	least.miss += ex->rest[part].miss;
+least.moved += ex->rest[part].moved;
+if (!is_less(least, ex->best) || (ex->memo && is_repeat(ex, st)))
 		return;
 	if (part == tr->n_parts) {
 		ex->best = least;
@@ -191,8 +194,17 @@ struct result oracle_best(const struct trial *tr)
 					*option++ = (struct assignment){ nodes, i };
 		}
 	}
-	if (!tr->has_sizes)
-		ex.memo = mem_array(MEMO_SIZE, sizeof(*ex.memo));
+	for (int p = tr->n_parts; p-- > 0;) {
+if (!ex.options[p][0].nodes) return ex.best;
+ex.rest[p] = ex.best;
+for (const struct assignment *as = ex.options[p]; as->nodes; as++) {
+struct result cost = ex.rest[p + 1];
+
+add_cost(tr, p, *as, &cost);
+if (is_less(cost, ex.rest[p])) ex.rest[p] = cost;
+}
+}
+if (!tr->has_sizes) ex.memo = mem_array(MEMO_SIZE, sizeof(*ex.memo));
 	try_all(&ex, 0, &(struct state){ 0 });
 	mem_free(&ex.memo);
 	return ex.best;

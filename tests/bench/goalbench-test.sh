@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+# Runs a sample of goalbench's random clusters. make bench runs them all.
+
+set -u
+claim='plans move the least in small clusters, and almost the least in large ones'
+echo 1..1
+if "${top_builddir:-.}/tests/bench/goalbench" 220 11 >&2; then
+    echo "ok 1 - $claim"
+else
+    echo "not ok 1 - $claim"
+fi

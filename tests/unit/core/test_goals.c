@@ -1,0 +1,375 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The rules of the goals in clusters with faults. tests/bench/goalbench measures their quality. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#include "base/str.h"
+#include "core/goals/goal.h"
+#include "tests/lib/fixture_plan.h"
+
+static struct fixture_plan *fp;
+static struct plan *plan;
+static struct strset selection;
+
+static int clean_up(void **state)
+{
+	(void)state;
+	if (fp)
+		fixture_plan_free(&fp);
+	plan_free(&plan);
+	strset_fini(&selection);
+	return 0;
+}
+
+/* One letter per broker: its rack, or "-". Topic t gets the assignment. */
+static void given(const char *racks, const char *assignment, int64_t bytes)
+{
+	static const char *const names[] = { "a", "b", "c" };
+
+	fp = fixture_plan_new((int)strlen(racks));
+	for (int i = 0; racks[i]; i++)
+		fixture_plan_broker(fp, i + 1)->rack =
+			racks[i] == '-' ? NULL : names[racks[i] - 'a'];
+	fixture_plan_topic(fp, "t", assignment, bytes);
+}
+
+static struct fixture_partition *partition(int32_t id)
+{
+	return fixture_plan_partition(fp, "t", id);
+}
+
+static void make(enum goal_kind kind, const char *arg)
+{
+	struct goal goal;
+
+	plan_free(&plan);
+	plan = plan_new();
+	assert_true(goal_parse(&goal, kind, arg, NULL));
+	goal.topics = selection.n ? &selection : NULL;
+	goal_plan(plan, &goal, &(struct plan_facts){ .cl = fixture_plan_apply(fp) });
+	goal_fini(&goal);
+}
+
+/* Entries as "t0=1,2/d2", then findings as "warning:kind". */
+static void expect(enum goal_kind kind, const char *arg, const char *expected)
+{
+	struct strbuf text;
+
+	make(kind, arg);
+	strbuf_init(&text);
+	for (size_t e = 0; e < plan->n; e++) {
+		const struct plan_entry *entry = &plan->v[e];
+
+		strbuf_printf(&text, " %.1s%d", entry->topic, entry->partition);
+		for (size_t i = 0; i < entry->n_replicas; i++)
+			strbuf_printf(&text, "%c%d%s", i ? ',' : '=', entry->replicas[i],
+				plan_dir(entry, i) ? plan_dir(entry, i) : "");
+	}
+	for (size_t i = 0; i < plan->n_findings; i++)
+		strbuf_printf(&text, " %s:%s", severity_name(plan->findings[i].severity),
+			plan->findings[i].kind);
+	assert_string_equal(text.s + 1, expected);
+	strbuf_fini(&text);
+}
+
+/* How many entries have the broker among their first `n` replicas. */
+static int entries_with(int32_t broker, size_t n)
+{
+	int count = 0;
+
+	for (size_t i = 0; i < plan->n; i++)
+		count += ids_has(plan->v[i].replicas, n, broker);
+	return count;
+}
+
+static void malformed_arguments_are_refused(void **state)
+{
+	static const char *const lists[] = { "", "1,", ",1", "1 2", "-1", "1,1", "x", "2147483648",
+		"1=2" };
+	struct goal goal;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(lists) / sizeof(*lists); i++)
+		assert_false(goal_parse(&goal, GOAL_DRAIN, lists[i], NULL));
+	assert_false(goal_parse(&goal, GOAL_REPLACE, "1", NULL));
+	assert_false(goal_parse(&goal, GOAL_REPLACE, "1=2,2=3", NULL));
+	assert_false(goal_parse(&goal, GOAL_FACTOR, "0", NULL));
+	assert_false(goal_parse(&goal, GOAL_DRAIN_DIR, "1:data", NULL));
+}
+
+static void a_plan_records_its_goal_and_origin(void **state)
+{
+	(void)state;
+	given("----", "1,2", 10);
+	expect(GOAL_REPLACE, " 1 = 4, 2=3", "t0=4,3");
+	assert_string_equal(plan->goal, "replace 1=4,2=3");
+	assert_int_equal(plan->v[0].n_from, 2);
+	assert_int_equal(plan->v[0].from[0], 1);
+}
+
+static void a_goal_that_does_not_fit_the_cluster_is_an_error(void **state)
+{
+	(void)state;
+	given("---", "1,2", 10);
+	expect(GOAL_DRAIN, "9", "error:unknown-broker");
+	expect(GOAL_FACTOR, "4", "error:cannot-place");
+	expect(GOAL_DRAIN_DIR, "1:/d1/", "error:unknown-dir");
+	expect(GOAL_DRAIN_DIR, "1:/d1", "error:cannot-place");
+}
+
+static void a_goal_that_is_met_is_no_error(void **state)
+{
+	(void)state;
+	given("abc", "1,2", 10);
+	expect(GOAL_DRAIN, "3", "info:nothing-to-do");
+	expect(GOAL_FIX_RACKS, NULL, "info:nothing-to-do");
+	expect(GOAL_BALANCE_DIRS, "1", "info:nothing-to-do");
+}
+
+static void brokers_that_are_down_or_have_an_offline_dir_receive_nothing(void **state)
+{
+	(void)state;
+	given("----", "1 4,2", 10);
+	fixture_plan_broker(fp, 2)->is_down = true;
+	fixture_plan_broker(fp, 3)->n_dirs = 2;
+	fixture_plan_broker(fp, 3)->offline_dirs = 1;
+	expect(GOAL_DRAIN, "1", "t0=4");
+	expect(GOAL_REPLACE, "1=2", "error:broker-down");
+	expect(GOAL_ADD, "3", "error:new-replica-blocked");
+	expect(GOAL_DRAIN_DIR, "3:/d1", "error:dir-move-blocked");
+	expect(GOAL_DRAIN, "4", "t1=1,2");
+	expect(GOAL_DRAIN, "1,2", "t0=4 t1=4,2 error:cannot-place");
+}
+
+static void a_dead_broker_is_drained_with_its_leaderless_partitions(void **state)
+{
+	(void)state;
+	given("---", "1,2 1", 10);
+	fixture_plan_broker(fp, 1)->is_down = true;
+	expect(GOAL_DRAIN, "1", "t0=3,2 t1=2 warning:planned-by-count");
+}
+
+static void rack_spread_comes_before_balance(void **state)
+{
+	(void)state;
+	given("abab", "1,2 3 3", 10);
+	expect(GOAL_DRAIN, "1", "t0=3,2");
+	fixture_plan_broker(fp, 4)->rack = NULL;
+	expect(GOAL_DRAIN, "1", "t0=4,2 warning:rack-unknown");
+}
+
+static void empty_partitions_spread_by_count(void **state)
+{
+	(void)state;
+	given("----", "1 1 1 1 1 1 2 3 4", 0);
+	partition(6)->bytes = partition(7)->bytes = 1000;
+	make(GOAL_DRAIN, "1");
+	for (int id = 2; id <= 4; id++)
+		assert_int_equal(entries_with(id, 1), 2);
+}
+
+static void empty_partitions_spread_over_log_dirs_too(void **state)
+{
+	(void)state;
+	given("--", "1 1 1 2/d2", 0);
+	fixture_plan_dirs(fp, 2, 10000);
+	partition(3)->bytes = 10;
+	expect(GOAL_DRAIN, "1", "t0=2/d1 t1=2/d1 t2=2/d2");
+}
+
+static void replicas_are_counted_if_a_broker_reports_no_sizes(void **state)
+{
+	(void)state;
+	given("---", "1 2 3 3", 10);
+	fixture_plan_broker(fp, 3)->n_dirs = 0;
+	expect(GOAL_DRAIN, "1", "t0=2 warning:planned-by-count");
+}
+
+static void tight_disks_are_packed_where_largest_first_fails(void **state)
+{
+	(void)state;
+	given("--", "1 1 1 1 1 1", 255);
+	fixture_plan_dirs(fp, 2, 1000);
+	partition(0)->bytes = 425;
+	partition(1)->bytes = 340;
+	partition(5)->bytes = 170;
+	make(GOAL_DRAIN, "1");
+	assert_int_equal(plan->n_findings, 0);
+	partition(5)->bytes++;
+	make(GOAL_DRAIN, "1");
+	assert_int_equal(plan->n_findings, 1);
+	assert_non_null(strstr(plan->findings[0].text, "more than 85% full"));
+}
+
+static void a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes(void **state)
+{
+	(void)state;
+	given("--", "1 2", 10);
+	fixture_plan_dirs(fp, 2, 0);
+	expect(GOAL_DRAIN, "1", "t0=2/d2");
+	fixture_plan_dirs(fp, 2, 1000);
+	fixture_plan_broker(fp, 2)->volume[0] = 2000;
+	expect(GOAL_DRAIN, "1", "t0=2/d1");
+}
+
+static void a_long_topic_name_gets_no_dir(void **state)
+{
+	char name[240] = "";
+
+	(void)state;
+	given("--", "2", 10);
+	fixture_plan_dirs(fp, 2, 0);
+	fixture_plan_topic(fp, memset(name, 'x', sizeof(name) - 1), "1", 10);
+	expect(GOAL_DRAIN, "1", "x0=2");
+	expect(GOAL_DRAIN_DIR, "1:/d1", "x0=1 error:cannot-place");
+}
+
+static void a_drain_reports_all_that_it_leaves_out(void **state)
+{
+	(void)state;
+	given("---", "2,1", 10);
+	partition(0)->adding = 1;
+	partition(0)->removing = 2;
+	expect(GOAL_DRAIN, "1", "warning:left-out info:nothing-to-do");
+	fixture_plan_topic(fp, "u", "3", 10);
+	fixture_plan_apply(fp);
+	fixture_children(fp->fx, "/admin/delete_topics", (const char *[]){ "u", NULL });
+	expect(GOAL_DRAIN, "3", "warning:left-out info:nothing-to-do");
+	expect(GOAL_DRAIN, "2", "t0=1"); /* which the check refuses while the partition moves */
+}
+
+static void only_selected_topics_move(void **state)
+{
+	(void)state;
+	given("--", "1", 10);
+	fixture_plan_topic(fp, "u", "1", 10);
+	strset_fill(&selection, (const char *[]){ "u" }, 1);
+	expect(GOAL_DRAIN, "1", "u0=2 info:not-selected");
+	expect(GOAL_ADD, "2", "u0=2");
+	expect(GOAL_FACTOR, "2", "u0=1,2");
+}
+
+static void a_replica_that_the_replacement_has_goes_elsewhere(void **state)
+{
+	(void)state;
+	given("---", "1,3 2,1", 10);
+	expect(GOAL_REPLACE, "1=3", "t0=2,3 t1=2,3 warning:replacement-has-replica");
+}
+
+static void a_smaller_factor_drops_dead_and_lagging_replicas_first(void **state)
+{
+	(void)state;
+	given("abca", "4,1,2 1,2,3", 10);
+	fixture_plan_broker(fp, 4)->is_down = true;
+	partition(1)->out_of_sync = 2;
+	expect(GOAL_FACTOR, "2", "t0=1,2 t1=1,3");
+}
+
+static void a_smaller_factor_keeps_the_last_member_of_the_isr(void **state)
+{
+	(void)state;
+	given("--", "1,2", 10);
+	fixture_plan_broker(fp, 2)->is_down = true;
+	partition(0)->out_of_sync = 1;
+	expect(GOAL_FACTOR, "1", "t0=2");
+}
+
+static void racks_are_fixed_only_where_another_rack_has_room(void **state)
+{
+	(void)state;
+	given("aab", "1,2 1,2,3", 50);
+	expect(GOAL_FIX_RACKS, "", "t0=1,3");
+	fixture_plan_broker(fp, 3)->volume[0] = 100;
+	expect(GOAL_FIX_RACKS, "", "warning:racks-not-fixed info:nothing-to-do");
+}
+
+static void leaders_pass_along_a_chain_but_not_to_a_lagging_replica(void **state)
+{
+	(void)state;
+	given("---", "1 1,2 2,3", 10);
+	expect(GOAL_SPREAD_LEADERS, "", "t1=2,1 t2=3,2");
+	partition(2)->out_of_sync = 2;
+	expect(GOAL_SPREAD_LEADERS, "", "warning:leaders-not-balanced info:nothing-to-do");
+}
+
+static void a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions(void **state)
+{
+	(void)state;
+	given("---", "1,2 2,1 1,2", 10);
+	fixture_plan_topic(fp, "u", "2,1 1,2 2,1", 0);
+	make(GOAL_ADD, "3");
+	assert_int_equal(entries_with(3, 2), 4);
+	assert_int_equal(entries_with(3, 1), 2);
+}
+
+static void a_band_that_is_out_of_reach_is_reported(void **state)
+{
+	(void)state;
+	given("--", "1 1", 10);
+	partition(0)->bytes = 1000;
+	expect(GOAL_ADD, "2", "t1=2 warning:not-balanced");
+}
+
+static void dir_moves_on_two_brokers_share_an_entry(void **state)
+{
+	(void)state;
+	given("--", "1,2 1,2", 100);
+	fixture_plan_dirs(fp, 2, 0);
+	partition(0)->bytes = 101;
+	expect(GOAL_BALANCE_DIRS, "2,1", "t1=1/d2,2/d2");
+}
+
+static void a_replica_that_is_moving_between_dirs_counts_at_its_target(void **state)
+{
+	(void)state;
+	given("-", "1 1", 100);
+	fixture_plan_dirs(fp, 2, 0);
+	partition(0)->future = 1;
+	expect(GOAL_BALANCE_DIRS, "1", "info:nothing-to-do");
+	expect(GOAL_DRAIN_DIR, "1:/d1", "t1=1/d2 warning:left-out");
+}
+
+static void absurd_sizes_count_as_unknown(void **state)
+{
+	(void)state;
+	given("--", "1 1", INT64_MAX / 4);
+	expect(GOAL_DRAIN, "1", "t0=2 t1=2 warning:planned-by-count");
+}
+
+#define TEST(claim) cmocka_unit_test_teardown(claim, clean_up)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(malformed_arguments_are_refused),
+		TEST(a_plan_records_its_goal_and_origin),
+		TEST(a_goal_that_does_not_fit_the_cluster_is_an_error),
+		TEST(a_goal_that_is_met_is_no_error),
+		TEST(brokers_that_are_down_or_have_an_offline_dir_receive_nothing),
+		TEST(a_dead_broker_is_drained_with_its_leaderless_partitions),
+		TEST(rack_spread_comes_before_balance),
+		TEST(empty_partitions_spread_by_count),
+		TEST(empty_partitions_spread_over_log_dirs_too),
+		TEST(replicas_are_counted_if_a_broker_reports_no_sizes),
+		TEST(tight_disks_are_packed_where_largest_first_fails),
+		TEST(a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes),
+		TEST(a_long_topic_name_gets_no_dir),
+		TEST(a_drain_reports_all_that_it_leaves_out),
+		TEST(only_selected_topics_move),
+		TEST(a_replica_that_the_replacement_has_goes_elsewhere),
+		TEST(a_smaller_factor_drops_dead_and_lagging_replicas_first),
+		TEST(a_smaller_factor_keeps_the_last_member_of_the_isr),
+		TEST(racks_are_fixed_only_where_another_rack_has_room),
+		TEST(leaders_pass_along_a_chain_but_not_to_a_lagging_replica),
+		TEST(a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions),
+		TEST(a_band_that_is_out_of_reach_is_reported),
+		TEST(dir_moves_on_two_brokers_share_an_entry),
+		TEST(a_replica_that_is_moving_between_dirs_counts_at_its_target),
+		TEST(absurd_sizes_count_as_unknown),
+	};
+
+	return cmocka_run_group_tests_name("core/goals", tests, NULL, NULL);
+}
