@@ -54,6 +54,7 @@ struct result oracle_result(const struct trial *tr, const struct assignment *par
 struct result oracle_best(const struct trial *tr);
 /* No plan misses less, and no plan that misses so little moves less. */
 struct result oracle_bound(const struct trial *tr);
+bool oracle_leaders_are_best(const struct trial *tr);
 
 /* goalbench_speed.c: false if a plan has errors or is empty. */
 bool measure_speed(void);

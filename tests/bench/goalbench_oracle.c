@@ -123,7 +123,7 @@ struct exhaustion {
 	const struct trial *tr;
 	struct limits limits;
 	struct result best;
-struct result rest[SEARCH_PARTS + 1]; /* the cheapest options from each partition on */
+	struct result rest[SEARCH_PARTS + 1]; /* the cheapest options from each partition on */
 	struct assignment options[SEARCH_PARTS][SEARCH_OPTIONS + 1]; /* an empty set ends a list */
 	struct visit {
 		int64_t key;
@@ -158,8 +158,8 @@ static void try_all(struct exhaustion *ex, int part, const struct state *st)
 	struct result least = { st->cost.miss + distance(tr, so_far, st->loads), st->cost.moved };
 
 	least.miss += ex->rest[part].miss;
-least.moved += ex->rest[part].moved;
-if (!is_less(least, ex->best) || (ex->memo && is_repeat(ex, st)))
+	least.moved += ex->rest[part].moved;
+	if (!is_less(least, ex->best) || (ex->memo && is_repeat(ex, st)))
 		return;
 	if (part == tr->n_parts) {
 		ex->best = least;
@@ -195,16 +195,19 @@ struct result oracle_best(const struct trial *tr)
 		}
 	}
 	for (int p = tr->n_parts; p-- > 0;) {
-if (!ex.options[p][0].nodes) return ex.best;
-ex.rest[p] = ex.best;
-for (const struct assignment *as = ex.options[p]; as->nodes; as++) {
-struct result cost = ex.rest[p + 1];
+		if (!ex.options[p][0].nodes)
+			return ex.best;
+		ex.rest[p] = ex.best;
+		for (const struct assignment *as = ex.options[p]; as->nodes; as++) {
+			struct result cost = ex.rest[p + 1];
 
-add_cost(tr, p, *as, &cost);
-if (is_less(cost, ex.rest[p])) ex.rest[p] = cost;
-}
-}
-if (!tr->has_sizes) ex.memo = mem_array(MEMO_SIZE, sizeof(*ex.memo));
+			add_cost(tr, p, *as, &cost);
+			if (is_less(cost, ex.rest[p]))
+				ex.rest[p] = cost;
+		}
+	}
+	if (!tr->has_sizes)
+		ex.memo = mem_array(MEMO_SIZE, sizeof(*ex.memo));
 	try_all(&ex, 0, &(struct state){ 0 });
 	mem_free(&ex.memo);
 	return ex.best;
@@ -252,4 +255,46 @@ struct result oracle_bound(const struct trial *tr)
 	if (balances(tr) && !fills_racks)
 		add_liquid_bound(tr, -1, &sum);
 	return sum;
+}
+
+static void lower(int64_t *value, int64_t to)
+{
+	*value = to < *value ? to : *value;
+}
+
+/* They are best if no chain or circle of handovers improves them (Floyd and Warshall). */
+bool oracle_leaders_are_best(const struct trial *tr)
+{
+	struct limits li = limits_of(tr);
+	int64_t changes[NODES_MAX][NODES_MAX], loads[NODES_MAX];
+	int n = tr->n_nodes;
+	bool is_best = true;
+
+	for (int i = 0; i < n * n; i++)
+		changes[i / n][i % n] = INT32_MAX;
+	for (int p = 0; p < tr->n_parts; p++) {
+		int now = tr->after[p].leader, was = tr->before[p].leader;
+
+		for (int to = 0; to < n; to++)
+			if (has(tr->after[p].nodes, to))
+				lower(&changes[now][to], (to != was) - (now != was));
+	}
+	for (int via = 0; via < n; via++)
+		for (int i = 0; i < n * n; i++) {
+			lower(&changes[i / n][i % n], changes[i / n][via] + changes[via][i % n]);
+			if (changes[i / n][i / n] < 0)
+				return false;
+		}
+	oracle_loads(tr, tr->after, loads);
+	for (int i = 0; i < n * n; i++) {
+		int64_t then[NODES_MAX];
+
+		memcpy(then, loads, sizeof(then));
+		then[i / n]--;
+		then[i % n]++;
+		is_best &= (distance(tr, li, then) - distance(tr, li, loads)) * n +
+				changes[i / n][i % n] >=
+			0;
+	}
+	return is_best;
 }

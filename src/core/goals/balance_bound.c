@@ -2,14 +2,16 @@
 /* Computes the lower bounds of the exact search. */
 #include "balance_bound.h"
 
+#include <string.h>
+
 #include "base/array.h"
 
-enum { SUMS_MAX = 1 << 15 };
+enum { SUMS_MAX = 1 << 17, SUMS_BYTES_MAX = 32 << 20 };
 
 /* Merges the sums with the same sums plus `weight`. */
 static struct sums extend(struct sums old, int64_t weight, struct arena *ar)
 {
-	if (!old.v || old.n > SUMS_MAX || arena_used(ar) > 24 << 20)
+	if (!old.v || old.n > SUMS_MAX || arena_used(ar) > SUMS_BYTES_MAX)
 		return (struct sums){ NULL, 0 };
 	int64_t *v = arena_alloc(ar, 2 * old.n * sizeof(*v));
 	size_t n = 0;
@@ -42,10 +44,10 @@ void bound_prepare(struct level *level, int n_nodes, struct arena *ar)
 {
 	static const int64_t zero = 0;
 
+	for (unsigned set = 0; level->part && set < 1u << n_nodes; set++)
+		level->gain[set] = level[1].gain[set] +
+			most_replicas(level, set, INWARDS) * level->part->weight;
 	for (int way = 0; way < DIRECTIONS; way++) {
-		for (unsigned set = 0; level->part && set < 1u << n_nodes; set++)
-			level->most[way][set] = level[1].most[way][set] +
-				most_replicas(level, set, way) * level->part->weight;
 		for (int i = 0; i < n_nodes; i++) {
 			struct sums *sums = &level->sums[way][i];
 
@@ -56,23 +58,44 @@ void bound_prepare(struct level *level, int n_nodes, struct arena *ar)
 	}
 }
 
-struct outlook bound_distance(const struct level *level, const struct loads *loads)
+/* A node gains no more than the largest sum that fits on its disks. */
+static void limit_gains(
+	const struct level *level, const struct node_loads *loads, int64_t gain[EXACT_SETS])
 {
-	int64_t over[EXACT_SETS], under[EXACT_SETS];
+	memcpy(gain, level->gain, sizeof(*gain) << loads->n);
+	for (int node = 0; node < loads->n; node++) {
+		struct sums sums = level->sums[INWARDS][node];
+		int64_t room = loads->room[node];
+		unsigned bit = 1u << node;
+
+		if (!(loads->limited & bit) || room >= gain[bit])
+			continue;
+		if (sums.v)
+			room = sums.v[lower_bound(i, sums.n, sums.v[i] <= room) - 1];
+		for (unsigned set = bit; set < 1u << loads->n; set = (set + 1) | bit)
+			gain[set] -= above(gain[set], gain[set & ~bit] + room);
+	}
+}
+
+struct outlook bound_distance(const struct level *level, const struct node_loads *loads)
+{
+	int64_t over[EXACT_SETS], under[EXACT_SETS], gain[EXACT_SETS];
+	unsigned all = (1u << loads->n) - 1;
 	struct outlook outlook = { 0 };
 
+	limit_gains(level, loads, gain);
 	over[0] = under[0] = 0;
-	for (unsigned set = 1; set < 1u << loads->n; set++) {
+	for (unsigned set = 1; set <= all; set++) {
 		int64_t load = loads->v[__builtin_ctz(set)];
 
 		over[set] = over[set & (set - 1)] + load - loads->band.high;
 		under[set] = under[set & (set - 1)] + loads->band.low - load;
-		if (over[set] - level->most[OUTWARDS][set] > outlook.excess) {
-			outlook.excess = over[set] - level->most[OUTWARDS][set];
+		if (over[set] - gain[all & ~set] > outlook.excess) {
+			outlook.excess = over[set] - gain[all & ~set];
 			outlook.too_full = set;
 		}
-		if (under[set] - level->most[INWARDS][set] > outlook.deficit) {
-			outlook.deficit = under[set] - level->most[INWARDS][set];
+		if (under[set] - gain[set] > outlook.deficit) {
+			outlook.deficit = under[set] - gain[set];
 			outlook.too_empty = set;
 		}
 	}
@@ -95,9 +118,9 @@ static int64_t round_up(struct sums sums, int64_t need)
  * that.
  */
 int64_t bound_copied(
-	const struct level *level, const struct loads *loads, const struct outlook *outlook)
+	const struct level *level, const struct node_loads *loads, const struct outlook *outlook)
 {
-	int64_t in = 0, out = 0, into_empty = 0, out_of_full = 0;
+	int64_t in = 0, out = 0, into_empty = 0, out_of_full = 0, excess = 0, deficit = 0;
 
 	for (int i = 0; i < loads->n; i++) {
 		bool is_full = outlook->too_full >> i & 1, is_empty = outlook->too_empty >> i & 1;
@@ -111,12 +134,8 @@ int64_t bound_copied(
 			round_up(level->sums[INWARDS][i], above(end.low, loads->v[i]));
 		*(is_full ? &out_of_full : &out) +=
 			round_up(level->sums[OUTWARDS][i], above(loads->v[i], end.high));
-	}
-	int64_t excess = 0, deficit = 0;
-
-	for (int i = 0; i < loads->n; i++) {
-		excess += outlook->too_full >> i & 1 ? above(loads->v[i], loads->band.high) : 0;
-		deficit += outlook->too_empty >> i & 1 ? above(loads->band.low, loads->v[i]) : 0;
+		excess += is_full ? above(loads->v[i], loads->band.high) : 0;
+		deficit += is_empty ? above(loads->band.low, loads->v[i]) : 0;
 	}
 	return larger(in + larger(into_empty, deficit - outlook->deficit),
 		out + larger(out_of_full, excess - outlook->excess));

@@ -22,13 +22,15 @@ struct level {
 	uint8_t options[EXACT_SETS]; /* the sets that may hold it, fewest copies first */
 	int n_options;
 	/* Of this partition and all later ones: */
-	int64_t most[DIRECTIONS][EXACT_SETS]; /* that a set can gain or lose */
+	int64_t gain[EXACT_SETS]; /* the most that a set can gain, and the other nodes lose */
 	struct sums sums[DIRECTIONS][EXACT_NODES];
 };
 
 /* The loads while the undecided partitions are at home. */
-struct loads {
+struct node_loads {
 	int64_t v[EXACT_NODES];
+	int64_t room[EXACT_NODES]; /* the weight that each of `limited` can still receive */
+	unsigned limited;
 	int n;
 	struct band band;
 };
@@ -39,12 +41,12 @@ struct outlook {
 	unsigned too_full, too_empty;
 };
 
-/* Fills in `most` and `sums`, from the options and from the next level. */
+/* Fills in `gain` and `sums`, from the options and from the next level. */
 void bound_prepare(struct level *level, int n_nodes, struct arena *ar);
-struct outlook bound_distance(const struct level *level, const struct loads *loads);
+struct outlook bound_distance(const struct level *level, const struct node_loads *loads);
 /* The least weight to copy to end at the outlook's distance. The outlook may be an earlier level's.
  */
 int64_t bound_copied(
-	const struct level *level, const struct loads *loads, const struct outlook *outlook);
+	const struct level *level, const struct node_loads *loads, const struct outlook *outlook);
 
 #endif

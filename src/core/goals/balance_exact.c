@@ -23,7 +23,7 @@ struct search {
 	struct balancer *ba;
 	struct layout *la;
 	int nodes[EXACT_NODES];
-	unsigned tight; /* the nodes with a disk that could fill up */
+	unsigned tight; /* the nodes whose disks could fill up */
 	struct level *levels;
 	struct seen *seen;
 	bool breaks_ties;
@@ -82,8 +82,8 @@ static uint64_t mix(uint64_t state, int64_t value)
 }
 
 /* With equal weights, many paths lead to the same loads. Only the cheapest must go on. */
-static bool was_seen(
-	struct search *se, const struct level *level, const struct loads *loads, int64_t copied)
+static bool was_seen(struct search *se, const struct level *level, const struct node_loads *loads,
+	int64_t copied)
 {
 	uint64_t state = mix(UINT64_MAX, level - se->levels);
 
@@ -122,7 +122,7 @@ static bool wins_tie(struct search *se)
 }
 
 static bool is_hopeless(const struct search *se, const struct level *level,
-	const struct loads *loads, const struct outlook *outlook, int64_t copied)
+	const struct node_loads *loads, const struct outlook *outlook, int64_t copied)
 {
 	struct score best = se->ba->best_score;
 	int64_t distance = outlook->excess + outlook->deficit;
@@ -133,7 +133,7 @@ static bool is_hopeless(const struct search *se, const struct level *level,
 	return copied >= best.copied || copied + bound_copied(level, loads, outlook) >= best.copied;
 }
 
-static void search(struct search *se, const struct level *level, const struct loads *loads,
+static void search(struct search *se, const struct level *level, const struct node_loads *loads,
 	const struct outlook *outlook, int64_t copied)
 {
 	if (!level->part) {
@@ -147,12 +147,14 @@ static void search(struct search *se, const struct level *level, const struct lo
 	}
 	for (int i = 0; i < level->n_options && se->steps-- > 0; i++) {
 		unsigned set = level->options[i];
-		struct loads next = *loads;
+		struct node_loads next = *loads;
 		int64_t cost = copied;
 
 		for (unsigned in = set & ~level->home, out = level->home & ~set; in;
 			in &= in - 1, out &= out - 1) {
 			next.v[__builtin_ctz(in)] += level->part->weight;
+			next.room[__builtin_ctz(in)] =
+				above(next.room[__builtin_ctz(in)], level->part->bytes);
 			next.v[__builtin_ctz(out)] -= level->part->weight;
 			cost += level->part->weight;
 		}
@@ -160,7 +162,7 @@ static void search(struct search *se, const struct level *level, const struct lo
 			continue;
 		struct outlook closer = bound_distance(level + 1, &next);
 
-		se->steps -= 1 + (1 << loads->n) / 16;
+		se->steps -= 1 + (1 << loads->n) / (loads->limited ? 4 : 16);
 		if (is_hopeless(se, level + 1, &next, &closer, cost))
 			continue;
 		se->steps -= 4;
@@ -171,8 +173,26 @@ static void search(struct search *se, const struct level *level, const struct lo
 	}
 }
 
+/* `bytes` is the size of all partitions of the search. */
+static void add_node(struct search *se, struct node_loads *loads, int index, int64_t bytes)
+{
+	const struct node *node = &se->la->nodes[index];
+	int at = loads->n++;
+
+	se->nodes[at] = index;
+	loads->v[at] = node->load;
+	for (const struct disk *disk = node->disks; disk < node->disks + node->n_disks; disk++) {
+		if (!disk->has_limit || larger(disk->room, 0) >= bytes)
+			return;
+		if (loads->room[at] < bytes)
+			loads->room[at] += larger(disk->room, 0);
+	}
+	se->tight |= 1u << at;
+	loads->limited = se->la->counts_replicas ? 0 : se->tight;
+}
+
 /* False if the layout is too large. */
-static bool prepare(struct search *se, struct loads *loads, struct arena *ar)
+static bool prepare(struct search *se, struct node_loads *loads, struct arena *ar)
 {
 	const struct replicas set = se->ba->set;
 	int64_t bytes = 0;
@@ -188,17 +208,11 @@ static bool prepare(struct search *se, struct loads *loads, struct arena *ar)
 		bytes += set.v[i]->part->bytes;
 	}
 	for (int i = 0; i < se->la->n_nodes; i++) {
-		const struct node *node = &se->la->nodes[i];
-
-		if (!node->is_up)
+		if (!se->la->nodes[i].is_up)
 			continue;
 		if (loads->n == EXACT_NODES)
 			return false;
-		for (int d = 0; d < node->n_disks; d++)
-			if (node->disks[d].has_limit && node->disks[d].room < bytes)
-				se->tight |= 1u << loads->n;
-		se->nodes[loads->n] = i;
-		loads->v[loads->n++] = node->load;
+		add_node(se, loads, i, bytes);
 	}
 	for (int i = n; i >= 0; i--) {
 		if (i < n)
@@ -209,7 +223,8 @@ static bool prepare(struct search *se, struct loads *loads, struct arena *ar)
 	return n > 0;
 }
 
-static void break_ties(struct search *se, const struct loads *loads, const struct outlook *outlook)
+static void break_ties(
+	struct search *se, const struct node_loads *loads, const struct outlook *outlook)
 {
 	se->breaks_ties = true;
 	se->steps = TIE_STEPS;
@@ -224,7 +239,7 @@ void balance_exactly(struct balancer *ba)
 {
 	struct search se = { ba, ba->la, .best_tie = { INT64_MAX },
 		.steps = SEARCH_STEPS / ba->la->n_sharing };
-	struct loads loads = { .band = ba->band };
+	struct node_loads loads = { .band = ba->band };
 	struct arena *ar = arena_new(0);
 
 	if (prepare(&se, &loads, ar)) {

@@ -17,6 +17,11 @@ struct range {
 	size_t first, next, end;
 };
 
+struct queued {
+	struct replica *re;
+	int64_t weight; /* saves two cache misses for each replica that is too heavy */
+};
+
 struct greedy {
 	struct layout *la;
 	struct replicas set;
@@ -25,7 +30,7 @@ struct greedy {
 	int64_t floor; /* no plan that reaches the band copies less */
 	int *order;    /* the nodes that are up, emptiest first */
 	int n_up;
-	struct replica **queue;
+	struct queued *queue;
 	struct range *ranges;
 	uint64_t random;
 	long steps;
@@ -120,12 +125,17 @@ static bool is_needed_leader(const struct greedy *gr, const struct replica *re)
 static bool give_one(struct greedy *gr, int node, int gain, bool spares_leaders)
 {
 	struct range *range = &gr->ranges[node];
-	int most = (load_of(gr, node) > gr->band.high) + (load_of(gr, gr->order[0]) < gr->band.low);
+	int64_t excess = above(load_of(gr, node), gr->band.high);
+	int64_t deficit = above(gr->band.low, load_of(gr, gr->order[0]));
+	int64_t heaviest = excess + deficit - (gain == 2 ? larger(excess, deficit) : 0);
 
-	while (most >= gain && load_of(gr, node) > gr->band.low && range->next < range->end) {
-		struct replica *re = gr->queue[range->next++];
-		struct score bar = { gr->score.distance - gain * re->part->weight, INT64_MAX };
+	while (heaviest > 0 && load_of(gr, node) > gr->band.low && range->next < range->end) {
+		struct queued next = gr->queue[range->next++];
+		struct score bar = { gr->score.distance - gain * next.weight, INT64_MAX };
+		struct replica *re = next.re;
 
+		if (next.weight > heaviest)
+			continue;
 		if (!replica_is_copy(re) && !(spares_leaders && is_needed_leader(gr, re)) &&
 			move_to_beat(gr, re, bar))
 			return true;
@@ -217,7 +227,7 @@ static void fill_queue(struct greedy *gr, bool shuffles)
 				     : last;
 
 		gr->queue[last] = gr->queue[at];
-		gr->queue[at] = gr->set.v[i];
+		gr->queue[at] = (struct queued){ gr->set.v[i], gr->set.v[i]->part->weight };
 	}
 }
 

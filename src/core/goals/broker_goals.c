@@ -7,7 +7,7 @@
 
 static int32_t id_of(const struct planner *pl, int node)
 {
-	return pl->cl->brokers[node]->id;
+	return pl->la.nodes[node].id;
 }
 
 /* Reports each broker that the goal names as a target but that may not receive replicas. */

@@ -3,6 +3,8 @@
 #include "base/str.h"
 #include "planner.h"
 
+enum { MEAN_BYTES_MIN = 4096 }; /* even an empty log takes a block */
+
 const char *broker_layout_rack(const struct planner *pl, int node)
 {
 	const struct broker *br = pl->cl->brokers[node];
@@ -116,9 +118,11 @@ static void read_sizes(struct planner *pl)
 		}
 		part->bytes = bytes;
 		total += bytes * n;
+		la->mean_bytes += bytes;
 		reserve_room(pl, part);
 	}
 	la->counts_replicas |= total == 0;
+	la->mean_bytes = larger(la->mean_bytes / larger((int64_t)la->n_parts, 1), MEAN_BYTES_MIN);
 	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
 		layout_set_weight(la, part, la->counts_replicas ? 1 : part->bytes);
 	if (n_unsized > 0)
@@ -135,7 +139,7 @@ static void report_missing_racks(struct planner *pl)
 
 	for (int i = 0; i < pl->la.n_nodes; i++)
 		if (pl->la.nodes[i].is_up && !broker_layout_rack(pl, i))
-			ids_push(&without, pl->cl->brokers[i]->id);
+			ids_push(&without, pl->la.nodes[i].id);
 	if (without.n > 0 && without.n < cluster_brokers_up(pl->cl)) {
 		strbuf_init(&list);
 		ids_put(&list, &without, 10);
@@ -174,11 +178,11 @@ static void report_unplaced(
 	char what[80] = "a new replica";
 
 	if (re->only != NOWHERE)
-		str_printf(what, sizeof(what), "the replica on broker %d",
-			pl->cl->brokers[re->only]->id);
+		str_printf(
+			what, sizeof(what), "the replica on broker %d", pl->la.nodes[re->only].id);
 	else if (re->home != NOWHERE)
 		str_printf(what, sizeof(what), "the replica from broker %d",
-			pl->cl->brokers[re->home]->id);
+			pl->la.nodes[re->home].id);
 	for (int node = 0; node < pl->la.n_nodes; node++)
 		if (layout_is_candidate(&pl->la, re, node)) {
 			planner_report_no_room(pl, entry, re, what);
@@ -223,7 +227,7 @@ static void write_partition(struct planner *pl, const struct part *part)
 		if (node == NOWHERE)
 			continue;
 		dirs[entry.n_replicas] = names_dir ? pl->la.nodes[node].disks[re->disk].path : NULL;
-		ids[entry.n_replicas++] = pl->cl->brokers[node]->id;
+		ids[entry.n_replicas++] = pl->la.nodes[node].id;
 	}
 	plan_set(pl->plan, &entry);
 	if (unplaced)

@@ -5,7 +5,8 @@
  */
 #include "optimise.h"
 
-enum { SWEEPS_MAX = 32, SWAP_STEPS = 2000000 };
+/* With more copies than SWAP_COPIES_MAX, single moves are fine-grained enough. */
+enum { MOVE_STEPS = 8000000, SWAP_STEPS = 2000000, SWAP_COPIES_MAX = 5000 };
 
 bool even_prefers(const struct layout *la, const struct replica *re, int a, int b)
 {
@@ -73,7 +74,8 @@ static void move_all(struct layout *la, struct replicas copies)
 {
 	bool has_moved = true;
 
-	for (int sweep = 0; has_moved && sweep < SWEEPS_MAX; sweep++) {
+	for (size_t steps = 0; has_moved && steps < MOVE_STEPS;
+		steps += copies.n * (size_t)la->n_nodes) {
 		has_moved = false;
 		for (size_t i = 0; i < copies.n; i++)
 			if (replica_is_copy(copies.v[i]))
@@ -119,6 +121,6 @@ void even_out(struct layout *la, struct replicas copies)
 
 	do
 		move_all(la, copies);
-	while (swap_all(la, copies, &steps));
+	while (copies.n <= SWAP_COPIES_MAX && swap_all(la, copies, &steps));
 	choose_disks(la, copies);
 }

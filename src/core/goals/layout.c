@@ -42,8 +42,8 @@ static void count(struct layout *la, const struct replica *re, int sign)
 	node->n_replicas += sign;
 	node->n_leaders += replica_leads(re) ? sign : 0;
 	if (replica_is_copy(re)) {
-		/* An empty replica counts as a byte in `bytes`, so empty replicas take turns. */
-		node->disks[re->disk].bytes += sign * larger(re->part->bytes, 1);
+		node->disks[re->disk].n_empty += re->part->bytes == 0 ? sign : 0;
+		node->disks[re->disk].bytes += sign * re->part->bytes;
 		node->disks[re->disk].room -= sign * re->part->bytes;
 	}
 }
@@ -147,11 +147,14 @@ bool layout_fits(const struct layout *la, const struct part *part, struct spot s
 		(!disk->has_limit || disk->room >= part->bytes);
 }
 
-static bool is_roomier(const struct disk *a, const struct disk *b)
+/* Empty partitions are expected to grow to the mean size, or they would all go to one disk. */
+static bool is_roomier(const struct layout *la, const struct disk *a, const struct disk *b)
 {
-	if (a->has_limit && b->has_limit && a->room != b->room)
-		return a->room > b->room;
-	return a->bytes < b->bytes;
+	int64_t growth = (a->n_empty - b->n_empty) * la->mean_bytes;
+
+	if (a->has_limit && b->has_limit && a->room - b->room != growth)
+		return a->room - b->room > growth;
+	return b->bytes - a->bytes > growth;
 }
 
 int layout_best_disk(const struct layout *la, const struct part *part, int node)
@@ -161,7 +164,7 @@ int layout_best_disk(const struct layout *la, const struct part *part, int node)
 
 	for (int i = 0; i < la->nodes[node].n_disks; i++)
 		if (layout_fits(la, part, (struct spot){ node, i }) &&
-			(best == NOWHERE || is_roomier(&disks[i], &disks[best])))
+			(best == NOWHERE || is_roomier(la, &disks[i], &disks[best])))
 			best = i;
 	return best;
 }

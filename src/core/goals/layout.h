@@ -18,6 +18,7 @@ struct disk {
 	const char *path; /* NULL: the plan doesn't name it */
 	int64_t room;     /* bytes at the peak, so a replica that leaves frees nothing */
 	int64_t bytes;
+	int n_empty; /* copies of empty partitions */
 	bool has_limit;
 };
 
@@ -54,6 +55,7 @@ struct layout {
 	int n_nodes;
 	struct part *parts; /* in the order of a plan */
 	size_t n_parts;
+	int64_t mean_bytes;   /* of a partition */
 	int n_sharing;        /* layouts that share one budget of steps */
 	bool counts_replicas; /* each weight is 1 */
 	bool needs_own_rack;  /* a copy may only go to a rack that its partition isn't in */

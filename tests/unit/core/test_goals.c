@@ -177,7 +177,7 @@ static void empty_partitions_spread_over_log_dirs_too(void **state)
 	given("--", "1 1 1 2/d2", 0);
 	fixture_plan_dirs(fp, 2, 10000);
 	partition(3)->bytes = 10;
-	expect(GOAL_DRAIN, "1", "t0=2/d1 t1=2/d1 t2=2/d2");
+	expect(GOAL_DRAIN, "1", "t0=2/d1 t1=2/d2 t2=2/d1");
 }
 
 static void replicas_are_counted_if_a_broker_reports_no_sizes(void **state)
@@ -273,7 +273,10 @@ static void a_smaller_factor_keeps_the_last_member_of_the_isr(void **state)
 	(void)state;
 	given("--", "1,2", 10);
 	fixture_plan_broker(fp, 2)->is_down = true;
-	partition(0)->out_of_sync = 1;
+	fixture_plan_apply(fp);
+	fixture_znode(fp->fx, "/brokers/topics/t/partitions/0/state",
+		"{\"version\":1,\"controller_epoch\":1,\"leader\":-1,\"leader_epoch\":9,\"isr\":[2]"
+		"}");
 	expect(GOAL_FACTOR, "1", "t0=2");
 }
 
