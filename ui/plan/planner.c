@@ -67,15 +67,8 @@ bool planner_move_to(struct console *co, const char *key)
 
 static bool set_throttle(struct console *co, const char *text, struct err *err)
 {
-	struct plan_form *form = &co->planner->form;
-
-	if (!plan_input_throttle(&form->fa.settings, text, err))
+	if (!plan_form_set_throttle(&co->planner->form, text, err))
 		return false;
-	/* The tool's command limits copies between log dirs by the same rate. */
-	if (co->opt->plan.dir_throttle == 0)
-		form->fa.settings.dir_throttle = form->fa.settings.throttle;
-	form->has_chosen_throttle = true;
-	form->version++;
 	if (co->planner->continues)
 		planner_continue(co);
 	return true;

@@ -98,6 +98,7 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 	pl->form.is_saved = path && str_copy(pl->form.path, sizeof(pl->form.path), path);
 	pl->has_warned = false;
 	planner_keep_draft(co);
+	planner_list_drafts(co);
 	planner_move_to(co, PLAN_ROW_CONTINUE);
 	planner_show(co, ed->plan->n == 0 && ed->plan->n_findings > 0 ? &check_page : &plan_list);
 }
@@ -158,6 +159,7 @@ void planner_open_draft(struct console *co, const char *path)
 		console_say(co, true, "Can't open the draft: %s.", err.text);
 	forget_text(co->planner);
 	draftfile_close(&old);
+	planner_list_drafts(co);
 }
 
 static bool discard(struct console *co, const char *text, struct err *err)

@@ -207,6 +207,8 @@ static struct plan_footer form_footer(const struct console *co)
 		plan_entry_is_outdated(it.of, it.pt))
 		footer.hint.text = "Press N to keep this target anyway, or x to remove the "
 				   "partition from the plan.";
+	else if (strlen(footer.text.text) > (size_t)co->width * 7 / 4)
+		footer.hint.text = NULL; /* the finding needs this line, too */
 	else if (footer.text.style == CELL_WRONG)
 		footer.hint.text =
 			"Press Enter to edit the partition, or x to remove it from the plan.";

@@ -12,6 +12,7 @@ enum { PLAN_NAME_MAX = 40 };
 
 struct plan_form {
 	struct plan_facts fa;
+	struct plan_settings options; /* that every plan starts with */
 	struct growth *growth;
 
 	/* For the menu. */
@@ -42,6 +43,8 @@ void plan_form_init(
 void plan_form_fini(struct plan_form *form);
 /* Takes the editor, in place of the earlier plan. */
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name);
+/* The rate also applies between log dirs, unless the options have a rate for that. */
+bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err *err);
 /* Call this after a step that changed `n` partitions. */
 void plan_form_edited(struct plan_form *form, size_t n);
 /* Follows the cluster. Checks a plan that is shown in slices, and returns true if more are due. */

@@ -10,7 +10,7 @@
 #include "view/plans/forecast_text.h"
 
 enum {
-	LARGE_PLAN = 4000, /* partitions; a pass over more would delay a key */
+	LARGE_PLAN = 2500, /* partitions; a pass over more would delay a key */
 	CHECK_PAUSE_MS = 1000,
 	ENTRIES_PER_MS = 20, /* on average, while the cluster keeps changing */
 	KEY_PAUSE_MS = 1000, /* many rows are listed again only between bursts of keys */
@@ -23,7 +23,7 @@ void plan_form_init(
 {
 	*form = (struct plan_form){ .fa = { .cl = cl, .settings = *settings } };
 	form->fa.growth = form->growth = growth_new();
-	form->has_chosen_throttle = settings->throttle > 0 || settings->within > 0;
+	form->options = *settings;
 	form->selected = map_new();
 }
 
@@ -52,17 +52,41 @@ static void set_name(struct plan_form *form, const char *name)
 		str_printf(form->name, sizeof(form->name), "plan");
 }
 
-static void propose_throttle(struct plan_form *form)
+/* Derives the rates from the operator's choice, and returns the rate between brokers. */
+static int64_t update_throttle(struct plan_form *form)
 {
-	struct arena *ar;
-	int64_t rate;
+	struct plan_settings *settings = &form->fa.settings;
+	struct arena *ar = arena_new(0);
+	int64_t rate = settings->throttle;
 
-	if (form->has_chosen_throttle)
-		return;
-	ar = arena_new(0);
-	rate = forecast_of(form->ed->check, ar).proposed_throttle;
-	form->fa.settings.throttle = rate > 0 ? rate : 0;
+	if (!form->has_chosen_throttle) {
+		rate = forecast_of(form->ed->check, ar).proposed_throttle;
+		rate = settings->throttle = rate > 0 ? rate : 0;
+	} else if (settings->within > 0) {
+		rate = forecast_of(form->ed->check, ar).throttle;
+	}
+	if (form->options.dir_throttle == 0)
+		settings->dir_throttle = rate > 0 ? rate : 0;
 	arena_free(&ar);
+	return rate;
+}
+
+bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err *err)
+{
+	struct plan_settings before = form->fa.settings;
+	bool had_chosen = form->has_chosen_throttle;
+
+	if (!plan_input_throttle(&form->fa.settings, text, err))
+		return false;
+	form->has_chosen_throttle = true;
+	form->version++;
+	if (update_throttle(form) > 0 || form->fa.settings.within == 0)
+		return true;
+	form->fa.settings = before;
+	form->has_chosen_throttle = had_chosen;
+	return err_set(err, ERR_USAGE,
+		"A time works only for copies between brokers, with known sizes. Type a rate, for "
+		"example 50MiB/s.");
 }
 
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name)
@@ -70,6 +94,8 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	set_name(form, name);
 	plan_editor_free(&form->ed);
 	form->ed = ed;
+	form->fa.settings = form->options;
+	form->has_chosen_throttle = form->options.throttle > 0 || form->options.within > 0;
 	form->path[0] = '\0';
 	form->is_saved = form->shows_all = form->is_stale = false;
 	form->first_broker = 0;
@@ -78,7 +104,7 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	strset_fill(&form->topics, (const char *const *)form->scope.v, form->scope.n);
 	map_clear(form->selected, NULL);
 	growth_sample(form->growth, form->fa.cl);
-	propose_throttle(form);
+	update_throttle(form);
 }
 
 static bool is_large(const struct plan_form *form)
@@ -100,7 +126,7 @@ static void finish_check(struct plan_form *form)
 	form->rows_gen += form->is_checking;
 	form->is_checking = false;
 	form->version++;
-	propose_throttle(form);
+	update_throttle(form);
 }
 
 static void start_check(struct plan_form *form)
@@ -190,6 +216,6 @@ void plan_describe_step(struct view *view, int step)
 	view_line(view, totals.n_errors > 0 ? CELL_WRONG : CELL_NORMAL, "%s",
 		plan_summary_text(&totals, view->page.text));
 	if (form->draft_error.code && !form->is_saved)
-		view_line(view, CELL_WRONG, "Can't keep a draft: %s. Press w to save the plan.",
+		view_line(view, CELL_WRONG, "Can't keep a draft, so press w to save the plan: %s",
 			form->draft_error.text);
 }

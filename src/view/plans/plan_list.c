@@ -22,6 +22,7 @@ struct plan_rows {
 	struct arena *names;
 	uint64_t gen, version;
 	size_t first_broker;
+	bool searches_partition;
 	size_t topic_columns, partition_columns, ids_columns;
 	char titles[TABLE_COLUMNS_MAX][UNITS_TEXT_MAX];
 };
@@ -96,12 +97,26 @@ static size_t add_topic(
 	return at;
 }
 
+/* Most words can only match the topic's name, which is faster to search than a row's key. */
+static bool may_name_partition(const struct query *qu)
+{
+	for (size_t i = 0; i < qu->n_words; i++) {
+		const char *dash = strrchr(qu->words[i].text, '-');
+		const char *end = dash ? dash + 1 : qu->words[i].text;
+
+		if (end[strspn(end, "0123456789")] == '\0')
+			return true;
+	}
+	return false;
+}
+
 static size_t count(struct view *view)
 {
 	const struct plan_form *form = view->form;
 	struct plan_rows *rows = view->state;
 	size_t at = 0;
 
+	rows->searches_partition = may_name_partition(&view->qu);
 	if (rows->gen == form->rows_gen && rows->version == form->version)
 		return rows->n;
 	rows->gen = form->rows_gen;
@@ -164,14 +179,21 @@ static const char *key_of(const struct item *it, int32_t *partition)
 	return row_of(it)->topic;
 }
 
-static const char *search_text(const struct item *it)
+static const char *key_text(const struct item *it)
 {
 	return plan_key_text((struct plan_key){ row_of(it)->topic, row_of(it)->partition }, it->ar);
 }
 
+static const char *search_text(const struct item *it)
+{
+	const struct plan_rows *rows = it->view->state;
+
+	return rows->searches_partition ? key_text(it) : row_of(it)->topic;
+}
+
 static void style(const struct item *it, struct row *row)
 {
-	if (map_find(it->view->form->selected, search_text(it)))
+	if (map_find(it->view->form->selected, key_text(it)))
 		row->mark = '*';
 }
 

@@ -39,8 +39,7 @@ static void put_throttles(struct strbuf *out, const struct plan_form *form, cons
 {
 	struct arena *ar = arena_new(0);
 	int64_t rate = forecast_of(form->ed->check, ar).throttle;
-	int64_t dir_rate =
-		form->fa.settings.dir_throttle > 0 ? form->fa.settings.dir_throttle : rate;
+	int64_t dir_rate = form->fa.settings.dir_throttle;
 
 	if (rate > 0)
 		strbuf_printf(out, " --throttle %" PRId64, rate);

@@ -167,6 +167,33 @@ static void a_throttle_is_a_rate_or_a_time(void **state)
 	assert_true(plan_input_throttle(&se, "none", NULL) && !se.within);
 }
 
+static void a_time_never_leaves_copies_without_a_throttle(void **state)
+{
+	assert_true(plan_input_dirs(form.ed, a0, "1:d2", NULL));
+	commit(1);
+	assert_false(plan_form_set_throttle(&form, "4h", NULL));
+	assert_false(form.has_chosen_throttle);
+	edit(a1, "2,4");
+	assert_true(plan_form_set_throttle(&form, "4h", NULL));
+	assert_has(shown(&run_page, ""), "--replica-alter-log-dirs-throttle");
+}
+
+static void a_measured_copy_rate_gives_the_proposed_throttle(void **state)
+{
+	fixture_plan_topic(fp, "moving", "1,4", 900000000);
+	fixture_plan_partition(fp, "moving", 0)->adding = 1 << 1;
+	edit(a0, "1,4");
+	for (int i = 0; i < 40; i++) {
+		fixture_plan_partition(fp, "moving", 0)->copied += 10000000;
+		change_cluster();
+	}
+	assert_has(shown(&check_page, ""), "at most");
+	assert_has(view->head[1].text, "Proposed throttle");
+	assert_true(plan_form_set_throttle(&form, "none", NULL));
+	change_cluster();
+	assert_has(shown(&check_page, ""), "no throttle");
+}
+
 static void completion_offers_live_brokers_that_are_not_named_yet(void **state)
 {
 	struct completions words;
@@ -200,6 +227,7 @@ static void findings_follow_the_cluster_and_edits_stay(void **state)
 	assert_int_equal(errors(), 0);
 	assert_string_equal(entries(form.ed), "a 0 1,4 any;b-1 0 3,5 any;");
 	form.shows_all = true;
+	assert_has(shown(&plan_list, "b-1-1"), "8,9     8,9");
 	shown(&plan_list, "");
 	assert_int_equal(view_table(view)->n_rows, 4);
 }
@@ -290,6 +318,8 @@ int main(void)
 		TEST(a_log_dir_stays_with_its_broker),
 		TEST(bad_input_stages_nothing),
 		TEST(a_throttle_is_a_rate_or_a_time),
+		TEST(a_time_never_leaves_copies_without_a_throttle),
+		TEST(a_measured_copy_rate_gives_the_proposed_throttle),
 		TEST(completion_offers_live_brokers_that_are_not_named_yet),
 		TEST(findings_follow_the_cluster_and_edits_stay),
 		TEST(a_large_plan_is_checked_in_slices),
