@@ -178,4 +178,9 @@ check '... and not red' eval '! painted "  audit.log" | grep -q "31m"'
 keys Down Down; wait_cursor audit.log >/dev/null
 check '... also under the cursor' eval 'painted "> audit.log" | grep -q "38;5;136m"'
 stop
+start 80 24 MALLOC_PERTURB_=65 -- replay "$TRACES/disks.trace" --at 8
+wait_text web.clicks >/dev/null
+keys P Enter
+check "Enter on a paused list opens the row" wait_text "__consumer_offsets   5 partitions"
+
 done_testing

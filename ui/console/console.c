@@ -59,6 +59,7 @@ static void console_unfreeze(struct console *co)
 
 static void console_open(struct console *co, const struct view_type *type, const char *arg)
 {
+	arg = arg ? arena_strdup(co->ar, arg) : NULL; /* it may be a key of the paused picture */
 	console_unfreeze(co);
 	screens_push(&co->st, type, arg, session_now(co->ss));
 }

@@ -44,7 +44,7 @@ struct console {
 	struct preview preview;          /* its last look */
 	struct operate op;               /* the gate, with the change in progress */
 	bool asks_cluster;               /* the confirmation is at its second question */
-	struct planner *planner;
+	struct plan_ui *planner;
 	struct prompt pr;
 	struct query before;             /* the filter before the prompt that changes it, */
 	struct tablewin_saved before_tw; /* and where the cursor was */

@@ -142,6 +142,10 @@ static void frame_views(const struct console *co, const struct layout *lo)
 		str_printf(note, sizeof(note), "PAUSED at %s, P resumes", units_clock(clock, sc->frozen_at));
 		str_printf(brief, sizeof(brief), "PAUSED");
 	}
+	if (canvas_columns(brief) > lo->width - x && x <= lo->width) { /* the line of keys names the help, too */
+		x -= canvas_columns(text) + 1;
+		canvas_put(x, lo->views, lo->width - x, STYLE_NORMAL, "");
+	}
 	w = canvas_columns(note) <= lo->width - x ? canvas_columns(note) : canvas_columns(brief);
 	if (w > 0 && w <= lo->width - x)
 		canvas_put_right(lo->width - w, lo->views, w, sc->frozen ? STYLE_BANNER : STYLE_NORMAL, w == canvas_columns(note) ? note : brief);

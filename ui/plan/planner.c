@@ -6,7 +6,7 @@
 
 void planner_init(struct console *co)
 {
-	struct planner *pl = mem_zalloc(sizeof(*pl));
+	struct plan_ui *pl = mem_zalloc(sizeof(*pl));
 
 	plan_form_init(&pl->form, session_cluster(co->ss), &co->opt->plan);
 	pl->ar = arena_new(0);
@@ -18,7 +18,7 @@ void planner_init(struct console *co)
 
 void planner_fini(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	draftfile_close(&pl->draft);
 	plan_form_fini(&pl->form);
@@ -74,7 +74,7 @@ static bool set_throttle(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-static const struct question throttle_question = {
+static const struct plan_question throttle_question = {
 	"throttle: ",
 	"A throttle limits each broker's copy rate, so that clients keep their share of network "
 	"and disks. Type a rate (50MiB/s), the time to finish in (4h), or none.",
@@ -103,7 +103,7 @@ void planner_continue(struct console *co)
 
 static void open_finding(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	const char *key = arena_strdup(pl->ar, screen_key(screens_top(&co->st)));
 	const char *row = strchr(key, ':');
 	struct plan_key about = plan_key_parse(row ? row + 1 : "", pl->ar);

@@ -21,7 +21,7 @@ static struct plan_key cursor_of(const struct console *co)
 }
 
 /* The selected partitions, else the one in pl->row. */
-static struct plan_keys targets_of(struct planner *pl)
+static struct plan_keys targets_of(struct plan_ui *pl)
 {
 	struct map_iter it = map_iter(pl->form.selected);
 	struct plan_keys keys = { .v = arena_alloc(
@@ -131,7 +131,7 @@ static void select_all(struct console *co)
 
 static bool accept_cell(struct console *co, const char *text, struct err *err)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	if (!pl->question.stage(pl->form.ed, pl->row, text, err))
 		return false;
@@ -141,14 +141,14 @@ static bool accept_cell(struct console *co, const char *text, struct err *err)
 
 static void edit_cell(struct console *co, bool is_dirs)
 {
-	static const struct question replicas = { "new replicas: ",
+	static const struct plan_question replicas = { "new replicas: ",
 		"Type broker ids with commas. The first is the preferred leader.", INPUT_TARGETS,
 		accept_cell, "new", plan_input_replicas };
-	static const struct question dirs = { "log dirs: ",
+	static const struct plan_question dirs = { "log dirs: ",
 		"Type BROKER:DIR for one or more replicas. The other replicas stay in their log "
 		"dir, or go where the broker chooses.",
 		INPUT_DIRS, accept_cell, "dirs", plan_input_dirs };
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	struct plan_entry entry;
 	const char *text = "";
 
@@ -193,13 +193,14 @@ static void ask_replace(struct console *co)
 		      : "this row. For more rows, first select them with Space or A");
 
 	planner_ask(co,
-		(struct question){ "replace OLD=NEW: ", help, INPUT_BROKERS, .answer = replace },
+		(struct plan_question){
+			"replace OLD=NEW: ", help, INPUT_BROKERS, .answer = replace },
 		"");
 }
 
 static void copy_down(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	struct plan_key source = pl->row;
 	struct plan_keys keys;
 

@@ -32,7 +32,7 @@ static bool is_unsaved(const struct plan_form *form)
 /* A saved plan has a draft, too, so that its next edit only needs to be appended. */
 void planner_keep_draft(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	struct err *err = &pl->form.draft_error;
 	struct strbuf *text = &pl->form.ed->draft;
 
@@ -50,7 +50,7 @@ void planner_keep_draft(struct console *co)
 
 bool planner_may_drop(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	if (!is_unsaved(&pl->form) || pl->has_warned)
 		return true;
@@ -87,7 +87,7 @@ void planner_report_unsaved(const struct console *co)
 
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	co->message[0] = '\0';
 	if (is_unsaved(&pl->form) && !pl->form.draft_error.code)
@@ -105,7 +105,7 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 
 void planner_list_drafts(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	arena_clear(pl->drafts_ar);
 	err_init(&pl->form.drafts_error);
@@ -121,7 +121,7 @@ static const char *stem_of(const char *path, struct arena *ar)
 	return arena_strndup(ar, name, strcspn(name, "."));
 }
 
-static void forget_text(struct planner *pl)
+static void forget_text(struct plan_ui *pl)
 {
 	strbuf_fini(&pl->text);
 	strbuf_init(&pl->text);
@@ -130,7 +130,7 @@ static void forget_text(struct planner *pl)
 /* The plan continues in a new draft. The old draft stays unless the new one has all of it. */
 static void restore(struct console *co, struct draftfile *old, const char *path)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	bool is_whole;
 	struct plan_editor *ed = plan_draft_read(&pl->text, &pl->form.fa, &is_whole);
 
@@ -164,7 +164,7 @@ void planner_open_draft(struct console *co, const char *path)
 
 static bool discard(struct console *co, const char *text, struct err *err)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	struct draftfile *df = pl->draft;
 
 	if (!planner_is_yes(text))
@@ -189,7 +189,7 @@ void planner_ask_discard(struct console *co)
 	co->planner->subject = arena_strdup(co->planner->ar, screen_key(screens_top(&co->st)));
 	if (planner_key_works(co, ACTION_PLAN_DISCARD))
 		planner_ask(co,
-			(struct question){ "Discard it? (yes or no) ",
+			(struct plan_question){ "Discard it? (yes or no) ",
 				"This can't be undone. Files that you have saved stay.",
 				.answer = discard },
 			"");
@@ -201,7 +201,7 @@ void planner_ask_discard(struct console *co)
 
 static bool write_file(struct console *co, bool overwrite, struct err *err)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	size_t n_errors;
 
 	if (!planfile_save(pl->subject, overwrite, pl->form.ed->plan, err))
@@ -228,7 +228,7 @@ static bool overwrite_file(struct console *co, const char *text, struct err *err
 
 static bool save_file(struct console *co, const char *path, struct err *err)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	pl->subject = arena_strdup(pl->ar, path);
 	if (write_file(co, false, err))
@@ -236,7 +236,7 @@ static bool save_file(struct console *co, const char *path, struct err *err)
 	if (err->code != ERR_REFUSED)
 		return false;
 	planner_ask(co,
-		(struct question){ "Overwrite it? (yes or no) ",
+		(struct plan_question){ "Overwrite it? (yes or no) ",
 			arena_printf(pl->ar, "The file %s exists.", path),
 			.answer = overwrite_file },
 		"");
@@ -245,7 +245,7 @@ static bool save_file(struct console *co, const char *path, struct err *err)
 
 void planner_save(struct console *co, const char *path)
 {
-	static const struct question question = { "save to: ",
+	static const struct plan_question question = { "save to: ",
 		"The file works with kafka-reassign-partitions and with kafops plan.",
 		.answer = save_file };
 	const struct plan_form *form = &co->planner->form;
@@ -267,7 +267,7 @@ void planner_save(struct console *co, const char *path)
 
 static void begin_loaded(struct console *co, struct plan *plan, enum plan_use use)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	/* Kafka's tool would refuse a file with headings or other findings. */
 	bool is_plain = plan->n_findings == 0 && use == PLAN_USE_NONE;
 
@@ -294,7 +294,7 @@ static bool load_one_of_two(struct console *co, const char *text, struct err *er
 
 static void load_topics(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	struct plan *faults = plan_new();
 
 	if (!plan_read_topics(faults, pl->text.s, pl->text.len, &pl->form.scope)) {
@@ -310,7 +310,7 @@ static void load_topics(struct console *co)
 
 static void load_text(struct console *co)
 {
-	static const struct question which = { "proposed or current: ",
+	static const struct plan_question which = { "proposed or current: ",
 		"This output of --generate has two plans. Type proposed for the new layout, or "
 		"current to return to the layout from before.",
 		.answer = load_one_of_two };
@@ -332,7 +332,7 @@ static void load_text(struct console *co)
 
 static bool load_file(struct console *co, const char *path, struct err *err)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	forget_text(pl);
 	if (!planfile_read(path, &pl->text, err))
@@ -344,7 +344,7 @@ static bool load_file(struct console *co, const char *path, struct err *err)
 
 void planner_load(struct console *co, const char *path)
 {
-	static const struct question question = {
+	static const struct plan_question question = {
 		"file: ", "Type the name of a file, or paste its text now.", .answer = load_file
 	};
 	struct err err = { 0 };
@@ -359,7 +359,7 @@ void planner_load(struct console *co, const char *path)
 
 void planner_paste(struct console *co, const struct term_event *ev)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	if (!ev->text) {
 		console_say(co, true,

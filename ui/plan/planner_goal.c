@@ -24,7 +24,7 @@ static void scope_selection(struct console *co, const char *cursor)
 /* Returns the menu's row that fits best. */
 static const char *take_origin(struct console *co, const struct screen *sc)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	const char *key = screen_key(sc), *arg = sc->view->arg;
 	unsigned where = sc->type->where;
 
@@ -46,7 +46,7 @@ static const char *take_origin(struct console *co, const struct screen *sc)
 
 void planner_enter(struct console *co, bool has_origin)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	const char *row;
 
 	strset_fini(&pl->form.scope);
@@ -101,7 +101,7 @@ static const char *missing_facts(const struct console *co)
 
 static bool make_plan(struct console *co, const char *text, struct err *err)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	struct plan *plan;
 	struct goal goal;
 
@@ -118,7 +118,7 @@ static bool make_plan(struct console *co, const char *text, struct err *err)
 
 void planner_goal_update(struct console *co)
 {
-	struct question *question = &co->planner->question;
+	struct plan_question *question = &co->planner->question;
 
 	if (co->pr.kind != PROMPT_PLAN || question->answer != make_plan)
 		return;
@@ -133,7 +133,7 @@ void planner_goal_update(struct console *co)
 
 static bool start_goal(struct console *co, const char *text, struct err *err)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	struct goal goal;
 
 	if (!goal_parse(&goal, pl->goal, text, err))
@@ -141,12 +141,12 @@ static bool start_goal(struct console *co, const char *text, struct err *err)
 	goal_fini(&goal);
 	pl->subject = text;
 	pl->sizes_since = oldest_useful_report(co);
-	planner_ask(co, (struct question){ "waiting ", .answer = make_plan }, "");
+	planner_ask(co, (struct plan_question){ "waiting ", .answer = make_plan }, "");
 	planner_goal_update(co);
 	return true;
 }
 
-static const char *proposal(const struct planner *pl)
+static const char *proposal(const struct plan_ui *pl)
 {
 	const char *origin = pl->form.origin;
 	const char *broker = arena_strndup(pl->ar, origin, strcspn(origin, ":"));
@@ -166,7 +166,7 @@ void planner_ask_goal(struct console *co, enum goal_kind kind)
 	planner_move_to(co, goal_name(kind));
 	if (row->question)
 		planner_ask(co,
-			(struct question){
+			(struct plan_question){
 				row->question, row->help, row->input, .answer = start_goal },
 			proposal(co->planner));
 	else
@@ -175,7 +175,7 @@ void planner_ask_goal(struct console *co, enum goal_kind kind)
 
 static void edit_by_hand(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	planner_begin(co, plan_editor_new(plan_new(), &pl->form.fa), "by-hand", NULL);
 	planner_edit(co, ACTION_PLAN_ALL);

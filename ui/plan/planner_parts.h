@@ -10,7 +10,7 @@
 #include "ui/plan/planner.h"
 #include "view/plans/plan_form.h"
 
-struct question {
+struct plan_question {
 	const char *label, *help;
 	enum plan_input input;
 	/* On failure the question stays open. On success it may have asked the next question. */
@@ -21,7 +21,7 @@ struct question {
 		struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
 };
 
-struct planner {
+struct plan_ui {
 	struct plan_form form;
 	struct draftfile *draft;
 	struct arena *ar;        /* cleared before each action */
@@ -29,10 +29,10 @@ struct planner {
 	bool has_warned;         /* that the plan has no draft and would be lost */
 	char *origin_row;        /* the partition where R was pressed, or NULL */
 
-	struct question question; /* while the prompt is PROMPT_PLAN */
-	struct err mistake;       /* in the answer */
-	struct plan_key row;      /* that the question is about */
-	const char *subject;      /* the file or the goal's argument that it is about */
+	struct plan_question question; /* while the prompt is PROMPT_PLAN */
+	struct err mistake;            /* in the answer */
+	struct plan_key row;           /* that the question is about */
+	const char *subject;           /* the file or the goal's argument that it is about */
 	enum goal_kind goal;
 	wall_ms sizes_since; /* the goal waits for reports from this time on */
 	struct strbuf text;  /* being loaded */
@@ -45,7 +45,7 @@ bool planner_move_to(struct console *co, const char *key);
 void planner_continue(struct console *co);
 
 /* planner_prompt.c */
-void planner_ask(struct console *co, struct question question, const char *text);
+void planner_ask(struct console *co, struct plan_question question, const char *text);
 bool planner_is_yes(const char *text);
 
 /* planner_goal.c */

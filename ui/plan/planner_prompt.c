@@ -7,9 +7,9 @@
 
 enum { FOOTER_HEIGHT = 3, CHECK_OTHER_LINES = 7 /* the frame, the header and the hint */ };
 
-void planner_ask(struct console *co, struct question question, const char *text)
+void planner_ask(struct console *co, struct plan_question question, const char *text)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	pl->question = question;
 	pl->form.is_typing = question.stage != NULL;
@@ -35,9 +35,9 @@ static void close_question(struct console *co)
 
 static void accept_answer(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 	const char *text = arena_strdup(pl->ar, co->pr.le.text);
-	struct question question = pl->question;
+	struct plan_question question = pl->question;
 	struct err err;
 
 	err_init(&err);
@@ -51,7 +51,7 @@ static void accept_answer(struct console *co)
 
 static struct completions completions_of(const struct console *co)
 {
-	const struct planner *pl = co->planner;
+	const struct plan_ui *pl = co->planner;
 	struct plan_entry entry = { 0 };
 
 	if (pl->question.stage)
@@ -61,7 +61,7 @@ static struct completions completions_of(const struct console *co)
 
 static void preview_answer(struct console *co)
 {
-	struct planner *pl = co->planner;
+	struct plan_ui *pl = co->planner;
 
 	err_init(&pl->mistake);
 	if (!pl->question.stage)
@@ -125,7 +125,7 @@ bool planner_key(struct console *co, const struct term_event *ev)
 
 int planner_edited_column(const struct console *co)
 {
-	const struct planner *pl = co->planner;
+	const struct plan_ui *pl = co->planner;
 
 	return pl->form.is_typing ? view_column(screens_top(&co->st)->type, pl->question.column)
 				  : -1;
@@ -162,7 +162,7 @@ static void put_finding(const struct console *co, struct cell *cell)
 
 static struct plan_footer question_footer(const struct console *co)
 {
-	const struct planner *pl = co->planner;
+	const struct plan_ui *pl = co->planner;
 	struct plan_footer footer = { .text.text = pl->question.help, .height = FOOTER_HEIGHT };
 	struct completions words = completions_of(co);
 	struct strbuf line;
