@@ -52,6 +52,10 @@ after 'the draft of another console stays there' 'it is open in another console'
 exec {lock}<&-
 after 'a draft survives a hang-up' '1 error' Enter
 after 'a new plan keeps the earlier plan' 'drain-1 is now a draft' q G Enter
+resize 44 24
+after 'a matrix shows the brokers that fit' '2 of 3 brokers shown' m
+after '... and Right the others' 'NEW       2   3' Right
+resize 80 24
 truncate -s -9 "$(drafts drain-1)"
 after 'a draft without its end is reported' 'Later edits are missing' q Down Enter
 

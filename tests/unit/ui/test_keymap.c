@@ -145,10 +145,10 @@ static void keys_are_looked_up_by_place(void **state)
 	assert_int_equal(keymap_by_name(IN_BROKERS, "delete"), ACTION_NONE);
 }
 
-/* But for ":", which is left out first. */
+/* But for ":", which is left out first, and R in topics, which displaces others once topics are selected. */
 static void labels_fit_into_eighty_columns(void **state)
 {
-	static const unsigned places[] = { IN_OVERVIEW, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_HELP, IN_PROMPT };
+	static const unsigned places[] = { IN_OVERVIEW, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_GOALS, IN_CHECK, IN_RUN, IN_HELP, IN_PROMPT };
 
 	for (size_t p = 0; p < sizeof(places) / sizeof(places[0]); p++) {
 		size_t columns = 0;
@@ -156,7 +156,7 @@ static void labels_fit_into_eighty_columns(void **state)
 		for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
 			const struct action_row *ar = keymap_row(a);
 
-			if ((ar->where & places[p]) && *ar->label && a != ACTION_COMMAND)
+			if ((ar->where & places[p]) && *ar->label && a != ACTION_COMMAND && (a != ACTION_REASSIGN || places[p] != IN_TOPICS))
 				columns += strcspn(ar->keys, " ") + 1 + utf8_columns(ar->label) + 1;
 		}
 		assert_true(columns <= 80 + 1); /* behind the last there is no blank */
