@@ -164,7 +164,14 @@ static void what_is_kept_comes_back_whole(void **state)
 	assert_null(l.v[0]->replicas[0].dir);
 	assert_int_equal(l.v[0]->replicas[0].gone_epoch, -1);
 	assert_string_equal(l.v[0]->replicas[1].dir, "/d\xfe");
-	assert_memory_equal(&l.v[0]->replicas[1].size_bytes, &wr->size_bytes, sizeof(*wr) - offsetof(struct history_replica, size_bytes));
+	assert_int_equal(l.v[0]->replicas[1].size_bytes, wr->size_bytes);
+	assert_int_equal(l.v[0]->replicas[1].listed.ms, wr->listed.ms);
+	assert_int_equal(l.v[0]->replicas[1].gone.ms, wr->gone.ms);
+	assert_int_equal(l.v[0]->replicas[1].gone_epoch, wr->gone_epoch);
+	assert_int_equal(l.v[0]->replicas[1].dir_failed.ms, wr->dir_failed.ms);
+	assert_int_equal(l.v[0]->replicas[1].dir_failed_epoch, wr->dir_failed_epoch);
+	assert_int_equal(l.v[0]->replicas[1].broker_czxid, wr->broker_czxid);
+	assert_int_equal(l.v[0]->replicas[1].refilled, wr->refilled);
 	assert_int_equal(l.v[0]->n_attempts, 2);
 	assert_int_equal(l.v[0]->attempts[1].trigger, HISTORY_CONTROLLER);
 	assert_int_equal(l.v[0]->attempts[1].id, 2);
