@@ -6,11 +6,12 @@
  *
  * The first attempt takes the replicas in a shuffled order, so that a new broker gets a sample of
  * all sizes and not only the busiest partitions. The second takes the heaviest first, which packs
- * better. Small layouts get more attempts.
+ * better. Pouring handles huge replicas badly, so further attempts decide about those first.
  */
 #include "balancer.h"
 
-enum { ATTEMPTS_MAX = 100, ALL_STEPS = 12000000, ATTEMPT_STEPS = 4000000, LARGE_SET = 1000 };
+enum { ATTEMPTS_MAX = 200, LARGE_SET = 1000, HUGE_SET = 100000 };
+enum { ALL_STEPS = 10000000, ATTEMPT_STEPS = 50000, LAST_ATTEMPT_STEPS = 3000000 };
 
 /* A part of greedy.queue: the replicas whose home is one node. */
 struct range {
@@ -231,22 +232,59 @@ static void fill_queue(struct greedy *gr, bool shuffles)
 	}
 }
 
-/* Returns the steps that it took. */
-static long attempt(struct greedy *gr, bool shuffles)
+/* Where a node's heaviest replicas alone exceed `limit`, one of them leaves at any cost. */
+static void split_heaviest(struct greedy *gr, int64_t limit, bool by_chance)
+{
+	fill_queue(gr, false);
+	for (const struct range *range = gr->ranges; range < gr->ranges + gr->la->n_nodes;
+		range++) {
+		int64_t kept = 0;
+
+		for (size_t i = range->first; i < range->end; i++) {
+			struct queued next = gr->queue[i];
+
+			if (next.weight <= gr->band.high - gr->band.low)
+				break;
+
+			if (kept == 0 || kept + next.weight <= limit ||
+				(by_chance && random_below(gr, 2)) ||
+				!move_to_beat(gr, next.re, (struct score){ INT64_MAX, 0 }))
+				kept += next.weight;
+		}
+	}
+}
+
+/* Repeats the `n` heaviest copies of the best plan, but for the copy with the number `omitted`. */
+static void repeat_best(struct greedy *gr, const struct spot *best, size_t n, size_t omitted)
+{
+	for (size_t i = 0, seen = 0; i < gr->set.n && seen < n; i++)
+		if (best[i].node != gr->set.v[i]->home && seen++ != omitted &&
+			may_go(gr->la, gr->set.v[i], best[i].node))
+			move(gr, gr->set.v[i], best[i].node);
+}
+
+/* Completes the plan, keeps it if it is the best, and undoes it. Returns the steps that it took. */
+static long attempt(struct greedy *gr, struct balancer *ba, bool shuffles, long budget)
 {
 	gr->steps = 0;
 	fill_queue(gr, shuffles);
-	sort_nodes(gr);
 	for (int gain = 2; gain > 0; gain--) {
 		if (shuffles)
 			pour(gr, gain, true);
 		pour(gr, gain, false);
 	}
-	long poured = (long)gr->set.n - gr->steps, budget = ATTEMPT_STEPS / gr->la->n_sharing;
+	long poured = 16 * (long)gr->set.n - gr->steps;
 
 	gr->steps = budget;
 	while (improve_singly(gr) || improve_in_pairs(gr))
 		continue;
+	if (score_is_better(gr->score, ba->best_score)) {
+		ba->best_score = gr->score;
+		layout_save(ba->set, ba->best);
+	}
+	for (size_t i = 0; i < gr->set.n; i++)
+		if (replica_is_copy(gr->set.v[i]))
+			move(gr, gr->set.v[i], gr->set.v[i]->home);
 	return poured + budget - gr->steps;
 }
 
@@ -274,21 +312,24 @@ static void prepare(struct greedy *gr)
 
 void balance_greedily(struct balancer *ba)
 {
-	struct greedy gr = { .la = ba->la, .set = ba->set, .band = ba->band };
-	const struct score start = ba->best_score;
+	struct greedy gr = { ba->la, ba->set, ba->band, .score = ba->best_score };
 	long steps = ALL_STEPS / ba->la->n_sharing;
 
 	prepare(&gr);
+	sort_nodes(&gr);
 	for (int i = 0; i < ATTEMPTS_MAX && steps > 0 && !is_good_enough(&gr, ba->best_score);
 		i++) {
-		gr.score = start;
-		steps -= attempt(&gr, i != 1);
-		if (score_is_better(gr.score, ba->best_score)) {
-			ba->best_score = gr.score;
-			layout_save(ba->set, ba->best);
-		}
-		for (size_t r = 0; r < ba->set.n; r++)
-			layout_move(ba->la, ba->set.v[r], ba->set.v[r]->home);
+		size_t n = 1 + random_below(&gr, 2 * (size_t)gr.n_up);
+
+		if (i > 1 && i % 2 == 0)
+			split_heaviest(&gr, i % 4 ? gr.band.high : gr.band.low, i > 4);
+		else if (i > 1)
+			repeat_best(&gr, ba->best, n, random_below(&gr, 2 * n));
+		steps -= attempt(&gr, ba, i % 3 == 0, ATTEMPT_STEPS + (long)gr.set.n);
+	}
+	if (gr.set.n < HUGE_SET && !is_good_enough(&gr, ba->best_score)) {
+		repeat_best(&gr, ba->best, SIZE_MAX, SIZE_MAX);
+		attempt(&gr, ba, false, LAST_ATTEMPT_STEPS / ba->la->n_sharing);
 	}
 	mem_free(&gr.queue);
 }

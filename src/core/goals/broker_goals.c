@@ -232,6 +232,7 @@ void goal_fix_racks(struct planner *pl)
 	la->needs_own_rack = true;
 	place_replicas(la);
 	keep_unplaced_replicas(pl);
+	even_out(la, layout_select(la, replica_is_copy)); /* the kept replicas count again */
 }
 
 /* A broker that is down will probably return, so a balance takes nothing from it. */
