@@ -247,6 +247,11 @@ CLEANFILES = commit.h
 # A tarball has no git history, so the commit is in a file there.
 dist-hook:
 	sh $(srcdir)/scripts/commit $(srcdir) >$(distdir)/COMMIT
+# In a git checkout: the tarball has every committed file.
+distcheck-hook:
+	@test ! -e $(srcdir)/.git || ! git -C $(srcdir) ls-files ':!.git*' | while read -r file; do \
+		test -e "$(distdir)/$$file" || echo "$$file is not in the tarball. List it in Makefile.am."; \
+	done | grep .
 kafops_LDADD = libbatch.a libui.a libapp.a libview.a libio.a libwire.a libcore.a libbase.a \
 	$(NCURSES_LIBS) $(ZOOKEEPER_LIBS) $(RDKAFKA_LIBS) $(OPENSSL_LIBS) $(SASL_LIBS) $(JANSSON_LIBS) $(PCRE2_LIBS)
 
@@ -316,6 +321,8 @@ AM_TESTS_ENVIRONMENT = CMOCKA_MESSAGE_OUTPUT=TAP; export CMOCKA_MESSAGE_OUTPUT; 
 
 check_PROGRAMS =
 TESTS =
+test-programs: all $(check_PROGRAMS)
+.PHONY: test-programs
 EXTRA_DIST += README LICENSE include/README .ci/run \
 	scripts/check scripts/commit scripts/demo scripts/lib.sh \
 	tests/sandbox/sandbox tests/sandbox/security.sh tests/sandbox/Jmx.java tests/sandbox/KafkaTool.java tests/sandbox/ZkTool.java
@@ -855,12 +862,13 @@ sim: tests/sim/simmain
 EXTRA_DIST += tests/e2e/010-zookeeper.sh
 # What runs in several threads, under the thread sanitizer, in a build of its own below this one.
 tsan_tests = tests/e2e/010-zookeeper.sh tests/e2e/275-zookeeper-changes.sh tests/unit/io/test_evq tests/unit/io/test_kafka_write tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_sasl_first tests/unit/io/test_zk_watch
-check-tsan:
+tsan-programs:
 	$(MKDIR_P) tsan
 	test -f tsan/Makefile || (cd tsan && $(abs_top_srcdir)/configure --enable-tsan CC='$(CC)' CFLAGS='-g -O1' >/dev/null)
-	cd tsan && $(MAKE) $(AM_MAKEFLAGS) tests/unit/io/test_evq tests/unit/io/test_kafka_write tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_sasl_first tests/peer/peer tests/unit/io/test_zk_watch tests/e2e/zkdump tests/bench/zkseed tests/tools/change
+	cd tsan && $(MAKE) $(AM_MAKEFLAGS) all $(check_LIBRARIES) tests/unit/io/test_evq tests/unit/io/test_kafka_write tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_sasl_first tests/peer/peer tests/unit/io/test_zk_watch tests/e2e/zkdump tests/bench/zkseed tests/tools/change
+check-tsan: tsan-programs
 	cd tsan && $(MAKE) $(AM_MAKEFLAGS) check TESTS='$(tsan_tests)' check_PROGRAMS=
-.PHONY: check-tsan
+.PHONY: tsan-programs check-tsan
 check_PROGRAMS += tests/e2e/zkdump
 tests_e2e_zkdump_SOURCES = tests/e2e/zkdump.c
 tests_e2e_zkdump_LDADD = libio.a libwire.a libcore.a libbase.a $(ZOOKEEPER_LIBS) $(RDKAFKA_LIBS) $(OPENSSL_LIBS) $(SASL_LIBS) $(JANSSON_LIBS) $(PCRE2_LIBS)
@@ -1006,52 +1014,53 @@ tests_unit_batch_test_batch_print_LDADD = $(FIXTURES) libbatch.a libview.a $(APP
 tests_unit_batch_test_deletion_item_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
 endif
 
-# end to end: real ZooKeeper and Kafka. The longest come first, so that the last ones are short.
+# end to end: real ZooKeeper and Kafka. The last tests are short, so that all jobs end together.
+# The three two-truths tests mostly wait, for minutes. They are far apart to keep the load even.
 E2E_TESTS = \
-	tests/e2e/528-healthy-2.8.2.sh \
 	tests/e2e/425-two-truths-2.5.1.sh \
-	tests/e2e/439-two-truths-3.9.1.sh \
-	tests/e2e/428-two-truths-2.8.2.sh \
+	tests/e2e/528-healthy-2.8.2.sh \
 	tests/e2e/518-truth-2.8.2.sh \
-	tests/e2e/510-truth-2.5.1.sh \
-	tests/e2e/328-security-2.8.2.sh \
-	tests/e2e/128-kafka-2.8.2.sh \
-	tests/e2e/448-whose-word-2.8.2.sh \
-	tests/e2e/350-secured-console.sh \
-	tests/e2e/360-tls-as-kafkas-tools.sh \
-	tests/e2e/519-truth-3.9.1.sh \
-	tests/e2e/628-delete-topics-2.8.2.sh \
-	tests/e2e/639-delete-topics-3.9.1.sh \
-	tests/e2e/645-elect-and-clear-2.5.1.sh \
-	tests/e2e/648-elect-and-clear-2.8.2.sh \
-	tests/e2e/659-elect-and-clear-3.9.1.sh \
-	tests/e2e/540-delete.sh \
-	tests/e2e/550-question.sh \
-	tests/e2e/551-console-delete-2.5.1.sh \
-	tests/e2e/559-console-delete-3.9.1.sh \
-	tests/e2e/555-before-deleting.sh \
-	tests/e2e/546-kill.sh \
-	tests/e2e/547-no-answer.sh \
 	tests/e2e/260-not-a-zookeeper.sh \
+	tests/e2e/448-whose-word-2.8.2.sh \
+	tests/e2e/510-truth-2.5.1.sh \
+	tests/e2e/350-secured-console.sh \
+	tests/e2e/328-security-2.8.2.sh \
+	tests/e2e/439-two-truths-3.9.1.sh \
+	tests/e2e/128-kafka-2.8.2.sh \
+	tests/e2e/547-no-answer.sh \
+	tests/e2e/519-truth-3.9.1.sh \
+	tests/e2e/360-tls-as-kafkas-tools.sh \
 	tests/e2e/010-zookeeper.sh \
+	tests/e2e/628-delete-topics-2.8.2.sh \
+	tests/e2e/540-delete.sh \
+	tests/e2e/639-delete-topics-3.9.1.sh \
+	tests/e2e/428-two-truths-2.8.2.sh \
+	tests/e2e/645-elect-and-clear-2.5.1.sh \
+	tests/e2e/550-question.sh \
+	tests/e2e/648-elect-and-clear-2.8.2.sh \
+	tests/e2e/275-zookeeper-changes.sh \
+	tests/e2e/659-elect-and-clear-3.9.1.sh \
+	tests/e2e/546-kill.sh \
+	tests/e2e/551-console-delete-2.5.1.sh \
+	tests/e2e/555-before-deleting.sh \
+	tests/e2e/559-console-delete-3.9.1.sh \
 	tests/e2e/625-delete-topics-2.5.1.sh \
 	tests/e2e/125-kafka-2.5.1.sh \
-	tests/e2e/139-kafka-3.9.1.sh \
-	tests/e2e/124-kafka-2.4.1.sh \
-	tests/e2e/110-kafka-1.1.1.sh \
-	tests/e2e/275-zookeeper-changes.sh \
-	tests/e2e/325-security-2.5.1.sh \
-	tests/e2e/339-security-3.9.1.sh \
 	tests/e2e/285-profiles-and-marks.sh \
-	tests/e2e/324-security-2.4.1.sh \
-	tests/e2e/240-storms.sh \
-	tests/e2e/530-deletion-seen-2.8.2.sh \
-	tests/e2e/311-security-1.1.1.sh \
-	tests/e2e/300-brokers-word.sh \
-	tests/e2e/545-acts.sh \
-	tests/e2e/001-sandbox.sh \
+	tests/e2e/139-kafka-3.9.1.sh \
 	tests/e2e/205-zookeeper-refuses.sh \
+	tests/e2e/124-kafka-2.4.1.sh \
 	tests/e2e/230-servers-that-hold-back.sh \
+	tests/e2e/110-kafka-1.1.1.sh \
+	tests/e2e/240-storms.sh \
+	tests/e2e/325-security-2.5.1.sh \
+	tests/e2e/530-deletion-seen-2.8.2.sh \
+	tests/e2e/339-security-3.9.1.sh \
+	tests/e2e/300-brokers-word.sh \
+	tests/e2e/324-security-2.4.1.sh \
+	tests/e2e/545-acts.sh \
+	tests/e2e/311-security-1.1.1.sh \
+	tests/e2e/001-sandbox.sh \
 	tests/e2e/200-session-faults.sh \
 	tests/e2e/290-throttles.sh \
 	tests/e2e/210-bad-znodes.sh \
@@ -1063,7 +1072,7 @@ E2E_TESTS = \
 EXTRA_DIST += $(E2E_TESTS) tests/e2e/kafka-path.sh tests/e2e/security-path.sh tests/e2e/lib.sh tests/e2e/change.sh tests/e2e/delete-topics.sh tests/e2e/console-delete.sh tests/e2e/elect-and-clear.sh tests/e2e/told.sh tests/e2e/two-truths.sh tests/e2e/whose-word.sh tests/e2e/healthy.sh tests/e2e/soak.sh tests/results/fuzz.txt tests/results/soak.txt
 EXTRA_DIST += tests/e2e/truth.sh tests/e2e/truth-scenarios.sh tests/e2e/truth-table.sh tests/e2e/truth-compare.awk tests/e2e/truth.jq tests/truth-selftest.sh tests/results/truth.txt
 TESTS += tests/truth-selftest.sh
-check-e2e: all $(check_PROGRAMS)
+check-e2e: test-programs
 	$(MAKE) $(AM_MAKEFLAGS) check-TESTS TESTS='$(E2E_TESTS)' TEST_SUITE_LOG=test-suite-e2e.log
 .PHONY: check-e2e
 # Half an hour: the summary goes to tests/results/soak.txt by hand.
@@ -1101,7 +1110,7 @@ endif
 .PHONY: bench
 TESTS += tests/bench/compare-test.sh
 EXTRA_DIST += tests/bench/against.sh tests/bench/bench.sh tests/bench/compare.sh tests/bench/compare-test.sh \
-	tests/bench/lib.sh tests/results/bench.txt
+	tests/bench/lib.sh tests/results/bench.txt tests/results/bench-brokers.txt tests/results/bench-real.txt
 include mk/file.am
 include mk/goals.am
 include mk/check.am

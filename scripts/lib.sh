@@ -252,6 +252,8 @@ build()
     kafops_quietly make -C "$dir" -j"$(nproc)" all
 }
 
+build_demo() { build demo CFLAGS=-O2; }
+
 # build_configure_script: creates `configure` if it is missing or older than its
 # sources.
 build_configure_script()

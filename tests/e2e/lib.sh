@@ -48,6 +48,7 @@ e2e_cleanup()
     tmux -L "$e2e_socket" kill-server 2>/dev/null
     e2e_end_consoles
     [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down 2>&1 | diag
+    [ "$e2e_count" = 0 ] || diag "duration: $SECONDS s"
     if [ -n "${KEEP:-}" ]; then
         diag "kept: $scratch"
     else
@@ -145,6 +146,7 @@ poll()
     until "$@"; do
         [ "$SECONDS" -le $((begun + ${WAIT:-20})) ] || return 1
         [ "$SECONDS" -lt $((begun + 3)) ] || pause=${PAUSE:-0.15}
+        [ "$SECONDS" -lt $((begun + 15)) ] || pause=${PAUSE:-0.4}
         sleep "$pause"
     done
 }
