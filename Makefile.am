@@ -321,7 +321,7 @@ AM_TESTS_ENVIRONMENT = CMOCKA_MESSAGE_OUTPUT=TAP; export CMOCKA_MESSAGE_OUTPUT; 
 
 check_PROGRAMS =
 TESTS =
-test-programs: all $(check_PROGRAMS)
+test-programs: all-am $(check_PROGRAMS)
 .PHONY: test-programs
 EXTRA_DIST += README LICENSE include/README .ci/run \
 	scripts/check scripts/commit scripts/demo scripts/lib.sh \
@@ -865,7 +865,7 @@ tsan_tests = tests/e2e/010-zookeeper.sh tests/e2e/275-zookeeper-changes.sh tests
 tsan-programs:
 	$(MKDIR_P) tsan
 	test -f tsan/Makefile || (cd tsan && $(abs_top_srcdir)/configure --enable-tsan CC='$(CC)' CFLAGS='-g -O1' >/dev/null)
-	cd tsan && $(MAKE) $(AM_MAKEFLAGS) all $(check_LIBRARIES) tests/unit/io/test_evq tests/unit/io/test_kafka_write tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_sasl_first tests/peer/peer tests/unit/io/test_zk_watch tests/e2e/zkdump tests/bench/zkseed tests/tools/change
+	cd tsan && $(MAKE) $(AM_MAKEFLAGS) all-am $(check_LIBRARIES) tests/unit/io/test_evq tests/unit/io/test_kafka_write tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_sasl_first tests/peer/peer tests/unit/io/test_zk_watch tests/e2e/zkdump tests/bench/zkseed tests/tools/change
 check-tsan: tsan-programs
 	cd tsan && $(MAKE) $(AM_MAKEFLAGS) check TESTS='$(tsan_tests)' check_PROGRAMS=
 .PHONY: tsan-programs check-tsan
