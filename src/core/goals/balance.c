@@ -11,35 +11,35 @@ static bool has_weight(const struct replica *re)
 	return re->part->weight > 0;
 }
 
-bool balance_loads(struct layout *la)
+bool balance_loads(struct placement *pm)
 {
-	struct balancer ba = { .la = la, .band = layout_load_band(la) };
+	struct balancer ba = { .pm = pm, .band = placement_load_band(pm) };
 
-	for (int i = 0; i < la->n_nodes; i++)
-		if (la->nodes[i].is_up)
-			ba.best_score.distance += band_distance(ba.band, la->nodes[i].load);
+	for (int i = 0; i < pm->n_nodes; i++)
+		if (pm->nodes[i].is_up)
+			ba.best_score.distance += band_distance(ba.band, pm->nodes[i].load);
 	if (ba.best_score.distance == 0)
 		return true;
-	struct replicas all = layout_select(la, has_weight);
+	struct replicas all = placement_select(pm, has_weight);
 
 	ba.set.v = all.v;
 	for (size_t i = 0; i < all.n; i++)
-		if (la->nodes[all.v[i]->home].is_up)
+		if (pm->nodes[all.v[i]->home].is_up)
 			ba.set.v[ba.set.n++] = all.v[i];
-	ba.best = layout_array(la, ba.set.n, struct spot);
-	layout_save(ba.set, ba.best);
+	ba.best = placement_array(pm, ba.set.n, struct spot);
+	placement_save(ba.set, ba.best);
 	balance_greedily(&ba);
 	balance_exactly(&ba);
-	layout_restore(la, ba.set, ba.best);
+	placement_restore(pm, ba.set, ba.best);
 
 	struct replicas copies = { ba.set.v, 0 };
 
 	for (size_t i = 0; i < ba.set.n; i++)
 		if (replica_is_copy(ba.set.v[i]))
 			copies.v[copies.n++] = ba.set.v[i];
-	even_out(la, copies);
-	for (int i = 0; i < la->n_nodes; i++)
-		if (la->nodes[i].is_up && band_distance(ba.band, la->nodes[i].load) > 0)
+	even_out(pm, copies);
+	for (int i = 0; i < pm->n_nodes; i++)
+		if (pm->nodes[i].is_up && band_distance(ba.band, pm->nodes[i].load) > 0)
 			return false;
 	return true;
 }

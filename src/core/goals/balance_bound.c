@@ -109,7 +109,7 @@ static int64_t round_up(struct sums sums, int64_t need)
 		return need;
 	size_t at = lower_bound(i, sums.n, sums.v[i] < need);
 
-	return at < sums.n ? sums.v[at] : 2 * LAYOUT_BYTES_MAX;
+	return at < sums.n ? sums.v[at] : 2 * PLACEMENT_BYTES_MAX;
 }
 
 /*

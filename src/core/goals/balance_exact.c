@@ -21,7 +21,7 @@ struct seen {
 
 struct search {
 	struct balancer *ba;
-	struct layout *la;
+	struct placement *pm;
 	int nodes[EXACT_NODES];
 	unsigned tight; /* the nodes whose disks could fill up */
 	struct level *levels;
@@ -34,7 +34,7 @@ struct search {
 static void go_home(struct search *se, struct part *part)
 {
 	for (int i = 0; i < part->n; i++)
-		layout_move(se->la, &part->replicas[i], part->replicas[i].home);
+		placement_move(se->pm, &part->replicas[i], part->replicas[i].home);
 }
 
 /* Moves the partition from its home to `set`. On failure, some replicas may have moved. */
@@ -48,9 +48,9 @@ static bool go_to(struct search *se, const struct level *level, unsigned set)
 
 		while (re->home != se->nodes[__builtin_ctz(out)])
 			re++;
-		if (!layout_accepts(se->la, re, node))
+		if (!placement_accepts(se->pm, re, node))
 			return false;
-		layout_move(se->la, re, node);
+		placement_move(se->pm, re, node);
 	}
 	return true;
 }
@@ -69,7 +69,7 @@ static void list_options(struct search *se, struct level *level, int n_nodes)
 				__builtin_popcount(set & ~level->home) != copies)
 				continue;
 			if (go_to(se, level, set) &&
-				layout_crowding(se->la, level->part) <= level->part->crowding)
+				placement_crowding(se->pm, level->part) <= level->part->crowding)
 				level->options[level->n_options++] = (uint8_t)set;
 			go_home(se, level->part);
 		}
@@ -88,7 +88,7 @@ static bool was_seen(struct search *se, const struct level *level, const struct 
 	uint64_t state = mix(UINT64_MAX, level - se->levels);
 
 	for (int i = 0; i < loads->n; i++) {
-		const struct node *node = &se->la->nodes[se->nodes[i]];
+		const struct node *node = &se->pm->nodes[se->nodes[i]];
 
 		state = mix(state, loads->v[i]);
 		for (int d = 0; se->tight >> i & 1 && d < node->n_disks; d++)
@@ -104,16 +104,16 @@ static bool was_seen(struct search *se, const struct level *level, const struct 
 
 static bool wins_tie(struct search *se)
 {
-	struct layout *la = se->la;
-	int64_t tie[TIE_CRITERIA] = { [UNEVENNESS] = layout_unevenness(la) };
+	struct placement *pm = se->pm;
+	int64_t tie[TIE_CRITERIA] = { [UNEVENNESS] = placement_unevenness(pm) };
 
 	if (tie[UNEVENNESS] > se->best_tie[UNEVENNESS])
 		return false;
-	se->steps -= 4 * (long)la->n_parts;
-	tie[LEADER_DISTANCE] = spread_leaders(la);
-	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++) {
+	se->steps -= 4 * (long)pm->n_parts;
+	tie[LEADER_DISTANCE] = spread_leaders(pm);
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
 		tie[LEADER_CHANGES] += part->replicas[part->leader].node != part->replicas[0].home;
-		layout_set_leader(la, part, 0);
+		placement_set_leader(pm, part, 0);
 	}
 	if (!ranks_before(tie, se->best_tie, TIE_CRITERIA))
 		return false;
@@ -141,7 +141,7 @@ static void search(struct search *se, const struct level *level, const struct no
 
 		if (score_is_better(score, se->ba->best_score) || wins_tie(se)) {
 			se->ba->best_score = score;
-			layout_save(se->ba->set, se->ba->best);
+			placement_save(se->ba->set, se->ba->best);
 		}
 		return;
 	}
@@ -176,7 +176,7 @@ static void search(struct search *se, const struct level *level, const struct no
 /* `bytes` is the size of all partitions of the search. */
 static void add_node(struct search *se, struct node_loads *loads, int index, int64_t bytes)
 {
-	const struct node *node = &se->la->nodes[index];
+	const struct node *node = &se->pm->nodes[index];
 	int at = loads->n++;
 
 	se->nodes[at] = index;
@@ -188,10 +188,10 @@ static void add_node(struct search *se, struct node_loads *loads, int index, int
 			loads->room[at] += larger(disk->room, 0);
 	}
 	se->tight |= 1u << at;
-	loads->limited = se->la->counts_replicas ? 0 : se->tight;
+	loads->limited = se->pm->counts_replicas ? 0 : se->tight;
 }
 
-/* False if the layout is too large. */
+/* False if the placement is too large. */
 static bool prepare(struct search *se, struct node_loads *loads, struct arena *ar)
 {
 	const struct replicas set = se->ba->set;
@@ -207,8 +207,8 @@ static bool prepare(struct search *se, struct node_loads *loads, struct arena *a
 		se->levels[n++].part = set.v[i]->part;
 		bytes += set.v[i]->part->bytes;
 	}
-	for (int i = 0; i < se->la->n_nodes; i++) {
-		if (!se->la->nodes[i].is_up)
+	for (int i = 0; i < se->pm->n_nodes; i++) {
+		if (!se->pm->nodes[i].is_up)
 			continue;
 		if (loads->n == EXACT_NODES)
 			return false;
@@ -228,7 +228,7 @@ static void break_ties(
 {
 	se->breaks_ties = true;
 	se->steps = TIE_STEPS;
-	layout_restore(se->la, se->ba->set, se->ba->best);
+	placement_restore(se->pm, se->ba->set, se->ba->best);
 	wins_tie(se);
 	for (const struct level *level = se->levels; level->part; level++)
 		go_home(se, level->part);
@@ -237,8 +237,8 @@ static void break_ties(
 
 void balance_exactly(struct balancer *ba)
 {
-	struct search se = { ba, ba->la, .best_tie = { INT64_MAX },
-		.steps = SEARCH_STEPS / ba->la->n_sharing };
+	struct search se = { ba, ba->pm, .best_tie = { INT64_MAX },
+		.steps = SEARCH_STEPS / ba->pm->n_sharing };
 	struct node_loads loads = { .band = ba->band };
 	struct arena *ar = arena_new(0);
 

@@ -24,7 +24,7 @@ struct queued {
 };
 
 struct greedy {
-	struct layout *la;
+	struct placement *pm;
 	struct replicas set;
 	struct band band, leader_band;
 	struct score score;
@@ -39,7 +39,7 @@ struct greedy {
 
 static int64_t load_of(const struct greedy *gr, int node)
 {
-	return gr->la->nodes[node].load;
+	return gr->pm->nodes[node].load;
 }
 
 static void sort_nodes(struct greedy *gr)
@@ -67,27 +67,27 @@ static struct score score_after(const struct greedy *gr, const struct replica *r
 static void move(struct greedy *gr, struct replica *re, int node)
 {
 	gr->score = score_after(gr, re, node);
-	layout_move(gr->la, re, node);
+	placement_move(gr->pm, re, node);
 	sort_nodes(gr);
 }
 
-static bool keeps_racks(const struct layout *la, struct replica *re, int node)
+static bool keeps_racks(const struct placement *pm, struct replica *re, int node)
 {
 	if (re->part->crowding == 0)
-		return layout_rack_mates(la, re, node) == 0;
+		return placement_rack_mates(pm, re, node) == 0;
 	int was = re->node;
 
 	re->node = node;
-	int64_t crowding = layout_crowding(la, re->part);
+	int64_t crowding = placement_crowding(pm, re->part);
 
 	re->node = was;
 	return crowding <= re->part->crowding;
 }
 
-static bool may_go(const struct layout *la, struct replica *re, int node)
+static bool may_go(const struct placement *pm, struct replica *re, int node)
 {
-	return node != re->node && keeps_racks(la, re, node) &&
-		(node == re->home || layout_accepts(la, re, node));
+	return node != re->node && keeps_racks(pm, re, node) &&
+		(node == re->home || placement_accepts(pm, re, node));
 }
 
 /* Moves the replica home or to the emptiest node, if the score then beats `bar`. */
@@ -97,14 +97,14 @@ static bool move_to_beat(struct greedy *gr, struct replica *re, struct score bar
 
 	gr->steps--;
 	if (replica_is_copy(re) && score_is_better(score_after(gr, re, re->home), bar) &&
-		may_go(gr->la, re, re->home)) {
+		may_go(gr->pm, re, re->home)) {
 		best = re->home;
 		bar = score_after(gr, re, best);
 	}
 	for (int i = 0; i < gr->n_up && score_is_better(score_after(gr, re, gr->order[i]), bar);
 		i++) {
 		gr->steps--;
-		if (may_go(gr->la, re, gr->order[i])) {
+		if (may_go(gr->pm, re, gr->order[i])) {
 			best = gr->order[i];
 			break;
 		}
@@ -117,7 +117,7 @@ static bool move_to_beat(struct greedy *gr, struct replica *re, struct score bar
 /* A preferred leader should only move if the balance of the leaders gains from that too. */
 static bool is_needed_leader(const struct greedy *gr, const struct replica *re)
 {
-	int here = gr->la->nodes[re->node].n_leaders, there = gr->la->nodes[gr->order[0]].n_leaders;
+	int here = gr->pm->nodes[re->node].n_leaders, there = gr->pm->nodes[gr->order[0]].n_leaders;
 
 	return re->part->n > 1 && replica_leads(re) &&
 		here <= (there < gr->leader_band.low ? gr->leader_band.low : gr->leader_band.high);
@@ -147,14 +147,14 @@ static bool give_one(struct greedy *gr, int node, int gain, bool spares_leaders)
 /* Makes the copies that gain at least `gain` times their weight. */
 static void pour(struct greedy *gr, int gain, bool spares_leaders)
 {
-	for (int i = 0; i < gr->la->n_nodes; i++)
+	for (int i = 0; i < gr->pm->n_nodes; i++)
 		gr->ranges[i].next = gr->ranges[i].first;
 	for (int i = gr->n_up; i-- > 0;)
 		if (give_one(gr, gr->order[i], gain, spares_leaders))
 			i = gr->n_up;
 }
 
-/* In a large layout, the last percent isn't worth the time. */
+/* In a large placement, the last percent isn't worth the time. */
 static bool is_good_enough(const struct greedy *gr, struct score score)
 {
 	return score.distance == 0 &&
@@ -183,12 +183,12 @@ static bool try_pair(struct greedy *gr, struct replica *first, int node)
 		if (re->node == node && move_to_beat(gr, re, bar))
 			return true;
 		if (score_is_better(score_after(gr, re, was.node), bar) &&
-			may_go(gr->la, re, was.node)) {
+			may_go(gr->pm, re, was.node)) {
 			move(gr, re, was.node);
 			return true;
 		}
 	}
-	layout_put(gr->la, first, was);
+	placement_put(gr->pm, first, was);
 	sort_nodes(gr);
 	gr->score = bar;
 	return false;
@@ -199,12 +199,12 @@ static bool improve_in_pairs(struct greedy *gr)
 	bool has_moved = false;
 
 	for (size_t i = gr->set.n; i-- > 0 && gr->steps > 0 && !is_good_enough(gr, gr->score);)
-		for (int node = 0; node < gr->la->n_nodes && gr->steps-- > 0; node++) {
+		for (int node = 0; node < gr->pm->n_nodes && gr->steps-- > 0; node++) {
 			struct replica *re = gr->set.v[i];
 			bool is_promising = node == re->home || load_of(gr, node) < gr->band.low ||
 				load_of(gr, re->node) > gr->band.high;
 
-			if (is_promising && may_go(gr->la, re, node))
+			if (is_promising && may_go(gr->pm, re, node))
 				has_moved |= try_pair(gr, re, node);
 		}
 	return has_moved;
@@ -219,7 +219,7 @@ static size_t random_below(struct greedy *gr, size_t n)
 
 static void fill_queue(struct greedy *gr, bool shuffles)
 {
-	for (int i = 0; i < gr->la->n_nodes; i++)
+	for (int i = 0; i < gr->pm->n_nodes; i++)
 		gr->ranges[i].end = gr->ranges[i].first;
 	for (size_t i = 0; i < gr->set.n; i++) {
 		struct range *range = &gr->ranges[gr->set.v[i]->home];
@@ -236,7 +236,7 @@ static void fill_queue(struct greedy *gr, bool shuffles)
 static void split_heaviest(struct greedy *gr, int64_t limit, bool by_chance)
 {
 	fill_queue(gr, false);
-	for (const struct range *range = gr->ranges; range < gr->ranges + gr->la->n_nodes;
+	for (const struct range *range = gr->ranges; range < gr->ranges + gr->pm->n_nodes;
 		range++) {
 		int64_t kept = 0;
 
@@ -259,7 +259,7 @@ static void repeat_best(struct greedy *gr, const struct spot *best, size_t n, si
 {
 	for (size_t i = 0, seen = 0; i < gr->set.n && seen < n; i++)
 		if (best[i].node != gr->set.v[i]->home && seen++ != omitted &&
-			may_go(gr->la, gr->set.v[i], best[i].node))
+			may_go(gr->pm, gr->set.v[i], best[i].node))
 			move(gr, gr->set.v[i], best[i].node);
 }
 
@@ -280,7 +280,7 @@ static long attempt(struct greedy *gr, struct balancer *ba, bool shuffles, long 
 		continue;
 	if (score_is_better(gr->score, ba->best_score)) {
 		ba->best_score = gr->score;
-		layout_save(ba->set, ba->best);
+		placement_save(ba->set, ba->best);
 	}
 	for (size_t i = 0; i < gr->set.n; i++)
 		if (replica_is_copy(gr->set.v[i]))
@@ -290,30 +290,30 @@ static long attempt(struct greedy *gr, struct balancer *ba, bool shuffles, long 
 
 static void prepare(struct greedy *gr)
 {
-	struct layout *la = gr->la;
+	struct placement *pm = gr->pm;
 	int64_t excess = 0, deficit = 0;
 	size_t first = 0;
 
-	gr->order = layout_array(la, la->n_nodes, int);
-	gr->ranges = layout_array(la, la->n_nodes, struct range);
-	for (int i = 0; i < la->n_nodes; i++) {
-		if (!la->nodes[i].is_up)
+	gr->order = placement_array(pm, pm->n_nodes, int);
+	gr->ranges = placement_array(pm, pm->n_nodes, struct range);
+	for (int i = 0; i < pm->n_nodes; i++) {
+		if (!pm->nodes[i].is_up)
 			continue;
 		gr->order[gr->n_up++] = i;
 		gr->ranges[i].first = first;
-		first += (size_t)la->nodes[i].n_replicas;
+		first += (size_t)pm->nodes[i].n_replicas;
 		excess += above(load_of(gr, i), gr->band.high);
 		deficit += above(gr->band.low, load_of(gr, i));
 	}
 	gr->queue = mem_array(first + 1, sizeof(*gr->queue));
 	gr->floor = larger(excess, deficit);
-	gr->leader_band = layout_leader_band(la);
+	gr->leader_band = placement_leader_band(pm);
 }
 
 void balance_greedily(struct balancer *ba)
 {
-	struct greedy gr = { ba->la, ba->set, ba->band, .score = ba->best_score };
-	long steps = ALL_STEPS / ba->la->n_sharing;
+	struct greedy gr = { ba->pm, ba->set, ba->band, .score = ba->best_score };
+	long steps = ALL_STEPS / ba->pm->n_sharing;
 
 	prepare(&gr);
 	sort_nodes(&gr);
@@ -329,7 +329,7 @@ void balance_greedily(struct balancer *ba)
 	}
 	if (gr.set.n < HUGE_SET && !is_good_enough(&gr, ba->best_score)) {
 		repeat_best(&gr, ba->best, SIZE_MAX, SIZE_MAX);
-		attempt(&gr, ba, false, LAST_ATTEMPT_STEPS / ba->la->n_sharing);
+		attempt(&gr, ba, false, LAST_ATTEMPT_STEPS / ba->pm->n_sharing);
 	}
 	mem_free(&gr.queue);
 }

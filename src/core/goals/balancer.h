@@ -3,7 +3,7 @@
 #ifndef CORE_GOALS_BALANCER_H
 #define CORE_GOALS_BALANCER_H
 
-#include "layout.h"
+#include "placement.h"
 
 struct score {
 	int64_t distance; /* from the band, summed over the nodes */
@@ -11,7 +11,7 @@ struct score {
 };
 
 struct balancer {
-	struct layout *la;
+	struct placement *pm;
 	struct replicas set; /* those that may move */
 	struct band band;
 	struct spot *best; /* for each of `set` */
@@ -25,6 +25,6 @@ static inline bool score_is_better(struct score a, struct score b)
 
 /* Both begin and end with every replica at home, and update `best` if they find a better one. */
 void balance_greedily(struct balancer *ba);
-void balance_exactly(struct balancer *ba); /* does nothing in a large layout */
+void balance_exactly(struct balancer *ba); /* does nothing in a large placement */
 
 #endif

@@ -7,7 +7,7 @@
 
 static int32_t id_of(const struct planner *pl, int node)
 {
-	return pl->la.nodes[node].id;
+	return pl->pm.nodes[node].id;
 }
 
 /* Reports each broker that the goal names as a target but that may not receive replicas. */
@@ -17,7 +17,7 @@ static bool can_receive(struct planner *pl, const struct ids *brokers)
 
 	for (uint32_t i = 0; i < brokers->n; i++) {
 		const struct node *node =
-			&pl->la.nodes[cluster_broker_place(pl->cl, brokers->v[i])];
+			&pl->pm.nodes[cluster_broker_place(pl->cl, brokers->v[i])];
 
 		if (node->is_open)
 			continue;
@@ -37,7 +37,7 @@ static void send_to_replacement(struct planner *pl, struct replica *re, int32_t 
 	int node = (int)cluster_broker_place(pl->cl, id);
 	struct plan_entry key = planner_key(re->part);
 
-	if (layout_is_candidate(&pl->la, re, node)) {
+	if (placement_is_candidate(&pl->pm, re, node)) {
 		re->only = node;
 		return;
 	}
@@ -53,20 +53,20 @@ static void send_to_replacement(struct planner *pl, struct replica *re, int32_t 
 
 static void drain_broker(struct planner *pl, uint32_t nth)
 {
-	struct layout *la = &pl->la;
+	struct placement *pm = &pl->pm;
 	int32_t id = pl->goal->brokers.v[nth];
 	int node = (int)cluster_broker_place(pl->cl, id);
 	size_t n_leaving = 0, n_unselected = 0;
 
-	la->nodes[node].is_open = false;
-	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++) {
+	pm->nodes[node].is_open = false;
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
 		n_leaving += ids_has(partition_removing(part->pt), part->pt->n_removing, id);
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
 			n_unselected += re->home == node && part->is_fixed;
 			if (re->home != node || part->is_fixed ||
 				planner_skips_deletion(pl, part->tp))
 				continue;
-			layout_move(la, re, NOWHERE);
+			placement_move(pm, re, NOWHERE);
 			if (pl->goal->kind == GOAL_REPLACE)
 				send_to_replacement(pl, re, pl->goal->replacements.v[nth]);
 		}
@@ -90,7 +90,7 @@ void goal_drain(struct planner *pl)
 		return;
 	for (uint32_t i = 0; i < pl->goal->brokers.n; i++)
 		drain_broker(pl, i);
-	place_replicas(&pl->la);
+	place_replicas(&pl->pm);
 }
 
 /*
@@ -104,14 +104,14 @@ static struct replica *most_dispensable(const struct planner *pl, struct part *p
 	int64_t best_rank[CRITERIA] = { INT64_MAX };
 
 	for (struct replica *re = part->replicas + part->n; re != part->replicas;) {
-		if ((--re)->node == NOWHERE || layout_rack_mates(&pl->la, re, re->node) < mates)
+		if ((--re)->node == NOWHERE || placement_rack_mates(&pl->pm, re, re->node) < mates)
 			continue;
-		const struct node *node = &pl->la.nodes[re->node];
+		const struct node *node = &pl->pm.nodes[re->node];
 		int64_t rank[CRITERIA] = {
 			ids_has(part->pt->isr, part->pt->n_isr, id_of(pl, re->node)),
 			node->is_up,
 			replica_leads(re),
-			-layout_rack_mates(&pl->la, re, re->node),
+			-placement_rack_mates(&pl->pm, re, re->node),
 			id_of(pl, re->node) == part->pt->leader,
 			part->weight > 0 ? -node->load : 0,
 			-node->n_replicas,
@@ -125,13 +125,13 @@ static struct replica *most_dispensable(const struct planner *pl, struct part *p
 	return best;
 }
 
-static void remove_replica(struct layout *la, struct replica *re)
+static void remove_replica(struct placement *pm, struct replica *re)
 {
 	struct part *part = re->part;
 
 	if (replica_leads(re))
-		layout_set_leader(la, part, 1);
-	layout_move(la, re, NOWHERE);
+		placement_set_leader(pm, part, 1);
+	placement_move(pm, re, NOWHERE);
 	part->n--;
 	memmove(re, re + 1, (size_t)(part->replicas + part->n - re) * sizeof(*re));
 	part->leader = 0;
@@ -139,21 +139,21 @@ static void remove_replica(struct layout *la, struct replica *re)
 
 void goal_set_factor(struct planner *pl)
 {
-	struct layout *la = &pl->la;
-	struct replicas leaders = layout_select(la, replica_leads);
+	struct placement *pm = &pl->pm;
+	struct replicas leaders = placement_select(pm, replica_leads);
 
-	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		if (!part->is_fixed && part->n != pl->goal->factor)
 			part->is_fixed = planner_skips_deletion(pl, part->tp);
 	for (size_t i = 0; i < leaders.n; i++) {
 		struct part *part = leaders.v[i]->part;
 
 		while (!part->is_fixed && part->n > pl->goal->factor)
-			remove_replica(la, most_dispensable(pl, part, 0));
+			remove_replica(pm, most_dispensable(pl, part, 0));
 		while (!part->is_fixed && part->n < pl->goal->factor)
-			layout_add_replica(la, part, NOWHERE);
+			placement_add_replica(pm, part, NOWHERE);
 	}
-	place_replicas(la);
+	place_replicas(pm);
 }
 
 /* For goals that need no particular partition: leaves alone those that can't move now. */
@@ -161,7 +161,7 @@ static void fix_busy_partitions(struct planner *pl)
 {
 	size_t n = 0;
 
-	for (struct part *part = pl->la.parts; part < pl->la.parts + pl->la.n_parts; part++)
+	for (struct part *part = pl->pm.parts; part < pl->pm.parts + pl->pm.n_parts; part++)
 		if (!part->is_fixed &&
 			(part->tp->deleting || part->pt->flags & (PT_MOVING | PT_OFFLINE))) {
 			part->is_fixed = true;
@@ -179,12 +179,12 @@ static void free_crowded_replicas(struct planner *pl, struct part *part, const s
 	const struct replica outsider = { .part = part };
 
 	for (uint32_t i = 0; i < racks->n; i++) {
-		if (layout_rack_mates(&pl->la, &outsider, racks->v[i]) > 0)
+		if (placement_rack_mates(&pl->pm, &outsider, racks->v[i]) > 0)
 			continue;
 		struct replica *re = most_dispensable(pl, part, 1);
 
 		if (re)
-			layout_move(&pl->la, re, NOWHERE);
+			placement_move(&pl->pm, re, NOWHERE);
 	}
 }
 
@@ -193,10 +193,10 @@ static void keep_unplaced_replicas(struct planner *pl)
 	const struct part *example = NULL;
 	size_t n = 0;
 
-	for (struct part *part = pl->la.parts; part < pl->la.parts + pl->la.n_parts; part++) {
+	for (struct part *part = pl->pm.parts; part < pl->pm.parts + pl->pm.n_parts; part++) {
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
 			if (re->node == NOWHERE) {
-				layout_move(&pl->la, re, re->home);
+				placement_move(&pl->pm, re, re->home);
 				n += example != part;
 				example = part;
 			}
@@ -212,35 +212,35 @@ static void keep_unplaced_replicas(struct planner *pl)
 
 void goal_fix_racks(struct planner *pl)
 {
-	struct layout *la = &pl->la;
+	struct placement *pm = &pl->pm;
 	struct ids racks = { 0 };
 
 	fix_busy_partitions(pl);
-	for (int i = 0; i < la->n_nodes; i++) {
-		if (broker_layout_rack(pl, i))
-			ids_add(&racks, la->nodes[i].rack);
+	for (int i = 0; i < pm->n_nodes; i++) {
+		if (broker_placement_rack(pl, i))
+			ids_add(&racks, pm->nodes[i].rack);
 		else
-			la->nodes[i].is_open = false; /* a copy there may gain nothing */
+			pm->nodes[i].is_open = false; /* a copy there may gain nothing */
 	}
 	if (racks.n == 0)
 		plan_report(pl->plan, NULL, SEVERITY_WARNING, "rack-unknown",
 			"No broker has a rack. Set broker.rack on every broker.");
-	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		if (!part->is_fixed && part->crowding > 0)
 			free_crowded_replicas(pl, part, &racks);
 	ids_fini(&racks);
-	la->needs_own_rack = true;
-	place_replicas(la);
+	pm->needs_own_rack = true;
+	place_replicas(pm);
 	keep_unplaced_replicas(pl);
-	even_out(la, layout_select(la, replica_is_copy)); /* the kept replicas count again */
+	even_out(pm, placement_select(pm, replica_is_copy)); /* the kept replicas count again */
 }
 
 /* A broker that is down will probably return, so a balance takes nothing from it. */
 static void prepare_balance(struct planner *pl)
 {
 	fix_busy_partitions(pl);
-	for (int i = 0; i < pl->la.n_nodes; i++)
-		if (!pl->la.nodes[i].is_up && pl->la.nodes[i].n_replicas > 0)
+	for (int i = 0; i < pl->pm.n_nodes; i++)
+		if (!pl->pm.nodes[i].is_up && pl->pm.nodes[i].n_replicas > 0)
 			plan_report(pl->plan, NULL, SEVERITY_WARNING, "broker-left-out",
 				"Broker %d is down. It keeps its replicas and preferred leaders, "
 				"and doesn't count for the mean.",
@@ -250,9 +250,9 @@ static void prepare_balance(struct planner *pl)
 
 static void balance_leaders(struct planner *pl)
 {
-	struct band band = layout_leader_band(&pl->la);
+	struct band band = placement_leader_band(&pl->pm);
 
-	if (spread_leaders(&pl->la) > 0)
+	if (spread_leaders(&pl->pm) > 0)
 		plan_report(pl->plan, NULL, SEVERITY_WARNING, "leaders-not-balanced",
 			"No order of the replicas gives every broker %d to %d preferred leaders, "
 			"because a broker can only lead where it has an in-sync replica. The plan "
@@ -269,15 +269,15 @@ void goal_spread_leaders(struct planner *pl)
 /* Empty partitions cost nothing to copy and may grow, so the new brokers get their share. */
 static void share_empty_partitions(struct planner *pl)
 {
-	struct layout *la = &pl->la;
+	struct placement *pm = &pl->pm;
 
-	for (int i = 0; i < la->n_nodes; i++)
-		la->nodes[i].is_open =
+	for (int i = 0; i < pm->n_nodes; i++)
+		pm->nodes[i].is_open =
 			ids_has(pl->goal->brokers.v, pl->goal->brokers.n, id_of(pl, i));
-	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
-		layout_set_weight(la, part, part->bytes == 0 && !part->is_fixed);
-	la->n_sharing = 10; /* a side issue gets a small part of the budget */
-	balance_loads(la);
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+		placement_set_weight(pm, part, part->bytes == 0 && !part->is_fixed);
+	pm->n_sharing = 10; /* a side issue gets a small part of the budget */
+	balance_loads(pm);
 }
 
 void goal_add(struct planner *pl)
@@ -285,10 +285,10 @@ void goal_add(struct planner *pl)
 	if (!can_receive(pl, &pl->goal->brokers))
 		return;
 	prepare_balance(pl);
-	if (!balance_loads(&pl->la))
+	if (!balance_loads(&pl->pm))
 		planner_report_unbalanced(
 			pl, "brokers", "Rack spread, large partitions, full disks");
-	if (!pl->la.counts_replicas)
+	if (!pl->pm.counts_replicas)
 		share_empty_partitions(pl);
 	balance_leaders(pl);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The goals that move replicas inside a broker. The nodes of their layout are its log dirs. */
+/* The goals that move replicas inside a broker. The nodes of their placement are its log dirs. */
 #include <stdlib.h>
 
 #include "base/array.h"
@@ -17,7 +17,7 @@ struct dir_move {
 
 struct dir_planner {
 	struct planner *pl;
-	struct layout *la;
+	struct placement *pm;
 	const struct broker *br;
 	int drained; /* NOWHERE: the goal is a balance */
 	struct dir_move *moves;
@@ -61,7 +61,7 @@ static bool can_move_dirs(struct planner *pl, const struct broker *br)
 		plan_report(plan, NULL, SEVERITY_ERROR, "cannot-place",
 			"Broker %d has no other log dir. Add a log dir or drain the broker.",
 			br->id);
-	else if (disks_size(br->disks) > LAYOUT_BYTES_MAX / 2)
+	else if (disks_size(br->disks) > PLACEMENT_BYTES_MAX / 2)
 		plan_report(plan, NULL, SEVERITY_ERROR, "dirs-unknown",
 			"Broker %d reports impossible sizes for its replicas. Check the broker's "
 			"log.",
@@ -83,20 +83,20 @@ static bool read_log(
 	int32_t ids[REPLICAS_MAX];
 
 	if (!pt || !ids_has(ids, plan_present_replicas(pt, ids), dp->br->id)) {
-		dp->la->nodes[log->dir].load += bytes;
+		dp->pm->nodes[log->dir].load += bytes;
 		return false;
 	}
-	struct part *part = layout_add_part(dp->la, tp, pt, 1);
+	struct part *part = placement_add_part(dp->pm, tp, pt, 1);
 
 	part->bytes = bytes;
-	part->weight = dp->la->counts_replicas ? 1 : bytes;
+	part->weight = dp->pm->counts_replicas ? 1 : bytes;
 	part->is_fixed = !planner_selects(dp->pl, tp);
 	if (dp->drained == NOWHERE)
 		part->is_fixed |=
 			future || tp->deleting || pt->flags & PT_MOVING || !part->can_name_dir;
-	layout_add_replica(dp->la, part, future ? future->dir : log->dir);
+	placement_add_replica(dp->pm, part, future ? future->dir : log->dir);
 	if (future)
-		dp->la->nodes[future->dir].disks->room -=
+		dp->pm->nodes[future->dir].disks->room -=
 			above(bytes, larger(future->size_bytes, 0));
 	return !future && !part->is_fixed;
 }
@@ -108,15 +108,15 @@ static void read_broker(struct dir_planner *dp)
 		ds->n_replicas ? ds->replicas + ds->n_replicas : ds->replicas;
 	size_t n_left = 0;
 
-	layout_init(dp->la, ds->n_dirs, ds->n_replicas);
-	dp->la->counts_replicas = disks_size(ds) == 0;
-	for (int i = 0; i < dp->la->n_nodes; i++) {
-		struct node *node = &dp->la->nodes[i];
+	placement_init(dp->pm, ds->n_dirs, ds->n_replicas);
+	dp->pm->counts_replicas = disks_size(ds) == 0;
+	for (int i = 0; i < dp->pm->n_nodes; i++) {
+		struct node *node = &dp->pm->nodes[i];
 
 		node->is_up = node->is_open = i != dp->drained;
 		node->n_disks = 1;
 		node->default_disk = NOWHERE;
-		node->disks = layout_array(dp->la, 1, struct disk);
+		node->disks = placement_array(dp->pm, 1, struct disk);
 		node->disks[0] = planner_disk(dp->pl, dp->br->id, &ds->dirs[i]);
 	}
 	for (const struct disk_replica *log = ds->replicas; log != end; log++) {
@@ -136,29 +136,29 @@ static void read_broker(struct dir_planner *dp)
 }
 
 /* If the sizes of the volumes are known, the dir with the most room is the emptiest. */
-static void weigh_by_room(struct layout *la)
+static void weigh_by_room(struct placement *pm)
 {
 	int64_t most = 0;
 
-	for (const struct node *node = la->nodes; node < la->nodes + la->n_nodes; node++) {
+	for (const struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++) {
 		if (node->is_open && !node->disks->has_limit)
 			return;
 		most = larger(most, node->disks->room);
 	}
-	if (la->counts_replicas || most > LAYOUT_BYTES_MAX / larger(la->n_nodes, 1))
+	if (pm->counts_replicas || most > PLACEMENT_BYTES_MAX / larger(pm->n_nodes, 1))
 		return;
-	for (struct node *node = la->nodes; node < la->nodes + la->n_nodes; node++)
+	for (struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++)
 		node->load = node->is_open ? most - node->disks->room : 0;
 }
 
 static void drain(struct dir_planner *dp)
 {
-	for (struct part *part = dp->la->parts; part < dp->la->parts + dp->la->n_parts; part++)
+	for (struct part *part = dp->pm->parts; part < dp->pm->parts + dp->pm->n_parts; part++)
 		if (part->replicas->home == dp->drained && !part->is_fixed &&
 			!planner_skips_deletion(dp->pl, part->tp))
-			layout_move(dp->la, part->replicas, NOWHERE);
-	weigh_by_room(dp->la);
-	place_replicas(dp->la);
+			placement_move(dp->pm, part->replicas, NOWHERE);
+	weigh_by_room(dp->pm);
+	place_replicas(dp->pm);
 }
 
 static void balance(struct dir_planner *dp)
@@ -166,7 +166,7 @@ static void balance(struct dir_planner *dp)
 	char what[48];
 
 	str_printf(what, sizeof(what), "log dirs of broker %d", dp->br->id);
-	if (!balance_loads(dp->la))
+	if (!balance_loads(dp->pm))
 		planner_report_unbalanced(dp->pl, what, "Large replicas, full disks");
 }
 
@@ -185,7 +185,7 @@ static void report_unplaced(struct dir_planner *dp, const struct part *part)
 
 static void collect_moves(struct dir_planner *dp)
 {
-	for (const struct part *part = dp->la->parts; part < dp->la->parts + dp->la->n_parts;
+	for (const struct part *part = dp->pm->parts; part < dp->pm->parts + dp->pm->n_parts;
 		part++) {
 		struct dir_move move = { part->tp, part->pt, dp->br->id, NULL };
 		const struct replica *re = part->replicas;
@@ -195,7 +195,7 @@ static void collect_moves(struct dir_planner *dp)
 		if (re->node == NOWHERE)
 			report_unplaced(dp, part);
 		else
-			move.path = dp->la->nodes[re->node].disks->path;
+			move.path = dp->pm->nodes[re->node].disks->path;
 		*array_push(dp->moves, dp->n_moves, dp->cap_moves) = move;
 	}
 }
@@ -231,7 +231,7 @@ static size_t write_entry(struct plan *plan, const struct dir_move *moves, size_
 
 void goal_move_dirs(struct planner *pl)
 {
-	struct dir_planner dp = { .pl = pl, .la = &pl->la, .drained = NOWHERE };
+	struct dir_planner dp = { .pl = pl, .pm = &pl->pm, .drained = NOWHERE };
 
 	for (uint32_t i = 0; i < pl->goal->brokers.n; i++) {
 		dp.br = cluster_broker_find(pl->cl, pl->goal->brokers.v[i]);
@@ -241,13 +241,13 @@ void goal_move_dirs(struct planner *pl)
 			dp.drained =
 				(int)(disks_dir(dp.br->disks, pl->goal->dir) - dp.br->disks->dirs);
 		read_broker(&dp);
-		dp.la->n_sharing = (int)pl->goal->brokers.n;
+		dp.pm->n_sharing = (int)pl->goal->brokers.n;
 		if (pl->goal->dir)
 			drain(&dp);
 		else
 			balance(&dp);
 		collect_moves(&dp);
-		layout_fini(dp.la);
+		placement_fini(dp.pm);
 	}
 	if (dp.n_moves > 0)
 		qsort(dp.moves, dp.n_moves, sizeof(*dp.moves), move_cmp);

@@ -12,7 +12,7 @@ static void use_kafka_layout(struct planner *pl)
 static const struct {
 	const char *name;
 	void (*plan)(struct planner *pl);
-	bool needs_broker_layout;
+	bool needs_broker_placement;
 } kinds[GOAL_KINDS] = {
 	[GOAL_DRAIN] = { "drain", goal_drain, true },
 	[GOAL_REPLACE] = { "replace", goal_drain, true },
@@ -116,11 +116,11 @@ void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_fac
 		check_goal(&pl);
 	if (has_finding(plan, SEVERITY_ERROR))
 		return;
-	if (kinds[goal->kind].needs_broker_layout) {
-		broker_layout_read(&pl);
+	if (kinds[goal->kind].needs_broker_placement) {
+		broker_placement_read(&pl);
 		kinds[goal->kind].plan(&pl);
-		broker_layout_write(&pl);
-		layout_fini(&pl.la);
+		broker_placement_write(&pl);
+		placement_fini(&pl.pm);
 	} else {
 		kinds[goal->kind].plan(&pl);
 	}

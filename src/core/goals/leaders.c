@@ -19,7 +19,7 @@ struct edge {
 };
 
 struct flow {
-	struct layout *la;
+	struct placement *pm;
 	struct band band;
 	uint32_t *stacks; /* for each source, target and cost */
 	struct edge *edges;
@@ -31,14 +31,14 @@ struct flow {
 
 static uint32_t *stack_of(const struct flow *fl, int from, int to, int cost)
 {
-	return &fl->stacks[((size_t)from * (size_t)fl->la->n_nodes + (size_t)to) * COSTS +
+	return &fl->stacks[((size_t)from * (size_t)fl->pm->n_nodes + (size_t)to) * COSTS +
 		(size_t)(cost + 1)];
 }
 
-static bool can_lead(const struct layout *la, const struct replica *re)
+static bool can_lead(const struct placement *pm, const struct replica *re)
 {
 	const struct partition *pt = re->part->pt;
-	const struct node *node = &la->nodes[re->node];
+	const struct node *node = &pm->nodes[re->node];
 
 	return node->is_up &&
 		(replica_is_copy(re) || pt->n_isr == 0 || ids_has(pt->isr, pt->n_isr, node->id));
@@ -50,7 +50,7 @@ static void add_edges(struct flow *fl, struct part *part)
 
 	for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
 
-		if (re->node == from || (re->node != original && !can_lead(fl->la, re)))
+		if (re->node == from || (re->node != original && !can_lead(fl->pm, re)))
 			continue;
 		uint32_t *stack =
 			stack_of(fl, from, re->node, (from == original) - (re->node == original));
@@ -77,16 +77,16 @@ static int edge_cost(struct flow *fl, int from, int to)
 /* The cost of one leader more or fewer. A step towards the band outweighs any path. */
 static int64_t node_cost(const struct flow *fl, int node, int change)
 {
-	int now = fl->la->nodes[node].n_leaders;
+	int now = fl->pm->nodes[node].n_leaders;
 
 	return (band_distance(fl->band, now + change) - band_distance(fl->band, now)) * 2 *
-		fl->la->n_nodes;
+		fl->pm->n_nodes;
 }
 
-/* Bellman and Ford's algorithm. False if no path improves the layout. */
+/* Bellman and Ford's algorithm. False if no path improves the placement. */
 static bool find_costs(struct flow *fl)
 {
-	int n = fl->la->n_nodes;
+	int n = fl->pm->n_nodes;
 
 	for (int i = 0; i < n; i++) {
 		fl->reach[i] = node_cost(fl, i, -1);
@@ -114,10 +114,10 @@ static bool find_costs(struct flow *fl)
 /* Of the next nodes on a cheapest path, the one with the fewest leaders; or NOWHERE. */
 static int next_node(struct flow *fl, int from)
 {
-	const struct node *nodes = fl->la->nodes;
+	const struct node *nodes = fl->pm->nodes;
 	int best = NOWHERE;
 
-	for (int to = 0; to < fl->la->n_nodes; to++) {
+	for (int to = 0; to < fl->pm->n_nodes; to++) {
 		int64_t cost = fl->reach[to] - fl->reach[from];
 
 		if (!fl->is_visited[to] && cost < NO_EDGE &&
@@ -136,7 +136,7 @@ static bool pass_on(struct flow *fl, int from)
 		struct replica *re = fl->edges[*stack_of(fl, from, to, edge_cost(fl, from, to))].to;
 
 		if (fl->reach[to] + node_cost(fl, to, 1) == fl->least || pass_on(fl, to)) {
-			layout_set_leader(fl->la, re->part, (int)(re - re->part->replicas));
+			placement_set_leader(fl->pm, re->part, (int)(re - re->part->replicas));
 			add_edges(fl, re->part);
 			fl->is_visited[from] = false;
 			return true;
@@ -148,10 +148,10 @@ static bool pass_on(struct flow *fl, int from)
 /* Of the nodes where a cheapest path may begin, the one with the most leaders; or NOWHERE. */
 static int first_node(const struct flow *fl)
 {
-	const struct node *nodes = fl->la->nodes;
+	const struct node *nodes = fl->pm->nodes;
 	int best = NOWHERE;
 
-	for (int i = 0; i < fl->la->n_nodes; i++)
+	for (int i = 0; i < fl->pm->n_nodes; i++)
 		if (!fl->is_visited[i] &&
 			(best == NOWHERE || nodes[i].n_leaders > nodes[best].n_leaders) &&
 			fl->reach[i] == node_cost(fl, i, -1))
@@ -159,23 +159,23 @@ static int first_node(const struct flow *fl)
 	return best;
 }
 
-int64_t spread_leaders(struct layout *la)
+int64_t spread_leaders(struct placement *pm)
 {
-	struct flow fl = { .la = la, .band = layout_leader_band(la), .n_edges = 1 };
-	size_t n = (size_t)la->n_nodes + 1;
+	struct flow fl = { .pm = pm, .band = placement_leader_band(pm), .n_edges = 1 };
+	size_t n = (size_t)pm->n_nodes + 1;
 	int64_t distance = 0;
 
 	fl.stacks = mem_array(n * n, COSTS * sizeof(*fl.stacks));
 	fl.reach = mem_array(n, sizeof(*fl.reach));
 	fl.is_visited = mem_array(n, sizeof(*fl.is_visited));
-	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
-		if (!part->is_fixed && la->nodes[part->replicas[0].node].is_up)
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+		if (!part->is_fixed && pm->nodes[part->replicas[0].node].is_up)
 			add_edges(&fl, part);
 	while (find_costs(&fl))
 		for (int from; (from = first_node(&fl)) != NOWHERE;)
 			pass_on(&fl, from);
-	for (int i = 0; i < la->n_nodes; i++)
-		distance += la->nodes[i].is_up ? band_distance(fl.band, la->nodes[i].n_leaders) : 0;
+	for (int i = 0; i < pm->n_nodes; i++)
+		distance += pm->nodes[i].is_up ? band_distance(fl.band, pm->nodes[i].n_leaders) : 0;
 	mem_free(&fl.stacks);
 	mem_free(&fl.edges);
 	mem_free(&fl.reach);

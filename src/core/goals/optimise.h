@@ -6,17 +6,17 @@
 #ifndef CORE_GOALS_OPTIMISE_H
 #define CORE_GOALS_OPTIMISE_H
 
-#include "layout.h"
+#include "placement.h"
 
 /* Finds a node for each replica that is NOWHERE. A replica that fits nowhere stays so. */
-void place_replicas(struct layout *la);
+void place_replicas(struct placement *pm);
 /* Copies replicas until the loads are in their band. False if some load stays outside. */
-bool balance_loads(struct layout *la);
+bool balance_loads(struct placement *pm);
 /* Chooses each partition's `leader`, which must be 0. Returns the distance left from the band. */
-int64_t spread_leaders(struct layout *la);
+int64_t spread_leaders(struct placement *pm);
 /* Sends copies to emptier nodes and disks. Copies no more, and makes no rack spread worse. */
-void even_out(struct layout *la, struct replicas copies);
+void even_out(struct placement *pm, struct replicas copies);
 /* Whether `a` is a better node than `b` for a replica that is NOWHERE, racks aside. */
-bool even_prefers(const struct layout *la, const struct replica *re, int a, int b);
+bool even_prefers(const struct placement *pm, const struct replica *re, int a, int b);
 
 #endif

@@ -24,7 +24,7 @@ struct disk planner_disk(const struct planner *pl, int32_t broker, const struct 
 	struct volume vo = plan_volume(pl->fa, broker, dir);
 	struct disk disk = { dir->path, .room = -1, .has_limit = true };
 
-	if (dir->error || dir->size_bytes > LAYOUT_BYTES_MAX)
+	if (dir->error || dir->size_bytes > PLACEMENT_BYTES_MAX)
 		return disk;
 	disk.bytes = dir->size_bytes;
 	disk.has_limit = vo.limit >= 0;
@@ -53,13 +53,13 @@ void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
 
 void planner_report_unbalanced(struct planner *pl, const char *what, const char *causes)
 {
-	const struct layout *la = &pl->la;
+	const struct placement *pm = &pl->pm;
 	char *(*format)(char[UNITS_TEXT_MAX], int64_t) =
-		la->counts_replicas ? units_count : units_bytes;
+		pm->counts_replicas ? units_count : units_bytes;
 	char low[UNITS_TEXT_MAX], high[UNITS_TEXT_MAX];
 	int64_t least = INT64_MAX, most = 0;
 
-	for (const struct node *node = la->nodes; node < la->nodes + la->n_nodes; node++)
+	for (const struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++)
 		if (node->is_up) {
 			least = node->load < least ? node->load : least;
 			most = larger(most, node->load);
@@ -68,5 +68,5 @@ void planner_report_unbalanced(struct planner *pl, const char *what, const char 
 		"kafops found no plan that brings all %s within 5%% of the mean. They end with %s "
 		"to %s%s. %s or partitions that may not move prevent a closer balance.",
 		what, format(low, least), format(high, most),
-		la->counts_replicas ? " replicas" : "", causes);
+		pm->counts_replicas ? " replicas" : "", causes);
 }

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the goals share: each builds a layout, runs optimisers on it, and writes the plan. */
+/* What the goals share: each builds a placement, runs optimisers on it, and writes the plan. */
 #ifndef CORE_GOALS_PLANNER_H
 #define CORE_GOALS_PLANNER_H
 
 #include "core/goals/goal.h"
-#include "layout.h"
+#include "placement.h"
 
 struct planner {
 	struct plan *plan;
 	const struct goal *goal;
 	const struct plan_facts *fa;
 	const struct cluster *cl;
-	struct layout la;
+	struct placement pm;
 	const struct topic *skipped; /* the last topic that planner_skips_deletion reported */
 };
 
@@ -33,13 +33,13 @@ void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
 /* `what` names the nodes, and `causes` begins a sentence. */
 void planner_report_unbalanced(struct planner *pl, const char *what, const char *causes);
 
-/* broker_layout.c: node i is cl->brokers[i]. */
-void broker_layout_read(struct planner *pl);
-void broker_layout_write(struct planner *pl);
+/* broker_placement.c: node i is cl->brokers[i]. */
+void broker_placement_read(struct planner *pl);
+void broker_placement_write(struct planner *pl);
 /* NULL if it has none, or if the rack is unknown. */
-const char *broker_layout_rack(const struct planner *pl, int node);
+const char *broker_placement_rack(const struct planner *pl, int node);
 
-/* broker_goals.c: these run between broker_layout_read and broker_layout_write. */
+/* broker_goals.c: these run between broker_placement_read and broker_placement_write. */
 void goal_drain(struct planner *pl); /* also replaces */
 void goal_add(struct planner *pl);
 void goal_set_factor(struct planner *pl);

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns the cluster into a layout whose nodes are the brokers, and that layout into a plan. */
+/* Turns the cluster into a placement whose nodes are the brokers, and that placement into a plan.
+ */
 #include "base/str.h"
 #include "planner.h"
 
 enum { MEAN_BYTES_MIN = 4096 }; /* even an empty log takes a block */
 
-const char *broker_layout_rack(const struct planner *pl, int node)
+const char *broker_placement_rack(const struct planner *pl, int node)
 {
 	const struct broker *br = pl->cl->brokers[node];
 
@@ -22,18 +23,18 @@ static int node_of(const struct planner *pl, int32_t id)
 static void read_broker(struct planner *pl, int at)
 {
 	const struct broker *br = pl->cl->brokers[at];
-	const char *rack = broker_layout_rack(pl, at);
-	struct node *node = &pl->la.nodes[at];
+	const char *rack = broker_placement_rack(pl, at);
+	struct node *node = &pl->pm.nodes[at];
 	int n_dirs = br->disks ? (int)br->disks->n_dirs : 0;
 
 	node->id = br->id;
 	node->is_up = cluster_broker_alive(pl->cl, br->id) == KNOW_PRESENT;
 	node->is_open = node->is_up && !(br->disks && disks_offline(br->disks));
 	for (int i = 0; rack && i < node->rack; i++)
-		if (str_same(rack, broker_layout_rack(pl, i)))
+		if (str_same(rack, broker_placement_rack(pl, i)))
 			node->rack = i;
 	node->n_disks = n_dirs ? n_dirs : 1;
-	node->disks = layout_array(&pl->la, node->n_disks, struct disk);
+	node->disks = placement_array(&pl->pm, node->n_disks, struct disk);
 	for (int i = 0; i < n_dirs; i++) {
 		const struct disk_dir *dirs = br->disks->dirs;
 
@@ -64,18 +65,18 @@ static void read_partition(
 				tp->name, pt->id);
 		return;
 	}
-	struct part *part = layout_add_part(
-		&pl->la, tp, pt, is_selected ? (int)larger(n, pl->goal->factor) : n);
+	struct part *part = placement_add_part(
+		&pl->pm, tp, pt, is_selected ? (int)larger(n, pl->goal->factor) : n);
 
 	for (int i = 0; i < n; i++) {
-		layout_add_replica(&pl->la, part, nodes[i]);
+		placement_add_replica(&pl->pm, part, nodes[i]);
 		/* Metadata shows an offline dir even if the broker's log dirs are unknown. */
 		if (pt->reported && !pl->cl->brokers[nodes[i]]->disks &&
 			ids_has(pt->reported->offline, pt->reported->n_offline, ids[i]))
-			pl->la.nodes[nodes[i]].is_open = false;
+			pl->pm.nodes[nodes[i]].is_open = false;
 	}
 	part->is_fixed = !is_selected;
-	part->crowding = layout_crowding(&pl->la, part);
+	part->crowding = placement_crowding(&pl->pm, part);
 }
 
 /* Copies that are in progress will take more room than they have taken so far. */
@@ -87,7 +88,7 @@ static void reserve_room(struct planner *pl, const struct part *part)
 			cluster_disk_replica(pl->cl, id, part->tp->name, part->pt->id, false, NULL);
 
 		if (log)
-			pl->la.nodes[node_of(pl, id)].disks[log->dir].room -=
+			pl->pm.nodes[node_of(pl, id)].disks[log->dir].room -=
 				above(part->bytes, larger(log->size_bytes, 0));
 	}
 }
@@ -95,7 +96,7 @@ static void reserve_room(struct planner *pl, const struct part *part)
 static bool is_on_unread_broker(const struct planner *pl, const struct part *part)
 {
 	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
-		if (pl->la.nodes[re->home].is_up && !pl->cl->brokers[re->home]->disks)
+		if (pl->pm.nodes[re->home].is_up && !pl->cl->brokers[re->home]->disks)
 			return true;
 	return false;
 }
@@ -103,33 +104,33 @@ static bool is_on_unread_broker(const struct planner *pl, const struct part *par
 /* A partition that is new or offline has no size either, but is no reason to ignore all sizes. */
 static void read_sizes(struct planner *pl)
 {
-	struct layout *la = &pl->la;
+	struct placement *pm = &pl->pm;
 	int64_t total = 0;
 	size_t n_unsized = 0;
 
-	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++) {
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
 		int64_t bytes = plan_partition_bytes(pl->cl, part->tp, part->pt);
 		int64_t n = larger(part->n, pl->goal->factor);
 
-		if (bytes < 0 || bytes > (LAYOUT_BYTES_MAX - total) / n) {
+		if (bytes < 0 || bytes > (PLACEMENT_BYTES_MAX - total) / n) {
 			n_unsized++;
-			la->counts_replicas |= is_on_unread_broker(pl, part);
+			pm->counts_replicas |= is_on_unread_broker(pl, part);
 			continue;
 		}
 		part->bytes = bytes;
 		total += bytes * n;
-		la->mean_bytes += bytes;
+		pm->mean_bytes += bytes;
 		reserve_room(pl, part);
 	}
-	la->counts_replicas |= total == 0;
-	la->mean_bytes = larger(la->mean_bytes / larger((int64_t)la->n_parts, 1), MEAN_BYTES_MIN);
-	for (struct part *part = la->parts; part < la->parts + la->n_parts; part++)
-		layout_set_weight(la, part, la->counts_replicas ? 1 : part->bytes);
+	pm->counts_replicas |= total == 0;
+	pm->mean_bytes = larger(pm->mean_bytes / larger((int64_t)pm->n_parts, 1), MEAN_BYTES_MIN);
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+		placement_set_weight(pm, part, pm->counts_replicas ? 1 : part->bytes);
 	if (n_unsized > 0)
 		plan_report(pl->plan, NULL, SEVERITY_WARNING, "planned-by-count",
 			"The size is unknown for %zu of %zu partitions. The plan spreads %s by "
 			"replica count, not by bytes.",
-			n_unsized, la->n_parts, la->counts_replicas ? "all partitions" : "these");
+			n_unsized, pm->n_parts, pm->counts_replicas ? "all partitions" : "these");
 }
 
 static void report_missing_racks(struct planner *pl)
@@ -137,9 +138,9 @@ static void report_missing_racks(struct planner *pl)
 	struct ids without = { 0 };
 	struct strbuf list;
 
-	for (int i = 0; i < pl->la.n_nodes; i++)
-		if (pl->la.nodes[i].is_up && !broker_layout_rack(pl, i))
-			ids_push(&without, pl->la.nodes[i].id);
+	for (int i = 0; i < pl->pm.n_nodes; i++)
+		if (pl->pm.nodes[i].is_up && !broker_placement_rack(pl, i))
+			ids_push(&without, pl->pm.nodes[i].id);
 	if (without.n > 0 && without.n < cluster_brokers_up(pl->cl)) {
 		strbuf_init(&list);
 		ids_put(&list, &without, 10);
@@ -152,12 +153,12 @@ static void report_missing_racks(struct planner *pl)
 	ids_fini(&without);
 }
 
-void broker_layout_read(struct planner *pl)
+void broker_placement_read(struct planner *pl)
 {
 	const struct cluster *cl = pl->cl;
 
-	layout_init(&pl->la, cl->n_brokers, cl->n_partitions);
-	for (int i = 0; i < pl->la.n_nodes; i++)
+	placement_init(&pl->pm, cl->n_brokers, cl->n_partitions);
+	for (int i = 0; i < pl->pm.n_nodes; i++)
 		read_broker(pl, i);
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
@@ -179,12 +180,12 @@ static void report_unplaced(
 
 	if (re->only != NOWHERE)
 		str_printf(
-			what, sizeof(what), "the replica on broker %d", pl->la.nodes[re->only].id);
+			what, sizeof(what), "the replica on broker %d", pl->pm.nodes[re->only].id);
 	else if (re->home != NOWHERE)
 		str_printf(what, sizeof(what), "the replica from broker %d",
-			pl->la.nodes[re->home].id);
-	for (int node = 0; node < pl->la.n_nodes; node++)
-		if (layout_is_candidate(&pl->la, re, node)) {
+			pl->pm.nodes[re->home].id);
+	for (int node = 0; node < pl->pm.n_nodes; node++)
+		if (placement_is_candidate(&pl->pm, re, node)) {
 			planner_report_no_room(pl, entry, re, what);
 			return;
 		}
@@ -226,17 +227,17 @@ static void write_partition(struct planner *pl, const struct part *part)
 			unplaced = re;
 		if (node == NOWHERE)
 			continue;
-		dirs[entry.n_replicas] = names_dir ? pl->la.nodes[node].disks[re->disk].path : NULL;
-		ids[entry.n_replicas++] = pl->la.nodes[node].id;
+		dirs[entry.n_replicas] = names_dir ? pl->pm.nodes[node].disks[re->disk].path : NULL;
+		ids[entry.n_replicas++] = pl->pm.nodes[node].id;
 	}
 	plan_set(pl->plan, &entry);
 	if (unplaced)
 		report_unplaced(pl, &entry, unplaced);
 }
 
-void broker_layout_write(struct planner *pl)
+void broker_placement_write(struct planner *pl)
 {
-	for (size_t i = 0; i < pl->la.n_parts; i++)
-		if (is_changed(&pl->la.parts[i]))
-			write_partition(pl, &pl->la.parts[i]);
+	for (size_t i = 0; i < pl->pm.n_parts; i++)
+		if (is_changed(&pl->pm.parts[i]))
+			write_partition(pl, &pl->pm.parts[i]);
 }

@@ -3,16 +3,16 @@
  * What the optimisers work on: replicas on nodes. The nodes are the brokers of a cluster, or the
  * log dirs of one broker. Nodes and disks are named by their index.
  */
-#ifndef CORE_GOALS_LAYOUT_H
-#define CORE_GOALS_LAYOUT_H
+#ifndef CORE_GOALS_PLACEMENT_H
+#define CORE_GOALS_PLACEMENT_H
 
 #include "base/mem.h"
 #include "core/cluster/cluster.h"
 
 enum { NOWHERE = -1 };
 
-/* No sum of sizes in a layout is larger, so the optimisers' arithmetic can't overflow. */
-#define LAYOUT_BYTES_MAX (INT64_C(1) << 56)
+/* No sum of sizes in a placement is larger, so the optimisers' arithmetic can't overflow. */
+#define PLACEMENT_BYTES_MAX (INT64_C(1) << 56)
 
 struct disk {
 	const char *path; /* NULL: the plan doesn't name it */
@@ -45,24 +45,24 @@ struct part {
 	const struct partition *pt;
 	struct replica *replicas;
 	int64_t bytes, weight; /* for disks, and for the balance */
-	int64_t crowding;      /* layout_crowding before the plan */
+	int64_t crowding;      /* placement_crowding before the plan */
 	int n, leader;         /* `leader` is the index of the preferred leader */
 	bool is_fixed, can_name_dir;
 };
 
-struct layout {
+struct placement {
 	struct node *nodes;
 	int n_nodes;
 	struct part *parts; /* in the order of a plan */
 	size_t n_parts;
 	int64_t mean_bytes;   /* of a partition */
-	int n_sharing;        /* layouts that share one budget of steps */
+	int n_sharing;        /* placements that share one budget of steps */
 	bool counts_replicas; /* each weight is 1 */
 	bool needs_own_rack;  /* a copy may only go to a rack that its partition isn't in */
 	struct arena *ar;
 };
 
-/* Some replicas of a layout, heaviest first. Those of one partition are adjacent. */
+/* Some replicas of a placement, heaviest first. Those of one partition are adjacent. */
 struct replicas {
 	struct replica **v;
 	size_t n;
@@ -77,42 +77,45 @@ struct band {
 	int64_t low, high;
 };
 
-/* Cleared, and freed with the layout. `n` may be 0. */
-#define layout_array(la, n, type) ((type *)arena_alloc((la)->ar, ((size_t)(n) + 1) * sizeof(type)))
+/* Cleared, and freed with the placement. `n` may be 0. */
+#define placement_array(pm, n, type) \
+	((type *)arena_alloc((pm)->ar, ((size_t)(n) + 1) * sizeof(type)))
 
-void layout_init(struct layout *la, size_t n_nodes, size_t most_parts);
-void layout_fini(struct layout *la);
-struct part *layout_add_part(
-	struct layout *la, const struct topic *tp, const struct partition *pt, int most_replicas);
-struct replica *layout_add_replica(struct layout *la, struct part *part, int home);
-void layout_set_weight(struct layout *la, struct part *part, int64_t weight);
+void placement_init(struct placement *pm, size_t n_nodes, size_t most_parts);
+void placement_fini(struct placement *pm);
+struct part *placement_add_part(struct placement *pm, const struct topic *tp,
+	const struct partition *pt, int most_replicas);
+struct replica *placement_add_replica(struct placement *pm, struct part *part, int home);
+void placement_set_weight(struct placement *pm, struct part *part, int64_t weight);
 /* The wanted replicas of the partitions that aren't fixed. */
-struct replicas layout_select(struct layout *la, bool (*is_wanted)(const struct replica *));
+struct replicas placement_select(struct placement *pm, bool (*is_wanted)(const struct replica *));
 
 /* These keep loads, counts and room up to date, and check no rule. */
-void layout_put(struct layout *la, struct replica *re, struct spot to);
-void layout_move(struct layout *la, struct replica *re, int node); /* to layout_best_disk */
-void layout_set_leader(struct layout *la, struct part *part, int leader);
-void layout_save(struct replicas set, struct spot *spots);
-void layout_restore(struct layout *la, struct replicas set, const struct spot *spots);
+void placement_put(struct placement *pm, struct replica *re, struct spot to);
+void placement_move(
+	struct placement *pm, struct replica *re, int node); /* to placement_best_disk */
+void placement_set_leader(struct placement *pm, struct part *part, int leader);
+void placement_save(struct replicas set, struct spot *spots);
+void placement_restore(struct placement *pm, struct replicas set, const struct spot *spots);
 
-bool layout_fits(const struct layout *la, const struct part *part, struct spot spot);
+bool placement_fits(const struct placement *pm, const struct part *part, struct spot spot);
 /* Of the disks that fit, the one with the most room, else the fewest bytes; or NOWHERE. */
-int layout_best_disk(const struct layout *la, const struct part *part, int node);
+int placement_best_disk(const struct placement *pm, const struct part *part, int node);
 /* The node is open, and no replica of the partition is, was or must be there. */
-bool layout_is_candidate(const struct layout *la, const struct replica *re, int node);
+bool placement_is_candidate(const struct placement *pm, const struct replica *re, int node);
 /* The node is a candidate and has room. */
-bool layout_accepts(const struct layout *la, const struct replica *re, int node);
+bool placement_accepts(const struct placement *pm, const struct replica *re, int node);
 /* How many of the partition's other replicas are in the node's rack. */
-int layout_rack_mates(const struct layout *la, const struct replica *re, int node);
+int placement_rack_mates(const struct placement *pm, const struct replica *re, int node);
 /* 0 if no two replicas share a rack. Fewer racks give more, then more pairs in one rack. */
-int64_t layout_crowding(const struct layout *la, const struct part *part);
-/* The sum of the squared loads, scaled to fit. Comparable between layouts of equal total load. */
-int64_t layout_unevenness(const struct layout *la);
+int64_t placement_crowding(const struct placement *pm, const struct part *part);
+/* The sum of the squared loads, scaled to fit. Comparable between placements of equal total load.
+ */
+int64_t placement_unevenness(const struct placement *pm);
 
 /* Within 5 % of the mean of the nodes that are up, and at least the whole numbers next to it. */
-struct band layout_load_band(const struct layout *la);
-struct band layout_leader_band(const struct layout *la);
+struct band placement_load_band(const struct placement *pm);
+struct band placement_leader_band(const struct placement *pm);
 
 static inline int64_t above(int64_t value, int64_t limit)
 {

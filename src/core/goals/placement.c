@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the sums of a placement, and knows where a replica may go. */
+#include "placement.h"
+
+#include <stdlib.h>
+
+#include "core/reassign/plan_facts.h"
+
+void placement_init(struct placement *pm, size_t n_nodes, size_t most_parts)
+{
+	*pm = (struct placement){ .n_nodes = (int)n_nodes, .n_sharing = 1, .ar = arena_new(0) };
+	pm->nodes = placement_array(pm, n_nodes, struct node);
+	pm->parts = placement_array(pm, most_parts, struct part);
+	for (int i = 0; i < pm->n_nodes; i++)
+		pm->nodes[i].rack = i;
+}
+
+void placement_fini(struct placement *pm)
+{
+	arena_free(&pm->ar);
+}
+
+struct part *placement_add_part(
+	struct placement *pm, const struct topic *tp, const struct partition *pt, int most_replicas)
+{
+	struct part *part = &pm->parts[pm->n_parts++];
+
+	part->tp = tp;
+	part->pt = pt;
+	part->replicas = arena_alloc(pm->ar, (size_t)most_replicas * sizeof(*part->replicas));
+	part->can_name_dir = plan_can_name_dir(tp->name, pt->id);
+	return part;
+}
+
+static void count(struct placement *pm, const struct replica *re, int sign)
+{
+	if (re->node == NOWHERE)
+		return;
+	struct node *node = &pm->nodes[re->node];
+
+	node->load += sign * re->part->weight;
+	node->n_replicas += sign;
+	node->n_leaders += replica_leads(re) ? sign : 0;
+	if (replica_is_copy(re)) {
+		node->disks[re->disk].n_empty += re->part->bytes == 0 ? sign : 0;
+		node->disks[re->disk].bytes += sign * re->part->bytes;
+		node->disks[re->disk].room -= sign * re->part->bytes;
+	}
+}
+
+struct replica *placement_add_replica(struct placement *pm, struct part *part, int home)
+{
+	struct replica *re = &part->replicas[part->n++];
+
+	*re = (struct replica){ part, home, home, NOWHERE, NOWHERE };
+	count(pm, re, 1);
+	return re;
+}
+
+void placement_set_weight(struct placement *pm, struct part *part, int64_t weight)
+{
+	for (int i = 0; i < part->n; i++)
+		if (part->replicas[i].node != NOWHERE)
+			pm->nodes[part->replicas[i].node].load += weight - part->weight;
+	part->weight = weight;
+}
+
+static int heaviest_first(const void *a, const void *b)
+{
+	const struct part *x = *(struct part *const *)a, *y = *(struct part *const *)b;
+
+	if (x->weight != y->weight)
+		return x->weight > y->weight ? -1 : 1;
+	if (x->bytes != y->bytes)
+		return x->bytes > y->bytes ? -1 : 1;
+	return (x > y) - (x < y);
+}
+
+struct replicas placement_select(struct placement *pm, bool (*is_wanted)(const struct replica *))
+{
+	struct part **parts = mem_array(pm->n_parts + 1, sizeof(*parts));
+	size_t n_parts = 0, n = 0;
+
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
+		size_t before = n;
+
+		for (int i = 0; i < part->n && !part->is_fixed; i++)
+			n += is_wanted(&part->replicas[i]);
+		if (n > before)
+			parts[n_parts++] = part;
+	}
+	struct replicas set = { placement_array(pm, n, struct replica *), 0 };
+
+	qsort(parts, n_parts, sizeof(*parts), heaviest_first);
+	for (size_t p = 0; p < n_parts; p++)
+		for (int i = 0; i < parts[p]->n; i++)
+			if (is_wanted(&parts[p]->replicas[i]))
+				set.v[set.n++] = &parts[p]->replicas[i];
+	mem_free(&parts);
+	return set;
+}
+
+void placement_put(struct placement *pm, struct replica *re, struct spot to)
+{
+	if (re->node == to.node && re->disk == to.disk)
+		return;
+	count(pm, re, -1);
+	re->node = to.node;
+	re->disk = to.disk;
+	count(pm, re, 1);
+}
+
+void placement_move(struct placement *pm, struct replica *re, int node)
+{
+	struct spot to = { node, NOWHERE };
+
+	if (node != NOWHERE && node != re->home)
+		to.disk = placement_best_disk(pm, re->part, node);
+	placement_put(pm, re, to);
+}
+
+void placement_set_leader(struct placement *pm, struct part *part, int leader)
+{
+	pm->nodes[part->replicas[part->leader].node].n_leaders--;
+	pm->nodes[part->replicas[leader].node].n_leaders++;
+	part->leader = leader;
+}
+
+void placement_save(struct replicas set, struct spot *spots)
+{
+	for (size_t i = 0; i < set.n; i++)
+		spots[i] = replica_spot(set.v[i]);
+}
+
+void placement_restore(struct placement *pm, struct replicas set, const struct spot *spots)
+{
+	for (size_t i = 0; i < set.n; i++)
+		placement_put(pm, set.v[i], spots[i]);
+}
+
+bool placement_fits(const struct placement *pm, const struct part *part, struct spot spot)
+{
+	const struct node *node = &pm->nodes[spot.node];
+	const struct disk *disk = &node->disks[spot.disk];
+
+	return (part->can_name_dir || spot.disk == node->default_disk) &&
+		(!disk->has_limit || disk->room >= part->bytes);
+}
+
+/* Empty partitions are expected to grow to the mean size, or they would all go to one disk. */
+static bool is_roomier(const struct placement *pm, const struct disk *a, const struct disk *b)
+{
+	int64_t growth = (a->n_empty - b->n_empty) * pm->mean_bytes;
+
+	if (a->has_limit && b->has_limit && a->room - b->room != growth)
+		return a->room - b->room > growth;
+	return b->bytes - a->bytes > growth;
+}
+
+int placement_best_disk(const struct placement *pm, const struct part *part, int node)
+{
+	const struct disk *disks = pm->nodes[node].disks;
+	int best = NOWHERE;
+
+	for (int i = 0; i < pm->nodes[node].n_disks; i++)
+		if (placement_fits(pm, part, (struct spot){ node, i }) &&
+			(best == NOWHERE || is_roomier(pm, &disks[i], &disks[best])))
+			best = i;
+	return best;
+}
+
+bool placement_is_candidate(const struct placement *pm, const struct replica *re, int node)
+{
+	if (!pm->nodes[node].is_open || (re->only != NOWHERE && re->only != node))
+		return false;
+	for (int i = 0; i < re->part->n; i++) {
+		const struct replica *other = &re->part->replicas[i];
+
+		if (other->node == node || other->home == node ||
+			(other != re && other->only == node))
+			return false;
+	}
+	return !pm->needs_own_rack || placement_rack_mates(pm, re, node) == 0;
+}
+
+bool placement_accepts(const struct placement *pm, const struct replica *re, int node)
+{
+	return placement_is_candidate(pm, re, node) &&
+		placement_best_disk(pm, re->part, node) != NOWHERE;
+}
+
+int placement_rack_mates(const struct placement *pm, const struct replica *re, int node)
+{
+	int mates = 0;
+
+	for (int i = 0; i < re->part->n; i++) {
+		const struct replica *other = &re->part->replicas[i];
+
+		mates += other != re && other->node != NOWHERE &&
+			pm->nodes[other->node].rack == pm->nodes[node].rack;
+	}
+	return mates;
+}
+
+int64_t placement_crowding(const struct placement *pm, const struct part *part)
+{
+	int64_t repeats = 0, pairs = 0;
+
+	for (int i = 1; i < part->n; i++) {
+		int64_t before = pairs;
+
+		for (int j = 0; j < i; j++) {
+			int a = part->replicas[i].node, b = part->replicas[j].node;
+
+			pairs += a != NOWHERE && b != NOWHERE &&
+				pm->nodes[a].rack == pm->nodes[b].rack;
+		}
+		repeats += pairs > before;
+	}
+	return repeats * REPLICAS_MAX * REPLICAS_MAX + pairs;
+}
+
+int64_t placement_unevenness(const struct placement *pm)
+{
+	int64_t total = 0, sum = 0;
+	int shift = 0;
+
+	for (int i = 0; i < pm->n_nodes; i++)
+		total += pm->nodes[i].load;
+	while (total >> shift > INT32_MAX)
+		shift++;
+	for (int i = 0; i < pm->n_nodes; i++)
+		sum += (pm->nodes[i].load >> shift) * (pm->nodes[i].load >> shift);
+	return sum;
+}
+
+static struct band band_of(const struct placement *pm, bool of_leaders)
+{
+	int64_t total = 0, n = 0;
+
+	for (const struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++)
+		if (node->is_up) {
+			total += of_leaders ? node->n_leaders : node->load;
+			n++;
+		}
+	if (n == 0)
+		return (struct band){ 0, 0 };
+	int64_t low = (19 * total + 20 * n - 1) / (20 * n), high = 21 * total / (20 * n);
+
+	return (struct band){ low < total / n ? low : total / n,
+		larger(high, (total + n - 1) / n) };
+}
+
+struct band placement_load_band(const struct placement *pm)
+{
+	return band_of(pm, false);
+}
+
+struct band placement_leader_band(const struct placement *pm)
+{
+	return band_of(pm, true);
+}
