@@ -1,0 +1,188 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Makes plans for all goals, runs them with Kafka's tool, and examines the result."""
+
+import json
+import os
+import random
+import re
+import time
+from collections import Counter
+from pathlib import Path
+
+from cluster import HOME, PLAN, Cluster, commas, disks, entry, log_dir, plan_text, sandbox
+from layouts import compare_random
+from tap import claim, equal, happens, note, wait
+
+READING = {"API_VERSIONS", "METADATA", "DESCRIBE_CONFIGS", "DESCRIBE_LOG_DIRS",
+           "LIST_PARTITION_REASSIGNMENTS"}
+
+
+def fill(cluster, partitions):
+    for topic, factor in ("orders", 3), ("clicks", 2), ("logs", 1):
+        brokers = list(cluster.racks)
+        cluster.create(topic, [random.sample(brokers, factor) for _ in range(partitions)])
+    for topic, partition in sorted(cluster.assignment()):
+        cluster.must("produce", topic, partition, random.randint(1, 30))
+
+
+def stored(*dirs):
+    return [size for path, size in disks().values() if path in dirs]
+
+
+def is_balanced(groups):
+    """Each group of sizes is within 5 % of the mean, or within one replica of it."""
+    mean = sum(map(sum, groups)) / len(groups)
+    margin = max(mean * 0.05, *(size for group in groups for size in group))
+    return all(group and abs(sum(group) - mean) <= margin for group in groups)
+
+
+def goals(cluster):
+    """Yields each goal's arguments and a test of the result. A goal makes work for the next."""
+    racks = cluster.racks
+    first, second = random.sample(list(racks), 2)
+    dirs = random.sample([log_dir(first, 1), log_dir(first, 2)], 2)
+
+    def lists(only=None):
+        return [ids for (topic, _), ids in sorted(cluster.assignment().items())
+                if only in (None, topic)]
+
+    def leaders_are_spread():
+        counts = [[ids[0] for ids in lists()].count(b) for b in racks]
+        return max(counts) - min(counts) <= 1
+
+    yield (["--broker-list", commas(racks), "--topic", ".*", "--disable-rack-aware",
+            "--start", first - 1, "--shift", 0], leaders_are_spread)
+    by_hand = HOME.parent / "by-hand.json"
+    by_hand.write_text(plan_text(*(entry(topic, sorted(ids), partition)
+                                   for (topic, partition), ids in cluster.assignment().items())))
+    yield ["--reassignment-json-file", by_hand], lambda: all(ids == sorted(ids) for ids in lists())
+    yield ["--spread-leaders"], leaders_are_spread
+    yield ["--fix-racks"], lambda: all(
+        len({racks[b] for b in ids}) == min(len(ids), len(set(racks.values()))) for ids in lists())
+    yield ["--drain", first], lambda: all(first not in ids for ids in lists())
+    replaced = [[first if b == second else b for b in ids] for ids in lists()]
+    yield ["--replace", f"{second}={first}"], lambda: lists() == replaced
+    yield ["--add", second], lambda: is_balanced(
+        [stored(log_dir(b, 1), log_dir(b, 2)) for b in racks if racks[b] == racks[second]])
+    for factor in 3, 2:
+        yield (["--replication-factor", factor, "--topic", "clicks"],
+               lambda: all(len(ids) == factor for ids in lists("clicks")))
+    yield ["--drain-dir", f"{first}:{dirs[0]}"], lambda: not stored(dirs[0])
+    yield ["--balance-dirs", first], lambda: is_balanced([stored(path) for path in dirs])
+
+
+def make_plan(cluster, *args):
+    PLAN.unlink(missing_ok=True)
+    status, answer = cluster.kafops(*args, "--output-file", PLAN)
+    assert status == 0, (status, answer["findings"])
+    return answer
+
+
+def misplaced(wanted):
+    """Compares the disks with `wanted`, in which a log dir may be "any"."""
+    found = disks()
+    return {key: (found.get(key), wanted.get(key)) for key in found.keys() | wanted.keys()
+            if key not in found or wanted.get(key) not in (found[key], ("any", found[key][1]))}
+
+
+def carry_out(cluster, *options):
+    """Runs the plan file. Every replica must end where the file says, with all its bytes."""
+    assignment, wanted = cluster.assignment(), disks()
+    entries = json.loads(PLAN.read_text())["partitions"]
+    for item in entries:
+        key = item["topic"], item["partition"]
+        folder = "%s-%d" % key
+        size = max(wanted.pop((folder, broker))[1] for broker in assignment[key])
+        assignment[key] = ids = item["replicas"]
+        for broker, path in zip(ids, item.get("log_dirs", ["any"] * len(ids))):
+            wanted[folder, broker] = path, size
+
+    output = cluster.execute(*options)
+    assert "Successfully started" in output and not re.search("Error|Failed", output), output
+    for item in entries:
+        cluster.wait_moved(item["topic"], item["replicas"], item["partition"])
+    equal(cluster.assignment(), assignment)
+    assert happens(lambda: not misplaced(wanted), 20), misplaced(wanted)
+
+
+def compare_forecast(forecast, before, names_dirs):
+    after = disks()
+    equal(forecast["bytes_to_copy"], sum(size for _, (_, size) in after.items() - before.items()))
+    for broker in forecast["brokers"]:
+        equal(broker["bytes_in"], sum(after[key][1] for key in after.keys() - before.keys()
+                                      if key[1] == broker["broker"]))
+        for path in broker["log_dirs"]:
+            # From 3.3 on, the figures are those of the volume, which other programs also use.
+            if names_dirs and path["total_bytes"] is None:
+                equal(path["final_bytes"], sum(stored(path["log_dir"])))
+
+
+def run_goals(cluster, rounds, at_least):
+    finished = Counter()
+    for _ in range(rounds):
+        for args, is_reached in goals(cluster):
+            name = " ".join(map(str, args)).replace(f"{HOME.parent}/", "")
+            with claim(f"Kafka reaches the goal with the forecast bytes: {name}"):
+                before = disks()
+                answer = make_plan(cluster, *args)
+                if any(item["change"] != "none" for item in answer["items"]):
+                    carry_out(cluster)
+                    compare_forecast(answer["forecast"], before, args[0] != "--broker-list")
+                    finished[args[0]] += 1
+                assert is_reached(), cluster.assignment()
+    total = sum(finished.values())
+    with claim(f"{total} plans that change something have finished, of all 10 goals"):
+        assert total >= at_least and len(finished) == 10, finished
+
+
+def planning_only_reads(cluster):
+    def log_requests(level):
+        for broker in cluster.racks:
+            cluster.configure("broker-loggers", broker, f"kafka.request.logger={level}")
+
+    with claim("kafops plan sends only reading requests to brokers"):
+        log_requests("DEBUG")
+        for args, _ in goals(cluster):
+            make_plan(cluster, *args, "--throttle", "1MB")
+        log_requests("INFO")
+        sent = {re.search(r'(?:apiKey=|ApiKeyName":")(\w+)', line)[1]
+                for log in HOME.glob("broker-*/broker.log") for line in log.read_text().splitlines()
+                if re.search(r'clientId\W+kafops', line)}
+        assert "DESCRIBE_LOG_DIRS" in sent and sent <= READING, sent
+    with claim("kafops plan writes nothing to ZooKeeper"):
+        log = Path(os.environ["KAFOPS_LOG_FILE"]).read_text()
+        sessions = set(re.findall(r"session (0x\w+) up", log))
+        transactions = map(str.split, sandbox("txnlog").splitlines())
+        equal({words[7] for words in transactions if sessions.intersection(words[2:3])},
+              {"open-session", "close-session"})
+
+
+def throttled_move(cluster):
+    with claim("a throttled move takes the forecast time"):
+        cluster.create("large", [[1]])
+        cluster.must("produce", "large", 0, 6000)
+        throttle = "--throttle", 2000000
+        forecast = make_plan(cluster, "--drain", 1, "--topic", "large", *throttle)["forecast"]
+        begun = time.monotonic()
+        carry_out(cluster, *throttle)
+        seconds = time.monotonic() - begun
+        note(f"60 MB at 2 MB/s: forecast {forecast['seconds_min']} to {forecast['seconds_max']} s, "
+             f"measured {seconds:.1f} s")
+        assert forecast["seconds_min"] <= seconds <= forecast["seconds_max"]
+
+
+def run(version):
+    with Cluster(version, "aabbc") as cluster:
+        fill(cluster, 5)
+        run_goals(cluster, rounds=6, at_least=60)
+        planning_only_reads(cluster)
+        throttled_move(cluster)
+
+
+def run_short(version):
+    with Cluster(version, "aabb") as cluster:
+        fill(cluster, 4)
+        with claim("3 layouts equal Kafka's"):
+            compare_random(cluster, list(cluster.racks), 3)
+        run_goals(cluster, rounds=1, at_least=10)
+        planning_only_reads(cluster)

@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# make truth-plans: tests `kafops plan` against real Kafka and Kafka's own tool.
+# The output of the last whole run is tests/results/plans.txt.
+#
+# From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_PARTS (layouts goals errors), KAFOPS.
+
+# shellcheck source=../e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+
+versions=${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1}
+command -v python3 >/dev/null || skip_all "python3 is not installed"
+for version in $versions; do
+    e2e_java "$version"
+done
+diag "kafops plans, $(date -u +%FT%TZ)," \
+    "commit $(git -C "$e2e_top" rev-parse --short HEAD 2>/dev/null || echo unknown)"
+XDG_CONFIG_HOME=$scratch/config XDG_STATE_HOME=$scratch/state KAFOPS_LOG_FILE=$scratch/kafops.log \
+    python3 -B "$e2e_top/tests/plans/main.py" "$versions" "${TRUTH_PARTS:-layouts goals errors}"
