@@ -39,7 +39,8 @@ public class ToolLoop {
         zk = new ZooKeeper(args[0], 20000, event -> {});
         servers = args[1];
         Exit.setExitProcedure((status, message) -> {
-            exitStatus = status;
+            if (exitStatus == null) // some tools catch the Error and exit again
+                exitStatus = status;
             throw new Error("exit");
         });
         for (String line; (line = in.readLine()) != null; )

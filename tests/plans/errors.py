@@ -5,7 +5,7 @@ import contextlib
 import re
 import subprocess
 
-from cluster import HOME, PLAN, Cluster, disks, entry, log_dir, plan_text, sandbox
+from cluster import HERE, HOME, PLAN, Cluster, disks, entry, log_dir, plan_text, sandbox
 from layouts import topics_file
 from tap import claim, equal, happens, note, skip, wait
 
@@ -35,8 +35,11 @@ REFUSED = [
     ("too-long", plan_text(entry("t", [*range(5000)])), "non-existent|Unknown broker"),
 ]
 
+tested_kinds = set()
+
 
 def reports(cluster, kind, *args):
+    tested_kinds.add(kind)
     status, answer = cluster.kafops(*args)
     kinds = {found["kind"] for found in answer["findings"] if found["severity"] == "error"}
     assert status == 3 and kind in kinds, (status, answer["findings"])
@@ -237,3 +240,8 @@ def run(version):
         full_disk(cluster)
         offline_dir(cluster)
         dead_broker(cluster)
+    with claim("every kind of error of the check has a test"):
+        table = (HERE / "../../src/core/reassign/plan_check_kinds.def").read_text()
+        kinds = set(re.findall(r'"(.+)", ERROR', table))
+        kinds.remove("new-replica-blocked")  # only up to Kafka 2.6
+        equal(kinds - tested_kinds, set())

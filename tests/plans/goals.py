@@ -5,6 +5,7 @@ import json
 import os
 import random
 import re
+import shutil
 import time
 from collections import Counter
 from pathlib import Path
@@ -92,7 +93,7 @@ def carry_out(cluster, *options):
     for item in entries:
         key = item["topic"], item["partition"]
         folder = "%s-%d" % key
-        size = max(wanted.pop((folder, broker))[1] for broker in assignment[key])
+        size = max(wanted.pop((folder, broker), ("lost", 0))[1] for broker in assignment[key])
         assignment[key] = ids = item["replicas"]
         for broker, path in zip(ids, item.get("log_dirs", ["any"] * len(ids))):
             wanted[folder, broker] = path, size
@@ -102,7 +103,7 @@ def carry_out(cluster, *options):
     for item in entries:
         cluster.wait_moved(item["topic"], item["replicas"], item["partition"])
     equal(cluster.assignment(), assignment)
-    assert happens(lambda: not misplaced(wanted), 20), misplaced(wanted)
+    assert happens(lambda: not misplaced(wanted), 60), misplaced(wanted)
 
 
 def compare_forecast(forecast, before, names_dirs):
@@ -157,18 +158,38 @@ def planning_only_reads(cluster):
               {"open-session", "close-session"})
 
 
-def throttled_move(cluster):
-    with claim("a throttled move takes the forecast time"):
-        cluster.create("large", [[1]])
-        cluster.must("produce", "large", 0, 6000)
-        throttle = "--throttle", 2000000
-        forecast = make_plan(cluster, "--drain", 1, "--topic", "large", *throttle)["forecast"]
-        begun = time.monotonic()
-        carry_out(cluster, *throttle)
-        seconds = time.monotonic() - begun
-        note(f"60 MB at 2 MB/s: forecast {forecast['seconds_min']} to {forecast['seconds_max']} s, "
-             f"measured {seconds:.1f} s")
-        assert forecast["seconds_min"] <= seconds <= forecast["seconds_max"]
+def run_timed(cluster, goal, throttle):
+    forecast = make_plan(cluster, *goal, *throttle)["forecast"]
+    begun = time.monotonic()
+    carry_out(cluster, *throttle)
+    seconds = time.monotonic() - begun
+    note(f"{forecast['bytes_to_copy']:,} bytes at {throttle[1]:,} per second: forecast "
+         f"{forecast['seconds_min']} to {forecast['seconds_max']} s, measured {seconds:.1f} s")
+    assert forecast["seconds_min"] <= seconds <= forecast["seconds_max"]
+
+
+def run_throttled(version):
+    with Cluster(version, "ab") as cluster:
+        cluster.create("large", [[1]] * 14)
+        for partition in range(12):  # two stay empty
+            cluster.must("produce", "large", partition, 500)
+        with claim("a throttled drain of a broker takes the forecast time"):
+            run_timed(cluster, ["--drain", 1], ["--throttle", 2000000])
+        with claim("a throttled drain of a log dir takes the forecast time"):
+            run_timed(cluster, ["--drain-dir", f"2:{log_dir(2, 1)}"],
+                      ["--replica-alter-log-dirs-throttle", 1500000])
+
+
+def drain_dead_broker(cluster):
+    with claim("Kafka finishes the drain of a broker that is down"):
+        dead = next(b for b in cluster.replicas("orders") if b != int(sandbox("controller")))
+        sandbox("stop-broker", dead)
+        for path in HOME.glob(f"broker-{dead}/d[12]/orders-*"):
+            shutil.rmtree(path)
+        make_plan(cluster, "--drain", dead, "--topic", "orders")
+        carry_out(cluster)
+        assert not any(topic == "orders" and dead in ids
+                       for (topic, _), ids in cluster.assignment().items())
 
 
 def run(version):
@@ -176,7 +197,7 @@ def run(version):
         fill(cluster, 5)
         run_goals(cluster, rounds=6, at_least=60)
         planning_only_reads(cluster)
-        throttled_move(cluster)
+        drain_dead_broker(cluster)
 
 
 def run_short(version):

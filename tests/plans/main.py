@@ -10,7 +10,8 @@ import goals
 import layouts
 import tap
 
-PARTS = {"layouts": layouts.run, "goals": goals.run, "errors": errors.run, "short": goals.run_short}
+PARTS = {"layouts": layouts.run, "goals": goals.run, "throttled": goals.run_throttled,
+         "errors": errors.run, "short": goals.run_short}
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
 for version in sys.argv[1].split():

@@ -4,12 +4,13 @@
 # make truth-plans: tests `kafops plan` against real Kafka and Kafka's own tool.
 # The output of the last whole run is tests/results/plans.txt.
 #
-# From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_PARTS (layouts goals errors), KAFOPS.
+# From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_PARTS (layouts goals throttled errors).
 
 # shellcheck source=../e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 
 versions=${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1}
+parts=${TRUTH_PARTS:-layouts goals throttled errors}
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 for version in $versions; do
     e2e_java "$version"
@@ -17,4 +18,4 @@ done
 diag "kafops plans, $(date -u +%FT%TZ)," \
     "commit $(git -C "$e2e_top" rev-parse --short HEAD 2>/dev/null || echo unknown)"
 XDG_CONFIG_HOME=$scratch/config XDG_STATE_HOME=$scratch/state KAFOPS_LOG_FILE=$scratch/kafops.log \
-    python3 -B "$e2e_top/tests/plans/main.py" "$versions" "${TRUTH_PARTS:-layouts goals errors}"
+    python3 -B "$e2e_top/tests/plans/main.py" "$versions" "$parts"
