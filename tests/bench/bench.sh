@@ -6,14 +6,14 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire; all without a name
+#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan; all without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
 . "$(dirname "$0")/lib.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -194,7 +194,7 @@ if wanted idle60; then
     idle_with_60 50 "${IDLE_SECONDS:-180}"
 fi
 
-if wanted real; then
+if wanted real || wanted plan; then
     [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down >/dev/null 2>&1
     # Servers as operators run them: with the JVM's second compiler, which the sandbox does without to start fast, and in
     # use for a while, for a cold one compiles most of the time. The tools are as the sandbox has them, with an archive of their classes
@@ -210,6 +210,10 @@ if wanted real; then
         done
     }
     poll all_told || bail_out 'a broker does not know all topics'
+    of() { median <"$scratch/$1"; }
+fi
+
+if wanted real; then
     ours()
     {
         timed describe 2000 "$KAFOPS" describe --zookeeper "$KAFOPS_ZK" --from brokers --output tsv
@@ -235,7 +239,6 @@ if wanted real; then
         ours
         theirs
     done
-    of() { median <"$scratch/$1"; }
     note "2,000 partitions x 3 on 3 brokers, servers warm, medians of 11"
     note "the first run, servers cold, ms: kafops topics $(head -n 1 "$scratch/topics.cold"), dirs $(head -n 1 "$scratch/dirs.cold")"
     note "ms: kafops describe --from brokers $(of describe), topics $(of topics), dirs $(of dirs), with --replicas $(of dirs-r); kafka-topics $(of kafka-topics), kafka-log-dirs $(of kafka-log-dirs)"
@@ -248,6 +251,34 @@ if wanted real; then
     figure 'kafka-topics --describe / kafops describe --from brokers' "$(ratio "$(of kafka-topics)" "$(of describe)")" x '>=' 14
     figure 'kafka-topics --describe / kafops topics, every field' "$(ratio "$(of kafka-topics)" "$(of topics)")" x '>=' 8
     figure 'kafka-log-dirs --describe / kafops dirs' "$(ratio "$(of kafka-log-dirs)" "$(of dirs)")" x '>=' 15
+fi
+
+if wanted plan; then
+    sandbox add-broker >/dev/null || bail_out "broker 4 didn't start"
+    printf '{"version":1,"topics":[%s]}\n' "$(seq -s, -f '{"topic":"bench-%g"}' 80)" \
+        >"$scratch/topics.json"
+    for _ in $(seq 11); do
+        timed drain 1 "$KAFOPS" plan --zookeeper "$KAFOPS_ZK" --drain 3 --output plan
+        timed generate 5 sandbox kafka reassign-partitions --bootstrap-server "$KAFOPS_BOOTSTRAP" \
+            --generate --topics-to-move-json-file "$scratch/topics.json" --broker-list 1,2,4
+    done
+    [ "$(grep -o bench- "$scratch/drain.out" | wc -l)" -eq 2000 ] || bail_out 'the plan is too short'
+    sandbox down >/dev/null 2>&1
+    note "2,000 partitions, medians of 11: plan --drain $(of drain) ms, --generate $(of generate) ms"
+    figure 'kafka-reassign-partitions --generate / kafops plan --drain' \
+        "$(ratio "$(of generate)" "$(of drain)")" x '>=' 5
+
+    { "$bench/goalbench" && "$bench/formbench"; } >"$scratch/plan" || missed=$((missed + 1))
+    sed 's/^/  /' "$scratch/plan"
+    largest() { grep -E "^($1)\s" "$scratch/plan" | cut -f 2 | sort -n | tail -n 1; }
+    figure '200,000 partitions: a drain is planned and checked' "$(largest goal_drain_checked)" ms '<' 1000
+    figure '... the slowest goal' "$(largest 'goal_\w+_checked')" ms '<' 1000
+    figure '... more memory, the largest goal' "$(largest 'goal_\w+_memory')" MB '<' 100
+    figure '... the slowest key in the form' "$(largest 'form.(cursor|type|commit|undo|recheck)')" ms '<' 20
+    figure 'a plan file of 20,000 partitions is opened' "$(largest plan_open_20k)" ms '<' 200
+    figure 'bytes moved above the least possible, small clusters' "$(largest goal_small_above_least)" % '<=' 0
+    figure 'bytes moved above the lower bound, large clusters' "$(largest goal_large_above_bound)" % '<=' 5
+    figure 'plans that break a rule of the goals' "$(largest goal_violations)" plans '<=' 0
 fi
 
 if wanted view; then

@@ -86,8 +86,30 @@ def misplaced(wanted):
             if key not in found or wanted.get(key) not in (found[key], ("any", found[key][1]))}
 
 
-def carry_out(cluster, *options):
-    """Runs the plan file. Every replica must end where the file says, with all its bytes."""
+def settles(wanted):
+    """Waits while the disks change. A throttled copy pauses for up to 11 s."""
+    while rest := misplaced(wanted):
+        if not happens(lambda: misplaced(wanted) != rest, 15):
+            return False
+    return True
+
+
+def restart_stalled_brokers(answer):
+    """Follows the advice of the warning, which the check must have given."""
+    stalled = [broker for (folder, broker), (_, size) in disks().items()
+               if folder.endswith("-future") and size == 0]
+    for broker in set(stalled):
+        assert any(found["kind"] == "dir-move-may-stall" for found in answer["findings"]), disks()
+        note(f"as warned, {stalled.count(broker)} copies stay at 0 bytes; restarting their broker")
+        sandbox("stop-broker", broker)
+        sandbox("start-broker", broker)
+
+
+def carry_out(cluster, answer, *options):
+    """Runs the plan file. Every replica must end where the file says, with all its bytes.
+
+    Returns False if that needed a restart.
+    """
     assignment, wanted = cluster.assignment(), disks()
     entries = json.loads(PLAN.read_text())["partitions"]
     for item in entries:
@@ -103,7 +125,13 @@ def carry_out(cluster, *options):
     for item in entries:
         cluster.wait_moved(item["topic"], item["replicas"], item["partition"])
     equal(cluster.assignment(), assignment)
-    assert happens(lambda: not misplaced(wanted), 60), misplaced(wanted)
+    if settles(wanted):
+        return True
+    restart_stalled_brokers(answer)
+    assert settles(wanted), misplaced(wanted)
+    for (topic, partition), ids in assignment.items():
+        cluster.wait_moved(topic, ids, partition)
+    return False
 
 
 def compare_forecast(forecast, before, names_dirs):
@@ -127,7 +155,7 @@ def run_goals(cluster, rounds, at_least):
                 before = disks()
                 answer = make_plan(cluster, *args)
                 if any(item["change"] != "none" for item in answer["items"]):
-                    carry_out(cluster)
+                    carry_out(cluster, answer)
                     compare_forecast(answer["forecast"], before, args[0] != "--broker-list")
                     finished[args[0]] += 1
                 assert is_reached(), cluster.assignment()
@@ -159,9 +187,11 @@ def planning_only_reads(cluster):
 
 
 def run_timed(cluster, goal, throttle):
-    forecast = make_plan(cluster, *goal, *throttle)["forecast"]
+    answer = make_plan(cluster, *goal, *throttle)
+    forecast = answer["forecast"]
     begun = time.monotonic()
-    carry_out(cluster, *throttle)
+    if not carry_out(cluster, answer, *throttle):
+        return
     seconds = time.monotonic() - begun
     note(f"{forecast['bytes_to_copy']:,} bytes at {throttle[1]:,} per second: forecast "
          f"{forecast['seconds_min']} to {forecast['seconds_max']} s, measured {seconds:.1f} s")
@@ -175,7 +205,7 @@ def run_throttled(version):
             cluster.must("produce", "large", partition, 500)
         with claim("a throttled drain of a broker takes the forecast time"):
             run_timed(cluster, ["--drain", 1], ["--throttle", 2000000])
-        with claim("a throttled drain of a log dir takes the forecast time"):
+        with claim("a throttled drain of a log dir takes the forecast time, or stalls as warned"):
             run_timed(cluster, ["--drain-dir", f"2:{log_dir(2, 1)}"],
                       ["--replica-alter-log-dirs-throttle", 1500000])
 
@@ -186,8 +216,7 @@ def drain_dead_broker(cluster):
         sandbox("stop-broker", dead)
         for path in HOME.glob(f"broker-{dead}/d[12]/orders-*"):
             shutil.rmtree(path)
-        make_plan(cluster, "--drain", dead, "--topic", "orders")
-        carry_out(cluster)
+        carry_out(cluster, make_plan(cluster, "--drain", dead, "--topic", "orders"))
         assert not any(topic == "orders" and dead in ids
                        for (topic, _), ids in cluster.assignment().items())
 
