@@ -289,8 +289,8 @@ static void check_replication(struct report *rp, const struct entry_diff *df)
 		if (report_found(rp, KIND_BELOW_MIN_ISR))
 			report_text(rp, BROKER_NONE, BRIEF("min ISR is %d", df->min_isr),
 				"The list has %d replica%s, but min.insync.replicas is %d. "
-				"Producers with acks=all would fail. Add replicas or lower the "
-				"setting.",
+				"Producers with acks=all would fail or, as on Kafka 3.9, silently "
+				"get fewer copies. Add replicas or lower the setting.",
 				n, plural, df->min_isr);
 	} else if (n < df->n_present && (n == 1 || n == df->min_isr)) {
 		if (report_found(rp, KIND_NO_SPARE_REPLICA))

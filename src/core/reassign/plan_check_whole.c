@@ -237,6 +237,28 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 		"Kafka 2.6.0 to 3.4.0 doesn't delete a cancelled copy.");
 }
 
+/*
+ * A new leader epoch ends a move between log dirs that still has 0 bytes, and Kafka's tool causes
+ * a new epoch by also sending the replica list. Seen on 2.5.1 and 2.8.2, not on 3.9.1.
+ * A restart of the broker isn't a reliable cure.
+ */
+static void check_dir_moves(struct report *rp, const struct plan_check *ck)
+{
+	struct ids old = { 0 };
+
+	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
+		const struct broker *br = ck->fa->cl->brokers[i];
+
+		if (br->disks && loads_count(ck->loads, br->id, STEP_DIR_IN) > 0 &&
+			broker_least_version(br) < KAFKA_VERSION(3, 9))
+			ids_push(&old, br->id);
+	}
+	report_brokers(rp, KIND_DIR_MOVE_MAY_STALL, &old,
+		"With kafka-reassign-partitions, copies between log dirs may stay at 0 bytes on",
+		"Kafka 2.5 and 2.8 have this bug; 3.9 doesn't. To retry such a copy, request the "
+		"replica's present log dir with that tool, then run the plan again.");
+}
+
 void check_whole_rules(struct report *rp, const struct plan_check *ck)
 {
 	if (ck->n_rows == 0)
@@ -244,6 +266,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_other_cluster(rp, ck);
 	check_goal(rp, ck);
 	check_targets(rp, ck);
+	check_dir_moves(rp, ck);
 	check_known(rp, ck);
 	check_throttle(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {

@@ -135,6 +135,14 @@ CLAIM(the_version_of_a_target_decides)
 	assert_found("W:target-has-offline-dir", "broker 4");
 }
 
+CLAIM(a_dir_move_may_stall_on_an_old_broker)
+{
+	fixture_plan_broker(fp, 1)->version = "2.5-IV0";
+	apply();
+	assert_list("1/d2,2", "W:dir-move-may-stall", "0 bytes on broker 1");
+	assert_list("1/d1,2/d2", "", "");
+}
+
 CLAIM(a_long_name_allows_no_log_dir)
 {
 	const char *name = arena_printf(ar, "%0214d", 0);
@@ -324,6 +332,7 @@ int main(void)
 		WORLD_TEST(a_log_dir_must_match_exactly),
 		WORLD_TEST(an_offline_dir_blocks_all_dir_moves_of_its_broker),
 		WORLD_TEST(the_version_of_a_target_decides),
+		WORLD_TEST(a_dir_move_may_stall_on_an_old_broker),
 		WORLD_TEST(a_long_name_allows_no_log_dir),
 		WORLD_TEST(a_topic_queued_for_deletion_is_refused),
 		WORLD_TEST(a_partition_that_the_controller_moves_is_refused),
