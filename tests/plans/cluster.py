@@ -148,3 +148,7 @@ class Cluster:
     def wait_moved(self, topic, replicas, partition=0):
         wait(f"{topic}-{partition} on {replicas}",
              lambda: self.has_moved(topic, replicas, partition))
+
+    def wait_idle(self):
+        """The tool of 2.5.1 starts nothing while its previous request exists."""
+        wait("the end of the request", lambda: not self.znode("/admin/reassign_partitions"))

@@ -72,7 +72,7 @@ def new_topic(cluster, topic, replicas, records=1):
 
 def cancel_moves(cluster):
     cluster.must("cancel")
-    wait("the end of the moves", lambda: not cluster.znode("/admin/reassign_partitions"))
+    cluster.wait_idle()
 
 
 def bad_generate_input(cluster):
@@ -111,13 +111,21 @@ def unintended_results(cluster):
         cluster.wait_moved("t", [2, 1])
         force(cluster, "old-plan", old)
         cluster.wait_moved("t", [2])
-    with claim("below-min-isr: Kafka runs the plan, and producers with acks=all fail"):
+
+
+def too_few_replicas(cluster):
+    is_silent = cluster.version >= "3.9"
+    result = "silently get a single copy" if is_silent else "fail"
+    with claim(f"below-min-isr: Kafka runs the plan, and producers with acks=all {result}"):
         cluster.create("safe", [[1, 2]], "--config", "min.insync.replicas=2")
         cluster.must("produce", "safe", 0, 1)
         force(cluster, "below-min-isr", plan_text(entry("safe", [1])))
         cluster.wait_moved("safe", [1])
         wait("the replica's removal", lambda: ("safe-0", 2) not in disks())
-        says(cluster.run("produce", "safe", 0, 1)[1], "NotEnoughReplicas")
+        if is_silent:
+            cluster.must("produce", "safe", 0, 1)
+        else:
+            says(cluster.run("produce", "safe", 0, 1)[1], "NotEnoughReplicas")
 
 
 def bad_dirs(cluster):
@@ -233,6 +241,7 @@ def run(version):
             refused(cluster, *case)
         bad_generate_input(cluster)
         unintended_results(cluster)
+        too_few_replicas(cluster)
         bad_dirs(cluster)
         moving_partition(cluster)
         new_topic(cluster, "stays", [1])

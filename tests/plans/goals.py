@@ -12,7 +12,7 @@ from pathlib import Path
 
 from cluster import HOME, PLAN, Cluster, commas, disks, entry, log_dir, plan_text, sandbox
 from layouts import compare_random
-from tap import claim, equal, happens, note, wait
+from tap import claim, equal, happens, note
 
 READING = {"API_VERSIONS", "METADATA", "DESCRIBE_CONFIGS", "DESCRIBE_LOG_DIRS",
            "LIST_PARTITION_REASSIGNMENTS"}
@@ -94,21 +94,27 @@ def settles(wanted):
     return True
 
 
-def restart_stalled_brokers(answer):
+def retry_stalled_copies(cluster, answer):
     """Follows the advice of the warning, which the check must have given."""
-    stalled = [broker for (folder, broker), (_, size) in disks().items()
-               if folder.endswith("-future") and size == 0]
-    for broker in set(stalled):
-        assert any(found["kind"] == "dir-move-may-stall" for found in answer["findings"]), disks()
-        note(f"as warned, {stalled.count(broker)} copies stay at 0 bytes; restarting their broker")
-        sandbox("stop-broker", broker)
-        sandbox("start-broker", broker)
+    found, original = disks(), PLAN.read_text()
+    stalled = [size for (folder, _), (_, size) in found.items() if folder.endswith("-future")]
+    assert stalled and not any(stalled), found
+    assert any(finding["kind"] == "dir-move-may-stall" for finding in answer["findings"]), found
+    note(f"as warned, copies stay at 0 bytes: retrying {len(stalled)}")
+    PLAN.write_text(plan_text(*(
+        entry(topic, ids, partition, log_dirs=[found[f"{topic}-{partition}", b][0] for b in ids])
+        for (topic, partition), ids in cluster.assignment().items())))
+    cluster.execute()
+    cluster.wait_idle()
+    PLAN.write_text(original)
+    cluster.execute()
+    cluster.wait_idle()
 
 
 def carry_out(cluster, answer, *options):
     """Runs the plan file. Every replica must end where the file says, with all its bytes.
 
-    Returns False if that needed a restart.
+    Returns the number of retries.
     """
     assignment, wanted = cluster.assignment(), disks()
     entries = json.loads(PLAN.read_text())["partitions"]
@@ -125,13 +131,12 @@ def carry_out(cluster, answer, *options):
     for item in entries:
         cluster.wait_moved(item["topic"], item["replicas"], item["partition"])
     equal(cluster.assignment(), assignment)
-    if settles(wanted):
-        return True
-    restart_stalled_brokers(answer)
-    assert settles(wanted), misplaced(wanted)
-    for (topic, partition), ids in assignment.items():
-        cluster.wait_moved(topic, ids, partition)
-    return False
+    retries = 0
+    while not settles(wanted):
+        assert retries < len(entries), misplaced(wanted)
+        retry_stalled_copies(cluster, answer)
+        retries += 1
+    return retries
 
 
 def compare_forecast(forecast, before, names_dirs):
@@ -190,7 +195,7 @@ def run_timed(cluster, goal, throttle):
     answer = make_plan(cluster, *goal, *throttle)
     forecast = answer["forecast"]
     begun = time.monotonic()
-    if not carry_out(cluster, answer, *throttle):
+    if carry_out(cluster, answer, *throttle) > 0:
         return
     seconds = time.monotonic() - begun
     note(f"{forecast['bytes_to_copy']:,} bytes at {throttle[1]:,} per second: forecast "
