@@ -205,9 +205,9 @@ def run_timed(cluster, goal, throttle):
 
 def run_throttled(version):
     with Cluster(version, "ab") as cluster:
-        cluster.create("large", [[1]] * 14)
-        for partition in range(12):  # two stay empty
-            cluster.must("produce", "large", partition, 500)
+        cluster.create("large", [[1]] * 8)
+        for partition in range(6):  # two stay empty
+            cluster.must("produce", "large", partition, 1000)
         with claim("a throttled drain of a broker takes the forecast time"):
             run_timed(cluster, ["--drain", 1], ["--throttle", 2000000])
         with claim("a throttled drain of a log dir takes the forecast time, or stalls as warned"):

@@ -90,7 +90,7 @@ def running_clusters(version):
         with claim(f"{count} layouts of a running cluster equal Kafka's: no racks"):
             compare_random(cluster, ids, count)
 
-    ids = [3, 15, 16, 33, 1001]
+    ids = [3, 15, 16, 33, 105]
     sets = [word for n, b in enumerate(ids, 1) for word in ("--set", f"{n}:broker.id={b}")]
     with Cluster(version, "cabab", "--no-wait", *sets) as cluster:
         create_topics(cluster, ids)

@@ -256,7 +256,8 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 	report_brokers(rp, KIND_DIR_MOVE_MAY_STALL, &old,
 		"With kafka-reassign-partitions, copies between log dirs may stay at 0 bytes on",
 		"Kafka 2.5 and 2.8 have this bug; 3.9 doesn't. To retry such a copy, request the "
-		"replica's present log dir with that tool, then run the plan again.");
+		"replica's present log dir with that tool, then run the plan again. This may "
+		"take several rounds.");
 }
 
 void check_whole_rules(struct report *rp, const struct plan_check *ck)
