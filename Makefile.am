@@ -976,7 +976,7 @@ EXTRA_DIST += .clang-format .clang-tidy scripts/lint tests/lint/exempt.txt tests
 
 # manual
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-journal.5 man/kafops-output.5
-dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md
+dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/reassignment.md
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a libapp.a libview.a libio.a libwire.a libcore.a libbase.a \
