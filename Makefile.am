@@ -69,8 +69,8 @@ libcore_a_SOURCES = \
 	include/core/cluster/severity.h \
 	include/core/reassign/plan.h src/core/reassign/plan.c \
 	include/core/reassign/plan_facts.h src/core/reassign/plan_facts.c \
-	include/core/reassign/throttle.h src/core/reassign/throttle.c src/core/reassign/throttle_command.c src/core/reassign/throttle_list.c \
-	include/core/reassign/throttle_advice.h src/core/reassign/throttle_advice.c \
+	include/core/throttles/throttle.h src/core/throttles/throttle.c src/core/throttles/throttle_command.c src/core/throttles/throttle_list.c \
+	include/core/throttles/throttle_advice.h src/core/throttles/throttle_advice.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The batch commands that only run a change: kafops elect, kafops throttles --clear-leftover. */
 #include "change.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 
 enum { ELECTION_NOT_NEEDED = 84 };
 

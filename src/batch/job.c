@@ -11,7 +11,7 @@
 #include "reported.h"
 #include "core/cluster/health.h"
 #include "core/pattern/pattern.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "core/select/preview.h"
 #include "view/text/topic_facts.h"
 

@@ -4,7 +4,7 @@
 #define CORE_PROBLEMS_HELD_REPLICAS_H
 
 #include "base/mem.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 
 struct held_replicas {
 	struct held_replica *v; /* sorted by topic; the caller frees it with mem_free */

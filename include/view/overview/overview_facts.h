@@ -62,7 +62,7 @@ struct overview_dirs {
 };
 struct overview_dirs overview_dirs(const struct cluster *cl);
 
-/* Replication throttles (core/reassign/throttle) that limit something. */
+/* Replication throttles (core/throttles/throttle) that limit something. */
 struct overview_throttles {
 	size_t n, n_left;      /* set; of these left over by moves that are over */
 	size_t n_unused;       /* no move needs them either, and they may be meant to stay */

@@ -6,7 +6,7 @@
 #include "check.h"
 
 #include "core/pattern/policy.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 
 /* Tools set the throttles before the moves start, so a new throttle only looks leftover. */
 static bool is_recent(const struct command_facts *fa, wall_ms changed)

@@ -8,7 +8,7 @@
 #include "base/array.h"
 #include "base/mem.h"
 #include "model_priv.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 
 static size_t place(const struct cluster *cl, int32_t id, bool *is_there)
 {

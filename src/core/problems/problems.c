@@ -10,7 +10,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "problems_parts.h"
 
 struct problems {

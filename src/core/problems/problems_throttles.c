@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Throttles that no move needs (core/reassign/throttle decides). Kafka's tools set them before the moves begin, on every
+ * Throttles that no move needs (core/throttles/throttle decides). Kafka's tools set them before the moves begin, on every
  * broker of a plan at once, and keep them until someone runs --verify: so they are a problem only where nothing has moved
  * under them for minutes.
  */
 #include "base/str.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "problems_parts.h"
 
 static const char next[] = "It limits the next move, and followers that have fallen behind. They may never catch up.";

@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 
 /* ---- the sum --------------------------------------------------------------------------- */
 

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/reassign/growth.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "plan_check_impl.h"
 
 enum {

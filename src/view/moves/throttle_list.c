@@ -2,7 +2,7 @@
 /* The replication throttles, and the fields of `kafops throttles`. it->of is a struct throttle. */
 #include "core/problems/held_replicas.h"
 #include "core/problems/problems.h"
-#include "core/reassign/throttle_advice.h"
+#include "core/throttles/throttle_advice.h"
 #include "view/list/view.h"
 
 #define MEMBER(name) .arg = offsetof(struct throttle, name)

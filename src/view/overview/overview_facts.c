@@ -6,7 +6,7 @@
 #include "base/mem.h"
 #include "core/cluster/health.h"
 #include "core/model/model.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "core/problems/problems.h"
 #include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"

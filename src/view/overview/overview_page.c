@@ -7,7 +7,7 @@
 
 #include "base/utf8.h"
 #include "core/problems/problems.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "overview_lines.h"
 #include "overview_verdict.h"
 #include "view/overview/overview_facts.h"

@@ -5,7 +5,7 @@
 #include "base/units.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "view/text/broker_facts.h"
 
 /* " on brokers 3, 7"; `lead` is what stands before the brokers. */

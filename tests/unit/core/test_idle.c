@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "core/problems/problems.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "tests/lib/fixture.h"
 
 #define BROKER "{\"host\":\"b\",\"port\":9092,\"jmx_port\":-1,\"timestamp\":\"1\",\"version\":1}"

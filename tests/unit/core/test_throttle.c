@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "tests/lib/fixture_logdirs.h"
 
 static const char *const uses[] = {
@@ -476,5 +476,5 @@ int main(void)
 		cmocka_unit_test(an_empty_cluster_has_no_throttles),
 	};
 
-	return cmocka_run_group_tests_name("core/reassign/throttle", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("core/throttles/throttle", tests, NULL, NULL);
 }

@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/disks.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
 #include "view/overview/overview_views.h"

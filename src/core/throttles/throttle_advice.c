@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a throttle limits, and whether to remove it. */
-#include "core/reassign/throttle_advice.h"
+#include "core/throttles/throttle_advice.h"
 
 #include "base/str.h"
 #include "core/cluster/cluster.h"

@@ -14,8 +14,8 @@
  *
  * Pure. Thread: UI thread; all is borrowed from the cluster, until the next model_apply.
  */
-#ifndef CORE_REASSIGN_THROTTLE_H
-#define CORE_REASSIGN_THROTTLE_H
+#ifndef CORE_THROTTLES_THROTTLE_H
+#define CORE_THROTTLES_THROTTLE_H
 
 #include <stdbool.h>
 #include <stddef.h>

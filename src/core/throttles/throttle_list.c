@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Lists of throttled replicas, as they stand in topic configs. */
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 
 #include <stdlib.h>
 #include <string.h>

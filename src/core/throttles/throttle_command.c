@@ -2,7 +2,7 @@
 /* How a throttle is removed with Kafka's own tool. */
 #include "base/str.h"
 #include "core/cluster/cluster.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 #include "core/cluster/tool_command.h"
 
 void throttle_put_command(struct strbuf *out, const struct cluster *cl, const struct throttle *to, unsigned settings, const char *before)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a throttle limits, and whether to remove it. Pure. */
-#ifndef CORE_REASSIGN_THROTTLE_ADVICE_H
-#define CORE_REASSIGN_THROTTLE_ADVICE_H
+#ifndef CORE_THROTTLES_THROTTLE_ADVICE_H
+#define CORE_THROTTLES_THROTTLE_ADVICE_H
 
 #include "base/mem.h"
 #include "base/units.h"
 #include "core/pattern/policy.h"
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 
 /* Bytes per second. -1 for a list, and for a value that brokers refuse. */
 int64_t throttle_rate(const struct throttle *to);

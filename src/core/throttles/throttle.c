@@ -4,7 +4,7 @@
  * is there is held against those that concern its broker or topic. Costs: a pass over topics, and one over replicas of moves for each of
  * the two rates.
  */
-#include "core/reassign/throttle.h"
+#include "core/throttles/throttle.h"
 
 #include <stdlib.h>
 #include <string.h>
