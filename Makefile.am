@@ -1117,3 +1117,4 @@ include mk/check.am
 include mk/form.am
 include mk/real.am
 include mk/pipeline.am
+include mk/moves.am
