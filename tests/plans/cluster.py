@@ -4,11 +4,12 @@
 import contextlib
 import json
 import os
+import re
 import shlex
 import subprocess
 from pathlib import Path
 
-from tap import wait
+from tap import note, results, wait
 
 HERE = Path(__file__).resolve().parent
 SANDBOX = HERE.parent / "sandbox/sandbox"
@@ -50,6 +51,12 @@ def disks():
                     if folder.is_dir() and not folder.name.endswith("-delete")}
 
 
+def note_failed_dirs():
+    for log in HOME.glob("broker-*/broker.log"):
+        for failure in re.findall(r".*LogDirFailureChannel.*(?:\n.*){1,12}", log.read_text())[:1]:
+            note(failure)
+
+
 class Cluster:
     """Has a broker for each letter of `racks` ("-": no rack), or ZooKeeper alone."""
 
@@ -75,6 +82,8 @@ class Cluster:
     def __exit__(self, *_):
         self.jvm.kill()
         self.jvm.wait()
+        if not all(results):
+            note_failed_dirs()
         sandbox("down")
 
     def run(self, *words):
