@@ -64,5 +64,7 @@ void strbuf_vprintf(struct strbuf *sb, const char *fmt, va_list ap) __attribute_
 void strbuf_put_shell(struct strbuf *sb, const char *s);
 /* Hands over the heap string (free with mem_free); the buffer is as after init. */
 char *strbuf_take(struct strbuf *sb);
+/* Copies the text into the arena, and frees the buffer. */
+const char *strbuf_to_arena(struct strbuf *sb, struct arena *ar);
 
 #endif

@@ -308,3 +308,11 @@ char *strbuf_take(struct strbuf *sb)
 	strbuf_init(sb);
 	return s;
 }
+
+const char *strbuf_to_arena(struct strbuf *sb, struct arena *ar)
+{
+	const char *text = arena_strdup(ar, sb->s);
+
+	strbuf_fini(sb);
+	return text;
+}

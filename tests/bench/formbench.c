@@ -71,7 +71,7 @@ static void type(struct plan_key key)
 {
 	const struct partition *pt =
 		&cluster_topic_find(form.fa.cl, key.topic)->parts[key.partition];
-	const char *text = plan_ids_text(pt->ids, pt->n_replicas, ar);
+	const char *text = ids_text(pt->ids, pt->n_replicas, ar);
 
 	plan_complete(form.fa.cl, INPUT_TARGETS, NULL, text, ar);
 	plan_input_replicas(form.ed, key, text, NULL);

@@ -159,7 +159,7 @@ static void edit_cell(struct console *co, bool is_dirs)
 	if (is_dirs && screens_top(&co->st)->type == &plan_matrix)
 		toggle_matrix(co);
 	if (!is_dirs)
-		text = plan_ids_text(entry.replicas, entry.n_replicas, pl->ar);
+		text = ids_text(entry.replicas, entry.n_replicas, pl->ar);
 	else if (entry.dirs)
 		text = plan_dirs_text(pl->form.fa.cl, &entry, pl->ar);
 	if (strlen(text) < LINEEDIT_MAX)

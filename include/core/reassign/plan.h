@@ -45,6 +45,8 @@ struct plan *plan_new(void);
 void plan_free(struct plan **pp);
 /* Orders entries by topic and partition, for qsort. */
 int plan_entry_cmp(const void *a, const void *b);
+/* Compares the replicas and their log dirs. */
+bool plan_same_target(const struct plan_entry *a, const struct plan_entry *b);
 /* The index of a partition's entry, or the index that the entry would get. */
 size_t plan_place(const struct plan *plan, const char *topic, int32_t partition);
 const struct plan_entry *plan_find(const struct plan *plan, const char *topic, int32_t partition);
@@ -65,7 +67,8 @@ static inline const char *plan_dir(const struct plan_entry *entry, size_t i)
 struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *entry,
 	enum severity severity, const char *kind, const char *fmt, ...)
 	__attribute__((format(printf, 5, 6)));
-/* Looks only at plan->findings. */
+/* These read only plan->findings. */
+bool plan_has_finding(const struct plan *plan, enum severity severity);
 bool plan_has_error(const struct plan *plan);
 
 #endif

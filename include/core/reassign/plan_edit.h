@@ -48,8 +48,6 @@ void plan_editor_free(struct plan_editor **pp);
 /* The partition's entry, else its present assignment in `ar`. False if it has neither. */
 bool plan_edit_entry(const struct plan_editor *ed, struct plan_key key, struct arena *ar,
 	struct plan_entry *out);
-/* The present replicas are neither the entry's `from` nor its target. `pt` may be NULL. */
-bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt);
 
 /* These stage an edit. An entry that would leave its partition as it is now is removed. */
 void plan_edit_set(struct plan_editor *ed, const struct plan_entry *entry);

@@ -5,6 +5,7 @@
 
 #include "core/cluster/cluster.h"
 #include "core/cluster/kafka_version.h"
+#include "core/reassign/plan.h"
 
 enum { PLAN_FILL_PERCENT = 85, PLAN_FULL_PERCENT = 95 };
 
@@ -36,6 +37,7 @@ struct volume {
 	int64_t total, limit; /* -1: unknown. Goals fill a volume up to `limit` */
 };
 
+int plan_fill_percent(const struct plan_facts *fa);
 /* If the broker and the settings both give a size, the size that leaves less room counts. */
 struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir);
 /* What a new replica must copy: the leader's size, else the largest replica's; -1 unknown. */
@@ -43,6 +45,8 @@ int64_t plan_partition_bytes(
 	const struct cluster *cl, const struct topic *tp, const struct partition *pt);
 /* Writes the present replicas, or the target of a partition that is moving. Returns how many. */
 uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX]);
+/* The present replicas are neither the entry's `from` nor its target. `pt` may be NULL. */
+bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt);
 /* False if the name of the future replica's folder would be too long for a file system. */
 bool plan_can_name_dir(const char *topic, int32_t partition);
 /* Up to Kafka 2.6, a broker with an offline log dir creates no new log. True if in doubt. */

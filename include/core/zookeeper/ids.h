@@ -13,6 +13,7 @@
 
 #include "base/units.h"
 
+struct arena;
 struct strbuf;
 
 enum {
@@ -56,6 +57,10 @@ void ids_add(struct ids *l, int32_t id);
 /* Upwards. */
 void ids_sort(struct ids *l);
 bool ids_has(const int32_t *v, size_t n, int32_t id);
+/* The order counts. */
+bool ids_same(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b);
+/* "3,7,9", as a replica list is typed. */
+const char *ids_text(const int32_t *v, size_t n, struct arena *ar);
 /* "3, 7, 9"; of more than `most` "1, 2, 3, 4 and 5 more". */
 void ids_put(struct strbuf *out, const struct ids *l, uint32_t most);
 /* Orders ids upwards, for qsort and bsearch. */

@@ -13,8 +13,7 @@ enum plan_input {
 	INPUT_DIRS     /* "3:d1 5:d2", for the replicas of an entry */
 };
 
-/* "5,9,11" and "11:d1 5:d2", as they are typed. The second is "any" if the entry names no dir. */
-const char *plan_ids_text(const int32_t *ids, size_t n, struct arena *ar);
+/* "11:d1 5:d2", as it is typed, or "any" if the entry names no log dir. */
 const char *plan_dirs_text(
 	const struct cluster *cl, const struct plan_entry *entry, struct arena *ar);
 

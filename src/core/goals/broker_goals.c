@@ -207,7 +207,7 @@ static void keep_unplaced_replicas(struct planner *pl)
 			"brokers in the other racks are down, have an offline log dir or would be "
 			"more than %d%% full.",
 			n, n == 1 ? "" : "s", example->tp->name, example->pt->id,
-			planner_fill_percent(pl));
+			plan_fill_percent(pl->fa));
 }
 
 void goal_fix_racks(struct planner *pl)

@@ -45,8 +45,7 @@ static void describe(struct plan *plan, const struct goal *goal)
 		strbuf_printf(&text, ":%s", goal->dir);
 	if (goal->factor)
 		strbuf_printf(&text, " %d", goal->factor);
-	plan->goal = arena_strdup(plan->ar, text.s);
-	strbuf_fini(&text);
+	plan->goal = strbuf_to_arena(&text, plan->ar);
 }
 
 static void check_brokers(struct planner *pl, const struct ids *ids)
@@ -99,14 +98,6 @@ static void check_goal(struct planner *pl)
 			pl->goal->factor, cluster_brokers_up(pl->cl));
 }
 
-static bool has_finding(const struct plan *plan, enum severity severity)
-{
-	for (size_t i = 0; i < plan->n_findings; i++)
-		if (plan->findings[i].severity == severity)
-			return true;
-	return false;
-}
-
 void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa)
 {
 	struct planner pl = { .plan = plan, .goal = goal, .fa = fa, .cl = fa->cl };
@@ -114,7 +105,7 @@ void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_fac
 	describe(plan, goal);
 	if (goal->kind != GOAL_KAFKA_LAYOUT) /* which follows the rules of Kafka's tool */
 		check_goal(&pl);
-	if (has_finding(plan, SEVERITY_ERROR))
+	if (plan_has_error(plan))
 		return;
 	if (kinds[goal->kind].needs_broker_placement) {
 		broker_placement_read(&pl);
@@ -124,8 +115,8 @@ void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_fac
 	} else {
 		kinds[goal->kind].plan(&pl);
 	}
-	if (plan->n == 0 && !has_finding(plan, SEVERITY_ERROR))
+	if (plan->n == 0 && !plan_has_error(plan))
 		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "Nothing to do: %s.",
-			has_finding(plan, SEVERITY_WARNING) ? "the goal changes no partition"
-							    : "the goal is already met");
+			plan_has_finding(plan, SEVERITY_WARNING) ? "the goal changes no partition"
+								 : "the goal is already met");
 }

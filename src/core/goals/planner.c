@@ -32,11 +32,6 @@ struct disk planner_disk(const struct planner *pl, int32_t broker, const struct 
 	return disk;
 }
 
-int planner_fill_percent(const struct planner *pl)
-{
-	return pl->fa->settings.fill_percent ? pl->fa->settings.fill_percent : PLAN_FILL_PERCENT;
-}
-
 void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
 	const struct replica *re, const char *what)
 {
@@ -47,7 +42,7 @@ void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
 		"Can't place %s (%s): every log dir that could take it would be more than %d%% "
 		"full. Free disk space or add capacity, then plan again.",
 		what, is_sized ? units_bytes(size, re->part->bytes) : "size unknown",
-		planner_fill_percent(pl))
+		plan_fill_percent(pl->fa))
 		->brief = "no room";
 }
 

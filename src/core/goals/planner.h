@@ -26,7 +26,6 @@ bool planner_selects(const struct planner *pl, const struct topic *tp);
 /* For a partition that the goal would change. Warns once per topic. */
 bool planner_skips_deletion(struct planner *pl, const struct topic *tp);
 struct disk planner_disk(const struct planner *pl, int32_t broker, const struct disk_dir *dir);
-int planner_fill_percent(const struct planner *pl);
 /* `what` names the replica: "the replica from broker 8". */
 void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
 	const struct replica *re, const char *what);

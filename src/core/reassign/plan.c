@@ -33,6 +33,16 @@ int plan_entry_cmp(const void *a, const void *b)
 	return order ? order : ids_cmp(&x->partition, &y->partition);
 }
 
+bool plan_same_target(const struct plan_entry *a, const struct plan_entry *b)
+{
+	if (!ids_same(a->replicas, a->n_replicas, b->replicas, b->n_replicas))
+		return false;
+	for (size_t i = 0; i < a->n_replicas; i++)
+		if (!str_same(plan_dir(a, i), plan_dir(b, i)))
+			return false;
+	return true;
+}
+
 size_t plan_place(const struct plan *plan, const char *topic, int32_t partition)
 {
 	struct plan_entry key = { .topic = topic, .partition = partition };
@@ -114,7 +124,6 @@ struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *ent
 	enum severity severity, const char *kind, const char *fmt, ...)
 {
 	struct plan_finding *fi = array_push(plan->findings, plan->n_findings, plan->cap_findings);
-	struct strbuf text;
 	va_list ap;
 
 	*fi = (struct plan_finding){ severity, kind, .partition = -1, .broker = BROKER_NONE };
@@ -124,19 +133,21 @@ struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *ent
 		fi->line = entry->line;
 		fi->column = entry->column;
 	}
-	strbuf_init(&text);
 	va_start(ap, fmt);
-	strbuf_vprintf(&text, fmt, ap);
+	fi->text = arena_vprintf(plan->ar, fmt, ap);
 	va_end(ap);
-	fi->text = arena_strdup(plan->ar, text.s);
-	strbuf_fini(&text);
 	return fi;
+}
+
+bool plan_has_finding(const struct plan *plan, enum severity severity)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (plan->findings[i].severity == severity)
+			return true;
+	return false;
 }
 
 bool plan_has_error(const struct plan *plan)
 {
-	for (size_t i = 0; i < plan->n_findings; i++)
-		if (plan->findings[i].severity == SEVERITY_ERROR)
-			return true;
-	return false;
+	return plan_has_finding(plan, SEVERITY_ERROR);
 }

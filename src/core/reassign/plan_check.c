@@ -136,12 +136,7 @@ static bool is_unchanged(const struct plan_entry *then, const struct plan_entry 
 {
 	if (!then->topic || !now)
 		return !then->topic && !now;
-	if (!same_ids(then->replicas, then->n_replicas, now->replicas, now->n_replicas))
-		return false;
-	for (size_t i = 0; i < now->n_replicas; i++)
-		if (!str_same(plan_dir(then, i), plan_dir(now, i)))
-			return false;
-	return true;
+	return plan_same_target(then, now);
 }
 
 const struct inherited *inherited_of(

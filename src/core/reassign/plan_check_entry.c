@@ -11,16 +11,6 @@ enum { SUGGESTIONS_MAX = 20 };
 
 #define BRIEF(...) arena_printf(rp->ar, __VA_ARGS__)
 
-static const char *list_text(struct report *rp, const int32_t *ids, size_t n)
-{
-	struct strbuf text;
-
-	strbuf_init(&text);
-	for (size_t i = 0; i < n; i++)
-		strbuf_printf(&text, "%s%d", i ? "," : "", ids[i]);
-	return report_take(rp, &text);
-}
-
 static const char *live_brokers(struct report *rp, const struct cluster *cl)
 {
 	struct ids live = { arena_alloc(rp->ar, (cl->n_brokers + 1) * sizeof(int32_t)), 0 };
@@ -41,7 +31,7 @@ static const char *online_dirs(struct report *rp, const struct disks *ds)
 			strbuf_printf(&text, "%s%s", text.len ? ", " : "", ds->dirs[d].path);
 	if (text.len == 0)
 		strbuf_put(&text, "none");
-	return report_take(rp, &text);
+	return strbuf_to_arena(&text, rp->ar);
 }
 
 static const char *topic_advice(struct report *rp, const struct entry_diff *df)
@@ -230,13 +220,13 @@ static void check_reassigning(struct report *rp, const struct entry_diff *df)
 	const int32_t *target = requested ? requested->replicas : df->present;
 	size_t n = requested ? requested->n_replicas : df->n_present;
 	bool is_moving = df->pt->n_adding || df->pt->n_removing ||
-		!same_ids(target, n, df->present, df->n_present);
+		!ids_same(target, n, df->present, df->n_present);
 
 	if (is_moving && report_found(rp, KIND_ALREADY_MOVING))
 		report_text(rp, BROKER_NONE, "already moving",
 			"The partition is already moving to %s, requested through %s. Wait for "
 			"that move to finish, or remove the entry.",
-			list_text(rp, target, n),
+			ids_text(target, n, rp->ar),
 			requested ? "/admin/reassign_partitions" : "the controller's API");
 }
 
@@ -269,15 +259,13 @@ static void check_old_plan(struct report *rp, const struct entry_diff *df)
 {
 	const struct plan_entry *entry = df->entry;
 
-	if (entry->from && !same_ids(df->present, df->n_present, entry->from, entry->n_from) &&
-		!same_ids(df->present, df->n_present, entry->replicas, entry->n_replicas) &&
-		report_found(rp, KIND_OLD_PLAN))
+	if (plan_entry_is_outdated(entry, df->pt) && report_found(rp, KIND_OLD_PLAN))
 		report_text(rp, BROKER_NONE, "changed since plan",
 			"The replicas were %s when the plan was made and are %s now. The plan "
 			"would overwrite that change with %s. Make the plan again.",
-			list_text(rp, entry->from, entry->n_from),
-			list_text(rp, df->present, df->n_present),
-			list_text(rp, entry->replicas, entry->n_replicas));
+			ids_text(entry->from, entry->n_from, rp->ar),
+			ids_text(df->present, df->n_present, rp->ar),
+			ids_text(entry->replicas, entry->n_replicas, rp->ar));
 }
 
 static void check_replication(struct report *rp, const struct entry_diff *df)
@@ -384,7 +372,7 @@ static void check_source(struct report *rp, const struct entry_diff *df)
 		report_text(rp, BROKER_NONE, "all replicas replaced",
 			"All present replicas (%s) are replaced at once. The leader sends every "
 			"copy, and then the leader changes.",
-			list_text(rp, df->present, df->n_present));
+			ids_text(df->present, df->n_present, rp->ar));
 }
 
 static void note_order(struct report *rp, const struct entry_diff *df)

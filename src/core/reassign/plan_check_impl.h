@@ -128,7 +128,6 @@ const struct inherited *inherited_of(
 void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at);
 bool diff_adds(const struct entry_diff *df, size_t replica);
 bool diff_changes_dir(const struct entry_diff *df, size_t replica);
-bool same_ids(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b);
 /* One allocation. */
 struct check_row *row_new(struct plan_check *ck, size_t at);
 
@@ -138,8 +137,6 @@ enum severity kind_severity(enum kind kind);
 bool report_found(struct report *rp, enum kind kind);
 void report_text(struct report *rp, int32_t broker, const char *brief, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
-/* Moves a text into the arena. */
-const char *report_take(struct report *rp, struct strbuf *text);
 /* "3, 7, 9", shortened if there are many. */
 const char *report_ids(struct report *rp, const struct ids *ids);
 

@@ -72,7 +72,7 @@ uint16_t loads_dir(struct plan_loads *loads, int32_t broker, const char *path)
 		if (str_same(load->dirs[d].path, path))
 			return (uint16_t)d;
 	*array_push(load->dirs, load->n_dirs, load->cap_dirs) =
-		(struct dir_load){ .path = path ? mem_strdup(path) : NULL };
+		(struct dir_load){ .path = mem_strdup_or_null(path) };
 	return (uint16_t)(load->n_dirs - 1);
 }
 

@@ -54,27 +54,15 @@ bool report_found(struct report *rp, enum kind kind)
 void report_text(struct report *rp, int32_t broker, const char *brief, const char *fmt, ...)
 {
 	struct plan_finding finding = rp->finding;
-	struct strbuf text;
 	va_list ap;
 
-	strbuf_init(&text);
-	va_start(ap, fmt);
-	strbuf_vprintf(&text, fmt, ap);
-	va_end(ap);
 	finding.broker = broker;
 	finding.brief = brief;
-	finding.text = text.s;
+	va_start(ap, fmt);
+	finding.text = arena_vprintf(rp->ar, fmt, ap);
+	va_end(ap);
 	deliver(rp, &finding);
-	strbuf_fini(&text);
 	arena_clear(rp->ar);
-}
-
-const char *report_take(struct report *rp, struct strbuf *text)
-{
-	const char *copy = arena_strdup(rp->ar, text->s);
-
-	strbuf_fini(text);
-	return copy;
 }
 
 const char *report_ids(struct report *rp, const struct ids *ids)
@@ -83,7 +71,7 @@ const char *report_ids(struct report *rp, const struct ids *ids)
 
 	strbuf_init(&text);
 	ids_put(&text, ids, IDS_SHOWN);
-	return report_take(rp, &text);
+	return strbuf_to_arena(&text, rp->ar);
 }
 
 struct plan_totals plan_check_totals(const struct plan_check *ck)

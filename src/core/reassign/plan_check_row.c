@@ -9,11 +9,6 @@
 /* Lists up to this length are examined even if the cluster has fewer brokers. */
 enum { SHORT_LIST = 32 };
 
-bool same_ids(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
-{
-	return n_a == n_b && (n_a == 0 || memcmp(a, b, n_a * sizeof(*a)) == 0);
-}
-
 struct log {
 	const char *dir; /* NULL: unknown */
 	int64_t bytes;
@@ -49,7 +44,7 @@ static enum plan_change change_of(const struct entry_diff *df)
 
 	if (!df->is_valid || df->n_added > 0 || entry->n_replicas != df->n_present)
 		return PLAN_MOVE;
-	if (!same_ids(entry->replicas, entry->n_replicas, df->present, df->n_present))
+	if (!ids_same(entry->replicas, entry->n_replicas, df->present, df->n_present))
 		return PLAN_ORDER;
 	for (size_t i = 0; i < entry->n_replicas; i++)
 		if (diff_changes_dir(df, i))

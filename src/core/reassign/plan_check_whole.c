@@ -9,10 +9,7 @@
 
 static const char *partitions_text(struct report *rp, size_t n)
 {
-	char count[UNITS_TEXT_MAX];
-
-	return arena_printf(
-		rp->ar, "%s partition%s", units_count(count, (int64_t)n), n == 1 ? "" : "s");
+	return str_counted(rp->ar, n, "partition");
 }
 
 static void check_other_cluster(struct report *rp, const struct plan_check *ck)

@@ -59,21 +59,6 @@ void plan_editor_free(struct plan_editor **pp)
 
 /* ---- entries ---- */
 
-static bool same_ids(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
-{
-	return n_a == n_b && (n_a == 0 || memcmp(a, b, n_a * sizeof(*a)) == 0);
-}
-
-static bool same_target(const struct plan_entry *a, const struct plan_entry *b)
-{
-	if (!same_ids(a->replicas, a->n_replicas, b->replicas, b->n_replicas))
-		return false;
-	for (size_t i = 0; i < a->n_replicas; i++)
-		if (!str_same(plan_dir(a, i), plan_dir(b, i)))
-			return false;
-	return true;
-}
-
 static const struct partition *partition_of(const struct cluster *cl, struct plan_key key)
 {
 	const struct topic *tp = cluster_topic_find(cl, key.topic);
@@ -110,18 +95,6 @@ bool plan_edit_entry(
 	return entry || present_entry(ed->cl, key, ar, out);
 }
 
-bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt)
-{
-	int32_t now[REPLICAS_MAX];
-	uint16_t n;
-
-	if (!pt || !entry->from)
-		return false;
-	n = plan_present_replicas(pt, now);
-	return !same_ids(now, n, entry->from, entry->n_from) &&
-		!same_ids(now, n, entry->replicas, entry->n_replicas);
-}
-
 void plan_add_origins(struct plan *plan, const struct cluster *cl)
 {
 	int32_t present[REPLICAS_MAX];
@@ -155,10 +128,10 @@ void plan_edit_set(struct plan_editor *ed, const struct plan_entry *entry)
 	struct plan_key key = { entry->topic, entry->partition };
 	struct plan_entry edited = *entry, now;
 
-	if (old && same_target(old, entry))
+	if (old && plan_same_target(old, entry))
 		return;
 	edited.line = edited.column = 0;
-	if (present_entry(ed->cl, key, ed->ar, &now) && same_target(&now, entry))
+	if (present_entry(ed->cl, key, ed->ar, &now) && plan_same_target(&now, entry))
 		plan_edit_remove(ed, key);
 	else
 		push(&ed->staged.set, &edited);

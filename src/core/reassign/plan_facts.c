@@ -27,10 +27,15 @@ static int64_t given_size(const struct plan_settings *settings, int32_t broker, 
 	return bytes;
 }
 
+int plan_fill_percent(const struct plan_facts *fa)
+{
+	return fa->settings.fill_percent ? fa->settings.fill_percent : PLAN_FILL_PERCENT;
+}
+
 struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir)
 {
 	struct volume vo = { dir->size_bytes, given_size(&fa->settings, broker, dir->path), -1 };
-	int percent = fa->settings.fill_percent ? fa->settings.fill_percent : PLAN_FILL_PERCENT;
+	int percent = plan_fill_percent(fa);
 
 	if (dir->total_bytes > 0 && dir->usable_bytes >= 0 &&
 		(vo.total < 0 || dir->usable_bytes < vo.total - vo.used)) {
@@ -89,4 +94,16 @@ bool plan_refuses_replicas(const struct broker *br)
 {
 	return br->disks && disks_offline(br->disks) > 0 &&
 		broker_least_version(br) < KAFKA_VERSION(2, 7);
+}
+
+bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt)
+{
+	int32_t now[REPLICAS_MAX];
+	uint16_t n;
+
+	if (!pt || !entry->from)
+		return false;
+	n = plan_present_replicas(pt, now);
+	return !ids_same(now, n, entry->from, entry->n_from) &&
+		!ids_same(now, n, entry->replicas, entry->n_replicas);
 }

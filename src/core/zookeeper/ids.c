@@ -42,6 +42,21 @@ bool ids_has(const int32_t *v, size_t n, int32_t id)
 	return false;
 }
 
+bool ids_same(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
+{
+	return n_a == n_b && (n_a == 0 || memcmp(a, b, n_a * sizeof(*a)) == 0);
+}
+
+const char *ids_text(const int32_t *v, size_t n, struct arena *ar)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	for (size_t i = 0; i < n; i++)
+		strbuf_printf(&text, "%s%d", i ? "," : "", v[i]);
+	return strbuf_to_arena(&text, ar);
+}
+
 void ids_put(struct strbuf *out, const struct ids *l, uint32_t most)
 {
 	for (uint32_t i = 0; i < l->n && i < most; i++)

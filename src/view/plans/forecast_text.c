@@ -52,13 +52,6 @@ static struct plan_lines take_lines(struct writer *wr)
 	return lines;
 }
 
-static const char *counted(struct arena *ar, size_t n, const char *noun)
-{
-	char count[UNITS_TEXT_MAX];
-
-	return arena_printf(ar, "%s %s%s", units_count(count, (int64_t)n), noun, n == 1 ? "" : "s");
-}
-
 static const char *bytes_text(struct arena *ar, int64_t bytes)
 {
 	return bytes < 0 ? "?" : units_bytes(arena_alloc(ar, UNITS_TEXT_MAX), bytes);
@@ -72,9 +65,9 @@ const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar
 		copy = arena_printf(ar, "%s%s to copy", totals->n_unsized ? "at least " : "",
 			bytes_text(ar, totals->bytes));
 	return arena_printf(ar, "%s change%s, %s; %s, %s",
-		counted(ar, totals->n_changed, "partition"), totals->n_changed == 1 ? "s" : "",
-		copy, counted(ar, totals->n_errors, "error"),
-		counted(ar, totals->n_warnings, "warning"));
+		str_counted(ar, totals->n_changed, "partition"), totals->n_changed == 1 ? "s" : "",
+		copy, str_counted(ar, totals->n_errors, "error"),
+		str_counted(ar, totals->n_warnings, "warning"));
 }
 
 /* The findings of one kind. */
@@ -174,7 +167,7 @@ static const char *copy_text(const struct forecast *fc, struct arena *ar)
 		return "no data";
 	if (n_targets == 0)
 		return arena_printf(ar, "%s%s", size, fc->changes_dirs ? " between log dirs" : "");
-	targets = arena_printf(ar, "%s to %s%s", size, counted(ar, n_targets, "broker"),
+	targets = arena_printf(ar, "%s to %s%s", size, str_counted(ar, n_targets, "broker"),
 		fc->changes_dirs ? " and between log dirs" : "");
 	if (fc->throttle <= 0)
 		return arena_printf(ar, "%s, no throttle", targets);
@@ -212,7 +205,7 @@ static void add_totals(struct writer *wr, const struct forecast *fc)
 	if (fc->n_left_out > 0)
 		add_wrapped(wr, plain, "",
 			arena_printf(ar, "not counted: %s with errors",
-				counted(ar, fc->n_left_out, "partition")));
+				str_counted(ar, fc->n_left_out, "partition")));
 	add_wrapped(wr, fc->never ? warning : plain, "Time", time_text(fc, ar));
 	if (fc->limit.setting)
 		add_wrapped(wr, warning, "",

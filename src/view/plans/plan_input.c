@@ -9,29 +9,11 @@
 
 static const char separators[] = ", []", digits[] = "0123456789";
 
-static const char *take(struct strbuf *sb, struct arena *ar)
-{
-	const char *text = arena_strdup(ar, sb->s);
-
-	strbuf_fini(sb);
-	return text;
-}
-
 static const struct disks *disks_of(const struct cluster *cl, int32_t broker)
 {
 	const struct broker *br = cluster_broker_find(cl, broker);
 
 	return br ? br->disks : NULL;
-}
-
-const char *plan_ids_text(const int32_t *ids, size_t n, struct arena *ar)
-{
-	struct strbuf sb;
-
-	strbuf_init(&sb);
-	for (size_t i = 0; i < n; i++)
-		strbuf_printf(&sb, "%s%d", i ? "," : "", ids[i]);
-	return take(&sb, ar);
 }
 
 const char *plan_dirs_text(
@@ -51,7 +33,7 @@ const char *plan_dirs_text(
 			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", entry->replicas[i],
 				disks_dir_find(ds, path, &at) ? disk_dir_label(ds, at, ar) : path);
 	}
-	return take(&sb, ar);
+	return strbuf_to_arena(&sb, ar);
 }
 
 /* ---- reading ---- */

@@ -59,8 +59,7 @@ static const char *entries(const struct plan_editor *ed)
 		const struct plan_entry *e = &ed->plan->v[i];
 
 		text = arena_printf(ar, "%s%s %d %s %s;", text, e->topic, e->partition,
-			plan_ids_text(e->replicas, e->n_replicas, ar),
-			plan_dirs_text(ed->cl, e, ar));
+			ids_text(e->replicas, e->n_replicas, ar), plan_dirs_text(ed->cl, e, ar));
 	}
 	return text;
 }
