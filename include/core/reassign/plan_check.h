@@ -37,8 +37,7 @@ void plan_check_set(struct plan_check *ck, const char *topic, int32_t partition,
 /* Many edits in one pass over the plan. Both lists are sorted, and no partition is named twice. */
 void plan_check_set_many(struct plan_check *ck, const struct plan_entry *set, size_t n_set,
 	const struct plan_entry *remove, size_t n_remove);
-/* Call these when a topic has changed, and when brokers, log dirs or the list of topics have. */
-void plan_check_topic(struct plan_check *ck, const char *topic);
+/* Call this when the cluster has changed. */
 void plan_check_all(struct plan_check *ck);
 /*
  * plan_check_all in slices. plan_check_later makes all entries due, also in the middle of a pass.

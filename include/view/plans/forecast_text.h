@@ -8,8 +8,7 @@
 struct plan_line {
 	const char *text;       /* without indentation; may hold unprintable text from a file */
 	enum severity severity; /* for the colour */
-	bool is_heading;
-	const char *topic; /* the partition that the line is about; NULL: none */
+	const char *topic;      /* the partition that the line is about; NULL: none */
 	int32_t partition;
 };
 

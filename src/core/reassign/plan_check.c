@@ -265,6 +265,8 @@ void plan_check_set_many(struct plan_check *ck, const struct plan_entry *set, si
 	struct rest rest = { plan->v, ck->rows, 0, plan->n };
 	bool is_due = ck->n_due > 0;
 
+	if (n_set + n_remove == 0)
+		return;
 	if (n_set + n_remove == 1) {
 		const struct plan_entry *edit = n_set ? set : remove;
 
@@ -287,14 +289,6 @@ void plan_check_set_many(struct plan_check *ck, const struct plan_entry *set, si
 	ck->n_due = is_due ? ck->n_rows : 0;
 	mem_free(&rest.entries);
 	mem_free(&rest.rows);
-}
-
-void plan_check_topic(struct plan_check *ck, const char *topic)
-{
-	size_t at = plan_place(ck->plan, topic, INT32_MIN);
-
-	for (; at < ck->n_rows && str_same(ck->plan->v[at].topic, topic); at++)
-		update_row(ck, at);
 }
 
 static struct plan *plan_of_znode(const struct zk_reassign *node)

@@ -284,7 +284,6 @@ static void add_broker(struct writer *wr, const struct forecast_broker *br)
 
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
 {
-	const struct plan_line heading = { .is_heading = true, .partition = -1 };
 	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
 	bool has_heading = false;
 
@@ -294,7 +293,7 @@ struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
 			continue;
 		if (!has_heading) {
 			add_line(&wr, plain, "");
-			add_line(&wr, heading,
+			add_line(&wr, plain,
 				arena_printf(ar, "%6s %11s %11s %5s %5s %-*s %5s %5s %5s", "BROKER",
 					"REPLICAS", "LEADERS", "IN", "OUT", DIR_COLUMNS, "LOG DIR",
 					"NOW", "PEAK", "END"));

@@ -55,14 +55,13 @@ static void edit_many(void)
 }
 
 /* Deletes, recreates, resizes or extends a topic. */
-static const char *change_topic(void)
+static void change_topic(void)
 {
 	static const char *const layouts[] = { "", "1,2", "1,2 2,3/d2 3,4", "4 3 1/d2,2,3 2" };
 	const char *topic = topics[below(TOPICS)], *layout = layouts[below(4)];
 
 	fixture_plan_topic(fp, topic, layout, below(300) * MB);
 	fixture_plan_apply(fp);
-	return topic;
 }
 
 static void change_broker(void)
@@ -120,7 +119,8 @@ CLAIM(an_updated_check_equals_a_new_one)
 		int action = below(6);
 
 		if (action == 0) {
-			plan_check_topic(check, change_topic());
+			change_topic();
+			plan_check_all(check);
 		} else if (action == 1) {
 			change_broker();
 			check_in_slices();
