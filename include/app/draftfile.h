@@ -14,7 +14,7 @@ struct draftfile *draftfile_create(const char *cluster_id, const char *name, str
 struct draftfile *draftfile_open(const char *path, struct err *err);
 /* Only for a created draft. After a failure, the next text must begin with this one. */
 bool draftfile_append(struct draftfile *df, const struct strbuf *text, struct err *err);
-/* A draft that isn't needed isn't listed, and is deleted when it is closed. So is a new one. */
+/* A draft that isn't needed isn't listed, and closing deletes it. A new draft isn't needed. */
 bool draftfile_set_needed(struct draftfile *df, bool is_needed, struct err *err);
 void draftfile_close(struct draftfile **pp);
 

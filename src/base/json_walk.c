@@ -177,7 +177,7 @@ static struct letter skip_plain_text(struct json_walk *wk)
 {
 	const char *p = wk->at;
 
-	while (p<wk->end && * p> '\'' && *p <= '~' && *p != '\\')
+	while (p != wk->end && *p > '\'' && *p <= '~' && *p != '\\')
 		p++;
 	wk->at = p;
 	return peek(wk);

@@ -36,13 +36,13 @@ struct goal {
 
 /* The option's name: "drain", "replication-factor", "broker-list". */
 const char *goal_name(enum goal_kind kind);
-/* Reads the argument, without a look at the cluster. On failure there is nothing to free. */
+/* Checks only the argument's form. On failure there is nothing to free. */
 bool goal_parse(struct goal *goal, enum goal_kind kind, const char *arg, struct err *err);
 void goal_fini(struct goal *goal);
 /*
  * Adds an entry for each partition that changes, and sets plan->goal. A partition with a replica
- * that can't be placed gets an entry and an error. So does the plan if the goal doesn't fit the
- * cluster.
+ * that can't be placed gets an entry and an error. A goal that doesn't fit the cluster gives an
+ * error about the whole plan.
  */
 void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa);
 

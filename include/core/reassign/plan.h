@@ -23,7 +23,7 @@ struct plan_entry {
 
 struct plan_finding {
 	enum severity severity;
-	const char *kind;          /* static; for scripts: "duplicate-replica" */
+	const char *kind;          /* for scripts: "duplicate-replica" */
 	const char *topic;         /* NULL: none */
 	int32_t partition, broker; /* -1: none */
 	uint32_t line, column;     /* 0: none */

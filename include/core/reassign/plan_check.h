@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Checks a plan against the cluster, and keeps the result up to date: a change costs what it
- * changes. The check holds no pointer into the cluster's topics or brokers between calls. Pure.
+ * Checks a plan against the cluster, and keeps the result up to date: an edit rechecks only its
+ * entries. The check holds no pointer into the cluster's topics or brokers between calls. Pure.
  */
 #ifndef CORE_REASSIGN_PLAN_CHECK_H
 #define CORE_REASSIGN_PLAN_CHECK_H
@@ -24,7 +24,7 @@ struct plan_totals {
 	size_t n_unsized; /* entries whose bytes are unknown */
 };
 
-/* Borrows the plan and the facts. From here on, only plan_check_set may change the plan. */
+/* Borrows the plan and the facts. From here on, change the plan only through the check. */
 struct plan_check *plan_check_new(struct plan *plan, const struct plan_facts *fa);
 void plan_check_free(struct plan_check **pp);
 

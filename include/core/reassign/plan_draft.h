@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A draft is a plan followed by its edits, so that keeping an edit costs what the edit changed.
+ * A draft is a plan followed by its edits, so that an edit only appends to the file.
  *
  * Each record is a line "KIND BYTES HASH" and that many bytes of JSON. A "finding" of the goal or
  * the reader comes before the "plan". An edit is a "remove" and then a "set". Pure.

@@ -44,8 +44,7 @@ struct outlook {
 /* Fills in `gain` and `sums`, from the options and from the next level. */
 void bound_prepare(struct level *level, int n_nodes, struct arena *ar);
 struct outlook bound_distance(const struct level *level, const struct node_loads *loads);
-/* The least weight to copy to end at the outlook's distance. The outlook may be an earlier level's.
- */
+/* The least weight to copy for the outlook's distance. The outlook may be an earlier level's. */
 int64_t bound_copied(
 	const struct level *level, const struct node_loads *loads, const struct outlook *outlook);
 

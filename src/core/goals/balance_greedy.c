@@ -6,7 +6,7 @@
  *
  * The first attempt takes the replicas in a shuffled order, so that a new broker gets a sample of
  * all sizes and not only the busiest partitions. The second takes the heaviest first, which packs
- * better. Pouring handles huge replicas badly, so further attempts decide about those first.
+ * better. Both handle huge replicas badly, so further attempts decide about those first.
  */
 #include "balancer.h"
 
@@ -145,7 +145,7 @@ static bool give_one(struct greedy *gr, int node, int gain, bool spares_leaders)
 }
 
 /* Makes the copies that gain at least `gain` times their weight. */
-static void pour(struct greedy *gr, int gain, bool spares_leaders)
+static void copy_to_emptiest(struct greedy *gr, int gain, bool spares_leaders)
 {
 	for (int i = 0; i < gr->pm->n_nodes; i++)
 		gr->ranges[i].next = gr->ranges[i].first;
@@ -254,7 +254,7 @@ static void split_heaviest(struct greedy *gr, int64_t limit, bool by_chance)
 	}
 }
 
-/* Repeats the `n` heaviest copies of the best plan, but for the copy with the number `omitted`. */
+/* Repeats the `n` heaviest copies of the best plan, except the copy with the number `omitted`. */
 static void repeat_best(struct greedy *gr, const struct spot *best, size_t n, size_t omitted)
 {
 	for (size_t i = 0, seen = 0; i < gr->set.n && seen < n; i++)
@@ -270,10 +270,10 @@ static long attempt(struct greedy *gr, struct balancer *ba, bool shuffles, long 
 	fill_queue(gr, shuffles);
 	for (int gain = 2; gain > 0; gain--) {
 		if (shuffles)
-			pour(gr, gain, true);
-		pour(gr, gain, false);
+			copy_to_emptiest(gr, gain, true);
+		copy_to_emptiest(gr, gain, false);
 	}
-	long poured = 16 * (long)gr->set.n - gr->steps;
+	long spent = 16 * (long)gr->set.n - gr->steps;
 
 	gr->steps = budget;
 	while (improve_singly(gr) || improve_in_pairs(gr))
@@ -285,7 +285,7 @@ static long attempt(struct greedy *gr, struct balancer *ba, bool shuffles, long 
 	for (size_t i = 0; i < gr->set.n; i++)
 		if (replica_is_copy(gr->set.v[i]))
 			move(gr, gr->set.v[i], gr->set.v[i]->home);
-	return poured + budget - gr->steps;
+	return spent + budget - gr->steps;
 }
 
 static void prepare(struct greedy *gr)

@@ -2,27 +2,27 @@
 /* The goals that change replica lists: which replicas each goal hands to which optimiser. */
 #include <string.h>
 
+#include "context.h"
 #include "optimise.h"
-#include "planner.h"
 
-static int32_t id_of(const struct planner *pl, int node)
+static int32_t id_of(const struct goal_context *gc, int node)
 {
-	return pl->pm.nodes[node].id;
+	return gc->pm.nodes[node].id;
 }
 
 /* Reports each broker that the goal names as a target but that may not receive replicas. */
-static bool can_receive(struct planner *pl, const struct ids *brokers)
+static bool can_receive(struct goal_context *gc, const struct ids *brokers)
 {
 	bool ok = true;
 
 	for (uint32_t i = 0; i < brokers->n; i++) {
 		const struct node *node =
-			&pl->pm.nodes[cluster_broker_place(pl->cl, brokers->v[i])];
+			&gc->pm.nodes[cluster_broker_place(gc->cl, brokers->v[i])];
 
 		if (node->is_open)
 			continue;
 		ok = false;
-		plan_report(pl->plan, NULL, SEVERITY_ERROR,
+		plan_report(gc->plan, NULL, SEVERITY_ERROR,
 			node->is_up ? "new-replica-blocked" : "broker-down",
 			"Broker %d %s, so it can't receive replicas. Repair it or choose another "
 			"broker.",
@@ -32,30 +32,30 @@ static bool can_receive(struct planner *pl, const struct ids *brokers)
 	return ok;
 }
 
-static void send_to_replacement(struct planner *pl, struct replica *re, int32_t id)
+static void send_to_replacement(struct goal_context *gc, struct replica *re, int32_t id)
 {
-	int node = (int)cluster_broker_place(pl->cl, id);
-	struct plan_entry key = planner_key(re->part);
+	int node = (int)cluster_broker_place(gc->cl, id);
+	struct plan_entry key = part_key(re->part);
 
-	if (placement_is_candidate(&pl->pm, re, node)) {
+	if (placement_is_candidate(&gc->pm, re, node)) {
 		re->only = node;
 		return;
 	}
 	struct plan_finding *fi =
-		plan_report(pl->plan, &key, SEVERITY_WARNING, "replacement-has-replica",
+		plan_report(gc->plan, &key, SEVERITY_WARNING, "replacement-has-replica",
 			"Broker %d already has a replica of this partition, so the replica from "
 			"broker %d needs another broker.",
-			id, id_of(pl, re->home));
+			id, id_of(gc, re->home));
 
 	fi->broker = id;
 	fi->brief = "not to the replacement";
 }
 
-static void drain_broker(struct planner *pl, uint32_t nth)
+static void drain_broker(struct goal_context *gc, uint32_t nth)
 {
-	struct placement *pm = &pl->pm;
-	int32_t id = pl->goal->brokers.v[nth];
-	int node = (int)cluster_broker_place(pl->cl, id);
+	struct placement *pm = &gc->pm;
+	int32_t id = gc->goal->brokers.v[nth];
+	int node = (int)cluster_broker_place(gc->cl, id);
 	size_t n_leaving = 0, n_unselected = 0;
 
 	pm->nodes[node].is_open = false;
@@ -63,56 +63,55 @@ static void drain_broker(struct planner *pl, uint32_t nth)
 		n_leaving += ids_has(partition_removing(part->pt), part->pt->n_removing, id);
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
 			n_unselected += re->home == node && part->is_fixed;
-			if (re->home != node || part->is_fixed ||
-				planner_skips_deletion(pl, part->tp))
+			if (re->home != node || part->is_fixed || goal_skips_deletion(gc, part->tp))
 				continue;
 			placement_move(pm, re, NOWHERE);
-			if (pl->goal->kind == GOAL_REPLACE)
-				send_to_replacement(pl, re, pl->goal->replacements.v[nth]);
+			if (gc->goal->kind == GOAL_REPLACE)
+				send_to_replacement(gc, re, gc->goal->replacements.v[nth]);
 		}
 	}
 	if (n_leaving > 0)
-		plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"Kafka is already moving %zu replica%s off broker %d. Wait for that too "
 			"before you stop the broker.",
 			n_leaving, n_leaving == 1 ? "" : "s", id)
 			->broker = id;
 	if (n_unselected > 0)
-		plan_report(pl->plan, NULL, SEVERITY_INFO, "not-selected",
+		plan_report(gc->plan, NULL, SEVERITY_INFO, "not-selected",
 			"Broker %d keeps %zu replica%s of topics that aren't selected.", id,
 			n_unselected, n_unselected == 1 ? "" : "s")
 			->broker = id;
 }
 
-void goal_drain(struct planner *pl)
+void goal_drain(struct goal_context *gc)
 {
-	if (!can_receive(pl, &pl->goal->replacements))
+	if (!can_receive(gc, &gc->goal->replacements))
 		return;
-	for (uint32_t i = 0; i < pl->goal->brokers.n; i++)
-		drain_broker(pl, i);
-	place_replicas(&pl->pm);
+	for (uint32_t i = 0; i < gc->goal->brokers.n; i++)
+		drain_broker(gc, i);
+	place_replicas(&gc->pm);
 }
 
 /*
- * The replica that its partition misses least, of those with at least `mates` rack mates; or NULL.
- * The ISR counts before life: the last member of the ISR has all the data, even while it is down.
+ * The best replica to remove, among those with at least `mates` rack mates; or NULL.
+ * The ISR ranks first, because its last member has all the data, even on a broker that is down.
  */
-static struct replica *most_dispensable(const struct planner *pl, struct part *part, int mates)
+static struct replica *most_dispensable(const struct goal_context *gc, struct part *part, int mates)
 {
 	enum { CRITERIA = 7 };
 	struct replica *best = NULL;
 	int64_t best_rank[CRITERIA] = { INT64_MAX };
 
 	for (struct replica *re = part->replicas + part->n; re != part->replicas;) {
-		if ((--re)->node == NOWHERE || placement_rack_mates(&pl->pm, re, re->node) < mates)
+		if ((--re)->node == NOWHERE || placement_rack_mates(&gc->pm, re, re->node) < mates)
 			continue;
-		const struct node *node = &pl->pm.nodes[re->node];
+		const struct node *node = &gc->pm.nodes[re->node];
 		int64_t rank[CRITERIA] = {
-			ids_has(part->pt->isr, part->pt->n_isr, id_of(pl, re->node)),
+			ids_has(part->pt->isr, part->pt->n_isr, id_of(gc, re->node)),
 			node->is_up,
 			replica_leads(re),
-			-placement_rack_mates(&pl->pm, re, re->node),
-			id_of(pl, re->node) == part->pt->leader,
+			-placement_rack_mates(&gc->pm, re, re->node),
+			id_of(gc, re->node) == part->pt->leader,
 			part->weight > 0 ? -node->load : 0,
 			-node->n_replicas,
 		};
@@ -137,158 +136,158 @@ static void remove_replica(struct placement *pm, struct replica *re)
 	part->leader = 0;
 }
 
-void goal_set_factor(struct planner *pl)
+void goal_set_factor(struct goal_context *gc)
 {
-	struct placement *pm = &pl->pm;
+	struct placement *pm = &gc->pm;
 	struct replicas leaders = placement_select(pm, replica_leads);
 
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
-		if (!part->is_fixed && part->n != pl->goal->factor)
-			part->is_fixed = planner_skips_deletion(pl, part->tp);
+		if (!part->is_fixed && part->n != gc->goal->factor)
+			part->is_fixed = goal_skips_deletion(gc, part->tp);
 	for (size_t i = 0; i < leaders.n; i++) {
 		struct part *part = leaders.v[i]->part;
 
-		while (!part->is_fixed && part->n > pl->goal->factor)
-			remove_replica(pm, most_dispensable(pl, part, 0));
-		while (!part->is_fixed && part->n < pl->goal->factor)
+		while (!part->is_fixed && part->n > gc->goal->factor)
+			remove_replica(pm, most_dispensable(gc, part, 0));
+		while (!part->is_fixed && part->n < gc->goal->factor)
 			placement_add_replica(pm, part, NOWHERE);
 	}
 	place_replicas(pm);
 }
 
 /* For goals that need no particular partition: leaves alone those that can't move now. */
-static void fix_busy_partitions(struct planner *pl)
+static void exclude_busy_partitions(struct goal_context *gc)
 {
 	size_t n = 0;
 
-	for (struct part *part = pl->pm.parts; part < pl->pm.parts + pl->pm.n_parts; part++)
+	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++)
 		if (!part->is_fixed &&
 			(part->tp->deleting || part->pt->flags & (PT_MOVING | PT_OFFLINE))) {
 			part->is_fixed = true;
 			n++;
 		}
 	if (n > 0)
-		plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"The plan leaves out %zu %s moving, offline or queued for deletion.", n,
 			n == 1 ? "partition that is" : "partitions that are");
 }
 
-/* Takes one replica out of a shared rack for each rack that the partition isn't in. */
-static void free_crowded_replicas(struct planner *pl, struct part *part, const struct ids *racks)
+/* Removes one replica from a shared rack for each rack that the partition isn't in. */
+static void free_crowded_replicas(
+	struct goal_context *gc, struct part *part, const struct ids *racks)
 {
 	const struct replica outsider = { .part = part };
 
 	for (uint32_t i = 0; i < racks->n; i++) {
-		if (placement_rack_mates(&pl->pm, &outsider, racks->v[i]) > 0)
+		if (placement_rack_mates(&gc->pm, &outsider, racks->v[i]) > 0)
 			continue;
-		struct replica *re = most_dispensable(pl, part, 1);
+		struct replica *re = most_dispensable(gc, part, 1);
 
 		if (re)
-			placement_move(&pl->pm, re, NOWHERE);
+			placement_move(&gc->pm, re, NOWHERE);
 	}
 }
 
-static void keep_unplaced_replicas(struct planner *pl)
+static void keep_unplaced_replicas(struct goal_context *gc)
 {
 	const struct part *example = NULL;
 	size_t n = 0;
 
-	for (struct part *part = pl->pm.parts; part < pl->pm.parts + pl->pm.n_parts; part++) {
+	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++) {
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
 			if (re->node == NOWHERE) {
-				placement_move(&pl->pm, re, re->home);
+				placement_move(&gc->pm, re, re->home);
 				n += example != part;
 				example = part;
 			}
 	}
 	if (example)
-		plan_report(pl->plan, NULL, SEVERITY_WARNING, "racks-not-fixed",
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "racks-not-fixed",
 			"Replicas still share a rack in %zu partition%s, such as %s-%d. The "
 			"brokers in the other racks are down, have an offline log dir or would be "
 			"more than %d%% full.",
 			n, n == 1 ? "" : "s", example->tp->name, example->pt->id,
-			plan_fill_percent(pl->fa));
+			plan_fill_percent(gc->fa));
 }
 
-void goal_fix_racks(struct planner *pl)
+void goal_fix_racks(struct goal_context *gc)
 {
-	struct placement *pm = &pl->pm;
+	struct placement *pm = &gc->pm;
 	struct ids racks = { 0 };
 
-	fix_busy_partitions(pl);
+	exclude_busy_partitions(gc);
 	for (int i = 0; i < pm->n_nodes; i++) {
-		if (broker_placement_rack(pl, i))
+		if (broker_placement_rack(gc, i))
 			ids_add(&racks, pm->nodes[i].rack);
 		else
 			pm->nodes[i].is_open = false; /* a copy there may gain nothing */
 	}
 	if (racks.n == 0)
-		plan_report(pl->plan, NULL, SEVERITY_WARNING, "rack-unknown",
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "rack-unknown",
 			"No broker has a rack. Set broker.rack on every broker.");
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		if (!part->is_fixed && part->crowding > 0)
-			free_crowded_replicas(pl, part, &racks);
+			free_crowded_replicas(gc, part, &racks);
 	ids_fini(&racks);
 	pm->needs_own_rack = true;
 	place_replicas(pm);
-	keep_unplaced_replicas(pl);
+	keep_unplaced_replicas(gc);
 	even_out(pm, placement_select(pm, replica_is_copy)); /* the kept replicas count again */
 }
 
 /* A broker that is down will probably return, so a balance takes nothing from it. */
-static void prepare_balance(struct planner *pl)
+static void prepare_balance(struct goal_context *gc)
 {
-	fix_busy_partitions(pl);
-	for (int i = 0; i < pl->pm.n_nodes; i++)
-		if (!pl->pm.nodes[i].is_up && pl->pm.nodes[i].n_replicas > 0)
-			plan_report(pl->plan, NULL, SEVERITY_WARNING, "broker-left-out",
+	exclude_busy_partitions(gc);
+	for (int i = 0; i < gc->pm.n_nodes; i++)
+		if (!gc->pm.nodes[i].is_up && gc->pm.nodes[i].n_replicas > 0)
+			plan_report(gc->plan, NULL, SEVERITY_WARNING, "broker-left-out",
 				"Broker %d is down. It keeps its replicas and preferred leaders, "
 				"and doesn't count for the mean.",
-				id_of(pl, i))
-				->broker = id_of(pl, i);
+				id_of(gc, i))
+				->broker = id_of(gc, i);
 }
 
-static void balance_leaders(struct planner *pl)
+static void balance_leaders(struct goal_context *gc)
 {
-	struct band band = placement_leader_band(&pl->pm);
+	struct band band = placement_leader_band(&gc->pm);
 
-	if (spread_leaders(&pl->pm) > 0)
-		plan_report(pl->plan, NULL, SEVERITY_WARNING, "leaders-not-balanced",
+	if (spread_leaders(&gc->pm) > 0)
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "leaders-not-balanced",
 			"No order of the replicas gives every broker %d to %d preferred leaders, "
 			"because a broker can only lead where it has an in-sync replica. The plan "
 			"comes as close as possible.",
 			(int)band.low, (int)band.high);
 }
 
-void goal_spread_leaders(struct planner *pl)
+void goal_spread_leaders(struct goal_context *gc)
 {
-	prepare_balance(pl);
-	balance_leaders(pl);
+	prepare_balance(gc);
+	balance_leaders(gc);
 }
 
 /* Empty partitions cost nothing to copy and may grow, so the new brokers get their share. */
-static void share_empty_partitions(struct planner *pl)
+static void share_empty_partitions(struct goal_context *gc)
 {
-	struct placement *pm = &pl->pm;
+	struct placement *pm = &gc->pm;
 
 	for (int i = 0; i < pm->n_nodes; i++)
 		pm->nodes[i].is_open =
-			ids_has(pl->goal->brokers.v, pl->goal->brokers.n, id_of(pl, i));
+			ids_has(gc->goal->brokers.v, gc->goal->brokers.n, id_of(gc, i));
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		placement_set_weight(pm, part, part->bytes == 0 && !part->is_fixed);
-	pm->n_sharing = 10; /* a side issue gets a small part of the budget */
+	pm->n_sharing = 10; /* empty partitions get a tenth of the budget */
 	balance_loads(pm);
 }
 
-void goal_add(struct planner *pl)
+void goal_add(struct goal_context *gc)
 {
-	if (!can_receive(pl, &pl->goal->brokers))
+	if (!can_receive(gc, &gc->goal->brokers))
 		return;
-	prepare_balance(pl);
-	if (!balance_loads(&pl->pm))
-		planner_report_unbalanced(
-			pl, "brokers", "Rack spread, large partitions, full disks");
-	if (!pl->pm.counts_replicas)
-		share_empty_partitions(pl);
-	balance_leaders(pl);
+	prepare_balance(gc);
+	if (!balance_loads(&gc->pm))
+		goal_report_unbalanced(gc, "brokers", "Rack spread, large partitions, full disks");
+	if (!gc->pm.counts_replicas)
+		share_empty_partitions(gc);
+	balance_leaders(gc);
 }

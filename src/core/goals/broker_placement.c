@@ -2,43 +2,43 @@
 /* Turns the cluster into a placement whose nodes are the brokers, and that placement into a plan.
  */
 #include "base/str.h"
-#include "planner.h"
+#include "context.h"
 
 enum { MEAN_BYTES_MIN = 4096 }; /* even an empty log takes a block */
 
-const char *broker_placement_rack(const struct planner *pl, int node)
+const char *broker_placement_rack(const struct goal_context *gc, int node)
 {
-	const struct broker *br = pl->cl->brokers[node];
+	const struct broker *br = gc->cl->brokers[node];
 
 	return br->has_info && br->info.rack && br->info.rack[0] ? br->info.rack : NULL;
 }
 
-static int node_of(const struct planner *pl, int32_t id)
+static int node_of(const struct goal_context *gc, int32_t id)
 {
-	size_t at = cluster_broker_place(pl->cl, id);
+	size_t at = cluster_broker_place(gc->cl, id);
 
-	return at < pl->cl->n_brokers && pl->cl->brokers[at]->id == id ? (int)at : NOWHERE;
+	return at < gc->cl->n_brokers && gc->cl->brokers[at]->id == id ? (int)at : NOWHERE;
 }
 
-static void read_broker(struct planner *pl, int at)
+static void read_broker(struct goal_context *gc, int at)
 {
-	const struct broker *br = pl->cl->brokers[at];
-	const char *rack = broker_placement_rack(pl, at);
-	struct node *node = &pl->pm.nodes[at];
+	const struct broker *br = gc->cl->brokers[at];
+	const char *rack = broker_placement_rack(gc, at);
+	struct node *node = &gc->pm.nodes[at];
 	int n_dirs = br->disks ? (int)br->disks->n_dirs : 0;
 
 	node->id = br->id;
-	node->is_up = cluster_broker_alive(pl->cl, br->id) == KNOW_PRESENT;
+	node->is_up = cluster_broker_alive(gc->cl, br->id) == KNOW_PRESENT;
 	node->is_open = node->is_up && !(br->disks && disks_offline(br->disks));
 	for (int i = 0; rack && i < node->rack; i++)
-		if (str_same(rack, broker_placement_rack(pl, i)))
+		if (str_same(rack, broker_placement_rack(gc, i)))
 			node->rack = i;
 	node->n_disks = n_dirs ? n_dirs : 1;
-	node->disks = placement_array(&pl->pm, node->n_disks, struct disk);
+	node->disks = placement_array(&gc->pm, node->n_disks, struct disk);
 	for (int i = 0; i < n_dirs; i++) {
 		const struct disk_dir *dirs = br->disks->dirs;
 
-		node->disks[i] = planner_disk(pl, br->id, &dirs[i]);
+		node->disks[i] = goal_disk(gc, br->id, &dirs[i]);
 		if (dirs[i].n_replicas < dirs[node->default_disk].n_replicas)
 			node->default_disk = i;
 	}
@@ -46,105 +46,105 @@ static void read_broker(struct planner *pl, int at)
 		node->disks[0].path = NULL;
 }
 
-static void read_partition(
-	struct planner *pl, const struct topic *tp, const struct partition *pt, bool is_selected)
+static void read_partition(struct goal_context *gc, const struct topic *tp,
+	const struct partition *pt, bool is_selected)
 {
 	int32_t ids[REPLICAS_MAX];
 	int nodes[REPLICAS_MAX], n = plan_present_replicas(pt, ids);
 	bool is_valid = n > 0;
 
 	for (int i = 0; i < n; i++) {
-		nodes[i] = node_of(pl, ids[i]);
+		nodes[i] = node_of(gc, ids[i]);
 		is_valid &= nodes[i] != NOWHERE;
 	}
 	if (!is_valid) {
 		if (is_selected)
-			plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+			plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 				"The plan leaves out %s-%d, whose replica list is invalid. Assign "
 				"its replicas by hand.",
 				tp->name, pt->id);
 		return;
 	}
 	struct part *part = placement_add_part(
-		&pl->pm, tp, pt, is_selected ? (int)larger(n, pl->goal->factor) : n);
+		&gc->pm, tp, pt, is_selected ? (int)larger(n, gc->goal->factor) : n);
 
 	for (int i = 0; i < n; i++) {
-		placement_add_replica(&pl->pm, part, nodes[i]);
+		placement_add_replica(&gc->pm, part, nodes[i]);
 		/* Metadata shows an offline dir even if the broker's log dirs are unknown. */
-		if (pt->reported && !pl->cl->brokers[nodes[i]]->disks &&
+		if (pt->reported && !gc->cl->brokers[nodes[i]]->disks &&
 			ids_has(pt->reported->offline, pt->reported->n_offline, ids[i]))
-			pl->pm.nodes[nodes[i]].is_open = false;
+			gc->pm.nodes[nodes[i]].is_open = false;
 	}
 	part->is_fixed = !is_selected;
-	part->crowding = placement_crowding(&pl->pm, part);
+	part->crowding = placement_crowding(&gc->pm, part);
 }
 
 /* Copies that are in progress will take more room than they have taken so far. */
-static void reserve_room(struct planner *pl, const struct part *part)
+static void reserve_room(struct goal_context *gc, const struct part *part)
 {
 	for (size_t i = 0; i < part->pt->n_adding; i++) {
 		int32_t id = partition_adding(part->pt)[i];
 		const struct disk_replica *log =
-			cluster_disk_replica(pl->cl, id, part->tp->name, part->pt->id, false, NULL);
+			cluster_disk_replica(gc->cl, id, part->tp->name, part->pt->id, false, NULL);
 
 		if (log)
-			pl->pm.nodes[node_of(pl, id)].disks[log->dir].room -=
+			gc->pm.nodes[node_of(gc, id)].disks[log->dir].room -=
 				above(part->bytes, larger(log->size_bytes, 0));
 	}
 }
 
-static bool is_on_unread_broker(const struct planner *pl, const struct part *part)
+static bool is_on_unread_broker(const struct goal_context *gc, const struct part *part)
 {
 	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
-		if (pl->pm.nodes[re->home].is_up && !pl->cl->brokers[re->home]->disks)
+		if (gc->pm.nodes[re->home].is_up && !gc->cl->brokers[re->home]->disks)
 			return true;
 	return false;
 }
 
 /* A partition that is new or offline has no size either, but is no reason to ignore all sizes. */
-static void read_sizes(struct planner *pl)
+static void read_sizes(struct goal_context *gc)
 {
-	struct placement *pm = &pl->pm;
+	struct placement *pm = &gc->pm;
 	int64_t total = 0;
 	size_t n_unsized = 0;
 
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
-		int64_t bytes = plan_partition_bytes(pl->cl, part->tp, part->pt);
-		int64_t n = larger(part->n, pl->goal->factor);
+		int64_t bytes = plan_partition_bytes(gc->cl, part->tp, part->pt);
+		int64_t n = larger(part->n, gc->goal->factor);
 
 		if (bytes < 0 || bytes > (PLACEMENT_BYTES_MAX - total) / n) {
 			n_unsized++;
-			pm->counts_replicas |= is_on_unread_broker(pl, part);
+			pm->counts_replicas |= is_on_unread_broker(gc, part);
 			continue;
 		}
 		part->bytes = bytes;
 		total += bytes * n;
 		pm->mean_bytes += bytes;
-		reserve_room(pl, part);
+		reserve_room(gc, part);
 	}
 	pm->counts_replicas |= total == 0;
 	pm->mean_bytes = larger(pm->mean_bytes / larger((int64_t)pm->n_parts, 1), MEAN_BYTES_MIN);
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		placement_set_weight(pm, part, pm->counts_replicas ? 1 : part->bytes);
 	if (n_unsized > 0)
-		plan_report(pl->plan, NULL, SEVERITY_WARNING, "planned-by-count",
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "planned-by-count",
 			"The size is unknown for %zu of %zu partitions. The plan spreads %s by "
 			"replica count, not by bytes.",
 			n_unsized, pm->n_parts, pm->counts_replicas ? "all partitions" : "these");
 }
 
-static void report_missing_racks(struct planner *pl)
+static void report_missing_racks(struct goal_context *gc)
 {
 	struct ids without = { 0 };
 	struct strbuf list;
 
-	for (int i = 0; i < pl->pm.n_nodes; i++)
-		if (pl->pm.nodes[i].is_up && !broker_placement_rack(pl, i))
-			ids_push(&without, pl->pm.nodes[i].id);
-	if (without.n > 0 && without.n < cluster_brokers_up(pl->cl)) {
+	for (int i = 0; i < gc->pm.n_nodes; i++)
+		if (gc->pm.nodes[i].is_up && !broker_placement_rack(gc, i))
+			ids_push(&without, gc->pm.nodes[i].id);
+	if (without.n > 0 && without.n < cluster_brokers_up(gc->cl)) {
 		strbuf_init(&list);
 		ids_put(&list, &without, 10);
-		plan_report(pl->plan, NULL, SEVERITY_WARNING, "rack-unknown",
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "rack-unknown",
 			"Some brokers have no rack: %s. The plan assumes that they share a rack "
 			"with no other broker. Set broker.rack on every broker.",
 			list.s);
@@ -153,43 +153,43 @@ static void report_missing_racks(struct planner *pl)
 	ids_fini(&without);
 }
 
-void broker_placement_read(struct planner *pl)
+void broker_placement_read(struct goal_context *gc)
 {
-	const struct cluster *cl = pl->cl;
+	const struct cluster *cl = gc->cl;
 
-	placement_init(&pl->pm, cl->n_brokers, cl->n_partitions);
-	for (int i = 0; i < pl->pm.n_nodes; i++)
-		read_broker(pl, i);
+	placement_init(&gc->pm, cl->n_brokers, cl->n_partitions);
+	for (int i = 0; i < gc->pm.n_nodes; i++)
+		read_broker(gc, i);
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
-		bool is_selected = planner_selects(pl, tp);
+		bool is_selected = goal_selects(gc, tp);
 
 		for (size_t p = 0; p < tp->n_parts; p++)
-			read_partition(pl, tp, &tp->parts[p], is_selected);
+			read_partition(gc, tp, &tp->parts[p], is_selected);
 	}
-	if (pl->goal->kind != GOAL_SPREAD_LEADERS) {
-		read_sizes(pl);
-		report_missing_racks(pl);
+	if (gc->goal->kind != GOAL_SPREAD_LEADERS) {
+		read_sizes(gc);
+		report_missing_racks(gc);
 	}
 }
 
 static void report_unplaced(
-	struct planner *pl, const struct plan_entry *entry, const struct replica *re)
+	struct goal_context *gc, const struct plan_entry *entry, const struct replica *re)
 {
 	char what[80] = "a new replica";
 
 	if (re->only != NOWHERE)
 		str_printf(
-			what, sizeof(what), "the replica on broker %d", pl->pm.nodes[re->only].id);
+			what, sizeof(what), "the replica on broker %d", gc->pm.nodes[re->only].id);
 	else if (re->home != NOWHERE)
 		str_printf(what, sizeof(what), "the replica from broker %d",
-			pl->pm.nodes[re->home].id);
-	for (int node = 0; node < pl->pm.n_nodes; node++)
-		if (placement_is_candidate(&pl->pm, re, node)) {
-			planner_report_no_room(pl, entry, re, what);
+			gc->pm.nodes[re->home].id);
+	for (int node = 0; node < gc->pm.n_nodes; node++)
+		if (placement_is_candidate(&gc->pm, re, node)) {
+			goal_report_no_room(gc, entry, re, what);
 			return;
 		}
-	plan_report(pl->plan, entry, SEVERITY_ERROR, "cannot-place",
+	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"Can't place %s: the partition needs %d brokers. Every remaining broker already "
 		"has a replica, is down or has an offline log dir. Add or repair a broker, then "
 		"plan again.",
@@ -208,7 +208,7 @@ static bool is_changed(const struct part *part)
 }
 
 /* A replica without a place stays where it is, so that the entry loses no data. */
-static void write_partition(struct planner *pl, const struct part *part)
+static void write_partition(struct goal_context *gc, const struct part *part)
 {
 	int32_t ids[REPLICAS_MAX], from[REPLICAS_MAX];
 	const char *dirs[REPLICAS_MAX];
@@ -227,17 +227,17 @@ static void write_partition(struct planner *pl, const struct part *part)
 			unplaced = re;
 		if (node == NOWHERE)
 			continue;
-		dirs[entry.n_replicas] = names_dir ? pl->pm.nodes[node].disks[re->disk].path : NULL;
-		ids[entry.n_replicas++] = pl->pm.nodes[node].id;
+		dirs[entry.n_replicas] = names_dir ? gc->pm.nodes[node].disks[re->disk].path : NULL;
+		ids[entry.n_replicas++] = gc->pm.nodes[node].id;
 	}
-	plan_set(pl->plan, &entry);
+	plan_set(gc->plan, &entry);
 	if (unplaced)
-		report_unplaced(pl, &entry, unplaced);
+		report_unplaced(gc, &entry, unplaced);
 }
 
-void broker_placement_write(struct planner *pl)
+void broker_placement_write(struct goal_context *gc)
 {
-	for (size_t i = 0; i < pl->pm.n_parts; i++)
-		if (is_changed(&pl->pm.parts[i]))
-			write_partition(pl, &pl->pm.parts[i]);
+	for (size_t i = 0; i < gc->pm.n_parts; i++)
+		if (is_changed(&gc->pm.parts[i]))
+			write_partition(gc, &gc->pm.parts[i]);
 }

@@ -4,8 +4,8 @@
 
 #include "base/array.h"
 #include "base/str.h"
+#include "context.h"
 #include "optimise.h"
-#include "planner.h"
 
 /* Moves are collected over all brokers, because a plan is only cheap to write in order. */
 struct dir_move {
@@ -15,8 +15,8 @@ struct dir_move {
 	const char *path; /* NULL: the replica can't be placed */
 };
 
-struct dir_planner {
-	struct planner *pl;
+struct dir_context {
+	struct goal_context *gc;
 	struct placement *pm;
 	const struct broker *br;
 	int drained; /* NOWHERE: the goal is a balance */
@@ -24,23 +24,23 @@ struct dir_planner {
 	size_t n_moves, cap_moves;
 };
 
-static void report_unknown_dir(struct planner *pl, const struct broker *br)
+static void report_unknown_dir(struct goal_context *gc, const struct broker *br)
 {
 	struct strbuf paths;
 
 	strbuf_init(&paths);
 	for (size_t i = 0; i < br->disks->n_dirs; i++)
 		strbuf_printf(&paths, "%s%s", i ? ", " : "", br->disks->dirs[i].path);
-	plan_report(pl->plan, NULL, SEVERITY_ERROR, "unknown-dir",
-		"Broker %d has no log dir %s. It has %s.", br->id, pl->goal->dir, paths.s);
+	plan_report(gc->plan, NULL, SEVERITY_ERROR, "unknown-dir",
+		"Broker %d has no log dir %s. It has %s.", br->id, gc->goal->dir, paths.s);
 	strbuf_fini(&paths);
 }
 
-static bool can_move_dirs(struct planner *pl, const struct broker *br)
+static bool can_move_dirs(struct goal_context *gc, const struct broker *br)
 {
-	struct plan *plan = pl->plan;
+	struct plan *plan = gc->plan;
 
-	if (cluster_broker_alive(pl->cl, br->id) != KNOW_PRESENT)
+	if (cluster_broker_alive(gc->cl, br->id) != KNOW_PRESENT)
 		plan_report(plan, NULL, SEVERITY_ERROR, "broker-down",
 			"Broker %d is down, so it can't move replicas between its log dirs. Start "
 			"or drain the broker.",
@@ -50,14 +50,14 @@ static bool can_move_dirs(struct planner *pl, const struct broker *br)
 			"The log dirs of broker %d are unknown. Check that kafops can reach the "
 			"broker and may describe the cluster.",
 			br->id);
-	else if (pl->goal->dir && !disks_dir(br->disks, pl->goal->dir))
-		report_unknown_dir(pl, br);
+	else if (gc->goal->dir && !disks_dir(br->disks, gc->goal->dir))
+		report_unknown_dir(gc, br);
 	else if (disks_unread(br->disks) > 0)
 		plan_report(plan, NULL, SEVERITY_ERROR, "dir-move-blocked",
 			"Broker %d has an offline or unreadable log dir, so it can't move replicas "
 			"between its log dirs. Repair the log dir or drain the broker.",
 			br->id);
-	else if (pl->goal->dir && br->disks->n_dirs == 1)
+	else if (gc->goal->dir && br->disks->n_dirs == 1)
 		plan_report(plan, NULL, SEVERITY_ERROR, "cannot-place",
 			"Broker %d has no other log dir. Add a log dir or drain the broker.",
 			br->id);
@@ -75,64 +75,64 @@ static bool can_move_dirs(struct planner *pl, const struct broker *br)
 /* A replica that is being copied counts in the dir that it goes to. False if it can't be planned.
  */
 static bool read_log(
-	struct dir_planner *dp, const struct disk_replica *log, const struct disk_replica *future)
+	struct dir_context *dc, const struct disk_replica *log, const struct disk_replica *future)
 {
-	const struct topic *tp = cluster_topic_find(dp->pl->cl, log->topic);
+	const struct topic *tp = cluster_topic_find(dc->gc->cl, log->topic);
 	const struct partition *pt = tp ? topic_partition_find(tp, log->partition) : NULL;
 	int64_t bytes = larger(log->size_bytes, 0);
 	int32_t ids[REPLICAS_MAX];
 
-	if (!pt || !ids_has(ids, plan_present_replicas(pt, ids), dp->br->id)) {
-		dp->pm->nodes[log->dir].load += bytes;
+	if (!pt || !ids_has(ids, plan_present_replicas(pt, ids), dc->br->id)) {
+		dc->pm->nodes[log->dir].load += bytes;
 		return false;
 	}
-	struct part *part = placement_add_part(dp->pm, tp, pt, 1);
+	struct part *part = placement_add_part(dc->pm, tp, pt, 1);
 
 	part->bytes = bytes;
-	part->weight = dp->pm->counts_replicas ? 1 : bytes;
-	part->is_fixed = !planner_selects(dp->pl, tp);
-	if (dp->drained == NOWHERE)
+	part->weight = dc->pm->counts_replicas ? 1 : bytes;
+	part->is_fixed = !goal_selects(dc->gc, tp);
+	if (dc->drained == NOWHERE)
 		part->is_fixed |=
 			future || tp->deleting || pt->flags & PT_MOVING || !part->can_name_dir;
-	placement_add_replica(dp->pm, part, future ? future->dir : log->dir);
+	placement_add_replica(dc->pm, part, future ? future->dir : log->dir);
 	if (future)
-		dp->pm->nodes[future->dir].disks->room -=
+		dc->pm->nodes[future->dir].disks->room -=
 			above(bytes, larger(future->size_bytes, 0));
 	return !future && !part->is_fixed;
 }
 
-static void read_broker(struct dir_planner *dp)
+static void read_broker(struct dir_context *dc)
 {
-	const struct disks *ds = dp->br->disks;
+	const struct disks *ds = dc->br->disks;
 	const struct disk_replica *end =
 		ds->n_replicas ? ds->replicas + ds->n_replicas : ds->replicas;
 	size_t n_left = 0;
 
-	placement_init(dp->pm, ds->n_dirs, ds->n_replicas);
-	dp->pm->counts_replicas = disks_size(ds) == 0;
-	for (int i = 0; i < dp->pm->n_nodes; i++) {
-		struct node *node = &dp->pm->nodes[i];
+	placement_init(dc->pm, ds->n_dirs, ds->n_replicas);
+	dc->pm->counts_replicas = disks_size(ds) == 0;
+	for (int i = 0; i < dc->pm->n_nodes; i++) {
+		struct node *node = &dc->pm->nodes[i];
 
-		node->is_up = node->is_open = i != dp->drained;
+		node->is_up = node->is_open = i != dc->drained;
 		node->n_disks = 1;
 		node->default_disk = NOWHERE;
-		node->disks = placement_array(dp->pm, 1, struct disk);
-		node->disks[0] = planner_disk(dp->pl, dp->br->id, &ds->dirs[i]);
+		node->disks = placement_array(dc->pm, 1, struct disk);
+		node->disks[0] = goal_disk(dc->gc, dc->br->id, &ds->dirs[i]);
 	}
 	for (const struct disk_replica *log = ds->replicas; log != end; log++) {
 		bool has_future = log + 1 != end && log[1].is_future &&
 			log[1].partition == log->partition && log[1].topic == log->topic;
 
-		if (!log->is_future && !read_log(dp, log, has_future ? log + 1 : NULL))
-			n_left += log->dir == dp->drained;
+		if (!log->is_future && !read_log(dc, log, has_future ? log + 1 : NULL))
+			n_left += log->dir == dc->drained;
 	}
 	if (n_left > 0)
-		plan_report(dp->pl->plan, NULL, SEVERITY_WARNING, "left-out",
+		plan_report(dc->gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"The plan leaves out %zu replica%s in %s: not selected, already moving "
 			"away, or not assigned to broker %d. Check that the log dir is empty "
 			"before you remove it.",
-			n_left, n_left == 1 ? "" : "s", dp->pl->goal->dir, dp->br->id)
-			->broker = dp->br->id;
+			n_left, n_left == 1 ? "" : "s", dc->gc->goal->dir, dc->br->id)
+			->broker = dc->br->id;
 }
 
 /* If the sizes of the volumes are known, the dir with the most room is the emptiest. */
@@ -151,52 +151,52 @@ static void weigh_by_room(struct placement *pm)
 		node->load = node->is_open ? most - node->disks->room : 0;
 }
 
-static void drain(struct dir_planner *dp)
+static void drain(struct dir_context *dc)
 {
-	for (struct part *part = dp->pm->parts; part < dp->pm->parts + dp->pm->n_parts; part++)
-		if (part->replicas->home == dp->drained && !part->is_fixed &&
-			!planner_skips_deletion(dp->pl, part->tp))
-			placement_move(dp->pm, part->replicas, NOWHERE);
-	weigh_by_room(dp->pm);
-	place_replicas(dp->pm);
+	for (struct part *part = dc->pm->parts; part < dc->pm->parts + dc->pm->n_parts; part++)
+		if (part->replicas->home == dc->drained && !part->is_fixed &&
+			!goal_skips_deletion(dc->gc, part->tp))
+			placement_move(dc->pm, part->replicas, NOWHERE);
+	weigh_by_room(dc->pm);
+	place_replicas(dc->pm);
 }
 
-static void balance(struct dir_planner *dp)
+static void balance(struct dir_context *dc)
 {
 	char what[48];
 
-	str_printf(what, sizeof(what), "log dirs of broker %d", dp->br->id);
-	if (!balance_loads(dp->pm))
-		planner_report_unbalanced(dp->pl, what, "Large replicas, full disks");
+	str_printf(what, sizeof(what), "log dirs of broker %d", dc->br->id);
+	if (!balance_loads(dc->pm))
+		goal_report_unbalanced(dc->gc, what, "Large replicas, full disks");
 }
 
-static void report_unplaced(struct dir_planner *dp, const struct part *part)
+static void report_unplaced(struct dir_context *dc, const struct part *part)
 {
-	struct plan_entry key = planner_key(part);
+	struct plan_entry key = part_key(part);
 
 	if (part->can_name_dir)
-		planner_report_no_room(dp->pl, &key, part->replicas, "the replica");
+		goal_report_no_room(dc->gc, &key, part->replicas, "the replica");
 	else
-		plan_report(dp->pl->plan, &key, SEVERITY_ERROR, "cannot-place",
+		plan_report(dc->gc->plan, &key, SEVERITY_ERROR, "cannot-place",
 			"Can't place the replica: the topic's name is too long for a move between "
 			"log dirs. Move the replica to another broker.")
 			->brief = "name too long";
 }
 
-static void collect_moves(struct dir_planner *dp)
+static void collect_moves(struct dir_context *dc)
 {
-	for (const struct part *part = dp->pm->parts; part < dp->pm->parts + dp->pm->n_parts;
+	for (const struct part *part = dc->pm->parts; part < dc->pm->parts + dc->pm->n_parts;
 		part++) {
-		struct dir_move move = { part->tp, part->pt, dp->br->id, NULL };
+		struct dir_move move = { part->tp, part->pt, dc->br->id, NULL };
 		const struct replica *re = part->replicas;
 
 		if (re->node == re->home)
 			continue;
 		if (re->node == NOWHERE)
-			report_unplaced(dp, part);
+			report_unplaced(dc, part);
 		else
-			move.path = dp->pm->nodes[re->node].disks->path;
-		*array_push(dp->moves, dp->n_moves, dp->cap_moves) = move;
+			move.path = dc->pm->nodes[re->node].disks->path;
+		*array_push(dc->moves, dc->n_moves, dc->cap_moves) = move;
 	}
 }
 
@@ -229,29 +229,29 @@ static size_t write_entry(struct plan *plan, const struct dir_move *moves, size_
 	return n;
 }
 
-void goal_move_dirs(struct planner *pl)
+void goal_move_dirs(struct goal_context *gc)
 {
-	struct dir_planner dp = { .pl = pl, .pm = &pl->pm, .drained = NOWHERE };
+	struct dir_context dc = { .gc = gc, .pm = &gc->pm, .drained = NOWHERE };
 
-	for (uint32_t i = 0; i < pl->goal->brokers.n; i++) {
-		dp.br = cluster_broker_find(pl->cl, pl->goal->brokers.v[i]);
-		if (!can_move_dirs(pl, dp.br))
+	for (uint32_t i = 0; i < gc->goal->brokers.n; i++) {
+		dc.br = cluster_broker_find(gc->cl, gc->goal->brokers.v[i]);
+		if (!can_move_dirs(gc, dc.br))
 			continue;
-		if (pl->goal->dir)
-			dp.drained =
-				(int)(disks_dir(dp.br->disks, pl->goal->dir) - dp.br->disks->dirs);
-		read_broker(&dp);
-		dp.pm->n_sharing = (int)pl->goal->brokers.n;
-		if (pl->goal->dir)
-			drain(&dp);
+		if (gc->goal->dir)
+			dc.drained =
+				(int)(disks_dir(dc.br->disks, gc->goal->dir) - dc.br->disks->dirs);
+		read_broker(&dc);
+		dc.pm->n_sharing = (int)gc->goal->brokers.n;
+		if (gc->goal->dir)
+			drain(&dc);
 		else
-			balance(&dp);
-		collect_moves(&dp);
-		placement_fini(dp.pm);
+			balance(&dc);
+		collect_moves(&dc);
+		placement_fini(dc.pm);
 	}
-	if (dp.n_moves > 0)
-		qsort(dp.moves, dp.n_moves, sizeof(*dp.moves), move_cmp);
-	for (size_t i = 0; i < dp.n_moves;)
-		i += write_entry(pl->plan, &dp.moves[i], dp.n_moves - i);
-	mem_free(&dp.moves);
+	if (dc.n_moves > 0)
+		qsort(dc.moves, dc.n_moves, sizeof(*dc.moves), move_cmp);
+	for (size_t i = 0; i < dc.n_moves;)
+		i += write_entry(gc->plan, &dc.moves[i], dc.n_moves - i);
+	mem_free(&dc.moves);
 }

@@ -88,7 +88,7 @@ static bool swap_all(struct placement *pm, struct replicas copies, long *steps)
 {
 	bool has_swapped = false;
 
-	for (size_t gap = 1; gap<copies.n && * steps> 0; gap++)
+	for (size_t gap = 1; *steps > 0 && gap < copies.n; gap++)
 		for (size_t i = 0; i + gap < copies.n; i++, --*steps)
 			if (replica_is_copy(copies.v[i]) && replica_is_copy(copies.v[i + gap]))
 				has_swapped |= try_swap(pm, copies.v[i], copies.v[i + gap]);

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks that a goal fits the cluster, and hands it to the code that plans it. */
 #include "base/str.h"
+#include "context.h"
 #include "kafka_layout.h"
-#include "planner.h"
 
-static void use_kafka_layout(struct planner *pl)
+static void use_kafka_layout(struct goal_context *gc)
 {
-	kafka_layout_plan(pl->plan, pl->goal, pl->fa);
+	kafka_layout_plan(gc->plan, gc->goal, gc->fa);
 }
 
 static const struct {
 	const char *name;
-	void (*plan)(struct planner *pl);
+	void (*plan)(struct goal_context *gc);
 	bool needs_broker_placement;
 } kinds[GOAL_KINDS] = {
 	[GOAL_DRAIN] = { "drain", goal_drain, true },
@@ -48,72 +48,72 @@ static void describe(struct plan *plan, const struct goal *goal)
 	plan->goal = strbuf_to_arena(&text, plan->ar);
 }
 
-static void check_brokers(struct planner *pl, const struct ids *ids)
+static void check_brokers(struct goal_context *gc, const struct ids *ids)
 {
 	for (uint32_t i = 0; i < ids->n; i++)
-		if (!cluster_broker_find(pl->cl, ids->v[i]))
-			plan_report(pl->plan, NULL, SEVERITY_ERROR, "unknown-broker",
+		if (!cluster_broker_find(gc->cl, ids->v[i]))
+			plan_report(gc->plan, NULL, SEVERITY_ERROR, "unknown-broker",
 				"Broker %d is unknown: it isn't registered and has no replicas. "
 				"Check the id.",
 				ids->v[i])
 				->broker = ids->v[i];
 }
 
-static void check_topics(struct planner *pl)
+static void check_topics(struct goal_context *gc)
 {
-	const struct strset *names = pl->goal->topics;
+	const struct strset *names = gc->goal->topics;
 
 	for (size_t i = 0; names && i < names->n; i++)
-		if (!cluster_topic_find(pl->cl, names->v[i]))
-			plan_report(pl->plan, NULL, SEVERITY_ERROR, "unknown-topic",
+		if (!cluster_topic_find(gc->cl, names->v[i]))
+			plan_report(gc->plan, NULL, SEVERITY_ERROR, "unknown-topic",
 				"Topic %s doesn't exist. Remove it from the selection.",
 				names->v[i]);
-	for (size_t i = 0; i < pl->cl->n_topics; i++) {
-		const struct topic *tp = pl->cl->topics[i];
+	for (size_t i = 0; i < gc->cl->n_topics; i++) {
+		const struct topic *tp = gc->cl->topics[i];
 
-		if (tp->n_parts == 0 && !fact_is_known(&tp->node) && planner_selects(pl, tp))
-			plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+		if (tp->n_parts == 0 && !fact_is_known(&tp->node) && goal_selects(gc, tp))
+			plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 				"The plan leaves out topic %s, whose assignment is unknown. Any "
 				"broker may have replicas of it.",
 				tp->name);
 	}
 }
 
-static void check_goal(struct planner *pl)
+static void check_goal(struct goal_context *gc)
 {
-	if (!cluster_brokers_are_known(pl->cl) ||
-		(pl->cl->n_topics == 0 && !fact_is_known(&pl->cl->topics_fact))) {
-		plan_report(pl->plan, NULL, SEVERITY_ERROR, "cluster-unknown",
+	if (!cluster_brokers_are_known(gc->cl) ||
+		(gc->cl->n_topics == 0 && !fact_is_known(&gc->cl->topics_fact))) {
+		plan_report(gc->plan, NULL, SEVERITY_ERROR, "cluster-unknown",
 			"The list of brokers or of topics is unknown. Plan again when kafops can "
 			"read both from ZooKeeper.");
 		return;
 	}
-	check_brokers(pl, &pl->goal->brokers);
-	check_brokers(pl, &pl->goal->replacements);
-	check_topics(pl);
-	if ((size_t)pl->goal->factor > pl->cl->n_brokers)
-		plan_report(pl->plan, NULL, SEVERITY_ERROR, "cannot-place",
+	check_brokers(gc, &gc->goal->brokers);
+	check_brokers(gc, &gc->goal->replacements);
+	check_topics(gc);
+	if ((size_t)gc->goal->factor > gc->cl->n_brokers)
+		plan_report(gc->plan, NULL, SEVERITY_ERROR, "cannot-place",
 			"Replication factor %d is larger than the number of brokers (%zu up). "
 			"Choose a smaller factor or add brokers.",
-			pl->goal->factor, cluster_brokers_up(pl->cl));
+			gc->goal->factor, cluster_brokers_up(gc->cl));
 }
 
 void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa)
 {
-	struct planner pl = { .plan = plan, .goal = goal, .fa = fa, .cl = fa->cl };
+	struct goal_context gc = { .plan = plan, .goal = goal, .fa = fa, .cl = fa->cl };
 
 	describe(plan, goal);
 	if (goal->kind != GOAL_KAFKA_LAYOUT) /* which follows the rules of Kafka's tool */
-		check_goal(&pl);
+		check_goal(&gc);
 	if (plan_has_error(plan))
 		return;
 	if (kinds[goal->kind].needs_broker_placement) {
-		broker_placement_read(&pl);
-		kinds[goal->kind].plan(&pl);
-		broker_placement_write(&pl);
-		placement_fini(&pl.pm);
+		broker_placement_read(&gc);
+		kinds[goal->kind].plan(&gc);
+		broker_placement_write(&gc);
+		placement_fini(&gc.pm);
 	} else {
-		kinds[goal->kind].plan(&pl);
+		kinds[goal->kind].plan(&gc);
 	}
 	if (plan->n == 0 && !plan_has_error(plan))
 		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "Nothing to do: %s.",

@@ -47,7 +47,8 @@ struct part {
 	int64_t bytes, weight; /* for disks, and for the balance */
 	int64_t crowding;      /* placement_crowding before the plan */
 	int n, leader;         /* `leader` is the index of the preferred leader */
-	bool is_fixed, can_name_dir;
+	bool is_fixed;         /* the plan may not change it */
+	bool can_name_dir;
 };
 
 struct placement {
@@ -92,8 +93,7 @@ struct replicas placement_select(struct placement *pm, bool (*is_wanted)(const s
 
 /* These keep loads, counts and room up to date, and check no rule. */
 void placement_put(struct placement *pm, struct replica *re, struct spot to);
-void placement_move(
-	struct placement *pm, struct replica *re, int node); /* to placement_best_disk */
+void placement_move(struct placement *pm, struct replica *re, int node); /* to the best disk */
 void placement_set_leader(struct placement *pm, struct part *part, int leader);
 void placement_save(struct replicas set, struct spot *spots);
 void placement_restore(struct placement *pm, struct replicas set, const struct spot *spots);
@@ -109,8 +109,7 @@ bool placement_accepts(const struct placement *pm, const struct replica *re, int
 int placement_rack_mates(const struct placement *pm, const struct replica *re, int node);
 /* 0 if no two replicas share a rack. Fewer racks give more, then more pairs in one rack. */
 int64_t placement_crowding(const struct placement *pm, const struct part *part);
-/* The sum of the squared loads, scaled to fit. Comparable between placements of equal total load.
- */
+/* The sum of the squared loads, scaled to fit. Comparable only at equal total load. */
 int64_t placement_unevenness(const struct placement *pm);
 
 /* Within 5 % of the mean of the nodes that are up, and at least the whole numbers next to it. */

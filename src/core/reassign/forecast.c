@@ -19,7 +19,7 @@ enum {
 };
 #define RATE_MAX (INT64_C(1) << 50)
 
-/* The listed lanes have the copies that the throttle lists now on the topics name. */
+/* A copy also passes a listed lane if its topic's present throttle list names the replica. */
 enum { LANE_IN, LANE_OUT, LANE_LISTED_IN, LANE_LISTED_OUT, LANE_DIRS, LANES };
 
 static const enum throttle_setting lane_settings[LANES] = {
@@ -237,9 +237,9 @@ static bool extend_span(struct time_range *span, const struct lane *lane, double
 
 struct timing {
 	struct time_range copies, dir_moves;
-	bool is_open; /* a copy has no known rate */
+	bool has_unknown_rate;
 	bool never;
-	struct forecast_limit limit; /* with `never`: the worst; else a foreign one, if any */
+	struct forecast_limit limit; /* with `never`: the worst; else the lowest that is set */
 	int64_t lowest_rate, rate_at_once;
 };
 
@@ -261,7 +261,7 @@ static void time_lane(
 		if (type == LANE_DIRS ||
 			(type == LANE_IN && traffic->has_unlisted &&
 				!extend_span(span, lane, (double)traffic->measured)))
-			tm->is_open = true;
+			tm->has_unknown_rate = true;
 	} else if (!extend_span(span, lane, (double)limit.rate - lane->charged)) {
 		if (needed > tm->lowest_rate) {
 			tm->lowest_rate = needed;
@@ -278,7 +278,7 @@ static struct timing timing_at(const struct work *wk, int64_t throttle)
 {
 	/* A copy without a leader waits for one. */
 	struct timing tm = { .lowest_rate = -1,
-		.is_open = wk->traffic[wk->cl->n_brokers].lanes[LANE_OUT].is_used };
+		.has_unknown_rate = wk->traffic[wk->cl->n_brokers].lanes[LANE_OUT].is_used };
 
 	for (size_t at = 0; at < wk->cl->n_brokers; at++)
 		for (int type = 0; type < LANES; type++)
@@ -373,7 +373,7 @@ static void set_times(struct forecast *fc, const struct timing *tm)
 		return;
 	fc->seconds_min = whole(larger(least - BURST_SECONDS, 0));
 	/* A replica changes its log dir after its partition has moved. */
-	if (!tm->is_open)
+	if (!tm->has_unknown_rate)
 		fc->seconds_max = whole(with_slack(tm->copies.max + tm->dir_moves.max));
 }
 

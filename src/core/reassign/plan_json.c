@@ -93,8 +93,7 @@ static bool dirs_fit(struct plan_reader *rd, struct walk_value dirs, int n_repli
 	if (dirs.n != n_replicas)
 		reader_report(rd, dirs.place, SEVERITY_ERROR, "log-dirs-length",
 			"\"replicas\" has length %d, but \"log_dirs\" has length %lld. Write a "
-			"path or "
-			"\"any\" for each replica.",
+			"path or \"any\" for each replica.",
 			n_replicas, (long long)dirs.n);
 	return dirs.n == n_replicas;
 }

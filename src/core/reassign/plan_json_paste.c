@@ -219,16 +219,14 @@ static enum plan_text choose(struct plan *plan, const struct json_walk *wk,
 		locate(wk, pa->second,
 			plan_report(plan, NULL, SEVERITY_ERROR, "several-documents",
 				"A second JSON document begins here. Kafka's tool would ignore it. "
-				"Keep one "
-				"document, or merge their lists."));
+				"Keep one document, or merge their lists."));
 		return PLAN_TEXT_UNREADABLE;
 	}
 	if (is_generated && use == PLAN_USE_NONE) {
 		locate(wk, pa->known_text,
 			plan_report(plan, NULL, SEVERITY_ERROR, "two-plans",
 				"This is output of --generate, which has two plans. Choose one "
-				"with "
-				"--use proposed or --use current."));
+				"with --use proposed or --use current."));
 		return PLAN_TEXT_TWO_PLANS;
 	}
 	*document = pa->first;

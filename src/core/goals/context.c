@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Rules and findings that the goals for brokers and for log dirs share. */
-#include "planner.h"
+#include "context.h"
 
-bool planner_selects(const struct planner *pl, const struct topic *tp)
+bool goal_selects(const struct goal_context *gc, const struct topic *tp)
 {
-	return !pl->goal->topics || strset_has(pl->goal->topics, tp->name);
+	return !gc->goal->topics || strset_has(gc->goal->topics, tp->name);
 }
 
-bool planner_skips_deletion(struct planner *pl, const struct topic *tp)
+bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp)
 {
-	if (tp->deleting && pl->skipped != tp) {
-		pl->skipped = tp;
-		plan_report(pl->plan, NULL, SEVERITY_WARNING, "left-out",
+	if (tp->deleting && gc->skipped != tp) {
+		gc->skipped = tp;
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"The plan leaves out topic %s, which is queued for deletion. Its replicas "
 			"stay where they are until the deletion finishes.",
 			tp->name);
@@ -19,9 +19,9 @@ bool planner_skips_deletion(struct planner *pl, const struct topic *tp)
 	return tp->deleting;
 }
 
-struct disk planner_disk(const struct planner *pl, int32_t broker, const struct disk_dir *dir)
+struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struct disk_dir *dir)
 {
-	struct volume vo = plan_volume(pl->fa, broker, dir);
+	struct volume vo = plan_volume(gc->fa, broker, dir);
 	struct disk disk = { dir->path, .room = -1, .has_limit = true };
 
 	if (dir->error || dir->size_bytes > PLACEMENT_BYTES_MAX)
@@ -32,23 +32,23 @@ struct disk planner_disk(const struct planner *pl, int32_t broker, const struct 
 	return disk;
 }
 
-void planner_report_no_room(struct planner *pl, const struct plan_entry *entry,
+void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry,
 	const struct replica *re, const char *what)
 {
 	char size[UNITS_TEXT_MAX];
-	bool is_sized = plan_partition_bytes(pl->cl, re->part->tp, re->part->pt) >= 0;
+	bool is_sized = plan_partition_bytes(gc->cl, re->part->tp, re->part->pt) >= 0;
 
-	plan_report(pl->plan, entry, SEVERITY_ERROR, "cannot-place",
+	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"Can't place %s (%s): every log dir that could take it would be more than %d%% "
 		"full. Free disk space or add capacity, then plan again.",
 		what, is_sized ? units_bytes(size, re->part->bytes) : "size unknown",
-		plan_fill_percent(pl->fa))
+		plan_fill_percent(gc->fa))
 		->brief = "no room";
 }
 
-void planner_report_unbalanced(struct planner *pl, const char *what, const char *causes)
+void goal_report_unbalanced(struct goal_context *gc, const char *what, const char *causes)
 {
-	const struct placement *pm = &pl->pm;
+	const struct placement *pm = &gc->pm;
 	char *(*format)(char[UNITS_TEXT_MAX], int64_t) =
 		pm->counts_replicas ? units_count : units_bytes;
 	char low[UNITS_TEXT_MAX], high[UNITS_TEXT_MAX];
@@ -59,7 +59,7 @@ void planner_report_unbalanced(struct planner *pl, const char *what, const char 
 			least = node->load < least ? node->load : least;
 			most = larger(most, node->load);
 		}
-	plan_report(pl->plan, NULL, SEVERITY_WARNING, "not-balanced",
+	plan_report(gc->plan, NULL, SEVERITY_WARNING, "not-balanced",
 		"kafops found no plan that brings all %s within 5%% of the mean. They end with %s "
 		"to %s%s. %s or partitions that may not move prevent a closer balance.",
 		what, format(low, least), format(high, most),
