@@ -47,6 +47,10 @@ int64_t plan_partition_bytes(
 uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX]);
 /* The present replicas are neither the entry's `from` nor its target. `pt` may be NULL. */
 bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt);
+/* How many replicas Kafka is moving off the broker now. */
+size_t plan_leaving_replicas(const struct cluster *cl, int32_t broker);
+/* NULL if the rack is unknown, missing or empty. `br` may be NULL. */
+const char *plan_rack(const struct broker *br);
 /* False if the name of the future replica's folder would be too long for a file system. */
 bool plan_can_name_dir(const char *topic, int32_t partition);
 /* Up to Kafka 2.6, a broker with an offline log dir creates no new log. True if in doubt. */

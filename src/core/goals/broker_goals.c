@@ -56,11 +56,10 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 	struct placement *pm = &gc->pm;
 	int32_t id = gc->goal->brokers.v[nth];
 	int node = (int)cluster_broker_place(gc->cl, id);
-	size_t n_leaving = 0, n_unselected = 0;
+	size_t n_leaving = plan_leaving_replicas(gc->cl, id), n_unselected = 0;
 
 	pm->nodes[node].is_open = false;
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
-		n_leaving += ids_has(partition_removing(part->pt), part->pt->n_removing, id);
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
 			n_unselected += re->home == node && part->is_fixed;
 			if (re->home != node || part->is_fixed || goal_skips_deletion(gc, part->tp))
@@ -217,7 +216,7 @@ void goal_fix_racks(struct goal_context *gc)
 
 	exclude_busy_partitions(gc);
 	for (int i = 0; i < pm->n_nodes; i++) {
-		if (broker_placement_rack(gc, i))
+		if (plan_rack(gc->cl->brokers[i]))
 			ids_add(&racks, pm->nodes[i].rack);
 		else
 			pm->nodes[i].is_open = false; /* a copy there may gain nothing */

@@ -6,13 +6,6 @@
 
 enum { MEAN_BYTES_MIN = 4096 }; /* even an empty log takes a block */
 
-const char *broker_placement_rack(const struct goal_context *gc, int node)
-{
-	const struct broker *br = gc->cl->brokers[node];
-
-	return br->has_info && br->info.rack && br->info.rack[0] ? br->info.rack : NULL;
-}
-
 static int node_of(const struct goal_context *gc, int32_t id)
 {
 	size_t at = cluster_broker_place(gc->cl, id);
@@ -23,7 +16,7 @@ static int node_of(const struct goal_context *gc, int32_t id)
 static void read_broker(struct goal_context *gc, int at)
 {
 	const struct broker *br = gc->cl->brokers[at];
-	const char *rack = broker_placement_rack(gc, at);
+	const char *rack = plan_rack(br);
 	struct node *node = &gc->pm.nodes[at];
 	int n_dirs = br->disks ? (int)br->disks->n_dirs : 0;
 
@@ -31,7 +24,7 @@ static void read_broker(struct goal_context *gc, int at)
 	node->is_up = cluster_broker_alive(gc->cl, br->id) == KNOW_PRESENT;
 	node->is_open = node->is_up && !(br->disks && disks_offline(br->disks));
 	for (int i = 0; rack && i < node->rack; i++)
-		if (str_same(rack, broker_placement_rack(gc, i)))
+		if (str_same(rack, plan_rack(gc->cl->brokers[i])))
 			node->rack = i;
 	node->n_disks = n_dirs ? n_dirs : 1;
 	node->disks = placement_array(&gc->pm, node->n_disks, struct disk);
@@ -139,7 +132,7 @@ static void report_missing_racks(struct goal_context *gc)
 	struct strbuf list;
 
 	for (int i = 0; i < gc->pm.n_nodes; i++)
-		if (gc->pm.nodes[i].is_up && !broker_placement_rack(gc, i))
+		if (gc->pm.nodes[i].is_up && !plan_rack(gc->cl->brokers[i]))
 			ids_push(&without, gc->pm.nodes[i].id);
 	if (without.n > 0 && without.n < cluster_brokers_up(gc->cl)) {
 		strbuf_init(&list);

@@ -35,8 +35,6 @@ void goal_report_unbalanced(struct goal_context *gc, const char *what, const cha
 /* broker_placement.c: node i is cl->brokers[i]. */
 void broker_placement_read(struct goal_context *gc);
 void broker_placement_write(struct goal_context *gc);
-/* NULL if it has none, or if the rack is unknown. */
-const char *broker_placement_rack(const struct goal_context *gc, int node);
 
 /* broker_goals.c: these run between broker_placement_read and broker_placement_write. */
 void goal_drain(struct goal_context *gc); /* also replaces */

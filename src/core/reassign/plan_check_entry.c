@@ -298,9 +298,7 @@ static void check_replication(struct report *rp, const struct entry_diff *df)
 
 static const char *rack_of(const struct cluster *cl, int32_t id)
 {
-	const struct broker *br = cluster_broker_find(cl, id);
-
-	return br && br->has_info ? br->info.rack : NULL;
+	return plan_rack(cluster_broker_find(cl, id));
 }
 
 /* The first of the brokers that is in `rack`, or BROKER_NONE. */
@@ -334,7 +332,7 @@ static struct spread spread_of(const struct cluster *cl, const int32_t *ids, siz
 static bool has_unused_rack(const struct cluster *cl, const struct plan_entry *entry)
 {
 	for (size_t i = 0; i < cl->n_brokers; i++) {
-		const char *rack = cl->brokers[i]->up ? cl->brokers[i]->info.rack : NULL;
+		const char *rack = cl->brokers[i]->up ? plan_rack(cl->brokers[i]) : NULL;
 
 		if (rack &&
 			first_in_rack(cl, entry->replicas, entry->n_replicas, rack) == BROKER_NONE)

@@ -21,11 +21,12 @@ static void check_other_cluster(struct report *rp, const struct plan_check *ck)
 			ck->n_missing_topics, ck->n_topics);
 }
 
-/* Whether the goal itself has said why the broker keeps replicas. */
+/* Whether the goal has reported that the broker keeps the topics that aren't selected. */
 static bool is_explained(const struct plan *plan, int32_t broker)
 {
 	for (size_t i = 0; i < plan->n_findings; i++)
-		if (plan->findings[i].broker == broker && !plan->findings[i].topic)
+		if (plan->findings[i].broker == broker &&
+			str_same(plan->findings[i].kind, "not-selected"))
 			return true;
 	return false;
 }
@@ -34,12 +35,13 @@ static void check_emptied(struct report *rp, const struct plan_check *ck, int32_
 {
 	const struct broker *br = cluster_broker_find(ck->fa->cl, id);
 	size_t n = br ? loads_final_replicas(ck->loads, br) : 0;
+	size_t n_leaving = n > 0 ? plan_leaving_replicas(ck->fa->cl, id) : 0;
 
-	if (n > 0 && !is_explained(ck->plan, id) && report_found(rp, KIND_BROKER_NOT_EMPTY))
+	if (n > n_leaving && !is_explained(ck->plan, id) && report_found(rp, KIND_BROKER_NOT_EMPTY))
 		report_text(rp, id, NULL,
 			"Broker %d still has %s after this plan. To empty the broker, make the "
 			"plan again for all topics.",
-			id, partitions_text(rp, n));
+			id, partitions_text(rp, n - n_leaving));
 }
 
 /* After edits, or with new partitions, "drain 8,9" and "replace 8=11" may miss their goal. */

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sizes of partitions and volumes for plans. */
+/* Derives the facts that plans need from the cluster. */
 #include "core/reassign/plan_facts.h"
 
 #include <string.h>
 
 #include "base/str.h"
+#include "core/cluster/health.h"
 
 /* 255, less "-", and ".<32 hex digits>-future" (Kafka's Log.logFutureDirName). */
 enum { FUTURE_NAME_MAX = 214 };
@@ -106,4 +107,25 @@ bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partiti
 	n = plan_present_replicas(pt, now);
 	return !ids_same(now, n, entry->from, entry->n_from) &&
 		!ids_same(now, n, entry->replicas, entry->n_replicas);
+}
+
+size_t plan_leaving_replicas(const struct cluster *cl, int32_t broker)
+{
+	size_t n = 0;
+
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		for (size_t p = 0; p < tp->n_parts && topic_count(&tp->counts, PT_MOVING); p++) {
+			const struct partition *pt = &tp->parts[p];
+
+			n += ids_has(partition_removing(pt), pt->n_removing, broker);
+		}
+	}
+	return n;
+}
+
+const char *plan_rack(const struct broker *br)
+{
+	return br && br->has_info && br->info.rack && br->info.rack[0] ? br->info.rack : NULL;
 }

@@ -307,6 +307,27 @@ CLAIM(a_drain_that_leaves_replicas_is_a_warning)
 	assert_found("", "");
 }
 
+CLAIM(a_move_off_a_drained_broker_neither_counts_nor_hides_other_replicas)
+{
+	fixture_plan_topic(fp, "moving", "1,4,2", MB);
+	fixture_plan_partition(fp, "moving", 0)->adding = 1 << 1;
+	fixture_plan_partition(fp, "moving", 0)->removing = 1 << 2;
+	apply();
+	plan_check_free(&check);
+	plan->goal = "drain 2";
+	plan_report(plan, NULL, SEVERITY_WARNING, "left-out", "Already moving.")->broker = 2;
+	check = plan_check_new(plan, &facts);
+	assert_list("1,4", "W:left-out W:broker-not-empty W:other-moves", "still has 1 partition ");
+}
+
+CLAIM(an_empty_rack_name_is_no_rack)
+{
+	fixture_plan_broker(fp, 1)->rack = "";
+	fixture_plan_broker(fp, 4)->rack = "";
+	apply();
+	assert_list("1,4", "", "");
+}
+
 CLAIM(a_finding_of_the_goal_ends_with_an_edit_and_returns_with_its_undo)
 {
 	set("t", 0, "1,2");
@@ -350,6 +371,8 @@ int main(void)
 		WORLD_TEST(a_volume_size_can_come_from_the_settings),
 		WORLD_TEST(what_was_not_read_is_not_called_missing),
 		WORLD_TEST(a_drain_that_leaves_replicas_is_a_warning),
+		WORLD_TEST(a_move_off_a_drained_broker_neither_counts_nor_hides_other_replicas),
+		WORLD_TEST(an_empty_rack_name_is_no_rack),
 		WORLD_TEST(a_finding_of_the_goal_ends_with_an_edit_and_returns_with_its_undo),
 	};
 
