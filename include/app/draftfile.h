@@ -11,6 +11,7 @@
 
 /* `name` must be safe in a file name. These two return NULL on failure. */
 struct draftfile *draftfile_create(const char *cluster_id, const char *name, struct err *err);
+/* Refuses a draft of a later format, so such a draft is never changed or deleted. */
 struct draftfile *draftfile_open(const char *path, struct err *err);
 /* Only for a created draft. After a failure, the next text must begin with this one. */
 bool draftfile_append(struct draftfile *df, const struct strbuf *text, struct err *err);

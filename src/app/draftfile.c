@@ -70,6 +70,20 @@ struct draftfile *draftfile_create(const char *cluster_id, const char *name, str
 	return mem_dup(&df, sizeof(df));
 }
 
+static bool claim(int fd, const char *path, struct err *err)
+{
+	char start[64] = "";
+
+	if (!try_lock(fd, LOCK_EX))
+		return err_set(err, ERR_REFUSED, "it is open in another console");
+	if (read(fd, start, sizeof(start) - 1) < 0)
+		return fail(path, err);
+	if (plan_draft_has_later_format(start))
+		return err_set(err, ERR_UNSUPPORTED,
+			"a later version of kafops wrote it. Use that version");
+	return true;
+}
+
 struct draftfile *draftfile_open(const char *path, struct err *err)
 {
 	struct draftfile df = { .fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK) };
@@ -78,9 +92,8 @@ struct draftfile *draftfile_open(const char *path, struct err *err)
 		fail(path, err);
 		return NULL;
 	}
-	if (!try_lock(df.fd, LOCK_EX)) {
+	if (!claim(df.fd, path, err)) {
 		close(df.fd);
-		err_set(err, ERR_REFUSED, "it is open in another console");
 		return NULL;
 	}
 	str_printf(df.path, sizeof(df.path), "%s", path);
@@ -134,8 +147,11 @@ static void list_file(const char *path, const char *file, struct draft_list *lis
 
 	if (stat(path, &st) != 0 || !S_ISREG(st.st_mode))
 		return;
-	if (str_ends(file, SPARE) && st.st_size > 0 && !is_locked(path))
-		unlink(path);
+	if (str_ends(file, SPARE) && st.st_size > 0) {
+		struct draftfile *spare = draftfile_open(path, NULL);
+
+		draftfile_close(&spare);
+	}
 	if (str_ends(file, NEEDED))
 		*array_push(list->v, list->n, list->cap) = (struct draft_info){
 			.path = path,

@@ -72,6 +72,15 @@ after '... and loads it' '3,2,1' proposed Enter
 echo '{"version":1,"topics":[{"topic":"audit.log"}]}' >topics.json
 after 'a topics file limits the goals' 'Only for audit.log' ':plan topics.json' Enter
 
+folder=$(dirname "$(drafts drain-1 | head -n 1)")
+echo 'kafops-draft 2' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
+echo 'kafops-draft 1' >"$folder/killed.3.spare"
+console 8
+after 'a draft of a later format is not opened' 'open the draft: a later version' 7 Enter
+after '... or discarded' 'discard the draft: a later version' D yes Enter
+check '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 2\nkafops-draft 2'
+check 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
+
 console 3 XDG_STATE_HOME="$T/old.json"
 after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter Enter
 after '... unless Enter says to plan now' 'to copy' Enter

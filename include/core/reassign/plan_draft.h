@@ -2,6 +2,7 @@
 /*
  * A draft is a plan followed by its edits, so that an edit only appends to the file.
  *
+ * The first line is "kafops-draft N", where N is the format. Every format must keep this line.
  * Each record is a line "KIND BYTES HASH" and that many bytes of JSON. A "finding" of the goal or
  * the reader comes before the "plan". An edit is a "remove" and then a "set". Pure.
  */
@@ -24,7 +25,9 @@ struct draft_list {
 
 void plan_draft_put_plan(struct strbuf *out, const struct plan *plan);
 void plan_draft_put_patch(struct strbuf *out, const struct plan_patch *patch);
-/* Restores all that precedes the first damaged record. Returns NULL if the plan is damaged. */
+/* `start` needs only the first line. */
+bool plan_draft_has_later_format(const char *start);
+/* Restores all that precedes the first damaged record. NULL: a damaged plan, or a later format. */
 struct plan_editor *plan_draft_read(
 	const struct strbuf *text, const struct plan_facts *fa, bool *is_whole);
 

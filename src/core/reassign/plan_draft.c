@@ -11,6 +11,9 @@
 #include "base/json.h"
 #include "core/reassign/plan_json.h"
 
+#define MAGIC "kafops-draft "
+enum { FORMAT = 1 };
+
 struct draft_reader {
 	const char *at, *end; /* *end is NUL */
 	const char *body;     /* of the last record */
@@ -44,9 +47,11 @@ static void put_finding(struct strbuf *out, const struct plan_finding *fi)
 	json_put(object, "kind", json_text(fi->kind));
 	json_put(object, "topic", json_text(fi->topic));
 	json_put(object, "partition", json_integer(fi->partition));
+	json_put(object, "broker", json_integer(fi->broker));
 	json_put(object, "line", json_integer(fi->line));
 	json_put(object, "column", json_integer(fi->column));
 	json_put(object, "text", json_text(fi->text));
+	json_put(object, "brief", json_text(fi->brief));
 	strbuf_init(&body);
 	json_write(&body, object);
 	strbuf_putc(&body, '\n');
@@ -56,6 +61,7 @@ static void put_finding(struct strbuf *out, const struct plan_finding *fi)
 
 void plan_draft_put_plan(struct strbuf *out, const struct plan *plan)
 {
+	strbuf_printf(out, MAGIC "%d\n", FORMAT);
 	for (size_t i = 0; i < plan->n_findings; i++)
 		put_finding(out, &plan->findings[i]);
 	put_entries(out, "plan", plan);
@@ -119,9 +125,14 @@ static void read_findings(struct draft_reader rd, struct plan *plan)
 			.column = number(fi, "column") };
 		uint32_t severity = number(fi, "severity");
 
-		if (kind && text && severity <= SEVERITY_ERROR)
-			plan_report(
+		if (kind && text && severity <= SEVERITY_ERROR) {
+			struct plan_finding *added = plan_report(
 				plan, &about, severity, arena_strdup(plan->ar, kind), "%s", text);
+			const char *brief = string(fi, "brief");
+
+			added->broker = number(fi, "broker");
+			added->brief = brief ? arena_strdup(plan->ar, brief) : NULL;
+		}
 		json_decref(fi);
 	}
 }
@@ -145,13 +156,37 @@ static bool read_edit(struct draft_reader *rd, struct plan_editor *ed)
 	return is_whole;
 }
 
+/* Advances over the first line, and returns its number. Returns 0 if the line is damaged. */
+static long read_format(const char **at)
+{
+	char *rest;
+	long format;
+
+	if (!str_starts(*at, MAGIC))
+		return 0;
+	format = strtol(*at + strlen(MAGIC), &rest, 10);
+	if (*rest != '\n')
+		return 0;
+	*at = rest + 1;
+	return format;
+}
+
+bool plan_draft_has_later_format(const char *start)
+{
+	return read_format(&start) > FORMAT;
+}
+
 struct plan_editor *plan_draft_read(
 	const struct strbuf *text, const struct plan_facts *fa, bool *is_whole)
 {
-	struct draft_reader start = { .at = text->s, .end = text->s + text->len }, rd = start;
+	struct draft_reader start = { .at = text->s, .end = text->s + text->len }, rd;
 	struct plan_editor *ed;
 	struct plan *plan;
 
+	*is_whole = read_format(&start.at) == FORMAT;
+	if (!*is_whole)
+		return NULL;
+	rd = start;
 	while (read_record(&rd, "finding"))
 		continue;
 	plan = read_entries(&rd, "plan");

@@ -285,6 +285,40 @@ static void a_draft_keeps_the_errors_of_the_goal(void **state)
 	assert_null(plan_draft_read(&form.ed->draft, &form.fa, &is_whole));
 }
 
+/* Later versions must still read this sample, so never edit it. */
+static void a_draft_of_format_1_is_read_and_written_unchanged(void **state)
+{
+	char sample[] =
+		"kafops-draft 1\n"
+		"finding 146 757376a9d50843bb\n"
+		"{\"severity\":0,\"kind\":\"not-selected\",\"topic\":null,\"partition\":-1,"
+		"\"broker\":2,\"line\":0,\"column\":0,\"text\":\"Broker 2 keeps 1 replica.\","
+		"\"brief\":\"kept\"}\n"
+		"plan 131 b1fa373213ccd680\n"
+		"{\"version\":1,\"goal\":\"drain 2\",\"partitions\":[\n"
+		"{\"topic\":\"a\",\"partition\":0,\"replicas\":[1,4],\"from\":[1,2],"
+		"\"log_dirs\":[\"any\",\"any\"]}\n"
+		"]}\n"
+		"remove 31 93a81c6f05b02905\n"
+		"{\"version\":1,\"partitions\":[\n"
+		"]}\n"
+		"set 114 d30973af60e0828d\n"
+		"{\"version\":1,\"partitions\":[\n"
+		"{\"topic\":\"a\",\"partition\":0,\"replicas\":[1,5],\"from\":[1,2],"
+		"\"log_dirs\":[\"any\",\"/d2\"]}\n"
+		"]}\n";
+	struct strbuf text = { .s = sample, .len = strlen(sample) };
+	bool is_whole;
+	struct plan_editor *ed = plan_draft_read(&text, &form.fa, &is_whole);
+
+	assert_true(is_whole);
+	plan_form_take(&form, ed, "x");
+	assert_string_equal(entries(ed), "a 0 1,5 5:d2;");
+	assert_string_equal(ed->draft.s, sample);
+	*strchr(sample, '1') = '2';
+	assert_null(plan_draft_read(&text, &form.fa, &is_whole));
+}
+
 static void the_matrix_reaches_the_last_of_60_brokers(void **state)
 {
 	edit(a0, "60,2");
@@ -324,6 +358,7 @@ int main(void)
 		TEST(a_large_plan_is_checked_in_slices),
 		TEST(a_cut_draft_keeps_its_whole_edits),
 		TEST(a_draft_keeps_the_errors_of_the_goal),
+		TEST(a_draft_of_format_1_is_read_and_written_unchanged),
 		TEST(the_matrix_reaches_the_last_of_60_brokers),
 		TEST(the_commands_fit_the_version_of_kafka),
 	};
