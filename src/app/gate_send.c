@@ -105,6 +105,7 @@ static struct command next_group(struct gate *g, const struct policy *po)
 	while (g->to < group.n_items && v[g->to].broker == v[g->from].broker &&
 		(g->to - g->from < most || str_same(v[g->to].topic, v[g->to - 1].topic)))
 		g->to++;
+	group.is_partly_sent = g->was_sent;
 	group.items += g->from;
 	group.n_items = g->to - g->from;
 	return group;

@@ -85,6 +85,7 @@ struct command {
 	size_t n_items, n_left_out, cap_items, cap_left_out;
 	const char *pattern; /* that selected the topics; borrowed; NULL: none */
 	struct arena *text;  /* owns the strings of the items */
+	bool is_partly_sent; /* in the check between two requests */
 };
 
 struct command *command_new(const struct command_ops *ops);

@@ -48,8 +48,8 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 	if (is_needed)
 		command_leave_out(it, ITEM_EXCLUDED, "may-be-needed",
 			arena_printf(cm->text,
-				"A move may still need this. The config of its topic or broker "
-				"changed in the last %u min, or a listed partition is moving.",
+				"A move may still need this. Retry when no listed partition is "
+				"moving and the throttles have been unchanged for %u min.",
 				fa->po->leftover_minutes));
 	else if (to->topic != NULL && cluster_topic_find(fa->cl, to->topic)->deleting)
 		command_leave_out(it, ITEM_NOT_NEEDED, "deleting", "The topic is being deleted.");
@@ -69,7 +69,9 @@ static void select_leftover(
 		const struct throttle *to = &all.v[i];
 		const struct broker *br = cluster_broker_find(fa->cl, to->broker);
 
-		if (to->use == THROTTLE_LEFT && br != NULL && is_recent(fa, br->config_changed))
+		/* Our own requests change the brokers' configs, too. */
+		if (to->use == THROTTLE_LEFT && br != NULL && !cm->is_partly_sent &&
+			is_recent(fa, br->config_changed))
 			ids_add(&recent, br->id);
 		if (to->use == THROTTLE_LEFT && to->topic != NULL)
 			add_throttle(cm, fa, to, is_list_needed(fa, to, &recent, &needed));
@@ -101,6 +103,7 @@ static void check(struct check *ck)
 {
 	struct command *now = ck->own = command_new(ck->cm->ops);
 
+	now->is_partly_sent = ck->cm->is_partly_sent;
 	select_leftover(now, ck->fa, NULL, false);
 	check_controller(ck, "get the request");
 	check_items(ck, check_throttle, "There is no leftover throttle that can be removed now.");

@@ -300,6 +300,24 @@ static void a_deselected_throttle_is_neither_sent_nor_journaled_as_an_item(void 
 	assert_int_equal(be->index.v[0]->n_items, 1);
 }
 
+#define KEPT "follower.replication.throttled.rate"
+
+static void our_own_removal_does_not_make_the_other_throttles_new(void **state)
+{
+	struct gate_bench *be = *state;
+
+	fixture_znode(be->fx, "/config/brokers/1", CONFIG(KEPT, "7\",\"" RATE "\":\"1000"));
+	fixture_znode(be->fx, "/config/topics/orders",
+		CONFIG("follower.replication.throttled.replicas", "0:1\",\"" LIST "\":\"0:1"));
+	be->fx->at += 300001;
+	begin(be, &command_clear_throttles, NULL);
+	assert_true(gate_toggle(be->gate, "broker 1 " KEPT));
+	confirm(be);
+	fixture_znode(be->fx, "/config/brokers/1", CONFIG(KEPT, "7"));
+	answer(be, OUTCOME_DONE);
+	assert_non_null(strstr(be->sent.s, "topic orders " LIST));
+}
+
 static void an_election_has_a_format_that_the_first_release_skips(void **state)
 {
 	struct gate_bench *be = *state;
@@ -352,6 +370,7 @@ int main(void)
 		CLAIM(a_move_that_starts_keeps_its_throttles),
 		CLAIM(the_reason_to_stop_says_only_once_that_nothing_was_sent),
 		CLAIM(a_deselected_throttle_is_neither_sent_nor_journaled_as_an_item),
+		CLAIM(our_own_removal_does_not_make_the_other_throttles_new),
 		CLAIM(an_election_has_a_format_that_the_first_release_skips),
 		CLAIM(a_large_election_is_journaled_in_parts),
 	};
