@@ -205,7 +205,7 @@ look_by_console()
     if grep -Eq 'outcome unknown for [0-9]+ of' "$run/said.journal.out"; then
         poll screen_has 'OUTCOME UNKNOWN|unknown outcome' || note view "no unknown outcome there: $(screen)"
         keys Enter
-        poll screen_has 'No outcome recorded' || note view "how to find out is not there: $(screen)"
+        poll screen_has 'If a topic is deleted or queued' || note view "how to find out is not there: $(screen)"
         keys q
     fi
     keys 4

@@ -169,7 +169,24 @@ static void push_refused_topics(struct view *vm, const struct record *re)
 				 arena_strdup(vm->page.text, record_item_name(&re->items[i])), CELL_NORMAL);
 }
 
-/* How to find out. */
+/* How to find out an unknown outcome. */
+static void push_advice(struct view *vm, const struct record *in, const char *label)
+{
+	push_text(vm, label, !record_ops(in)->deletes_topics ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
+		  "If a topic is deleted or queued for deletion now, the request was executed. If it is still there, a broker may execute the request until "
+		  "ten minutes after it was sent, or until another broker becomes the controller, whichever is first. Wait that long, then delete the topic again if you still want to. "
+		  "kafops never repeats a request by itself.");
+}
+
+static bool has_lost_answer(const struct journal_facts *jf, uint64_t id)
+{
+	for (size_t i = 0; i < jf->n; i++)
+		for (size_t k = 0; jf->records[i]->id == id && k < jf->records[i]->n_items; k++)
+			if (jf->records[i]->items[k].outcome == OUTCOME_UNKNOWN)
+				return true;
+	return false;
+}
+
 static void push_open(struct view *vm, const struct record *in, const struct journal_facts *jf)
 {
 	bool is_running = jf->running == in->id;
@@ -185,10 +202,7 @@ static void push_open(struct view *vm, const struct record *in, const struct jou
 	}
 	page_text(&vm->page, "Unknown", arena_printf(vm->page.text, "No outcome recorded for %zu %s%s. kafops exited or lost the connection after sending the request.",
 						  intent_n_open(in), record_ops(in)->noun, intent_n_open(in) == 1 ? "" : "s"), CELL_WRONG);
-	push_text(vm, "", !record_ops(in)->deletes_topics ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
-		  "If a topic is deleted or queued for deletion now, the request was executed. If it is still there, a broker may execute the request until "
-		  "ten minutes after it was sent, or until another broker becomes the controller, whichever is first. Wait that long, then delete the topic again if you still want to. "
-		  "kafops never repeats a request by itself.");
+	push_advice(vm, in, "");
 	for (size_t i = 0; i < in->n_items; i++)
 		if (in->items[i].outcome == RECORD_NO_OUTCOME)
 			push_item(vm, in, &in->items[i], "");
@@ -211,6 +225,8 @@ static void make_rows(struct view *vm, const struct journal_facts *jf)
 			push_findings(vm, re);
 			if (open != NULL)
 				push_open(vm, open, jf);
+			else if (has_lost_answer(jf, re->id))
+				push_advice(vm, re, "Unknown");
 		} else {
 			push_findings(vm, re);
 		}

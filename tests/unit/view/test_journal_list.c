@@ -297,9 +297,19 @@ static void what_is_not_known_stands_before_what_came_of_the_rest(void **state)
 	assert_has(unknown, "orders: queued");
 }
 
+static void a_lost_answer_says_how_to_find_the_outcome(void **state)
+{
+	struct world *w = *state;
+
+	add(w, 1, RECORD_INTENT, "orders", RECORD_NO_OUTCOME);
+	add(w, 1, RECORD_OUTCOME, "orders", OUTCOME_UNKNOWN);
+	assert_has(record_text(w, 1), "If a topic is deleted or queued");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(a_lost_answer_says_how_to_find_the_outcome, begin, end),
 		cmocka_unit_test_setup_teardown(a_command_is_one_row_with_what_came_of_it, begin, end),
 		cmocka_unit_test_setup_teardown(an_intent_without_outcome_is_unknown_unless_it_is_ours_and_under_way, begin, end),
 		cmocka_unit_test_setup_teardown(an_intent_that_another_program_carries_out_is_under_way, begin, end),
