@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -100,10 +101,38 @@ struct draftfile *draftfile_open(const char *path, struct err *err)
 	return mem_dup(&df, sizeof(df));
 }
 
+/* The open file still has the content of a draft that was removed. */
+static bool recreate(struct draftfile *df, struct err *err)
+{
+	char folder[PATH_MAX];
+	int fd;
+
+	str_printf(
+		folder, sizeof(folder), "%.*s", (int)(strrchr(df->path, '/') - df->path), df->path);
+	if (!state_dir_make(folder, err))
+		return false;
+	fd = open(df->path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return fail(df->path, err);
+	try_lock(fd, LOCK_EX);
+	for (off_t at = 0; at < df->size;) {
+		if (sendfile(fd, df->fd, &at, (size_t)(df->size - at)) <= 0) {
+			fail(df->path, err);
+			unlink(df->path);
+			close(fd);
+			return false;
+		}
+	}
+	close(df->fd);
+	df->fd = fd;
+	return true;
+}
+
 bool draftfile_append(struct draftfile *df, const struct strbuf *text, struct err *err)
 {
-	if (access(df->path, F_OK) != 0 || lseek(df->fd, df->size, SEEK_SET) < 0 ||
-		!fd_write_all(df->fd, text->s, text->len))
+	if (access(df->path, F_OK) != 0 && !recreate(df, err))
+		return false;
+	if (lseek(df->fd, df->size, SEEK_SET) < 0 || !fd_write_all(df->fd, text->s, text->len))
 		return fail(df->path, err);
 	df->size += (off_t)text->len;
 	return true;

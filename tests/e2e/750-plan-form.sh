@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib.sh"
 COLUMNS=120 LINES=40
 WAIT=60
-plan 15
+plan 16
 
 kafka_up "${KAFKA:-2.8.2}" 4
 printf '%s\n' 'orders 2 @3,1' 'scratch 1 @3,1' | sandbox make
@@ -60,3 +60,4 @@ ok 'step 4 shows the commands' wait_text 'execute --throttle 10485760'
 screen >"$scratch/commands"
 ok "Kafka's tool starts the saved plan" grep -q 'Successfully started' <<<"$(shown execute)"
 ok '... and verifies it' poll is_complete || diag <"$scratch/tool.out"
+ok 'the form ends at step 5' wait_text 'The cluster matches the plan'

@@ -81,6 +81,42 @@ after '... or discarded' 'discard the draft: a later version' D yes Enter
 check '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 2\nkafops-draft 2'
 check 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
 
+plan_of '"replicas":[3,2]},{"topic":"web.clicks","partition":1,"replicas":["1"]' >bad.json
+console 8
+after 'a file with faults is not proposed for saving' 'to: bad-edited.json' ':plan bad.json' Enter w
+after 'saving asks before it leaves out an error' 'Save it anyway?' bad.json Enter
+after '... and then overwrites no file' 'needs a new file' yes Enter
+check '... so the bad entry stays' grep -qF '["1"]' bad.json
+after '... but writes a new file' 'Saved an incomplete plan' w Enter yes Enter
+
+console 8
+after 'R without a topic plans nothing' 'No topic to reassign' /nothing Enter R
+console 8
+after 'a goal that fails says why' 'Broker 9 is unknown' 3 R Enter C-u 9 Enter
+check '... and asks again' has 'brokers to drain: 9'
+console 8
+after 'a log dir may have its short name' 'to copy; ' 6 R Enter C-u 3:d2 Enter
+after 'the check says how to get a time' 'without a throttle. Press t' c
+after 'a time is offered only if it works' '(50MiB/s) or none' t
+console 8
+after 'a first digit replaces the cell' ' 3,1 ' ':plan old.json' Enter N Enter 3,1 Enter
+after 'a first comma extends it' ' 3,1,2 ' Enter ,2 Enter
+rm -r "$folder"
+keys Enter
+printf '2\n1\n3\n' | tmx load-buffer -
+tmx paste-buffer -p
+after 'pasted lines are separate brokers' ' 2,1,3 ' Enter
+after 'D sets the log dirs to any' '2,1,3   any' d 1:d2 Enter A D
+after '... until u' '2,1,3   1:d2' u
+check 'a removed draft is recreated' test -n "$(drafts old)"
+after 'a folder is not offered for overwriting' 'is a folder' w . Enter
+rm -rf "$folder"
+pid=$(pid)
+stop
+until_true gone "$pid"
+console 8
+after 'a hang-up recreates the draft with all edits' '2,1,3   1:d2' 7 Enter
+
 console 3 XDG_STATE_HOME="$T/old.json"
 after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter Enter
 after '... unless Enter says to plan now' 'to copy' Enter
@@ -88,6 +124,9 @@ console 8 XDG_STATE_HOME="$T/old.json"
 after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R Enter
 after 'a draft that is not written is reported' "Can't keep a draft" Enter C-u 1 Enter
 after '... and quitting warns' 'has no draft' :quit Enter
+keys Down
+wait_gone 'has no draft'
+after '... again after another action' 'has no draft' :quit Enter
 keys C-c
 wait_ended
 check 'Ctrl-C prints such a plan' stderr_has '"replicas":[1]'

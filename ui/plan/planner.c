@@ -74,27 +74,31 @@ static bool set_throttle(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-static const struct plan_question throttle_question = {
-	"throttle: ",
-	"A throttle limits each broker's copy rate, so that clients keep their share of network "
-	"and disks. Type a rate (50MiB/s), the time to finish in (4h), or none.",
-	.answer = set_throttle,
-};
+static void ask_throttle(struct console *co)
+{
+	const char *help = arena_printf(co->planner->ar,
+		"A throttle limits each broker's copy rate, so that clients keep their share of "
+		"network and disks. Type a rate (50MiB/s)%s or none.",
+		plan_form_accepts_time(&co->planner->form) ? ", the time to finish in (4h)," : "");
+
+	planner_ask(co, (struct plan_question){ "throttle: ", help, .answer = set_throttle }, "");
+}
 
 /* Asks for what step 4 still needs. Each answer calls this again. */
 void planner_continue(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
-	struct plan_totals totals;
+	struct plan_totals totals = { 0 };
 
 	plan_form_check(form);
-	totals = plan_check_totals(form->ed->check);
+	if (!plan_form_has_started(form))
+		totals = plan_check_totals(form->ed->check);
 	co->planner->continues = true;
 	if (totals.n_errors > 0)
 		console_say(co, true, "The plan has errors. Fix them first.");
 	else if (!form->has_chosen_throttle && form->fa.settings.throttle == 0 &&
 		(totals.bytes > 0 || totals.n_unsized > 0))
-		planner_ask(co, throttle_question, "");
+		ask_throttle(co);
 	else if (!form->is_saved)
 		planner_save(co, "");
 	else
@@ -115,7 +119,8 @@ static void open_finding(struct console *co)
 		planner_reveal(co, row + 1);
 	} else if (row) {
 		console_say(co, false, "This finding is not about a row. Press Esc to go back.");
-	} else if (plan_check_totals(pl->form.ed->check).n_changed > 0) {
+	} else if (plan_check_totals(pl->form.ed->check).n_changed > 0 ||
+		plan_form_has_started(&pl->form)) {
 		planner_continue(co);
 	}
 }
@@ -163,7 +168,7 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 		open_finding(co);
 		return true;
 	case ACTION_PLAN_THROTTLE:
-		planner_ask(co, throttle_question, "");
+		ask_throttle(co);
 		return true;
 	case ACTION_PLAN_SAVE:
 		planner_save(co, arg);
@@ -178,6 +183,7 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 
 bool planner_act(struct console *co, enum action a, const char *arg)
 {
+	planner_note_action(co, a);
 	if (!(keymap_row(a)->where & ~(unsigned)IN_PLANNING) && console_is_frozen(co))
 		return true;
 	arena_clear(co->planner->ar);

@@ -13,11 +13,11 @@ bool planner_act(struct console *co, enum action a, const char *arg);
 /* Sees every key first. Returns true if it took the key: an answer, or a pasted plan. */
 bool planner_key(struct console *co, const struct term_event *ev);
 bool planner_key_works(const struct console *co, enum action a);
-/* Returns false, and warns once, if closing the plan would lose it. */
+/* Returns false, and warns, if closing the plan would lose it. Repeating the action confirms. */
 bool planner_may_drop(struct console *co);
 
 /* After the screen has closed: prints what became of an unsaved plan. */
-void planner_report_unsaved(const struct console *co);
+void planner_report_unsaved(struct console *co);
 
 /* The column that the operator is typing into, or -1. */
 int planner_edited_column(const struct console *co);

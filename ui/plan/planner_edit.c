@@ -142,8 +142,9 @@ static bool accept_cell(struct console *co, const char *text, struct err *err)
 static void edit_cell(struct console *co, bool is_dirs)
 {
 	static const struct plan_question replicas = { "new replicas: ",
-		"Type broker ids with commas. The first is the preferred leader.", INPUT_TARGETS,
-		accept_cell, "new", plan_input_replicas };
+		"Type broker ids with commas. The first is the preferred leader. A first digit "
+		"replaces the old list; Backspace or a comma edits it.",
+		INPUT_TARGETS, accept_cell, "new", plan_input_replicas };
 	static const struct plan_question dirs = { "log dirs: ",
 		"Type BROKER:DIR for one or more replicas. The other replicas stay in their log "
 		"dir, or go where the broker chooses.",
@@ -167,6 +168,7 @@ static void edit_cell(struct console *co, bool is_dirs)
 	else
 		console_say(
 			co, true, "This list is too long for the form. Edit it in the saved file.");
+	co->pr.is_proposed = pl->form.is_typing;
 }
 
 static bool replace(struct console *co, const char *text, struct err *err)
@@ -261,6 +263,9 @@ bool planner_edit(struct console *co, enum action a)
 	case ACTION_PLAN_EDIT:
 	case ACTION_PLAN_DIRS:
 		edit_cell(co, a == ACTION_PLAN_DIRS);
+		break;
+	case ACTION_PLAN_ANY_DIRS:
+		apply_to_targets(co, plan_edit_any_dirs, "set to any log dir");
 		break;
 	case ACTION_PLAN_REPLACE:
 		ask_replace(co);

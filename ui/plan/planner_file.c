@@ -48,6 +48,14 @@ void planner_keep_draft(struct console *co)
 	draftfile_set_needed(pl->draft, is_unsaved(&pl->form), err);
 }
 
+void planner_note_action(struct console *co, enum action a)
+{
+	if (a == ACTION_COMMAND)
+		return;
+	co->planner->has_warned &= a == co->planner->last_action;
+	co->planner->last_action = a;
+}
+
 bool planner_may_drop(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
@@ -66,12 +74,15 @@ bool planner_may_drop(struct console *co)
 }
 
 /* Ctrl-C and other signals end the console without a question. */
-void planner_report_unsaved(const struct console *co)
+void planner_report_unsaved(struct console *co)
 {
 	const struct plan_form *form = &co->planner->form;
 	struct strbuf text;
 
-	if (!is_unsaved(form) || (co->quit && co->planner->has_warned) || term_is_lost())
+	if (!is_unsaved(form))
+		return;
+	planner_keep_draft(co); /* the file may have been removed */
+	if (term_is_lost())
 		return;
 	if (!form->draft_error.code) {
 		fprintf(stderr, "kafops: the plan %s is kept as a draft in view 7.\n", form->name);
@@ -209,7 +220,9 @@ static bool write_file(struct console *co, bool overwrite, struct err *err)
 	pl->form.is_saved = str_copy(pl->form.path, sizeof(pl->form.path), pl->subject);
 	plan_form_check(&pl->form);
 	planner_keep_draft(co);
-	n_errors = plan_check_totals(pl->form.ed->check).n_errors;
+	n_errors = plan_form_has_started(&pl->form)
+		? 0
+		: plan_check_totals(pl->form.ed->check).n_errors;
 	console_say(co, n_errors > 0, "Saved to %s.%s", pl->subject,
 		n_errors > 0 ? " The plan has errors, so don't run it." : "");
 	if (pl->continues)
@@ -226,11 +239,37 @@ static bool overwrite_file(struct console *co, const char *text, struct err *err
 	return true;
 }
 
+/* The plan stays unsaved, because only its draft has the error. */
+static bool save_incomplete(struct console *co, const char *text, struct err *err)
+{
+	const struct plan_ui *pl = co->planner;
+
+	if (!planner_is_yes(text))
+		console_say(co, false, "Not saved.");
+	else if (planfile_save(pl->subject, false, pl->form.ed->plan, err))
+		console_say(co, true, "Saved an incomplete plan to %s.", pl->subject);
+	else if (err->code == ERR_REFUSED)
+		console_say(
+			co, true, "Not saved: %s. An incomplete plan needs a new file.", err->text);
+	else
+		say_error(co, err);
+	return true;
+}
+
+static const struct plan_question incomplete_question = { "Save it anyway? (yes or no) ",
+	"The plan is incomplete: it lacks what kafops could not read or place. The saved file "
+	"would not show these errors, and may pass a later check.",
+	.answer = save_incomplete };
+
 static bool save_file(struct console *co, const char *path, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
 
 	pl->subject = arena_strdup(pl->ar, path);
+	if (plan_edit_source_error(pl->form.ed)) {
+		planner_ask(co, incomplete_question, "");
+		return true;
+	}
 	if (write_file(co, false, err))
 		return true;
 	if (err->code != ERR_REFUSED)
@@ -270,13 +309,15 @@ static void begin_loaded(struct console *co, struct plan *plan, enum plan_use us
 	struct plan_ui *pl = co->planner;
 	/* Kafka's tool would refuse a file with headings or other findings. */
 	bool is_plain = plan->n_findings == 0 && use == PLAN_USE_NONE;
+	const char *name = pl->subject ? stem_of(pl->subject, pl->ar) : "pasted";
 
+	if (pl->subject &&
+		!is_plain) /* saving must not propose a file that has more than the plan */
+		name = arena_printf(pl->ar, "%s-edited", name);
 	forget_text(pl);
 	strset_fini(&pl->form.scope);
 	plan_add_origins(plan, pl->form.fa.cl);
-	planner_begin(co, plan_editor_new(plan, &pl->form.fa),
-		pl->subject ? stem_of(pl->subject, pl->ar) : "pasted",
-		is_plain ? pl->subject : NULL);
+	planner_begin(co, plan_editor_new(plan, &pl->form.fa), name, is_plain ? pl->subject : NULL);
 }
 
 static bool load_one_of_two(struct console *co, const char *text, struct err *err)

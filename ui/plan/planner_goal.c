@@ -47,12 +47,19 @@ static const char *take_origin(struct console *co, const struct screen *sc)
 void planner_enter(struct console *co, bool has_origin)
 {
 	struct plan_ui *pl = co->planner;
+	const struct screen *sc = screens_top(&co->st);
 	const char *row;
 
 	strset_fini(&pl->form.scope);
 	pl->form.origin[0] = '\0';
 	mem_free(&pl->origin_row);
-	row = has_origin ? take_origin(co, screens_top(&co->st)) : NULL;
+	row = has_origin ? take_origin(co, sc) : NULL;
+	if (has_origin && sc->type->where == IN_TOPICS && pl->form.scope.n == 0) {
+		console_say(co, false,
+			"No topic to reassign. Change the filter, or press 7 to plan for all "
+			"topics.");
+		return;
+	}
 	planner_list_drafts(co);
 	tablewin_reset(&planner_show(co, &goal_page)->tw);
 	if (row)
@@ -99,6 +106,27 @@ static const char *missing_facts(const struct console *co)
 	return NULL;
 }
 
+/* Returns false unless the goal has failed as a whole, and has an argument to correct. */
+static bool ask_again(struct console *co, const struct plan *plan)
+{
+	struct plan_ui *pl = co->planner;
+
+	if (plan->n > 0 || !goal_rows[pl->goal].question)
+		return false;
+	for (size_t i = 0; i < plan->n_findings; i++) {
+		const struct plan_finding *finding = &plan->findings[i];
+
+		if (finding->severity != SEVERITY_ERROR || finding->partition >= 0)
+			continue;
+		planner_ask_goal(co, pl->goal);
+		lineedit_set(&co->pr.le, pl->subject);
+		err_set(&pl->mistake, ERR_USAGE, "%s%s%s", finding->topic ? finding->topic : "",
+			finding->topic ? ": " : "", finding->text);
+		return true;
+	}
+	return false;
+}
+
 static bool make_plan(struct console *co, const char *text, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
@@ -111,8 +139,11 @@ static bool make_plan(struct console *co, const char *text, struct err *err)
 	plan = plan_new();
 	goal_plan(plan, &goal, &pl->form.fa);
 	goal_fini(&goal);
-	planner_begin(co, plan_editor_new(plan, &pl->form.fa),
-		plan->goal ? plan->goal : goal_name(pl->goal), NULL);
+	if (ask_again(co, plan))
+		plan_free(&plan);
+	else
+		planner_begin(co, plan_editor_new(plan, &pl->form.fa),
+			plan->goal ? plan->goal : goal_name(pl->goal), NULL);
 	return true;
 }
 
@@ -136,6 +167,8 @@ static bool start_goal(struct console *co, const char *text, struct err *err)
 	struct plan_ui *pl = co->planner;
 	struct goal goal;
 
+	if (pl->goal == GOAL_DRAIN_DIR)
+		text = plan_input_path(pl->form.fa.cl, text, pl->ar);
 	if (!goal_parse(&goal, pl->goal, text, err))
 		return false;
 	goal_fini(&goal);

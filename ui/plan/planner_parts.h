@@ -27,6 +27,7 @@ struct plan_ui {
 	struct arena *ar;        /* cleared before each action */
 	struct arena *drafts_ar; /* for form.drafts */
 	bool has_warned;         /* that the plan has no draft and would be lost */
+	enum action last_action; /* only repeating it confirms the warning */
 	char *origin_row;        /* the partition where R was pressed, or NULL */
 
 	struct plan_question question; /* while the prompt is PROMPT_PLAN */
@@ -63,6 +64,8 @@ void planner_reveal(struct console *co, const char *key);
 /* Takes the editor and opens the form. `path` is the file that has this plan, or NULL. */
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path);
 void planner_keep_draft(struct console *co);
+/* A paste counts as ACTION_NONE. */
+void planner_note_action(struct console *co, enum action a);
 void planner_list_drafts(struct console *co);
 void planner_open_draft(struct console *co, const char *path);
 void planner_ask_discard(struct console *co);

@@ -92,17 +92,46 @@ static bool is_pasted_plan(const struct console *co, const struct term_event *ev
 		(co->pr.kind == PROMPT_PLAN && (!ev->text || memchr(ev->text, '{', ev->n)));
 }
 
+/* The prompt would join pasted lines, and "2\n3" must not become broker 23. */
+static enum prompt_result paste_list(struct console *co, const struct term_event *ev)
+{
+	struct strbuf list;
+	enum prompt_result result;
+
+	strbuf_init(&list);
+	for (char *rest = arena_strndup(co->ar, ev->text, ev->n); rest;) {
+		const char *word = strsep(&rest, "\r\n\t");
+
+		if (*word && list.len > 0 && !str_ends(list.s, ","))
+			strbuf_putc(&list, ',');
+		strbuf_put(&list, word);
+	}
+	result = prompt_paste(&co->pr, list.s, list.len);
+	strbuf_fini(&list);
+	return result;
+}
+
+static enum prompt_result edit_answer(struct console *co, const struct term_event *ev)
+{
+	if (ev->key == KEYS_PASTE && ev->text && co->planner->question.input != INPUT_OTHER)
+		return paste_list(co, ev);
+	if (co->planner->form.is_typing && (ev->key == ',' || ev->key == ' '))
+		co->pr.is_proposed = false;
+	return console_prompt_edit(co, ev);
+}
+
 bool planner_key(struct console *co, const struct term_event *ev)
 {
 	co->planner->form.last_key = session_mono(co->ss);
 	if (is_pasted_plan(co, ev)) {
+		planner_note_action(co, ACTION_NONE);
 		close_question(co);
 		planner_paste(co, ev);
 		return true;
 	}
 	if (co->pr.kind != PROMPT_PLAN || keymap_find(IN_ALL, ev->key) == ACTION_REPAINT)
 		return false;
-	switch (console_prompt_edit(co, ev)) {
+	switch (edit_answer(co, ev)) {
 	case PROMPT_COMPLETE:
 		prompt_complete(&co->pr, each_completion, co);
 		co->pr.note[0] = '\0'; /* the footer lists the completions */
@@ -155,7 +184,7 @@ static void put_finding(const struct console *co, struct cell *cell)
 	const struct plan_entry *entry =
 		key.topic ? plan_find(ed->plan, key.topic, key.partition) : NULL;
 
-	if (entry)
+	if (entry && !plan_entry_runs_well(ed, entry))
 		plan_check_entry(ed->check, (size_t)(entry - ed->plan->v), take_finding,
 			&(struct first_finding){ cell, co->ar });
 }
@@ -172,10 +201,10 @@ static struct plan_footer question_footer(const struct console *co)
 	else if (pl->form.is_typing)
 		put_finding(co, &footer.text);
 	strbuf_init(&line);
-	strbuf_put(&line, pl->question.input >= INPUT_PATH ? "log dirs:" : "brokers:");
+	strbuf_put(&line, "Tab completes:");
 	for (size_t i = 0; i < words.n; i++)
 		strbuf_printf(&line, " %s", words.v[i]);
-	if (words.n > 0)
+	if (words.n > 0 && !co->pr.is_proposed)
 		footer.hint = (struct cell){ arena_strdup(co->ar, line.s), CELL_BUSY };
 	strbuf_fini(&line);
 	return footer;
@@ -185,7 +214,8 @@ static struct plan_footer form_footer(const struct console *co)
 {
 	struct plan_footer footer = {
 		.text = { "NEW lists the brokers after the move. The first is the preferred "
-			  "leader.",
+			  "leader. More: r replace, d log dirs, m matrix, a all rows, Space "
+			  "select.",
 			CELL_DIM },
 		.hint = { "Next: press c for all findings and the forecast.", CELL_NORMAL },
 		.height = FOOTER_HEIGHT,
@@ -195,13 +225,16 @@ static struct plan_footer form_footer(const struct console *co)
 	size_t n_topics = co->planner->form.topics.n;
 	struct item it;
 
-	if (n_topics > 0)
+	if (plan_form_has_started(&co->planner->form))
+		footer.hint.text =
+			"Next: press c, then Enter, for the command that verifies the plan.";
+	else if (n_topics > 0)
 		footer.hint.text = arena_printf(co->ar, "Planned for %s only. %s",
 			str_counted(co->ar, n_topics, "topic"), footer.hint.text);
 	put_finding(co, &footer.text);
 	if (n_selected > 0)
 		footer.hint.text = arena_printf(co->ar,
-			"%s selected: r replace, f copy this row, x remove, U unselect",
+			"%s selected: r replace, f copy, D any dir, x remove, U unselect",
 			str_counted(co->ar, n_selected, "partition"));
 	else if (view_item(sc->view, screen_key(sc), &it) && it.of &&
 		plan_entry_is_outdated(it.of, it.pt))
@@ -215,19 +248,26 @@ static struct plan_footer form_footer(const struct console *co)
 	return footer;
 }
 
+static bool has_more_rows(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	size_t page = (size_t)(co->height - CHECK_OTHER_LINES) - sc->view->n_head;
+
+	return sc->tw.top + page < screen_table(sc)->n_rows;
+}
+
 static const char *check_hint(const struct console *co)
 {
 	struct plan_totals totals = plan_check_totals(co->planner->form.ed->check);
-	const struct screen *sc = screens_top(&co->st);
-	size_t page = (size_t)(co->height - CHECK_OTHER_LINES) - sc->view->n_head;
 	const char *hint = "No errors. Press Enter on NEXT to continue.";
 
-	if (totals.n_changed == 0)
+	if (plan_form_has_started(&co->planner->form))
+		hint = "Press Enter on NEXT to continue.";
+	else if (totals.n_changed == 0)
 		hint = "There is nothing to run. Press Esc to go back.";
 	else if (totals.n_errors > 0)
 		hint = "Fix the errors first. Enter goes to the partition.";
-	return arena_printf(co->ar, "%s%s", hint,
-		sc->tw.top + page < screen_table(sc)->n_rows ? " PgDn shows more." : "");
+	return arena_printf(co->ar, "%s%s", hint, has_more_rows(co) ? " PgDn shows more." : "");
 }
 
 struct plan_footer planner_footer(const struct console *co)
@@ -242,6 +282,9 @@ struct plan_footer planner_footer(const struct console *co)
 	case IN_GOALS:
 		footer.hint.text =
 			"Choosing a goal only makes a plan. Nothing is sent to the cluster.";
+		return footer;
+	case IN_RUN:
+		footer.hint.text = has_more_rows(co) ? "PgDn shows more." : NULL;
 		return footer;
 	case IN_CHECK:
 		footer.hint.text = check_hint(co);

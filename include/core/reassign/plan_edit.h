@@ -49,6 +49,9 @@ void plan_editor_free(struct plan_editor **pp);
 bool plan_edit_entry(const struct plan_editor *ed, struct plan_key key, struct arena *ar,
 	struct plan_entry *out);
 
+/* The first error of the reader or the goal that still counts, or NULL. A file can't hold it. */
+const struct plan_finding *plan_edit_source_error(const struct plan_editor *ed);
+
 /* These stage an edit. An entry that would leave its partition as it is now is removed. */
 void plan_edit_set(struct plan_editor *ed, const struct plan_entry *entry);
 void plan_edit_remove(struct plan_editor *ed, struct plan_key key);
@@ -58,6 +61,8 @@ void plan_edit_replicas(
 void plan_edit_replace(struct plan_editor *ed, struct plan_key key, const struct ids *brokers,
 	const struct ids *replacements);
 void plan_edit_copy(struct plan_editor *ed, struct plan_key key, struct plan_key source);
+/* Skips an entry with an error of the reader or the goal, because an edit would clear that. */
+void plan_edit_any_dirs(struct plan_editor *ed, struct plan_key key);
 /* Makes the present replicas the `from` of an outdated entry. */
 void plan_edit_accept(struct plan_editor *ed, struct plan_key key);
 

@@ -24,5 +24,8 @@ struct plan_lines plan_finding_lines(
 	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar);
 /* Bytes, time, and a table of the brokers that change, in 78 columns. */
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar);
+/* Its two parts for the console. Long paths may widen the table to `width` columns. */
+struct plan_lines forecast_total_lines(const struct forecast *fc, struct arena *ar);
+struct plan_lines forecast_table_lines(const struct forecast *fc, int width, struct arena *ar);
 
 #endif

@@ -7,6 +7,7 @@
 #include "core/reassign/plan_draft.h"
 #include "view/list/view.h"
 #include "view/plans/plan_input.h"
+#include "view/plans/plan_progress.h"
 
 enum { PLAN_NAME_MAX = 40 };
 
@@ -26,6 +27,7 @@ struct plan_form {
 	char path[VIEW_ARG_MAX];  /* of the file that it was loaded from or saved to; may be "" */
 	struct strset topics;     /* the scope that it was made with */
 	struct err draft_error;   /* why the draft lacks the last edits */
+	struct plan_progress progress; /* at the last whole check */
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 
@@ -51,6 +53,10 @@ void plan_form_edited(struct plan_form *form, size_t n);
 bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_shown, mono_ms now);
 /* Checks the whole plan now, if the cluster has changed. */
 void plan_form_check(struct plan_form *form);
+/* The plan is running or done, and has no errors but its own moves. */
+bool plan_form_has_started(const struct plan_form *form);
+/* A time to finish in can take the place of a rate. */
+bool plan_form_accepts_time(struct plan_form *form);
 
 /* A row's key is "topic-partition". plan_key_parse gives a NULL topic for any other text. */
 const char *plan_key_text(struct plan_key key, struct arena *ar);

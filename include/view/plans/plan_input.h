@@ -22,6 +22,8 @@ bool plan_input_replicas(
 	struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
 bool plan_input_dirs(
 	struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
+/* Turns "3:d1" into "3:/data/d1". Returns any other text as it is. */
+const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar);
 /* A rate, a time, or "none". */
 bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err);
 

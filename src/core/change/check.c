@@ -53,7 +53,7 @@ void check_items(
 	for (size_t i = 0; i < ck->cm->n_items; i++) {
 		ck->item = &ck->cm->items[i];
 		if (ck->item->is_deselected) {
-			check_say(ck, SEVERITY_INFO, "deselected", "Deselected by you.")->skips =
+			check_say(ck, SEVERITY_INFO, "deselected", "Unselected by you.")->skips =
 				true;
 			nothing = "Nothing that can be changed is selected.";
 			continue;

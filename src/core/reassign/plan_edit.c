@@ -112,6 +112,30 @@ void plan_add_origins(struct plan *plan, const struct cluster *cl)
 	}
 }
 
+struct source_error {
+	const struct plan *plan;
+	const struct plan_finding *found;
+};
+
+/* The check reports the plan's own errors first, and doesn't copy them. */
+static bool take_source_error(const struct plan_finding *finding, void *ctx)
+{
+	struct source_error *error = ctx;
+
+	for (size_t i = 0; finding->severity == SEVERITY_ERROR && i < error->plan->n_findings; i++)
+		if (finding == &error->plan->findings[i])
+			error->found = finding;
+	return false;
+}
+
+const struct plan_finding *plan_edit_source_error(const struct plan_editor *ed)
+{
+	struct source_error error = { .plan = ed->plan };
+
+	plan_check_each(ed->check, take_source_error, &error);
+	return error.found;
+}
+
 /* ---- staging ---- */
 
 void plan_edit_remove(struct plan_editor *ed, struct plan_key key)
@@ -185,6 +209,21 @@ void plan_edit_copy(struct plan_editor *ed, struct plan_key key, struct plan_key
 	entry.dirs = model.dirs;
 	entry.n_replicas = model.n_replicas;
 	plan_edit_set(ed, &entry);
+}
+
+void plan_edit_any_dirs(struct plan_editor *ed, struct plan_key key)
+{
+	const struct plan_entry *old = plan_find(ed->plan, key.topic, key.partition);
+	struct source_error error = { .plan = ed->plan };
+	struct plan_entry entry;
+
+	if (!old || !old->dirs)
+		return;
+	plan_check_entry(ed->check, (size_t)(old - ed->plan->v), take_source_error, &error);
+	entry = *old;
+	entry.dirs = NULL;
+	if (!error.found)
+		plan_edit_set(ed, &entry);
 }
 
 void plan_edit_accept(struct plan_editor *ed, struct plan_key key)

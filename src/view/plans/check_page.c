@@ -3,14 +3,26 @@
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 
-enum { FINDINGS_PER_KIND = 3 };
+enum { FINDINGS_PER_KIND = 3, ERROR_LINES = 12, CURSOR_COLUMNS = 2 };
 
 /* In view->kept. Making these reads the whole plan, so a new second doesn't. */
 struct check_lines {
 	uint64_t version;
-	struct plan_lines findings, forecast;
+	struct plan_lines findings, totals, table;
 	int64_t proposed_throttle;
 };
+
+/* Shows one finding per kind if the errors would push Copy and Time off a screen of 24 lines. */
+static struct plan_lines finding_lines(struct view *view)
+{
+	const struct plan_check *ck = view->form->ed->check;
+	int width = (int)page_columns(&view->page);
+	struct plan_lines lines = plan_finding_lines(ck, FINDINGS_PER_KIND, width, view->kept);
+
+	if (lines.n > ERROR_LINES && lines.v[ERROR_LINES].severity == SEVERITY_ERROR)
+		return plan_finding_lines(ck, 1, width, view->kept);
+	return lines;
+}
 
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
@@ -23,9 +35,9 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	arena_clear(view->kept);
 	fc = forecast_of(ck, view->kept);
 	lines->version = view->form->version;
-	lines->findings = plan_finding_lines(
-		ck, FINDINGS_PER_KIND, (int)page_columns(&view->page), view->kept);
-	lines->forecast = forecast_lines(&fc, view->kept);
+	lines->findings = finding_lines(view);
+	lines->totals = forecast_total_lines(&fc, view->kept);
+	lines->table = forecast_table_lines(&fc, view->page.width - CURSOR_COLUMNS, view->kept);
 	lines->proposed_throttle = fc.proposed_throttle;
 	return true;
 }
@@ -41,13 +53,18 @@ static const char *key_of(const struct plan_line *line, size_t number, struct ar
 		key.topic && key.partition >= 0 ? plan_key_text(key, ar) : "");
 }
 
-static void put_lines(struct page *pg, struct plan_lines lines, bool has_keys)
+static void put_findings(struct page *pg, struct plan_lines lines, bool wants_errors)
 {
-	if (pg->n_rows > 0 && !has_keys)
-		page_gap(pg);
 	for (size_t i = 0; i < lines.n; i++)
-		page_row(pg, has_keys ? key_of(&lines.v[i], i, pg->text) : "", "", lines.v[i].text,
-			plan_severity_style(lines.v[i].severity));
+		if ((lines.v[i].severity == SEVERITY_ERROR) == wants_errors)
+			page_row(pg, key_of(&lines.v[i], i, pg->text), "", lines.v[i].text,
+				plan_severity_style(lines.v[i].severity));
+}
+
+static void put_lines(struct page *pg, struct plan_lines lines)
+{
+	for (size_t i = 0; i < lines.n; i++)
+		page_row(pg, "", "", lines.v[i].text, plan_severity_style(lines.v[i].severity));
 }
 
 static void describe(struct view *view)
@@ -57,6 +74,13 @@ static void describe(struct view *view)
 	char rate[UNITS_TEXT_MAX];
 
 	plan_describe_step(view, 3);
+	if (plan_form_has_started(view->form)) {
+		page_row(&view->page, PLAN_ROW_CONTINUE, "",
+			"NEXT     Show how to verify the plan and remove its throttles",
+			CELL_NORMAL);
+		put_findings(&view->page, lines->findings, false);
+		return;
+	}
 	if (lines->proposed_throttle > 0 && view->form->fa.settings.within == 0)
 		view_line(view, CELL_NORMAL,
 			"Proposed throttle: %s/s, from measured copies. Press t to change it.",
@@ -64,9 +88,12 @@ static void describe(struct view *view)
 	if (totals.n_errors == 0 && totals.n_changed > 0)
 		page_row(&view->page, PLAN_ROW_CONTINUE, "",
 			"NEXT     Save the plan, and show how to run it", CELL_NORMAL);
-	put_lines(&view->page, lines->findings, true);
+	put_findings(&view->page, lines->findings, true);
 	if (totals.n_changed > 0)
-		put_lines(&view->page, lines->forecast, false);
+		put_lines(&view->page, lines->totals);
+	put_findings(&view->page, lines->findings, false);
+	if (totals.n_changed > 0)
+		put_lines(&view->page, lines->table);
 	view_empty(view, "The plan changes nothing.");
 }
 

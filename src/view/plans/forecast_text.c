@@ -17,6 +17,7 @@ struct writer {
 	size_t n, cap;
 };
 
+static const char no_throttle[] = "unknown without a throttle";
 static const struct plan_line plain = { .partition = -1 };
 
 static void add_line(struct writer *wr, struct plan_line line, const char *text)
@@ -188,7 +189,7 @@ static const char *time_text(const struct forecast *fc, struct arena *ar)
 	if (fc->bytes <= 0)
 		return fc->bytes == 0 ? "no copy to wait for" : "unknown without the sizes";
 	if (fc->seconds_min < 0)
-		return fc->throttle > 0 ? "unknown" : "unknown without a throttle";
+		return fc->throttle > 0 ? "unknown" : no_throttle;
 	units_dur(least, fc->seconds_min * 1000);
 	if (fc->seconds_max < 0)
 		return arena_printf(ar, "at least %s; the rate of some copies is unknown", least);
@@ -259,7 +260,7 @@ static const char *count_change(struct arena *ar, uint32_t now, uint32_t final)
 	return now == final ? arena_printf(ar, "%u", now) : arena_printf(ar, "%u>%u", now, final);
 }
 
-static void add_broker(struct writer *wr, const struct forecast_broker *br)
+static void add_broker(struct writer *wr, const struct forecast_broker *br, size_t dir_columns)
 {
 	struct arena *ar = wr->ar;
 	const char *start = arena_printf(ar, "%6d %11s %11s %5s %5s", br->id,
@@ -274,7 +275,7 @@ static void add_broker(struct writer *wr, const struct forecast_broker *br)
 		if (dir->peak == dir->now && dir->final == dir->now)
 			continue;
 		add_line(wr, plain,
-			arena_printf(ar, "%*s %s", length, start, dir_text(ar, dir, DIR_COLUMNS)));
+			arena_printf(ar, "%*s %s", length, start, dir_text(ar, dir, dir_columns)));
 		start = "";
 	}
 	if (*start)
@@ -282,24 +283,65 @@ static void add_broker(struct writer *wr, const struct forecast_broker *br)
 			arena_printf(ar, "%s %s", start, br->n_dirs ? "no change" : "unknown"));
 }
 
-struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
+static size_t dir_columns_of(const struct forecast *fc, int width)
 {
-	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
+	size_t most =
+		DIR_COLUMNS + (size_t)(width > FORECAST_COLUMNS ? width - FORECAST_COLUMNS : 0);
+	size_t columns = DIR_COLUMNS;
+
+	for (size_t i = 0; i < fc->n_brokers; i++)
+		for (size_t d = 0; d < fc->brokers[i].n_dirs; d++) {
+			size_t need = utf8_columns(fc->brokers[i].dirs[d].path);
+
+			columns = need > columns ? need : columns;
+		}
+	return columns < most ? columns : most;
+}
+
+static void add_table(struct writer *wr, const struct forecast *fc)
+{
+	size_t dir_columns = dir_columns_of(fc, wr->width);
 	bool has_heading = false;
 
-	add_totals(&wr, fc);
 	for (size_t i = 0; i < fc->n_brokers; i++) {
 		if (!fc->brokers[i].is_affected)
 			continue;
 		if (!has_heading) {
-			add_line(&wr, plain, "");
-			add_line(&wr, plain,
-				arena_printf(ar, "%6s %11s %11s %5s %5s %-*s %5s %5s %5s", "BROKER",
-					"REPLICAS", "LEADERS", "IN", "OUT", DIR_COLUMNS, "LOG DIR",
-					"NOW", "PEAK", "END"));
+			add_line(wr, plain, "");
+			add_line(wr, plain,
+				arena_printf(wr->ar, "%6s %11s %11s %5s %5s %-*s %5s %5s %5s",
+					"BROKER", "REPLICAS", "LEADERS", "IN", "OUT",
+					(int)dir_columns, "LOG DIR", "NOW", "PEAK", "END"));
 		}
 		has_heading = true;
-		add_broker(&wr, &fc->brokers[i]);
+		add_broker(wr, &fc->brokers[i], dir_columns);
 	}
+}
+
+struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
+{
+	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
+
+	add_totals(&wr, fc);
+	add_table(&wr, fc);
+	return take_lines(&wr);
+}
+
+struct plan_lines forecast_total_lines(const struct forecast *fc, struct arena *ar)
+{
+	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
+
+	add_totals(&wr, fc);
+	for (size_t i = 0; i < wr.n; i++)
+		if (str_ends(wr.v[i].text, no_throttle))
+			wr.v[i].text = arena_printf(ar, "%s. Press t to set one.", wr.v[i].text);
+	return take_lines(&wr);
+}
+
+struct plan_lines forecast_table_lines(const struct forecast *fc, int width, struct arena *ar)
+{
+	struct writer wr = { .ar = ar, .width = width };
+
+	add_table(&wr, fc);
 	return take_lines(&wr);
 }

@@ -159,6 +159,13 @@ static bool put_first_finding(const struct plan_finding *finding, void *out)
 	return false;
 }
 
+static bool is_running(const struct item *it)
+{
+	const struct plan_form *form = it->view ? it->view->form : NULL;
+
+	return form && it->of && plan_entry_runs_well(form->ed, it->of);
+}
+
 static struct value get_finding(const struct item *it)
 {
 	static const enum cell_style styles[] = { CELL_DIM, CELL_DEGRADED, CELL_WRONG };
@@ -166,6 +173,8 @@ static struct value get_finding(const struct item *it)
 	enum severity severity = effect_of(it).severity;
 	struct strbuf sb;
 
+	if (is_running(it))
+		return value_ranked(SEVERITY_INFO, CELL_BUSY, "moving as planned");
 	strbuf_init(&sb);
 	if (it->of && it->form != FORM_ORDER)
 		plan_check_entry(checked->ck, checked->at, put_first_finding, &sb);
@@ -174,7 +183,7 @@ static struct value get_finding(const struct item *it)
 
 static struct value get_severity(const struct item *it)
 {
-	return value_text(severity_name(effect_of(it).severity));
+	return value_text(severity_name(is_running(it) ? SEVERITY_INFO : effect_of(it).severity));
 }
 
 static struct value is_outdated(const struct item *it)

@@ -11,6 +11,7 @@
 
 enum {
 	LARGE_PLAN = 2500, /* partitions; a pass over more would delay a key */
+	ANY_TIME_MS = 3600 * 1000,
 	CHECK_PAUSE_MS = 1000,
 	ENTRIES_PER_MS = 20, /* on average, while the cluster keeps changing */
 	KEY_PAUSE_MS = 1000, /* many rows are listed again only between bursts of keys */
@@ -71,6 +72,20 @@ static int64_t update_throttle(struct plan_form *form)
 	return rate;
 }
 
+bool plan_form_accepts_time(struct plan_form *form)
+{
+	struct plan_settings before = form->fa.settings;
+	struct arena *ar = arena_new(0);
+	bool has_rate;
+
+	form->fa.settings.throttle = 0;
+	form->fa.settings.within = ANY_TIME_MS;
+	has_rate = forecast_of(form->ed->check, ar).throttle > 0;
+	form->fa.settings = before;
+	arena_free(&ar);
+	return has_rate;
+}
+
 bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err *err)
 {
 	struct plan_settings before = form->fa.settings;
@@ -98,6 +113,7 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	form->has_chosen_throttle = form->options.throttle > 0 || form->options.within > 0;
 	form->path[0] = '\0';
 	form->is_saved = form->shows_all = form->is_stale = false;
+	form->progress = plan_progress_of(ed);
 	form->first_broker = 0;
 	form->version++;
 	form->rows_gen++;
@@ -117,6 +133,8 @@ static bool is_large(const struct plan_form *form)
 void plan_form_edited(struct plan_form *form, size_t n)
 {
 	form->is_saved = false;
+	form->is_stale |= form->progress.phase != PLAN_NOT_RUNNING;
+	form->progress = is_large(form) ? (struct plan_progress){ 0 } : plan_progress_of(form->ed);
 	form->version++;
 	form->rows_gen += n > 1 || !is_large(form);
 }
@@ -125,6 +143,7 @@ static void finish_check(struct plan_form *form)
 {
 	form->rows_gen += form->is_checking;
 	form->is_checking = false;
+	form->progress = plan_progress_of(form->ed);
 	form->version++;
 	update_throttle(form);
 }
@@ -142,6 +161,11 @@ void plan_form_check(struct plan_form *form)
 		start_check(form);
 	plan_check_work(form->ed->check, SIZE_MAX);
 	finish_check(form);
+}
+
+bool plan_form_has_started(const struct plan_form *form)
+{
+	return form->progress.phase != PLAN_NOT_RUNNING && form->progress.n_errors == 0;
 }
 
 bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_shown, mono_ms now)
@@ -200,8 +224,11 @@ void plan_describe_step(struct view *view, int step)
 	static const char *const steps[] = { "Goal", "Plan", "Check", "Run", "Verify", NULL };
 	const struct plan_form *form = view->form;
 	struct table *tb = &view->page.tb;
+	enum plan_phase phase = form->is_typing ? PLAN_NOT_RUNNING : form->progress.phase;
 	struct plan_totals totals;
 
+	if (step > 1 && phase != PLAN_NOT_RUNNING)
+		step = phase == PLAN_DONE ? 5 : 4;
 	for (int i = 1; steps[i - 1]; i++)
 		view_title(view, i == step ? "%s[%d %s]" : "%s%d %s", i > 1 ? " > " : "", i,
 			steps[i - 1]);
@@ -213,8 +240,12 @@ void plan_describe_step(struct view *view, int step)
 			view->page.width < 104 ? 16 : PLAN_NAME_MAX, 0, false,
 			arena_alloc(view->page.text, TABLE_CUT_MAX)),
 		form->is_saved ? "saved" : "not saved");
-	view_line(view, totals.n_errors > 0 ? CELL_WRONG : CELL_NORMAL, "%s",
-		plan_summary_text(&totals, view->page.text));
+	if (phase != PLAN_NOT_RUNNING)
+		view_line(view, form->progress.n_errors > 0 ? CELL_WRONG : CELL_NORMAL, "%s",
+			plan_progress_text(&form->progress, view->page.text));
+	else
+		view_line(view, totals.n_errors > 0 ? CELL_WRONG : CELL_NORMAL, "%s",
+			plan_summary_text(&totals, view->page.text));
 	if (form->draft_error.code && !form->is_saved)
 		view_line(view, CELL_WRONG, "Can't keep a draft, so press w to save the plan: %s",
 			form->draft_error.text);

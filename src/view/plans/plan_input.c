@@ -98,6 +98,18 @@ static const char *path_of(const struct disks *ds, const char *name, struct aren
 	return str_same(name, "any") ? NULL : name;
 }
 
+const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar)
+{
+	size_t colon = strcspn(text, ":");
+	const char *path;
+	int64_t id;
+
+	if (!text[colon] || !str_to_i64(arena_strndup(ar, text, colon), 0, INT32_MAX, &id))
+		return text;
+	path = path_of(disks_of(cl, (int32_t)id), text + colon + 1, ar);
+	return path ? arena_printf(ar, "%d:%s", (int)id, path) : text;
+}
+
 static bool read_dir(struct plan_editor *ed, const struct plan_entry *entry, const char *word,
 	const char **dirs, struct err *err)
 {

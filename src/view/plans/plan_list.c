@@ -222,6 +222,8 @@ static size_t describe_rows(struct view *view)
 	view_empty(view,
 		"No partition changes. Press c to see the findings, a to show all partitions, or "
 		"Esc to choose another goal.");
+	if (plan_form_has_started(view->form))
+		view_empty(view, "No partition is left to move. Press a to show all partitions.");
 	if (last)
 		measure_ids(rows, last->replicas, last->n_replicas);
 	return fit_column(view, "topic", rows->topic_columns, TOPIC_COLUMNS + spare / 2) +

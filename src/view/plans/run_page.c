@@ -92,16 +92,62 @@ static void put_step(struct view *view, const char *action, const char *heading)
 	strbuf_fini(&command);
 }
 
-static void describe(struct view *view)
+static bool names_dir_of_added_replica(const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n; i++) {
+		const struct plan_entry *entry = &plan->v[i];
+
+		for (size_t k = 0; k < entry->n_replicas; k++)
+			if (plan_dir(entry, k) &&
+				!ids_has(entry->from, entry->n_from, entry->replicas[k]))
+				return true;
+	}
+	return false;
+}
+
+static bool changes_preferred_leader(const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n; i++) {
+		const struct plan_entry *entry = &plan->v[i];
+
+		if (entry->n_replicas > 0 && entry->n_from > 0 &&
+			entry->from[0] != entry->replicas[0])
+			return true;
+	}
+	return false;
+}
+
+static bool put_stall_warning(const struct plan_finding *finding, void *ctx)
+{
+	struct view *view = ctx;
+	struct page *pg = &view->page;
+
+	if (!str_same(finding->kind, "dir-move-may-stall") || !finding->text)
+		return true;
+	page_text(pg, "", arena_printf(pg->text, "Warning: %s", finding->text), CELL_DEGRADED);
+	if (view->form->progress.phase == PLAN_NOT_RUNNING &&
+		names_dir_of_added_replica(view->form->ed->plan))
+		page_text(pg, "",
+			"To set all log dirs to any, go back to step 2 and press A and D.",
+			CELL_DEGRADED);
+	page_gap(pg);
+	return false;
+}
+
+static void put_start(struct view *view)
 {
 	struct page *pg = &view->page;
 
-	plan_describe_step(view, 4);
-	if (plan_check_totals(view->form->ed->check).n_errors > 0) {
+	if (plan_form_has_started(view->form)) {
 		page_text(pg, "",
-			"The cluster has changed, and the plan now has errors. If you have started "
-			"the plan, that is expected while its partitions move. If not, press Esc "
-			"to see the errors.",
+			view->form->progress.phase == PLAN_DONE
+				? "No partition is left to move."
+				: "Kafka moves the partitions, also if you quit kafops.",
+			CELL_NORMAL);
+	} else if (plan_check_totals(view->form->ed->check).n_errors > 0) {
+		page_text(pg, "",
+			"The cluster has changed, and the plan now has errors. Press Esc to see "
+			"them.",
 			CELL_WRONG);
 	} else {
 		view_line(view, CELL_NORMAL,
@@ -109,13 +155,37 @@ static void describe(struct view *view)
 		put_step(view, "execute",
 			"Start all moves. Keep the output: it has the plan that undoes them.");
 	}
+}
+
+/* The check of a large plan ends some time after the cluster's change. */
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	uint64_t *version = view->state, before = *version;
+
+	*version = view->form->version;
+	return *version != before;
+}
+
+static void describe(struct view *view)
+{
+	enum plan_phase phase = view->form->progress.phase;
+	struct page *pg = &view->page;
+
+	plan_describe_step(view, 4);
+	plan_check_skim(view->form->ed->check, 1, put_stall_warning, view);
+	put_start(view);
 	page_gap(pg);
 	put_step(view, "verify",
 		"Repeat this until all moves are complete. It then removes the throttle rates of "
 		"all brokers, also rates that others have set.");
 	page_gap(pg);
-	page_text(pg, "", "At the end, press E in topics to elect the new preferred leaders.",
-		CELL_NORMAL);
+	if (phase != PLAN_DONE)
+		page_text(pg, "", "Press 5 to follow the moves, and 7 to return.", CELL_NORMAL);
+	if (changes_preferred_leader(view->form->ed->plan))
+		page_text(pg, "",
+			"At the end, elect the new preferred leaders: in the overview, press E on "
+			"the line \"Not preferred\". This needs --operate.",
+			CELL_NORMAL);
 	if (needs_zookeeper(view->cl))
 		page_text(pg, "", "With the tool of Kafka 2.6 or newer, leave out --zookeeper.",
 			CELL_NORMAL);
@@ -124,7 +194,7 @@ static void describe(struct view *view)
 			"Kafka's version is unknown. The tool of Kafka 2.5 or older also needs "
 			"--zookeeper.",
 			CELL_DEGRADED);
-	if (view->cl->reassigning.n > 0 && !needs_zookeeper(view->cl))
+	if (phase == PLAN_NOT_RUNNING && view->cl->reassigning.n > 0 && !needs_zookeeper(view->cl))
 		page_text(pg, "",
 			"Partitions are moving now. To start more moves next to them, add "
 			"--additional.",
@@ -134,7 +204,9 @@ static void describe(struct view *view)
 const struct view_type run_page = {
 	.tab = "plan",
 	.where = IN_RUN,
-	.asks = ASK_REASSIGNING,
+	.asks = ASK_DISKS | ASK_REASSIGNING,
+	.state_size = sizeof(uint64_t),
+	.is_outdated = is_outdated,
 	.describe_on = VIEW_ANY_CHANGE,
 	.describe = describe,
 	.copy = copy,

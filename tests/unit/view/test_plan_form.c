@@ -341,6 +341,69 @@ static void the_commands_fit_the_version_of_kafka(void **state)
 	assert_has(shown(&run_page, ""), "--zookeeper zk:2181/k");
 }
 
+static void a_running_plan_is_no_error(void **state)
+{
+	edit(a0, "1,4");
+	edit(a1, "2,5");
+	fixture_plan_topic(fp, "a", "1,4,2 2,5", 1000);
+	fixture_plan_partition(fp, "a", 0)->adding = 1 << 1;
+	fixture_plan_partition(fp, "a", 0)->removing = 1 << 2;
+	change_cluster();
+	assert_null(strstr(shown(&plan_list, ""), "error"));
+	assert_string_equal(view->head[0].text, "This plan is running: 1 moving, 1 done");
+	edit(a0, "1,6");
+	change_cluster();
+	assert_has(shown(&plan_list, ""), "error");
+	edit(a0, "1,7");
+	fixture_plan_topic(fp, "a", "1,7 2,5", 1000);
+	change_cluster();
+	shown(&plan_list, "");
+	assert_has(view->head[0].text, "The cluster matches the plan");
+}
+
+static void a_copy_to_the_planned_log_dir_is_a_running_plan(void **state)
+{
+	assert_true(plan_input_dirs(form.ed, a0, "1:d2", NULL));
+	commit(1);
+	fixture_plan_partition(fp, "a", 0)->future = 1;
+	change_cluster();
+	assert_null(strstr(shown(&run_page, ""), "--execute"));
+	assert_has(view->head[0].text, "running: 1 moving");
+}
+
+static void step_4_gives_only_the_advice_that_applies(void **state)
+{
+	fixture_plan_broker(fp, 1)->version = "2.8";
+	edit(a0, "1,4");
+	change_cluster();
+	assert_null(strstr(shown(&run_page, ""), "elect"));
+	assert_null(strstr(shown(&run_page, ""), "A and D"));
+	edit(a0, "4,1");
+	assert_true(plan_input_dirs(form.ed, a0, "1:d2 4:d2", NULL));
+	commit(1);
+	change_cluster();
+	assert_has(shown(&run_page, ""), "--operate");
+	assert_has(shown(&run_page, ""), "Warning: ");
+	assert_has(shown(&run_page, ""), "A and D");
+}
+
+static void many_errors_leave_room_for_the_time(void **state)
+{
+	const char *text, *time;
+	size_t n_lines = 0;
+
+	fixture_plan_broker(fp, 4)->is_down = true;
+	edit(a0, "4,99,1,1");
+	edit(a1, "4,99,1,1");
+	edit(b0, "4,99,1,1");
+	change_cluster();
+	text = shown(&check_page, "");
+	assert_has(text, "Time ");
+	for (time = strstr(text, "Time "); text < time; text++)
+		n_lines += *text == '\n';
+	assert_in_range(n_lines, 3, 15);
+}
+
 #define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
 
 int main(void)
@@ -361,6 +424,10 @@ int main(void)
 		TEST(a_draft_of_format_1_is_read_and_written_unchanged),
 		TEST(the_matrix_reaches_the_last_of_60_brokers),
 		TEST(the_commands_fit_the_version_of_kafka),
+		TEST(many_errors_leave_room_for_the_time),
+		TEST(a_running_plan_is_no_error),
+		TEST(a_copy_to_the_planned_log_dir_is_a_running_plan),
+		TEST(step_4_gives_only_the_advice_that_applies),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
