@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -101,6 +100,16 @@ struct draftfile *draftfile_open(const char *path, struct err *err)
 	return mem_dup(&df, sizeof(df));
 }
 
+static bool copy_records(const struct draftfile *df, int fd)
+{
+	size_t size = (size_t)df->size;
+	char *text = mem_zalloc(size + 1);
+	bool is_ok = pread(df->fd, text, size, 0) == df->size && fd_write_all(fd, text, size);
+
+	mem_free(&text);
+	return is_ok;
+}
+
 /* The open file still has the content of a draft that was removed. */
 static bool recreate(struct draftfile *df, struct err *err)
 {
@@ -115,13 +124,11 @@ static bool recreate(struct draftfile *df, struct err *err)
 	if (fd < 0)
 		return fail(df->path, err);
 	try_lock(fd, LOCK_EX);
-	for (off_t at = 0; at < df->size;) {
-		if (sendfile(fd, df->fd, &at, (size_t)(df->size - at)) <= 0) {
-			fail(df->path, err);
-			unlink(df->path);
-			close(fd);
-			return false;
-		}
+	if (!copy_records(df, fd)) {
+		fail(df->path, err);
+		unlink(df->path);
+		close(fd);
+		return false;
 	}
 	close(df->fd);
 	df->fd = fd;

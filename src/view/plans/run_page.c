@@ -92,19 +92,6 @@ static void put_step(struct view *view, const char *action, const char *heading)
 	strbuf_fini(&command);
 }
 
-static bool names_dir_of_added_replica(const struct plan *plan)
-{
-	for (size_t i = 0; i < plan->n; i++) {
-		const struct plan_entry *entry = &plan->v[i];
-
-		for (size_t k = 0; k < entry->n_replicas; k++)
-			if (plan_dir(entry, k) &&
-				!ids_has(entry->from, entry->n_from, entry->replicas[k]))
-				return true;
-	}
-	return false;
-}
-
 static bool changes_preferred_leader(const struct plan *plan)
 {
 	for (size_t i = 0; i < plan->n; i++) {
@@ -117,21 +104,24 @@ static bool changes_preferred_leader(const struct plan *plan)
 	return false;
 }
 
-static bool put_stall_warning(const struct plan_finding *finding, void *ctx)
-{
-	struct view *view = ctx;
-	struct page *pg = &view->page;
+struct dir_warnings {
+	struct page *pg;
+	bool is_unsafe;
+};
 
-	if (!str_same(finding->kind, "dir-move-may-stall") || !finding->text)
-		return true;
-	page_text(pg, "", arena_printf(pg->text, "Warning: %s", finding->text), CELL_DEGRADED);
-	if (view->form->progress.phase == PLAN_NOT_RUNNING &&
-		names_dir_of_added_replica(view->form->ed->plan))
-		page_text(pg, "",
-			"To set all log dirs to any, go back to step 2 and press A and D.",
+static bool put_dir_warning(const struct plan_finding *finding, void *ctx)
+{
+	struct dir_warnings *warnings = ctx;
+	struct page *pg = warnings->pg;
+	bool is_unsafe = str_same(finding->kind, "named-dir-unsafe");
+
+	warnings->is_unsafe |= is_unsafe;
+	if (finding->text && (is_unsafe || str_same(finding->kind, "dir-move-may-stall"))) {
+		page_text(pg, "", arena_printf(pg->text, "Warning: %s", finding->text),
 			CELL_DEGRADED);
-	page_gap(pg);
-	return false;
+		page_gap(pg);
+	}
+	return true;
 }
 
 static void put_start(struct view *view)
@@ -170,17 +160,24 @@ static void describe(struct view *view)
 {
 	enum plan_phase phase = view->form->progress.phase;
 	struct page *pg = &view->page;
+	struct dir_warnings warnings = { .pg = pg };
 
 	plan_describe_step(view, 4);
-	plan_check_skim(view->form->ed->check, 1, put_stall_warning, view);
+	plan_check_skim(view->form->ed->check, 1, put_dir_warning, &warnings);
+	if (warnings.is_unsafe && phase == PLAN_NOT_RUNNING) {
+		page_text(pg, "",
+			"To get the commands, press Esc twice, then A and D. This sets all log "
+			"dirs to any, and also removes moves between log dirs from the plan. Press "
+			"u to undo it.",
+			CELL_NORMAL);
+		return;
+	}
 	put_start(view);
 	page_gap(pg);
 	put_step(view, "verify",
 		"Repeat this until all moves are complete. It then removes the throttle rates of "
 		"all brokers, also rates that others have set.");
 	page_gap(pg);
-	if (phase != PLAN_DONE)
-		page_text(pg, "", "Press 5 to follow the moves, and 7 to return.", CELL_NORMAL);
 	if (changes_preferred_leader(view->form->ed->plan))
 		page_text(pg, "",
 			"At the end, elect the new preferred leaders: in the overview, press E on "

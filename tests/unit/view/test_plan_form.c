@@ -384,7 +384,6 @@ static void step_4_gives_only_the_advice_that_applies(void **state)
 	change_cluster();
 	assert_has(shown(&run_page, ""), "--operate");
 	assert_has(shown(&run_page, ""), "Warning: ");
-	assert_has(shown(&run_page, ""), "A and D");
 }
 
 static void many_errors_leave_room_for_the_time(void **state)
