@@ -173,13 +173,16 @@ static bool prepare(struct batch_job *job, struct err *err)
 
 static void save(struct batch_job *job, const char *path)
 {
+	const char *remark = job->plan->plan->n > 0
+		? ""
+		: ". It has no partitions, so kafops and Kafka's tool will refuse the file";
 	struct err err;
 
 	err_init(&err);
 	if (job->is_refused)
 		batch_warn(job, "%s was not written, because the plan has errors", path);
 	else if (planfile_save(path, true, job->plan->plan, &err))
-		batch_note(job, arena_printf(job->ar, "saved the plan in %s", path));
+		batch_note(job, arena_printf(job->ar, "saved the plan in %s%s", path, remark));
 	else
 		batch_fail(job, err.text);
 }

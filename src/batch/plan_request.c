@@ -71,6 +71,7 @@ static bool parse_goal(struct goal *goal, int source, const struct options *opt,
 	goal->start = (int32_t)opt->start;
 	goal->shift = (int32_t)opt->shift;
 	goal->ignores_racks = opt->ignores_racks;
+	goal->any_log_dir = opt->any_log_dir;
 	return true;
 }
 
@@ -170,6 +171,8 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	rq->goal.topics = job->pattern || opt->topics_file ? &rq->topics : NULL;
 	if (!opt->plan_file && !plan_has_error(rq->plan))
 		goal_plan(rq->plan, &rq->goal, &rq->facts);
+	else if (opt->any_log_dir)
+		plan_use_any_dirs(rq->plan, job->cl);
 	if (opt->output_file)
 		plan_add_origins(rq->plan, job->cl);
 	check_cluster_id(rq->plan, job);

@@ -160,6 +160,10 @@ def moving_partition(cluster):
     wait("the move", lambda: 2 in cluster.replicas("moving"))
     back = plan_text(entry("moving", [1]))
     refused(cluster, "already-moving", back, "existing")
+    with claim("already-moving: the check sees the move without ZooKeeper too"):
+        status, answer = cluster.kafops("--reassignment-json-file", PLAN, "--from", "brokers",
+                                        "--bootstrap-server", cluster.servers)
+        equal((status, answer["findings"][0]["kind"]), (3, "already-moving"))
     if cluster.version >= "2.6":
         with claim("already-moving: with --additional, Kafka silently ends the other move"):
             force(cluster, "already-moving", back, tool=["--additional"])

@@ -32,6 +32,7 @@ struct goal {
 	const struct strset *topics; /* only these may move; borrowed; NULL: all */
 	int32_t start, shift;        /* of Kafka's layout; -1: kafops chooses */
 	bool ignores_racks;          /* in Kafka's layout */
+	bool any_log_dir;            /* Kafka chooses the log dirs of added replicas */
 };
 
 /* The option's name: "drain", "replication-factor", "broker-list". */

@@ -35,6 +35,7 @@ struct forecast {
 	int64_t throttle;  /* that the times assume: given, or chosen for `within`; 0: none */
 	int64_t proposed_throttle;
 	int64_t seconds_min, seconds_max;
+	bool is_blocked;     /* a move waits for a replica or a leader, so the times are unknown */
 	bool never;          /* a copy can't catch up with the producers */
 	int64_t lowest_rate; /* with `never`: the rate with which every copy would catch up */
 	/* With `never` the rate that is too low, else the lowest that is set already, if any. */

@@ -29,6 +29,7 @@ struct plan_finding {
 	uint32_t line, column;     /* 0: none */
 	const char *text;  /* sentences: what, why, what to do. Without partition and position */
 	const char *brief; /* a few words for a row of the form: "broker 2 twice"; may be NULL */
+	size_t n_staying;  /* replicas that a drain leaves on `broker`, as the text explains */
 };
 
 struct plan {

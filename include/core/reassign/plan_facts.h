@@ -6,6 +6,7 @@
 #include "core/cluster/cluster.h"
 #include "core/cluster/kafka_version.h"
 #include "core/reassign/plan.h"
+#include "core/reassign/plan_moves.h"
 
 enum { PLAN_FILL_PERCENT = 85, PLAN_FULL_PERCENT = 95 };
 
@@ -47,8 +48,10 @@ int64_t plan_partition_bytes(
 uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX]);
 /* The present replicas are neither the entry's `from` nor its target. `pt` may be NULL. */
 bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt);
-/* How many replicas Kafka is moving off the broker now. */
-size_t plan_leaving_replicas(const struct cluster *cl, int32_t broker);
+/* Leaves the log dirs of all added replicas to Kafka. */
+void plan_use_any_dirs(struct plan *plan, const struct cluster *cl);
+/* The live brokers whose registration, and so their rack, is unknown. The caller frees the list. */
+struct ids plan_unknown_racks(const struct cluster *cl);
 /* NULL if the rack is unknown, missing or empty. `br` may be NULL. */
 const char *plan_rack(const struct broker *br);
 /* False if the name of the future replica's folder would be too long for a file system. */

@@ -56,7 +56,7 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 	struct placement *pm = &gc->pm;
 	int32_t id = gc->goal->brokers.v[nth];
 	int node = (int)cluster_broker_place(gc->cl, id);
-	size_t n_leaving = plan_leaving_replicas(gc->cl, id), n_unselected = 0;
+	size_t n_leaving = (size_t)pm->nodes[node].n_leaving, n_unselected = 0;
 
 	pm->nodes[node].is_open = false;
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
@@ -75,11 +75,14 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 			"before you stop the broker.",
 			n_leaving, n_leaving == 1 ? "" : "s", id)
 			->broker = id;
-	if (n_unselected > 0)
-		plan_report(gc->plan, NULL, SEVERITY_INFO, "not-selected",
+	if (n_unselected > 0) {
+		struct plan_finding *fi = plan_report(gc->plan, NULL, SEVERITY_INFO, "not-selected",
 			"Broker %d keeps %zu replica%s of topics that aren't selected.", id,
-			n_unselected, n_unselected == 1 ? "" : "s")
-			->broker = id;
+			n_unselected, n_unselected == 1 ? "" : "s");
+
+		fi->broker = id;
+		fi->n_staying = n_unselected;
+	}
 }
 
 void goal_drain(struct goal_context *gc)
@@ -135,36 +138,69 @@ static void remove_replica(struct placement *pm, struct replica *re)
 	part->leader = 0;
 }
 
+/* If the preferred leader is removed, the first in-sync replica takes its place. */
+static void shrink(struct goal_context *gc, struct part *part)
+{
+	int preferred = part->replicas[0].node;
+
+	while (part->n > gc->goal->factor)
+		remove_replica(&gc->pm, most_dispensable(gc, part, 0));
+	for (int i = 0; part->replicas[0].node != preferred && i < part->n; i++)
+		if (ids_has(part->pt->isr, part->pt->n_isr, id_of(gc, part->replicas[i].node))) {
+			placement_set_leader(&gc->pm, part, i);
+			return;
+		}
+}
+
 void goal_set_factor(struct goal_context *gc)
 {
 	struct placement *pm = &gc->pm;
-	struct replicas leaders = placement_select(pm, replica_leads);
+	bool has_surplus = false;
 
-	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
 		if (!part->is_fixed && part->n != gc->goal->factor)
 			part->is_fixed = goal_skips_deletion(gc, part->tp);
-	for (size_t i = 0; i < leaders.n; i++) {
-		struct part *part = leaders.v[i]->part;
-
-		while (!part->is_fixed && part->n > gc->goal->factor)
-			remove_replica(pm, most_dispensable(gc, part, 0));
 		while (!part->is_fixed && part->n < gc->goal->factor)
 			placement_add_replica(pm, part, NOWHERE);
+		has_surplus |= part->n > gc->goal->factor;
+	}
+	if (has_surplus) {
+		struct replicas leaders = placement_select(pm, replica_leads);
+
+		for (size_t i = 0; i < leaders.n; i++)
+			shrink(gc, leaders.v[i]->part);
 	}
 	place_replicas(pm);
+}
+
+static bool has_dead_replica(const struct placement *pm, const struct part *part)
+{
+	for (int i = 0; i < part->n; i++)
+		if (!pm->nodes[part->replicas[i].home].is_up)
+			return true;
+	return part->pt->reported && part->pt->reported->n_offline > 0;
 }
 
 /* For goals that need no particular partition: leaves alone those that can't move now. */
 static void exclude_busy_partitions(struct goal_context *gc)
 {
-	size_t n = 0;
+	size_t n = 0, n_dead = 0;
 
 	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++)
 		if (!part->is_fixed &&
 			(part->tp->deleting || part->pt->flags & (PT_MOVING | PT_OFFLINE))) {
 			part->is_fixed = true;
 			n++;
+		} else if (!part->is_fixed && has_dead_replica(&gc->pm, part)) {
+			part->is_fixed = true;
+			n_dead++;
 		}
+	if (n_dead > 0)
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
+			"The plan leaves out %zu partition%s with a replica on a broker that is "
+			"down or in an offline log dir. A move would wait for that replica. Repair "
+			"or drain the broker, then plan again.",
+			n_dead, n_dead == 1 ? "" : "s");
 	if (n > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"The plan leaves out %zu %s moving, offline or queued for deletion.", n,
@@ -204,7 +240,7 @@ static void keep_unplaced_replicas(struct goal_context *gc)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "racks-not-fixed",
 			"Replicas still share a rack in %zu partition%s, such as %s-%d. The "
 			"brokers in the other racks are down, have an offline log dir or would be "
-			"more than %d%% full.",
+			"more than %d %% full.",
 			n, n == 1 ? "" : "s", example->tp->name, example->pt->id,
 			plan_fill_percent(gc->fa));
 }
@@ -212,7 +248,7 @@ static void keep_unplaced_replicas(struct goal_context *gc)
 void goal_fix_racks(struct goal_context *gc)
 {
 	struct placement *pm = &gc->pm;
-	struct ids racks = { 0 };
+	struct ids racks = { 0 }, unknown = plan_unknown_racks(gc->cl);
 
 	exclude_busy_partitions(gc);
 	for (int i = 0; i < pm->n_nodes; i++) {
@@ -221,13 +257,19 @@ void goal_fix_racks(struct goal_context *gc)
 		else
 			pm->nodes[i].is_open = false; /* a copy there may gain nothing */
 	}
-	if (racks.n == 0)
+	if (unknown.n > 0)
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "rack-unknown",
+			"The rack of %u broker%s is unknown, so replicas may still share a rack. "
+			"Plan again when kafops can read the registrations in /brokers/ids.",
+			unknown.n, unknown.n == 1 ? "" : "s");
+	else if (racks.n == 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "rack-unknown",
 			"No broker has a rack. Set broker.rack on every broker.");
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		if (!part->is_fixed && part->crowding > 0)
 			free_crowded_replicas(gc, part, &racks);
 	ids_fini(&racks);
+	ids_fini(&unknown);
 	pm->needs_own_rack = true;
 	place_replicas(pm);
 	keep_unplaced_replicas(gc);
@@ -254,9 +296,10 @@ static void balance_leaders(struct goal_context *gc)
 	if (spread_leaders(&gc->pm) > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "leaders-not-balanced",
 			"No order of the replicas gives every broker %d to %d preferred leaders, "
-			"because a broker can only lead where it has an in-sync replica. The plan "
-			"comes as close as possible.",
-			(int)band.low, (int)band.high);
+			"because %sa broker can only lead where it has an in-sync replica. The "
+			"plan comes as close as possible.",
+			(int)band.low, (int)band.high,
+			gc->goal->topics ? "only the selected topics may change, and " : "");
 }
 
 void goal_spread_leaders(struct goal_context *gc)
@@ -284,6 +327,9 @@ void goal_add(struct goal_context *gc)
 	if (!can_receive(gc, &gc->goal->brokers))
 		return;
 	prepare_balance(gc);
+	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++)
+		if (node->is_silent && !ids_has(gc->goal->brokers.v, gc->goal->brokers.n, node->id))
+			node->is_open = false;
 	if (!balance_loads(&gc->pm))
 		goal_report_unbalanced(gc, "brokers", "Rack spread, large partitions, full disks");
 	if (!gc->pm.counts_replicas)

@@ -23,6 +23,8 @@ static void read_broker(struct goal_context *gc, int at)
 	node->id = br->id;
 	node->is_up = cluster_broker_alive(gc->cl, br->id) == KNOW_PRESENT;
 	node->is_open = node->is_up && !(br->disks && disks_offline(br->disks));
+	node->is_silent =
+		gc->cl->n_disks > 0 && (!br->disks || cluster_broker_is_silent(gc->cl, br));
 	for (int i = 0; rack && i < node->rack; i++)
 		if (str_same(rack, plan_rack(gc->cl->brokers[i])))
 			node->rack = i;
@@ -72,18 +74,14 @@ static void read_partition(struct goal_context *gc, const struct topic *tp,
 	part->crowding = placement_crowding(&gc->pm, part);
 }
 
-/* Copies that are in progress will take more room than they have taken so far. */
-static void reserve_room(struct goal_context *gc, const struct part *part)
+static void read_pending_log(const struct pending_log *log, void *ctx)
 {
-	for (size_t i = 0; i < part->pt->n_adding; i++) {
-		int32_t id = partition_adding(part->pt)[i];
-		const struct disk_replica *log =
-			cluster_disk_replica(gc->cl, id, part->tp->name, part->pt->id, false, NULL);
+	struct goal_context *gc = ctx;
+	struct node *node = &gc->pm.nodes[node_of(gc, log->br->id)];
 
-		if (log)
-			gc->pm.nodes[node_of(gc, id)].disks[log->dir].room -=
-				above(part->bytes, larger(log->size_bytes, 0));
-	}
+	node->n_leaving += log->type == LOG_LEAVES_BROKER;
+	if (log->type == LOG_ARRIVES && log->dir >= 0)
+		goal_reserve_room(&node->disks[log->dir], log->bytes);
 }
 
 static bool is_on_unread_broker(const struct goal_context *gc, const struct part *part)
@@ -113,7 +111,6 @@ static void read_sizes(struct goal_context *gc)
 		part->bytes = bytes;
 		total += bytes * n;
 		pm->mean_bytes += bytes;
-		reserve_room(gc, part);
 	}
 	pm->counts_replicas |= total == 0;
 	pm->mean_bytes = larger(pm->mean_bytes / larger((int64_t)pm->n_parts, 1), MEAN_BYTES_MIN);
@@ -130,11 +127,16 @@ static void report_missing_racks(struct goal_context *gc)
 {
 	struct ids without = { 0 };
 	struct strbuf list;
+	bool has_racks = false;
 
-	for (int i = 0; i < gc->pm.n_nodes; i++)
-		if (gc->pm.nodes[i].is_up && !plan_rack(gc->cl->brokers[i]))
-			ids_push(&without, gc->pm.nodes[i].id);
-	if (without.n > 0 && without.n < cluster_brokers_up(gc->cl)) {
+	for (int i = 0; i < gc->pm.n_nodes; i++) {
+		const struct broker *br = gc->cl->brokers[i];
+
+		has_racks |= br->up && plan_rack(br);
+		if (br->up && br->has_info && !plan_rack(br))
+			ids_push(&without, br->id);
+	}
+	if (without.n > 0 && has_racks) {
 		strbuf_init(&list);
 		ids_put(&list, &without, 10);
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "rack-unknown",
@@ -153,12 +155,14 @@ void broker_placement_read(struct goal_context *gc)
 	placement_init(&gc->pm, cl->n_brokers, cl->n_partitions);
 	for (int i = 0; i < gc->pm.n_nodes; i++)
 		read_broker(gc, i);
+	plan_each_pending_log(cl, read_pending_log, gc);
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
 		bool is_selected = goal_selects(gc, tp);
 
 		for (size_t p = 0; p < tp->n_parts; p++)
-			read_partition(gc, tp, &tp->parts[p], is_selected);
+			read_partition(gc, tp, plan_partition(cl, tp, &tp->parts[p], gc->pm.ar),
+				is_selected);
 	}
 	if (gc->goal->kind != GOAL_SPREAD_LEADERS) {
 		read_sizes(gc);

@@ -32,6 +32,11 @@ struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struc
 	return disk;
 }
 
+void goal_reserve_room(struct disk *disk, int64_t bytes)
+{
+	disk->room = larger(disk->room - bytes, -1);
+}
+
 void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry,
 	const struct replica *re, const char *what)
 {
@@ -39,7 +44,7 @@ void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry
 	bool is_sized = plan_partition_bytes(gc->cl, re->part->tp, re->part->pt) >= 0;
 
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
-		"Can't place %s (%s): every log dir that could take it would be more than %d%% "
+		"Can't place %s (%s): every log dir that could take it would be more than %d %% "
 		"full. Free disk space or add capacity, then plan again.",
 		what, is_sized ? units_bytes(size, re->part->bytes) : "size unknown",
 		plan_fill_percent(gc->fa))
@@ -60,7 +65,7 @@ void goal_report_unbalanced(struct goal_context *gc, const char *what, const cha
 			most = larger(most, node->load);
 		}
 	plan_report(gc->plan, NULL, SEVERITY_WARNING, "not-balanced",
-		"kafops found no plan that brings all %s within 5%% of the mean. They end with %s "
+		"kafops found no plan that brings all %s within 5 %% of the mean. They end with %s "
 		"to %s%s. %s or partitions that may not move prevent a closer balance.",
 		what, format(low, least), format(high, most),
 		pm->counts_replicas ? " replicas" : "", causes);

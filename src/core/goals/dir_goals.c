@@ -82,6 +82,7 @@ static bool read_log(
 	int64_t bytes = larger(log->size_bytes, 0);
 	int32_t ids[REPLICAS_MAX];
 
+	pt = plan_partition(dc->gc->cl, tp, pt, dc->gc->plan->ar);
 	if (!pt || !ids_has(ids, plan_present_replicas(pt, ids), dc->br->id)) {
 		dc->pm->nodes[log->dir].load += bytes;
 		return false;
@@ -95,10 +96,15 @@ static bool read_log(
 		part->is_fixed |=
 			future || tp->deleting || pt->flags & PT_MOVING || !part->can_name_dir;
 	placement_add_replica(dc->pm, part, future ? future->dir : log->dir);
-	if (future)
-		dc->pm->nodes[future->dir].disks->room -=
-			above(bytes, larger(future->size_bytes, 0));
 	return !future && !part->is_fixed;
+}
+
+static void read_pending_log(const struct pending_log *log, void *ctx)
+{
+	struct dir_context *dc = ctx;
+
+	if (log->br == dc->br && log->type == LOG_ARRIVES && log->dir >= 0)
+		goal_reserve_room(dc->pm->nodes[log->dir].disks, log->bytes);
 }
 
 static void read_broker(struct dir_context *dc)
@@ -119,6 +125,7 @@ static void read_broker(struct dir_context *dc)
 		node->disks = placement_array(dc->pm, 1, struct disk);
 		node->disks[0] = goal_disk(dc->gc, dc->br->id, &ds->dirs[i]);
 	}
+	plan_each_pending_log(dc->gc->cl, read_pending_log, dc);
 	for (const struct disk_replica *log = ds->replicas; log != end; log++) {
 		bool has_future = log + 1 != end && log[1].is_future &&
 			log[1].partition == log->partition && log[1].topic == log->topic;
@@ -216,7 +223,7 @@ static size_t write_entry(struct plan *plan, const struct dir_move *moves, size_
 	struct plan_entry entry = { moves->tp->name, ids, dirs, ids, .partition = moves->pt->id };
 	size_t n = 1;
 
-	while (n < n_moves && moves[n].pt == moves->pt)
+	while (n < n_moves && move_cmp(&moves[n], moves) == 0)
 		n++;
 	entry.n_replicas = entry.n_from = plan_present_replicas(moves->pt, ids);
 	for (size_t i = 0; i < entry.n_replicas; i++) {

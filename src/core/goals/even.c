@@ -12,6 +12,8 @@ bool even_prefers(const struct placement *pm, const struct replica *re, int a, i
 {
 	const struct node *x = &pm->nodes[a], *y = &pm->nodes[b];
 
+	if (x->is_silent != y->is_silent)
+		return y->is_silent;
 	if (re->part->weight > 0 && x->load != y->load)
 		return x->load < y->load;
 	if (replica_leads(re) && x->n_leaders != y->n_leaders)

@@ -115,8 +115,11 @@ void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_fac
 	} else {
 		kinds[goal->kind].plan(&gc);
 	}
+	if (goal->any_log_dir)
+		plan_use_any_dirs(plan, fa->cl);
 	if (plan->n == 0 && !plan_has_error(plan))
-		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "Nothing to do: %s.",
-			plan_has_finding(plan, SEVERITY_WARNING) ? "the goal changes no partition"
-								 : "the goal is already met");
+		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "%s",
+			plan_has_finding(plan, SEVERITY_WARNING)
+				? "The plan is empty. See the warnings."
+				: "Nothing to do: the goal is already met.");
 }

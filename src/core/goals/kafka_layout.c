@@ -144,13 +144,14 @@ static bool check_racks(struct plan *plan, const struct layout_broker *brokers, 
 	return !is_mixed;
 }
 
-static size_t largest_factor(const struct topic *tp)
+static size_t largest_factor(const struct cluster *cl, const struct topic *tp, struct arena *ar)
 {
 	int32_t replicas[REPLICAS_MAX];
 	size_t largest = 0;
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
-		size_t factor = plan_present_replicas(&tp->parts[i], replicas);
+		size_t factor =
+			plan_present_replicas(plan_partition(cl, tp, &tp->parts[i], ar), replicas);
 
 		if (factor > largest)
 			largest = factor;
@@ -164,7 +165,7 @@ static const struct topic *usable_topic(
 {
 	const struct plan_entry where = { .topic = name, .partition = -1 };
 	const struct topic *tp = cluster_topic_find(cl, name);
-	size_t factor = tp ? largest_factor(tp) : 0;
+	size_t factor = tp ? largest_factor(cl, tp, plan->ar) : 0;
 
 	if (!tp)
 		plan_report(plan, &where, SEVERITY_ERROR, "unknown-topic",
@@ -182,14 +183,16 @@ static const struct topic *usable_topic(
 	return NULL;
 }
 
-static void add_topic(struct plan *plan, const struct kafka_layout *layout, const struct topic *tp)
+static void add_topic(struct plan *plan, const struct cluster *cl,
+	const struct kafka_layout *layout, const struct topic *tp)
 {
 	int32_t from[REPLICAS_MAX], replicas[REPLICAS_MAX];
 	struct plan_entry entry = { .topic = tp->name, .replicas = replicas, .from = from };
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		entry.partition = tp->parts[i].id;
-		entry.n_replicas = entry.n_from = plan_present_replicas(&tp->parts[i], from);
+		entry.n_replicas = entry.n_from = plan_present_replicas(
+			plan_partition(cl, tp, &tp->parts[i], plan->ar), from);
 		if (entry.n_replicas == 0)
 			continue;
 		kafka_layout_replicas(layout, entry.partition, entry.n_replicas, replicas);
@@ -219,7 +222,7 @@ static void add_topics(struct plan *plan, const struct goal *goal, const struct 
 		layout.shift =
 			goal->shift >= 0 ? (uint64_t)goal->shift : turn / layout.n % layout.n;
 		turn += tp->n_parts;
-		add_topic(plan, &layout, tp);
+		add_topic(plan, cl, &layout, tp);
 		if (goal->start < 0 || goal->shift < 0)
 			plan_report(plan, &(struct plan_entry){ .topic = name, .partition = -1 },
 				SEVERITY_INFO, "layout", "The layout uses --start %d --shift %d.",

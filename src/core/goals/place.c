@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Places the replicas that a goal must copy. Objective, in this order: the fewest replicas without
- * a place, the best rack spread, even loads, even numbers of leaders and of replicas.
+ * a place, the best rack spread, the fewest on silent brokers, even loads, even numbers of
+ * leaders and of replicas.
  *
  * The heaviest replica goes first, to the emptiest node. If disks are in the way, other copies
  * make room, and tight packing is tried. A few replicas are also searched exhaustively.
@@ -11,7 +12,7 @@
 #include "optimise.h"
 
 enum { SEARCH_REPLICAS_MAX = 48, SEARCH_STEPS = 1500000, EVICT_STEPS = 3000000 };
-enum { UNPLACED, CROWDING, LOADS, LEADERS, COUNTS, CRITERIA };
+enum { UNPLACED, CROWDING, ON_SILENT, LOADS, LEADERS, COUNTS, CRITERIA };
 
 struct placer {
 	struct placement *pm;
@@ -43,6 +44,7 @@ static void keep_if_best(struct placer *pl)
 			score[CROWDING] += placement_crowding(pm, pl->set.v[i]->part);
 	}
 	for (const struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++) {
+		score[ON_SILENT] += node->is_silent ? node->n_replicas : 0;
 		score[LEADERS] += (int64_t)node->n_leaders * node->n_leaders;
 		score[COUNTS] += (int64_t)node->n_replicas * node->n_replicas;
 	}
@@ -176,7 +178,7 @@ static void search(struct placer *pl, size_t i, int64_t unplaced, int64_t crowdi
 	struct placement *pm = pl->pm;
 	int64_t bound[] = { [UNPLACED] = unplaced, [CROWDING] = crowding };
 
-	if (pl->steps <= 0 || ranks_before(pl->best_score, bound, LOADS))
+	if (pl->steps <= 0 || ranks_before(pl->best_score, bound, ON_SILENT))
 		return;
 	pl->steps -= pm->n_nodes;
 	if (i == pl->set.n) {

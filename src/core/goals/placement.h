@@ -25,10 +25,12 @@ struct disk {
 struct node {
 	int64_t load; /* the sum of the weights */
 	int n_replicas, n_leaders;
-	int32_t id;   /* of a broker */
-	int rack;     /* the first node of its rack; a node without a rack is alone in one */
-	bool is_up;   /* counts for the mean */
-	bool is_open; /* may receive replicas */
+	int32_t id;     /* of a broker */
+	int rack;       /* the first node of its rack; a node without a rack is alone in one */
+	bool is_up;     /* counts for the mean */
+	bool is_open;   /* may receive replicas */
+	bool is_silent; /* its disks are unknown, so it is the last choice */
+	int n_leaving;  /* replicas that moves in progress remove */
 	struct disk *disks;
 	int n_disks, default_disk; /* what Kafka takes for "any" */
 };

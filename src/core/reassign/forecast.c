@@ -40,6 +40,7 @@ struct lane {
 struct traffic {
 	struct lane lanes[LANES];
 	int64_t measured;  /* the highest copy rate; -1: none */
+	bool may_send;     /* more than its lanes show */
 	bool has_unlisted; /* it receives a copy that no present throttle limits */
 };
 
@@ -70,9 +71,10 @@ static size_t place_of(const struct cluster *cl, int32_t id)
 	return at < cl->n_brokers && cl->brokers[at]->id == id ? at : cl->n_brokers;
 }
 
-static int64_t set_rate(const struct cluster *cl, const struct broker *br, int lane)
+int64_t configured_rate(
+	const struct cluster *cl, const struct broker *br, enum throttle_setting setting)
 {
-	const char *key = throttle_setting_name(lane_settings[lane]);
+	const char *key = throttle_setting_name(setting);
 	const char *value = zk_config_find(&br->config, key);
 	int64_t rate;
 
@@ -119,7 +121,7 @@ static void add_broker(struct work *wk, size_t at, struct arena *ar)
 	wk->traffic[at].measured = growth_copy_rate(wk->ck->fa->growth, br->id);
 	for (int lane = 0; lane < LANES; lane++)
 		wk->traffic[at].lanes[lane].set_rate =
-			lane > LANE_OUT ? set_rate(wk->cl, br, lane) : -1;
+			lane > LANE_OUT ? configured_rate(wk->cl, br, lane_settings[lane]) : -1;
 }
 
 /* `nth` counts the copies of this partition in the lane, from 1. */
@@ -157,6 +159,9 @@ static void add_copies(
 		else if (!is_out_listed)
 			to->has_unlisted = true;
 	}
+	/* Without a leader, any replica may become the source. */
+	for (size_t i = 0; nth > 0 && pt->leader < 0 && i < pt->n_replicas; i++)
+		wk->traffic[place_of(wk->cl, pt->ids[i])].may_send = true;
 }
 
 /* Kafka doesn't delay a listed replica that is in sync, but its bytes count against the rate. */
@@ -368,13 +373,25 @@ static void set_times(struct forecast *fc, const struct timing *tm)
 	fc->limit = tm->limit;
 	fc->lowest_rate = tm->lowest_rate;
 	fc->rate_at_once = fc->knows_writes ? tm->rate_at_once : -1;
-	fc->seconds_min = fc->seconds_max = fc->bytes == 0 && !tm->never ? 0 : -1;
-	if (tm->never || fc->bytes <= 0 || least <= 0)
+	fc->seconds_min = fc->seconds_max =
+		fc->bytes == 0 && !tm->never && !fc->is_blocked ? 0 : -1;
+	if (tm->never || fc->is_blocked || fc->bytes <= 0 || least <= 0)
 		return;
 	fc->seconds_min = whole(larger(least - BURST_SECONDS, 0));
 	/* A replica changes its log dir after its partition has moved. */
 	if (!tm->has_unknown_rate)
 		fc->seconds_max = whole(with_slack(tm->copies.max + tm->dir_moves.max));
+}
+
+/* If errors leave nothing to count, 0 would read as "nothing to copy". */
+static int64_t total_bytes(const struct plan_check *ck)
+{
+	bool is_partial = ck->by_mark[MARK_INVALID] ||
+		(ck->by_severity[SEVERITY_ERROR] && plan_has_error(ck->plan));
+
+	if (ck->by_mark[MARK_UNSIZED] || ck->by_mark[MARK_UNREAD] || (is_partial && ck->bytes == 0))
+		return -1;
+	return sum_bytes(ck->bytes);
 }
 
 struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
@@ -387,8 +404,8 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 
 	wk.traffic = mem_array(cl->n_brokers + 1, sizeof(*wk.traffic));
 	wk.fc.brokers = arena_alloc(ar, (cl->n_brokers + 1) * sizeof(*wk.fc.brokers));
-	wk.fc.bytes =
-		ck->by_mark[MARK_UNSIZED] || ck->by_mark[MARK_UNREAD] ? -1 : sum_bytes(ck->bytes);
+	wk.fc.bytes = total_bytes(ck);
+	wk.fc.is_blocked = ck->by_mark[MARK_BLOCKED] > 0;
 	wk.fc.changes_dirs = ck->by_mark[MARK_CHANGES_DIR] > 0;
 	wk.fc.n_left_out = ck->by_mark[MARK_INVALID];
 	for (size_t at = 0; at < cl->n_brokers; at++)
@@ -399,8 +416,11 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 		struct forecast_broker *out = &wk.fc.brokers[at];
 
 		out->bytes_in = wk.traffic[at].lanes[LANE_IN].bytes;
-		out->bytes_out = wk.traffic[at].lanes[LANE_OUT].bytes;
+		out->bytes_out =
+			wk.traffic[at].may_send ? -1 : wk.traffic[at].lanes[LANE_OUT].bytes;
 		out->is_affected |= out->bytes_out != 0 || out->leaders_now != out->leaders_final;
+		if (ck->by_mark[MARK_UNREAD])
+			out->bytes_out = -1;
 	}
 	choose_throttle(&wk);
 	timing = timing_at(&wk, wk.fc.throttle);

@@ -62,8 +62,12 @@ static void read_topic(struct plan_check *ck, struct topic_sums *topic, const ch
 	topic->is_missing = !tp && fact_is_known(&ck->fa->cl->topics_fact);
 	topic->n_partitions = tp ? (int64_t)tp->n_parts : 0;
 	topic->present = (struct factor_sums){ 0 };
-	for (int64_t p = 0; p < topic->n_partitions; p++)
-		add_factor(&topic->present, tp->parts[p].n_replicas - tp->parts[p].n_removing, 1);
+	for (int64_t p = 0; p < topic->n_partitions; p++) {
+		const struct partition *pt =
+			plan_partition(ck->fa->cl, tp, &tp->parts[p], ck->scratch);
+
+		add_factor(&topic->present, pt->n_replicas - pt->n_removing, 1);
+	}
 	topic->generation = ck->fa->cl->facts_gen;
 	count_topic(ck, topic, 1);
 }
@@ -174,6 +178,7 @@ struct plan_check *plan_check_new(struct plan *plan, const struct plan_facts *fa
 	ck->n_rows = plan->n;
 	ck->topics = map_new();
 	ck->loads = loads_new();
+	ck->scratch = arena_new(0);
 	inherit_findings(ck);
 	plan_check_all(ck);
 	return ck;
@@ -197,6 +202,8 @@ void plan_check_free(struct plan_check **pp)
 	plan_free(&ck->requested);
 	map_free(&ck->topics, free_topic);
 	loads_free(&ck->loads);
+	ids_fini(&ck->terms.drained);
+	arena_free(&ck->scratch);
 	mem_free(pp);
 }
 
@@ -312,6 +319,8 @@ void plan_check_later(struct plan_check *ck)
 {
 	plan_free(&ck->requested);
 	ck->requested = plan_of_znode(&ck->fa->cl->reassign);
+	goal_terms_read(&ck->terms, ck->plan->goal);
+	loads_read_pending(ck->loads, ck->fa->cl);
 	ck->n_due = ck->n_rows;
 }
 

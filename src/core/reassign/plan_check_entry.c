@@ -366,11 +366,30 @@ static void check_source(struct report *rp, const struct entry_diff *df)
 		report_text(rp, BROKER_NONE, "no leader",
 			"The partition has no leader to copy from. The move is stuck until an "
 			"in-sync replica is back.");
-	if (df->n_added == df->entry->n_replicas && report_found(rp, KIND_ALL_REPLACED))
+	if (df->n_present > 1 && df->n_added == df->entry->n_replicas &&
+		report_found(rp, KIND_ALL_REPLACED))
 		report_text(rp, BROKER_NONE, "all replicas replaced",
-			"All present replicas (%s) are replaced at once. The leader sends every "
+			"The partition leaves all its brokers (%s) at once. The leader sends every "
 			"copy, and then the leader changes.",
 			ids_text(df->present, df->n_present, rp->ar));
+}
+
+static void check_isr_kept(struct report *rp, const struct entry_diff *df)
+{
+	const struct partition *pt = df->pt;
+
+	if (df->n_added > 0 || pt->n_isr == 0)
+		return;
+	for (size_t i = 0; i < pt->n_isr; i++)
+		if (ids_has(df->entry->replicas, df->entry->n_replicas, pt->isr[i]))
+			return;
+	if (report_found(rp, KIND_ISR_DROPPED))
+		report_text(rp, pt->isr[0], "drops the ISR",
+			"The list drops %s %s. The replicas that stay may lack data. Keep an "
+			"in-sync replica.",
+			pt->n_isr == 1 ? "the only in-sync replica, on broker"
+				       : "all in-sync replicas, on brokers",
+			ids_text(pt->isr, pt->n_isr, rp->ar));
 }
 
 static void note_order(struct report *rp, const struct entry_diff *df)
@@ -402,8 +421,11 @@ void check_entry_rules(struct report *rp, const struct entry_diff *df)
 		check_moving(rp, df);
 		check_old_plan(rp, df);
 	}
+	if (df->is_valid)
+		check_entry_goal(rp, df);
 	if (df->is_valid && df->change == PLAN_MOVE) {
 		check_source(rp, df);
+		check_isr_kept(rp, df);
 		check_replication(rp, df);
 		check_racks(rp, df);
 	}

@@ -8,6 +8,7 @@
 #define CORE_REASSIGN_PLAN_CHECK_IMPL_H
 
 #include "core/reassign/forecast.h"
+#include "core/throttles/throttle.h"
 
 enum kind {
 #define KIND(id, name, severity) KIND_##id,
@@ -25,6 +26,7 @@ enum mark {
 	MARK_NO_MIN_ISR, /* min.insync.replicas matters and is unknown */
 	MARK_ADDS,
 	MARK_CHANGES_DIR,
+	MARK_BLOCKED, /* the move waits for a replica or a leader */
 	MARKS
 };
 
@@ -65,6 +67,14 @@ struct inherited {
 	struct plan_entry entry; /* as it was; cleared if there was none */
 };
 
+/* What the text of a plan's goal demands. */
+struct goal_terms {
+	struct ids drained;
+	const char *dir; /* to drain on `dir_broker`; NULL: none */
+	int32_t dir_broker, factor;
+	bool chooses_brokers; /* the operator didn't name the targets */
+};
+
 struct plan_check {
 	struct plan *plan;
 	const struct plan_facts *fa;
@@ -74,6 +84,8 @@ struct plan_check {
 	struct plan *requested;      /* the content of /admin/reassign_partitions */
 	struct inherited *inherited; /* sorted by partition */
 	size_t n_inherited;
+	struct goal_terms terms;
+	struct arena *scratch; /* cleared by diff_init */
 
 	/* Sums over the rows. */
 	struct map *topics; /* struct topic_sums */
@@ -91,6 +103,7 @@ static inline int64_t sum_bytes(uint64_t sum)
 
 /* An entry next to the present state of its partition. */
 struct entry_diff {
+	const struct plan_check *ck;
 	const struct cluster *cl;
 	const struct plan_entry *entry;
 	const struct plan_entry *requested; /* may be NULL, as may the next two */
@@ -128,6 +141,8 @@ const struct inherited *inherited_of(
 void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at);
 bool diff_adds(const struct entry_diff *df, size_t replica);
 bool diff_changes_dir(const struct entry_diff *df, size_t replica);
+/* NULL: unknown. */
+const char *diff_final_dir(const struct entry_diff *df, size_t replica);
 /* One allocation. */
 struct check_row *row_new(struct plan_check *ck, size_t at);
 
@@ -139,15 +154,31 @@ void report_text(struct report *rp, int32_t broker, const char *brief, const cha
 	__attribute__((format(printf, 4, 5)));
 /* "3, 7, 9", shortened if there are many. */
 const char *report_ids(struct report *rp, const struct ids *ids);
+/* Reports once for all `brokers`, which go between the two texts. Frees the list. */
+void report_brokers(struct report *rp, enum kind kind, struct ids *brokers, const char *before,
+	const char *after);
 
 /* plan_check_entry.c, plan_check_whole.c */
 void check_entry_rules(struct report *rp, const struct entry_diff *df);
 void check_whole_rules(struct report *rp, const struct plan_check *ck);
+/* Apart from the other rules, because it comes first among the warnings. */
+void check_named_dirs(struct report *rp, const struct plan_check *ck);
+
+/* plan_check_goal.c */
+/* Replaces the terms. Borrows `goal`, which may be NULL. */
+void goal_terms_read(struct goal_terms *terms, const char *goal);
+void check_entry_goal(struct report *rp, const struct entry_diff *df);
+void check_whole_goal(struct report *rp, const struct plan_check *ck);
+
+/* forecast.c: the rate in the broker's config now, or -1. */
+int64_t configured_rate(
+	const struct cluster *cl, const struct broker *br, enum throttle_setting setting);
 
 /* plan_check_loads.c */
 struct dir_use {
 	struct volume volume;
 	int64_t peak, final; /* without the logs of unknown size */
+	size_t n_final;      /* logs */
 	bool receives, has_unsized;
 };
 
@@ -158,6 +189,12 @@ uint16_t loads_dir(struct plan_loads *loads, int32_t broker, const char *path);
 /* `sign` is 1, or -1 to take the step back. */
 void loads_add(struct plan_loads *loads, const struct log_step *step, int sign);
 size_t loads_count(struct plan_loads *loads, int32_t broker, int step_type);
+/* How many of the broker's added replicas have a log dir in the plan. */
+size_t loads_named(struct plan_loads *loads, int32_t broker);
+/* Reads what the moves in progress will add and remove. */
+void loads_read_pending(struct plan_loads *loads, const struct cluster *cl);
+/* How many replicas these moves remove from the broker. */
+size_t loads_leaving(struct plan_loads *loads, int32_t broker);
 size_t loads_final_replicas(struct plan_loads *loads, const struct broker *br);
 /* One for each of the broker's log dirs, of which there must be some. The caller frees them. */
 struct dir_use *loads_use(

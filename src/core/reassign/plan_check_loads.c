@@ -6,10 +6,17 @@
 #include "base/str.h"
 #include "plan_check_impl.h"
 
+/* Of the moves in progress. */
+struct pending_sums {
+	int64_t bytes_in, bytes_out;
+	size_t n_out;
+};
+
 struct dir_load {
 	char *path; /* NULL: any or unknown */
 	uint64_t bytes_in, bytes_out;
-	size_t n_in, n_unsized;
+	size_t n_in, n_out, n_unsized;
+	struct pending_sums pending;
 };
 
 struct sizes {
@@ -21,7 +28,7 @@ struct broker_load {
 	int32_t id;
 	struct dir_load *dirs;
 	size_t n_dirs, cap_dirs;
-	size_t n_steps[STEP_DIR_OUT + 1];
+	size_t n_steps[STEP_DIR_OUT + 1], n_named, n_leaving;
 	/* The new replicas for which Kafka chooses the log dir, largest first. Changes wait in
 	 * `added` and `removed`, so that many changes cost one merge. */
 	struct sizes any, added, removed;
@@ -120,6 +127,7 @@ void loads_add(struct plan_loads *loads, const struct log_step *step, int sign)
 	uint64_t bytes = step->bytes > 0 ? (uint64_t)(sign * step->bytes) : 0;
 
 	load->n_steps[step->type] += (size_t)sign;
+	load->n_named += step->type == STEP_ADD && dir->path ? (size_t)sign : 0;
 	if (step->type == STEP_ADD && !dir->path) {
 		struct sizes *changes = sign > 0 ? &load->added : &load->removed;
 
@@ -132,6 +140,7 @@ void loads_add(struct plan_loads *loads, const struct log_step *step, int sign)
 		dir->n_unsized += step->bytes < 0 ? (size_t)sign : 0;
 	} else {
 		dir->bytes_out += bytes;
+		dir->n_out += (size_t)sign;
 	}
 }
 
@@ -140,12 +149,51 @@ size_t loads_count(struct plan_loads *loads, int32_t broker, int step_type)
 	return load_of(loads, broker)->n_steps[step_type];
 }
 
+size_t loads_named(struct plan_loads *loads, int32_t broker)
+{
+	return load_of(loads, broker)->n_named;
+}
+
+static void add_pending(const struct pending_log *log, void *loads)
+{
+	const struct broker *br = log->br;
+	uint16_t dir =
+		loads_dir(loads, br->id, log->dir < 0 ? NULL : br->disks->dirs[log->dir].path);
+	struct broker_load *load = load_of(loads, br->id);
+	struct pending_sums *sums = &load->dirs[dir].pending;
+	int64_t *bytes = log->type == LOG_ARRIVES ? &sums->bytes_in : &sums->bytes_out;
+
+	*bytes = disk_bytes_plus(*bytes, log->bytes);
+	sums->n_out += log->type != LOG_ARRIVES;
+	load->n_leaving += log->type == LOG_LEAVES_BROKER;
+}
+
+void loads_read_pending(struct plan_loads *loads, const struct cluster *cl)
+{
+	for (size_t i = 0; i < loads->n; i++) {
+		loads->v[i].n_leaving = 0;
+		for (size_t d = 0; d < loads->v[i].n_dirs; d++)
+			loads->v[i].dirs[d].pending = (struct pending_sums){ 0 };
+	}
+	plan_each_pending_log(cl, add_pending, loads);
+}
+
+size_t loads_leaving(struct plan_loads *loads, int32_t broker)
+{
+	return load_of(loads, broker)->n_leaving;
+}
+
+static size_t remaining(size_t n, size_t n_removed)
+{
+	return n > n_removed ? n - n_removed : 0;
+}
+
 size_t loads_final_replicas(struct plan_loads *loads, const struct broker *br)
 {
-	const size_t *n = load_of(loads, br->id)->n_steps;
-	size_t most = br->replicas + n[STEP_ADD];
+	const struct broker_load *load = load_of(loads, br->id);
 
-	return most > n[STEP_REMOVE] ? most - n[STEP_REMOVE] : 0;
+	return remaining(br->replicas + load->n_steps[STEP_ADD],
+		load->n_steps[STEP_REMOVE] + load->n_leaving);
 }
 
 /*
@@ -198,11 +246,16 @@ struct dir_use *loads_use(
 	place_any(&load->any, ds, dirs);
 	for (size_t d = 0; d < ds->n_dirs; d++) {
 		struct dir_use *use = &uses[d];
-		int64_t freed = sum_bytes(dirs[d].bytes_out);
+		const struct pending_sums *pending = &dirs[d].pending;
+		int64_t added = disk_bytes_plus(sum_bytes(dirs[d].bytes_in), pending->bytes_in);
+		int64_t freed = disk_bytes_plus(sum_bytes(dirs[d].bytes_out), pending->bytes_out);
 
 		use->volume = plan_volume(fa, br->id, &ds->dirs[d]);
-		use->peak = disk_bytes_plus(sum_bytes(dirs[d].bytes_in), use->volume.used);
+		use->peak = disk_bytes_plus(added, use->volume.used);
 		use->final = use->peak > freed ? use->peak - freed : 0;
+		use->n_final =
+			remaining(dirs[d].n_in + ds->dirs[d].n_replicas + ds->dirs[d].n_future,
+				dirs[d].n_out + pending->n_out);
 		use->receives = dirs[d].n_in > 0 && !ds->dirs[d].error;
 		use->has_unsized = dirs[d].n_unsized > 0;
 	}

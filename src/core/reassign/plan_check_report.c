@@ -74,6 +74,16 @@ const char *report_ids(struct report *rp, const struct ids *ids)
 	return strbuf_to_arena(&text, rp->ar);
 }
 
+void report_brokers(struct report *rp, enum kind kind, struct ids *brokers, const char *before,
+	const char *after)
+{
+	if (brokers->n > 0 && report_found(rp, kind))
+		report_text(rp, brokers->n == 1 ? brokers->v[0] : BROKER_NONE, NULL,
+			"%s broker%s %s. %s", before, brokers->n == 1 ? "" : "s",
+			report_ids(rp, brokers), after);
+	ids_fini(brokers);
+}
+
 struct plan_totals plan_check_totals(const struct plan_check *ck)
 {
 	struct plan_totals totals = {
@@ -86,6 +96,7 @@ struct plan_totals plan_check_totals(const struct plan_check *ck)
 	};
 	struct report rp = { 0 };
 
+	check_named_dirs(&rp, ck);
 	check_whole_rules(&rp, ck);
 	for (size_t i = 0; i < rp.n_kinds; i++) {
 		totals.n_errors += kind_severity(rp.kinds[i]) == SEVERITY_ERROR;
@@ -172,9 +183,10 @@ void plan_check_skim(const struct plan_check *ck, size_t n_texts, plan_finding_f
 
 	for (int severity = SEVERITY_ERROR; severity >= SEVERITY_INFO; severity--) {
 		rp.severity = (enum severity)severity;
-		report_inherited(&rp, ck);
 		rp.row = NULL;
 		rp.finding = (struct plan_finding){ .partition = -1 };
+		check_named_dirs(&rp, ck);
+		report_inherited(&rp, ck);
 		check_whole_rules(&rp, ck);
 		for (size_t at = 0; at < ck->n_rows && ck->by_severity[severity] && !rp.is_stopped;
 			at++)

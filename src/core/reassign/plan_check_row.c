@@ -38,6 +38,13 @@ bool diff_changes_dir(const struct entry_diff *df, size_t replica)
 		!str_same(dir, log_on(df, df->entry->replicas[replica]).dir);
 }
 
+const char *diff_final_dir(const struct entry_diff *df, size_t replica)
+{
+	const char *dir = plan_dir(df->entry, replica);
+
+	return dir ? dir : log_on(df, df->entry->replicas[replica]).dir;
+}
+
 static enum plan_change change_of(const struct entry_diff *df)
 {
 	const struct plan_entry *entry = df->entry;
@@ -65,11 +72,14 @@ void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at)
 {
 	const struct plan_entry *entry = &ck->plan->v[at];
 
+	arena_clear(ck->scratch);
+	df->ck = ck;
 	df->cl = ck->fa->cl;
 	df->entry = entry;
 	df->requested = plan_find(ck->requested, entry->topic, entry->partition);
 	df->tp = cluster_topic_find(df->cl, entry->topic);
 	df->pt = df->tp ? topic_partition_find(df->tp, entry->partition) : NULL;
+	df->pt = plan_partition(df->cl, df->tp, df->pt, ck->scratch);
 	df->n_present = df->pt ? plan_present_replicas(df->pt, df->present) : 0;
 	df->is_too_long = entry->n_replicas > SHORT_LIST && entry->n_replicas > df->cl->n_brokers;
 	df->is_valid = df->pt && entry->n_replicas > 0 && !df->is_too_long;
@@ -141,6 +151,23 @@ static bool is_unread(const struct entry_diff *df)
 	return !df->pt && !fact_is_known(df->tp ? &df->tp->node : &df->cl->topics_fact);
 }
 
+static bool is_blocked(const struct check_row *row)
+{
+	static const bool blocks[KINDS] = {
+		[KIND_UNKNOWN_BROKER] = true,
+		[KIND_BROKER_DOWN] = true,
+		[KIND_NEW_REPLICA_BLOCKED] = true,
+		[KIND_DEAD_REPLICA] = true,
+		[KIND_OUT_OF_SYNC] = true,
+		[KIND_NO_LEADER] = true,
+	};
+
+	for (size_t i = 0; row->change == PLAN_MOVE && i < row->n_kinds; i++)
+		if (blocks[row->kinds[i]])
+			return true;
+	return false;
+}
+
 struct check_row *row_new(struct plan_check *ck, size_t at)
 {
 	struct report rp = { 0 };
@@ -168,6 +195,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->n_present = df.n_present;
 	row->n_target = df.entry->n_replicas;
 	row->marks |= (df.change == PLAN_MOVE && df.min_isr < 0) << MARK_NO_MIN_ISR;
+	row->marks |= is_blocked(row) << MARK_BLOCKED;
 	add_steps(ck, row, &df);
 	return row;
 }

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The rules for a plan as a whole. They read the sums, never the entries. */
-#include <string.h>
-
+/* The rules for a plan as a whole. They read the sums, not the entries. */
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
@@ -19,45 +17,6 @@ static void check_other_cluster(struct report *rp, const struct plan_check *ck)
 			"The plan may belong to another cluster. Topics of the plan that don't "
 			"exist here: %zu of %zu.",
 			ck->n_missing_topics, ck->n_topics);
-}
-
-/* Whether the goal has reported that the broker keeps the topics that aren't selected. */
-static bool is_explained(const struct plan *plan, int32_t broker)
-{
-	for (size_t i = 0; i < plan->n_findings; i++)
-		if (plan->findings[i].broker == broker &&
-			str_same(plan->findings[i].kind, "not-selected"))
-			return true;
-	return false;
-}
-
-static void check_emptied(struct report *rp, const struct plan_check *ck, int32_t id)
-{
-	const struct broker *br = cluster_broker_find(ck->fa->cl, id);
-	size_t n = br ? loads_final_replicas(ck->loads, br) : 0;
-	size_t n_leaving = n > 0 ? plan_leaving_replicas(ck->fa->cl, id) : 0;
-
-	if (n > n_leaving && !is_explained(ck->plan, id) && report_found(rp, KIND_BROKER_NOT_EMPTY))
-		report_text(rp, id, NULL,
-			"Broker %d still has %s after this plan. To empty the broker, make the "
-			"plan again for all topics.",
-			id, partitions_text(rp, n - n_leaving));
-}
-
-/* After edits, or with new partitions, "drain 8,9" and "replace 8=11" may miss their goal. */
-static void check_goal(struct report *rp, const struct plan_check *ck)
-{
-	const char *goal = ck->plan->goal;
-	char digits[UNITS_TEXT_MAX];
-	int64_t id;
-
-	if (!goal || ck->by_severity[SEVERITY_ERROR] ||
-		!(str_starts(goal, "drain ") || str_starts(goal, "replace ")))
-		return;
-	for (const char *at = strchr(goal, ' '); at; at = strchr(at + 1, ','))
-		if (str_copyn(digits, sizeof(digits), at + 1, strcspn(at + 1, ",= ")) &&
-			str_to_i64(digits, 0, INT32_MAX, &id))
-			check_emptied(rp, ck, (int32_t)id);
 }
 
 static void check_controller(struct report *rp, const struct cluster *cl)
@@ -79,12 +38,25 @@ static void check_other_moves(struct report *rp, const struct plan_check *ck)
 {
 	size_t n = topic_count(&ck->fa->cl->totals, PT_MOVING);
 
+	if (ck->fa->cl->topics_fact.source == SOURCE_BROKERS)
+		n = ck->fa->cl->reassigning.n;
 	n = n > ck->requested->n ? n : ck->requested->n;
 	if (n > 0 && report_found(rp, KIND_OTHER_MOVES))
 		report_text(rp, BROKER_NONE, NULL,
-			"Kafka is reassigning %s now. The forecast doesn't include what is left to "
-			"copy. To run the plan at the same time, you need --additional.",
+			"Kafka is reassigning %s now. The forecast time doesn't include what is "
+			"left to copy. To run the plan at the same time, you need --additional.",
 			partitions_text(rp, n));
+}
+
+static bool has_unthrottled_dir_moves(const struct plan_check *ck)
+{
+	const struct cluster *cl = ck->fa->cl;
+
+	for (size_t i = 0; ck->fa->settings.dir_throttle <= 0 && i < cl->n_brokers; i++)
+		if (loads_count(ck->loads, cl->brokers[i]->id, STEP_DIR_IN) > 0 &&
+			configured_rate(cl, cl->brokers[i], THROTTLE_DIR_RATE) < 0)
+			return true;
+	return false;
 }
 
 static void check_throttle(struct report *rp, const struct plan_check *ck)
@@ -96,41 +68,101 @@ static void check_throttle(struct report *rp, const struct plan_check *ck)
 	if (ck->by_mark[MARK_ADDS] && settings->throttle <= 0 && !is_chosen &&
 		report_found(rp, KIND_NO_THROTTLE))
 		report_text(rp, BROKER_NONE, NULL,
-			"%s. Copies at full speed can slow down clients. Set a rate (--throttle).",
+			"%s. Copies at full speed can slow down clients. Set a rate (--throttle, "
+			"or t in the console).",
 			settings->within > 0
 				? "Can't choose a throttle for the given time without sizes"
-				: "No throttle is set");
-	if (ck->by_mark[MARK_CHANGES_DIR] && settings->dir_throttle <= 0 &&
-		report_found(rp, KIND_NO_THROTTLE))
+				: "The plan has no throttle");
+	if (has_unthrottled_dir_moves(ck) && report_found(rp, KIND_NO_THROTTLE))
 		report_text(rp, BROKER_NONE, NULL,
-			"No throttle is set for copies between log dirs. They can slow down the "
-			"disks. Set a rate (--replica-alter-log-dirs-throttle).");
+			"The plan has no throttle for copies between log dirs. They can slow down "
+			"the disks. Set a rate (--replica-alter-log-dirs-throttle, or t in the "
+			"console).");
 }
 
-/* The first of ZooKeeper's nodes that the rules need and don't have, or NULL. */
-static const char *unread_node(const struct cluster *cl)
+/* The only rule that reads the entries, through the forecast. */
+static void check_within(struct report *rp, const struct plan_check *ck)
 {
-	if (!cluster_brokers_are_known(cl))
-		return "whether the brokers are up, because /brokers/ids";
-	if (!fact_is_known(&cl->markers_fact))
-		return "whether topics are queued for deletion, because /admin/delete_topics";
-	if (!fact_is_known(&cl->reassign_fact))
-		return "whether partitions are moving, because /admin/reassign_partitions";
-	return NULL;
+	dur_ms within = ck->fa->settings.within;
+	const char *why = NULL;
+	char given[UNITS_TEXT_MAX];
+
+	if (within <= 0 || (rp->fn && rp->severity != kind_severity(KIND_WITHIN_MISSED)))
+		return;
+	struct arena *ar = arena_new(0);
+	struct forecast fc = forecast_of(ck, ar);
+
+	if (fc.is_blocked)
+		why = "A move waits for a replica or a leader.";
+	else if (fc.never || fc.seconds_min > within / 1000 || fc.seconds_max > within / 1000)
+		why = fc.limit.setting
+			? "Allow more time, or raise the throttle that is already set."
+			: "Allow the time that the forecast shows.";
+	if (why && report_found(rp, KIND_WITHIN_MISSED))
+		report_text(rp, BROKER_NONE, NULL, "The plan may not finish within %s. %s",
+			units_dur(given, within), why);
+	arena_free(&ar);
 }
 
-static void check_known(struct report *rp, const struct plan_check *ck)
+static bool may_apply(const struct cluster *cl, const struct dir_size *size)
 {
-	const struct cluster *cl = ck->fa->cl;
-	const size_t *n = ck->by_mark;
+	const struct broker *br = cluster_broker_find(cl, size->broker);
 
-	if (cluster_is_stale(cl) && report_found(rp, KIND_STALE))
+	if (!br)
+		return size->broker == BROKER_NONE || !cluster_brokers_are_known(cl);
+	return !size->path || !br->disks || disks_dir(br->disks, size->path);
+}
+
+static void check_sizes_apply(struct report *rp, const struct plan_facts *fa)
+{
+	for (size_t i = 0; i < fa->settings.n_sizes; i++) {
+		const struct dir_size *size = &fa->settings.sizes[i];
+
+		if (!may_apply(fa->cl, size) && report_found(rp, KIND_SIZE_UNUSED))
+			report_text(rp, size->broker, NULL,
+				"The size for %d:%s isn't used, because there is no such %s. "
+				"Correct --log-dir-size or the profile.",
+				size->broker, size->path ? size->path : "",
+				cluster_broker_find(fa->cl, size->broker) ? "log dir" : "broker");
+	}
+}
+
+static void report_unread(struct report *rp, const char *question, const char *node)
+{
+	if (report_found(rp, KIND_NOT_CHECKED))
+		report_text(rp, BROKER_NONE, NULL,
+			"Not checked: whether %s, because %s wasn't read.", question, node);
+}
+
+static void check_zookeeper(struct report *rp, const struct cluster *cl)
+{
+	if (!cl->loaded_once && cl->conn.state == CONN_STARTING) {
+		if (report_found(rp, KIND_STALE))
+			report_text(rp, BROKER_NONE, NULL,
+				"ZooKeeper was not queried, so topic configs and queued deletions "
+				"are unknown. Add --zookeeper for a complete check.");
+	} else if (cluster_is_stale(cl) && report_found(rp, KIND_STALE)) {
 		report_text(rp, BROKER_NONE, NULL,
 			"%s Check the plan again when the data is up to date.",
 			cl->loaded_once ? "The data from ZooKeeper is stale."
 					: "kafops hasn't read the whole cluster from ZooKeeper.");
-	if (unread_node(cl) && report_found(rp, KIND_NOT_CHECKED))
-		report_text(rp, BROKER_NONE, NULL, "Not checked: %s wasn't read.", unread_node(cl));
+	}
+	if (!cluster_brokers_are_known(cl))
+		report_unread(rp, "the brokers are up", "/brokers/ids");
+	if (!fact_is_known(&cl->markers_fact))
+		report_unread(rp, "topics are queued for deletion", "/admin/delete_topics");
+	if (!fact_is_known(&cl->reassign_fact) && cl->reassigning_fact.know != KNOW_PRESENT)
+		report_unread(rp, "partitions are moving", "/admin/reassign_partitions");
+}
+
+static void check_known(struct report *rp, const struct plan_check *ck)
+{
+	const size_t *n = ck->by_mark;
+	struct ids no_rack = plan_unknown_racks(ck->fa->cl);
+
+	report_brokers(rp, KIND_RACK_UNKNOWN, &no_rack,
+		"Can't read the registration, and so the rack, of",
+		"Not checked: whether replicas share a rack. Check the access to /brokers/ids.");
 	if (n[MARK_UNREAD] && report_found(rp, KIND_NOT_CHECKED))
 		report_text(rp, BROKER_NONE, NULL,
 			"Not checked: %s whose present replicas are unknown.",
@@ -142,9 +174,11 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 			partitions_text(rp, n[MARK_UNSIZED]));
 	if (n[MARK_NO_MIN_ISR] && report_found(rp, KIND_MIN_ISR_UNKNOWN))
 		report_text(rp, BROKER_NONE, NULL,
-			"min.insync.replicas is unknown for %s. Not checked: whether the plan "
+			"min.insync.replicas is unknown for %s%s. Not checked: whether the plan "
 			"leaves enough replicas.",
-			partitions_text(rp, n[MARK_NO_MIN_ISR]));
+			partitions_text(rp, n[MARK_NO_MIN_ISR]),
+			ck->fa->cl->loaded_once ? ""
+						: ", because topic overrides are in ZooKeeper");
 }
 
 static void check_fill(
@@ -188,17 +222,6 @@ static bool keeps_cancelled_copies(const struct broker *br)
 {
 	return broker_protocol_version(br) >= KAFKA_VERSION(2, 6) &&
 		broker_least_version(br) <= KAFKA_VERSION(3, 4);
-}
-
-/* Reports once for all `brokers`, which go between the two texts. Frees the list. */
-static void report_brokers(struct report *rp, enum kind kind, struct ids *brokers,
-	const char *before, const char *after)
-{
-	if (brokers->n > 0 && report_found(rp, kind))
-		report_text(rp, brokers->n == 1 ? brokers->v[0] : BROKER_NONE, NULL,
-			"%s broker%s %s. %s", before, brokers->n == 1 ? "" : "s",
-			report_ids(rp, brokers), after);
-	ids_fini(brokers);
 }
 
 static void check_targets(struct report *rp, const struct plan_check *ck)
@@ -255,20 +278,47 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 	report_brokers(rp, KIND_DIR_MOVE_MAY_STALL, &old,
 		"With kafka-reassign-partitions, copies between log dirs may stay at 0 bytes on",
 		"Kafka 2.5 and 2.8 have this bug; 3.9 doesn't. To retry such a copy, request the "
-		"replica's present log dir with that tool, then run the plan again. This may "
-		"take several rounds.");
+		"replica's present log dir with that tool, then run the plan again. This may take "
+		"several rounds.");
+}
+
+/*
+ * From 2.6 on, Kafka's tool creates a replica in any log dir and moves it at once. The move can
+ * stall, or the broker writes partition.metadata to the old folder and takes the log dir offline.
+ * Seen on 2.8.2, not on 2.5.1 and 3.9.1.
+ */
+void check_named_dirs(struct report *rp, const struct plan_check *ck)
+{
+	struct ids unsafe = { 0 };
+
+	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
+		const struct broker *br = ck->fa->cl->brokers[i];
+		int version = broker_least_version(br);
+
+		if (br->disks && br->disks->n_dirs > 1 && loads_named(ck->loads, br->id) > 0 &&
+			version >= KAFKA_VERSION(2, 6) && version < KAFKA_VERSION(3, 9))
+			ids_push(&unsafe, br->id);
+	}
+	report_brokers(rp, KIND_NAMED_DIR_UNSAFE, &unsafe,
+		"With kafka-reassign-partitions, this plan can take a log dir offline or leave "
+		"copies stuck on",
+		"Kafka 2.8 has this bug if a plan names the log dir of a new replica; 3.9 doesn't. "
+		"For that tool, give new replicas the log dir \"any\" (--any-log-dir).");
 }
 
 void check_whole_rules(struct report *rp, const struct plan_check *ck)
 {
+	check_sizes_apply(rp, ck->fa);
+	check_whole_goal(rp, ck);
 	if (ck->n_rows == 0)
 		return;
 	check_other_cluster(rp, ck);
-	check_goal(rp, ck);
 	check_targets(rp, ck);
 	check_dir_moves(rp, ck);
+	check_zookeeper(rp, ck->fa->cl);
 	check_known(rp, ck);
 	check_throttle(rp, ck);
+	check_within(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
 		check_other_moves(rp, ck);

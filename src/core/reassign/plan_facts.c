@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/cluster/health.h"
 
 /* 255, less "-", and ".<32 hex digits>-future" (Kafka's Log.logFutureDirName). */
 enum { FUTURE_NAME_MAX = 214 };
@@ -109,20 +108,34 @@ bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partiti
 		!ids_same(now, n, entry->replicas, entry->n_replicas);
 }
 
-size_t plan_leaving_replicas(const struct cluster *cl, int32_t broker)
+void plan_use_any_dirs(struct plan *plan, const struct cluster *cl)
 {
-	size_t n = 0;
+	const char *dirs[REPLICAS_MAX];
 
-	for (size_t t = 0; t < cl->n_topics; t++) {
-		const struct topic *tp = cl->topics[t];
+	for (size_t at = 0; at < plan->n; at++) {
+		struct plan_entry entry = plan->v[at];
+		const struct topic *tp = cluster_topic_find(cl, entry.topic);
+		const struct partition *pt = tp ? topic_partition_find(tp, entry.partition) : NULL;
 
-		for (size_t p = 0; p < tp->n_parts && topic_count(&tp->counts, PT_MOVING); p++) {
-			const struct partition *pt = &tp->parts[p];
-
-			n += ids_has(partition_removing(pt), pt->n_removing, broker);
-		}
+		if (!pt || !entry.dirs)
+			continue;
+		for (size_t i = 0; i < entry.n_replicas; i++)
+			dirs[i] = ids_has(pt->ids, pt->n_replicas, entry.replicas[i])
+				? entry.dirs[i]
+				: NULL;
+		entry.dirs = dirs;
+		plan_set(plan, &entry);
 	}
-	return n;
+}
+
+struct ids plan_unknown_racks(const struct cluster *cl)
+{
+	struct ids unknown = { 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up && !cl->brokers[i]->has_info)
+			ids_push(&unknown, cl->brokers[i]->id);
+	return unknown;
 }
 
 const char *plan_rack(const struct broker *br)

@@ -125,6 +125,10 @@ static void read_entry(struct plan_reader *rd, struct plan *into, struct arena *
 	}
 	for (int field = TOPIC; field <= REPLICAS; field++)
 		reader_require(rd, &object, field);
+	if (n_from == 0)
+		reader_report(rd, object.value.place, SEVERITY_ERROR, "empty-replicas",
+			"\"from\" is empty. List the replicas that the plan was made for, or "
+			"remove the field.");
 	entry.dirs = dirs_fit(rd, dir_list, n_replicas) ? dirs : NULL;
 	name_errors(rd->plan, first_finding, &entry);
 	if (!entry.topic || entry.partition < 0 || n_replicas < 0)

@@ -19,6 +19,7 @@ static const struct cluster *cluster;
 static char scratch[32]; /* an empty file */
 static char *output;     /* of the last command, or its usage error */
 static json_t *envelope;
+static json_t *notes;
 static bool is_refused;
 
 static int set_up(void **state)
@@ -39,7 +40,8 @@ static void forget_output(void)
 {
 	mem_free(&output);
 	json_decref(envelope);
-	envelope = NULL;
+	json_decref(notes);
+	envelope = notes = NULL;
 }
 
 static int tear_down(void **state)
@@ -60,6 +62,7 @@ static void print_answer(struct batch_job *job)
 	assert_true(print_envelope(out, job->opt->output, &env, cmd_plan.table_fields, NULL));
 	fclose(out);
 	envelope = json_read(output, n, NULL);
+	notes = json_incref(job->notes);
 	is_refused = job->is_refused;
 }
 
@@ -328,6 +331,60 @@ static void wrong_usage_is_explained(void **state)
 	assert_prints("larger than 128 MiB");
 }
 
+static void without_zookeeper_the_controller_reports_the_moves(void **state)
+{
+	model_free(&fx->md);
+	fx->md = model_new();
+	cluster = fixture_cluster(fx);
+	fixture_said(fx,
+		"lives 1 2 3 4\nsays t 0 leader=1 replicas=1,3,2 isr=1,2\nmetadata 1 all "
+		"controller=1");
+	plan("--json --replace 1=4", NULL);
+	assert_prints("whether topics are queued");
+	assert_prints("whether partitions are moving");
+	assert_prints("Add --zookeeper");
+	fixture_said(fx, "reassigns t 0 replicas=1,3,2 adding=3 removing=2\nreassigning 1");
+	plan("--json --replace 1=4", NULL);
+	assert_true(is_refused);
+	assert_prints("already moving to 1,3,");
+	assert_prints("\"target_replicas\":[4,3]");
+	assert_prints("other-moves");
+	plan("--json --drain 2", NULL);
+	assert_prints("already moving 1 replica off broker 2");
+}
+
+static void write_scratch(const char *text)
+{
+	FILE *file = fopen(scratch, "w");
+
+	fputs(text, file);
+	fclose(file);
+}
+
+static void any_log_dir_applies_only_to_added_replicas(void **state)
+{
+	plan("--replace 4=2 --topic tmp-load-01 --json --any-log-dir", NULL);
+	assert_prints("\"target_log_dirs\":[\"any\"]");
+	write_scratch("{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[1,4],"
+		      "\"log_dirs\":[\"/data/d2\",\"/data/d1\"]}]}");
+	plan("--json --any-log-dir --reassignment-json-file", scratch);
+	assert_prints("\"target_log_dirs\":[\"/data/d2\",\"any\"]");
+}
+
+static void an_empty_origin_is_refused(void **state)
+{
+	write_scratch("{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,"
+		      "\"replicas\":[2,1,3],\"from\":[]}]}");
+	plan("--reassignment-json-file", scratch);
+	assert_true(is_refused);
+}
+
+static void saving_an_empty_plan_says_that_it_cannot_run(void **state)
+{
+	plan("--replication-factor 3 --topic orders --output-file", scratch);
+	assert_non_null(strstr(json_string_value(json_array_get(notes, 0)), "refuse"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -353,6 +410,13 @@ int main(void)
 		cmocka_unit_test_setup_teardown(
 			saving_a_loaded_plan_adds_the_present_replicas, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(wrong_usage_is_explained, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			without_zookeeper_the_controller_reports_the_moves, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			any_log_dir_applies_only_to_added_replicas, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(an_empty_origin_is_refused, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			saving_an_empty_plan_says_that_it_cannot_run, set_up, tear_down),
 	};
 
 	return cmocka_run_group_tests_name("batch/cmd_plan", tests, NULL, NULL);

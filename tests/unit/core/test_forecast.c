@@ -181,6 +181,41 @@ CLAIM(half_of_the_highest_copy_rate_after_the_burst_is_proposed)
 	assert_in_range(forecast().proposed_throttle, 28000, 32000);
 }
 
+CLAIM(a_move_that_waits_has_no_time)
+{
+	fixture_plan_broker(fp, 2)->is_down = true;
+	apply();
+	set("t", 0, "4,2");
+	assert_int_equal(forecast().seconds_min, -1);
+	assert_int_equal(forecast().seconds_max, -1);
+}
+
+CLAIM(what_a_future_leader_sends_is_unknown)
+{
+	fixture_plan_partition(fp, "t", 0)->out_of_sync = 3;
+	apply();
+	set("t", 0, "1,4");
+	assert_int_equal(forecast().brokers[0].bytes_out, -1);
+}
+
+CLAIM(a_plan_that_could_not_be_made_has_no_figures)
+{
+	plan_check_free(&check);
+	plan_report(plan, NULL, SEVERITY_ERROR, "not-json", "Not JSON.");
+	check = plan_check_new(plan, &facts);
+	assert_int_equal(forecast().bytes, -1);
+	assert_int_equal(forecast().seconds_max, -1);
+}
+
+CLAIM(a_replica_that_another_move_removes_is_not_final)
+{
+	fixture_plan_topic(fp, "u", "1,4", MB);
+	fixture_plan_partition(fp, "u", 0)->removing = 1 << 1;
+	apply();
+	assert_int_equal(forecast().brokers[3].replicas_final, 0);
+	assert_int_equal(forecast().brokers[3].dirs[0].final, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -195,6 +230,10 @@ int main(void)
 		WORLD_TEST(a_follower_list_of_all_replicas_uses_up_the_throttle),
 		WORLD_TEST(within_chooses_the_lowest_throttle_that_ends_in_time),
 		WORLD_TEST(half_of_the_highest_copy_rate_after_the_burst_is_proposed),
+		WORLD_TEST(a_move_that_waits_has_no_time),
+		WORLD_TEST(what_a_future_leader_sends_is_unknown),
+		WORLD_TEST(a_plan_that_could_not_be_made_has_no_figures),
+		WORLD_TEST(a_replica_that_another_move_removes_is_not_final),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -201,7 +201,7 @@ static void tight_disks_are_packed_where_largest_first_fails(void **state)
 	partition(5)->bytes++;
 	make(GOAL_DRAIN, "1");
 	assert_int_equal(plan->n_findings, 1);
-	assert_non_null(strstr(plan->findings[0].text, "more than 85% full"));
+	assert_non_null(strstr(plan->findings[0].text, "more than 85 % full"));
 }
 
 static void a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes(void **state)
@@ -342,6 +342,56 @@ static void absurd_sizes_count_as_unknown(void **state)
 	expect(GOAL_DRAIN, "1", "t0=2 t1=2 warning:planned-by-count");
 }
 
+static void optional_moves_leave_partitions_with_a_dead_replica_alone(void **state)
+{
+	(void)state;
+	given("---", "1,2 1,2", 10);
+	fixture_plan_broker(fp, 2)->is_down = true;
+	make(GOAL_ADD, "3");
+	assert_int_equal(plan->n, 0);
+	assert_non_null(strstr(plan->findings[0].text, "2 partitions with a replica on"));
+}
+
+static void a_broker_with_unknown_disks_is_the_last_choice(void **state)
+{
+	(void)state;
+	given("---", "1 2 2 1,2", 10);
+	fixture_plan_broker(fp, 3)->n_dirs = 0;
+	expect(GOAL_DRAIN, "1", "t0=2 t3=3,2");
+	make(GOAL_ADD, "1");
+	assert_int_equal(plan->n, 0);
+}
+
+static void an_unknown_rack_is_not_called_missing(void **state)
+{
+	(void)state;
+	given("-", "1", 10);
+	fixture_plan_apply(fp);
+	fixture_children(fp->fx, "/brokers/ids", (const char *[]){ "1", "2", NULL });
+	fixture_unreadable(fp->fx, "/brokers/ids/2", "no permission");
+	expect(GOAL_FIX_RACKS, "", "warning:rack-unknown info:nothing-to-do");
+	assert_non_null(strstr(plan->findings[0].text, "is unknown"));
+}
+
+static void uneven_leaders_name_the_selection_as_a_limit(void **state)
+{
+	(void)state;
+	given("--", "1,2 1,2 1,2", 10);
+	fixture_plan_topic(fp, "u", "1,2", 10);
+	strset_fill(&selection, (const char *[]){ "u" }, 1);
+	expect(GOAL_SPREAD_LEADERS, "", "u0=2,1 warning:leaders-not-balanced");
+	assert_non_null(strstr(plan->findings[0].text, "selected topics"));
+}
+
+static void a_dropped_preferred_leader_is_followed_by_an_in_sync_replica(void **state)
+{
+	(void)state;
+	given("---", "2,3,1", 10);
+	fixture_plan_broker(fp, 2)->is_down = true;
+	partition(0)->out_of_sync = 2;
+	expect(GOAL_FACTOR, "2", "t0=1,3");
+}
+
 #define TEST(claim) cmocka_unit_test_teardown(claim, clean_up)
 
 int main(void)
@@ -372,6 +422,11 @@ int main(void)
 		TEST(dir_moves_on_two_brokers_share_an_entry),
 		TEST(a_replica_that_is_moving_between_dirs_counts_at_its_target),
 		TEST(absurd_sizes_count_as_unknown),
+		TEST(optional_moves_leave_partitions_with_a_dead_replica_alone),
+		TEST(a_broker_with_unknown_disks_is_the_last_choice),
+		TEST(an_unknown_rack_is_not_called_missing),
+		TEST(uneven_leaders_name_the_selection_as_a_limit),
+		TEST(a_dropped_preferred_leader_is_followed_by_an_in_sync_replica),
 	};
 
 	return cmocka_run_group_tests_name("core/goals", tests, NULL, NULL);

@@ -245,14 +245,16 @@ CLAIM(only_a_dir_that_receives_can_be_too_full_and_its_peak_counts)
 	assert_list("1,3/d2", "W:dir-nearly-full", "Broker 3 /d2 reaches 95 %");
 	set("t", 1, "2,3/d2");
 	set("u", 0, "1/d2");
-	assert_found("E:dir-full W:all-replaced", "105 %");
+	assert_found("E:dir-full", "105 %");
 }
 
 CLAIM(copies_need_their_throttle)
 {
 	facts.settings = (struct plan_settings){ 0 };
 	assert_list("1/d2,2", "W:no-throttle", "between log dirs");
-	assert_list("1,4", "W:no-throttle", "--throttle");
+	configure("brokers/1", "replica.alter.log.dirs.io.max.bytes.per.second", "1000");
+	assert_found("", "");
+	assert_list("1,4", "W:no-throttle", "--throttle, or t in the console");
 	facts.settings.within = 60000;
 	assert_found("", "");
 }
@@ -300,8 +302,10 @@ CLAIM(what_was_not_read_is_not_called_missing)
 
 CLAIM(a_drain_that_leaves_replicas_is_a_warning)
 {
+	fixture_plan_topic(fp, "u", "4", MB);
+	apply();
 	plan->goal = "drain 9,2";
-	assert_list("1,4", "W:broker-not-empty", "Broker 2 still has 1 partition ");
+	assert_list("1,4", "W:broker-not-empty", "t 1: Broker 2 still has 1 partition ");
 	set("t", 1, "4,3");
 	plan->goal = "replace 2=4";
 	assert_found("", "");
@@ -341,6 +345,90 @@ CLAIM(a_finding_of_the_goal_ends_with_an_edit_and_returns_with_its_undo)
 	assert_int_equal(plan_check_effect(check, 0).severity, SEVERITY_ERROR);
 }
 
+CLAIM(a_named_dir_of_a_new_replica_is_unsafe_with_the_newer_tool)
+{
+	fixture_plan_broker(fp, 3)->version = "2.8-IV1";
+	fixture_plan_broker(fp, 4)->version = "2.5-IV0";
+	apply();
+	assert_list("1,3/d2", "W:named-dir-unsafe W:cancel-leaves-data", "--any-log-dir");
+	assert_list("1,4/d2", "", "");
+}
+
+CLAIM(an_entry_that_misses_the_goal_is_marked)
+{
+	plan->goal = "drain 1";
+	assert_list("1,3", "W:broker-not-empty W:goal-missed", "t 0: Broker 1 is in the list");
+	plan->goal = "replication-factor 3";
+	assert_found("W:goal-missed", "2 replicas, but the goal is 3");
+	plan->goal = "drain-dir 2:/d1";
+	assert_list("1,2/d2", "W:dir-not-empty", "still has 1 replica ");
+	set("t", 1, "2/d2,3");
+	assert_found("", "");
+	assert_list("1,2", "W:dir-not-empty W:goal-missed", "t 0: The replica on broker 2");
+}
+
+CLAIM(a_drain_names_a_queued_deletion_as_the_cause)
+{
+	fixture_plan_topic(fp, "u", "1", MB);
+	apply();
+	fixture_children(fp->fx, "/admin/delete_topics", (const char *[]){ "u", NULL });
+	plan->goal = "drain 1";
+	assert_list("3,2", "W:broker-not-empty", "queued for deletion");
+}
+
+CLAIM(filling_an_empty_broker_is_a_warning_unless_the_goal_names_it)
+{
+	plan->goal = "drain 1";
+	assert_list("4,2", "W:empty-target", "broker 4");
+	plan->goal = "add 4";
+	assert_found("", "");
+}
+
+CLAIM(dropping_all_in_sync_replicas_is_a_warning)
+{
+	fixture_plan_partition(fp, "t", 0)->out_of_sync = 1;
+	apply();
+	set("t", 0, "1");
+	assert_contains(kinds(), "W:isr-dropped");
+}
+
+CLAIM(the_rest_of_a_copy_in_progress_counts_for_the_peak)
+{
+	fixture_plan_topic(fp, "u", "3/d2,4", 900 * MB);
+	fixture_plan_partition(fp, "u", 0)->adding = 1 << 1;
+	fixture_plan_partition(fp, "u", 0)->copied = 10 * MB;
+	apply();
+	assert_list("1,4/d1", "E:dir-full W:other-moves", "100 %");
+	fixture_plan_topic(fp, "u", "4/d2", 900 * MB);
+	fixture_plan_partition(fp, "u", 0)->future = 1;
+	apply();
+	assert_found("E:dir-full", "100 %");
+}
+
+CLAIM(a_size_for_no_log_dir_is_a_warning)
+{
+	const struct dir_size sizes[] = { { 9, "/d1", MB }, { 1, "/x", MB }, { 1, "/d1", MB } };
+
+	facts.settings.sizes = sizes;
+	facts.settings.n_sizes = 3;
+	assert_found("W:size-unused W:size-unused", "1:/x");
+}
+
+CLAIM(a_time_that_cannot_be_met_is_a_warning)
+{
+	facts.settings = (struct plan_settings){ .within = 60000 };
+	configure("brokers/1", "leader.replication.throttled.rate", "1000");
+	configure("topics/t", "leader.replication.throttled.replicas", "*");
+	assert_list("1,4", "W:within-missed", "already set");
+}
+
+CLAIM(an_unreadable_registration_leaves_the_racks_unchecked)
+{
+	fixture_children(fp->fx, "/brokers/ids", (const char *[]){ "1", "2", "3", "4", "5", NULL });
+	fixture_unreadable(fp->fx, "/brokers/ids/5", "no permission");
+	assert_list("1,4", "W:rack-unknown", "broker 5");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -374,6 +462,15 @@ int main(void)
 		WORLD_TEST(a_move_off_a_drained_broker_neither_counts_nor_hides_other_replicas),
 		WORLD_TEST(an_empty_rack_name_is_no_rack),
 		WORLD_TEST(a_finding_of_the_goal_ends_with_an_edit_and_returns_with_its_undo),
+		WORLD_TEST(a_named_dir_of_a_new_replica_is_unsafe_with_the_newer_tool),
+		WORLD_TEST(an_entry_that_misses_the_goal_is_marked),
+		WORLD_TEST(a_drain_names_a_queued_deletion_as_the_cause),
+		WORLD_TEST(filling_an_empty_broker_is_a_warning_unless_the_goal_names_it),
+		WORLD_TEST(dropping_all_in_sync_replicas_is_a_warning),
+		WORLD_TEST(the_rest_of_a_copy_in_progress_counts_for_the_peak),
+		WORLD_TEST(a_size_for_no_log_dir_is_a_warning),
+		WORLD_TEST(a_time_that_cannot_be_met_is_a_warning),
+		WORLD_TEST(an_unreadable_registration_leaves_the_racks_unchecked),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The rules that compare a plan with its goal, which edits or new partitions can make it miss. */
+#include <string.h>
+
+#include "base/map.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "plan_check_impl.h"
+
+/* Returns -1 if `text` doesn't start with a number. */
+static int32_t number_at(const char *text)
+{
+	char digits[UNITS_TEXT_MAX];
+	int64_t n;
+
+	if (!str_copyn(digits, sizeof(digits), text, strcspn(text, ",=: ")) ||
+		!str_to_i64(digits, 0, INT32_MAX, &n))
+		return -1;
+	return (int32_t)n;
+}
+
+void goal_terms_read(struct goal_terms *terms, const char *goal)
+{
+	const char *at = goal ? strchr(goal, ' ') : NULL;
+
+	ids_fini(&terms->drained);
+	*terms = (struct goal_terms){ .chooses_brokers = str_same(goal, "fix-racks") };
+	if (!at)
+		return;
+	if (str_starts(goal, "drain ") || str_starts(goal, "replace ")) {
+		terms->chooses_brokers = str_starts(goal, "drain ");
+		for (; at; at = strchr(at + 1, ','))
+			if (number_at(at + 1) >= 0)
+				ids_add(&terms->drained, number_at(at + 1));
+	} else if (str_starts(goal, "replication-factor ")) {
+		terms->chooses_brokers = true;
+		terms->factor = number_at(at + 1);
+	} else if (str_starts(goal, "drain-dir ") && strchr(at, ':')) {
+		terms->dir_broker = number_at(at + 1);
+		terms->dir = strchr(at, ':') + 1;
+	}
+}
+
+/* Like report_found. An entry that the goal couldn't place has its error already. */
+static bool report_missed(struct report *rp, const struct entry_diff *df)
+{
+	size_t n;
+	const struct inherited *v =
+		inherited_of(df->ck, df->entry->topic, df->entry->partition, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (v[i].finding->severity == SEVERITY_ERROR)
+			return false;
+	return report_found(rp, KIND_GOAL_MISSED);
+}
+
+void check_entry_goal(struct report *rp, const struct entry_diff *df)
+{
+	const struct goal_terms *terms = &df->ck->terms;
+	const struct plan_entry *entry = df->entry;
+
+	if (terms->factor > 0 && entry->n_replicas != terms->factor && report_missed(rp, df))
+		report_text(rp, BROKER_NONE,
+			arena_printf(rp->ar, "goal is factor %d", terms->factor),
+			"The list has %s, but the goal is %d.",
+			str_counted(rp->ar, entry->n_replicas, "replica"), terms->factor);
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		int32_t id = entry->replicas[i];
+
+		if (ids_has(terms->drained.v, terms->drained.n, id) && report_missed(rp, df))
+			report_text(rp, id, arena_printf(rp->ar, "%d is drained", id),
+				"Broker %d is in the list, but the goal is to empty it. Choose "
+				"another broker.",
+				id);
+		if (terms->dir && id == terms->dir_broker &&
+			str_same(diff_final_dir(df, i), terms->dir) && report_missed(rp, df))
+			report_text(rp, id, "in the drained dir",
+				"The replica on broker %d ends in %s, but the goal is to empty "
+				"that log dir. Choose another log dir.",
+				id, terms->dir);
+	}
+}
+
+/* How many replicas the goal has reported as staying. */
+static size_t n_explained(const struct plan *plan, int32_t broker)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < plan->n_findings; i++)
+		n += plan->findings[i].broker == broker ? plan->findings[i].n_staying : 0;
+	return n;
+}
+
+/* The first partition of the topic that ends on the broker, or -1. */
+static int32_t first_on_broker(
+	const struct plan_check *ck, const struct topic *tp, int32_t broker, struct arena *ar)
+{
+	int32_t ids[REPLICAS_MAX];
+
+	for (size_t p = 0; p < tp->n_parts; p++) {
+		const struct partition *pt = plan_partition(ck->fa->cl, tp, &tp->parts[p], ar);
+		const struct plan_entry *entry = plan_find(ck->plan, tp->name, pt->id);
+
+		if (entry ? ids_has(entry->replicas, entry->n_replicas, broker)
+			  : ids_has(ids, plan_present_replicas(pt, ids), broker))
+			return pt->id;
+	}
+	return -1;
+}
+
+/* Names a partition as an example: of a topic in the plan if possible, else of one that can move.
+ */
+static void report_not_empty(struct report *rp, const struct plan_check *ck, int32_t id, size_t n)
+{
+	enum { NONE, DELETING, OTHER, PLANNED };
+	struct plan_finding whole = rp->finding;
+	int best = NONE;
+
+	for (size_t t = 0; t < ck->fa->cl->n_topics && best != PLANNED; t++) {
+		const struct topic *tp = ck->fa->cl->topics[t];
+		int rank = map_find(ck->topics, tp->name) ? PLANNED : OTHER;
+
+		if (tp->deleting)
+			rank = DELETING;
+		int32_t partition = rank > best ? first_on_broker(ck, tp, id, rp->ar) : -1;
+
+		if (partition >= 0) {
+			best = rank;
+			rp->finding.topic = tp->name;
+			rp->finding.partition = partition;
+		}
+	}
+	report_text(rp, id, NULL,
+		"Broker %d still has %s after this plan%s. %s before you stop the broker.", id,
+		str_counted(rp->ar, n, "partition"),
+		n > 1 && best != NONE ? ", such as this one" : "",
+		best == DELETING
+			? "Only topics that are queued for deletion remain. Wait for the deletion"
+			: "Move what remains");
+	rp->finding = whole;
+}
+
+static void check_broker_emptied(struct report *rp, const struct plan_check *ck, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(ck->fa->cl, id);
+	size_t n = br ? loads_final_replicas(ck->loads, br) : 0;
+
+	if (n > n_explained(ck->plan, id) && report_found(rp, KIND_BROKER_NOT_EMPTY))
+		report_not_empty(rp, ck, id, n);
+}
+
+static void check_dir_emptied(struct report *rp, const struct plan_check *ck)
+{
+	const struct broker *br = cluster_broker_find(ck->fa->cl, ck->terms.dir_broker);
+	const struct disk_dir *dir = br ? disks_dir(br->disks, ck->terms.dir) : NULL;
+
+	if (!dir)
+		return;
+	struct dir_use *uses = loads_use(ck->loads, ck->fa, br);
+	size_t n = uses[dir - br->disks->dirs].n_final;
+
+	if (n > n_explained(ck->plan, br->id) && report_found(rp, KIND_DIR_NOT_EMPTY))
+		report_text(rp, br->id, NULL,
+			"Log dir %s of broker %d still has %s after this plan. Don't remove the "
+			"log dir until it is empty.",
+			dir->path, br->id, str_counted(rp->ar, n, "replica"));
+	mem_free(&uses);
+}
+
+static void check_empty_targets(struct report *rp, const struct plan_check *ck)
+{
+	struct ids empty = { 0 };
+
+	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
+		const struct broker *br = ck->fa->cl->brokers[i];
+
+		if (loads_count(ck->loads, br->id, STEP_ADD) > 0 &&
+			br->replicas <= loads_leaving(ck->loads, br->id))
+			ids_push(&empty, br->id);
+	}
+	report_brokers(rp, KIND_EMPTY_TARGET, &empty, "The plan puts replicas on empty",
+		"If you are retiring such a broker, replace it in the plan (r in the form).");
+}
+
+void check_whole_goal(struct report *rp, const struct plan_check *ck)
+{
+	/* A plan that never had an entry is explained by the goal's own findings. */
+	if (map_count(ck->topics) == 0 || ck->by_severity[SEVERITY_ERROR])
+		return;
+	for (uint32_t i = 0; i < ck->terms.drained.n; i++)
+		check_broker_emptied(rp, ck, ck->terms.drained.v[i]);
+	if (ck->terms.dir)
+		check_dir_emptied(rp, ck);
+	if (ck->terms.chooses_brokers)
+		check_empty_targets(rp, ck);
+}
