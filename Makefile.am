@@ -204,7 +204,7 @@ libbatch_a_SOURCES = \
 	src/batch/cmd_brokers.c src/batch/cmd_delete.c \
 	src/batch/cmd_delete.h src/batch/change.h src/batch/change.c \
 	src/batch/cmd_change.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
-	src/batch/cmd_throttles.c src/batch/cmd_topics.c
+	src/batch/cmd_moves.c src/batch/cmd_topics.c
 
 libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/canvas.h ui/terminal/canvas.c \

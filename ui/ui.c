@@ -21,6 +21,7 @@
 #include "base/log.h"
 #include "core/deletion/deletion.h"
 #include "core/model/model.h"
+#include "core/moves/moves.h"
 #include "core/problems/problems.h"
 #include "ui/console/console.h"
 #include "ui/console/frame.h"
@@ -94,6 +95,7 @@ static dur_ms ui_ripe_wait(const struct console *co)
 	if (co->is_busy)
 		return 0;
 	wait = dur_sooner(wait, session_settle_wait(co->ss));
+	wait = dur_sooner(wait, moves_wait(co->moves, session_mono(co->ss)));
 	if (wait <= 0 || !re.is_replay)
 		return wait;
 	return re.paused || re.speed <= 0 ? -1 : (dur_ms)((double)wait / re.speed) + 1;

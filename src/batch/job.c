@@ -399,7 +399,8 @@ json_t *batch_item(struct batch_job *job, struct item it)
 	it.cl = job->cl;
 	it.now = job->now;
 	it.ar = job->ar;
-	it.form = job->opt->output == OUTPUT_TABLE ? FORM_TABLE : FORM_DATA;
+	if (!item_is_batch(&it))
+		it.form = job->opt->output == OUTPUT_TABLE ? FORM_TABLE : FORM_DATA;
 	item = field_set_json(fields_of(job), &it);
 	arena_clear(job->ar);
 	return item;

@@ -82,7 +82,7 @@ struct batch_command {
 };
 
 extern const struct batch_command cmd_topics, cmd_describe, cmd_brokers, cmd_deletions, cmd_delete, cmd_dirs, cmd_throttles, cmd_info, cmd_journal;
-extern const struct batch_command cmd_elect, cmd_clear_leftover, cmd_plan;
+extern const struct batch_command cmd_elect, cmd_clear_leftover, cmd_plan, cmd_moves;
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));
@@ -126,7 +126,7 @@ void batch_warn_unreadable(struct batch_job *job, const struct topic *tp);
 /* Warns of throttles whose use is unknown, and of configs that may hide more. */
 void batch_warn_throttles(struct batch_job *job, const struct throttles *all);
 
-/* Adds an item with the command's fields. The caller sets only the entity in `it`. */
+/* Adds an item with the command's fields. The caller sets the entity in `it`, and may set its form. */
 void batch_add(struct batch_job *job, struct item it);
 /* Returns the item instead of adding it. Clears job->ar. */
 json_t *batch_item(struct batch_job *job, struct item it);

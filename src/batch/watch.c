@@ -61,7 +61,7 @@ static void look(struct watch *wa, bool at_all)
 	wa->job->now = session_now(wa->ss);
 	wa->ops->look(wa->self, wa->job, at_all ? NULL : &ch, put_line, wa);
 	session_changes_clear(wa->ss);
-	session_want(wa->ss, names, wa->ops->topics(wa->self, names, TOPICS_MAX), wa->ops->asks);
+	session_want(wa->ss, names, wa->ops->topics ? wa->ops->topics(wa->self, names, TOPICS_MAX) : 0, wa->ops->asks);
 }
 
 /* Something to read, a signal, the end of our reader, or `wait` over (-1: never). */

@@ -22,7 +22,7 @@ struct watch_ops {
 	void (*look)(void *self, const struct batch_job *job, const struct changes *ch, bool (*tell)(void *ctx, json_t *line), void *ctx);
 	/* Milliseconds until time alone changes something; -1: it won't. */
 	dur_ms (*wait)(const void *self, const struct batch_job *job);
-	/* The topics that matter most, at most `max`, borrowed until the next look. */
+	/* The topics that matter most, at most `max`, borrowed until the next look. May be NULL. */
 	size_t (*topics)(const void *self, const char **names, size_t max);
 	unsigned asks;               /* ASK_*: asked for often */
 };

@@ -56,8 +56,8 @@ keys Escape
 # ---- a key without a meaning says so ----
 keys x
 check 'a letter' says 'x does nothing here. Press ? for the keys.'
-keys F5
-check 'a function key' says 'F5 does nothing here. Press ? for the keys.'
+keys F12
+check 'a function key' says 'F12 does nothing here. Press ? for the keys.'
 keys F12
 check '... any of them' says 'F12 does nothing here'
 keys 3 D

@@ -510,9 +510,40 @@ def ripening(folder):
     tr.save()
 
 
+def moves(folder):
+    """10 s: three reassignments and two log-dir moves start. 30 s: one is done. 40 s: broker 3 dies."""
+    tr = Trace(os.path.join(folder, "moves.trace"))
+    topics = {"audit.log": (2, 1, 5), "web.sessions": (3, 1, 5)}
+    web = "/brokers/topics/web.sessions"
+    tr.at(0.5).conn("up")
+    tr.at(1).put("root", rc="ok")
+    load(tr, HOSTS, {name: [state(1, [1])] * t[0] for name, t in topics.items()}, topics)
+    tr.node("/brokers/topics/audit.log", topic([[1], [1]]))
+    tr.node("/config/brokers/1", {"version": 1, "config": {"replica.alter.log.dirs.io.max.bytes.per.second": "13421772"}})
+    for b in HOSTS:
+        tr.link(b, "up")
+    tr.at(10).node(web, topic([[2, 1], [3, 1], [2, 1]], None, {0: [2], 1: [3], 2: [2]}, {0: [1], 1: [1], 2: [1]}))
+    for step in range(1, 8):
+        tr.at(10 * step)
+        if step == 3:
+            tr.node(web + "/partitions/2/state", state(2, [2]))
+            tr.node(web, topic([[2, 1], [3, 1], [2]], None, {0: [2], 1: [3]}, {0: [1], 1: [1]}))
+        if step == 4:
+            tr.children("/brokers/ids", ["1", "2"])
+            tr.absent("/brokers/ids/3")
+        whole, small, copied = [(p, 4 * GIB, 0, 0) for p in (0, 1)], [(2, GIB // 100, 0, 0)], step * GIB // 8
+        futures = [(0, copied, 320000 - 10000 * step, 1), (1, 0, 320000, 1)]
+        dirs = {1: [{"audit.log": whole, "web.sessions": whole + small * (step < 3)}, {"audit.log": futures}],
+                2: [{"web.sessions": [(0, 2 * GIB + copied // 8, 0, 0)] + small}],
+                3: [{"web.sessions": [(1, 2 * copied, 0, 0)]}]}
+        for b in (1, 2, 3) if step < 4 else (1, 2):
+            tr.answer(b, 35, 1, log_dirs([("/data/d%d/kafka" % (i + 1), 0, d, -1, -1) for i, d in enumerate(dirs[b])], 1))
+    tr.save()
+
+
 if __name__ == "__main__":
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     os.makedirs(sys.argv[1], exist_ok=True)
-    for make in (cluster, nobody, silent, chroot, disks, marks, empty, hostile, unwell, steady, ripening):
+    for make in (cluster, nobody, silent, chroot, disks, marks, empty, hostile, unwell, steady, ripening, moves):
         make(sys.argv[1])

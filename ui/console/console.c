@@ -11,6 +11,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/deletion/deletion.h"
+#include "core/moves/moves.h"
 #include "core/problems/problems.h"
 #include "ui/plan/planner.h"
 #include "ui/terminal/canvas.h"
@@ -29,6 +30,7 @@ static const struct console_view console_view_list[] = {
 	{ "2", "topics", ACTION_VIEW_TOPICS, &topic_list },
 	{ "3", "brokers", ACTION_VIEW_BROKERS, &broker_list },
 	{ "4", "deletions", ACTION_VIEW_DELETIONS, &deletion_list },
+	{ "5", "moves", ACTION_VIEW_MOVES, &move_list },
 	{ "6", "dirs", ACTION_VIEW_DIRS, &dir_list },
 	{ "7", "plan", ACTION_VIEW_PLAN, &goal_page },
 	{ "8", "journal", ACTION_VIEW_JOURNAL, &journal_list },
@@ -153,11 +155,14 @@ static void console_infer_anew(struct console *co)
 	screens_take_deletions(&co->st, NULL);
 	problems_free(&co->problems);
 	deletions_free(&co->deletions);
+	moves_free(&co->moves);
 	co->problems = problems_new();
 	co->deletions = deletions_new();
+	co->moves = moves_new();
 	co->problems_begun = false;
 	screens_take_problems(&co->st, co->problems);
 	screens_take_deletions(&co->st, co->deletions);
+	screens_take_moves(&co->st, co->moves);
 	co->op.ds = co->deletions;
 }
 
@@ -171,6 +176,8 @@ static bool console_infer(struct console *co, const struct changes *ch)
 	differs = deletions_update(co->deletions, session_cluster(co->ss), co->problems_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss));
 	if (differs)
 		screens_take_deletions(&co->st, co->deletions);
+	if (moves_update(co->moves, session_cluster(co->ss), co->problems_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss)))
+		screens_take_moves(&co->st, co->moves);
 	co->problems_begun = true;
 	return differs;
 }
@@ -610,6 +617,7 @@ void console_fini(struct console *co)
 	choice_free(&co->marks);
 	problems_free(&co->problems);
 	deletions_free(&co->deletions);
+	moves_free(&co->moves);
 	prompt_fini(&co->pr);
 	tablewin_saved_fini(&co->before_tw);
 	arena_free(&co->ar);

@@ -36,6 +36,7 @@ struct console {
 	struct screens st;
 	struct problems *problems;
 	struct deletions *deletions;
+	struct moves *moves;
 	bool problems_begun;               /* both have looked everywhere once */
 	struct choice *marks;            /* topics */
 	struct choice_totals marked;     /* what they hold */

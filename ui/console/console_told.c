@@ -10,6 +10,7 @@
 #include "app/session.h"
 #include "core/change/command.h"
 #include "core/change/record.h"
+#include "core/moves/moves.h"
 #include "ui/console/status.h"
 #include "ui/plan/planner.h"
 
@@ -54,6 +55,8 @@ bool console_needs_look(const struct console *co, const char *view)
 {
 	if (!strcmp(view, "journal"))
 		return co->unknown_at.ms != 0 && session_now(co->ss).ms - co->unknown_at.ms < AUDIT_UNKNOWN_MS;
+	if (!strcmp(view, "moves"))
+		return moves_totals(co->moves)->by_phase[MOVE_STUCK] > 0;
 	return status_needs_look(session_cluster(co->ss), co->deletions, view);
 }
 

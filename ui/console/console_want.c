@@ -3,6 +3,7 @@
 #include "ui/console/console.h"
 
 #include "app/session.h"
+#include "core/moves/moves.h"
 #include "view/list/table.h"
 
 enum { CONSOLE_WANT_MAX = 512 };
@@ -18,5 +19,5 @@ void console_want(struct console *co)
 		names[n++] = sc->view->arg;
 	for (size_t i = 0; sc->type == &topic_list && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
 		names[n++] = tb->key(tb, sc->tw.top + i);
-	session_want(co->ss, names, n, sc->type->asks);
+	session_want(co->ss, names, n, sc->type->asks | (moves_totals(co->moves)->n_active > 0 ? ASK_DISKS : 0));
 }

@@ -33,7 +33,7 @@ enum {
 	IN_PLANNING = IN_GOALS | IN_PLANNED,
 	IN_WRITING = IN_ALL & ~IN_PLANNED,
 	IN_REASSIGNING = IN_TOPICS | IN_TOPIC | IN_BROKERS | IN_BROKER | IN_DIRS | IN_DIR,
-	IN_OPENING = IN_ALL & ~(IN_PLANNING | IN_TOPIC | IN_CONFIRM | IN_HELP) /* where a row can be opened */
+	IN_OPENING = IN_ALL & ~(IN_PLANNING | IN_TOPIC | IN_MOVE | IN_CONFIRM | IN_HELP) /* where a row can be opened */
 };
 
 enum action {

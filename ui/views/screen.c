@@ -121,6 +121,13 @@ void screens_take_deletions(struct screens *st, const struct deletions *ds)
 		view_take_deletions(st->v[i]->view, ds);
 }
 
+void screens_take_moves(struct screens *st, const struct moves *moves)
+{
+	st->moves = moves;
+	for (size_t i = 0; i < st->n; i++)
+		view_take_moves(st->v[i]->view, moves);
+}
+
 void screens_fini(struct screens *st)
 {
 	while (st->n)
@@ -141,6 +148,7 @@ struct screen *screens_push(struct screens *st, const struct view_type *type, co
 		screen_free(&st->v[--st->n]);
 	view_take_problems(sc->view, st->problems);
 	view_take_deletions(sc->view, st->deletions);
+	view_take_moves(sc->view, st->moves);
 	if (st->width > 0)
 		view_resize(sc->view, st->width);
 	sc->view->form = st->form;

@@ -3,13 +3,21 @@
 #ifndef CORE_CLUSTER_KAFKA_VERSION_H
 #define CORE_CLUSTER_KAFKA_VERSION_H
 
+#include <stdbool.h>
+
 #define KAFKA_VERSION(major, minor) (100 * (major) + (minor))
 
 struct broker;
+struct cluster;
+struct topic;
 
 /* Its inter.broker.protocol.version; 0 if that is unknown. */
 int broker_protocol_version(const struct broker *br);
 /* The broker runs this version or a later one; 0 if nothing is known. */
 int broker_least_version(const struct broker *br);
+
+/* The topic's node shows which replicas are being added and removed. Before Kafka 2.4, only
+ * /admin/reassign_partitions shows a move. */
+bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp);
 
 #endif

@@ -14,9 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct cluster;
-struct partition;
-struct topic;
+#include "core/throttles/throttle.h"
 
 /* In the order in which they are named. */
 enum under_cause {
@@ -63,5 +61,17 @@ void under_causes_add(struct under_causes *uc, const struct under_causes *more);
 const struct under_item *under_causes_of(const struct under_causes *uc, enum under_cause cause, size_t *n);
 /* All partitions have the same cause. */
 bool under_causes_is_one(const struct under_causes *uc);
+
+/* A topic's lists of throttled replicas, read once for all its partitions. */
+struct under_lists {
+	struct throttle_list leader, follower;
+	bool is_known;
+};
+
+struct under_lists under_lists_of(const struct topic *tp);
+void under_lists_fini(struct under_lists *li);
+/* Fills in why the replica on it->broker is out of sync. Its broker and the leader must be up. */
+void under_cause_of_replica(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, const struct under_lists *li, struct under_item *it);
 
 #endif

@@ -29,7 +29,8 @@ enum {
 	VIEW_WIDTH = 1 << 26,
 	VIEW_PROBLEMS = 1 << 27,
 	VIEW_DELETIONS = 1 << 28,
-	VIEW_ALWAYS = 1 << 29, /* set in every update */
+	VIEW_MOVES = 1 << 29,
+	VIEW_ALWAYS = 1 << 30, /* set in every update */
 	VIEW_ANY_CHANGE = VIEW_ALWAYS - 1,
 	VIEW_THROTTLE_CHANGES = CHG_BROKERS | CHG_TOPICS | CHG_TOPIC | CHG_REASSIGN | CHG_DISKS |
 		CHG_METADATA | CHG_CONN | VIEW_PROBLEMS
@@ -44,6 +45,7 @@ struct view {
 	const struct cluster *cl;
 	const struct problems *problems;
 	const struct deletions *deletions;
+	const struct moves *moves;
 	const struct choice *marks;
 	const struct policy *policy;
 	const struct plan_form *form;
@@ -139,6 +141,7 @@ void view_free(struct view **pp);
 void view_resize(struct view *view, int width);
 void view_take_problems(struct view *view, const struct problems *problems);
 void view_take_deletions(struct view *view, const struct deletions *deletions);
+void view_take_moves(struct view *view, const struct moves *moves);
 /* `ch` has all changes since the view's last update, or is NULL if they are unknown. A NULL `qu`
  * keeps the query. Returns true if the view may look different. */
 bool view_update(struct view *view, const struct changes *ch, const struct query *qu, wall_ms now);

@@ -35,3 +35,8 @@ int broker_least_version(const struct broker *br)
 		least = KAFKA_VERSION(2, 7);
 	return least > br->link.least_version ? least : br->link.least_version;
 }
+
+bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp)
+{
+	return tp->json_version >= 2 || cl->reassigning_fact.know == KNOW_PRESENT;
+}

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/cluster/kafka_version.h"
 #include "problems_parts.h"
 
 static const char reassign_path[] = "/admin/reassign_partitions";
@@ -128,12 +129,6 @@ static void see_idle(const struct problem_scan *scan, const struct zk_move *mv, 
 	strbuf_fini(&plan);
 }
 
-/* Before 2.4 the node is all there is of a move: topic nodes (JSON version 1) don't say what is being added, controllers don't list it. */
-static bool shows_moves(const struct cluster *cl, const struct topic *tp)
-{
-	return tp->json_version >= 2 || cl->reassigning_fact.know == KNOW_PRESENT;
-}
-
 /* True when nothing runs the entry, as far as is known. */
 static bool scan_entry(const struct problem_scan *scan, const struct zk_move *mv)
 {
@@ -153,7 +148,7 @@ static bool scan_entry(const struct problem_scan *scan, const struct zk_move *mv
 		see_homeless(scan, mv, "partition");
 		return false;
 	}
-	if (!shows_moves(cl, tp) || (pt->n_adding + pt->n_removing > 0 && is_target(pt, &mv->replicas)))
+	if (!kafka_marks_moves(cl, tp) || (pt->n_adding + pt->n_removing > 0 && is_target(pt, &mv->replicas)))
 		return false;
 	see_idle(scan, mv, pt);
 	return true;

@@ -92,55 +92,35 @@ bool under_causes_is_one(const struct under_causes *uc)
 
 /* ---- throttles ------------------------------------------------------------------------- */
 
-/* A topic's lists of throttled replicas, read once for all its partitions. */
-struct lists {
-	struct throttle_list leader, follower;
-	bool is_known;
-};
-
-static struct lists lists_of(const struct topic *tp)
+struct under_lists under_lists_of(const struct topic *tp)
 {
-	struct lists li;
+	struct under_lists li;
 
 	li.is_known = throttle_list_of(tp, THROTTLE_LEADER_LIST, &li.leader);
 	li.is_known &= throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &li.follower);
 	return li;
 }
 
-static void lists_fini(struct lists *li)
+void under_lists_fini(struct under_lists *li)
 {
 	throttle_list_fini(&li->leader);
 	throttle_list_fini(&li->follower);
 }
 
-/* The rate in force on a broker: its own, else that of all brokers; INT64_MAX: none limits it. False: not known. */
-static bool rate_of(const struct cluster *cl, int32_t id, enum throttle_setting setting, int64_t *rate)
-{
-	const struct broker *br = cluster_broker_find(cl, id);
-	const char *text = br ? zk_config_find(&br->config, throttle_setting_name(setting)) : NULL;
-
-	*rate = INT64_MAX;
-	if (!br || !fact_is_known(&br->config_fact))
-		return false;
-	if (!text)
-		text = zk_config_find(&cl->default_config, throttle_setting_name(setting));
-	return !text || str_to_i64(text, 0, INT64_MAX, rate);
-}
-
 /* Whether a throttle limits what `broker` copies of the partition; false in *is_known where that can't be said. */
-static bool is_throttled(const struct cluster *cl, const struct partition *pt, const struct lists *li, struct under_item *it, bool *is_known)
+static bool is_throttled(const struct cluster *cl, const struct partition *pt, const struct under_lists *li, struct under_item *it, bool *is_known)
 {
 	int64_t rate;
 
 	*is_known = li->is_known;
 	it->rate = INT64_MAX;
 	if (throttle_list_has(&li->follower, pt->id, it->broker)) {
-		*is_known &= rate_of(cl, it->broker, THROTTLE_FOLLOWER_RATE, &rate);
+		*is_known &= throttle_rate_on(cl, it->broker, THROTTLE_FOLLOWER_RATE, &rate);
 		it->sides |= rate < INT64_MAX ? UNDER_FOLLOWER_LIST : 0;
 		it->rate = rate;
 	}
 	if (throttle_list_has(&li->leader, pt->id, pt->leader)) {
-		*is_known &= rate_of(cl, pt->leader, THROTTLE_LEADER_RATE, &rate);
+		*is_known &= throttle_rate_on(cl, pt->leader, THROTTLE_LEADER_RATE, &rate);
 		it->sides |= rate < INT64_MAX ? UNDER_LEADER_LIST : 0;
 		it->rate = rate < it->rate ? rate : it->rate;
 	}
@@ -193,8 +173,7 @@ static bool may_move(const struct cluster *cl, const struct topic *tp)
 	return topic_count(&tp->counts, PT_MOVING) > 0 || cl->reassign.n > 0 || !fact_is_known(&cl->reassign_fact) || tp->node.source != SOURCE_ZOOKEEPER;
 }
 
-/* The causes of a replica whose broker is up. */
-static void judge_living(const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct lists *li, struct under_item *it)
+void under_cause_of_replica(const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct under_lists *li, struct under_item *it)
 {
 	const struct broker *br = cluster_broker_find(cl, it->broker);
 	bool is_known;
@@ -245,7 +224,7 @@ static void see_no_leader(struct under_causes *uc, const struct cluster *cl, con
 		see(uc, &(struct under_item){ .cause = UNDER_NO_LEADER, .broker = BROKER_NONE, .n_partitions = 1, .rate = INT64_MAX }, seen);
 }
 
-static void see_partition(struct under_causes *uc, const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct lists *li)
+static void see_partition(struct under_causes *uc, const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct under_lists *li)
 {
 	bool seen[UNDER_CAUSES] = { false }, waits_for_leader = false;
 
@@ -261,7 +240,7 @@ static void see_partition(struct under_causes *uc, const struct cluster *cl, con
 		else if (alive == KNOW_UNKNOWN)
 			it.cause = UNDER_UNKNOWN;
 		else if (has_live_leader(cl, pt))
-			judge_living(cl, tp, pt, li, &it);
+			under_cause_of_replica(cl, tp, pt, li, &it);
 		else {
 			waits_for_leader = true;
 			continue;
@@ -274,29 +253,29 @@ static void see_partition(struct under_causes *uc, const struct cluster *cl, con
 
 void under_causes_add_partition(struct under_causes *uc, const struct cluster *cl, const struct topic *tp, const struct partition *pt)
 {
-	struct lists li;
+	struct under_lists li;
 
 	if (!(pt->flags & PT_UNDER))
 		return;
-	li = lists_of(tp);
+	li = under_lists_of(tp);
 	see_partition(uc, cl, tp, pt, &li);
-	lists_fini(&li);
+	under_lists_fini(&li);
 }
 
 void under_causes_add_topic(struct under_causes *uc, const struct cluster *cl, const struct topic *tp)
 {
 	struct under_causes of = { .n = 0 };
-	struct lists li;
+	struct under_lists li;
 
 	if (topic_count(&tp->counts, PT_UNDER) == 0)
 		return;
-	li = lists_of(tp);
+	li = under_lists_of(tp);
 	for (size_t i = 0; i < tp->n_parts; i++)
 		if (tp->parts[i].flags & PT_UNDER)
 			see_partition(&of, cl, tp, &tp->parts[i], &li);
 	for (int c = 0; c < UNDER_CAUSES; c++)
 		of.n_topics[c] = of.n_partitions[c] > 0;
 	under_causes_add(uc, &of);
-	lists_fini(&li);
+	under_lists_fini(&li);
 	under_causes_fini(&of);
 }

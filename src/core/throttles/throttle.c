@@ -584,3 +584,16 @@ void throttles_memo_fini(struct throttles_memo *me)
 		throttles_fini(&me->th);
 	me->is_made = false;
 }
+
+bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_setting setting, int64_t *rate)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+	const char *text = br ? zk_config_find(&br->config, throttle_setting_name(setting)) : NULL;
+
+	*rate = INT64_MAX;
+	if (!br || !fact_is_known(&br->config_fact))
+		return false;
+	if (!text)
+		text = zk_config_find(&cl->default_config, throttle_setting_name(setting));
+	return !text || str_to_i64(text, 0, INT64_MAX, rate);
+}

@@ -61,6 +61,12 @@ void view_take_deletions(struct view *view, const struct deletions *deletions)
 	view->reasons |= VIEW_DELETIONS;
 }
 
+void view_take_moves(struct view *view, const struct moves *moves)
+{
+	view->moves = moves;
+	view->reasons |= VIEW_MOVES;
+}
+
 static void describe(struct view *view)
 {
 	page_begin(&view->page);

@@ -42,6 +42,7 @@ struct overview_look {
 	wall_ms now;
 	int width;            /* of the terminal: OVERVIEW_NARROW and OVERVIEW_WIDE, view/overview/overview_views.h */
 	struct arena *text;   /* takes the texts */
+	const struct moves *moves;          /* NULL: their progress is unknown */
 };
 
 /* How many. */

@@ -130,7 +130,8 @@ static size_t count(struct view *view)
 
 	ov->dirs = overview_dirs(view->cl);
 	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
-		view->problems, view->deletions, view->now, view->page.width, view->kept };
+		view->problems, view->deletions, view->now, view->page.width, view->kept,
+		view->moves };
 	ov->lines = arena_alloc(view->kept, (OVERVIEW_LINES_MAX + n_problems) * sizeof(*ov->lines));
 	n = overview_lines(&ov->look, ov->lines);
 	for (size_t i = 0; i < n_problems; i++)
@@ -206,7 +207,7 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 		const char *key, *filter;
 	} topics[] = { { "offline", "offline" }, { "under-min", "under-min" }, { "under", "under" },
 		{ "only-moving", "moving" }, { "at-min", "at-min" },
-		{ "not-preferred", "not-preferred" }, { "moves", "moving" } };
+		{ "not-preferred", "not-preferred" } };
 	const struct cluster *cl = view->cl;
 
 	if (str_starts(key, "problem:"))
@@ -219,9 +220,6 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 	for (size_t i = 0; i < sizeof(topics) / sizeof(topics[0]); i++)
 		if (str_same(key, topics[i].key))
 			*to = (struct view_target){ &topic_list, .filter = topics[i].filter };
-	if (str_same(key, "moves") && topic_count(&cl->totals, PT_MOVING) == 0 &&
-		overview_dirs(cl).n_future > 0)
-		*to = (struct view_target){ &dir_list, .filter = "future" };
 	return to->type != NULL;
 }
 

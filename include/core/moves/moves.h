@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The progress of every reassignment and log-dir move in the cluster.
+ * Pure. Sizes are bytes, rates are bytes per second, and -1 is unknown.
+ */
+#ifndef CORE_MOVES_MOVES_H
+#define CORE_MOVES_MOVES_H
+
+#include "core/model/model.h"
+#include "core/moves/meter.h"
+
+enum { MOVE_STEPS_MAX = 8, MOVE_KEPT_MS = 10 * 60 * 1000 };
+
+/* In the order of the list. */
+enum move_phase {
+	MOVE_STUCK,
+	MOVE_WAITING, /* for a replica that the partition keeps */
+	MOVE_COPYING,
+	MOVE_FINISHING,
+	MOVE_QUEUED,    /* doesn't grow, while other copies of its brokers do */
+	MOVE_SUBMITTED, /* only in /admin/reassign_partitions so far */
+	MOVE_LEFTOVER,  /* an entry there that the controller doesn't work on */
+	/* The move has ended, and stays in the list for MOVE_KEPT_MS. */
+	MOVE_CANCELLED,
+	MOVE_REMOVED, /* the topic, the replica or the leftover entry no longer exists */
+	MOVE_DONE,
+	MOVE_PHASES
+};
+
+/* What a move is waiting for. Of several blockers, the one that is last here is reported. */
+enum move_blocker {
+	MOVE_UNBLOCKED,
+	MOVE_KEPT_REPLICA,
+	MOVE_UNREPORTED, /* the copy may be fine, but its size is unknown */
+	MOVE_OTHER_COPIES,
+	MOVE_WRITES, /* producers are faster than the copy */
+	/* From here on, the move is stuck. */
+	MOVE_CONTROLLER,
+	MOVE_NOT_IN_ISR,
+	MOVE_NO_GROWTH,
+	MOVE_LEADER_THROTTLE,
+	MOVE_DIR_OFFLINE,
+	MOVE_BROKER_DOWN,
+	MOVE_NO_LEADER
+};
+
+/* What the last update changed. */
+enum move_news { MOVE_NO_NEWS, MOVE_NEW_BYTES, MOVE_NEW_PHASE, MOVE_NEW };
+
+struct move_progress {
+	int64_t done, total; /* a move's `done` never falls, and never exceeds `total` */
+	int64_t rate;
+	struct eta eta;
+};
+
+struct move {
+	char *key, *topic;
+	int32_t partition;
+	int64_t czxid; /* of the topic */
+
+	/* A reassignment. Kafka doesn't store the original order, so `origin` is sorted. */
+	struct ids origin, target, adding, removing;
+	struct ids result; /* the replicas at the end */
+	uint32_t n_synced; /* of `adding` */
+
+	/* A log-dir move. */
+	int32_t broker;          /* BROKER_NONE in a reassignment */
+	char *from_dir, *to_dir; /* from_dir is NULL if unknown */
+	int64_t offset_lag;
+
+	enum move_phase phase;
+	enum move_blocker blocker;
+	int32_t waits_for;    /* a broker, or BROKER_NONE */
+	struct since stalled; /* of a move that is stuck, queued or leftover */
+	struct move_progress progress;
+	int percent;      /* never falls; 100 only when nothing is left to copy */
+	int64_t throttle; /* the lowest rate that limits the move; INT64_MAX: none is known */
+	struct move_step {
+		enum move_phase phase;
+		wall_ms at;
+	} steps[MOVE_STEPS_MAX]; /* as kafops saw them: the first, and the latest */
+	size_t n_steps;
+	enum move_news news;
+
+	/* Private. */
+	struct copy *copies;
+	size_t n_copies;
+	uint64_t round; /* the last one that found the move */
+};
+
+struct move_totals {
+	size_t by_phase[MOVE_PHASES];
+	size_t n_active;
+	struct move_progress progress; /* includes moves that were done while others still ran */
+	bool has_all_sizes, has_all_times;
+};
+
+struct moves *moves_new(void);
+void moves_free(struct moves **pp);
+/* Call it with every change (NULL: unknown), and when moves_wait is over.
+ * Returns true if the moves may differ. */
+bool moves_update(struct moves *all, const struct cluster *cl, const struct changes *ch,
+	mono_ms mono, wall_ms now);
+/* The time until an update is due without a change; -1: never. */
+dur_ms moves_wait(const struct moves *all, mono_ms mono);
+
+/* Sorted by topic, partition and broker; NULL after the last. Valid until the next update. */
+const struct move *moves_at(const struct moves *all, size_t i);
+const struct move *moves_find(const struct moves *all, const char *key);
+const struct move_totals *moves_totals(const struct moves *all);
+
+static inline bool move_is_between_dirs(const struct move *mv)
+{
+	return mv->to_dir != NULL;
+}
+
+static inline bool move_is_active(const struct move *mv)
+{
+	return mv->phase < MOVE_LEFTOVER;
+}
+
+static inline bool move_has_ended(const struct move *mv)
+{
+	return mv->phase > MOVE_LEFTOVER;
+}
+
+static inline wall_ms move_phase_since(const struct move *mv)
+{
+	return mv->steps[mv->n_steps - 1].at;
+}
+
+#endif

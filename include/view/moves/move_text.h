@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the list, the page, the overview and `kafops moves` say about moves. Texts live in `ar`. */
+#ifndef VIEW_MOVES_MOVE_TEXT_H
+#define VIEW_MOVES_MOVE_TEXT_H
+
+#include "core/moves/moves.h"
+#include "view/list/view.h"
+
+/* The argument is a move's key. */
+extern const struct view_type move_page;
+
+/* What doesn't apply is NULL. */
+struct move_advice {
+	const char *brief; /* a few words for the list */
+	const char *why, *next, *help;
+};
+
+struct move_advice move_advice(const struct cluster *cl, const struct move *mv, struct arena *ar);
+const char *move_phase_name(enum move_phase phase); /* released, see kafops-output(5) */
+enum cell_style move_style(const struct move *mv);
+/* "26-35m"; NULL if unknown or overdue. */
+const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar);
+/* "118 GiB of 240 GiB, 61 MiB/s, 30-41m left", as far as that is known. */
+const char *move_progress_text(const struct move *mv, wall_ms now, struct arena *ar);
+const char *move_totals_text(const struct move_totals *sum, wall_ms now, struct arena *ar);
+
+#endif

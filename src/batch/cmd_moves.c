@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* kafops moves and kafops throttles: what is being copied, and what limits the copies. */
+#include "core/moves/moves.h"
+#include "core/problems/held_replicas.h"
+#include "job.h"
+#include "reported.h"
+#include "watch.h"
+
+static const char *const move_fields[] = { "topic", "partition", "phase", "adding_replicas",
+	"removing_replicas", "bytes_done", "bytes_total", "bytes_per_s", "seconds_left",
+	"stalled_since", "why", "owner", "kind", "broker", "from_dir", "to_dir", "offset_lag",
+	"seconds_left_min", "seconds_left_max", "waiting_for", "target_replicas", "percent", "move",
+	NULL };
+static const char *const move_columns[] = { "topic", "partition=PART", "move", "percent=DONE",
+	"bytes_total=SIZE", "phase", "why", NULL };
+
+static bool wants(struct batch_job *job, const struct move *mv)
+{
+	return batch_wants_text(job, mv->topic, topic_is_internal(mv->topic));
+}
+
+/* --watch prints JSON, whatever --output says. */
+static json_t *item_of(struct batch_job *job, const struct move *mv)
+{
+	struct item it = { .of = mv };
+
+	if (job->opt->watch)
+		it.form = FORM_DATA;
+	return batch_item(job, it);
+}
+
+/* Also notes whether --topic matches, because a topic without moves is no error. */
+static void warn_unknown(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		if (batch_wants_name(job, cl->topics[i]) &&
+			cl->topics[i]->node.know == KNOW_UNREADABLE) {
+			batch_warn_unreadable(job, cl->topics[i]);
+			job->is_undecided = true;
+		}
+	}
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		batch_warn_disks(job, cl->brokers[i]);
+	if (!batch_brokers_were_asked(job))
+		batch_note(job, "brokers were not queried, so sizes and log-dir moves are unknown");
+	if (cl->reassign_fact.know == KNOW_UNREADABLE)
+		batch_warn(job, "can't read /admin/reassign_partitions: %s",
+			why_text(cl->reassign_why));
+	else if (cl->reassign_fact.know == KNOW_PRESENT && cl->reassign.shape != ZK_REASSIGN_OK)
+		batch_warn(job,
+			"/admin/reassign_partitions has no valid plan and blocks new plans: %s",
+			cl->reassign.why);
+}
+
+static void list_moves(struct batch_job *job)
+{
+	struct throttles throttles = throttles_of(job->cl);
+	struct moves *all = moves_new();
+	const struct move *mv;
+
+	moves_update(all, job->cl, NULL, job->mono, job->now);
+	for (size_t i = 0; (mv = moves_at(all, i)); i++)
+		if (wants(job, mv))
+			json_push(job->items, item_of(job, mv));
+	warn_unknown(job);
+	if (json_array_size(job->items) > 0 && moves_totals(all)->by_phase[MOVE_COPYING] > 0)
+		batch_note(
+			job, "for rates, time left and stalled copies, use --watch or the console");
+	if (throttles.n_leftover > 0)
+		batch_note(
+			job, "leftover throttles can slow down replication: see kafops throttles");
+	moves_free(&all);
+	throttles_fini(&throttles);
+}
+
+struct move_watch {
+	struct batch_job *job;
+	struct moves *all;
+};
+
+static void *watch_begin(struct batch_job *job)
+{
+	return mem_dup(&(struct move_watch){ job, moves_new() }, sizeof(struct move_watch));
+}
+
+static void watch_end(void **self)
+{
+	moves_free(&((struct move_watch *)*self)->all);
+	mem_free(self);
+}
+
+static json_t *event_of(struct batch_job *job, const struct move *mv)
+{
+	static const char *const names[] = { [MOVE_NEW_BYTES] = "progress",
+		[MOVE_NEW_PHASE] = "phase-changed",
+		[MOVE_NEW] = "move-started" };
+	json_t *line = json_object();
+
+	json_put(line, "at", batch_time(job->now));
+	json_put(line, "event", json_text(move_has_ended(mv) ? "move-ended" : names[mv->news]));
+	json_put(line, "topic", json_text(mv->topic));
+	json_put(line, "partition", json_integer(mv->partition));
+	json_put(line, "item", item_of(job, mv));
+	return line;
+}
+
+static void watch_look(void *self, const struct batch_job *job, const struct changes *ch,
+	bool (*print)(void *ctx, json_t *line), void *ctx)
+{
+	struct move_watch *watch = self;
+	const struct move *mv;
+
+	/* The first call has no changes, and finds the moves of the snapshot. */
+	if (!moves_update(watch->all, job->cl, ch, job->mono, job->now) || !ch)
+		return;
+	for (size_t i = 0; (mv = moves_at(watch->all, i)); i++)
+		if (mv->news != MOVE_NO_NEWS && wants(watch->job, mv) &&
+			!print(ctx, event_of(watch->job, mv)))
+			return;
+}
+
+static dur_ms watch_wait(const void *self, const struct batch_job *job)
+{
+	return moves_wait(((const struct move_watch *)self)->all, job->mono);
+}
+
+static const struct watch_ops watch_moves = { .begin = watch_begin,
+	.end = watch_end,
+	.look = watch_look,
+	.wait = watch_wait,
+	.asks = ASK_DISKS };
+
+const struct batch_command cmd_moves = { .nothing = "no move is in progress",
+	.entity = &move_list,
+	.fields = move_fields,
+	.table_fields = move_columns,
+	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_DISKS,
+	.needs_zookeeper = true,
+	.run = list_moves,
+	.watch = &watch_moves };
+
+static const char *const throttle_fields[] = { "scope", "name", "setting", "value", "serves",
+	"leftover", "holds_back", NULL };
+static const char *const throttle_columns[] = { "scope", "name", "setting", "value", "serves",
+	"leftover", NULL };
+
+static void list_throttles(struct batch_job *job)
+{
+	struct throttles all = throttles_of(job->cl);
+	struct held_replicas held = held_replicas_of(job->cl);
+
+	for (size_t i = 0; i < all.n; i++)
+		batch_add(job, (struct item){ .of = &all.v[i], .extra = &held });
+	batch_warn_throttles(job, &all);
+	mem_free(&held.v);
+	throttles_fini(&all);
+}
+
+const struct batch_command cmd_throttles = { .list = BATCH_NO_LIST,
+	.nothing = "no throttle is set",
+	.entity = &throttle_list,
+	.fields = throttle_fields,
+	.table_fields = throttle_columns,
+	.asks = ASK_REASSIGNING | ASK_DISKS,
+	.needs_zookeeper = true,
+	.run = list_throttles };

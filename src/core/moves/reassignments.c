@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds reassignments in the topic nodes and in /admin/reassign_partitions, with their phases. */
+#include "core/cluster/health.h"
+#include "core/cluster/kafka_version.h"
+#include "core/problems/under_cause.h"
+#include "moves_parts.h"
+
+enum {
+	PICKUP_MS = 10000,          /* the controller starts or removes an entry within this time */
+	FINISH_MS = 30000,          /* and ends a move whose replicas are in sync */
+	THROTTLED_STALL_MS = 15000, /* a throttled copy pauses for up to 11 s */
+	STALL_MS = 30000            /* the default of replica.lag.time.max.ms */
+};
+
+static struct ids ids_without(const int32_t *v, size_t n, const int32_t *drop, size_t n_drop)
+{
+	struct ids rest = { 0 };
+
+	for (size_t i = 0; i < n; i++)
+		if (!ids_has(drop, n_drop, v[i]))
+			ids_push(&rest, v[i]);
+	return rest;
+}
+
+static bool has_target(const struct move *mv, const struct ids *target)
+{
+	return ids_same(mv->target.v, mv->target.n, target->v, target->n);
+}
+
+/* Another target, or a recreated topic, makes it a new move. */
+static void set_target(struct move *mv, const struct topic *tp, const struct ids *target)
+{
+	int64_t czxid = tp ? tp->czxid : 0;
+
+	if (!move_has_ended(mv) && mv->czxid == czxid && has_target(mv, target))
+		return;
+	move_reset(mv);
+	mv->czxid = czxid;
+	mv->target = ids_without(target->v, target->n, NULL, 0);
+}
+
+/* Before Kafka 2.4, new replicas can't be told from kept ones that are out of sync. */
+static void start_copies(struct move *mv, const struct partition *pt)
+{
+	mv->adding = pt->flags & PT_MOVING
+		? ids_without(partition_adding(pt), pt->n_adding, NULL, 0)
+		: ids_without(mv->target.v, mv->target.n, pt->isr, pt->n_isr);
+	mv->removing = ids_without(pt->ids, pt->n_replicas, mv->target.v, mv->target.n);
+	mv->origin = ids_without(pt->ids, pt->n_replicas, mv->adding.v, mv->adding.n);
+	ids_sort(&mv->origin);
+	copies_init(mv, mv->adding.v, mv->adding.n);
+}
+
+static struct copy *copy_on(const struct move *mv, int32_t broker)
+{
+	for (size_t i = 0; i < mv->n_copies; i++)
+		if (mv->copies[i].broker == broker)
+			return &mv->copies[i];
+	return NULL;
+}
+
+/* A report from before the move can't list the new replica. */
+static bool is_report_older(
+	const struct moves *all, const struct move *mv, const struct topic *tp, int32_t broker)
+{
+	wall_ms seen = cluster_broker_find(all->cl, broker)->disks_seen;
+
+	return seen.ms < tp->changed.ms && (mv->n_steps == 0 || seen.ms < mv->steps[0].at.ms);
+}
+
+/* Returns true if the replica is in sync. */
+static bool follow_replica(struct moves *all, struct move *mv, const struct topic *tp,
+	const struct partition *pt, const struct under_lists *lists, int32_t broker)
+{
+	bool is_synced = ids_has(pt->isr, pt->n_isr, broker);
+	bool is_blocked = move_block_if_down(all->cl, mv, broker) || mv->blocker == MOVE_NO_LEADER;
+	struct under_item why = { .broker = broker, .cause = UNDER_UNKNOWN };
+	struct copy *copy = copy_on(mv, broker);
+
+	if (!is_synced && !is_blocked)
+		under_cause_of_replica(all->cl, tp, pt, lists, &why);
+	if (why.cause == UNDER_DIR_OFFLINE && !(copy && is_report_older(all, mv, tp, broker))) {
+		move_block(mv, MOVE_DIR_OFFLINE, broker, (struct since){ 0 });
+		is_blocked = true;
+	}
+	if (why.cause == UNDER_THROTTLED && why.rate < mv->throttle)
+		mv->throttle = why.rate;
+	if (copy) {
+		copy->source = pt->leader;
+		copy->is_complete = is_synced;
+		copy->is_blocked = is_blocked;
+		copy->has_leader_throttle = why.sides & UNDER_LEADER_LIST;
+		copy->patience = why.sides ? THROTTLED_STALL_MS : STALL_MS;
+		copy_sample(all, mv, copy);
+		mv->n_synced += is_synced;
+	} else if (!is_synced && pt->state.know == KNOW_PRESENT) {
+		move_block(mv, MOVE_KEPT_REPLICA, broker, (struct since){ 0 });
+	}
+	return is_synced;
+}
+
+static void follow(struct moves *all, struct move *mv, const struct topic *tp,
+	const struct partition *pt, const struct under_lists *lists)
+{
+	const struct cluster *cl = all->cl;
+	bool is_synced = true;
+	bool is_overdue = mv->blocker == MOVE_CONTROLLER ||
+		(mv->phase == MOVE_FINISHING && !cluster_is_stale(cl) &&
+			moves_has_passed(all, move_phase_since(mv), FINISH_MS));
+
+	if (!mv->copies)
+		start_copies(mv, pt);
+	move_found(all, mv, MOVE_COPYING);
+	if (pt->flags & (PT_OFFLINE | PT_NO_LEADER))
+		move_block(
+			mv, MOVE_NO_LEADER, pt->n_isr ? pt->isr[0] : pt->leader, pt->offline_since);
+	mv->n_synced = 0;
+	for (size_t i = 0; i < mv->target.n; i++)
+		is_synced &= follow_replica(all, mv, tp, pt, lists, mv->target.v[i]);
+	if (mv->phase == MOVE_STUCK || mv->n_synced < mv->adding.n)
+		return;
+	mv->phase = is_synced ? MOVE_FINISHING : MOVE_WAITING;
+	if (is_synced && is_overdue)
+		move_block(mv, MOVE_CONTROLLER,
+			cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker
+								 : BROKER_NONE,
+			(struct since){ pt->changed, true });
+	else if (is_synced)
+		moves_has_passed(all, all->now, FINISH_MS);
+}
+
+static void find_in_topic(struct moves *all, const struct topic *tp)
+{
+	struct under_lists lists = under_lists_of(tp);
+
+	for (size_t i = 0; i < tp->n_parts; i++) {
+		const struct partition *pt = &tp->parts[i];
+		struct ids target;
+		struct move *mv;
+
+		if (!(pt->flags & PT_MOVING))
+			continue;
+		mv = move_at(all, (struct replica_name){ tp->name, pt->id, BROKER_NONE });
+		target = ids_without(
+			pt->ids, pt->n_replicas, partition_removing(pt), pt->n_removing);
+		set_target(mv, tp, &target);
+		ids_fini(&target);
+		follow(all, mv, tp, pt, &lists);
+	}
+	under_lists_fini(&lists);
+}
+
+/* Before Kafka 2.4, the controller only appends the new replicas to the assignment. */
+static bool runs_unmarked(const struct partition *pt, const struct ids *target)
+{
+	bool has_work = pt->n_replicas > target->n;
+
+	for (size_t i = 0; i < target->n; i++) {
+		if (!ids_has(pt->ids, pt->n_replicas, target->v[i]))
+			return false;
+		has_work |= !ids_has(pt->isr, pt->n_isr, target->v[i]);
+	}
+	return has_work;
+}
+
+static void find_entry(struct moves *all, const struct zk_move *entry)
+{
+	const struct cluster *cl = all->cl;
+	const struct topic *tp = cluster_topic_find(cl, entry->topic);
+	const struct partition *pt = tp ? topic_partition_find(tp, entry->partition) : NULL;
+	struct move *mv;
+
+	if (tp && tp->node.know != KNOW_PRESENT)
+		return;
+	mv = move_at(all, (struct replica_name){ entry->topic, entry->partition, BROKER_NONE });
+	if (mv->round == all->round)
+		return;
+	if (pt && !kafka_marks_moves(cl, tp) && runs_unmarked(pt, &entry->replicas)) {
+		struct under_lists lists = under_lists_of(tp);
+
+		set_target(mv, tp, &entry->replicas);
+		follow(all, mv, tp, pt, &lists);
+		under_lists_fini(&lists);
+		return;
+	}
+	/* The controller removes an entry only after it has ended the move. */
+	if (mv->copies &&
+		!moves_has_passed(
+			all, move_has_ended(mv) ? move_phase_since(mv) : all->now, PICKUP_MS))
+		return;
+	set_target(mv, tp, &entry->replicas);
+	if (mv->phase == MOVE_LEFTOVER || moves_has_passed(all, cl->reassign_changed, PICKUP_MS)) {
+		move_found(all, mv, MOVE_LEFTOVER);
+		mv->stalled.at = cl->reassign_changed;
+	} else {
+		move_found(all, mv, MOVE_SUBMITTED);
+	}
+}
+
+void reassignments_find(struct moves *all)
+{
+	const struct cluster *cl = all->cl;
+
+	for (size_t i = 0; topic_count(&cl->totals, PT_MOVING) > 0 && i < cl->n_topics; i++)
+		if (topic_count(&cl->topics[i]->counts, PT_MOVING) > 0)
+			find_in_topic(all, cl->topics[i]);
+	if (!cl->loaded_once || cl->reassign_fact.know != KNOW_PRESENT ||
+		cl->reassign.shape != ZK_REASSIGN_OK)
+		return;
+	for (size_t i = 0; i < cl->reassign.n; i++)
+		find_entry(all, &cl->reassign.v[i]);
+}
+
+void reassignment_missing(struct moves *all, struct move *mv)
+{
+	const struct topic *tp = cluster_topic_find(all->cl, mv->topic);
+	const struct partition *pt = tp ? topic_partition_find(tp, mv->partition) : NULL;
+
+	if (cluster_is_stale(all->cl) ||
+		(tp && (!fact_is_known(&tp->node) || tp->node.source != SOURCE_ZOOKEEPER)))
+		return;
+	if (!pt || tp->czxid != mv->czxid || mv->phase == MOVE_LEFTOVER) {
+		move_found(all, mv, MOVE_REMOVED);
+		return;
+	}
+	mv->result = ids_without(pt->ids, pt->n_replicas, NULL, 0);
+	move_found(all, mv, has_target(mv, &mv->result) ? MOVE_DONE : MOVE_CANCELLED);
+}

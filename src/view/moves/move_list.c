@@ -1,0 +1,356 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The list of moves, and the fields of `kafops moves`. it->of is a struct move. */
+#include <string.h>
+
+#include "core/problems/problems.h"
+#include "core/throttles/throttle.h"
+#include "view/moves/move_text.h"
+
+#define MEMBER(name) .arg = offsetof(struct move, name)
+
+enum { OLD_SIZES_MS = 35000 };
+
+static const struct move *move(const struct item *it)
+{
+	return it->of;
+}
+
+static const void *member(const struct item *it)
+{
+	return (const char *)it->of + it->arg;
+}
+
+static struct value get_id(const struct item *it)
+{
+	const int32_t *id = member(it);
+
+	return *id < 0 ? value_none(true) : value_of(VALUE_NUMBER, *id);
+}
+
+static struct value get_ids(const struct item *it)
+{
+	const struct ids *ids = member(it);
+
+	if (move_is_between_dirs(it->of) || (!move(it)->copies && ids->n == 0))
+		return value_none(true);
+	return item_is_batch(it) ? value_ids(ids->v, ids->n)
+				 : value_text(ids_text(ids->v, ids->n, it->ar));
+}
+
+static struct value get_bytes(const struct item *it)
+{
+	const int64_t *bytes = member(it);
+
+	return *bytes < 0 ? value_none(!move_is_active(it->of)) : value_of(VALUE_BYTES, *bytes);
+}
+
+/* The first folder in which `path` differs from `other`: "d1" of /data/d1/kafka. */
+static const char *dir_name(const struct item *it, const char *path, const char *other)
+{
+	size_t start = 0;
+
+	if (!path || !other)
+		return path ? path : "?";
+	for (size_t i = 0; path[i] && path[i] == other[i]; i++)
+		if (path[i] == '/')
+			start = i + 1;
+	return arena_strndup(it->ar, path + start, strcspn(path + start, "/"));
+}
+
+static struct value get_move(const struct item *it)
+{
+	const struct move *mv = it->of;
+	const char *from = ids_text(mv->removing.v, mv->removing.n, it->ar),
+		   *to = ids_text(mv->adding.v, mv->adding.n, it->ar);
+
+	if (move_is_between_dirs(mv))
+		return value_text(item_printf(it, "%d: %s > %s", mv->broker,
+			dir_name(it, mv->from_dir, mv->to_dir),
+			dir_name(it, mv->to_dir, mv->from_dir)));
+	if (*from && *to)
+		return value_text(item_printf(it, "%s > %s", from, to));
+	if (*from || *to)
+		return value_text(item_printf(it, "%s %s%s", *to ? "add" : "remove", from, to));
+	return value_text(item_printf(it, "to %s", ids_text(mv->target.v, mv->target.n, it->ar)));
+}
+
+static struct value get_percent(const struct item *it)
+{
+	int percent = move(it)->percent;
+
+	if (percent < 0)
+		return value_none(!move_is_active(it->of));
+	if (it->form == FORM_DATA)
+		return value_of(VALUE_NUMBER, percent);
+	return value_printf(it, percent, CELL_NORMAL, "%d%%", percent);
+}
+
+static struct value get_bar(const struct item *it)
+{
+	int percent = move(it)->percent;
+
+	if (percent < 0)
+		return get_percent(it);
+	return value_printf(
+		it, percent, CELL_NORMAL, "[%.10s]", &"##########----------"[10 - percent / 10]);
+}
+
+static struct value get_rate(const struct item *it)
+{
+	const int64_t *rate = member(it);
+	char text[UNITS_TEXT_MAX];
+
+	if (*rate < 0 || *rate == INT64_MAX)
+		return value_none(*rate > 0 || !move_is_active(it->of));
+	if (it->form == FORM_DATA || *rate == 0)
+		return value_of(VALUE_COUNT, *rate);
+	return value_printf(it, *rate, CELL_NORMAL, "%s/s", units_bytes(text, *rate));
+}
+
+static struct value get_left(const struct item *it)
+{
+	const char *range = move_eta_text(move(it)->progress.eta, it->now, it->ar);
+	const wall_ms *end = member(it);
+
+	if (!range)
+		return value_none(!move_is_active(it->of) || move(it)->phase == MOVE_FINISHING);
+	if (it->form == FORM_DATA)
+		return value_of(
+			VALUE_NUMBER, (wall_latest(*end, it->now).ms - it->now.ms + 999) / 1000);
+	return value_ranked(end->ms, CELL_NORMAL, range);
+}
+
+static struct value get_phase(const struct item *it)
+{
+	return value_ranked(move(it)->phase, CELL_NORMAL, move_phase_name(move(it)->phase));
+}
+
+static struct value get_state(const struct item *it)
+{
+	const struct move *mv = it->of;
+	const char *text = mv->phase == MOVE_WAITING ? "waiting" : move_phase_name(mv->phase),
+		   *brief;
+	char time[UNITS_TEXT_MAX];
+
+	if (it->form == FORM_ORDER)
+		return get_phase(it);
+	if (mv->stalled.at.ms && it->now.ms - mv->stalled.at.ms >= 1000)
+		text = item_printf(
+			it, "%s %s", text, units_age(time, it->now.ms - mv->stalled.at.ms));
+	else if (move_has_ended(mv))
+		text = item_printf(it, "%s %s", text, units_clock(time, move_phase_since(mv)));
+	brief = move_advice(it->cl, mv, it->ar).brief;
+	return value_styled(
+		move_style(mv), value_text(brief ? item_printf(it, "%s: %s", text, brief) : text));
+}
+
+static struct value get_stalled(const struct item *it)
+{
+	return value_time(VALUE_TIME, move(it)->stalled.at);
+}
+
+static struct value get_why(const struct item *it)
+{
+	struct move_advice advice = move_advice(it->cl, it->of, it->ar);
+
+	return value_text(it->form == FORM_TABLE ? advice.brief : advice.why);
+}
+
+/* Kafka doesn't record who started a move. */
+static struct value get_owner(const struct item *it)
+{
+	return value_unknown();
+}
+
+static struct value get_kind(const struct item *it)
+{
+	return value_text(move_is_between_dirs(it->of) ? "log-dir" : "reassignment");
+}
+
+static struct value get_lag(const struct item *it)
+{
+	int64_t lag = move(it)->offset_lag;
+
+	return lag >= 0 ? value_of(VALUE_COUNT, lag)
+			: value_none(!move_is_between_dirs(it->of) || move_has_ended(it->of));
+}
+
+static const struct field fields[] = {
+	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_SEARCH, MEMBER(topic), .min = 10,
+		.fit = 16, .max = 249, .json = "topic" },
+	{ get_id, "PART", "partition", FIELD_RIGHT, MEMBER(partition), .min = 4, .fit = 7,
+		.json = "partition" },
+	{ get_move, "MOVE", "move", FIELD_GROWS | FIELD_BY_TEXT | FIELD_SEARCH, .min = 6, .fit = 11,
+		.max = 40, .need = 1, .json = "move" },
+	{ get_ids, "TARGET", "target", FIELD_BY_TEXT, MEMBER(target), .min = 6, .fit = 20,
+		.need = 7, .json = "target_replicas" },
+	{ get_bar, "PROGRESS", "progress", FIELD_BIG_FIRST, .min = 12, .need = 6 },
+	{ get_percent, "DONE", "done", FIELD_AMOUNT, .min = 4, .json = "percent" },
+	{ get_bytes, "COPIED", "copied", FIELD_AMOUNT, MEMBER(progress.done), .min = 8, .need = 5,
+		.json = "bytes_done" },
+	{ get_bytes, "SIZE", "size", FIELD_AMOUNT, MEMBER(progress.total), .min = 8, .need = 4,
+		.json = "bytes_total" },
+	{ get_lag, "LAG", "lag", FIELD_AMOUNT, .min = 3, .fit = 15, .need = 9,
+		.json = "offset_lag" },
+	{ get_rate, "THROTTLE", "throttle", FIELD_AMOUNT, MEMBER(throttle), .min = 9, .need = 8 },
+	{ get_rate, "RATE", "rate", FIELD_AMOUNT, MEMBER(progress.rate), .min = 9, .need = 3,
+		.json = "bytes_per_s" },
+	{ get_left, "LEFT", "left", FIELD_AMOUNT, MEMBER(progress.eta.likely), .min = 8, .need = 2,
+		.json = "seconds_left" },
+	{ get_state, "STATE", "state", FIELD_GROWS | FIELD_SEARCH, .min = 14, .fit = 27,
+		.max = 44 },
+	{ get_left, MEMBER(progress.eta.earliest), .json = "seconds_left_min" },
+	{ get_left, MEMBER(progress.eta.latest), .json = "seconds_left_max" },
+	{ get_ids, MEMBER(adding), .json = "adding_replicas" },
+	{ get_ids, MEMBER(removing), .json = "removing_replicas" },
+	{ get_id, MEMBER(broker), .json = "broker" },
+	{ get_id, MEMBER(waits_for), .json = "waiting_for" },
+	{ field_text, MEMBER(from_dir), .json = "from_dir" },
+	{ field_text, MEMBER(to_dir), .json = "to_dir" },
+	{ get_stalled, .json = "stalled_since" },
+	{ get_why, .json = "why" },
+	{ get_owner, .json = "owner" },
+	{ get_phase, .json = "phase", .word = "stuck", "makes no progress" },
+	{ get_phase, .word = "copying", "is copying data" },
+	{ get_phase, .word = "queued", "is waiting for other copies" },
+	{ get_phase, .word = "done", "reached its target in the last 10 minutes" },
+	{ get_kind, .json = "kind", .word = "reassignment", "moves between brokers" },
+	{ get_kind, .word = "log-dir", "moves between the log dirs of a broker" },
+	{ 0 },
+};
+
+static bool load(struct item *it)
+{
+	it->of = moves_at(it->view->moves, it->at);
+	return it->of != NULL;
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	return move(it)->key;
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (cluster_is_stale(it->cl) && it->cl->loaded_once)
+		row_set_old(row);
+}
+
+static void describe_phases(struct view *view, const struct move_totals *sum)
+{
+	for (enum move_phase phase = 0; phase < MOVE_PHASES; phase++) {
+		if (sum->by_phase[phase] == 0)
+			continue;
+		if (view->n_head == 0)
+			view_line(view, CELL_NORMAL, "%s", "");
+		else
+			view_append(view, ", ");
+		view_append(view, "%s %s", view_count(view, sum->by_phase[phase]),
+			move_phase_name(phase));
+	}
+}
+
+static void describe_request_node(struct view *view)
+{
+	const struct cluster *cl = view->cl;
+
+	if (cl->reassign_fact.know == KNOW_UNREADABLE) {
+		view_line(view, CELL_DEGRADED, "Can't read /admin/reassign_partitions: %s",
+			why_text(cl->reassign_why));
+	} else if (cl->reassign_fact.know == KNOW_PRESENT && cl->reassign.shape != ZK_REASSIGN_OK) {
+		view_line(view, CELL_DEGRADED,
+			"/admin/reassign_partitions has no valid plan and blocks new plans. Press "
+			"1.");
+		view_line(view, CELL_NORMAL, "  %s", cl->reassign.why);
+	}
+}
+
+static void describe_leftovers(struct view *view)
+{
+	size_t n_throttles = problems_throttles_of(view->problems, view->cl)->n_leftover,
+	       n_replicas = 0;
+
+	for (size_t i = 0; i < problems_count(view->problems); i++)
+		if (problems_at(view->problems, i)->kind == PROBLEM_ORPHAN_ADOPTED)
+			n_replicas += problems_at(view->problems, i)->n_own;
+	if (n_throttles > 0)
+		view_line(view, CELL_DEGRADED, "%s can slow down replication. See :throttles.",
+			view_counted(view, n_throttles, "leftover throttle"));
+	if (n_replicas > 0)
+		view_line(view, CELL_DEGRADED, "%s on disk. Press 1 and open the orphan replicas.",
+			view_counted(view, n_replicas, "leftover replica"));
+}
+
+static size_t count_unreported(const struct cluster *cl)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		n += cl->brokers[i]->up && cl->brokers[i]->disks_fact.know != KNOW_PRESENT;
+	return n;
+}
+
+static void describe_old_sizes(struct view *view)
+{
+	char age[UNITS_TEXT_MAX];
+
+	for (size_t i = 0; i < view->cl->n_brokers; i++) {
+		const struct broker *br = view->cl->brokers[i];
+		dur_ms time = view->now.ms - br->disks_seen.ms;
+
+		if (br->up && br->disks && time > OLD_SIZES_MS) {
+			view_line(view, CELL_DIM,
+				"Sizes of broker %d are %s old. Slow or large brokers are queried "
+				"less often.",
+				br->id, units_age(age, time));
+			return;
+		}
+	}
+}
+
+static void describe(struct view *view)
+{
+	const struct move_totals *sum = moves_totals(view->moves);
+	size_t n_unreported = count_unreported(view->cl);
+
+	view->is_partial = !view->cl->loaded_once || !cluster_assignments_are_whole(view->cl);
+	view_title(view, "%s", view_so_far(view, sum->n_active, !view->is_partial, "move"));
+	if (sum->n_active > 0)
+		view_title(view, ": %s", move_totals_text(sum, view->now, view->page.text));
+	describe_phases(view, sum);
+	if (sum->by_phase[MOVE_STUCK] > 0)
+		view->head[0].style = CELL_WRONG;
+	if (n_unreported > 0)
+		view_line(view, CELL_DIM,
+			"Sizes and log-dir moves of %s are unknown. Press 6 to see why.",
+			view_counted(view, n_unreported, "broker"));
+	else if (sum->n_active > 0)
+		describe_old_sizes(view);
+	describe_request_node(view);
+	describe_leftovers(view);
+	if (view->is_partial)
+		view_empty(view,
+			"No move found so far. kafops hasn't read all topics from ZooKeeper.");
+	else
+		view_empty(view, "No %s is in progress. Press 7 to plan one.",
+			n_unreported ? "reassignment" : "move");
+}
+
+const struct view_type move_list = {
+	.name = "moves",
+	.tab = "moves",
+	.where = IN_MOVES,
+	.asks = ASK_REASSIGNING | ASK_DISKS,
+	.rebuild_on = VIEW_MOVES,
+	.describe_on = VIEW_THROTTLE_CHANGES,
+	.describe = describe,
+	.opens = &move_page,
+	.fields = fields,
+	.noun = "move",
+	.load = load,
+	.key = key_of,
+	.order = get_phase,
+	.order_text = "stuck first",
+	.tie_text = "name",
+	.style = style,
+};

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The page of one move: why it waits, what helps, its replicas and its phases. */
+#include "view/moves/move_text.h"
+
+static const char *replica_text(
+	const struct view *view, const struct move *mv, const struct partition *pt, int32_t id)
+{
+	const struct disk_replica *re =
+		cluster_disk_replica(view->cl, id, mv->topic, pt->id, false, NULL);
+	const struct broker *br = cluster_broker_find(view->cl, id);
+	const struct zk_endpoint *endpoint = br ? zk_broker_main_endpoint(&br->info) : NULL;
+	const char *state = "out of sync", *role = "kept";
+	char size[UNITS_TEXT_MAX];
+
+	if (cluster_broker_alive(view->cl, id) == KNOW_ABSENT)
+		state = "down";
+	else if (pt->state.know != KNOW_PRESENT)
+		state = "?";
+	else if (ids_has(pt->isr, pt->n_isr, id))
+		state = id == pt->leader ? "leader" : "in sync";
+	if (ids_has(mv->adding.v, mv->adding.n, id))
+		role = "new";
+	else if (move_is_active(mv) && ids_has(mv->removing.v, mv->removing.n, id))
+		role = "to be removed";
+	return arena_printf(view->page.text, "%-4d %-11s  %-13s %8s  %s", id, state, role,
+		re ? units_bytes(size, re->size_bytes) : "?",
+		endpoint && endpoint->host ? endpoint->host : "");
+}
+
+static void describe_replicas(struct view *view, const struct move *mv)
+{
+	const struct topic *tp = cluster_topic_find(view->cl, mv->topic);
+	const struct partition *pt = tp ? topic_partition_find(tp, mv->partition) : NULL;
+	struct page *pg = &view->page;
+
+	view_title(view, "   replicas %s%sto %s", ids_text(mv->origin.v, mv->origin.n, pg->text),
+		mv->origin.n ? " " : "", ids_text(mv->target.v, mv->target.n, pg->text));
+	if (move_is_active(mv) && mv->adding.n > 0)
+		page_text(pg, "IN SYNC",
+			arena_printf(pg->text, "%u of %s", mv->n_synced,
+				view_counted(view, mv->adding.n, "new replica")),
+			CELL_NORMAL);
+	for (size_t i = 0; pt && i < pt->n_replicas; i++)
+		page_row(pg, "", i ? "" : "REPLICAS", replica_text(view, mv, pt, pt->ids[i]),
+			CELL_NORMAL);
+}
+
+static void describe_dirs(struct view *view, const struct move *mv)
+{
+	view_title(view, "   between log dirs of broker %d", mv->broker);
+	page_text(&view->page, "FROM", mv->from_dir ? mv->from_dir : "?", CELL_NORMAL);
+	page_text(&view->page, "TO", mv->to_dir, CELL_NORMAL);
+	if (mv->offset_lag >= 0)
+		page_text(&view->page, "LAG", view_counted(view, (size_t)mv->offset_lag, "offset"),
+			CELL_NORMAL);
+}
+
+static void describe_steps(struct page *pg, const struct move *mv, wall_ms now)
+{
+	char at[UNITS_TEXT_MAX], time[UNITS_TEXT_MAX];
+
+	for (size_t i = 0; i < mv->n_steps; i++) {
+		const struct move_step *step = &mv->steps[i];
+		const char *note = i == 0
+			? "when kafops first saw the move"
+			: arena_printf(pg->text, "after %s",
+				  units_dur(time, step->at.ms - mv->steps[0].at.ms));
+
+		page_text(pg, i ? "" : "PHASES",
+			arena_printf(pg->text, "%s %s %s", units_moment(at, step->at, now),
+				move_phase_name(step->phase), note),
+			CELL_NORMAL);
+	}
+}
+
+static void describe(struct view *view)
+{
+	const struct move *mv = moves_find(view->moves, view->arg);
+	struct page *pg = &view->page;
+	struct move_advice advice;
+	char text[UNITS_TEXT_MAX];
+
+	if (!mv) {
+		view_title(view, "%s", view->arg);
+		view_empty(view, "This move is not in progress.");
+		return;
+	}
+	view_title(view, "%s %d   %s", mv->topic, mv->partition, move_phase_name(mv->phase));
+	if (mv->stalled.at.ms)
+		view_title(view, " since %s",
+			units_since(text, mv->stalled.at, mv->stalled.exact, view->now));
+	view_title_style(view, move_style(mv));
+	advice = move_advice(view->cl, mv, pg->text);
+	page_text(pg, "WHY", advice.why, move_style(mv));
+	page_text(pg, "NEXT", advice.next, CELL_NORMAL);
+	page_text(pg, "DO", advice.help, CELL_NORMAL);
+	if (pg->n_rows > 0)
+		page_gap(pg);
+	if (mv->n_copies > 0)
+		page_text(pg, "COPIED", move_progress_text(mv, view->now, pg->text), CELL_NORMAL);
+	if (mv->throttle < INT64_MAX)
+		page_text(pg, "THROTTLE",
+			arena_printf(pg->text, "%s/s, shared with the broker's other copies",
+				units_bytes(text, mv->throttle)),
+			CELL_NORMAL);
+	if (move_is_between_dirs(mv))
+		describe_dirs(view, mv);
+	else
+		describe_replicas(view, mv);
+	describe_steps(pg, mv, view->now);
+}
+
+const struct view_type move_page = {
+	.tab = "moves",
+	.where = IN_MOVE,
+	.asks = ASK_REASSIGNING | ASK_DISKS,
+	.is_text = true,
+	.describe_on = VIEW_MOVES | VIEW_WIDTH,
+	.describe = describe,
+	.label_columns = 8,
+};

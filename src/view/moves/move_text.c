@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The texts about moves: progress, why a move waits, and what safely helps. */
+#include "view/moves/move_text.h"
+
+#include <string.h>
+
+#define CHECK_RESTART \
+	"Restart the broker only if its partitions have enough other in-sync replicas."
+#define RAISE_THROTTLE "raise the throttle with kafka-configs, if disks and network have room."
+
+/* In these texts, @ is the id of the broker that the move is waiting for. */
+static const struct move_advice by_blocker[] = {
+	[MOVE_KEPT_REPLICA] = { "@ is out of sync",
+		"The partition keeps its replica on broker @, which is out of sync.",
+		"The move ends when all target replicas are in sync.",
+		"Wait while broker @ catches up. If it doesn't, the topic's page shows why." },
+	[MOVE_UNREPORTED] = { "no sizes from broker @",
+		"Broker @ hasn't reported current sizes, so the progress is unknown.",
+		"The copy doesn't depend on kafops and may be running.",
+		"Press 6 to see why the log dirs of broker @ are unknown." },
+	[MOVE_OTHER_COPIES] = { NULL, "The copy on broker @ doesn't grow, while other copies do.",
+		"Brokers serve their copies in turn. A failed copy looks the same until the others "
+		"end.",
+		"Wait." },
+	[MOVE_WRITES] = { "slower than the writes", "Producers write faster than broker @ copies.",
+		"At this rate, the copy never catches up.",
+		"Wait for other moves to end, or " RAISE_THROTTLE },
+	[MOVE_CONTROLLER] = { "controller @ is idle",
+		"All target replicas are in sync, but the controller (broker @) hasn't ended the "
+		"move.",
+		"A change of the partition's state, or a new controller, ends the move.",
+		"Press 1 to check the controller, and read controller.log on broker @." },
+	[MOVE_NOT_IN_ISR] = { "@ isn't in the ISR",
+		"The copy on broker @ has the leader's size, but hasn't joined the ISR.",
+		"The move ends when the leader adds the replica to the ISR.",
+		"Search server.log of the leader and of broker @ for this partition." },
+	[MOVE_NO_GROWTH] = { "no progress on @", "The copy on broker @ doesn't grow.",
+		"If the broker's fetcher has failed, the copy doesn't continue by itself.",
+		"If a throttle is set, check that it is above the write rate. Then search "
+		"server.log of broker @ for this partition. A restart retries the "
+		"copy. " CHECK_RESTART },
+	[MOVE_LEADER_THROTTLE] = { "leader @ is throttled",
+		"The copy doesn't grow. The likely cause is the throttle of the leader, broker @.",
+		"Traffic to in-sync followers counts against leader.replication.throttled.rate. "
+		"The copy gets only the rest, which can be nothing.",
+		"On broker @, " RAISE_THROTTLE
+		" If that doesn't help, search the target's server.log for this partition." },
+	[MOVE_DIR_OFFLINE] = { "log dir offline on @",
+		"A log dir of broker @ is offline, and the move needs a replica that the broker "
+		"doesn't list.",
+		"The move continues after the disk is repaired and broker @ is restarted.",
+		"Press 6 to find the log dir, and repair its disk. " CHECK_RESTART },
+	[MOVE_BROKER_DOWN] = { "broker @ is down", "Target broker @ is down.",
+		"When broker @ starts, it continues with the data that is on its disk.",
+		"Start broker @. If it is lost, reassign the partition to other brokers. Avoid "
+		"--cancel of Kafka's tool without --preserve-throttles: it unthrottles all other "
+		"moves." },
+	[MOVE_NO_LEADER] = { "no leader, needs @",
+		"The partition has no leader to copy from. Broker @ was in sync last.",
+		"The copy continues when the partition has a leader.",
+		"Bring back broker @ with its data. Don't force an unclean election: an incomplete "
+		"copy could become the leader." },
+};
+
+static const struct move_advice no_controller = { "no controller",
+	"All target replicas are in sync, but no controller is known.",
+	"The next controller ends the move.", "Press 1 to check the controller." };
+static const struct move_advice no_isr = { "no leader",
+	"The partition has no leader and no in-sync replica.",
+	"The copy starts when the partition has a leader.",
+	"Press 1 to check the brokers and the controller." };
+
+static const char *with_broker(const char *text, int32_t broker, struct arena *ar)
+{
+	for (const char *at; text && (at = strchr(text, '@'));)
+		text = arena_printf(ar, "%.*s%d%s", (int)(at - text), text, broker, at + 1);
+	return text;
+}
+
+static struct move_advice blocker_advice(const struct move *mv, struct arena *ar)
+{
+	struct move_advice ad = by_blocker[mv->blocker];
+	int32_t id = mv->waits_for;
+
+	if (id == BROKER_NONE)
+		return mv->blocker == MOVE_CONTROLLER ? no_controller : no_isr;
+	if (move_is_between_dirs(mv) && mv->blocker == MOVE_NO_GROWTH)
+		ad.help = "Check the throttle and server.log of broker @. To copy again from the "
+			  "start, move the replica to its current log dir, then to the wanted one.";
+	return (struct move_advice){ with_broker(ad.brief, id, ar), with_broker(ad.why, id, ar),
+		with_broker(ad.next, id, ar), with_broker(ad.help, id, ar) };
+}
+
+static struct move_advice leftover_advice(const struct cluster *cl, const struct move *mv)
+{
+	const struct topic *tp = cluster_topic_find(cl, mv->topic);
+	const struct partition *pt = tp ? topic_partition_find(tp, mv->partition) : NULL;
+	struct move_advice ad = { NULL,
+		"The controller doesn't work on this entry of /admin/reassign_partitions. The "
+		"entry blocks new plans with --zookeeper.",
+		"The next controller runs the entry as a new reassignment.",
+		"Press 1 and open the problem \"leftover reassignment entry\"." };
+
+	if (!pt) {
+		ad.brief = "no such partition";
+		ad.next = "Nothing moves unless the partition is created.";
+	} else if (ids_same(pt->ids, pt->n_replicas, mv->target.v, mv->target.n)) {
+		ad.brief = "already as wanted";
+		ad.next = "The replicas are already as wanted. The next controller removes the "
+			  "entry.";
+	}
+	return ad;
+}
+
+static struct move_advice cancel_advice(const struct move *mv, struct arena *ar)
+{
+	const char *result = ids_text(mv->result.v, mv->result.n, ar);
+
+	if (move_is_between_dirs(mv))
+		return (struct move_advice){
+			.why = arena_printf(ar,
+				"The move from %s was cancelled. The replica didn't reach %s.",
+				mv->from_dir ? mv->from_dir : "its log dir", mv->to_dir)
+		};
+	return (struct move_advice){ arena_printf(ar, "now %s", result),
+		arena_printf(
+			ar, "The move was cancelled or replaced. The replicas are now %s.", result),
+		"Kafka 2.6 to 3.4.0 leaves the partial copy on the target's disk.",
+		"Check the order of the replicas. A cancel can change it, and with it the "
+		"preferred leader." };
+}
+
+struct move_advice move_advice(const struct cluster *cl, const struct move *mv, struct arena *ar)
+{
+	if (mv->blocker != MOVE_UNBLOCKED)
+		return blocker_advice(mv, ar);
+	switch (mv->phase) {
+	case MOVE_LEFTOVER:
+		return leftover_advice(cl, mv);
+	case MOVE_CANCELLED:
+		return cancel_advice(mv, ar);
+	case MOVE_REMOVED:
+		return (struct move_advice){ .why = mv->copies
+				? "The topic or the replica was deleted during the move."
+				: "The entry was removed from /admin/reassign_partitions." };
+	case MOVE_SUBMITTED:
+		return (struct move_advice){ .next = "The controller starts the move." };
+	case MOVE_DONE:
+		return (struct move_advice){ 0 };
+	default:
+		return (struct move_advice){ .next = move_is_between_dirs(mv)
+				? "The broker switches to the copy when the copy has caught up."
+				: "The controller ends the move when all target replicas are in "
+				  "sync." };
+	}
+}
+
+const char *move_phase_name(enum move_phase phase)
+{
+	static const char *const names[MOVE_PHASES] = { "stuck", "waiting-for-replica", "copying",
+		"finishing", "queued", "submitted", "leftover-entry", "cancelled", "removed",
+		"done" };
+
+	return names[phase];
+}
+
+enum cell_style move_style(const struct move *mv)
+{
+	if (mv->phase == MOVE_STUCK)
+		return CELL_WRONG;
+	if (mv->phase == MOVE_WAITING || mv->phase == MOVE_LEFTOVER || mv->blocker == MOVE_WRITES)
+		return CELL_DEGRADED;
+	return move_has_ended(mv) ? CELL_NORMAL : CELL_BUSY;
+}
+
+/* A unit is used from 2 on, because "1h-2h" would say too little. */
+const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar)
+{
+	static const struct {
+		long long ms;
+		char sign;
+	} units[] = { { 86400000, 'd' }, { 3600000, 'h' }, { 60000, 'm' }, { 1000, 's' } };
+	dur_ms least = wall_latest(eta.earliest, now).ms - now.ms, most = eta.latest.ms - now.ms;
+	size_t i = 0;
+
+	if (most <= 0)
+		return NULL;
+	while (units[i].sign != 's' && least < 2 * units[i].ms)
+		i++;
+	return arena_printf(ar, "%lld-%lld%c", least / units[i].ms,
+		(most + units[i].ms - 1) / units[i].ms, units[i].sign);
+}
+
+static const char *bytes_text(const struct move_progress *pr, bool is_whole, struct arena *ar)
+{
+	char done[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX], rate[UNITS_TEXT_MAX];
+	const char *text;
+
+	if (pr->total < 0 || (pr->total == 0 && !is_whole))
+		return "size unknown";
+	text = arena_printf(ar, "%s of %s",
+		pr->done < 0 || (pr->done == 0 && !is_whole) ? "?" : units_bytes(done, pr->done),
+		units_bytes_so_far(total, pr->total, is_whole));
+	return pr->rate < 0 ? text
+			    : arena_printf(ar, "%s, %s/s", text, units_bytes(rate, pr->rate));
+}
+
+const char *move_progress_text(const struct move *mv, wall_ms now, struct arena *ar)
+{
+	const char *bytes = bytes_text(&mv->progress, true, ar);
+	const char *left = move_eta_text(mv->progress.eta, now, ar);
+
+	return left ? arena_printf(ar, "%s, %s left", bytes, left) : bytes;
+}
+
+const char *move_totals_text(const struct move_totals *sum, wall_ms now, struct arena *ar)
+{
+	const char *bytes = bytes_text(&sum->progress, sum->has_all_sizes, ar);
+	const char *left = move_eta_text(sum->progress.eta, now, ar);
+	dur_ms least = sum->progress.eta.earliest.ms - now.ms;
+	char age[UNITS_TEXT_MAX];
+
+	if (!sum->has_all_times)
+		left = least >= 1000 ? arena_printf(ar, "over %s", units_age(age, least)) : NULL;
+	return left ? arena_printf(ar, "%s, %s left", bytes, left) : bytes;
+}

@@ -1,0 +1,385 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The progress of moves, and what the list and the page show. Cases RP-* and LD-*. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+#include <string.h>
+
+#include "core/problems/problems.h"
+#include "tests/lib/casefile.h"
+#include "tests/lib/fixture_logdirs.h"
+#include "view/moves/move_text.h"
+
+#define MB INT64_C(1000000)
+#define ORDERS "/brokers/topics/orders"
+#define ENTRY \
+	"{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[4,2," \
+	"3]}]}"
+
+static struct fixture *fx;
+static struct moves *all;
+static struct arena *ar;
+
+static int setup(void **state)
+{
+	fx = fixture_new();
+	all = moves_new();
+	ar = arena_new(0);
+	return 0;
+}
+
+static int teardown(void **state)
+{
+	fixture_free(&fx);
+	moves_free(&all);
+	arena_free(&ar);
+	return 0;
+}
+
+static mono_ms mono(void)
+{
+	return (mono_ms){ 1 + fx->at };
+}
+
+/* Returns the first move. */
+static const struct move *update(void)
+{
+	struct changes ch = model_changes(fx->md);
+
+	moves_update(all, fixture_cluster(fx), &ch, mono(), fixture_now(fx));
+	model_changes_clear(fx->md);
+	return moves_at(all, 0);
+}
+
+static const struct move *after(dur_ms time)
+{
+	fx->at += time;
+	return update();
+}
+
+static const struct move *load(const char *tree)
+{
+	fixture_load(fx, fixture_case(tree));
+	return update();
+}
+
+/* Keeps the czxid, so that the topic isn't recreated. */
+static const struct move *set(const char *path, const char *data)
+{
+	fx->zxid = cluster_topic_find(fixture_cluster(fx), "orders")->czxid - 1001;
+	fixture_znode(fx, path, data);
+	return update();
+}
+
+static const struct move *set_state(int leader, const char *isr)
+{
+	return set(ORDERS "/partitions/0/state",
+		arena_printf(ar,
+			"{\"controller_epoch\":7,\"leader\":%d,\"version\":1,\"leader_epoch\":9,"
+			"\"isr\":[%s]}",
+			leader, isr));
+}
+
+static const struct move *report(const char *lines)
+{
+	fixture_said(fx, lines);
+	return update();
+}
+
+/* The next reports of leader 1 and target 4, 10 s after the last ones. */
+static const struct move *sizes(int leader_mb, int copy_mb)
+{
+	int64_t end = fx->at + 10000;
+
+	report(arena_printf(ar,
+		"link 1 up\nlink 4 up\ndir /d\nholds orders 0 size=%d000000\ndisks 1\ndir "
+		"/d\nholds orders 0 size=%d000000\ndisks 4\n",
+		leader_mb, copy_mb));
+	return after(end - fx->at);
+}
+
+/* Plays the lines of a case from `first` to `last`. Log dirs come a minute apart. */
+static const struct move *play(const char *name, int first, int last)
+{
+	size_t size;
+	char *text = case_read(name, &size), *rest = text;
+
+	for (int n = 1; n <= last; n++) {
+		char *line = strsep(&rest, "\n"), *data = strchr(line, '{');
+
+		if (n < first)
+			continue;
+		if (!data) {
+			load(line + strlen("#start "));
+		} else if (data == line) {
+			fixture_said(fx, "link 1 up\n");
+			fx->at += 59000;
+			fixture_log_dirs(fx, line, strlen(line));
+			update();
+		} else {
+			data[-1] = '\0';
+			set(strchr(line, '/'), data);
+		}
+	}
+	mem_free(&text);
+	return update();
+}
+
+static void assert_shows(const struct view_type *type, const char *part)
+{
+	struct view *view = view_new(type, fixture_cluster(fx), update() ? update()->key : NULL);
+	const struct table *tb = view_table(view);
+	struct problems *problems = problems_new();
+	const char *text = tb->title;
+
+	view_take_problems(view, problems);
+	view_take_moves(view, all);
+	view_update(view, NULL, NULL, fixture_now(fx));
+	for (size_t i = 0; i < view->n_head; i++)
+		text = arena_printf(ar, "%s %s", text, view->head[i].text);
+	for (size_t i = 0; i < tb->n_rows; i++) {
+		struct row row = { 0 };
+
+		tb->fill(tb, i, &row, ar);
+		for (size_t col = 0; col < tb->n_cols; col++)
+			if (*row.cells[col].text)
+				text = arena_printf(ar, "%s %s", text, row.cells[col].text);
+	}
+	if (!strstr(text, part))
+		fail_msg("no \"%s\" in: %s", part, text);
+	view_free(&view);
+	problems_free(&problems);
+}
+
+static void without_moves_nothing_is_due(void **state)
+{
+	assert_null(load("RP-13-throttle-leftover.zktree"));
+	assert_false(moves_update(all, fixture_cluster(fx), NULL, mono(), fixture_now(fx)));
+	assert_int_equal(moves_wait(all, mono()), -1);
+	assert_shows(&move_list, "leftover throttles");
+}
+
+static void an_old_entry_is_leftover_and_not_finishing(void **state)
+{
+	load("RP-01-leftover.zktree");
+	assert_int_equal(after(60000)->percent, -1);
+	assert_shows(&move_list, "leftover-entry 1m: already as wanted");
+	assert_shows(&move_page, "blocks new plans");
+	assert_int_equal(set("/admin/reassign_partitions", NULL)->phase, MOVE_REMOVED);
+}
+
+static void a_malformed_request_node_is_reported(void **state)
+{
+	assert_null(load("RP-02-malformed.zktree"));
+	assert_shows(&move_list, "has no valid plan and blocks new plans");
+}
+
+static void a_move_without_sizes_is_unknown_and_never_stuck(void **state)
+{
+	load("RP-05-api-style.zktree");
+	fx->at += 3600000;
+	assert_int_equal(set_state(1, "1,2,3")->progress.done, -1);
+	assert_shows(&move_page, "copying   replicas 1,2,3 to 4,2,3");
+	assert_shows(&move_page, "0 of 1 new replica");
+}
+
+static void a_move_is_done_at_its_target_and_later_forgotten(void **state)
+{
+	assert_int_equal(play("RP-08-normal.events", 1, 3)->phase, MOVE_COPYING);
+	assert_int_equal(play("RP-08-normal.events", 4, 4)->phase, MOVE_FINISHING);
+	assert_shows(&move_page, "1 of 1 new replica");
+	assert_int_equal(play("RP-08-normal.events", 5, 6)->percent, 100);
+	assert_shows(&move_page, "done after 4s");
+	assert_null(after(MOVE_KEPT_MS));
+}
+
+static void a_cancelled_move_shows_the_new_order(void **state)
+{
+	assert_int_equal(play("RP-11-cancelled.events", 1, 3)->phase, MOVE_CANCELLED);
+	assert_shows(&move_list, "now 2,3,1");
+}
+
+static void an_entry_and_its_reassignment_are_one_move(void **state)
+{
+	load("fixture-a.zktree");
+	assert_int_equal(set("/admin/reassign_partitions", ENTRY)->phase, MOVE_SUBMITTED);
+	assert_int_equal(play("RP-08-normal.events", 2, 6)->n_steps, 4);
+	assert_int_equal(set("/admin/reassign_partitions", NULL)->phase, MOVE_DONE);
+	assert_null(moves_at(all, 1));
+}
+
+static void before_kafka_2_4_the_entry_is_the_move(void **state)
+{
+	load("fixture-a.zktree");
+	set("/admin/reassign_partitions", ENTRY);
+	set(ORDERS, "{\"version\":1,\"partitions\":{\"0\":[4,2,3,1]}}");
+	assert_int_equal(sizes(100, 40)->percent, 40);
+	set_state(4, "4,2,3");
+	assert_int_equal(
+		set(ORDERS, "{\"version\":1,\"partitions\":{\"0\":[4,2,3]}}")->phase, MOVE_DONE);
+}
+
+static void the_time_left_skips_the_burst_and_counts_writes(void **state)
+{
+	load("RP-05-api-style.zktree");
+	sizes(1000, 0);
+	sizes(1010, 390);
+	assert_int_equal(sizes(1020, 410)->progress.rate, -1);
+	assert_int_equal(sizes(1030, 430)->progress.rate, 2 * MB);
+	assert_in_range(update()->progress.eta.likely.ms - fixture_now(fx).ms, 590000, 600000);
+	assert_shows(&move_list, "1.9 MiB/s, 7-13m left");
+}
+
+static void a_copy_that_falls_behind_has_no_end(void **state)
+{
+	load("RP-05-api-style.zktree");
+	for (int i = 1; i < 5; i++)
+		sizes(100 * i, 10 * i);
+	assert_shows(&move_list, "? copying: slower than the writes");
+}
+
+static void progress_never_falls_or_passes_the_total(void **state)
+{
+	load("RP-05-api-style.zktree");
+	sizes(100, 50);
+	assert_int_equal(sizes(200, 10)->progress.done, 50 * MB);
+	assert_int_equal(update()->percent, 50);
+	assert_int_equal(sizes(30, 70)->progress.total, 50 * MB);
+	assert_int_equal(update()->percent, 99);
+}
+
+static void a_throttled_copy_may_pause_for_15_s(void **state)
+{
+	load("RP-05-api-style.zktree");
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"leader.replication.throttled.replicas\":\"0:1\"}}");
+	set("/config/brokers/1",
+		"{\"version\":1,\"config\":{\"leader.replication.throttled.rate\":\"1000\"}}");
+	sizes(100, 10);
+	assert_int_equal(sizes(100, 10)->phase, MOVE_COPYING);
+	assert_int_equal(sizes(100, 10)->blocker, MOVE_LEADER_THROTTLE);
+	assert_int_equal(update()->waits_for, 1);
+	assert_int_equal(sizes(100, 11)->phase, MOVE_COPYING);
+}
+
+static void each_blocker_names_its_broker(void **state)
+{
+	load("RP-05-api-style.zktree");
+	assert_int_equal(set_state(1, "1,2,4")->phase, MOVE_WAITING);
+	assert_shows(&move_list, "3 is out of sync");
+	set_state(1, "1,2,3,4");
+	after(30000);
+	assert_shows(&move_list, "controller 2 is idle");
+	set_state(-1, "1");
+	assert_shows(&move_list, "no leader, needs 1");
+	set_state(1, "1,2,3");
+	for (int i = 0; i < 4; i++)
+		sizes(100, 100);
+	assert_shows(&move_list, "4 isn't in the ISR");
+	report("dir /d error=56\ndisks 4\n");
+	assert_shows(&move_list, "log dir offline on 4");
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", "3", NULL });
+	assert_shows(&move_list, "broker 4 is down");
+}
+
+static void a_stale_isr_makes_no_move_stuck(void **state)
+{
+	load("RP-05-api-style.zktree");
+	fixture_new_epoch(fx);
+	for (int i = 0; i < 6; i++)
+		assert_int_equal(sizes(100, 100)->phase, MOVE_COPYING);
+}
+
+static void old_sizes_show_their_age(void **state)
+{
+	load("RP-05-api-style.zktree");
+	report("dir /d\ndisks 2\ndir /d\ndisks 3\n");
+	sizes(100, 10);
+	after(120000);
+	assert_shows(&move_list, "Sizes of broker 1 are 2m old");
+}
+
+static void only_a_deleted_topic_is_removed(void **state)
+{
+	load("RP-05-api-style.zktree");
+	fixture_unreadable(fx, ORDERS, "no permission");
+	assert_false(move_has_ended(update()));
+	fixture_children(fx, "/brokers/topics", (const char *const[]){ NULL });
+	assert_int_equal(update()->phase, MOVE_REMOVED);
+}
+
+static void a_dir_move_survives_an_offline_target(void **state)
+{
+	load("fixture-a.zktree");
+	play("LD-01-active.logdirs.json", 1, 1);
+	assert_shows(&move_list, "orders 0 1: d1 > d2 - [####------] 40% 381 MiB 954 MiB 61,234");
+	assert_int_equal(
+		report("dir /data/d1\nholds orders 0 size=9\ndir /data/d2 error=56\ndisks 1\n")
+			->blocker,
+		MOVE_DIR_OFFLINE);
+	assert_int_equal(
+		report("dir /data/d1\ndir /data/d2\nholds orders 0 size=9\ndisks 1\n")->phase,
+		MOVE_DONE);
+}
+
+static void a_stalled_dir_move_has_no_end(void **state)
+{
+	load("fixture-a.zktree");
+	play("LD-02-stuck.logdirs.jsonl", 1, 5);
+	assert_shows(&move_list, "0 ? stuck 4m: no progress");
+}
+
+static void a_cancelled_dir_move_is_not_done(void **state)
+{
+	load("fixture-a.zktree");
+	assert_int_equal(play("LD-06-cancelled.logdirs.jsonl", 1, 2)->phase, MOVE_CANCELLED);
+	assert_shows(&move_page, "didn't reach /data/d2");
+}
+
+static void a_copy_behind_another_is_queued(void **state)
+{
+	load("fixture-a.zktree");
+	for (int i = 1; i < 5; i++) {
+		fx->at += 30000;
+		report(arena_printf(ar,
+			"link 3 up\ndir /a\nholds orders 0 size=9000\nholds orders 1 "
+			"size=9000\ndir /b\nholds orders 0 size=0 future\nholds orders 1 "
+			"size=%d000 future\ndisks 3\n",
+			i));
+	}
+	assert_int_equal(update()->phase, MOVE_QUEUED);
+	assert_true(moves_totals(all)->progress.eta.earliest.ms >
+		moves_at(all, 1)->progress.eta.latest.ms);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(without_moves_nothing_is_due),
+		TEST(an_old_entry_is_leftover_and_not_finishing),
+		TEST(a_malformed_request_node_is_reported),
+		TEST(a_move_without_sizes_is_unknown_and_never_stuck),
+		TEST(a_move_is_done_at_its_target_and_later_forgotten),
+		TEST(a_cancelled_move_shows_the_new_order),
+		TEST(an_entry_and_its_reassignment_are_one_move),
+		TEST(before_kafka_2_4_the_entry_is_the_move),
+		TEST(the_time_left_skips_the_burst_and_counts_writes),
+		TEST(a_copy_that_falls_behind_has_no_end),
+		TEST(progress_never_falls_or_passes_the_total),
+		TEST(a_throttled_copy_may_pause_for_15_s),
+		TEST(each_blocker_names_its_broker),
+		TEST(a_stale_isr_makes_no_move_stuck),
+		TEST(old_sizes_show_their_age),
+		TEST(only_a_deleted_topic_is_removed),
+		TEST(a_dir_move_survives_an_offline_target),
+		TEST(a_stalled_dir_move_has_no_end),
+		TEST(a_cancelled_dir_move_is_not_done),
+		TEST(a_copy_behind_another_is_queued),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
