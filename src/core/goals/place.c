@@ -12,6 +12,7 @@
 #include "optimise.h"
 
 enum { SEARCH_REPLICAS_MAX = 48, SEARCH_STEPS = 1500000, EVICT_STEPS = 3000000 };
+enum { IMPROVE_REPLICAS_MAX = 100000 }; /* with more, the first pass is even enough */
 enum { UNPLACED, CROWDING, ON_SILENT, LOADS, LEADERS, COUNTS, CRITERIA };
 
 struct placer {
@@ -159,7 +160,6 @@ static void place_greedily(struct placer *pl, place_fn *place)
 	struct replica **v = pl->set.v;
 
 	pl->steps = EVICT_STEPS;
-	unplace_all(pl);
 	for (size_t i = 0; i < pl->set.n; i++)
 		if (v[i]->only != NOWHERE)
 			place_in_best_rack(pl, v[i], place);
@@ -169,7 +169,6 @@ static void place_greedily(struct placer *pl, place_fn *place)
 	for (size_t i = 0; i < pl->set.n && pl->lacks_room; i++)
 		if (is_unplaced(v[i]))
 			place_in_any_rack(pl, v[i], place);
-	keep_if_best(pl);
 }
 
 /* Tries every place for the replicas from `i` on. `bound` is the least that they can score. */
@@ -231,8 +230,14 @@ void place_replicas(struct placement *pm)
 
 	pl.best = placement_array(pm, pl.set.n, struct spot);
 	place_greedily(&pl, place_evenly);
-	if (pl.lacks_room)
+	if (!pl.lacks_room && pl.set.n > IMPROVE_REPLICAS_MAX)
+		return;
+	keep_if_best(&pl);
+	if (pl.lacks_room) {
+		unplace_all(&pl);
 		place_greedily(&pl, place_tightly);
+		keep_if_best(&pl);
+	}
 	even_out_best(&pl);
 	if (pl.set.n <= SEARCH_REPLICAS_MAX) {
 		keep_if_best(&pl);

@@ -202,6 +202,7 @@ void plan_check_free(struct plan_check **pp)
 	plan_free(&ck->requested);
 	map_free(&ck->topics, free_topic);
 	loads_free(&ck->loads);
+	ids_fini(&ck->racks);
 	ids_fini(&ck->terms.drained);
 	arena_free(&ck->scratch);
 	mem_free(pp);
@@ -315,10 +316,24 @@ static struct plan *plan_of_znode(const struct zk_reassign *node)
 	return plan;
 }
 
+static void read_racks(struct plan_check *ck)
+{
+	const struct cluster *cl = ck->fa->cl;
+
+	ids_fini(&ck->racks);
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const char *rack = cl->brokers[i]->up ? plan_rack(cl->brokers[i]) : NULL;
+
+		if (rack && first_in_rack(cl, ck->racks.v, ck->racks.n, rack) == BROKER_NONE)
+			ids_push(&ck->racks, cl->brokers[i]->id);
+	}
+}
+
 void plan_check_later(struct plan_check *ck)
 {
 	plan_free(&ck->requested);
 	ck->requested = plan_of_znode(&ck->fa->cl->reassign);
+	read_racks(ck);
 	goal_terms_read(&ck->terms, ck->plan->goal);
 	loads_read_pending(ck->loads, ck->fa->cl);
 	ck->n_due = ck->n_rows;

@@ -301,9 +301,7 @@ static const char *rack_of(const struct cluster *cl, int32_t id)
 	return plan_rack(cluster_broker_find(cl, id));
 }
 
-/* The first of the brokers that is in `rack`, or BROKER_NONE. */
-static int32_t first_in_rack(
-	const struct cluster *cl, const int32_t *ids, size_t n, const char *rack)
+int32_t first_in_rack(const struct cluster *cl, const int32_t *ids, size_t n, const char *rack)
 {
 	for (size_t i = 0; rack && i < n; i++)
 		if (str_same(rack_of(cl, ids[i]), rack))
@@ -329,10 +327,12 @@ static struct spread spread_of(const struct cluster *cl, const int32_t *ids, siz
 	return spread;
 }
 
-static bool has_unused_rack(const struct cluster *cl, const struct plan_entry *entry)
+static bool has_unused_rack(const struct plan_check *ck, const struct plan_entry *entry)
 {
-	for (size_t i = 0; i < cl->n_brokers; i++) {
-		const char *rack = cl->brokers[i]->up ? plan_rack(cl->brokers[i]) : NULL;
+	const struct cluster *cl = ck->fa->cl;
+
+	for (size_t i = 0; i < ck->racks.n; i++) {
+		const char *rack = rack_of(cl, ck->racks.v[i]);
 
 		if (rack &&
 			first_in_rack(cl, entry->replicas, entry->n_replicas, rack) == BROKER_NONE)
@@ -352,7 +352,7 @@ static void check_racks(struct report *rp, const struct entry_diff *df)
 	now = spread_of(df->cl, df->present, df->n_present);
 	if (then.n_racks >= now.n_racks &&
 		(n - then.n_racks <= df->n_present - now.n_racks ||
-			!has_unused_rack(df->cl, df->entry)))
+			!has_unused_rack(df->ck, df->entry)))
 		return;
 	rack = rack_of(df->cl, then.pair[0]);
 	if (report_found(rp, KIND_RACK_SPREAD))

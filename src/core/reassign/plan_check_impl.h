@@ -84,6 +84,7 @@ struct plan_check {
 	struct plan *requested;      /* the content of /admin/reassign_partitions */
 	struct inherited *inherited; /* sorted by partition */
 	size_t n_inherited;
+	struct ids racks; /* one live broker of each rack */
 	struct goal_terms terms;
 	struct arena *scratch; /* cleared by diff_init */
 
@@ -159,6 +160,8 @@ void report_brokers(struct report *rp, enum kind kind, struct ids *brokers, cons
 	const char *after);
 
 /* plan_check_entry.c, plan_check_whole.c */
+/* The first of the brokers that is in `rack`, or BROKER_NONE. */
+int32_t first_in_rack(const struct cluster *cl, const int32_t *ids, size_t n, const char *rack);
 void check_entry_rules(struct report *rp, const struct entry_diff *df);
 void check_whole_rules(struct report *rp, const struct plan_check *ck);
 /* Apart from the other rules, because it comes first among the warnings. */
