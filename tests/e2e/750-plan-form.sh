@@ -52,7 +52,7 @@ ok '... and the second' wait_text 'orders +1 3,1 +1,4 '
 keys G x g f
 ok 'x and f repair the plan' wait_text '2 partitions change, .* to copy; 0 errors'
 
-keys c t && enter 10MiB/s
+keys A D U c t && enter 10MiB/s
 ok 'the forecast has the throttle' wait_text 'Copy .* to 1 broker, at most 10 MiB/s'
 ok '... and the empty broker' wait_text '^ +3 +2>0'
 keys Enter && enter "$scratch/plan.json"

@@ -32,13 +32,15 @@ after 'Esc takes the edit back' '0 errors' Escape
 look dirs d C-u 3 Tab
 look matrix 2 Enter m
 look check c t 50MiB/s Enter
-look run Enter Enter
+after 'step 4 says how to avoid unsafe log dirs' 'then A and D' Enter Enter
+check '... and shows no command until then' has_not --execute
+look run q q A D U c Enter Enter yes Enter
 after 'a file is not overwritten silently' 'drain-1.json exists' w Enter
 after '... and stays after no' 'is unchanged' no Enter
 check 'a saved plan leaves no draft' test -z "$(drafts drain-1)"
 after 'r edits the selection' '8 errors' q q A r 2=3 Enter
 after '... as one step' '0 errors' u
-after 'f copies down' '1 partition changed' U g Down f
+after 'f copies down' '1 partition changed' u U g Down f
 after 'Enter on a finding goes to its row' '[2 Plan]' G Enter C-u 9,2 Enter g c Enter
 check '... which is under the cursor' wait_cursor web.sessions
 

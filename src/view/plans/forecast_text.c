@@ -186,8 +186,10 @@ static const char *time_text(const struct forecast *fc, struct arena *ar)
 			"must be above %s/s.",
 			bytes_text(ar, fc->limit.rate), fc->limit.broker,
 			bytes_text(ar, fc->lowest_rate));
+	if (fc->is_blocked)
+		return "unknown: a move waits for a replica or a leader";
 	if (fc->bytes <= 0)
-		return fc->bytes == 0 ? "no copy to wait for" : "unknown without the sizes";
+		return fc->bytes == 0 ? "no copy to wait for" : "unknown";
 	if (fc->seconds_min < 0)
 		return fc->throttle > 0 ? "unknown" : no_throttle;
 	units_dur(least, fc->seconds_min * 1000);

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/reassign/plan_moves.h"
 #include "view/plans/plan_form.h"
 
 struct checked {
@@ -25,6 +26,7 @@ void plan_item_load(
 	if (!it->tp || strcmp(it->tp->name, entry->topic) != 0)
 		it->tp = cluster_topic_find(it->cl, entry->topic);
 	it->pt = it->tp ? topic_partition_find(it->tp, entry->partition) : NULL;
+	it->pt = plan_partition(it->cl, it->tp, it->pt, it->ar);
 }
 
 static struct plan_effect effect_of(const struct item *it)

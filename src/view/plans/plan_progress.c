@@ -3,6 +3,7 @@
 #include "view/plans/plan_progress.h"
 
 #include "base/mem.h"
+#include "core/reassign/plan_moves.h"
 
 static bool is_copying_to_dir(const struct cluster *cl, const struct plan_entry *entry, size_t i)
 {
@@ -14,22 +15,30 @@ static bool is_copying_to_dir(const struct cluster *cl, const struct plan_entry 
 	return future && str_same(br->disks->dirs[future->dir].path, plan_dir(entry, i));
 }
 
+static bool is_reassigning(const struct cluster *cl, const struct plan_entry *entry)
+{
+	const struct topic *tp = cluster_topic_find(cl, entry->topic);
+	struct arena *ar = arena_new(0);
+	const struct partition *pt =
+		plan_partition(cl, tp, tp ? topic_partition_find(tp, entry->partition) : NULL, ar);
+	bool is_moving = pt && (pt->n_adding > 0 || pt->n_removing > 0);
+
+	arena_free(&ar);
+	return is_moving;
+}
+
 /* The check compares an entry with the target of a move in progress. */
 static bool is_moving_to_target(const struct plan_editor *ed, size_t at)
 {
 	const struct plan_entry *entry = &ed->plan->v[at];
 	enum plan_change change = plan_check_effect(ed->check, at).change;
-	const struct topic *tp;
-	const struct partition *pt;
 
 	if (change != PLAN_NONE && change != PLAN_DIR)
 		return false;
 	for (size_t i = 0; entry->dirs && i < entry->n_replicas; i++)
 		if (is_copying_to_dir(ed->cl, entry, i))
 			return true;
-	tp = cluster_topic_find(ed->cl, entry->topic);
-	pt = tp ? topic_partition_find(tp, entry->partition) : NULL;
-	return pt && (pt->n_adding > 0 || pt->n_removing > 0);
+	return is_reassigning(ed->cl, entry);
 }
 
 static bool is_own_move(const struct plan_editor *ed, const struct plan_finding *finding)

@@ -403,6 +403,14 @@ static void many_errors_leave_room_for_the_time(void **state)
 	assert_in_range(n_lines, 3, 15);
 }
 
+static void a_blocked_move_has_no_time(void **state)
+{
+	fixture_plan_broker(fp, 1)->is_down = true;
+	edit(a0, "1,4");
+	change_cluster();
+	assert_has(shown(&check_page, ""), "a move waits for");
+}
+
 #define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
 
 int main(void)
@@ -424,6 +432,7 @@ int main(void)
 		TEST(the_matrix_reaches_the_last_of_60_brokers),
 		TEST(the_commands_fit_the_version_of_kafka),
 		TEST(many_errors_leave_room_for_the_time),
+		TEST(a_blocked_move_has_no_time),
 		TEST(a_running_plan_is_no_error),
 		TEST(a_copy_to_the_planned_log_dir_is_a_running_plan),
 		TEST(step_4_gives_only_the_advice_that_applies),
