@@ -35,6 +35,8 @@ look check c t 50MiB/s Enter
 after 'step 4 says how to avoid unsafe log dirs' 'then A and D' Enter Enter
 check '... and shows no command until then' has_not --execute
 look run q q A D U c Enter Enter yes Enter
+keys 5 && wait_gone 'Start all moves'
+after '7 returns from the moves' 'Start all moves' 7
 after 'a file is not overwritten silently' 'drain-1.json exists' w Enter
 after '... and stays after no' 'is unchanged' no Enter
 check 'a saved plan leaves no draft' test -z "$(drafts drain-1)"

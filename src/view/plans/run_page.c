@@ -178,6 +178,8 @@ static void describe(struct view *view)
 		"Repeat this until all moves are complete. It then removes the throttle rates of "
 		"all brokers, also rates that others have set.");
 	page_gap(pg);
+	if (phase != PLAN_DONE)
+		page_text(pg, "", "Press 5 to follow the moves, and 7 to return.", CELL_NORMAL);
 	if (changes_preferred_leader(view->form->ed->plan))
 		page_text(pg, "",
 			"At the end, elect the new preferred leaders: in the overview, press E on "
