@@ -9,6 +9,7 @@
 #include "goalbench.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 #include "base/str.h"
 #include "core/reassign/plan_json.h"
