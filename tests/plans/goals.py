@@ -72,11 +72,24 @@ def goals(cluster):
     yield ["--balance-dirs", first], lambda: is_balanced([stored(path) for path in dirs])
 
 
+def has_finding(answer, kind):
+    return any(finding["kind"] == kind for finding in answer["findings"])
+
+
 def make_plan(cluster, *args):
+    """Follows the advice of the warning about named log dirs."""
     PLAN.unlink(missing_ok=True)
     status, answer = cluster.kafops(*args, "--output-file", PLAN)
     assert status == 0, (status, answer["findings"])
+    if has_finding(answer, "named-dir-unsafe") and "--any-log-dir" not in args:
+        return make_plan(cluster, *args, "--any-log-dir")
     return answer
+
+
+def names_all_dirs(answer):
+    return all(path != "any" for item in answer["items"]
+               for broker, path in zip(item["target_replicas"], item["target_log_dirs"])
+               if broker in item["adding"])
 
 
 def misplaced(wanted):
@@ -99,7 +112,7 @@ def retry_stalled_copies(cluster, answer):
     found, original = disks(), PLAN.read_text()
     stalled = [size for (folder, _), (_, size) in found.items() if folder.endswith("-future")]
     assert stalled and not any(stalled), found
-    assert any(finding["kind"] == "dir-move-may-stall" for finding in answer["findings"]), found
+    assert has_finding(answer, "dir-move-may-stall"), found
     note(f"as warned, copies stay at 0 bytes: retrying {len(stalled)}")
     PLAN.write_text(plan_text(*(
         entry(topic, ids, partition, log_dirs=[found[f"{topic}-{partition}", b][0] for b in ids])
@@ -161,7 +174,7 @@ def run_goals(cluster, rounds, at_least):
                 answer = make_plan(cluster, *args)
                 if any(item["change"] != "none" for item in answer["items"]):
                     carry_out(cluster, answer)
-                    compare_forecast(answer["forecast"], before, args[0] != "--broker-list")
+                    compare_forecast(answer["forecast"], before, names_all_dirs(answer))
                     finished[args[0]] += 1
                 assert is_reached(), cluster.assignment()
     total = sum(finished.values())

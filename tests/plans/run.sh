@@ -4,9 +4,6 @@
 # make truth-plans: tests `kafops plan` against real Kafka and Kafka's own tool.
 # The output of the last whole run is tests/results/plans.txt.
 #
-# Known failure: on 2.8.2, a plan that names the log dir of a new replica sometimes takes a log dir
-# offline. The broker writes partition.metadata to a folder that no longer exists.
-#
 # From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_PARTS (layouts goals throttled errors).
 
 # shellcheck source=../e2e/lib.sh
