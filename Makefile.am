@@ -27,7 +27,9 @@ libbase_a_SOURCES = \
 	include/base/thread.h src/base/thread.c \
 	include/base/typed.h src/base/typed.c \
 	include/base/units.h src/base/units.c \
-	include/base/utf8.h src/base/utf8.c src/base/utf8_width.h
+	include/base/utf8.h src/base/utf8.c src/base/utf8_width.h \
+	include/base/json_walk.h src/base/json_walk.c \
+	include/base/oddchar.h src/base/oddchar.c
 
 libcore_a_SOURCES = \
 	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
@@ -69,6 +71,25 @@ libcore_a_SOURCES = \
 	include/core/cluster/severity.h \
 	include/core/reassign/plan.h src/core/reassign/plan.c \
 	include/core/reassign/plan_facts.h src/core/reassign/plan_facts.c \
+	include/core/reassign/forecast.h src/core/reassign/forecast.c \
+	include/core/reassign/growth.h src/core/reassign/growth.c \
+	include/core/reassign/plan_check.h src/core/reassign/plan_check.c \
+	src/core/reassign/plan_check_impl.h \
+	src/core/reassign/plan_check_kinds.def \
+	src/core/reassign/plan_check_entry.c \
+	src/core/reassign/plan_check_loads.c \
+	src/core/reassign/plan_check_report.c \
+	src/core/reassign/plan_check_row.c \
+	include/core/reassign/plan_moves.h src/core/reassign/plan_moves.c \
+	src/core/reassign/plan_check_goal.c \
+	src/core/reassign/plan_check_whole.c \
+	include/core/reassign/plan_json.h \
+	src/core/reassign/plan_json_write.c \
+	src/core/reassign/plan_json.c \
+	src/core/reassign/plan_json_paste.h src/core/reassign/plan_json_paste.c \
+	src/core/reassign/plan_json_reader.h src/core/reassign/plan_json_reader.c \
+	include/core/reassign/plan_edit.h src/core/reassign/plan_edit.c \
+	include/core/reassign/plan_draft.h src/core/reassign/plan_draft.c \
 	include/core/throttles/throttle.h src/core/throttles/throttle.c src/core/throttles/throttle_command.c src/core/throttles/throttle_list.c \
 	include/core/throttles/throttle_advice.h src/core/throttles/throttle_advice.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
@@ -79,10 +100,36 @@ libcore_a_SOURCES = \
 	src/core/problems/topic_config.h src/core/problems/topic_config.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
 	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_refuser.c src/core/model/model_observe.c \
+	include/core/cluster/kafka_version.h src/core/cluster/kafka_version.c \
 	include/core/settings/zkconnect.h src/core/settings/zkconnect.c \
 	include/core/zookeeper/zkdata.h src/core/zookeeper/zkdata.c \
 	src/core/zookeeper/zkdata_read.h src/core/zookeeper/zkdata_assign.c src/core/zookeeper/zkdata_broker.c src/core/zookeeper/zkdata_secrets.c \
-	include/core/zookeeper/zkpath.h src/core/zookeeper/zkpath.c
+	include/core/zookeeper/zkpath.h src/core/zookeeper/zkpath.c \
+	src/core/goals/balance.c \
+	src/core/goals/balance_bound.c src/core/goals/balance_bound.h \
+	src/core/goals/balance_exact.c \
+	src/core/goals/balance_greedy.c \
+	src/core/goals/balancer.h \
+	src/core/goals/broker_goals.c \
+	src/core/goals/broker_placement.c \
+	src/core/goals/dir_goals.c \
+	src/core/goals/even.c \
+	src/core/goals/goal.c \
+	src/core/goals/goal_parse.c \
+	src/core/goals/leaders.c \
+	src/core/goals/optimise.h \
+	src/core/goals/place.c \
+	src/core/goals/placement.c src/core/goals/placement.h \
+	src/core/goals/context.c src/core/goals/context.h \
+	include/core/goals/goal.h \
+	src/core/goals/kafka_layout.c src/core/goals/kafka_layout.h \
+	include/core/moves/meter.h src/core/moves/meter.c \
+	include/core/moves/moves.h \
+	src/core/moves/moves_parts.h \
+	src/core/moves/moves.c \
+	src/core/moves/copies.c \
+	src/core/moves/dir_moves.c \
+	src/core/moves/reassignments.c
 
 libwire_a_SOURCES = \
 	include/wire/api.h include/wire/apis.def src/wire/api.c \
@@ -124,6 +171,9 @@ libview_a_SOURCES = \
 	include/view/list/view.h src/view/list/view.c \
 	include/view/list/views.h include/view/list/views.def \
 	src/view/moves/throttle_list.c \
+	include/view/moves/move_text.h src/view/moves/move_text.c \
+	src/view/moves/move_list.c \
+	src/view/moves/move_page.c \
 	include/view/overview/overview_facts.h src/view/overview/overview_facts.c \
 	src/view/overview/overview_lines.h src/view/overview/overview_lines.c \
 	src/view/overview/overview_page.c \
@@ -138,7 +188,16 @@ libview_a_SOURCES = \
 	src/view/topics/partition_list.c \
 	include/view/topics/preview_text.h src/view/topics/preview_text.c \
 	src/view/topics/topic_head.h src/view/topics/topic_head.c \
-	src/view/topics/topic_list.c
+	src/view/topics/topic_list.c \
+	include/view/plans/forecast_text.h src/view/plans/forecast_text.c \
+	include/view/plans/plan_fields.h src/view/plans/plan_fields.c \
+	include/view/plans/plan_form.h src/view/plans/plan_form.c \
+	include/view/plans/plan_input.h src/view/plans/plan_input.c \
+	src/view/plans/goal_page.c \
+	include/view/plans/plan_progress.h src/view/plans/plan_progress.c \
+	src/view/plans/plan_list.c \
+	src/view/plans/check_page.c \
+	src/view/plans/run_page.c
 
 libio_a_SOURCES = \
 	include/io/net/resolve.h src/io/net/resolve.c \
@@ -173,6 +232,7 @@ libio_a_SOURCES = \
 	include/io/net/stores.h src/io/net/stores.c \
 	src/io/net/stores_parts.h src/io/net/stores_p12.c src/io/net/stores_pem.c \
 	include/io/files/trace.h src/io/files/trace.c \
+	include/io/files/userfile.h src/io/files/userfile.c \
 	include/io/who.h src/io/who.c \
 	include/io/zookeeper/zk.h src/io/zookeeper/zk.c \
 	src/io/zookeeper/zk_watch.h src/io/zookeeper/zk_watch.c \
@@ -191,7 +251,9 @@ libapp_a_SOURCES = \
 	src/app/options_parts.h src/app/options_habit.c src/app/options_profile.c \
 	include/app/reach.h src/app/reach.c \
 	include/app/session.h src/app/session.c \
-	src/app/session_parts.h src/app/session_inquiry.c src/app/session_live.c src/app/session_memory.c src/app/session_queue.c src/app/session_replay.c
+	src/app/session_parts.h src/app/session_inquiry.c src/app/session_live.c src/app/session_memory.c src/app/session_queue.c src/app/session_replay.c \
+	include/app/planfile.h src/app/planfile.c \
+	include/app/draftfile.h src/app/draftfile.c
 
 libbatch_a_SOURCES = \
 	src/batch/asking.h src/batch/asking.c \
@@ -204,7 +266,9 @@ libbatch_a_SOURCES = \
 	src/batch/cmd_brokers.c src/batch/cmd_delete.c \
 	src/batch/cmd_delete.h src/batch/change.h src/batch/change.c \
 	src/batch/cmd_change.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
-	src/batch/cmd_moves.c src/batch/cmd_topics.c
+	src/batch/cmd_moves.c src/batch/cmd_topics.c \
+	src/batch/cmd_plan.c \
+	src/batch/plan_request.h src/batch/plan_request.c
 
 libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
@@ -231,7 +295,14 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/views/tablewin.h ui/views/tablewin.c \
 	ui/terminal/term.h ui/terminal/term.c \
 	ui/terminal/term_keys.h ui/terminal/term_keys.c \
-	ui/ui.h ui/ui.c
+	ui/ui.h ui/ui.c \
+	ui/plan/planner.h \
+	ui/plan/planner_parts.h \
+	ui/plan/planner.c \
+	ui/plan/planner_edit.c \
+	ui/plan/planner_file.c \
+	ui/plan/planner_goal.c \
+	ui/plan/planner_prompt.c
 libui_a_CFLAGS = $(AM_CFLAGS) $(NCURSES_CFLAGS)
 
 bin_PROGRAMS = kafops
@@ -306,7 +377,8 @@ tests_lib_libfixtures_a_SOURCES = \
 	tests/lib/wire_dump.h tests/lib/wire_dump.c \
 	tests/lib/wirecase.h \
 	tests/lib/change.h \
-	tests/lib/zkdata_check.h
+	tests/lib/zkdata_check.h \
+	tests/lib/fixture_plan.h tests/lib/fixture_plan.c
 
 LOG_COMPILER =
 TEST_EXTENSIONS = .sh
@@ -938,6 +1010,8 @@ TUI_TESTS = \
 	tests/tui/220-pasted-text-is-not-typed.sh \
 	tests/tui/230-what-operators-ask-of-a-deletion-is-answered.sh \
 	tests/tui/240-getting-around.sh \
+	tests/tui/250-a-plan-is-made-by-keys.sh \
+	tests/tui/260-moves-are-followed.sh \
 	tests/released.sh
 # A sanitizer takes its address space at the start, so a limit on that is no test there: it belongs to `make check` as well.
 tui_memory_test = tests/tui/170-out-of-memory-is-a-sentence.sh
@@ -1028,6 +1102,9 @@ E2E_TESTS = \
 	tests/e2e/439-two-truths-3.9.1.sh \
 	tests/e2e/128-kafka-2.8.2.sh \
 	tests/e2e/547-no-answer.sh \
+	tests/e2e/739-plans-3.9.1.sh \
+	tests/e2e/760-moves.sh \
+	tests/e2e/750-plan-form.sh \
 	tests/e2e/519-truth-3.9.1.sh \
 	tests/e2e/360-tls-as-kafkas-tools.sh \
 	tests/e2e/010-zookeeper.sh \
@@ -1091,6 +1168,85 @@ kill: all tests/peer/controller tests/tools/killat tests/tools/slowdisk.so
 .PHONY: kill
 EXTRA_DIST += tests/e2e/kill.sh tests/e2e/kill_judge.py tests/results/kill.txt
 
+# tests of plans and moves
+EXTRA_DIST += tests/unit/core/plan_world.h
+if HAVE_CMOCKA
+plan_check_tests = tests/unit/core/test_plan_check tests/unit/core/test_plan_check_random \
+	tests/unit/core/test_forecast
+check_PROGRAMS += $(plan_check_tests)
+TESTS += $(plan_check_tests)
+tests_unit_core_test_plan_check_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_plan_check_random_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+tests_unit_core_test_forecast_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+endif
+
+if HAVE_CMOCKA
+check_PROGRAMS += tests/unit/core/test_plan_json tests/unit/batch/test_cmd_plan
+TESTS += tests/unit/core/test_plan_json tests/unit/batch/test_cmd_plan
+tests_unit_core_test_plan_json_LDADD = $(CORE_TEST_LIBS)
+tests_unit_batch_test_cmd_plan_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
+endif
+
+check_PROGRAMS += tests/fuzz/replay_plans
+TESTS += tests/fuzz/replay_plans
+tests_fuzz_replay_plans_SOURCES = $(FUZZ_PARTS) tests/fuzz/fuzz_plans.c tests/fuzz/replay.c
+tests_fuzz_replay_plans_CPPFLAGS = $(AM_CPPFLAGS) -DFUZZ_CORPUS='"tests/fuzz/plans"'
+tests_fuzz_replay_plans_LDADD = libcore.a libbase.a $(JANSSON_LIBS)
+EXTRA_DIST += tests/fuzz/plans
+if FUZZ
+check_PROGRAMS += tests/fuzz/fuzz_plans
+tests_fuzz_fuzz_plans_SOURCES = $(FUZZ_PARTS) tests/fuzz/fuzz_plans.c tests/fuzz/libfuzzer.c
+tests_fuzz_fuzz_plans_CFLAGS = $(AM_CFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_plans_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_plans_LDADD = libcore.a libbase.a $(JANSSON_LIBS)
+endif
+if HAVE_CMOCKA
+check_PROGRAMS += tests/unit/view/test_plan_form
+TESTS += tests/unit/view/test_plan_form
+tests_unit_view_test_plan_form_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+endif
+EXTRA_PROGRAMS += tests/bench/formbench
+tests_bench_formbench_LDADD = $(FIXTURES) libview.a $(APP_TEST_LIBS)
+if HAVE_CMOCKA
+check_PROGRAMS += tests/bench/goalbench
+tests_bench_goalbench_SOURCES = tests/bench/goalbench.h tests/bench/goalbench.c \
+	tests/bench/goalbench_oracle.c tests/bench/goalbench_speed.c
+tests_bench_goalbench_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+check_PROGRAMS += tests/unit/core/test_goals
+tests_unit_core_test_goals_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+TESTS += tests/unit/core/test_goals tests/bench/goalbench-test.sh
+endif
+EXTRA_DIST += tests/bench/goalbench-test.sh
+if HAVE_CMOCKA
+check_PROGRAMS += tests/unit/view/test_moves
+TESTS += tests/unit/view/test_moves
+tests_unit_view_test_moves_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+endif
+if HAVE_CMOCKA
+check_PROGRAMS += tests/unit/core/test_kafka_layout
+TESTS += tests/unit/core/test_kafka_layout
+tests_unit_core_test_kafka_layout_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+endif
+EXTRA_DIST += \
+	tests/plans/ToolLoop.java \
+	tests/plans/cluster.py \
+	tests/plans/errors.py \
+	tests/plans/goals.py \
+	tests/plans/layouts.py \
+	tests/plans/main.py \
+	tests/plans/run.sh \
+	tests/plans/tap.py \
+	tests/results/plans.txt
+# Tests plans against real Kafka. Copy the output to tests/results/plans.txt.
+truth-plans: all
+	KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) bash $(srcdir)/tests/plans/run.sh
+truth: truth-plans
+.PHONY: truth-plans
+if HAVE_CMOCKA
+plan_benches = tests/bench/goalbench tests/bench/formbench
+endif
+bench: $(plan_benches)
+
 # The figures: prints them and keeps them.
 EXTRA_PROGRAMS += tests/bench/ptybench
 tests_bench_ptybench_SOURCES = tests/bench/ptybench.c
@@ -1111,10 +1267,10 @@ endif
 TESTS += tests/bench/compare-test.sh
 EXTRA_DIST += tests/bench/against.sh tests/bench/bench.sh tests/bench/compare.sh tests/bench/compare-test.sh \
 	tests/bench/lib.sh tests/results/bench.txt tests/results/bench-brokers.txt tests/results/bench-real.txt
-include mk/file.am
-include mk/goals.am
-include mk/check.am
-include mk/form.am
-include mk/real.am
-include mk/pipeline.am
-include mk/moves.am
+include mk/requests.am
+include mk/engine.am
+include mk/runner.am
+include mk/batch.am
+include mk/console.am
+include mk/sim.am
+include mk/truth.am

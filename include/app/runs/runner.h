@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The runs of a cluster, for console and batch. Reads the runs folder, and drives runs: holds their
+ * locks, saves their files before each request, and sends through a gate.
+ */
+#ifndef APP_RUNS_RUNNER_H
+#define APP_RUNS_RUNNER_H
+
+#include "app/operate.h"
+#include "core/run/run_list.h"
+
+/* Borrows all arguments. Writes nothing until a run starts. The owner samples `gr`. */
+struct runner *runner_new(const struct options *opt, struct operate *op, const struct growth *gr);
+/* Releases the locks. Open runs can be resumed. */
+void runner_free(struct runner **pp);
+/* Call with each turn, and when runner_wait is over. True: the list may differ. */
+bool runner_update(struct runner *rn, const struct changes *ch);
+/* The time until an update is due without a change; -1: never. */
+dur_ms runner_wait(const struct runner *rn);
+/* The list stays in place. Its entries are valid until the next call that changes the runner. */
+const struct run_list *runner_list(const struct runner *rn);
+/* True while this process drives a run. */
+bool runner_is_busy(const struct runner *rn);
+
+/* `name` is an id or the path of a run file. NULL stands for the only open run. */
+const struct run_entry *runner_find(struct runner *rn, const char *name, struct err *err);
+/* Takes a run that the operator has confirmed. NULL: nothing was sent. */
+const struct run_entry *runner_start(struct runner *rn, struct run *run, struct err *err);
+/* Fails, and names the holder, if another process drives the run. */
+bool runner_resume(struct runner *rn, const char *id, struct err *err);
+/* Passes the order to the process that drives the run. If none does, this process takes over. */
+bool runner_order(struct runner *rn, const char *id, const struct run_order *order, struct err *err);
+/* Cancels the moves of these partitions (NULL: all): through their runs, or else by a new run. */
+bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err *err);
+
+#endif

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The state machine of a run: facts and time in, commands out. Pure.
+ *
+ * The driver compares the run with the cluster and requests the difference. So resuming a run is
+ * no special case. Its owner repeats:
+ *
+ *   cm = driver_step(), save the run if run->gen has risen, send cm through a gate, driver_sent(cm)
+ */
+#ifndef CORE_RUN_DRIVER_H
+#define CORE_RUN_DRIVER_H
+
+#include "core/change/command.h"
+#include "core/run/run.h"
+
+struct run_facts {
+	const struct cluster *cl;
+	const struct growth *growth;
+	const struct run *const *others; /* the other open runs of the cluster */
+	size_t n_others;
+	wall_ms now;
+};
+
+enum driver_phase {
+	DRIVER_MOVING,
+	DRIVER_VERIFYING,
+	/* From here on, the driver has nothing more to do. */
+	DRIVER_SUBMITTED, /* with no_wait */
+	DRIVER_LEFT_OPEN, /* a broker is down and still has our throttle */
+	DRIVER_ENDED      /* finished, cancelled or stopped, and the throttles are restored */
+};
+
+struct driver_status {
+	enum driver_phase phase;
+	const char *blocker; /* why nothing more is sent, and what helps; NULL: no gate is closed */
+	bool has_full_dir;   /* the run has paused; ORDER_CANCEL_FULL helps */
+};
+
+/* Borrows the run, which is new or was read from its file. */
+struct driver *driver_new(struct run *run);
+void driver_free(struct driver **pp);
+/* The next command, which the caller owns, or NULL. Call it with new facts, and once a second. */
+struct command *driver_step(struct driver *dr, const struct run_facts *fa);
+/* Takes the outcomes. Items that are still pending weren't sent, and `refusal` says why. */
+void driver_sent(struct driver *dr, const struct run_facts *fa, const struct command *cm,
+	uint64_t journal_id, const char *refusal);
+bool driver_order(struct driver *dr, const struct run_facts *fa, const struct run_order *order,
+	struct err *err);
+const struct driver_status *driver_status(const struct driver *dr);
+
+#endif

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A run carries out a plan. This is all that its file holds: enough to resume, cancel or undo the
+ * run, and to write its report. Pure. Rates are bytes per second.
+ */
+#ifndef CORE_RUN_RUN_H
+#define CORE_RUN_RUN_H
+
+#include "core/reassign/plan_facts.h"
+#include "core/throttles/throttle.h"
+
+enum { RUN_PARALLEL = 50, RUN_PAUSE_RATE = 1000 };
+
+/* As `kafops reassign` prints them. */
+enum part_state {
+	PART_WAITING,
+	PART_SUBMITTED, /* a request may have been sent */
+	PART_UNKNOWN,   /* its answer was lost, and the cluster doesn't show the outcome yet */
+	PART_COPYING,
+	PART_IN_SYNC, /* the replicas are as planned; log dirs or the election remain */
+	/* From here on, the partition has ended. */
+	PART_DONE,
+	PART_REFUSED,
+	PART_FAILED,
+	PART_CANCELLED,
+	PART_STATES
+};
+
+struct run_part {
+	struct plan_entry target, original; /* with log dirs, if known */
+	int64_t czxid;                      /* of the topic */
+	int64_t bytes;                      /* to copy; -1: unknown */
+	enum part_state state;
+	bool is_cancelling;
+	const char *error;   /* NULL: none */
+	uint64_t journal_id; /* of its last request; 0: none */
+	wall_ms sent_at, ended_at;
+};
+
+/* A broker's rate that the run has set, or is about to set. */
+struct run_rate {
+	int32_t broker;
+	enum throttle_setting setting;
+	const char *before; /* the first run that set it; NULL: it wasn't set */
+	int64_t wanted;     /* by this run; 0: no longer needed */
+	bool is_restored;
+};
+
+struct run_settings {
+	struct plan_settings plan; /* throttles, sizes of log dirs, fill limit */
+	uint32_t parallel;         /* 0: RUN_PARALLEL */
+	bool no_wait, no_elect, preserves_throttles;
+};
+
+enum run_mode { RUN_ACTIVE, RUN_PAUSED, RUN_STOPPING, RUN_CANCELLING };
+
+/* A line of the transcript. */
+struct run_note {
+	wall_ms at;
+	enum severity severity;
+	const char *text;
+};
+
+struct run {
+	const char *id; /* "drain-8-20260102-030405"; valid as a file name */
+	const char *cluster_id;
+	const char *goal;        /* as in the plan; NULL: none */
+	const char *user, *host; /* that started the run */
+	wall_ms started_at;
+	wall_ms ended_at; /* 0 while anything moves, remains to be sent, or must be restored */
+	struct run_settings settings;
+	enum run_mode mode;
+	struct run_part *parts; /* sorted by topic and partition; only partitions that change */
+	struct run_rate *rates;
+	struct run_note *notes;
+	size_t n_parts, n_rates, n_notes, cap_rates, cap_notes;
+	size_t by_state[PART_STATES];
+	const char *goal_result; /* "Broker 8 is empty."; NULL: not checked */
+	uint64_t gen;            /* rises with each change that must be saved */
+	struct arena *ar;        /* owns all texts and lists */
+};
+
+/* What an operator asks of a run. */
+struct run_order {
+	enum run_verb {
+		ORDER_THROTTLE,
+		ORDER_DIR_THROTTLE,
+		ORDER_PAUSE,
+		ORDER_CONTINUE,
+		ORDER_STOP, /* after the partitions that are moving; the rest can be resumed */
+		ORDER_CANCEL,
+		ORDER_CANCEL_FULL /* the copies into log dirs that are nearly full */
+	} verb;
+	int64_t rate;      /* 0: no throttle */
+	const char *topic; /* to cancel; NULL: all partitions */
+	int32_t partition;
+};
+
+/* Copies a plan that has passed the check. The caller sets `user` and `host`. */
+struct run *run_new(const struct plan *plan, const struct cluster *cl,
+	const struct run_settings *settings, wall_ms now);
+/* A run that only cancels the moves of the listed partitions, which no open run has started. */
+struct run *run_new_cancel(const struct plan *partitions, const struct cluster *cl, wall_ms now);
+void run_free(struct run **pp);
+const struct run_part *run_find(const struct run *run, const char *topic, int32_t partition);
+/* The plan that undoes the run. The caller frees it. */
+struct plan *run_inverse(const struct run *run);
+const char *part_state_name(enum part_state state);
+
+/* The run file. `err` says where the text is damaged, or that a newer kafops wrote it. */
+void run_write(const struct run *run, struct strbuf *out);
+struct run *run_read(const char *text, size_t len, struct err *err);
+
+#endif

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The known runs of a cluster. Only app/runs writes the list. Views and batch read it. */
+#ifndef CORE_RUN_RUN_LIST_H
+#define CORE_RUN_RUN_LIST_H
+
+#include "core/run/driver.h"
+
+struct run_entry {
+	const char *id, *path;
+	const struct run *run; /* NULL: the file can't be read, and `error` says why */
+	enum run_holder { HELD_BY_NONE, HELD_BY_US, HELD_BY_OTHER } held;
+	const char *holder;                 /* "process 4711 on ops1"; NULL: none */
+	const struct driver_status *status; /* NULL unless this process drives or drove the run */
+	bool has_orders;                    /* that the holder hasn't taken yet */
+	const char *error; /* why this process can't read or drive the run; NULL: it can */
+};
+
+struct run_list {
+	struct run_entry *v; /* open runs first, then the latest that have ended */
+	size_t n;
+};
+
+/* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */
+const struct run_entry *run_list_owner(
+	const struct run_list *list, const char *topic, int32_t partition);
+
+#endif
