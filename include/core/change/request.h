@@ -12,6 +12,8 @@ enum request_api {
 	REQUEST_DELETE_TOPICS,
 	REQUEST_ELECT_LEADERS,
 	REQUEST_ALTER_CONFIGS,
+	REQUEST_ALTER_REASSIGNMENTS,
+	REQUEST_ALTER_LOG_DIRS,
 };
 
 enum request_target { TO_CONTROLLER, TO_BROKER, TO_ZOOKEEPER };
@@ -54,6 +56,7 @@ struct command_item {
 	int64_t czxid;              /* of the topic or znode: a recreated one is another item */
 	const char *before, *after; /* the values, for the journal; NULL: none */
 	const char *detail;         /* the same for the screen; NULL for a whole topic */
+	struct ids target;          /* the replicas of a reassignment; none: cancel it */
 
 	/* Only for a whole topic. */
 	uint32_t n_partitions, n_replicas;

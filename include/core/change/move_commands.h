@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Adds items to the commands that move replicas. None of these commands needs a typed answer. Pure.
+ *
+ * Each function copies its arguments and returns the item, which is valid until the next call. If
+ * the item can't be sent (ITEM_EXCLUDED) or would change nothing (ITEM_NOT_NEEDED), it is in
+ * cm->left_out, with `reason` and `text`. The gate refuses a command without items.
+ *
+ * Add each item once, in any order. command_set_aside, which the gate calls, sorts the items.
+ */
+#ifndef CORE_CHANGE_MOVE_COMMANDS_H
+#define CORE_CHANGE_MOVE_COMMANDS_H
+
+#include "core/change/command.h"
+#include "core/throttles/throttle.h"
+
+/* Answers that leave an item ITEM_DONE, with this `kafka_error`. */
+enum {
+	MOVE_DIR_NO_PARTITION = 3, /* both: the broker has no replica yet, and remembers the dir */
+	MOVE_DIR_NO_REPLICA = 9,
+	MOVE_NOTHING_TO_CANCEL = 85
+};
+
+/*
+ * For command_reassign_partitions. With n == 0 the item cancels the partition's move.
+ * Reasons: "partition-changed", "deleting", "broker-down", "no-original-in-sync".
+ */
+const struct command_item *command_add_reassignment(struct command *cm, const struct cluster *cl,
+	const char *topic, int32_t partition, const int32_t *replicas, size_t n);
+
+/*
+ * For command_move_log_dirs. A request for the replica's current dir cancels its move.
+ * Reasons: "partition-changed", "deleting", "broker-down".
+ */
+const struct command_item *command_add_log_dir(
+	struct command *cm, const struct cluster *cl, struct replica_name replica, const char *dir);
+
+/*
+ * For command_set_throttles, which sends the rates before the lists. NULL deletes the rate.
+ * Reasons: "not-needed", "unread", "broker-down".
+ */
+const struct command_item *command_add_rate(struct command *cm, const struct cluster *cl,
+	int32_t broker, enum throttle_setting setting, const char *value);
+
+/* Entries to add to a topic's follower list, and to remove from it. Their `topic` is ignored. */
+struct follower_edit {
+	const struct replica_name *add, *remove;
+	size_t n_add, n_remove;
+	bool keeps_key; /* a list that becomes empty is set to "", and not deleted */
+};
+
+/*
+ * For command_set_throttles. Other entries and "*" stay as they are. The request sets the whole
+ * list, so edit a list again only when `cl` shows the last edit (see command_ops.evidence).
+ * Reasons: "not-needed", "unread", "invalid-list", "topic-changed".
+ */
+const struct command_item *command_add_followers(struct command *cm, const struct cluster *cl,
+	const char *topic, const struct follower_edit *edit);
+
+/*
+ * For command_elect_leaders. Reasons: "not-needed", "partition-changed", "deleting", "unread",
+ * "preferred-down", "preferred-not-in-sync".
+ */
+const struct command_item *command_add_election(
+	struct command *cm, const struct cluster *cl, const char *topic, int32_t partition);
+
+#endif
