@@ -83,6 +83,13 @@ struct options {
 	const char *plan_file, *topics_file, *output_file;
 	enum plan_use use;
 	int64_t start, shift;         /* -1: not given */
+	/* runs */
+	const char *runs_dir;         /* NULL: the default */
+	const char *run;              /* an id or a file; NULL: not given */
+	int64_t expect_partitions;    /* -1: not given */
+	int64_t parallel;             /* 0: not given */
+	bool additional, preserves_throttles, no_elect, no_wait;
+	bool verify, list, list_runs, cancel, pauses, continues, stops;
 	bool help, version;
 	/* Per option: the text of its value (NULL: default), the option, variable or "FILE:LINE" that set it, and which of these it was. */
 	const char *value[OPTIONS_COUNT];

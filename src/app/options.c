@@ -208,6 +208,16 @@ static bool set_shift(struct options *opt, enum option_id id, const char *value,
 	return need_number(value, 0, PARTITIONS_MAX, &opt->shift, err);
 }
 
+static bool set_expect_partitions(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	return need_number(value, 0, INT32_MAX, &opt->expect_partitions, err);
+}
+
+static bool set_parallel(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	return need_number(value, 1, PARTITIONS_MAX, &opt->parallel, err);
+}
+
 static bool parse_number(const char *text, size_t len, int min, int max, int32_t *out)
 {
 	char digits[UNITS_TEXT_MAX];
@@ -266,7 +276,8 @@ static bool set_plan(struct options *opt, enum option_id id, const char *value, 
 		return parse_number(value, strlen(value) - str_ends(value, "%"), 1,
 			       PLAN_FULL_PERCENT, &opt->plan.fill_percent) ||
 			err_set(err, ERR_USAGE, "not a number from 1 to %d", PLAN_FULL_PERCENT);
-	return (units_parse_bytes(value, rate) && *rate > 0) ||
+	*rate = 0;
+	return str_same(value, "none") || (units_parse_bytes(value, rate) && *rate > 0) ||
 		err_set(err, ERR_USAGE, "write bytes per second above 0, such as 50000000 or 50MB");
 }
 
@@ -474,6 +485,11 @@ bool options_takes_value(const char *name)
 
 /* ---- parsing --------------------------------------------------------------------------- */
 
+static bool is_only_for_plans(const struct option_row *row)
+{
+	return row->commands != NULL && (str_starts(row->commands, "plan") || str_same(row->commands, "reassign"));
+}
+
 static bool take_option(struct options *opt, int argc, char **argv, int *i, struct err *err)
 {
 	const char *arg = argv[*i], *eq = strchr(arg, '=');
@@ -487,6 +503,9 @@ static bool take_option(struct options *opt, int argc, char **argv, int *i, stru
 			return err_set(err, ERR_USAGE, "%s takes no value", rows[id].name);
 		return options_set(opt, id, NULL, rows[id].name, BY_OPTION, err);
 	}
+	if (value == NULL && id == OPT_RESUME &&
+	    (*i + 1 >= argc || argv[*i + 1][0] == '-' || options_is_command(argv[*i + 1])))
+		return options_set(opt, id, NULL, rows[id].name, BY_OPTION, err);
 	if (value == NULL && *i + 1 >= argc)
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
 	if (value == NULL) {
@@ -501,7 +520,7 @@ static bool take_option(struct options *opt, int argc, char **argv, int *i, stru
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
 	if (id == OPT_TOPIC && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "--topic is given twice; put a comma between patterns");
-	if (str_same(rows[id].commands, "plan") && opt->value[id] != NULL)
+	if (is_only_for_plans(&rows[id]) && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "%s is given twice%s", rows[id].name,
 			str_same(rows[id].arg, "BROKERS") || id == OPT_REPLACE ? "; put a comma between the values" : "");
 	return options_set(opt, id, value, rows[id].name, BY_OPTION, err);
@@ -548,14 +567,18 @@ static bool check(const struct options *opt, struct err *err)
 {
 	const char *command = opt->command != NULL ? opt->command : "console";
 
+	for (int i = 0; i < OPTIONS_COUNT && str_same(command, "reassign"); i++)
+		if (opt->value[i] != NULL && str_same(rows[i].commands, "plan"))
+			return err_set(err, ERR_USAGE, "%s is an option of kafops plan. Save a plan with kafops plan --output-file FILE, "
+				"then run it with kafops reassign --reassignment-json-file FILE", opt->set_by[i]);
 	for (int i = 0; i < OPTIONS_COUNT; i++)
 		if (opt->value[i] != NULL && !applies(&rows[i], command))
 			return err_set(err, ERR_USAGE, "%s doesn't work with %s%s", opt->set_by[i],
 				opt->command != NULL ? "kafops " : "the console", opt->command != NULL ? command : "");
 	if (opt->command != NULL && strcmp(opt->command, "replay") == 0 && (opt->replay_file == NULL || opt->replay_file[0] == '\0'))
 		return err_set(err, ERR_USAGE, "replay needs a file: kafops replay FILE");
-	if (opt->output == OUTPUT_PLAN && !str_same(command, "plan"))
-		return err_set(err, ERR_USAGE, "--output plan works only with kafops plan");
+	if (opt->output == OUTPUT_PLAN && !word_in("plan reassign", command))
+		return err_set(err, ERR_USAGE, "--output plan works only with kafops plan and kafops reassign");
 	if (opt->plan.throttle != 0 && opt->plan.within != 0)
 		return err_set(err, ERR_USAGE, "--within chooses the throttle, so it doesn't work with --throttle");
 	return true;
@@ -568,7 +591,7 @@ static void defaults(struct options *opt)
 	opt->delay = 1000;
 	opt->timeout = 30000;
 	opt->speed = 1;
-	opt->at = opt->start = opt->shift = -1;
+	opt->at = opt->start = opt->shift = opt->expect_partitions = -1;
 	policy_init(&opt->policy);
 }
 

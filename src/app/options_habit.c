@@ -57,7 +57,7 @@ struct command_line {
 	const char **words;
 	size_t n;
 	struct strbuf topics;
-	bool is_changed;
+	bool is_changed, is_reassign;
 	size_t n_names;
 	bool has_bare_name, has_topic_word;
 };
@@ -65,7 +65,8 @@ struct command_line {
 static void take_command(struct command_line *ln, const char *name)
 {
 	/* "topics --describe": what is to be done with them is the command. */
-	if (ln->command == NULL || strcmp(ln->command, "topics") == 0)
+	if (ln->command == NULL || strcmp(ln->command, "topics") == 0 ||
+		(str_same(ln->command, "reassign") && str_same(name, "plan")))
 		ln->command = name;
 }
 
@@ -80,7 +81,8 @@ static void take_topic(struct command_line *ln, const char *name, bool is_option
 /* Takes argv[i], and what follows if it is the value of an option. Returns the last index taken. */
 static int take_word(struct command_line *ln, int argc, char **argv, int i)
 {
-	const struct habit *ha = habit_find(argv[i]);
+	bool is_own = ln->is_reassign && str_same(argv[i], "--list");
+	const struct habit *ha = is_own ? NULL : habit_find(argv[i]);
 	const char *name = ha != NULL && ha->use == HABIT_OPTION ? ha->here : argv[i];
 
 	ln->is_changed |= ha != NULL;
@@ -91,7 +93,7 @@ static int take_word(struct command_line *ln, int argc, char **argv, int i)
 		take_command(ln, ha->here);
 	} else if (name[0] != '-' && options_is_command(name)) {
 		take_command(ln, name);
-	} else if (name[0] != '-' && str_same(ln->command, "plan") && str_ends(name, ".json")) {
+	} else if (name[0] != '-' && (ln->is_reassign || str_same(ln->command, "plan")) && str_ends(name, ".json")) {
 		ln->words[ln->n++] = "--reassignment-json-file";
 		ln->words[ln->n++] = name;
 		ln->is_changed = true;
@@ -152,7 +154,14 @@ bool options_offer(int argc, char **argv, struct err *err)
 
 	strbuf_init(&ln.topics);
 	for (int i = 1; i < argc; i++)
+		ln.is_reassign |= str_same(argv[i], "reassign") || str_same(argv[i], "--resume") ||
+			str_starts(argv[i], "--reassignment-json-file");
+	for (int i = 1; i < argc; i++)
 		i = take_word(&ln, argc, argv, i);
+	if (ln.command == NULL && ln.is_reassign) {
+		ln.command = "reassign";
+		ln.is_changed = true;
+	}
 	is_offered = ln.is_changed && ln.command != NULL && !is_unsafe_guess(&ln) && is_valid(&ln);
 	if (is_offered) {
 		strbuf_init(&text);

@@ -28,7 +28,7 @@ static const struct key {
 	{ "protect-defaults", YES_NO, 0, 0 }, { "protected-by-hand", YES_NO, 0, 0 }, { "many-topics", NUMBER, 1, 100000 }, { "many-percent", NUMBER, 1, 100 },
 	{ "group-topics", NUMBER, 1, 1000 }, { "leftover-minutes", NUMBER, 0, 10080 },
 	{ "tint", TINT, 0, 0 }, { "log-file", FILE_NAME, 0, 0 }, { "view", TEXT, 0, 0 },
-	{ "log-dir-size", TEXTS, 0, 0 }, { "max-fill", TEXT, 0, 0 },
+	{ "log-dir-size", TEXTS, 0, 0 }, { "max-fill", TEXT, 0, 0 }, { "runs-dir", FILE_NAME, 0, 0 },
 };
 enum { KEYS = sizeof(keys) / sizeof(keys[0]) };
 

@@ -67,7 +67,7 @@ static void the_option_that_was_meant_is_offered(void **state)
 static void what_other_tools_take_is_answered_by_the_line_to_write(void **state)
 {
 	assert_refused("--describe --topic x --zookeeper a:1", "unknown option --describe. Write: kafops describe --zookeeper a:1 --topic x");
-	assert_refused("--zookeeper a:1 --list", "unknown option --list. Write: kafops topics --zookeeper a:1");
+	assert_refused("--zookeeper a:1 --list", "--list doesn't work with the console. Write: kafops topics --zookeeper a:1");
 	assert_refused("list", "unknown command list. Write: kafops topics");
 	assert_refused("topics orders", "'orders' is an unexpected argument. Write: kafops topics --topic orders");
 	assert_refused("describe orders* --json", "'orders*' is an unexpected argument. Write: kafops describe --json --topic 'orders*'");
