@@ -15,6 +15,8 @@ struct topic;
 int broker_protocol_version(const struct broker *br);
 /* The broker runs this version or a later one; 0 if nothing is known. */
 int broker_least_version(const struct broker *br);
+/* After a cancel, the partial copy stays on its disk (Kafka 2.6.0 to 3.4.0). */
+bool broker_keeps_cancelled_copies(const struct broker *br);
 
 /* The topic's node shows which replicas are being added and removed. Before Kafka 2.4, only
  * /admin/reassign_partitions shows a move. */

@@ -6,18 +6,19 @@
 #ifndef CORE_RUN_RUN_H
 #define CORE_RUN_RUN_H
 
+#include "base/err.h"
 #include "core/reassign/plan_facts.h"
 #include "core/throttles/throttle.h"
 
-enum { RUN_PARALLEL = 50, RUN_PAUSE_RATE = 1000 };
+enum { RUN_PARALLEL = 50, RUN_PAUSE_RATE = 1000, RUN_RATE_VALUES = 8, RUN_NOTES_MAX = 500 };
 
 /* As `kafops reassign` prints them. */
 enum part_state {
 	PART_WAITING,
 	PART_SUBMITTED, /* a request may have been sent */
 	PART_UNKNOWN,   /* its answer was lost, and the cluster doesn't show the outcome yet */
-	PART_COPYING,
-	PART_IN_SYNC, /* the replicas are as planned; log dirs or the election remain */
+	PART_COPYING,   /* between brokers or log dirs */
+	PART_IN_SYNC,   /* the replicas are as planned; log dirs or the election remain */
 	/* From here on, the partition has ended. */
 	PART_DONE,
 	PART_REFUSED,
@@ -35,6 +36,10 @@ struct run_part {
 	const char *error;   /* NULL: none */
 	uint64_t journal_id; /* of its last request; 0: none */
 	wall_ms sent_at, ended_at;
+	wall_ms dirs_sent_at; /* of the last request for a move between log dirs */
+	int32_t epoch;        /* of the leader at sent_at */
+	bool is_accepted;     /* the controller has accepted the reassignment */
+	bool has_arrived;     /* the replica list has been as planned */
 };
 
 /* A broker's rate that the run has set, or is about to set. */
@@ -44,11 +49,19 @@ struct run_rate {
 	const char *before; /* the first run that set it; NULL: it wasn't set */
 	int64_t wanted;     /* by this run; 0: no longer needed */
 	bool is_restored;
+	int64_t values[RUN_RATE_VALUES]; /* that runs may have set, latest first; then 0 */
+};
+
+/* A topic whose follower list may have entries of the run. */
+struct run_topic {
+	const char *name;
+	int64_t czxid;
+	const char *before; /* NULL: the list wasn't set */
 };
 
 struct run_settings {
 	struct plan_settings plan; /* throttles, sizes of log dirs, fill limit */
-	uint32_t parallel;         /* 0: RUN_PARALLEL */
+	uint32_t parallel;         /* 0: RUN_PARALLEL, without nearly empty partitions */
 	bool no_wait, no_elect, preserves_throttles;
 };
 
@@ -70,11 +83,16 @@ struct run {
 	wall_ms ended_at; /* 0 while anything moves, remains to be sent, or must be restored */
 	struct run_settings settings;
 	enum run_mode mode;
+	bool only_cancels;           /* from run_new_cancel */
+	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */
+	wall_ms sent_at;             /* of its last request */
 	struct run_part *parts; /* sorted by topic and partition; only partitions that change */
 	struct run_rate *rates;
+	struct run_topic *topics; /* sorted */
 	struct run_note *notes;
-	size_t n_parts, n_rates, n_notes, cap_rates, cap_notes;
+	size_t n_parts, n_rates, n_topics, n_notes, cap_rates, cap_notes;
 	size_t by_state[PART_STATES];
+	size_t n_noted;          /* notes so far, with those that the transcript has lost */
 	const char *goal_result; /* "Broker 8 is empty."; NULL: not checked */
 	uint64_t gen;            /* rises with each change that must be saved */
 	struct arena *ar;        /* owns all texts and lists */
@@ -106,6 +124,10 @@ const struct run_part *run_find(const struct run *run, const char *topic, int32_
 /* The plan that undoes the run. The caller frees it. */
 struct plan *run_inverse(const struct run *run);
 const char *part_state_name(enum part_state state);
+const char *run_mode_name(enum run_mode mode);
+/* Adds a line to the transcript. A full transcript loses a line in the middle. */
+void run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)
+	__attribute__((format(printf, 4, 5)));
 
 /* The run file. `err` says where the text is damaged, or that a newer kafops wrote it. */
 void run_write(const struct run *run, struct strbuf *out);

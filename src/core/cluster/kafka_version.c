@@ -36,6 +36,13 @@ int broker_least_version(const struct broker *br)
 	return least > br->link.least_version ? least : br->link.least_version;
 }
 
+/* KAFKA-13972. It needs the protocol of 2.6, and brokers don't report their patch version. */
+bool broker_keeps_cancelled_copies(const struct broker *br)
+{
+	return broker_protocol_version(br) >= KAFKA_VERSION(2, 6) &&
+		broker_least_version(br) <= KAFKA_VERSION(3, 4);
+}
+
 bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp)
 {
 	return tp->json_version >= 2 || cl->reassigning_fact.know == KNOW_PRESENT;

@@ -217,13 +217,6 @@ static bool check_dirs(struct report *rp, const struct plan_check *ck, const str
 	return knows_volumes;
 }
 
-/* KAFKA-13972. It needs the protocol of 2.6, and brokers don't report their patch version. */
-static bool keeps_cancelled_copies(const struct broker *br)
-{
-	return broker_protocol_version(br) >= KAFKA_VERSION(2, 6) &&
-		broker_least_version(br) <= KAFKA_VERSION(3, 4);
-}
-
 static void check_targets(struct report *rp, const struct plan_check *ck)
 {
 	const struct cluster *cl = ck->fa->cl;
@@ -244,7 +237,7 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 			ids_push(&no_volume, br->id);
 		if (gains && has_dirs && disks_offline(br->disks) && !plan_refuses_replicas(br))
 			ids_push(&offline, br->id);
-		if (gains && keeps_cancelled_copies(br))
+		if (gains && broker_keeps_cancelled_copies(br))
 			ids_push(&keeping, br->id);
 	}
 	report_brokers(rp, KIND_DIRS_UNKNOWN, &no_dirs, "The log dirs are unknown or stale on",

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Looks up the partitions of a run in the cluster. */
+#include "part.h"
+
+#include "core/cluster/health.h"
+
+struct replica_logs part_logs(
+	const struct cluster *cl, const struct plan_entry *entry, int32_t broker)
+{
+	struct replica_logs logs = { .br = cluster_broker_find(cl, broker) };
+	const struct disks *ds = logs.br ? logs.br->disks : NULL;
+
+	if (!ds)
+		return logs;
+	logs.current = disks_replica(ds, entry->topic, entry->partition, false);
+	logs.future = disks_replica(ds, entry->topic, entry->partition, true);
+	logs.dir = logs.current ? ds->dirs[logs.current->dir].path : NULL;
+	logs.future_dir = logs.future ? ds->dirs[logs.future->dir].path : NULL;
+	return logs;
+}
+
+const struct partition *part_lookup(const struct cluster *cl, const struct plan_entry *entry)
+{
+	const struct topic *tp = cluster_topic_find(cl, entry->topic);
+
+	return tp ? topic_partition_find(tp, entry->partition) : NULL;
+}
+
+bool part_heads_for(const struct partition *pt, const struct plan_entry *entry)
+{
+	int32_t ids[REPLICAS_MAX];
+	uint16_t n = plan_present_replicas(pt, ids);
+
+	return ids_same(ids, n, entry->replicas, entry->n_replicas);
+}
+
+uint16_t part_origin(const struct partition *pt, int32_t out[REPLICAS_MAX])
+{
+	uint16_t n = 0;
+
+	for (size_t i = 0; i < pt->n_replicas; i++)
+		if (!ids_has(partition_adding(pt), pt->n_adding, pt->ids[i]))
+			out[n++] = pt->ids[i];
+	return n;
+}
+
+bool part_can_return(const struct cluster *cl, const struct partition *pt)
+{
+	for (size_t i = 0; i < pt->n_isr; i++)
+		if (!ids_has(partition_adding(pt), pt->n_adding, pt->isr[i]) &&
+			cluster_broker_alive(cl, pt->isr[i]) == KNOW_PRESENT)
+			return true;
+	return false;
+}
+
+void part_add_keepers(struct ids *out, const struct cluster *cl, const struct partition *pt)
+{
+	for (size_t i = 0; i < pt->n_adding; i++) {
+		const struct broker *br = cluster_broker_find(cl, partition_adding(pt)[i]);
+
+		if (br && broker_keeps_cancelled_copies(br))
+			ids_add(out, br->id);
+	}
+}
+
+const struct run *part_other_run(const struct run_facts *fa, const struct plan_entry *entry)
+{
+	for (size_t i = 0; i < fa->n_others; i++) {
+		const struct run_part *part =
+			run_find(fa->others[i], entry->topic, entry->partition);
+
+		if (part && part->state < PART_DONE)
+			return fa->others[i];
+	}
+	return NULL;
+}
+
+static void add_if_listed(struct plan *out, const struct plan *partitions, const struct cluster *cl,
+	const char *topic, int32_t partition)
+{
+	struct plan_entry entry = { .topic = topic, .partition = partition };
+
+	if ((!partitions || plan_find(partitions, topic, partition)) && part_lookup(cl, &entry))
+		plan_set(out, &entry);
+}
+
+struct plan *part_list_moving(const struct plan *partitions, const struct cluster *cl)
+{
+	struct plan *out = plan_new();
+
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		for (size_t i = 0; topic_count(&tp->counts, PT_MOVING) && i < tp->n_parts; i++)
+			if (part_is_moving(&tp->parts[i]))
+				add_if_listed(out, partitions, cl, tp->name, tp->parts[i].id);
+	}
+	for (size_t b = 0; b < cl->n_brokers; b++) {
+		const struct disks *ds = cl->brokers[b]->up ? cl->brokers[b]->disks : NULL;
+
+		for (size_t i = 0; ds && i < ds->n_replicas; i++)
+			if (ds->replicas[i].is_future && !ds->replicas[i].is_orphan)
+				add_if_listed(out, partitions, cl, ds->replicas[i].topic,
+					ds->replicas[i].partition);
+	}
+	return out;
+}

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the cluster shows about one partition of a run. */
+#ifndef CORE_RUN_PART_H
+#define CORE_RUN_PART_H
+
+#include "core/run/driver.h"
+
+/* A replica in the last report of its broker. Each pointer may be NULL. */
+struct replica_logs {
+	const struct broker *br;
+	const struct disk_replica *current, *future;
+	const char *dir, *future_dir;
+};
+
+struct replica_logs part_logs(
+	const struct cluster *cl, const struct plan_entry *entry, int32_t broker);
+/* NULL if the cluster has no such partition. */
+const struct partition *part_lookup(const struct cluster *cl, const struct plan_entry *entry);
+/* The partition has the entry's replicas, or is moving to them. */
+bool part_heads_for(const struct partition *pt, const struct plan_entry *entry);
+/* Writes the replicas that Kafka's cancel leaves, and returns how many. */
+uint16_t part_origin(const struct partition *pt, int32_t out[REPLICAS_MAX]);
+/* An original replica is alive and in sync. */
+bool part_can_return(const struct cluster *cl, const struct partition *pt);
+/* Adds the brokers that keep their partial copy after a cancel. */
+void part_add_keepers(struct ids *out, const struct cluster *cl, const struct partition *pt);
+/* The run among fa->others in which the partition hasn't ended, or NULL. */
+const struct run *part_other_run(const struct run_facts *fa, const struct plan_entry *entry);
+/* Names each of `partitions` (NULL: all) that moves between brokers or log dirs. Free the plan. */
+struct plan *part_list_moving(const struct plan *partitions, const struct cluster *cl);
+
+static inline bool part_is_moving(const struct partition *pt)
+{
+	return pt->n_adding + pt->n_removing > 0;
+}
+
+static inline bool part_is_at(const struct partition *pt, const struct plan_entry *entry)
+{
+	return !part_is_moving(pt) &&
+		ids_same(pt->ids, pt->n_replicas, entry->replicas, entry->n_replicas);
+}
+
+static inline bool part_adds(const struct run_part *part, int32_t broker)
+{
+	return ids_has(part->target.replicas, part->target.n_replicas, broker) &&
+		!ids_has(part->original.replicas, part->original.n_replicas, broker);
+}
+
+static inline bool part_keeps_replicas(const struct run_part *part)
+{
+	return ids_same(part->target.replicas, part->target.n_replicas, part->original.replicas,
+		part->original.n_replicas);
+}
+
+#endif

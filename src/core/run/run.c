@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Makes a run from a plan, and the plan that undoes a run. */
+#include <string.h>
+
+#include "base/array.h"
+#include "base/str.h"
+#include "part.h"
+
+enum { ID_GOAL_MAX = 32 };
+
+static const char *make_id(struct arena *ar, const char *goal, wall_ms now)
+{
+	char at[UNITS_TEXT_MAX];
+	struct strbuf id;
+
+	strbuf_init(&id);
+	for (; goal && *goal && id.len < ID_GOAL_MAX; goal++) {
+		if ((*goal >= 'a' && *goal <= 'z') || (*goal >= '0' && *goal <= '9'))
+			strbuf_putc(&id, *goal);
+		else if (id.len > 0 && !str_ends(id.s, "-"))
+			strbuf_putc(&id, '-');
+	}
+	if (!str_ends(id.s, "-"))
+		strbuf_put(&id, id.len ? "-" : "plan-");
+	for (const char *c = units_rfc3339(at, now); *c && *c != '.'; c++)
+		if (*c != '-' && *c != ':')
+			strbuf_putc(&id, *c == 'T' ? '-' : *c);
+	return strbuf_to_arena(&id, ar);
+}
+
+static const char *copy_text(struct arena *ar, const char *text)
+{
+	return text ? arena_strdup(ar, text) : NULL;
+}
+
+static struct run *begin(const char *goal, size_t n_parts, const struct cluster *cl, wall_ms now)
+{
+	struct run *run = mem_zalloc(sizeof(*run));
+
+	run->ar = arena_new(0);
+	run->id = make_id(run->ar, goal, now);
+	run->goal = copy_text(run->ar, goal);
+	run->cluster_id = copy_text(run->ar, cl->cluster_id);
+	run->started_at = now;
+	run->parts = mem_array(n_parts + 1, sizeof(*run->parts));
+	run->gen = 1;
+	return run;
+}
+
+static struct plan_entry copy_entry(
+	struct arena *ar, const char *topic, const struct plan_entry *entry)
+{
+	int32_t *ids = arena_alloc(ar, (entry->n_replicas + 1U) * sizeof(*ids));
+	const char **dirs = NULL;
+
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		ids[i] = entry->replicas[i];
+		if (!plan_dir(entry, i))
+			continue;
+		if (!dirs)
+			dirs = arena_alloc(ar, entry->n_replicas * sizeof(*dirs));
+		dirs[i] = arena_strdup(ar, entry->dirs[i]);
+	}
+	return (struct plan_entry){ topic, ids, dirs, .partition = entry->partition,
+		.n_replicas = entry->n_replicas };
+}
+
+/* The replicas that need a copy, from another broker or from another log dir. */
+static size_t count_copies(const struct plan_entry *target, const struct plan_entry *original)
+{
+	size_t n = target->n_replicas;
+
+	for (size_t i = 0; i < target->n_replicas; i++)
+		for (size_t k = 0; k < original->n_replicas; k++)
+			if (original->replicas[k] == target->replicas[i]) {
+				n -= !plan_dir(target, i) ||
+					str_same(target->dirs[i], original->dirs[k]);
+				break;
+			}
+	return n;
+}
+
+static void add_part(struct run *run, const struct plan_entry *target, const struct cluster *cl)
+{
+	const struct topic *tp = cluster_topic_find(cl, target->topic);
+	const struct partition *pt = part_lookup(cl, target);
+	struct run_part *part = &run->parts[run->n_parts];
+	const char *dirs[REPLICAS_MAX];
+	int32_t ids[REPLICAS_MAX];
+	struct plan_entry original = { NULL, ids, dirs, .partition = target->partition };
+
+	if (!pt)
+		return;
+	original.n_replicas = part_origin(pt, ids);
+	for (size_t i = 0; i < original.n_replicas; i++)
+		dirs[i] = part_logs(cl, target, ids[i]).dir;
+	size_t n_copies = count_copies(target, &original);
+
+	if (n_copies == 0 && part_is_at(pt, target))
+		return;
+	bool shares_topic = run->n_parts > 0 && str_same(part[-1].target.topic, tp->name);
+	const char *topic = shares_topic ? part[-1].target.topic : arena_strdup(run->ar, tp->name);
+	int64_t size = plan_partition_bytes(cl, tp, pt);
+
+	part->target = copy_entry(run->ar, topic, target);
+	part->original = copy_entry(run->ar, topic, &original);
+	part->czxid = tp->czxid;
+	while (n_copies-- > 0)
+		part->bytes = size < 0 ? -1 : disk_bytes_plus(part->bytes, size);
+	part->is_cancelling = run->only_cancels;
+	part->state = run->only_cancels ? PART_COPYING : PART_WAITING;
+	run->by_state[part->state]++;
+	run->n_parts++;
+}
+
+struct run *run_new(const struct plan *plan, const struct cluster *cl,
+	const struct run_settings *settings, wall_ms now)
+{
+	struct run *run = begin(plan->goal, plan->n, cl, now);
+	struct dir_size *sizes =
+		arena_alloc(run->ar, (settings->plan.n_sizes + 1) * sizeof(*sizes));
+
+	for (size_t i = 0; i < settings->plan.n_sizes; i++) {
+		sizes[i] = settings->plan.sizes[i];
+		sizes[i].path = copy_text(run->ar, sizes[i].path);
+	}
+	run->settings = *settings;
+	run->settings.plan.sizes = sizes;
+	for (size_t i = 0; i < plan->n; i++)
+		add_part(run, &plan->v[i], cl);
+	return run;
+}
+
+struct run *run_new_cancel(const struct plan *partitions, const struct cluster *cl, wall_ms now)
+{
+	struct plan *moving = part_list_moving(partitions, cl);
+	struct run *run = begin("cancel", moving->n, cl, now);
+	const char *dirs[REPLICAS_MAX];
+	int32_t ids[REPLICAS_MAX];
+
+	run->mode = RUN_CANCELLING;
+	run->only_cancels = run->settings.no_elect = true;
+	for (size_t at = 0; at < moving->n; at++) {
+		struct plan_entry target = moving->v[at];
+
+		target.n_replicas = plan_present_replicas(part_lookup(cl, &target), ids);
+		for (size_t i = 0; i < target.n_replicas; i++)
+			dirs[i] = part_logs(cl, &target, ids[i]).future_dir;
+		target.replicas = ids;
+		target.dirs = dirs;
+		add_part(run, &target, cl);
+	}
+	plan_free(&moving);
+	return run;
+}
+
+void run_free(struct run **pp)
+{
+	if (!*pp)
+		return;
+	mem_free(&(*pp)->parts);
+	mem_free(&(*pp)->rates);
+	mem_free(&(*pp)->topics);
+	mem_free(&(*pp)->notes);
+	arena_free(&(*pp)->ar);
+	mem_free(pp);
+}
+
+const struct run_part *run_find(const struct run *run, const char *topic, int32_t partition)
+{
+	struct plan_entry key = { .topic = topic, .partition = partition };
+	size_t at = lower_bound(i, run->n_parts, plan_entry_cmp(&run->parts[i].target, &key) < 0);
+
+	if (at == run->n_parts || plan_entry_cmp(&run->parts[at].target, &key) != 0)
+		return NULL;
+	return &run->parts[at];
+}
+
+/* The log dir to return to, unless the run has left the replica alone. */
+static const char *dir_to_restore(const struct run_part *part, size_t at)
+{
+	for (size_t i = 0; i < part->target.n_replicas; i++)
+		if (part->target.replicas[i] == part->original.replicas[at] &&
+			!plan_dir(&part->target, i))
+			return NULL;
+	if (!plan_can_name_dir(part->target.topic, part->target.partition))
+		return NULL;
+	return plan_dir(&part->original, at);
+}
+
+struct plan *run_inverse(const struct run *run)
+{
+	struct plan *plan = plan_new();
+	const char *dirs[REPLICAS_MAX];
+
+	plan->goal = arena_printf(plan->ar, "undo %s", run->goal ? run->goal : "plan");
+	for (size_t at = 0; at < run->n_parts; at++) {
+		const struct run_part *part = &run->parts[at];
+		struct plan_entry entry = part->original;
+
+		if (part->state == PART_WAITING || (part->state > PART_DONE && !part->has_arrived))
+			continue;
+		for (size_t i = 0; i < entry.n_replicas; i++)
+			dirs[i] = dir_to_restore(part, i);
+		entry.dirs = dirs;
+		entry.from = part->target.replicas;
+		entry.n_from = part->target.n_replicas;
+		plan_append(plan, &entry);
+	}
+	return plan;
+}
+
+const char *part_state_name(enum part_state state)
+{
+	static const char *const names[PART_STATES] = { "waiting", "submitted", "unknown",
+		"copying", "in-sync", "done", "refused", "failed", "cancelled" };
+
+	return names[state];
+}
+
+const char *run_mode_name(enum run_mode mode)
+{
+	static const char *const names[] = { "active", "paused", "stopping", "cancelling" };
+
+	return names[mode];
+}
+
+void run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)
+{
+	va_list ap;
+
+	if (run->n_notes >= RUN_NOTES_MAX) {
+		array_remove(run->notes, run->n_notes, RUN_NOTES_MAX / 2);
+		run->notes[RUN_NOTES_MAX / 2].severity = SEVERITY_INFO;
+		run->notes[RUN_NOTES_MAX / 2].text = "Some lines are left out here.";
+	}
+	va_start(ap, fmt);
+	*array_push(run->notes, run->n_notes, run->cap_notes) =
+		(struct run_note){ at, severity, arena_vprintf(run->ar, fmt, ap) };
+	va_end(ap);
+	run->n_noted++;
+	run->gen++;
+}

@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks whether a run or a cancel may start, and compares a plan with the cluster. */
+#include "core/run/run_check.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "part.h"
+
+static bool is_before_2_4(const struct broker *br)
+{
+	int least = broker_least_version(br);
+
+	return least > 0 && least < KAFKA_VERSION(2, 4);
+}
+
+static void check_cluster(struct plan *out, const struct cluster *cl)
+{
+	if (cluster_is_stale(cl) || !cluster_brokers_are_known(cl))
+		plan_report(out, NULL, SEVERITY_ERROR, "no-zookeeper",
+			"kafops follows moves and throttles in ZooKeeper, and has no current data "
+			"from it. Check the connection to ZooKeeper.");
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		if (!br->up || !is_before_2_4(br))
+			continue;
+		plan_report(out, NULL, SEVERITY_ERROR, "old-kafka",
+			"Broker %d runs a Kafka before 2.4, which has no API to start or cancel a "
+			"reassignment. Run plans with kafka-reassign-partitions.",
+			br->id)
+			->broker = br->id;
+		break;
+	}
+}
+
+static void check_other_run(struct plan *out, const struct run *run, const struct run *other)
+{
+	const struct plan_entry *first = NULL;
+	size_t n = 0;
+
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct plan_entry *entry = &run->parts[i].target;
+		const struct run_part *part = run_find(other, entry->topic, entry->partition);
+
+		if (part && part->state < PART_DONE && n++ == 0)
+			first = entry;
+	}
+	if (first)
+		plan_report(out, first, SEVERITY_ERROR, "other-run",
+			"The unfinished run %s has %s of this plan. Resume or cancel that run "
+			"first.",
+			other->id, str_counted(out->ar, n, "partition"));
+}
+
+void run_check_start(
+	struct plan *out, const struct run *run, const struct run_facts *fa, bool is_additional)
+{
+	uint32_t parallel = run->settings.parallel ? run->settings.parallel : RUN_PARALLEL;
+	struct plan *moving = part_list_moving(NULL, fa->cl);
+
+	check_cluster(out, fa->cl);
+	for (size_t i = 0; i < fa->n_others; i++)
+		check_other_run(out, run, fa->others[i]);
+	if (moving->n > 0)
+		plan_report(out, NULL, is_additional ? SEVERITY_WARNING : SEVERITY_ERROR,
+			"other-moves", "Kafka is already moving %s (%s:%d%s). %s",
+			str_counted(out->ar, moving->n, "partition"), moving->v[0].topic,
+			moving->v[0].partition, moving->n > 1 ? ", ..." : "",
+			is_additional ? "This run adds to that load."
+				      : "Wait for the end, or use --additional.");
+	if (run->settings.no_wait && run->n_parts > parallel)
+		plan_report(out, NULL, SEVERITY_ERROR, "no-wait",
+			"--no-wait sends all %zu partitions at once, but the limit is %u. Leave "
+			"out --no-wait, or raise --parallel.",
+			run->n_parts, parallel);
+	plan_free(&moving);
+}
+
+static void check_originals(struct plan *out, const struct plan_entry *entry,
+	const struct cluster *cl, const struct partition *pt)
+{
+	struct ids dead = { 0 };
+
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		if (cluster_broker_alive(cl, entry->replicas[i]) == KNOW_ABSENT)
+			ids_push(&dead, entry->replicas[i]);
+	if (!part_can_return(cl, pt))
+		plan_report(out, entry, SEVERITY_ERROR, "no-original",
+			"No original replica (%s) is alive and in sync, so a cancel could lose "
+			"data. Bring one back first, or let the move finish.",
+			ids_text(entry->replicas, entry->n_replicas, out->ar));
+	else if (dead.n > 0)
+		plan_report(out, entry, SEVERITY_WARNING, "dead-original",
+			"The original %s %s %s down. After the cancel, the partition is "
+			"under-replicated.",
+			dead.n > 1 ? "brokers" : "broker", ids_text(dead.v, dead.n, out->ar),
+			dead.n > 1 ? "are" : "is")
+			->broker = dead.v[0];
+	ids_fini(&dead);
+}
+
+static void add_open_parts(struct plan *out, const struct plan *partitions, const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct plan_entry *entry = &run->parts[i].original;
+
+		if (run->parts[i].state < PART_DONE &&
+			(!partitions || plan_find(partitions, entry->topic, entry->partition)))
+			plan_set(out, entry);
+	}
+}
+
+struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa)
+{
+	struct plan *out = part_list_moving(partitions, fa->cl);
+	struct ids keepers = { 0 };
+	int32_t ids[REPLICAS_MAX];
+	size_t n_unordered = 0;
+
+	check_cluster(out, fa->cl);
+	for (size_t i = 0; i < fa->n_others; i++)
+		add_open_parts(out, partitions, fa->others[i]);
+	for (size_t i = 0; i < out->n; i++) {
+		struct plan_entry entry = out->v[i];
+		const struct partition *pt = part_lookup(fa->cl, &entry);
+
+		if (pt && entry.n_replicas == 0) {
+			entry.n_replicas = part_origin(pt, ids);
+			entry.replicas = ids;
+			plan_set(out, &entry);
+			n_unordered += part_is_moving(pt) && entry.n_replicas > 1;
+		}
+		if (pt && part_is_moving(pt)) {
+			check_originals(out, &entry, fa->cl, pt);
+			part_add_keepers(&keepers, fa->cl, pt);
+		}
+	}
+	if (n_unordered > 0)
+		plan_report(out, NULL, SEVERITY_WARNING, "order-unknown",
+			"No run file has the original replicas of %s. After the cancel, their "
+			"order and the preferred leader may differ.",
+			str_counted(out->ar, n_unordered, "partition"));
+	ids_sort(&keepers);
+	if (keepers.n > 0)
+		plan_report(out, NULL, SEVERITY_WARNING, "data-stays",
+			"On Kafka 2.6.0 to 3.4.0 a cancel frees no space. The data copied so far "
+			"stays on broker%s %s.",
+			keepers.n > 1 ? "s" : "", ids_text(keepers.v, keepers.n, out->ar));
+	ids_fini(&keepers);
+	return out;
+}
+
+static struct comparison compare_replica(const struct plan_entry *entry, size_t at,
+	const struct cluster *cl, const struct partition *pt, struct arena *ar)
+{
+	int32_t id = entry->replicas[at];
+	struct replica_logs logs = part_logs(cl, entry, id);
+	const char *wanted = plan_dir(entry, at);
+
+	if (!ids_has(pt->isr, pt->n_isr, id) || cluster_broker_alive(cl, id) == KNOW_ABSENT)
+		return (struct comparison){ PART_FAILED,
+			arena_printf(ar, "The replica on broker %d is not in sync.", id) };
+	if (wanted && logs.future)
+		return (struct comparison){ str_same(logs.future_dir, wanted) ? PART_COPYING
+									      : PART_FAILED,
+			arena_printf(ar, "Broker %d is moving the replica to %s.", id,
+				logs.future_dir) };
+	if (wanted && !logs.dir)
+		return (struct comparison){ PART_UNKNOWN,
+			arena_printf(ar, "Broker %d hasn't reported the replica's log dir.", id) };
+	if (wanted && !str_same(logs.dir, wanted))
+		return (struct comparison){ PART_FAILED,
+			arena_printf(ar, "The replica on broker %d is in %s, not in %s.", id,
+				logs.dir, wanted) };
+	return (struct comparison){ PART_DONE, NULL };
+}
+
+/* Before Kafka 2.4, only /admin/reassign_partitions shows a move. */
+static bool is_in_znode(const struct plan_entry *entry, const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->reassign.n; i++) {
+		const struct zk_move *move = &cl->reassign.v[i];
+
+		if (move->partition == entry->partition && str_same(move->topic, entry->topic))
+			return ids_same(move->replicas.v, move->replicas.n, entry->replicas,
+				entry->n_replicas);
+	}
+	return false;
+}
+
+struct comparison run_compare(
+	const struct plan_entry *entry, const struct cluster *cl, struct arena *ar)
+{
+	const struct topic *tp = cluster_topic_find(cl, entry->topic);
+	const struct partition *pt = plan_partition(cl, tp, part_lookup(cl, entry), ar);
+	struct comparison result = { PART_DONE, NULL };
+	int32_t ids[REPLICAS_MAX];
+
+	if (tp ? !fact_is_known(&tp->node)
+	       : !fact_is_known(&cl->topics_fact) && !fact_is_known(&cl->metadata_fact))
+		return (struct comparison){ PART_UNKNOWN, "The topic's replicas are unknown." };
+	if (!pt)
+		return (struct comparison){ PART_FAILED, "The partition doesn't exist." };
+	if (part_is_moving(pt) ? part_heads_for(pt, entry)
+			       : !kafka_marks_moves(cl, tp) && is_in_znode(entry, cl))
+		return (struct comparison){ PART_COPYING, "The reassignment is in progress." };
+	if (!part_is_at(pt, entry))
+		return (struct comparison){ PART_FAILED,
+			arena_printf(ar, "%s %s, but the plan has %s.",
+				part_is_moving(pt) ? "The partition is moving to"
+						   : "The replicas are",
+				ids_text(ids, plan_present_replicas(pt, ids), ar),
+				ids_text(entry->replicas, entry->n_replicas, ar)) };
+	if (!(pt->flags & PT_KNOWN))
+		return (struct comparison){ PART_UNKNOWN, "The partition's ISR is unknown." };
+	for (size_t i = 0; i < entry->n_replicas && result.state != PART_FAILED; i++) {
+		struct comparison one = compare_replica(entry, i, cl, pt, ar);
+
+		if (one.state != PART_DONE)
+			result = one;
+	}
+	return result;
+}

@@ -1,0 +1,332 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads a run file. Any fault refuses the whole file, because a run acts on what it reads. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/array.h"
+#include "base/json_walk.h"
+#include "run_format.h"
+
+#define TIME_MAX INT64_C(253402300799999) /* the end of the year 9999 */
+
+struct reader {
+	struct json_walk wk;
+	struct arena *ar;
+	struct err err;
+};
+
+__attribute__((format(printf, 3, 0))) static void on_fault(
+	void *ctx, struct text_place place, const char *fmt, va_list ap)
+{
+	struct reader *rd = ctx;
+
+	err_set(&rd->err, ERR_FORMAT, "The run file is damaged at line %u, column %u. %s",
+		place.line, place.column, arena_vprintf(rd->ar, fmt, ap));
+	rd->wk.is_lost = true;
+}
+
+__attribute__((format(printf, 3, 4))) static bool expect(
+	struct reader *rd, bool is_ok, const char *fmt, ...)
+{
+	va_list ap;
+
+	if (is_ok)
+		return true;
+	va_start(ap, fmt);
+	on_fault(rd, rd->wk.field_place, fmt, ap);
+	va_end(ap);
+	return false;
+}
+
+static bool expect_valid(struct reader *rd, bool is_ok, const struct run_field *field)
+{
+	return expect(rd, is_ok, "\"%s\" has an invalid value.", field->name);
+}
+
+static struct walk_value read_kind(
+	struct reader *rd, const struct run_field *field, enum walk_kind kind)
+{
+	struct walk_value value = json_walk_value(&rd->wk);
+
+	expect_valid(rd, value.kind == kind, field);
+	return value;
+}
+
+static int64_t read_number(struct reader *rd, const struct run_field *field, int64_t max)
+{
+	int64_t n = read_kind(rd, field, WALK_INTEGER).n;
+
+	return expect_valid(rd, n >= field->min && n <= (field->max ? field->max : max), field) ? n
+												: 0;
+}
+
+/* Valid until the next value. */
+static const char *read_text(struct reader *rd, const struct run_field *field)
+{
+	read_kind(rd, field, WALK_STRING);
+	expect_valid(rd, strlen(rd->wk.text.s) == rd->wk.text.len, field);
+	return rd->wk.text.s;
+}
+
+static bool read_bool(struct reader *rd, const struct run_field *field)
+{
+	read_kind(rd, field, WALK_OTHER);
+	if (str_same(rd->wk.text.s, "true"))
+		return true;
+	expect_valid(rd, str_same(rd->wk.text.s, "false"), field);
+	return false;
+}
+
+static uint64_t read_hex(struct reader *rd, const struct run_field *field)
+{
+	const char *text = read_text(rd, field);
+
+	expect_valid(rd, strspn(text, "0123456789abcdef") == 16 && !text[16], field);
+	return strtoull(text, NULL, 16);
+}
+
+static int read_enum(struct reader *rd, const struct run_field *field)
+{
+	const char *text = read_text(rd, field);
+
+	for (int value = field->min; value <= field->max; value++)
+		if (str_same(text, field->word(value)))
+			return value;
+	expect_valid(rd, false, field);
+	return field->min;
+}
+
+/* Replicas and log dirs may come in either order. */
+static const void *keep_list(struct reader *rd, const struct run_field *field,
+	struct plan_entry *entry, const void *v, uint16_t n, size_t size)
+{
+	if (!expect(rd, n > 0 && (!entry->n_replicas || entry->n_replicas == n),
+		    "\"%s\" has the wrong length.", field->name))
+		return NULL;
+	entry->n_replicas = n;
+	return memcpy(arena_alloc(rd->ar, n * size), v, n * size);
+}
+
+static void read_replicas(
+	struct reader *rd, const struct run_field *field, struct plan_entry *entry)
+{
+	struct walk_value list = read_kind(rd, field, WALK_LIST);
+	int32_t ids[REPLICAS_MAX];
+	uint16_t n = 0;
+
+	for (; json_walk_next(&rd->wk, &list) && expect_valid(rd, n < REPLICAS_MAX, field); n++) {
+		ids[n] = (int32_t)read_number(rd, field, INT32_MAX);
+		expect_valid(rd, !ids_has(ids, n, ids[n]), field);
+	}
+	entry->replicas = keep_list(rd, field, entry, ids, n, sizeof(*ids));
+}
+
+static void read_dirs(struct reader *rd, const struct run_field *field, struct plan_entry *entry)
+{
+	struct walk_value list = read_kind(rd, field, WALK_LIST);
+	const char *dirs[REPLICAS_MAX];
+	uint16_t n = 0;
+
+	for (; json_walk_next(&rd->wk, &list) && expect_valid(rd, n < REPLICAS_MAX, field); n++) {
+		const char *text = read_text(rd, field);
+
+		dirs[n] = str_same(text, "any") ? NULL : arena_strdup(rd->ar, text);
+	}
+	entry->dirs = keep_list(rd, field, entry, dirs, n, sizeof(*dirs));
+}
+
+static void read_values(struct reader *rd, const struct run_field *field, int64_t *values)
+{
+	struct walk_value list = read_kind(rd, field, WALK_LIST);
+
+	while (json_walk_next(&rd->wk, &list) && expect_valid(rd, list.n <= RUN_RATE_VALUES, field))
+		*values++ = read_number(rd, field, INT64_MAX);
+}
+
+static void read_fields(
+	struct reader *rd, struct walk_value object, const struct run_field *fields, char *record);
+
+static void read_records(struct reader *rd, const struct run_field *field, char *run)
+{
+	struct walk_value list = read_kind(rd, field, WALK_LIST);
+	size_t n = 0, cap = 0;
+	char *records = NULL;
+
+	for (; json_walk_next(&rd->wk, &list); n++) {
+		array_reserve(records, cap, (n + 1) * field->size);
+		read_fields(rd, read_kind(rd, field, WALK_OBJECT), field->fields,
+			memset(records + n * field->size, 0, field->size));
+	}
+	memcpy(run + field->offset, &records, sizeof(records));
+	memcpy(run + field->count_offset, &n, sizeof(n));
+}
+
+static void read_value(struct reader *rd, const struct run_field *field, char *record)
+{
+	void *at = record + field->offset;
+
+	switch (field->type) {
+	case FIELD_TEXT:
+		*(const char **)at = arena_strdup(rd->ar, read_text(rd, field));
+		break;
+	case FIELD_BOOL:
+		*(bool *)at = read_bool(rd, field);
+		break;
+	case FIELD_I32:
+		*(int32_t *)at = (int32_t)read_number(rd, field, INT32_MAX);
+		break;
+	case FIELD_I64:
+		*(int64_t *)at = read_number(rd, field, INT64_MAX);
+		break;
+	case FIELD_TIME:
+		*(int64_t *)at = read_number(rd, field, TIME_MAX);
+		break;
+	case FIELD_HEX:
+		*(uint64_t *)at = read_hex(rd, field);
+		break;
+	case FIELD_ENUM:
+		*(int *)at = read_enum(rd, field);
+		break;
+	case FIELD_REPLICAS:
+		read_replicas(rd, field, at);
+		break;
+	case FIELD_DIRS:
+		read_dirs(rd, field, at);
+		break;
+	case FIELD_VALUES:
+		read_values(rd, field, at);
+		break;
+	case FIELD_RECORDS:
+		read_records(rd, field, record);
+		break;
+	}
+}
+
+static void read_fields(
+	struct reader *rd, struct walk_value object, const struct run_field *fields, char *record)
+{
+	uint64_t seen = 0;
+
+	while (json_walk_next(&rd->wk, &object)) {
+		const char *name = rd->wk.text.s;
+		size_t i = 0;
+
+		while (fields[i].name &&
+			(*name != *fields[i].name || !str_same(name, fields[i].name)))
+			i++;
+		if (fields == run_fields && str_same(name, "version"))
+			expect(rd, json_walk_value(&rd->wk).n == RUN_FILE_VERSION,
+				"\"version\" appears twice.");
+		else if (expect(rd, fields[i].name != NULL, "The field \"%.40s\" is unknown.",
+				 name) &&
+			expect(rd, !(seen >> i & 1), "\"%s\" appears twice.", name))
+			read_value(rd, &fields[i], record);
+		seen |= UINT64_C(1) << i;
+	}
+	for (size_t i = 0; fields[i].name; i++)
+		expect(rd, !fields[i].is_required || (seen >> i & 1), "\"%s\" is missing.",
+			fields[i].name);
+}
+
+/* 0: none. A newer file must be reported as newer, whatever else it holds. */
+static int64_t find_version(const char *text, size_t len)
+{
+	struct json_walk wk;
+	int64_t version = 0;
+
+	json_walk_init(&wk, text, len);
+	struct walk_value top = json_walk_value(&wk);
+
+	while (!version && top.kind == WALK_OBJECT && json_walk_next(&wk, &top)) {
+		bool is_version = str_same(wk.text.s, "version");
+		struct walk_value value = json_walk_value(&wk);
+
+		if (is_version && value.kind == WALK_INTEGER)
+			version = value.n;
+		json_walk_skip(&wk, &value);
+	}
+	json_walk_fini(&wk);
+	return version;
+}
+
+static bool refuse(struct err *err, const char *what)
+{
+	return err_set(err, ERR_FORMAT, "The run file is damaged. %s", what);
+}
+
+/* Checks what concerns several fields, and fills in what the file omits. */
+static bool complete(struct run *run, struct err *err)
+{
+	if (!topic_name_is_legal(run->id) || run->id[0] == '.')
+		return refuse(err, "Its id isn't a valid file name.");
+	for (size_t i = 0; i < run->n_parts; i++) {
+		struct run_part *part = &run->parts[i];
+
+		if (i > 0 && plan_entry_cmp(&part[-1].target, &part->target) >= 0)
+			return refuse(err,
+				arena_printf(run->ar,
+					"Partition %.100s:%d is out of order or appears twice.",
+					part->target.topic, part->target.partition));
+		part->original.topic = part->target.topic;
+		part->original.partition = part->target.partition;
+		run->by_state[part->state]++;
+	}
+	for (size_t i = 1; i < run->n_topics; i++)
+		if (topic_name_cmp(run->topics[i - 1].name, run->topics[i].name) >= 0)
+			return refuse(
+				err, "A topic in \"lists\" is out of order or appears twice.");
+	for (size_t i = 0; i < run->n_rates; i++)
+		for (size_t k = 0; k < i; k++)
+			if (run->rates[i].broker == run->rates[k].broker &&
+				run->rates[i].setting == run->rates[k].setting)
+				return refuse(err, "A setting in \"rates\" appears twice.");
+	run->cap_rates = run->n_rates;
+	run->cap_notes = run->n_noted = run->n_notes;
+	return true;
+}
+
+static void move_sizes_to_arena(struct run *run)
+{
+	const struct dir_size *sizes = run->settings.plan.sizes;
+	size_t size = run->settings.plan.n_sizes * sizeof(*sizes);
+
+	if (sizes)
+		run->settings.plan.sizes = memcpy(arena_alloc(run->ar, size), sizes, size);
+	mem_free(&sizes);
+}
+
+static bool read_run(struct reader *rd, struct run *run, int64_t version)
+{
+	if (version > RUN_FILE_VERSION)
+		return err_set(&rd->err, ERR_UNSUPPORTED,
+			"A newer kafops wrote this run file (version %" PRId64
+			"). Use that kafops for the run.",
+			version);
+	if (version != RUN_FILE_VERSION)
+		return refuse(&rd->err, "It isn't a JSON object with a \"version\".");
+	read_fields(rd, json_walk_value(&rd->wk), run_fields, (char *)run);
+	move_sizes_to_arena(run);
+	while (rd->wk.at < rd->wk.end && *rd->wk.at && strchr(" \t\r\n", *rd->wk.at))
+		rd->wk.at++;
+	if (rd->wk.at < rd->wk.end)
+		return refuse(&rd->err, "More text follows the JSON object.");
+	return rd->err.code == ERR_NONE && complete(run, &rd->err);
+}
+
+struct run *run_read(const char *text, size_t len, struct err *err)
+{
+	struct run *run = mem_zalloc(sizeof(*run));
+	struct reader rd = { .ar = arena_new(0) };
+
+	run->ar = rd.ar;
+	json_walk_init(&rd.wk, text, len);
+	rd.wk.on_fault = on_fault;
+	rd.wk.ctx = &rd;
+	if (!read_run(&rd, run, find_version(text, len))) {
+		err_set(err, rd.err.code, "%s", rd.err.text);
+		run_free(&run);
+	}
+	json_walk_fini(&rd.wk);
+	return run;
+}

@@ -1,0 +1,252 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Defines the fields of the run file, and writes it with one record per line. */
+#include <string.h>
+
+#include "base/json.h"
+#include "base/str.h"
+#include "run_format.h"
+
+static const char *state_word(int value)
+{
+	return part_state_name((enum part_state)value);
+}
+
+static const char *mode_word(int value)
+{
+	return run_mode_name((enum run_mode)value);
+}
+
+static const char *setting_word(int value)
+{
+	return throttle_setting_name((enum throttle_setting)value);
+}
+
+static const char *severity_word(int value)
+{
+	return severity_name((enum severity)value);
+}
+
+#define MAY(type, member) .offset = offsetof(struct type, member)
+#define MUST(type, member) MAY(type, member), .is_required = true
+#define RECORDS(member, count, type, table) \
+	FIELD_RECORDS, MUST(run, member), .fields = (table), .size = sizeof(struct type), \
+					  .count_offset = offsetof(struct run, count)
+
+static const struct run_field part_fields[] = {
+	{ "topic", FIELD_TEXT, MUST(run_part, target.topic) },
+	{ "partition", FIELD_I32, MUST(run_part, target.partition) },
+	{ "replicas", FIELD_REPLICAS, MUST(run_part, target) },
+	{ "log_dirs", FIELD_DIRS, MAY(run_part, target) },
+	{ "from", FIELD_REPLICAS, MUST(run_part, original) },
+	{ "from_log_dirs", FIELD_DIRS, MAY(run_part, original) },
+	{ "czxid", FIELD_I64, MUST(run_part, czxid) },
+	{ "bytes", FIELD_I64, MAY(run_part, bytes), .min = -1 },
+	{ "state", FIELD_ENUM, MUST(run_part, state), .max = PART_CANCELLED, .word = state_word },
+	{ "cancelling", FIELD_BOOL, MAY(run_part, is_cancelling) },
+	{ "accepted", FIELD_BOOL, MAY(run_part, is_accepted) },
+	{ "arrived", FIELD_BOOL, MAY(run_part, has_arrived) },
+	{ "leader_epoch", FIELD_I32, MAY(run_part, epoch), .min = INT32_MIN },
+	{ "error", FIELD_TEXT, MAY(run_part, error) },
+	{ "journal_id", FIELD_HEX, MAY(run_part, journal_id) },
+	{ "sent_at", FIELD_TIME, MAY(run_part, sent_at) },
+	{ "dirs_sent_at", FIELD_TIME, MAY(run_part, dirs_sent_at) },
+	{ "ended_at", FIELD_TIME, MAY(run_part, ended_at) },
+	{ 0 },
+};
+
+static const struct run_field rate_fields[] = {
+	{ "broker", FIELD_I32, MUST(run_rate, broker) },
+	{ "setting", FIELD_ENUM, MUST(run_rate, setting), .min = THROTTLE_FOLLOWER_RATE,
+		.max = THROTTLE_DIR_RATE, .word = setting_word },
+	{ "before", FIELD_TEXT, MAY(run_rate, before) },
+	{ "wanted", FIELD_I64, MAY(run_rate, wanted) },
+	{ "values", FIELD_VALUES, MUST(run_rate, values) },
+	{ "restored", FIELD_BOOL, MAY(run_rate, is_restored) },
+	{ 0 },
+};
+
+static const struct run_field topic_fields[] = {
+	{ "topic", FIELD_TEXT, MUST(run_topic, name) },
+	{ "czxid", FIELD_I64, MUST(run_topic, czxid) },
+	{ "before", FIELD_TEXT, MAY(run_topic, before) },
+	{ 0 },
+};
+
+static const struct run_field size_fields[] = {
+	{ "broker", FIELD_I32, MUST(dir_size, broker), .min = BROKER_NONE },
+	{ "log_dir", FIELD_TEXT, MAY(dir_size, path) },
+	{ "bytes", FIELD_I64, MUST(dir_size, bytes) },
+	{ 0 },
+};
+
+static const struct run_field note_fields[] = {
+	{ "at", FIELD_TIME, MUST(run_note, at) },
+	{ "severity", FIELD_ENUM, MUST(run_note, severity), .max = SEVERITY_ERROR,
+		.word = severity_word },
+	{ "text", FIELD_TEXT, MUST(run_note, text) },
+	{ 0 },
+};
+
+const struct run_field run_fields[] = {
+	{ "id", FIELD_TEXT, MUST(run, id) },
+	{ "ended_at", FIELD_TIME, MUST(run, ended_at) }, /* early: app/runs peeks at it */
+	{ "cluster_id", FIELD_TEXT, MAY(run, cluster_id) },
+	{ "goal", FIELD_TEXT, MAY(run, goal) },
+	{ "user", FIELD_TEXT, MAY(run, user) },
+	{ "host", FIELD_TEXT, MAY(run, host) },
+	{ "started_at", FIELD_TIME, MUST(run, started_at) },
+	{ "sent_at", FIELD_TIME, MAY(run, sent_at) },
+	{ "mode", FIELD_ENUM, MUST(run, mode), .max = RUN_CANCELLING, .word = mode_word },
+	{ "only_cancels", FIELD_BOOL, MAY(run, only_cancels) },
+	{ "cancelled_elsewhere", FIELD_BOOL, MAY(run, is_cancelled_elsewhere) },
+	{ "goal_result", FIELD_TEXT, MAY(run, goal_result) },
+	{ "throttle", FIELD_I64, MAY(run, settings.plan.throttle) },
+	{ "log_dir_throttle", FIELD_I64, MAY(run, settings.plan.dir_throttle) },
+	{ "within_ms", FIELD_I64, MAY(run, settings.plan.within) },
+	{ "fill_percent", FIELD_I32, MAY(run, settings.plan.fill_percent), .max = 100 },
+	{ "parallel", FIELD_I32, MAY(run, settings.parallel) },
+	{ "no_wait", FIELD_BOOL, MAY(run, settings.no_wait) },
+	{ "no_elect", FIELD_BOOL, MAY(run, settings.no_elect) },
+	{ "preserve_throttles", FIELD_BOOL, MAY(run, settings.preserves_throttles) },
+	{ "log_dir_sizes",
+		RECORDS(settings.plan.sizes, settings.plan.n_sizes, dir_size, size_fields) },
+	{ "rates", RECORDS(rates, n_rates, run_rate, rate_fields) },
+	{ "lists", RECORDS(topics, n_topics, run_topic, topic_fields) },
+	{ "notes", RECORDS(notes, n_notes, run_note, note_fields) },
+	{ "partitions", RECORDS(parts, n_parts, run_part, part_fields) },
+	{ 0 },
+};
+
+/* printf would take most of the time for a large run. */
+static void put_number(struct strbuf *out, int64_t value)
+{
+	char text[UNITS_TEXT_MAX], *end = text + sizeof(text), *at = end;
+	uint64_t rest = value < 0 ? -(uint64_t)value : (uint64_t)value;
+
+	do
+		*--at = (char)('0' + rest % 10);
+	while (rest /= 10);
+	if (value < 0)
+		*--at = '-';
+	strbuf_putn(out, at, (size_t)(end - at));
+}
+
+static void put_hex(struct strbuf *out, uint64_t value)
+{
+	char text[] = "\"0000000000000000\"";
+
+	for (size_t i = 16; value; value >>= 4)
+		text[i--] = "0123456789abcdef"[value & 15];
+	strbuf_putn(out, text, sizeof(text) - 1);
+}
+
+static void put_entry(struct strbuf *out, const struct plan_entry *entry, enum field_type type)
+{
+	strbuf_putc(out, '[');
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		if (i > 0)
+			strbuf_putc(out, ',');
+		if (type == FIELD_REPLICAS)
+			put_number(out, entry->replicas[i]);
+		else
+			json_write_text(out, entry->dirs[i] ? entry->dirs[i] : "any");
+	}
+	strbuf_putc(out, ']');
+}
+
+static void put_values(struct strbuf *out, const int64_t *values)
+{
+	strbuf_putc(out, '[');
+	for (size_t i = 0; i < RUN_RATE_VALUES && values[i]; i++) {
+		if (i > 0)
+			strbuf_putc(out, ',');
+		put_number(out, values[i]);
+	}
+	strbuf_putc(out, ']');
+}
+
+static bool is_set(const struct run_field *field, const void *at)
+{
+	if (field->type == FIELD_TEXT)
+		return *(const char *const *)at != NULL;
+	if (field->type == FIELD_BOOL)
+		return *(const bool *)at;
+	if (field->type == FIELD_DIRS)
+		return ((const struct plan_entry *)at)->dirs != NULL;
+	return field->type == FIELD_I32 ? *(const int32_t *)at != 0 : *(const int64_t *)at != 0;
+}
+
+static void put_fields(struct strbuf *out, const struct run_field *fields, const char *record);
+
+static void put_records(struct strbuf *out, const struct run_field *field, const char *run)
+{
+	const char *records;
+	size_t n;
+
+	memcpy(&records, run + field->offset, sizeof(records));
+	memcpy(&n, run + field->count_offset, sizeof(n));
+	strbuf_putc(out, '[');
+	for (size_t i = 0; i < n; i++) {
+		strbuf_put(out, i ? ",\n {" : "\n {");
+		put_fields(out, field->fields, records + i * field->size);
+		strbuf_putc(out, '}');
+	}
+	strbuf_putc(out, ']');
+}
+
+static void put_value(struct strbuf *out, const struct run_field *field, const char *record)
+{
+	const void *at = record + field->offset;
+
+	switch (field->type) {
+	case FIELD_TEXT:
+		json_write_text(out, *(const char *const *)at);
+		break;
+	case FIELD_BOOL:
+		strbuf_put(out, "true");
+		break;
+	case FIELD_I32:
+		put_number(out, *(const int32_t *)at);
+		break;
+	case FIELD_I64:
+	case FIELD_TIME:
+		put_number(out, *(const int64_t *)at);
+		break;
+	case FIELD_HEX:
+		put_hex(out, *(const uint64_t *)at);
+		break;
+	case FIELD_ENUM:
+		json_write_text(out, field->word(*(const int *)at));
+		break;
+	case FIELD_REPLICAS:
+	case FIELD_DIRS:
+		put_entry(out, at, field->type);
+		break;
+	case FIELD_VALUES:
+		put_values(out, at);
+		break;
+	case FIELD_RECORDS:
+		put_records(out, field, record);
+		break;
+	}
+}
+
+/* The first field of each table is required. */
+static void put_fields(struct strbuf *out, const struct run_field *fields, const char *record)
+{
+	for (const struct run_field *field = fields; field->name; field++) {
+		if (!field->is_required && !is_set(field, record + field->offset))
+			continue;
+		strbuf_put(out, fields == run_fields ? ",\n\"" : field == fields ? "\"" : ",\"");
+		strbuf_put(out, field->name);
+		strbuf_putn(out, "\":", 2);
+		put_value(out, field, record);
+	}
+}
+
+void run_write(const struct run *run, struct strbuf *out)
+{
+	strbuf_printf(out, "{\"version\":%d", RUN_FILE_VERSION);
+	put_fields(out, run_fields, (const char *)run);
+	strbuf_put(out, "}\n");
+}
