@@ -10,6 +10,7 @@
  * The check runs once, and again only if the facts have changed. One request is sent at a time, and
  * no item twice. The items of each later request are checked again. Sending stops after an unknown
  * outcome, after a refusal that would apply to the rest, or if the journal can't be written.
+ * A command with is_per_broker continues with the next broker in the first two cases.
  * Refusals are journaled, too. The gate waits for the disk, never for the network.
  */
 #ifndef APP_GATE_H
@@ -38,6 +39,8 @@ struct gate_options {
 	const struct record_who *who;
 	const char *zookeeper; /* as given, for the journal; NULL: none */
 	uint64_t seed;         /* random, so that two programs never make the same id */
+	/* Optional; asked before each request. False stops the change. */
+	bool (*may_send)(void *ctx, struct err *err);
 };
 
 struct gate *gate_new(const struct gate_options *opt);

@@ -29,7 +29,8 @@ struct wire_results {
 	int32_t throttle_ms;
 	struct wire_result *v;
 	uint32_t n;
-	int16_t error; /* of the whole request */
+	int16_t error;       /* of the whole request */
+	const char *message; /* for `error`; may be NULL */
 };
 
 /* What an error code means in one API. */
@@ -53,6 +54,8 @@ struct wire_change {
 extern const struct wire_change wire_delete_topics;
 extern const struct wire_change wire_elect_leaders;
 extern const struct wire_change wire_alter_configs;
+extern const struct wire_change wire_alter_reassignments;
+extern const struct wire_change wire_alter_log_dirs;
 
 /* All pointers of `out` lead into the arena. */
 bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,
@@ -64,5 +67,9 @@ struct wire_result *wire_result_next(struct wire_pass *ps, struct wire_results *
 /* The index after the items that have the topic of item `from`. */
 size_t wire_topic_end(const struct request *rq, size_t from);
 size_t wire_count_topics(const struct request *rq);
+/* Topics, each with the numbers of its partitions. */
+void wire_put_partitions(struct wire_writer *wr, const struct request *rq);
+/* Topics, each with the number and the error of its partitions. */
+void wire_read_partitions(struct wire_pass *ps, struct wire_results *results, bool has_messages);
 
 #endif

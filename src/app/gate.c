@@ -45,6 +45,8 @@ const struct change *gate_change(const struct gate *g)
 bool gate_hand_over(struct gate *g, const struct request *rq, struct err *err)
 {
 	assert(g->change.step == CHANGE_SENDING && rq->id == g->change.id);
+	if (g->opt.may_send != NULL && !g->opt.may_send(g->opt.ctx, err))
+		return false;
 	return g->opt.port->send(g->opt.port->ctx, rq, err);
 }
 
@@ -132,6 +134,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		.command = cm->ops->name,
 		.danger = (int)cm->ops->danger,
 		.pattern = cm->pattern,
+		.run = cm->run,
 		.way = cm->ops->to_zookeeper ? "znode" : "api",
 		.broker = broker,
 		.controller_epoch = -1,

@@ -4,7 +4,8 @@
 
 #include "core/cluster/outcome.h"
 
-enum { REQUEST_TIMEOUT_MS = 15000 };
+/* The controller writes several znodes for each partition before it answers a reassignment. */
+enum { REQUEST_TIMEOUT_MS = 15000, REASSIGN_ITEM_MS = 50 };
 
 /* ---- messages ---- */
 
@@ -127,7 +128,7 @@ static void check_group(struct gate *g, const struct command *group, const struc
 }
 
 /* False: no item of the group is pending, or the port doesn't take the request. */
-static bool send_group(struct gate *g, const struct command *group)
+static bool send_group(struct gate *g, const struct command *group, wall_ms now)
 {
 	struct command_item *items = mem_array(group->n_items, sizeof(*items));
 	struct request rq = { g->change.id, group->ops->api, TO_ZOOKEEPER, group->items[0].broker,
@@ -140,12 +141,16 @@ static bool send_group(struct gate *g, const struct command *group)
 	for (size_t i = 0; i < group->n_items; i++)
 		if (group->items[i].state == ITEM_PENDING)
 			items[rq.n++] = group->items[i];
+	if (rq.api == REQUEST_ALTER_REASSIGNMENTS)
+		rq.timeout_ms += (dur_ms)rq.n * REASSIGN_ITEM_MS;
 	is_sent = rq.n > 0 && gate_hand_over(g, &rq, &err);
 	if (rq.n > 0 && !is_sent)
 		stop(g, err.text);
 	for (size_t i = 0; is_sent && i < group->n_items; i++)
-		if (group->items[i].state == ITEM_PENDING)
+		if (group->items[i].state == ITEM_PENDING) {
 			group->items[i].state = ITEM_SENT;
+			group->items[i].sent_at = now;
+		}
 	mem_free(&items);
 	g->was_sent |= is_sent;
 	return is_sent;
@@ -161,7 +166,7 @@ void gate_send_next(struct gate *g)
 
 		if (g->from > 0)
 			check_group(g, &group, &fa);
-		if (cg->stopped == NULL && send_group(g, &group))
+		if (cg->stopped == NULL && send_group(g, &group, fa.now))
 			return;
 	}
 	for (size_t i = g->from; i < cg->cm->n_items; i++)
@@ -194,7 +199,8 @@ static bool settle_lost(struct gate *g, bool is_last)
 			it->text = evidence;
 		} else if (it->state == ITEM_LOST && is_last) {
 			it->state = ITEM_UNKNOWN;
-			stop(g, "the outcome of the last request is unknown");
+			if (!cm->ops->is_per_broker)
+				stop(g, "the outcome of the last request is unknown");
 		}
 		is_settled &= it->state != ITEM_LOST && it->state != ITEM_SENT;
 	}
@@ -216,13 +222,16 @@ void gate_abandon(struct gate *g)
 	gate_send_next(g);
 }
 
-static void take_outcome(struct gate *g, struct command_item *it, const struct outcome *oc)
+/* Outcomes are usually in the order of the request, so the search continues at `*next`. */
+static void take_outcome(
+	struct gate *g, struct command_item *it, const struct outcome *oc, size_t *next)
 {
+	const struct command_ops *ops = g->change.cm->ops;
 	const struct outcome_item *answer = NULL;
 
-	for (size_t i = 0; answer == NULL && i < oc->n; i++)
-		if (str_same(oc->items[i].name, it->name))
-			answer = &oc->items[i];
+	for (size_t i = 0; answer == NULL && i < oc->n; i++, *next = (*next + 1) % oc->n)
+		if (str_same(oc->items[*next].name, it->name))
+			answer = &oc->items[*next];
 	it->state = ITEM_LOST;
 	if (answer == NULL)
 		return;
@@ -230,7 +239,8 @@ static void take_outcome(struct gate *g, struct command_item *it, const struct o
 		it->state = answer->code == OUTCOME_DONE ? ITEM_DONE : ITEM_FAILED;
 	it->kafka_error = answer->kafka_error;
 	it->text = answer->text != NULL ? arena_strdup(g->change.cm->text, answer->text) : NULL;
-	if (it->state == ITEM_FAILED && (answer->is_for_all || g->change.cm->ops->needs_order))
+	if (it->state == ITEM_FAILED && !ops->is_per_broker &&
+		(answer->is_for_all || ops->needs_order))
 		stop(g,
 			it->text != NULL ? outcome_reason(it->text)
 					 : "the next request would be refused, too");
@@ -246,9 +256,9 @@ bool gate_outcome(struct gate *g, const struct outcome *oc)
 		return false;
 	}
 	g->answered_at = g->opt.facts(g->opt.ctx).now;
-	for (size_t i = g->from; i < g->to; i++)
+	for (size_t i = g->from, next = 0; i < g->to; i++)
 		if (cm->items[i].state == ITEM_SENT)
-			take_outcome(g, &cm->items[i], oc);
+			take_outcome(g, &cm->items[i], oc, &next);
 	settle_lost(g, false);
 	journal_outcomes(g, oc->broker);
 	gate_look(g);

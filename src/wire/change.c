@@ -38,3 +38,37 @@ bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd,
 	ps.kinds[0].element_bytes = sizeof(struct wire_result);
 	return wire_pass_twice(&ps, codec->api, codec->read, out, sizeof(*out), err);
 }
+
+void wire_put_partitions(struct wire_writer *wr, const struct request *rq)
+{
+	wire_put_count(wr, wire_count_topics(rq), "topics");
+	for (size_t i = 0; i < rq->n;) {
+		size_t end = wire_topic_end(rq, i);
+
+		wire_put_string(wr, rq->items[i].topic, "topic");
+		wire_put_count(wr, end - i, "partitions");
+		for (; i < end; i++)
+			wire_put_i32(wr, rq->items[i].partition);
+		wire_put_tags(wr);
+	}
+}
+
+void wire_read_partitions(struct wire_pass *ps, struct wire_results *results, bool has_messages)
+{
+	for (uint32_t n = wire_get_count(ps->rd, 2 + 4, 1 + 1 + 1, "topics"); n > 0; n--) {
+		const char *topic = wire_get_name(ps->rd, ps->ar, "topic");
+
+		for (uint32_t k = wire_get_count(ps->rd, 6, 7, "partitions"); k > 0; k--) {
+			struct wire_result *result = wire_result_next(ps, results);
+
+			result->name = topic;
+			result->partition = wire_get_i32(ps->rd, "partition");
+			result->error = wire_get_i16(ps->rd, "partition's error code");
+			if (has_messages)
+				result->message =
+					wire_get_text_or_null(ps->rd, ps->ar, "error message");
+			wire_skip_tags(ps->rd);
+		}
+		wire_skip_tags(ps->rd);
+	}
+}

@@ -12,16 +12,7 @@ enum { ELECTION_PREFERRED = 0 };
 static void encode(struct wire_writer *wr, const struct request *rq)
 {
 	wire_put_i8(wr, ELECTION_PREFERRED);
-	wire_put_count(wr, wire_count_topics(rq), "topics");
-	for (size_t i = 0; i < rq->n;) {
-		size_t end = wire_topic_end(rq, i);
-
-		wire_put_string(wr, rq->items[i].topic, "topic");
-		wire_put_count(wr, end - i, "partitions");
-		for (; i < end; i++)
-			wire_put_i32(wr, rq->items[i].partition);
-		wire_put_tags(wr);
-	}
+	wire_put_partitions(wr, rq);
 	wire_put_i32(wr, (int32_t)rq->timeout_ms);
 	wire_put_tags(wr);
 }
@@ -32,20 +23,7 @@ static void read_answer(struct wire_pass *ps, void *out)
 
 	results->throttle_ms = wire_get_i32(ps->rd, "throttle time");
 	results->error = wire_get_i16(ps->rd, "error code");
-	for (uint32_t n = wire_get_count(ps->rd, 2 + 4, 1 + 1 + 1, "topics"); n > 0; n--) {
-		const char *topic = wire_get_name(ps->rd, ps->ar, "topic");
-
-		for (uint32_t k = wire_get_count(ps->rd, 8, 8, "partitions"); k > 0; k--) {
-			struct wire_result *result = wire_result_next(ps, results);
-
-			result->name = topic;
-			result->partition = wire_get_i32(ps->rd, "partition");
-			result->error = wire_get_i16(ps->rd, "partition's error code");
-			result->message = wire_get_text_or_null(ps->rd, ps->ar, "error message");
-			wire_skip_tags(ps->rd);
-		}
-		wire_skip_tags(ps->rd);
-	}
+	wire_read_partitions(ps, results, true);
 	wire_skip_tags(ps->rd);
 }
 

@@ -174,6 +174,8 @@ static void check_versions(const struct wire_versions *vs)
 }
 
 #define decode_elections(...) wire_change_decode(&wire_elect_leaders, __VA_ARGS__)
+#define decode_reassigned(...) wire_change_decode(&wire_alter_reassignments, __VA_ARGS__)
+#define decode_dirs_set(...) wire_change_decode(&wire_alter_log_dirs, __VA_ARGS__)
 #define decode_altered(...) wire_change_decode(&wire_alter_configs, __VA_ARGS__)
 #define decode_deletes(...) wire_change_decode(&wire_delete_topics, __VA_ARGS__)
 
@@ -206,6 +208,12 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		break;
 	case WIRE_ELECT_LEADERS:
 		FUZZ(wire_results, decode_elections, check_results);
+		break;
+	case WIRE_ALTER_REASSIGNMENTS:
+		FUZZ(wire_results, decode_reassigned, check_results);
+		break;
+	case WIRE_ALTER_LOG_DIRS:
+		FUZZ(wire_results, decode_dirs_set, check_results);
 		break;
 	case WIRE_ALTER_CONFIGS:
 		FUZZ(wire_results, decode_altered, check_results);

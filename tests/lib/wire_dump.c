@@ -243,8 +243,16 @@ static void dump_deletes(struct strbuf *sb, const struct wire_results *ds)
 	}
 }
 
+/* Kafka's names of the fields, and which fields an answer has. */
+static const struct result_fields {
+	const char *topics, *topic, *partitions, *partition;
+	bool has_details, has_message;
+} elected = { "replicaElectionResults", "topic", "partitionResult", "partitionId", true, false },
+  reassigned = { "responses", "name", "partitions", "partitionIndex", true, true },
+  dirs_set = { "results", "topicName", "partitions", "partitionIndex", false, false };
+
 /* The partitions of a topic share its name's memory. */
-static void dump_elections(struct strbuf *sb, const struct wire_results *rs)
+static void dump_partitions(struct strbuf *sb, const struct wire_results *rs, const struct result_fields *fields)
 {
 	unsigned topics = 0;
 	char path[96];
@@ -252,19 +260,23 @@ static void dump_elections(struct strbuf *sb, const struct wire_results *rs)
 	for (uint32_t i = 0; i < rs->n; i++)
 		topics += i == 0 || rs->v[i].name != rs->v[i - 1].name;
 	put_number(sb, "", "throttleTimeMs", rs->throttle_ms);
-	put_number(sb, "", "errorCode", rs->error);
-	put_number(sb, "", "replicaElectionResults.size", topics);
+	if (fields->has_details)
+		put_number(sb, "", "errorCode", rs->error);
+	if (fields->has_message)
+		put_text(sb, "", "errorMessage", rs->message);
+	put_number(sb, fields->topics, ".size", topics);
 	for (unsigned t = 0, i = 0, end = 0; t < topics; t++) {
 		while (end < rs->n && rs->v[end].name == rs->v[i].name)
 			end++;
-		str_printf(path, sizeof(path), "replicaElectionResults[%u].", t);
-		put_text(sb, path, "topic", rs->v[i].name);
-		put_number(sb, path, "partitionResult.size", end - i);
+		str_printf(path, sizeof(path), "%s[%u].", fields->topics, t);
+		put_text(sb, path, fields->topic, rs->v[i].name);
+		strbuf_printf(sb, "%s%s.size %u\n", path, fields->partitions, end - i);
 		for (unsigned k = 0; i < end; i++, k++) {
-			str_printf(path, sizeof(path), "replicaElectionResults[%u].partitionResult[%u].", t, k);
-			put_number(sb, path, "partitionId", rs->v[i].partition);
+			str_printf(path, sizeof(path), "%s[%u].%s[%u].", fields->topics, t, fields->partitions, k);
+			put_number(sb, path, fields->partition, rs->v[i].partition);
 			put_number(sb, path, "errorCode", rs->v[i].error);
-			put_text(sb, path, "errorMessage", rs->v[i].message);
+			if (fields->has_details)
+				put_text(sb, path, "errorMessage", rs->v[i].message);
 		}
 	}
 }
@@ -285,6 +297,8 @@ static void dump_altered(struct strbuf *sb, const struct wire_results *rs)
 }
 
 #define decode_elections(...) wire_change_decode(&wire_elect_leaders, __VA_ARGS__)
+#define decode_reassigned(...) wire_change_decode(&wire_alter_reassignments, __VA_ARGS__)
+#define decode_dirs_set(...) wire_change_decode(&wire_alter_log_dirs, __VA_ARGS__)
 #define decode_altered(...) wire_change_decode(&wire_alter_configs, __VA_ARGS__)
 #define decode_deletes(...) wire_change_decode(&wire_delete_topics, __VA_ARGS__)
 
@@ -314,7 +328,13 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		DECODE(wire_results, decode_deletes, dump_deletes(sb, &out));
 		break;
 	case WIRE_ELECT_LEADERS:
-		DECODE(wire_results, decode_elections, dump_elections(sb, &out));
+		DECODE(wire_results, decode_elections, dump_partitions(sb, &out, &elected));
+		break;
+	case WIRE_ALTER_REASSIGNMENTS:
+		DECODE(wire_results, decode_reassigned, dump_partitions(sb, &out, &reassigned));
+		break;
+	case WIRE_ALTER_LOG_DIRS:
+		DECODE(wire_results, decode_dirs_set, dump_partitions(sb, &out, &dirs_set));
 		break;
 	case WIRE_ALTER_CONFIGS:
 		DECODE(wire_results, decode_altered, dump_altered(sb, &out));

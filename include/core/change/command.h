@@ -42,6 +42,11 @@ struct command_words {
 	const char *cluster; /* the cluster's name, if it must be typed next; "" if unknown */
 };
 
+/* Why an item can't be sent. {0}: it can. */
+struct obstacle {
+	const char *kind, *text;
+};
+
 struct command_ops {
 	const char *name; /* in the journal: "delete-topics" */
 	enum danger danger;
@@ -49,6 +54,7 @@ struct command_ops {
 	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
 	size_t group; /* items in a request, but a topic is never split; 0: policy.group_topics */
 	bool needs_order;    /* no request follows one in which an item failed */
+	bool is_per_broker;  /* a broker that refuses or doesn't answer doesn't stop the others */
 	bool deletes_topics; /* the check needs an appraisal and the earlier requests */
 	bool can_deselect;   /* the operator may leave out single items; needs check_items */
 	bool has_format_1;   /* of the journal: only for the commands of the first release */
@@ -61,15 +67,18 @@ struct command_ops {
 	const char *done, *done_long; /* "queued", "queued for deletion" */
 	const char *summary[3];       /* by enum outcome_code, in place of the number of items */
 
-	/* Adds the items for a topic (NULL: the cluster), and decides which are left out. */
+	/* Adds the items for a topic (NULL: the cluster). NULL: see move_commands.h. */
 	void (*select)(struct command *cm, const struct command_facts *fa, const struct topic *tp,
 		bool by_hand);
 	void (*check)(struct check *ck);
 	struct command_words (*words)(
 		const struct command *cm, const struct command_facts *fa, struct arena *ar);
+	/* For command_append and check_obstacles. `tp` is NULL if the item's topic was deleted. */
+	struct obstacle (*obstacle)(const struct command_item *it, const struct cluster *cl,
+		const struct topic *tp, struct arena *ar);
 	/* Optional. False: an earlier request in the journal forbids this item. */
 	bool (*allows)(const struct command_item *it, wall_ms now, struct err *err);
-	/* Optional. For a request without an answer: how ZooKeeper shows it as done, or NULL. */
+	/* Optional. For a request without an answer: what shows it as done, or NULL. */
 	const char *(*evidence)(const struct command_item *it, const struct cluster *cl);
 };
 
@@ -86,6 +95,7 @@ struct command {
 	const char *pattern; /* that selected the topics; borrowed; NULL: none */
 	struct arena *text;  /* owns the strings of the items */
 	bool is_partly_sent; /* in the check between two requests */
+	const char *run;     /* the id of the run that sends it; borrowed; NULL: none */
 };
 
 struct command *command_new(const struct command_ops *ops);
@@ -102,11 +112,12 @@ const struct command_item *command_item_find(
 /* Drops the items that aren't about this partition. */
 void command_keep_partition(struct command *cm, int32_t partition);
 bool command_has_topic(const struct command *cm, const char *topic);
+/* By broker, with BROKER_NONE last; then by topic, partition and setting. */
 int command_item_cmp(const void *a, const void *b);
 /* `state` is ITEM_EXCLUDED or ITEM_NOT_NEEDED. The strings must live as long as the command. */
 void command_leave_out(
 	struct command_item *it, enum item_state state, const char *reason, const char *text);
-/* Moves the items that are left out from `items` to `left_out`. */
+/* Moves the items that are left out from `items` to `left_out`, and sorts `items`. */
 void command_set_aside(struct command *cm);
 size_t command_group(const struct command *cm, const struct policy *po);
 

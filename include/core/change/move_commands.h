@@ -42,13 +42,6 @@ const struct command_item *command_add_log_dir(
 const struct command_item *command_add_rate(struct command *cm, const struct cluster *cl,
 	int32_t broker, enum throttle_setting setting, const char *value);
 
-/* Entries to add to a topic's follower list, and to remove from it. Their `topic` is ignored. */
-struct follower_edit {
-	const struct replica_name *add, *remove;
-	size_t n_add, n_remove;
-	bool keeps_key; /* a list that becomes empty is set to "", and not deleted */
-};
-
 /*
  * For command_set_throttles. Other entries and "*" stay as they are. The request sets the whole
  * list, so edit a list again only when `cl` shows the last edit (see command_ops.evidence).
@@ -56,6 +49,14 @@ struct follower_edit {
  */
 const struct command_item *command_add_followers(struct command *cm, const struct cluster *cl,
 	const char *topic, const struct follower_edit *edit);
+
+/*
+ * A command_set_throttles for a move that no run owns; `move.broker` is BROKER_NONE in a
+ * reassignment. It changes the rates that limit the move, and 0 lifts them. A move without a
+ * throttle gets one. NULL: `err` says why there is nothing to send.
+ */
+struct command *command_throttle_move(
+	const struct cluster *cl, struct replica_name move, int64_t rate, struct err *err);
 
 /*
  * For command_elect_leaders. Reasons: "not-needed", "partition-changed", "deleting", "unread",

@@ -87,6 +87,7 @@ struct record {
 	int32_t broker;        /* of an outcome: who answered; of an intent: the controller then; BROKER_NONE: ZooKeeper, or nobody */
 	int32_t controller_epoch; /* of an intent: then; -1 unknown, or none */
 	const char *text;            /* of a refusal or a note: why, what; NULL: none */
+	const char *run;             /* the id of the run that sent the command; NULL: none */
 };
 
 struct record *record_new(void);

@@ -69,6 +69,7 @@ struct command_item {
 	const char *reason; /* why it is left out, for scripts: "internal" */
 	const char *text;   /* explains the state; may be NULL */
 	int16_t kafka_error;
+	wall_ms sent_at;
 	bool is_deselected; /* by the operator, on the page of the check */
 	bool is_journaled;  /* its outcome is */
 };

@@ -183,6 +183,12 @@ struct md_only {
 	wall_ms since;
 };
 
+/* Finds the id of the open run that uses something. See cluster_run_of. */
+struct run_lookup {
+	const char *(*find)(const void *ctx, struct replica_name what);
+	const void *ctx;
+};
+
 enum { EPOCH_RISES = 8 };
 
 struct cluster {
@@ -258,7 +264,18 @@ struct cluster {
 	struct reassigning_list reassigning; /* what the controller has under way */
 	size_t n_disks;              /* brokers whose log dirs are known */
 	size_t n_links_up;           /* connections to brokers that are up */
+
+	struct run_lookup runs;      /* {0}: no run is known */
 };
+
+/*
+ * The id of an open run, or NULL. { topic, partition, BROKER_NONE }: the run has this partition in its plan.
+ * { NULL, -1, broker }: the run has set a rate of this broker, and hasn't restored it yet.
+ */
+static inline const char *cluster_run_of(const struct cluster *cl, struct replica_name what)
+{
+	return cl->runs.find != NULL ? cl->runs.find(cl->runs.ctx, what) : NULL;
+}
 
 const struct topic *cluster_topic_find(const struct cluster *cl, const char *name);
 /* Its index in `topics`, or that at which it would stand (`is_there` may be NULL). */

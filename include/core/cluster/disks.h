@@ -44,6 +44,7 @@ struct disks {
 	char **names;                /* of the topics, each once, sorted */
 	size_t n_names;
 	size_t n_twice;              /* replicas for which disks_is_twice holds */
+	dur_ms round_trip;           /* from the request to the answer; 0 in a trace */
 	mono_ms last_activity;       /* by the model: of the cluster when the answer arrived */
 };
 

@@ -69,6 +69,9 @@ void model_remember(struct model *md, struct deletion_history *wi);
 /* What the histories hold now is kept (io/files/memory): none is dirty any more. */
 void model_histories_kept(struct model *md);
 
+/* Call it when a run opens or ends, and with {0} before `runs.ctx` is freed. */
+void model_set_runs(struct model *md, struct run_lookup runs);
+
 /* Forgets everything, as after model_new (replay: scrubbing back). */
 void model_reset(struct model *md);
 

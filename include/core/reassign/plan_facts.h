@@ -30,6 +30,7 @@ struct plan_facts {
 	const struct cluster *cl;
 	struct plan_settings settings;
 	const struct growth *growth; /* NULL: nothing is measured */
+	bool is_for_run;             /* kafops runs the plan: no warnings about Kafka's own tool */
 };
 
 /* The disk under a log dir. */

@@ -40,7 +40,7 @@ bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_settin
 /* Which moves a throttle serves. Later values need more attention. */
 enum throttle_use {
 	THROTTLE_EMPTY,      /* it limits nothing: a list of none, a rate without bound */
-	THROTTLE_BESIDE,     /* no move, but the same rate serves one on another broker: the tools set it on all of a plan at once */
+	THROTTLE_BESIDE,     /* no move, but an open run uses it; or the same rate serves one on another broker: the tools set it on all of a plan at once */
 	THROTTLE_SERVES,     /* a move, at least one */
 	THROTTLE_UNCERTAIN,  /* not known, `why` says for want of what: never left over */
 	THROTTLE_UNUSED,     /* no move, and it may be meant to stay: a list of all replicas ("*"), any other rate, or that of <default> */
@@ -60,6 +60,7 @@ struct throttle {
 	bool is_whole;       /* those are all */
 	enum throttle_use use;
 	const char *why;     /* static; NULL: nothing is in doubt */
+	const char *run;     /* the open run that uses it; NULL: none */
 };
 
 struct throttles {
@@ -105,5 +106,15 @@ bool throttle_list_parse(const char *text, struct throttle_list *out) __attribut
 bool throttle_list_of(const struct topic *tp, enum throttle_setting setting, struct throttle_list *out);
 void throttle_list_fini(struct throttle_list *l);
 bool throttle_list_has(const struct throttle_list *l, int32_t partition, int32_t broker);
+
+/* Entries to add to a topic's follower list, and to remove from it. Their `topic` is ignored. */
+struct follower_edit {
+	const struct replica_name *add, *remove;
+	size_t n_add, n_remove;
+	bool keeps_key; /* a list that becomes empty is set to "", and not deleted */
+};
+
+/* Edits the value of a list (NULL: not set). Other entries keep their order, and "*" stays. False: the value is no list. */
+bool throttle_list_edit(const char **text, const struct follower_edit *edit, struct arena *ar);
 
 #endif

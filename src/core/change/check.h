@@ -33,4 +33,18 @@ const char *check_ids(struct arena *ar, const char *noun, struct ids *ids);
 /* Why a znode isn't available: "doesn't exist". */
 const char *check_missing(struct check *ck, const struct fact *fact, const char *why);
 
+/* obstacle.c, for commands with command_ops.obstacle. */
+/* A pending item. It has a name only if it is about a partition. */
+struct command_item command_item_of(
+	struct command *cm, const struct cluster *cl, struct replica_name what);
+/* Adds the item to `items`, or to `left_out` if it has a reason or an obstacle. */
+const struct command_item *command_append(
+	struct command *cm, const struct cluster *cl, struct command_item *it);
+/* NULL: deleted or recreated. */
+const struct topic *command_item_topic(const struct command_item *it, const struct cluster *cl);
+/* Skips each item that has an obstacle now. */
+void check_obstacles(struct check *ck);
+struct obstacle obstacle_of_partition(const struct command_item *it, const struct topic *tp);
+struct obstacle obstacle_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar);
+
 #endif

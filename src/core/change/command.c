@@ -44,10 +44,10 @@ int command_item_cmp(const void *a, const void *b)
 	const struct command_item *x = a, *y = b;
 	int order = topic_name_cmp(x->topic, y->topic);
 
+	if (x->broker != y->broker)
+		return (uint32_t)x->broker < (uint32_t)y->broker ? -1 : 1;
 	if (order == 0)
 		order = ids_cmp(&x->partition, &y->partition);
-	if (order == 0)
-		order = ids_cmp(&x->broker, &y->broker);
 	return order == 0 && x->setting != NULL ? strcmp(x->setting, y->setting) : order;
 }
 
@@ -112,9 +112,17 @@ void command_keep_partition(struct command *cm, int32_t partition)
 
 bool command_has_topic(const struct command *cm, const char *topic)
 {
-	size_t at = lower_bound(i, cm->n_items, topic_name_cmp(cm->items[i].topic, topic) < 0);
+	const struct command_item *v = cm->items;
 
-	return at < cm->n_items && strcmp(cm->items[at].topic, topic) == 0;
+	for (size_t left = cm->n_items, n; left > 0; v += n, left -= n) { /* broker by broker */
+		size_t at;
+
+		n = lower_bound(i, left, v[i].broker == v->broker);
+		at = lower_bound(i, n, topic_name_cmp(v[i].topic, topic) < 0);
+		if (at < n && strcmp(v[at].topic, topic) == 0)
+			return true;
+	}
+	return false;
 }
 
 void command_leave_out(
@@ -135,6 +143,8 @@ void command_set_aside(struct command *cm)
 		else
 			cm->items[n++] = cm->items[i];
 	cm->n_items = n;
+	if (n > 1)
+		qsort(cm->items, n, sizeof(*cm->items), command_item_cmp);
 }
 
 size_t command_group(const struct command *cm, const struct policy *po)

@@ -2,6 +2,8 @@
 /* Makes the preferred replica, the first of a partition's list, its leader. */
 #include "check.h"
 
+#include "core/change/move_commands.h"
+
 static const char *id_text(struct arena *ar, int32_t broker)
 {
 	return arena_printf(ar, "%d", broker);
@@ -36,6 +38,37 @@ static const char *obstacle(const struct cluster *cl, const struct topic *tp,
 	return NULL;
 }
 
+static void describe(struct command *cm, const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, struct command_item *it)
+{
+	const char *reason, *text;
+
+	it->before = pt->flags & PT_KNOWN ? id_text(cm->text, pt->leader) : NULL;
+	it->after = pt->n_replicas > 0 ? id_text(cm->text, pt->ids[0]) : NULL;
+	if (is_preferred(pt))
+		command_leave_out(it, ITEM_NOT_NEEDED, "not-needed", NULL);
+	else if ((reason = obstacle(cl, tp, pt, cm->text, &text)) != NULL)
+		command_leave_out(it, ITEM_EXCLUDED, reason, text);
+	else
+		it->detail = arena_printf(cm->text, "leader %s -> %s",
+			pt->leader != BROKER_NONE ? it->before : "none", it->after);
+}
+
+const struct command_item *command_add_election(
+	struct command *cm, const struct cluster *cl, const char *topic, int32_t partition)
+{
+	struct command_item it =
+		command_item_of(cm, cl, (struct replica_name){ topic, partition, BROKER_NONE });
+	const struct topic *tp = command_item_topic(&it, cl);
+	struct obstacle ob = obstacle_of_partition(&it, tp);
+
+	if (ob.kind != NULL)
+		command_leave_out(&it, ITEM_EXCLUDED, ob.kind, ob.text);
+	else
+		describe(cm, cl, tp, topic_partition_find(tp, partition), &it);
+	return command_append(cm, cl, &it);
+}
+
 static void select_topic(
 	struct command *cm, const struct cluster *cl, const struct topic *tp, bool wants_all)
 {
@@ -44,7 +77,6 @@ static void select_topic(
 			ITEM_EXCLUDED, "unread", "The topic's partitions are unknown.");
 	for (size_t i = 0; tp->node.know == KNOW_PRESENT && i < tp->n_parts; i++) {
 		const struct partition *pt = &tp->parts[i];
-		const char *reason, *text;
 		struct command_item *it;
 
 		if (!wants_all && !(pt->flags & PT_NOT_PREFERRED))
@@ -52,15 +84,7 @@ static void select_topic(
 		it = command_add(cm, tp->name, pt->id, BROKER_NONE, NULL);
 		it->name = arena_printf(cm->text, "%s:%d", tp->name, pt->id);
 		it->czxid = tp->czxid;
-		it->before = pt->flags & PT_KNOWN ? id_text(cm->text, pt->leader) : NULL;
-		it->after = pt->n_replicas > 0 ? id_text(cm->text, pt->ids[0]) : NULL;
-		if (is_preferred(pt))
-			command_leave_out(it, ITEM_NOT_NEEDED, "not-needed", NULL);
-		else if ((reason = obstacle(cl, tp, pt, cm->text, &text)) != NULL)
-			command_leave_out(it, ITEM_EXCLUDED, reason, text);
-		else
-			it->detail = arena_printf(cm->text, "leader %s -> %s",
-				pt->leader != BROKER_NONE ? it->before : "none", it->after);
+		describe(cm, cl, tp, pt, it);
 	}
 }
 

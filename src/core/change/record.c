@@ -73,6 +73,7 @@ static const struct record_member top_members[] = {
 	{ "request", TEXT, .offset = offsetof(struct record, request) },
 	{ "way", TEXT, .offset = offsetof(struct record, way) },
 	{ "text", TEXT, .offset = offsetof(struct record, text) },
+	{ "run", EXTRA, .offset = offsetof(struct record, run) },
 	{ "danger", INT32, .offset = offsetof(struct record, danger), -1, 0, 3 },
 	{ "broker", INT32, .offset = offsetof(struct record, broker), BROKER_NONE, 0, INT32_MAX },
 	{ "controller_epoch", INT32, .offset = offsetof(struct record, controller_epoch), -1, 0,

@@ -546,14 +546,24 @@ void model_free(struct model **pp)
 	mem_free(pp);
 }
 
+void model_set_runs(struct model *md, struct run_lookup runs)
+{
+	md->cl.runs = runs;
+	md->cl.facts_gen++;
+	md->cl.structure_gen++;
+	md->bits |= CHG_REASSIGN;
+}
+
 void model_reset(struct model *md)
 {
+	struct run_lookup runs = md->cl.runs;
 	uint64_t gen = md->cl.topics_gen, facts = md->cl.facts_gen, structure = md->cl.structure_gen;
 	bool waits_for_new = md->waits_for_new;
 
 	model_fini(md);
 	model_init(md);
 	md->waits_for_new = waits_for_new;
+	md->cl.runs = runs;
 	md->cl.topics_gen = gen + 1;
 	md->cl.facts_gen = facts + 1;
 	md->cl.structure_gen = structure + 1;

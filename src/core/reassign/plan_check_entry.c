@@ -219,15 +219,20 @@ static void check_reassigning(struct report *rp, const struct entry_diff *df)
 	const struct plan_entry *requested = df->requested;
 	const int32_t *target = requested ? requested->replicas : df->present;
 	size_t n = requested ? requested->n_replicas : df->n_present;
+	const char *run;
 	bool is_moving = df->pt->n_adding || df->pt->n_removing ||
 		!ids_same(target, n, df->present, df->n_present);
 
-	if (is_moving && report_found(rp, KIND_ALREADY_MOVING))
-		report_text(rp, BROKER_NONE, "already moving",
-			"The partition is already moving to %s, requested through %s. Wait for "
-			"that move to finish, or remove the entry.",
-			ids_text(target, n, rp->ar),
-			requested ? "/admin/reassign_partitions" : "the controller's API");
+	if (!is_moving || !report_found(rp, KIND_ALREADY_MOVING))
+		return;
+	run = cluster_run_of(
+		df->cl, (struct replica_name){ df->tp->name, df->pt->id, BROKER_NONE });
+	report_text(rp, BROKER_NONE, "already moving",
+		"The partition is already moving to %s, requested through %s.%s Wait for that move "
+		"to finish, or remove the entry.",
+		ids_text(target, n, rp->ar),
+		requested ? "/admin/reassign_partitions" : "the controller's API",
+		run ? arena_printf(rp->ar, " The partition belongs to run %s.", run) : "");
 }
 
 static void check_future_replica(struct report *rp, const struct entry_diff *df, int32_t id)

@@ -261,6 +261,8 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 {
 	struct ids old = { 0 };
 
+	if (ck->fa->is_for_run)
+		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];
 
@@ -272,7 +274,7 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 		"With kafka-reassign-partitions, copies between log dirs may stay at 0 bytes on",
 		"Kafka 2.5 and 2.8 have this bug; 3.9 doesn't. To retry such a copy, request the "
 		"replica's present log dir with that tool, then run the plan again. This may take "
-		"several rounds.");
+		"several rounds. A run with kafops retries by itself.");
 }
 
 /*
@@ -284,6 +286,8 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck)
 {
 	struct ids unsafe = { 0 };
 
+	if (ck->fa->is_for_run)
+		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];
 		int version = broker_least_version(br);
@@ -296,7 +300,8 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck)
 		"With kafka-reassign-partitions, this plan can take a log dir offline or leave "
 		"copies stuck on",
 		"Kafka 2.8 has this bug if a plan names the log dir of a new replica; 3.9 doesn't. "
-		"For that tool, give new replicas the log dir \"any\" (--any-log-dir).");
+		"For that tool, give new replicas the log dir \"any\" (--any-log-dir). A run with "
+		"kafops avoids the bug.");
 }
 
 void check_whole_rules(struct report *rp, const struct plan_check *ck)

@@ -270,7 +270,15 @@ static void set_doubt(struct throttle *to, const char *why)
 
 static void conclude(struct throttle *to, bool is_empty)
 {
-	to->use = to->n_serves > 0 ? THROTTLE_SERVES : is_empty ? THROTTLE_EMPTY : to->is_whole ? THROTTLE_LEFT : THROTTLE_UNCERTAIN;
+	to->use = to->n_serves > 0 ? THROTTLE_SERVES : is_empty ? THROTTLE_EMPTY : to->run != NULL ? THROTTLE_BESIDE :
+		  to->is_whole ? THROTTLE_LEFT : THROTTLE_UNCERTAIN;
+}
+
+static void find_run(const struct scan *sc, struct throttle *to, int32_t partition)
+{
+	const char *run = cluster_run_of(sc->cl, (struct replica_name){ to->topic, partition, to->broker });
+
+	to->run = run != NULL ? arena_strdup(sc->out->names, run) : NULL;
 }
 
 static void serve_dirs(struct throttle *to, const struct broker *br)
@@ -353,6 +361,8 @@ static void look_at_rate(struct scan *sc, const struct zk_config *config, int32_
 	if (value == NULL)
 		return;
 	to = add_throttle(sc, setting, id, NULL, value);
+	if (br != NULL && setting != THROTTLE_LEADER_RATE) /* runs don't throttle leaders */
+		find_run(sc, to, -1);
 	if (!str_to_i64(value, 0, INT64_MAX, &rate))
 		set_doubt(to, wrong_rate);
 	else if (br != NULL)
@@ -433,6 +443,8 @@ static void look_at_list(struct scan *sc, const struct topic *tp, enum throttle_
 	for (size_t i = 0; mt != NULL && i < mt->n; i++)
 		if (is_served(sc, &sc->v[mt->first + i], setting))
 			add_serves(to, tp->name, sc->v[mt->first + i].pt->id, BROKER_NONE);
+	for (size_t i = 0; setting == THROTTLE_FOLLOWER_LIST && to->run == NULL && i < list.n; i++)
+		find_run(sc, to, list.v[i].partition);
 	conclude(to, list.n == 0 && !list.is_all);
 	throttle_list_fini(&list);
 }

@@ -54,6 +54,10 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 	bool is_one = to->n_serves == 1;
 	char text[UNITS_TEXT_MAX];
 
+	if (to->run != NULL)
+		return arena_printf(ar,
+			"Run %s uses it, and cleans up when it ends. To remove it anyway:",
+			to->run);
 	switch (to->use) {
 	case THROTTLE_LEFT:
 		if (!throttle_is_new(cl, po, to, now))

@@ -92,3 +92,70 @@ bool throttle_list_has(const struct throttle_list *l, int32_t partition, int32_t
 
 	return l->is_all || (l->n > 0 && bsearch(key, l->v, l->n, sizeof(*l->v), pair_cmp) != NULL);
 }
+
+static struct throttle_list list_of_names(const struct replica_name *v, size_t n)
+{
+	struct throttle_list list = { mem_array(n + 1, sizeof(*list.v)), n, false };
+
+	for (size_t i = 0; i < n; i++) {
+		list.v[i].partition = v[i].partition;
+		list.v[i].broker = v[i].broker;
+	}
+	qsort(list.v, n, sizeof(*list.v), pair_cmp);
+	return list;
+}
+
+/* Returns how many entries it has left out. Empty members go, too: with one, brokers ignore the list. */
+static size_t put_kept(struct strbuf *out, const char *text, const struct follower_edit *edit)
+{
+	struct throttle_list remove = list_of_names(edit->remove, edit->n_remove);
+	size_t n = 0, len;
+
+	while (*text != '\0') {
+		const char *start = text, *member = next_member(&text, &len);
+		int32_t partition, broker;
+
+		if (!parse_pair(member, len, &partition, &broker))
+			continue;
+		if (throttle_list_has(&remove, partition, broker))
+			n++;
+		else
+			strbuf_printf(out, "%s%.*s", out->len > 0 ? "," : "", (int)strcspn(start, ","), start);
+	}
+	throttle_list_fini(&remove);
+	return n;
+}
+
+static size_t put_added(struct strbuf *out, const struct throttle_list *old, const struct follower_edit *edit)
+{
+	struct throttle_list add = list_of_names(edit->add, edit->n_add);
+	size_t n = 0;
+
+	for (size_t i = 0; i < add.n; i++) {
+		if (throttle_list_has(old, add.v[i].partition, add.v[i].broker) || (i > 0 && pair_cmp(&add.v[i - 1], &add.v[i]) == 0))
+			continue;
+		strbuf_printf(out, "%s%d:%d", out->len > 0 ? "," : "", add.v[i].partition, add.v[i].broker);
+		n++;
+	}
+	throttle_list_fini(&add);
+	return n;
+}
+
+bool throttle_list_edit(const char **text, const struct follower_edit *edit, struct arena *ar)
+{
+	const char *before = *text != NULL ? *text : "";
+	struct throttle_list old;
+	struct strbuf out;
+	size_t n_changes;
+
+	if (!throttle_list_parse(before, &old))
+		return false;
+	strbuf_init(&out);
+	n_changes = put_kept(&out, before, edit);
+	n_changes += put_added(&out, &old, edit);
+	if (n_changes > 0)
+		*text = out.len > 0 || edit->keeps_key ? arena_strdup(ar, out.s) : NULL;
+	strbuf_fini(&out);
+	throttle_list_fini(&old);
+	return true;
+}

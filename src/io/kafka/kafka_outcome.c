@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "kafka_outcome.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -59,28 +61,67 @@ static enum outcome_code explain(const struct wire_change *codec, int16_t versio
 }
 
 /* A request for a broker's own settings names no other broker. */
-static bool is_about(const struct wire_result *result, const struct command_item *it)
+static const char *topic_of(const struct wire_result *result)
 {
-	return strcmp(result->is_broker ? "" : result->name, it->topic) == 0 &&
-		(it->partition == PARTITION_NONE || it->partition == result->partition);
+	return result->is_broker ? "" : result->name;
+}
+
+static int compare_to(const struct wire_result *result, const char *topic, int32_t partition)
+{
+	int order = strcmp(topic_of(result), topic);
+
+	return order != 0 ? order : ids_cmp(&result->partition, &partition);
+}
+
+/* Of two results for one item, the first counts. */
+static int compare_results(const void *a, const void *b)
+{
+	const struct wire_result *x = *(const struct wire_result *const *)a;
+	const struct wire_result *y = *(const struct wire_result *const *)b;
+	int order = compare_to(x, topic_of(y), y->partition);
+
+	return order != 0 ? order : (x > y) - (x < y);
+}
+
+/* Brokers answer in any order. The caller frees the array. */
+static const struct wire_result **sort_results(const struct wire_results *results)
+{
+	const struct wire_result **sorted = mem_array(results->n + 1, sizeof(struct wire_result *));
+
+	for (uint32_t i = 0; i < results->n; i++)
+		sorted[i] = &results->v[i];
+	qsort(sorted, results->n, sizeof(struct wire_result *), compare_results);
+	return sorted;
+}
+
+static const struct wire_result *find_result(
+	const struct wire_result **sorted, size_t n, const struct command_item *it)
+{
+	size_t at = lower_bound(i, n, compare_to(sorted[i], it->topic, it->partition) < 0);
+
+	if (at == n || strcmp(topic_of(sorted[at]), it->topic) != 0)
+		return NULL;
+	return it->partition == PARTITION_NONE || it->partition == sorted[at]->partition
+		? sorted[at]
+		: NULL;
 }
 
 struct outcome *kafka_outcome_answered(const struct wire_change *codec, const struct request *rq,
 	int32_t broker, int16_t version, const struct wire_results *results)
 {
 	struct outcome *oc = kafka_outcome_of_all(rq, OUTCOME_UNKNOWN, NULL);
-	const struct wire_result of_all = { .error = results->error };
+	const struct wire_result of_all = { .error = results->error, .message = results->message };
+	const struct wire_result **sorted = sort_results(results);
 	struct strbuf text;
 
 	oc->broker = broker;
 	strbuf_init(&text);
 	for (size_t i = 0; i < rq->n; i++) {
-		const struct wire_result *result = results->error != 0 ? &of_all : NULL;
+		const struct wire_result *result = results->error != 0
+			? &of_all
+			: find_result(sorted, results->n, &rq->items[i]);
 		struct outcome_item *it = &oc->items[i];
 
-		for (uint32_t k = 0; result == NULL && k < results->n; k++)
-			if (is_about(&results->v[k], &rq->items[i]))
-				result = &results->v[k];
 		if (result != NULL) {
 			it->kafka_error = result->error;
 			it->code = (uint8_t)explain(
@@ -102,5 +143,6 @@ struct outcome *kafka_outcome_answered(const struct wire_change *codec, const st
 		it->text = strbuf_take(&text);
 	}
 	strbuf_fini(&text);
+	mem_free(&sorted);
 	return oc;
 }

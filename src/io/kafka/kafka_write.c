@@ -30,7 +30,11 @@ static const struct wire_change *const codecs[] = {
 	[REQUEST_DELETE_TOPICS] = &wire_delete_topics,
 	[REQUEST_ELECT_LEADERS] = &wire_elect_leaders,
 	[REQUEST_ALTER_CONFIGS] = &wire_alter_configs,
+	[REQUEST_ALTER_REASSIGNMENTS] = &wire_alter_reassignments,
+	[REQUEST_ALTER_LOG_DIRS] = &wire_alter_log_dirs,
 };
+
+enum { LOGGED_ITEMS_MAX = 100 }; /* of a request; the journal has all */
 
 struct kwrite_request {
 	struct kwrite_request *next;
@@ -75,6 +79,11 @@ static struct command_item copy_item(struct arena *ar, const struct command_item
 	copy.topic = arena_strdup(ar, it->topic);
 	copy.setting = it->setting ? arena_strdup(ar, it->setting) : NULL;
 	copy.after = it->after ? arena_strdup(ar, it->after) : NULL;
+	if (it->target.n > 0) {
+		size_t size = it->target.n * sizeof(*it->target.v);
+
+		copy.target = (struct ids){ memcpy(arena_alloc(ar, size), it->target.v, size), it->target.n };
+	}
 	return copy;
 }
 
@@ -127,7 +136,7 @@ static struct kwrite_request *take_request(struct kafka_write *kw)
 /* Tells, once, and is done with the request. Takes `oc`. */
 static void tell(struct kafka_write *kw, struct kwrite_request **rq, struct outcome *oc)
 {
-	for (size_t i = 0; i < oc->n; i++)
+	for (size_t i = 0; i < oc->n && i < LOGGED_ITEMS_MAX; i++)
 		log_put(oc->items[i].code == OUTCOME_DONE ? LOG_INFO : LOG_WARN, "kafka_write", "request %llu: %s %s: %s: %s",
 			(unsigned long long)oc->id, wire_api_get((*rq)->codec->api)->name, oc->items[i].name, record_outcome_name(oc->items[i].code), oc->items[i].text);
 	kclient_emit(kw->kc, event_outcome(oc, clock_mono(), clock_wall()));
@@ -353,6 +362,8 @@ static void act(struct kafka_write *kw)
 
 		kconn_free(&kw->conn);
 		kw->oc = NULL;
+		if (kw->rq->what.api == REQUEST_ALTER_LOG_DIRS)
+			kpolls_disks_changed(kw->kc->polls, kw->rq->what.broker, kw->kc->now);
 		tell(kw, &kw->rq, oc);
 	}
 }

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/units.h"
 #include "core/settings/client_config.h"
+#include "core/cluster/disks.h"
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "io/clock.h"
@@ -163,6 +164,8 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ev->why);
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata);
+	if (ev->kind == EV_DISKS && ev->know == KNOW_PRESENT)
+		ev->u.disks->round_trip = as->took;
 	kpolls_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
 	if (ev->kind == EV_METADATA && !(kc->opt.asks & ASK_METADATA))
 		event_free(&ev); /* it was asked for to find the controller */

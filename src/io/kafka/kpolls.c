@@ -410,6 +410,15 @@ void kpolls_want(struct kpolls *kp, bool has_topics, bool disks_often, bool is_l
 	kp->is_looking = is_looking;
 }
 
+void kpolls_disks_changed(struct kpolls *kp, int32_t id, mono_ms now)
+{
+	struct polled_broker *br = find(kp, id);
+
+	/* A poll that is still to come shows this change, too. */
+	if (br && br->disks.wanted.ms <= br->disks.asked.ms)
+		br->disks.wanted = (mono_ms){ now.ms + kp->times.disks_changed };
+}
+
 void kpolls_quiet(struct kpolls *kp, mono_ms from)
 {
 	kp->quiet_from = from;

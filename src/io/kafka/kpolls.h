@@ -10,6 +10,7 @@
  *   reassignments            every 5 s, of the controller
  *   log dirs                 of each broker every 30 s, 10 s when wanted often; of brokers that host queued topics every 2 s for a while, then every
  *                            10 s; or as long as the last answer takes at 20 kB/s
+ *                            0.3 s after a request that changes them, but at least 5 s after the last poll
  *   settings                 of each broker every minute, and when its connection is up again
  * In a quiet cluster (kpolls_quiet) large answers come more rarely, up to 5 minutes apart: Metadata of all topics at 25 kB/s, and
  * log dirs that aren't wanted often at 50 kB/s for all brokers together.
@@ -42,6 +43,7 @@ enum kpoll { KPOLL_METADATA, KPOLL_TOPICS, KPOLL_WHO, KPOLL_QUEUED, KPOLL_REASSI
 struct kpolls_times {
 	dur_ms metadata, topics, reassigning, disks, disks_often, settings; /* between two of a kind */
 	dur_ms queued, queued_hot, disks_hot; /* Metadata of queued topics; for a while (kpolls_queued); log dirs of who hosts them, for a while */
+	dur_ms disks_changed, disks_apart; /* log dirs after a request that changes them; but so long after the last poll */
 	int64_t metadata_bytes_per_s, disks_bytes_per_s;
 	int64_t quiet_metadata_bytes_per_s, quiet_disks_bytes_per_s;
 	dur_ms quiet_most;
@@ -72,6 +74,8 @@ void kpolls_brokers(struct kpolls *kp, const int32_t *ids, size_t n, mono_ms now
 /* BROKER_NONE: none, or unknown. */
 void kpolls_controller(struct kpolls *kp, int32_t id);
 void kpolls_want(struct kpolls *kp, bool has_topics, bool disks_often, bool is_looking);
+/* A request may have changed the log dirs of this broker. */
+void kpolls_disks_changed(struct kpolls *kp, int32_t id, mono_ms now);
 /* Metadata and log dirs that were queried at `from` or later may be queried more rarely; {0}: none. */
 void kpolls_quiet(struct kpolls *kp, mono_ms from);
 /* What is watched of deletions: whether there are topics, and until when they are asked for very often; who the controller is by ZooKeeper (BROKER_NONE:

@@ -10,6 +10,7 @@ struct poll {
 	mono_ms due;       /* not before; {0}: now */
 	mono_ms asked;     /* while it is out, and of the last time */
 	mono_ms hot_until; /* what was asked before then is asked again very soon */
+	mono_ms wanted;    /* of log dirs: a report from this time or later is wanted; {0}: none */
 	bool is_host;      /* of log dirs: of a broker with queued topics */
 	dur_ms wait;       /* at least so long after `asked`, for what the last answer was */
 	size_t bytes;      /* of the last answer; 0: it was refused */

@@ -4,7 +4,7 @@
 
 const struct kpolls_times kpolls_times_usual = {
 	.metadata = 5000, .topics = 5000, .reassigning = 5000, .disks = 30000, .disks_often = 10000, .settings = 60000,
-	.queued = 5000, .queued_hot = 2000, .disks_hot = 2000,
+	.queued = 5000, .queued_hot = 2000, .disks_hot = 2000, .disks_changed = 300, .disks_apart = 5000,
 	.metadata_bytes_per_s = 100 * 1000, .disks_bytes_per_s = 20 * 1000,
 	.quiet_metadata_bytes_per_s = 25 * 1000, .quiet_disks_bytes_per_s = 50 * 1000, .quiet_most = 5 * 60 * 1000,
 	.slow = 5,
@@ -117,7 +117,7 @@ static mono_ms unhurried_due_at(const struct kpolls *kp, enum kpoll kind, const 
 	return (mono_ms){ po->asked.ms + on_grid(kp, po->asked, mono_since(po->due, po->asked) * quiet / busy, quiet) };
 }
 
-mono_ms when_due_at(const struct kpolls *kp, enum kpoll kind, const struct poll *po)
+static mono_ms regular_due_at(const struct kpolls *kp, enum kpoll kind, const struct poll *po)
 {
 	bool may_hurry = kind == KPOLL_QUEUED || (kind == KPOLL_DISKS && (kp->disks_often || po->is_host));
 	mono_ms often = { po->asked.ms + interval(kp, kind, po) };
@@ -125,6 +125,14 @@ mono_ms when_due_at(const struct kpolls *kp, enum kpoll kind, const struct poll 
 	if (!may_hurry)
 		return unhurried_due_at(kp, kind, po);
 	return po->asked.ms && often.ms < po->due.ms ? often : po->due;
+}
+
+mono_ms when_due_at(const struct kpolls *kp, enum kpoll kind, const struct poll *po)
+{
+	mono_ms regular = regular_due_at(kp, kind, po);
+	mono_ms extra = mono_latest(po->wanted, (mono_ms){ po->asked.ms + larger(kp->times.disks_apart, po->wait) });
+
+	return po->wanted.ms > po->asked.ms && extra.ms < regular.ms ? extra : regular;
 }
 
 static bool is_watched(const struct kpolls *kp)

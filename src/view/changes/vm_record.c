@@ -143,8 +143,10 @@ static void push_item(struct view *vm, const struct record *re, const struct rec
 	if (it->text == NULL || !str_starts(it->text, word)) /* "queued for deletion" has the word */
 		strbuf_printf(&out, "%s%s", word, it->text != NULL ? ": " : "");
 	strbuf_put(&out, it->text != NULL ? it->text : "");
-	if (it->kafka_error != 0)
+	if (it->kafka_error != 0 && (it->outcome != OUTCOME_DONE || !re->is_format_2))
 		strbuf_printf(&out, " (error %d)", it->kafka_error);
+	if (it->after != NULL)
+		strbuf_printf(&out, "; requested value: %s", it->after);
 	if (it->before != NULL)
 		strbuf_printf(&out, "; previous value: %s", it->before);
 	if (now != NULL)

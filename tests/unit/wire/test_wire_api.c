@@ -13,16 +13,16 @@
 
 /* What brokers offer of the APIs we speak: ApiKeys and the schema files of each. */
 static const struct wire_range kafka_1_1[] = {
-	{ 3, 0, 5 }, { 17, 0, 1 }, { 18, 0, 1 }, { 20, 0, 1 }, { 32, 0, 1 }, { 35, 0, 0 }, { 36, 0, 0 },
+	{ 3, 0, 5 }, { 17, 0, 1 }, { 18, 0, 1 }, { 20, 0, 1 }, { 32, 0, 1 }, { 34, 0, 0 }, { 35, 0, 0 }, { 36, 0, 0 },
 };
 static const struct wire_range kafka_2_5[] = {
-	{ 3, 0, 9 }, { 17, 0, 1 }, { 18, 0, 3 }, { 20, 0, 4 }, { 32, 0, 2 }, { 35, 0, 1 }, { 36, 0, 2 }, { 43, 0, 2 }, { 44, 0, 1 }, { 46, 0, 0 },
+	{ 3, 0, 9 }, { 17, 0, 1 }, { 18, 0, 3 }, { 20, 0, 4 }, { 32, 0, 2 }, { 34, 0, 1 }, { 35, 0, 1 }, { 36, 0, 2 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
 };
 static const struct wire_range kafka_2_8[] = {
-	{ 3, 0, 11 }, { 17, 0, 1 }, { 18, 0, 3 }, { 20, 0, 6 }, { 32, 0, 4 }, { 35, 0, 2 }, { 36, 0, 2 }, { 43, 0, 2 }, { 44, 0, 1 }, { 46, 0, 0 },
+	{ 3, 0, 11 }, { 17, 0, 1 }, { 18, 0, 3 }, { 20, 0, 6 }, { 32, 0, 4 }, { 34, 0, 2 }, { 35, 0, 2 }, { 36, 0, 2 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
 };
 static const struct wire_range kafka_3_9[] = {
-	{ 3, 0, 12 }, { 17, 0, 1 }, { 18, 0, 4 }, { 20, 0, 6 }, { 32, 0, 4 }, { 35, 0, 4 }, { 36, 0, 2 }, { 43, 0, 2 }, { 44, 0, 1 }, { 46, 0, 0 },
+	{ 3, 0, 12 }, { 17, 0, 1 }, { 18, 0, 4 }, { 20, 0, 6 }, { 32, 0, 4 }, { 34, 0, 2 }, { 35, 0, 4 }, { 36, 0, 2 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
 };
 
 static const struct chosen {
@@ -38,6 +38,8 @@ static const struct chosen {
 	{ WIRE_SASL_AUTHENTICATE, 0, 2, 2, 2 },
 	{ WIRE_ELECT_LEADERS, -1, 2, 2, 2 },
 	{ WIRE_ALTER_CONFIGS, -1, 1, 1, 1 },
+	{ WIRE_ALTER_LOG_DIRS, 0, 1, 2, 2 },
+	{ WIRE_ALTER_REASSIGNMENTS, -1, 0, 0, 0 },
 	{ WIRE_LIST_REASSIGNMENTS, -1, 0, 0, 0 },
 };
 
@@ -119,7 +121,8 @@ static void an_api_is_found_by_its_key(void **unused)
 static void deleting_topics_is_all_that_changes_a_cluster(void **unused)
 {
 	for (int api = 0; api < WIRE_APIS; api++)
-		assert_int_equal(wire_api_get((enum wire_api)api)->effect, api == WIRE_DELETE_TOPICS || api == WIRE_ELECT_LEADERS || api == WIRE_ALTER_CONFIGS ? WIRE_WRITES : WIRE_READS);
+		assert_int_equal(wire_api_get((enum wire_api)api)->effect, api == WIRE_DELETE_TOPICS || api == WIRE_ELECT_LEADERS || api == WIRE_ALTER_CONFIGS ||
+			api == WIRE_ALTER_LOG_DIRS || api == WIRE_ALTER_REASSIGNMENTS ? WIRE_WRITES : WIRE_READS);
 	assert_int_equal(wire_api_get(WIRE_DELETE_TOPICS)->to, WIRE_TO_CONTROLLER);
 }
 

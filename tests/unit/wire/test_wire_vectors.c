@@ -172,6 +172,19 @@ static void put_change(struct wire_writer *wr, const struct wire_change *codec, 
 		codec->encode(wr, &(struct request){ .timeout_ms = 30000, .items = two, .n = 3 });
 }
 
+static void put_moves(struct wire_writer *wr, const struct wire_change *codec)
+{
+	int32_t replicas[] = { 3, 1, 2 };
+	const struct command_item items[] = {
+		{ .topic = "orders", .partition = 0, .after = "/b", .target = { replicas, 3 } },
+		{ .topic = "orders", .partition = 1, .after = "/a" },
+		{ .topic = "orders", .partition = 7, .after = "/b", .target = { replicas, 1 } },
+		{ .topic = "t", .partition = 999999, .after = "/b" },
+	};
+
+	codec->encode(wr, &(struct request){ .timeout_ms = 30000, .items = items, .n = 4 });
+}
+
 static void put_request(struct wire_writer *wr, const struct vector *v)
 {
 	const struct wire_topic_parts *topics = strcmp(v->what, "two") == 0 ? two_topics : NULL;
@@ -191,6 +204,12 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 		break;
 	case WIRE_ELECT_LEADERS:
 		put_change(wr, &wire_elect_leaders, v->what);
+		break;
+	case WIRE_ALTER_REASSIGNMENTS:
+		put_moves(wr, &wire_alter_reassignments);
+		break;
+	case WIRE_ALTER_LOG_DIRS:
+		put_moves(wr, &wire_alter_log_dirs);
 		break;
 	case WIRE_ALTER_CONFIGS:
 		put_change(wr, &wire_alter_configs, v->what);

@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gives partitions a new list of replicas, or cancels their moves. */
+#include "check.h"
+
+#include <string.h>
+
+#include "core/change/move_commands.h"
+
+const struct command_item *command_add_reassignment(struct command *cm, const struct cluster *cl,
+	const char *topic, int32_t partition, const int32_t *replicas, size_t n)
+{
+	struct command_item it =
+		command_item_of(cm, cl, (struct replica_name){ topic, partition, BROKER_NONE });
+	const struct topic *tp = command_item_topic(&it, cl);
+	const struct partition *pt = tp != NULL ? topic_partition_find(tp, partition) : NULL;
+
+	it.before = pt != NULL ? ids_text(pt->ids, pt->n_replicas, cm->text) : NULL;
+	it.detail = "cancel the move";
+	if (n > 0) {
+		it.target =
+			(struct ids){ arena_alloc(cm->text, n * sizeof(*replicas)), (uint32_t)n };
+		memcpy(it.target.v, replicas, n * sizeof(*replicas));
+		it.detail = it.after = ids_text(replicas, n, cm->text);
+	}
+	return command_append(cm, cl, &it);
+}
+
+static bool is_original(const struct partition *pt, int32_t broker)
+{
+	return ids_has(pt->ids, pt->n_replicas, broker) &&
+		!ids_has(partition_adding(pt), pt->n_adding, broker);
+}
+
+/* The controller deletes the added replicas that a new target drops, even if only they are in sync.
+ */
+static bool drops_last_copy(
+	const struct command_item *it, const struct cluster *cl, const struct partition *pt)
+{
+	bool drops = false;
+
+	for (size_t i = 0; i < pt->n_adding; i++)
+		drops |= !ids_has(it->target.v, it->target.n, partition_adding(pt)[i]);
+	for (size_t i = 0; drops && i < pt->n_isr; i++)
+		if (cluster_broker_alive(cl, pt->isr[i]) != KNOW_ABSENT &&
+			(is_original(pt, pt->isr[i]) ||
+				ids_has(it->target.v, it->target.n, pt->isr[i])))
+			return false;
+	return drops;
+}
+
+static struct obstacle obstacle(const struct command_item *it, const struct cluster *cl,
+	const struct topic *tp, struct arena *ar)
+{
+	struct obstacle ob = obstacle_of_partition(it, tp);
+	const struct partition *pt;
+
+	if (ob.kind != NULL)
+		return ob;
+	pt = topic_partition_find(tp, it->partition);
+	if (drops_last_copy(it, cl, pt))
+		return (struct obstacle){ "no-original-in-sync",
+			"No original replica is alive and in sync, so a cancel could lose data. "
+			"Wait until an original replica is in sync." };
+	for (size_t i = 0; ob.kind == NULL && i < it->target.n; i++)
+		if (!is_original(pt, it->target.v[i]))
+			ob = obstacle_of_broker(cl, it->target.v[i], ar);
+	return ob;
+}
+
+static void check(struct check *ck)
+{
+	check_controller(ck, "move the partitions");
+	check_obstacles(ck);
+}
+
+/* The controller stores the target first, then the replicas to remove (ReplicaAssignment). */
+static const char *evidence(const struct command_item *it, const struct cluster *cl)
+{
+	const struct topic *tp = command_item_topic(it, cl);
+	const struct partition *pt = tp != NULL ? topic_partition_find(tp, it->partition) : NULL;
+
+	if (pt == NULL || tp->node.source != SOURCE_ZOOKEEPER)
+		return NULL;
+	if (it->target.n == 0)
+		return pt->flags & PT_MOVING ? NULL : "no answer, but ZooKeeper shows no move";
+	return ids_same(
+		       pt->ids, (size_t)pt->n_replicas - pt->n_removing, it->target.v, it->target.n)
+		? "no answer, but ZooKeeper shows the requested replicas"
+		: NULL;
+}
+
+static struct command_words words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	size_t n_cancels = 0;
+	const char *verb = "reassign";
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		n_cancels += cm->items[i].target.n == 0;
+	if (n_cancels > 0)
+		verb = n_cancels == cm->n_items ? "cancel the move of" : "reassign or cancel";
+	return (struct command_words){
+		.title = arena_printf(
+			ar, "Change the replicas of %s", str_counted(ar, cm->n_items, "partition")),
+		.effect = arena_printf(ar, "%s %s", verb, command_names(ar, cm)),
+		.request = "AlterPartitionReassignments to the controller",
+	};
+}
+
+const struct command_ops command_reassign_partitions = {
+	.name = "reassign-partitions",
+	.danger = DANGER_REVERSIBLE,
+	.api = REQUEST_ALTER_REASSIGNMENTS,
+	.group = 5000,
+	.key = "R",
+	.view = "moves",
+	.noun = "partition",
+	.done = "submitted",
+	.done_long = "submitted",
+	.check = check,
+	.words = words,
+	.obstacle = obstacle,
+	.evidence = evidence,
+};

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Sets or deletes the rates of brokers, and edits the follower lists of topics.
+ *
+ * A list is merged here and set as a whole. APPEND is no option: for a topic without the key, Kafka
+ * 2.5 fails, and 2.6 to 3.3 store ",0:1", which throttles nothing.
+ */
+#include "check.h"
+
+#include <string.h>
+
+#include "core/change/move_commands.h"
+#include "core/throttles/throttle_advice.h"
+
+/* False: the config of the item's broker or topic is unknown. */
+static bool read_value(const struct command_item *it, const struct cluster *cl, const char **value)
+{
+	const struct topic *tp = command_item_topic(it, cl);
+	const struct broker *br = cluster_broker_find(cl, it->broker);
+
+	*value = NULL;
+	if ((tp == NULL && br == NULL) || !fact_is_known(tp ? &tp->config_fact : &br->config_fact))
+		return false;
+	*value = zk_config_find(tp ? &tp->config : &br->config, it->setting);
+	return true;
+}
+
+static const char *evidence(const struct command_item *it, const struct cluster *cl)
+{
+	const char *value;
+
+	return read_value(it, cl, &value) && str_same(value, it->after)
+		? "no answer, but ZooKeeper shows the change"
+		: NULL;
+}
+
+static struct command_item setting_item(struct command *cm, const struct cluster *cl,
+	const char *topic, int32_t broker, enum throttle_setting setting)
+{
+	struct command_item it =
+		command_item_of(cm, cl, (struct replica_name){ topic, PARTITION_NONE, broker });
+	const char *value;
+
+	it.setting = throttle_setting_name(setting);
+	it.name = broker != BROKER_NONE ? arena_printf(cm->text, "broker %d %s", broker, it.setting)
+					: arena_printf(cm->text, "topic %s %s", topic, it.setting);
+	if (read_value(&it, cl, &value) && value != NULL)
+		it.before = arena_strdup(cm->text, value);
+	return it;
+}
+
+static const char *limit_text(const struct command_item *it, const char *value, struct arena *ar)
+{
+	const struct throttle to = { .topic = *it->topic ? it->topic : NULL, .value = value };
+
+	return value != NULL ? throttle_limit_text(&to, ar) : "not set";
+}
+
+static const struct command_item *append(
+	struct command *cm, const struct cluster *cl, struct command_item *it)
+{
+	it->detail = arena_printf(cm->text, "%s -> %s", limit_text(it, it->before, cm->text),
+		limit_text(it, it->after, cm->text));
+	if (it->reason == NULL && evidence(it, cl) != NULL)
+		command_leave_out(it, ITEM_NOT_NEEDED, "not-needed", NULL);
+	return command_append(cm, cl, it);
+}
+
+const struct command_item *command_add_rate(struct command *cm, const struct cluster *cl,
+	int32_t broker, enum throttle_setting setting, const char *value)
+{
+	struct command_item it = setting_item(cm, cl, "", broker, setting);
+
+	it.after = value != NULL ? arena_strdup(cm->text, value) : NULL;
+	return append(cm, cl, &it);
+}
+
+const struct command_item *command_add_followers(struct command *cm, const struct cluster *cl,
+	const char *topic, const struct follower_edit *edit)
+{
+	struct command_item it = setting_item(cm, cl, topic, BROKER_NONE, THROTTLE_FOLLOWER_LIST);
+
+	it.after = it.before;
+	if (!throttle_list_edit(&it.after, edit, cm->text))
+		command_leave_out(&it, ITEM_EXCLUDED, "invalid-list",
+			"The topic's follower.replication.throttled.replicas is not a list of "
+			"partition:broker. Correct or delete it with kafka-configs.");
+	else if (it.after != it.before && it.after != NULL && strlen(it.after) > INT16_MAX)
+		command_leave_out(&it, ITEM_EXCLUDED, "invalid-list",
+			"The topic's list of throttled replicas would be longer than Kafka allows. "
+			"Move fewer partitions at once.");
+	return append(cm, cl, &it);
+}
+
+static struct obstacle obstacle(const struct command_item *it, const struct cluster *cl,
+	const struct topic *tp, struct arena *ar)
+{
+	struct obstacle ob = { 0 };
+	const char *value;
+
+	if (it->broker != BROKER_NONE)
+		ob = obstacle_of_broker(cl, it->broker, ar);
+	else if (tp == NULL)
+		ob = (struct obstacle){ "topic-changed", "The topic no longer exists." };
+	if (ob.kind != NULL)
+		return ob;
+	if (!read_value(it, cl, &value))
+		return (struct obstacle){ "unread",
+			"Can't read the current value from ZooKeeper." };
+	if (!str_same(value, it->before))
+		return (struct obstacle){ "throttle-changed",
+			"The throttle has just changed. kafops leaves it as it is." };
+	return ob;
+}
+
+static struct command_words words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	const char *count = str_counted(ar, cm->n_items, "throttle");
+
+	return (struct command_words){
+		.title = arena_printf(ar, "Change %s", count),
+		.effect = arena_printf(ar, "change %s", count),
+		.request = "IncrementalAlterConfigs to each broker for its rates, then to the "
+			   "controller for the topics",
+		.how = "All throttled moves of a broker share its rate. The settings stay after "
+		       "the moves have ended. The journal keeps the previous values.",
+	};
+}
+
+const struct command_ops command_set_throttles = {
+	.name = "set-throttles",
+	.danger = DANGER_REVERSIBLE,
+	.api = REQUEST_ALTER_CONFIGS,
+	.group = 1000,
+	.is_per_broker = true,
+	.can_deselect = true,
+	.key = "t",
+	.view = "throttles",
+	.noun = "throttle",
+	.done = "changed",
+	.done_long = "changed",
+	.check = check_obstacles,
+	.words = words,
+	.obstacle = obstacle,
+	.evidence = evidence,
+};
