@@ -65,6 +65,8 @@ void session_changes_clear(struct session *ss);
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks);
 /* Nobody looks until the next session_want: brokers are asked nothing. */
 void session_look_away(struct session *ss);
+/* While a run is driven, brokers are queried for their log dirs, whatever is on view. */
+void session_follow_moves(struct session *ss, bool follows);
 /* Connects to brokers again at once, also where a refused login is waited for. */
 void session_reconnect(struct session *ss);
 

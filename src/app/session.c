@@ -86,8 +86,10 @@ void session_changes_clear(struct session *ss)
 
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks)
 {
-	uint64_t hash = hash_int(HASH_START, asks);
+	uint64_t hash;
 
+	asks |= ss->live.follows_moves ? ASK_DISKS : 0;
+	hash = hash_int(HASH_START, asks);
 	for (size_t i = 0; i < n; i++)
 		hash = hash_text(hash, topics[i]);
 	if (hash == ss->live.wanted)
@@ -99,8 +101,21 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 		kclient_want(ss->live.kafka, topics, n, asks, true);
 }
 
+void session_follow_moves(struct session *ss, bool follows)
+{
+	bool begins = follows && !ss->live.follows_moves;
+
+	ss->live.follows_moves = follows;
+	if (begins)
+		session_want(ss, NULL, 0, 0);
+}
+
 void session_look_away(struct session *ss)
 {
+	if (ss->live.follows_moves) {
+		session_want(ss, NULL, 0, 0);
+		return;
+	}
 	if (ss->live.kafka != NULL && ss->live.wanted != 0)
 		kclient_want(ss->live.kafka, NULL, 0, 0, false);
 	ss->live.wanted = 0;

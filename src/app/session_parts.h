@@ -50,6 +50,7 @@ struct live {
 	bool is_begun;           /* the first of them is with the model in part */
 	uint64_t sent_brokers;   /* hash of the last kclient_brokers; 0: none yet */
 	uint64_t wanted;         /* hash of the last session_want; 0: none is in force */
+	bool follows_moves;
 	bool has_sent_queue;
 	bool by_bootstrap;       /* brokers are those that the bootstrap servers name */
 };

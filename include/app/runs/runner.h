@@ -28,9 +28,16 @@ const struct run_entry *runner_find(struct runner *rn, const char *name, struct 
 const struct run_entry *runner_start(struct runner *rn, struct run *run, struct err *err);
 /* Fails, and names the holder, if another process drives the run. */
 bool runner_resume(struct runner *rn, const char *id, struct err *err);
-/* Passes the order to the process that drives the run. If none does, this process takes over. */
-bool runner_order(struct runner *rn, const char *id, const struct run_order *order, struct err *err);
+/*
+ * Passes the order to the process that drives the run. If none does, this process takes over, but
+ * only ORDER_CONTINUE lets it start more partitions.
+ */
+bool runner_order(
+	struct runner *rn, const char *id, const struct run_order *order, struct err *err);
 /* Cancels the moves of these partitions (NULL: all): through their runs, or else by a new run. */
 bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err *err);
+/* Stores the text next to the run file. Returns the path, which is valid as long as the entry. */
+const char *runner_save_report(
+	struct runner *rn, const char *id, const struct strbuf *text, struct err *err);
 
 #endif

@@ -11,13 +11,15 @@ struct run_entry {
 	enum run_holder { HELD_BY_NONE, HELD_BY_US, HELD_BY_OTHER } held;
 	const char *holder;                 /* "process 4711 on ops1"; NULL: none */
 	const struct driver_status *status; /* NULL unless this process drives or drove the run */
-	bool has_orders;                    /* that the holder hasn't taken yet */
-	const char *error; /* why this process can't read or drive the run; NULL: it can */
+	bool has_orders;     /* from this process, which the holder hasn't carried out yet */
+	const char *refusal; /* why the holder refused our last order; NULL: it didn't */
+	const char *error;   /* why this process can't read or drive the run; NULL: it can */
 };
 
 struct run_list {
 	struct run_entry *v; /* open runs first, then the latest that have ended */
 	size_t n;
+	const char *error; /* why the runs folder can't be read; NULL: it can */
 };
 
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */
