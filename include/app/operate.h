@@ -23,6 +23,10 @@ struct operate {
 
 	struct session *ss;
 	const struct policy *po;
+	struct gate_options gate_options;
+	struct gate *run_gate; /* for the requests of runs; NULL: none */
+	bool (*run_may_send)(void *ctx, struct err *err);
+	void *run_ctx;
 	struct record_who who;
 	struct err no_journal;
 	struct appraisal ap;
@@ -40,5 +44,11 @@ bool operate_begin(struct operate *op, struct command *cm, dur_ms appraise_ms);
 bool operate_is_appraising(const struct operate *op);
 /* gate_update. Also ends an appraisal that is late or no longer needed. */
 enum gate_verdict operate_update(struct operate *op, const struct changes *ch);
+
+/* Makes `run_gate`, which asks `may_send` before each request. The caller frees it. */
+void operate_open_run_gate(
+	struct operate *op, bool (*may_send)(void *ctx, struct err *err), void *ctx);
+/* Notes in the journal that a resumed run takes care of its intents without an outcome. */
+void operate_close_intents(struct operate *op, const char *run);
 
 #endif

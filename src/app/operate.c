@@ -6,6 +6,8 @@
 
 #include "app/audit.h"
 #include "app/session.h"
+#include "base/mem.h"
+#include "core/cluster/outcome.h"
 #include "io/files/journal.h"
 #include "io/who.h"
 
@@ -36,7 +38,10 @@ static void on_outcome(void *ctx, const struct outcome *oc)
 {
 	struct operate *op = ctx;
 
-	op->has_news |= gate_outcome(op->gate, oc);
+	if (op->run_gate != NULL && change_running(gate_change(op->run_gate)) == oc->id)
+		gate_outcome(op->run_gate, oc);
+	else
+		op->has_news |= gate_outcome(op->gate, oc);
 }
 
 void operate_init(struct operate *op, const struct options *opt, struct session *ss)
@@ -57,6 +62,7 @@ void operate_init(struct operate *op, const struct options *opt, struct session 
 	gate.zookeeper = session_zookeeper(ss)[0] != '\0' ? session_zookeeper(ss) : NULL;
 	if (getrandom(&gate.seed, sizeof(gate.seed), GRND_NONBLOCK) != sizeof(gate.seed))
 		gate.seed = (uint64_t)op->who.pid;
+	op->gate_options = gate;
 	op->gate = gate_new(&gate);
 	op->change = gate_change(op->gate);
 	session_on_outcome(ss, on_outcome, op);
@@ -133,4 +139,56 @@ enum gate_verdict operate_update(struct operate *op, const struct changes *ch)
 		op->ap_gen++;
 	}
 	return gate_update(op->gate, ch);
+}
+
+static bool run_may_send(void *ctx, struct err *err)
+{
+	struct operate *op = ctx;
+
+	return op->run_may_send(op->run_ctx, err);
+}
+
+void operate_open_run_gate(
+	struct operate *op, bool (*may_send)(void *ctx, struct err *err), void *ctx)
+{
+	struct gate_options gate = op->gate_options;
+
+	gate.may_send = run_may_send;
+	gate.seed ^= 1 << 19; /* an id has 20 bits of the seed, so the gates never share one */
+	op->run_may_send = may_send;
+	op->run_ctx = ctx;
+	op->run_gate = gate_new(&gate);
+}
+
+static void close_intent(struct operate *op, const struct record *intent)
+{
+	struct record note = *intent;
+
+	note.phase = RECORD_NOTE;
+	note.at = session_now(op->ss);
+	note.who = op->who;
+	note.text = "The run was resumed. It reads the outcome from the cluster.";
+	note.items = mem_array(intent->n_items, sizeof(*note.items));
+	note.n_items = note.n_findings = 0;
+	for (size_t i = 0; i < intent->n_items; i++) {
+		if (intent->items[i].outcome == RECORD_NO_OUTCOME) {
+			note.items[note.n_items] = intent->items[i];
+			note.items[note.n_items++].outcome = OUTCOME_UNKNOWN;
+		}
+		if (note.n_items == RECORD_PART_MAX || (note.n_items && i + 1 == intent->n_items)) {
+			write_record(op, &note, NULL); /* on failure, the intent stays open */
+			note.n_items = 0;
+		}
+	}
+	mem_free(&note.items);
+}
+
+void operate_close_intents(struct operate *op, const char *run)
+{
+	const struct intents *open = audit_index(op->journal, NULL);
+
+	for (size_t i = 0; open != NULL && i < open->n; i++)
+		if (str_same(open->v[i]->run, run) &&
+			str_same(open->v[i]->cluster_id, session_cluster(op->ss)->cluster_id))
+			close_intent(op, open->v[i]);
 }

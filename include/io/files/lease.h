@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A lock file that names its holder, and that works between hosts. It is free as soon as a holder
+ * on this host has exited, or when a holder elsewhere hasn't renewed it for LEASE_EXPIRY_MS.
+ * Thread: any.
+ */
+#ifndef IO_FILES_LEASE_H
+#define IO_FILES_LEASE_H
+
+#include "base/err.h"
+
+enum { LEASE_RENEW_MS = 10000, LEASE_EXPIRY_MS = 60000, LEASE_HOLDER_MAX = 100 };
+
+/*
+ * With `expires_here`, a stopped process on this host loses the lease like one on another host.
+ * ERR_REFUSED: the lease is held, and the text is only the holder: "process 4711 on ops1".
+ */
+struct lease *lease_take(const char *path, bool expires_here, struct err *err);
+/* Call it right before each act that the lease protects. False: the lease is lost. */
+bool lease_renew(const struct lease *lease, struct err *err);
+void lease_release(struct lease **pp);
+/* Writes nothing. Sets `holder` to "" if the lease is free. */
+void lease_holder(const char *path, char holder[LEASE_HOLDER_MAX]);
+
+#endif

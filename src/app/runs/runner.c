@@ -1,0 +1,267 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The calls of console and batch, and the runner's timers. */
+#include "runner_parts.h"
+
+#include <string.h>
+
+#include "core/run/run_check.h"
+
+enum { SCAN_MS = 1000, ORDER_POLL_MS = 100 };
+
+struct runner *runner_new(const struct options *opt, struct operate *op, const struct growth *gr)
+{
+	struct runner rn = { .opt = opt, .op = op, .growth = gr };
+
+	return mem_dup(&rn, sizeof(rn));
+}
+
+static void leave_cluster(struct runner *rn)
+{
+	turn_abandon(rn);
+	for (size_t i = 0; i < rn->n_slots; i++)
+		hold_release(rn, rn->slots[i]);
+	folder_close(rn);
+}
+
+void runner_free(struct runner **pp)
+{
+	struct runner *rn = *pp;
+
+	if (rn == NULL)
+		return;
+	leave_cluster(rn);
+	session_follow_moves(rn->op->ss, false);
+	mem_free(&rn->list.v);
+	mem_free(&rn->others);
+	mem_free(pp);
+}
+
+static bool has_folder(struct runner *rn, struct err *err)
+{
+	const char *id = session_cluster(rn->op->ss)->cluster_id;
+
+	if (session_replay(rn->op->ss).is_replay)
+		return err_set(err, ERR_REFUSED, "read-only: this is a recording");
+	if (id != NULL && !str_same(id, rn->cluster_id)) {
+		leave_cluster(rn);
+		folder_open(rn, id);
+		operate_open_run_gate(rn->op, turn_may_send, rn);
+		if (rn->folder != NULL) /* a batch command prints the first list */
+			folder_scan(rn, rn->opt->command != NULL);
+	}
+	if (rn->cluster_id == NULL)
+		return err_set(err, ERR_NOT_FOUND,
+			"runs are stored by cluster id, and the id is unknown. "
+			"Check that kafops can read /cluster/id in ZooKeeper");
+	return rn->folder != NULL || err_set(err, rn->error.code, "%s", rn->error.text);
+}
+
+static bool may_operate(struct runner *rn, struct err *err)
+{
+	if (!has_folder(rn, err))
+		return false;
+	if (!rn->opt->policy.operate || session_port(rn->op->ss) == NULL)
+		return err_set(err, ERR_REFUSED, "read-only: start with --operate");
+	return rn->op->no_journal.code == ERR_NONE ||
+		err_set(err, ERR_REFUSED, "%s", rn->op->no_journal.text);
+}
+
+/* ---- turns of the loop ---- */
+
+static bool needs_polls(const struct run_slot *slot)
+{
+	return slot->lease != NULL || slot->n_sent > 0 || slot->io != NULL;
+}
+
+static void poll_slot(struct runner *rn, struct run_slot *slot)
+{
+	slot_finish_io(rn, slot, false);
+	orders_poll(rn, slot);
+	if (slot->lease != NULL && slot->renewed.ms <= runner_after(rn, -LEASE_RENEW_MS).ms) {
+		slot->renewed = runner_after(rn, 0);
+		lease_renew(slot->lease, NULL); /* the next turn or request acts on a loss */
+	}
+}
+
+bool runner_update(struct runner *rn, const struct changes *ch)
+{
+	if (has_folder(rn, NULL)) {
+		if (runner_until(rn, rn->next_scan) == 0) {
+			rn->next_scan = runner_after(rn, SCAN_MS);
+			folder_scan(rn, false);
+		}
+		if (runner_until(rn, rn->next_poll) == 0) {
+			rn->next_poll = runner_after(rn, ORDER_POLL_MS);
+			for (size_t i = 0; i < rn->n_slots; i++)
+				poll_slot(rn, rn->slots[i]);
+		}
+		turn_update(rn, ch);
+	}
+	if (!rn->has_news)
+		return false;
+	session_follow_moves(rn->op->ss, runner_is_busy(rn));
+	folder_publish(rn, NULL);
+	rn->has_news = false;
+	return true;
+}
+
+dur_ms runner_wait(const struct runner *rn)
+{
+	mono_ms next = rn->next_scan;
+
+	if (rn->folder == NULL)
+		return -1;
+	for (size_t i = 0; i < rn->n_slots; i++)
+		if (needs_polls(rn->slots[i]))
+			next = mono_earliest(next, rn->next_poll);
+	return rn->has_news ? 0 : dur_sooner(runner_until(rn, next), turn_wait(rn));
+}
+
+const struct run_list *runner_list(const struct runner *rn)
+{
+	return &rn->list;
+}
+
+bool runner_is_busy(const struct runner *rn)
+{
+	for (size_t i = 0; i < rn->n_slots; i++)
+		if (rn->slots[i]->lease != NULL)
+			return true;
+	return false;
+}
+
+/* ---- what the operator asks for ---- */
+
+const struct run_entry *runner_find(struct runner *rn, const char *name, struct err *err)
+{
+	return folder_publish(rn, has_folder(rn, err) ? slot_named(rn, name, err) : NULL);
+}
+
+const struct run_entry *runner_start(struct runner *rn, struct run *run, struct err *err)
+{
+	if (may_operate(rn, err))
+		return folder_publish(rn, hold_new(rn, run, err));
+	run_free(&run);
+	return folder_publish(rn, NULL);
+}
+
+bool runner_resume(struct runner *rn, const char *id, struct err *err)
+{
+	struct run_slot *slot = may_operate(rn, err) ? slot_named(rn, id, err) : NULL;
+	bool is_ok = slot != NULL && hold_take(rn, slot, err);
+
+	if (is_ok)
+		orders_poll(rn, slot);
+	if (is_ok && slot->run->mode == RUN_STOPPING)
+		is_ok = orders_give(
+			rn, slot, &(struct run_order){ .verb = ORDER_CONTINUE }, 1, err);
+	folder_publish(rn, NULL);
+	return is_ok;
+}
+
+bool runner_order(struct runner *rn, const char *id, const struct run_order *order, struct err *err)
+{
+	/* The topic may belong to the run, which a takeover reads again. */
+	struct run_order copy = { order->verb, order->rate, mem_strdup_or_null(order->topic),
+		order->partition };
+	struct run_slot *slot = may_operate(rn, err) ? slot_named(rn, id, err) : NULL;
+	bool is_ok = slot != NULL && orders_give(rn, slot, &copy, 1, err);
+
+	mem_free(&copy.topic);
+	folder_publish(rn, NULL);
+	return is_ok;
+}
+
+static bool cancel_in_run(
+	struct runner *rn, struct run_slot *slot, const struct plan *wanted, struct err *err)
+{
+	struct run_order *orders = mem_array(wanted->n + 1, sizeof(*orders));
+	bool is_all = true, is_ok;
+	size_t n = 0;
+
+	for (size_t i = 0; i < slot->run->n_parts; i++) {
+		const struct run_part *part = &slot->run->parts[i];
+		const struct plan_entry *entry =
+			plan_find(wanted, part->target.topic, part->target.partition);
+
+		if (part->state < PART_DONE && entry == NULL)
+			is_all = false;
+		else if (part->state < PART_DONE)
+			orders[n++] = (struct run_order){ ORDER_CANCEL, 0, entry->topic,
+				entry->partition };
+	}
+	if (is_all)
+		orders[0].topic = NULL;
+	slot->is_pinned |= n > 0;
+	is_ok = n == 0 || orders_give(rn, slot, orders, is_all ? 1 : n, err);
+	mem_free(&orders);
+	return is_ok;
+}
+
+/* A run for the moves that no open run has started. */
+static struct run *cancel_of_others(
+	const struct run_list *list, const struct plan *wanted, const struct run_facts *fa)
+{
+	struct plan *others = plan_new();
+	struct run *run;
+
+	for (size_t i = 0; i < wanted->n; i++) {
+		const struct plan_entry *entry = &wanted->v[i];
+		const struct run_entry *by = run_list_owner(list, entry->topic, entry->partition);
+
+		if (!by || run_find(by->run, entry->topic, entry->partition)->state == PART_WAITING)
+			plan_append(others, entry);
+	}
+	run = run_new_cancel(others, fa->cl, fa->now);
+	plan_free(&others);
+	return run;
+}
+
+static bool cancel(struct runner *rn, const struct plan *partitions, struct err *err)
+{
+	struct run_facts fa = turn_facts(rn, NULL);
+	struct plan *wanted = run_check_cancel(partitions, &fa);
+	struct run *run = cancel_of_others(&rn->list, wanted, &fa);
+	bool is_ok = true;
+
+	for (size_t i = 0; i < rn->n_slots; i++)
+		if (slot_is_open(rn->slots[i]))
+			is_ok &= cancel_in_run(rn, rn->slots[i], wanted, err);
+	if (run->n_parts > 0)
+		is_ok &= hold_new(rn, run, err) != NULL;
+	else
+		run_free(&run);
+	plan_free(&wanted);
+	return is_ok;
+}
+
+bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err *err)
+{
+	bool is_ok = may_operate(rn, err);
+
+	if (is_ok) {
+		folder_scan(rn, true);
+		folder_publish(rn, NULL);
+		is_ok = cancel(rn, partitions, err);
+	}
+	folder_publish(rn, NULL);
+	return is_ok;
+}
+
+const char *runner_save_report(
+	struct runner *rn, const char *id, const struct strbuf *text, struct err *err)
+{
+	struct run_slot *slot = folder_find(rn, id);
+	char path[PATH_MAX];
+	size_t stem;
+
+	if (slot == NULL) {
+		err_set(err, ERR_NOT_FOUND, "run %s no longer exists", id);
+		return NULL;
+	}
+	stem = strlen(slot->path) - (str_ends(slot->path, ".json") ? strlen(".json") : 0);
+	str_printf(path, sizeof(path), "%.*s.report.txt", (int)stem, slot->path);
+	if (slot->report_path == NULL)
+		slot->report_path = mem_strdup(path);
+	return teamfile_save(path, text, err) ? slot->report_path : NULL;
+}

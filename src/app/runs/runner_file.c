@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads and saves a run file. A large file gets a thread, so that keys are answered meanwhile. */
+#include "runner_parts.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "base/thread.h"
+
+enum { HEAD_BYTES = 4096, LARGE_BYTES = 256 * 1024, FILE_MAX_BYTES = 256 * 1024 * 1024 };
+
+struct run_io {
+	struct thread *thread;
+	const struct run_slot *slot; /* the thread reads only its id, path and lease */
+	const char *cluster_id;      /* NULL: saving */
+	struct strbuf text;
+	uint64_t gen;
+	struct run *run;
+	struct file_stamp stamp;
+	struct err err;
+};
+
+const char *slot_path(const struct run_slot *slot, const char *name, char out[PATH_MAX])
+{
+	str_printf(out, PATH_MAX, "%s.d%s%s", slot->path, name ? "/" : "", name ? name : "");
+	return out;
+}
+
+struct run *runfile_read(const char *path, const char *cluster_id, struct err *err)
+{
+	const char *slash = strrchr(path, '/');
+	struct run *run = NULL;
+	struct strbuf text;
+
+	strbuf_init(&text);
+	if (teamfile_read(path, FILE_MAX_BYTES, &text, err)) {
+		run = run_read(text.s, text.len, err);
+		if (run == NULL)
+			err_wrap(err, "can't read %s", slash ? slash + 1 : path);
+	}
+	strbuf_fini(&text);
+	if (run != NULL && !str_same(run->cluster_id, cluster_id)) {
+		err_set(err, ERR_REFUSED,
+			"run %s belongs to cluster %s, but this is cluster %s. "
+			"Connect to the cluster of the run",
+			run->id, run->cluster_id ? run->cluster_id : "unknown", cluster_id);
+		run_free(&run);
+	}
+	return run;
+}
+
+bool runfile_has_ended(const char *path)
+{
+	static const char key[] = "\"ended_at\":";
+	const char *value = NULL;
+	bool has_ended = false;
+	struct strbuf head;
+
+	strbuf_init(&head);
+	if (teamfile_read(path, HEAD_BYTES, &head, NULL))
+		value = strstr(head.s, key);
+	/* After a second brace, the key may be that of a partition. */
+	if (value != NULL && memrchr(head.s, '{', (size_t)(value - head.s)) == head.s) {
+		value += strlen(key);
+		has_ended = strspn(value + strspn(value, " \""), "123456789") > 0;
+	}
+	strbuf_fini(&head);
+	return has_ended;
+}
+
+static void load(void *arg)
+{
+	struct run_io *io = arg;
+
+	io->run = runfile_read(io->slot->path, io->cluster_id, &io->err);
+	if (io->run == NULL || str_same(io->run->id, io->slot->id))
+		return;
+	err_set(&io->err, ERR_FORMAT, "%s.json is a copy of run %s. Move it out of the runs folder",
+		io->slot->id, io->run->id);
+	run_free(&io->run);
+}
+
+/* A process that takes over removes our temporary file. So we can never overwrite its version. */
+static void save(void *arg)
+{
+	struct run_io *io = arg;
+	char name[32], temporary[PATH_MAX];
+
+	str_printf(name, sizeof(name), "%ld.new", (long)getpid());
+	if (!teamfile_write(slot_path(io->slot, name, temporary), &io->text, &io->err))
+		return;
+	if (!lease_renew(io->slot->lease, &io->err))
+		unlink(temporary);
+	else if (teamfile_rename(temporary, io->slot->path, &io->err))
+		io->stamp = teamfile_stamp(io->slot->path);
+}
+
+static struct run_io *io_new(struct run_slot *slot)
+{
+	slot->io = mem_zalloc(sizeof(*slot->io));
+	slot->io->slot = slot;
+	strbuf_init(&slot->io->text);
+	return slot->io;
+}
+
+static void io_start(struct run_io *io, void (*work)(void *arg), size_t size)
+{
+	io->thread = size > LARGE_BYTES ? thread_start(work, io) : NULL;
+	if (io->thread == NULL)
+		work(io);
+}
+
+void slot_load(struct runner *rn, struct run_slot *slot)
+{
+	struct run_io *io;
+
+	slot_finish_io(rn, slot, true);
+	io = io_new(slot);
+	io->cluster_id = rn->cluster_id;
+	io->stamp = teamfile_stamp(slot->path);
+	io_start(io, load, (size_t)io->stamp.size);
+}
+
+void slot_save(struct runner *rn, struct run_slot *slot)
+{
+	struct run_io *io;
+
+	slot_finish_io(rn, slot, true);
+	if (slot->saved_gen == slot->run->gen)
+		return;
+	io = io_new(slot);
+	io->gen = slot->run->gen;
+	run_write(slot->run, &io->text);
+	io_start(io, save, io->text.len);
+}
+
+bool slot_finish_io(struct runner *rn, struct run_slot *slot, bool waits)
+{
+	struct run_io *io = slot->io;
+
+	if (io == NULL)
+		return true;
+	if (io->thread != NULL && !waits && !thread_is_done(io->thread))
+		return false;
+	if (io->thread != NULL)
+		thread_join(&io->thread);
+	slot->error = io->err;
+	slot->stamp = io->stamp;
+	if (io->cluster_id != NULL) {
+		driver_free(&slot->driver);
+		run_free(&slot->run);
+		slot->run = io->run;
+		slot->has_ended |= slot->run != NULL && !slot_is_open(slot);
+	} else if (io->err.code == ERR_NONE) {
+		slot->saved_gen = io->gen;
+	} else if (slot->driver != NULL) {
+		err_wrap(&slot->error, "nothing is sent until the run file can be saved");
+	}
+	strbuf_fini(&io->text);
+	mem_free(&slot->io);
+	rn->has_news = true;
+	return true;
+}
+
+bool slot_save_now(struct runner *rn, struct run_slot *slot)
+{
+	slot_save(rn, slot);
+	slot_finish_io(rn, slot, true);
+	return slot->saved_gen == slot->run->gen;
+}

@@ -1,0 +1,267 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps a slot for each file in the cluster's runs folder, and makes the list of runs. */
+#include "runner_parts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "io/clock.h"
+#include "io/files/state_dir.h"
+#include "io/files/userfile.h"
+
+/* So many ended runs are listed. After the first, they must also fit into ENDED_BYTES. */
+enum { ENDED_LISTED = 5, ENDED_BYTES = 2 * 1024 * 1024 };
+/* Two changes within one tick of the file system's clock give a folder the same stamp. */
+enum { STAMP_TICK_MS = 2000 };
+
+void folder_open(struct runner *rn, const char *cluster_id)
+{
+	char root[USERFILE_PATH_MAX];
+	struct strbuf path;
+
+	rn->cluster_id = mem_strdup(cluster_id);
+	rn->has_news = true;
+	err_init(&rn->error);
+	if (rn->opt->runs_dir != NULL ? !userfile_path(rn->opt->runs_dir, root, &rn->error)
+				      : !state_dir_path(root, sizeof(root), "runs", &rn->error)) {
+		err_wrap(&rn->error, "can't find the runs folder");
+		return;
+	}
+	strbuf_init(&path);
+	strbuf_printf(&path, "%s/", root);
+	state_dir_put_id(&path, cluster_id);
+	rn->root = mem_strdup(root);
+	rn->folder = mem_strdup(path.s);
+	strbuf_fini(&path);
+}
+
+void folder_close(struct runner *rn)
+{
+	while (rn->n_slots > 0)
+		folder_remove(rn, rn->slots[rn->n_slots - 1]);
+	mem_free(&rn->slots);
+	mem_free(&rn->cluster_id);
+	mem_free(&rn->root);
+	mem_free(&rn->folder);
+}
+
+bool folder_make(const struct runner *rn, struct err *err)
+{
+	return (state_dir_make(rn->root, err) || err_wrap(err, "can't create the runs folder")) &&
+		teamfile_make_folder(rn->folder, err);
+}
+
+/* ---- slots ---- */
+
+static size_t place_of(const struct runner *rn, const char *id)
+{
+	return lower_bound(i, rn->n_slots, strcmp(rn->slots[i]->id, id) < 0);
+}
+
+struct run_slot *folder_find(const struct runner *rn, const char *id)
+{
+	size_t at = place_of(rn, id);
+
+	return at < rn->n_slots && str_same(rn->slots[at]->id, id) ? rn->slots[at] : NULL;
+}
+
+struct run_slot *folder_add(struct runner *rn, const char *id, const char *path)
+{
+	struct run_slot *slot = mem_zalloc(sizeof(*slot));
+	size_t at = place_of(rn, id);
+	char usual[PATH_MAX];
+
+	str_printf(usual, sizeof(usual), "%s/%s.json", rn->folder, id);
+	slot->id = mem_strdup(id);
+	slot->path = mem_strdup(path != NULL ? path : usual);
+	array_insert(rn->slots, rn->n_slots, at);
+	rn->slots[at] = slot;
+	return slot;
+}
+
+void folder_remove(struct runner *rn, struct run_slot *slot)
+{
+	size_t at = place_of(rn, slot->id);
+
+	slot_finish_io(rn, slot, true);
+	array_remove(rn->slots, rn->n_slots, at);
+	driver_free(&slot->driver);
+	run_free(&slot->run);
+	while (slot->n_sent > 0)
+		mem_free(&slot->sent[--slot->n_sent]);
+	mem_free(&slot->sent);
+	mem_free(&slot->id);
+	mem_free(&slot->path);
+	mem_free(&slot->report_path);
+	mem_free(&slot);
+	rn->has_news = true;
+}
+
+/* ---- scans ---- */
+
+static bool is_same(struct file_stamp a, struct file_stamp b)
+{
+	return memcmp(&a, &b, sizeof(a)) == 0;
+}
+
+void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits)
+{
+	char path[PATH_MAX], holder[LEASE_HOLDER_MAX];
+	struct file_stamp stamp;
+
+	if (slot->lease != NULL || !slot_finish_io(rn, slot, waits))
+		return;
+	/* The lock first: if it is free, the file is the holder's last version. */
+	lease_holder(slot_path(slot, "lock", path), holder);
+	rn->has_news |= !str_same(holder, slot->holder);
+	memcpy(slot->holder, holder, sizeof(holder));
+	stamp = teamfile_stamp(slot->path);
+	if (is_same(stamp, slot->stamp))
+		return;
+	rn->has_news = true;
+	rn->turn.settled = runner_after(rn, RUNNER_SETTLE_MS);
+	slot->stamp = stamp;
+	slot->has_ended = runfile_has_ended(slot->path);
+	if (!slot->has_ended || slot->run != NULL || slot->is_pinned)
+		slot_load(rn, slot);
+	else
+		err_init(&slot->error);
+	slot_finish_io(rn, slot, waits);
+}
+
+static void read_names(struct runner *rn)
+{
+	struct strset names = { 0 };
+	struct err err = { 0 };
+
+	teamfile_list(rn->folder, ".json", &names, &err);
+	rn->has_news |= !str_same(err.text, rn->error.text);
+	rn->error = err;
+	for (size_t i = rn->n_slots; i-- > 0;) {
+		struct run_slot *slot = rn->slots[i];
+
+		if (!slot->is_pinned && !strset_has(&names, strrchr(slot->path, '/') + 1))
+			folder_remove(rn, slot);
+	}
+	for (size_t i = 0; i < names.n; i++) {
+		*strrchr(names.v[i], '.') = '\0';
+		if (folder_find(rn, names.v[i]) == NULL)
+			folder_add(rn, names.v[i], NULL);
+	}
+	strset_fini(&names);
+}
+
+static int newest_file_first(const void *a, const void *b)
+{
+	const struct run_slot *x = *(struct run_slot *const *)a, *y = *(struct run_slot *const *)b;
+
+	if (x->stamp.modified_ns == y->stamp.modified_ns)
+		return strcmp(y->id, x->id);
+	return x->stamp.modified_ns < y->stamp.modified_ns ? 1 : -1;
+}
+
+/* Loads the latest of the runs that have ended, and unloads the others. */
+static void choose_ended(struct runner *rn, bool waits)
+{
+	struct run_slot **ended = mem_array(rn->n_slots + 1, sizeof(*ended));
+	int64_t bytes = 0;
+	size_t n = 0;
+
+	for (size_t i = 0; i < rn->n_slots; i++)
+		if (rn->slots[i]->has_ended && !rn->slots[i]->is_pinned)
+			ended[n++] = rn->slots[i];
+	qsort(ended, n, sizeof(*ended), newest_file_first);
+	for (size_t i = 0; i < n; i++) {
+		struct run_slot *slot = ended[i];
+
+		bytes += i > 0 ? slot->stamp.size : 0;
+		if (i >= ENDED_LISTED || bytes > ENDED_BYTES)
+			run_free(&slot->run);
+		else if (slot->run == NULL && slot->io == NULL && slot->error.code == ERR_NONE)
+			slot_load(rn, slot);
+		slot_finish_io(rn, slot, waits);
+	}
+	mem_free(&ended);
+}
+
+bool folder_scan(struct runner *rn, bool waits)
+{
+	struct file_stamp stamp = teamfile_stamp(rn->folder);
+	bool is_whole = true;
+
+	if (stamp.inode == 0 || !is_same(stamp, rn->stamp))
+		read_names(rn);
+	if (clock_wall().ms - stamp.changed_ns / 1000000 > STAMP_TICK_MS)
+		rn->stamp = stamp;
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		struct run_slot *slot = rn->slots[i];
+
+		if (slot->has_ended && slot->run == NULL && slot->error.code == ERR_NONE)
+			continue;
+		folder_refresh(rn, slot, waits);
+		is_whole &= slot->io == NULL;
+	}
+	if (rn->has_news)
+		choose_ended(rn, waits);
+	return is_whole;
+}
+
+/* ---- the list ---- */
+
+/* Open runs by their start, then unreadable files, then the others from the latest. */
+static int64_t rank_of(const struct run *run)
+{
+	if (run == NULL)
+		return INT64_MAX / 4;
+	return run->ended_at.ms == 0 ? run->started_at.ms : INT64_MAX / 2 - run->ended_at.ms;
+}
+
+static int by_rank(const void *a, const void *b)
+{
+	const struct run_entry *x = a, *y = b;
+
+	if (rank_of(x->run) == rank_of(y->run))
+		return strcmp(x->id, y->id);
+	return rank_of(x->run) < rank_of(y->run) ? -1 : 1;
+}
+
+static const char *text_of(const struct err *err)
+{
+	return err->code != ERR_NONE ? err->text : NULL;
+}
+
+static struct run_entry entry_of(const struct run_slot *slot)
+{
+	struct run_entry entry = {
+		.id = slot->id,
+		.path = slot->path,
+		.run = slot->run,
+		.status = slot->driver != NULL ? driver_status(slot->driver) : NULL,
+		.has_orders = slot->n_sent > 0 || slot->is_obeying,
+		.refusal = text_of(&slot->refusal),
+		.error = text_of(&slot->error),
+	};
+
+	if (slot->holder[0] != '\0') {
+		entry.held = slot->lease != NULL ? HELD_BY_US : HELD_BY_OTHER;
+		entry.holder = slot->holder;
+	}
+	return entry;
+}
+
+const struct run_entry *folder_publish(struct runner *rn, const struct run_slot *wanted)
+{
+	struct run_list *list = &rn->list;
+
+	list->n = 0;
+	list->error = text_of(&rn->error);
+	for (size_t i = 0; i < rn->n_slots; i++)
+		if (rn->slots[i]->run != NULL || rn->slots[i]->error.code != ERR_NONE)
+			*array_push(list->v, list->n, rn->cap_list) = entry_of(rn->slots[i]);
+	if (list->n > 1)
+		qsort(list->v, list->n, sizeof(*list->v), by_rank);
+	for (size_t i = 0; wanted != NULL && i < list->n; i++)
+		if (list->v[i].id == wanted->id)
+			return &list->v[i];
+	return NULL;
+}

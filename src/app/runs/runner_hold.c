@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Takes, keeps and releases the right to drive a run. */
+#include "runner_parts.h"
+
+#include <unistd.h>
+
+#include "base/log.h"
+
+static bool lock(struct runner *rn, struct run_slot *slot, struct err *err)
+{
+	struct strset names = { 0 };
+	char path[PATH_MAX];
+
+	if (!folder_make(rn, err) || !teamfile_make_folder(slot_path(slot, NULL, path), err))
+		return false;
+	slot->lease = lease_take(slot_path(slot, "lock", path), false, err);
+	if (slot->lease == NULL)
+		return false;
+	lease_holder(path, slot->holder);
+	slot->renewed = runner_after(rn, 0);
+	/* An earlier holder that wakes up must not complete its save. */
+	teamfile_list(slot_path(slot, NULL, path), ".new", &names, NULL);
+	for (size_t i = 0; i < names.n; i++)
+		unlink(slot_path(slot, names.v[i], path));
+	strset_fini(&names);
+	return true;
+}
+
+static void unlock(struct run_slot *slot, bool is_for_good)
+{
+	char path[PATH_MAX];
+
+	if (is_for_good && lease_renew(slot->lease, NULL))
+		unlink(slot_path(slot, "lock", path));
+	lease_release(&slot->lease);
+	if (is_for_good)
+		rmdir(slot_path(slot, NULL, path));
+	slot->holder[0] = '\0';
+	slot->is_obeying = false;
+}
+
+static void begin_driving(struct runner *rn, struct run_slot *slot)
+{
+	slot->saved_gen = slot->run->gen;
+	slot->driver = driver_new(slot->run);
+	slot->is_pinned = true;
+	slot->next_step = slot->not_before = runner_after(rn, 0);
+	log_put(LOG_INFO, "runs", "driving run %s", slot->id);
+}
+
+/* NULL without an error: the id is in use. */
+static struct run_slot *reserve(struct runner *rn, const char *id, struct err *err)
+{
+	struct run_slot *slot;
+
+	if (folder_find(rn, id) != NULL)
+		return NULL;
+	slot = folder_add(rn, id, NULL);
+	if (access(slot->path, F_OK) != 0 && lock(rn, slot, err) && access(slot->path, F_OK) != 0)
+		return slot;
+	if (err->code == ERR_REFUSED)
+		err_init(err);
+	unlock(slot, false);
+	folder_remove(rn, slot);
+	return NULL;
+}
+
+struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
+{
+	const struct record_who *who = &rn->op->who;
+	const char *first_id = run->id;
+	struct err why = { 0 };
+	struct run_slot *slot;
+
+	run->user = arena_strdup(run->ar, who->login != NULL ? who->login : "unknown");
+	run->host = arena_strdup(run->ar, who->host != NULL ? who->host : "unknown");
+	for (int n = 2; (slot = reserve(rn, run->id, &why)) == NULL && why.code == ERR_NONE; n++)
+		run->id = arena_printf(run->ar, "%s-%d", first_id, n);
+	if (slot != NULL) {
+		slot->run = run;
+		slot->saved_gen = run->gen++;
+		if (slot_save_now(rn, slot)) {
+			begin_driving(rn, slot);
+			return slot;
+		}
+		why = slot->error;
+		unlock(slot, true);
+		folder_remove(rn, slot);
+	} else {
+		run_free(&run);
+	}
+	err_set(err, ERR_IO, "%s. Nothing was sent. Fix the folder, or choose one with --runs-dir",
+		why.text);
+	return NULL;
+}
+
+static bool check_open(const struct run_slot *slot, struct err *err)
+{
+	if (slot->run == NULL)
+		return err_set(err, ERR_FORMAT, "%s", slot->error.text);
+	return slot_is_open(slot) || err_set(err, ERR_USAGE, "run %s has already ended", slot->id);
+}
+
+bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
+{
+	struct err why = { 0 };
+
+	if (slot->lease != NULL)
+		return true;
+	if (!check_open(slot, err))
+		return false;
+	if (!lock(rn, slot, &why))
+		return why.code != ERR_REFUSED
+			? err_set(err, ERR_IO, "%s. Nothing was sent", why.text)
+			: err_set(err, ERR_REFUSED,
+				  "%s drives run %s. Steer the run with reassign --control, or end "
+				  "that process first",
+				  why.text, slot->id);
+	slot_load(rn, slot); /* only now the file can't change any more */
+	slot_finish_io(rn, slot, true);
+	if (!check_open(slot, err)) {
+		unlock(slot, true);
+		return false;
+	}
+	slot->run->settings.no_wait = false;
+	begin_driving(rn, slot);
+	operate_close_intents(rn->op, slot->id);
+	return true;
+}
+
+void hold_release(struct runner *rn, struct run_slot *slot)
+{
+	if (slot->lease == NULL)
+		return;
+	slot->has_ended = slot_save_now(rn, slot) && !slot_is_open(slot);
+	unlock(slot, slot->has_ended);
+	rn->has_news = true;
+}
+
+bool hold_renew(struct runner *rn, struct run_slot *slot)
+{
+	struct err why = { 0 };
+
+	slot->renewed = runner_after(rn, 0);
+	if (lease_renew(slot->lease, &why))
+		return true;
+	unlock(slot, false);
+	slot_load(rn, slot);
+	folder_refresh(rn, slot, true);
+	err_wrap(&why, "this process no longer drives the run");
+	slot->error = why;
+	log_put(LOG_ERROR, "runs", "%s: %s", slot->id, why.text);
+	return false;
+}

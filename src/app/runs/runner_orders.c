@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Gives orders to a run. Those for another process are files in the run's work folder. The holder
+ * removes such a file after it has saved the run, and leaves a second file if it refuses.
+ */
+#include "runner_parts.h"
+
+#include <string.h>
+#include <unistd.h>
+
+enum { ORDERS_VERSION = 1 };
+
+static const char *const verbs[] = {
+	[ORDER_THROTTLE] = "throttle",
+	[ORDER_DIR_THROTTLE] = "dir-throttle",
+	[ORDER_PAUSE] = "pause",
+	[ORDER_CONTINUE] = "continue",
+	[ORDER_STOP] = "stop",
+	[ORDER_CANCEL] = "cancel",
+	[ORDER_CANCEL_FULL] = "cancel-full",
+};
+
+/* ---- the file ---- */
+
+static void write_orders(const struct run_order *orders, size_t n, struct strbuf *out)
+{
+	json_t *doc = json_object(), *list = json_array();
+
+	for (size_t i = 0; i < n; i++) {
+		json_t *item = json_object();
+
+		json_put(item, "verb", json_text(verbs[orders[i].verb]));
+		json_put(item, "rate", json_integer(orders[i].rate));
+		json_put(item, "topic", json_text(orders[i].topic));
+		json_put(item, "partition", json_integer(orders[i].partition));
+		json_push(list, item);
+	}
+	json_put(doc, "version", json_integer(ORDERS_VERSION));
+	json_put(doc, "orders", list);
+	json_write(out, doc);
+	json_decref(doc);
+}
+
+static bool read_order(const json_t *item, struct run_order *order, struct err *err)
+{
+	const char *verb;
+	int64_t partition;
+
+	if (!json_is_object(item))
+		return err_set(err, ERR_FORMAT, "an order must be a JSON object");
+	if (!json_need_str(item, "verb", &verb, err) ||
+		!json_need_i64(item, "rate", 0, INT64_MAX, &order->rate, err) ||
+		!json_opt_str(item, "topic", &order->topic, err) ||
+		!json_need_i64(item, "partition", -1, INT32_MAX, &partition, err))
+		return false;
+	order->partition = (int32_t)partition;
+	for (size_t i = 0; i < sizeof(verbs) / sizeof(*verbs); i++) {
+		order->verb = (enum run_verb)i;
+		if (str_same(verb, verbs[i]))
+			return true;
+	}
+	return err_set(err, ERR_FORMAT, "the kafops that drives the run has no order \"%s\"", verb);
+}
+
+/* A new reference to the list of orders, or NULL. */
+static json_t *read_orders(const char *path, struct err *err)
+{
+	json_t *doc = NULL, *list = NULL;
+	struct strbuf text;
+	int64_t version;
+
+	strbuf_init(&text);
+	if (teamfile_read(path, JSON_INPUT_MAX_BYTES, &text, err))
+		doc = json_read_object(text.s, text.len, err);
+	if (doc != NULL && json_need_i64(doc, "version", 1, ORDERS_VERSION, &version, err) &&
+		json_need_arr(doc, "orders", &list, err))
+		json_incref(list);
+	else
+		err_wrap(err, "the kafops that drives the run can't read the order");
+	json_decref(doc);
+	strbuf_fini(&text);
+	return list;
+}
+
+static const char *refusal_path(const char *order_path, char out[PATH_MAX])
+{
+	str_printf(out, PATH_MAX, "%s.refused", order_path);
+	return out;
+}
+
+/* ---- the holder ---- */
+
+static bool obey(
+	struct runner *rn, struct run_slot *slot, const struct run_order *order, struct err *err)
+{
+	struct run_facts fa = turn_facts(rn, slot);
+
+	if (!driver_order(slot->driver, &fa, order, err))
+		return false;
+	slot->next_step = slot->not_before = runner_after(rn, 0);
+	slot->is_obeying = rn->has_news = true;
+	return true;
+}
+
+static void obey_file(struct runner *rn, struct run_slot *slot, const char *path)
+{
+	struct err err = { 0 };
+	json_t *list = read_orders(path, &err);
+	char answer[PATH_MAX];
+
+	for (size_t i = 0; i < json_array_size(list); i++) {
+		struct run_order order = { 0 };
+
+		if (read_order(json_array_get(list, i), &order, &err))
+			obey(rn, slot, &order, &err);
+	}
+	json_decref(list);
+	if (!slot_save_now(rn, slot))
+		return;
+	if (err.code != ERR_NONE)
+		teamfile_save(refusal_path(path, answer),
+			&(struct strbuf){ .s = err.text, .len = strlen(err.text) }, NULL);
+	unlink(path);
+}
+
+static void take_orders(struct runner *rn, struct run_slot *slot)
+{
+	struct strset names = { 0 };
+	char path[PATH_MAX];
+
+	teamfile_list(slot_path(slot, NULL, path), ".order", &names, NULL);
+	for (size_t i = 0; i < names.n; i++)
+		if (slot->error.code == ERR_NONE && lease_renew(slot->lease, NULL))
+			obey_file(rn, slot, slot_path(slot, names.v[i], path));
+	strset_fini(&names);
+}
+
+/* After a takeover for an order: the operator hasn't asked for more partitions. */
+static void hold_back(struct runner *rn, struct run_slot *slot)
+{
+	if (slot->run->mode == RUN_ACTIVE && slot->run->by_state[PART_WAITING] > 0)
+		obey(rn, slot, &(struct run_order){ .verb = ORDER_STOP }, NULL);
+}
+
+/* ---- the sender ---- */
+
+static bool send_orders(struct runner *rn, struct run_slot *slot, const struct run_order *orders,
+	size_t n, struct err *err)
+{
+	int64_t now = session_now(rn->op->ss).ms;
+	char name[64], path[PATH_MAX];
+	struct strbuf text;
+	bool is_ok;
+
+	rn->last_order = now > rn->last_order ? now : rn->last_order + 1;
+	str_printf(
+		name, sizeof(name), "%015lld-%ld.order", (long long)rn->last_order, (long)getpid());
+	strbuf_init(&text);
+	write_orders(orders, n, &text);
+	is_ok = teamfile_save(slot_path(slot, name, path), &text, err);
+	strbuf_fini(&text);
+	if (is_ok)
+		*array_push(slot->sent, slot->n_sent, slot->cap_sent) = mem_strdup(path);
+	return is_ok;
+}
+
+bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_order *orders, size_t n,
+	struct err *err)
+{
+	bool takes_over = slot->lease == NULL;
+	struct err why = { 0 };
+	size_t n_taken = 0;
+
+	err_init(&slot->refusal);
+	rn->has_news = true;
+	if (!hold_take(rn, slot, &why))
+		return why.code == ERR_REFUSED ? send_orders(rn, slot, orders, n, err)
+					       : err_set(err, why.code, "%s", why.text);
+	if (!lease_renew(slot->lease, err))
+		return false;
+	take_orders(rn, slot); /* they are older */
+	for (size_t i = 0; i < n; i++)
+		n_taken += obey(rn, slot, &orders[i], err);
+	if (takes_over && n_taken == 0) {
+		hold_release(rn, slot);
+		driver_free(&slot->driver);
+		return false;
+	}
+	if (takes_over && orders[0].verb != ORDER_CONTINUE)
+		hold_back(rn, slot);
+	slot_save_now(rn, slot); /* the entry shows a failure, and the next turn retries */
+	return n_taken == n;
+}
+
+static void take_answers(struct runner *rn, struct run_slot *slot)
+{
+	char path[PATH_MAX];
+	struct strbuf text;
+
+	while (slot->n_sent > 0 && teamfile_stamp(slot->sent[0]).inode == 0) {
+		strbuf_init(&text);
+		if (teamfile_read(refusal_path(slot->sent[0], path), ERR_TEXT_MAX, &text, NULL))
+			err_set(&slot->refusal, ERR_REFUSED, "%s", text.s);
+		unlink(path);
+		strbuf_fini(&text);
+		mem_free(&slot->sent[0]);
+		array_remove(slot->sent, slot->n_sent, 0);
+		rn->has_news = true;
+	}
+}
+
+/* The holder has exited without taking our orders. */
+static void take_over(struct runner *rn, struct run_slot *slot)
+{
+	struct err why = { 0 };
+
+	if (hold_take(rn, slot, &why)) {
+		hold_back(rn, slot);
+		take_orders(rn, slot);
+	} else if (why.code != ERR_REFUSED) {
+		for (size_t i = 0; i < slot->n_sent; i++)
+			unlink(slot->sent[i]);
+		slot->refusal = why;
+	}
+}
+
+void orders_poll(struct runner *rn, struct run_slot *slot)
+{
+	bool is_undriven;
+
+	if (slot->lease != NULL)
+		take_orders(rn, slot);
+	if (slot->n_sent == 0)
+		return;
+	is_undriven = slot->holder[0] == '\0';
+	take_answers(rn, slot);
+	if (slot->n_sent > 0 && is_undriven)
+		take_over(rn, slot);
+	folder_refresh(rn, slot, false);
+}

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the files of the runner share. kafops-run(5) describes the runs folder. */
+#ifndef APP_RUNS_RUNNER_PARTS_H
+#define APP_RUNS_RUNNER_PARTS_H
+
+#include <limits.h>
+
+#include "app/runs/runner.h"
+#include "app/session.h"
+#include "base/array.h"
+#include "io/files/lease.h"
+#include "io/files/teamfile.h"
+
+/* We allow ZooKeeper this time to report the changes of another run. */
+enum { RUNNER_SETTLE_MS = 100 };
+
+/* A run file, and what this process does with it. */
+struct run_slot {
+	char *id, *path, *report_path;
+	struct file_stamp stamp; /* of the version that was read last */
+	struct run *run;         /* NULL: unreadable, or ended and not listed */
+	struct run_io *io;       /* reads or saves the file; NULL: nothing is in progress */
+	bool has_ended;
+	bool is_pinned; /* this process has used the run, so it stays listed */
+	struct err error;
+	char holder[LEASE_HOLDER_MAX]; /* "": none */
+
+	struct lease *lease;   /* NULL: this process doesn't drive the run */
+	struct driver *driver; /* stays after the lease, until the file changes */
+	uint64_t saved_gen;
+	mono_ms renewed, next_step, not_before;
+
+	char **sent; /* paths of our orders that the holder hasn't taken */
+	size_t n_sent, cap_sent;
+	bool is_obeying; /* our own driver has taken an order, and still has requests to send */
+	struct err refusal;
+};
+
+/* One step of one run. The runs of a cluster take turns, also between processes. */
+struct run_turn {
+	enum { TURN_READING, TURN_SAVING, TURN_SENDING } stage;
+	struct run_slot *slot; /* NULL: no turn is in progress */
+	struct lease *lease;
+	struct command *cm;    /* until the gate takes it */
+	mono_ms waiting_since; /* for the lease */
+	mono_ms next;          /* no turn begins before */
+	mono_ms settled; /* by then our facts show what other runs did, as far as we can tell */
+};
+
+struct runner {
+	const struct options *opt;
+	struct operate *op;
+	const struct growth *growth;
+	char *cluster_id;
+	char *root, *folder; /* of all clusters, and of this one. NULL: `error` says why */
+	struct file_stamp stamp;
+	struct err error;
+	struct run_slot **slots; /* sorted by id */
+	size_t n_slots, cap_list, cap_others;
+	struct run_list list;
+	const struct run **others;
+	struct run_turn turn;
+	uint64_t facts_gen;
+	int64_t last_order; /* the time in its name */
+	mono_ms next_scan, next_poll;
+	bool has_news;
+};
+
+static inline mono_ms runner_after(const struct runner *rn, dur_ms wait)
+{
+	return (mono_ms){ session_mono(rn->op->ss).ms + wait };
+}
+
+/* 0: the time has come. */
+static inline dur_ms runner_until(const struct runner *rn, mono_ms at)
+{
+	dur_ms left = mono_since(at, session_mono(rn->op->ss));
+
+	return left > 0 ? left : 0;
+}
+
+static inline bool slot_is_open(const struct run_slot *slot)
+{
+	return slot->run != NULL && slot->run->ended_at.ms == 0;
+}
+
+/* runner_file.c. The path of `name` in the run's work folder; with NULL, that of the folder. */
+const char *slot_path(const struct run_slot *slot, const char *name, char out[PATH_MAX]);
+struct run *runfile_read(const char *path, const char *cluster_id, struct err *err);
+/* Reads only the start of the file. False if in doubt. */
+bool runfile_has_ended(const char *path);
+/* These two begin the work, and slot_finish_io takes the result. A failure sets slot->error. */
+void slot_load(struct runner *rn, struct run_slot *slot);
+void slot_save(struct runner *rn, struct run_slot *slot);
+/* False: the work is still in progress. */
+bool slot_finish_io(struct runner *rn, struct run_slot *slot, bool waits);
+bool slot_save_now(struct runner *rn, struct run_slot *slot);
+
+/* runner_folder.c */
+void folder_open(struct runner *rn, const char *cluster_id);
+void folder_close(struct runner *rn);
+bool folder_make(const struct runner *rn, struct err *err);
+/* Reads what has changed. False: a file is still being read. */
+bool folder_scan(struct runner *rn, bool waits);
+struct run_slot *folder_find(const struct runner *rn, const char *id);
+/* A `path` of NULL stands for the usual place. */
+struct run_slot *folder_add(struct runner *rn, const char *id, const char *path);
+void folder_remove(struct runner *rn, struct run_slot *slot);
+void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits);
+/* Rebuilds the list. Returns the entry of `wanted`, which may be NULL. */
+const struct run_entry *folder_publish(struct runner *rn, const struct run_slot *wanted);
+
+/* runner_find.c. Like runner_find. The slot has a run. */
+struct run_slot *slot_named(struct runner *rn, const char *name, struct err *err);
+
+/* runner_hold.c. Saves and holds a new run. Takes `run` in any case. */
+struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err);
+/* ERR_REFUSED: another process holds the run. */
+bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err);
+/* Not during the slot's turn. */
+void hold_release(struct runner *rn, struct run_slot *slot);
+/* False: the lease is lost, and the run is released. Not during the slot's turn. */
+bool hold_renew(struct runner *rn, struct run_slot *slot);
+
+/* runner_turn.c. The facts are valid until the next call. `slot` may be NULL. */
+struct run_facts turn_facts(struct runner *rn, const struct run_slot *slot);
+bool turn_may_send(void *ctx, struct err *err);
+void turn_update(struct runner *rn, const struct changes *ch);
+dur_ms turn_wait(const struct runner *rn);
+/* Closes the gate, and ends the turn in progress. */
+void turn_abandon(struct runner *rn);
+
+/* runner_orders.c. Like runner_order, for several orders. One refusal doesn't stop the others. */
+bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_order *orders, size_t n,
+	struct err *err);
+/* Takes the orders of other processes, and their answers to ours. */
+void orders_poll(struct runner *rn, struct run_slot *slot);
+
+#endif

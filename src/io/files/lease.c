@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The lock file has one line, "PID TOKEN HOST", and its mtime is the last renewal. The kernel's
+ * lock on byte 0 guards each change. The holder also keeps byte TOKEN locked, which shows that it
+ * is alive: a process id can't, because of zombies, containers and reuse.
+ */
+#include "io/files/lease.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/mem.h"
+#include "io/clock.h"
+#include "io/files/teamfile.h"
+
+enum { LINE_BYTES = 128, HOST_BYTES = 65, GUARD_WAIT_MS = 200 };
+enum { OPEN_FLAGS = O_CLOEXEC | O_NOCTTY | O_NONBLOCK | O_NOFOLLOW };
+
+struct lease_claim {
+	long pid, token; /* token 0: there is no claim */
+	char host[HOST_BYTES];
+};
+
+struct lease {
+	char *path;
+	int fd;
+	long token;
+};
+
+static const char *this_host(char out[HOST_BYTES])
+{
+	return gethostname(out, HOST_BYTES) == 0 ? out : "unknown";
+}
+
+static struct lease_claim read_claim(int fd)
+{
+	struct lease_claim claim = { 0 };
+	char line[LINE_BYTES + 1] = "", *rest = line;
+
+	if (pread(fd, line, LINE_BYTES, 0) <= 0)
+		return claim;
+	claim.pid = strtol(rest, &rest, 10);
+	claim.token = strtol(rest, &rest, 10);
+	if (*rest != ' ' || !str_copyn(claim.host, HOST_BYTES, rest + 1, strcspn(rest + 1, "\n")))
+		claim.token = 0;
+	return claim;
+}
+
+/* The size never changes, so that a full disk doesn't block a release. */
+static bool write_line(int fd, const char *text)
+{
+	char line[LINE_BYTES + 1];
+
+	str_printf(line, sizeof(line), "%-*s\n", LINE_BYTES - 1, text);
+	return pwrite(fd, line, LINE_BYTES, 0) == LINE_BYTES;
+}
+
+static bool lock_byte(int fd, long at, short type)
+{
+	struct flock range = { .l_type = type, .l_start = at, .l_len = 1 };
+
+	return fcntl(fd, F_OFD_SETLK, &range) == 0;
+}
+
+static bool is_locked(int fd, long at)
+{
+	struct flock range = { .l_type = F_RDLCK, .l_start = at, .l_len = 1 };
+
+	return fcntl(fd, F_OFD_GETLK, &range) != 0 || range.l_type != F_UNLCK;
+}
+
+static bool guard(int fd)
+{
+	for (int waited = 0; !lock_byte(fd, 0, F_WRLCK); waited++) {
+		if (errno != EAGAIN || waited == GUARD_WAIT_MS)
+			return false;
+		nanosleep(&(struct timespec){ .tv_nsec = 1000000 }, NULL);
+	}
+	return true;
+}
+
+/* If the lease isn't free, `err` names the holder. */
+static bool is_free(int fd, bool expires_here, struct err *err)
+{
+	struct lease_claim claim = read_claim(fd);
+	char host[HOST_BYTES];
+	bool is_here = str_same(claim.host, this_host(host));
+	struct stat st;
+
+	if (claim.token <= 0 || (is_here && !is_locked(fd, claim.token)))
+		return true;
+	if ((expires_here || !is_here) && fstat(fd, &st) == 0 &&
+		st.st_mtime < (clock_wall().ms - LEASE_EXPIRY_MS) / 1000)
+		return true;
+	return err_set(err, ERR_REFUSED, "process %ld on %s", claim.pid, claim.host);
+}
+
+void lease_holder(const char *path, char holder[LEASE_HOLDER_MAX])
+{
+	int fd = open(path, O_RDONLY | OPEN_FLAGS);
+	struct err who = { 0 };
+
+	if (fd >= 0) {
+		is_free(fd, false, &who);
+		close(fd);
+	} else if (errno == EACCES) {
+		err_set(&who, ERR_REFUSED, "another user");
+	}
+	str_printf(holder, LEASE_HOLDER_MAX, "%s", who.text);
+}
+
+static long new_token(void)
+{
+	uint32_t bits;
+
+	if (getrandom(&bits, sizeof(bits), GRND_NONBLOCK) != sizeof(bits))
+		bits = (uint32_t)getpid() * 65599 + (uint32_t)clock_wall().ms;
+	return LINE_BYTES + (long)(bits % (1U << 30));
+}
+
+static bool put_claim(const struct lease *lease, bool expires_here, struct err *err)
+{
+	char line[LINE_BYTES], host[HOST_BYTES];
+
+	/* The first test keeps those who wait from delaying the holder's renewal. */
+	if (!is_free(lease->fd, expires_here, err))
+		return false;
+	if (!guard(lease->fd))
+		return teamfile_fail("lock", lease->path, err);
+	if (!is_free(lease->fd, expires_here, err))
+		return false;
+	str_printf(
+		line, sizeof(line), "%ld %ld %s\n", (long)getpid(), lease->token, this_host(host));
+	return (lock_byte(lease->fd, lease->token, F_WRLCK) && write_line(lease->fd, line) &&
+		       lock_byte(lease->fd, 0, F_UNLCK)) ||
+		teamfile_fail("write", lease->path, err);
+}
+
+struct lease *lease_take(const char *path, bool expires_here, struct err *err)
+{
+	struct lease lease = { .path = mem_strdup(path), .token = new_token() };
+
+	lease.fd = teamfile_create(path);
+	if (lease.fd < 0 && errno == EEXIST)
+		lease.fd = open(path, O_RDWR | OPEN_FLAGS);
+	if (lease.fd < 0)
+		teamfile_fail("write", path, err);
+	else if (put_claim(&lease, expires_here, err))
+		return mem_dup(&lease, sizeof(lease));
+	else
+		close(lease.fd);
+	mem_free(&lease.path);
+	return NULL;
+}
+
+/* Opens the path again, because the file may have been replaced. */
+static bool update(const struct lease *lease, bool releases, struct err *err)
+{
+	int fd = open(lease->path, O_RDWR | OPEN_FLAGS);
+	struct lease_claim claim;
+	bool is_ok;
+
+	if (fd < 0)
+		return teamfile_fail("renew", lease->path, err);
+	is_ok = guard(fd) || teamfile_fail("lock", lease->path, err);
+	claim = read_claim(fd);
+	if (claim.token <= 0)
+		is_ok = err_set(err, ERR_REFUSED, "another process has taken over the lock");
+	else if (claim.token != lease->token)
+		is_ok = err_set(err, ERR_REFUSED, "process %ld on %s has taken over the lock",
+			claim.pid, claim.host);
+	if (is_ok && !(releases ? write_line(fd, "") : futimens(fd, NULL) == 0))
+		is_ok = teamfile_fail("renew", lease->path, err);
+	lock_byte(fd, 0, F_UNLCK); /* a child that another thread forks may keep `fd` open */
+	close(fd);
+	return is_ok;
+}
+
+bool lease_renew(const struct lease *lease, struct err *err)
+{
+	return update(lease, false, err);
+}
+
+void lease_release(struct lease **pp)
+{
+	if (*pp == NULL)
+		return;
+	update(*pp, true, NULL);
+	close((*pp)->fd);
+	mem_free(&(*pp)->path);
+	mem_free(pp);
+}
