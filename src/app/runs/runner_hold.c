@@ -144,7 +144,18 @@ bool hold_renew(struct runner *rn, struct run_slot *slot)
 	slot->renewed = runner_after(rn, 0);
 	if (lease_renew(slot->lease, &why))
 		return true;
+	if (why.code == ERR_IO) {
+		err_wrap(&why, "nothing is sent until the lock can be renewed");
+		slot->error = why;
+		rn->has_news = true;
+		return false;
+	}
 	unlock(slot, false);
+	/* The folder was removed, and only we still know the throttles to restore. */
+	if (why.code == ERR_NOT_FOUND && access(slot->path, F_OK) != 0 && lock(rn, slot, NULL)) {
+		slot->run->gen++;
+		return true;
+	}
 	slot_load(rn, slot);
 	folder_refresh(rn, slot, true);
 	err_wrap(&why, "this process no longer drives the run");

@@ -226,15 +226,12 @@ static void take_over(struct runner *rn, struct run_slot *slot)
 
 void orders_poll(struct runner *rn, struct run_slot *slot)
 {
-	bool is_undriven;
-
 	if (slot->lease != NULL)
 		take_orders(rn, slot);
 	if (slot->n_sent == 0)
 		return;
-	is_undriven = slot->holder[0] == '\0';
 	take_answers(rn, slot);
-	if (slot->n_sent > 0 && is_undriven)
+	if (slot->n_sent > 0 && slot->holder[0] == '\0')
 		take_over(rn, slot);
-	folder_refresh(rn, slot, false);
+	folder_refresh(rn, slot, slot->n_sent == 0);
 }

@@ -119,7 +119,7 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err);
 bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err);
 /* Not during the slot's turn. */
 void hold_release(struct runner *rn, struct run_slot *slot);
-/* False: the lease is lost, and the run is released. Not during the slot's turn. */
+/* False: slot->error says why, and a lost run is released. Not during the slot's turn. */
 bool hold_renew(struct runner *rn, struct run_slot *slot);
 
 /* runner_turn.c. The facts are valid until the next call. `slot` may be NULL. */

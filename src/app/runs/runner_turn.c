@@ -74,8 +74,10 @@ static void begin_turn(struct runner *rn, struct run_slot *slot)
 	char path[PATH_MAX];
 	bool is_stuck;
 
-	if (!hold_renew(rn, slot))
+	if (!hold_renew(rn, slot)) {
+		slot->not_before = runner_after(rn, STEP_MS);
 		return;
+	}
 	str_printf(path, sizeof(path), "%s/.lock", rn->folder);
 	turn->lease = lease_take(path, true, &err);
 	if (turn->lease != NULL) {

@@ -1,0 +1,521 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Two runners with a real runs folder, journal and driver. Each has a session of its own, with the
+ * facts of one fixture and a port that only records requests.
+ */
+#include "app/runs/runner.h"
+
+#include <setjmp.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <string.h>
+#include <sys/resource.h>
+
+#include <cmocka.h>
+
+#include "app/audit.h"
+#include "base/mem.h"
+#include "core/change/port_write.h"
+#include "core/cluster/outcome.h"
+#include "io/files/teamfile.h"
+#include "src/app/session_parts.h"
+#include "tests/lib/fixture_plan.h"
+#include "tests/lib/scratch.h"
+
+#define FOLDER "kafops/runs/fixture/"
+#define assert_has(text, part) assert_string_equal(strstr(text, part) ? (part) : (text), part)
+
+struct user {
+	struct options opt;
+	struct session ss;
+	struct port_write port;
+	struct operate op;
+	struct runner *rn;
+	struct outcome *answer; /* to the last request */
+	size_t n_requests;
+	struct run *saved; /* one.json at the last request */
+};
+
+static struct fixture_plan *fp;
+static struct user ann, bob;
+static struct err err;
+
+static struct run *read_run(const char *path)
+{
+	struct strbuf text;
+	struct run *run;
+
+	strbuf_init(&text);
+	run = teamfile_read(path, SIZE_MAX, &text, NULL) ? run_read(text.s, text.len, NULL) : NULL;
+	strbuf_fini(&text);
+	return run;
+}
+
+static void write_run(const char *path, struct run *run)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	run_write(run, &text);
+	scratch_write(path, text.s);
+	strbuf_fini(&text);
+	run_free(&run);
+}
+
+static bool record_request(void *ctx, const struct request *rq, struct err *unused)
+{
+	struct user *user = ctx;
+
+	outcome_free(&user->answer);
+	user->answer = outcome_new(rq->id, rq->n);
+	for (size_t i = 0; i < rq->n; i++)
+		user->answer->items[i] = (struct outcome_item){ .code = OUTCOME_DONE,
+			.name = mem_strdup(rq->items[i].name) };
+	user->n_requests++;
+	run_free(&user->saved);
+	user->saved = read_run(FOLDER "one.json");
+	return true;
+}
+
+static void answer(struct user *user)
+{
+	struct outcome *oc = user->answer;
+
+	assert_non_null(oc);
+	user->answer = NULL;
+	user->ss.on_outcome(user->ss.outcome_ctx, oc);
+	outcome_free(&oc);
+}
+
+/* Like the loop, this updates the runner only when it asks for that. */
+static void pass(struct user *user, dur_ms time)
+{
+	for (dur_ms wait = 0; wait <= time; wait = runner_wait(user->rn)) {
+		time -= wait;
+		fp->fx->at += wait;
+		user->ss.now = fixture_now(fp->fx);
+		user->ss.mono.ms += wait;
+		runner_update(user->rn, NULL);
+	}
+}
+
+static void log_in(struct user *user)
+{
+	*user = (struct user){ .port = { user, record_request },
+		.ss = { fp->fx->md, &user->port, .mono = { 1 }, .now = fixture_now(fp->fx) } };
+	policy_init(&user->opt.policy);
+	user->opt.policy.operate = true;
+	operate_init(&user->op, &user->opt, &user->ss);
+	user->rn = runner_new(&user->opt, &user->op, NULL);
+}
+
+static void log_out(struct user *user)
+{
+	runner_free(&user->rn);
+	operate_fini(&user->op);
+	policy_fini(&user->opt.policy);
+	outcome_free(&user->answer);
+	run_free(&user->saved);
+}
+
+static int set_up(void **state)
+{
+	if (scratch_enter(state) != 0 || setenv("XDG_STATE_HOME", scratch, 1) != 0)
+		return -1;
+	fp = fixture_plan_new(4);
+	fixture_plan_topic(fp, "one", "1,2 1,2", 1 << 30);
+	fixture_plan_topic(fp, "two", "1,2 1,2", 1 << 30);
+	fixture_plan_apply(fp);
+	log_in(&ann);
+	log_in(&bob);
+	err_init(&err);
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	log_out(&ann);
+	log_out(&bob);
+	fixture_plan_free(&fp);
+	return scratch_leave(state);
+}
+
+/* Moves a topic to brokers 3 and 4, one partition at a time. The topic is the run's id. */
+static struct run *new_run(const char *topic, int64_t throttle)
+{
+	struct run_settings settings = { .plan.throttle = throttle, .parallel = 1 };
+	const struct cluster *cl = fixture_cluster(fp->fx);
+	struct plan_entry entry = { topic, (int32_t[]){ 3, 4 }, .n_replicas = 2 };
+	struct plan *plan = plan_new();
+	struct run *run;
+
+	for (; topic_partition_find(cluster_topic_find(cl, topic), entry.partition);
+		entry.partition++)
+		plan_set(plan, &entry);
+	run = run_new(plan, cl, &settings, fixture_now(fp->fx));
+	run->id = topic;
+	plan_free(&plan);
+	return run;
+}
+
+static void start(struct user *user, const char *topic, int64_t throttle)
+{
+	runner_start(user->rn, new_run(topic, throttle), &err);
+	assert_string_equal(err.text, "");
+}
+
+static const struct run_entry *first(const struct user *user)
+{
+	assert_true(runner_list(user->rn)->n > 0);
+	return runner_list(user->rn)->v;
+}
+
+static void order(struct user *user, struct run_order what)
+{
+	assert_true(runner_order(user->rn, "one", &what, &err));
+}
+
+static void show_moving(const char *topic)
+{
+	fixture_plan_topic(fp, topic, "3,4,1,2 1,2", 1 << 30);
+	fixture_plan_partition(fp, topic, 0)->adding = 3;
+	fixture_plan_partition(fp, topic, 0)->removing = 12;
+	fixture_plan_apply(fp);
+}
+
+static void assert_refused(struct user *user, const char *name, const char *why)
+{
+	assert_false(runner_resume(user->rn, name, &err));
+	assert_has(err.text, why);
+	err_init(&err);
+}
+
+/* ---- the folder ---- */
+
+static void read_only_use_creates_nothing(void **state)
+{
+	ann.opt.policy.operate = false;
+	pass(&ann, 3000);
+	assert_refused(&ann, "one", "--operate");
+	assert_null(runner_start(ann.rn, new_run("one", 0), NULL));
+	assert_false(runner_cancel(ann.rn, NULL, NULL));
+	assert_int_equal(access("kafops", F_OK), -1);
+}
+
+static void two_runs_never_share_an_id(void **state)
+{
+	pass(&bob, 0);
+	start(&ann, "one", 0);
+	assert_string_equal(runner_start(bob.rn, new_run("one", 0), &err)->id, "one-2");
+	assert_refused(&bob, NULL, "one, one-2");
+	assert_refused(&bob, "one", "drives run one");
+	assert_refused(&bob, "three", "there is no run three");
+}
+
+static void files_get_the_permissions_of_the_folder(void **state)
+{
+	struct strbuf text = { .s = (char[]){ "ok" }, .len = 2 };
+	struct stat st;
+
+	assert_true(mkdir("team", 0) == 0 && chmod("team", 0770) == 0);
+	ann.opt.runs_dir = "team";
+	start(&ann, "one", 0);
+	start(&bob, "one", 0);
+	assert_true(stat(first(&ann)->path, &st) == 0 && (st.st_mode & 0777) == 0660);
+	assert_true(stat("team/fixture/one.json.d", &st) == 0 && (st.st_mode & 0777) == 0770);
+	assert_true(stat(first(&bob)->path, &st) == 0 && (st.st_mode & 0777) == 0600);
+	assert_string_equal(
+		runner_save_report(ann.rn, "one", &text, &err), "team/fixture/one.report.txt");
+	assert_int_equal(teamfile_stamp("team/fixture/one.report.txt").size, 2);
+}
+
+static void unusable_files_are_listed_and_refused_with_the_reason(void **state)
+{
+	struct run *foreign = new_run("two", 0);
+
+	start(&ann, "one", 0);
+	foreign->cluster_id = "other";
+	write_run(FOLDER "two.json", foreign);
+	write_run(FOLDER "copy.json", new_run("one", 0));
+	scratch_write(FOLDER "cut.json", "{\"version\":1,\"id\":");
+	scratch_write(FOLDER "next.json", "{\"version\":99}");
+	assert_int_equal(mkfifo(FOLDER "pipe.json", 0600), 0);
+	assert_refused(&bob, "two", "belongs to cluster other");
+	assert_refused(&bob, "copy", "copy of run one");
+	assert_refused(&bob, "cut", "can't read cut.json");
+	assert_refused(&bob, "next", "newer kafops");
+	assert_refused(&bob, "pipe", "not a regular file");
+	assert_int_equal(runner_list(bob.rn)->n, 6);
+	assert_int_equal(unlink(FOLDER "cut.json"), 0);
+	pass(&bob, 1000);
+	assert_int_equal(runner_list(bob.rn)->n, 5);
+}
+
+static void old_runs_are_read_only_when_they_are_named(void **state)
+{
+	start(&ann, "one", 0);
+	scratch_age(FOLDER "one.json", 1000);
+	for (int i = 1; i <= 20; i++) {
+		struct run *run = new_run("two", 0);
+		char path[64];
+
+		run->id = arena_printf(run->ar, "old-%d", i);
+		run->ended_at.ms = FIXTURE_START - i;
+		str_printf(path, sizeof(path), FOLDER "%s.json", run->id);
+		write_run(path, run);
+		if (i == 19) /* would be listed as damaged */
+			assert_int_equal(truncate(path, 100), 0);
+		scratch_age(path, 10 * i);
+	}
+	pass(&bob, 0);
+	assert_int_equal(runner_list(bob.rn)->n, 6);
+	assert_int_equal(first(&bob)->held, HELD_BY_OTHER);
+	assert_string_equal(first(&bob)[1].id, "old-1");
+	bob.ss.mono.ms += 5000;
+	assert_false(runner_update(bob.rn, NULL));
+	assert_refused(&bob, "old-20", "already ended");
+}
+
+static void a_file_from_anywhere_is_locked_and_driven_in_place(void **state)
+{
+	write_run("mail.txt", new_run("one", 0));
+	assert_true(runner_resume(ann.rn, "mail.txt", &err));
+	assert_refused(&bob, "./mail.txt", "drives run one");
+	pass(&ann, 500);
+	pass(&bob, 1000);
+	assert_int_equal(first(&bob)->run->by_state[PART_SUBMITTED], 1);
+}
+
+static void a_file_in_another_runs_folder_brings_the_runs_there(void **state)
+{
+	ann.opt.runs_dir = "team";
+	start(&ann, "one", 0);
+	start(&ann, "two", 0);
+	assert_non_null(runner_find(bob.rn, "team/fixture/one.json", &err));
+	assert_int_equal(runner_list(bob.rn)->n, 2);
+}
+
+static void a_removed_folder_is_written_again(void **state)
+{
+	start(&ann, "one", 0);
+	assert_int_equal(scratch_remove("kafops"), 0);
+	pass(&ann, 500);
+	assert_non_null(ann.saved);
+}
+
+/* ---- requests ---- */
+
+static void a_run_without_a_file_does_not_start(void **state)
+{
+	scratch_write("kafops", "");
+	assert_null(runner_start(ann.rn, new_run("one", 0), &err));
+	assert_has(err.text, "Not a directory. Nothing was sent");
+	assert_false(runner_is_busy(ann.rn));
+}
+
+static void nothing_is_sent_until_the_file_can_be_saved(void **state)
+{
+	struct rlimit before;
+
+	start(&ann, "one", 0);
+	signal(SIGXFSZ, SIG_IGN);
+	getrlimit(RLIMIT_FSIZE, &before);
+	setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 200, before.rlim_max });
+	pass(&ann, 3000);
+	setrlimit(RLIMIT_FSIZE, &before);
+	assert_int_equal(access("kafops/journal", F_OK), -1);
+	assert_has(first(&ann)->error, "until the run file can be saved");
+	pass(&ann, 10000);
+	assert_null(first(&ann)->error);
+	assert_int_equal(ann.n_requests, 1);
+}
+
+static void a_large_run_is_saved_before_its_request(void **state)
+{
+	fixture_plan_fill(fp, 1, 3000, 1, 1 << 30);
+	fixture_plan_apply(fp);
+	struct run *run = new_run("t00000", 0);
+
+	run->id = "one";
+	assert_non_null(runner_start(ann.rn, run, &err));
+	for (time_t end = time(NULL) + 30; ann.n_requests == 0 && time(NULL) < end;)
+		pass(&ann, 0);
+	assert_int_equal(ann.saved->by_state[PART_SUBMITTED], 1);
+	assert_int_equal(runner_find(bob.rn, NULL, &err)->run->by_state[PART_SUBMITTED], 1);
+	assert_true(ann.ss.live.follows_moves);
+}
+
+static void a_lost_lock_stops_the_next_request_of_a_command(void **state)
+{
+	start(&ann, "one", 1000000);
+	pass(&ann, 0);
+	struct file_stamp stamp = teamfile_stamp(FOLDER "one.json");
+
+	scratch_write(FOLDER "one.json.d/lock", "4711 999 ops-elsewhere\n");
+	answer(&ann);
+	pass(&ann, 3000);
+	assert_int_equal(ann.n_requests, 1);
+	assert_int_equal(first(&ann)->held, HELD_BY_OTHER);
+	assert_has(first(&ann)->error, "process 4711 on ops-elsewhere has taken over");
+	assert_int_equal(teamfile_stamp(FOLDER "one.json").changed_ns, stamp.changed_ns);
+}
+
+static void the_lock_is_renewed_while_an_answer_is_late(void **state)
+{
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	scratch_age(FOLDER "one.json.d/lock", 1000);
+	pass(&ann, 10100);
+	assert_true(teamfile_stamp(FOLDER "one.json.d/lock").modified_ns / 1000000000 >
+		time(NULL) - 100);
+}
+
+static void two_processes_change_throttles_one_after_the_other(void **state)
+{
+	start(&ann, "one", 1000000);
+	start(&bob, "two", 2000000);
+	pass(&ann, 200);
+	pass(&bob, 6000);
+	assert_int_equal(bob.n_requests, 0);
+	assert_has(runner_find(bob.rn, "two", &err)->error, "lock of the runs folder: process");
+	while (ann.answer != NULL)
+		answer(&ann);
+	pass(&ann, 0);
+	pass(&bob, 200);
+	assert_int_equal(bob.n_requests, 1);
+	assert_int_equal(first(&bob)->run->n_rates, 2);
+}
+
+static void a_run_leaves_the_change_of_the_operator_alone(void **state)
+{
+	struct command *cm = command_new(&command_move_controller);
+	struct command_facts fa = operate_facts(&ann.op);
+
+	cm->ops->select(cm, &fa, NULL, true);
+	assert_true(operate_begin(&ann.op, cm, 0));
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	struct outcome *of_run = ann.answer;
+
+	ann.answer = NULL;
+	assert_int_equal(gate_accept(ann.op.gate), GATE_OK);
+	struct command_words words = ann.op.change->findings.words;
+
+	assert_int_equal(gate_confirm(ann.op.gate, words.answer, words.cluster), GATE_OK);
+	assert_true(ann.answer->id != of_run->id);
+	answer(&ann);
+	ann.answer = of_run;
+	answer(&ann);
+	assert_int_equal(audit_index(ann.op.journal, &err)->n, 0);
+}
+
+static void a_resume_closes_the_open_intents_of_the_run(void **state)
+{
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	runner_free(&ann.rn);
+	assert_true(audit_last_unknown(bob.op.journal, ann.ss.now).id != 0);
+	assert_true(runner_resume(bob.rn, NULL, &err));
+	assert_true(audit_last_unknown(bob.op.journal, ann.ss.now).id == 0);
+}
+
+/* ---- orders ---- */
+
+static void an_order_reaches_the_holder_in_100_ms_and_a_refusal_returns(void **state)
+{
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	order(&bob, (struct run_order){ ORDER_THROTTLE, .rate = 5000000 });
+	order(&bob, (struct run_order){ ORDER_THROTTLE, .rate = 7000000 });
+	order(&bob, (struct run_order){ ORDER_CANCEL, .topic = "two" });
+	pass(&bob, 100);
+	assert_true(first(&bob)->has_orders);
+	pass(&ann, 100);
+	pass(&bob, 100);
+	assert_false(first(&bob)->has_orders);
+	assert_int_equal(first(&bob)->run->settings.plan.throttle, 7000000);
+	assert_has(first(&bob)->refusal, "two");
+}
+
+static void an_order_outlives_both_processes_and_a_damaged_one_is_skipped(void **state)
+{
+	start(&ann, "one", 0);
+	scratch_write(FOLDER "one.json.d/0.order", "{\"version\":1,\"orders\":[7]}");
+	order(&bob, (struct run_order){ .verb = ORDER_PAUSE });
+	runner_free(&bob.rn);
+	log_out(&ann);
+	log_in(&ann);
+	assert_true(runner_resume(ann.rn, "one", &err));
+	assert_int_equal(first(&ann)->run->mode, RUN_PAUSED);
+}
+
+static void the_sender_takes_over_if_the_holder_exits(void **state)
+{
+	start(&ann, "one", 0);
+	order(&bob, (struct run_order){ .verb = ORDER_CANCEL });
+	runner_free(&ann.rn);
+	pass(&bob, 3000);
+	assert_int_equal(first(&bob)->run->by_state[PART_CANCELLED], 2);
+	assert_false(runner_is_busy(bob.rn) || first(&bob)->has_orders);
+	assert_int_equal(access(FOLDER "one.json.d", F_OK), -1);
+}
+
+static void a_throttle_for_an_undriven_run_starts_no_partition_but_a_resume_does(void **state)
+{
+	start(&ann, "one", 0);
+	runner_free(&ann.rn);
+	order(&bob, (struct run_order){ ORDER_THROTTLE, .rate = 5000000 });
+	pass(&bob, 5000);
+	assert_int_equal(bob.n_requests, 0);
+	assert_true(runner_resume(bob.rn, "one", &err));
+	pass(&bob, 1000);
+	assert_int_equal(bob.saved->settings.plan.throttle, 5000000);
+}
+
+static void a_cancel_is_saved_first_and_other_moves_get_a_run(void **state)
+{
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	answer(&ann);
+	show_moving("one");
+	show_moving("two");
+	pass(&ann, 100);
+	runner_free(&ann.rn);
+	pass(&bob, 0);
+	assert_true(runner_cancel(bob.rn, NULL, &err));
+	assert_true(run_list_owner(runner_list(bob.rn), "two", 0)->run->only_cancels);
+	assert_null(run_list_owner(runner_list(bob.rn), "two", 1));
+	pass(&bob, 1000);
+	assert_true(bob.saved->parts[0].is_cancelling);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(read_only_use_creates_nothing),
+		TEST(two_runs_never_share_an_id),
+		TEST(files_get_the_permissions_of_the_folder),
+		TEST(unusable_files_are_listed_and_refused_with_the_reason),
+		TEST(old_runs_are_read_only_when_they_are_named),
+		TEST(a_file_from_anywhere_is_locked_and_driven_in_place),
+		TEST(a_file_in_another_runs_folder_brings_the_runs_there),
+		TEST(a_removed_folder_is_written_again),
+		TEST(a_run_without_a_file_does_not_start),
+		TEST(nothing_is_sent_until_the_file_can_be_saved),
+		TEST(a_large_run_is_saved_before_its_request),
+		TEST(a_lost_lock_stops_the_next_request_of_a_command),
+		TEST(the_lock_is_renewed_while_an_answer_is_late),
+		TEST(two_processes_change_throttles_one_after_the_other),
+		TEST(a_run_leaves_the_change_of_the_operator_alone),
+		TEST(a_resume_closes_the_open_intents_of_the_run),
+		TEST(an_order_reaches_the_holder_in_100_ms_and_a_refusal_returns),
+		TEST(an_order_outlives_both_processes_and_a_damaged_one_is_skipped),
+		TEST(the_sender_takes_over_if_the_holder_exits),
+		TEST(a_throttle_for_an_undriven_run_starts_no_partition_but_a_resume_does),
+		TEST(a_cancel_is_saved_first_and_other_moves_get_a_run),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

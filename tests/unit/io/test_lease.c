@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Leases between real processes. */
+#include "io/files/lease.h"
+
+#include <setjmp.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <string.h>
+#include <sys/wait.h>
+
+#include <cmocka.h>
+
+#include "tests/lib/scratch.h"
+
+static bool can_take(bool expires_here)
+{
+	struct lease *lease = lease_take("lock", expires_here, NULL);
+	bool is_taken = lease != NULL;
+
+	lease_release(&lease);
+	return is_taken;
+}
+
+/* Tries to take the lease when `start` closes, and stops. Then exits with 1 if it has the lease. */
+static pid_t start_rival(const int *start)
+{
+	pid_t pid = fork();
+	struct lease *lease;
+	char byte;
+
+	assert_true(pid >= 0);
+	if (pid > 0)
+		return pid;
+	if (start != NULL && (close(start[1]) != 0 || read(start[0], &byte, 1) != 0))
+		_exit(9);
+	lease = lease_take("lock", false, NULL);
+	raise(SIGSTOP);
+	_exit(lease != NULL && (start != NULL || lease_renew(lease, NULL)));
+}
+
+static pid_t await_stop(pid_t pid)
+{
+	assert_int_equal(waitpid(pid, NULL, WUNTRACED), pid);
+	return pid;
+}
+
+static int finish(pid_t pid)
+{
+	int status;
+
+	kill(pid, SIGCONT);
+	assert_int_equal(waitpid(pid, &status, 0), pid);
+	return WEXITSTATUS(status);
+}
+
+static void a_live_process_on_this_host_keeps_its_lease_and_is_named(void **state)
+{
+	pid_t pid = await_stop(start_rival(NULL));
+	char holder[LEASE_HOLDER_MAX], expected[32];
+
+	scratch_age("lock", 3600);
+	can_take(false);
+	lease_holder("lock", holder);
+	assert_int_equal(finish(pid), 1);
+	str_printf(expected, sizeof(expected), "process %d on ", (int)pid);
+	assert_true(str_starts(holder, expected));
+}
+
+static void a_killed_holder_frees_the_lease_while_it_is_still_a_zombie(void **state)
+{
+	pid_t pid = await_stop(start_rival(NULL));
+	siginfo_t info;
+
+	kill(pid, SIGKILL);
+	assert_int_equal(waitid(P_PID, (id_t)pid, &info, WEXITED | WNOWAIT), 0);
+	assert_true(can_take(false));
+	finish(pid);
+}
+
+static void a_stopped_process_notices_that_it_has_lost_the_lease(void **state)
+{
+	pid_t pid = await_stop(start_rival(NULL));
+
+	scratch_age("lock", 62);
+	can_take(true);
+	assert_int_equal(finish(pid), 0);
+}
+
+static void a_lease_of_another_host_expires_after_a_minute(void **state)
+{
+	struct err err = { 0 };
+
+	scratch_write("lock", "4711 999 ops-elsewhere\n");
+	scratch_age("lock", 50);
+	assert_null(lease_take("lock", false, &err));
+	assert_string_equal(err.text, "process 4711 on ops-elsewhere");
+	scratch_age("lock", 62);
+	assert_true(can_take(false));
+}
+
+static void only_the_holder_can_renew_or_release(void **state)
+{
+	struct lease *first = lease_take("lock", true, NULL), *second;
+
+	scratch_age("lock", 62);
+	assert_true(lease_renew(first, NULL));
+	assert_false(can_take(true));
+	scratch_age("lock", 62);
+	second = lease_take("lock", true, NULL);
+	assert_false(lease_renew(first, NULL));
+	lease_release(&first);
+	assert_true(lease_renew(second, NULL));
+	lease_release(&second);
+}
+
+static void exactly_one_of_many_processes_takes_over(void **state)
+{
+	for (int round = 0; round < 10; round++) {
+		int start[2], winners = 0;
+		pid_t pids[6];
+
+		scratch_write("lock", round % 2 ? "4711 999 ops-elsewhere\n" : "damaged");
+		scratch_age("lock", 62);
+		assert_int_equal(pipe(start), 0);
+		for (size_t i = 0; i < 6; i++)
+			pids[i] = start_rival(start);
+		close(start[0]);
+		close(start[1]);
+		for (size_t i = 0; i < 6; i++)
+			await_stop(pids[i]);
+		for (size_t i = 0; i < 6; i++)
+			winners += finish(pids[i]);
+		assert_int_equal(winners, 1);
+	}
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, scratch_enter, scratch_leave)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_live_process_on_this_host_keeps_its_lease_and_is_named),
+		TEST(a_killed_holder_frees_the_lease_while_it_is_still_a_zombie),
+		TEST(a_stopped_process_notices_that_it_has_lost_the_lease),
+		TEST(a_lease_of_another_host_expires_after_a_minute),
+		TEST(only_the_holder_can_renew_or_release),
+		TEST(exactly_one_of_many_processes_takes_over),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
