@@ -65,6 +65,8 @@ void session_changes_clear(struct session *ss);
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks);
 /* Nobody looks until the next session_want: brokers are asked nothing. */
 void session_look_away(struct session *ss);
+/* See model_set_runs. */
+void session_set_runs(struct session *ss, struct run_lookup runs);
 /* While a run is driven, brokers are queried for their log dirs, whatever is on view. */
 void session_follow_moves(struct session *ss, bool follows);
 /* Connects to brokers again at once, also where a refused login is waited for. */

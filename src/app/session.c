@@ -101,6 +101,11 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 		kclient_want(ss->live.kafka, topics, n, asks, true);
 }
 
+void session_set_runs(struct session *ss, struct run_lookup runs)
+{
+	model_set_runs(ss->model, runs);
+}
+
 void session_follow_moves(struct session *ss, bool follows)
 {
 	bool begins = follows && !ss->live.follows_moves;

@@ -21,6 +21,10 @@ dur_ms runner_wait(const struct runner *rn);
 const struct run_list *runner_list(const struct runner *rn);
 /* True while this process drives a run. */
 bool runner_is_busy(const struct runner *rn);
+/* True while a request is unanswered, or an order still needs requests. */
+bool runner_is_sending(const struct runner *rn);
+/* Before an exit: sends nothing more, but still takes the answer to the last request. */
+void runner_stop(struct runner *rn);
 
 /* `name` is an id or the path of a run file. NULL stands for the only open run. */
 const struct run_entry *runner_find(struct runner *rn, const char *name, struct err *err);

@@ -21,6 +21,7 @@ static void leave_cluster(struct runner *rn)
 	for (size_t i = 0; i < rn->n_slots; i++)
 		hold_release(rn, rn->slots[i]);
 	folder_close(rn);
+	runner_publish(rn, NULL);
 }
 
 void runner_free(struct runner **pp)
@@ -76,7 +77,8 @@ static bool needs_polls(const struct run_slot *slot)
 static void poll_slot(struct runner *rn, struct run_slot *slot)
 {
 	slot_finish_io(rn, slot, false);
-	orders_poll(rn, slot);
+	if (!rn->is_stopped)
+		orders_poll(rn, slot);
 	if (slot->lease != NULL && slot->renewed.ms <= runner_after(rn, -LEASE_RENEW_MS).ms) {
 		slot->renewed = runner_after(rn, 0);
 		lease_renew(slot->lease, NULL); /* the next turn or request acts on a loss */
@@ -100,7 +102,7 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 	if (!rn->has_news)
 		return false;
 	session_follow_moves(rn->op->ss, runner_is_busy(rn));
-	folder_publish(rn, NULL);
+	runner_publish(rn, NULL);
 	rn->has_news = false;
 	return true;
 }
@@ -130,19 +132,34 @@ bool runner_is_busy(const struct runner *rn)
 	return false;
 }
 
+bool runner_is_sending(const struct runner *rn)
+{
+	for (size_t i = 0; i < rn->n_slots && !rn->is_stopped; i++)
+		if (rn->slots[i]->is_obeying)
+			return true;
+	return rn->turn.slot != NULL;
+}
+
+void runner_stop(struct runner *rn)
+{
+	rn->is_stopped = true;
+	if (rn->op->run_gate != NULL)
+		gate_stop(rn->op->run_gate);
+}
+
 /* ---- what the operator asks for ---- */
 
 const struct run_entry *runner_find(struct runner *rn, const char *name, struct err *err)
 {
-	return folder_publish(rn, has_folder(rn, err) ? slot_named(rn, name, err) : NULL);
+	return runner_publish(rn, has_folder(rn, err) ? slot_named(rn, name, err) : NULL);
 }
 
 const struct run_entry *runner_start(struct runner *rn, struct run *run, struct err *err)
 {
 	if (may_operate(rn, err))
-		return folder_publish(rn, hold_new(rn, run, err));
+		return runner_publish(rn, hold_new(rn, run, err));
 	run_free(&run);
-	return folder_publish(rn, NULL);
+	return runner_publish(rn, NULL);
 }
 
 bool runner_resume(struct runner *rn, const char *id, struct err *err)
@@ -155,7 +172,7 @@ bool runner_resume(struct runner *rn, const char *id, struct err *err)
 	if (is_ok && slot->run->mode == RUN_STOPPING)
 		is_ok = orders_give(
 			rn, slot, &(struct run_order){ .verb = ORDER_CONTINUE }, 1, err);
-	folder_publish(rn, NULL);
+	runner_publish(rn, NULL);
 	return is_ok;
 }
 
@@ -168,7 +185,7 @@ bool runner_order(struct runner *rn, const char *id, const struct run_order *ord
 	bool is_ok = slot != NULL && orders_give(rn, slot, &copy, 1, err);
 
 	mem_free(&copy.topic);
-	folder_publish(rn, NULL);
+	runner_publish(rn, NULL);
 	return is_ok;
 }
 
@@ -241,10 +258,10 @@ bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err 
 
 	if (is_ok) {
 		folder_scan(rn, true);
-		folder_publish(rn, NULL);
+		runner_publish(rn, NULL);
 		is_ok = cancel(rn, partitions, err);
 	}
-	folder_publish(rn, NULL);
+	runner_publish(rn, NULL);
 	return is_ok;
 }
 

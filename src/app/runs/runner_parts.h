@@ -63,7 +63,8 @@ struct runner {
 	uint64_t facts_gen;
 	int64_t last_order; /* the time in its name */
 	mono_ms next_scan, next_poll;
-	bool has_news;
+	uint64_t open_runs; /* a hash of what the model knows about them */
+	bool has_news, is_stopped;
 };
 
 static inline mono_ms runner_after(const struct runner *rn, dur_ms wait)
@@ -107,8 +108,9 @@ struct run_slot *folder_find(const struct runner *rn, const char *id);
 struct run_slot *folder_add(struct runner *rn, const char *id, const char *path);
 void folder_remove(struct runner *rn, struct run_slot *slot);
 void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits);
-/* Rebuilds the list. Returns the entry of `wanted`, which may be NULL. */
-const struct run_entry *folder_publish(struct runner *rn, const struct run_slot *wanted);
+
+/* runner_list.c. Rebuilds the list. Returns the entry of `wanted`, which may be NULL. */
+const struct run_entry *runner_publish(struct runner *rn, const struct run_slot *wanted);
 
 /* runner_find.c. Like runner_find. The slot has a run. */
 struct run_slot *slot_named(struct runner *rn, const char *name, struct err *err);

@@ -52,7 +52,7 @@ static struct run_slot *next_slot(const struct runner *rn)
 
 dur_ms turn_wait(const struct runner *rn)
 {
-	const struct run_slot *next = next_slot(rn);
+	const struct run_slot *next = rn->is_stopped ? NULL : next_slot(rn);
 
 	if (rn->turn.slot == NULL)
 		return next ? runner_until(rn, mono_latest(due_at(next), rn->turn.next)) : -1;
@@ -169,6 +169,8 @@ static void after_save(struct runner *rn, struct run_slot *slot)
 		if (is_saved && !slot->is_obeying &&
 			driver_status(slot->driver)->phase >= DRIVER_SUBMITTED)
 			hold_release(rn, slot);
+	} else if (rn->is_stopped) {
+		end_command(rn, rn->turn.cm, 0, "kafops exited");
 	} else if (is_saved) {
 		hand_to_gate(rn, slot);
 	} else {

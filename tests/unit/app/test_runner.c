@@ -360,6 +360,31 @@ static void a_lost_lock_stops_the_next_request_of_a_command(void **state)
 	assert_int_equal(teamfile_stamp(FOLDER "one.json").changed_ns, stamp.changed_ns);
 }
 
+static void after_a_stop_only_the_last_answer_is_taken(void **state)
+{
+	start(&ann, "one", 1000000);
+	pass(&ann, 0);
+	runner_stop(ann.rn);
+	assert_true(runner_is_sending(ann.rn));
+	answer(&ann);
+	pass(&ann, 10000);
+	assert_false(runner_is_sending(ann.rn));
+	assert_int_equal(ann.n_requests, 1);
+}
+
+static void the_model_knows_the_partitions_and_rates_of_open_runs(void **state)
+{
+	const struct cluster *cl = fixture_cluster(fp->fx);
+
+	start(&ann, "one", 1000000);
+	pass(&ann, 0);
+	assert_non_null(cluster_run_of(cl, (struct replica_name){ "one", 1, BROKER_NONE }));
+	assert_non_null(cluster_run_of(cl, (struct replica_name){ NULL, -1, 3 }));
+	assert_null(cluster_run_of(cl, (struct replica_name){ NULL, -1, 1 }));
+	runner_free(&ann.rn);
+	assert_null(cl->runs.find);
+}
+
 static void the_lock_is_renewed_while_an_answer_is_late(void **state)
 {
 	start(&ann, "one", 0);
@@ -506,6 +531,8 @@ int main(void)
 		TEST(nothing_is_sent_until_the_file_can_be_saved),
 		TEST(a_large_run_is_saved_before_its_request),
 		TEST(a_lost_lock_stops_the_next_request_of_a_command),
+		TEST(after_a_stop_only_the_last_answer_is_taken),
+		TEST(the_model_knows_the_partitions_and_rates_of_open_runs),
 		TEST(the_lock_is_renewed_while_an_answer_is_late),
 		TEST(two_processes_change_throttles_one_after_the_other),
 		TEST(a_run_leaves_the_change_of_the_operator_alone),
