@@ -14,6 +14,7 @@ struct meter {
 		int64_t bytes;
 	} v[METER_SAMPLES]; /* oldest first */
 	size_t n;
+	mono_ms from; /* earlier samples are ignored */
 };
 
 /* All {0} if unknown. */

@@ -5,6 +5,8 @@
 #include "core/reassign/growth.h"
 #include "moves_parts.h"
 
+enum { BURST_MS = 2000 }; /* a copy runs at full speed just after its throttle is raised */
+
 static int64_t larger(int64_t a, int64_t b)
 {
 	return a > b ? a : b;
@@ -58,7 +60,10 @@ static void set_size(struct moves *all, const struct move *mv, struct copy *copy
 	int64_t gain = size - larger(copy->size, 0);
 
 	copy->copied = disk_bytes_plus(copy->copied, gain);
-	inflow->copied = disk_bytes_plus(inflow->copied, gain);
+	/* The first size of a reassigned replica can be an old log from an earlier move. */
+	if (copy->size >= 0 || copy->is_complete || inflow->meter.n == 0 ||
+		move_is_between_dirs(mv))
+		inflow->copied = disk_bytes_plus(inflow->copied, gain);
 	/* Retention can shrink a copy that works, so any change counts as growth. */
 	if (copy->size >= 0 && gain != 0) {
 		copy->has_grown = true;
@@ -82,7 +87,12 @@ static void read_sizes(struct moves *all, const struct move *mv, struct copy *co
 	const struct disk_replica *re =
 		cluster_disk_replica(all->cl, copy->source, mv->topic, mv->partition, false, NULL);
 
-	if (re && re->size_bytes >= 0)
+	/* If a new replica has become the leader, its last report can be from the time of the copy.
+	 */
+	if (re &&
+		re->size_bytes >= (ids_has(mv->adding.v, mv->adding.n, copy->source)
+						  ? larger(copy->source_size, 0)
+						  : 0))
 		copy->source_size = re->size_bytes;
 	if (copy->is_complete) {
 		if (copy->source_size > copy->size)
@@ -98,10 +108,25 @@ static void read_sizes(struct moves *all, const struct move *mv, struct copy *co
 		copy->done = larger(copy->done, copy->source_size - bytes_left(copy));
 }
 
+/* The old rate says nothing about a copy whose throttle has more than doubled or halved. */
+static void follow_throttle(struct moves *all, const struct move *mv, struct copy *copy)
+{
+	const struct meter after_burst = { .from = { all->mono.ms + BURST_MS } };
+
+	if (copy->meter.n > 0 &&
+		(copy->throttle / 2 > copy->metered_throttle ||
+			copy->metered_throttle / 2 > copy->throttle))
+		copy->meter = inflow_of(all, mv, copy->broker)->meter = after_burst;
+	if (copy->meter.n == 0)
+		copy->metered_throttle = copy->throttle;
+}
+
 void copy_sample(struct moves *all, const struct move *mv, struct copy *copy)
 {
 	struct inflow *inflow;
 
+	if (!copy->is_complete && !copy->is_blocked)
+		follow_throttle(all, mv, copy);
 	read_sizes(all, mv, copy);
 	if (copy->is_complete || copy->is_blocked || !is_reporting(all->cl, copy->broker)) {
 		copy->meter.n = 0;

@@ -12,7 +12,7 @@ static const double min_error = 0.15, max_time_ms = 1e12;
 void meter_add(struct meter *meter, mono_ms at, int64_t bytes)
 {
 	/* A throttle that was idle allows a burst, so measuring starts after the first bytes. */
-	if (bytes <= 0)
+	if (bytes <= 0 || at.ms < meter->from.ms)
 		return;
 	if (meter->n > 0 && mono_since(at, meter->v[meter->n - 1].at) < MIN_STEP_MS)
 		return;

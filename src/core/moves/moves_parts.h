@@ -15,12 +15,14 @@ struct copy {
 	int64_t done, copied;      /* for the progress, and for the meter */
 	int64_t writes;
 	struct meter meter;
+	int64_t metered_throttle; /* when the meter began */
 	mono_ms seen, grew;
 	bool has_grown;
 
 	/* Set before copy_sample. */
 	bool is_complete, is_blocked, has_leader_throttle;
-	dur_ms patience; /* without growth for this long, the copy has stalled */
+	int64_t throttle; /* INT64_MAX: none */
+	dur_ms patience;  /* without growth for this long, the copy has stalled */
 };
 
 /* All copies of one kind to a broker. They share its throttle, so one speeds up as others end. */

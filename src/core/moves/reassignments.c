@@ -90,6 +90,7 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 		copy->is_complete = is_synced;
 		copy->is_blocked = is_blocked;
 		copy->has_leader_throttle = why.sides & UNDER_LEADER_LIST;
+		copy->throttle = why.cause == UNDER_THROTTLED ? why.rate : INT64_MAX;
 		copy->patience = why.sides ? THROTTLED_STALL_MS : STALL_MS;
 		copy_sample(all, mv, copy);
 		mv->n_synced += is_synced;

@@ -32,7 +32,8 @@ static const struct problem_advice unsure_advice = {
 static const struct problem_advice moved_advice = {
 	"The replica stays on the disk, also after a restart. If this broker gets the partition again, it begins with these records.",
 	"The replica is probably left from a move or from an earlier topic of this name. First make sure that the assigned replicas are in sync. Then "
-	MOVE_AWAY,
+	MOVE_AWAY " Removing it under a running broker can take the whole log dir offline. If you know that a move left the replica, you need no "
+	"restart: add this broker to the partition's replicas, wait until it is in sync, and remove it again.",
 	MOVE_COMMAND, false,
 };
 

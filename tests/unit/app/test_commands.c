@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Elections and the removal of throttles, from the selection through the gate to the journal. */
+/* Elections, moves and throttles, from the selection through the gate to the journal. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,8 +8,10 @@
 #include <cmocka.h>
 
 #include "app/gate.h"
+#include "base/err.h"
 #include "base/mem.h"
 #include "core/change/intents.h"
+#include "core/change/move_commands.h"
 #include "core/change/port_write.h"
 #include "core/cluster/outcome.h"
 #include "core/pattern/policy.h"
@@ -21,6 +23,8 @@
 #define CONFIG(key, value) "{\"version\":1,\"config\":{\"" key "\":\"" value "\"}}"
 #define RATE "leader.replication.throttled.rate"
 #define LIST "leader.replication.throttled.replicas"
+#define FOLLOWERS "follower.replication.throttled.replicas"
+#define FOLLOWER_RATE "follower.replication.throttled.rate"
 #define ORDERS "/brokers/topics/orders"
 
 /* Brokers 1 to 4 are up, and broker 5 is down. */
@@ -353,11 +357,189 @@ static void a_large_election_is_journaled_in_parts(void **state)
 	assert_int_equal(be->index.n, 0);
 }
 
+static void submit(struct gate_bench *be, struct command *cm)
+{
+	assert_true(gate_begin(be->gate, cm));
+	confirm(be);
+}
+
+/* orders:0 moves from 1,2 to 4,2. The topic keeps its czxid. */
+static void start_move(struct gate_bench *be)
+{
+	be->fx->zxid = cluster_topic_find(facts(be).cl, "orders")->czxid - 1001;
+	fixture_znode(be->fx, ORDERS,
+		"{\"version\":2,\"partitions\":{\"0\":[4,2,1],\"1\":[1,2]},\"adding_replicas\":{"
+		"\"0\":[4]},\"removing_replicas\":{\"0\":[1]}}");
+}
+
+static const char *reassign(
+	struct gate_bench *be, struct command *cm, int32_t partition, int32_t first)
+{
+	return command_add_reassignment(
+		cm, facts(be).cl, "orders", partition, (int32_t[]){ first, 2 }, first > 0 ? 2 : 0)
+		->reason;
+}
+
+static void a_bad_partition_does_not_stop_the_reassignment_of_the_others(void **state)
+{
+	struct gate_bench *be = *state;
+	struct command *cm = command_new(&command_reassign_partitions);
+
+	assert_null(reassign(be, cm, 3, 5)); /* a dead replica may stay */
+	assert_string_equal(reassign(be, cm, 1, 5), "broker-down");
+	assert_string_equal(reassign(be, cm, 9, 4), "partition-changed");
+	assert_null(reassign(be, cm, 0, 4));
+	cm->run = "drain-1";
+	submit(be, cm);
+	assert_string_equal(be->sent.s, "to -1: orders:0; orders:3;");
+	assert_non_null(strstr(be->journal.s, "\"before\":\"1,2\",\"after\":\"4,2\""));
+	assert_string_equal(be->index.v[0]->run, "drain-1");
+}
+
+static void zookeeper_shows_a_reassignment_without_an_answer(void **state)
+{
+	struct gate_bench *be = *state;
+	struct command *cm = command_new(&command_reassign_partitions);
+
+	reassign(be, cm, 0, 4);
+	reassign(be, cm, 1, 4);
+	submit(be, cm);
+	answer(be, OUTCOME_UNKNOWN);
+	start_move(be);
+	be->fx->at += GATE_LOOK_MS;
+	gate_update(be->gate, NULL);
+	assert_int_equal(cm->items[0].state, ITEM_DONE);
+	assert_int_equal(cm->items[1].state, ITEM_UNKNOWN);
+}
+
+static void no_request_drops_the_only_replica_in_sync(void **state)
+{
+	struct gate_bench *be = *state;
+	struct command *cm = command_new(&command_reassign_partitions);
+
+	start_move(be);
+	assert_null(reassign(be, cm, 0, BROKER_NONE));
+	fixture_znode(be->fx, ORDERS "/partitions/0/state", STATE("4", "4"));
+	assert_string_equal(reassign(be, cm, 0, 1), "no-original-in-sync");
+	assert_true(gate_begin(be->gate, cm));
+	assert_int_equal(gate_accept(be->gate), GATE_REFUSED);
+}
+
+static void each_broker_gets_one_dir_request_even_if_another_is_silent(void **state)
+{
+	struct gate_bench *be = *state;
+	struct command *cm = command_new(&command_move_log_dirs);
+
+	fixture_said(be->fx, "dir /b\nholds orders 0 size=1\ndisks 1\n");
+	for (int i = 0; i < 4; i++)
+		command_add_log_dir(cm, facts(be).cl,
+			(struct replica_name){ "orders", i / 2, 1 + i % 2 }, "/b");
+	submit(be, cm);
+	answer(be, OUTCOME_UNKNOWN);
+	assert_int_equal(cm->items[0].state, ITEM_LOST); /* the report is older than the request */
+	be->fx->at += GATE_LOOK_MS;
+	fixture_said(be->fx,
+		"dir /a\nholds orders 1 size=1 future\ndir /b\nholds orders 0 size=1\nholds orders "
+		"1 size=1\ndisks 1\n");
+	gate_update(be->gate, NULL);
+	assert_int_equal(cm->items[0].state, ITEM_DONE);
+	assert_int_equal(cm->items[1].state, ITEM_UNKNOWN);
+	assert_string_equal(be->sent.s,
+		"to 1: orders:0 on broker 1; orders:1 on broker 1;to 2: orders:0 on broker 2; "
+		"orders:1 on broker 2;");
+}
+
+static void an_edit_and_its_inverse_restore_a_list_exactly(void **state)
+{
+	static const char *const lists[][2] = { { NULL, "0:4" }, { "", "0:4" }, { "*", "*" },
+		{ "10:1, 2:1", "10:1, 2:1,0:4" } };
+	const struct replica_name ours[] = { { NULL, 0, 4 }, { NULL, 0, 4 } };
+	const struct follower_edit add = { .add = ours, .n_add = 2 };
+	struct arena *ar = arena_new(0);
+
+	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++) {
+		const char *text = lists[i][0];
+		const struct follower_edit remove = {
+			.remove = ours, .n_remove = 1, .keeps_key = text != NULL
+		};
+
+		assert_true(throttle_list_edit(&text, &add, ar));
+		assert_true(throttle_list_edit(&text, &add, ar));
+		assert_string_equal(text, lists[i][1]);
+		assert_true(throttle_list_edit(&text, &remove, ar));
+		assert_true(str_same(text, lists[i][0]));
+	}
+	assert_false(throttle_list_edit(&(const char *){ "0:x" }, &add, ar));
+	arena_free(&ar);
+}
+
+static struct command *throttle_move(struct gate_bench *be, int64_t rate, struct err *err)
+{
+	return command_throttle_move(
+		facts(be).cl, (struct replica_name){ "orders", 0, BROKER_NONE }, rate, err);
+}
+
+static void a_foreign_move_gets_its_rates_and_no_new_leader_throttle(void **state)
+{
+	struct gate_bench *be = *state;
+
+	assert_null(throttle_move(be, 7000, NULL));
+	start_move(be);
+	submit(be, throttle_move(be, 7000, NULL));
+	answer(be, OUTCOME_DONE);
+	answer(be, OUTCOME_DONE);
+	assert_string_equal(be->sent.s,
+		"to 1: broker 1 " RATE ";to 4: broker 4 " FOLLOWER_RATE
+		";to -1: topic orders " FOLLOWERS ";");
+	assert_non_null(strstr(be->journal.s, "\"before\":\"1000\",\"after\":\"7000\""));
+}
+
+static void a_list_that_has_just_changed_is_not_overwritten(void **state)
+{
+	struct gate_bench *be = *state;
+
+	start_move(be);
+	submit(be, throttle_move(be, 1000, NULL));
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(FOLLOWERS, "1:3"));
+	answer(be, OUTCOME_DONE);
+	assert_int_equal(be->cg->cm->items[1].state, ITEM_NOT_SENT);
+}
+
+static const char *find_run(const void *ctx, struct replica_name what)
+{
+	return what.partition == 1 || what.broker == 4 ? "drain-1" : NULL;
+}
+
+static void the_throttles_of_an_open_run_are_left_alone(void **state)
+{
+	struct gate_bench *be = *state;
+	struct err err = { 0 };
+
+	fixture_znode(be->fx, "/config/brokers/4", CONFIG(FOLLOWER_RATE, "1000"));
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(FOLLOWERS, "1:4"));
+	be->fx->at += 300001;
+	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 2);
+	model_set_runs(be->fx->md, (struct run_lookup){ find_run, NULL });
+	assert_int_equal(gate_accept(be->gate), GATE_REFUSED);
+	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 0);
+	start_move(be);
+	assert_null(throttle_move(be, 7000, &err));
+	assert_non_null(strstr(err.text, "Run drain-1"));
+}
+
 #define CLAIM(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		CLAIM(a_bad_partition_does_not_stop_the_reassignment_of_the_others),
+		CLAIM(zookeeper_shows_a_reassignment_without_an_answer),
+		CLAIM(no_request_drops_the_only_replica_in_sync),
+		CLAIM(each_broker_gets_one_dir_request_even_if_another_is_silent),
+		CLAIM(an_edit_and_its_inverse_restore_a_list_exactly),
+		CLAIM(a_foreign_move_gets_its_rates_and_no_new_leader_throttle),
+		CLAIM(a_list_that_has_just_changed_is_not_overwritten),
+		CLAIM(the_throttles_of_an_open_run_are_left_alone),
 		CLAIM(only_a_preferred_replica_in_sync_is_elected),
 		CLAIM(a_replica_that_falls_behind_is_shown_and_skipped),
 		CLAIM(no_other_broker_is_elected_than_was_shown),

@@ -35,7 +35,7 @@ static inline int world_setup(void **state __attribute__((unused)))
 	fixture_plan_topic(fp, "t", "1,2 2,3", 100 * MB);
 	growth = growth_new();
 	facts = (struct plan_facts){ fixture_plan_apply(fp), { .throttle = MB, .dir_throttle = MB },
-		growth };
+		.growth = growth };
 	plan = plan_new();
 	check = plan_check_new(plan, &facts);
 	ar = arena_new(0);

@@ -16,7 +16,7 @@ static const char *const names[] = { "t" };
 static void assert_says(int16_t error, int16_t version, const char *message, int32_t throttle_ms, enum outcome_code code, const char *text)
 {
 	struct wire_result de = { "t", error, .message = message };
-	struct wire_results ds = { throttle_ms, &de, 1, 0 };
+	struct wire_results ds = { throttle_ms, &de, 1, 0, NULL };
 	struct outcome *oc = kafka_outcome_answered(&wire_delete_topics, delete_request(7, names, 1, 1000), 3, version, &ds);
 
 	assert_int_equal(oc->id, 7);
@@ -71,7 +71,7 @@ static void the_brokers_own_words_are_made_printable(void **unused)
 {
 	char long_words[1000];
 	struct wire_result de = { "t", 29, .message = long_words };
-	struct wire_results ds = { 0, &de, 1, 0 };
+	struct wire_results ds = { 0, &de, 1, 0, NULL };
 	struct outcome *oc;
 
 	assert_says(29, 5, "No \x1b[31m.", 0, OUTCOME_REFUSED, "no permission: the ACL for DELETE on this topic is missing (the broker says: No ^[[31m.)");
@@ -87,7 +87,7 @@ static void the_brokers_own_words_are_made_printable(void **unused)
 static void of_a_topic_named_twice_the_first_counts(void **unused)
 {
 	struct wire_result de[] = { { "t", 29, .message = NULL }, { "t", 0, .message = NULL } };
-	struct wire_results ds = { 0, de, 2, 0 };
+	struct wire_results ds = { 0, de, 2, 0, NULL };
 	struct outcome *oc = kafka_outcome_answered(&wire_delete_topics, delete_request(7, names, 1, 1000), 3, 5, &ds);
 
 	assert_int_equal(oc->n, 1);
@@ -99,10 +99,10 @@ static void only_when_every_topic_says_so_is_the_controller_elsewhere(void **unu
 {
 	struct wire_result de[] = { { "t", 41, .message = NULL }, { "u", 41, .message = NULL } };
 
-	assert_true(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, de, 2, 0 }));
+	assert_true(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, de, 2, 0, NULL }));
 	de[1].error = 0;
-	assert_false(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, de, 2, 0 }));
-	assert_false(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, NULL, 0, 0 }));
+	assert_false(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, de, 2, 0, NULL }));
+	assert_false(kafka_outcome_is_elsewhere(&(struct wire_results){ 0, NULL, 0, 0, NULL }));
 }
 
 static void each_partition_and_resource_gets_its_own_answer(void **unused)
@@ -110,7 +110,7 @@ static void each_partition_and_resource_gets_its_own_answer(void **unused)
 	const struct command_item items[] = { { "3:0", "3", .partition = 0 }, { "3:1", "3", .partition = 1 }, { "rate", "", PARTITION_NONE, .broker = 3 } };
 	struct wire_result v[] = { { "3", 80, .partition = 1 }, { "3", 84, .partition = 0 }, { "3", 31, .is_broker = true } };
 	struct request rq = { .items = items, .n = 2 };
-	struct outcome *oc = kafka_outcome_answered(&wire_elect_leaders, &rq, 3, 2, &(struct wire_results){ 0, v, 2, 0 });
+	struct outcome *oc = kafka_outcome_answered(&wire_elect_leaders, &rq, 3, 2, &(struct wire_results){ 0, v, 2, 0, NULL });
 
 	assert_int_equal(oc->items[0].code, OUTCOME_DONE);
 	assert_int_equal(oc->items[1].code, OUTCOME_REFUSED);
@@ -119,14 +119,28 @@ static void each_partition_and_resource_gets_its_own_answer(void **unused)
 	assert_true(oc->items[1].code == OUTCOME_REFUSED && oc->items[1].is_for_all);
 	outcome_free(&oc);
 	rq = (struct request){ .items = &items[2], .n = 1 };
-	oc = kafka_outcome_answered(&wire_alter_configs, &rq, 3, 1, &(struct wire_results){ 0, v, 3, 0 });
+	oc = kafka_outcome_answered(&wire_alter_configs, &rq, 3, 1, &(struct wire_results){ 0, v, 3, 0, NULL });
 	assert_int_equal(oc->items[0].kafka_error, 31);
+	outcome_free(&oc);
+}
+
+static void a_remembered_dir_is_no_failure_and_keeps_its_code(void **unused)
+{
+	const struct command_item items[] = { { "t:0", "t", .partition = 0 }, { "t:1", "t", .partition = 1 }, { "t:2", "t", .partition = 2 } };
+	struct wire_result v[] = { { "t", 3, .partition = 2 }, { "t", 9, .partition = 0 } };
+	struct outcome *oc = kafka_outcome_answered(&wire_alter_log_dirs, &(struct request){ .items = items, .n = 3 }, 3, 2,
+		&(struct wire_results){ .v = v, .n = 2 });
+
+	assert_true(oc->items[0].code == OUTCOME_DONE && oc->items[0].kafka_error == 9);
+	assert_int_equal(oc->items[1].code, OUTCOME_UNKNOWN);
+	assert_true(oc->items[2].code == OUTCOME_DONE && oc->items[2].kafka_error == 3);
 	outcome_free(&oc);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_remembered_dir_is_no_failure_and_keeps_its_code),
 		cmocka_unit_test(what_was_taken_is_queued_not_gone),
 		cmocka_unit_test(what_the_controller_refuses_says_why),
 		cmocka_unit_test(deletion_switched_off_has_another_code_before_v3),

@@ -895,9 +895,28 @@ static void a_problem_a_change_or_a_view_ends_the_longer_wait_at_once(void **sta
 	}
 }
 
+static void log_dirs_follow_a_dir_request_but_stay_5_s_apart(void **unused)
+{
+	struct world wo;
+
+	begin(&wo, DISKS, false, 2);
+	serve(&wo);
+	kpolls_disks_changed(wo.kp, 0, wo.now);
+	wo.now = kpolls_deadline(wo.kp, wo.now);
+	assert_int_equal(wo.now.ms, 6000);
+	serve(&wo);
+	assert_true(kpolls_deadline(wo.kp, wo.now).ms > 12000);
+	wo.now.ms = 11500;
+	kpolls_disks_changed(wo.kp, 0, wo.now);
+	assert_int_equal(kpolls_deadline(wo.kp, wo.now).ms, 11800);
+	assert_int_equal(total(&wo, KPOLL_DISKS), 3);
+	kpolls_free(&wo.kp);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(log_dirs_follow_a_dir_request_but_stay_5_s_apart),
 		cmocka_unit_test(at_first_everything_is_asked_at_once),
 		cmocka_unit_test(once_is_once),
 		cmocka_unit_test(nothing_is_over_before_the_brokers_are_known),

@@ -354,11 +354,70 @@ static void a_copy_behind_another_is_queued(void **state)
 		moves_at(all, 1)->progress.eta.latest.ms);
 }
 
+static void the_old_size_of_a_new_leader_does_not_shrink_the_move(void **state)
+{
+	load("RP-05-api-style.zktree");
+	sizes(100, 40);
+	assert_int_equal(set_state(4, "1,2,3,4")->progress.total, 100 * MB);
+	assert_int_equal(update()->progress.done, 100 * MB);
+}
+
+static void the_rate_is_measured_again_after_a_large_change_of_the_throttle(void **state)
+{
+	load("RP-05-api-style.zktree");
+	for (int i = 1; i < 6; i++)
+		sizes(1000, 100 * i);
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":\"0:4\"}}");
+	set("/config/brokers/4",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"1000000\"}}");
+	assert_int_equal(update()->progress.eta.likely.ms, 0);
+	for (int i = 1; i < 4; i++)
+		sizes(1000, 550 + 10 * i);
+	assert_int_equal(update()->progress.rate, MB);
+	assert_int_equal(moves_totals(all)->progress.rate, MB);
+}
+
+static void an_old_log_on_the_target_does_not_count_for_the_rate(void **state)
+{
+	load("RP-05-api-style.zktree");
+	for (int i = 1; i < 6; i++) {
+		fx->at += 10000;
+		report(arena_printf(ar,
+			"link 4 up\ndir /d\nholds orders 0 size=%d0000000\nholds orders 1 "
+			"size=900000000\ndisks 4\n",
+			i));
+		if (i == 3)
+			set(ORDERS,
+				"{\"version\":2,\"partitions\":{\"0\":[4,2,3,1],\"1\":[2,4]},"
+				"\"adding_replicas\":{\"0\":[4],\"1\":[4]},\"removing_replicas\":{"
+				"\"0\":[1]}}");
+		if (i == 1)
+			set(ORDERS "/partitions/1/state",
+				"{\"controller_epoch\":7,\"leader\":2,\"version\":1,\"leader_"
+				"epoch\":9,\"isr\":[2]}");
+	}
+	assert_in_range(moves_totals(all)->progress.rate, MB / 2, MB);
+}
+
+static void each_broker_has_its_own_dir_move(void **state)
+{
+	load("fixture-a.zktree");
+	report("link 2 up\n");
+	assert_int_equal(play("LD-18-two-brokers.logdirs.json", 1, 1)->percent, 25);
+	assert_int_equal(moves_at(all, 1)->percent, 50);
+	assert_int_equal(moves_totals(all)->n_active, 2);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		TEST(the_old_size_of_a_new_leader_does_not_shrink_the_move),
+		TEST(the_rate_is_measured_again_after_a_large_change_of_the_throttle),
+		TEST(an_old_log_on_the_target_does_not_count_for_the_rate),
+		TEST(each_broker_has_its_own_dir_move),
 		TEST(without_moves_nothing_is_due),
 		TEST(an_old_entry_is_leftover_and_not_finishing),
 		TEST(a_malformed_request_node_is_reported),
