@@ -54,6 +54,19 @@ static void warn_unknown(struct batch_job *job)
 			cl->reassign.why);
 }
 
+static bool has_leftover_replicas(const struct cluster *cl)
+{
+	for (size_t b = 0; b < cl->n_brokers; b++) {
+		const struct disks *ds = cl->brokers[b]->disks;
+
+		for (size_t i = 0; ds && i < ds->n_replicas; i++)
+			if (ds->replicas[i].is_orphan &&
+				cluster_topic_find(cl, ds->replicas[i].topic))
+				return true;
+	}
+	return false;
+}
+
 static void list_moves(struct batch_job *job)
 {
 	struct throttles throttles = throttles_of(job->cl);
@@ -71,6 +84,8 @@ static void list_moves(struct batch_job *job)
 	if (throttles.n_leftover > 0)
 		batch_note(
 			job, "leftover throttles can slow down replication: see kafops throttles");
+	if (has_leftover_replicas(job->cl))
+		batch_note(job, "leftover replicas use disk space: see the orphans in kafops dirs");
 	moves_free(&all);
 	throttles_fini(&throttles);
 }

@@ -319,7 +319,8 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_within(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
-		check_other_moves(rp, ck);
+		if (!ck->fa->is_for_run) /* the start of a run checks them */
+			check_other_moves(rp, ck);
 	} else if (!ck->by_severity[SEVERITY_ERROR] && report_found(rp, KIND_NO_CHANGE)) {
 		report_text(rp, BROKER_NONE, NULL,
 			"The plan equals the present assignment. There is nothing to do.");

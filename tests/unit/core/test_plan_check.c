@@ -242,9 +242,6 @@ CLAIM(only_a_dir_that_receives_can_be_too_full_and_its_peak_counts)
 	fixture_plan_topic(fp, "u", "3/d2", 850 * MB);
 	apply();
 	assert_list("1,4/d2", "", "");
-	facts.is_for_run = true;
-	apply();
-	assert_list("1/d2,3/d2", "W:cancel-leaves-data", "");
 	assert_list("1,3/d2", "W:dir-nearly-full", "Broker 3 /d2 reaches 95 %");
 	set("t", 1, "2,3/d2");
 	set("u", 0, "1/d2");
