@@ -16,7 +16,7 @@ static int by_dir(const void *a, const void *b)
 	int order = strcmp(x->after, y->after);
 
 	order = order != 0 ? order : strcmp(x->topic, y->topic);
-	return order != 0 ? order : ids_cmp(&x->partition, &y->partition);
+	return order != 0 ? order : (x->partition > y->partition) - (x->partition < y->partition);
 }
 
 /* How many of the items have the dir of the first. */
