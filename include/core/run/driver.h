@@ -34,6 +34,8 @@ struct driver_status {
 	enum driver_phase phase;
 	const char *blocker; /* why nothing more is sent, and what helps; NULL: no gate is closed */
 	bool has_full_dir;   /* the run has paused; ORDER_CANCEL_FULL helps */
+	bool has_closed_gate; /* ORDER_CONTINUE accepts what the blocker names */
+	const char *pace;     /* why fewer partitions move than `parallel` allows; may be NULL */
 };
 
 /* Borrows the run, which is new or was read from its file. */

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns a run's throttle into the follower rate of each target broker. Pure. */
+#ifndef CORE_RUN_SHARES_H
+#define CORE_RUN_SHARES_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* Brokers are indexes below n_brokers. Rates are bytes per second. */
+struct shares {
+	int64_t throttle;
+	bool is_final; /* nothing will adjust the rates when a copy ends */
+	size_t n_brokers;
+	struct share_copy {
+		size_t leader, target;
+		int64_t writes; /* of producers to the partition; -1: unknown */
+	} *copies;
+	size_t n, cap;
+	struct share {
+		int64_t rate; /* to set on the broker; 0: it receives no copy */
+		size_t n_in, n_out;
+		double writes_in, writes_out;
+		double demand; /* what it would send, if each target had the rate 1 */
+	} *brokers;
+};
+
+void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_final);
+void shares_fini(struct shares *sh);
+void shares_add(struct shares *sh, struct share_copy copy);
+/* Fills in `brokers`, so that no broker sends or receives more than the throttle. */
+void shares_divide(struct shares *sh);
+/* Keeps the copies from index `first` on only if the writes leave enough of each rate. */
+bool shares_admit(struct shares *sh, size_t first);
+
+#endif

@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Brings the replicas of one partition into their planned log dirs. A new replica is placed before
+ * it exists. Any other changes its dir after the reassignment, whose leader epochs could end the
+ * move.
+ */
+#include "drive.h"
+
+enum {
+	EPOCH_MS = 1000,  /* for the reassignment's last leader epoch to reach the brokers */
+	STALL_MS = 15000, /* a throttled copy grows at least every 11 s */
+	DOUBLINGS_MAX = 5
+};
+
+struct replica {
+	struct task *task;
+	struct dir_task *dt;
+	int32_t id;
+	const char *wanted; /* NULL: any */
+	struct replica_logs logs;
+};
+
+static const char *wanted_dir(const struct driver *dr, const struct run_part *part, size_t i)
+{
+	const char *dir = plan_dir(&part->target, i);
+	const struct broker *br =
+		dir ? cluster_broker_find(dr->cl, part->target.replicas[i]) : NULL;
+
+	return br && br->disks && br->disks->n_dirs == 1 && disks_dir(br->disks, dir) ? NULL : dir;
+}
+
+static struct replica replica_of(const struct driver *dr, struct task *task, size_t i)
+{
+	const struct plan_entry *target = &task->part->target;
+	struct replica re = { task, &task->dirs[i], target->replicas[i],
+		.wanted = wanted_dir(dr, task->part, i) };
+
+	if (re.wanted)
+		re.logs = part_logs(dr->cl, target, re.id);
+	return re;
+}
+
+static bool is_up(const struct replica *re)
+{
+	return re->logs.br && re->logs.br->up;
+}
+
+static bool is_reported_after(const struct replica *re, wall_ms at)
+{
+	return re->logs.br && re->logs.br->disks && re->logs.br->disks_asked.ms > at.ms;
+}
+
+bool dirs_place(struct driver *dr, struct task *task)
+{
+	bool is_done = true;
+
+	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
+		struct replica re = replica_of(dr, task, i);
+
+		/* A broker continues an old log of the partition where that log is. */
+		if (!re.wanted || !part_adds(task->part, re.id) || re.logs.current ||
+			re.dt->is_placed || re.dt->attempt.error)
+			continue;
+		re.dt->need = DIR_PLACE;
+		is_done = false;
+	}
+	return is_done;
+}
+
+static void give_up(struct driver *dr, const struct replica *re, const char *why)
+{
+	re->dt->attempt.error = arena_strdup(dr->run->ar, why);
+}
+
+/* A move with 0 bytes is queued while another grows. Else a leader epoch has ended it for good. */
+static void watch_copy(struct driver *dr, const struct replica *re)
+{
+	struct broker_memo *memo = drive_broker(dr, re->id);
+	struct dir_task *dt = re->dt;
+	int doublings = dt->n_restarts < DOUBLINGS_MAX ? dt->n_restarts : DOUBLINGS_MAX;
+
+	if (dt->copied != re->logs.future->size_bytes || !dt->has_begun ||
+		dr->run->mode == RUN_PAUSED)
+		memo->dir_progress_at = dr->now;
+	dt->copied = re->logs.future->size_bytes;
+	dt->has_begun = true;
+	dt->odd_report.ms = 0;
+	wall_ms since = wall_latest(memo->dir_progress_at, dt->answered_at);
+
+	if (dt->copied == 0 &&
+		is_reported_after(re, (wall_ms){ since.ms + (STALL_MS << doublings) }))
+		dt->need = DIR_RETURN;
+}
+
+/* A report isn't atomic: during the swap of the two logs it may lack either. So it takes two. */
+static void explain_missing_move(struct driver *dr, const struct replica *re)
+{
+	if (!re->dt->odd_report.ms)
+		re->dt->odd_report = re->logs.br->disks_asked;
+	if (!is_reported_after(re, re->dt->odd_report))
+		return;
+	if (disks_offline(re->logs.br->disks) > 0)
+		give_up(dr, re, "The broker has an offline log dir.");
+	else if (re->logs.current && re->logs.future)
+		give_up(dr, re,
+			drive_text(dr, "A request outside this run moves it to %s.",
+				re->logs.future_dir));
+	else if (re->logs.current)
+		drive_cancelled_elsewhere(dr, re->task->part);
+	else if (drive_is_past(dr, re->dt->odd_report, PATIENCE_MS))
+		give_up(dr, re, "The broker doesn't report the replica.");
+}
+
+static bool may_begin(const struct driver *dr, const struct task *task)
+{
+	return dr->run->mode != RUN_PAUSED &&
+		(part_keeps_replicas(task->part) || drive_is_past(dr, task->arrived_at, EPOCH_MS));
+}
+
+static void follow_replica(struct driver *dr, const struct replica *re)
+{
+	struct dir_task *dt = re->dt;
+
+	if (!is_up(re)) {
+		dt->odd_report.ms = 0;
+		dt->answered_at = dr->now;
+		drive_block(dr,
+			drive_text(dr,
+				"Broker %d is down. Its moves between log dirs continue when it "
+				"returns.",
+				re->id));
+	} else if (dt->is_restarting) {
+		dt->need = DIR_MOVE;
+	} else if (re->logs.br->disks_fact.know != KNOW_PRESENT) {
+		if (!re->logs.br->disks && drive_is_past(dr, re->task->arrived_at, PATIENCE_MS))
+			give_up(dr, re, "The broker doesn't report its log dirs.");
+		drive_block(dr,
+			drive_text(dr, "Waiting for broker %d to report its log dirs.", re->id));
+	} else if (!is_reported_after(re, dt->answered_at)) {
+		return;
+	} else if (re->logs.current && str_same(re->logs.future_dir, re->wanted)) {
+		watch_copy(dr, re);
+	} else if (dt->has_begun || re->logs.future || !re->logs.current) {
+		explain_missing_move(dr, re);
+	} else if (may_begin(dr, re->task)) {
+		dt->need = DIR_MOVE;
+	}
+}
+
+/* A restart may have met a move that had just finished, and sent the replica back. */
+static bool is_in_place(const struct replica *re)
+{
+	return str_same(re->logs.dir, re->wanted) && !re->dt->is_restarting;
+}
+
+bool dirs_follow(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+	const char *error = NULL;
+	bool is_done = true;
+
+	task->holds_slot = false;
+	for (size_t i = 0; i < part->target.n_replicas; i++) {
+		struct replica re = replica_of(dr, task, i);
+		bool was_copying = re.dt->is_copying;
+
+		re.dt->is_copying = false;
+		if (!re.wanted || is_in_place(&re)) {
+			if (was_copying)
+				drive_broker(dr, re.id)->dir_progress_at = dr->now;
+		} else if (re.dt->attempt.error) {
+			error = drive_text(dr, "The replica on broker %d didn't reach %s: %s",
+				re.id, re.wanted, re.dt->attempt.error);
+		} else {
+			follow_replica(dr, &re);
+			re.dt->is_copying = re.logs.current || re.dt->has_begun;
+			task->holds_slot |= re.dt->is_copying;
+			is_done = false;
+		}
+	}
+	if (task->holds_slot && part->dirs_sent_at.ms)
+		drive_set_state(dr, part, PART_COPYING);
+	else
+		drive_set_state(dr, part,
+			task->holds_slot && part_keeps_replicas(part) ? PART_SUBMITTED
+								      : PART_IN_SYNC);
+	if (is_done && error)
+		drive_end(dr, part, PART_FAILED, error);
+	return is_done && !error;
+}
+
+bool dirs_cancel(struct driver *dr, struct task *task)
+{
+	const char *error = NULL;
+	bool is_done = true;
+
+	if (!task->part->dirs_sent_at.ms && !dr->run->only_cancels)
+		return true;
+	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
+		struct replica re = replica_of(dr, task, i);
+		bool is_fresh = is_reported_after(&re, re.dt->answered_at);
+		const char *why = !is_up(&re)
+			? "The broker is down. Cancel the move when the broker is back."
+			: is_fresh && !re.logs.current ? "The replica's log dir is offline."
+						       : re.dt->attempt.error;
+
+		if (!re.wanted || !ids_has(task->pt->ids, task->pt->n_replicas, re.id) ||
+			(is_fresh && !re.logs.future))
+			continue;
+		if (why)
+			error = drive_text(dr,
+				"The move between the log dirs of broker %d wasn't cancelled: %s",
+				re.id, why);
+		else if (is_fresh)
+			re.dt->need = DIR_RETURN;
+		is_done &= why != NULL;
+	}
+	if (is_done && error)
+		drive_end(dr, task->part, PART_FAILED, error);
+	return is_done && !error;
+}
+
+/* A new replica that isn't reported yet counts as placed. */
+bool dirs_are_as_planned(const struct driver *dr, const struct run_part *part)
+{
+	for (size_t i = 0; i < part->target.n_replicas; i++) {
+		int32_t id = part->target.replicas[i];
+		const char *wanted = wanted_dir(dr, part, i),
+			   *dir = part_logs(dr->cl, &part->target, id).dir;
+
+		if (wanted && (dir ? !str_same(dir, wanted) : !part_adds(part, id)))
+			return false;
+	}
+	return true;
+}

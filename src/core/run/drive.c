@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The bookkeeping that all files of the driver use. */
+#include "drive.h"
+
+#include <string.h>
+
+enum {
+	REQUEST_TIMED_OUT = 7,
+	TOPIC_NOT_AUTHORIZED = 29,
+	CLUSTER_NOT_AUTHORIZED = 31,
+	NOT_CONTROLLER = 41
+};
+
+void drive_enter(struct driver *dr, const struct run_facts *fa)
+{
+	dr->fa = fa;
+	dr->cl = fa->cl;
+	dr->now = fa->now;
+}
+
+void drive_free_value(void *value)
+{
+	mem_free(&value);
+}
+
+const char *drive_text(struct driver *dr, const char *fmt, ...)
+{
+	const char *text;
+	va_list ap;
+
+	va_start(ap, fmt);
+	text = arena_vprintf(dr->scratch, fmt, ap);
+	va_end(ap);
+	return text;
+}
+
+void drive_block(struct driver *dr, const char *text)
+{
+	if (!dr->status.blocker && text && *text)
+		dr->status.blocker = arena_strdup(dr->scratch, text);
+}
+
+struct task *drive_add_task(struct driver *dr, struct run_part *part)
+{
+	struct task *task =
+		mem_zalloc(sizeof(*task) + part->target.n_replicas * sizeof(*task->dirs));
+	size_t at = lower_bound(i, dr->n_tasks, dr->tasks[i]->part < part);
+
+	task->part = part;
+	array_reserve(dr->tasks, dr->cap_tasks, dr->n_tasks + 1);
+	memmove(&dr->tasks[at + 1], &dr->tasks[at], (dr->n_tasks++ - at) * sizeof(task));
+	dr->tasks[at] = dr->task_of[part - dr->run->parts] = task;
+	return task;
+}
+
+void drive_set_state(struct driver *dr, struct run_part *part, enum part_state state)
+{
+	dr->run->gen += part->state != state;
+	dr->run->by_state[part->state]--;
+	dr->run->by_state[state]++;
+	part->state = state;
+}
+
+void drive_note_part(
+	struct driver *dr, const struct run_part *part, enum severity severity, const char *text)
+{
+	run_note(dr->run, dr->now, severity, "%s:%d: %s", part->target.topic,
+		part->target.partition, text);
+}
+
+void drive_end(struct driver *dr, struct run_part *part, enum part_state state, const char *why)
+{
+	if (part->state >= PART_DONE)
+		return;
+	drive_set_state(dr, part, state);
+	part->ended_at = dr->now;
+	part->is_cancelling = false;
+	if (why || state == PART_DONE)
+		part->error = why ? arena_strdup(dr->run->ar, why) : NULL;
+	if (why && dr->run->by_state[state] <= RUN_NOTES_MAX / 10)
+		drive_note_part(
+			dr, part, state == PART_CANCELLED ? SEVERITY_WARNING : SEVERITY_ERROR, why);
+}
+
+void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part)
+{
+	struct run *run = dr->run;
+
+	part->is_cancelling = run->is_cancelled_elsewhere = true;
+	part->error = "The move was cancelled outside this run.";
+	drive_note_part(dr, part, SEVERITY_WARNING, part->error);
+	if (run->mode != RUN_ACTIVE)
+		return;
+	run->mode = RUN_STOPPING;
+	run_note(run, dr->now, SEVERITY_WARNING, "kafops sends no more partitions.");
+}
+
+struct broker_memo *drive_broker(struct driver *dr, int32_t id)
+{
+	size_t at = lower_bound(i, dr->n_brokers, dr->brokers[i].id < id);
+
+	if (at == dr->n_brokers || dr->brokers[at].id != id) {
+		array_insert(dr->brokers, dr->n_brokers, at);
+		dr->brokers[at].id = id;
+	}
+	return &dr->brokers[at];
+}
+
+/* A missing connection or controller says nothing about the request. */
+static int weight_of_failure(const struct command_item *it)
+{
+	switch (it->kafka_error) {
+	case 0:
+		return it->state == ITEM_EXCLUDED;
+	case REQUEST_TIMED_OUT:
+	case NOT_CONTROLLER:
+		return 0;
+	case TOPIC_NOT_AUTHORIZED:
+	case CLUSTER_NOT_AUTHORIZED:
+		return TRIES_MAX;
+	default:
+		return 1;
+	}
+}
+
+bool attempt_record(struct driver *dr, struct attempt *at, const struct command_item *it)
+{
+	if (it->state == ITEM_DONE || it->state == ITEM_UNKNOWN || it->state == ITEM_LOST ||
+		it->state == ITEM_SENT) {
+		*at = (struct attempt){ .not_before = { dr->now.ms + SETTLE_MS } };
+		return true;
+	}
+	at->not_before.ms = dr->now.ms + RETRY_MS;
+	at->n_failures += weight_of_failure(it);
+	if (at->n_failures >= TRIES_MAX) {
+		at->error = arena_strdup(dr->run->ar, why_text(it->text));
+	} else if (it->text) {
+		strbuf_clear(&dr->failure);
+		strbuf_printf(&dr->failure, "Retrying the request for %s: %s", it->name, it->text);
+		dr->failed_at = dr->now;
+	}
+	return false;
+}

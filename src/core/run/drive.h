@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the files of the driver share. Nothing here is saved: it can be lost at any moment. */
+#ifndef CORE_RUN_DRIVE_H
+#define CORE_RUN_DRIVE_H
+
+#include "base/array.h"
+#include "base/map.h"
+#include "base/str.h"
+#include "core/change/move_commands.h"
+#include "core/run/shares.h"
+#include "part.h"
+
+enum {
+	RETRY_MS = 2000,
+	LAG_MS = 2000,       /* facts usually show a change within this time */
+	SETTLE_MS = 10000,   /* a request that facts don't show by then had no effect */
+	PATIENCE_MS = 60000, /* for a fact that should have come long ago */
+	TRIES_MAX = 3
+};
+
+/* The attempts at one request. */
+struct attempt {
+	wall_ms not_before;
+	int n_failures;
+	const char *error; /* final; NULL: more attempts may follow */
+};
+
+/* A replica of the target, if the plan names its log dir. */
+struct dir_task {
+	enum { DIR_NOTHING, DIR_PLACE, DIR_MOVE, DIR_RETURN } need;
+	struct attempt attempt;
+	bool is_placed;     /* the broker remembers the dir */
+	bool is_copying;    /* or about to */
+	bool has_begun;     /* the broker has accepted or reported the move */
+	bool is_restarting; /* the stalled move is cancelled, and must be requested again */
+	int n_restarts;
+	int64_t copied;
+	wall_ms answered_at;
+	wall_ms odd_report; /* the first that lacked the move */
+};
+
+enum need { NEED_NOTHING, NEED_START, NEED_CANCEL, NEED_ORDER, NEED_ELECTION };
+
+/* A partition from when it is scheduled until it has ended. */
+struct task {
+	struct run_part *part;
+	const struct topic *tp;     /* valid during a step */
+	const struct partition *pt; /* the same; NULL: unknown */
+	enum need need, last_need;
+	struct attempt attempt; /* at last_need */
+	wall_ms answered_at, arrived_at;
+	bool is_small, holds_slot;
+	bool lacks_throttle;
+	bool is_put_back;
+	struct dir_task dirs[];
+};
+
+struct broker_memo {
+	int32_t id;
+	bool was_up;     /* when the gates were set */
+	int64_t arrived; /* bytes that its last report may lack */
+	wall_ms arrived_at;
+	wall_ms dir_progress_at;
+};
+
+/* A rate or a list that the driver writes. */
+struct setting_memo {
+	struct attempt attempt;
+	char *before, *after; /* of the last write */
+	bool is_awaited;      /* the facts don't show that write yet */
+	bool was_in_place, is_foreign;
+	unsigned n_orders; /* of the driver, when the setting was last in place */
+	wall_ms clean_since;
+};
+
+struct driver {
+	struct run *run;
+	struct driver_status status;
+	const struct run_facts *fa; /* with `cl` and `now`: valid during a call */
+	const struct cluster *cl;
+	wall_ms now;
+	struct arena *scratch;       /* cleared by each step */
+	struct strbuf noted;         /* the last blocker in the transcript */
+	struct strbuf gate, failure; /* of the last scheduling, and of the last request */
+	const char *pace;            /* why fewer partitions move than may; static */
+	wall_ms began_at, not_before, failed_at, schedule_at, note_at, others_seen_at;
+
+	struct task **tasks; /* sorted like the run's partitions */
+	size_t n_tasks, cap_tasks;
+	struct task **task_of;   /* by the index of a partition */
+	struct run_part **queue; /* largest first */
+	size_t queue_head;
+
+	struct broker_memo *brokers; /* sorted by id */
+	size_t n_brokers;
+	struct map *settings;  /* setting_memo */
+	struct map *unhealthy; /* by topic, when the gates were set */
+	bool is_at_fill_limit, accepts_fill;
+	bool may_start;    /* the run is active, and the gates of the cluster are open */
+	const char *deed;  /* what the command in flight requests, for the transcript */
+	unsigned n_orders; /* that change rates */
+	size_t n_restoring, n_unrestorable; /* settings, in this step */
+};
+
+/* drive.c */
+void drive_enter(struct driver *dr, const struct run_facts *fa);
+void drive_free_value(void *value);
+const char *drive_text(struct driver *dr, const char *fmt, ...)
+	__attribute__((format(printf, 2, 3)));
+/* The first blocker of a step counts. */
+void drive_block(struct driver *dr, const char *text);
+struct task *drive_add_task(struct driver *dr, struct run_part *part);
+void drive_set_state(struct driver *dr, struct run_part *part, enum part_state state);
+void drive_end(struct driver *dr, struct run_part *part, enum part_state state, const char *why);
+void drive_note_part(
+	struct driver *dr, const struct run_part *part, enum severity severity, const char *text);
+void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part);
+/* Valid until the next call. */
+struct broker_memo *drive_broker(struct driver *dr, int32_t id);
+/* Takes an item that was sent or left out. True: it has, or may have, taken effect. */
+bool attempt_record(struct driver *dr, struct attempt *at, const struct command_item *it);
+
+static inline bool drive_is_past(const struct driver *dr, wall_ms since, dur_ms time)
+{
+	return dr->now.ms - since.ms >= time;
+}
+
+static inline bool attempt_is_due(const struct driver *dr, const struct attempt *at)
+{
+	return !at->error && drive_is_past(dr, at->not_before, 0);
+}
+
+/* No partition moves, and none will be sent. */
+static inline bool drive_is_closing(const struct driver *dr)
+{
+	return dr->n_tasks == 0 &&
+		(dr->run->by_state[PART_WAITING] == 0 || dr->run->mode >= RUN_STOPPING);
+}
+
+/* The broker is receiving a copy from the leader, or is about to. */
+static inline bool task_copies_to(const struct task *task, int32_t broker)
+{
+	return !task->part->has_arrived && part_adds(task->part, broker) &&
+		!(task->pt && ids_has(task->pt->isr, task->pt->n_isr, broker));
+}
+
+/* follow.c: compares a partition with the cluster, and sets what it needs. */
+bool follow_look_up(struct driver *dr, struct task *task);
+void follow_task(struct driver *dr, struct task *task);
+
+/* dirs.c: the same for its log dirs. True: nothing remains to be done. */
+bool dirs_place(struct driver *dr, struct task *task);
+bool dirs_follow(struct driver *dr, struct task *task);
+bool dirs_cancel(struct driver *dr, struct task *task);
+bool dirs_are_as_planned(const struct driver *dr, const struct run_part *part);
+
+/* gates.c. The texts say why a partition must wait; NULL: it needn't. */
+void gates_set(struct driver *dr);
+const char *gates_of_cluster(struct driver *dr);
+/* Also ends a partition that can never start. */
+const char *gates_of_task(struct driver *dr, const struct task *task);
+/* The log dir that receives a copy for target replica `i`, or NULL. */
+const struct disk_dir *gates_target_dir(
+	const struct driver *dr, const struct run_part *part, size_t i);
+const char *gates_of_dir(
+	struct driver *dr, int32_t broker, const struct disk_dir *dir, int64_t more);
+/* Names a nearly full log dir that the partition is being copied into. */
+const char *gates_full_dir(struct driver *dr, const struct task *task);
+
+/* schedule.c */
+void schedule_init(struct driver *dr);
+void schedule_tasks(struct driver *dr);
+/* The copies of all tasks. */
+void schedule_shares(const struct driver *dr, struct shares *sh);
+
+/* settings.c, rates.c and lists.c add what differs to `cm`, and mark tasks that lack a throttle. */
+struct setting_memo *setting_memo(
+	struct driver *dr, const char *topic, int32_t broker, const char *setting);
+void setting_memo_free(void *memo);
+bool setting_is_awaited(const struct driver *dr, struct setting_memo *memo, const char *present);
+/* Call it with each step. True: the setting has stayed restored for long enough. */
+bool setting_stays_clean(const struct driver *dr, struct setting_memo *memo, bool is_clean);
+void setting_sent(struct driver *dr, const struct command_item *it);
+void setting_hold_task(struct driver *dr, const struct setting_memo *memo, struct task *task);
+void rates_reconcile(struct driver *dr, struct command *cm);
+void lists_reconcile(struct driver *dr, struct command *cm);
+
+/* requests.c */
+struct command *requests_next(struct driver *dr);
+
+/* goal_result.c */
+const char *goal_result(struct run *run, const struct cluster *cl);
+
+#endif

@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* One step of a run: follow the partitions, schedule more, request the difference, close the run.
+ */
+#include "drive.h"
+
+struct driver *driver_new(struct run *run)
+{
+	struct driver *dr = mem_zalloc(sizeof(*dr));
+
+	dr->run = run;
+	dr->scratch = arena_new(0);
+	dr->settings = map_new();
+	dr->unhealthy = map_new();
+	dr->task_of = mem_array(run->n_parts + 1, sizeof(*dr->task_of));
+	dr->status.phase = run->ended_at.ms ? DRIVER_ENDED : DRIVER_MOVING;
+	strbuf_init(&dr->noted);
+	strbuf_init(&dr->gate);
+	strbuf_init(&dr->failure);
+	schedule_init(dr);
+	for (size_t i = 0; i < run->n_parts; i++)
+		if (run->parts[i].state != PART_WAITING && run->parts[i].state < PART_DONE)
+			drive_add_task(dr, &run->parts[i]);
+	return dr;
+}
+
+void driver_free(struct driver **pp)
+{
+	struct driver *dr = *pp;
+
+	if (!dr)
+		return;
+	for (size_t i = 0; i < dr->n_tasks; i++)
+		mem_free(&dr->tasks[i]);
+	mem_free(&dr->tasks);
+	mem_free(&dr->task_of);
+	mem_free(&dr->queue);
+	mem_free(&dr->brokers);
+	map_free(&dr->settings, setting_memo_free);
+	map_free(&dr->unhealthy, drive_free_value);
+	strbuf_fini(&dr->noted);
+	strbuf_fini(&dr->gate);
+	strbuf_fini(&dr->failure);
+	arena_free(&dr->scratch);
+	mem_free(pp);
+}
+
+const struct driver_status *driver_status(const struct driver *dr)
+{
+	return &dr->status;
+}
+
+/* When a request of the previous process has taken effect. Its host's clock may be ahead. */
+static wall_ms after_lag(const struct driver *dr, wall_ms sent_at)
+{
+	return (wall_ms){ sent_at.ms ? (sent_at.ms < dr->now.ms ? sent_at.ms : dr->now.ms) + LAG_MS
+				     : 0 };
+}
+
+static void begin(struct driver *dr)
+{
+	struct run *run = dr->run;
+
+	dr->began_at = dr->now;
+	dr->not_before = after_lag(dr, run->sent_at);
+	gates_set(dr);
+	for (size_t i = 0; i < run->n_parts; i++)
+		if (run->parts[i].state == PART_WAITING &&
+			(run->parts[i].is_cancelling || run->mode == RUN_CANCELLING))
+			drive_end(dr, &run->parts[i], PART_CANCELLED, NULL);
+	for (size_t t = 0; t < dr->n_tasks; t++) {
+		struct task *task = dr->tasks[t];
+
+		task->answered_at = after_lag(dr, task->part->sent_at);
+		for (size_t i = 0; i < task->part->target.n_replicas; i++)
+			task->dirs[i].answered_at = after_lag(dr, task->part->dirs_sent_at);
+	}
+	run_note(run, dr->now, SEVERITY_INFO, "%s with %s to %s.",
+		run->sent_at.ms ? "Resumed" : "Started",
+		str_counted(dr->scratch, dr->n_tasks + run->by_state[PART_WAITING], "partition"),
+		run->mode == RUN_CANCELLING ? "cancel" : "move");
+}
+
+static void drop_ended_tasks(struct driver *dr)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < dr->n_tasks; i++) {
+		struct task *task = dr->tasks[i];
+
+		if (task->part->state < PART_DONE && !task->is_put_back) {
+			dr->tasks[n++] = task;
+			continue;
+		}
+		if (task->is_put_back)
+			dr->queue_head = 0;
+		dr->task_of[task->part - dr->run->parts] = NULL;
+		dr->schedule_at.ms = 0;
+		mem_free(&task);
+	}
+	dr->n_tasks = n;
+}
+
+static void follow_tasks(struct driver *dr)
+{
+	const char *full = NULL;
+
+	for (size_t i = 0; i < dr->n_tasks; i++) {
+		struct task *task = dr->tasks[i];
+		bool held_slot = task->holds_slot;
+
+		follow_task(dr, task);
+		if (held_slot && !task->holds_slot)
+			dr->schedule_at.ms = 0;
+		if (!full)
+			full = gates_full_dir(dr, task);
+	}
+	drop_ended_tasks(dr);
+	dr->status.has_full_dir = full != NULL;
+	if (!full)
+		return;
+	dr->status.blocker = full;
+	if (dr->run->mode != RUN_PAUSED) {
+		dr->run->mode = RUN_PAUSED;
+		dr->n_orders++;
+		run_note(dr->run, dr->now, SEVERITY_ERROR, "kafops has paused the run. %s", full);
+	}
+}
+
+static void start_tasks(struct driver *dr)
+{
+	bool has_more = dr->run->mode == RUN_ACTIVE && dr->run->by_state[PART_WAITING] > 0;
+	const char *gate = has_more ? gates_of_cluster(dr) : NULL;
+
+	dr->may_start = has_more && !gate;
+	if (dr->may_start) {
+		schedule_tasks(dr);
+		drop_ended_tasks(dr);
+	}
+	dr->status.has_closed_gate = gate || (dr->may_start && dr->is_at_fill_limit);
+	drive_block(dr, dr->may_start ? dr->gate.s : gate);
+}
+
+/* Kafka can finish the partition's present move without kafops. */
+static bool is_submitted(const struct task *task)
+{
+	const struct run_part *part = task->part;
+
+	for (size_t i = 0; i < part->target.n_replicas; i++)
+		if (task->dirs[i].is_copying && !task->dirs[i].has_begun)
+			return false;
+	return !part->is_cancelling && task->need == NEED_NOTHING && part->state >= PART_COPYING;
+}
+
+static enum driver_phase phase_of(const struct driver *dr, bool is_sending)
+{
+	const struct run *run = dr->run;
+	bool is_busy = is_sending || dr->n_restoring > 0;
+	bool may_leave = run->settings.no_wait && !is_busy && run->mode == RUN_ACTIVE;
+
+	if (drive_is_closing(dr))
+		return is_busy               ? DRIVER_VERIFYING
+			: dr->n_unrestorable ? DRIVER_LEFT_OPEN
+					     : DRIVER_ENDED;
+	if (run->by_state[PART_WAITING] > 0)
+		return DRIVER_MOVING;
+	for (size_t i = 0; may_leave && i < dr->n_tasks; i++)
+		may_leave = is_submitted(dr->tasks[i]);
+	if (may_leave)
+		return DRIVER_SUBMITTED;
+	return run->by_state[PART_IN_SYNC] == dr->n_tasks ? DRIVER_VERIFYING : DRIVER_MOVING;
+}
+
+static void conclude(struct driver *dr)
+{
+	struct run *run = dr->run;
+	size_t n_waiting = run->by_state[PART_WAITING];
+
+	if (dr->status.phase == DRIVER_SUBMITTED) {
+		run_note(run, dr->now, SEVERITY_INFO,
+			"All partitions are submitted. Resume the run later to finish it.");
+		return;
+	}
+	if (n_waiting == 0 && run->mode != RUN_CANCELLING)
+		run->goal_result = goal_result(run, dr->cl);
+	if (n_waiting == 0 && dr->status.phase == DRIVER_ENDED)
+		run->ended_at = dr->now;
+	run_note(run, dr->now, SEVERITY_INFO, "%s with %zu of %s done.",
+		run->ended_at.ms ? "Ended" : "Stopped", run->by_state[PART_DONE],
+		str_counted(dr->scratch, run->n_parts, "partition"));
+}
+
+/* The transcript gets a blocker that lasts, once. */
+static void note_blocker(struct driver *dr)
+{
+	const char *blocker = dr->status.has_full_dir ? NULL : dr->status.blocker;
+
+	if (!blocker) {
+		dr->note_at.ms = dr->now.ms + LAG_MS;
+		strbuf_clear(&dr->noted);
+	} else if (!str_same(blocker, dr->noted.s) &&
+		(drive_is_past(dr, dr->note_at, 0) || dr->status.phase == DRIVER_LEFT_OPEN)) {
+		dr->note_at.ms = dr->now.ms + PATIENCE_MS;
+		strbuf_clear(&dr->noted);
+		strbuf_put(&dr->noted, blocker);
+		run_note(dr->run, dr->now, SEVERITY_WARNING, "%s", blocker);
+	}
+}
+
+static void report(struct driver *dr, bool is_sending)
+{
+	enum driver_phase before = dr->status.phase;
+
+	dr->status.phase = phase_of(dr, is_sending);
+	if (dr->status.phase < DRIVER_SUBMITTED &&
+		!drive_is_past(dr, dr->failed_at, RETRY_MS + LAG_MS))
+		drive_block(dr, dr->failure.s);
+	note_blocker(dr);
+	if (dr->run->mode == RUN_PAUSED && !drive_is_closing(dr))
+		drive_block(dr, "The run is paused. It doesn't finish until you continue it.");
+	dr->status.pace = dr->may_start ? dr->pace : NULL;
+	if (dr->status.phase != before && dr->status.phase >= DRIVER_SUBMITTED)
+		conclude(dr);
+}
+
+struct command *driver_step(struct driver *dr, const struct run_facts *fa)
+{
+	struct command *cm;
+
+	drive_enter(dr, fa);
+	dr->status.blocker = NULL;
+	arena_clear(dr->scratch);
+	if (dr->run->ended_at.ms)
+		return NULL;
+	if (cluster_is_stale(fa->cl) || !cluster_brokers_are_known(fa->cl) ||
+		!fact_is_known(&fa->cl->topics_fact)) {
+		drive_block(dr,
+			"The data from ZooKeeper is stale. kafops sends nothing until it is up to "
+			"date.");
+		if (dr->began_at.ms)
+			note_blocker(dr);
+		return NULL;
+	}
+	if (!dr->began_at.ms)
+		begin(dr);
+	if (fa->n_others > 0)
+		dr->others_seen_at = dr->now;
+	if (!drive_is_past(dr, dr->not_before, 0))
+		return NULL;
+	follow_tasks(dr);
+	start_tasks(dr);
+	cm = requests_next(dr);
+	if (cm) {
+		dr->run->sent_at = dr->now;
+		dr->run->gen++;
+	}
+	report(dr, cm != NULL);
+	return cm;
+}

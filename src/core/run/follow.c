@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compares one partition of a run with the cluster, and decides which request it needs. */
+#include "drive.h"
+
+/* Returns the error if Kafka has refused this request for good. */
+static const char *require(struct task *task, enum need need)
+{
+	if (task->last_need != need)
+		task->attempt = (struct attempt){ 0 };
+	task->need = task->last_need = need;
+	return task->attempt.error;
+}
+
+static void fail_as_changed(struct driver *dr, struct task *task)
+{
+	int32_t ids[REPLICAS_MAX];
+	uint16_t n = plan_present_replicas(task->pt, ids);
+
+	drive_end(dr, task->part, PART_FAILED,
+		drive_text(dr,
+			"The partition was reassigned to %s outside this run. kafops leaves it as "
+			"it is.",
+			ids_text(ids, n, dr->scratch)));
+}
+
+static void follow_waiting(struct driver *dr, struct task *task)
+{
+	if (task->part->is_cancelling || dr->run->mode == RUN_CANCELLING)
+		drive_end(dr, task->part, PART_CANCELLED, NULL);
+	else if (dr->run->mode != RUN_ACTIVE || gates_of_task(dr, task))
+		task->is_put_back = true;
+	else if (dirs_place(dr, task) && require(task, NEED_START))
+		drive_end(dr, task->part, PART_REFUSED, task->attempt.error);
+}
+
+static void follow_moving(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+
+	drive_set_state(dr, part, PART_COPYING);
+	if (!part->is_cancelling || !require(task, NEED_CANCEL))
+		return;
+	const char *why =
+		arena_printf(dr->run->ar, "The move wasn't cancelled: %s", task->attempt.error);
+
+	require(task, NEED_NOTHING);
+	part->is_cancelling = false;
+	part->error = why;
+	if (dr->run->only_cancels)
+		drive_end(dr, part, PART_REFUSED, why);
+	else
+		drive_note_part(dr, part, SEVERITY_ERROR, why);
+}
+
+/* Kafka's cancel leaves the originals that the target keeps, in its order, and then the others. */
+static bool is_as_cancelled(const struct run_part *part, const struct partition *pt)
+{
+	const struct plan_entry *target = &part->target, *original = &part->original;
+	int32_t ids[REPLICAS_MAX];
+	size_t n = 0;
+
+	for (size_t i = 0; i < target->n_replicas; i++)
+		if (!part_adds(part, target->replicas[i]))
+			ids[n++] = target->replicas[i];
+	for (size_t i = 0; i < original->n_replicas; i++)
+		if (!ids_has(target->replicas, target->n_replicas, original->replicas[i]))
+			ids[n++] = original->replicas[i];
+	return ids_same(ids, n, pt->ids, pt->n_replicas);
+}
+
+static void note_leftovers(struct driver *dr, const struct run_part *part)
+{
+	for (size_t i = 0; i < part->target.n_replicas; i++) {
+		const struct broker *br = cluster_broker_find(dr->cl, part->target.replicas[i]);
+
+		if (br && part_adds(part, br->id) && (!br->up || broker_keeps_cancelled_copies(br)))
+			drive_note_part(dr, part, SEVERITY_WARNING,
+				drive_text(dr,
+					"The partial copy probably stays on broker %d. kafops dirs "
+					"--replicas lists it as an orphan.",
+					br->id));
+	}
+}
+
+static void follow_cancelled(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+
+	drive_set_state(dr, part, PART_COPYING);
+	if (!part->is_cancelling)
+		drive_cancelled_elsewhere(dr, part);
+	if (!part_is_at(task->pt, &part->original)) {
+		if (require(task, NEED_ORDER))
+			drive_end(dr, part, PART_FAILED,
+				drive_text(dr,
+					"The move is cancelled, but the order of the replicas "
+					"isn't restored: %s",
+					task->attempt.error));
+	} else if (!dr->run->only_cancels || dirs_cancel(dr, task)) {
+		note_leftovers(dr, part);
+		drive_end(dr, part, PART_CANCELLED, NULL);
+	}
+}
+
+/* The request is out, and the facts show the original replicas. Usually the facts are late. */
+static void follow_unseen(struct driver *dr, struct task *task)
+{
+	const struct broker *controller = cluster_broker_find(dr->cl, dr->cl->controller.broker);
+	struct run_part *part = task->part;
+
+	if (part->is_accepted) {
+		if (drive_is_past(dr, task->answered_at,
+			    task->pt->leader_epoch > part->epoch ? SETTLE_MS : PATIENCE_MS))
+			follow_cancelled(dr, task);
+		return;
+	}
+	drive_set_state(dr, part, PART_UNKNOWN);
+	if (controller && cluster_broker_is_silent(dr->cl, controller)) {
+		task->answered_at = dr->now;
+		drive_block(dr,
+			drive_text(dr,
+				"The controller (broker %d) doesn't answer. It may still execute "
+				"the last request, so kafops waits.",
+				controller->id));
+	} else if (drive_is_past(dr, task->answered_at, SETTLE_MS)) {
+		drive_set_state(dr, part, PART_WAITING);
+		follow_waiting(dr, task);
+	}
+}
+
+static bool wants_election(const struct driver *dr, const struct task *task)
+{
+	int32_t first = task->part->target.replicas[0];
+
+	return !dr->run->settings.no_elect && first != task->part->original.replicas[0] &&
+		first != task->pt->leader;
+}
+
+/* Only for the replicas that the run is responsible for: added ones, and the new leader. */
+static bool verify_isr(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+
+	for (size_t i = 0; i < part->target.n_replicas; i++) {
+		int32_t id = part->target.replicas[i];
+
+		if (!part_adds(part, id) && (i > 0 || !wants_election(dr, task)))
+			continue;
+		if (ids_has(task->pt->isr, task->pt->n_isr, id) &&
+			cluster_broker_alive(dr->cl, id) == KNOW_PRESENT)
+			continue;
+		if (drive_is_past(dr, task->arrived_at, PATIENCE_MS))
+			drive_end(dr, part, PART_FAILED,
+				drive_text(dr,
+					"The replicas are as planned, but the replica on broker %d "
+					"is not in sync.",
+					id));
+		return false;
+	}
+	return true;
+}
+
+static void arrive(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+	int64_t size = plan_partition_bytes(dr->cl, task->tp, task->pt);
+
+	for (size_t i = 0; i < part->target.n_replicas; i++) {
+		struct replica_logs logs =
+			part_logs(dr->cl, &part->target, part->target.replicas[i]);
+		int64_t reported = disk_bytes_plus(0, logs.current ? logs.current->size_bytes : 0);
+
+		if (!logs.br || !part_adds(part, logs.br->id) || size <= reported)
+			continue;
+		struct broker_memo *memo = drive_broker(dr, logs.br->id);
+
+		if (logs.br->disks_asked.ms > memo->arrived_at.ms)
+			memo->arrived = 0;
+		memo->arrived = disk_bytes_plus(memo->arrived, size - reported);
+		memo->arrived_at = dr->now;
+	}
+	task->arrived_at = dr->now;
+	part->has_arrived = true;
+	dr->run->gen++;
+}
+
+static void follow_arrived(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+
+	if (!task->arrived_at.ms)
+		arrive(dr, task);
+	if (part->is_cancelling) {
+		if (!dirs_cancel(dr, task))
+			return;
+		if (!dirs_are_as_planned(dr, part)) {
+			drive_end(dr, part, PART_CANCELLED,
+				part_keeps_replicas(part)
+					? NULL
+					: "The replicas had already moved. Only the move between "
+					  "log dirs is cancelled.");
+			return;
+		}
+		part->is_cancelling = false;
+		drive_note_part(
+			dr, part, SEVERITY_INFO, "The move had finished before the cancel.");
+	}
+	if (!dirs_follow(dr, task) || !verify_isr(dr, task))
+		return;
+	if (!wants_election(dr, task))
+		drive_end(dr, part, PART_DONE, NULL);
+	else if (require(task, NEED_ELECTION))
+		drive_end(dr, part, PART_FAILED,
+			drive_text(dr,
+				"The replicas are as planned, but the election of the leader "
+				"failed: %s",
+				task->attempt.error));
+}
+
+/* False: the partition has ended, or its facts are unknown. */
+bool follow_look_up(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+	const struct topic *tp = task->tp = cluster_topic_find(dr->cl, part->target.topic);
+
+	task->pt = NULL;
+	if (tp && (!fact_is_known(&tp->node) || tp->node.source != SOURCE_ZOOKEEPER)) {
+		drive_block(dr,
+			drive_text(dr, "Can't read topic %s from ZooKeeper.", part->target.topic));
+		return false;
+	}
+	if (tp && tp->czxid == part->czxid)
+		task->pt = topic_partition_find(tp, part->target.partition);
+	if (!task->pt)
+		drive_end(dr, part, PART_FAILED, "The topic was deleted.");
+	else if (tp->deleting && !part_is_moving(task->pt)) /* a deletion waits for the move */
+		drive_end(dr, part, PART_FAILED, "The topic is being deleted.");
+	return part->state < PART_DONE;
+}
+
+void follow_task(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+
+	task->need = NEED_NOTHING;
+	task->holds_slot = true;
+	task->lacks_throttle = false;
+	for (size_t i = 0; i < part->target.n_replicas; i++)
+		task->dirs[i].need = DIR_NOTHING;
+	if (!follow_look_up(dr, task))
+		return;
+	const struct partition *pt = task->pt;
+	bool is_original = !part->has_arrived && part_is_at(pt, &part->original);
+
+	if (part_is_at(pt, &part->target))
+		follow_arrived(dr, task);
+	else if (!part->has_arrived && part_heads_for(pt, &part->target))
+		follow_moving(dr, task);
+	else if (is_original && part->state == PART_WAITING)
+		follow_waiting(dr, task);
+	else if (is_original && part->state < PART_COPYING)
+		follow_unseen(dr, task);
+	else if (is_original ||
+		(!part->has_arrived && part->state != PART_WAITING && !part_is_moving(pt) &&
+			is_as_cancelled(part, pt)))
+		follow_cancelled(dr, task);
+	else
+		fail_as_changed(dr, task);
+}

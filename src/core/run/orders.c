@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Records the operator's orders in the run. The next steps carry them out. */
+#include "drive.h"
+
+static void set_mode(struct driver *dr, enum run_mode mode, const char *text)
+{
+	if (dr->run->mode != mode)
+		run_note(dr->run, dr->now, SEVERITY_INFO, "%s", text);
+	dr->run->mode = mode;
+}
+
+static bool set_throttle(struct driver *dr, const struct run_order *order, struct err *err)
+{
+	struct plan_settings *settings = &dr->run->settings.plan;
+	bool is_for_dirs = order->verb == ORDER_DIR_THROTTLE;
+	char rate[UNITS_TEXT_MAX];
+
+	if (order->rate < 0)
+		return err_set(err, ERR_USAGE, "A throttle can't be negative.");
+	*(is_for_dirs ? &settings->dir_throttle : &settings->throttle) = order->rate;
+	dr->n_orders++;
+	run_note(dr->run, dr->now, SEVERITY_INFO, "The throttle%s is now %s%s.",
+		is_for_dirs ? " between log dirs" : "",
+		order->rate ? units_bytes(rate, order->rate) : "off", order->rate ? "/s" : "");
+	return true;
+}
+
+static bool go_on(struct driver *dr, struct err *err)
+{
+	for (size_t i = 0; dr->run->mode == RUN_PAUSED && i < dr->n_tasks; i++) {
+		const char *why = gates_full_dir(dr, dr->tasks[i]);
+
+		if (why)
+			return err_set(err, ERR_REFUSED, "%s", why);
+	}
+	if (dr->run->mode == RUN_ACTIVE && dr->status.has_closed_gate &&
+		!cluster_is_stale(dr->cl)) {
+		dr->accepts_fill |= dr->may_start && dr->is_at_fill_limit;
+		gates_set(dr);
+		run_note(dr->run, dr->now, SEVERITY_WARNING,
+			"Continued in spite of the closed gate.");
+	}
+	set_mode(dr, RUN_ACTIVE, "Continued.");
+	return true;
+}
+
+static bool cancel_part(struct driver *dr, struct run_part *part, struct err *err)
+{
+	const struct topic *tp = cluster_topic_find(dr->cl, part->target.topic);
+	const struct partition *pt = part_lookup(dr->cl, &part->target);
+	bool is_moving = tp && pt && part_is_moving(pt);
+
+	if (part->state == PART_WAITING && !(is_moving && part_heads_for(pt, &part->target))) {
+		drive_end(dr, part, PART_CANCELLED, NULL);
+		return true;
+	}
+	if (is_moving && (tp->deleting || !part_can_return(dr->cl, pt)))
+		return err_set(err, ERR_REFUSED, "Can't cancel %s:%d. %s", tp->name, pt->id,
+			tp->deleting ? "Kafka refuses this while the topic is queued for deletion."
+				     : "No original replica is alive and in sync, so a cancel "
+				       "could lose data.");
+	if (!dr->task_of[part - dr->run->parts])
+		drive_add_task(dr, part);
+	if (part->state == PART_WAITING)
+		drive_set_state(dr, part, PART_COPYING);
+	part->is_cancelling = true;
+	part->error = NULL;
+	return true;
+}
+
+static bool cancel_one(struct driver *dr, const struct run_order *order, struct err *err)
+{
+	struct run *run = dr->run;
+	const struct run_part *part = run_find(run, order->topic, order->partition);
+
+	if (!part)
+		return err_set(err, ERR_NOT_FOUND, "%s:%d is not in run %s.", order->topic,
+			order->partition, run->id);
+	if (part->state >= PART_DONE)
+		return true;
+	if (!cancel_part(dr, &run->parts[part - run->parts], err))
+		return false;
+	if (run->by_state[PART_CANCELLED] < RUN_NOTES_MAX / 10)
+		drive_note_part(dr, part, SEVERITY_INFO, "Cancelling.");
+	return true;
+}
+
+/* Fails only if no partition can be cancelled. */
+static bool cancel_many(struct driver *dr, bool only_full, struct err *err)
+{
+	struct run *run = dr->run;
+	struct err why = { 0 };
+	size_t n = 0, n_refused = 0;
+
+	for (size_t i = 0; i < run->n_parts; i++) {
+		if (run->parts[i].state >= PART_DONE ||
+			(only_full && !(dr->task_of[i] && gates_full_dir(dr, dr->task_of[i]))))
+			continue;
+		if (!cancel_part(dr, &run->parts[i], &why)) {
+			n_refused++;
+			continue;
+		}
+		n++;
+		if (only_full)
+			run->parts[i].error = "The target log dir is nearly full.";
+	}
+	if (n == 0 && (n_refused > 0 || only_full))
+		return err_set(err, ERR_REFUSED, "%s",
+			n_refused ? why.text : "No copy of this run goes into a full log dir.");
+	run->mode = only_full && run->mode != RUN_CANCELLING ? RUN_STOPPING : RUN_CANCELLING;
+	dr->status.has_full_dir = false;
+	run_note(run, dr->now, SEVERITY_INFO, "Cancelling %s.%s",
+		str_counted(dr->scratch, n, "partition"),
+		only_full ? " The run stops after the other moving partitions." : "");
+	if (n_refused > 0)
+		run_note(run, dr->now, SEVERITY_ERROR, "%s will keep moving. %s",
+			str_counted(dr->scratch, n_refused, "partition"), why.text);
+	return true;
+}
+
+static bool obey(struct driver *dr, const struct run_order *order, struct err *err)
+{
+	if (order->verb == ORDER_THROTTLE || order->verb == ORDER_DIR_THROTTLE)
+		return set_throttle(dr, order, err);
+	if (order->verb == ORDER_CANCEL && order->topic)
+		return cancel_one(dr, order, err);
+	if (order->verb == ORDER_CANCEL || order->verb == ORDER_CANCEL_FULL)
+		return cancel_many(dr, order->verb == ORDER_CANCEL_FULL, err);
+	if (dr->run->mode == RUN_CANCELLING)
+		return err_set(err, ERR_REFUSED, "Run %s is being cancelled.", dr->run->id);
+	if (order->verb == ORDER_CONTINUE)
+		return go_on(dr, err);
+	dr->n_orders += order->verb == ORDER_PAUSE;
+	if (order->verb == ORDER_PAUSE)
+		set_mode(dr, RUN_PAUSED, "Paused.");
+	else
+		set_mode(dr, RUN_STOPPING, "Stopping after the partitions that are moving.");
+	return true;
+}
+
+bool driver_order(struct driver *dr, const struct run_facts *fa, const struct run_order *order,
+	struct err *err)
+{
+	drive_enter(dr, fa);
+	if (dr->run->ended_at.ms)
+		return err_set(err, ERR_REFUSED, "Run %s has ended.", dr->run->id);
+	if (!obey(dr, order, err))
+		return false;
+	dr->status.phase = DRIVER_MOVING;
+	dr->schedule_at.ms = 0;
+	dr->run->gen++;
+	return true;
+}

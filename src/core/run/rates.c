@@ -1,0 +1,279 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Sets the rates of the brokers that a run copies to, shares them with other runs, restores them.
+ */
+#include <inttypes.h>
+#include <string.h>
+
+#include "drive.h"
+
+/* One rate of one broker, in this step. */
+struct rate_view {
+	int32_t id;
+	enum throttle_setting setting;
+	const struct broker *br; /* may be NULL */
+	struct setting_memo *memo;
+	bool is_known;
+	const char *present; /* NULL: not set */
+	int64_t number;      /* the same; 0: none */
+};
+
+static struct run_rate *find_rate(const struct run *run, int32_t id, enum throttle_setting setting)
+{
+	for (size_t i = 0; i < run->n_rates; i++)
+		if (run->rates[i].broker == id && run->rates[i].setting == setting)
+			return &run->rates[i];
+	return NULL;
+}
+
+static const struct run_rate *rate_of_other(
+	const struct driver *dr, size_t i, const struct rate_view *rv)
+{
+	const struct run_rate *rate = find_rate(dr->fa->others[i], rv->id, rv->setting);
+
+	return rate && !rate->is_restored ? rate : NULL;
+}
+
+static struct rate_view view_of(struct driver *dr, int32_t id, enum throttle_setting setting)
+{
+	const struct cluster *cl = dr->cl;
+	const char *name = throttle_setting_name(setting);
+	struct rate_view rv = { id, setting, cluster_broker_find(cl, id),
+		.memo = setting_memo(dr, "", id, name) };
+
+	rv.is_known = fact_is_known(rv.br ? &rv.br->config_fact : &cl->config_brokers_fact);
+	rv.present = rv.br ? zk_config_find(&rv.br->config, name) : NULL;
+	for (size_t i = 0; !rv.br && i < cl->n_configs_only; i++)
+		if (cl->configs_only[i].id == id) {
+			rv.is_known = fact_is_known(&cl->configs_only[i].fact);
+			rv.present = zk_config_find(&cl->configs_only[i].config, name);
+		}
+	if (!rv.present || !str_to_i64(rv.present, 1, INT64_MAX, &rv.number))
+		rv.number = 0;
+	return rv;
+}
+
+static bool has_value(const struct run_rate *rate, int64_t value)
+{
+	for (size_t i = 0; rate && value && i < RUN_RATE_VALUES; i++)
+		if (rate->values[i] == value)
+			return true;
+	return false;
+}
+
+/* Forgets the oldest value, but never the one that the broker has. */
+static void remember(struct driver *dr, struct run_rate *rate, int64_t value, int64_t present)
+{
+	size_t last = RUN_RATE_VALUES - 1;
+
+	if (!value || has_value(rate, value))
+		return;
+	last -= present && rate->values[last] == present;
+	memmove(rate->values + 1, rate->values, last * sizeof(value));
+	rate->values[0] = value;
+	dr->run->gen++;
+}
+
+static struct run_rate *open_rate(
+	struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
+{
+	struct run *run = dr->run;
+	const char *before = rv->present;
+
+	for (size_t i = 0; i < dr->fa->n_others; i++) {
+		const struct run_rate *other = rate_of_other(dr, i, rv);
+
+		if (other && (has_value(other, rv->number) || (!rv->present && other->wanted)))
+			before = other->before;
+	}
+	if (!rate)
+		rate = array_push(run->rates, run->n_rates, run->cap_rates);
+	*rate = (struct run_rate){ rv->id, rv->setting,
+		.before = before ? arena_strdup(run->ar, before) : NULL };
+	rv->memo->was_in_place = false;
+	run_note(run, dr->now, SEVERITY_INFO, "Throttling broker %d. Its %s was %s.", rv->id,
+		throttle_setting_name(rv->setting), before ? before : "not set");
+	return rate;
+}
+
+/* Returns the lowest rate that a run wants, or 0. Also learns what the other runs have set. */
+static int64_t share(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
+{
+	int64_t lowest = rate->wanted;
+
+	for (size_t i = 0; i < dr->fa->n_others; i++) {
+		const struct run_rate *other = rate_of_other(dr, i, rv);
+
+		if (has_value(other, rv->number))
+			remember(dr, rate, rv->number, rv->number);
+		if (other && other->wanted && (!lowest || other->wanted < lowest))
+			lowest = other->wanted;
+	}
+	remember(dr, rate, rate->wanted, rv->number);
+	remember(dr, rate, lowest, rv->number);
+	return lowest;
+}
+
+/* A rate that an operator has set by other means stays, until the run gets a new order. */
+static bool may_overwrite(
+	struct driver *dr, const struct run_rate *rate, const struct rate_view *rv, bool is_used)
+{
+	struct setting_memo *memo = rv->memo;
+
+	if (has_value(rate, rv->number) || !is_used)
+		return has_value(rate, rv->number);
+	if (!rv->present || str_same(rv->present, rate->before) || memo->n_orders != dr->n_orders) {
+		if (memo->was_in_place && !rv->present)
+			run_note(dr->run, dr->now, SEVERITY_WARNING,
+				"The throttle of broker %d was removed outside this run. kafops "
+				"sets it again.",
+				rv->id);
+		memo->was_in_place = memo->is_foreign = false;
+		return true;
+	}
+	if (!memo->is_foreign)
+		run_note(dr->run, dr->now, SEVERITY_WARNING,
+			"The throttle of broker %d was set to %s outside this run. kafops leaves "
+			"it.",
+			rv->id, rv->present);
+	memo->is_foreign = true;
+	return false;
+}
+
+static const char *obstacle(struct driver *dr, const struct rate_view *rv)
+{
+	if (!rv->br || !rv->br->up)
+		return "is down";
+	if (!rv->is_known)
+		return "has a config that kafops can't read";
+	if (cluster_broker_is_silent(dr->cl, rv->br))
+		return "is unreachable";
+	return rv->memo->attempt.error ? "refuses the change" : NULL;
+}
+
+static void close_rate(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
+{
+	rate->is_restored = true;
+	rate->wanted = 0;
+	run_note(dr->run, dr->now, SEVERITY_INFO, "Broker %d: %s is %s%s.", rv->id,
+		throttle_setting_name(rv->setting), rv->present ? rv->present : "not set",
+		str_same(rv->present, rate->before) ? ", as before the run" : "");
+}
+
+static int64_t throttle_of(const struct run *run, enum throttle_setting setting)
+{
+	return setting == THROTTLE_DIR_RATE ? run->settings.plan.dir_throttle
+					    : run->settings.plan.throttle;
+}
+
+/* `needed` is 0 if no throttled copy goes to the broker. True: a copy may start. */
+static bool reconcile(struct driver *dr, struct command *cm, struct run_rate *rate,
+	const struct rate_view *rv, int64_t needed)
+{
+	bool is_closing = drive_is_closing(dr);
+	int64_t idle = is_closing && !dr->run->settings.preserves_throttles
+		? 0
+		: throttle_of(dr->run, rv->setting);
+
+	dr->run->gen += rate->wanted != (needed ? needed : idle);
+	rate->wanted = needed ? needed : idle;
+	int64_t lowest = share(dr, rate, rv);
+	const char *value = lowest ? drive_text(dr, "%" PRId64, lowest) : rate->before;
+	bool is_awaited = setting_is_awaited(dr, rv->memo, rv->present);
+	bool is_settled = rv->is_known && !is_awaited &&
+		(str_same(rv->present, value) || !may_overwrite(dr, rate, rv, needed > 0));
+	const char *why = is_settled || is_awaited ? NULL : obstacle(dr, rv);
+
+	if (is_settled) {
+		rv->memo->was_in_place = rv->present != NULL;
+		rv->memo->n_orders = dr->n_orders;
+	} else if (!why && attempt_is_due(dr, &rv->memo->attempt)) {
+		command_add_rate(cm, dr->cl, rv->id, rv->setting, value);
+	}
+	if (why && (is_closing || needed))
+		drive_block(dr,
+			drive_text(dr,
+				is_closing ? "Broker %d %s, and still has the run's throttle. "
+					     "Resume the run later to restore it."
+					   : "Can't set the throttle: broker %d %s.",
+				rv->id, why));
+	if (setting_stays_clean(dr, rv->memo, is_settled && (is_closing || !rate->wanted)))
+		close_rate(dr, rate, rv);
+	else if (why)
+		dr->n_unrestorable++;
+	else
+		dr->n_restoring += is_closing || !is_settled;
+	return is_settled;
+}
+
+static bool is_limited_by(const struct task *task, size_t i, enum throttle_setting setting)
+{
+	return setting == THROTTLE_DIR_RATE ? task->dirs[i].is_copying
+					    : task_copies_to(task, task->part->target.replicas[i]);
+}
+
+/* Returns what the copies to the broker must wait for, or NULL. */
+static const struct setting_memo *provide(struct driver *dr, struct command *cm, int32_t id,
+	enum throttle_setting setting, int64_t needed)
+{
+	struct run_rate *rate = find_rate(dr->run, id, setting);
+	struct rate_view rv = view_of(dr, id, setting);
+
+	if ((!rate || rate->is_restored) && !rv.is_known) {
+		drive_block(dr,
+			drive_text(dr,
+				"Can't set the throttle: the config of broker %d is unknown.", id));
+		return rv.memo;
+	}
+	if (!rate || rate->is_restored)
+		rate = open_rate(dr, rate, &rv);
+	return reconcile(dr, cm, rate, &rv, needed) ? NULL : rv.memo;
+}
+
+static void reconcile_setting(struct driver *dr, struct command *cm, enum throttle_setting setting,
+	const struct shares *sh)
+{
+	struct run *run = dr->run;
+	int64_t throttle = run->mode == RUN_PAUSED ? RUN_PAUSE_RATE : throttle_of(run, setting);
+	struct {
+		bool is_used;
+		const struct setting_memo *missing;
+	} *brokers = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*brokers));
+
+	for (size_t t = 0; throttle && t < dr->n_tasks; t++)
+		for (size_t i = 0; i < dr->tasks[t]->part->target.n_replicas; i++) {
+			int32_t id = dr->tasks[t]->part->target.replicas[i];
+
+			if (!is_limited_by(dr->tasks[t], i, setting) ||
+				cluster_broker_alive(dr->cl, id) != KNOW_PRESENT)
+				continue;
+			size_t at = cluster_broker_place(dr->cl, id);
+
+			if (!brokers[at].is_used)
+				brokers[at].missing = provide(
+					dr, cm, id, setting, sh ? sh->brokers[at].rate : throttle);
+			brokers[at].is_used = true;
+			if (brokers[at].missing)
+				setting_hold_task(dr, brokers[at].missing, dr->tasks[t]);
+		}
+	for (size_t i = 0; i < run->n_rates; i++) {
+		struct run_rate *rate = &run->rates[i];
+
+		if (rate->setting != setting || rate->is_restored)
+			continue;
+		struct rate_view rv = view_of(dr, rate->broker, setting);
+
+		if (!rv.br || !brokers[cluster_broker_place(dr->cl, rv.id)].is_used)
+			reconcile(dr, cm, rate, &rv, 0);
+	}
+}
+
+void rates_reconcile(struct driver *dr, struct command *cm)
+{
+	struct shares sh;
+
+	schedule_shares(dr, &sh);
+	shares_divide(&sh);
+	reconcile_setting(dr, cm, THROTTLE_FOLLOWER_RATE, dr->run->mode == RUN_PAUSED ? NULL : &sh);
+	reconcile_setting(dr, cm, THROTTLE_DIR_RATE, NULL);
+	shares_fini(&sh);
+}

@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns what the partitions need into commands, and takes their outcomes. */
+#include "drive.h"
+
+static void take_partition(struct driver *dr, struct task *task, const struct command_item *it)
+{
+	struct run_part *part = task->part;
+	bool was_sent = attempt_record(dr, &task->attempt, it);
+
+	if (task->need != NEED_START || part->state != PART_SUBMITTED)
+		return;
+	task->answered_at = dr->now;
+	part->is_accepted = it->state == ITEM_DONE;
+	if (!was_sent)
+		part->sent_at.ms = 0;
+	if (!part->is_accepted)
+		drive_set_state(dr, part, was_sent ? PART_UNKNOWN : PART_WAITING);
+}
+
+static void take_dir(
+	struct driver *dr, struct task *task, struct dir_task *dt, const struct command_item *it)
+{
+	if (!attempt_record(dr, &dt->attempt, it))
+		return;
+	/* If the placement is lost, the replica moves to its dir afterwards. */
+	if (dt->need == DIR_PLACE) {
+		dt->is_placed = true;
+		dt->attempt.not_before.ms = 0;
+		return;
+	}
+	bool is_accepted = it->state == ITEM_DONE && it->kafka_error == 0;
+
+	if (it->state == ITEM_DONE)
+		dt->attempt.not_before.ms = is_accepted ? 0 : dr->now.ms + RETRY_MS;
+	dt->answered_at = dr->now;
+	dt->odd_report.ms = 0;
+	dt->has_begun = is_accepted && dt->need == DIR_MOVE;
+	dt->is_restarting = dt->need == DIR_RETURN && !task->part->is_cancelling;
+	if (dt->is_restarting && dt->n_restarts++ == 0)
+		drive_note_part(dr, task->part, SEVERITY_INFO,
+			drive_text(dr,
+				"The move between the log dirs of broker %d stays at 0 bytes. "
+				"kafops restarts it.",
+				it->broker));
+}
+
+static void take_item(struct driver *dr, const struct command *cm, const struct command_item *it,
+	uint64_t journal_id)
+{
+	const struct run_part *part = run_find(dr->run, it->topic, it->partition);
+	struct task *task = part ? dr->task_of[part - dr->run->parts] : NULL;
+
+	if (cm->ops == &command_set_throttles)
+		setting_sent(dr, it);
+	if (!task)
+		return;
+	if (journal_id)
+		task->part->journal_id = journal_id;
+	if (cm->ops != &command_move_log_dirs) {
+		take_partition(dr, task, it);
+		return;
+	}
+	for (size_t i = 0; i < part->target.n_replicas; i++)
+		if (part->target.replicas[i] == it->broker)
+			take_dir(dr, task, &task->dirs[i], it);
+}
+
+static void take_left_out(struct driver *dr, const struct command *cm)
+{
+	for (size_t i = 0; i < cm->n_left_out; i++)
+		take_item(dr, cm, &cm->left_out[i], 0);
+}
+
+void driver_sent(struct driver *dr, const struct run_facts *fa, const struct command *cm,
+	uint64_t journal_id, const char *refusal)
+{
+	drive_enter(dr, fa);
+	take_left_out(dr, cm);
+	for (size_t i = 0; i < cm->n_items; i++)
+		take_item(dr, cm, &cm->items[i], journal_id);
+	if (refusal) {
+		strbuf_clear(&dr->failure);
+		strbuf_put(&dr->failure, refusal);
+		dr->failed_at = dr->now;
+	}
+	/* Routine lines must not push the others out of the transcript. */
+	if (dr->deed && dr->run->n_notes < RUN_NOTES_MAX / 4 && command_totals(cm).n[ITEM_DONE] > 0)
+		run_note(dr->run, dr->now, SEVERITY_INFO, "Requested %s %s.", dr->deed,
+			command_names(dr->scratch, cm));
+	dr->run->gen++;
+}
+
+static struct command *unless_empty(struct driver *dr, struct command *cm, const char *deed)
+{
+	dr->deed = deed;
+	if (cm && cm->n_items == 0) {
+		take_left_out(dr, cm);
+		command_free(&cm);
+	}
+	return cm;
+}
+
+static void add_partition(struct driver *dr, struct command *cm, struct task *task)
+{
+	struct run_part *part = task->part;
+	const struct plan_entry *to = task->need == NEED_ORDER ? &part->original : &part->target;
+
+	if (task->need == NEED_ELECTION)
+		command_add_election(cm, dr->cl, to->topic, to->partition);
+	else
+		command_add_reassignment(cm, dr->cl, to->topic, to->partition, to->replicas,
+			task->need == NEED_CANCEL ? 0 : to->n_replicas);
+	if (task->need == NEED_START) {
+		drive_set_state(dr, part, PART_SUBMITTED);
+		part->sent_at = dr->now;
+		part->epoch = task->pt->leader_epoch;
+	}
+}
+
+static bool may_start(const struct driver *dr, const struct task *task)
+{
+	return !task->lacks_throttle && dr->may_start;
+}
+
+static struct command *for_partitions(struct driver *dr, enum need need, const char *deed)
+{
+	struct command *cm = NULL;
+
+	for (size_t t = 0; t < dr->n_tasks; t++) {
+		struct task *task = dr->tasks[t];
+
+		if (task->need != need || !attempt_is_due(dr, &task->attempt) ||
+			(need == NEED_START && !may_start(dr, task)))
+			continue;
+		if (!cm)
+			cm = command_new(need == NEED_ELECTION ? &command_elect_leaders
+							       : &command_reassign_partitions);
+		add_partition(dr, cm, task);
+	}
+	return unless_empty(dr, cm, deed);
+}
+
+static bool dir_is_due(const struct driver *dr, const struct task *task, const struct dir_task *dt)
+{
+	if (dt->need == DIR_NOTHING || !attempt_is_due(dr, &dt->attempt))
+		return false;
+	if (dt->need == DIR_PLACE)
+		return may_start(dr, task);
+	return dt->need == DIR_RETURN ||
+		(!task->lacks_throttle && !task->part->is_cancelling &&
+			dr->run->mode != RUN_PAUSED);
+}
+
+static void add_dir(struct driver *dr, struct command *cm, struct task *task, size_t i)
+{
+	struct run_part *part = task->part;
+	struct replica_name name = { part->target.topic, part->target.partition,
+		part->target.replicas[i] };
+
+	command_add_log_dir(cm, dr->cl, name,
+		task->dirs[i].need == DIR_RETURN ? part_logs(dr->cl, &part->target, name.broker).dir
+						 : part->target.dirs[i]);
+	if (task->dirs[i].need == DIR_PLACE)
+		return;
+	part->dirs_sent_at = dr->now;
+	if (!part->sent_at.ms)
+		part->sent_at = dr->now;
+}
+
+static struct command *for_dirs(struct driver *dr)
+{
+	struct command *cm = NULL;
+
+	for (size_t t = 0; t < dr->n_tasks; t++)
+		for (size_t i = 0; i < dr->tasks[t]->part->target.n_replicas; i++) {
+			if (!dir_is_due(dr, dr->tasks[t], &dr->tasks[t]->dirs[i]))
+				continue;
+			if (!cm)
+				cm = command_new(&command_move_log_dirs);
+			add_dir(dr, cm, dr->tasks[t], i);
+		}
+	return unless_empty(dr, cm, "the log dir of");
+}
+
+/* Cancels go first, so that no rate rises for a copy that is about to be cancelled. */
+struct command *requests_next(struct driver *dr)
+{
+	struct command *throttles = command_new(&command_set_throttles), *cm;
+
+	dr->n_restoring = dr->n_unrestorable = 0;
+	rates_reconcile(dr, throttles);
+	lists_reconcile(dr, throttles);
+	if ((cm = for_partitions(dr, NEED_CANCEL, "the cancel of")) ||
+		(cm = for_partitions(dr, NEED_ORDER, "the original order of")) ||
+		(cm = for_dirs(dr)) ||
+		(cm = for_partitions(dr, NEED_START, "the reassignment of"))) {
+		command_free(&throttles);
+		return cm;
+	}
+	cm = unless_empty(dr, throttles, NULL);
+	return cm ? cm : for_partitions(dr, NEED_ELECTION, "the election of");
+}

@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Chooses the partitions that move next: the largest first, spread over the disks. */
+#include <stdlib.h>
+
+#include "core/reassign/growth.h"
+#include "drive.h"
+
+enum {
+	SMALL_BYTES = 1 << 20, /* one fetch */
+	SMALL_MAX = 2000,      /* small partitions that move at once */
+	IDLE_BYTES = 64 << 10, /* a smaller partition is assumed to have no writes */
+	CHOICE = 256,          /* candidates beyond the free slots */
+	BLOCKED_MAX = 2000,    /* partitions to look past, while others move */
+	MEASURE_MS = 30000,    /* writes that aren't measured by then never will be */
+	SCHEDULE_MS = 1000
+};
+
+struct disk_load {
+	size_t n_copies;
+	int64_t incoming;
+};
+
+/* One end of a copy. */
+struct disk_use {
+	struct disk_load *load;
+	int32_t broker;
+	const struct disk_dir *dir; /* that receives `bytes`; NULL: a source, or unknown */
+	int64_t bytes;
+};
+
+struct candidate {
+	struct run_part *part; /* NULL: decided */
+	const struct topic *tp;
+	const struct partition *pt;
+	struct disk_use *uses;
+	size_t n_uses;
+	bool is_small;
+};
+
+struct round {
+	struct driver *dr;
+	struct disk_load **loads; /* by broker, then by log dir */
+	struct shares shares;
+	struct candidate *v;
+	size_t n, cap;
+	int64_t n_free, n_free_small;
+	const char *gate;
+};
+
+static int larger_first(const void *a, const void *b)
+{
+	const struct run_part *x = *(struct run_part *const *)a, *y = *(struct run_part *const *)b;
+
+	if (x->bytes != y->bytes)
+		return x->bytes > y->bytes ? -1 : 1;
+	return (x > y) - (x < y);
+}
+
+void schedule_init(struct driver *dr)
+{
+	dr->queue = mem_array(dr->run->n_parts + 1, sizeof(*dr->queue));
+	for (size_t i = 0; i < dr->run->n_parts; i++)
+		dr->queue[i] = &dr->run->parts[i];
+	qsort(dr->queue, dr->run->n_parts, sizeof(*dr->queue), larger_first);
+}
+
+static int64_t writes_of(const struct driver *dr, const struct task *task)
+{
+	int64_t writes = growth_writes(
+		growth_topic(dr->fa->growth, task->tp), (size_t)(task->pt - task->tp->parts));
+
+	if (writes < 0 &&
+		(!dr->fa->growth || task->part->bytes < IDLE_BYTES ||
+			drive_is_past(dr, dr->began_at, MEASURE_MS)))
+		return 0;
+	return writes;
+}
+
+/* Copies without a known leader share the index after the last broker. */
+static void add_shares(const struct driver *dr, struct shares *sh, const struct task *task)
+{
+	const struct cluster *cl = dr->cl;
+
+	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
+		int32_t id = task->part->target.replicas[i];
+
+		if (!task_copies_to(task, id) || cluster_broker_alive(cl, id) != KNOW_PRESENT)
+			continue;
+		shares_add(sh,
+			(struct share_copy){ task->pt && task->pt->leader >= 0
+					? cluster_broker_place(cl, task->pt->leader)
+					: cl->n_brokers,
+				cluster_broker_place(cl, id), task->pt ? writes_of(dr, task) : 0 });
+	}
+}
+
+void schedule_shares(const struct driver *dr, struct shares *sh)
+{
+	const struct run_settings *settings = &dr->run->settings;
+
+	shares_init(sh, dr->cl->n_brokers + 1, settings->plan.throttle, settings->no_wait);
+	for (size_t i = 0; sh->throttle && i < dr->n_tasks; i++)
+		add_shares(dr, sh, dr->tasks[i]);
+}
+
+static struct disk_load *load_of(struct round *rd, const struct broker *br, size_t dir)
+{
+	struct disk_load **loads = &rd->loads[cluster_broker_place(rd->dr->cl, br->id)];
+
+	if (!*loads)
+		*loads = arena_alloc(rd->dr->scratch,
+			(1 + (br->disks ? br->disks->n_dirs : 0)) * sizeof(**loads));
+	return &(*loads)[dir];
+}
+
+static void add_uses(struct round *rd, struct candidate *ca, size_t i, int64_t size)
+{
+	const struct plan_entry *target = &ca->part->target;
+	const struct disk_dir *dir = gates_target_dir(rd->dr, ca->part, i);
+	bool is_new = !ca->part->has_arrived && part_adds(ca->part, target->replicas[i]);
+
+	if (!dir && !is_new)
+		return;
+	struct replica_logs to = part_logs(rd->dr->cl, target, target->replicas[i]);
+	struct replica_logs from = is_new ? part_logs(rd->dr->cl, target, ca->pt->leader) : to;
+	const struct disk_replica *copy = is_new ? to.current : to.future;
+
+	if (to.br)
+		ca->uses[ca->n_uses++] = (struct disk_use){
+			load_of(rd, to.br, dir ? (size_t)(dir - to.br->disks->dirs) : 0), to.br->id,
+			dir, size - disk_bytes_plus(0, copy ? copy->size_bytes : 0)
+		};
+	if (from.br)
+		ca->uses[ca->n_uses++] = (struct disk_use){
+			.load = load_of(rd, from.br, from.current ? from.current->dir : 0)
+		};
+}
+
+static struct candidate candidate_of(struct round *rd, const struct task *task)
+{
+	const struct run_settings *settings = &rd->dr->run->settings;
+	struct candidate ca = { task->part, task->tp, .pt = task->pt };
+	int64_t size = plan_partition_bytes(rd->dr->cl, task->tp, task->pt);
+	bool is_throttled = settings->plan.throttle || settings->plan.dir_throttle;
+
+	ca.uses = arena_alloc(rd->dr->scratch, sizeof(*ca.uses) * 2 * ca.part->target.n_replicas);
+	for (size_t i = 0; i < ca.part->target.n_replicas; i++)
+		add_uses(rd, &ca, i, disk_bytes_plus(0, size));
+	ca.is_small = !settings->parallel &&
+		((ca.n_uses == 0 && ca.part->bytes == 0) ||
+			(!is_throttled && size >= 0 && size < SMALL_BYTES));
+	return ca;
+}
+
+static void occupy(const struct candidate *ca)
+{
+	for (size_t i = 0; i < ca->n_uses; i++) {
+		struct disk_load *load = ca->uses[i].load;
+
+		load->n_copies++;
+		load->incoming = disk_bytes_plus(load->incoming, ca->uses[i].bytes);
+	}
+}
+
+static size_t busiest_disk(const struct candidate *ca)
+{
+	size_t most = 0;
+
+	for (size_t i = 0; i < ca->n_uses; i++)
+		if (ca->uses[i].load->n_copies > most)
+			most = ca->uses[i].load->n_copies;
+	return most;
+}
+
+static bool is_open(struct round *rd, const char *gate)
+{
+	if (!rd->gate)
+		rd->gate = gate;
+	return gate == NULL;
+}
+
+static bool has_room(struct round *rd, const struct candidate *ca)
+{
+	for (size_t i = 0; i < ca->n_uses; i++) {
+		const struct disk_use *use = &ca->uses[i];
+
+		if (use->dir &&
+			!is_open(rd,
+				gates_of_dir(rd->dr, use->broker, use->dir,
+					disk_bytes_plus(use->load->incoming, use->bytes))))
+			return false;
+	}
+	return true;
+}
+
+static bool is_queued(const struct driver *dr, const struct run_part *part)
+{
+	return part->state == PART_WAITING && !dr->task_of[part - dr->run->parts];
+}
+
+static bool consider(struct round *rd, struct run_part *part)
+{
+	struct task task = { .part = part };
+
+	if (!follow_look_up(rd->dr, &task))
+		return false;
+	const char *gate = gates_of_task(rd->dr, &task);
+
+	if (part->state != PART_WAITING || !is_open(rd, gate))
+		return false;
+	struct candidate ca = candidate_of(rd, &task);
+
+	if (!has_room(rd, &ca))
+		return false;
+	*array_push(rd->v, rd->n, rd->cap) = ca;
+	return true;
+}
+
+static void gather(struct round *rd)
+{
+	struct driver *dr = rd->dr;
+	int64_t n_large = 0, n_small = 0, n_blocked = 0;
+
+	while (dr->queue_head < dr->run->n_parts && !is_queued(dr, dr->queue[dr->queue_head]))
+		dr->queue_head++;
+	for (size_t i = dr->queue_head; i < dr->run->n_parts; i++) {
+		if (!is_queued(dr, dr->queue[i]))
+			continue;
+		if (!consider(rd, dr->queue[i]))
+			n_blocked++;
+		else if (rd->v[rd->n - 1].is_small)
+			n_small++;
+		else
+			n_large++;
+		if (n_large >= rd->n_free + CHOICE || n_small > rd->n_free_small ||
+			(n_blocked > BLOCKED_MAX && dr->n_tasks > 0))
+			break;
+	}
+}
+
+static bool leaves_enough_rate(struct round *rd, const struct candidate *ca)
+{
+	const struct task task = { ca->part, ca->tp, .pt = ca->pt };
+	size_t first = rd->shares.n;
+
+	if (!rd->shares.throttle || rd->shares.is_final)
+		return true;
+	add_shares(rd->dr, &rd->shares, &task);
+	if (rd->shares.n == first || shares_admit(&rd->shares, first))
+		return true;
+	if (!rd->dr->pace)
+		rd->dr->pace = writes_of(rd->dr, &task) < 0
+			? "kafops measures the producers' writes before it sends more partitions."
+			: "With more partitions at once, the producers' writes would use too much "
+			  "of the throttle.";
+	return false;
+}
+
+static void admit(struct round *rd, const struct candidate *ca)
+{
+	int64_t *n_free = ca->is_small ? &rd->n_free_small : &rd->n_free;
+
+	if (*n_free <= 0 || !has_room(rd, ca) || !leaves_enough_rate(rd, ca))
+		return;
+	struct task *task = drive_add_task(rd->dr, ca->part);
+
+	--*n_free;
+	occupy(ca);
+	task->is_small = ca->is_small;
+	follow_task(rd->dr, task);
+}
+
+/* Each pass allows more copies per disk. */
+static void choose(struct round *rd)
+{
+	for (size_t level = 0, n_left = rd->n; n_left > 0 && rd->n_free > 0;
+		level += 1 + level / 16)
+		for (size_t i = 0; i < rd->n; i++) {
+			if (!rd->v[i].part || busiest_disk(&rd->v[i]) > level)
+				continue;
+			admit(rd, &rd->v[i]);
+			rd->v[i].part = NULL;
+			n_left--;
+		}
+}
+
+static void fill_slots(struct round *rd)
+{
+	struct driver *dr = rd->dr;
+
+	rd->loads = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*rd->loads));
+	for (size_t i = 0; i < dr->n_tasks; i++)
+		if (dr->tasks[i]->pt) {
+			struct candidate ca = candidate_of(rd, dr->tasks[i]);
+
+			occupy(&ca);
+		}
+	schedule_shares(dr, &rd->shares);
+	gather(rd);
+	choose(rd);
+	shares_fini(&rd->shares);
+	mem_free(&rd->v);
+}
+
+void schedule_tasks(struct driver *dr)
+{
+	uint32_t parallel = dr->run->settings.parallel;
+	struct round rd = { dr, .n_free = parallel ? parallel : RUN_PARALLEL,
+		.n_free_small = SMALL_MAX };
+
+	if (!drive_is_past(dr, dr->schedule_at, 0))
+		return;
+	for (size_t i = 0; i < dr->n_tasks; i++)
+		*(dr->tasks[i]->is_small ? &rd.n_free_small : &rd.n_free) -=
+			dr->tasks[i]->holds_slot;
+	dr->schedule_at.ms = dr->now.ms + SCHEDULE_MS;
+	dr->is_at_fill_limit = false;
+	dr->pace = NULL;
+	/* Small partitions go in large requests. */
+	if (rd.n_free > 0 && rd.n_free_small >= SMALL_MAX / 2)
+		fill_slots(&rd);
+	strbuf_clear(&dr->gate);
+	strbuf_put(&dr->gate, rd.gate ? rd.gate : "");
+}

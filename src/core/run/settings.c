@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tracks the writes of rates and lists, because the facts show each write late. */
+#include "drive.h"
+
+struct setting_memo *setting_memo(
+	struct driver *dr, const char *topic, int32_t broker, const char *setting)
+{
+	const char *key = broker == BROKER_NONE ? topic : drive_text(dr, "%d/%s", broker, setting);
+	struct setting_memo *memo = map_find(dr->settings, key);
+
+	if (!memo) {
+		memo = mem_zalloc(sizeof(*memo));
+		map_set(dr->settings, key, memo);
+	}
+	/* A refusal ends the partitions that wait for the setting. Moving ones still need it. */
+	if (memo->attempt.error && dr->n_tasks > 0 &&
+		drive_is_past(dr, memo->attempt.not_before, PATIENCE_MS))
+		memo->attempt = (struct attempt){ 0 };
+	return memo;
+}
+
+void setting_memo_free(void *memo)
+{
+	struct setting_memo *me = memo;
+
+	mem_free(&me->before);
+	mem_free(&me->after);
+	mem_free(&me);
+}
+
+bool setting_is_awaited(const struct driver *dr, struct setting_memo *memo, const char *present)
+{
+	if (!memo->is_awaited)
+		return false;
+	/* A third value may have replaced ours before the facts could show it. */
+	dur_ms early = str_same(present, memo->before) ? 0 : SETTLE_MS - LAG_MS;
+
+	if (str_same(present, memo->after) || drive_is_past(dr, memo->attempt.not_before, -early)) {
+		memo->is_awaited = false;
+		memo->attempt.not_before.ms = 0;
+	}
+	return memo->is_awaited;
+}
+
+/* Another run may be about to write a value that it has computed from older facts. */
+bool setting_stays_clean(const struct driver *dr, struct setting_memo *memo, bool is_clean)
+{
+	if (!is_clean)
+		memo->clean_since.ms = 0;
+	else if (!memo->clean_since.ms)
+		memo->clean_since = dr->now;
+	return is_clean &&
+		(drive_is_past(dr, dr->others_seen_at, SETTLE_MS) ||
+			drive_is_past(dr, memo->clean_since, LAG_MS));
+}
+
+void setting_sent(struct driver *dr, const struct command_item *it)
+{
+	struct setting_memo *memo = setting_memo(dr, it->topic, it->broker, it->setting);
+
+	memo->is_awaited = attempt_record(dr, &memo->attempt, it);
+	mem_free(&memo->before);
+	mem_free(&memo->after);
+	memo->before = mem_strdup_or_null(it->before);
+	memo->after = mem_strdup_or_null(it->after);
+	if (memo->attempt.error)
+		run_note(dr->run, dr->now, SEVERITY_ERROR, "Can't change %s: %s", it->name,
+			memo->attempt.error);
+}
+
+void setting_hold_task(struct driver *dr, const struct setting_memo *memo, struct task *task)
+{
+	struct run_part *part = task->part;
+
+	task->lacks_throttle = true;
+	if (!memo->attempt.error)
+		return;
+	const char *why = drive_text(dr, "Can't set the throttle: %s", memo->attempt.error);
+
+	if (part->state == PART_WAITING || (part->has_arrived && !part->dirs_sent_at.ms))
+		drive_end(dr, part, PART_REFUSED, why);
+	else
+		drive_block(dr, why);
+}

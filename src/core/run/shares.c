@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Divides a throttle among brokers. A target is assumed to divide its rate evenly among its copies.
+ */
+#include "core/run/shares.h"
+
+#include <string.h>
+
+#include "base/array.h"
+
+void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_final)
+{
+	*sh = (struct shares){ throttle, is_final, n_brokers,
+		.brokers = mem_array(n_brokers, sizeof(*sh->brokers)) };
+}
+
+void shares_fini(struct shares *sh)
+{
+	mem_free(&sh->copies);
+	mem_free(&sh->brokers);
+}
+
+void shares_add(struct shares *sh, struct share_copy copy)
+{
+	*array_push(sh->copies, sh->n, sh->cap) = copy;
+}
+
+/* In the end, each target may spend its whole rate on one leader. */
+static void count_targets(struct shares *sh)
+{
+	bool *feeds = mem_array(sh->n_brokers, sh->n_brokers * sizeof(*feeds));
+
+	for (size_t i = 0; i < sh->n; i++) {
+		bool *pair = &feeds[sh->copies[i].leader * sh->n_brokers + sh->copies[i].target];
+
+		sh->brokers[sh->copies[i].leader].demand += !*pair;
+		*pair = true;
+	}
+	mem_free(&feeds);
+}
+
+void shares_divide(struct shares *sh)
+{
+	struct share *brokers = memset(sh->brokers, 0, sh->n_brokers * sizeof(*brokers));
+
+	for (size_t i = 0; i < sh->n; i++) {
+		const struct share_copy *copy = &sh->copies[i];
+		/* With unknown writes, a copy gets its target for itself. */
+		double writes = copy->writes < 0 ? (double)sh->throttle / 4 : (double)copy->writes;
+
+		brokers[copy->target].rate = sh->throttle;
+		brokers[copy->target].n_in++;
+		brokers[copy->target].writes_in += writes;
+		brokers[copy->leader].n_out++;
+		brokers[copy->leader].writes_out += writes;
+	}
+	if (sh->is_final)
+		count_targets(sh);
+	for (size_t i = 0; !sh->is_final && i < sh->n; i++)
+		brokers[sh->copies[i].leader].demand +=
+			1.0 / (double)brokers[sh->copies[i].target].n_in;
+	for (size_t i = 0; i < sh->n; i++) {
+		struct share *target = &brokers[sh->copies[i].target];
+		double demand = brokers[sh->copies[i].leader].demand;
+		/* The small terms absorb the rounding of the sum. */
+		int64_t rate = demand < 1.000001 ? sh->throttle
+						 : (int64_t)((double)sh->throttle / demand + 0.001);
+
+		if (rate < target->rate)
+			target->rate = rate > 0 ? rate : 1;
+	}
+}
+
+/* A target may always have one copy. But one leader can't feed any number of such targets. */
+static bool is_harmed(const struct shares *sh, const struct share *before, const struct share *now)
+{
+	if (now->n_in > 1 && now->writes_in > (double)now->rate / 4 &&
+		(now->n_in > before->n_in || now->rate < before->rate))
+		return true;
+	return before->n_out > 0 && now->n_out > before->n_out &&
+		now->writes_out > (double)sh->throttle / 2;
+}
+
+bool shares_admit(struct shares *sh, size_t first)
+{
+	size_t n = sh->n;
+
+	sh->n = first;
+	shares_divide(sh);
+	struct share *before = mem_dup(sh->brokers, sh->n_brokers * sizeof(*before));
+
+	sh->n = n;
+	shares_divide(sh);
+	for (size_t i = 0; i < sh->n_brokers; i++)
+		if (is_harmed(sh, &before[i], &sh->brokers[i]))
+			sh->n = first;
+	mem_free(&before);
+	return sh->n == n;
+}
