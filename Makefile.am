@@ -259,8 +259,8 @@ libbatch_a_SOURCES = \
 	src/batch/asking.h src/batch/asking.c \
 	include/batch/batch.h include/batch/commands.def src/batch/batch.c \
 	src/batch/deletion_item.h src/batch/deletion_item.c \
-	src/batch/job.h src/batch/job.c \
-	src/batch/print.h src/batch/print.c \
+	include/batch/job.h src/batch/job.c \
+	include/batch/print.h src/batch/print.c \
 	src/batch/watch.h src/batch/watch.c \
 	src/batch/reported.h src/batch/reported.c \
 	src/batch/cmd_brokers.c src/batch/cmd_delete.c \
@@ -268,7 +268,7 @@ libbatch_a_SOURCES = \
 	src/batch/cmd_change.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
 	src/batch/cmd_moves.c src/batch/cmd_topics.c \
 	src/batch/cmd_plan.c \
-	src/batch/plan_request.h src/batch/plan_request.c
+	include/batch/plan_request.h src/batch/plan_request.c
 
 libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/canvas.h ui/terminal/canvas.c \

@@ -8,7 +8,7 @@
 #include "app/exit.h"
 #include "app/reach.h"
 #include "base/str.h"
-#include "job.h"
+#include "batch/job.h"
 #include "core/settings/servers.h"
 #include "core/settings/zkconnect.h"
 

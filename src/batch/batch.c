@@ -16,8 +16,8 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "asking.h"
-#include "job.h"
-#include "print.h"
+#include "batch/job.h"
+#include "batch/print.h"
 #include "watch.h"
 #include "core/change/record.h"
 

@@ -4,7 +4,7 @@
 #define BATCH_CHANGE_H
 
 #include "app/operate.h"
-#include "job.h"
+#include "batch/job.h"
 
 struct batch_change {
 	struct batch_job *job;

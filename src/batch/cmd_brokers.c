@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops brokers: one item per broker that is registered or has replicas. */
-#include "job.h"
+#include "batch/job.h"
 #include "reported.h"
 
 static const char *const fields[] = { "broker", "state", "host", "port", "endpoints", "rack",

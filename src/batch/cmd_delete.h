@@ -3,7 +3,7 @@
 #ifndef BATCH_CMD_DELETE_H
 #define BATCH_CMD_DELETE_H
 
-#include "job.h"
+#include "batch/job.h"
 
 /* A topic that was requested and is not deleted. */
 struct delete_left {

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "deletion_item.h"
-#include "job.h"
+#include "batch/job.h"
 #include "watch.h"
 
 static const char *const fields[] = {

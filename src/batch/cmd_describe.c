@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops describe: one item per partition, like kafka-topics --describe. */
-#include "job.h"
+#include "batch/job.h"
 #include "reported.h"
 #include "view/text/topic_facts.h"
 

@@ -6,7 +6,7 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "core/cluster/disks.h"
-#include "job.h"
+#include "batch/job.h"
 #include "reported.h"
 
 static const char *const fields[] = { "broker", "log_dir", "state", "error", "size_bytes",

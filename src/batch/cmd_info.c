@@ -3,7 +3,7 @@
 #include "base/err.h"
 #include "app/reach.h"
 #include "base/str.h"
-#include "job.h"
+#include "batch/job.h"
 #include "core/settings/client_config.h"
 
 static const char *const fields[] = { "name", "value", "set_by", NULL };

@@ -2,7 +2,7 @@
 /* kafops journal: what was asked of clusters from this account on this host, and what came of it. The fields are those of kafops-journal(5). */
 #include "app/audit.h"
 #include "base/str.h"
-#include "job.h"
+#include "batch/job.h"
 #include "core/cluster/outcome.h"
 
 static const char *const table_fields[] = { "at", "id", "who=USER", "phase", "command", "what", NULL };

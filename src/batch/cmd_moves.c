@@ -2,7 +2,7 @@
 /* kafops moves and kafops throttles: what is being copied, and what limits the copies. */
 #include "core/moves/moves.h"
 #include "core/problems/held_replicas.h"
-#include "job.h"
+#include "batch/job.h"
 #include "reported.h"
 #include "watch.h"
 

@@ -4,7 +4,7 @@
 
 #include "app/planfile.h"
 #include "base/utf8.h"
-#include "plan_request.h"
+#include "batch/plan_request.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_fields.h"
 

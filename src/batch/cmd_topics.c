@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops topics: one item per topic. */
-#include "job.h"
+#include "batch/job.h"
 #include "reported.h"
 
 static const char *const fields[] = { "topic", "partitions", "replication_factor",

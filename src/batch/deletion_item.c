@@ -6,7 +6,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "job.h"
+#include "batch/job.h"
 #include "view/deletions/deletion_views.h"
 
 /* ---- the item ------------------------------------------------------------------------------- */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "job.h"
+#include "batch/job.h"
 
 #include <stdarg.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns the options of a batch command into a checked plan. */
-#include "plan_request.h"
+#include "batch/plan_request.h"
 
 #include "app/planfile.h"
 #include "core/reassign/plan_edit.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Formats the answer, and writes it in pieces. */
-#include "print.h"
+#include "batch/print.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "job.h"
+#include "batch/job.h"
 
 /* What is null for want of their word is worth a warning: they were to be asked. */
 bool batch_brokers_were_asked(const struct batch_job *job);

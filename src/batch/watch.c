@@ -11,7 +11,7 @@
 #include "app/session.h"
 #include "base/err.h"
 #include "base/str.h"
-#include "print.h"
+#include "batch/print.h"
 
 enum { TOPICS_MAX = 200 };
 

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "base/json.h"
-#include "job.h"
+#include "batch/job.h"
 
 struct envelope;
 struct session;

@@ -3,7 +3,7 @@
 #ifndef TESTS_LIB_ANSWER_H
 #define TESTS_LIB_ANSWER_H
 
-#include "src/batch/job.h"
+#include "batch/job.h"
 #include "tests/lib/fixture.h"
 
 /* No option given, but that the form is JSON. */

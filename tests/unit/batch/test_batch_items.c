@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "src/batch/cmd_delete.h"
-#include "src/batch/job.h"
+#include "batch/job.h"
 #include "core/change/command.h"
 #include "tests/lib/answer.h"
 #include "tests/lib/fixture.h"

@@ -14,8 +14,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "src/batch/job.h"
-#include "src/batch/print.h"
+#include "batch/job.h"
+#include "batch/print.h"
 
 static const char *const fields[] = { "topic", "partitions", "isr", "states", "settings", "deleting", "size_bytes", NULL };
 static const char *const table_fields[] = { "topic", "partitions=PARTS", "isr", "states=STATES", "settings", "deleting", "size_bytes", NULL };

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "app/planfile.h"
-#include "src/batch/job.h"
+#include "batch/job.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"
 #include "tests/lib/fixture_plan.h"

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "base/str.h"
-#include "src/batch/job.h"
+#include "batch/job.h"
 
 /* Appends the names in a line such as `.BR host ", " port`. */
 static void put_names(struct strbuf *out, char *line)

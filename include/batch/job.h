@@ -16,7 +16,7 @@
 #include "base/json.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
-#include "print.h"
+#include "batch/print.h"
 #include "view/list/view.h"
 
 struct batch_command;

@@ -5,7 +5,7 @@
 
 #include "core/goals/goal.h"
 #include "core/reassign/plan_check.h"
-#include "job.h"
+#include "batch/job.h"
 
 struct plan_request {
 	struct goal goal; /* unused for a file */
