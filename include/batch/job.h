@@ -40,6 +40,8 @@ struct batch_job {
 	json_t *items;                     /* array of objects */
 	struct item_stream stream;         /* replaces `items` if it is set */
 	struct plan_request *plan;
+	struct reassign *reassign;
+	const char *const *table_fields;   /* replaces the command's if it is set */
 	struct field_set fields;           /* of the items; set by the first batch_add */
 	struct arena *ar;                  /* for the texts of one item */
 	json_t *warnings;                  /* array of strings */
@@ -72,7 +74,7 @@ struct batch_command {
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
-	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
+	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. `release` may be called twice. */
 	bool (*prepare)(struct batch_job *job, struct err *err);
 	void (*release)(struct batch_job *job);
 	void (*run)(struct batch_job *job);
@@ -82,7 +84,7 @@ struct batch_command {
 };
 
 extern const struct batch_command cmd_topics, cmd_describe, cmd_brokers, cmd_deletions, cmd_delete, cmd_dirs, cmd_throttles, cmd_info, cmd_journal;
-extern const struct batch_command cmd_elect, cmd_clear_leftover, cmd_plan, cmd_moves;
+extern const struct batch_command cmd_elect, cmd_clear_leftover, cmd_plan, cmd_moves, cmd_reassign, cmd_runs;
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));
@@ -93,6 +95,8 @@ enum { BATCH_WARNINGS_MAX = 20 };
 void batch_warn(struct batch_job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Nothing to worry about, but good to know: for people. */
 void batch_note(struct batch_job *job, const char *text);
+/* Prints "kafops: TEXT" on standard error at once. */
+void batch_say(const char *text);
 void batch_job_end(struct batch_job *job);
 /* A warning, and the command has failed (exit status 1). */
 void batch_fail(struct batch_job *job, const char *text);

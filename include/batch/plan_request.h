@@ -8,7 +8,8 @@
 #include "batch/job.h"
 
 struct plan_request {
-	struct goal goal; /* unused for a file */
+	bool has_goal; /* else the plan is given */
+	struct goal goal;
 	struct strset topics;
 	struct plan *plan;
 	struct plan_facts facts;
@@ -20,5 +21,9 @@ struct plan_request *plan_request_new(const struct options *opt, struct err *err
 void plan_request_free(struct plan_request **pp);
 /* Makes and checks the plan. Returns false if the cluster wasn't read, or no topic matches. */
 bool plan_request_check(struct plan_request *rq, struct batch_job *job);
+
+/* What `kafops plan` prints for job->plan, as the functions of an item_stream. `ctx` is the job. */
+json_t *plan_print_item(void *ctx, size_t at);
+void plan_print_rest(void *ctx, struct printer *pr);
 
 #endif

@@ -17,7 +17,7 @@
 struct err;
 
 struct printer {
-	FILE *out;
+	FILE *out;              /* NULL: only collect the text */
 	struct strbuf text;     /* not yet written */
 	struct strbuf messages; /* for standard error, after the text */
 	int error;              /* errno of the first write that failed */

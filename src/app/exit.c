@@ -27,6 +27,7 @@ static const int end_signals[] = {
 static const int crash_signals[] = { SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGSYS, SIGTRAP };
 
 static int wake_pipe[2] = { -1, -1 };
+static bool is_nohup;
 static volatile sig_atomic_t first_signal;
 static volatile sig_atomic_t continued;
 static void (*volatile restore)(void);
@@ -157,6 +158,9 @@ static void last_words(const char *text)
 
 bool exit_init(void)
 {
+	struct sigaction hangup;
+
+	is_nohup = sigaction(SIGHUP, NULL, &hangup) == 0 && hangup.sa_handler == SIG_IGN;
 	if (!open_pipe())
 		return false;
 	set_blocked(SIG_BLOCK);
@@ -171,6 +175,13 @@ bool exit_init(void)
 	handle(SIGXFSZ, SIG_IGN, 0); /* write(2) says it as well */
 	mem_on_exhausted(last_words);
 	return true;
+}
+
+bool exit_obey_nohup(void)
+{
+	if (is_nohup)
+		handle(SIGHUP, SIG_IGN, 0);
+	return is_nohup;
 }
 
 void exit_unblock(void)

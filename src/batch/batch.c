@@ -50,17 +50,6 @@ void batch_usage(FILE *out)
 		fprintf(out, "  %-10s %s\n", commands[i].name, commands[i].words);
 }
 
-/* "kafops: TEXT" on standard error, printable. */
-static void say(const char *text)
-{
-	struct strbuf safe;
-
-	strbuf_init(&safe);
-	utf8_printable(&safe, text, strlen(text), false);
-	fprintf(stderr, "kafops: %s\n", safe.s);
-	strbuf_fini(&safe);
-}
-
 /* ---- answering ------------------------------------------------------------------- */
 
 struct answer {
@@ -165,9 +154,9 @@ static void say_failed(const struct answer *an)
 	char text[ERR_TEXT_MAX + 32];
 
 	if (as->zookeeper.has_failed)
-		say(asked_reason(&as->zookeeper));
+		batch_say(asked_reason(&as->zookeeper));
 	if (as->brokers.has_failed && str_printf(text, sizeof(text), "brokers: %s", asked_reason(&as->brokers)))
-		say(text);
+		batch_say(text);
 }
 
 /* Messages of the forms for people; JSON has them within. */
@@ -177,19 +166,19 @@ static void say_warnings(const struct answer *an)
 	size_t n = json_array_size(an->job.warnings);
 
 	if (opt->output == OUTPUT_JSON && an->no_topic.code != ERR_NONE)
-		say(an->no_topic.text);
+		batch_say(an->no_topic.text);
 	if (opt->output == OUTPUT_JSON && !asking_has_answer(&an->asking))
 		say_failed(an);
 	if (opt->output == OUTPUT_JSON)
 		return;
 	for (size_t i = an->n_printed; i < n; i++)
-		say(json_string_value(json_array_get(an->job.warnings, i)));
+		batch_say(json_string_value(json_array_get(an->job.warnings, i)));
 	for (size_t i = 0; i < json_array_size(an->job.notes); i++)
-		say(json_string_value(json_array_get(an->job.notes, i)));
+		batch_say(json_string_value(json_array_get(an->job.notes, i)));
 	if (an->no_topic.code != ERR_NONE || !an->is_made || an->job.stream.item || (an->command->needs_zookeeper && an->asking.zookeeper.has_failed))
 		return;
 	if (opt->output == OUTPUT_TABLE && json_array_size(an->job.items) == 0 && an->command != &cmd_info && !an->job.has_failed && !an->job.has_given_up)
-		say(an->command->nothing && an->env.complete ? an->command->nothing : n > 0 ? "no certain match; see the warnings" : "nothing matches");
+		batch_say(an->command->nothing && an->env.complete ? an->command->nothing : n > 0 ? "no certain match; see the warnings" : "nothing matches");
 }
 
 static bool is_detailed(const struct answer *an)
@@ -220,7 +209,7 @@ static void say_sent(const struct answer *an)
 	if (an->job.sent_id == 0)
 		return;
 	if (str_printf(text, sizeof(text), "the request was sent. See its outcome with kafops journal, record %s", record_id_text(id, an->job.sent_id)))
-		say(text);
+		batch_say(text);
 }
 
 static int answer_print(struct answer *an)
@@ -231,8 +220,9 @@ static int answer_print(struct answer *an)
 	err_init(&err);
 	answer_end(an);
 	if (!print_envelope(stdout, opt->output, &an->env,
+			    an->job.table_fields ? an->job.table_fields :
 			    is_detailed(an) ? an->command->detail_table_fields : an->command->table_fields, &err)) {
-		say(err.text);
+		batch_say(err.text);
 		say_sent(an);
 		return an->job.sent_id != 0 ? EXIT_SOME_FAILED : EXIT_FAILED;
 	}
@@ -257,7 +247,7 @@ static int answer_watch(struct answer *an, struct session *ss)
 	answer_end(an);
 	status = watch_run(&an->job, ss, &an->env, &err);
 	if (err.code != ERR_NONE)
-		say(err.text);
+		batch_say(err.text);
 	return status;
 }
 
@@ -273,7 +263,7 @@ static int run_without_cluster(struct answer *an, wall_ms now)
 	an->command->run(&an->job);
 	an->env.complete = why == NULL && !an->job.has_failed;
 	if (why != NULL && an->job.opt->output == OUTPUT_JSON) /* the other forms say all warnings */
-		say(why->text);
+		batch_say(why->text);
 	return answer_print(an);
 }
 
@@ -285,7 +275,7 @@ static int run_with_session(struct answer *an, struct session *ss)
 
 	asking_wait(&an->asking, ss, an->job.opt);
 	if (an->asking.signal != 0 && an->job.opt->execute)
-		say("Interrupted. Nothing was sent.");
+		batch_say("Interrupted. Nothing was sent.");
 	if (an->asking.signal != 0)
 		return exit_status_of_signal(an->asking.signal);
 	session_tick(ss);
@@ -306,7 +296,7 @@ static int run_with_session(struct answer *an, struct session *ss)
 	an->env.taken_at = an->job.now;
 	warn_settings(an);
 	if (session_take_message(ss, message, sizeof(message)))
-		say(message);
+		batch_say(message);
 	return an->job.opt->watch && an->is_made && !an->job.has_given_up ? answer_watch(an, ss) : answer_print(an);
 }
 
@@ -326,7 +316,7 @@ static int prepare(struct answer *an)
 		return exit_status_of_signal(exit_signal());
 	if (is_ok)
 		return EXIT_DONE;
-	say(err.text);
+	batch_say(err.text);
 	return err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED;
 }
 
@@ -345,19 +335,21 @@ static int run_command(struct answer *an, const struct options *opt)
 	}
 	err_init(&err);
 	if (!asking_init(&an->asking, opt, an->reach, an->command, &err)) {
-		say(err.text);
+		batch_say(err.text);
 		return EXIT_USAGE;
 	}
 	if (an->command->prepare && (status = prepare(an)) != EXIT_DONE)
 		return status;
 	ss = session_new(opt, an->reach, an->asking.ask, &err);
 	if (!ss) {
-		say(err.text);
+		batch_say(err.text);
 		return err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED;
 	}
 	an->job.cl = session_cluster(ss);
 	exit_unblock();
 	status = run_with_session(an, ss);
+	if (an->command->release)
+		an->command->release(&an->job);
 	session_free(&ss);
 	return status;
 }
@@ -378,23 +370,23 @@ int batch_run(const struct options *opt, struct reach *reach)
 	memset(&an, 0, sizeof(an));
 	an.acted = -1;
 	err_init(&err);
-	an.command = opt->clear_leftover ? &cmd_clear_leftover : command_find(opt->command);
+	an.command = opt->clear_leftover ? &cmd_clear_leftover : opt->list_runs ? &cmd_runs : command_find(opt->command);
 	if (!an.command) {
-		say("unknown command; see kafops --help");
+		batch_say("unknown command; see kafops --help");
 		return EXIT_USAGE;
 	}
 	/* Before any descriptor is opened that would take its number. */
 	if (fcntl(STDOUT_FILENO, F_GETFD) < 0) {
-		say("standard output is closed, so there is no place for the answer");
+		batch_say("standard output is closed, so there is no place for the answer");
 		return EXIT_FAILED;
 	}
 	if (opt->execute && !print_can(STDOUT_FILENO, &err)) {
 		err_wrap(&err, "nothing was sent");
-		say(err.text);
+		batch_say(err.text);
 		return EXIT_FAILED;
 	}
 	if (!batch_job_init(&an.job, opt, NULL, &err)) {
-		say(err.text);
+		batch_say(err.text);
 		return EXIT_USAGE;
 	}
 	an.job.command = an.command;
@@ -402,7 +394,7 @@ int batch_run(const struct options *opt, struct reach *reach)
 	warn_settings(&an);
 	/* After the change, a warning about a mistyped `protected` line would come too late. */
 	while (opt->execute && an.n_printed < json_array_size(an.job.warnings))
-		say(json_string_value(json_array_get(an.job.warnings, an.n_printed++)));
+		batch_say(json_string_value(json_array_get(an.job.warnings, an.n_printed++)));
 	status = run_command(&an, opt);
 	batch_job_fini(&an.job);
 	return status;

@@ -17,7 +17,7 @@ static const char *const fields[] = { "topic", "partition", "replicas", "log_dir
 static const char *const table_fields[] = { "topic", "partition=PART", "replicas=NOW",
 	"target_replicas=NEW", "change", "bytes_to_copy=COPY", "target_log_dirs=LOG DIRS", NULL };
 
-static json_t *make_item(void *ctx, size_t at)
+json_t *plan_print_item(void *ctx, size_t at)
 {
 	struct batch_job *job = ctx;
 	struct item it = { .cl = job->cl, .ar = job->ar };
@@ -135,11 +135,16 @@ static void put_findings(struct batch_job *job, struct strbuf *out)
 		strbuf_printf(out, "%s: ", severity_name(fi->severity));
 		if (fi->line > 0)
 			strbuf_printf(out, "line %u, column %u: ", fi->line, fi->column);
-		put_line(out, fi->text);
+		if (fi->line == 0 && fi->topic)
+			put_line(out,
+				arena_printf(
+					job->ar, "%s %d: %s", fi->topic, fi->partition, fi->text));
+		else
+			put_line(out, fi->text);
 	}
 }
 
-static void put_rest(void *ctx, struct printer *pr)
+void plan_print_rest(void *ctx, struct printer *pr)
 {
 	struct batch_job *job = ctx;
 	const struct plan_request *rq = job->plan;
@@ -151,7 +156,7 @@ static void put_rest(void *ctx, struct printer *pr)
 	}
 	if (form == OUTPUT_PLAN && rq->ck && !job->is_refused)
 		plan_write(&pr->text, rq->plan, false);
-	if (form == OUTPUT_TABLE && job->stream.n_items > 0) {
+	if (form == OUTPUT_TABLE && rq->ck && rq->plan->n > 0) {
 		struct forecast fc = forecast_of(rq->ck, job->ar);
 
 		strbuf_putc(&pr->text, '\n');
@@ -166,7 +171,8 @@ static bool prepare(struct batch_job *job, struct err *err)
 	if (!job->plan)
 		return false;
 	job->is_refused = plan_has_error(job->plan->plan);
-	job->stream = (struct item_stream){ make_item, put_rest, job, .max_columns = COLUMNS };
+	job->stream = (struct item_stream){ plan_print_item, plan_print_rest, job,
+		.max_columns = COLUMNS };
 	field_set_init(&job->fields, plan_fields, fields);
 	return true;
 }

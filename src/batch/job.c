@@ -276,6 +276,16 @@ void batch_note(struct batch_job *job, const char *text)
 	strbuf_fini(&safe);
 }
 
+void batch_say(const char *text)
+{
+	struct strbuf safe;
+
+	strbuf_init(&safe);
+	utf8_printable(&safe, text, strlen(text), false);
+	fprintf(stderr, "kafops: %s\n", safe.s);
+	strbuf_fini(&safe);
+}
+
 void batch_fail(struct batch_job *job, const char *text)
 {
 	batch_warn(job, "%s", text);

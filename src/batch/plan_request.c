@@ -102,6 +102,7 @@ struct plan_request *plan_request_new(const struct options *opt, struct err *err
 		return NULL;
 	rq = mem_zalloc(sizeof(*rq));
 	rq->goal = goal;
+	rq->has_goal = source != FROM_FILE;
 	rq->plan = plan_new();
 	if ((opt->plan_file || opt->topics_file) && !read_file(rq, opt, err))
 		plan_request_free(&rq);
@@ -169,7 +170,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 		return false;
 	rq->facts = (struct plan_facts){ .cl = job->cl, .settings = opt->plan };
 	rq->goal.topics = job->pattern || opt->topics_file ? &rq->topics : NULL;
-	if (!opt->plan_file && !plan_has_error(rq->plan))
+	if (rq->has_goal && !plan_has_error(rq->plan))
 		goal_plan(rq->plan, &rq->goal, &rq->facts);
 	else if (opt->any_log_dir)
 		plan_use_any_dirs(rq->plan, job->cl);

@@ -19,7 +19,7 @@ enum { PIECE_BYTES = 64 * 1024, GAP = 2 };
 
 static void write_if_above(struct printer *pr, size_t bytes)
 {
-	if (pr->text.len <= bytes)
+	if (pr->text.len <= bytes || !pr->out)
 		return;
 	errno = 0;
 	if (pr->error == 0 && (fwrite(pr->text.s, 1, pr->text.len, pr->out) != pr->text.len || fflush(pr->out) != 0))

@@ -1,0 +1,310 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* kafops reassign: chooses the mode, and checks its options and the cluster's identity. */
+#include <stdarg.h>
+#include <string.h>
+
+#include "core/reassign/growth.h"
+#include "reassign.h"
+
+enum mode_id { VERIFY, LIST, RUNS, REPORT, RESUME, CONTROL, CANCEL, UNDO, START, MODES };
+
+static const struct reassign_mode {
+	enum option_id option;
+	int (*run)(struct reassign *re);
+} modes[MODES] = {
+	[VERIFY] = { OPT_VERIFY, reassign_verify },
+	[LIST] = { OPT_LIST, reassign_list },
+	[RUNS] = { OPT_RUNS, reassign_list_runs },
+	[REPORT] = { OPT_REPORT, reassign_report },
+	[RESUME] = { OPT_RESUME, reassign_resume },
+	[CONTROL] = { OPT_CONTROL, reassign_control },
+	[CANCEL] = { OPT_CANCEL, reassign_cancel },
+	[UNDO] = { OPT_UNDO, reassign_undo },
+	[START] = { OPT_PLAN_FILE, reassign_start },
+};
+
+/* Sets of modes. */
+enum {
+	STARTING = 1U << START | 1U << UNDO,
+	STEERING = 1U << RESUME | 1U << CONTROL,
+	CHANGING = STARTING | STEERING | 1U << CANCEL,
+	WITH_FILE = 1U << START | 1U << VERIFY | 1U << CANCEL,
+};
+
+/* No mode ignores an option silently. */
+static const struct {
+	enum option_id option;
+	unsigned modes;
+} limited[] = {
+	{ OPT_EXECUTE, CHANGING },
+	{ OPT_FOR, CHANGING },
+	{ OPT_PLAN_FILE, WITH_FILE },
+	{ OPT_USE, WITH_FILE },
+	{ OPT_EXPECT_PARTITIONS, STARTING | 1U << CANCEL },
+	{ OPT_THROTTLE, STARTING | STEERING },
+	{ OPT_DIR_THROTTLE, STARTING | STEERING },
+	{ OPT_PRESERVE_THROTTLES, STARTING | WITH_FILE },
+	{ OPT_WITHIN, STARTING },
+	{ OPT_PARALLEL, STARTING },
+	{ OPT_ADDITIONAL, STARTING | 1U << RESUME },
+	{ OPT_NO_ELECT, STARTING },
+	{ OPT_NO_WAIT, STARTING },
+	{ OPT_ANY_LOG_DIR, STARTING },
+	{ OPT_LOG_DIR_SIZE, STARTING },
+	{ OPT_MAX_FILL, STARTING },
+	{ OPT_CONTINUE, STEERING },
+	{ OPT_PAUSE, 1U << CONTROL },
+	{ OPT_STOP, 1U << CONTROL },
+};
+
+static bool find_mode(const struct options *opt, enum mode_id *mode, struct err *err)
+{
+	*mode = START;
+	for (enum mode_id i = 0; i < START; i++) {
+		if (!opt->value[modes[i].option])
+			continue;
+		if (*mode != START)
+			return err_set(err, ERR_USAGE, "use either %s or %s",
+				opt->set_by[modes[*mode].option], opt->set_by[modes[i].option]);
+		*mode = i;
+	}
+	if (*mode == START && (opt->pauses || opt->continues || opt->stops))
+		return err_set(err, ERR_USAGE,
+			"which run? Add --control RUN. To list the runs, use --runs");
+	return *mode != START || opt->plan_file ||
+		err_set(err, ERR_USAGE,
+			"which plan? Write --reassignment-json-file FILE, or one of --list, "
+			"--runs, --report, --resume, --control, --cancel or --undo. To make a "
+			"plan, use kafops plan");
+}
+
+static const char *usage_error(const struct options *opt, enum mode_id mode)
+{
+	int n_verbs = opt->pauses + opt->continues + opt->stops;
+
+	if (!opt->plan_file && (mode == VERIFY || opt->use != PLAN_USE_NONE))
+		return "which plan? Add --reassignment-json-file FILE";
+	if (n_verbs > 1)
+		return "use only one of --pause, --continue and --stop";
+	if (mode == CONTROL && n_verbs == 0 && !opt->value[OPT_THROTTLE] &&
+		!opt->value[OPT_DIR_THROTTLE])
+		return "--control needs --throttle RATE, --replica-alter-log-dirs-throttle RATE, "
+		       "--pause, --continue or --stop";
+	if (opt->output == OUTPUT_PLAN &&
+		(opt->execute || (mode != REPORT && mode != UNDO && mode != START)))
+		return "--output plan prints the plan of --report RUN or --undo RUN, without "
+		       "--execute";
+	if (!opt->has_zookeeper && opt->execute)
+		return "kafops follows moves and throttles in ZooKeeper, so --execute needs "
+		       "--zookeeper zk1:2181,zk2:2181/kafka. --list and --verify work with "
+		       "--bootstrap-server alone";
+	if (opt->execute && opt->expect_partitions < 0 &&
+		(mode == START || (mode == CANCEL && !opt->plan_file)))
+		return "--execute needs --expect-partitions N, the number of partitions that "
+		       "change. To see the number, run the command without --execute";
+	return NULL;
+}
+
+static bool check_usage(const struct options *opt, enum mode_id mode, struct err *err)
+{
+	const char *error = usage_error(opt, mode);
+
+	for (size_t i = 0; i < sizeof(limited) / sizeof(*limited); i++) {
+		enum option_id id = limited[i].option;
+
+		if (opt->value[id] && opt->origin[id] == BY_OPTION &&
+			!(limited[i].modes & 1U << mode))
+			return err_set(err, ERR_USAGE, "%s doesn't work with %s", opt->set_by[id],
+				opt->set_by[modes[mode].option]);
+	}
+	return !error || err_set(err, ERR_USAGE, "%s", error);
+}
+
+static bool prepare(struct batch_job *job, struct err *err)
+{
+	const struct options *opt = job->opt;
+	struct reassign re = { .job = job, .opt = opt, .is_nohup = exit_obey_nohup() };
+	enum mode_id mode;
+
+	if (!find_mode(opt, &mode, err) || !check_usage(opt, mode, err))
+		return false;
+	job->plan = opt->plan_file
+		? plan_request_new(opt, err)
+		: mem_dup(&(struct plan_request){ .plan = plan_new() }, sizeof(*job->plan));
+	if (!job->plan)
+		return false;
+	re.mode = &modes[mode];
+	re.plan = job->plan->plan;
+	re.ar = arena_new(0);
+	strbuf_init(&re.rest.text);
+	strbuf_init(&re.rest.messages);
+	job->is_refused = plan_has_error(re.plan);
+	job->reassign = mem_dup(&re, sizeof(re));
+	if (mode != RUNS)
+		reassign_stream_init(job->reassign);
+	return true;
+}
+
+static void release(struct batch_job *job)
+{
+	struct reassign *re = job->reassign;
+
+	if (!re)
+		return;
+	if (re->runner) {
+		runner_free(&re->runner);
+		operate_fini(&re->op);
+		moves_free(&re->moves);
+		growth_free(&re->growth);
+	}
+	strbuf_fini(&re->rest.text);
+	strbuf_fini(&re->rest.messages);
+	arena_free(&re->ar);
+	mem_free(&re->rows);
+	mem_free(&job->reassign);
+	plan_request_free(&job->plan);
+}
+
+int reassign_refuse(struct reassign *re, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	batch_warn(re->job, "Nothing was sent: %s", arena_vprintf(re->ar, fmt, ap));
+	va_end(ap);
+	return EXIT_REFUSED;
+}
+
+int reassign_fail(struct reassign *re, const struct err *err)
+{
+	batch_warn(re->job, "%s", err->text);
+	return err->code == ERR_REFUSED ? EXIT_REFUSED : EXIT_FAILED;
+}
+
+const struct run_entry *reassign_find(struct reassign *re, const char *name)
+{
+	struct err err = { 0 };
+	const struct run_entry *entry = runner_find(re->runner, name, &err);
+
+	if (entry && entry->run)
+		return entry;
+	batch_fail(re->job, entry ? entry->error : err.text);
+	re->job->is_refused = err.code == ERR_REFUSED;
+	return NULL;
+}
+
+struct run_facts reassign_facts(struct reassign *re)
+{
+	const struct run_list *list = runner_list(re->runner);
+	const struct run **open = arena_alloc(re->ar, (list->n + 1) * sizeof(const struct run *));
+	struct run_facts fa = {
+		.cl = re->job->cl, .growth = re->growth, .others = open, .now = re->job->now
+	};
+
+	for (size_t i = 0; i < list->n; i++)
+		if (list->v[i].run && list->v[i].run->ended_at.ms == 0)
+			open[fa.n_others++] = list->v[i].run;
+	return fa;
+}
+
+const char *reassign_command(struct reassign *re, const char *option, const char *id)
+{
+	static const struct {
+		enum option_id id;
+		const char *name;
+	} kept[] = { { OPT_CONFIG, "config" }, { OPT_CLUSTER, "cluster" },
+		{ OPT_ZOOKEEPER, "zookeeper" }, { OPT_ZK_AUTH, "zk-auth" },
+		{ OPT_BOOTSTRAP_SERVER, "bootstrap-server" },
+		{ OPT_COMMAND_CONFIG, "command-config" }, { OPT_RUNS_DIR, "runs-dir" } };
+	const struct options *opt = re->opt;
+	struct strbuf line;
+
+	strbuf_init(&line);
+	strbuf_put(&line, "kafops reassign");
+	/* Includes the variables, because the next shell may not have them. */
+	for (size_t i = 0; i < sizeof(kept) / sizeof(*kept); i++) {
+		if (!opt->value[kept[i].id] || opt->origin[kept[i].id] == BY_FILE ||
+			(kept[i].id == OPT_CONFIG && !opt->cluster))
+			continue;
+		strbuf_printf(&line, " --%s ", kept[i].name);
+		strbuf_put_shell(&line, opt->value[kept[i].id]);
+	}
+	strbuf_printf(&line, " --operate --execute %s ", option);
+	/* The run's file may be outside the runs folder. */
+	strbuf_put_shell(&line, opt->run && !opt->value[OPT_UNDO] ? opt->run : id);
+	return strbuf_to_arena(&line, re->ar);
+}
+
+/* The gate checks this too, but an order to another process doesn't pass our gate. */
+static int check_access(struct reassign *re)
+{
+	const struct cluster *cl = re->job->cl;
+	const char *expected = re->opt->policy.expected_cluster_id;
+
+	if (expected && !str_same(expected, cl->cluster_id)) {
+		plan_report(re->plan, NULL, SEVERITY_ERROR, "wrong-cluster",
+			"The profile expects the cluster id %s, but this cluster's id is %s. Use "
+			"the profile of this cluster.",
+			expected, cl->cluster_id ? cl->cluster_id : "unknown");
+		return reassign_refuse(re, "this is not the cluster of the profile.");
+	}
+	if (!re->opt->execute)
+		return EXIT_DONE;
+	if (!re->opt->policy.operate)
+		return reassign_refuse(re, "kafops is read-only. %s",
+			re->opt->read_only ? "Remove --read-only." : "Add --operate.");
+	if (cl->foreign_id)
+		return reassign_refuse(re,
+			"the brokers belong to another cluster. Check --bootstrap-server and "
+			"--zookeeper.");
+	if (!cl->loaded_once)
+		return reassign_refuse(re, "kafops can't read ZooKeeper.");
+	return EXIT_DONE;
+}
+
+static int act(struct batch_job *job, struct session *ss)
+{
+	struct reassign *re = job->reassign;
+	int status = check_access(re);
+
+	if (status != EXIT_DONE)
+		return status;
+	/* A start continues to the check, which reports all findings at once. */
+	if (job->is_refused && re->mode != &modes[START])
+		return EXIT_REFUSED;
+	operate_init(&re->op, job->opt, ss);
+	re->begun = job->mono;
+	re->growth = growth_new();
+	re->moves = moves_new();
+	re->runner = runner_new(job->opt, &re->op, re->growth);
+	growth_sample(re->growth, job->cl);
+	moves_update(re->moves, job->cl, NULL, job->mono, job->now);
+	runner_update(re->runner, NULL);
+	session_changes_clear(ss);
+	if (runner_list(re->runner)->error)
+		batch_warn(job, "%s", runner_list(re->runner)->error);
+	return re->mode->run(re);
+}
+
+const struct batch_command cmd_reassign = {
+	.fields = reassign_fields,
+	.table_fields = (const char *const[]){ "topic", "partition=PART", "replicas=NOW",
+		"target_replicas=TARGET", "state", "error", NULL },
+	.asks = ASK_ALL,
+	.prepare = prepare,
+	.act = act,
+	.release = release,
+};
+
+const struct batch_command cmd_runs = {
+	.list = BATCH_NO_LIST,
+	.nothing = "the runs folder has no run of this cluster",
+	.fields = (const char *const[]){ "run", "state", "goal", "user", "started_at", "ended_at",
+		"partitions", "done", "holder", "file", "error", NULL },
+	.table_fields = (const char *const[]){ "run", "state", "partitions=PARTS", "done", "user",
+		"holder", NULL },
+	.no_states = true,
+	.prepare = prepare,
+	.act = act,
+	.release = release,
+};

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the modes of `kafops reassign` share. Each mode returns the exit status. */
+#ifndef BATCH_RUNS_REASSIGN_H
+#define BATCH_RUNS_REASSIGN_H
+
+#include "app/exit.h"
+#include "app/runs/runner.h"
+#include "batch/plan_request.h"
+#include "core/moves/moves.h"
+#include "core/run/run_check.h"
+
+/* An item of the answer. What it borrows from a run is valid until the next turn. */
+struct reassign_row {
+	struct plan_entry target;
+	enum part_state state;
+	const char *error, *run;
+	const struct run_part *part; /* NULL: none */
+};
+
+struct reassign {
+	struct batch_job *job;
+	const struct options *opt;
+	const struct reassign_mode *mode;
+	struct plan *plan; /* job->plan's: the file's entries, and all findings */
+	struct arena *ar;
+	bool is_nohup;
+
+	mono_ms begun;
+	struct operate op;
+	struct growth *growth;
+	struct moves *moves;
+	struct runner *runner;
+
+	struct reassign_row *rows;
+	size_t n_rows, cap_rows;
+	bool shows_plan;     /* the rows are the entries of the checked plan */
+	bool has_started;    /* `rest` has the findings and the forecast from before the start */
+	struct printer rest; /* follows the items */
+};
+
+/* cmd_reassign.c */
+/* Says why nothing was sent. Returns EXIT_REFUSED. */
+int reassign_refuse(struct reassign *re, const char *fmt, ...)
+	__attribute__((format(printf, 2, 3)));
+int reassign_fail(struct reassign *re, const struct err *err);
+/* As runner_find, but the run is readable. NULL: the job has failed. */
+const struct run_entry *reassign_find(struct reassign *re, const char *name);
+struct run_facts reassign_facts(struct reassign *re);
+/* A complete command line for this cluster, such as "kafops reassign ... --resume ID". */
+const char *reassign_command(struct reassign *re, const char *option, const char *id);
+
+/* reassign_items.c */
+extern const char *const reassign_fields[];
+void reassign_stream_init(struct reassign *re);
+struct reassign_row *reassign_add(
+	struct reassign *re, const struct plan_entry *target, enum part_state state);
+struct reassign_row *reassign_add_part(
+	struct reassign *re, const struct run *run, const struct run_part *part);
+void reassign_add_run(struct reassign *re, const struct run *run);
+
+/* reassign_follow.c */
+typedef bool reassign_until(struct reassign *re, const void *ctx);
+/* Drives the runs and prints their progress. Returns EXIT_DONE, or why it has ended early. */
+int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx);
+/* Stores and prints the report of a run that this process drove, and says what remains. */
+void reassign_leave(struct reassign *re, const struct run_entry *entry);
+int reassign_status(const struct run *run, enum driver_phase phase);
+/* Drives a run to its end, and makes the answer. */
+int reassign_follow(struct reassign *re, const char *id);
+
+/* reassign_start.c */
+int reassign_start(struct reassign *re);
+int reassign_undo(struct reassign *re);
+
+/* reassign_steer.c */
+int reassign_resume(struct reassign *re);
+int reassign_control(struct reassign *re);
+int reassign_cancel(struct reassign *re);
+
+/* reassign_show.c */
+int reassign_verify(struct reassign *re);
+int reassign_list(struct reassign *re);
+int reassign_list_runs(struct reassign *re);
+int reassign_report(struct reassign *re);
+
+#endif

@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Drives runs without a screen: the loop, progress lines, and what remains at the exit. */
+#include <errno.h>
+#include <poll.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/map.h"
+#include "core/reassign/growth.h"
+#include "reassign.h"
+#include "view/moves/move_text.h"
+#include "view/runs/run_report.h"
+
+enum { TURN_MS = 1000, FIRST_LINE_MS = 5000, LINE_MS = 30000 };
+enum { LAST_ANSWER_MS = 3000 }; /* app/exit ends the program 5 s after a signal */
+
+struct follower {
+	struct reassign *re;
+	struct arena *ar;   /* for one turn */
+	struct map *n_said; /* by run: how many of its notes are printed */
+	wall_ms since;      /* older notes are from an earlier process */
+	mono_ms line_at;
+	dur_ms line_gap;
+	bool has_lost_reader;
+};
+
+static void say_at(struct follower *fo, wall_ms at, const char *text)
+{
+	char clock[UNITS_TEXT_MAX];
+
+	batch_say(arena_printf(fo->ar, "%s %s", units_clock(clock, at), text));
+}
+
+static const struct run_part *moving_part(const struct run *run, const struct move *mv)
+{
+	const struct run_part *part = run_find(run, mv->topic, mv->partition);
+
+	return part && part->state < PART_DONE && move_is_active(mv) ? part : NULL;
+}
+
+/* The totals of core/moves lack the partitions that are still waiting. */
+static const char *bytes_text(struct follower *fo, const struct run *run)
+{
+	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
+	int64_t done = 0, total = 0, rate = 0;
+	const struct move *mv;
+	const char *text;
+
+	for (size_t i = 0; i < run->n_parts; i++) {
+		if (run->parts[i].bytes < 0)
+			return "";
+		total += run->parts[i].state <= PART_DONE ? run->parts[i].bytes : 0;
+		done += run->parts[i].state == PART_DONE ? run->parts[i].bytes : 0;
+	}
+	for (size_t i = 0; (mv = moves_at(fo->re->moves, i)); i++) {
+		if (!moving_part(run, mv))
+			continue;
+		done += mv->progress.done > 0 ? mv->progress.done : 0;
+		rate += mv->progress.rate > 0 ? mv->progress.rate : 0;
+	}
+	text = arena_printf(fo->ar, "; %s of %s", units_bytes(a, done < total ? done : total),
+		units_bytes(b, total));
+	return rate > 0 ? arena_printf(fo->ar, "%s, %s/s", text, units_bytes(a, rate)) : text;
+}
+
+static void say_progress(struct follower *fo, const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+	struct reassign *re = fo->re;
+	wall_ms now = re->job->now;
+	const struct move *mv;
+
+	say_at(fo, now,
+		arena_printf(fo->ar, "%s%s", run_report_counts(run, fo->ar), bytes_text(fo, run)));
+	if (entry->error || entry->status->blocker)
+		say_at(fo, now, entry->error ? entry->error : entry->status->blocker);
+	if (run->mode == RUN_PAUSED)
+		say_at(fo, now,
+			arena_printf(fo->ar, "To end the pause: %s --continue",
+				reassign_command(re, "--control", run->id)));
+	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->moves, i)); i++) {
+		struct move_advice advice;
+
+		if (mv->phase > MOVE_WAITING || !moving_part(run, mv))
+			continue;
+		advice = move_advice(re->job->cl, mv, fo->ar);
+		say_at(fo, now,
+			arena_printf(fo->ar, "%s %d is %s. %s See kafops moves.", mv->topic,
+				mv->partition, mv->phase == MOVE_STUCK ? "stuck" : "waiting",
+				advice.why ? advice.why : ""));
+		break;
+	}
+}
+
+static void say_notes(struct follower *fo, const struct run *run)
+{
+	size_t *n_said = map_find(fo->n_said, run->id);
+
+	if (!n_said) {
+		n_said = arena_alloc(fo->re->ar, sizeof(*n_said));
+		map_set(fo->n_said, run->id, n_said);
+	}
+	for (; *n_said < run->n_notes; ++*n_said)
+		if (run->notes[*n_said].at.ms >= fo->since.ms)
+			say_at(fo, run->notes[*n_said].at, run->notes[*n_said].text);
+}
+
+static void say_news(struct follower *fo)
+{
+	struct batch_job *job = fo->re->job;
+	const struct run_list *list = runner_list(fo->re->runner);
+	bool is_due = mono_since(job->mono, fo->line_at) >= fo->line_gap;
+
+	for (size_t i = 0; i < list->n; i++) {
+		const struct run_entry *entry = &list->v[i];
+
+		if (!entry->run || !entry->status)
+			continue;
+		say_notes(fo, entry->run);
+		if (is_due && entry->held == HELD_BY_US)
+			say_progress(fo, entry);
+	}
+	if (is_due) {
+		fo->line_at = job->mono;
+		fo->line_gap = dur_doubled(fo->line_gap, FIRST_LINE_MS, LINE_MS);
+	}
+}
+
+/* Paused copies still grow, and a batch command can't ask the operator. */
+static void protect_disks(struct follower *fo)
+{
+	static const struct run_order cancel = { .verb = ORDER_CANCEL_FULL };
+	const struct run_list *list = runner_list(fo->re->runner);
+
+	for (size_t i = 0; i < list->n; i++) {
+		const struct run_entry *entry = &list->v[i];
+		struct err err = { 0 };
+
+		if (entry->held == HELD_BY_US && entry->status && entry->status->has_full_dir &&
+			!entry->has_orders &&
+			!runner_order(fo->re->runner, entry->id, &cancel, &err) &&
+			fo->line_at.ms == fo->re->job->mono.ms)
+			batch_say(err.text);
+	}
+}
+
+static void sleep_for(struct follower *fo, dur_ms wait)
+{
+	struct session *ss = fo->re->op.ss;
+	/* A pipe without a reader reports an error, whatever the events are. */
+	struct pollfd fds[] = { { session_fd(ss), POLLIN, 0 }, { exit_fd(), POLLIN, 0 },
+		{ STDOUT_FILENO, 0, 0 }, { STDERR_FILENO, 0, 0 } };
+	nfds_t n = fo->re->is_nohup || fo->has_lost_reader ? 2 : 4;
+
+	wait = dur_sooner(dur_sooner(wait, TURN_MS), runner_wait(fo->re->runner));
+	if (poll(fds, n, (int)wait) < 0 && errno != EINTR)
+		exit_die(EXIT_FAILED, "poll: %s", strerror(errno));
+	fo->has_lost_reader |= fds[2].revents != 0 || fds[3].revents != 0;
+	if (exit_signal() != 0)
+		runner_stop(fo->re->runner);
+}
+
+static void turn(struct follower *fo, dur_ms wait)
+{
+	struct reassign *re = fo->re;
+	struct batch_job *job = re->job;
+	struct session *ss = re->op.ss;
+	struct changes ch;
+
+	sleep_for(fo, wait);
+	session_tick(ss);
+	while (session_drain(ss))
+		;
+	job->mono = session_mono(ss);
+	job->now = session_now(ss);
+	ch = session_changes(ss);
+	if (ch.bits & CHG_DISKS)
+		growth_sample(re->growth, job->cl);
+	moves_update(re->moves, job->cl, &ch, job->mono, job->now);
+	operate_update(&re->op, &ch);
+	runner_update(re->runner, &ch);
+	session_changes_clear(ss);
+	say_news(fo);
+	protect_disks(fo);
+	arena_clear(fo->ar);
+}
+
+/* JSON has warnings only in the envelope, which may have no reader. */
+static void warn_aloud(struct reassign *re, const char *text)
+{
+	batch_warn(re->job, "%s", text);
+	if (re->opt->output == OUTPUT_JSON)
+		batch_say(text);
+}
+
+static int end_early(struct follower *fo)
+{
+	struct reassign *re = fo->re;
+	mono_ms begun = re->job->mono;
+
+	runner_stop(re->runner);
+	while (runner_is_sending(re->runner) && mono_since(re->job->mono, begun) < LAST_ANSWER_MS)
+		turn(fo, TURN_MS / 4);
+	if (exit_signal() != 0) {
+		warn_aloud(re, "Interrupted.");
+		return exit_status_of_signal(exit_signal());
+	}
+	warn_aloud(re,
+		fo->has_lost_reader ? "Stopped following, because no program reads the output."
+				    : "Stopped following, because the time of --for is over.");
+	return EXIT_IN_PROGRESS;
+}
+
+int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
+{
+	struct follower fo = { .re = re,
+		.ar = arena_new(0),
+		.n_said = map_new(),
+		.since = re->job->now,
+		.line_at = re->job->mono,
+		.line_gap = FIRST_LINE_MS };
+	dur_ms limit = re->opt->watch_for > 0 ? re->opt->watch_for : INT64_MAX;
+	int status = EXIT_DONE;
+
+	session_want(re->op.ss, NULL, 0, ASK_DISKS);
+	turn(&fo, 0);
+	while (status == EXIT_DONE && !is_done(re, ctx)) {
+		dur_ms left = limit - mono_since(re->job->mono, re->begun);
+
+		if (exit_signal() != 0 || fo.has_lost_reader || left <= 0)
+			status = end_early(&fo);
+		else
+			turn(&fo, left);
+	}
+	map_free(&fo.n_said, NULL);
+	arena_free(&fo.ar);
+	return status;
+}
+
+static void warn_open(struct reassign *re, const struct run *run)
+{
+	bool is_paused = run->mode == RUN_PAUSED;
+	struct ids brokers = { 0 };
+	size_t n_moving = run->by_state[PART_SUBMITTED] + run->by_state[PART_UNKNOWN] +
+		run->by_state[PART_COPYING];
+
+	warn_aloud(re,
+		arena_printf(re->ar, "Run %s is still open: %s.%s", run->id,
+			run_report_counts(run, re->ar),
+			is_paused              ? " It is paused, and won't finish without kafops."
+				: n_moving > 0 ? " Kafka continues the moves that have started."
+					       : ""));
+	for (size_t i = 0; i < run->n_rates; i++)
+		if (!run->rates[i].is_restored)
+			ids_add(&brokers, run->rates[i].broker);
+	ids_sort(&brokers);
+	if (brokers.n > 0)
+		warn_aloud(re,
+			arena_printf(re->ar, "The run's throttles remain on broker%s %s.",
+				brokers.n > 1 ? "s" : "", ids_text(brokers.v, brokers.n, re->ar)));
+	ids_fini(&brokers);
+	warn_aloud(re,
+		arena_printf(re->ar, "To resume: %s%s", reassign_command(re, "--resume", run->id),
+			is_paused ? " --continue" : ""));
+}
+
+void reassign_leave(struct reassign *re, const struct run_entry *entry)
+{
+	struct err err = { 0 };
+	struct strbuf report;
+	const char *path;
+
+	if (entry->status && entry->status->phase == DRIVER_LEFT_OPEN && entry->status->blocker)
+		warn_aloud(re, entry->status->blocker);
+	if (entry->run->ended_at.ms == 0) {
+		warn_open(re, entry->run);
+		return;
+	}
+	strbuf_init(&report);
+	run_report(entry->run, re->job->cl, &report);
+	if (re->opt->output == OUTPUT_TABLE)
+		strbuf_put(&re->rest.text, report.s);
+	path = runner_save_report(re->runner, entry->id, &report, &err);
+	if (path)
+		batch_note(re->job, arena_printf(re->ar, "The report is saved in %s", path));
+	else
+		batch_warn(re->job, "%s", err.text);
+	strbuf_fini(&report);
+}
+
+int reassign_status(const struct run *run, enum driver_phase phase)
+{
+	const size_t *n = run->by_state;
+
+	if (n[PART_REFUSED] + n[PART_FAILED] + n[PART_CANCELLED] > 0 || phase == DRIVER_LEFT_OPEN)
+		return EXIT_SOME_FAILED;
+	return run->ended_at.ms != 0 || phase == DRIVER_SUBMITTED ? EXIT_DONE : EXIT_IN_PROGRESS;
+}
+
+static bool is_idle(struct reassign *re, const void *ctx)
+{
+	return !runner_is_busy(re->runner);
+}
+
+int reassign_follow(struct reassign *re, const char *id)
+{
+	int status = reassign_wait(re, is_idle, NULL);
+	const struct run_entry *entry = reassign_find(re, id);
+
+	if (!entry)
+		return EXIT_FAILED;
+	/* The report lists the partitions. */
+	if (re->opt->output != OUTPUT_TABLE || entry->run->ended_at.ms == 0)
+		reassign_add_run(re, entry->run);
+	if (entry->error)
+		warn_aloud(re, entry->error);
+	if (entry->error && !entry->status)
+		return EXIT_FAILED;
+	reassign_leave(re, entry);
+	if (status != EXIT_DONE)
+		return status;
+	return reassign_status(entry->run, entry->status ? entry->status->phase : DRIVER_ENDED);
+}

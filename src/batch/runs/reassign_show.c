@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The modes of `kafops reassign` that only read: --verify, --list, --runs and --report. */
+#include "reassign.h"
+#include "view/runs/run_report.h"
+
+static const struct run_entry *set_owner(struct reassign *re, struct reassign_row *row)
+{
+	const struct run_entry *owner =
+		run_list_owner(runner_list(re->runner), row->target.topic, row->target.partition);
+
+	if (owner) {
+		row->run = owner->id;
+		row->part = run_find(owner->run, row->target.topic, row->target.partition);
+	}
+	return owner;
+}
+
+/* Kafka's --verify removes throttles, so its users expect that nothing remains to do. */
+static void note_remains(struct reassign *re)
+{
+	const struct run_list *list = runner_list(re->runner);
+	struct throttles throttles = throttles_of(re->job->cl);
+	bool has_open_run = false;
+
+	for (size_t i = 0; i < list->n; i++) {
+		const struct run_entry *entry = &list->v[i];
+
+		if (!entry->run || entry->run->ended_at.ms != 0)
+			continue;
+		has_open_run = true;
+		if (entry->held == HELD_BY_NONE)
+			batch_note(re->job,
+				arena_printf(re->ar,
+					"A run is still open. To finish it and restore its "
+					"throttles: %s",
+					reassign_command(re, "--resume", entry->id)));
+	}
+	if (!has_open_run && (throttles.n_leftover > 0 || !re->opt->has_zookeeper))
+		batch_note(re->job,
+			"--verify removes no throttles. Use kafops throttles --clear-leftover.");
+	throttles_fini(&throttles);
+}
+
+int reassign_verify(struct reassign *re)
+{
+	size_t n[PART_STATES] = { 0 };
+
+	for (size_t i = 0; i < re->plan->n; i++) {
+		struct comparison found = run_compare(&re->plan->v[i], re->job->cl, re->ar);
+		struct reassign_row *row = reassign_add(re, &re->plan->v[i], found.state);
+		const struct run_entry *owner = set_owner(re, row);
+
+		/* A live run will still send the partition, or change its log dir. */
+		if (found.state == PART_FAILED && owner && owner->held == HELD_BY_OTHER &&
+			!row->part->is_cancelling && row->part->state < PART_DONE &&
+			ids_same(row->target.replicas, row->target.n_replicas,
+				row->part->target.replicas, row->part->target.n_replicas))
+			row->state = PART_WAITING;
+		else if (found.state != PART_COPYING)
+			row->error = found.text;
+		n[row->state]++;
+	}
+	batch_note(re->job,
+		arena_printf(re->ar, "%zu as planned, %zu in progress, %zu different, %zu unknown",
+			n[PART_DONE], n[PART_COPYING] + n[PART_WAITING], n[PART_FAILED],
+			n[PART_UNKNOWN]));
+	note_remains(re);
+	re->job->is_undecided |= n[PART_UNKNOWN] > 0;
+	if (n[PART_FAILED] + n[PART_UNKNOWN] > 0)
+		return EXIT_SOME_FAILED;
+	return n[PART_DONE] < re->plan->n ? EXIT_IN_PROGRESS : EXIT_DONE;
+}
+
+static void list_from_controller(struct reassign *re)
+{
+	const struct cluster *cl = re->job->cl;
+	int32_t replicas[REPLICAS_MAX];
+
+	if (!fact_is_known(&cl->reassigning_fact)) {
+		re->job->is_undecided = true;
+		batch_warn(re->job,
+			"The controller didn't list its reassignments. To read them from "
+			"ZooKeeper, use --zookeeper.");
+	}
+	for (size_t i = 0; i < cl->reassigning.n; i++) {
+		const struct reassigning *move = &cl->reassigning.v[i];
+		struct plan_entry target = {
+			.topic = move->topic, .partition = move->as.partition, .replicas = replicas
+		};
+
+		for (size_t k = 0; k < move->as.replicas.n && k < REPLICAS_MAX; k++)
+			if (!ids_has(move->as.removing.v, move->as.removing.n,
+				    move->as.replicas.v[k]))
+				replicas[target.n_replicas++] = move->as.replicas.v[k];
+		plan_set(re->plan, &target);
+	}
+	for (size_t i = 0; i < re->plan->n; i++)
+		set_owner(re, reassign_add(re, &re->plan->v[i], PART_COPYING));
+}
+
+int reassign_list(struct reassign *re)
+{
+	static const char *const columns[] = { "topic", "partition=PART", "replicas", "adding",
+		"removing", "state", "run", NULL };
+	const struct move *mv;
+
+	re->job->table_fields = columns;
+	if (!re->job->cl->loaded_once)
+		list_from_controller(re);
+	for (size_t i = 0; re->job->cl->loaded_once && (mv = moves_at(re->moves, i)); i++) {
+		struct plan_entry target = { .topic = mv->topic,
+			.partition = mv->partition,
+			.replicas = mv->target.v,
+			.n_replicas = (uint16_t)mv->target.n };
+
+		if (move_is_active(mv) && !move_is_between_dirs(mv))
+			set_owner(re,
+				reassign_add(re, &target,
+					mv->phase == MOVE_SUBMITTED ? PART_SUBMITTED
+								    : PART_COPYING));
+	}
+	if (re->n_rows == 0 && !re->job->is_undecided)
+		batch_note(re->job, "no reassignment is in progress");
+	if (moves_totals(re->moves)->n_active > 0)
+		batch_note(re->job, "for progress, blockers and log-dir moves, use kafops moves");
+	return EXIT_DONE;
+}
+
+static const char *run_state(const struct run_entry *entry)
+{
+	static const char *const driven[] = { [RUN_ACTIVE] = "running",
+		[RUN_PAUSED] = "paused",
+		[RUN_STOPPING] = "stopping",
+		[RUN_CANCELLING] = "cancelling" };
+	const struct run *run = entry->run;
+
+	if (!run)
+		return "unreadable";
+	if (run->ended_at.ms == 0)
+		return entry->held != HELD_BY_NONE || run->mode == RUN_PAUSED ? driven[run->mode]
+									      : "interrupted";
+	if (run->by_state[PART_FAILED] + run->by_state[PART_REFUSED] > 0)
+		return "failed";
+	return run->by_state[PART_CANCELLED] > 0 ? "cancelled" : "done";
+}
+
+int reassign_list_runs(struct reassign *re)
+{
+	static const struct run unknown;
+	const struct run_list *list = runner_list(re->runner);
+
+	re->job->is_undecided |= list->error != NULL;
+	for (size_t i = 0; i < list->n; i++) {
+		const struct run_entry *entry = &list->v[i];
+		const struct run *run = entry->run ? entry->run : &unknown;
+		json_t *item = json_object();
+
+		json_put(item, "run", json_text(entry->id));
+		json_put(item, "state", json_text(run_state(entry)));
+		json_put(item, "goal", json_text(run->goal));
+		json_put(item, "user", json_text(run->user));
+		json_put(item, "started_at", batch_time(run->started_at));
+		json_put(item, "ended_at", batch_time(run->ended_at));
+		json_put(item, "partitions", batch_count(entry->run, (int64_t)run->n_parts));
+		json_put(item, "done", batch_count(entry->run, (int64_t)run->by_state[PART_DONE]));
+		json_put(item, "holder", json_text(entry->holder));
+		json_put(item, "file", json_text(entry->path));
+		json_put(item, "error", json_text(entry->error));
+		json_push(re->job->items, item);
+		if (!entry->run) {
+			batch_warn(re->job, "%s", entry->error);
+			re->job->is_undecided = true;
+		}
+	}
+	return EXIT_DONE;
+}
+
+int reassign_report(struct reassign *re)
+{
+	const struct run_entry *entry = reassign_find(re, re->opt->run);
+
+	if (!entry)
+		return EXIT_FAILED;
+	if (re->opt->output == OUTPUT_TABLE) {
+		run_report(entry->run, re->job->cl, &re->rest.text);
+	} else if (re->opt->output == OUTPUT_PLAN) {
+		for (size_t i = 0; i < entry->run->n_parts; i++)
+			plan_set(re->plan, &entry->run->parts[i].target);
+		plan_write(&re->rest.text, re->plan, false);
+	} else {
+		reassign_add_run(re, entry->run);
+	}
+	return EXIT_DONE;
+}

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks a plan file or the inverse of a run, and with --execute runs it. */
+#include <stdio.h>
+
+#include "core/reassign/forecast.h"
+#include "reassign.h"
+
+/* Returns the run, or NULL if the plan has errors or changes nothing. */
+static struct run *check(struct reassign *re)
+{
+	const struct options *opt = re->opt;
+	struct plan_request *rq = re->job->plan;
+	struct run_settings settings = { .plan = opt->plan,
+		.parallel = (uint32_t)opt->parallel,
+		.no_wait = opt->no_wait,
+		.no_elect = opt->no_elect,
+		.preserves_throttles = opt->preserves_throttles };
+	struct plan_totals totals = plan_check_totals(rq->ck);
+	struct run_facts fa = reassign_facts(re);
+	size_t n_findings = re->plan->n_findings;
+	struct run *run;
+
+	if (totals.n_errors > 0 || totals.n_changed == 0)
+		return NULL;
+	if (opt->plan.within > 0) {
+		struct forecast fc = forecast_of(rq->ck, re->ar);
+
+		settings.plan.throttle = fc.throttle;
+		if (fc.bytes < 0)
+			plan_report(re->plan, NULL, SEVERITY_ERROR, "within-unknown",
+				"Some sizes are unknown, so --within can't choose a throttle. Use "
+				"--throttle RATE.");
+	}
+	run = run_new(re->plan, fa.cl, &settings, fa.now);
+	run_check_start(re->plan, run, &fa, opt->additional);
+	if (re->plan->n_findings > n_findings) { /* a check reads them only when it is made */
+		plan_check_free(&rq->ck);
+		rq->ck = plan_check_new(re->plan, &rq->facts);
+	}
+	if (plan_check_totals(rq->ck).n_errors > 0)
+		run_free(&run);
+	return run;
+}
+
+static bool take_error(const struct plan_finding *finding, void *ctx)
+{
+	struct reassign *re = ctx;
+
+	re->rows[re->n_rows - 1].error = arena_strdup(re->ar, finding->text);
+	return false;
+}
+
+static void show_plan(struct reassign *re, bool is_refused)
+{
+	const struct plan_check *ck = re->job->plan->ck;
+
+	re->shows_plan = true;
+	re->job->table_fields = cmd_plan.table_fields;
+	for (size_t i = 0; i < re->plan->n; i++) {
+		struct plan_effect effect = plan_check_effect(ck, i);
+		struct reassign_row *row =
+			reassign_add(re, &re->plan->v[i], is_refused ? PART_REFUSED : PART_WAITING);
+
+		if (effect.severity == SEVERITY_ERROR)
+			plan_check_entry(ck, i, take_error, re);
+		else if (effect.change == PLAN_NONE)
+			row->state = PART_DONE;
+	}
+}
+
+/* With Kafka's tool, people repeat --execute to change the throttle. */
+static void note_owner(struct reassign *re)
+{
+	const struct run_entry *owner = NULL;
+
+	for (size_t i = 0; i < re->plan->n && !owner; i++)
+		owner = run_list_owner(
+			runner_list(re->runner), re->plan->v[i].topic, re->plan->v[i].partition);
+	if (owner && owner->held == HELD_BY_OTHER)
+		batch_note(re->job,
+			arena_printf(re->ar,
+				"A run already moves partitions of this plan. To change its "
+				"throttle: %s --throttle RATE",
+				reassign_command(re, "--control", owner->id)));
+	else if (owner)
+		batch_note(re->job,
+			arena_printf(re->ar,
+				"An interrupted run has partitions of this plan. To resume it: %s",
+				reassign_command(re, "--resume", owner->id)));
+}
+
+static int confirm(struct reassign *re)
+{
+	struct plan_totals totals = plan_check_totals(re->job->plan->ck);
+	int64_t expected = re->opt->expect_partitions;
+
+	if (totals.n_errors > 0) {
+		re->job->is_refused = true;
+		note_owner(re);
+		return reassign_refuse(
+			re, "the check found %s.", str_counted(re->ar, totals.n_errors, "error"));
+	}
+	if (expected >= 0 && (size_t)expected != totals.n_changed)
+		return reassign_refuse(re, "--expect-partitions is %lld, but %s would change.",
+			(long long)expected, str_counted(re->ar, totals.n_changed, "partition"));
+	if (totals.n_changed == 0)
+		batch_note(re->job, "Nothing to do: all partitions are already as planned.");
+	else if (!re->opt->execute)
+		batch_note(re->job,
+			arena_printf(re->ar,
+				"Nothing was sent. To run this plan, add: --operate --execute "
+				"--expect-partitions %zu",
+				totals.n_changed));
+	return EXIT_DONE;
+}
+
+/* Findings and forecast read the cluster, so they are written before it changes. */
+static void keep_check(struct reassign *re)
+{
+	plan_print_rest(re->job, &re->rest);
+	re->has_started = true;
+	fputs(re->rest.messages.s, stderr);
+	if (re->opt->output == OUTPUT_TABLE) {
+		fputs(re->rest.text.s, stderr);
+		strbuf_clear(&re->rest.text);
+	}
+}
+
+int reassign_start(struct reassign *re)
+{
+	struct err err = { 0 };
+	struct run *run;
+	int status;
+
+	if (!plan_request_check(re->job->plan, re->job))
+		return EXIT_SOME_FAILED;
+	run = check(re);
+	status = confirm(re);
+	if (run && status == EXIT_DONE && re->opt->execute) {
+		const struct run_entry *entry = runner_start(re->runner, run, &err);
+
+		if (entry) {
+			keep_check(re);
+			batch_say(arena_printf(
+				re->ar, "Run %s is saved in %s", entry->id, entry->path));
+			return reassign_follow(re, arena_strdup(re->ar, entry->id));
+		}
+		status = reassign_fail(re, &err);
+	} else {
+		run_free(&run);
+	}
+	show_plan(re, status != EXIT_DONE);
+	return status;
+}
+
+int reassign_undo(struct reassign *re)
+{
+	const struct run_entry *entry = reassign_find(re, re->opt->run);
+
+	if (!entry)
+		return EXIT_FAILED;
+	if (entry->run->ended_at.ms == 0)
+		return reassign_refuse(re,
+			"run %s is still open. Finish it with --resume or end it with --cancel, "
+			"then undo it.",
+			entry->id);
+	plan_free(&re->plan);
+	re->plan = re->job->plan->plan = run_inverse(entry->run);
+	return reassign_start(re);
+}

@@ -1,0 +1,334 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The modes of `kafops reassign` for moves that have begun: --resume, --control and --cancel. */
+#include "reassign.h"
+#include "view/runs/run_report.h"
+
+enum { ORDERS_MAX = 3 };
+
+struct order_list {
+	struct run_order v[ORDERS_MAX];
+	size_t n;
+};
+
+static struct order_list orders_of(const struct options *opt)
+{
+	struct order_list orders = { 0 };
+
+	if (opt->value[OPT_THROTTLE])
+		orders.v[orders.n++] =
+			(struct run_order){ .verb = ORDER_THROTTLE, .rate = opt->plan.throttle };
+	if (opt->value[OPT_DIR_THROTTLE])
+		orders.v[orders.n++] = (struct run_order){ .verb = ORDER_DIR_THROTTLE,
+			.rate = opt->plan.dir_throttle };
+	if (opt->pauses || opt->stops)
+		orders.v[orders.n++].verb = opt->pauses ? ORDER_PAUSE : ORDER_STOP;
+	else if (opt->continues)
+		orders.v[orders.n++].verb = ORDER_CONTINUE;
+	return orders;
+}
+
+static bool give_orders(struct reassign *re, const char *id, struct err *err)
+{
+	struct order_list orders = orders_of(re->opt);
+
+	for (size_t i = 0; i < orders.n; i++)
+		if (!runner_order(re->runner, id, &orders.v[i], err))
+			return false;
+	return true;
+}
+
+static void note_orders(struct reassign *re)
+{
+	static const char *const verbs[] = { [ORDER_THROTTLE] = "set the throttle to ",
+		[ORDER_DIR_THROTTLE] = "set the log-dir throttle to ",
+		[ORDER_PAUSE] = "pause the run",
+		[ORDER_CONTINUE] = "continue the run",
+		[ORDER_STOP] = "stop after the partitions that are moving" };
+	struct order_list orders = orders_of(re->opt);
+	char bytes[UNITS_TEXT_MAX];
+
+	for (size_t i = 0; i < orders.n; i++) {
+		const struct run_order *order = &orders.v[i];
+		const char *rate = order->verb <= ORDER_DIR_THROTTLE ? "none" : "";
+
+		if (order->rate > 0)
+			rate = arena_printf(re->ar, "%s/s", units_bytes(bytes, order->rate));
+		batch_note(re->job,
+			arena_printf(re->ar, "%s %s%s.",
+				re->opt->execute ? "Accepted:" : "This would", verbs[order->verb],
+				rate));
+	}
+}
+
+static int show_dry_run(struct reassign *re, const struct run *run, const char *verb)
+{
+	reassign_add_run(re, run);
+	batch_note(re->job,
+		arena_printf(re->ar, "Run %s, as last saved: %s.", run->id,
+			run_report_counts(run, re->ar)));
+	note_orders(re);
+	batch_note(re->job,
+		arena_printf(
+			re->ar, "Nothing was sent. To %s the run, add: --operate --execute", verb));
+	return EXIT_DONE;
+}
+
+int reassign_resume(struct reassign *re)
+{
+	const struct run_entry *entry = reassign_find(re, re->opt->run);
+	struct err err = { 0 };
+	const char *id;
+
+	if (!entry)
+		return EXIT_FAILED;
+	id = arena_strdup(re->ar, entry->id);
+	if (entry->run->ended_at.ms != 0) {
+		reassign_add_run(re, entry->run);
+		batch_note(re->job, arena_printf(re->ar, "Nothing to do: run %s has ended.", id));
+		return reassign_status(entry->run, DRIVER_ENDED);
+	}
+	if (entry->held == HELD_BY_OTHER)
+		return reassign_refuse(re, "%s drives run %s. To steer the run, use --control.",
+			entry->holder, id);
+	if (!re->opt->execute)
+		return show_dry_run(re, entry->run, "resume");
+	if (!runner_resume(re->runner, id, &err) || !give_orders(re, id, &err))
+		return reassign_fail(re, &err);
+	return reassign_follow(re, id);
+}
+
+static bool is_late(const struct reassign *re)
+{
+	return mono_since(re->job->mono, re->begun) >= re->opt->timeout;
+}
+
+static bool has_orders(const struct reassign *re)
+{
+	const struct run_list *list = runner_list(re->runner);
+
+	for (size_t i = 0; i < list->n; i++)
+		if (list->v[i].has_orders)
+			return true;
+	return false;
+}
+
+static bool is_carried_out(struct reassign *re, const void *ctx)
+{
+	return is_late(re) || (!has_orders(re) && !runner_is_sending(re->runner));
+}
+
+/* Reports on each run that got an order. `status` is that of the wait. */
+static int end_orders(struct reassign *re, int status)
+{
+	const struct run_list *list = runner_list(re->runner);
+	int worst = runner_is_sending(re->runner) ? EXIT_IN_PROGRESS : EXIT_DONE;
+
+	for (size_t i = 0; i < list->n; i++) {
+		const struct run_entry *entry = &list->v[i];
+
+		if (entry->has_orders) {
+			batch_warn(re->job,
+				"Run %s hasn't carried out the request yet, but may still do so. "
+				"Check its process with kafops reassign --runs.",
+				entry->id);
+			worst = EXIT_IN_PROGRESS;
+		} else if (entry->refusal) {
+			batch_warn(re->job, "%s", entry->refusal);
+			worst = EXIT_REFUSED;
+		}
+		if (!entry->status || !entry->run)
+			continue;
+		if (entry->error)
+			batch_warn(re->job, "%s", entry->error);
+		if (entry->error || entry->status->phase == DRIVER_LEFT_OPEN)
+			worst = EXIT_SOME_FAILED;
+		reassign_leave(re, entry);
+	}
+	return status != EXIT_DONE ? status : worst;
+}
+
+int reassign_control(struct reassign *re)
+{
+	const struct run_entry *entry = reassign_find(re, re->opt->run);
+	struct err err = { 0 };
+	const char *id;
+	int status;
+
+	if (!entry)
+		return EXIT_FAILED;
+	id = arena_strdup(re->ar, entry->id);
+	if (entry->run->ended_at.ms != 0)
+		return reassign_refuse(re, "run %s has ended.", id);
+	if (entry->held == HELD_BY_NONE && re->opt->continues)
+		return reassign_refuse(re, "no process drives the run. To resume it: %s --continue",
+			reassign_command(re, "--resume", id));
+	if (!re->opt->execute)
+		return show_dry_run(re, entry->run, "steer");
+	if (!give_orders(re, id, &err))
+		return reassign_fail(re, &err);
+	/* Without another process, this one must wait for the moves to restore the throttles. */
+	if (re->opt->stops && runner_is_busy(re->runner))
+		return reassign_follow(re, id);
+	status = end_orders(re, reassign_wait(re, is_carried_out, NULL));
+	if (status == EXIT_DONE)
+		note_orders(re);
+	if (re->opt->output != OUTPUT_TABLE && (entry = reassign_find(re, id)))
+		reassign_add_run(re, entry->run);
+	return status;
+}
+
+/* The run that cancels a row's partition, or NULL. */
+static const struct run *run_of(const struct reassign *re, const struct reassign_row *row)
+{
+	const struct run_list *list = runner_list(re->runner);
+
+	for (size_t i = 0; i < list->n; i++)
+		if (str_same(list->v[i].id, row->run))
+			return list->v[i].run;
+	return NULL;
+}
+
+static const struct run_part *part_of(const struct reassign *re, const struct reassign_row *row)
+{
+	const struct run *run = run_of(re, row);
+
+	return run ? run_find(run, row->target.topic, row->target.partition) : NULL;
+}
+
+static bool is_cancelled(struct reassign *re, const void *ctx)
+{
+	if (runner_is_busy(re->runner))
+		return false;
+	for (size_t i = 0; i < re->n_rows; i++) {
+		const struct run_part *part = part_of(re, &re->rows[i]);
+
+		if (part && part->is_cancelling && part->state < PART_DONE)
+			return is_late(re);
+	}
+	return is_carried_out(re, NULL);
+}
+
+static void find_owners(struct reassign *re)
+{
+	for (size_t i = 0; i < re->n_rows; i++) {
+		struct reassign_row *row = &re->rows[i];
+		const struct run_entry *owner = run_list_owner(
+			runner_list(re->runner), row->target.topic, row->target.partition);
+
+		if (owner && !row->run)
+			row->run = arena_strdup(re->ar, owner->id);
+	}
+}
+
+/* Replaces the plan by the partitions to cancel, and adds a row for each. */
+static void list_cancels(struct reassign *re)
+{
+	struct run_facts fa = reassign_facts(re);
+	struct plan *plan = run_check_cancel(re->opt->plan_file ? re->plan : NULL, &fa);
+
+	plan_free(&re->plan);
+	re->plan = re->job->plan->plan = plan;
+	for (size_t i = 0; i < plan->n; i++)
+		reassign_add(re, &plan->v[i], PART_COPYING);
+	find_owners(re);
+	for (size_t i = 0; i < re->n_rows; i++) {
+		const struct run_part *part = part_of(re, &re->rows[i]);
+
+		re->rows[i].state = part ? part->state : PART_COPYING;
+	}
+	for (size_t i = 0; i < plan->n_findings; i++) {
+		const struct plan_finding *fi = &plan->findings[i];
+		const struct plan_entry *entry =
+			fi->topic ? plan_find(plan, fi->topic, fi->partition) : NULL;
+
+		if (fi->severity == SEVERITY_ERROR && entry) {
+			re->rows[entry - plan->v].state = PART_REFUSED;
+			re->rows[entry - plan->v].error = fi->text;
+		}
+		re->job->is_refused |= fi->severity == SEVERITY_ERROR && !fi->topic;
+	}
+}
+
+static size_t count_rows(const struct reassign *re, enum part_state state)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < re->n_rows; i++)
+		n += re->rows[i].state == state;
+	return n;
+}
+
+static int confirm_cancel(struct reassign *re)
+{
+	const struct options *opt = re->opt;
+	size_t n_moving = re->n_rows - count_rows(re, PART_WAITING);
+
+	if (re->job->is_refused || (re->n_rows > 0 && count_rows(re, PART_REFUSED) == re->n_rows))
+		return reassign_refuse(re, "these moves can't be cancelled.");
+	if (opt->expect_partitions >= 0 && n_moving > (size_t)opt->expect_partitions)
+		return reassign_refuse(re,
+			"--expect-partitions is %lld, but the moves of %s would be cancelled.",
+			(long long)opt->expect_partitions,
+			str_counted(re->ar, n_moving, "partition"));
+	for (size_t i = 0; opt->preserves_throttles && i < re->n_rows; i++)
+		if (re->rows[i].run && !run_of(re, &re->rows[i])->settings.preserves_throttles)
+			return reassign_refuse(re,
+				"run %s restores its own throttles, and preserves all others. "
+				"Remove --preserve-throttles.",
+				re->rows[i].run);
+	if (re->n_rows == 0)
+		batch_note(re->job,
+			opt->plan_file ? "Nothing to cancel: no partition of the plan is moving."
+				       : "Nothing to cancel: no partition is moving.");
+	else if (!opt->execute)
+		batch_note(re->job,
+			arena_printf(re->ar,
+				"Nothing was sent. To cancel these moves, add: --operate --execute "
+				"--expect-partitions %zu",
+				re->n_rows));
+	return EXIT_DONE;
+}
+
+static int take_outcomes(struct reassign *re)
+{
+	size_t n_pending = 0, n_cancelled, n_done;
+
+	for (size_t i = 0; i < re->n_rows; i++) {
+		struct reassign_row *row = &re->rows[i];
+
+		if (row->state == PART_REFUSED)
+			continue;
+		row->part = part_of(re, row);
+		row->state = row->part ? row->part->state : PART_UNKNOWN;
+		row->error = row->part ? row->part->error : NULL;
+		n_pending += row->part && row->part->is_cancelling && row->state < PART_DONE;
+	}
+	n_cancelled = count_rows(re, PART_CANCELLED);
+	n_done = count_rows(re, PART_DONE);
+	batch_note(re->job,
+		arena_printf(re->ar,
+			"%zu cancelled, %zu finished before the cancel, %zu not cancelled%s",
+			n_cancelled, n_done, re->n_rows - n_cancelled - n_done,
+			n_pending > 0 ? " yet" : ""));
+	if (n_cancelled + n_done + n_pending < re->n_rows)
+		return EXIT_SOME_FAILED;
+	return n_pending > 0 ? EXIT_IN_PROGRESS : EXIT_DONE;
+}
+
+int reassign_cancel(struct reassign *re)
+{
+	struct err err = { 0 };
+	int status, outcome;
+
+	list_cancels(re);
+	status = confirm_cancel(re);
+	if (status != EXIT_DONE || !re->opt->execute || re->n_rows == 0)
+		return status;
+	/* After a failure, the cancels of other runs may still be under way. */
+	if (!runner_cancel(re->runner, re->plan, &err))
+		batch_warn(re->job, "%s", err.text);
+	find_owners(re);
+	status = end_orders(re, reassign_wait(re, is_cancelled, NULL));
+	outcome = take_outcomes(re);
+	return status == EXIT_DONE || status == EXIT_REFUSED ? outcome : status;
+}
