@@ -63,7 +63,13 @@ static const char *values(const struct option *op)
 
 static bool takes_file(const struct option *op)
 {
-	return op->arg && strcmp(op->arg, "FILE") == 0;
+	return op->arg && (strcmp(op->arg, "FILE") == 0 || strcmp(op->arg, "DIR") == 0);
+}
+
+/* After --resume, another option may follow. */
+static bool needs_value(const struct option *op)
+{
+	return op->arg && strcmp(op->arg, "[RUN]") != 0;
 }
 
 static bool takes_profile(const struct option *op)
@@ -94,7 +100,7 @@ static void put_options_with_arg(const char *between)
 	const char *sep = "";
 
 	for (size_t i = 0; i < N_OPTIONS; i++)
-		if (options[i].arg) {
+		if (needs_value(&options[i])) {
 			printf("%s%s", sep, options[i].name);
 			sep = between;
 		}
@@ -156,7 +162,7 @@ static void bash(void)
 			printf("    %s) words=$(%s) ;;\n", op->name, print_profiles);
 		else if (takes_file(op))
 			printf("    %s) compopt -o default 2>/dev/null; return ;;\n", op->name);
-		else if (op->arg)
+		else if (needs_value(op))
 			printf("    %s) return ;;\n", op->name);
 	}
 	puts("    *)\n"
@@ -185,7 +191,7 @@ static void zsh_option(const struct option *op)
 	printf("        '%s[", op->name);
 	put_summary(op->help, "[]:\\");
 	putchar(']');
-	if (op->arg) {
+	if (needs_value(op)) {
 		printf(":%s:", takes_profile(op) ? "profile" : "value");
 		if (values(op))
 			printf("(%s)", values(op));
@@ -254,7 +260,7 @@ static void fish_option(const struct option *op)
 		printf(" -r -F");
 	else if (takes_profile(op))
 		printf(" -x -a '(__kafops_profiles)'");
-	else if (op->arg)
+	else if (needs_value(op))
 		printf(" -x");
 	if (values(op))
 		printf(" -a '%s'", values(op));

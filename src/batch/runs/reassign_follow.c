@@ -94,15 +94,18 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 
 static void say_notes(struct follower *fo, const struct run *run)
 {
-	size_t *n_said = map_find(fo->n_said, run->id);
+	size_t *n_said = map_find(fo->n_said, run->id), first = run->n_notes;
 
 	if (!n_said) {
 		n_said = arena_alloc(fo->re->ar, sizeof(*n_said));
 		map_set(fo->n_said, run->id, n_said);
 	}
-	for (; *n_said < run->n_notes; ++*n_said)
-		if (run->notes[*n_said].at.ms >= fo->since.ms)
-			say_at(fo, run->notes[*n_said].at, run->notes[*n_said].text);
+	while (first > 0 && run->n_notes - first < run->n_noted - *n_said &&
+		run->notes[first - 1].at.ms >= fo->since.ms)
+		first--;
+	for (size_t i = first; i < run->n_notes; i++)
+		say_at(fo, run->notes[i].at, run->notes[i].text);
+	*n_said = run->n_noted;
 }
 
 static void say_news(struct follower *fo)
@@ -222,7 +225,6 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 	dur_ms limit = re->opt->watch_for > 0 ? re->opt->watch_for : INT64_MAX;
 	int status = EXIT_DONE;
 
-	session_want(re->op.ss, NULL, 0, ASK_DISKS);
 	turn(&fo, 0);
 	while (status == EXIT_DONE && !is_done(re, ctx)) {
 		dur_ms left = limit - mono_since(re->job->mono, re->begun);
@@ -292,7 +294,8 @@ int reassign_status(const struct run *run, enum driver_phase phase)
 {
 	const size_t *n = run->by_state;
 
-	if (n[PART_REFUSED] + n[PART_FAILED] + n[PART_CANCELLED] > 0 || phase == DRIVER_LEFT_OPEN)
+	if (n[PART_REFUSED] + n[PART_FAILED] > 0 || (n[PART_CANCELLED] > 0 && !run->only_cancels) ||
+		phase == DRIVER_LEFT_OPEN)
 		return EXIT_SOME_FAILED;
 	return run->ended_at.ms != 0 || phase == DRIVER_SUBMITTED ? EXIT_DONE : EXIT_IN_PROGRESS;
 }

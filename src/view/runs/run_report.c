@@ -325,7 +325,8 @@ static void put_commands(struct run_reporter *rp)
 			execute, rates->dir_throttle);
 	begin_section(rp, "Equivalent commands of Kafka 2.6 or newer, for the record");
 	put_kafops(rp, "--report", " --output plan >plan.json");
-	put_tool(rp, "reassign-partitions", execute);
+	if (!run->only_cancels)
+		put_tool(rp, "reassign-partitions", execute);
 	put_tool(rp, "reassign-partitions",
 		run->by_state[PART_CANCELLED] > 0 ? "--reassignment-json-file plan.json --cancel"
 						  : "--reassignment-json-file plan.json --verify");

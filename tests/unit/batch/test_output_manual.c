@@ -67,6 +67,8 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("delete", cmd_delete.fields);
 	assert_documented("elect", cmd_elect.fields);
 	assert_documented("plan", cmd_plan.fields);
+	assert_documented("reassign", cmd_reassign.fields);
+	assert_documented("reassign \\-\\-runs", cmd_runs.fields);
 	assert_documented("moves", cmd_moves.fields);
 	assert_documented("throttles", cmd_throttles.fields);
 	assert_documented("info", cmd_info.fields);

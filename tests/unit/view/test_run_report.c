@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The report of a run that moves 60 partitions from broker 1 to broker 3. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/array.h"
+#include "base/str.h"
+#include "tests/lib/fixture_plan.h"
+#include "view/runs/run_report.h"
+
+enum { PARTS = 60, DAY_MS = 86400000 };
+
+static struct fixture_plan *fp;
+static struct run *run;
+
+static int set_up(void **state)
+{
+	struct run_settings settings = { .plan.throttle = 1048576 };
+	struct plan *plan = plan_new();
+
+	fp = fixture_plan_new(3);
+	plan->goal = "drain 1";
+	for (int32_t i = 0; i < PARTS; i++) {
+		*fixture_plan_partition(fp, "orders", i) =
+			(struct fixture_partition){ { 1, 2 }, .n_replicas = 2, .bytes = 1024 };
+		plan_set(plan,
+			&(struct plan_entry){
+				"orders", (int32_t[]){ 3, 2 }, .partition = i, .n_replicas = 2 });
+	}
+	run = run_new(plan, fixture_plan_apply(fp), &settings, (wall_ms){ DAY_MS });
+	run->user = "ana";
+	run->host = "ops1";
+	plan_free(&plan);
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	run_free(&run);
+	fixture_plan_free(&fp);
+	return 0;
+}
+
+static void end_parts(size_t first, enum part_state end)
+{
+	for (size_t i = first; i < PARTS; i++) {
+		run->by_state[run->parts[i].state]--;
+		run->parts[i].state = end;
+		run->by_state[end]++;
+	}
+	run->ended_at.ms = DAY_MS + 90000;
+}
+
+static bool reports(const char *text)
+{
+	struct strbuf out;
+	bool is_found;
+
+	strbuf_init(&out);
+	run_report(run, fixture_cluster(fp->fx), &out);
+	is_found = strstr(out.s, text) != NULL;
+	strbuf_fini(&out);
+	return is_found;
+}
+
+static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
+{
+	end_parts(0, PART_DONE);
+	run->goal_result = "Broker 1 is empty.";
+	assert_true(reports("Started    1970-01-02 00:00:00 UTC by ana on ops1\n"
+			    "Ended      1970-01-02 00:01:30 UTC, after 1m30s\n"
+			    "Result     60 partitions: 60 done. Broker 1 is empty.\n"
+			    "Moved      60 KiB"));
+	assert_true(reports("  orders 49: 1,2 -> 3,2\n  and 10 more\n"));
+	assert_true(reports("plan.json --execute --throttle 1048576\n"));
+	assert_true(reports("kafka-leader-election.sh"));
+	assert_true(reports("--undo drain-1-19700102-000000 --throttle 1048576\n"));
+	assert_false(reports("Failed"));
+}
+
+static void many_cancels_do_not_hide_a_failure(void **state)
+{
+	end_parts(0, PART_CANCELLED);
+	assert_false(reports("--undo"));
+	end_parts(PARTS - 1, PART_FAILED);
+	run->parts[PARTS - 1].error = "The topic was deleted.\033[2J";
+	assert_true(reports("0 done, 59 cancelled, 1 failed"));
+	assert_true(reports("Failed or refused\n  orders 59: 1,2 -> 3,2\n"));
+	assert_true(reports("The topic was deleted."));
+	assert_false(reports("\033"));
+}
+
+static void an_open_run_names_the_throttles_that_remain(void **state)
+{
+	*array_push(run->rates, run->n_rates, run->cap_rates) =
+		(struct run_rate){ .broker = 3, .setting = THROTTLE_FOLLOWER_RATE, .before = "7" };
+	fixture_children(fp->fx, "/config/brokers", (const char *const[]){ "3", NULL });
+	fixture_znode(fp->fx, "/config/brokers/3",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"9\"}}");
+	assert_true(reports("broker 3, follower rate: before 7, now 9 (not restored yet)"));
+	assert_true(reports("--resume drain-1-"));
+	assert_false(reports("--undo"));
+}
+
+static void an_unknown_size_is_not_counted_as_zero(void **state)
+{
+	end_parts(0, PART_DONE);
+	run->parts[0].bytes = -1;
+	assert_true(reports("at least 59 KiB"));
+	end_parts(1, PART_CANCELLED);
+	assert_true(reports("Moved      unknown"));
+}
+
+static void the_timeline_shows_each_new_day(void **state)
+{
+	run_note(run, (wall_ms){ DAY_MS }, SEVERITY_INFO, "Paused.");
+	run_note(run, (wall_ms){ 2 * DAY_MS + 1000 }, SEVERITY_INFO, "Continued.");
+	assert_true(reports("(UTC)\n  00:00:00 Paused.\n  1970-01-03\n  00:00:01 Continued.\n"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			a_finished_run_says_who_moved_what_and_how_to_undo_it, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			many_cancels_do_not_hide_a_failure, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_open_run_names_the_throttles_that_remain, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_unknown_size_is_not_counted_as_zero, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(the_timeline_shows_each_new_day, set_up, tear_down),
+	};
+
+	return cmocka_run_group_tests_name("view/run_report", tests, NULL, NULL);
+}
