@@ -41,6 +41,9 @@ struct batch_job {
 	struct item_stream stream;         /* replaces `items` if it is set */
 	struct plan_request *plan;
 	struct reassign *reassign;
+	struct runner *runner;             /* with `op` and `growth`; NULL unless the command knows runs */
+	struct operate *op;
+	struct growth *growth;
 	const char *const *table_fields;   /* replaces the command's if it is set */
 	struct field_set fields;           /* of the items; set by the first batch_add */
 	struct arena *ar;                  /* for the texts of one item */
@@ -72,9 +75,10 @@ struct batch_command {
 	bool needs_brokers;                /* without their word there is nothing to tell */
 	bool needs_zookeeper;              /* nor without it */
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
+	bool knows_runs;                   /* reads the runs folder */
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
-	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. `release` may be called twice. */
+	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
 	bool (*prepare)(struct batch_job *job, struct err *err);
 	void (*release)(struct batch_job *job);
 	void (*run)(struct batch_job *job);

@@ -11,6 +11,7 @@
 
 #include "app/exit.h"
 #include "app/reach.h"
+#include "app/runs/runner.h"
 #include "app/session.h"
 #include "base/err.h"
 #include "base/str.h"
@@ -20,6 +21,7 @@
 #include "batch/print.h"
 #include "watch.h"
 #include "core/change/record.h"
+#include "core/reassign/growth.h"
 
 static const struct { const char *name, *words; const struct batch_command *command; } commands[] = {
 #define COMMAND(id, name, words) { name, words, &cmd_##id },
@@ -119,6 +121,27 @@ static void answer_failed(struct answer *an, struct asked *source, const struct 
 	batch_warn(&an->job, "%s", why->text);
 }
 
+static void open_runs(struct batch_job *job, struct session *ss)
+{
+	job->op = mem_alloc(sizeof(*job->op));
+	operate_init(job->op, job->opt, ss);
+	job->growth = growth_new();
+	job->runner = runner_new(job->opt, job->op, job->growth);
+	runner_update(job->runner, NULL);
+	if (runner_list(job->runner)->error)
+		batch_warn(job, "%s", runner_list(job->runner)->error);
+}
+
+static void close_runs(struct batch_job *job)
+{
+	if (!job->runner)
+		return;
+	runner_free(&job->runner);
+	growth_free(&job->growth);
+	operate_fini(job->op);
+	mem_free(&job->op);
+}
+
 static void answer_make(struct answer *an, struct session *ss)
 {
 	struct err err;
@@ -133,6 +156,8 @@ static void answer_make(struct answer *an, struct session *ss)
 	}
 	an->is_made = true;
 	warn_lists(&an->job);
+	if (an->command->knows_runs)
+		open_runs(&an->job, ss);
 	if (!batch_job_decide(&an->job))
 		an->acted = -1;
 	else if (an->command->act != NULL)
@@ -348,8 +373,7 @@ static int run_command(struct answer *an, const struct options *opt)
 	an->job.cl = session_cluster(ss);
 	exit_unblock();
 	status = run_with_session(an, ss);
-	if (an->command->release)
-		an->command->release(&an->job);
+	close_runs(&an->job);
 	session_free(&ss);
 	return status;
 }

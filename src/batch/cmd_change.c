@@ -81,5 +81,6 @@ const struct batch_command cmd_clear_leftover = {
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_REASSIGNING,
 	.needs_zookeeper = true,
+	.knows_runs = true,
 	.act = clear_leftover,
 };

@@ -153,6 +153,7 @@ const struct batch_command cmd_moves = { .nothing = "no move is in progress",
 	.table_fields = move_columns,
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_DISKS,
 	.needs_zookeeper = true,
+	.knows_runs = true,
 	.run = list_moves,
 	.watch = &watch_moves };
 
@@ -180,4 +181,5 @@ const struct batch_command cmd_throttles = { .list = BATCH_NO_LIST,
 	.table_fields = throttle_columns,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
 	.needs_zookeeper = true,
+	.knows_runs = true,
 	.run = list_throttles };

@@ -214,6 +214,7 @@ const struct batch_command cmd_plan = {
 	.fields = fields,
 	.table_fields = table_fields,
 	.asks = ASK_ALL,
+	.knows_runs = true,
 	.prepare = prepare,
 	.run = run,
 	.release = release,

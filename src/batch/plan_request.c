@@ -168,7 +168,9 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 		select_topics(&rq->topics, job);
 	if (job->pattern && (!job->has_match || job->has_given_up))
 		return false;
-	rq->facts = (struct plan_facts){ .cl = job->cl, .settings = opt->plan };
+	rq->facts = (struct plan_facts){
+		.cl = job->cl, .settings = opt->plan, .is_for_run = job->reassign != NULL
+	};
 	rq->goal.topics = job->pattern || opt->topics_file ? &rq->topics : NULL;
 	if (rq->has_goal && !plan_has_error(rq->plan))
 		goal_plan(rq->plan, &rq->goal, &rq->facts);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "app/exit.h"
+#include "app/runs/runner.h"
 #include "app/session.h"
 #include "base/err.h"
 #include "base/str.h"
@@ -59,6 +60,8 @@ static void look(struct watch *wa, bool at_all)
 
 	wa->job->mono = session_mono(wa->ss);
 	wa->job->now = session_now(wa->ss);
+	if (wa->job->runner)
+		runner_update(wa->job->runner, &ch);
 	wa->ops->look(wa->self, wa->job, at_all ? NULL : &ch, put_line, wa);
 	session_changes_clear(wa->ss);
 	session_want(wa->ss, names, wa->ops->topics ? wa->ops->topics(wa->self, names, TOPICS_MAX) : 0, wa->ops->asks);

@@ -151,12 +151,7 @@ static void release(struct batch_job *job)
 
 	if (!re)
 		return;
-	if (re->runner) {
-		runner_free(&re->runner);
-		operate_fini(&re->op);
-		moves_free(&re->moves);
-		growth_free(&re->growth);
-	}
+	moves_free(&re->moves);
 	strbuf_fini(&re->rest.text);
 	strbuf_fini(&re->rest.messages);
 	arena_free(&re->ar);
@@ -198,7 +193,7 @@ struct run_facts reassign_facts(struct reassign *re)
 	const struct run_list *list = runner_list(re->runner);
 	const struct run **open = arena_alloc(re->ar, (list->n + 1) * sizeof(const struct run *));
 	struct run_facts fa = {
-		.cl = re->job->cl, .growth = re->growth, .others = open, .now = re->job->now
+		.cl = re->job->cl, .growth = re->job->growth, .others = open, .now = re->job->now
 	};
 
 	for (size_t i = 0; i < list->n; i++)
@@ -272,17 +267,12 @@ static int act(struct batch_job *job, struct session *ss)
 	/* A start continues to the check, which reports all findings at once. */
 	if (job->is_refused && re->mode != &modes[START])
 		return EXIT_REFUSED;
-	operate_init(&re->op, job->opt, ss);
 	re->begun = job->mono;
-	re->growth = growth_new();
 	re->moves = moves_new();
-	re->runner = runner_new(job->opt, &re->op, re->growth);
-	growth_sample(re->growth, job->cl);
+	re->runner = job->runner;
+	growth_sample(job->growth, job->cl);
 	moves_update(re->moves, job->cl, NULL, job->mono, job->now);
-	runner_update(re->runner, NULL);
 	session_changes_clear(ss);
-	if (runner_list(re->runner)->error)
-		batch_warn(job, "%s", runner_list(re->runner)->error);
 	return re->mode->run(re);
 }
 
@@ -291,6 +281,7 @@ const struct batch_command cmd_reassign = {
 	.table_fields = (const char *const[]){ "topic", "partition=PART", "replicas=NOW",
 		"target_replicas=TARGET", "state", "error", NULL },
 	.asks = ASK_ALL,
+	.knows_runs = true,
 	.prepare = prepare,
 	.act = act,
 	.release = release,
@@ -304,6 +295,7 @@ const struct batch_command cmd_runs = {
 	.table_fields = (const char *const[]){ "run", "state", "partitions=PARTS", "done", "user",
 		"holder", NULL },
 	.no_states = true,
+	.knows_runs = true,
 	.prepare = prepare,
 	.act = act,
 	.release = release,

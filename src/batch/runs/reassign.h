@@ -26,10 +26,8 @@ struct reassign {
 	bool is_nohup;
 
 	mono_ms begun;
-	struct operate op;
-	struct growth *growth;
 	struct moves *moves;
-	struct runner *runner;
+	struct runner *runner; /* the job's */
 
 	struct reassign_row *rows;
 	size_t n_rows, cap_rows;

@@ -149,7 +149,7 @@ static void protect_disks(struct follower *fo)
 
 static void sleep_for(struct follower *fo, dur_ms wait)
 {
-	struct session *ss = fo->re->op.ss;
+	struct session *ss = fo->re->job->op->ss;
 	/* A pipe without a reader reports an error, whatever the events are. */
 	struct pollfd fds[] = { { session_fd(ss), POLLIN, 0 }, { exit_fd(), POLLIN, 0 },
 		{ STDOUT_FILENO, 0, 0 }, { STDERR_FILENO, 0, 0 } };
@@ -167,7 +167,7 @@ static void turn(struct follower *fo, dur_ms wait)
 {
 	struct reassign *re = fo->re;
 	struct batch_job *job = re->job;
-	struct session *ss = re->op.ss;
+	struct session *ss = re->job->op->ss;
 	struct changes ch;
 
 	sleep_for(fo, wait);
@@ -178,9 +178,9 @@ static void turn(struct follower *fo, dur_ms wait)
 	job->now = session_now(ss);
 	ch = session_changes(ss);
 	if (ch.bits & CHG_DISKS)
-		growth_sample(re->growth, job->cl);
+		growth_sample(job->growth, job->cl);
 	moves_update(re->moves, job->cl, &ch, job->mono, job->now);
-	operate_update(&re->op, &ch);
+	operate_update(job->op, &ch);
 	runner_update(re->runner, &ch);
 	session_changes_clear(ss);
 	say_news(fo);
