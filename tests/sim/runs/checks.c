@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What must hold in every simulation, judged by the cluster and the saved run file. */
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/mem.h"
+#include "tests/sim/runs/world.h"
+
+/* How long a process that can see and act may take to repair a throttle. */
+enum { REACTION_MS = 15000 };
+/* A broker may be ahead of its throttle by the bytes of this time. Kafka averages over 11 s. */
+enum { BURST_SECONDS = 3 };
+
+static const char *text_of(struct world *w, const struct replicas *list)
+{
+	return ids_text(list->v, list->n, w->ar);
+}
+
+static bool is_rate_saved(const struct run *run, const struct command_item *it)
+{
+	for (size_t i = 0; i < run->n_rates; i++)
+		if (run->rates[i].broker == it->broker && !run->rates[i].is_restored &&
+			str_same(throttle_setting_name(run->rates[i].setting), it->setting))
+			return true;
+	return false;
+}
+
+static bool is_saved(const struct run *run, const struct request *rq, const struct command_item *it)
+{
+	const struct run_part *part = run_find(run, it->topic, it->partition);
+
+	if (rq->api == REQUEST_ALTER_REASSIGNMENTS)
+		return part && (it->target.n ? part->state != PART_WAITING : part->is_cancelling);
+	if (rq->api != REQUEST_ALTER_CONFIGS)
+		return part != NULL;
+	for (size_t i = 0; i < run->n_topics; i++)
+		if (str_same(run->topics[i].name, it->topic))
+			return true;
+	return is_rate_saved(run, it);
+}
+
+void check_sent(struct process *pr, const struct request *rq, const struct command_item *it)
+{
+	if (pr->intent_id != rq->id)
+		fail(pr->w, "journal: %s is sent without an intent", it->name);
+	if (pr->saved->ended_at.ms || !is_saved(pr->saved, rq, it))
+		fail(pr->w, "saved: %s is sent before the run file has it", it->name);
+}
+
+/* Kafka has no conditional request, so a process can overwrite a change that it hasn't seen yet. */
+void check_submission(struct world *w, struct sim_part *pt, const struct replicas *target)
+{
+	if (replicas_same(target, &pt->target) && ++pt->n_submissions > 1)
+		fail(w, "twice: the controller accepted %s again", pt->name);
+	if (pt->foreign_target.n && w->now > pt->foreign_at + REACTION_MS)
+		fail(w, "foreign: kafops overwrote another tool's change of %s", pt->name);
+}
+
+void check_discarded(struct world *w, const struct sim_part *pt, int32_t id)
+{
+	const struct sim_log *log = &pt->logs[id];
+	int64_t rate = broker_rate(w, id, THROTTLE_DIR_RATE);
+
+	if (log->future_bytes / (REACTION_MS / SECOND) > rate && !pt->may_be_cancelled && !w->may_fail)
+		fail(w, "twice: broker %d had to discard a growing copy of %s", id, pt->name);
+}
+
+void check_excuse(struct process *pr)
+{
+	pr->excused_until = pr->w->now + REACTION_MS;
+}
+
+static int64_t throttle_of(const struct process *pr, enum direction direction)
+{
+	if (pr->w->now < pr->paused_until && direction != SENT)
+		return RUN_PAUSE_RATE;
+	return direction == BETWEEN_DIRS ? pr->settings.plan.dir_throttle : pr->settings.plan.throttle;
+}
+
+static bool must_throttle(const struct process *pr, enum direction direction)
+{
+	return throttle_of(pr, direction) && pr->w->now >= pr->excused_until;
+}
+
+static void count(struct process *pr, int32_t id, enum direction direction, int64_t bytes)
+{
+	pr->traffic[id][direction].total += bytes;
+	pr->traffic[id][direction].excess += bytes;
+	pr->last_copy_at = pr->w->now;
+}
+
+static void check_room(struct world *w, const struct sim_part *pt, int32_t id, int dir)
+{
+	if (dir_used(w, id, dir) >= w->volume)
+		fail(w, "disk: %s has filled %s of broker %d", pt->name, dir_paths[dir], id);
+}
+
+void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes)
+{
+	if (!pt->owner || pt->foreign_target.n || !bytes)
+		return;
+	if (must_throttle(pt->owner, RECEIVED) &&
+		(!pt->logs[id].is_listed || broker_rate(w, id, THROTTLE_FOLLOWER_RATE) == INT64_MAX))
+		fail(w, "unthrottled: broker %d copies %s", id, pt->name);
+	count(pt->owner, id, RECEIVED, bytes);
+	count(pt->owner, pt->leader, SENT, bytes);
+	check_room(w, pt, id, pt->logs[id].dir);
+}
+
+void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes)
+{
+	if (pt->foreign_target.n || !bytes)
+		return;
+	if (must_throttle(pt->owner, BETWEEN_DIRS) && broker_rate(w, id, THROTTLE_DIR_RATE) == INT64_MAX)
+		fail(w, "unthrottled: broker %d copies %s between log dirs", id, pt->name);
+	count(pt->owner, id, BETWEEN_DIRS, bytes);
+	check_room(w, pt, id, pt->logs[id].future_dir);
+}
+
+/* Kafka enforces what a broker receives. What a leader sends needs a process that adjusts rates. */
+static void check_rate(struct process *pr, int32_t id, enum direction direction)
+{
+	static const char *const verbs[] = { "receives", "sends", "copies between log dirs" };
+	struct traffic *tr = &pr->traffic[id][direction];
+	int64_t rate = throttle_of(pr, direction);
+
+	tr->excess = MAX(tr->excess - rate * TICK / SECOND, 0);
+	if (!must_throttle(pr, direction) || (direction == SENT && pr->w->now < pr->impaired_at + REACTION_MS))
+		tr->excess = 0;
+	if (tr->excess > BURST_SECONDS * rate)
+		fail(pr->w, "rate: broker %d %s more than the throttle of run %d", id, verbs[direction], pr->number);
+}
+
+static bool has_future(const struct world *w, const struct sim_part *pt)
+{
+	EACH_BROKER (w, id)
+		if (pt->logs[id].future_dir && replicas_mask(&pt->replicas) & BIT(id))
+			return true;
+	return false;
+}
+
+static void check_parallel(struct process *pr)
+{
+	uint32_t n = 0;
+
+	EACH_PART (pr->w, pt)
+		n += pt->owner == pr && !pt->foreign_target.n && (part_is_moving(pt) || has_future(pr->w, pt));
+	if (n > pr->settings.parallel)
+		fail(pr->w, "parallel: run %d moves %u partitions at once", pr->number, n);
+}
+
+static bool is_impaired(const struct process *pr)
+{
+	const struct world *w = pr->w;
+
+	EACH_BROKER (w, id)
+		if (!w->brokers[id].is_running)
+			return true;
+	return (pr->saved && !pr->driver && !pr->is_finished) || !w->controller ||
+		w->now < MAX(pr->cut_until, pr->slow_until) || w->now < MAX(pr->no_file_until, pr->no_journal_until);
+}
+
+void check_tick(struct world *w)
+{
+	EACH_PROCESS (w, pr) {
+		if (is_impaired(pr))
+			pr->impaired_at = w->now;
+		if (pr->impaired_at == w->now && w->now < pr->excused_until)
+			check_excuse(pr);
+		check_parallel(pr);
+		EACH_BROKER (w, id)
+			for (enum direction direction = 0; direction < DIRECTIONS; direction++)
+				if (pr->traffic[id][direction].excess)
+					check_rate(pr, id, direction);
+	}
+}
+
+static void check_restored(struct world *w, const char *owner, const char *const *now, const char *const *before)
+{
+	for (enum throttle_setting s = 0; s < THROTTLE_SETTINGS; s++)
+		if (!str_same(now[s], before[s]) && (now[s] || !w->were_throttles_wiped))
+			fail(w, "restored: %s of %s is \"%s\", and was \"%s\"", throttle_setting_name(s), owner,
+				now[s] ? now[s] : "unset", before[s] ? before[s] : "unset");
+}
+
+static void check_done(struct world *w, const struct sim_part *pt)
+{
+	if (!replicas_same(&pt->replicas, &pt->target))
+		fail(w, "result: %s is done, but on %s", pt->name, text_of(w, &pt->replicas));
+	EACH_BROKER (w, id)
+		if (pt->target_dirs[id] && pt->target_dirs[id] != pt->logs[id].dir)
+			fail(w, "result: %s is done, but in another log dir of broker %d", pt->name, id);
+	if (pt->leader != pt->target.v[0] && !w->were_brokers_lost && !pt->may_be_cancelled)
+		fail(w, "result: %s is done, but broker %d leads it", pt->name, pt->leader);
+}
+
+static void check_result(struct world *w, const struct sim_part *pt)
+{
+	const struct run_part *part = run_find(pt->owner->saved, pt->topic->name, pt->id);
+
+	if (part_is_moving(pt) || has_future(w, pt))
+		fail(w, "result: %s is moving after its run has ended", pt->name);
+	if (!replicas_same(&pt->replicas, &pt->target) && !replicas_same(&pt->replicas, &pt->original))
+		fail(w, "result: %s is on %s, neither as planned nor as before", pt->name, text_of(w, &pt->replicas));
+	if (!part || part->state == PART_DONE)
+		check_done(w, pt);
+	else if (part->state < PART_DONE || !(w->may_fail || pt->may_be_cancelled))
+		fail(w, "result: %s is %s without need (%s)", pt->name, part_state_name(part->state),
+			part->error ? part->error : "no error");
+}
+
+void check_end(struct world *w)
+{
+	EACH_BROKER (w, id)
+		check_restored(w, arena_printf(w->ar, "broker %d", id), w->brokers[id].config, w->brokers[id].config_before);
+	for (int t = 0; t < TOPICS; t++)
+		check_restored(w, w->topics[t].name, w->topics[t].config, w->topics[t].config_before);
+	EACH_PART (w, pt)
+		if (pt->owner && pt->replicas.n && !pt->topic->is_deleting && !pt->foreign_target.n)
+			check_result(w, pt);
+}

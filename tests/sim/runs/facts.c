@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gives a process's model what its adapters would: znodes in order, polled log dirs, all late. */
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/mem.h"
+#include "core/model/model.h"
+#include "core/reassign/growth.h"
+#include "core/zookeeper/zkpath.h"
+#include "tests/sim/runs/world.h"
+
+enum { POLL_MS = 5000, LAG_MS = 300, SLOW_MS = 4000, STORAGE_ERROR = 56, RECORD_BYTES = 1000 };
+
+/* The two times of an event. */
+#define NOW(w) (mono_ms){ (w)->now }, world_wall(w)
+
+static int64_t lag(struct process *pr)
+{
+	return pr->w->now < pr->slow_until ? SLOW_MS : draw(pr->w, -TICK, LAG_MS);
+}
+
+static void read_znode(struct process *pr, const struct znode_write *zn)
+{
+	struct world *w = pr->w;
+	const char *names[BROKERS + TOPICS];
+	size_t n = 0;
+
+	if (!zkpath_is_list(zkpath_parse(zn->path).kind)) {
+		model_apply(pr->md, event_from_znode(zn->path, zn->data ? ZNODE_OK : ZNODE_ABSENT, NULL, zn->data,
+				zn->data ? strlen(zn->data) : 0, &zn->stat, pr->session, NOW(w)));
+		return;
+	}
+	for (const char *s = zn->data; *s; s += strcspn(s, " ") + 1)
+		names[n++] = arena_strndup(w->ar, s, strcspn(s, " "));
+	model_apply(pr->md, event_from_children(zn->path, ZNODE_OK, NULL, names, n, &zn->stat, pr->session, NOW(w)));
+}
+
+/* A session reads lists first, and partition states last. */
+static int round_of(const char *path)
+{
+	return str_ends(path, "/state") ? 2 : !zkpath_is_list(zkpath_parse(path).kind);
+}
+
+static void set_session(struct process *pr, bool is_up)
+{
+	struct world *w = pr->w;
+	struct conn_info conn = { .state = is_up ? CONN_UP : CONN_CONNECTING, .last_answer = { w->now } };
+
+	pr->is_connected = is_up;
+	pr->session += is_up || !pr->session;
+	model_apply(pr->md, event_conn(pr->session, NOW(w), &conn));
+	if (!is_up)
+		return;
+	for (int round = 0; round < 3; round++)
+		for (size_t i = 0; i < w->n_writes; i++)
+			if (!w->writes[i].is_outdated && round_of(w->writes[i].path) == round)
+				read_znode(pr, &w->writes[i]);
+	pr->n_seen = w->n_writes;
+	model_apply(pr->md, event_new(EV_LOADED, pr->session, NOW(w)));
+}
+
+static void describe_dir(struct world *w, int32_t id, int dir, struct disks *ds)
+{
+	const struct sim_dir *state = &w->brokers[id].dirs[dir];
+	bool has_volume = w->version >= KAFKA_VERSION(3, 3) && !state->is_offline;
+	int64_t other = w->defect == HIDES_FULL_DISK ? 0 : state->other_bytes;
+	int64_t room = MAX(w->volume - dir_used(w, id, dir) + state->other_bytes - other, 0);
+	int at = disks_add_dir(ds, dir_paths[dir], state->is_offline ? STORAGE_ERROR : 0,
+		has_volume ? w->volume : -1, has_volume ? room : -1);
+
+	if (state->is_offline)
+		return;
+	/* Older brokers report only logs, so there the other files are the log of a deleted topic. */
+	if (other && !has_volume) {
+		disks_add_topic(ds, at, "deleted");
+		disks_add_replica(ds, dir, false, other, -1);
+	}
+	EACH_PART (w, pt) {
+		const struct sim_log *log = &pt->logs[id];
+
+		if (log->dir == dir || log->future_dir == dir)
+			disks_add_topic(ds, at, pt->topic->name);
+		if (log->dir == dir)
+			disks_add_replica(ds, pt->id, false, log->bytes, 0);
+		else if (log->future_dir == dir)
+			disks_add_replica(ds, pt->id, true, log->future_bytes,
+				replica_is_online(w, pt, id) ? (log->bytes - log->future_bytes) / RECORD_BYTES : -1);
+	}
+}
+
+static struct event *describe_dirs(struct world *w, int32_t id)
+{
+	struct event *ev = event_of_broker(EV_DISKS, id, NULL, NOW(w));
+
+	ev->u.disks = disks_new();
+	for (int dir = 1; dir <= DIRS; dir++)
+		describe_dir(w, id, dir, ev->u.disks);
+	disks_finish(ev->u.disks);
+	return ev;
+}
+
+static struct event *describe_settings(struct world *w, int32_t id)
+{
+	struct event *ev = event_of_broker(EV_BROKER_SETTINGS, id, NULL, NOW(w));
+	struct zk_config *config = &ev->u.config;
+
+	config->n = 2;
+	config->v = mem_array(config->n, sizeof(*config->v));
+	config->v[0].key = mem_strdup("inter.broker.protocol.version");
+	config->v[0].value = mem_strdup(arena_printf(w->ar, "%d.%d", w->version / 100, w->version % 100));
+	config->v[1].key = mem_strdup("min.insync.replicas");
+	config->v[1].value = mem_strdup("1");
+	return ev;
+}
+
+static void set_link(struct process *pr, int32_t id, uint8_t state)
+{
+	struct world *w = pr->w;
+	struct link_info link = { .state = state, .last_answer = { w->now }, .least_version = w->version };
+
+	event_free(&pr->polls[id].answer);
+	pr->polls[id] = (struct poll){ .link = state };
+	model_apply(pr->md, event_link(id, &link, NOW(w)));
+	if (state == LINK_UP)
+		model_apply(pr->md, describe_settings(w, id));
+}
+
+static bool poll_broker(struct process *pr, int32_t id)
+{
+	struct world *w = pr->w;
+	struct poll *poll = &pr->polls[id];
+	uint8_t link = pr->is_connected && w->brokers[id].is_running ? LINK_UP : LINK_FAILED;
+
+	if (poll->link != link) {
+		set_link(pr, id, link);
+		return true;
+	}
+	if (link != LINK_UP || w->now < poll->at)
+		return false;
+	if (!poll->answer) {
+		poll->answer = describe_dirs(w, id);
+		poll->at = w->now + lag(pr);
+		return false;
+	}
+	poll->answer->u.disks->round_trip = w->now - poll->answer->seen.ms;
+	poll->answer->seen = (mono_ms){ w->now };
+	poll->answer->seen_wall = world_wall(w);
+	model_apply(pr->md, poll->answer);
+	growth_sample(pr->growth, model_cluster(pr->md));
+	poll->answer = NULL;
+	poll->at = w->now + draw(w, POLL_MS, 2 * POLL_MS);
+	return true;
+}
+
+bool facts_deliver(struct process *pr)
+{
+	struct world *w = pr->w;
+	bool is_up = w->now >= pr->cut_until, has_news = is_up != pr->is_connected;
+	bool is_polling = false;
+
+	if (has_news)
+		set_session(pr, is_up);
+	while (is_up && pr->n_seen < w->n_writes && w->writes[pr->n_seen].at + lag(pr) <= w->now) {
+		read_znode(pr, &w->writes[pr->n_seen++]);
+		has_news = true;
+	}
+	EACH_BROKER (w, id) {
+		has_news |= poll_broker(pr, id);
+		is_polling |= pr->polls[id].link == LINK_UP && (pr->polls[id].answer || !pr->polls[id].at);
+	}
+	if (is_up && !is_polling && !fact_is_known(&model_cluster(pr->md)->asked_fact))
+		model_apply(pr->md, event_of_broker(EV_BROKERS_ASKED, BROKER_NONE, NULL, NOW(w)));
+	return has_news;
+}

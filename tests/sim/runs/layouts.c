@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Clusters with their plans. The named scenarios aim their faults at the first partition. */
+#include <assert.h>
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "tests/sim/runs/world.h"
+
+enum { ORDERS, USERS, UNPLANNED };
+
+static struct replicas parse(const char *text, int dirs[BROKERS + 1])
+{
+	struct replicas list = { 0 };
+
+	for (char *end; *text; text = end + (*end == ',')) {
+		int32_t id = (int32_t)strtol(text, &end, 10);
+
+		list.v[list.n++] = id;
+		if (*end == '/')
+			dirs[id] = (int)strtol(end + 1, &end, 10);
+	}
+	return list;
+}
+
+struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb)
+{
+	struct sim_part *pt = &w->parts[w->n_parts++];
+	int dirs[BROKERS + 1] = { 0 };
+
+	assert(w->n_parts <= PARTS);
+	pt->topic = &w->topics[topic];
+	pt->id = pt->topic->n_parts++;
+	pt->name = arena_printf(w->ar, "%s:%d", pt->topic->name, pt->id);
+	pt->bytes = (int64_t)mb * MB;
+	pt->original = pt->replicas = parse(now, dirs);
+	pt->target = then ? parse(then, pt->target_dirs) : pt->original;
+	pt->owner = then ? &w->processes[w->n_processes - 1] : NULL;
+	pt->leader = pt->replicas.v[0];
+	pt->isr = replicas_mask(&pt->replicas);
+	EACH_BROKER (w, id)
+		if (pt->isr & BIT(id))
+			pt->logs[id] = (struct sim_log){ .dir = dirs[id] ? dirs[id] : 1, .bytes = pt->bytes };
+	trace(w, "%s has %d MB on %s; plan: %s", pt->name, mb, now, then ? then : "none");
+	return pt;
+}
+
+static void add_brokers(struct world *w, int32_t n, int64_t volume_mb)
+{
+	w->n_brokers = w->controller = n;
+	w->controller_epoch = 1;
+	w->volume = volume_mb * MB;
+	EACH_BROKER (w, id)
+		w->brokers[id].is_running = w->brokers[id].is_registered = true;
+}
+
+/* The run gets the partitions that are added next. */
+static struct process *add_run(struct world *w, int64_t throttle_mb, int64_t parallel)
+{
+	struct process *pr = &w->processes[w->n_processes++];
+	struct dir_size *size = arena_alloc(w->ar, sizeof(*size));
+
+	*size = (struct dir_size){ BROKER_NONE, NULL, w->volume };
+	pr->settings.parallel = (uint32_t)parallel;
+	pr->settings.plan = (struct plan_settings){ .sizes = size, .n_sizes = w->version < KAFKA_VERSION(3, 3),
+		.throttle = throttle_mb * MB, .dir_throttle = throttle_mb * MB };
+	trace(w, "run %d: %d MB/s, %d at once", pr->number, (int)throttle_mb, (int)parallel);
+	return pr;
+}
+
+static void preset_rate(struct world *w, int32_t id, enum throttle_setting setting)
+{
+	w->brokers[id].config[setting] = w->brokers[id].config_before[setting] = "33000000";
+}
+
+static void preset_list(struct world *w, int topic, const char *list)
+{
+	w->topics[topic].config[THROTTLE_FOLLOWER_LIST] = list;
+	w->topics[topic].config_before[THROTTLE_FOLLOWER_LIST] = list;
+	trace(w, "%s has the follower list \"%s\"", w->topics[topic].name, list);
+}
+
+/* The first partition passes every moment, and a plain cancel would change its order. */
+void small_drain(struct world *w)
+{
+	add_brokers(w, 5, 10000);
+	add_run(w, 4, 2);
+	layout_add(w, ORDERS, "2,1,3", "4/2,3/2,2", 60)->writes = MB / 20;
+	layout_add(w, ORDERS, "1,2", "5/1,2", 20);
+	layout_add(w, USERS, "1,3", "4,3", 10);
+	layout_add(w, USERS, "3,2,1", "2,3", 5);
+	layout_add(w, UNPLANNED, "2,3", NULL, 200);
+	preset_rate(w, 4, THROTTLE_FOLLOWER_RATE);
+	preset_rate(w, 2, THROTTLE_LEADER_RATE);
+	preset_list(w, USERS, "1:2");
+}
+
+void large_copy(struct world *w)
+{
+	add_brokers(w, 3, 1000);
+	add_run(w, 1, 2);
+	layout_add(w, ORDERS, "1,2", "3/2,2", 150);
+}
+
+/* The runs share a target broker and a topic. */
+void two_runs(struct world *w)
+{
+	small_drain(w);
+	add_run(w, 2, 2)->starts_at = draw(w, 2, 10) * SECOND;
+	layout_add(w, ORDERS, "3,2", "3,4", (int)draw(w, 5, 100));
+	layout_add(w, USERS, "2,3", "5,3/2", 20);
+}
+
+/* Drains broker 1. All brokers lead, and all others receive. */
+void wide_drain(struct world *w)
+{
+	add_brokers(w, BROKERS, 100000);
+	add_run(w, 10, RUN_PARALLEL);
+	for (int i = 0; i < 70; i++) {
+		int other = 2 + i % 7, target = 2 + (i + 1 + i / 7 % 6) % 7;
+		const char *now = i % 8 ? arena_printf(w->ar, "%d,1", other) : arena_printf(w->ar, "1,%d", other);
+
+		layout_add(w, i % 2, now, arena_printf(w->ar, "%d,%d", other, target), (int)draw(w, 50, 150));
+	}
+}
+
+/* The writes to all partitions together would use the whole throttle. */
+void busy_drain(struct world *w)
+{
+	add_brokers(w, 3, 100000);
+	add_run(w, 12, RUN_PARALLEL);
+	for (int i = 0; i < 44; i++)
+		layout_add(w, ORDERS, "2,1", "2,3", 30)->writes = 3 * MB / 10;
+}
+
+void queued_dirs(struct world *w)
+{
+	add_brokers(w, 2, 10000);
+	add_run(w, 2, RUN_PARALLEL);
+	for (int i = 0; i < 4; i++)
+		layout_add(w, ORDERS, "1,2", "1/2,2", 60);
+}
+
+static const char *random_replicas(struct world *w)
+{
+	const char *text = "";
+	unsigned used = 0;
+
+	for (int64_t n = draw(w, 1, 4); n > 0; n--) {
+		int id = (int)draw(w, 1, w->n_brokers), dir = (int)draw(w, 0, DIRS);
+
+		if (!(used & BIT(id)))
+			text = arena_printf(w->ar, "%s%s%d/%d", text, used ? "," : "", id, dir);
+		used |= BIT(id);
+	}
+	return text;
+}
+
+static void add_random_run(struct world *w)
+{
+	int64_t throttle_mb = draw(w, 0, 5) ? draw(w, 2, 10) : 0;
+	struct process *pr = add_run(w, throttle_mb, draw(w, 1, 6));
+
+	pr->starts_at = pr->number == 1 ? 0 : draw(w, 2, 40) * SECOND;
+	for (int64_t n = draw(w, 1, 6); n > 0; n--) {
+		int topic = (int)draw(w, ORDERS, USERS), mb = draw(w, 0, 5) ? (int)draw(w, 1, 50) : 0;
+		const char *now = random_replicas(w), *then = random_replicas(w);
+		struct sim_part *pt = layout_add(w, topic, now, then, mb);
+
+		pt->writes = draw(w, 0, 1) * MB / 100;
+	}
+}
+
+void random_layout(struct world *w)
+{
+	static const char *const lists[] = { "", "*", "0:1", "1:3,0:2" };
+
+	add_brokers(w, (int32_t)draw(w, 3, 6), 10000);
+	add_random_run(w);
+	if (!draw(w, 0, 2))
+		add_random_run(w);
+	layout_add(w, UNPLANNED, "1,2", NULL, 200);
+	EACH_BROKER (w, id)
+		if (draw(w, 0, 1))
+			preset_rate(w, id, (enum throttle_setting)draw(w, 0, THROTTLE_DIR_RATE));
+	if (w->topics[ORDERS].n_parts && draw(w, 0, 1))
+		preset_list(w, ORDERS, lists[draw(w, 0, COUNT(lists) - 1)]);
+}

@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs the named scenarios or random simulations, and prints TAP. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "tests/sim/runs/world.h"
+
+enum { FAULT_MS = 40000, FAILURES_SHOWN = 100 };
+
+static const char *const moment_names[MOMENTS] = { "start", "rate", "list", "dir request",
+	"submission", "accepted", "copying", "in sync", "dir accepted", "dir copying", "election", "restore" };
+
+/* A variant is a moment and a seed. The seed also chooses the Kafka version. */
+static bool run_variant(int number, int variant, bool is_traced)
+{
+	const struct scenario *sc = &scenarios[number - 1];
+	struct world *w = world_new((uint64_t)(number + variant + variant / MOMENTS), is_traced);
+	struct action ac = { .fn = sc->fault, .moment = (enum moment)(variant % MOMENTS), .duration = FAULT_MS, .pt = w->parts };
+	bool is_ok;
+
+	w->defect = sc->defect;
+	sc->layout(w);
+	world_schedule(w, ac);
+	ac.fn = sc->next_fault;
+	world_schedule(w, ac);
+	world_run(w);
+	if (!w->reached_at[ac.moment])
+		fail(w, "scenario: the run never reached this moment");
+	if (sc->check && !w->failure)
+		sc->check(w);
+	is_ok = sc->failure ? w->failure && str_starts(w->failure, sc->failure) : !w->failure;
+	if (!is_ok)
+		printf("# simruns scenario %d %d (%s): %s\n", number, variant, moment_names[ac.moment],
+			w->failure ? w->failure : "no check failed");
+	world_free(&w);
+	return is_ok;
+}
+
+static bool run_scenarios(int rounds)
+{
+	bool are_ok = true;
+
+	printf("1..%zu\n", n_scenarios);
+	for (int number = 1; number <= (int)n_scenarios; number++) {
+		const struct scenario *sc = &scenarios[number - 1];
+		bool is_ok = true;
+
+		for (int variant = 0; variant < rounds * MOMENTS; variant++)
+			if (!sc->moments || sc->moments & BIT(variant % MOMENTS))
+				is_ok &= run_variant(number, variant, false);
+		printf("%s %d - %s\n", is_ok ? "ok" : "not ok", number, sc->claim);
+		are_ok &= is_ok;
+	}
+	return are_ok;
+}
+
+static bool run_seeds(int n, int first, bool is_traced)
+{
+	size_t n_requests = 0;
+	int n_failed = 0;
+
+	printf("1..1\n");
+	for (int seed = first; seed < first + n && n_failed < FAILURES_SHOWN; seed++) {
+		struct world *w = world_new((uint64_t)seed, is_traced);
+
+		random_layout(w);
+		faults_draw(w);
+		world_run(w);
+		if (w->failure)
+			printf("# simruns seed %d: %s\n", seed, w->failure);
+		n_failed += w->failure != NULL;
+		n_requests += w->n_requests;
+		world_free(&w);
+	}
+	printf("%s 1 - the checks hold in %d simulations with random faults (%zu requests)\n",
+		n_failed ? "not ok" : "ok", n, n_requests);
+	return !n_failed;
+}
+
+static _Noreturn void usage(void)
+{
+	fputs("usage: simruns scenarios ROUNDS         run each scenario at each moment\n"
+	      "       simruns scenario NUMBER VARIANT  trace one of these runs\n"
+	      "       simruns seeds COUNT FIRST        run random simulations\n"
+	      "       simruns seed SEED                trace one of them\n", stderr);
+	exit(2);
+}
+
+static int number_of(const char *text, int64_t low, int64_t high)
+{
+	int64_t number;
+
+	if (!str_to_i64(text, low, high, &number))
+		usage();
+	return (int)number;
+}
+
+int main(int argc, char **argv)
+{
+	enum { MOST = INT32_MAX / MOMENTS };
+
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	if (argc == 3 && str_same(argv[1], "scenarios"))
+		return !run_scenarios(number_of(argv[2], 1, MOST));
+	if (argc == 4 && str_same(argv[1], "scenario"))
+		return !run_variant(number_of(argv[2], 1, (int64_t)n_scenarios), number_of(argv[3], 0, MOST), true);
+	if (argc == 4 && str_same(argv[1], "seeds"))
+		return !run_seeds(number_of(argv[2], 1, MOST), number_of(argv[3], 0, MOST), false);
+	if (argc == 3 && str_same(argv[1], "seed"))
+		return !run_seeds(1, number_of(argv[2], 0, MOST), true);
+	usage();
+}

@@ -1,0 +1,298 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The simulator of runs: a cluster and two kafops processes on a virtual clock. See ../README. */
+#ifndef TESTS_SIM_RUNS_WORLD_H
+#define TESTS_SIM_RUNS_WORLD_H
+
+#include "app/gate.h"
+#include "core/change/port_write.h"
+#include "core/pattern/policy.h"
+#include "core/run/driver.h"
+
+/* Brokers and log dirs are numbered from 1, and 0 means none. Times are ms since the start. */
+enum { BROKERS = 8, DIRS = 2, TOPICS = 4, PARTS = 80, PROCESSES = 2, ACTIONS = 64 };
+enum { TICK = 100, SECOND = 1000, MB = 1000000 };
+
+#define COUNT(array) (sizeof(array) / sizeof(*(array)))
+#define BIT(n) (1U << (n))
+#define EACH_BROKER(w, id) for (int32_t id = 1; id <= (w)->n_brokers; id++)
+#define EACH_PART(w, pt) \
+	for (struct sim_part *pt = (w)->parts; pt < (w)->parts + (w)->n_parts; pt++)
+#define EACH_PROCESS(w, pr) \
+	for (struct process *pr = (w)->processes; pr < (w)->processes + (w)->n_processes; pr++)
+
+struct replicas {
+	int32_t v[BROKERS];
+	size_t n;
+};
+
+struct sim_log {
+	int dir, future_dir, remembered_dir;
+	int64_t bytes, future_bytes;
+	bool is_stalled; /* the future replica never grows */
+	bool is_listed;  /* in the topic's follower list */
+	bool was_in_sync;
+};
+
+struct sim_topic {
+	const char *name;
+	const char *config[THROTTLE_SETTINGS], *config_before[THROTTLE_SETTINGS];
+	int32_t n_parts; /* 0: the topic doesn't exist */
+	bool is_deleting;
+};
+
+struct sim_part {
+	struct sim_topic *topic;
+	const char *name;
+	int32_t id, leader, epoch;
+	struct replicas replicas;       /* none: deleted */
+	unsigned isr, adding, removing; /* a bit per broker */
+	int64_t bytes, writes;          /* writes: bytes per second */
+	struct sim_log logs[BROKERS + 1];
+
+	/* Only for plans and checks. */
+	struct process *owner; /* NULL: in no plan */
+	struct replicas original, target, foreign_target;
+	int target_dirs[BROKERS + 1];
+	int n_submissions;
+	bool may_be_cancelled;
+	int64_t foreign_at; /* when another tool submitted foreign_target */
+};
+
+struct sim_dir {
+	bool is_offline;
+	int64_t other_bytes; /* files that aren't Kafka's */
+};
+
+struct sim_broker {
+	bool is_running, is_registered;
+	int64_t died_at;
+	struct sim_dir dirs[DIRS + 1];
+	const char *config[THROTTLE_SETTINGS], *config_before[THROTTLE_SETTINGS];
+};
+
+/* What a broker has copied for one run. */
+struct traffic {
+	int64_t total;
+	int64_t excess; /* over the throttle */
+};
+enum direction { RECEIVED, SENT, BETWEEN_DIRS, DIRECTIONS };
+
+enum fate { ON_TIME, REQUEST_LATE, REQUEST_LOST, ANSWER_LATE, ANSWER_LOST };
+
+/* One run, and the kafops process that drives it at the moment. */
+struct process {
+	struct world *w;
+	int number;
+	struct run_settings settings;
+	struct run *saved; /* read from saved_text; NULL: the run hasn't started */
+	struct strbuf saved_text;
+	int64_t starts_at;
+	bool is_finished;
+
+	/* A kill loses these. `md` is NULL while no process exists. */
+	struct model *md;
+	struct growth *growth;
+	struct gate *gate;
+	struct run *run;
+	struct driver *driver;
+	struct policy policy;
+	struct port_write port;
+	uint64_t saved_gen, intent_id;
+	int64_t step_at;
+	bool is_sending;
+	uint32_t session;
+	bool is_connected;
+	size_t n_seen; /* of world.writes */
+	struct poll {
+		int64_t at;
+		struct event *answer; /* on its way */
+		uint8_t link;
+	} polls[BROKERS + 1];
+
+	/* Faults. */
+	int64_t cut_until, slow_until, no_file_until, no_journal_until, paused_until;
+	enum fate next_fate;
+
+	/* Checks. */
+	int64_t impaired_at;   /* the last time that it couldn't see or act */
+	int64_t excused_until; /* its throttle may be missing */
+	struct traffic traffic[BROKERS + 1][DIRECTIONS];
+	int64_t last_copy_at;
+};
+
+/* Moments of the first run. With a request, the moment is before the broker gets it. */
+enum moment {
+	AT_START,
+	AT_RATE,
+	AT_LIST,
+	AT_DIR_REQUEST,
+	AT_SUBMISSION,
+	AT_ACCEPTED,
+	AT_COPYING,
+	AT_IN_SYNC,
+	AT_DIR_ACCEPTED,
+	AT_DIR_COPYING,
+	AT_ELECTION,
+	AT_RESTORE,
+	MOMENTS
+};
+
+struct action;
+typedef void fault_fn(struct world *w, const struct action *ac);
+#define FAULT(name, is_harmless) fault_fn name;
+#include "tests/sim/runs/faults.def"
+
+struct action {
+	fault_fn *fn; /* NULL: done */
+	enum moment moment;
+	int64_t delay, duration;
+	struct sim_part *pt; /* chooses the brokers and the process */
+	int32_t broker;      /* for the end of a fault */
+};
+
+/* Defects that the self-test adds, so that each check is seen to fail. */
+enum defect {
+	NO_DEFECT,
+	SAVES_ONCE,
+	SKIPS_JOURNAL,
+	SENDS_TWICE,
+	IGNORES_PARALLEL,
+	IGNORES_LISTS,
+	DOUBLES_RATE,
+	HALVES_RATE,
+	HIDES_FULL_DISK,
+	NEVER_COMPLETES,
+	LEAVES_RATE,
+	LOSES_ORDER
+};
+
+struct world {
+	uint64_t random;
+	int64_t now;
+	struct arena *ar;
+	bool is_traced;
+	enum defect defect;
+	const char *failure; /* the first; it starts with the name of the check */
+
+	int version; /* KAFKA_VERSION */
+	int64_t volume;
+	int32_t n_brokers, controller, controller_epoch;
+	int64_t election_at;
+	struct sim_broker brokers[BROKERS + 1];
+	struct sim_topic topics[TOPICS];
+	struct sim_part parts[PARTS];
+	size_t n_parts;
+	struct znode_write *writes; /* ZooKeeper's log */
+	size_t n_writes, cap_writes;
+	struct flight *flights;
+	size_t n_flights, cap_flights, n_requests;
+
+	struct process processes[PROCESSES];
+	int n_processes;
+	struct action actions[ACTIONS];
+	size_t n_actions;
+	int64_t reached_at[MOMENTS]; /* 0: not yet */
+	int64_t last_fault_at;
+	bool may_fail; /* a fault may have kept a partition from its target */
+	bool were_throttles_wiped, were_brokers_lost;
+};
+
+/* world.c */
+struct world *world_new(uint64_t seed, bool is_traced);
+void world_free(struct world **pp);
+/* Runs until the runs and the faults have ended, or a check fails. */
+void world_run(struct world *w);
+void world_schedule(struct world *w, struct action ac);
+void world_reach(struct world *w, const struct process *pr, enum moment moment);
+int64_t draw(struct world *w, int64_t low, int64_t high);
+wall_ms world_wall(const struct world *w);
+void trace(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+void fail(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+
+/* layouts.c */
+typedef void layout_fn(struct world *w);
+layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
+/* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
+struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);
+
+/* controller.c; the requests return Kafka's error code. */
+unsigned replicas_mask(const struct replicas *list);
+struct replicas replicas_among(const struct replicas *list, unsigned mask);
+bool replicas_same(const struct replicas *a, const struct replicas *b);
+bool part_is_moving(const struct sim_part *pt);
+/* An empty target cancels. */
+int16_t controller_reassign(struct world *w, struct sim_part *pt, struct replicas target);
+int16_t controller_elect(struct world *w, struct sim_part *pt);
+void controller_resign(struct world *w);
+void controller_tick(struct world *w);
+
+/* brokers.c */
+extern const char *const dir_paths[DIRS + 1];
+bool replica_is_online(const struct world *w, const struct sim_part *pt, int32_t id);
+int64_t dir_used(struct world *w, int32_t id, int dir);
+/* INT64_MAX: none. */
+int64_t broker_rate(const struct world *w, int32_t id, enum throttle_setting setting);
+void broker_kill(struct world *w, int32_t id);
+void broker_start(struct world *w, int32_t id);
+void broker_fail_dir(struct world *w, int32_t id, int dir);
+int16_t broker_move_log(struct world *w, int32_t id, struct sim_part *pt, const char *path);
+void brokers_read_list(struct world *w, const struct sim_topic *tp);
+void brokers_tick(struct world *w);
+
+/* znodes.c */
+struct znode_write {
+	int64_t at;
+	const char *path;
+	const char *data; /* NULL: deleted. Of a list: its children, each followed by a space */
+	struct znode_stat stat;
+	bool is_outdated;
+};
+void publish_cluster(struct world *w);
+void publish_controller(struct world *w);
+void publish_broker(struct world *w, int32_t id);
+void publish_topic(struct world *w, const struct sim_topic *tp);
+void publish_state(struct world *w, const struct sim_part *pt);
+
+/* facts.c; false: nothing is due. */
+bool facts_deliver(struct process *pr);
+
+/* requests.c */
+bool request_send(void *process, const struct request *rq, struct err *err);
+/* Gives the fate to the request on its way, or else to the next one. */
+void request_doom(struct process *pr, enum fate fate);
+void requests_abandon(struct process *pr);
+void requests_tick(struct world *w);
+
+/* process.c */
+void process_tick(struct process *pr);
+void process_kill(struct process *pr, int64_t downtime);
+bool process_order(struct process *pr, struct run_order order);
+
+/* checks.c */
+void check_sent(struct process *pr, const struct request *rq, const struct command_item *it);
+void check_submission(struct world *w, struct sim_part *pt, const struct replicas *target);
+void check_discarded(struct world *w, const struct sim_part *pt, int32_t id);
+void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes);
+void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes);
+void check_excuse(struct process *pr);
+void check_tick(struct world *w);
+void check_end(struct world *w);
+
+/* faults.c */
+void faults_draw(struct world *w);
+void fault_apply(struct world *w, const struct action *ac);
+
+/* scenarios.c */
+struct scenario {
+	const char *claim;
+	layout_fn *layout;
+	fault_fn *fault, *next_fault;   /* may be NULL */
+	void (*check)(struct world *w); /* in addition; may be NULL */
+	unsigned moments;               /* a bit for each; 0: all */
+	enum defect defect;
+	const char *failure; /* the check that must find the defect */
+};
+extern const struct scenario scenarios[];
+extern const size_t n_scenarios;
+
+#endif
