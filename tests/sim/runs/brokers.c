@@ -58,7 +58,8 @@ void brokers_read_list(struct world *w, const struct sim_topic *tp)
 	EACH_PART (w, pt)
 		for (int32_t id = 1; pt->topic == tp && id <= w->n_brokers; id++) {
 			str_printf(entry, sizeof(entry), ",%d:%d,", pt->id, id);
-			pt->logs[id].is_listed = is_valid && (str_same(list, "*") || strstr(padded, entry));
+			pt->logs[id].is_listed =
+				is_valid && (str_same(list, "*") || strstr(padded, entry));
 		}
 }
 
@@ -165,7 +166,8 @@ static void create_log(struct world *w, struct sim_part *pt, int32_t id)
 
 static bool can_fetch(const struct world *w, const struct sim_part *pt, int32_t id)
 {
-	return replica_is_online(w, pt, id) && is_hosted(pt, id) && replica_is_online(w, pt, pt->leader);
+	return replica_is_online(w, pt, id) && is_hosted(pt, id) &&
+		replica_is_online(w, pt, pt->leader);
 }
 
 static int64_t follower_quota(const struct world *w, int32_t id)
@@ -208,7 +210,8 @@ static void fetch(struct world *w, int32_t id)
 		}
 	}
 	for (int64_t i = 0; i < n; i++)
-		copy(w, copies[i], id, copies[i]->logs[id].is_listed ? MAX(quota, 0) / n_listed : FULL_SPEED / n);
+		copy(w, copies[i], id,
+			copies[i]->logs[id].is_listed ? MAX(quota, 0) / n_listed : FULL_SPEED / n);
 }
 
 /* One partition at a time, so the others stay at 0 bytes. */

@@ -61,7 +61,8 @@ void check_discarded(struct world *w, const struct sim_part *pt, int32_t id)
 	const struct sim_log *log = &pt->logs[id];
 	int64_t rate = broker_rate(w, id, THROTTLE_DIR_RATE);
 
-	if (log->future_bytes / (REACTION_MS / SECOND) > rate && !pt->may_be_cancelled && !w->may_fail)
+	if (log->future_bytes / (REACTION_MS / SECOND) > rate && !pt->may_be_cancelled &&
+		!w->may_fail)
 		fail(w, "twice: broker %d had to discard a growing copy of %s", id, pt->name);
 }
 
@@ -74,7 +75,8 @@ static int64_t throttle_of(const struct process *pr, enum direction direction)
 {
 	if (pr->w->now < pr->paused_until && direction != SENT)
 		return RUN_PAUSE_RATE;
-	return direction == BETWEEN_DIRS ? pr->settings.plan.dir_throttle : pr->settings.plan.throttle;
+	return direction == BETWEEN_DIRS ? pr->settings.plan.dir_throttle
+					 : pr->settings.plan.throttle;
 }
 
 static bool must_throttle(const struct process *pr, enum direction direction)
@@ -100,7 +102,8 @@ void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t 
 	if (!pt->owner || pt->foreign_target.n || !bytes)
 		return;
 	if (must_throttle(pt->owner, RECEIVED) &&
-		(!pt->logs[id].is_listed || broker_rate(w, id, THROTTLE_FOLLOWER_RATE) == INT64_MAX))
+		(!pt->logs[id].is_listed ||
+			broker_rate(w, id, THROTTLE_FOLLOWER_RATE) == INT64_MAX))
 		fail(w, "unthrottled: broker %d copies %s", id, pt->name);
 	count(pt->owner, id, RECEIVED, bytes);
 	count(pt->owner, pt->leader, SENT, bytes);
@@ -111,7 +114,8 @@ void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int6
 {
 	if (pt->foreign_target.n || !bytes)
 		return;
-	if (must_throttle(pt->owner, BETWEEN_DIRS) && broker_rate(w, id, THROTTLE_DIR_RATE) == INT64_MAX)
+	if (must_throttle(pt->owner, BETWEEN_DIRS) &&
+		broker_rate(w, id, THROTTLE_DIR_RATE) == INT64_MAX)
 		fail(w, "unthrottled: broker %d copies %s between log dirs", id, pt->name);
 	count(pt->owner, id, BETWEEN_DIRS, bytes);
 	check_room(w, pt, id, pt->logs[id].future_dir);
@@ -125,10 +129,12 @@ static void check_rate(struct process *pr, int32_t id, enum direction direction)
 	int64_t rate = throttle_of(pr, direction);
 
 	tr->excess = MAX(tr->excess - rate * TICK / SECOND, 0);
-	if (!must_throttle(pr, direction) || (direction == SENT && pr->w->now < pr->impaired_at + REACTION_MS))
+	if (!must_throttle(pr, direction) ||
+		(direction == SENT && pr->w->now < pr->impaired_at + REACTION_MS))
 		tr->excess = 0;
 	if (tr->excess > BURST_SECONDS * rate)
-		fail(pr->w, "rate: broker %d %s more than the throttle of run %d", id, verbs[direction], pr->number);
+		fail(pr->w, "rate: broker %d %s more than the throttle of run %d", id,
+			verbs[direction], pr->number);
 }
 
 static bool has_future(const struct world *w, const struct sim_part *pt)
@@ -144,7 +150,8 @@ static void check_parallel(struct process *pr)
 	uint32_t n = 0;
 
 	EACH_PART (pr->w, pt)
-		n += pt->owner == pr && !pt->foreign_target.n && (part_is_moving(pt) || has_future(pr->w, pt));
+		n += pt->owner == pr && !pt->foreign_target.n &&
+			(part_is_moving(pt) || has_future(pr->w, pt));
 	if (n > pr->settings.parallel)
 		fail(pr->w, "parallel: run %d moves %u partitions at once", pr->number, n);
 }
@@ -157,7 +164,8 @@ static bool is_impaired(const struct process *pr)
 		if (!w->brokers[id].is_running)
 			return true;
 	return (pr->saved && !pr->driver && !pr->is_finished) || !w->controller ||
-		w->now < MAX(pr->cut_until, pr->slow_until) || w->now < MAX(pr->no_file_until, pr->no_journal_until);
+		w->now < MAX(pr->cut_until, pr->slow_until) ||
+		w->now < MAX(pr->no_file_until, pr->no_journal_until);
 }
 
 void check_tick(struct world *w)
@@ -175,12 +183,14 @@ void check_tick(struct world *w)
 	}
 }
 
-static void check_restored(struct world *w, const char *owner, const char *const *now, const char *const *before)
+static void check_restored(
+	struct world *w, const char *owner, const char *const *now, const char *const *before)
 {
 	for (enum throttle_setting s = 0; s < THROTTLE_SETTINGS; s++)
 		if (!str_same(now[s], before[s]) && (now[s] || !w->were_throttles_wiped))
-			fail(w, "restored: %s of %s is \"%s\", and was \"%s\"", throttle_setting_name(s), owner,
-				now[s] ? now[s] : "unset", before[s] ? before[s] : "unset");
+			fail(w, "restored: %s of %s is \"%s\", and was \"%s\"",
+				throttle_setting_name(s), owner, now[s] ? now[s] : "unset",
+				before[s] ? before[s] : "unset");
 }
 
 static void check_done(struct world *w, const struct sim_part *pt)
@@ -189,7 +199,8 @@ static void check_done(struct world *w, const struct sim_part *pt)
 		fail(w, "result: %s is done, but on %s", pt->name, text_of(w, &pt->replicas));
 	EACH_BROKER (w, id)
 		if (pt->target_dirs[id] && pt->target_dirs[id] != pt->logs[id].dir)
-			fail(w, "result: %s is done, but in another log dir of broker %d", pt->name, id);
+			fail(w, "result: %s is done, but in another log dir of broker %d", pt->name,
+				id);
 	if (pt->leader != pt->target.v[0] && !w->were_brokers_lost && !pt->may_be_cancelled)
 		fail(w, "result: %s is done, but broker %d leads it", pt->name, pt->leader);
 }
@@ -200,21 +211,25 @@ static void check_result(struct world *w, const struct sim_part *pt)
 
 	if (part_is_moving(pt) || has_future(w, pt))
 		fail(w, "result: %s is moving after its run has ended", pt->name);
-	if (!replicas_same(&pt->replicas, &pt->target) && !replicas_same(&pt->replicas, &pt->original))
-		fail(w, "result: %s is on %s, neither as planned nor as before", pt->name, text_of(w, &pt->replicas));
+	if (!replicas_same(&pt->replicas, &pt->target) &&
+		!replicas_same(&pt->replicas, &pt->original))
+		fail(w, "result: %s is on %s, neither as planned nor as before", pt->name,
+			text_of(w, &pt->replicas));
 	if (!part || part->state == PART_DONE)
 		check_done(w, pt);
 	else if (part->state < PART_DONE || !(w->may_fail || pt->may_be_cancelled))
-		fail(w, "result: %s is %s without need (%s)", pt->name, part_state_name(part->state),
-			part->error ? part->error : "no error");
+		fail(w, "result: %s is %s without need (%s)", pt->name,
+			part_state_name(part->state), part->error ? part->error : "no error");
 }
 
 void check_end(struct world *w)
 {
 	EACH_BROKER (w, id)
-		check_restored(w, arena_printf(w->ar, "broker %d", id), w->brokers[id].config, w->brokers[id].config_before);
+		check_restored(w, arena_printf(w->ar, "broker %d", id), w->brokers[id].config,
+			w->brokers[id].config_before);
 	for (int t = 0; t < TOPICS; t++)
-		check_restored(w, w->topics[t].name, w->topics[t].config, w->topics[t].config_before);
+		check_restored(
+			w, w->topics[t].name, w->topics[t].config, w->topics[t].config_before);
 	EACH_PART (w, pt)
 		if (pt->owner && pt->replicas.n && !pt->topic->is_deleting && !pt->foreign_target.n)
 			check_result(w, pt);

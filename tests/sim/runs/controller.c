@@ -49,7 +49,8 @@ static unsigned live_replicas(const struct world *w, const struct sim_part *pt)
 	for (size_t i = 0; i < pt->replicas.n; i++) {
 		int32_t id = pt->replicas.v[i];
 
-		if (w->brokers[id].is_registered && !w->brokers[id].dirs[pt->logs[id].dir].is_offline)
+		if (w->brokers[id].is_registered &&
+			!w->brokers[id].dirs[pt->logs[id].dir].is_offline)
 			live |= BIT(id);
 	}
 	return live;
@@ -140,7 +141,8 @@ int16_t controller_reassign(struct world *w, struct sim_part *pt, struct replica
 	if (!target.n && !part_is_moving(pt))
 		return NO_REASSIGNMENT;
 	for (size_t i = 0; i < target.n; i++)
-		if (!ids_has(origin.v, origin.n, target.v[i]) && !w->brokers[target.v[i]].is_registered)
+		if (!ids_has(origin.v, origin.n, target.v[i]) &&
+			!w->brokers[target.v[i]].is_registered)
 			return INVALID_ASSIGNMENT;
 	if (!pt->replicas.n || pt->topic->is_deleting)
 		return UNKNOWN_PARTITION;
@@ -203,7 +205,8 @@ static void try_to_delete(struct world *w, struct sim_topic *tp)
 {
 	EACH_PART (w, pt)
 		if (pt->topic == tp &&
-			(part_is_moving(pt) || live_replicas(w, pt) != replicas_mask(&pt->replicas)))
+			(part_is_moving(pt) ||
+				live_replicas(w, pt) != replicas_mask(&pt->replicas)))
 			return;
 	EACH_PART (w, pt)
 		if (pt->topic == tp) {

@@ -26,13 +26,17 @@ static void read_znode(struct process *pr, const struct znode_write *zn)
 	size_t n = 0;
 
 	if (!zkpath_is_list(zkpath_parse(zn->path).kind)) {
-		model_apply(pr->md, event_from_znode(zn->path, zn->data ? ZNODE_OK : ZNODE_ABSENT, NULL, zn->data,
-				zn->data ? strlen(zn->data) : 0, &zn->stat, pr->session, NOW(w)));
+		model_apply(pr->md,
+			event_from_znode(zn->path, zn->data ? ZNODE_OK : ZNODE_ABSENT, NULL,
+				zn->data, zn->data ? strlen(zn->data) : 0, &zn->stat, pr->session,
+				NOW(w)));
 		return;
 	}
 	for (const char *s = zn->data; *s; s += strcspn(s, " ") + 1)
 		names[n++] = arena_strndup(w->ar, s, strcspn(s, " "));
-	model_apply(pr->md, event_from_children(zn->path, ZNODE_OK, NULL, names, n, &zn->stat, pr->session, NOW(w)));
+	model_apply(pr->md,
+		event_from_children(
+			zn->path, ZNODE_OK, NULL, names, n, &zn->stat, pr->session, NOW(w)));
 }
 
 /* A session reads lists first, and partition states last. */
@@ -44,7 +48,8 @@ static int round_of(const char *path)
 static void set_session(struct process *pr, bool is_up)
 {
 	struct world *w = pr->w;
-	struct conn_info conn = { .state = is_up ? CONN_UP : CONN_CONNECTING, .last_answer = { w->now } };
+	struct conn_info conn = { .state = is_up ? CONN_UP : CONN_CONNECTING,
+		.last_answer = { w->now } };
 
 	pr->is_connected = is_up;
 	pr->session += is_up || !pr->session;
@@ -70,7 +75,8 @@ static void describe_dir(struct world *w, int32_t id, int dir, struct disks *ds)
 
 	if (state->is_offline)
 		return;
-	/* Older brokers report only logs, so there the other files are the log of a deleted topic. */
+	/* Older brokers report only logs, so there the other files are the log of a deleted topic.
+	 */
 	if (other && !has_volume) {
 		disks_add_topic(ds, at, "deleted");
 		disks_add_replica(ds, dir, false, other, -1);
@@ -84,7 +90,9 @@ static void describe_dir(struct world *w, int32_t id, int dir, struct disks *ds)
 			disks_add_replica(ds, pt->id, false, log->bytes, 0);
 		else if (log->future_dir == dir)
 			disks_add_replica(ds, pt->id, true, log->future_bytes,
-				replica_is_online(w, pt, id) ? (log->bytes - log->future_bytes) / RECORD_BYTES : -1);
+				replica_is_online(w, pt, id)
+					? (log->bytes - log->future_bytes) / RECORD_BYTES
+					: -1);
 	}
 }
 
@@ -107,7 +115,8 @@ static struct event *describe_settings(struct world *w, int32_t id)
 	config->n = 2;
 	config->v = mem_array(config->n, sizeof(*config->v));
 	config->v[0].key = mem_strdup("inter.broker.protocol.version");
-	config->v[0].value = mem_strdup(arena_printf(w->ar, "%d.%d", w->version / 100, w->version % 100));
+	config->v[0].value =
+		mem_strdup(arena_printf(w->ar, "%d.%d", w->version / 100, w->version % 100));
 	config->v[1].key = mem_strdup("min.insync.replicas");
 	config->v[1].value = mem_strdup("1");
 	return ev;
@@ -116,7 +125,9 @@ static struct event *describe_settings(struct world *w, int32_t id)
 static void set_link(struct process *pr, int32_t id, uint8_t state)
 {
 	struct world *w = pr->w;
-	struct link_info link = { .state = state, .last_answer = { w->now }, .least_version = w->version };
+	struct link_info link = {
+		.state = state, .last_answer = { w->now }, .least_version = w->version
+	};
 
 	event_free(&pr->polls[id].answer);
 	pr->polls[id] = (struct poll){ .link = state };
@@ -166,7 +177,8 @@ bool facts_deliver(struct process *pr)
 	}
 	EACH_BROKER (w, id) {
 		has_news |= poll_broker(pr, id);
-		is_polling |= pr->polls[id].link == LINK_UP && (pr->polls[id].answer || !pr->polls[id].at);
+		is_polling |= pr->polls[id].link == LINK_UP &&
+			(pr->polls[id].answer || !pr->polls[id].at);
 	}
 	if (is_up && !is_polling && !fact_is_known(&model_cluster(pr->md)->asked_fact))
 		model_apply(pr->md, event_of_broker(EV_BROKERS_ASKED, BROKER_NONE, NULL, NOW(w)));

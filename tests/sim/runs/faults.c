@@ -19,7 +19,8 @@ void fault_apply(struct world *w, const struct action *ac)
 {
 	for (size_t i = 0; i < COUNT(faults); i++)
 		if (faults[i].fn == ac->fn) {
-			trace(w, "FAULT %s, %s, %d s", faults[i].name, ac->pt->name, (int)(ac->duration / SECOND));
+			trace(w, "FAULT %s, %s, %d s", faults[i].name, ac->pt->name,
+				(int)(ac->duration / SECOND));
 			w->may_fail |= !faults[i].is_harmless;
 		}
 	ac->fn(w, ac);
@@ -169,7 +170,8 @@ static void reassign_elsewhere(struct world *w, struct sim_part *pt)
 	for (int32_t id = w->n_brokers; id > 0 && target.n == pt->original.n; id--)
 		if (!((replicas_mask(&pt->original) | replicas_mask(&pt->target)) & BIT(id)))
 			target.v[target.n++] = id;
-	if (target.n > pt->original.n && pt->isr & ~pt->adding && !controller_reassign(w, pt, target)) {
+	if (target.n > pt->original.n && pt->isr & ~pt->adding &&
+		!controller_reassign(w, pt, target)) {
 		pt->foreign_target = target;
 		pt->foreign_at = w->now;
 	}
@@ -307,7 +309,8 @@ void operator_cancels_one(struct world *w, const struct action *ac)
 	struct sim_part *pt = ac->pt;
 
 	pt->may_be_cancelled |= process_order(pt->owner,
-		(struct run_order){ .verb = ORDER_CANCEL, .topic = pt->topic->name, .partition = pt->id });
+		(struct run_order){
+			.verb = ORDER_CANCEL, .topic = pt->topic->name, .partition = pt->id });
 }
 
 void operator_cancels_all(struct world *w, const struct action *ac)

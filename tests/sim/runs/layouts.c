@@ -39,7 +39,8 @@ struct sim_part *layout_add(struct world *w, int topic, const char *now, const c
 	pt->isr = replicas_mask(&pt->replicas);
 	EACH_BROKER (w, id)
 		if (pt->isr & BIT(id))
-			pt->logs[id] = (struct sim_log){ .dir = dirs[id] ? dirs[id] : 1, .bytes = pt->bytes };
+			pt->logs[id] = (struct sim_log){ .dir = dirs[id] ? dirs[id] : 1,
+				.bytes = pt->bytes };
 	trace(w, "%s has %d MB on %s; plan: %s", pt->name, mb, now, then ? then : "none");
 	return pt;
 }
@@ -61,8 +62,10 @@ static struct process *add_run(struct world *w, int64_t throttle_mb, int64_t par
 
 	*size = (struct dir_size){ BROKER_NONE, NULL, w->volume };
 	pr->settings.parallel = (uint32_t)parallel;
-	pr->settings.plan = (struct plan_settings){ .sizes = size, .n_sizes = w->version < KAFKA_VERSION(3, 3),
-		.throttle = throttle_mb * MB, .dir_throttle = throttle_mb * MB };
+	pr->settings.plan = (struct plan_settings){ .sizes = size,
+		.n_sizes = w->version < KAFKA_VERSION(3, 3),
+		.throttle = throttle_mb * MB,
+		.dir_throttle = throttle_mb * MB };
 	trace(w, "run %d: %d MB/s, %d at once", pr->number, (int)throttle_mb, (int)parallel);
 	return pr;
 }
@@ -117,9 +120,11 @@ void wide_drain(struct world *w)
 	add_run(w, 10, RUN_PARALLEL);
 	for (int i = 0; i < 70; i++) {
 		int other = 2 + i % 7, target = 2 + (i + 1 + i / 7 % 6) % 7;
-		const char *now = i % 8 ? arena_printf(w->ar, "%d,1", other) : arena_printf(w->ar, "1,%d", other);
+		const char *now = i % 8 ? arena_printf(w->ar, "%d,1", other)
+					: arena_printf(w->ar, "1,%d", other);
 
-		layout_add(w, i % 2, now, arena_printf(w->ar, "%d,%d", other, target), (int)draw(w, 50, 150));
+		layout_add(w, i % 2, now, arena_printf(w->ar, "%d,%d", other, target),
+			(int)draw(w, 50, 150));
 	}
 }
 
@@ -135,7 +140,7 @@ void busy_drain(struct world *w)
 void queued_dirs(struct world *w)
 {
 	add_brokers(w, 2, 10000);
-	add_run(w, 2, RUN_PARALLEL);
+	add_run(w, 2, 3);
 	for (int i = 0; i < 4; i++)
 		layout_add(w, ORDERS, "1,2", "1/2,2", 60);
 }
@@ -162,7 +167,8 @@ static void add_random_run(struct world *w)
 
 	pr->starts_at = pr->number == 1 ? 0 : draw(w, 2, 40) * SECOND;
 	for (int64_t n = draw(w, 1, 6); n > 0; n--) {
-		int topic = (int)draw(w, ORDERS, USERS), mb = draw(w, 0, 5) ? (int)draw(w, 1, 50) : 0;
+		int topic = (int)draw(w, ORDERS, USERS),
+		    mb = draw(w, 0, 5) ? (int)draw(w, 1, 50) : 0;
 		const char *now = random_replicas(w), *then = random_replicas(w);
 		struct sim_part *pt = layout_add(w, topic, now, then, mb);
 

@@ -8,14 +8,18 @@
 enum { FAULT_MS = 40000, FAILURES_SHOWN = 100 };
 
 static const char *const moment_names[MOMENTS] = { "start", "rate", "list", "dir request",
-	"submission", "accepted", "copying", "in sync", "dir accepted", "dir copying", "election", "restore" };
+	"submission", "accepted", "copying", "in sync", "dir accepted", "dir copying", "election",
+	"restore" };
 
 /* A variant is a moment and a seed. The seed also chooses the Kafka version. */
 static bool run_variant(int number, int variant, bool is_traced)
 {
 	const struct scenario *sc = &scenarios[number - 1];
 	struct world *w = world_new((uint64_t)(number + variant + variant / MOMENTS), is_traced);
-	struct action ac = { .fn = sc->fault, .moment = (enum moment)(variant % MOMENTS), .duration = FAULT_MS, .pt = w->parts };
+	struct action ac = { .fn = sc->fault,
+		.moment = (enum moment)(variant % MOMENTS),
+		.duration = FAULT_MS,
+		.pt = w->parts };
 	bool is_ok;
 
 	w->defect = sc->defect;
@@ -30,8 +34,8 @@ static bool run_variant(int number, int variant, bool is_traced)
 		sc->check(w);
 	is_ok = sc->failure ? w->failure && str_starts(w->failure, sc->failure) : !w->failure;
 	if (!is_ok)
-		printf("# simruns scenario %d %d (%s): %s\n", number, variant, moment_names[ac.moment],
-			w->failure ? w->failure : "no check failed");
+		printf("# simruns scenario %d %d (%s): %s\n", number, variant,
+			moment_names[ac.moment], w->failure ? w->failure : "no check failed");
 	world_free(&w);
 	return is_ok;
 }
@@ -82,7 +86,8 @@ static _Noreturn void usage(void)
 	fputs("usage: simruns scenarios ROUNDS         run each scenario at each moment\n"
 	      "       simruns scenario NUMBER VARIANT  trace one of these runs\n"
 	      "       simruns seeds COUNT FIRST        run random simulations\n"
-	      "       simruns seed SEED                trace one of them\n", stderr);
+	      "       simruns seed SEED                trace one of them\n",
+		stderr);
 	exit(2);
 }
 
@@ -103,7 +108,8 @@ int main(int argc, char **argv)
 	if (argc == 3 && str_same(argv[1], "scenarios"))
 		return !run_scenarios(number_of(argv[2], 1, MOST));
 	if (argc == 4 && str_same(argv[1], "scenario"))
-		return !run_variant(number_of(argv[2], 1, (int64_t)n_scenarios), number_of(argv[3], 0, MOST), true);
+		return !run_variant(number_of(argv[2], 1, (int64_t)n_scenarios),
+			number_of(argv[3], 0, MOST), true);
 	if (argc == 4 && str_same(argv[1], "seeds"))
 		return !run_seeds(number_of(argv[2], 1, MOST), number_of(argv[3], 0, MOST), false);
 	if (argc == 3 && str_same(argv[1], "seed"))

@@ -20,16 +20,20 @@ static struct run_facts facts_of(struct process *pr)
 {
 	struct process *other = other_of(pr);
 
-	return (struct run_facts){ .cl = model_cluster(pr->md), .growth = pr->growth,
+	return (struct run_facts){ .cl = model_cluster(pr->md),
+		.growth = pr->growth,
 		.others = (const struct run *const *)&other->saved,
-		.n_others = other->saved && !other->saved->ended_at.ms, .now = world_wall(pr->w) };
+		.n_others = other->saved && !other->saved->ended_at.ms,
+		.now = world_wall(pr->w) };
 }
 
 static struct command_facts gate_facts(void *ctx)
 {
 	struct process *pr = ctx;
 
-	return (struct command_facts){ .cl = model_cluster(pr->md), .po = &pr->policy, .now = world_wall(pr->w) };
+	return (struct command_facts){
+		.cl = model_cluster(pr->md), .po = &pr->policy, .now = world_wall(pr->w)
+	};
 }
 
 static bool write_journal(void *ctx, const struct record *re, struct err *err)
@@ -52,7 +56,9 @@ static const struct intents *read_journal(void *ctx, struct err *err)
 
 static void launch(struct process *pr)
 {
-	static const struct record_who who = { .login = "oncall", .host = "ops1", .version = "test" };
+	static const struct record_who who = {
+		.login = "oncall", .host = "ops1", .version = "test"
+	};
 
 	trace(pr->w, "run %d: kafops starts", pr->number);
 	pr->md = model_new();
@@ -60,8 +66,13 @@ static void launch(struct process *pr)
 	policy_init(&pr->policy);
 	pr->policy.operate = true;
 	pr->port = (struct port_write){ .ctx = pr, .send = request_send };
-	pr->gate = gate_new(&(struct gate_options){ .ctx = pr, .facts = gate_facts, .write = write_journal,
-		.index = read_journal, .port = &pr->port, .who = &who, .seed = pr->w->random });
+	pr->gate = gate_new(&(struct gate_options){ .ctx = pr,
+		.facts = gate_facts,
+		.write = write_journal,
+		.index = read_journal,
+		.port = &pr->port,
+		.who = &who,
+		.seed = pr->w->random });
 }
 
 void process_kill(struct process *pr, int64_t downtime)
@@ -94,7 +105,8 @@ static void trace_changes(struct process *pr)
 	for (size_t i = 0; i < run->n_parts; i++)
 		if (run->parts[i].state != pr->saved->parts[i].state)
 			trace(pr->w, "run %d: %s:%d is %s", pr->number, run->parts[i].target.topic,
-				run->parts[i].target.partition, part_state_name(run->parts[i].state));
+				run->parts[i].target.partition,
+				part_state_name(run->parts[i].state));
 }
 
 static bool save(struct process *pr)
@@ -130,8 +142,12 @@ static struct plan *plan_of(struct process *pr)
 			continue;
 		for (size_t i = 0; i < pt->target.n; i++)
 			dirs[i] = dir_paths[pt->target_dirs[pt->target.v[i]]];
-		plan_set(plan, &(struct plan_entry){ .topic = pt->topic->name, .partition = pt->id,
-			.replicas = pt->target.v, .n_replicas = (uint16_t)pt->target.n, .dirs = dirs });
+		plan_set(plan,
+			&(struct plan_entry){ .topic = pt->topic->name,
+				.partition = pt->id,
+				.replicas = pt->target.v,
+				.n_replicas = (uint16_t)pt->target.n,
+				.dirs = dirs });
 	}
 	return plan;
 }
@@ -139,7 +155,9 @@ static struct plan *plan_of(struct process *pr)
 /* NULL while the check finds an error. */
 static struct run *new_run(struct process *pr)
 {
-	struct plan_facts fa = { .cl = model_cluster(pr->md), .settings = pr->settings.plan, .growth = pr->growth };
+	struct plan_facts fa = {
+		.cl = model_cluster(pr->md), .settings = pr->settings.plan, .growth = pr->growth
+	};
 	struct run_settings settings = pr->settings;
 	struct plan *plan = plan_of(pr);
 	struct plan_check *check = plan_check_new(plan, &fa);

@@ -32,7 +32,8 @@ static const struct wire_change *const codecs[] = {
 static struct sim_part *part_of(struct world *w, const struct command_item *it)
 {
 	EACH_PART (w, pt)
-		if (str_same(pt->topic->name, it->topic) && (pt->id == it->partition || it->partition == PARTITION_NONE))
+		if (str_same(pt->topic->name, it->topic) &&
+			(pt->id == it->partition || it->partition == PARTITION_NONE))
 			return pt;
 	return NULL;
 }
@@ -75,8 +76,6 @@ static int16_t reassign(struct world *w, const struct command_item *it)
 
 	for (size_t i = 0; i < target.n; i++)
 		target.v[i] = it->target.v[i];
-	if (w->defect == LOSES_ORDER && replicas_same(&target, &pt->original))
-		return 0;
 	error = controller_reassign(w, pt, target);
 	if (!error)
 		check_submission(w, pt, &target);
@@ -111,7 +110,8 @@ static void arrive(struct world *w, struct flight *fl)
 		const struct command_item *it = &fl->rq.items[i];
 
 		fl->results.v[fl->results.n++] = (struct wire_result){ .name = it->topic,
-			.partition = it->partition, .error = execute_item(w, fl, it) };
+			.partition = it->partition,
+			.error = execute_item(w, fl, it) };
 	}
 }
 
@@ -120,14 +120,17 @@ static void answer(struct world *w, const struct flight *fl)
 	struct outcome *oc;
 
 	if (!fl->broker)
-		oc = kafka_outcome_of_all(&fl->rq, OUTCOME_REFUSED, "nothing was sent: no connection");
+		oc = kafka_outcome_of_all(
+			&fl->rq, OUTCOME_REFUSED, "nothing was sent: no connection");
 	else if (!fl->results.n || fl->fate == ANSWER_LOST || w->now < fl->pr->cut_until)
 		oc = kafka_outcome_of_all(&fl->rq, OUTCOME_UNKNOWN, "sent, no answer");
 	else
-		oc = kafka_outcome_answered(codecs[fl->rq.api], &fl->rq, fl->broker, 1, &fl->results);
+		oc = kafka_outcome_answered(
+			codecs[fl->rq.api], &fl->rq, fl->broker, 1, &fl->results);
 	for (size_t i = 0; i < oc->n; i++)
 		if (oc->items[i].code != OUTCOME_DONE) {
-			trace(w, "run %d: answer for %s: %s", fl->pr->number, oc->items[i].name, oc->items[i].text);
+			trace(w, "run %d: answer for %s: %s", fl->pr->number, oc->items[i].name,
+				oc->items[i].text);
 			fl->pr->impaired_at = w->now;
 		}
 	if (!gate_outcome(fl->pr->gate, oc))
@@ -167,7 +170,8 @@ void request_doom(struct process *pr, enum fate fate)
 	for (size_t i = 0; i < pr->w->n_flights; i++) {
 		struct flight *fl = &pr->w->flights[i];
 
-		if (fl->pr == pr && !fl->is_abandoned && (!fl->has_arrived || fate >= ANSWER_LATE)) {
+		if (fl->pr == pr && !fl->is_abandoned &&
+			(!fl->has_arrived || fate >= ANSWER_LATE)) {
 			fl->fate = fate;
 			return;
 		}
@@ -183,7 +187,9 @@ void requests_abandon(struct process *pr)
 
 static struct command_item copy_item(struct arena *ar, const struct command_item *it)
 {
-	struct command_item copy = { .partition = it->partition, .broker = it->broker, .setting = it->setting };
+	struct command_item copy = {
+		.partition = it->partition, .broker = it->broker, .setting = it->setting
+	};
 
 	copy.name = arena_strdup(ar, it->name);
 	copy.topic = arena_strdup(ar, it->topic);
@@ -216,8 +222,9 @@ bool request_send(void *process, const struct request *rq, struct err *err)
 		fl.broker = 0;
 	for (size_t i = 0; i < rq->n; i++) {
 		items[i] = copy_item(w->ar, &rq->items[i]);
-		trace(w, "run %d: SENDS %s %s = %s", pr->number, gate_change(pr->gate)->cm->ops->name,
-			items[i].name, items[i].after ? items[i].after : "null");
+		trace(w, "run %d: SENDS %s %s = %s", pr->number,
+			gate_change(pr->gate)->cm->ops->name, items[i].name,
+			items[i].after ? items[i].after : "null");
 		check_sent(pr, rq, &items[i]);
 		world_reach(w, pr, moment_of(rq, &items[i]));
 	}

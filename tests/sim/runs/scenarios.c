@@ -16,7 +16,8 @@ enum {
 static void uses_throttle(struct world *w)
 {
 	const struct process *pr = w->processes;
-	int64_t allowed = pr->settings.plan.throttle * (pr->last_copy_at - w->reached_at[AT_START]) / SECOND;
+	int64_t allowed =
+		pr->settings.plan.throttle * (pr->last_copy_at - w->reached_at[AT_START]) / SECOND;
 	int64_t most = 0;
 	int percent;
 
@@ -30,7 +31,8 @@ static void uses_throttle(struct world *w)
 
 static void is_cancelled(struct world *w)
 {
-	if (!replicas_same(&w->parts->replicas, &w->parts->original) || w->processes->saved->parts->state != PART_CANCELLED)
+	if (!replicas_same(&w->parts->replicas, &w->parts->original) ||
+		w->processes->saved->parts->state != PART_CANCELLED)
 		fail(w, "result: %s isn't cancelled", w->parts->name);
 }
 
@@ -44,7 +46,8 @@ static void keeps_foreign_target(struct world *w)
 {
 	struct replicas target = replicas_among(&w->parts->replicas, ~w->parts->removing);
 
-	if (!replicas_same(&target, &w->parts->foreign_target) || w->processes->saved->parts->state == PART_DONE)
+	if (!replicas_same(&target, &w->parts->foreign_target) ||
+		w->processes->saved->parts->state == PART_DONE)
 		fail(w, "foreign: the run has ignored the change of %s", w->parts->name);
 }
 
@@ -66,9 +69,21 @@ static void reports_new_partition(struct world *w)
 	expect_goal_result(w, "1 new partition");
 }
 
-#define DRAIN(text, ...) { .claim = text, .layout = small_drain, .fault = __VA_ARGS__ }
+static void swaps_followers(struct world *w, const struct action *ac)
+{
+	ac->pt->replicas.v[1] = ac->pt->target.v[2];
+	ac->pt->replicas.v[2] = ac->pt->target.v[1];
+}
+
+#define DRAIN(text, ...) \
+	{ \
+		.claim = text, .layout = small_drain, .fault = __VA_ARGS__ \
+	}
 #define FINDS(text, layout_, defect_, ...) \
-	{ .claim = "self-test: " text " is found", .layout = layout_, .moments = BIT(AT_COPYING), .defect = defect_, .failure = __VA_ARGS__ }
+	{ \
+		.claim = "self-test: " text " is found", .layout = layout_, \
+		.moments = BIT(AT_COPYING), .defect = defect_, .failure = __VA_ARGS__ \
+	}
 
 const struct scenario scenarios[] = {
 	DRAIN("a drain ends as planned", NULL, .check = reports_empty, .moments = ONCE),
@@ -82,10 +97,13 @@ const struct scenario scenarios[] = {
 	DRAIN("a log-dir move ends after its target fails", future_dir_fails),
 	DRAIN("the run finishes next to another tool's move", other_starts_move),
 	DRAIN("the run ends after another tool changes a move", other_changes_move),
-	DRAIN("another tool's change stays", other_changes_move, .check = keeps_foreign_target, .moments = MOVING),
-	DRAIN("another tool's cancel stays, in the original order", other_cancels_move, .check = is_cancelled, .moments = MOVING),
+	DRAIN("another tool's change stays", other_changes_move, .check = keeps_foreign_target,
+		.moments = MOVING),
+	DRAIN("another tool's cancel stays, in the original order", other_cancels_move,
+		.check = is_cancelled, .moments = MOVING),
 	DRAIN("removed throttles are set again", other_wipes_throttles),
-	DRAIN("a new topic on the drained broker is reported", topic_is_created, .check = reports_new_partition, .moments = UNTIL_COPIED),
+	DRAIN("a new topic on the drained broker is reported", topic_is_created,
+		.check = reports_new_partition, .moments = UNTIL_COPIED),
 	DRAIN("the run ends after a topic is deleted", topic_is_deleted),
 	DRAIN("a killed run resumes later", process_is_killed),
 	DRAIN("a killed run resumes at once", process_restarts),
@@ -104,28 +122,37 @@ const struct scenario scenarios[] = {
 	DRAIN("a paused run survives a kill", operator_pauses, process_restarts),
 	DRAIN("a stopped run resumes", operator_stops),
 	DRAIN("a cancelled run leaves nothing behind", operator_cancels_all),
-	DRAIN("a cancel restores the order", operator_cancels_one, .check = is_cancelled, .moments = UNTIL_COPIED),
+	DRAIN("a cancel restores the order", operator_cancels_one, .check = is_cancelled,
+		.moments = UNTIL_COPIED),
 	DRAIN("a cancel survives a kill", operator_cancels_all, process_is_killed),
-	DRAIN("a cancel works with a dead original", source_dies, operator_cancels_all, is_cancelled, MOVING),
-	DRAIN("a cancel without a live original loses nothing", originals_die, operator_cancels_all),
-	DRAIN("a cancelled log-dir move stays in its dir", operator_cancels_one, .check = keeps_dir, .moments = DIR_MOVING),
-	{ "a log-dir move that stalls at 0 bytes is restarted", queued_dirs, epoch_rises, .moments = DIR_MOVING },
+	DRAIN("a cancel works with a dead original", source_dies, operator_cancels_all,
+		is_cancelled, MOVING),
+	DRAIN("a cancel without a live original loses nothing", originals_die,
+		operator_cancels_all),
+	DRAIN("a cancelled log-dir move stays in its dir", operator_cancels_one, .check = keeps_dir,
+		.moments = DIR_MOVING),
+	{ "a log-dir move that stalls at 0 bytes is restarted", queued_dirs, epoch_rises,
+		.moments = DIR_MOVING },
 	{ "a copy stops before its disk is full", large_copy, disk_fills, .moments = UNTIL_COPIED },
 	{ "two runs share their throttles", two_runs, .moments = UNTIL_COPIED },
-	{ "two runs restore their throttles after a kill", two_runs, process_is_killed, .moments = BIT(AT_RESTORE) - 1 },
-	{ "a drain with many leaders uses 80 % of the throttle", wide_drain, .check = uses_throttle, .moments = ONCE },
-	{ "writes to finished partitions don't slow the run", busy_drain, .check = uses_throttle, .moments = ONCE },
+	{ "two runs restore their throttles after a kill", two_runs, process_is_killed,
+		.moments = BIT(AT_RESTORE) - 1 },
+	{ "a drain with many leaders uses 80 % of the throttle", wide_drain, .check = uses_throttle,
+		.moments = ONCE },
+	{ "writes to finished partitions don't slow the run", busy_drain, .check = uses_throttle,
+		.moments = ONCE },
 
 	FINDS("a request before the save", small_drain, SAVES_ONCE, "saved"),
 	FINDS("a request before the journal", small_drain, SKIPS_JOURNAL, "journal"),
 	FINDS("a repeated request", small_drain, SENDS_TWICE, "twice"),
-	FINDS("one move too many", small_drain, IGNORES_PARALLEL, "parallel"),
+	FINDS("one move too many", queued_dirs, IGNORES_PARALLEL, "parallel"),
 	FINDS("an unthrottled copy", small_drain, IGNORES_LISTS, "unthrottled"),
 	FINDS("a copy that is too fast", small_drain, DOUBLES_RATE, "rate"),
 	FINDS("a copy that is too slow", large_copy, HALVES_RATE, "speed", .check = uses_throttle),
 	FINDS("a full disk", large_copy, HIDES_FULL_DISK, "disk", .fault = disk_fills),
 	FINDS("an endless run", large_copy, NEVER_COMPLETES, "ends"),
 	FINDS("a leftover throttle", small_drain, LEAVES_RATE, "restored"),
-	FINDS("a lost order", small_drain, LOSES_ORDER, "result", .fault = operator_cancels_all),
+	DRAIN("self-test: a wrong order is found", swaps_followers, .moments = BIT(AT_RESTORE),
+		.failure = "result"),
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -162,8 +162,7 @@ enum defect {
 	HALVES_RATE,
 	HIDES_FULL_DISK,
 	NEVER_COMPLETES,
-	LEAVES_RATE,
-	LOSES_ORDER
+	LEAVES_RATE
 };
 
 struct world {

@@ -66,14 +66,17 @@ void publish_broker(struct world *w, int32_t id)
 			live = arena_printf(w->ar, "%s%d ", live, other);
 	}
 	put(w, "/brokers/ids", live);
-	put(w, arena_printf(w->ar, "/brokers/ids/%d", id), w->brokers[id].is_registered ? data : NULL);
+	put(w, arena_printf(w->ar, "/brokers/ids/%d", id),
+		w->brokers[id].is_registered ? data : NULL);
 	put(w, "/config/brokers", all);
-	put(w, arena_printf(w->ar, "/config/brokers/%d", id), config_json(w, w->brokers[id].config));
+	put(w, arena_printf(w->ar, "/config/brokers/%d", id),
+		config_json(w, w->brokers[id].config));
 }
 
 static const char *assignment_json(struct world *w, const struct sim_topic *tp)
 {
-	static const char *const fields[] = { "partitions", "adding_replicas", "removing_replicas" };
+	static const char *const fields[] = { "partitions", "adding_replicas",
+		"removing_replicas" };
 	struct strbuf out;
 
 	strbuf_init(&out);
@@ -88,7 +91,8 @@ static const char *assignment_json(struct world *w, const struct sim_topic *tp)
 
 			if (pt->topic != tp || !list.n)
 				continue;
-			strbuf_printf(&out, "%s\"%d\":[%s]", comma, pt->id, ids_text(list.v, list.n, w->ar));
+			strbuf_printf(&out, "%s\"%d\":[%s]", comma, pt->id,
+				ids_text(list.v, list.n, w->ar));
 			comma = ",";
 		}
 		strbuf_putc(&out, '}');
@@ -108,9 +112,11 @@ void publish_topic(struct world *w, const struct sim_topic *tp)
 			markers = arena_printf(w->ar, "%s%s ", markers, w->topics[t].name);
 	}
 	put(w, "/brokers/topics", names);
-	put(w, arena_printf(w->ar, "/brokers/topics/%s", tp->name), tp->n_parts ? assignment_json(w, tp) : NULL);
+	put(w, arena_printf(w->ar, "/brokers/topics/%s", tp->name),
+		tp->n_parts ? assignment_json(w, tp) : NULL);
 	put(w, "/config/topics", names);
-	put(w, arena_printf(w->ar, "/config/topics/%s", tp->name), tp->n_parts ? config_json(w, tp->config) : NULL);
+	put(w, arena_printf(w->ar, "/config/topics/%s", tp->name),
+		tp->n_parts ? config_json(w, tp->config) : NULL);
 	put(w, "/admin/delete_topics", markers);
 }
 
@@ -123,9 +129,13 @@ void publish_state(struct world *w, const struct sim_part *pt)
 		if (pt->isr & BIT(id))
 			isr.v[isr.n++] = id;
 	data = arena_printf(w->ar,
-		"{\"controller_epoch\":%d,\"leader\":%d,\"version\":1,\"leader_epoch\":%d,\"isr\":[%s]}",
-		w->controller_epoch, pt->leader ? pt->leader : BROKER_NONE, pt->epoch, ids_text(isr.v, isr.n, w->ar));
-	put(w, arena_printf(w->ar, "/brokers/topics/%s/partitions/%d/state", pt->topic->name, pt->id),
+		"{\"controller_epoch\":%d,\"leader\":%d,\"version\":1,\"leader_epoch\":%d,\"isr\":["
+		"%s]}",
+		w->controller_epoch, pt->leader ? pt->leader : BROKER_NONE, pt->epoch,
+		ids_text(isr.v, isr.n, w->ar));
+	put(w,
+		arena_printf(
+			w->ar, "/brokers/topics/%s/partitions/%d/state", pt->topic->name, pt->id),
 		pt->replicas.n ? data : NULL);
 }
 

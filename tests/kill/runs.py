@@ -1,0 +1,201 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Kills and resumes runs until they end. ZooKeeper, the disks and the brokers' logs judge them.
+
+A resumed run often waits for a request that may still be on its way. So each round after the first
+has several runs at once, which share the brokers' rates.
+"""
+
+import json
+import os
+import random
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+
+from cluster import HOME, Cluster, disks, entry, log_dir, plan_text
+from tap import claim, equal, note, results
+
+KILLAT = os.environ["top_builddir"] + "/tests/tools/killat"
+WORK = HOME.parent / "work"
+RUNS = WORK / "runs"
+BROKERS = (1, 2, 3)
+RUNS_AT_ONCE = 6
+PATIENCE_S = 240
+COMMANDS = ("set-throttles", "move-log-dirs", "reassign-partitions", "elect-leaders")
+PHASES = ("before the run file", "before the first request of a process",
+          *(f"{when} {command}" for command in COMMANDS for when in ("during", "after")),
+          "while restoring the throttles")
+
+
+class Run:
+    """Has its own topic and journal. Each partition changes a broker, a log dir and its leader."""
+
+    def __init__(self, cluster, topic):
+        self.cluster, self.topic = cluster, topic
+        self.random = random.Random(random.random())
+        self.folder = WORK / topic
+        self.folder.mkdir(parents=True)
+        self.journal = self.folder / "kafops/journal"
+        self.kills = []
+        self.n_copying = 0
+        orders = [self.random.sample(BROKERS, 3) for _ in range(3)]
+        foreign_list = ["--config", f"follower.replication.throttled.replicas=0:{orders[0][1]}"]
+        cluster.create(topic, [order[:2] for order in orders],
+                       *self.random.choice([[], foreign_list]))
+        self.plan = [self.plan_partition(p, *order) for p, order in enumerate(orders)]
+        (self.folder / "plan.json").write_text(plan_text(*self.plan))
+
+    def plan_partition(self, partition, stays, _leaves, joins):
+        self.cluster.must("produce", self.topic, partition, 300)
+        present = disks()[f"{self.topic}-{partition}", stays][0]
+        dirs = [log_dir(joins, self.random.choice((1, 2))),
+                log_dir(stays, 2 if present.endswith("1") else 1)]
+        return entry(self.topic, [joins, stays], partition, log_dirs=dirs)
+
+    def saved(self):
+        runs = [json.loads(path.read_text()) for path in RUNS.glob("*.json")]
+        return next((run for run in runs if run["partitions"][0]["topic"] == self.topic), None)
+
+    def records(self):
+        lines = self.journal.read_text().splitlines() if self.journal.exists() else []
+        return [json.loads(line) for line in lines if line.endswith("}")]
+
+    def command(self, saved):
+        start = ["--reassignment-json-file", self.folder / "plan.json", "--additional",
+                 "--expect-partitions", len(self.plan), "--parallel", 2,
+                 "--throttle", self.random.randrange(800_000, 1_200_000),
+                 "--replica-alter-log-dirs-throttle", self.random.randrange(800_000, 1_200_000)]
+        return [os.environ["KAFOPS"], "reassign", "--zookeeper", self.cluster.zookeeper,
+                "--operate", "--execute", "--runs-dir", RUNS,
+                *(["--resume", saved["id"]] if saved else start)]
+
+    def moment(self, saved):
+        """A request is short, so most kills come 0.1 to 300 ms after a line of the journal."""
+        if self.random.random() < (0.15 if saved else 0.5):
+            return [int(10 ** self.random.uniform(4, 6.5))]
+        return [int(10 ** self.random.uniform(2, 5.5)), self.journal, "\n",
+                self.random.randint(1, 4)]
+
+    def note_kill(self, records):
+        saved = self.saved()
+        states = {part["state"] for part in saved["partitions"]} if saved else set()
+        self.n_copying += "copying" in states
+        if not saved or not records:
+            self.kills.append(PHASES[bool(saved)])
+        elif states == {"done"}:
+            self.kills.append(PHASES[-1])
+        else:
+            when = "during" if records[-1]["phase"] == "intent" else "after"
+            self.kills.append(f"{when} {records[-1]['command']}")
+
+    def drive(self):
+        report, output = self.folder / "report", self.folder / "output"
+        deadline = time.monotonic() + 2 * PATIENCE_S
+        while not ((saved := self.saved()) and saved["ended_at"]):
+            assert time.monotonic() < deadline, f"{self.topic} doesn't end"
+            n_records = len(self.records())
+            words = [KILLAT, report, *self.moment(saved), "--", *self.command(saved),
+                     "--for", f"{PATIENCE_S}s"]
+            with output.open("a") as out:
+                subprocess.run(list(map(str, words)), stdout=out, stderr=out, check=False,
+                               stdin=subprocess.DEVNULL,
+                               env={**os.environ, "XDG_STATE_HOME": str(self.folder)})
+            if report.read_text().startswith("killed"):
+                self.note_kill(self.records()[n_records:])
+            else:
+                assert report.read_text().startswith("ended 0"), output.read_text()[-1000:]
+
+
+def configs(cluster):
+    paths = [f"brokers/{b}" for b in BROKERS] + [f"topics/{t}" for t in cluster.topics]
+    return {path: (cluster.znode(f"/config/{path}") or {"config": {}})["config"] for path in paths}
+
+
+def logged_work():
+    """Counts, for each TOPIC-PARTITION, the reassignment requests and the future replicas."""
+    requests, futures = Counter(), Counter()
+    for log in HOME.glob("broker-*/broker.log"):
+        for line in log.read_text().splitlines():
+            if '"ALTER_PARTITION_REASSIGNMENTS"' in line:
+                request = json.JSONDecoder().raw_decode(line, line.index("{"))[0]["request"]
+                requests.update(f"{topic['name']}-{part['partitionIndex']}"
+                                for topic in request["topics"] for part in topic["partitions"])
+            futures.update(re.findall(r"Created log for partition (\S+) in \S+-future", line))
+    return requests, futures
+
+
+def check_placement(cluster, part):
+    topic, partition, replicas = part["topic"], part["partition"], part["replicas"]
+    name = f"{topic}-{partition}"
+    assert cluster.has_moved(topic, replicas, partition), name
+    equal((name, cluster.state(topic, partition)["leader"]), (name, replicas[0]))
+    equal({key: path for key, (path, _) in disks().items() if key[0].split(".")[0] == name},
+          {(name, broker): path for broker, path in zip(replicas, part["log_dirs"])})
+
+
+def run_round(cluster, number):
+    runs = [Run(cluster, f"round{number}-run{i}") for i in range(RUNS_AT_ONCE if number > 1 else 1)]
+    parts = [part for run in runs for part in run.plan]
+    once = {f"{part['topic']}-{part['partition']}": 1 for part in parts}
+    before = configs(cluster)
+    with claim(f"round {number}: every killed run resumes and ends"):
+        with ThreadPoolExecutor(len(runs)) as pool:
+            list(pool.map(Run.drive, runs))
+        equal({part["state"] for run in runs for part in run.saved()["partitions"]}, {"done"})
+    with claim(f"round {number}: replicas, order, leaders and log dirs are as planned"):
+        for part in parts:
+            check_placement(cluster, part)
+    with claim(f"round {number}: the throttles are as before"):
+        equal(configs(cluster), before)
+    requests, futures = logged_work()
+    with claim(f"round {number}: the brokers logged one reassignment request per partition"):
+        equal({name: requests[name] for name in once}, once)
+    with claim(f"round {number}: the brokers started each log-dir move once"):
+        equal({name: futures[name] for name in once}, once)
+    return runs
+
+
+def summarize(runs, count):
+    kills = Counter(phase for run in runs for phase in run.kills)
+    total = sum(kills.values())
+    for phase in PHASES:
+        note(f"{kills[phase]:4} {phase}")
+    note(f"{total:4} kills of {len(runs)} runs; "
+         f"{sum(run.n_copying for run in runs)} while a partition was copying")
+    if count >= 200:
+        with claim("the kills hit every phase"):
+            equal([phase for phase in PHASES if not kills[phase]], [])
+
+
+def keep_files(folder):
+    shutil.copytree(WORK, folder, dirs_exist_ok=True)
+    for log in HOME.glob("broker-*/broker.log"):
+        shutil.copy(log, f"{folder}/{log.parent.name}.log")
+
+
+def main(version, seed, count):
+    random.seed(seed)
+    started, runs, number = time.monotonic(), [], 0
+    with Cluster(version, "-" * len(BROKERS)) as cluster:
+        for broker in BROKERS:
+            cluster.configure("broker-loggers", broker, "kafka.request.logger=DEBUG")
+        cluster.configure("brokers", 1, "follower.replication.throttled.rate=77000000")
+        cluster.configure("brokers", 2, "leader.replication.throttled.rate=88000000")
+        while all(results) and sum(len(run.kills) for run in runs) < count:
+            number += 1
+            runs += run_round(cluster, number)
+        if not all(results) and "KILL_KEEP" in os.environ:
+            keep_files(os.environ["KILL_KEEP"])
+    summarize(runs, count)
+    note(f"{time.monotonic() - started:.0f} s, load average {os.getloadavg()[1]:.0f}")
+    print(f"1..{len(results)}")
+
+
+signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
+main(sys.argv[1], sys.argv[2], int(sys.argv[3]))
+sys.exit(not all(results))
