@@ -58,8 +58,9 @@ bool dirs_place(struct driver *dr, struct task *task)
 		struct replica re = replica_of(dr, task, i);
 
 		/* A broker continues an old log of the partition where that log is. */
-		if (!re.wanted || !part_adds(task->part, re.id) || re.logs.current ||
-			re.dt->is_placed || re.dt->attempt.error)
+		if (!re.wanted || !part_adds(task->part, re.id) ||
+			(re.logs.dir && !str_same(re.logs.dir, re.wanted)) || re.dt->is_placed ||
+			re.dt->attempt.error)
 			continue;
 		re.dt->need = DIR_PLACE;
 		is_done = false;

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Fuzzes the reader of run files: what it accepts is JSON, and survives writing and reading. */
+#include "fuzz.h"
+
+#include <assert.h>
+
+#include "base/json.h"
+#include "base/str.h"
+#include "core/run/run.h"
+
+const char *const fuzz_words[] = { "{", "}", "[", "]", ",", ":", "\"", "\\u0000", "null", "-", "0",
+	"2147483648", "\"any\",", "\"from\":[],", "\"rates\":[],", "\"version\":2,", "\xff" };
+const size_t fuzz_n_words = sizeof(fuzz_words) / sizeof(fuzz_words[0]);
+
+static void fuzz_run_file(int which, size_t way, const uint8_t *bytes, size_t n)
+{
+	struct err err = { 0 };
+	struct run *run = run_read((const char *)bytes, n, &err);
+	struct strbuf first, second;
+
+	assert(!run == (err.text[0] != '\0'));
+	if (!run)
+		return;
+	json_t *top = json_read((const char *)bytes, n, NULL);
+	struct plan *inverse = run_inverse(run);
+
+	assert(top && json_array_size(json_object_get(top, "partitions")) == run->n_parts);
+	json_decref(top);
+	plan_free(&inverse);
+	strbuf_init(&first);
+	strbuf_init(&second);
+	run_write(run, &first);
+	run_free(&run);
+	run = run_read(first.s, first.len, NULL);
+	assert(run);
+	run_write(run, &second);
+	assert(str_same(first.s, second.s));
+	strbuf_fini(&first);
+	strbuf_fini(&second);
+	run_free(&run);
+}
+
+const struct fuzz_target fuzz_targets[] = {
+	{ .name = "run-file", .n_ways = 1, .run = fuzz_run_file }
+};
+const size_t fuzz_n_targets = sizeof(fuzz_targets) / sizeof(fuzz_targets[0]);

@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A run's file, rates and checks. tests/sim/runs drives whole runs. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/run/run_check.h"
+#include "core/run/shares.h"
+#include "tests/lib/fixture_plan.h"
+
+static char sample[4096]; /* has every field of version 1; never renew it */
+static struct arena *ar;
+static struct fixture_plan *fp;
+static struct run_facts facts;
+static struct plan *plan;
+static struct run *run;
+static struct shares sh;
+
+static int set_up(void **state)
+{
+	FILE *file = fopen(fixture_case("../fuzz/runs/version-1.json"), "r");
+
+	if (!file)
+		return -1;
+	sample[fread(sample, 1, sizeof(sample) - 1, file)] = '\0';
+	fclose(file);
+	ar = arena_new(0);
+	plan = plan_new();
+	fp = fixture_plan_new(4);
+	fixture_plan_dirs(fp, 2, 0);
+	fixture_plan_topic(fp, "t", "1,2 1/d2,2 1,2", 1000);
+	facts = (struct run_facts){ fixture_plan_apply(fp), .now = { FIXTURE_START } };
+	shares_init(&sh, 10, 1200, false);
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	shares_fini(&sh);
+	run_free(&run);
+	plan_free(&plan);
+	fixture_plan_free(&fp);
+	arena_free(&ar);
+	return 0;
+}
+
+static void the_sample_is_written_as_it_was_read(void **state)
+{
+	struct strbuf out;
+
+	run = run_read(sample, strlen(sample), NULL);
+	assert_non_null(run);
+	assert_int_equal(run->mode, RUN_PAUSED);
+	assert_int_equal(run->by_state[PART_COPYING], 1);
+	assert_string_equal(run->rates[0].before, "90000000");
+	assert_null(run->parts[0].target.dirs[0]);
+	assert_int_equal(run->parts[0].original.replicas[0], 1);
+	strbuf_init(&out);
+	run_write(run, &out);
+	assert_string_equal(strbuf_to_arena(&out, ar), sample);
+}
+
+static void a_file_that_is_cut_anywhere_is_refused(void **state)
+{
+	for (size_t n = 0; n < strlen(sample) - 1; n++)
+		assert_null(run_read(sample, n, NULL));
+}
+
+static void damage_is_named(void **state)
+{
+	static const char *const cases[][3] = {
+		{ "\"version\":1", "\"more\":[],\"version\":2", "A newer kafops" },
+		{ "paused", "pausd", "line 10, column 1. \"mode\" has an invalid value" },
+		{ "\"throttle\"", "\"throtle\"", "\"throtle\" is unknown" },
+		{ "\"host\"", "\"user\"", "\"user\" appears twice" },
+		{ "\"from\":[1],", "", "\"from\" is missing" },
+		{ "[3,2]", "[3,3]", "\"replicas\" has an invalid value" },
+		{ "[3,2]", "[3]", "\"log_dirs\" has the wrong length" },
+		{ "\"partition\":1", "\"partition\":0", "orders:0 is out of order" },
+		{ "drain-1", "../x", "file name" },
+		{ "follower.", "leader.", "\"setting\" has an invalid value" },
+		{ "}]}", "}]}{}", "More text" },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		const char *at = strstr(sample, cases[i][0]);
+		const char *text = arena_printf(ar, "%.*s%s%s", (int)(at - sample), sample,
+			cases[i][1], at + strlen(cases[i][0]));
+		struct err err = { 0 };
+
+		assert_null(run_read(text, strlen(text), &err));
+		if (!strstr(err.text, cases[i][2]))
+			fail_msg("expected %s, got %s", cases[i][2], err.text);
+	}
+}
+
+static void copy(size_t leader, size_t target)
+{
+	shares_add(&sh, (struct share_copy){ leader, target, 0 });
+	shares_divide(&sh);
+}
+
+static bool admits(size_t leader, size_t target, int64_t writes)
+{
+	shares_add(&sh, (struct share_copy){ leader, target, writes });
+	return shares_admit(&sh, sh.n - 1);
+}
+
+static void only_targets_of_one_leader_share_its_rate(void **state)
+{
+	copy(0, 5);
+	copy(0, 6);
+	copy(1, 7);
+	assert_int_equal(sh.brokers[5].rate, 600);
+	assert_int_equal(sh.brokers[7].rate, 1200);
+	assert_int_equal(sh.brokers[0].rate, 0);
+}
+
+static void many_leaders_allow_the_whole_rate_unless_it_is_final(void **state)
+{
+	for (size_t i = 0; i < 9; i++)
+		copy(i / 3, 5 + i % 3);
+	assert_int_equal(sh.brokers[5].rate, 1200);
+	sh.is_final = true;
+	shares_divide(&sh);
+	assert_int_equal(sh.brokers[5].rate, 400);
+}
+
+static void writes_use_at_most_a_quarter_of_a_rate(void **state)
+{
+	assert_true(admits(0, 5, 150));
+	assert_true(admits(0, 5, 150));
+	assert_false(admits(1, 5, 1));
+	assert_false(admits(0, 6, 0)); /* would halve the rate of broker 5 */
+	assert_true(admits(1, 6, 5000));
+	assert_true(admits(2, 7, -1));
+	assert_false(admits(3, 7, -1));
+}
+
+static const struct plan_entry *entry(
+	int32_t partition, int32_t first, int32_t second, const char *dir)
+{
+	plan_set(plan,
+		&(struct plan_entry){ "t", (int32_t[]){ first, second },
+			(const char *[]){ NULL, dir }, .partition = partition, .n_replicas = 2 });
+	return plan_find(plan, "t", partition);
+}
+
+static void make_run(struct run_settings settings)
+{
+	entry(0, 1, 2, "/d1");
+	entry(1, 3, 2, NULL);
+	entry(2, 3, 2, "/d2");
+	plan->goal = "drain-dir 2:/d1";
+	run = run_new(plan, facts.cl, &settings, facts.now);
+}
+
+static void a_run_has_what_changes_and_undoes_what_moved(void **state)
+{
+	make_run((struct run_settings){ 0 });
+	assert_string_equal(run->id, "drain-dir-2-d1-20231114-221320");
+	assert_int_equal(run->n_parts, 2);
+	assert_int_equal(run->parts[1].bytes, 2000);
+	run->parts[0].state = PART_DONE;
+	run->parts[1].state = PART_CANCELLED;
+	plan_free(&plan);
+	plan = run_inverse(run);
+	assert_int_equal(plan->n, 1);
+	assert_string_equal(ids_text(plan->v[0].replicas, 2, ar), "1,2");
+	assert_string_equal(plan->v[0].dirs[0], "/d2");
+	assert_null(plan->v[0].dirs[1]);
+}
+
+static void a_full_transcript_keeps_its_beginning_and_end(void **state)
+{
+	make_run((struct run_settings){ 0 });
+	for (int i = 0; i < 2000; i++)
+		run_note(run, facts.now, SEVERITY_INFO, "%d", i);
+	assert_int_equal(run->n_notes, RUN_NOTES_MAX);
+	assert_string_equal(run->notes[0].text, "0");
+	assert_string_equal(run->notes[RUN_NOTES_MAX - 1].text, "1999");
+}
+
+/* t:0 from 1,2 to 4,2. */
+static void start_foreign_move(void)
+{
+	*fixture_plan_partition(fp, "t", 0) = (struct fixture_partition){
+		.replicas = { 4, 2, 1 }, .n_replicas = 3, .adding = 1, .removing = 4
+	};
+	fixture_plan_apply(fp);
+}
+
+/* Takes the plan. An error has a "!". */
+static const char *kinds(struct plan *found)
+{
+	const char *text = "";
+
+	for (size_t i = 0; i < found->n_findings; i++)
+		text = arena_printf(ar, "%s%s%s%s", text, i ? " " : "", found->findings[i].kind,
+			found->findings[i].severity == SEVERITY_ERROR ? "!" : "");
+	plan_free(&found);
+	return text;
+}
+
+static const char *start_kinds(bool is_additional)
+{
+	struct plan *found = plan_new();
+
+	run_check_start(found, run, &facts, is_additional);
+	return kinds(found);
+}
+
+static void the_check_before_a_start_names_each_obstacle(void **state)
+{
+	make_run((struct run_settings){ .no_wait = true, .parallel = 2 });
+	assert_string_equal(start_kinds(false), "");
+	start_foreign_move();
+	assert_string_equal(start_kinds(false), "other-moves!");
+	fixture_plan_broker(fp, 2)->version = "2.3";
+	fixture_plan_apply(fp);
+	run->settings.parallel = 1;
+	facts.others = (const struct run *[]){ run };
+	facts.n_others = 1;
+	assert_string_equal(start_kinds(true), "old-kafka! other-run! other-moves no-wait!");
+	fixture_new_epoch(fp->fx);
+	assert_true(str_starts(start_kinds(true), "no-zookeeper!"));
+}
+
+static void a_cancel_is_refused_only_without_a_live_original(void **state)
+{
+	start_foreign_move();
+	assert_string_equal(kinds(run_check_cancel(NULL, &facts)), "order-unknown");
+	fixture_plan_broker(fp, 4)->version = "2.8";
+	fixture_plan_broker(fp, 1)->is_down = true;
+	fixture_plan_apply(fp);
+	assert_string_equal(
+		kinds(run_check_cancel(NULL, &facts)), "dead-original order-unknown data-stays");
+	fixture_plan_broker(fp, 2)->is_down = true;
+	fixture_plan_apply(fp);
+	assert_true(str_starts(kinds(run_check_cancel(NULL, &facts)), "no-original!"));
+}
+
+static void the_comparison_sees_order_dirs_and_moves(void **state)
+{
+	fixture_plan_partition(fp, "t", 2)->future = 2;
+	start_foreign_move();
+	assert_int_equal(run_compare(entry(0, 4, 2, NULL), facts.cl, ar).state, PART_COPYING);
+	assert_int_equal(run_compare(entry(0, 3, 2, NULL), facts.cl, ar).state, PART_FAILED);
+	assert_int_equal(run_compare(entry(1, 1, 2, "/d1"), facts.cl, ar).state, PART_DONE);
+	assert_int_equal(run_compare(entry(1, 1, 2, "/d2"), facts.cl, ar).state, PART_FAILED);
+	assert_int_equal(run_compare(entry(1, 2, 1, NULL), facts.cl, ar).state, PART_FAILED);
+	assert_int_equal(run_compare(entry(2, 1, 2, "/d2"), facts.cl, ar).state, PART_COPYING);
+	assert_int_equal(run_compare(entry(9, 1, 2, NULL), facts.cl, ar).state, PART_FAILED);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(the_sample_is_written_as_it_was_read),
+		TEST(a_file_that_is_cut_anywhere_is_refused),
+		TEST(damage_is_named),
+		TEST(only_targets_of_one_leader_share_its_rate),
+		TEST(many_leaders_allow_the_whole_rate_unless_it_is_final),
+		TEST(writes_use_at_most_a_quarter_of_a_rate),
+		TEST(a_run_has_what_changes_and_undoes_what_moved),
+		TEST(a_full_transcript_keeps_its_beginning_and_end),
+		TEST(the_check_before_a_start_names_each_obstacle),
+		TEST(a_cancel_is_refused_only_without_a_live_original),
+		TEST(the_comparison_sees_order_dirs_and_moves),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
