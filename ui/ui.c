@@ -26,6 +26,7 @@
 #include "ui/console/console.h"
 #include "ui/console/frame.h"
 #include "ui/plan/planner.h"
+#include "ui/runs/runs.h"
 #include "ui/terminal/keymap.h"
 #include "ui/terminal/term.h"
 
@@ -165,7 +166,7 @@ static dur_ms ui_turn(struct ui *ui)
 	if (!ui->co.dirty && tick == ui->tick && !session_changes(ui->co.ss).bits && ripe != 0)
 		return dur_sooner(wait, ripe);
 	if (rest > 0) {
-		ui->hooks.is_holding = true;
+		ui->hooks.is_holding = !runs_is_driving(&ui->co);
 		return dur_sooner(wait, rest);
 	}
 	ui_frame(&ui->co);
@@ -178,7 +179,11 @@ static dur_ms ui_turn(struct ui *ui)
 
 static dur_ms ui_before_sleep(void *ctx)
 {
-	return dur_sooner(ui_turn(ctx), term_wait());
+	struct ui *ui = ctx;
+	dur_ms wait = runs_drive(&ui->co);
+
+	wait = dur_sooner(wait, ui_turn(ui));
+	return dur_sooner(wait, term_wait());
 }
 
 static void ui_say_no_view(const struct options *opt)
@@ -227,6 +232,7 @@ int ui_run(struct session *ss, const struct options *opt)
 		sig = SIGHUP;
 	term_down();
 	ui_say_unanswered(&ui.co);
+	runs_report_unfinished(&ui.co);
 	planner_report_unsaved(&ui.co);
 	console_fini(&ui.co);
 	return sig ? exit_status_of_signal(sig) : EXIT_DONE;

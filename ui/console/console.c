@@ -14,6 +14,7 @@
 #include "core/moves/moves.h"
 #include "core/problems/problems.h"
 #include "ui/plan/planner.h"
+#include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"
 #include "ui/views/scr_confirm.h"
@@ -199,6 +200,7 @@ void console_update(struct console *co, const struct changes *ch)
 	console_pattern_update(co, ch);
 	console_change_update(co, differs ? NULL : ch);
 	planner_update(co, ch);
+	runs_update(co);
 	screens_update(&co->st, ch, session_now(co->ss));
 }
 
@@ -259,7 +261,7 @@ void console_move(struct console *co, enum action a)
 
 static void console_act(struct console *co, enum action a, const char *arg)
 {
-	if (planner_act(co, a, arg))
+	if (planner_act(co, a, arg) || runs_act(co, a))
 		return;
 	switch (a) {
 	case ACTION_OPEN:
@@ -598,6 +600,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	planner_init(co);
 	operate_init(&co->op, opt, ss);
 	co->st.change = &co->op;
+	runs_init(co);
 	session_on_replay_step(ss, console_on_replay_step, co);
 	console_infer_anew(co);
 	console_open(co, first->type, NULL);
@@ -610,6 +613,7 @@ void console_fini(struct console *co)
 {
 	session_on_replay_step(co->ss, NULL, NULL);
 	screens_fini(&co->st);
+	runs_fini(co);
 	planner_fini(co);
 	operate_fini(&co->op);
 	console_pattern_close(co);

@@ -46,6 +46,7 @@ struct console {
 	struct operate op;               /* the gate, with the change in progress */
 	bool asks_cluster;               /* the confirmation is at its second question */
 	struct plan_ui *planner;
+	struct run_ui *runs;
 	struct prompt pr;
 	struct query before;             /* the filter before the prompt that changes it, */
 	struct tablewin_saved before_tw; /* and where the cursor was */

@@ -244,7 +244,7 @@ bool console_key_works(const struct console *co, enum action a)
 /* ---- the keys that begin a change ---- */
 
 /* Takes `cm`. Without errors and warnings, a question comes at once. */
-static void begin(struct console *co, struct command *cm)
+void console_change_begin(struct console *co, struct command *cm)
 {
 	const struct findings *fs = &co->op.change->findings;
 
@@ -272,7 +272,7 @@ static void begin_with_topic(
 		return;
 	}
 	it->czxid = czxid != NULL ? *czxid : it->czxid;
-	begin(co, cm);
+	console_change_begin(co, cm);
 }
 
 static void begin_with_selection(struct console *co, const struct command_ops *ops)
@@ -292,7 +292,7 @@ static void begin_with_selection(struct console *co, const struct command_ops *o
 				co, true, "%s no longer exists.", shortened(co, marks[i].name, 50));
 	}
 	mem_free(&marks);
-	begin(co, cm);
+	console_change_begin(co, cm);
 }
 
 /* The command for one topic, or with NULL for the cluster. */
@@ -320,7 +320,7 @@ void console_delete(struct console *co)
 void console_change_cluster(struct console *co, const struct command_ops *ops)
 {
 	if (!console_is_frozen(co))
-		begin(co, draft(co, ops, NULL));
+		console_change_begin(co, draft(co, ops, NULL));
 }
 
 void console_elect(struct console *co, enum action a)
@@ -339,19 +339,19 @@ void console_elect(struct console *co, enum action a)
 	} else if (a == ACTION_ELECT && choice_count(co->marks) > 0) {
 		begin_with_selection(co, &command_elect_leaders);
 	} else if (a == ACTION_ELECT && tp != NULL) {
-		begin(co, draft(co, &command_elect_leaders, tp));
+		console_change_begin(co, draft(co, &command_elect_leaders, tp));
 	} else if (tp != NULL && key != NULL && str_to_i64(key, 0, INT32_MAX, &partition)) {
 		struct command *cm = draft(co, &command_elect_leaders, tp);
 
 		command_keep_partition(cm, (int32_t)partition);
-		begin(co, cm);
+		console_change_begin(co, cm);
 	}
 }
 
 void console_move_controller(struct console *co)
 {
 	if (problem_page_moves_controller(screens_top(&co->st)->view))
-		begin(co, draft(co, &command_move_controller, NULL));
+		console_change_begin(co, draft(co, &command_move_controller, NULL));
 	else
 		console_say(co, false, "moving the controller doesn't solve this problem");
 }
@@ -380,7 +380,7 @@ bool console_acts_enter(struct console *co)
 	if (sc->type != &scr_acts || key == NULL)
 		return false;
 	if (str_same(key, SCR_ACTS_CONTROLLER))
-		begin(co, draft(co, &command_move_controller, NULL));
+		console_change_begin(co, draft(co, &command_move_controller, NULL));
 	else if (str_same(key, SCR_ACTS_MARKER) && deletion_key_parse(sc->view->arg, topic, &czxid))
 		begin_with_topic(co, &command_mark_topics, topic, &czxid);
 	return true;

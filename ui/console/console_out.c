@@ -42,9 +42,10 @@ void console_copy(struct console *co)
 
 void console_write_open(struct console *co)
 {
-	char name[64];
+	const struct screen *sc = screens_top(&co->st);
+	char name[LINEEDIT_MAX];
 
-	str_printf(name, sizeof(name), "kafops-%s.txt", screens_top(&co->st)->type->tab);
+	str_printf(name, sizeof(name), "kafops-%s.txt", sc->type->write ? sc->view->arg : sc->type->tab);
 	prompt_open(&co->pr, PROMPT_FILE, name);
 }
 
@@ -61,6 +62,18 @@ static void console_about(const struct console *co, char *out, size_t size)
 		   screen_table(sc)->sort_text);
 }
 
+static bool console_write_text(const struct view *view, const char *path, bool overwrite, struct err *err)
+{
+	struct strbuf text;
+	bool is_saved;
+
+	strbuf_init(&text);
+	view->type->write(view, &text);
+	is_saved = export_save(path, overwrite, &text, err);
+	strbuf_fini(&text);
+	return is_saved;
+}
+
 void console_write(struct console *co, const char *path, bool overwrite)
 {
 	static const struct changes none;
@@ -74,7 +87,9 @@ void console_write(struct console *co, const char *path, bool overwrite)
 	console_about(co, about, sizeof(about));
 	view_update(sc->view, &none, &sc->qu, session_now(co->ss)); /* the cells must be of this turn */
 	n = screen_head(sc, head);
-	if (export_write(path, overwrite, about, screen_table(sc), head, n, term_is_ascii(), &err)) {
+	if (sc->type->write && console_write_text(sc->view, path, overwrite, &err)) {
+		console_say(co, false, "Saved to %s.", path);
+	} else if (!sc->type->write && export_write(path, overwrite, about, screen_table(sc), head, n, term_is_ascii(), &err)) {
 		console_say(co, false, "%zu rows written to %s", screen_table(sc)->n_rows, path);
 	} else if (err.code == ERR_REFUSED) {
 		str_printf(co->file, sizeof(co->file), "%s", path);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the files of ui/console and ui/plan share. Thread: UI thread. */
+/* What the files of ui/console, ui/plan and ui/runs share. Thread: UI thread. */
 #ifndef UI_CONSOLE_CONSOLE_PARTS_H
 #define UI_CONSOLE_CONSOLE_PARTS_H
 
@@ -60,6 +60,7 @@ void console_pattern_update(struct console *co, const struct changes *ch);
 bool console_is_frozen(struct console *co);
 
 /* console_change.c: changes of the cluster, through app/gate */
+void console_change_begin(struct console *co, struct command *cm);
 void console_delete(struct console *co);        /* the marked topics, else the one under the cursor */
 void console_elect(struct console *co, enum action a);
 void console_change_cluster(struct console *co, const struct command_ops *ops); /* a command that selects its items itself */

@@ -13,6 +13,7 @@
 #include "core/moves/moves.h"
 #include "ui/console/status.h"
 #include "ui/plan/planner.h"
+#include "ui/runs/runs.h"
 
 /* ---- the line of messages ----------------------------------------------------------------------- */
 
@@ -57,6 +58,8 @@ bool console_needs_look(const struct console *co, const char *view)
 		return co->unknown_at.ms != 0 && session_now(co->ss).ms - co->unknown_at.ms < AUDIT_UNKNOWN_MS;
 	if (!strcmp(view, "moves"))
 		return moves_totals(co->moves)->by_phase[MOVE_STUCK] > 0;
+	if (!strcmp(view, "plan"))
+		return runs_need_attention(co);
 	return status_needs_look(session_cluster(co->ss), co->deletions, view);
 }
 
@@ -67,7 +70,8 @@ void console_quit(struct console *co)
 	char id[RECORD_ID_MAX];
 
 	if (out == co->quit_told || out == 0) {
-		co->quit = planner_may_drop(co);
+		if (planner_may_drop(co))
+			runs_quit(co);
 		return;
 	}
 	co->quit_told = out;

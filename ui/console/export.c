@@ -46,11 +46,9 @@ static bool export_path(const char *path, char *out, size_t size, struct err *er
 	return ok || err_set(err, ERR_USAGE, "The file name is too long.");
 }
 
-bool export_write(const char *path, bool overwrite, const char *about, const struct table *tb, const struct cell *head,
-	size_t n_head, bool ascii, struct err *err)
+bool export_save(const char *path, bool overwrite, const struct strbuf *text, struct err *err)
 {
 	char full[EXPORT_PATH_MAX];
-	struct strbuf sb;
 	bool ok;
 	int fd;
 
@@ -61,14 +59,24 @@ bool export_write(const char *path, bool overwrite, const char *about, const str
 		return err_set(err, ERR_REFUSED, "%s exists already.", path);
 	if (fd < 0)
 		return err_set(err, ERR_IO, "can't write %s: %s", path, strerror(errno));
+	ok = fd_write_all(fd, text->s, text->len);
+	if (close(fd) < 0)
+		ok = false;
+	return ok || err_set(err, ERR_IO, "can't write all of %s: %s", path, strerror(errno));
+}
+
+bool export_write(const char *path, bool overwrite, const char *about, const struct table *tb, const struct cell *head,
+	size_t n_head, bool ascii, struct err *err)
+{
+	struct strbuf sb;
+	bool ok;
+
 	strbuf_init(&sb);
 	if (str_ends(path, ".tsv"))
 		table_tsv(tb, &sb);
 	else
 		export_text(&sb, about, tb, head, n_head, ascii);
-	ok = fd_write_all(fd, sb.s, sb.len);
-	if (close(fd) < 0)
-		ok = false;
+	ok = export_save(path, overwrite, &sb, err);
 	strbuf_fini(&sb);
-	return ok || err_set(err, ERR_IO, "can't write all of %s: %s", path, strerror(errno));
+	return ok;
 }

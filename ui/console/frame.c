@@ -11,6 +11,7 @@
 #include "ui/terminal/canvas.h"
 #include "ui/console/console.h"
 #include "ui/plan/planner.h"
+#include "ui/runs/runs.h"
 #include "ui/terminal/layout.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
@@ -358,6 +359,14 @@ static void frame_footer(const struct console *co, struct layout *lo)
 		canvas_put(1, lo->message - 1, lo->width - 1, frame_cell(footer.hint.style), footer.hint.text);
 }
 
+static void frame_foot(const struct console *co, struct layout *lo)
+{
+	const struct view *view = screens_top(&co->st)->view;
+
+	for (size_t i = view->n_foot; i-- > 0 && lo->content_height > 2 * FRAME_TABLE_MIN;)
+		canvas_put(1, lo->content + --lo->content_height, lo->width - 1, frame_cell(view->foot[i].style), view->foot[i].text);
+}
+
 /* Paints the line editor over the cell that is being edited. False if there is none, or no room. */
 static bool frame_cell_editor(const struct console *co, const struct layout *lo)
 {
@@ -489,7 +498,7 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 		bool is_next = (a == ACTION_DELETE || a == ACTION_REASSIGN || a == ACTION_ELECT) && co->marked.topics > 0;
 		bool keep = a == ACTION_HELP || a == ACTION_BACK || clears || cancels || is_next || where == IN_PROMPT;
 
-		if (!(ar->where & where) || !(*ar->label || clears || cancels) || !console_key_works(co, a) || !planner_key_works(co, a) || frame_is_text(co, a))
+		if (!(ar->where & where) || !(*ar->label || clears || cancels) || !console_key_works(co, a) || !planner_key_works(co, a) || !runs_key_works(co, a) || frame_is_text(co, a))
 			continue;
 		if (co->pr.kind == PROMPT_CONFIRM && (a == ACTION_LINE_COMPLETE || a == ACTION_LINE_OLDER))
 			continue;
@@ -542,6 +551,7 @@ void frame_paint(struct console *co)
 	} else {
 		arena_clear(co->ar);
 		frame_footer(co, &lo);
+		frame_foot(co, &lo);
 		frame_sync(co, &lo);
 		frame_status(co, &lo);
 		frame_views(co, &lo);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "planner_parts.h"
+#include "ui/runs/runs.h"
 
 void planner_init(struct console *co)
 {
@@ -84,7 +85,8 @@ static void ask_throttle(struct console *co)
 	planner_ask(co, (struct plan_question){ "throttle: ", help, .answer = set_throttle }, "");
 }
 
-/* Asks for what step 4 still needs. Each answer calls this again. */
+/* Asks for what step 4 still needs. Each answer calls this again.
+ * From step 4 itself, and if kafops can't run the plan, it leads to Kafka's tool. */
 void planner_continue(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
@@ -93,12 +95,16 @@ void planner_continue(struct console *co)
 	plan_form_check(form);
 	if (!plan_form_has_started(form))
 		totals = plan_check_totals(form->ed->check);
+	else if (runs_follow_plan(co))
+		return;
 	co->planner->continues = true;
 	if (totals.n_errors > 0)
 		console_say(co, true, "The plan has errors. Fix them first.");
 	else if (!form->has_chosen_throttle && form->fa.settings.throttle == 0 &&
 		(totals.bytes > 0 || totals.n_unsized > 0))
 		ask_throttle(co);
+	else if ((console_where(co) & IN_CHECK) && !runs_refusal(co) && !plan_form_has_started(form))
+		runs_offer_start(co);
 	else if (!form->is_saved)
 		planner_save(co, "");
 	else
@@ -133,7 +139,11 @@ static void open_view(struct console *co, const char *path)
 
 	/* Returns to the step that another view covers. */
 	for (size_t i = co->st.n; !*path && i-- > 0;) {
-		if (co->st.v[i]->type->where & IN_PLANNED) {
+		unsigned where = co->st.v[i]->type->where;
+
+		if (where == IN_GOALS)
+			break;
+		if ((where & IN_PLANNED) || (where == IN_PROGRESS && i + 1 < co->st.n)) {
 			planner_show(co, co->st.v[i]->type);
 			return;
 		}
@@ -169,6 +179,9 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 		return true;
 	case ACTION_PLAN_THROTTLE:
 		ask_throttle(co);
+		return true;
+	case ACTION_PLAN_COMMANDS:
+		planner_continue(co);
 		return true;
 	case ACTION_PLAN_SAVE:
 		planner_save(co, arg);

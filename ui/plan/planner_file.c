@@ -114,6 +114,17 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 	planner_show(co, ed->plan->n == 0 && ed->plan->n_findings > 0 ? &check_page : &plan_list);
 }
 
+void planner_close(struct console *co)
+{
+	struct plan_ui *pl = co->planner;
+
+	if (pl->draft)
+		draftfile_set_needed(pl->draft, false, NULL);
+	draftfile_close(&pl->draft);
+	planner_enter(co, false);
+	plan_editor_free(&pl->form.ed);
+}
+
 void planner_list_drafts(struct console *co)
 {
 	struct plan_ui *pl = co->planner;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "planner_parts.h"
+#include "ui/runs/runs.h"
 
 enum { SIZES_MAX_AGE_MS = 10 * 60 * 1000 };
 
@@ -222,6 +223,10 @@ void planner_choose(struct console *co)
 
 	if (str_same(key, PLAN_ROW_CONTINUE))
 		planner_show(co, &plan_list);
+	else if (str_starts(key, PLAN_ROW_RUN))
+		runs_open(co, key + strlen(PLAN_ROW_RUN));
+	else if (str_same(key, PLAN_ROW_RUNS))
+		planner_show(co, &runs_list);
 	else if (str_same(key, PLAN_ROW_LOAD))
 		planner_load(co, "");
 	else if (!planner_may_drop(co))

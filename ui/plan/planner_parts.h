@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the files of the planner share. */
+/* What the files of the planner share with each other and with ui/runs. */
 #ifndef UI_PLAN_PLANNER_PARTS_H
 #define UI_PLAN_PLANNER_PARTS_H
 
@@ -19,6 +19,7 @@ struct plan_question {
 	const char *column;
 	bool (*stage)(
 		struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
+	bool must_be_typed; /* it confirms a change, so pasted text is no answer */
 };
 
 struct plan_ui {
@@ -63,6 +64,8 @@ void planner_reveal(struct console *co, const char *key);
 /* planner_file.c */
 /* Takes the editor and opens the form. `path` is the file that has this plan, or NULL. */
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path);
+/* Returns to the menu, and forgets the plan and its draft. */
+void planner_close(struct console *co);
 void planner_keep_draft(struct console *co);
 /* A paste counts as ACTION_NONE. */
 void planner_note_action(struct console *co, enum action a);

@@ -43,7 +43,7 @@ static void accept_answer(struct console *co)
 	err_init(&err);
 	close_question(co);
 	if (!question.answer(co, text, &err)) {
-		planner_ask(co, question, text);
+		planner_ask(co, question, question.must_be_typed ? "" : text);
 		pl->mistake = err;
 	}
 	screen_requery(screens_top(&co->st), session_now(co->ss));
@@ -113,6 +113,12 @@ static enum prompt_result paste_list(struct console *co, const struct term_event
 
 static enum prompt_result edit_answer(struct console *co, const struct term_event *ev)
 {
+	if (co->planner->question.must_be_typed &&
+		(ev->key == KEYS_PASTE || (ev->key == KEYS_ENTER && ev->is_behind))) {
+		str_printf(co->pr.note, sizeof(co->pr.note), "%s",
+			ev->key == KEYS_PASTE ? "type it, don't paste it" : "pasted? Press Enter again");
+		return PROMPT_IGNORED;
+	}
 	if (ev->key == KEYS_PASTE && ev->text && co->planner->question.input != INPUT_OTHER)
 		return paste_list(co, ev);
 	if (co->planner->form.is_typing && (ev->key == ',' || ev->key == ' '))
@@ -227,7 +233,7 @@ static struct plan_footer form_footer(const struct console *co)
 
 	if (plan_form_has_started(&co->planner->form))
 		footer.hint.text =
-			"Next: press c, then Enter, for the command that verifies the plan.";
+			"Next: press c, then Enter, to follow or verify the plan.";
 	else if (n_topics > 0)
 		footer.hint.text = arena_printf(co->ar, "Planned for %s only. %s",
 			str_counted(co->ar, n_topics, "topic"), footer.hint.text);
@@ -281,7 +287,7 @@ struct plan_footer planner_footer(const struct console *co)
 		return form_footer(co);
 	case IN_GOALS:
 		footer.hint.text =
-			"Choosing a goal only makes a plan. Nothing is sent to the cluster.";
+			"Choosing a goal only makes a plan. Nothing is sent before step 4.";
 		return footer;
 	case IN_RUN:
 		footer.hint.text = has_more_rows(co) ? "PgDn shows more." : NULL;

@@ -122,6 +122,10 @@ const char *keymap_place(unsigned where)
 	case IN_LISTS: return "Lists";
 	case IN_WRITING: return "Everywhere but in a plan";
 	case IN_PLANNED: return "Plan: from the form on";
+	case IN_CHECKED: return "Plan: the check, and before the run";
+	case IN_FOLLOWING: return "Moves and a move";
+	case IN_ANY_RUN: return "Runs and a run";
+	case IN_STEERING: return "Moves and runs";
 	case IN_REASSIGNING: return "Topics, brokers, log dirs and their replicas";
 	case IN_OPENING: return "Rows that can be opened";
 #define PAGE(id, title) case IN_##id: return title;

@@ -128,6 +128,13 @@ void screens_take_moves(struct screens *st, const struct moves *moves)
 		view_take_moves(st->v[i]->view, moves);
 }
 
+void screens_take_runs(struct screens *st, const struct run_list *runs)
+{
+	st->runs = runs;
+	for (size_t i = 0; i < st->n; i++)
+		view_take_runs(st->v[i]->view, runs);
+}
+
 void screens_fini(struct screens *st)
 {
 	while (st->n)
@@ -149,9 +156,11 @@ struct screen *screens_push(struct screens *st, const struct view_type *type, co
 	view_take_problems(sc->view, st->problems);
 	view_take_deletions(sc->view, st->deletions);
 	view_take_moves(sc->view, st->moves);
+	view_take_runs(sc->view, st->runs);
 	if (st->width > 0)
 		view_resize(sc->view, st->width);
 	sc->view->form = st->form;
+	sc->view->run_form = st->run_form;
 	sc->view->marks = st->marks;
 	sc->view->operate = st->change;
 	sc->view->policy = st->policy;

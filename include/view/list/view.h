@@ -20,10 +20,11 @@
 #include "view/list/query.h"
 #include "view/list/views.h"
 
-enum { VIEW_HEAD_MAX = 12, VIEW_ARG_MAX = 1100 };
+enum { VIEW_HEAD_MAX = 12, VIEW_FOOT_MAX = 2, VIEW_ARG_MAX = 1100 };
 
 /* Reasons for an update, next to the model's CHG_* bits. */
 enum {
+	VIEW_RUNS = 1 << 23,
 	VIEW_TICK = 1 << 24, /* another second has begun */
 	VIEW_QUERY = 1 << 25,
 	VIEW_WIDTH = 1 << 26,
@@ -46,6 +47,8 @@ struct view {
 	const struct problems *problems;
 	const struct deletions *deletions;
 	const struct moves *moves;
+	const struct run_list *runs;
+	const struct run_form *run_form;
 	const struct choice *marks;
 	const struct policy *policy;
 	const struct plan_form *form;
@@ -65,6 +68,8 @@ struct view {
 	bool is_partial;                 /* more entities may exist; set by `describe` */
 	struct cell head[VIEW_HEAD_MAX]; /* the lines above the table */
 	size_t n_head;
+	struct cell foot[VIEW_FOOT_MAX]; /* the lines below the table */
+	size_t n_foot;
 	const char *legend; /* explains the signs in the table; NULL if there are none */
 };
 
@@ -102,6 +107,8 @@ struct view_type {
 	bool (*enter)(const struct view *view, const char *key, struct view_target *to);
 	/* Appends a row's text for the clipboard. The default is the key. */
 	void (*copy)(const struct view *view, const char *key, struct strbuf *out);
+	/* Appends the text that `w` saves. The default is the table. */
+	void (*write)(const struct view *view, struct strbuf *out);
 
 	/* The rest is for lists. */
 	const struct field *fields;
@@ -142,6 +149,7 @@ void view_resize(struct view *view, int width);
 void view_take_problems(struct view *view, const struct problems *problems);
 void view_take_deletions(struct view *view, const struct deletions *deletions);
 void view_take_moves(struct view *view, const struct moves *moves);
+void view_take_runs(struct view *view, const struct run_list *runs);
 /* `ch` has all changes since the view's last update, or is NULL if they are unknown. A NULL `qu`
  * keeps the query. Returns true if the view may look different. */
 bool view_update(struct view *view, const struct changes *ch, const struct query *qu, wall_ms now);

@@ -22,6 +22,8 @@ const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar
 /* The first `per_kind` findings of each kind, then "and 132 more". Wrapped at `width` columns. */
 struct plan_lines plan_finding_lines(
 	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar);
+/* "4h45m to 5h30m", or why the time is unknown. */
+const char *forecast_time_text(const struct forecast *fc, struct arena *ar);
 /* Bytes, time, and a table of the brokers that change, in 78 columns. */
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar);
 /* Its two parts for the console. Long paths may widen the table to `width` columns. */

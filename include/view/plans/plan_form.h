@@ -15,6 +15,7 @@ struct plan_form {
 	struct plan_facts fa;
 	struct plan_settings options; /* that every plan starts with */
 	struct growth *growth;
+	const char *refusal; /* why kafops can't run a plan itself; NULL: it can */
 
 	/* For the menu. */
 	struct strset scope;       /* goals move only these topics; empty: all */
@@ -58,11 +59,16 @@ bool plan_form_has_started(const struct plan_form *form);
 /* A time to finish in can take the place of a rate. */
 bool plan_form_accepts_time(struct plan_form *form);
 
+/* Of the oldest broker whose version is known; 0 if there is none. */
+int plan_least_version(const struct cluster *cl);
+
 /* A row's key is "topic-partition". plan_key_parse gives a NULL topic for any other text. */
 const char *plan_key_text(struct plan_key key, struct arena *ar);
 struct plan_key plan_key_parse(const char *text, struct arena *ar);
 
-/* Writes the five steps as the title. From step 2 on, also the plan's name and totals. */
+/* Writes the five steps as the title. */
+void plan_put_steps(struct view *view, int step);
+/* The same. From step 2 on, also the plan's name and totals. */
 void plan_describe_step(struct view *view, int step);
 enum cell_style plan_severity_style(enum severity severity);
 
@@ -78,6 +84,8 @@ extern const struct goal_row goal_rows[GOAL_KINDS];
 
 /* The keys of other rows. A draft's key is its path, and a finding's is "NUMBER:ROW-KEY". */
 #define PLAN_ROW_CONTINUE "continue"
+#define PLAN_ROW_RUN "run:" /* and its id */
+#define PLAN_ROW_RUNS "runs"
 #define PLAN_ROW_LOAD "load"
 #define PLAN_ROW_BY_HAND "by-hand"
 

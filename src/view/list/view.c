@@ -67,12 +67,18 @@ void view_take_moves(struct view *view, const struct moves *moves)
 	view->reasons |= VIEW_MOVES;
 }
 
+void view_take_runs(struct view *view, const struct run_list *runs)
+{
+	view->runs = runs;
+	view->reasons |= VIEW_RUNS;
+}
+
 static void describe(struct view *view)
 {
 	page_begin(&view->page);
 	view->page.tb.title[0] = '\0';
 	view->page.tb.title_style = CELL_NORMAL;
-	view->n_head = 0;
+	view->n_head = view->n_foot = 0;
 	view->legend = NULL;
 	if (view->list) {
 		list_set_widths(view->list);

@@ -4,11 +4,11 @@
 
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
-#include "view/moves/move_text.h"
+#include "view/moves/run_text.h"
 
 #define MEMBER(name) .arg = offsetof(struct move, name)
 
-enum { OLD_SIZES_MS = 35000 };
+enum { OLD_SIZES_MS = 35000, RUNS_SHOWN = 3, DONE_ROWS_MAX = 1000 };
 
 static const struct move *move(const struct item *it)
 {
@@ -156,10 +156,14 @@ static struct value get_why(const struct item *it)
 	return value_text(it->form == FORM_TABLE ? advice.brief : advice.why);
 }
 
-/* Kafka doesn't record who started a move. */
+/* Kafka doesn't record who started a move. In batch, it->extra is the struct run_list. */
 static struct value get_owner(const struct item *it)
 {
-	return value_unknown();
+	const struct run_entry *owner = move_owner(it->view ? it->view->runs : it->extra, it->of);
+
+	if (!owner)
+		return value_unknown();
+	return value_text(item_is_batch(it) ? owner->id : run_entry_name(owner, it->ar));
 }
 
 static struct value get_kind(const struct item *it)
@@ -199,6 +203,7 @@ static const struct field fields[] = {
 		.json = "seconds_left" },
 	{ get_state, "STATE", "state", FIELD_GROWS | FIELD_SEARCH, .min = 14, .fit = 27,
 		.max = 44 },
+	{ get_owner, "STARTED", "owner", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH | FIELD_IF_ANY, .min = 7, .fit = 16, .max = 40, .need = 6, .json = "owner" },
 	{ get_left, MEMBER(progress.eta.earliest), .json = "seconds_left_min" },
 	{ get_left, MEMBER(progress.eta.latest), .json = "seconds_left_max" },
 	{ get_ids, MEMBER(adding), .json = "adding_replicas" },
@@ -209,7 +214,6 @@ static const struct field fields[] = {
 	{ field_text, MEMBER(to_dir), .json = "to_dir" },
 	{ get_stalled, .json = "stalled_since" },
 	{ get_why, .json = "why" },
-	{ get_owner, .json = "owner" },
 	{ get_phase, .json = "phase", .word = "stuck", "makes no progress" },
 	{ get_phase, .word = "copying", "is copying data" },
 	{ get_phase, .word = "queued", "is waiting for other copies" },
@@ -219,10 +223,25 @@ static const struct field fields[] = {
 	{ 0 },
 };
 
+/* In a large run, listing them again after each change would delay the keys. */
+static bool hides_done(const struct view *view)
+{
+	return moves_totals(view->moves)->by_phase[MOVE_DONE] > DONE_ROWS_MAX;
+}
+
+static size_t count(struct view *view)
+{
+	size_t n = 0;
+
+	while (moves_at(view->moves, n))
+		n++;
+	return n;
+}
+
 static bool load(struct item *it)
 {
 	it->of = moves_at(it->view->moves, it->at);
-	return it->of != NULL;
+	return it->of && !(move(it)->phase == MOVE_DONE && hides_done(it->view));
 }
 
 static const char *key_of(const struct item *it, int32_t *partition)
@@ -265,6 +284,13 @@ static void describe_request_node(struct view *view)
 	}
 }
 
+static void put_foot(struct view *view, size_t n, const char *noun, const char *advice)
+{
+	if (n > 0)
+		view->foot[view->n_foot++] = (struct cell){
+			arena_printf(view->page.text, "%s %s", view_counted(view, n, noun), advice), CELL_DEGRADED };
+}
+
 static void describe_leftovers(struct view *view)
 {
 	size_t n_throttles = problems_throttles_of(view->problems, view->cl)->n_leftover,
@@ -273,12 +299,25 @@ static void describe_leftovers(struct view *view)
 	for (size_t i = 0; i < problems_count(view->problems); i++)
 		if (problems_at(view->problems, i)->kind == PROBLEM_ORPHAN_ADOPTED)
 			n_replicas += problems_at(view->problems, i)->n_own;
-	if (n_throttles > 0)
-		view_line(view, CELL_DEGRADED, "%s can slow down replication. See :throttles.",
-			view_counted(view, n_throttles, "leftover throttle"));
-	if (n_replicas > 0)
-		view_line(view, CELL_DEGRADED, "%s on disk. Press 1 and open the orphan replicas.",
-			view_counted(view, n_replicas, "leftover replica"));
+	put_foot(view, n_throttles, "leftover throttle", "can slow down replication. Press T to review and clear.");
+	put_foot(view, n_replicas, "leftover replica", "on disk. Press L to see how to free the space.");
+}
+
+static void describe_run(struct view *view, const struct run_entry *entry)
+{
+	struct arena *ar = view->page.text;
+	struct cell state = run_entry_state(entry);
+	const char *problem = entry->error ? entry->error : entry->refusal;
+
+	view_line(view, state.style, "Run %s, %s: %s; throttle %s", run_entry_name(entry, ar),
+		state.text, run_done_text(entry->run, ar),
+		entry->run->mode == RUN_PAUSED ? "1 kB/s" : run_throttle_text(entry->run, ar));
+	if (!problem && entry->status)
+		problem = entry->status->blocker;
+	if (!problem && entry->run->mode == RUN_PAUSED)
+		problem = "A paused run doesn't finish without kafops. Press c to continue it.";
+	if (problem)
+		view_line(view, CELL_DEGRADED, "%s", problem);
 }
 
 static size_t count_unreported(const struct cluster *cl)
@@ -320,6 +359,10 @@ static void describe(struct view *view)
 	describe_phases(view, sum);
 	if (sum->by_phase[MOVE_STUCK] > 0)
 		view->head[0].style = CELL_WRONG;
+	if (hides_done(view))
+		view_append(view, " (too many to list)");
+	for (size_t i = 0; i < RUNS_SHOWN && run_entry_open_at(view->runs, i); i++)
+		describe_run(view, run_entry_open_at(view->runs, i));
 	if (n_unreported > 0)
 		view_line(view, CELL_DIM,
 			"Sizes and log-dir moves of %s are unknown. Press 6 to see why.",
@@ -341,12 +384,13 @@ const struct view_type move_list = {
 	.tab = "moves",
 	.where = IN_MOVES,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
-	.rebuild_on = VIEW_MOVES,
+	.rebuild_on = VIEW_MOVES | VIEW_RUNS,
 	.describe_on = VIEW_THROTTLE_CHANGES,
 	.describe = describe,
 	.opens = &move_page,
 	.fields = fields,
 	.noun = "move",
+	.count = count,
 	.load = load,
 	.key = key_of,
 	.order = get_phase,

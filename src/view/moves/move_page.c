@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The page of one move: why it waits, what helps, its replicas and its phases. */
-#include "view/moves/move_text.h"
+#include "view/moves/run_text.h"
 
 static const char *replica_text(
 	const struct view *view, const struct move *mv, const struct partition *pt, int32_t id)
@@ -73,6 +73,17 @@ static void describe_steps(struct page *pg, const struct move *mv, wall_ms now)
 	}
 }
 
+static void describe_owner(struct page *pg, const struct run_entry *owner)
+{
+	const char *text = "unknown: no run in the runs folder has this move";
+
+	if (owner)
+		text = arena_printf(pg->text, "run %s (%s), by %s on %s", run_entry_name(owner, pg->text),
+			run_entry_state(owner).text, owner->run->user ? owner->run->user : "?",
+			owner->run->host ? owner->run->host : "?");
+	page_text(pg, "STARTED", text, CELL_NORMAL);
+}
+
 static void describe(struct view *view)
 {
 	const struct move *mv = moves_find(view->moves, view->arg);
@@ -108,6 +119,7 @@ static void describe(struct view *view)
 	else
 		describe_replicas(view, mv);
 	describe_steps(pg, mv, view->now);
+	describe_owner(pg, move_owner(view->runs, mv));
 }
 
 const struct view_type move_page = {
@@ -115,7 +127,7 @@ const struct view_type move_page = {
 	.where = IN_MOVE,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
 	.is_text = true,
-	.describe_on = VIEW_MOVES | VIEW_WIDTH,
+	.describe_on = VIEW_MOVES | VIEW_RUNS | VIEW_WIDTH,
 	.describe = describe,
 	.label_columns = 8,
 };

@@ -6,7 +6,7 @@
 
 #define CHECK_RESTART \
 	"Restart the broker only if its partitions have enough other in-sync replicas."
-#define RAISE_THROTTLE "raise the throttle with kafka-configs, if disks and network have room."
+#define RAISE_THROTTLE "raise the throttle (t in the console), if disks and network have room."
 
 /* In these texts, @ is the id of the broker that the move is waiting for. */
 static const struct move_advice by_blocker[] = {
@@ -52,9 +52,7 @@ static const struct move_advice by_blocker[] = {
 		"Press 6 to find the log dir, and repair its disk. " CHECK_RESTART },
 	[MOVE_BROKER_DOWN] = { "broker @ is down", "Target broker @ is down.",
 		"When broker @ starts, it continues with the data that is on its disk.",
-		"Start broker @. If it is lost, reassign the partition to other brokers. Avoid "
-		"--cancel of Kafka's tool without --preserve-throttles: it unthrottles all other "
-		"moves." },
+		"Start broker @. If it is lost, press C to cancel this move, then plan it again with another target." },
 	[MOVE_NO_LEADER] = { "no leader, needs @",
 		"The partition has no leader to copy from. Broker @ was in sync last.",
 		"The copy continues when the partition has a leader.",

@@ -176,7 +176,7 @@ static const char *copy_text(const struct forecast *fc, struct arena *ar)
 		n_targets > 1 ? " each" : "");
 }
 
-static const char *time_text(const struct forecast *fc, struct arena *ar)
+const char *forecast_time_text(const struct forecast *fc, struct arena *ar)
 {
 	char least[UNITS_TEXT_MAX], most[UNITS_TEXT_MAX];
 
@@ -209,7 +209,7 @@ static void add_totals(struct writer *wr, const struct forecast *fc)
 		add_wrapped(wr, plain, "",
 			arena_printf(ar, "not counted: %s with errors",
 				str_counted(ar, fc->n_left_out, "partition")));
-	add_wrapped(wr, fc->never ? warning : plain, "Time", time_text(fc, ar));
+	add_wrapped(wr, fc->never ? warning : plain, "Time", forecast_time_text(fc, ar));
 	if (fc->limit.setting)
 		add_wrapped(wr, warning, "",
 			arena_printf(ar,

@@ -2,6 +2,7 @@
 /* Step 1 of a plan: the menu of goals and drafts. */
 #include <string.h>
 
+#include "view/moves/run_text.h"
 #include "view/plans/plan_form.h"
 
 const struct goal_row goal_rows[GOAL_KINDS] = {
@@ -45,6 +46,22 @@ static void put_draft(struct view *view, const struct draft_info *draft)
 		draft->is_open ? CELL_DIM : CELL_NORMAL);
 }
 
+static void put_runs(struct view *view)
+{
+	struct arena *ar = view->page.text;
+	const struct run_entry *entry;
+
+	for (size_t i = 0; (entry = run_entry_open_at(view->runs, i)); i++) {
+		struct cell state = run_entry_state(entry);
+
+		page_row(&view->page, arena_printf(ar, PLAN_ROW_RUN "%s", entry->id),
+			entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run",
+			arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar), state.text,
+				run_done_text(entry->run, ar)),
+			state.style);
+	}
+}
+
 static void put_scope(struct view *view)
 {
 	const struct plan_form *form = view->form;
@@ -72,6 +89,7 @@ static void describe(struct view *view)
 	put_scope(view);
 	if (form->drafts_error.code)
 		view_line(view, CELL_WRONG, "Can't list drafts: %s", form->drafts_error.text);
+	put_runs(view);
 	if (form->ed)
 		page_row(pg, PLAN_ROW_CONTINUE, "Continue the plan",
 			arena_printf(pg->text, "%s, %s, %s", form->name,
@@ -87,6 +105,8 @@ static void describe(struct view *view)
 		"a plan, a topics-to-move file, output of Kafka's tool", CELL_NORMAL);
 	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the present assignment",
 		CELL_NORMAL);
+	if (view->runs && (view->runs->n > 0 || view->runs->error))
+		page_row(pg, PLAN_ROW_RUNS, "List the runs", "read a report, or undo a run", CELL_NORMAL);
 	for (size_t i = 1; i < form->drafts.n; i++) /* so that they can't push the goals away */
 		put_draft(view, &form->drafts.v[i]);
 }

@@ -219,9 +219,30 @@ enum cell_style plan_severity_style(enum severity severity)
 	return styles[severity];
 }
 
-void plan_describe_step(struct view *view, int step)
+int plan_least_version(const struct cluster *cl)
+{
+	int least = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		int version = cl->brokers[i]->up ? broker_least_version(cl->brokers[i]) : 0;
+
+		if (version > 0 && (least == 0 || version < least))
+			least = version;
+	}
+	return least;
+}
+
+void plan_put_steps(struct view *view, int step)
 {
 	static const char *const steps[] = { "Goal", "Plan", "Check", "Run", "Verify", NULL };
+
+	for (int i = 1; steps[i - 1]; i++)
+		view_title(view, i == step ? "%s[%d %s]" : "%s%d %s", i > 1 ? " > " : "", i,
+			steps[i - 1]);
+}
+
+void plan_describe_step(struct view *view, int step)
+{
 	const struct plan_form *form = view->form;
 	struct table *tb = &view->page.tb;
 	enum plan_phase phase = form->is_typing ? PLAN_NOT_RUNNING : form->progress.phase;
@@ -229,9 +250,7 @@ void plan_describe_step(struct view *view, int step)
 
 	if (step > 1 && phase != PLAN_NOT_RUNNING)
 		step = phase == PLAN_DONE ? 5 : 4;
-	for (int i = 1; steps[i - 1]; i++)
-		view_title(view, i == step ? "%s[%d %s]" : "%s%d %s", i > 1 ? " > " : "", i,
-			steps[i - 1]);
+	plan_put_steps(view, step);
 	if (step == 1)
 		return;
 	totals = plan_check_totals(form->ed->check);

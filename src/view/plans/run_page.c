@@ -15,24 +15,10 @@ static bool names_dirs(const struct plan *plan)
 	return false;
 }
 
-/* Of the oldest broker whose version is known; 0 if there is none. */
-static int least_version(const struct cluster *cl)
-{
-	int least = 0;
-
-	for (size_t i = 0; i < cl->n_brokers; i++) {
-		int version = cl->brokers[i]->up ? broker_least_version(cl->brokers[i]) : 0;
-
-		if (version > 0 && (least == 0 || version < least))
-			least = version;
-	}
-	return least;
-}
-
 /* Up to 2.5 the tool needs --zookeeper. From 2.6 on it refuses that next to --bootstrap-server. */
 static bool needs_zookeeper(const struct cluster *cl)
 {
-	return least_version(cl) > 0 && least_version(cl) < KAFKA_VERSION(2, 6);
+	return plan_least_version(cl) > 0 && plan_least_version(cl) < KAFKA_VERSION(2, 6);
 }
 
 static void put_throttles(struct strbuf *out, const struct plan_form *form, const char *gap)
@@ -141,7 +127,7 @@ static void put_start(struct view *view)
 			CELL_WRONG);
 	} else {
 		view_line(view, CELL_NORMAL,
-			"kafops can't run plans yet, and has sent nothing. Use Kafka's own tool:");
+			"%s Kafka's tool:", view->form->refusal ? view->form->refusal : "kafops has sent nothing.");
 		put_step(view, "execute",
 			"Start all moves. Keep the output: it has the plan that undoes them.");
 	}
@@ -188,7 +174,7 @@ static void describe(struct view *view)
 	if (needs_zookeeper(view->cl))
 		page_text(pg, "", "With the tool of Kafka 2.6 or newer, leave out --zookeeper.",
 			CELL_NORMAL);
-	if (least_version(view->cl) == 0)
+	if (plan_least_version(view->cl) == 0)
 		page_text(pg, "",
 			"Kafka's version is unknown. The tool of Kafka 2.5 or older also needs "
 			"--zookeeper.",

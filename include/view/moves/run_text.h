@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What several screens say about a run and its moves. Texts live in `ar`. Pure. */
+#ifndef VIEW_MOVES_RUN_TEXT_H
+#define VIEW_MOVES_RUN_TEXT_H
+
+#include "core/run/run_list.h"
+#include "view/moves/move_text.h"
+
+/* `list` may be NULL in these three, which return NULL if there is no such run. */
+const struct run_entry *run_entry_named(const struct run_list *list, const char *id);
+const struct run_entry *run_entry_open_at(const struct run_list *list, size_t i);
+const struct run_entry *move_owner(const struct run_list *list, const struct move *mv);
+
+/* `entry` may be NULL. */
+bool run_entry_is_open(const struct run_entry *entry);
+/* One word: "running", "paused", "interrupted", "done", ... */
+struct cell run_entry_state(const struct run_entry *entry);
+/* The id without date and time. */
+const char *run_entry_name(const struct run_entry *entry, struct arena *ar);
+
+size_t run_count_moving(const struct run *run);
+bool run_copies_between_brokers(const struct run *run);
+bool run_copies_between_dirs(const struct run *run);
+/* "64 of 214 done, 42 moving, 1 failed" */
+const char *run_done_text(const struct run *run, struct arena *ar);
+/* "12 MiB/s per broker", "5.0 MiB/s between log dirs", both, or "none". */
+const char *run_throttle_text(const struct run *run, struct arena *ar);
+
+struct run_progress {
+	struct move_totals sum;   /* the bytes include the partitions that aren't moving */
+	const struct move *stuck; /* the first one; NULL: none */
+};
+
+struct run_progress run_progress_of(
+	const struct run_entry *entry, const struct moves *moves, wall_ms now);
+
+#endif

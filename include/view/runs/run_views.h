@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The console's pages for runs, and the state that they show before a confirmation. Pure. */
+#ifndef VIEW_RUNS_RUN_VIEWS_H
+#define VIEW_RUNS_RUN_VIEWS_H
+
+#include "view/moves/run_text.h"
+
+/* Nothing of this has been sent. */
+struct run_form {
+	struct run *run;       /* for start_page: what the open plan would start */
+	struct plan *findings; /* of run_check_start */
+	bool is_additional;    /* the operator allows the run next to other moves */
+
+	struct plan *cancel;           /* for cancel_page: the result of run_check_cancel */
+	char cancel_run[VIEW_ARG_MAX]; /* the id, if a whole run is cancelled; else "" */
+};
+
+extern const struct view_type start_page, cancel_page;
+/* The argument is a run's id. */
+extern const struct view_type progress_page, report_page;
+
+/* Writes the first findings of each kind, errors first. */
+void run_put_findings(struct page *pg, const struct plan *plan);
+/* The report of the run view->arg. */
+void run_put_report(const struct view *view, struct strbuf *out);
+bool run_has_finding(const struct plan *plan, const char *kind);
+/* The number of partitions for which the cancel isn't refused. */
+size_t run_count_cancellable(const struct plan *cancel);
+
+#endif

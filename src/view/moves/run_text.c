@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Joins a run with the moves in the cluster, and names its state. */
+#include "view/moves/run_text.h"
+
+#include <string.h>
+
+/* Later partitions may be copied a little faster than the present ones. */
+static const double least_share = 0.85;
+
+bool run_entry_is_open(const struct run_entry *entry)
+{
+	return entry && entry->run && entry->run->ended_at.ms == 0;
+}
+
+const struct run_entry *run_entry_named(const struct run_list *list, const char *id)
+{
+	for (size_t i = 0; list && i < list->n; i++)
+		if (str_same(list->v[i].id, id))
+			return &list->v[i];
+	return NULL;
+}
+
+const struct run_entry *run_entry_open_at(const struct run_list *list, size_t i)
+{
+	for (size_t at = 0; list && at < list->n; at++)
+		if (run_entry_is_open(&list->v[at]) && i-- == 0)
+			return &list->v[at];
+	return NULL;
+}
+
+/* NULL if the move was before the run sent its partition, or after the partition ended. */
+static const struct run_part *part_of(const struct run *run, const struct move *mv)
+{
+	const struct run_part *part = run ? run_find(run, mv->topic, mv->partition) : NULL;
+
+	if (!part || part->sent_at.ms == 0 || mv->phase == MOVE_LEFTOVER)
+		return NULL;
+	if (move_has_ended(mv) && move_phase_since(mv).ms < part->sent_at.ms)
+		return NULL;
+	return part->state < PART_DONE ||
+			(move_has_ended(mv) && mv->steps[0].at.ms <= part->ended_at.ms)
+		? part
+		: NULL;
+}
+
+const struct run_entry *move_owner(const struct run_list *list, const struct move *mv)
+{
+	for (size_t i = 0; list && i < list->n; i++)
+		if (part_of(list->v[i].run, mv))
+			return &list->v[i];
+	return NULL;
+}
+
+static struct cell end_state(const struct run *run)
+{
+	if (run->by_state[PART_FAILED] + run->by_state[PART_REFUSED] > 0)
+		return (struct cell){ "failed", CELL_WRONG };
+	return (struct cell){ run->by_state[PART_DONE] < run->n_parts ? "cancelled" : "done",
+		CELL_NORMAL };
+}
+
+struct cell run_entry_state(const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+
+	if (!run)
+		return (struct cell){ "unreadable", CELL_WRONG };
+	if (!run_entry_is_open(entry))
+		return end_state(run);
+	if (run->mode == RUN_PAUSED)
+		return (struct cell){ "paused", CELL_DEGRADED };
+	if (entry->held == HELD_BY_NONE)
+		return (struct cell){ run->mode == RUN_STOPPING && run_count_moving(run) == 0
+				? "stopped"
+				: "unfinished",
+			CELL_DEGRADED };
+	if (run->mode != RUN_ACTIVE)
+		return (struct cell){ run->mode == RUN_STOPPING ? "stopping" : "cancelling",
+			CELL_BUSY };
+	if (entry->error || (entry->status && entry->status->blocker))
+		return (struct cell){ "waiting", CELL_DEGRADED };
+	if (entry->status && entry->status->phase == DRIVER_VERIFYING)
+		return (struct cell){ "verifying", CELL_BUSY };
+	return (struct cell){ "running", CELL_BUSY };
+}
+
+const char *run_entry_name(const struct run_entry *entry, struct arena *ar)
+{
+	size_t len = strlen(entry->id), stamp = strlen("-20260102-030405");
+
+	return len > stamp && str_starts(entry->id + len - stamp, "-2")
+		? arena_strndup(ar, entry->id, len - stamp)
+		: arena_strdup(ar, entry->id);
+}
+
+size_t run_count_moving(const struct run *run)
+{
+	size_t n = 0;
+
+	for (enum part_state state = PART_SUBMITTED; state < PART_DONE; state++)
+		n += run->by_state[state];
+	return n;
+}
+
+bool run_copies_between_brokers(const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct plan_entry *from = &run->parts[i].original, *to = &run->parts[i].target;
+
+		for (size_t r = 0; r < to->n_replicas; r++)
+			if (!ids_has(from->replicas, from->n_replicas, to->replicas[r]))
+				return true;
+	}
+	return false;
+}
+
+static bool changes_dir(const struct plan_entry *from, const struct plan_entry *to)
+{
+	for (size_t t = 0; t < to->n_replicas; t++)
+		for (size_t f = 0; plan_dir(to, t) && f < from->n_replicas; f++)
+			if (from->replicas[f] == to->replicas[t] &&
+				!str_same(plan_dir(from, f), plan_dir(to, t)))
+				return true;
+	return false;
+}
+
+bool run_copies_between_dirs(const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++)
+		if (changes_dir(&run->parts[i].original, &run->parts[i].target))
+			return true;
+	return false;
+}
+
+static void put_count(struct strbuf *out, size_t n, const char *state)
+{
+	char count[UNITS_TEXT_MAX];
+
+	if (n > 0)
+		strbuf_printf(out, ", %s %s", units_count(count, (int64_t)n), state);
+}
+
+const char *run_done_text(const struct run *run, struct arena *ar)
+{
+	char done[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
+	struct strbuf text;
+
+	strbuf_init(&text);
+	strbuf_printf(&text, "%s of %s done", units_count(done, (int64_t)run->by_state[PART_DONE]),
+		units_count(all, (int64_t)run->n_parts));
+	put_count(&text, run_count_moving(run), "moving");
+	for (enum part_state state = PART_DONE + 1; state < PART_STATES; state++)
+		put_count(&text, run->by_state[state], part_state_name(state));
+	return strbuf_to_arena(&text, ar);
+}
+
+static const char *rate_text(int64_t rate, const char *scope, struct arena *ar)
+{
+	char bytes[UNITS_TEXT_MAX];
+
+	return rate > 0 ? arena_printf(ar, "%s/s %s", units_bytes(bytes, rate), scope) : NULL;
+}
+
+const char *run_throttle_text(const struct run *run, struct arena *ar)
+{
+	const char *brokers = rate_text(run->settings.plan.throttle, "per broker", ar);
+	const char *dirs = rate_text(run->settings.plan.dir_throttle, "between log dirs", ar);
+
+	if (!run_copies_between_dirs(run))
+		return brokers ? brokers : "none";
+	if (!run_copies_between_brokers(run) || (!brokers && !dirs))
+		return dirs ? dirs : "none";
+	return arena_printf(ar, "%s, %s", brokers ? brokers : "none between brokers",
+		dirs ? dirs : "none between log dirs");
+}
+
+/* ---- progress ---- */
+
+static void add_parts(struct move_totals *sum, const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct run_part *part = &run->parts[i];
+
+		if (part->state > PART_DONE)
+			continue;
+		sum->has_all_sizes &= part->bytes >= 0;
+		sum->progress.total += part->bytes > 0 ? part->bytes : 0;
+		sum->progress.done += part->bytes > 0 && part->state == PART_DONE ? part->bytes : 0;
+	}
+}
+
+static void add_active(struct run_progress *pr, const struct move *mv)
+{
+	int64_t *rate = &pr->sum.progress.rate;
+
+	pr->sum.n_active++;
+	pr->sum.by_phase[mv->phase]++;
+	if (mv->progress.rate >= 0)
+		*rate = (*rate > 0 ? *rate : 0) + mv->progress.rate;
+	if (mv->phase == MOVE_STUCK && !pr->stuck)
+		pr->stuck = mv;
+}
+
+/* A partition counts at most its planned bytes, so that the sum doesn't fall when it is done. */
+static void add_moves(struct run_progress *pr, const struct run *run, const struct moves *moves)
+{
+	const struct run_part *last = NULL;
+	const struct move *mv;
+	int64_t room = 0;
+
+	for (size_t i = 0; (mv = moves_at(moves, i)); i++) {
+		const struct run_part *part = part_of(run, mv);
+		int64_t bytes;
+
+		if (!part || part->state >= PART_DONE)
+			continue;
+		if (move_is_active(mv))
+			add_active(pr, mv);
+		room = part == last ? room : part->bytes;
+		last = part;
+		bytes = mv->progress.done < room ? mv->progress.done : room;
+		if (bytes > 0) {
+			pr->sum.progress.done += bytes;
+			room -= bytes;
+		}
+	}
+}
+
+struct run_progress run_progress_of(
+	const struct run_entry *entry, const struct moves *moves, wall_ms now)
+{
+	const struct move_totals *all = moves_totals(moves);
+	const struct run *run = entry->run;
+	struct run_progress pr = { .sum = { .progress.rate = -1, .has_all_sizes = true } };
+	struct move_progress *sum = &pr.sum.progress;
+	bool is_alone;
+
+	add_parts(&pr.sum, run);
+	add_moves(&pr, run, moves);
+	is_alone = all->n_active > 0 && pr.sum.n_active == all->n_active;
+	if (is_alone) /* this rate includes copies that are too short to have their own */
+		sum->rate = all->progress.rate;
+	if (run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING) {
+		sum->rate = -1;
+	} else if (is_alone && (run->by_state[PART_WAITING] == 0 || run->mode == RUN_STOPPING)) {
+		sum->eta = all->progress.eta;
+		pr.sum.has_all_times = all->has_all_times;
+	} else if (sum->rate > RUN_PAUSE_RATE && run->mode == RUN_ACTIVE && !pr.stuck) {
+		sum->eta.earliest.ms = now.ms +
+			(dur_ms)(least_share * 1000 * (double)(sum->total - sum->done) /
+				(double)sum->rate);
+	}
+	return pr;
+}

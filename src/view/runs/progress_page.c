@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The page of a run. Step 4 shows its progress and what comes next, step 5 its result. */
+#include <ctype.h>
+
+#include "view/plans/plan_form.h"
+#include "view/runs/run_views.h"
+
+enum { NOTES_SHOWN = 200, ERRORS_SHOWN = 3 };
+
+#define put(pg, label, style, ...) page_text(pg, label, arena_printf((pg)->text, __VA_ARGS__), style)
+
+static const char *next_text(const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+
+	if (entry->status && entry->status->has_full_dir)
+		return "Paused copies still grow. Press F to cancel the copies into the full disk, or "
+		       "free space and press c to continue.";
+	if (run->mode == RUN_PAUSED)
+		return "Press c to continue. A paused run doesn't finish without kafops: its copies "
+		       "stay at 1 kB/s, also after you quit.";
+	if (entry->held == HELD_BY_NONE)
+		return "No process drives this run. Press c to resume it, or C to cancel the rest.";
+	if (run->mode == RUN_CANCELLING)
+		return "kafops restores the original replicas, then the throttles.";
+	if (run->mode == RUN_STOPPING)
+		return "The moving partitions finish, and no others start. Then kafops restores the "
+		       "throttles. Press c to continue the run instead.";
+	if (entry->status && entry->status->blocker)
+		return "The run continues by itself when this is resolved.";
+	if (run->by_state[PART_WAITING] > 0)
+		return "When a partition is done, kafops starts the next one.";
+	return "When all partitions are done, kafops verifies the result and restores the throttles.";
+}
+
+static void put_stuck(struct view *view, const struct run_progress *pr)
+{
+	struct page *pg = &view->page;
+	struct move_advice advice = move_advice(view->cl, pr->stuck, pg->text);
+	size_t n = pr->sum.by_phase[MOVE_STUCK];
+
+	put(pg, "STUCK", CELL_WRONG, "%s%s %d: %s Press Enter, and open the move to see what helps.",
+		n > 1 ? arena_printf(pg->text, "%zu moves, for example ", n) : "", pr->stuck->topic,
+		pr->stuck->partition, advice.why);
+}
+
+static void put_errors(struct page *pg, const struct run *run)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct run_part *part = &run->parts[i];
+
+		if ((part->state == PART_FAILED || part->state == PART_REFUSED) && n++ < ERRORS_SHOWN)
+			put(pg, n == 1 ? "FAILED" : "", CELL_WRONG, "%s %d: %s", part->target.topic,
+				part->target.partition, why_text(part->error));
+	}
+	if (n > ERRORS_SHOWN)
+		put(pg, "", CELL_WRONG, "and %zu more. Press r for the report.", n - ERRORS_SHOWN);
+}
+
+static void put_open(struct view *view, const struct run_entry *entry)
+{
+	struct run_progress pr = run_progress_of(entry, view->moves, view->now);
+	const struct run *run = entry->run;
+	struct page *pg = &view->page;
+	bool is_paused = run->mode == RUN_PAUSED;
+
+	if (pr.sum.progress.total > 0 || !pr.sum.has_all_sizes)
+		view_line(view, CELL_NORMAL, "%s", move_totals_text(&pr.sum, view->now, pg->text));
+	page_text(pg, "WHY", entry->status ? entry->status->blocker : NULL, CELL_DEGRADED);
+	if (pr.stuck && !is_paused)
+		put_stuck(view, &pr);
+	page_text(pg, "NEXT", next_text(entry), is_paused ? CELL_DEGRADED : CELL_NORMAL);
+	put_errors(pg, run);
+	if (entry->held == HELD_BY_OTHER)
+		put(pg, "DRIVER", CELL_NORMAL, "%s. %s", entry->holder ? entry->holder : "unknown",
+			entry->has_orders ? "Your request is pending there."
+					  : "The run continues if you quit this console.");
+	if (entry->held == HELD_BY_US && !is_paused)
+		page_text(pg, "STOP",
+			"You can quit at any time. Kafka finishes the moving partitions. The throttles "
+			"stay until you resume the run in view 7.",
+			CELL_NORMAL);
+	put(pg, "THROTTLE", CELL_NORMAL, "%s%s", run_throttle_text(run, pg->text),
+		is_paused ? ", after the pause" : "");
+}
+
+static const char *restore_text(const struct run *run)
+{
+	if (run->n_rates == 0)
+		return "The run has set no throttle.";
+	return run->settings.preserves_throttles ? "The run's throttles stay, as requested."
+						 : "The run's throttles are removed.";
+}
+
+static void put_result(struct view *view, const struct run *run)
+{
+	struct page *pg = &view->page;
+	char took[UNITS_TEXT_MAX], at[UNITS_TEXT_MAX];
+	size_t n_done = run->by_state[PART_DONE];
+
+	view_append(view, "; ended %s, after %s", units_moment(at, run->ended_at, view->now),
+		units_dur(took, run->ended_at.ms - run->started_at.ms));
+	page_text(pg, "GOAL", run->goal_result, CELL_NORMAL);
+	if (n_done > 0)
+		put(pg, "VERIFIED", CELL_NORMAL, "%s reached the planned replicas and log dirs.",
+			view_counted(view, n_done, "partition"));
+	put_errors(pg, run);
+	page_text(pg, "THROTTLE", restore_text(run), CELL_NORMAL);
+	put(pg, "NEXT", CELL_NORMAL, "Press r to read the report, or w to save it.%s",
+		n_done > 0 ? " Press u to plan the undo." : "");
+}
+
+static void put_transcript(struct view *view, const struct run *run)
+{
+	struct page *pg = &view->page;
+
+	page_gap(pg);
+	for (size_t i = 0; i < run->n_notes && i < NOTES_SHOWN; i++) {
+		const struct run_note *note = &run->notes[run->n_notes - 1 - i];
+
+		page_text(pg, units_moment(arena_alloc(pg->text, UNITS_TEXT_MAX), note->at, view->now),
+			note->text, plan_severity_style(note->severity));
+	}
+	if (run->n_notes > NOTES_SHOWN)
+		page_text(pg, "", "Press r for the earlier lines.", CELL_DIM);
+}
+
+static void put_state(struct view *view, const struct run_entry *entry)
+{
+	struct cell state = run_entry_state(entry);
+	struct page *pg = &view->page;
+	char *word = arena_strdup(pg->text, state.text);
+
+	for (char *at = word; *at; at++)
+		*at = (char)toupper((unsigned char)*at);
+	view_line(view, state.style, "%s   %s: %s", word, run_entry_name(entry, pg->text),
+		entry->run ? run_done_text(entry->run, pg->text) : "its state is unknown");
+	page_text(pg, "ERROR", entry->error, CELL_WRONG);
+	page_text(pg, "REFUSED", entry->refusal, CELL_WRONG);
+}
+
+static void describe(struct view *view)
+{
+	const struct run_entry *entry = run_entry_named(view->runs, view->arg);
+	const struct run *run = entry ? entry->run : NULL;
+	char at[UNITS_TEXT_MAX];
+
+	plan_put_steps(view, run && run->by_state[PART_WAITING] + run_count_moving(run) == 0 ? 5 : 4);
+	view_empty(view, "The runs folder no longer lists the run %s.", view->arg);
+	if (entry)
+		put_state(view, entry);
+	if (!run)
+		return;
+	if (run_entry_is_open(entry))
+		put_open(view, entry);
+	else
+		put_result(view, run);
+	put(&view->page, "STARTED", CELL_NORMAL, "%s by %s on %s, as %s",
+		units_moment(at, run->started_at, view->now), run->user ? run->user : "?",
+		run->host ? run->host : "?", entry->id);
+	put_transcript(view, run);
+}
+
+const struct view_type progress_page = {
+	.tab = "plan",
+	.where = IN_PROGRESS,
+	.asks = ASK_DISKS | ASK_REASSIGNING,
+	.is_text = true,
+	.describe_on = VIEW_RUNS | VIEW_MOVES | VIEW_WIDTH,
+	.describe = describe,
+	.label_columns = 10,
+	.write = run_put_report,
+};

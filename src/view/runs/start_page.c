@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Step 4 before the confirmation: what kafops and Kafka will do, and where it is safe to stop. */
+#include "view/plans/forecast_text.h"
+#include "view/plans/plan_form.h"
+#include "view/runs/run_views.h"
+
+struct start_state {
+	uint64_t version;
+	const char *time; /* in view->kept */
+	bool never;
+};
+
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	struct start_state *state = view->state;
+	struct forecast fc;
+
+	if (state->version == view->form->version)
+		return false;
+	arena_clear(view->kept);
+	fc = forecast_of(view->form->ed->check, view->kept);
+	*state = (struct start_state){ view->form->version, forecast_time_text(&fc, view->kept),
+		fc.never };
+	return true;
+}
+
+static void put_verdict(struct view *view)
+{
+	const struct run_form *form = view->run_form;
+
+	if (plan_check_totals(view->form->ed->check).n_errors > 0 || form->run->n_parts == 0)
+		view_line(view, CELL_WRONG,
+			"The cluster has changed, and the plan can't run. Press Esc to see why.");
+	else if (!plan_has_error(form->findings))
+		view_line(view, CELL_BUSY, "Nothing has been sent yet. Press Enter to confirm.");
+	else if (!form->is_additional && run_has_finding(form->findings, "other-moves"))
+		view_line(view, CELL_WRONG,
+			"Other moves are in progress. Press 5 to see them, or a to run next to them.");
+	else
+		view_line(view, CELL_WRONG, "The run can't start.");
+}
+
+static void put_steps(struct page *pg, const struct run *run)
+{
+	bool has_copies = run_copies_between_brokers(run), has_dirs = run_copies_between_dirs(run);
+
+	page_text(pg, "KAFOPS",
+		arena_printf(pg->text,
+			"Saves the present replicas and throttles, then starts the partitions step by "
+			"step. Waits if a broker is lost or a disk fills. At the end verifies the "
+			"result%s and restores the throttles.",
+			has_dirs && !has_copies ? "" : ", elects new preferred leaders"),
+		CELL_NORMAL);
+	page_text(pg, "KAFKA",
+		has_copies || has_dirs
+			? "Copies each replica, and deletes the old copy only when the new copy has "
+			  "caught up. Clients continue to read and write."
+			: "Changes the replica lists at once, and deletes the replicas that the plan "
+			  "removes. No data is copied.",
+		CELL_NORMAL);
+	page_text(pg, "STOP",
+		"You can pause, stop, cancel or quit at any time. After you quit, Kafka finishes the "
+		"moving partitions, and you can resume the rest.",
+		CELL_NORMAL);
+}
+
+static void describe(struct view *view)
+{
+	const struct start_state *state = view->state;
+	const struct run *run = view->run_form->run;
+	struct page *pg = &view->page;
+	const char *throttle = run_throttle_text(run, pg->text);
+
+	plan_describe_step(view, 4);
+	put_verdict(view);
+	run_put_findings(pg, view->run_form->findings);
+	if (run_copies_between_brokers(run) || run_copies_between_dirs(run)) {
+		page_text(pg, "THROTTLE",
+			arena_printf(pg->text, "%s. Press t to change it, now or later.", throttle),
+			str_starts(throttle, "none") ? CELL_DEGRADED : CELL_NORMAL);
+		page_text(pg, "TIME", state->time, state->never ? CELL_WRONG : CELL_NORMAL);
+		page_gap(pg);
+	}
+	put_steps(pg, run);
+}
+
+const struct view_type start_page = {
+	.tab = "plan",
+	.where = IN_START,
+	.asks = ASK_DISKS | ASK_REASSIGNING,
+	.is_text = true,
+	.state_size = sizeof(struct start_state),
+	.is_outdated = is_outdated,
+	.describe_on = VIEW_ALWAYS,
+	.describe = describe,
+	.label_columns = 9,
+};

@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Drives the runner, and says when a run has ended, can be resumed, or is left unfinished. */
+#include <stdio.h>
+
+#include "core/reassign/growth.h"
+#include "runs_parts.h"
+#include "ui/console/status.h"
+#include "ui/terminal/term.h"
+#include "view/runs/run_report.h"
+
+void runs_init(struct console *co)
+{
+	struct run_ui *ru = mem_zalloc(sizeof(*ru));
+
+	ru->runner = runner_new(co->opt, &co->op, co->planner->form.growth);
+	ru->list = runner_list(ru->runner);
+	ru->driven = map_new();
+	ru->offered = map_new();
+	co->runs = ru;
+	co->st.run_form = &ru->form;
+	screens_take_runs(&co->st, ru->list);
+}
+
+void runs_fini(struct console *co)
+{
+	struct run_ui *ru = co->runs;
+
+	runner_free(&ru->runner);
+	run_free(&ru->form.run);
+	plan_free(&ru->form.findings);
+	plan_free(&ru->form.cancel);
+	map_free(&ru->driven, NULL);
+	map_free(&ru->offered, NULL);
+	mem_free(&co->runs);
+}
+
+struct run_facts runs_facts(const struct console *co)
+{
+	const struct run_list *list = co->runs->list;
+	const struct run **open = arena_alloc(co->ar, (list->n + 1) * sizeof(const struct run *));
+	size_t n = 0;
+
+	for (size_t i = 0; i < list->n; i++)
+		if (run_entry_is_open(&list->v[i]))
+			open[n++] = list->v[i].run;
+	return (struct run_facts){ .cl = session_cluster(co->ss),
+		.growth = co->planner->form.growth, .others = open, .n_others = n,
+		.now = session_now(co->ss) };
+}
+
+const char *runs_refusal(const struct console *co)
+{
+	const struct cluster *cl = session_cluster(co->ss);
+	int version = plan_least_version(cl);
+
+	if (version > 0 && version < KAFKA_VERSION(2, 4))
+		return "kafops needs Kafka 2.4 or newer to move partitions.";
+	if (session_replay(co->ss).is_replay) /* with --operate, the runner refuses the last step */
+		return co->opt->operate ? NULL : "Read-only: this is a recording.";
+	if (!co->opt->policy.operate)
+		return "Read-only: start kafops with --operate to run or change moves.";
+	return status_operates(cl, &co->opt->policy)
+		? NULL
+		: "Read-only: the cluster id isn't the one in the profile.";
+}
+
+bool runs_may_write(struct console *co)
+{
+	const char *refusal = runs_refusal(co);
+
+	if (refusal)
+		console_say(co, true, "%s", refusal);
+	return !refusal;
+}
+
+bool runs_is_count(const char *text, size_t n, struct err *err)
+{
+	char count[UNITS_TEXT_MAX];
+	int64_t typed;
+
+	return str_to_i64(text, (int64_t)n, (int64_t)n, &typed) ||
+		str_same(text, units_count(count, (int64_t)n)) ||
+		err_set(err, ERR_USAGE,
+			"That isn't the number of partitions. Nothing was sent. Try again, or press Esc.");
+}
+
+/* ---- news ---- */
+
+static void announce_end(struct console *co, const struct run_entry *entry)
+{
+	struct cell state = run_entry_state(entry);
+	const char *text = arena_printf(co->ar, "Run %s: %s.", run_entry_name(entry, co->ar), state.text);
+	const char *path;
+	struct err err = { 0 };
+	struct strbuf report;
+
+	if (!entry->run || entry->error) {
+		console_say(co, true, "%s %s", text, why_text(entry->error));
+		return;
+	}
+	strbuf_init(&report);
+	run_report(entry->run, session_cluster(co->ss), &report);
+	path = runner_save_report(co->runs->runner, entry->id, &report, &err);
+	strbuf_fini(&report);
+	console_say(co, !path || state.style == CELL_WRONG, "%s %s: %s", text,
+		path ? "Report" : "Can't save the report", path ? path : err.text);
+}
+
+static void offer_resume(struct console *co, const struct run_entry *entry)
+{
+	struct map *offered = co->runs->offered;
+
+	if (entry->held != HELD_BY_NONE || map_find(offered, entry->id) || console_is_unread(co))
+		return;
+	map_set(offered, entry->id, offered);
+	console_say(co, true, "Run %s is %s: %s. Press 7 to %s it.", run_entry_name(entry, co->ar),
+		run_entry_state(entry).text, run_done_text(entry->run, co->ar),
+		runs_refusal(co) ? "see" : "resume");
+}
+
+static void announce(struct console *co)
+{
+	struct run_ui *ru = co->runs;
+
+	for (size_t i = 0; i < ru->list->n; i++) {
+		const struct run_entry *entry = &ru->list->v[i];
+
+		if (entry->held == HELD_BY_US) {
+			map_set(ru->driven, entry->id, ru);
+			map_set(ru->offered, entry->id, ru);
+		} else if (map_remove(ru->driven, entry->id)) {
+			announce_end(co, entry);
+		} else if (run_entry_is_open(entry)) {
+			offer_resume(co, entry);
+		}
+	}
+}
+
+void runs_changed(struct console *co)
+{
+	announce(co);
+	screens_take_runs(&co->st, co->runs->list);
+	co->runs->plan_version = 0;
+	co->dirty = true;
+}
+
+bool runs_is_driving(const struct console *co)
+{
+	return runner_is_busy(co->runs->runner);
+}
+
+dur_ms runs_drive(struct console *co)
+{
+	struct changes ch = session_changes(co->ss);
+
+	if (runs_is_driving(co) && (ch.bits & CHG_DISKS))
+		growth_sample(co->planner->form.growth, session_cluster(co->ss));
+	if (runner_update(co->runs->runner, &ch))
+		runs_changed(co);
+	else
+		announce(co); /* an offer may have waited for another message */
+	return runner_wait(co->runs->runner);
+}
+
+bool runs_need_attention(const struct console *co)
+{
+	const struct run_entry *entry;
+
+	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
+		if (run_entry_state(entry).style == CELL_DEGRADED)
+			return true;
+	return false;
+}
+
+/* ---- quitting ---- */
+
+static const char *after_quit(const struct run *run)
+{
+	if (run->mode == RUN_PAUSED)
+		return "A paused run doesn't finish without kafops: its copies stay at 1 kB/s.";
+	if (run->mode == RUN_CANCELLING)
+		return "The cancel isn't complete, and the throttles stay.";
+	return "Kafka finishes the moving partitions. No others start, and the throttles stay.";
+}
+
+static bool quit(struct console *co, const char *text, struct err *err)
+{
+	co->quit = planner_is_yes(text);
+	return true;
+}
+
+void runs_quit(struct console *co)
+{
+	const struct run_entry *entry, *ours = NULL;
+
+	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
+		if (entry->held == HELD_BY_US && (!ours || entry->run->mode == RUN_PAUSED))
+			ours = entry;
+	co->quit = !ours;
+	if (ours)
+		planner_ask(co,
+			(struct plan_question){ "Quit anyway? (yes or no) ",
+				arena_printf(co->planner->ar,
+					"Run %s isn't finished. %s The next start offers to resume it.",
+					run_entry_name(ours, co->ar), after_quit(ours->run)),
+				.answer = quit },
+			"");
+}
+
+void runs_report_unfinished(const struct console *co)
+{
+	const struct run_entry *entry;
+
+	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
+		if (entry->held == HELD_BY_US && !term_is_lost())
+			fprintf(stderr,
+				"kafops: run %s isn't finished: %s.\n%s\n"
+				"Resume it in view 7, or with kafops reassign --resume.\n",
+				entry->id, run_done_text(entry->run, co->ar), after_quit(entry->run));
+}

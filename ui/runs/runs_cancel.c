@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Cancels one move, a run or all moves. Only the partitions that the page has counted take part. */
+#include "runs_parts.h"
+
+/* Empty if the screen has neither a move in progress nor an open run. */
+static struct plan *partitions_here(struct console *co)
+{
+	struct run_form *form = &co->runs->form;
+	const struct move *mv = runs_move_here(co);
+	const struct run_entry *entry = runs_entry_here(co);
+	struct plan *plan = plan_new();
+
+	if (mv && move_is_active(mv)) {
+		plan_set(plan, &(struct plan_entry){ mv->topic, .partition = mv->partition });
+	} else if (!(console_where(co) & IN_FOLLOWING) && run_entry_is_open(entry)) {
+		str_printf(form->cancel_run, sizeof(form->cancel_run), "%s", entry->id);
+		for (size_t i = 0; i < entry->run->n_parts; i++)
+			if (entry->run->parts[i].state < PART_DONE)
+				plan_append(plan, &entry->run->parts[i].target);
+	}
+	return plan;
+}
+
+void runs_offer_cancel(struct console *co, bool wants_all)
+{
+	struct run_form *form = &co->runs->form;
+	struct run_facts fa = runs_facts(co);
+	struct plan *partitions;
+
+	if (!runs_may_write(co))
+		return;
+	form->cancel_run[0] = '\0';
+	partitions = wants_all ? NULL : partitions_here(co);
+	plan_free(&form->cancel);
+	form->cancel = run_check_cancel(partitions, &fa);
+	plan_free(&partitions);
+	if (form->cancel->n == 0 && !plan_has_error(form->cancel))
+		console_say(co, false, "Nothing to cancel: no move is in progress here.");
+	else
+		screens_push(&co->st, &cancel_page, NULL, fa.now);
+}
+
+/* Returns false, and shows the new result, if it has another kind of finding. */
+static bool check_again(struct console *co)
+{
+	struct run_form *form = &co->runs->form;
+	struct run_facts fa = runs_facts(co);
+	struct plan *fresh = run_check_cancel(form->cancel, &fa);
+
+	for (size_t i = 0; i < fresh->n_findings; i++) {
+		if (run_has_finding(form->cancel, fresh->findings[i].kind))
+			continue;
+		plan_free(&form->cancel);
+		form->cancel = fresh;
+		console_say(co, true, "The check has a new finding. Nothing was sent.");
+		return false;
+	}
+	plan_free(&fresh);
+	return true;
+}
+
+static bool cancel(struct console *co, const char *text, struct err *err)
+{
+	struct run_ui *ru = co->runs;
+	size_t n = run_count_cancellable(ru->form.cancel);
+	struct run_order order = { .verb = ORDER_CANCEL };
+
+	if (!runs_is_count(text, n, err))
+		return false;
+	if (!check_again(co))
+		return true;
+	if (ru->form.cancel_run[0] ? runner_order(ru->runner, ru->form.cancel_run, &order, err)
+				   : runner_cancel(ru->runner, ru->form.cancel, err))
+		console_say(co, false, "Cancel requested for %s.", str_counted(co->ar, n, "partition"));
+	else
+		console_say(co, true, "%s", err->text);
+	runs_changed(co);
+	screens_pop(&co->st, session_now(co->ss));
+	return true;
+}
+
+void runs_ask_cancel(struct console *co)
+{
+	if (run_count_cancellable(co->runs->form.cancel) > 0 && check_again(co))
+		planner_ask(co,
+			(struct plan_question){ "Type how many partitions to cancel: ",
+				"Esc leaves the moves as they are.", .answer = cancel,
+				.must_be_typed = true },
+			"");
+}

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Step 4: turns the open plan into a run, after a fresh check and a typed confirmation. */
+#include "core/reassign/forecast.h"
+#include "runs_parts.h"
+
+static void prepare(struct console *co)
+{
+	const struct plan_form *plan = &co->planner->form;
+	struct run_form *form = &co->runs->form;
+	struct run_settings settings = { plan->fa.settings, .parallel = (uint32_t)co->opt->parallel };
+	struct run_facts fa = runs_facts(co);
+
+	if (settings.plan.within > 0) {
+		int64_t rate = forecast_of(plan->ed->check, co->ar).throttle;
+
+		settings.plan.throttle = rate > 0 ? rate : 0;
+	}
+	run_free(&form->run);
+	plan_free(&form->findings);
+	form->run = run_new(plan->ed->plan, fa.cl, &settings, fa.now);
+	form->findings = plan_new();
+	run_check_start(form->findings, form->run, &fa, form->is_additional);
+	co->runs->plan_version = plan->version;
+}
+
+void runs_update(struct console *co)
+{
+	co->planner->form.refusal = runs_refusal(co);
+	if ((console_where(co) & IN_START) && co->runs->plan_version != co->planner->form.version)
+		prepare(co);
+}
+
+void runs_offer_start(struct console *co)
+{
+	struct plan_form *plan = &co->planner->form;
+
+	plan->has_chosen_throttle |= plan->fa.settings.throttle > 0; /* no new proposal from here on */
+	co->runs->form.is_additional = false;
+	prepare(co);
+	planner_show(co, &start_page);
+}
+
+void runs_toggle_additional(struct console *co)
+{
+	co->runs->form.is_additional = !co->runs->form.is_additional;
+	prepare(co);
+	console_say(co, false, "The run %s start next to other moves.",
+		co->runs->form.is_additional ? "may" : "won't");
+}
+
+bool runs_follow_plan(struct console *co)
+{
+	const struct plan *plan = co->planner->form.ed->plan;
+
+	for (size_t i = 0; i < plan->n; i++) {
+		const struct run_entry *entry =
+			run_list_owner(co->runs->list, plan->v[i].topic, plan->v[i].partition);
+
+		if (entry) {
+			runs_open(co, entry->id);
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Returns false, and says why, if the run can't start now. */
+static bool check_again(struct console *co)
+{
+	struct plan_form *plan = &co->planner->form;
+	struct run_ui *ru = co->runs;
+	struct plan_totals totals;
+	const char *why = NULL;
+
+	plan->is_stale = true; /* changes since the last frame haven't reached the form */
+	plan_form_check(plan);
+	prepare(co);
+	totals = plan_check_totals(plan->ed->check);
+	ru->n_warnings = totals.n_warnings + ru->form.findings->n_findings;
+	if (cluster_is_stale(plan->fa.cl) || !plan->fa.cl->loaded_once)
+		why = "Can't check the plan, because ZooKeeper's data isn't up to date.";
+	else if (totals.n_errors > 0 || plan_has_error(ru->form.findings))
+		why = "The run can't start until the errors are resolved.";
+	else if (ru->form.run->n_parts == 0)
+		why = "The cluster already matches the plan.";
+	else if (plan->fa.settings.within > 0 && ru->form.run->settings.plan.throttle == 0)
+		why = "Can't derive a throttle from the time. Press t and type a rate.";
+	if (why)
+		console_say(co, true, "%s Nothing was sent.", why);
+	return !why && runs_may_write(co);
+}
+
+static bool start(struct console *co, const char *text, struct err *err)
+{
+	struct run_ui *ru = co->runs;
+	size_t n_warnings = ru->n_warnings;
+	const struct run_entry *entry;
+
+	if (!check_again(co))
+		return true;
+	if (ru->n_warnings > n_warnings) {
+		console_say(co, true, "The plan has a new warning. Nothing was sent. Press Esc to see it.");
+		return true;
+	}
+	if (!runs_is_count(text, ru->form.run->n_parts, err))
+		return false;
+	entry = runner_start(ru->runner, ru->form.run, err);
+	ru->form.run = NULL;
+	if (entry) {
+		planner_close(co);
+		runs_open(co, entry->id);
+	} else {
+		prepare(co);
+		console_say(co, true, "%s", err->text);
+	}
+	runs_changed(co);
+	return true;
+}
+
+void runs_ask_start(struct console *co)
+{
+	struct command_facts fa = operate_facts(&co->op);
+
+	if (check_again(co))
+		planner_ask(co,
+			(struct plan_question){ "Type how many partitions to move: ",
+				arena_printf(co->planner->ar, "This starts the run in cluster %s.",
+					command_cluster_name(co->ar, &fa)),
+				.answer = start, .must_be_typed = true },
+			"");
+}

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Throttle, pause, continue and stop. A run that this console doesn't drive needs a "yes" first. */
+#include "core/change/move_commands.h"
+#include "runs_parts.h"
+
+static const struct {
+	const char *question, *message;
+} verbs[] = {
+	[ORDER_THROTTLE] = { NULL, "New throttle requested." },
+	[ORDER_DIR_THROTTLE] = { NULL, "New throttle requested." },
+	[ORDER_PAUSE] = { "Pause it? (yes or no) ",
+		"Pause requested. A paused run doesn't finish without kafops." },
+	[ORDER_CONTINUE] = { "Resume it? (yes or no) ", "Requested to continue the run." },
+	[ORDER_STOP] = { "Stop it? (yes or no) ",
+		"Stop requested. The partitions that are moving will finish." },
+	[ORDER_CANCEL_FULL] = { "Cancel these copies? (yes or no) ", "Cancel requested." },
+};
+
+static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
+{
+	struct run_ui *ru = co->runs;
+	const struct run_entry *entry = run_entry_named(ru->list, ru->subject);
+	/* An interrupted cancel can be finished, but not turned into a run again. */
+	bool resumes = verb == ORDER_CONTINUE && run_entry_is_open(entry) &&
+		entry->held == HELD_BY_NONE && entry->run->mode == RUN_CANCELLING;
+	struct err err = { 0 };
+	bool is_sent = resumes
+		? runner_resume(ru->runner, ru->subject, &err)
+		: runner_order(ru->runner, ru->subject, &(struct run_order){ verb, .rate = rate }, &err);
+
+	console_say(co, !is_sent, "%s", is_sent ? verbs[verb].message : err.text);
+	runs_changed(co);
+	return is_sent;
+}
+
+/* Returns the open run that a key applies to, or says why there is none. */
+static const struct run_entry *choose_run(struct console *co, enum run_verb verb)
+{
+	struct run_ui *ru = co->runs;
+	const struct run_entry *entry = runs_entry_here(co);
+
+	if (!runs_may_write(co))
+		return NULL;
+	if (!run_entry_is_open(entry)) {
+		console_say(co, false, "This key needs an open run. Type :runs to list the runs.");
+		return NULL;
+	}
+	str_printf(ru->subject, sizeof(ru->subject), "%s", entry->id);
+	ru->verb = verb;
+	return entry;
+}
+
+static const char *driver_text(const struct run_entry *entry, struct arena *ar)
+{
+	const char *name = run_entry_name(entry, ar);
+
+	if (entry->held == HELD_BY_US)
+		return "";
+	if (entry->held == HELD_BY_NONE)
+		return arena_printf(ar, "This console takes over run %s.", name);
+	return arena_printf(ar, "The request goes to %s, which drives run %s.",
+		entry->holder ? entry->holder : "another process", name);
+}
+
+static bool confirm_order(struct console *co, const char *text, struct err *err)
+{
+	if (planner_is_yes(text))
+		send_order(co, co->runs->verb, 0);
+	else
+		console_say(co, false, "Nothing was sent.");
+	return true;
+}
+
+void runs_steer(struct console *co, enum run_verb verb)
+{
+	const struct run_entry *entry = choose_run(co, verb);
+	const char *help;
+
+	if (!entry)
+		return;
+	help = driver_text(entry, co->planner->ar);
+	if (verb == ORDER_CANCEL_FULL)
+		help = arena_printf(co->planner->ar,
+			"Partitions that copy into a full disk keep their original replicas. On Kafka "
+			"2.6 to 3.4.0 this frees no space. %s",
+			help);
+	if (*help)
+		planner_ask(co,
+			(struct plan_question){ verbs[verb].question, help, .answer = confirm_order }, "");
+	else
+		send_order(co, verb, 0);
+}
+
+/* ---- the throttle ---- */
+
+static bool parse_rate(const char *text, int64_t *rate, struct err *err)
+{
+	struct plan_settings settings = { 0 };
+	bool is_valid = plan_input_throttle(&settings, text, NULL) && settings.within == 0;
+
+	*rate = settings.throttle;
+	return is_valid || err_set(err, ERR_USAGE, "Type a rate with a unit (50MiB/s), or none.");
+}
+
+/* The rate between log dirs follows the other rate as long as both are equal. */
+static bool set_run_throttle(struct console *co, const char *text, struct err *err)
+{
+	const struct run_ui *ru = co->runs;
+	const struct run_entry *entry = run_entry_named(ru->list, ru->subject);
+	bool sets_both = ru->verb == ORDER_THROTTLE && run_entry_is_open(entry) &&
+		entry->run->settings.plan.throttle == entry->run->settings.plan.dir_throttle;
+	int64_t rate;
+
+	if (!parse_rate(text, &rate, err))
+		return false;
+	if (send_order(co, ru->verb, rate) && sets_both)
+		send_order(co, ORDER_DIR_THROTTLE, rate);
+	return true;
+}
+
+static bool set_move_throttle(struct console *co, const char *text, struct err *err)
+{
+	const struct move *mv = moves_find(co->moves, co->runs->subject);
+	int64_t rate;
+
+	if (!parse_rate(text, &rate, err))
+		return false;
+	if (mv && move_is_active(mv))
+		console_change_begin(co, THROTTLE_MOVE);
+	else
+		console_say(co, false, "The move has ended. Nothing was sent.");
+	return true;
+}
+
+static void ask_move_throttle(struct console *co, const struct move *mv)
+{
+	str_printf(co->runs->subject, sizeof(co->runs->subject), "%s", mv->key);
+	planner_ask(co,
+		(struct plan_question){ "throttle: ",
+			"No known run has started this move. Type a rate (50MiB/s) or none. The next page "
+			"shows which settings would change.",
+			.answer = set_move_throttle },
+		"");
+}
+
+void runs_ask_throttle(struct console *co)
+{
+	const struct move *mv = runs_move_here(co);
+	const struct run_entry *entry;
+	bool is_between_dirs;
+
+	if (mv && move_is_active(mv) && !runs_entry_here(co) && runs_may_write(co)) {
+		ask_move_throttle(co, mv);
+		return;
+	}
+	entry = choose_run(co, ORDER_THROTTLE);
+	if (!entry)
+		return;
+	is_between_dirs = (mv && move_is_active(mv) && move_is_between_dirs(mv)) ||
+		!run_copies_between_brokers(entry->run);
+	co->runs->verb = is_between_dirs ? ORDER_DIR_THROTTLE : ORDER_THROTTLE;
+	planner_ask(co,
+		(struct plan_question){ is_between_dirs ? "throttle between log dirs: " : "throttle: ",
+			arena_printf(co->planner->ar,
+				"The run's throttle is %s. Type a rate (50MiB/s) or none. %s",
+				run_throttle_text(entry->run, co->ar), driver_text(entry, co->ar)),
+			.answer = set_run_throttle },
+		"");
+}
