@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # kafops follows a throttled reassignment and a log-dir move that Kafka's own tool has started.
+# Then the console drains a broker and a log dir by keys.
 # MOVES_KAFKA selects another Kafka version. MOVES_TRACE records the console.
 
 # shellcheck source=lib.sh
@@ -13,20 +14,31 @@ version=${MOVES_KAFKA:-2.8.2}
 ask() { "$KAFOPS" "$@" --zookeeper "$KAFOPS_ZK" --json; }
 # watched TOPIC JQ: tests the list of the topic's items that --watch has printed.
 watched() { jq -se "map(select(.topic == \"$1\") | .item) | $2" "$scratch/watch" >/dev/null; }
-reaches() { WAIT=45 poll watched "$1" "any($2)" || { diag <"$scratch/watch"; return 1; }; }
+reaches() { poll watched "$1" "any($2)" || { diag <"$scratch/watch"; return 1; }; }
 controller_finished() { sandbox controller-log 'partition orders-0.*(caught up|finish)|caught up.*orders-0' | grep -q .; }
-# reassign RATE [ARG...]: starts the plan, or changes its throttles.
 reassign()
 {
-    local rate=$1
-    shift
+    local rate=300000
     [ "$version" != 2.5.1 ] || set -- --zookeeper "$KAFOPS_ZK"
     sandbox kafka reassign-partitions --bootstrap-server "$KAFOPS_BOOTSTRAP" --execute "$@" \
         --reassignment-json-file "$scratch/plan" --throttle "$rate" \
         --replica-alter-log-dirs-throttle "$rate" >"$scratch/tool" 2>&1 || diag <"$scratch/tool"
 }
 
-plan 14
+enter() { keys C-u && typed "$1" && keys Enter; }
+# confirm NUMBER: an Enter right behind the answer would count as pasted.
+confirm() { keys Enter && wait_text 'Type how many' && typed "$1" && wait_text "^Type how.*: $1" && keys Enter; }
+# sees NAME PATTERN: SHOTS keeps these screens.
+sees() { wait_text "$2" && shot "$1" >/dev/null; }
+throttles() { ask throttles | jq -r '.items[] | "\(.name) \(.setting) \(.value)"'; }
+has_rate() { throttles | grep -qx "$source follower.replication.throttled.rate $1"; }
+place() { ask dirs --replicas --topic "$1" | jq -r '[.items[] | "\(.broker):\(.log_dir)"] | join(" ")'; }
+is_at() { [[ $(place "$1") =~ ^$2$ ]]; }
+lag() { screen | sed -n 's/^ *LAG *\([0-9,]*\) offset.*/\1/p' | tr -d , | grep .; }
+lag_is_below() { [ "$(lag || echo "$1")" -lt "$1" ]; }
+
+WAIT=90
+plan 42
 kafka_up "$version" 2
 source=$(sandbox controller)
 target=$((3 - source))
@@ -45,8 +57,8 @@ is 'a topic without moves is no error' "$("$KAFOPS" moves --zookeeper "$KAFOPS_Z
 "$KAFOPS" moves --zookeeper "$KAFOPS_ZK" --watch >"$scratch/watch" &
 watcher=$!
 e2e_pids="$e2e_pids $watcher"
-E2E_VIEW=moves console_start --zookeeper "$KAFOPS_ZK" ${MOVES_TRACE:+--record "$MOVES_TRACE"}
-reassign 300000
+E2E_VIEW=moves console_start --operate --zookeeper "$KAFOPS_ZK" ${MOVES_TRACE:+--record "$MOVES_TRACE"}
+reassign
 ok 'the copy is followed' reaches orders ".phase == \"copying\" and .adding_replicas == [$target] and .bytes_done > 0"
 ok 'so is the log-dir move' reaches audit.log ".from_dir == \"$from\" and .to_dir == \"$to\" and .offset_lag > 0"
 is '--topic selects moves' "$(ask moves --topic audit.log | jq -c '[.items[].kind]')" '["log-dir"]'
@@ -59,7 +71,11 @@ ok 'the copy continues after a restart' poll watched orders 'last.phase == "copy
 ok 'the rate is near the throttle' reaches audit.log '.bytes_per_s > 100000 and .bytes_per_s < 700000 and .seconds_left_min < .seconds_left_max'
 ok 'the controller has not finished the move' eval '! controller_finished'
 
-reassign 1000000000 --additional
+for topic in orders audit.log; do
+    keys / && enter "$topic" && keys t && enter 1GB/s
+    sees foreign 'Nothing has been sent yet' && keys Enter
+    ok "t raises the throttle of $topic" wait_text "> $topic .* done"
+done
 ok 'the reassignment is done' reaches orders '.phase == "done" and .bytes_done == .bytes_total'
 ok "the controller's log agrees" poll controller_finished
 ok 'the log-dir move is done' reaches audit.log '.phase == "done"'
@@ -67,3 +83,65 @@ ok 'bytes never fall or exceed the total' watched orders 'all(.bytes_done <= .by
 kill "$watcher"
 wait "$watcher"
 is 'SIGTERM ends --watch' $? 143
+
+# The throttles of Kafka's tool stay. The runs must leave them as they are.
+before=$(throttles)
+home=$(place orders)
+keys 7 Enter && enter "$target"
+wait_text '1 partition changes, .* to copy; 0 errors'
+keys c t && enter 50KiB/s && keys Enter
+ok 'step 4 says where it is safe to stop' sees start 'STOP +You can pause'
+is '... and has sent nothing' "$(throttles)" "$before"
+confirm 1
+ok 'the drain runs' sees running "RUNNING +drain-$target: 0 of 1 done, 1 moving"
+ok '... with its throttle' poll has_rate 51200
+keys Enter
+ok 'view 5 has the run' sees moves "Run drain-$target, running"
+keys / && enter orders && wait_text "> orders +0 $target > $source" && keys t && enter 100KiB/s
+ok 't raises the throttle in place' poll has_rate 102400
+keys r p
+ok 'p pauses the run' poll has_rate 1000
+keys :quit Enter
+ok 'quitting warns of the pause' sees quit "isn't finished. A paused run"
+enter no && keys c
+ok 'c continues the run' poll has_rate 102400
+
+E2E_VIEW='' console_start --operate --zookeeper "$KAFOPS_ZK"
+ok 'after the terminal is lost, the console offers the run' sees offer "Run drain-$target is unfinished"
+keys 7
+ok '... first in view 7' sees menu '> Resume a run'
+keys Enter c
+sees resume 'takes over' && enter yes
+ok 'the run is resumed' wait_text 'RUNNING '
+keys t && enter none
+ok '... and finishes' sees verified "DONE +drain-$target: 1 of 1 done"
+ok 'step 5 checks the goal' wait_text "GOAL +Broker $target is empty"
+ok 'the brokers agree' poll is_at orders "$source:[^ ]*"
+is 'the throttles are as before' "$(throttles)" "$before"
+keys r w && enter "$scratch/report" && sees report 'Saved to'
+ok 'w saves the report' grep -q "Broker $target is empty" "$scratch/report"
+
+keys q u c t && enter none && keys Enter && confirm 1
+ok 'u plans the undo, which runs like any plan' wait_text 'DONE +undo-drain'
+ok '... and restores broker and log dir' poll is_at orders "$home"
+
+# drain_dir: moves audit.log back, and opens the move.
+drain_dir()
+{
+    wait_text 'log dir to drain' && enter "$source:$to"
+    wait_text '1 partition changes, .* to copy; 0 errors'
+    keys c t && enter 200KiB/s && keys Enter && confirm 1
+    wait_text 'RUNNING +drain-dir' && keys Enter
+    wait_text '> audit.log +0 .*(copying|queued|stuck)' && keys Enter
+}
+keys 6 R Enter && drain_dir
+ok 'a log-dir move names its run' wait_text 'STARTED +run drain-dir'
+keys C && sees cancel 'Cancel the move of 1 ' && confirm 1
+ok 'C cancels it' wait_text 'Run drain-dir.*: cancelled'
+ok '... and the replica stays' poll is_at audit.log "$source:$to"
+keys 7 && sees cancelled CANCELLED && keys R && drain_dir
+ok 'the lag falls' poll lag_is_below "$(poll lag)"
+keys t && enter none && keys :runs Enter
+ok 'the log dir is drained' sees runs '> drain-dir.* done +1 of 1 done'
+ok 'the broker agrees' poll is_at audit.log "$source:$from"
+is 'the throttles are as before again' "$(throttles)" "$before"

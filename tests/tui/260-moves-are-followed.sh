@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# The list of moves, the page of a move, and the ways to them.
+# The list of moves, the page of a move, and the confirmations of a cancel and of a run.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
@@ -16,4 +16,39 @@ keys 1 :moves Enter /log-dir Enter Enter
 check ":moves and a filter word lead to a log-dir move" shot move-dir-80x24
 keys '[' '[' '[' '[' '[' '[' '['
 check "the page survives a replay to before the move" wait_text "not in progress"
+
+after() { keys "${@:3}" && check "$1" wait_text "$2"; } # CLAIM TEXT KEY...
+look() { # NAME KEY...
+	keys "${@:2}"
+	check "$1 at 80x24" shot "$1-80x24"
+	resize 160 50
+	check "$1 at 160x50" shot "$1-160x50"
+	resize 80 24
+}
+confirm() { keys "$1" && wait_text ": $1" && keys Enter; }
+
+after 'a read-only console cancels nothing' 'Read-only' q A
+start 80 24 -- replay --operate --view moves "$TRACES/moves.trace" --at 65
+wait_text '1 stuck'
+after 'a move without a run is not paused' 'needs an open run' p
+after 'C is for the move under the cursor' 'Cancel the move of 1 partition?' C
+look cancel q A
+after 'an Enter right behind the answer may be pasted' 'Press Enter again' Enter 3 Enter
+after 'a wrong number cancels nothing' "isn't the number" Enter
+printf 4 | tmx load-buffer -
+tmx paste-buffer -p
+check 'a pasted number is no answer' wait_text "don't paste it"
+confirm 4
+check 'the right number reaches the runner' wait_text 'this is a recording'
+after 'a throttle needs a unit' 'with a unit' Down t 50 Enter
+after '... and is shown before it is sent' 'Nothing has been sent yet' MiB/s Enter
+
+echo '{"version":1,"partitions":[{"topic":"web.sessions","partition":2,"replicas":[2,1]}]}' >"$T/add.json"
+keys ':plan ~/add.json' Enter c t 20MiB/s Enter Enter
+after 'a run does not start next to other moves' 'until the errors are resolved' Enter
+look run-start a
+after '... unless the operator allows it' 'how many partitions to move' Enter
+confirm 1
+check 'a run that is refused stays at step 4' wait_text 'this is a recording'
+after "K shows the command for Kafka's tool" '--execute --throttle 20971520' K
 done_testing

@@ -25,7 +25,7 @@ const struct run_entry *runs_entry_here(const struct console *co)
 
 	if (!(console_where(co) & IN_FOLLOWING))
 		return run_entry_named(list, key_here(co));
-	if (mv)
+	if (mv && (move_is_active(mv) || !run_entry_open_at(list, 0)))
 		return move_owner(list, mv);
 	return run_entry_open_at(list, 1) ? NULL : run_entry_open_at(list, 0);
 }
@@ -176,7 +176,7 @@ bool runs_key_works(const struct console *co, enum action a)
 		return false;
 	if (a == ACTION_RUN_CANCEL_ALL)
 		return moves_totals(co->moves)->n_active > 1;
-	if ((console_where(co) & IN_FOLLOWING) && (a == ACTION_RUN_CANCEL || a == ACTION_RUN_THROTTLE))
+	if ((console_where(co) & IN_FOLLOWING) && (a == ACTION_RUN_CANCEL || (a == ACTION_RUN_THROTTLE && !entry)))
 		return mv && move_is_active(mv);
 	return run_entry_is_open(entry) && can_steer(entry, a);
 }

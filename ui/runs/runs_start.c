@@ -25,8 +25,13 @@ static void prepare(struct console *co)
 
 void runs_update(struct console *co)
 {
-	co->planner->form.refusal = runs_refusal(co);
-	if ((console_where(co) & IN_START) && co->runs->plan_version != co->planner->form.version)
+	struct plan_form *plan = &co->planner->form;
+	bool was_for_run = plan->fa.is_for_run;
+
+	plan->refusal = runs_refusal(co);
+	plan->fa.is_for_run = !plan->refusal && !(console_where(co) & IN_RUN);
+	plan->version += plan->fa.is_for_run != was_for_run;
+	if ((console_where(co) & IN_START) && co->runs->plan_version != plan->version)
 		prepare(co);
 }
 

@@ -121,15 +121,18 @@ static bool set_run_throttle(struct console *co, const char *text, struct err *e
 static bool set_move_throttle(struct console *co, const char *text, struct err *err)
 {
 	const struct move *mv = moves_find(co->moves, co->runs->subject);
+	struct command *cm;
 	int64_t rate;
 
 	if (!parse_rate(text, &rate, err))
 		return false;
-	if (mv && move_is_active(mv))
-		console_change_begin(co, THROTTLE_MOVE);
-	else
-		console_say(co, false, "The move has ended. Nothing was sent.");
-	return true;
+	if (!mv || !move_is_active(mv))
+		return err_set(err, ERR_NOT_FOUND, "The move has ended. Nothing was sent. Press Esc.");
+	cm = command_throttle_move(session_cluster(co->ss),
+		(struct replica_name){ mv->topic, mv->partition, mv->broker }, rate, err);
+	if (cm)
+		console_change_begin(co, cm);
+	return cm != NULL;
 }
 
 static void ask_move_throttle(struct console *co, const struct move *mv)

@@ -46,7 +46,7 @@ static const struct run_part *part_of(const struct run *run, const struct move *
 const struct run_entry *move_owner(const struct run_list *list, const struct move *mv)
 {
 	for (size_t i = 0; list && i < list->n; i++)
-		if (part_of(list->v[i].run, mv))
+		if (part_of(list->v[i].run, mv) && !list->v[i].run->only_cancels)
 			return &list->v[i];
 	return NULL;
 }

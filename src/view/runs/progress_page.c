@@ -5,7 +5,7 @@
 #include "view/plans/plan_form.h"
 #include "view/runs/run_views.h"
 
-enum { NOTES_SHOWN = 200, ERRORS_SHOWN = 3 };
+enum { ERRORS_SHOWN = 3 };
 
 #define put(pg, label, style, ...) page_text(pg, label, arena_printf((pg)->text, __VA_ARGS__), style)
 
@@ -117,14 +117,12 @@ static void put_transcript(struct view *view, const struct run *run)
 	struct page *pg = &view->page;
 
 	page_gap(pg);
-	for (size_t i = 0; i < run->n_notes && i < NOTES_SHOWN; i++) {
+	for (size_t i = 0; i < run->n_notes; i++) {
 		const struct run_note *note = &run->notes[run->n_notes - 1 - i];
 
 		page_text(pg, units_moment(arena_alloc(pg->text, UNITS_TEXT_MAX), note->at, view->now),
 			note->text, plan_severity_style(note->severity));
 	}
-	if (run->n_notes > NOTES_SHOWN)
-		page_text(pg, "", "Press r for the earlier lines.", CELL_DIM);
 }
 
 static void put_state(struct view *view, const struct run_entry *entry)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The progress of moves, and what the list and the page show. Cases RP-* and LD-*. */
+/* The progress of moves and runs, and what their lists and pages show. Cases RP-* and LD-*. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,9 +8,10 @@
 #include <string.h>
 
 #include "core/problems/problems.h"
+#include "core/run/run_check.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"
-#include "view/moves/move_text.h"
+#include "view/runs/run_views.h"
 
 #define MB INT64_C(1000000)
 #define ORDERS "/brokers/topics/orders"
@@ -21,6 +22,10 @@
 static struct fixture *fx;
 static struct moves *all;
 static struct arena *ar;
+static struct run *run;
+static struct run_entry entry;
+static struct driver_status status;
+static struct run_form form;
 
 static int setup(void **state)
 {
@@ -34,6 +39,8 @@ static int teardown(void **state)
 {
 	fixture_free(&fx);
 	moves_free(&all);
+	run_free(&run);
+	plan_free(&form.cancel);
 	arena_free(&ar);
 	return 0;
 }
@@ -129,16 +136,22 @@ static const struct move *play(const char *name, int first, int last)
 
 static void assert_shows(const struct view_type *type, const char *part)
 {
-	struct view *view = view_new(type, fixture_cluster(fx), update() ? update()->key : NULL);
+	const char *key = update() ? update()->key : NULL;
+	struct view *view = view_new(type, fixture_cluster(fx), type->write ? entry.id : key);
+	struct run_list runs = { &entry, .n = run != NULL };
 	const struct table *tb = view_table(view);
 	struct problems *problems = problems_new();
 	const char *text = tb->title;
 
 	view_take_problems(view, problems);
 	view_take_moves(view, all);
+	view_take_runs(view, &runs);
+	view->run_form = &form;
 	view_update(view, NULL, NULL, fixture_now(fx));
 	for (size_t i = 0; i < view->n_head; i++)
 		text = arena_printf(ar, "%s %s", text, view->head[i].text);
+	for (size_t i = 0; i < view->n_foot; i++)
+		text = arena_printf(ar, "%s %s", text, view->foot[i].text);
 	for (size_t i = 0; i < tb->n_rows; i++) {
 		struct row row = { 0 };
 
@@ -407,6 +420,120 @@ static void each_broker_has_its_own_dir_move(void **state)
 	assert_int_equal(play("LD-18-two-brokers.logdirs.json", 1, 1)->percent, 25);
 	assert_int_equal(moves_at(all, 1)->percent, 50);
 	assert_int_equal(moves_totals(all)->n_active, 2);
+/* ---- runs ---- */
+
+static void set_part(size_t at, enum part_state state)
+{
+	run->by_state[run->parts[at].state]--;
+	run->by_state[state]++;
+	run->parts[at].state = state;
+}
+
+/* Two partitions of 1,000 MB. The first is being copied to broker 4, and the second waits. */
+static void start_run(void)
+{
+	static const int32_t replicas[] = { 4, 2, 3 };
+	struct plan *plan = plan_new();
+
+	load("fixture-a.zktree");
+	plan->goal = "drain 1";
+	for (int32_t i = 0; i < 2; i++)
+		plan_set(plan, &(struct plan_entry){ "orders", replicas, .partition = i, .n_replicas = 3 });
+	run = run_new(plan, fixture_cluster(fx), &(struct run_settings){ .plan.throttle = 12 << 20 }, fixture_now(fx));
+	plan_free(&plan);
+	run->user = "oncall";
+	run->host = "ops1";
+	run->parts[0].bytes = run->parts[1].bytes = 1000 * MB;
+	run->parts[0].sent_at = fixture_now(fx);
+	set_part(0, PART_COPYING);
+	status = (struct driver_status){ 0 };
+	entry = (struct run_entry){ run->id, .run = run, .held = HELD_BY_US, .status = &status };
+	play("RP-08-normal.events", 2, 3);
+}
+
+static void a_move_names_its_run(void **state)
+{
+	start_run();
+	assert_shows(&move_list, "Run drain-1, running: 0 of 2 done, 1 moving; throttle 12 MiB/s");
+	assert_shows(&move_page, "STARTED run drain-1 (running), by oncall on ops1");
+	assert_shows(&runs_list, "this console");
+}
+
+static void a_move_that_the_run_has_not_sent_has_no_owner(void **state)
+{
+	start_run();
+	set_part(0, PART_CANCELLED);
+	assert_shows(&move_page, "STARTED unknown");
+	set_part(0, PART_WAITING);
+	run->parts[0].sent_at.ms = 0;
+	assert_shows(&move_page, "STARTED unknown");
+}
+
+static void the_time_of_a_run_includes_waiting_partitions(void **state)
+{
+	start_run();
+	for (int i = 0; i <= 4; i++)
+		sizes(1000, 100 * i);
+	assert_shows(&progress_page, "381 MiB of 1.9 GiB, 9.5 MiB/s, over 2m left");
+	set_part(1, PART_CANCELLED);
+	assert_true(run_progress_of(&entry, all, fixture_now(fx)).sum.has_all_times);
+}
+
+static void a_growing_partition_counts_its_planned_bytes(void **state)
+{
+	start_run();
+	sizes(3000, 2500);
+	assert_int_equal(run_progress_of(&entry, all, fixture_now(fx)).sum.progress.done, 1000 * MB);
+}
+
+static void a_run_says_what_it_needs(void **state)
+{
+	start_run();
+	assert_shows(&progress_page, "You can quit at any time");
+	status.blocker = "Broker 7 is down.";
+	assert_shows(&progress_page, "WHY Broker 7 is down.");
+	assert_shows(&move_list, "Broker 7 is down.");
+	run->mode = RUN_PAUSED;
+	assert_shows(&progress_page, "doesn't finish without kafops");
+	status.has_full_dir = true;
+	assert_shows(&progress_page, "Press F");
+	run->mode = RUN_ACTIVE;
+	entry = (struct run_entry){ run->id, .run = run };
+	assert_shows(&progress_page, "Press c to resume");
+	entry.held = HELD_BY_OTHER;
+	entry.holder = "process 7 on ops2";
+	assert_shows(&progress_page, "DRIVER process 7 on ops2");
+}
+
+static void step_5_shows_what_differs_from_the_plan(void **state)
+{
+	start_run();
+	set_part(0, PART_DONE);
+	set_part(1, PART_FAILED);
+	run->parts[1].error = "The topic was deleted.";
+	run->ended_at = fixture_now(fx);
+	assert_shows(&progress_page, "[5 Verify] FAILED   drain-1: 1 of 2 done, 1 failed");
+	assert_shows(&progress_page, "orders 1: The topic was deleted.");
+	assert_shows(&report_page, "oncall");
+}
+
+static void a_damaged_run_file_is_listed_with_its_error(void **state)
+{
+	start_run();
+	entry = (struct run_entry){ run->id, .error = "line 3 is damaged" };
+	assert_shows(&runs_list, "drain-1 unreadable ?");
+	assert_shows(&progress_page, "ERROR line 3 is damaged");
+	assert_shows(&report_page, "Can't read the run");
+	assert_shows(&move_page, "STARTED unknown");
+}
+
+static void a_cancel_without_an_original_in_sync_is_refused(void **state)
+{
+	load("RP-05-api-style.zktree");
+	set_state(4, "4");
+	form.cancel = run_check_cancel(NULL, &(struct run_facts){ .cl = fixture_cluster(fx) });
+	assert_shows(&cancel_page, "Nothing can be cancelled");
+	assert_shows(&cancel_page, "ERROR orders 0: No original");
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
@@ -438,6 +565,14 @@ int main(void)
 		TEST(a_stalled_dir_move_has_no_end),
 		TEST(a_cancelled_dir_move_is_not_done),
 		TEST(a_copy_behind_another_is_queued),
+		TEST(a_move_names_its_run),
+		TEST(a_move_that_the_run_has_not_sent_has_no_owner),
+		TEST(the_time_of_a_run_includes_waiting_partitions),
+		TEST(a_growing_partition_counts_its_planned_bytes),
+		TEST(a_run_says_what_it_needs),
+		TEST(step_5_shows_what_differs_from_the_plan),
+		TEST(a_damaged_run_file_is_listed_with_its_error),
+		TEST(a_cancel_without_an_original_in_sync_is_refused),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
