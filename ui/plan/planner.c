@@ -103,7 +103,8 @@ void planner_continue(struct console *co)
 	else if (!form->has_chosen_throttle && form->fa.settings.throttle == 0 &&
 		(totals.bytes > 0 || totals.n_unsized > 0))
 		ask_throttle(co);
-	else if ((console_where(co) & IN_CHECK) && !runs_refusal(co) && !plan_form_has_started(form))
+	else if ((console_where(co) & IN_CHECK) && !runs_refusal(co) &&
+		!plan_form_has_started(form))
 		runs_offer_start(co);
 	else if (!form->is_saved)
 		planner_save(co, "");

@@ -144,11 +144,11 @@ static void edit_cell(struct console *co, bool is_dirs)
 	static const struct plan_question replicas = { "new replicas: ",
 		"Type broker ids with commas. The first is the preferred leader. A first digit "
 		"replaces the old list; Backspace or a comma edits it.",
-		INPUT_TARGETS, accept_cell, "new", plan_input_replicas };
+		INPUT_TARGETS, accept_cell, "new", .stage = plan_input_replicas };
 	static const struct plan_question dirs = { "log dirs: ",
 		"Type BROKER:DIR for one or more replicas. The other replicas stay in their log "
 		"dir, or go where the broker chooses.",
-		INPUT_DIRS, accept_cell, "dirs", plan_input_dirs };
+		INPUT_DIRS, accept_cell, "dirs", .stage = plan_input_dirs };
 	struct plan_ui *pl = co->planner;
 	struct plan_entry entry;
 	const char *text = "";

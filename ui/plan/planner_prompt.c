@@ -116,7 +116,8 @@ static enum prompt_result edit_answer(struct console *co, const struct term_even
 	if (co->planner->question.must_be_typed &&
 		(ev->key == KEYS_PASTE || (ev->key == KEYS_ENTER && ev->is_behind))) {
 		str_printf(co->pr.note, sizeof(co->pr.note), "%s",
-			ev->key == KEYS_PASTE ? "type it, don't paste it" : "pasted? Press Enter again");
+			ev->key == KEYS_PASTE ? "type it, don't paste it"
+					      : "pasted? Press Enter again");
 		return PROMPT_IGNORED;
 	}
 	if (ev->key == KEYS_PASTE && ev->text && co->planner->question.input != INPUT_OTHER)
@@ -232,8 +233,7 @@ static struct plan_footer form_footer(const struct console *co)
 	struct item it;
 
 	if (plan_form_has_started(&co->planner->form))
-		footer.hint.text =
-			"Next: press c, then Enter, to follow or verify the plan.";
+		footer.hint.text = "Next: press c, then Enter, to follow or verify the plan.";
 	else if (n_topics > 0)
 		footer.hint.text = arena_printf(co->ar, "Planned for %s only. %s",
 			str_counted(co->ar, n_topics, "topic"), footer.hint.text);

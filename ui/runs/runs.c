@@ -8,6 +8,8 @@
 #include "ui/terminal/term.h"
 #include "view/runs/run_report.h"
 
+enum { QUIT_WAIT_MS = 3000 };
+
 void runs_init(struct console *co)
 {
 	struct run_ui *ru = mem_zalloc(sizeof(*ru));
@@ -44,7 +46,9 @@ struct run_facts runs_facts(const struct console *co)
 		if (run_entry_is_open(&list->v[i]))
 			open[n++] = list->v[i].run;
 	return (struct run_facts){ .cl = session_cluster(co->ss),
-		.growth = co->planner->form.growth, .others = open, .n_others = n,
+		.growth = co->planner->form.growth,
+		.others = open,
+		.n_others = n,
 		.now = session_now(co->ss) };
 }
 
@@ -54,11 +58,11 @@ const char *runs_refusal(const struct console *co)
 	int version = plan_least_version(cl);
 
 	if (version > 0 && version < KAFKA_VERSION(2, 4))
-		return "kafops needs Kafka 2.4 or newer to move partitions.";
+		return "kafops runs plans from Kafka 2.4 on.";
 	if (session_replay(co->ss).is_replay) /* with --operate, the runner refuses the last step */
 		return co->opt->operate ? NULL : "Read-only: this is a recording.";
 	if (!co->opt->policy.operate)
-		return "Read-only: start kafops with --operate to run or change moves.";
+		return "Read-only: start with --operate.";
 	return status_operates(cl, &co->opt->policy)
 		? NULL
 		: "Read-only: the cluster id isn't the one in the profile.";
@@ -81,7 +85,8 @@ bool runs_is_count(const char *text, size_t n, struct err *err)
 	return str_to_i64(text, (int64_t)n, (int64_t)n, &typed) ||
 		str_same(text, units_count(count, (int64_t)n)) ||
 		err_set(err, ERR_USAGE,
-			"That isn't the number of partitions. Nothing was sent. Try again, or press Esc.");
+			"That isn't the number of partitions. Nothing was sent. Try again, or "
+			"press Esc.");
 }
 
 /* ---- news ---- */
@@ -89,7 +94,8 @@ bool runs_is_count(const char *text, size_t n, struct err *err)
 static void announce_end(struct console *co, const struct run_entry *entry)
 {
 	struct cell state = run_entry_state(entry);
-	const char *text = arena_printf(co->ar, "Run %s: %s.", run_entry_name(entry, co->ar), state.text);
+	const char *text =
+		arena_printf(co->ar, "Run %s: %s.", run_entry_name(entry, co->ar), state.text);
 	const char *path;
 	struct err err = { 0 };
 	struct strbuf report;
@@ -159,7 +165,10 @@ dur_ms runs_drive(struct console *co)
 		runs_changed(co);
 	else
 		announce(co); /* an offer may have waited for another message */
-	return runner_wait(co->runs->runner);
+	if (co->runs->quit_at.ms)
+		co->quit = !runner_is_sending(co->runs->runner) ||
+			session_mono(co->ss).ms >= co->runs->quit_at.ms;
+	return co->quit ? 0 : runner_wait(co->runs->runner);
 }
 
 bool runs_need_attention(const struct console *co)
@@ -185,7 +194,11 @@ static const char *after_quit(const struct run *run)
 
 static bool quit(struct console *co, const char *text, struct err *err)
 {
-	co->quit = planner_is_yes(text);
+	if (planner_is_yes(text)) {
+		runner_stop(co->runs->runner);
+		co->runs->quit_at.ms = session_mono(co->ss).ms + QUIT_WAIT_MS;
+		console_say(co, false, "Quitting after the answer to the last request.");
+	}
 	return true;
 }
 
@@ -201,7 +214,8 @@ void runs_quit(struct console *co)
 		planner_ask(co,
 			(struct plan_question){ "Quit anyway? (yes or no) ",
 				arena_printf(co->planner->ar,
-					"Run %s isn't finished. %s The next start offers to resume it.",
+					"Run %s isn't finished. %s The next start offers to resume "
+					"it.",
 					run_entry_name(ours, co->ar), after_quit(ours->run)),
 				.answer = quit },
 			"");
@@ -216,5 +230,6 @@ void runs_report_unfinished(const struct console *co)
 			fprintf(stderr,
 				"kafops: run %s isn't finished: %s.\n%s\n"
 				"Resume it in view 7, or with kafops reassign --resume.\n",
-				entry->id, run_done_text(entry->run, co->ar), after_quit(entry->run));
+				entry->id, run_done_text(entry->run, co->ar),
+				after_quit(entry->run));
 }

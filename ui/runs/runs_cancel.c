@@ -71,7 +71,8 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 		return true;
 	if (ru->form.cancel_run[0] ? runner_order(ru->runner, ru->form.cancel_run, &order, err)
 				   : runner_cancel(ru->runner, ru->form.cancel, err))
-		console_say(co, false, "Cancel requested for %s.", str_counted(co->ar, n, "partition"));
+		console_say(
+			co, false, "Cancel requested for %s.", str_counted(co->ar, n, "partition"));
 	else
 		console_say(co, true, "%s", err->text);
 	runs_changed(co);

@@ -144,7 +144,8 @@ static bool can_steer(const struct run_entry *entry, enum action a)
 
 	switch (a) {
 	case ACTION_RUN_CONTINUE:
-		return entry->held == HELD_BY_NONE || mode == RUN_PAUSED || mode == RUN_STOPPING;
+		return entry->held == HELD_BY_NONE || mode == RUN_PAUSED || mode == RUN_STOPPING ||
+			(entry->status && entry->status->has_closed_gate);
 	case ACTION_RUN_PAUSE:
 	case ACTION_RUN_STOP:
 		return entry->held != HELD_BY_NONE && mode == RUN_ACTIVE;
@@ -176,7 +177,8 @@ bool runs_key_works(const struct console *co, enum action a)
 		return false;
 	if (a == ACTION_RUN_CANCEL_ALL)
 		return moves_totals(co->moves)->n_active > 1;
-	if ((console_where(co) & IN_FOLLOWING) && (a == ACTION_RUN_CANCEL || (a == ACTION_RUN_THROTTLE && !entry)))
+	if ((console_where(co) & IN_FOLLOWING) &&
+		(a == ACTION_RUN_CANCEL || (a == ACTION_RUN_THROTTLE && !entry)))
 		return mv && move_is_active(mv);
 	return run_entry_is_open(entry) && can_steer(entry, a);
 }

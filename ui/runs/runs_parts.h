@@ -17,6 +17,7 @@ struct run_ui {
 	size_t n_warnings;     /* of the plan, when the confirmation was asked */
 	struct map *driven;    /* the ids of the runs whose end is still to be announced */
 	struct map *offered;   /* the ids of the runs that need no more offer to resume */
+	mono_ms quit_at;       /* at the latest, if a request stays unanswered; {0}: not quitting */
 
 	/* What the open question is about. */
 	char subject[VIEW_ARG_MAX]; /* a run's id or a move's key */

@@ -7,7 +7,8 @@ static void prepare(struct console *co)
 {
 	const struct plan_form *plan = &co->planner->form;
 	struct run_form *form = &co->runs->form;
-	struct run_settings settings = { plan->fa.settings, .parallel = (uint32_t)co->opt->parallel };
+	struct run_settings settings = { plan->fa.settings,
+		.parallel = (uint32_t)co->opt->parallel };
 	struct run_facts fa = runs_facts(co);
 
 	if (settings.plan.within > 0) {
@@ -39,7 +40,8 @@ void runs_offer_start(struct console *co)
 {
 	struct plan_form *plan = &co->planner->form;
 
-	plan->has_chosen_throttle |= plan->fa.settings.throttle > 0; /* no new proposal from here on */
+	plan->has_chosen_throttle |=
+		plan->fa.settings.throttle > 0; /* no new proposal from here on */
 	co->runs->form.is_additional = false;
 	prepare(co);
 	planner_show(co, &start_page);
@@ -104,7 +106,8 @@ static bool start(struct console *co, const char *text, struct err *err)
 	if (!check_again(co))
 		return true;
 	if (ru->n_warnings > n_warnings) {
-		console_say(co, true, "The plan has a new warning. Nothing was sent. Press Esc to see it.");
+		console_say(co, true,
+			"The plan has a new warning. Nothing was sent. Press Esc to see it.");
 		return true;
 	}
 	if (!runs_is_count(text, ru->form.run->n_parts, err))

@@ -10,7 +10,7 @@ static const struct {
 	[ORDER_DIR_THROTTLE] = { NULL, "New throttle requested." },
 	[ORDER_PAUSE] = { "Pause it? (yes or no) ",
 		"Pause requested. A paused run doesn't finish without kafops." },
-	[ORDER_CONTINUE] = { "Resume it? (yes or no) ", "Requested to continue the run." },
+	[ORDER_CONTINUE] = { "Continue it? (yes or no) ", "Requested to continue the run." },
 	[ORDER_STOP] = { "Stop it? (yes or no) ",
 		"Stop requested. The partitions that are moving will finish." },
 	[ORDER_CANCEL_FULL] = { "Cancel these copies? (yes or no) ", "Cancel requested." },
@@ -20,13 +20,13 @@ static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
 {
 	struct run_ui *ru = co->runs;
 	const struct run_entry *entry = run_entry_named(ru->list, ru->subject);
-	/* An interrupted cancel can be finished, but not turned into a run again. */
+	/* Resuming overrides no gate, and finishes an interrupted cancel. */
 	bool resumes = verb == ORDER_CONTINUE && run_entry_is_open(entry) &&
-		entry->held == HELD_BY_NONE && entry->run->mode == RUN_CANCELLING;
+		entry->held == HELD_BY_NONE && entry->run->mode != RUN_PAUSED;
 	struct err err = { 0 };
-	bool is_sent = resumes
-		? runner_resume(ru->runner, ru->subject, &err)
-		: runner_order(ru->runner, ru->subject, &(struct run_order){ verb, .rate = rate }, &err);
+	bool is_sent = resumes ? runner_resume(ru->runner, ru->subject, &err)
+			       : runner_order(ru->runner, ru->subject,
+					 &(struct run_order){ verb, .rate = rate }, &err);
 
 	console_say(co, !is_sent, "%s", is_sent ? verbs[verb].message : err.text);
 	runs_changed(co);
@@ -81,12 +81,26 @@ void runs_steer(struct console *co, enum run_verb verb)
 	help = driver_text(entry, co->planner->ar);
 	if (verb == ORDER_CANCEL_FULL)
 		help = arena_printf(co->planner->ar,
-			"Partitions that copy into a full disk keep their original replicas. On Kafka "
+			"Partitions that copy into a full disk keep their original replicas. On "
+			"Kafka "
 			"2.6 to 3.4.0 this frees no space. %s",
 			help);
+	if (verb == ORDER_CONTINUE && entry->held != HELD_BY_NONE &&
+		entry->run->mode == RUN_ACTIVE) {
+		if (entry->status && !entry->status->has_closed_gate) {
+			console_say(co, false, "The run isn't paused.");
+			return;
+		}
+		help = arena_printf(co->planner->ar,
+			"More partitions will start, despite the problem that the run is waiting "
+			"for. %s",
+			help);
+	}
 	if (*help)
 		planner_ask(co,
-			(struct plan_question){ verbs[verb].question, help, .answer = confirm_order }, "");
+			(struct plan_question){
+				verbs[verb].question, help, .answer = confirm_order },
+			"");
 	else
 		send_order(co, verb, 0);
 }
@@ -127,7 +141,8 @@ static bool set_move_throttle(struct console *co, const char *text, struct err *
 	if (!parse_rate(text, &rate, err))
 		return false;
 	if (!mv || !move_is_active(mv))
-		return err_set(err, ERR_NOT_FOUND, "The move has ended. Nothing was sent. Press Esc.");
+		return err_set(
+			err, ERR_NOT_FOUND, "The move has ended. Nothing was sent. Press Esc.");
 	cm = command_throttle_move(session_cluster(co->ss),
 		(struct replica_name){ mv->topic, mv->partition, mv->broker }, rate, err);
 	if (cm)
@@ -140,7 +155,8 @@ static void ask_move_throttle(struct console *co, const struct move *mv)
 	str_printf(co->runs->subject, sizeof(co->runs->subject), "%s", mv->key);
 	planner_ask(co,
 		(struct plan_question){ "throttle: ",
-			"No known run has started this move. Type a rate (50MiB/s) or none. The next page "
+			"No known run has started this move. Type a rate (50MiB/s) or none. The "
+			"next page "
 			"shows which settings would change.",
 			.answer = set_move_throttle },
 		"");
@@ -163,7 +179,8 @@ void runs_ask_throttle(struct console *co)
 		!run_copies_between_brokers(entry->run);
 	co->runs->verb = is_between_dirs ? ORDER_DIR_THROTTLE : ORDER_THROTTLE;
 	planner_ask(co,
-		(struct plan_question){ is_between_dirs ? "throttle between log dirs: " : "throttle: ",
+		(struct plan_question){
+			is_between_dirs ? "throttle between log dirs: " : "throttle: ",
 			arena_printf(co->planner->ar,
 				"The run's throttle is %s. Type a rate (50MiB/s) or none. %s",
 				run_throttle_text(entry->run, co->ar), driver_text(entry, co->ar)),

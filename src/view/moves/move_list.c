@@ -203,7 +203,8 @@ static const struct field fields[] = {
 		.json = "seconds_left" },
 	{ get_state, "STATE", "state", FIELD_GROWS | FIELD_SEARCH, .min = 14, .fit = 27,
 		.max = 44 },
-	{ get_owner, "STARTED", "owner", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH | FIELD_IF_ANY, .min = 7, .fit = 16, .max = 40, .need = 6, .json = "owner" },
+	{ get_owner, "STARTED", "owner", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH | FIELD_IF_ANY,
+		.min = 7, .fit = 16, .max = 40, .need = 6, .json = "owner" },
 	{ get_left, MEMBER(progress.eta.earliest), .json = "seconds_left_min" },
 	{ get_left, MEMBER(progress.eta.latest), .json = "seconds_left_max" },
 	{ get_ids, MEMBER(adding), .json = "adding_replicas" },
@@ -288,7 +289,9 @@ static void put_foot(struct view *view, size_t n, const char *noun, const char *
 {
 	if (n > 0)
 		view->foot[view->n_foot++] = (struct cell){
-			arena_printf(view->page.text, "%s %s", view_counted(view, n, noun), advice), CELL_DEGRADED };
+			arena_printf(view->page.text, "%s %s", view_counted(view, n, noun), advice),
+			CELL_DEGRADED
+		};
 }
 
 static void describe_leftovers(struct view *view)
@@ -299,8 +302,10 @@ static void describe_leftovers(struct view *view)
 	for (size_t i = 0; i < problems_count(view->problems); i++)
 		if (problems_at(view->problems, i)->kind == PROBLEM_ORPHAN_ADOPTED)
 			n_replicas += problems_at(view->problems, i)->n_own;
-	put_foot(view, n_throttles, "leftover throttle", "can slow down replication. Press T to review and clear.");
-	put_foot(view, n_replicas, "leftover replica", "on disk. Press L to see how to free the space.");
+	put_foot(view, n_throttles, "leftover throttle",
+		"can slow down replication. Press T to review and clear.");
+	put_foot(view, n_replicas, "leftover replica",
+		"on disk. Press L to see how to free the space.");
 }
 
 static void describe_run(struct view *view, const struct run_entry *entry)

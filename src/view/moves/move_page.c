@@ -78,8 +78,9 @@ static void describe_owner(struct page *pg, const struct run_entry *owner)
 	const char *text = "unknown: no run in the runs folder has this move";
 
 	if (owner)
-		text = arena_printf(pg->text, "run %s (%s), by %s on %s", run_entry_name(owner, pg->text),
-			run_entry_state(owner).text, owner->run->user ? owner->run->user : "?",
+		text = arena_printf(pg->text, "run %s (%s), by %s on %s",
+			run_entry_name(owner, pg->text), run_entry_state(owner).text,
+			owner->run->user ? owner->run->user : "?",
 			owner->run->host ? owner->run->host : "?");
 	page_text(pg, "STARTED", text, CELL_NORMAL);
 }

@@ -52,7 +52,8 @@ static const struct move_advice by_blocker[] = {
 		"Press 6 to find the log dir, and repair its disk. " CHECK_RESTART },
 	[MOVE_BROKER_DOWN] = { "broker @ is down", "Target broker @ is down.",
 		"When broker @ starts, it continues with the data that is on its disk.",
-		"Start broker @. If it is lost, press C to cancel this move, then plan it again with another target." },
+		"Start broker @. If it is lost, press C to cancel this move, then plan it again "
+		"with another target." },
 	[MOVE_NO_LEADER] = { "no leader, needs @",
 		"The partition has no leader to copy from. Broker @ was in sync last.",
 		"The copy continues when the partition has a leader.",

@@ -105,7 +105,8 @@ size_t run_count_moving(const struct run *run)
 bool run_copies_between_brokers(const struct run *run)
 {
 	for (size_t i = 0; i < run->n_parts; i++) {
-		const struct plan_entry *from = &run->parts[i].original, *to = &run->parts[i].target;
+		const struct plan_entry *from = &run->parts[i].original,
+					*to = &run->parts[i].target;
 
 		for (size_t r = 0; r < to->n_replicas; r++)
 			if (!ids_has(from->replicas, from->n_replicas, to->replicas[r]))

@@ -76,8 +76,7 @@ static void describe(struct view *view)
 	plan_describe_step(view, 3);
 	if (plan_form_has_started(view->form)) {
 		page_row(&view->page, PLAN_ROW_CONTINUE, "",
-			"NEXT     Follow the plan, or show how to verify it",
-			CELL_NORMAL);
+			"NEXT     Follow the plan, or show how to verify it", CELL_NORMAL);
 		put_findings(&view->page, lines->findings, false);
 		return;
 	}
@@ -87,7 +86,9 @@ static void describe(struct view *view)
 			units_bytes(rate, lines->proposed_throttle));
 	if (totals.n_errors == 0 && totals.n_changed > 0)
 		page_row(&view->page, PLAN_ROW_CONTINUE, "",
-			view->form->refusal ? "NEXT     Save the plan, and show how to run it" : "NEXT     Show what the run will do, then confirm it", CELL_NORMAL);
+			view->form->refusal ? "NEXT     Save the plan, and show how to run it"
+					    : "NEXT     Show what the run will do, then confirm it",
+			CELL_NORMAL);
 	put_findings(&view->page, lines->findings, true);
 	if (totals.n_changed > 0)
 		put_lines(&view->page, lines->totals);

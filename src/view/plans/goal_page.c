@@ -106,7 +106,8 @@ static void describe(struct view *view)
 	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the present assignment",
 		CELL_NORMAL);
 	if (view->runs && (view->runs->n > 0 || view->runs->error))
-		page_row(pg, PLAN_ROW_RUNS, "List the runs", "read a report, or undo a run", CELL_NORMAL);
+		page_row(pg, PLAN_ROW_RUNS, "List the runs", "read a report, or undo a run",
+			CELL_NORMAL);
 	for (size_t i = 1; i < form->drafts.n; i++) /* so that they can't push the goals away */
 		put_draft(view, &form->drafts.v[i]);
 }

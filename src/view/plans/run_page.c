@@ -126,8 +126,8 @@ static void put_start(struct view *view)
 			"them.",
 			CELL_WRONG);
 	} else {
-		view_line(view, CELL_NORMAL,
-			"%s Kafka's tool:", view->form->refusal ? view->form->refusal : "kafops has sent nothing.");
+		view_line(view, CELL_NORMAL, "%s To use Kafka's own tool:",
+			view->form->refusal ? view->form->refusal : "kafops has sent nothing.");
 		put_step(view, "execute",
 			"Start all moves. Keep the output: it has the plan that undoes them.");
 	}

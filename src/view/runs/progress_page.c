@@ -7,30 +7,40 @@
 
 enum { ERRORS_SHOWN = 3 };
 
-#define put(pg, label, style, ...) page_text(pg, label, arena_printf((pg)->text, __VA_ARGS__), style)
+#define put(pg, label, style, ...) \
+	page_text(pg, label, arena_printf((pg)->text, __VA_ARGS__), style)
 
 static const char *next_text(const struct run_entry *entry)
 {
 	const struct run *run = entry->run;
 
 	if (entry->status && entry->status->has_full_dir)
-		return "Paused copies still grow. Press F to cancel the copies into the full disk, or "
+		return "Paused copies still grow. Press F to cancel the copies into the full disk, "
+		       "or "
 		       "free space and press c to continue.";
 	if (run->mode == RUN_PAUSED)
-		return "Press c to continue. A paused run doesn't finish without kafops: its copies "
+		return "Press c to continue. A paused run doesn't finish without kafops: its "
+		       "copies "
 		       "stay at 1 kB/s, also after you quit.";
 	if (entry->held == HELD_BY_NONE)
 		return "No process drives this run. Press c to resume it, or C to cancel the rest.";
 	if (run->mode == RUN_CANCELLING)
 		return "kafops restores the original replicas, then the throttles.";
 	if (run->mode == RUN_STOPPING)
-		return "The moving partitions finish, and no others start. Then kafops restores the "
+		return "The moving partitions finish, and no others start. Then kafops restores "
+		       "the "
 		       "throttles. Press c to continue the run instead.";
+	if (entry->status && entry->status->has_closed_gate)
+		return "The run continues by itself when this is resolved. Press c to continue "
+		       "anyway.";
 	if (entry->status && entry->status->blocker)
 		return "The run continues by itself when this is resolved.";
+	if (entry->status && entry->status->pace)
+		return entry->status->pace;
 	if (run->by_state[PART_WAITING] > 0)
 		return "When a partition is done, kafops starts the next one.";
-	return "When all partitions are done, kafops verifies the result and restores the throttles.";
+	return "When all partitions are done, kafops verifies the result and restores the "
+	       "throttles.";
 }
 
 static void put_stuck(struct view *view, const struct run_progress *pr)
@@ -39,7 +49,8 @@ static void put_stuck(struct view *view, const struct run_progress *pr)
 	struct move_advice advice = move_advice(view->cl, pr->stuck, pg->text);
 	size_t n = pr->sum.by_phase[MOVE_STUCK];
 
-	put(pg, "STUCK", CELL_WRONG, "%s%s %d: %s Press Enter, and open the move to see what helps.",
+	put(pg, "STUCK", CELL_WRONG,
+		"%s%s %d: %s Press Enter, and open the move to see what helps.",
 		n > 1 ? arena_printf(pg->text, "%zu moves, for example ", n) : "", pr->stuck->topic,
 		pr->stuck->partition, advice.why);
 }
@@ -51,7 +62,8 @@ static void put_errors(struct page *pg, const struct run *run)
 	for (size_t i = 0; i < run->n_parts; i++) {
 		const struct run_part *part = &run->parts[i];
 
-		if ((part->state == PART_FAILED || part->state == PART_REFUSED) && n++ < ERRORS_SHOWN)
+		if ((part->state == PART_FAILED || part->state == PART_REFUSED) &&
+			n++ < ERRORS_SHOWN)
 			put(pg, n == 1 ? "FAILED" : "", CELL_WRONG, "%s %d: %s", part->target.topic,
 				part->target.partition, why_text(part->error));
 	}
@@ -69,6 +81,9 @@ static void put_open(struct view *view, const struct run_entry *entry)
 	if (pr.sum.progress.total > 0 || !pr.sum.has_all_sizes)
 		view_line(view, CELL_NORMAL, "%s", move_totals_text(&pr.sum, view->now, pg->text));
 	page_text(pg, "WHY", entry->status ? entry->status->blocker : NULL, CELL_DEGRADED);
+	if (run->is_cancelled_elsewhere && run->mode == RUN_STOPPING)
+		page_text(
+			pg, "WHY", "Another tool has cancelled a move of this run.", CELL_DEGRADED);
 	if (pr.stuck && !is_paused)
 		put_stuck(view, &pr);
 	page_text(pg, "NEXT", next_text(entry), is_paused ? CELL_DEGRADED : CELL_NORMAL);
@@ -79,7 +94,8 @@ static void put_open(struct view *view, const struct run_entry *entry)
 					  : "The run continues if you quit this console.");
 	if (entry->held == HELD_BY_US && !is_paused)
 		page_text(pg, "STOP",
-			"You can quit at any time. Kafka finishes the moving partitions. The throttles "
+			"You can quit at any time. Kafka finishes the moving partitions. The "
+			"throttles "
 			"stay until you resume the run in view 7.",
 			CELL_NORMAL);
 	put(pg, "THROTTLE", CELL_NORMAL, "%s%s", run_throttle_text(run, pg->text),
@@ -120,7 +136,8 @@ static void put_transcript(struct view *view, const struct run *run)
 	for (size_t i = 0; i < run->n_notes; i++) {
 		const struct run_note *note = &run->notes[run->n_notes - 1 - i];
 
-		page_text(pg, units_moment(arena_alloc(pg->text, UNITS_TEXT_MAX), note->at, view->now),
+		page_text(pg,
+			units_moment(arena_alloc(pg->text, UNITS_TEXT_MAX), note->at, view->now),
 			note->text, plan_severity_style(note->severity));
 	}
 }
@@ -145,7 +162,8 @@ static void describe(struct view *view)
 	const struct run *run = entry ? entry->run : NULL;
 	char at[UNITS_TEXT_MAX];
 
-	plan_put_steps(view, run && run->by_state[PART_WAITING] + run_count_moving(run) == 0 ? 5 : 4);
+	plan_put_steps(
+		view, run && run->by_state[PART_WAITING] + run_count_moving(run) == 0 ? 5 : 4);
 	view_empty(view, "The runs folder no longer lists the run %s.", view->arg);
 	if (entry)
 		put_state(view, entry);

@@ -44,7 +44,8 @@ static void put_kind(struct page *pg, const struct plan *plan, const char *kind)
 		if (finding->topic)
 			text = arena_printf(
 				pg->text, "%s %d: %s", finding->topic, finding->partition, text);
-		page_text(pg, labels[finding->severity], text, plan_severity_style(finding->severity));
+		page_text(pg, labels[finding->severity], text,
+			plan_severity_style(finding->severity));
 	}
 	if (n > FINDINGS_PER_KIND)
 		page_text(pg, "",

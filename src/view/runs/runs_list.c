@@ -29,7 +29,8 @@ static struct value get_partitions(const struct item *it)
 
 static struct value get_start(const struct item *it)
 {
-	return entry(it)->run ? value_time(VALUE_TIME, entry(it)->run->started_at) : value_unknown();
+	return entry(it)->run ? value_time(VALUE_TIME, entry(it)->run->started_at)
+			      : value_unknown();
 }
 
 static struct value get_user(const struct item *it)
@@ -49,7 +50,8 @@ enum { TEXT = FIELD_BY_TEXT | FIELD_SEARCH };
 static const struct field fields[] = {
 	{ get_name, "RUN", "run", FIELD_NAME | TEXT, .min = 10, .fit = 20, .max = 60 },
 	{ get_state, "STATE", "state", TEXT, .min = 10 },
-	{ get_partitions, "PARTITIONS", "partitions", FIELD_GROWS, .min = 14, .fit = 28, .max = 60 },
+	{ get_partitions, "PARTITIONS", "partitions", FIELD_GROWS, .min = 14, .fit = 28,
+		.max = 60 },
 	{ get_start, "STARTED", "started", FIELD_BIG_FIRST, .min = 10, .need = 1 },
 	{ get_user, "USER", "user", TEXT, .min = 4, .fit = 16, .need = 2 },
 	{ get_driver, "DRIVER", "driver", TEXT, .min = 6, .fit = 40, .need = 3 },

@@ -35,7 +35,8 @@ static void put_verdict(struct view *view)
 		view_line(view, CELL_BUSY, "Nothing has been sent yet. Press Enter to confirm.");
 	else if (!form->is_additional && run_has_finding(form->findings, "other-moves"))
 		view_line(view, CELL_WRONG,
-			"Other moves are in progress. Press 5 to see them, or a to run next to them.");
+			"Other moves are in progress. Press 5 to see them, or a to run next to "
+			"them.");
 	else
 		view_line(view, CELL_WRONG, "The run can't start.");
 }
@@ -46,20 +47,23 @@ static void put_steps(struct page *pg, const struct run *run)
 
 	page_text(pg, "KAFOPS",
 		arena_printf(pg->text,
-			"Saves the present replicas and throttles, then starts the partitions step by "
+			"Saves the present replicas and throttles, then starts the partitions step "
+			"by "
 			"step. Waits if a broker is lost or a disk fills. At the end verifies the "
 			"result%s and restores the throttles.",
 			has_dirs && !has_copies ? "" : ", elects new preferred leaders"),
 		CELL_NORMAL);
 	page_text(pg, "KAFKA",
-		has_copies || has_dirs
-			? "Copies each replica, and deletes the old copy only when the new copy has "
-			  "caught up. Clients continue to read and write."
-			: "Changes the replica lists at once, and deletes the replicas that the plan "
-			  "removes. No data is copied.",
+		has_copies || has_dirs ? "Copies each replica, and deletes the old copy only when "
+					 "the new copy has "
+					 "caught up. Clients continue to read and write."
+				       : "Changes the replica lists at once, and deletes the "
+					 "replicas that the plan "
+					 "removes. No data is copied.",
 		CELL_NORMAL);
 	page_text(pg, "STOP",
-		"You can pause, stop, cancel or quit at any time. After you quit, Kafka finishes the "
+		"You can pause, stop, cancel or quit at any time. After you quit, Kafka finishes "
+		"the "
 		"moving partitions, and you can resume the rest.",
 		CELL_NORMAL);
 }

@@ -420,6 +420,8 @@ static void each_broker_has_its_own_dir_move(void **state)
 	assert_int_equal(play("LD-18-two-brokers.logdirs.json", 1, 1)->percent, 25);
 	assert_int_equal(moves_at(all, 1)->percent, 50);
 	assert_int_equal(moves_totals(all)->n_active, 2);
+}
+
 /* ---- runs ---- */
 
 static void set_part(size_t at, enum part_state state)
@@ -438,8 +440,11 @@ static void start_run(void)
 	load("fixture-a.zktree");
 	plan->goal = "drain 1";
 	for (int32_t i = 0; i < 2; i++)
-		plan_set(plan, &(struct plan_entry){ "orders", replicas, .partition = i, .n_replicas = 3 });
-	run = run_new(plan, fixture_cluster(fx), &(struct run_settings){ .plan.throttle = 12 << 20 }, fixture_now(fx));
+		plan_set(plan,
+			&(struct plan_entry){
+				"orders", replicas, .partition = i, .n_replicas = 3 });
+	run = run_new(plan, fixture_cluster(fx),
+		&(struct run_settings){ .plan.throttle = 12 << 20 }, fixture_now(fx));
 	plan_free(&plan);
 	run->user = "oncall";
 	run->host = "ops1";
@@ -483,7 +488,8 @@ static void a_growing_partition_counts_its_planned_bytes(void **state)
 {
 	start_run();
 	sizes(3000, 2500);
-	assert_int_equal(run_progress_of(&entry, all, fixture_now(fx)).sum.progress.done, 1000 * MB);
+	assert_int_equal(
+		run_progress_of(&entry, all, fixture_now(fx)).sum.progress.done, 1000 * MB);
 }
 
 static void a_run_says_what_it_needs(void **state)
