@@ -12,6 +12,8 @@ enum {
 	DOUBLINGS_MAX = 5
 };
 
+#define RESUMES " After the broker's restart, Kafka may continue the move without a throttle."
+
 struct replica {
 	struct task *task;
 	struct dir_task *dt;
@@ -101,7 +103,7 @@ static void explain_missing_move(struct driver *dr, const struct replica *re)
 	if (!is_reported_after(re, re->dt->odd_report))
 		return;
 	if (disks_offline(re->logs.br->disks) > 0)
-		give_up(dr, re, "The broker has an offline log dir.");
+		give_up(dr, re, "The broker has an offline log dir." RESUMES);
 	else if (re->logs.current && re->logs.future)
 		give_up(dr, re,
 			drive_text(dr, "A request outside this run moves it to %s.",
@@ -200,13 +202,16 @@ bool dirs_cancel(struct driver *dr, struct task *task)
 	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
 		struct replica re = replica_of(dr, task, i);
 		bool is_fresh = is_reported_after(&re, re.dt->answered_at);
-		const char *why = !is_up(&re)
-			? "The broker is down. Cancel the move when the broker is back."
-			: is_fresh && !re.logs.current ? "The replica's log dir is offline."
-						       : re.dt->attempt.error;
+		const struct disk_dir *to =
+			is_fresh ? disks_dir(re.logs.br->disks, re.wanted) : NULL;
+		bool is_hidden = to && disk_dir_is_offline(to);
+		const char *why = !is_up(&re) ? "The broker is down." RESUMES " Cancel it then."
+			: is_fresh && (!re.logs.current || is_hidden)
+			? "A log dir is offline." RESUMES " Cancel it then."
+			: re.dt->attempt.error;
 
 		if (!re.wanted || !ids_has(task->pt->ids, task->pt->n_replicas, re.id) ||
-			(is_fresh && !re.logs.future))
+			(is_fresh && !re.logs.future && !is_hidden))
 			continue;
 		if (why)
 			error = drive_text(dr,

@@ -170,8 +170,8 @@ const char *gates_full_dir(struct driver *dr, const struct task *task);
 /* schedule.c */
 void schedule_init(struct driver *dr);
 void schedule_tasks(struct driver *dr);
-/* The copies of all tasks. */
-void schedule_shares(const struct driver *dr, struct shares *sh);
+/* The copies in progress, and optionally those that are about to start. */
+void schedule_shares(const struct driver *dr, struct shares *sh, bool with_waiting);
 
 /* settings.c, rates.c and lists.c add what differs to `cm`, and mark tasks that lack a throttle. */
 struct setting_memo *setting_memo(

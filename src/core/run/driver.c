@@ -211,6 +211,7 @@ static void report(struct driver *dr, bool is_sending)
 	enum driver_phase before = dr->status.phase;
 
 	dr->status.phase = phase_of(dr, is_sending);
+	dr->status.is_settled = !is_sending && dr->n_restoring == 0;
 	if (dr->status.phase < DRIVER_SUBMITTED &&
 		!drive_is_past(dr, dr->failed_at, RETRY_MS + LAG_MS))
 		drive_block(dr, dr->failure.s);
@@ -228,6 +229,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 
 	drive_enter(dr, fa);
 	dr->status.blocker = NULL;
+	dr->status.is_settled = dr->run->ended_at.ms != 0;
 	arena_clear(dr->scratch);
 	if (dr->run->ended_at.ms)
 		return NULL;

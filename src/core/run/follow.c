@@ -108,7 +108,8 @@ static void follow_unseen(struct driver *dr, struct task *task)
 	const struct broker *controller = cluster_broker_find(dr->cl, dr->cl->controller.broker);
 	struct run_part *part = task->part;
 
-	if (part->is_accepted) {
+	/* A start and a cancel each raise the epoch. So may a restart, but stopping is safer. */
+	if (part->is_accepted || task->pt->leader_epoch >= (int64_t)part->epoch + 2) {
 		if (drive_is_past(dr, task->answered_at,
 			    task->pt->leader_epoch > part->epoch ? SETTLE_MS : PATIENCE_MS))
 			follow_cancelled(dr, task);

@@ -150,11 +150,17 @@ static void edit_list(
 }
 
 /* True: the list has no entry of the run, and needs none. */
-static bool reconcile(struct driver *dr, struct command *cm, const struct run_topic *topic,
-	const struct topic *tp)
+static bool reconcile(
+	struct driver *dr, struct command *cm, struct run_topic *topic, const struct topic *tp)
 {
 	struct list_view lv = { tp, .memo = setting_memo(dr, tp->name, BROKER_NONE, NULL) };
 	struct throttle_list before = { 0 };
+
+	/* Another tool has removed the list, so all later entries are the run's own. */
+	if (topic->before && fact_is_known(&tp->config_fact) && !list_text(tp)) {
+		topic->before = NULL;
+		dr->run->gen++;
+	}
 	bool was_set = topic->before && throttle_list_parse(topic->before, &before);
 
 	lv.is_awaited = setting_is_awaited(dr, lv.memo, list_text(tp));

@@ -147,6 +147,7 @@ bool driver_order(struct driver *dr, const struct run_facts *fa, const struct ru
 	if (!obey(dr, order, err))
 		return false;
 	dr->status.phase = DRIVER_MOVING;
+	dr->status.is_settled = false;
 	dr->schedule_at.ms = 0;
 	dr->run->gen++;
 	return true;

@@ -269,10 +269,17 @@ static void reconcile_setting(struct driver *dr, struct command *cm, enum thrott
 
 void rates_reconcile(struct driver *dr, struct command *cm)
 {
-	struct shares sh;
+	struct shares sh, sent;
 
-	schedule_shares(dr, &sh);
+	/* The rates must hold before and after the next partitions start. */
+	schedule_shares(dr, &sh, true);
+	schedule_shares(dr, &sent, false);
 	shares_divide(&sh);
+	shares_divide(&sent);
+	for (size_t i = 0; i < sh.n_brokers; i++)
+		if (sent.brokers[i].rate && sent.brokers[i].rate < sh.brokers[i].rate)
+			sh.brokers[i].rate = sent.brokers[i].rate;
+	shares_fini(&sent);
 	reconcile_setting(dr, cm, THROTTLE_FOLLOWER_RATE, dr->run->mode == RUN_PAUSED ? NULL : &sh);
 	reconcile_setting(dr, cm, THROTTLE_DIR_RATE, NULL);
 	shares_fini(&sh);

@@ -94,13 +94,14 @@ static void add_shares(const struct driver *dr, struct shares *sh, const struct 
 	}
 }
 
-void schedule_shares(const struct driver *dr, struct shares *sh)
+void schedule_shares(const struct driver *dr, struct shares *sh, bool with_waiting)
 {
 	const struct run_settings *settings = &dr->run->settings;
 
 	shares_init(sh, dr->cl->n_brokers + 1, settings->plan.throttle, settings->no_wait);
 	for (size_t i = 0; sh->throttle && i < dr->n_tasks; i++)
-		add_shares(dr, sh, dr->tasks[i]);
+		if (with_waiting || dr->tasks[i]->part->state != PART_WAITING)
+			add_shares(dr, sh, dr->tasks[i]);
 }
 
 static struct disk_load *load_of(struct round *rd, const struct broker *br, size_t dir)
@@ -295,7 +296,7 @@ static void fill_slots(struct round *rd)
 
 			occupy(&ca);
 		}
-	schedule_shares(dr, &rd->shares);
+	schedule_shares(dr, &rd->shares, true);
 	gather(rd);
 	choose(rd);
 	shares_fini(&rd->shares);
