@@ -251,10 +251,10 @@ static void tell_controller(struct live *li, const struct cluster *cl)
 	kclient_controller(li->kafka, is_known ? cl->controller.broker : BROKER_NONE);
 }
 
-/* An inquiry means that an operator is about to delete topics, and needs current log dirs. */
+/* An inquiry means that an operator is about to delete topics, and needs current log dirs. So does a run. */
 static void tell_quiet(struct live *li, const struct cluster *cl)
 {
-	kclient_quiet(li->kafka, li->inquiry.rd != NULL ? (mono_ms){ 0 } : cluster_quiet_from(cl));
+	kclient_quiet(li->kafka, li->inquiry.rd != NULL || li->follows_moves ? (mono_ms){ 0 } : cluster_quiet_from(cl));
 }
 
 /* If it has changed and is known in full. */

@@ -16,6 +16,7 @@ struct file_stamp {
 };
 
 struct file_stamp teamfile_stamp(const char *path);
+bool teamfile_is_same(struct file_stamp a, struct file_stamp b);
 /* Sets "can't VERB PATH: REASON" from errno. ERR_NOT_FOUND: the path doesn't exist. */
 bool teamfile_fail(const char *verb, const char *path, struct err *err);
 /* Makes a folder, unless it exists. Its parent must exist. */

@@ -99,11 +99,6 @@ void folder_remove(struct runner *rn, struct run_slot *slot)
 
 /* ---- scans ---- */
 
-static bool is_same(struct file_stamp a, struct file_stamp b)
-{
-	return memcmp(&a, &b, sizeof(a)) == 0;
-}
-
 void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits)
 {
 	char path[PATH_MAX], holder[LEASE_HOLDER_MAX];
@@ -116,7 +111,7 @@ void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits)
 	rn->has_news |= !str_same(holder, slot->holder);
 	memcpy(slot->holder, holder, sizeof(holder));
 	stamp = teamfile_stamp(slot->path);
-	if (is_same(stamp, slot->stamp))
+	if (teamfile_is_same(stamp, slot->stamp))
 		return;
 	rn->has_news = true;
 	rn->turn.settled = runner_after(rn, RUNNER_SETTLE_MS);
@@ -189,7 +184,7 @@ bool folder_scan(struct runner *rn, bool waits)
 	struct file_stamp stamp = teamfile_stamp(rn->folder);
 	bool is_whole = true;
 
-	if (stamp.inode == 0 || !is_same(stamp, rn->stamp))
+	if (stamp.inode == 0 || !teamfile_is_same(stamp, rn->stamp))
 		read_names(rn);
 	if (clock_wall().ms - stamp.changed_ns / 1000000 > STAMP_TICK_MS)
 		rn->stamp = stamp;

@@ -43,6 +43,7 @@ static void begin_driving(struct runner *rn, struct run_slot *slot)
 {
 	slot->saved_gen = slot->run->gen;
 	slot->driver = driver_new(slot->run);
+	err_init(&slot->error);
 	slot->is_pinned = true;
 	slot->next_step = slot->not_before = runner_after(rn, 0);
 	log_put(LOG_INFO, "runs", "driving run %s", slot->id);
@@ -116,7 +117,9 @@ bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
 				  "%s drives run %s. Steer the run with reassign --control, or end "
 				  "that process first",
 				  why.text, slot->id);
-	slot_load(rn, slot); /* only now the file can't change any more */
+	/* Only now the file can't change any more. */
+	if (slot->driver != NULL || !teamfile_is_same(slot->stamp, teamfile_stamp(slot->path)))
+		slot_load(rn, slot);
 	slot_finish_io(rn, slot, true);
 	if (!check_open(slot, err)) {
 		unlock(slot, true);

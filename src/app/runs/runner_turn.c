@@ -135,9 +135,10 @@ static void step(struct runner *rn, struct run_slot *slot)
 	if (slot->error.code == ERR_NONE || slot->saved_gen == slot->run->gen) {
 		fa = turn_facts(rn, slot);
 		slot->error = rn->error;
-		if (rn->error.code == ERR_NONE)
+		if (rn->error.code == ERR_NONE) {
 			rn->turn.cm = driver_step(slot->driver, &fa);
-		slot->is_obeying &= rn->turn.cm != NULL;
+			slot->is_obeying &= !driver_status(slot->driver)->is_settled;
+		}
 		slot->next_step = runner_after(rn, STEP_MS);
 	}
 	slot_save(rn, slot);
@@ -166,8 +167,7 @@ static void after_save(struct runner *rn, struct run_slot *slot)
 
 	if (rn->turn.cm == NULL) {
 		end_turn(rn, is_saved ? GAP_MS : STEP_MS);
-		if (is_saved && !slot->is_obeying &&
-			driver_status(slot->driver)->phase >= DRIVER_SUBMITTED)
+		if (is_saved && driver_status(slot->driver)->phase >= DRIVER_SUBMITTED)
 			hold_release(rn, slot);
 	} else if (rn->is_stopped) {
 		end_command(rn, rn->turn.cm, 0, "kafops exited");

@@ -44,6 +44,11 @@ struct file_stamp teamfile_stamp(const char *path)
 		nanoseconds(st.st_ctim) };
 }
 
+bool teamfile_is_same(struct file_stamp a, struct file_stamp b)
+{
+	return memcmp(&a, &b, sizeof(a)) == 0;
+}
+
 static const char *parent_of(const char *path, char out[PATH_MAX])
 {
 	const char *slash = strrchr(path, '/');

@@ -497,6 +497,21 @@ static void a_throttle_for_an_undriven_run_starts_no_partition_but_a_resume_does
 	assert_int_equal(bob.saved->settings.plan.throttle, 5000000);
 }
 
+static void an_order_is_pending_while_a_resumed_run_waits_for_facts(void **state)
+{
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	answer(&ann);
+	runner_free(&ann.rn);
+	show_moving("one");
+	order(&bob, (struct run_order){ .verb = ORDER_PAUSE });
+	for (int i = 0; i < 50 && bob.n_requests == 0; i++) {
+		pass(&bob, 100);
+		assert_true(first(&bob)->has_orders && runner_is_sending(bob.rn));
+	}
+	assert_int_equal(bob.n_requests, 1);
+}
+
 static void a_cancel_is_saved_first_and_other_moves_get_a_run(void **state)
 {
 	start(&ann, "one", 0);
@@ -541,6 +556,7 @@ int main(void)
 		TEST(an_order_outlives_both_processes_and_a_damaged_one_is_skipped),
 		TEST(the_sender_takes_over_if_the_holder_exits),
 		TEST(a_throttle_for_an_undriven_run_starts_no_partition_but_a_resume_does),
+		TEST(an_order_is_pending_while_a_resumed_run_waits_for_facts),
 		TEST(a_cancel_is_saved_first_and_other_moves_get_a_run),
 	};
 
