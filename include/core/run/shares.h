@@ -17,7 +17,7 @@ struct shares {
 		int64_t writes; /* of producers to the partition; -1: unknown */
 	} *copies;
 	size_t n, cap;
-	struct share {
+	struct broker_share {
 		int64_t rate; /* to set on the broker; 0: it receives no copy */
 		size_t n_in, n_out;
 		double writes_in, writes_out;

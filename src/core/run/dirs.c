@@ -14,7 +14,7 @@ enum {
 
 #define RESUMES " After the broker's restart, Kafka may continue the move without a throttle."
 
-struct replica {
+struct dir_replica {
 	struct task *task;
 	struct dir_task *dt;
 	int32_t id;
@@ -31,10 +31,10 @@ static const char *wanted_dir(const struct driver *dr, const struct run_part *pa
 	return br && br->disks && br->disks->n_dirs == 1 && disks_dir(br->disks, dir) ? NULL : dir;
 }
 
-static struct replica replica_of(const struct driver *dr, struct task *task, size_t i)
+static struct dir_replica replica_of(const struct driver *dr, struct task *task, size_t i)
 {
 	const struct plan_entry *target = &task->part->target;
-	struct replica re = { task, &task->dirs[i], target->replicas[i],
+	struct dir_replica re = { task, &task->dirs[i], target->replicas[i],
 		.wanted = wanted_dir(dr, task->part, i) };
 
 	if (re.wanted)
@@ -42,12 +42,12 @@ static struct replica replica_of(const struct driver *dr, struct task *task, siz
 	return re;
 }
 
-static bool is_up(const struct replica *re)
+static bool is_up(const struct dir_replica *re)
 {
 	return re->logs.br && re->logs.br->up;
 }
 
-static bool is_reported_after(const struct replica *re, wall_ms at)
+static bool is_reported_after(const struct dir_replica *re, wall_ms at)
 {
 	return re->logs.br && re->logs.br->disks && re->logs.br->disks_asked.ms > at.ms;
 }
@@ -57,7 +57,7 @@ bool dirs_place(struct driver *dr, struct task *task)
 	bool is_done = true;
 
 	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
-		struct replica re = replica_of(dr, task, i);
+		struct dir_replica re = replica_of(dr, task, i);
 
 		/* A broker continues an old log of the partition where that log is. */
 		if (!re.wanted || !part_adds(task->part, re.id) ||
@@ -70,13 +70,13 @@ bool dirs_place(struct driver *dr, struct task *task)
 	return is_done;
 }
 
-static void give_up(struct driver *dr, const struct replica *re, const char *why)
+static void give_up(struct driver *dr, const struct dir_replica *re, const char *why)
 {
 	re->dt->attempt.error = arena_strdup(dr->run->ar, why);
 }
 
 /* A move with 0 bytes is queued while another grows. Else a leader epoch has ended it for good. */
-static void watch_copy(struct driver *dr, const struct replica *re)
+static void watch_copy(struct driver *dr, const struct dir_replica *re)
 {
 	struct broker_memo *memo = drive_broker(dr, re->id);
 	struct dir_task *dt = re->dt;
@@ -96,7 +96,7 @@ static void watch_copy(struct driver *dr, const struct replica *re)
 }
 
 /* A report isn't atomic: during the swap of the two logs it may lack either. So it takes two. */
-static void explain_missing_move(struct driver *dr, const struct replica *re)
+static void explain_missing_move(struct driver *dr, const struct dir_replica *re)
 {
 	if (!re->dt->odd_report.ms)
 		re->dt->odd_report = re->logs.br->disks_asked;
@@ -120,7 +120,7 @@ static bool may_begin(const struct driver *dr, const struct task *task)
 		(part_keeps_replicas(task->part) || drive_is_past(dr, task->arrived_at, EPOCH_MS));
 }
 
-static void follow_replica(struct driver *dr, const struct replica *re)
+static void follow_replica(struct driver *dr, const struct dir_replica *re)
 {
 	struct dir_task *dt = re->dt;
 
@@ -151,7 +151,7 @@ static void follow_replica(struct driver *dr, const struct replica *re)
 }
 
 /* A restart may have met a move that had just finished, and sent the replica back. */
-static bool is_in_place(const struct replica *re)
+static bool is_in_place(const struct dir_replica *re)
 {
 	return str_same(re->logs.dir, re->wanted) && !re->dt->is_restarting;
 }
@@ -164,7 +164,7 @@ bool dirs_follow(struct driver *dr, struct task *task)
 
 	task->holds_slot = false;
 	for (size_t i = 0; i < part->target.n_replicas; i++) {
-		struct replica re = replica_of(dr, task, i);
+		struct dir_replica re = replica_of(dr, task, i);
 		bool was_copying = re.dt->is_copying;
 
 		re.dt->is_copying = false;
@@ -200,7 +200,7 @@ bool dirs_cancel(struct driver *dr, struct task *task)
 	if (!task->part->dirs_sent_at.ms && !dr->run->only_cancels)
 		return true;
 	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
-		struct replica re = replica_of(dr, task, i);
+		struct dir_replica re = replica_of(dr, task, i);
 		bool is_fresh = is_reported_after(&re, re.dt->answered_at);
 		const struct disk_dir *to =
 			is_fresh ? disks_dir(re.logs.br->disks, re.wanted) : NULL;

@@ -123,11 +123,11 @@ static int weight_of_failure(const struct command_item *it)
 	}
 }
 
-bool attempt_record(struct driver *dr, struct attempt *at, const struct command_item *it)
+bool attempt_record(struct driver *dr, struct retry *at, const struct command_item *it)
 {
 	if (it->state == ITEM_DONE || it->state == ITEM_UNKNOWN || it->state == ITEM_LOST ||
 		it->state == ITEM_SENT) {
-		*at = (struct attempt){ .not_before = { dr->now.ms + SETTLE_MS } };
+		*at = (struct retry){ .not_before = { dr->now.ms + SETTLE_MS } };
 		return true;
 	}
 	at->not_before.ms = dr->now.ms + RETRY_MS;

@@ -19,7 +19,7 @@ enum {
 };
 
 /* The attempts at one request. */
-struct attempt {
+struct retry {
 	wall_ms not_before;
 	int n_failures;
 	const char *error; /* final; NULL: more attempts may follow */
@@ -28,7 +28,7 @@ struct attempt {
 /* A replica of the target, if the plan names its log dir. */
 struct dir_task {
 	enum { DIR_NOTHING, DIR_PLACE, DIR_MOVE, DIR_RETURN } need;
-	struct attempt attempt;
+	struct retry attempt;
 	bool is_placed;     /* the broker remembers the dir */
 	bool is_copying;    /* or about to */
 	bool has_begun;     /* the broker has accepted or reported the move */
@@ -47,7 +47,7 @@ struct task {
 	const struct topic *tp;     /* valid during a step */
 	const struct partition *pt; /* the same; NULL: unknown */
 	enum need need, last_need;
-	struct attempt attempt; /* at last_need */
+	struct retry attempt; /* at last_need */
 	wall_ms answered_at, arrived_at;
 	bool is_small, holds_slot;
 	bool lacks_throttle;
@@ -65,7 +65,7 @@ struct broker_memo {
 
 /* A rate or a list that the driver writes. */
 struct setting_memo {
-	struct attempt attempt;
+	struct retry attempt;
 	char *before, *after; /* of the last write */
 	bool is_awaited;      /* the facts don't show that write yet */
 	bool was_in_place, is_foreign;
@@ -118,14 +118,14 @@ void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part);
 /* Valid until the next call. */
 struct broker_memo *drive_broker(struct driver *dr, int32_t id);
 /* Takes an item that was sent or left out. True: it has, or may have, taken effect. */
-bool attempt_record(struct driver *dr, struct attempt *at, const struct command_item *it);
+bool attempt_record(struct driver *dr, struct retry *at, const struct command_item *it);
 
 static inline bool drive_is_past(const struct driver *dr, wall_ms since, dur_ms time)
 {
 	return dr->now.ms - since.ms >= time;
 }
 
-static inline bool attempt_is_due(const struct driver *dr, const struct attempt *at)
+static inline bool attempt_is_due(const struct driver *dr, const struct retry *at)
 {
 	return !at->error && drive_is_past(dr, at->not_before, 0);
 }

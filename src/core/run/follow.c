@@ -6,7 +6,7 @@
 static const char *require(struct task *task, enum need need)
 {
 	if (task->last_need != need)
-		task->attempt = (struct attempt){ 0 };
+		task->attempt = (struct retry){ 0 };
 	task->need = task->last_need = need;
 	return task->attempt.error;
 }

@@ -6,7 +6,7 @@
 #include "core/cluster/health.h"
 #include "drive.h"
 
-struct names {
+struct list_entries {
 	struct replica_name *v;
 	size_t n, cap;
 };
@@ -16,7 +16,7 @@ struct list_view {
 	const struct topic *tp;
 	struct setting_memo *memo;
 	struct throttle_list present;
-	struct names add, remove;
+	struct list_entries add, remove;
 	bool is_awaited, is_used;
 };
 
@@ -70,7 +70,7 @@ static void open_list(struct driver *dr, struct task *task)
 	run->gen++;
 }
 
-static void push(struct names *names, int32_t partition, int32_t broker)
+static void push(struct list_entries *names, int32_t partition, int32_t broker)
 {
 	*array_push(names->v, names->n, names->cap) =
 		(struct replica_name){ NULL, partition, broker };

@@ -10,7 +10,7 @@
 
 #define TIME_MAX INT64_C(253402300799999) /* the end of the year 9999 */
 
-struct reader {
+struct run_reader {
 	struct json_walk wk;
 	struct arena *ar;
 	struct err err;
@@ -19,7 +19,7 @@ struct reader {
 __attribute__((format(printf, 3, 0))) static void on_fault(
 	void *ctx, struct text_place place, const char *fmt, va_list ap)
 {
-	struct reader *rd = ctx;
+	struct run_reader *rd = ctx;
 
 	err_set(&rd->err, ERR_FORMAT, "The run file is damaged at line %u, column %u. %s",
 		place.line, place.column, arena_vprintf(rd->ar, fmt, ap));
@@ -27,7 +27,7 @@ __attribute__((format(printf, 3, 0))) static void on_fault(
 }
 
 __attribute__((format(printf, 3, 4))) static bool expect(
-	struct reader *rd, bool is_ok, const char *fmt, ...)
+	struct run_reader *rd, bool is_ok, const char *fmt, ...)
 {
 	va_list ap;
 
@@ -39,13 +39,13 @@ __attribute__((format(printf, 3, 4))) static bool expect(
 	return false;
 }
 
-static bool expect_valid(struct reader *rd, bool is_ok, const struct run_field *field)
+static bool expect_valid(struct run_reader *rd, bool is_ok, const struct run_field *field)
 {
 	return expect(rd, is_ok, "\"%s\" has an invalid value.", field->name);
 }
 
 static struct walk_value read_kind(
-	struct reader *rd, const struct run_field *field, enum walk_kind kind)
+	struct run_reader *rd, const struct run_field *field, enum walk_kind kind)
 {
 	struct walk_value value = json_walk_value(&rd->wk);
 
@@ -53,7 +53,7 @@ static struct walk_value read_kind(
 	return value;
 }
 
-static int64_t read_number(struct reader *rd, const struct run_field *field, int64_t max)
+static int64_t read_number(struct run_reader *rd, const struct run_field *field, int64_t max)
 {
 	int64_t n = read_kind(rd, field, WALK_INTEGER).n;
 
@@ -62,14 +62,14 @@ static int64_t read_number(struct reader *rd, const struct run_field *field, int
 }
 
 /* Valid until the next value. */
-static const char *read_text(struct reader *rd, const struct run_field *field)
+static const char *read_text(struct run_reader *rd, const struct run_field *field)
 {
 	read_kind(rd, field, WALK_STRING);
 	expect_valid(rd, strlen(rd->wk.text.s) == rd->wk.text.len, field);
 	return rd->wk.text.s;
 }
 
-static bool read_bool(struct reader *rd, const struct run_field *field)
+static bool read_bool(struct run_reader *rd, const struct run_field *field)
 {
 	read_kind(rd, field, WALK_OTHER);
 	if (str_same(rd->wk.text.s, "true"))
@@ -78,7 +78,7 @@ static bool read_bool(struct reader *rd, const struct run_field *field)
 	return false;
 }
 
-static uint64_t read_hex(struct reader *rd, const struct run_field *field)
+static uint64_t read_hex(struct run_reader *rd, const struct run_field *field)
 {
 	const char *text = read_text(rd, field);
 
@@ -86,7 +86,7 @@ static uint64_t read_hex(struct reader *rd, const struct run_field *field)
 	return strtoull(text, NULL, 16);
 }
 
-static int read_enum(struct reader *rd, const struct run_field *field)
+static int read_enum(struct run_reader *rd, const struct run_field *field)
 {
 	const char *text = read_text(rd, field);
 
@@ -98,7 +98,7 @@ static int read_enum(struct reader *rd, const struct run_field *field)
 }
 
 /* Replicas and log dirs may come in either order. */
-static const void *keep_list(struct reader *rd, const struct run_field *field,
+static const void *keep_list(struct run_reader *rd, const struct run_field *field,
 	struct plan_entry *entry, const void *v, uint16_t n, size_t size)
 {
 	if (!expect(rd, n > 0 && (!entry->n_replicas || entry->n_replicas == n),
@@ -109,7 +109,7 @@ static const void *keep_list(struct reader *rd, const struct run_field *field,
 }
 
 static void read_replicas(
-	struct reader *rd, const struct run_field *field, struct plan_entry *entry)
+	struct run_reader *rd, const struct run_field *field, struct plan_entry *entry)
 {
 	struct walk_value list = read_kind(rd, field, WALK_LIST);
 	int32_t ids[REPLICAS_MAX];
@@ -122,7 +122,8 @@ static void read_replicas(
 	entry->replicas = keep_list(rd, field, entry, ids, n, sizeof(*ids));
 }
 
-static void read_dirs(struct reader *rd, const struct run_field *field, struct plan_entry *entry)
+static void read_dirs(
+	struct run_reader *rd, const struct run_field *field, struct plan_entry *entry)
 {
 	struct walk_value list = read_kind(rd, field, WALK_LIST);
 	const char *dirs[REPLICAS_MAX];
@@ -136,7 +137,7 @@ static void read_dirs(struct reader *rd, const struct run_field *field, struct p
 	entry->dirs = keep_list(rd, field, entry, dirs, n, sizeof(*dirs));
 }
 
-static void read_values(struct reader *rd, const struct run_field *field, int64_t *values)
+static void read_values(struct run_reader *rd, const struct run_field *field, int64_t *values)
 {
 	struct walk_value list = read_kind(rd, field, WALK_LIST);
 
@@ -144,10 +145,10 @@ static void read_values(struct reader *rd, const struct run_field *field, int64_
 		*values++ = read_number(rd, field, INT64_MAX);
 }
 
-static void read_fields(
-	struct reader *rd, struct walk_value object, const struct run_field *fields, char *record);
+static void read_fields(struct run_reader *rd, struct walk_value object,
+	const struct run_field *fields, char *record);
 
-static void read_records(struct reader *rd, const struct run_field *field, char *run)
+static void read_records(struct run_reader *rd, const struct run_field *field, char *run)
 {
 	struct walk_value list = read_kind(rd, field, WALK_LIST);
 	size_t n = 0, cap = 0;
@@ -162,7 +163,7 @@ static void read_records(struct reader *rd, const struct run_field *field, char 
 	memcpy(run + field->count_offset, &n, sizeof(n));
 }
 
-static void read_value(struct reader *rd, const struct run_field *field, char *record)
+static void read_value(struct run_reader *rd, const struct run_field *field, char *record)
 {
 	void *at = record + field->offset;
 
@@ -203,8 +204,8 @@ static void read_value(struct reader *rd, const struct run_field *field, char *r
 	}
 }
 
-static void read_fields(
-	struct reader *rd, struct walk_value object, const struct run_field *fields, char *record)
+static void read_fields(struct run_reader *rd, struct walk_value object,
+	const struct run_field *fields, char *record)
 {
 	uint64_t seen = 0;
 
@@ -296,7 +297,7 @@ static void move_sizes_to_arena(struct run *run)
 	mem_free(&sizes);
 }
 
-static bool read_run(struct reader *rd, struct run *run, int64_t version)
+static bool read_run(struct run_reader *rd, struct run *run, int64_t version)
 {
 	if (version > RUN_FILE_VERSION)
 		return err_set(&rd->err, ERR_UNSUPPORTED,
@@ -317,7 +318,7 @@ static bool read_run(struct reader *rd, struct run *run, int64_t version)
 struct run *run_read(const char *text, size_t len, struct err *err)
 {
 	struct run *run = mem_zalloc(sizeof(*run));
-	struct reader rd = { .ar = arena_new(0) };
+	struct run_reader rd = { .ar = arena_new(0) };
 
 	run->ar = rd.ar;
 	json_walk_init(&rd.wk, text, len);

@@ -15,7 +15,7 @@ struct setting_memo *setting_memo(
 	/* A refusal ends the partitions that wait for the setting. Moving ones still need it. */
 	if (memo->attempt.error && dr->n_tasks > 0 &&
 		drive_is_past(dr, memo->attempt.not_before, PATIENCE_MS))
-		memo->attempt = (struct attempt){ 0 };
+		memo->attempt = (struct retry){ 0 };
 	return memo;
 }
 

@@ -40,7 +40,7 @@ static void count_targets(struct shares *sh)
 
 void shares_divide(struct shares *sh)
 {
-	struct share *brokers = memset(sh->brokers, 0, sh->n_brokers * sizeof(*brokers));
+	struct broker_share *brokers = memset(sh->brokers, 0, sh->n_brokers * sizeof(*brokers));
 
 	for (size_t i = 0; i < sh->n; i++) {
 		const struct share_copy *copy = &sh->copies[i];
@@ -59,7 +59,7 @@ void shares_divide(struct shares *sh)
 		brokers[sh->copies[i].leader].demand +=
 			1.0 / (double)brokers[sh->copies[i].target].n_in;
 	for (size_t i = 0; i < sh->n; i++) {
-		struct share *target = &brokers[sh->copies[i].target];
+		struct broker_share *target = &brokers[sh->copies[i].target];
 		double demand = brokers[sh->copies[i].leader].demand;
 		/* The small terms absorb the rounding of the sum. */
 		int64_t rate = demand < 1.000001 ? sh->throttle
@@ -71,7 +71,8 @@ void shares_divide(struct shares *sh)
 }
 
 /* A target may always have one copy. But one leader can't feed any number of such targets. */
-static bool is_harmed(const struct shares *sh, const struct share *before, const struct share *now)
+static bool is_harmed(
+	const struct shares *sh, const struct broker_share *before, const struct broker_share *now)
 {
 	if (now->n_in > 1 && now->writes_in > (double)now->rate / 4 &&
 		(now->n_in > before->n_in || now->rate < before->rate))
@@ -86,7 +87,7 @@ bool shares_admit(struct shares *sh, size_t first)
 
 	sh->n = first;
 	shares_divide(sh);
-	struct share *before = mem_dup(sh->brokers, sh->n_brokers * sizeof(*before));
+	struct broker_share *before = mem_dup(sh->brokers, sh->n_brokers * sizeof(*before));
 
 	sh->n = n;
 	shares_divide(sh);
