@@ -11,9 +11,8 @@ enum { HEAD_BYTES = 4096, LARGE_BYTES = 256 * 1024, FILE_MAX_BYTES = 256 * 1024 
 
 struct run_io {
 	struct thread *thread;
-	const struct run_slot *slot; /* the thread reads only its id, path and lease */
+	const struct run_slot *slot; /* the thread reads only its id, path, text and lease */
 	const char *cluster_id;      /* NULL: saving */
-	struct strbuf text;
 	uint64_t gen;
 	struct run *run;
 	struct file_stamp stamp;
@@ -87,7 +86,7 @@ static void save(void *arg)
 	char name[32], temporary[PATH_MAX];
 
 	str_printf(name, sizeof(name), "%ld.new", (long)getpid());
-	if (!teamfile_write(slot_path(io->slot, name, temporary), &io->text, &io->err))
+	if (!teamfile_write(slot_path(io->slot, name, temporary), &io->slot->text, &io->err))
 		return;
 	if (!lease_renew(io->slot->lease, &io->err))
 		unlink(temporary);
@@ -99,7 +98,6 @@ static struct run_io *io_new(struct run_slot *slot)
 {
 	slot->io = mem_zalloc(sizeof(*slot->io));
 	slot->io->slot = slot;
-	strbuf_init(&slot->io->text);
 	return slot->io;
 }
 
@@ -130,8 +128,9 @@ void slot_save(struct runner *rn, struct run_slot *slot)
 		return;
 	io = io_new(slot);
 	io->gen = slot->run->gen;
-	run_write(slot->run, &io->text);
-	io_start(io, save, io->text.len);
+	strbuf_clear(&slot->text);
+	run_write(slot->run, &slot->text);
+	io_start(io, save, slot->text.len);
 }
 
 bool slot_finish_io(struct runner *rn, struct run_slot *slot, bool waits)
@@ -156,7 +155,8 @@ bool slot_finish_io(struct runner *rn, struct run_slot *slot, bool waits)
 	} else if (slot->driver != NULL) {
 		err_wrap(&slot->error, "nothing is sent until the run file can be saved");
 	}
-	strbuf_fini(&io->text);
+	if (!slot_is_open(slot))
+		strbuf_fini(&slot->text);
 	mem_free(&slot->io);
 	rn->has_news = true;
 	return true;

@@ -72,6 +72,7 @@ struct run_slot *folder_add(struct runner *rn, const char *id, const char *path)
 	char usual[PATH_MAX];
 
 	str_printf(usual, sizeof(usual), "%s/%s.json", rn->folder, id);
+	strbuf_init(&slot->text);
 	slot->id = mem_strdup(id);
 	slot->path = mem_strdup(path != NULL ? path : usual);
 	array_insert(rn->slots, rn->n_slots, at);
@@ -90,6 +91,7 @@ void folder_remove(struct runner *rn, struct run_slot *slot)
 	while (slot->n_sent > 0)
 		mem_free(&slot->sent[--slot->n_sent]);
 	mem_free(&slot->sent);
+	strbuf_fini(&slot->text);
 	mem_free(&slot->id);
 	mem_free(&slot->path);
 	mem_free(&slot->report_path);

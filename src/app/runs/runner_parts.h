@@ -27,6 +27,7 @@ struct run_slot {
 
 	struct lease *lease;   /* NULL: this process doesn't drive the run */
 	struct driver *driver; /* stays after the lease, until the file changes */
+	struct strbuf text;    /* of the last save; new memory would double the time of the next */
 	uint64_t saved_gen;
 	mono_ms renewed, next_step, not_before;
 

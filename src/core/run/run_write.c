@@ -117,7 +117,44 @@ const struct run_field run_fields[] = {
 	{ 0 },
 };
 
-/* printf would take most of the time for a large run. */
+/*
+ * The UI thread writes the file before each request, and calls of strbuf and printf would take most
+ * of that time. These leave out the final NUL, which run_write adds.
+ */
+static inline void put_bytes(struct strbuf *out, const char *bytes, size_t n)
+{
+	if (out->len + n >= out->cap) {
+		strbuf_putn(out, bytes, n);
+		return;
+	}
+	memcpy(out->s + out->len, bytes, n);
+	out->len += n;
+}
+
+static inline void put_char(struct strbuf *out, char c)
+{
+	put_bytes(out, &c, 1);
+}
+
+static inline void put_plain(struct strbuf *out, const char *text, size_t n)
+{
+	put_char(out, '"');
+	put_bytes(out, text, n);
+	put_char(out, '"');
+}
+
+static void put_text(struct strbuf *out, const char *text)
+{
+	size_t n = 0;
+
+	while (text[n] > '"' && text[n] <= '~' && text[n] != '\\')
+		n++;
+	if (text[n])
+		json_write_text(out, text);
+	else
+		put_plain(out, text, n);
+}
+
 static void put_number(struct strbuf *out, int64_t value)
 {
 	char text[UNITS_TEXT_MAX], *end = text + sizeof(text), *at = end;
@@ -128,7 +165,7 @@ static void put_number(struct strbuf *out, int64_t value)
 	while (rest /= 10);
 	if (value < 0)
 		*--at = '-';
-	strbuf_putn(out, at, (size_t)(end - at));
+	put_bytes(out, at, (size_t)(end - at));
 }
 
 static void put_hex(struct strbuf *out, uint64_t value)
@@ -137,32 +174,32 @@ static void put_hex(struct strbuf *out, uint64_t value)
 
 	for (size_t i = 16; value; value >>= 4)
 		text[i--] = "0123456789abcdef"[value & 15];
-	strbuf_putn(out, text, sizeof(text) - 1);
+	put_bytes(out, text, sizeof(text) - 1);
 }
 
 static void put_entry(struct strbuf *out, const struct plan_entry *entry, enum field_type type)
 {
-	strbuf_putc(out, '[');
+	put_char(out, '[');
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		if (i > 0)
-			strbuf_putc(out, ',');
+			put_char(out, ',');
 		if (type == FIELD_REPLICAS)
 			put_number(out, entry->replicas[i]);
 		else
-			json_write_text(out, entry->dirs[i] ? entry->dirs[i] : "any");
+			put_text(out, entry->dirs[i] ? entry->dirs[i] : "any");
 	}
-	strbuf_putc(out, ']');
+	put_char(out, ']');
 }
 
 static void put_values(struct strbuf *out, const int64_t *values)
 {
-	strbuf_putc(out, '[');
+	put_char(out, '[');
 	for (size_t i = 0; i < RUN_RATE_VALUES && values[i]; i++) {
 		if (i > 0)
-			strbuf_putc(out, ',');
+			put_char(out, ',');
 		put_number(out, values[i]);
 	}
-	strbuf_putc(out, ']');
+	put_char(out, ']');
 }
 
 static bool is_set(const struct run_field *field, const void *at)
@@ -185,13 +222,13 @@ static void put_records(struct strbuf *out, const struct run_field *field, const
 
 	memcpy(&records, run + field->offset, sizeof(records));
 	memcpy(&n, run + field->count_offset, sizeof(n));
-	strbuf_putc(out, '[');
+	put_char(out, '[');
 	for (size_t i = 0; i < n; i++) {
 		strbuf_put(out, i ? ",\n {" : "\n {");
 		put_fields(out, field->fields, records + i * field->size);
-		strbuf_putc(out, '}');
+		put_char(out, '}');
 	}
-	strbuf_putc(out, ']');
+	put_char(out, ']');
 }
 
 static void put_value(struct strbuf *out, const struct run_field *field, const char *record)
@@ -200,7 +237,7 @@ static void put_value(struct strbuf *out, const struct run_field *field, const c
 
 	switch (field->type) {
 	case FIELD_TEXT:
-		json_write_text(out, *(const char *const *)at);
+		put_text(out, *(const char *const *)at);
 		break;
 	case FIELD_BOOL:
 		strbuf_put(out, "true");
@@ -216,7 +253,7 @@ static void put_value(struct strbuf *out, const struct run_field *field, const c
 		put_hex(out, *(const uint64_t *)at);
 		break;
 	case FIELD_ENUM:
-		json_write_text(out, field->word(*(const int *)at));
+		put_text(out, field->word(*(const int *)at));
 		break;
 	case FIELD_REPLICAS:
 	case FIELD_DIRS:
@@ -237,9 +274,12 @@ static void put_fields(struct strbuf *out, const struct run_field *fields, const
 	for (const struct run_field *field = fields; field->name; field++) {
 		if (!field->is_required && !is_set(field, record + field->offset))
 			continue;
-		strbuf_put(out, fields == run_fields ? ",\n\"" : field == fields ? "\"" : ",\"");
-		strbuf_put(out, field->name);
-		strbuf_putn(out, "\":", 2);
+		if (fields == run_fields)
+			strbuf_put(out, ",\n");
+		else if (field != fields)
+			put_char(out, ',');
+		put_plain(out, field->name, strlen(field->name));
+		put_char(out, ':');
 		put_value(out, field, record);
 	}
 }
