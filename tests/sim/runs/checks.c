@@ -112,7 +112,7 @@ void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t 
 
 void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes)
 {
-	if (pt->foreign_target.n || !bytes)
+	if (pt->foreign_target.n || pt->topic->is_deleting || !bytes)
 		return;
 	if (must_throttle(pt->owner, BETWEEN_DIRS) &&
 		broker_rate(w, id, THROTTLE_DIR_RATE) == INT64_MAX)
@@ -150,7 +150,7 @@ static void check_parallel(struct process *pr)
 	uint32_t n = 0;
 
 	EACH_PART (pr->w, pt)
-		n += pt->owner == pr && !pt->foreign_target.n &&
+		n += pt->owner == pr && !pt->foreign_target.n && !pt->topic->is_deleting &&
 			(part_is_moving(pt) || has_future(pr->w, pt));
 	if (n > pr->settings.parallel)
 		fail(pr->w, "parallel: run %d moves %u partitions at once", pr->number, n);

@@ -75,6 +75,12 @@ static void swaps_followers(struct world *w, const struct action *ac)
 	ac->pt->replicas.v[2] = ac->pt->target.v[1];
 }
 
+static void hides_change(struct world *w, const struct action *ac)
+{
+	ac->pt->foreign_target = ac->pt->original;
+	ac->pt->foreign_at = -ac->duration;
+}
+
 #define DRAIN(text, ...) \
 	{ \
 		.claim = text, .layout = small_drain, .fault = __VA_ARGS__ \
@@ -144,6 +150,7 @@ const struct scenario scenarios[] = {
 
 	FINDS("a request before the save", small_drain, SAVES_ONCE, "saved"),
 	FINDS("a request before the journal", small_drain, SKIPS_JOURNAL, "journal"),
+	DRAIN("self-test: an overwritten change is found", hides_change, .moments = ONCE, .failure = "foreign"),
 	FINDS("a repeated request", small_drain, SENDS_TWICE, "twice"),
 	FINDS("one move too many", queued_dirs, IGNORES_PARALLEL, "parallel"),
 	FINDS("an unthrottled copy", small_drain, IGNORES_LISTS, "unthrottled"),
