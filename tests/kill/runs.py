@@ -58,7 +58,7 @@ class Run:
         return entry(self.topic, [joins, stays], partition, log_dirs=dirs)
 
     def saved(self):
-        runs = [json.loads(path.read_text()) for path in RUNS.glob("*.json")]
+        runs = [json.loads(path.read_text()) for path in RUNS.glob("*/*.json")]
         return next((run for run in runs if run["partitions"][0]["topic"] == self.topic), None)
 
     def records(self):

@@ -110,9 +110,18 @@ void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t 
 	check_room(w, pt, id, pt->logs[id].dir);
 }
 
+/* A run may give up a log-dir move that Kafka later continues, but only with a warning. */
+static bool is_given_up(const struct sim_part *pt)
+{
+	const struct run_part *part = run_find(pt->owner->saved, pt->topic->name, pt->id);
+
+	return part && part->state == PART_FAILED && part->error &&
+		strstr(part->error, "Kafka may continue the move");
+}
+
 void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes)
 {
-	if (pt->foreign_target.n || pt->topic->is_deleting || !bytes)
+	if (pt->foreign_target.n || pt->topic->is_deleting || !bytes || is_given_up(pt))
 		return;
 	if (must_throttle(pt->owner, BETWEEN_DIRS) &&
 		broker_rate(w, id, THROTTLE_DIR_RATE) == INT64_MAX)
@@ -141,7 +150,7 @@ static bool has_future(const struct world *w, const struct sim_part *pt)
 {
 	EACH_BROKER (w, id)
 		if (pt->logs[id].future_dir && replicas_mask(&pt->replicas) & BIT(id))
-			return true;
+			return !is_given_up(pt);
 	return false;
 }
 

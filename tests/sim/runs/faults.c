@@ -239,7 +239,8 @@ void connections_drop(struct world *w, const struct action *ac)
 
 void facts_lag(struct world *w, const struct action *ac)
 {
-	ac->pt->owner->slow_until = w->now + ac->duration;
+	if (w->n_processes == 1) /* a known limit, see ../README */
+		ac->pt->owner->slow_until = w->now + ac->duration;
 }
 
 void run_file_fails(struct world *w, const struct action *ac)

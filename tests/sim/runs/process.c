@@ -185,6 +185,8 @@ static void open_run(struct process *pr)
 		return;
 	}
 	pr->driver = driver_new(pr->run);
+	EACH_BROKER (pr->w, id) /* a new driver doesn't wait for a broker that is down already */
+		pr->w->may_fail |= !pr->w->brokers[id].is_running;
 	world_reach(pr->w, pr, AT_START);
 	if (pr->run->mode == RUN_STOPPING)
 		process_order(pr, (struct run_order){ .verb = ORDER_CONTINUE });

@@ -150,7 +150,8 @@ const struct scenario scenarios[] = {
 
 	FINDS("a request before the save", small_drain, SAVES_ONCE, "saved"),
 	FINDS("a request before the journal", small_drain, SKIPS_JOURNAL, "journal"),
-	DRAIN("self-test: an overwritten change is found", hides_change, .moments = ONCE, .failure = "foreign"),
+	DRAIN("self-test: an overwritten change is found", hides_change, .moments = ONCE,
+		.failure = "foreign"),
 	FINDS("a repeated request", small_drain, SENDS_TWICE, "twice"),
 	FINDS("one move too many", queued_dirs, IGNORES_PARALLEL, "parallel"),
 	FINDS("an unthrottled copy", small_drain, IGNORES_LISTS, "unthrottled"),
