@@ -177,7 +177,7 @@ bool dirs_follow(struct driver *dr, struct task *task)
 		} else {
 			follow_replica(dr, &re);
 			re.dt->is_copying = re.logs.current || re.dt->has_begun;
-			task->holds_slot |= re.dt->is_copying;
+			task->holds_slot |= re.dt->is_copying || !part_adds(part, re.id);
 			is_done = false;
 		}
 	}

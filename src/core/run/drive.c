@@ -87,7 +87,10 @@ void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part)
 	struct run *run = dr->run;
 
 	part->is_cancelling = run->is_cancelled_elsewhere = true;
-	part->error = "The move was cancelled outside this run.";
+	part->error = part->state >= PART_COPYING || part->is_accepted || part->has_arrived
+		? "The move was cancelled outside this run."
+		: "The request got no answer. Either it was lost, or the move was cancelled "
+		  "outside this run. To move the partition, plan it again.";
 	drive_note_part(dr, part, SEVERITY_WARNING, part->error);
 	if (run->mode != RUN_ACTIVE)
 		return;

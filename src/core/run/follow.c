@@ -86,9 +86,9 @@ static void follow_cancelled(struct driver *dr, struct task *task)
 {
 	struct run_part *part = task->part;
 
-	drive_set_state(dr, part, PART_COPYING);
 	if (!part->is_cancelling)
 		drive_cancelled_elsewhere(dr, part);
+	drive_set_state(dr, part, PART_COPYING);
 	if (!part_is_at(task->pt, &part->original)) {
 		if (require(task, NEED_ORDER))
 			drive_end(dr, part, PART_FAILED,
