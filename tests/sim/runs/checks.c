@@ -214,6 +214,12 @@ static void check_done(struct world *w, const struct sim_part *pt)
 		fail(w, "result: %s is done, but broker %d leads it", pt->name, pt->leader);
 }
 
+/* A lost request and two new leader epochs look like a move that was cancelled. */
+static bool is_in_doubt(const struct sim_part *pt, const struct run_part *part)
+{
+	return pt->epoch >= 2 && part->error && strstr(part->error, "Either it was lost");
+}
+
 static void check_result(struct world *w, const struct sim_part *pt)
 {
 	const struct run_part *part = run_find(pt->owner->saved, pt->topic->name, pt->id);
@@ -226,7 +232,8 @@ static void check_result(struct world *w, const struct sim_part *pt)
 			text_of(w, &pt->replicas));
 	if (!part || part->state == PART_DONE)
 		check_done(w, pt);
-	else if (part->state < PART_DONE || !(w->may_fail || pt->may_be_cancelled))
+	else if (part->state < PART_DONE ||
+		!(w->may_fail || pt->may_be_cancelled || is_in_doubt(pt, part)))
 		fail(w, "result: %s is %s without need (%s)", pt->name,
 			part_state_name(part->state), part->error ? part->error : "no error");
 }

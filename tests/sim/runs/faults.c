@@ -302,7 +302,8 @@ void operator_pauses(struct world *w, const struct action *ac)
 
 void operator_stops(struct world *w, const struct action *ac)
 {
-	process_order(ac->pt->owner, (struct run_order){ .verb = ORDER_STOP });
+	if (process_order(ac->pt->owner, (struct run_order){ .verb = ORDER_STOP }))
+		ac->pt->owner->paused_until = 0;
 }
 
 void operator_cancels_one(struct world *w, const struct action *ac)
@@ -316,7 +317,9 @@ void operator_cancels_one(struct world *w, const struct action *ac)
 
 void operator_cancels_all(struct world *w, const struct action *ac)
 {
-	if (process_order(ac->pt->owner, (struct run_order){ .verb = ORDER_CANCEL }))
-		EACH_PART (w, pt)
-			pt->may_be_cancelled |= pt->owner == ac->pt->owner;
+	if (!process_order(ac->pt->owner, (struct run_order){ .verb = ORDER_CANCEL }))
+		return;
+	ac->pt->owner->paused_until = 0;
+	EACH_PART (w, pt)
+		pt->may_be_cancelled |= pt->owner == ac->pt->owner;
 }

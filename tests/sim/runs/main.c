@@ -60,11 +60,15 @@ static bool run_scenarios(int rounds)
 
 static bool run_seeds(int n, int first, bool is_traced)
 {
+	/* Seeds that have found a bug. A change of the simulator may change what they do. */
+	static const int old_bugs[] = { 301, 1767, 2123, 2387, 2986, 5303 };
+	int n_old = is_traced ? 0 : (int)COUNT(old_bugs);
 	size_t n_requests = 0;
 	int n_failed = 0;
 
 	printf("1..1\n");
-	for (int seed = first; seed < first + n && n_failed < FAILURES_SHOWN; seed++) {
+	for (int i = 0; i < n + n_old && n_failed < FAILURES_SHOWN; i++) {
+		int seed = i < n ? first + i : old_bugs[i - n];
 		struct world *w = world_new((uint64_t)seed, is_traced);
 
 		random_layout(w);
@@ -77,7 +81,7 @@ static bool run_seeds(int n, int first, bool is_traced)
 		world_free(&w);
 	}
 	printf("%s 1 - the checks hold in %d simulations with random faults (%zu requests)\n",
-		n_failed ? "not ok" : "ok", n, n_requests);
+		n_failed ? "not ok" : "ok", n + n_old, n_requests);
 	return !n_failed;
 }
 
