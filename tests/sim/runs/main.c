@@ -15,7 +15,7 @@ static const char *const moment_names[MOMENTS] = { "start", "rate", "list", "dir
 static bool run_variant(int number, int variant, bool is_traced)
 {
 	const struct scenario *sc = &scenarios[number - 1];
-	struct world *w = world_new((uint64_t)(number + variant + variant / MOMENTS), is_traced);
+	struct world *w = world_new((unsigned)(number + variant + variant / MOMENTS), is_traced);
 	struct action ac = { .fn = sc->fault,
 		.moment = (enum moment)(variant % MOMENTS),
 		.duration = FAULT_MS,
