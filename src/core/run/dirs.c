@@ -156,6 +156,17 @@ static bool is_in_place(const struct dir_replica *re)
 	return str_same(re->logs.dir, re->wanted) && !re->dt->is_restarting;
 }
 
+/* An offline dir hides a move that an earlier request may have started. */
+static const char *failure_of(struct driver *dr, const struct dir_replica *re)
+{
+	const struct disks *ds = re->logs.br ? re->logs.br->disks : NULL;
+	const char *why = re->dt->attempt.error;
+	bool may_resume = ds && disks_offline(ds) > 0 && !str_ends(why, RESUMES);
+
+	return drive_text(dr, "The replica on broker %d didn't reach %s: %s%s%s", re->id,
+		re->wanted, why, str_ends(why, ".") ? "" : ".", may_resume ? RESUMES : "");
+}
+
 bool dirs_follow(struct driver *dr, struct task *task)
 {
 	struct run_part *part = task->part;
@@ -172,8 +183,7 @@ bool dirs_follow(struct driver *dr, struct task *task)
 			if (was_copying)
 				drive_broker(dr, re.id)->dir_progress_at = dr->now;
 		} else if (re.dt->attempt.error) {
-			error = drive_text(dr, "The replica on broker %d didn't reach %s: %s",
-				re.id, re.wanted, re.dt->attempt.error);
+			error = failure_of(dr, &re);
 		} else {
 			follow_replica(dr, &re);
 			re.dt->is_copying = re.logs.current || re.dt->has_begun;

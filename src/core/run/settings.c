@@ -49,7 +49,8 @@ bool setting_stays_clean(const struct driver *dr, struct setting_memo *memo, boo
 		memo->clean_since.ms = 0;
 	else if (!memo->clean_since.ms)
 		memo->clean_since = dr->now;
-	return is_clean &&
+	/* The last write of the previous process may still arrive. */
+	return is_clean && drive_is_past(dr, dr->not_before, SETTLE_MS - LAG_MS) &&
 		(drive_is_past(dr, dr->others_seen_at, SETTLE_MS) ||
 			drive_is_past(dr, memo->clean_since, LAG_MS));
 }
