@@ -17,7 +17,7 @@ static bool is_hosted(const struct sim_part *pt, int32_t id)
 	return ids_has(pt->replicas.v, pt->replicas.n, id);
 }
 
-static bool has_offline_dir(const struct sim_broker *br)
+bool has_offline_dir(const struct sim_broker *br)
 {
 	return br->dirs[1].is_offline || br->dirs[2].is_offline;
 }

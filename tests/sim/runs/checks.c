@@ -170,7 +170,7 @@ static bool is_impaired(const struct process *pr)
 	const struct world *w = pr->w;
 
 	EACH_BROKER (w, id)
-		if (!w->brokers[id].is_running)
+		if (!w->brokers[id].is_running || has_offline_dir(&w->brokers[id]))
 			return true;
 	return (pr->saved && !pr->driver && !pr->is_finished) || !w->controller ||
 		w->now < MAX(pr->cut_until, pr->slow_until) ||

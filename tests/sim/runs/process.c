@@ -115,7 +115,8 @@ static bool save(struct process *pr)
 
 	if (pr->saved && (pr->saved_gen == pr->run->gen || pr->w->defect == SAVES_ONCE))
 		return true;
-	if (pr->w->now < pr->no_file_until)
+	pr->has_save_failed = pr->w->now < pr->no_file_until;
+	if (pr->has_save_failed)
 		return false;
 	if (pr->saved)
 		trace_changes(pr);
@@ -241,7 +242,8 @@ static void attend(struct process *pr)
 		pr->is_finished = pr->run->ended_at.ms != 0;
 		process_kill(pr, RESUME_MS);
 	} else if (status->has_full_dir) {
-		process_order(pr, (struct run_order){ .verb = ORDER_CANCEL_FULL });
+		if (process_order(pr, (struct run_order){ .verb = ORDER_CANCEL_FULL }))
+			pr->paused_until = 0;
 	} else if (pr->run->mode == RUN_PAUSED && pr->w->now >= pr->paused_until) {
 		process_order(pr, (struct run_order){ .verb = ORDER_CONTINUE });
 	}
@@ -292,6 +294,6 @@ void process_tick(struct process *pr)
 		open_run(pr);
 	else if (pr->is_sending)
 		await_outcome(pr);
-	else
+	else if (!pr->has_save_failed || save(pr))
 		step(pr);
 }

@@ -99,7 +99,7 @@ struct process {
 	struct port_write port;
 	uint64_t saved_gen, intent_id;
 	int64_t step_at;
-	bool is_sending;
+	bool is_sending, has_save_failed;
 	uint32_t session;
 	bool is_connected;
 	size_t n_seen; /* of world.writes */
@@ -227,6 +227,7 @@ void controller_tick(struct world *w);
 
 /* brokers.c */
 extern const char *const dir_paths[DIRS + 1];
+bool has_offline_dir(const struct sim_broker *br);
 bool replica_is_online(const struct world *w, const struct sim_part *pt, int32_t id);
 int64_t dir_used(struct world *w, int32_t id, int dir);
 /* INT64_MAX: none. */
