@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops moves and kafops throttles: what is being copied, and what limits the copies. */
+#include "app/runs/runner.h"
+#include "batch/job.h"
 #include "core/moves/moves.h"
 #include "core/problems/held_replicas.h"
-#include "batch/job.h"
 #include "reported.h"
 #include "watch.h"
 
@@ -22,7 +23,7 @@ static bool wants(struct batch_job *job, const struct move *mv)
 /* --watch prints JSON, whatever --output says. */
 static json_t *item_of(struct batch_job *job, const struct move *mv)
 {
-	struct item it = { .of = mv };
+	struct item it = { .of = mv, .extra = job->runner ? runner_list(job->runner) : NULL };
 
 	if (job->opt->watch)
 		it.form = FORM_DATA;

@@ -74,9 +74,13 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 		arena_printf(fo->ar, "%s%s", run_report_counts(run, fo->ar), bytes_text(fo, run)));
 	if (entry->error || entry->status->blocker)
 		say_at(fo, now, entry->error ? entry->error : entry->status->blocker);
-	if (run->mode == RUN_PAUSED)
+	else if (entry->status->pace)
+		say_at(fo, now, entry->status->pace);
+	if (run->mode == RUN_PAUSED || entry->status->has_closed_gate)
 		say_at(fo, now,
-			arena_printf(fo->ar, "To end the pause: %s --continue",
+			arena_printf(fo->ar, "To %s: %s --continue",
+				run->mode == RUN_PAUSED ? "end the pause"
+							: "continue at your own risk",
 				reassign_command(re, "--control", run->id)));
 	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->moves, i)); i++) {
 		struct move_advice advice;
