@@ -3,9 +3,9 @@
 #ifndef BATCH_PLAN_REQUEST_H
 #define BATCH_PLAN_REQUEST_H
 
+#include "batch/job.h"
 #include "core/goals/goal.h"
 #include "core/reassign/plan_check.h"
-#include "batch/job.h"
 
 struct plan_request {
 	bool has_goal; /* else the plan is given */

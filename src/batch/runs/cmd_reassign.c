@@ -224,6 +224,8 @@ const char *reassign_command(struct reassign *re, const char *option, const char
 		strbuf_printf(&line, " --%s ", kept[i].name);
 		strbuf_put_shell(&line, opt->value[kept[i].id]);
 	}
+	if (!opt->has_zookeeper)
+		strbuf_put(&line, " --zookeeper HOSTS");
 	strbuf_printf(&line, " --operate --execute %s ", option);
 	/* The run's file may be outside the runs folder. */
 	strbuf_put_shell(&line, opt->run && !opt->value[OPT_UNDO] ? opt->run : id);

@@ -108,7 +108,8 @@ static void say_notes(struct follower *fo, const struct run *run)
 		run->notes[first - 1].at.ms >= fo->since.ms)
 		first--;
 	for (size_t i = first; i < run->n_notes; i++)
-		say_at(fo, run->notes[i].at, run->notes[i].text);
+		if (!run_report_is_routine(&run->notes[i]))
+			say_at(fo, run->notes[i].at, run->notes[i].text);
 	*n_said = run->n_noted;
 }
 

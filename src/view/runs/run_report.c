@@ -11,7 +11,7 @@
 #include "base/utf8.h"
 #include "core/cluster/tool_command.h"
 
-enum { COLUMNS = 78, LABEL_COLUMNS = 11, LISTED_MAX = 50 };
+enum { COLUMNS = 78, LABEL_COLUMNS = 11, LISTED_MAX = 50, REQUESTS_MAX = 4 };
 
 struct run_reporter {
 	const struct run *run;
@@ -176,9 +176,9 @@ static const char *change_text(struct run_reporter *rp, const struct run_part *p
 	for (size_t i = 0; i < to->n_replicas; i++) {
 		const char *old_dir = dir_on(from, to->replicas[i]), *dir = plan_dir(to, i);
 
-		if (dir && !str_same(dir, old_dir))
-			strbuf_printf(&text, "; broker %d: %s%s%s", to->replicas[i],
-				old_dir ? old_dir : "", old_dir ? " -> " : "", dir);
+		if (dir && old_dir && !str_same(dir, old_dir))
+			strbuf_printf(
+				&text, "; broker %d: %s -> %s", to->replicas[i], old_dir, dir);
 	}
 	return strbuf_to_arena(&text, rp->ar);
 }
@@ -261,20 +261,30 @@ static void put_throttles(struct run_reporter *rp)
 	}
 }
 
+bool run_report_is_routine(const struct run_note *note)
+{
+	return note->severity == SEVERITY_INFO && str_starts(note->text, "Requested ");
+}
+
 static void put_timeline(struct run_reporter *rp)
 {
 	const char *date = date_text(rp, rp->run->started_at);
+	size_t n_requests = 0;
 
 	begin_section(rp, "Timeline (UTC)");
 	for (size_t i = 0; i < rp->run->n_notes; i++) {
 		const struct run_note *note = &rp->run->notes[i];
 
+		if (run_report_is_routine(note) && n_requests++ >= REQUESTS_MAX)
+			continue;
 		if (!str_same(date, date_text(rp, note->at))) {
 			date = date_text(rp, note->at);
 			put(rp, "", "%s", date);
 		}
 		put(rp, arena_printf(rp->ar, "  %s", clock_text(rp, note->at)), "%s", note->text);
 	}
+	if (n_requests > REQUESTS_MAX)
+		put(rp, "", "Only the first requests are listed. For all, see kafops journal.");
 }
 
 static void put_kafops(struct run_reporter *rp, const char *option, const char *rest)
@@ -335,7 +345,8 @@ static void put_commands(struct run_reporter *rp)
 			"--election-type preferred --path-to-json-file plan.json");
 	put(rp, "",
 		"Unlike kafops, Kafka's tool starts all moves at once, and removes the throttle "
-		"rates of all brokers at the end.");
+		"rates of all brokers at the end. On Kafka 2.6 to 3.8, it can take a log dir "
+		"offline if the plan names log dirs.");
 }
 
 static void put_next_step(struct run_reporter *rp)

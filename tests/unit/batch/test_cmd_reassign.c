@@ -79,6 +79,7 @@ static void the_run_to_resume_is_optional(void **state)
 
 static void the_command_to_resume_repeats_the_connection(void **state)
 {
+	assert_says("reassign --list --bootstrap-server k:1", "k:1 --zookeeper HOSTS --operate");
 	assert_says("reassign --runs-dir a;b --zookeeper z:1/k --throttle 5MB " PLAN,
 		"kafops reassign --zookeeper z:1/k --runs-dir 'a;b' --operate --execute --resume "
 		"ID");

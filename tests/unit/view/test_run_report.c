@@ -122,9 +122,19 @@ static void the_timeline_shows_each_new_day(void **state)
 	assert_true(reports("(UTC)\n  00:00:00 Paused.\n  1970-01-03\n  00:00:01 Continued.\n"));
 }
 
+static void requests_do_not_flood_the_timeline(void **state)
+{
+	for (int i = 1; i <= 9; i++)
+		run_note(run, run->started_at, SEVERITY_INFO, "Requested step %d.", i);
+	run_note(run, run->started_at, SEVERITY_INFO, "Paused.");
+	assert_true(reports("step 4.\n  00:00:00 Paused.\n  Only the first requests"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			requests_do_not_flood_the_timeline, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_finished_run_says_who_moved_what_and_how_to_undo_it, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
