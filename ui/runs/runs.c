@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Drives the runner, and says when a run has ended, can be resumed, or is left unfinished. */
 #include <stdio.h>
+#include <string.h>
 
 #include "core/reassign/growth.h"
 #include "runs_parts.h"
@@ -108,6 +109,8 @@ static void announce_end(struct console *co, const struct run_entry *entry)
 	run_report(entry->run, session_cluster(co->ss), &report);
 	path = runner_save_report(co->runs->runner, entry->id, &report, &err);
 	strbuf_fini(&report);
+	if (path && strlen(path) + 2 > (size_t)co->width && strchr(path, '/'))
+		path = arena_printf(co->ar, "%s, in the runs folder.", strrchr(path, '/') + 1);
 	console_say(co, !path || state.style == CELL_WRONG, "%s %s: %s", text,
 		path ? "Report" : "Can't save the report", path ? path : err.text);
 }

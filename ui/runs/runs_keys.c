@@ -96,7 +96,7 @@ static void lead_on(struct console *co, enum action a)
 	else if (a == ACTION_RUN_AGAIN)
 		plan_again(co, entry);
 	else if (a == ACTION_RUN_MOVES)
-		console_view(co, &move_list);
+		screens_push(&co->st, &move_list, NULL, session_now(co->ss));
 	else if (a == ACTION_LEFTOVER_THROTTLES)
 		console_change_cluster(co, &command_clear_throttles);
 	else if (a == ACTION_LEFTOVER_REPLICAS)

@@ -9,7 +9,13 @@
 #include "view/changes/appraisal_text.h"
 #include "view/changes/finding_text.h"
 
-enum { SHORT_LIST = 6, FINDINGS_SHOWN = 4, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46 };
+enum {
+	SHORT_LIST = 6,
+	FINDINGS_SHOWN = 4,
+	DETAIL_COLUMNS = 16,
+	TWO_RATES_COLUMNS = 24,
+	NUMBERS_COLUMNS = 46
+};
 
 /* All that one page is made of. */
 struct confirm_page {
@@ -59,7 +65,11 @@ static void put_items(struct confirm_page *cp)
 {
 	size_t room = page_columns(cp->pg),
 	       rest = cp->cm->items[0].detail != NULL ? DETAIL_COLUMNS : NUMBERS_COLUMNS;
-	size_t columns = name_columns(cp->cm, room > rest ? room - rest : 0);
+	size_t columns;
+
+	if (cp->cm->ops == &command_set_throttles)
+		rest = TWO_RATES_COLUMNS;
+	columns = name_columns(cp->cm, room > rest ? room - rest : 0);
 
 	for (size_t i = 0; i < cp->cm->n_items; i++) {
 		const struct command_item *it = &cp->cm->items[i];

@@ -80,7 +80,8 @@ static void put_open(struct view *view, const struct run_entry *entry)
 
 	if (pr.sum.progress.total > 0 || !pr.sum.has_all_sizes)
 		view_line(view, CELL_NORMAL, "%s", move_totals_text(&pr.sum, view->now, pg->text));
-	page_text(pg, "WHY", entry->status ? entry->status->blocker : NULL, CELL_DEGRADED);
+	if (entry->status && (!is_paused || entry->status->has_full_dir))
+		page_text(pg, "WHY", entry->status->blocker, CELL_DEGRADED);
 	if (run->is_cancelled_elsewhere && run->mode == RUN_STOPPING)
 		page_text(
 			pg, "WHY", "Another tool has cancelled a move of this run.", CELL_DEGRADED);
