@@ -51,13 +51,13 @@ ok '... at once' in_time 'the message' $(($(now_ms) - before)) 1500
 sandbox down
 
 # ---- a server that closes, and one that refuses ----
-"$fakeserver" close >"$scratch/port" &
+"$fakeserver" close >"$scratch/port" 2>"$scratch/connections" &
 fake_pid=$!
 poll test -s "$scratch/port" || bail_out 'no fake server'
 console_start --zookeeper "127.0.0.1:$(cat "$scratch/port")" -v
 ok 'a server that closes every connection is given time, and the screen says so' wait_text 'by the server; next try in [2-5] s'
-tries=$(grep -c 'initiated connection\|Connection reset\|Broken pipe' "$scratch/console.log")
-ok '... after few tries' test "$tries" -le 12 || diag "$tries"
+tries=$(grep -c accepted "$scratch/connections")
+ok '... after few tries' test $((tries >= 4 && tries <= 12)) = 1 || diag "$tries"
 keys q
 console_ends
 kill "$fake_pid"

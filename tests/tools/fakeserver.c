@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * What may listen where ZooKeeper is thought to be: fakeserver KIND, on a port of 127.0.0.1 that is printed first.
- * Ends with who started it.
+ * Ends with who started it. Writes a line to standard error for each connection.
  *   http     answers as a web server does, and closes
  *   garbage  sends bytes of no meaning, and keeps the connection
  *   zeros    the same with zeros
@@ -75,7 +75,9 @@ int main(int argc, char **argv)
 	printf("%d\n", ntohs(sa.sin_port));
 	fflush(stdout);
 	/* Those kept open are closed with the process. */
-	while ((client = accept(fd, NULL, NULL)) >= 0)
+	while ((client = accept(fd, NULL, NULL)) >= 0) {
+		fputs("fakeserver: accepted\n", stderr);
 		serve(client, argv[1]);
+	}
 	return 0;
 }
