@@ -129,7 +129,33 @@ libcore_a_SOURCES = \
 	src/core/moves/moves.c \
 	src/core/moves/copies.c \
 	src/core/moves/dir_moves.c \
-	src/core/moves/reassignments.c
+	src/core/moves/reassignments.c \
+	include/core/change/move_commands.h \
+	src/core/change/move_log_dirs.c \
+	src/core/change/obstacle.c \
+	src/core/change/reassign_partitions.c \
+	src/core/change/set_throttles.c \
+	src/core/change/throttle_move.c \
+	include/core/run/driver.h src/core/run/driver.c \
+	include/core/run/run.h src/core/run/run.c \
+	include/core/run/run_check.h src/core/run/run_check.c \
+	include/core/run/shares.h src/core/run/shares.c \
+	src/core/run/dirs.c \
+	src/core/run/drive.h src/core/run/drive.c \
+	src/core/run/follow.c \
+	src/core/run/gates.c \
+	src/core/run/goal_result.c \
+	src/core/run/lists.c \
+	src/core/run/orders.c \
+	src/core/run/part.h src/core/run/part.c \
+	src/core/run/rates.c \
+	src/core/run/requests.c \
+	src/core/run/run_format.h \
+	src/core/run/run_read.c \
+	src/core/run/run_write.c \
+	src/core/run/schedule.c \
+	src/core/run/settings.c \
+	include/core/run/run_list.h src/core/run/run_list.c
 
 libwire_a_SOURCES = \
 	include/wire/api.h include/wire/apis.def src/wire/api.c \
@@ -146,7 +172,9 @@ libwire_a_SOURCES = \
 	src/wire/delete_topics.c \
 	src/wire/elect_leaders.c \
 	src/wire/alter_configs.c \
-	include/wire/versions.h src/wire/versions.c
+	include/wire/versions.h src/wire/versions.c \
+	src/wire/alter_log_dirs.c \
+	src/wire/alter_reassignments.c
 
 libview_a_SOURCES = \
 	src/view/brokers/broker_list.c \
@@ -197,7 +225,16 @@ libview_a_SOURCES = \
 	include/view/plans/plan_progress.h src/view/plans/plan_progress.c \
 	src/view/plans/plan_list.c \
 	src/view/plans/check_page.c \
-	src/view/plans/run_page.c
+	src/view/plans/run_page.c \
+	include/view/runs/run_report.h src/view/runs/run_report.c \
+	include/view/moves/run_text.h src/view/moves/run_text.c \
+	include/view/runs/run_views.h \
+	src/view/runs/cancel_page.c \
+	src/view/runs/progress_page.c \
+	src/view/runs/report_page.c \
+	src/view/runs/run_findings.c \
+	src/view/runs/runs_list.c \
+	src/view/runs/start_page.c
 
 libio_a_SOURCES = \
 	include/io/net/resolve.h src/io/net/resolve.c \
@@ -236,7 +273,9 @@ libio_a_SOURCES = \
 	include/io/who.h src/io/who.c \
 	include/io/zookeeper/zk.h src/io/zookeeper/zk.c \
 	src/io/zookeeper/zk_watch.h src/io/zookeeper/zk_watch.c \
-	include/io/zookeeper/zk_write.h src/io/zookeeper/zk_write.c
+	include/io/zookeeper/zk_write.h src/io/zookeeper/zk_write.c \
+	include/io/files/lease.h src/io/files/lease.c \
+	include/io/files/teamfile.h src/io/files/teamfile.c
 
 libapp_a_SOURCES = \
 	include/app/audit.h src/app/audit.c \
@@ -253,7 +292,16 @@ libapp_a_SOURCES = \
 	include/app/session.h src/app/session.c \
 	src/app/session_parts.h src/app/session_inquiry.c src/app/session_live.c src/app/session_memory.c src/app/session_queue.c src/app/session_replay.c \
 	include/app/planfile.h src/app/planfile.c \
-	include/app/draftfile.h src/app/draftfile.c
+	include/app/draftfile.h src/app/draftfile.c \
+	include/app/runs/runner.h src/app/runs/runner.c \
+	src/app/runs/runner_file.c \
+	src/app/runs/runner_find.c \
+	src/app/runs/runner_folder.c \
+	src/app/runs/runner_hold.c \
+	src/app/runs/runner_list.c \
+	src/app/runs/runner_orders.c \
+	src/app/runs/runner_parts.h \
+	src/app/runs/runner_turn.c
 
 libbatch_a_SOURCES = \
 	src/batch/asking.h src/batch/asking.c \
@@ -268,7 +316,14 @@ libbatch_a_SOURCES = \
 	src/batch/cmd_change.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
 	src/batch/cmd_moves.c src/batch/cmd_topics.c \
 	src/batch/cmd_plan.c \
-	include/batch/plan_request.h src/batch/plan_request.c
+	include/batch/plan_request.h src/batch/plan_request.c \
+	src/batch/runs/reassign.h \
+	src/batch/runs/cmd_reassign.c \
+	src/batch/runs/reassign_follow.c \
+	src/batch/runs/reassign_items.c \
+	src/batch/runs/reassign_show.c \
+	src/batch/runs/reassign_start.c \
+	src/batch/runs/reassign_steer.c
 
 libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
@@ -302,7 +357,13 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/plan/planner_edit.c \
 	ui/plan/planner_file.c \
 	ui/plan/planner_goal.c \
-	ui/plan/planner_prompt.c
+	ui/plan/planner_prompt.c \
+	ui/runs/runs.h ui/runs/runs.c \
+	ui/runs/runs_parts.h \
+	ui/runs/runs_cancel.c \
+	ui/runs/runs_keys.c \
+	ui/runs/runs_start.c \
+	ui/runs/runs_steer.c
 libui_a_CFLAGS = $(AM_CFLAGS) $(NCURSES_CFLAGS)
 
 bin_PROGRAMS = kafops
@@ -1049,8 +1110,8 @@ check-lint:
 EXTRA_DIST += .clang-format .clang-tidy scripts/lint tests/lint/exempt.txt tests/lint/selftest.sh
 
 # manual
-dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-journal.5 man/kafops-output.5
-dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/reassignment.md
+dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
+dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/reassignment.md doc/runs.md
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a libapp.a libview.a libio.a libwire.a libcore.a libbase.a \
@@ -1082,7 +1143,7 @@ batch_tests += tests/unit/batch/test_output_manual
 check_PROGRAMS += $(batch_tests)
 TESTS += $(batch_tests)
 tests_unit_batch_test_batch_items_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
-tests_unit_batch_test_batch_reported_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
+tests_unit_batch_test_batch_reported_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
 tests_unit_batch_test_output_manual_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
 tests_unit_batch_test_batch_print_LDADD = $(FIXTURES) libbatch.a libview.a $(APP_TEST_LIBS)
 tests_unit_batch_test_deletion_item_LDADD = $(FIXTURES) libbatch.a libapp.a $(VIEW_TEST_LIBS)
@@ -1104,6 +1165,7 @@ E2E_TESTS = \
 	tests/e2e/547-no-answer.sh \
 	tests/e2e/739-plans-3.9.1.sh \
 	tests/e2e/760-moves.sh \
+	tests/e2e/770-runs-3.9.1.sh \
 	tests/e2e/750-plan-form.sh \
 	tests/e2e/519-truth-3.9.1.sh \
 	tests/e2e/360-tls-as-kafkas-tools.sh \
@@ -1247,6 +1309,84 @@ plan_benches = tests/bench/goalbench tests/bench/formbench
 endif
 bench: $(plan_benches)
 
+# tests of runs
+check_PROGRAMS += tests/fuzz/replay_runs
+TESTS += tests/fuzz/replay_runs
+tests_fuzz_replay_runs_SOURCES = $(FUZZ_PARTS) tests/fuzz/fuzz_runs.c tests/fuzz/replay.c
+tests_fuzz_replay_runs_CPPFLAGS = $(AM_CPPFLAGS) -DFUZZ_CORPUS='"tests/fuzz/runs"'
+tests_fuzz_replay_runs_LDADD = libcore.a libbase.a $(JANSSON_LIBS)
+EXTRA_DIST += tests/fuzz/runs
+if FUZZ
+check_PROGRAMS += tests/fuzz/fuzz_runs
+tests_fuzz_fuzz_runs_SOURCES = $(FUZZ_PARTS) tests/fuzz/fuzz_runs.c tests/fuzz/libfuzzer.c
+tests_fuzz_fuzz_runs_CFLAGS = $(AM_CFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_runs_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_runs_LDADD = libcore.a libbase.a $(JANSSON_LIBS)
+endif
+if HAVE_CMOCKA
+check_PROGRAMS += tests/unit/core/test_run
+TESTS += tests/unit/core/test_run
+tests_unit_core_test_run_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+endif
+
+EXTRA_DIST += tests/lib/scratch.h
+check_PROGRAMS += tests/unit/app/test_runner tests/unit/io/test_lease
+TESTS += tests/unit/app/test_runner tests/unit/io/test_lease
+tests_unit_app_test_runner_LDADD = $(FIXTURES) libview.a $(APP_TEST_LIBS)
+tests_unit_io_test_lease_LDADD = $(IO_TEST_LIBS)
+
+if HAVE_CMOCKA
+check_PROGRAMS += tests/unit/batch/test_cmd_reassign tests/unit/view/test_run_report
+TESTS += tests/unit/batch/test_cmd_reassign tests/unit/view/test_run_report
+tests_unit_batch_test_cmd_reassign_LDADD = libbatch.a libview.a $(APP_TEST_LIBS)
+tests_unit_view_test_run_report_LDADD = $(FIXTURES) $(VIEW_TEST_LIBS)
+endif
+
+# The simulator of runs (tests/sim/README).
+check_PROGRAMS += tests/sim/runs/simruns
+tests_sim_runs_simruns_SOURCES = \
+	tests/sim/runs/brokers.c \
+	tests/sim/runs/checks.c \
+	tests/sim/runs/controller.c \
+	tests/sim/runs/facts.c \
+	tests/sim/runs/faults.c \
+	tests/sim/runs/faults.def \
+	tests/sim/runs/layouts.c \
+	tests/sim/runs/main.c \
+	tests/sim/runs/process.c \
+	tests/sim/runs/requests.c \
+	tests/sim/runs/scenarios.c \
+	tests/sim/runs/world.c \
+	tests/sim/runs/world.h \
+	tests/sim/runs/znodes.c
+tests_sim_runs_simruns_LDADD = libapp.a libio.a libwire.a libcore.a libbase.a $(JANSSON_LIBS) $(PCRE2_LIBS)
+sim_run_scripts = tests/sim/runs/scenarios.sh tests/sim/runs/random.sh
+TESTS += $(sim_run_scripts)
+EXTRA_DIST += $(sim_run_scripts) tests/sim/runs/.clang-format
+sim: sim-runs
+sim-runs: tests/sim/runs/simruns
+	tests/sim/runs/simruns scenarios 6
+	tests/sim/runs/simruns seeds $(SIM_RUNS) $(SIM_SEED)
+.PHONY: sim-runs
+
+# Kills runs on real brokers. Copy kill-runs.txt to tests/results.
+kill: kill-runs
+kill-runs: all tests/tools/killat
+	KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_builddir=$(abs_builddir) \
+		bash -o pipefail -c 'bash $(srcdir)/tests/kill/runs.sh | tee kill-runs.txt'
+	@! grep -E '^(not ok|Bail out|1\.\.0)' kill-runs.txt
+.PHONY: kill-runs
+EXTRA_DIST += tests/kill/runs.py tests/kill/runs.sh tests/results/kill-runs.txt
+CLEANFILES += kill-runs.txt
+
+EXTRA_DIST += tests/runs/judge.py tests/runs/main.py tests/runs/run.sh tests/runs/scenarios.py \
+	tests/runs/table.sh tests/runs/trial.py tests/results/truth-runs.txt
+# Tests runs and moves against real Kafka. Copy the output to tests/results/truth-runs.txt.
+truth-runs: all
+	KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) bash $(srcdir)/tests/runs/table.sh
+truth: truth-runs
+.PHONY: truth-runs
+
 # The figures: prints them and keeps them.
 EXTRA_PROGRAMS += tests/bench/ptybench
 tests_bench_ptybench_SOURCES = tests/bench/ptybench.c
@@ -1266,11 +1406,4 @@ endif
 .PHONY: bench
 TESTS += tests/bench/compare-test.sh
 EXTRA_DIST += tests/bench/against.sh tests/bench/bench.sh tests/bench/compare.sh tests/bench/compare-test.sh \
-	tests/bench/lib.sh tests/results/bench.txt tests/results/bench-brokers.txt tests/results/bench-real.txt
-include mk/requests.am
-include mk/engine.am
-include mk/runner.am
-include mk/batch.am
-include mk/console.am
-include mk/sim.am
-include mk/truth.am
+	tests/bench/lib.sh tests/bench/runs.py tests/results/bench.txt tests/results/bench-against.txt

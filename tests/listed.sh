@@ -11,7 +11,7 @@ unlisted()
     local file
     cd "$e2e_top" || return
     for file in tests/{e2e,tui}/[0-9]*.sh tests/model/*.t tests/unit/*/test_*.c; do
-        grep -qwF "${file%.c}" Makefile.am mk/*.am || echo "$file"
+        grep -qwF "${file%.c}" Makefile.am || echo "$file"
     done
 }
 
