@@ -40,7 +40,7 @@ struct session *session_new(const struct options *opt, struct reach *reach, stru
 	__attribute__((warn_unused_result));
 void session_free(struct session **pp);
 
-/* Poll for reading; -1 in a replay. A batch command's is not readable for each event (evq_gather): look once a second all the same. */
+/* Poll for reading; -1 in a replay. A command that answers once isn't woken for each event (evq_gather), so it must also look once a second. */
 int session_fd(const struct session *ss);
 /* Applies what is queued, up to about 5 ms worth so that keys are answered; true when more is left. */
 bool session_drain(struct session *ss);

@@ -81,7 +81,7 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 			return err_wrap(err, "--record");
 	}
 	ss->live.queue = evq_new(err);
-	if (ss->live.queue != NULL && opt->command != NULL)
+	if (ss->live.queue != NULL && opt->command != NULL && !ask.watch)
 		evq_gather(ss->live.queue, SESSION_GATHER);
 	return ss->live.queue != NULL && (!ask.zookeeper || open_zookeeper(ss, opt, ask, err)) &&
 		(ask.brokers == 0 || open_brokers(ss, opt, ask, err));

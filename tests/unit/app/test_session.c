@@ -17,6 +17,8 @@
 #include "core/change/port_write.h"
 #include "core/settings/zkconnect.h"
 #include "io/clock.h"
+#include "io/evq.h"
+#include "src/app/session_parts.h"
 #include "tests/lib/change.h"
 
 enum { PATIENCE_MS = 20000 };
@@ -129,11 +131,26 @@ static void what_cannot_be_handed_over_is_said_at_once(void **unused)
 	close_session(&op);
 }
 
+static void a_watching_command_wakes_for_a_single_change(void **unused)
+{
+	struct opened op = { .opt.command = "moves" };
+	struct pollfd fd = { .events = POLLIN };
+	struct err err = { 0 };
+
+	op.reach = reach_new(&op.opt, clock_wall());
+	op.ss = session_new(&op.opt, op.reach, (struct session_ask){ .watch = true }, &err);
+	evq_push(op.ss->live.queue, event_new(EV_TOPIC, 1, clock_mono(), clock_wall()));
+	fd.fd = session_fd(op.ss);
+	assert_int_equal(poll(&fd, 1, 0), 1);
+	close_session(&op);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(without_being_asked_for_there_is_no_write_port),
 		cmocka_unit_test(what_came_of_a_request_reaches_who_asked),
+		cmocka_unit_test(a_watching_command_wakes_for_a_single_change),
 		cmocka_unit_test(what_cannot_be_handed_over_is_said_at_once),
 	};
 
