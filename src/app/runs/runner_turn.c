@@ -8,6 +8,7 @@
 enum {
 	POLL_MS = 5,       /* for a thread, or for the folder's lock */
 	GAP_MS = 20,       /* after a turn: other processes get the lock, and facts accumulate */
+	APPLY_MS = 300,    /* brokers apply a throttle this long after ZooKeeper has it */
 	STEP_MS = 1000,    /* without new facts, and after a failure */
 	PATIENCE_MS = 5000 /* then the operator learns who has the folder's lock */
 };
@@ -112,14 +113,15 @@ static void end_command(
 {
 	struct run_slot *slot = rn->turn.slot;
 	struct run_facts fa = turn_facts(rn, slot);
+	bool is_throttle = cm->ops->api == REQUEST_ALTER_CONFIGS;
 
 	driver_sent(slot->driver, &fa, cm, journal_id, refusal);
 	/* The next turn may be that of another run of this process. */
-	if (fa.n_others > 0 && cm->ops->api == REQUEST_ALTER_CONFIGS)
+	if (fa.n_others > 0 && is_throttle)
 		rn->turn.settled = runner_after(rn, RUNNER_SETTLE_MS);
 	slot->next_step = runner_after(rn, 0);
 	rn->has_news = true;
-	end_turn(rn, refusal != NULL ? STEP_MS : 0);
+	end_turn(rn, refusal != NULL ? STEP_MS : is_throttle ? APPLY_MS : 0);
 }
 
 static void step(struct runner *rn, struct run_slot *slot)
