@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/cluster/health.h"
 #include "core/run/run_check.h"
 
 enum { SCAN_MS = 1000, ORDER_POLL_MS = 100 };
@@ -85,10 +86,19 @@ static void poll_slot(struct runner *rn, struct run_slot *slot)
 	}
 }
 
+/* A new move may belong to a run that another process has just saved. */
+static bool has_new_moves(struct runner *rn)
+{
+	size_t before = rn->n_moving;
+
+	rn->n_moving = topic_count(&session_cluster(rn->op->ss)->totals, PT_MOVING);
+	return rn->n_moving > before;
+}
+
 bool runner_update(struct runner *rn, const struct changes *ch)
 {
 	if (has_folder(rn, NULL)) {
-		if (runner_until(rn, rn->next_scan) == 0) {
+		if (has_new_moves(rn) || runner_until(rn, rn->next_scan) == 0) {
 			rn->next_scan = runner_after(rn, SCAN_MS);
 			folder_scan(rn, false);
 		}
