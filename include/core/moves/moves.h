@@ -41,6 +41,7 @@ enum move_blocker {
 	MOVE_LEADER_THROTTLE,
 	MOVE_DIR_OFFLINE,
 	MOVE_BROKER_DOWN,
+	MOVE_NO_ELECTION, /* the leader is down, and another replica could lead */
 	MOVE_NO_LEADER
 };
 

@@ -6,7 +6,7 @@
 #include "moves_parts.h"
 
 enum {
-	PICKUP_MS = 10000,          /* the controller starts or removes an entry within this time */
+	PICKUP_MS = 10000,          /* the controller reacts to an entry or a dead leader by then */
 	FINISH_MS = 30000,          /* and ends a move whose replicas are in sync */
 	THROTTLED_STALL_MS = 15000, /* a throttled copy pauses for up to 11 s */
 	STALL_MS = 30000            /* the default of replica.lag.time.max.ms */
@@ -68,12 +68,31 @@ static bool is_report_older(
 	return seen.ms < tp->changed.ms && (mv->n_steps == 0 || seen.ms < mv->steps[0].at.ms);
 }
 
+static bool lacks_leader(const struct partition *pt)
+{
+	return pt->flags & (PT_OFFLINE | PT_NO_LEADER);
+}
+
+/* A broker's registration ends just before the controller replaces it as the leader. */
+static void block_without_leader(struct moves *all, struct move *mv, const struct partition *pt)
+{
+	bool has_successor = false;
+
+	for (size_t i = 0; pt->leader >= 0 && i < pt->n_isr; i++)
+		has_successor |= cluster_broker_alive(all->cl, pt->isr[i]) == KNOW_PRESENT;
+	if (!has_successor)
+		move_block(
+			mv, MOVE_NO_LEADER, pt->n_isr ? pt->isr[0] : pt->leader, pt->offline_since);
+	else if (moves_has_passed(all, pt->offline_since.at, PICKUP_MS))
+		move_block(mv, MOVE_NO_ELECTION, pt->leader, pt->offline_since);
+}
+
 /* Returns true if the replica is in sync. */
 static bool follow_replica(struct moves *all, struct move *mv, const struct topic *tp,
 	const struct partition *pt, const struct under_lists *lists, int32_t broker)
 {
 	bool is_synced = ids_has(pt->isr, pt->n_isr, broker);
-	bool is_blocked = move_block_if_down(all->cl, mv, broker) || mv->blocker == MOVE_NO_LEADER;
+	bool is_blocked = move_block_if_down(all->cl, mv, broker) || lacks_leader(pt);
 	struct under_item why = { .broker = broker, .cause = UNDER_UNKNOWN };
 	struct copy *copy = copy_on(mv, broker);
 
@@ -112,9 +131,8 @@ static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 	if (!mv->copies)
 		start_copies(mv, pt);
 	move_found(all, mv, MOVE_COPYING);
-	if (pt->flags & (PT_OFFLINE | PT_NO_LEADER))
-		move_block(
-			mv, MOVE_NO_LEADER, pt->n_isr ? pt->isr[0] : pt->leader, pt->offline_since);
+	if (lacks_leader(pt))
+		block_without_leader(all, mv, pt);
 	mv->n_synced = 0;
 	for (size_t i = 0; i < mv->target.n; i++)
 		is_synced &= follow_replica(all, mv, tp, pt, lists, mv->target.v[i]);

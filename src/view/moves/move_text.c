@@ -54,6 +54,10 @@ static const struct move_advice by_blocker[] = {
 		"When broker @ starts, it continues with the data that is on its disk.",
 		"Start broker @. If it is lost, press C to cancel this move, then plan it again "
 		"with another target." },
+	[MOVE_NO_ELECTION] = { "leader @ is down",
+		"The leader (broker @) is down, and the controller hasn't elected another replica.",
+		"The copy continues when the partition has a leader.",
+		"Press 1 to check the controller." },
 	[MOVE_NO_LEADER] = { "no leader, needs @",
 		"The partition has no leader to copy from. Broker @ was in sync last.",
 		"The copy continues when the partition has a leader.",

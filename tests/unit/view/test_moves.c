@@ -297,6 +297,17 @@ static void each_blocker_names_its_broker(void **state)
 	assert_shows(&move_list, "broker 4 is down");
 }
 
+static void a_dead_leader_with_a_successor_is_no_blocker_at_first(void **state)
+{
+	load("RP-05-api-style.zktree");
+	set_state(1, "1,2,3");
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "2", "3", "4", NULL });
+	assert_int_equal(update()->phase, MOVE_COPYING);
+	assert_int_equal(after(10000)->phase, MOVE_STUCK);
+	assert_shows(&move_list, "leader 1 is down");
+	assert_int_equal(set_state(2, "2,3")->phase, MOVE_COPYING);
+}
+
 static void a_stale_isr_makes_no_move_stuck(void **state)
 {
 	load("RP-05-api-style.zktree");
@@ -564,6 +575,7 @@ int main(void)
 		TEST(progress_never_falls_or_passes_the_total),
 		TEST(a_throttled_copy_may_pause_for_15_s),
 		TEST(each_blocker_names_its_broker),
+		TEST(a_dead_leader_with_a_successor_is_no_blocker_at_first),
 		TEST(a_stale_isr_makes_no_move_stuck),
 		TEST(old_sizes_show_their_age),
 		TEST(only_a_deleted_topic_is_removed),
