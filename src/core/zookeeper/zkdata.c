@@ -241,8 +241,47 @@ static bool read_recovery(const json_t *obj, bool *out, struct err *err)
 	return true;
 }
 
+/* Moves past `prefix` and a number of up to 9 digits, if both are there. */
+static bool take_number(const char **at, const char *end, const char *prefix, int32_t *out)
+{
+	size_t n = strlen(prefix);
+	const char *first, *p;
+
+	if ((size_t)(end - *at) <= n || memcmp(*at, prefix, n) != 0)
+		return false;
+	*out = 0;
+	for (p = first = *at + n; p < end && p - first < 9 && *p >= '0' && *p <= '9'; p++)
+		*out = *out * 10 + (*p - '0');
+	if (p == first || (*first == '0' && p - first > 1))
+		return false;
+	*at = p;
+	return true;
+}
+
+/* Matches the exact text that Kafka writes. Parsing it as JSON took a third of a cluster's load. */
+static bool match_usual_state(const char *at, const char *end, struct zk_state *out)
+{
+	struct zk_state st = { 0 };
+	int32_t id;
+
+	if (!take_number(&at, end, "{\"controller_epoch\":", &st.controller_epoch) ||
+	    !take_number(&at, end, ",\"leader\":", &st.leader) ||
+	    !take_number(&at, end, ",\"version\":1,\"leader_epoch\":", &st.leader_epoch))
+		return false;
+	while (st.isr.n < REPLICAS_MAX && take_number(&at, end, st.isr.n ? "," : ",\"isr\":[", &id))
+		ids_push(&st.isr, id);
+	if (st.isr.n == 0 || end - at != 2 || memcmp(at, "]}", 2) != 0) {
+		ids_fini(&st.isr);
+		return false;
+	}
+	*out = st;
+	return true;
+}
+
 bool zk_state_decode(const char *data, size_t n, struct zk_state *out, struct err *err)
 {
+	if (n > 0 && match_usual_state(data, data + n, out))
+		return true;
 	json_t *obj = zkread_object(data, n, err);
 	struct zk_state st = { .leader = BROKER_NONE };
 	const json_t *isr;

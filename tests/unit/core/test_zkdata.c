@@ -417,6 +417,29 @@ static void check_recovering(const char *data, size_t n)
 	zk_state_fini(&st);
 }
 
+/* A blank in front makes the decoder parse the text as JSON. */
+static void a_state_near_the_usual_text_is_decoded_as_its_json(void **unused)
+{
+	char text[] = " {\"controller_epoch\":17,\"leader\":2,\"version\":1,\"leader_epoch\":999999999,\"isr\":[20,0,1]}";
+
+	for (size_t at = 1; text[at]; at++)
+		for (const char *c = "019-.e,]} \""; *c; c++) {
+			struct zk_state usual = { 0 }, parsed = { 0 };
+			char before = text[at];
+
+			text[at] = *c;
+			assert_int_equal(zk_state_decode(text + 1, strlen(text + 1), &usual, NULL),
+					 zk_state_decode(text, strlen(text), &parsed, NULL));
+			assert_int_equal(usual.controller_epoch, parsed.controller_epoch);
+			assert_int_equal(usual.leader, parsed.leader);
+			assert_int_equal(usual.leader_epoch, parsed.leader_epoch);
+			assert_true(ids_same(usual.isr.v, usual.isr.n, parsed.isr.v, parsed.isr.n));
+			zk_state_fini(&usual);
+			zk_state_fini(&parsed);
+			text[at] = before;
+		}
+}
+
 static void handed_cases_are_decoded_as_demanded(void **unused)
 {
 	static const struct { const char *file; void (*check)(const char *data, size_t n); } cases[] = {
@@ -501,6 +524,7 @@ int main(void)
 		cmocka_unit_test(a_decoded_config_holds_no_secret_and_neither_does_an_error_about_it),
 		cmocka_unit_test(a_config_that_is_none_is_no_overrides),
 		cmocka_unit_test(the_endpoint_of_a_client_is_the_first_that_speaks_its_protocol),
+		cmocka_unit_test(a_state_near_the_usual_text_is_decoded_as_its_json),
 		cmocka_unit_test(handed_cases_are_decoded_as_demanded),
 	};
 
