@@ -42,7 +42,8 @@ enum move_blocker {
 	MOVE_DIR_OFFLINE,
 	MOVE_BROKER_DOWN,
 	MOVE_NO_ELECTION, /* the leader is down, and another replica could lead */
-	MOVE_NO_LEADER
+	MOVE_NO_LEADER,
+	MOVE_DELETING /* the deletion of the topic has removed the leader */
 };
 
 /* What the last update changed. */

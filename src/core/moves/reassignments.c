@@ -131,7 +131,9 @@ static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 	if (!mv->copies)
 		start_copies(mv, pt);
 	move_found(all, mv, MOVE_COPYING);
-	if (lacks_leader(pt))
+	if (tp->deleting && pt->leader < 0)
+		move_block(mv, MOVE_DELETING, BROKER_NONE, (struct since){ 0 });
+	else if (lacks_leader(pt))
 		block_without_leader(all, mv, pt);
 	mv->n_synced = 0;
 	for (size_t i = 0; i < mv->target.n; i++)

@@ -63,6 +63,10 @@ static const struct move_advice by_blocker[] = {
 		"The copy continues when the partition has a leader.",
 		"Bring back broker @ with its data. Don't force an unclean election: an incomplete "
 		"copy could become the leader." },
+	[MOVE_DELETING] = { "topic is being deleted",
+		"The topic is being deleted, so nothing is copied.",
+		"The move ends when the topic is deleted. Kafka refuses to cancel it.",
+		"Press 4 to see what the deletion is waiting for." },
 };
 
 static const struct move_advice no_controller = { "no controller",
@@ -85,7 +89,7 @@ static struct move_advice blocker_advice(const struct move *mv, struct arena *ar
 	struct move_advice ad = by_blocker[mv->blocker];
 	int32_t id = mv->waits_for;
 
-	if (id == BROKER_NONE)
+	if (id == BROKER_NONE && mv->blocker != MOVE_DELETING)
 		return mv->blocker == MOVE_CONTROLLER ? no_controller : no_isr;
 	if (move_is_between_dirs(mv) && mv->blocker == MOVE_NO_GROWTH)
 		ad.help = "Check the throttle and server.log of broker @. To copy again from the "

@@ -308,6 +308,14 @@ static void a_dead_leader_with_a_successor_is_no_blocker_at_first(void **state)
 	assert_int_equal(set_state(2, "2,3")->phase, MOVE_COPYING);
 }
 
+static void the_deletion_of_its_topic_is_not_blamed_on_a_broker(void **state)
+{
+	load("RP-05-api-style.zktree");
+	fixture_children(fx, "/admin/delete_topics", (const char *const[]){ "orders", NULL });
+	assert_int_equal(set_state(-1, "1")->waits_for, BROKER_NONE);
+	assert_shows(&move_list, "topic is being deleted");
+}
+
 static void a_stale_isr_makes_no_move_stuck(void **state)
 {
 	load("RP-05-api-style.zktree");
@@ -576,6 +584,7 @@ int main(void)
 		TEST(a_throttled_copy_may_pause_for_15_s),
 		TEST(each_blocker_names_its_broker),
 		TEST(a_dead_leader_with_a_successor_is_no_blocker_at_first),
+		TEST(the_deletion_of_its_topic_is_not_blamed_on_a_broker),
 		TEST(a_stale_isr_makes_no_move_stuck),
 		TEST(old_sizes_show_their_age),
 		TEST(only_a_deleted_topic_is_removed),
