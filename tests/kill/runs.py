@@ -111,11 +111,6 @@ class Run:
                 assert report.read_text().startswith("ended 0"), output.read_text()[-1000:]
 
 
-def configs(cluster):
-    paths = [f"brokers/{b}" for b in BROKERS] + [f"topics/{t}" for t in cluster.topics]
-    return {path: (cluster.znode(f"/config/{path}") or {"config": {}})["config"] for path in paths}
-
-
 def logged_work():
     """Counts, for each TOPIC-PARTITION, the reassignment requests and the future replicas."""
     requests, futures = Counter(), Counter()
@@ -142,7 +137,7 @@ def run_round(cluster, number):
     runs = [Run(cluster, f"round{number}-run{i}") for i in range(RUNS_AT_ONCE if number > 1 else 1)]
     parts = [part for run in runs for part in run.plan]
     once = {f"{part['topic']}-{part['partition']}": 1 for part in parts}
-    before = configs(cluster)
+    before = cluster.configs()
     with claim(f"round {number}: every killed run resumes and ends"):
         with ThreadPoolExecutor(len(runs)) as pool:
             list(pool.map(Run.drive, runs))
@@ -151,7 +146,7 @@ def run_round(cluster, number):
         for part in parts:
             check_placement(cluster, part)
     with claim(f"round {number}: the throttles are as before"):
-        equal(configs(cluster), before)
+        equal(cluster.configs(), before)
     requests, futures = logged_work()
     with claim(f"round {number}: the brokers logged one reassignment request per partition"):
         equal({name: requests[name] for name in once}, once)

@@ -8,7 +8,11 @@
 //   CLASS ARGUMENT...                calls the main method of a tool
 //   get PATH                         prints a znode's data
 //   put PATH DATA                    creates a znode and its parents
+//   delete PATH                      deletes a znode
 //   produce TOPIC PARTITION RECORDS  writes records of 10,000 bytes with acks=all
+//   fill TOPIC PARTITIONS RECORDS    the same for each of the first PARTITIONS partitions
+//   load TOPIC PARTITIONS RECORDS    fills every second in the background, until the JVM ends
+//   reassign TOPIC PARTITION ID...   starts or changes a reassignment, which 2.5.1's tool can't do
 //   cancel                           cancels all reassignments, which 2.5.1's tool can't do
 
 import java.io.BufferedReader;
@@ -19,10 +23,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Exit;
 import org.apache.zookeeper.CreateMode;
@@ -66,12 +75,25 @@ public class ToolLoop {
             System.out.write(zk.getData(args[0], false, null));
         else if (command.equals("put"))
             put(args[0], args[1].getBytes(StandardCharsets.UTF_8));
+        else if (command.equals("delete"))
+            zk.delete(args[0], -1);
         else if (command.equals("produce"))
-            produce(args[0], Integer.parseInt(args[1]), Integer.parseInt(args[2]));
+            produce(args[0], number(args[1]), number(args[1]) + 1, number(args[2]));
+        else if (command.equals("fill"))
+            produce(args[0], 0, number(args[1]), number(args[2]));
+        else if (command.equals("load"))
+            load(args[0], number(args[1]), number(args[2]));
+        else if (command.equals("reassign"))
+            reassign(new TopicPartition(args[0], number(args[1])),
+                Arrays.stream(args).skip(2).map(ToolLoop::number).collect(Collectors.toList()));
         else if (command.equals("cancel"))
             cancel();
         else
             Class.forName(command).getMethod("main", String[].class).invoke(null, (Object) args);
+    }
+
+    private static int number(String text) {
+        return Integer.parseInt(text);
     }
 
     private static void put(String path, byte[] data) throws Exception {
@@ -88,18 +110,40 @@ public class ToolLoop {
         }
     }
 
-    private static void produce(String topic, int partition, int records) throws Exception {
+    private static void reassign(TopicPartition partition, List<Integer> ids) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers))) {
+            admin.alterPartitionReassignments(
+                Map.of(partition, Optional.of(new NewPartitionReassignment(ids)))).all().get();
+        }
+    }
+
+    private static KafkaProducer<byte[], byte[]> producer() {
         Map<String, Object> config = Map.of("bootstrap.servers", servers, "acks", "all",
             "retries", 20, "retry.backoff.max.ms", 200, "enable.idempotence", false,
             "batch.size", 200000);
-        var bytes = new ByteArraySerializer();
-        try (var producer = new KafkaProducer<>(config, bytes, bytes)) {
-            List<Future<?>> sent = new ArrayList<>();
-            while (sent.size() < records)
-                sent.add(producer.send(
-                    new ProducerRecord<>(topic, partition, null, new byte[10000])));
-            for (Future<?> answer : sent)
+        return new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    private static List<Future<?>> send(KafkaProducer<byte[], byte[]> producer, String topic,
+            int from, int to, int records) {
+        List<Future<?>> sent = new ArrayList<>();
+        byte[] value = new byte[10000];
+        for (int partition = from; partition < to; partition++)
+            for (int i = 0; i < records; i++)
+                sent.add(producer.send(new ProducerRecord<>(topic, partition, null, value)));
+        return sent;
+    }
+
+    private static void produce(String topic, int from, int to, int records) throws Exception {
+        try (var producer = producer()) {
+            for (Future<?> answer : send(producer, topic, from, to, records))
                 answer.get();
         }
+    }
+
+    private static void load(String topic, int partitions, int records) {
+        var producer = producer();
+        Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(
+            () -> send(producer, topic, 0, partitions, records), 0, 1, TimeUnit.SECONDS);
     }
 }

@@ -113,6 +113,19 @@ class Cluster:
         self.must("kafka.admin.ConfigCommand", "--bootstrap-server", self.servers, "--alter",
                   "--entity-type", kind, "--entity-name", name, "--add-config", setting)
 
+    def unconfigure(self, kind, name, key):
+        self.must("kafka.admin.ConfigCommand", "--bootstrap-server", self.servers, "--alter",
+                  "--entity-type", kind, "--entity-name", name, "--delete-config", key)
+
+    def config(self, kind, name):
+        return (self.znode(f"/config/{kind}/{name}") or {"config": {}})["config"]
+
+    def configs(self):
+        """Returns the overrides of all brokers and topics."""
+        return {(kind, name): self.config(kind, name)
+                for kind, names in (("brokers", self.racks), ("topics", self.topics))
+                for name in names}
+
     def reassign_tool(self, *args, chroot=""):
         """Returns the output. The exit status of 2.5.1 is 0 even after a failure."""
         package = "kafka.admin" if self.version < "3" else "org.apache.kafka.tools.reassign"

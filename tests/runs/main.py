@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Runs scenarios on one version of Kafka. See run.sh."""
+
+import signal
+import statistics
+import sys
+import time
+
+from cluster import Cluster
+from scenarios import SCENARIOS
+from tap import claim, note, results
+from trial import Trial, delays
+
+signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
+version, names = sys.argv[1], sys.argv[2:] or list(SCENARIOS)
+print(f"1..{len(names)}")
+with Cluster(version, "----") as cluster:
+    for name in names:
+        begun, trial = time.monotonic(), Trial(cluster, name)
+        with claim(name):
+            SCENARIOS[name](trial)
+            trial.check()
+        if not results[-1]:
+            trial.explain()
+        trial.clean_up()
+        note(f"{time.monotonic() - begun:.0f} s")
+if delays:
+    note(f"{version}: {len(delays)} phases compared with Kafka's logs; shown "
+         f"{statistics.median(delays) * 1000:.0f} ms from the nearest log line (median)")
+sys.exit(not all(results))

@@ -1,0 +1,501 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The rows of the table. Trial.check runs after each of them."""
+
+import copy
+import json
+import signal
+import time
+from datetime import datetime, timezone
+
+from cluster import PLAN, disks, entry, log_dir, plan_text, sandbox
+from judge import judge, seconds
+from tap import equal, note, wait
+from trial import FAST, FOLLOWER_LIST, FOLLOWER_RATE, SLOW, Run
+
+SCENARIOS = {}
+ONE_BY_ONE = (*SLOW, "--parallel", 1)
+
+
+def scenario(function):
+    SCENARIOS[function.__name__.replace("_", "-")] = function
+    return function
+
+
+def copying(t, *targets, options=SLOW):
+    run = t.start(*targets, options=options)
+    t.shows("copying")
+    return run
+
+
+def kinds(answer):
+    return {finding["kind"] for finding in answer["findings"]}
+
+
+def hold_copies(t, broker):
+    """Throttles the topic's copies to a broker as another tool would. Returns what ends that."""
+    rates, entries = t.configs["brokers", broker], t.configs["topics", t.topic][FOLLOWER_LIST]
+    t.set_rates(broker, {**rates, FOLLOWER_RATE: "20000"})
+    t.cluster.configure("topics", t.topic, f"{FOLLOWER_LIST}=*")
+
+    def release():
+        t.cluster.configure("topics", t.topic, f"{FOLLOWER_LIST}={entries}")
+        t.set_rates(broker, rates)
+    return release
+
+
+# ---- Plans of each kind
+
+@scenario
+def normal(t):
+    t.create([t.a, t.b])
+    run = copying(t, [t.c, t.a])
+    equal(t.shown()["owner"], run.id)
+    t.has_rate(t.c, 20000)
+    t.kafops("reassign", "--verify", *t.plan(*run.entries), status=4)
+    run.finish()
+    equal(t.cluster.state(t.topic)["leader"], t.c)
+    t.kafops("reassign", "--verify", *t.plan(*run.entries))
+    assert f"{t.topic} 0: {t.a},{t.b} -> {t.c},{t.a}" in run.report(), run.report()
+
+
+@scenario
+def more_replicas(t):
+    t.create([t.a])
+    copying(t, [t.a, t.b, t.c]).finish()
+
+
+@scenario
+def fewer_replicas(t):
+    t.create([t.a, t.b, t.c], records=10)
+    t.start([t.c]).ends(0, "done")
+
+
+@scenario
+def order_only(t):
+    t.create([t.a, t.b], records=10)
+    t.start([t.b, t.a]).ends(0, "done")
+    equal(t.cluster.state(t.topic)["leader"], t.b)
+
+
+@scenario
+def undo(t):
+    t.create([t.b, t.a])
+    back = entry(t.topic, [t.b, t.a], log_dirs=[t.dir_of(t.b), t.dir_of(t.a)])
+    run = copying(t, [t.a, t.c])
+    run.finish()
+    Run(t, [back], "--undo", run.id, *FAST).ends(0, "done")
+
+
+@scenario
+def no_wait(t):
+    t.create([t.a])
+    run = copying(t, [t.b], options=(*SLOW, "--no-wait"))
+    run.exits(0)
+    t.has_rate(t.b, 20000)
+    run.resume(*FAST)
+    run.ends(0, "done")
+
+
+@scenario
+def new_topic_on_drained(t):
+    t.create([t.a])
+    t.kafops("plan", "--drain", t.a, "--any-log-dir", "--output-file", PLAN)
+    run = Run(t, json.loads(PLAN.read_text())["partitions"], "--reassignment-json-file", PLAN,
+              "--expect-partitions", 1, *SLOW)
+    t.shows("copying")
+    t.create([t.a], records=1, topic="late")
+    run.finish()
+    assert f"Broker {t.a} has 1 new partition" in run.report(), run.report()
+
+
+# ---- Brokers and controllers fail
+
+@scenario
+def target_dies(t):
+    t.create([t.a])
+    run = copying(t, [t.b])
+    t.kill(t.b)
+    t.shows("stuck", t.b)
+    t.revive(t.b)
+    t.shows("copying")
+    run.finish()
+    catches_false_events(t)
+
+
+def catches_false_events(t):
+    """Tests the judge."""
+    def is_rejected(phase, falsify):
+        events = copy.deepcopy(t.events())
+        falsify(next(event for event in events[::-1] if event["item"]["phase"] == phase))
+        try:
+            judge(sorted(events, key=lambda event: event["at"]), t.logs(), time.time())
+        except AssertionError:
+            return True
+        return False
+
+    t.shows("done")
+    early = datetime.fromtimestamp(seconds(t.events()[0]["at"]) - 10, timezone.utc)
+    assert not is_rejected("done", lambda event: None)
+    assert is_rejected("stuck", lambda event: event["item"].update(waiting_for=t.a))
+    assert is_rejected("done", lambda event: event["item"].update(phase="cancelled"))
+    assert is_rejected("done", lambda event: event["item"].update(percent=101))
+    assert is_rejected("done", lambda event: event.update(at=f"{early:%FT%T}.000Z"))
+
+
+@scenario
+def target_dies_before_its_turn(t):
+    t.create([t.a], [t.a])
+    run = copying(t, [t.b], [t.c], options=ONE_BY_ONE)
+    t.kill(t.c)
+    run.control(*FAST)
+    t.shows("done")
+    run.says(f"Broker {t.c} is down. The run waits")
+    equal(t.cluster.replicas(t.topic, 1), [t.a])
+    t.revive(t.c)
+    run.ends(0, "done", "done")
+
+
+@scenario
+def target_is_lost(t):
+    t.create([t.b, t.a])
+    run = copying(t, [t.a, t.c])
+    t.kill(t.c)
+    t.shows("stuck", t.c)
+    t.change("--cancel", *t.plan(*run.entries))
+    run.ends(5, "cancelled")
+    run.says(f"Broker {t.c} is down, and still has the run's throttle")
+    t.revive(t.c)
+    run.resume()
+    run.ends(5, "cancelled")
+
+
+@scenario
+def leader_dies(t):
+    t.create([t.a, t.b])
+    run = copying(t, [t.b, t.c])
+    t.kill(t.a)
+    run.finish()
+
+
+@scenario
+def only_source_dies(t):
+    t.create([t.a])
+    run = copying(t, [t.b])
+    t.kill(t.a)
+    t.shows("stuck", t.a)
+    assert "no-original" in kinds(t.change("--cancel", *t.plan(*run.entries), status=3))
+    t.revive(t.a)
+    t.shows("copying")
+    run.finish()
+
+
+@scenario
+def kept_replica_lags(t):
+    t.create([t.a, t.b], records=1)
+    release = hold_copies(t, t.b)
+    t.suspects.add(t.b)
+    t.kill(t.b)
+    wait("a smaller ISR", lambda: t.cluster.state(t.topic)["isr"] == [t.a])
+    t.cluster.must("fill", t.topic, 1, 1200)
+    run = t.start([t.b, t.c], options=())
+    t.shows("stuck", t.b)
+    t.revive(t.b)
+    t.shows("waiting-for-replica", t.b)
+    release()
+    run.ends(0, "done")
+
+
+@scenario
+def controller_moves(t):
+    t.create([t.a], [t.a], [t.a])
+    run = copying(t, [t.b], [t.c], [t.b], options=ONE_BY_ONE)
+    t.elect_controller()
+    run.control("--throttle", "8MB")
+    for partition in 0, 1:
+        t.shows("done", partition=partition)
+        t.elect_controller()
+    run.ends(0, "done", "done", "done")
+
+
+@scenario
+def controller_dies(t):
+    t.create([t.a])
+    run = copying(t, [t.b])
+    t.kill(t.controller)
+    run.finish()
+
+
+@scenario
+def answer_is_lost(t):
+    """The controller stops answering just before the request for partition 1."""
+    t.create([t.a], [t.a])
+    release = hold_copies(t, t.b)
+    run = copying(t, [t.b], [t.b], options=("--parallel", 1))
+    run.process.send_signal(signal.SIGSTOP)
+    release()
+    t.shows("done")
+    sandbox("pause-broker", t.controller)
+    try:
+        run.process.send_signal(signal.SIGCONT)
+        wait("another controller",
+             lambda: (t.cluster.znode("/controller") or {}).get("brokerid") in (t.a, t.b, t.c))
+    finally:
+        sandbox("resume-broker", t.controller)
+    run.ends(0, "done", "done")
+    records = map(json.loads, (t.folder / "kafops/journal").read_text().splitlines())
+    outcomes = [record["items"][0]["outcome"] for record in records
+                if (record["command"], record["phase"]) == ("reassign-partitions", "outcome")]
+    assert set(outcomes) != {"taken"}, "the request was answered"
+    equal(t.logs().count_starts((f"{t.topic}-1", None)), 1)
+
+
+@scenario
+def zookeeper_restarts(t):
+    t.create([t.a], [t.a])
+    run = copying(t, [t.b], [t.c], options=ONE_BY_ONE)
+    sandbox("restart-zk")
+    run.finish()
+
+
+# ---- The operator steers
+
+@scenario
+def pause(t):
+    t.create([t.a], [t.a])
+    run = copying(t, [t.b], [t.c], options=ONE_BY_ONE)
+    run.control("--pause")
+    t.has_rate(t.b, 1000)
+    run.control("--continue")
+    t.has_rate(t.b, 20000)
+    run.control("--throttle", 30000)
+    t.has_rate(t.b, 30000)
+    run.finish()
+
+
+@scenario
+def stop(t):
+    t.create([t.a], [t.a])
+    run = copying(t, [t.b], [t.c], options=ONE_BY_ONE)
+    run.control("--stop", *FAST)
+    run.ends(4, "done", "waiting")
+    equal(t.cluster.configs(), t.configs)
+    run.resume()
+    run.ends(0, "done", "done")
+
+
+@scenario
+def cancel_all(t):
+    t.create([t.a, t.b], [t.a, t.c])
+    run = copying(t, [t.b, t.c], [t.b, t.c], options=ONE_BY_ONE)
+    t.change("--cancel", "--expect-partitions", 1)
+    run.ends(5, "cancelled", "cancelled")
+
+
+@scenario
+def cancel_one(t):
+    t.create([t.a, t.b], [t.a, t.c])
+    run = copying(t, [t.b, t.c], [t.b, t.c])
+    t.shows("copying", partition=1)
+    t.change("--cancel", *t.plan(run.entries[0]))
+    run.control(*FAST)
+    run.ends(5, "cancelled", "done")
+
+
+@scenario
+def cancel_with_dead_original(t):
+    t.create([t.a, t.b])
+    run = copying(t, [t.b, t.c])
+    t.kill(t.a)
+    wait("a new leader", lambda: t.cluster.state(t.topic)["leader"] == t.b)
+    assert "dead-original" in kinds(t.change("--cancel", *t.plan(*run.entries)))
+    run.ends(5, "cancelled")
+
+
+def interrupt(t, number, status):
+    t.create([t.a], [t.a])
+    run = copying(t, [t.b], [t.c], options=ONE_BY_ONE)
+    t.change("--resume", status=3)
+    run.process.send_signal(number)
+    run.exits(status)
+    run.resume(*FAST)
+    run.ends(0, "done", "done")
+
+
+SCENARIOS["sigkill"] = lambda t: interrupt(t, signal.SIGKILL, -signal.SIGKILL)
+SCENARIOS["sighup"] = lambda t: interrupt(t, signal.SIGHUP, 129)
+SCENARIOS["ctrl-c"] = lambda t: interrupt(t, signal.SIGINT, 130)
+
+
+@scenario
+def two_runs(t):
+    t.create([t.a], [t.c])
+    first = copying(t, [t.b])
+    second = t.start(entry(t.topic, [t.b], 1), options=("--throttle", 10000, "--additional"))
+    t.has_rate(t.b, 10000)
+    second.control("--throttle", 30000)
+    t.has_rate(t.b, 20000)
+    t.change("--cancel", *t.plan(*first.entries))
+    first.ends(5, "cancelled")
+    t.has_rate(t.b, 30000)
+    second.finish()
+
+
+# ---- Other tools interfere
+
+@scenario
+def other_starts(t):
+    t.create([t.a], [t.a])
+    release = hold_copies(t, t.b)
+    PLAN.write_text(plan_text(entry(t.topic, [t.b])))
+    t.cluster.execute()
+    t.shows("copying")
+    equal(t.shown()["owner"], None)
+    ours = entry(t.topic, [t.c], 1)
+    assert "other-moves" in kinds(t.change(*t.plan(ours), "--expect-partitions", 1, status=3))
+    t.start(ours, options=(*FAST, "--additional")).ends(0, "done")
+    release()
+    t.expected[t.topic, 0] = entry(t.topic, [t.b])
+
+
+@scenario
+def other_changes(t):
+    t.create([t.a])
+    run = copying(t, [t.b])
+    t.cluster.must("reassign", t.topic, 0, t.c)
+    run.ends(5, "failed")
+    t.expected[t.topic, 0] = entry(t.topic, [t.c])
+
+
+@scenario
+def other_cancels(t):
+    t.create([t.a, t.b], [t.a, t.c])
+    run = copying(t, [t.b, t.c], [t.b, t.c], options=ONE_BY_ONE)
+    t.cluster.must("cancel")
+    run.ends(5, "cancelled", "waiting")
+
+
+@scenario
+def other_removes_throttles(t):
+    """Kafka's tool removes the rates of all brokers, also for a plan that has ended."""
+    t.create([t.a], records=20000)  # outlasts the moment without a throttle
+    t.create([t.c], records=1, topic="unrelated")
+    run = copying(t, [t.b])
+    PLAN.write_text(plan_text(entry("unrelated", [t.c])))
+    t.cluster.reassign_tool("--verify" if t.cluster.version < "2.6" else "--cancel",
+                            "--reassignment-json-file", PLAN)
+    run.says("was removed outside this run")
+    t.has_rate(t.b, 20000)
+    for key in t.configs.keys() - {("topics", t.topic)}:
+        t.configs[key] = {name: value for name, value in t.configs[key].items()
+                          if (key, name) == (("brokers", t.b), FOLLOWER_RATE)}
+    run.finish()
+
+
+@scenario
+def topic_is_deleted(t):
+    t.create([t.a], [t.a])
+    run = copying(t, [t.b], [t.c], options=ONE_BY_ONE)
+    t.cluster.must("put", f"/admin/delete_topics/{t.topic}", "-")
+    run.ends(5, "failed", "failed")
+    wait("the deletion", lambda: not t.cluster.znode(f"/brokers/topics/{t.topic}"))
+    t.expected.clear()
+    t.cluster.topics.clear()
+    del t.configs["topics", t.topic]
+
+
+# ---- Log dirs
+
+def moving_dir(t):
+    t.create([t.a])
+    return copying(t, entry(t.topic, [t.a], log_dirs=[t.other_dir(t.a)]))
+
+
+@scenario
+def dir_move(t):
+    run = moving_dir(t)
+    lag = t.shown()["offset_lag"]
+    wait("a smaller lag", lambda: t.shown()["offset_lag"] < lag)
+    run.finish()
+
+
+@scenario
+def dir_and_broker(t):
+    t.create([t.a, t.b])
+    copying(t, entry(t.topic, [t.a, t.c], log_dirs=[t.other_dir(t.a), log_dir(t.c, 2)])).finish()
+
+
+@scenario
+def dir_cancel(t):
+    run = moving_dir(t)
+    home = t.dir_of(t.a)
+    t.change("--cancel", *t.plan(*run.entries))
+    run.ends(5, "cancelled")
+    t.expected[t.topic, 0]["log_dirs"] = [home]
+
+
+@scenario
+def dir_broker_restarts(t):
+    run = moving_dir(t)
+    t.kill(t.a)
+    t.shows("stuck", t.a)
+    t.revive(t.a)
+    t.shows("copying")
+    run.finish()
+
+
+@scenario
+def future_dir_fails(t):
+    """No further move can start on the broker. Kafka continues this one after the repair."""
+    run = moving_dir(t)
+    t.fail_dir(t.a, t.other_dir(t.a))
+    t.shows("stuck", t.a)
+    run.ends(5, "failed")
+    run.says("Kafka may continue the move")
+    assert "dir-offline" in kinds(
+        t.change(*t.plan(*run.entries), "--expect-partitions", 1, status=3))
+
+
+def dir_fails(t, broker):
+    t.create([t.a])
+    run = copying(t, [t.b])
+    wait("the new replica", lambda: (f"{t.topic}-0", t.b) in disks())
+    t.fail_dir(broker, t.dir_of(broker))
+    t.shows("stuck", broker)
+    t.repair()
+    t.shows("copying")
+    run.finish()
+
+
+SCENARIOS["source-dir-fails"] = lambda t: dir_fails(t, t.a)
+SCENARIOS["target-dir-fails"] = lambda t: dir_fails(t, t.b)
+
+
+@scenario
+def disk_fills(t):
+    t.create([t.a])
+    t.create([t.b], records=1, topic="neighbour")
+    path = disks()["neighbour-0", t.b][0]
+    used = sum(size for found, size in disks().values() if found == path)
+    run = copying(t, entry(t.topic, [t.b], log_dirs=[path]),
+                  options=(*SLOW, "--log-dir-size", f"{t.b}:{path}={used + 30_000_000}"))
+    t.cluster.must("fill", "neighbour", 1, 2900)
+    assert "nearly full" in run.ends(5, "cancelled")[0]["error"]
+
+
+# ---- The time left
+
+@scenario
+def time_left(t):
+    t.create([t.a], records=8000)
+    t.start([t.b], options=("--throttle", "1MB")).ends(0, "done")
+    t.shows("done")
+    times = [(seconds(event["at"]), event["item"]) for event in t.events()]
+    start, end = times[0][0], times[-1][0]
+    assert end - start >= 60, end - start
+    readings = [(end - at, item) for at, item in times
+                if (start + end) / 2 <= at <= end - 3]  # kafops shows whole seconds
+    note(f"{t.cluster.version}: a move of {end - start:.0f} s; seconds shown/taken: " + ", ".join(
+        f"{item['seconds_left']}/{taken:.0f}" for taken, item in readings))
+    assert len(readings) >= 3
+    for taken, item in readings:
+        assert item["seconds_left"] and 1 / 1.5 <= item["seconds_left"] / taken <= 1.5, item

@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# make truth-runs: runs all scenarios on all versions at the same time, and prints the table.
+# The output of the last whole run is tests/results/truth-runs.txt.
+#
+# From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_LOGS (a folder that keeps the logs).
+
+set -u
+here=$(dirname "$0")
+read -ra versions <<<"${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1}"
+logs=${TRUTH_LOGS:-$(mktemp -d "${TMPDIR:-/tmp}/kafops-truth.XXXXXX")}
+mkdir -p "$logs"
+printf 'kafops truth-runs, %s, commit %s\n\n' "$(date -u +%FT%TZ)" \
+    "$(git -C "$here" rev-parse --short HEAD 2>/dev/null || echo unknown)"
+
+pids=() files=() status=0
+for version in "${versions[@]}"; do
+    files+=("$logs/runs-$version.log")
+    bash "$here/run.sh" "$version" >"${files[-1]}" 2>&1 &
+    pids+=($!)
+done
+for pid in "${pids[@]}"; do
+    wait "$pid" || status=1
+done
+
+awk -v versions="${versions[*]}" '
+    FNR == 1 { column++ }
+    /^(not )?ok / {
+        if (!($NF in seen))
+            names[seen[$NF] = ++rows] = $NF
+        cell[$NF, column] = $1 == "ok" ? "ok" : "FAILED"
+    }
+    /^# [0-9]+\.[0-9]+\.[0-9]+: / { notes = notes substr($0, 3) "\n" }
+    END {
+        columns = split(versions, version, " ")
+        names[0] = "scenario"
+        for (c = 1; c <= columns; c++)
+            cell["scenario", c] = version[c]
+        for (r = 0; r <= rows; r++) {
+            line = sprintf("%-30s", names[r])
+            for (c = 1; c <= columns; c++)
+                line = line sprintf(" %-8s", (names[r], c) in cell ? cell[names[r], c] : "not run")
+            sub(/ +$/, "", line)
+            print line
+        }
+        printf "\n%s", notes
+        exit rows == 0
+    }' "${files[@]}" || status=1
+printf 'logs: %s\n' "$logs" >&2
+exit "$status"
