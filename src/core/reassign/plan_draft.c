@@ -52,6 +52,8 @@ static void put_finding(struct strbuf *out, const struct plan_finding *fi)
 	json_put(object, "column", json_integer(fi->column));
 	json_put(object, "text", json_text(fi->text));
 	json_put(object, "brief", json_text(fi->brief));
+	if (fi->n_staying > 0)
+		json_put(object, "staying", json_integer((int64_t)fi->n_staying));
 	strbuf_init(&body);
 	json_write(&body, object);
 	strbuf_putc(&body, '\n');
@@ -131,6 +133,7 @@ static void read_findings(struct draft_reader rd, struct plan *plan)
 			const char *brief = string(fi, "brief");
 
 			added->broker = number(fi, "broker");
+			added->n_staying = (uint32_t)number(fi, "staying");
 			added->brief = brief ? arena_strdup(plan->ar, brief) : NULL;
 		}
 		json_decref(fi);

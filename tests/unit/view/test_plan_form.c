@@ -285,6 +285,24 @@ static void a_draft_keeps_the_errors_of_the_goal(void **state)
 	assert_null(plan_draft_read(&form.ed->draft, &form.fa, &is_whole));
 }
 
+static void a_draft_remembers_which_replicas_the_goal_leaves(void **state)
+{
+	struct plan *plan = plan_new();
+	struct goal goal;
+	size_t n_warnings;
+	bool is_whole;
+
+	strset_fill(&form.scope, (const char *[]){ "a" }, 1);
+	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", NULL));
+	goal.topics = &form.scope;
+	goal_plan(plan, &goal, &form.fa);
+	goal_fini(&goal);
+	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
+	n_warnings = plan_check_totals(form.ed->check).n_warnings;
+	plan_form_take(&form, plan_draft_read(&form.ed->draft, &form.fa, &is_whole), "x");
+	assert_int_equal(plan_check_totals(form.ed->check).n_warnings, n_warnings);
+}
+
 /* Later versions must still read this sample, so never edit it. */
 static void a_draft_of_format_1_is_read_and_written_unchanged(void **state)
 {
@@ -428,6 +446,7 @@ int main(void)
 		TEST(a_large_plan_is_checked_in_slices),
 		TEST(a_cut_draft_keeps_its_whole_edits),
 		TEST(a_draft_keeps_the_errors_of_the_goal),
+		TEST(a_draft_remembers_which_replicas_the_goal_leaves),
 		TEST(a_draft_of_format_1_is_read_and_written_unchanged),
 		TEST(the_matrix_reaches_the_last_of_60_brokers),
 		TEST(the_commands_fit_the_version_of_kafka),
