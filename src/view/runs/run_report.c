@@ -322,21 +322,28 @@ static bool elects_leaders(const struct run *run)
 	return false;
 }
 
+/* kafops and Kafka's tool have the same options. */
+static const char *with_throttles(struct run_reporter *rp, const char *text)
+{
+	const struct plan_settings *rates = &rp->run->settings.plan;
+
+	if (rates->throttle > 0)
+		text = arena_printf(rp->ar, "%s --throttle %" PRId64, text, rates->throttle);
+	if (rates->dir_throttle > 0)
+		text = arena_printf(rp->ar, "%s --replica-alter-log-dirs-throttle %" PRId64, text,
+			rates->dir_throttle);
+	return text;
+}
+
 static void put_commands(struct run_reporter *rp)
 {
 	const struct run *run = rp->run;
-	const struct plan_settings *rates = &run->settings.plan;
-	const char *execute = "--reassignment-json-file plan.json --execute";
 
-	if (rates->throttle > 0)
-		execute = arena_printf(rp->ar, "%s --throttle %" PRId64, execute, rates->throttle);
-	if (rates->dir_throttle > 0)
-		execute = arena_printf(rp->ar, "%s --replica-alter-log-dirs-throttle %" PRId64,
-			execute, rates->dir_throttle);
 	begin_section(rp, "Equivalent commands of Kafka 2.6 or newer, for the record");
 	put_kafops(rp, "--report", " --output plan >plan.json");
 	if (!run->only_cancels)
-		put_tool(rp, "reassign-partitions", execute);
+		put_tool(rp, "reassign-partitions",
+			with_throttles(rp, "--reassignment-json-file plan.json --execute"));
 	put_tool(rp, "reassign-partitions",
 		run->by_state[PART_CANCELLED] > 0 ? "--reassignment-json-file plan.json --cancel"
 						  : "--reassignment-json-file plan.json --verify");
@@ -352,15 +359,13 @@ static void put_commands(struct run_reporter *rp)
 static void put_next_step(struct run_reporter *rp)
 {
 	const struct run *run = rp->run;
-	int64_t rate = run->settings.plan.throttle;
 
 	if (run->ended_at.ms == 0) {
 		begin_section(rp, "To resume, if no process drives the run");
 		put_kafops(rp, "--resume", "");
 	} else if (run->by_state[PART_DONE] + run->by_state[PART_FAILED] > 0) {
 		begin_section(rp, "To undo");
-		put_kafops(rp, "--undo",
-			rate > 0 ? arena_printf(rp->ar, " --throttle %" PRId64, rate) : "");
+		put_kafops(rp, "--undo", with_throttles(rp, ""));
 	} else {
 		return;
 	}

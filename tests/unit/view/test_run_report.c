@@ -82,6 +82,13 @@ static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
 	assert_false(reports("Failed"));
 }
 
+static void the_undo_has_both_throttles_of_the_run(void **state)
+{
+	run->settings.plan.dir_throttle = 5;
+	end_parts(0, PART_DONE);
+	assert_true(reports("-000000 --throttle 1048576 --replica-alter-log-dirs-throttle 5\n"));
+}
+
 static void many_cancels_do_not_hide_a_failure(void **state)
 {
 	end_parts(0, PART_CANCELLED);
@@ -137,6 +144,8 @@ int main(void)
 			requests_do_not_flood_the_timeline, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_finished_run_says_who_moved_what_and_how_to_undo_it, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_undo_has_both_throttles_of_the_run, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			many_cancels_do_not_hide_a_failure, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
