@@ -37,22 +37,6 @@ void runs_fini(struct console *co)
 	mem_free(&co->runs);
 }
 
-struct run_facts runs_facts(const struct console *co)
-{
-	const struct run_list *list = co->runs->list;
-	const struct run **open = arena_alloc(co->ar, (list->n + 1) * sizeof(const struct run *));
-	size_t n = 0;
-
-	for (size_t i = 0; i < list->n; i++)
-		if (run_entry_is_open(&list->v[i]))
-			open[n++] = list->v[i].run;
-	return (struct run_facts){ .cl = session_cluster(co->ss),
-		.growth = co->planner->form.growth,
-		.others = open,
-		.n_others = n,
-		.now = session_now(co->ss) };
-}
-
 const char *runs_refusal(const struct console *co)
 {
 	const struct cluster *cl = session_cluster(co->ss);

@@ -24,7 +24,7 @@ static struct plan *partitions_here(struct console *co)
 void runs_offer_cancel(struct console *co, bool wants_all)
 {
 	struct run_form *form = &co->runs->form;
-	struct run_facts fa = runs_facts(co);
+	struct run_facts fa = runner_facts(co->runs->runner);
 	struct plan *partitions;
 
 	if (!runs_may_write(co))
@@ -44,7 +44,7 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 static bool check_again(struct console *co)
 {
 	struct run_form *form = &co->runs->form;
-	struct run_facts fa = runs_facts(co);
+	struct run_facts fa = runner_facts(co->runs->runner);
 	struct plan *fresh = run_check_cancel(form->cancel, &fa);
 
 	for (size_t i = 0; i < fresh->n_findings; i++) {

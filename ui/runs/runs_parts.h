@@ -25,8 +25,6 @@ struct run_ui {
 };
 
 /* runs.c */
-/* The list of open runs is in co->ar. */
-struct run_facts runs_facts(const struct console *co);
 /* Call it after each change of the runner. */
 void runs_changed(struct console *co);
 /* Returns false, and says why, if nothing can be sent. */

@@ -7,9 +7,8 @@ static void prepare(struct console *co)
 {
 	const struct plan_form *plan = &co->planner->form;
 	struct run_form *form = &co->runs->form;
-	struct run_settings settings = { plan->fa.settings,
-		.parallel = (uint32_t)co->opt->parallel };
-	struct run_facts fa = runs_facts(co);
+	struct run_settings settings = { .plan = plan->fa.settings };
+	struct run_facts fa = runner_facts(co->runs->runner);
 
 	if (settings.plan.within > 0) {
 		int64_t rate = forecast_of(plan->ed->check, co->ar).throttle;

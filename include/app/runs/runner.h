@@ -19,6 +19,8 @@ bool runner_update(struct runner *rn, const struct changes *ch);
 dur_ms runner_wait(const struct runner *rn);
 /* The list stays in place. Its entries are valid until the next call that changes the runner. */
 const struct run_list *runner_list(const struct runner *rn);
+/* For the checks before a start or a cancel. Valid until the next call of the runner. */
+struct run_facts runner_facts(struct runner *rn);
 /* True while this process drives a run. */
 bool runner_is_busy(const struct runner *rn);
 /* True while a request is unanswered, or an order still needs requests. */

@@ -134,6 +134,11 @@ const struct run_list *runner_list(const struct runner *rn)
 	return &rn->list;
 }
 
+struct run_facts runner_facts(struct runner *rn)
+{
+	return turn_facts(rn, NULL);
+}
+
 bool runner_is_busy(const struct runner *rn)
 {
 	for (size_t i = 0; i < rn->n_slots; i++)
@@ -246,7 +251,7 @@ static struct run *cancel_of_others(
 
 static bool cancel(struct runner *rn, const struct plan *partitions, struct err *err)
 {
-	struct run_facts fa = turn_facts(rn, NULL);
+	struct run_facts fa = runner_facts(rn);
 	struct plan *wanted = run_check_cancel(partitions, &fa);
 	struct run *run = cancel_of_others(&rn->list, wanted, &fa);
 	bool is_ok = true;

@@ -188,20 +188,6 @@ const struct run_entry *reassign_find(struct reassign *re, const char *name)
 	return NULL;
 }
 
-struct run_facts reassign_facts(struct reassign *re)
-{
-	const struct run_list *list = runner_list(re->runner);
-	const struct run **open = arena_alloc(re->ar, (list->n + 1) * sizeof(const struct run *));
-	struct run_facts fa = {
-		.cl = re->job->cl, .growth = re->job->growth, .others = open, .now = re->job->now
-	};
-
-	for (size_t i = 0; i < list->n; i++)
-		if (list->v[i].run && list->v[i].run->ended_at.ms == 0)
-			open[fa.n_others++] = list->v[i].run;
-	return fa;
-}
-
 const char *reassign_command(struct reassign *re, const char *option, const char *id)
 {
 	static const struct {

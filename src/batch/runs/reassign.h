@@ -43,7 +43,6 @@ int reassign_refuse(struct reassign *re, const char *fmt, ...)
 int reassign_fail(struct reassign *re, const struct err *err);
 /* As runner_find, but the run is readable. NULL: the job has failed. */
 const struct run_entry *reassign_find(struct reassign *re, const char *name);
-struct run_facts reassign_facts(struct reassign *re);
 /* A complete command line for this cluster, such as "kafops reassign ... --resume ID". */
 const char *reassign_command(struct reassign *re, const char *option, const char *id);
 

@@ -16,7 +16,7 @@ static struct run *check(struct reassign *re)
 		.no_elect = opt->no_elect,
 		.preserves_throttles = opt->preserves_throttles };
 	struct plan_totals totals = plan_check_totals(rq->ck);
-	struct run_facts fa = reassign_facts(re);
+	struct run_facts fa = runner_facts(re->runner);
 	size_t n_findings = re->plan->n_findings;
 	struct run *run;
 

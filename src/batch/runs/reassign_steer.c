@@ -223,7 +223,7 @@ static void find_owners(struct reassign *re)
 /* Replaces the plan by the partitions to cancel, and adds a row for each. */
 static void list_cancels(struct reassign *re)
 {
-	struct run_facts fa = reassign_facts(re);
+	struct run_facts fa = runner_facts(re->runner);
 	struct plan *plan = run_check_cancel(re->opt->plan_file ? re->plan : NULL, &fa);
 
 	plan_free(&re->plan);
