@@ -56,18 +56,11 @@ void runs_toggle_additional(struct console *co)
 
 bool runs_follow_plan(struct console *co)
 {
-	const struct plan *plan = co->planner->form.ed->plan;
+	const struct run_entry *entry = plan_owner(co->runs->list, co->planner->form.ed->plan);
 
-	for (size_t i = 0; i < plan->n; i++) {
-		const struct run_entry *entry =
-			run_list_owner(co->runs->list, plan->v[i].topic, plan->v[i].partition);
-
-		if (entry) {
-			runs_open(co, entry->id);
-			return true;
-		}
-	}
-	return false;
+	if (entry)
+		runs_open(co, entry->id);
+	return entry != NULL;
 }
 
 /* Returns false, and says why, if the run can't start now. */

@@ -6,14 +6,15 @@
 #include "core/run/run_list.h"
 #include "view/moves/move_text.h"
 
-/* `list` may be NULL in these three, which return NULL if there is no such run. */
+/* `list` may be NULL in these four, which return NULL if there is no such run. */
 const struct run_entry *run_entry_named(const struct run_list *list, const char *id);
 const struct run_entry *run_entry_open_at(const struct run_list *list, size_t i);
 const struct run_entry *move_owner(const struct run_list *list, const struct move *mv);
+const struct run_entry *plan_owner(const struct run_list *list, const struct plan *plan);
 
 /* `entry` may be NULL. */
 bool run_entry_is_open(const struct run_entry *entry);
-/* One word: "running", "paused", "interrupted", "done", ... */
+/* "running", "unfinished", ... "paused" and the states of a run that isn't open are released. */
 struct cell run_entry_state(const struct run_entry *entry);
 /* The id without date and time. */
 const char *run_entry_name(const struct run_entry *entry, struct arena *ar);

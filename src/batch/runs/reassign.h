@@ -8,6 +8,7 @@
 #include "batch/plan_request.h"
 #include "core/moves/moves.h"
 #include "core/run/run_check.h"
+#include "view/moves/run_text.h"
 
 /* An item of the answer. What it borrows from a run is valid until the next turn. */
 struct reassign_row {
@@ -51,8 +52,6 @@ extern const char *const reassign_fields[];
 void reassign_stream_init(struct reassign *re);
 struct reassign_row *reassign_add(
 	struct reassign *re, const struct plan_entry *target, enum part_state state);
-struct reassign_row *reassign_add_part(
-	struct reassign *re, const struct run *run, const struct run_part *part);
 void reassign_add_run(struct reassign *re, const struct run *run);
 
 /* reassign_follow.c */

@@ -31,36 +31,16 @@ static void say_at(struct follower *fo, wall_ms at, const char *text)
 	batch_say(arena_printf(fo->ar, "%s %s", units_clock(clock, at), text));
 }
 
-static const struct run_part *moving_part(const struct run *run, const struct move *mv)
+static const char *bytes_text(struct follower *fo, const struct run_entry *entry)
 {
-	const struct run_part *part = run_find(run, mv->topic, mv->partition);
+	struct move_totals sum = run_progress_of(entry, fo->re->moves, fo->re->job->now).sum;
+	char done[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX], rate[UNITS_TEXT_MAX];
+	const char *text = arena_printf(fo->ar, "; %s of %s", units_bytes(done, sum.progress.done),
+		units_bytes(total, sum.progress.total));
 
-	return part && part->state < PART_DONE && move_is_active(mv) ? part : NULL;
-}
-
-/* The totals of core/moves lack the partitions that are still waiting. */
-static const char *bytes_text(struct follower *fo, const struct run *run)
-{
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
-	int64_t done = 0, total = 0, rate = 0;
-	const struct move *mv;
-	const char *text;
-
-	for (size_t i = 0; i < run->n_parts; i++) {
-		if (run->parts[i].bytes < 0)
-			return "";
-		total += run->parts[i].state <= PART_DONE ? run->parts[i].bytes : 0;
-		done += run->parts[i].state == PART_DONE ? run->parts[i].bytes : 0;
-	}
-	for (size_t i = 0; (mv = moves_at(fo->re->moves, i)); i++) {
-		if (!moving_part(run, mv))
-			continue;
-		done += mv->progress.done > 0 ? mv->progress.done : 0;
-		rate += mv->progress.rate > 0 ? mv->progress.rate : 0;
-	}
-	text = arena_printf(fo->ar, "; %s of %s", units_bytes(a, done < total ? done : total),
-		units_bytes(b, total));
-	return rate > 0 ? arena_printf(fo->ar, "%s, %s/s", text, units_bytes(a, rate)) : text;
+	if (sum.progress.rate > 0)
+		text = arena_printf(fo->ar, "%s, %s/s", text, units_bytes(rate, sum.progress.rate));
+	return sum.has_all_sizes ? text : "";
 }
 
 static void say_progress(struct follower *fo, const struct run_entry *entry)
@@ -71,7 +51,8 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 	const struct move *mv;
 
 	say_at(fo, now,
-		arena_printf(fo->ar, "%s%s", run_report_counts(run, fo->ar), bytes_text(fo, run)));
+		arena_printf(
+			fo->ar, "%s%s", run_report_counts(run, fo->ar), bytes_text(fo, entry)));
 	if (entry->error || entry->status->blocker)
 		say_at(fo, now, entry->error ? entry->error : entry->status->blocker);
 	else if (entry->status->pace)
@@ -83,9 +64,11 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 							: "continue at your own risk",
 				reassign_command(re, "--control", run->id)));
 	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->moves, i)); i++) {
+		const struct run_part *part =
+			mv->phase <= MOVE_WAITING ? run_find(run, mv->topic, mv->partition) : NULL;
 		struct move_advice advice;
 
-		if (mv->phase > MOVE_WAITING || !moving_part(run, mv))
+		if (!part || part->state >= PART_DONE)
 			continue;
 		advice = move_advice(re->job->cl, mv, fo->ar);
 		say_at(fo, now,
@@ -279,7 +262,7 @@ void reassign_leave(struct reassign *re, const struct run_entry *entry)
 
 	if (entry->status && entry->status->phase == DRIVER_LEFT_OPEN && entry->status->blocker)
 		warn_aloud(re, entry->status->blocker);
-	if (entry->run->ended_at.ms == 0) {
+	if (run_entry_is_open(entry)) {
 		warn_open(re, entry->run);
 		return;
 	}
@@ -318,7 +301,7 @@ int reassign_follow(struct reassign *re, const char *id)
 	if (!entry)
 		return EXIT_FAILED;
 	/* The report lists the partitions. */
-	if (re->opt->output != OUTPUT_TABLE || entry->run->ended_at.ms == 0)
+	if (re->opt->output != OUTPUT_TABLE || run_entry_is_open(entry))
 		reassign_add_run(re, entry->run);
 	if (entry->error)
 		warn_aloud(re, entry->error);

@@ -12,11 +12,7 @@ const char *const reassign_fields[] = { "topic", "partition", "state", "error", 
 
 static json_t *brokers_json(const int32_t *ids, size_t n)
 {
-	json_t *list = json_array();
-
-	for (size_t i = 0; i < n; i++)
-		json_push(list, json_integer(ids[i]));
-	return list;
+	return value_to_json(value_ids(ids, n));
 }
 
 static void put_replicas(json_t *item, struct batch_job *job, const struct plan_entry *target)
@@ -89,15 +85,13 @@ struct reassign_row *reassign_add(
 	return row;
 }
 
-struct reassign_row *reassign_add_part(
-	struct reassign *re, const struct run *run, const struct run_part *part)
+static void add_part(struct reassign *re, const struct run *run, const struct run_part *part)
 {
 	struct reassign_row *row = reassign_add(re, &part->target, part->state);
 
 	row->error = part->error;
 	row->run = run->id;
 	row->part = part;
-	return row;
 }
 
 void reassign_add_run(struct reassign *re, const struct run *run)
@@ -108,10 +102,10 @@ void reassign_add_run(struct reassign *re, const struct run *run)
 		const struct run_part *part = run_find(run, entry->topic, entry->partition);
 
 		if (part)
-			reassign_add_part(re, run, part);
+			add_part(re, run, part);
 		else
 			reassign_add(re, entry, PART_DONE)->run = run->id;
 	}
 	for (size_t i = 0; re->plan->n == 0 && i < run->n_parts; i++)
-		reassign_add_part(re, run, &run->parts[i]);
+		add_part(re, run, &run->parts[i]);
 }

@@ -20,22 +20,16 @@ static void note_remains(struct reassign *re)
 {
 	const struct run_list *list = runner_list(re->runner);
 	struct throttles throttles = throttles_of(re->job->cl);
-	bool has_open_run = false;
+	const struct run_entry *entry;
 
-	for (size_t i = 0; i < list->n; i++) {
-		const struct run_entry *entry = &list->v[i];
-
-		if (!entry->run || entry->run->ended_at.ms != 0)
-			continue;
-		has_open_run = true;
+	for (size_t i = 0; (entry = run_entry_open_at(list, i)); i++)
 		if (entry->held == HELD_BY_NONE)
 			batch_note(re->job,
 				arena_printf(re->ar,
 					"A run is still open. To finish it and restore its "
 					"throttles: %s",
 					reassign_command(re, "--resume", entry->id)));
-	}
-	if (!has_open_run && (throttles.n_leftover > 0 || !re->opt->has_zookeeper))
+	if (!run_entry_open_at(list, 0) && (throttles.n_leftover > 0 || !re->opt->has_zookeeper))
 		batch_note(re->job,
 			"--verify removes no throttles. Use kafops throttles --clear-leftover.");
 	throttles_fini(&throttles);
@@ -128,20 +122,11 @@ int reassign_list(struct reassign *re)
 
 static const char *run_state(const struct run_entry *entry)
 {
-	static const char *const driven[] = { [RUN_ACTIVE] = "running",
-		[RUN_PAUSED] = "paused",
-		[RUN_STOPPING] = "stopping",
-		[RUN_CANCELLING] = "cancelling" };
-	const struct run *run = entry->run;
-
-	if (!run)
-		return "unreadable";
-	if (run->ended_at.ms == 0)
-		return entry->held != HELD_BY_NONE || run->mode == RUN_PAUSED ? driven[run->mode]
-									      : "interrupted";
-	if (run->by_state[PART_FAILED] + run->by_state[PART_REFUSED] > 0)
-		return "failed";
-	return run->by_state[PART_CANCELLED] > 0 ? "cancelled" : "done";
+	if (!run_entry_is_open(entry) || entry->run->mode == RUN_PAUSED)
+		return run_entry_state(entry).text;
+	if (entry->held == HELD_BY_NONE)
+		return "interrupted";
+	return entry->run->mode == RUN_ACTIVE ? "running" : run_mode_name(entry->run->mode);
 }
 
 int reassign_list_runs(struct reassign *re)

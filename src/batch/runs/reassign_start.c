@@ -71,11 +71,8 @@ static void show_plan(struct reassign *re, bool is_refused)
 /* With Kafka's tool, people repeat --execute to change the throttle. */
 static void note_owner(struct reassign *re)
 {
-	const struct run_entry *owner = NULL;
+	const struct run_entry *owner = plan_owner(runner_list(re->runner), re->plan);
 
-	for (size_t i = 0; i < re->plan->n && !owner; i++)
-		owner = run_list_owner(
-			runner_list(re->runner), re->plan->v[i].topic, re->plan->v[i].partition);
 	if (owner && owner->held == HELD_BY_OTHER)
 		batch_note(re->job,
 			arena_printf(re->ar,
@@ -159,7 +156,7 @@ int reassign_undo(struct reassign *re)
 
 	if (!entry)
 		return EXIT_FAILED;
-	if (entry->run->ended_at.ms == 0)
+	if (run_entry_is_open(entry))
 		return reassign_refuse(re,
 			"run %s is still open. Finish it with --resume or end it with --cancel, "
 			"then undo it.",

@@ -82,7 +82,7 @@ int reassign_resume(struct reassign *re)
 	if (!entry)
 		return EXIT_FAILED;
 	id = arena_strdup(re->ar, entry->id);
-	if (entry->run->ended_at.ms != 0) {
+	if (!run_entry_is_open(entry)) {
 		reassign_add_run(re, entry->run);
 		batch_note(re->job, arena_printf(re->ar, "Nothing to do: run %s has ended.", id));
 		return reassign_status(entry->run, DRIVER_ENDED);
@@ -157,7 +157,7 @@ int reassign_control(struct reassign *re)
 	if (!entry)
 		return EXIT_FAILED;
 	id = arena_strdup(re->ar, entry->id);
-	if (entry->run->ended_at.ms != 0)
+	if (!run_entry_is_open(entry))
 		return reassign_refuse(re, "run %s has ended.", id);
 	if (entry->held == HELD_BY_NONE && re->opt->continues)
 		return reassign_refuse(re, "no process drives the run. To resume it: %s --continue",
@@ -180,12 +180,9 @@ int reassign_control(struct reassign *re)
 /* The run that cancels a row's partition, or NULL. */
 static const struct run *run_of(const struct reassign *re, const struct reassign_row *row)
 {
-	const struct run_list *list = runner_list(re->runner);
+	const struct run_entry *entry = run_entry_named(runner_list(re->runner), row->run);
 
-	for (size_t i = 0; i < list->n; i++)
-		if (str_same(list->v[i].id, row->run))
-			return list->v[i].run;
-	return NULL;
+	return entry ? entry->run : NULL;
 }
 
 static const struct run_part *part_of(const struct reassign *re, const struct reassign_row *row)
@@ -270,12 +267,15 @@ static int confirm_cancel(struct reassign *re)
 			"--expect-partitions is %lld, but the moves of %s would be cancelled.",
 			(long long)opt->expect_partitions,
 			str_counted(re->ar, n_moving, "partition"));
-	for (size_t i = 0; opt->preserves_throttles && i < re->n_rows; i++)
-		if (re->rows[i].run && !run_of(re, &re->rows[i])->settings.preserves_throttles)
+	for (size_t i = 0; opt->preserves_throttles && i < re->n_rows; i++) {
+		const struct run *run = run_of(re, &re->rows[i]);
+
+		if (run && !run->settings.preserves_throttles)
 			return reassign_refuse(re,
 				"run %s restores its own throttles, and preserves all others. "
 				"Remove --preserve-throttles.",
-				re->rows[i].run);
+				run->id);
+	}
 	if (re->n_rows == 0)
 		batch_note(re->job,
 			opt->plan_file ? "Nothing to cancel: no partition of the plan is moving."

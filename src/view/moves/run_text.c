@@ -51,6 +51,15 @@ const struct run_entry *move_owner(const struct run_list *list, const struct mov
 	return NULL;
 }
 
+const struct run_entry *plan_owner(const struct run_list *list, const struct plan *plan)
+{
+	const struct run_entry *owner = NULL;
+
+	for (size_t i = 0; i < plan->n && !owner; i++)
+		owner = run_list_owner(list, plan->v[i].topic, plan->v[i].partition);
+	return owner;
+}
+
 static struct cell end_state(const struct run *run)
 {
 	if (run->by_state[PART_FAILED] + run->by_state[PART_REFUSED] > 0)
