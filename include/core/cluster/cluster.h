@@ -291,7 +291,9 @@ const struct broker *cluster_broker_find(const struct cluster *cl, int32_t id);
 const char *broker_setting(const struct broker *br, const char *key);
 /* Its delete.topic.enable, which counts where the controller is: 1 true, 0 false, -1 unknown. */
 int8_t broker_may_delete(const struct broker *br);
+/* `tp` may be NULL. */
 const struct partition *topic_partition_find(const struct topic *tp, int32_t id);
+const struct partition *cluster_partition_find(const struct cluster *cl, const char *topic, int32_t id);
 
 /* The list of brokers was read, or is known not to be there: who is not in it is down. */
 bool cluster_brokers_are_known(const struct cluster *cl);
@@ -330,6 +332,8 @@ bool cluster_owner_is_known(const struct cluster *cl, const char *topic);
 /* A replica in a broker's log dirs; NULL when that is not known or it isn't there (*is_known tells them apart, may be NULL). */
 const struct disk_replica *cluster_disk_replica(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition,
 	bool is_future, bool *is_known);
+/* The path of that replica's log dir, or NULL. */
+const char *cluster_replica_dir(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition, bool is_future);
 
 /* Every topic's assignment was read: totals of partitions and replicas, and a broker's, are whole. */
 bool cluster_assignments_are_whole(const struct cluster *cl);

@@ -5,20 +5,16 @@
 #include "core/change/move_commands.h"
 
 /* NULL: the broker has reported no such replica. */
-static const char *dir_of(const struct command_item *it, const struct broker *br, bool is_future)
+static const char *dir_of(const struct command_item *it, const struct cluster *cl, bool is_future)
 {
-	const struct disk_replica *re = NULL;
-
-	if (br != NULL && br->disks != NULL)
-		re = disks_replica(br->disks, it->topic, it->partition, is_future);
-	return re != NULL ? br->disks->dirs[re->dir].path : NULL;
+	return cluster_replica_dir(cl, it->broker, it->topic, it->partition, is_future);
 }
 
 const struct command_item *command_add_log_dir(
 	struct command *cm, const struct cluster *cl, struct replica_name replica, const char *dir)
 {
 	struct command_item it = command_item_of(cm, cl, replica);
-	const char *current = dir_of(&it, cluster_broker_find(cl, it.broker), false);
+	const char *current = dir_of(&it, cl, false);
 
 	it.name = arena_printf(cm->text, "%s on broker %d", it.name, it.broker);
 	it.before = current != NULL ? arena_strdup(cm->text, current) : NULL;
@@ -38,10 +34,10 @@ static struct obstacle obstacle(const struct command_item *it, const struct clus
 static const char *evidence(const struct command_item *it, const struct cluster *cl)
 {
 	const struct broker *br = cluster_broker_find(cl, it->broker);
-	const char *future = dir_of(it, br, true);
+	const char *future = dir_of(it, cl, true);
 
 	if (br == NULL || br->disks_asked.ms <= it->sent_at.ms ||
-		!str_same(future != NULL ? future : dir_of(it, br, false), it->after))
+		!str_same(future != NULL ? future : dir_of(it, cl, false), it->after))
 		return NULL;
 	return "no answer, but the broker reports the replica in this log dir";
 }

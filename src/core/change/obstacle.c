@@ -61,7 +61,7 @@ void check_obstacles(struct check *ck)
 
 struct obstacle obstacle_of_partition(const struct command_item *it, const struct topic *tp)
 {
-	if (tp == NULL || topic_partition_find(tp, it->partition) == NULL)
+	if (topic_partition_find(tp, it->partition) == NULL)
 		return (struct obstacle){ "partition-changed", "The partition no longer exists." };
 	if (tp->deleting)
 		return (struct obstacle){ "deleting", "The topic is being deleted." };

@@ -12,7 +12,7 @@ const struct command_item *command_add_reassignment(struct command *cm, const st
 	struct command_item it =
 		command_item_of(cm, cl, (struct replica_name){ topic, partition, BROKER_NONE });
 	const struct topic *tp = command_item_topic(&it, cl);
-	const struct partition *pt = tp != NULL ? topic_partition_find(tp, partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, partition);
 
 	it.before = pt != NULL ? ids_text(pt->ids, pt->n_replicas, cm->text) : NULL;
 	it.detail = "cancel the move";
@@ -77,7 +77,7 @@ static void check(struct check *ck)
 static const char *evidence(const struct command_item *it, const struct cluster *cl)
 {
 	const struct topic *tp = command_item_topic(it, cl);
-	const struct partition *pt = tp != NULL ? topic_partition_find(tp, it->partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, it->partition);
 
 	if (pt == NULL || tp->node.source != SOURCE_ZOOKEEPER)
 		return NULL;

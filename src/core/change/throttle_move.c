@@ -83,7 +83,7 @@ struct command *command_throttle_move(
 	const struct cluster *cl, struct replica_name move, int64_t rate, struct err *err)
 {
 	const struct topic *tp = cluster_topic_find(cl, move.topic);
-	const struct partition *pt = tp != NULL ? topic_partition_find(tp, move.partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, move.partition);
 	struct command *cm = command_new(&command_set_throttles);
 
 	if (move.broker == BROKER_NONE && pt != NULL)

@@ -61,11 +61,18 @@ const struct partition *topic_partition_find(const struct topic *tp, int32_t id)
 {
 	size_t at;
 
+	if (tp == NULL)
+		return NULL;
 	/* Nearly every topic has partitions 0 to n - 1. */
 	if (id >= 0 && (size_t)id < tp->n_parts && tp->parts[id].id == id)
 		return &tp->parts[id];
 	at = lower_bound(i, tp->n_parts, tp->parts[i].id < id);
 	return at < tp->n_parts && tp->parts[at].id == id ? &tp->parts[at] : NULL;
+}
+
+const struct partition *cluster_partition_find(const struct cluster *cl, const char *topic, int32_t id)
+{
+	return topic_partition_find(cluster_topic_find(cl, topic), id);
 }
 
 bool cluster_brokers_are_known(const struct cluster *cl)
@@ -124,7 +131,7 @@ uint32_t cluster_replicas_held_for(const struct cluster *cl, const struct broker
 	for (size_t i = 0; n_orphans > 0 && i < br->disks->n_replicas; i++) {
 		const struct disk_replica *dr = &br->disks->replicas[i];
 		const struct topic *tp = !dr->is_future ? cluster_topic_find(cl, dr->topic) : NULL;
-		const struct partition *pt = tp != NULL ? topic_partition_find(tp, dr->partition) : NULL;
+		const struct partition *pt = topic_partition_find(tp, dr->partition);
 
 		/* Replicas of a topic that is being deleted are no orphans, but they count. */
 		n += pt != NULL && ids_has(pt->ids, pt->n_replicas, other) && !ids_has(pt->ids, pt->n_replicas, br->id);
@@ -222,6 +229,14 @@ const struct disk_replica *cluster_disk_replica(const struct cluster *cl, int32_
 	if (is_known)
 		*is_known = has_disks;
 	return has_disks ? disks_replica(br->disks, topic, partition, is_future) : NULL;
+}
+
+const char *cluster_replica_dir(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition, bool is_future)
+{
+	const struct broker *br = cluster_broker_find(cl, broker);
+	const struct disk_replica *re = br != NULL && br->disks != NULL ? disks_replica(br->disks, topic, partition, is_future) : NULL;
+
+	return re != NULL ? br->disks->dirs[re->dir].path : NULL;
 }
 
 bool cluster_assignments_are_whole(const struct cluster *cl)

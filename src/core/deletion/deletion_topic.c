@@ -209,7 +209,7 @@ static void put_replica(struct deletion_analysis *an, size_t i)
 {
 	const struct history_replica *hr = &an->hist->replicas[i];
 	struct deletion_replica *dr = &an->de->replicas[i];
-	const struct partition *pt = an->tp != NULL ? topic_partition_find(an->tp, hr->partition) : NULL;
+	const struct partition *pt = topic_partition_find(an->tp, hr->partition);
 	const struct broker_status *bs = an->brokers[i];
 	struct replica_verdict rv = deletion_judge(an, hr, pt, bs);
 

@@ -78,7 +78,7 @@ static bool read_log(
 	struct dir_context *dc, const struct disk_replica *log, const struct disk_replica *future)
 {
 	const struct topic *tp = cluster_topic_find(dc->gc->cl, log->topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, log->partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, log->partition);
 	int64_t bytes = larger(log->size_bytes, 0);
 	int32_t ids[REPLICAS_MAX];
 

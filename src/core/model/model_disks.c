@@ -55,7 +55,7 @@ static bool is_orphan(const struct owner *ow, int32_t partition, int32_t broker)
 
 	if (!ow->is_known)
 		return false;
-	pt = ow->tp != NULL ? topic_partition_find(ow->tp, partition) : NULL;
+	pt = topic_partition_find(ow->tp, partition);
 	return pt == NULL || !ids_has(pt->ids, (size_t)pt->n_replicas + pt->n_adding + pt->n_removing, broker);
 }
 

@@ -408,7 +408,7 @@ static bool was_written_unseen(const struct partition *pt, const struct event *e
 void model_state(struct model *md, struct event *ev)
 {
 	struct topic *tp = map_find(md->cl.topic_by_name, ev->name);
-	const struct partition *found = tp != NULL ? topic_partition_find(tp, ev->id) : NULL;
+	const struct partition *found = topic_partition_find(tp, ev->id);
 	struct partition *pt;
 	struct state_was was;
 	struct turn tu;

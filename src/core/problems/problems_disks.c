@@ -68,7 +68,7 @@ static const struct problem_advice *orphan_advice(const struct cluster *cl, cons
 static void see_orphan(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr)
 {
 	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
-	const struct partition *pt = tp != NULL ? topic_partition_find(tp, dr->partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, dr->partition);
 	struct sighting si = SIGHTING(tp != NULL ? PROBLEM_ORPHAN_ADOPTED : PROBLEM_ORPHAN_REPLICA);
 	char size[UNITS_TEXT_MAX], has[IDS_TEXT_MAX];
 

@@ -274,7 +274,7 @@ static void scan_listed(const struct problem_scan *scan, const struct reassignin
 {
 	const struct cluster *cl = scan->cl;
 	const struct topic *tp = cluster_topic_find(cl, mv->topic);
-	const struct partition *pt = tp != NULL ? topic_partition_find(tp, mv->as.partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, mv->as.partition);
 	struct sighting si = move_sighting(cl, mv->topic, mv->as.partition, "listed");
 	char adding[IDS_TEXT_MAX], removing[IDS_TEXT_MAX];
 	struct strbuf plan;

@@ -151,7 +151,7 @@ static void sample_broker(struct growth *gr, struct broker_growth *broker, const
 			tp = cluster_topic_find(cl, re->topic);
 			topic = tp ? topic_of(gr, tp) : NULL;
 		}
-		pt = tp ? topic_partition_find(tp, re->partition) : NULL;
+		pt = topic_partition_find(tp, re->partition);
 		if (!pt || re->is_future || re->size_bytes < 0)
 			continue;
 		if (pt->leader == br->id)

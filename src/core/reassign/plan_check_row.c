@@ -78,7 +78,7 @@ void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at)
 	df->entry = entry;
 	df->requested = plan_find(ck->requested, entry->topic, entry->partition);
 	df->tp = cluster_topic_find(df->cl, entry->topic);
-	df->pt = df->tp ? topic_partition_find(df->tp, entry->partition) : NULL;
+	df->pt = topic_partition_find(df->tp, entry->partition);
 	df->pt = plan_partition(df->cl, df->tp, df->pt, ck->scratch);
 	df->n_present = df->pt ? plan_present_replicas(df->pt, df->present) : 0;
 	df->is_too_long = entry->n_replicas > SHORT_LIST && entry->n_replicas > df->cl->n_brokers;

@@ -59,17 +59,10 @@ void plan_editor_free(struct plan_editor **pp)
 
 /* ---- entries ---- */
 
-static const struct partition *partition_of(const struct cluster *cl, struct plan_key key)
-{
-	const struct topic *tp = cluster_topic_find(cl, key.topic);
-
-	return tp ? topic_partition_find(tp, key.partition) : NULL;
-}
-
 static bool present_entry(
 	const struct cluster *cl, struct plan_key key, struct arena *ar, struct plan_entry *out)
 {
-	const struct partition *pt = partition_of(cl, key);
+	const struct partition *pt = cluster_partition_find(cl, key.topic, key.partition);
 	int32_t ids[REPLICAS_MAX];
 	uint16_t n;
 
@@ -102,7 +95,7 @@ void plan_add_origins(struct plan *plan, const struct cluster *cl)
 	for (size_t i = 0; i < plan->n; i++) {
 		struct plan_entry entry = plan->v[i];
 		const struct topic *tp = entry.from ? NULL : cluster_topic_find(cl, entry.topic);
-		const struct partition *pt = tp ? topic_partition_find(tp, entry.partition) : NULL;
+		const struct partition *pt = topic_partition_find(tp, entry.partition);
 
 		if (!pt)
 			continue;
@@ -231,7 +224,8 @@ void plan_edit_accept(struct plan_editor *ed, struct plan_key key)
 	struct plan_entry entry, now;
 
 	if (!plan_edit_entry(ed, key, ed->ar, &entry) ||
-		!plan_entry_is_outdated(&entry, partition_of(ed->cl, key)) ||
+		!plan_entry_is_outdated(
+			&entry, cluster_partition_find(ed->cl, key.topic, key.partition)) ||
 		!present_entry(ed->cl, key, ed->ar, &now))
 		return;
 	entry.from = now.from;

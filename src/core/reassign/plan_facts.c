@@ -114,8 +114,8 @@ void plan_use_any_dirs(struct plan *plan, const struct cluster *cl)
 
 	for (size_t at = 0; at < plan->n; at++) {
 		struct plan_entry entry = plan->v[at];
-		const struct topic *tp = cluster_topic_find(cl, entry.topic);
-		const struct partition *pt = tp ? topic_partition_find(tp, entry.partition) : NULL;
+		const struct partition *pt =
+			cluster_partition_find(cl, entry.topic, entry.partition);
 
 		if (!pt || !entry.dirs)
 			continue;

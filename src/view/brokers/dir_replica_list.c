@@ -59,7 +59,7 @@ static struct value get_role(const struct item *it)
 {
 	const struct disk_replica *dr = replica(it);
 	const struct topic *tp = cluster_topic_find(it->cl, dr->topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, dr->partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, dr->partition);
 	int32_t id = it->br->id;
 	bool is_assigned = pt && ids_has(pt->ids, pt->n_replicas, id);
 
@@ -221,7 +221,7 @@ static const char *key_of(const struct item *it, int32_t *partition)
 static enum verdict topic_word(const struct item *it, const struct query_word *word)
 {
 	const struct topic *tp = cluster_topic_find(it->cl, replica(it)->topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, replica(it)->partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, replica(it)->partition);
 
 	return pt ? query_word_replica(word, tp, pt, it->br->id) : VERDICT_UNDECIDED;
 }

@@ -29,8 +29,7 @@ static const char *replica_text(
 
 static void describe_replicas(struct view *view, const struct move *mv)
 {
-	const struct topic *tp = cluster_topic_find(view->cl, mv->topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, mv->partition) : NULL;
+	const struct partition *pt = cluster_partition_find(view->cl, mv->topic, mv->partition);
 	struct page *pg = &view->page;
 
 	view_title(view, "   replicas %s%sto %s", ids_text(mv->origin.v, mv->origin.n, pg->text),

@@ -100,8 +100,7 @@ static struct move_advice blocker_advice(const struct move *mv, struct arena *ar
 
 static struct move_advice leftover_advice(const struct cluster *cl, const struct move *mv)
 {
-	const struct topic *tp = cluster_topic_find(cl, mv->topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, mv->partition) : NULL;
+	const struct partition *pt = cluster_partition_find(cl, mv->topic, mv->partition);
 	struct move_advice ad = { NULL,
 		"The controller doesn't work on this entry of /admin/reassign_partitions. The "
 		"entry blocks new plans with --zookeeper.",

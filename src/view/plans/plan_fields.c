@@ -25,7 +25,7 @@ void plan_item_load(
 	it->extra = checked;
 	if (!it->tp || strcmp(it->tp->name, entry->topic) != 0)
 		it->tp = cluster_topic_find(it->cl, entry->topic);
-	it->pt = it->tp ? topic_partition_find(it->tp, entry->partition) : NULL;
+	it->pt = topic_partition_find(it->tp, entry->partition);
 	it->pt = plan_partition(it->cl, it->tp, it->pt, it->ar);
 }
 
@@ -94,14 +94,6 @@ static struct value get_difference(const struct item *it)
 	return it->pt ? value_ids(ids, n_kept) : value_unknown();
 }
 
-static const char *present_dir(const struct item *it, int32_t broker)
-{
-	const struct disk_replica *re =
-		cluster_disk_replica(it->cl, broker, it->tp->name, it->pt->id, false, NULL);
-
-	return re ? cluster_broker_find(it->cl, broker)->disks->dirs[re->dir].path : NULL;
-}
-
 static struct value get_present_dirs(const struct item *it)
 {
 	int32_t ids[REPLICAS_MAX];
@@ -110,7 +102,8 @@ static struct value get_present_dirs(const struct item *it)
 	bool is_known = false;
 
 	for (size_t i = 0; i < n; i++) {
-		const char *dir = present_dir(it, ids[i]);
+		const char *dir =
+			cluster_replica_dir(it->cl, ids[i], it->tp->name, it->pt->id, false);
 
 		json_push(list, json_text(dir));
 		is_known |= dir != NULL;

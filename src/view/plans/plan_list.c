@@ -169,7 +169,7 @@ static bool load(struct item *it)
 	}
 	it->of = NULL;
 	it->tp = cluster_topic_find(it->cl, row->topic);
-	it->pt = it->tp ? topic_partition_find(it->tp, row->partition) : NULL;
+	it->pt = topic_partition_find(it->tp, row->partition);
 	return it->pt != NULL;
 }
 

@@ -7,12 +7,10 @@
 
 static bool is_copying_to_dir(const struct cluster *cl, const struct plan_entry *entry, size_t i)
 {
-	const struct broker *br = cluster_broker_find(cl, entry->replicas[i]);
-	const struct disk_replica *future = br && br->up && br->disks
-		? disks_replica(br->disks, entry->topic, entry->partition, true)
-		: NULL;
+	int32_t id = entry->replicas[i];
+	const char *future = cluster_replica_dir(cl, id, entry->topic, entry->partition, true);
 
-	return future && str_same(br->disks->dirs[future->dir].path, plan_dir(entry, i));
+	return future && cluster_broker_find(cl, id)->up && str_same(future, plan_dir(entry, i));
 }
 
 static bool is_reassigning(const struct cluster *cl, const struct plan_entry *entry)
@@ -20,7 +18,7 @@ static bool is_reassigning(const struct cluster *cl, const struct plan_entry *en
 	const struct topic *tp = cluster_topic_find(cl, entry->topic);
 	struct arena *ar = arena_new(0);
 	const struct partition *pt =
-		plan_partition(cl, tp, tp ? topic_partition_find(tp, entry->partition) : NULL, ar);
+		plan_partition(cl, tp, topic_partition_find(tp, entry->partition), ar);
 	bool is_moving = pt && (pt->n_adding > 0 || pt->n_removing > 0);
 
 	arena_free(&ar);
