@@ -63,6 +63,9 @@ static inline const char *plan_dir(const struct plan_entry *entry, size_t i)
 	return entry->dirs ? entry->dirs[i] : NULL;
 }
 
+/* The same for the replica on `broker`. Also NULL if the entry has no such replica. */
+const char *plan_dir_on(const struct plan_entry *entry, int32_t broker);
+
 /* Adds a finding about `entry`, or about the whole plan if that is NULL. The caller may fill in
  * the rest until the next call. */
 struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *entry,

@@ -43,6 +43,14 @@ bool plan_same_target(const struct plan_entry *a, const struct plan_entry *b)
 	return true;
 }
 
+const char *plan_dir_on(const struct plan_entry *entry, int32_t broker)
+{
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		if (entry->replicas[i] == broker && plan_dir(entry, i))
+			return entry->dirs[i];
+	return NULL;
+}
+
 size_t plan_place(const struct plan *plan, const char *topic, int32_t partition)
 {
 	struct plan_entry key = { .topic = topic, .partition = partition };

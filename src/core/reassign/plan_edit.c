@@ -164,9 +164,7 @@ void plan_edit_replicas(struct plan_editor *ed, struct plan_key key, const int32
 		return;
 	for (size_t i = 0; i < n; i++) {
 		replicas[i] = ids[i];
-		for (size_t k = 0; k < entry.n_replicas && !dirs[i]; k++)
-			if (entry.replicas[k] == ids[i])
-				dirs[i] = plan_dir(&entry, k);
+		dirs[i] = plan_dir_on(&entry, ids[i]);
 	}
 	entry.replicas = replicas;
 	entry.dirs = dirs;

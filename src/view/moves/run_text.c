@@ -126,11 +126,10 @@ bool run_copies_between_brokers(const struct run *run)
 
 static bool changes_dir(const struct plan_entry *from, const struct plan_entry *to)
 {
-	for (size_t t = 0; t < to->n_replicas; t++)
-		for (size_t f = 0; plan_dir(to, t) && f < from->n_replicas; f++)
-			if (from->replicas[f] == to->replicas[t] &&
-				!str_same(plan_dir(from, f), plan_dir(to, t)))
-				return true;
+	for (size_t i = 0; i < to->n_replicas; i++)
+		if (plan_dir(to, i) && ids_has(from->replicas, from->n_replicas, to->replicas[i]) &&
+			!str_same(plan_dir_on(from, to->replicas[i]), plan_dir(to, i)))
+			return true;
 	return false;
 }
 

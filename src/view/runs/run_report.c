@@ -154,14 +154,6 @@ static void put_head(struct run_reporter *rp)
 		rate_text(rp, run->settings.plan.dir_throttle));
 }
 
-static const char *dir_on(const struct plan_entry *entry, int32_t broker)
-{
-	for (size_t i = 0; i < entry->n_replicas; i++)
-		if (entry->replicas[i] == broker)
-			return plan_dir(entry, i);
-	return NULL;
-}
-
 /* "orders 3: 1,2 -> 1,4; broker 1: /d1 -> /d2" */
 static const char *change_text(struct run_reporter *rp, const struct run_part *part)
 {
@@ -174,7 +166,7 @@ static const char *change_text(struct run_reporter *rp, const struct run_part *p
 	if (!ids_same(from->replicas, from->n_replicas, to->replicas, to->n_replicas))
 		strbuf_printf(&text, " -> %s", ids_text(to->replicas, to->n_replicas, rp->ar));
 	for (size_t i = 0; i < to->n_replicas; i++) {
-		const char *old_dir = dir_on(from, to->replicas[i]), *dir = plan_dir(to, i);
+		const char *old_dir = plan_dir_on(from, to->replicas[i]), *dir = plan_dir(to, i);
 
 		if (dir && old_dir && !str_same(dir, old_dir))
 			strbuf_printf(
