@@ -40,6 +40,8 @@ bool str_is_near(const char *typed, const char *meant, size_t *distance) __attri
 /* Whole decimal numbers: the entire string must be a number within [min, max];
  * no sign but '-', no blanks. */
 bool str_to_i64(const char *s, int64_t min, int64_t max, int64_t *out) __attribute__((warn_unused_result));
+/* The number from 0 to INT32_MAX that the first n bytes of `s` spell, or -1. */
+int32_t str_number(const char *s, size_t n);
 
 struct arena;
 /* "1 topic", "1,204 topics". A count that isn't whole gives "2? topics". */

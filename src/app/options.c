@@ -218,24 +218,14 @@ static bool set_parallel(struct options *opt, enum option_id id, const char *val
 	return need_number(value, 1, PARTITIONS_MAX, &opt->parallel, err);
 }
 
-static bool parse_number(const char *text, size_t len, int min, int max, int32_t *out)
-{
-	char digits[UNITS_TEXT_MAX];
-	int64_t n;
-
-	if (!str_copyn(digits, sizeof(digits), text, len) || !str_to_i64(digits, min, max, &n))
-		return false;
-	*out = (int32_t)n;
-	return true;
-}
-
 /* Reads "BROKER:DIR", "BROKER" or "DIR". */
 static bool parse_place(const char *text, const char *end, struct dir_size *size)
 {
 	if (*text != '/') {
 		size_t len = strcspn(text, ":=");
 
-		if (!parse_number(text, len, 0, INT32_MAX, &size->broker))
+		size->broker = str_number(text, len);
+		if (size->broker < 0)
 			return false;
 		if (text + len == end)
 			return true;
@@ -272,10 +262,11 @@ static bool set_plan(struct options *opt, enum option_id id, const char *value, 
 		return need_duration(value, 1000, 365LL * 86400000, &opt->plan.within, err);
 	if (id == OPT_LOG_DIR_SIZE)
 		return options_add_dir_size(opt, value, err);
-	if (id == OPT_MAX_FILL)
-		return parse_number(value, strlen(value) - str_ends(value, "%"), 1,
-			       PLAN_FULL_PERCENT, &opt->plan.fill_percent) ||
+	if (id == OPT_MAX_FILL) {
+		opt->plan.fill_percent = str_number(value, strlen(value) - str_ends(value, "%"));
+		return (opt->plan.fill_percent >= 1 && opt->plan.fill_percent <= PLAN_FULL_PERCENT) ||
 			err_set(err, ERR_USAGE, "not a number from 1 to %d", PLAN_FULL_PERCENT);
+	}
 	*rate = 0;
 	return str_same(value, "none") || (units_parse_bytes(value, rate) && *rate > 0) ||
 		err_set(err, ERR_USAGE, "write bytes per second above 0, such as 50000000 or 50MB");

@@ -195,6 +195,14 @@ bool str_to_i64(const char *s, int64_t min, int64_t max, int64_t *out)
 	return true;
 }
 
+int32_t str_number(const char *s, size_t n)
+{
+	char digits[UNITS_TEXT_MAX];
+	int64_t v;
+
+	return str_copyn(digits, sizeof(digits), s, n) && str_to_i64(digits, 0, INT32_MAX, &v) ? (int32_t)v : -1;
+}
+
 /* ---- strbuf -------------------------------------------------------------- */
 
 /* Makes room for `more` bytes and the NUL. */

@@ -11,15 +11,10 @@ static bool read_number(const char **s, int32_t *out)
 {
 	const char *start = *s + strspn(*s, " \t");
 	size_t length = strspn(start, "0123456789");
-	char digits[16];
-	int64_t value;
 
-	if (!str_copyn(digits, sizeof(digits), start, length) ||
-		!str_to_i64(digits, 0, INT32_MAX, &value))
-		return false;
-	*out = (int32_t)value;
+	*out = str_number(start, length);
 	*s = start + length + strspn(start + length, " \t");
-	return true;
+	return *out >= 0;
 }
 
 static bool read_char(const char **s, char c)

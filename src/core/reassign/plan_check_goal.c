@@ -10,13 +10,7 @@
 /* Returns -1 if `text` doesn't start with a number. */
 static int32_t number_at(const char *text)
 {
-	char digits[UNITS_TEXT_MAX];
-	int64_t n;
-
-	if (!str_copyn(digits, sizeof(digits), text, strcspn(text, ",=: ")) ||
-		!str_to_i64(digits, 0, INT32_MAX, &n))
-		return -1;
-	return (int32_t)n;
+	return str_number(text, strcspn(text, ",=: "));
 }
 
 void goal_terms_read(struct goal_terms *terms, const char *goal)

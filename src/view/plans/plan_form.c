@@ -204,12 +204,11 @@ const char *plan_key_text(struct plan_key key, struct arena *ar)
 struct plan_key plan_key_parse(const char *text, struct arena *ar)
 {
 	const char *dash = strrchr(text, '-');
-	int64_t partition;
+	int32_t partition = dash ? str_number(dash + 1, strlen(dash + 1)) : -1;
 
-	if (!dash || !str_to_i64(dash + 1, 0, INT32_MAX, &partition))
+	if (partition < 0)
 		return (struct plan_key){ 0 };
-	return (struct plan_key){ arena_strndup(ar, text, (size_t)(dash - text)),
-		(int32_t)partition };
+	return (struct plan_key){ arena_strndup(ar, text, (size_t)(dash - text)), partition };
 }
 
 enum cell_style plan_severity_style(enum severity severity)

@@ -55,14 +55,14 @@ bool plan_input_replicas(
 	uint16_t n = 0;
 
 	while (*(text += strspn(text, separators)) && n < REPLICAS_MAX) {
-		const char *word = arena_strndup(ed->ar, text, strcspn(text, separators));
-		int64_t id;
+		size_t length = strcspn(text, separators);
 
-		if (!str_to_i64(word, 0, INT32_MAX, &id))
+		ids[n] = str_number(text, length);
+		if (ids[n++] < 0)
 			return err_set(err, ERR_USAGE,
-				"\"%s\" is not a broker id. Type ids with commas: 1,2,3", word);
-		ids[n++] = (int32_t)id;
-		text += strlen(word);
+				"\"%.*s\" is not a broker id. Type ids with commas: 1,2,3",
+				(int)length, text);
+		text += length;
 	}
 	if (n == 0)
 		return err_set(err, ERR_USAGE, "Type at least one broker id.");
@@ -101,35 +101,33 @@ static const char *path_of(const struct disks *ds, const char *name, struct aren
 const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar)
 {
 	size_t colon = strcspn(text, ":");
+	int32_t id = str_number(text, colon);
 	const char *path;
-	int64_t id;
 
-	if (!text[colon] || !str_to_i64(arena_strndup(ar, text, colon), 0, INT32_MAX, &id))
+	if (!text[colon] || id < 0)
 		return text;
-	path = path_of(disks_of(cl, (int32_t)id), text + colon + 1, ar);
-	return path ? arena_printf(ar, "%d:%s", (int)id, path) : text;
+	path = path_of(disks_of(cl, id), text + colon + 1, ar);
+	return path ? arena_printf(ar, "%d:%s", id, path) : text;
 }
 
 static bool read_dir(struct plan_editor *ed, const struct plan_entry *entry, const char *word,
 	const char **dirs, struct err *err)
 {
 	size_t colon = strcspn(word, ":"), i = 0;
-	int64_t id;
+	int32_t id = str_number(word, colon);
 
-	if (!word[colon] || !word[colon + 1] ||
-		!str_to_i64(arena_strndup(ed->ar, word, colon), 0, INT32_MAX, &id))
+	if (!word[colon] || !word[colon + 1] || id < 0)
 		return err_set(err, ERR_USAGE, "Type BROKER:DIR for one or more replicas, or any.");
 	while (i < entry->n_replicas && entry->replicas[i] != id)
 		i++;
 	if (i == entry->n_replicas)
-		return err_set(
-			err, ERR_USAGE, "Broker %d is not in the new replica list.", (int)id);
+		return err_set(err, ERR_USAGE, "Broker %d is not in the new replica list.", id);
 	if (dirs[i])
-		return err_set(err, ERR_USAGE, "Name only one log dir for broker %d.", (int)id);
-	dirs[i] = path_of(disks_of(ed->cl, (int32_t)id), word + colon + 1, ed->ar);
+		return err_set(err, ERR_USAGE, "Name only one log dir for broker %d.", id);
+	dirs[i] = path_of(disks_of(ed->cl, id), word + colon + 1, ed->ar);
 	if (dirs[i] && dirs[i][0] != '/')
-		return err_set(err, ERR_USAGE, "Broker %d has not reported a log dir \"%s\".",
-			(int)id, dirs[i]);
+		return err_set(err, ERR_USAGE, "Broker %d has not reported a log dir \"%s\".", id,
+			dirs[i]);
 	return true;
 }
 
@@ -172,15 +170,11 @@ bool plan_input_throttle(struct plan_settings *settings, const char *text, struc
 /* ---- completing ---- */
 
 /* True if one of the words before `end` begins with this broker. */
-static bool is_named(const char *text, size_t end, int32_t broker, struct arena *ar)
+static bool is_named(const char *text, size_t end, int32_t broker)
 {
-	for (size_t at = 0; at < end; at += strcspn(text + at, ", =") + 1) {
-		int64_t id;
-
-		if (str_to_i64(arena_strndup(ar, text + at, strspn(text + at, digits)), broker,
-			    broker, &id))
+	for (size_t at = 0; at < end; at += strcspn(text + at, ", =") + 1)
+		if (str_number(text + at, strspn(text + at, digits)) == broker)
 			return true;
-	}
 	return false;
 }
 
@@ -204,7 +198,7 @@ struct completions plan_complete(const struct cluster *cl, enum plan_input input
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
-		if (is_named(text, out.start, br->id, ar))
+		if (is_named(text, out.start, br->id))
 			continue;
 		if (input == INPUT_BROKERS || (input == INPUT_TARGETS && br->up))
 			offer(&out, text, arena_printf(ar, "%d", br->id));
