@@ -63,6 +63,7 @@ bool ids_same(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b);
 const char *ids_text(const int32_t *v, size_t n, struct arena *ar);
 /* "3, 7, 9"; of more than `most` "1, 2, 3, 4 and 5 more". */
 void ids_put(struct strbuf *out, const struct ids *l, uint32_t most);
+const char *ids_listed(const struct ids *l, uint32_t most, struct arena *ar);
 /* Orders ids upwards, for qsort and bsearch. */
 int ids_cmp(const void *a, const void *b);
 

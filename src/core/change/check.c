@@ -27,15 +27,8 @@ struct finding *check_say(
 
 const char *check_ids(struct arena *ar, const char *noun, struct ids *ids)
 {
-	struct strbuf list;
-	const char *text;
-
-	strbuf_init(&list);
 	ids_sort(ids);
-	ids_put(&list, ids, 8);
-	text = arena_printf(ar, "%s%s %s", noun, ids->n == 1 ? "" : "s", list.s);
-	strbuf_fini(&list);
-	return text;
+	return arena_printf(ar, "%s%s %s", noun, ids->n == 1 ? "" : "s", ids_listed(ids, 8, ar));
 }
 
 const char *check_missing(struct check *ck, const struct fact *fact, const char *why)

@@ -2,6 +2,7 @@
 /* The goals that change replica lists: which replicas each goal hands to which optimiser. */
 #include <string.h>
 
+#include "base/str.h"
 #include "context.h"
 #include "optimise.h"
 
@@ -71,14 +72,14 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 	}
 	if (n_leaving > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
-			"Kafka is already moving %zu replica%s off broker %d. Wait for that too "
+			"Kafka is already moving %s off broker %d. Wait for that too "
 			"before you stop the broker.",
-			n_leaving, n_leaving == 1 ? "" : "s", id)
+			str_counted(gc->plan->ar, n_leaving, "replica"), id)
 			->broker = id;
 	if (n_unselected > 0) {
 		struct plan_finding *fi = plan_report(gc->plan, NULL, SEVERITY_INFO, "not-selected",
-			"Broker %d keeps %zu replica%s of topics that aren't selected.", id,
-			n_unselected, n_unselected == 1 ? "" : "s");
+			"Broker %d keeps %s of topics that aren't selected.", id,
+			str_counted(gc->plan->ar, n_unselected, "replica"));
 
 		fi->broker = id;
 		fi->n_staying = n_unselected;
@@ -197,10 +198,10 @@ static void exclude_busy_partitions(struct goal_context *gc)
 		}
 	if (n_dead > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
-			"The plan leaves out %zu partition%s with a replica on a broker that is "
+			"The plan leaves out %s with a replica on a broker that is "
 			"down or in an offline log dir. A move would wait for that replica. Repair "
 			"or drain the broker, then plan again.",
-			n_dead, n_dead == 1 ? "" : "s");
+			str_counted(gc->plan->ar, n_dead, "partition"));
 	if (n > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"The plan leaves out %zu %s moving, offline or queued for deletion.", n,
@@ -238,11 +239,11 @@ static void keep_unplaced_replicas(struct goal_context *gc)
 	}
 	if (example)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "racks-not-fixed",
-			"Replicas still share a rack in %zu partition%s, such as %s-%d. The "
+			"Replicas still share a rack in %s, such as %s-%d. The "
 			"brokers in the other racks are down, have an offline log dir or would be "
 			"more than %d %% full.",
-			n, n == 1 ? "" : "s", example->tp->name, example->pt->id,
-			plan_fill_percent(gc->fa));
+			str_counted(gc->plan->ar, n, "partition"), example->tp->name,
+			example->pt->id, plan_fill_percent(gc->fa));
 }
 
 void goal_fix_racks(struct goal_context *gc)
@@ -259,9 +260,9 @@ void goal_fix_racks(struct goal_context *gc)
 	}
 	if (unknown.n > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "rack-unknown",
-			"The rack of %u broker%s is unknown, so replicas may still share a rack. "
+			"The rack of %s is unknown, so replicas may still share a rack. "
 			"Plan again when kafops can read the registrations in /brokers/ids.",
-			unknown.n, unknown.n == 1 ? "" : "s");
+			str_counted(gc->plan->ar, unknown.n, "broker"));
 	else if (racks.n == 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "rack-unknown",
 			"No broker has a rack. Set broker.rack on every broker.");

@@ -126,7 +126,6 @@ static void read_sizes(struct goal_context *gc)
 static void report_missing_racks(struct goal_context *gc)
 {
 	struct ids without = { 0 };
-	struct strbuf list;
 	bool has_racks = false;
 
 	for (int i = 0; i < gc->pm.n_nodes; i++) {
@@ -136,15 +135,11 @@ static void report_missing_racks(struct goal_context *gc)
 		if (br->up && br->has_info && !plan_rack(br))
 			ids_push(&without, br->id);
 	}
-	if (without.n > 0 && has_racks) {
-		strbuf_init(&list);
-		ids_put(&list, &without, 10);
+	if (without.n > 0 && has_racks)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "rack-unknown",
 			"Some brokers have no rack: %s. The plan assumes that they share a rack "
 			"with no other broker. Set broker.rack on every broker.",
-			list.s);
-		strbuf_fini(&list);
-	}
+			ids_listed(&without, 10, gc->plan->ar));
 	ids_fini(&without);
 }
 

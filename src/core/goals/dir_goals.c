@@ -135,10 +135,11 @@ static void read_broker(struct dir_context *dc)
 	}
 	if (n_left > 0)
 		plan_report(dc->gc->plan, NULL, SEVERITY_WARNING, "left-out",
-			"The plan leaves out %zu replica%s in %s: not selected, already moving "
+			"The plan leaves out %s in %s: not selected, already moving "
 			"away, or not assigned to broker %d. Check that the log dir is empty "
 			"before you remove it.",
-			n_left, n_left == 1 ? "" : "s", dc->gc->goal->dir, dc->br->id)
+			str_counted(dc->gc->plan->ar, n_left, "replica"), dc->gc->goal->dir,
+			dc->br->id)
 			->broker = dc->br->id;
 }
 

@@ -123,23 +123,19 @@ static size_t live_brokers(struct plan *plan, const struct goal *goal, const str
 static bool check_racks(struct plan *plan, const struct layout_broker *brokers, size_t n)
 {
 	struct ids rackless = { 0 };
-	struct strbuf list;
 
 	for (size_t i = 0; i < n; i++)
 		if (!brokers[i].rack)
 			ids_push(&rackless, brokers[i].id);
 	bool is_mixed = rackless.n > 0 && rackless.n < n;
 
-	if (is_mixed) {
-		strbuf_init(&list);
-		ids_put(&list, &rackless, 10);
+	if (is_mixed)
 		plan_report(plan, NULL, SEVERITY_ERROR, "mixed-racks",
 			"%s %s %s no rack, unlike the rest of the list. Set broker.rack on every "
 			"broker, or ignore racks with --disable-rack-aware.",
-			rackless.n == 1 ? "Broker" : "Brokers", list.s,
+			rackless.n == 1 ? "Broker" : "Brokers", ids_listed(&rackless, 10, plan->ar),
 			rackless.n == 1 ? "has" : "have");
-		strbuf_fini(&list);
-	}
+
 	ids_fini(&rackless);
 	return !is_mixed;
 }
@@ -175,9 +171,9 @@ static const struct topic *usable_topic(
 			"The replicas of this topic are unknown. Plan without this topic.");
 	else if (factor > n)
 		plan_report(plan, &where, SEVERITY_ERROR, "too-few-brokers",
-			"The replication factor is %zu, but the list has %zu live broker%s. "
-			"Add brokers to the list.",
-			factor, n, n == 1 ? "" : "s");
+			"The replication factor is %zu, but the list has %s. Add brokers to the "
+			"list.",
+			factor, str_counted(plan->ar, n, "live broker"));
 	else
 		return tp;
 	return NULL;

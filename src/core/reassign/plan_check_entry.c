@@ -61,9 +61,9 @@ static void check_exists(struct report *rp, const struct entry_diff *df)
 	} else if (tp && !df->pt && tp->node.know == KNOW_PRESENT) {
 		if (report_found(rp, KIND_UNKNOWN_PARTITION))
 			report_text(rp, BROKER_NONE, "no such partition",
-				"Partition %d doesn't exist. The topic has %zu partition%s, "
-				"numbered from 0.",
-				df->entry->partition, tp->n_parts, tp->n_parts == 1 ? "" : "s");
+				"Partition %d doesn't exist. The topic has %s, numbered from 0.",
+				df->entry->partition,
+				str_counted(rp->ar, tp->n_parts, "partition"));
 	}
 	if (tp && tp->deleting && report_found(rp, KIND_TOPIC_DELETING))
 		report_text(rp, BROKER_NONE, "being deleted",

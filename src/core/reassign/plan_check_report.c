@@ -67,11 +67,7 @@ void report_text(struct report *rp, int32_t broker, const char *brief, const cha
 
 const char *report_ids(struct report *rp, const struct ids *ids)
 {
-	struct strbuf text;
-
-	strbuf_init(&text);
-	ids_put(&text, ids, IDS_SHOWN);
-	return strbuf_to_arena(&text, rp->ar);
+	return ids_listed(ids, IDS_SHOWN, rp->ar);
 }
 
 void report_brokers(struct report *rp, enum kind kind, struct ids *brokers, const char *before,

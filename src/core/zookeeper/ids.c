@@ -65,6 +65,15 @@ void ids_put(struct strbuf *out, const struct ids *l, uint32_t most)
 		strbuf_printf(out, " and %u more", (unsigned)(l->n - most));
 }
 
+const char *ids_listed(const struct ids *l, uint32_t most, struct arena *ar)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	ids_put(&text, l, most);
+	return strbuf_to_arena(&text, ar);
+}
+
 int ids_cmp(const void *a, const void *b)
 {
 	int32_t x = *(const int32_t *)a, y = *(const int32_t *)b;
