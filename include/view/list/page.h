@@ -42,6 +42,8 @@ void page_row(struct page *pg, const char *key, const char *label, const char *t
 void page_text(struct page *pg, const char *label, const char *text, enum cell_style style);
 /* The same, the first of these rows with a key. */
 void page_text_keyed(struct page *pg, const char *key, const char *label, const char *text, enum cell_style style);
+/* page_text with a format. */
+void page_printf(struct page *pg, const char *label, enum cell_style style, const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 void page_gap(struct page *pg);
 /* Tells the table how many rows there are. */
 void page_end(struct page *pg);

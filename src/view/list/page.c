@@ -99,6 +99,15 @@ void page_text(struct page *pg, const char *label, const char *text, enum cell_s
 	page_text_keyed(pg, "", label, text, style);
 }
 
+void page_printf(struct page *pg, const char *label, enum cell_style style, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	page_text(pg, label, arena_vprintf(pg->text, fmt, ap), style);
+	va_end(ap);
+}
+
 void page_gap(struct page *pg)
 {
 	page_row(pg, "", "", "", CELL_NORMAL);

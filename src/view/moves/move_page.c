@@ -35,10 +35,8 @@ static void describe_replicas(struct view *view, const struct move *mv)
 	view_title(view, "   replicas %s%sto %s", ids_text(mv->origin.v, mv->origin.n, pg->text),
 		mv->origin.n ? " " : "", ids_text(mv->target.v, mv->target.n, pg->text));
 	if (move_is_active(mv) && mv->adding.n > 0)
-		page_text(pg, "IN SYNC",
-			arena_printf(pg->text, "%u of %s", mv->n_synced,
-				view_counted(view, mv->adding.n, "new replica")),
-			CELL_NORMAL);
+		page_printf(pg, "IN SYNC", CELL_NORMAL, "%u of %s", mv->n_synced,
+			view_counted(view, mv->adding.n, "new replica"));
 	for (size_t i = 0; pt && i < pt->n_replicas; i++)
 		page_row(pg, "", i ? "" : "REPLICAS", replica_text(view, mv, pt, pt->ids[i]),
 			CELL_NORMAL);
@@ -65,10 +63,8 @@ static void describe_steps(struct page *pg, const struct move *mv, wall_ms now)
 			: arena_printf(pg->text, "after %s",
 				  units_dur(time, step->at.ms - mv->steps[0].at.ms));
 
-		page_text(pg, i ? "" : "PHASES",
-			arena_printf(pg->text, "%s %s %s", units_moment(at, step->at, now),
-				move_phase_name(step->phase), note),
-			CELL_NORMAL);
+		page_printf(pg, i ? "" : "PHASES", CELL_NORMAL, "%s %s %s",
+			units_moment(at, step->at, now), move_phase_name(step->phase), note);
 	}
 }
 
@@ -110,10 +106,9 @@ static void describe(struct view *view)
 	if (mv->n_copies > 0)
 		page_text(pg, "COPIED", move_progress_text(mv, view->now, pg->text), CELL_NORMAL);
 	if (mv->throttle < INT64_MAX)
-		page_text(pg, "THROTTLE",
-			arena_printf(pg->text, "%s/s, shared with the broker's other copies",
-				units_bytes(text, mv->throttle)),
-			CELL_NORMAL);
+		page_printf(pg, "THROTTLE", CELL_NORMAL,
+			"%s/s, shared with the broker's other copies",
+			units_bytes(text, mv->throttle));
 	if (move_is_between_dirs(mv))
 		describe_dirs(view, mv);
 	else

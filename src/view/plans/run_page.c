@@ -103,8 +103,7 @@ static bool put_dir_warning(const struct plan_finding *finding, void *ctx)
 
 	warnings->is_unsafe |= is_unsafe;
 	if (finding->text && (is_unsafe || str_same(finding->kind, "dir-move-may-stall"))) {
-		page_text(pg, "", arena_printf(pg->text, "Warning: %s", finding->text),
-			CELL_DEGRADED);
+		page_printf(pg, "", CELL_DEGRADED, "Warning: %s", finding->text);
 		page_gap(pg);
 	}
 	return true;

@@ -11,16 +11,13 @@ static void put_partitions(struct view *view, const struct plan *plan)
 	for (size_t i = 0; i < plan->n && i < PARTITIONS_SHOWN; i++) {
 		const struct plan_entry *entry = &plan->v[i];
 
-		page_text(pg, i ? "" : "ORIGINAL",
-			arena_printf(pg->text, "%s %d: replicas %s", entry->topic, entry->partition,
-				ids_text(entry->replicas, entry->n_replicas, pg->text)),
-			CELL_NORMAL);
+		page_printf(pg, i ? "" : "ORIGINAL", CELL_NORMAL, "%s %d: replicas %s",
+			entry->topic, entry->partition,
+			ids_text(entry->replicas, entry->n_replicas, pg->text));
 	}
 	if (plan->n > PARTITIONS_SHOWN)
-		page_text(pg, "",
-			arena_printf(pg->text, "and %s more",
-				view_count(view, plan->n - PARTITIONS_SHOWN)),
-			CELL_DIM);
+		page_printf(pg, "", CELL_DIM, "and %s more",
+			view_count(view, plan->n - PARTITIONS_SHOWN));
 }
 
 static void describe(struct view *view)

@@ -7,9 +7,6 @@
 
 enum { ERRORS_SHOWN = 3 };
 
-#define put(pg, label, style, ...) \
-	page_text(pg, label, arena_printf((pg)->text, __VA_ARGS__), style)
-
 static const char *next_text(const struct run_entry *entry)
 {
 	const struct run *run = entry->run;
@@ -49,7 +46,7 @@ static void put_stuck(struct view *view, const struct run_progress *pr)
 	struct move_advice advice = move_advice(view->cl, pr->stuck, pg->text);
 	size_t n = pr->sum.by_phase[MOVE_STUCK];
 
-	put(pg, "STUCK", CELL_WRONG,
+	page_printf(pg, "STUCK", CELL_WRONG,
 		"%s%s %d: %s Press Enter, and open the move to see what helps.",
 		n > 1 ? arena_printf(pg->text, "%zu moves, for example ", n) : "", pr->stuck->topic,
 		pr->stuck->partition, advice.why);
@@ -64,11 +61,12 @@ static void put_errors(struct page *pg, const struct run *run)
 
 		if ((part->state == PART_FAILED || part->state == PART_REFUSED) &&
 			n++ < ERRORS_SHOWN)
-			put(pg, n == 1 ? "FAILED" : "", CELL_WRONG, "%s %d: %s", part->target.topic,
-				part->target.partition, why_text(part->error));
+			page_printf(pg, n == 1 ? "FAILED" : "", CELL_WRONG, "%s %d: %s",
+				part->target.topic, part->target.partition, why_text(part->error));
 	}
 	if (n > ERRORS_SHOWN)
-		put(pg, "", CELL_WRONG, "and %zu more. Press r for the report.", n - ERRORS_SHOWN);
+		page_printf(pg, "", CELL_WRONG, "and %zu more. Press r for the report.",
+			n - ERRORS_SHOWN);
 }
 
 static void put_open(struct view *view, const struct run_entry *entry)
@@ -90,7 +88,8 @@ static void put_open(struct view *view, const struct run_entry *entry)
 	page_text(pg, "NEXT", next_text(entry), is_paused ? CELL_DEGRADED : CELL_NORMAL);
 	put_errors(pg, run);
 	if (entry->held == HELD_BY_OTHER)
-		put(pg, "DRIVER", CELL_NORMAL, "%s. %s", entry->holder ? entry->holder : "unknown",
+		page_printf(pg, "DRIVER", CELL_NORMAL, "%s. %s",
+			entry->holder ? entry->holder : "unknown",
 			entry->has_orders ? "Your request is pending there."
 					  : "The run continues if you quit this console.");
 	if (entry->held == HELD_BY_US && !is_paused)
@@ -99,7 +98,7 @@ static void put_open(struct view *view, const struct run_entry *entry)
 			"throttles "
 			"stay until you resume the run in view 7.",
 			CELL_NORMAL);
-	put(pg, "THROTTLE", CELL_NORMAL, "%s%s", run_throttle_text(run, pg->text),
+	page_printf(pg, "THROTTLE", CELL_NORMAL, "%s%s", run_throttle_text(run, pg->text),
 		is_paused ? ", after the pause" : "");
 }
 
@@ -121,11 +120,12 @@ static void put_result(struct view *view, const struct run *run)
 		units_dur(took, run->ended_at.ms - run->started_at.ms));
 	page_text(pg, "GOAL", run->goal_result, CELL_NORMAL);
 	if (n_done > 0)
-		put(pg, "VERIFIED", CELL_NORMAL, "%s reached the planned replicas and log dirs.",
+		page_printf(pg, "VERIFIED", CELL_NORMAL,
+			"%s reached the planned replicas and log dirs.",
 			view_counted(view, n_done, "partition"));
 	put_errors(pg, run);
 	page_text(pg, "THROTTLE", restore_text(run), CELL_NORMAL);
-	put(pg, "NEXT", CELL_NORMAL, "Press r to read the report, or w to save it.%s",
+	page_printf(pg, "NEXT", CELL_NORMAL, "Press r to read the report, or w to save it.%s",
 		n_done > 0 ? " Press u to plan the undo." : "");
 }
 
@@ -174,7 +174,7 @@ static void describe(struct view *view)
 		put_open(view, entry);
 	else
 		put_result(view, run);
-	put(&view->page, "STARTED", CELL_NORMAL, "%s by %s on %s, as %s",
+	page_printf(&view->page, "STARTED", CELL_NORMAL, "%s by %s on %s, as %s",
 		units_moment(at, run->started_at, view->now), run->user ? run->user : "?",
 		run->host ? run->host : "?", entry->id);
 	put_transcript(view, run);

@@ -48,9 +48,7 @@ static void put_kind(struct page *pg, const struct plan *plan, const char *kind)
 			plan_severity_style(finding->severity));
 	}
 	if (n > FINDINGS_PER_KIND)
-		page_text(pg, "",
-			arena_printf(pg->text, "and %zu more (%s)", n - FINDINGS_PER_KIND, kind),
-			CELL_DIM);
+		page_printf(pg, "", CELL_DIM, "and %zu more (%s)", n - FINDINGS_PER_KIND, kind);
 }
 
 void run_put_findings(struct page *pg, const struct plan *plan)

@@ -45,14 +45,12 @@ static void put_steps(struct page *pg, const struct run *run)
 {
 	bool has_copies = run_copies_between_brokers(run), has_dirs = run_copies_between_dirs(run);
 
-	page_text(pg, "KAFOPS",
-		arena_printf(pg->text,
-			"Saves the present replicas and throttles, then starts the partitions step "
-			"by "
-			"step. Waits if a broker is lost or a disk fills. At the end verifies the "
-			"result%s and restores the throttles.",
-			has_dirs && !has_copies ? "" : ", elects new preferred leaders"),
-		CELL_NORMAL);
+	page_printf(pg, "KAFOPS", CELL_NORMAL,
+		"Saves the present replicas and throttles, then starts the partitions step "
+		"by "
+		"step. Waits if a broker is lost or a disk fills. At the end verifies the "
+		"result%s and restores the throttles.",
+		has_dirs && !has_copies ? "" : ", elects new preferred leaders");
 	page_text(pg, "KAFKA",
 		has_copies || has_dirs ? "Copies each replica, and deletes the old copy only when "
 					 "the new copy has "
@@ -79,9 +77,9 @@ static void describe(struct view *view)
 	put_verdict(view);
 	run_put_findings(pg, view->run_form->findings);
 	if (run_copies_between_brokers(run) || run_copies_between_dirs(run)) {
-		page_text(pg, "THROTTLE",
-			arena_printf(pg->text, "%s. Press t to change it, now or later.", throttle),
-			str_starts(throttle, "none") ? CELL_DEGRADED : CELL_NORMAL);
+		page_printf(pg, "THROTTLE",
+			str_starts(throttle, "none") ? CELL_DEGRADED : CELL_NORMAL,
+			"%s. Press t to change it, now or later.", throttle);
 		page_text(pg, "TIME", state->time, state->never ? CELL_WRONG : CELL_NORMAL);
 		page_gap(pg);
 	}
