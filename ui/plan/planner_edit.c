@@ -279,7 +279,7 @@ bool planner_edit(struct console *co, enum action a)
 		break;
 	case ACTION_PLAN_ACCEPT:
 		apply_to_targets(
-			co, plan_edit_accept, "updated to start from the present replicas");
+			co, plan_edit_accept, "updated to start from the current replicas");
 		break;
 	case ACTION_PLAN_UNDO:
 	case ACTION_PLAN_REDO:

@@ -165,7 +165,7 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 		"Not checked: whether replicas share a rack. Check the access to /brokers/ids.");
 	if (n[MARK_UNREAD] && report_found(rp, KIND_NOT_CHECKED))
 		report_text(rp, BROKER_NONE, NULL,
-			"Not checked: %s whose present replicas are unknown.",
+			"Not checked: %s whose current replicas are unknown.",
 			partitions_text(rp, n[MARK_UNREAD]));
 	if (n[MARK_UNSIZED] && report_found(rp, KIND_SIZES_UNKNOWN))
 		report_text(rp, BROKER_NONE, NULL,
@@ -273,7 +273,7 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 	report_brokers(rp, KIND_DIR_MOVE_MAY_STALL, &old,
 		"With kafka-reassign-partitions, copies between log dirs may stay at 0 bytes on",
 		"Kafka 2.5 and 2.8 have this bug; 3.9 doesn't. To retry such a copy, request the "
-		"replica's present log dir with that tool, then run the plan again. This may take "
+		"replica's current log dir with that tool, then run the plan again. This may take "
 		"several rounds. A run with kafops retries by itself.");
 }
 
@@ -323,6 +323,6 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 			check_other_moves(rp, ck);
 	} else if (!ck->by_severity[SEVERITY_ERROR] && report_found(rp, KIND_NO_CHANGE)) {
 		report_text(rp, BROKER_NONE, NULL,
-			"The plan equals the present assignment. There is nothing to do.");
+			"The plan equals the current assignment. There is nothing to do.");
 	}
 }

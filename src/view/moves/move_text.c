@@ -93,7 +93,8 @@ static struct move_advice blocker_advice(const struct move *mv, struct arena *ar
 		return mv->blocker == MOVE_CONTROLLER ? no_controller : no_isr;
 	if (move_is_between_dirs(mv) && mv->blocker == MOVE_NO_GROWTH)
 		ad.help = "Check the throttle and server.log of broker @. To copy again from the "
-			  "start, move the replica to its current log dir, then to the wanted one.";
+			  "start, move the replica to its current log dir, then to the target log "
+			  "dir.";
 	return (struct move_advice){ with_broker(ad.brief, id, ar), with_broker(ad.why, id, ar),
 		with_broker(ad.next, id, ar), with_broker(ad.help, id, ar) };
 }
@@ -111,8 +112,8 @@ static struct move_advice leftover_advice(const struct cluster *cl, const struct
 		ad.brief = "no such partition";
 		ad.next = "Nothing moves unless the partition is created.";
 	} else if (ids_same(pt->ids, pt->n_replicas, mv->target.v, mv->target.n)) {
-		ad.brief = "already as wanted";
-		ad.next = "The replicas are already as wanted. The next controller removes the "
+		ad.brief = "already as requested";
+		ad.next = "The replicas are already as requested. The next controller removes the "
 			  "entry.";
 	}
 	return ad;

@@ -103,7 +103,7 @@ static void describe(struct view *view)
 			CELL_NORMAL);
 	page_row(pg, PLAN_ROW_LOAD, "Load a file or paste",
 		"a plan, a topics-to-move file, output of Kafka's tool", CELL_NORMAL);
-	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the present assignment",
+	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the current assignment",
 		CELL_NORMAL);
 	if (view->runs && (view->runs->n > 0 || view->runs->error))
 		page_row(pg, PLAN_ROW_RUNS, "List the runs", "read a report, or undo a run",

@@ -46,7 +46,7 @@ static void put_steps(struct page *pg, const struct run *run)
 	bool has_copies = run_copies_between_brokers(run), has_dirs = run_copies_between_dirs(run);
 
 	page_printf(pg, "KAFOPS", CELL_NORMAL,
-		"Saves the present replicas and throttles, then starts the partitions step "
+		"Saves the current replicas and throttles, then starts the partitions step "
 		"by "
 		"step. Waits if a broker is lost or a disk fills. At the end verifies the "
 		"result%s and restores the throttles.",

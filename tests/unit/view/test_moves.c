@@ -178,7 +178,7 @@ static void an_old_entry_is_leftover_and_not_finishing(void **state)
 {
 	load("RP-01-leftover.zktree");
 	assert_int_equal(after(60000)->percent, -1);
-	assert_shows(&move_list, "leftover-entry 1m: already as wanted");
+	assert_shows(&move_list, "leftover-entry 1m: already as requested");
 	assert_shows(&move_page, "blocks new plans");
 	assert_int_equal(set("/admin/reassign_partitions", NULL)->phase, MOVE_REMOVED);
 }
