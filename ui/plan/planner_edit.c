@@ -24,8 +24,8 @@ static struct plan_key cursor_of(const struct console *co)
 static struct plan_keys targets_of(struct plan_ui *pl)
 {
 	struct map_iter it = map_iter(pl->form.selected);
-	struct plan_keys keys = { .v = arena_alloc(
-					  pl->ar, (map_count(it.mp) + 1) * sizeof(*keys.v)) };
+	size_t most = map_count(it.mp) + 1;
+	struct plan_keys keys = { .v = arena_alloc(pl->ar, most * sizeof(*keys.v)) };
 	const char *text;
 
 	while (map_next(&it, &text, NULL)) {
@@ -155,8 +155,8 @@ static void edit_cell(struct console *co, bool is_dirs)
 
 	if (!pl->row.topic || !plan_edit_entry(pl->form.ed, pl->row, pl->ar, &entry))
 		return;
-	planner_move_to(
-		co, plan_key_text(pl->row, pl->ar)); /* from now on, the cursor follows it */
+	/* From now on, the cursor follows the row. */
+	planner_move_to(co, plan_key_text(pl->row, pl->ar));
 	if (is_dirs && screens_top(&co->st)->type == &plan_matrix)
 		toggle_matrix(co);
 	if (!is_dirs)

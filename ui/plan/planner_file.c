@@ -322,8 +322,8 @@ static void begin_loaded(struct console *co, struct plan *plan, enum plan_use us
 	bool is_plain = plan->n_findings == 0 && use == PLAN_USE_NONE;
 	const char *name = pl->subject ? stem_of(pl->subject, pl->ar) : "pasted";
 
-	if (pl->subject &&
-		!is_plain) /* saving must not propose a file that has more than the plan */
+	/* Saving must not propose a file that has more than the plan. */
+	if (pl->subject && !is_plain)
 		name = arena_printf(pl->ar, "%s-edited", name);
 	forget_text(pl);
 	strset_fini(&pl->form.scope);

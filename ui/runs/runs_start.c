@@ -39,8 +39,8 @@ void runs_offer_start(struct console *co)
 {
 	struct plan_form *plan = &co->planner->form;
 
-	plan->has_chosen_throttle |=
-		plan->fa.settings.throttle > 0; /* no new proposal from here on */
+	/* From here on, no new proposal replaces the throttle. */
+	plan->has_chosen_throttle |= plan->fa.settings.throttle > 0;
 	co->runs->form.is_additional = false;
 	prepare(co);
 	planner_show(co, &start_page);

@@ -82,8 +82,7 @@ void runs_steer(struct console *co, enum run_verb verb)
 	if (verb == ORDER_CANCEL_FULL)
 		help = arena_printf(co->planner->ar,
 			"Partitions that copy into a full disk keep their original replicas. On "
-			"Kafka "
-			"2.6 to 3.4.0 this frees no space. %s",
+			"Kafka 2.6 to 3.4.0 this frees no space. %s",
 			help);
 	if (verb == ORDER_CONTINUE && entry->held != HELD_BY_NONE &&
 		entry->run->mode == RUN_ACTIVE) {
@@ -156,8 +155,7 @@ static void ask_move_throttle(struct console *co, const struct move *mv)
 	planner_ask(co,
 		(struct plan_question){ "throttle: ",
 			"No known run has started this move. Type a rate (50MiB/s) or none. The "
-			"next page "
-			"shows which settings would change.",
+			"next page shows which settings would change.",
 			.answer = set_move_throttle },
 		"");
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A plan says where replicas shall be. It holds no pointer into the cluster, so it outlives every
+ * A plan lists the target replicas. It holds no pointer into the cluster, so it outlives every
  * change there, and it may be wrong: plan_check.h finds out. Pure.
  */
 #ifndef CORE_REASSIGN_PLAN_H

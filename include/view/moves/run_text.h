@@ -14,7 +14,7 @@ const struct run_entry *plan_owner(const struct run_list *list, const struct pla
 
 /* `entry` may be NULL. */
 bool run_entry_is_open(const struct run_entry *entry);
-/* "running", "unfinished", ... "paused" and the states of a run that isn't open are released. */
+/* One word. kafops-output(5) has released "paused" and the states of runs that aren't open. */
 struct cell run_entry_state(const struct run_entry *entry);
 /* The id without date and time. */
 const char *run_entry_name(const struct run_entry *entry, struct arena *ar);

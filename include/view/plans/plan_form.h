@@ -68,7 +68,7 @@ struct plan_key plan_key_parse(const char *text, struct arena *ar);
 
 /* Writes the five steps as the title. */
 void plan_put_steps(struct view *view, int step);
-/* The same. From step 2 on, also the plan's name and totals. */
+/* Writes the title, and from step 2 on the plan's name and totals. */
 void plan_describe_step(struct view *view, int step);
 enum cell_style plan_severity_style(enum severity severity);
 

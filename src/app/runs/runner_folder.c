@@ -9,7 +9,7 @@
 #include "io/files/state_dir.h"
 #include "io/files/userfile.h"
 
-/* So many ended runs are listed. After the first, they must also fit into ENDED_BYTES. */
+/* Limits for the ended runs in the list. The latest run doesn't count against ENDED_BYTES. */
 enum { ENDED_LISTED = 5, ENDED_BYTES = 2 * 1024 * 1024 };
 /* Two changes within one tick of the file system's clock give a folder the same stamp. */
 enum { STAMP_TICK_MS = 2000 };

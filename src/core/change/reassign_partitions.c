@@ -31,8 +31,7 @@ static bool is_original(const struct partition *pt, int32_t broker)
 		!ids_has(partition_adding(pt), pt->n_adding, broker);
 }
 
-/* The controller deletes the added replicas that a new target drops, even if only they are in sync.
- */
+/* The controller deletes added replicas that a new target drops, even the last in-sync ones. */
 static bool drops_last_copy(
 	const struct command_item *it, const struct cluster *cl, const struct partition *pt)
 {

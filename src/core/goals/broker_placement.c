@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns the cluster into a placement whose nodes are the brokers, and that placement into a plan.
- */
+/* Turns the cluster into a placement of brokers, and that placement into a plan. */
 #include "base/str.h"
 #include "context.h"
 

@@ -72,8 +72,7 @@ static bool can_move_dirs(struct goal_context *gc, const struct broker *br)
 	return false;
 }
 
-/* A replica that is being copied counts in the dir that it goes to. False if it can't be planned.
- */
+/* A replica that is being copied counts in its target dir. False if the plan can't move it. */
 static bool read_log(
 	struct dir_context *dc, const struct disk_replica *log, const struct disk_replica *future)
 {

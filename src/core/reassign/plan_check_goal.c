@@ -102,8 +102,7 @@ static int32_t first_on_broker(
 	return -1;
 }
 
-/* Names a partition as an example: of a topic in the plan if possible, else of one that can move.
- */
+/* Names one partition as an example, preferably of a topic in the plan. */
 static void report_not_empty(struct report *rp, const struct plan_check *ck, int32_t id, size_t n)
 {
 	enum { NONE, DELETING, OTHER, PLANNED };

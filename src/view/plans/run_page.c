@@ -63,7 +63,7 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 		put_command(view, key, " ", out);
 }
 
-/* The cursor stands on the heading, so that the command can be selected with the mouse. */
+/* The heading takes the cursor, so that the mouse can select the command. */
 static void put_step(struct view *view, const char *action, const char *heading)
 {
 	struct page *pg = &view->page;

@@ -13,20 +13,17 @@ static const char *next_text(const struct run_entry *entry)
 
 	if (entry->status && entry->status->has_full_dir)
 		return "Paused copies still grow. Press F to cancel the copies into the full disk, "
-		       "or "
-		       "free space and press c to continue.";
+		       "or free space and press c to continue.";
 	if (run->mode == RUN_PAUSED)
 		return "Press c to continue. A paused run doesn't finish without kafops: its "
-		       "copies "
-		       "stay at 1 kB/s, also after you quit.";
+		       "copies stay at 1 kB/s, also after you quit.";
 	if (entry->held == HELD_BY_NONE)
 		return "No process drives this run. Press c to resume it, or C to cancel the rest.";
 	if (run->mode == RUN_CANCELLING)
 		return "kafops restores the original replicas, then the throttles.";
 	if (run->mode == RUN_STOPPING)
 		return "The moving partitions finish, and no others start. Then kafops restores "
-		       "the "
-		       "throttles. Press c to continue the run instead.";
+		       "the throttles. Press c to continue the run instead.";
 	if (entry->status && entry->status->has_closed_gate)
 		return "The run continues by itself when this is resolved. Press c to continue "
 		       "anyway.";
@@ -95,8 +92,7 @@ static void put_open(struct view *view, const struct run_entry *entry)
 	if (entry->held == HELD_BY_US && !is_paused)
 		page_text(pg, "STOP",
 			"You can quit at any time. Kafka finishes the moving partitions. The "
-			"throttles "
-			"stay until you resume the run in view 7.",
+			"throttles stay until you resume the run in view 7.",
 			CELL_NORMAL);
 	page_printf(pg, "THROTTLE", CELL_NORMAL, "%s%s", run_throttle_text(run, pg->text),
 		is_paused ? ", after the pause" : "");

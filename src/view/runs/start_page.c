@@ -46,23 +46,20 @@ static void put_steps(struct page *pg, const struct run *run)
 	bool has_copies = run_copies_between_brokers(run), has_dirs = run_copies_between_dirs(run);
 
 	page_printf(pg, "KAFOPS", CELL_NORMAL,
-		"Saves the current replicas and throttles, then starts the partitions step "
-		"by "
-		"step. Waits if a broker is lost or a disk fills. At the end verifies the "
-		"result%s and restores the throttles.",
+		"Saves the current replicas and throttles, then starts the partitions step by "
+		"step. Waits if a broker is lost or a disk fills. At the end verifies the result%s "
+		"and restores the throttles.",
 		has_dirs && !has_copies ? "" : ", elects new preferred leaders");
 	page_text(pg, "KAFKA",
-		has_copies || has_dirs ? "Copies each replica, and deletes the old copy only when "
-					 "the new copy has "
-					 "caught up. Clients continue to read and write."
-				       : "Changes the replica lists at once, and deletes the "
-					 "replicas that the plan "
-					 "removes. No data is copied.",
+		has_copies || has_dirs
+			? "Copies each replica, and deletes the old copy only when the new copy "
+			  "has caught up. Clients continue to read and write."
+			: "Changes the replica lists at once, and deletes the replicas that the "
+			  "plan removes. No data is copied.",
 		CELL_NORMAL);
 	page_text(pg, "STOP",
 		"You can pause, stop, cancel or quit at any time. After you quit, Kafka finishes "
-		"the "
-		"moving partitions, and you can resume the rest.",
+		"the moving partitions, and you can resume the rest.",
 		CELL_NORMAL);
 }
 
