@@ -135,7 +135,6 @@ static bool check_racks(struct plan *plan, const struct layout_broker *brokers, 
 			"broker, or ignore racks with --disable-rack-aware.",
 			rackless.n == 1 ? "Broker" : "Brokers", ids_listed(&rackless, 10, plan->ar),
 			rackless.n == 1 ? "has" : "have");
-
 	ids_fini(&rackless);
 	return !is_mixed;
 }

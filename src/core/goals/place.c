@@ -171,7 +171,7 @@ static void place_greedily(struct placer *pl, place_fn *place)
 			place_in_any_rack(pl, v[i], place);
 }
 
-/* Tries every place for the replicas from `i` on.  Stops if they can't beat the best score. */
+/* Tries every place for the replicas from `i` on. Stops if they can't beat the best score. */
 static void search(struct placer *pl, size_t i, int64_t unplaced, int64_t crowding)
 {
 	struct placement *pm = pl->pm;

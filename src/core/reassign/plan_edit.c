@@ -94,8 +94,9 @@ void plan_add_origins(struct plan *plan, const struct cluster *cl)
 
 	for (size_t i = 0; i < plan->n; i++) {
 		struct plan_entry entry = plan->v[i];
-		const struct topic *tp = entry.from ? NULL : cluster_topic_find(cl, entry.topic);
-		const struct partition *pt = topic_partition_find(tp, entry.partition);
+		const struct partition *pt = entry.from
+			? NULL
+			: cluster_partition_find(cl, entry.topic, entry.partition);
 
 		if (!pt)
 			continue;

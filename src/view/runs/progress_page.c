@@ -103,7 +103,7 @@ static const char *restore_text(const struct run *run)
 	if (run->n_rates == 0)
 		return "The run has set no throttle.";
 	return run->settings.preserves_throttles ? "The run's throttles stay, as requested."
-						 : "kafops has restored the previous throttles.";
+						 : "The run's throttles are removed.";
 }
 
 static void put_result(struct view *view, const struct run *run)
