@@ -225,7 +225,7 @@ libview_a_SOURCES = \
 	include/view/plans/plan_progress.h src/view/plans/plan_progress.c \
 	src/view/plans/plan_list.c \
 	src/view/plans/check_page.c \
-	src/view/plans/run_page.c \
+	src/view/plans/commands_page.c \
 	include/view/runs/run_report.h src/view/runs/run_report.c \
 	include/view/moves/run_text.h src/view/moves/run_text.c \
 	include/view/runs/run_views.h \

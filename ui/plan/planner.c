@@ -109,7 +109,8 @@ void planner_continue(struct console *co)
 	else if (!form->is_saved)
 		planner_save(co, "");
 	else
-		screens_push(&co->st, &run_page, session_zookeeper(co->ss), session_now(co->ss));
+		screens_push(
+			&co->st, &commands_page, session_zookeeper(co->ss), session_now(co->ss));
 }
 
 static void open_finding(struct console *co)
@@ -216,7 +217,7 @@ bool planner_key_works(const struct console *co, enum action a)
 	case ACTION_PLAN_DISCARD:
 		return screen_key(sc)[0] == '/' || str_same(screen_key(sc), PLAN_ROW_CONTINUE);
 	case ACTION_FILTER:
-		return !(sc->type->where & (IN_GOALS | IN_CHECK | IN_RUN));
+		return !(sc->type->where & (IN_GOALS | IN_CHECK | IN_COMMANDS));
 	case ACTION_LINE_OLDER:
 		return co->pr.kind != PROMPT_PLAN;
 	case ACTION_LINE_COMPLETE:

@@ -289,7 +289,7 @@ struct plan_footer planner_footer(const struct console *co)
 		footer.hint.text =
 			"Choosing a goal only makes a plan. Nothing is sent before step 4.";
 		return footer;
-	case IN_RUN:
+	case IN_COMMANDS:
 		footer.hint.text = has_more_rows(co) ? "PgDn shows more." : NULL;
 		return footer;
 	case IN_CHECK:

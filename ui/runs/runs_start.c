@@ -29,7 +29,7 @@ void runs_update(struct console *co)
 	bool was_for_run = plan->fa.is_for_run;
 
 	plan->refusal = runs_refusal(co);
-	plan->fa.is_for_run = !plan->refusal && !(console_where(co) & IN_RUN);
+	plan->fa.is_for_run = !plan->refusal && !(console_where(co) & IN_COMMANDS);
 	plan->version += plan->fa.is_for_run != was_for_run;
 	if ((console_where(co) & IN_START) && co->runs->plan_version != plan->version)
 		prepare(co);

@@ -29,7 +29,7 @@ enum key {
 enum {
 	IN_REPLAY = 1 << PLACES,
 	IN_PROMPT = IN_REPLAY << 1,
-	IN_PLANNED = IN_PLAN | IN_CHECK | IN_START | IN_RUN, /* the screens of an open plan */
+	IN_PLANNED = IN_PLAN | IN_CHECK | IN_START | IN_COMMANDS, /* the screens of an open plan */
 	IN_PLANNING = IN_GOALS | IN_PLANNED,
 	IN_CHECKED = IN_CHECK | IN_START,
 	IN_FOLLOWING = IN_MOVES | IN_MOVE,

@@ -83,7 +83,7 @@ static void help_range(const struct help_sink *si, const char *title, unsigned w
 static void help_all_keys(const struct help_sink *si)
 {
 	static const unsigned places[] = { IN_ALL, IN_WRITING, IN_LISTS, IN_OPENING, IN_REASSIGNING, IN_OVERVIEW, IN_PROBLEM, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_DIRS, IN_DIR, IN_THROTTLES, IN_DELETION, IN_CONFIRM,
-		IN_GOALS, IN_PLAN, IN_PLANNED, IN_CHECK, IN_CHECKED, IN_START, IN_RUN,
+		IN_GOALS, IN_PLAN, IN_PLANNED, IN_CHECK, IN_CHECKED, IN_START, IN_COMMANDS,
 		IN_STEERING, IN_FOLLOWING, IN_MOVES, IN_ANY_RUN, IN_PROGRESS, IN_CANCEL, IN_JOURNAL, IN_RECORD, IN_HELP, IN_REPLAY };
 
 	help_keys(si, places, sizeof(places) / sizeof(places[0]));

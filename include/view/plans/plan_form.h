@@ -89,6 +89,6 @@ extern const struct goal_row goal_rows[GOAL_KINDS];
 #define PLAN_ROW_LOAD "load"
 #define PLAN_ROW_BY_HAND "by-hand"
 
-extern const struct view_type goal_page, plan_matrix, check_page, run_page;
+extern const struct view_type goal_page, plan_matrix, check_page, commands_page;
 
 #endif

@@ -148,7 +148,7 @@ static void keys_are_looked_up_by_place(void **state)
 /* But for ":", which is left out first, and R in topics, which displaces others once topics are selected. */
 static void labels_fit_into_eighty_columns(void **state)
 {
-	static const unsigned places[] = { IN_OVERVIEW, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_GOALS, IN_CHECK, IN_RUN, IN_HELP, IN_PROMPT };
+	static const unsigned places[] = { IN_OVERVIEW, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_GOALS, IN_CHECK, IN_COMMANDS, IN_HELP, IN_PROMPT };
 
 	for (size_t p = 0; p < sizeof(places) / sizeof(places[0]); p++) {
 		size_t columns = 0;

@@ -174,7 +174,7 @@ static void a_time_never_leaves_copies_without_a_throttle(void **state)
 	assert_false(form.has_chosen_throttle);
 	edit(a1, "2,4");
 	assert_true(plan_form_set_throttle(&form, "4h", NULL));
-	assert_has(shown(&run_page, ""), "--replica-alter-log-dirs-throttle");
+	assert_has(shown(&commands_page, ""), "--replica-alter-log-dirs-throttle");
 }
 
 static void a_measured_copy_rate_gives_the_proposed_throttle(void **state)
@@ -351,12 +351,12 @@ static void the_commands_fit_the_version_of_kafka(void **state)
 	edit(a0, "1,4");
 	str_printf(form.path, sizeof(form.path), "~/my plan");
 	form.fa.settings.throttle = 5000;
-	assert_has(shown(&run_page, ""), "--execute --throttle 5000");
-	assert_has(shown(&run_page, ""), "-file ~/'my plan'");
-	assert_null(strstr(shown(&run_page, ""), "--zookeeper"));
+	assert_has(shown(&commands_page, ""), "--execute --throttle 5000");
+	assert_has(shown(&commands_page, ""), "-file ~/'my plan'");
+	assert_null(strstr(shown(&commands_page, ""), "--zookeeper"));
 	fixture_plan_broker(fp, 1)->version = "2.5";
 	change_cluster();
-	assert_has(shown(&run_page, ""), "--zookeeper zk:2181/k");
+	assert_has(shown(&commands_page, ""), "--zookeeper zk:2181/k");
 }
 
 static void a_running_plan_is_no_error(void **state)
@@ -385,7 +385,7 @@ static void a_copy_to_the_planned_log_dir_is_a_running_plan(void **state)
 	commit(1);
 	fixture_plan_partition(fp, "a", 0)->future = 1;
 	change_cluster();
-	assert_null(strstr(shown(&run_page, ""), "--execute"));
+	assert_null(strstr(shown(&commands_page, ""), "--execute"));
 	assert_has(view->head[0].text, "running: 1 moving");
 }
 
@@ -394,14 +394,14 @@ static void step_4_gives_only_the_advice_that_applies(void **state)
 	fixture_plan_broker(fp, 1)->version = "2.8";
 	edit(a0, "1,4");
 	change_cluster();
-	assert_null(strstr(shown(&run_page, ""), "elect"));
-	assert_null(strstr(shown(&run_page, ""), "A and D"));
+	assert_null(strstr(shown(&commands_page, ""), "elect"));
+	assert_null(strstr(shown(&commands_page, ""), "A and D"));
 	edit(a0, "4,1");
 	assert_true(plan_input_dirs(form.ed, a0, "1:d2 4:d2", NULL));
 	commit(1);
 	change_cluster();
-	assert_has(shown(&run_page, ""), "--operate");
-	assert_has(shown(&run_page, ""), "Warning: ");
+	assert_has(shown(&commands_page, ""), "--operate");
+	assert_has(shown(&commands_page, ""), "Warning: ");
 }
 
 static void many_errors_leave_room_for_the_time(void **state)

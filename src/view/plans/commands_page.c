@@ -185,9 +185,9 @@ static void describe(struct view *view)
 			CELL_DEGRADED);
 }
 
-const struct view_type run_page = {
+const struct view_type commands_page = {
 	.tab = "plan",
-	.where = IN_RUN,
+	.where = IN_COMMANDS,
 	.asks = ASK_DISKS | ASK_REASSIGNING,
 	.state_size = sizeof(uint64_t),
 	.is_outdated = is_outdated,
