@@ -76,7 +76,7 @@ static void set_size(struct moves *all, const struct move *mv, struct copy *copy
 static int64_t writes_to(const struct moves *all, const struct move *mv)
 {
 	const struct topic *tp = cluster_topic_find(all->cl, mv->topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, mv->partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, mv->partition);
 
 	return pt ? growth_writes(growth_topic(all->growth, tp), (size_t)(pt - tp->parts)) : -1;
 }
@@ -87,8 +87,7 @@ static void read_sizes(struct moves *all, const struct move *mv, struct copy *co
 	const struct disk_replica *re =
 		cluster_disk_replica(all->cl, copy->source, mv->topic, mv->partition, false, NULL);
 
-	/* If a new replica has become the leader, its last report can be from the time of the copy.
-	 */
+	/* A new replica that now leads may last have been reported during its copy. */
 	if (re &&
 		re->size_bytes >= (ids_has(mv->adding.v, mv->adding.n, copy->source)
 						  ? larger(copy->source_size, 0)

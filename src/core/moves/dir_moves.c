@@ -32,8 +32,7 @@ static void follow(struct moves *all, struct move *mv, bool has_offline_dir)
 
 static bool is_unassigned(const struct cluster *cl, struct replica_name name)
 {
-	const struct topic *tp = cluster_topic_find(cl, name.topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, name.partition) : NULL;
+	const struct partition *pt = cluster_partition_find(cl, name.topic, name.partition);
 
 	return cluster_owner_is_known(cl, name.topic) &&
 		!(pt && ids_has(pt->ids, pt->n_replicas, name.broker));

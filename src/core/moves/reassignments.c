@@ -188,7 +188,7 @@ static void find_entry(struct moves *all, const struct zk_move *entry)
 {
 	const struct cluster *cl = all->cl;
 	const struct topic *tp = cluster_topic_find(cl, entry->topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, entry->partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, entry->partition);
 	struct move *mv;
 
 	if (tp && tp->node.know != KNOW_PRESENT)
@@ -235,7 +235,7 @@ void reassignments_find(struct moves *all)
 void reassignment_missing(struct moves *all, struct move *mv)
 {
 	const struct topic *tp = cluster_topic_find(all->cl, mv->topic);
-	const struct partition *pt = tp ? topic_partition_find(tp, mv->partition) : NULL;
+	const struct partition *pt = topic_partition_find(tp, mv->partition);
 
 	if (cluster_is_stale(all->cl) ||
 		(tp && (!fact_is_known(&tp->node) || tp->node.source != SOURCE_ZOOKEEPER)))
