@@ -6,14 +6,14 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan; all without a name
+#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs; all without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
 . "$(dirname "$0")/lib.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -274,11 +274,24 @@ if wanted plan; then
     figure '200,000 partitions: a drain is planned and checked' "$(largest goal_drain_checked)" ms '<' 1000
     figure '... the slowest goal' "$(largest 'goal_\w+_checked')" ms '<' 1000
     figure '... more memory, the largest goal' "$(largest 'goal_\w+_memory')" MB '<' 100
-    figure '... the slowest key in the form' "$(largest 'form.(cursor|type|commit|undo|recheck)')" ms '<' 20
+    figure '... the slowest key in the form' "$(largest 'form.(cursor|type|commit|undo|recheck|within)')" ms '<' 20
     figure 'a plan file of 20,000 partitions is opened' "$(largest plan_open_20k)" ms '<' 200
     figure 'bytes moved above the least possible, small clusters' "$(largest goal_small_above_least)" % '<=' 0
     figure 'bytes moved above the lower bound, large clusters' "$(largest goal_large_above_bound)" % '<=' 5
     figure 'plans that break a rule of the goals' "$(largest goal_violations)" plans '<=' 0
+fi
+
+if wanted runs; then
+    [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down >/dev/null 2>&1
+    PYTHONPATH=$e2e_top/tests/plans python3 -B "$e2e_top/tests/bench/runs.py" >"$scratch/runs"
+    sed -n 's/^# \(.*\)/  (\1)/p' "$scratch/runs"
+    measured() { awk -v name="$1" '$1 == name { print $2 }' "$scratch/runs"; }
+    figure '1,000 moves followed' "$(measured follow_cpu)" '%core' '<' 2
+    figure '... time between two DescribeLogDirs to a broker' "$(measured follow_gap)" s '>=' 5
+    figure 'a key during a run of 20,000 partitions, 99th percentile' "$(measured large_key)" ms '<' 50
+    figure 'a drain uses the throttle of the busiest broker' "$(measured drain_use)" % '>=' 80
+    figure "2,000 small partitions: kafops / Kafka's tool" "$(measured small_ratio)" x '<=' 1.2
+    figure 'copy rate under writes: after / before 40 partitions ended' "$(measured writes_ratio)" x '>=' 0.9
 fi
 
 if wanted view; then

@@ -143,6 +143,8 @@ int main(void)
 	measure("commit", commit);
 	measure("undo", undo);
 	measure("recheck", recheck);
+	form.fa.settings.within = 3600000; /* then each check includes a forecast */
+	measure("within", type);
 	view_free(&view);
 	arena_free(&ar);
 	draftfile_close(&draft);

@@ -21,6 +21,8 @@
  *                                           PTYBENCH_TELL names when they begin and when they end
  *   ptybench rss PROGRAM ARGS...            resident KiB when loaded
  *   ptybench key N PROGRAM ARGS...          N times: ms from a key to the bytes that answer it; "median p99 max"
+ *   ptybench typing KEYS N PROGRAM ARGS...  types KEYS when loaded; then N times: ms from a key in the command line to its echo.
+ *                                           Prints "median p99 max"
  *   ptybench tour KEYS PROGRAM ARGS...      "live load_cpu keys_cpu peak_kib": ms to live, processor ms until then, processor
  *                                           ms for KEYS typed after that, peak resident KiB
  *   ptybench batch FILE PROGRAM ARGS...     "ms cpu peak_kib" of a command without a terminal; its output goes to FILE
@@ -527,6 +529,48 @@ static int mode_key(int n, char **argv)
 	return 0;
 }
 
+static bool has_echo(const struct console *co)
+{
+	char line[COLS + 1];
+
+	line_text(co, ROWS - 2, line);
+	return strncmp(line, ":#", 2) == 0;
+}
+
+static bool lacks_echo(const struct console *co)
+{
+	return !has_echo(co);
+}
+
+/* Unlike mode_key, this also works on a screen that changes by itself. */
+static int mode_typing(const char *keys, int n, char **argv)
+{
+	double *took = calloc((size_t)n, sizeof(*took));
+	struct console co;
+
+	console_start(&co, argv);
+	wait_for(&co, is_live, "never live");
+	for (; *keys != '\0'; keys++) {
+		settle(&co, 500);
+		key_ms(&co, *keys);
+	}
+	key_ms(&co, ':');
+	for (int i = 0; i < n; i++) {
+		double begun = now_ms() + 50 + rand() % 100;
+
+		while (now_ms() < begun)
+			console_read(&co, 2);
+		begun = now_ms();
+		key_ms(&co, i % 2 ? '\177' : '#');
+		wait_for(&co, i % 2 ? lacks_echo : has_echo, "a key had no echo");
+		took[i] = now_ms() - begun;
+	}
+	print_spread(took, (size_t)n);
+	console_end(&co);
+	free(took);
+	return 0;
+}
+
 static int mode_tour(const char *keys, char **argv)
 {
 	struct console co;
@@ -590,6 +634,8 @@ int main(int argc, char **argv)
 		return mode_rss(argv + 2);
 	if (argc >= 4 && strcmp(argv[1], "key") == 0)
 		return mode_key((int)strtol(argv[2], NULL, 10), argv + 3);
+	if (argc >= 5 && strcmp(argv[1], "typing") == 0)
+		return mode_typing(argv[2], (int)strtol(argv[3], NULL, 10), argv + 4);
 	if (argc >= 4 && strcmp(argv[1], "tour") == 0)
 		return mode_tour(argv[2], argv + 3);
 	if (argc >= 4 && strcmp(argv[1], "batch") == 0)
