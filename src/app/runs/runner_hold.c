@@ -131,10 +131,19 @@ bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
 	return true;
 }
 
+/* If the file was removed or overwritten, only we still know the throttles to restore. */
+static void check_file(struct run_slot *slot)
+{
+	if (slot->io == NULL && slot->saved_gen == slot->run->gen &&
+		!teamfile_is_same(slot->stamp, teamfile_stamp(slot->path)))
+		slot->run->gen++;
+}
+
 void hold_release(struct runner *rn, struct run_slot *slot)
 {
 	if (slot->lease == NULL)
 		return;
+	check_file(slot);
 	slot->has_ended = slot_save_now(rn, slot) && !slot_is_open(slot);
 	unlock(slot, slot->has_ended);
 	rn->has_news = true;
@@ -145,8 +154,10 @@ bool hold_renew(struct runner *rn, struct run_slot *slot)
 	struct err why = { 0 };
 
 	slot->renewed = runner_after(rn, 0);
-	if (lease_renew(slot->lease, &why))
+	if (lease_renew(slot->lease, &why)) {
+		check_file(slot);
 		return true;
+	}
 	if (why.code == ERR_IO) {
 		err_wrap(&why, "nothing is sent until the lock can be renewed");
 		slot->error = why;
@@ -154,7 +165,7 @@ bool hold_renew(struct runner *rn, struct run_slot *slot)
 		return false;
 	}
 	unlock(slot, false);
-	/* The folder was removed, and only we still know the throttles to restore. */
+	/* The whole folder was removed. */
 	if (why.code == ERR_NOT_FOUND && access(slot->path, F_OK) != 0 && lock(rn, slot, NULL)) {
 		slot->run->gen++;
 		return true;

@@ -295,6 +295,19 @@ static void a_file_in_another_runs_folder_brings_the_runs_there(void **state)
 	assert_int_equal(runner_list(bob.rn)->n, 2);
 }
 
+static void a_removed_or_damaged_file_is_written_again(void **state)
+{
+	start(&ann, "one", 0);
+	order(&ann, (struct run_order){ .verb = ORDER_PAUSE });
+	pass(&ann, 5000);
+	assert_int_equal(unlink(FOLDER "one.json"), 0);
+	pass(&ann, 2000);
+	assert_int_equal(access(FOLDER "one.json", F_OK), 0);
+	scratch_write(FOLDER "one.json", "damaged");
+	runner_free(&ann.rn);
+	assert_true(runner_resume(bob.rn, "one", &err));
+}
+
 static void a_removed_folder_is_written_again(void **state)
 {
 	start(&ann, "one", 0);
@@ -541,6 +554,7 @@ int main(void)
 		TEST(old_runs_are_read_only_when_they_are_named),
 		TEST(a_file_from_anywhere_is_locked_and_driven_in_place),
 		TEST(a_file_in_another_runs_folder_brings_the_runs_there),
+		TEST(a_removed_or_damaged_file_is_written_again),
 		TEST(a_removed_folder_is_written_again),
 		TEST(a_run_without_a_file_does_not_start),
 		TEST(nothing_is_sent_until_the_file_can_be_saved),
