@@ -51,6 +51,12 @@ bool folder_make(const struct runner *rn, struct err *err)
 		teamfile_make_folder(rn->folder, err);
 }
 
+bool folder_fail(const struct err *why, struct err *err)
+{
+	return err_set(
+		err, ERR_IO, "%s. Nothing was sent. Fix the runs folder, and try again", why->text);
+}
+
 /* ---- slots ---- */
 
 static size_t place_of(const struct runner *rn, const char *id)

@@ -112,7 +112,7 @@ bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
 		return false;
 	if (!lock(rn, slot, &why))
 		return why.code != ERR_REFUSED
-			? err_set(err, ERR_IO, "%s. Nothing was sent", why.text)
+			? folder_fail(&why, err)
 			: err_set(err, ERR_REFUSED,
 				  "%s drives run %s. Steer the run with reassign --control, or end "
 				  "that process first",
@@ -147,6 +147,13 @@ void hold_release(struct runner *rn, struct run_slot *slot)
 	slot->has_ended = slot_save_now(rn, slot) && !slot_is_open(slot);
 	unlock(slot, slot->has_ended);
 	rn->has_news = true;
+}
+
+void hold_drop(struct runner *rn, struct run_slot *slot)
+{
+	unlock(slot, false);
+	slot_load(rn, slot);
+	folder_refresh(rn, slot, true);
 }
 
 bool hold_renew(struct runner *rn, struct run_slot *slot)

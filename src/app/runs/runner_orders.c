@@ -149,6 +149,7 @@ static bool send_orders(struct runner *rn, struct run_slot *slot, const struct r
 {
 	int64_t now = session_now(rn->op->ss).ms;
 	char name[64], path[PATH_MAX];
+	struct err why = { 0 };
 	struct strbuf text;
 	bool is_ok;
 
@@ -157,11 +158,12 @@ static bool send_orders(struct runner *rn, struct run_slot *slot, const struct r
 		name, sizeof(name), "%015lld-%ld.order", (long long)rn->last_order, (long)getpid());
 	strbuf_init(&text);
 	write_orders(orders, n, &text);
-	is_ok = teamfile_save(slot_path(slot, name, path), &text, err);
+	is_ok = teamfile_save(slot_path(slot, name, path), &text, &why);
 	strbuf_fini(&text);
-	if (is_ok)
-		*array_push(slot->sent, slot->n_sent, slot->cap_sent) = mem_strdup(path);
-	return is_ok;
+	if (!is_ok)
+		return folder_fail(&why, err);
+	*array_push(slot->sent, slot->n_sent, slot->cap_sent) = mem_strdup(path);
+	return true;
 }
 
 bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_order *orders, size_t n,
@@ -188,8 +190,12 @@ bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_orde
 	}
 	if (takes_over && orders[0].verb != ORDER_CONTINUE)
 		hold_back(rn, slot);
-	slot_save_now(rn, slot); /* the entry shows a failure, and the next turn retries */
-	return n_taken == n;
+	/* A process that already drives the run shows the failure, and retries with each turn. */
+	if (slot_save_now(rn, slot) || !takes_over)
+		return n_taken == n;
+	err_set(err, ERR_IO, "%s. Fix the runs folder, and try again", slot->error.text);
+	hold_drop(rn, slot);
+	return false;
 }
 
 static void take_answers(struct runner *rn, struct run_slot *slot)

@@ -103,6 +103,8 @@ bool slot_save_now(struct runner *rn, struct run_slot *slot);
 void folder_open(struct runner *rn, const char *cluster_id);
 void folder_close(struct runner *rn);
 bool folder_make(const struct runner *rn, struct err *err);
+/* Reports that a request has failed because kafops can't write to the folder. Returns false. */
+bool folder_fail(const struct err *why, struct err *err);
 /* Reads what has changed. False: a file is still being read. */
 bool folder_scan(struct runner *rn, bool waits);
 struct run_slot *folder_find(const struct runner *rn, const char *id);
@@ -123,6 +125,8 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err);
 bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err);
 /* Not during the slot's turn. */
 void hold_release(struct runner *rn, struct run_slot *slot);
+/* Like hold_release, but forgets what isn't saved. */
+void hold_drop(struct runner *rn, struct run_slot *slot);
 /* False: slot->error says why, and a lost run is released. Not during the slot's turn. */
 bool hold_renew(struct runner *rn, struct run_slot *slot);
 

@@ -525,6 +525,24 @@ static void an_order_is_pending_while_a_resumed_run_waits_for_facts(void **state
 	assert_int_equal(bob.n_requests, 1);
 }
 
+static void an_order_for_an_undriven_run_fails_if_it_cannot_be_saved(void **state)
+{
+	struct rlimit before;
+
+	start(&ann, "one", 0);
+	runner_free(&ann.rn);
+	signal(SIGXFSZ, SIG_IGN);
+	getrlimit(RLIMIT_FSIZE, &before);
+	setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 200, before.rlim_max });
+	bool is_ok = runner_cancel(bob.rn, NULL, &err);
+
+	setrlimit(RLIMIT_FSIZE, &before);
+	assert_false(is_ok);
+	assert_has(err.text, "Fix the runs folder");
+	assert_false(runner_is_busy(bob.rn));
+	assert_int_equal(first(&bob)->run->by_state[PART_WAITING], 2);
+}
+
 static void a_cancel_is_saved_first_and_other_moves_get_a_run(void **state)
 {
 	start(&ann, "one", 0);
@@ -571,6 +589,7 @@ int main(void)
 		TEST(the_sender_takes_over_if_the_holder_exits),
 		TEST(a_throttle_for_an_undriven_run_starts_no_partition_but_a_resume_does),
 		TEST(an_order_is_pending_while_a_resumed_run_waits_for_facts),
+		TEST(an_order_for_an_undriven_run_fails_if_it_cannot_be_saved),
 		TEST(a_cancel_is_saved_first_and_other_moves_get_a_run),
 	};
 
