@@ -251,6 +251,26 @@ static int64_t find_version(const char *text, size_t len)
 	return version;
 }
 
+/* A plan has "partitions" too, but no "id". */
+static bool is_plan(const char *text, size_t len)
+{
+	bool has_partitions = false, has_id = false;
+	struct json_walk wk;
+
+	json_walk_init(&wk, text, len);
+	struct walk_value top = json_walk_value(&wk);
+
+	while (!has_id && top.kind == WALK_OBJECT && json_walk_next(&wk, &top)) {
+		has_id = str_same(wk.text.s, "id") || str_same(wk.text.s, "cluster_id");
+		has_partitions |= str_same(wk.text.s, "partitions");
+		struct walk_value value = json_walk_value(&wk);
+
+		json_walk_skip(&wk, &value);
+	}
+	json_walk_fini(&wk);
+	return has_partitions && !has_id;
+}
+
 static bool refuse(struct err *err, const char *what)
 {
 	return err_set(err, ERR_FORMAT, "The run file is damaged. %s", what);
@@ -325,7 +345,12 @@ struct run *run_read(const char *text, size_t len, struct err *err)
 	rd.wk.on_fault = on_fault;
 	rd.wk.ctx = &rd;
 	if (!read_run(&rd, run, find_version(text, len))) {
-		err_set(err, rd.err.code, "%s", rd.err.text);
+		if (rd.err.code == ERR_FORMAT && is_plan(text, len))
+			err_set(err, ERR_FORMAT,
+				"This is a plan, not a run file. To find the run's id, use kafops "
+				"reassign --runs.");
+		else
+			err_set(err, rd.err.code, "%s", rd.err.text);
 		run_free(&run);
 	}
 	json_walk_fini(&rd.wk);

@@ -72,6 +72,19 @@ static void a_file_that_is_cut_anywhere_is_refused(void **state)
 		assert_null(run_read(sample, n, NULL));
 }
 
+static void a_plan_is_not_called_a_damaged_run(void **state)
+{
+	static const char *const plans[] = { "{\"partitions\":[]}",
+		"{\"version\":1,\"goal\":\"drain 1\",\"partitions\":[{\"topic\":\"t\"}]}" };
+
+	for (size_t i = 0; i < sizeof(plans) / sizeof(*plans); i++) {
+		struct err err = { 0 };
+
+		assert_null(run_read(plans[i], strlen(plans[i]), &err));
+		assert_non_null(strstr(err.text, "This is a plan"));
+	}
+}
+
 static void damage_is_named(void **state)
 {
 	static const char *const cases[][3] = {
@@ -266,6 +279,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(the_sample_is_written_as_it_was_read),
 		TEST(a_file_that_is_cut_anywhere_is_refused),
+		TEST(a_plan_is_not_called_a_damaged_run),
 		TEST(damage_is_named),
 		TEST(only_targets_of_one_leader_share_its_rate),
 		TEST(many_leaders_allow_the_whole_rate_unless_it_is_final),
