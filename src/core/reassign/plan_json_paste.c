@@ -181,6 +181,12 @@ static struct plan_finding *report_text(
 	if (p < end && is_comment(p, end))
 		return plan_report(plan, NULL, SEVERITY_ERROR, "not-json",
 			"JSON has no comments. Remove this comment.");
+	if (p < end && *p == '\x1b')
+		return plan_report(plan, NULL, SEVERITY_ERROR, "not-json",
+			"The text has color codes of a terminal. Save it without colors.");
+	if (!example && p < end && (unsigned char)*p < ' ')
+		return plan_report(plan, NULL, SEVERITY_ERROR, "not-json",
+			"Found an invisible control character (U+%04X). Remove it.", (unsigned)*p);
 	if (!example)
 		return plan_report(plan, NULL, SEVERITY_ERROR, "not-json",
 			"This text is outside the JSON object. Remove it, or check the brackets.");

@@ -102,6 +102,8 @@ static void slips_in_the_syntax_are_named(void **state)
 	finds(WITH("`replicas`:[1],`log_dirs`:[`/d\\u0000`]"), "2:28 not-json", "NUL");
 	finds("# drain\n" PLAN, "1:1 not-json", "comment");
 	finds(PLAN "\n]}", "2:1 not-json", "outside");
+	finds(PLAN "\r\n\x1a", "2:1 not-json", "U+001A");
+	finds("\x1b[1m" PLAN "\x1b[0m", "1:1 not-json", "color codes");
 	finds(PLAN "\n" PLAN, "2:1 several-documents", "second");
 }
 
