@@ -70,7 +70,7 @@ static void list_from_controller(struct reassign *re)
 	const struct cluster *cl = re->job->cl;
 	int32_t replicas[REPLICAS_MAX];
 
-	if (!fact_is_known(&cl->reassigning_fact)) {
+	if (cl->reassigning_fact.know != KNOW_PRESENT) {
 		re->job->is_undecided = true;
 		batch_warn(re->job,
 			"The controller didn't list its reassignments. To read them from "

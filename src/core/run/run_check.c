@@ -190,6 +190,18 @@ static bool is_in_znode(const struct plan_entry *entry, const struct cluster *cl
 	return false;
 }
 
+/* A moving partition has the old and the new replicas, which is all that metadata shows. */
+static bool may_be_moving(const struct plan_entry *entry, const struct cluster *cl,
+	const struct topic *tp, const struct partition *pt)
+{
+	if (kafka_marks_moves(cl, tp) || fact_is_known(&cl->reassign_fact))
+		return false;
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		if (!ids_has(pt->ids, pt->n_replicas, entry->replicas[i]))
+			return false;
+	return pt->n_replicas > entry->n_replicas;
+}
+
 struct comparison run_compare(
 	const struct plan_entry *entry, const struct cluster *cl, struct arena *ar)
 {
@@ -206,6 +218,9 @@ struct comparison run_compare(
 	if (part_is_moving(pt) ? part_heads_for(pt, entry)
 			       : !kafka_marks_moves(cl, tp) && is_in_znode(entry, cl))
 		return (struct comparison){ PART_COPYING, "The reassignment is in progress." };
+	if (may_be_moving(entry, cl, tp, pt))
+		return (struct comparison){ PART_UNKNOWN,
+			"The partition may still be moving. Only ZooKeeper shows that." };
 	if (!part_is_at(pt, entry))
 		return (struct comparison){ PART_FAILED,
 			arena_printf(ar, "%s %s, but the plan has %s.",

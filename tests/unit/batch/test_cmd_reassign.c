@@ -114,6 +114,21 @@ static void a_stopped_or_cancelled_run_is_no_success(void **state)
 	assert_int_equal(reassign_status(&run, DRIVER_ENDED), 5);
 }
 
+static void a_controller_without_the_api_does_not_prove_that_nothing_moves(void **state)
+{
+	struct cluster cl = { .reassigning_fact.know = KNOW_ABSENT };
+	struct options opt = { 0 };
+	struct batch_job job;
+	struct reassign re = { .job = &job, .plan = plan_new(), .moves = moves_new() };
+
+	assert_true(batch_job_init(&job, &opt, &cl, NULL));
+	reassign_list(&re);
+	assert_true(job.is_undecided);
+	batch_job_fini(&job);
+	moves_free(&re.moves);
+	plan_free(&re.plan);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -124,6 +139,7 @@ int main(void)
 		cmocka_unit_test(the_command_to_resume_repeats_the_connection),
 		cmocka_unit_test(habits_from_kafkas_tool_lead_to_the_right_command),
 		cmocka_unit_test(a_stopped_or_cancelled_run_is_no_success),
+		cmocka_unit_test(a_controller_without_the_api_does_not_prove_that_nothing_moves),
 	};
 
 	return cmocka_run_group_tests_name("batch/cmd_reassign", tests, NULL, NULL);

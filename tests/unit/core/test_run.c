@@ -272,6 +272,18 @@ static void the_comparison_sees_order_dirs_and_moves(void **state)
 	assert_int_equal(run_compare(entry(9, 1, 2, NULL), facts.cl, ar).state, PART_FAILED);
 }
 
+static void without_a_list_of_moves_extra_replicas_are_no_verdict(void **state)
+{
+	struct fixture *fx = fixture_new();
+
+	fixture_said(fx, "lives 1 2 3\nsays t 0 leader=1 replicas=3,2,1 isr=1,2\nmetadata 1 all\n");
+	const struct cluster *cl = fixture_cluster(fx);
+
+	assert_int_equal(run_compare(entry(0, 3, 2, NULL), cl, ar).state, PART_UNKNOWN);
+	assert_int_equal(run_compare(entry(0, 4, 2, NULL), cl, ar).state, PART_FAILED);
+	fixture_free(&fx);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -289,6 +301,7 @@ int main(void)
 		TEST(the_check_before_a_start_names_each_obstacle),
 		TEST(a_cancel_is_refused_only_without_a_live_original),
 		TEST(the_comparison_sees_order_dirs_and_moves),
+		TEST(without_a_list_of_moves_extra_replicas_are_no_verdict),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
