@@ -1166,6 +1166,7 @@ E2E_TESTS = \
 	tests/e2e/739-plans-3.9.1.sh \
 	tests/e2e/760-moves.sh \
 	tests/e2e/770-runs-3.9.1.sh \
+	tests/e2e/775-runs-without-rights.sh \
 	tests/e2e/750-plan-form.sh \
 	tests/e2e/519-truth-3.9.1.sh \
 	tests/e2e/360-tls-as-kafkas-tools.sh \

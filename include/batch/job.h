@@ -133,6 +133,8 @@ void batch_warn_unreadable(struct batch_job *job, const struct topic *tp);
 
 /* Warns of throttles whose use is unknown, and of configs that may hide more. */
 void batch_warn_throttles(struct batch_job *job, const struct throttles *all);
+/* Warns about each run file that can't be read, because its run may be open. */
+void batch_warn_ignored_runs(struct batch_job *job);
 
 /* Adds an item with the command's fields. The caller sets the entity in `it`, and may set its form. */
 void batch_add(struct batch_job *job, struct item it);

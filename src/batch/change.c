@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "app/exit.h"
+#include "app/runs/runner.h"
 #include "base/mem.h"
 #include "core/deletion/deletion.h"
 #include "view/changes/finding_text.h"
@@ -253,4 +254,16 @@ int batch_change(struct batch_job *job, struct session *ss, const struct command
 	batch_change_init(&bc, job, ss, ops);
 	batch_change_run(&bc);
 	return batch_change_end(&bc, form);
+}
+
+void batch_warn_ignored_runs(struct batch_job *job)
+{
+	const struct run_list *list = runner_list(job->runner);
+
+	for (size_t i = 0; i < list->n; i++)
+		if (!list->v[i].run)
+			batch_warn(job,
+				"kafops ignores run %s, which may still have moves and throttles: "
+				"%s",
+				list->v[i].id, list->v[i].error);
 }

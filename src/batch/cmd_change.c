@@ -69,6 +69,7 @@ static int clear_leftover(struct batch_job *job, struct session *ss)
 			"Some configs can't be read, so more throttles may be leftover. See kafops "
 			"throttles.");
 	throttles_fini(&all);
+	batch_warn_ignored_runs(job);
 	return batch_change(job, ss, &command_clear_throttles, &form);
 }
 

@@ -34,6 +34,7 @@ struct driver_status {
 	enum driver_phase phase;
 	const char *blocker; /* why nothing more is sent, and what helps; NULL: no gate is closed */
 	bool is_settled;     /* nothing is due, and the throttles are as the run wants them */
+	bool lacks_throttle; /* a live broker refuses a throttle of the run, or is unreachable */
 	bool has_full_dir;   /* the run has paused; ORDER_CANCEL_FULL helps */
 	bool has_closed_gate; /* ORDER_CONTINUE accepts what the blocker names */
 	const char *pace;     /* why fewer partitions move than `parallel` allows; may be NULL */

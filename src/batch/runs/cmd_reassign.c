@@ -242,6 +242,10 @@ static int check_access(struct reassign *re)
 			"--zookeeper.");
 	if (!cl->loaded_once)
 		return reassign_refuse(re, "kafops can't read ZooKeeper.");
+	/* The run would retry forever. An order is different: it is saved, or passed on. */
+	if (cl->asked_fact.know == KNOW_UNREADABLE && re->mode != &modes[CONTROL] &&
+		re->mode != &modes[CANCEL])
+		return reassign_refuse(re, "kafops can't connect to any broker.");
 	return EXIT_DONE;
 }
 
@@ -255,6 +259,8 @@ static int act(struct batch_job *job, struct session *ss)
 	/* A start continues to the check, which reports all findings at once. */
 	if (job->is_refused && re->mode != &modes[START])
 		return EXIT_REFUSED;
+	if (re->mode == &modes[START] || re->mode == &modes[UNDO] || re->mode == &modes[CANCEL])
+		batch_warn_ignored_runs(job);
 	re->begun = job->mono;
 	re->moves = moves_new();
 	re->runner = job->runner;

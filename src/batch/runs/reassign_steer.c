@@ -147,6 +147,19 @@ static int end_orders(struct reassign *re, int status)
 	return status != EXIT_DONE ? status : worst;
 }
 
+/* Known only if this process has carried out the orders itself. */
+static int check_throttles(struct reassign *re, const char *id)
+{
+	const struct run_entry *entry = runner_find(re->runner, id, NULL);
+
+	if (!entry || !entry->status || !entry->status->lacks_throttle)
+		return EXIT_DONE;
+	batch_warn(re->job,
+		"kafops couldn't change all throttles, so some copies continue at their previous "
+		"rate. Fix the cause, and repeat this command.");
+	return EXIT_SOME_FAILED;
+}
+
 int reassign_control(struct reassign *re)
 {
 	const struct run_entry *entry = reassign_find(re, re->opt->run);
@@ -171,6 +184,8 @@ int reassign_control(struct reassign *re)
 		return reassign_follow(re, id);
 	status = end_orders(re, reassign_wait(re, is_carried_out, NULL));
 	if (status == EXIT_DONE)
+		status = check_throttles(re, id);
+	if (status == EXIT_DONE)
 		note_orders(re);
 	if (re->opt->output != OUTPUT_TABLE && (entry = reassign_find(re, id)))
 		reassign_add_run(re, entry->run);
@@ -192,9 +207,26 @@ static const struct run_part *part_of(const struct reassign *re, const struct re
 	return run ? run_find(run, row->target.topic, row->target.partition) : NULL;
 }
 
+/* True if this process drives a move that continues, because its cancel was refused. */
+static bool has_refused_cancel(const struct reassign *re)
+{
+	for (size_t i = 0; i < re->n_rows; i++) {
+		const struct reassign_row *row = &re->rows[i];
+		const struct run_entry *owner = run_list_owner(
+			runner_list(re->runner), row->target.topic, row->target.partition);
+		const struct run_part *part = part_of(re, row);
+
+		if (owner && owner->held == HELD_BY_US && part && !part->is_cancelling &&
+			(part->error || row->state == PART_REFUSED))
+			return true;
+	}
+	return false;
+}
+
+/* A move that continues may take hours, so the operator learns of the refusal at once. */
 static bool is_cancelled(struct reassign *re, const void *ctx)
 {
-	if (runner_is_busy(re->runner))
+	if (runner_is_busy(re->runner) && !has_refused_cancel(re))
 		return false;
 	for (size_t i = 0; i < re->n_rows; i++) {
 		const struct run_part *part = part_of(re, &re->rows[i]);
@@ -310,9 +342,10 @@ static int take_outcomes(struct reassign *re)
 			"%zu cancelled, %zu finished before the cancel, %zu not cancelled%s",
 			n_cancelled, n_done, re->n_rows - n_cancelled - n_done,
 			n_pending > 0 ? " yet" : ""));
-	if (n_cancelled + n_done + n_pending < re->n_rows)
-		return EXIT_SOME_FAILED;
-	return n_pending > 0 ? EXIT_IN_PROGRESS : EXIT_DONE;
+	if (n_cancelled + n_done + n_pending == re->n_rows)
+		return n_pending > 0 ? EXIT_IN_PROGRESS : EXIT_DONE;
+	batch_note(re->job, "To cancel the rest, fix the cause and repeat this command.");
+	return EXIT_SOME_FAILED;
 }
 
 int reassign_cancel(struct reassign *re)

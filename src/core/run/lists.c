@@ -177,6 +177,7 @@ static bool reconcile(
 		edit_list(dr, cm, &lv, was_set && before.n == 0);
 	if (!is_settled && lv.memo->attempt.error) {
 		dr->n_unrestorable++;
+		dr->status.lacks_throttle = true;
 		drive_block(dr,
 			drive_text(dr, "Can't change the throttle of topic %s: %s", tp->name,
 				lv.memo->attempt.error));

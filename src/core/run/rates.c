@@ -189,6 +189,7 @@ static bool reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 	} else if (!why && attempt_is_due(dr, &rv->memo->attempt)) {
 		command_add_rate(cm, dr->cl, rv->id, rv->setting, value);
 	}
+	dr->status.lacks_throttle |= why && rv->br && rv->br->up;
 	if (why && (is_closing || needed))
 		drive_block(dr,
 			drive_text(dr,
@@ -219,6 +220,7 @@ static const struct setting_memo *provide(struct driver *dr, struct command *cm,
 	struct rate_view rv = view_of(dr, id, setting);
 
 	if ((!rate || rate->is_restored) && !rv.is_known) {
+		dr->status.lacks_throttle = true;
 		drive_block(dr,
 			drive_text(dr,
 				"Can't set the throttle: the config of broker %d is unknown.", id));

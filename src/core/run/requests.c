@@ -188,6 +188,7 @@ struct command *requests_next(struct driver *dr)
 	struct command *throttles = command_new(&command_set_throttles), *cm;
 
 	dr->n_restoring = dr->n_unrestorable = 0;
+	dr->status.lacks_throttle = false;
 	rates_reconcile(dr, throttles);
 	lists_reconcile(dr, throttles);
 	if ((cm = for_partitions(dr, NEED_CANCEL, "the cancel of")) ||
