@@ -70,8 +70,14 @@ bool runfile_has_ended(const char *path)
 static void load(void *arg)
 {
 	struct run_io *io = arg;
+	struct err why = { 0 };
 
-	io->run = runfile_read(io->slot->path, io->cluster_id, &io->err);
+	io->run = runfile_read(io->slot->path, io->cluster_id, &why);
+	if (why.code == ERR_FORMAT)
+		err_set(&io->err, why.code,
+			"%s Check the moves and throttles, then remove the file.", why.text);
+	else
+		io->err = why;
 	if (io->run == NULL || str_same(io->run->id, io->slot->id))
 		return;
 	err_set(&io->err, ERR_FORMAT, "%s.json is a copy of run %s. Move it out of the runs folder",

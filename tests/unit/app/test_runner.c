@@ -243,6 +243,7 @@ static void unusable_files_are_listed_and_refused_with_the_reason(void **state)
 	assert_refused(&bob, "two", "belongs to cluster other");
 	assert_refused(&bob, "copy", "copy of run one");
 	assert_refused(&bob, "cut", "can't read cut.json");
+	assert_refused(&bob, "cut", "then remove the file");
 	assert_refused(&bob, "next", "newer kafops");
 	assert_refused(&bob, "pipe", "not a regular file");
 	assert_int_equal(runner_list(bob.rn)->n, 6);
