@@ -50,6 +50,9 @@ enum { WIRE_CODE_NAME_MAX = 40 };
 /* "NOT_CONTROLLER", else "error 123". */
 char *wire_code_name(char out[WIRE_CODE_NAME_MAX], int16_t value);
 
+/* False for no message, and for the dump of the request that comes with a denial. */
+bool wire_message_helps(const char *message);
+
 /* A broker's error as ours: "NOT_CONTROLLER (41): the broker is not the controller", its own `message` (may be NULL) behind
  * it; FORBIDDEN becomes ERR_REFUSED, VERSION ERR_UNSUPPORTED, any other ERR_NET. Always false; not for WIRE_NO_ERROR. */
 bool wire_code_err(int16_t value, const char *message, struct err *err);

@@ -51,17 +51,17 @@ static enum err_code err_code_of(enum wire_act act)
 }
 
 /* Not words for people: ClusterAuthorizationException of KafkaApis prints the request object. */
-static bool is_request(const char *message)
+bool wire_message_helps(const char *message)
 {
 	static const char head[] = "Request Request(";
 
-	return strncmp(message, head, sizeof(head) - 1) == 0;
+	return message && *message && strncmp(message, head, sizeof(head) - 1) != 0;
 }
 
 bool wire_code_err(int16_t value, const char *message, struct err *err)
 {
 	const struct wire_code *code = wire_code_find(value);
-	const char *sep, *tail = message && !is_request(message) ? message : "";
+	const char *sep, *tail = wire_message_helps(message) ? message : "";
 
 	assert(value != WIRE_NO_ERROR);
 	sep = *tail ? ": " : "";

@@ -134,7 +134,7 @@ struct outcome *kafka_outcome_answered(const struct wire_change *codec, const st
 		}
 		if (it->code == OUTCOME_UNKNOWN)
 			strbuf_printf(&text, "; %s", codec->find_out);
-		if (result != NULL && result->error != 0 && result->message && *result->message) {
+		if (result != NULL && result->error != 0 && wire_message_helps(result->message)) {
 			strbuf_put(&text, " (the broker says: ");
 			utf8_printable(&text, result->message,
 				strnlen(result->message, MESSAGE_MAX_BYTES), false);

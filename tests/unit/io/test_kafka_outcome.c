@@ -76,6 +76,7 @@ static void the_brokers_own_words_are_made_printable(void **unused)
 
 	assert_says(29, 5, "No \x1b[31m.", 0, OUTCOME_REFUSED, "no permission: the ACL for DELETE on this topic is missing (the broker says: No ^[[31m.)");
 	assert_says(29, 5, "", 0, OUTCOME_REFUSED, "no permission: the ACL for DELETE on this topic is missing");
+	assert_says(29, 5, "Request Request(processor=3", 0, OUTCOME_REFUSED, "no permission: the ACL for DELETE on this topic is missing");
 	assert_says(0, 5, "Fine.", 0, OUTCOME_DONE, "queued for deletion");
 	memset(long_words, 'w', sizeof(long_words) - 1);
 	long_words[sizeof(long_words) - 1] = '\0';
