@@ -227,6 +227,8 @@ const char *move_totals_text(const struct move_totals *sum, wall_ms now, struct 
 	dur_ms least = sum->progress.eta.earliest.ms - now.ms;
 	char age[UNITS_TEXT_MAX];
 
+	if (sum->by_phase[MOVE_STUCK] > 0) /* the time of the other moves would promise an end */
+		return bytes;
 	if (!sum->has_all_times)
 		left = least >= 1000 ? arena_printf(ar, "over %s", units_age(age, least)) : NULL;
 	return left ? arena_printf(ar, "%s, %s left", bytes, left) : bytes;

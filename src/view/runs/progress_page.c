@@ -7,7 +7,7 @@
 
 enum { ERRORS_SHOWN = 3 };
 
-static const char *next_text(const struct run_entry *entry)
+static const char *next_text(const struct run_entry *entry, const char *after_stuck)
 {
 	const struct run *run = entry->run;
 
@@ -29,6 +29,8 @@ static const char *next_text(const struct run_entry *entry)
 		       "anyway.";
 	if (entry->status && entry->status->blocker)
 		return "The run continues by itself when this is resolved.";
+	if (after_stuck)
+		return after_stuck;
 	if (entry->status && entry->status->pace)
 		return entry->status->pace;
 	if (run->by_state[PART_WAITING] > 0)
@@ -37,16 +39,28 @@ static const char *next_text(const struct run_entry *entry)
 	       "throttles.";
 }
 
-static void put_stuck(struct view *view, const struct run_progress *pr)
+/* Returns what happens next. A move's own advice doesn't fit here, where C cancels the whole run.
+ */
+static const char *put_stuck(struct view *view, const struct run_progress *pr)
 {
 	struct page *pg = &view->page;
-	struct move_advice advice = move_advice(view->cl, pr->stuck, pg->text);
+	const struct move *mv = pr->stuck;
+	struct move_advice advice = move_advice(view->cl, mv, pg->text);
 	size_t n = pr->sum.by_phase[MOVE_STUCK];
 
-	page_printf(pg, "STUCK", CELL_WRONG,
-		"%s%s %d: %s Press Enter, and open the move to see what helps.",
-		n > 1 ? arena_printf(pg->text, "%zu moves, for example ", n) : "", pr->stuck->topic,
-		pr->stuck->partition, advice.why);
+	view_append(view, "; %s %s stuck", view_counted(view, n, "move"), n > 1 ? "are" : "is");
+	view->head[view->n_head - 1].style = CELL_WRONG;
+	page_printf(pg, "STUCK", CELL_WRONG, "%s %d%s: %s", mv->topic, mv->partition,
+		n > 1 ? ", for example" : "", advice.why);
+	if (mv->blocker == MOVE_BROKER_DOWN)
+		page_printf(pg, "DO", CELL_NORMAL,
+			"Start broker %d. If it is lost, press Enter, cancel each stuck move with "
+			"C, and plan again.",
+			mv->waits_for);
+	else
+		page_text(
+			pg, "DO", "Press Enter, and open the move to see what helps.", CELL_NORMAL);
+	return advice.next;
 }
 
 static void put_errors(struct page *pg, const struct run *run)
@@ -72,17 +86,19 @@ static void put_open(struct view *view, const struct run_entry *entry)
 	const struct run *run = entry->run;
 	struct page *pg = &view->page;
 	bool is_paused = run->mode == RUN_PAUSED;
+	const char *after_stuck = NULL;
 
-	if (pr.sum.progress.total > 0 || !pr.sum.has_all_sizes)
-		view_line(view, CELL_NORMAL, "%s", move_totals_text(&pr.sum, view->now, pg->text));
 	if (entry->status && (!is_paused || entry->status->has_full_dir))
 		page_text(pg, "WHY", entry->status->blocker, CELL_DEGRADED);
 	if (run->is_cancelled_elsewhere && run->mode == RUN_STOPPING)
 		page_text(
 			pg, "WHY", "Another tool has cancelled a move of this run.", CELL_DEGRADED);
 	if (pr.stuck && !is_paused)
-		put_stuck(view, &pr);
-	page_text(pg, "NEXT", next_text(entry), is_paused ? CELL_DEGRADED : CELL_NORMAL);
+		after_stuck = put_stuck(view, &pr);
+	if (pr.sum.progress.total > 0 || !pr.sum.has_all_sizes)
+		view_line(view, CELL_NORMAL, "%s", move_totals_text(&pr.sum, view->now, pg->text));
+	page_text(
+		pg, "NEXT", next_text(entry, after_stuck), is_paused ? CELL_DEGRADED : CELL_NORMAL);
 	put_errors(pg, run);
 	if (entry->held == HELD_BY_OTHER)
 		page_printf(pg, "DRIVER", CELL_NORMAL, "%s. %s",

@@ -511,6 +511,25 @@ static void a_growing_partition_counts_its_planned_bytes(void **state)
 		run_progress_of(&entry, all, fixture_now(fx)).sum.progress.done, 1000 * MB);
 }
 
+static void a_stuck_run_says_so_first_and_names_the_remedy(void **state)
+{
+	start_run();
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", "3", NULL });
+	assert_shows(&progress_page, "0 of 2 done, 1 moving; 1 move is stuck");
+	assert_shows(&progress_page, "Target broker 4 is down. DO Start broker 4.");
+	assert_shows(&progress_page, "NEXT When broker 4 starts");
+}
+
+static void totals_with_a_stuck_move_have_no_time_left(void **state)
+{
+	struct move_totals sum = { .progress = { .total = MB, .rate = -1 }, .has_all_sizes = true };
+
+	sum.progress.eta.earliest.ms = 5000;
+	assert_non_null(strstr(move_totals_text(&sum, (wall_ms){ 1000 }, ar), "over 4s left"));
+	sum.by_phase[MOVE_STUCK] = 1;
+	assert_null(strstr(move_totals_text(&sum, (wall_ms){ 1000 }, ar), "left"));
+}
+
 static void a_run_says_what_it_needs(void **state)
 {
 	start_run();
@@ -596,6 +615,8 @@ int main(void)
 		TEST(a_move_that_the_run_has_not_sent_has_no_owner),
 		TEST(the_time_of_a_run_includes_waiting_partitions),
 		TEST(a_growing_partition_counts_its_planned_bytes),
+		TEST(a_stuck_run_says_so_first_and_names_the_remedy),
+		TEST(totals_with_a_stuck_move_have_no_time_left),
 		TEST(a_run_says_what_it_needs),
 		TEST(step_5_shows_what_differs_from_the_plan),
 		TEST(a_damaged_run_file_is_listed_with_its_error),
