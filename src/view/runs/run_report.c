@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/tool_command.h"
+#include "view/moves/run_text.h"
 
 enum { COLUMNS = 78, LABEL_COLUMNS = 11, LISTED_MAX = 50, REQUESTS_MAX = 4 };
 
@@ -77,13 +78,6 @@ static const char *clock_text(struct run_reporter *rp, wall_ms at)
 	return arena_printf(rp->ar, "%.8s", units_rfc3339(text, at) + strlen("2026-01-02T"));
 }
 
-static const char *rate_text(struct run_reporter *rp, int64_t rate)
-{
-	char text[UNITS_TEXT_MAX];
-
-	return rate > 0 ? arena_printf(rp->ar, "%s/s", units_bytes(text, rate)) : "none";
-}
-
 static const char *or_unknown(const char *text)
 {
 	return text ? text : "unknown";
@@ -128,6 +122,16 @@ static void put_bytes(struct run_reporter *rp)
 		put(rp, "Moved", "%s", is_whole ? "no data" : "unknown");
 }
 
+/* The run keeps only its latest rates. The earlier ones are in the transcript. */
+static bool has_changed_throttle(const struct run *run)
+{
+	for (size_t i = 0; i < run->n_notes; i++)
+		if (str_starts(run->notes[i].text, "The throttle") &&
+			strstr(run->notes[i].text, " is now "))
+			return true;
+	return false;
+}
+
 static void put_head(struct run_reporter *rp)
 {
 	const struct run *run = rp->run;
@@ -148,10 +152,12 @@ static void put_head(struct run_reporter *rp)
 	put(rp, "Result", "%s: %s.%s%s", str_counted(rp->ar, run->n_parts, "partition"),
 		run_report_counts(run, rp->ar), run->goal_result ? " " : "",
 		run->goal_result ? run->goal_result : "");
+	if (run->by_state[PART_DONE] > 0 && !run->only_cancels)
+		put(rp, "Verified", "%s reached the planned replicas and log dirs.",
+			str_counted(rp->ar, run->by_state[PART_DONE], "partition"));
 	put_bytes(rp);
-	put(rp, "Throttle", "%s between brokers, %s between log dirs",
-		rate_text(rp, run->settings.plan.throttle),
-		rate_text(rp, run->settings.plan.dir_throttle));
+	put(rp, "Throttle", "%s%s", run_throttle_text(run, rp->ar),
+		has_changed_throttle(run) ? ", after the last change in the timeline" : "");
 }
 
 /* "orders 3: 1,2 -> 1,4; broker 1: /d1 -> /d2" */
@@ -185,7 +191,7 @@ static void put_partitions(
 
 		if (part->state < first || part->state > last || !has_room(rp))
 			continue;
-		put(rp, "", "%s", change_text(rp, part));
+		put_line(rp, arena_printf(rp->ar, "  %s", change_text(rp, part)));
 		if (part->error)
 			put(rp, " ", "%s", part->error);
 	}
@@ -258,6 +264,14 @@ bool run_report_is_routine(const struct run_note *note)
 	return note->severity == SEVERITY_INFO && str_starts(note->text, "Requested ");
 }
 
+/* The table of rates has the same facts. These two lines per broker would hide the events. */
+static bool repeats_a_rate(const struct run_note *note)
+{
+	return note->severity == SEVERITY_INFO &&
+		(str_starts(note->text, "Throttling broker ") ||
+			str_ends(note->text, ", as before the run."));
+}
+
 static void put_timeline(struct run_reporter *rp)
 {
 	const char *date = date_text(rp, rp->run->started_at);
@@ -267,6 +281,8 @@ static void put_timeline(struct run_reporter *rp)
 	for (size_t i = 0; i < rp->run->n_notes; i++) {
 		const struct run_note *note = &rp->run->notes[i];
 
+		if (repeats_a_rate(note))
+			continue;
 		if (run_report_is_routine(note) && n_requests++ >= REQUESTS_MAX)
 			continue;
 		if (!str_same(date, date_text(rp, note->at))) {

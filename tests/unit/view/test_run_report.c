@@ -74,6 +74,7 @@ static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
 	assert_true(reports("Started    1970-01-02 00:00:00 UTC by ana on ops1\n"
 			    "Ended      1970-01-02 00:01:30 UTC, after 1m30s\n"
 			    "Result     60 partitions: 60 done. Broker 1 is empty.\n"
+			    "Verified   60 partitions reached the planned replicas and log dirs.\n"
 			    "Moved      60 KiB"));
 	assert_true(reports("  orders 49: 1,2 -> 3,2\n  and 10 more\n"));
 	assert_true(reports("plan.json --execute --throttle 1048576\n"));
@@ -137,6 +138,34 @@ static void requests_do_not_flood_the_timeline(void **state)
 	assert_true(reports("step 4.\n  00:00:00 Paused.\n  Only the first requests"));
 }
 
+static void the_head_says_what_was_verified(void **state)
+{
+	assert_false(reports("Verified"));
+	end_parts(0, PART_DONE);
+	assert_true(
+		reports("Verified   60 partitions reached the planned replicas and log dirs.\n"));
+}
+
+static void the_head_has_only_the_throttle_that_applies(void **state)
+{
+	run->settings.plan.dir_throttle = 5;
+	assert_true(reports("Throttle   1.0 MiB/s per broker\n"));
+}
+
+static void a_changed_throttle_is_not_reported_for_the_whole_run(void **state)
+{
+	run_note(run, run->started_at, SEVERITY_INFO, "The throttle is now 1.0 MiB/s.");
+	assert_true(reports("Throttle   1.0 MiB/s per broker, after the last change"));
+}
+
+static void the_timeline_does_not_repeat_the_table_of_rates(void **state)
+{
+	run_note(run, run->started_at, SEVERITY_INFO, "Throttling broker 3. Its rate was 7.");
+	run_note(run, run->started_at, SEVERITY_INFO, "Broker 3: rate is 7, as before the run.");
+	run_note(run, run->started_at, SEVERITY_INFO, "Broker 2: rate is 9.");
+	assert_true(reports("(UTC)\n  00:00:00 Broker 2: rate is 9.\n"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -152,6 +181,13 @@ int main(void)
 			an_open_run_names_the_throttles_that_remain, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			an_unknown_size_is_not_counted_as_zero, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(the_head_says_what_was_verified, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_head_has_only_the_throttle_that_applies, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_changed_throttle_is_not_reported_for_the_whole_run, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_timeline_does_not_repeat_the_table_of_rates, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(the_timeline_shows_each_new_day, set_up, tear_down),
 	};
 
