@@ -224,7 +224,7 @@ static struct plan_footer form_footer(const struct console *co)
 			  "leader. More: r replace, d log dirs, m matrix, a all rows, Space "
 			  "select.",
 			CELL_DIM },
-		.hint = { "Next: press c for all findings and the forecast.", CELL_NORMAL },
+		.hint = { "Next: press c for warnings, time and disk use.", CELL_NORMAL },
 		.height = FOOTER_HEIGHT,
 	};
 	const struct screen *sc = screens_top(&co->st);
@@ -266,6 +266,7 @@ static const char *check_hint(const struct console *co)
 {
 	struct plan_totals totals = plan_check_totals(co->planner->form.ed->check);
 	const char *hint = "No errors. Press Enter on NEXT to continue.";
+	const char *more = " PgDn shows more.";
 
 	if (plan_form_has_started(&co->planner->form))
 		hint = "Press Enter on NEXT to continue.";
@@ -273,7 +274,9 @@ static const char *check_hint(const struct console *co)
 		hint = "There is nothing to run. Press Esc to go back.";
 	else if (totals.n_errors > 0)
 		hint = "Fix the errors first. Enter goes to the partition.";
-	return arena_printf(co->ar, "%s%s", hint, has_more_rows(co) ? " PgDn shows more." : "");
+	else
+		more = " PgDn shows the disk use.";
+	return arena_printf(co->ar, "%s%s", hint, has_more_rows(co) ? more : "");
 }
 
 struct plan_footer planner_footer(const struct console *co)
