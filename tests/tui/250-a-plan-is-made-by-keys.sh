@@ -32,7 +32,8 @@ after 'Esc takes the edit back' '0 errors' Escape
 look dirs d C-u 3 Tab
 look matrix 2 Enter m
 look check c t 50MiB/s Enter
-after 'step 4 says how to avoid unsafe log dirs' 'then A and D' Enter Enter
+after 'saving warns that the plan names log dirs' 'names log dirs.' Enter
+after 'step 4 says how to avoid unsafe log dirs' 'then A and D' Enter
 check '... and shows no command until then' has_not --execute
 look run q q A D U c Enter Enter yes Enter
 keys 5 && wait_gone 'Start all moves'

@@ -293,12 +293,19 @@ static bool save_file(struct console *co, const char *path, struct err *err)
 	return true;
 }
 
+/* With --operate, the check is for a run with kafops and doesn't have this warning. */
+static const char *save_help(const struct plan_form *form)
+{
+	if (plan_form_names_dirs(form) && plan_least_version(form->fa.cl) < KAFKA_VERSION(3, 9))
+		return "The plan names log dirs. Run the file with kafops: on Kafka 2.6 to 3.8, "
+		       "kafka-reassign-partitions can take a log dir offline with such a plan.";
+	return "The file works with kafka-reassign-partitions and with kafops.";
+}
+
 void planner_save(struct console *co, const char *path)
 {
-	static const struct plan_question question = { "save to: ",
-		"The file works with kafka-reassign-partitions and with kafops plan.",
-		.answer = save_file };
 	const struct plan_form *form = &co->planner->form;
+	const struct plan_question question = { "save to: ", save_help(form), .answer = save_file };
 	struct err err = { 0 };
 
 	if (form->ed->plan->n == 0) {

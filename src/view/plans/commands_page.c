@@ -7,14 +7,6 @@
 #include "core/reassign/forecast.h"
 #include "view/plans/plan_form.h"
 
-static bool names_dirs(const struct plan *plan)
-{
-	for (size_t i = 0; i < plan->n; i++)
-		if (plan->v[i].dirs)
-			return true;
-	return false;
-}
-
 /* Up to 2.5 the tool needs --zookeeper. From 2.6 on it refuses that next to --bootstrap-server. */
 static bool needs_zookeeper(const struct cluster *cl)
 {
@@ -29,7 +21,7 @@ static void put_throttles(struct strbuf *out, const struct plan_form *form, cons
 
 	if (rate > 0)
 		strbuf_printf(out, " --throttle %" PRId64, rate);
-	if (dir_rate > 0 && names_dirs(form->ed->plan))
+	if (dir_rate > 0 && plan_form_names_dirs(form))
 		strbuf_printf(out, "%s--replica-alter-log-dirs-throttle %" PRId64, gap, dir_rate);
 	arena_free(&ar);
 }
@@ -132,6 +124,27 @@ static void put_start(struct view *view)
 	}
 }
 
+static void put_safe_ways(struct view *view)
+{
+	struct page *pg = &view->page;
+
+	if (view->form->refusal) {
+		view_line(view, CELL_NORMAL, "%s", view->form->refusal);
+		page_text(pg, "",
+			"To run the plan with kafops, start the console with --operate and type:",
+			CELL_NORMAL);
+		page_printf(pg, "", CELL_BUSY, "  :plan %s", view->form->path);
+	} else {
+		page_text(pg, "", "To run the plan with kafops, press Esc.", CELL_NORMAL);
+	}
+	page_gap(pg);
+	page_text(pg, "",
+		"For Kafka's tool, press Esc until you are at step 2, then A and D. This sets all "
+		"log dirs to any, and also removes moves between log dirs from the plan. Press u "
+		"to undo it.",
+		CELL_NORMAL);
+}
+
 /* The check of a large plan ends some time after the cluster's change. */
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
@@ -150,11 +163,7 @@ static void describe(struct view *view)
 	plan_describe_step(view, 4);
 	plan_check_skim(view->form->ed->check, 1, put_dir_warning, &warnings);
 	if (warnings.is_unsafe && phase == PLAN_NOT_RUNNING) {
-		page_text(pg, "",
-			"To get the commands, press Esc twice, then A and D. This sets all log "
-			"dirs to any, and also removes moves between log dirs from the plan. Press "
-			"u to undo it.",
-			CELL_NORMAL);
+		put_safe_ways(view);
 		return;
 	}
 	put_start(view);

@@ -404,6 +404,21 @@ static void step_4_gives_only_the_advice_that_applies(void **state)
 	assert_has(shown(&commands_page, ""), "Warning: ");
 }
 
+static void a_plan_that_is_unsafe_for_the_tool_says_how_kafops_runs_it(void **state)
+{
+	fixture_plan_broker(fp, 4)->version = "2.8";
+	edit(a0, "1,4");
+	assert_true(plan_input_dirs(form.ed, a0, "4:d2", NULL));
+	commit(1);
+	change_cluster();
+	str_printf(form.path, sizeof(form.path), "my.json");
+	assert_has(shown(&commands_page, ""), "To run the plan with kafops, press Esc.");
+	form.refusal = "Read-only: start with --operate.";
+	form.version++;
+	assert_has(shown(&commands_page, ""), "with --operate");
+	assert_has(shown(&commands_page, ""), ":plan my.json");
+}
+
 static void many_errors_leave_room_for_the_time(void **state)
 {
 	const char *text, *time;
@@ -450,6 +465,7 @@ int main(void)
 		TEST(a_draft_of_format_1_is_read_and_written_unchanged),
 		TEST(the_matrix_reaches_the_last_of_60_brokers),
 		TEST(the_commands_fit_the_version_of_kafka),
+		TEST(a_plan_that_is_unsafe_for_the_tool_says_how_kafops_runs_it),
 		TEST(many_errors_leave_room_for_the_time),
 		TEST(a_blocked_move_has_no_time),
 		TEST(a_running_plan_is_no_error),
