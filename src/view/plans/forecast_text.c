@@ -62,6 +62,10 @@ const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar
 {
 	const char *copy = totals->n_unsized ? "size unknown" : "no data to copy";
 
+	/* The errors may be the reason why the plan has no changes. */
+	if (totals->n_changed == 0 && totals->n_errors > 0)
+		return arena_printf(ar, "%s, %s", str_counted(ar, totals->n_errors, "error"),
+			str_counted(ar, totals->n_warnings, "warning"));
 	if (totals->bytes > 0)
 		copy = arena_printf(ar, "%s%s to copy", totals->n_unsized ? "at least " : "",
 			bytes_text(ar, totals->bytes));

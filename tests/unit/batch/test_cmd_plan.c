@@ -379,6 +379,14 @@ static void an_empty_origin_is_refused(void **state)
 	assert_true(is_refused);
 }
 
+static void an_unreadable_plan_is_not_said_to_copy_nothing(void **state)
+{
+	write_scratch("");
+	plan("--reassignment-json-file", scratch);
+	assert_prints("1 error, 0 warnings");
+	assert_null(strstr(output, "no data to copy"));
+}
+
 static void saving_an_empty_plan_says_that_it_cannot_run(void **state)
 {
 	plan("--replication-factor 3 --topic orders --output-file", scratch);
@@ -388,6 +396,8 @@ static void saving_an_empty_plan_says_that_it_cannot_run(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			an_unreadable_plan_is_not_said_to_copy_nothing, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_layout_names_and_leaves_out_a_dead_broker, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
