@@ -72,6 +72,12 @@ struct run_note {
 	wall_ms at;
 	enum severity severity;
 	const char *text;
+	enum note_kind {
+		NOTE_EVENT,
+		NOTE_REQUEST,
+		NOTE_RATE,    /* repeats what `rates` says about a broker */
+		NOTE_THROTTLE /* the operator has changed a throttle */
+	} kind;
 };
 
 struct run {
@@ -126,7 +132,7 @@ struct plan *run_inverse(const struct run *run);
 const char *part_state_name(enum part_state state);
 const char *run_mode_name(enum run_mode mode);
 /* Adds a line to the transcript. A full transcript loses a line in the middle. */
-void run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)
+struct run_note *run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
 
 /* The run file. `err` says where the text is damaged, or that a newer kafops wrote it. */

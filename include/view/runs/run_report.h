@@ -12,7 +12,5 @@
 void run_report(const struct run *run, const struct cluster *cl, struct strbuf *out);
 /* "12 done, 3 moving, 1 failed" */
 const char *run_report_counts(const struct run *run, struct arena *ar);
-/* A note about a single request. Progress lines skip it, and a report has only the first few. */
-bool run_report_is_routine(const struct run_note *note);
 
 #endif

@@ -91,7 +91,7 @@ static void say_notes(struct follower *fo, const struct run *run)
 		run->notes[first - 1].at.ms >= fo->since.ms)
 		first--;
 	for (size_t i = first; i < run->n_notes; i++)
-		if (!run_report_is_routine(&run->notes[i]))
+		if (run->notes[i].kind != NOTE_REQUEST)
 			say_at(fo, run->notes[i].at, run->notes[i].text);
 	*n_said = run->n_noted;
 }

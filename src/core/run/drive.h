@@ -57,7 +57,8 @@ struct task {
 
 struct broker_memo {
 	int32_t id;
-	bool was_up;     /* when the gates were set */
+	bool was_up; /* when the gates were set */
+	bool is_noted_down;
 	int64_t arrived; /* bytes that its last report may lack */
 	wall_ms arrived_at;
 	wall_ms dir_progress_at;

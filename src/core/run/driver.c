@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* One step of a run: follow the partitions, schedule more, request the difference, close the run.
- */
+/* One step of a run: follow the partitions, schedule more, and request the difference. */
 #include "drive.h"
 
 struct driver *driver_new(struct run *run)
@@ -56,6 +55,15 @@ static wall_ms after_lag(const struct driver *dr, wall_ms sent_at)
 				     : 0 };
 }
 
+static const char *throttle_text(struct driver *dr, const char *between, int64_t rate)
+{
+	char text[UNITS_TEXT_MAX];
+
+	return rate
+		? drive_text(dr, " Throttle between %s: %s/s.", between, units_bytes(text, rate))
+		: "";
+}
+
 static void begin(struct driver *dr)
 {
 	struct run *run = dr->run;
@@ -74,10 +82,12 @@ static void begin(struct driver *dr)
 		for (size_t i = 0; i < task->part->target.n_replicas; i++)
 			task->dirs[i].answered_at = after_lag(dr, task->part->dirs_sent_at);
 	}
-	run_note(run, dr->now, SEVERITY_INFO, "%s with %s to %s.",
+	run_note(run, dr->now, SEVERITY_INFO, "%s with %s to %s.%s%s",
 		run->sent_at.ms ? "Resumed" : "Started",
 		str_counted(dr->scratch, dr->n_tasks + run->by_state[PART_WAITING], "partition"),
-		run->mode == RUN_CANCELLING ? "cancel" : "move");
+		run->mode == RUN_CANCELLING ? "cancel" : "move",
+		throttle_text(dr, "brokers", run->settings.plan.throttle),
+		throttle_text(dr, "log dirs", run->settings.plan.dir_throttle));
 }
 
 static void drop_ended_tasks(struct driver *dr)
@@ -206,6 +216,21 @@ static void note_blocker(struct driver *dr)
 	}
 }
 
+/* An outage belongs in the report, also if it closes no gate. */
+static void note_outages(struct driver *dr)
+{
+	for (size_t i = 0; i < dr->n_brokers; i++) {
+		struct broker_memo *memo = &dr->brokers[i];
+		bool is_down = cluster_broker_alive(dr->cl, memo->id) != KNOW_PRESENT;
+
+		if (is_down == memo->is_noted_down || (is_down && !memo->was_up))
+			continue;
+		memo->is_noted_down = is_down;
+		run_note(dr->run, dr->now, is_down ? SEVERITY_WARNING : SEVERITY_INFO,
+			is_down ? "Broker %d went down." : "Broker %d is up again.", memo->id);
+	}
+}
+
 static void report(struct driver *dr, bool is_sending)
 {
 	enum driver_phase before = dr->status.phase;
@@ -248,6 +273,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 		dr->others_seen_at = dr->now;
 	if (!drive_is_past(dr, dr->not_before, 0))
 		return NULL;
+	note_outages(dr);
 	follow_tasks(dr);
 	start_tasks(dr);
 	cm = requests_next(dr);

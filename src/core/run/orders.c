@@ -21,7 +21,8 @@ static bool set_throttle(struct driver *dr, const struct run_order *order, struc
 	dr->n_orders++;
 	run_note(dr->run, dr->now, SEVERITY_INFO, "The throttle%s is now %s%s.",
 		is_for_dirs ? " between log dirs" : "",
-		order->rate ? units_bytes(rate, order->rate) : "off", order->rate ? "/s" : "");
+		order->rate ? units_bytes(rate, order->rate) : "off", order->rate ? "/s" : "")
+		->kind = NOTE_THROTTLE;
 	return true;
 }
 

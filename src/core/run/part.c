@@ -21,9 +21,7 @@ struct replica_logs part_logs(
 
 const struct partition *part_lookup(const struct cluster *cl, const struct plan_entry *entry)
 {
-	const struct topic *tp = cluster_topic_find(cl, entry->topic);
-
-	return tp ? topic_partition_find(tp, entry->partition) : NULL;
+	return cluster_partition_find(cl, entry->topic, entry->partition);
 }
 
 bool part_heads_for(const struct partition *pt, const struct plan_entry *entry)

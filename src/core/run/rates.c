@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sets the rates of the brokers that a run copies to, shares them with other runs, restores them.
- */
+/* Sets and restores the rates of a run's target brokers, and shares them with other runs. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -91,7 +90,8 @@ static struct run_rate *open_rate(
 		.before = before ? arena_strdup(run->ar, before) : NULL };
 	rv->memo->was_in_place = false;
 	run_note(run, dr->now, SEVERITY_INFO, "Throttling broker %d. Its %s was %s.", rv->id,
-		throttle_setting_name(rv->setting), before ? before : "not set");
+		throttle_setting_name(rv->setting), before ? before : "not set")
+		->kind = NOTE_RATE;
 	return rate;
 }
 
@@ -152,11 +152,14 @@ static const char *obstacle(struct driver *dr, const struct rate_view *rv)
 
 static void close_rate(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
 {
+	bool is_as_before = str_same(rv->present, rate->before);
+
 	rate->is_restored = true;
 	rate->wanted = 0;
 	run_note(dr->run, dr->now, SEVERITY_INFO, "Broker %d: %s is %s%s.", rv->id,
 		throttle_setting_name(rv->setting), rv->present ? rv->present : "not set",
-		str_same(rv->present, rate->before) ? ", as before the run" : "");
+		is_as_before ? ", as before the run" : "")
+		->kind = is_as_before ? NOTE_RATE : NOTE_EVENT;
 }
 
 static int64_t throttle_of(const struct run *run, enum throttle_setting setting)

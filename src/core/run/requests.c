@@ -86,7 +86,8 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
 	/* Routine lines must not push the others out of the transcript. */
 	if (dr->deed && dr->run->n_notes < RUN_NOTES_MAX / 4 && command_totals(cm).n[ITEM_DONE] > 0)
 		run_note(dr->run, dr->now, SEVERITY_INFO, "Requested %s %s.", dr->deed,
-			command_names(dr->scratch, cm));
+			command_names(dr->scratch, cm))
+			->kind = NOTE_REQUEST;
 	dr->run->gen++;
 }
 

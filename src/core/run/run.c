@@ -225,19 +225,21 @@ const char *run_mode_name(enum run_mode mode)
 	return names[mode];
 }
 
-void run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)
+struct run_note *run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)
 {
 	va_list ap;
 
 	if (run->n_notes >= RUN_NOTES_MAX) {
 		array_remove(run->notes, run->n_notes, RUN_NOTES_MAX / 2);
 		run->notes[RUN_NOTES_MAX / 2].severity = SEVERITY_INFO;
+		run->notes[RUN_NOTES_MAX / 2].kind = NOTE_EVENT;
 		run->notes[RUN_NOTES_MAX / 2].text = "Some lines are left out here.";
 	}
 	va_start(ap, fmt);
 	*array_push(run->notes, run->n_notes, run->cap_notes) =
-		(struct run_note){ at, severity, arena_vprintf(run->ar, fmt, ap) };
+		(struct run_note){ at, severity, .text = arena_vprintf(run->ar, fmt, ap) };
 	va_end(ap);
 	run->n_noted++;
 	run->gen++;
+	return &run->notes[run->n_notes - 1];
 }

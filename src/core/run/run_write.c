@@ -21,6 +21,11 @@ static const char *setting_word(int value)
 	return throttle_setting_name((enum throttle_setting)value);
 }
 
+static const char *kind_word(int value)
+{
+	return (const char *const[]){ "event", "request", "rate", "throttle" }[value];
+}
+
 static const char *severity_word(int value)
 {
 	return severity_name((enum severity)value);
@@ -83,6 +88,7 @@ static const struct run_field note_fields[] = {
 	{ "at", FIELD_TIME, MUST(run_note, at) },
 	{ "severity", FIELD_ENUM, MUST(run_note, severity), .max = SEVERITY_ERROR,
 		.word = severity_word },
+	{ "kind", FIELD_ENUM, MAY(run_note, kind), .max = NOTE_THROTTLE, .word = kind_word },
 	{ "text", FIELD_TEXT, MUST(run_note, text) },
 	{ 0 },
 };

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Divides a throttle among brokers. A target is assumed to divide its rate evenly among its copies.
- */
+/* Divides a throttle among brokers, assuming that a target serves its copies evenly. */
 #include "core/run/shares.h"
 
 #include <string.h>

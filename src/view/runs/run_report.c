@@ -126,8 +126,7 @@ static void put_bytes(struct run_reporter *rp)
 static bool has_changed_throttle(const struct run *run)
 {
 	for (size_t i = 0; i < run->n_notes; i++)
-		if (str_starts(run->notes[i].text, "The throttle") &&
-			strstr(run->notes[i].text, " is now "))
+		if (run->notes[i].kind == NOTE_THROTTLE)
 			return true;
 	return false;
 }
@@ -259,19 +258,6 @@ static void put_throttles(struct run_reporter *rp)
 	}
 }
 
-bool run_report_is_routine(const struct run_note *note)
-{
-	return note->severity == SEVERITY_INFO && str_starts(note->text, "Requested ");
-}
-
-/* The table of rates has the same facts. These two lines per broker would hide the events. */
-static bool repeats_a_rate(const struct run_note *note)
-{
-	return note->severity == SEVERITY_INFO &&
-		(str_starts(note->text, "Throttling broker ") ||
-			str_ends(note->text, ", as before the run."));
-}
-
 static void put_timeline(struct run_reporter *rp)
 {
 	const char *date = date_text(rp, rp->run->started_at);
@@ -281,9 +267,9 @@ static void put_timeline(struct run_reporter *rp)
 	for (size_t i = 0; i < rp->run->n_notes; i++) {
 		const struct run_note *note = &rp->run->notes[i];
 
-		if (repeats_a_rate(note))
+		if (note->kind == NOTE_RATE)
 			continue;
-		if (run_report_is_routine(note) && n_requests++ >= REQUESTS_MAX)
+		if (note->kind == NOTE_REQUEST && n_requests++ >= REQUESTS_MAX)
 			continue;
 		if (!str_same(date, date_text(rp, note->at))) {
 			date = date_text(rp, note->at);

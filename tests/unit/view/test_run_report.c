@@ -133,7 +133,8 @@ static void the_timeline_shows_each_new_day(void **state)
 static void requests_do_not_flood_the_timeline(void **state)
 {
 	for (int i = 1; i <= 9; i++)
-		run_note(run, run->started_at, SEVERITY_INFO, "Requested step %d.", i);
+		run_note(run, run->started_at, SEVERITY_INFO, "Requested step %d.", i)->kind =
+			NOTE_REQUEST;
 	run_note(run, run->started_at, SEVERITY_INFO, "Paused.");
 	assert_true(reports("step 4.\n  00:00:00 Paused.\n  Only the first requests"));
 }
@@ -154,14 +155,17 @@ static void the_head_has_only_the_throttle_that_applies(void **state)
 
 static void a_changed_throttle_is_not_reported_for_the_whole_run(void **state)
 {
-	run_note(run, run->started_at, SEVERITY_INFO, "The throttle is now 1.0 MiB/s.");
+	run_note(run, run->started_at, SEVERITY_INFO, "The throttle is now 1.0 MiB/s.")->kind =
+		NOTE_THROTTLE;
 	assert_true(reports("Throttle   1.0 MiB/s per broker, after the last change"));
 }
 
 static void the_timeline_does_not_repeat_the_table_of_rates(void **state)
 {
-	run_note(run, run->started_at, SEVERITY_INFO, "Throttling broker 3. Its rate was 7.");
-	run_note(run, run->started_at, SEVERITY_INFO, "Broker 3: rate is 7, as before the run.");
+	run_note(run, run->started_at, SEVERITY_INFO, "Throttling broker 3. Its rate was 7.")
+		->kind = NOTE_RATE;
+	run_note(run, run->started_at, SEVERITY_INFO, "Broker 3: rate is 7, as before the run.")
+		->kind = NOTE_RATE;
 	run_note(run, run->started_at, SEVERITY_INFO, "Broker 2: rate is 9.");
 	assert_true(reports("(UTC)\n  00:00:00 Broker 2: rate is 9.\n"));
 }
