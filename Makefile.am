@@ -983,7 +983,7 @@ sim_seeds = \
 	tests/sim/seeds/leaderless-for-want-of-a-dir-beside-others-that-live.seed \
 	tests/sim/seeds/the-last-state-node-goes-with-its-topic.seed
 TESTS += $(sim_scripts)
-EXTRA_DIST += tests/sim/README $(sim_scripts) $(sim_seeds)
+EXTRA_DIST += tests/results/sim.txt tests/sim/README $(sim_scripts) $(sim_seeds)
 # As many runs as asked for: make sim SIM_RUNS=20000 SIM_SEED=1 SIM_STEPS=200
 SIM_RUNS = 20000
 SIM_SEED = 1
