@@ -161,7 +161,7 @@ def judge(events, logs, end, suspects=()):
         steps = [start + i * STEP_S for i in range(int((end - start) / STEP_S))]
         for time in steps + [at for at, _ in shown]:
             item = next((event["item"] for at, event in shown[::-1] if at <= time), None)
-            assert any(agrees(item, logs, move, t, suspects) for t in moments(time)), (
+            assert any(agrees(item, logs, move, t, suspects) for t in (time, *moments(time))), (
                 f"{move} at {time:.2f}: {item}; logged: {logs.changes.get(move)}, "
                 f"live: {logs.changes['live']}")
     return delays

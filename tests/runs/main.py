@@ -11,10 +11,13 @@ from scenarios import SCENARIOS
 from tap import claim, note, results
 from trial import Trial, delays
 
+# Each fetch takes 0.2 s. So even an unthrottled copy takes seconds, as over a network.
+NETWORK = ("--set", "*:replica.fetch.min.bytes=9000000", "--set", "*:replica.fetch.wait.max.ms=200")
+
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
 version, names = sys.argv[1], sys.argv[2:] or list(SCENARIOS)
 print(f"1..{len(names)}")
-with Cluster(version, "----") as cluster:
+with Cluster(version, "----", *NETWORK) as cluster:
     for name in names:
         begun, trial = time.monotonic(), Trial(cluster, name)
         with claim(name):

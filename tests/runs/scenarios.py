@@ -379,7 +379,7 @@ def other_cancels(t):
 @scenario
 def other_removes_throttles(t):
     """Kafka's tool removes the rates of all brokers, also for a plan that has ended."""
-    t.create([t.a], records=20000)  # outlasts the moment without a throttle
+    t.create([t.a], records=3000)  # outlasts the moment without a throttle
     t.create([t.c], records=1, topic="unrelated")
     run = copying(t, [t.b])
     PLAN.write_text(plan_text(entry("unrelated", [t.c])))

@@ -149,7 +149,8 @@ class Trial:
     def create(self, *lists, records=1200, topic=None):
         """Partition 0 is the largest. It has a list entry that every run must leave as it is."""
         topic = topic or self.topic
-        self.cluster.create(topic, lists, "--config", f"{FOLLOWER_LIST}=0:{lists[0][0]}")
+        self.cluster.create(topic, lists)
+        self.cluster.configure("topics", topic, f"{FOLLOWER_LIST}=0:{lists[0][0]}")
         for partition in range(len(lists)):
             self.cluster.must("produce", topic, partition, records + len(lists) - partition - 1)
         self.configs["topics", topic] = self.cluster.config("topics", topic)
