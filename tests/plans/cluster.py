@@ -109,13 +109,11 @@ class Cluster:
         package = "kafka.admin" if self.version < "3" else "org.apache.kafka.tools"
         self.must(f"{package}.TopicCommand", "--bootstrap-server", self.servers, *args)
 
-    def configure(self, kind, name, setting):
-        self.must("kafka.admin.ConfigCommand", "--bootstrap-server", self.servers, "--alter",
-                  "--entity-type", kind, "--entity-name", name, "--add-config", setting)
-
-    def unconfigure(self, kind, name, key):
-        self.must("kafka.admin.ConfigCommand", "--bootstrap-server", self.servers, "--alter",
-                  "--entity-type", kind, "--entity-name", name, "--delete-config", key)
+    def configure(self, kind, name, setting, action="--add-config"):
+        """Retries, because the tool may ask a broker that doesn't know a new topic yet."""
+        wait(f"{action} {setting} on {name}", lambda: self.run(
+            "kafka.admin.ConfigCommand", "--bootstrap-server", self.servers, "--alter",
+            "--entity-type", kind, "--entity-name", name, action, setting)[0] == 0)
 
     def config(self, kind, name):
         return (self.znode(f"/config/{kind}/{name}") or {"config": {}})["config"]

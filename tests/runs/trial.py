@@ -159,7 +159,7 @@ class Trial:
     def set_rates(self, broker, rates):
         present = self.cluster.config("brokers", broker)
         for key in present.keys() - rates.keys():
-            self.cluster.unconfigure("brokers", broker, key)
+            self.cluster.configure("brokers", broker, key, "--delete-config")
         for key, value in rates.items() - present.items():
             self.cluster.configure("brokers", broker, f"{key}={value}")
 
