@@ -99,7 +99,7 @@ def reassignment_agrees(item, logs, move, time, suspects):
     if down:
         return phase == "stuck" and waits_for in down
     if phase == "finishing":
-        return not logs.is_moving(move, time + LATE_S)
+        return not all(logs.is_moving(move, t) for t in logs.moments(move, time, time + LATE_S))
     if phase == "waiting-for-replica":
         return waits_for in suspects and waits_for in target and waits_for not in adding
     return waits_for in suspects if phase == "stuck" else bool(adding)
