@@ -132,15 +132,15 @@ def small():
         create_topics(cluster, 20, lambda _: [1, 2])
         for topic in cluster.topics:
             cluster.must("fill", topic, 100, 1)
-        for way in (by_tool, by_kafops, by_kafops, by_tool) * 2:
+        for way in by_tool, by_kafops, by_kafops, by_tool:
             plan_all(cluster, lambda ids: [1, 5 - ids[1]])
             begun = time.monotonic()
             way()
             times[way].append(time.monotonic() - begun)
             wait("the old logs' deletion", lambda: not any(HOME.glob("broker-*/d[12]/*-delete")))
-    tool, ours = map(statistics.median, times.values())
-    note(f"2,000 small partitions, medians of 4: Kafka's tool {tool:.1f} s, kafops {ours:.1f} s")
-    print("small_ratio", f"{ours / tool:.2f}")
+    tool, ours = (" and ".join(f"{seconds:.0f}" for seconds in both) for both in times.values())
+    note(f"2,000 small partitions, there and back: Kafka's tool {tool} s, kafops {ours} s")
+    print("small_ratio", f"{sum(times[by_kafops]) / sum(times[by_tool]):.2f}")
 
 
 def writes():
@@ -179,6 +179,6 @@ def writes():
 
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
-for measure in follow, large, drain, small, writes:
+for measure in follow, drain, writes, small, large:
     if measure.__name__ in sys.argv[1:] or len(sys.argv) == 1:
         measure()
