@@ -495,9 +495,10 @@ def time_left(t):
     start, end = times[0][0], times[-1][0]
     assert end - start >= 60, end - start
     readings = [(end - at, item) for at, item in times
-                if (start + end) / 2 <= at <= end - 3]  # kafops shows whole seconds
+                if at >= (start + end) / 2 and item["phase"] == "copying"]
     note(f"{t.cluster.version}: a move of {end - start:.0f} s; seconds shown/taken: " + ", ".join(
         f"{item['seconds_left']}/{taken:.0f}" for taken, item in readings))
     assert len(readings) >= 3
     for taken, item in readings:
-        assert item["seconds_left"] and 1 / 1.5 <= item["seconds_left"] / taken <= 1.5, item
+        shown = item["seconds_left"]  # in whole seconds
+        assert shown is not None and taken / 1.5 - 1 <= shown <= taken * 1.5 + 1, item
