@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """One scenario on a running cluster: its topics, runs and faults, and the checks at its end."""
 
+import atexit
 import json
 import os
 import re
@@ -102,6 +103,7 @@ class Trial:
             [os.environ["KAFOPS"], *map(str, args), "--zookeeper", self.cluster.zookeeper],
             text=True, stdin=subprocess.DEVNULL,
             env={**os.environ, "XDG_STATE_HOME": str(self.folder)}, **files))
+        atexit.register(self.processes[-1].kill)  # if the test is interrupted
         return self.processes[-1]
 
     def kafops(self, *args, status=0):
