@@ -93,8 +93,8 @@ void kclient_why_no_brokers(struct kclient *kc, const char *why);
 void kclient_retry(struct kclient *kc);
 /* True if a broker refused the login and none has accepted it since; err says why. Then nothing else may send the login: servers count refusals. */
 bool kclient_is_login_refused(struct kclient *kc, struct err *err);
-/* Who is the controller, as ZooKeeper says; BROKER_NONE (at first): it does not, and Metadata counts. It is asked of queued topics, and
- * changes go there (io/kafka/kafka_write). */
+/* Passes the controller that ZooKeeper names. Metadata is queried from it, and changes go there (io/kafka/kafka_write).
+ * With BROKER_NONE, the default, the controller that Metadata names counts. */
 void kclient_controller(struct kclient *kc, int32_t id);
 /* Passes cluster_quiet_from: a large, quiet cluster is queried more rarely. */
 void kclient_quiet(struct kclient *kc, mono_ms from);

@@ -61,10 +61,16 @@ static bool nobody_is_left(const struct kpolls *kp)
 	return true;
 }
 
+/* ZooKeeper knows a new controller first. If that broker hangs, the other brokers never learn of it. */
+static int32_t latest_controller(const struct kpolls *kp)
+{
+	return kp->named != BROKER_NONE ? kp->named : kp->controller;
+}
+
 /* How welcome a broker is for what any can answer: the controller before others, a bootstrap server last. */
 static int welcome(const struct kpolls *kp, const struct polled_broker *br)
 {
-	return is_bootstrap(br) ? 0 : br->id == kp->controller ? 2 : 1;
+	return is_bootstrap(br) ? 0 : br->id == latest_controller(kp) ? 2 : 1;
 }
 
 /* Who is up, may be asked and is most welcome; NULL when nobody is. */
@@ -100,7 +106,7 @@ static bool is_candidate(const struct kpolls *kp, const struct polled_broker *br
 /* The broker whose word on queued topics counts; NULL when it can't be asked. */
 static struct polled_broker *queued_at(const struct kpolls *kp)
 {
-	struct polled_broker *br = find(kp, kp->named != BROKER_NONE ? kp->named : kp->controller);
+	struct polled_broker *br = find(kp, latest_controller(kp));
 
 	return br && !is_bootstrap(br) ? br : NULL;
 }
@@ -116,7 +122,7 @@ static bool cluster_needs(const struct kpolls *kp, const struct polled_broker *b
 	if (br == queued_at(kp) && when_is_due(kp, KPOLL_QUEUED, &kp->queued, now))
 		return true;
 	/* The controller's own word is wanted, though another's will do. */
-	return any && ((br->id == kp->controller && !is_bootstrap(br)) || (!anybody_up(kp, now) && is_candidate(kp, br, now)));
+	return any && ((br->id == latest_controller(kp) && !is_bootstrap(br)) || (!anybody_up(kp, now) && is_candidate(kp, br, now)));
 }
 
 bool kpolls_needs(const struct kpolls *kp, int32_t id, mono_ms now)

@@ -702,6 +702,24 @@ static void queued_topics_are_asked_of_the_controller_alone(void **state)
 	kpolls_free(&wo.kp);
 }
 
+/* A controller that hangs right after its election never tells the other brokers about itself. */
+static void metadata_is_queried_from_the_controller_that_zookeeper_names(void **state)
+{
+	struct world wo;
+
+	begin(&wo, MD, false, 3); /* the brokers report broker 1 */
+	run(&wo, 6000);
+	kpolls_queued(wo.kp, false, (mono_ms){ 0 }, 2, NULL, 0);
+	forget_asked(&wo);
+	run(&wo, 6000);
+	assert_true(wo.asked[KPOLL_METADATA][2] > 0);
+	assert_int_equal(total(&wo, KPOLL_METADATA), wo.asked[KPOLL_METADATA][2]);
+	kpolls_link(wo.kp, 2, KPOLLS_LINK_NONE, wo.now);
+	wo.now.ms += 6000;
+	assert_true(kpolls_needs(wo.kp, 2, wo.now));
+	kpolls_free(&wo.kp);
+}
+
 static void a_new_marker_is_asked_about_soon_though_the_next_time_was_planned_later(void **state)
 {
 	struct world wo;
@@ -948,6 +966,7 @@ int main(void)
 		cmocka_unit_test(a_broker_out_of_reach_is_tried_again_less_and_less),
 		cmocka_unit_test(one_that_refuses_us_is_tried_again_every_half_minute),
 		cmocka_unit_test(queued_topics_are_asked_of_the_controller_alone),
+		cmocka_unit_test(metadata_is_queried_from_the_controller_that_zookeeper_names),
 		cmocka_unit_test(a_new_marker_is_asked_about_soon_though_the_next_time_was_planned_later),
 		cmocka_unit_test(log_dirs_of_hosts_are_asked_very_often_while_something_changes),
 		cmocka_unit_test(a_host_that_answers_slowly_or_much_is_asked_gently),
