@@ -81,7 +81,7 @@ sandbox zk-batch "$scratch/batch" >/dev/null
 sandbox stop-zk 2
 sandbox stop-zk 3
 console_start --zookeeper "$KAFOPS_ZK" --zk-session-timeout 4s --zk-allow-read-only-server -v
-ok 'a server without quorum is read' eval 'WAIT=60 wait_text "READ-ONLY SERVER"'
+ok 'a server without quorum is read' eval 'wait_text "READ-ONLY SERVER"'
 descriptors() { find "/proc/$(console_pid)/fd" -type l | wc -l; }
 searched() { [ "$(grep -c 'Freeing zookeeper resources' "$scratch/console.log")" -ge "$1" ]; }
 first=$(descriptors)

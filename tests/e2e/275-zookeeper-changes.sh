@@ -164,7 +164,7 @@ ok 'a session lost with the change on its way is not known' \
     seen c "^1 unknown flying .* sent, no answer: the ZooKeeper session was lost; if $markers/flying exists, or the topic no longer does, the marker was written\$" 40
 sandbox resume-zk 2
 sandbox resume-zk 3
-ok 'the session is back' eval 'WAIT=40 poll eval "[ \$(times c ^up\$) -ge 2 ]"'
+ok 'the session is back' eval 'poll eval "[ \$(times c ^up\$) -ge 2 ]"'
 ask c mark 2 flying
 ok '... and can say what came of it' seen c '^2 done flying '
 diag "$(sed -n 's/^2 done //p' "$scratch/c.out")"
@@ -176,7 +176,7 @@ change r --zookeeper "${server[0]}" --timeout 4000 --allow-readonly
 seen r '^up$'
 sandbox stop-zk 2
 sandbox stop-zk 3
-poll grep -q 'read-only server' "$scratch/r.log" || WAIT=40 poll grep -q 'read-only server' "$scratch/r.log"
+poll grep -q 'read-only server' "$scratch/r.log"
 ask r mark 1 orders
 ok 'a server that has lost its quorum refuses' seen r '^1 refused orders .* nothing was changed: the ZooKeeper server has lost its quorum and is read-only$'
 ok 'it ends cleanly' quit r

@@ -40,7 +40,7 @@ ok 'the target by its follower rate' all_of \
 ok 'nothing is left over while it runs' all_of 'all(.items[]; .leftover == false)'
 
 ok 'the tool sets it free' reassign --execute --additional --throttle 100000000
-ok 'when it has ended all is left over' eval 'WAIT=40 poll all_of "(.items | length) == 6 and all(.items[]; .leftover == true and .serves == [])"'
+ok 'when it has ended all is left over' eval 'poll all_of "(.items | length) == 6 and all(.items[]; .leftover == true and .serves == [])"'
 jq -c '.items[] | [.scope, .name, .setting, .value, .serves, .leftover]' "$scratch/throttles" | diag
 
 # A throttle that stayed holds back a follower that was down: the cause is named, and the command given removes it.
@@ -52,7 +52,7 @@ sandbox kafka configs --alter --entity-type brokers --entity-name "$other" --add
 sandbox stop-broker "$other" >/dev/null
 sandbox fill e2e.held 150000000 >/dev/null
 sandbox start-broker "$other" >/dev/null
-ok 'a throttle that holds back a follower names it' eval 'WAIT=40 poll eval "held_by | grep -q throttled.replicas"'
+ok 'a throttle that holds back a follower names it' eval 'poll eval "held_by | grep -q throttled.replicas"'
 ok 'the follower stays out of sync' eval '! in_sync'
 sandbox kafka configs --alter --entity-type topics --entity-name e2e.held --delete-config follower.replication.throttled.replicas >"$scratch/tool" 2>&1
-ok 'without the list it catches up' eval 'WAIT=60 poll in_sync'
+ok 'without the list it catches up' eval 'poll in_sync'

@@ -61,7 +61,6 @@ told() { tail -n +"${seen:-1}" "$scratch/watch" | jq --arg b "$1" --arg s "$2" '
 since() { seen=$(($(wc -l <"$scratch/watch") + 1)); }
 
 plan 12
-WAIT=40
 ok 'metadata is what describe says of ZooKeeper, partition by partition' poll same_metadata
 ok 'log dirs are what kafka-log-dirs says' poll same_disks
 is 'each question was asked once' "$(of metadata 1 | wc -l),$(of 'log dirs' 1 | wc -l),$(of 'broker settings' 1 | wc -l),$(of reassigning 1 | wc -l),$(of 'brokers asked' 1 | wc -l)" 1,3,3,1,1

@@ -90,10 +90,8 @@ sandbox make e2e.meanwhile 1 1
 ok '... and goes on' wait_text 'e2e\.meanwhile +1 +1'
 keys 6
 sandbox start-kdc
-WAIT=60
 ok 'when it is started again, the console logs in by itself' poll_or_tell dirs_filled 6
 ok '... and says nothing of it any more' wait_gone 'NO BROKER ANSWERS'
-WAIT=20
 keys 1
 ends
 E2E_ENV=

@@ -35,7 +35,7 @@ ok 'the topic is shown' wait_text '^. *t '
 ok 'all brokers have told their log dirs' poll answered "$scratch/first.trace" 3
 ok 'nothing is remembered while nothing is deleted' forgotten
 sandbox kill-broker "$dead"
-WAIT=60 poll is_not_registered "$dead"
+poll is_not_registered "$dead"
 sandbox kafka topics --delete --topic t 2>&1 | grep -v SLF4J | diag
 ok 'replicas that living brokers deleted are remembered as gone' poll remembered 4 '"gone":'
 ok 'and those of the dead one not, with where they lay' poll remembered 2 "\"broker\":$dead,\"dir\":\"[^\"]*\",\"size\":[0-9]+,\"listed\":[0-9]+(,\"registration\":[0-9]+)?}"

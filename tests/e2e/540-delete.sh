@@ -119,7 +119,7 @@ ok 'the transaction log has nothing of ours but sessions made and closed' only_m
 
 # ---- the console, with a broker dead ----
 sandbox kill-broker "$dead"
-WAIT=60 poll is_not_registered "$dead"
+poll is_not_registered "$dead"
 "$KAFOPS" delete --zookeeper "$KAFOPS_ZK" --topic 'team\..*' >"$scratch/out" 2>"$scratch/err"
 ok 'a dry run for people says it, too' grep -q "warning: Broker $dead is down. The deletion will wait for the [0-9]* replicas there (team\.a and " "$scratch/err"
 ok '... and shows the known part of a size' grep -q '^team\.a .*iB?' "$scratch/out"

@@ -9,7 +9,6 @@
 . "$(dirname "$0")/lib.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
-WAIT=60
 plan 46
 
 kafka_up "${version:=2.8.2}" 3 --set '*:replica.fetch.max.bytes=50000' --set '*:auto.create.topics.enable=false' --zk-set maxSessionTimeout=200000 --set '*:zookeeper.session.timeout.ms=180000'

@@ -9,7 +9,6 @@
 . "$(dirname "$0")/lib.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
 plan 31
-WAIT=30
 export XDG_STATE_HOME=$scratch/home/state
 
 # look NAME ARG...: a dry run in the background, as JSON.

@@ -6,7 +6,6 @@
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 COLUMNS=120 LINES=40
-WAIT=60
 plan 16
 
 kafka_up "${KAFKA:-2.8.2}" 4

@@ -9,7 +9,6 @@
 . "$(dirname "$0")/lib.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
-WAIT=60
 plan 27
 
 kafka_up "${version:?}" 3 --set '*:auto.create.topics.enable=false'

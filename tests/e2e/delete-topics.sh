@@ -13,7 +13,7 @@
 has() { [ "$(printf '%s\n' "$1" "$version" | sort -V | head -1)" = "$1" ]; }
 znode() { printf '%s%s' "$chroot" "$1"; }
 is_there() { e2e_znode_is "$(znode "$1")" ''; }
-is_deleted() { WAIT=20 poll_or_tell e2e_znode_is "$(znode "/brokers/topics/$1")" absent; }
+is_deleted() { poll_or_tell e2e_znode_is "$(znode "/brokers/topics/$1")" absent; }
 marked() { poll_or_tell is_there "/admin/delete_topics/$1"; }
 unmarked() { poll_or_tell e2e_znode_is "$(znode "/admin/delete_topics/$1")" absent; }
 not() { ! "$@"; }

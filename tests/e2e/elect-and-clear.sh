@@ -7,7 +7,6 @@
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
-WAIT=60
 plan 29
 
 kafka_up "${version:?}" 2 --set '*:auto.leader.rebalance.enable=false'

@@ -53,7 +53,7 @@ same_answer()
 
 agree()
 {
-    WAIT=40 PAUSE=0.5 poll same_answer && [ "$(wc -l <"$scratch/ours")" -ge "$1" ] && return
+    PAUSE=0.5 poll same_answer && [ "$(wc -l <"$scratch/ours")" -ge "$1" ] && return
     diff "$scratch/kafka" "$scratch/ours" | head -20 | diag
     tail -n 3 "$scratch/tool.err" "$scratch/batch.log" | diag
     return 1
@@ -75,7 +75,7 @@ fresh()
     { until "screen_$what" "$pattern"; do sleep 0.02; done; now_ms >"$scratch/shown"; } &
     screen=$!
     "$@" >"$scratch/action.log" 2>&1 || { diag <"$scratch/action.log"; kill "$znode" "$screen"; return 1; }
-    if ! wait "$znode" || ! WAIT=30 poll_or_tell test -s "$scratch/shown"; then
+    if ! wait "$znode" || ! poll_or_tell test -s "$scratch/shown"; then
         kill "$screen" 2>/dev/null
         return 1
     fi
@@ -105,7 +105,7 @@ same_as_ours()
 same_by_brokers()
 {
     agree "$1" || return
-    WAIT=40 poll same_as_ours && return
+    poll same_as_ours && return
     diff "$scratch/expected" "$scratch/by-bootstrap" | head | diag
     diff "$scratch/expected" "$scratch/by-zookeeper" | head | diag
     return 1
@@ -145,7 +145,7 @@ same_disks()
 }
 disks_agree()
 {
-    WAIT=40 PAUSE=0.5 poll same_disks && return
+    PAUSE=0.5 poll same_disks && return
     diff "$scratch/our-disks" "$scratch/tool-disks" | head -10 | diag
     return 1
 }
@@ -175,7 +175,7 @@ move_between_dirs()
     # shellcheck disable=SC2086  # words
     sandbox kafka reassign-partitions $more --bootstrap-server "$KAFOPS_BOOTSTRAP" --execute --reassignment-json-file "$scratch/plan" \
         --replica-alter-log-dirs-throttle 1000 >"$scratch/move" 2>&1
-    WAIT=40 poll has_future && return
+    poll has_future && return
     diag <"$scratch/move"
     return 1
 }

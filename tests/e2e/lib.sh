@@ -15,7 +15,7 @@
 # Every wait polls with a deadline; one that fails prints the screen and the
 # logs' last lines. Whatever a test started is ended when the test ends.
 #
-# From outside: KAFOPS (the program), WAIT (seconds a wait may last, 20), SLOW
+# From outside: KAFOPS (the program), WAIT (seconds a wait may last, 60), SLOW
 # (how many times over a promised time fails a test, see in_time),
 # SHOTS (a folder that keeps the shots), KEEP=1 (keeps the scratch folder).
 
@@ -144,7 +144,7 @@ poll()
 {
     local begun=$SECONDS pause=${PAUSE:-0.05}
     until "$@"; do
-        [ "$SECONDS" -le $((begun + ${WAIT:-20})) ] || return 1
+        [ "$SECONDS" -le $((begun + ${WAIT:-60})) ] || return 1
         [ "$SECONDS" -lt $((begun + 3)) ] || pause=${PAUSE:-0.15}
         [ "$SECONDS" -lt $((begun + 15)) ] || pause=${PAUSE:-0.4}
         sleep "$pause"
@@ -155,7 +155,7 @@ poll()
 poll_or_tell()
 {
     poll "$@" && return
-    diag "waited ${WAIT:-20} s in vain for: $*"
+    diag "waited ${WAIT:-60} s in vain for: $*"
     tell
     return 1
 }

@@ -101,7 +101,7 @@ sandbox stop-broker 3
 ok 'a broker that is down has no log dir offline' expect_truths
 reassign left 0 1
 sandbox kafka topics --delete --topic again 2>&1 | diag
-WAIT=60 poll lacks 1 again-0 || diag 'broker 1 still has again-0'
+poll lacks 1 again-0 || diag 'broker 1 still has again-0'
 znodes 'delete-r /brokers/topics/again' 'delete /config/topics/again' 'delete /admin/delete_topics/again'
 sandbox move-controller 1
 sandbox make again 1 @1,2
@@ -120,7 +120,7 @@ id=$(sandbox zk-get /brokers/topics/qu | grep -o '"topic_id":"[^"]*",') || id=
 held=$(sandbox zk-get /brokers/topics/held)
 # Only then has the controller read that node for the last time: a change of the ISR that it hears of later makes it take what is written by hand.
 isr_is_told() { sandbox kafka topics --describe --topic hand 2>/dev/null | grep -Eq 'Isr: (1,3|3,1)'; }
-WAIT=60 PAUSE=0.5 poll isr_is_told || diag 'the ISR of hand is not whole'
+PAUSE=0.5 poll isr_is_told || diag 'the ISR of hand is not whole'
 hand=$(sandbox zk-get /brokers/topics/hand/partitions/0/state)
 other=$(without "$qu")
 sandbox pause-broker 1
@@ -139,7 +139,7 @@ znodes "create /admin/reassign_partitions {\"version\":1,\"partitions\":[{\"topi
 # With broker 2 down: a topic made on it alone, and the marker of a deletion that waits for it is taken away.
 sandbox stop-broker 2
 sandbox kafka topics --delete --topic half 2>&1 | diag
-WAIT=60 poll lacks 1 half-0 || diag 'broker 1 still has half-0'
+poll lacks 1 half-0 || diag 'broker 1 still has half-0'
 znodes 'delete /admin/delete_topics/half' 'create /brokers/topics/lost {"version":2,"partitions":{"0":[2]},"adding_replicas":{},"removing_replicas":{}}'
 leftover='leftover reassignment entry: pay 0' ghost='deletion marker without a topic: ghost' zombie='stuck reassignment: qu 0' held='stuck reassignment: held 0'
 lost='topic without a leader election: lost' half='topic missing in metadata: half' hand='leader or ISR differs: hand 0'
@@ -158,14 +158,14 @@ sandbox kafka topics --delete --topic lost 2>&1 | diag
 ok 'a marker without children goes with the next one' expect_truths "$zombie" "$held" "$hand" "${listed[@]}" "${orphans[@]}"
 reassign qu 0 "$other,${qu#*,}"
 # A broker that is stopped before it has deleted its replica would keep it.
-WAIT=60 poll lacks "${qu%,*}" qu-0 || diag "broker ${qu%,*} still has qu-0"
+poll lacks "${qu%,*}" qu-0 || diag "broker ${qu%,*} still has qu-0"
 printf '%s\n' '{"version":1,"partitions":[{"topic":"held","partition":0,"replicas":[9]}]}' >"$scratch/plan.json"
 reassign_tool --cancel --preserve-throttles
 ok 'a zombie ends when it is submitted again, one that the controller alone has when it is cancelled' expect_truths "$hand" "${listed[@]}" "${orphans[@]}"
 reassign left 0 3,1
-WAIT=60 poll znode_has left '\[3,1\].*"adding_replicas":{}' || diag 'left did not come to broker 3'
+poll znode_has left '\[3,1\].*"adding_replicas":{}' || diag 'left did not come to broker 3'
 reassign left 0 1
-WAIT=60 poll lacks 3 left-0 || diag 'broker 3 still has left-0'
+poll lacks 3 left-0 || diag 'broker 3 still has left-0'
 reassign twice 0 3,1 "\"$twice\",\"any\""
 ok 'a replica left by a move goes with one there and back; a copy within one dir is not cancelled' expect_truths "$hand" "${listed[@]}" "${orphans[@]:1}"
 for broker in 3 1; do
@@ -184,7 +184,7 @@ wait_text '^. *Throttles +1 '
 sandbox kafka configs --alter --entity-type topics --entity-name left --delete-config "$throttled" 2>&1 | diag
 wait_text '^. *Throttles +0( |$)'
 keys q
-WAIT=40 console_ends
+console_ends
 later() { awk '{ match($0, /"t":[0-9]+/); t = substr($0, RSTART + 4, RLENGTH - 4) + 360000; sub(/"t":[0-9]+/, "\"t\":" t); print }'; }
 mended=$(grep -nF "$rate_node" "$scratch/trace" | tail -n 1 | cut -d : -f 1)
 { head -n $((mended - 1)) "$scratch/trace"; sed -n "$((mended - 1))p" "$scratch/trace" | later; } >"$scratch/longer"
