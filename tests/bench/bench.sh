@@ -197,8 +197,7 @@ fi
 if wanted real || wanted plan; then
     [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down >/dev/null 2>&1
     # Servers as operators run them: with the JVM's second compiler, which the sandbox does without to start fast, and in
-    # use for a while, for a cold one compiles most of the time. The tools are as the sandbox has them, with an archive of their classes
-    # and without that compiler: faster than by Kafka's own scripts.
+    # use for a while, for a cold one compiles most of the time.
     kafka_up 2.8.2 3 --zk-jvm -XX:TieredStopAtLevel=4 --broker-jvm -XX:TieredStopAtLevel=4
     seq -f 'bench-%g 25 3' 80 | sandbox make >/dev/null 2>&1 || bail_out 'no topics could be made'
     # A broker learns of topics a while after they are made.
@@ -223,16 +222,21 @@ if wanted real; then
         timed dirs 7 "$KAFOPS" dirs --zookeeper "$KAFOPS_ZK" --output tsv
         timed dirs-r 6000 "$KAFOPS" dirs --zookeeper "$KAFOPS_ZK" --replicas --output tsv
     }
+    # The targets compare with the tools as Kafka's scripts start them. The sandbox tunes its JVM
+    # to shorten the tests, so a ratio to those times changes whenever the sandbox does.
     theirs()
     {
-        timed kafka-topics 2000 sandbox kafka topics --bootstrap-server "$KAFOPS_BOOTSTRAP" --describe
-        timed kafka-log-dirs 1 sandbox kafka log-dirs --bootstrap-server "$KAFOPS_BOOTSTRAP" --describe
+        local describe=(--bootstrap-server "$KAFOPS_BOOTSTRAP" --describe)
+        timed kafka-topics 2000 sandbox kafka --stock topics "${describe[@]}"
+        timed kafka-log-dirs 1 sandbox kafka --stock log-dirs "${describe[@]}"
+        timed tuned-topics 2000 sandbox kafka topics "${describe[@]}"
+        timed tuned-log-dirs 1 sandbox kafka log-dirs "${describe[@]}"
     }
     for i in $(seq 60); do
         ours
         [ $((i % 10)) -gt 0 ] || theirs
     done
-    for name in describe describe-b kcat topics dirs dirs-r kafka-topics kafka-log-dirs; do
+    for name in describe describe-b kcat topics dirs dirs-r kafka-topics kafka-log-dirs tuned-topics tuned-log-dirs; do
         [ ! -f "$scratch/$name" ] || mv "$scratch/$name" "$scratch/$name.cold"
     done
     for _ in $(seq 11); do
@@ -251,6 +255,8 @@ if wanted real; then
     figure 'kafka-topics --describe / kafops describe --from brokers' "$(ratio "$(of kafka-topics)" "$(of describe)")" x '>=' 14
     figure 'kafka-topics --describe / kafops topics, every field' "$(ratio "$(of kafka-topics)" "$(of topics)")" x '>=' 8
     figure 'kafka-log-dirs --describe / kafops dirs' "$(ratio "$(of kafka-log-dirs)" "$(of dirs)")" x '>=' 15
+    note "the tools above have Kafka's default JVM options; with the sandbox's tuned JVM, ms: kafka-topics $(of tuned-topics), kafka-log-dirs $(of tuned-log-dirs)"
+    note "ratios to those, no target: describe $(ratio "$(of tuned-topics)" "$(of describe)"), topics $(ratio "$(of tuned-topics)" "$(of topics)"), dirs $(ratio "$(of tuned-log-dirs)" "$(of dirs)")"
 fi
 
 if wanted plan; then
