@@ -23,13 +23,18 @@
 
 /* ---- opening -------------------------------------------------------------------------- */
 
+static bool reads_once(const struct options *opt, struct session_ask ask)
+{
+	return opt->command != NULL && !ask.watch;
+}
+
 static bool open_zookeeper(struct session *ss, const struct options *opt, struct session_ask ask, struct err *err)
 {
 	struct zk_options zo = {
 		.connect = opt->connect,
 		.session_timeout = opt->zk_session_timeout,
 		.allow_readonly_server = opt->zk_allow_readonly_server,
-		.once = opt->command != NULL && !ask.watch,
+		.once = reads_once(opt, ask),
 		.only_brokers = ask.only_brokers,
 		.no_states = ask.no_states,
 		.may_write = ask.operate,
@@ -52,7 +57,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.n_bootstrap = bs->n,
 		.client_id = reach_client_id(ss->live.reach),
 		.asks = ask.brokers,
-		.once = opt->command != NULL && !ask.watch,
+		.once = reads_once(opt, ask),
 		.patience_ms = ask.patience_ms,
 		.awaits_brokers = ask.zookeeper && bs->n == 0,
 		.may_write = ask.operate,
@@ -81,7 +86,7 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 			return err_wrap(err, "--record");
 	}
 	ss->live.queue = evq_new(err);
-	if (ss->live.queue != NULL && opt->command != NULL && !ask.watch)
+	if (ss->live.queue != NULL && reads_once(opt, ask))
 		evq_gather(ss->live.queue, SESSION_GATHER);
 	return ss->live.queue != NULL && (!ask.zookeeper || open_zookeeper(ss, opt, ask, err)) &&
 		(ask.brokers == 0 || open_brokers(ss, opt, ask, err));
