@@ -53,7 +53,7 @@ struct rdk_times {
 	dur_ms groups_ms;        /* for groups in all */
 	dur_ms total_ms;         /* for everything */
 };
-extern const struct rdk_times rdk_times_usual; /* 10 s apart, at most 12 s */
+extern const struct rdk_times rdk_times_usual; /* 10 s apart, at most 15 s */
 
 struct rdk_options {
 	uint64_t id;             /* given back with each event */

@@ -61,7 +61,7 @@ static bool nobody_is_left(const struct kpolls *kp)
 	return true;
 }
 
-/* ZooKeeper knows a new controller first. If that broker hangs, the other brokers never learn of it. */
+/* ZooKeeper knows a new controller first. If that broker hangs, the other brokers still report the old one. */
 static int32_t latest_controller(const struct kpolls *kp)
 {
 	return kp->named != BROKER_NONE ? kp->named : kp->controller;
