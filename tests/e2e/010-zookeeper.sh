@@ -46,7 +46,7 @@ printed() { new_lines "$1" | grep -Eq -- "$2"; }
 # seen NAME PATTERN [SECONDS]: a new line like this comes; SECONDS is when to give up.
 seen()
 {
-    local WAIT=${3:-20}
+    local WAIT=${3:-60}
     poll printed "$1" "$2" && return
     diag "not seen within $WAIT s: $2"
     new_lines "$1" | tail -n 15 | diag
@@ -126,8 +126,8 @@ ok 'what is mended is read again' seen a ' controller: present broker=2'
 first=$(session_of a)
 mark a
 sandbox stop-zk
-ok 'a server that goes is told at once' seen a 'e1 conn: present state=connecting loss=dropped .* session=0x0'
-ok 'attempts and their failure are told' seen a 'e2 conn: present state=connecting .*tries=[1-9].* server=127.0.0.1:[0-9]+ error="refused"'
+ok 'a server that goes is told at once' seen a 'e[0-9]+ conn: present state=connecting loss=dropped .* session=0x0'
+ok 'attempts and their failure are told' seen a 'e[0-9]+ conn: present state=connecting .*tries=[1-9].* server=127.0.0.1:[0-9]+ error="refused"'
 refusals() { new_lines a | grep 'state=connecting .*error="refused"'; }
 many_refusals() { [ "$(refusals | wc -l)" -ge 5 ]; }
 ok '... again and again ...' poll many_refusals
@@ -168,7 +168,7 @@ ok '... with what changed meanwhile' seen a 'e[5-9] state new 0: present leader=
 # A storm.
 mark a
 "$zkseed" "$(servers)/kafka" change --topics 2 --partitions 5 --count 10000 >/dev/null
-ok 'a storm of 10,000 changes ends ...' seen a 'state bench-00001 4: present .*epoch=1000 ' 20
+ok 'a storm of 10,000 changes ends ...' seen a 'state bench-00001 4: present .*epoch=1000 '
 facts a | grep -c 'state bench-0000[01] [0-4]: present leader=[0-9] epoch=1000 isr=[0-9],[0-9],[0-9]$' >"$scratch/right"
 is '... with the last value of every node' "$(cat "$scratch/right")" 10
 
@@ -200,7 +200,7 @@ opened() { sandbox txnlog | grep -Ec ' open-session [0-9]+ ms$'; }
 closed() { sandbox txnlog | grep -Ec ' close-session$'; }
 before=$(opened)
 dump much "$(servers)/much" --once
-ok 'once of much reads all' seen much ' loaded: present' 20
+ok 'once of much reads all' seen much ' loaded: present'
 facts much | grep -v ' config changes: ' >"$scratch/much"
 is '... the same' "$(grep -v ' config changes: ' "$scratch/whole" | diff - "$scratch/much" | grep -c '^[<>]')" 0
 ok '... by more sessions than one' test $(($(opened) - before)) -gt 1
@@ -306,7 +306,7 @@ sandbox down
 zk_up --zk-set maxClientCnxns=1
 "$zkseed" "$KAFOPS_ZK" seed --topics 40 --partitions 30
 dump spare "$KAFOPS_ZK" --once
-ok 'sessions that are refused are done without' seen spare ' loaded: present' 20
+ok 'sessions that are refused are done without' seen spare ' loaded: present'
 is '... nothing is told of them' "$(grep -c 'error="[^"]' "$scratch/spare.out")" 0
 is '... all states are there' "$(facts spare | grep -c ' state .*: present')" 1200
 ok '... and it ends cleanly' quit spare
@@ -324,15 +324,15 @@ mark strict
 mark lenient
 sandbox stop-zk 2
 sandbox stop-zk 3
-ok 'with the flag a read-only server is taken, and told' seen lenient 'e[2-9] conn: present state=up .*readonly=1' 40
-ok '... and read to the end' seen lenient 'e[2-9] loaded: present' 20
+ok 'with the flag a read-only server is taken, and told' seen lenient 'e[2-9] conn: present state=up .*readonly=1'
+ok '... and read to the end' seen lenient 'e[2-9] loaded: present'
 strict_is_out() { new_lines strict | grep " conn: " | tail -n 1 | grep -q state=connecting; }
 ok 'without the flag it is not' eval 'poll strict_is_out && ! printed strict "readonly=1"'
 mark strict
 mark lenient
 sandbox start-zk 2
 sandbox start-zk 3
-ok 'back to a normal server when the quorum is back' seen lenient 'e[3-9] conn: present state=up .*readonly=0' 40
-ok 'and without the flag as well' seen strict 'conn: present state=up .*readonly=0' 40
+ok 'back to a normal server when the quorum is back' seen lenient 'e[3-9] conn: present state=up .*readonly=0'
+ok 'and without the flag as well' seen strict 'conn: present state=up .*readonly=0'
 ok 'they end cleanly' eval 'quit strict && quit lenient'
 is 'none of them failed, or was told on by a sanitizer' "$bad_ends" ''

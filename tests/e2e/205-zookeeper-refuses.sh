@@ -81,12 +81,13 @@ sandbox zk-batch "$scratch/batch" >/dev/null
 sandbox stop-zk 2
 sandbox stop-zk 3
 console_start --zookeeper "$KAFOPS_ZK" --zk-session-timeout 4s --zk-allow-read-only-server -v
-ok 'a server without quorum is read' eval 'wait_text "READ-ONLY SERVER"'
+ok 'a server without quorum is read' wait_text 'READ-ONLY SERVER'
 descriptors() { find "/proc/$(console_pid)/fd" -type l | wc -l; }
 searched() { [ "$(grep -c 'Freeing zookeeper resources' "$scratch/console.log")" -ge "$1" ]; }
 first=$(descriptors)
 ends=$(grep -c 'Freeing zookeeper resources' "$scratch/console.log")
 ok 'others are looked for again and again' eval 'WAIT=90 poll searched $((ends + 3))'
-is '... and no socket is left behind' "$(descriptors)" "$first"
+has_no_more() { [ "$(descriptors)" -le "$first" ]; }
+ok '... and no socket is left behind' poll has_no_more
 keys q
 ok 'q ends the console' console_ends

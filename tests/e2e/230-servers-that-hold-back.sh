@@ -40,7 +40,7 @@ ok 'ZS-12: with the flag an ordinary server has no banner' screen_lacks 'READ-ON
 sandbox stop-zk 2
 ok 'ZS-12: two of three are a quorum' eval 'wait_text "live .*ms" && screen_lacks "READ-ONLY SERVER"'
 sandbox stop-zk 3
-ok 'ZS-12: the console says that the server is read-only, its data maybe old' eval 'wait_text "READ-ONLY SERVER: 127\.0\.0\.1:[0-9]+ has lost its quorum, data may be old"'
+ok 'ZS-12: the console says that the server is read-only, its data maybe old' wait_text 'READ-ONLY SERVER: 127\.0\.0\.1:[0-9]+ has lost its quorum, data may be old'
 ok 'ZS-12: and is live' wait_text 'live .*ms'
 ok 'ZS-12: and shows what the server knows' wait_text 'payments\.eu +2 +2 +ok'
 ok 'ZS-12: no word of a loss is left' wait_gone 'STALE|reading again'
@@ -56,8 +56,8 @@ ok 'ZS-12: the banner stands for as long as the state does' screen_has 'READ-ONL
 
 sandbox start-zk 3
 sandbox start-zk 2
-ok 'ZS-12: when the quorum returns the banner goes by itself' eval 'wait_gone "READ-ONLY SERVER"'
-ok 'ZS-12: and the console is live' eval 'wait_text "live .*ms"'
+ok 'ZS-12: when the quorum returns the banner goes by itself' wait_gone 'READ-ONLY SERVER'
+ok 'ZS-12: and the console is live' wait_text 'live .*ms'
 make_topic made.later
 ok 'ZS-12: and shows what changes' wait_text 'made\.later +1 +2 +ok'
 ok 'ZS-12: batch no longer warns' eval 'topics --zk-allow-read-only-server >/dev/null && ! grep -q quorum "$scratch/err"'

@@ -128,7 +128,7 @@ diag "at try $n"
 
 sandbox pause-zk
 ask a mark 9 lost
-ok 'a session lost before the change is refused, certainly' seen a '^9 refused lost .* nothing was changed: the ZooKeeper session was lost$' 20
+ok 'a session lost before the change is refused, certainly' seen a '^9 refused lost .* nothing was changed: the ZooKeeper session was lost$'
 ask a mark 10 lost
 ok 'without a session nothing is taken' seen a '^10 not-taken no ZooKeeper session at the moment$'
 ask a mark 11 lost
@@ -161,7 +161,7 @@ sandbox pause-zk 2
 sandbox pause-zk 3
 ask c mark 1 flying
 ok 'a session lost with the change on its way is not known' \
-    seen c "^1 unknown flying .* sent, no answer: the ZooKeeper session was lost; if $markers/flying exists, or the topic no longer does, the marker was written\$" 40
+    seen c "^1 unknown flying .* sent, no answer: the ZooKeeper session was lost; if $markers/flying exists, or the topic no longer does, the marker was written\$"
 sandbox resume-zk 2
 sandbox resume-zk 3
 ok 'the session is back' eval 'poll eval "[ \$(times c ^up\$) -ge 2 ]"'

@@ -20,7 +20,7 @@ kafka_up 2.8.2 2
 sandbox make e2e.throttled 1 1
 leader=$("$KAFOPS" describe --zookeeper "$KAFOPS_ZK" --json | jq '.items[] | select(.topic == "e2e.throttled") | .replicas[0]')
 other=$((3 - leader))
-sandbox fill e2e.throttled 2000000 >/dev/null
+sandbox fill e2e.throttled 20000000 >/dev/null
 printf '{"version":1,"partitions":[{"topic":"e2e.throttled","partition":0,"replicas":[%d]}]}\n' "$other" >"$scratch/plan"
 "$KAFOPS" throttles --zookeeper "$KAFOPS_ZK" >"$scratch/out" 2>"$scratch/err"
 is 'without throttles that is said' "$?,$(cat "$scratch/out" "$scratch/err")" '0,kafops: no throttle is set'
@@ -55,4 +55,4 @@ sandbox start-broker "$other" >/dev/null
 ok 'a throttle that holds back a follower names it' eval 'poll eval "held_by | grep -q throttled.replicas"'
 ok 'the follower stays out of sync' eval '! in_sync'
 sandbox kafka configs --alter --entity-type topics --entity-name e2e.held --delete-config follower.replication.throttled.replicas >"$scratch/tool" 2>&1
-ok 'without the list it catches up' eval 'poll in_sync'
+ok 'without the list it catches up' poll in_sync

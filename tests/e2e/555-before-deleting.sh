@@ -106,6 +106,7 @@ ok 'none of it was in the way' test "$(jq -rs '[.[].items[].action] | unique | j
 
 # ---- who does not wait ----
 
+cluster=$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)
 console_start --zookeeper "$KAFOPS_ZK" --operate
 wait_text other.quiet
 keys '/' && typed other && keys Enter
@@ -115,7 +116,7 @@ wait_text "Type the topic's name"
 typed other.quiet && wait_text ': other.quiet' && keys Enter
 # One topic in four is more than 5 %.
 wait_text "cluster's name"
-typed "$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)" && keys Enter
+typed "$cluster" && wait_text ": $cluster" && keys Enter
 gone() { ! sandbox zk-get /brokers/topics/other.quiet >/dev/null 2>&1; }
 ok 'who confirms sooner deletes' poll_or_tell gone
 ok '... and the journal has that it was not known yet' eval '"$KAFOPS" journal --json | jq -e "[.items[].findings[]? | select(.kind == \"last-writes-unknown\").text] | any(test(\"Still checking\"))" >/dev/null'

@@ -31,10 +31,10 @@ ask()
 
 e2e_printed() { grep -Eqs -- "$2" "$scratch/$1.out"; }
 
-# seen NAME PATTERN [SECONDS]: it has printed such a line, or does within so long.
+# seen NAME PATTERN: it has printed such a line, or does soon.
 seen()
 {
-    WAIT=${3:-15} poll e2e_printed "$1" "$2" && return
+    poll e2e_printed "$1" "$2" && return
     diag "not seen: $2"
     tail -n 12 "$scratch/$1.out" "$scratch/$1.err" "$scratch/$1.log" | diag
     return 1

@@ -25,7 +25,7 @@ controller_czxid() { sed -n "s/^controller $1 //p" "$scratch/zk.out" | tail -n 1
 make_controller() { [ "$(sandbox controller)" = "$1" ] || sandbox move-controller "$1" >"$scratch/move.out" 2>&1 || bail_out "broker $1 is not the controller: $(tail -n 1 "$scratch/move.out")"; }
 
 plan "$([ "$version" = 2.5.1 ] && echo 33 || echo 34)"
-kafka_up "$version" 3 --sasl --set 3:delete.topic.enable=false
+kafka_up "$version" 3 --sasl --set 3:delete.topic.enable=false "${long_sessions[@]}"
 case $KAFOPS_ZK in */*) chroot=/${KAFOPS_ZK#*/} ;; *) chroot= ;; esac
 for topic in one two three four five six seven; do printf '%s 2 1\n' "$topic"; done >"$scratch/topics"
 printf 'stuck 3 3\nkept 1 3\nquick 1 1\nslow 1 1\n' >>"$scratch/topics"
@@ -144,6 +144,7 @@ sandbox pause-broker 1
 ask patient delete 1 500 slow
 ok 'a broker that stands still was sent nothing' seen patient '^1 refused slow 0 -1 [0-9]+ nothing was sent: broker 1: .* no answer to ApiVersions'
 sandbox resume-broker 1
+poll "$KAFOPS" brokers --bootstrap-server "localhost:$BROKER1_PORT" >/dev/null 2>&1
 sandbox pause-zk
 ask patient delete 2 500 slow
 ok 'one that can not write the marker does not answer in time: not known' \

@@ -81,7 +81,7 @@ console_start --zookeeper "$KAFOPS_ZK" --record "$scratch/trace"
 ok 'at first nothing disagrees' wait_text '^. *Other problems +0( |$)'
 work "$seconds"
 keys q
-ok 'the console ends well' eval 'console_ends'
+ok 'the console ends well' console_ends
 ok 'and at no moment has anything disagreed' is_told_nothing "$scratch/trace"
 diag "$version: $(tail -n 1 "$scratch/lists"); rounds $rounds, elections $(seen '"path":"/controller_epoch"'), deletions $(seen '"/admin/delete_topics".*"children":\["'), \
 moves $(seen '"/brokers/topics/bulk".*adding_replicas\\":\{\\"0'), ISRs that were short $(seen '/brokers/topics/steady/.*isr\\":\[[0-9],[0-9]\]'), \

@@ -163,8 +163,8 @@ sums_are()
     return 1
 }
 
-# The replica of e2e.bulk goes to the other dir of its broker. What a fetch may hold at once (1 MB) goes freely, the rest is
-# under way for an hour.
+# The replica of e2e.bulk goes to the other dir of its broker. Despite the throttle, Kafka copies one fetch (1 MB)
+# about every 11 s.
 move_between_dirs()
 {
     local broker dir more=
@@ -219,7 +219,8 @@ silent_broker()
     ok '... and of nobody who does not answer' poll_or_tell answered
     sandbox pause-broker 3
     begun=$(now_ms)
-    ok 'a broker that hangs is said before it times out' \
+    # Longer than in_time allows, so that its limit decides.
+    WAIT=90 ok 'a broker that hangs is said before it times out' \
         wait_text '^. *Brokers .* 3 doesn.t answer: no answer to [A-Za-z]+'
     ok '... and in time' in_time 'the sentence' $(($(now_ms) - begun)) 15000
     sandbox resume-broker 3
@@ -248,7 +249,7 @@ console_start --zookeeper "$KAFOPS_ZK"
 ok 'the console shows the topics' wait_text '^.. *e2e\.alpha +6 +3 +ok'
 sandbox fill e2e.alpha 200000 >/dev/null 2>&1
 sandbox make e2e.bulk 1 1
-sandbox fill e2e.bulk 4000000 >/dev/null 2>&1
+sandbox fill e2e.bulk 20000000 >/dev/null 2>&1
 ok 'topics made: the same as the tool says, and as brokers say in each way' same_by_brokers 9
 ok 'topics of brokers are those of ZooKeeper' same_topics
 ok 'log dirs are what the tool says, replica by replica' disks_agree
@@ -256,11 +257,13 @@ ok 'a broker'\''s size is the sum of what lies there' sums_are brokers broker
 ok 'a topic'\''s is the sum of its replicas' sums_are topics topic
 ok 'a replica moves to another dir' move_between_dirs
 ok '... and log dirs are what the tool says, the future replica among them' disks_agree
-ok '... which counts for the broker' sums_are brokers broker
+broker_sums_are_current() { our_disks >"$scratch/our-disks" && sums_are brokers broker; }
+ok '... which counts for the broker' poll broker_sums_are_current
 ok '... and not for the topic' sums_are topics topic
 
 ok 'a new topic is on the screen within a second' \
-    fresh /brokers/topics/e2e.gamma 'has e2e\.gamma +4 +3 +ok' sandbox make e2e.gamma 4 3
+    fresh /brokers/topics/e2e.gamma 'has e2e\.gamma +4 +3' sandbox make e2e.gamma 4 3
+ok '... and becomes healthy' wait_text 'e2e\.gamma +4 +3 +ok'
 ok 'the same as the tool says' agree 13
 
 ok 'a killed broker is off the screen within a second' fresh /brokers/ids/3 'has 2/3 brokers' sandbox kill-broker 3

@@ -214,6 +214,10 @@ zk_up()
     e2e_up --zk-only "$@"
 }
 
+# Options of kafka_up for a test in which no paused or stalled broker may lose its session.
+# shellcheck disable=SC2034  # for the tests
+long_sessions=(--set '*:zookeeper.session.timeout.ms=18000')
+
 # kafka_up VERSION BROKERS [OPTIONS...]
 kafka_up()
 {

@@ -122,7 +122,7 @@ logins="plain scram-256 scram-512 gssapi gssapi-second-in-keytab gssapi-cache"
 sasl=
 for login in $logins; do sasl="$sasl sasl-$login sasl-ssl-$login"; done
 
-kafka_up "$version" "${brokers:-2}" --tls --sasl --bad-certificates "$@"
+kafka_up "$version" "${brokers:-2}" --tls --sasl --bad-certificates "${long_sessions[@]}" "$@"
 export KRB5_CONFIG=$KAFOPS_KRB5_CONFIG KRB5CCNAME=FILE:$scratch/operators.ccache
 sandbox make e2e.alpha 4 2
 controller=$(sandbox controller)
