@@ -423,7 +423,12 @@ def dir_move(t):
 @scenario
 def dir_and_broker(t):
     t.create([t.a, t.b])
-    copying(t, entry(t.topic, [t.a, t.c], log_dirs=[t.other_dir(t.a), log_dir(t.c, 2)])).finish()
+    dirs = [t.other_dir(t.a), log_dir(t.c, 2)]
+    run = copying(t, entry(t.topic, [t.a, t.c], log_dirs=dirs))
+    run.finish()
+    for options, expected in ((), dirs), (("--any-log-dir",), [dirs[0], "any"]):
+        plan = json.loads(run.report("--output", "plan", *options))
+        equal(plan["partitions"][0]["log_dirs"], expected)
 
 
 @scenario

@@ -73,8 +73,8 @@ class Run:
         self.control(*FAST)
         self.ends(0, *["done"] * len(self.entries))
 
-    def report(self):
-        return self.trial.kafops("reassign", "--report", self.id).stdout
+    def report(self, *options):
+        return self.trial.kafops("reassign", "--report", self.id, *options).stdout
 
 
 class Trial:

@@ -49,6 +49,9 @@ int64_t plan_partition_bytes(
 uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX]);
 /* The present replicas are neither the entry's `from` nor its target. `pt` may be NULL. */
 bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt);
+/* Like plan_set, but leaves the log dirs of replicas that aren't in `present` to Kafka. */
+void plan_set_with_any_dirs(
+	struct plan *plan, struct plan_entry entry, const int32_t *present, size_t n);
 /* Leaves the log dirs of all added replicas to Kafka. */
 void plan_use_any_dirs(struct plan *plan, const struct cluster *cl);
 /* The live brokers whose registration, and so their rack, is unknown. The caller frees the list. */

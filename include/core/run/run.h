@@ -129,6 +129,8 @@ void run_free(struct run **pp);
 const struct run_part *run_find(const struct run *run, const char *topic, int32_t partition);
 /* The plan that undoes the run. The caller frees it. */
 struct plan *run_inverse(const struct run *run);
+/* `goal_result`, preceded by the present state if that differs. NULL: not checked. */
+const char *run_goal_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 const char *part_state_name(enum part_state state);
 const char *run_mode_name(enum run_mode mode);
 /* Adds a line to the transcript. A full transcript loses a line in the middle. */

@@ -49,7 +49,7 @@ static const struct {
 	{ OPT_ADDITIONAL, STARTING | 1U << RESUME },
 	{ OPT_NO_ELECT, STARTING },
 	{ OPT_NO_WAIT, STARTING },
-	{ OPT_ANY_LOG_DIR, STARTING },
+	{ OPT_ANY_LOG_DIR, STARTING | 1U << REPORT },
 	{ OPT_LOG_DIR_SIZE, STARTING },
 	{ OPT_MAX_FILL, STARTING },
 	{ OPT_CONTINUE, STEERING },
@@ -94,6 +94,8 @@ static const char *usage_error(const struct options *opt, enum mode_id mode)
 		(opt->execute || (mode != REPORT && mode != UNDO && mode != START)))
 		return "--output plan prints the plan of --report RUN or --undo RUN, without "
 		       "--execute";
+	if (mode == REPORT && opt->any_log_dir && opt->output != OUTPUT_PLAN)
+		return "with --report, --any-log-dir needs --output plan";
 	if (!opt->has_zookeeper && opt->execute)
 		return "kafops follows moves and throttles in ZooKeeper, so --execute needs "
 		       "--zookeeper zk1:2181,zk2:2181/kafka. --list and --verify work with "

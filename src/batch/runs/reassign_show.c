@@ -160,6 +160,20 @@ int reassign_list_runs(struct reassign *re)
 	return EXIT_DONE;
 }
 
+static void write_plan(struct reassign *re, const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct plan_entry *from = &run->parts[i].original,
+					*to = &run->parts[i].target;
+
+		if (re->opt->any_log_dir)
+			plan_set_with_any_dirs(re->plan, *to, from->replicas, from->n_replicas);
+		else
+			plan_set(re->plan, to);
+	}
+	plan_write(&re->rest.text, re->plan, false);
+}
+
 int reassign_report(struct reassign *re)
 {
 	const struct run_entry *entry = reassign_find(re, re->opt->run);
@@ -169,9 +183,7 @@ int reassign_report(struct reassign *re)
 	if (re->opt->output == OUTPUT_TABLE) {
 		run_report(entry->run, re->job->cl, &re->rest.text);
 	} else if (re->opt->output == OUTPUT_PLAN) {
-		for (size_t i = 0; i < entry->run->n_parts; i++)
-			plan_set(re->plan, &entry->run->parts[i].target);
-		plan_write(&re->rest.text, re->plan, false);
+		write_plan(re, entry->run);
 	} else {
 		reassign_add_run(re, entry->run);
 	}

@@ -91,8 +91,8 @@ static void check_throttle(struct check *ck, const struct topic *tp)
 
 	if (now == NULL || !str_same(now->before, ck->item->before))
 		check_warn(ck, "throttle-changed",
-			"The throttle has changed, or a move needs it now. kafops leaves it as it "
-			"is.")
+			"The throttle was changed or removed, or a move needs it now. kafops skips "
+			"it.")
 			->skips = true;
 	else if (now->reason != NULL)
 		check_warn(ck, now->reason, "%s", now->text)->skips = true;

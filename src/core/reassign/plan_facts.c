@@ -108,23 +108,26 @@ bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partiti
 		!ids_same(now, n, entry->replicas, entry->n_replicas);
 }
 
-void plan_use_any_dirs(struct plan *plan, const struct cluster *cl)
+void plan_set_with_any_dirs(
+	struct plan *plan, struct plan_entry entry, const int32_t *present, size_t n)
 {
 	const char *dirs[REPLICAS_MAX];
 
-	for (size_t at = 0; at < plan->n; at++) {
-		struct plan_entry entry = plan->v[at];
-		const struct partition *pt =
-			cluster_partition_find(cl, entry.topic, entry.partition);
+	for (size_t i = 0; i < entry.n_replicas; i++)
+		dirs[i] = ids_has(present, n, entry.replicas[i]) ? plan_dir(&entry, i) : NULL;
+	entry.dirs = dirs;
+	plan_set(plan, &entry);
+}
 
-		if (!pt || !entry.dirs)
-			continue;
-		for (size_t i = 0; i < entry.n_replicas; i++)
-			dirs[i] = ids_has(pt->ids, pt->n_replicas, entry.replicas[i])
-				? entry.dirs[i]
-				: NULL;
-		entry.dirs = dirs;
-		plan_set(plan, &entry);
+void plan_use_any_dirs(struct plan *plan, const struct cluster *cl)
+{
+	for (size_t at = 0; at < plan->n; at++) {
+		const struct plan_entry *entry = &plan->v[at];
+		const struct partition *pt =
+			cluster_partition_find(cl, entry->topic, entry->partition);
+
+		if (pt && entry->dirs)
+			plan_set_with_any_dirs(plan, *entry, pt->ids, pt->n_replicas);
 	}
 }
 

@@ -130,7 +130,7 @@ static void put_result(struct view *view, const struct run *run)
 
 	view_append(view, "; ended %s, after %s", units_moment(at, run->ended_at, view->now),
 		units_dur(took, run->ended_at.ms - run->started_at.ms));
-	page_text(pg, "GOAL", run->goal_result, CELL_NORMAL);
+	page_text(pg, "GOAL", run_goal_text(run, view->cl, pg->text), CELL_NORMAL);
 	if (n_done > 0)
 		page_printf(pg, "VERIFIED", CELL_NORMAL,
 			"%s reached the planned replicas and log dirs.",

@@ -134,6 +134,7 @@ static bool has_changed_throttle(const struct run *run)
 static void put_head(struct run_reporter *rp)
 {
 	const struct run *run = rp->run;
+	const char *result = run_goal_text(run, rp->cl, rp->ar);
 	char took[UNITS_TEXT_MAX];
 
 	put(rp, "Run", "%s", run->id);
@@ -149,8 +150,7 @@ static void put_head(struct run_reporter *rp)
 		put(rp, "Ended", "not yet, the run is %s",
 			run->mode == RUN_PAUSED ? "paused" : "open");
 	put(rp, "Result", "%s: %s.%s%s", str_counted(rp->ar, run->n_parts, "partition"),
-		run_report_counts(run, rp->ar), run->goal_result ? " " : "",
-		run->goal_result ? run->goal_result : "");
+		run_report_counts(run, rp->ar), result ? " " : "", result ? result : "");
 	if (run->by_state[PART_DONE] > 0 && !run->only_cancels)
 		put(rp, "Verified", "%s reached the planned replicas and log dirs.",
 			str_counted(rp->ar, run->by_state[PART_DONE], "partition"));
@@ -334,7 +334,8 @@ static void put_commands(struct run_reporter *rp)
 	const struct run *run = rp->run;
 
 	begin_section(rp, "Equivalent commands of Kafka 2.6 or newer, for the record");
-	put_kafops(rp, "--report", " --output plan >plan.json");
+	put_kafops(rp, "--report", " \\");
+	put_line(rp, "    --any-log-dir --output plan >plan.json");
 	if (!run->only_cancels)
 		put_tool(rp, "reassign-partitions",
 			with_throttles(rp, "--reassignment-json-file plan.json --execute"));
@@ -346,8 +347,8 @@ static void put_commands(struct run_reporter *rp)
 			"--election-type preferred --path-to-json-file plan.json");
 	put(rp, "",
 		"Unlike kafops, Kafka's tool starts all moves at once, and removes the throttle "
-		"rates of all brokers at the end. On Kafka 2.6 to 3.8, it can take a log dir "
-		"offline if the plan names log dirs.");
+		"rates of all brokers at the end. On Kafka 2.6 to 3.8, keep --any-log-dir, or the "
+		"tool can take a log dir offline.");
 }
 
 static void put_next_step(struct run_reporter *rp)

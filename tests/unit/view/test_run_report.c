@@ -67,10 +67,18 @@ static bool reports(const char *text)
 	return is_found;
 }
 
-static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
+static void drain_all(void)
 {
+	for (int32_t i = 0; i < PARTS; i++)
+		fixture_plan_partition(fp, "orders", i)->replicas[0] = 3;
+	fixture_plan_apply(fp);
 	end_parts(0, PART_DONE);
 	run->goal_result = "Broker 1 is empty.";
+}
+
+static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
+{
+	drain_all();
 	assert_true(reports("Started    1970-01-02 00:00:00 UTC by ana on ops1\n"
 			    "Ended      1970-01-02 00:01:30 UTC, after 1m30s\n"
 			    "Result     60 partitions: 60 done. Broker 1 is empty.\n"
@@ -81,6 +89,20 @@ static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
 	assert_true(reports("kafka-leader-election.sh"));
 	assert_true(reports("--undo drain-1-19700102-000000 --throttle 1048576\n"));
 	assert_false(reports("Failed"));
+}
+
+static void a_drained_broker_that_has_partitions_again_is_not_called_empty(void **state)
+{
+	drain_all();
+	fixture_plan_topic(fp, "late", "1 1", 10);
+	fixture_plan_apply(fp);
+	assert_true(reports("60 done. Now: Broker 1 has 2 partitions. When the\n"
+			    "           run ended: Broker 1 is empty.\n"));
+}
+
+static void kafkas_tool_gets_a_plan_without_the_log_dirs_of_added_replicas(void **state)
+{
+	assert_true(reports("-000000 \\\n    --any-log-dir --output plan >plan.json\n"));
 }
 
 static void the_undo_has_both_throttles_of_the_run(void **state)
@@ -177,6 +199,12 @@ int main(void)
 			requests_do_not_flood_the_timeline, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_finished_run_says_who_moved_what_and_how_to_undo_it, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_drained_broker_that_has_partitions_again_is_not_called_empty, set_up,
+			tear_down),
+		cmocka_unit_test_setup_teardown(
+			kafkas_tool_gets_a_plan_without_the_log_dirs_of_added_replicas, set_up,
+			tear_down),
 		cmocka_unit_test_setup_teardown(
 			the_undo_has_both_throttles_of_the_run, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
