@@ -13,7 +13,7 @@
 #include "core/deletion/deletion.h"
 #include "view/changes/finding_text.h"
 
-enum { TURN_MS = 1000, STOPPING_MS = 5000, APPRAISE_MS = 13000 };
+enum { TURN_MS = 1000, STOPPING_MS = 5000, APPRAISE_MS = 16000 };
 
 void batch_change_init(struct batch_change *bc, struct batch_job *job, struct session *ss,
 	const struct command_ops *ops)
