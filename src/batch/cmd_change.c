@@ -40,7 +40,7 @@ const struct batch_command cmd_elect = {
 		"error", "journal_id", NULL },
 	.table_fields = (const char *const[]){ "topic", "partition=PART", "leader", "preferred",
 		"action", "error", NULL },
-	.asks = ASK_METADATA,
+	.asks = ASK_METADATA | ASK_DISKS, /* the log dirs show that each broker answers */
 	.needs_zookeeper = true,
 	.act = elect,
 };

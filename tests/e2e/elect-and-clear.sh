@@ -7,9 +7,11 @@
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
-plan 29
+plan 30
 
-kafka_up "${version:?}" 2 --set '*:auto.leader.rebalance.enable=false'
+kafka_up "${version:?}" 2 --set '*:auto.leader.rebalance.enable=false' \
+    --zk-set maxSessionTimeout=60000 --set '*:zookeeper.session.timeout.ms=60000' \
+    --set '*:replica.lag.time.max.ms=60000'
 stays=$(sandbox controller)
 stops=$((3 - stays))
 printf "%s @$stops,$stays\n" '__consumer_offsets 1' 'batch 2' 'one 2' 'rest 1' | sandbox make
@@ -65,6 +67,10 @@ keys q U
 # ---- it is back ----
 sandbox start-broker "$stops" >/dev/null
 poll all_have '.isr | length == 2'
+sandbox pause-broker "$stops"
+is 'no leader is elected on a broker that is in sync, but hangs' \
+    "$(change elect --topic batch --operate --execute)" '3 refused preferred-silent refused preferred-silent'
+sandbox resume-broker "$stops"
 is 'a dry run shows the elections' "$(change elect --topic batch)" '0 would-elect would-elect'
 is '... with both leaders' "$(jq -r '.items[0] | "\(.leader) \(.preferred)"' "$scratch/out")" "$stays $stops"
 is 'read-only mode elects nothing' "$(change elect --topic batch --execute)" '3 refused refused'
@@ -72,6 +78,7 @@ is '--operate --execute elects' "$(change elect --topic batch --operate --execut
 is '... only for this topic' "$(not_preferred)" '__consumer_offsets:0 one:0 one:1 rest:0'
 is 'a second election is not needed' "$(change elect --topic batch --operate --execute)" '0 not-needed not-needed'
 
+keys 1 && wait_text 'Not preferred' && wait_gone 'doesn.t answer' && keys 2
 keys '*' && typed '__.*' && keys Enter && wait_text '1 topic selected'
 tmux -L "$e2e_socket" set-buffer $'E\n' \; paste-buffer
 ok 'pasted keys send nothing' wait_text 'this Enter may be pasted'

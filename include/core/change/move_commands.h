@@ -60,7 +60,7 @@ struct command *command_throttle_move(
 
 /*
  * For command_elect_leaders. Reasons: "not-needed", "partition-changed", "deleting", "unread",
- * "preferred-down", "preferred-not-in-sync".
+ * "preferred-down", "preferred-not-in-sync", "preferred-silent".
  */
 const struct command_item *command_add_election(
 	struct command *cm, const struct cluster *cl, const char *topic, int32_t partition);

@@ -14,10 +14,12 @@ static bool is_preferred(const struct partition *pt)
 	return pt->n_replicas > 0 && pt->leader == pt->ids[0] && !(pt->flags & PT_OFFLINE);
 }
 
-/* Why the controller can't elect the preferred replica: the kind and `text`. NULL: it can. */
+/* Why the preferred replica can't become the leader: the kind and `text`. NULL: it can. */
 static const char *obstacle(const struct cluster *cl, const struct topic *tp,
 	const struct partition *pt, struct arena *ar, const char **text)
 {
+	const struct broker *br;
+
 	if (tp->deleting) {
 		*text = "The topic is being deleted.";
 		return "deleting";
@@ -34,6 +36,12 @@ static const char *obstacle(const struct cluster *cl, const struct topic *tp,
 		*text = arena_printf(
 			ar, "The preferred replica on broker %d is not in sync.", pt->ids[0]);
 		return "preferred-not-in-sync";
+	}
+	/* The controller would elect a dead broker until its ZooKeeper session expires. */
+	br = cluster_broker_find(cl, pt->ids[0]);
+	if (br != NULL && cluster_broker_is_silent(cl, br)) {
+		*text = arena_printf(ar, "The preferred broker %d doesn't answer.", br->id);
+		return "preferred-silent";
 	}
 	return NULL;
 }

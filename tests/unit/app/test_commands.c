@@ -165,6 +165,20 @@ static void only_a_preferred_replica_in_sync_is_elected(void **state)
 	assert_int_equal(be->index.n, 0);
 }
 
+/* A dead broker stays registered and in the ISR until its session expires. */
+static void no_leader_is_elected_on_a_broker_that_does_not_answer(void **state)
+{
+	struct gate_bench *be = *state;
+	struct link_info up = { .state = LINK_UP }, failed = { .state = LINK_FAILED };
+	const struct command *cm;
+
+	model_apply(be->fx->md, event_link(2, &up, (mono_ms){ 1 }, fixture_now(be->fx)));
+	model_apply(be->fx->md, event_link(1, &failed, (mono_ms){ 1 }, fixture_now(be->fx)));
+	cm = begin(be, &command_elect_leaders, "orders");
+	assert_int_equal(cm->n_items, 0);
+	assert_string_equal(cm->left_out[0].reason, "preferred-silent");
+}
+
 static void a_replica_that_falls_behind_is_shown_and_skipped(void **state)
 {
 	struct gate_bench *be = *state;
@@ -541,6 +555,7 @@ int main(void)
 		CLAIM(a_list_that_has_just_changed_is_not_overwritten),
 		CLAIM(the_throttles_of_an_open_run_are_left_alone),
 		CLAIM(only_a_preferred_replica_in_sync_is_elected),
+		CLAIM(no_leader_is_elected_on_a_broker_that_does_not_answer),
 		CLAIM(a_replica_that_falls_behind_is_shown_and_skipped),
 		CLAIM(no_other_broker_is_elected_than_was_shown),
 		CLAIM(zookeeper_shows_an_election_without_an_answer),
