@@ -49,6 +49,7 @@ struct task {
 	enum need need, last_need;
 	struct retry attempt; /* at last_need */
 	wall_ms answered_at, arrived_at;
+	wall_ms settled_at; /* the log dirs are as planned, too */
 	bool is_small, holds_slot;
 	bool lacks_throttle;
 	bool is_put_back;

@@ -150,7 +150,7 @@ static bool verify_isr(struct driver *dr, struct task *task)
 		if (ids_has(task->pt->isr, task->pt->n_isr, id) &&
 			cluster_broker_alive(dr->cl, id) == KNOW_PRESENT)
 			continue;
-		if (drive_is_past(dr, task->arrived_at, PATIENCE_MS))
+		if (drive_is_past(dr, task->settled_at, PATIENCE_MS))
 			drive_end(dr, part, PART_FAILED,
 				drive_text(dr,
 					"The replicas are as planned, but the replica on broker %d "
@@ -159,6 +159,15 @@ static bool verify_isr(struct driver *dr, struct task *task)
 		return false;
 	}
 	return true;
+}
+
+/* An election leaves out a silent broker. It soon answers again, or loses its session. */
+static bool awaits_new_leader(struct driver *dr, const struct task *task)
+{
+	const struct broker *br = cluster_broker_find(dr->cl, task->part->target.replicas[0]);
+
+	return br && cluster_broker_is_silent(dr->cl, br) &&
+		!drive_is_past(dr, task->settled_at, PATIENCE_MS);
 }
 
 static void arrive(struct driver *dr, struct task *task)
@@ -206,11 +215,15 @@ static void follow_arrived(struct driver *dr, struct task *task)
 		drive_note_part(
 			dr, part, SEVERITY_INFO, "The move had finished before the cancel.");
 	}
-	if (!dirs_follow(dr, task) || !verify_isr(dr, task))
+	if (!dirs_follow(dr, task))
+		return;
+	if (!task->settled_at.ms)
+		task->settled_at = dr->now;
+	if (!verify_isr(dr, task))
 		return;
 	if (!wants_election(dr, task))
 		drive_end(dr, part, PART_DONE, NULL);
-	else if (require(task, NEED_ELECTION))
+	else if (!awaits_new_leader(dr, task) && require(task, NEED_ELECTION))
 		drive_end(dr, part, PART_FAILED,
 			drive_text(dr,
 				"The replicas are as planned, but the election of the leader "
