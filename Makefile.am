@@ -970,12 +970,14 @@ sim_seeds = \
 	tests/sim/seeds/a-broker-that-registers-before-a-pass.seed \
 	tests/sim/seeds/a-broker-that-registers-just-ahead-of-our-clock.seed \
 	tests/sim/seeds/a-console-started-anew-before-any-broker-told.seed \
+	tests/sim/seeds/a-controller-whose-id-comes-late.seed \
 	tests/sim/seeds/a-dead-broker-at-the-end-of-a-deletion.seed \
 	tests/sim/seeds/a-dir-fails-just-after-it-was-emptied.seed \
 	tests/sim/seeds/a-leader-that-went-with-its-broker-and-is-back.seed \
 	tests/sim/seeds/a-moment-ahead-of-our-clock-is-looked-at-again.seed \
 	tests/sim/seeds/a-new-controller-that-may-not-delete-takes-the-marker.seed \
 	tests/sim/seeds/a-pass-with-nothing-to-delete-leaves-it-ineligible.seed \
+	tests/sim/seeds/a-replica-gone-before-the-pass.seed \
 	tests/sim/seeds/a-replica-moved-away-stays-as-last-known.seed \
 	tests/sim/seeds/a-retry-of-what-was-gone-before.seed \
 	tests/sim/seeds/an-answer-made-before-the-end-makes-no-orphan.seed \

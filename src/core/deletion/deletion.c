@@ -21,6 +21,7 @@ struct history_stamp {
 	uint8_t end, ctrl_lists;
 	bool has_polls;
 	size_t n_attempts;
+	uint32_t n_anonymous; /* attempts without a broker id: a controller's id may come later */
 };
 
 /* A history and the deletion inferred from it. */
@@ -161,6 +162,8 @@ static struct history_stamp history_stamp(const struct deletion_history *hist)
 	hs.ctrl_lists = hist->ctrl_lists;
 	hs.has_polls = hist->ctrl_polls > 0;
 	hs.n_attempts = hist->n_attempts;
+	for (size_t i = 0; i < hist->n_attempts; i++)
+		hs.n_anonymous += hist->attempts[i].id == BROKER_NONE;
 	return hs;
 }
 
@@ -389,7 +392,7 @@ static mono_ms heard_at(const struct deletion_analysis *an)
 
 	for (size_t i = 0; i < an->hist->n_replicas; i++) {
 		wall_ms gone = an->hist->replicas[i].gone;
-		int64_t left = gone.ms + DELETION_ANSWER_MS - snap->now.ms;
+		int64_t left = wall_latest(gone, an->begun).ms + DELETION_ANSWER_MS - snap->now.ms;
 
 		if (gone.ms != 0 && left > 0 && left <= DELETION_ANSWER_MS)
 			at = mono_earliest(at, (mono_ms){ snap->mono.ms + left });
