@@ -11,7 +11,7 @@ static void prepare(struct console *co)
 	struct run_facts fa = runner_facts(co->runs->runner);
 
 	if (settings.plan.within > 0) {
-		int64_t rate = forecast_of(plan->ed->check, co->ar).throttle;
+		int64_t rate = forecast_of_traffic(plan->ed->check, co->ar).throttle;
 
 		settings.plan.throttle = rate > 0 ? rate : 0;
 	}

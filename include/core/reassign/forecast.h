@@ -50,5 +50,7 @@ struct forecast {
 
 /* All lists and texts are in `ar`. */
 struct forecast forecast_of(const struct plan_check *ck, struct arena *ar);
+/* Doesn't count the leaders, which saves a third of the time. */
+struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *ar);
 
 #endif

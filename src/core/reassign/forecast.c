@@ -192,21 +192,17 @@ static void add_topic(struct work *wk, const struct topic *tp)
 	throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &wk->followers);
 	for (size_t p = 0; p < tp->n_parts; p++) {
 		const struct partition *pt = &tp->parts[p];
-		int32_t preferred = pt->n_replicas ? pt->ids[0] : BROKER_NONE;
 		double writes = (double)growth_writes(growth, p);
 
-		wk->fc.brokers[place_of(wk->cl, preferred)].leaders_now++;
 		while (at < end && plan->v[at].partition < pt->id)
 			at++;
 		if (at < end && plan->v[at].partition == pt->id && wk->ck->rows[at]->n_target) {
 			const struct check_row *row = wk->ck->rows[at];
 
-			preferred = plan->v[at].replicas[0];
 			add_copies(wk, pt, row, larger(writes, 0));
 			if (writes < 0 && (row->marks & (1 << MARK_ADDS | 1 << MARK_CHANGES_DIR)))
 				wk->fc.knows_writes = false;
 		}
-		wk->fc.brokers[place_of(wk->cl, preferred)].leaders_final++;
 		if (writes > 0)
 			charge_followers(wk, pt, writes);
 	}
@@ -394,7 +390,7 @@ static int64_t total_bytes(const struct plan_check *ck)
 	return sum_bytes(ck->bytes);
 }
 
-struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
+struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *ar)
 {
 	const struct cluster *cl = ck->fa->cl;
 	struct work wk = {
@@ -418,7 +414,7 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 		out->bytes_in = wk.traffic[at].lanes[LANE_IN].bytes;
 		out->bytes_out =
 			wk.traffic[at].may_send ? -1 : wk.traffic[at].lanes[LANE_OUT].bytes;
-		out->is_affected |= out->bytes_out != 0 || out->leaders_now != out->leaders_final;
+		out->is_affected |= out->bytes_out != 0;
 		if (ck->by_mark[MARK_UNREAD])
 			out->bytes_out = -1;
 	}
@@ -427,4 +423,33 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 	set_times(&wk.fc, &timing);
 	mem_free(&wk.traffic);
 	return wk.fc;
+}
+
+static void count_leaders(struct forecast *fc, const struct plan_check *ck, const struct topic *tp)
+{
+	const struct plan *plan = ck->plan;
+	size_t at = plan_place(plan, tp->name, 0), end = plan_place(plan, tp->name, INT32_MAX);
+
+	for (size_t p = 0; p < tp->n_parts; p++) {
+		const struct partition *pt = &tp->parts[p];
+		int32_t preferred = pt->n_replicas ? pt->ids[0] : BROKER_NONE;
+
+		fc->brokers[place_of(ck->fa->cl, preferred)].leaders_now++;
+		while (at < end && plan->v[at].partition < pt->id)
+			at++;
+		if (at < end && plan->v[at].partition == pt->id && ck->rows[at]->n_target)
+			preferred = plan->v[at].replicas[0];
+		fc->brokers[place_of(ck->fa->cl, preferred)].leaders_final++;
+	}
+}
+
+struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
+{
+	struct forecast fc = forecast_of_traffic(ck, ar);
+
+	for (size_t i = 0; i < ck->fa->cl->n_topics; i++)
+		count_leaders(&fc, ck, ck->fa->cl->topics[i]);
+	for (struct forecast_broker *br = fc.brokers; br < fc.brokers + fc.n_brokers; br++)
+		br->is_affected |= br->leaders_now != br->leaders_final;
+	return fc;
 }

@@ -90,7 +90,7 @@ static void check_within(struct report *rp, const struct plan_check *ck)
 	if (within <= 0 || (rp->fn && rp->severity != kind_severity(KIND_WITHIN_MISSED)))
 		return;
 	struct arena *ar = arena_new(0);
-	struct forecast fc = forecast_of(ck, ar);
+	struct forecast fc = forecast_of_traffic(ck, ar);
 
 	if (fc.is_blocked)
 		why = "A move waits for a replica or a leader.";

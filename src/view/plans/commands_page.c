@@ -16,7 +16,7 @@ static bool needs_zookeeper(const struct cluster *cl)
 static void put_throttles(struct strbuf *out, const struct plan_form *form, const char *gap)
 {
 	struct arena *ar = arena_new(0);
-	int64_t rate = forecast_of(form->ed->check, ar).throttle;
+	int64_t rate = forecast_of_traffic(form->ed->check, ar).throttle;
 	int64_t dir_rate = form->fa.settings.dir_throttle;
 
 	if (rate > 0)

@@ -61,10 +61,10 @@ static int64_t update_throttle(struct plan_form *form)
 	int64_t rate = settings->throttle;
 
 	if (!form->has_chosen_throttle) {
-		rate = forecast_of(form->ed->check, ar).proposed_throttle;
+		rate = forecast_of_traffic(form->ed->check, ar).proposed_throttle;
 		rate = settings->throttle = rate > 0 ? rate : 0;
 	} else if (settings->within > 0) {
-		rate = forecast_of(form->ed->check, ar).throttle;
+		rate = forecast_of_traffic(form->ed->check, ar).throttle;
 	}
 	if (form->options.dir_throttle == 0)
 		settings->dir_throttle = rate > 0 ? rate : 0;
@@ -80,7 +80,7 @@ bool plan_form_accepts_time(struct plan_form *form)
 
 	form->fa.settings.throttle = 0;
 	form->fa.settings.within = ANY_TIME_MS;
-	has_rate = forecast_of(form->ed->check, ar).throttle > 0;
+	has_rate = forecast_of_traffic(form->ed->check, ar).throttle > 0;
 	form->fa.settings = before;
 	arena_free(&ar);
 	return has_rate;
