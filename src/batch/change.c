@@ -10,10 +10,11 @@
 #include "app/exit.h"
 #include "app/runs/runner.h"
 #include "base/mem.h"
+#include "core/cluster/appraisal.h"
 #include "core/deletion/deletion.h"
 #include "view/changes/finding_text.h"
 
-enum { TURN_MS = 1000, STOPPING_MS = 5000, APPRAISE_MS = 16000 };
+enum { TURN_MS = 1000, STOPPING_MS = 5000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
 
 void batch_change_init(struct batch_change *bc, struct batch_job *job, struct session *ss,
 	const struct command_ops *ops)

@@ -15,7 +15,7 @@
 struct arena;
 
 /* End offsets that went up in so much time are writes. */
-enum { APPRAISAL_APART_S = 10 };
+enum { APPRAISAL_APART_S = 10, APPRAISAL_TOTAL_S = 15 };
 
 /* {0}: nobody asked, and nothing is known. Of each half: being asked, known, or neither and why. */
 struct appraisal {

@@ -26,7 +26,7 @@
 
 enum { TOKEN_LIFETIME_MS = 3600 * 1000, SERVE_MS = 50, GROUPS_STEP_MS = 100 };
 
-const struct rdk_times rdk_times_usual = { .apart_ms = APPRAISAL_APART_S * 1000, .ask_ms = 5000, .groups_ms = 10000, .total_ms = 15000 };
+const struct rdk_times rdk_times_usual = { .apart_ms = APPRAISAL_APART_S * 1000, .ask_ms = 5000, .groups_ms = 10000, .total_ms = APPRAISAL_TOTAL_S * 1000 };
 
 /* ---- how many run --------------------------------------------------------------------------- */
 
