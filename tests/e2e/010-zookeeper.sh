@@ -43,12 +43,11 @@ new_lines() { tail -n "+$((dump_mark[$1] + 1))" "$scratch/$1.out"; }
 
 printed() { new_lines "$1" | grep -Eq -- "$2"; }
 
-# seen NAME PATTERN [SECONDS]: a new line like this comes; SECONDS is when to give up.
+# seen NAME PATTERN: a new line like this comes.
 seen()
 {
-    local WAIT=${3:-60}
     poll printed "$1" "$2" && return
-    diag "not seen within $WAIT s: $2"
+    diag "not seen: $2"
     new_lines "$1" | tail -n 15 | diag
     return 1
 }
@@ -126,8 +125,8 @@ ok 'what is mended is read again' seen a ' controller: present broker=2'
 first=$(session_of a)
 mark a
 sandbox stop-zk
-ok 'a server that goes is told at once' seen a 'e[0-9]+ conn: present state=connecting loss=dropped .* session=0x0'
-ok 'attempts and their failure are told' seen a 'e[0-9]+ conn: present state=connecting .*tries=[1-9].* server=127.0.0.1:[0-9]+ error="refused"'
+ok 'a server that goes is told at once' seen a 'e1 conn: present state=connecting loss=dropped .* session=0x0'
+ok 'attempts and their failure are told' seen a 'e2 conn: present state=connecting .*tries=[1-9].* server=127.0.0.1:[0-9]+ error="refused"'
 refusals() { new_lines a | grep 'state=connecting .*error="refused"'; }
 many_refusals() { [ "$(refusals | wc -l)" -ge 5 ]; }
 ok '... again and again ...' poll many_refusals

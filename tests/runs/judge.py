@@ -12,7 +12,7 @@ from cluster import HOME
 
 LATE_S = 5  # ZooKeeper's watches take milliseconds, but the machine may be busy
 DIR_LATE_S = 15  # kafops asks a broker for its log dirs every 5 s
-EARLY_S = 3  # Kafka writes a log line after the change
+EARLY_S = 1.5  # Kafka writes a log line after the change
 STEP_S = 0.25
 ENDED = ("done", "cancelled", "removed")
 
