@@ -760,6 +760,11 @@ tests_tools_slowdisk_so_SOURCES = tests/tools/slowdisk.c
 tests_tools_slowdisk_so_CFLAGS = -std=gnu11 $(WARN_CFLAGS) -fPIC
 tests_tools_slowdisk_so_LDFLAGS = -shared
 tests_tools_slowdisk_so_LDADD = -ldl
+check_PROGRAMS += tests/tools/jitter.so
+tests_tools_jitter_so_SOURCES = tests/tools/jitter.c
+tests_tools_jitter_so_CFLAGS = $(tests_tools_slowdisk_so_CFLAGS) -U_FORTIFY_SOURCE
+tests_tools_jitter_so_LDFLAGS = -shared
+tests_tools_jitter_so_LDADD = -ldl
 check_PROGRAMS += tests/tools/kprobe
 tests_tools_kprobe_SOURCES = tests/tools/kprobe.c
 tests_tools_kprobe_LDADD = libio.a libwire.a libcore.a libbase.a $(RDKAFKA_LIBS) $(OPENSSL_LIBS) $(SASL_LIBS) $(JANSSON_LIBS) $(PCRE2_LIBS)
@@ -996,14 +1001,23 @@ sim: tests/sim/simmain
 
 EXTRA_DIST += tests/e2e/010-zookeeper.sh
 # What runs in several threads, under the thread sanitizer, in a build of its own below this one.
-tsan_tests = tests/e2e/010-zookeeper.sh tests/e2e/275-zookeeper-changes.sh tests/unit/io/test_evq tests/unit/io/test_kafka_write tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_sasl_first tests/unit/io/test_zk_watch
+thread_tests = tests/unit/io/test_evq tests/unit/io/test_kafka_write tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_sasl_first tests/unit/io/test_zk_watch
+tsan_tests = tests/e2e/010-zookeeper.sh tests/e2e/275-zookeeper-changes.sh $(thread_tests)
 tsan-programs:
 	$(MKDIR_P) tsan
 	test -f tsan/Makefile || (cd tsan && $(abs_top_srcdir)/configure --enable-tsan CC='$(CC)' CFLAGS='-g -O1' >/dev/null)
-	cd tsan && $(MAKE) $(AM_MAKEFLAGS) all-am $(check_LIBRARIES) tests/unit/io/test_evq tests/unit/io/test_kafka_write tests/unit/io/test_kclient tests/unit/io/test_kconn tests/unit/io/test_memory tests/unit/io/test_net tests/unit/io/test_sasl_first tests/peer/peer tests/unit/io/test_zk_watch tests/e2e/zkdump tests/bench/zkseed tests/tools/change
+	cd tsan && $(MAKE) $(AM_MAKEFLAGS) all-am $(check_LIBRARIES) $(thread_tests) tests/peer/peer tests/e2e/zkdump tests/bench/zkseed tests/tools/change
 check-tsan: tsan-programs
 	cd tsan && $(MAKE) $(AM_MAKEFLAGS) check TESTS='$(tsan_tests)' check_PROGRAMS=
 .PHONY: tsan-programs check-tsan
+# The unit tests that have threads, with random pauses: this finds races in the code and in the tests.
+JITTER_ROUNDS = 20
+jitter: test-programs
+	for round in $$(seq $(JITTER_ROUNDS)); do \
+		LD_PRELOAD=$(abs_builddir)/tests/tools/jitter.so \
+		$(MAKE) $(AM_MAKEFLAGS) check-TESTS TESTS='$(thread_tests)' || exit; \
+	done
+.PHONY: jitter
 check_PROGRAMS += tests/e2e/zkdump
 tests_e2e_zkdump_SOURCES = tests/e2e/zkdump.c
 tests_e2e_zkdump_LDADD = libio.a libwire.a libcore.a libbase.a $(ZOOKEEPER_LIBS) $(RDKAFKA_LIBS) $(OPENSSL_LIBS) $(SASL_LIBS) $(JANSSON_LIBS) $(PCRE2_LIBS)

@@ -31,7 +31,8 @@ says()
         timeout 60 "$KAFOPS" topics --from zookeeper --zookeeper "$server" --timeout "${limit}s" >"$scratch/out" 2>"$scratch/err"
         status=$?
         took=$(($(now_ms) - begun))
-        grep -q 'no server answered' "$scratch/err" || break
+        grep -Eq "$2" "$scratch/err" && break
+        grep -Eq 'no server answered|does not answer' "$scratch/err" || break
     done
     is "$1: a command ends with status 5" "$status" 5
     # The client library waits up to 1.5 s for an answer to its good-bye.
@@ -45,10 +46,17 @@ says()
     fake_ends
 }
 
-plan 42
+plan 43
 says http 'is not a ZooKeeper server'
 says garbage 'is not a ZooKeeper server'
 says zeros 'is not a ZooKeeper server'
+# An answer of zeros is a session that times out at once. That failure must not hide the answer.
+fake zeros
+JITTER_ONLY=pthread_cond_wait JITTER_MS=200 LD_PRELOAD=$top_builddir/tests/tools/jitter.so \
+    "$KAFOPS" topics --from zookeeper --zookeeper "$server" --timeout 6s 2>"$scratch/err"
+ok 'zeros are no ZooKeeper, also if the session watcher runs late' grep -q 'is not a ZooKeeper server' "$scratch/err" ||
+    diag <"$scratch/err"
+fake_ends
 says half 'accepts the connection, but does not answer'
 says silent 'accepts the connection, but does not answer'
 says close '(reset|closed) by the server' ' Is maxClientCnxns reached\?'

@@ -109,7 +109,7 @@ static struct zk_handle *handle_open(struct zk *zk, unsigned attempt, bool with_
 	zk->h = h;
 	zk->is_lost = false;
 	zk->failures = zk->refusals = 0;
-	zk->is_taken = false;
+	zk->is_taken = zk->awaits_watcher = false;
 	pthread_mutex_unlock(&zk->lock);
 	zoo_set_debug_level(ZOO_LOG_LEVEL_INFO); /* of the whole process; failures come at ERROR */
 	h->owners_zh = zookeeper_init2(h->hosts, zk_on_event, (int)zk->opt.session_timeout, NULL, h, flags, zk_on_log);

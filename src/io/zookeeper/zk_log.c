@@ -59,17 +59,16 @@ static bool log_line_failure(const char *text, char addr[RESOLVE_TEXT_MAX], int 
 	return true;
 }
 
-/* "initiated connection to server 127.0.0.1:2181": it is taken, and the client has said who it is. */
-static bool log_line_taken(const char *text, char addr[RESOLVE_TEXT_MAX])
+/* The address that follows `words`, as in "initiated connection to server 127.0.0.1:2181". */
+static bool log_line_server(const char *text, const char *words, char addr[RESOLVE_TEXT_MAX])
 {
-	static const char words[] = "initiated connection to server ";
 	const char *at = strstr(text, words);
 	size_t n;
 
 	if (at == NULL)
 		return false;
-	at += sizeof(words) - 1;
-	n = strcspn(at, " \r\n");
+	at += strlen(words);
+	n = strcspn(at, ", \r\n");
 	if (n > 2 && at[0] == '[' && at[n - 1] == ']') {
 		at++;
 		n -= 2;
@@ -129,6 +128,15 @@ static void on_taken(struct zk *zk, const char *addr)
 	pthread_mutex_unlock(&zk->lock);
 }
 
+/* The library may report a failure before the session watcher has checked the answer. */
+static void on_answered(struct zk *zk, const char *addr)
+{
+	pthread_mutex_lock(&zk->lock);
+	if (zk->is_taken && resolve_find(&zk->addrs, addr) != NULL)
+		zk->awaits_watcher = true;
+	pthread_mutex_unlock(&zk->lock);
+}
+
 static void on_failure(struct zk *zk, const char *addr, int errnum)
 {
 	const struct resolve_addr *ad;
@@ -136,7 +144,7 @@ static void on_failure(struct zk *zk, const char *addr, int errnum)
 
 	pthread_mutex_lock(&zk->lock);
 	ad = resolve_find(&zk->addrs, addr);
-	if (ad != NULL && zk->h != NULL && !zk->is_lost) {
+	if (ad != NULL && zk->h != NULL && !zk->is_lost && !zk->awaits_watcher) {
 		zk->tried = 1 + ad->server;
 		if (zk->stranger != zk->tried || !is_end_of_connection(errnum)) {
 			zk->stranger = 0;
@@ -160,19 +168,17 @@ void zk_on_log(const char *line)
 	char addr[RESOLVE_TEXT_MAX];
 	const char *text;
 	enum log_level level = log_line_level(line, &text);
-	bool has_failed;
 	int errnum = 0;
 
 	log_put(level, "zookeeper", "%s", text);
-	has_failed = log_line_failure(text, addr, &errnum);
-	if (!has_failed && !log_line_taken(text, addr))
-		return;
 	pthread_mutex_lock(&registry_lock);
 	for (struct zk *zk = registry; zk != NULL; zk = zk->next_registered)
-		if (has_failed)
+		if (log_line_failure(text, addr, &errnum))
 			on_failure(zk, addr, errnum);
-		else
+		else if (log_line_server(text, "initiated connection to server ", addr))
 			on_taken(zk, addr);
+		else if (log_line_server(text, "session establishment complete on server ", addr))
+			on_answered(zk, addr);
 	pthread_mutex_unlock(&registry_lock);
 }
 

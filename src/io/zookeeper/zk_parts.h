@@ -105,6 +105,7 @@ struct zk {
 	unsigned refusals;      /* those of them after which nothing gets better by waiting */
 	mono_ms refused_since;  /* every attempt since then had nothing but refusals; {0}: the last one had not */
 	bool is_taken;          /* a server took the connection of the attempt under way, and has said nothing yet */
+	bool awaits_watcher;    /* the server answered; the session watcher decides whether that is a session */
 	/* 1 + a server of opt.connect; 0 none: */
 	size_t tried;           /* the last that the library's log named */
 	size_t stranger;        /* the last that answered, but not as ZooKeeper does */

@@ -403,7 +403,7 @@ static void handle_up(struct zk_handle *h, zhandle_t *zh, int state)
 	zk->conn.session_id = zoo_client_id(zh)->client_id;
 	zk_set_server(zk, server_of(zk, zh));
 	zk_set_error(zk, "");
-	zk->is_taken = false;
+	zk->is_taken = zk->awaits_watcher = false;
 	zk->stranger = 0;
 	log_put(LOG_INFO, "zk", "session 0x%llx up at %s%s, epoch %u", (unsigned long long)zk->conn.session_id, zk->conn.server,
 		zk->conn.readonly_server ? " (read-only server)" : "", h->epoch);
