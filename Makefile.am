@@ -988,6 +988,7 @@ sim_seeds = \
 	tests/sim/seeds/an-answer-made-before-the-end-makes-no-orphan.seed \
 	tests/sim/seeds/an-election-while-the-nodes-go.seed \
 	tests/sim/seeds/leaderless-for-want-of-a-dir-beside-others-that-live.seed \
+	tests/sim/seeds/the-marker-is-reported-missing-before-its-topic.seed \
 	tests/sim/seeds/the-last-state-node-goes-with-its-topic.seed
 TESTS += $(sim_scripts)
 EXTRA_DIST += tests/results/sim.txt tests/sim/README $(sim_scripts) $(sim_seeds)

@@ -245,7 +245,7 @@ static void marker_taken(struct deletion_analysis *an)
 	if (an->n_alive > 0 && an->n_passed == 0)
 		deletion_set(an, DELETION_QUEUED, CERTAINTY_CERTAIN, "T10a");
 	an->de->rule = "T10a";
-	deletion_block(an, BLOCKER_FORGOTTEN, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
+	deletion_block(an, BLOCKER_FORGOTTEN, an->hist->awaits_topic ? CERTAINTY_LIKELY : CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
 }
 
 /* T13, or somebody was quicker than the controller: that the controller refuses to delete is only known by its own setting, as it was

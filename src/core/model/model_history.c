@@ -347,6 +347,7 @@ static void end(struct model *md, struct deletion_history *wi, enum history_end 
 
 	wi->end = (uint8_t)how;
 	wi->ended = md->seen;
+	wi->awaits_topic = how == HISTORY_MARKER_GONE;
 	/* Called at rest before a slow broker was through: the end takes that back. */
 	if (how != HISTORY_MARKER_GONE && last != NULL && (last->rested.ms == 0 || last->left > 0)) {
 		last->rested = md->seen;
@@ -523,6 +524,9 @@ void model_history_topic(struct model *md, const char *name)
 	wi = model_history_live(md, name);
 	if (tp == NULL || wi == NULL || wi->czxid != tp->czxid)
 		return;
+	if (wi->awaits_topic)
+		model_history_touch(md, wi);
+	wi->awaits_topic = false;
 	model_observe_assignment(md, wi, tp);
 	model_observe_states(md, wi, tp);
 	look_for_tries(md, wi);

@@ -312,6 +312,7 @@ static struct stage *marker_taken_away(void)
 
 	stage_look(st);
 	stage_unmark(st);
+	stage_assign(st, "", ""); /* zk_lists.c reads the topic again */
 	stage_rest(st, REST);
 	return st;
 }
@@ -339,6 +340,7 @@ static void p8_the_word_of_who_was_just_elected_is_not_its_own_yet(void **state)
 	stage_look(st);
 	stage_elect(st, 1);
 	stage_unmark(st);
+	stage_assign(st, "", "");
 	st->ctrl = KNOW_ABSENT;
 	assert_topic(st, "T10a marker-removed likely");
 	stage_rest(st, REST);
