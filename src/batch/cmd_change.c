@@ -40,7 +40,7 @@ const struct batch_command cmd_elect = {
 		"error", "journal_id", NULL },
 	.table_fields = (const char *const[]){ "topic", "partition=PART", "leader", "preferred",
 		"action", "error", NULL },
-	.asks = ASK_METADATA | ASK_DISKS, /* the log dirs show that each broker answers */
+	.asks = ASK_METADATA | ASK_SETTINGS, /* the settings show that each broker answers */
 	.needs_zookeeper = true,
 	.act = elect,
 };
@@ -80,7 +80,7 @@ const struct batch_command cmd_clear_leftover = {
 		"journal_id", NULL },
 	.table_fields = (const char *const[]){ "scope", "name", "setting", "value", "action",
 		"error", NULL },
-	.asks = ASK_METADATA | ASK_REASSIGNING,
+	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_SETTINGS, /* as for cmd_elect */
 	.needs_zookeeper = true,
 	.knows_runs = true,
 	.act = clear_leftover,

@@ -7,7 +7,7 @@
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
-plan 30
+plan 31
 
 kafka_up "${version:?}" 2 --set '*:auto.leader.rebalance.enable=false' \
     --zk-set maxSessionTimeout=60000 --set '*:zookeeper.session.timeout.ms=60000' \
@@ -70,6 +70,11 @@ poll all_have '.isr | length == 2'
 sandbox pause-broker "$stops"
 is 'no leader is elected on a broker that is in sync, but hangs' \
     "$(change elect --topic batch --operate --execute)" '3 refused preferred-silent refused preferred-silent'
+write_configs set topics/rest "\"$list\":\"0:1,0:2\""
+is 'a dry run leaves out the rate of a broker that hangs, but not the list' \
+    "$(change throttles "${now[@]}" --clear-leftover | cut -d' ' -f2- | tr ' ' '\n' | sort | xargs)" \
+    'broker-silent refused would-remove'
+write_configs set topics/rest ''
 sandbox resume-broker "$stops"
 is 'a dry run shows the elections' "$(change elect --topic batch)" '0 would-elect would-elect'
 is '... with both leaders' "$(jq -r '.items[0] | "\(.leader) \(.preferred)"' "$scratch/out")" "$stays $stops"

@@ -42,6 +42,7 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 {
 	struct command_item *it = command_add(cm, to->topic != NULL ? to->topic : "",
 		PARTITION_NONE, to->broker, to->setting_name);
+	const struct broker *br = cluster_broker_find(fa->cl, to->broker);
 
 	it->name = arena_printf(cm->text, "%s %s", to->owner, to->setting_name);
 	it->detail = it->before = arena_strdup(cm->text, to->value);
@@ -57,6 +58,10 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 		command_leave_out(it, ITEM_EXCLUDED, "broker-down",
 			"The broker is down, so its rate stays. A rate limits nothing while no "
 			"list names the broker.");
+	else if (br != NULL && cluster_broker_is_silent(fa->cl, br))
+		command_leave_out(it, ITEM_EXCLUDED, "broker-silent",
+			"The broker doesn't answer, so its rate stays. A rate limits nothing while "
+			"no list names the broker.");
 }
 
 static void select_leftover(

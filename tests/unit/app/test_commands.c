@@ -166,14 +166,20 @@ static void only_a_preferred_replica_in_sync_is_elected(void **state)
 }
 
 /* A dead broker stays registered and in the ISR until its session expires. */
-static void no_leader_is_elected_on_a_broker_that_does_not_answer(void **state)
+static void silence_broker_1(struct gate_bench *be)
 {
-	struct gate_bench *be = *state;
 	struct link_info up = { .state = LINK_UP }, failed = { .state = LINK_FAILED };
-	const struct command *cm;
 
 	model_apply(be->fx->md, event_link(2, &up, (mono_ms){ 1 }, fixture_now(be->fx)));
 	model_apply(be->fx->md, event_link(1, &failed, (mono_ms){ 1 }, fixture_now(be->fx)));
+}
+
+static void no_leader_is_elected_on_a_broker_that_does_not_answer(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm;
+
+	silence_broker_1(be);
 	cm = begin(be, &command_elect_leaders, "orders");
 	assert_int_equal(cm->n_items, 0);
 	assert_string_equal(cm->left_out[0].reason, "preferred-silent");
@@ -215,6 +221,19 @@ static void zookeeper_shows_an_election_without_an_answer(void **state)
 	gate_update(be->gate, NULL);
 	assert_int_equal(cm->items[0].state, ITEM_UNKNOWN);
 	assert_int_equal(cm->items[1].state, ITEM_DONE);
+}
+
+static void a_silent_broker_keeps_its_rate_and_does_not_block_the_lists(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm;
+
+	silence_broker_1(be);
+	cm = begin(be, &command_clear_throttles, NULL);
+	assert_string_equal(cm->left_out[0].reason, "broker-silent");
+	assert_true(cm->n_items > 0);
+	for (size_t i = 0; i < cm->n_items; i++)
+		assert_int_equal(cm->items[i].broker, BROKER_NONE);
 }
 
 static void a_rate_goes_to_its_broker_before_the_lists(void **state)
@@ -559,6 +578,7 @@ int main(void)
 		CLAIM(a_replica_that_falls_behind_is_shown_and_skipped),
 		CLAIM(no_other_broker_is_elected_than_was_shown),
 		CLAIM(zookeeper_shows_an_election_without_an_answer),
+		CLAIM(a_silent_broker_keeps_its_rate_and_does_not_block_the_lists),
 		CLAIM(a_rate_goes_to_its_broker_before_the_lists),
 		CLAIM(the_lists_stay_if_a_rate_is_refused),
 		CLAIM(list_and_rate_must_be_five_minutes_old),
