@@ -36,10 +36,10 @@ cluster=(--config "$scratch/config" --cluster k)
 batch() { env XDG_STATE_HOME="$scratch/home/state" "$KAFOPS" "$@"; }
 
 console_start "${cluster[@]}" --operate
-ok 'there are topics' wait_text 'quiet\.02'
+ok 'there are topics' wait_text 'quiet\.02' && wait_text ' live '
 ok 'one is asked for, and no answer comes' delete_it quiet.00 1 || bail_out "it was not asked for: $(screen)"
 console_also "${cluster[@]}" --operate
-wait_text 'quiet\.02'
+wait_text ' live ' && wait_text 'quiet\.02'
 ok 'of a request of another console that goes on nothing is said to be wrong' screen_lacks 'UNKNOWN|journal!'
 keys 8
 ok 'view 8 says who carries it out' wait_text 'sending, process [0-9]+'
@@ -75,7 +75,7 @@ journal() { batch journal --json | jq -r '[.items[] | select(.phase == "outcome"
 peer_in=${PEER[1]}
 printf 'create\t/admin/delete_topics/quiet.01\tnull\n' >"$scratch/marker"
 console_start "${cluster[@]}" --operate
-wait_text 'quiet\.02' && keys 2
+wait_text ' live ' && wait_text 'quiet\.02' && keys 2
 wait_text 'quiet\.02' && keys Down D
 wait_text "Type the topic's name" && typed quiet.01 && wait_text ': quiet.01' && keys Enter
 ok 'without an answer the topic is not said to be queued' wait_text 'sent, no answer'

@@ -126,7 +126,7 @@ e2e_pids="$e2e_pids $(console_pid)"
 wait_text '^\$'
 typed "$command"
 keys Enter
-wait_text 'keep.me'
+wait_text ' live ' && wait_text 'keep.me'
 marks 'many\.4.' 6
 keys D
 wait_text 'Delete 6 topics in '

@@ -78,7 +78,7 @@ look short --topic 'team\.quiet' --timeout 6
 # ---- in the console meanwhile ----
 
 console_start --zookeeper "$KAFOPS_ZK" --operate
-wait_text team.busy
+wait_text ' live ' && wait_text team.busy
 keys '*' && typed 'team\..*' && keys Enter
 wait_text '2 topics selected'
 typed D
@@ -108,7 +108,7 @@ ok 'none of it was in the way' test "$(jq -rs '[.[].items[].action] | unique | j
 
 cluster=$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)
 console_start --zookeeper "$KAFOPS_ZK" --operate
-wait_text other.quiet
+wait_text ' live ' && wait_text other.quiet
 keys '/' && typed other && keys Enter
 wait_text '1 of 4 topics'
 keys D

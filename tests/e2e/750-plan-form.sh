@@ -23,7 +23,7 @@ shown()
 is_complete() { [ "$(shown verify | grep -c 'partition orders-. .*complete')" = 2 ]; }
 
 console_start --zookeeper "$KAFOPS_ZK"
-wait_text '4/4 brokers' && wait_text scratch
+wait_text ' live ' && wait_text '4/4 brokers' && wait_text scratch
 keys 3 ':sort broker' Enter g Down Down R Enter
 ok 'R proposes the broker under the cursor' wait_text 'brokers to drain: 3'
 keys Enter
@@ -42,7 +42,7 @@ ok 'so is a deleted topic' wait_text 'scratch +0 - .*error'
 
 kill -KILL "$(console_pid)"
 console_also --zookeeper "$KAFOPS_ZK"
-wait_text '3/. brokers' && wait_text orders
+wait_text ' live ' && wait_text '3/. brokers' && wait_text orders
 keys 7
 ok 'after SIGKILL the menu offers the draft' wait_text '> Open a draft +drain-3, last changed'
 keys Enter
