@@ -9,6 +9,8 @@
 
 fakeserver=${top_builddir:?}/tests/tools/fakeserver
 [ -x "$fakeserver" ] || bail_out "no $fakeserver: make check builds it"
+jitter=$top_builddir/tests/tools/jitter.so
+[ -f "$jitter" ] || bail_out "no $jitter: make check builds it"
 
 # fake KIND: starts it; $server is where.
 fake()
@@ -52,9 +54,9 @@ says garbage 'is not a ZooKeeper server'
 says zeros 'is not a ZooKeeper server'
 # An answer of zeros is a session that times out at once. That failure must not hide the answer.
 fake zeros
-JITTER_ONLY=pthread_cond_wait JITTER_MS=200 LD_PRELOAD=$top_builddir/tests/tools/jitter.so \
+JITTER_ONLY=pthread_cond_wait JITTER_MS=200 LD_PRELOAD=$jitter ASAN_OPTIONS=$ASAN_OPTIONS:verify_asan_link_order=0 \
     "$KAFOPS" topics --from zookeeper --zookeeper "$server" --timeout 6s 2>"$scratch/err"
-ok 'zeros are no ZooKeeper, also if the session watcher runs late' grep -q 'is not a ZooKeeper server' "$scratch/err" ||
+ok 'zeros are no ZooKeeper, even if the session watcher runs late' grep -q 'is not a ZooKeeper server' "$scratch/err" ||
     diag <"$scratch/err"
 fake_ends
 says half 'accepts the connection, but does not answer'

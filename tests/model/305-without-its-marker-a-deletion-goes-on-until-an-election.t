@@ -20,7 +20,7 @@ says-unknown a
 metadata 1 some controller=1
 at 1033000
 children /admin/delete_topics
-# The topic may be deleted, too: kafops reads its node again before it is certain.
+# The topic may already be deleted: kafops reads its node again before it is certain.
 expect deletion a waiting certain T10a broker-down 3 certain forgotten - likely
 stat czxid=21 ctime=600000 mtime=600000
 znode /brokers/topics/a {"version":2,"partitions":{"0":[1,2,3]},"adding_replicas":{},"removing_replicas":{}}

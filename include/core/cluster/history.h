@@ -89,7 +89,7 @@ struct deletion_history {
 	int32_t end_controller;  /* HISTORY_MARKER_GONE: who was the controller then; BROKER_NONE unknown */
 	int8_t end_enabled;      /* its delete.topic.enable then: 1 true, 0 false, -1 unknown */
 	bool end_is_open;        /* two were the controller at about that moment, of which the settings differ: the two above stay unknown */
-	bool awaits_topic;       /* HISTORY_MARKER_GONE: the topic's node has not been read again since, and may be deleted, too */
+	bool awaits_topic;       /* HISTORY_MARKER_GONE: the topic's node has not been read again since, and may already be deleted */
 	wall_ms changed;         /* when something of this was last seen to change (a replica gone or back, a state node, an attempt); not: that it was listed again as before */
 	bool is_remembered;      /* begun by another run of the program */
 	bool is_dirty;           /* differs from what io/files/memory has */

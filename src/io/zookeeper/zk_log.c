@@ -116,7 +116,7 @@ static void on_taken(struct zk *zk, const char *addr)
 
 	pthread_mutex_lock(&zk->lock);
 	ad = resolve_find(&zk->addrs, addr);
-	if (ad != NULL && zk->h != NULL && !zk->is_lost && zk->conn.state == CONN_CONNECTING) {
+	if (ad != NULL && zk->h != NULL && !zk->is_lost && !zk->awaits_watcher && zk->conn.state == CONN_CONNECTING) {
 		zk->is_taken = true;
 		zk->tried = 1 + ad->server;
 		if (zk->conn.error[0] == '\0') {

@@ -344,7 +344,7 @@ static void a_broker_that_is_silent_from_the_start_was_sent_nothing(void **unuse
 	struct call ca;
 
 	begin(&ca, "accept; expect ApiVersions 3; bye", NULL);
-	ca.config.request_timeout_ms = 300;
+	ca.config.request_timeout_ms = 1500; /* also covers the handshake */
 	start_registered(&ca, 3);
 	ask(&ca, 1, 1, 30000);
 	hear_one(&ca, 1, OUTCOME_REFUSED, 0, BROKER_NONE, "no answer to ApiVersions");
@@ -453,7 +453,7 @@ static void an_answer_that_is_overdue_is_not_waited_for_and_not_heard(void **unu
 	struct call ca;
 
 	begin(&ca, HELLO "expect DeleteTopics 3 00000001 0001 74 00000001; pause;" T_IS("0000") "bye", NULL);
-	ca.config.request_timeout_ms = 300;
+	ca.config.request_timeout_ms = 1500; /* also covers the handshake */
 	start_registered(&ca, 3);
 	ask(&ca, 1, 1, 1);
 	hear_one(&ca, 1, OUTCOME_UNKNOWN, 0, BROKER_NONE, "no answer to DeleteTopics within");

@@ -498,7 +498,7 @@ static void a_broker_that_never_answers_is_given_up_in_time(void **state)
 	struct call ca;
 
 	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "bye", NULL);
-	ca.config.request_timeout_ms = 300;
+	ca.config.request_timeout_ms = 1500; /* also covers the handshake */
 	start_registered(&ca);
 	hear_unreadable(&ca, EV_DISKS, 3, ": timed out: no answer to DescribeLogDirs within ");
 	hear_link(&ca, 3, LINK_FAILED);
@@ -511,7 +511,7 @@ static void with_less_patience_it_is_given_up_earlier(void **state)
 	struct call ca;
 
 	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "bye", NULL);
-	ca.opt.patience_ms = 300;
+	ca.opt.patience_ms = 1500;
 	start_registered(&ca);
 	hear_unreadable(&ca, EV_DISKS, 3, ": timed out: no answer to DescribeLogDirs within ");
 	hear_unreadable(&ca, EV_BROKERS_ASKED, BROKER_NONE, "broker 3: 127.0.0.1:");
@@ -666,7 +666,8 @@ static void a_connection_closed_for_being_idle_is_no_failure(void **state)
 	start_registered(&ca);
 	hear_present(&ca, EV_DISKS, 3);
 	hear_link(&ca, 3, LINK_NONE);
-	assert_false(was_heard(&ca, EV_LINK) && ca.heard->u.link->state == LINK_FAILED);
+	for (const struct event *ev = ca.heard; ev; ev = ev->next)
+		assert_false(is_it(ev, EV_LINK, 3, LINK_FAILED));
 	end(&ca);
 }
 
@@ -816,6 +817,7 @@ static void a_refused_login_is_sent_once_for_all_brokers_until_the_user_asks(voi
 
 	begin(&ca, ASK_DISKS, LOGIN_HELLO REFUSED "pause;" LOGIN_HELLO ACCEPTED "pause; cut", NULL);
 	ca.opt.once = false;
+	ca.times.login_apart = PEER_PATIENCE_MS;
 	ca.config.protocol = CLIENT_SASL_PLAINTEXT;
 	ca.config.login.mechanism = CLIENT_PLAIN;
 	ca.config.login.username = mem_strdup("ops");
