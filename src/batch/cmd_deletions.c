@@ -28,7 +28,7 @@ static void run(struct batch_job *job)
 
 		if (!batch_wants_text(job, dl->topic, topic_is_internal(dl->topic)))
 			continue;
-		if (job->opt->output == OUTPUT_JSON)
+		if (job->opt->output == OUTPUT_JSON || job->opt->watch)
 			json_push(job->items, batch_deletion_item(dl));
 		else
 			batch_add(job, (struct item){ .of = dl });

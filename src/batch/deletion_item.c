@@ -38,7 +38,7 @@ struct told_replica {
 struct told {
 	enum deletion_state state;
 	size_t n_attempts;
-	char *blockers;              /* of their kinds and objects, to compare with */
+	char *blockers;              /* of their kinds, certainties and objects, to compare with */
 	struct told_replica *replicas;
 	size_t n_replicas;
 	bool node_gone;
@@ -126,8 +126,8 @@ static char *blockers_key(const struct deletion *dl)
 
 	strbuf_init(&sb);
 	for (size_t i = 0; i < dl->n_blockers; i++)
-		strbuf_printf(&sb, "%d/%d/%d/%s;", (int)dl->blockers[i].kind, dl->blockers[i].broker, dl->blockers[i].partition,
-			      dl->blockers[i].log_dir ? dl->blockers[i].log_dir : "");
+		strbuf_printf(&sb, "%d/%d/%d/%d/%s;", (int)dl->blockers[i].kind, (int)dl->blockers[i].certainty, dl->blockers[i].broker,
+			      dl->blockers[i].partition, dl->blockers[i].log_dir ? dl->blockers[i].log_dir : "");
 	return strbuf_take(&sb);
 }
 

@@ -9,7 +9,7 @@
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 WAIT=90
-plan 21
+plan 22
 
 kafka_up "${version:=2.8.2}" 3 --zk-set maxSessionTimeout=60000 --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
@@ -68,6 +68,8 @@ answer there
 wait_text "Type the cluster's name, too:"
 answer "$cluster"
 ok 'it is queued' poll is_marked
+is 'the snapshot of --watch has JSON fields, also without --json' "$(XDG_STATE_HOME=$scratch/other "$KAFOPS" deletions --zookeeper "$KAFOPS_ZK" \
+    --topic there --watch --for 1s | jq -rs '.[0].snapshot.items[0].blockers | type')" array
 ok '... and waits' wait_text "there +waiting .*broker $dead down"
 sandbox zk delete /admin/delete_topics/there >/dev/null 2>&1
 keys Enter

@@ -68,9 +68,10 @@ check 'y claims nothing that kafops cannot know' says 'Sent to the clipboard, if
 
 # ---- a sequence that a slow line cut apart ----
 raw() { local text; text=$(printf "$1" | od -An -tx1 -v); tmx send-keys -H $text; }
-late() { # PART...: each when the one before has long been read
+late() { # PART...: with gaps longer than ESCDELAY, but far below ESCAPE_LATE_MS
 	local part
-	for part; do raw "$part"; settle; settle; done
+	for part; do raw "$part"; sleep 0.3; done
+	settle
 }
 keys g; wait_cursor __consumer_offsets >/dev/null
 late '\033' '[A'

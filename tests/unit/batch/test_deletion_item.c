@@ -110,6 +110,27 @@ static void a_marker_put_again_is_told_as_queued_again(void **state)
 	watched_fini(&wd);
 }
 
+static void a_blocker_that_becomes_certain_is_reported_again(void **state)
+{
+	struct watched wd;
+
+	(void)state;
+	watched_init(&wd);
+	stage_down(wd.st, 3);
+	mark(&wd);
+	stage_pass(wd.st);
+	wd.st->ctrl = KNOW_ABSENT;
+	look(&wd);
+	stage_rest(wd.st, 20000);
+	stage_unmark(wd.st);
+	look(&wd);
+	assert_non_null(strstr(stage_topic(wd.st), "forgotten likely"));
+	stage_assign(wd.st, "", "");
+	look(&wd);
+	assert_string_equal(wd.told.s, "blocked; ");
+	watched_fini(&wd);
+}
+
 /* The marker was found, and a broker registered before that. */
 static void found(struct deletion_history *wi)
 {
@@ -209,6 +230,7 @@ int main(void)
 		cmocka_unit_test(what_the_snapshot_has_is_not_told),
 		cmocka_unit_test(a_deletion_that_comes_is_told_as_queued),
 		cmocka_unit_test(a_marker_put_again_is_told_as_queued_again),
+		cmocka_unit_test(a_blocker_that_becomes_certain_is_reported_again),
 		cmocka_unit_test(why_and_when_a_deletion_ended_is_in_its_item),
 		cmocka_unit_test(attempts_that_no_kafops_saw_are_null),
 		cmocka_unit_test(the_item_names_a_missing_controller),
