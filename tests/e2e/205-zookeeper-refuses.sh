@@ -20,7 +20,7 @@ cluster_at()
     printf 'create-r\t%s/brokers/topics/t\t{"version":1,"partitions":{}}\n' "$1"
 }
 
-plan 15
+plan 16
 
 # ---- where Kafka is; ZooKeeper 3.8 ----
 zk_up --kafka 3.9.1
@@ -39,6 +39,19 @@ console_start --zookeeper "$KAFOPS_ZK/kafka"
 ok 'the console says it as well' wait_text 'No Kafka cluster at /kafka. There is one at /kafka-prod.'
 keys q
 console_ends
+
+# ---- a server that drops each session ----
+"$fakeserver" flapping >"$scratch/flapping-port" 2>"$scratch/flaps" &
+fake_pid=$!
+poll test -s "$scratch/flapping-port" || bail_out 'no fake server'
+# kafops starts with either server, at random.
+for _ in {1..30}; do
+    KAFOPS_ZK=127.0.0.1:$(cat "$scratch/flapping-port"),$KAFOPS_ZK topics /kafka-prod --timeout 30s
+    [ ! -s "$scratch/flaps" ] || break
+done
+is 'after a server drops the session, the next server is read' "$(sort -u "$scratch/flaps"), $status" 'fakeserver: accepted, 0' ||
+    diag <"$scratch/err"
+kill "$fake_pid"
 sandbox down
 
 # ---- a login ----

@@ -9,6 +9,7 @@
  *   silent   takes the connection, and says nothing
  *   close    takes it and closes it at once
  *   reset    takes it and resets it
+ *   flapping grants a ZooKeeper session, and closes the connection
  */
 #include <arpa/inet.h>
 #include <signal.h>
@@ -21,6 +22,9 @@
 enum { SENT_BYTES = 4096 };
 
 static const char http[] = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request";
+
+/* Length, version, a timeout of 10 s, session 1, and a password of 16 zeros; not read-only. */
+static const unsigned char session[41] = { 0, 0, 0, 37, 0, 0, 0, 0, 0, 0, 0x27, 0x10, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 16 };
 
 static void put(int fd, const void *data, size_t len)
 {
@@ -44,6 +48,10 @@ static void serve(int fd, const char *kind)
 			bytes[i] = (char)(*kind == 'g' ? seed >> 16 : 0);
 		}
 		put(fd, bytes, sizeof(bytes));
+	} else if (!strcmp(kind, "flapping")) {
+		if (recv(fd, bytes, sizeof(bytes), MSG_PEEK) >= 0)
+			put(fd, session, sizeof(session));
+		shutdown(fd, SHUT_WR);
 	} else if (!strcmp(kind, "half")) {
 		put(fd, "\0\0\0\x25\0\0", 6);
 	} else if (!strcmp(kind, "close")) {
@@ -63,7 +71,7 @@ int main(int argc, char **argv)
 	int fd, client;
 
 	if (argc != 2) {
-		fprintf(stderr, "usage: fakeserver http|garbage|zeros|half|silent|close|reset\n");
+		fprintf(stderr, "usage: fakeserver http|garbage|zeros|half|silent|close|reset|flapping\n");
 		return 2;
 	}
 	prctl(PR_SET_PDEATHSIG, SIGKILL);

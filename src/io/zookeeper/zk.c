@@ -351,6 +351,14 @@ static void pause_between(struct zk *zk, dur_ms d)
 	owner_pause(zk, d);
 }
 
+/* The attempt of a first round that starts one server later: a server may drop every session. */
+static unsigned next_server(const struct zk *zk, unsigned attempt)
+{
+	unsigned per_server = zk->opt.allow_readonly_server ? 2 : 1;
+
+	return (attempt / per_server + 1) % (unsigned)zk->addrs.n * per_server;
+}
+
 static void owner_loop(struct zk *zk)
 {
 	dur_ms resolve_wait = 0, retry = 0, backoff = 0;
@@ -383,7 +391,7 @@ static void owner_loop(struct zk *zk)
 			pthread_mutex_lock(&zk->lock);
 			zk->epoch++;
 			pthread_mutex_unlock(&zk->lock);
-			attempt = 0;
+			attempt = next_server(zk, attempt);
 			retry = 0;
 			if (mono_since(clock_mono(), begin) > BACKOFF_RESET_MS)
 				backoff = 0;
