@@ -37,8 +37,6 @@ is_registered() { sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
 is_not_registered() { ! is_registered "$1"; }
 no_files() { local b; for b in 1 2 3; do [ -z "$(sandbox disk "$b" "$1")" ] || return 1; done; }
 journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
-# answer TEXT: types it into the question, and Enter by itself once it shows there.
-answer() { typed "$1" && wait_text ": $1" && keys Enter; }
 
 # ---- batch: what would be done, and what is refused ----
 ok 'without --execute it says what would be done' status 5 --topic 'team\..*,__.*'

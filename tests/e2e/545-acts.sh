@@ -21,8 +21,6 @@ is_marked() { sandbox zk-get /admin/delete_topics/there >/dev/null 2>&1; }
 is_not_marked() { ! is_marked; }
 is_gone() { is_not_marked && ! sandbox zk-get /brokers/topics/there >/dev/null 2>&1; }
 journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
-# answer TEXT: types it into the question, and Enter by itself once it shows there.
-answer() { typed "$1" && wait_text ": $1" && keys Enter; }
 
 console_start --zookeeper "$KAFOPS_ZK" --operate
 wait_text '3/3 brokers' && wait_text 'live' && wait_text 'there'

@@ -29,8 +29,6 @@ journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r 
 # last FILTER: of the records of the command that was asked for last.
 last() { journal "[.items[] | select(.phase == \"intent\" or .phase == \"outcome\")] | (map(select(.phase == \"intent\")) | last | .id) as \$id | map(select(.id == \$id)) | $1"; }
 phases() { last 'map(.phase) | join(",")'; }
-# answer TEXT: types it into the question, and Enter by itself once it shows there.
-answer() { typed "$1" && wait_text ": $1" && keys Enter; }
 marks() { keys 2 '*' && typed "$1" && keys Enter && wait_text "^ $2 topics? selected"; }
 up() { console_start --zookeeper "$KAFOPS_ZK" --operate && wait_text 'live' && wait_text 'keep.me'; }
 tool() { sandbox kafka reassign-partitions --reassignment-json-file "$scratch/move.json" "$@" >"$scratch/tool" 2>&1; }
@@ -131,7 +129,7 @@ marks 'many\.4.' 6
 keys D
 wait_text 'Delete 6 topics in '
 typed 6
-wait_text ': 6'
+wait_text '^Type [^:]*: 6'
 keys C-z
 ok 'Ctrl-Z at the question' wait_text Stopped
 typed fg

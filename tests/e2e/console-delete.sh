@@ -21,8 +21,6 @@ is_marked() { sandbox zk-get "/admin/delete_topics/$1" >/dev/null 2>&1; }
 is_gone() { ! exists "$1" && ! is_marked "$1"; }
 is_not_registered() { ! sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
 journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
-# answer TEXT: types it into the question, and Enter by itself once it shows there.
-answer() { typed "$1" && wait_text ": $1" && keys Enter; }
 marks() { keys 2 '*' && typed "$1" && keys Enter && wait_text "^ $2 topics? selected"; }
 
 # ---- by Kafka's own request ----

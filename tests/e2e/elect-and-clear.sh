@@ -87,7 +87,7 @@ keys 1 && wait_text 'Not preferred' && wait_gone 'doesn.t answer' && keys 2
 keys '*' && typed '__.*' && keys Enter && wait_text '1 topic selected'
 tmux -L "$e2e_socket" set-buffer $'E\n' \; paste-buffer
 ok 'pasted keys send nothing' wait_text 'this Enter may be pasted'
-keys q
+keys q && wait_gone 'Elect 1 preferred leader'
 ok 'E elects for a selected internal topic' sends E "offsets:0 +leader $stays -> $stops" '1 leader is elected'
 typed ':topic one' && keys Enter && wait_text 'PART .*LEADER' && keys G
 ok 'E elects for one partition' sends E 'one:1 +leader' '1 leader is elected'

@@ -327,6 +327,10 @@ keys() { tmux -L "$e2e_socket" send-keys -- "$@"; }
 # typed TEXT: as it stands.
 typed() { tmux -L "$e2e_socket" send-keys -l -- "$1"; }
 
+# answer TEXT: answers a question that confirms a change. Enter waits until the prompt shows
+# TEXT, because the console takes an Enter right behind another key for pasted.
+answer() { typed "$1" && wait_text "^Type [^:]*: $1" && keys Enter; }
+
 # press_every_key VIEW...: in each view every key there is but q, which ends the console, and back to it after each.
 press_every_key()
 {
