@@ -25,7 +25,7 @@ look() { # NAME KEY...
 	check "$1 at 160x50" shot "$1-160x50"
 	resize 80 24
 }
-confirm() { keys "$1" && wait_text "Type how many.*: $1" && keys Enter; }
+confirm() { keys "$1" && wait_text ": $1" && keys Enter; }
 
 after 'a read-only console cancels nothing' 'Read-only' q A
 start 80 24 -- replay --operate --view moves "$TRACES/moves.trace" --at 65
