@@ -101,7 +101,7 @@ console_status >/dev/null
 console_start --zookeeper "$servers/nosuch/deep"
 ok 'ZS-05: a wrong chroot is named, and where Kafka is' wait_text 'No Kafka cluster at /nosuch\. There is one at /kafka\.'
 ok 'ZS-05: and what one looks like' wait_text 'zk1:2181,zk2:2181/kafka'
-ok 'ZS-05: nothing is made' eval '! sandbox zk ls / 2>/dev/null | grep -q nosuch'
+ok 'ZS-05: nothing is made' znode_is /nosuch absent
 keys q
 console_status >/dev/null
 is 'batch says so as well, with status 5' "$("$KAFOPS" topics --from zookeeper --zookeeper "$servers/nosuch" --timeout 10s >/dev/null 2>"$scratch/err"; echo $?)" 5

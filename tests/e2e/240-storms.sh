@@ -26,7 +26,7 @@ churn()
 
 # list_of FILE: the names in a view that was written.
 list_of() { tail -n +2 "$1" | cut -f 1 | sort; }
-zk_topics() { sandbox zk ls /kafka/brokers/topics 2>/dev/null | sed -n 's/^\[\(.*\)\]$/\1/p' | sed 's/, /\n/g' | sort >"$scratch/true"; }
+zk_topics() { sandbox zk-ls /kafka/brokers/topics >"$scratch/true"; }
 
 # shows_all: what the console has in its list now is what ZooKeeper had at the last zk_topics.
 shows_all()

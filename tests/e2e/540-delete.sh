@@ -30,7 +30,7 @@ status()
 }
 actions() { jq -r '[.items[] | .topic + "=" + .action] | join(" ")' "$scratch/out"; }
 warns() { jq -r '.warnings[]' "$scratch/out" | grep -q -- "$1"; }
-markers() { sandbox zk ls /admin/delete_topics 2>/dev/null | tail -1; }
+markers() { sandbox zk-ls /admin/delete_topics || echo 'no list'; }
 exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
 is_gone() { ! exists "$1" && ! sandbox zk-get "/admin/delete_topics/$1" >/dev/null 2>&1; }
 is_registered() { sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
@@ -87,7 +87,7 @@ ok '... and the journal separates the reason from the change' \
     grep -q 'this cluster\. Refused: delete 1 topic' <(XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal)
 delete "${mistaken[@]}" --topic nothing
 is 'a wrong cluster id is also reported if no topic matches' "$(grep -c another "$scratch/err")" 1
-is 'nothing was asked of Kafka' "$(markers)" '[]'
+is 'nothing was asked of Kafka' "$(markers)" ''
 
 # ---- read-only: every key, the dialog among them ----
 console_start --zookeeper "$KAFOPS_ZK"
@@ -143,7 +143,7 @@ keys C-u
 # In one write, as a terminal pastes: key by key they may be read one after the other.
 tmux -L "$e2e_socket" set-buffer $'4\n' \; paste-buffer
 ok 'nor what is pasted with the end of a line' wait_text 'pasted\? Press Enter again'
-is '... and nothing was sent' "$(markers)" '[]'
+is '... and nothing was sent' "$(markers)" ''
 keys Enter
 wait_text "Type the cluster's name, too:"
 answer "$cluster"

@@ -23,7 +23,7 @@ cluster=$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)
 
 exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
 is_gone() { ! exists "$1" && ! sandbox zk-get "/admin/delete_topics/$1" >/dev/null 2>&1; }
-left() { sandbox zk ls /brokers/topics 2>/dev/null | tail -1 | grep -o 'many\.[0-9]*' | wc -l; }
+left() { sandbox zk-ls /brokers/topics | grep -c '^many\.'; }
 left_is() { [ "$(left)" = "$1" ]; }
 journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
 # last FILTER: of the records of the command that was asked for last.
@@ -97,7 +97,7 @@ out()
 }
 for sig in TERM:143:many.2. HUP:129:many.3.; do
     IFS=: read -r name status topics <<<"$sig"
-    n=$(sandbox zk ls /brokers/topics 2>/dev/null | tail -1 | grep -oE "$topics" | wc -l)
+    n=$(sandbox zk-ls /brokers/topics | grep -c "$topics")
     up
     ok "SIG$name: a request is out" out "$topics" "$n"
     kill -"$name" "$(console_pid)"

@@ -92,4 +92,4 @@ is 'the journal tells the ways apart' "$(journal '[.items[] | select(.phase == "
 keys 2 U q
 ok 'it ends' console_ends
 ok 'the last topic is there' exists keep.me
-is 'and nothing is left in /admin/delete_topics' "$(sandbox zk ls /admin/delete_topics 2>/dev/null | grep '^\[.*\]$')" '[]'
+is 'and nothing is left in /admin/delete_topics' "$(sandbox zk-ls /admin/delete_topics || echo 'no list')" ''
