@@ -41,7 +41,8 @@ seed
 console_start --zookeeper "$servers/kafka" --zk-session-timeout 4s
 ok 'the console is live' wait_text 'live .*ms'
 ok 'and shows the topics' wait_text 'payments\.eu +2 +2 +ok'
-ok 'a crash in any thread finds its handler' crashes_open
+# glibc blocks all signals in a thread that starts or ends, and each name lookup has its own thread.
+ok 'a crash in any thread finds its handler' poll crashes_open
 
 # A reset connection: the server is stopped and started.
 sandbox kill-zk
