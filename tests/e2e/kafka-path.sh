@@ -171,6 +171,11 @@ move_between_dirs()
     read -r broker dir _ < <(grep ' e2e\.bulk-0 ' "$scratch/our-disks")
     case $dir in */d1) dir=${dir%1}2 ;; *) dir=${dir%2}1 ;; esac
     printf '{"version":1,"partitions":[{"topic":"e2e.bulk","partition":0,"replicas":[%s],"log_dirs":["%s"]}]}\n' "$broker" "$dir" >"$scratch/plan"
+    # The broker applies a throttle asynchronously. With only the tool's own throttle, the copy could finish first.
+    case $version in 1.1.1 | 2.4.1) more="--zookeeper $KAFOPS_ZK" ;; esac
+    # shellcheck disable=SC2086  # words
+    sandbox kafka configs $more --alter --entity-type brokers --entity-name "$broker" \
+        --add-config replica.alter.log.dirs.io.max.bytes.per.second=1000 >"$scratch/move" 2>&1 || diag <"$scratch/move"
     case $version in 1.1.1 | 2.4.1 | 2.5.1) more="--zookeeper $KAFOPS_ZK" ;; esac
     # shellcheck disable=SC2086  # words
     sandbox kafka reassign-partitions $more --bootstrap-server "$KAFOPS_BOOTSTRAP" --execute --reassignment-json-file "$scratch/plan" \
