@@ -168,7 +168,13 @@ ok '... with what changed meanwhile' seen a 'e[5-9] state new 0: present leader=
 mark a
 "$zkseed" "$(servers)/kafka" change --topics 2 --partitions 5 --count 10000 >/dev/null
 ok 'a storm of 10,000 changes ends ...' seen a 'state bench-00001 4: present .*epoch=1000 '
-facts a | grep -c 'state bench-0000[01] [0-4]: present leader=[0-9] epoch=1000 isr=[0-9],[0-9],[0-9]$' >"$scratch/right"
+# The last node can be read before an earlier node is read again.
+all_right()
+{
+    facts a | grep -c 'state bench-0000[01] [0-4]: present leader=[0-9] epoch=1000 isr=[0-9],[0-9],[0-9]$' >"$scratch/right"
+    [ "$(cat "$scratch/right")" = 10 ]
+}
+poll all_right
 is '... with the last value of every node' "$(cat "$scratch/right")" 10
 
 # The end of a session.
