@@ -157,7 +157,7 @@ mark a
 kill -STOP "${dump_pid[a]}"
 printf 'set\t/brokers/topics/new/partitions/0/state\t{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":10,"isr":[2]}\n' >"$scratch/batch"
 sandbox zk-batch "$scratch/batch"
-server_forgot() { ! sandbox zk-4lw dump | grep -q "$1"; }
+server_forgot() { sandbox zk-4lw dump >"$scratch/sessions"; [ -s "$scratch/sessions" ] && ! grep -q "$1" "$scratch/sessions"; }
 WAIT=20 poll server_forgot "$(session_of a)" || diag "the server still has the session"
 kill -CONT "${dump_pid[a]}"
 ok 'a sleep past the time-out is an expired session (ZS-01)' seen a 'conn: present state=connecting loss=expired'
