@@ -38,7 +38,8 @@ ok 'ZS-12: with the flag an ordinary server has no banner' screen_lacks 'READ-ON
 # ZS-12: two of three servers go; the third answers what it knows. The one that goes last comes back first, and leads: a
 # server that had sessions while read-only and leads next has its followers throw away all they know (ZOOKEEPER-3526).
 sandbox stop-zk 2
-ok 'ZS-12: two of three are a quorum' eval 'wait_text "live .*ms" && screen_lacks "READ-ONLY SERVER"'
+# A server is read-only for a moment if the election takes over 2 s.
+ok 'ZS-12: two of three are a quorum' poll_or_tell eval 'screen_has "live .*ms" && screen_lacks "READ-ONLY SERVER"'
 sandbox stop-zk 3
 ok 'ZS-12: the console says that the server is read-only, its data maybe old' wait_text 'READ-ONLY SERVER: 127\.0\.0\.1:[0-9]+ has lost its quorum, data may be old'
 ok 'ZS-12: and is live' wait_text 'live .*ms'
