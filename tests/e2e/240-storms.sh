@@ -143,6 +143,7 @@ ok "it needs no more memory than before, but for $((spare / 1024)) MB" test $(($
 console_also --zookeeper "$at"
 ok 'a second console is live beside the first' wait_text 'live .*ms'
 keys j j j
+poll_or_tell cursor_on base-00003
 churn 8 aaa- &
 storm=$!
 ok 'its cursor stays where it was in a storm' stays_on base-00003 "$storm"
