@@ -19,7 +19,8 @@ markers=/admin/delete_topics
 servers() { printf '%s' "${KAFOPS_ZK%%/*}"; }
 # protect PATH ACL...: replaces its access list.
 protect() { sandbox zk setAcl "$1" "$2" >"$scratch/acl.out" 2>&1; }
-acl() { sandbox zk getAcl "$1" 2>/dev/null | grep -A1 "^'" | paste -sd' '; }
+# The shell prints its WATCHER lines from another thread, also between two entries.
+acl() { sandbox zk getAcl "$1" 2>/dev/null | grep --no-group-separator -A1 "^'" | paste -sd' '; }
 changes() { sandbox txnlog | grep -Ev ' (open-session|close-session|error)' | grep -c -- "$1"; }
 batch() { printf "$@" >"$scratch/batch" && sandbox zk-batch "$scratch/batch" >"$scratch/batch.out" || bail_out 'the tree could not be written'; }
 
