@@ -127,12 +127,14 @@ export KRB5_CONFIG=$KAFOPS_KRB5_CONFIG KRB5CCNAME=FILE:$scratch/operators.ccache
 sandbox make e2e.alpha 4 2
 controller=$(sandbox controller)
 sandbox fill e2e.alpha 100000 >/dev/null 2>&1
+# The producer waits only for the leaders. Sizes are final when the followers have the same.
 all_there()
 {
     reach plaintext && jq -S .items "$scratch/out" >"$scratch/plain-partitions" &&
         jq -e '(.items | length) == 4 and all(.items[]; .isr | length == 2)' "$scratch/out" >/dev/null &&
         by_zookeeper plaintext && jq -S .items "$scratch/out" >"$scratch/plain-dirs" &&
-        jq -e '(.items | length) == 8 and all(.items[]; .size_bytes > 0)' "$scratch/out" >/dev/null
+        jq -e '(.items | length) == 8 and all(.items[]; .size_bytes > 0)' "$scratch/out" >/dev/null &&
+        jq -e '.items | group_by(.partition) | all(.[]; .[0].size_bytes == .[1].size_bytes)' "$scratch/out" >/dev/null
 }
 ok 'the plain listener says all there is' poll_or_tell all_there
 
