@@ -86,12 +86,13 @@ wild_certificate()
 store() { keytool -importcert -noprompt -alias one -file "$2" -keystore "$1.p12" -storetype PKCS12 -storepass "$password"; }
 
 # settings NAME LISTENER LINE...: a client.properties for that listener.
+# The timeout is the default of kafops. Kafka's tool has 5 s, which includes its first TLS handshake.
 settings()
 {
     local name=$1 port=BROKER1_$2_PORT
     shift 2
     (umask 077; printf '%s\n' "bootstrap.servers=localhost:${!port}" security.protocol=SSL "ssl.truststore.location=$scratch/$name.p12" \
-        "ssl.truststore.password=$password" "$@" >"$name.properties")
+        "ssl.truststore.password=$password" request.timeout.ms=30000 "$@" >"$name.properties")
 }
 
 { old_certificate && wild_certificate; } >certificates.log 2>&1 || bail_out "no certificate: $(tail -n 3 certificates.log)"
@@ -105,7 +106,9 @@ sandbox start-broker 1 --set "$(changed listeners "s/:$BROKER1_SSL_PORT,/:0,/")"
     --set "1:listener.name.wrong_host.ssl.keystore.location=$scratch/wild-broker.p12" \
     --set "1:listener.name.self_signed.ssl.keystore.location=$scratch/old.p12" >/dev/null 2>&1
 sandbox make team.quiet 1 1
-sandbox kafka consumer-groups --group billing --topic team.quiet --reset-offsets --to-latest --execute >group.out 2>&1 || diag <group.out
+# The broker creates __consumer_offsets first, which can outlast the tool's default of 5 s.
+sandbox kafka consumer-groups --group billing --topic team.quiet --reset-offsets --to-latest --execute \
+    --timeout 60000 >group.out 2>&1 || diag <group.out
 {
     own_certificate
     certs=$KAFOPS_SANDBOX_DIR/certs
