@@ -42,7 +42,7 @@ znode_has() { sandbox zk-get "/brokers/topics/$1" | grep -q "$2"; }
 lacks() { ! find "$KAFOPS_SANDBOX_DIR/broker-$1" -maxdepth 2 -name "$2" | grep -q .; }
 
 case $version in 2.5.*) e2e_java 2.8.2 ;; esac
-kafka_up "$version" 3 "${long_sessions[@]}"
+kafka_up "$version" 3 "${pausable[@]}"
 plan 27
 printf '%s\n' 'pay 1 @1,2' 'qu 1 @3,1' 'gone 1 @1,3' 'held 1 @1,3' 'hand 1 @1,3' 'half 1 @1,2' 'left 1 @3,1' 'again 1 @3,1' 'twice 1 @3,1' | sandbox make
 sandbox fill gone 3000 >/dev/null

@@ -16,7 +16,7 @@ other() { KAFOPS_SANDBOX_DIR=$scratch/other sandbox "$@"; }
 e2e_java "$version"
 trap 'rc=$?; other down >/dev/null 2>&1; (exit "$rc"); e2e_cleanup' EXIT
 other up --kafka "$version" --brokers 1 >"$scratch/other.env" 2>"$scratch/other.log" || { diag <"$scratch/other.log"; bail_out "the other cluster didn't start"; }
-kafka_up "$version" 2 --set '*:zookeeper.session.timeout.ms=18000'
+kafka_up "$version" 2 "${pausable[@]}"
 theirs=$(sed -n 's/^KAFOPS_BOOTSTRAP=//p' "$scratch/other.env")
 console_start --zookeeper "$KAFOPS_ZK" --bootstrap-server "$theirs"
 ok 'brokers of another cluster are told' expect_truths 'brokers of another cluster: /cluster/id'
