@@ -55,6 +55,9 @@ pay=$(replicas_of pay) qu=$(replicas_of qu)
 znodes 'create /admin/reassign_partitions {"version":1}'
 ok 'a reassignment node without a list is told' expect_truths 'reassignment node without a list: /admin/reassign_partitions'
 ok 'and what mends it' opens 'Delete the node before the next election'
+# The controller must read the node first. If it finds none, it keeps watching and takes the next node.
+has_read_node() { grep -qs 'Error processing event ZkPartitionReassignment' "$KAFOPS_SANDBOX_DIR"/broker-*/controller.log; }
+poll has_read_node || diag 'the controller has not read the node'
 znodes 'delete /admin/reassign_partitions'
 ok 'it goes with the node' expect_truths
 
@@ -150,7 +153,11 @@ ok 'and of each what mends it' opens_each "${all[@]}"
 
 znodes 'delete /admin/delete_topics/ghost/child'
 sandbox start-broker 2
-# The tool takes no plan with a broker that is down.
+# The tool takes no plan with a broker that is down, and asks any broker. A broker that lists the topic lost knows that broker 2 is up.
+lists_lost() { "$KAFOPS" topics --from brokers --json --bootstrap-server "$1" 2>/dev/null | grep -q '"lost"'; }
+for server in ${KAFOPS_BOOTSTRAP//,/ }; do
+    poll lists_lost "$server" || diag "broker at $server doesn't list the topic lost"
+done
 reassign pay 0 "$pay"
 ok 'a reassignment to the replicas it has takes the entry out; the broker that was down is given a leader, and ends the deletion' \
     expect_truths "$ghost" "$zombie" "$held" "$hand" "${listed[@]}" "${orphans[@]}"
