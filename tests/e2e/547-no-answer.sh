@@ -29,7 +29,7 @@ delete_it()
     keys D
     wait_text "Press Enter to continue|can't be undone" || return
     screen_lacks 'Press Enter to continue' || keys Enter
-    wait_text "Type the topic's name" && typed "$1" && wait_text ": $1" && keys Enter && poll has_arrived "$2"
+    wait_text "Type the topic's name" && answer "$1" && poll has_arrived "$2"
 }
 printf '[profile k]\nzookeeper = %s\nmany-topics = 1000\nmany-percent = 100\n' "$KAFOPS_ZK" >"$scratch/config"
 cluster=(--config "$scratch/config" --cluster k)
@@ -77,7 +77,7 @@ printf 'create\t/admin/delete_topics/quiet.01\tnull\n' >"$scratch/marker"
 console_start "${cluster[@]}" --operate
 wait_text ' live ' && wait_text 'quiet\.02' && keys 2
 wait_text 'quiet\.02' && keys Down D
-wait_text "Type the topic's name" && typed quiet.01 && wait_text ': quiet.01' && keys Enter
+wait_text "Type the topic's name" && answer quiet.01
 ok 'without an answer the topic is not said to be queued' wait_text 'sent, no answer'
 sandbox zk-batch "$scratch/marker" >/dev/null
 ok '... until its marker is there' wait_text '1 topic is queued for deletion'

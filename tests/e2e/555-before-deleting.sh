@@ -113,10 +113,10 @@ keys '/' && typed other && keys Enter
 wait_text '1 of 4 topics'
 keys D
 wait_text "Type the topic's name"
-typed other.quiet && wait_text ': other.quiet' && keys Enter
+answer other.quiet
 # One topic in four is more than 5 %.
 wait_text "cluster's name"
-typed "$cluster" && wait_text ": $cluster" && keys Enter
+answer "$cluster"
 gone() { ! sandbox zk-get /brokers/topics/other.quiet >/dev/null 2>&1; }
 ok 'who confirms sooner deletes' poll_or_tell gone
 ok '... and the journal has that it was not known yet' eval '"$KAFOPS" journal --json | jq -e "[.items[].findings[]? | select(.kind == \"last-writes-unknown\").text] | any(test(\"Still checking\"))" >/dev/null'
