@@ -61,7 +61,8 @@ ok 'and marks the view that tells more' screen_has '8journal!'
 wait_text 'quiet\.00 +1 .* 0 B'
 keys D
 ok 'asked for again, the check warns' wait_text 'already requested this deletion at .*outcome unknown|already requested this deletion at'
-ok 'and the broker is named' grep -q 'Broker 1 may' <<<"$(screen | tr -s ' \n' ' ')"
+names_broker() { screen | tr -s ' \n' ' ' | grep -q 'Broker 1 may'; }
+ok 'and the broker is named' poll_or_tell names_broker
 keys Escape
 keys C-c
 is 'kafops delete does not ask for it again' \
@@ -73,13 +74,17 @@ is 'and says why' "$(batch delete "${cluster[@]}" --topic 'quiet.00' --operate -
 # The controller ends at a second request while the first one is under way.
 journal() { batch journal --json | jq -r '[.items[] | select(.phase == "outcome")] | last | .items[0] | .topic + "=" + .outcome + " " + .text'; }
 peer_in=${PEER[1]}
-printf 'create\t/admin/delete_topics/quiet.01\tnull\n' >"$scratch/marker"
 console_start "${cluster[@]}" --operate
 wait_text ' live ' && wait_text 'quiet\.02' && keys 2
+# kafops looks for the marker for 10 s, and a JVM's start can take longer. The tool opens the pipe when it has connected.
+mkfifo "$scratch/marker"
+{ sandbox zk-batch "$scratch/marker" >/dev/null || : <>"$scratch/marker"; } &
+exec {marker}>"$scratch/marker"
 wait_text 'quiet\.02' && keys Down D
 wait_text "Type the topic's name" && answer quiet.01
-ok 'without an answer the topic is not said to be queued' wait_text 'sent, no answer'
-sandbox zk-batch "$scratch/marker" >/dev/null
+ok 'without an answer the topic is not said to be queued' wait_text 'sent, checking the outcome: sent, no answer'
+printf 'create\t/admin/delete_topics/quiet.01\tnull\n' >&"$marker"
+exec {marker}>&-
 ok '... until its marker is there' wait_text '1 topic is queued for deletion'
 is '... as the journal says, too' "$(journal)" 'quiet.01=taken queued for deletion: no answer, but the deletion marker is in ZooKeeper'
 keys C-c
