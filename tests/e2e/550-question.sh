@@ -56,6 +56,8 @@ ok '... and then it can be gone on with' wait_text "Type the topic's name to del
 answer moving
 wait_text "Type the cluster's name, too:" && answer "$cluster"
 ok 'it goes' poll is_gone moving
+# The console selects nothing if the list of topics changes just before Enter.
+wait_text 'moving +done'
 
 # ---- stopped between two groups ----
 marks 'many\..*' 45
@@ -149,7 +151,8 @@ typed fg
 keys Enter
 ok '... and fg: its answer was not lost' wait_text '6 topics are queued for deletion|; [0-9]+ ended'
 is '... nor for the journal' "$(phases)" intent,outcome
-ok '... and they go' poll is_gone many.45
+all_gone() { local i; for i in {40..45}; do is_gone "many.$i" || return; done; }
+ok '... and they go' poll all_gone
 
 # ---- the controller does not answer ----
 sandbox pause-broker "$controller"
@@ -169,6 +172,7 @@ wait_text "Type the cluster's name, too:"
 answer "$cluster"
 ok 'another broker becomes the controller' poll eval '[ "$(sandbox controller)" != "$controller" ]'
 ok '... and the topic goes' poll is_gone stuck
+poll eval '[ "$(phases)" != intent ]'
 is 'the journal has it' "$(last 'map(.command + " " + .phase) | join(",")')" 'move-controller intent,move-controller outcome'
 sandbox resume-broker "$controller"
 keys q q q q q
