@@ -123,7 +123,7 @@ ok 'a dry run for people says it, too' grep -q "warning: Broker $dead is down. T
 ok '... and shows the known part of a size' grep -q '^team\.a .*iB?' "$scratch/out"
 console_start --zookeeper "$KAFOPS_ZK" --operate
 ok 'it may operate' wait_text '^kafops .*OPERATE'
-keys 2
+wait_text ' live ' && keys 2
 wait_text 'team\.a'
 keys '*'
 typed 'team\..*,__.*'
