@@ -21,6 +21,8 @@ is_marked() { sandbox zk-get /admin/delete_topics/there >/dev/null 2>&1; }
 is_not_marked() { ! is_marked; }
 is_gone() { is_not_marked && ! sandbox zk-get /brokers/topics/there >/dev/null 2>&1; }
 journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
+# The check for writes can end with a warning, which discards a typed answer.
+writes_checked() { wait_text "No writes to this topic|Can't tell whether this topic receives writes"; }
 
 console_start --zookeeper "$KAFOPS_ZK" --operate
 wait_text '3/3 brokers' && wait_text 'live' && wait_text 'there'
@@ -60,6 +62,7 @@ ok 'a broker dies meanwhile' wait_text '2/3 brokers'
 ok 'then it is the check again, and the difference is shown' wait_text 'CHANGED since you pressed D. Nothing was sent'
 ok '... in words' wait_text "broker $dead is down: 1 replica will wait"
 ok '... really nothing' is_not_marked
+writes_checked
 keys Enter
 ok 'it can be gone on with' wait_text "Type the topic's name to delete it:"
 answer there
@@ -74,9 +77,10 @@ keys Enter
 ok 'a marker that is taken away is noticed' wait_text 'Write the deletion marker again'
 keys a
 ok 'it can be put again from here' wait_text 'ACTION +Write the deletion marker again'
-ok '... and removing one is advised against' screen_has "Don't remove the deletion marker"
+ok '... and removing one is advised against' wait_text "Don't remove the deletion marker"
 keys Enter
 wait_text 'Write the deletion marker of 1 topic in'
+writes_checked
 keys Enter
 ok 'what that goes around is said' wait_text "bypasses Kafka's ACLs"
 answer there

@@ -34,6 +34,8 @@ wait_text '^ 2 topics selected'
 keys D
 ok 'the effect on one screen' wait_text 'Delete 2 topics in '
 ok '... with its share' wait_text 'Together 3 of 94 partitions'
+# A new warning discards a typed answer. The check for writes warns if a broker doesn't know the new topics yet.
+wait_text "Checking for writes, [0-9]+ s left|No writes to these topics|Can't tell whether these topics receive writes"
 answer 3
 ok 'another number is not taken' wait_text "3 isn't the number of topics. Nothing was sent"
 keys C-u
@@ -55,7 +57,7 @@ poll is_not_registered "$dead"
 printf 'create\t/brokers/topics/never\t{"version":1,"partitions":{"0":[%d]}}\n' "$dead" >"$scratch/make"
 sandbox zk-batch "$scratch/make" >/dev/null
 keys 2
-wait_text 'never'
+wait_text 'never +1 '
 marks never 1
 keys D
 ok 'a topic that never had a leader is nothing for brokers' wait_text 'No partition of this topic ever had a leader'
@@ -63,6 +65,7 @@ ok '... and the other way is on offer' wait_text 'Press z to write the deletion 
 keys z
 ok '... which is a command of its own' wait_text 'Write the deletion marker of 1 topic in'
 wait_text 'The deletion will wait for the 1 replica there'
+wait_text "Can't tell whether this topic receives writes"
 keys Enter
 ok '... and goes around access control' wait_text "bypasses Kafka's ACLs"
 answer never
