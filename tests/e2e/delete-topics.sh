@@ -21,8 +21,21 @@ not() { ! "$@"; }
 took() { awk -v id="$2" '$1 == id { print $6; exit }' "$scratch/$1.out"; }
 at() { local port=BROKER${1}_PORT; printf '%s=localhost:%s' "$1" "${!port}"; }
 controller_czxid() { sed -n "s/^controller $1 //p" "$scratch/zk.out" | tail -n 1; }
-# make_controller N
-make_controller() { [ "$(sandbox controller)" = "$1" ] || sandbox move-controller "$1" >"$scratch/move.out" 2>&1 || bail_out "broker $1 is not the controller: $(tail -n 1 "$scratch/move.out")"; }
+# all_know_controller N: every broker has metadata from broker N in the current epoch.
+all_know_controller()
+{
+    local broker epoch
+    epoch=$(sandbox zk-get /controller_epoch)
+    for broker in 1 2 3; do
+        grep -q "UpdateMetadata request sent by controller $1 epoch $epoch " "$KAFOPS_SANDBOX_DIR/broker-$broker/controller.log" || return
+    done
+}
+# make_controller N: ZooKeeper names the new controller before the brokers do.
+make_controller()
+{
+    [ "$(sandbox controller)" = "$1" ] || sandbox move-controller "$1" >"$scratch/move.out" 2>&1 || bail_out "broker $1 is not the controller: $(tail -n 1 "$scratch/move.out")"
+    poll all_know_controller "$1" || diag "not all brokers know that broker $1 is the controller"
+}
 
 plan "$([ "$version" = 2.5.1 ] && echo 33 || echo 34)"
 kafka_up "$version" 3 --sasl --set 3:delete.topic.enable=false "${long_sessions[@]}"
@@ -139,7 +152,7 @@ ok 'it goes when the broker is back' eval 'is_deleted stuck && unmarked stuck'
 
 # ---- no answer ----
 
-change patient --controller 1 --broker "$(at 1)" --request-timeout 1500
+change patient --controller 1 --broker "$(at 1)" --request-timeout 3000
 sandbox pause-broker 1
 ask patient delete 1 500 slow
 ok 'a broker that stands still was sent nothing' seen patient '^1 refused slow 0 -1 [0-9]+ nothing was sent: broker 1: .* no answer to ApiVersions'
