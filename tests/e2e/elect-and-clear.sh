@@ -10,8 +10,8 @@ command -v jq >/dev/null || skip_all "jq is not installed"
 plan 31
 
 kafka_up "${version:?}" 2 --set '*:auto.leader.rebalance.enable=false' \
-    --zk-set maxSessionTimeout=60000 --set '*:zookeeper.session.timeout.ms=60000' \
-    --set '*:replica.lag.time.max.ms=60000'
+    --zk-set maxSessionTimeout=180000 --set '*:zookeeper.session.timeout.ms=180000' \
+    --set '*:replica.lag.time.max.ms=180000'
 stays=$(sandbox controller)
 stops=$((3 - stays))
 printf "%s @$stops,$stays\n" '__consumer_offsets 1' 'batch 2' 'one 2' 'rest 1' | sandbox make
@@ -92,7 +92,7 @@ ok 'E elects for a selected internal topic' sends E "offsets:0 +leader $stays ->
 typed ':topic one' && keys Enter && wait_text 'PART .*LEADER' && keys G
 ok 'E elects for one partition' sends E 'one:1 +leader' '1 leader is elected'
 is '... and for no other' "$(not_preferred)" 'one:0 rest:0'
-keys 1 / && typed 'Not preferred' && keys Enter && wait_text '^> Not preferred'
+keys 1 / && typed 'Not preferred' && keys Enter && wait_text '^> Not preferred +2 '
 ok 'E on the overview elects the rest' sends E 'Elect 2 preferred leaders' '2 leaders are elected'
 ok '... as ZooKeeper shows' all_have '.leader == .replicas[0]'
 
