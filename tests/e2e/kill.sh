@@ -69,10 +69,20 @@ peer_log()
 
 state() { said_by state "$prefix"; printf '%s\n' "$reply" >"$run/$1"; }
 
+# has_orphaned_request: a broker has a connection in CLOSE_WAIT (08). It closes the connection of a
+# killed client only after it has answered the last request.
+has_orphaned_request()
+{
+    local ports
+    printf -v ports '%04X|%04X|%04X' "$BROKER1_PORT" "$BROKER2_PORT" "$BROKER3_PORT"
+    grep -Eqs "^ *[0-9]+: [0-9A-F]+:($ports) [0-9A-F:]+ 08 " /proc/net/tcp /proc/net/tcp6
+}
+
 # settled: of real brokers nothing moves any more, though a topic may stay queued where a broker is down.
 settled()
 {
     local before=$reply
+    ! has_orphaned_request || return 1
     said_by state "$prefix"
     case $reply in *=queued*) [ -n "$is_waiting" ] || return 1 ;; esac
     [ "$reply" = "$before" ]
@@ -242,6 +252,8 @@ ask_again()
     [ -n "$is_real" ] || said_by plan 0 0 keep
     said again delete "${to_cluster[@]}" --topic "$prefix\\..*" --operate --execute --expect-count "$n" --json
     peer_log peer.again
+    # The peer reads the topic, then its marker. A topic that is deleted in between counts as "there".
+    [ -z "$is_real" ] || poll settled || note cluster 'the cluster comes to no rest'
     state state.again
 }
 
