@@ -112,7 +112,7 @@ moved_by() { expect "it was not told to be moved on by /$2/" told "$1" "[.attemp
 ended() { expect "$2 was not told" told "$1" "[.events[]? | select(. == \"$2\")] | length > 0"; }
 
 # quick TOPIC EVENT: the same of one that nothing holds up. It may be over, in a fifth of a second, before a busy machine lets kafops read the
-# list of markers: then nothing is told of it, which is counted.
+# list of markers. Then kafops reports only the end, or nothing, and the deletion counts as missed.
 quick()
 {
     expect "$2 was not told" told_or_missed "$@" || return
@@ -124,8 +124,9 @@ quick()
     fi
 }
 
-told_or_missed() { told "$1" "[.events[]? | select(. == \"$2\")] | length > 0" || was_missed "$1"; }
-was_missed() { ! lines "$1" | grep -q . && reached "$1-0" '[0-9]+' NonExistentReplica; }
+told_or_missed() { told "$1" "[.events[]? | select(. == \"$2\")] | length > 0" || ended_unreported "$1"; }
+ended_unreported() { ! lines "$1" | grep -q . && reached "$1-0" '[0-9]+' NonExistentReplica; }
+was_missed() { ! told "$1" 'any(.events[]?; . == "queued")'; }
 
 # at_rest TOPIC [BROKER...]: the phase of every replica is certain, but for those on brokers of which an outsider can't know (doc/deletion-rules.md#lookalikes). How
 # many are is kept for the share.
