@@ -12,7 +12,7 @@ watchreplay=${top_builddir:?}/tests/tools/watchreplay
 COLUMNS=120
 plan 14
 
-kafka_up "${version:=2.8.2}" 3
+kafka_up "${version:=2.8.2}" 3 "${long_sessions[@]}"
 memory=$scratch/home/state/kafops/memory
 printf 't 2 3\nother 1 2\n' | sandbox make
 sandbox fill t 200000 >/dev/null

@@ -321,11 +321,14 @@ truth_end()
 
 truth()
 {
-    local name names
+    local name names sessions=("${long_sessions[@]}")
     read -r -a names <<<"${TRUTH_SCENARIOS:-${truth_scenarios[*]}}"
     trap truth_end EXIT
     command -v jq >/dev/null || skip_all 'jq is not installed'
-    kafka_up "$version" 3 --set '*:auto.create.topics.enable=true' --set '*:replica.fetch.max.bytes=50000'
+    # A paused broker must keep its session. Only these scenarios run while the session of broker 2 expires.
+    [[ " ${names[*]} " != *' killed-inside '* && " ${names[*]} " != *' paused-after '* ]] ||
+        sessions+=(--set 2:zookeeper.session.timeout.ms=6000)
+    kafka_up "$version" 3 "${sessions[@]}" --set '*:auto.create.topics.enable=true' --set '*:replica.fetch.max.bytes=50000'
     plan $((${#names[@]} + 4))
     : >"$scratch/shares"
     : >"$scratch/quick"
