@@ -56,6 +56,7 @@ ok 'the forecast has the throttle' wait_text 'Copy .* to 1 broker, at most 10 Mi
 ok '... and the empty broker' wait_text '^ +3 +2>0'
 keys Enter && enter "$scratch/plan.json"
 ok 'step 4 shows the commands' wait_text 'execute --throttle 10485760'
+wait_text 'Press 5 to follow the moves'    # the line below the last command
 screen >"$scratch/commands"
 ok "Kafka's tool starts the saved plan" grep -q 'Successfully started' <<<"$(shown execute)"
 ok '... and verifies it' poll is_complete || diag <"$scratch/tool.out"
