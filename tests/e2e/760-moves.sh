@@ -10,6 +10,7 @@
 
 command -v jq >/dev/null || skip_all "jq is not installed"
 version=${MOVES_KAFKA:-2.8.2}
+rate=300000
 
 ask() { "$KAFOPS" "$@" --zookeeper "$KAFOPS_ZK" --json; }
 # watched TOPIC JQ: tests the list of the topic's items that --watch has printed.
@@ -18,7 +19,6 @@ reaches() { poll watched "$1" "any($2)" || { diag <"$scratch/watch"; return 1; }
 controller_finished() { sandbox controller-log 'partition orders-0.*(caught up|finish)|caught up.*orders-0' | grep -q .; }
 reassign()
 {
-    local rate=300000
     [ "$version" != 2.5.1 ] || set -- --zookeeper "$KAFOPS_ZK"
     sandbox kafka reassign-partitions --bootstrap-server "$KAFOPS_BOOTSTRAP" --execute "$@" \
         --reassignment-json-file "$scratch/plan" --throttle "$rate" \
@@ -39,7 +39,8 @@ lag_is_below() { [ "$(lag || echo "$1")" -lt "$1" ]; }
 
 WAIT=90
 plan 42
-kafka_up "$version" 2
+# Each fetch of 1 MB takes 0.1 s. So a copy outlasts a broker that applies its throttle late.
+kafka_up "$version" 2 --set '*:replica.fetch.min.bytes=9000000' --set '*:replica.fetch.wait.max.ms=100'
 source=$(sandbox controller)
 target=$((3 - source))
 printf '%s 1 @%d\n' orders "$source" audit.log "$source" | sandbox make
@@ -53,6 +54,12 @@ cat >"$scratch/plan" <<END
 END
 is 'a topic without moves is no error' "$("$KAFOPS" moves --zookeeper "$KAFOPS_ZK" --topic orders 2>&1),$?" \
     'kafops: no move is in progress,0'
+
+# Kafka's tool doesn't wait for its throttle, and an unthrottled log-dir move ends within a second.
+sandbox kafka configs --alter --entity-type brokers --entity-name "$source" \
+    --add-config "replica.alter.log.dirs.io.max.bytes.per.second=$rate" 2>&1 | grep -v SLF4J | diag
+poll_or_tell grep -q "Processing override for entityPath: brokers/$source with config: .*log.dirs.io.max" \
+    "$KAFOPS_SANDBOX_DIR/broker-$source/broker.log"
 
 "$KAFOPS" moves --zookeeper "$KAFOPS_ZK" --watch >"$scratch/watch" &
 watcher=$!

@@ -18,7 +18,8 @@ start() { reassign "$1" --reassignment-json-file "$scratch/plan" --expect-partit
 said() { grep -q -- "$1" "$scratch/out" || { diag <"$scratch/out"; return 1; }; }
 
 plan 11
-kafka_up 2.8.2 2 --sasl
+# Each fetch of 1 MB takes 0.2 s. So the copy outlasts a broker that applies its throttle late.
+kafka_up 2.8.2 2 --sasl --set '*:replica.fetch.min.bytes=9000000' --set '*:replica.fetch.wait.max.ms=200'
 echo 'orders 1 @1' | sandbox make
 sandbox fill orders 40000000 >/dev/null
 echo '{"partitions":[{"topic":"orders","partition":0,"replicas":[2]}]}' >"$scratch/plan"
