@@ -93,6 +93,7 @@ is 'SIGTERM ends --watch' $? 143
 
 # The throttles of Kafka's tool stay. The runs must leave them as they are.
 before=$(throttles)
+poll_or_tell is_at orders "$target:[^ ]*"    # the source deletes its replica after the move
 home=$(place orders)
 keys 7 Enter && enter "$target"
 wait_text '1 partition changes, .* to copy; 0 errors'
