@@ -40,6 +40,8 @@ import org.apache.kafka.common.errors.TopicExistsException;
 
 public class KafkaTool {
     private static final int VALUE_BYTES = 1000;
+    // How long a producer waits for metadata. A cold JVM needs time; the steady load must skip deleted topics.
+    private static final int FILL_BLOCK_MS = 60_000, STEADY_BLOCK_MS = 5000;
     private static final Random random = new Random(1);
 
     public static void main(String[] args) throws Exception {
@@ -121,11 +123,11 @@ public class KafkaTool {
         return each;
     }
 
-    private static KafkaProducer<byte[], byte[]> producer(String servers) {
+    private static KafkaProducer<byte[], byte[]> producer(String servers, int blockMs) {
         Properties p = properties(servers);
         p.put("acks", "1");
         p.put("linger.ms", "5");
-        p.put("max.block.ms", "5000");
+        p.put("max.block.ms", String.valueOf(blockMs));
         p.put("key.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer");
         p.put("value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer");
         return new KafkaProducer<>(p);
@@ -139,7 +141,7 @@ public class KafkaTool {
 
     private static void fill(String servers, String topic, long total) throws Exception {
         AtomicReference<Exception> failure = new AtomicReference<>();
-        try (KafkaProducer<byte[], byte[]> producer = producer(servers)) {
+        try (KafkaProducer<byte[], byte[]> producer = producer(servers, FILL_BLOCK_MS)) {
             int partitions = producer.partitionsFor(topic).size();
             long sent = 0;
             for (int partition = 0; sent < total; partition = (partition + 1) % partitions) {
@@ -157,7 +159,7 @@ public class KafkaTool {
 
     private static void scatter(String servers, long total) throws Exception {
         try (AdminClient admin = AdminClient.create(properties(servers));
-             KafkaProducer<byte[], byte[]> producer = producer(servers)) {
+             KafkaProducer<byte[], byte[]> producer = producer(servers, FILL_BLOCK_MS)) {
             List<String> names = shares(admin, "[^_].*", Collections.emptyList());
             learn(producer, new HashSet<>(names));
             for (long sent = 0; sent < total; sent += VALUE_BYTES)
@@ -176,7 +178,7 @@ public class KafkaTool {
 
     private static void produce(String servers, int perSecond, String regex) throws Exception {
         try (AdminClient admin = AdminClient.create(properties(servers));
-             KafkaProducer<byte[], byte[]> producer = producer(servers)) {
+             KafkaProducer<byte[], byte[]> producer = producer(servers, STEADY_BLOCK_MS)) {
             List<String> names = Collections.emptyList();
             for (long tick = 0; ; tick++) {
                 if (tick % 100 == 0)
