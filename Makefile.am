@@ -1098,7 +1098,7 @@ TUI_TESTS += $(tui_memory_test)
 TESTS += $(tui_memory_test)
 endif
 EXTRA_DIST += $(TUI_TESTS) $(tui_memory_test) tests/tui/lib.sh tests/tui/mktrace.py tests/tui/traces tests/tui/golden tests/released
-check-tui: kafops$(EXEEXT)
+check-tui: kafops$(EXEEXT) tests/tools/jitter.so$(EXEEXT)
 	@$(MAKE) $(AM_MAKEFLAGS) check-TESTS TESTS='$(TUI_TESTS)' TEST_SUITE_LOG=test-suite-tui.log
 .PHONY: check-tui
 

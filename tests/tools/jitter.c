@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A library for LD_PRELOAD that makes rare thread orders common. A thread pauses at random after
- * the calls through which threads and processes hand over work.
+ * the calls through which threads and processes hand over work, and after reading the clock.
  *
  *   JITTER_MS    the longest pause (default: 5)
  *   JITTER_ONLY  a function's name: pause only after that function, but always, and for JITTER_MS
@@ -69,6 +69,7 @@ WITH_PAUSE(ssize_t, write, (int fd, const void *buf, size_t n), (fd, buf, n))
 WITH_PAUSE(ssize_t, send, (int fd, const void *buf, size_t n, int flags), (fd, buf, n, flags))
 WITH_PAUSE(ssize_t, recv, (int fd, void *buf, size_t n, int flags), (fd, buf, n, flags))
 WITH_PAUSE(int, poll, (struct pollfd * fds, nfds_t nfds, int timeout), (fds, nfds, timeout))
+WITH_PAUSE(int, clock_gettime, (clockid_t clock, struct timespec *ts), (clock, ts))
 WITH_PAUSE(int, close, (int fd), (fd))
 WITH_PAUSE(int, pthread_cond_signal, (pthread_cond_t * cond), (cond))
 WITH_PAUSE(int, pthread_cond_broadcast, (pthread_cond_t * cond), (cond))

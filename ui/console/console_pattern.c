@@ -14,12 +14,12 @@
 
 enum { CONSOLE_LOOK_MS = 30, CONSOLE_LOOK_LONG_MS = 1000 };
 
-/* The real clock, in a replay, too. */
-static int64_t console_real_ms(void)
+/* Processor time, so that a busy machine doesn't cut off a preview that is cheap. */
+static int64_t console_cpu_ms(void)
 {
 	struct timespec ts;
 
-	clock_gettime(CLOCK_MONOTONIC, &ts);
+	clock_gettime(CLOCK_THREAD_CPUTIME_ID, &ts);
 	return (int64_t)ts.tv_sec * 1000 + ts.tv_nsec / 1000000;
 }
 
@@ -27,12 +27,12 @@ static bool console_is_late(void *ctx)
 {
 	const int64_t *end = ctx;
 
-	return console_real_ms() >= *end;
+	return console_cpu_ms() >= *end;
 }
 
 static void console_look(struct console *co, int64_t most_ms)
 {
-	int64_t end = console_real_ms() + most_ms;
+	int64_t end = console_cpu_ms() + most_ms;
 
 	previewer_look(co->previewer, co->pr.le.text, console_is_late, &end, &co->preview);
 }
