@@ -111,8 +111,7 @@ keys U
 typed ':load-marks ~/set'
 keys Enter
 ok 'and loaded' wait_text '2 of 2 topics selected'
-keys 1 q
-poll e2e_is_dead || keys q
+keys 2 q
 ok 'q ends it' console_ends
 
 # ---- SC-07 ----
