@@ -3,14 +3,15 @@
 . "$(dirname "$0")/lib.sh"
 
 open_overview() { start 80 24 KAFOPS_VIEW= -- replay "$TRACES/cluster.trace" --at "$1" && wait_text "Under-replicated"; }
+# selected N: prints line N of the overview, counted from 0, if the cursor is on it.
+selected() { screen | sed 1,3d | grep . | sed -n "$(($1 + 1))p" | grep '^>'; }
 # leads LINE TEXT...: Enter on that line (the count of presses of Down) shows each TEXT, and q comes back to it.
 leads() {
 	local downs=$1 text row
 	shift
 	keys 1 Home
 	for ((i = 0; i < downs; i++)); do keys Down; done
-	settle
-	row=$(screen | grep '^>')
+	row=$(until_true selected "$downs") || { shown; return 1; }
 	keys Enter
 	for text; do wait_text "$text" || return 1; done
 	wait_gone "Under-replicated" || return 1
