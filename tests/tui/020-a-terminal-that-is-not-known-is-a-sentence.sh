@@ -11,6 +11,7 @@ refuses() { # SAYS
 	stderr_has "$1" && [ "$(wc -l <"$T/stderr")" = 1 ] || { cat "$T/stderr"; return 1; }
 	cmp "$T/stty.before" "$T/stty.after" || return 1
 	# Nothing but what the runner and the terminal's echo wrote.
+	until_true raw_has "after the console"$'\r' || return 1
 	printf '\r\nbefore the console\r\nafter the console\r\n' | cmp - "$T/raw"
 }
 

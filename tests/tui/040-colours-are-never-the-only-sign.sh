@@ -8,7 +8,7 @@ has_colours() { [ "$(colours)" -gt 0 ]; }
 no_colours() { [ "$(colours)" -eq 0 ] || { LC_ALL=C grep -aoE $'\x1b\\[[0-9;:]*m' "$T/raw" | sort | uniq -c | cat -v; return 1; }; }
 up() { # runs with what must be told by more than colour on view
 	start 80 24 "$@" replay "$TRACES/cluster.trace" --at 13 $more
-	wait_text "offline" && until_true test -s "$T/raw" && settle
+	wait_text "offline" && until_true raw_has "offline" && settle
 }
 
 more=

@@ -137,6 +137,8 @@ keys() { tmx send-keys "$@"; }
 screen() { tmx capture-pane -p; }
 resize() { tmx resize-window -x "$1" -y "$2"; }
 has() { screen | grep -qF -- "$1"; }
+# $T/raw is written by another process, and lags behind the screen.
+raw_has() { LC_ALL=C grep -qaF -- "$1" "$T/raw"; }
 has_not() { ! has "$1"; }
 line() { screen | sed -n "${1}p"; }
 cursor_row() { screen | sed -n 's/^> \([^ ]*\).*/\1/p' | head -1; }
