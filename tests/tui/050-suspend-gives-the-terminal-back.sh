@@ -61,18 +61,20 @@ check "the end" until_true shell_has_it
 
 # A stop is the kernel's to take back: SIGCONT comes while the terminal, told to wait by Ctrl-S, holds up the way out.
 state_is() { [ "$(sed 's/.*) //' "/proc/$1/stat" | cut -c 1)" = "$2" ]; }
+takes_no_output() { ! dd if=/dev/zero of="/proc/$1/fd/1" bs=1 count=1 oflag=nonblock,noctty 2>/dev/null; }
 keys "clear" Enter
 keys "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $T/log" Enter
 check "up, and to be stopped and continued at once" wait_text "broker 3 down"
 p=$(job)
 keys C-s
+until_true takes_no_output "$p"
 kill -TSTP "$p"
 check "it is on its way to a stop" until_true held_up "$p"
 kill -CONT "$p"
 keys C-q
 keys Down
 check "continued before the stop, it does not stop" wait_cursor __consumer_offsets
-check "and runs" state_is "$p" S
+check "and runs" until_true state_is "$p" S
 keys q
 check "to its end" until_true shell_has_it
 
