@@ -98,7 +98,8 @@ check "untouched" grep -q precious "$T/view.txt"
 keys w C-u; keys -l "$T/view.txt"; keys Enter; wait_text "Overwrite it?" >/dev/null
 keys y Enter; check "yes overwrites it" wait_text "14 rows written"
 check "overwritten" grep -q "^  orders.events " "$T/view.txt"
-keys w C-u; keys -l "$T/view.tsv"; keys Enter; check "tsv by its name" wait_text "view.tsv"
+tsv_written() { screen | tail -3 | tr -d '\n' | grep -q 'rows written to.*view\.tsv'; }
+keys w C-u; keys -l "$T/view.tsv"; keys Enter; check "tsv by its name" until_true tsv_written
 check "tab separated, all columns" grep -q $'^orders.events\t6\t3\tunder' "$T/view.tsv"
 keys w C-u; keys -l "/nonexistent/x"; keys Enter; check "a file that can't be written is a message" wait_text "can't write"
 
