@@ -6,6 +6,8 @@ trace=$TRACES/steady.trace
 idle() { awk '{ exit !($1 + $2 < 1) }' "$T/cpu" || { cat "$T/cpu"; return 1; }; }
 played() { # SPEED: to its end, and how that looks
 	start 80 24 -- replay "$trace" --speed "$1" && wait_text "end of replay" && wait_text "1 partition under"
+	# "end of replay" can come before the last events are applied. The clock comes after them.
+	wait_text 03:04:00 && settle || return 1
 	screen >"$T/end.$1"
 }
 
