@@ -29,9 +29,9 @@ recording() { # WHY: it goes on without
 	keys q q
 	ended_with 0
 }
-start 120 24 -- --zookeeper $nobody --record "$disk/rec"
+# The limit holds from the start, because the recording soon grows past it.
+start 120 24 prlimit --fsize=1100: -- --zookeeper $nobody --record "$disk/rec"
 check "recording: it is up" wait_text "last error"
-prlimit --pid "$(pid)" --fsize=1100:
 check "a file that may not grow stops the recording, with why, and nothing else" recording "File too large"
 check "the recording is as long as it may be" test "$(stat -c %s "$disk/rec")" = 1100
 check "and can be played to its last whole line" replayable "$disk/rec"
