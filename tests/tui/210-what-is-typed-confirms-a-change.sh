@@ -101,6 +101,7 @@ check '... and which says why an Enter is not taken' says 'pasted? Press Enter a
 keys C-u
 keys 2
 resize 80 24
+says 'to delete: 2' >/dev/null
 keys Enter
 check 'of a large part of the cluster its name is asked for as well' says "Type the cluster's name, too:"
 answer nobody
