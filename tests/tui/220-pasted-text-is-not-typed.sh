@@ -34,6 +34,7 @@ wait_text '18 topics' >/dev/null
 check 'under a shell it is asked, too' until_true asked_is h
 keys C-z
 check 'Ctrl-Z: it is told to stop' wait_text Stopped
+until_true raw_has Stopped
 check '... by then' asked_is l
 keys fg Enter
 check '... and asked again when it goes on' until_true asked_is h
@@ -78,6 +79,9 @@ keys D
 says "Type the topic's name" >/dev/null
 paste audit.log
 check 'a change is confirmed by hand only' says "type it, don't paste it"
+# Left clears the note, so that the next note shows that the second paste was read.
+keys Left
+wait_gone "don't paste it" >/dev/null
 paste $'audit.log\n'
 check '... the more so with an Enter' says "type it, don't paste it"
 keys Enter
