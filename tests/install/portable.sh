@@ -33,7 +33,8 @@ is 'it starts where nothing else is installed' "$(head -n 1 "$scratch/version")"
 ok '--version says that it has no Kerberos' grep -q 'no Kerberos' "$scratch/version"
 for term in xterm-256color screen linux; do
     e2e_argv=(env -i PATH="$PATH" TERM="$term" LANG=C.UTF-8 "${bare[@]}" /kafops replay /trace --speed 0 --view topics)
-    e2e_tmux_up
+    # A server that is ending takes a while to let go of its socket.
+    WAIT=5 poll e2e_tmux_up
     ok "the console works there with TERM=$term" wait_text 'TOPIC +PARTS'
     tmux -L "$e2e_socket" kill-server
     poll e2e_no_session
