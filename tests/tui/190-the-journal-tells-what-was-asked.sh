@@ -34,10 +34,10 @@ check "an intent without outcome is one" wait_text "OUTCOME UNKNOWN"
 check "the cursor is on the newest" wait_text "> 02:59:00"
 keys Enter
 check "Enter shows the whole record" wait_text "Record 00000000000000a3"
-check "who and from where" has "oncall (uid 1000) on ops1.example, from 192.0.2.7, on /dev/pts/3"
-check "what is not known, and how to find out" has "If a topic is deleted or queued for deletion now, the request was"
-check "a topic that is gone was taken" has "nowhere: OUTCOME UNKNOWN; now: the topic no longer exists"
-check "one that is there and not queued was not" has "audit.log: OUTCOME UNKNOWN; now: still there, not queued for"
+check "who and from where" wait_text "oncall (uid 1000) on ops1.example, from 192.0.2.7, on /dev/pts/3"
+check "what is not known, and how to find out" wait_text "If a topic is deleted or queued for deletion now, the request was"
+check "a topic that is gone was taken" wait_text "nowhere: OUTCOME UNKNOWN; now: the topic no longer exists"
+check "one that is there and not queued was not" wait_text "audit.log: OUTCOME UNKNOWN; now: still there, not queued for"
 check "it looks so" shot journal-record-80x24
 keys Enter
 check "Enter on a topic opens it" wait_text "audit.log   1 partition"
@@ -47,7 +47,7 @@ keys q
 wait_text "3 commands" >/dev/null
 keys Down Down Enter
 check "the oldest tells of both its topics" wait_text "old.b: refused: no permission to delete it (error 29)"
-check "and who answered" has "by broker 4"
+check "and who answered" wait_text "by broker 4"
 keys q / ; keys -l unknown; keys Enter
 check "a filter word" wait_text "/unknown/"
 check "leaves that one" until_true has_not "old.a"

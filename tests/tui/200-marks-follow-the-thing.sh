@@ -46,8 +46,8 @@ keys Space
 check 'a protected one, too' wait_marks team12.gold
 keys D
 check 'a deletion leaves both out' wait_text 'All selected topics are left out'
-check '... and says what allows the internal topic' has internal-by-hand
-check '... and the protected topic' has protected-by-hand
+check '... and says what allows the internal topic' wait_text internal-by-hand
+check '... and the protected topic' wait_text protected-by-hand
 keys q U
 keys Escape
 wait_text web.sessions >/dev/null

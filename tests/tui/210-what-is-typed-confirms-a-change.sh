@@ -160,7 +160,7 @@ check 'a question is open, and its answer is there but for the Enter' says ': 3'
 check 'a topic goes and another is queued by somebody: it is the check again' wait_text 'CHANGED since you pressed D. Nothing was sent'
 check '... with what happened' wait_text 'mail.outbound no longer exists'
 check '... of each' wait_text 'tmp.load-test was queued for deletion outside this console'
-check '... and what was typed is nowhere' eval '! bottom_has ": 3"'
+check '... and what was typed is nowhere' until_true eval '! bottom_has ": 3"'
 keys Enter
 check 'which forbids it' says 'Nothing can be sent until the errors are resolved'
 check '... and what happened stays on view' has 'mail.outbound no longer exists'
@@ -182,7 +182,7 @@ mark 'web.clicks' >/dev/null
 keys . D
 check 'a session that is lost at the question takes it back' wait_text 'Changed since you pressed D: No ZooKeeper session'
 check 'and when all is as it was' wait_gone 'CHANGED since'
-check '... nothing says that it is not' eval '! has "since you pressed D"'
+check '... nothing says that it is not' wait_gone 'since you pressed D'
 stop
 
 # ---- the terminal at the question ----

@@ -23,7 +23,7 @@ keys Escape Enter; wait_text 'UNDER SINCE' >/dev/null
 keys /; keys -l leader; keys Enter
 check '/leader in a broker: the replicas that lead' wait_text 'leader'
 check '... and no follower' until_true eval '! screen | sed 1,3d | grep -q "follower "'
-check '... but some' eval '[ "$(screen | grep -c "  *leader  *in-sync")" -gt 3 ]'
+check '... but some' until_true eval '[ "$(screen | grep -c "  *leader  *in-sync")" -gt 3 ]'
 keys Escape 2; wait_text '14 topics' >/dev/null
 keys Enter; wait_text 'PART LEADER' >/dev/null
 keys /; keys -l '!leader'; keys Enter
@@ -41,7 +41,7 @@ check 's and a letter sort by a column' order_is p 'PARTS↓'
 check '... by any' order_is a 'AGE'
 check '... also by one that has no room' order_is l 'by LEADERS'
 keys s; wait_text 'Sort by which column?' >/dev/null
-check 'the letters are in sight' has 'u URP'
+check 'the letters are in sight' wait_text 'u URP'
 keys Escape
 check 'Esc leaves the order' has 'by LEADERS'
 check 'Enter is the default order' order_is Enter 'worst, then name'
@@ -172,13 +172,12 @@ check 'two long names stay different in the topics' differ
 check 'they leave no room for SIZE' has_not SIZE
 check '... until it is the sort column' order_is i 'OFFL     SIZE'
 keys 3 Enter / ; keys -l team12; keys Enter; wait_text '8 of 50 replicas' >/dev/null
-check '... and in a broker' differ
+check '... and in a broker' until_true differ
 stop
 
 # ---- colour ----
 start 80 24 -- replay "$TRACES/cluster.trace" --at 13
-wait_text 'tmp.load-test' >/dev/null
-settle
+wait_text web.sessions >/dev/null
 check 'offline is red, also under the cursor' eval 'painted "> tmp.load-test" | grep -q "31m"'
 check '... which is reversed' eval 'painted "> tmp.load-test" | grep -q "7m"'
 check 'degraded is yellow' eval 'painted "  audit.log" | grep -q "38;5;136m"'

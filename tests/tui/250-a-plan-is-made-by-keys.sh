@@ -98,7 +98,7 @@ console 8
 after 'R without a topic plans nothing' 'No topic to reassign' /nothing Enter R
 console 8
 after 'a goal that fails says why' 'Broker 9 is unknown' 3 R Enter C-u 9 Enter
-check '... and asks again' has 'brokers to drain: 9'
+check '... and asks again' wait_text 'brokers to drain: 9'
 console 8
 after 'a log dir may have its short name' 'to copy; ' 6 R Enter C-u 3:d2 Enter
 after 'the check says how to get a time' 'without a throttle. Press t' c

@@ -42,7 +42,7 @@ confirm 4
 check 'the right number reaches the runner' wait_text 'this is a recording'
 after 'a throttle needs a unit' 'with a unit' Down t 50 Enter
 after '... and is shown before it is sent' 'Nothing has been sent yet' MiB/s Enter
-check '... with the whole new value' has '> 50 MiB/s'
+check '... with the whole new value' wait_text '> 50 MiB/s'
 
 echo '{"version":1,"partitions":[{"topic":"web.sessions","partition":2,"replicas":[2,1]}]}' >"$T/add.json"
 keys ':plan ~/add.json' Enter c t 20MiB/s Enter Enter
