@@ -16,6 +16,12 @@ grown() { [ "$(size)" -gt "$before" ]; }
 until_true grown
 settle
 check "moving the cursor sends two rows, not the screen ($(($(size) - before)) bytes)" test $(($(size) - before)) -lt 700
+writes() { sed -n 's/^syscw: //p' "/proc/$(pid)/io"; }
+before=$(writes)
+keys 1
+wait_text "Under-replicated" >/dev/null
+settle
+check "a new view is sent in one or two writes ($(($(writes) - before)))" test $(($(writes) - before)) -le 2
 
 start 160 50 -- replay "$TRACES/steady.trace" --at 20
 wait_text "14 topics" >/dev/null

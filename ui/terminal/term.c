@@ -328,6 +328,9 @@ bool term_up(const struct options *opt, struct err *err)
 	term.is_up = true;
 	term_move_stderr();
 	exit_on_restore(term_emergency);
+	/* ncurses flushes after each cursor move until it has resumed once (_nc_mvcur). */
+	endwin();
+	refresh();
 	term_modes();
 	canvas_init(term.ascii, term.color);
 	return true;
