@@ -252,8 +252,6 @@ ask_again()
     [ -n "$is_real" ] || said_by plan 0 0 keep
     said again delete "${to_cluster[@]}" --topic "$prefix\\..*" --operate --execute --expect-count "$n" --json
     peer_log peer.again
-    # The peer reads the topic, then its marker. A topic that is deleted in between counts as "there".
-    [ -z "$is_real" ] || poll settled || note cluster 'the cluster comes to no rest'
     state state.again
 }
 

@@ -130,11 +130,14 @@ static bool is_there(const char *fmt, const char *name)
 	return zoo_exists(co.zh, path, 0, &st) == ZOK;
 }
 
+/* Reads the marker first, because the controller removes it after the topic. */
 static const char *state_of(const char *name)
 {
+	bool is_marked = is_there("/admin/delete_topics/", name);
+
 	if (!is_there("/brokers/topics/", name))
 		return "gone";
-	return is_there("/admin/delete_topics/", name) ? "queued" : "there";
+	return is_marked ? "queued" : "there";
 }
 
 static void make_roots(void)
