@@ -47,7 +47,7 @@ keys D
 ok 'what moves is named' wait_text 'Partitions 0, 2 are being reassigned'
 ok '... and with what that is cancelled' wait_text 'kafka-reassign-partitions --bootstrap-server [^ ]+ --cancel'
 keys Enter
-ok '... and it is refused' wait_text 'Nothing can be sent until the errors are resolved'
+ok '... and it is refused' wait_text 'Nothing can be sent until the errors are resolved\.$'
 tool --cancel --preserve-throttles
 ok "Kafka's tool cancels it so" grep -q 'Successfully cancelled partition reassignments for: moving-0,moving-2' "$scratch/tool" || diag <"$scratch/tool"
 ok 'which the check notices by itself' wait_text 'moving is no longer being reassigned'
