@@ -34,7 +34,7 @@ crashes_open()
     [ "$n" -ge 3 ]
 }
 
-plan 27
+plan 28
 zk_up
 servers=$KAFOPS_ZK
 seed
@@ -65,11 +65,13 @@ sandbox resume-zk
 ok 'and live again when it answers' wait_text 'live .*ms'
 
 # ZS-01: the process slept longer than the session time-out.
-pid=$(console_pid)
-kill -STOP "$pid"
+# tmux would continue its stopped child at once, so it stops first.
+pid=$(console_pid) tmux_pid=$(tmux -L "$e2e_socket" display-message -p '#{pid}')
+kill -STOP "$tmux_pid" "$pid"
 make_topic made.asleep
 sandbox expire "$(grep -oE 'session 0x[0-9a-f]+' "$scratch/console.log" | tail -1 | cut -d' ' -f2)"
-kill -CONT "$pid"
+ok 'ZS-01: the console has slept' grep -q '^State:.T' "/proc/$pid/status"
+kill -CONT "$pid" "$tmux_pid"
 ok 'ZS-01: after an expired session it is live again' wait_text 'live .*ms'
 ok 'ZS-01: with what changed while it slept' wait_text 'made\.asleep +1 +2 +ok'
 
