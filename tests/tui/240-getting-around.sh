@@ -68,16 +68,9 @@ check 'y claims nothing that kafops cannot know' says 'Sent to the clipboard, if
 
 # ---- a sequence that a slow line cut apart ----
 raw() { local text; text=$(printf "$1" | od -An -tx1 -v); tmx send-keys -H $text; }
-bytes_read() { sed -n 's/^rchar: //p' "/proc/$(pid)/io"; }
-has_read() { [ "$(bytes_read)" -ge "$1" ] && waits_in_loop "$(pid)"; }
-# late PART...: sends each part when kafops has read the part before, and curses has stopped waiting for more.
-late() {
-	local part total
-	for part; do
-		total=$(($(bytes_read) + $(printf "$part" | wc -c)))
-		raw "$part"
-		until_true has_read "$total"
-	done
+late() { # PART...: with gaps longer than ESCDELAY, but far below ESCAPE_LATE_MS (the gap is the input)
+	local part
+	for part; do raw "$part"; sleep 0.3; done
 	settle
 }
 keys g; wait_cursor __consumer_offsets >/dev/null

@@ -194,12 +194,6 @@ held_up() {
 	read -r state blocked < <(awk '/^State:/ { s = $2 } /^SigBlk:/ { print s, $2 }' "/proc/$1/status")
 	[ "$state" = S ] && [ $((0x${blocked: -8} & 1 << 19)) != 0 ]
 }
-# Sleeps in the loop's wait, the only place that lets SIGTSTP in.
-waits_in_loop() {
-	local state blocked
-	read -r state blocked < <(awk '/^State:/ { s = $2 } /^SigBlk:/ { print s, $2 }' "/proc/$1/status")
-	[ "$state" = S ] && [ $((0x${blocked: -8} & 1 << 19)) = 0 ]
-}
 
 restored() {
 	cmp "$T/stty.before" "$T/stty.after" || return 1
