@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A look takes at most CONSOLE_LOOK_MS and what one more name takes (core/pattern/pattern bounds that), so that a key is answered. Enter on a
- * look that was cut off takes its time once and shows the whole; the next Enter marks.
+ * Selects topics by a pattern. A preview uses at most CONSOLE_LOOK_MS of processor time, plus the
+ * time for one more name, so that keys stay responsive. If the preview stopped early, Enter
+ * completes it, and the next Enter selects.
  */
 #include "ui/console/console_parts.h"
 

@@ -328,7 +328,8 @@ bool term_up(const struct options *opt, struct err *err)
 	term.is_up = true;
 	term_move_stderr();
 	exit_on_restore(term_emergency);
-	/* ncurses flushes after each cursor move until it has resumed once (_nc_mvcur). */
+	/* Until ncurses has resumed once, it flushes after each cursor move (_nc_mvcur). Suspend and
+	 * resume now, so that a frame is one write. */
 	endwin();
 	refresh();
 	term_modes();
