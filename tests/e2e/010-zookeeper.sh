@@ -312,8 +312,8 @@ zk_up --zk-set maxClientCnxns=1
 "$zkseed" "$KAFOPS_ZK" seed --topics 40 --partitions 30
 dump spare "$KAFOPS_ZK" --once
 ok 'sessions that are refused are done without' seen spare ' loaded: present'
-# They are opened when the first session is up. Before that, a slow handshake is reported as an error too.
-is '... nothing is told of them' "$(sed -n '/ state=up /,$p' "$scratch/spare.out" | grep -c 'error="[^"]')" 0
+# The extra sessions are opened when the first session is up. Before that, a slow handshake is reported as an error too.
+is '... nothing is told of them' "$(awk '/ state=up / { up = 1 } up && /error="[^"]/ { n++ } END { if (up) print n + 0 }' "$scratch/spare.out")" 0
 is '... all states are there' "$(facts spare | grep -c ' state .*: present')" 1200
 ok '... and it ends cleanly' quit spare
 sandbox down

@@ -65,7 +65,7 @@ sandbox resume-zk
 ok 'and live again when it answers' wait_text 'live .*ms'
 
 # ZS-01: the process slept longer than the session time-out.
-# tmux would continue its stopped child at once, so it stops first.
+# tmux would continue its stopped child at once, so stop tmux first.
 pid=$(console_pid) tmux_pid=$(tmux -L "$e2e_socket" display-message -p '#{pid}')
 kill -STOP "$tmux_pid" "$pid"
 make_topic made.asleep

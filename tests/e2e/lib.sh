@@ -45,6 +45,7 @@ e2e_cleanup()
     local rc=$?
     trap '' INT TERM HUP
     set +e
+    pkill -CONT -f "^tmux -L $e2e_socket "    # a test may have stopped the server
     tmux -L "$e2e_socket" kill-server 2>/dev/null
     e2e_end_consoles
     [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down 2>&1 | diag
@@ -214,9 +215,12 @@ zk_up()
     e2e_up --zk-only "$@"
 }
 
-# Options of kafka_up for a test in which no paused or stalled broker may lose its session.
+# Options of kafka_up. A session outlasts a pause of two thirds of its timeout: 12 s with
+# long_sessions, and 20 s with pausable, which is enough for a JVM to start meanwhile.
 # shellcheck disable=SC2034  # for the tests
 long_sessions=(--set '*:zookeeper.session.timeout.ms=18000')
+# shellcheck disable=SC2034
+pausable=(--zk-set maxSessionTimeout=30000 --set '*:zookeeper.session.timeout.ms=30000')
 
 # kafka_up VERSION BROKERS [OPTIONS...]
 kafka_up()

@@ -79,10 +79,5 @@ opens_each()
 
 # ---- how they are made ----
 
-# Options of kafka_up for brokers that are paused while a JVM starts. A session outlasts a pause of
-# two thirds of its timeout, because the last heartbeat can be a third old.
-# shellcheck disable=SC2034  # for the tests
-pausable=(--zk-set maxSessionTimeout=30000 --set '*:zookeeper.session.timeout.ms=30000')
-
 # znodes "OPERATION PATH DATA"...: in one go.
 znodes() { printf '%s\n' "$@" | sed "s/ /$tab/; s/ /$tab/; /$tab.*$tab/!s/\$/$tab/" | sandbox zk-batch - 2>&1 | diag; }

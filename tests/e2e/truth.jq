@@ -3,9 +3,9 @@
 
 def by_key: map({ key: "\(.partition)/\(.broker)", value: . }) | from_entries;
 
-# A deletion that ended before kafops could read its marker has no event "queued".
+# A deletion that ended before kafops could read its marker starts with its end, which has an item too.
 def take($line):
-  (if $line.event == "queued" or . == null then { czxid: $line.czxid, events: .events, attempts: [], replicas: {}, blockers: [] } else . end)
+  (if $line.event == "queued" or (. == null and $line.item) then { czxid: $line.czxid, events: .events, attempts: [], replicas: {}, blockers: [] } else . end)
   | if $line.czxid != .czxid then .
     else .state = $line.state | .at = $line.at | .events += [$line.event]
       | if $line.event == "replica" then .replicas["\($line.replica.partition)/\($line.replica.broker)"] = $line.replica

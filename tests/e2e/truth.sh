@@ -126,7 +126,7 @@ quick()
 
 told_or_missed() { told "$1" "[.events[]? | select(. == \"$2\")] | length > 0" || ended_unreported "$1"; }
 ended_unreported() { ! lines "$1" | grep -q . && reached "$1-0" '[0-9]+' NonExistentReplica; }
-was_missed() { ! told "$1" 'any(.events[]?; . == "queued")'; }
+was_missed() { told "$1" 'all(.events[]?; . != "queued")'; }
 
 # at_rest TOPIC [BROKER...]: the phase of every replica is certain, but for those on brokers of which an outsider can't know (doc/deletion-rules.md#lookalikes). How
 # many are is kept for the share.
@@ -325,7 +325,7 @@ truth()
     read -r -a names <<<"${TRUTH_SCENARIOS:-${truth_scenarios[*]}}"
     trap truth_end EXIT
     command -v jq >/dev/null || skip_all 'jq is not installed'
-    # A paused broker must keep its session. Only these scenarios run while the session of broker 2 expires.
+    # Long sessions protect paused brokers. Broker 2 keeps a short one if a scenario waits for it to expire.
     [[ " ${names[*]} " != *' killed-inside '* && " ${names[*]} " != *' paused-after '* ]] ||
         sessions+=(--set 2:zookeeper.session.timeout.ms=6000)
     kafka_up "$version" 3 "${sessions[@]}" --set '*:auto.create.topics.enable=true' --set '*:replica.fetch.max.bytes=50000'

@@ -153,7 +153,7 @@ ok 'and of each what mends it' opens_each "${all[@]}"
 
 znodes 'delete /admin/delete_topics/ghost/child'
 sandbox start-broker 2
-# The tool takes no plan with a broker that is down, and asks any broker. A broker that lists the topic lost knows that broker 2 is up.
+# The tool takes no plan with a broker that is down, and asks any broker. A broker that lists the topic `lost` knows that broker 2 is up.
 lists_lost() { "$KAFOPS" topics --from brokers --json --bootstrap-server "$1" 2>/dev/null | grep -q '"lost"'; }
 for server in ${KAFOPS_BOOTSTRAP//,/ }; do
     poll lists_lost "$server" || diag "broker at $server doesn't list the topic lost"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A library for LD_PRELOAD that makes rare thread orders common. A thread pauses at random after
- * the calls through which threads and processes hand over work, and after reading the clock.
+ * the calls through which threads and processes hand over work.
  *
  *   JITTER_MS    the longest pause (default: 5)
  *   JITTER_ONLY  a function's name: pause only after that function, but always, and for JITTER_MS
@@ -37,6 +37,8 @@ static long pause_us(const char *function)
 
 	if (only)
 		return strcmp(function, only) == 0 ? longest_us : 0;
+	if (strcmp(function, "clock_gettime") == 0) /* too frequent for random pauses */
+		return 0;
 	if (getrandom(&dice, sizeof(dice), 0) < 0 || dice % PAUSE_ONE_IN != 0)
 		return 0;
 	return dice / PAUSE_ONE_IN % (longest_us + 1);

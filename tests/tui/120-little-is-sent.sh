@@ -21,7 +21,8 @@ before=$(writes)
 keys 1
 wait_text "Under-replicated" >/dev/null
 settle
-check "a new view is sent in one or two writes ($(($(writes) - before)))" test $(($(writes) - before)) -le 2
+n=$(($(writes) - before))
+check "a new view is sent in one or two writes ($n)" grep -qx '[12]' <<<"$n"
 
 start 160 50 -- replay "$TRACES/steady.trace" --at 20
 wait_text "14 topics" >/dev/null

@@ -5,7 +5,7 @@
 # replay_at REGEX: the position in seconds. On a busy machine the console wakes late.
 replay_at() { screen | grep -qE "REPLAY ($1)s"; }
 # shows_at TRACE TIME TEXT: in a paused replay.
-shows_at() { start 80 24 KAFOPS_VIEW= -- replay "$1" --at "$2" && wait_text "$3"; }
+shows_at() { start 80 24 KAFOPS_VIEW= -- replay "$1" --at "$2" && wait_text "REPLAY $2" && wait_text "$3"; }
 
 # The clock of the screen moves once a minute, no event comes for five minutes of the trace, 30 s of ours: only what is held
 # back for 30 s, three of ours, can wake it.
@@ -45,6 +45,6 @@ check "after 10 s it is offline" wait_text "UNHEALTHY   1 partition offline"
 check "... by time alone" until_true replay_at '1[2-9]|2[0-3]'
 keys q
 check "q ends it, too" ended_with 0
-check "the partition is not offline after 9 s" shows_at "$T/new.trace" 11s " HEALTHY "
+check "the partition is not offline 9 s after its creation" shows_at "$T/new.trace" 11s " HEALTHY "
 check "... and offline after 10 s" shows_at "$T/new.trace" 12s "UNHEALTHY   1 partition offline"
 done_testing

@@ -251,7 +251,7 @@ jitter=$(dirname "$KAFOPS")/tests/tools/jitter.so
 start 80 24 JITTER_ONLY=clock_gettime JITTER_MS=31 LD_PRELOAD="$jitter" \
 	ASAN_OPTIONS=detect_leaks=0:verify_asan_link_order=0 -- replay "$TRACES/marks.trace" --at 5
 wait_text web.sessions >/dev/null
-check 'the console pauses for longer than a preview may take' grep -q jitter.so "/proc/$(pid)/maps"
+check 'jitter.so is loaded, which pauses for longer than a preview may take' grep -q jitter.so "/proc/$(pid)/maps"
 keys '*' audit.log Enter
 check '... and the first Enter still selects' wait_marks audit.log
 done_testing

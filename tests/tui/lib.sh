@@ -3,7 +3,8 @@
 # A script sources this, calls the functions below, and ends with `done_testing`. Speaks TAP.
 #
 #   start W H [NAME=VALUE...] -- ARG...   runs kafops in a new terminal; what it writes is kept in $T/raw. It begins with the
-#                                         topics; KAFOPS_VIEW=overview with the view that opens by itself
+#                                         topics; KAFOPS_VIEW=overview with the view that opens by itself. A command such as
+#                                         prlimit may follow the variables
 #   start_shell W H                       the same with an interactive bash that has $KAFOPS and $TRACES
 #   keys KEY...                           sends keys, by tmux's names
 #   wait_text TEXT / wait_gone TEXT       polls the screen until a deadline
