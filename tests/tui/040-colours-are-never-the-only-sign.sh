@@ -42,4 +42,8 @@ check "--ascii: nothing but ASCII then either" ascii_only
 check "--ascii: aligned" shot hostile-ascii-80x24
 start 80 24 LANG=C -- replay "$TRACES/hostile.trace" --at 5
 check "a locale that is not UTF-8 means --ascii" shot hostile-ascii-80x24
+
+more=
+up TERM=xterm-256color --
+check "the start keeps the terminal's palette" eval 'has_colours && ! raw_has "]104"'
 done_testing

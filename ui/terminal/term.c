@@ -317,10 +317,6 @@ bool term_up(const struct options *opt, struct err *err)
 	}
 	set_escdelay(TERM_ESC_MS);
 	term.color = term.color && has_colors();
-	if (term.color) {
-		start_color();
-		use_default_colors();
-	}
 	term.mouse = term.mouse && tigetstr("kmous") && tigetstr("kmous") != (char *)-1;
 	/* A terminal of another kind than ANSI's would print what asks for it; of that kind, those that don't know it pass it over. */
 	term.pastes = str_starts(tigetstr("cup"), "\033[");
@@ -329,9 +325,13 @@ bool term_up(const struct options *opt, struct err *err)
 	term_move_stderr();
 	exit_on_restore(term_emergency);
 	/* Until ncurses has resumed once, it flushes after each cursor move (_nc_mvcur). Suspend and
-	 * resume now, so that a frame is one write. */
+	 * resume now, so that a frame is one write. After start_color, that would reset the palette. */
 	endwin();
 	refresh();
+	if (term.color) {
+		start_color();
+		use_default_colors();
+	}
 	term_modes();
 	canvas_init(term.ascii, term.color);
 	return true;
