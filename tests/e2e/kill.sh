@@ -183,7 +183,7 @@ kill_console()
     typed "clear; $(console_line "${slowly[@]}" TERM=screen-256color "$tools/killat" "$run/report" "${moment[@]}" -- \
         "$KAFOPS" "${to_cluster[@]}" --operate --view topics)"
     keys Enter
-    if seen '[0-9] topics?, [0-9]+ partition' && keys '*' && typed "$prefix\\..*" && keys Enter && seen "$n_topics topics? selected"; then
+    if seen '[0-9] topics?, [0-9]+ partition|partitions? under-replicated' && keys '*' && typed "$prefix\\..*" && keys Enter && seen "$n_topics topics? selected"; then
         keys D
         # What was found stands first, where there is any of it; then comes the question.
         if seen "Press Enter to continue|can't be undone" && { screen_lacks 'Press Enter to continue' || { keys Enter && seen "can't be undone"; }; }; then
