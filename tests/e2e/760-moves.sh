@@ -21,8 +21,7 @@ reassign()
 {
     [ "$version" != 2.5.1 ] || set -- --zookeeper "$KAFOPS_ZK"
     sandbox kafka reassign-partitions --bootstrap-server "$KAFOPS_BOOTSTRAP" --execute "$@" \
-        --reassignment-json-file "$scratch/plan" --throttle "$rate" \
-        --replica-alter-log-dirs-throttle "$rate" >"$scratch/tool" 2>&1 || diag <"$scratch/tool"
+        --reassignment-json-file "$scratch/plan" --throttle "$rate" >"$scratch/tool" 2>&1 || diag <"$scratch/tool"
 }
 
 enter() { keys C-u && typed "$1" && keys Enter; }
@@ -49,13 +48,12 @@ sandbox fill audit.log 40000000 >/dev/null
 from=$(ask dirs --replicas --topic audit.log | jq -r '.items[0].log_dir')
 to=${from%?}$((3 - ${from: -1}))
 cat >"$scratch/plan" <<END
-{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[$target]},
- {"topic":"audit.log","partition":0,"replicas":[$source],"log_dirs":["$to"]}]}
+{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[$target]}]}
 END
 is 'a topic without moves is no error' "$("$KAFOPS" moves --zookeeper "$KAFOPS_ZK" --topic orders 2>&1),$?" \
     'kafops: no move is in progress,0'
 
-# Kafka's tool doesn't wait for its throttle, and an unthrottled log-dir move ends within a second.
+# An unthrottled log-dir move ends within a second.
 sandbox kafka configs --alter --entity-type brokers --entity-name "$source" \
     --add-config "replica.alter.log.dirs.io.max.bytes.per.second=$rate" 2>&1 | grep -v SLF4J | diag
 poll_or_tell grep -q "Processing override for entityPath: brokers/$source with config: .*log.dirs.io.max" \
@@ -66,6 +64,8 @@ watcher=$!
 e2e_pids="$e2e_pids $watcher"
 E2E_VIEW=moves console_start --operate --zookeeper "$KAFOPS_ZK" ${MOVES_TRACE:+--record "$MOVES_TRACE"}
 reassign
+# Kafka's tool would also reassign the partition. That can stop the copy for good (KAFKA-9087).
+sandbox move-dir audit.log "$source" "$to"
 ok 'the copy is followed' reaches orders ".phase == \"copying\" and .adding_replicas == [$target] and .bytes_done > 0"
 ok 'so is the log-dir move' reaches audit.log ".from_dir == \"$from\" and .to_dir == \"$to\" and .offset_lag > 0"
 is '--topic selects moves' "$(ask moves --topic audit.log | jq -c '[.items[].kind]')" '["log-dir"]'

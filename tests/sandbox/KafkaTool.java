@@ -9,6 +9,8 @@
 //   KafkaTool scatter SERVERS BYTES     over all topics, to some much and to most little
 //   KafkaTool produce SERVERS PER_SECOND [REGEX]
 //                                       a light load until ended, on the topics that match
+//   KafkaTool move-dir SERVERS TOPIC BROKER DIR
+//                                       moves partition 0 on BROKER to the log dir DIR
 //   KafkaTool group SERVERS GROUP TOPIC reads TOPIC once as GROUP and commits, so that
 //                                       __consumer_offsets exists
 
@@ -36,6 +38,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 public class KafkaTool {
@@ -59,6 +62,9 @@ public class KafkaTool {
             break;
         case "produce":
             produce(args[1], Integer.parseInt(args[2]), args.length > 3 ? args[3] : "[^_].*");
+            break;
+        case "move-dir":
+            moveDir(args[1], new TopicPartitionReplica(args[2], 0, Integer.parseInt(args[3])), args[4]);
             break;
         case "group":
             group(args[1], args[2], args[3]);
@@ -121,6 +127,12 @@ public class KafkaTool {
         for (int p = 0; p < partitions; p++)
             each.put(p, ids);
         return each;
+    }
+
+    private static void moveDir(String servers, TopicPartitionReplica replica, String dir) throws Exception {
+        try (AdminClient admin = AdminClient.create(properties(servers))) {
+            admin.alterReplicaLogDirs(Collections.singletonMap(replica, dir)).all().get();
+        }
     }
 
     private static KafkaProducer<byte[], byte[]> producer(String servers, int blockMs) {
