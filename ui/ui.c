@@ -183,6 +183,8 @@ static dur_ms ui_before_sleep(void *ctx)
 	dur_ms wait = runs_drive(&ui->co);
 
 	wait = dur_sooner(wait, ui_turn(ui));
+	if (!ui->co.dirty && !ui->co.is_busy)
+		term_report();
 	return dur_sooner(wait, term_wait());
 }
 

@@ -47,6 +47,9 @@ static struct {
 	bool pastes;         /* is asked to tell what is pasted */
 	struct term_keys keys; /* being read */
 	bool resized;
+	bool reports;        /* KAFOPS_REPORT_KEYS is set */
+	unsigned n_keys;     /* read since the start */
+	char report[48];     /* the last one that term_report sent */
 	int saved_stderr;    /* -1: not moved */
 	struct termios saved;
 	char restore[TERM_RESTORE_MAX];
@@ -54,6 +57,7 @@ static struct {
 } term = { .saved_stderr = -1 };
 
 static const char term_mouse_off[] = "\033[?1000l\033[?1006l", term_paste_off[] = "\033[?2004l";
+static const char term_report_off[] = "\033]2;\033\\";
 
 /* ---- the way back ---------------------------------------------------------- */
 
@@ -106,6 +110,7 @@ static void term_prepare_restore(void)
 	term.restore_len = 0;
 	term_collect_text(term.mouse ? term_mouse_off : "");
 	term_collect_text(term.pastes ? term_paste_off : "");
+	term_collect_text(term.reports ? term_report_off : "");
 	if (term.color)
 		term_restore_add("op");
 	term_restore_add("sgr0");
@@ -166,6 +171,8 @@ static void term_endwin(void)
 	if (term.pastes)
 		term_write_text(term_paste_off);
 	endwin();
+	if (term.reports)
+		term_write_text(term_report_off);
 }
 
 /* ---- up ------------------------------------------------------------------------ */
@@ -222,8 +229,9 @@ static bool term_check(struct err *err)
 
 static void term_choose(const struct options *opt)
 {
-	const char *no_color = getenv("NO_COLOR");
+	const char *no_color = getenv("NO_COLOR"), *reports = getenv("KAFOPS_REPORT_KEYS");
 
+	term.reports = reports && *reports;
 	term.ascii = opt->ascii || strcmp(nl_langinfo(CODESET), "UTF-8") != 0;
 	term.color = opt->color != COLOR_NEVER;
 	if (opt->color == COLOR_AUTO && no_color && *no_color)
@@ -386,6 +394,7 @@ static void term_retake(void)
 	term_modes();
 	term.is_up = true;
 	term.resized = true;
+	term.report[0] = '\0';
 }
 
 /* The modes of a terminal that the shell has already are the shell's; of the screen it knows nothing. */
@@ -481,10 +490,25 @@ bool term_next(struct term_event *ev)
 		ev->key = KEYS_RESIZE;
 		return true;
 	}
-	if (term_keys_next(&term.keys, term.ascii, ev))
+	if (term_keys_next(&term.keys, term.ascii, ev)) {
+		term.n_keys += ev->key != KEYS_RESIZE;
 		return true;
+	}
 	term_look_for_end();
 	return false;
+}
+
+void term_report(void)
+{
+	char text[sizeof(term.report)];
+
+	if (!term.reports || !term_is_ours())
+		return;
+	str_printf(text, sizeof(text), "\033]2;kafops %u %dx%d\033\\", term.n_keys, COLS, LINES);
+	if (strcmp(text, term.report) == 0)
+		return;
+	memcpy(term.report, text, sizeof(text));
+	term_write_text(text);
 }
 
 /* ---- what it is ------------------------------------------------------------------------- */

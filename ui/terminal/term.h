@@ -41,6 +41,9 @@ void term_down(void);
 
 /* The next key without waiting; false when there is none now. Handles stop, continue and resize on the way. */
 bool term_next(struct term_event *ev);
+/* For tests, with KAFOPS_REPORT_KEYS: sets the title to the number of keys read and the size.
+ * Call it only when the screen shows the effect of all keys. */
+void term_report(void);
 /* The terminal is gone: end of file, hung up. */
 bool term_is_lost(void);
 /* Up, and this process stands in the foreground. */
