@@ -3,17 +3,17 @@
 #
 # A test that Makefile.am doesn't list never runs.
 
-# shellcheck source=e2e/lib.sh
-. "$(dirname "$0")/e2e/lib.sh"
+# shellcheck source=lib/harness.sh
+. "$(dirname "$0")/lib/harness.sh"
 
 unlisted()
 {
     local file
-    cd "$e2e_top" || return
+    cd "$top_srcdir" || return
     for file in tests/{e2e,tui}/[0-9]*.sh tests/model/*.t tests/unit/*/test_*.c; do
         grep -qwF "${file%.c}" Makefile.am || echo "$file"
     done
 }
 
-plan 1
 is 'Makefile.am lists every test' "$(unlisted)" ''
+done_testing

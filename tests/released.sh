@@ -3,20 +3,20 @@
 # What the first release wrote and took still works: its files and names are in tests/released.
 . "$(dirname "$0")/tui/lib.sh"
 
-released=$here/../released
+released=$top_srcdir/tests/released
 command -v jq >/dev/null || { echo "1..0 # SKIP jq is missing"; exit 0; }
-mkdir -p "$T/.local/state/kafops"
-cp "$released"/{deletion.trace,selection.txt,config} "$T"
-cp "$released/journal" "$T/.local/state/kafops"
-chmod -R go= "$T/.local" "$T/config"
-cd "$T" || exit 1
+mkdir -p "$scratch/.local/state/kafops"
+cp "$released"/{deletion.trace,selection.txt,config} "$scratch"
+cp "$released/journal" "$scratch/.local/state/kafops"
+chmod -R go= "$scratch/.local" "$scratch/config"
+cd "$scratch" || exit 1
 
 same() { diff <(echo "$2") <(echo "$1"); }
-kafops() { pinned env -u KAFOPS_VIEW "$KAFOPS" "$@" </dev/null 2>"$T/stderr"; }
+kafops() { isolated env -u KAFOPS_VIEW "$KAFOPS" "$@" </dev/null 2>"$pane/stderr"; }
 
 # ---- journal ----
 kafops journal --json >journal.json
-check 'each record of the journal is read' same "$(jq -r '.items[] | [.id, .phase, .mode, (.items[] | .topic + "=" + (.outcome // "-"))] | join(" ")' journal.json)" \
+ok 'each record of the journal is read' same "$(jq -r '.items[] | [.id, .phase, .mode, (.items[] | .topic + "=" + (.outcome // "-"))] | join(" ")' journal.json)" \
 '1a2aa49923077b3a intent operate team.a=- team.b=- team.c=-
 1a2aa49923077b3a outcome operate team.a=taken team.b=taken team.c=taken
 1a2aa4bb99927e81 intent operate team.e=-
@@ -30,29 +30,28 @@ check 'each record of the journal is read' same "$(jq -r '.items[] | [.id, .phas
 1a2aa516d69d288d outcome operate team.f=refused'
 # Keys that a later version adds don't count.
 values() { jq -nS --slurpfile old "$released/journal" --slurpfile now journal.json "$1"; }
-check '... with all its values' same "$(values '[$old, $now[0].items] | transpose[] | .[0] as $o | .[1] | with_entries(select(.key | in($o)))')" "$(values '$old[]')"
-check 'the request without an answer is the only warning' same "$(jq -r '.warnings[]' journal.json | grep -o '^delete-topics [0-9a-f]*: outcome unknown')" \
+ok '... with all its values' same "$(values '[$old, $now[0].items] | transpose[] | .[0] as $o | .[1] | with_entries(select(.key | in($o)))')" "$(values '$old[]')"
+ok 'the request without an answer is the only warning' same "$(jq -r '.warnings[]' journal.json | grep -o '^delete-topics [0-9a-f]*: outcome unknown')" \
 	'delete-topics 1a2aa514890ff821: outcome unknown'
-check '... and there is one' same "$(jq '.warnings | length' journal.json)" 1
+ok '... and there is one' same "$(jq '.warnings | length' journal.json)" 1
 
 # ---- trace ----
-start 120 24 KAFOPS_VIEW=deletions -- replay deletion.trace --at 12
-check 'the trace shows what a deletion waits for' wait_text 'broker 2 down'
-check '... of both topics' until_true eval '[ "$(screen | grep -c "team\.[ab] *waiting")" = 2 ]'
-stop
-start 120 24 KAFOPS_VIEW=deletions -- replay deletion.trace --speed 0
-check 'the trace plays to its end' wait_text 'end of replay'
-check '... where all three topics are deleted' until_true eval '[ "$(screen | grep -c "team\.[abc] *done")" = 3 ]'
+console_start 120x24 KAFOPS_VIEW=deletions replay deletion.trace --at 12
+ok 'the trace shows what a deletion waits for' wait_text 'broker 2 down'
+ok '... of both topics' poll eval '[ "$(screen | grep -c "team\.[ab] *waiting")" = 2 ]'
+console_start 120x24 KAFOPS_VIEW=deletions replay deletion.trace --speed 0
+ok 'the trace plays to its end' wait_text 'end of replay'
+ok '... where all three topics are deleted' poll eval '[ "$(screen | grep -c "team\.[abc] *done")" = 3 ]'
 keys q q
-check '... without an error' ended_with 0
+ok '... without an error' ended_with 0
 
 # ---- selection ----
 for command in load-marks load-selection; do
-	start 120 24 -- replay deletion.trace --at 5
-	wait_text team.c >/dev/null
-	keys -l ":$command ~/selection.txt"
+	console_start 120x24 replay deletion.trace --at 5
+	wait_text team.c
+	typed ":$command ~/selection.txt"
 	keys Enter
-	check ":$command selects the saved topics" wait_text '3 of 3 topics selected'
+	ok ":$command selects the saved topics" wait_text '3 of 3 topics selected'
 	stop
 done
 
@@ -67,7 +66,7 @@ s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1], flush=T
 	echo ada:secret >zk.auth
 	chmod 600 client.properties zk.auth
 	kafops info --config config --cluster every-key --timeout 1s --json >info.json
-	check 'kafops info shows each key of a profile, and its line' \
+	ok 'kafops info shows each key of a profile, and its line' \
 		same "$(jq -r '.items[] | select(.set_by | startswith("config:")) | [.set_by[7:], .name, .value] | join(" ")' info.json | sort -n)" \
 "3 zookeeper 127.0.0.1:$port/kafka
 4 bootstrap-server 127.0.0.1:$port
@@ -86,7 +85,7 @@ s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1], flush=T
 16 tint red
 17 log-file kafops.log
 18 view topics"
-	check '... and warns of nothing but the server that is not there' same "$(jq -r '.warnings[]' info.json | grep -v "127.0.0.1:$port")" ''
+	ok '... and warns of nothing but the server that is not there' same "$(jq -r '.warnings[]' info.json | grep -v "127.0.0.1:$port")" ''
 else
 	echo "ok $((n_tests += 1)) - # SKIP python3 is missing: the keys of a profile"
 fi
@@ -95,6 +94,6 @@ fi
 # options COMMAND: as its help lists them.
 options() { if [ "$1" = console ]; then kafops --help; else kafops help "$1"; fi | grep -E '^  -' | sed 's/   .*//' | tr ', ' '\n\n' | grep '^-' | sort -u; }
 while read -r _ command rest; do
-	check "$command has each option that it had" same "$(comm -23 <(tr ' ' '\n' <<<"$rest" | sort -u) <(options "$command"))" ''
+	ok "$command has each option that it had" same "$(comm -23 <(tr ' ' '\n' <<<"$rest" | sort -u) <(options "$command"))" ''
 done < <(grep '^command ' "$released/names")
 done_testing

@@ -12,7 +12,7 @@
 . "$(dirname "$0")/lib.sh"
 
 rounds=${ROUNDS:-9}
-commit=$(git -C "$e2e_top" rev-parse --quiet --verify --short "${1:?}^{commit}") ||
+commit=$(git -C "$top_srcdir" rev-parse --quiet --verify --short "${1:?}^{commit}") ||
     bail_out "$1 is not a commit"
 options=$("$top_builddir/config.status" --config)
 declare -A programs=(
@@ -24,7 +24,7 @@ build_old()
 (
     unset MAKEFLAGS MFLAGS
     mkdir "$scratch/source" && cd "$scratch/source" &&
-        git -C "$e2e_top" archive "$commit" | tar -x &&
+        git -C "$top_srcdir" archive "$commit" | tar -x &&
         autoreconf -fi && eval "./configure $options" && make -j"$(nproc)" kafops &&
         install -D kafops "${programs[old]}"
 )
@@ -100,7 +100,7 @@ idle()
 }
 
 printf 'kafops bench, %s, commit %s against %s, %s cores, medians of %s\n\n' \
-    "$(date -u +%FT%TZ)" "$(git -C "$e2e_top" describe --always --dirty)" "$commit" \
+    "$(date -u +%FT%TZ)" "$(git -C "$top_srcdir" describe --always --dirty)" "$commit" \
     "$(nproc)" "$rounds"
 if [ ! -x "${programs[old]}" ] && ! build_old >"$scratch/build.log" 2>&1; then
     tail -n 20 "$scratch/build.log"

@@ -67,7 +67,7 @@ served_most()
 is_told_whole() { [ $(($(grep -c '^end' "$scratch/served") % 2)) -eq 0 ]; }
 
 printf 'kafops bench, %s, commit %s, %s cores\n\n' "$(date -u +%FT%TZ)" \
-    "$(git -C "$e2e_top" rev-parse --short HEAD 2>/dev/null || echo none)" "$(nproc)"
+    "$(git -C "$top_srcdir" rev-parse --short HEAD 2>/dev/null || echo none)" "$(nproc)"
 if wanted first || wanted load || wanted latency || wanted idle || wanted scale || wanted brokers; then
     bench_zookeeper
 fi
@@ -289,7 +289,7 @@ fi
 
 if wanted runs; then
     [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down >/dev/null 2>&1
-    PYTHONPATH=$e2e_top/tests/plans python3 -B "$e2e_top/tests/bench/runs.py" >"$scratch/runs"
+    PYTHONPATH=$top_srcdir/tests/plans python3 -B "$top_srcdir/tests/bench/runs.py" >"$scratch/runs"
     sed -n 's/^# \(.*\)/  (\1)/p' "$scratch/runs"
     measured() { awk -v name="$1" '$1 == name { print $2 }' "$scratch/runs"; }
     figure '1,000 moves followed' "$(measured follow_cpu)" '%core' '<' 2

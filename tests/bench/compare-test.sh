@@ -3,8 +3,8 @@
 #
 # The verdict of `make bench AGAINST=COMMIT`.
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 # status OLD NEW: the exit status for these runs of one figure.
 status()
@@ -17,7 +17,6 @@ status()
     echo $?
 }
 
-plan 9
 is 'a faster program passes' "$(status '100 100 100' '50 50 50')" 0
 is '4 % worse passes' "$(status '100 100 100' '104 104 104')" 0
 is '6 % worse fails' "$(status '100 100 100' '106 106 106')" 1
@@ -27,3 +26,4 @@ is 'one disturbed old run hides nothing' "$(status '100 900 99 101 100' '110 110
 is 'one disturbed new run fails nothing' "$(status '100 100 100' '100 900 100')" 0
 is 'a figure of only one program fails' "$(status '100' '')" 1
 is 'no figures at all fail' "$(status '' '')" 1
+done_testing

@@ -3,8 +3,8 @@
 #
 # The clusters of bench.sh and against.sh: trees in a real ZooKeeper, with brokers on 127.0.0.1.
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "${BASH_SOURCE[0]}")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
 
 bench=${top_builddir:?}/tests/bench
 # Your own profiles and journals stay out of the measurement.

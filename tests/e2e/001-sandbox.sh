@@ -4,8 +4,8 @@
 # The sandbox does what it says, for the other tests stand on it. Another
 # version than the default: SANDBOX_KAFKA=3.9.1.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 version=${SANDBOX_KAFKA:-2.8.2}
 
@@ -15,8 +15,6 @@ session_differs() { [ "$(sandbox session "$1" 2>/dev/null || echo "$2")" != "$2"
 log_has() { sandbox controller-log "$1" >/dev/null; }
 dir_given_up() { grep -q "Stopping serving logs in dir .*/d$2" "$KAFOPS_SANDBOX_DIR/broker-$1/broker.log"; }
 pid_lives() { grep -q ') [^Z]' "/proc/$1/stat" 2>/dev/null; }
-
-plan 32
 
 # Going up.
 kafka_up "$version" 3 --chroot /kafka --set '1:log.retention.hours=11'
@@ -48,7 +46,7 @@ sandbox txnlog --session "$session" >"$scratch/txnlog"
 ok 'the transaction log knows what a session did' grep -q 'create-e /kafka/x/held by me$' "$scratch/txnlog"
 is '... and nothing of others' "$(grep -vc "session $session " "$scratch/txnlog")" 0
 ok 'a session can be ended from outside' sandbox expire "$session"
-ok 'its node goes' znode_is /x/held absent
+ok 'its node goes' wait_znode /x/held absent
 
 # The controller.
 was=$(sandbox controller)
@@ -78,3 +76,4 @@ ok 'a broker gives up a dir that failed' poll dir_given_up 1 1
 env_again
 ok 'down' sandbox down
 ok 'and nothing is left' eval '! pid_lives "$ZK_PID" && ! pid_lives "$BROKER2_PID" && [ ! -e "$KAFOPS_SANDBOX_DIR" ]'
+done_testing

@@ -6,15 +6,13 @@
 # that nothing is ever written. zkdump prints what the adapter tells, a line an
 # event: "MS eEPOCH WHAT: KNOW ...".
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
-tools=${top_builddir:-$e2e_top/build}/tests
+tools=${top_builddir:-$top_srcdir/build}/tests
 zkdump=$tools/e2e/zkdump
 zkseed=$tools/bench/zkseed
 [ -x "$zkdump" ] && [ -x "$zkseed" ] || bail_out "zkdump and zkseed are not built in $tools"
-
-plan 74
 
 # ---- running zkdump ----
 
@@ -342,3 +340,4 @@ ok 'back to a normal server when the quorum is back' seen lenient 'e[3-9] conn: 
 ok 'and without the flag as well' seen strict 'conn: present state=up .*readonly=0'
 ok 'they end cleanly' eval 'quit strict && quit lenient'
 is 'none of them failed, or was told on by a sanitizer' "$bad_ends" ''
+done_testing

@@ -4,8 +4,8 @@
 # Connect strings that lead nowhere, or nearly: Kafka has another chroot, a parent of the chroot can't be read, the server wants a login,
 # closes every connection, refuses it, or has lost its quorum for long. The message names the cause, and no server is pestered.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 fakeserver=${top_builddir:?}/tests/tools/fakeserver
 [ -x "$fakeserver" ] || bail_out "no $fakeserver: make check builds it"
@@ -19,8 +19,6 @@ cluster_at()
     printf 'create-r\t%s/%s\t\n' "$1" brokers/ids "$1" config/topics "$1" admin/delete_topics
     printf 'create-r\t%s/brokers/topics/t\t{"version":1,"partitions":{}}\n' "$1"
 }
-
-plan 16
 
 # ---- where Kafka is; ZooKeeper 3.8 ----
 zk_up --kafka 3.9.1
@@ -36,9 +34,9 @@ is 'a parent of the chroot that may not be read does not matter' "$status,$(cat 
 topics /kafka-prod/old
 says 'what may not be read is not searched' '/kafka-prod/old: no Kafka cluster at /kafka-prod/old. There is one at /kafka-prod.'
 console_start --zookeeper "$KAFOPS_ZK/kafka"
-ok 'the console says it as well' wait_text 'No Kafka cluster at /kafka. There is one at /kafka-prod.'
+ok 'the console says it as well' wait_text -E 'No Kafka cluster at /kafka. There is one at /kafka-prod.'
 keys q
-console_ends
+ended_with 0
 
 # ---- a server that drops each session ----
 "$fakeserver" flapping >"$scratch/flapping-port" 2>"$scratch/flaps" &
@@ -68,11 +66,11 @@ sandbox down
 fake_pid=$!
 poll test -s "$scratch/port" || bail_out 'no fake server'
 console_start --zookeeper "127.0.0.1:$(cat "$scratch/port")" -v
-ok 'a server that closes every connection is given time, and the screen says so' wait_text 'by the server; next try in [2-5] s'
+ok 'a server that closes every connection is given time, and the screen says so' wait_text -E 'by the server; next try in [2-5] s'
 tries=$(grep -c accepted "$scratch/connections")
 ok '... after few tries' test $((tries >= 4 && tries <= 12)) = 1 || diag "$tries"
 keys q
-console_ends
+ended_with 0
 kill "$fake_pid"
 
 # Bound and never listened on: it refuses, and nobody else gets it.
@@ -103,4 +101,5 @@ ok 'others are looked for again and again' eval 'WAIT=90 poll searched $((ends +
 has_no_more() { [ "$(descriptors)" -le "$first" ]; }
 ok '... and no socket is left behind' poll has_no_more
 keys q
-ok 'q ends the console' console_ends
+ok 'q ends the console' ended_with 0
+done_testing

@@ -4,10 +4,10 @@
 # What a ZooKeeper may hold that no Kafka wrote: each thing is shown as unreadable with why, the rest lives, and
 # hostile names and values stay text. Real server, console and batch.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
-cases=$e2e_top/tests/cases
+cases=$top_srcdir/tests/cases
 command -v jq >/dev/null || skip_all "jq is not installed"
 
 # put PATH [DATA]: into the batch file of what is to be written.
@@ -46,7 +46,6 @@ state "$long" "$good"
 # SC-06: escape sequences in config values, as JSON escapes.
 sed -n 's,^/config/topics/orders\t,set\t/kafka/config/topics/orders\t,p' "$cases/SC-06-escapes.zktree" >>"$scratch/batch"
 
-plan 25
 ok 'all of it can be written' sandbox zk-batch "$scratch/batch"
 is 'the good topics are all there' "$(ask topics | jq '[.items[] | select(.topic | test("^(orders|payments|legacy|tmp|__)"))] | length')" 6
 is 'a state of an unknown version is read by its keys, as Kafka does' \
@@ -65,19 +64,20 @@ is 'tsv has one line a topic' "$("$KAFOPS" topics --from zookeeper --zookeeper "
 
 COLUMNS=100 LINES=40
 console_start --zookeeper "$KAFOPS_ZK/kafka"
-ok 'the console lives and shows what cannot be read as such' wait_text 'bad\.json +1 +2 unreadable'
-ok 'a mark shows what would turn the direction' wait_text 'turn\.\\u\{202E\}txt'
+ok 'the console lives and shows what cannot be read as such' wait_text -E 'bad\.json +1 +2 unreadable'
+ok 'a mark shows what would turn the direction' wait_text -E 'turn\.\\u\{202E\}txt'
 straight() { screen | grep -E "wide|combining|orders|payments.eu" | grep -oE "(ok|offline|under) .*" | awk '{ print length($0) }' | sort -u | wc -l | grep -qx "[12]"; }
-ok 'the columns behind wide and combining names stand straight' poll_or_tell straight
+ok 'the columns behind wide and combining names stand straight' poll straight
 keys / ; typed bad.json; keys Enter Enter
-ok 'opening it says why' wait_text 'bad JSON|JSON at|line 1'
+ok 'opening it says why' wait_text -E 'bad JSON|JSON at|line 1'
 keys q Escape / ; typed orders; keys Enter Enter
-ok 'SC-06: escape sequences in a config are text' wait_text '\^\[|\\u'
+ok 'SC-06: escape sequences in a config are text' wait_text -E '\^\[|\\u'
 keys q q
-ok 'q ends it' console_ends
+ok 'q ends it' ended_with 0
 # A name is mended, and heals without a key.
 console_start --zookeeper "$KAFOPS_ZK/kafka"
-wait_text 'bad\.json +1 +2 unreadable' >/dev/null
+wait_text -E 'bad\.json +1 +2 unreadable' >/dev/null
 printf 'set\t/kafka/brokers/topics/bad.json/partitions/0/state\t%s\n' "$good" | sandbox zk-batch - >/dev/null
-ok 'what is mended is shown so' wait_text 'bad\.json +1 +2 ok'
+ok 'what is mended is shown so' wait_text -E 'bad\.json +1 +2 ok'
 keys q
+done_testing

@@ -4,10 +4,10 @@
 # A cluster that is recorded to a disk which fills up: the console says so and goes on seeing all there is, and what was
 # recorded until then can be played. And answers of batch commands that nobody reads, or that fit nowhere.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
-cases=$e2e_top/tests/cases
+cases=$top_srcdir/tests/cases
 disk=$scratch/disk
 mkdir "$disk"
 trap 'umount "$disk" 2>/dev/null; e2e_cleanup' EXIT
@@ -26,7 +26,6 @@ is_whole() { head -n -1 "$1" | jq -es 'length > 100' >/dev/null; }
 limited() { prlimit --pid "$(console_pid)" --fsize=500000:; }
 
 command -v jq >/dev/null || skip_all "jq is not installed"
-plan 13
 zk_up
 sed 's,^,create-r\t/kafka,' "$cases/fixture-a.zktree" >"$scratch/batch"
 batch
@@ -37,23 +36,23 @@ if ! mount -t tmpfs -o size=500k kafops-test "$disk" 2>/dev/null; then
 fi
 COLUMNS=160
 console_start --zookeeper "$KAFOPS_ZK/kafka" --record "$disk/rec"
-ok 'the console is live' wait_text 'live .*ms'
+ok 'the console is live' wait_text -E 'live .*ms'
 $full
 make_topics 1000
-ok 'a full disk stops the recording, with why' wait_text "recording stopped: $disk/rec: $why"
+ok 'a full disk stops the recording, with why' wait_text -E "recording stopped: $disk/rec: $why"
 keys G
-ok 'and is nothing to what is seen' wait_text 'many\.1000 +1 +2 +ok'
+ok 'and is nothing to what is seen' wait_text -E 'many\.1000 +1 +2 +ok'
 keys g
 make_late
-ok 'nor to what comes after' wait_text 'a\.late +1 '
+ok 'nor to what comes after' wait_text -E 'a\.late +1 '
 keys q
-ok 'q ends the console' console_ends
+ok 'q ends the console' ended_with 0
 ok 'what is recorded is whole, up to its last line' is_whole "$disk/rec"
 console_start replay "$disk/rec" --speed 0
-ok 'and can be played' wait_text 'many\.0001 +1 +2 +ok'
+ok 'and can be played' wait_text -E 'many\.0001 +1 +2 +ok'
 ok 'to its end' wait_text 'end of replay'
 keys q
-ok 'which q ends' console_ends
+ok 'which q ends' ended_with 0
 
 ask() { "$KAFOPS" "$@" --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" 2>"$scratch/err"; }
 for command in topics describe; do
@@ -61,3 +60,4 @@ for command in topics describe; do
     is "kafops $command into a full disk is a sentence" "$(ask $command >/dev/full; echo $?) $(cat "$scratch/err")" \
         "1 kafops: can't write to standard output: No space left on device"
 done
+done_testing

@@ -4,8 +4,8 @@
 # The console and an ensemble that does not do all it could: no four letter words (ZS-19), and a server cut off from its
 # quorum that still answers (ZS-12).
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 batch() { printf '%s\n' "$@" | tr '|' '\t' >"$scratch/batch"; sandbox zk-batch "$scratch/batch" >/dev/null; }
 topic() { printf 'create-r|/kafka/brokers/topics/%s|{"version":1,"partitions":{"0":[1,2]}}\n' "$1"
@@ -15,9 +15,8 @@ make_topic() { local lines; mapfile -t lines < <(topic "$1"); batch "${lines[@]}
 words_asked() { cat "$KAFOPS_SANDBOX_DIR"/zk-*/server.log | grep -c 'Processing .* command from'; }
 topics() { "$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" --timeout 15s "$@" 2>"$scratch/err"; }
 
-plan 25
 zk_up --zk-ensemble 3 --zk-set 4lw.commands.whitelist= --zk-jvm -Dreadonlymode.enabled=true
-sed 's,^,create-r\t/kafka,' "$e2e_top/tests/cases/fixture-a.zktree" >"$scratch/seed"
+sed 's,^,create-r\t/kafka,' "$top_srcdir/tests/cases/fixture-a.zktree" >"$scratch/seed"
 sandbox zk-batch "$scratch/seed" >/dev/null
 
 # ZS-19. (srvr and, for read-only servers, isro are let through by every server.)
@@ -25,13 +24,13 @@ ok 'ZS-19: the servers allow no four letter word' eval 'sandbox zk-4lw mntr 1 | 
 asked=$(words_asked)
 ok 'ZS-19: one that is asked is counted' test "$asked" -gt 0
 console_start --zookeeper "$KAFOPS_ZK/kafka" --zk-session-timeout 4s --zk-allow-read-only-server
-ok 'ZS-19: the console is live' wait_text 'live .*ms'
-ok 'ZS-19: and shows the topics' wait_text 'payments\.eu +2 +2 +ok'
+ok 'ZS-19: the console is live' wait_text -E 'live .*ms'
+ok 'ZS-19: and shows the topics' wait_text -E 'payments\.eu +2 +2 +ok'
 keys 3
-ok 'ZS-19: and the brokers' wait_text 'b1\.example'
+ok 'ZS-19: and the brokers' wait_text -E 'b1\.example'
 keys 2
 ok 'ZS-19: batch reads all' eval 'topics --json | jq -e ".complete and (.warnings | length) == 0" >/dev/null'
-ok 'ZS-19: nothing is said of four letter words' eval 'screen_lacks "4lw|four|allowed|whitelist" && ! grep -Ei "4lw|four letter|whitelist" "$scratch/err" "$scratch/console.log"'
+ok 'ZS-19: nothing is said of four letter words' eval 'screen_lacks -E "4lw|four|allowed|whitelist" && ! grep -Ei "4lw|four letter|whitelist" "$scratch/err" "$scratch/console.log"'
 is 'ZS-19: none was asked' "$(words_asked)" "$asked"
 ok 'ZS-12: with the flag an ordinary server has no banner' screen_lacks 'READ-ONLY SERVER'
 
@@ -39,14 +38,14 @@ ok 'ZS-12: with the flag an ordinary server has no banner' screen_lacks 'READ-ON
 # server that had sessions while read-only and leads next has its followers throw away all they know (ZOOKEEPER-3526).
 sandbox stop-zk 2
 # A server is read-only for a moment if the election takes over 2 s.
-ok 'ZS-12: two of three are a quorum' poll_or_tell eval 'screen_has "live .*ms" && screen_lacks "READ-ONLY SERVER"'
+ok 'ZS-12: two of three are a quorum' poll eval 'screen_has -E "live .*ms" && screen_lacks "READ-ONLY SERVER"'
 sandbox stop-zk 3
-ok 'ZS-12: the console says that the server is read-only, its data maybe old' wait_text 'READ-ONLY SERVER: 127\.0\.0\.1:[0-9]+ has lost its quorum, data may be old'
-ok 'ZS-12: and is live' wait_text 'live .*ms'
-ok 'ZS-12: and shows what the server knows' wait_text 'payments\.eu +2 +2 +ok'
-ok 'ZS-12: no word of a loss is left' wait_gone 'STALE|reading again'
+ok 'ZS-12: the console says that the server is read-only, its data maybe old' wait_text -E 'READ-ONLY SERVER: 127\.0\.0\.1:[0-9]+ has lost its quorum, data may be old'
+ok 'ZS-12: and is live' wait_text -E 'live .*ms'
+ok 'ZS-12: and shows what the server knows' wait_text -E 'payments\.eu +2 +2 +ok'
+ok 'ZS-12: no word of a loss is left' wait_gone -E 'STALE|reading again'
 keys G
-ok 'ZS-12: one can go about in it' wait_text '^> .*tmp-load-01|^> .*payments'
+ok 'ZS-12: one can go about in it' wait_text -E '^> .*tmp-load-01|^> .*payments'
 table=$(topics --zk-allow-read-only-server)
 is 'ZS-12: batch lists the topics, with status 0' "$? $(grep -c payments <<<"$table")" '0 2'
 ok 'ZS-12: and warns' grep -q 'quorum' "$scratch/err"
@@ -58,9 +57,10 @@ ok 'ZS-12: the banner stands for as long as the state does' screen_has 'READ-ONL
 sandbox start-zk 3
 sandbox start-zk 2
 ok 'ZS-12: when the quorum returns the banner goes by itself' wait_gone 'READ-ONLY SERVER'
-ok 'ZS-12: and the console is live' wait_text 'live .*ms'
+ok 'ZS-12: and the console is live' wait_text -E 'live .*ms'
 make_topic made.later
-ok 'ZS-12: and shows what changes' wait_text 'made\.later +1 +2 +ok'
+ok 'ZS-12: and shows what changes' wait_text -E 'made\.later +1 +2 +ok'
 ok 'ZS-12: batch no longer warns' eval 'topics --zk-allow-read-only-server >/dev/null && ! grep -q quorum "$scratch/err"'
 keys q
-ok 'q ends the console' console_ends
+ok 'q ends the console' ended_with 0
+done_testing

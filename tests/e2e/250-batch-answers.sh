@@ -3,10 +3,10 @@
 #
 # What a command's answer says beside its items: the exit status, and the sentence on standard error.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
-cases=$e2e_top/tests/cases
+cases=$top_srcdir/tests/cases
 command -v jq >/dev/null || skip_all "jq is not installed"
 
 # run ARG...: standard output, standard error and the status are in $scratch/out, err and $status.
@@ -17,7 +17,6 @@ zk_up
 sed 's,^,create-r\t/kafka,' "$cases/fixture-a.zktree" >"$scratch/seed"
 sandbox zk-batch "$scratch/seed" >/dev/null || bail_out 'the tree could not be written'
 
-plan 27
 for command in topics describe; do
     for form in table tsv json; do
         run "$command" --topic nosuch --output "$form"
@@ -48,12 +47,13 @@ run brokers
 is 'what is not known of a broker that is down is -' "$(awk '$1 == 5' "$scratch/out" | tr -s ' ')" ' 5 down - - - - no 0 2 2 - - -'
 run brokers --json
 is 'a command without topics is not asked for one' "$status" 0
-mkdir -p "$scratch/home/config/kafops"
-(umask 077; printf '%s\n' '[profile prod]' "zookeeper = $KAFOPS_ZK/kafka" 'cluster-id = another' >"$scratch/home/config/kafops/config")
+mkdir -p "$scratch/.config/kafops"
+(umask 077; printf '%s\n' '[profile prod]' "zookeeper = $KAFOPS_ZK/kafka" 'cluster-id = another' >"$scratch/.config/kafops/config")
 expects="kafops: this is cluster Zml4dHVyZS1jbHVzdGVyLQ, but the profile \"prod\" expects another. Check the profile's servers and its cluster-id"
-XDG_CONFIG_HOME=$scratch/home/config "$KAFOPS" topics --cluster prod --from zookeeper >/dev/null 2>"$scratch/err"
+XDG_CONFIG_HOME=$scratch/.config "$KAFOPS" topics --cluster prod --from zookeeper >/dev/null 2>"$scratch/err"
 is "another cluster than the profile's is a warning" "$?,$(cat "$scratch/err")" "0,$expects"
-XDG_CONFIG_HOME=$scratch/home/config "$KAFOPS" info --cluster prod --from zookeeper >/dev/null 2>"$scratch/err"
+XDG_CONFIG_HOME=$scratch/.config "$KAFOPS" info --cluster prod --from zookeeper >/dev/null 2>"$scratch/err"
 is '... and for info status 5' "$?,$(cat "$scratch/err")" "5,$expects"
 run topics --topic 'legacy*'
 is 'a star as in a shell is answered by the pattern that was meant' "$(grep -c "write .\* as in --topic 'legacy\.\*'" "$scratch/err")" 1
+done_testing

@@ -4,8 +4,8 @@
 # What commands say when none of the bootstrap servers is a broker that answers, and in what time. Needs no peer
 # but a port that nobody listens at, and one where nobody says a word.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 fakeserver=${top_builddir:?}/tests/tools/fakeserver
 command -v jq >/dev/null || skip_all "jq is not installed"
@@ -22,7 +22,6 @@ run()
 }
 err() { cat "$scratch/err"; }
 
-plan 10
 "$KAFOPS" dirs --bootstrap-server 127.0.0.1:1 2>"$scratch/err"
 is 'nobody there is status 5, and one sentence says why' "$?,$(err)" \
     '5,kafops: brokers: bootstrap server: 127.0.0.1:1: connection refused: nothing listens on this port'
@@ -45,3 +44,4 @@ kill $!
 is 'a broker that says nothing is named' "$status,$(err)" \
     "5,kafops: brokers: bootstrap server: 127.0.0.1:$(cat "$scratch/port"): timed out: no answer to ApiVersions within 4.5s"
 ok '... within --timeout' in_time 'the sentence' "$took" 6000
+done_testing

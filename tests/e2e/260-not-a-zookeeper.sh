@@ -4,8 +4,8 @@
 # Something listens that is no ZooKeeper: a command ends within its time with a sentence that names the server and what
 # it does, and the console says the same and goes on trying.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 fakeserver=${top_builddir:?}/tests/tools/fakeserver
 [ -x "$fakeserver" ] || bail_out "no $fakeserver: make check builds it"
@@ -42,13 +42,12 @@ says()
     ok "... and says what the server does" grep -Eqx "kafops: $server: no ZooKeeper session within ${limit}s: $server $2( \([0-9]+ tr(y|ies)\))?. Is that ZooKeeper's client port, without TLS\?${3:-}" "$scratch/err" ||
         diag <"$scratch/err"
     console_start --zookeeper "$server"
-    ok '... so does the console' wait_text "last error  $2" && ok '... it goes on trying' wait_text 'attempts +([2-9]|[1-9][0-9])'
+    ok '... so does the console' wait_text -E "last error  $2" && ok '... it goes on trying' wait_text -E 'attempts +([2-9]|[1-9][0-9])'
     keys q
-    ok '... and ends' console_ends
+    ok '... and ends' ended_with 0
     fake_ends
 }
 
-plan 43
 says http 'is not a ZooKeeper server'
 says garbage 'is not a ZooKeeper server'
 says zeros 'is not a ZooKeeper server'
@@ -63,3 +62,4 @@ says half 'accepts the connection, but does not answer'
 says silent 'accepts the connection, but does not answer'
 says close '(reset|closed) by the server' ' Is maxClientCnxns reached\?'
 says reset 'reset by the server' ' Is maxClientCnxns reached\?'
+done_testing

@@ -3,10 +3,10 @@
 #
 # Nodes with access lists, read as the user of --zk-auth, in each new session too; and the password is nowhere but in its file.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
-cases=$e2e_top/tests/cases
+cases=$top_srcdir/tests/cases
 command -v jq >/dev/null || skip_all "jq is not installed"
 command -v openssl >/dev/null || skip_all "openssl is not installed"
 secret=geheim-7
@@ -19,9 +19,9 @@ leaders() { jq -c '[.items[].leader]' "$scratch/out"; }
 warnings() { jq -r '.warnings[]' "$scratch/out"; }
 sessions_up() { grep -c 'INFO zk: session .* up at' "$scratch/console.log"; }
 e2e_more() { [ "$(sessions_up)" -gt "$1" ]; }
-more_sessions() { poll_or_tell e2e_more "$1"; }
+more_sessions() { poll e2e_more "$1"; }
 e2e_lives() { screen_has 'live' && screen_has '1,2,3' && screen_lacks 'no permission'; }
-wait_lives() { poll_or_tell e2e_lives; }
+wait_lives() { poll e2e_lives; }
 no_secret() { ! grep -rqs -- "$secret" "$@"; }
 
 zk_up
@@ -35,7 +35,6 @@ protect /kafka/brokers/topics/orders cdrwa && protect /kafka/brokers/topics/lega
 missing="no permission: ZooKeeper's access list lacks the right r (read). Log in with --zk-auth"
 denied='no permission: the user in --zk-auth lacks the right r (read)'
 
-plan 26
 run describe --topic orders --json
 is 'without --zk-auth the topic is there, its partitions are not known' "$status,$(leaders)" '0,[null]'
 is '... and why says which right and which option' "$(warnings)" "orders: can't read the topic's node: $missing"
@@ -74,8 +73,8 @@ is 'TLS is refused with the way there is' "$status,$(grep -c 'no TLS.*stunnel' "
 
 # ---- the console ----
 console_start --zookeeper "$KAFOPS_ZK/kafka" --zk-auth "digest:$scratch/ops" -v --record "$scratch/trace"
-ok 'the console reads it all' wait_text 'live [0-9]'
-ok '... the topic of the list, too' wait_text 'orders +3 +3'
+ok 'the console reads it all' wait_text -E 'live [0-9]'
+ok '... the topic of the list, too' wait_text -E 'orders +3 +3'
 keys : && typed 'topic orders' && keys Enter
 ok '... and its partitions' wait_text '1,2,3'
 first=$(sessions_up)
@@ -86,6 +85,7 @@ pid=$(console_pid)
 ok 'the password is in no argument and no variable' no_secret "/proc/$pid/cmdline" "/proc/$pid/environ"
 ok '... nor in the log or the recording' no_secret "$scratch/console.log" "$scratch/trace"
 keys q q
-ok 'q ends it' console_ends
+ok 'q ends it' ended_with 0
 ok '... and the recording has the config of a broker, with its password masked' grep -q 'ssl.keystore.password[^}]*\*\*\*' "$scratch/trace"
 ok '... and the recording has the topic' grep -q '"/brokers/topics/orders"' "$scratch/trace"
+done_testing

@@ -5,13 +5,12 @@
 # can't be made is refused with the reason; /controller is deleted only while it is the one that was meant; a session that is lost
 # on the way is told as what it is, and nothing is sent twice. The transaction log says what was done.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 # shellcheck source=change.sh
 . "$(dirname "$0")/change.sh"
 
 command -v openssl >/dev/null || skip_all "openssl is not installed"
-plan 37
 
 secret=geheim-7
 hash=ops:$(printf 'ops:%s' "$secret" | openssl dgst -sha1 -binary | base64)
@@ -34,7 +33,7 @@ change a --zookeeper "$zk/kafka"
 seen a '^up$'
 ask a mark 1 orders
 ok 'a marker is made' seen a '^1 done orders 0 -1 [0-9]+ deletion marker written$'
-ok '... as a node' znode_is "/kafka$markers/orders" ''
+ok '... as a node' wait_znode "/kafka$markers/orders" ''
 is '... with the access list of its parent' "$(acl "/kafka$markers/orders")" "$(acl "/kafka$markers")"
 ask a mark 2 orders
 ok 'made again it was there already, which is no failure' seen a '^2 done orders 0 -1 [0-9]+ the deletion marker already existed$'
@@ -47,7 +46,7 @@ change e --zookeeper "$zk/empty"
 seen e '^up$'
 ask e mark 1 orders
 ok 'without the parent it is refused' seen e "^1 refused orders 0 -1 [0-9]+ nothing was changed: $markers doesn't exist"
-ok '... and no parent was made' znode_is /empty/admin absent
+ok '... and no parent was made' wait_znode /empty/admin absent
 ask e move 2 1
 ok 'where nobody was ever elected no controller is moved' seen e '^2 refused - 0 -1 [0-9]+ nothing was changed: /controller_epoch doesn.t exist'
 quit e
@@ -100,8 +99,8 @@ ok 'another controller than the one that was meant stays' seen a '^6 refused - .
 ok '... it is there' eval 'sandbox zk-get /kafka/controller | grep -q brokerid'
 ask a move 7 "$czxid"
 ok 'the one that was meant is deleted' seen a '^7 done - .* /controller is deleted, and the brokers elect a controller$'
-ok '... it is gone' znode_is /kafka/controller absent
-ok '... and the epoch stays' znode_is /kafka/controller_epoch 7
+ok '... it is gone' wait_znode /kafka/controller absent
+ok '... and the epoch stays' wait_znode /kafka/controller_epoch 7
 ask a move 8 "$czxid"
 ok 'it is not deleted twice' seen a '^8 refused - .* no broker is the controller at the moment$'
 sandbox zk-release three >/dev/null
@@ -182,3 +181,4 @@ ask r mark 1 orders
 ok 'a server that has lost its quorum refuses' seen r '^1 refused orders .* nothing was changed: the ZooKeeper server has lost its quorum and is read-only$'
 ok 'it ends cleanly' quit r
 is 'none of them failed, or was told on by a sanitizer' "$bad_ends" ''
+done_testing

@@ -4,10 +4,10 @@
 # What kafops info says of a client.properties: each line with its place, secrets masked, what is not used, what is wrong. Handed
 # cases among them. Needs no peer.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
-cases=$e2e_top/tests/cases
+cases=$top_srcdir/tests/cases
 command -v jq >/dev/null || skip_all "jq is not installed"
 command -v openssl >/dev/null || skip_all "openssl is not installed"
 cd "$scratch" || exit 1
@@ -21,8 +21,6 @@ settings() { jq -r --arg f "$1:" '.items[] | select(.set_by | startswith($f)) | 
 warnings() { jq -r '.warnings[]' out; }
 warned() { warnings | grep -Fxq -- "$1" || { warnings | diag; return 1; }; }
 no_secret() { ! grep -Eqs -- 'geheim|s3cret|pa55' out err log; }
-
-plan 34
 
 # ---- handed cases ----
 cp "$cases/SC-01-client.properties" "$cases/SC-03-jaas.properties" .
@@ -124,7 +122,7 @@ exec 3<>fifo
 pid=$!
 begun() { [ "$(readlink "/proc/$pid/exe")" = "$(readlink -f "$KAFOPS")" ]; }
 opened() { begun && find "/proc/$pid/fd" -lname '*/fifo' 2>/dev/null | grep -q .; }
-poll_or_tell opened
+poll opened
 printf 'client.id=from-a-fifo\n' >&3
 exec 3>&-
 wait "$pid"
@@ -133,8 +131,9 @@ exec 3<>fifo
 "$KAFOPS" info --command-config fifo >out 2>err 3>&- &
 pid=$!
 # A signal to the shell that is about to become the program may be lost.
-poll_or_tell begun
+poll begun
 kill -TERM "$pid"
 wait "$pid"
 is 'one whose writer says nothing can be left by a signal' "$?" 143
 exec 3>&-
+done_testing

@@ -3,8 +3,8 @@
 #
 # Throttles that Kafka's own tool sets: they serve the move while it runs, and are left over when it has ended.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 command -v jq >/dev/null || skip_all "jq is not installed"
 
@@ -15,7 +15,6 @@ all_of() { throttles >"$scratch/throttles"; jq -e "$1" "$scratch/throttles" >/de
 # reassign ARG...: the plan, by the tool.
 reassign() { sandbox kafka reassign-partitions --reassignment-json-file "$scratch/plan" "$@" >"$scratch/tool" 2>&1 || { diag <"$scratch/tool"; return 1; }; }
 
-plan 13
 kafka_up 2.8.2 2
 sandbox make e2e.throttled 1 1
 leader=$("$KAFOPS" describe --zookeeper "$KAFOPS_ZK" --json | jq '.items[] | select(.topic == "e2e.throttled") | .replicas[0]')
@@ -56,3 +55,4 @@ ok 'a throttle that holds back a follower names it' eval 'poll eval "held_by | g
 ok 'the follower stays out of sync' eval '! in_sync'
 sandbox kafka configs --alter --entity-type topics --entity-name e2e.held --delete-config follower.replication.throttled.replicas >"$scratch/tool" 2>&1
 ok 'without the list it catches up' poll in_sync
+done_testing

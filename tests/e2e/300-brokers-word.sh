@@ -4,8 +4,8 @@
 # io/kafka/kclient (by tests/tools/kwatch) against real brokers: what becomes of their answers is what
 # Kafka's own tools say, and a broker that is stopped and started is told.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 kwatch=${top_builddir:?}/tests/tools/kwatch
 command -v jq >/dev/null || skip_all "jq is not installed"
@@ -60,7 +60,6 @@ told() { tail -n +"${seen:-1}" "$scratch/watch" | jq --arg b "$1" --arg s "$2" '
 # since: what is told from here on.
 since() { seen=$(($(wc -l <"$scratch/watch") + 1)); }
 
-plan 12
 ok 'metadata is what describe says of ZooKeeper, partition by partition' poll same_metadata
 ok 'log dirs are what kafka-log-dirs says' poll same_disks
 is 'each question was asked once' "$(of metadata 1 | wc -l),$(of 'log dirs' 1 | wc -l),$(of 'broker settings' 1 | wc -l),$(of reassigning 1 | wc -l),$(of 'brokers asked' 1 | wc -l)" 1,3,3,1,1
@@ -87,3 +86,4 @@ ok 'one that is back is told' poll told 2 up
 exec 9>&-
 wait "$watch"
 is 'it ends with nothing on standard error' "$?,$(cat "$scratch/watch.err")" 0,
+done_testing

@@ -3,4 +3,4 @@
 # Every way into Kafka 1.1.1, and what is said of those that are shut: security-path.sh.
 version=1.1.1
 . "$(dirname "$0")/security-path.sh"
-plan "$e2e_count"
+done_testing

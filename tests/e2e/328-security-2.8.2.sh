@@ -58,4 +58,4 @@ for name in "${ways[@]}"; do
 done
 ok 'each has logged in twice more' test "$renewed" -ge 8
 is 'no connection was cut for being too old' "$cut" 0
-plan "$e2e_count"
+done_testing

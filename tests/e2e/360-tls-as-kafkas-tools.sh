@@ -12,12 +12,11 @@
 #   second   no bootstrap server, and the first TLS listener in ZooKeeper is unreachable; a password
 #            from the environment provider, which the tools of 2.8.2 don't have
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 command -v jq >/dev/null || skip_all "jq is not installed"
 command -v keytool >/dev/null || skip_all "keytool is not installed"
-plan 25
 cd "$scratch" || exit
 password=sandbox-secret
 # A wildcard needs a host name with dots. The C library resolves this name to 127.0.0.1 without DNS.
@@ -195,7 +194,7 @@ is '... and not of a strong certificate' "$(jq -c .warnings all.out)" '[]'
 console_start --zookeeper "$KAFOPS_ZK" --command-config "$scratch/weak.properties"
 ok 'the console warns, too' wait_text "certificate is weak"
 keys q
-console_ends
+ended_with 0
 
 # ---- not a broker ----
 
@@ -207,3 +206,4 @@ ok 'ZooKeeper as a bootstrap server is named' grep -q 'this is a ZooKeeper serve
 sandbox stop-broker 1 >/dev/null 2>&1
 "$KAFOPS" dirs --zookeeper "$KAFOPS_ZK" >down.out 2>down.err
 ok 'a command says that all brokers are down' grep -q 'brokers: all brokers are down' down.err || diag <down.err
+done_testing

@@ -5,12 +5,11 @@
 # The screen says why; the broker comes back and they go; the journal tells the story; the disks are empty after the delay. And in
 # read-only mode every key of every screen, the dialog among them, leaves nothing in the transaction log.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 WAIT=90
-plan 72
 
 kafka_up "${version:=2.8.2}" 3 --set '*:log.segment.delete.delay.ms=3000' --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
@@ -19,7 +18,7 @@ printf '%s\n' 'team.a 2 3' 'team.b 1 3' "team.c 2 @$controller,$other" "team.d 1
 sandbox fill team.a 100000 >/dev/null
 cluster=$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)
 
-delete() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" delete --zookeeper "$KAFOPS_ZK" --json "$@" >"$scratch/out" 2>"$scratch/err"; }
+delete() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" delete --zookeeper "$KAFOPS_ZK" --json "$@" >"$scratch/out" 2>"$scratch/err"; }
 # status N ARG...: how `kafops delete` ends; what it said is shown when it is another way.
 status()
 {
@@ -36,7 +35,7 @@ is_gone() { ! exists "$1" && ! sandbox zk-get "/admin/delete_topics/$1" >/dev/nu
 is_registered() { sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
 is_not_registered() { ! is_registered "$1"; }
 no_files() { local b; for b in 1 2 3; do [ -z "$(sandbox disk "$b" "$1")" ] || return 1; done; }
-journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
+journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
 
 # ---- batch: what would be done, and what is refused ----
 ok 'without --execute it says what would be done' status 5 --topic 'team\..*,__.*'
@@ -56,7 +55,7 @@ ok 'a dry run says that it is one, and how to do it' \
     grep -q "Nothing was sent\. To delete 4 topics (6 partitions), add: --operate --execute --expect-count 4 --expect-cluster $cluster" "$scratch/err"
 for full in '>/dev/full' '>&-'; do
     is "with standard output $full nothing is sent" \
-        "$(eval "XDG_STATE_HOME=\$scratch/home/state \$KAFOPS delete --zookeeper \$KAFOPS_ZK --topic team.c --operate --execute --expect-count 1 2>\$scratch/err $full"; echo $?)" 1
+        "$(eval "XDG_STATE_HOME=\$scratch/.local/state \$KAFOPS delete --zookeeper \$KAFOPS_ZK --topic team.c --operate --execute --expect-count 1 2>\$scratch/err $full"; echo $?)" 1
     ok '... which is said' grep -q 'standard output' "$scratch/err"
 done
 ok 'a topic that there is none of is said' status 1 --topic nothing
@@ -84,7 +83,7 @@ wait "$deleting"
 is 'a wrong cluster id is refused and reported once' "$?,$(grep -c another "$scratch/err")" 3,1
 is '... as is the mistyped line' "$(grep -c 'may protect nothing' "$scratch/err")" 1
 ok '... and the journal separates the reason from the change' \
-    grep -q 'this cluster\. Refused: delete 1 topic' <(XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal)
+    grep -q 'this cluster\. Refused: delete 1 topic' <(XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal)
 delete "${mistaken[@]}" --topic nothing
 is 'a wrong cluster id is also reported if no topic matches' "$(grep -c another "$scratch/err")" 1
 is 'nothing was asked of Kafka' "$(markers)" ''
@@ -92,26 +91,26 @@ is 'nothing was asked of Kafka' "$(markers)" ''
 # ---- read-only: every key, the dialog among them ----
 console_start --zookeeper "$KAFOPS_ZK"
 wait_text 'live' && keys 2
-wait_text 'team\.a'
+wait_text -E 'team\.a'
 keys '*'
 typed 'team\..*,__.*'
-ok 'internal topics are named' wait_text 'D skips 1 internal \(__consumer_offsets\)'
+ok 'internal topics are named' wait_text -E 'D skips 1 internal \(__consumer_offsets\)'
 keys Enter
-wait_text '^ 5 topics selected'
+wait_text -E '^ 5 topics selected'
 keys D
-ok 'in read-only mode D says so at once' wait_text '^ read-only: start with --operate'
+ok 'in read-only mode D says so at once' wait_text -E '^ read-only: start with --operate'
 ok '... below the check' screen_has 'Delete 4 topics in '
 keys Enter
 typed ':nosuch' # a confirmation would take these keys as its answer
 ok '... and nothing asks for a confirmation' eval 'wait_text :nosuch && screen_lacks "Type how many"'
 keys C-u Enter
 keys Escape 2
-wait_text '^ 5 topics selected'
+wait_text -E '^ 5 topics selected'
 press_every_key 1 2 3 4 6 8 '?'
 keys 2
-ok 'after every key in every view it is there' wait_text 'team\.a'
+ok 'after every key in every view it is there' wait_text -E 'team\.a'
 keys 2 q
-ok 'it ends' console_ends
+ok 'it ends' ended_with 0
 # shellcheck disable=SC2046
 ok 'the transaction log has nothing of ours but sessions made and closed' only_made_and_closed $(sessions_in "$scratch/console.log")
 
@@ -122,40 +121,40 @@ poll is_not_registered "$dead"
 ok 'a dry run for people says it, too' grep -q "warning: Broker $dead is down. The deletion will wait for the [0-9]* replicas there (team\.a and " "$scratch/err"
 ok '... and shows the known part of a size' grep -q '^team\.a .*iB?' "$scratch/out"
 console_start --zookeeper "$KAFOPS_ZK" --operate
-ok 'it may operate' wait_text '^kafops .*OPERATE'
+ok 'it may operate' wait_text -E '^kafops .*OPERATE'
 wait_text ' live ' && keys 2
-wait_text 'team\.a'
+wait_text -E 'team\.a'
 keys '*'
 typed 'team\..*,__.*'
 ok 'internal topics are named' wait_text 'D skips 1 internal'
 keys Enter
-wait_text '^ 5 topics selected'
+wait_text -E '^ 5 topics selected'
 keys D
-ok 'the check says that two will wait, and for whom' wait_text "Broker $dead is down. The deletion will wait for the 3 replicas there \\(team.a and team.b\\)"
-ok '... and of the others nothing' screen_lacks 'replicas there .*team\.c'
+ok 'the check says that two will wait, and for whom' wait_text -E "Broker $dead is down. The deletion will wait for the 3 replicas there \\(team.a and team.b\\)"
+ok '... and of the others nothing' screen_lacks -E 'replicas there .*team\.c'
 keys Enter
-ok 'then the effect' wait_text 'Together 6 of [0-9,]+ partitions'
+ok 'then the effect' wait_text -E 'Together 6 of [0-9,]+ partitions'
 ok '... which names what is left out' wait_text 'Left out: __consumer_offsets: An internal topic'
 ok '... with the last word' wait_text "This can't be undone"
 answer 3
-ok 'another number is not taken' wait_text "3 isn't the number of topics. Nothing was sent"
+ok 'another number is not taken' wait_text -E "3 isn't the number of topics. Nothing was sent"
 keys C-u
 # In one write, as a terminal pastes: key by key they may be read one after the other.
-tmux -L "$e2e_socket" set-buffer $'4\n' \; paste-buffer
-ok 'nor what is pasted with the end of a line' wait_text 'pasted\? Press Enter again'
+tmx set-buffer $'4\n' \; paste-buffer
+ok 'nor what is pasted with the end of a line' wait_text -E 'pasted\? Press Enter again'
 is '... and nothing was sent' "$(markers)" ''
 keys Enter
 wait_text "Type the cluster's name, too:"
 answer "$cluster"
-ok 'all are taken, and the deletions come on view' wait_text '4 topics are queued for deletion|; [0-9]+ ended'
+ok 'all are taken, and the deletions come on view' wait_text -E '4 topics are queued for deletion|; [0-9]+ ended'
 ok 'two go' poll is_gone team.c
 ok '... both' poll is_gone team.d
-ok 'the others wait, and it is said for whom' wait_text "team\.a +waiting .*broker $dead down"
-ok '... of both' wait_text "team\.b +waiting .*broker $dead down"
+ok 'the others wait, and it is said for whom' wait_text -E "team\.a +waiting .*broker $dead down"
+ok '... of both' wait_text -E "team\.b +waiting .*broker $dead down"
 ok 'one that is queued is no refusal' status 0 --topic team.a --operate --execute --expect-count 1
 is '... by its own name' "$(actions)" 'team.a=already-queued'
 ok '... and is followed like any other' status 4 --topic team.a --operate --execute --expect-count 1 --wait --for 1s
-ok 'the selected internal topic is not queued' znode_is /admin/delete_topics/__consumer_offsets absent
+ok 'the selected internal topic is not queued' wait_znode /admin/delete_topics/__consumer_offsets absent
 is 'the one that was not marked is there' "$(exists keep.me && echo yes)" yes
 sandbox start-broker "$dead"
 ok 'the broker is back, and the first goes' poll is_gone team.a
@@ -165,7 +164,7 @@ ok 'the journal tells of it' wait_text 'delete'
 keys g Enter
 ok '... and counts the waiting replicas as the confirmation did' wait_text 'will wait for the 3 replicas there'
 keys 2 q
-ok 'it ends' console_ends
+ok 'it ends' ended_with 0
 is 'an intent before, an outcome of each after, under one id' \
     "$(journal '[.items[] | select(.phase == "intent" or .phase == "outcome")] | [(map(.id) | unique | length), (map(.phase) | join(",")), ([.[] | select(.phase == "outcome") | .items[] | .topic + "=" + .outcome] | sort | join(","))] | join(" ")')" \
     '1 intent,outcome team.a=taken,team.b=taken,team.c=taken,team.d=taken'
@@ -180,10 +179,11 @@ ok '... and it is gone' is_gone team.e
 
 # ---- the disk fills up between intent and outcome: a file that may grow by an intent, as long as the last one, and no more ----
 sandbox make team.f 1 3 >/dev/null
-file=$(find "$scratch/home/state" -name 'journal*' -type f | head -1)
+file=$(find "$scratch/.local/state" -name 'journal*' -type f | head -1)
 room=$(($(wc -c <"$file") + $(grep '"intent"' "$file" | tail -1 | wc -c) + 20))
 full() { KAFOPS=$scratch/full status 5 --topic team.f --operate --execute --expect-count 1 --expect-cluster "$cluster"; }
 printf '#!/bin/sh\nexec prlimit --fsize=%s "%s" "$@"\n' "$room" "$KAFOPS" >"$scratch/full" && chmod +x "$scratch/full"
 ok 'an outcome that the journal does not take is no success' full
 is '... though it was sent' "$(actions)" 'team.f=requested'
 ok '... and it is said' warns 'the outcome is not in the journal'
+done_testing

@@ -4,12 +4,11 @@
 # A deletion on Kafka 2.8.2 during which things happen: a broker dies while the question is open, so that nothing is sent before the difference was
 # shown; then somebody takes the marker away, and the console puts it again.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 WAIT=90
-plan 22
 
 kafka_up "${version:=2.8.2}" 3 --zk-set maxSessionTimeout=60000 --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
@@ -20,9 +19,9 @@ cluster=$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)
 is_marked() { sandbox zk-get /admin/delete_topics/there >/dev/null 2>&1; }
 is_not_marked() { ! is_marked; }
 is_gone() { is_not_marked && ! sandbox zk-get /brokers/topics/there >/dev/null 2>&1; }
-journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
+journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
 # The check for writes can end with a warning, which discards a typed answer.
-writes_checked() { wait_text "No writes to this topic|Can't tell whether this topic receives writes"; }
+writes_checked() { wait_text -E "No writes to this topic|Can't tell whether this topic receives writes"; }
 
 console_start --zookeeper "$KAFOPS_ZK" --operate
 wait_text '3/3 brokers' && wait_text 'live' && wait_text 'there'
@@ -45,22 +44,22 @@ wait "$watch"
 keys '*'
 typed there
 keys Enter
-wait_text '^ 1 topic selected'
+wait_text -E '^ 1 topic selected'
 keys D
 ok 'what is well goes to the question at once' wait_text "Type the topic's name to delete it:"
-mkdir -p "$scratch/home/state/kafops/journal"
+mkdir -p "$scratch/.local/state/kafops/journal"
 answer there
 wait_text "Type the cluster's name, too:"
 answer "$cluster"
 ok 'what can not be written down is not sent' wait_text 'NOT SENT'
 ok '... and it is said to the end, with what to do' wait_text 'Move it away'
-rmdir "$scratch/home/state/kafops/journal"
+rmdir "$scratch/.local/state/kafops/journal"
 keys Enter
 ok '... which is gone on from' wait_text "Type the topic's name to delete it:"
 sandbox kill-broker "$dead"
 ok 'a broker dies meanwhile' wait_text '2/3 brokers'
-ok 'then it is the check again, and the difference is shown' wait_text 'CHANGED since you pressed D. Nothing was sent'
-ok '... in words' wait_text "broker $dead is down: 1 replica will wait"
+ok 'then it is the check again, and the difference is shown' wait_text -E 'CHANGED since you pressed D. Nothing was sent'
+ok '... in words' wait_text -E "broker $dead is down: 1 replica will wait"
 ok '... really nothing' is_not_marked
 writes_checked
 keys Enter
@@ -71,12 +70,12 @@ answer "$cluster"
 ok 'it is queued' poll is_marked
 is 'the snapshot of --watch has JSON fields, also without --json' "$(XDG_STATE_HOME=$scratch/other "$KAFOPS" deletions --zookeeper "$KAFOPS_ZK" \
     --topic there --watch --for 1s | jq -rs '.[0].snapshot.items[0].blockers | type')" array
-ok '... and waits' wait_text "there +waiting .*broker $dead down"
+ok '... and waits' wait_text -E "there +waiting .*broker $dead down"
 sandbox zk delete /admin/delete_topics/there >/dev/null 2>&1
 keys Enter
 ok 'a marker that is taken away is noticed' wait_text 'Write the deletion marker again'
 keys a
-ok 'it can be put again from here' wait_text 'ACTION +Write the deletion marker again'
+ok 'it can be put again from here' wait_text -E 'ACTION +Write the deletion marker again'
 ok '... and removing one is advised against' wait_text "Don't remove the deletion marker"
 keys Enter
 wait_text 'Write the deletion marker of 1 topic in'
@@ -90,7 +89,8 @@ ok 'the marker is there again' poll is_marked
 sandbox start-broker "$dead"
 ok 'and with the broker the topic goes' poll is_gone
 keys 2 q
-ok 'it ends' console_ends
+ok 'it ends' ended_with 0
 is 'the journal has both ways' "$(journal '[.items[] | select(.phase == "outcome") | .command + "/" + .way + "=" + .items[0].outcome] | join(" ")')" \
     'delete-topics/api=taken mark-topics/znode=taken'
 is 'the other topic is there' "$(sandbox zk-get /brokers/topics/here >/dev/null 2>&1 && echo yes)" yes
+done_testing

@@ -4,10 +4,9 @@
 # A request that is not answered (tests/peer/controller beside a real ZooKeeper): who leaves it behind is told so, on the screen and on the terminal
 # that is left; the next start knows of it, asks for the topic once more only knowingly, and kafops delete not at all.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
-plan 16
 COLUMNS=120
 zk_up
 coproc PEER { exec "$top_builddir/tests/peer/controller" "$KAFOPS_ZK" "$scratch/peer.log" 2>"$scratch/peer.err"; }
@@ -27,42 +26,42 @@ has_arrived() { [ "$(arrived)" = "$1" ]; }
 delete_it()
 {
     keys D
-    wait_text "Press Enter to continue|can't be undone" || return
+    wait_text -E "Press Enter to continue|can't be undone" || return
     screen_lacks 'Press Enter to continue' || keys Enter
     wait_text "Type the topic's name" && answer "$1" && poll has_arrived "$2"
 }
 printf '[profile k]\nzookeeper = %s\nmany-topics = 1000\nmany-percent = 100\n' "$KAFOPS_ZK" >"$scratch/config"
 cluster=(--config "$scratch/config" --cluster k)
-batch() { env XDG_STATE_HOME="$scratch/home/state" "$KAFOPS" "$@"; }
+batch() { env XDG_STATE_HOME="$scratch/.local/state" "$KAFOPS" "$@"; }
 
 console_start "${cluster[@]}" --operate
-ok 'there are topics' wait_text 'quiet\.02' && wait_text ' live '
+ok 'there are topics' wait_text -E 'quiet\.02' && wait_text ' live '
 ok 'one is asked for, and no answer comes' delete_it quiet.00 1 || bail_out "it was not asked for: $(screen)"
 console_also "${cluster[@]}" --operate
-wait_text ' live ' && wait_text 'quiet\.02'
-ok 'of a request of another console that goes on nothing is said to be wrong' screen_lacks 'UNKNOWN|journal!'
+wait_text ' live ' && wait_text -E 'quiet\.02'
+ok 'of a request of another console that goes on nothing is said to be wrong' screen_lacks -E 'UNKNOWN|journal!'
 keys 8
-ok 'view 8 says who carries it out' wait_text 'sending, process [0-9]+'
+ok 'view 8 says who carries it out' wait_text -E 'sending, process [0-9]+'
 keys C-c
 console_look 0
 keys q q
-ok 'q says that there is no answer yet' wait_text 'delete-topics [0-9a-f]{16} has no answer yet. Press q again to quit anyway'
+ok 'q says that there is no answer yet' wait_text -E 'delete-topics [0-9a-f]{16} has no answer yet. Press q again to quit anyway'
 keys q
 pid=$(console_pid)
-ok 'q again ends it' console_ends
-ok 'with a line on the terminal' wait_text 'no answer yet to delete-topics [0-9a-f]{16}'
+ok 'q again ends it' ended_with 0
+ok 'with a line on the terminal' wait_text -E 'no answer yet to delete-topics [0-9a-f]{16}'
 # tmux sometimes leaves a zombie, which the next console would take for a running kafops.
-tmux -L "$e2e_socket" kill-server
+tmx kill-server
 poll test ! -e "/proc/$pid"
 
 console_start "${cluster[@]}" --operate
-ok 'the next start says so at once' wait_text 'delete-topics [0-9a-f]{16}: OUTCOME UNKNOWN. Press 8 to see how to find out'
+ok 'the next start says so at once' wait_text -E 'delete-topics [0-9a-f]{16}: OUTCOME UNKNOWN. Press 8 to see how to find out'
 ok 'and marks the view that tells more' screen_has '8journal!'
-wait_text 'quiet\.00 +1 .* 0 B'
+wait_text -E 'quiet\.00 +1 .* 0 B'
 keys D
-ok 'asked for again, the check warns' wait_text 'already requested this deletion at .*outcome unknown|already requested this deletion at'
+ok 'asked for again, the check warns' wait_text -E 'already requested this deletion at .*outcome unknown|already requested this deletion at'
 names_broker() { screen | tr -s ' \n' ' ' | grep -q 'Broker 1 may'; }
-ok 'and the broker is named' poll_or_tell names_broker
+ok 'and the broker is named' poll names_broker
 keys Escape
 keys C-c
 is 'kafops delete does not ask for it again' \
@@ -75,12 +74,12 @@ is 'and says why' "$(batch delete "${cluster[@]}" --topic 'quiet.00' --operate -
 journal() { batch journal --json | jq -r '[.items[] | select(.phase == "outcome")] | last | .items[0] | .topic + "=" + .outcome + " " + .text'; }
 peer_in=${PEER[1]}
 console_start "${cluster[@]}" --operate
-wait_text ' live ' && wait_text 'quiet\.02' && keys 2
+wait_text ' live ' && wait_text -E 'quiet\.02' && keys 2
 # kafops looks for the marker for 10 s, and a JVM's start can take longer. The tool opens the pipe when it has connected.
 mkfifo "$scratch/marker"
 { sandbox zk-batch "$scratch/marker" >/dev/null || : <>"$scratch/marker"; } &
 exec {marker}>"$scratch/marker"
-wait_text 'quiet\.02' && keys Down D
+wait_text -E 'quiet\.02' && keys Down D
 wait_text "Type the topic's name" && answer quiet.01
 ok 'without an answer the topic is not said to be queued' wait_text 'sent, checking the outcome: sent, no answer'
 printf 'create\t/admin/delete_topics/quiet.01\tnull\n' >&"$marker"
@@ -89,3 +88,4 @@ ok '... until its marker is there' wait_text '1 topic is queued for deletion'
 is '... as the journal says, too' "$(journal)" 'quiet.01=taken queued for deletion: no answer, but the deletion marker is in ZooKeeper'
 keys C-c
 exec {peer_in}>&-
+done_testing

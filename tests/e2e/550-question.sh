@@ -5,11 +5,10 @@
 # view; a paced deletion that is stopped between two groups; SIGTERM, SIGHUP and Ctrl-Z at the question and while a request is out, so that
 # the journal has what was asked and what is known; and the controller moved away from a broker that does not answer.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
-plan 46
 
 kafka_up "${version:=2.8.2}" 3 --set '*:replica.fetch.max.bytes=50000' --set '*:auto.create.topics.enable=false' --zk-set maxSessionTimeout=200000 --set '*:zookeeper.session.timeout.ms=180000'
 controller=$(sandbox controller)
@@ -25,12 +24,12 @@ exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
 is_gone() { ! exists "$1" && ! sandbox zk-get "/admin/delete_topics/$1" >/dev/null 2>&1; }
 left() { sandbox zk-ls /brokers/topics | grep -c '^many\.'; }
 left_is() { [ "$(left)" = "$1" ]; }
-journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
+journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
 # last FILTER: of the records of the command that was asked for last.
 last() { journal "[.items[] | select(.phase == \"intent\" or .phase == \"outcome\")] | (map(select(.phase == \"intent\")) | last | .id) as \$id | map(select(.id == \$id)) | $1"; }
 phases() { last 'map(.phase) | join(",")'; }
-marks() { keys 2 '*' && typed "$1" && keys Enter && wait_text "^ $2 topics? selected"; }
-up() { console_start --zookeeper "$KAFOPS_ZK" --operate && wait_text 'live' && wait_text 'keep.me'; }
+marks() { keys 2 '*' && typed "$1" && keys Enter && wait_text -E "^ $2 topics? selected"; }
+up() { console_start --zookeeper "$KAFOPS_ZK" --operate && wait_text 'live' && wait_text -E 'keep.me'; }
 tool() { sandbox kafka reassign-partitions --reassignment-json-file "$scratch/move.json" "$@" >"$scratch/tool" 2>&1; }
 
 # ---- a move, and its cancel by Kafka's own tool ----
@@ -45,9 +44,9 @@ up
 marks moving 1
 keys D
 ok 'what moves is named' wait_text 'Partitions 0, 2 are being reassigned'
-ok '... and with what that is cancelled' wait_text 'kafka-reassign-partitions --bootstrap-server [^ ]+ --cancel'
+ok '... and with what that is cancelled' wait_text -E 'kafka-reassign-partitions --bootstrap-server [^ ]+ --cancel'
 keys Enter
-ok '... and it is refused' wait_text 'Nothing can be sent until the errors are resolved\.$'
+ok '... and it is refused' wait_text -E 'Nothing can be sent until the errors are resolved\.$'
 tool --cancel --preserve-throttles
 ok "Kafka's tool cancels it so" grep -q 'Successfully cancelled partition reassignments for: moving-0,moving-2' "$scratch/tool" || diag <"$scratch/tool"
 ok 'which the check notices by itself' wait_text 'moving is no longer being reassigned'
@@ -57,7 +56,7 @@ answer moving
 wait_text "Type the cluster's name, too:" && answer "$cluster"
 ok 'it goes' poll is_gone moving
 # The console selects nothing if the list of topics changes just before Enter.
-wait_text 'moving +done'
+wait_text -E 'moving +done'
 
 # ---- stopped between two groups ----
 marks 'many\..*' 45
@@ -66,7 +65,7 @@ wait_text 'Delete 45 topics in '
 answer 45
 ok 'of many topics the name of the cluster is asked for, too' wait_text "Type the cluster's name, too:"
 typed "$cluster"
-wait_text ": $cluster"
+wait_text -E ": $cluster"
 sandbox pause-broker "$controller"
 keys Enter
 ok 'the first group is out' wait_text 'group 1 of 3, 0 of 45 answered, 20 without an answer yet, 25 not sent yet'
@@ -80,7 +79,7 @@ is '... of the rest that it was not sent' "$(last 'map(select(.phase == "outcome
 ok 'twenty go' poll left_is 25
 ok '... and no more' exists many.21
 keys Escape 2 U q
-ok 'it ends' console_ends
+ok 'it ends' ended_with 0
 
 # ---- signals while a request is out ----
 # out PATTERN N: it is sent, and the controller does not answer.
@@ -88,14 +87,14 @@ out()
 {
     marks "$1" "$2"
     keys D
-    wait_text "Delete $2 topics in "
+    wait_text -E "Delete $2 topics in "
     answer "$2"
     wait_text "Type the cluster's name, too:"
     typed "$cluster"
-    wait_text ": $cluster"
+    wait_text -E ": $cluster"
     sandbox pause-broker "$controller"
     keys Enter
-    wait_text "0 of $2 answered, $2 without an answer"
+    wait_text -E "0 of $2 answered, $2 without an answer"
 }
 for sig in TERM:143:many.2. HUP:129:many.3.; do
     IFS=: read -r name status topics <<<"$sig"
@@ -109,9 +108,9 @@ for sig in TERM:143:many.2. HUP:129:many.3.; do
     sandbox resume-broker "$controller"
     up
     keys 8
-    ok 'SIG'"$name"': the next start says that what came of it is not known' wait_text 'OUTCOME UNKNOWN|not known|unknown'
+    ok 'SIG'"$name"': the next start says that what came of it is not known' wait_text -E 'OUTCOME UNKNOWN|not known|unknown'
     keys 2 q
-    ok 'it ends' console_ends
+    ok 'it ends' ended_with 0
     is '... and has asked nothing again' "$(phases)" intent
 done
 
@@ -119,19 +118,19 @@ done
 e2e_console_argv console.log --zookeeper "$KAFOPS_ZK" --operate
 command=$(printf '%q ' "$KAFOPS" --zookeeper "$KAFOPS_ZK" --operate)
 for i in "${!e2e_argv[@]}"; do [ "${e2e_argv[$i]}" != "$KAFOPS" ] || e2e_argv=("${e2e_argv[@]:0:$i}" PS1='$ ' bash --norc --noprofile -i); done
-tmux -L "$e2e_socket" kill-server
+tmx kill-server
 poll e2e_no_session
 WAIT=5 poll e2e_tmux_up || bail_out 'tmux could not be started'
 e2e_pids="$e2e_pids $(console_pid)"
-wait_text '^\$'
+wait_text -E '^\$'
 typed "$command"
 keys Enter
-wait_text ' live ' && wait_text 'keep.me'
+wait_text ' live ' && wait_text -E 'keep.me'
 marks 'many\.4.' 6
 keys D
 wait_text 'Delete 6 topics in '
 typed 6
-wait_text '^Type [^:]*: 6'
+wait_text -E '^Type [^:]*: 6'
 keys C-z
 ok 'Ctrl-Z at the question' wait_text Stopped
 typed fg
@@ -140,7 +139,7 @@ ok '... and fg: it is still asked, with what was typed' wait_text 'topics to del
 keys Enter
 wait_text "Type the cluster's name, too:"
 typed "$cluster"
-wait_text ": $cluster"
+wait_text -E ": $cluster"
 sandbox pause-broker "$controller"
 keys Enter
 wait_text '0 of 6 answered, 6 without an answer'
@@ -149,7 +148,7 @@ ok 'Ctrl-Z while the request is out' wait_text Stopped
 sandbox resume-broker "$controller"
 typed fg
 keys Enter
-ok '... and fg: its answer was not lost' wait_text '6 topics are queued for deletion|; [0-9]+ ended'
+ok '... and fg: its answer was not lost' wait_text -E '6 topics are queued for deletion|; [0-9]+ ended'
 is '... nor for the journal' "$(phases)" intent,outcome
 all_gone() { local i; for i in {40..45}; do is_gone "many.$i" || return; done; }
 ok '... and they go' poll all_gone
@@ -158,11 +157,11 @@ ok '... and they go' poll all_gone
 sandbox pause-broker "$controller"
 sandbox zk create /admin/delete_topics/stuck >/dev/null 2>&1
 keys 4
-ok 'a deletion waits for a controller that does not answer' wait_text "stuck +queued .*controller $controller unreachable"
+ok 'a deletion waits for a controller that does not answer' wait_text -E "stuck +queued .*controller $controller unreachable"
 keys Enter
 wait_text 'WHY'
 keys a
-ok 'then moving the controller is on offer, as the last resort' wait_text 'ACTION +Move the controller to another broker, as the last resort'
+ok 'then moving the controller is on offer, as the last resort' wait_text -E 'ACTION +Move the controller to another broker, as the last resort'
 keys Enter
 ok 'what that does is said' wait_text 'kafops deletes the node /controller'
 ok '... to the end' wait_text 'Every broker reloads its metadata'
@@ -177,3 +176,4 @@ is 'the journal has it' "$(last 'map(.command + " " + .phase) | join(",")')" 'mo
 sandbox resume-broker "$controller"
 keys q q q q q
 ok 'what nobody asked for is there' exists keep.me
+done_testing

@@ -5,11 +5,10 @@
 # quiet one as quiet; a consumer group with offsets is named; a user without rights is told as one that may not see groups. In the console it is told
 # while the question is open, and who confirms sooner has "not known yet" in the journal.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
-plan 31
-export XDG_STATE_HOME=$scratch/home/state
+export XDG_STATE_HOME=$scratch/.local/state
 
 # look NAME ARG...: a dry run in the background, as JSON.
 look()
@@ -78,16 +77,16 @@ look short --topic 'team\.quiet' --timeout 6
 # ---- in the console meanwhile ----
 
 console_start --zookeeper "$KAFOPS_ZK" --operate
-wait_text ' live ' && wait_text team.busy
+wait_text ' live ' && wait_text -E team.busy
 keys '*' && typed 'team\..*' && keys Enter
 wait_text '2 topics selected'
 typed D
-ok 'while the question is open it is told when writes are asked for again' wait_text 'Checking for writes, [0-9]+ s left'
-ok '... and the group' wait_text '! Consumer groups with offsets on these topics: billing\.'
+ok 'while the question is open it is told when writes are asked for again' wait_text -E 'Checking for writes, [0-9]+ s left'
+ok '... and the group' wait_text -E '! Consumer groups with offsets on these topics: billing\.'
 ok '... beside what has to be typed' screen_has 'Type how many topics to delete'
 typed 2
-ok '... then which topic was written to' wait_text '! team\.busy received writes in the last 10 s'
-ok '... and what was typed before that has to be typed anew' wait_text 'to delete: +new warning: type it again'
+ok '... then which topic was written to' wait_text -E '! team\.busy received writes in the last 10 s'
+ok '... and what was typed before that has to be typed anew' wait_text -E 'to delete: +new warning: type it again'
 keys Escape
 wait_text '2 topics selected'
 keys u
@@ -108,7 +107,7 @@ ok 'none of it was in the way' test "$(jq -rs '[.[].items[].action] | unique | j
 
 cluster=$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)
 console_start --zookeeper "$KAFOPS_ZK" --operate
-wait_text ' live ' && wait_text other.quiet
+wait_text ' live ' && wait_text -E other.quiet
 keys '/' && typed other && keys Enter
 wait_text '1 of 4 topics'
 keys D
@@ -118,7 +117,8 @@ answer other.quiet
 wait_text "cluster's name"
 answer "$cluster"
 gone() { ! sandbox zk-get /brokers/topics/other.quiet >/dev/null 2>&1; }
-ok 'who confirms sooner deletes' poll_or_tell gone
+ok 'who confirms sooner deletes' poll gone
 ok '... and the journal has that it was not known yet' eval '"$KAFOPS" journal --json | jq -e "[.items[].findings[]? | select(.kind == \"last-writes-unknown\").text] | any(test(\"Still checking\"))" >/dev/null'
 keys q
 down
+done_testing

@@ -3,10 +3,9 @@
 #
 # Plans a drain by keys while the cluster changes, then runs the commands that the console shows.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 COLUMNS=120 LINES=40
-plan 16
 
 kafka_up "${KAFKA:-2.8.2}" 4
 printf '%s\n' 'orders 2 @3,1' 'scratch 1 @3,1' | sandbox make
@@ -27,33 +26,33 @@ wait_text ' live ' && wait_text '4/4 brokers' && wait_text scratch
 keys 3 ':sort broker' Enter g Down Down R Enter
 ok 'R proposes the broker under the cursor' wait_text 'brokers to drain: 3'
 keys Enter
-ok 'the drain is planned with sizes' wait_text '3 partitions change, [0-9.]+ [KM]iB to copy; 0 errors'
+ok 'the drain is planned with sizes' wait_text -E '3 partitions change, [0-9.]+ [KM]iB to copy; 0 errors'
 keys Enter C-u 1,1
-ok 'an error appears while typing' wait_text 'orders +0 3,1 +1,1 .*error: broker 1 twice'
+ok 'an error appears while typing' wait_text -E 'orders +0 3,1 +1,1 .*error: broker 1 twice'
 keys BSpace 2
 ok '... and vanishes' wait_text '0 errors'
 keys Enter Down Enter && enter 1,4
-wait_text 'orders +1 3,1 +1,4 '
+wait_text -E 'orders +1 3,1 +1,4 '
 
 sandbox kill-broker 4
 printf 'create\t/admin/delete_topics/scratch\t\n' | sandbox zk-batch >/dev/null
-ok 'a broker that dies is an error in its row' wait_text 'orders +1 3,1 +1,4 .*error: .*down'
-ok 'so is a deleted topic' wait_text 'scratch +0 - .*error'
+ok 'a broker that dies is an error in its row' wait_text -E 'orders +1 3,1 +1,4 .*error: .*down'
+ok 'so is a deleted topic' wait_text -E 'scratch +0 - .*error'
 
 kill -KILL "$(console_pid)"
 console_also --zookeeper "$KAFOPS_ZK"
-wait_text ' live ' && wait_text '3/. brokers' && wait_text orders
+wait_text ' live ' && wait_text -E '3/. brokers' && wait_text orders
 keys 7
-ok 'after SIGKILL the menu offers the draft' wait_text '> Open a draft +drain-3, last changed'
+ok 'after SIGKILL the menu offers the draft' wait_text -E '> Open a draft +drain-3, last changed'
 keys Enter
-ok '... with the first edit' wait_text 'orders +0 3,1 +1,2 '
-ok '... and the second' wait_text 'orders +1 3,1 +1,4 '
+ok '... with the first edit' wait_text -E 'orders +0 3,1 +1,2 '
+ok '... and the second' wait_text -E 'orders +1 3,1 +1,4 '
 keys G x g f
-ok 'x and f repair the plan' wait_text '2 partitions change, .* to copy; 0 errors'
+ok 'x and f repair the plan' wait_text -E '2 partitions change, .* to copy; 0 errors'
 
 keys A D U c t && enter 10MiB/s
-ok 'the forecast has the throttle' wait_text 'Copy .* to 1 broker, at most 10 MiB/s'
-ok '... and the empty broker' wait_text '^ +3 +2>0'
+ok 'the forecast has the throttle' wait_text -E 'Copy .* to 1 broker, at most 10 MiB/s'
+ok '... and the empty broker' wait_text -E '^ +3 +2>0'
 keys Enter && enter "$scratch/plan.json"
 ok 'step 4 shows the commands' wait_text 'execute --throttle 10485760'
 wait_text 'Press 5 to follow the moves'    # the line below the last command
@@ -61,3 +60,4 @@ screen >"$scratch/commands"
 ok "Kafka's tool starts the saved plan" grep -q 'Successfully started' <<<"$(shown execute)"
 ok '... and verifies it' poll is_complete || diag <"$scratch/tool.out"
 ok 'the form ends at step 5' wait_text 'The cluster matches the plan'
+done_testing

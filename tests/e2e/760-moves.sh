@@ -5,8 +5,8 @@
 # Then the console drains a broker and a log dir by keys.
 # MOVES_KAFKA selects another Kafka version. MOVES_TRACE records the console.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 command -v jq >/dev/null || skip_all "jq is not installed"
 version=${MOVES_KAFKA:-2.8.2}
@@ -26,9 +26,9 @@ reassign()
 
 enter() { keys C-u && typed "$1" && keys Enter; }
 # confirm NUMBER: an Enter right behind the answer would count as pasted.
-confirm() { keys Enter && wait_text 'Type how many' && typed "$1" && wait_text "^Type how.*: $1" && keys Enter; }
+confirm() { keys Enter && wait_text 'Type how many' && typed "$1" && wait_text -E "^Type how.*: $1" && keys Enter; }
 # sees NAME PATTERN: SHOTS keeps these screens.
-sees() { wait_text "$2" && shot "$1" >/dev/null; }
+sees() { wait_text -E "$2" && shot "$1" >/dev/null; }
 throttles() { ask throttles | jq -r '.items[] | "\(.name) \(.setting) \(.value)"'; }
 has_rate() { throttles | grep -qx "$source follower.replication.throttled.rate $1"; }
 place() { ask dirs --replicas --topic "$1" | jq -r '[.items[] | "\(.broker):\(.log_dir)"] | join(" ")'; }
@@ -37,7 +37,6 @@ lag() { screen | sed -n 's/^ *LAG *\([0-9,]*\) offset.*/\1/p' | tr -d , | grep .
 lag_is_below() { [ "$(lag || echo "$1")" -lt "$1" ]; }
 
 WAIT=90
-plan 42
 # Each fetch of 1 MB takes 0.1 s. So a copy outlasts a broker that applies its throttle late.
 kafka_up "$version" 2 --set '*:replica.fetch.min.bytes=9000000' --set '*:replica.fetch.wait.max.ms=100'
 source=$(sandbox controller)
@@ -56,13 +55,13 @@ is 'a topic without moves is no error' "$("$KAFOPS" moves --zookeeper "$KAFOPS_Z
 # An unthrottled log-dir move ends within a second.
 sandbox kafka configs --alter --entity-type brokers --entity-name "$source" \
     --add-config "replica.alter.log.dirs.io.max.bytes.per.second=$rate" 2>&1 | grep -v SLF4J | diag
-poll_or_tell grep -q "Processing override for entityPath: brokers/$source with config: .*log.dirs.io.max" \
+poll grep -q "Processing override for entityPath: brokers/$source with config: .*log.dirs.io.max" \
     "$KAFOPS_SANDBOX_DIR/broker-$source/broker.log"
 
 "$KAFOPS" moves --zookeeper "$KAFOPS_ZK" --watch >"$scratch/watch" &
 watcher=$!
 e2e_pids="$e2e_pids $watcher"
-E2E_VIEW=moves console_start --operate --zookeeper "$KAFOPS_ZK" ${MOVES_TRACE:+--record "$MOVES_TRACE"}
+console_start KAFOPS_VIEW=moves --operate --zookeeper "$KAFOPS_ZK" ${MOVES_TRACE:+--record "$MOVES_TRACE"}
 reassign
 # Kafka's tool would also reassign the partition. That can stop the copy for good (KAFKA-9087).
 sandbox move-dir audit.log "$source" "$to"
@@ -72,7 +71,7 @@ is '--topic selects moves' "$(ask moves --topic audit.log | jq -c '[.items[].kin
 
 sandbox kill-broker "$target" >/dev/null
 ok 'a dead target blocks the move' reaches orders ".phase == \"stuck\" and .waiting_for == $target and .seconds_left == null"
-ok 'the console names the broker' wait_text "orders .*stuck.*broker $target is"
+ok 'the console names the broker' wait_text -E "orders .*stuck.*broker $target is"
 sandbox start-broker "$target" >/dev/null
 ok 'the copy continues after a restart' poll watched orders 'last.phase == "copying"'
 ok 'the rate is near the throttle' reaches audit.log '.bytes_per_s > 100000 and .bytes_per_s < 700000 and .seconds_left_min < .seconds_left_max'
@@ -81,7 +80,7 @@ ok 'the controller has not finished the move' eval '! controller_finished'
 for topic in orders audit.log; do
     keys / && enter "$topic" && keys t && enter 1GB/s
     sees foreign 'Nothing has been sent yet' && keys Enter
-    ok "t raises the throttle of $topic" wait_text "> $topic .* done"
+    ok "t raises the throttle of $topic" wait_text -E "> $topic .* done"
 done
 ok 'the reassignment is done' reaches orders '.phase == "done" and .bytes_done == .bytes_total'
 ok "the controller's log agrees" poll controller_finished
@@ -93,10 +92,10 @@ is 'SIGTERM ends --watch' $? 143
 
 # The throttles of Kafka's tool stay. The runs must leave them as they are.
 before=$(throttles)
-poll_or_tell is_at orders "$target:[^ ]*"    # the source deletes its replica after the move
+poll is_at orders "$target:[^ ]*"    # the source deletes its replica after the move
 home=$(place orders)
 keys 7 Enter && enter "$target"
-wait_text '1 partition changes, .* to copy; 0 errors'
+wait_text -E '1 partition changes, .* to copy; 0 errors'
 keys c t && enter 50KiB/s && keys Enter
 ok 'step 4 says where it is safe to stop' sees start 'STOP +You can pause'
 is '... and has sent nothing' "$(throttles)" "$before"
@@ -105,7 +104,7 @@ ok 'the drain runs' sees running "RUNNING +drain-$target: 0 of 1 done, 1 moving"
 ok '... with its throttle' poll has_rate 51200
 keys Enter
 ok 'view 5 has the run' sees moves "Run drain-$target, running"
-keys / && enter orders && wait_text "> orders +0 $target > $source" && keys t && enter 100KiB/s
+keys / && enter orders && wait_text -E "> orders +0 $target > $source" && keys t && enter 100KiB/s
 ok 't raises the throttle in place' poll has_rate 102400
 keys r p
 ok 'p pauses the run' poll has_rate 1000
@@ -114,7 +113,7 @@ ok 'quitting warns of the pause' sees quit "isn't finished. A paused run"
 enter no && keys c
 ok 'c continues the run' poll has_rate 102400
 
-E2E_VIEW='' console_start --operate --zookeeper "$KAFOPS_ZK"
+console_start KAFOPS_VIEW= --operate --zookeeper "$KAFOPS_ZK"
 ok 'after the terminal is lost, the console offers the run' sees offer "Run drain-$target is unfinished"
 keys 7
 ok '... first in view 7' sees menu '> Resume a run'
@@ -123,29 +122,29 @@ sees resume 'takes over' && enter yes
 ok 'the run is resumed' wait_text 'RUNNING '
 keys t && enter none
 ok '... and finishes' sees verified "DONE +drain-$target: 1 of 1 done"
-ok 'step 5 checks the goal' wait_text "GOAL +Broker $target is empty"
+ok 'step 5 checks the goal' wait_text -E "GOAL +Broker $target is empty"
 ok 'the brokers agree' poll is_at orders "$source:[^ ]*"
 is 'the throttles are as before' "$(throttles)" "$before"
 keys r w && enter "$scratch/report" && sees report 'Saved to'
 ok 'w saves the report' grep -q "Broker $target is empty" "$scratch/report"
 
 keys q u c t && enter none && keys Enter && confirm 1
-ok 'u plans the undo, which runs like any plan' wait_text 'DONE +undo-drain'
+ok 'u plans the undo, which runs like any plan' wait_text -E 'DONE +undo-drain'
 ok '... and restores broker and log dir' poll is_at orders "$home"
 
 # drain_dir: moves audit.log back, and opens the move.
 drain_dir()
 {
     wait_text 'log dir to drain' && enter "$source:$to"
-    wait_text '1 partition changes, .* to copy; 0 errors'
+    wait_text -E '1 partition changes, .* to copy; 0 errors'
     keys c t && enter 200KiB/s && keys Enter && confirm 1
-    wait_text 'RUNNING +drain-dir' && keys Enter
-    wait_text '> audit.log +0 .*(copying|queued|stuck)' && keys Enter
+    wait_text -E 'RUNNING +drain-dir' && keys Enter
+    wait_text -E '> audit.log +0 .*(copying|queued|stuck)' && keys Enter
 }
 keys 6 R Enter && drain_dir
-ok 'a log-dir move names its run' wait_text 'STARTED +run drain-dir'
+ok 'a log-dir move names its run' wait_text -E 'STARTED +run drain-dir'
 keys C && sees cancel 'Cancel the move of 1 ' && confirm 1
-ok 'C cancels it' wait_text 'Run drain-dir.*: cancelled'
+ok 'C cancels it' wait_text -E 'Run drain-dir.*: cancelled'
 ok '... and the replica stays' poll is_at audit.log "$source:$to"
 keys 7 && sees cancelled CANCELLED && keys R && drain_dir
 ok 'the lag falls' poll lag_is_below "$(poll lag)"
@@ -153,3 +152,4 @@ keys t && enter none && keys :runs Enter
 ok 'the log dir is drained' sees runs '> drain-dir.* done +1 of 1 done'
 ok 'the broker agrees' poll is_at audit.log "$source:$from"
 is 'the throttles are as before again' "$(throttles)" "$before"
+done_testing

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # `kafops reassign` doesn't report success, or wait, when the brokers refuse its user.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 export XDG_STATE_HOME=$scratch/state
 
@@ -17,7 +17,6 @@ reassign()
 start() { reassign "$1" --reassignment-json-file "$scratch/plan" --expect-partitions 1 "${@:2}"; }
 said() { grep -q -- "$1" "$scratch/out" || { diag <"$scratch/out"; return 1; }; }
 
-plan 11
 # Each fetch of 1 MB takes 0.2 s. So the copy outlasts a broker that applies its throttle late.
 kafka_up 2.8.2 2 --sasl --set '*:replica.fetch.min.bytes=9000000' --set '*:replica.fetch.wait.max.ms=200'
 echo 'orders 1 @1' | sandbox make
@@ -42,3 +41,4 @@ is 'the repeated cancel succeeds' "$(reassign plain --cancel --expect-partitions
 ok 'and warns about a run file that it has ignored' said "ignores run other"
 is 'no throttle remains' "$("$KAFOPS" throttles --zookeeper "$KAFOPS_ZK" 2>&1)" \
     'kafops: no throttle is set'
+done_testing

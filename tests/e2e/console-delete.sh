@@ -5,11 +5,10 @@
 # the other way, a marker in ZooKeeper: of a topic that never had a leader, and while no broker answers.
 # To be sourced by tests/e2e/55N-console-delete-VERSION.sh.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
-plan 27
 
 kafka_up "${version:?}" 3 --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
@@ -20,31 +19,31 @@ exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
 is_marked() { sandbox zk-get "/admin/delete_topics/$1" >/dev/null 2>&1; }
 is_gone() { ! exists "$1" && ! is_marked "$1"; }
 is_not_registered() { ! sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
-journal() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" journal --json | jq -r "$1"; }
-marks() { keys 2 '*' && typed "$1" && keys Enter && wait_text "^ $2 topics? selected"; }
+journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
+marks() { keys 2 '*' && typed "$1" && keys Enter && wait_text -E "^ $2 topics? selected"; }
 
 # ---- by Kafka's own request ----
 console_start --zookeeper "$KAFOPS_ZK" --operate
-wait_text '3/3 brokers' && wait_text 'live' && wait_text 'team\.b'
+wait_text '3/3 brokers' && wait_text 'live' && wait_text -E 'team\.b'
 keys '*'
 typed 'team\..*'
-ok 'what a pattern takes shows while it is typed' wait_text '^ *2 topics \(50.0 % of all\)'
+ok 'what a pattern takes shows while it is typed' wait_text -E '^ *2 topics \(50.0 % of all\)'
 keys Enter
-wait_text '^ 2 topics selected'
+wait_text -E '^ 2 topics selected'
 keys D
 ok 'the effect on one screen' wait_text 'Delete 2 topics in '
 ok '... with its share' wait_text 'Together 3 of 94 partitions'
 # A new warning discards a typed answer. The check for writes warns if a broker doesn't know the new topics yet.
-wait_text "Checking for writes, [0-9]+ s left|No writes to these topics|Can't tell whether these topics receive writes"
+wait_text -E "Checking for writes, [0-9]+ s left|No writes to these topics|Can't tell whether these topics receive writes"
 answer 3
-ok 'another number is not taken' wait_text "3 isn't the number of topics. Nothing was sent"
+ok 'another number is not taken' wait_text -E "3 isn't the number of topics. Nothing was sent"
 keys C-u
 answer 2
-ok 'the number is' wait_text '2 topics are queued for deletion|; [0-9]+ ended'
+ok 'the number is' wait_text -E '2 topics are queued for deletion|; [0-9]+ ended'
 ok 'one goes' poll is_gone team.a
 ok '... and the other' poll is_gone team.b
-ok '... which is no news to who asked for it' screen_lacks 'selected topics? ha(s|ve) been deleted'
-ok '... as the deletions show' wait_text 'team\.b +done'
+ok '... which is no news to who asked for it' screen_lacks -E 'selected topics? ha(s|ve) been deleted'
+ok '... as the deletions show' wait_text -E 'team\.b +done'
 ok 'what was not marked is there' exists other.c
 is 'the journal has an intent, then an outcome of each' \
     "$(journal '[.items[] | select(.phase == "intent" or .phase == "outcome")] | (map(.phase) | join(",")) + " " + ([.[] | select(.phase == "outcome") | .items[] | .topic + "=" + .outcome] | sort | join(","))')" \
@@ -57,7 +56,7 @@ poll is_not_registered "$dead"
 printf 'create\t/brokers/topics/never\t{"version":1,"partitions":{"0":[%d]}}\n' "$dead" >"$scratch/make"
 sandbox zk-batch "$scratch/make" >/dev/null
 keys 2
-wait_text 'never +1 '
+wait_text -E 'never +1 '
 marks never 1
 keys D
 ok 'a topic that never had a leader is nothing for brokers' wait_text 'No partition of this topic ever had a leader'
@@ -70,14 +69,14 @@ keys Enter
 ok '... and goes around access control' wait_text "bypasses Kafka's ACLs"
 answer never
 ok 'the marker is put' poll is_marked never
-ok '... and it is said what it waits for' wait_text "never +waiting .*broker $dead down"
+ok '... and it is said what it waits for' wait_text -E "never +waiting .*broker $dead down"
 sandbox start-broker "$dead"
 ok 'with the broker it goes' poll is_gone never
 
 # ---- no broker answers ----
 for broker in 1 2 3; do sandbox kill-broker "$broker"; done
 keys 2
-ok 'no broker is there' wait_text '0/3 brokers|no broker'
+ok 'no broker is there' wait_text -E '0/3 brokers|no broker'
 marks other.c 1
 keys D
 ok 'nobody can be asked' wait_text 'No broker is the controller'
@@ -86,13 +85,14 @@ wait_text 'Write the deletion marker of 1 topic in'
 keys Enter
 answer other.c
 ok 'the marker can be put' poll is_marked other.c
-ok '... and it waits for a controller' wait_text 'other\.c +(queued|waiting)'
+ok '... and it waits for a controller' wait_text -E 'other\.c +(queued|waiting)'
 for broker in 1 2 3; do sandbox start-broker "$broker" & done
 wait
 ok 'with the brokers it goes' poll is_gone other.c
 is 'the journal tells the ways apart' "$(journal '[.items[] | select(.phase == "outcome") | .command + "/" + .way + "=" + .items[0].outcome] | join(" ")')" \
     'delete-topics/api=taken mark-topics/znode=taken mark-topics/znode=taken'
 keys 2 U q
-ok 'it ends' console_ends
+ok 'it ends' ended_with 0
 ok 'the last topic is there' exists keep.me
 is 'and nothing is left in /admin/delete_topics' "$(sandbox zk-ls /admin/delete_topics || echo 'no list')" ''
+done_testing

@@ -5,17 +5,17 @@
 # what is refused, that a controller that moved is followed, and what is told when no answer comes. The session with ZooKeeper beside it
 # (io/zookeeper/zk_write) moves the controller.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 # shellcheck source=change.sh
 . "$(dirname "$0")/change.sh"
 
 has() { [ "$(printf '%s\n' "$1" "$version" | sort -V | head -1)" = "$1" ]; }
 znode() { printf '%s%s' "$chroot" "$1"; }
-is_there() { e2e_znode_is "$(znode "$1")" ''; }
-is_deleted() { poll_or_tell e2e_znode_is "$(znode "/brokers/topics/$1")" absent; }
-marked() { poll_or_tell is_there "/admin/delete_topics/$1"; }
-unmarked() { poll_or_tell e2e_znode_is "$(znode "/admin/delete_topics/$1")" absent; }
+is_there() { znode_holds "$(znode "$1")" ''; }
+is_deleted() { poll znode_holds "$(znode "/brokers/topics/$1")" absent; }
+marked() { poll is_there "/admin/delete_topics/$1"; }
+unmarked() { poll znode_holds "$(znode "/admin/delete_topics/$1")" absent; }
 not() { ! "$@"; }
 # took NAME ID: the milliseconds of its first outcome.
 took() { awk -v id="$2" '$1 == id { print $6; exit }' "$scratch/$1.out"; }
@@ -37,7 +37,6 @@ make_controller()
     poll all_know_controller "$1" || diag "not all brokers know that broker $1 is the controller"
 }
 
-plan "$([ "$version" = 2.5.1 ] && echo 33 || echo 34)"
 kafka_up "$version" 3 --sasl --set 3:delete.topic.enable=false "${long_sessions[@]}"
 case $KAFOPS_ZK in */*) chroot=/${KAFOPS_ZK#*/} ;; *) chroot= ;; esac
 for topic in one two three four five six seven; do printf '%s 2 1\n' "$topic"; done >"$scratch/topics"
@@ -84,7 +83,7 @@ before=$(controller_czxid 1)
 ask zk move 2 "$before"
 ok 'the one meant is' seen zk '^2 done - '
 moved() { [ "$(grep -c '^controller ' "$scratch/zk.out")" -ge 2 ] && sandbox controller >"$scratch/now" 2>/dev/null; }
-ok '... and another is elected, maybe the same broker' poll_or_tell moved
+ok '... and another is elected, maybe the same broker' poll moved
 ask zk move 3 "$before"
 ok '... who is not moved by the word of before' seen zk '^3 refused - .* another controller was elected meanwhile$'
 make_controller 2
@@ -137,7 +136,7 @@ fi
 # ---- a dead replica: queued at once, and waiting ----
 
 sandbox kill-broker 2
-poll e2e_znode_is "$(znode /brokers/ids/2)" absent
+poll znode_holds "$(znode /brokers/ids/2)" absent
 ask k delete 5 30000 stuck
 ok 'a topic with a dead replica is taken' seen k '^5 done stuck 0 1 '
 ms=$(took k 5)
@@ -167,3 +166,4 @@ ok '... and it was taken after all' is_deleted slow
 ok 'all end cleanly' eval 'quit patient && quit k && quit zk'
 is 'each thing that was asked for was told once' \
     "$(awk '$2 ~ /^(done|refused|unknown)$/ { print FILENAME, $1, $3 }' "$scratch"/{k,zk,patient}.out | sort | uniq -d)" ''
+done_testing

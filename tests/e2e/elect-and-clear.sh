@@ -4,10 +4,9 @@
 # Elects preferred leaders and removes leftover throttles on Kafka $version, by batch commands and
 # by keys. ZooKeeper's nodes show what Kafka did. Sourced by NNN-elect-and-clear-VERSION.sh.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 command -v jq >/dev/null || skip_all "jq is not installed"
-plan 31
 
 kafka_up "${version:?}" 2 --set '*:auto.leader.rebalance.enable=false' \
     --zk-set maxSessionTimeout=180000 --set '*:zookeeper.session.timeout.ms=180000' \
@@ -19,7 +18,7 @@ rate=leader.replication.throttled.rate list=leader.replication.throttled.replica
 (umask 077 && printf '[profile now]\nleftover-minutes = 0\n' >"$scratch/config")
 now=(--config "$scratch/config" --cluster now)
 
-kafops() { XDG_STATE_HOME=$scratch/home/state "$KAFOPS" "$@" --json; }
+kafops() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" "$@" --json; }
 # change ARG...: prints the exit status, and the action and the error of each item.
 change()
 {
@@ -38,7 +37,7 @@ write_configs()
     sandbox zk-batch "$scratch/configs" >/dev/null
 }
 # sends KEY TITLE MESSAGE
-sends() { keys "$1" && wait_text "$2" && keys Enter && wait_text "$3"; }
+sends() { keys "$1" && wait_text -E "$2" && keys Enter && wait_text -E "$3"; }
 
 # ---- the preferred broker is down ----
 write_configs create "brokers/$stays" "\"$rate\":\"1000000\",\"log.cleaner.backoff.ms\":\"20000\"" \
@@ -83,16 +82,16 @@ is '--operate --execute elects' "$(change elect --topic batch --operate --execut
 is '... only for this topic' "$(not_preferred)" '__consumer_offsets:0 one:0 one:1 rest:0'
 is 'a second election is not needed' "$(change elect --topic batch --operate --execute)" '0 not-needed not-needed'
 
-keys 1 && wait_text 'Not preferred' && wait_gone 'doesn.t answer' && keys 2
+keys 1 && wait_text 'Not preferred' && wait_gone -E 'doesn.t answer' && keys 2
 keys '*' && typed '__.*' && keys Enter && wait_text '1 topic selected'
-tmux -L "$e2e_socket" set-buffer $'E\n' \; paste-buffer
+tmx set-buffer $'E\n' \; paste-buffer
 ok 'pasted keys send nothing' wait_text 'this Enter may be pasted'
 keys q && wait_gone 'Elect 1 preferred leader'
 ok 'E elects for a selected internal topic' sends E "offsets:0 +leader $stays -> $stops" '1 leader is elected'
-typed ':topic one' && keys Enter && wait_text 'PART .*LEADER' && keys G
+typed ':topic one' && keys Enter && wait_text -E 'PART .*LEADER' && keys G
 ok 'E elects for one partition' sends E 'one:1 +leader' '1 leader is elected'
 is '... and for no other' "$(not_preferred)" 'one:0 rest:0'
-keys 1 / && typed 'Not preferred' && keys Enter && wait_text '^> Not preferred +2 '
+keys 1 / && typed 'Not preferred' && keys Enter && wait_text -E '^> Not preferred +2 '
 ok 'E on the overview elects the rest' sends E 'Elect 2 preferred leaders' '2 leaders are elected'
 ok '... as ZooKeeper shows' all_have '.leader == .replicas[0]'
 
@@ -100,7 +99,7 @@ write_configs set "brokers/$stays" "\"$rate\":\"3000000\"" set topics/one "\"$li
     set topics/rest "\"$list\":\"0:$stops\""
 typed ':throttles' && keys Enter && wait_text '4 throttles, 3 leftover'
 keys C && wait_text 'Remove 3 leftover throttles' && keys Down Down Space
-ok 'Space deselects a throttle' wait_text 'topic rest .* stays: '
+ok 'Space deselects a throttle' wait_text -E 'topic rest .* stays: '
 keys Enter
 ok 'C removes the leftover throttles' wait_text '2 throttles are removed'
 is '... except the deselected one' "$(config topics/rest)" "$list"
@@ -111,4 +110,5 @@ ok 'the journal uses the words of each command' wait_text '2 elected'
 keys Enter
 ok '... and shows the previous value' wait_text '2000000'
 typed ':quit' && keys Enter
-ok 'the console ends' console_ends
+ok 'the console ends' ended_with 0
+done_testing

@@ -6,12 +6,13 @@
 # records it all, and after each event of the recording, and at each moment between at which one may ripen, nothing disagrees.
 # Sourced by the test named after the version and by soak.sh.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 truthreplay=${top_builddir:?}/tests/tools/truthreplay
 [ -x "$truthreplay" ] || bail_out "tests/tools/truthreplay isn't built"
-COLUMNS=160 LINES=50 E2E_VIEW=overview
+COLUMNS=160 LINES=50
+console_env+=(KAFOPS_VIEW=overview)
 rounds=0
 
 # Kafka's tool of the version: 2.5 has it by ZooKeeper.
@@ -30,9 +31,9 @@ move()
 shrink()
 {
     sandbox pause-broker "$1"
-    WAIT=5 poll screen_has '^. *Under-replicated +[1-9]'
+    WAIT=5 poll screen_has -E '^. *Under-replicated +[1-9]'
     sandbox resume-broker "$1"
-    poll screen_has '^. *Under-replicated +0( |$)'
+    poll screen_has -E '^. *Under-replicated +0( |$)'
 }
 
 # round N: a different broker each time. One election a round: twelve within two minutes are a storm, as is said then.
@@ -72,17 +73,17 @@ is_told_nothing()
 # seen PATTERN: lines of the recording with it.
 seen() { grep -Ec -- "$1" "$scratch/trace"; }
 
-plan 3
 kafka_up "$version" 3 --set '*:replica.lag.time.max.ms=2000' --set '*:zookeeper.session.timeout.ms=18000'
 printf '%s\n' 'bulk 1 2' 'steady 6 3' | sandbox make
 sandbox fill bulk 3000000 >/dev/null
 sandbox produce 50 steady
 console_start --zookeeper "$KAFOPS_ZK" --record "$scratch/trace"
-ok 'at first nothing disagrees' wait_text '^. *Other problems +0( |$)'
+ok 'at first nothing disagrees' wait_text -E '^. *Other problems +0( |$)'
 work "$seconds"
 keys q
-ok 'the console ends well' console_ends
+ok 'the console ends well' ended_with 0
 ok 'and at no moment has anything disagreed' is_told_nothing "$scratch/trace"
 diag "$version: $(tail -n 1 "$scratch/lists"); rounds $rounds, elections $(seen '"path":"/controller_epoch"'), deletions $(seen '"/admin/delete_topics".*"children":\["'), \
 moves $(seen '"/brokers/topics/bulk".*adding_replicas\\":\{\\"0'), ISRs that were short $(seen '/brokers/topics/steady/.*isr\\":\[[0-9],[0-9]\]'), \
 answers of brokers $(seen '"ev":"answer"')"
+done_testing

@@ -9,8 +9,8 @@
 # replica by replica, and sizes are the sums of those; a broker that is down, or silent, is said, in time. In the end the transaction log has nothing of
 # our sessions but their creation and end.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 zkstat=${top_builddir:?}/tests/tools/zkstat
 command -v jq >/dev/null || skip_all "jq is not installed"
@@ -65,7 +65,7 @@ fresh()
 {
     local path=$1 what=${2%% *} pattern=${2#* } znode screen
     shift 2
-    ! "screen_$what" "$pattern" || { diag "the screen $what $pattern before"; tell; return 1; }
+    ! "screen_$what" "$pattern" || { diag "the screen $what $pattern before"; show_state; return 1; }
     rm -f "$scratch"/changed.* "$scratch"/shown
     : >"$scratch/changed.err"
     "$zkstat" --changed "$KAFOPS_ZK" "$path" >"$scratch/changed.out" 2>"$scratch/changed.err" &
@@ -75,7 +75,7 @@ fresh()
     { until "screen_$what" "$pattern"; do sleep 0.02; done; now_ms >"$scratch/shown"; } &
     screen=$!
     "$@" >"$scratch/action.log" 2>&1 || { diag <"$scratch/action.log"; kill "$znode" "$screen"; return 1; }
-    if ! wait "$znode" || ! poll_or_tell test -s "$scratch/shown"; then
+    if ! wait "$znode" || ! poll test -s "$scratch/shown"; then
         kill "$screen" 2>/dev/null
         return 1
     fi
@@ -219,19 +219,19 @@ silent_broker()
     # The controller is asked every five seconds.
     sandbox move-controller 3
     keys 1
-    ok 'the overview knows the controller' wait_text '^. *Controller +3 '
-    answered() { ! screen_has 'doesn.t answer|don.t answer'; }
-    ok '... and of nobody who does not answer' poll_or_tell answered
+    ok 'the overview knows the controller' wait_text -E '^. *Controller +3 '
+    answered() { ! screen_has -E 'doesn.t answer|don.t answer'; }
+    ok '... and of nobody who does not answer' poll answered
     sandbox pause-broker 3
     begun=$(now_ms)
     # Longer than in_time allows, so that its limit decides.
     WAIT=90 ok 'a broker that hangs is said before it times out' \
-        wait_text '^. *Brokers .* 3 doesn.t answer: no answer to [A-Za-z]+'
+        wait_text -E '^. *Brokers .* 3 doesn.t answer: no answer to [A-Za-z]+'
     ok '... and in time' in_time 'the sentence' $(($(now_ms) - begun)) 15000
     sandbox resume-broker 3
-    ok '... and no more when it answers again' poll_or_tell answered
+    ok '... and no more when it answers again' poll answered
     keys 2
-    wait_text 'e2e\.alpha +8'
+    wait_text -E 'e2e\.alpha +8'
 }
 
 add_partitions() { sandbox kafka topics --alter --topic e2e.alpha --partitions 8; }
@@ -251,7 +251,7 @@ sandbox make e2e.alpha 6 3
 sandbox make e2e.beta 3 2
 COLUMNS=100
 console_start --zookeeper "$KAFOPS_ZK"
-ok 'the console shows the topics' wait_text '^.. *e2e\.alpha +6 +3 +ok'
+ok 'the console shows the topics' wait_text -E '^.. *e2e\.alpha +6 +3 +ok'
 sandbox fill e2e.alpha 200000 >/dev/null 2>&1
 sandbox make e2e.bulk 1 1
 sandbox fill e2e.bulk 20000000 >/dev/null 2>&1
@@ -268,21 +268,21 @@ ok '... and not for the topic' sums_are topics topic
 
 ok 'a new topic is on the screen within a second' \
     fresh /brokers/topics/e2e.gamma 'has e2e\.gamma +4 +3' sandbox make e2e.gamma 4 3
-ok '... and becomes healthy' wait_text 'e2e\.gamma +4 +3 +ok'
+ok '... and becomes healthy' wait_text -E 'e2e\.gamma +4 +3 +ok'
 ok 'the same as the tool says' agree 13
 
 ok 'a killed broker is off the screen within a second' fresh /brokers/ids/3 'has 2/3 brokers' sandbox kill-broker 3
-ok 'its partitions are under-replicated' wait_text 'e2e\.alpha +6 +3 +under +[^ ]+ +6 +0'
+ok 'its partitions are under-replicated' wait_text -E 'e2e\.alpha +6 +3 +under +[^ ]+ +6 +0'
 dead=3
 ok 'the same as the tool says, and as brokers say' same_by_brokers 13
 dead=none
 ok 'dirs says that it is down' asked 0 3000 "can't read the log dirs of broker 3: the broker is down$" --zookeeper "$KAFOPS_ZK"
-ok 'the brokers view says which is down' eval 'keys 3 && wait_text "^.. *3 .*down" && keys Enter && wait_text "broker 3 .* down since" && keys Escape'
+ok 'the brokers view says which is down' eval 'keys 3 && wait_text -E "^.. *3 .*down" && keys Enter && wait_text -E "broker 3 .* down since" && keys Escape'
 keys 2
-wait_text 'e2e\.beta +3'
+wait_text -E 'e2e\.beta +3'
 
 ok 'a started broker is on the screen within a second' fresh /brokers/ids/3 'has 3/3 brokers' sandbox start-broker 3
-ok 'and its partitions are whole' wait_text 'e2e\.alpha +6 +3 +ok'
+ok 'and its partitions are whole' wait_text -E 'e2e\.alpha +6 +3 +ok'
 ok 'the same as the tool says' agree 13
 
 ok 'added partitions are on the screen within a second' \
@@ -290,13 +290,13 @@ ok 'added partitions are on the screen within a second' \
 ok 'the same as the tool says' agree 15
 
 keys g Enter
-wait_text 'e2e\.alpha +8 partitions'
+wait_text -E 'e2e\.alpha +8 partitions'
 ok 'a changed config is on the screen within a second' \
     fresh /config/topics/e2e.alpha 'has min\.insync\.replicas[ =]2' change_config
 ok 'and is in the topic list of batch' eval \
     '"$KAFOPS" topics --zookeeper "$KAFOPS_ZK" --json --log-file "$scratch/batch.log" | jq -e ".items[] | select(.topic == \"e2e.alpha\") | .overrides[\"min.insync.replicas\"] == \"2\""  >/dev/null'
 keys q
-wait_text 'e2e\.beta +3 +2 +ok'
+wait_text -E 'e2e\.beta +3 +2 +ok'
 
 ok 'a deleted topic is off the screen within a second' \
     fresh /brokers/topics/e2e.beta 'lacks e2e\.beta' delete_topic
@@ -305,10 +305,10 @@ ok 'the same as the tool says' agree 12
 [ "$version" != 2.8.2 ] || silent_broker
 
 keys q
-ok 'q ends the console' console_ends
+ok 'q ends the console' ended_with 0
 # shellcheck disable=SC2046
 set -- $(sessions_in "$scratch/console.log" "$scratch/batch.log")
 diag "$# sessions of ours"
 ok 'the log names the sessions we had' test $# -ge 8
 ok 'the transaction log has nothing of ours but sessions made and closed' only_made_and_closed "$@"
-plan "$e2e_count"
+done_testing

@@ -10,8 +10,8 @@
 # `make kill` runs it whole; tests/e2e/546-kill.sh a share of it. From outside: KILL_RUNS (170 with the slow controller), KILL_REAL (30), KILL_VERSION
 # (2.8.2), KILL_SEED, KILL_KEEP (a folder that keeps the runs that were bad).
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 runs=${KILL_RUNS:-170} real=${KILL_REAL:-30} version=${KILL_VERSION:-2.8.2} seed=${KILL_SEED:-$((RANDOM * 32768 + RANDOM))}
 RANDOM=$seed
@@ -167,12 +167,12 @@ pane_up()
     KAFOPS=/bin/bash console_start --norc --noprofile -i
     typed "PS1='rea''dy> '"
     keys Enter
-    wait_text '^ready>' || bail_out 'no shell in the terminal'
+    wait_text -E '^ready>' || bail_out 'no shell in the terminal'
 }
 
 # seen TEXT: waits until it is on the screen; false if the console was killed before.
-has_text_or_end() { [ -s "$run/report" ] || screen_has "$1"; }
-seen() { poll_or_tell has_text_or_end "$1" && [ ! -s "$run/report" ]; }
+has_text_or_end() { [ -s "$run/report" ] || screen_has -E "$1"; }
+seen() { poll has_text_or_end "$1" && [ ! -s "$run/report" ]; }
 
 is_reported() { [ -s "$run/report" ]; }
 
@@ -192,7 +192,7 @@ kill_console()
         fi
     fi
     # The moment may never come, where the deletion went another way than was thought.
-    WAIT=10 poll is_reported || { keys C-c; poll_or_tell is_reported; }
+    WAIT=10 poll is_reported || { keys C-c; poll is_reported; }
     judge_terminal
 }
 
@@ -202,8 +202,8 @@ judge_terminal()
     keys C-u Enter
     typed "stty sane; clear; stty -a | tr ' ' '\\n' | grep -cxE 'icanon|echo|isig|opost'; printf 'us''able\\n'"
     keys Enter
-    poll screen_has '^usable' || { note terminal "it takes no commands: $(screen)"; pane_up; return; }
-    screen_has '^4$' || note terminal "stty sane does not put it right: $(screen)"
+    poll screen_has -E '^usable' || { note terminal "it takes no commands: $(screen)"; pane_up; return; }
+    screen_has -E '^4$' || note terminal "stty sane does not put it right: $(screen)"
 }
 
 # The console is started again, in the same terminal, and looks at view 8 and 4.
@@ -211,15 +211,15 @@ look_by_console()
 {
     typed "clear; $(console_line "${env[@]}" TERM=screen-256color "$KAFOPS" "${to_cluster[@]}" --operate --view journal); printf 'it en''ded %s\\n' \$?"
     keys Enter
-    WAIT=20 poll screen_has 'in the journal|journal (has no records|is empty)|no command' || note view "view 8 does not come: $(screen)"
+    WAIT=20 poll screen_has -E 'in the journal|journal (has no records|is empty)|no command' || note view "view 8 does not come: $(screen)"
     if grep -Eq 'outcome unknown for [0-9]+ of' "$run/said.journal.out"; then
-        poll screen_has 'OUTCOME UNKNOWN|unknown outcome' || note view "no unknown outcome there: $(screen)"
+        poll screen_has -E 'OUTCOME UNKNOWN|unknown outcome' || note view "no unknown outcome there: $(screen)"
         keys Enter
         poll screen_has 'If a topic is deleted or queued' || note view "how to find out is not there: $(screen)"
         keys q
     fi
     keys 4
-    poll screen_has 'queued|deletion' || note view "no deletions: $(screen)"
+    poll screen_has -E 'queued|deletion' || note view "no deletions: $(screen)"
     keys C-c
     poll screen_has 'it ended 130' || { note terminal "the console after it did not end well: $(screen)"; pane_up; }
 }
@@ -259,7 +259,7 @@ ask_again()
 end_run()
 {
     local status=0
-    python3 "$e2e_top/tests/e2e/kill_judge.py" "$run" >>"$run/judged" 2>"$run/judge.err" || note journal "it can't be judged: $(tail -n 1 "$run/judge.err")"
+    python3 "$top_srcdir/tests/e2e/kill_judge.py" "$run" >>"$run/judged" 2>"$run/judge.err" || note journal "it can't be judged: $(tail -n 1 "$run/judge.err")"
     sed -n 's/^intended //p' "$run/judged" >>"$scratch/intended"
     awk -v run="$nth_run" -v by="$group_name" -v kind="$kind" '/^step / { print run "\t" by "\t" kind "\t" $2 }' "$run/judged" >>"$table"
     grep '^bad ' "$run/judged" | cut -c 1-600 >"$run/bad"
@@ -393,7 +393,7 @@ kill_real()
     sandbox txnlog >"$scratch/txnlog"
     grep -oE 'create /admin/delete_topics/[^ ]+' "$scratch/txnlog" | sort | uniq -c |
         awk '{ n++; if ($1 != 1) print "bad twice: " $3 ", " $1 " times" } END { print "markers", n + 0 }' >"$scratch/judged"
-    python3 "$e2e_top/tests/e2e/kill_judge.py" requests "$scratch/intended" "$KAFOPS_SANDBOX_DIR"/broker-*/broker.log >>"$scratch/judged"
+    python3 "$top_srcdir/tests/e2e/kill_judge.py" requests "$scratch/intended" "$KAFOPS_SANDBOX_DIR"/broker-*/broker.log >>"$scratch/judged"
     [ -z "${KILL_KEEP:-}" ] || cp "$scratch/txnlog" "$scratch/judged" "$scratch/intended" "$KILL_KEEP/"
     grep '^bad' "$scratch/judged" | tee -a "$scratch/bad" | diag
     [ "$(sed -n 's/^requests //p' "$scratch/judged")" -ge "$real" ] || printf 'bad unjournaled: too few requests in the logs\n' | tee -a "$scratch/bad" | diag
@@ -442,7 +442,7 @@ kill_all()
     : >"$scratch/bad"
     : >"$scratch/intended"
     [ -z "${KILL_KEEP:-}" ] || mkdir -p "$KILL_KEEP"
-    diag "kafops kill, $(date -u +%FT%TZ), commit $(git -C "$e2e_top" rev-parse --short HEAD 2>/dev/null || echo unknown), $(nproc) cores, Kafka $version, seed $seed"
+    diag "kafops kill, $(date -u +%FT%TZ), commit $(git -C "$top_srcdir" rev-parse --short HEAD 2>/dev/null || echo unknown), $(nproc) cores, Kafka $version, seed $seed"
     [ "$runs" = 0 ] || kill_slow
     [ "$real" = 0 ] || kill_real
     print_table | diag

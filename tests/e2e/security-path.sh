@@ -11,8 +11,8 @@
 #   before 2.7  Kafka's tools read no PEM (KIP-651); their brokers don't care, so kafops tries it everywhere
 #   2.8.2   its tool wants a password for a PEM key in a file: not asked for mtls-pem
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 command -v jq >/dev/null || skip_all "jq is not installed"
 
@@ -136,7 +136,7 @@ all_there()
         jq -e '(.items | length) == 8 and all(.items[]; .size_bytes > 0)' "$scratch/out" >/dev/null &&
         jq -e '.items | group_by(.partition) | all(.[]; .[0].size_bytes == .[1].size_bytes)' "$scratch/out" >/dev/null
 }
-ok 'the plain listener says all there is' poll_or_tell all_there
+ok 'the plain listener says all there is' poll all_there
 
 # ---- each way in ----
 

@@ -5,7 +5,8 @@
 
 tab=$(printf '\t')
 # shellcheck disable=SC2034  # for lib.sh
-COLUMNS=160 LINES=50 E2E_VIEW=overview
+COLUMNS=160 LINES=50
+console_env+=(KAFOPS_VIEW=overview)
 began=$SECONDS
 
 # ---- what is told ----
@@ -17,7 +18,7 @@ told()
         sed -E 's/^.{4}[^ ]+ +(! +)?//; s/   .*//; s/ +$//' | LC_ALL=C sort
 }
 
-e2e_told() { screen_has '^. *Other problems +[0-9]+( |$)' && [ "$(screen | told)" = "$1" ]; }
+e2e_told() { screen_has -E '^. *Other problems +[0-9]+( |$)' && [ "$(screen | told)" = "$1" ]; }
 
 # written: the same of the file that w writes: nothing is cut there.
 written()
@@ -26,7 +27,7 @@ written()
     keys w C-u
     typed "$scratch/list"
     keys Enter
-    poll_or_tell e2e_written >&2 && told <"$scratch/list"
+    poll e2e_written >&2 && told <"$scratch/list"
 }
 
 e2e_written() { [ -s "$scratch/list" ] && screen_has 'rows written'; }
@@ -50,9 +51,9 @@ opens()
 {
     local text status=0
     keys G Enter
-    for text in '^. What ' '^. Effect ' '^. Do ' "$@"; do wait_text "$text" || { status=1; break; }; done
+    for text in '^. What ' '^. Effect ' '^. Do ' "$@"; do wait_text -E "$text" || { status=1; break; }; done
     keys Escape
-    wait_text '^. *Other problems ' && return "$status"
+    wait_text -E '^. *Other problems ' && return "$status"
 }
 
 # opens_each NAME...: the same of the last rows, upwards: each is about another of them.
@@ -63,10 +64,10 @@ opens_each()
     : >"$scratch/opened"
     for name; do
         keys Enter
-        for text in '^. What ' '^. Effect ' '^. Do '; do wait_text "$text" || return; done
+        for text in '^. What ' '^. Effect ' '^. Do '; do wait_text -E "$text" || return; done
         screen >>"$scratch/opened"
         keys Escape
-        wait_text '^. *Other problems ' || return
+        wait_text -E '^. *Other problems ' || return
         keys Up
     done
     for name; do

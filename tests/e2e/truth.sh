@@ -12,11 +12,11 @@
 # From outside: TRUTH_SCENARIOS, TRUTH_TABLE (a file to which "SCENARIO VERSION VERDICT" is added), TRUTH_KEEP (a folder for the lines and logs),
 # TRUTH_RECORD (a folder for a recording of each scenario, by the console).
 
-# shellcheck source=lib.sh
-. "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
 # shellcheck source=truth-scenarios.sh
-# shellcheck disable=SC2154  # e2e_top, scratch and version are set elsewhere
-. "$e2e_top/tests/e2e/truth-scenarios.sh"
+# shellcheck disable=SC2154  # top_srcdir, scratch and version are set elsewhere
+. "$top_srcdir/tests/e2e/truth-scenarios.sh"
 
 # Facts are as old as the last poll, 10 s, and what a busy machine adds.
 readonly truth_window=15000
@@ -32,11 +32,11 @@ faults=()    # of the scenario that runs
 
 watch_up()
 {
-    mkdir -p "$scratch/home/state"
-    env HOME="$scratch/home" XDG_STATE_HOME="$scratch/home/state" KAFOPS_LOG_FILE="$scratch/watch.log" \
+    mkdir -p "$scratch/.local/state"
+    env HOME="$scratch/home" XDG_STATE_HOME="$scratch/.local/state" KAFOPS_LOG_FILE="$scratch/watch.log" \
         "$KAFOPS" deletions --watch --json --zookeeper "$KAFOPS_ZK" >"$watch_lines" 2>"$scratch/watch.err" &
     watch_pid=$!
-    poll_or_tell grep -q snapshot "$watch_lines" || bail_out "kafops deletions --watch says nothing: $(cat "$scratch/watch.err")"
+    poll grep -q snapshot "$watch_lines" || bail_out "kafops deletions --watch says nothing: $(cat "$scratch/watch.err")"
 }
 
 # lines [TOPIC...]: whole ones, of these topics or of all.
@@ -50,12 +50,12 @@ lines()
 # told TOPIC EXPRESSION: does it hold of what was told last?
 told()
 {
-    lines "$1" | jq -s -e --arg topic "$1" "$(cat "$e2e_top/tests/e2e/truth.jq") pictures[\$topic] // {} | $2" >"$scratch/told" 2>&1
+    lines "$1" | jq -s -e --arg topic "$1" "$(cat "$top_srcdir/tests/e2e/truth.jq") pictures[\$topic] // {} | $2" >"$scratch/told" 2>&1
 }
 
 picture()
 {
-    lines "$1" | jq -s -c --arg topic "$1" "$(cat "$e2e_top/tests/e2e/truth.jq")"' pictures[$topic] // {}
+    lines "$1" | jq -s -c --arg topic "$1" "$(cat "$top_srcdir/tests/e2e/truth.jq")"' pictures[$topic] // {}
         | { state, blockers: [(.blockers // [])[] | "\(.kind) \(.broker) \(.log_dir) (\(.certainty))"], next, attempts, events: [(.events // [])[] | select(. != "replica")],
             replicas: ((.replicas // {}) | map_values("\(.phase)(\(.phase_certainty)) \(.state)(\(.certainty))")) }'
 }
@@ -137,7 +137,7 @@ at_rest()
     open=$(IFS=,; printf '%s' "$*")
     expect 'at rest not every phase is certain' told "$of" \
         "(.replicas | length > 0) and ([.replicas[] | select(.phase_certainty != \"certain\") | .broker] - [$open] | length == 0)"
-    lines "$of" | jq -s -r --arg topic "$of" "$(cat "$e2e_top/tests/e2e/truth.jq") pictures[\$topic].replicas // {} | [([.[] | select(.phase_certainty == \"certain\")] | length), length] | \"$scenario \(.[0]) \(.[1])\"" >>"$scratch/shares"
+    lines "$of" | jq -s -r --arg topic "$of" "$(cat "$top_srcdir/tests/e2e/truth.jq") pictures[\$topic].replicas // {} | [([.[] | select(.phase_certainty == \"certain\")] | length), length] | \"$scenario \(.[0]) \(.[1])\"" >>"$scratch/shares"
     diag "$scenario: at rest after $((SECONDS - begun)) s: $(tail -n 1 "$scratch/shares")"
 }
 
@@ -149,8 +149,8 @@ counts()
 }
 
 same_count() { [ "$(sandbox jmx "$1" 2>/dev/null | tail -n 1)" = "$("${@:2}")" ]; }
-queued_topics() { lines | jq -s "$(cat "$e2e_top/tests/e2e/truth.jq")"' [pictures[] | select(.state == ("queued", "running", "waiting"))] | length'; }
-replicas_left() { lines "$1" | jq -s --arg topic "$1" "$(cat "$e2e_top/tests/e2e/truth.jq")"' [pictures[$topic].replicas[] | select(.phase != "done")] | length'; }
+queued_topics() { lines | jq -s "$(cat "$top_srcdir/tests/e2e/truth.jq")"' [pictures[] | select(.state == ("queued", "running", "waiting"))] | length'; }
+replicas_left() { lines "$1" | jq -s --arg topic "$1" "$(cat "$top_srcdir/tests/e2e/truth.jq")"' [pictures[$topic].replicas[] | select(.phase != "done")] | length'; }
 
 # ---- acts ----
 
@@ -162,10 +162,10 @@ zk_ready()
 {
     mkfifo "$scratch/zk.fifo"
     exec 7<>"$scratch/zk.fifo"
-    "$e2e_top/tests/sandbox/sandbox" zk-batch "$scratch/zk.fifo" >"$scratch/zk.out" 2>&1 7>&- &
+    "$top_srcdir/tests/sandbox/sandbox" zk-batch "$scratch/zk.fifo" >"$scratch/zk.out" 2>&1 7>&- &
     zk_pid=$!
     zk 'create\t/truth\tready'
-    expect 'no writes are sent to ZooKeeper' e2e_znode_is /truth ready
+    expect 'no writes are sent to ZooKeeper' znode_holds /truth ready
 }
 
 by_api() { sandbox kafka topics --delete --topic "$1" 2>&1 | grep -v SLF4J | diag; }
@@ -246,7 +246,7 @@ compare()
 {
     { sandbox controller-log 'Changed state of replica'; renames; } | sort -s -k1,2 >"$scratch/states.log"
     { claims; printf '%s\t-\t0\tend\n' "$(date -u +%FT%T.%3NZ)"; } >"$scratch/claims"
-    awk -v window=$truth_window -f "$e2e_top/tests/e2e/truth-compare.awk" "$scratch/states.log" "$scratch/claims" >"$scratch/compared"
+    awk -v window=$truth_window -f "$top_srcdir/tests/e2e/truth-compare.awk" "$scratch/states.log" "$scratch/claims" >"$scratch/compared"
 }
 
 # Of the topics of a scenario, named as it is, or with a word after a dot.

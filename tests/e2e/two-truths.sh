@@ -5,8 +5,8 @@
 # tests named after it. Each is made as operators make them, is shown, alone or with those made beside it, Enter says what
 # mends it, and it goes when that is done. What takes long to be told is made together, so that it ripens together.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 # shellcheck source=told.sh
 . "$(dirname "$0")/told.sh"
 
@@ -41,9 +41,8 @@ dir_of() { dirname "$(find "$KAFOPS_SANDBOX_DIR/broker-$1" -maxdepth 2 -name "$2
 znode_has() { sandbox zk-get "/brokers/topics/$1" | grep -q "$2"; }
 lacks() { ! find "$KAFOPS_SANDBOX_DIR/broker-$1" -maxdepth 2 -name "$2" | grep -q .; }
 
-case $version in 2.5.*) e2e_java 2.8.2 ;; esac
+case $version in 2.5.*) need_kafka 2.8.2 ;; esac
 kafka_up "$version" 3 "${pausable[@]}"
-plan 27
 printf '%s\n' 'pay 1 @1,2' 'qu 1 @3,1' 'gone 1 @1,3' 'held 1 @1,3' 'hand 1 @1,3' 'half 1 @1,2' 'left 1 @3,1' 'again 1 @3,1' 'twice 1 @3,1' | sandbox make
 sandbox fill gone 3000 >/dev/null
 sandbox fill again 3000 >/dev/null
@@ -187,17 +186,17 @@ ok 'brokers restarted forget a topic, directories removed are orphans no more, t
 # (A rate alone may be set on purpose.)
 throttled="follower.replication.throttled.replicas" rate_node='"path":"/config/topics/left"'
 sandbox kafka configs --alter --entity-type topics --entity-name left --add-config "$throttled=0:1" 2>&1 | diag
-wait_text '^. *Throttles +1 '
+wait_text -E '^. *Throttles +1 '
 sandbox kafka configs --alter --entity-type topics --entity-name left --delete-config "$throttled" 2>&1 | diag
-wait_text '^. *Throttles +0( |$)'
+wait_text -E '^. *Throttles +0( |$)'
 keys q
-console_ends
+ended_with 0
 later() { awk '{ match($0, /"t":[0-9]+/); t = substr($0, RSTART + 4, RLENGTH - 4) + 360000; sub(/"t":[0-9]+/, "\"t\":" t); print }'; }
 mended=$(grep -nF "$rate_node" "$scratch/trace" | tail -n 1 | cut -d : -f 1)
 { head -n $((mended - 1)) "$scratch/trace"; sed -n "$((mended - 1))p" "$scratch/trace" | later; } >"$scratch/longer"
 { head -n $((mended - 1)) "$scratch/trace"; tail -n "+$mended" "$scratch/trace" | later; } >"$scratch/mended"
 throttle="throttle without a move: left, $throttled"
-E2E_VIEW=overview console_start replay --speed 100 "$scratch/longer"
+console_start KAFOPS_VIEW=overview replay --speed 100 "$scratch/longer"
 ok 'a throttle left behind is told' expect_truths "$throttle"
 ok 'and what mends it' opens 'If no move is about to start' 'kafka-configs --bootstrap-server '
 "$truthreplay" "$scratch/mended" >"$scratch/lists" 2>&1
@@ -205,3 +204,4 @@ is 'after each event of the recording the list was one of those' "$(grep '^[P-]'
     "$(printf '%s\n' 'reassignment node without a list: /admin/reassign_partitions' 'reassignment node with quoted broker ids: /admin/reassign_partitions' \
         'topic node with quoted broker ids: qu' 'repeated controller elections: /controller_epoch' "$offline" "${all[@]}" "$throttle" | LC_ALL=C sort -u)"
 is 'the throttle went when it was deleted, and nothing was left' "$(awk '/^at/ { n = 0 } /^[P-]/ { n++ } END { print n + 0 }' "$scratch/lists")" 0
+done_testing

@@ -4,16 +4,14 @@
 # Disagreements about whom to ask, on real brokers of the version in $version: the servers given to the console are of another
 # cluster, and brokers go on naming a controller that /controller names no longer. Sourced by the test named after the version.
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 # shellcheck source=told.sh
 . "$(dirname "$0")/told.sh"
 
-plan 8
-
 # The other cluster lives as long as this test, in a folder of its own.
 other() { KAFOPS_SANDBOX_DIR=$scratch/other sandbox "$@"; }
-e2e_java "$version"
+need_kafka "$version"
 trap 'rc=$?; other down >/dev/null 2>&1; (exit "$rc"); e2e_cleanup' EXIT
 other up --kafka "$version" --brokers 1 >"$scratch/other.env" 2>"$scratch/other.log" || { diag <"$scratch/other.log"; bail_out "the other cluster didn't start"; }
 kafka_up "$version" 2 "${pausable[@]}"
@@ -41,3 +39,4 @@ ok 'when partitions stay without a leader, too, no controller works' expect_trut
 ok 'and the controller can be moved from there' opens 'Move the controller: press a' 'a move controller'
 sandbox zk-release taken
 ok 'it goes with the next election' expect_truths
+done_testing

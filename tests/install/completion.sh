@@ -3,8 +3,8 @@
 #
 # The completion files for bash, zsh and fish, each loaded by its own shell.
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 dir=${top_builddir:-.}/completion
 mkdir -p "$scratch/config/kafops"
@@ -30,7 +30,7 @@ in_zsh()
     wait_gone compinit || return 1
     typed "kafops $1"
     keys Tab
-    poll_or_tell screen_has "$2"
+    poll screen_has -E "$2"
 }
 
 # refused OPTION: the values that the program itself names when it gets a wrong one.
@@ -40,7 +40,6 @@ for shell in zsh fish tmux; do
     command -v "$shell" >/dev/null || skip_all "$shell is not installed"
 done
 
-plan 13
 is 'bash completes commands' "$(in_bash del)" 'deletions delete'
 is "bash completes a command's own options" "$(in_bash deletions --wa)" --watch
 is "bash doesn't offer the options of other commands" "$(in_bash topics --wa)" ''
@@ -53,6 +52,7 @@ is 'the values of --from are those of the program' "$(in_bash info --from '')" "
 is 'fish completes commands' "$(in_fish del)" 'delete deletions'
 is 'fish completes options and profiles' "$(in_fish 'topics --outp') $(in_fish '--cluster ')" '--output prod-eu test'
 ok 'zsh completes commands' in_zsh de 'deletions +-- '
-tmux -L "$e2e_socket" kill-server
+tmx kill-server
 poll e2e_no_session
 ok 'zsh completes options' in_zsh 'topics --outp' 'topics --output'
+done_testing

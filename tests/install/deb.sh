@@ -3,8 +3,8 @@
 #
 # The Debian package of `make deb`, unpacked into a folder.
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 deb=$(ls "${top_builddir:-.}"/deb/kafops_*.deb) || bail_out "the package is missing: make deb"
 dpkg-deb -x "$deb" "$scratch/root" || bail_out "$deb can't be unpacked"
@@ -24,7 +24,6 @@ uninstalled()
     done
 }
 
-plan 4
 is 'its program is the one that was built here' "$("$scratch/root/usr/bin/kafops" --version)" "$("$KAFOPS" --version)"
 is 'it has the manual and the completion of three shells' "$(missing usr/share/man/man1/kafops.1.gz \
     usr/share/man/man5/kafops-config.5.gz usr/share/man/man5/kafops-journal.5.gz usr/share/bash-completion/completions/kafops \
@@ -32,3 +31,4 @@ is 'it has the manual and the completion of three shells' "$(missing usr/share/m
     usr/share/zsh/vendor-completions/_kafops usr/share/fish/vendor_completions.d/kafops.fish)" ''
 is 'its version is that of the program' "$(dpkg-deb -f "$deb" Version)" "$("$KAFOPS" --version | sed -n '1s/^kafops \([0-9.]*\).*/\1/p')"
 is 'its dependencies are what a system that runs kafops has' "$(uninstalled)" ''
+done_testing

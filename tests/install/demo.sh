@@ -4,8 +4,8 @@
 # scripts/demo --shot, as a new user runs it: builds the program, starts a real
 # cluster and prints the main screens. Takes a minute or two.
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 # printed NAME SIZE PATTERN...: the output has that screen in that size, with a
 # line for each PATTERN.
@@ -24,8 +24,7 @@ printed()
     done
 }
 
-plan 12
-DEMO_MARK=$scratch "$e2e_top/scripts/demo" --shot >"$scratch/screens" 2>"$scratch/demo.log"
+DEMO_MARK=$scratch "$top_srcdir/scripts/demo" --shot >"$scratch/screens" 2>"$scratch/demo.log"
 status=$?
 is 'scripts/demo --shot exits with status 0' "$status" 0 || diag <"$scratch/demo.log"
 for size in '80 24' '160 50'; do
@@ -39,3 +38,4 @@ for size in '80 24' '160 50'; do
 done
 # Whatever the demo started has our mark in its environment.
 is 'the cluster of the demo is stopped' "$(grep -las -- "DEMO_MARK=$scratch" /proc/[0-9]*/environ)" ''
+done_testing

@@ -5,8 +5,8 @@
 # Create ROOT with `debootstrap --variant=minbase RELEASE ROOT`; this test changes only copies.
 # Needs root and about ten minutes. Kafka's jars are copied from this machine's cache.
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 [ -f "${1:-}/etc/debian_version" ] || bail_out "usage: $0 ROOT, a folder that debootstrap made"
 
@@ -28,7 +28,7 @@ deletes()
     sandbox zk-get "/brokers/topics/$3" >/dev/null &&
         env -i PATH="$PATH" HOME=/root chroot "$scratch/$1" "$2" delete --zookeeper "$KAFOPS_ZK" \
             --topic "$3" --operate --execute --expect-count 1 --wait --for 2m >&2 &&
-        znode_is "/brokers/topics/$3" absent
+        wait_znode "/brokers/topics/$3" absent
 }
 
 install='apt-get install -qy --no-install-recommends'
@@ -38,13 +38,12 @@ for system in builder user; do
     printf '127.0.0.1 localhost %s\n' "$(hostname)" >"$scratch/$system/etc/hosts"
 done
 mkdir -p "$tree" "$scratch/builder/root/.cache/kafops/jars" "$scratch/bare/root"
-git -C "$e2e_top" archive HEAD | tar -xC "$tree"
+git -C "$top_srcdir" archive HEAD | tar -xC "$tree"
 sandbox prepare --kafka 2.8.2
 cp -a "${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}/jars/2.8.2" \
     "$scratch/builder/root/.cache/kafops/jars"
 
-plan 7
-diag "Debian $(cat "$1/etc/debian_version"), commit $(git -C "$e2e_top" rev-parse --short HEAD)"
+diag "Debian $(cat "$1/etc/debian_version"), commit $(git -C "$top_srcdir" rev-parse --short HEAD)"
 inside builder 'setpriv --reuid 65534 /kafops/scripts/demo --shot' >/dev/null
 is 'a user without root gets one command' "$(grep -c 'apt-get install' "$scratch/out")" 1
 ok 'that command works' inside builder "$(grep 'apt-get install' "$scratch/out" || echo false)"
@@ -64,3 +63,4 @@ kafka_up 2.8.2 3
 sandbox topics >/dev/null
 ok 'the installed program deletes a topic' deletes user /usr/bin/kafops audit.access
 ok 'the portable program deletes a topic with nothing but glibc' deletes bare /kafops orders.events
+done_testing

@@ -4,8 +4,8 @@
 # The program of `make portable` in a folder that has glibc and nothing else: no
 # other library, no terminal database, no locale, no /etc.
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 program=${top_builddir:-.}/kafops-portable
 root=$scratch/root
@@ -20,14 +20,13 @@ bare=(chroot "$root")
 
 mkdir -p "$root/tmp"
 cp "$program" "$root/kafops"
-cp "$e2e_top/tests/tui/traces/steady.trace" "$root/trace"
+cp "$top_srcdir/tests/tui/traces/steady.trace" "$root/trace"
 libraries | while read -r library; do
     mkdir -p "$root/${library%/*}" && cp -L "$library" "$root/$library"
 done
 "${bare[@]}" /kafops --version >"$scratch/version" 2>&1 || [ "$(id -u)" = 0 ] ||
     skip_all "chroot needs root or user namespaces: $(head -n 1 "$scratch/version")"
 
-plan 6
 is 'it needs no library but those of glibc' "$(libraries | grep -vE '/(ld-linux[^/]*|lib(c|m|dl|pthread|resolv|rt))\.so\.[0-9]+$')" ''
 is 'it starts where nothing else is installed' "$(head -n 1 "$scratch/version")" "$("$KAFOPS" --version | head -n 1)"
 ok '--version says that it has no Kerberos' grep -q 'no Kerberos' "$scratch/version"
@@ -35,7 +34,8 @@ for term in xterm-256color screen linux; do
     e2e_argv=(env -i PATH="$PATH" TERM="$term" LANG=C.UTF-8 "${bare[@]}" /kafops replay /trace --speed 0 --view topics)
     # A server that is ending takes a while to let go of its socket.
     WAIT=5 poll e2e_tmux_up
-    ok "the console works there with TERM=$term" wait_text 'TOPIC +PARTS'
-    tmux -L "$e2e_socket" kill-server
+    ok "the console works there with TERM=$term" wait_text -E 'TOPIC +PARTS'
+    tmx kill-server
     poll e2e_no_session
 done
+done_testing

@@ -3,21 +3,20 @@
 #
 # Shows in a small repository that scripts/lint finds faults, and only in new files.
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 fails_with() { ! scripts/lint >"$scratch/out" 2>&1 && grep -q "$1" "$scratch/out"; }
 
 mkdir -p "$scratch/tree/scripts" "$scratch/tree/tests/lint"
 cd "$scratch/tree" || exit
 git init -q
-cp "$e2e_top/.clang-tidy" .
-cp "$e2e_top"/scripts/{lint,lib.sh} scripts
+cp "$top_srcdir/.clang-tidy" .
+cp "$top_srcdir"/scripts/{lint,lib.sh} scripts
 printf '%s\n' scripts/lib.sh old.c old.sh >tests/lint/exempt.txt
 echo 'int f(int a) { return a == a; }' >old.c
 printf '#!/bin/sh\ncd somewhere\nls\n' >old.sh
 
-plan 4
 ok 'faults in exempt files pass' scripts/lint
 cp old.c tests/new.c
 ok 'a fault in a new C file fails' fails_with 'new.c.*misc-redundant-expression'
@@ -26,3 +25,4 @@ install old.sh scripts/new
 ok 'a fault in a new script without an extension fails' fails_with SC2164
 rm scripts/new old.c
 ok 'an exempt file that no longer exists fails' fails_with 'lists old.c'
+done_testing

@@ -6,16 +6,16 @@
 #
 # From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_PARTS (layouts goals throttled errors).
 
-# shellcheck source=../e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
 
 versions=${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1}
 parts=${TRUTH_PARTS:-layouts goals throttled errors}
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 for version in $versions; do
-    e2e_java "$version"
+    need_kafka "$version"
 done
 diag "kafops plans, $(date -u +%FT%TZ)," \
-    "commit $(git -C "$e2e_top" rev-parse --short HEAD 2>/dev/null || echo unknown)"
+    "commit $(git -C "$top_srcdir" rev-parse --short HEAD 2>/dev/null || echo unknown)"
 XDG_CONFIG_HOME=$scratch/config XDG_STATE_HOME=$scratch/state KAFOPS_LOG_FILE=$scratch/kafops.log \
-    python3 -B "$e2e_top/tests/plans/main.py" "$versions" "$parts"
+    python3 -B "$top_srcdir/tests/plans/main.py" "$versions" "$parts"

@@ -6,10 +6,10 @@ look() { # NAME W H AT TRACE KEY...
 	local name=$1 w=$2 h=$3 at=$4 trace=$5 view=topics
 	shift 5
 	case $name in overview*) view=overview ;; esac
-	start "$w" "$h" -- replay --view $view "$TRACES/$trace.trace" --at "$at"
-	wait_text "READ-ONLY" >/dev/null
+	console_start "${w}x$h" replay --view $view "$TRACES/$trace.trace" --at "$at"
+	wait_text "READ-ONLY"
 	for k; do keys "$k"; done
-	check "$name at ${w}x$h" shot "$name-${w}x$h"
+	ok "$name at ${w}x$h" golden "$name-${w}x$h"
 }
 
 for size in "80 24" "160 50"; do

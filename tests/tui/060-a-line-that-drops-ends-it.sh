@@ -6,24 +6,24 @@
 quiet=ASAN_OPTIONS=detect_leaks=0
 
 idle() { # seconds of processor time, of program and runner together
-	awk '{ exit !($1 + $2 < 1) }' "$T/cpu" || { cat "$T/cpu"; return 1; }
+	awk '{ exit !($1 + $2 < 1) }' "$pane/cpu" || { cat "$pane/cpu"; return 1; }
 }
 
-start 80 24 $quiet -- replay "$TRACES/cluster.trace" --at 13
-check "it is up" wait_text "broker 3 down"
-p=$(pid)
+console_start $quiet replay "$TRACES/cluster.trace" --at 13
+ok "it is up" wait_text "broker 3 down"
+p=$(console_pid)
 tmx kill-server
-check "the terminal goes: it ends" until_true gone "$p"
+ok "the terminal goes: it ends" poll gone "$p"
 
-start 80 24 IGNORE_HUP=1 $quiet -- replay "$TRACES/cluster.trace" --at 13
-check "it is up again, with SIGHUP ignored" wait_text "broker 3 down"
-p=$(pid)
+console_start IGNORE_HUP=1 $quiet replay "$TRACES/cluster.trace" --at 13
+ok "it is up again, with SIGHUP ignored" wait_text "broker 3 down"
+p=$(console_pid)
 began=$(now_ms)
 tmx kill-server
-check "the terminal goes without a signal: it ends" until_true gone "$p"
+ok "the terminal goes without a signal: it ends" poll gone "$p"
 took=$(($(now_ms) - began))
-check "within five seconds ($took ms)" in_time $took 5000
-check "the runner noted it" until_true test -s "$T/status"
-check "the status tells of a hang-up" test "$(cat "$T/status")" = 129
-check "and without work" idle
+ok "within five seconds ($took ms)" in_time $took 5000
+ok "the runner noted it" poll test -s "$pane/status"
+ok "the status tells of a hang-up" test "$(cat "$pane/status")" = 129
+ok "and without work" idle
 done_testing

@@ -3,8 +3,8 @@
 . "$(dirname "$0")/lib.sh"
 
 says() { # TRACE AT TEXT
-	start 80 24 -- replay "$TRACES/$1.trace" --at "$2"
-	check "$1 at $2 s: $3" wait_text "$3"
+	console_start replay "$TRACES/$1.trace" --at "$2"
+	ok "$1 at $2 s: $3" wait_text "$3"
 }
 says cluster 74 "ZooKeeper unreachable since 03:00:58: zk2.example:2181 refused (3 attempts)"
 says cluster 74 "STALE 15 s"
@@ -23,9 +23,9 @@ says silent 12 "REPLAY 12s"
 says silent 16 "silent 8 s"
 says nobody 20 "Connecting to ZooKeeper zk1.example:2181,zk2.example:2181/kafka"
 says nobody 20 "last error  name does not resolve"
-start 80 24 -- replay "$TRACES/cluster.trace" --at 74
-wait_text "STALE 15 s" >/dev/null
+console_start replay "$TRACES/cluster.trace" --at 74
+wait_text "STALE 15 s"
 keys .
 older() { screen | grep -Eq 'STALE (1[6-9]|[2-9][0-9]) s'; }
-check "the age goes on by itself" until_true older
+ok "the age goes on by itself" poll older
 done_testing

@@ -15,20 +15,20 @@ large() {
 		print "]}"
 	}'
 }
-large >"$T/large.trace"
+large >"$scratch/large.trace"
 
-start 80 24 -- replay "$T/large.trace" --at 1
-check "it is up" wait_text "REPLAY 1s"
-p=$(pid)
+console_start replay "$scratch/large.trace" --at 1
+ok "it is up" wait_text "REPLAY 1s"
+p=$(console_pid)
 limit=$(($(peak "$p") + 4096))
-check "it gets no more memory" prlimit --pid "$p" --as=1
+ok "it gets no more memory" prlimit --pid "$p" --as=1
 keys ']' ']'
-check "out of memory: it ends with status 1" ended_with 1
-check "the terminal is as before" restored
-check "there is a sentence" stderr_has "kafops: out of memory: "
-check "and nothing else" test "$(wc -l <"$T/stderr")" = 1
+ok "out of memory: it ends with status 1" ended_with 1
+ok "the terminal is as before" restored
+ok "there is a sentence" stderr_has "kafops: out of memory: "
+ok "and nothing else" test "$(wc -l <"$pane/stderr")" = 1
 
-truncate -s 1G "$T/larger.trace"
-small() { (ulimit -v "$limit" && says_once "kafops: out of memory: can't allocate 1073741825 bytes" 1 "$KAFOPS" replay "$T/larger.trace"); }
-check "out of memory before there is a screen is one as well" small
+truncate -s 1G "$scratch/larger.trace"
+small() { (ulimit -v "$limit" && says_once "kafops: out of memory: can't allocate 1073741825 bytes" 1 "$KAFOPS" replay "$scratch/larger.trace"); }
+ok "out of memory before there is a screen is one as well" small
 done_testing

@@ -6,211 +6,199 @@
 begin_at() {
 	local w=$1 h=$2 trace=$3 at=$4
 	shift 4
-	start "$w" "$h" -- replay "$TRACES/$trace.trace" --at "$at" --operate "$@"
-	wait_text REPLAY >/dev/null
+	console_start "${w}x$h" replay "$TRACES/$trace.trace" --at "$at" --operate "$@"
+	wait_text REPLAY
 }
 # A message may take two lines.
 bottom() { screen | tail -3 | head -2; }
 bottom_has() { bottom | grep -qF -- "$1"; }
 last_has() { screen | tail -1 | grep -qF -- "$1"; }
-says() { until_true bottom_has "$1" || { shown; return 1; }; }
+says() { poll bottom_has "$1" || { show_state; return 1; }; }
 # answer TEXT: types it, and Enter by itself once it shows.
-answer() { keys -l "$1"; says ": $1" && keys Enter; }
-mark() { keys '*'; keys -l "$1"; wait_text 'of all)' && keys Enter; says ' selected: '; }
-no_journal() { ! [ -e "$T/.local/state/kafops/journal" ]; }
+answer() { typed "$1"; says ": $1" && keys Enter; }
+mark() { keys '*'; typed "$1"; wait_text 'of all)' && keys Enter; says ' selected: '; }
+no_journal() { ! [ -e "$scratch/.local/state/kafops/journal" ]; }
 
 # ---- read-only ----
-start 80 24 -- replay "$TRACES/marks.trace" --at 5
-wait_text REPLAY >/dev/null
-mark 'team12\.clicks.*' >/dev/null
+console_start replay "$TRACES/marks.trace" --at 5
+wait_text REPLAY
+mark 'team12\.clicks.*'
 keys D
-check 'in read-only mode D says so at once' says 'read-only: this is a recording'
-check '... below the check' has 'Delete 2 topics in 9lkx3A'
-check '... which has the topics' has team12.clicks.v1
+ok 'in read-only mode D says so at once' says 'read-only: this is a recording'
+ok '... below the check' screen_has 'Delete 2 topics in 9lkx3A'
+ok '... which has the topics' screen_has team12.clicks.v1
 keys Enter
 # A confirmation would take these keys as its answer.
-keys -l ':nosuch'
-check '... and no confirmation comes' eval 'wait_text :nosuch && ! has "Type how many"'
-stop
+typed ':nosuch'
+ok '... and no confirmation comes' eval 'wait_text :nosuch && ! screen_has "Type how many"'
 
 # ---- errors and warnings ----
 begin_at 80 24 cluster 30
-mark '(?!__|team12.clicks.v1).*' >/dev/null
+mark '(?!__|team12.clicks.v1).*'
 keys D
-check 'errors and warnings stand apart' wait_text '1 error, 1 warning'
-check 'the check at 80x24' shot check-80x24
-check 'the keys are those that work' eval '! last_has "Enter continue" && ! last_has "x stop"'
+ok 'errors and warnings stand apart' wait_text '1 error, 1 warning'
+ok 'the check at 80x24' golden check-80x24
+ok 'the keys are those that work' eval '! last_has "Enter continue" && ! last_has "x stop"'
 keys Enter
-check 'while there are errors it does not go on' says 'Nothing can be sent until the errors are resolved'
+ok 'while there are errors it does not go on' says 'Nothing can be sent until the errors are resolved'
 keys z
-check 'nor around Kafka' says "z works only when Kafka can't delete the topic on request"
+ok 'nor around Kafka' says "z works only when Kafka can't delete the topic on request"
 resize 160 50
-wait_text 'Broker 3 is down. The deletion will wait for the' >/dev/null
-check 'the check at 160x50' shot check-160x50
+wait_text 'Broker 3 is down. The deletion will wait for the'
+ok 'the check at 160x50' golden check-160x50
 resize 80 24
 keys Escape
-check 'Esc leaves everything as it was' says '12 topics selected'
-stop
+ok 'Esc leaves everything as it was' says '12 topics selected'
 
 # ---- the answer typed before it is asked for ----
 begin_at 80 24 cluster 30
-mark web.clicks >/dev/null
+mark web.clicks
 keys D
-check 'a check with warnings comes before the question' wait_text 'Press Enter to continue'
+ok 'a check with warnings comes before the question' wait_text 'Press Enter to continue'
 for key in w q e 2 . D; do
 	keys "$key"
-	check "... where $key runs no command" says "Press Enter to continue, then type the topic's name."
+	ok "... where $key runs no command" says "Press Enter to continue, then type the topic's name."
 	keys Down
 done
-check '... and no key says otherwise' eval '! last_has "q back" && last_has "Esc cancel"'
+ok '... and no key says otherwise' eval '! last_has "q back" && last_has "Esc cancel"'
 keys Enter
-check '... and Enter leads to the question' says "Type the topic's name to delete it:"
-stop
+ok '... and Enter leads to the question' says "Type the topic's name to delete it:"
 begin_at 80 24 cluster 30
 keys A D
-wait_text '1 error' >/dev/null
+wait_text '1 error'
 keys w
-check 'nor do letters where errors forbid the deletion' says 'w does nothing here'
+ok 'nor do letters where errors forbid the deletion' says 'w does nothing here'
 keys q
-check '... but q, which goes back' says '14 topics selected'
-stop
+ok '... but q, which goes back' says '14 topics selected'
 
 # ---- the effect ----
 begin_at 80 24 marks 5
-mark 'team12\.clicks.*' >/dev/null
+mark 'team12\.clicks.*'
 keys D
-check 'what is well goes to the effect at once' wait_text 'Delete 2 topics in 9lkx3A?'
-check 'the effect at 80x24' shot confirm-80x24
+ok 'what is well goes to the effect at once' wait_text 'Delete 2 topics in 9lkx3A?'
+ok 'the effect at 80x24' golden confirm-80x24
 answer 3
-check 'another number is not taken, and it is said what was wrong' says "3 isn't the number of topics. Nothing was sent. Try again:"
-check '... with an empty field' eval '! bottom_has "again: 3"'
+ok 'another number is not taken, and it is said what was wrong' says "3 isn't the number of topics. Nothing was sent. Try again:"
+ok '... with an empty field' eval '! bottom_has "again: 3"'
 keys C-u
-keys -l $'2\n'
-check 'nor an Enter that comes with other keys' says 'pasted? Press Enter again'
-check '... and it is still asked' has 'Delete 2 topics in 9lkx3A?'
+typed $'2\n'
+ok 'nor an Enter that comes with other keys' says 'pasted? Press Enter again'
+ok '... and it is still asked' screen_has 'Delete 2 topics in 9lkx3A?'
 resize 160 50
-check 'the effect at 160x50' shot confirm-160x50
+ok 'the effect at 160x50' golden confirm-160x50
 resize 40 10
 keys C-u 2
-check 'it fits the smallest screen' wait_text 'Type how many topics to delet…'
+ok 'it fits the smallest screen' wait_text 'Type how many topics to delet…'
 keys PageDown PageDown PageDown PageDown PageDown PageDown
-check '... where one can scroll to the end' wait_text "can't be undone"
+ok '... where one can scroll to the end' wait_text "can't be undone"
 keys C-u
-keys -l $'2\n'
-check '... and which says why an Enter is not taken' says 'pasted? Press Enter again'
+typed $'2\n'
+ok '... and which says why an Enter is not taken' says 'pasted? Press Enter again'
 keys C-u
 keys 2
 resize 80 24
-says 'to delete: 2' >/dev/null
+says 'to delete: 2'
 keys Enter
-check 'of a large part of the cluster its name is asked for as well' says "Type the cluster's name, too:"
+ok 'of a large part of the cluster its name is asked for as well' says "Type the cluster's name, too:"
 answer nobody
-check '... and no other' says "nobody isn't the cluster's name. Nothing was sent. Try again:"
+ok '... and no other' says "nobody isn't the cluster's name. Nothing was sent. Try again:"
 keys C-u
 answer 9lkx3A
-check 'in a recording that is the last key' says 'read-only: this is a recording'
-check '... and nothing is written down' no_journal
+ok 'in a recording that is the last key' says 'read-only: this is a recording'
+ok '... and nothing is written down' no_journal
 keys Escape
-check 'marks stay' says '2 topics selected'
+ok 'marks stay' says '2 topics selected'
 keys D
-wait_text 'Delete 2 topics' >/dev/null
+wait_text 'Delete 2 topics'
 keys Escape
-check 'Esc at the question leaves it' says '2 topics selected'
+ok 'Esc at the question leaves it' says '2 topics selected'
 keys U g Down Down
-wait_cursor audit.log >/dev/null
+wait_cursor audit.log
 keys D
-check 'without marks it is the topic under the cursor' wait_text 'Delete 1 topic in 9lkx3A?'
-check '... by its name' says "Type the topic's name to delete it:"
+ok 'without marks it is the topic under the cursor' wait_text 'Delete 1 topic in 9lkx3A?'
+ok '... by its name' says "Type the topic's name to delete it:"
 answer audit.log
-check '... and nothing else' says 'read-only: this is a recording'
+ok '... and nothing else' says 'read-only: this is a recording'
 keys F3
-check 'another view leaves it' wait_text kafka01.example
+ok 'another view leaves it' wait_text kafka01.example
 keys 2
-check '... for good' wait_cursor audit.log
-mark '(?!__c).*' >/dev/null
+ok '... for good' wait_cursor audit.log
+mark '(?!__c).*'
 keys D
-wait_text 'Delete 17 topics' >/dev/null
-check 'a long list stands below what must be read' shot confirm-many-80x24
+wait_text 'Delete 17 topics'
+ok 'a long list stands below what must be read' golden confirm-many-80x24
 keys Escape
-says '17 topics selected' >/dev/null
+says '17 topics selected'
 keys A D
-check 'a deletion names the internal topic that it leaves out' wait_text 'Left out: __consumer_offsets: An internal topic'
-check '... and does not count it' has 'Delete 17 topics'
-stop
+ok 'a deletion names the internal topic that it leaves out' wait_text 'Left out: __consumer_offsets: An internal topic'
+ok '... and does not count it' screen_has 'Delete 17 topics'
 
 # ---- keys of other views ----
 begin_at 80 24 marks 5
 keys Enter
-wait_text PART >/dev/null
+wait_text PART
 keys D
-check 'D in an opened topic says where it works' says 'D does nothing here. It works in topics: press 2'
+ok 'D in an opened topic says where it works' says 'D does nothing here. It works in topics: press 2'
 keys '*'
-check '... and so does *' says '* does nothing here. It works in topics: press 2'
+ok '... and so does *' says '* does nothing here. It works in topics: press 2'
 keys 4 a
-check 'a in the list of deletions opens none, and says what does' says 'a works in an opened deletion. Press Enter to open one'
-stop
+ok 'a in the list of deletions opens none, and says what does' says 'a works in an opened deletion. Press Enter to open one'
 
 # ---- what changes while it is asked ----
 begin_at 80 24 marks 18.5 --speed 0.5
-mark 'mail.*,tmp.*,audit.*' >/dev/null
+mark 'mail.*,tmp.*,audit.*'
 keys . D
-wait_text 'Delete 3 topics in 9lkx3A?' >/dev/null
-keys -l 3
-check 'a question is open, and its answer is there but for the Enter' says ': 3'
-check 'a topic goes and another is queued by somebody: it is the check again' wait_text 'CHANGED since you pressed D. Nothing was sent'
-check '... with what happened' wait_text 'mail.outbound no longer exists'
-check '... of each' wait_text 'tmp.load-test was queued for deletion outside this console'
-check '... and what was typed is nowhere' until_true eval '! bottom_has ": 3"'
+wait_text 'Delete 3 topics in 9lkx3A?'
+typed 3
+ok 'a question is open, and its answer is there but for the Enter' says ': 3'
+ok 'a topic goes and another is queued by somebody: it is the check again' wait_text 'CHANGED since you pressed D. Nothing was sent'
+ok '... with what happened' wait_text 'mail.outbound no longer exists'
+ok '... of each' wait_text 'tmp.load-test was queued for deletion outside this console'
+ok '... and what was typed is nowhere' poll eval '! bottom_has ": 3"'
 keys Enter
-check 'which forbids it' says 'Nothing can be sent until the errors are resolved'
-check '... and what happened stays on view' has 'mail.outbound no longer exists'
-stop
+ok 'which forbids it' says 'Nothing can be sent until the errors are resolved'
+ok '... and what happened stays on view' screen_has 'mail.outbound no longer exists'
 begin_at 80 24 cluster 8.5 --speed 0.5
-mark 'web.clicks' >/dev/null
+mark 'web.clicks'
 keys . D
-wait_text 'Delete 1 topic' >/dev/null
-keys -l web
-check 'a broker dies at the question' wait_text 'broker 3 is down: '
-check '... which is said below, too' says 'Changed since you pressed D: broker 3 is down'
+wait_text 'Delete 1 topic'
+typed web
+ok 'a broker dies at the question' wait_text 'broker 3 is down: '
+ok '... which is said below, too' says 'Changed since you pressed D: broker 3 is down'
 keys Enter
-check '... and can be gone on with, typing anew' says "Type the topic's name to delete it:"
-check '... from the start' eval '! bottom_has ": web"'
-stop
+ok '... and can be gone on with, typing anew' says "Type the topic's name to delete it:"
+ok '... from the start' eval '! bottom_has ": web"'
 
 begin_at 80 24 cluster 58 --speed 5
-mark 'web.clicks' >/dev/null
+mark 'web.clicks'
 keys . D
-check 'a session that is lost at the question takes it back' wait_text 'Changed since you pressed D: No ZooKeeper session'
-check 'and when all is as it was' wait_gone 'CHANGED since'
-check '... nothing says that it is not' wait_gone 'since you pressed D'
-stop
+ok 'a session that is lost at the question takes it back' wait_text 'Changed since you pressed D: No ZooKeeper session'
+ok 'and when all is as it was' wait_gone 'CHANGED since'
+ok '... nothing says that it is not' wait_gone 'since you pressed D'
 
 # ---- the terminal at the question ----
 begin_at 80 24 marks 5
 keys D
-says "Type the topic's name" >/dev/null
-kill -TERM "$(pid)"
-check 'SIGTERM at the question ends it' ended_with 143
-stop
+says "Type the topic's name"
+kill -TERM "$(console_pid)"
+ok 'SIGTERM at the question ends it' ended_with 143
 begin_at 80 24 marks 5
 keys D
-says "Type the topic's name" >/dev/null
-kill -HUP "$(pid)"
-check 'SIGHUP does, too' ended_with 129
-stop
-start_shell 80 24
+says "Type the topic's name"
+kill -HUP "$(console_pid)"
+ok 'SIGHUP does, too' ended_with 129
+shell_start
 keys '$KAFOPS replay $TRACES/marks.trace --at 5 --operate' Enter
-wait_text 'D delete' >/dev/null
+wait_text 'D delete'
 keys D
-says "Type the topic's name" >/dev/null
-keys -l __a
-says ': __a' >/dev/null
+says "Type the topic's name"
+typed __a
+says ': __a'
 keys C-z
-check 'Ctrl-Z gives the terminal back' wait_text Stopped
+ok 'Ctrl-Z gives the terminal back' wait_text Stopped
 keys fg Enter
-check 'and fg comes back to the question' says ': __a'
-keys -l udit
+ok 'and fg comes back to the question' says ': __a'
+typed udit
 keys Escape
-check '... which can be left' wait_text 'D delete'
-stop
+ok '... which can be left' wait_text 'D delete'
 done_testing

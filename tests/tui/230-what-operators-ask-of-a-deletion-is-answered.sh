@@ -8,79 +8,79 @@
 at() {
 	local trace=$1 at=$2 k
 	shift 2
-	start 80 24 -- replay --view deletions "$trace" --at "$at"
-	wait_text REPLAY >/dev/null
+	console_start replay --view deletions "$trace" --at "$at"
+	wait_text REPLAY
 	for k; do keys "$k"; done
 }
 # A sentence is wrapped where the line ends.
 flowed() { screen | sed -E 's/^ +//' | paste -sd ' ' | tr -s ' '; }
 flowed_has() { flowed | grep -qF -- "$1"; }
-reads() { until_true flowed_has "$1" || { shown; return 1; }; }
-MODEL=$here/../model/traces
+reads() { poll flowed_has "$1" || { show_state; return 1; }; }
+MODEL=$top_srcdir/tests/model/traces
 
 # What happens with a marker for a topic that doesn't exist?
 at "$TRACES/ghost.trace" 2
-check 'a marker for no topic is over at once, and says why' reads 'ghost done'
-check '... in the list' reads 'no such topic'
+ok 'a marker for no topic is over at once, and says why' reads 'ghost done'
+ok '... in the list' reads 'no such topic'
 keys Enter
-check '... and what became of it' reads 'No topic had this name. The controller removes such a marker at once.'
+ok '... and what became of it' reads 'No topic had this name. The controller removes such a marker at once.'
 
 # And with one made by hand?
 at "$TRACES/hand-made.trace" 9
-check 'a marker made by hand deletes the topic as any other does' reads 'hand-made done 3 0'
-check '... and when the space will be free' reads 'disk space free in'
+ok 'a marker made by hand deletes the topic as any other does' reads 'hand-made done 3 0'
+ok '... and when the space will be free' reads 'disk space free in'
 
 # What does delete.topic.enable=false do? The controller that refused it is another one's successor by then.
 at "$TRACES/disabled-controller.trace" 9.5
-check 'a refused deletion is told as refused' reads 'disabled-controller refused'
-check '... and why, in the list, too' reads 'deletion disabled'
+ok 'a refused deletion is told as refused' reads 'disabled-controller refused'
+ok '... and why, in the list, too' reads 'deletion disabled'
 keys Enter
-check '... by whom' reads 'The controller (broker 3) refused the deletion: delete.topic.enable was false.'
-check '... and what to do' reads 'Set delete.topic.enable=true in server.properties of every broker, and restart the brokers one at a time. Then delete the topic again.'
-check '... and that nothing happened' reads '1: not begun 2: not begun 3: not begun'
+ok '... by whom' reads 'The controller (broker 3) refused the deletion: delete.topic.enable was false.'
+ok '... and what to do' reads 'Set delete.topic.enable=true in server.properties of every broker, and restart the brokers one at a time. Then delete the topic again.'
+ok '... and that nothing happened' reads '1: not begun 2: not begun 3: not begun'
 
 # A broker that holds a replica is offline?
 at "$MODEL/dead-broker-2.8.2.trace" 11
-check 'the list names the broker that is waited for' reads 'broker 1 down'
+ok 'the list names the broker that is waited for' reads 'broker 1 down'
 keys Enter
-check '... with headings above the replicas' reads 'PART BROKER: REPLICA STATE'
-check '... since when, and how much waits' reads 'Broker 1 (127.0.0.1) has been down for 6s. 2 of the 6 replicas are waiting for it.'
-check 'why it does not retry: what will set it off' reads 'The controller retries when broker 1 starts.'
-check 'does anything wait behind it' reads 'Other deletions are not blocked.'
-check 'may the name be used' reads "The topic's name can't be used again until this deletion is done."
+ok '... with headings above the replicas' reads 'PART BROKER: REPLICA STATE'
+ok '... since when, and how much waits' reads 'Broker 1 (127.0.0.1) has been down for 6s. 2 of the 6 replicas are waiting for it.'
+ok 'why it does not retry: what will set it off' reads 'The controller retries when broker 1 starts.'
+ok 'does anything wait behind it' reads 'Other deletions are not blocked.'
+ok 'may the name be used' reads "The topic's name can't be used again until this deletion is done."
 
 # The controller goes half-way?
 at "$MODEL/dead-broker-2.8.2.trace" 18 Enter
-check 'an election while it waits is told as the step back that it is' reads 'The last controller election created deleted replicas again, without data.'
-check '... among the attempts, with what each did' reads 'controller 2 elected, epoch 2 0 done, 6 waiting'
-check '... and the one before' reads 'requested 4 done, 2 waiting'
+ok 'an election while it waits is told as the step back that it is' reads 'The last controller election created deleted replicas again, without data.'
+ok '... among the attempts, with what each did' reads 'controller 2 elected, epoch 2 0 done, 6 waiting'
+ok '... and the one before' reads 'requested 4 done, 2 waiting'
 
 # What is on disk meanwhile?
 at "$MODEL/bad-dir-2.8.2.trace" 40 Enter
-check 'a log dir is waited for, by its path' reads '/d1 on broker 1 (127.0.0.1) has been offline for at least 13s.'
-check 'what helps, and what does not' reads "Then restart broker 1. A restart alone doesn't help."
-check '... and what the restart does to other topics' reads 'During the restart, 4 partitions will be offline, because broker 1 has the only in-sync replica.'
+ok 'a log dir is waited for, by its path' reads '/d1 on broker 1 (127.0.0.1) has been offline for at least 13s.'
+ok 'what helps, and what does not' reads "Then restart broker 1. A restart alone doesn't help."
+ok '... and what the restart does to other topics' reads 'During the restart, 4 partitions will be offline, because broker 1 has the only in-sync replica.'
 keys Enter
-check 'what is deleted is not free yet' reads 'The broker removes the files after log.segment.delete.delay.ms'
+ok 'what is deleted is not free yet' reads 'The broker removes the files after log.segment.delete.delay.ms'
 
 # The topic is being reassigned?
 at "$TRACES/reassign-dead.trace" 15 Enter
-check 'a reassignment of it is too late to cancel' reads "Its reassignment can't be finished or cancelled any more."
-check '... and what is waited for is the broker' reads 'Broker 2 (127.0.0.1) has been down'
+ok 'a reassignment of it is too late to cancel' reads "Its reassignment can't be finished or cancelled any more."
+ok '... and what is waited for is the broker' reads 'Broker 2 (127.0.0.1) has been down'
 
 # The marker was taken away?
 at "$TRACES/away.trace" 6 Enter
-check 'a marker taken away cancels nothing' reads 'The deletion marker was removed, so the next controller will not know about the deletion.'
-check '... and what an election would do' reads 'Write the deletion marker again: press a. If the controller changes before that, the topic comes back empty.'
+ok 'a marker taken away cancels nothing' reads 'The deletion marker was removed, so the next controller will not know about the deletion.'
+ok '... and what an election would do' reads 'Write the deletion marker again: press a. If the controller changes before that, the topic comes back empty.'
 
 # The marker stays though the topic is gone?
 at "$TRACES/child.trace" 2 Enter
-check 'a marker with a child node' reads "The deletion marker has a child node, so the controller can't remove it."
-check '... and that the topic is gone all the same' reads 'The topic itself is deleted.'
+ok 'a marker with a child node' reads "The deletion marker has a child node, so the controller can't remove it."
+ok '... and that the topic is gone all the same' reads 'The topic itself is deleted.'
 
 # Do the others go on?
 at "$TRACES/ten.trace" 6
-check 'of ten topics the one that waits stands first' reads 'ten.10 waiting 1 1'
-check '... under a heading that means bytes' reads 'WAIT ON DISK'
-check '... and the others are gone' reads '1 topic queued: 1 waiting; 1 of 2 replicas left, 12 KiB; 9 ended'
+ok 'of ten topics the one that waits stands first' reads 'ten.10 waiting 1 1'
+ok '... under a heading that means bytes' reads 'WAIT ON DISK'
+ok '... and the others are gone' reads '1 topic queued: 1 waiting; 1 of 2 replicas left, 12 KiB; 9 ended'
 done_testing

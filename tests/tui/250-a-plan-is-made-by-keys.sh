@@ -4,22 +4,22 @@
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
 KAFOPS=$(realpath "$KAFOPS")
-cd "$T" || exit 1
+cd "$scratch" || exit 1
 
 console() { # AT [NAME=VALUE]
-	start 80 24 "${@:2}" -- replay "$TRACES/disks.trace" --at "$1"
+	console_start "${@:2}" replay "$TRACES/disks.trace" --at "$1"
 	wait_text READ-ONLY
 }
-after() { keys "${@:3}" && check "$1" wait_text "$2"; } # CLAIM TEXT KEY...
+after() { keys "${@:3}" && ok "$1" wait_text "$2"; } # CLAIM TEXT KEY...
 look() { # NAME KEY...
 	keys "${@:2}"
-	check "$1 at 80x24" shot "plan-$1-80x24"
+	ok "$1 at 80x24" golden "plan-$1-80x24"
 	resize 160 50
-	check "$1 at 160x50" shot "plan-$1-160x50"
+	ok "$1 at 160x50" golden "plan-$1-160x50"
 	resize 80 24
 }
 plan_of() { echo "{\"version\":1,\"partitions\":[{\"topic\":\"web.clicks\",\"partition\":0,$1}]}"; }
-drafts() { find "$T/.local/state/kafops/drafts" -name "$1.*.draft"; }
+drafts() { find "$scratch/.local/state/kafops/drafts" -name "$1.*.draft"; }
 
 console 8
 keys /web. Enter A
@@ -34,22 +34,21 @@ look matrix 2 Enter m
 look check c t 50MiB/s Enter
 after 'saving warns that the plan names log dirs' 'names log dirs.' Enter
 after 'step 4 says how to avoid unsafe log dirs' 'then A and D' Enter
-check '... and shows no command until then' has_not --execute
+ok '... and shows no command until then' screen_lacks --execute
 look run q q A D U c Enter Enter yes Enter
 keys 5 && wait_gone 'Start all moves'
 after '7 returns from the moves' 'Start all moves' 7
 after 'a file is not overwritten silently' 'drain-1.json exists' w Enter
 after '... and stays after no' 'is unchanged' no Enter
-check 'a saved plan leaves no draft' test -z "$(drafts drain-1)"
+ok 'a saved plan leaves no draft' test -z "$(drafts drain-1)"
 after 'r edits the selection' '8 errors' q q A r 2=3 Enter
 after '... as one step' '0 errors' u
 after 'f copies down' '1 partition changed' u U g Down f
 after 'Enter on a finding goes to its row' '[2 Plan]' G Enter C-u 9,2 Enter g c Enter
-check '... which is under the cursor' wait_cursor web.sessions
+ok '... which is under the cursor' wait_cursor web.sessions
 
-pid=$(pid)
-stop
-until_true gone "$pid"
+pid=$(console_pid)
+poll gone "$pid"
 console 8
 exec {lock}<"$(drafts drain-1)"
 flock "$lock"
@@ -72,7 +71,7 @@ printf '%s\n%s\n%5000s\n%s\n%s\n' 'Current partition replica assignment' \
 	"$(plan_of '"replicas":[1]')" '' 'Proposed partition reassignment configuration' \
 	"$(plan_of '"replicas":[3,2,1]')" | tmx load-buffer -
 tmx paste-buffer -p
-check 'pasted output of --generate asks for one of its plans' wait_text 'proposed or current'
+ok 'pasted output of --generate asks for one of its plans' wait_text 'proposed or current'
 after '... and loads it' '3,2,1' proposed Enter
 echo '{"version":1,"topics":[{"topic":"audit.log"}]}' >topics.json
 after 'a topics file limits the goals' 'Only for audit.log' ':plan topics.json' Enter
@@ -83,22 +82,22 @@ echo 'kafops-draft 1' >"$folder/killed.3.spare"
 console 8
 after 'a draft of a later format is not opened' 'open the draft: a later version' 7 Enter
 after '... or discarded' 'discard the draft: a later version' D yes Enter
-check '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 2\nkafops-draft 2'
-check 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
+ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 2\nkafops-draft 2'
+ok 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
 
 plan_of '"replicas":[3,2]},{"topic":"web.clicks","partition":1,"replicas":["1"]' >bad.json
 console 8
 after 'a file with faults is not proposed for saving' 'to: bad-edited.json' ':plan bad.json' Enter w
 after 'saving asks before it leaves out an error' 'Save it anyway?' bad.json Enter
 after '... and then overwrites no file' 'needs a new file' yes Enter
-check '... so the bad entry stays' grep -qF '["1"]' bad.json
+ok '... so the bad entry stays' grep -qF '["1"]' bad.json
 after '... but writes a new file' 'Saved an incomplete plan' w Enter yes Enter
 
 console 8
 after 'R without a topic plans nothing' 'No topic to reassign' /nothing Enter R
 console 8
 after 'a goal that fails says why' 'Broker 9 is unknown' 3 R Enter C-u 9 Enter
-check '... and asks again' wait_text 'brokers to drain: 9'
+ok '... and asks again' wait_text 'brokers to drain: 9'
 console 8
 after 'a log dir may have its short name' 'to copy; ' 6 R Enter C-u 3:d2 Enter
 after 'the check says how to get a time' 'without a throttle. Press t' c
@@ -113,19 +112,18 @@ tmx paste-buffer -p
 after 'pasted lines are separate brokers' ' 2,1,3 ' Enter
 after 'D sets the log dirs to any' '2,1,3   any' d 1:d2 Enter A D
 after '... until u' '2,1,3   1:d2' u
-check 'a removed draft is recreated' test -n "$(drafts old)"
+ok 'a removed draft is recreated' test -n "$(drafts old)"
 after 'a folder is not offered for overwriting' 'is a folder' w . Enter
 rm -rf "$folder"
-pid=$(pid)
-stop
-until_true gone "$pid"
+pid=$(console_pid)
+poll gone "$pid"
 console 8
 after 'a hang-up recreates the draft with all edits' '2,1,3   1:d2' 7 Enter
 
-console 3 XDG_STATE_HOME="$T/old.json"
+console 3 XDG_STATE_HOME="$scratch/old.json"
 after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter Enter
 after '... unless Enter says to plan now' 'to copy' Enter
-console 8 XDG_STATE_HOME="$T/old.json"
+console 8 XDG_STATE_HOME="$scratch/old.json"
 after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R Enter
 after 'a draft that is not written is reported' "Can't keep a draft" Enter C-u 1 Enter
 after '... and quitting warns' 'has no draft' :quit Enter
@@ -133,6 +131,6 @@ keys Down
 wait_gone 'has no draft'
 after '... again after another action' 'has no draft' :quit Enter
 keys C-c
-wait_ended
-check 'Ctrl-C prints such a plan' stderr_has '"replicas":[1]'
+poll console_has_ended
+ok 'Ctrl-C prints such a plan' stderr_has '"replicas":[1]'
 done_testing

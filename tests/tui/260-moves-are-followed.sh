@@ -6,29 +6,29 @@
 
 for size in 160x50 80x24; do
 	start "${size%x*}" "${size#*x}" -- replay --view overview "$TRACES/moves.trace" --at 65
-	check "the overview has the totals" wait_text "1 stuck; "
+	ok "the overview has the totals" wait_text "1 stuck; "
 	keys 5
-	check "the list at $size" shot "moves-$size"
+	ok "the list at $size" golden "moves-$size"
 	keys Enter
-	check "a stuck move at $size" shot "move-$size"
+	ok "a stuck move at $size" golden "move-$size"
 done
 keys 1 :moves Enter /log-dir Enter Enter
-check ":moves and a filter word lead to a log-dir move" shot move-dir-80x24
+ok ":moves and a filter word lead to a log-dir move" golden move-dir-80x24
 keys '[' '[' '[' '[' '[' '[' '['
-check "the page survives a replay to before the move" wait_text "not in progress"
+ok "the page survives a replay to before the move" wait_text "not in progress"
 
-after() { keys "${@:3}" && check "$1" wait_text "$2"; } # CLAIM TEXT KEY...
+after() { keys "${@:3}" && ok "$1" wait_text "$2"; } # CLAIM TEXT KEY...
 look() { # NAME KEY...
 	keys "${@:2}"
-	check "$1 at 80x24" shot "$1-80x24"
+	ok "$1 at 80x24" golden "$1-80x24"
 	resize 160 50
-	check "$1 at 160x50" shot "$1-160x50"
+	ok "$1 at 160x50" golden "$1-160x50"
 	resize 80 24
 }
 confirm() { keys "$1" && wait_text ": $1" && keys Enter; }
 
 after 'a read-only console cancels nothing' 'Read-only' q A
-start 80 24 -- replay --operate --view moves "$TRACES/moves.trace" --at 65
+console_start replay --operate --view moves "$TRACES/moves.trace" --at 65
 wait_text '1 stuck'
 after 'a move without a run is not paused' 'needs an open run' p
 after 'C is for the move under the cursor' 'Cancel the move of 1 partition?' C
@@ -37,19 +37,19 @@ after 'an Enter right behind the answer may be pasted' 'Press Enter again' Enter
 after 'a wrong number cancels nothing' "isn't the number" Enter
 printf 4 | tmx load-buffer -
 tmx paste-buffer -p
-check 'a pasted number is no answer' wait_text "don't paste it"
+ok 'a pasted number is no answer' wait_text "don't paste it"
 confirm 4
-check 'the right number reaches the runner' wait_text 'this is a recording'
+ok 'the right number reaches the runner' wait_text 'this is a recording'
 after 'a throttle needs a unit' 'with a unit' Down t 50 Enter
 after '... and is shown before it is sent' 'Nothing has been sent yet' MiB/s Enter
-check '... with the whole new value' wait_text '> 50 MiB/s'
+ok '... with the whole new value' wait_text '> 50 MiB/s'
 
-echo '{"version":1,"partitions":[{"topic":"web.sessions","partition":2,"replicas":[2,1]}]}' >"$T/add.json"
+echo '{"version":1,"partitions":[{"topic":"web.sessions","partition":2,"replicas":[2,1]}]}' >"$scratch/add.json"
 keys ':plan ~/add.json' Enter c t 20MiB/s Enter Enter
 after 'a run does not start next to other moves' 'until the errors are resolved' Enter
 look run-start a
 after '... unless the operator allows it' 'how many partitions to move' Enter
 confirm 1
-check 'a run that is refused stays at step 4' wait_text 'this is a recording'
+ok 'a run that is refused stays at step 4' wait_text 'this is a recording'
 after "K shows the command for Kafka's tool" '--execute --throttle 20971520' K
 done_testing
