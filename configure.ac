@@ -8,10 +8,8 @@ AC_CONFIG_HEADERS([config.h])
 AC_USE_SYSTEM_EXTENSIONS
 AM_INIT_AUTOMAKE([1.16 foreign subdir-objects -Wall tar-pax])
 AM_SILENT_RULES([yes])
-AC_REQUIRE_AUX_FILE([tap-driver.sh])
 
 AC_PROG_CC
-AC_PROG_AWK
 AC_PROG_SED
 AM_PROG_AR
 AC_PROG_RANLIB
@@ -36,7 +34,6 @@ SAN_CFLAGS=
 AS_IF([test "x$enable_asan" = xyes],
       [SAN_CFLAGS="-fsanitize=address,undefined -fno-sanitize-recover=undefined -fno-omit-frame-pointer"])
 AS_IF([test "x$enable_tsan" = xyes], [SAN_CFLAGS="-fsanitize=thread -fno-omit-frame-pointer"])
-AM_CONDITIONAL([SANITIZED], [test -n "$SAN_CFLAGS"])
 # The libraries are watched too, or libFuzzer would see nothing but the target's own lines; but for what would only cost time.
 AS_IF([test "x$enable_fuzz" = xyes],
       [FUZZ_CFLAGS="-fsanitize=fuzzer"

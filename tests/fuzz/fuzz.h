@@ -29,6 +29,7 @@ struct fuzz_target {
 };
 
 /* Each program defines these. */
+extern const char fuzz_corpus[]; /* the folder of inputs, relative to the source tree */
 extern const struct fuzz_target fuzz_targets[];
 extern const size_t fuzz_n_targets;
 /* What tests/fuzz/replay.c strews in: words that mean something to the targets. */

@@ -126,6 +126,8 @@ static bool is_answer(int which, size_t way, const char *name)
 	return fuzz_is_answer(api, version, name);
 }
 
+const char fuzz_corpus[] = "tests/wire/vectors";
+
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "answers", .n_ways = N_WAYS, .run = fuzz_way, .is_seed = is_answer, .skip = WIRE_PREFIX_BYTES },
 };

@@ -84,6 +84,8 @@ static void fuzz_topics(int which, size_t way, const uint8_t *bytes, size_t n)
 	plan_free(&plan);
 }
 
+const char fuzz_corpus[] = "tests/fuzz/plans";
+
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "plan", .n_ways = PLAN_USE_PROPOSED + 1, .run = fuzz_plan },
 	{ .name = "topics-to-move", .n_ways = 1, .run = fuzz_topics },

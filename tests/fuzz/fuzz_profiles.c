@@ -117,6 +117,8 @@ static void fuzz_way(int which, size_t way, const uint8_t *bytes, size_t n)
 	config_fini(&cf);
 }
 
+const char fuzz_corpus[] = "tests/fuzz/profiles";
+
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "profiles", .n_ways = 1, .run = fuzz_way },
 };

@@ -40,6 +40,8 @@ static void fuzz_run_file(int which, size_t way, const uint8_t *bytes, size_t n)
 	run_free(&run);
 }
 
+const char fuzz_corpus[] = "tests/fuzz/runs";
+
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "run-file", .n_ways = 1, .run = fuzz_run_file }
 };

@@ -164,6 +164,8 @@ static void fuzz_way(int which, size_t way, const uint8_t *bytes, size_t n)
 	mem_free(&s);
 }
 
+const char fuzz_corpus[] = "tests/fuzz/settings";
+
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "settings", .n_ways = 2, .run = fuzz_way },
 };

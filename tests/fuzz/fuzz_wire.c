@@ -296,6 +296,8 @@ static bool is_answer(int which, size_t way, const char *name)
 	return fuzz_is_answer((enum wire_api)which, fuzz_version((enum wire_api)which, way), name);
 }
 
+const char fuzz_corpus[] = "tests/wire/vectors";
+
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "buf", .n_ways = 2, .run = fuzz_buf }, /* classic, flexible */
 #define API(id, key, api_name, versions, flexible_from, to, effect, since) \

@@ -240,6 +240,8 @@ static void fuzz_text(int which, size_t way, const uint8_t *bytes, size_t n)
 	mem_free(&s);
 }
 
+const char fuzz_corpus[] = "tests/cases";
+
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "zkdata", .n_ways = sizeof(decoders) / sizeof(decoders[0]), .run = fuzz_zkdata },
 	{ .name = "text", .n_ways = sizeof(readers) / sizeof(readers[0]), .run = fuzz_text },

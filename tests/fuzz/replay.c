@@ -4,7 +4,7 @@
  * every file of a corpus folder, each way it is meant for; then for each way a
  * fixed number of seeded mutations of these.
  *   replay [FOLDER [MUTATIONS [SEED]]]
- * The folder is FUZZ_CORPUS under $top_srcdir when none is given. Of a file NAME.hex
+ * The folder is fuzz_corpus under $top_srcdir when none is given. Of a file NAME.hex
  * the second line is read, as hex digits (tests/wire/vectors).
  * A mutation that aborts is found again by its seed and number: both stand on
  * standard error before the abort.
@@ -24,10 +24,6 @@
 #include <unistd.h>
 
 #include "base/str.h"
-
-#ifndef FUZZ_CORPUS
-#define FUZZ_CORPUS "tests/cases"
-#endif
 
 enum {
 	FILES_MAX = 512,
@@ -330,7 +326,7 @@ int main(int argc, char **argv)
 
 	signal(SIGABRT, last_words);
 	signal(SIGSEGV, last_words);
-	snprintf(folder, sizeof(folder), "%s/" FUZZ_CORPUS, top ? top : ".");
+	snprintf(folder, sizeof(folder), "%s/%s", top ? top : ".", fuzz_corpus);
 	read_corpus(argc > 1 && !is_command ? argv[1] : folder);
 	qsort(corpus, n_corpus, sizeof(corpus[0]), input_cmp);
 	if (is_command)

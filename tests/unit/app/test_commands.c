@@ -16,6 +16,7 @@
 #include "core/cluster/outcome.h"
 #include "core/pattern/policy.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 
 #define STATE(leader, isr) \
 	"{\"controller_epoch\":1,\"leader\":" leader \
@@ -562,7 +563,7 @@ static void the_throttles_of_an_open_run_are_left_alone(void **state)
 
 #define CLAIM(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		CLAIM(a_bad_partition_does_not_stop_the_reassignment_of_the_others),

@@ -27,6 +27,7 @@
 #include "io/files/journal.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/change.h"
+#include "tests/lib/unit.h"
 
 /* ---- the fakes ------------------------------------------------------------------------------------- */
 
@@ -1010,7 +1011,7 @@ static void an_intent_says_to_whom_it_goes(void **state)
 	world_free(w);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_command_and_answer_gives_exactly_its_calls_and_lines),

@@ -18,6 +18,7 @@
 #include "base/str.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
+#include "tests/lib/unit.h"
 
 static char folder[] = "/tmp/kafops-markfile.XXXXXX";
 
@@ -179,7 +180,7 @@ static void what_is_no_file_is_neither_read_nor_replaced(void **state)
 	assert_non_null(strstr(err.text, "No such file or directory"));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_set_that_was_saved_is_loaded, setup, teardown),

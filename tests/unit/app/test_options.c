@@ -11,6 +11,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "tests/lib/unit.h"
 
 enum { WORDS_MAX = 16 };
 
@@ -446,7 +447,7 @@ static void options_of_the_first_release_still_work(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	static const char *const variables[] = {
 		"KAFOPS_ZOOKEEPER", "KAFOPS_ZK_SESSION_TIMEOUT", "KAFOPS_ASCII", "KAFOPS_NO_MOUSE", "KAFOPS_NO_CLIPBOARD", "KAFOPS_LOG_FILE", "NO_COLOR",

@@ -15,6 +15,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "tests/lib/unit.h"
 
 enum { WORDS_MAX = 16 };
 
@@ -261,7 +262,7 @@ static void who_names_no_cluster_is_told_the_profiles(void **state)
 	setenv("KAFOPS_CONFIG", file, 1);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	static const char *const variables[] = {
 		"KAFOPS_ZOOKEEPER", "KAFOPS_BOOTSTRAP_SERVER", "KAFOPS_COMMAND_CONFIG", "KAFOPS_ZK_AUTH", "KAFOPS_VIEW", "KAFOPS_LOG_FILE", "KAFOPS_CLUSTER",

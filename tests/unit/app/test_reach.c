@@ -20,6 +20,7 @@
 #include "core/settings/servers.h"
 #include "io/clock.h"
 #include "tests/lib/casefile.h"
+#include "tests/lib/unit.h"
 
 static char folder[] = "/tmp/test_reach.XXXXXX";
 
@@ -438,7 +439,7 @@ static void unintended_plaintext_is_a_warning(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(without_a_file_it_is_plaintext_and_nobody),

@@ -21,6 +21,7 @@
 #include "src/app/session_parts.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/scratch.h"
+#include "tests/lib/unit.h"
 
 #define FOLDER "kafops/runs/fixture/"
 #define assert_has(text, part) assert_string_equal(strstr(text, part) ? (part) : (text), part)
@@ -563,7 +564,7 @@ static void a_cancel_is_saved_first_and_other_moves_get_a_run(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(read_only_use_creates_nothing),

@@ -20,6 +20,7 @@
 #include "io/evq.h"
 #include "src/app/session_parts.h"
 #include "tests/lib/change.h"
+#include "tests/lib/unit.h"
 
 enum { PATIENCE_MS = 20000 };
 
@@ -145,7 +146,7 @@ static void a_watching_command_wakes_for_a_single_change(void **unused)
 	close_session(&op);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(without_being_asked_for_there_is_no_write_port),

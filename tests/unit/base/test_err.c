@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/utf8.h"
+#include "tests/lib/unit.h"
 
 static void first_failure_wins(void **state)
 {
@@ -114,7 +115,7 @@ static void hostile_bytes_become_marks(void **state)
 	assert_string_equal(err.text, "read: topic a^[[31m\\xFF^Jb");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(first_failure_wins),

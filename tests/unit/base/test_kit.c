@@ -11,6 +11,7 @@
 #include "base/hash.h"
 #include "base/strset.h"
 #include "base/units.h"
+#include "tests/lib/unit.h"
 
 static void lower_bound_finds_the_first_of_equal_elements_or_the_gap(void **state)
 {
@@ -85,7 +86,7 @@ static void never_is_neither_the_earliest_nor_the_latest_time(void **state)
 	assert_int_equal(mono_latest(never, early).ms, 1);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(lower_bound_finds_the_first_of_equal_elements_or_the_gap),

@@ -20,6 +20,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "tests/lib/unit.h"
 
 enum { THREADS = 4, LINES_EACH = 500 };
 
@@ -234,7 +235,7 @@ static void threads_do_not_tear_lines(void **state)
 	strbuf_fini(&text);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(closed_log_drops_everything, setup, teardown),

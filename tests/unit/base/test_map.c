@@ -13,6 +13,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "tests/lib/unit.h"
 
 enum { MANY = 50000, MODEL_KEYS = 40, RANDOM_STEPS = 200000 };
 
@@ -272,7 +273,7 @@ static void random_steps_agree_with_the_model(void **state)
 	map_free(&mp, NULL);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(empty_map_finds_nothing),

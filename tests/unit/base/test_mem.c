@@ -17,6 +17,8 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/unit.h"
+
 /* Address space can't be limited under a sanitizer; this limits it from within. */
 #define SANITIZER_OPTIONS "allocator_may_return_null=1:max_allocation_size_mb=512"
 const char *__asan_default_options(void);
@@ -336,7 +338,7 @@ static void arena_copies_and_formats(void **state)
 	arena_free(&ar);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(free_nulls_the_pointer),

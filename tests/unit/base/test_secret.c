@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
+#include "tests/lib/unit.h"
 
 static void its_text_is_three_stars_whatever_it_holds(void **state)
 {
@@ -98,7 +99,7 @@ static void a_text_that_may_be_secret_is_freed_and_nulled(void **state)
 	secret_free_text(&text);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(its_text_is_three_stars_whatever_it_holds),

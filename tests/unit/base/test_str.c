@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
+#include "tests/lib/unit.h"
 
 static void copy_that_fits_is_whole(void **state)
 {
@@ -238,7 +239,7 @@ static void the_end_of_a_path_is_kept_from_a_slash_on(void **state)
 	assert_string_equal(str_path_tail("no-slash-at-all", 4), "no-slash-at-all");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_end_of_a_path_is_kept_from_a_slash_on),

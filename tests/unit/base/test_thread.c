@@ -11,6 +11,7 @@
 #include <signal.h>
 
 #include "base/thread.h"
+#include "tests/lib/unit.h"
 
 static sem_t may_end, destroyed;
 
@@ -75,7 +76,7 @@ static void a_thread_receives_crashes_and_leaves_other_signals_to_its_owner(void
 	assert_false(sigismember(&blocked, SIGTERM));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_owner_destroys_the_data_of_a_thread_that_is_done),

@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/secret.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(v) (sizeof(v) / sizeof((v)[0]))
 
@@ -53,7 +54,7 @@ static void bytes_that_are_no_text_stay(void **state)
 	assert_typed("\xff\xfe\x3d\xd8x\0", 6, true, "\xed\xa0\xbdx");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(line_ends_and_encodings_of_all_editors_give_the_same_text),

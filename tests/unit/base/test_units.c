@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/unit.h"
+
 #define KIB (INT64_C(1) << 10)
 #define MIB (INT64_C(1) << 20)
 #define GIB (INT64_C(1) << 30)
@@ -232,7 +234,7 @@ static void a_size_that_may_still_grow_has_a_question_mark(void **state)
 	assert_string_equal(units_bytes_so_far(out, 5, false), "5 B?");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(bytes_have_three_digits_at_most),

@@ -12,6 +12,7 @@
 #include <cmocka.h>
 
 #include "base/str.h"
+#include "tests/lib/unit.h"
 
 enum { RANDOM_ROUNDS = 20000, RANDOM_BYTES_MAX = 48 };
 
@@ -411,7 +412,7 @@ static int group_teardown(void **state)
 	return 0;
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_code_point_decodes_to_itself),

@@ -13,6 +13,7 @@
 #include "core/change/command.h"
 #include "tests/lib/answer.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 
 static void set_state(struct fixture *fx, const char *topic, int partition, int leader, const char *isr)
 {
@@ -598,7 +599,7 @@ static void tsv_values_of_a_deletion_are_below_their_names(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_table_of_deletions_has_what_is_not_zero_in_few_words),

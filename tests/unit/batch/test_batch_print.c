@@ -16,6 +16,7 @@
 #include "base/utf8.h"
 #include "batch/job.h"
 #include "batch/print.h"
+#include "tests/lib/unit.h"
 
 static const char *const fields[] = { "topic", "partitions", "isr", "states", "settings", "deleting", "size_bytes", NULL };
 static const char *const table_fields[] = { "topic", "partitions=PARTS", "isr", "states=STATES", "settings", "deleting", "size_bytes", NULL };
@@ -246,7 +247,7 @@ static void released_fields_keep_their_places(void **state)
 	strbuf_fini(&now);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_full_disk_and_a_pipe_that_nobody_reads_take_nothing),

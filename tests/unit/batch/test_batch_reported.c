@@ -13,6 +13,7 @@
 #include "tests/lib/answer.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"
+#include "tests/lib/unit.h"
 
 static void load_log_dirs(struct fixture *fx, const char *file)
 {
@@ -609,7 +610,7 @@ static void a_partition_of_a_topic_being_deleted_is_deleting(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_size_is_null_where_a_brokers_log_dirs_are_not_known),

@@ -13,6 +13,7 @@
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"
 #include "tests/lib/fixture_plan.h"
+#include "tests/lib/unit.h"
 
 static struct fixture *fx;
 static const struct cluster *cluster;
@@ -393,7 +394,7 @@ static void saving_an_empty_plan_says_that_it_cannot_run(void **state)
 	assert_non_null(strstr(json_string_value(json_array_get(notes, 0)), "refuse"));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "src/batch/runs/reassign.h"
+#include "tests/lib/unit.h"
 
 #define PLAN "--reassignment-json-file /dev/null"
 
@@ -129,7 +130,7 @@ static void a_controller_without_the_api_does_not_prove_that_nothing_moves(void 
 	plan_free(&re.plan);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_command_has_exactly_one_mode),

@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/cluster/history.h"
 #include "tests/lib/fixture_deletion.h"
+#include "tests/lib/unit.h"
 
 struct watched {
 	struct stage *st;
@@ -224,7 +225,7 @@ static void the_item_names_a_missing_controller(void **state)
 	stage_free(&st);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_the_snapshot_has_is_not_told),

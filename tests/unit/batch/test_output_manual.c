@@ -11,6 +11,7 @@
 
 #include "base/str.h"
 #include "batch/job.h"
+#include "tests/lib/unit.h"
 
 /* Appends the names in a line such as `.BR host ", " port`. */
 static void put_names(struct strbuf *out, char *line)
@@ -77,7 +78,7 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("throttles \\-\\-clear\\-leftover", cmd_clear_leftover.fields);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_manual_lists_every_field_in_order),

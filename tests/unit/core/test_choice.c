@@ -12,6 +12,7 @@
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 
 static const char tree[] =
 	"/cluster/id\t{\"version\":\"1\",\"id\":\"9lkx3ABCDEFGHIJKLMNOPQ\"}\n"
@@ -403,7 +404,7 @@ static void names_are_read_up_to_kafkas_length(void **state)
 	assert_false(choice_take_text(be->ch, be->cl, &be->po, text, 250, &lo, &err));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_mark_is_put_once_and_taken_away, setup, teardown),

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/casefile.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 #define PLAIN "org.apache.kafka.common.security.plain.PlainLoginModule"
@@ -638,7 +639,7 @@ static void what_is_refused_can_be_listed(void **state)
 	properties_fini(&pp);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_is_refused_can_be_listed),

@@ -16,6 +16,7 @@
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
 #include "tests/lib/fixture_deletion.h"
+#include "tests/lib/unit.h"
 
 struct world {
 	struct fixture *fx;
@@ -951,7 +952,7 @@ static void errors_come_first_then_warnings_by_topic(void **state)
 	world_free(w);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_topic_is_in_a_command_once_and_sorted),

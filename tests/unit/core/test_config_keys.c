@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/unit.h"
+
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
 static void no_name_stands_twice(void **state)
@@ -76,7 +78,7 @@ static void what_is_like_nothing_finds_nothing(void **state)
 	assert_null(config_key_find("security.protocl"));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_name_stands_twice),

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fixture_deletion.h"
+#include "tests/lib/unit.h"
 
 enum { TOPICS = 4, PARTS = 2, BROKERS = 4, STEPS = 6000 };
 
@@ -365,7 +366,7 @@ static void names_are_those_of_the_batch_contract(void **state)
 	assert_true(deletion_state_is_end(DELETION_DONE));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(looking_where_something_changed_tells_what_looking_everywhere_does),

@@ -14,6 +14,7 @@
 #include "core/zookeeper/zkpath.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 
 #define assert_has(text, part) assert_non_null(strstr(text, part))
 
@@ -299,7 +300,7 @@ static void di_18_a_marker_that_is_there_already_is_one_deletion(void **state)
 	run_free(ru);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(di_01_waits_for_the_dead_broker_as_an_inference),

@@ -14,6 +14,7 @@
 #include "base/str.h"
 #include "src/core/deletion/deletion_parts.h"
 #include "tests/lib/scene.h"
+#include "tests/lib/unit.h"
 
 
 #define assert_replica(st, broker, text) assert_string_equal(stage_replica(st, broker), text)
@@ -690,7 +691,7 @@ static void p21_a_dir_taken_out_of_the_brokers_list_may_keep_the_files(void **st
 	stage_free(&st);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(p0_not_taken_up_is_a_busy_controller_or_a_name_left_over),

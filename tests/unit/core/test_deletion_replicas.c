@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tests/lib/scene.h"
+#include "tests/lib/unit.h"
 
 
 #define assert_replica(st, broker, text) assert_string_equal(stage_replica(st, broker), text)
@@ -457,7 +458,7 @@ static void in_a_migration_no_controllers_state_is_told(void **state)
 	stage_free(&st);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(r1_a_broker_down_since_before_the_marker_keeps_its_replica),

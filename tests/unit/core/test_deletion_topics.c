@@ -11,6 +11,7 @@
 #include "base/str.h"
 #include "core/cluster/history.h"
 #include "tests/lib/scene.h"
+#include "tests/lib/unit.h"
 
 
 #define assert_topic(st, text) assert_string_equal(stage_topic(st), text)
@@ -857,7 +858,7 @@ static void data_that_the_start_of_a_broker_would_delete_is_named(void **state)
 	stage_free(&st);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_topic_that_goes_without_a_marker_is_told_and_never_certain),

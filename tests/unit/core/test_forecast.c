@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The forecast of a plan, the measured rates behind it, and its text. */
 #include "plan_world.h"
+#include "tests/lib/unit.h"
 
 static struct forecast forecast(void)
 {
@@ -216,7 +217,7 @@ CLAIM(a_replica_that_another_move_removes_is_not_final)
 	assert_int_equal(forecast().brokers[3].dirs[0].final, 0);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(the_text_shows_each_affected_broker),

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/goals/goal.h"
 #include "tests/lib/fixture_plan.h"
+#include "tests/lib/unit.h"
 
 static struct fixture_plan *fp;
 static struct plan *plan;
@@ -394,7 +395,7 @@ static void a_dropped_preferred_leader_is_followed_by_an_in_sync_replica(void **
 
 #define TEST(claim) cmocka_unit_test_teardown(claim, clean_up)
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(malformed_arguments_are_refused),

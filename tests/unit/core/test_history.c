@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/model/model.h"
 #include "core/cluster/history.h"
+#include "tests/lib/unit.h"
 
 static struct deletion_history *one(int64_t czxid, int64_t first_seen)
 {
@@ -338,7 +339,7 @@ static void of_more_deletions_than_are_watched_those_that_ended_first_go(void **
 	mem_free(&names);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_only_the_other_saw_is_taken_over),

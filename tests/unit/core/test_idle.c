@@ -9,6 +9,7 @@
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 
 #define BROKER "{\"host\":\"b\",\"port\":9092,\"jmx_port\":-1,\"timestamp\":\"1\",\"version\":1}"
 #define STATE_PATH "/brokers/topics/a/partitions/0/state"
@@ -144,7 +145,7 @@ static void a_rejected_config_is_a_problem_until_its_znode_changes(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_cluster_stays_quiet_while_only_sizes_change),

@@ -6,6 +6,8 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/unit.h"
+
 static void pushed_ids_keep_their_order_and_repeats(void **state)
 {
 	const int32_t expected[] = { 3, -1, 3, INT32_MAX, INT32_MIN };
@@ -85,7 +87,7 @@ static void names_are_ordered_as_bytes(void **state)
 	assert_int_equal(topic_name_cmp("orders", "orders"), 0);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(pushed_ids_keep_their_order_and_repeats),

@@ -14,6 +14,7 @@
 #include "base/utf8.h"
 #include "core/settings/properties.h"
 #include "tests/lib/casefile.h"
+#include "tests/lib/unit.h"
 #include "tests/lib/vectors.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
@@ -253,7 +254,7 @@ static void an_unknown_option_may_be_a_piece_of_a_password(void **state)
 	assert_masked("a.B required password=\"pa\" ss=\"word\";", "a.B required password=*** ***=***;");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_reads_what_kafka_reads),

@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "src/core/goals/kafka_layout.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 
 #define BROKER(id, rack) \
 	"/brokers/ids/" #id "\t{\"jmx_port\":-1,\"version\":3,\"rack\":" rack \
@@ -155,7 +156,7 @@ static void small_topics_are_spread_and_their_pairs_reported(void **state)
 	assert_plan(tree, "123", (struct goal){ .start = 1, .shift = 0 }, "23 23 23");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(followers_shift_after_each_round),

@@ -15,6 +15,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/metadata.h"
 #include "core/model/model.h"
+#include "tests/lib/unit.h"
 
 enum { TOPICS = 6, PARTS = 4, BROKERS = 5, STEPS = 4000 };
 
@@ -432,7 +433,7 @@ static void an_answer_that_is_left_in_part_can_be_freed(void **state)
 	model_free(&md);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_size_is_not_whole_while_a_dir_could_not_be_read_for_any_reason),

@@ -11,6 +11,7 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "tests/lib/casefile.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
@@ -369,7 +370,7 @@ static void handed_cases_select_the_demanded_sets(void **state)
 		check_case(ids[i]);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_pattern_is_prepared_as_kafka_does),

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Each kind of finding of a plan's check, and when it stays away. */
 #include "plan_world.h"
+#include "tests/lib/unit.h"
 
 static bool add_kind(const struct plan_finding *finding, void *ctx)
 {
@@ -432,7 +433,7 @@ CLAIM(an_unreadable_registration_leaves_the_racks_unchecked)
 	assert_list("1,4", "W:rack-unknown", "broker 5");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(an_entry_has_a_change_and_bytes),

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares a check that follows random edits and cluster changes with a new check. */
 #include "plan_world.h"
+#include "tests/lib/unit.h"
 
 enum { ROUNDS = 800, TOPICS = 3, PARTITIONS = 4 };
 
@@ -137,7 +138,7 @@ CLAIM(an_updated_check_equals_a_new_one)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(an_updated_check_equals_a_new_one),

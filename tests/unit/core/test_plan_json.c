@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/reassign/plan_json.h"
+#include "tests/lib/unit.h"
 
 #define ENTRY "{`topic`:`a`,`partition`:0,`replicas`:[1]}"
 #define PLAN "{`partitions`:[" ENTRY "]}"
@@ -229,7 +230,7 @@ static void a_topics_file_is_read_by_the_same_rules(void **state)
 	topics_have(PLAN, 0, "1:2 wrong-file", "--reassignment-json-file");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_plan_is_sorted_and_written_with_or_without_its_origin),

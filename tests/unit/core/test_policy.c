@@ -15,6 +15,7 @@
 #include "core/cluster/outcome.h"
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
+#include "tests/lib/unit.h"
 
 static void protect(struct policy *po, const char *pattern)
 {
@@ -147,7 +148,7 @@ static void an_outcome_goes_with_its_event_and_leaves_the_model_alone(void **sta
 	model_free(&md);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(by_default_nothing_may_be_changed),

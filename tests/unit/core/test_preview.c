@@ -14,6 +14,7 @@
 #include "core/pattern/policy.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 
 struct bench {
 	struct fixture *fx;
@@ -505,7 +506,7 @@ static void case_bad_patterns_take_nothing(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_look_counts_what_would_be_marked_and_tells_the_rest),

@@ -15,6 +15,7 @@
 #include "core/cluster/metadata.h"
 #include "core/model/model.h"
 #include "src/core/problems/problems_parts.h"
+#include "tests/lib/unit.h"
 
 enum { TOPICS = 5, PARTS = 3, BROKERS = 4, STEPS = 6000 };
 
@@ -339,7 +340,7 @@ static void long_lists_of_ids_are_cut(void **state)
 	assert_non_null(strstr(problems_ids(text, ids, REPLICAS_MAX), ",...]"));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(looking_where_it_changed_finds_what_looking_everywhere_does),

@@ -13,6 +13,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/casefile.h"
+#include "tests/lib/unit.h"
 #include "tests/lib/vectors.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
@@ -293,7 +294,7 @@ static void one_long_value_is_read(void **state)
 	mem_free(&big);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_reads_what_java_reads),

@@ -13,6 +13,7 @@
 #include "base/str.h"
 #include "core/change/intents.h"
 #include "core/cluster/outcome.h"
+#include "tests/lib/unit.h"
 
 static struct record *example(enum record_phase phase, uint64_t id)
 {
@@ -240,7 +241,7 @@ static void open_intents_are_bounded(void **state)
 	intents_fini(&in);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_line_has_every_field_in_its_order),

@@ -13,6 +13,7 @@
 #include "core/run/run_check.h"
 #include "core/run/shares.h"
 #include "tests/lib/fixture_plan.h"
+#include "tests/lib/unit.h"
 
 static char sample[4096]; /* has every field of version 1; never renew it */
 static struct arena *ar;
@@ -286,7 +287,7 @@ static void without_a_list_of_moves_extra_replicas_are_no_verdict(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(the_sample_is_written_as_it_was_read),

@@ -9,6 +9,7 @@
 
 #include "base/err.h"
 #include "base/str.h"
+#include "tests/lib/unit.h"
 
 static void assert_read(const char *s, const char *expected)
 {
@@ -116,7 +117,7 @@ static void what_is_too_long_is_refused(void **state)
 	strbuf_fini(&many);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(hosts_and_ports_are_read_in_their_order),

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/throttles/throttle.h"
 #include "tests/lib/fixture_logdirs.h"
+#include "tests/lib/unit.h"
 
 static const char *const uses[] = {
 	[THROTTLE_SERVES] = "serves", [THROTTLE_BESIDE] = "beside", [THROTTLE_EMPTY] = "empty", [THROTTLE_LEFT] = "left",
@@ -456,7 +457,7 @@ static void an_empty_cluster_has_no_throttles(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_list_is_read_as_brokers_read_it),

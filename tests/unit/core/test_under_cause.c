@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/problems/under_cause.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 
 static const char *const causes[UNDER_CAUSES] = {
 	[UNDER_BROKER_DOWN] = "down", [UNDER_MOVE_WAITS] = "move-waits", [UNDER_NO_LEADER] = "no-leader", [UNDER_DIR_OFFLINE] = "dir",
@@ -161,7 +162,7 @@ static void a_broker_that_is_up_and_does_not_answer_is_the_cause(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(partitions_that_miss_one_broker_that_is_down_are_one_cause),

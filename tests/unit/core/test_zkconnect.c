@@ -11,6 +11,7 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "tests/lib/casefile.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
@@ -259,7 +260,7 @@ static void the_error_of_an_old_recording_gets_the_same_advice(void **state)
 	assert_string_equal(zkconnect_advice("refuses the credentials of --zk-auth"), "");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(servers_and_one_chroot_are_read),

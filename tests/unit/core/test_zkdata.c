@@ -5,6 +5,7 @@
 #include "tests/lib/zkdata_check.h"
 
 #include "tests/lib/casefile.h"
+#include "tests/lib/unit.h"
 
 /* ---- bytes of all kinds --------------------------------------------------- */
 
@@ -503,7 +504,7 @@ static void the_endpoint_of_a_client_is_the_first_that_speaks_its_protocol(void 
 	assert_string_equal(endpoint_for(none, CLIENT_PLAINTEXT), "");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_data_is_said_so),

@@ -2,6 +2,7 @@
 /* Brokers, topics, the states of partitions, reassignments. */
 #include "core/zookeeper/zkdata.h"
 
+#include "tests/lib/unit.h"
 #include "tests/lib/zkdata_check.h"
 
 /* ---- brokers -------------------------------------------------------------- */
@@ -528,7 +529,7 @@ static void a_long_reason_is_cut_between_characters(void **unused)
 	zk_reassign_fini(&re);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_listener_takes_its_protocol_from_the_map_whatever_its_case),

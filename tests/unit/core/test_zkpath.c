@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "core/zookeeper/ids.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
@@ -139,7 +140,7 @@ static void every_kind_has_a_word_of_its_own(void **state)
 	assert_string_equal(zkpath_kind_name(ZKPATH_TOPIC_CONFIG), "topic config");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_kind_is_parsed_and_built_the_same),

@@ -16,6 +16,7 @@
 #include "base/str.h"
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
+#include "tests/lib/unit.h"
 
 static void parse(const char *text, const char *profile, struct config *cf)
 {
@@ -471,7 +472,7 @@ static void a_profile_file_can_drop_the_default_protection(void **state)
 	assert_schemas_protection("[profile a]\nprotect-defaults = no\n", PROTECTION_NONE);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_profile_has_its_own_keys),

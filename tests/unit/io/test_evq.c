@@ -12,6 +12,7 @@
 #include "base/err.h"
 #include "core/cluster/event.h"
 #include "io/evq.h"
+#include "tests/lib/unit.h"
 
 enum { PRODUCERS = 4, EACH = 20000 };
 
@@ -284,7 +285,7 @@ static void nothing_is_lost_between_threads(void **state)
 	evq_free(&q);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(events_come_out_in_order),

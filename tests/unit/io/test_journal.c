@@ -24,6 +24,7 @@
 #include "core/change/record.h"
 #include "io/who.h"
 #include "tests/lib/change.h"
+#include "tests/lib/unit.h"
 
 /* ---- a folder of its own -------------------------------------------------------------------- */
 
@@ -510,7 +511,7 @@ static void who_it_is_comes_from_the_system(void **state)
 	record_who_fini(&who);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_place_is_by_the_environment),

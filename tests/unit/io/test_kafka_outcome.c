@@ -10,6 +10,7 @@
 #include "core/cluster/outcome.h"
 #include "wire/change.h"
 #include "tests/lib/change.h"
+#include "tests/lib/unit.h"
 
 static const char *const names[] = { "t" };
 
@@ -138,7 +139,7 @@ static void a_remembered_dir_is_no_failure_and_keeps_its_code(void **unused)
 	outcome_free(&oc);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_remembered_dir_is_no_failure_and_keeps_its_code),

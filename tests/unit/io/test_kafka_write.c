@@ -21,6 +21,7 @@
 #include "io/kafka/kclient.h"
 #include "tests/lib/peer.h"
 #include "tests/lib/change.h"
+#include "tests/lib/unit.h"
 
 /* Metadata to v5, ApiVersions to v3, DeleteTopics to v3. */
 #define HELLO "accept; expect ApiVersions 3; answer 0000 04 000300000005 00 001200000003 00 001400000003 00 00000000 00;"
@@ -493,7 +494,7 @@ static void at_the_end_what_is_out_is_unknown_and_what_waits_was_not_sent(void *
 	end(&ca);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(topics_are_asked_of_the_controller_that_zookeeper_names),

@@ -17,6 +17,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "tests/lib/hex.h"
+#include "tests/lib/unit.h"
 #include "wire/header.h"
 
 enum { LINE_MAX_BYTES = 256 * 1024 };
@@ -352,7 +353,7 @@ static void silence_is_wanted_from_kafka_2_0_on(void **state)
 	assert_int_equal(throttle_of(WIRE_LIST_REASSIGNMENTS, 0, "0001f4"), 0);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(silence_is_wanted_from_kafka_2_0_on),

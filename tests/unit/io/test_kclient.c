@@ -21,6 +21,7 @@
 #include "io/evq.h"
 #include "src/io/kafka/kpolls.h"
 #include "tests/lib/peer.h"
+#include "tests/lib/unit.h"
 
 /* Metadata to v5, ApiVersions to v3, DescribeConfigs to v1, DescribeLogDirs to v1, ListPartitionReassignments v0. */
 #define HELLO "accept; expect ApiVersions 3; answer 0000 06 000300000005 00 001200000003 00 002000000001 00 002300000001 00 " \
@@ -867,7 +868,7 @@ static void zookeeper_as_a_bootstrap_server_is_named(void **state)
 	end(&ca);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(once_is_each_question_once),

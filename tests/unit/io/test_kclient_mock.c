@@ -25,6 +25,7 @@
 #include "core/zookeeper/ids.h"
 #include "io/evq.h"
 #include "src/io/kafka/kpolls.h"
+#include "tests/lib/unit.h"
 
 enum { BROKERS = 3, PATIENCE_MS = 20000 };
 
@@ -161,7 +162,7 @@ static void a_broker_that_goes_down_and_comes_back_is_told(void **state)
 	end(&wo);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(brokers_too_old_for_us_are_told),

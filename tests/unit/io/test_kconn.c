@@ -18,6 +18,7 @@
 #include "io/clock.h"
 #include "io/net/net.h"
 #include "tests/lib/peer.h"
+#include "tests/lib/unit.h"
 
 #define VERSIONS_V3 "0000 06 000300000009 00 001100000001 00 001200000003 00 002300000001 00 002400000001 00 00000000 00"
 #define HELLO "accept; expect ApiVersions 3; answer " VERSIONS_V3 ";"
@@ -603,7 +604,7 @@ static void it_speaks_through_tls_as_well(void **state)
 	peer_certs_end(&certs);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_hears_the_versions_first_and_is_ready_then),

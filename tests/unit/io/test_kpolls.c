@@ -11,6 +11,7 @@
 
 #include "base/mem.h"
 #include "core/zookeeper/ids.h"
+#include "tests/lib/unit.h"
 
 enum { ALL = (1 << KPOLL_KINDS) - 1, MD = 1 << KPOLL_METADATA, DISKS = 1 << KPOLL_DISKS, SETTINGS = 1 << KPOLL_SETTINGS,
        REASSIGNING = 1 << KPOLL_REASSIGNING, BROKERS_MAX = 8 };
@@ -931,7 +932,7 @@ static void log_dirs_follow_a_dir_request_but_stay_5_s_apart(void **unused)
 	kpolls_free(&wo.kp);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(log_dirs_follow_a_dir_request_but_stay_5_s_apart),

@@ -12,6 +12,7 @@
 #include <cmocka.h>
 
 #include "tests/lib/scratch.h"
+#include "tests/lib/unit.h"
 
 static bool can_take(bool expires_here)
 {
@@ -137,7 +138,7 @@ static void exactly_one_of_many_processes_takes_over(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, scratch_enter, scratch_leave)
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_live_process_on_this_host_keeps_its_lease_and_is_named),

@@ -24,6 +24,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/history.h"
 #include "src/io/files/memory_parts.h"
+#include "tests/lib/unit.h"
 
 static char state_dir[] = "/tmp/kafops-memory-XXXXXX";
 
@@ -564,7 +565,7 @@ static void without_a_home_there_is_no_memory(void **state)
 	mem_free(&home);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_is_kept_comes_back_whole),

@@ -20,20 +20,25 @@
 #include "io/clock.h"
 #include "io/net/stores.h"
 #include "tests/lib/peer.h"
+#include "tests/lib/unit.h"
 
 /* ---- names ------------------------------------------------------------------ */
 
 int __real_getaddrinfo(const char *node, const char *service, const struct addrinfo *hints, struct addrinfo **out);
 int __wrap_getaddrinfo(const char *node, const char *service, const struct addrinfo *hints, struct addrinfo **out);
 
+/* The wrapper is linked for all files of the layer, but only this file wants it. */
+static bool fakes_localhost;
+
 /* localhost is ::1, where nothing listens, then 127.0.0.1: also on a machine that has no file of hosts. */
 int __wrap_getaddrinfo(const char *node, const char *service, const struct addrinfo *hints, struct addrinfo **out)
 {
-	struct addrinfo numeric = *hints, *second = NULL;
+	struct addrinfo numeric, *second = NULL;
 	int rc;
 
-	if (strcmp(node, "localhost") != 0)
+	if (!fakes_localhost || strcmp(node, "localhost") != 0)
 		return __real_getaddrinfo(node, service, hints, out);
+	numeric = *hints;
 	numeric.ai_flags = (numeric.ai_flags & ~AI_ADDRCONFIG) | AI_NUMERICHOST;
 	rc = __real_getaddrinfo("127.0.0.1", service, &numeric, &second);
 	if (rc != 0)
@@ -627,7 +632,7 @@ static int need_certs(void **state)
 
 #define tls_test(f) cmocka_unit_test_setup(f, need_certs)
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(bytes_go_both_ways),
@@ -659,5 +664,6 @@ int main(void)
 		tls_test(no_answer_to_a_handshake_is_a_time_out),
 	};
 
+	fakes_localhost = true;
 	return cmocka_run_group_tests(tests, find_certs, end_certs);
 }

@@ -16,6 +16,7 @@
 #include "core/settings/client_config.h"
 #include "io/clock.h"
 #include "tests/lib/peer.h"
+#include "tests/lib/unit.h"
 
 /* As Kafka 2.8.2 does by TLS 1.3: a record that no key fits. */
 #define NO_TLS "raw 1703030014 0000000000000000000000000000000000000000"
@@ -132,7 +133,7 @@ static int need_certs(void **state)
 	return 0;
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(bytes_that_are_no_tls_after_it_asked_for_a_certificate_mean_that_it_wants_one, need_certs),

@@ -18,6 +18,7 @@
 #include "core/settings/client_config.h"
 #include "io/clock.h"
 #include "io/net/net.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 enum { DAY_S = 24 * 3600 };
@@ -381,7 +382,7 @@ static void a_common_name_counts_only_without_dns_names(void **state)
 	drop(&named);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_trust_anchor_may_have_expired),

@@ -26,6 +26,7 @@
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
 #include "tests/lib/groups_broker.h"
+#include "tests/lib/unit.h"
 
 enum { PATIENCE_MS = 20000, INQUIRY = 42 };
 
@@ -490,7 +491,7 @@ static void no_more_than_a_few_end_at_a_time(void **state)
 	world_end(&wo);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_topic_that_is_written_to_is_told_from_a_quiet_one),

@@ -17,6 +17,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
+#include "tests/lib/unit.h"
 
 static const wall_ms now = { 1700000000000 };
 static char folder[] = "/tmp/kafops-sasl-XXXXXX";
@@ -385,7 +386,7 @@ static int tear_down(void **state)
 	return 0;
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(plain_is_one_message_without_an_authorization_id),

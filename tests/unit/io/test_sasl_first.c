@@ -25,6 +25,7 @@
 #include "io/net/net.h"
 #include "io/net/sasl.h"
 #include "tests/lib/peer.h"
+#include "tests/lib/unit.h"
 
 /* ApiVersions, SaslHandshake, SaslAuthenticate and DescribeLogDirs; the handshake taken. */
 #define SHAKEN "accept; expect ApiVersions 3; answer 0000 06 000300000009 00 001100000001 00 001200000003 00 002300000001 00 " \
@@ -265,7 +266,7 @@ static int tear_down(void **state)
 	return 0;
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_caller_need_not_wait_for_a_command),

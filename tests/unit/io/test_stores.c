@@ -16,6 +16,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "io/slurp.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
@@ -156,7 +157,7 @@ static void what_cant_be_read_is_named(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_store_is_known_by_its_first_bytes),

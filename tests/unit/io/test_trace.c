@@ -16,6 +16,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "io/files/trace.h"
+#include "tests/lib/unit.h"
 
 static const wall_ms STARTED = { 1767323045678 }; /* 2026-01-02T03:04:05.678Z */
 static const char HEADER[] = "{\"kafops_trace\":1,\"program\":\"kafops 0.1.0\",\"started_at\":\"2026-01-02T03:04:05.678Z\","
@@ -641,7 +642,7 @@ static void unknown_broker_settings_are_neither_shown_nor_recorded(void **state)
 	trace_free(&tr);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_secret_of_a_config_is_recorded),

@@ -19,6 +19,7 @@
 #include "tests/lib/hex.h"
 #include "io/kafka/kanswer.h"
 #include "io/files/trace.h"
+#include "tests/lib/unit.h"
 #include "wire/buf.h"
 
 static const wall_ms STARTED = { 1767323045678 };
@@ -295,7 +296,7 @@ static void bad_lines_are_named_and_unknown_apis_are_skipped(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_answer_comes_back_as_todays_decoder_reads_it),

@@ -9,6 +9,7 @@
 
 #include "base/str.h"
 #include "tests/lib/fakezk.h"
+#include "tests/lib/unit.h"
 
 static void everything_is_read_once_and_watched(void **state)
 {
@@ -438,7 +439,7 @@ static void firing_for_a_path_of_no_interest_is_ignored(void **state)
 	fake_finish();
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(everything_is_read_once_and_watched),

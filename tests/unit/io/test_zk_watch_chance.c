@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fakezk.h"
+#include "tests/lib/unit.h"
 
 static uint64_t rnd_state;
 
@@ -245,7 +246,7 @@ static void told_is_what_is_true_whatever_the_order(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(told_is_what_is_true_whatever_the_order),

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "tests/lib/fakezk.h"
+#include "tests/lib/unit.h"
 
 static void state_without_node_is_watched_until_it_appears(void **state)
 {
@@ -307,7 +308,7 @@ static void ids_that_come_and_go_do_not_pile_up(void **state)
 	fake_finish();
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(state_without_node_is_watched_until_it_appears),

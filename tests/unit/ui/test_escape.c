@@ -5,6 +5,7 @@
 #include <cmocka.h>
 #include <string.h>
 
+#include "tests/lib/unit.h"
 #include "ui/terminal/escape.h"
 #include "ui/terminal/keymap.h"
 
@@ -128,7 +129,7 @@ static void the_rest_of_a_sequence_that_does_not_end_never_becomes_keys(void **s
 	assert_int_equal(escape_held(&es, held), 0);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_sequence_that_comes_in_parts_is_the_key_that_it_stands_for),

@@ -22,6 +22,7 @@
 #include "tests/lib/fixture.h"
 #include "view/list/table.h"
 #include "core/change/intents.h"
+#include "tests/lib/unit.h"
 
 enum { OUTCOME_COLUMN = 3 };
 
@@ -155,7 +156,7 @@ static void what_another_one_left_is_unknown(void **state)
 	end(&co);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_this_console_carries_out_is_under_way),

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "base/utf8.h"
+#include "tests/lib/unit.h"
 #include "ui/terminal/keymap.h"
 
 static void no_key_is_bound_twice_in_one_place(void **state)
@@ -163,7 +164,7 @@ static void labels_fit_into_eighty_columns(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_key_is_bound_twice_in_one_place),

@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/str.h"
+#include "tests/lib/unit.h"
 #include "ui/terminal/layout.h"
 
 static const char *frame(int width, int height)
@@ -90,7 +91,7 @@ static void a_line_never_sticks_out_for_want_of_trying(void **state)
 		assert_true((int)strlen(line(pieces, 3, width)) <= width);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_frame_takes_three_lines_above_and_two_below),

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "base/utf8.h"
+#include "tests/lib/unit.h"
 #include "ui/terminal/keymap.h"
 #include "ui/terminal/lineedit.h"
 #include "ui/console/prompt.h"
@@ -207,7 +208,7 @@ static void completion_goes_as_far_as_it_is_clear(void **state)
 	prompt_fini(&pr);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(pasted_text_is_one_line_and_whole_or_nothing),

@@ -5,6 +5,7 @@
 #include <cmocka.h>
 #include <string.h>
 
+#include "tests/lib/unit.h"
 #include "ui/terminal/keymap.h"
 #include "ui/terminal/mouse.h"
 
@@ -78,7 +79,7 @@ static void a_report_whose_rest_does_not_come_is_given_up(void **state)
 	assert_int_equal(mo.form, MOUSE_NONE);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(clicks_and_the_wheel_are_read_in_both_forms),

@@ -5,6 +5,7 @@
 #include <cmocka.h>
 #include <string.h>
 
+#include "tests/lib/unit.h"
 #include "ui/terminal/paste.h"
 
 static struct paste pa;
@@ -97,7 +98,7 @@ static void more_than_fits_is_said_and_never_written(void **state)
 	assert_int_equal(pa.n, PASTE_MAX);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_stands_between_the_marks_is_text),

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "core/model/model.h"
+#include "tests/lib/unit.h"
 #include "ui/views/screen.h"
 #include "view/list/table.h"
 
@@ -117,7 +118,7 @@ static void where_nothing_changed_meanwhile_coming_up_costs_nothing(void **state
 	screens_fini(&st);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_covered_screen_costs_nothing_a_frame),

@@ -9,6 +9,7 @@
 #include "core/cluster/cluster.h"
 #include "core/pattern/policy.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "ui/console/status.h"
 
 static const char tree[] =
@@ -179,7 +180,7 @@ static void log_dirs_show_the_age_of_the_oldest_answer_from_one_minute_on(void *
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_connection_says_how_it_is),

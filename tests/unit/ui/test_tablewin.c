@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
+#include "tests/lib/unit.h"
 #include "ui/views/frozen.h"
 #include "ui/views/tablewin.h"
 #include "view/list/table.h"
@@ -326,7 +327,7 @@ static void text_before_between_and_after_things_can_all_be_seen(void **state)
 	assert_int_equal(tw.top + 4 > 19, true);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(before_anything_is_moved_the_view_stays_at_the_top),

@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/cluster/appraisal.h"
 #include "core/change/command.h"
+#include "tests/lib/unit.h"
 
 static const char *const three[] = { "orders.a", "orders.b", "orders.c" };
 static const char *const groups[] = { "analytics", "audit", "billing", "export", "search", "stock" };
@@ -110,7 +111,7 @@ static void the_lines_cover_what_says_the_same_and_nothing_else(void **state)
 	assert_false(appraisal_text_covers(&ap, &writer));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(while_writes_are_asked_for_it_is_told_when_again),

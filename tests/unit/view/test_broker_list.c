@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 enum { COL_SIZE = 8, COL_DIRS = 9 };
@@ -318,7 +319,7 @@ static void brokers_have_the_sizes_and_dirs_that_they_tell(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(filter_words_are_about_brokers),

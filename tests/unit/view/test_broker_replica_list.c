@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 enum { COL_SIZE = 5 };
@@ -301,7 +302,7 @@ static void replicas_have_the_sizes_that_the_broker_tells(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_broker_lists_its_replicas_the_worst_first),

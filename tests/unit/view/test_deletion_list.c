@@ -13,6 +13,7 @@
 #include "core/deletion/deletion.h"
 #include "core/cluster/history.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/deletions/deletion_text.h"
 #include "view/list/table.h"
 
@@ -151,7 +152,7 @@ static void a_broker_that_is_back_under_a_new_id_is_not_simply_started(void **st
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(topics_beyond_those_that_are_followed_are_counted_apart),

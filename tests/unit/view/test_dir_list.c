@@ -10,6 +10,7 @@
 #include "base/utf8.h"
 #include "core/cluster/disks.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 enum { COL_STATE = 2, COL_SIZE = 4, COL_FREE = 5, COL_WHY = 12 };
@@ -361,7 +362,7 @@ static void the_column_as_of_keeps_the_name_told(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(offline_dirs_come_first_then_the_fullest),

@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 static void update(struct view *vm, struct fixture *fx, const struct query *qu)
@@ -249,7 +250,7 @@ static void rows_sort_by_any_column_and_are_found_again(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_dir_lists_its_replicas_the_largest_first),

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "core/cluster/disks.h"
+#include "tests/lib/unit.h"
 #include "view/text/disk_text.h"
 
 /* The labels of the paths, which are given in order, each with a blank behind it. */
@@ -72,7 +73,7 @@ static void a_copy_is_at_most_99_percent_done_until_it_has_caught_up(void **stat
 	assert_int_equal(disk_future_percent(&now, NULL), -1);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_dir_is_called_by_what_tells_it_from_the_others),

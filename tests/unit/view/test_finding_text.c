@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/command.h"
+#include "tests/lib/unit.h"
 
 static int32_t three[] = { 3 }, two[] = { 3, 7 };
 static char topics[60][16];
@@ -137,7 +138,7 @@ static void what_is_of_the_command_as_a_whole_has_no_name(void **state)
 	assert_groups(NULL, 0, "");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_waits_for_the_same_brokers_stands_once_and_another_warning_stays_in_view),

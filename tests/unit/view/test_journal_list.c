@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/cluster/outcome.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/changes/journal_views.h"
 
 enum { RECORDS_MAX = 16 };
@@ -306,7 +307,7 @@ static void a_lost_answer_says_how_to_find_the_outcome(void **state)
 	assert_has(record_text(w, 1), "If a topic is deleted or queued");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_lost_answer_says_how_to_find_the_outcome, begin, end),

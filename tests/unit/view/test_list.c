@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 enum { TOPICS = 64, PARTITIONS = 3, CHANGED = 6 };
@@ -184,7 +185,7 @@ static void columns_come_first_and_names_are_unique_in_every_table(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(updated_topics_equal_a_new_list_in_every_order),

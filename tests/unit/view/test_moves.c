@@ -11,6 +11,7 @@
 #include "core/run/run_check.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"
+#include "tests/lib/unit.h"
 #include "view/runs/run_views.h"
 
 #define MB INT64_C(1000000)
@@ -582,7 +583,7 @@ static void a_cancel_without_an_original_in_sync_is_refused(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(the_old_size_of_a_new_leader_does_not_shrink_the_move),

@@ -12,6 +12,7 @@
 #include "core/throttles/throttle.h"
 #include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/overview/overview_views.h"
 
 struct over {
@@ -862,7 +863,7 @@ static void the_filter_looks_for_text_in_the_lines(void **state)
 	over_free(&ov);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_healthy_cluster_is_well_and_its_zeros_are_dim),

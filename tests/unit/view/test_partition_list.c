@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 static void update(struct view *vm, struct fixture *fx, const struct query *qu)
@@ -561,7 +562,7 @@ static void without_an_override_min_isr_is_the_brokers_own(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_healthy_topic_says_so),

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "tests/lib/fixture_plan.h"
+#include "tests/lib/unit.h"
 #include "view/plans/plan_form.h"
 
 static const struct plan_key a0 = { "a", 0 }, a1 = { "a", 1 }, b0 = { "b-1", 0 };
@@ -446,7 +447,7 @@ static void a_blocked_move_has_no_time(void **state)
 
 #define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_bulk_edit_is_one_step),

@@ -10,6 +10,7 @@
 
 #include "base/str.h"
 #include "core/select/preview.h"
+#include "tests/lib/unit.h"
 
 static const char *const names[] = { "team12.clicks.v1", "team12.clicks.v2", "team12.export", "team12.orders", "team12.pay", "team12.tmp" };
 
@@ -223,7 +224,7 @@ static void a_look_that_was_cut_off_says_how_far_it_came(void **state)
 	assert_lines(&pr, 78, 1, "60 topics so far, 40,000 of 100,000 checked. Press Enter to check all|\n");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(five_lines_tell_all),

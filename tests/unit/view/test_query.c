@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 /* All words of a query: for a topic (`pt` NULL), a partition (`tp` NULL) or a replica. */
@@ -316,7 +317,7 @@ static void a_view_of_other_things_has_words_of_its_own(void **state)
 	}
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_text_lets_all_through),

@@ -10,6 +10,7 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "tests/lib/fixture_plan.h"
+#include "tests/lib/unit.h"
 #include "view/runs/run_report.h"
 
 enum { PARTS = 60, DAY_MS = 86400000 };
@@ -192,7 +193,7 @@ static void the_timeline_does_not_repeat_the_table_of_rates(void **state)
 	assert_true(reports("(UTC)\n  00:00:00 Broker 2: rate is 9.\n"));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "tests/lib/unit.h"
 #include "view/list/field.h"
 
 static const char *const hostile[][3] = {
@@ -240,7 +241,7 @@ static void of_a_path_that_does_not_fit_the_end_is_shown(void **state)
 		assert_non_null(table_cut(&path, hostile[k][0], 3, 0, false, buf));
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(of_a_path_that_does_not_fit_the_end_is_shown),

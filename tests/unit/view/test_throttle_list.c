@@ -10,6 +10,7 @@
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 #define BROKER(id) "/brokers/ids/" id "\t{\"host\":\"b" id "\",\"port\":9092,\"jmx_port\":-1,\"timestamp\":\"1\",\"version\":1}\n"
@@ -187,7 +188,7 @@ static void rows_sort_by_any_column(void **state)
 	shown_free(&li);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(leftover_throttles_come_first_and_others_may_be_permanent),

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
 #include "view/list/view.h"
 
 static void update(struct view *vm, struct fixture *fx, const struct query *qu)
@@ -606,7 +607,7 @@ static void what_only_the_brokers_say_is_dim(void **state)
 	fixture_free(&fx);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(fixture_a_at_80_columns),

@@ -16,6 +16,7 @@
 #include "core/cluster/cluster.h"
 #include "core/change/command.h"
 #include "core/pattern/policy.h"
+#include "tests/lib/unit.h"
 #include "view/list/table.h"
 
 struct bench {
@@ -237,7 +238,7 @@ static void a_page_is_made_again_only_when_something_on_it_differs(void **state)
 	end(&be);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(all_warnings_that_the_title_counts_are_in_the_list),

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "base/err.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
@@ -126,7 +127,7 @@ static void deleting_topics_is_all_that_changes_a_cluster(void **unused)
 	assert_int_equal(wire_api_get(WIRE_DELETE_TOPICS)->to, WIRE_TO_CONTROLLER);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_highest_version_both_speak_is_chosen),

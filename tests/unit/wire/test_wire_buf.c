@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "core/zookeeper/ids.h"
 #include "tests/lib/hex.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
@@ -397,7 +398,7 @@ static void a_writer_wipes_what_it_held(void **unused)
 	wire_writer_fini(&wr);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_is_written_is_read_in_both_forms),

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "base/err.h"
+#include "tests/lib/unit.h"
 
 static void assert_err(int16_t value, const char *message, enum err_code code, const char *text)
 {
@@ -76,7 +77,7 @@ static void the_table_is_in_order(void **unused)
 	assert_true(n > 45);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_error_has_the_brokers_name_and_words),

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/unit.h"
 #include "tests/lib/wirecase.h"
 
 static void a_request_is_the_bytes_of_the_schema(void **unused)
@@ -64,7 +65,7 @@ static void what_is_not_an_answer_is_refused_with_its_place(void **unused)
 	answer_end(&an);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_request_is_the_bytes_of_the_schema),

@@ -9,6 +9,7 @@
 
 #include "base/mem.h"
 #include "tests/lib/hex.h"
+#include "tests/lib/unit.h"
 
 static void assert_request(enum wire_api api, int16_t version, const char *client, const char *hex)
 {
@@ -113,7 +114,7 @@ static void an_answer_to_another_request_is_refused(void **unused)
 	assert_begins(WIRE_METADATA, 9, "", 0, true, "Metadata v9 answer: correlation id at byte 0 of 0: needs 4 bytes, 0 are left");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_flexible_version_has_a_longer_header),

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/unit.h"
 #include "tests/lib/wirecase.h"
 
 static const char offline_v1[] =
@@ -106,7 +107,7 @@ static void what_is_not_an_answer_is_refused_with_its_place(void **unused)
 			  "DescribeLogDirs v2 answer: topics at byte 13 of 18: says 4294967294 elements of at least 3 bytes, 0 bytes are left");
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_request_is_the_bytes_of_the_schema),

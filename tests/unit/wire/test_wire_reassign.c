@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/unit.h"
 #include "tests/lib/wirecase.h"
 
 static void a_request_is_the_bytes_of_the_schema(void **unused)
@@ -72,7 +73,7 @@ static void a_negative_partition_is_left_out(void **unused)
 	answer_end(&an);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_request_is_the_bytes_of_the_schema),

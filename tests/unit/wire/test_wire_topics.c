@@ -8,6 +8,7 @@
 
 #include "tests/lib/wirecase.h"
 #include "tests/lib/change.h"
+#include "tests/lib/unit.h"
 
 static void a_request_is_the_bytes_of_the_schema(void **unused)
 {
@@ -65,7 +66,7 @@ static void a_name_that_is_null_is_refused(void **unused)
 	answer_end(&an);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_request_is_the_bytes_of_the_schema),

@@ -31,6 +31,7 @@
 #include "wire/change.h"
 #include "wire/versions.h"
 #include "tests/lib/change.h"
+#include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
@@ -447,7 +448,7 @@ static void codes_have_kafkas_names(void **unused)
 	mem_free(&data);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(there_are_vectors_of_every_version_we_speak),

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "tests/lib/unit.h"
 #include "tests/lib/wirecase.h"
 
 static void a_request_is_the_bytes_of_the_schema(void **unused)
@@ -84,7 +85,7 @@ static void the_apis_show_the_least_kafka_version(void **state)
 	assert_int_equal(wire_versions_least_kafka(&vs), 305);
 }
 
-int main(void)
+UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_apis_show_the_least_kafka_version),

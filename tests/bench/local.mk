@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: Apache-2.0
+# The tests use these programs too.
+test_programs += tests/bench/goalbench tests/bench/zkread tests/bench/zkseed
+tests_bench_goalbench_SOURCES = tests/bench/goalbench.c tests/bench/goalbench_oracle.c tests/bench/goalbench_speed.c
+tests_bench_goalbench_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
+tests_bench_zkread_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
+tests_bench_zkseed_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
+
+# Only `make bench` builds these programs.
+EXTRA_PROGRAMS += \
+	tests/bench/deletionbench \
+	tests/bench/formbench \
+	tests/bench/markbench \
+	tests/bench/mdserve \
+	tests/bench/ptybench \
+	tests/bench/viewbench \
+	tests/bench/wirebench \
+	tests/bench/wordbench
+tests_bench_formbench_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
+tests_bench_mdserve_SOURCES = tests/bench/mdserve.c tests/bench/answers.c
+tests_bench_ptybench_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS) $(VTERM_CFLAGS)
+tests_bench_ptybench_LDADD = $(VTERM_LIBS) -lutil $(ZOOKEEPER_LIBS)
+tests_bench_viewbench_LDADD = libview.a $(CORE_LIBS)
+tests_bench_wordbench_SOURCES = tests/bench/wordbench.c tests/bench/answers.c

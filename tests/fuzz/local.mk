@@ -1,0 +1,44 @@
+# SPDX-License-Identifier: Apache-2.0
+# Each fuzz_NAME.c makes two programs: replay_NAME runs its corpus, and fuzz_NAME needs libFuzzer.
+REPLAY_MAIN = tests/fuzz/fuzz.c tests/fuzz/replay.c
+test_programs += \
+	tests/fuzz/replay_kanswer \
+	tests/fuzz/replay_plans \
+	tests/fuzz/replay_profiles \
+	tests/fuzz/replay_runs \
+	tests/fuzz/replay_settings \
+	tests/fuzz/replay_wire \
+	tests/fuzz/replay_zkdata
+tests_fuzz_replay_kanswer_SOURCES = tests/fuzz/fuzz_kanswer.c $(REPLAY_MAIN)
+tests_fuzz_replay_plans_SOURCES = tests/fuzz/fuzz_plans.c $(REPLAY_MAIN)
+tests_fuzz_replay_profiles_SOURCES = tests/fuzz/fuzz_profiles.c $(REPLAY_MAIN)
+tests_fuzz_replay_runs_SOURCES = tests/fuzz/fuzz_runs.c $(REPLAY_MAIN)
+tests_fuzz_replay_settings_SOURCES = tests/fuzz/fuzz_settings.c $(REPLAY_MAIN)
+tests_fuzz_replay_wire_SOURCES = tests/fuzz/fuzz_wire.c $(REPLAY_MAIN)
+tests_fuzz_replay_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(REPLAY_MAIN)
+
+if FUZZ
+FUZZER_MAIN = tests/fuzz/fuzz.c tests/fuzz/libfuzzer.c
+test_programs += \
+	tests/fuzz/fuzz_kanswer \
+	tests/fuzz/fuzz_plans \
+	tests/fuzz/fuzz_profiles \
+	tests/fuzz/fuzz_runs \
+	tests/fuzz/fuzz_settings \
+	tests/fuzz/fuzz_wire \
+	tests/fuzz/fuzz_zkdata
+tests_fuzz_fuzz_kanswer_SOURCES = tests/fuzz/fuzz_kanswer.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_kanswer_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_plans_SOURCES = tests/fuzz/fuzz_plans.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_plans_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_profiles_SOURCES = tests/fuzz/fuzz_profiles.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_profiles_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_runs_SOURCES = tests/fuzz/fuzz_runs.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_runs_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_settings_SOURCES = tests/fuzz/fuzz_settings.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_settings_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_wire_SOURCES = tests/fuzz/fuzz_wire.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_wire_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_zkdata_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+endif

@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: Apache-2.0
+# One program for each layer. `unit test_NAME` runs one file.
+
+test_programs += tests/unit/base/unit
+tests_unit_base_unit_LDADD = $(FIXTURES) libbase.a $(JANSSON_LIBS) $(CMOCKA_LIBS)
+tests_unit_base_unit_SOURCES = \
+	tests/lib/unit.c \
+	tests/unit/base/test_err.c \
+	tests/unit/base/test_json.c \
+	tests/unit/base/test_kit.c \
+	tests/unit/base/test_log.c \
+	tests/unit/base/test_map.c \
+	tests/unit/base/test_mem.c \
+	tests/unit/base/test_secret.c \
+	tests/unit/base/test_str.c \
+	tests/unit/base/test_thread.c \
+	tests/unit/base/test_typed.c \
+	tests/unit/base/test_units.c \
+	tests/unit/base/test_utf8.c
+
+test_programs += tests/unit/core/unit
+tests_unit_core_unit_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
+tests_unit_core_unit_SOURCES = \
+	tests/lib/unit.c \
+	tests/unit/core/test_choice.c \
+	tests/unit/core/test_client_config.c \
+	tests/unit/core/test_command.c \
+	tests/unit/core/test_config_keys.c \
+	tests/unit/core/test_deletion.c \
+	tests/unit/core/test_deletion_cases.c \
+	tests/unit/core/test_deletion_lookalikes.c \
+	tests/unit/core/test_deletion_replicas.c \
+	tests/unit/core/test_deletion_topics.c \
+	tests/unit/core/test_forecast.c \
+	tests/unit/core/test_goals.c \
+	tests/unit/core/test_history.c \
+	tests/unit/core/test_idle.c \
+	tests/unit/core/test_ids.c \
+	tests/unit/core/test_jaas.c \
+	tests/unit/core/test_kafka_layout.c \
+	tests/unit/core/test_model.c \
+	tests/unit/core/test_pattern.c \
+	tests/unit/core/test_plan_check.c \
+	tests/unit/core/test_plan_check_random.c \
+	tests/unit/core/test_plan_json.c \
+	tests/unit/core/test_policy.c \
+	tests/unit/core/test_preview.c \
+	tests/unit/core/test_problems.c \
+	tests/unit/core/test_properties.c \
+	tests/unit/core/test_record.c \
+	tests/unit/core/test_run.c \
+	tests/unit/core/test_servers.c \
+	tests/unit/core/test_throttle.c \
+	tests/unit/core/test_under_cause.c \
+	tests/unit/core/test_zkconnect.c \
+	tests/unit/core/test_zkdata.c \
+	tests/unit/core/test_zkdata_nodes.c \
+	tests/unit/core/test_zkpath.c
+
+test_programs += tests/unit/wire/unit
+tests_unit_wire_unit_LDADD = $(FIXTURES) libwire.a $(CORE_LIBS) $(CMOCKA_LIBS)
+tests_unit_wire_unit_SOURCES = \
+	tests/lib/unit.c \
+	tests/unit/wire/test_wire_api.c \
+	tests/unit/wire/test_wire_buf.c \
+	tests/unit/wire/test_wire_code.c \
+	tests/unit/wire/test_wire_configs.c \
+	tests/unit/wire/test_wire_header.c \
+	tests/unit/wire/test_wire_logdirs.c \
+	tests/unit/wire/test_wire_metadata.c \
+	tests/unit/wire/test_wire_reassign.c \
+	tests/unit/wire/test_wire_sasl.c \
+	tests/unit/wire/test_wire_topics.c \
+	tests/unit/wire/test_wire_vectors.c \
+	tests/unit/wire/test_wire_versions.c
+
+test_programs += tests/unit/view/unit
+tests_unit_view_unit_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
+tests_unit_view_unit_SOURCES = \
+	tests/lib/unit.c \
+	tests/unit/view/test_appraisal_text.c \
+	tests/unit/view/test_broker_list.c \
+	tests/unit/view/test_broker_replica_list.c \
+	tests/unit/view/test_deletion_list.c \
+	tests/unit/view/test_dir_list.c \
+	tests/unit/view/test_dir_replica_list.c \
+	tests/unit/view/test_disk_text.c \
+	tests/unit/view/test_finding_text.c \
+	tests/unit/view/test_journal_list.c \
+	tests/unit/view/test_list.c \
+	tests/unit/view/test_moves.c \
+	tests/unit/view/test_overview_page.c \
+	tests/unit/view/test_partition_list.c \
+	tests/unit/view/test_plan_form.c \
+	tests/unit/view/test_preview_text.c \
+	tests/unit/view/test_query.c \
+	tests/unit/view/test_run_report.c \
+	tests/unit/view/test_table.c \
+	tests/unit/view/test_throttle_list.c \
+	tests/unit/view/test_topic_list.c \
+	tests/unit/view/test_vm_confirm.c
+
+test_programs += tests/unit/io/unit
+tests_unit_io_unit_LDADD = $(FIXTURES) $(IO_LIBS) $(CMOCKA_LIBS)
+# For test_net.c.
+tests_unit_io_unit_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=getaddrinfo
+tests_unit_io_unit_SOURCES = \
+	tests/lib/unit.c \
+	tests/unit/io/test_config.c \
+	tests/unit/io/test_evq.c \
+	tests/unit/io/test_journal.c \
+	tests/unit/io/test_kafka_outcome.c \
+	tests/unit/io/test_kafka_write.c \
+	tests/unit/io/test_kanswer.c \
+	tests/unit/io/test_kclient.c \
+	tests/unit/io/test_kclient_mock.c \
+	tests/unit/io/test_kconn.c \
+	tests/unit/io/test_kpolls.c \
+	tests/unit/io/test_lease.c \
+	tests/unit/io/test_memory.c \
+	tests/unit/io/test_net.c \
+	tests/unit/io/test_net_asked.c \
+	tests/unit/io/test_net_tls.c \
+	tests/unit/io/test_rdk.c \
+	tests/unit/io/test_sasl.c \
+	tests/unit/io/test_sasl_first.c \
+	tests/unit/io/test_stores.c \
+	tests/unit/io/test_trace.c \
+	tests/unit/io/test_trace_brokers.c \
+	tests/unit/io/test_zk_watch.c \
+	tests/unit/io/test_zk_watch_chance.c \
+	tests/unit/io/test_zk_watch_topics.c
+
+test_programs += tests/unit/app/unit
+tests_unit_app_unit_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
+tests_unit_app_unit_SOURCES = \
+	tests/lib/unit.c \
+	tests/unit/app/test_commands.c \
+	tests/unit/app/test_gate.c \
+	tests/unit/app/test_markfile.c \
+	tests/unit/app/test_options.c \
+	tests/unit/app/test_profile.c \
+	tests/unit/app/test_reach.c \
+	tests/unit/app/test_runner.c \
+	tests/unit/app/test_session.c
+
+test_programs += tests/unit/batch/unit
+tests_unit_batch_unit_LDADD = $(FIXTURES) libbatch.a $(APP_LIBS) $(CMOCKA_LIBS)
+tests_unit_batch_unit_SOURCES = \
+	tests/lib/unit.c \
+	tests/unit/batch/test_batch_items.c \
+	tests/unit/batch/test_batch_print.c \
+	tests/unit/batch/test_batch_reported.c \
+	tests/unit/batch/test_cmd_plan.c \
+	tests/unit/batch/test_cmd_reassign.c \
+	tests/unit/batch/test_deletion_item.c \
+	tests/unit/batch/test_output_manual.c
+
+test_programs += tests/unit/ui/unit
+tests_unit_ui_unit_LDADD = $(FIXTURES) libui.a $(APP_LIBS) $(NCURSES_LIBS) $(CMOCKA_LIBS)
+tests_unit_ui_unit_SOURCES = \
+	tests/lib/unit.c \
+	tests/unit/ui/test_escape.c \
+	tests/unit/ui/test_journal_source.c \
+	tests/unit/ui/test_keymap.c \
+	tests/unit/ui/test_layout.c \
+	tests/unit/ui/test_lineedit.c \
+	tests/unit/ui/test_mouse.c \
+	tests/unit/ui/test_paste.c \
+	tests/unit/ui/test_screen.c \
+	tests/unit/ui/test_status.c \
+	tests/unit/ui/test_tablewin.c
