@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The sandbox does what it says, for the other tests stand on it. Another
-# version than the default: SANDBOX_KAFKA=3.9.1.
+# The sandbox does what it says, for the other tests stand on it.
+# $1 is the Kafka version.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 
-version=${SANDBOX_KAFKA:-2.8.2}
+version=${1:-2.8.2}
 
 broker_registered() { sandbox session "broker:$1" >/dev/null 2>&1; }
 broker_gone() { ! broker_registered "$1"; }

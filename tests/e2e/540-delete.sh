@@ -11,7 +11,7 @@ command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 WAIT=90
 
-kafka_up "${version:=2.8.2}" 3 --set '*:log.segment.delete.delay.ms=3000' --set '*:auto.create.topics.enable=false'
+kafka_up "${1:-2.8.2}" 3 --set '*:log.segment.delete.delay.ms=3000' --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
 dead=$((controller % 3 + 1)) other=$(((controller + 1) % 3 + 1))
 printf '%s\n' 'team.a 2 3' 'team.b 1 3' "team.c 2 @$controller,$other" "team.d 1 @$controller,$other" 'keep.me 1 3' '__consumer_offsets 1 3' | sandbox make

@@ -10,7 +10,7 @@ command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 WAIT=90
 
-kafka_up "${version:=2.8.2}" 3 --zk-set maxSessionTimeout=60000 --set '*:auto.create.topics.enable=false'
+kafka_up "${1:-2.8.2}" 3 --zk-set maxSessionTimeout=60000 --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
 dead=$((controller % 3 + 1))
 printf '%s\n' 'here 1 3' 'there 1 3' 'quick 1 1' | sandbox make

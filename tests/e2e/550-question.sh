@@ -10,7 +10,7 @@
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 
-kafka_up "${version:=2.8.2}" 3 --set '*:replica.fetch.max.bytes=50000' --set '*:auto.create.topics.enable=false' --zk-set maxSessionTimeout=200000 --set '*:zookeeper.session.timeout.ms=180000'
+kafka_up "${1:-2.8.2}" 3 --set '*:replica.fetch.max.bytes=50000' --set '*:auto.create.topics.enable=false' --zk-set maxSessionTimeout=200000 --set '*:zookeeper.session.timeout.ms=180000'
 controller=$(sandbox controller)
 a=$((controller % 3 + 1)) b=$(((controller + 1) % 3 + 1))
 {

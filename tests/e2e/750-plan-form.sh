@@ -7,7 +7,7 @@
 . "$(dirname "$0")/../lib/harness.sh"
 COLUMNS=120 LINES=40
 
-kafka_up "${KAFKA:-2.8.2}" 4
+kafka_up "${1:-2.8.2}" 4
 printf '%s\n' 'orders 2 @3,1' 'scratch 1 @3,1' | sandbox make
 sandbox fill orders 200000 >/dev/null
 

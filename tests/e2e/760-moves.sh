@@ -3,13 +3,13 @@
 #
 # kafops follows a throttled reassignment and a log-dir move that Kafka's own tool has started.
 # Then the console drains a broker and a log dir by keys.
-# MOVES_KAFKA selects another Kafka version. MOVES_TRACE records the console.
+# $1 is the Kafka version. MOVES_TRACE records the console.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 
 command -v jq >/dev/null || skip_all "jq is not installed"
-version=${MOVES_KAFKA:-2.8.2}
+version=${1:-2.8.2}
 rate=300000
 
 ask() { "$KAFOPS" "$@" --zookeeper "$KAFOPS_ZK" --json; }

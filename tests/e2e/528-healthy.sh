@@ -1,13 +1,14 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# A healthy cluster of the version in $version at work for $seconds: topics are made and deleted, a throttled move runs and
+# A healthy cluster of the Kafka version in $1 at work for $2 (120) seconds: topics are made and deleted, a throttled move runs and
 # finishes by Kafka's own tool, ISRs shrink and grow, brokers are restarted one by one, the controller moves. The console
 # records it all, and after each event of the recording, and at each moment between at which one may ripen, nothing disagrees.
-# Sourced by the test named after the version and by soak.sh.
+# soak.sh runs it for longer.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2} seconds=${2:-120}
 
 truthreplay=${top_builddir:?}/tests/tools/truthreplay
 [ -x "$truthreplay" ] || bail_out "tests/tools/truthreplay isn't built"

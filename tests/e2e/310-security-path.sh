@@ -1,7 +1,7 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Every way into a real cluster of the version in $version, sourced by the tests named after it: with each client.properties that the
+# Every way into a real cluster of the Kafka version in $1: with each client.properties that the
 # sandbox writes, `kafops describe --from brokers` by the bootstrap servers in it, and `kafops dirs` by the listener that brokers register in
 # ZooKeeper, say what they say over the plain one, and Kafka's own tool takes the very same file; what is wrong with a file, a certificate
 # or a port is said in a sentence, with status 5; and no secret is in anything that was printed or logged.
@@ -13,6 +13,7 @@
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2}
 
 command -v jq >/dev/null || skip_all "jq is not installed"
 
@@ -122,7 +123,16 @@ logins="plain scram-256 scram-512 gssapi gssapi-second-in-keytab gssapi-cache"
 sasl=
 for login in $logins; do sasl="$sasl sasl-$login sasl-ssl-$login"; done
 
-kafka_up "$version" "${brokers:-2}" --tls --sasl --bad-certificates "${long_sessions[@]}" "$@"
+# On 2.8.2, some logins expire after two seconds (KIP-368).
+brokers=2 short_logins=()
+if [ "$version" = 2.8.2 ]; then
+    brokers=3
+    for way in sasl_plaintext.scram-sha-256 sasl_plaintext.gssapi sasl_ssl.plain sasl_ssl.oauthbearer; do
+        short_logins+=(--set "*:listener.name.$way.connections.max.reauth.ms=2000")
+    done
+fi
+
+kafka_up "$version" "$brokers" --tls --sasl --bad-certificates "${long_sessions[@]}" "${short_logins[@]}"
 export KRB5_CONFIG=$KAFOPS_KRB5_CONFIG KRB5CCNAME=FILE:$scratch/operators.ccache
 sandbox make e2e.alpha 4 2
 controller=$(sandbox controller)
@@ -155,7 +165,7 @@ ok 'a keytab leaves the cache of the operator alone' test ! -e "$scratch/operato
 
 no_dirs='no permission for DescribeLogDirs (needs DESCRIBE on the cluster). Sizes and log dirs stay unknown'
 no_settings='no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). The settings of running brokers stay unknown'
-ids=$(seq -s ', ' "${brokers:-2}")
+ids=$(seq -s ', ' "$brokers")
 reach sasl-watcher '' topics
 is 'a user without rights on the cluster sees the topics, with status 5' "$?,$(jq -c '[.sources.brokers, (.items[] | [.topic, .partitions])]' "$scratch/out")" \
     '5,["live",["e2e.alpha",4]]'
@@ -227,3 +237,57 @@ no_secret()
     return 1
 }
 ok 'no secret was printed or logged' no_secret "$scratch/all" "$scratch/kafops.log"
+
+# ---- logins that expire ----
+
+[ "$version" = 2.8.2 ] || { done_testing; exit; }
+
+kprobe=${top_builddir:?}/tests/tools/kprobe
+[ -x "$kprobe" ] || bail_out "tests/tools/kprobe isn't built"
+
+# holds NAME: a connection that is used for five seconds is there all the time.
+holds()
+{
+    local path first
+    path=$(file "$1")
+    first=$(sed -n 's/^bootstrap\.servers=//p' "$path" | cut -d, -f"$controller")
+    "$kprobe" --for 5000 "$path" "$first" 2>&1 | tee "$scratch/$1.held" | jq -e '.asked > 20' >/dev/null
+}
+
+# sum METRIC: of all listeners of the controller.
+sum()
+{
+    sandbox jmx --broker "$controller" "kafka.server:type=socket-server-metrics,listener=SASL_*,networkProcessor=*" "$1" |
+        awk '{ sum += $NF } END { print sum + 0 }'
+}
+
+ways=(sasl-scram-256 sasl-gssapi sasl-ssl-plain sasl-ssl-oauth)
+
+# hold_all: sets lost (the ways whose connection ended), renewed and cut (counts of the broker).
+hold_all()
+{
+    local name pid pids=
+    lost=
+    renewed=$(sum successful-reauthentication-total)
+    cut=$(sum expired-connections-killed-count)
+    for name in "${ways[@]}"; do
+        holds "$name" &
+        pids="$pids $name:$!"
+    done
+    for pid in $pids; do
+        wait "${pid#*:}" || lost="$lost ${pid%:*} "
+    done
+    renewed=$(($(sum successful-reauthentication-total) - renewed))
+    cut=$(($(sum expired-connections-killed-count) - cut))
+    diag "$renewed logins renewed, $cut connections cut, lost: ${lost:-none}"
+    [ -z "$lost" ] && [ "$renewed" -ge 8 ] && [ "$cut" = 0 ]
+}
+
+# A login is renewed 0.3 s before it expires, and a busy machine can stall for longer.
+hold_all || hold_all || hold_all
+for name in "${ways[@]}"; do
+    ok "$name: outlives its login" test "${lost/ $name /}" = "$lost" || diag <"$scratch/$name.held"
+done
+ok 'each has logged in twice more' test "$renewed" -ge 8
+is 'no connection was cut for being too old' "$cut" 0
+done_testing

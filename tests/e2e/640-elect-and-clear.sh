@@ -1,14 +1,15 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Elects preferred leaders and removes leftover throttles on Kafka $version, by batch commands and
-# by keys. ZooKeeper's nodes show what Kafka did. Sourced by NNN-elect-and-clear-VERSION.sh.
+# Elects preferred leaders and removes leftover throttles on the Kafka version in $1, by batch commands and
+# by keys. ZooKeeper's nodes show what Kafka did.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2}
 command -v jq >/dev/null || skip_all "jq is not installed"
 
-kafka_up "${version:?}" 2 --set '*:auto.leader.rebalance.enable=false' \
+kafka_up "$version" 2 --set '*:auto.leader.rebalance.enable=false' \
     --zk-set maxSessionTimeout=180000 --set '*:zookeeper.session.timeout.ms=180000' \
     --set '*:replica.lag.time.max.ms=180000'
 stays=$(sandbox controller)

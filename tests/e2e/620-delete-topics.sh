@@ -1,12 +1,13 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# What DeleteTopics comes to on real brokers of the version in $version (io/kafka/kafka_write), sourced by the tests named after it: who is asked, what is taken and
+# What DeleteTopics comes to on real brokers of the Kafka version in $1 (io/kafka/kafka_write): who is asked, what is taken and
 # what is refused, that a controller that moved is followed, and what is told when no answer comes. The session with ZooKeeper beside it
 # (io/zookeeper/zk_write) moves the controller.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2}
 # shellcheck source=change.sh
 . "$(dirname "$0")/change.sh"
 

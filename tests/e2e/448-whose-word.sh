@@ -1,11 +1,12 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Disagreements about whom to ask, on real brokers of the version in $version: the servers given to the console are of another
-# cluster, and brokers go on naming a controller that /controller names no longer. Sourced by the test named after the version.
+# Disagreements about whom to ask, on real brokers of the Kafka version in $1: the servers given to the console are of another
+# cluster, and brokers go on naming a controller that /controller names no longer.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2}
 # shellcheck source=told.sh
 . "$(dirname "$0")/told.sh"
 

@@ -1,8 +1,8 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# One path through a real cluster of the version in $version, sourced by the
-# tests named after it: topics are made, a broker is killed and started, partitions
+# One path through a real cluster of the Kafka version in $1:
+# topics are made, a broker is killed and started, partitions
 # are added, a config is changed, a topic is deleted. After each step `kafops describe --json` says what Kafka's
 # own tool says, partition by partition, and the console, without a key pressed, has shown the
 # change within a second of the znode's (in_time). What brokers say by `--from brokers` is the same, their log dirs are what kafka-log-dirs says,
@@ -11,6 +11,7 @@
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2}
 
 zkstat=${top_builddir:?}/tests/tools/zkstat
 command -v jq >/dev/null || skip_all "jq is not installed"

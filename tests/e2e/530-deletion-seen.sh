@@ -1,17 +1,18 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# A topic is deleted while a broker is dead, on Kafka 2.8.2: what the console sees of it, and what it still knows after a restart
+# A topic is deleted while a broker is dead: what the console sees of it, and what it still knows after a restart
 # during which the controller moved. The broker comes back and the topic goes.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2}
 
 watchreplay=${top_builddir:?}/tests/tools/watchreplay
 [ -x "$watchreplay" ] || bail_out "tests/tools/watchreplay isn't built"
 COLUMNS=120
 
-kafka_up "${version:=2.8.2}" 3 "${long_sessions[@]}"
+kafka_up "$version" 3 "${long_sessions[@]}"
 memory=$scratch/.local/state/kafops/memory
 printf 't 2 3\nother 1 2\n' | sandbox make
 sandbox fill t 200000 >/dev/null

@@ -1,12 +1,13 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The list of problems on a real cluster of the version in $version, as the console's overview shows it: sourced by the
-# tests named after it. Each is made as operators make them, is shown, alone or with those made beside it, Enter says what
+# The list of problems on a real cluster of the Kafka version in $1, as the console's overview shows it.
+# Each is made as operators make them, is shown, alone or with those made beside it, Enter says what
 # mends it, and it goes when that is done. What takes long to be told is made together, so that it ripens together.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2}
 # shellcheck source=told.sh
 . "$(dirname "$0")/told.sh"
 

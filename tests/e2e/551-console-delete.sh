@@ -1,16 +1,16 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Deleting from the console on Kafka $version, by keys: topics marked by a pattern, their number typed, watched until they are gone, in the journal; then
+# Deleting from the console on the Kafka version in $1, by keys: topics marked by a pattern, their number typed, watched until they are gone, in the journal; then
 # the other way, a marker in ZooKeeper: of a topic that never had a leader, and while no broker answers.
-# To be sourced by tests/e2e/55N-console-delete-VERSION.sh.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+version=${1:-2.8.2}
 command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=120
 
-kafka_up "${version:?}" 3 --set '*:auto.create.topics.enable=false'
+kafka_up "$version" 3 --set '*:auto.create.topics.enable=false'
 controller=$(sandbox controller)
 dead=$((controller % 3 + 1))
 printf '%s\n' 'team.a 2 3' 'team.b 1 3' 'other.c 1 3' 'keep.me 90 1' | sandbox make

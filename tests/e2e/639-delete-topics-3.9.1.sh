@@ -1,5 +1,0 @@
-#!/usr/bin/env bash
-# SPDX-License-Identifier: Apache-2.0
-# What DeleteTopics comes to (delete-topics.sh) on Kafka 3.9.1.
-version=3.9.1
-. "$(dirname "$0")/delete-topics.sh"
