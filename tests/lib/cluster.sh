@@ -67,6 +67,13 @@ znode_holds()
 
 wait_znode() { poll znode_holds "$1" "$2"; }
 
+# wait_config BROKER ENTITY KEY: waits until the broker has read KEY of ENTITY (brokers/ID or topics/NAME)
+# for the first time. Kafka's tools return earlier, so a copy could finish before its throttle applies.
+wait_config()
+{
+    poll grep -q "Processing override for entityPath: $2 with config: .*$3" "$KAFOPS_SANDBOX_DIR/broker-$1/broker.log"
+}
+
 # sessions_in LOG...: prints the ids of the ZooKeeper sessions in logs of kafops.
 sessions_in() { grep -hoE 'session 0x[0-9a-f]+ up' "$@" | cut -d' ' -f2 | sort -u; }
 
