@@ -1,19 +1,21 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# A test that Makefile.am doesn't list never runs.
+# A test that tests/suites doesn't list never runs.
 
 # shellcheck source=lib/harness.sh
 . "$(dirname "$0")/lib/harness.sh"
+cd "$top_srcdir/tests" || exit
 
 unlisted()
 {
     local file
-    cd "$top_srcdir" || return
-    for file in tests/{e2e,tui}/[0-9]*.sh tests/model/*.t tests/unit/*/test_*.c; do
-        grep -qwF "${file%.c}" Makefile.am || echo "$file"
+    for file in {e2e,tui}/[0-9]*.sh ./*.sh unit/*/test_*.c; do
+        file=${file#./}
+        grep -qE "^${file%.*}( |$)" "$scratch/listed" || echo "$file"
     done
 }
 
-is 'Makefile.am lists every test' "$(unlisted)" ''
+./run --list >"$scratch/listed"
+is 'tests/suites lists every test' "$(unlisted)" ''
 done_testing

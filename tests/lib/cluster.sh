@@ -5,7 +5,8 @@
 
 export KAFOPS_SANDBOX_DIR=$scratch/sandbox
 
-sandbox() { "$top_srcdir/tests/sandbox/sandbox" "$@"; }
+# The random pauses of `scripts/check repeat` are for kafops, not for the JVMs.
+sandbox() { LD_PRELOAD='' "$top_srcdir/tests/sandbox/sandbox" "$@"; }
 
 # need_kafka VERSION: skips the script if the sandbox can't run that version.
 need_kafka()

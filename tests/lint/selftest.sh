@@ -13,9 +13,10 @@ cd "$scratch/tree" || exit
 git init -q
 cp "$top_srcdir/.clang-tidy" .
 cp "$top_srcdir"/scripts/{lint,lib.sh} scripts
-printf '%s\n' scripts/lib.sh old.c old.sh >tests/lint/exempt.txt
+printf '%s\n' scripts/lib.sh old.c old.sh old.py >tests/lint/exempt.txt
 echo 'int f(int a) { return a == a; }' >old.c
 printf '#!/bin/sh\ncd somewhere\nls\n' >old.sh
+echo 'print(undefined)' >old.py
 
 ok 'faults in exempt files pass' scripts/lint
 cp old.c tests/new.c
@@ -23,6 +24,13 @@ ok 'a fault in a new C file fails' fails_with 'new.c.*misc-redundant-expression'
 rm tests/new.c
 install old.sh scripts/new
 ok 'a fault in a new script without an extension fails' fails_with SC2164
+rm scripts/new
+cp old.py tests/new.py
+ok 'a fault in a new Python file fails' fails_with 'new.py.*F821'
+printf '#!/usr/bin/env python3\ndef same(a):\n    return a\n' >tests/new.py
+ok 'a test in Python needs no type annotations' scripts/lint
+install tests/new.py scripts/new
+ok '... but other Python does, also without an extension' fails_with 'missing a type annotation'
 rm scripts/new old.c
 ok 'an exempt file that no longer exists fails' fails_with 'lists old.c'
 done_testing

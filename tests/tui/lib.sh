@@ -7,6 +7,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
 
 TRACES=$top_srcdir/tests/tui/traces
+# shellcheck disable=SC2034  # for terminal.sh
 console_env=(KAFOPS_REPORT_KEYS=1 KAFOPS_VIEW=topics TRACES="$TRACES")
 
 # golden NAME: compares the screen with golden/NAME. GENERATE=1 writes the file first.

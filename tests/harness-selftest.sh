@@ -1,0 +1,58 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# Shows that tests/run and the shell library fail a test that proves nothing.
+# shellcheck disable=SC2016  # the lines are for the inner test
+
+# shellcheck source=lib/harness.sh
+. "$(dirname "$0")/lib/harness.sh"
+
+mkdir "$scratch/tests"
+cp "$top_srcdir/tests/run" "$scratch/tests"
+ln -s "$top_srcdir/tests/lib" "$scratch/tests/lib"
+console="console_start replay '$top_srcdir/tests/tui/traces/cluster.trace' --at 13"
+
+# run_lines LINE...: runs a test that consists of these lines, with the time limit $LIMIT.
+run_lines()
+{
+    echo "suite ${LIMIT:-100} inner.sh" >"$scratch/tests/suites"
+    printf '%s\n' '. "$top_srcdir/tests/lib/harness.sh"' "$@" >"$scratch/tests/inner.sh"
+    "$scratch/tests/run" --build "$top_builddir" --logs "$scratch/logs" suite >"$scratch/out" 2>&1
+}
+
+passes() { run_lines "$@" || { diag <"$scratch/out"; return 1; }; }
+
+# fails_with TEXT LINE...
+fails_with()
+{
+    ! run_lines "${@:2}" && grep -qF -- "$1" "$scratch/out" && grep -qx '[0-9]* passed, 1 failed' "$scratch/out" && return
+    diag <"$scratch/out"
+    return 1
+}
+
+ok 'a test whose checks hold passes' passes 'ok one true' 'is two a a' done_testing
+is '... and the last line counts its checks' "$(tail -n 1 "$scratch/out")" '2 passed, 0 failed'
+ok 'a failed check fails the test' fails_with 'failed: one' 'ok one false' 'ok two true' done_testing
+ok 'a test that ends early fails' fails_with 'the plan is missing' 'ok one true' 'exit 0'
+ok 'a test without a check fails' fails_with '0 checks ran' done_testing
+ok 'a wait that times out fails the test, also in a subshell' \
+    fails_with 'timed out after 0 s: false' 'ok one true' ': "$(WAIT=0 poll false)"' done_testing
+ok 'a misspelt command fails the test, also if its failure is expected' \
+    fails_with 'command not found: flase' "ok one eval '! flase'" done_testing
+LIMIT=1 ok 'a test over its time limit fails' fails_with 'over the time limit of 1 s' 'ok one true' 'poll false'
+ok 'a wait that uses more than half of its limit is logged' \
+    passes 'late() { SECONDS=$((SECONDS + 40)); }' 'ok one poll late' done_testing
+ok '... and shown' grep -q 'slow wait: 4[0-9] of 60 s for: late' "$scratch/out"
+
+ok 'the screen shows the effect of keys as soon as keys returns' passes "$console" \
+    'for i in {1..20}; do keys 3; ok brokers screen_has "3 brokers"; keys 2; ok topics screen_lacks "3 brokers"; done' \
+    done_testing
+ok 'no text counts as absent without tmux' \
+    fails_with 'failed: absent' "$console" 'tmx kill-server' 'ok absent screen_lacks xyz' done_testing
+ok '... or after the console has ended' \
+    fails_with 'failed: absent' "$console" 'keys q' 'ok absent screen_lacks xyz' done_testing
+ok 'keys for a console that has ended fail the test' \
+    fails_with 'the console has ended before' "$console" 'keys q' 'ok one ended_with 0' 'keys 2' done_testing
+ok 'a console that was killed has not ended with status 0' \
+    fails_with 'exit status 137' "$console" 'kill -KILL "$(console_pid)"' 'ok one ended_with 0' done_testing
+done_testing
