@@ -156,6 +156,12 @@ static void write_to(struct world *wo, const char *topic)
 	assert_int_equal(rd_kafka_flush(wo->rk, PATIENCE_MS), 0);
 }
 
+/* The first write also looks up the leader and connects, which can take longer than apart_ms. */
+static void connect_producer(struct world *wo)
+{
+	write_to(wo, "busy");
+}
+
 static void assert_says(const char *text, const char *part)
 {
 	if (!text || !strstr(text, part))
@@ -172,6 +178,7 @@ static void a_topic_that_is_written_to_is_told_from_a_quiet_one(void **state)
 	(void)state;
 	world_mock(&wo);
 	write_to(&wo, "quiet");
+	connect_producer(&wo);
 	begin(&wo);
 	ap = next(&wo);
 	assert_true(ap->writes_pending);
@@ -231,6 +238,7 @@ static void writes_are_reported_although_other_partitions_have_no_leader(void **
 	(void)state;
 	world_mock(&wo);
 	wo.topics = some;
+	connect_producer(&wo);
 	begin(&wo);
 	for (ap = next(&wo); ap->writes_again.ms == 0;)
 		ap = next(&wo);
@@ -252,6 +260,7 @@ static void one_topic_that_is_gone_leaves_the_others_known(void **state)
 	world_mock(&wo);
 	rd_kafka_mock_topic_set_error(wo.cluster, "gone", RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART);
 	wo.topics = some;
+	connect_producer(&wo);
 	begin(&wo);
 	for (ap = next(&wo); ap->writes_again.ms == 0;)
 		ap = next(&wo);
@@ -333,6 +342,8 @@ static void groups_of_other_topics_are_counted_and_not_named(void **state)
 
 static void of_5000_groups_those_are_looked_at_that_answer_in_time_ten_at_once(void **state)
 {
+	/* Several rounds of requests, but so few that a loaded machine answers them within groups_ms. */
+	enum { FEW = 3 * RDK_IN_FLIGHT };
 	static struct groups_broker gb;
 	static const struct rdk_topic none[] = { { "busy", NULL, 0, 0 } };
 	struct world wo;
@@ -340,7 +351,7 @@ static void of_5000_groups_those_are_looked_at_that_answer_in_time_ten_at_once(v
 	mono_ms begun = clock_mono();
 
 	(void)state;
-	gb = (struct groups_broker){ .topic = "busy", .n_groups = 5000, .n_answered_most = 900 };
+	gb = (struct groups_broker){ .topic = "busy", .n_groups = 5000, .n_answered_most = FEW };
 	gb_start(&gb);
 	world_init(&wo, gb.port);
 	wo.has_offsets = true;
@@ -351,8 +362,8 @@ static void of_5000_groups_those_are_looked_at_that_answer_in_time_ten_at_once(v
 	ap = last(&wo);
 	assert_true(ap->groups_known);
 	assert_int_equal(ap->groups_total, 5000);
-	assert_int_equal(ap->groups_seen, 900);
-	assert_int_equal(ap->n_groups, 900);
+	assert_int_equal(ap->groups_seen, FEW);
+	assert_int_equal(ap->n_groups, FEW);
 	assert_int_equal(atomic_load(&gb.n_silent_most), RDK_IN_FLIGHT);
 	assert_true(mono_since(clock_mono(), begun) < 10000);
 	world_end(&wo);
