@@ -83,7 +83,7 @@ static void casefind_ignores_ascii_case_only(void **state)
 	assert_ptr_equal(str_casefind(s, "topic"), s + 11);
 	assert_null(str_casefind(s, "topics"));
 	assert_null(str_casefind("", "a"));
-	assert_ptr_equal(str_casefind("", ""), str_casefind("", ""));
+	assert_string_equal(str_casefind("", ""), "");
 	assert_null(str_casefind("\xc3\xa4", "\xc3\x84"));
 	assert_non_null(str_casefind("aab", "AB"));
 }

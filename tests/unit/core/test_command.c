@@ -916,19 +916,23 @@ static void a_lost_session_is_all_that_is_told(void **state)
 
 static void of_many_topics_the_first_are_named(void **state)
 {
+	static const char *const many[] = { "legacy.audit", "a", "b", "c", "d", NULL };
 	static const char *const with[] = { "legacy.audit", NULL };
 	struct world *w = world_new(&command_delete_topics);
-	const struct cluster *cl = fixture_cluster(w->fx);
 	struct findings before;
 
 	(void)state;
-	for (size_t i = 0; i < cl->n_topics; i++)
-		if (!cl->topics[i]->internal)
-			choose(w, cl->topics[i]->name, true);
-	assert_true(w->cm->n_items >= 3);
+	fixture_children(w->fx, "/brokers/topics", many);
+	for (size_t i = 1; many[i] != NULL; i++) {
+		char path[32];
+
+		str_printf(path, sizeof(path), "/brokers/topics/%s", many[i]);
+		fixture_znode(w->fx, path, "{\"version\":1,\"partitions\":{\"0\":[1]}}");
+		choose(w, many[i], true);
+	}
 	before = keep(w);
 	fixture_children(w->fx, "/brokers/topics", with);
-	assert_has(differs(w, &before), "topics no longer exist: ");
+	assert_has(differs(w, &before), "4 topics no longer exist: a, b, c and others");
 	world_free(w);
 }
 

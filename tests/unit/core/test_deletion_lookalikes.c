@@ -645,9 +645,17 @@ static void p17_the_controllers_reason_is_never_told(void **state)
 
 static void p18_a_count_of_replicas_is_said_to_tell_with_one_topic_queued_only(void **state)
 {
-	for (int lookalike = 0; lookalike < LOOKALIKES; lookalike++)
-		if (strstr(deletion_lookalike_text((enum lookalike)lookalike), "ReplicasToDeleteCount") != NULL)
-			assert_non_null(strstr(deletion_lookalike_text((enum lookalike)lookalike), "if only one topic is queued"));
+	int n = 0;
+
+	for (int lookalike = 0; lookalike < LOOKALIKES; lookalike++) {
+		const char *text = deletion_lookalike_text((enum lookalike)lookalike);
+
+		if (strstr(text, "ReplicasToDeleteCount") == NULL)
+			continue;
+		assert_non_null(strstr(text, "if only one topic is queued"));
+		n++;
+	}
+	assert_int_not_equal(n, 0);
 }
 
 static void p19_p20_over_orphans_a_topic_made_again_is_warned_of(void **state)

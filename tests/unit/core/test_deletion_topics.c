@@ -19,9 +19,8 @@
 
 static void never_advises_taking_the_marker_away(const struct deletion *de)
 {
-	assert_null(strstr(de->act, "emove the marker"));
-	assert_null(strstr(de->act, "emove the deletion marker"));
-	assert_null(strstr(de->act, "delete the marker"));
+	assert_null(strstr(de->act, "marker"));
+	assert_null(strstr(de->act, "/admin/delete_topics"));
 }
 
 /* Marker and pass, then rest; brokers told what is left: broker 3's, unless gone. */

@@ -228,12 +228,15 @@ static void a_record_says_what_the_cluster_says_of_an_unknown_outcome(void **sta
 	add(w, 1, RECORD_INTENT, "orders", RECORD_NO_OUTCOME);
 	add(w, 2, RECORD_INTENT, "gone", RECORD_NO_OUTCOME);
 	add(w, 3, RECORD_INTENT, "payments_eu", RECORD_NO_OUTCOME)->items[0].czxid = 5;
+	intents_fini(&w->open); /* it copied record 3 before the czxid was set */
+	intents_init(&w->open);
+	for (size_t i = 0; i < w->jf.n; i++)
+		intents_take(&w->open, w->records[i]);
 	assert_has(record_text(w, 1), "now: still there, not queued for deletion");
 	fixture_children(w->fx, "/admin/delete_topics", markers);
 	assert_has(record_text(w, 1), "now: queued for deletion");
 	assert_has(record_text(w, 2), "now: the topic no longer exists");
-	mem_free(&w->records[0]->cluster_id);
-	w->records[0]->cluster_id = mem_strdup("another");
+	assert_has(record_text(w, 3), "now: a new topic has this name");
 	assert_null(strstr(record_text(w, 9), "OUTCOME"));
 }
 
