@@ -3,11 +3,11 @@
  * A main for a fuzz program, without a fuzzer. Speaks TAP, two tests a target:
  * every file of a corpus folder, each way it is meant for; then for each way a
  * fixed number of seeded mutations of these.
- *   replay [FOLDER [MUTATIONS [SEED]]]
+ *   replay [FOLDER [MUTATIONS]]
  * The folder is fuzz_corpus under $top_srcdir when none is given. Of a file NAME.hex
  * the second line is read, as hex digits (tests/wire/vectors).
  * A mutation that aborts is found again by its seed and number: both stand on
- * standard error before the abort.
+ * standard error before the abort. The environment variable SEED sets another seed.
  * For tests/fuzz/fuzz.sh:
  *   replay --targets               their names, one a line
  *   replay --seeds TARGET INTO     writes the same files as inputs of the target, each way one
@@ -24,6 +24,7 @@
 #include <unistd.h>
 
 #include "base/str.h"
+#include "tests/lib/seed.h"
 
 enum {
 	FILES_MAX = 512,
@@ -321,7 +322,7 @@ int main(int argc, char **argv)
 	const char *top = getenv("top_srcdir");
 	bool is_command = argc > 1 && argv[1][0] == '-', ok = true;
 	uint64_t mutations = argc > 2 ? strtoull(argv[2], NULL, 10) : MUTATIONS_DEFAULT;
-	uint64_t seed = argc > 3 ? strtoull(argv[3], NULL, 10) : SEED_DEFAULT;
+	uint64_t seed = seed_or(SEED_DEFAULT);
 	char folder[1024];
 
 	signal(SIGABRT, last_words);

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* KAFOPS_SEED=N repeats a run of the property loop. */
 #include "base/map.h"
 
 #include <setjmp.h>
@@ -7,12 +6,12 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <cmocka.h>
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "tests/lib/seed.h"
 #include "tests/lib/unit.h"
 
 enum { MANY = 50000, MODEL_KEYS = 40, RANDOM_STEPS = 200000 };
@@ -234,23 +233,12 @@ static uint64_t random_next(void)
 	return random_state;
 }
 
-static void random_start(void)
-{
-	const char *seed = getenv("KAFOPS_SEED");
-	int64_t v;
-
-	if (!seed || !str_to_i64(seed, 1, INT64_MAX, &v))
-		v = (int64_t)time(NULL);
-	print_message("# KAFOPS_SEED=%lld\n", (long long)v);
-	random_state = (uint64_t)v * 0x9e3779b97f4a7c15u | 1;
-}
-
 static void random_steps_agree_with_the_model(void **state)
 {
 	struct map *mp = map_new();
 	struct model md = { .count = 0 };
 
-	random_start();
+	random_state = seed_state();
 	for (int step = 0; step < RANDOM_STEPS; step++) {
 		int i = (int)(random_next() % MODEL_KEYS);
 		uint64_t dice = random_next() % 1000;

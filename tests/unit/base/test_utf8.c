@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* KAFOPS_SEED=N repeats a run of the property loop. */
 #include "base/utf8.h"
 
 #include <setjmp.h>
@@ -7,11 +6,11 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <cmocka.h>
 
 #include "base/str.h"
+#include "tests/lib/seed.h"
 #include "tests/lib/unit.h"
 
 enum { RANDOM_ROUNDS = 20000, RANDOM_BYTES_MAX = 48 };
@@ -66,17 +65,6 @@ static uint64_t random_next(void)
 	random_state ^= random_state >> 7;
 	random_state ^= random_state << 17;
 	return random_state;
-}
-
-static void random_start(void)
-{
-	const char *seed = getenv("KAFOPS_SEED");
-	int64_t v;
-
-	if (!seed || !str_to_i64(seed, 1, INT64_MAX, &v))
-		v = (int64_t)time(NULL);
-	print_message("# KAFOPS_SEED=%lld\n", (long long)v);
-	random_state = (uint64_t)v * 0x9e3779b97f4a7c15u | 1;
 }
 
 /* ---- decoding ------------------------------------------------------------ */
@@ -375,7 +363,7 @@ static void random_bytes_come_out_printable_measured_and_clipped(void **state)
 {
 	char s[RANDOM_BYTES_MAX + 1];
 
-	random_start();
+	random_state = seed_state();
 	for (int i = 0; i < RANDOM_ROUNDS; i++) {
 		size_t n = random_text(s);
 
@@ -388,7 +376,7 @@ static void printable_form_is_its_own_printable_form(void **state)
 {
 	char s[RANDOM_BYTES_MAX + 1];
 
-	random_start();
+	random_state = seed_state();
 	for (int i = 0; i < RANDOM_ROUNDS; i++) {
 		size_t n = random_text(s);
 		struct strbuf out;

@@ -15,6 +15,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/metadata.h"
 #include "core/model/model.h"
+#include "tests/lib/seed.h"
 #include "tests/lib/unit.h"
 
 enum { TOPICS = 6, PARTS = 4, BROKERS = 5, STEPS = 4000 };
@@ -253,11 +254,9 @@ static void check(const struct model *md)
 static void any_events_in_any_order_leave_counts_equal_to_a_recount(void **state)
 {
 	struct model *md = model_new();
-	const char *seed = getenv("KAFOPS_SEED");
 	uint32_t epoch = 1;
 
-	rng = seed != NULL ? strtoull(seed, NULL, 10) : (uint64_t)time(NULL) * 2654435761u + 1;
-	print_message("# KAFOPS_SEED=%" PRIu64 "\n", rng);
+	rng = seed_state();
 	for (int64_t at = 1; at < STEPS; at++) {
 		if (roll(200) == 0)
 			epoch++;

@@ -8,13 +8,13 @@
 #include <stddef.h>
 #include <cmocka.h>
 #include <inttypes.h>
-#include <time.h>
 
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/metadata.h"
 #include "core/model/model.h"
 #include "src/core/problems/problems_parts.h"
+#include "tests/lib/seed.h"
 #include "tests/lib/unit.h"
 
 enum { TOPICS = 5, PARTS = 3, BROKERS = 4, STEPS = 6000 };
@@ -224,12 +224,10 @@ static void looking_where_it_changed_finds_what_looking_everywhere_does(void **s
 {
 	struct model *md = model_new();
 	struct problems *part = problems_new(), *all = problems_new();
-	const char *seed = getenv("KAFOPS_SEED");
 	bool kinds[PROBLEM_KINDS] = { false };
 	size_t n_kinds = 0;
 
-	rng = seed != NULL ? strtoull(seed, NULL, 10) : (uint64_t)time(NULL) * 2654435761u + 1;
-	print_message("# KAFOPS_SEED=%" PRIu64 "\n", rng);
+	rng = seed_state();
 	model_apply(md, conn_event(CONN_UP, 1));
 	for (int64_t at = 1000000, i = 0; i < STEPS; i++, at += 1 + roll(12000)) {
 		struct changes ch;

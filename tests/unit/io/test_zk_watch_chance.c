@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * zk_watch against tests/lib/fakezk, by chance: whatever is changed, served and delivered in whatever order, what
- * was told in the end is what the tree says. KAFOPS_SEED runs one seed alone.
+ * was told in the end is what the tree says. SEED sets the first of 500 seeds.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fakezk.h"
+#include "tests/lib/seed.h"
 #include "tests/lib/unit.h"
 
 static uint64_t rnd_state;
@@ -237,8 +238,7 @@ static void run_seed(uint64_t seed)
 
 static void told_is_what_is_true_whatever_the_order(void **state)
 {
-	const char *env = getenv("KAFOPS_SEED");
-	uint64_t first = env != NULL ? strtoull(env, NULL, 10) : 1, n = env != NULL ? 1 : 500;
+	uint64_t first = seed_or(1), n = 500;
 
 	for (uint64_t seed = first; seed < first + n; seed++) {
 		print_message("# seed %llu\n", (unsigned long long)seed);

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/seed.h"
 #include "tests/lib/unit.h"
 #include "view/list/view.h"
 
@@ -488,17 +489,13 @@ static void assert_same(const struct table *a, const struct table *b)
 static void a_kept_view_equals_a_fresh_one(void **state)
 {
 	static const char *const texts[] = { "", "", "t1", "under", "!ok", "moving", "unreadable", "deleting", "at-min", "!under-min" };
-	uint64_t seed = (uint64_t)time(NULL) * 2654435761u + 1;
-	const char *given = getenv("KAFOPS_TEST_SEED");
 	struct fixture *fx = fixture_new();
 	struct view *kept = view_new(&topic_list, fixture_cluster(fx), NULL);
 	struct query qu = fixture_query("", -1, false);
 	const char *names[41];
 	char text[40][16];
 
-	rng = given ? strtoull(given, NULL, 10) : seed;
-	rng += !rng;
-	print_message("# seed %" PRIu64 "\n", rng);
+	rng = seed_state();
 	for (size_t i = 0; i < 40; i++) {
 		str_printf(text[i], sizeof(text[i]), "t%02zu", i);
 		names[i] = text[i];

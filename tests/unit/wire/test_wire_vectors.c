@@ -12,7 +12,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <cmocka.h>
 
@@ -20,6 +19,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/hex.h"
+#include "tests/lib/seed.h"
 #include "tests/lib/wire_dump.h"
 #include "wire/code.h"
 #include "wire/configs.h"
@@ -414,13 +414,7 @@ static void flip_and_read(const struct vector *v)
 
 static void flipped_bits_give_an_answer_or_an_error(void **unused)
 {
-	const char *text = getenv("KAFOPS_SEED");
-	int64_t seed;
-
-	if (!text || !str_to_i64(text, 1, INT64_MAX, &seed))
-		seed = (int64_t)time(NULL);
-	print_message("# KAFOPS_SEED=%" PRId64 "\n", seed);
-	rng = (uint64_t)seed * UINT64_C(0x9e3779b97f4a7c15) | 1;
+	rng = seed_state();
 	for (size_t i = 0; i < n_vectors; i++)
 		for (int k = 0; !vectors[i].is_request && k < FLIPS; k++)
 			flip_and_read(&vectors[i]);
