@@ -10,7 +10,6 @@
 version=${1:-2.8.2}
 
 broker_registered() { sandbox session "broker:$1" >/dev/null 2>&1; }
-broker_gone() { ! broker_registered "$1"; }
 session_differs() { [ "$(sandbox session "$1" 2>/dev/null || echo "$2")" != "$2" ]; }
 log_has() { sandbox controller-log "$1" >/dev/null; }
 dir_given_up() { grep -q "Stopping serving logs in dir .*/d$2" "$KAFOPS_SANDBOX_DIR/broker-$1/broker.log"; }
@@ -21,7 +20,7 @@ kafka_up "$version" 3 --chroot /kafka --set '1:log.retention.hours=11'
 ok "Kafka $version is up, its connect string has the chroot" test "${KAFOPS_ZK#127.0.0.1:*/}" = kafka
 ok 'all three brokers are registered' eval 'broker_registered 1 && broker_registered 2 && broker_registered 3'
 ok '--set reaches one broker' grep -q '^log.retention.hours=11' "$BROKER1_DIR/server.properties"
-ok '... and no other' eval '! grep -q log.retention.hours "$BROKER2_DIR/server.properties"'
+is '... and no other' "$(grep -c log.retention.hours "$BROKER2_DIR/server.properties")" 0
 ok 'there is a controller' eval 'sandbox controller >"$scratch/controller"'
 
 # Topics and what lies on disk.
@@ -34,7 +33,7 @@ ok "Kafka's own tool describes it" eval "sandbox kafka topics --describe --topic
 printf 'create-r\t/x/y\tone two\nset\t/x/y\tthree\n' >"$scratch/batch"
 ok 'a batch of writes is applied' sandbox zk-batch "$scratch/batch"
 is 'and can be read' "$(sandbox zk-get /x/y)" three
-is '... a node that has no data is empty' "$(sandbox zk-get /brokers/ids)" ''
+is '... a node that has no data is empty' "$(sandbox zk-get /brokers/ids || echo failed)" ''
 is 'zk-ls lists the children of a node in order' "$(sandbox zk-ls /brokers/ids)" $'1\n2\n3'
 is '... nothing for a node without children' "$(sandbox zk-ls /x/y && echo empty)" empty
 is '... and fails for a missing node' "$(sandbox zk-ls /x/z || echo missing)" missing
@@ -63,7 +62,7 @@ poll broker_registered 3
 # Brokers that go and come.
 sandbox kill-broker 1
 ok 'a killed broker has ended' eval '! pid_lives "$BROKER1_PID"'
-ok 'its registration goes with its session' poll broker_gone 1
+ok 'its registration goes with its session' wait_znode /brokers/ids/1 absent
 sandbox start-broker 1
 ok 'it comes back' broker_registered 1
 ok 'the controller tells of both' eval "log_has 'deleted brokers: 1' && log_has 'Newly added brokers: 1'"

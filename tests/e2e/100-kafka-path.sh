@@ -66,14 +66,14 @@ fresh()
 {
     local path=$1 what=${2%% *} pattern=${2#* } znode screen
     shift 2
-    ! "screen_$what" "$pattern" || { diag "the screen $what $pattern before"; show_state; return 1; }
+    ! "screen_$what" -E "$pattern" || { diag "the screen $what $pattern before"; show_state; return 1; }
     rm -f "$scratch"/changed.* "$scratch"/shown
     : >"$scratch/changed.err"
     "$zkstat" --changed "$KAFOPS_ZK" "$path" >"$scratch/changed.out" 2>"$scratch/changed.err" &
     znode=$!
     poll grep -q ready "$scratch/changed.err"
     # Not without a pause: the tools that are waited for meanwhile want the processors.
-    { until "screen_$what" "$pattern"; do sleep 0.02; done; now_ms >"$scratch/shown"; } &
+    { PAUSE=0.02 holds_within 180 "screen_$what" -E "$pattern" && now_ms >"$scratch/shown"; } &
     screen=$!
     "$@" >"$scratch/action.log" 2>&1 || { diag <"$scratch/action.log"; kill "$znode" "$screen"; return 1; }
     if ! wait "$znode" || ! poll test -s "$scratch/shown"; then
@@ -99,7 +99,8 @@ same_as_ours()
     describe_by --from brokers --zookeeper "$KAFOPS_ZK" | no_isr_without_leader >"$scratch/by-zookeeper"
     # What ZooKeeper has goes on, too: a controller may only now have written that a leader is gone.
     we_say | no_isr_without_leader >"$scratch/expected"
-    cmp -s "$scratch/expected" "$scratch/by-bootstrap" && cmp -s "$scratch/expected" "$scratch/by-zookeeper"
+    [ -s "$scratch/expected" ] &&
+        cmp -s "$scratch/expected" "$scratch/by-bootstrap" && cmp -s "$scratch/expected" "$scratch/by-zookeeper"
 }
 
 # The tool, ZooKeeper, and brokers reached in each way, say the same of each partition.
@@ -159,7 +160,7 @@ sums_are()
         jq -r ".items[] | \"\(.$2) \(.size_bytes)\"" | LC_ALL=C sort >"$scratch/sizes"
     awk -v what="$1" '{ key = $1 } what == "topics" { key = $3; sub(/-[0-9]+$/, "", key) } what == "brokers" || $5 == "false" { sum[key] += $4 }
         END { for (key in sum) print key, sum[key] }' "$scratch/our-disks" | LC_ALL=C sort >"$scratch/sums"
-    cmp -s "$scratch/sizes" "$scratch/sums" && return
+    [ -s "$scratch/sizes" ] && cmp -s "$scratch/sizes" "$scratch/sums" && return
     diff "$scratch/sizes" "$scratch/sums" | head | diag
     return 1
 }
@@ -168,24 +169,17 @@ sums_are()
 # about every 11 s.
 move_between_dirs()
 {
-    local broker dir more=
+    local broker dir more= rate=replica.alter.log.dirs.io.max.bytes.per.second
     read -r broker dir _ < <(grep ' e2e\.bulk-0 ' "$scratch/our-disks")
     case $dir in */d1) dir=${dir%1}2 ;; *) dir=${dir%2}1 ;; esac
-    printf '{"version":1,"partitions":[{"topic":"e2e.bulk","partition":0,"replicas":[%s],"log_dirs":["%s"]}]}\n' "$broker" "$dir" >"$scratch/plan"
-    # The broker applies a throttle asynchronously. With only the tool's own throttle, the copy could finish first.
     case $version in 1.1.1 | 2.4.1) more="--zookeeper $KAFOPS_ZK" ;; esac
     # shellcheck disable=SC2086  # words
     sandbox kafka configs $more --alter --entity-type brokers --entity-name "$broker" \
-        --add-config replica.alter.log.dirs.io.max.bytes.per.second=1000 >"$scratch/move" 2>&1 || diag <"$scratch/move"
-    case $version in 1.1.1 | 2.4.1 | 2.5.1) more="--zookeeper $KAFOPS_ZK" ;; esac
-    # shellcheck disable=SC2086  # words
-    sandbox kafka reassign-partitions $more --bootstrap-server "$KAFOPS_BOOTSTRAP" --execute --reassignment-json-file "$scratch/plan" \
-        --replica-alter-log-dirs-throttle 1000 >"$scratch/move" 2>&1
-    poll has_future && return
-    diag <"$scratch/move"
-    return 1
+        --add-config "$rate=1000" >"$scratch/move" 2>&1 || { diag <"$scratch/move"; return 1; }
+    # Kafka's tool would also reassign the partition. That can stop the copy for good (KAFKA-9087).
+    wait_config "$broker" "brokers/$broker" "$rate" && sandbox move-dir e2e.bulk "$broker" "$dir" && poll has_future
 }
-has_future() { dirs --replicas | jq -e 'any(.items[]; .future)' >/dev/null; }
+has_future() { dirs --replicas | jq -ne 'input | any(.items[]; .future)' >/dev/null; }
 
 # asked STATUS MILLISECONDS PATTERN OPTION...: dirs ends so, in that time, a warning is like PATTERN, and other brokers' dirs are there.
 asked()
@@ -212,7 +206,8 @@ silent_broker()
     ok 'a silent broker is named within --timeout, and others are there' \
         asked 5 6000 'can.t read the log dirs of broker 3: .*timed out: no answer to ApiVersions within 4\.5s' --bootstrap-server "$KAFOPS_BOOTSTRAP" --timeout 6s
     sandbox resume-broker 3
-    poll describe_by --from brokers --bootstrap-server "127.0.0.1:$BROKER3_PORT" >/dev/null
+    answers_again() { describe_by --from brokers --bootstrap-server "127.0.0.1:$BROKER3_PORT" | grep -q .; }
+    poll answers_again
     sandbox pause-broker 3
     ok '... by ZooKeeper, too, and after 10 s' \
         asked 5 12000 'can.t read the log dirs of broker 3: .*timed out: no answer to ApiVersions within 10s' --zookeeper "$KAFOPS_ZK"
@@ -221,7 +216,7 @@ silent_broker()
     sandbox move-controller 3
     keys 1
     ok 'the overview knows the controller' wait_text -E '^. *Controller +3 '
-    answered() { ! screen_has -E 'doesn.t answer|don.t answer'; }
+    answered() { screen_lacks -E 'doesn.t answer|don.t answer'; }
     ok '... and of nobody who does not answer' poll answered
     sandbox pause-broker 3
     begun=$(now_ms)
@@ -295,7 +290,7 @@ wait_text -E 'e2e\.alpha +8 partitions'
 ok 'a changed config is on the screen within a second' \
     fresh /config/topics/e2e.alpha 'has min\.insync\.replicas[ =]2' change_config
 ok 'and is in the topic list of batch' eval \
-    '"$KAFOPS" topics --zookeeper "$KAFOPS_ZK" --json --log-file "$scratch/batch.log" | jq -e ".items[] | select(.topic == \"e2e.alpha\") | .overrides[\"min.insync.replicas\"] == \"2\""  >/dev/null'
+    '"$KAFOPS" topics --zookeeper "$KAFOPS_ZK" --json --log-file "$scratch/batch.log" | jq -ne "input | .items[] | select(.topic == \"e2e.alpha\") | .overrides[\"min.insync.replicas\"] == \"2\""  >/dev/null'
 keys q
 wait_text -E 'e2e\.beta +3 +2 +ok'
 

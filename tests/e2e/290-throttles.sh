@@ -10,7 +10,7 @@ command -v jq >/dev/null || skip_all "jq is not installed"
 
 throttles() { "$KAFOPS" throttles --zookeeper "$KAFOPS_ZK" --from zookeeper --json; }
 # all_of JQ: the items pass it.
-all_of() { throttles >"$scratch/throttles"; jq -e "$1" "$scratch/throttles" >/dev/null; }
+all_of() { throttles >"$scratch/throttles"; jq -ne "input | $1" "$scratch/throttles" >/dev/null; }
 
 # reassign ARG...: the plan, by the tool.
 reassign() { sandbox kafka reassign-partitions --reassignment-json-file "$scratch/plan" "$@" >"$scratch/tool" 2>&1 || { diag <"$scratch/tool"; return 1; }; }
@@ -44,7 +44,7 @@ jq -c '.items[] | [.scope, .name, .setting, .value, .serves, .leftover]' "$scrat
 
 # A throttle that stayed holds back a follower that was down: the cause is named, and the command given removes it.
 held_by() { "$KAFOPS" throttles --zookeeper "$KAFOPS_ZK" --json | jq -c '[.items[] | select(.holds_back != []) | .setting] | unique'; }
-in_sync() { [ "$("$KAFOPS" describe --zookeeper "$KAFOPS_ZK" --json | jq -c '.items[] | select(.topic == "e2e.held") | .isr | length')" = 2 ]; }
+isr_size_is() { [ "$("$KAFOPS" describe --zookeeper "$KAFOPS_ZK" --json | jq -c '.items[] | select(.topic == "e2e.held") | .isr | length')" = "$1" ]; }
 sandbox make e2e.held 1 "@$leader,$other"
 sandbox kafka configs --alter --entity-type topics --entity-name e2e.held --add-config "follower.replication.throttled.replicas=0:$other" >"$scratch/tool" 2>&1
 sandbox kafka configs --alter --entity-type brokers --entity-name "$other" --add-config follower.replication.throttled.rate=10000 >"$scratch/tool" 2>&1
@@ -52,7 +52,7 @@ sandbox stop-broker "$other" >/dev/null
 sandbox fill e2e.held 150000000 >/dev/null
 sandbox start-broker "$other" >/dev/null
 ok 'a throttle that holds back a follower names it' eval 'poll eval "held_by | grep -q throttled.replicas"'
-ok 'the follower stays out of sync' eval '! in_sync'
+ok 'the follower stays out of sync' isr_size_is 1
 sandbox kafka configs --alter --entity-type topics --entity-name e2e.held --delete-config follower.replication.throttled.replicas >"$scratch/tool" 2>&1
-ok 'without the list it catches up' poll in_sync
+ok 'without the list it catches up' poll isr_size_is 2
 done_testing

@@ -12,7 +12,7 @@ command -v jq >/dev/null || skip_all "jq is not installed"
 COLUMNS=240 LINES=40
 console_env+=(KAFOPS_VIEW=)
 other() { KAFOPS_SANDBOX_DIR=$scratch/other sandbox "$@"; }
-trap 'rc=$?; [ ! -f "$scratch/other/state" ] || other down >/dev/null 2>&1; (exit "$rc"); e2e_cleanup' EXIT
+at_exit '[ ! -f "$scratch/other/state" ] || other down >/dev/null 2>&1'
 
 kafka_up 2.8.2 3 --tls --sasl
 sandbox make e2e.alpha 6 2
@@ -22,11 +22,12 @@ sandbox fill e2e.alpha 300000 >/dev/null 2>&1
 # open NAME OPTION...: the console by that file, brokers as they are registered for its protocol.
 open() { console_start --zookeeper "$KAFOPS_ZK" --command-config "$scratch/$1.properties" -v "${@:2}"; }
 # The overview is what q ends it from.
-ends() { keys 1 q; ended_with 0; }
+ends() { keys 1 q; ended_with 0 || script_fails 'the console failed'; }
 
 # no_secret FILE...: passwords of the sandbox.
 no_secret()
 {
+    grep -qa . "$1" || return
     ! tr '\0' '\n' <"$1" | grep -En 'admin-secret|sandbox-secret|guessed' >"$scratch/leak" && return
     head -n 3 "$scratch/leak" | diag
     return 1
@@ -79,7 +80,7 @@ ends
 
 # ---- a KDC that is stopped ----
 
-E2E_ENV=KRB5_CONFIG=$KAFOPS_KRB5_CONFIG
+console_env+=(KRB5_CONFIG="$KAFOPS_KRB5_CONFIG")
 sandbox stop-kdc
 open sasl-ssl-gssapi
 ok 'a stopped KDC is said, and where they are named' \
@@ -94,7 +95,6 @@ ok 'when it is started again, the console logs in by itself' poll dirs_filled 6
 ok '... and says nothing of it any more' wait_gone 'NO BROKER ANSWERS'
 keys 1
 ends
-E2E_ENV=
 
 # ---- a broker that goes and comes back, another one that has a name of elsewhere ----
 

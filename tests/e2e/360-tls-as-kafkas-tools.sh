@@ -194,7 +194,7 @@ is '... and not of a strong certificate' "$(jq -c .warnings all.out)" '[]'
 console_start --zookeeper "$KAFOPS_ZK" --command-config "$scratch/weak.properties"
 ok 'the console warns, too' wait_text "certificate is weak"
 keys q
-ended_with 0
+ok 'the console ends' ended_with 0
 
 # ---- not a broker ----
 

@@ -57,7 +57,7 @@ ok 'a reassignment node without a list is told' expect_truths 'reassignment node
 ok 'and what mends it' opens 'Delete the node before the next election'
 # The controller must read the node first. If it finds none, it keeps watching and takes the next node.
 has_read_node() { grep -qs 'Error processing event ZkPartitionReassignment' "$KAFOPS_SANDBOX_DIR"/broker-*/controller.log; }
-poll has_read_node || diag 'the controller has not read the node'
+poll has_read_node
 znodes 'delete /admin/reassign_partitions'
 ok 'it goes with the node' expect_truths
 
@@ -104,7 +104,7 @@ sandbox stop-broker 3
 ok 'a broker that is down has no log dir offline' expect_truths
 reassign left 0 1
 sandbox kafka topics --delete --topic again 2>&1 | diag
-poll lacks 1 again-0 || diag 'broker 1 still has again-0'
+poll lacks 1 again-0
 znodes 'delete-r /brokers/topics/again' 'delete /config/topics/again' 'delete /admin/delete_topics/again'
 sandbox move-controller 1
 sandbox make again 1 @1,2
@@ -123,7 +123,7 @@ id=$(sandbox zk-get /brokers/topics/qu | grep -o '"topic_id":"[^"]*",') || id=
 held=$(sandbox zk-get /brokers/topics/held)
 # Only then has the controller read that node for the last time: a change of the ISR that it hears of later makes it take what is written by hand.
 isr_is_told() { sandbox kafka topics --describe --topic hand 2>/dev/null | grep -Eq 'Isr: (1,3|3,1)'; }
-PAUSE=0.5 poll isr_is_told || diag 'the ISR of hand is not whole'
+PAUSE=0.5 poll isr_is_told
 hand=$(sandbox zk-get /brokers/topics/hand/partitions/0/state)
 other=$(without "$qu")
 sandbox pause-broker 1
@@ -132,7 +132,7 @@ sandbox resume-broker 1
 # To a broker that isn't there: it goes on for good. The controller watches for no other node once this one goes.
 znodes 'create /admin/reassign_partitions {"version":1,"partitions":[{"topic":"held","partition":0,"replicas":[9]}]}'
 is_taken() { sandbox zk-get /brokers/topics/held | grep -q '"adding_replicas":{"0":\[9\]'; }
-poll is_taken || diag 'the controller has not taken the move of held'
+poll is_taken
 znodes 'delete /admin/reassign_partitions'
 znodes "create /admin/reassign_partitions {\"version\":1,\"partitions\":[{\"topic\":\"pay\",\"partition\":0,\"replicas\":[$(without "$pay"),${pay%,*}]}]}" \
     "set /brokers/topics/qu {\"version\":3,$id\"partitions\":{\"0\":[$other,$qu]},\"adding_replicas\":{\"0\":[$other]},\"removing_replicas\":{\"0\":[${qu%,*}]}}" \
@@ -142,7 +142,7 @@ znodes "create /admin/reassign_partitions {\"version\":1,\"partitions\":[{\"topi
 # With broker 2 down: a topic made on it alone, and the marker of a deletion that waits for it is taken away.
 sandbox stop-broker 2
 sandbox kafka topics --delete --topic half 2>&1 | diag
-poll lacks 1 half-0 || diag 'broker 1 still has half-0'
+poll lacks 1 half-0
 znodes 'delete /admin/delete_topics/half' 'create /brokers/topics/lost {"version":2,"partitions":{"0":[2]},"adding_replicas":{},"removing_replicas":{}}'
 leftover='leftover reassignment entry: pay 0' ghost='deletion marker without a topic: ghost' zombie='stuck reassignment: qu 0' held='stuck reassignment: held 0'
 lost='topic without a leader election: lost' half='topic missing in metadata: half' hand='leader or ISR differs: hand 0'
@@ -156,7 +156,7 @@ sandbox start-broker 2
 # The tool takes no plan with a broker that is down, and asks any broker. A broker that lists the topic `lost` knows that broker 2 is up.
 lists_lost() { "$KAFOPS" topics --from brokers --json --bootstrap-server "$1" 2>/dev/null | grep -q '"lost"'; }
 for server in ${KAFOPS_BOOTSTRAP//,/ }; do
-    poll lists_lost "$server" || diag "broker at $server doesn't list the topic lost"
+    poll lists_lost "$server"
 done
 reassign pay 0 "$pay"
 ok 'a reassignment to the replicas it has takes the entry out; the broker that was down is given a leader, and ends the deletion' \
@@ -165,14 +165,14 @@ sandbox kafka topics --delete --topic lost 2>&1 | diag
 ok 'a marker without children goes with the next one' expect_truths "$zombie" "$held" "$hand" "${listed[@]}" "${orphans[@]}"
 reassign qu 0 "$other,${qu#*,}"
 # A broker that is stopped before it has deleted its replica would keep it.
-poll lacks "${qu%,*}" qu-0 || diag "broker ${qu%,*} still has qu-0"
+poll lacks "${qu%,*}" qu-0
 printf '%s\n' '{"version":1,"partitions":[{"topic":"held","partition":0,"replicas":[9]}]}' >"$scratch/plan.json"
 reassign_tool --cancel --preserve-throttles
 ok 'a zombie ends when it is submitted again, one that the controller alone has when it is cancelled' expect_truths "$hand" "${listed[@]}" "${orphans[@]}"
 reassign left 0 3,1
-poll znode_has left '\[3,1\].*"adding_replicas":{}' || diag 'left did not come to broker 3'
+poll znode_has left '\[3,1\].*"adding_replicas":{}'
 reassign left 0 1
-poll lacks 3 left-0 || diag 'broker 3 still has left-0'
+poll lacks 3 left-0
 reassign twice 0 3,1 "\"$twice\",\"any\""
 ok 'a replica left by a move goes with one there and back; a copy within one dir is not cancelled' expect_truths "$hand" "${listed[@]}" "${orphans[@]:1}"
 for broker in 3 1; do
@@ -191,7 +191,7 @@ wait_text -E '^. *Throttles +1 '
 sandbox kafka configs --alter --entity-type topics --entity-name left --delete-config "$throttled" 2>&1 | diag
 wait_text -E '^. *Throttles +0( |$)'
 keys q
-ended_with 0
+ok 'the console ends' ended_with 0
 later() { awk '{ match($0, /"t":[0-9]+/); t = substr($0, RSTART + 4, RLENGTH - 4) + 360000; sub(/"t":[0-9]+/, "\"t\":" t); print }'; }
 mended=$(grep -nF "$rate_node" "$scratch/trace" | tail -n 1 | cut -d : -f 1)
 { head -n $((mended - 1)) "$scratch/trace"; sed -n "$((mended - 1))p" "$scratch/trace" | later; } >"$scratch/longer"

@@ -13,7 +13,7 @@ version=${1:-2.8.2}
 # The other cluster lives as long as this test, in a folder of its own.
 other() { KAFOPS_SANDBOX_DIR=$scratch/other sandbox "$@"; }
 need_kafka "$version"
-trap 'rc=$?; other down >/dev/null 2>&1; (exit "$rc"); e2e_cleanup' EXIT
+at_exit 'other down >/dev/null 2>&1'
 other up --kafka "$version" --brokers 1 >"$scratch/other.env" 2>"$scratch/other.log" || { diag <"$scratch/other.log"; bail_out "the other cluster didn't start"; }
 kafka_up "$version" 2 "${pausable[@]}"
 theirs=$(sed -n 's/^KAFOPS_BOOTSTRAP=//p' "$scratch/other.env")

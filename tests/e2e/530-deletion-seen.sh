@@ -56,7 +56,7 @@ sandbox start-broker "$dead"
 ok 'the broker is back and the topic goes' poll znode_holds /admin/delete_topics/t absent
 ok 'it is remembered no more' poll forgotten
 keys q
-ended_with 0
+ok 'the second console ends' ended_with 0
 seen "$scratch/second.trace"
 ok 'without memory it was found under way; the broker that came back ended it' \
     has "^attempt t started id=$dead .* effect=yes done=6 left=0"

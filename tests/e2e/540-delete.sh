@@ -34,7 +34,7 @@ exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
 is_gone() { ! exists "$1" && ! sandbox zk-get "/admin/delete_topics/$1" >/dev/null 2>&1; }
 is_registered() { sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
 is_not_registered() { ! is_registered "$1"; }
-no_files() { local b; for b in 1 2 3; do [ -z "$(sandbox disk "$b" "$1")" ] || return 1; done; }
+no_files() { local b; for b in 1 2 3; do [ -z "$(sandbox disk "$b" "$1" 2>&1)" ] || return 1; done; }
 journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
 
 # ---- batch: what would be done, and what is refused ----
@@ -140,7 +140,7 @@ answer 3
 ok 'another number is not taken' wait_text -E "3 isn't the number of topics. Nothing was sent"
 keys C-u
 # In one write, as a terminal pastes: key by key they may be read one after the other.
-tmx set-buffer $'4\n' \; paste-buffer
+console_input 2 set-buffer $'4\n' \; paste-buffer
 ok 'nor what is pasted with the end of a line' wait_text -E 'pasted\? Press Enter again'
 is '... and nothing was sent' "$(markers)" ''
 keys Enter
@@ -160,7 +160,7 @@ sandbox start-broker "$dead"
 ok 'the broker is back, and the first goes' poll is_gone team.a
 ok '... and the second' poll is_gone team.b
 keys 8
-ok 'the journal tells of it' wait_text 'delete'
+ok 'the journal tells of it' wait_text '4 accepted'
 keys g Enter
 ok '... and counts the waiting replicas as the confirmation did' wait_text 'will wait for the 3 replicas there'
 keys 2 q
@@ -169,7 +169,7 @@ is 'an intent before, an outcome of each after, under one id' \
     "$(journal '[.items[] | select(.phase == "intent" or .phase == "outcome")] | [(map(.id) | unique | length), (map(.phase) | join(",")), ([.[] | select(.phase == "outcome") | .items[] | .topic + "=" + .outcome] | sort | join(","))] | join(" ")')" \
     '1 intent,outcome team.a=taken,team.b=taken,team.c=taken,team.d=taken'
 ok 'what was refused in read-only mode is there, too' eval '[ "$(journal "[.items[] | select(.phase == \"refused\")] | length")" -ge 1 ]'
-ok 'the disks are empty after the delay' eval 'for t in team.a team.b team.c team.d; do poll no_files $t || exit 1; done'
+ok 'the disks are empty after the delay' poll eval 'no_files team.a && no_files team.b && no_files team.c && no_files team.d'
 
 # ---- batch: done, and followed to the end ----
 sandbox make team.e 1 3 >/dev/null

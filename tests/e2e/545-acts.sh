@@ -29,6 +29,7 @@ wait_text '3/3 brokers' && wait_text 'live' && wait_text 'there'
 # It does not see the marker, for it stands still until the topic is gone.
 "$KAFOPS" deletions --zookeeper "$KAFOPS_ZK" --zk-session-timeout 60s --watch >"$scratch/watch" 2>"$scratch/watch.err" &
 watch=$!
+at_exit '[ -z "$watch" ] || kill -KILL "$watch"'
 poll grep -q '"snapshot"' "$scratch/watch"
 kill -STOP "$watch"
 sandbox kafka topics --delete --topic quick >"$scratch/tool" 2>&1
@@ -40,6 +41,7 @@ is 'a deletion that was too quick to follow is told as what it is' \
     'znode-gone,done without a deletion marker. The deletion was too fast to follow'
 kill "$watch"
 wait "$watch"
+watch=
 
 keys '*'
 typed there

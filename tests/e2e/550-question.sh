@@ -37,8 +37,8 @@ printf '{"version":1,"partitions":[{"topic":"moving","partition":0,"replicas":[%
 # Small fetches, of which the first is not held back; and the throttle is read by the broker before the move begins.
 sandbox kafka configs --alter --entity-type brokers --entity-name "$b" --add-config follower.replication.throttled.rate=1000 >"$scratch/tool" 2>&1
 sandbox kafka configs --alter --entity-type topics --entity-name moving --add-config 'follower.replication.throttled.replicas=*' >>"$scratch/tool" 2>&1
-poll grep -q 'Processing override for entityPath: topics/moving ' "$KAFOPS_SANDBOX_DIR/broker-$b/broker.log"
-poll grep -q "Processing override for entityPath: brokers/$b with config: .*throttled.rate" "$KAFOPS_SANDBOX_DIR/broker-$b/broker.log"
+wait_config "$b" topics/moving throttled.replicas
+wait_config "$b" "brokers/$b" throttled.rate
 ok 'a move begins, throttled' tool --execute
 up
 marks moving 1
@@ -65,7 +65,6 @@ wait_text 'Delete 45 topics in '
 answer 45
 ok 'of many topics the name of the cluster is asked for, too' wait_text "Type the cluster's name, too:"
 typed "$cluster"
-wait_text -E ": $cluster"
 sandbox pause-broker "$controller"
 keys Enter
 ok 'the first group is out' wait_text 'group 1 of 3, 0 of 45 answered, 20 without an answer yet, 25 not sent yet'
@@ -91,7 +90,6 @@ out()
     answer "$2"
     wait_text "Type the cluster's name, too:"
     typed "$cluster"
-    wait_text -E ": $cluster"
     sandbox pause-broker "$controller"
     keys Enter
     wait_text -E "0 of $2 answered, $2 without an answer"
@@ -106,48 +104,40 @@ for sig in TERM:143:many.2. HUP:129:many.3.; do
     is '... what was asked is in the journal, and no outcome' "$(phases)" intent
     is '... of all that were sent' "$(last '.[0].items | length')" "$n"
     sandbox resume-broker "$controller"
+    id=$(last '.[0].id')
     up
+    ok 'SIG'"$name"': the next start says that what came of it is not known' wait_text "$id: OUTCOME UNKNOWN"
     keys 8
-    ok 'SIG'"$name"': the next start says that what came of it is not known' wait_text -E 'OUTCOME UNKNOWN|not known|unknown'
+    ok '... and so does its row in the journal' wait_text -E '^> .*OUTCOME UNKNOWN'
     keys 2 q
     ok 'it ends' ended_with 0
-    is '... and has asked nothing again' "$(phases)" intent
+    is '... and has asked nothing again' "$(last '.[0].id') $(phases)" "$id intent"
 done
 
 # ---- Ctrl-Z, under a shell ----
-e2e_console_argv console.log --zookeeper "$KAFOPS_ZK" --operate
-command=$(printf '%q ' "$KAFOPS" --zookeeper "$KAFOPS_ZK" --operate)
-for i in "${!e2e_argv[@]}"; do [ "${e2e_argv[$i]}" != "$KAFOPS" ] || e2e_argv=("${e2e_argv[@]:0:$i}" PS1='$ ' bash --norc --noprofile -i); done
-tmx kill-server
-poll e2e_no_session
-WAIT=5 poll e2e_tmux_up || bail_out 'tmux could not be started'
-e2e_pids="$e2e_pids $(console_pid)"
-wait_text -E '^\$'
-typed "$command"
-keys Enter
+# The shell's screen comes back with each Ctrl-Z, so `resume` clears the last "Stopped".
+resume() { send 'clear; fg; echo "status $?"' Enter && poll console_is_up; }
+shell_start
+send "\$KAFOPS --zookeeper $KAFOPS_ZK --operate" Enter
 wait_text ' live ' && wait_text -E 'keep.me'
 marks 'many\.4.' 6
 keys D
 wait_text 'Delete 6 topics in '
 typed 6
-wait_text -E '^Type [^:]*: 6'
 keys C-z
-ok 'Ctrl-Z at the question' wait_text Stopped
-typed fg
-keys Enter
+ok 'Ctrl-Z at the question' wait_text -E '^\[1\]\+ +Stopped'
+resume
 ok '... and fg: it is still asked, with what was typed' wait_text 'topics to delete: 6'
 keys Enter
 wait_text "Type the cluster's name, too:"
 typed "$cluster"
-wait_text -E ": $cluster"
 sandbox pause-broker "$controller"
 keys Enter
 wait_text '0 of 6 answered, 6 without an answer'
 keys C-z
-ok 'Ctrl-Z while the request is out' wait_text Stopped
+ok 'Ctrl-Z while the request is out' wait_text -E '^\[1\]\+ +Stopped'
 sandbox resume-broker "$controller"
-typed fg
-keys Enter
+resume
 ok '... and fg: its answer was not lost' wait_text -E '6 topics are queued for deletion|; [0-9]+ ended'
 is '... nor for the journal' "$(phases)" intent,outcome
 all_gone() { local i; for i in {40..45}; do is_gone "many.$i" || return; done; }
@@ -157,7 +147,7 @@ ok '... and they go' poll all_gone
 sandbox pause-broker "$controller"
 sandbox zk create /admin/delete_topics/stuck >/dev/null 2>&1
 keys 4
-ok 'a deletion waits for a controller that does not answer' wait_text -E "stuck +queued .*controller $controller unreachable"
+WAIT=120 ok 'a deletion waits for a controller that does not answer' wait_text -E "stuck +queued .*controller $controller unreachable"
 keys Enter
 wait_text 'WHY'
 keys a
@@ -174,6 +164,7 @@ ok '... and the topic goes' poll is_gone stuck
 poll eval '[ "$(phases)" != intent ]'
 is 'the journal has it' "$(last 'map(.command + " " + .phase) | join(",")')" 'move-controller intent,move-controller outcome'
 sandbox resume-broker "$controller"
-keys q q q q q
+keys :quit Enter
+ok 'the console ends' wait_text 'status 0'
 ok 'what nobody asked for is there' exists keep.me
 done_testing

@@ -42,8 +42,8 @@ answer 2
 ok 'the number is' wait_text -E '2 topics are queued for deletion|; [0-9]+ ended'
 ok 'one goes' poll is_gone team.a
 ok '... and the other' poll is_gone team.b
-ok '... which is no news to who asked for it' screen_lacks -E 'selected topics? ha(s|ve) been deleted'
 ok '... as the deletions show' wait_text -E 'team\.b +done'
+ok '... which is no news to who asked for it' screen_lacks -E 'selected topics? ha(s|ve) been deleted'
 ok 'what was not marked is there' exists other.c
 is 'the journal has an intent, then an outcome of each' \
     "$(journal '[.items[] | select(.phase == "intent" or .phase == "outcome")] | (map(.phase) | join(",")) + " " + ([.[] | select(.phase == "outcome") | .items[] | .topic + "=" + .outcome] | sort | join(","))')" \

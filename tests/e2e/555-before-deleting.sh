@@ -26,7 +26,7 @@ looked()
     looks=
 }
 # kinds NAME TOPIC: of its findings about writes and groups.
-kinds() { jq -r --arg t "$2" '[.items[] | select(.topic == $t).findings[].kind | select(test("write|group|auto-create"))] | sort | join(" ")' "$scratch/$1.out"; }
+kinds() { jq -ner --arg t "$2" 'input.items[] | select(.topic == $t) | [.findings[].kind | select(test("write|group|auto-create"))] | sort | join(" ")' "$scratch/$1.out" || echo 'no such item'; }
 warnings() { jq -r '.warnings[]' "$scratch/$1.out" | grep -E 'write|group'; }
 # group NAME TOPIC: commits offsets on it.
 group() { sandbox kafka consumer-groups --group "$1" --topic "$2" --reset-offsets --to-latest --execute >"$scratch/group.out" 2>&1 || diag <"$scratch/group.out"; }
@@ -118,7 +118,7 @@ wait_text "cluster's name"
 answer "$cluster"
 gone() { ! sandbox zk-get /brokers/topics/other.quiet >/dev/null 2>&1; }
 ok 'who confirms sooner deletes' poll gone
-ok '... and the journal has that it was not known yet' eval '"$KAFOPS" journal --json | jq -e "[.items[].findings[]? | select(.kind == \"last-writes-unknown\").text] | any(test(\"Still checking\"))" >/dev/null'
+ok '... and the journal has that it was not known yet' eval '"$KAFOPS" journal --json | jq -ne "input | [.items[].findings[]? | select(.kind == \"last-writes-unknown\").text] | any(test(\"Still checking\"))" >/dev/null'
 keys q
 down
 done_testing

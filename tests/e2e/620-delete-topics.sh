@@ -17,7 +17,6 @@ is_there() { znode_holds "$(znode "$1")" ''; }
 is_deleted() { poll znode_holds "$(znode "/brokers/topics/$1")" absent; }
 marked() { poll is_there "/admin/delete_topics/$1"; }
 unmarked() { poll znode_holds "$(znode "/admin/delete_topics/$1")" absent; }
-not() { ! "$@"; }
 # took NAME ID: the milliseconds of its first outcome.
 took() { awk -v id="$2" '$1 == id { print $6; exit }' "$scratch/$1.out"; }
 at() { local port=BROKER${1}_PORT; printf '%s=localhost:%s' "$1" "${!port}"; }
@@ -35,7 +34,7 @@ all_know_controller()
 make_controller()
 {
     [ "$(sandbox controller)" = "$1" ] || sandbox move-controller "$1" >"$scratch/move.out" 2>&1 || bail_out "broker $1 is not the controller: $(tail -n 1 "$scratch/move.out")"
-    poll all_know_controller "$1" || diag "not all brokers know that broker $1 is the controller"
+    poll all_know_controller "$1"
 }
 
 kafka_up "$version" 3 --sasl --set 3:delete.topic.enable=false "${long_sessions[@]}"
@@ -90,7 +89,7 @@ ok '... who is not moved by the word of before' seen zk '^3 refused - .* another
 make_controller 2
 # Broker 1 goes on as the controller, and takes deletions, until it has heard that it is none.
 has_resigned() { grep -E 'successfully elected as the controller|Controller id=1\] Resigned' "$KAFOPS_SANDBOX_DIR/broker-1/controller.log" | tail -n 1 | grep -q Resigned; }
-poll has_resigned || diag 'broker 1 takes itself for the controller still'
+poll has_resigned
 # While brokers know of none it is refused, and nothing was done: then it is asked again. On a busy machine broker 2 may have lost it by then.
 follows()
 {
@@ -99,7 +98,7 @@ follows()
     seen k "^$((40 + n)) " && e2e_printed k "^$((40 + n)) done six 0 [23] "
 }
 n=0
-ok 'a controller that moved is followed' eval 'PAUSE=0.5 poll follows && is_deleted six' || grep -E '^4[0-9] ' "$scratch/k.out" | diag
+ok 'a controller that moved is followed' eval 'PAUSE=0.5 poll follows && is_deleted six || { diag <"$scratch/k.out"; false; }'
 
 # ---- what is refused ----
 
@@ -107,7 +106,7 @@ watcher=$KAFOPS_CLIENTS/sasl-watcher.properties
 change watcher --command-config "$watcher" --bootstrap "$(sed -n 's/^bootstrap\.servers=//p' "$watcher" | cut -d, -f2)"
 ask watcher delete 1 30000 kept
 ok 'who may not delete is told which right is missing' seen watcher '^1 refused kept 29 2 [0-9]+ no permission: the ACL for DELETE on this topic is missing'
-ok '... and the topic stays' not is_there /admin/delete_topics/kept
+ok '... and the topic stays' znode_holds "$(znode /admin/delete_topics/kept)" absent
 ok '... and no password is in a log' eval '! grep -qs -- -secret "$scratch"/*.log "$scratch"/*.out "$scratch"/*.err'
 quit watcher
 make_controller 3
@@ -115,7 +114,7 @@ change off --controller 3 --broker "$(at 3)"
 ask off delete 1 30000 kept
 ok 'deletion switched off on the controller is told so' seen off '^1 refused kept 73 3 [0-9]+ deletion is disabled: delete.topic.enable is false on the controller'
 diag "$(sed -n 's/^1 refused kept //p' "$scratch/off.out")"
-ok '... and the topic stays' not is_there /admin/delete_topics/kept
+ok '... and the topic stays' znode_holds "$(znode /admin/delete_topics/kept)" absent
 quit off
 make_controller 1
 if [ "$version" != 2.5.1 ]; then
@@ -157,7 +156,7 @@ sandbox pause-broker 1
 ask patient delete 1 500 slow
 ok 'a broker that stands still was sent nothing' seen patient '^1 refused slow 0 -1 [0-9]+ nothing was sent: broker 1: .* no answer to ApiVersions'
 sandbox resume-broker 1
-poll "$KAFOPS" brokers --bootstrap-server "localhost:$BROKER1_PORT" >/dev/null 2>&1
+poll eval '"$KAFOPS" brokers --bootstrap-server "localhost:$BROKER1_PORT" >"$scratch/brokers.log" 2>&1'
 sandbox pause-zk
 ask patient delete 2 500 slow
 ok 'one that can not write the marker does not answer in time: not known' \

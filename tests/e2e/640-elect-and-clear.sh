@@ -26,11 +26,11 @@ change()
     kafops "$@" --zookeeper "$KAFOPS_ZK" >"$scratch/out"
     echo "$? $(jq -r '[.items[] | .action, .error // empty] | join(" ")' "$scratch/out")"
 }
-partitions() { kafops describe --zookeeper "$KAFOPS_ZK" --from zookeeper | jq -er ".items | $1"; }
+partitions() { kafops describe --zookeeper "$KAFOPS_ZK" --from zookeeper | jq -ner "input.items | $1"; }
 all_have() { partitions "all($1)" >/dev/null; }
 not_preferred() { partitions 'map(select(.leader != .replicas[0]) | "\(.topic):\(.partition)") | join(" ")'; }
 is_down() { [ "$(kafops brokers --zookeeper "$KAFOPS_ZK" --from zookeeper | jq -r ".items[$1 - 1].state")" = down ]; }
-config() { sandbox zk-get "/config/$1" | jq -r '.config | keys | join(" ")'; }
+config() { sandbox zk-get "/config/$1" | jq -nr 'input.config | keys | join(" ")' || echo unreadable; }
 # write_configs create|set ENTITY JSON...: as Kafka's tools do, which would take a JVM for each.
 write_configs()
 {
@@ -85,7 +85,7 @@ is 'a second election is not needed' "$(change elect --topic batch --operate --e
 
 keys 1 && wait_text 'Not preferred' && wait_gone -E 'doesn.t answer' && keys 2
 keys '*' && typed '__.*' && keys Enter && wait_text '1 topic selected'
-tmx set-buffer $'E\n' \; paste-buffer
+console_input 2 set-buffer $'E\n' \; paste-buffer
 ok 'pasted keys send nothing' wait_text 'this Enter may be pasted'
 keys q && wait_gone 'Elect 1 preferred leader'
 ok 'E elects for a selected internal topic' sends E "offsets:0 +leader $stays -> $stops" '1 leader is elected'

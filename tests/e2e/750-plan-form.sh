@@ -17,7 +17,7 @@ shown()
 {
     local words
     read -ra words < <(sed -n "/\.sh --$1/,/json-file/p" "$scratch/commands" | tr -d '\\\n')
-    sandbox kafka reassign-partitions "${words[@]:1}" 2>&1 | tee -a "$scratch/tool.out"
+    sandbox kafka reassign-partitions "${words[@]:1}" 2>&1 | tee -a "$scratch/tool.log"
 }
 is_complete() { [ "$(shown verify | grep -c 'partition orders-. .*complete')" = 2 ]; }
 
@@ -58,6 +58,6 @@ ok 'step 4 shows the commands' wait_text 'execute --throttle 10485760'
 wait_text 'Press 5 to follow the moves'    # the line below the last command
 screen >"$scratch/commands"
 ok "Kafka's tool starts the saved plan" grep -q 'Successfully started' <<<"$(shown execute)"
-ok '... and verifies it' poll is_complete || diag <"$scratch/tool.out"
+ok '... and verifies it' poll is_complete
 ok 'the form ends at step 5' wait_text 'The cluster matches the plan'
 done_testing

@@ -25,10 +25,7 @@ reassign()
 }
 
 enter() { keys C-u && typed "$1" && keys Enter; }
-# confirm NUMBER: an Enter right behind the answer would count as pasted.
-confirm() { keys Enter && wait_text 'Type how many' && typed "$1" && wait_text -E "^Type how.*: $1" && keys Enter; }
-# sees NAME PATTERN: SHOTS keeps these screens.
-sees() { wait_text -E "$2" && shot "$1" >/dev/null; }
+confirm() { keys Enter && wait_text 'Type how many' && answer "$1"; }
 throttles() { ask throttles | jq -r '.items[] | "\(.name) \(.setting) \(.value)"'; }
 has_rate() { throttles | grep -qx "$source follower.replication.throttled.rate $1"; }
 place() { ask dirs --replicas --topic "$1" | jq -r '[.items[] | "\(.broker):\(.log_dir)"] | join(" ")'; }
@@ -55,12 +52,11 @@ is 'a topic without moves is no error' "$("$KAFOPS" moves --zookeeper "$KAFOPS_Z
 # An unthrottled log-dir move ends within a second.
 sandbox kafka configs --alter --entity-type brokers --entity-name "$source" \
     --add-config "replica.alter.log.dirs.io.max.bytes.per.second=$rate" 2>&1 | grep -v SLF4J | diag
-poll grep -q "Processing override for entityPath: brokers/$source with config: .*log.dirs.io.max" \
-    "$KAFOPS_SANDBOX_DIR/broker-$source/broker.log"
+wait_config "$source" "brokers/$source" log.dirs.io.max
 
 "$KAFOPS" moves --zookeeper "$KAFOPS_ZK" --watch >"$scratch/watch" &
 watcher=$!
-e2e_pids="$e2e_pids $watcher"
+at_exit '[ -z "$watcher" ] || kill "$watcher"'
 console_start KAFOPS_VIEW=moves --operate --zookeeper "$KAFOPS_ZK" ${MOVES_TRACE:+--record "$MOVES_TRACE"}
 reassign
 # Kafka's tool would also reassign the partition. That can stop the copy for good (KAFKA-9087).
@@ -79,7 +75,7 @@ ok 'the controller has not finished the move' eval '! controller_finished'
 
 for topic in orders audit.log; do
     keys / && enter "$topic" && keys t && enter 1GB/s
-    sees foreign 'Nothing has been sent yet' && keys Enter
+    wait_text -E 'Nothing has been sent yet' && keys Enter
     ok "t raises the throttle of $topic" wait_text -E "> $topic .* done"
 done
 ok 'the reassignment is done' reaches orders '.phase == "done" and .bytes_done == .bytes_total'
@@ -89,43 +85,45 @@ ok 'bytes never fall or exceed the total' watched orders 'all(.bytes_done <= .by
 kill "$watcher"
 wait "$watcher"
 is 'SIGTERM ends --watch' $? 143
+watcher=
 
 # The throttles of Kafka's tool stay. The runs must leave them as they are.
 before=$(throttles)
+[ -n "$before" ] || bail_out "Kafka's tool has left no throttle"
 poll is_at orders "$target:[^ ]*"    # the source deletes its replica after the move
 home=$(place orders)
 keys 7 Enter && enter "$target"
 wait_text -E '1 partition changes, .* to copy; 0 errors'
 keys c t && enter 50KiB/s && keys Enter
-ok 'step 4 says where it is safe to stop' sees start 'STOP +You can pause'
+ok 'step 4 says where it is safe to stop' wait_text -E 'STOP +You can pause'
 is '... and has sent nothing' "$(throttles)" "$before"
 confirm 1
-ok 'the drain runs' sees running "RUNNING +drain-$target: 0 of 1 done, 1 moving"
+ok 'the drain runs' wait_text -E "RUNNING +drain-$target: 0 of 1 done, 1 moving"
 ok '... with its throttle' poll has_rate 51200
 keys Enter
-ok 'view 5 has the run' sees moves "Run drain-$target, running"
+ok 'view 5 has the run' wait_text -E "Run drain-$target, running"
 keys / && enter orders && wait_text -E "> orders +0 $target > $source" && keys t && enter 100KiB/s
 ok 't raises the throttle in place' poll has_rate 102400
 keys r p
 ok 'p pauses the run' poll has_rate 1000
 keys :quit Enter
-ok 'quitting warns of the pause' sees quit "isn't finished. A paused run"
+ok 'quitting warns of the pause' wait_text -E "isn't finished. A paused run"
 enter no && keys c
 ok 'c continues the run' poll has_rate 102400
 
 console_start KAFOPS_VIEW= --operate --zookeeper "$KAFOPS_ZK"
-ok 'after the terminal is lost, the console offers the run' sees offer "Run drain-$target is unfinished"
+ok 'after the terminal is lost, the console offers the run' wait_text -E "Run drain-$target is unfinished"
 keys 7
-ok '... first in view 7' sees menu '> Resume a run'
+ok '... first in view 7' wait_text -E '> Resume a run'
 keys Enter c
-sees resume 'takes over' && enter yes
+wait_text -E 'takes over' && enter yes
 ok 'the run is resumed' wait_text 'RUNNING '
 keys t && enter none
-ok '... and finishes' sees verified "DONE +drain-$target: 1 of 1 done"
+ok '... and finishes' wait_text -E "DONE +drain-$target: 1 of 1 done"
 ok 'step 5 checks the goal' wait_text -E "GOAL +Broker $target is empty"
 ok 'the brokers agree' poll is_at orders "$source:[^ ]*"
 is 'the throttles are as before' "$(throttles)" "$before"
-keys r w && enter "$scratch/report" && sees report 'Saved to'
+keys r w && enter "$scratch/report" && wait_text -E 'Saved to'
 ok 'w saves the report' grep -q "Broker $target is empty" "$scratch/report"
 
 keys q u c t && enter none && keys Enter && confirm 1
@@ -143,13 +141,13 @@ drain_dir()
 }
 keys 6 R Enter && drain_dir
 ok 'a log-dir move names its run' wait_text -E 'STARTED +run drain-dir'
-keys C && sees cancel 'Cancel the move of 1 ' && confirm 1
+keys C && wait_text -E 'Cancel the move of 1 ' && confirm 1
 ok 'C cancels it' wait_text -E 'Run drain-dir.*: cancelled'
 ok '... and the replica stays' poll is_at audit.log "$source:$to"
-keys 7 && sees cancelled CANCELLED && keys R && drain_dir
+keys 7 && wait_text -E CANCELLED && keys R && drain_dir
 ok 'the lag falls' poll lag_is_below "$(poll lag)"
 keys t && enter none && keys :runs Enter
-ok 'the log dir is drained' sees runs '> drain-dir.* done +1 of 1 done'
+ok 'the log dir is drained' wait_text -E '> drain-dir.* done +1 of 1 done'
 ok 'the broker agrees' poll is_at audit.log "$source:$from"
 is 'the throttles are as before again' "$(throttles)" "$before"
 done_testing

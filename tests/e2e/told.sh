@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# For the tests of the list of problems: what the console's overview tells, and how nodes are written. Sourced after lib.sh.
+# For the tests of the list of problems: what the console's overview tells, and how nodes are written. Sourced after harness.sh.
 
 tab=$(printf '\t')
-# shellcheck disable=SC2034  # for lib.sh
+# shellcheck disable=SC2034  # for terminal.sh
 COLUMNS=160 LINES=50
 console_env+=(KAFOPS_VIEW=overview)
 began=$SECONDS
@@ -18,7 +18,7 @@ told()
         sed -E 's/^.{4}[^ ]+ +(! +)?//; s/   .*//; s/ +$//' | LC_ALL=C sort
 }
 
-e2e_told() { screen_has -E '^. *Other problems +[0-9]+( |$)' && [ "$(screen | told)" = "$1" ]; }
+told_is() { screen_has -E '^. *Other problems +[0-9]+( |$)' && [ "$(screen | told)" = "$1" ]; }
 
 # written: the same of the file that w writes: nothing is cut there.
 written()
@@ -27,17 +27,17 @@ written()
     keys w C-u
     typed "$scratch/list"
     keys Enter
-    poll e2e_written >&2 && told <"$scratch/list"
+    poll is_written >&2 && told <"$scratch/list"
 }
 
-e2e_written() { [ -s "$scratch/list" ] && screen_has 'rows written'; }
+is_written() { [ -s "$scratch/list" ] && screen_has 'rows written'; }
 
 # expect_truths NAME...: waits until these are told, as "kind: subject", and no others. None: no truths.
 expect_truths()
 {
     local wanted=
     [ $# -eq 0 ] || wanted=$(printf '%s\n' "$@" | LC_ALL=C sort)
-    if WAIT=${WAIT:-120} poll e2e_told "$wanted" && [ "$(written)" = "$wanted" ]; then
+    if WAIT=${WAIT:-120} poll told_is "$wanted" && [ "$(written)" = "$wanted" ]; then
         diag "$((SECONDS - began)) s"
         return
     fi
