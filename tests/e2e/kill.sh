@@ -7,14 +7,22 @@
 # (tests/tools/slowdisk), so that each step lasts long enough to be hit. Moments are random in the whole length of a deletion, or random behind
 # a step that was seen to begin. At which step a kill came is found out afterwards (kill_judge.py), and counted.
 #
-# `make kill` runs it whole; tests/e2e/546-kill.sh a share of it. From outside: KILL_RUNS (170 with the slow controller), KILL_REAL (30), KILL_VERSION
-# (2.8.2), KILL_SEED, KILL_KEEP (a folder that keeps the runs that were bad).
+# Before the random kills, one kill is aimed at each step.
+#
+#   kill.sh VERSION   the short run: 6 random kills with the slow controller and 2 with real brokers, from a fixed seed
+#   kill.sh           `make kill`: 170 and 30 on Kafka 2.8.2, from a random seed
+#
+# From outside: KILL_RUNS, KILL_REAL, KILL_VERSION, SEED, KILL_KEEP (a folder that keeps the runs that were bad).
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 
-runs=${KILL_RUNS:-170} real=${KILL_REAL:-30} version=${KILL_VERSION:-2.8.2} seed=${KILL_SEED:-$((RANDOM * 32768 + RANDOM))}
-RANDOM=$seed
+if [ $# -gt 0 ]; then
+    runs=${KILL_RUNS:-6} real=${KILL_REAL:-2} version=$1 seed=${SEED:-1}
+else
+    runs=${KILL_RUNS:-170} real=${KILL_REAL:-30} version=${KILL_VERSION:-2.8.2} seed=${SEED:-$((RANDOM * 32768 + RANDOM))}
+fi
+echo "$seed" >"$scratch/seed"
 WAIT=20
 COLUMNS=100
 tools=$top_builddir/tests/tools
@@ -32,7 +40,13 @@ declare -A claim=(
     [terminal]='the terminal of a console that was killed can be used'
 )
 
-below() { echo $(((RANDOM * 32768 + RANDOM) % ($1 > 0 ? $1 : 1))); }
+# below LIMIT: prints a random number. Bash reseeds RANDOM in a subshell, so the seed comes from a file.
+below()
+{
+    RANDOM=$(<"$scratch/seed")
+    echo $((RANDOM * 32768 + RANDOM)) >"$scratch/seed"
+    echo $(((RANDOM * 32768 + RANDOM) % ($1 > 0 ? $1 : 1)))
+}
 
 # ---- the cluster: the slow controller, or an onlooker at a real one ----
 
@@ -126,7 +140,7 @@ kinds=0
 
 choose_delays()
 {
-    half=$(below 8000) sync=$(below 12000) back=$(below 12000)
+    half=$(below 8000) sync=$(below 12000) back=$(below 12000) before_write=0
     # What real brokers take for a group is theirs; the random moments after the intent are within so much.
     mark=0 answer=0 within=500000
     [ -z "$is_real" ] || return 0
@@ -134,6 +148,25 @@ choose_delays()
     case $(below 8) in 0) how=lose ;; 1 | 2 | 3) how=keep ;; *) how=half ;; esac
     said_by plan "$mark" "$answer" "$how"
     within=$(((mark + answer) * 1000))
+}
+
+# aim STEP: stretches the step to at least a second, and sets the moment to its beginning.
+aim()
+{
+    local slow=$run/slow.log second=1000000
+    half=0 sync=0 back=0 mark=0
+    case $1 in
+    before-the-intent) before_write=$((10 * second)) moment=(100000) ;;
+    in-the-middle-of-the-intent) half=$((10 * second)) moment=(0 "$slow" ' half' 1) ;;
+    between-intent-and-sync) sync=$((10 * second)) moment=(0 "$slow" ' written' 1) ;;
+    synced-and-not-sent) back=$((10 * second)) moment=(0 "$slow" ' synced' 1) ;;
+    in-flight) mark=1000 moment=(0 "$scratch/peer.log" ' arrived ' 1) ;;
+    between-answer-and-outcome) before_write=$second moment=(0 "$scratch/peer.log" ' answered ' 1) ;;
+    in-the-middle-of-an-outcome) half=$second moment=(0 "$slow" ' half' 2) ;;
+    between-groups) sync=$second moment=(0 "$slow" ' written' 2) ;;
+    after-the-last-outcome) sync=$second moment=(0 "$slow" ' written' $((groups + 1))) ;;
+    esac
+    said_by plan "$mark" 0 keep
 }
 
 # begin_run: topics of its own, a journal of its own, and the moment.
@@ -147,9 +180,9 @@ begin_run()
     # What all of it takes, in ms; of the console, with what is typed.
     length=$((base + groups * (mark + answer) + (groups + 1) * (half + sync + back) / 1000))
     [ -z "$by_console" ] || length=$((length + 400)) kind=console
-    choose_moment
+    if [ -n "$aimed_at" ]; then aim "$aimed_at"; else choose_moment; fi
     env=(env -i PATH="$PATH" HOME="$scratch/home" LANG=C.UTF-8 TZ=UTC XDG_STATE_HOME="$run/state" ASAN_OPTIONS="$ASAN_OPTIONS:verify_asan_link_order=0")
-    slowly=("${env[@]}" LD_PRELOAD="$tools/slowdisk.so" SLOWDISK_FILE=/kafops/journal SLOWDISK_LOG="$run/slow.log" SLOWDISK_US="$half,$sync,$back")
+    slowly=("${env[@]}" LD_PRELOAD="$tools/slowdisk.so" SLOWDISK_FILE=/kafops/journal SLOWDISK_LOG="$run/slow.log" SLOWDISK_US="$half,$sync,$back,$before_write")
     said_by journal "$run/state/kafops/journal"
 }
 
@@ -164,15 +197,26 @@ kill_batch()
 pane_up()
 {
     # A shell, as an operator has it: it gets the terminal back as the kill left it.
-    KAFOPS=/bin/bash console_start --norc --noprofile -i
-    typed "PS1='rea''dy> '"
-    keys Enter
+    shell_start
+    # Keys that a killed console leaves go to the shell, where * must match nothing.
+    mkdir -p "$scratch/empty"
+    enter "cd '$scratch/empty'; PS1='rea''dy> '"
     wait_text -E '^ready>' || bail_out 'no shell in the terminal'
 }
 
+# The console may be killed at any moment, so keys are sent without a wait for their effect.
+enter() { send -l -- "$1" && send Enter; }
+
+# shows [-E] TEXT: waits for the text. The caller notes a fault, and the suite goes on.
+shows() { holds_within "$WAIT" screen_has "$@"; }
+
 # seen TEXT: waits until it is on the screen; false if the console was killed before.
 has_text_or_end() { [ -s "$run/report" ] || screen_has -E "$1"; }
-seen() { poll has_text_or_end "$1" && [ ! -s "$run/report" ]; }
+seen()
+{
+    holds_within "$WAIT" has_text_or_end "$1" || { note terminal "the console doesn't show /$1/: $(screen)"; return 1; }
+    [ ! -s "$run/report" ]
+}
 
 is_reported() { [ -s "$run/report" ]; }
 
@@ -180,48 +224,45 @@ console_line() { printf '%q ' "$@"; }
 
 kill_console()
 {
-    typed "clear; $(console_line "${slowly[@]}" TERM=screen-256color "$tools/killat" "$run/report" "${moment[@]}" -- \
+    enter "clear; $(console_line "${slowly[@]}" TERM=screen-256color "$tools/killat" "$run/report" "${moment[@]}" -- \
         "$KAFOPS" "${to_cluster[@]}" --operate --view topics)"
-    keys Enter
-    if seen '[0-9] topics?, [0-9]+ partition|partitions? under-replicated' && keys '*' && typed "$prefix\\..*" && keys Enter && seen "$n_topics topics? selected"; then
-        keys D
+    if seen '[0-9] topics?, [0-9]+ partition|partitions? under-replicated' && send '*' && send -l "$prefix\\..*" && send Enter && seen "$n_topics topics? selected"; then
+        send D
         # What was found stands first, where there is any of it; then comes the question.
-        if seen "Press Enter to continue|can't be undone" && { screen_lacks 'Press Enter to continue' || { keys Enter && seen "can't be undone"; }; }; then
-            if [ "$n_topics" = 1 ]; then typed "$prefix.00"; else typed "$n_topics"; fi
-            seen ": ($n_topics|$prefix.00)" && keys Enter
+        if seen "Press Enter to continue|can't be undone" && { ! screen_has 'Press Enter to continue' || { send Enter && seen "can't be undone"; }; }; then
+            if [ "$n_topics" = 1 ]; then send -l "$prefix.00"; else send -l "$n_topics"; fi
+            seen ": ($n_topics|$prefix.00)" && send Enter
         fi
     fi
     # The moment may never come, where the deletion went another way than was thought.
-    WAIT=10 poll is_reported || { keys C-c; poll is_reported; }
+    holds_within 10 is_reported || { send C-c; poll is_reported; }
     judge_terminal
 }
 
 # The terminal is left as a killed program leaves it; `stty sane` is what an operator types, and then it must do.
 judge_terminal()
 {
-    keys C-u Enter
-    typed "stty sane; clear; stty -a | tr ' ' '\\n' | grep -cxE 'icanon|echo|isig|opost'; printf 'us''able\\n'"
-    keys Enter
-    poll screen_has -E '^usable' || { note terminal "it takes no commands: $(screen)"; pane_up; return; }
+    send C-u Enter
+    enter "stty sane; clear; stty -a | tr ' ' '\\n' | grep -cxE 'icanon|echo|isig|opost'; printf 'us''able\\n'"
+    shows -E '^usable' || { note terminal "it takes no commands: $(screen)"; pane_up; return; }
     screen_has -E '^4$' || note terminal "stty sane does not put it right: $(screen)"
 }
 
 # The console is started again, in the same terminal, and looks at view 8 and 4.
 look_by_console()
 {
-    typed "clear; $(console_line "${env[@]}" TERM=screen-256color "$KAFOPS" "${to_cluster[@]}" --operate --view journal); printf 'it en''ded %s\\n' \$?"
-    keys Enter
-    WAIT=20 poll screen_has -E 'in the journal|journal (has no records|is empty)|no command' || note view "view 8 does not come: $(screen)"
+    enter "clear; $(console_line "${env[@]}" TERM=screen-256color "$KAFOPS" "${to_cluster[@]}" --operate --view journal); printf 'it en''ded %s\\n' \$?"
+    shows -E 'in the journal|journal (has no records|is empty)|no command' || note view "view 8 does not come: $(screen)"
     if grep -Eq 'outcome unknown for [0-9]+ of' "$run/said.journal.out"; then
-        poll screen_has -E 'OUTCOME UNKNOWN|unknown outcome' || note view "no unknown outcome there: $(screen)"
-        keys Enter
-        poll screen_has 'If a topic is deleted or queued' || note view "how to find out is not there: $(screen)"
-        keys q
+        shows -E 'OUTCOME UNKNOWN|unknown outcome' || note view "no unknown outcome there: $(screen)"
+        send Enter
+        shows 'If a topic is deleted or queued' || note view "how to find out is not there: $(screen)"
+        send q
     fi
-    keys 4
-    poll screen_has -E 'queued|deletion' || note view "no deletions: $(screen)"
-    keys C-c
-    poll screen_has 'it ended 130' || { note terminal "the console after it did not end well: $(screen)"; pane_up; }
+    send 4
+    shows -E 'No topic is queued for deletion|TOPIC .* WHY' || note view "no deletions: $(screen)"
+    send C-c
+    shows 'it ended 130' || { note terminal "the console after it did not end well: $(screen)"; pane_up; }
 }
 
 # ---- after a kill ----
@@ -232,7 +273,7 @@ note() { printf 'bad %s: %s\n' "$1" "$2" >>"$run/judged"; }
 look_after()
 {
     peer_log peer.killed
-    [ -z "$is_real" ] || poll settled || note cluster 'the cluster comes to no rest'
+    [ -z "$is_real" ] || holds_within "$WAIT" settled || note cluster 'the cluster comes to no rest'
     state state.killed
     cat "$run/state/kafops/journal" >"$run/journal" 2>/dev/null || : >"$run/journal"
     [ ! -e "$run/state/kafops/journal" ] || flock -n "$run/state/kafops/journal" true || note lock 'somebody holds it'
@@ -240,7 +281,7 @@ look_after()
     said table journal
     said deletions deletions "${to_cluster[@]}" --json
     said dry delete "${to_cluster[@]}" --topic "$prefix\\..*" --operate --json
-    [ -z "$pane" ] || look_by_console
+    [ -z "$with_look" ] || look_by_console
     peer_log peer.quiet
     state state.quiet
 }
@@ -290,10 +331,10 @@ run_all()
 {
     local n=0 tries=0
     while [ "$n" -lt "$1" ] && [ "$tries" -lt $(($1 * 3 / 2 + 4)) ]; do
-        by_console='' pane=''
+        by_console='' with_look=''
         tries=$((tries + 1))
-        [ $((n % $2)) != $(($2 / 2)) ] || by_console=yes pane=yes
-        [ $((n % $3)) != $(($3 - 1)) ] || pane=yes
+        [ $((n % $2)) != $(($2 / 2)) ] || by_console=yes with_look=yes
+        [ $((n % $3)) != $(($3 - 1)) ] || with_look=yes
         one_run && n=$((n + 1))
     done
     killed=$((killed + n))
@@ -327,6 +368,7 @@ write_config() { printf '[profile k]\nzookeeper = %s\ngroup-topics = %s\nmany-to
 topics_slow()
 {
     n_topics=$(($(below 24) + 1)) prefix=k$nth_run
+    [ -z "$aimed_at" ] || n_topics=7 # two groups
     groups=$(((n_topics + 4) / 5))
     said_by topics "$prefix" "$n_topics"
     seq -f "$prefix.%02g" 0 $((n_topics - 1)) >"$run/topics"
@@ -341,6 +383,11 @@ kill_slow()
     peer_up "$KAFOPS_ZK" "$scratch/peer.log"
     pane_up
     measure
+    with_look=''
+    for aimed_at in "${slow_steps[@]}"; do
+        one_run && killed=$((killed + 1))
+    done
+    aimed_at=''
     run_all "$runs" 9 6
     peer_down
     sandbox down >/dev/null 2>&1
@@ -397,7 +444,7 @@ kill_real()
     [ -z "${KILL_KEEP:-}" ] || cp "$scratch/txnlog" "$scratch/judged" "$scratch/intended" "$KILL_KEEP/"
     grep '^bad' "$scratch/judged" | tee -a "$scratch/bad" | diag
     [ "$(sed -n 's/^requests //p' "$scratch/judged")" -ge "$real" ] || printf 'bad unjournaled: too few requests in the logs\n' | tee -a "$scratch/bad" | diag
-    diag "$(sed -n 's/^markers //p' "$scratch/judged") markers in the transaction log, $(sed -n 's/^requests //p' "$scratch/judged") requests in the brokers' logs"
+    echo "$(sed -n 's/^markers //p' "$scratch/judged") markers in the transaction log, $(sed -n 's/^requests //p' "$scratch/judged") requests in the brokers' logs"
     sandbox down >/dev/null 2>&1
 }
 
@@ -405,6 +452,8 @@ kill_real()
 
 steps=(before-the-intent in-the-middle-of-the-intent between-intent-and-sync synced-and-not-sent in-flight in-flight-or-answered between-answer-and-outcome
     in-the-middle-of-an-outcome between-groups after-the-last-outcome ended-before)
+# The steps at which a kill can come with the slow controller.
+mapfile -t slow_steps < <(printf '%s\n' "${steps[@]}" | grep -vxE 'in-flight-or-answered|ended-before')
 
 print_table()
 {
@@ -421,13 +470,12 @@ print_table()
         }' "$table"
 }
 
-# Steps that can be told apart with the slow controller alone, and one that real brokers alone have.
+# unhit: prints the steps with too few kills. The long run must also hit each step twice at random.
 unhit()
 {
-    local st
-    for st in "${steps[@]}"; do
-        case $st in in-flight-or-answered | ended-before) continue ;; esac
-        [ "$(awk -F '\t' -v st="$st" '$2 == "slow" && $4 == st { n++ } END { print n + 0 }' "$table")" -ge 2 ] || printf '%s ' "$st"
+    local st least=$((runs < 100 ? 1 : 3))
+    for st in "${slow_steps[@]}"; do
+        [ "$(awk -F '\t' -v st="$st" '$2 == "slow" && $4 == st { n++ } END { print n + 0 }' "$table")" -ge "$least" ] || printf '%s ' "$st"
     done
 }
 
@@ -436,22 +484,22 @@ kill_all()
     local cl
     command -v flock >/dev/null || skip_all 'flock is not installed'
     command -v python3 >/dev/null || skip_all 'python3 is not installed'
-    plan $((${#claims[@]} + 2))
-    began=$SECONDS nth_run=0 killed=0
+    began=$SECONDS nth_run=0 killed=0 aimed_at=''
     : >"$table"
     : >"$scratch/bad"
     : >"$scratch/intended"
     [ -z "${KILL_KEEP:-}" ] || mkdir -p "$KILL_KEEP"
-    diag "kafops kill, $(date -u +%FT%TZ), commit $(git -C "$top_srcdir" rev-parse --short HEAD 2>/dev/null || echo unknown), $(nproc) cores, Kafka $version, seed $seed"
-    [ "$runs" = 0 ] || kill_slow
+    echo "Kafka $version, seed $seed"
+    kill_slow
     [ "$real" = 0 ] || kill_real
-    print_table | diag
-    diag "$killed kills in $((SECONDS - began)) s"
+    print_table
+    echo "$killed kills in $((SECONDS - began)) s"
     for cl in "${claims[@]}"; do
         is "${claim[$cl]}" "$(grep -c "^bad $cl:" "$scratch/bad")" 0
     done
-    is 'so many were killed' "$killed" $((runs + real))
-    is 'each step was hit, with the slow controller' "$([ "$runs" -lt 100 ] || unhit)" ''
+    is 'so many were killed' "$killed" $((${#slow_steps[@]} + runs + real))
+    is 'each step was hit, with the slow controller' "$(unhit)" ''
 }
 
 kill_all
+done_testing

@@ -8,8 +8,6 @@
 set -u
 here=$(dirname "$0")
 failed=0
-printf 'kafops soak, %s, commit %s, %s cores, %s s a version\n' "$(date -u +%FT%TZ)" \
-    "$(git -C "$here" rev-parse --short HEAD 2>/dev/null || echo none)" "$(nproc)" "${SOAK_SECONDS:-600}"
 for version in ${SOAK_VERSIONS:-2.5.1 2.8.2 3.9.1}; do
     if out=$(bash "$here/528-healthy.sh" "$version" "${SOAK_SECONDS:-600}") && [[ $out != *'# SKIP'* ]]; then
         printf '%s\n' "$out" | sed -n 's/^# \([0-9.]*: events\)/\1/p'

@@ -15,6 +15,17 @@ truth_scenarios=(
     auto-created leaderless never-elected returning left-over ten
 )
 
+# What each version runs in the matrix and for the recordings. kafops must see one quick deletion and
+# may miss any, so each share has at least two.
+declare -A truth_share=(
+    [2.5.1]='normal stopped killed-inside paused-after dir-before moved leaderless disabled-others hand-made'
+    [2.8.2]='killed-after paused-before second dir-during reassign-goes reassign-dead child away never-elected hand-made'
+    [3.9.1]='ghost dir-dropped znode-zombie disabled-controller away-moved auto-created returning left-over ten'
+)
+
+# How old a fact may be, in ms: the poll of 10 s, and what a busy machine adds.
+readonly truth_window=15000
+
 # topics_of SCENARIO: as `sandbox make` reads them; made and written to before the first scenario.
 topics_of()
 {

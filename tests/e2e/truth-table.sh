@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# make truth: every scenario of truth.sh on every version, and the table of them. Five to ten minutes a version; the table is kept
-# in tests/results/truth.txt by hand.
+# make truth: every scenario of truth.sh on every version, and the table of them. Five to ten minutes a version.
 #
 # From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_SCENARIOS (all), KAFOPS, TRUTH_LOGS (a folder that keeps what was
 # said), TRUTH_AT_ONCE=1 (all versions at the same time).
@@ -23,8 +22,7 @@ status=0
 run()
 {
     printf '%s ...\n' "$1" >&2
-    # shellcheck disable=SC2016  # expanded by the inner shell
-    TRUTH_KEEP=$logs/$1 bash -c 'version=$1; . "$2/tests/e2e/truth.sh"; truth' truth "$1" "$top" >"$logs/$1.log"
+    TRUTH_KEEP=$logs/$1 bash "$top/tests/e2e/truth.sh" "$1" >"$logs/$1.log"
 }
 
 for version in "${versions[@]}"; do
@@ -33,16 +31,16 @@ done
 wait
 for version in "${versions[@]}"; do
     # As many results as were planned, none of them bad.
-    awk '/^1\.\./ { n = substr($0, 4) } /^ok / { good++ } END { exit !(n && good == n) }' "$logs/$version.log" || status=1
+    awk '/^1\.\./ { n = substr($0, 4) + 0 } /^ok / { good++ } END { exit !(n && good == n) }' "$logs/$version.log" || status=1
 done
 
-printf 'kafops truth, %s, commit %s\n\n%-20s' "$(date -u +%FT%TZ)" "$(git -C "$top" rev-parse --short HEAD 2>/dev/null || echo unknown)" scenario
-printf ' %-34s' "${versions[@]}"
+printf '%-20s' scenario
+printf ' %-8s' "${versions[@]}"
 printf '\n'
 for scenario in "${scenarios[@]}"; do
     printf '%-20s' "$scenario"
     for version in "${versions[@]}"; do
-        printf ' %-34s' "$(awk -F '\t' -v s="$scenario" -v v="$version" '$1 == s && $2 == v { print $3; found = 1 } END { if (!found) print "not run" }' "$TRUTH_TABLE" | cut -c 1-34)"
+        printf ' %-8s' "$(awk -F '\t' -v s="$scenario" -v v="$version" '$1 == s && $2 == v { print $3 == "ok" ? "ok" : "FAILED"; found = 1 } END { if (!found) print "not run" }' "$TRUTH_TABLE")"
     done
     printf '\n'
 done

@@ -17,3 +17,20 @@ def take($line):
     end;
 
 def pictures: reduce (.[] | select(.topic)) as $line ({}; .[$line.topic] |= take($line));
+
+# One line as the rows that truth-compare.awk reads.
+def claims:
+  select(.topic)
+  | (if .event == "replica" then [.replica] elif .event == "queued" then (.item.replica_states // []) else [] end) as $list
+  | ($list[] as $r | [.at, .topic, .czxid, $r.partition, $r.broker, $r.phase, $r.phase_certainty, $r.state, $r.certainty]),
+    (select(.event == ("done", "recreated", "resurrected", "refused", "marker-removed")) | [.at, .topic, .czxid, "end"])
+  | map(tostring) | @tsv;
+
+def ms: (.[:19] + "Z" | fromdate) * 1000 + (.[20:23] | tonumber);
+
+# Every picture that a topic had from $from to $to (ms). Lines with the same time change it together.
+def pictures_between($topic; $from; $to):
+  [foreach (map(select(.topic == $topic)) | group_by(.at)[]) as $lines (null;
+     reduce $lines[] as $line (.; take($line));
+     { since: ($lines[0].at | ms), picture: . })]
+  | (map(select(.since <= $from)) | last.picture // {}), (.[] | select(.since > $from and .since <= $to) | .picture);

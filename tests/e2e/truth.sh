@@ -1,16 +1,15 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# What kafops says of deletions, against what the controllers' logs say, on a real cluster of the version in $version: the scenarios named
-# in $TRUTH_SCENARIOS (all), of truth-scenarios.sh, one after the other. Sourced by the tests named after it; `make truth`
-# runs all of them on all versions and prints the table (truth-table.sh).
+# truth.sh VERSION: compares what kafops says of deletions with the controllers' logs, on a real cluster. It runs this version's share
+# of truth-scenarios.sh, one scenario after the other. `make truth` runs all of them on all versions (truth-table.sh).
 #
 # `kafops deletions --watch` runs all the while. A scenario makes a deletion as operators and accidents do, and says what kafops has to tell: the state,
 # the blocker, the next trigger; then it does what was told to move it on, and the end is told. Nothing is given up at
 # the first failure: what was wrong stands in the table. At last every claim is held against the logs (truth-compare.awk).
 #
 # From outside: TRUTH_SCENARIOS, TRUTH_TABLE (a file to which "SCENARIO VERSION VERDICT" is added), TRUTH_KEEP (a folder for the lines and logs),
-# TRUTH_RECORD (a folder for a recording of each scenario, by the console).
+# TRUTH_RECORD (a folder that gets the recording of a run that passes, for tests/model/deletion-recordings.sh).
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
@@ -18,8 +17,7 @@
 # shellcheck disable=SC2154  # top_srcdir, scratch and version are set elsewhere
 . "$top_srcdir/tests/e2e/truth-scenarios.sh"
 
-# Facts are as old as the last poll, 10 s, and what a busy machine adds.
-readonly truth_window=15000
+version=${1:?usage: truth.sh VERSION}
 # Of 100 replicas at rest so many are told for certain, at the least. It may rise, never fall.
 readonly truth_floor=90
 export WAIT=${WAIT:-90}
@@ -79,6 +77,7 @@ expect()
         [ -z "${topic:-}" ] || picture "$topic" | diag
         return 1
     }
+    [ "$1" != told ] || printf '%s\t%s\t%s\t%s\t%s\n' "$(now_ms)" "$scenario" "$what" "$2" "$3" >>"$scratch/expected"
 }
 
 # slowly COMMAND...: as poll, for what costs a process or two each time. After a fault what follows from it is not waited for so long.
@@ -121,6 +120,7 @@ quick()
         printf 'missed\n' >>"$scratch/quick"
     else
         printf 'seen\n' >>"$scratch/quick"
+        ended "$@" # for the recording
     fi
 }
 
@@ -189,7 +189,7 @@ elected()
         [ "$n" = "$1" ] || ! sandbox pause-broker "$n" 2>/dev/null || held+=("$n")
     done
     zk 'delete\t/controller'
-    WAIT=5 poll is_controller "$1" || status=1
+    holds_within 5 is_controller "$1" || status=1
     for n in "${held[@]}"; do sandbox resume-broker "$n"; done
     return "$status"
 }
@@ -224,14 +224,7 @@ knows_all()
 
 # ---- the comparison ----
 
-claims()
-{
-    lines | jq -r 'select(.topic)
-        | (if .event == "replica" then [.replica] elif .event == "queued" then (.item.replica_states // []) else [] end) as $list
-        | ($list[] as $r | [.at, .topic, .czxid, $r.partition, $r.broker, $r.phase, $r.phase_certainty, $r.state, $r.certainty]),
-          (select(.event == ("done", "recreated", "resurrected", "refused", "marker-removed")) | [.at, .topic, .czxid, "end"])
-        | map(tostring) | @tsv'
-}
+claims() { lines | jq -r "$(cat "$top_srcdir/tests/e2e/truth.jq") claims"; }
 
 # What brokers deleted: "DATE TIME Log for partition T-P is renamed to BROKER".
 renames()
@@ -268,20 +261,24 @@ run()
     scenario=$1
     topic=$1
     faults=()
-    "ready_for_${scenario//-/_}" 2>/dev/null || ready
-    [ -z "${TRUTH_RECORD:-}" ] || record_begin
+    if declare -F "ready_for_${scenario//-/_}" >/dev/null; then "ready_for_${scenario//-/_}"; else ready; fi
     "truth_${scenario//-/_}"
-    [ -z "${TRUTH_RECORD:-}" ] || tmux -S "$scratch/record" kill-server
     printf '%s\n' "${faults[@]}" | sed '/^$/d' >"$scratch/faults-$scenario"
     diag "$scenario: $((SECONDS - begun)) s"
 }
 
 record_begin()
 {
-    mkdir -p "$TRUTH_RECORD"
-    tmux -S "$scratch/record" -f /dev/null new-session -d -x 100 -y 30 \
-        "env HOME='$scratch/record-home' LANG=C.UTF-8 TERM=tmux-256color '$KAFOPS' --zookeeper '$KAFOPS_ZK' --view deletions --record '$TRUTH_RECORD/$scenario-$version.trace'"
-    slowly eval 'tmux -S "$scratch/record" capture-pane -p | grep -q "live.* ms"' || fault 'the console records nothing'
+    console_start 100x30 --zookeeper "$KAFOPS_ZK" --view deletions --record "$scratch/trace"
+    wait_text -E 'live.* ms'
+}
+
+record_end()
+{
+    local to=$TRUTH_RECORD/$version
+    keys q
+    ended_with 0 && mkdir -p "$to" && cp "$scratch/expected" "$to/expected.tsv" &&
+        gzip -9n <"$scratch/trace" >"$to/trace.gz" && gzip -9n <"$scratch/states.log" >"$to/states.log.gz"
 }
 
 # verdict SCENARIO: "ok", "WRONG ..." where a certain claim was not so, or what was not told.
@@ -307,7 +304,6 @@ share() { awk '{ sure += $2; all += $3 } END { print all ? int(100 * sure / all)
 
 truth_end()
 {
-    rc=$?
     [ -z "${watch_pid:-}" ] || kill "$watch_pid" 2>/dev/null
     [ -z "${zk_pid:-}" ] || kill "$zk_pid" 2>/dev/null
     if [ -n "${TRUTH_KEEP:-}" ]; then
@@ -315,21 +311,18 @@ truth_end()
         cp "$scratch"/{watch,watch.log,zk.out,claims,states.log,compared,shares} "$TRUTH_KEEP" 2>/dev/null
         sandbox txnlog >"$TRUTH_KEEP/txnlog" 2>/dev/null
     fi
-    (exit "$rc")
-    e2e_cleanup
 }
 
 truth()
 {
     local name names sessions=("${long_sessions[@]}")
-    read -r -a names <<<"${TRUTH_SCENARIOS:-${truth_scenarios[*]}}"
-    trap truth_end EXIT
+    read -r -a names <<<"${TRUTH_SCENARIOS:-${truth_share[$version]:-${truth_scenarios[*]}}}"
+    at_exit truth_end
     command -v jq >/dev/null || skip_all 'jq is not installed'
     # Long sessions protect paused brokers. Broker 2 keeps a short one if a scenario waits for it to expire.
     [[ " ${names[*]} " != *' killed-inside '* && " ${names[*]} " != *' paused-after '* ]] ||
         sessions+=(--set 2:zookeeper.session.timeout.ms=6000)
     kafka_up "$version" 3 "${sessions[@]}" --set '*:auto.create.topics.enable=true' --set '*:replica.fetch.max.bytes=50000'
-    plan $((${#names[@]} + 4))
     : >"$scratch/shares"
     : >"$scratch/quick"
     made=()
@@ -340,6 +333,7 @@ truth()
     slowly all_have_data || diag 'not all topics have data'
     sandbox produce stop
     zk_ready
+    [ -z "${TRUTH_RECORD:-}" ] || record_begin
     watch_up
     for name in "${names[@]}"; do run "$name"; done
     ok 'kafops watched to the end' kill -0 "$watch_pid"
@@ -353,3 +347,9 @@ truth()
     diag "$version: $(tells_ends)"
     ok "at rest at least $truth_floor% of replicas are told for certain" [ "$(share)" -ge "$truth_floor" ]
 }
+
+truth
+if [ -n "${TRUTH_RECORD:-}" ] && [ "$harness_failed" = 0 ]; then
+    record_end || bail_out "can't save the recording"
+fi
+done_testing

@@ -1,8 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# make truth-plans: tests `kafops plan` against real Kafka and Kafka's own tool.
-# The output of the last whole run is tests/results/plans.txt.
+# Tests `kafops plan` against real Kafka and Kafka's own tool.
+#
+#   run.sh VERSION   the short run: the tool runs one plan of each goal
+#   run.sh           `make truth-plans`: all parts on all versions
 #
 # From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_PARTS (layouts goals throttled errors).
 
@@ -11,11 +13,10 @@
 
 versions=${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1}
 parts=${TRUTH_PARTS:-layouts goals throttled errors}
+[ $# = 0 ] || versions=$1 parts=short
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 for version in $versions; do
     need_kafka "$version"
 done
-diag "kafops plans, $(date -u +%FT%TZ)," \
-    "commit $(git -C "$top_srcdir" rev-parse --short HEAD 2>/dev/null || echo unknown)"
 XDG_CONFIG_HOME=$scratch/config XDG_STATE_HOME=$scratch/state KAFOPS_LOG_FILE=$scratch/kafops.log \
     python3 -B "$top_srcdir/tests/plans/main.py" "$versions" "$parts"

@@ -5,7 +5,8 @@
  *
  *   SLOWDISK_FILE   the end of the file's name, such as /kafops/journal
  *   SLOWDISK_LOG    a file that gets a line a step: TIME half|written|synced|back (microseconds of CLOCK_MONOTONIC)
- *   SLOWDISK_US     HALF,SYNC,BACK: microseconds in the middle of a write, before it is synced, and before a sync returns
+ *   SLOWDISK_US     HALF,SYNC,BACK[,FIRST]: microseconds in the middle of a write, before it is synced, before a sync returns,
+ *                   and before a write
  */
 #include <dlfcn.h>
 #include <fcntl.h>
@@ -70,11 +71,11 @@ static void tell(const char *step)
 /* The nth of SLOWDISK_US. */
 static void pause_for(int nth)
 {
-	int us[3] = { 0 };
+	int us[4] = { 0 };
 	const char *text = getenv("SLOWDISK_US");
 
 	if (text)
-		(void)sscanf(text, "%d,%d,%d", &us[0], &us[1], &us[2]);
+		(void)sscanf(text, "%d,%d,%d,%d", &us[0], &us[1], &us[2], &us[3]);
 	if (us[nth] > 0)
 		nanosleep(&(struct timespec){ .tv_sec = us[nth] / 1000000, .tv_nsec = us[nth] % 1000000 * 1000L }, NULL);
 }
@@ -86,6 +87,7 @@ ssize_t write(int fd, const void *buf, size_t n)
 
 	if (n < 32 || !is_slow(fd))
 		return real_write(fd, buf, n);
+	pause_for(3);
 	first = real_write(fd, buf, n / 2);
 	if (first != (ssize_t)(n / 2))
 		return first;
