@@ -99,9 +99,7 @@ idle()
     done
 }
 
-printf 'kafops bench, %s, commit %s against %s, %s cores, medians of %s\n\n' \
-    "$(date -u +%FT%TZ)" "$(git -C "$top_srcdir" describe --always --dirty)" "$commit" \
-    "$(nproc)" "$rounds"
+printf 'against %s, medians of %s\n\n' "$commit" "$rounds"
 if [ ! -x "${programs[old]}" ] && ! build_old >"$scratch/build.log" 2>&1; then
     tail -n 20 "$scratch/build.log"
     bail_out "can't build $commit"

@@ -66,8 +66,6 @@ served_most()
 }
 is_told_whole() { [ $(($(grep -c '^end' "$scratch/served") % 2)) -eq 0 ]; }
 
-printf 'kafops bench, %s, commit %s, %s cores\n\n' "$(date -u +%FT%TZ)" \
-    "$(git -C "$top_srcdir" rev-parse --short HEAD 2>/dev/null || echo none)" "$(nproc)"
 if wanted first || wanted load || wanted latency || wanted idle || wanted scale || wanted brokers; then
     bench_zookeeper
 fi
@@ -275,7 +273,7 @@ if wanted plan; then
         "$(ratio "$(of generate)" "$(of drain)")" x '>=' 5
 
     { "$bench/goalbench" && "$bench/formbench"; } >"$scratch/plan" || missed=$((missed + 1))
-    sed 's/^/  /' "$scratch/plan"
+    diag <"$scratch/plan"
     largest() { grep -E "^($1)\s" "$scratch/plan" | cut -f 2 | sort -n | tail -n 1; }
     figure '200,000 partitions: a drain is planned and checked' "$(largest goal_drain_checked)" ms '<' 1000
     figure '... the slowest goal' "$(largest 'goal_\w+_checked')" ms '<' 1000
@@ -301,11 +299,12 @@ if wanted runs; then
 fi
 
 if wanted view; then
-    "$bench/viewbench" | sed 's/^/  /'
+    "$bench/viewbench" >"$scratch/view" || bail_out 'viewbench fails'
+    diag <"$scratch/view"
 fi
 
 if wanted mark; then
-    "$bench/markbench" | tee "$scratch/mark" | sed 's/^/  /'
+    "$bench/markbench" | tee "$scratch/mark" | diag
     most() { awk -v want="$1" '$1 ~ "^preview\\.(" want ")" && $2 > most { most = $2 } END { print most }' "$scratch/mark"; }
     figure 'pattern preview over 100,000 names: the dearest keystroke' "$(most 'team|all|middle|two')" ms '<' 20
     figure '... a pattern that would take for ever is cut off after' "$(most hopeless)" ms '<' 50
@@ -320,9 +319,9 @@ if wanted deletion; then
 fi
 
 if wanted wire; then
-    "$bench/wirebench" | tee "$scratch/wire" | sed 's/^/  /'
+    "$bench/wirebench" | tee "$scratch/wire" | diag
     figure 'DescribeLogDirs of 200,000 replicas: decoding' "$(awk '/v4.decode/ { print $2 }' "$scratch/wire")" ms '<' 100
-    "$bench/wordbench" | tee "$scratch/word" | sed 's/^/  /'
+    "$bench/wordbench" | tee "$scratch/word" | diag
     word() { awk -v name="word.$1" '$1 == name { print $2 }' "$scratch/word"; }
     figure '... to an event' "$(word disks.decode)" ms '<' 100
     figure '... the UI thread is held, first' "$(word disks.first)" ms '<' 16

@@ -80,7 +80,6 @@ wait_for_one()
     exit 1
 }
 
-echo "fuzz $(git -C "$top" log -1 --format=%h 2>/dev/null || echo '?') $(date -u +%F), libFuzzer with address and undefined behaviour sanitizers"
 for target in $targets; do
     [ "$running" -lt "$jobs" ] || wait_for_one
     run "$target" &

@@ -4,6 +4,12 @@
 # tests/install/fresh.sh ROOT: follows the README on a fresh Debian, with the last commit.
 # Create ROOT with `debootstrap --variant=minbase RELEASE ROOT`; this test changes only copies.
 # Needs root and about ten minutes. Kafka's jars are copied from this machine's cache.
+# Writes tests/results/fresh-RELEASE.txt.
+
+if [ -f "${1:-}/etc/debian_version" ] && [ -z "${RESULT_NAME:-}" ]; then
+    RESULT_COMMAND='tests/install/fresh.sh ROOT' exec "$(dirname "$0")/../lib/result.sh" \
+        "fresh-$(sed 's,[./].*,,' "$1/etc/debian_version")" '' bash "$0" "$1"
+fi
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -43,7 +49,7 @@ sandbox prepare --kafka 2.8.2
 cp -a "${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}/jars/2.8.2" \
     "$scratch/builder/root/.cache/kafops/jars"
 
-diag "Debian $(cat "$1/etc/debian_version"), commit $(git -C "$top_srcdir" rev-parse --short HEAD)"
+echo "Debian $(cat "$1/etc/debian_version"), Kafka 2.8.2"
 inside builder 'setpriv --reuid 65534 /kafops/scripts/demo --shot' >/dev/null
 is 'a user without root gets one command' "$(grep -c 'apt-get install' "$scratch/out")" 1
 ok 'that command works' inside builder "$(grep 'apt-get install' "$scratch/out" || echo false)"

@@ -18,7 +18,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import HOME, Cluster, disks, entry, log_dir, plan_text
-from tap import claim, equal, note, results
+from tap import claim, equal, figure, results
 
 KILLAT = os.environ["top_builddir"] + "/tests/tools/killat"
 WORK = HOME.parent / "work"
@@ -159,9 +159,9 @@ def summarize(runs, count):
     kills = Counter(phase for run in runs for phase in run.kills)
     total = sum(kills.values())
     for phase in PHASES:
-        note(f"{kills[phase]:4} {phase}")
-    note(f"{total:4} kills of {len(runs)} runs; "
-         f"{sum(run.n_copying for run in runs)} while a partition was copying")
+        figure(f"{kills[phase]:4} {phase}")
+    figure(f"{total:4} kills of {len(runs)} runs; "
+           f"{sum(run.n_copying for run in runs)} while a partition was copying")
     if count >= 200:
         with claim("the kills hit every phase"):
             equal([phase for phase in PHASES if not kills[phase]], [])
@@ -187,7 +187,7 @@ def main(version, seed, count):
         if not all(results) and "KILL_KEEP" in os.environ:
             keep_files(os.environ["KILL_KEEP"])
     summarize(runs, count)
-    note(f"{time.monotonic() - started:.0f} s, load average {os.getloadavg()[1]:.0f}")
+    figure(f"{time.monotonic() - started:.0f} s, load average {os.getloadavg()[1]:.0f}")
     print(f"1..{len(results)}")
 
 

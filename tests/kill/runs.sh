@@ -2,21 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # make kill-runs: kills `kafops reassign` at random moments on real brokers, and resumes it.
-# The output of the last whole run is tests/results/kill-runs.txt.
 #
-# From outside: KILL_COUNT (200), KILL_SEED, KILL_VERSION (2.8.2 or 3.9.1), KILL_KEEP (a folder that
+# From outside: KILL_COUNT (200), SEED, KILL_VERSION (2.8.2 or 3.9.1), KILL_KEEP (a folder that
 # gets the files of a round that fails).
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 
-version=${KILL_VERSION:-2.8.2} seed=${KILL_SEED:-$RANDOM}
+version=${KILL_VERSION:-2.8.2} seed=${SEED:-$RANDOM}
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 case $version in
 1.* | 2.[0-7].*) skip_all "Kafka logs requests as JSON only since 2.8" ;;
 esac
 need_kafka "$version"
-diag "kafops kill-runs, $(date -u +%FT%TZ), Kafka $version, seed $seed," \
-    "commit $(git -C "$top_srcdir" rev-parse --short HEAD 2>/dev/null || echo unknown)"
+echo "Kafka $version, seed $seed"
 XDG_CONFIG_HOME=$scratch/config PYTHONPATH=$top_srcdir/tests/plans \
     python3 -B "$top_srcdir/tests/kill/runs.py" "$version" "$seed" "${KILL_COUNT:-200}"

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from cluster import HOME, PLAN, Cluster, commas, disks, entry, log_dir, plan_text, sandbox
 from layouts import compare_random
-from tap import claim, equal, happens, note
+from tap import claim, equal, figure, happens, note
 
 READING = {"API_VERSIONS", "METADATA", "DESCRIBE_CONFIGS", "DESCRIBE_LOG_DIRS",
            "LIST_PARTITION_REASSIGNMENTS"}
@@ -211,8 +211,8 @@ def run_timed(cluster, goal, throttle):
     if carry_out(cluster, answer, *throttle) > 0:
         return
     seconds = time.monotonic() - begun
-    note(f"{forecast['bytes_to_copy']:,} bytes at {throttle[1]:,} per second: forecast "
-         f"{forecast['seconds_min']} to {forecast['seconds_max']} s, measured {seconds:.1f} s")
+    figure(f"{forecast['bytes_to_copy']:,} bytes at {throttle[1]:,} per second: forecast "
+           f"{forecast['seconds_min']} to {forecast['seconds_max']} s, measured {seconds:.1f} s")
     assert forecast["seconds_min"] <= seconds <= forecast["seconds_max"]
 
 

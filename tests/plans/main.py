@@ -18,7 +18,10 @@ for version in sys.argv[1].split():
     for part in sys.argv[2].split():
         tap.note(f"---- Kafka {version}: {part}")
         random.seed(version)
+        before = len(tap.results)
         PARTS[part](version)
+        checks = tap.results[before:]
+        tap.figure(f"{version} {part}: {sum(checks)} of {len(checks)} checks passed")
 print(f"1..{len(tap.results)}")
 tap.note(f"{tap.results.count(False)} failed")
 sys.exit(not all(tap.results))

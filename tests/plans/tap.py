@@ -12,6 +12,11 @@ def note(text):
         print("#", line, flush=True)
 
 
+def figure(text):
+    """Prints a line that tests/results keeps."""
+    print(text, flush=True)
+
+
 @contextlib.contextmanager
 def claim(text):
     """One test, which fails if an assertion in its block fails."""

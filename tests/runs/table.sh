@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # make truth-runs: runs all scenarios on all versions at the same time, and prints the table.
-# The output of the last whole run is tests/results/truth-runs.txt.
 #
 # From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_LOGS (a folder that keeps the logs).
 
@@ -11,13 +10,11 @@ here=$(dirname "$0")
 read -ra versions <<<"${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1}"
 logs=${TRUTH_LOGS:-$(mktemp -d "${TMPDIR:-/tmp}/kafops-truth.XXXXXX")}
 mkdir -p "$logs"
-printf 'kafops truth-runs, %s, commit %s\n\n' "$(date -u +%FT%TZ)" \
-    "$(git -C "$here" rev-parse --short HEAD 2>/dev/null || echo unknown)"
 
 pids=() files=() status=0
 for version in "${versions[@]}"; do
     files+=("$logs/runs-$version.log")
-    bash "$here/run.sh" "$version" >"${files[-1]}" 2>&1 &
+    bash "$here/run.sh" "$version" all >"${files[-1]}" 2>&1 &
     pids+=($!)
 done
 for pid in "${pids[@]}"; do
