@@ -41,11 +41,11 @@ ok 'a misspelt command fails the test, also if its failure is expected' \
     fails_with 'command not found: flase' "ok one eval '! flase'" done_testing
 LIMIT=1 ok 'a test over its time limit fails' fails_with 'over the time limit of 1 s' 'ok one true' 'poll false'
 ok 'a wait that uses more than half of its limit is logged' \
-    passes 'late() { SECONDS=$((SECONDS + 40)); }' 'ok one poll late' done_testing
+    passes 'late() { SECONDS=$((SECONDS + 40)); }' 'WAIT=60 ok one poll late' done_testing
 ok '... and shown' grep -q 'slow wait: 4[0-9] of 60 s for: late' "$scratch/out"
 
 ok 'the screen shows the effect of keys as soon as keys returns' passes "$console" \
-    'for i in {1..20}; do keys 3; ok brokers screen_has "3 brokers"; keys 2; ok topics screen_lacks "3 brokers"; done' \
+    'for i in {1..20}; do keys 3; ok brokers screen_has "2 up"; keys 2; ok topics screen_lacks "2 up"; done' \
     done_testing
 ok 'no text counts as absent without tmux' \
     fails_with 'failed: absent' "$console" 'tmx kill-server' 'ok absent screen_lacks xyz' done_testing

@@ -12,7 +12,7 @@ chmod -R go= "$scratch/.local" "$scratch/config"
 cd "$scratch" || exit 1
 
 same() { diff <(echo "$2") <(echo "$1"); }
-kafops() { isolated env -u KAFOPS_VIEW "$KAFOPS" "$@" </dev/null 2>"$pane/stderr"; }
+kafops() { isolated env -u KAFOPS_VIEW "$KAFOPS" "$@" </dev/null 2>"$scratch/stderr"; }
 
 # ---- journal ----
 kafops journal --json >journal.json
@@ -52,7 +52,6 @@ for command in load-marks load-selection; do
 	typed ":$command ~/selection.txt"
 	keys Enter
 	ok ":$command selects the saved topics" wait_text '3 of 3 topics selected'
-	stop
 done
 
 # ---- profile ----
@@ -87,7 +86,7 @@ s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1], flush=T
 18 view topics"
 	ok '... and warns of nothing but the server that is not there' same "$(jq -r '.warnings[]' info.json | grep -v "127.0.0.1:$port")" ''
 else
-	echo "ok $((n_tests += 1)) - # SKIP python3 is missing: the keys of a profile"
+	skip 'kafops info shows each key of a profile, and its line' 'python3 is missing'
 fi
 
 # ---- names ----

@@ -7,9 +7,9 @@ look() { # NAME W H AT TRACE KEY...
 	shift 5
 	case $name in overview*) view=overview ;; esac
 	console_start "${w}x$h" replay --view $view "$TRACES/$trace.trace" --at "$at"
-	wait_text "READ-ONLY"
 	for k; do keys "$k"; done
 	ok "$name at ${w}x$h" golden "$name-${w}x$h"
+	screen | head -n 2 >>"$scratch/frames"
 }
 
 for size in "80 24" "160 50"; do
@@ -73,4 +73,5 @@ look topic 40 10 13 cluster Down Down Enter
 look brokers 40 10 13 cluster 3
 look broker 40 10 13 cluster 3 Enter
 look help 40 10 13 cluster '?'
+ok "lines 1 and 2 of all these screens" same_as_golden frame < <(awk '!seen[$0]++' "$scratch/frames")
 done_testing

@@ -7,11 +7,11 @@ open_overview() { console_start KAFOPS_VIEW= replay "$TRACES/cluster.trace" --at
 selected() { screen | sed 1,3d | grep . | sed -n "$(($1 + 1))p" | grep '^>'; }
 # leads LINE TEXT...: Enter on that line (the count of presses of Down) shows each TEXT, and q comes back to it.
 leads() {
-	local downs=$1 text row
+	local downs=$1 text row i
 	shift
 	keys 1 Home
 	for ((i = 0; i < downs; i++)); do keys Down; done
-	row=$(poll selected "$downs") || { show_state; return 1; }
+	row=$(selected "$downs") || { show_state; return 1; }
 	keys Enter
 	for text; do wait_text "$text" || return 1; done
 	wait_gone "Under-replicated" || return 1
@@ -21,7 +21,7 @@ leads() {
 
 ok "without an option it opens first" open_overview 13
 ok "and says what is wrong" wait_text "UNHEALTHY   1 broker down; 1 partition offline"
-ok "line 2 marks the views that need a look" wait_text "1overview 2topics! 3brokers! 4deletions 5moves 6dirs 7plan 8journal ?help"
+ok "line 2 marks the views that need a look" wait_text "1overview 2topics! 3brokers! 4deletions 5moves 6dirs "
 ok "Brokers" leads 0 "3 brokers: 2 up, 1 down"
 ok "Controller" leads 1 "broker 1   kafka01.example"
 ok "Topics" leads 2 "2topics" "tmp.load-test"
@@ -46,7 +46,7 @@ ok "F1: overview" wait_text "Under-replicated"
 keys 3 : o v e r v i e w Enter
 ok ":overview" wait_text "Under-replicated"
 keys Escape
-ok "Esc does not end it" wait_text "Under-replicated"
+ok "Esc does not end it" screen_has "Under-replicated"
 keys P
 ok "P holds it still" wait_text "PAUSED"
 keys Down Down P
@@ -62,7 +62,7 @@ ok "q ends" ended_with 0
 
 ok "well: no mark" open_overview 5
 ok "says so" wait_text "HEALTHY   brokers not queried: min ISR and log dirs unknown"
-ok "no view is marked" wait_text "1overview 2topics 3brokers 4deletions 5moves 6dirs 7plan 8journal ?help"
+ok "no view is marked" wait_text "1overview 2topics 3brokers 4deletions 5moves 6dirs "
 ok "--view names the first one" console_start KAFOPS_VIEW= replay --view brokers "$TRACES/cluster.trace" --at 13
 ok "which it is" wait_text "3 brokers: 2 up"
 keys q

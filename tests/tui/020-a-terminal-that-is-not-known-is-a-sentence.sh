@@ -4,19 +4,18 @@
 . "$(dirname "$0")/lib.sh"
 
 refuses() { # SAYS
-	poll console_has_ended || return 1
 	local status
-	status=$(cat "$pane/status")
+	status=$(console_status) || return 1
 	[ "$status" -ge 1 ] && [ "$status" -le 125 ] || { echo "status $status"; return 1; }
 	stderr_has "$1" && [ "$(wc -l <"$pane/stderr")" = 1 ] || { cat "$pane/stderr"; return 1; }
 	cmp "$pane/stty.before" "$pane/stty.after" || return 1
-	# Nothing but what the runner and the terminal's echo wrote.
+	# Nothing but what in-terminal.sh wrote.
 	poll raw_has "after the console"$'\r' || return 1
-	printf '\r\nbefore the console\r\nafter the console\r\n' | cmp - "$pane/raw"
+	printf 'before the console\r\n%s\r\nafter the console\r\n' "$(cat "$pane/stderr")" | cmp - "$pane/raw"
 }
 
 trace="$TRACES/cluster.trace"
-console_start -u TERM replay "$trace"
+terminal_run env -u TERM "$KAFOPS" replay "$trace"
 ok "TERM unset" refuses "TERM is not set"
 console_start TERM= replay "$trace"
 ok "TERM empty" refuses "TERM is empty"
@@ -57,8 +56,8 @@ else
 fi
 
 no_terminal() {
-	isolated "$KAFOPS" replay "$trace" <"$1" >"$2" 2>"$pane/stderr" && return 1
-	stderr_has "the console needs a terminal" && [ ! -s "$2" ]
+	isolated "$KAFOPS" replay "$trace" <"$1" >"$2" 2>"$scratch/stderr" && return 1
+	grep -q "the console needs a terminal" "$scratch/stderr" && [ ! -s "$2" ]
 }
 ok "standard output is no terminal" no_terminal /dev/null "$scratch/out"
 done_testing

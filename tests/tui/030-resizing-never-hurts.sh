@@ -4,10 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 GENERATE= # Compares with goldens that others make.
 
-alive() { kill -0 "$(console_pid)"; }
-sized() { # W H: the program has painted at that size: line 1 or the note is there
-	poll terminal_has window_width "$1" && poll terminal_has window_height "$2"
-}
+alive() { console_is_up && ! console_has_ended; }
 
 console_start replay "$TRACES/cluster.trace" --at 13
 ok "it is up" wait_text "broker 3 down"
@@ -28,13 +25,13 @@ resize 40 10
 ok "at 40x10 it is usable" wait_text "/order"
 
 many() {
-	local i seed=${SEED:-$$} w h
+	local i seed=${SEED:-1} w h
 	RANDOM=$seed
 	echo "SEED=$seed"
 	for i in $(seq 200); do
 		w=$((RANDOM % 200 + 1))
 		h=$((RANDOM % 60 + 1))
-		resize $w $h
+		tmx resize-window -x $w -y $h # without a wait, so that the signals pile up
 		[ $((i % 10)) = 0 ] && keys Down PageUp Right Left G
 		alive || { echo "gone at $w x $h"; return 1; }
 	done

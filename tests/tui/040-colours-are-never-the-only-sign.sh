@@ -6,35 +6,35 @@
 colours() { LC_ALL=C grep -aoE $'\x1b\\[[0-9;:]*m' "$pane/raw" | grep -cE '[[;:](3[0-9]|4[0-9]|9[0-7]|10[0-7])([;:m])'; }
 has_colours() { [ "$(colours)" -gt 0 ]; }
 no_colours() { [ "$(colours)" -eq 0 ] || { LC_ALL=C grep -aoE $'\x1b\\[[0-9;:]*m' "$pane/raw" | sort | uniq -c | cat -v; return 1; }; }
-up() { # runs with what must be told by more than colour on view
-	start 80 24 "$@" replay "$TRACES/cluster.trace" --at 13 $more
-	wait_text "offline" && poll raw_has "offline" && settle
+up() { # [NAME=VALUE...]: runs with what must be told by more than colour on view
+	console_start "$@" replay "$TRACES/cluster.trace" --at 13 $more
+	screen_has "offline" && poll raw_has "kafops 0 80x24"
 }
 
 more=
-ok "it runs" up --
+ok "it runs" up
 ok "colours by default" has_colours
-ok "it runs with NO_COLOR" up NO_COLOR=1 --
+ok "it runs with NO_COLOR" up NO_COLOR=1
 ok "NO_COLOR=1: none" no_colours
 ok "NO_COLOR=1: the same words" golden topics-unwell-80x24
-ok "it runs with an empty NO_COLOR" up NO_COLOR= --
+ok "it runs with an empty NO_COLOR" up NO_COLOR=
 ok "NO_COLOR set but empty: as if not set" has_colours
 more=--color=always
-ok "it runs with --color=always" up NO_COLOR=1 --
+ok "it runs with --color=always" up NO_COLOR=1
 ok "an explicit --color=always wins over NO_COLOR" has_colours
 more=--no-color
-ok "it runs with --no-color" up --
+ok "it runs with --no-color" up
 ok "--no-color: none" no_colours
 more=
-ok "a monochrome terminal" up TERM=vt100 --
+ok "a monochrome terminal" up TERM=vt100
 ok "a monochrome terminal: no colours" no_colours
 ok "a monochrome terminal: the same words" golden topics-unwell-80x24
-ok "a terminal of eight colours" up TERM=xterm-color --
+ok "a terminal of eight colours" up TERM=xterm-color
 ok "eight colours: colours" has_colours
 
 ascii_only() { screen | LC_ALL=C grep -q '[^ -~]' && { show_state; return 1; }; return 0; }
 more=--ascii
-ok "it runs with --ascii" up --
+ok "it runs with --ascii" up
 ok "--ascii: nothing but ASCII" ascii_only
 console_start replay "$TRACES/hostile.trace" --at 5 --ascii
 ok "--ascii with names from everywhere" wait_text 'wide\u{65E5}'
@@ -44,6 +44,6 @@ console_start LANG=C replay "$TRACES/hostile.trace" --at 5
 ok "a locale that is not UTF-8 means --ascii" golden hostile-ascii-80x24
 
 more=
-up TERM=xterm-256color --
+up TERM=xterm-256color
 ok "the start keeps the terminal's palette" eval 'has_colours && ! raw_has "]104"'
 done_testing

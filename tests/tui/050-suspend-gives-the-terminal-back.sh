@@ -6,55 +6,57 @@
 stopped() {
 	wait_text "Stopped" || return 1
 	poll terminal_has alternate_on 0 && poll terminal_has cursor_flag 1 || { echo "screen or cursor not given back"; return 1; }
-	keys 'stty -a | tr " " "\n" | grep -xE "echo|icanon|-echo|-icanon" | tr "\n" ,' Enter
-	wait_text "icanon,echo," || wait_text "echo,icanon,"
+	send 'stty -a | tr " " "\n" | grep -xE "echo|icanon|-echo|-icanon" | tr "\n" ,' Enter
+	wait_text -E "icanon,echo,|echo,icanon,"
 }
 usable() { # the shell answers
-	keys "echo fresh-\$((40 + $1))" Enter
+	send "echo fresh-\$((40 + $1))" Enter
 	wait_text "fresh-$((40 + $1))"
 }
+foreground() { send "clear; fg" Enter && poll console_is_up; }
 shell_has_it() { terminal_has alternate_on 0; }
 job() { pgrep -f -- "replay $TRACES/cluster.trace --at 13 --log-file $scratch/log" | head -1; }
 
 shell_start
-keys "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $scratch/log" Enter
+send "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $scratch/log" Enter
 ok "it is up" wait_text "broker 3 down"
 keys C-z
 ok "Ctrl-Z: normal screen, cursor, echo" stopped
 resize 100 30
-keys "clear; fg" Enter
+foreground
 ok "fg: the whole screen at the new size" golden suspended-100x30
 keys Down
 ok "keys work without Enter" wait_cursor __consumer_offsets
 keys C-z
 ok "once more" wait_text "Stopped"
 ok "and the shell is back" poll shell_has_it
-keys "clear; kill -CONT %1" Enter
+send "clear; kill -CONT %1" Enter
 ok "kill -CONT in the background: the shell still reads" usable 1
 ok "and keeps its screen" shell_has_it
-keys "clear; fg" Enter
+foreground
 ok "fg then takes the terminal" wait_text "broker 3 down"
 keys q
 ok "q ends" poll shell_has_it
 
-keys "clear" Enter
-keys "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $scratch/log" Enter
+send "clear" Enter
+send "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $scratch/log" Enter
 ok "up again" wait_text "broker 3 down"
 kill -STOP "$(job)"
 ok "kill -STOP: the shell says so" wait_text "Stopped"
-resize 80 24
-keys "stty sane; clear; fg" Enter
+tmx resize-window -x 80 -y 24
+send "stty sane; clear; fg" Enter
+poll console_fits 80x24
 ok "fg after it: the whole screen at the new size" golden topics-unwell-80x24
 keys Down
 ok "keys work without Enter then, too" wait_cursor __consumer_offsets
 kill -STOP "$(job)"
 ok "kill -STOP once more" wait_text "Stopped"
-keys "stty sane; printf '\\033[?1049l'; clear" Enter
+send "stty sane; printf '\\033[?1049l'; clear" Enter
 poll shell_has_it
 kill -CONT "$(job)"
 ok "going on in the background after it: the shell still reads" usable 2
 ok "and keeps its screen" shell_has_it
-keys "clear; fg" Enter
+foreground
 ok "and fg" wait_text "broker 3 down"
 keys q
 ok "the end" poll shell_has_it
@@ -62,16 +64,16 @@ ok "the end" poll shell_has_it
 # A stop is the kernel's to take back: SIGCONT comes while the terminal, told to wait by Ctrl-S, holds up the way out.
 state_is() { [ "$(sed 's/.*) //' "/proc/$1/stat" | cut -c 1)" = "$2" ]; }
 takes_no_output() { ! dd if=/dev/zero of="/proc/$1/fd/1" bs=1 count=1 oflag=nonblock,noctty 2>/dev/null; }
-keys "clear" Enter
-keys "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $scratch/log" Enter
+send "clear" Enter
+send "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $scratch/log" Enter
 ok "up, and to be stopped and continued at once" wait_text "broker 3 down"
 p=$(job)
-keys C-s
+send C-s
 poll takes_no_output "$p"
 kill -TSTP "$p"
-ok "it is on its way to a stop" poll held_up "$p"
+ok "it is on its way to a stop" poll is_held_up "$p"
 kill -CONT "$p"
-keys C-q
+send C-q
 keys Down
 ok "continued before the stop, it does not stop" wait_cursor __consumer_offsets
 ok "and runs" poll state_is "$p" S
@@ -89,24 +91,24 @@ both_stopped() { state_is "$s" T && state_is "$p" T; }
 handed_back() { # N
 	poll both_stopped && poll shell_has_it && usable "$1"
 }
-keys "clear; bash $scratch/script $scratch/log" Enter
+send "clear; bash $scratch/script $scratch/log" Enter
 ok "under a script: it is up" wait_text "broker 3 down"
 p=$(job) s=$(wrapper)
 for i in 3 4 5 6; do
 	keys C-z
 	ok "under a script: Ctrl-Z stops both, and the shell has the terminal ($i)" handed_back $i
-	keys "clear; fg" Enter
+	foreground
 	ok "under a script: fg brings it back ($i)" wait_text "broker 3 down"
 	keys : ; typed suspend; keys Enter
 	ok "under a script: so does :suspend ($i)" handed_back "1$i"
-	keys "clear; fg" Enter
+	foreground
 	ok "under a script: and fg again ($i)" wait_text "broker 3 down"
 done
 for i in $(seq 30); do
 	keys C-z
 	poll shell_has_it
-	keys "fg" Enter
-	poll terminal_has alternate_on 1 || break
+	send "fg" Enter
+	poll terminal_has alternate_on 1
 done
 keys Home Down
 ok "under a script: Ctrl-Z and fg thirty times, as fast as one is there for the other" wait_cursor __consumer_offsets

@@ -10,23 +10,22 @@ for sig in INT:130 TERM:143 QUIT:131 HUP:129; do
 	began=$(now_ms)
 	kill -"${sig%:*}" "$(console_pid)"
 	ok "SIG${sig%:*} ends it with status ${sig#*:}" ended_with "${sig#*:}"
-	took=$(($(now_ms) - began))
-	ok "SIG${sig%:*}: within a second ($took ms)" in_time $took 1500
-	ok "SIG${sig%:*}: the terminal is as before" restored
+	ok "SIG${sig%:*}: within a second" in_time "the end" $(($(now_ms) - began)) 1500
+	ok "SIG${sig%:*}: the terminal is as before" terminal_is_restored
 done
 ok "it is up" up
 keys C-c
 ok "Ctrl-C ends it with status 130" ended_with 130
-ok "Ctrl-C: the terminal is as before" restored
+ok "Ctrl-C: the terminal is as before" terminal_is_restored
 ok "it is up" up
 keys q
 ok "q ends it with status 0" ended_with 0
-ok "q: the terminal is as before" restored
+ok "q: the terminal is as before" terminal_is_restored
 for sig in SEGV:139 ABRT:134 BUS:135; do
 	ok "it is up" up
 	kill -"${sig%:*}" "$(console_pid)"
 	ok "a crash by SIG${sig%:*} shows in the status" ended_with "${sig#*:}"
-	ok "SIG${sig%:*}: the terminal is as before" restored
+	ok "SIG${sig%:*}: the terminal is as before" terminal_is_restored
 	ok "SIG${sig%:*}: it has last words" stderr_has "kafops: "
 done
 done_testing

@@ -7,6 +7,7 @@ for size in "80 24" "160 50" "40 20"; do
 	console_start "$1x$2" replay "$TRACES/hostile.trace" --at 5
 	ok "it is up at $1x$2" wait_text "plain"
 	ok "names as text, columns aligned at $1x$2" golden "hostile-$1x$2"
+	ok "the cluster's id as text at $1x$2" first_line_has '^[[31mr '
 done
 console_start replay "$TRACES/hostile.trace" --at 5
 wait_text plain
@@ -21,6 +22,6 @@ for i in $(seq 16); do
 done
 keys 3
 ok "a host's name, too" wait_text 'evil^[[2J'
-title_untouched() { ! LC_ALL=C grep -qa $'\x1b]0;title' "$pane/raw" && ! LC_ALL=C grep -qa $'\x07' "$pane/raw"; }
+title_untouched() { poll raw_has 'evil^[[2J' && ! LC_ALL=C grep -qa $'\x1b]0;title' "$pane/raw" && ! LC_ALL=C grep -qa $'\x07' "$pane/raw"; }
 ok "nothing of it reached the terminal" title_untouched
 done_testing

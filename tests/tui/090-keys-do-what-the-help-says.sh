@@ -14,14 +14,14 @@ keys g; ok "g" wait_cursor tmp.load-test
 keys End; ok "End" wait_cursor web.sessions
 keys Home; ok "Home" wait_cursor tmp.load-test
 # What terminfo does not have of them came as Esc and letters: A marks all, D deletes.
-csi() { local text; text=$(printf '\033%s' "$1" | od -An -tx1 -v); tmx send-keys -H $text; }
+csi() { local text; text=$(printf '\033%s' "$1" | od -An -tx1 -v); console_input 1 send-keys -H $text; }
 csi '[B'; ok "Down, as a terminal writes it that was not told otherwise" wait_cursor __consumer_offsets
 csi 'OB'; ok "... and the other way" wait_cursor audit.log
 csi '[1;5A'; ok "Up with Ctrl" wait_cursor __consumer_offsets
 csi '[A'; ok "Up" wait_cursor tmp.load-test
 csi '[D'; csi '[1;3D'; csi '[F'; ok "Left, Left with Alt and End delete nothing" wait_cursor web.sessions
 csi '[1;2H'; ok "Home with Shift" wait_cursor tmp.load-test
-ok "... and nothing is marked" eval "! screen_has selected"
+ok "... and nothing is marked" screen_lacks selected
 keys NPage; ok "PgDn" wait_cursor web.sessions
 keys PPage; ok "PgUp" wait_cursor tmp.load-test
 
@@ -48,7 +48,7 @@ keys s t; ok "s and a letter sort by a column" wait_text "TOPIC↑"
 ok "and the cursor stays on its topic" wait_cursor audit.log
 keys S; ok "S turns it round" wait_text "TOPIC↓"
 keys s p; ok "by any" wait_text "PARTS↓"
-ok "biggest first" poll screen_has "__consumer_offsets"
+ok "biggest first" eval 'screen | sed -n "5,18s/^.. *[^ ]* *\([0-9]*\) .*/\1/p" | sort -crn && screen | sed -n 5p | grep -q " 6 "'
 keys s Enter; keys S; ok "s Enter is the view's own order" wait_text "default order can't be reversed"
 
 keys /; keys w e b; ok "the filter works as one types" wait_text "2 of 14 topics"
@@ -79,7 +79,7 @@ keys P /; typed "web"; keys Enter; ok "a held picture takes a filter, and stays"
 ok "no letter of it was taken for a key" screen_has "tmp.load-test"
 keys P; ok "it shows when the picture goes on" wait_text "/web/ 2 of 14 topics"
 keys Escape; wait_text "broker 3 down"; keys g
-keys -H 1b 5b 3c 30 3b; keys j; ok "a mouse report that is cut off holds nothing up" wait_cursor __consumer_offsets
+send -H 1b 5b 3c 30 3b; keys j; ok "a mouse report that is cut off holds nothing up" wait_cursor __consumer_offsets
 keys j; wait_cursor audit.log
 keys : ; keys b r o Tab; ok "Tab completes" wait_text ":brokers"
 keys Enter; ok ":brokers" wait_text "3 brokers: 2 up"
@@ -124,7 +124,7 @@ click() {
 	local x y
 	x=$(printf %x $(($1 + 32)))
 	y=$(printf %x $(($2 + 32)))
-	keys -H 1b 5b 4d 20 "$x" "$y" 1b 5b 4d 23 "$x" "$y"
+	console_input 1 send-keys -H 1b 5b 4d 20 "$x" "$y" 1b 5b 4d 23 "$x" "$y"
 }
 keys Left
 click 10 7; ok "a click moves the cursor" wait_cursor __consumer_offsets
@@ -137,15 +137,15 @@ keys Escape Escape Escape; ok "Esc never ends it" screen_has "14 topics"
 keys : ; typed quit; keys Enter; ok ":quit ends it" ended_with 0
 
 # Off: it says by what, and the terminal gets nothing.
-off() { # BY [NAME=VALUE] -- [ARG]
+off() { # BY NAME=VALUE|OPTION
 	local by=$1
 	shift
-	start 80 24 "$@" replay "$TRACES/cluster.trace" --at 13 && wait_text "broker 3 down" || return 1
+	console_start "$@" replay "$TRACES/cluster.trace" --at 13 && wait_text "broker 3 down" || return 1
 	keys y
-	wait_text "Copying is disabled by $by" && ! LC_ALL=C grep -qa ']52;' "$pane/raw" || return 1
+	wait_text "Copying is disabled by $by" && poll raw_has "kafops 1 80x24" && ! raw_has ']52;' || return 1
 	keys q
 	ended_with 0
 }
-ok "y with --no-clipboard says that it is off" off "--no-clipboard" -- --no-clipboard
-ok "and by the variable, that it is that" off "KAFOPS_NO_CLIPBOARD" KAFOPS_NO_CLIPBOARD=1 --
+ok "y with --no-clipboard says that it is off" off "--no-clipboard" --no-clipboard
+ok "and by the variable, that it is that" off "KAFOPS_NO_CLIPBOARD" KAFOPS_NO_CLIPBOARD=1
 done_testing

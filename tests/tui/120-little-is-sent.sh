@@ -4,35 +4,31 @@
 . "$(dirname "$0")/lib.sh"
 
 size() { stat -c %s "$pane/raw"; }
+# copied KEYS: the copy of the output has all frames up to that key.
+copied() { poll raw_has "kafops $1 160x50"; }
 console_start 160x50 replay "$TRACES/cluster.trace" --at 13
-wait_text "broker 3 down"
-# For longer than a clock's second; what tmux has yet to write is no second look's.
-quiet() { before=$(size); sleep 1.2; [ "$(size)" = "$before" ]; }
-ok "a trace that stands still sends nothing" poll quiet
+copied 0
 before=$(size)
-keys Down
-wait_cursor __consumer_offsets
 grown() { [ "$(size)" -gt "$before" ]; }
-poll grown
-settle
-ok "moving the cursor sends two rows, not the screen ($(($(size) - before)) bytes)" test $(($(size) - before)) -lt 700
+ok "a trace that stands still sends nothing" eval '! holds_within 2 grown'
+keys Down
+copied 1
+ok "moving the cursor sends two rows, not the screen" test $(($(size) - before)) -lt 700
 writes() { sed -n 's/^syscw: //p' "/proc/$(console_pid)/io"; }
 before=$(writes)
 keys 1
-wait_text "Under-replicated"
-settle
-n=$(($(writes) - before))
-ok "a new view is sent in one or two writes ($n)" grep -qx '[12]' <<<"$n"
+# The report of the key is one more write. The kernel may count it after tmux has read it.
+ok "a new view is sent in one or two writes" grep -x '[123]' <<<$(($(writes) - before))
 
 console_start 160x50 replay "$TRACES/steady.trace" --at 20
-wait_text "14 topics"
-poll quiet
+copied 0
+before=$(size)
 keys .
-ticked() { screen | head -1 | grep -q "03:00:2[3-9]"; }
-ok "the clock runs" poll ticked
+ok "the clock runs" poll first_line_has -E '03:00:(2[3-9]|[345][0-9])'
 # On a busy machine more ticks go by until it is looked at.
-sent=$(($(size) - before))
+keys .
+copied 2
 second=$(screen | head -1 | grep -o '03:00:[0-9][0-9]' | tail -c 3)
 ticks=$((10#$second - 20 + 1))
-ok "a tick of the clock sends a few bytes ($sent in $ticks ticks)" test $sent -lt $((ticks * 200))
+ok "a tick of the clock sends a few bytes" test $(($(size) - before)) -lt $((ticks * 200))
 done_testing

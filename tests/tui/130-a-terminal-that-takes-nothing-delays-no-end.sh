@@ -6,13 +6,12 @@
 held() {
 	console_start replay "$TRACES/cluster.trace" --at 13 && wait_text "broker 3 down" || return 1
 	p=$(console_pid)
-	keys C-s C-l
-	poll held_up "$p"
+	send C-s C-l
+	poll is_held_up "$p"
 }
 ends_in() { # MS CLAIM
-	poll gone "$p"
-	took=$(($(now_ms) - began))
-	ok "$2 ($took ms)" in_time $took "$1"
+	poll is_gone_process "$p"
+	ok "$2" in_time "the end" $(($(now_ms) - began)) "$1"
 }
 modes_back() { poll console_has_ended && cmp "$pane/stty.before" "$pane/stty.after"; }
 
@@ -21,7 +20,7 @@ for sig in TERM:143 INT:130 HUP:129; do
 	began=$(now_ms)
 	kill -"${sig%:*}" "$p"
 	ends_in 7000 "SIG${sig%:*} ends it within a few seconds"
-	keys C-q
+	send C-q
 	ok "with status ${sig#*:}" ended_with "${sig#*:}"
 	ok "and the terminal's modes as before" modes_back
 done
@@ -30,10 +29,10 @@ began=$(now_ms)
 kill -TERM "$p"
 kill -INT "$p"
 ends_in 3000 "a second signal ends it at once"
-keys C-q
+send C-q
 ok "and the terminal's modes are as before" modes_back
 ok "it waits for its terminal" held
-keys C-q
+send C-q
 ok "when the terminal takes again what is written, it goes on" poll cursor_is tmp.load-test
 keys Down
 ok "as if nothing had been" wait_cursor __consumer_offsets

@@ -18,7 +18,7 @@ ok "a folder to log to" says_once "log file $scratch: Is a directory" 1 "$KAFOPS
 exec 3<>"$scratch/fifo"
 console_start --zookeeper $nobody --log-file "$scratch/fifo" -v
 ok "a FIFO that is not emptied as a log: it is up" wait_text "last error"
-tries() { [ "$(screen | sed -n 's/^ attempts  *//p')" -gt $1 ]; } 2>/dev/null
+tries() { [ "$(screen | sed -n 's/^ attempts  *//p')" -gt "$1" ]; } 2>/dev/null
 dd if=/dev/zero bs=4096 count=16 of="$scratch/fifo" oflag=nonblock 2>/dev/null
 ok "when it is full it goes on" poll tries "$(screen | sed -n 's/^ attempts  *//p')"
 keys q

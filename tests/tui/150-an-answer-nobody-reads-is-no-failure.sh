@@ -6,8 +6,8 @@
 mkfifo "$scratch/fifo"
 exec 3<>"$scratch/fifo" 4>"$scratch/fifo" 3>&-
 broken() { # ARG...: into the pipe that nobody reads any more
-	isolated timeout 10 "$KAFOPS" "$@" >&4 2>"$pane/stderr" || { echo "status $?"; cat "$pane/stderr"; return 1; }
-	[ ! -s "$pane/stderr" ] || { cat "$pane/stderr"; return 1; }
+	isolated timeout 10 "$KAFOPS" "$@" >&4 2>"$scratch/stderr" || { echo "status $?"; cat "$scratch/stderr"; return 1; }
+	[ ! -s "$scratch/stderr" ] || { cat "$scratch/stderr"; return 1; }
 }
 full() { says_once "standard output: No space left on device" 1 "$KAFOPS" "$@" >/dev/full; }
 closed() { says_once "standard output" 1 "$KAFOPS" "$@" >&-; }

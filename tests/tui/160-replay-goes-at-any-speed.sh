@@ -3,11 +3,10 @@
 . "$(dirname "$0")/lib.sh"
 
 trace=$TRACES/steady.trace
-idle() { awk '{ exit !($1 + $2 < 1) }' "$pane/cpu" || { cat "$pane/cpu"; return 1; }; }
 played() { # SPEED: to its end, and how that looks
 	console_start replay "$trace" --speed "$1" && wait_text "end of replay" && wait_text "1 partition under"
 	# "end of replay" can come before the last events are applied. The clock comes after them.
-	wait_text 03:04:00 && settle || return 1
+	wait_text 03:04:00 && redraw || return 1
 	screen >"$scratch/end.$1"
 }
 
@@ -18,7 +17,7 @@ keys .
 ok "and . plays the rest once more" wait_text "end of replay"
 keys q
 ok "q ends it" ended_with 0
-ok "it did no work but that" idle
+ok "it did no work but that" was_idle
 ok "speed 0 ends up at the same picture" played 0
 ok "the very same" cmp "$scratch/end.0" "$scratch/end.10000"
 keys q
@@ -38,5 +37,5 @@ ok "and [ goes back" wait_text "REPLAY 0s"
 ok "the clock shows that moment" poll second_hand 00
 keys q
 ok "q ends it" ended_with 0
-ok "it did no work but that" idle
+ok "it did no work but that" was_idle
 done_testing

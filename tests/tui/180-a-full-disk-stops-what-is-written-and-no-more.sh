@@ -7,7 +7,7 @@
 nobody=127.0.0.1:1
 disk=$scratch/d
 mkdir "$disk"
-trap 'stop; umount "$disk" 2>/dev/null; rm -rf "$scratch"' EXIT
+at_exit 'umount "$disk" 2>/dev/null'
 tries() { screen | sed -n 's/^ attempts  *//p'; }
 goes_on() { wait_text "last error" && poll more_than "$(tries)"; }
 more_than() { [ "$(tries)" -gt "$1" ]; } 2>/dev/null
@@ -30,7 +30,7 @@ recording() { # WHY: it goes on without
 	ended_with 0
 }
 # The limit holds from the start, because the recording soon grows past it.
-console_start 120x24 prlimit --fsize=1100: --zookeeper $nobody --record "$disk/rec"
+terminal_run 120x24 prlimit --fsize=1100: "$KAFOPS" --zookeeper $nobody --record "$disk/rec"
 ok "recording: it is up" wait_text "last error"
 ok "a file that may not grow stops the recording, with why, and nothing else" recording "File too large"
 ok "the recording is as long as it may be" test "$(stat -c %s "$disk/rec")" = 1100

@@ -13,10 +13,6 @@ begin_at() {
 	console_start replay "$TRACES/marks.trace" --at "$at" "$@"
 	wait_text REPLAY
 }
-# bottom: the line above the keys.
-bottom() { screen | tail -2 | head -1; }
-says() { poll bottom_has "$1" || { show_state; return 1; }; }
-bottom_has() { bottom | grep -qF -- "$1"; }
 # filter TEXT: types a filter and keeps it.
 filter() { keys /; typed "$1"; keys Enter; }
 
@@ -30,14 +26,14 @@ begin_at 5 --cluster prod-eu
 keys Down Down Space
 ok 'Space marks the topic and goes on' wait_marks 'audit.log'
 ok '... to the next row' wait_cursor inventory.stock-levels
-ok '... and says what is marked' says '1 topic selected: 1 partition, '
+ok '... and says what is marked' wait_message '1 topic selected: 1 partition, '
 keys Space
 keys Up Space
 ok 'Space again takes the mark away' wait_marks 'audit.log'
 keys g Space
 ok 'two underscores alone make no internal topic' wait_marks '__audit audit.log'
 keys U
-ok 'U takes all away' says '2 topics unselected'
+ok 'U takes all away' wait_message '2 topics unselected'
 ok '... all of them' wait_marks ''
 keys g Down Space
 ok 'an internal topic can be selected' wait_marks __consumer_offsets
@@ -55,14 +51,14 @@ wait_text web.sessions
 filter team12
 wait_gone web.sessions
 keys g v j
-ok 'v begins a range, and says how long it is' says 'range of 2 rows: press v to select it, Esc to cancel'
+ok 'v begins a range, and says how long it is' wait_message 'range of 2 rows: press v to select it, Esc to cancel'
 keys v
 ok '... and ends it' wait_marks 'team12.clicks.v1 team12.clicks.v2'
 keys g v G Escape
-ok 'Esc leaves it' says '2 topics selected'
+ok 'Esc leaves it' wait_message '2 topics selected'
 keys i
 ok 'i turns round what the filter shows' wait_marks team12.gold
-ok '... and names what a deletion skips' says '; D skips 1 protected (team12.gold)'
+ok '... and names what a deletion skips' wait_message '; D skips 1 protected (team12.gold)'
 keys U A
 ok 'A marks all that the filter shows' wait_marks 'team12.clicks.v1 team12.clicks.v2 team12.gold'
 ok 'marks at 80x24' golden marks-80x24
@@ -73,7 +69,7 @@ keys Escape
 ok '... and the filter' wait_text web.sessions
 ok '... in every row' wait_marks 'team12.clicks.v1 team12.clicks.v2'
 filter web
-ok 'selected topics that the filter hides are counted' says '2 topics selected, 2 hidden by the filter: 8 partitions, '
+ok 'selected topics that the filter hides are counted' wait_message '2 topics selected, 2 hidden by the filter: 8 partitions, '
 keys Escape
 resize 160 50
 ok 'they show on a wide screen' wait_marks 'team12.clicks.v1 team12.clicks.v2'
@@ -82,19 +78,19 @@ ok '... and on a narrow one' wait_marks 'team12.clicks.v1 team12.clicks.v2'
 resize 80 24
 keys 3
 wait_text kafka01.example
-ok 'another view does not speak of them' screen_lacks 'marked 2'
+ok 'another view does not speak of them' screen_lacks 'topics selected'
 keys 2
-ok 'they are there on the way back' says '2 topics selected: 8 partitions, '
+ok 'they are there on the way back' wait_message '2 topics selected: 8 partitions, '
 keys P Space
-ok 'a picture that is held still is not marked' says 'The screen is paused'
+ok 'a picture that is held still is not marked' wait_message 'The screen is paused'
 keys P
 
 begin_at 5 --cluster lax
 keys g Down Space
-ok 'the profile may allow an internal one by hand' says '1 topic selected: 5 partitions'
+ok 'the profile may allow an internal one by hand' wait_message '1 topic selected: 5 partitions'
 filter gold
 keys Space
-ok '... and a protected one' says '2 topics selected, 1 hidden by the filter: 6 partitions'
+ok '... and a protected one' wait_message '2 topics selected, 1 hidden by the filter: 6 partitions'
 keys D
 ok '... and a deletion includes both' wait_text 'Delete 2 topics'
 
@@ -102,16 +98,16 @@ ok '... and a deletion includes both' wait_text 'Delete 2 topics'
 begin_at 5
 filter team12.clicks
 keys A
-ok 'two are marked' says '2 topics selected'
+ok 'two are marked' wait_message '2 topics selected'
 keys ']'
 ok 'one that was made again under its name is not marked any more' wait_marks 'team12.clicks.v2'
-ok '... and that is said' says '1 selected topic has been deleted or recreated'
+ok '... and that is said' wait_message '1 selected topic has been deleted or recreated'
 keys Escape
 filter mail
 keys A
-ok 'another is marked' says '2 topics selected'
+ok 'another is marked' wait_message '2 topics selected'
 keys ']'
-ok 'it is has been deleted or recreated with it' says 'has been deleted or recreated'
+ok 'it is has been deleted or recreated with it' wait_message 'has been deleted or recreated'
 keys Escape Escape
 ok 'the rest stays' wait_marks 'team12.clicks.v2'
 
@@ -163,7 +159,7 @@ keys '*' Up
 ok 'a pattern that was taken comes back by Up' wait_text 'select by pattern: web.*'
 keys Escape
 keys P '*'
-ok 'none opens while the picture is held still' says 'The screen is paused'
+ok 'none opens while the picture is held still' wait_message 'The screen is paused'
 keys P
 
 # ---- sets of marks ----
@@ -171,15 +167,15 @@ begin_at 5 --cluster prod-eu
 keys :
 typed 'save-marks marks.txt'
 keys Enter
-ok 'no file is written of no marks' says 'No topic is selected. No file was written.'
+ok 'no file is written of no marks' wait_message 'No topic is selected. No file was written.'
 keys '*'
 typed 'web.*,mail.*'
 keys Enter
-says '3 topics selected'
+wait_message '3 topics selected'
 keys :
 typed 'save-marks ~/marks.txt'
 keys Enter
-ok 'marks are saved' says '3 topics saved to ~/marks.txt'
+ok 'marks are saved' wait_message '3 topics saved to ~/marks.txt'
 ok '... one name a line' grep -qx 'mail.outbound' "$scratch/marks.txt"
 ok '... with the cluster' grep -qx '# cluster 9lkx3AmZTqWkXrJVxXnI8g' "$scratch/marks.txt"
 ok '... and the date' grep -q '^# saved 2026-03-14T03:00:' "$scratch/marks.txt"
@@ -188,14 +184,14 @@ keys U :
 typed 'load-marks ~/marks.txt'
 keys Enter
 ok 'they are loaded again' wait_marks 'mail.outbound web.clicks web.sessions'
-ok '... and counted' says '3 of 3 topics selected'
+ok '... and counted' wait_message '3 of 3 topics selected'
 keys :
 typed 'save-marks ~/marks.txt'
 keys Enter
 ok 'a file that is there is asked about' wait_text 'Overwrite it?'
 typed no
 keys Enter
-ok '... and left' says '~/marks.txt is unchanged'
+ok '... and left' wait_message '~/marks.txt is unchanged'
 keys U
 keys g Down Down Space :
 typed 'save-marks ~/marks.txt'
@@ -203,7 +199,7 @@ keys Enter
 wait_text 'Overwrite it?'
 typed yes
 keys Enter
-ok '... or written over' says '1 topic saved to ~/marks.txt'
+ok '... or written over' wait_message '1 topic saved to ~/marks.txt'
 ok '... whole' test "$(grep -vc '^#' "$scratch/marks.txt")" = 1
 printf '# cluster ZZZZZZZZ\naudit.log\nno.such\nteam12.gold\n' >"$scratch/other.txt"
 keys U :
@@ -226,11 +222,11 @@ mkfifo "$scratch/pipe"
 keys :
 typed 'load-marks ~/pipe'
 keys Enter
-ok 'a pipe is refused and does not hold the screen up' says 'not a regular file'
+ok 'a pipe is refused and does not hold the screen up' wait_message 'not a regular file'
 keys :
 typed 'load-marks ~/nowhere'
 keys Enter
-ok 'a file that is not there says so' says 'No such file'
+ok 'a file that is not there says so' wait_message 'No such file'
 keys q
 ok 'it ends' ended_with 0
 
@@ -242,9 +238,9 @@ ok '... and so is one that was made again' wait_text 'recreated   12'
 keys Down Enter
 ok '... with what else it may have been' wait_text 'was removed by'
 # ---- a busy machine ----
-jitter=$(dirname "$KAFOPS")/tests/tools/jitter.so
-start 80 24 JITTER_ONLY=clock_gettime JITTER_MS=31 LD_PRELOAD="$jitter" \
-	ASAN_OPTIONS=detect_leaks=0:verify_asan_link_order=0 -- replay "$TRACES/marks.trace" --at 5
+jitter=$top_builddir/tests/tools/jitter.so
+console_start JITTER_ONLY=clock_gettime JITTER_MS=31 LD_PRELOAD="$jitter" \
+	ASAN_OPTIONS=detect_leaks=0:verify_asan_link_order=0 replay "$TRACES/marks.trace" --at 5
 wait_text web.sessions
 ok 'jitter.so is loaded, which pauses for longer than a preview may take' grep -q jitter.so "/proc/$(console_pid)/maps"
 keys '*' audit.log Enter

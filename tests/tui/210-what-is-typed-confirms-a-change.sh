@@ -9,14 +9,10 @@ begin_at() {
 	console_start "${w}x$h" replay "$TRACES/$trace.trace" --at "$at" --operate "$@"
 	wait_text REPLAY
 }
-# A message may take two lines.
-bottom() { screen | tail -3 | head -2; }
-bottom_has() { bottom | grep -qF -- "$1"; }
 last_has() { screen | tail -1 | grep -qF -- "$1"; }
-says() { poll bottom_has "$1" || { show_state; return 1; }; }
-# answer TEXT: types it, and Enter by itself once it shows.
-answer() { typed "$1"; says ": $1" && keys Enter; }
-mark() { keys '*'; typed "$1"; wait_text 'of all)' && keys Enter; says ' selected: '; }
+mark() { keys '*'; typed "$1"; wait_text 'of all)' && keys Enter; wait_message ' selected: '; }
+# was_drawn TEXT: also if the replay has changed the screen since.
+was_drawn() { sed 's/\x1b\[[0-9;]*m\x0f*//g' "$pane/raw" | grep -qaF -- "$1"; }
 no_journal() { ! [ -e "$scratch/.local/state/kafops/journal" ]; }
 
 # ---- read-only ----
@@ -24,13 +20,13 @@ console_start replay "$TRACES/marks.trace" --at 5
 wait_text REPLAY
 mark 'team12\.clicks.*'
 keys D
-ok 'in read-only mode D says so at once' says 'read-only: this is a recording'
+ok 'in read-only mode D says so at once' wait_message 'read-only: this is a recording'
 ok '... below the check' screen_has 'Delete 2 topics in 9lkx3A'
 ok '... which has the topics' screen_has team12.clicks.v1
 keys Enter
 # A confirmation would take these keys as its answer.
 typed ':nosuch'
-ok '... and no confirmation comes' eval 'wait_text :nosuch && ! screen_has "Type how many"'
+ok '... and no confirmation comes' eval 'wait_text :nosuch && screen_lacks "Type how many"'
 
 # ---- errors and warnings ----
 begin_at 80 24 cluster 30
@@ -40,15 +36,15 @@ ok 'errors and warnings stand apart' wait_text '1 error, 1 warning'
 ok 'the check at 80x24' golden check-80x24
 ok 'the keys are those that work' eval '! last_has "Enter continue" && ! last_has "x stop"'
 keys Enter
-ok 'while there are errors it does not go on' says 'Nothing can be sent until the errors are resolved'
+ok 'while there are errors it does not go on' wait_message 'Nothing can be sent until the errors are resolved'
 keys z
-ok 'nor around Kafka' says "z works only when Kafka can't delete the topic on request"
+ok 'nor around Kafka' wait_message "z works only when Kafka can't delete the topic on request"
 resize 160 50
 wait_text 'Broker 3 is down. The deletion will wait for the'
 ok 'the check at 160x50' golden check-160x50
 resize 80 24
 keys Escape
-ok 'Esc leaves everything as it was' says '12 topics selected'
+ok 'Esc leaves everything as it was' wait_message '12 topics selected'
 
 # ---- the answer typed before it is asked for ----
 begin_at 80 24 cluster 30
@@ -57,19 +53,19 @@ keys D
 ok 'a check with warnings comes before the question' wait_text 'Press Enter to continue'
 for key in w q e 2 . D; do
 	keys "$key"
-	ok "... where $key runs no command" says "Press Enter to continue, then type the topic's name."
+	ok "... where $key runs no command" wait_message "Press Enter to continue, then type the topic's name."
 	keys Down
 done
 ok '... and no key says otherwise' eval '! last_has "q back" && last_has "Esc cancel"'
 keys Enter
-ok '... and Enter leads to the question' says "Type the topic's name to delete it:"
+ok '... and Enter leads to the question' wait_message "Type the topic's name to delete it:"
 begin_at 80 24 cluster 30
 keys A D
 wait_text '1 error'
 keys w
-ok 'nor do letters where errors forbid the deletion' says 'w does nothing here'
+ok 'nor do letters where errors forbid the deletion' wait_message 'w does nothing here'
 keys q
-ok '... but q, which goes back' says '14 topics selected'
+ok '... but q, which goes back' wait_message '14 topics selected'
 
 # ---- the effect ----
 begin_at 80 24 marks 5
@@ -78,11 +74,11 @@ keys D
 ok 'what is well goes to the effect at once' wait_text 'Delete 2 topics in 9lkx3A?'
 ok 'the effect at 80x24' golden confirm-80x24
 answer 3
-ok 'another number is not taken, and it is said what was wrong' says "3 isn't the number of topics. Nothing was sent. Try again:"
-ok '... with an empty field' eval '! bottom_has "again: 3"'
+ok 'another number is not taken, and it is said what was wrong' wait_message "3 isn't the number of topics. Nothing was sent. Try again:"
+ok '... with an empty field' eval '! message_has "again: 3"'
 keys C-u
 typed $'2\n'
-ok 'nor an Enter that comes with other keys' says 'pasted? Press Enter again'
+ok 'nor an Enter that comes with other keys' wait_message 'pasted? Press Enter again'
 ok '... and it is still asked' screen_has 'Delete 2 topics in 9lkx3A?'
 resize 160 50
 ok 'the effect at 160x50' golden confirm-160x50
@@ -93,32 +89,32 @@ keys PageDown PageDown PageDown PageDown PageDown PageDown
 ok '... where one can scroll to the end' wait_text "can't be undone"
 keys C-u
 typed $'2\n'
-ok '... and which says why an Enter is not taken' says 'pasted? Press Enter again'
+ok '... and which says why an Enter is not taken' wait_message 'pasted? Press Enter again'
 keys C-u
 keys 2
 resize 80 24
-says 'to delete: 2'
+wait_message 'to delete: 2'
 keys Enter
-ok 'of a large part of the cluster its name is asked for as well' says "Type the cluster's name, too:"
+ok 'of a large part of the cluster its name is asked for as well' wait_message "Type the cluster's name, too:"
 answer nobody
-ok '... and no other' says "nobody isn't the cluster's name. Nothing was sent. Try again:"
+ok '... and no other' wait_message "nobody isn't the cluster's name. Nothing was sent. Try again:"
 keys C-u
 answer 9lkx3A
-ok 'in a recording that is the last key' says 'read-only: this is a recording'
+ok 'in a recording that is the last key' wait_message 'read-only: this is a recording'
 ok '... and nothing is written down' no_journal
 keys Escape
-ok 'marks stay' says '2 topics selected'
+ok 'marks stay' wait_message '2 topics selected'
 keys D
 wait_text 'Delete 2 topics'
 keys Escape
-ok 'Esc at the question leaves it' says '2 topics selected'
+ok 'Esc at the question leaves it' wait_message '2 topics selected'
 keys U g Down Down
 wait_cursor audit.log
 keys D
 ok 'without marks it is the topic under the cursor' wait_text 'Delete 1 topic in 9lkx3A?'
-ok '... by its name' says "Type the topic's name to delete it:"
+ok '... by its name' wait_message "Type the topic's name to delete it:"
 answer audit.log
-ok '... and nothing else' says 'read-only: this is a recording'
+ok '... and nothing else' wait_message 'read-only: this is a recording'
 keys F3
 ok 'another view leaves it' wait_text kafka01.example
 keys 2
@@ -128,7 +124,7 @@ keys D
 wait_text 'Delete 17 topics'
 ok 'a long list stands below what must be read' golden confirm-many-80x24
 keys Escape
-says '17 topics selected'
+wait_message '17 topics selected'
 keys A D
 ok 'a deletion names the internal topic that it leaves out' wait_text 'Left out: __consumer_offsets: An internal topic'
 ok '... and does not count it' screen_has 'Delete 17 topics'
@@ -138,36 +134,34 @@ begin_at 80 24 marks 5
 keys Enter
 wait_text PART
 keys D
-ok 'D in an opened topic says where it works' says 'D does nothing here. It works in topics: press 2'
+ok 'D in an opened topic says where it works' wait_message 'D does nothing here. It works in topics: press 2'
 keys '*'
-ok '... and so does *' says '* does nothing here. It works in topics: press 2'
+ok '... and so does *' wait_message '* does nothing here. It works in topics: press 2'
 keys 4 a
-ok 'a in the list of deletions opens none, and says what does' says 'a works in an opened deletion. Press Enter to open one'
+ok 'a in the list of deletions opens none, and says what does' wait_message 'a works in an opened deletion. Press Enter to open one'
 
 # ---- what changes while it is asked ----
 begin_at 80 24 marks 18.5 --speed 0.5
 mark 'mail.*,tmp.*,audit.*'
-keys . D
-wait_text 'Delete 3 topics in 9lkx3A?'
-typed 3
-ok 'a question is open, and its answer is there but for the Enter' says ': 3'
+# In one go, so that the replay can't reach the change before the keys are handled.
+keys . D 3
+ok 'a question is open, and its answer is there but for the Enter' poll was_drawn 'to delete: 3'
 ok 'a topic goes and another is queued by somebody: it is the check again' wait_text 'CHANGED since you pressed D. Nothing was sent'
 ok '... with what happened' wait_text 'mail.outbound no longer exists'
 ok '... of each' wait_text 'tmp.load-test was queued for deletion outside this console'
-ok '... and what was typed is nowhere' poll eval '! bottom_has ": 3"'
+ok '... and what was typed is nowhere' poll eval '! message_has ": 3"'
 keys Enter
-ok 'which forbids it' says 'Nothing can be sent until the errors are resolved'
+ok 'which forbids it' wait_message 'Nothing can be sent until the errors are resolved'
 ok '... and what happened stays on view' screen_has 'mail.outbound no longer exists'
 begin_at 80 24 cluster 8.5 --speed 0.5
 mark 'web.clicks'
-keys . D
-wait_text 'Delete 1 topic'
-typed web
+keys . D web
+poll was_drawn 'to delete it: web'
 ok 'a broker dies at the question' wait_text 'broker 3 is down: '
-ok '... which is said below, too' says 'Changed since you pressed D: broker 3 is down'
+ok '... which is said below, too' wait_message 'Changed since you pressed D: broker 3 is down'
 keys Enter
-ok '... and can be gone on with, typing anew' says "Type the topic's name to delete it:"
-ok '... from the start' eval '! bottom_has ": web"'
+ok '... and can be gone on with, typing anew' wait_message "Type the topic's name to delete it:"
+ok '... from the start' eval '! message_has ": web"'
 
 begin_at 80 24 cluster 58 --speed 5
 mark 'web.clicks'
@@ -179,25 +173,25 @@ ok '... nothing says that it is not' wait_gone 'since you pressed D'
 # ---- the terminal at the question ----
 begin_at 80 24 marks 5
 keys D
-says "Type the topic's name"
+wait_message "Type the topic's name"
 kill -TERM "$(console_pid)"
 ok 'SIGTERM at the question ends it' ended_with 143
 begin_at 80 24 marks 5
 keys D
-says "Type the topic's name"
+wait_message "Type the topic's name"
 kill -HUP "$(console_pid)"
 ok 'SIGHUP does, too' ended_with 129
 shell_start
-keys '$KAFOPS replay $TRACES/marks.trace --at 5 --operate' Enter
+send '$KAFOPS replay $TRACES/marks.trace --at 5 --operate' Enter
 wait_text 'D delete'
 keys D
-says "Type the topic's name"
+wait_message "Type the topic's name"
 typed __a
-says ': __a'
+wait_message ': __a'
 keys C-z
 ok 'Ctrl-Z gives the terminal back' wait_text Stopped
-keys fg Enter
-ok 'and fg comes back to the question' says ': __a'
+send fg Enter
+ok 'and fg comes back to the question' wait_message ': __a'
 typed udit
 keys Escape
 ok '... which can be left' wait_text 'D delete'

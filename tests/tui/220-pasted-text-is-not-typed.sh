@@ -6,10 +6,7 @@
 
 bottom() { screen | tail -2 | head -1; }
 bottom_is() { [ "$(bottom)" = "$1" ]; }
-bottom_has() { bottom | grep -qF -- "$1"; }
-says() { poll bottom_has "$1" || { show_state; return 1; }; }
 line_is() { poll bottom_is "$1" || { show_state; return 1; }; }
-paste() { tmx set-buffer "$1" \; paste-buffer -p; }
 up() { console_start "$@" replay "$TRACES/marks.trace" --at 5 && wait_text '18 topics'; }
 # The last that was asked of the terminal: h on, l off.
 asked() { grep -ao $'\033\\[?2004[hl]' "$pane/raw" | tail -1 | tail -c 2; }
@@ -28,15 +25,15 @@ for sig in TERM:143 HUP:129 SEGV:139; do
 	ok "SIG${sig%:*}: it is told to stop" poll asked_is l
 done
 shell_start
-keys "bind 'set enable-bracketed-paste off'; clear" Enter
-keys '$KAFOPS replay $TRACES/marks.trace --at 5' Enter
+send "bind 'set enable-bracketed-paste off'; clear" Enter
+send '$KAFOPS replay $TRACES/marks.trace --at 5' Enter
 wait_text '18 topics'
 ok 'under a shell it is asked, too' poll asked_is h
 keys C-z
 ok 'Ctrl-Z: it is told to stop' wait_text Stopped
 poll raw_has Stopped
 ok '... by then' asked_is l
-keys fg Enter
+send fg Enter
 ok '... and asked again when it goes on' poll asked_is h
 keys q
 ok '... and told end of replay' poll asked_is l
@@ -44,29 +41,29 @@ ok '... and told end of replay' poll asked_is l
 # ---- in a line ----
 ok 'it is up' up
 keys /
-paste $'orders\n.even\tts\r\n'
+pasted $'orders\n.even\tts\r\n'
 ok 'in the filter it is text, without its line ends' line_is '/orders.events'
 ok '... at once' wait_text 'orders.events'
 keys Enter
 wait_gone payments.ledger
 keys / C-u
 typed 'a'
-paste "$(printf 'x%.0s' $(seq 600))"
-ok 'what does not fit is not taken in part' says 'not pasted: too long'
-ok '... nothing of it' bottom_has '/a '
+pasted "$(printf 'x%.0s' $(seq 600))"
+ok 'what does not fit is not taken in part' wait_message 'not pasted: too long'
+ok '... nothing of it' message_has '/a '
 keys C-u Enter '*'
-paste $'team12\\..*\n'
+pasted $'team12\\..*\n'
 ok 'in a pattern, too' wait_text 'kafka-topics --topic: team12\..*'
 keys Escape :
-paste $'topic orders.events\n'
+pasted $'topic orders.events\n'
 ok 'a command waits for its Enter' line_is ':topic orders.events'
 keys Enter
 ok '... and runs with it' wait_text 'orders.events   6 partitions'
 keys Escape
 
 # ---- elsewhere ----
-paste $'q\nD\n'
-ok 'without a line it does nothing, and says so' says 'Pasted text does nothing here'
+pasted $'q\nD\n'
+ok 'without a line it does nothing, and says so' wait_message 'Pasted text does nothing here'
 ok '... really nothing' wait_text '18 topics'
 
 # ---- what confirms a change ----
@@ -75,27 +72,27 @@ wait_text '18 topics'
 keys g Down Down
 wait_cursor audit.log
 keys D
-says "Type the topic's name"
-paste audit.log
-ok 'a change is confirmed by hand only' says "type it, don't paste it"
+wait_message "Type the topic's name"
+pasted audit.log
+ok 'a change is confirmed by hand only' wait_message "type it, don't paste it"
 # Left clears the note, so that the next note shows that the second paste was read.
 keys Left
 wait_gone "don't paste it"
-paste $'audit.log\n'
-ok '... the more so with an Enter' says "type it, don't paste it"
+pasted $'audit.log\n'
+ok '... the more so with an Enter' wait_message "type it, don't paste it"
 keys Enter
-ok '... and there is nothing there' says "Nothing was sent. Type the topic's name"
+ok '... and there is nothing there' wait_message "Nothing was sent. Type the topic's name"
 keys Escape
 
 # ---- in parts ----
 keys /
-typed $'\033[200~pay'
-typed $'ments\nD\033[20'
-typed $'1~'
+send -l $'\033[200~pay'
+send -l $'ments\nD\033[20'
+send -l $'1~'
 ok 'it may come in parts' line_is '/paymentsD'
 keys C-u
-typed $'\033[200~never'
-ok 'one that does not end is over by itself, and counts for nothing' says 'not pasted: the text is too long or incomplete'
+send -l $'\033[200~never'
+ok 'one that does not end is over by itself, and counts for nothing' wait_message 'not pasted: the text is too long or incomplete'
 typed log
 ok '... and typing goes on' line_is '/log'
 keys Escape

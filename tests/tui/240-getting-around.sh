@@ -3,13 +3,8 @@
 # Filter words, order, keys and messages are the same wherever one is.
 . "$(dirname "$0")/lib.sh"
 
-bottom() { screen | tail -2 | head -1; }
-bottom_has() { bottom | grep -qF -- "$1"; }
-says() { poll bottom_has "$1" || { show_state; return 1; }; }
 # The colours that a text has on the screen, as escape sequences: reverse is 7.
 painted() { tmx capture-pane -pe | grep -F -- "$1" | head -1; }
-# rows: those of the table
-rows() { screen | sed -n '/^  [A-Z]/,$p' | tail -n +2 | grep -c '^[>* ] *[a-z0-9_]'; }
 
 # ---- a filter word means the same in every list ----
 console_start replay "$TRACES/cluster.trace" --at 5
@@ -30,9 +25,9 @@ keys /; typed '!leader'; keys Enter
 ok '/!leader in a topic: partitions without one' wait_text 'none match /!leader/'
 keys Escape Escape
 keys /; typed 'orders*'
-ok 'a star is no wildcard, and the filter says so' says '* is not a wildcard. Type orders to find names that contain it.'
+ok 'a star is no wildcard, and the filter says so' wait_message '* is not a wildcard. Type orders to find names that contain it.'
 keys Enter
-ok '... also when it is taken' says '* is not a wildcard'
+ok '... also when it is taken' wait_message '* is not a wildcard'
 keys Escape; wait_text '14 topics'
 
 # ---- any column in three keys ----
@@ -46,46 +41,45 @@ keys Escape
 ok 'Esc leaves the order' screen_has 'by LEADERS'
 ok 'Enter is the default order' order_is Enter 'worst, then name'
 keys :; typed 'sort ur'; keys Tab
-ok ':sort completes the names of columns' says ':sort urp'
+ok ':sort completes the names of columns' wait_message ':sort urp'
 keys Enter
 ok '... and sorts' wait_text 'URP↓'
 keys :; typed 'sort '; keys Tab
-ok '... and lists them' says 'sort topic sort parts'
+ok '... and lists them' wait_message 'sort topic sort parts'
 keys Escape
 
 # ---- a key without a meaning says so ----
 keys x
-ok 'a letter' says 'x does nothing here. Press ? for the keys.'
+ok 'a letter' wait_message 'x does nothing here. Press ? for the keys.'
 keys F12
-ok 'a function key' says 'F12 does nothing here. Press ? for the keys.'
+ok 'a function key' wait_message 'F12 does nothing here. Press ? for the keys.'
 keys F12
-ok '... any of them' says 'F12 does nothing here'
+ok '... any of them' wait_message 'F12 does nothing here'
 keys 3 D
-ok 'one that works in another view says where' says 'D does nothing here. It works in topics: press 2.'
+ok 'one that works in another view says where' wait_message 'D does nothing here. It works in topics: press 2.'
 keys 2; wait_text '14 topics'
 keys y
-ok 'y claims nothing that kafops cannot know' says 'Sent to the clipboard, if the terminal allows it: '
+ok 'y claims nothing that kafops cannot know' wait_message 'Sent to the clipboard, if the terminal allows it: '
 
 # ---- a sequence that a slow line cut apart ----
-raw() { local text; text=$(printf "$1" | od -An -tx1 -v); tmx send-keys -H $text; }
 late() { # PART...: with gaps longer than ESCDELAY, but far below ESCAPE_LATE_MS (the gap is the input)
-	local part
-	for part; do raw "$part"; sleep 0.3; done
-	settle
+	local part parts=()
+	for part; do parts+=(\; run-shell -d 0.3 \; send-keys -H $(printf "$part" | od -An -tx1 -v)); done
+	tmx "${parts[@]:5}"
 }
 keys g; wait_cursor __consumer_offsets
-late '\033' '[A'
+late '\033' '[A'; redraw
 ok 'the rest of an arrow selects nothing' screen_lacks 'selected'
-late '\033' '[' 'A'
+late '\033' '[' 'A'; redraw
 ok '... in three parts neither' screen_lacks 'selected'
-late '\033' 'OD'
+late '\033' 'OD'; redraw
 ok '... and deletes nothing' screen_has '14 topics'
-late '\033' '[<0;5' ';9M'
+late '\033' '[<0;5' ';9M'; redraw
 ok 'the rest of a mouse report goes to no other view' screen_has '14 topics'
 late '\033[' 'B'
 ok 'an arrow whose Esc is not yet a key is an arrow' wait_cursor audit.log
 late '\033' '[200~A6D' '\033[201~'
-ok 'what is pasted is never keys' says 'Pasted text does nothing here'
+ok 'what is pasted is never keys' wait_message 'Pasted text does nothing here'
 keys q
 ok 'it ends' ended_with 0
 
@@ -112,7 +106,7 @@ ok '/leader 1 finds a topic that broker 1 leads' wait_text ' 1 of 14 topics'
 filter 'audit leader 2'
 ok '... and /leader 2 does not' wait_text ' 0 of 14 topics'
 filter inventory; keys Enter; wait_text 'PART LEADER'
-ok 'a topic explains its signs' says '* not preferred   ! broker down'
+ok 'a topic explains its signs' wait_message '* not preferred   ! broker down'
 filter 'leader 2'
 ok '/leader 2 in a topic: the partitions that broker 2 leads' column_is 1 0
 filter leader:1
@@ -127,7 +121,7 @@ ok '/leader 2 in broker 1: the replicas that follow broker 2' column_is 2 0
 # ---- 2 shows all topics ----
 console_start KAFOPS_VIEW= replay "$TRACES/cluster.trace" --at 13
 wait_text Under-replicated
-ok 'the overview explains a ? after a number' says 'there might be more'
+ok 'the overview explains a ? after a number' wait_message 'there might be more'
 keys Down Down Down Enter
 ok 'the overview opens the topics that a line is about' wait_text '/offline/'
 keys 2
@@ -136,7 +130,7 @@ keys 1 Enter; keys 1 Home Down Down Down Enter; wait_text '/offline/'
 keys Escape
 ok 'Esc goes back to the line at once' wait_text Under-replicated
 keys End Enter
-ok 'Enter says when it has nothing to open' says 'This line has no details to open.'
+ok 'Enter says when it has nothing to open' wait_message 'This line has no details to open.'
 keys 2 /; typed web; keys Enter; wait_text '/web/'
 keys Enter; wait_text 'PART LEADER'
 keys Escape
@@ -146,11 +140,11 @@ keys 2
 ok '2 clears it' wait_text audit.log
 
 # ---- a replay is never live ----
-ok 'a replay says REPLAY in line 1' eval 'line 1 | grep -q "REPLAY 13s"'
-ok '... and never live' eval '! line 1 | grep -q live'
+ok 'a replay says REPLAY in line 1' first_line_has 'REPLAY 13s'
+ok '... and never live' eval '! first_line_has live'
 keys .
 poll screen_has playing >/dev/null
-ok '... not while it plays either' eval '! line 1 | grep -q live'
+ok '... not while it plays either' eval '! first_line_has live'
 
 # ---- names that differ only in the middle ----
 long=team12.clickstream.aggregated.by-country.and-device.hourly-windows

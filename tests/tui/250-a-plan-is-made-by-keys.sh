@@ -3,7 +3,6 @@
 # The plan view on a trace: its screens, its files and its drafts.
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
-KAFOPS=$(realpath "$KAFOPS")
 cd "$scratch" || exit 1
 
 console() { # AT [NAME=VALUE]
@@ -47,8 +46,6 @@ after 'f copies down' '1 partition changed' u U g Down f
 after 'Enter on a finding goes to its row' '[2 Plan]' G Enter C-u 9,2 Enter g c Enter
 ok '... which is under the cursor' wait_cursor web.sessions
 
-pid=$(console_pid)
-poll gone "$pid"
 console 8
 exec {lock}<"$(drafts drain-1)"
 flock "$lock"
@@ -67,10 +64,9 @@ plan_of '"replicas":[3,2],"from":[7,8]' >old.json
 after 'n compares with now' '1 reassigned' ':plan old.json' Enter n
 after 'N accepts the present replicas' '0 errors' N
 after 'a missing file is reported' "can't read none.json" ':plan none.json' Enter
-printf '%s\n%s\n%5000s\n%s\n%s\n' 'Current partition replica assignment' \
+pasted "$(printf '%s\n%s\n%5000s\n%s\n%s\n' 'Current partition replica assignment' \
 	"$(plan_of '"replicas":[1]')" '' 'Proposed partition reassignment configuration' \
-	"$(plan_of '"replicas":[3,2,1]')" | tmx load-buffer -
-tmx paste-buffer -p
+	"$(plan_of '"replicas":[3,2,1]')")"
 ok 'pasted output of --generate asks for one of its plans' wait_text 'proposed or current'
 after '... and loads it' '3,2,1' proposed Enter
 echo '{"version":1,"topics":[{"topic":"audit.log"}]}' >topics.json
@@ -107,16 +103,13 @@ after 'a first digit replaces the cell' ' 3,1 ' ':plan old.json' Enter N Enter 3
 after 'a first comma extends it' ' 3,1,2 ' Enter ,2 Enter
 rm -r "$folder"
 keys Enter
-printf '2\n1\n3\n' | tmx load-buffer -
-tmx paste-buffer -p
+pasted $'2\n1\n3\n'
 after 'pasted lines are separate brokers' ' 2,1,3 ' Enter
 after 'D sets the log dirs to any' '2,1,3   any' d 1:d2 Enter A D
 after '... until u' '2,1,3   1:d2' u
 ok 'a removed draft is recreated' test -n "$(drafts old)"
 after 'a folder is not offered for overwriting' 'is a folder' w . Enter
 rm -rf "$folder"
-pid=$(console_pid)
-poll gone "$pid"
 console 8
 after 'a hang-up recreates the draft with all edits' '2,1,3   1:d2' 7 Enter
 

@@ -5,7 +5,7 @@
 . "$(dirname "$0")/lib.sh"
 
 for size in 160x50 80x24; do
-	start "${size%x*}" "${size#*x}" -- replay --view overview "$TRACES/moves.trace" --at 65
+	console_start $size replay --view overview "$TRACES/moves.trace" --at 65
 	ok "the overview has the totals" wait_text "1 stuck; "
 	keys 5
 	ok "the list at $size" golden "moves-$size"
@@ -25,7 +25,6 @@ look() { # NAME KEY...
 	ok "$1 at 160x50" golden "$1-160x50"
 	resize 80 24
 }
-confirm() { keys "$1" && wait_text ": $1" && keys Enter; }
 
 after 'a read-only console cancels nothing' 'Read-only' q A
 console_start replay --operate --view moves "$TRACES/moves.trace" --at 65
@@ -35,10 +34,9 @@ after 'C is for the move under the cursor' 'Cancel the move of 1 partition?' C
 look cancel q A
 after 'an Enter right behind the answer may be pasted' 'Press Enter again' Enter 3 Enter
 after 'a wrong number cancels nothing' "isn't the number" Enter
-printf 4 | tmx load-buffer -
-tmx paste-buffer -p
+pasted 4
 ok 'a pasted number is no answer' wait_text "don't paste it"
-confirm 4
+answer 4
 ok 'the right number reaches the runner' wait_text 'this is a recording'
 after 'a throttle needs a unit' 'with a unit' Down t 50 Enter
 after '... and is shown before it is sent' 'Nothing has been sent yet' MiB/s Enter
@@ -49,7 +47,7 @@ keys ':plan ~/add.json' Enter c t 20MiB/s Enter Enter
 after 'a run does not start next to other moves' 'until the errors are resolved' Enter
 look run-start a
 after '... unless the operator allows it' 'how many partitions to move' Enter
-confirm 1
+answer 1
 ok 'a run that is refused stays at step 4' wait_text 'this is a recording'
 after "K shows the command for Kafka's tool" '--execute --throttle 20971520' K
 done_testing

@@ -10,16 +10,24 @@ TRACES=$top_srcdir/tests/tui/traces
 # shellcheck disable=SC2034  # for terminal.sh
 console_env=(KAFOPS_REPORT_KEYS=1 KAFOPS_VIEW=topics TRACES="$TRACES")
 
-# golden NAME: compares the screen with golden/NAME. GENERATE=1 writes the file first.
-# Lines 1 and 2 are the same in every view, so only the files named frame-* have them.
-golden()
+# same_as_golden NAME: compares standard input with golden/NAME. GENERATE=1 writes that file first.
+same_as_golden()
 {
-    local file=$top_srcdir/tests/tui/golden/$1 lines='3,$'
-    [[ $1 != frame-* ]] || lines=1,2
-    [ -z "${GENERATE:-}" ] || screen | sed -n "${lines}p" >"$file"
-    screen | sed -n "${lines}p" | diff -u "$file" - | diag
-    return "${PIPESTATUS[2]}"
+    local file=$top_srcdir/tests/tui/golden/$1
+    cat >"$scratch/actual"
+    [ -z "${GENERATE:-}" ] || cp "$scratch/actual" "$file"
+    diff -u "$file" "$scratch/actual" | diag
+    return "${PIPESTATUS[0]}"
 }
+
+# golden NAME: compares the screen. Leaves out what each new view or key would change: lines 1
+# and 2, which golden/frame has, and the length of the help.
+golden() { screen | sed -E '1,2d; s/^( Help) +lines [0-9]+ to [0-9]+ of [0-9]+$/\1/' | same_as_golden "$1"; }
+
+first_line_has() { screen | head -n 1 | terminal_grep "$@"; }
+
+# redraw: waits until the console has handled all input so far and has drawn its screen again.
+redraw() { keys C-l; }
 
 # terminal_is_restored: the console has ended and has left the terminal as it was.
 terminal_is_restored()

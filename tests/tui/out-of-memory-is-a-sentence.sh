@@ -24,7 +24,7 @@ limit=$(($(peak "$p") + 4096))
 ok "it gets no more memory" prlimit --pid "$p" --as=1
 keys ']' ']'
 ok "out of memory: it ends with status 1" ended_with 1
-ok "the terminal is as before" restored
+ok "the terminal is as before" terminal_is_restored
 ok "there is a sentence" stderr_has "kafops: out of memory: "
 ok "and nothing else" test "$(wc -l <"$pane/stderr")" = 1
 
