@@ -480,8 +480,10 @@ else
 test-programs:
 	@echo 'The tests need cmocka (Debian: libcmocka-dev). Install it and run configure again.' >&2; exit 1
 endif
+# The suites or tests of `make check`. scripts/check runs more.
+CHECK = sources logic
 check-local: test-programs
-	$(srcdir)/tests/run --build . logic
+	$(srcdir)/tests/run --build . $(CHECK)
 
 # With Kafka's classes: needs a JDK, and the jars of the sandbox.
 update-vectors:
