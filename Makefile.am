@@ -484,6 +484,8 @@ endif
 CHECK = sources logic
 check-local: test-programs
 	$(srcdir)/tests/run --build . $(CHECK)
+clean-local:
+	rm -rf logs
 
 # With Kafka's classes: needs a JDK, and the jars of the sandbox.
 update-vectors:
