@@ -46,6 +46,7 @@ make_controller 1
 asked_in=v4
 ! has 2.7 || asked_in=v5
 
+at_exit 'jobs -p | xargs -r kill'
 change k --controller 1 --broker "$(at 1)" --broker "$(at 2)" --broker "$(at 3)"
 change zk --zookeeper "$KAFOPS_ZK"
 seen zk '^controller 1 '

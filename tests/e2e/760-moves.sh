@@ -56,7 +56,7 @@ wait_config "$source" "brokers/$source" log.dirs.io.max
 
 "$KAFOPS" moves --zookeeper "$KAFOPS_ZK" --watch >"$scratch/watch" &
 watcher=$!
-at_exit '[ -z "$watcher" ] || kill "$watcher"'
+at_exit "[ -z \"\$watcher\" ] || kill $watcher"
 console_start KAFOPS_VIEW=moves --operate --zookeeper "$KAFOPS_ZK" ${MOVES_TRACE:+--record "$MOVES_TRACE"}
 reassign
 # Kafka's tool would also reassign the partition. That can stop the copy for good (KAFKA-9087).
