@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash disable=SC2154  # harness.sh sets the variables
+#
+# How tour.sh asks kafops, Kafka's tools, the disks and the logs, in forms that it can compare.
+
+command -v jq >/dev/null || skip_all "jq is not installed"
+# shellcheck disable=SC2034  # for the library
+COLUMNS=120 LINES=30 WAIT=${WAIT:-90}
+# A console that loses its session reads everything again, which would hide a lost watch.
+console_env+=(KAFOPS_ZK_SESSION_TIMEOUT=120s)
+
+# must COMMAND...: a step of the setup. The script ends if the step fails.
+must() { "$@" >"$scratch/step" 2>&1 || { diag <"$scratch/step"; bail_out "failed: $*"; }; }
+
+# prints TEXT COMMAND...: the command succeeds and prints TEXT. A wait that fails shows the difference.
+prints()
+{
+    local got
+    got=$("${@:2}") && diff <(echo "$1") <(echo "$got") >"$scratch/difference.log"
+}
+
+# ---- kafops ----
+
+# batch ARG...: a command of kafops, with the journal and the runs of the consoles.
+batch() { isolated timeout 180 "$KAFOPS" "$@" --zookeeper "$KAFOPS_ZK" --timeout 60s </dev/null; }
+
+# items JQ ARG...: applies JQ to each item of the command's answer.
+items() { batch "${@:2}" --json 2>"$scratch/batch.log" | jq -r ".items[] | $1"; }
+
+journal() { isolated "$KAFOPS" journal --json | jq -r ".items | $1"; }
+
+# exits_with STATUS ARG...
+exits_with()
+{
+    batch "${@:2}" >"$scratch/batch.log" 2>&1
+    local status=$?
+    [ "$status" = "$1" ] || { diag "exit status $status"; diag <"$scratch/batch.log"; return 1; }
+}
+
+# enter TEXT: replaces the text of a prompt and accepts it. TEXT may also open the prompt with ":".
+enter()
+{
+    [[ $1 == :* ]] || keys C-u
+    answer "$1"
+}
+
+# select_topics PATTERN COUNT
+select_topics()
+{
+    keys 2
+    wait_text -E '^. tmp\.b '
+    keys '*'
+    enter "$1"
+    wait_text "$2 topics selected"
+}
+
+# ---- partitions, as lines of "TOPIC-PARTITION LEADER REPLICAS ISR". The ISR is sorted. ----
+
+kafops_partitions()
+{
+    items '"\(.topic)-\(.partition) \(.leader) \(.replicas | join(",")) \(.isr | sort | join(","))"' describe | sort
+}
+
+kafka_partitions()
+{
+    sandbox kafka topics --describe 2>"$scratch/tool.log" | jq -Rr '
+        capture("Topic: (?<t>\\S+)\tPartition: (?<p>\\d+)\tLeader: (?<l>\\S+)\tReplicas: (?<r>\\S+)\tIsr: (?<i>\\S*)")
+        | "\(.t)-\(.p) \(.l) \(.r) \(.i | split(",") | sort | join(","))"' | sort
+}
+
+# agree COMMAND COMMAND: both print the same text, which is not empty.
+agree()
+{
+    local first
+    first=$("$1") && [ -n "$first" ] && prints "$first" "$2"
+}
+
+partitions_agree() { agree kafops_partitions kafka_partitions; }
+
+# partitions_are LINES: kafops and kafka-topics show these lines, each with all replicas in the ISR.
+partitions_are()
+{
+    local wanted
+    wanted=$(jq -Rr '"\(.) \(split(" ")[2] | split(",") | sort | join(","))"' <<<"$1" | sort)
+    prints "$wanted" kafops_partitions && prints "$wanted" kafka_partitions
+}
+
+# ---- replicas, as lines of "TOPIC-PARTITION BROKER LOG-DIR BYTES" ----
+
+kafops_replicas() { items '"\(.topic)-\(.partition) \(.broker) \(.log_dir) \(.size_bytes)"' dirs --replicas | sort; }
+
+kafka_replicas()
+{
+    sandbox kafka log-dirs --describe 2>"$scratch/tool.log" | grep '^{' | jq -r '.brokers[] | .broker as $broker
+        | .logDirs[] | .logDir as $dir | .partitions[] | "\(.partition) \($broker) \($dir) \(.size)"' | sort
+}
+
+replicas_agree() { agree kafops_replicas kafka_replicas; }
+
+places() { kafops_replicas | cut -d' ' -f1-3; }
+
+# replicas_in LOG-DIRS TOPICS: the replicas' folders; both arguments are globs. Kafka renames a
+# deleted replica to NAME-delete, and removes that folder a minute later.
+replicas_in()
+{
+    local path names=()
+    # shellcheck disable=SC2231  # globs
+    for path in $1/$2-[0-9]*/; do
+        [[ ! -d $path || $path == *-delete/ ]] || names+=("$(basename "$path")")
+    done
+    printf '%s\n' "${names[@]}" | sort | xargs
+}
+
+# on_disk BROKERS TOPICS
+on_disk() { replicas_in "$KAFOPS_SANDBOX_DIR/broker-$1/d[12]" "$2"; }
+
+# ---- configs ----
+
+# set_config TYPE NAME KEY=VALUE
+set_config() { must sandbox kafka configs --alter --entity-type "$1" --entity-name "$2" --add-config "$3"; }
+
+# kafka_throttles [TYPE]: prints "broker|topic NAME KEY=VALUE". All configs remain in $scratch/configs.
+kafka_throttles()
+{
+    local type
+    for type in ${1:-brokers topics}; do
+        sandbox kafka configs --describe --entity-type "$type" 2>"$scratch/tool.log" || return
+    done >"$scratch/configs"
+    awk '/ configs for / { entity = $4 " " $5 } $1 ~ /throttled|log\.dirs\.io/ { print entity, $1 }' "$scratch/configs"
+}
+
+# has_throttle LINE: of a broker.
+has_throttle() { kafka_throttles brokers >"$scratch/throttles.log" && grep -qxF -- "$1" "$scratch/throttles.log"; }
+
+# ---- logs ----
+
+controller_logged() { grep -qE -- "$1" "$KAFOPS_SANDBOX_DIR/broker-$controller/controller.log"; }
+
+read_txnlog() { sandbox txnlog >"$scratch/txnlog" || script_fails "can't read the transaction log"; }
+
+# deletion_markers: the topics that were queued for deletion at any time.
+deletion_markers() { read_txnlog && sed -n 's|.* create /admin/delete_topics/||p' "$scratch/txnlog" | sort | xargs; }
+
+# in_txnlog_order REGEX...: each has a match in the log as last read, and the first matches are in this order.
+in_txnlog_order()
+{
+    local regex line previous=0
+    for regex; do
+        line=$(grep -nE -m 1 -- "$regex" "$scratch/txnlog") && ((${line%%:*} > previous)) || return
+        previous=${line%%:*}
+    done
+}
