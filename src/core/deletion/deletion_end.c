@@ -297,8 +297,8 @@ void deletion_end(struct deletion_analysis *an)
 	} else if (hist->pass_seen.ms != 0 && an->n_alive > 0) {
 		deletion_set(an, DELETION_RESURRECTED, an->n_passed == 0 && hist->was_alive && has_lost_some(hist) ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "T10b");
 		ended_replicas(an);
-	} else if (hist->pass_seen.ms != 0 && an->listed == KNOW_PRESENT) {
-		/* The controller has forgotten it; those that could lead are down. */
+	} else if (hist->pass_seen.ms != 0 && an->listed == KNOW_PRESENT && an->failed_over != KNOW_ABSENT) {
+		/* A new controller has forgotten it; those that could lead are down. Without a failover, the answer is older than the pass. */
 		deletion_set(an, DELETION_RESURRECTED, CERTAINTY_LIKELY, "T10b");
 		ended_replicas(an);
 	} else if (hist->pass_seen.ms == 0 && an->n_passed == 0 && an->n_alive > 0) {
