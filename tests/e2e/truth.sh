@@ -77,7 +77,7 @@ expect()
         [ -z "${topic:-}" ] || picture "$topic" | diag
         return 1
     }
-    [ "$1" != told ] || printf '%s\t%s\t%s\t%s\t%s\n' "$(now_ms)" "$scenario" "$what" "$2" "$3" >>"$scratch/expected"
+    [ -z "${TRUTH_RECORD:-}" ] || [ "$1" != told ] || record_expected "$what" "$2" "$3"
 }
 
 # slowly COMMAND...: as poll, for what costs a process or two each time. After a fault what follows from it is not waited for so long.
@@ -271,6 +271,19 @@ record_begin()
 {
     console_start 100x30 --zookeeper "$KAFOPS_ZK" --view deletions --record "$scratch/trace"
     wait_text -E 'live.* ms'
+}
+
+# record_expected FAULT TOPIC EXPRESSION: the recording console polls at other times than the watch, so the scenario waits for it too.
+record_expected()
+{
+    slowly is_recorded "$2" "$3" || { fault "in the recording: $1"; return 1; }
+    printf '%s\t%s\t%s\t%s\t%s\n' "$(now_ms)" "$scenario" "$@" >>"$scratch/expected"
+}
+
+is_recorded()
+{
+    local watch_lines=$scratch/replayed
+    "$top_builddir/tests/tools/deletionreplay" --json "$scratch/trace" >"$watch_lines" && told "$@"
 }
 
 record_end()

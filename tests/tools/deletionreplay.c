@@ -4,6 +4,7 @@
  * SECONDS) as it stands then.
  *
  *   deletionreplay TRACE [SECONDS]   0: done; 2: no answer
+ *   deletionreplay --json TRACE      prints the lines of `kafops deletions --watch --json` instead
  *
  *   AT deletion TOPIC RULE STATE CERTAINTY done=4 running=0 waiting=2 not-begun=0 unknown=0 why=... | next=... | act=...     (AT: seconds since the trace began)
  *   AT blocker TOPIC KIND CERTAINTY broker=1 dir=- replicas=2
@@ -11,6 +12,7 @@
  *   AT attempt TOPIC TRIGGER: OUTCOME
  */
 #include <stdio.h>
+#include <string.h>
 
 #include "base/err.h"
 #include "base/str.h"
@@ -18,10 +20,12 @@
 #include "core/cluster/event.h"
 #include "core/model/model.h"
 #include "io/files/trace.h"
+#include "src/batch/deletion_item.h"
 
 struct player {
 	struct model *md;
 	struct deletions *ds;
+	struct deletion_watch *watch; /* only with --json */
 	mono_ms mono;
 	wall_ms wall;
 	int64_t begun;
@@ -59,14 +63,25 @@ static void print_all(const struct player *pl, bool is_whole)
 		print_deletion(deletions_at(pl->ds, i), (double)(pl->wall.ms - pl->begun) / 1000, is_whole);
 }
 
+static bool print_json(void *ctx, json_t *line)
+{
+	(void)ctx;
+	json_dumpf(line, stdout, JSON_COMPACT);
+	putchar('\n');
+	json_decref(line);
+	return true;
+}
+
 static void look(struct player *pl)
 {
 	struct changes ch = model_changes(pl->md);
 	bool differs = deletions_update(pl->ds, model_cluster(pl->md), &ch, pl->mono, pl->wall);
 
-	model_changes_clear(pl->md);
-	if (differs && !pl->is_quiet)
+	if (pl->watch != NULL)
+		(void)deletion_watch_look(pl->watch, model_cluster(pl->md), pl->ds, pl->wall, NULL, print_json, NULL);
+	else if (differs && !pl->is_quiet)
 		print_all(pl, false);
+	model_changes_clear(pl->md);
 }
 
 /* Lets time go by until `mono`, looking whenever it said that time alone may change something. */
@@ -108,11 +123,17 @@ static void play(struct player *pl, struct trace *trace, int64_t until)
 
 int main(int argc, char **argv)
 {
-	struct player pl = { .is_quiet = argc >= 3 };
+	struct player pl = { 0 };
 	struct trace *trace;
 	struct err err;
 	int64_t until = INT64_MAX / 1000000;
 
+	if (argc == 3 && strcmp(argv[1], "--json") == 0) {
+		pl.watch = deletion_watch_new();
+		argc--;
+		argv++;
+	}
+	pl.is_quiet = argc >= 3;
 	err_init(&err);
 	trace = argc >= 2 && (argc < 3 || str_to_i64(argv[2], 0, until, &until)) ? trace_open(argv[1], &err) : NULL;
 	if (trace == NULL) {
@@ -126,6 +147,7 @@ int main(int argc, char **argv)
 		look(&pl);
 		print_all(&pl, true);
 	}
+	deletion_watch_free(&pl.watch);
 	deletions_free(&pl.ds);
 	model_free(&pl.md);
 	trace_free(&trace);

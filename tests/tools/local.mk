@@ -12,6 +12,7 @@ test_programs += \
 	tests/tools/truthreplay \
 	tests/tools/watchreplay \
 	tests/tools/zkstat
+tests_tools_deletionreplay_LDADD = $(kafops_LDADD)
 tests_tools_truthprint_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
 tests_tools_zkstat_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
 
