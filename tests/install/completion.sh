@@ -6,7 +6,7 @@
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 
-dir=${top_builddir:-.}/completion
+dir=$top_builddir/completion
 mkdir -p "$scratch/config/kafops"
 printf '[profile prod-eu]\n[profile test]\n' >"$scratch/config/kafops/config"
 export XDG_CONFIG_HOME=$scratch/config
@@ -23,13 +23,14 @@ in_fish() { fish --no-config -c "source $dir/kafops.fish; complete -C 'kafops $1
 # zsh completes only at its own command line.
 in_zsh()
 {
-    e2e_argv=(env "PS1=zsh> " zsh -f)
-    e2e_tmux_up
-    typed "fpath=($dir \$fpath); autoload -Uz compinit; compinit -u -d $scratch/zcompdump; clear"
-    keys Enter
-    wait_gone compinit || return 1
-    typed "kafops $1"
-    keys Tab
+    terminals_stop
+    terminal_open env 'PS1=zsh> ' zsh -f
+    wait_text 'zsh>' || return
+    send -l "fpath=($dir \$fpath); autoload -Uz compinit; compinit -u -d $scratch/zcompdump; PS1='ready> '"
+    send Enter
+    wait_text -E '^ready>' || return
+    send -l "kafops $1"
+    send Tab
     poll screen_has -E "$2"
 }
 
@@ -52,7 +53,5 @@ is 'the values of --from are those of the program' "$(in_bash info --from '')" "
 is 'fish completes commands' "$(in_fish del)" 'delete deletions'
 is 'fish completes options and profiles' "$(in_fish 'topics --outp') $(in_fish '--cluster ')" '--output prod-eu test'
 ok 'zsh completes commands' in_zsh de 'deletions +-- '
-tmx kill-server
-poll e2e_no_session
 ok 'zsh completes options' in_zsh 'topics --outp' 'topics --output'
 done_testing

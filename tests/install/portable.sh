@@ -31,11 +31,8 @@ is 'it needs no library but those of glibc' "$(libraries | grep -vE '/(ld-linux[
 is 'it starts where nothing else is installed' "$(head -n 1 "$scratch/version")" "$("$KAFOPS" --version | head -n 1)"
 ok '--version says that it has no Kerberos' grep -q 'no Kerberos' "$scratch/version"
 for term in xterm-256color screen linux; do
-    e2e_argv=(env -i PATH="$PATH" TERM="$term" LANG=C.UTF-8 "${bare[@]}" /kafops replay /trace --speed 0 --view topics)
-    # A server that is ending takes a while to let go of its socket.
-    WAIT=5 poll e2e_tmux_up
+    terminal_run env TERM="$term" KAFOPS_LOG_FILE=/tmp/console.log "${bare[@]}" /kafops replay /trace --speed 0
     ok "the console works there with TERM=$term" wait_text -E 'TOPIC +PARTS'
-    tmx kill-server
-    poll e2e_no_session
+    terminals_stop
 done
 done_testing
