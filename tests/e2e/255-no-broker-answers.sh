@@ -6,10 +6,10 @@
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=servers.sh
+. "$(dirname "$0")/servers.sh"
 
-fakeserver=${top_builddir:?}/tests/tools/fakeserver
 command -v jq >/dev/null || skip_all "jq is not installed"
-[ -x "$fakeserver" ] || bail_out "no $fakeserver: make check builds it"
 
 # run ARG...: standard output, standard error and the status are in $scratch/out, err and $status; the time in $took.
 run()
@@ -36,12 +36,10 @@ done
 run info --bootstrap-server 127.0.0.1:1 --json
 is 'info says it beside what was set' "$status,$(err),$(jq -c '.items | length > 20' "$scratch/out")" "5,kafops: brokers: $why,true"
 
-"$fakeserver" silent >"$scratch/port" &
-poll test -s "$scratch/port"
-run describe --bootstrap-server "127.0.0.1:$(cat "$scratch/port")" --timeout 6s
-kill $!
-# Three quarters of six seconds for one broker, so that a command has the rest to say so.
+fake_server silent
+run describe --bootstrap-server "127.0.0.1:$server_port" --timeout 12s
+# Three quarters of 12 s for one broker, so that a command has the rest to say so.
 is 'a broker that says nothing is named' "$status,$(err)" \
-    "5,kafops: brokers: bootstrap server: 127.0.0.1:$(cat "$scratch/port"): timed out: no answer to ApiVersions within 4.5s"
-ok '... within --timeout' in_time 'the sentence' "$took" 6000
+    "5,kafops: brokers: bootstrap server: 127.0.0.1:$server_port: timed out: no answer to ApiVersions within 9s"
+ok '... within --timeout' in_time 'the sentence' "$took" 12000
 done_testing

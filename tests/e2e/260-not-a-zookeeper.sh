@@ -6,58 +6,64 @@
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=servers.sh
+. "$(dirname "$0")/servers.sh"
 
-fakeserver=${top_builddir:?}/tests/tools/fakeserver
-[ -x "$fakeserver" ] || bail_out "no $fakeserver: make check builds it"
-jitter=$top_builddir/tests/tools/jitter.so
-[ -f "$jitter" ] || bail_out "no $jitter: make check builds it"
+kinds=(http garbage zeros half silent close reset)
+limit=6
+declare -A address command_pid terminal=()
 
-# fake KIND: starts it; $server is where.
-fake()
+# start_command NAME SERVER [NAME=VALUE...]: writes NAME.err, and the status and the time to NAME.end.
+start_command()
 {
-    "$fakeserver" "$1" >"$scratch/port" &
-    fake_pid=$!
-    poll test -s "$scratch/port" || bail_out "no fake server"
-    server=127.0.0.1:$(cat "$scratch/port")
+    {
+        local begun
+        begun=$(now_ms)
+        env "${@:3}" timeout 60 "$KAFOPS" topics --from zookeeper --zookeeper "$2" --timeout "${limit}s" \
+            -v --log-file "$scratch/$1.log" >/dev/null 2>"$scratch/$1.err"
+        echo "$? $(($(now_ms) - begun))" >"$scratch/$1.end"
+    } &
+    command_pid[$1]=$!
 }
-fake_ends() { kill "$fake_pid"; wait "$fake_pid" 2>/dev/null; : >"$scratch/port"; }
 
-# says KIND WORDS
+explain() { cat "$scratch/$1.err" "$scratch/$1.log" | diag; }
+
+# says KIND WORDS [ADVICE]
 says()
 {
-    local begun took status limit
-    fake "$1"
-    # On a machine that others load two seconds may be over before anything is heard of a server.
-    for limit in 2 6 18; do
-        begun=$(now_ms)
-        timeout 60 "$KAFOPS" topics --from zookeeper --zookeeper "$server" --timeout "${limit}s" >"$scratch/out" 2>"$scratch/err"
-        status=$?
-        took=$(($(now_ms) - begun))
-        grep -Eq "$2" "$scratch/err" && break
-        grep -Eq 'no server answered|does not answer' "$scratch/err" || break
-    done
+    local status took server=${address[$1]}
+    wait "${command_pid[$1]}"
+    read -r status took <"$scratch/$1.end"
     is "$1: a command ends with status 5" "$status" 5
     # The client library waits up to 1.5 s for an answer to its good-bye.
     ok '... within its time' in_time "$1" "$took" $((limit * 1000 + 1500))
-    ok "... and says what the server does" grep -Eqx "kafops: $server: no ZooKeeper session within ${limit}s: $server $2( \([0-9]+ tr(y|ies)\))?. Is that ZooKeeper's client port, without TLS\?${3:-}" "$scratch/err" ||
-        diag <"$scratch/err"
-    console_start --zookeeper "$server"
-    ok '... so does the console' wait_text -E "last error  $2" && ok '... it goes on trying' wait_text -E 'attempts +([2-9]|[1-9][0-9])'
+    ok "... and says what the server does" grep -Eqx "kafops: $server: no ZooKeeper session within ${limit}s: $server $2( \([0-9]+ tr(y|ies)\))?. Is that ZooKeeper's client port, without TLS\?${3:-}" "$scratch/$1.err" ||
+        explain "$1"
+    console_look "${terminal[$1]}"
+    ok '... so does the console' wait_text -E "last error  $2"
+    ok '... it goes on trying' wait_text -E 'attempts +([2-9]|[1-9][0-9])'
     keys q
     ok '... and ends' ended_with 0
-    fake_ends
 }
+
+# The commands and consoles mostly wait, so all of them run at once.
+for kind in "${kinds[@]}"; do
+    fake_server "$kind"
+    address[$kind]=127.0.0.1:$server_port
+    start_command "$kind" "${address[$kind]}"
+    terminal[$kind]=${#terminal[@]}
+    console_also --zookeeper "${address[$kind]}" --zk-session-timeout 4s
+done
+# An answer of zeros is a session that times out at once. That failure must not hide the answer.
+start_command late "${address[zeros]}" JITTER_ONLY=pthread_cond_wait JITTER_MS=200 \
+    LD_PRELOAD="$top_builddir/tests/tools/jitter.so" ASAN_OPTIONS="$ASAN_OPTIONS:verify_asan_link_order=0"
 
 says http 'is not a ZooKeeper server'
 says garbage 'is not a ZooKeeper server'
 says zeros 'is not a ZooKeeper server'
-# An answer of zeros is a session that times out at once. That failure must not hide the answer.
-fake zeros
-JITTER_ONLY=pthread_cond_wait JITTER_MS=200 LD_PRELOAD=$jitter ASAN_OPTIONS=$ASAN_OPTIONS:verify_asan_link_order=0 \
-    "$KAFOPS" topics --from zookeeper --zookeeper "$server" --timeout 6s 2>"$scratch/err"
-ok 'zeros are no ZooKeeper, even if the session watcher runs late' grep -q 'is not a ZooKeeper server' "$scratch/err" ||
-    diag <"$scratch/err"
-fake_ends
+wait "${command_pid[late]}"
+ok 'zeros are no ZooKeeper, even if the session watcher runs late' grep -q 'is not a ZooKeeper server' "$scratch/late.err" ||
+    explain late
 says half 'accepts the connection, but does not answer'
 says silent 'accepts the connection, but does not answer'
 says close '(reset|closed) by the server' ' Is maxClientCnxns reached\?'

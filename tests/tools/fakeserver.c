@@ -33,15 +33,15 @@ static void put(int fd, const void *data, size_t len)
 		return;
 }
 
+/* Never waits for a request, because one silent client would block all others. */
 static void serve(int fd, const char *kind)
 {
 	static char bytes[SENT_BYTES];
 	unsigned seed = 7;
 
 	if (!strcmp(kind, "http")) {
-		if (recv(fd, bytes, sizeof(bytes), 0) >= 0)
-			put(fd, http, sizeof(http) - 1);
-		close(fd);
+		put(fd, http, sizeof(http) - 1);
+		shutdown(fd, SHUT_WR);
 	} else if (!strcmp(kind, "garbage") || !strcmp(kind, "zeros")) {
 		for (size_t i = 0; i < sizeof(bytes); i++) {
 			seed = seed * 1103515245 + 12345;
@@ -49,8 +49,7 @@ static void serve(int fd, const char *kind)
 		}
 		put(fd, bytes, sizeof(bytes));
 	} else if (!strcmp(kind, "flapping")) {
-		if (recv(fd, bytes, sizeof(bytes), MSG_PEEK) >= 0)
-			put(fd, session, sizeof(session));
+		put(fd, session, sizeof(session));
 		shutdown(fd, SHUT_WR);
 	} else if (!strcmp(kind, "half")) {
 		put(fd, "\0\0\0\x25\0\0", 6);
