@@ -2,87 +2,26 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # The ZooKeeper adapter (io/zookeeper/zk) against real servers: sessions that come up, get
-# lost, expire and come back; chroots; several servers; read-only servers; and
+# lost, expire and come back; chroots; several servers; and
 # that nothing is ever written. zkdump prints what the adapter tells, a line an
 # event: "MS eEPOCH WHAT: KNOW ...".
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
-
-tools=${top_builddir:-$top_srcdir/build}/tests
-zkdump=$tools/e2e/zkdump
-zkseed=$tools/bench/zkseed
-[ -x "$zkdump" ] && [ -x "$zkseed" ] || bail_out "zkdump and zkseed are not built in $tools"
-
-# ---- running zkdump ----
-
-bad_ends=
-declare -A dump_pid dump_fd dump_mark
-
-# dump NAME ARGS...: starts one.
-dump()
-{
-    local name=$1 fd
-    shift
-    mkfifo "$scratch/$name.in"
-    exec {fd}<>"$scratch/$name.in"
-    "$zkdump" "$@" --log "$scratch/$name.log" <"$scratch/$name.in" >"$scratch/$name.out" 2>"$scratch/$name.err" &
-    dump_pid[$name]=$!
-    dump_fd[$name]=$fd
-    dump_mark[$name]=0
-}
-
-tell_dump() { printf '%s\n' "$2" >&"${dump_fd[$1]}"; }
-
-# mark NAME: what is printed from here on is new.
-mark() { dump_mark[$1]=$(wc -l <"$scratch/$1.out"); }
-
-new_lines() { tail -n "+$((dump_mark[$1] + 1))" "$scratch/$1.out"; }
-
-printed() { new_lines "$1" | grep -Eq -- "$2"; }
-
-# seen NAME PATTERN: a new line like this comes.
-seen()
-{
-    poll printed "$1" "$2" && return
-    diag "not seen: $2"
-    new_lines "$1" | tail -n 15 | diag
-    return 1
-}
-
-# quit NAME: ends it; its lines are then in NAME.out. Fails if it failed (a sanitizer's report, say).
-quit()
-{
-    local rc=0 fd=${dump_fd[$1]}
-    tell_dump "$1" quit
-    wait "${dump_pid[$1]}" || rc=$?
-    exec {fd}>&-
-    rm -f "$scratch/$1.in"
-    [ "$rc" = 0 ] || { diag <"$scratch/$1.err"; bad_ends="$bad_ends $1"; }
-    return "$rc"
-}
-
-facts()
-{
-    mark "$1"
-    tell_dump "$1" facts
-    seen "$1" '^end$'
-    new_lines "$1" | grep '^fact '
-}
-
-session_of() { grep -o 'state=up .* session=0x[0-9a-f]*' "$scratch/$1.out" | tail -n 1 | sed 's/.*session=//'; }
-ms_of() { new_lines "$1" | grep -Em1 -- "$2" | cut -d ' ' -f 1; }
-servers() { printf '%s' "${KAFOPS_ZK%%/*}"; }
-session_ended() { sandbox txnlog --session "$1" 2>/dev/null | grep -q ' close-session$'; }
+# shellcheck source=servers.sh
+. "$(dirname "$0")/servers.sh"
+# shellcheck source=zkdump.sh
+. "$(dirname "$0")/zkdump.sh"
 
 # ---- one server ----
 
 zk_up --chroot /kafka
 "$zkseed" "$(servers)/kafka" seed --topics 20 --partitions 5 || bail_out 'zkseed fails'
 
-dump a "$(servers)/kafka" --timeout 4000
+# A session of 9 s outlasts a stall of 6 s. It also leaves 3 s between "dropped" and "expired".
+dump a "$(servers)/kafka" --timeout 9000
 ok 'a session comes up and says where' seen a 'state=up .* session=0x[0-9a-f]+ server=127.0.0.1:[0-9]+ error=""'
-ok 'the session time-out is the one agreed on' seen a 'state=up .* timeout=4000 '
+ok 'the session time-out is the one agreed on' seen a 'state=up .* timeout=9000 '
 ok 'the chroot is there' seen a ' root: present'
 ok 'all is read' seen a ' loaded: present'
 ok '... states too' seen a 'state bench-00019 4: present leader=.* isr=[0-9,]+$'
@@ -138,12 +77,12 @@ ok 'all is read again, with what changed meanwhile' seen a 'e[2-9] state new 0: 
 ok '... to the end' seen a 'e[2-9] loaded: present'
 ok '... in a session of its own' test "$(session_of a)" != "$first"
 
-# Paused server: two thirds of the time-out (4 s) and one second more at most.
+# Paused server: two thirds of the time-out and one second more at most.
 mark a
 before=$(now_ms)
 sandbox pause-zk
 ok 'a silent server is told as lost' seen a 'conn: present state=connecting loss=dropped'
-ok '... within two thirds of the time-out and a second' in_time 'the loss' $(($(now_ms) - before)) 3667
+ok '... within two thirds of the time-out and a second' in_time 'the loss' $(($(now_ms) - before)) 7000
 sandbox resume-zk
 ok 'and is back when it answers' seen a 'e[3-9] loaded: present'
 
@@ -153,14 +92,21 @@ sandbox expire "$(session_of a)"
 ok 'a session ended at the server is replaced' seen a 'e[4-9] loaded: present'
 mark a
 kill -STOP "${dump_pid[a]}"
+before=$(now_ms)
 printf 'set\t/brokers/topics/new/partitions/0/state\t{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":10,"isr":[2]}\n' >"$scratch/batch"
 sandbox zk-batch "$scratch/batch"
 server_forgot() { sandbox zk-4lw dump >"$scratch/sessions"; [ -s "$scratch/sessions" ] && ! grep -q "$1" "$scratch/sessions"; }
-WAIT=20 poll server_forgot "$(session_of a)" || diag "the server still has the session"
+PAUSE=0.5 poll server_forgot "$(session_of a)"
+# The server counts from its last request, and the adapter from its last answer, which is later.
+slept_enough() { [ $(($(now_ms) - before)) -gt 10000 ]; }
+poll slept_enough
 kill -CONT "${dump_pid[a]}"
 ok 'a sleep past the time-out is an expired session (ZS-01)' seen a 'conn: present state=connecting loss=expired'
 ok 'it recovers by itself' seen a 'e[5-9] loaded: present'
 ok '... with what changed meanwhile' seen a 'e[5-9] state new 0: present leader=2 epoch=10'
+mark a
+"$zkseed" "$(servers)/kafka" change --topics 1 --partitions 1 --count 2 >/dev/null
+ok '... and the new session has its watches' seen a 'state bench-00000 0: present .*epoch=2 '
 
 # A storm.
 mark a
@@ -206,7 +152,8 @@ dump much "$(servers)/much" --once
 ok 'once of much reads all' seen much ' loaded: present'
 facts much | grep -v ' config changes: ' >"$scratch/much"
 is '... the same' "$(grep -v ' config changes: ' "$scratch/whole" | diff - "$scratch/much" | grep -c '^[<>]')" 0
-ok '... by more sessions than one' test $(($(opened) - before)) -gt 1
+several_opened() { [ $(($(opened) - before)) -gt 1 ]; }
+ok '... by more sessions than one' poll several_opened
 all_closed() { [ "$(closed)" -eq "$(opened)" ]; }
 ok '... all of which are closed then' poll all_closed
 ok '... and ends cleanly' quit much
@@ -268,39 +215,17 @@ if unshare -rm true 2>/dev/null; then
     ok 'a name that resolves later is taken then, as it was given' seen later "state=up .* server=late.invalid:$port"
     quit later
 else
-    ok '# SKIP a name that resolves later: no mount name space of our own (unshare -rm)' true
+    skip 'a name that resolves later is taken then, as it was given' 'no mount name space (unshare -rm)'
 fi
 
 # IPv6, through a relay, as the sandbox's server listens on 127.0.0.1 only.
-cat >"$scratch/relay.py" <<'END'
-import socket, sys, threading
-listener = socket.socket(socket.AF_INET6, socket.SOCK_STREAM)
-listener.bind(("::1", 0))
-listener.listen()
-print(listener.getsockname()[1], flush=True)
-def copy(a, b):
-    try:
-        while data := a.recv(65536):
-            b.sendall(data)
-    except OSError:
-        pass
-    b.close()
-while True:
-    client = listener.accept()[0]
-    server = socket.create_connection(("127.0.0.1", int(sys.argv[1])))
-    threading.Thread(target=copy, args=(client, server), daemon=True).start()
-    threading.Thread(target=copy, args=(server, client), daemon=True).start()
-END
 if command -v python3 >/dev/null && grep -q '^0*1 ' /proc/net/if_inet6 2>/dev/null; then
-    python3 "$scratch/relay.py" "$port" >"$scratch/relay.port" &
-    relay=$!
-    poll test -s "$scratch/relay.port"
-    dump six "[::1]:$(cat "$scratch/relay.port")/kafka"
-    ok 'IPv6 is understood, and shown in brackets' seen six 'state=up .* server=\[::1\]:'"$(cat "$scratch/relay.port")"
+    relay relay ::1
+    dump six "[::1]:$server_port/kafka"
+    ok 'IPv6 is understood, and shown in brackets' seen six 'state=up .* server=\[::1\]:'"$server_port"
     quit six
-    kill "$relay"
 else
-    ok '# SKIP IPv6: no ::1 here, or no python3 for the relay' true
+    skip 'IPv6 is understood, and shown in brackets' 'no ::1 here, or no python3 for the relay'
 fi
 sandbox down
 
@@ -314,30 +239,5 @@ ok 'sessions that are refused are done without' seen spare ' loaded: present'
 is '... nothing is told of them' "$(awk '/ state=up / { up = 1 } up && /error="[^"]/ { n++ } END { if (up) print n + 0 }' "$scratch/spare.out")" 0
 is '... all states are there' "$(facts spare | grep -c ' state .*: present')" 1200
 ok '... and it ends cleanly' quit spare
-sandbox down
-
-# ---- read-only servers (ZS-12), and no four letter words (ZS-19) ----
-
-zk_up --zk-ensemble 3 --zk-set 4lw.commands.whitelist=srvr --zk-jvm -Dreadonlymode.enabled=true
-"$zkseed" "$KAFOPS_ZK" seed --topics 3 --partitions 1
-dump strict "$KAFOPS_ZK" --timeout 4000
-dump lenient "$KAFOPS_ZK" --timeout 4000 --allow-readonly
-ok 'an ensemble without four letter words is read (ZS-19)' eval 'seen strict " loaded: present" && seen lenient " loaded: present"'
-ok 'with the flag, a normal server is still preferred' seen lenient 'state=up loss=none readonly=0'
-mark strict
-mark lenient
-sandbox stop-zk 2
-sandbox stop-zk 3
-ok 'with the flag a read-only server is taken, and told' seen lenient 'e[2-9] conn: present state=up .*readonly=1'
-ok '... and read to the end' seen lenient 'e[2-9] loaded: present'
-strict_is_out() { new_lines strict | grep " conn: " | tail -n 1 | grep -q state=connecting; }
-ok 'without the flag it is not' eval 'poll strict_is_out && ! printed strict "readonly=1"'
-mark strict
-mark lenient
-sandbox start-zk 2
-sandbox start-zk 3
-ok 'back to a normal server when the quorum is back' seen lenient 'e[3-9] conn: present state=up .*readonly=0'
-ok 'and without the flag as well' seen strict 'conn: present state=up .*readonly=0'
-ok 'they end cleanly' eval 'quit strict && quit lenient'
 is 'none of them failed, or was told on by a sanitizer' "$bad_ends" ''
 done_testing

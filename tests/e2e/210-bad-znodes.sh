@@ -59,7 +59,12 @@ done
 ok 'a megabyte that is no JSON is named' warned 'bad.big'
 is 'a broker that cannot be read is up all the same' "$(ask brokers | jq -c '[.items[] | select(.broker == 7 or .broker == 8 or .broker == 9) | [.broker, .state, .host]]')" \
     '[[7,"up",null],[8,"up",null],[9,"up",null]]'
-ok 'no control byte leaves in a table' eval '! "$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" 2>/dev/null | LC_ALL=C grep -q "[^[:print:][:space:]]" || ! "$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" 2>/dev/null | LC_ALL=C grep -qP "[\x00-\x08\x0b-\x1f\x7f]"'
+table_is_text()
+{
+    "$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" >"$scratch/table" 2>/dev/null &&
+        grep -q '^turn\.' "$scratch/table" && ! LC_ALL=C grep -qP '[\x00-\x08\x0b-\x1f\x7f]|\xe2\x80\xae' "$scratch/table"
+}
+ok 'no control byte leaves in a table' table_is_text
 is 'tsv has one line a topic' "$("$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" --output tsv 2>/dev/null | wc -l)" "$(($(ask topics | jq '.items | length') + 1))"
 
 COLUMNS=100 LINES=40

@@ -10,7 +10,7 @@
 cases=$top_srcdir/tests/cases
 disk=$scratch/disk
 mkdir "$disk"
-trap 'umount "$disk" 2>/dev/null; e2e_cleanup' EXIT
+at_exit 'umount "$disk" 2>/dev/null'
 
 batch() { sandbox zk-batch "$scratch/batch" >/dev/null; }
 make_topics() { # NUMBER
@@ -40,8 +40,9 @@ ok 'the console is live' wait_text -E 'live .*ms'
 $full
 make_topics 1000
 ok 'a full disk stops the recording, with why' wait_text -E "recording stopped: $disk/rec: $why"
-keys G
-ok 'and is nothing to what is seen' wait_text -E 'many\.1000 +1 +2 +ok'
+# G goes to the end of the list as it is now, and the list may still grow.
+end_shows() { keys G && screen_has -E "$1"; }
+ok 'and is nothing to what is seen' poll end_shows 'many\.1000 +1 +2 +ok'
 keys g
 make_late
 ok 'nor to what comes after' wait_text -E 'a\.late +1 '
@@ -54,9 +55,11 @@ ok 'to its end' wait_text 'end of replay'
 keys q
 ok 'which q ends' ended_with 0
 
-ask() { "$KAFOPS" "$@" --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" 2>"$scratch/err"; }
+ask() { "$KAFOPS" "$@" --timeout 120s --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" 2>"$scratch/err"; }
 for command in topics describe; do
-    is "kafops $command into a reader that stops early is done" "$(ask $command | head -c 1 | wc -c) ${PIPESTATUS[0]} $(cat "$scratch/err")" '1 0 '
+    ask $command | head -c 1 >"$scratch/read"
+    status=${PIPESTATUS[0]}
+    is "kafops $command into a reader that stops early is done" "$(wc -c <"$scratch/read") $status $(cat "$scratch/err")" '1 0 '
     is "kafops $command into a full disk is a sentence" "$(ask $command >/dev/full; echo $?) $(cat "$scratch/err")" \
         "1 kafops: can't write to standard output: No space left on device"
 done

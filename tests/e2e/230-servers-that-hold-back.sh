@@ -23,7 +23,7 @@ sandbox zk-batch "$scratch/seed" >/dev/null
 ok 'ZS-19: the servers allow no four letter word' eval 'sandbox zk-4lw mntr 1 | grep -q "not in the whitelist"'
 asked=$(words_asked)
 ok 'ZS-19: one that is asked is counted' test "$asked" -gt 0
-console_start --zookeeper "$KAFOPS_ZK/kafka" --zk-session-timeout 4s --zk-allow-read-only-server
+console_start --zookeeper "$KAFOPS_ZK/kafka" --zk-allow-read-only-server
 ok 'ZS-19: the console is live' wait_text -E 'live .*ms'
 ok 'ZS-19: and shows the topics' wait_text -E 'payments\.eu +2 +2 +ok'
 keys 3

@@ -18,11 +18,9 @@ protect() { sandbox zk setAcl "$1" "digest:ops:$(printf 'ops:%s' "$secret" | ope
 leaders() { jq -c '[.items[].leader]' "$scratch/out"; }
 warnings() { jq -r '.warnings[]' "$scratch/out"; }
 sessions_up() { grep -c 'INFO zk: session .* up at' "$scratch/console.log"; }
-e2e_more() { [ "$(sessions_up)" -gt "$1" ]; }
-more_sessions() { poll e2e_more "$1"; }
-e2e_lives() { screen_has 'live' && screen_has '1,2,3' && screen_lacks 'no permission'; }
-wait_lives() { poll e2e_lives; }
-no_secret() { ! grep -rqs -- "$secret" "$@"; }
+more_sessions() { [ "$(sessions_up)" -gt "$1" ]; }
+is_read_again() { screen_has 'live' && screen_has '3,2,1' && screen_lacks 'no permission'; }
+no_secret() { grep -rq -- "$secret" "$@"; [ $? = 1 ]; }
 
 zk_up
 sed 's,^,create-r\t/kafka,' "$cases/fixture-a.zktree" >"$scratch/seed"
@@ -79,8 +77,11 @@ keys : && typed 'topic orders' && keys Enter
 ok '... and its partitions' wait_text '1,2,3'
 first=$(sessions_up)
 sandbox restart-zk >/dev/null
-ok 'a new session' more_sessions "$first"
-ok '... says who we are as well: all is read again' wait_lives
+ok 'a new session' poll more_sessions "$first"
+# kafops finds this node only through the protected node of the topic.
+printf 'set\t/kafka/brokers/topics/orders/partitions/0/state\t%s\n' \
+    '{"controller_epoch":7,"leader":1,"version":1,"leader_epoch":9,"isr":[3,2,1]}' | sandbox zk-batch
+ok '... says who we are as well: all is read again' poll is_read_again
 pid=$(console_pid)
 ok 'the password is in no argument and no variable' no_secret "/proc/$pid/cmdline" "/proc/$pid/environ"
 ok '... nor in the log or the recording' no_secret "$scratch/console.log" "$scratch/trace"

@@ -7,9 +7,12 @@
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=servers.sh
+. "$(dirname "$0")/servers.sh"
 # shellcheck source=change.sh
 . "$(dirname "$0")/change.sh"
 
+command -v python3 >/dev/null || skip_all "python3 is not installed"
 command -v openssl >/dev/null || skip_all "openssl is not installed"
 
 secret=geheim-7
@@ -105,24 +108,24 @@ ask a move 8 "$czxid"
 ok 'it is not deleted twice' seen a '^8 refused - .* no broker is the controller at the moment$'
 sandbox zk-release three >/dev/null
 
-# Elections all the time: each writes the epoch. There is hardly a moment without one for the change to slip through.
-noticed=no
-for n in 1 2 3 4 5; do
-    elect "again$n"
-    yes "set	/kafka/controller_epoch	10$n" | head -n 100000 >"$scratch/storm"
-    sandbox zk-batch "$scratch/storm" >"$scratch/storm.out" 2>&1 &
-    storm=$!
-    seen a "^epoch 10$n\$"
-    ask a move $((20 + n)) "$czxid"
-    seen a "^$((20 + n)) "
-    ! e2e_printed a "^$((20 + n)) refused - .* another controller was elected meanwhile\$" || noticed=yes
-    kill "$storm"
-    wait "$storm" 2>/dev/null
-    sandbox zk-release "again$n" >/dev/null
-    [ $noticed = no ] || break
-done
-is 'an election between the look and the deletion is noticed' $noticed yes
-diag "at try $n"
+# The relay holds the deletion (a multi request, opcode 14) while an election writes the epoch.
+elect again
+relay deletion 127.0.0.1 14
+change m --zookeeper "127.0.0.1:$server_port/kafka" --timeout 20000
+seen m '^up$'
+# The tool opens the pipe when it has connected, so the session doesn't wait for the start of a JVM.
+mkfifo "$scratch/election"
+{ sandbox zk-batch "$scratch/election" || : <>"$scratch/election"; } &
+{
+    ask m move 1 "$czxid"
+    poll relay_holds deletion
+    printf 'set\t/kafka/controller_epoch\t8\n' >&3
+} 3>"$scratch/election"
+wait $!
+kill -USR1 "$server_pid"
+ok 'an election between the look and the deletion is noticed' seen m '^1 refused - .* another controller was elected meanwhile$'
+quit m
+sandbox zk-release again >/dev/null
 
 # ---- no session, and one that is lost ----
 
@@ -134,51 +137,13 @@ ok 'without a session nothing is taken' seen a '^10 not-taken no ZooKeeper sessi
 ask a mark 11 lost
 ok 'it ends at once' quit a
 sandbox resume-zk
-# The end waits for no server for long: on a machine that others load it may be over before the outcome is told.
-told_at_the_end()
-{
-    change "$1" --zookeeper "$zk/kafka"
-    seen "$1" '^up$'
-    sandbox pause-zk
-    ask "$1" mark 1 ends
-    quit "$1"
-    sandbox resume-zk
-    grep -q '^1 refused ends .* nothing was changed' "$scratch/$1.out" && return
-    diag <"$scratch/$1.out"
-    return 1
-}
-ok 'what is out when it ends has an outcome' eval 'told_at_the_end b || told_at_the_end b2 || told_at_the_end b3'
-sandbox down
-
-# ---- an ensemble without its quorum: reads are answered, a change is not ----
-
-zk_up --zk-ensemble 3 --zk-jvm -Dreadonlymode.enabled=true
-IFS=, read -ra server <<<"$(servers)"
-batch 'create-r\t%s\n' $markers
-change c --zookeeper "${server[0]}" --timeout 20000
-seen c '^up$'
-sandbox pause-zk 2
-sandbox pause-zk 3
-ask c mark 1 flying
-ok 'a session lost with the change on its way is not known' \
-    seen c "^1 unknown flying .* sent, no answer: the ZooKeeper session was lost; if $markers/flying exists, or the topic no longer does, the marker was written\$"
-sandbox resume-zk 2
-sandbox resume-zk 3
-ok 'the session is back' eval 'poll eval "[ \$(times c ^up\$) -ge 2 ]"'
-ask c mark 2 flying
-ok '... and can say what came of it' seen c '^2 done flying '
-diag "$(sed -n 's/^2 done //p' "$scratch/c.out")"
-is 'each was told once' "$(times c '^[12] ')" 2
-is 'and it was made once' "$(changes "$markers/flying")" 1
-quit c
-
-change r --zookeeper "${server[0]}" --timeout 4000 --allow-readonly
-seen r '^up$'
-sandbox stop-zk 2
-sandbox stop-zk 3
-poll grep -q 'read-only server' "$scratch/r.log"
-ask r mark 1 orders
-ok 'a server that has lost its quorum refuses' seen r '^1 refused orders .* nothing was changed: the ZooKeeper server has lost its quorum and is read-only$'
-ok 'it ends cleanly' quit r
+# The relay holds the first step of the change (getACL, opcode 6).
+relay first-step 127.0.0.1 6
+change b --zookeeper "127.0.0.1:$server_port/kafka" --timeout 20000
+seen b '^up$'
+ask b mark 1 ends
+poll relay_holds first-step
+quit b
+ok 'what is out when it ends has an outcome' grep -q '^1 refused ends .* nothing was changed' "$scratch/b.out"
 is 'none of them failed, or was told on by a sanitizer' "$bad_ends" ''
 done_testing

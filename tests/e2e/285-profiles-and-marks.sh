@@ -17,11 +17,9 @@ config=$scratch/.config/kafops/config
 mkdir -p "${config%/*}"
 # profile LINE...: prod-eu in the file that is found by itself.
 profile() { (umask 077; printf '%s\n' '[profile prod-eu]' "zookeeper = $KAFOPS_ZK/kafka" "$@" >"$config"); }
-bottom_says() { wait_text -E "$1"; }
 data='{"version":3,"partitions":{"0":[1]},"adding_replicas":{},"removing_replicas":{}}'
 make_topic() { printf 'create-r\t/kafka/brokers/topics/%s\t%s\n' "$1" "$data" >"$scratch/make" && sandbox zk-batch "$scratch/make" >/dev/null; }
 drop_topic() { sandbox zk deleteall "/kafka/brokers/topics/$1" >/dev/null 2>&1; }
-gone_mark() { ! screen_has -E "^>?\\* $1"; }
 
 # ---- mistyped settings ----
 printf '%s\n' client.id=a consumer.security.protocol=SASL_SSL >"$scratch/client"
@@ -86,7 +84,7 @@ ok 'Enter selects them' wait_text -E '^ 3 topics selected: 4 partitions'
 drop_topic paymentsXeu
 ok 'one that is deleted is no longer selected' wait_text -E '^ 1 selected topic has been deleted or recreated'
 drop_topic payments_eu && make_topic payments_eu
-ok 'one that was recreated is not selected' poll gone_mark payments_eu
+ok 'one that was recreated is not selected' wait_text -E '^[> ] +payments_eu +1 '
 keys Up
 ok '... which leaves one' wait_text -E '^ 1 topic selected: 2 partitions'
 ok '... still selected' screen_has -E '^>?\* payments\.eu'

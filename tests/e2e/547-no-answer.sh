@@ -59,9 +59,9 @@ ok 'the next start says so at once' wait_text -E 'delete-topics [0-9a-f]{16}: OU
 ok 'and marks the view that tells more' screen_has '8journal!'
 wait_text -E 'quiet\.00 +1 .* 0 B'
 keys D
-ok 'asked for again, the check warns' wait_text -E 'already requested this deletion at .*outcome unknown|already requested this deletion at'
-names_broker() { screen | tr -s ' \n' ' ' | grep -q 'Broker 1 may'; }
-ok 'and the broker is named' poll names_broker
+screen_says() { screen | tr -s ' \n' ' ' | grep -Eq "$1"; }
+ok 'asked for again, the check warns' poll screen_says 'already requested this deletion at [^(]*\(journal [0-9a-f]{16}\), outcome unknown'
+ok 'and the broker is named' poll screen_says 'Broker 1 may'
 keys Escape
 keys C-c
 is 'kafops delete does not ask for it again' \
@@ -84,6 +84,7 @@ wait_text "Type the topic's name" && answer quiet.01
 ok 'without an answer the topic is not said to be queued' wait_text 'sent, checking the outcome: sent, no answer'
 printf 'create\t/admin/delete_topics/quiet.01\tnull\n' >&"$marker"
 exec {marker}>&-
+wait $!
 ok '... until its marker is there' wait_text '1 topic is queued for deletion'
 is '... as the journal says, too' "$(journal)" 'quiet.01=taken queued for deletion: no answer, but the deletion marker is in ZooKeeper'
 keys C-c

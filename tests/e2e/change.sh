@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs tests/tools/change, the write adapters without gate and journal: to be sourced after lib.sh.
+# Runs tests/tools/change, the write adapters without gate and journal: to be sourced after harness.sh.
 
 change=${top_builddir:?}/tests/tools/change
 [ -x "$change" ] || bail_out "tests/tools/change isn't built"
@@ -18,6 +18,7 @@ change()
     exec {fd}<>"$scratch/$name.in"
     "$change" --log "$scratch/$name.log" "$@" <"$scratch/$name.in" >"$scratch/$name.out" 2>"$scratch/$name.err" &
     change_pid[$name]=$!
+    at_exit "! jobs -p | grep -qx $! || kill -KILL $! 2>/dev/null"
     change_fd[$name]=$fd
 }
 
