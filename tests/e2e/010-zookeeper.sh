@@ -16,7 +16,7 @@
 # ---- one server ----
 
 zk_up --chroot /kafka
-"$zkseed" "$(servers)/kafka" seed --topics 20 --partitions 5 || bail_out 'zkseed fails'
+zkseed "$(servers)/kafka" seed --topics 20 --partitions 5 || bail_out 'zkseed fails'
 
 # A session of 9 s outlasts a stall of 6 s. It also leaves 3 s between "dropped" and "expired".
 dump a "$(servers)/kafka" --timeout 9000
@@ -29,7 +29,7 @@ ok 'a probe brings the latency' seen a 'state=up .* latency=[0-9]+ '
 
 mark a
 before=$(now_ms)
-"$zkseed" "$(servers)/kafka" change --topics 20 --partitions 5 --count 1 >/dev/null
+zkseed "$(servers)/kafka" change --topics 20 --partitions 5 --count 1 >/dev/null
 ok 'a change is told' seen a 'state bench-00000 0: present .*epoch=1 '
 ok '... within a second of the write' in_time 'the change' $(($(now_ms) - before)) 1000
 
@@ -105,12 +105,12 @@ ok 'a sleep past the time-out is an expired session (ZS-01)' seen a 'conn: prese
 ok 'it recovers by itself' seen a 'e[5-9] loaded: present'
 ok '... with what changed meanwhile' seen a 'e[5-9] state new 0: present leader=2 epoch=10'
 mark a
-"$zkseed" "$(servers)/kafka" change --topics 1 --partitions 1 --count 2 >/dev/null
+zkseed "$(servers)/kafka" change --topics 1 --partitions 1 --count 2 >/dev/null
 ok '... and the new session has its watches' seen a 'state bench-00000 0: present .*epoch=2 '
 
 # A storm.
 mark a
-"$zkseed" "$(servers)/kafka" change --topics 2 --partitions 5 --count 10000 >/dev/null
+zkseed "$(servers)/kafka" change --topics 2 --partitions 5 --count 10000 >/dev/null
 ok 'a storm of 10,000 changes ends ...' seen a 'state bench-00001 4: present .*epoch=1000 '
 # The last node can be read before an earlier node is read again.
 all_right()
@@ -141,7 +141,7 @@ ok '... its session is closed when all is read, not when it ends' poll session_e
 ok '... and ends cleanly' quit once
 
 # Much to read once: by more sessions than one.
-"$zkseed" "$(servers)/much" seed --topics 100 --partitions 40
+zkseed "$(servers)/much" seed --topics 100 --partitions 40
 dump whole "$(servers)/much"
 seen whole ' loaded: present' && facts whole >"$scratch/whole"
 quit whole
@@ -167,10 +167,10 @@ is 'once of little is one session' $(($(opened) - before)) 1
 
 dump c "$(servers)/kafka/no/such/place"
 ok 'a missing chroot is told by its first missing node (ZS-05)' seen c ' root /kafka/no: absent'
-"$zkseed" "$(servers)/kafka/no/such" seed --topics 1 --partitions 1
+zkseed "$(servers)/kafka/no/such" seed --topics 1 --partitions 1
 ok 'the next one is told when the first appears' seen c ' root /kafka/no/such/place: absent'
 ok 'nothing else is told of it' eval '! grep -Eq " (topics|loaded):" "$scratch/c.out"'
-"$zkseed" "$(servers)/kafka/no/such/place" seed --topics 2 --partitions 1
+zkseed "$(servers)/kafka/no/such/place" seed --topics 2 --partitions 1
 ok 'it goes on by itself when the chroot is made' seen c 'state bench-00001 0: present'
 mark c
 printf 'delete-r\t/no/such/place\t\n' >"$scratch/batch"
@@ -178,7 +178,7 @@ sandbox zk-batch "$scratch/batch"
 ok 'a chroot that is deleted is told' seen c ' root /kafka/no/such/place: absent'
 ok '... and what was in it' seen c ' topics: absent'
 mark c
-"$zkseed" "$(servers)/kafka/no/such/place" seed --topics 3 --partitions 1
+zkseed "$(servers)/kafka/no/such/place" seed --topics 3 --partitions 1
 ok 'made again, all is read again' seen c 'state bench-00002 0: present'
 ok '... the root is back' seen c ' root: present'
 quit c
@@ -232,7 +232,7 @@ sandbox down
 # ---- a server that has no connection to spare ----
 
 zk_up --zk-set maxClientCnxns=1
-"$zkseed" "$KAFOPS_ZK" seed --topics 40 --partitions 30
+zkseed "$KAFOPS_ZK" seed --topics 40 --partitions 30
 dump spare "$KAFOPS_ZK" --once
 ok 'sessions that are refused are done without' seen spare ' loaded: present'
 # The extra sessions are opened when the first session is up. Before that, a slow handshake is reported as an error too.

@@ -11,7 +11,7 @@
 
 zk_up --zk-ensemble 3 --zk-set 4lw.commands.whitelist=srvr \
     --zk-jvm -Dreadonlymode.enabled=true
-"$zkseed" "$KAFOPS_ZK" seed --topics 3 --partitions 1
+zkseed "$KAFOPS_ZK" seed --topics 3 --partitions 1
 dump strict "$KAFOPS_ZK" --timeout 20000
 dump lenient "$KAFOPS_ZK" --timeout 20000 --allow-readonly
 ok 'an ensemble without four letter words is read (ZS-19)' \

@@ -8,12 +8,12 @@
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 
-zkseed=${top_builddir:-$top_srcdir/build}/tests/bench/zkseed
-[ -x "$zkseed" ] || bail_out "zkseed is not built: $zkseed"
+# jitter.so is for the program under test. It would make a storm take minutes.
+zkseed() { LD_PRELOAD='' "$top_builddir/tests/bench/zkseed" "$@"; }
 COLUMNS=100 LINES=30
 
-seed() { "$zkseed" "$at" seed --partitions 5 "$@"; }
-delete() { "$zkseed" "$at" delete --partitions 5 "$@"; }
+seed() { zkseed "$at" seed --partitions 5 "$@"; }
+delete() { zkseed "$at" delete --partitions 5 "$@"; }
 
 # churn ROUNDS PREFIX [TOPICS]: so often so many topics come and go; names sort before, and behind, those that stay.
 churn()
@@ -129,7 +129,7 @@ ok 'and the list is what ZooKeeper has' list_is_true
 ok 'and no watch is left behind by topics that are gone' poll watches_are "$quiet"
 
 # Changes of what is there.
-"$zkseed" "$at" change --topics 300 --partitions 5 --prefix base- --count 30000 >/dev/null
+zkseed "$at" change --topics 300 --partitions 5 --prefix base- --count 30000 >/dev/null
 ok 'after 30,000 changes it is live' wait_text -E 'live .*ms'
 ok 'and has the last of each' eval 'poll screen_lacks " under " && list_is_true'
 # What a sanitizer keeps of what was freed is bounded, too (tests/lib/harness.sh); seen were 40 to 60 MB, and 20 without one.

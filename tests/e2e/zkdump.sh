@@ -5,7 +5,8 @@
 
 tools=$top_builddir/tests
 zkdump=$tools/e2e/zkdump
-zkseed=$tools/bench/zkseed
+# jitter.so is for the program under test. It would make a storm take minutes.
+zkseed() { LD_PRELOAD='' "$tools/bench/zkseed" "$@"; }
 
 bad_ends=
 declare -A dump_pid dump_fd dump_mark
