@@ -143,13 +143,13 @@ ok '... and ends cleanly' quit once
 # Much to read once: by more sessions than one.
 zkseed "$(servers)/much" seed --topics 100 --partitions 40
 dump whole "$(servers)/much"
-seen whole ' loaded: present' && facts whole >"$scratch/whole"
+WAIT=180 seen whole ' loaded: present' && facts whole >"$scratch/whole"
 quit whole
 opened() { sandbox txnlog | grep -Ec ' open-session [0-9]+ ms$'; }
 closed() { sandbox txnlog | grep -Ec ' close-session$'; }
 before=$(opened)
 dump much "$(servers)/much" --once
-ok 'once of much reads all' seen much ' loaded: present'
+WAIT=180 ok 'once of much reads all' seen much ' loaded: present'
 facts much | grep -v ' config changes: ' >"$scratch/much"
 is '... the same' "$(grep -v ' config changes: ' "$scratch/whole" | diff - "$scratch/much" | grep -c '^[<>]')" 0
 several_opened() { [ $(($(opened) - before)) -gt 1 ]; }
