@@ -72,7 +72,7 @@ console_look() { pane=${terminal_panes[$1]}; }
 shell_start()
 {
     terminals_stop
-    terminal_open env "${console_env[@]}" KAFOPS="$KAFOPS" PS1='$ ' bash --norc --noprofile -i
+    terminal_open env "${console_env[@]}" KAFOPS="$KAFOPS" PS1='$ ' HISTFILE= bash --norc --noprofile -i
     wait_text -E '^\$'
 }
 
