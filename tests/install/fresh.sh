@@ -4,7 +4,7 @@
 # tests/install/fresh.sh ROOT: follows the README on a fresh Debian, with the last commit.
 # Create ROOT with `debootstrap --variant=minbase RELEASE ROOT`; this test changes only copies.
 # Needs root and about ten minutes. Kafka's jars are copied from this machine's cache.
-# Writes tests/results/fresh-RELEASE.txt.
+# Writes one file in tests/results for each Debian release.
 
 if [ -f "${1:-}/etc/debian_version" ] && [ -z "${RESULT_NAME:-}" ]; then
     RESULT_COMMAND='tests/install/fresh.sh ROOT' exec "$(dirname "$0")/../lib/result.sh" \
