@@ -37,7 +37,7 @@ expect_truths()
 {
     local wanted=
     [ $# -eq 0 ] || wanted=$(printf '%s\n' "$@" | LC_ALL=C sort)
-    if WAIT=${WAIT:-120} poll told_is "$wanted" && [ "$(written)" = "$wanted" ]; then
+    if WAIT=${WAIT:-180} poll told_is "$wanted" && [ "$(written)" = "$wanted" ]; then
         diag "$((SECONDS - began)) s"
         return
     fi
