@@ -273,14 +273,15 @@ static void look_at_brokers(struct session *ss)
 bool live_drain(struct session *ss)
 {
 	mono_ms begun = clock_mono();
-	bool is_more = true, is_list;
+	bool is_more, is_list;
 
-	while (is_more && mono_since(clock_mono(), begun) < SESSION_DRAIN_MS) {
+	/* At least one event, even if a starved thread has no time left. */
+	do {
 		is_more = take_next(ss, &is_list);
 		/* Brokers take a while to answer: they begin while the rest is still being read. */
 		if (is_list)
 			look_at_brokers(ss);
-	}
+	} while (is_more && mono_since(clock_mono(), begun) < SESSION_DRAIN_MS);
 	look_at_brokers(ss);
 	if (ss->live.kafka != NULL) {
 		tell_controller(&ss->live, model_cluster(ss->model));

@@ -57,6 +57,9 @@ done
 # An answer of zeros is a session that times out at once. That failure must not hide the answer.
 start_command late "${address[zeros]}" JITTER_ONLY=pthread_cond_wait JITTER_MS=200 \
     LD_PRELOAD="$top_builddir/tests/tools/jitter.so" ASAN_OPTIONS="$ASAN_OPTIONS:verify_asan_link_order=0"
+# As on a starved machine, each slice of time is over before its work has begun.
+start_command starved "${address[silent]}" JITTER_ONLY=clock_gettime JITTER_MS=10 \
+    LD_PRELOAD="$top_builddir/tests/tools/jitter.so" ASAN_OPTIONS="$ASAN_OPTIONS:verify_asan_link_order=0"
 
 says http 'is not a ZooKeeper server'
 says garbage 'is not a ZooKeeper server'
@@ -68,4 +71,6 @@ says half 'accepts the connection, but does not answer'
 says silent 'accepts the connection, but does not answer'
 says close '(reset|closed) by the server' ' Is maxClientCnxns reached\?'
 says reset 'reset by the server' ' Is maxClientCnxns reached\?'
+wait "${command_pid[starved]}"
+is 'a command ends by its --timeout, even if reading the clock is slow' "$(cut -d' ' -f1 "$scratch/starved.end")" 5
 done_testing
