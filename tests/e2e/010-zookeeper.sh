@@ -133,10 +133,10 @@ is 'nothing was written: a session begins and ends' \
 is '... nor in any of the sessions before' "$(writes_of $(grep -o 'session=0x[1-9a-f][0-9a-f]*' "$scratch/a.out" | cut -d= -f2 | sort -u) | wc -l)" 0
 
 # Once, without watches.
-dump once "$(servers)/kafka" --once
+relay reads 127.0.0.1
+dump once "127.0.0.1:$server_port/kafka" --once
 ok 'once reads all' seen once ' loaded: present'
-sandbox zk-4lw wchs >"$scratch/wchs"
-ok '... and sets no watch' grep -q 'Total watches:0' "$scratch/wchs"
+is '... and sets no watch' "$(grep watch= "$scratch/reads.stdout" | sort -u)" watch=0
 ok '... its session is closed when all is read, not when it ends' poll session_ended "$(session_of once)"
 ok '... and ends cleanly' quit once
 

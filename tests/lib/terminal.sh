@@ -187,9 +187,7 @@ press_every_key()
         keys "$view"
         for key in {a..p} {r..z} {A..Z} {0..9} Space '!' '"' '#' '$' '%' '&' "'" '(' ')' '*' + ',' - . / : \
             '<' '=' '>' '?' @ '[' ']' '^' _ '`' '{' '|' '}' '~'; do
-            keys "$key" Escape || return
-            [ "$key" != P ] || keys P Escape
-            keys "$view"
+            if [ "$key" = P ]; then keys P Escape P Escape "$view"; else keys "$key" Escape "$view"; fi || return
         done
         keys Up Down PgUp PgDn Home End Left Right Tab BSpace F1 F2 F3 F6 Enter Escape C-l Escape
     done

@@ -4,6 +4,7 @@
 
 Prints its own port. At the first request with OPCODE it prints "held" and keeps all requests back
 until it gets SIGUSR1. Ends with the connection, or if the client closes its session meanwhile.
+For each read it prints "watch=0" or "watch=1".
 """
 import select
 import signal
@@ -12,6 +13,7 @@ import struct
 import sys
 
 CLOSE_SESSION = -11
+READS = (3, 4, 8, 12)  # exists, getData, getChildren, getChildren2: the last byte asks for a watch
 
 
 def read_packet(connection):
@@ -35,6 +37,8 @@ def relay(client, server, release, opcode_to_hold):
         if client in ready:
             packet = read_packet(client)
             opcode = struct.unpack_from(">i", packet, 8)[0]
+            if opcode in READS:
+                print(f"watch={packet[-1]}", flush=True)
             if held and opcode == CLOSE_SESSION:
                 return
             if not held and opcode != opcode_to_hold:
