@@ -329,6 +329,9 @@ static void p8_a_marker_taken_away_without_the_controllers_word(void **state)
 	assert_topic(st, "T10a waiting certain: broker-down 3 certain, forgotten certain");
 	assert_true(st->de->acts & DELETION_ACT_PUT_MARKER);
 	st->ctrl = KNOW_PRESENT;
+	assert_topic(st, "T10a marker-removed likely"); /* the same controller can't have forgotten it */
+	stage_elect(st, 1);
+	stage_rest(st, REST);
 	assert_topic(st, "T10b resurrected likely");
 	stage_free(&st);
 }
