@@ -33,8 +33,8 @@ fails_with()
 ok 'a test whose checks hold passes' passes 'ok one true' 'is two a a' done_testing
 is '... and the last line counts its checks' "$(tail -n 1 "$scratch/out")" '2 passed, 0 failed'
 ok 'a failed check fails the test' fails_with 'failed: one' 'ok one false' 'ok two true' done_testing
-ok 'a test that ends early fails' fails_with 'the plan is missing' 'ok one true' 'exit 0'
-ok 'a test without a check fails' fails_with '0 checks ran' done_testing
+ok 'a test that ends early fails' fails_with 'ended before done_testing' 'ok one true' 'exit 0'
+ok 'a test without a check fails' fails_with 'no check ran' done_testing
 ok 'a wait that times out fails the test, also in a subshell' \
     fails_with 'timed out after 0 s: false' 'ok one true' ': "$(WAIT=0 poll false)"' done_testing
 ok 'a misspelt command fails the test, also if its failure is expected' \
@@ -44,6 +44,7 @@ ok 'a wait that uses more than half of its limit is logged' \
     passes 'late() { SECONDS=$((SECONDS + 40)); }' 'WAIT=60 ok one poll late' done_testing
 ok '... and shown' grep -q 'slow wait: 4[0-9] of 60 s for: late' "$scratch/out"
 
+command -v tmux >/dev/null || { skip 'the checks of the console' 'tmux is not installed'; done_testing; exit; }
 ok 'the screen shows the effect of keys as soon as keys returns' passes "$console" \
     'for i in {1..20}; do keys 3; ok brokers screen_has "2 up"; keys 2; ok topics screen_lacks "2 up"; done' \
     done_testing
@@ -52,7 +53,9 @@ ok 'no text counts as absent without tmux' \
 ok '... or after the console has ended' \
     fails_with 'failed: absent' "$console" 'keys q' 'ok absent screen_lacks xyz' done_testing
 ok 'keys for a console that has ended fail the test' \
-    fails_with 'the console has ended before' "$console" 'keys q' 'ok one ended_with 0' 'keys 2' done_testing
+    fails_with 'because the console has ended' "$console" 'keys q' 'ok one ended_with 0' 'keys 2' done_testing
 ok 'a console that was killed has not ended with status 0' \
     fails_with 'exit status 137' "$console" 'kill -KILL "$(console_pid)"' 'ok one ended_with 0' done_testing
+ok 'a crash fails the test, even if no check notices it' fails_with 'a console crashed' "$console" \
+    'kill -SEGV "$(console_pid)"' 'ok one poll console_has_ended' done_testing
 done_testing

@@ -10,8 +10,9 @@ cd "$top_srcdir/tests" || exit
 unlisted()
 {
     local file
-    for file in {e2e,tui}/[0-9]*.sh ./*.sh unit/*/test_*.c; do
-        file=${file#./}
+    for file in {e2e,tui}/[0-9]*.sh ./*.sh install/*.sh bench/*-test.sh unit/*/test_*.c fuzz/fuzz_*.c; do
+        [ "$file" != install/fresh.sh ] || continue # a long suite
+        file=${file#./} file=${file/fuzz_/replay_}
         grep -qE "^${file%.*}( |$)" "$scratch/listed" || echo "$file"
     done
 }

@@ -28,8 +28,8 @@ ok '... states too' seen a 'state bench-00019 4: present leader=.* isr=[0-9,]+$'
 ok 'a probe brings the latency' seen a 'state=up .* latency=[0-9]+ '
 
 mark a
-before=$(now_ms)
 zkseed "$(servers)/kafka" change --topics 20 --partitions 5 --count 1 >/dev/null
+before=$(now_ms)
 ok 'a change is told' seen a 'state bench-00000 0: present .*epoch=1 '
 ok '... within a second of the write' in_time 'the change' $(($(now_ms) - before)) 1000
 
@@ -79,8 +79,8 @@ ok '... in a session of its own' test "$(session_of a)" != "$first"
 
 # Paused server: two thirds of the time-out and one second more at most.
 mark a
-before=$(now_ms)
 sandbox pause-zk
+before=$(now_ms)
 ok 'a silent server is told as lost' seen a 'conn: present state=connecting loss=dropped'
 ok '... within two thirds of the time-out and a second' in_time 'the loss' $(($(now_ms) - before)) 7000
 sandbox resume-zk

@@ -64,13 +64,15 @@ sandbox resume-zk
 ok 'and live again when it answers' wait_text -E 'live .*ms'
 
 # ZS-01: the process slept longer than the session time-out.
-# tmux would continue its stopped child at once, so stop tmux first.
-pid=$(console_pid) tmux_pid=$(tmx display-message -p '#{pid}')
-kill -STOP "$tmux_pid" "$pid"
+pid=$(console_pid) sessions=$(sessions_in "$scratch/console.log" | wc -l)
+kill -STOP "$pid"
 make_topic made.asleep
 sandbox expire "$(grep -oE 'session 0x[0-9a-f]+' "$scratch/console.log" | tail -1 | cut -d' ' -f2)"
 ok 'ZS-01: the console has slept' grep -q '^State:.T' "/proc/$pid/status"
-kill -CONT "$pid" "$tmux_pid"
+kill -CONT "$pid"
+has_new_session() { [ "$(sessions_in "$scratch/console.log" | wc -l)" -gt "$sessions" ]; }
+poll has_new_session
+keys C-l # until then, the screen is from before the sleep
 ok 'ZS-01: after an expired session it is live again' wait_text -E 'live .*ms'
 ok 'ZS-01: with what changed while it slept' wait_text -E 'made\.asleep +1 +2 +ok'
 

@@ -15,7 +15,7 @@ put() { printf 'create-r\t/kafka%s\t%s\n' "$1" "${2-}" >>"$scratch/batch"; }
 good='{"controller_epoch":7,"leader":1,"version":1,"leader_epoch":5,"isr":[1,2]}'
 state() { put "/brokers/topics/$1" '{"version":1,"partitions":{"0":[1,2]}}'; put "/brokers/topics/$1/partitions/0/state" "$2"; }
 ask() { "$KAFOPS" "$@" --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" --json 2>/dev/null; }
-warned() { ask describe | jq -er --arg w "$1" '.warnings[] | select(contains($w))' >/dev/null || { ask describe | jq -r '.warnings[]' | diag; return 1; }; }
+warned() { ask describe | jq -r '.warnings[]' | grep -qF -- "$1" || { ask describe | jq -r '.warnings[]' | diag; return 1; }; }
 
 zk_up
 sed 's,^,create-r\t/kafka,' "$cases/fixture-a.zktree" >"$scratch/batch"

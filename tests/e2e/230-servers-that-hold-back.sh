@@ -29,7 +29,7 @@ ok 'ZS-19: and shows the topics' wait_text -E 'payments\.eu +2 +2 +ok'
 keys 3
 ok 'ZS-19: and the brokers' wait_text -E 'b1\.example'
 keys 2
-ok 'ZS-19: batch reads all' eval 'topics --json | jq -e ".complete and (.warnings | length) == 0" >/dev/null'
+ok 'ZS-19: batch reads all' eval 'topics --json | jq ".complete and (.warnings | length) == 0" | grep -qx true'
 ok 'ZS-19: nothing is said of four letter words' eval 'screen_lacks -E "4lw|four|allowed|whitelist" && ! grep -Ei "4lw|four letter|whitelist" "$scratch/err" "$scratch/console.log"'
 is 'ZS-19: none was asked' "$(words_asked)" "$asked"
 ok 'ZS-12: with the flag an ordinary server has no banner' screen_lacks 'READ-ONLY SERVER'
@@ -49,7 +49,7 @@ ok 'ZS-12: one can go about in it' wait_text -E '^> .*tmp-load-01|^> .*payments'
 table=$(topics --zk-allow-read-only-server)
 is 'ZS-12: batch lists the topics, with status 0' "$? $(grep -c payments <<<"$table")" '0 2'
 ok 'ZS-12: and warns' grep -q 'quorum' "$scratch/err"
-ok 'ZS-12: in JSON as well' eval 'topics --zk-allow-read-only-server --json | jq -e ".warnings[] | select(contains(\"quorum\"))" >/dev/null'
+ok 'ZS-12: in JSON as well' eval 'topics --zk-allow-read-only-server --json | jq ".warnings[]" | grep -q quorum'
 "$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" --timeout 3s >/dev/null 2>"$scratch/err"
 is 'ZS-12: without the flag batch ends with status 5' "$?" 5
 ok 'ZS-12: the banner stands for as long as the state does' screen_has 'READ-ONLY SERVER'

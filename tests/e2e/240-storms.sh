@@ -58,12 +58,12 @@ watches_are() { [ "$(watches)" = "$1" ]; }
 rss_kb() { sed -n 's/^VmRSS:[^0-9]*\([0-9]*\).*/\1/p' "/proc/$1/status"; }
 
 # stays_on THING PID: the cursor is on it whenever one looks, for as long as the process runs. A look may fall on a
-# picture that the terminal has in part only; then it's the next ones that count.
+# picture that the terminal has in part only; then the next whole frame counts.
 stays_on()
 {
     local looks=0
     while kill -0 "$2" 2>/dev/null || [ "$looks" -lt 5 ]; do
-        cursor_on "$1" || holds_within 3 cursor_on "$1" || { diag "the cursor is on: $(at_cursor)"; show_state; return 1; }
+        cursor_on "$1" || { keys C-l && cursor_on "$1"; } || { diag "the cursor is on: $(at_cursor)"; show_state; return 1; }
         looks=$((looks + 1))
     done
     diag "looked $looks times"
@@ -147,10 +147,10 @@ churn 4 aaa- &
 storm=$!
 ok 'its cursor stays where it was in a storm' stays_on base-00003 "$storm"
 ok 'its list is what ZooKeeper has' list_is_true
-console_look 0
+console_select 0
 ok "and so is the first one's" list_is_true
 ok 'each has its watches, and no more' poll watches_are $((2 * quiet))
-console_look 1
+console_select 1
 keys q
 ok 'the second ends' ended_with 0
 

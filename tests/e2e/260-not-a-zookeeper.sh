@@ -39,7 +39,7 @@ says()
     ok '... within its time' in_time "$1" "$took" $((limit * 1000 + 1500))
     ok "... and says what the server does" grep -Eqx "kafops: $server: no ZooKeeper session within ${limit}s: $server $2( \([0-9]+ tr(y|ies)\))?. Is that ZooKeeper's client port, without TLS\?${3:-}" "$scratch/$1.err" ||
         explain "$1"
-    console_look "${terminal[$1]}"
+    console_select "${terminal[$1]}"
     ok '... so does the console' wait_text -E "last error  $2"
     ok '... it goes on trying' wait_text -E 'attempts +([2-9]|[1-9][0-9])'
     keys q

@@ -35,7 +35,6 @@ is_gone() { ! exists "$1" && ! sandbox zk-get "/admin/delete_topics/$1" >/dev/nu
 is_registered() { sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
 is_not_registered() { ! is_registered "$1"; }
 no_files() { local b; for b in 1 2 3; do [ -z "$(sandbox disk "$b" "$1" 2>&1)" ] || return 1; done; }
-journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
 
 # ---- batch: what would be done, and what is refused ----
 ok 'without --execute it says what would be done' status 5 --topic 'team\..*,__.*'

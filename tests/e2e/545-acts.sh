@@ -19,7 +19,6 @@ cluster=$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)
 is_marked() { sandbox zk-get /admin/delete_topics/there >/dev/null 2>&1; }
 is_not_marked() { ! is_marked; }
 is_gone() { is_not_marked && ! sandbox zk-get /brokers/topics/there >/dev/null 2>&1; }
-journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
 # The check for writes can end with a warning, which discards a typed answer.
 writes_checked() { wait_text -E "No writes to this topic|Can't tell whether this topic receives writes"; }
 

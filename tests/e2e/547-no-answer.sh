@@ -43,7 +43,7 @@ ok 'of a request of another console that goes on nothing is said to be wrong' sc
 keys 8
 ok 'view 8 says who carries it out' wait_text -E 'sending, process [0-9]+'
 keys C-c
-console_look 0
+console_select 0
 keys q q
 ok 'q says that there is no answer yet' wait_text -E 'delete-topics [0-9a-f]{16} has no answer yet. Press q again to quit anyway'
 keys q

@@ -24,7 +24,6 @@ exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
 is_gone() { ! exists "$1" && ! sandbox zk-get "/admin/delete_topics/$1" >/dev/null 2>&1; }
 left() { sandbox zk-ls /brokers/topics | grep -c '^many\.'; }
 left_is() { [ "$(left)" = "$1" ]; }
-journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
 # last FILTER: of the records of the command that was asked for last.
 last() { journal "[.items[] | select(.phase == \"intent\" or .phase == \"outcome\")] | (map(select(.phase == \"intent\")) | last | .id) as \$id | map(select(.id == \$id)) | $1"; }
 phases() { last 'map(.phase) | join(",")'; }

@@ -19,7 +19,6 @@ exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
 is_marked() { sandbox zk-get "/admin/delete_topics/$1" >/dev/null 2>&1; }
 is_gone() { ! exists "$1" && ! is_marked "$1"; }
 is_not_registered() { ! sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
-journal() { XDG_STATE_HOME=$scratch/.local/state "$KAFOPS" journal --json | jq -r "$1"; }
 marks() { keys 2 '*' && typed "$1" && keys Enter && wait_text -E "^ $2 topics? selected"; }
 
 # ---- by Kafka's own request ----

@@ -136,8 +136,6 @@ has_throttle() { kafka_throttles brokers >"$scratch/throttles.log" && grep -qxF 
 
 controller_logged() { grep -qE -- "$1" "$KAFOPS_SANDBOX_DIR/broker-$controller/controller.log"; }
 
-read_txnlog() { sandbox txnlog >"$scratch/txnlog" || script_fails "can't read the transaction log"; }
-
 # deletion_markers: the topics that were queued for deletion at any time.
 deletion_markers() { read_txnlog && sed -n 's|.* create /admin/delete_topics/||p' "$scratch/txnlog" | sort | xargs; }
 

@@ -128,12 +128,12 @@ finish_when_broker_returns()
     ok 'the deletion finishes when the broker returns' wait_text -E '^ tmp\.a +done '
     ok "... as the controller's log says" poll controller_logged 'Deletion of topic tmp.a successfully completed'
     ok '... and no disk has a replica of the two topics' poll prints '' on_disk '[123]' 'tmp.[ab]'
-    console_look 0
+    console_select 0
     keys 2
     ok 'the read-only console shows that the topics are deleted and the ISRs have grown' \
         wait_text '5 topics, 8 partitions: all in sync'
     ok '... and that the broker is back' wait_text ' 3/3 brokers '
-    ok 'the other topics are intact, and the returned broker leads none' poll partitions_are "$(at_home "$controller")"
+    ok 'the other topics are intact, and the returned broker leads none' poll partitions_are "$(initial_partitions "$controller")"
 }
 
 drain_broker()
@@ -146,7 +146,7 @@ drain_broker()
         "$(items '"\(.topic)-\(.partition) \(.target_replicas | join(",")) \(.bytes_to_copy)"' plan --drain "$drained")" \
         "$(printf '%s\n' clicks-{0,1}" $controller,$stopped 0" "orders-0 $stopped,$controller $bytes")"
 
-    console_look 1
+    console_select 1
     keys 3
     wait_text -E "^. +$stopped +[0-9.:]+ +up .* 0 B +2 PLAINTEXT" # the plan needs this broker's log dirs
     keys 7 Enter
@@ -163,7 +163,7 @@ drain_broker()
         wait_text -E "RUNNING +drain-$drained: 2 of 3 done, 1 moving"
     ok 'kafka-configs shows the throttle' poll has_throttle "broker $stopped $follower_rate=10240"
     ok 'kafka-topics shows the same move as kafops describe' poll partitions_agree
-    console_look 0
+    console_select 0
     keys 5
     ok 'the read-only console follows the move' wait_text -E "orders +0 $drained > $stopped .* 10 KiB/s .* drain-$drained"
 }
@@ -190,7 +190,7 @@ lose_terminal_and_resume()
     ok "the controller's log has the end of the move" controller_logged 'caught up .* partition orders-0'
     ok 'the replicas are as planned, and the new preferred leaders lead' poll partitions_are "$(
         printf '%s\n' clicks-{0,1}" $controller $controller,$stopped" "orders-0 $stopped $stopped,$controller"
-        at_home "$controller" | grep -vE '^(clicks|orders)'
+        initial_partitions "$controller" | grep -vE '^(clicks|orders)'
     )"
     ok "the drained broker's disks have no replica" poll prints '' on_disk "$drained" '*'
     ok 'the run has restored the throttles' poll prints "$own_throttles" kafka_throttles
@@ -200,7 +200,7 @@ undo_drain()
 {
     ok 'kafops reassign --undo runs to its end' exits_with 0 reassign --undo "$(items .run reassign --runs)" \
         --throttle 1GB --operate --execute --expect-partitions 3
-    ok '... and restores replicas and leaders' poll partitions_are "$(at_home "$controller")"
+    ok '... and restores replicas and leaders' poll partitions_are "$(initial_partitions "$controller")"
     ok '... and log dirs' poll prints "$places_before" places
 }
 
@@ -231,7 +231,7 @@ elect_leaders()
     wait_text 'Elect 2 preferred leaders'
     keys Enter
     ok 'E elects the rest' wait_text '2 leaders are elected'
-    ok 'every partition is as at the start' poll partitions_are "$(at_home "$stopped")"
+    ok 'every partition is as at the start' poll partitions_are "$(initial_partitions "$stopped")"
     enter :quit
     ok 'the console ends' ended_with 0
 }
@@ -262,8 +262,8 @@ check_the_records()
     is '... and no intent from read-only mode' "$(journal 'map(select(.phase == "intent").mode) | unique[]')" operate
 }
 
-# at_home LEADER: the partitions where they were created. LEADER leads those that prefer $stopped.
-at_home()
+# initial_partitions LEADER: the partitions where they were created. LEADER leads those that prefer $stopped.
+initial_partitions()
 {
     printf '%s\n' clicks-{0,1}" $drained $drained,$stopped" old.tmp.a-{0,1}" $controller $controller" \
         "orders-0 $drained $drained,$controller" {payments-{0,1},refunds-0}" $1 $stopped,$controller"

@@ -437,7 +437,7 @@ truth_returning()
 dirs_tell()
 {
     "$KAFOPS" dirs --replicas --json --zookeeper "$KAFOPS_ZK" 2>/dev/null |
-        jq -e "[.items[] | select(.broker == 2 and .topic == \"returning\" and ($1))] | length > 0" >/dev/null
+        jq "[.items[] | select(.broker == 2 and .topic == \"returning\" and ($1))] | length > 0" | grep -qx true
 }
 
 # A host goes whose replica is deleted while the last one is still asked: the name stays in the ineligible set. A topic of that name

@@ -78,11 +78,14 @@ wait_config()
 # sessions_in LOG...: prints the ids of the ZooKeeper sessions in logs of kafops.
 sessions_in() { grep -hoE 'session 0x[0-9a-f]+ up' "$@" | cut -d' ' -f2 | sort -u; }
 
+# read_txnlog: writes ZooKeeper's transactions to $scratch/txnlog.
+read_txnlog() { sandbox txnlog >"$scratch/txnlog" || script_fails "can't read the transaction log"; }
+
 # writes_of SESSION...: prints their transactions, except the opening and the closing.
 writes_of()
 {
     local session
-    sandbox txnlog >"$scratch/txnlog" || script_fails "can't read the transaction log"
+    read_txnlog
     for session; do
         grep -qw -- "$session" "$scratch/txnlog" || script_fails "session $session is not in the transaction log"
     done

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# The library of all shell tests: checks, waits and a scratch folder here, the console in
+# The library of the screen and end-to-end tests: checks, waits and a scratch folder here, the console in
 # terminal.sh, ZooKeeper and Kafka in cluster.sh. tests/README has an example.
 #
 # From outside: top_builddir (default: build/demo), KAFOPS (the program), WAIT (the limit of a wait
-# in seconds), SLOW (see in_time), KEEP=1 (keeps the scratch folder).
+# in seconds), STRICT (see in_time), KEEP=1 (keeps the scratch folder).
 
 set -u
 shopt -u checkwinsize # or bash would set COLUMNS and LINES itself
@@ -19,6 +19,9 @@ export top_srcdir top_builddir KAFOPS LC_ALL=C.UTF-8 TZ=UTC
 export ASAN_OPTIONS=${ASAN_OPTIONS:+$ASAN_OPTIONS:}detect_leaks=0:quarantine_size_mb=4
 
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafops-test.XXXXX") || exit 1
+# A developer's own profiles, journal and KAFOPS_ZOOKEEPER must not reach kafops.
+for variable in "${!KAFOPS_@}"; do [ "$variable" = KAFOPS_CACHE ] || unset "$variable"; done
+export XDG_CONFIG_HOME=$scratch/batch/config XDG_STATE_HOME=$scratch/batch/state
 harness_checks=0 harness_failed=0 harness_at_exit=()
 
 # ---- the end of a script ----
@@ -125,12 +128,14 @@ done_testing()
 
 now_ms() { printf '%s\n' $((${EPOCHREALTIME/[.,]/} / 1000)); }
 
-# in_time WHAT MS PROMISED_MS: prints both times. A loaded machine is late by itself, so this fails
-# only at $SLOW (5) times the promise. Use SLOW=1 on an idle machine.
+# in_time WHAT MS PROMISED_MS: for a deadline of kafops. A loaded machine is late by itself, so this
+# allows four times the promise on top, but at most 6 s. STRICT=1 allows nothing on top.
 in_time()
 {
     diag "$1: $2 ms, promised $3 ms"
-    [ "$2" -le $(($3 * ${SLOW:-5})) ]
+    local margin=$(($3 < 1500 ? 4 * $3 : 6000))
+    [ -z "${STRICT:-}" ] || margin=0
+    [ "$2" -le $(($3 + margin)) ]
 }
 
 # holds_within SECONDS COMMAND...: repeats the command until it succeeds. Use this only where "no"

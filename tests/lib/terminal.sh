@@ -65,8 +65,8 @@ console_also()
 # console_start [COLUMNSxLINES] [NAME=VALUE...] ARG...: closes all terminals and starts kafops.
 console_start() { terminals_stop && console_also "$@"; }
 
-# console_look N: makes the first (0) or a later terminal the current one.
-console_look() { pane=${terminal_panes[$1]}; }
+# console_select N: makes the first (0) or a later terminal the current one.
+console_select() { pane=${terminal_panes[$1]}; }
 
 # shell_start: closes all terminals and starts an interactive bash that knows $KAFOPS.
 shell_start()
@@ -80,9 +80,12 @@ shell_start()
 terminals_stop()
 {
     for pane in "${terminal_panes[@]}"; do
+        if [ ! -e "$pane/status-was-read" ] && grep -qsxE '13[24569]' "$pane/status"; then
+            script_fails "a console crashed: $(cat "$pane/stderr")"
+        fi
         tmx kill-server 2>/dev/null
         [ -s "$pane/pid" ] || continue
-        holds_within 20 is_gone_process "$(console_pid)" && continue
+        holds_within 20 process_has_ended "$(console_pid)" && continue
         kill -KILL "$(console_pid)"
         [ -s "$scratch/faults" ] || script_fails "a console outlived its terminal"
     done
@@ -94,15 +97,15 @@ terminals_stop()
     return 0
 }
 
-# is_gone_process PID: true for a zombie too, and for another program that got the same pid.
-is_gone_process() { ! grep -qs -- "$scratch" "/proc/$1/environ"; }
+# process_has_ended PID: true for a zombie too, and for another program that got the same pid.
+process_has_ended() { ! grep -qs -- "$scratch" "/proc/$1/environ"; }
 
 console_pid() { cat "$pane/pid"; }
 
 console_has_ended() { [ -s "$pane/status" ]; }
 
 # console_status: waits for the console's end and prints its exit status.
-console_status() { poll console_has_ended && cat "$pane/status"; }
+console_status() { poll console_has_ended && tee "$pane/status-was-read" <"$pane/status"; }
 
 ended_with()
 {
@@ -112,6 +115,9 @@ ended_with()
 }
 
 stderr_has() { grep -qF -- "$1" "$pane/stderr" || { diag <"$pane/stderr"; return 1; }; }
+
+# journal FILTER: applies jq's FILTER to the journal that the consoles write.
+journal() { isolated "$KAFOPS" journal --json | jq -r "$1"; }
 
 # ---- keys ----
 
@@ -138,7 +144,7 @@ console_input()
     poll eval 'console_has_ended || console_is_up' || return
     if console_has_ended; then
         show_state >&2
-        script_fails "the console has ended before: ${*:2}"
+        script_fails "can't send keys, because the console has ended: ${*:2}"
         return
     fi
     local wanted=$((console_keys + $1))
@@ -165,7 +171,7 @@ typed() { console_input "${#1}" send-keys -l -- "${1/%;/\\;}"; }
 # pasted TEXT: pastes with the terminal's brackets, which makes TEXT one key.
 pasted() { printf %s "$1" | tmx load-buffer - && console_input 1 paste-buffer -p; }
 
-# answer TEXT: confirms a change. The console takes an Enter right behind another key for pasted.
+# answer TEXT: confirms a change. The console treats an Enter that directly follows another key as pasted.
 answer() { typed "$1" && keys Enter; }
 
 # send ARG...: tmux's send-keys without a wait. For a shell, for Ctrl-S, and for parts of a sequence.
@@ -206,20 +212,27 @@ terminal_grep()
 # screen_has [-E] TEXT
 screen_has() { screen | terminal_grep "$@"; }
 
-# screen_lacks [-E] TEXT: fails unless a console is on the screen.
-screen_lacks()
+# lines_lack FILTER [-E] TEXT: the lines that FILTER prints don't have TEXT. Fails without a console.
+lines_lack()
 {
     local text
     text=$(tmx display-message -p '#{pane_title}' \; capture-pane -p) && ! console_has_ended &&
-        [[ $text == 'kafops '* ]] && ! terminal_grep "$@" <<<"${text#*$'\n'}"
+        [[ $text == 'kafops '* ]] && ! "$1" <<<"${text#*$'\n'}" | terminal_grep "${@:2}"
 }
+
+# screen_lacks [-E] TEXT
+screen_lacks() { lines_lack cat "$@"; }
 
 wait_text() { poll screen_has "$@"; }
 
 wait_gone() { poll screen_lacks "$@"; }
 
-# message_has [-E] TEXT: searches the two lines above the key hints.
-message_has() { screen | tail -n 3 | head -n 2 | terminal_grep "$@"; }
+# message_lines: prints the two lines above the key hints.
+message_lines() { tail -n 3 | head -n 2; }
+
+message_has() { screen | message_lines | terminal_grep "$@"; }
+
+message_lacks() { lines_lack message_lines "$@"; }
 
 wait_message() { poll message_has "$@"; }
 

@@ -37,7 +37,7 @@ replay()
 }
 
 # unmet: prints the fault of each line of expected.tsv whose condition doesn't hold at its time.
-# The time is when the scenario went on. Today's kafops may report a little earlier, or one poll later.
+# The time is when the scenario continued. Today's kafops may report a little earlier, or one poll later.
 unmet()
 {
     local at fault topic condition program=empty

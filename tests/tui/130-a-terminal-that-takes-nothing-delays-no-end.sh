@@ -10,7 +10,7 @@ held() {
 	poll is_held_up "$p"
 }
 ends_in() { # MS CLAIM
-	poll is_gone_process "$p"
+	poll process_has_ended "$p"
 	ok "$2" in_time "the end" $(($(now_ms) - began)) "$1"
 }
 modes_back() { poll console_has_ended && cmp "$pane/stty.before" "$pane/stty.after"; }
@@ -25,11 +25,13 @@ for sig in TERM:143 INT:130 HUP:129; do
 	ok "and the terminal's modes as before" modes_back
 done
 ok "it waits for its terminal" held
-began=$(now_ms)
 kill -TERM "$p"
+poll grep -qE '^ShdPnd:\s+0+$' "/proc/$p/status"
 kill -INT "$p"
-ends_in 3000 "a second signal ends it at once"
+poll process_has_ended "$p"
 send C-q
+# Without the second signal, the status would be that of SIGTERM.
+ok "a second signal ends it at once" ended_with 130
 ok "and the terminal's modes are as before" modes_back
 ok "it waits for its terminal" held
 send C-q

@@ -75,7 +75,7 @@ ok 'what is well goes to the effect at once' wait_text 'Delete 2 topics in 9lkx3
 ok 'the effect at 80x24' golden confirm-80x24
 answer 3
 ok 'another number is not taken, and it is said what was wrong' wait_message "3 isn't the number of topics. Nothing was sent. Try again:"
-ok '... with an empty field' eval '! message_has "again: 3"'
+ok '... with an empty field' message_lacks 'again: 3'
 keys C-u
 typed $'2\n'
 ok 'nor an Enter that comes with other keys' wait_message 'pasted? Press Enter again'
@@ -149,7 +149,7 @@ ok 'a question is open, and its answer is there but for the Enter' poll was_draw
 ok 'a topic goes and another is queued by somebody: it is the check again' wait_text 'CHANGED since you pressed D. Nothing was sent'
 ok '... with what happened' wait_text 'mail.outbound no longer exists'
 ok '... of each' wait_text 'tmp.load-test was queued for deletion outside this console'
-ok '... and what was typed is nowhere' poll eval '! message_has ": 3"'
+ok '... and what was typed is nowhere' message_lacks ': 3'
 keys Enter
 ok 'which forbids it' wait_message 'Nothing can be sent until the errors are resolved'
 ok '... and what happened stays on view' screen_has 'mail.outbound no longer exists'
@@ -161,7 +161,7 @@ ok 'a broker dies at the question' wait_text 'broker 3 is down: '
 ok '... which is said below, too' wait_message 'Changed since you pressed D: broker 3 is down'
 keys Enter
 ok '... and can be gone on with, typing anew' wait_message "Type the topic's name to delete it:"
-ok '... from the start' eval '! message_has ": web"'
+ok '... from the start' message_lacks ': web'
 
 begin_at 80 24 cluster 58 --speed 5
 mark 'web.clicks'

@@ -17,7 +17,7 @@ ok '/leader in the brokers: those that lead' wait_text '/leader/ 3 of 3 brokers'
 keys Escape Enter; wait_text 'UNDER SINCE'
 keys /; typed leader; keys Enter
 ok '/leader in a broker: the replicas that lead' wait_text 'leader'
-ok '... and no follower' poll eval '! screen | sed 1,3d | grep -q "follower "'
+ok '... and no follower' screen_lacks -E '^[> ] .* follower '
 ok '... but some' poll eval '[ "$(screen | grep -c "  *leader  *in-sync")" -gt 3 ]'
 keys Escape 2; wait_text '14 topics'
 keys Enter; wait_text 'PART LEADER'
@@ -141,10 +141,10 @@ ok '2 clears it' wait_text audit.log
 
 # ---- a replay is never live ----
 ok 'a replay says REPLAY in line 1' first_line_has 'REPLAY 13s'
-ok '... and never live' eval '! first_line_has live'
+ok '... and never live' first_line_lacks live
 keys .
 poll screen_has playing >/dev/null
-ok '... not while it plays either' eval '! first_line_has live'
+ok '... not while it plays either' first_line_lacks live
 
 # ---- names that differ only in the middle ----
 long=team12.clickstream.aggregated.by-country.and-device.hourly-windows

@@ -7,8 +7,8 @@
 . "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
 
 TRACES=$top_srcdir/tests/tui/traces
-# shellcheck disable=SC2034  # for terminal.sh
-console_env=(KAFOPS_REPORT_KEYS=1 KAFOPS_VIEW=topics TRACES="$TRACES")
+# Without a log file, as most users run it.
+console_env+=(KAFOPS_LOG_FILE= TRACES="$TRACES")
 
 # same_as_golden NAME: compares standard input with golden/NAME. GENERATE=1 writes that file first.
 same_as_golden()
@@ -24,7 +24,9 @@ same_as_golden()
 # and 2, which golden/frame has, and the length of the help.
 golden() { screen | sed -E '1,2d; s/^( Help) +lines [0-9]+ to [0-9]+ of [0-9]+$/\1/' | same_as_golden "$1"; }
 
-first_line_has() { screen | head -n 1 | terminal_grep "$@"; }
+first_line() { head -n 1; }
+first_line_has() { screen | first_line | terminal_grep "$@"; }
+first_line_lacks() { lines_lack first_line "$@"; }
 
 # redraw: waits until the console has handled all input so far and has drawn its screen again.
 redraw() { keys C-l; }

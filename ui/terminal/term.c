@@ -49,7 +49,7 @@ static struct {
 	bool resized;
 	bool reports;        /* KAFOPS_REPORT_KEYS is set */
 	unsigned n_keys;     /* read since the start */
-	char report[48];     /* the last one that term_report sent */
+	char report[48];     /* the last title that term_report sent */
 	int saved_stderr;    /* -1: not moved */
 	struct termios saved;
 	char restore[TERM_RESTORE_MAX];
