@@ -292,6 +292,43 @@ CLAIM(a_volume_size_can_come_from_the_settings)
 	assert_found("E:dir-full", "99 %");
 }
 
+static int64_t volume_size(int32_t broker, const char *path)
+{
+	const struct disk_dir dir = { .path = arena_strdup(ar, path), .total_bytes = -1 };
+
+	return plan_volume(&facts, broker, &dir).total;
+}
+
+CLAIM(the_most_specific_volume_size_counts_in_any_order)
+{
+	/* In the order of the manual: a log dir, a broker, a path, all log dirs. */
+	const struct dir_size ranked[] = { { 3, "/d2", 2 * MB }, { 3, NULL, 4 * MB },
+		{ BROKER_NONE, "/d2", MB }, { BROKER_NONE, NULL, 3 * MB } };
+	const size_t n = sizeof(ranked) / sizeof(*ranked);
+	struct dir_size pair[2];
+
+	facts.settings = (struct plan_settings){ .sizes = pair, .n_sizes = 2 };
+	for (size_t i = 0; i < n; i++)
+		for (size_t k = 0; k < n; k++) {
+			pair[0] = ranked[i];
+			pair[1] = ranked[k];
+			assert_int_equal(volume_size(3, "/d2"), ranked[i < k ? i : k].bytes);
+		}
+	facts.settings = (struct plan_settings){ .sizes = ranked, .n_sizes = n };
+	assert_int_equal(volume_size(3, "/d1"), 4 * MB);
+	assert_int_equal(volume_size(4, "/d2"), MB);
+	assert_int_equal(volume_size(4, "/d1"), 3 * MB);
+}
+
+CLAIM(the_last_of_two_sizes_for_the_same_log_dirs_counts)
+{
+	const struct dir_size sizes[] = { { 3, NULL, 2 * MB }, { 3, NULL, MB } };
+
+	facts.settings = (struct plan_settings){ .sizes = sizes, .n_sizes = 2 };
+	assert_int_equal(volume_size(3, "/d1"), MB);
+	assert_int_equal(volume_size(4, "/d1"), -1);
+}
+
 CLAIM(what_was_not_read_is_not_called_missing)
 {
 	fixture_children(fp->fx, "/brokers/topics", (const char *[]){ "t", "u", NULL });
@@ -461,6 +498,8 @@ UNIT_MAIN()
 		WORLD_TEST(a_missing_controller_is_a_warning),
 		WORLD_TEST(what_brokers_did_not_report_is_one_warning_each),
 		WORLD_TEST(a_volume_size_can_come_from_the_settings),
+		WORLD_TEST(the_most_specific_volume_size_counts_in_any_order),
+		WORLD_TEST(the_last_of_two_sizes_for_the_same_log_dirs_counts),
 		WORLD_TEST(what_was_not_read_is_not_called_missing),
 		WORLD_TEST(a_drain_that_leaves_replicas_is_a_warning),
 		WORLD_TEST(a_move_off_a_drained_broker_neither_counts_nor_hides_other_replicas),
