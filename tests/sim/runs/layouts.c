@@ -104,6 +104,36 @@ void large_copy(struct world *w)
 	layout_add(w, ORDERS, "1,2", "3/2,2", 150);
 }
 
+/* Without a throttle. The copy and the log-dir move take longer than a reaction may take. */
+void unthrottled_copy(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	add_run(w, 0, 2);
+	layout_add(w, ORDERS, "1,2", "3/2,2", 2000);
+	layout_add(w, USERS, "1,2", "1,2/2", 2000);
+}
+
+/* Four larger copies from the same disk take all slots. Then four go to /d2 of broker 3. */
+static void add_two_waves(struct world *w, const char *now)
+{
+	add_brokers(w, 4, 20000);
+	add_run(w, 0, 4);
+	for (int i = 0; i < 4; i++)
+		layout_add(w, ORDERS, now, "4/1", 2100);
+	for (int i = 0; i < 4; i++)
+		layout_add(w, USERS, now, "3/2", 2000);
+}
+
+void copies_to_one_dir(struct world *w)
+{
+	add_two_waves(w, "1");
+}
+
+void moves_to_one_dir(struct world *w)
+{
+	add_two_waves(w, "3/1");
+}
+
 /* The runs share a target broker and a topic. */
 void two_runs(struct world *w)
 {

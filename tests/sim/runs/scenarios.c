@@ -69,6 +69,20 @@ static void reports_new_partition(struct world *w)
 	expect_goal_result(w, "1 new partition");
 }
 
+static void frees_shared_dir(struct world *w, const struct action *ac)
+{
+	w->brokers[3].dirs[2].other_bytes = 0;
+}
+
+/* For ten minutes, the log dir has room for two of its four copies. */
+static void crowds_shared_dir(struct world *w, const struct action *ac)
+{
+	struct action end = { frees_shared_dir, ac->moment, .delay = 600 * SECOND, .pt = ac->pt };
+
+	w->brokers[3].dirs[2].other_bytes = w->volume / 100 * 70;
+	world_schedule(w, end);
+}
+
 static void swaps_followers(struct world *w, const struct action *ac)
 {
 	ac->pt->replicas.v[1] = ac->pt->target.v[2];
@@ -140,6 +154,14 @@ const struct scenario scenarios[] = {
 	{ "a log-dir move that stalls at 0 bytes is restarted", queued_dirs, epoch_rises,
 		.moments = DIR_MOVING },
 	{ "a copy stops before its disk is full", large_copy, disk_fills, .moments = UNTIL_COPIED },
+	{ "copies into one log dir start only if they fit together", copies_to_one_dir,
+		crowds_shared_dir, .moments = MOVING | BIT(AT_SUBMISSION) },
+	{ "log-dir moves start only if they fit together", moves_to_one_dir, crowds_shared_dir,
+		.moments = MOVING | BIT(AT_SUBMISSION) },
+	{ "a pause holds the copies of a run without a throttle", unthrottled_copy, operator_pauses,
+		.moments = MOVING | BIT(AT_SUBMISSION) },
+	{ "a paused run without a throttle survives a kill", unthrottled_copy, operator_pauses,
+		process_restarts, .moments = MOVING },
 	{ "two runs share their throttles", two_runs, .moments = UNTIL_COPIED },
 	{ "two runs restore their throttles after a kill", two_runs, process_is_killed,
 		.moments = BIT(AT_RESTORE) - 1 },

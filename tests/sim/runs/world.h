@@ -211,6 +211,7 @@ void fail(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2
 /* layouts.c */
 typedef void layout_fn(struct world *w);
 layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
+layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 /* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
 struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);
 
