@@ -50,10 +50,21 @@ wait_text web.sessions
 
 filter team12
 wait_gone web.sessions
+keys G v
+ok 'a range starts with the row under the cursor' wait_message 'range of 1 row: '
+keys k k
+ok '... and counts both of its ends upwards' wait_message 'range of 3 rows: '
+keys Escape
 keys g v j
 ok 'v begins a range, and says how long it is' wait_message 'range of 2 rows: press v to select it, Esc to cancel'
 keys v
 ok '... and ends it' wait_marks 'team12.clicks.v1 team12.clicks.v2'
+keys U G v k v
+ok 'a range upwards selects both of its ends' wait_marks 'team12.clicks.v2 team12.gold'
+keys U g j v v
+ok 'a range can be one row' wait_marks team12.clicks.v2
+keys U g j v j k k v
+ok 'a range that turns back ends at the cursor' wait_marks 'team12.clicks.v1 team12.clicks.v2'
 keys g v G Escape
 ok 'Esc leaves it' wait_message '2 topics selected'
 keys i
@@ -93,6 +104,27 @@ keys Space
 ok '... and a protected one' wait_message '2 topics selected, 1 hidden by the filter: 6 partitions'
 keys D
 ok '... and a deletion includes both' wait_text 'Delete 2 topics'
+
+# only_clicks_are_deleted: D leaves out the internal and the protected topic of the selection.
+only_clicks_are_deleted()
+{
+    keys D
+    wait_text 'Delete 2 topics' && screen_has 'Left out: __consumer_offsets' && screen_has 'Left out: team12.gold'
+}
+begin_at 5 --cluster lax
+resize 160 50
+keys '*' 'team12.*,__c.*' Enter
+ok 'that profile lets no pattern delete an internal or a protected topic' only_clicks_are_deleted
+keys Escape U
+filter team12
+keys A D
+ok '... nor A' wait_text 'Left out: team12.gold'
+keys Escape U i D
+ok '... nor i' wait_text 'Left out: team12.gold'
+keys Escape U g v G v D
+ok '... nor a range' wait_text 'Left out: team12.gold'
+keys Escape G Space G Space D
+ok '... until Space selects the topic' wait_text 'Delete 3 topics'
 
 # ---- with the cluster ----
 begin_at 5
