@@ -170,9 +170,9 @@ static void term_endwin(void)
 		term_write_text(term_mouse_off);
 	if (term.pastes)
 		term_write_text(term_paste_off);
-	endwin();
-	if (term.reports)
+	if (term.reports) /* first: if the shell takes the terminal meanwhile, SIGTTOU stops endwin */
 		term_write_text(term_report_off);
+	endwin();
 }
 
 /* ---- up ------------------------------------------------------------------------ */
