@@ -4,6 +4,9 @@
 # Something listens that is no ZooKeeper: a command ends within its time with a sentence that names the server and what
 # it does, and the console says the same and goes on trying.
 
+# ZooKeeper's library reads "HTTP" as a length and allocates 1.2 GB, which it never touches. The
+# address sanitizer would spend seconds on marking that memory.
+export ASAN_OPTIONS=poison_heap=0
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 # shellcheck source=servers.sh
