@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A run's file, rates and checks. tests/sim/runs drives whole runs. */
+/* A run's file, rates, checks and gates. tests/sim/runs drives whole runs. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -21,6 +21,7 @@ static struct fixture_plan *fp;
 static struct run_facts facts;
 static struct plan *plan;
 static struct run *run;
+static struct driver *driver;
 static struct shares sh;
 
 static int set_up(void **state)
@@ -44,6 +45,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
 	shares_fini(&sh);
+	driver_free(&driver);
 	run_free(&run);
 	plan_free(&plan);
 	fixture_plan_free(&fp);
@@ -285,6 +287,89 @@ static void without_a_list_of_moves_extra_replicas_are_no_verdict(void **state)
 	fixture_free(&fx);
 }
 
+/* With `blocker`, expects that the next step sends nothing. With NULL, expects a request. */
+static void assert_step(const char *blocker)
+{
+	struct command *cm;
+	const char *text;
+	bool is_sent;
+
+	fixture_plan_apply(fp);
+	facts.now = fixture_now(fp->fx);
+	cm = driver_step(driver, &facts);
+	is_sent = cm != NULL;
+	command_free(&cm);
+	text = driver_status(driver)->blocker ? driver_status(driver)->blocker : "";
+	if (blocker ? is_sent || !strstr(text, blocker) : !is_sent)
+		fail_msg("expected %s, got %s%s", blocker ? blocker : "a request",
+			is_sent ? "a request. " : "", text);
+}
+
+static void continue_run(void)
+{
+	assert_true(
+		driver_order(driver, &facts, &(struct run_order){ .verb = ORDER_CONTINUE }, NULL));
+}
+
+/* The run copies t:0 to /d1 of broker 3, and fills 1 % of it. It doesn't need broker 4. */
+static void make_paused_run(int64_t percent_full)
+{
+	fixture_plan_dirs(fp, 2, 100000);
+	fixture_plan_topic(fp, "filler", "3", percent_full * 1000);
+	fixture_plan_apply(fp);
+	entry(0, 1, 3, "/d1");
+	run = run_new(plan, facts.cl, &(struct run_settings){ 0 }, facts.now);
+	run->mode = RUN_PAUSED;
+	driver = driver_new(run);
+	assert_step("The run is paused");
+}
+
+static void the_end_of_a_pause_overrides_no_gate(void **state)
+{
+	make_paused_run(10);
+	fixture_plan_broker(fp, 4)->is_down = true;
+	assert_step("The run is paused");
+	continue_run();
+	assert_step("Broker 4 is down");
+	continue_run();
+	assert_step(NULL);
+}
+
+static void continuing_without_a_broker_keeps_the_fill_limit(void **state)
+{
+	make_paused_run(90);
+	continue_run();
+	assert_step("more than 85 % full");
+	fixture_plan_broker(fp, 4)->is_down = true;
+	assert_step("Broker 4 is down");
+	continue_run();
+	assert_step("more than 85 % full");
+	continue_run();
+	assert_step(NULL);
+}
+
+static void continuing_accepts_only_the_partitions_that_are_under_replicated_now(void **state)
+{
+	make_paused_run(10);
+	continue_run();
+	fixture_plan_partition(fp, "t", 1)->out_of_sync = 1 << 1;
+	assert_step("t:1 is now under-replicated");
+	continue_run();
+	fixture_plan_partition(fp, "t", 2)->out_of_sync = 1 << 1;
+	assert_step("t:2 is now under-replicated");
+	continue_run();
+	assert_step(NULL);
+}
+
+static void continuing_never_fills_a_log_dir_to_95_percent(void **state)
+{
+	make_paused_run(94);
+	for (int i = 0; i < 3; i++) {
+		continue_run();
+		assert_step("would fill /d1 of broker 3 to 95 %");
+	}
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -303,6 +388,10 @@ UNIT_MAIN()
 		TEST(a_cancel_is_refused_only_without_a_live_original),
 		TEST(the_comparison_sees_order_dirs_and_moves),
 		TEST(without_a_list_of_moves_extra_replicas_are_no_verdict),
+		TEST(the_end_of_a_pause_overrides_no_gate),
+		TEST(continuing_without_a_broker_keeps_the_fill_limit),
+		TEST(continuing_accepts_only_the_partitions_that_are_under_replicated_now),
+		TEST(continuing_never_fills_a_log_dir_to_95_percent),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
