@@ -718,6 +718,21 @@ static void what_the_facts_forbid_by_now_is_left_out_of_the_next_group(void **st
 	world_free(w);
 }
 
+static void the_last_group_is_checked_again_too(void **state)
+{
+	struct world *w = world_of_five(2);
+
+	must_send(w);
+	assert_true(answer(w, OUTCOME_DONE, 0, NULL));
+	fixture_znode(w->fx, "/brokers/topics/tmp-load-01",
+		"{\"version\":3,\"partitions\":{\"0\":[2,3,4]},\"adding_replicas\":{\"0\":[4]}}");
+	assert_true(answer(w, OUTCOME_DONE, 0, NULL));
+	assert_false(change_running(w->cg));
+	assert_null(strstr(w->told.s, "port delete tmp-load-01"));
+	assert_has(message(w, true), "4 topics are queued for deletion; 1 refused or not sent");
+	world_free(w);
+}
+
 static void facts_that_went_stale_stop_the_next_group(void **state)
 {
 	struct world *w = world_of_five(2);
@@ -1033,6 +1048,7 @@ UNIT_MAIN()
 		cmocka_unit_test(an_answer_that_leaves_a_topic_out_is_not_known_of_it),
 		cmocka_unit_test(an_outcome_of_something_else_is_passed_over),
 		cmocka_unit_test(what_the_facts_forbid_by_now_is_left_out_of_the_next_group),
+		cmocka_unit_test(the_last_group_is_checked_again_too),
 		cmocka_unit_test(facts_that_went_stale_stop_the_next_group),
 		cmocka_unit_test(a_full_disk_at_an_outcome_stops_the_next_group),
 		cmocka_unit_test(one_command_at_a_time),
