@@ -35,6 +35,7 @@ is '... and the last line counts its checks' "$(tail -n 1 "$scratch/out")" '2 pa
 ok 'a failed check fails the test' fails_with 'failed: one' 'ok one false' 'ok two true' done_testing
 ok 'a test that ends early fails' fails_with 'ended before done_testing' 'ok one true' 'exit 0'
 ok 'a test without a check fails' fails_with 'no check ran' done_testing
+ok 'a claim without a command fails' fails_with 'the claim has no command' 'ok one' done_testing
 ok 'a wait that times out fails the test, also in a subshell' \
     fails_with 'timed out after 0 s: false' 'ok one true' ': "$(WAIT=0 poll false)"' done_testing
 ok 'a misspelt command fails the test, also if its failure is expected' \

@@ -19,4 +19,7 @@ unlisted()
 
 ./run --list >"$scratch/listed"
 is 'tests/suites lists every test' "$(unlisted)" ''
+is 'scripts/check runs every suite' "$(grep -o '^[a-z][^ ]*' suites | sort -u | while read -r suite; do
+    grep -qw -- "$suite" ../scripts/check || echo "$suite"
+done)" ''
 done_testing

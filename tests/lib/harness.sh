@@ -103,6 +103,7 @@ harness_result()
 # ok CLAIM COMMAND...: the claim holds if the command succeeds. Its output goes to standard error.
 ok()
 {
+    [ $# -ge 2 ] || script_fails "the claim has no command: $1"
     end_after_fault
     "${@:2}" >&2
     harness_result $? "$1" "failed: ${*:2}"

@@ -22,7 +22,6 @@ tmx() { tmux -S "$pane/socket" -f /dev/null "$@"; }
 terminal_open()
 {
     local size=${COLUMNS}x$LINES
-    command -v tmux >/dev/null || skip_all "tmux is not installed"
     [[ $1 != [0-9]*x[0-9]* ]] || { size=$1; shift; }
     [ -d "$pane" ] || pane=$(mktemp -d "$scratch/pane.XXXXXX")
     terminal_panes+=("$pane")

@@ -6,6 +6,7 @@
 # shellcheck source=../lib/harness.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
 
+command -v tmux >/dev/null || skip_all "tmux is not installed"
 TRACES=$top_srcdir/tests/tui/traces
 # Without a log file, as most users run it.
 console_env+=(KAFOPS_LOG_FILE= TRACES="$TRACES")
@@ -15,9 +16,11 @@ same_as_golden()
 {
     local file=$top_srcdir/tests/tui/golden/$1
     cat >"$scratch/actual"
-    [ -z "${GENERATE:-}" ] || cp "$scratch/actual" "$file"
-    diff -u "$file" "$scratch/actual" | diag
-    return "${PIPESTATUS[0]}"
+    [ "${GENERATE:-}" != 1 ] || cp "$scratch/actual" "$file"
+    diff -u "$file" "$scratch/actual" >"$scratch/diff" 2>&1 && return
+    diag <"$scratch/diff"
+    diag "If the change is intended, run the test with GENERATE=1."
+    return 1
 }
 
 # golden NAME: compares the screen. Leaves out what each new view or key would change: lines 1
