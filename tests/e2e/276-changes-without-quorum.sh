@@ -30,11 +30,13 @@ is 'each was told once' "$(times c '^[12] ')" 2
 is 'and it was made once' "$(sandbox txnlog | grep -c " create $markers/flying")" 1
 quit c
 
-change r --zookeeper "127.0.0.1:$ZK1_PORT" --allow-readonly
-seen r '^up$'
+# The session starts last. A server is also read-only for a moment during an election, and then drops it.
 sandbox stop-zk 2
 sandbox stop-zk 3
-poll grep -q 'read-only server' "$scratch/r.log"
+is_read_only() { sandbox zk-4lw isro | grep -qx ro; }
+poll is_read_only
+change r --zookeeper "127.0.0.1:$ZK1_PORT" --allow-readonly
+seen r '^up$'
 ask r mark 1 orders
 refusal='nothing was changed: the ZooKeeper server has lost its quorum and is read-only'
 ok 'a server that has lost its quorum refuses' seen r "^1 refused orders .* $refusal\$"
