@@ -49,6 +49,7 @@ command -v tmux >/dev/null || { skip 'the checks of the console' 'tmux is not in
 ok 'the screen shows the effect of keys as soon as keys returns' passes "$console" \
     'for i in {1..20}; do keys 3; ok brokers screen_has "2 up"; keys 2; ok topics screen_lacks "2 up"; done' \
     done_testing
+ok 'a failed check shows the screen' fails_with 'tmp.load-test' "$console" 'ok one false' done_testing
 ok 'no text counts as absent without tmux' \
     fails_with 'failed: absent' "$console" 'tmx kill-server' 'ok absent screen_lacks xyz' done_testing
 ok '... or after the console has ended' \

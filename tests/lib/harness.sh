@@ -95,6 +95,7 @@ harness_result()
         harness_failed=$((harness_failed + 1))
         printf 'not ok %d - %s\n' "$harness_checks" "$2"
         printf '%s\n' "${@:3}" | diag
+        [ -s "$scratch/faults" ] || show_screen # a wait that timed out has shown it
     fi
     end_after_fault
     [ "$1" = 0 ]
@@ -170,14 +171,13 @@ poll()
     script_fails "timed out after $harness_limit s: $*"
 }
 
+show_screen() { [ ! -S "$pane/socket" ] || { echo "---- the screen" && screen; } 2>&1 | diag; }
+
 # show_state: prints the screen and the last lines of the logs, as comments.
 show_state()
 {
     local file
-    if [ -S "$pane/socket" ]; then
-        diag "---- the screen"
-        screen | diag
-    fi
+    show_screen
     for file in "$scratch"/*.log "$scratch"/*.san.* "$KAFOPS_SANDBOX_DIR"/*/{server,broker,controller}.log; do
         if [ ! -f "$file" ] || [ ! -s "$file" ]; then continue; fi
         diag "---- ${file#"$scratch"/}"
