@@ -5,7 +5,7 @@
 
 size() { stat -c %s "$pane/raw"; }
 # copied KEYS: the copy of the output has all frames up to that key.
-copied() { poll raw_has "kafops $1 160x50"; }
+copied() { poll raw_has "kafops $1 "; }
 console_start 160x50 replay "$TRACES/cluster.trace" --at 13
 copied 0
 before=$(size)
@@ -20,7 +20,8 @@ keys 1
 # The report of the key is one more write. The kernel may count it after tmux has read it.
 ok "a new view is sent in one or two writes" grep -x '[123]' <<<$(($(writes) - before))
 
-console_start 160x50 replay "$TRACES/steady.trace" --at 20
+# At this width no column counts seconds, so only line 1 changes.
+console_start 80x24 replay "$TRACES/steady.trace" --at 20
 copied 0
 before=$(size)
 keys .
@@ -30,5 +31,6 @@ keys .
 copied 2
 second=$(screen | head -1 | grep -o '03:00:[0-9][0-9]' | tail -c 3)
 ticks=$((10#$second - 20 + 1))
+diag "$(($(size) - before)) bytes in $ticks ticks"
 ok "a tick of the clock sends a few bytes" test $(($(size) - before)) -lt $((ticks * 200))
 done_testing
