@@ -50,6 +50,7 @@ libcore_a_SOURCES = \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
 	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
+	src/core/deletion/deletion_ineligible.c \
 	include/core/cluster/disks.h src/core/cluster/disks.c \
 	include/core/cluster/event.h src/core/cluster/event.c \
 	include/core/cluster/health.h src/core/cluster/health.c \

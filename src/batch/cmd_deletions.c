@@ -10,9 +10,9 @@
 
 static const char *const fields[] = {
 	"topic", "czxid", "state", "marked_at", "attempts", "replicas_total", "replicas_by_phase", "bytes_left", "bytes_left_as_of", "blockers",
-	"next_trigger", "replica_states", "ended_at", "end_reason", NULL
+	"next_trigger", "replica_states", "ended_at", "end_reason", "ineligible", NULL
 };
-static const char *const table_fields[] = { "topic", "state", "marked_at=REQUESTED", "attempts=TRY", "replicas_by_phase=REPLICAS",
+static const char *const table_fields[] = { "topic", "state", "ineligible", "marked_at=REQUESTED", "attempts=TRY", "replicas_by_phase=REPLICAS",
 	"bytes_left=LEFT", "blockers=WHY", NULL };
 
 static void run(struct batch_job *job)

@@ -14,9 +14,9 @@
 /* JSON has the end next to the request. TSV has it last, because its columns can't move. */
 json_t *batch_deletion_item(const struct deletion *dl)
 {
-	static const char *const names[] = { "topic", "czxid", "state", "marked_at", "ended_at",
-		"end_reason", "attempts", "replicas_total", "replicas_by_phase", "bytes_left",
-		"bytes_left_as_of", "blockers", "next_trigger", "replica_states", NULL };
+	static const char *const names[] = { "topic", "czxid", "state", "ineligible", "marked_at",
+		"ended_at", "end_reason", "attempts", "replicas_total", "replicas_by_phase",
+		"bytes_left", "bytes_left_as_of", "blockers", "next_trigger", "replica_states", NULL };
 	struct item it = { .of = dl, .form = FORM_DATA, .ar = arena_new(0) };
 	struct field_set set;
 	json_t *item;
@@ -41,7 +41,7 @@ struct told {
 	char *blockers;              /* of their kinds, certainties and objects, to compare with */
 	struct told_replica *replicas;
 	size_t n_replicas;
-	bool node_gone;
+	bool node_gone, is_ineligible;
 	uint64_t turn;
 };
 
@@ -131,6 +131,11 @@ static char *blockers_key(const struct deletion *dl)
 	return strbuf_take(&sb);
 }
 
+static json_t *ineligible_json(const struct deletion *dl)
+{
+	return dl->ineligible_certainty == CERTAINTY_CERTAIN ? json_boolean(dl->is_ineligible) : json_null();
+}
+
 static const struct told_replica *told_find(const struct told *to, const struct deletion_replica *re, size_t hint)
 {
 	if (hint < to->n_replicas && to->replicas[hint].partition == re->partition && to->replicas[hint].broker == re->broker)
@@ -180,16 +185,19 @@ static void look_attempts(struct looking *lk, struct told *to, const struct dele
 static void look_blockers(struct looking *lk, struct told *to, const struct deletion *dl)
 {
 	char *key = blockers_key(dl);
+	bool is_ineligible = dl->is_ineligible && dl->ineligible_certainty == CERTAINTY_CERTAIN;
 
-	if (to->blockers ? strcmp(key, to->blockers) != 0 : *key != '\0') {
+	if (strcmp(key, to->blockers ? to->blockers : "") != 0 || is_ineligible != to->is_ineligible) {
 		json_t *line = line_new(lk, dl->n_blockers > 0 ? "blocked" : "unblocked", dl);
 
+		json_put(line, "ineligible", ineligible_json(dl));
 		json_put(line, "blockers", deletion_blockers_json(dl));
 		json_put(line, "next_trigger", json_text(dl->next && *dl->next ? dl->next : NULL));
 		tell(lk, line);
 	}
 	mem_free(&to->blockers);
 	to->blockers = key;
+	to->is_ineligible = is_ineligible;
 }
 
 static const char *end_event(enum deletion_state st)

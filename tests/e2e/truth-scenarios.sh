@@ -75,6 +75,7 @@ truth_stopped()
     by_api stopped
     waits_for_2 stopped
     counts stopped
+    ineligible stopped true
     comes_back stopped
 }
 
@@ -113,6 +114,7 @@ truth_killed_after()
     mark killed-after
     waits_for_2 killed-after
     counts killed-after
+    ineligible killed-after true
     comes_back killed-after
 }
 
@@ -207,6 +209,7 @@ truth_dir_before()
     mark dir-before
     waits_for_dir dir-before "$dir"
     counts dir-before
+    ineligible dir-before true
     sandbox heal-dir 2 "$dir"
     waits_for_dir dir-before "$dir"    # healed, and not started again
     stop 2
@@ -285,6 +288,7 @@ truth_reassign_dead()
     mark reassign-dead
     waits_for_2 reassign-dead 2
     counts reassign-dead
+    ineligible reassign-dead true
     cancel reassign-dead
     grep -vE 'SLF4J|log4j:' "$scratch/cancel" | diag
     expect 'a cancel is not refused' grep -qE 'UnknownTopicOrPartition|does not host|does not exist|UNKNOWN_TOPIC' "$scratch/cancel"
@@ -374,10 +378,12 @@ truth_away_moved()
     stop 2
     mark away-moved
     waits_for_2 away-moved
+    ineligible away-moved true
     zk 'delete\t/admin/delete_topics/away-moved'
     blocked away-moved forgotten
     elect 3
     ended away-moved resurrected
+    ineligible away-moved false
     start 2
     expect 'something is left of the topic' emptied away-moved
 }
@@ -396,6 +402,7 @@ truth_moved()
     expect 'the step back is not told' told moved '[.replicas[] | select(.phase == "waiting" and .phase_certainty == "certain")] | length == 3'
     waits_for_2 moved
     counts moved
+    ineligible moved true
     comes_back moved
 }
 

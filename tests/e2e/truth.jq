@@ -11,7 +11,8 @@ def take($line):
       | if $line.event == "replica" then .replicas["\($line.replica.partition)/\($line.replica.broker)"] = $line.replica
         elif $line.event == "attempt" then .attempts += [$line.trigger]
         elif $line.event == "blocked" or $line.event == "unblocked" then .blockers = $line.blockers | .next = $line.next_trigger
-        elif $line.item then .blockers = $line.item.blockers | .next = $line.item.next_trigger
+          | .ineligible = $line.ineligible
+        elif $line.item then .blockers = $line.item.blockers | .next = $line.item.next_trigger | .ineligible = $line.item.ineligible
           | if $line.item.replica_states then .replicas = ($line.item.replica_states | by_key) else . end
         else . end
     end;

@@ -54,7 +54,7 @@ told()
 picture()
 {
     lines "$1" | jq -s -c --arg topic "$1" "$(cat "$top_srcdir/tests/e2e/truth.jq")"' pictures[$topic] // {}
-        | { state, blockers: [(.blockers // [])[] | "\(.kind) \(.broker) \(.log_dir) (\(.certainty))"], next, attempts, events: [(.events // [])[] | select(. != "replica")],
+        | { state, ineligible, blockers: [(.blockers // [])[] | "\(.kind) \(.broker) \(.log_dir) (\(.certainty))"], next, attempts, events: [(.events // [])[] | select(. != "replica")],
             replicas: ((.replicas // {}) | map_values("\(.phase)(\(.phase_certainty)) \(.state)(\(.certainty))")) }'
 }
 
@@ -146,6 +146,20 @@ counts()
 {
     expect "TopicsToDeleteCount is $(sandbox jmx TopicsToDeleteCount 2>&1 | tail -n 1), told were $(queued_topics)" same_count TopicsToDeleteCount queued_topics
     [ $# -eq 0 ] || expect "ReplicasToDeleteCount is $(sandbox jmx ReplicasToDeleteCount 2>&1 | tail -n 1), told were $(replicas_left "$1")" same_count ReplicasToDeleteCount replicas_left "$1"
+}
+
+# ineligible TOPIC true|false: the watch says so. A new kafops, without the watch's memory, decides for each topic and finds as
+# many as the controller counts.
+ineligible()
+{
+    expect "ineligible isn't $2" told "$1" ".ineligible == $2"
+    expect "the ineligible topics differ from TopicsIneligibleToDeleteCount" same_count TopicsIneligibleToDeleteCount ineligible_topics
+}
+
+ineligible_topics()
+{
+    XDG_STATE_HOME=$(mktemp -d "$scratch/state.XXXXXX") "$KAFOPS" deletions --json --zookeeper "$KAFOPS_ZK" 2>/dev/null |
+        jq '[.items[].ineligible] | if any(. == null) then "unknown" else map(select(.)) | length end'
 }
 
 same_count() { [ "$(sandbox jmx "$1" 2>/dev/null | tail -n 1)" = "$("${@:2}")" ]; }

@@ -21,9 +21,9 @@ stat ctime=1040000 czxid=40
 znode /brokers/ids/3 {"version":5,"host":"k3","port":9092,"jmx_port":-1,"endpoints":["PLAINTEXT://k3:9092"],"listener_security_protocol_map":{"PLAINTEXT":"PLAINTEXT"},"timestamp":"1"}
 at 1044000
 link 1 up
-expect deletion a attempt 1 broker 3 registered = 2 done, 1 waiting
+expect deletion a attempt 1 broker 3 registered = 2 deleted, 1 left
 at 1049000
 children /brokers/topics
 children /admin/delete_topics
 expect deletion a done certain T11
-expect deletion a attempt 1 broker 3 registered = 3 done, 0 waiting
+expect deletion a attempt 1 broker 3 registered = 3 deleted, 0 left

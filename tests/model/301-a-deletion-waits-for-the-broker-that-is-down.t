@@ -7,6 +7,7 @@ children /admin/delete_topics a
 stat czxid=30 ctime=1020000
 znode /admin/delete_topics/a
 expect deletion a queued certain T1
+expect deletion a ineligible no unknown
 expect deletion a replica 0 1 phase not-begun certain state Online certain rule R5
 stat mtime=1020050
 znode /brokers/topics/a/partitions/0/state {"controller_epoch":5,"leader":-1,"version":1,"leader_epoch":6,"isr":[2]}
@@ -19,6 +20,7 @@ dir /d1
 dir /d2
 disks 2
 expect deletion a waiting certain T4 broker-down 3 certain
+expect deletion a ineligible yes certain
 expect deletion a replica 0 1 phase done certain state Successful likely rule R2
 expect deletion a replica 0 2 phase done certain state Successful likely rule R2
 expect deletion a replica 0 3 phase waiting certain state Offline likely rule R1

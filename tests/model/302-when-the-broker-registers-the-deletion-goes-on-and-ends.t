@@ -20,13 +20,14 @@ children /brokers/ids 1 2 3
 stat ctime=1040000 czxid=40
 znode /brokers/ids/3 {"version":5,"host":"k3","port":9092,"jmx_port":-1,"endpoints":["PLAINTEXT://k3:9092"],"listener_security_protocol_map":{"PLAINTEXT":"PLAINTEXT"},"timestamp":"1"}
 expect deletion a running certain T3
+expect deletion a ineligible no unknown
 expect deletion a replica 0 3 phase running likely rule R10
 expect deletion a attempts 2
-expect deletion a attempt 0 requested = 2 done, 1 waiting
+expect deletion a attempt 0 requested = 2 deleted, 1 left
 expect deletion a attempt 1 broker 3 registered = -
 at 1040700
 children /brokers/topics
 expect deletion a finishing certain T9
 children /admin/delete_topics
 expect deletion a done certain T11
-expect deletion a attempt 1 broker 3 registered = 3 done, 0 waiting
+expect deletion a attempt 1 broker 3 registered = 3 deleted, 0 left

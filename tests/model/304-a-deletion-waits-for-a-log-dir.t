@@ -21,6 +21,7 @@ dir /d1 error=56
 dir /d2
 disks 3
 expect deletion a waiting certain T5 log-dir-offline 3 certain
+expect deletion a ineligible yes certain
 expect deletion a replica 0 3 phase waiting certain state Offline likely rule R7
 expect deletion a why broker 3: d1 offline
 expect deletion a act Then restart broker

@@ -25,6 +25,7 @@ expect deletion a waiting certain T10a broker-down 3 certain forgotten - likely
 stat czxid=21 ctime=600000 mtime=600000
 znode /brokers/topics/a {"version":2,"partitions":{"0":[1,2,3]},"adding_replicas":{},"removing_replicas":{}}
 expect deletion a waiting certain T10a broker-down 3 certain forgotten - certain
+expect deletion a ineligible yes certain
 expect deletion a act Write the deletion marker again
 at 1050000
 stat ctime=1050000 mtime=1050000 owner=8 czxid=50
@@ -34,4 +35,5 @@ znode /controller_epoch 6
 stat mtime=1050100
 znode /brokers/topics/a/partitions/0/state {"controller_epoch":6,"leader":2,"version":1,"leader_epoch":7,"isr":[2]}
 expect deletion a resurrected certain T10b
+expect deletion a ineligible no certain
 expect deletion a act don't start the brokers that are down

@@ -129,7 +129,10 @@ static void expect_one(const struct look *lo, const struct deletion *de, const c
 		find_replica(lo, de);
 	else if (strcmp(what, "count") == 0)
 		expect_count(lo, de);
-	else if (strcmp(what, "why") == 0)
+	else if (strcmp(what, "ineligible") == 0) {
+		same(lo, 4, what, de->is_ineligible ? "yes" : "no");
+		same(lo, 5, "its certainty", de->ineligible_certainty == CERTAINTY_NONE ? "unknown" : certainty_name((enum certainty)de->ineligible_certainty));
+	} else if (strcmp(what, "why") == 0)
 		expect_text(lo, rest, de->why);
 	else if (strcmp(what, "next") == 0)
 		expect_text(lo, rest, de->next);

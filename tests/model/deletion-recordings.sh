@@ -52,7 +52,10 @@ unmet()
 agrees()
 {
     grep -F $'\t'"$2"$'\t' "$1/expected.tsv" >"$scratch/expected" || { echo "$2 was not recorded"; return 1; }
-    unmet <"$scratch/expected" >"$scratch/wrong" || return
+    # At rest, a topic is ineligible. Three scenarios continue before kafops can be certain.
+    grep -F 'at rest' "$scratch/expected" | awk -F '\t' -v OFS='\t' '$2 !~ /never-elected|killed-inside|paused-after/ {
+        $3 = "at rest the topic is not ineligible"; $5 = ".ineligible"; print }' >"$scratch/ineligible"
+    cat "$scratch/expected" "$scratch/ineligible" | unmet >"$scratch/wrong" || return
     grep -E "^wrong $2[ .]" "$scratch/compared" >>"$scratch/wrong"
     if grep -q 'at rest' "$scratch/expected" && ! grep -qE "^compared $2[ .]" "$scratch/compared"; then
         echo 'nothing was compared' >>"$scratch/wrong"

@@ -34,7 +34,7 @@ claim 'after the election all wait, those deleted before made again' "$one" 18 '
 claim 'those of the dead broker are known to be Offline then' "$one" 18 ' replica t [01] 1 R1 waiting certain Offline certain ' 2
 claim 'it went on when the broker registered' "$one" - ' deletion t T3 running certain '
 claim 'and ended' "$one" 99 ' deletion t T11 done certain done=6 '
-claim 'three attempts were seen' "$one" 99 ' attempt t (requested: 4 done, 2 waiting: broker 1 down|controller 2 elected, epoch 2: 0 done, 6 waiting: broker 1 down|broker 1 registered: 6 done, 0 waiting)$' 3
+claim 'three attempts were seen' "$one" 99 ' attempt t (requested: 4 deleted, 2 ineligible: broker 1 down|controller 2 elected, epoch 2: 0 deleted, 6 left: broker 1 down|broker 1 registered: 6 deleted, 0 left)$' 3
 claim 'a deletion waits for a log dir' "$two" 40 ' deletion u T5 waiting certain done=10 running=0 waiting=2 .* why=broker 1: d1 offline '
 claim 'ten seconds after it came to rest every phase is certain' "$two" 40 ' replica u [0-3] [123] R[0-9b]+ (done|waiting) certain ' 12
 claim 'it ended when the dir was mended and the broker restarted' "$two" 99 ' deletion u T11 done certain '

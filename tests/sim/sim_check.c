@@ -203,6 +203,10 @@ static void check_deletion(struct sim *si, const struct deletion *de)
 	count_claim(si, de->certainty, state_held(lf, de->state, from));
 	if (de->certainty == CERTAINTY_CERTAIN && !state_held(lf, de->state, from))
 		lie(si, de, &lf->is, from, "its state is certain");
+	if (de->ineligible_certainty == CERTAINTY_CERTAIN && de->is_ineligible && !sim_held(&lf->is, from, TRUE_INELIGIBLE, 0, 0))
+		lie(si, de, &lf->is, from, "it is certainly ineligible");
+	if (de->ineligible_certainty == CERTAINTY_CERTAIN && !de->is_ineligible && !sim_held(&lf->is, from, 0, 0, TRUE_INELIGIBLE))
+		lie(si, de, &lf->is, from, "it is certainly not ineligible");
 	for (size_t i = 0; i < de->n_replicas; i++)
 		check_replica(si, de, lf, &de->replicas[i]);
 	for (size_t i = 0; i < de->n_blockers && !deletion_state_is_end(de->state); i++)

@@ -42,25 +42,38 @@ ok '... and that nothing happened' reads '1: not begun 2: not begun 3: not begun
 # A broker that holds a replica is offline?
 at "$MODEL/dead-broker-2.8.2.trace" 11
 ok 'the list names the broker that is waited for' reads 'broker 1 down'
-keys Enter
+ok '... and counts the topic as ineligible' reads '1 topic queued: 1 waiting (1 ineligible)'
+keys / ineligible Enter
+ok '/ineligible finds the topic' reads '/ineligible/ 1 shown'
+keys '?' / ineligible Enter
+ok 'the help explains the word' reads 'holds the topic as ineligible for deletion'
+at "$MODEL/dead-broker-2.8.2.trace" 11 Enter
+ok 'the page has the word in its title' reads 't waiting, ineligible for deletion'
+ok '... the name of the state in the logs' reads ReplicaDeletionIneligible
+ok '... and a progress bar' reads '[################--------] 4 of 6 replicas deleted, 100 KiB left'
 ok '... with headings above the replicas' reads 'PART BROKER: REPLICA STATE'
 ok '... since when, and how much waits' reads 'Broker 1 (127.0.0.1) has been down for 6s. 2 of the 6 replicas are waiting for it.'
 ok 'why it does not retry: what will set it off' reads 'The controller retries when broker 1 starts.'
+keys End
 ok 'does anything wait behind it' reads 'Other deletions are not blocked.'
 ok 'may the name be used' reads "The topic's name can't be used again until this deletion is done."
 
 # The controller goes half-way?
 at "$MODEL/dead-broker-2.8.2.trace" 18 Enter
-ok 'an election while it waits is told as the step back that it is' reads 'The last controller election created deleted replicas again, without data.'
-ok '... among the attempts, with what each did' reads 'controller 2 elected, epoch 2 0 done, 6 waiting'
-ok '... and the one before' reads 'requested 4 done, 2 waiting'
+ok 'an election is among the attempts, with what it did' reads 'controller 2 elected, epoch 2 0 deleted, 6 left'
+ok '... and the attempts come before the partitions' reads 'requested 4 deleted, 2 ineligible PART'
+keys End
+ok '... and it is told as the step back that it is' reads 'The last controller election created deleted replicas again, without data.'
+at "$MODEL/dead-broker-2.8.2.trace" 30 Enter Enter
+ok 'the question mark is on the word that is not certain' reads 'on broker 1: NonExistent, done? PHASE done (likely) STATE NonExistentReplica (certain)'
 
 # What is on disk meanwhile?
 at "$MODEL/bad-dir-2.8.2.trace" 40 Enter
 ok 'a log dir is waited for, by its path' reads '/d1 on broker 1 (127.0.0.1) has been offline for at least 13s.'
 ok 'what helps, and what does not' reads "Then restart broker 1. A restart alone doesn't help."
 ok '... and what the restart does to other topics' reads 'During the restart, 4 partitions will be offline, because broker 1 has the only in-sync replica.'
-keys Enter
+ok 'a partition that waits comes first' reads 'waiting first > 1 1: Offline, waiting'
+keys Enter End
 ok 'what is deleted is not free yet' reads 'The broker removes the files after log.segment.delete.delay.ms'
 
 # The topic is being reassigned?
@@ -82,5 +95,5 @@ ok '... and that the topic is gone all the same' reads 'The topic itself is dele
 at "$TRACES/ten.trace" 6
 ok 'of ten topics the one that waits stands first' reads 'ten.10 waiting 1 1'
 ok '... under a heading that means bytes' reads 'WAIT ON DISK'
-ok '... and the others are gone' reads '1 topic queued: 1 waiting; 1 of 2 replicas left, 12 KiB; 9 ended'
+ok '... and the others are gone' reads '1 topic queued: 1 waiting (1 ineligible); 1 of 2 replicas left, 12 KiB; 9 ended'
 done_testing

@@ -99,7 +99,7 @@ struct deletion_attempt {
 	wall_ms began;
 	bool is_seen;                    /* its effect was seen; false: inferred from what set it off */
 	char *trigger;                   /* "requested", "broker 9 registered", "controller 2 elected" */
-	char *outcome;                   /* "8 done, 4 waiting: broker 7 down"; NULL: not over */
+	char *outcome;                   /* "8 deleted, 4 ineligible: broker 7 down"; NULL: not over */
 };
 
 /* What `act` advises, where it can be done here, or needs a check of what else it does. */
@@ -111,6 +111,8 @@ struct deletion {
 	enum deletion_state state;
 	uint8_t certainty;               /* of the state */
 	const char *rule;                /* code in doc/deletion-rules.md, "T4"; static */
+	bool is_ineligible;              /* the controller holds the topic as ineligible */
+	uint8_t ineligible_certainty;    /* of is_ineligible, also when it is false */
 	wall_ms marked_at;               /* ctime of the marker; {0} unknown */
 	wall_ms ended_at;                /* {0}: not ended */
 	bool is_unmarked;                /* no marker was seen, only that the topic went: nothing before that is known */

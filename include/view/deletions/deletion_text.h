@@ -13,8 +13,8 @@
 struct arena;
 struct strbuf;
 
-/* "3 waiting, 1 running" behind `lead`, of those that are not ended; nothing when there are none. */
-void deletion_put_counts(struct strbuf *sb, const char *lead, const size_t by_state[DELETION_STATES]);
+/* "3 waiting, 1 running (3 ineligible)" behind `lead`, of those that are not ended; nothing when there are none. */
+void deletion_put_counts(struct strbuf *sb, const char *lead, const struct deletions *all);
 enum cell_style deletion_state_style(const struct deletion *dl);
 /* In a few words, for a list: what it is waiting for; at the end what is worth knowing of it. "" when it goes on. Never NULL. */
 const char *deletion_why_text(const struct deletion *dl, wall_ms now, struct arena *ar);

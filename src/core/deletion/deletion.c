@@ -423,6 +423,14 @@ static void fill_head(struct deletion *de, const struct deletion_history *hist)
 	de->orphans = -1;
 }
 
+/* A doubt about the phase is one about the state, too. Only "done" says more than the state: that the files are gone. */
+static void cap_states(struct deletion *de)
+{
+	for (struct deletion_replica *dr = de->replicas; dr && dr < de->replicas + de->n_replicas; dr++)
+		if (dr->certainty == CERTAINTY_CERTAIN && dr->phase != PHASE_DONE && dr->phase_certainty != CERTAINTY_CERTAIN)
+			dr->certainty = CERTAINTY_LIKELY;
+}
+
 /* ---- comparing ------------------------------------------------------------------------------------------------ */
 
 static bool same_replica(const struct deletion_replica *a, const struct deletion_replica *b)
@@ -464,6 +472,7 @@ static bool same_lists(const struct deletion *a, const struct deletion *b)
 static bool same_deletion(const struct deletion *a, const struct deletion *b)
 {
 	return a->state == b->state && a->certainty == b->certainty && a->marked_at.ms == b->marked_at.ms && a->ended_at.ms == b->ended_at.ms &&
+		a->is_ineligible == b->is_ineligible && a->ineligible_certainty == b->ineligible_certainty &&
 		a->is_followed == b->is_followed && a->tries == b->tries && a->is_unmarked == b->is_unmarked && a->bytes_left == b->bytes_left && a->bytes_as_of.ms == b->bytes_as_of.ms && a->acts == b->acts &&
 		a->space_free_at.ms == b->space_free_at.ms && a->orphans == b->orphans && a->new_czxid == b->new_czxid && str_same(a->rule, b->rule) &&
 		str_same(a->why, b->why) && str_same(a->next, b->next) && str_same(a->act, b->act) &&
@@ -496,6 +505,8 @@ static bool analyse_again(struct deletion_entry *en, const struct snapshot *snap
 	begin_analysis(&an, snap, en);
 	fill_head(&de, en->hist);
 	deletion_analyse(&an);
+	deletion_ineligible(&an);
+	cap_states(&de);
 	if (deletion_state_is_end(de.state))
 		de.ended_at = en->hist->ended;
 	deletion_advise(&an);

@@ -445,6 +445,14 @@ static char *trigger_text(struct deletion_analysis *an, const struct history_att
 	return say_take(&sy, an->ar);
 }
 
+/* Replicas on a broker that is down, or in an offline log dir. An election also resets the others, which are only left. */
+static bool has_left_ineligible(const struct deletion_analysis *an, const struct history_attempt *ha, bool is_current)
+{
+	if (ha->left == 0 || ha->trigger == HISTORY_CONTROLLER)
+		return false;
+	return is_current ? an->de->is_ineligible : str_starts(ha->why, "broker");
+}
+
 /* What holds it up now holds up the last attempt, while it goes on; of the others it is kept. */
 static char *outcome_text(struct deletion_analysis *an, const struct history_attempt *ha, bool is_last)
 {
@@ -463,9 +471,9 @@ static char *outcome_text(struct deletion_analysis *an, const struct history_att
 		say_text(&sy, ha->effect_seen ? "result unknown" : "no change seen");
 	} else {
 		say_int(&sy, ha->done);
-		say_text(&sy, " done, ");
+		say_text(&sy, " deleted, ");
 		say_int(&sy, ha->left);
-		say_text(&sy, " waiting");
+		say_text(&sy, has_left_ineligible(an, ha, is_last && !is_end) ? " ineligible" : " left");
 	}
 	if (why[0] != '\0' && ha->left > 0) {
 		say_text(&sy, ": ");

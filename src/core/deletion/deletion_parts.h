@@ -180,6 +180,7 @@ const char *deletion_bad_dir(const struct broker_status *bs, const struct histor
 
 /* Fills an->de (zeroed but for topic and czxid). */
 void deletion_analyse(struct deletion_analysis *an);
+void deletion_ineligible(struct deletion_analysis *an); /* after deletion_analyse */
 void deletion_end(struct deletion_analysis *an);       /* the marker is gone */
 void deletion_after_pass(struct deletion_analysis *an); /* T3 to T7b, after deletion_replicas */
 void deletion_replicas(struct deletion_analysis *an);  /* verdicts of all, with evidence */

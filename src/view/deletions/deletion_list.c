@@ -45,6 +45,24 @@ static struct value get_state(const struct item *it)
 		deletion_state_name(deletion(it)->state));
 }
 
+/* Scripts get only what is certain. */
+static struct value get_ineligible(const struct item *it)
+{
+	const struct deletion *dl = it->of;
+	bool is_certain = dl->ineligible_certainty == CERTAINTY_CERTAIN;
+
+	if (it->form == FORM_DATA)
+		return value_if(is_certain, VALUE_BOOL, dl->is_ineligible);
+	if (dl->is_ineligible)
+		return value_ranked(!is_certain, CELL_WRONG, is_certain ? "yes" : "yes?");
+	return value_ranked(2, CELL_DIM, is_certain ? "no" : NULL);
+}
+
+static struct value is_ineligible(const struct item *it)
+{
+	return value_of(VALUE_BOOL, deletion(it)->is_ineligible);
+}
+
 static struct value replica_count(const struct item *it, size_t n)
 {
 	return value_if(
@@ -260,14 +278,15 @@ static const struct field fields[] = {
 		.json = "attempts" },
 	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT, .min = 14, .fit = 30, .max = 120,
 		.json = "blockers" },
-	{ get_replicas, "REPL", "replicas", FIELD_AMOUNT, .min = 4, .fit = 16, .need = 6,
+	{ get_replicas, "REPL", "replicas", FIELD_AMOUNT, .min = 4, .fit = 16, .need = 7,
 		.json = "replicas_total" },
-	{ get_in_phase, "RUN", "running", FIELD_AMOUNT, PHASE_RUNNING, .min = 3, .need = 7 },
+	{ get_in_phase, "RUN", "running", FIELD_AMOUNT, PHASE_RUNNING, .min = 3, .need = 8 },
 	{ get_in_phase, "UNKN", "unknown", FIELD_AMOUNT, PHASE_UNKNOWN, .min = 4, .fit = 16,
-		.need = 8, .width = phase_width },
-	{ get_requested, "REQUESTED", "marked", .min = 10, .need = 9, .json = "marked_at" },
+		.need = 9, .width = phase_width },
+	{ get_requested, "REQUESTED", "marked", .min = 10, .need = 10, .json = "marked_at" },
 	{ get_next, "NEXT", "next", FIELD_GROWS | FIELD_BY_TEXT, .min = 20, .fit = 20, .max = 160,
-		.need = 5, .json = "next_trigger" },
+		.need = 6, .json = "next_trigger" },
+	{ get_ineligible, "INELIGIBLE", "ineligible", .min = 10, .need = 5, .json = "ineligible" },
 	{ get_czxid, .json = "czxid" },
 	{ get_phases, .json = "replicas_by_phase" },
 	{ get_left_as_of, .json = "bytes_left_as_of" },
@@ -276,6 +295,9 @@ static const struct field fields[] = {
 	{ field_text, .json = "end_reason", .arg = offsetof(struct deletion, end_reason) },
 	{ get_state, .word = "waiting",
 		"a replica is waiting for a broker, a log dir or another event" },
+	{ is_ineligible, .word = "ineligible",
+		"the controller holds the topic as ineligible for deletion "
+		"(ReplicaDeletionIneligible), and retries only after certain events" },
 	{ get_state, .word = "queued", "the controller has not started the deletion" },
 	{ is_running, .word = "running", "the brokers are deleting replicas" },
 	{ is_ended, .word = "ended", "the deletion has ended: done, refused or another way" },
@@ -354,7 +376,8 @@ static const char *search_text(const struct item *it)
 	const struct deletion *dl = it->of;
 
 	return item_printf(
-		it, "%s %s %s", dl->topic, deletion_state_name(dl->state), dl->why ? dl->why : "");
+		it, "%s %s %s%s", dl->topic, deletion_state_name(dl->state), dl->why ? dl->why : "",
+		dl->is_ineligible ? " ReplicaDeletionIneligible" : "");
 }
 
 static void style(const struct item *it, struct row *row)
@@ -389,7 +412,7 @@ static void title(struct view *view)
 	if (view->qu.n_words > 0)
 		view_title(view, "%s shown; ", view_shown(view));
 	strbuf_init(&states);
-	deletion_put_counts(&states, ": ", by_state);
+	deletion_put_counts(&states, ": ", view->deletions);
 	view_title(view, "%s queued%s", view_counted(view, queued, "topic"), states.s);
 	strbuf_fini(&states);
 	if (replicas > 0)

@@ -8,7 +8,13 @@
 #include "view/deletions/deletion_text.h"
 #include "view/deletions/deletion_views.h"
 
-enum { ATTEMPTS_SHOWN = 50, ABREAST_MAX = 16 };
+enum {
+	ATTEMPTS_SHOWN = 50,
+	ABREAST_MAX = 16,
+	BAR_COLUMNS = 36,
+	FIRST_SCREEN = 17, /* rows below the bar at 80x24 */
+	ATTEMPTS_FIRST = 3 /* are on the first screen in any case */
+};
 
 /* ---- sentences ---- */
 
@@ -38,6 +44,24 @@ static void put_blocker(struct view *view, const struct deletion *dl,
 	page_text(&view->page, label, text, CELL_WRONG);
 }
 
+/* With the names that the controller's log and metrics use. */
+static const char *ineligible_text(const struct deletion *dl, struct arena *ar)
+{
+	char text[UNITS_TEXT_MAX];
+	int64_t n = 0;
+
+	if (!dl->is_ineligible)
+		return NULL;
+	for (size_t i = 0; i < dl->n_replicas; i++)
+		n += dl->replicas[i].phase == PHASE_WAITING && dl->replicas[i].state == RSM_OFFLINE;
+	if (dl->ineligible_certainty != CERTAINTY_CERTAIN)
+		return "The controller probably holds the topic as ineligible for deletion.";
+	if (n == 0)
+		return "The controller holds the topic as ineligible for deletion.";
+	return arena_printf(ar, "%s replica%s went to ReplicaDeletionIneligible.",
+		units_count(text, n), n == 1 ? "" : "s");
+}
+
 static void put_why(struct view *view, const struct deletion *dl)
 {
 	struct page *pg = &view->page;
@@ -45,6 +69,7 @@ static void put_why(struct view *view, const struct deletion *dl)
 
 	for (size_t i = 0; i < dl->n_blockers; i++)
 		put_blocker(view, dl, &dl->blockers[i], i == 0 ? "WHY" : "");
+	page_text(pg, dl->n_blockers > 0 ? "" : "WHY", ineligible_text(dl, pg->text), CELL_WRONG);
 	page_text(pg, "WHY", dl->end_reason, CELL_NORMAL);
 	page_text(pg, "NEXT", dl->next, CELL_NORMAL);
 	if (dl->space_free_at.ms > view->now.ms)
@@ -53,7 +78,6 @@ static void put_why(struct view *view, const struct deletion *dl)
 				units_dur(left, dl->space_free_at.ms - view->now.ms)),
 			CELL_NORMAL);
 	page_text(pg, "DO", deletion_act_text(view->cl, dl, pg->text), CELL_NORMAL);
-	page_text(pg, "NOTE", dl->meantime, CELL_DIM);
 }
 
 /* ---- partitions ---- */
@@ -103,22 +127,12 @@ static size_t put_abreast(struct view *view, const struct deletion *dl, size_t i
 	return i;
 }
 
-static void put_partitions(struct view *view, const struct deletion *dl)
+/* The partitions that have a waiting replica, or the others. */
+static void put_rows(
+	struct view *view, const struct deletion *dl, const size_t widths[ABREAST_MAX], bool waiting)
 {
-	size_t widths[ABREAST_MAX] = { 0 };
 	struct arena *ar = view->page.text;
 
-	if (dl->n_replicas == 0 && dl->czxid == 0 && !dl->is_unmarked &&
-		deletion_state_is_end(dl->state))
-		return; /* there was no such topic */
-	page_gap(&view->page);
-	if (dl->n_replicas == 0)
-		page_text(&view->page, "PART",
-			"Unknown: kafops has not seen this topic's partitions in ZooKeeper.",
-			CELL_DIM);
-	else
-		page_text(&view->page, "    PART", "BROKER: REPLICA STATE", CELL_NORMAL);
-	measure(view, dl, widths);
 	for (size_t i = 0; i < dl->n_replicas;) {
 		enum cell_style style;
 		struct strbuf sb;
@@ -129,48 +143,137 @@ static void put_partitions(struct view *view, const struct deletion *dl)
 		n = sb.len;
 		while (n > 0 && sb.s[n - 1] == ' ')
 			n--;
-		page_row(&view->page, arena_printf(ar, "partition:%d", dl->replicas[i].partition),
-			arena_printf(ar, "%8d", dl->replicas[i].partition),
-			arena_strndup(ar, sb.s, n), style);
+		if ((style == CELL_WRONG) == waiting)
+			page_row(&view->page,
+				arena_printf(ar, "partition:%d", dl->replicas[i].partition),
+				arena_printf(ar, "%8d", dl->replicas[i].partition),
+				arena_strndup(ar, sb.s, n), style);
 		strbuf_fini(&sb);
 		i = next;
 	}
 }
 
+static void put_partitions(struct view *view, const struct deletion *dl)
+{
+	size_t widths[ABREAST_MAX] = { 0 };
+
+	if (dl->n_replicas == 0 && dl->czxid == 0 && !dl->is_unmarked &&
+		deletion_state_is_end(dl->state))
+		return; /* there was no such topic */
+	page_gap(&view->page);
+	if (dl->n_replicas == 0)
+		page_text(&view->page, "PART",
+			"Unknown: kafops has not seen this topic's partitions in ZooKeeper.",
+			CELL_DIM);
+	else
+		page_printf(&view->page, "    PART", CELL_NORMAL, "BROKER: REPLICA STATE%s",
+			dl->n_by_phase[PHASE_WAITING] > 0 ? ", waiting first" : "");
+	measure(view, dl, widths);
+	put_rows(view, dl, widths, true);
+	put_rows(view, dl, widths, false);
+}
+
 /* ---- attempts ---- */
 
-static void put_attempts(struct view *view, const struct deletion *dl)
+/* Up to `most` attempts before number `from`, newest first. Returns how many are older. */
+static size_t put_attempts(struct view *view, const struct deletion *dl, size_t from, size_t most)
 {
-	struct arena *ar = view->page.text;
-	size_t widest = 0;
+	struct page *pg = &view->page;
+	int when_width = 8, width = 7;
+	char when[UNITS_TEXT_MAX];
+	size_t to = from > most ? from - most : 0;
 
-	for (size_t i = 0; i < dl->n_attempts; i++)
-		widest = utf8_columns(dl->attempts[i].trigger) > widest
-			? utf8_columns(dl->attempts[i].trigger)
-			: widest;
-	page_gap(&view->page);
-	if (dl->n_attempts == 0) {
-		page_text(&view->page, "ATTEMPTS",
-			dl->is_followed
-				? "0"
-				: "unknown: kafops wasn't running when the deletion was requested",
-			CELL_DIM);
-		return;
+	for (size_t i = to; i < from; i++) {
+		int n = (int)strlen(dl->attempts[i].trigger);
+		int k = (int)strlen(units_moment(when, dl->attempts[i].began, view->now));
+
+		width = n > width ? n : width;
+		when_width = k > when_width ? k : when_width;
 	}
-	page_row(&view->page, "attempts", "ATTEMPTS",
-		arena_printf(ar, "%zu%s", dl->n_attempts,
-			dl->is_followed ? "" : " known; kafops wasn't running all the time"),
+	page_row(pg, "", "     TRY",
+		arena_printf(pg->text, "%-*s  %-*s  RESULT", when_width, "WHEN", width, "TRIGGER"),
 		CELL_NORMAL);
-	for (size_t i = dl->n_attempts; i-- > 0 && dl->n_attempts - i <= ATTEMPTS_SHOWN;) {
+	for (size_t i = from; i-- > to;) {
 		const struct deletion_attempt *at = &dl->attempts[i];
-		char when[UNITS_TEXT_MAX];
+		char *text = arena_printf(pg->text, "%-*s  %-*s  %s", when_width,
+			units_moment(when, at->began, view->now), width, at->trigger,
+			at->outcome ? at->outcome : "in progress");
+		char *cause = strstr(text, ": ");
 
-		page_row(&view->page, arena_printf(ar, "attempt:%zu", i), "",
-			arena_printf(ar, "%-10s  %-*s  %s",
-				units_moment(when, at->began, view->now), (int)widest, at->trigger,
-				at->outcome ? at->outcome : "in progress"),
+		if (cause && utf8_columns(text) > page_columns(pg))
+			*cause = '\0';
+		page_row(pg, "", arena_printf(pg->text, "%8zu", i + 1), text,
 			at->outcome ? CELL_NORMAL : CELL_BUSY);
 	}
+	return to;
+}
+
+/* Returns how many attempts remain for the end of the page. */
+static size_t put_last_attempts(struct view *view, const struct deletion *dl)
+{
+	struct page *pg = &view->page;
+	size_t older;
+
+	if (dl->n_attempts == 0) {
+		page_text(pg, "TRY",
+			dl->is_followed
+				? "No attempt yet."
+				: "Unknown: kafops wasn't running when the deletion was requested.",
+			CELL_DIM);
+		return 0;
+	}
+	older = put_attempts(view, dl, dl->n_attempts, ATTEMPTS_FIRST);
+	if (older > 0)
+		page_printf(pg, "", CELL_DIM, "%zu more below the partitions", older);
+	else if (!dl->is_followed)
+		page_text(pg, "", "There may be more: kafops wasn't running all the time.",
+			CELL_DIM);
+	return older;
+}
+
+/* ---- the first screen ---- */
+
+static void put_bar(struct view *view, const struct deletion *dl)
+{
+	size_t done = dl->n_by_phase[PHASE_DONE];
+	size_t room = view->page.width < 80 ? 10 : view->page.width < 100 ? 24 : BAR_COLUMNS;
+	char bar[BAR_COLUMNS + 1] = "", n[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
+
+	if (dl->n_replicas == 0 || deletion_state_is_end(dl->state))
+		return;
+	for (size_t i = 0; i < room; i++)
+		bar[i] = i < done * room / dl->n_replicas ? '#' : '-';
+	view_line(view, CELL_NORMAL, "[%s]  %s of %s replica%s deleted", bar,
+		units_count(n, (int64_t)done), units_count(all, (int64_t)dl->n_replicas),
+		dl->n_replicas == 1 ? "" : "s");
+	if (dl->bytes_left >= 0)
+		view_append(view, ", %s left", units_bytes(n, dl->bytes_left));
+}
+
+/* The attempts follow the advice, unless long advice would push them off the first screen. */
+static void put_page(struct view *view, const struct deletion *dl)
+{
+	struct page *pg = &view->page;
+	size_t older;
+
+	put_bar(view, dl);
+	put_why(view, dl);
+	page_gap(pg);
+	older = put_last_attempts(view, dl);
+	if (pg->n_rows > FIRST_SCREEN) {
+		pg->n_rows = 0;
+		put_last_attempts(view, dl);
+		page_gap(pg);
+		put_why(view, dl);
+	}
+	put_partitions(view, dl);
+	if (older > 0) {
+		page_gap(pg);
+		put_attempts(view, dl, older, ATTEMPTS_SHOWN);
+	}
+	if (dl->meantime && *dl->meantime)
+		page_gap(pg);
+	page_text(pg, "NOTE", dl->meantime, CELL_DIM);
 }
 
 /* ---- evidence ---- */
@@ -181,9 +284,9 @@ static void put_replica(struct view *view, const struct deletion_replica *re)
 	char size[UNITS_TEXT_MAX], when[UNITS_TEXT_MAX];
 
 	page_row(&view->page, arena_printf(ar, "broker:%d", re->broker), "REPLICA",
-		arena_printf(ar, "on broker %d%s%s", re->broker,
+		arena_printf(ar, "on broker %d%s%s: %s", re->broker,
 			re->is_adding ? ", being added" : "",
-			re->is_removing ? ", being removed" : ""),
+			re->is_removing ? ", being removed" : "", deletion_replica_text(re, ar)),
 		CELL_NORMAL);
 	page_text(&view->page, "PHASE",
 		arena_printf(ar, "%s (%s)", deletion_phase_name((enum deletion_phase)re->phase),
@@ -211,21 +314,19 @@ static void put_replica(struct view *view, const struct deletion_replica *re)
 
 /* ---- the page ---- */
 
-static void title_progress(struct view *view, const struct deletion *dl, bool has_attempts)
+static void title_state(struct view *view, const struct deletion *dl)
 {
 	char text[UNITS_TEXT_MAX];
 
 	view_title(view, "   %s", deletion_state_name(dl->state));
+	if (dl->is_ineligible)
+		view_title(view, ", ineligible for deletion%s",
+			dl->ineligible_certainty == CERTAINTY_CERTAIN ? "" : "?");
 	if (dl->marked_at.ms)
 		view_title(view, "   requested %s ago",
 			units_dur(text, view->now.ms - dl->marked_at.ms));
 	if (dl->ended_at.ms)
 		view_title(view, ", ended %s", units_moment(text, dl->ended_at, view->now));
-	else if (dl->tries > 0 && has_attempts)
-		view_title(view, ", %s%s attempt%s", dl->is_followed ? "" : "at least ",
-			units_count(text, dl->tries), dl->tries == 1 ? "" : "s");
-	if (!deletion_state_is_end(dl->state) && dl->bytes_left >= 0)
-		view_title(view, ", %s left", units_bytes(text, dl->bytes_left));
 	view_title_style(view, deletion_state_style(dl));
 }
 
@@ -253,7 +354,7 @@ static void describe(struct view *view)
 	dl = find(view->deletions, topic, czxid);
 	if (!dl)
 		return;
-	title_progress(view, dl, !partition);
+	title_state(view, dl);
 	if (partition) {
 		long id = strtol(partition + 1, NULL, 10);
 
@@ -261,9 +362,7 @@ static void describe(struct view *view)
 			if (dl->replicas[i].partition == id)
 				put_replica(view, &dl->replicas[i]);
 	} else {
-		put_why(view, dl);
-		put_partitions(view, dl);
-		put_attempts(view, dl);
+		put_page(view, dl);
 	}
 }
 

@@ -5,17 +5,27 @@
 #include "base/str.h"
 #include "core/zookeeper/ids.h"
 
-void deletion_put_counts(struct strbuf *sb, const char *lead, const size_t by_state[DELETION_STATES])
+void deletion_put_counts(struct strbuf *sb, const char *lead, const struct deletions *all)
 {
 	static const uint8_t order[] = { DELETION_WAITING, DELETION_QUEUED, DELETION_RUNNING, DELETION_FINISHING };
+	size_t by_state[DELETION_STATES] = { 0 }, ineligible = 0, unsure = 0;
 	char count[UNITS_TEXT_MAX];
 
+	for (size_t i = 0; all && i < deletions_count(all); i++) {
+		const struct deletion *dl = deletions_at(all, i);
+
+		by_state[dl->state]++;
+		ineligible += dl->is_ineligible;
+		unsure += dl->is_ineligible && dl->ineligible_certainty != CERTAINTY_CERTAIN;
+	}
 	for (size_t i = 0; i < sizeof(order); i++) {
 		if (by_state[order[i]] == 0)
 			continue;
 		strbuf_printf(sb, "%s%s %s", lead, units_count(count, (int64_t)by_state[order[i]]), deletion_state_name((enum deletion_state)order[i]));
 		lead = ", ";
 	}
+	if (ineligible > 0)
+		strbuf_printf(sb, " (%s ineligible%s)", units_count(count, (int64_t)ineligible), unsure > 0 ? "?" : "");
 }
 
 enum cell_style deletion_state_style(const struct deletion *dl)
@@ -158,6 +168,8 @@ const char *deletion_replica_text(const struct deletion_replica *re, struct aren
 	bool has_state = re->state != RSM_UNKNOWN && re->certainty >= CERTAINTY_LIKELY;
 	const char *state = has_state ? rsm_state_short((enum rsm_state)re->state) : NULL;
 
+	if (re->phase == PHASE_DONE && *doubt && has_state && re->certainty == CERTAINTY_CERTAIN)
+		return arena_printf(ar, "%s, done?", state);
 	switch ((enum deletion_phase)re->phase) {
 	case PHASE_DONE: return arena_printf(ar, "%s%s", state ? state : "done", doubt);
 	case PHASE_WAITING: return arena_printf(ar, "%s%swaiting%s", state ? state : "", state ? ", " : "", doubt);

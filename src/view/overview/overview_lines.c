@@ -347,13 +347,11 @@ static void line_not_preferred(const struct overview_look *lo, struct overview_l
 static bool put_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct deletion *oldest = NULL;
-	size_t by_state[DELETION_STATES] = { 0 };
 	char age[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; lo->deletions && i < deletions_count(lo->deletions); i++) {
 		const struct deletion *dl = deletions_at(lo->deletions, i);
 
-		by_state[dl->state]++;
 		if (deletion_state_is_end(dl->state) || (oldest && oldest->state == DELETION_WAITING && dl->state != DELETION_WAITING))
 			continue;
 		if (!oldest || (dl->state == DELETION_WAITING && oldest->state != DELETION_WAITING) || dl->marked_at.ms < oldest->marked_at.ms)
@@ -361,12 +359,12 @@ static bool put_deletions(const struct overview_look *lo, struct overview_line *
 	}
 	if (!oldest)
 		return false;
-	deletion_put_counts(sb, "", by_state);
+	deletion_put_counts(sb, "", lo->deletions);
 	if (oldest->marked_at.ms)
 		strbuf_printf(sb, ", oldest %s", units_dur(age, lo->now.ms - oldest->marked_at.ms));
 	if (oldest->why && *oldest->why)
 		strbuf_printf(sb, ": %s", oldest->why);
-	if (by_state[DELETION_WAITING] > 0)
+	if (oldest->state == DELETION_WAITING)
 		li->count_style = li->text_style = CELL_DEGRADED;
 	return true;
 }

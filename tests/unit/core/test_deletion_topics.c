@@ -594,7 +594,7 @@ static void attempts_tell_what_set_them_off_and_how_they_ended(void **state)
 	assert_true(st->de->is_followed);
 	assert_int_equal(st->de->n_attempts, 2);
 	assert_string_equal(st->de->attempts[0].trigger, "requested");
-	assert_string_equal(st->de->attempts[0].outcome, "2 done, 1 waiting: broker 3 down");
+	assert_string_equal(st->de->attempts[0].outcome, "2 deleted, 1 ineligible: broker 3 down");
 	assert_string_equal(st->de->attempts[1].trigger, "controller 1 elected, epoch 8");
 	assert_null(st->de->attempts[1].outcome);
 	st->edit = first_uncounted;
@@ -617,14 +617,14 @@ static void an_attempt_keeps_its_reason_when_the_next_one_comes_and_after_the_en
 	stage_up(st, 3);
 	stage_look(st);
 	assert_int_equal(st->de->n_attempts, 2);
-	assert_string_equal(st->de->attempts[0].outcome, "2 done, 1 waiting: broker 3 down");
+	assert_string_equal(st->de->attempts[0].outcome, "2 deleted, 1 ineligible: broker 3 down");
 	stage_holds(st, 3, -1);
 	fixture_children(st->fx, "/brokers/topics", none);
 	stage_unmark(st);
 	stage_look(st);
 	assert_int_equal(st->de->state, DELETION_DONE);
-	assert_string_equal(st->de->attempts[0].outcome, "2 done, 1 waiting: broker 3 down");
-	assert_string_equal(st->de->attempts[1].outcome, "3 done, 0 waiting");
+	assert_string_equal(st->de->attempts[0].outcome, "2 deleted, 1 ineligible: broker 3 down");
+	assert_string_equal(st->de->attempts[1].outcome, "3 deleted, 0 left");
 	stage_free(&st);
 }
 

@@ -88,6 +88,39 @@ static void the_age_of_one_that_is_over_is_that_of_its_end(void **state)
 	model_free(&md);
 }
 
+/* Each broker that is down adds lines to WHY, and each partition adds a row. */
+static void attempts_stay_on_the_first_screen(void **state)
+{
+	struct fixture *fx = fixture_new();
+	struct query all = fixture_query("", -1, false);
+	struct deletions *ds = deletions_new();
+	struct strbuf text;
+	struct view *vm;
+	size_t row = 0;
+
+	strbuf_init(&text);
+	strbuf_put(&text, "/controller\t{\"version\":1,\"brokerid\":1,\"timestamp\":\"1\"}\n/brokers/ids\t\n/brokers/topics/t\t{\"version\":2,\"partitions\":{");
+	for (int i = 0; i < 40; i++)
+		strbuf_printf(&text, "%s\"%d\":[%d]", i ? "," : "", i, 2 + i % 12);
+	strbuf_put(&text, "}}\n/admin/delete_topics/t\t\n");
+	fixture_load_text(fx, text.s);
+	fixture_loaded(fx);
+	(void)deletions_update(ds, fixture_cluster(fx), NULL, (mono_ms){ 1000 }, (wall_ms){ 1000 });
+	strbuf_clear(&text);
+	strbuf_printf(&text, "t/%lld", (long long)deletions_at(ds, 0)->czxid);
+	vm = view_new(&deletion_page, fixture_cluster(fx), text.s);
+	view_take_deletions(vm, ds);
+	assert_true(view_update(vm, NULL, &all, (wall_ms){ 1000 }));
+	assert_true(deletions_at(ds, 0)->n_blockers >= 12);
+	while (row < vm->page.n_rows && !strstr(vm->page.rows[row].label, "TRY"))
+		row++;
+	assert_in_range(row, 0, 12);
+	strbuf_fini(&text);
+	view_free(&vm);
+	deletions_free(&ds);
+	fixture_free(&fx);
+}
+
 /* ---- what a restart does to others ---------------------------------------------------------------------- */
 
 /* Brokers 1, 2 and 3 hold "t", which is being deleted. Broker 1 alone is in sync for "only"; without 2 or 3 "two" is under its min ISR; 3 is the controller. */
@@ -157,6 +190,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(topics_beyond_those_that_are_followed_are_counted_apart),
 		cmocka_unit_test(the_age_of_one_that_is_over_is_that_of_its_end),
+		cmocka_unit_test(attempts_stay_on_the_first_screen),
 		cmocka_unit_test(advice_to_restart_a_broker_says_what_else_stops_then),
 		cmocka_unit_test(a_broker_that_is_back_under_a_new_id_is_not_simply_started),
 	};
