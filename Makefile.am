@@ -83,6 +83,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/plan_check_row.c \
 	include/core/reassign/plan_moves.h src/core/reassign/plan_moves.c \
 	src/core/reassign/plan_check_goal.c \
+	src/core/reassign/plan_check_throttle.c \
 	src/core/reassign/plan_check_whole.c \
 	include/core/reassign/plan_json.h \
 	src/core/reassign/plan_json_write.c \
@@ -92,6 +93,7 @@ libcore_a_SOURCES = \
 	include/core/reassign/plan_edit.h src/core/reassign/plan_edit.c \
 	include/core/reassign/plan_draft.h src/core/reassign/plan_draft.c \
 	include/core/throttles/throttle.h src/core/throttles/throttle.c src/core/throttles/throttle_command.c src/core/throttles/throttle_list.c \
+	include/core/throttles/throttle_effect.h src/core/throttles/throttle_effect.c \
 	include/core/throttles/throttle_advice.h src/core/throttles/throttle_advice.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \

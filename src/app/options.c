@@ -268,6 +268,7 @@ static bool set_plan(struct options *opt, enum option_id id, const char *value, 
 			err_set(err, ERR_USAGE, "not a number from 1 to %d", PLAN_FULL_PERCENT);
 	}
 	*rate = 0;
+	*(id == OPT_THROTTLE ? &opt->plan.is_throttle_given : &opt->plan.is_dir_throttle_given) = true;
 	return str_same(value, "none") || (units_parse_bytes(value, rate) && *rate > 0) ||
 		err_set(err, ERR_USAGE, "write bytes per second above 0, such as 50000000 or 50MB");
 }

@@ -159,7 +159,7 @@ const struct batch_command cmd_moves = { .nothing = "no move is in progress",
 	.watch = &watch_moves };
 
 static const char *const throttle_fields[] = { "scope", "name", "setting", "value", "serves",
-	"leftover", "holds_back", NULL };
+	"leftover", "holds_back", "no_effect", NULL };
 static const char *const throttle_columns[] = { "scope", "name", "setting", "value", "serves",
 	"leftover", NULL };
 

@@ -185,6 +185,7 @@ static void save(struct batch_job *job, const char *path)
 	struct err err;
 
 	err_init(&err);
+	forecast_keep_throttles(job->plan->ck);
 	if (job->is_refused)
 		batch_warn(job, "%s was not written, because the plan has errors", path);
 	else if (planfile_save(path, true, job->plan->plan, &err))
@@ -201,6 +202,11 @@ static void run(struct batch_job *job)
 	job->is_refused = plan_check_totals(job->plan->ck).n_errors > 0;
 	if (job->is_refused && job->opt->output == OUTPUT_PLAN)
 		batch_note(job, "the plan was not printed, because it has errors");
+	else if (job->opt->output == OUTPUT_PLAN && !job->opt->output_file &&
+		(job->plan->facts.settings.throttle > 0 || job->opt->plan.within > 0))
+		batch_note(job,
+			"Kafka's format has no throttle. Give the throttle again when you run the "
+			"plan, or save both with --output-file");
 	if (job->opt->output_file)
 		save(job, job->opt->output_file);
 }

@@ -154,6 +154,18 @@ static void check_cluster_id(struct plan *plan, const struct batch_job *job)
 			expected);
 }
 
+static void note_saved_rate(struct batch_job *job, int64_t rate, const char *option)
+{
+	char text[UNITS_TEXT_MAX];
+
+	if (rate > 0)
+		batch_note(job,
+			arena_printf(job->ar,
+				"The plan file has a throttle of %s/s. To override it, add --%s "
+				"RATE or none.",
+				units_bytes(text, rate), option));
+}
+
 bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 {
 	const struct options *opt = job->opt;
@@ -168,9 +180,12 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 		select_topics(&rq->topics, job);
 	if (job->pattern && (!job->has_match || job->has_given_up))
 		return false;
-	rq->facts = (struct plan_facts){
-		.cl = job->cl, .settings = opt->plan, .is_for_run = job->reassign != NULL
-	};
+	rq->facts = (struct plan_facts){ .cl = job->cl,
+		.settings = plan_settings_for(rq->plan, opt->plan),
+		.is_for_run = job->reassign != NULL };
+	note_saved_rate(job, rq->facts.settings.throttle - opt->plan.throttle, "throttle");
+	note_saved_rate(job, rq->facts.settings.dir_throttle - opt->plan.dir_throttle,
+		"replica-alter-log-dirs-throttle");
 	rq->goal.topics = job->pattern || opt->topics_file ? &rq->topics : NULL;
 	if (rq->has_goal && !plan_has_error(rq->plan))
 		goal_plan(rq->plan, &rq->goal, &rq->facts);

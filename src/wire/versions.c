@@ -56,6 +56,7 @@ int wire_versions_least_kafka(const struct wire_versions *vs)
 		int16_t key, version;
 		int kafka;
 	} firsts[] = {
+		{ 18, 4, KAFKA_VERSION(3, 9) }, /* ApiVersions, KAFKA-17011 */
 		{ 1, 14, KAFKA_VERSION(3, 5) }, /* Fetch, KIP-405 */
 		{ 50, 0, KAFKA_VERSION(2, 7) }, /* DescribeUserScramCredentials, KIP-554 */
 		{ 48, 0, KAFKA_VERSION(2, 6) }, /* DescribeClientQuotas, KIP-546 */

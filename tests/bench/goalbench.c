@@ -67,6 +67,7 @@ static void choose_partitions(struct trial *tr, bool is_small)
 	int factor = moves_dirs(tr) ? 1 : between(is_small ? 1 : 2, 3),
 	    skew = is_small ? between(0, 4) : 10;
 	bool spreads = tr->kind != GOAL_FIX_RACKS && (!is_small || between(0, 1));
+	uint32_t used = 0;
 
 	for (int p = 0; p < tr->n_parts; p++) {
 		struct assignment *as = &tr->before[p];
@@ -84,7 +85,12 @@ static void choose_partitions(struct trial *tr, bool is_small)
 			as->leader = as->nodes ? as->leader : node;
 			as->nodes |= 1u << node;
 		}
+		used |= as->nodes;
 	}
+	/* A balance leaves out empty brokers that aren't named, but the oracle counts all. */
+	for (int node = first; node <= last; node++)
+		if (!has(used, node) && (tr->kind == GOAL_ADD || tr->kind == GOAL_SPREAD_LEADERS))
+			tr->before[node % tr->n_parts].nodes |= 1u << node;
 }
 
 static void describe_partition(struct trial *tr, int p, struct fixture_partition *pt)

@@ -5,6 +5,7 @@
 #include <assert.h>
 
 #include "base/json.h"
+#include "base/map.h"
 #include "base/str.h"
 #include "core/run/run.h"
 
@@ -22,11 +23,13 @@ static void fuzz_run_file(int which, size_t way, const uint8_t *bytes, size_t n)
 	if (!run)
 		return;
 	json_t *top = json_read((const char *)bytes, n, NULL);
-	struct plan *inverse = run_inverse(run);
+	struct cluster empty = { .topic_by_name = map_new() };
+	struct plan *inverse = run_inverse(run, &empty);
 
 	assert(top && json_array_size(json_object_get(top, "partitions")) == run->n_parts);
 	json_decref(top);
 	plan_free(&inverse);
+	map_free(&empty.topic_by_name, NULL);
 	strbuf_init(&first);
 	strbuf_init(&second);
 	run_write(run, &first);

@@ -297,6 +297,8 @@ static void add_replicas(struct disks *ds, const struct fixture_broker *br, cons
 	for (size_t p = 0; p < tp->n; p++) {
 		const struct fixture_partition *pt = &tp->parts[p];
 
+		if (pt->orphan_on && pt->orphan_on == br->id)
+			add_replica(ds, 0, name, p, false, pt->bytes);
 		for (int r = 0; r < pt->n_replicas; r++) {
 			if (pt->replicas[r] != br->id)
 				continue;

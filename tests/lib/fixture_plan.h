@@ -38,7 +38,8 @@ struct fixture_partition {
 	uint8_t out_of_sync, adding, removing; /* masks; an added replica is out of sync, too */
 	uint8_t future;                        /* mask: being copied to the broker's next log dir */
 	int64_t bytes;
-	int64_t copied; /* the size of added and future replicas */
+	int64_t copied;    /* the size of added and future replicas */
+	int32_t orphan_on; /* a broker outside `replicas` that lists the partition; 0: none */
 };
 
 struct fixture_plan {

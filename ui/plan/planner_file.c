@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/planfile.h"
+#include "core/reassign/forecast.h"
 #include "core/reassign/plan_json.h"
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
@@ -277,6 +278,7 @@ static bool save_file(struct console *co, const char *path, struct err *err)
 	struct plan_ui *pl = co->planner;
 
 	pl->subject = arena_strdup(pl->ar, path);
+	forecast_keep_throttles(pl->form.ed->check);
 	if (plan_edit_source_error(pl->form.ed)) {
 		planner_ask(co, incomplete_question, "");
 		return true;

@@ -52,7 +52,9 @@ static void undo(struct console *co, const struct run_entry *entry)
 		console_say(co, false, "Nothing to undo: no partition is known to have moved.");
 	} else if (planner_may_drop(co)) {
 		planner_enter(co, false);
-		planner_begin(co, plan_editor_new(run_inverse(entry->run), &co->planner->form.fa),
+		planner_begin(co,
+			plan_editor_new(run_inverse(entry->run, session_cluster(co->ss)),
+				&co->planner->form.fa),
 			arena_printf(co->ar, "undo-%s", run_entry_name(entry, co->ar)), NULL);
 	}
 }

@@ -187,6 +187,8 @@ struct md_only {
 struct run_lookup {
 	const char *(*find)(const void *ctx, struct replica_name what);
 	const void *ctx;
+	/* A run, open or ended, saw this replica of the topic with this czxid. May be NULL. */
+	bool (*saw)(const void *ctx, struct replica_name what, int64_t czxid);
 };
 
 enum { EPOCH_RISES = 8 };

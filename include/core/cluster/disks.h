@@ -34,7 +34,16 @@ struct disk_replica {
 	bool is_future;              /* being copied into `dir`; the current one lies elsewhere on this broker */
 	bool is_orphan;              /* by the model: ZooKeeper assigns it not to this broker, and its topic is not queued for deletion */
 	uint8_t orphan_polls;        /* by the model: answers in a row in which it was one, up to 255 */
+	uint32_t origin;             /* by the model: disk_origin of the topic that the replica was assigned to when first listed; 0: not judged yet */
 };
+
+enum { DISK_ORIGIN_UNKNOWN = 1 }; /* it was an orphan already */
+
+/* Stands for one topic, and not for another of its name. Half a czxid, because there is one for each replica. */
+static inline uint32_t disk_origin(int64_t czxid)
+{
+	return (uint32_t)(((uint64_t)czxid * UINT64_C(0x9e3779b97f4a7c15)) >> 32) | 2;
+}
 
 struct disks {
 	struct disk_dir *dirs;       /* sorted by path, each path once */

@@ -38,6 +38,7 @@ enum move_blocker {
 	MOVE_CONTROLLER,
 	MOVE_NOT_IN_ISR,
 	MOVE_NO_GROWTH,
+	MOVE_SHARED_RATE, /* replicas that no move adds use up the target's throttle */
 	MOVE_LEADER_THROTTLE,
 	MOVE_DIR_OFFLINE,
 	MOVE_BROKER_DOWN,

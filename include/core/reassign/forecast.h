@@ -52,5 +52,7 @@ struct forecast {
 struct forecast forecast_of(const struct plan_check *ck, struct arena *ar);
 /* Doesn't count the leaders, which saves a third of the time. */
 struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *ar);
+/* Stores the rates of the forecast in the checked plan, for its file. */
+void forecast_keep_throttles(struct plan_check *ck);
 
 #endif

@@ -35,7 +35,8 @@ struct plan_finding {
 struct plan {
 	struct plan_entry *v; /* sorted by topic and partition, each partition once */
 	size_t n, cap;
-	const char *goal; /* "drain 8,9"; NULL: none */
+	const char *goal;               /* "drain 8,9"; NULL: none */
+	int64_t throttle, dir_throttle; /* saved with the plan, in bytes per second; 0: none */
 	/* What only the file's reader or the goal can find. The check reports these, too. */
 	struct plan_finding *findings;
 	size_t n_findings, cap_findings;

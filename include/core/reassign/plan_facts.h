@@ -24,6 +24,8 @@ struct plan_settings {
 	int fill_percent;               /* 0: PLAN_FILL_PERCENT */
 	int64_t throttle, dir_throttle; /* bytes per second; 0: none */
 	dur_ms within;                  /* choose the throttle for this time; 0: none */
+	bool is_throttle_given, is_dir_throttle_given; /* by an option, even as "none" */
+	bool reuses_old_copies;
 };
 
 struct plan_facts {
@@ -39,6 +41,20 @@ struct volume {
 	int64_t total, limit; /* -1: unknown. Goals fill a volume up to `limit` */
 };
 
+/* A log of a partition on a broker that the partition isn't assigned to. */
+enum old_copy {
+	OLD_COPY_NONE,
+	OLD_COPY_OF_TOPIC, /* a run or this process saw this topic there */
+	OLD_COPY_UNKNOWN   /* it may be of an earlier topic of that name */
+};
+
+enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, int32_t broker);
+/* A broker that is down and has a replica of the topic, so that a deletion waits; or BROKER_NONE.
+ */
+int32_t plan_deletion_blocker(const struct cluster *cl, const struct topic *tp);
+/* The settings, with the plan's own throttles where the operator has given none. */
+struct plan_settings plan_settings_for(const struct plan *plan, struct plan_settings given);
 int plan_fill_percent(const struct plan_facts *fa);
 /* If the broker and the settings both give a size, the size that leaves less room counts. */
 struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir);

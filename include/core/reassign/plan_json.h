@@ -22,7 +22,7 @@ enum plan_text plan_read(struct plan *plan, const char *text, size_t n, enum pla
 /* Reads a topics-to-move file. Reports its faults in `plan`, and returns false after an error. */
 bool plan_read_topics(struct plan *plan, const char *text, size_t n, struct strset *topics);
 
-/* Appends the plan, one entry per line. `with_origin` adds `from` and `goal`. */
+/* Appends the plan, one entry per line. `with_origin` adds `from`, `goal` and the throttles. */
 void plan_write(struct strbuf *out, const struct plan *plan, bool with_origin);
 
 #endif

@@ -40,6 +40,7 @@ struct run_part {
 	int32_t epoch;        /* of the leader at sent_at */
 	bool is_accepted;     /* the controller has accepted the reassignment */
 	bool has_arrived;     /* the replica list has been as planned */
+	bool reuses_old_copy; /* the check has accepted an old copy on a target */
 };
 
 /* A broker's rate that the run has set, or is about to set. */
@@ -127,8 +128,10 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 struct run *run_new_cancel(const struct plan *partitions, const struct cluster *cl, wall_ms now);
 void run_free(struct run **pp);
 const struct run_part *run_find(const struct run *run, const char *topic, int32_t partition);
-/* The plan that undoes the run. The caller frees it. */
-struct plan *run_inverse(const struct run *run);
+/* The broker had the replica before the run, or the run began to copy it there. */
+bool run_saw_replica(const struct run *run, struct replica_name what, int64_t czxid);
+/* The plan that undoes the run, without topics that were recreated. The caller frees it. */
+struct plan *run_inverse(const struct run *run, const struct cluster *cl);
 /* `goal_result`, preceded by the present state if that differs. NULL: not checked. */
 const char *run_goal_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 const char *part_state_name(enum part_state state);

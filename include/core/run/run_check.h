@@ -8,7 +8,7 @@
 /*
  * What plan_check doesn't know. `run` is from run_new, and fa->others are all open runs. Adds the
  * findings to `out`, which may be an empty plan or the plan itself. An error forbids the start.
- * Kinds: "other-moves", "other-run", "old-kafka", "no-zookeeper", "no-wait".
+ * Kinds: "other-moves", "other-run", "old-kafka", "no-zookeeper", "no-wait", "throttle-unwatched".
  */
 void run_check_start(
 	struct plan *out, const struct run *run, const struct run_facts *fa, bool is_additional);
@@ -18,7 +18,7 @@ void run_check_start(
  * is moving between brokers or log dirs, or hasn't ended in an open run: `replicas` is what it
  * returns to. An error about a partition refuses only this partition. The caller frees the plan.
  * Kinds: "no-original", "dead-original", "order-unknown", "data-stays", "old-kafka",
- * "no-zookeeper".
+ * "no-zookeeper", "below-min-isr".
  */
 struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa);
 

@@ -10,7 +10,7 @@
  * A list serves the moves of its topic in which it names a replica that matters: on the leader's side one that isn't being
  * added, on the follower's one that is (any, where nothing is or the node doesn't say). A broker's rate serves those in whose
  * list of the same side it is named itself. The rate for log dirs serves the broker's future replicas.
- * A rate of <default> serves what it would serve on each broker that has none of its own (of older Kafka versions not all obey it).
+ * A rate of <default> serves what it would serve on each broker that has none of its own and obeys it.
  *
  * Pure. Thread: UI thread; all is borrowed from the cluster, until the next model_apply.
  */
@@ -34,7 +34,9 @@ enum throttle_setting {
 };
 /* "leader.replication.throttled.rate": Kafka's name. Static. */
 const char *throttle_setting_name(enum throttle_setting setting);
-/* The rate in force on a broker: its own, else that of all brokers; INT64_MAX: none limits it. False: not known. */
+/* Whether a rate of <default> limits the broker: only from Kafka 3.9.0 on (KAFKA-10190). KNOW_UNKNOWN: its version is unknown. */
+enum know throttle_default_acts(const struct broker *br);
+/* The rate in force on a broker: its own, else that of all brokers if it acts; INT64_MAX: none limits it. False: not known. */
 bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_setting setting, int64_t *rate);
 
 /* Which moves a throttle serves. Later values need more attention. */
@@ -58,6 +60,7 @@ struct throttle {
 	struct replica_name *serves; /* sorted by topic, partition, broker; what is known of them. A list's have no broker */
 	size_t n_serves;
 	bool is_whole;       /* those are all */
+	bool is_ignored;     /* a rate of <default> that no live broker obeys */
 	enum throttle_use use;
 	const char *why;     /* static; NULL: nothing is in doubt */
 	const char *run;     /* the open run that uses it; NULL: none */

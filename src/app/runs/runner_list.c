@@ -27,15 +27,28 @@ static const char *find_user(const void *ctx, struct replica_name what)
 	return NULL;
 }
 
+static bool saw_replica(const void *ctx, struct replica_name what, int64_t czxid)
+{
+	const struct runner *rn = ctx;
+
+	for (size_t i = 0; i < rn->n_slots; i++)
+		if (rn->slots[i]->run != NULL && run_saw_replica(rn->slots[i]->run, what, czxid))
+			return true;
+	return false;
+}
+
 static void update_model(struct runner *rn)
 {
 	uint64_t hash = 0;
 
 	for (size_t i = 0; i < rn->n_slots; i++)
-		if (slot_is_open(rn->slots[i]))
-			hash += hash_text(HASH_START, rn->slots[i]->id);
+		if (rn->slots[i]->run != NULL)
+			hash += hash_text(
+				HASH_START + slot_is_open(rn->slots[i]), rn->slots[i]->id);
 	if (hash != rn->open_runs)
-		session_set_runs(rn->op->ss, (struct run_lookup){ hash ? find_user : NULL, rn });
+		session_set_runs(rn->op->ss,
+			hash ? (struct run_lookup){ find_user, rn, saw_replica }
+			     : (struct run_lookup){ 0 });
 	rn->open_runs = hash;
 }
 

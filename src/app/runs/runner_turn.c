@@ -24,6 +24,7 @@ struct run_facts turn_facts(struct runner *rn, const struct run_slot *slot)
 		.growth = rn->growth,
 		.others = rn->others,
 		.n_others = n,
+		.reuses_old_copies = rn->opt->plan.reuses_old_copies,
 		.now = session_now(rn->op->ss) };
 }
 

@@ -10,7 +10,7 @@ static struct run *check(struct reassign *re)
 {
 	const struct options *opt = re->opt;
 	struct plan_request *rq = re->job->plan;
-	struct run_settings settings = { .plan = opt->plan,
+	struct run_settings settings = { .plan = rq->facts.settings,
 		.parallel = (uint32_t)opt->parallel,
 		.no_wait = opt->no_wait,
 		.no_elect = opt->no_elect,
@@ -86,6 +86,20 @@ static void note_owner(struct reassign *re)
 				reassign_command(re, "--resume", owner->id)));
 }
 
+/* The options for the rates that come from the plan file, so that a printed command shows them. */
+static const char *saved_throttles(struct reassign *re)
+{
+	const struct plan_settings *used = &re->job->plan->facts.settings, *given = &re->opt->plan;
+	const char *text = "";
+
+	if (used->throttle != given->throttle)
+		text = arena_printf(re->ar, " --throttle %lld", (long long)used->throttle);
+	if (used->dir_throttle != given->dir_throttle)
+		text = arena_printf(re->ar, "%s --replica-alter-log-dirs-throttle %lld", text,
+			(long long)used->dir_throttle);
+	return text;
+}
+
 static int confirm(struct reassign *re)
 {
 	struct plan_totals totals = plan_check_totals(re->job->plan->ck);
@@ -106,8 +120,8 @@ static int confirm(struct reassign *re)
 		batch_note(re->job,
 			arena_printf(re->ar,
 				"Nothing was sent. To run this plan, add: --operate --execute "
-				"--expect-partitions %zu",
-				totals.n_changed));
+				"--expect-partitions %zu%s",
+				totals.n_changed, saved_throttles(re)));
 	return EXIT_DONE;
 }
 
@@ -162,6 +176,6 @@ int reassign_undo(struct reassign *re)
 			"then undo it.",
 			entry->id);
 	plan_free(&re->plan);
-	re->plan = re->job->plan->plan = run_inverse(entry->run);
+	re->plan = re->job->plan->plan = run_inverse(entry->run, re->job->cl);
 	return reassign_start(re);
 }

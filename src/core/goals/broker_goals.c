@@ -44,9 +44,10 @@ static void send_to_replacement(struct goal_context *gc, struct replica *re, int
 	}
 	struct plan_finding *fi =
 		plan_report(gc->plan, &key, SEVERITY_WARNING, "replacement-has-replica",
-			"Broker %d already has a replica of this partition, so the replica from "
+			"Broker %d already has %s of this partition, so the replica from "
 			"broker %d needs another broker.",
-			id, id_of(gc, re->home));
+			id, placement_is_barred(re->part, node) ? "an old copy" : "a replica",
+			id_of(gc, re->home));
 
 	fi->broker = id;
 	fi->brief = "not to the replacement";
@@ -288,6 +289,18 @@ static void prepare_balance(struct goal_context *gc)
 				"and doesn't count for the mean.",
 				id_of(gc, i))
 				->broker = id_of(gc, i);
+	/* An empty broker may be retired. */
+	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++) {
+		if (!node->is_up || node->n_replicas > 0 ||
+			ids_has(gc->goal->brokers.v, gc->goal->brokers.n, node->id))
+			continue;
+		node->is_up = node->is_open = false;
+		if (gc->goal->kind == GOAL_ADD)
+			plan_report(gc->plan, NULL, SEVERITY_INFO, "broker-stays-empty",
+				"Broker %d is empty and stays so. To use it, name it too.",
+				node->id)
+				->broker = node->id;
+	}
 }
 
 static void balance_leaders(struct goal_context *gc)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns the cluster into a placement of brokers, and that placement into a plan. */
+#include "base/array.h"
 #include "base/str.h"
 #include "context.h"
 
@@ -83,6 +84,37 @@ static void read_pending_log(const struct pending_log *log, void *ctx)
 		goal_reserve_room(&node->disks[log->dir], log->bytes);
 }
 
+static int part_cmp(const struct part *part, const struct disk_replica *log)
+{
+	int order = topic_name_cmp(part->tp->name, log->topic);
+
+	return order ? order : ids_cmp(&part->pt->id, &log->partition);
+}
+
+/* Only ZooKeeper lets the model mark orphans. Without it, any log may be one. */
+static void bar_old_copies(struct goal_context *gc, int node)
+{
+	const struct broker *br = gc->cl->brokers[node];
+	struct placement *pm = &gc->pm;
+
+	for (size_t r = 0; br->disks && r < br->disks->n_replicas; r++) {
+		const struct disk_replica *log = &br->disks->replicas[r];
+
+		if (!log->is_orphan && gc->cl->loaded_once)
+			continue;
+		size_t at = lower_bound(i, pm->n_parts, part_cmp(&pm->parts[i], log) < 0);
+		struct part *part = &pm->parts[at];
+
+		if (at == pm->n_parts || part_cmp(part, log) != 0 ||
+			plan_old_copy(gc->cl, part->tp, part->pt, br->id) != OLD_COPY_UNKNOWN)
+			continue;
+		struct barred *barred = arena_alloc(pm->ar, sizeof(*barred));
+
+		*barred = (struct barred){ node, part->barred };
+		part->barred = barred;
+	}
+}
+
 static bool is_on_unread_broker(const struct goal_context *gc, const struct part *part)
 {
 	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
@@ -159,6 +191,8 @@ void broker_placement_read(struct goal_context *gc)
 				is_selected);
 	}
 	if (gc->goal->kind != GOAL_SPREAD_LEADERS) {
+		for (int i = 0; i < gc->pm.n_nodes && !gc->fa->settings.reuses_old_copies; i++)
+			bar_old_copies(gc, i);
 		read_sizes(gc);
 		report_missing_racks(gc);
 	}
@@ -178,6 +212,17 @@ static void report_unplaced(
 	for (int node = 0; node < gc->pm.n_nodes; node++)
 		if (placement_is_candidate(&gc->pm, re, node)) {
 			goal_report_no_room(gc, entry, re, what);
+			return;
+		}
+	for (const struct barred *barred = re->part->barred; barred; barred = barred->next)
+		if (gc->pm.nodes[barred->node].is_open) {
+			plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
+				"Can't place %s. Broker %d has an old copy of the partition, which "
+				"may be of an earlier topic and can expose data. Stop the broker "
+				"and remove the folder. If you know that the copy is of this "
+				"topic, use --reuse-old-copies.",
+				what, gc->pm.nodes[barred->node].id)
+				->brief = "old copy";
 			return;
 		}
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",

@@ -9,14 +9,20 @@ bool goal_selects(const struct goal_context *gc, const struct topic *tp)
 
 bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp)
 {
-	if (tp->deleting && gc->skipped != tp) {
-		gc->skipped = tp;
-		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
-			"The plan leaves out topic %s, which is queued for deletion. Its replicas "
-			"stay where they are until the deletion finishes.",
-			tp->name);
-	}
-	return tp->deleting;
+	if (!tp->deleting || gc->skipped == tp)
+		return tp->deleting;
+	int32_t blocker = plan_deletion_blocker(gc->cl, tp);
+
+	gc->skipped = tp;
+	plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
+		"The plan leaves out topic %s, which is queued for deletion. %s", tp->name,
+		blocker == BROKER_NONE
+			? "Its replicas stay where they are until the deletion finishes."
+			: arena_printf(gc->plan->ar,
+				  "The deletion is waiting for broker %d, which is down. To see "
+				  "what helps, run kafops deletions or open view 4.",
+				  blocker));
+	return true;
 }
 
 struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struct disk_dir *dir)

@@ -169,9 +169,18 @@ int placement_best_disk(const struct placement *pm, const struct part *part, int
 	return best;
 }
 
+bool placement_is_barred(const struct part *part, int node)
+{
+	for (const struct barred *barred = part->barred; barred; barred = barred->next)
+		if (barred->node == node)
+			return true;
+	return false;
+}
+
 bool placement_is_candidate(const struct placement *pm, const struct replica *re, int node)
 {
-	if (!pm->nodes[node].is_open || (re->only != NOWHERE && re->only != node))
+	if (!pm->nodes[node].is_open || (re->only != NOWHERE && re->only != node) ||
+		placement_is_barred(re->part, node))
 		return false;
 	for (int i = 0; i < re->part->n; i++) {
 		const struct replica *other = &re->part->replicas[i];

@@ -42,10 +42,17 @@ struct replica {
 	int only;       /* the only node that it may go to; NOWHERE: any */
 };
 
+/* A node with an old copy of a partition, which may be of an earlier topic. */
+struct barred {
+	int node;
+	struct barred *next;
+};
+
 struct part {
 	const struct topic *tp;
 	const struct partition *pt;
 	struct replica *replicas;
+	struct barred *barred;
 	int64_t bytes, weight; /* for disks, and for the balance */
 	int64_t crowding;      /* placement_crowding before the plan */
 	int n, leader;         /* `leader` is the index of the preferred leader */
@@ -103,7 +110,8 @@ void placement_restore(struct placement *pm, struct replicas set, const struct s
 bool placement_fits(const struct placement *pm, const struct part *part, struct spot spot);
 /* Of the disks that fit, the one with the most room, else the fewest bytes; or NOWHERE. */
 int placement_best_disk(const struct placement *pm, const struct part *part, int node);
-/* The node is open, and no replica of the partition is, was or must be there. */
+bool placement_is_barred(const struct part *part, int node);
+/* The node is open and not barred, and no replica of the partition is, was or must be there. */
 bool placement_is_candidate(const struct placement *pm, const struct replica *re, int node);
 /* The node is a candidate and has room. */
 bool placement_accepts(const struct placement *pm, const struct replica *re, int node);

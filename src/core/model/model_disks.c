@@ -68,10 +68,17 @@ static void set_orphan(struct disks *ds, struct disk_replica *dr, bool orphan)
 	ds->dirs[dr->dir].n_orphans += orphan ? 1u : (uint32_t)-1;
 }
 
+static void judge(struct disks *ds, struct disk_replica *dr, const struct owner *ow, int32_t broker)
+{
+	set_orphan(ds, dr, is_orphan(ow, dr->partition, broker));
+	if (dr->origin == 0 && ow->is_known)
+		dr->origin = dr->is_orphan ? DISK_ORIGIN_UNKNOWN : disk_origin(ow->tp->czxid);
+}
+
 static void reflag_run(struct model *md, struct broker *br, struct disk_run r, const struct owner *ow)
 {
 	for (size_t i = 0; i < r.n; i++)
-		set_orphan(br->disks, &r.v[i], is_orphan(ow, r.v[i].partition, br->id));
+		judge(br->disks, &r.v[i], ow, br->id);
 	if (r.n > 0)
 		md->bits |= CHG_DISKS;
 }
@@ -160,7 +167,7 @@ static void flag_run(struct model *md, struct disks *ds, int32_t broker, struct 
 	for (size_t i = 0; i < now.n; i++) {
 		struct disk_replica *dr = &now.v[i];
 
-		set_orphan(ds, dr, is_orphan(&ow, dr->partition, broker));
+		judge(ds, dr, &ow, broker);
 		if (!dr->is_orphan)
 			continue;
 		while (j < before.n && before.v[j].partition < dr->partition)
@@ -183,6 +190,16 @@ static bool is_same_without_orphans(struct disk_run before, struct disk_run now)
 	return true;
 }
 
+static void keep_origins(struct disk_run before, struct disk_run now)
+{
+	for (size_t i = 0, j = 0; i < now.n; i++) {
+		while (j < before.n && before.v[j].partition < now.v[i].partition)
+			j++;
+		if (j < before.n && before.v[j].partition == now.v[i].partition)
+			now.v[i].origin = before.v[j].origin;
+	}
+}
+
 static void merge(struct model *md, struct broker *br, struct disks *fresh)
 {
 	const struct disks *old = br->disks;
@@ -198,6 +215,8 @@ static void merge(struct model *md, struct broker *br, struct disks *fresh)
 		if (before.n == 0 && now.n == 0)
 			break;
 		resize(md, by <= 0 ? before.v[0].topic : now.v[0].topic, by <= 0 ? before : none, by >= 0 ? now : none);
+		if (by == 0)
+			keep_origins(before, now);
 		if (by > 0 || (by == 0 && !(has_same_owners && is_same_without_orphans(before, now))))
 			flag_run(md, fresh, br->id, by == 0 ? before : none, now);
 		i += by <= 0 ? before.n : 0;

@@ -3,6 +3,7 @@
 #include "base/array.h"
 #include "base/mem.h"
 #include "core/reassign/growth.h"
+#include "core/throttles/throttle_effect.h"
 #include "moves_parts.h"
 
 enum { BURST_MS = 2000 }; /* a copy runs at full speed just after its throttle is raised */
@@ -172,6 +173,15 @@ static struct eta inflow_eta(const struct moves *all, const struct inflow *inflo
 		inflow->left, inflow->writes);
 }
 
+static bool shares_rate(struct moves *all, const struct move *mv, const struct copy *copy)
+{
+	if (move_is_between_dirs(mv) || copy->throttle == INT64_MAX)
+		return false;
+	if (!all->sharers)
+		all->sharers = throttle_sharers_of(all->cl);
+	return all->sharers[cluster_broker_place(all->cl, copy->broker)].n > 0;
+}
+
 /* Brokers serve their copies in turn, so a copy may pause for long while others grow. */
 static enum move_blocker stall_cause(
 	struct moves *all, const struct move *mv, const struct copy *copy)
@@ -184,7 +194,9 @@ static enum move_blocker stall_cause(
 		return MOVE_OTHER_COPIES;
 	if (bytes_left(copy) == 0 && !move_is_between_dirs(mv))
 		return MOVE_NOT_IN_ISR;
-	return copy->has_leader_throttle ? MOVE_LEADER_THROTTLE : MOVE_NO_GROWTH;
+	if (copy->has_leader_throttle)
+		return MOVE_LEADER_THROTTLE;
+	return shares_rate(all, mv, copy) ? MOVE_SHARED_RATE : MOVE_NO_GROWTH;
 }
 
 /* Returns the rate. Only a report can show a stall: without reports, the progress is unknown. */
@@ -283,6 +295,7 @@ void inflows_finish(struct moves *all)
 {
 	struct move_progress *sum = &all->totals.progress;
 
+	mem_free(&all->sharers);
 	sum->rate = -1;
 	for (size_t i = 0; i < all->n_inflows; i++) {
 		struct inflow *inflow = &all->inflows[i];

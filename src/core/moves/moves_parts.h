@@ -53,6 +53,7 @@ struct moves {
 	/* The current update. */
 	const struct cluster *cl;
 	uint64_t round;
+	struct throttle_sharers *sharers; /* NULL until a throttled copy stalls */
 	mono_ms mono;
 	wall_ms now;
 };

@@ -6,6 +6,7 @@
 #include "core/cluster/health.h"
 #include "core/zookeeper/ids.h"
 #include "problems_parts.h"
+#include "core/reassign/plan_facts.h"
 
 /* ---- replicas that nothing assigns to their broker -------------------------------------------------------- */
 
@@ -32,8 +33,15 @@ static const struct problem_advice unsure_advice = {
 static const struct problem_advice moved_advice = {
 	"The replica stays on the disk, also after a restart. If this broker gets the partition again, it begins with these records.",
 	"The replica is probably left from a move or from an earlier topic of this name. First make sure that the assigned replicas are in sync. Then "
-	MOVE_AWAY " Removing it under a running broker can take the whole log dir offline. If you know that a move left the replica, you need no "
-	"restart: add this broker to the partition's replicas, wait until it is in sync, and remove it again.",
+	MOVE_AWAY " Removing it under a running broker can take the whole log dir offline. Don't reassign the partition to this broker and back, "
+	"unless you know that the replica is of this topic: that can expose data of a deleted topic.",
+	MOVE_COMMAND, false,
+};
+
+static const struct problem_advice own_copy_advice = {
+	"The replica stays on the disk, also after a restart. If this broker gets the partition again, it begins with these records.",
+	"A move of this topic left the replica. To remove it without a restart, add this broker to the partition's replicas, wait until it is in sync, "
+	"and remove it again. Or " MOVE_AWAY " Removing it under a running broker can take the whole log dir offline.",
 	MOVE_COMMAND, false,
 };
 
@@ -51,7 +59,8 @@ static const struct problem_advice other_records_advice = {
 	NULL, false,
 };
 
-static const struct problem_advice *orphan_advice(const struct cluster *cl, const struct disk_replica *dr, const struct topic *tp, const struct partition *pt)
+static const struct problem_advice *orphan_advice(const struct cluster *cl, int32_t broker, const struct disk_replica *dr, const struct topic *tp,
+	const struct partition *pt)
 {
 	if (pt != NULL && (pt->flags & PT_OFFLINE))
 		return &only_copy_advice;
@@ -61,7 +70,7 @@ static const struct problem_advice *orphan_advice(const struct cluster *cl, cons
 		return &unsure_advice;
 	if (dr->size_bytes > 0 && (!problems_may_have_moved(tp) || dr->size_bytes > problems_assigned_bytes(cl, tp, pt)))
 		return &other_records_advice;
-	return &moved_advice;
+	return plan_old_copy(cl, tp, pt, broker) == OLD_COPY_OF_TOPIC ? &own_copy_advice : &moved_advice;
 }
 
 /* An answer may be older than the end of a deletion or a move: counted are those that came after (struct disk_replica). */
@@ -78,7 +87,7 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 	si.place = br->disks->dirs[dr->dir].path;
 	si.key = dr->is_future ? "future" : NULL;
 	si.answers = dr->orphan_polls;
-	si.advice = orphan_advice(scan->cl, dr, tp, pt);
+	si.advice = orphan_advice(scan->cl, br->id, dr, tp, pt);
 	si.plan = dr->is_future ? ".*-future" : "";
 	units_bytes(size, dr->size_bytes);
 	if (tp == NULL)

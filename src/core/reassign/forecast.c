@@ -15,7 +15,6 @@ enum {
 	BURST_SECONDS = GROWTH_WINDOW_MS / 1000, /* how early or late a throttled copy can end */
 	SLACK_PERCENT = 10,                      /* an estimate: no lane is busy all the time */
 	WRITES_SHARE = 4, /* a run limits its copies, so that writes use 1/4 of the rate */
-	RATE_MIN = 1024,
 };
 #define RATE_MAX (INT64_C(1) << 50)
 
@@ -78,7 +77,7 @@ int64_t configured_rate(
 	const char *value = zk_config_find(&br->config, key);
 	int64_t rate;
 
-	if (!value)
+	if (!value && throttle_default_acts(br) == KNOW_PRESENT)
 		value = zk_config_find(&cl->default_config, key);
 	return value && str_to_i64(value, 0, RATE_MAX, &rate) ? rate : -1;
 }
@@ -182,14 +181,25 @@ static void charge_followers(struct work *wk, const struct partition *pt, double
 	}
 }
 
+/* Returns false if the brokers fail on the list, and so apply neither it nor a later one. */
+static bool read_list(
+	const struct topic *tp, enum throttle_setting setting, struct throttle_list *out)
+{
+	if (throttle_list_fails_on(
+		    zk_config_find(&tp->config, throttle_setting_name(setting)), BROKER_NONE))
+		return false;
+	throttle_list_of(tp, setting, out);
+	return true;
+}
+
 static void add_topic(struct work *wk, const struct topic *tp)
 {
 	const struct plan *plan = wk->ck->plan;
 	const struct topic_growth *growth = growth_topic(wk->ck->fa->growth, tp);
 	size_t at = plan_place(plan, tp->name, 0), end = plan_place(plan, tp->name, INT32_MAX);
 
-	throttle_list_of(tp, THROTTLE_LEADER_LIST, &wk->leaders);
-	throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &wk->followers);
+	if (read_list(tp, THROTTLE_LEADER_LIST, &wk->leaders))
+		read_list(tp, THROTTLE_FOLLOWER_LIST, &wk->followers);
 	for (size_t p = 0; p < tp->n_parts; p++) {
 		const struct partition *pt = &tp->parts[p];
 		double writes = (double)growth_writes(growth, p);
@@ -244,6 +254,12 @@ struct timing {
 	int64_t lowest_rate, rate_at_once;
 };
 
+/* A run sends a broker only as many partitions as its rate allows, but at least one. */
+static double real_rate(int lane, int64_t rate)
+{
+	return lane == LANE_DIRS ? (double)rate : larger((double)rate, THROTTLE_FLOOR);
+}
+
 static void time_lane(
 	struct timing *tm, const struct work *wk, size_t at, int type, int64_t throttle)
 {
@@ -263,7 +279,7 @@ static void time_lane(
 			(type == LANE_IN && traffic->has_unlisted &&
 				!extend_span(span, lane, (double)traffic->measured)))
 			tm->has_unknown_rate = true;
-	} else if (!extend_span(span, lane, (double)limit.rate - lane->charged)) {
+	} else if (!extend_span(span, lane, real_rate(type, limit.rate) - lane->charged)) {
 		if (needed > tm->lowest_rate) {
 			tm->lowest_rate = needed;
 			tm->limit = limit;
@@ -315,7 +331,7 @@ static int64_t throttle_within(const struct work *wk, dur_ms within)
 	double given = (double)within / 1000;
 	double left = (given - BURST_SECONDS) * 100 / (100 + SLACK_PERCENT) -
 		timing_at(wk, 0).dir_moves.max;
-	int64_t low = RATE_MIN, high = RATE_MAX;
+	int64_t low = THROTTLE_FLOOR, high = RATE_MAX;
 
 	while (low < high) {
 		int64_t middle = low + (high - low) / 2;
@@ -340,7 +356,7 @@ static int64_t throttle_by_measure(const struct work *wk)
 			traffic->measured < slowest)
 			slowest = traffic->measured;
 	}
-	if (slowest == RATE_MAX || slowest / 2 < RATE_MIN ||
+	if (slowest == RATE_MAX || slowest / 2 < THROTTLE_FLOOR ||
 		!is_fast_enough(wk, slowest / 2, (double)RATE_MAX))
 		return -1;
 	return slowest / 2;
@@ -452,4 +468,17 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 	for (struct forecast_broker *br = fc.brokers; br < fc.brokers + fc.n_brokers; br++)
 		br->is_affected |= br->leaders_now != br->leaders_final;
 	return fc;
+}
+
+void forecast_keep_throttles(struct plan_check *ck)
+{
+	struct arena *ar = arena_new(0);
+	struct forecast fc = forecast_of_traffic(ck, ar);
+
+	ck->plan->throttle = fc.throttle;
+	ck->plan->dir_throttle = 0;
+	for (size_t i = 0; i < ck->plan->n; i++)
+		if (ck->plan->v[i].dirs)
+			ck->plan->dir_throttle = ck->fa->settings.dir_throttle;
+	arena_free(&ar);
 }

@@ -38,6 +38,9 @@ static void count_row(struct plan_check *ck, const struct check_row *row, int si
 {
 	count_topic(ck, row->topic, -1);
 	row->topic->n_rows += (size_t)sign;
+	row->topic->n_adding += (size_t)sign * (row->marks >> MARK_ADDS & 1);
+	row->topic->n_shrunk += (size_t)sign * (row->n_target < row->n_present);
+	ck->n_shrunk += (size_t)sign * (row->n_target < row->n_present);
 	add_factor(&row->topic->change, row->n_present, -sign);
 	add_factor(&row->topic->change, row->n_target, sign);
 	for (size_t i = 0; i < row->n_kinds; i++)
@@ -52,6 +55,8 @@ static void count_row(struct plan_check *ck, const struct check_row *row, int si
 	ck->bytes += row->bytes > 0 ? (uint64_t)(sign * row->bytes) : 0;
 	for (size_t i = 0; i < row->n_steps; i++)
 		loads_add(ck->loads, &row->steps[i], sign);
+	if (row->n_target > 0)
+		loads_add_leaders(ck->loads, row, sign);
 }
 
 static void read_topic(struct plan_check *ck, struct topic_sums *topic, const char *name)
@@ -203,7 +208,8 @@ void plan_check_free(struct plan_check **pp)
 	map_free(&ck->topics, free_topic);
 	loads_free(&ck->loads);
 	ids_fini(&ck->racks);
-	ids_fini(&ck->terms.drained);
+	goal_terms_fini(&ck->terms);
+	throttle_facts_fini(&ck->throttles);
 	arena_free(&ck->scratch);
 	mem_free(pp);
 }
@@ -335,6 +341,7 @@ void plan_check_later(struct plan_check *ck)
 	ck->requested = plan_of_znode(&ck->fa->cl->reassign);
 	read_racks(ck);
 	goal_terms_read(&ck->terms, ck->plan->goal);
+	throttle_facts_read(&ck->throttles, ck->fa->cl);
 	loads_read_pending(ck->loads, ck->fa->cl);
 	ck->n_due = ck->n_rows;
 }

@@ -187,6 +187,32 @@ static void check_accepts_replica(struct report *rp, const struct broker *br)
 			br->id);
 }
 
+/* Kafka continues the log that it finds, whichever topic wrote it. */
+static void check_old_copy(struct report *rp, const struct entry_diff *df, int32_t id)
+{
+	enum old_copy copy = plan_old_copy(df->cl, df->tp, df->pt, id);
+	bool is_accepted = copy == OLD_COPY_OF_TOPIC || df->ck->fa->settings.reuses_old_copies;
+
+	if (copy == OLD_COPY_NONE ||
+		!report_found(rp, is_accepted ? KIND_OLD_COPY_REUSED : KIND_OLD_COPY))
+		return;
+	if (copy == OLD_COPY_OF_TOPIC)
+		report_text(rp, id, BRIEF("old copy on %d", id),
+			"Broker %d still has an old copy of this topic's partition. If it keeps "
+			"that copy, the move continues it.",
+			id);
+	else
+		report_text(rp, id, BRIEF("old copy on %d", id),
+			"The move can expose data. Broker %d has an old copy of the partition in "
+			"%s, which may be of an earlier topic of this name. Then consumers get "
+			"that topic's records, or the move is stuck.%s",
+			id, cluster_replica_dir(df->cl, id, df->tp->name, df->pt->id, false),
+			is_accepted ? ""
+				    : " Choose another broker, or stop this one and remove the "
+				      "folder. If you know that the copy is of this topic, use "
+				      "--reuse-old-copies.");
+}
+
 static void check_replica(struct report *rp, const struct entry_diff *df, size_t i)
 {
 	int32_t id = df->entry->replicas[i];
@@ -198,6 +224,8 @@ static void check_replica(struct report *rp, const struct entry_diff *df, size_t
 		return;
 	check_duplicate(rp, df->entry, id);
 	check_alive(rp, df, i, br);
+	if (diff_adds(df, i))
+		check_old_copy(rp, df, id);
 	if (br && br->up && diff_adds(df, i))
 		check_accepts_replica(rp, br);
 	else if (br && br->up)
@@ -273,24 +301,34 @@ static void check_old_plan(struct report *rp, const struct entry_diff *df)
 			ids_text(entry->replicas, entry->n_replicas, rp->ar));
 }
 
+/* Brokers may differ in min.insync.replicas, so a new leader alone can make a list too short. */
+static void check_min_isr(struct report *rp, const struct entry_diff *df)
+{
+	int n = df->entry->n_replicas, now = cluster_min_isr(df->cl, df->tp, df->pt);
+	bool is_worse = n < df->n_present || (now >= 0 && df->n_present >= now);
+
+	if (n >= df->min_isr || (!is_worse && df->change != PLAN_MOVE) ||
+		!report_found(rp, is_worse ? KIND_BELOW_MIN_ISR : KIND_STAYS_BELOW_MIN_ISR))
+		return;
+	report_text(rp, BROKER_NONE, BRIEF("min ISR is %d", df->min_isr),
+		"The list has %s, but min.insync.replicas is %d. %s stops producers with acks=all "
+		"or, as on Kafka 3.9, silently gives them fewer copies. Add replicas or lower the "
+		"setting.",
+		str_counted(rp->ar, (size_t)n, "replica"), df->min_isr,
+		is_worse ? "The plan" : "The partition has too few already, which");
+}
+
 static void check_replication(struct report *rp, const struct entry_diff *df)
 {
 	int n = df->entry->n_replicas;
 	const char *plural = n == 1 ? "" : "s";
 
-	if (n < df->min_isr) {
-		if (report_found(rp, KIND_BELOW_MIN_ISR))
-			report_text(rp, BROKER_NONE, BRIEF("min ISR is %d", df->min_isr),
-				"The list has %d replica%s, but min.insync.replicas is %d. "
-				"Producers with acks=all would fail or, as on Kafka 3.9, silently "
-				"get fewer copies. Add replicas or lower the setting.",
-				n, plural, df->min_isr);
-	} else if (n < df->n_present && (n == 1 || n == df->min_isr)) {
+	if (n < df->n_present && n >= df->min_isr && (n == 1 || n == df->min_isr)) {
 		if (report_found(rp, KIND_NO_SPARE_REPLICA))
 			report_text(rp, BROKER_NONE, "no spare replica",
 				"The partition keeps only %d replica%s. %s", n, plural,
 				n == 1 ? "If its disk fails, the data is lost."
-				       : "If one broker stops, producers with acks=all fail "
+				       : "The loss of one broker stops producers with acks=all "
 					 "(min.insync.replicas).");
 	}
 	if (n != df->n_present && report_found(rp, KIND_MIXED_REPLICATION))
@@ -379,19 +417,51 @@ static void check_source(struct report *rp, const struct entry_diff *df)
 			ids_text(df->present, df->n_present, rp->ar));
 }
 
+static bool elects_uncleanly(const struct entry_diff *df)
+{
+	static const char key[] = "unclean.leader.election.enable";
+	const char *value = zk_config_find(&df->tp->config, key);
+
+	if (!value)
+		value = broker_setting(cluster_broker_find(df->cl, df->cl->controller.broker), key);
+	return value && strcasecmp(value, "true") == 0;
+}
+
+static void check_unclean_election(struct report *rp, const struct entry_diff *df)
+{
+	if (df->n_added > 0 && df->pt->n_isr == 1 && elects_uncleanly(df) &&
+		report_found(rp, KIND_UNCLEAN_ELECTION))
+		report_text(rp, df->pt->isr[0], "unclean election",
+			"The move can lose data. Only broker %d is in sync, and "
+			"unclean.leader.election.enable is true. Without that broker, the "
+			"incomplete copy can become the leader. Turn the setting off for the move.",
+			df->pt->isr[0]);
+}
+
+static void check_constraint(struct report *rp, const struct entry_diff *df)
+{
+	const char *value = zk_config_find(&df->tp->config, "confluent.placement.constraints");
+
+	if (value && *value && report_found(rp, KIND_PLACEMENT_CONSTRAINT))
+		report_text(rp, BROKER_NONE, "placement constraint",
+			"The topic has confluent.placement.constraints, which kafops doesn't "
+			"check. The new list may break the constraint or change the observers. "
+			"Compare the list with the constraint.");
+}
+
 static void check_isr_kept(struct report *rp, const struct entry_diff *df)
 {
 	const struct partition *pt = df->pt;
 
-	if (df->n_added > 0 || pt->n_isr == 0)
+	if ((df->n_added > 0 && !(pt->flags & PT_OFFLINE)) || pt->n_isr == 0)
 		return;
 	for (size_t i = 0; i < pt->n_isr; i++)
 		if (ids_has(df->entry->replicas, df->entry->n_replicas, pt->isr[i]))
 			return;
 	if (report_found(rp, KIND_ISR_DROPPED))
 		report_text(rp, pt->isr[0], "drops the ISR",
-			"The list drops %s %s. The replicas that stay may lack data. Keep an "
-			"in-sync replica.",
+			"The list drops %s %s. The other replicas may lack records, so the plan "
+			"can lose data. Keep an in-sync replica.",
 			pt->n_isr == 1 ? "the only in-sync replica, on broker"
 				       : "all in-sync replicas, on brokers",
 			ids_text(pt->isr, pt->n_isr, rp->ar));
@@ -428,9 +498,14 @@ void check_entry_rules(struct report *rp, const struct entry_diff *df)
 	}
 	if (df->is_valid)
 		check_entry_goal(rp, df);
+	if (df->is_valid && df->change >= PLAN_ORDER) {
+		check_min_isr(rp, df);
+		check_constraint(rp, df);
+	}
 	if (df->is_valid && df->change == PLAN_MOVE) {
 		check_source(rp, df);
 		check_isr_kept(rp, df);
+		check_unclean_election(rp, df);
 		check_replication(rp, df);
 		check_racks(rp, df);
 	}

@@ -13,16 +13,26 @@ static int32_t number_at(const char *text)
 	return str_number(text, strcspn(text, ",=: "));
 }
 
+void goal_terms_fini(struct goal_terms *terms)
+{
+	ids_fini(&terms->drained);
+	ids_fini(&terms->replacements);
+}
+
 void goal_terms_read(struct goal_terms *terms, const char *goal)
 {
 	const char *at = goal ? strchr(goal, ' ') : NULL;
 
-	ids_fini(&terms->drained);
-	*terms = (struct goal_terms){ .chooses_brokers = str_same(goal, "fix-racks") };
+	goal_terms_fini(terms);
+	*terms = (struct goal_terms){ .chooses_brokers = str_same(goal, "fix-racks"),
+		.balances_leaders =
+			str_same(goal, "spread-leaders") || (at && str_starts(goal, "add ")) };
 	if (!at)
 		return;
 	if (str_starts(goal, "drain ") || str_starts(goal, "replace ")) {
-		terms->chooses_brokers = str_starts(goal, "drain ");
+		terms->chooses_brokers = true;
+		for (const char *to = strchr(at, '='); to; to = strchr(to + 1, '='))
+			ids_add(&terms->replacements, number_at(to + 1));
 		for (; at; at = strchr(at + 1, ','))
 			if (number_at(at + 1) >= 0)
 				ids_add(&terms->drained, number_at(at + 1));
@@ -102,6 +112,19 @@ static int32_t first_on_broker(
 	return -1;
 }
 
+static const char *what_remains(const struct cluster *cl, int32_t id, bool is_deleting)
+{
+	if (cluster_broker_alive(cl, id) != KNOW_ABSENT)
+		return is_deleting
+			? "Only topics that are queued for deletion remain. Wait for the "
+			  "deletion before you stop the broker."
+			: "Move what remains before you stop the broker.";
+	return is_deleting ? "Only topics that are queued for deletion remain. The deletion is "
+			     "waiting for this broker, which is down. To see what helps, run "
+			     "kafops deletions or open view 4."
+			   : "The broker is down, so move what remains too.";
+}
+
 /* Names one partition as an example, preferably of a topic in the plan. */
 static void report_not_empty(struct report *rp, const struct plan_check *ck, int32_t id, size_t n)
 {
@@ -123,13 +146,10 @@ static void report_not_empty(struct report *rp, const struct plan_check *ck, int
 			rp->finding.partition = partition;
 		}
 	}
-	report_text(rp, id, NULL,
-		"Broker %d still has %s after this plan%s. %s before you stop the broker.", id,
+	report_text(rp, id, NULL, "Broker %d still has %s after this plan%s. %s", id,
 		str_counted(rp->ar, n, "partition"),
 		n > 1 && best != NONE ? ", such as this one" : "",
-		best == DELETING
-			? "Only topics that are queued for deletion remain. Wait for the deletion"
-			: "Move what remains");
+		what_remains(ck->fa->cl, id, best == DELETING));
 	rp->finding = whole;
 }
 
@@ -168,7 +188,8 @@ static void check_empty_targets(struct report *rp, const struct plan_check *ck)
 		const struct broker *br = ck->fa->cl->brokers[i];
 
 		if (loads_count(ck->loads, br->id, STEP_ADD) > 0 &&
-			br->replicas <= loads_leaving(ck->loads, br->id))
+			br->replicas <= loads_leaving(ck->loads, br->id) &&
+			!ids_has(ck->terms.replacements.v, ck->terms.replacements.n, br->id))
 			ids_push(&empty, br->id);
 	}
 	report_brokers(rp, KIND_EMPTY_TARGET, &empty, "The plan puts replicas on empty",

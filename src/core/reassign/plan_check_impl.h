@@ -8,7 +8,7 @@
 #define CORE_REASSIGN_PLAN_CHECK_IMPL_H
 
 #include "core/reassign/forecast.h"
-#include "core/throttles/throttle.h"
+#include "core/throttles/throttle_effect.h"
 
 enum kind {
 #define KIND(id, name, severity) KIND_##id,
@@ -44,8 +44,9 @@ struct factor_sums {
 };
 
 struct topic_sums {
-	size_t n_rows, n_resized; /* n_resized: rows that change the replication factor */
-	uint64_t generation;      /* facts_gen of the cluster when the topic was read */
+	size_t n_rows, n_resized;  /* n_resized: rows that change the replication factor */
+	size_t n_adding, n_shrunk; /* rows that add a replica, and that lower the factor */
+	uint64_t generation;       /* facts_gen of the cluster when the topic was read */
 	bool is_missing;
 	int64_t n_partitions;
 	struct factor_sums present, change;
@@ -57,7 +58,8 @@ struct check_row {
 	struct log_step *steps;
 	uint8_t *kinds; /* of its findings */
 	uint32_t n_steps, n_kinds;
-	uint16_t n_present, n_target; /* both 0 with MARK_INVALID and MARK_UNREAD */
+	uint16_t n_present, n_target;    /* both 0 with MARK_INVALID and MARK_UNREAD */
+	int32_t leader_now, leader_then; /* preferred; set if n_target is */
 	uint8_t change, marks;
 };
 
@@ -69,10 +71,18 @@ struct inherited {
 
 /* What the text of a plan's goal demands. */
 struct goal_terms {
-	struct ids drained;
+	struct ids drained, replacements;
 	const char *dir; /* to drain on `dir_broker`; NULL: none */
 	int32_t dir_broker, factor;
 	bool chooses_brokers; /* the operator didn't name the targets */
+	bool balances_leaders;
+};
+
+/* What the rules for the throttle would otherwise search all topics for. */
+struct throttle_facts {
+	struct strset topics; /* with a list of throttled replicas, or an unreadable config */
+	struct throttle_sharers *sharers;
+	size_t n_sharers;
 };
 
 struct plan_check {
@@ -86,11 +96,12 @@ struct plan_check {
 	size_t n_inherited;
 	struct ids racks; /* one live broker of each rack */
 	struct goal_terms terms;
+	struct throttle_facts throttles;
 	struct arena *scratch; /* cleared by diff_init */
 
 	/* Sums over the rows. */
 	struct map *topics; /* struct topic_sums */
-	size_t n_topics, n_missing_topics;
+	size_t n_topics, n_missing_topics, n_shrunk;
 	size_t by_severity[SEVERITY_ERROR + 1], by_mark[MARKS];
 	uint64_t bytes;
 	struct plan_loads *loads;
@@ -170,8 +181,14 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck);
 /* plan_check_goal.c */
 /* Replaces the terms. Borrows `goal`, which may be NULL. */
 void goal_terms_read(struct goal_terms *terms, const char *goal);
+void goal_terms_fini(struct goal_terms *terms);
 void check_entry_goal(struct report *rp, const struct entry_diff *df);
 void check_whole_goal(struct report *rp, const struct plan_check *ck);
+
+/* plan_check_throttle.c */
+void throttle_facts_read(struct throttle_facts *tf, const struct cluster *cl);
+void throttle_facts_fini(struct throttle_facts *tf);
+void check_throttle_rules(struct report *rp, const struct plan_check *ck);
 
 /* forecast.c: the rate in the broker's config now, or -1. */
 int64_t configured_rate(
@@ -191,6 +208,17 @@ void loads_free(struct plan_loads **pp);
 uint16_t loads_dir(struct plan_loads *loads, int32_t broker, const char *path);
 /* `sign` is 1, or -1 to take the step back. */
 void loads_add(struct plan_loads *loads, const struct log_step *step, int sign);
+/* Counts the preferred leaders of a valid row. */
+void loads_add_leaders(struct plan_loads *loads, const struct check_row *row, int sign);
+
+struct leader_spread {
+	int32_t broker;          /* with the most preferred leaders after the plan */
+	size_t n_then, most_now; /* of that broker, and of any broker before the plan */
+	size_t total;
+};
+
+/* Among the partitions of the plan. */
+struct leader_spread loads_leader_spread(const struct plan_loads *loads);
 size_t loads_count(struct plan_loads *loads, int32_t broker, int step_type);
 /* How many of the broker's added replicas have a log dir in the plan. */
 size_t loads_named(struct plan_loads *loads, int32_t broker);

@@ -29,6 +29,7 @@ struct broker_load {
 	struct dir_load *dirs;
 	size_t n_dirs, cap_dirs;
 	size_t n_steps[STEP_DIR_OUT + 1], n_named, n_leaving;
+	size_t n_leaders_now, n_leaders_then;
 	/* The new replicas for which Kafka chooses the log dir, largest first. Changes wait in
 	 * `added` and `removed`, so that many changes cost one merge. */
 	struct sizes any, added, removed;
@@ -69,6 +70,29 @@ static struct broker_load *load_of(struct plan_loads *loads, int32_t id)
 		loads->v[at].id = id;
 	}
 	return &loads->v[at];
+}
+
+void loads_add_leaders(struct plan_loads *loads, const struct check_row *row, int sign)
+{
+	load_of(loads, row->leader_now)->n_leaders_now += (size_t)sign;
+	load_of(loads, row->leader_then)->n_leaders_then += (size_t)sign;
+}
+
+struct leader_spread loads_leader_spread(const struct plan_loads *loads)
+{
+	struct leader_spread spread = { .broker = BROKER_NONE };
+
+	for (const struct broker_load *load = loads->v; load && load < loads->v + loads->n;
+		load++) {
+		spread.total += load->n_leaders_then;
+		if (load->n_leaders_now > spread.most_now)
+			spread.most_now = load->n_leaders_now;
+		if (load->n_leaders_then > spread.n_then) {
+			spread.n_then = load->n_leaders_then;
+			spread.broker = load->id;
+		}
+	}
+	return spread;
 }
 
 uint16_t loads_dir(struct plan_loads *loads, int32_t broker, const char *path)

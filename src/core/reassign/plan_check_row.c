@@ -194,6 +194,12 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	}
 	row->n_present = df.n_present;
 	row->n_target = df.entry->n_replicas;
+	row->leader_now = df.n_present > 0 ? df.present[0] : BROKER_NONE;
+	row->leader_then = cluster_broker_find(df.cl, df.entry->replicas[0]) ? df.entry->replicas[0]
+									     : row->leader_now;
+	/* A drain has to hand on these leaders, so they count as unchanged. */
+	if (ids_has(ck->terms.drained.v, ck->terms.drained.n, row->leader_now))
+		row->leader_now = row->leader_then;
 	row->marks |= (df.change == PLAN_MOVE && df.min_isr < 0) << MARK_NO_MIN_ISR;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
 	add_steps(ck, row, &df);

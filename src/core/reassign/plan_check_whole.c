@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules for a plan as a whole. They read the sums, not the entries. */
+#include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
@@ -48,36 +49,51 @@ static void check_other_moves(struct report *rp, const struct plan_check *ck)
 			partitions_text(rp, n));
 }
 
-static bool has_unthrottled_dir_moves(const struct plan_check *ck)
+/* Names an internal topic if there is one, because the operator may not have thought of it. */
+static void check_fewer_replicas(struct report *rp, const struct plan_check *ck)
 {
-	const struct cluster *cl = ck->fa->cl;
+	const struct topic *example = NULL;
+	size_t n_topics = 0;
 
-	for (size_t i = 0; ck->fa->settings.dir_throttle <= 0 && i < cl->n_brokers; i++)
-		if (loads_count(ck->loads, cl->brokers[i]->id, STEP_DIR_IN) > 0 &&
-			configured_rate(cl, cl->brokers[i], THROTTLE_DIR_RATE) < 0)
-			return true;
-	return false;
+	if (ck->n_shrunk == 0 || !report_found(rp, KIND_FEWER_REPLICAS))
+		return;
+	for (size_t i = 0; i < ck->fa->cl->n_topics; i++) {
+		const struct topic *tp = ck->fa->cl->topics[i];
+		const struct topic_sums *sums = map_find(ck->topics, tp->name);
+
+		if (!sums || sums->n_shrunk == 0)
+			continue;
+		n_topics++;
+		if (!example || (tp->internal && !example->internal))
+			example = tp;
+	}
+	report_text(rp, BROKER_NONE, NULL,
+		"The plan lowers the replication factor of %s in %s%s %s. Kafka deletes the "
+		"dropped replicas, so fewer failures can lose data or stop producers.%s",
+		partitions_text(rp, ck->n_shrunk),
+		n_topics > 1 ? str_counted(rp->ar, n_topics, "topic") : "topic",
+		n_topics > 1 ? ", including" : "", example ? example->name : "?",
+		n_topics > 1 && ck->terms.factor > 0
+			? " To change only some topics, select them (--topic)."
+			: "");
 }
 
-static void check_throttle(struct report *rp, const struct plan_check *ck)
+/* One broker gets all the leaders, or most of them and twice as many as any broker has now. */
+static void check_leader_spread(struct report *rp, const struct plan_check *ck)
 {
-	const struct plan_settings *settings = &ck->fa->settings;
-	bool is_chosen =
-		settings->within > 0 && !ck->by_mark[MARK_UNSIZED] && !ck->by_mark[MARK_UNREAD];
+	enum { FEW_LEADERS = 2 };
+	struct leader_spread spread = loads_leader_spread(ck->loads);
+	size_t n = spread.n_then;
 
-	if (ck->by_mark[MARK_ADDS] && settings->throttle <= 0 && !is_chosen &&
-		report_found(rp, KIND_NO_THROTTLE))
-		report_text(rp, BROKER_NONE, NULL,
-			"%s. Copies at full speed can slow down clients. Set a rate (--throttle, "
-			"or t in the console).",
-			settings->within > 0
-				? "Can't choose a throttle for the given time without sizes"
-				: "The plan has no throttle");
-	if (has_unthrottled_dir_moves(ck) && report_found(rp, KIND_NO_THROTTLE))
-		report_text(rp, BROKER_NONE, NULL,
-			"The plan has no throttle for copies between log dirs. They can slow down "
-			"the disks. Set a rate (--replica-alter-log-dirs-throttle, or t in the "
-			"console).");
+	if (ck->terms.balances_leaders || n <= FEW_LEADERS || n <= spread.most_now ||
+		(n < spread.total && (n * 2 <= spread.total || n < spread.most_now * 2)))
+		return;
+	if (report_found(rp, KIND_LEADERS_ON_ONE_BROKER))
+		report_text(rp, spread.broker, NULL,
+			"Broker %d becomes the preferred leader of %zu of the plan's %s, and gets "
+			"their client traffic. The first broker of a list leads, so vary the "
+			"order.",
+			spread.broker, n, partitions_text(rp, spread.total));
 }
 
 /* The only rule that reads the entries, through the forecast. */
@@ -241,7 +257,8 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 			ids_push(&keeping, br->id);
 	}
 	report_brokers(rp, KIND_DIRS_UNKNOWN, &no_dirs, "The log dirs are unknown or stale on",
-		"Not checked: whether the log dirs exist, are online and have room now.");
+		"Not checked: whether the log dirs exist, are online and have room now, and "
+		"whether they have old copies, which can expose data.");
 	report_brokers(rp, KIND_VOLUME_UNKNOWN, &no_volume, "The disk size is unknown on",
 		"Not checked: whether the copies fit. Before Kafka 3.3, give the size with "
 		"--log-dir-size.");
@@ -311,11 +328,13 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	if (ck->n_rows == 0)
 		return;
 	check_other_cluster(rp, ck);
+	check_fewer_replicas(rp, ck);
+	check_leader_spread(rp, ck);
 	check_targets(rp, ck);
 	check_dir_moves(rp, ck);
 	check_zookeeper(rp, ck->fa->cl);
 	check_known(rp, ck);
-	check_throttle(rp, ck);
+	check_throttle_rules(rp, ck);
 	check_within(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);

@@ -66,7 +66,7 @@ void plan_draft_put_plan(struct strbuf *out, const struct plan *plan)
 	strbuf_printf(out, MAGIC "%d\n", FORMAT);
 	for (size_t i = 0; i < plan->n_findings; i++)
 		put_finding(out, &plan->findings[i]);
-	put_entries(out, "plan", plan);
+	put_entries(out, "plan", &(struct plan){ .v = plan->v, .n = plan->n, .goal = plan->goal });
 }
 
 void plan_draft_put_patch(struct strbuf *out, const struct plan_patch *patch)

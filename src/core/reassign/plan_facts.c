@@ -27,6 +27,44 @@ static int64_t given_size(const struct plan_settings *settings, int32_t broker, 
 	return bytes;
 }
 
+enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, int32_t broker)
+{
+	const struct disk_replica *log;
+
+	if (ids_has(pt->ids, pt->n_replicas, broker))
+		return OLD_COPY_NONE;
+	log = cluster_disk_replica(cl, broker, tp->name, pt->id, false, NULL);
+	if (!log)
+		return OLD_COPY_NONE;
+	if (tp->czxid == 0)
+		return OLD_COPY_UNKNOWN;
+	if (log->origin == disk_origin(tp->czxid) ||
+		(cl->runs.saw &&
+			cl->runs.saw(cl->runs.ctx,
+				(struct replica_name){ tp->name, pt->id, broker }, tp->czxid)))
+		return OLD_COPY_OF_TOPIC;
+	return OLD_COPY_UNKNOWN;
+}
+
+int32_t plan_deletion_blocker(const struct cluster *cl, const struct topic *tp)
+{
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+		for (size_t i = 0; i < pt->n_replicas; i++)
+			if (cluster_broker_alive(cl, pt->ids[i]) == KNOW_ABSENT)
+				return pt->ids[i];
+	return BROKER_NONE;
+}
+
+struct plan_settings plan_settings_for(const struct plan *plan, struct plan_settings given)
+{
+	if (!given.is_throttle_given && given.throttle == 0 && given.within == 0)
+		given.throttle = plan->throttle;
+	if (!given.is_dir_throttle_given && given.dir_throttle == 0)
+		given.dir_throttle = plan->dir_throttle;
+	return given;
+}
+
 int plan_fill_percent(const struct plan_facts *fa)
 {
 	return fa->settings.fill_percent ? fa->settings.fill_percent : PLAN_FILL_PERCENT;

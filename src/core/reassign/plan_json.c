@@ -8,12 +8,13 @@
 #include "plan_json_paste.h"
 #include "plan_json_reader.h"
 
-enum { TOP_VERSION, TOP_PARTITIONS, TOP_TOPICS, TOP_GOAL };
-static const char *const top_names[] = { "version", "partitions", "topics", "goal", NULL };
+enum { TOP_VERSION, TOP_PARTITIONS, TOP_TOPICS, TOP_GOAL, TOP_THROTTLE, TOP_DIR_THROTTLE };
+static const char *const top_names[] = { "version", "partitions", "topics", "goal", "throttle",
+	"log_dir_throttle", NULL };
 
-enum { TOPIC, PARTITION, REPLICAS, LOG_DIRS, FROM };
+enum { TOPIC, PARTITION, REPLICAS, LOG_DIRS, FROM, OBSERVERS };
 static const char *const entry_names[] = { "topic", "partition", "replicas", "log_dirs", "from",
-	NULL };
+	"observers", NULL };
 static const char *const topic_names[] = { "topic", NULL };
 
 /* What differs between the two kinds of files. */
@@ -98,6 +99,19 @@ static bool dirs_fit(struct plan_reader *rd, struct walk_value dirs, int n_repli
 	return dirs.n == n_replicas;
 }
 
+/* A field of Confluent Server. Kafka's API has no place for it. */
+static void read_observers(struct plan_reader *rd)
+{
+	struct text_place place = rd->wk.field_place;
+	int32_t ids[REPLICAS_MAX];
+
+	if (read_ids(rd, "\"observers\"", ids) > 0)
+		reader_report(rd, place, SEVERITY_ERROR, "observers",
+			"kafops can't assign observers. They would become ordinary replicas, and "
+			"producers with acks=all would wait for them. Run this plan with "
+			"Confluent's tool.");
+}
+
 static void read_entry(struct plan_reader *rd, struct plan *into, struct arena *ar)
 {
 	struct reader_object object = { .names = entry_names };
@@ -120,6 +134,8 @@ static void read_entry(struct plan_reader *rd, struct plan *into, struct arena *
 			n_replicas = read_ids(rd, "\"replicas\"", replicas);
 		else if (object.field == LOG_DIRS)
 			dir_list = read_dirs(rd, dirs, ar);
+		else if (object.field == OBSERVERS)
+			read_observers(rd);
 		else
 			n_from = read_ids(rd, "\"from\"", from);
 	}
@@ -226,6 +242,19 @@ static void read_version(struct plan_reader *rd)
 			(long long)version.n);
 }
 
+static int64_t read_rate(struct plan_reader *rd)
+{
+	struct walk_value rate;
+
+	if (!reader_value(rd, WALK_INTEGER, "A throttle", &rate))
+		return 0;
+	if (rate.n <= 0)
+		reader_report(rd, rate.place, SEVERITY_ERROR, "invalid-throttle",
+			"A throttle must be above 0 bytes per second. For no throttle, remove the "
+			"field.");
+	return rate.n > 0 ? rate.n : 0;
+}
+
 /* Returns PLAN_TEXT_PLAN for the wanted format, and PLAN_TEXT_TOPICS for the other one. */
 static enum plan_text read_top(
 	struct plan_reader *rd, const struct format *format, struct plan *into)
@@ -238,6 +267,10 @@ static enum plan_text read_top(
 			read_version(rd);
 		} else if (top.field == TOP_GOAL) {
 			into->goal = reader_string(rd, "\"goal\"", SEVERITY_WARNING, into->ar);
+		} else if (top.field == TOP_THROTTLE) {
+			into->throttle = read_rate(rd);
+		} else if (top.field == TOP_DIR_THROTTLE) {
+			into->dir_throttle = read_rate(rd);
 		} else if (top.field == format->list) {
 			read_list(rd, format, into);
 		} else {
@@ -279,6 +312,7 @@ static enum plan_text read_text(struct plan *plan, const char *text, size_t n, e
 	if (found != PLAN_TEXT_PLAN) {
 		into->n = 0;
 		into->goal = NULL;
+		into->throttle = into->dir_throttle = 0;
 	}
 	reader_fini(&rd);
 	return found;

@@ -37,6 +37,10 @@ void plan_write(struct strbuf *out, const struct plan *plan, bool with_origin)
 		json_write_text(out, plan->goal);
 		strbuf_putc(out, ',');
 	}
+	if (with_origin && plan->throttle > 0)
+		strbuf_printf(out, "\"throttle\":%lld,", (long long)plan->throttle);
+	if (with_origin && plan->dir_throttle > 0)
+		strbuf_printf(out, "\"log_dir_throttle\":%lld,", (long long)plan->dir_throttle);
 	strbuf_put(out, "\"partitions\":[");
 	for (size_t i = 0; i < plan->n; i++) {
 		strbuf_put(out, i ? ",\n" : "\n");

@@ -109,7 +109,16 @@ static const char *gate_of_replica(struct driver *dr, struct run_part *part, siz
 	if (!br->disks)
 		return NULL;
 	const struct disk_dir *dir = wanted ? disks_dir(br->disks, wanted) : NULL;
+	const struct topic *tp = cluster_topic_find(dr->cl, part->target.topic);
 
+	if (is_added && !part->reuses_old_copy && !dr->fa->reuses_old_copies &&
+		plan_old_copy(dr->cl, tp, part_lookup(dr->cl, &part->target), id) ==
+			OLD_COPY_UNKNOWN)
+		return refuse(dr, part,
+			drive_text(dr,
+				"Broker %d has an old copy of the partition, which may be of an "
+				"earlier topic. A move there can expose data of that topic.",
+				id));
 	if (wanted && (!dir || disk_dir_is_offline(dir)))
 		return refuse(dr, part,
 			drive_text(dr, "Log dir %s of broker %d %s.", wanted, id,

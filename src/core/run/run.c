@@ -105,6 +105,9 @@ static void add_part(struct run *run, const struct plan_entry *target, const str
 	part->target = copy_entry(run->ar, topic, target);
 	part->original = copy_entry(run->ar, topic, &original);
 	part->czxid = tp->czxid;
+	for (size_t i = 0; i < target->n_replicas; i++)
+		part->reuses_old_copy |=
+			plan_old_copy(cl, tp, pt, target->replicas[i]) != OLD_COPY_NONE;
 	while (n_copies-- > 0)
 		part->bytes = size < 0 ? -1 : disk_bytes_plus(part->bytes, size);
 	part->is_cancelling = run->only_cancels;
@@ -176,6 +179,17 @@ const struct run_part *run_find(const struct run *run, const char *topic, int32_
 	return &run->parts[at];
 }
 
+bool run_saw_replica(const struct run *run, struct replica_name what, int64_t czxid)
+{
+	const struct run_part *part = run_find(run, what.topic, what.partition);
+
+	if (!part || part->czxid != czxid)
+		return false;
+	if (part_adds(part, what.broker))
+		return part->has_arrived || (part->is_accepted && !part->reuses_old_copy);
+	return ids_has(part->original.replicas, part->original.n_replicas, what.broker);
+}
+
 /* The log dir to return to, unless the run has left the replica alone. */
 static const char *dir_to_restore(const struct run_part *part, size_t at)
 {
@@ -188,8 +202,9 @@ static const char *dir_to_restore(const struct run_part *part, size_t at)
 	return plan_dir(&part->original, at);
 }
 
-struct plan *run_inverse(const struct run *run)
+struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 {
+	const struct topic *reported = NULL;
 	struct plan *plan = plan_new();
 	const char *dirs[REPLICAS_MAX];
 
@@ -200,6 +215,17 @@ struct plan *run_inverse(const struct run *run)
 
 		if (part->state == PART_WAITING || (part->state > PART_DONE && !part->has_arrived))
 			continue;
+		const struct topic *tp = cluster_topic_find(cl, entry.topic);
+
+		if (tp && tp->czxid && tp->czxid != part->czxid) {
+			if (tp != reported)
+				plan_report(plan, NULL, SEVERITY_WARNING, "left-out",
+					"The plan leaves out topic %s, which was recreated after "
+					"the run.",
+					tp->name);
+			reported = tp;
+			continue;
+		}
 		for (size_t i = 0; i < entry.n_replicas; i++)
 			dirs[i] = dir_to_restore(part, i);
 		entry.dirs = dirs;

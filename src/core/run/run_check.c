@@ -75,7 +75,31 @@ void run_check_start(
 			"--no-wait sends all %zu partitions at once, but the limit is %u. Leave "
 			"out --no-wait, or raise --parallel.",
 			run->n_parts, parallel);
+	else if (run->settings.no_wait && run->settings.plan.throttle > 0)
+		plan_report(out, NULL, SEVERITY_WARNING, "throttle-unwatched",
+			"With --no-wait, kafops neither measures the copies nor limits the "
+			"partitions per broker, so the throttle may not hold. At any rate, a "
+			"broker fetches up to 1 MiB every 11 s for each partition.");
 	plan_free(&moving);
+}
+
+/* A cancel removes the added replicas, also those that are in sync. */
+static void check_min_isr(struct plan *out, const struct plan_entry *entry,
+	const struct cluster *cl, const struct partition *pt)
+{
+	int32_t min_isr = cluster_min_isr(cl, cluster_topic_find(cl, entry->topic), pt);
+	int32_t n_left = 0;
+
+	for (size_t i = 0; i < pt->n_isr; i++)
+		n_left += !ids_has(partition_adding(pt), pt->n_adding, pt->isr[i]);
+	if (n_left > 0 && n_left < min_isr)
+		plan_report(out, entry, SEVERITY_WARNING, "below-min-isr",
+			"After the cancel, the partition has %s, and min.insync.replicas is %d. %s",
+			str_counted(out->ar, (size_t)n_left, "in-sync replica"), min_isr,
+			pt->n_isr >= min_isr
+				? "The cancel stops producers with acks=all."
+				: "Producers with acks=all fail already, and the move would end "
+				  "that.");
 }
 
 static void check_originals(struct plan *out, const struct plan_entry *entry,
@@ -134,6 +158,7 @@ struct plan *run_check_cancel(const struct plan *partitions, const struct run_fa
 		}
 		if (pt && part_is_moving(pt)) {
 			check_originals(out, &entry, fa->cl, pt);
+			check_min_isr(out, &entry, fa->cl, pt);
 			part_add_keepers(&keepers, fa->cl, pt);
 		}
 	}

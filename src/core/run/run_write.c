@@ -50,6 +50,7 @@ static const struct run_field part_fields[] = {
 	{ "cancelling", FIELD_BOOL, MAY(run_part, is_cancelling) },
 	{ "accepted", FIELD_BOOL, MAY(run_part, is_accepted) },
 	{ "arrived", FIELD_BOOL, MAY(run_part, has_arrived) },
+	{ "reuses_old_copy", FIELD_BOOL, MAY(run_part, reuses_old_copy) },
 	{ "leader_epoch", FIELD_I32, MAY(run_part, epoch), .min = INT32_MIN },
 	{ "error", FIELD_TEXT, MAY(run_part, error) },
 	{ "journal_id", FIELD_HEX, MAY(run_part, journal_id) },

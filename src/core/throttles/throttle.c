@@ -14,6 +14,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
+#include "core/cluster/kafka_version.h"
 
 static const char *const names[THROTTLE_SETTINGS] = {
 	[THROTTLE_LEADER_RATE] = "leader.replication.throttled.rate",
@@ -29,6 +30,7 @@ static const char moves_unknown[] = "some topics or /admin/reassign_partitions c
 static const char disks_unknown[] = "the log dirs of the broker are unknown";
 static const char disks_before[] = "the broker has not reported its log dirs since the throttle was set";
 static const char others_unknown[] = "some topic configs can't be read, and may name this broker";
+static const char version_unknown[] = "a default rate has no effect before Kafka 3.9, and the version of a broker is unknown";
 static const char lists_unknown[] = "the throttled replicas of a moving topic are unknown";
 
 const char *throttle_setting_name(enum throttle_setting setting)
@@ -330,6 +332,13 @@ static int serves_cmp(const void *a, const void *b)
 	return x->partition != y->partition ? (x->partition < y->partition ? -1 : 1) : (x->broker > y->broker) - (x->broker < y->broker);
 }
 
+enum know throttle_default_acts(const struct broker *br)
+{
+	if (broker_least_version(br) >= KAFKA_VERSION(3, 9))
+		return KNOW_PRESENT;
+	return br->link.least_version > 0 || broker_protocol_version(br) > 0 ? KNOW_ABSENT : KNOW_UNKNOWN;
+}
+
 /* A rate of <default> serves what it would on each broker without one of its own. */
 static void serve_default(const struct scan *sc, struct throttle *to)
 {
@@ -337,9 +346,20 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 
 	if (!cluster_brokers_are_known(cl))
 		set_doubt(to, moves_unknown);
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (zk_config_find(&cl->brokers[i]->config, names[to->setting]) == NULL)
-			serve_broker(sc, to, cl->brokers[i]);
+	to->is_ignored = cluster_brokers_up(cl) > 0;
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+		enum know acts = throttle_default_acts(br);
+		size_t n_before = to->n_serves;
+
+		to->is_ignored &= acts == KNOW_ABSENT || !br->up;
+		if (acts != KNOW_ABSENT && zk_config_find(&br->config, names[to->setting]) == NULL)
+			serve_broker(sc, to, br);
+		if (acts == KNOW_UNKNOWN && to->n_serves > n_before) {
+			to->n_serves = n_before;
+			set_doubt(to, version_unknown);
+		}
+	}
 	if (to->n_serves > 1)
 		qsort(to->serves, to->n_serves, sizeof(*to->serves), serves_cmp);
 }
@@ -372,7 +392,7 @@ static void look_at_rate(struct scan *sc, const struct zk_config *config, int32_
 	else
 		serve_none(sc, to);
 	/* Kafka's own default: unlimited (QuotaConfigs.QUOTA_BYTES_PER_SECOND_DEFAULT). */
-	conclude(to, rate == INT64_MAX);
+	conclude(to, rate == INT64_MAX || to->is_ignored);
 }
 
 static void look_at_rates(struct scan *sc, const struct zk_config *config, int32_t id, const struct broker *br)
@@ -605,7 +625,10 @@ bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_settin
 	*rate = INT64_MAX;
 	if (!br || !fact_is_known(&br->config_fact))
 		return false;
-	if (!text)
+	if (!text && throttle_default_acts(br) != KNOW_ABSENT) {
 		text = zk_config_find(&cl->default_config, throttle_setting_name(setting));
+		if (text && throttle_default_acts(br) == KNOW_UNKNOWN)
+			return false;
+	}
 	return !text || str_to_i64(text, 0, INT64_MAX, rate);
 }

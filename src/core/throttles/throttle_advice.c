@@ -79,6 +79,9 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 	case THROTTLE_BESIDE:
 		return "Set together with a throttle that running moves use. To remove it:";
 	case THROTTLE_EMPTY:
+		if (to->is_ignored)
+			return "No effect: brokers before Kafka 3.9 ignore a default rate. To "
+			       "remove it:";
 		return "It limits nothing. To remove it:";
 	default:
 		return arena_printf(

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The texts about moves: progress, why a move waits, and what safely helps. */
 #include "view/moves/move_text.h"
+#include "core/throttles/throttle_effect.h"
 
 #include <string.h>
 
@@ -39,6 +40,10 @@ static const struct move_advice by_blocker[] = {
 		"If a throttle is set, check that it is above the write rate. Then search "
 		"server.log of broker @ for this partition. A restart retries the "
 		"copy. " CHECK_RESTART },
+	[MOVE_SHARED_RATE] = { "rate is shared on @", NULL,
+		"All that a listed follower fetches counts against the throttle of broker @. The "
+		"copy gets only the rest, which can be nothing.",
+		"Press T to review the throttles and remove that list, or " RAISE_THROTTLE },
 	[MOVE_LEADER_THROTTLE] = { "leader @ is throttled",
 		"The copy doesn't grow. The likely cause is the throttle of the leader, broker @.",
 		"Traffic to in-sync followers counts against leader.replication.throttled.rate. "
@@ -84,13 +89,28 @@ static const char *with_broker(const char *text, int32_t broker, struct arena *a
 	return text;
 }
 
-static struct move_advice blocker_advice(const struct move *mv, struct arena *ar)
+static const char *sharers_text(const struct cluster *cl, int32_t id, struct arena *ar)
+{
+	struct throttle_sharers *all = throttle_sharers_of(cl);
+	const char *text = arena_printf(ar,
+		"The copy doesn't grow. The likely cause is the list of throttled followers of "
+		"topic %s, which also names broker @.",
+		all[cluster_broker_place(cl, id)].topic);
+
+	mem_free(&all);
+	return text;
+}
+
+static struct move_advice blocker_advice(
+	const struct cluster *cl, const struct move *mv, struct arena *ar)
 {
 	struct move_advice ad = by_blocker[mv->blocker];
 	int32_t id = mv->waits_for;
 
 	if (id == BROKER_NONE && mv->blocker != MOVE_DELETING)
 		return mv->blocker == MOVE_CONTROLLER ? no_controller : no_isr;
+	if (mv->blocker == MOVE_SHARED_RATE)
+		ad.why = sharers_text(cl, id, ar);
 	if (move_is_between_dirs(mv) && mv->blocker == MOVE_NO_GROWTH)
 		ad.help = "Check the throttle and server.log of broker @. To copy again from the "
 			  "start, move the replica to its current log dir, then to the target log "
@@ -140,7 +160,7 @@ static struct move_advice cancel_advice(const struct move *mv, struct arena *ar)
 struct move_advice move_advice(const struct cluster *cl, const struct move *mv, struct arena *ar)
 {
 	if (mv->blocker != MOVE_UNBLOCKED)
-		return blocker_advice(mv, ar);
+		return blocker_advice(cl, mv, ar);
 	switch (mv->phase) {
 	case MOVE_LEFTOVER:
 		return leftover_advice(cl, mv);

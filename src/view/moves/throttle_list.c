@@ -27,6 +27,8 @@ static struct value get_moves(const struct item *it)
 {
 	const struct throttle *to = it->of;
 
+	if (to->is_ignored && it->form != FORM_DATA && it->form != FORM_ORDER)
+		return value_text("no effect");
 	if (item_is_batch(it))
 		return to->n_serves > 0 || to->is_whole
 			? value_replicas(it, to->serves, to->n_serves)
@@ -56,15 +58,24 @@ static struct value has_use(const struct item *it)
 	return value_if(use != THROTTLE_UNCERTAIN, VALUE_BOOL, use == it->arg);
 }
 
+static struct value is_ignored(const struct item *it)
+{
+	const struct throttle *to = it->of;
+	bool is_default = !to->topic && to->broker == BROKER_NONE;
+
+	return value_if(!is_default || to->use != THROTTLE_UNCERTAIN, VALUE_BOOL, to->is_ignored);
+}
+
 static const struct field fields[] = {
 	{ field_text, "APPLIES TO", "name", FIELD_GROWS | FIELD_SEARCH, MEMBER(owner), .min = 17,
 		.fit = 17, .max = 256 },
 	{ get_value, "VALUE", "value", FIELD_RIGHT, .min = 10, .json = "value" },
-	{ get_moves, "MOVES", "serves", FIELD_AMOUNT, .min = 8, .json = "serves" },
+	{ get_moves, "MOVES", "serves", FIELD_AMOUNT, .min = 8, .max = 9, .json = "serves" },
 	{ field_text, "SETTING", "setting", FIELD_GROWS | FIELD_BY_TEXT | FIELD_SEARCH,
 		MEMBER(setting_name), .min = 39, .max = 46, .need = 1, .json = "setting" },
 	{ field_text, MEMBER(name), .json = "name" },
 	{ get_held, .json = "holds_back" },
+	{ is_ignored, .json = "no_effect" },
 	{ has_use, .arg = THROTTLE_LEFT, .json = "leftover", .word = "leftover",
 		"was set for moves that are over" },
 	{ has_use, .arg = THROTTLE_UNUSED, .word = "unused",

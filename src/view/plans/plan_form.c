@@ -58,6 +58,7 @@ static int64_t update_throttle(struct plan_form *form)
 {
 	struct plan_settings *settings = &form->fa.settings;
 	struct arena *ar = arena_new(0);
+	const struct plan *saved = form->ed->plan;
 	int64_t rate = settings->throttle;
 
 	if (!form->has_chosen_throttle) {
@@ -66,8 +67,12 @@ static int64_t update_throttle(struct plan_form *form)
 	} else if (settings->within > 0) {
 		rate = forecast_of_traffic(form->ed->check, ar).throttle;
 	}
-	if (form->options.dir_throttle == 0)
+	/* The rate between log dirs follows the other rate, unless it was given apart. */
+	if (!form->options.is_dir_throttle_given && form->options.dir_throttle == 0 &&
+		(saved->dir_throttle == 0 || rate != saved->throttle))
 		settings->dir_throttle = rate > 0 ? rate : 0;
+	else
+		settings->dir_throttle = plan_settings_for(saved, form->options).dir_throttle;
 	arena_free(&ar);
 	return rate;
 }
@@ -109,8 +114,9 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	set_name(form, name);
 	plan_editor_free(&form->ed);
 	form->ed = ed;
-	form->fa.settings = form->options;
-	form->has_chosen_throttle = form->options.throttle > 0 || form->options.within > 0;
+	form->fa.settings = plan_settings_for(ed->plan, form->options);
+	form->has_chosen_throttle = form->fa.settings.throttle > 0 || form->options.within > 0 ||
+		form->options.is_throttle_given;
 	form->path[0] = '\0';
 	form->is_saved = form->shows_all = form->is_stale = false;
 	form->progress = plan_progress_of(ed);

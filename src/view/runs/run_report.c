@@ -229,7 +229,8 @@ static void put_leftovers(struct run_reporter *rp)
 	begin_section(rp, NULL);
 	put(rp, "",
 		"Check with kafops dirs --replicas whether they still exist. To remove one, "
-		"reassign its partition to that broker and back. Don't delete its folder while the "
+		"reassign its partition to that broker and back. The check refuses that if the "
+		"replica may be of another topic of this name. Don't delete its folder while the "
 		"broker runs.");
 }
 

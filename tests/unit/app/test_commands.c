@@ -553,7 +553,7 @@ static void the_throttles_of_an_open_run_are_left_alone(void **state)
 	fixture_znode(be->fx, "/config/topics/orders", CONFIG(FOLLOWERS, "1:4"));
 	be->fx->at += 300001;
 	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 2);
-	model_set_runs(be->fx->md, (struct run_lookup){ find_run, NULL });
+	model_set_runs(be->fx->md, (struct run_lookup){ .find = find_run });
 	assert_int_equal(gate_accept(be->gate), GATE_REFUSED);
 	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 0);
 	start_move(be);

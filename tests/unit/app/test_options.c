@@ -361,6 +361,7 @@ static void info_lists_what_the_console_and_itself_go_by(void **state)
 		"delay=1s (default)\n"
 		"runs-dir= (default)\n"
 		"throttle= (default)\nreplica-alter-log-dirs-throttle= (default)\nwithin= (default)\n"
+		"reuse-old-copies=no (default)\n"
 		"log-dir-size= (default)\nmax-fill=85 (default)\n"
 		"output=table (default)\n"
 		"from=both (default)\n"

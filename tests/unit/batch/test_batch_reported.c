@@ -537,12 +537,12 @@ static void a_throttle_item_has_the_fields_of_design_in_their_order(void **state
 
 	assert_answer(fx, &cmd_throttles, &opt, true,
 		"{\"scope\":\"broker\",\"name\":\"1\",\"setting\":\"leader.replication.throttled.rate\",\"value\":\"10485760\","
-		"\"serves\":[{\"topic\":\"a\",\"partition\":0,\"broker\":1},{\"topic\":\"a\",\"partition\":1,\"broker\":1}],\"leftover\":false,\"holds_back\":[]}\n"
+		"\"serves\":[{\"topic\":\"a\",\"partition\":0,\"broker\":1},{\"topic\":\"a\",\"partition\":1,\"broker\":1}],\"leftover\":false,\"holds_back\":[],\"no_effect\":false}\n"
 		"{\"scope\":\"broker\",\"name\":\"1\",\"setting\":\"replica.alter.log.dirs.io.max.bytes.per.second\",\"value\":\"5\","
-		"\"serves\":null,\"leftover\":null,\"holds_back\":[]}\n"
+		"\"serves\":null,\"leftover\":null,\"holds_back\":[],\"no_effect\":false}\n"
 		"{\"scope\":\"topic\",\"name\":\"a\",\"setting\":\"leader.replication.throttled.replicas\",\"value\":\"*\","
-		"\"serves\":[{\"topic\":\"a\",\"partition\":0,\"broker\":null},{\"topic\":\"a\",\"partition\":1,\"broker\":null}],\"leftover\":false,\"holds_back\":[]}\n"
-		"{\"scope\":\"topic\",\"name\":\"b\",\"setting\":\"follower.replication.throttled.replicas\",\"value\":\"0:1\",\"serves\":[],\"leftover\":true,\"holds_back\":[]}\n"
+		"\"serves\":[{\"topic\":\"a\",\"partition\":0,\"broker\":null},{\"topic\":\"a\",\"partition\":1,\"broker\":null}],\"leftover\":false,\"holds_back\":[],\"no_effect\":false}\n"
+		"{\"scope\":\"topic\",\"name\":\"b\",\"setting\":\"follower.replication.throttled.replicas\",\"value\":\"0:1\",\"serves\":[],\"leftover\":true,\"holds_back\":[],\"no_effect\":false}\n"
 		"! broker 1, replica.alter.log.dirs.io.max.bytes.per.second: unknown whether a move needs it: the log dirs of the broker are unknown\n");
 	fixture_free(&fx);
 }

@@ -394,6 +394,58 @@ static void saving_an_empty_plan_says_that_it_cannot_run(void **state)
 	assert_non_null(strstr(json_string_value(json_array_get(notes, 0)), "refuse"));
 }
 
+static void a_saved_plan_keeps_its_throttle(void **state)
+{
+	plan("--spread-leaders --throttle 1MB --output-file", scratch);
+	plan("--json --reassignment-json-file", scratch);
+	assert_prints("\"throttle\":1000000");
+	plan("--json --throttle 2MB --reassignment-json-file", scratch);
+	assert_prints("\"throttle\":2000000");
+	plan("--json --throttle none --reassignment-json-file", scratch);
+	assert_prints("\"throttle\":null");
+	plan("--output plan --reassignment-json-file", scratch);
+	assert_null(strstr(output, "throttle"));
+	write_scratch("{\"throttle\":0,\"partitions\":[]}");
+	plan("--json --reassignment-json-file", scratch);
+	assert_prints("invalid-throttle");
+}
+
+static void the_same_list_for_every_partition_is_a_warning(void **state)
+{
+	struct fixture_plan *fp = fixture_plan_new(3);
+
+	fixture_plan_topic(fp, "web", "1,2,3 2,3,1 3,1,2 1,3,2 2,1,3 3,2,1", 10);
+	cluster = fixture_plan_apply(fp);
+	check_case("F-23-same-order", false, "leaders-on-one-broker", "6 of the plan's 6");
+	fixture_plan_free(&fp);
+}
+
+static void an_old_copy_on_a_target_needs_an_option(void **state)
+{
+	struct fixture_plan *fp = fixture_plan_new(3);
+
+	fixture_plan_topic(fp, "reused", "1,2", 10);
+	fixture_plan_partition(fp, "reused", 0)->orphan_on = 3;
+	cluster = fixture_plan_apply(fp);
+	check_case("F-20-onto-old-copy", true, "old-copy", "--reuse-old-copies");
+	plan("--reuse-old-copies --reassignment-json-file",
+		fixture_case("F-20-onto-old-copy.plan.json"));
+	assert_prints("expose data");
+	assert_false(is_refused);
+	plan("--reuse-old-copies --drain 1", NULL);
+	assert_false(is_refused);
+	fixture_plan_free(&fp);
+}
+
+static void a_plan_with_observers_is_refused(void **state)
+{
+	write_scratch("{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,"
+		      "\"replicas\":[1,2,3],\"observers\":[3]}]}");
+	plan("--json --reassignment-json-file", scratch);
+	assert_prints("\"error\",\"kind\":\"observers\",\"topic\":\"orders\"");
+	assert_true(is_refused);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -428,6 +480,13 @@ UNIT_MAIN()
 		cmocka_unit_test_setup_teardown(an_empty_origin_is_refused, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			saving_an_empty_plan_says_that_it_cannot_run, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(a_saved_plan_keeps_its_throttle, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_plan_with_observers_is_refused, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_same_list_for_every_partition_is_a_warning, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_old_copy_on_a_target_needs_an_option, set_up, tear_down),
 	};
 
 	return cmocka_run_group_tests_name("batch/cmd_plan", tests, NULL, NULL);

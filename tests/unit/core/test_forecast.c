@@ -178,8 +178,8 @@ CLAIM(half_of_the_highest_copy_rate_after_the_burst_is_proposed)
 	}
 	set("t", 0, "1,4");
 	assert_int_equal(forecast().proposed_throttle, 2 * MB);
-	facts.settings.within = 3600000;
-	assert_in_range(forecast().proposed_throttle, 28000, 32000);
+	facts.settings.within = 360000;
+	assert_in_range(forecast().proposed_throttle, 280000, 320000);
 }
 
 CLAIM(a_move_that_waits_has_no_time)
@@ -217,6 +217,25 @@ CLAIM(a_replica_that_another_move_removes_is_not_final)
 	assert_int_equal(forecast().brokers[3].dirs[0].final, 0);
 }
 
+CLAIM(a_copy_is_never_slower_than_one_fetch_in_11_s)
+{
+	facts.settings.throttle = 1000;
+	set("t", 0, "1,4");
+	assert_in_range(forecast_of(check, ar).seconds_max, 1000, 1200);
+	facts.settings = (struct plan_settings){ .within = 24 * 3600 * 1000 };
+	assert_in_range(forecast_of(check, ar).throttle, 95000, 96000);
+}
+
+CLAIM(a_default_rate_limits_no_copy_before_kafka_3_9)
+{
+	facts.settings.dir_throttle = 0;
+	fixture_plan_broker(fp, 1)->version = "2.8-IV1";
+	apply();
+	configure("brokers/<default>", "replica.alter.log.dirs.io.max.bytes.per.second", "400000");
+	set("t", 0, "1/d2,2");
+	assert_null(forecast_of(check, ar).limit.setting);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -235,6 +254,8 @@ UNIT_MAIN()
 		WORLD_TEST(what_a_future_leader_sends_is_unknown),
 		WORLD_TEST(a_plan_that_could_not_be_made_has_no_figures),
 		WORLD_TEST(a_replica_that_another_move_removes_is_not_final),
+		WORLD_TEST(a_copy_is_never_slower_than_one_fetch_in_11_s),
+		WORLD_TEST(a_default_rate_limits_no_copy_before_kafka_3_9),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -395,11 +395,50 @@ static void a_dropped_preferred_leader_is_followed_by_an_in_sync_replica(void **
 
 #define TEST(claim) cmocka_unit_test_teardown(claim, clean_up)
 
+static void a_goal_avoids_a_broker_with_an_old_copy(void **state)
+{
+	(void)state;
+	given("----", "1,2", 10);
+	partition(0)->orphan_on = 3;
+	expect(GOAL_DRAIN, "1", "t0=4,2");
+	expect(GOAL_REPLACE, "1=3", "t0=4,2 warning:replacement-has-replica");
+	assert_non_null(strstr(plan->findings[0].text, "old copy"));
+	expect(GOAL_FACTOR, "4", "t0=1,2,4 error:cannot-place");
+	assert_non_null(strstr(plan->findings[0].text, "--reuse-old-copies"));
+}
+
+static void balancing_leaves_an_unnamed_empty_broker_empty(void **state)
+{
+	(void)state;
+	given("----", "1 1 1 2 2 2", 10);
+	make(GOAL_ADD, "3");
+	assert_int_equal(entries_with(3, 1), 2);
+	assert_int_equal(entries_with(4, 1), 0);
+	assert_false(plan_has_finding(plan, SEVERITY_WARNING));
+	fixture_plan_topic(fp, "t", "1,2 1,2 1,2 1,2 1,2 1,2", 10);
+	make(GOAL_SPREAD_LEADERS, "");
+	assert_int_equal(entries_with(2, 1), 3);
+	assert_false(plan_has_finding(plan, SEVERITY_WARNING));
+}
+
+static void a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion(void **state)
+{
+	(void)state;
+	given("---", "1,2", 10);
+	fixture_plan_broker(fp, 2)->is_down = true;
+	fixture_children(fp->fx, "/admin/delete_topics", (const char *[]){ "t", NULL });
+	make(GOAL_REPLACE, "2=3");
+	assert_non_null(strstr(plan->findings[0].text, "waiting for broker 2"));
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(malformed_arguments_are_refused),
 		TEST(a_plan_records_its_goal_and_origin),
+		TEST(a_goal_avoids_a_broker_with_an_old_copy),
+		TEST(balancing_leaves_an_unnamed_empty_broker_empty),
+		TEST(a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion),
 		TEST(a_goal_that_does_not_fit_the_cluster_is_an_error),
 		TEST(a_goal_that_is_met_is_no_error),
 		TEST(brokers_that_are_down_or_have_an_offline_dir_receive_nothing),

@@ -192,9 +192,12 @@ CLAIM(a_partition_with_a_future_replica_is_refused_unless_the_entry_does_nothing
 
 CLAIM(min_isr_counts_where_the_replicas_change)
 {
-	assert_list("1", "W:no-spare-replica W:mixed-replication", "only 1 replica.");
+	assert_list(
+		"1", "W:fewer-replicas W:no-spare-replica W:mixed-replication", "only 1 replica.");
+	configure("topics/t", "min.insync.replicas", "2");
+	assert_list("1", "E:below-min-isr W:fewer-replicas W:mixed-replication", "stops producers");
 	configure("topics/t", "min.insync.replicas", "3");
-	assert_list("1,4", "E:below-min-isr", "2 replicas, but min.insync.replicas is 3");
+	assert_list("1,4", "W:below-min-isr", "2 replicas, but min.insync.replicas is 3");
 	assert_list("2,1", "I:order-only", "");
 }
 
@@ -470,6 +473,149 @@ CLAIM(an_unreadable_registration_leaves_the_racks_unchecked)
 	assert_list("1,4", "W:rack-unknown", "broker 5");
 }
 
+CLAIM(a_new_leader_with_a_higher_min_isr_stops_producers)
+{
+	fixture_plan_broker(fp, 2)->min_isr = 3;
+	apply();
+	assert_list("2,1", "E:below-min-isr I:order-only", "stops producers");
+}
+
+CLAIM(a_copy_onto_an_old_copy_can_expose_data)
+{
+	fixture_plan_partition(fp, "t", 0)->orphan_on = 4;
+	apply();
+	assert_list("1,4", "E:old-copy", "can expose data");
+	assert_list("1,3", "", "");
+}
+
+CLAIM(an_old_copy_that_kafops_saw_leave_is_a_warning_until_the_topic_is_recreated)
+{
+	fixture_plan_topic(fp, "t", "1,3", MB);
+	fixture_plan_partition(fp, "t", 0)->orphan_on = 2;
+	apply();
+	apply();
+	assert_list("1,2", "W:old-copy", "of this topic");
+	fixture_children(fp->fx, "/brokers/topics", (const char *[]){ NULL });
+	fixture_plan_partition(fp, "t", 0);
+	apply();
+	assert_found("E:old-copy", "earlier topic");
+}
+
+CLAIM(one_finding_counts_the_partitions_that_lose_a_replica)
+{
+	fixture_plan_topic(fp, "__consumer_offsets", "1,2,3", MB);
+	fixture_plan_topic(fp, "t", "1,2,3 2,3,4", MB);
+	apply();
+	set("__consumer_offsets", 0, "1,2");
+	set("t", 1, "2,3");
+	assert_list("1,2", "W:fewer-replicas",
+		"3 partitions in 2 topics, including __consumer_offsets");
+}
+
+CLAIM(gathering_the_leaders_on_one_broker_is_a_warning)
+{
+	fixture_plan_topic(fp, "t", "1,2 2,3 3,1 1,3 2,1 3,2", MB);
+	apply();
+	for (int p = 0; p < 6; p++)
+		set("t", p, "1,2");
+	assert_found("W:leaders-on-one-broker I:order-only", "preferred leader of 6 of");
+	fixture_plan_topic(fp, "t", "3,2 3,2 3,2 3,2 3,2 3,2", MB);
+	apply();
+	assert_found("", "");
+}
+
+CLAIM(placement_constraints_are_not_checked)
+{
+	configure("topics/t", "confluent.placement.constraints", "{}");
+	assert_list("1,4", "W:placement-constraint", "confluent.placement.constraints");
+	assert_list("1/d2,2", "", "");
+}
+
+CLAIM(an_incomplete_copy_that_may_be_elected_can_lose_data)
+{
+	configure("topics/t", "unclean.leader.election.enable", "true");
+	assert_list("1,4", "", "");
+	fixture_plan_partition(fp, "t", 0)->out_of_sync = 1 << 1;
+	apply();
+	assert_found("W:unclean-election", "can lose data");
+}
+
+CLAIM(a_throttle_needs_lists_that_brokers_can_read)
+{
+	static const char leaders[] = "leader.replication.throttled.replicas";
+
+	configure("topics/t", leaders, ",0:1");
+	assert_list("1,4", "E:throttle-list-broken", "--delete-config");
+	assert_list("2,1", "I:order-only", "");
+	configure("topics/t", leaders, "0:1, 1:4");
+	assert_list("1,3", "", "");
+	assert_list("1,4", "E:throttle-list-broken", "");
+	configure("topics/t", leaders, "0:1,");
+	assert_found("", "");
+	configure("topics/t", "follower.replication.throttled.replicas", ",0:4");
+	assert_found("", "");
+	configure("topics/t", "follower.replication.throttled.replicas", "all");
+	assert_found("E:throttle-list-broken", "");
+	facts.settings.throttle = 0;
+	assert_found("W:no-throttle", "");
+}
+
+CLAIM(a_default_rate_is_a_throttle_only_from_kafka_3_9)
+{
+	facts.settings.dir_throttle = 0;
+	configure("brokers/<default>", "replica.alter.log.dirs.io.max.bytes.per.second", "400000");
+	assert_list("1/d2,2", "", "");
+	fixture_plan_broker(fp, 1)->version = "2.8-IV1";
+	apply();
+	assert_contains(kinds(), "W:no-throttle");
+}
+
+CLAIM(replicas_that_another_list_throttles_share_the_rate)
+{
+	fixture_plan_topic(fp, "busy", "1,4 3,1", MB);
+	apply();
+	configure("topics/busy", "follower.replication.throttled.replicas", "0:4,1:3");
+	assert_list("1,4", "W:throttle-shared", "busy");
+	assert_list("1,3", "", ""); /* a leader fetches nothing */
+}
+
+CLAIM(a_throttle_needs_a_rate_that_can_be_read)
+{
+	fixture_unreadable(fp->fx, "/config/brokers/4", "no permission");
+	assert_list("1,4", "", "");
+	fixture_plan_broker(fp, 4)->version = "2.4-IV1";
+	apply();
+	assert_found("E:throttle-unreadable", "--zk-auth");
+	assert_list("1,4/d1", "E:throttle-unreadable", "--throttle none");
+	assert_list("1,3", "", "");
+}
+
+CLAIM(a_rate_that_one_partition_exceeds_is_a_warning)
+{
+	facts.settings.throttle = 50000;
+	assert_list("1,4", "W:throttle-too-low", "1 MiB every 11 s");
+	facts.settings.throttle = 100000;
+	assert_found("", "");
+}
+
+CLAIM(a_deletion_that_waits_for_the_drained_broker_is_named)
+{
+	fixture_plan_topic(fp, "u", "1,2", MB);
+	fixture_plan_broker(fp, 1)->is_down = true;
+	apply();
+	fixture_children(fp->fx, "/admin/delete_topics", (const char *[]){ "u", NULL });
+	plan->goal = "replace 1=3";
+	assert_list("3,2", "W:broker-not-empty", "is waiting for this broker");
+}
+
+CLAIM(a_replacement_names_only_one_empty_broker)
+{
+	plan->goal = "replace 1=4";
+	assert_list("4,2", "", "");
+	plan->goal = "replace 1=2";
+	assert_found("W:empty-target", "broker 4");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -514,6 +660,21 @@ UNIT_MAIN()
 		WORLD_TEST(a_size_for_no_log_dir_is_a_warning),
 		WORLD_TEST(a_time_that_cannot_be_met_is_a_warning),
 		WORLD_TEST(an_unreadable_registration_leaves_the_racks_unchecked),
+		WORLD_TEST(a_new_leader_with_a_higher_min_isr_stops_producers),
+		WORLD_TEST(a_copy_onto_an_old_copy_can_expose_data),
+		WORLD_TEST(
+			an_old_copy_that_kafops_saw_leave_is_a_warning_until_the_topic_is_recreated),
+		WORLD_TEST(one_finding_counts_the_partitions_that_lose_a_replica),
+		WORLD_TEST(gathering_the_leaders_on_one_broker_is_a_warning),
+		WORLD_TEST(placement_constraints_are_not_checked),
+		WORLD_TEST(an_incomplete_copy_that_may_be_elected_can_lose_data),
+		WORLD_TEST(a_throttle_needs_lists_that_brokers_can_read),
+		WORLD_TEST(a_default_rate_is_a_throttle_only_from_kafka_3_9),
+		WORLD_TEST(replicas_that_another_list_throttles_share_the_rate),
+		WORLD_TEST(a_throttle_needs_a_rate_that_can_be_read),
+		WORLD_TEST(a_rate_that_one_partition_exceeds_is_a_warning),
+		WORLD_TEST(a_deletion_that_waits_for_the_drained_broker_is_named),
+		WORLD_TEST(a_replacement_names_only_one_empty_broker),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -186,7 +186,7 @@ static void a_run_has_what_changes_and_undoes_what_moved(void **state)
 	run->parts[0].state = PART_DONE;
 	run->parts[1].state = PART_CANCELLED;
 	plan_free(&plan);
-	plan = run_inverse(run);
+	plan = run_inverse(run, facts.cl);
 	assert_int_equal(plan->n, 1);
 	assert_string_equal(ids_text(plan->v[0].replicas, 2, ar), "1,2");
 	assert_string_equal(plan->v[0].dirs[0], "/d2");
@@ -372,6 +372,56 @@ static void continuing_never_fills_a_log_dir_to_95_percent(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void a_partition_fails_if_its_target_reports_an_old_copy_later(void **state)
+{
+	make_paused_run(1);
+	fixture_plan_partition(fp, "t", 0)->orphan_on = 3;
+	fixture_plan_apply(fp);
+	continue_run();
+	command_free(&(struct command *){ driver_step(driver, &facts) });
+	assert_int_equal(run->parts[0].state, PART_FAILED);
+	assert_non_null(strstr(run->parts[0].error, "can expose data"));
+}
+
+static void an_old_copy_that_the_check_accepted_stops_no_partition(void **state)
+{
+	fixture_plan_partition(fp, "t", 0)->orphan_on = 3;
+	make_paused_run(1);
+	continue_run();
+	assert_step(NULL);
+}
+
+static void a_cancel_that_stops_producers_says_so(void **state)
+{
+	fixture_znode(fp->fx, "/config/topics/t",
+		"{\"version\":1,\"config\":{\"min.insync.replicas\":\"2\"}}");
+	start_foreign_move();
+	assert_string_equal(kinds(run_check_cancel(NULL, &facts)), "order-unknown");
+	fixture_plan_broker(fp, 1)->is_down = true;
+	fixture_plan_apply(fp);
+	assert_non_null(strstr(kinds(run_check_cancel(NULL, &facts)), "below-min-isr"));
+}
+
+static void a_throttle_without_waiting_is_a_warning(void **state)
+{
+	make_run((struct run_settings){ .no_wait = true, .plan.throttle = 1000000 });
+	assert_string_equal(start_kinds(false), "throttle-unwatched");
+}
+
+static void an_undo_leaves_out_a_recreated_topic(void **state)
+{
+	const struct replica_name left = { "t", 0, 2 };
+
+	entry(0, 1, 3, NULL);
+	run = run_new(plan, facts.cl, &(struct run_settings){ 0 }, facts.now);
+	run->parts[0].state = PART_DONE;
+	assert_true(run_saw_replica(run, left, facts.cl->topics[0]->czxid));
+	assert_false(run_saw_replica(run, (struct replica_name){ "t", 0, 4 }, run->parts[0].czxid));
+	run->parts[0].czxid++;
+	assert_false(run_saw_replica(run, left, facts.cl->topics[0]->czxid));
+	assert_string_equal(kinds(run_inverse(run, facts.cl)), "left-out");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -392,6 +442,11 @@ UNIT_MAIN()
 		TEST(continuing_without_a_broker_keeps_the_fill_limit),
 		TEST(continuing_accepts_only_the_partitions_that_are_under_replicated_now),
 		TEST(continuing_never_fills_a_log_dir_to_95_percent),
+		TEST(a_partition_fails_if_its_target_reports_an_old_copy_later),
+		TEST(an_old_copy_that_the_check_accepted_stops_no_partition),
+		TEST(a_cancel_that_stops_producers_says_so),
+		TEST(a_throttle_without_waiting_is_a_warning),
+		TEST(an_undo_leaves_out_a_recreated_topic),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

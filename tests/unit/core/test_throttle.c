@@ -269,6 +269,14 @@ static void the_default_serves_on_brokers_without_a_rate_of_their_own(void **sta
 	strbuf_printf(&text, "%s%s%s", a, all, b1);
 	fx = cluster_of(text.s);
 	fixture_said(fx, "dir /d1\ndisks 1\ndir /d1\nholds b 0 size=1 future\ndisks 2\n");
+	fixture_said(fx, "settings 1 inter.broker.protocol.version=2.8\nsettings 2 inter.broker.protocol.version=2.8\n"
+		"settings 3 inter.broker.protocol.version=2.8\n");
+	assert_throttles(fx,
+		"broker <default> leader.replication.throttled.rate=9 empty\n"
+		"broker <default> replica.alter.log.dirs.io.max.bytes.per.second=5 empty\n"
+		"broker 1 leader.replication.throttled.rate=100 serves a/0@1\n"
+		"topic a leader.replication.throttled.replicas=* serves a/0\n");
+	fixture_said(fx, "settings 2 inter.broker.protocol.version=3.9\nsettings 3 inter.broker.protocol.version=3.9\n");
 	assert_throttles(fx,
 		"broker <default> leader.replication.throttled.rate=9 serves a/0@2\n"
 		"broker <default> replica.alter.log.dirs.io.max.bytes.per.second=5 serves b/0@2 ?\n"

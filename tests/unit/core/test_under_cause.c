@@ -129,6 +129,8 @@ static void a_throttle_that_holds_a_replica_back_has_its_rate_and_what_is_left(v
 	fixture_said(fx, "dir /d1\nholds b 0 size=5000\ndisks 2\ndir /d1\nholds b 0 size=2000\ndisks 3\n");
 	assert_causes(fx, "throttled 3: 1 of 1 partitions, 1 topics, 1000/s by 2, 3000 to copy\nunknown 3: 2 of 2 partitions, 1 topics\n");
 	/* The leader's side limits, too, and more; a rate of all brokers counts where a broker has none. */
+	fixture_said(fx, "settings 1 inter.broker.protocol.version=3.9\nsettings 2 inter.broker.protocol.version=3.9\n"
+		"settings 3 inter.broker.protocol.version=3.9\n");
 	fixture_znode(fx, "/config/brokers/<default>", "{\"version\":1,\"config\":{\"leader.replication.throttled.rate\":\"10\"}}");
 	assert_causes(fx, "throttled 3: 1 of 1 partitions, 1 topics, 10/s by 3, 3000 to copy\nunknown 3: 2 of 2 partitions, 1 topics\n");
 	/* It is no leftover where a move may be running: one that can't be read, or one that is there. */

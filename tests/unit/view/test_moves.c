@@ -583,6 +583,19 @@ static void a_cancel_without_an_original_in_sync_is_refused(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
+static void a_stalled_copy_names_the_list_that_shares_its_rate(void **state)
+{
+	load("RP-05-api-style.zktree");
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":\"*\"}}");
+	set("/config/brokers/4",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"1000\"}}");
+	sizes(100, 10);
+	sizes(100, 10);
+	assert_int_equal(sizes(100, 10)->phase, MOVE_STUCK);
+	assert_shows(&move_list, "rate is shared on 4");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -602,6 +615,7 @@ UNIT_MAIN()
 		TEST(a_copy_that_falls_behind_has_no_end),
 		TEST(progress_never_falls_or_passes_the_total),
 		TEST(a_throttled_copy_may_pause_for_15_s),
+		TEST(a_stalled_copy_names_the_list_that_shares_its_rate),
 		TEST(each_blocker_names_its_broker),
 		TEST(a_dead_leader_with_a_successor_is_no_blocker_at_first),
 		TEST(the_deletion_of_its_topic_is_not_blamed_on_a_broker),
