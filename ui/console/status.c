@@ -97,8 +97,15 @@ const char *status_mode(const struct cluster *cl, const struct policy *po)
 
 enum status_mood status_brokers(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX])
 {
-	size_t up = cluster_brokers_up(cl), all = cl->n_brokers;
+	size_t up = cluster_brokers_up(cl), all = cl->n_brokers, silent = 0;
 
+	for (size_t i = 0; i < all; i++)
+		silent += cluster_broker_is_silent(cl, cl->brokers[i]);
+	if (silent > 0 && cluster_brokers_are_known(cl)) {
+		str_printf(out, STATUS_WORD_MAX, "%zu/%zu up, %zu unreachable", up, all, silent);
+		str_printf(brief, STATUS_WORD_MAX, "%zu?/%zu", up - silent, all);
+		return STATUS_BAD;
+	}
 	if (cluster_brokers_are_known(cl))
 		str_printf(brief, STATUS_WORD_MAX, "%zu/%zu", up, all);
 	else if (all)

@@ -33,7 +33,7 @@ bool status_operates(const struct cluster *cl, const struct policy *po);
 const char *status_mode(const struct cluster *cl, const struct policy *po);
 /* The cluster is not the one that the profile is for, or that can't be known. Goes before status_banner. */
 bool status_other_cluster(const struct cluster *cl, const struct policy *po, char out[STATUS_TEXT_MAX]);
-/* "3/3 brokers", "?/? brokers". */
+/* "3/3 brokers", "?/? brokers", "3/3 up, 1 unreachable". */
 enum status_mood status_brokers(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
 /* "ctrl 1 e5", "ctrl - e5", "ctrl ?". */
 enum status_mood status_controller(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);

@@ -41,6 +41,22 @@ static void nothing_is_said_of_brokers_that_were_not_asked_or_answer(void **stat
 	fixture_free(&fx);
 }
 
+static void a_broker_that_is_registered_but_unreachable_is_counted(void **state)
+{
+	struct fixture *fx = fixture_new();
+	char full[STATUS_WORD_MAX], brief[STATUS_WORD_MAX];
+
+	fixture_load_text(fx, tree);
+	fixture_said(fx, "link 1 failed refused\nlink 2 up\n");
+	assert_int_equal(status_brokers(fixture_cluster(fx), full, brief), STATUS_BAD);
+	assert_string_equal(full, "2/2 up, 1 unreachable");
+	assert_string_equal(brief, "1?/2");
+	fixture_said(fx, "link 1 up\n");
+	assert_int_equal(status_brokers(fixture_cluster(fx), full, brief), STATUS_GOOD);
+	assert_string_equal(full, "2/2 brokers");
+	fixture_free(&fx);
+}
+
 static void brokers_that_never_answered_say_why(void **state)
 {
 	struct fixture *fx = fixture_new();
@@ -185,6 +201,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_connection_says_how_it_is),
 		cmocka_unit_test(nothing_is_said_of_brokers_that_were_not_asked_or_answer),
+		cmocka_unit_test(a_broker_that_is_registered_but_unreachable_is_counted),
 		cmocka_unit_test(brokers_that_never_answered_say_why),
 		cmocka_unit_test(brokers_that_answer_no_more_do_so_since_the_last_answer),
 		cmocka_unit_test(brokers_of_another_cluster_are_named),
