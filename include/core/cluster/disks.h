@@ -83,6 +83,8 @@ size_t disks_offline(const struct disks *ds);     /* dirs that are */
 size_t disks_unread(const struct disks *ds);      /* these, and dirs with another error: what lies in them isn't told */
 /* The sum; b below 0 counts as 0. Sizes come from outside: a sum that does not fit stays at the most. */
 int64_t disk_bytes_plus(int64_t a, int64_t b);
+/* How full a disk is, rounded down as on every screen. `total` is above 0. */
+int disk_percent(int64_t used, int64_t total);
 int64_t disks_size(const struct disks *ds);       /* bytes over all dirs */
 
 #endif

@@ -17,7 +17,7 @@ void growth_sample(struct growth *gr, const struct cluster *cl);
 const struct topic_growth *growth_topic(const struct growth *gr, const struct topic *tp);
 /* What producers write to tp->parts[at]. */
 int64_t growth_writes(const struct topic_growth *topic, size_t at);
-/* The highest rate at which the broker has received new replicas. */
+/* The highest rate at which the broker has received new replicas without a throttle. */
 int64_t growth_copy_rate(const struct growth *gr, int32_t broker);
 
 #endif

@@ -282,6 +282,13 @@ size_t disks_unread(const struct disks *ds)
 	return n;
 }
 
+int disk_percent(int64_t used, int64_t total)
+{
+	double percent = (double)used * 100 / (double)total;
+
+	return percent < INT32_MAX ? (int)percent : INT32_MAX;
+}
+
 int64_t disks_size(const struct disks *ds)
 {
 	int64_t sum = 0;

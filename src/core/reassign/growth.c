@@ -5,6 +5,7 @@
 #include "base/array.h"
 #include "base/map.h"
 #include "base/str.h"
+#include "core/throttles/throttle.h"
 
 /* Bytes gained, until they cover enough time for a rate. */
 struct window {
@@ -120,12 +121,31 @@ static int64_t sample_copy(const struct map *before, struct map *now, const stru
 	return size ? re->size_bytes - *size : 0;
 }
 
-/* A throttle that was idle allows a burst, so the first window of copying doesn't count. */
-static void add_copied(struct broker_growth *broker, int64_t bytes, dur_ms time)
+/* Also true if a config is unknown. */
+static bool may_limit(const struct cluster *cl, const struct topic *tp, int32_t partition,
+	int32_t broker, bool as_leader)
+{
+	struct throttle_list list;
+	int64_t rate;
+	bool is_limited;
+
+	if (throttle_rate_on(
+		    cl, broker, as_leader ? THROTTLE_LEADER_RATE : THROTTLE_FOLLOWER_RATE, &rate) &&
+		rate == INT64_MAX)
+		return false;
+	is_limited = !throttle_list_of(tp,
+			     as_leader ? THROTTLE_LEADER_LIST : THROTTLE_FOLLOWER_LIST, &list) ||
+		throttle_list_has(&list, partition, broker);
+	throttle_list_fini(&list);
+	return is_limited;
+}
+
+/* A throttled rate says nothing about the broker. The first window covers only a part of a copy. */
+static void add_copied(struct broker_growth *broker, int64_t bytes, dur_ms time, bool has_throttle)
 {
 	int64_t rate;
 
-	if (map_count(broker->copies) == 0 || time < 0) {
+	if (map_count(broker->copies) == 0 || time < 0 || has_throttle) {
 		broker->window = (struct window){ 0 };
 		broker->is_past_burst = false;
 	} else if (window_add(&broker->window, bytes, time, &rate)) {
@@ -142,6 +162,7 @@ static void sample_broker(struct growth *gr, struct broker_growth *broker, const
 	struct topic_growth *topic = NULL;
 	const struct topic *tp = NULL;
 	int64_t copied = 0;
+	bool has_throttle = false;
 
 	for (size_t i = 0; i < br->disks->n_replicas; i++) {
 		const struct disk_replica *re = &br->disks->replicas[i];
@@ -157,10 +178,13 @@ static void sample_broker(struct growth *gr, struct broker_growth *broker, const
 		if (pt->leader == br->id)
 			sample_leader(&topic->parts[pt - tp->parts], br, re->size_bytes);
 		else if (ids_has(partition_adding(pt), pt->n_adding, br->id) &&
-			!ids_has(pt->isr, pt->n_isr, br->id))
+			!ids_has(pt->isr, pt->n_isr, br->id)) {
 			copied = disk_bytes_plus(copied, sample_copy(broker->copies, copies, re));
+			has_throttle = has_throttle || may_limit(cl, tp, pt->id, br->id, false) ||
+				may_limit(cl, tp, pt->id, pt->leader, true);
+		}
 	}
-	add_copied(broker, copied, mono_since(br->disks_fact.seen, broker->seen));
+	add_copied(broker, copied, mono_since(br->disks_fact.seen, broker->seen), has_throttle);
 	map_free(&broker->copies, free_value);
 	broker->copies = copies;
 	broker->seen = br->disks_fact.seen;

@@ -212,8 +212,8 @@ static void check_fill(
 			PLAN_FULL_PERCENT);
 
 		report_text(rp, broker, NULL,
-			"Broker %d %s reaches %.0f %% during the copy (%s of %s).%s", broker, path,
-			percent, units_bytes(peak, use->peak),
+			"Broker %d %s reaches %d %% during the copy (%s of %s).%s", broker, path,
+			disk_percent(use->peak, use->volume.total), units_bytes(peak, use->peak),
 			units_bytes(total, use->volume.total), is_full ? advice : "");
 	}
 }

@@ -243,7 +243,7 @@ static const char *fill_text(struct arena *ar, int64_t bytes, int64_t total)
 		return short_bytes(ar, bytes);
 	if (bytes / 10 >= total)
 		return ">999%";
-	return arena_printf(ar, "%.0f%%", 100.0 * (double)bytes / (double)total);
+	return arena_printf(ar, "%d%%", disk_percent(bytes, total));
 }
 
 static const char *dir_text(struct arena *ar, const struct forecast_dir *dir, size_t columns)

@@ -47,6 +47,14 @@ CLAIM(the_text_shows_each_affected_broker)
 		"     4         0>1         0>1   95M     0 /d1                  0%   10%   10%\n");
 }
 
+CLAIM(disk_use_is_rounded_down_as_in_the_list_of_log_dirs)
+{
+	fixture_plan_topic(fp, "u", "4/d2", 796 * MB);
+	apply();
+	set("t", 0, "1,4/d2");
+	assert_non_null(strstr(forecast_text(), "79%   89%   89%"));
+}
+
 CLAIM(findings_of_one_kind_are_counted_and_wrapped)
 {
 	for (int p = 2; p < 135; p++)
@@ -182,6 +190,23 @@ CLAIM(half_of_the_highest_copy_rate_after_the_burst_is_proposed)
 	assert_in_range(forecast().proposed_throttle, 280000, 320000);
 }
 
+CLAIM(a_throttled_copy_says_nothing_about_an_unthrottled_one)
+{
+	fixture_plan_topic(fp, "u", "1,4", 500 * MB);
+	fixture_plan_partition(fp, "u", 0)->adding = 1 << 1;
+	apply();
+	configure("topics/u", "follower.replication.throttled.replicas", "0:4");
+	configure("brokers/4", "follower.replication.throttled.rate", "1000");
+	for (int i = 0; i < 4; i++) {
+		fixture_plan_partition(fp, "u", 0)->copied += MB;
+		produce(11, 0);
+	}
+	facts.settings.throttle = 0;
+	set("t", 0, "1,4");
+	assert_int_equal(forecast().seconds_max, -1);
+	assert_int_equal(forecast().proposed_throttle, -1);
+}
+
 CLAIM(a_move_that_waits_has_no_time)
 {
 	fixture_plan_broker(fp, 2)->is_down = true;
@@ -240,6 +265,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(the_text_shows_each_affected_broker),
+		WORLD_TEST(disk_use_is_rounded_down_as_in_the_list_of_log_dirs),
 		WORLD_TEST(findings_of_one_kind_are_counted_and_wrapped),
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
@@ -250,6 +276,7 @@ UNIT_MAIN()
 		WORLD_TEST(a_follower_list_of_all_replicas_uses_up_the_throttle),
 		WORLD_TEST(within_chooses_the_lowest_throttle_that_ends_in_time),
 		WORLD_TEST(half_of_the_highest_copy_rate_after_the_burst_is_proposed),
+		WORLD_TEST(a_throttled_copy_says_nothing_about_an_unthrottled_one),
 		WORLD_TEST(a_move_that_waits_has_no_time),
 		WORLD_TEST(what_a_future_leader_sends_is_unknown),
 		WORLD_TEST(a_plan_that_could_not_be_made_has_no_figures),
