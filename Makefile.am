@@ -132,6 +132,9 @@ libcore_a_SOURCES = \
 	src/core/moves/moves.c \
 	src/core/moves/copies.c \
 	src/core/moves/dir_moves.c \
+	src/core/moves/inflows.c \
+	include/core/moves/progress.h src/core/moves/progress.c \
+	include/core/run/run_counts.h src/core/run/run_counts.c \
 	src/core/moves/reassignments.c \
 	include/core/change/move_commands.h \
 	src/core/change/move_log_dirs.c \

@@ -79,9 +79,12 @@ static void list_moves(struct batch_job *job)
 		if (wants(job, mv))
 			json_push(job->items, item_of(job, mv));
 	warn_unknown(job);
-	if (json_array_size(job->items) > 0 && moves_totals(all)->by_phase[MOVE_COPYING] > 0)
+	if (json_array_size(job->items) > 0 &&
+		moves_totals(all)->by_phase[MOVE_COPYING] +
+				moves_totals(all)->by_phase[MOVE_SUBMITTED] >
+			0)
 		batch_note(
-			job, "for rates, time left and stalled copies, use --watch or the console");
+			job, "for measured rates and stalled copies, use --watch or the console");
 	if (throttles.n_leftover > 0)
 		batch_note(
 			job, "leftover throttles can slow down replication: see kafops throttles");

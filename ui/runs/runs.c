@@ -107,7 +107,8 @@ static void offer_resume(struct console *co, const struct run_entry *entry)
 		return;
 	map_set(offered, entry->id, offered);
 	console_say(co, true, "Run %s is %s: %s. Press 7 to %s it.", run_entry_name(entry, co->ar),
-		run_entry_state(entry).text, run_done_text(entry->run, co->ar),
+		run_entry_state(entry).text,
+		run_done_text(entry->run, session_cluster(co->ss), co->ar),
 		runs_refusal(co) ? "see" : "resume");
 }
 
@@ -173,7 +174,8 @@ bool runs_need_attention(const struct console *co)
 static const char *after_quit(const struct run *run)
 {
 	if (run->mode == RUN_PAUSED)
-		return "A paused run doesn't finish without kafops: its copies stay at 1 kB/s.";
+		return "A paused run doesn't finish without kafops, but each copy still receives "
+		       "about 1 MiB every 11 s.";
 	if (run->mode == RUN_CANCELLING)
 		return "The cancel isn't complete, and the throttles stay.";
 	return "Kafka finishes the moving partitions. No others start, and the throttles stay.";
@@ -217,6 +219,7 @@ void runs_report_unfinished(const struct console *co)
 			fprintf(stderr,
 				"kafops: run %s isn't finished: %s.\n%s\n"
 				"Resume it in view 7, or with kafops reassign --resume.\n",
-				entry->id, run_done_text(entry->run, co->ar),
+				entry->id,
+				run_done_text(entry->run, session_cluster(co->ss), co->ar),
 				after_quit(entry->run));
 }

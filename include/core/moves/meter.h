@@ -22,11 +22,22 @@ struct eta {
 	wall_ms earliest, likely, latest;
 };
 
+/* The rate to expect. */
+struct pace {
+	int64_t rate;  /* -1: unknown */
+	int64_t limit; /* what the throttle allows; INT64_MAX: none */
+	double error;  /* as a share of the time */
+};
+
 /* `bytes` is a running total. */
 void meter_add(struct meter *meter, mono_ms at, int64_t bytes);
 /* Bytes per second; -1 until the samples cover GROWTH_WINDOW_MS. */
 int64_t meter_rate(const struct meter *meter);
+/* `limit`, unless the samples show a rate below `metered`, the limit while they were taken. */
+struct pace meter_pace(const struct meter *meter, int64_t metered, int64_t limit);
+struct pace pace_at(int64_t limit);
 /* `left` bytes were missing at `from`, and producers add `writes` per second. */
-struct eta meter_eta(const struct meter *meter, wall_ms from, int64_t left, int64_t writes);
+struct eta pace_eta(struct pace pace, wall_ms from, int64_t left, int64_t writes);
+struct eta eta_later(struct eta a, struct eta b);
 
 #endif

@@ -18,7 +18,7 @@ enum move_phase {
 	MOVE_COPYING,
 	MOVE_FINISHING,
 	MOVE_QUEUED,    /* doesn't grow, while other copies of its brokers do */
-	MOVE_SUBMITTED, /* only in /admin/reassign_partitions so far */
+	MOVE_SUBMITTED, /* only in /admin/reassign_partitions so far, or without any bytes */
 	MOVE_LEFTOVER,  /* an entry there that the controller doesn't work on */
 	/* The move has ended, and stays in the list for MOVE_KEPT_MS. */
 	MOVE_CANCELLED,
@@ -40,6 +40,7 @@ enum move_blocker {
 	MOVE_NO_GROWTH,
 	MOVE_SHARED_RATE, /* replicas that no move adds use up the target's throttle */
 	MOVE_LEADER_THROTTLE,
+	MOVE_OLD_COPY, /* the target had a log of the partition before the move */
 	MOVE_DIR_OFFLINE,
 	MOVE_BROKER_DOWN,
 	MOVE_NO_ELECTION, /* the leader is down, and another replica could lead */
@@ -89,19 +90,22 @@ struct move {
 	struct copy *copies;
 	size_t n_copies;
 	uint64_t round; /* the last one that found the move */
+	struct anchor {
+		wall_ms given,
+			at; /* a time from the cluster, and where it is on the present clock */
+	} stall, pickup;
 };
 
+/* For bytes, rates and times, see progress.h. */
 struct move_totals {
 	size_t by_phase[MOVE_PHASES];
 	size_t n_active;
-	struct move_progress progress; /* includes moves that were done while others still ran */
-	bool has_all_sizes, has_all_times;
 };
 
 struct moves *moves_new(void);
 void moves_free(struct moves **pp);
 /* Call it with every change (NULL: unknown), and when moves_wait is over.
- * Returns true if the moves may differ. */
+ * If the wall clock is set, all times move with it. Returns true if the moves may differ. */
 bool moves_update(struct moves *all, const struct cluster *cl, const struct changes *ch,
 	mono_ms mono, wall_ms now);
 /* The time until an update is due without a change; -1: never. */
@@ -111,6 +115,8 @@ dur_ms moves_wait(const struct moves *all, mono_ms mono);
 const struct move *moves_at(const struct moves *all, size_t i);
 const struct move *moves_find(const struct moves *all, const char *key);
 const struct move_totals *moves_totals(const struct moves *all);
+/* A moment, on the wall clock as it is set now. */
+wall_ms moves_wall(const struct moves *all, mono_ms at);
 
 static inline bool move_is_between_dirs(const struct move *mv)
 {

@@ -31,6 +31,7 @@ struct run_part {
 	struct plan_entry target, original; /* with log dirs, if known */
 	int64_t czxid;                      /* of the topic */
 	int64_t bytes;                      /* to copy; -1: unknown */
+	int64_t copied;                     /* the most that brokers have reported of `bytes` */
 	enum part_state state;
 	bool is_cancelling;
 	const char *error;   /* NULL: none */

@@ -3,7 +3,7 @@
 #ifndef VIEW_MOVES_MOVE_TEXT_H
 #define VIEW_MOVES_MOVE_TEXT_H
 
-#include "core/moves/moves.h"
+#include "core/moves/progress.h"
 #include "view/list/view.h"
 
 /* The argument is a move's key. */
@@ -22,6 +22,8 @@ enum cell_style move_style(const struct move *mv);
 const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar);
 /* "118 GiB of 240 GiB, 61 MiB/s, 30-41m left", as far as that is known. */
 const char *move_progress_text(const struct move *mv, wall_ms now, struct arena *ar);
-const char *move_totals_text(const struct move_totals *sum, wall_ms now, struct arena *ar);
+const char *progress_text(const struct progress *pr, wall_ms now, struct arena *ar);
+/* What a pause can't prevent, as a sentence. `pr` is NULL if the number of copies is unknown. */
+const char *progress_floor_text(const struct progress *pr, struct arena *ar);
 
 #endif

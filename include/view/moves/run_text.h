@@ -22,17 +22,9 @@ const char *run_entry_name(const struct run_entry *entry, struct arena *ar);
 size_t run_count_moving(const struct run *run);
 bool run_copies_between_brokers(const struct run *run);
 bool run_copies_between_dirs(const struct run *run);
-/* "64 of 214 done, 42 moving, 1 failed" */
-const char *run_done_text(const struct run *run, struct arena *ar);
+/* "64 of 214 done, 42 moving, 3 to verify, 1 failed" */
+const char *run_done_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 /* "12 MiB/s per broker", "5.0 MiB/s between log dirs", both, or "none". */
 const char *run_throttle_text(const struct run *run, struct arena *ar);
-
-struct run_progress {
-	struct move_totals sum;   /* the bytes include the partitions that aren't moving */
-	const struct move *stuck; /* the first one; NULL: none */
-};
-
-struct run_progress run_progress_of(
-	const struct run_entry *entry, const struct moves *moves, wall_ms now);
 
 #endif

@@ -11,6 +11,6 @@
  */
 void run_report(const struct run *run, const struct cluster *cl, struct strbuf *out);
 /* "12 done, 3 moving, 1 failed" */
-const char *run_report_counts(const struct run *run, struct arena *ar);
+const char *run_report_counts(const struct run *run, const struct cluster *cl, struct arena *ar);
 
 #endif

@@ -7,6 +7,7 @@
 
 #include "base/map.h"
 #include "core/reassign/growth.h"
+#include "core/run/run_counts.h"
 #include "reassign.h"
 #include "view/moves/move_text.h"
 #include "view/runs/run_report.h"
@@ -31,28 +32,19 @@ static void say_at(struct follower *fo, wall_ms at, const char *text)
 	batch_say(arena_printf(fo->ar, "%s %s", units_clock(clock, at), text));
 }
 
-static const char *bytes_text(struct follower *fo, const struct run_entry *entry)
-{
-	struct move_totals sum = run_progress_of(entry, fo->re->moves, fo->re->job->now).sum;
-	char done[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX], rate[UNITS_TEXT_MAX];
-	const char *text = arena_printf(fo->ar, "; %s of %s", units_bytes(done, sum.progress.done),
-		units_bytes(total, sum.progress.total));
-
-	if (sum.progress.rate > 0)
-		text = arena_printf(fo->ar, "%s, %s/s", text, units_bytes(rate, sum.progress.rate));
-	return sum.has_all_sizes ? text : "";
-}
-
 static void say_progress(struct follower *fo, const struct run_entry *entry)
 {
 	const struct run *run = entry->run;
 	struct reassign *re = fo->re;
 	wall_ms now = re->job->now;
+	struct progress pr = progress_of(re->moves, NULL, entry, now);
 	const struct move *mv;
 
 	say_at(fo, now,
-		arena_printf(
-			fo->ar, "%s%s", run_report_counts(run, fo->ar), bytes_text(fo, entry)));
+		arena_printf(fo->ar, "%s; %s", run_done_text(run, re->job->cl, fo->ar),
+			progress_text(&pr, now, fo->ar)));
+	if (run->mode == RUN_PAUSED && pr.floor > 0)
+		say_at(fo, now, progress_floor_text(&pr, fo->ar));
 	if (entry->error || entry->status->blocker)
 		say_at(fo, now, entry->error ? entry->error : entry->status->blocker);
 	else if (entry->status->pace)
@@ -82,13 +74,14 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 static void say_notes(struct follower *fo, const struct run *run)
 {
 	size_t *n_said = map_find(fo->n_said, run->id), first = run->n_notes;
+	int64_t since = n_said ? 0 : fo->since.ms; /* later, the wall clock may be set back */
 
 	if (!n_said) {
 		n_said = arena_alloc(fo->re->ar, sizeof(*n_said));
 		map_set(fo->n_said, run->id, n_said);
 	}
 	while (first > 0 && run->n_notes - first < run->n_noted - *n_said &&
-		run->notes[first - 1].at.ms >= fo->since.ms)
+		run->notes[first - 1].at.ms >= since)
 		first--;
 	for (size_t i = first; i < run->n_notes; i++)
 		if (run->notes[i].kind != NOTE_REQUEST)
@@ -231,12 +224,12 @@ static void warn_open(struct reassign *re, const struct run *run)
 {
 	bool is_paused = run->mode == RUN_PAUSED;
 	struct ids brokers = { 0 };
-	size_t n_moving = run->by_state[PART_SUBMITTED] + run->by_state[PART_UNKNOWN] +
-		run->by_state[PART_COPYING];
+	struct run_counts sent = run_counts_of(run, re->job->cl);
+	size_t n_moving = sent.moving + sent.starting + sent.unknown;
 
 	warn_aloud(re,
 		arena_printf(re->ar, "Run %s is still open: %s.%s", run->id,
-			run_report_counts(run, re->ar),
+			run_report_counts(run, re->job->cl, re->ar),
 			is_paused              ? " It is paused, and won't finish without kafops."
 				: n_moving > 0 ? " Kafka continues the moves that have started."
 					       : ""));

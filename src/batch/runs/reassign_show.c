@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` that only read: --verify, --list, --runs and --report. */
+#include "core/run/run_counts.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -110,8 +111,8 @@ int reassign_list(struct reassign *re)
 		if (move_is_active(mv) && !move_is_between_dirs(mv))
 			set_owner(re,
 				reassign_add(re, &target,
-					mv->phase == MOVE_SUBMITTED ? PART_SUBMITTED
-								    : PART_COPYING));
+					mv->phase == MOVE_SUBMITTED && !mv->copies ? PART_SUBMITTED
+										   : PART_COPYING));
 	}
 	if (re->n_rows == 0 && !re->job->is_undecided)
 		batch_note(re->job, "no reassignment is in progress");
@@ -127,6 +128,24 @@ static const char *run_state(const struct run_entry *entry)
 	if (entry->held == HELD_BY_NONE)
 		return "interrupted";
 	return entry->run->mode == RUN_ACTIVE ? "running" : run_mode_name(entry->run->mode);
+}
+
+static void put_progress(json_t *item, struct reassign *re, const struct run_entry *entry)
+{
+	wall_ms now = re->job->now;
+	struct progress pr = { 0 };
+	size_t n_moving = 0;
+
+	if (entry->run) {
+		pr = progress_of(re->moves, NULL, entry, now);
+		n_moving = run_counts_of(entry->run, re->job->cl).moving;
+	}
+	json_put(item, "moving", batch_count(entry->run, (int64_t)n_moving));
+	json_put(item, "bytes_done", batch_count(pr.has_all_sizes, pr.sum.done));
+	json_put(item, "bytes_total", batch_count(pr.has_all_sizes, pr.sum.total));
+	json_put(item, "seconds_left",
+		batch_count(pr.has_all_times && pr.sum.eta.latest.ms > now.ms,
+			(wall_latest(pr.sum.eta.likely, now).ms - now.ms + 999) / 1000));
 }
 
 int reassign_list_runs(struct reassign *re)
@@ -151,6 +170,7 @@ int reassign_list_runs(struct reassign *re)
 		json_put(item, "holder", json_text(entry->holder));
 		json_put(item, "file", json_text(entry->path));
 		json_put(item, "error", json_text(entry->error));
+		put_progress(item, re, entry);
 		json_push(re->job->items, item);
 		if (!entry->run) {
 			batch_warn(re->job, "%s", entry->error);

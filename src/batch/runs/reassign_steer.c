@@ -65,7 +65,7 @@ static int show_dry_run(struct reassign *re, const struct run *run, const char *
 	reassign_add_run(re, run);
 	batch_note(re->job,
 		arena_printf(re->ar, "Run %s, as last saved: %s.", run->id,
-			run_report_counts(run, re->ar)));
+			run_report_counts(run, re->job->cl, re->ar)));
 	note_orders(re);
 	batch_note(re->job,
 		arena_printf(

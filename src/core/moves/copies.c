@@ -6,30 +6,9 @@
 #include "core/throttles/throttle_effect.h"
 #include "moves_parts.h"
 
-enum { BURST_MS = 2000 }; /* a copy runs at full speed just after its throttle is raised */
-
 static int64_t larger(int64_t a, int64_t b)
 {
 	return a > b ? a : b;
-}
-
-static struct eta later(struct eta a, struct eta b)
-{
-	return a.likely.ms > b.likely.ms ? a : b;
-}
-
-/* Valid until the next call. */
-static struct inflow *inflow_of(struct moves *all, const struct move *mv, int32_t broker)
-{
-	bool is_between_dirs = move_is_between_dirs(mv);
-	size_t at = lower_bound(i, all->n_inflows, all->inflows[i].broker < broker);
-
-	for (; at < all->n_inflows && all->inflows[at].broker == broker; at++)
-		if (all->inflows[at].is_between_dirs == is_between_dirs)
-			return &all->inflows[at];
-	array_insert(all->inflows, all->n_inflows, at);
-	all->inflows[at] = (struct inflow){ .broker = broker, .is_between_dirs = is_between_dirs };
-	return &all->inflows[at];
 }
 
 static bool is_reporting(const struct cluster *cl, int32_t broker)
@@ -40,7 +19,7 @@ static bool is_reporting(const struct cluster *cl, int32_t broker)
 		!fact_is_old(cl, &br->disks_fact) && !cluster_broker_is_silent(cl, br);
 }
 
-static int64_t bytes_left(const struct copy *copy)
+int64_t copy_left(const struct copy *copy)
 {
 	return copy->size < 0 || copy->source_size < 0 ? -1
 						       : larger(copy->source_size - copy->size, 0);
@@ -51,13 +30,22 @@ void copies_init(struct move *mv, const int32_t *brokers, size_t n)
 	mv->copies = mem_array(n + 1, sizeof(*mv->copies));
 	mv->n_copies = n;
 	for (size_t i = 0; i < n; i++)
-		mv->copies[i] = (struct copy){ brokers[i], brokers[i], .size = -1,
-			.source_size = -1, .done = -1 };
+		mv->copies[i] =
+			(struct copy){ brokers[i], brokers[i], .size = -1, .source_size = -1,
+				.done = -1, .is_between_dirs = move_is_between_dirs(mv) };
+}
+
+struct copy *copy_on(const struct move *mv, int32_t broker)
+{
+	for (size_t i = 0; i < mv->n_copies; i++)
+		if (mv->copies[i].broker == broker)
+			return &mv->copies[i];
+	return NULL;
 }
 
 static void set_size(struct moves *all, const struct move *mv, struct copy *copy, int64_t size)
 {
-	struct inflow *inflow = inflow_of(all, mv, copy->broker);
+	struct inflow *inflow = inflow_of(all, copy->broker, copy->is_between_dirs);
 	int64_t gain = size - larger(copy->size, 0);
 
 	copy->copied = disk_bytes_plus(copy->copied, gain);
@@ -69,7 +57,7 @@ static void set_size(struct moves *all, const struct move *mv, struct copy *copy
 	if (copy->size >= 0 && gain != 0) {
 		copy->has_grown = true;
 		copy->grew = inflow->received = all->mono;
-		inflow_of(all, mv, copy->source)->sent = all->mono;
+		inflow_of(all, copy->source, copy->is_between_dirs)->sent = all->mono;
 	}
 	copy->size = size;
 }
@@ -104,29 +92,23 @@ static void read_sizes(struct moves *all, const struct move *mv, struct copy *co
 			set_size(all, mv, copy, re ? larger(re->size_bytes, 0) : 0);
 		meter_add(&copy->meter, copy->seen, copy->copied);
 	}
-	if (bytes_left(copy) >= 0)
-		copy->done = larger(copy->done, copy->source_size - bytes_left(copy));
+	if (copy_left(copy) >= 0)
+		copy->done = larger(copy->done, copy->source_size - copy_left(copy));
 }
 
-/* The old rate says nothing about a copy whose throttle has more than doubled or halved. */
-static void follow_throttle(struct moves *all, const struct move *mv, struct copy *copy)
+static void follow_throttle(struct moves *all, struct copy *copy)
 {
-	const struct meter after_burst = { .from = { all->mono.ms + BURST_MS } };
-
-	if (copy->meter.n > 0 &&
-		(copy->throttle / 2 > copy->metered_throttle ||
-			copy->metered_throttle / 2 > copy->throttle))
-		copy->meter = inflow_of(all, mv, copy->broker)->meter = after_burst;
+	if (copy->meter.n > 0 && throttle_has_changed(copy->metered_throttle, copy->throttle))
+		copy->meter = inflow_of(all, copy->broker, copy->is_between_dirs)->meter =
+			meter_after_burst(all->mono);
 	if (copy->meter.n == 0)
 		copy->metered_throttle = copy->throttle;
 }
 
 void copy_sample(struct moves *all, const struct move *mv, struct copy *copy)
 {
-	struct inflow *inflow;
-
 	if (!copy->is_complete && !copy->is_blocked)
-		follow_throttle(all, mv, copy);
+		follow_throttle(all, copy);
 	read_sizes(all, mv, copy);
 	if (copy->is_complete || copy->is_blocked || !is_reporting(all->cl, copy->broker)) {
 		copy->meter.n = 0;
@@ -136,10 +118,7 @@ void copy_sample(struct moves *all, const struct move *mv, struct copy *copy)
 	if (!copy->grew.ms)
 		copy->grew = all->mono;
 	copy->writes = larger(writes_to(all, mv), 0);
-	inflow = inflow_of(all, mv, copy->broker);
-	inflow->n_copies++;
-	inflow->left = disk_bytes_plus(inflow->left, bytes_left(copy));
-	inflow->writes = disk_bytes_plus(inflow->writes, copy->writes);
+	*array_push(all->running, all->n_running, all->cap_running) = copy;
 }
 
 void copies_complete(struct moves *all, struct move *mv)
@@ -147,30 +126,7 @@ void copies_complete(struct moves *all, struct move *mv)
 	for (size_t i = 0; i < mv->n_copies; i++) {
 		mv->copies[i].is_complete = true;
 		read_sizes(all, mv, &mv->copies[i]);
-		all->finished_bytes = disk_bytes_plus(all->finished_bytes, mv->copies[i].done);
 	}
-}
-
-void inflows_sample(struct moves *all)
-{
-	for (size_t i = 0; i < all->n_inflows; i++) {
-		struct inflow *inflow = &all->inflows[i];
-
-		if (inflow->n_copies > 0) {
-			meter_add(&inflow->meter,
-				cluster_broker_find(all->cl, inflow->broker)->disks_fact.seen,
-				inflow->copied);
-		} else {
-			inflow->meter.n = 0;
-			inflow->copied = 0;
-		}
-	}
-}
-
-static struct eta inflow_eta(const struct moves *all, const struct inflow *inflow)
-{
-	return meter_eta(&inflow->meter, cluster_broker_find(all->cl, inflow->broker)->disks_seen,
-		inflow->left, inflow->writes);
 }
 
 static bool shares_rate(struct moves *all, const struct move *mv, const struct copy *copy)
@@ -186,17 +142,38 @@ static bool shares_rate(struct moves *all, const struct move *mv, const struct c
 static enum move_blocker stall_cause(
 	struct moves *all, const struct move *mv, const struct copy *copy)
 {
-	mono_ms received = inflow_of(all, mv, copy->broker)->received;
-	mono_ms sent = inflow_of(all, mv, copy->source)->sent;
+	mono_ms received = inflow_of(all, copy->broker, copy->is_between_dirs)->received;
+	mono_ms sent = inflow_of(all, copy->source, copy->is_between_dirs)->sent;
 	mono_ms others = copy->has_leader_throttle ? mono_latest(received, sent) : received;
+	bool is_unchanged = !copy->has_grown && copy->size > 0;
 
 	if (others.ms && mono_since(copy->seen, others) < copy->patience)
 		return MOVE_OTHER_COPIES;
-	if (bytes_left(copy) == 0 && !move_is_between_dirs(mv))
-		return MOVE_NOT_IN_ISR;
+	if (copy_left(copy) == 0 && !move_is_between_dirs(mv))
+		return is_unchanged ? MOVE_OLD_COPY : MOVE_NOT_IN_ISR;
 	if (copy->has_leader_throttle)
 		return MOVE_LEADER_THROTTLE;
-	return shares_rate(all, mv, copy) ? MOVE_SHARED_RATE : MOVE_NO_GROWTH;
+	if (shares_rate(all, mv, copy))
+		return MOVE_SHARED_RATE;
+	return is_unchanged && copy->has_old_log ? MOVE_OLD_COPY : MOVE_NO_GROWTH;
+}
+
+/* A broker serves its reassigned replicas evenly, and its moves between log dirs one by one. */
+static struct eta copy_eta(struct moves *all, const struct copy *copy)
+{
+	const struct inflow *inflow = inflow_of(all, copy->broker, copy->is_between_dirs);
+	int64_t limit = larger(copy->throttle, COPY_FLOOR);
+	wall_ms from = moves_wall(all, copy->seen);
+	struct eta own = pace_eta(
+		meter_pace(&copy->meter, limit, limit), from, copy_left(copy), copy->writes);
+	struct eta shared =
+		pace_eta(inflow_pace(inflow, inflow->throttle), from, copy->ahead, inflow->writes);
+
+	if (copy->is_between_dirs && own.likely.ms && own.likely.ms < shared.likely.ms)
+		return own;
+	if (!shared.likely.ms)
+		return meter_rate(&copy->meter) > 0 ? own : shared;
+	return eta_later(shared, pace_eta(pace_at(limit), from, copy_left(copy), copy->writes));
 }
 
 /* Returns the rate. Only a report can show a stall: without reports, the progress is unknown. */
@@ -206,7 +183,6 @@ static int64_t rate_copy(
 	dur_ms idle = mono_since(copy->seen, copy->grew);
 	int64_t rate = meter_rate(&copy->meter);
 	enum move_blocker cause;
-	struct eta shared;
 
 	if (copy->is_blocked)
 		return 0;
@@ -219,19 +195,12 @@ static int64_t rate_copy(
 	cause = stall_cause(all, mv, copy);
 	if (idle >= copy->patience || (idle > 0 && copy->size == 0 && cause == MOVE_OTHER_COPIES)) {
 		move_block(mv, cause, cause == MOVE_LEADER_THROTTLE ? copy->source : copy->broker,
-			(struct since){ { all->now.ms - mono_since(all->mono, copy->grew) },
-				copy->has_grown });
-		if (cause != MOVE_OTHER_COPIES)
-			inflow_of(all, mv, copy->broker)->n_copies--;
+			(struct since){ moves_wall(all, copy->grew), copy->has_grown });
 		return 0;
 	}
 	if (rate > 0 && rate <= copy->writes)
 		move_block(mv, MOVE_WRITES, copy->broker, (struct since){ 0 });
-	*eta = meter_eta(&copy->meter, cluster_broker_find(all->cl, copy->broker)->disks_seen,
-		bytes_left(copy), copy->writes);
-	shared = inflow_eta(all, inflow_of(all, mv, copy->broker));
-	if (shared.likely.ms && shared.likely.ms < eta->likely.ms)
-		*eta = shared;
+	*eta = copy_eta(all, copy);
 	return rate;
 }
 
@@ -273,6 +242,10 @@ void copies_rate(struct moves *all, struct move *mv)
 	if (!mv->copies || mv->round != all->round)
 		return;
 	add_bytes(mv);
+	if (move_has_ended(mv)) {
+		all->ended_done = disk_bytes_plus(all->ended_done, mv->progress.done);
+		all->ended_total = disk_bytes_plus(all->ended_total, mv->progress.total);
+	}
 	if (!move_is_active(mv))
 		return;
 	for (size_t i = 0; i < mv->n_copies; i++) {
@@ -282,34 +255,14 @@ void copies_rate(struct moves *all, struct move *mv)
 			continue;
 		rate = sum_if_known(rate, rate_copy(all, mv, &mv->copies[i], &eta));
 		has_eta &= eta.likely.ms != 0;
-		last = later(last, eta);
+		last = eta_later(last, eta);
 	}
 	mv->progress.rate = rate;
 	if (has_eta && mv->blocker == MOVE_UNBLOCKED)
 		mv->progress.eta = last;
 	if (rate == 0 && mv->blocker == MOVE_OTHER_COPIES)
 		mv->phase = MOVE_QUEUED;
-}
-
-void inflows_finish(struct moves *all)
-{
-	struct move_progress *sum = &all->totals.progress;
-
-	mem_free(&all->sharers);
-	sum->rate = -1;
-	for (size_t i = 0; i < all->n_inflows; i++) {
-		struct inflow *inflow = &all->inflows[i];
-
-		if (inflow->n_copies > 0) {
-			struct eta eta = inflow_eta(all, inflow);
-			int64_t rate = meter_rate(&inflow->meter);
-
-			if (rate >= 0)
-				sum->rate = disk_bytes_plus(rate, sum->rate);
-			sum->eta = later(sum->eta, eta);
-			all->totals.has_all_times &= eta.likely.ms != 0;
-		}
-		inflow->n_copies = 0;
-		inflow->left = inflow->writes = 0;
-	}
+	else if (mv->phase == MOVE_COPYING && mv->progress.done == 0 && mv->progress.total > 0 &&
+		mv->blocker != MOVE_UNREPORTED)
+		mv->phase = MOVE_SUBMITTED;
 }

@@ -25,7 +25,7 @@ static void follow(struct moves *all, struct move *mv, bool has_offline_dir)
 	if (throttle_rate_on(all->cl, mv->broker, THROTTLE_DIR_RATE, &rate))
 		mv->throttle = rate;
 	mv->copies->is_blocked = move_block_if_down(all->cl, mv, mv->broker) || has_offline_dir;
-	mv->copies->throttle = mv->throttle;
+	mv->copies->throttle = mv->copies->broker_throttle = mv->throttle;
 	mv->copies->patience = STALL_MS;
 	copy_sample(all, mv, mv->copies);
 }

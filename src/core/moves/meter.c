@@ -7,7 +7,7 @@
 #include "core/reassign/growth.h"
 
 enum { MIN_STEP_MS = 4000 };
-static const double min_error = 0.15, max_time_ms = 1e12;
+static const double min_error = 0.15, throttle_error = 0.1, max_time_ms = 1e12;
 
 void meter_add(struct meter *meter, mono_ms at, int64_t bytes)
 {
@@ -36,20 +36,47 @@ int64_t meter_rate(const struct meter *meter)
 		(double)span);
 }
 
-/* Throttled copies move in one burst per window. That blurs both the rate and the end. */
-struct eta meter_eta(const struct meter *meter, wall_ms from, int64_t left, int64_t writes)
+struct pace pace_at(int64_t limit)
+{
+	return (struct pace){ limit < INT64_MAX ? limit : -1, limit, throttle_error };
+}
+
+/* Throttled copies move in one jump per window, so the samples may have just missed a jump. */
+struct pace meter_pace(const struct meter *meter, int64_t metered, int64_t limit)
 {
 	int64_t rate = meter_rate(meter);
-	double time, error;
-	dur_ms margin;
+	double span = (double)span_of(meter), error;
 
-	if (rate <= writes || left < 0)
+	if (rate < 0 || rate >= limit ||
+		(limit < INT64_MAX &&
+			(double)rate * span >= (double)(metered < limit ? metered : limit) *
+					(span - GROWTH_WINDOW_MS)))
+		return pace_at(limit);
+	error = GROWTH_WINDOW_MS / 2.0 / span;
+	return (struct pace){ rate, limit, error > min_error ? error : min_error };
+}
+
+/* A throttled copy may join the ISR only with the fetch after its last jump. */
+struct eta pace_eta(struct pace pace, wall_ms from, int64_t left, int64_t writes)
+{
+	const dur_ms blur = GROWTH_WINDOW_MS / 2;
+	double time, least, shortest;
+	dur_ms likely;
+
+	if (pace.rate <= writes || left < 0)
 		return (struct eta){ 0 };
-	time = (double)left * 1000 / (double)(rate - writes);
+	time = (double)left * 1000 / (double)(pace.rate - writes);
 	if (time > max_time_ms)
 		return (struct eta){ 0 };
-	error = GROWTH_WINDOW_MS / 2.0 / (double)span_of(meter);
-	margin = (dur_ms)(time * (error > min_error ? error : min_error)) + GROWTH_WINDOW_MS / 2;
-	from.ms += (dur_ms)time;
-	return (struct eta){ { from.ms - margin }, from, { from.ms + margin } };
+	least = (double)left * 1000 / (double)pace.limit;
+	shortest = time * (1 - pace.error) - (double)blur;
+	likely = (dur_ms)time + (pace.limit < INT64_MAX ? blur / 2 : 0);
+	return (struct eta){ { from.ms + (dur_ms)(shortest > least ? shortest : least) },
+		{ from.ms + likely }, { from.ms + likely + (dur_ms)(time * pace.error) + blur } };
+}
+
+struct eta eta_later(struct eta a, struct eta b)
+{
+	return (struct eta){ wall_latest(a.earliest, b.earliest), wall_latest(a.likely, b.likely),
+		wall_latest(a.latest, b.latest) };
 }

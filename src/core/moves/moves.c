@@ -12,6 +12,7 @@
 
 /* An update reads every move, so a long list is updated at most once in BUSY_GAP_MS. */
 enum { MANY_MOVES = 200, BUSY_GAP_MS = 1000 };
+enum { CLOCK_STEP_MS = 2000, KEY_MAX = ZNODE_NAME_MAX + UNITS_TEXT_MAX };
 
 struct moves *moves_new(void)
 {
@@ -53,18 +54,30 @@ void moves_free(struct moves **pp)
 	map_free(&(*pp)->by_key, free_move);
 	growth_free(&(*pp)->growth);
 	mem_free(&(*pp)->inflows);
+	mem_free(&(*pp)->running);
 	mem_free(&(*pp)->v);
 	mem_free(pp);
 }
 
+static const char *key_of(char key[KEY_MAX], struct replica_name name)
+{
+	str_printf(key, KEY_MAX, name.broker == BROKER_NONE ? "%.*s:%d" : "%.*s:%d/%d",
+		ZNODE_NAME_MAX, name.topic, name.partition, name.broker);
+	return key;
+}
+
+const struct move *move_named(const struct moves *all, struct replica_name name)
+{
+	char key[KEY_MAX];
+
+	return map_find(all->by_key, key_of(key, name));
+}
+
 struct move *move_at(struct moves *all, struct replica_name name)
 {
-	char key[ZNODE_NAME_MAX + UNITS_TEXT_MAX];
-	struct move *mv;
+	char key[KEY_MAX];
+	struct move *mv = map_find(all->by_key, key_of(key, name));
 
-	str_printf(key, sizeof(key), name.broker == BROKER_NONE ? "%.*s:%d" : "%.*s:%d/%d",
-		ZNODE_NAME_MAX, name.topic, name.partition, name.broker);
-	mv = map_find(all->by_key, key);
 	if (mv)
 		return mv;
 	mv = mem_alloc(sizeof(*mv));
@@ -108,6 +121,42 @@ bool move_block_if_down(const struct cluster *cl, struct move *mv, int32_t broke
 	return true;
 }
 
+wall_ms moves_wall(const struct moves *all, mono_ms at)
+{
+	return (wall_ms){ at.ms + all->clock };
+}
+
+wall_ms anchor_at(const struct moves *all, struct anchor *anchor, wall_ms given)
+{
+	if (anchor->given.ms != given.ms)
+		*anchor = (struct anchor){ given, given.ms < all->now.ms ? given : all->now };
+	return anchor->at;
+}
+
+static void shift_times(struct move *mv, dur_ms step)
+{
+	struct eta *eta = &mv->progress.eta;
+	wall_ms *times[] = { &mv->stalled.at, &mv->stall.at, &mv->pickup.at, &eta->earliest,
+		&eta->likely, &eta->latest };
+
+	for (size_t i = 0; i < sizeof(times) / sizeof(*times); i++)
+		times[i]->ms += times[i]->ms ? step : 0;
+	for (size_t i = 0; i < mv->n_steps; i++)
+		mv->steps[i].at.ms += step;
+}
+
+static void follow_clock(struct moves *all, mono_ms mono, wall_ms now)
+{
+	dur_ms step = now.ms - moves_wall(all, mono).ms;
+
+	all->clock += step;
+	if (step > -CLOCK_STEP_MS && step < CLOCK_STEP_MS)
+		return;
+	for (size_t i = 0; i < all->n; i++)
+		shift_times(all->v[i], step);
+	all->is_outdated |= all->n > 0;
+}
+
 bool moves_has_passed(struct moves *all, wall_ms since, dur_ms time)
 {
 	dur_ms left = time - (all->now.ms - since.ms);
@@ -117,14 +166,16 @@ bool moves_has_passed(struct moves *all, wall_ms since, dur_ms time)
 	return left <= 0;
 }
 
-static void record_phase(struct move *mv, wall_ms now)
+static void record_phase(const struct moves *all, struct move *mv)
 {
+	if (mv->round == all->round)
+		mv->stalled.at = anchor_at(all, &mv->stall, mv->stalled.at);
 	if (mv->n_steps == 0 || mv->steps[mv->n_steps - 1].phase != mv->phase) {
 		mv->news = mv->n_steps == 0 ? MOVE_NEW : MOVE_NEW_PHASE;
 		if (mv->n_steps == MOVE_STEPS_MAX)
 			memmove(mv->steps + 1, mv->steps + 2,
 				(--mv->n_steps - 1) * sizeof(*mv->steps));
-		mv->steps[mv->n_steps++] = (struct move_step){ mv->phase, now };
+		mv->steps[mv->n_steps++] = (struct move_step){ mv->phase, all->now };
 	}
 	if (mv->phase == MOVE_STUCK && !mv->stalled.at.ms)
 		mv->stalled.at = move_phase_since(mv);
@@ -168,24 +219,13 @@ static void add_up(struct moves *all)
 {
 	struct move_totals *sum = &all->totals;
 
-	*sum = (struct move_totals){ .has_all_sizes = true, .has_all_times = true };
-	sum->progress.done = sum->progress.total = all->finished_bytes;
+	*sum = (struct move_totals){ 0 };
 	for (size_t i = 0; i < all->n; i++) {
-		const struct move *mv = all->v[i];
-
-		sum->by_phase[mv->phase]++;
-		if (!move_is_active(mv))
-			continue;
-		sum->n_active++;
-		sum->progress.done = disk_bytes_plus(sum->progress.done, mv->progress.done);
-		sum->progress.total = disk_bytes_plus(sum->progress.total, mv->progress.total);
-		sum->has_all_sizes &= mv->percent >= 0;
-		sum->has_all_times &= mv->percent >= 0 &&
-			(mv->blocker == MOVE_UNBLOCKED || mv->blocker == MOVE_OTHER_COPIES);
+		sum->by_phase[all->v[i]->phase]++;
+		sum->n_active += move_is_active(all->v[i]);
 	}
-	inflows_finish(all);
 	if (sum->n_active == 0) {
-		all->finished_bytes = 0;
+		all->ended_done = all->ended_total = 0;
 		growth_free(&all->growth);
 	}
 }
@@ -217,8 +257,9 @@ static void update(struct moves *all)
 	inflows_sample(all);
 	for (size_t i = 0; i < all->n; i++) {
 		copies_rate(all, all->v[i]);
-		record_phase(all->v[i], all->now);
+		record_phase(all, all->v[i]);
 	}
+	mem_free(&all->sharers);
 	forget_ended(all);
 	add_up(all);
 	if (!all->is_sorted && all->n > 1)
@@ -231,9 +272,10 @@ bool moves_update(struct moves *all, const struct cluster *cl, const struct chan
 {
 	if (!ch || ch->bits)
 		all->is_outdated = all->n > 0 || cl->reassign.n > 0 || has_copies(cl);
+	all->cl = cl;
+	follow_clock(all, mono, now);
 	if (moves_wait(all, mono) != 0)
 		return false;
-	all->cl = cl;
 	all->mono = mono;
 	all->now = now;
 	all->round++;

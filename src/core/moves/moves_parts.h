@@ -8,21 +8,28 @@
 
 #include "core/moves/moves.h"
 
+/* A follower fetches 1 MiB a partition and 10 MiB a leader every 11 s, under any throttle. */
+enum { COPY_FLOOR = (1 << 20) / 11, FLOOR_COPIES_PER_LEADER = 10 };
+
 /* A replica that a move creates. */
 struct copy {
 	int32_t broker, source;
 	int64_t size, source_size; /* as last reported */
 	int64_t done, copied;      /* for the progress, and for the meter */
 	int64_t writes;
+	int64_t floor; /* its share of the rate that no throttle prevents */
+	int64_t ahead; /* what its broker copies in all until this copy is complete */
 	struct meter meter;
 	int64_t metered_throttle; /* when the meter began */
-	mono_ms seen, grew;
-	bool has_grown;
+	mono_ms seen;
+	mono_ms grew; /* {0}: the copy isn't running, or its broker doesn't report */
+	bool has_grown, is_between_dirs;
 
 	/* Set before copy_sample. */
 	bool is_complete, is_blocked, has_leader_throttle;
-	int64_t throttle; /* INT64_MAX: none */
-	dur_ms patience;  /* without growth for this long, the copy has stalled */
+	bool has_old_log;
+	int64_t throttle, broker_throttle; /* the lowest, and the target's; INT64_MAX: none */
+	dur_ms patience;                   /* without growth for this long, the copy has stalled */
 };
 
 /* All copies of one kind to a broker. They share its throttle, so one speeds up as others end. */
@@ -31,11 +38,14 @@ struct inflow {
 	bool is_between_dirs;
 	struct meter meter;
 	int64_t copied;
-	mono_ms received, sent; /* when a copy to the broker, or from it, last grew */
+	mono_ms received, sent;   /* when a copy to the broker, or from it, last grew */
+	mono_ms used;             /* when it last had a copy */
+	int64_t metered_throttle; /* the lowest since the meter began */
 
 	/* Sums over the running copies in this update. */
 	size_t n_copies;
 	int64_t left, writes;
+	int64_t throttle; /* what it allows, with the floor; INT64_MAX: a copy has none */
 };
 
 struct moves {
@@ -47,11 +57,14 @@ struct moves {
 	size_t n_inflows;
 	struct growth *growth; /* NULL while nothing moves */
 	struct move_totals totals;
-	int64_t finished_bytes;
+	int64_t ended_done, ended_total; /* of moves that ended while others still ran */
+	dur_ms clock;                    /* wall time minus monotonic time */
 	mono_ms due;
 
 	/* The current update. */
 	const struct cluster *cl;
+	struct copy **running;
+	size_t n_running, cap_running;
 	uint64_t round;
 	struct throttle_sharers *sharers; /* NULL until a throttled copy stalls */
 	mono_ms mono;
@@ -61,6 +74,8 @@ struct moves {
 /* moves.c */
 /* Adds the move if it is missing. A new move has no steps. */
 struct move *move_at(struct moves *all, struct replica_name name);
+/* NULL if there is none. */
+const struct move *move_named(const struct moves *all, struct replica_name name);
 /* Makes it a new move of the same replica. */
 void move_reset(struct move *mv);
 /* Marks the move as found in this update, with no blocker so far. */
@@ -68,6 +83,8 @@ void move_found(struct moves *all, struct move *mv, enum move_phase phase);
 void move_block(struct move *mv, enum move_blocker blocker, int32_t broker, struct since since);
 /* Returns false if the broker isn't known to be down. */
 bool move_block_if_down(const struct cluster *cl, struct move *mv, int32_t broker);
+/* Keeps the age of a time from the cluster when the wall clock is set. */
+wall_ms anchor_at(const struct moves *all, struct anchor *anchor, wall_ms given);
 /* If it returns false, an update is due when the time has passed. */
 bool moves_has_passed(struct moves *all, wall_ms since, dur_ms time);
 
@@ -80,11 +97,25 @@ void dir_move_missing(struct moves *all, struct move *mv);
 
 /* copies.c */
 void copies_init(struct move *mv, const int32_t *brokers, size_t n);
+/* NULL if the move has no copy on the broker. */
+struct copy *copy_on(const struct move *mv, int32_t broker);
+int64_t copy_left(const struct copy *copy);
 void copy_sample(struct moves *all, const struct move *mv, struct copy *copy);
 void copies_complete(struct moves *all, struct move *mv);
-void inflows_sample(struct moves *all);
 void copies_rate(struct moves *all, struct move *mv);
-/* Sets the rate and the time of the totals, and clears the sums. */
-void inflows_finish(struct moves *all);
+
+/* inflows.c. A pointer to an inflow is valid until the next inflow_of. */
+struct inflow *inflow_of(struct moves *all, int32_t broker, bool is_between_dirs);
+/* NULL if the broker has had no copy lately. */
+const struct inflow *inflow_find(const struct moves *all, int32_t broker, bool is_between_dirs);
+/* Adds up all->running. */
+void inflows_sample(struct moves *all);
+/* The rate to expect if the throttle allows `limit` from now on. `inflow` may be NULL. */
+struct pace inflow_pace(const struct inflow *inflow, int64_t limit);
+/* Small copies end early, and take their share of the floor with them. */
+int64_t floor_over_time(int64_t floor, int64_t left, int64_t largest);
+/* The old rate says nothing after a throttle has more than doubled or halved. */
+bool throttle_has_changed(int64_t before, int64_t now);
+struct meter meter_after_burst(mono_ms now);
 
 #endif

@@ -51,21 +51,14 @@ static void start_copies(struct move *mv, const struct partition *pt)
 	copies_init(mv, mv->adding.v, mv->adding.n);
 }
 
-static struct copy *copy_on(const struct move *mv, int32_t broker)
-{
-	for (size_t i = 0; i < mv->n_copies; i++)
-		if (mv->copies[i].broker == broker)
-			return &mv->copies[i];
-	return NULL;
-}
-
 /* A report from before the move can't list the new replica. */
 static bool is_report_older(
 	const struct moves *all, const struct move *mv, const struct topic *tp, int32_t broker)
 {
-	wall_ms seen = cluster_broker_find(all->cl, broker)->disks_seen;
+	const struct broker *br = cluster_broker_find(all->cl, broker);
 
-	return seen.ms < tp->changed.ms && (mv->n_steps == 0 || seen.ms < mv->steps[0].at.ms);
+	return br && br->disks_seen.ms < tp->changed.ms &&
+		(mv->n_steps == 0 || moves_wall(all, br->disks_fact.seen).ms < mv->steps[0].at.ms);
 }
 
 static bool lacks_leader(const struct partition *pt)
@@ -83,8 +76,10 @@ static void block_without_leader(struct moves *all, struct move *mv, const struc
 	if (!has_successor)
 		move_block(
 			mv, MOVE_NO_LEADER, pt->n_isr ? pt->isr[0] : pt->leader, pt->offline_since);
-	else if (moves_has_passed(all, pt->offline_since.at, PICKUP_MS))
-		move_block(mv, MOVE_NO_ELECTION, pt->leader, pt->offline_since);
+	else if (moves_has_passed(
+			 all, anchor_at(all, &mv->pickup, pt->offline_since.at), PICKUP_MS))
+		move_block(mv, MOVE_NO_ELECTION, pt->leader,
+			(struct since){ mv->pickup.at, pt->offline_since.exact });
 }
 
 /* Returns true if the replica is in sync. */
@@ -110,8 +105,13 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 		copy->is_blocked = is_blocked;
 		copy->has_leader_throttle = why.sides & UNDER_LEADER_LIST;
 		copy->throttle = why.cause == UNDER_THROTTLED ? why.rate : INT64_MAX;
+		copy->broker_throttle = INT64_MAX;
+		if (why.sides & UNDER_FOLLOWER_LIST)
+			throttle_rate_on(
+				all->cl, broker, THROTTLE_FOLLOWER_RATE, &copy->broker_throttle);
 		copy->patience = why.sides ? THROTTLED_STALL_MS : STALL_MS;
 		copy_sample(all, mv, copy);
+		copy->has_old_log |= copy->size > 0 && is_report_older(all, mv, tp, broker);
 		mv->n_synced += is_synced;
 	} else if (!is_synced && pt->state.know == KNOW_PRESENT) {
 		move_block(mv, MOVE_KEPT_REPLICA, broker, (struct since){ 0 });
@@ -210,7 +210,9 @@ static void find_entry(struct moves *all, const struct zk_move *entry)
 			all, move_has_ended(mv) ? move_phase_since(mv) : all->now, PICKUP_MS))
 		return;
 	set_target(mv, tp, &entry->replicas);
-	if (mv->phase == MOVE_LEFTOVER || moves_has_passed(all, cl->reassign_changed, PICKUP_MS)) {
+	if (mv->phase == MOVE_LEFTOVER ||
+		moves_has_passed(
+			all, anchor_at(all, &mv->pickup, cl->reassign_changed), PICKUP_MS)) {
 		move_found(all, mv, MOVE_LEFTOVER);
 		mv->stalled.at = cl->reassign_changed;
 	} else {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One step of a run: follow the partitions, schedule more, and request the difference. */
+#include "core/run/run_counts.h"
 #include "drive.h"
 
 struct driver *driver_new(struct run *run)
@@ -117,7 +118,10 @@ static void follow_tasks(struct driver *dr)
 	for (size_t i = 0; i < dr->n_tasks; i++) {
 		struct task *task = dr->tasks[i];
 		bool held_slot = task->holds_slot;
+		int64_t copied = part_bytes_copied(task->part, dr->cl);
 
+		dr->run->gen += copied != task->part->copied;
+		task->part->copied = copied;
 		follow_task(dr, task);
 		if (held_slot && !task->holds_slot)
 			dr->schedule_at.ms = 0;

@@ -46,6 +46,7 @@ static const struct run_field part_fields[] = {
 	{ "from_log_dirs", FIELD_DIRS, MAY(run_part, original) },
 	{ "czxid", FIELD_I64, MUST(run_part, czxid) },
 	{ "bytes", FIELD_I64, MAY(run_part, bytes), .min = -1 },
+	{ "copied", FIELD_I64, MAY(run_part, copied) },
 	{ "state", FIELD_ENUM, MUST(run_part, state), .max = PART_CANCELLED, .word = state_word },
 	{ "cancelling", FIELD_BOOL, MAY(run_part, is_cancelling) },
 	{ "accepted", FIELD_BOOL, MAY(run_part, is_accepted) },

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/problems/problems.h"
+#include "core/run/run_counts.h"
 #include "core/throttles/throttle.h"
 #include "view/moves/run_text.h"
 
@@ -125,6 +126,13 @@ static struct value get_phase(const struct item *it)
 	return value_ranked(move(it)->phase, CELL_NORMAL, move_phase_name(move(it)->phase));
 }
 
+static bool awaits_verification(const struct view *view, const struct move *mv)
+{
+	const struct run_entry *owner = move_owner(view->runs, mv);
+
+	return owner && run_find(owner->run, mv->topic, mv->partition)->state < PART_DONE;
+}
+
 static struct value get_state(const struct item *it)
 {
 	const struct move *mv = it->of;
@@ -137,6 +145,8 @@ static struct value get_state(const struct item *it)
 	if (mv->stalled.at.ms && it->now.ms - mv->stalled.at.ms >= 1000)
 		text = item_printf(
 			it, "%s %s", text, units_age(time, it->now.ms - mv->stalled.at.ms));
+	else if (mv->phase == MOVE_DONE && it->view && awaits_verification(it->view, mv))
+		text = "to verify";
 	else if (move_has_ended(mv))
 		text = item_printf(it, "%s %s", text, units_clock(time, move_phase_since(mv)));
 	brief = move_advice(it->cl, mv, it->ar).brief;
@@ -256,9 +266,12 @@ static void style(const struct item *it, struct row *row)
 		row_set_old(row);
 }
 
+/* A run counts its ended partitions itself, also those that the list no longer has. */
 static void describe_phases(struct view *view, const struct move_totals *sum)
 {
-	for (enum move_phase phase = 0; phase < MOVE_PHASES; phase++) {
+	enum move_phase end = run_entry_open_at(view->runs, 0) ? MOVE_CANCELLED : MOVE_PHASES;
+
+	for (enum move_phase phase = 0; phase < end; phase++) {
 		if (sum->by_phase[phase] == 0)
 			continue;
 		if (view->n_head == 0)
@@ -314,9 +327,16 @@ static void describe_run(struct view *view, const struct run_entry *entry)
 	struct cell state = run_entry_state(entry);
 	const char *problem = entry->error ? entry->error : entry->refusal;
 
-	view_line(view, state.style, "Run %s, %s: %s; throttle %s", run_entry_name(entry, ar),
-		state.text, run_done_text(entry->run, ar),
-		entry->run->mode == RUN_PAUSED ? "1 kB/s" : run_throttle_text(entry->run, ar));
+	view_line(view, state.style, "Run %s, %s: %s", run_entry_name(entry, ar), state.text,
+		run_done_text(entry->run, view->cl, ar));
+	if (entry->run->mode == RUN_PAUSED) {
+		struct progress pr = progress_of(view->moves, NULL, entry, view->now);
+
+		if (run_counts_of(entry->run, view->cl).moving > 0)
+			view_line(view, CELL_NORMAL, "%s", progress_floor_text(&pr, ar));
+	} else {
+		view_append(view, "; throttle %s", run_throttle_text(entry->run, ar));
+	}
 	if (!problem && entry->status)
 		problem = entry->status->blocker;
 	if (!problem && entry->run->mode == RUN_PAUSED)
@@ -340,7 +360,7 @@ static void describe_old_sizes(struct view *view)
 
 	for (size_t i = 0; i < view->cl->n_brokers; i++) {
 		const struct broker *br = view->cl->brokers[i];
-		dur_ms time = view->now.ms - br->disks_seen.ms;
+		dur_ms time = view->now.ms - moves_wall(view->moves, br->disks_fact.seen).ms;
 
 		if (br->up && br->disks && time > OLD_SIZES_MS) {
 			view_line(view, CELL_DIM,
@@ -355,16 +375,17 @@ static void describe_old_sizes(struct view *view)
 static void describe(struct view *view)
 {
 	const struct move_totals *sum = moves_totals(view->moves);
+	struct progress pr = progress_of(view->moves, view->runs, NULL, view->now);
 	size_t n_unreported = count_unreported(view->cl);
 
 	view->is_partial = !view->cl->loaded_once || !cluster_assignments_are_whole(view->cl);
 	view_title(view, "%s", view_so_far(view, sum->n_active, !view->is_partial, "move"));
-	if (sum->n_active > 0)
-		view_title(view, ": %s", move_totals_text(sum, view->now, view->page.text));
+	if (pr.has_work)
+		view_title(view, ": %s", progress_text(&pr, view->now, view->page.text));
 	describe_phases(view, sum);
 	if (sum->by_phase[MOVE_STUCK] > 0)
 		view->head[0].style = CELL_WRONG;
-	if (hides_done(view))
+	if (hides_done(view) && !run_entry_open_at(view->runs, 0))
 		view_append(view, " (too many to list)");
 	for (size_t i = 0; i < RUNS_SHOWN && run_entry_open_at(view->runs, i); i++)
 		describe_run(view, run_entry_open_at(view->runs, i));

@@ -50,6 +50,12 @@ static const struct move_advice by_blocker[] = {
 		"The copy gets only the rest, which can be nothing.",
 		"On broker @, " RAISE_THROTTLE
 		" If that doesn't help, search the target's server.log for this partition." },
+	[MOVE_OLD_COPY] = { "old copy on @",
+		"Broker @ probably had an old copy of the partition before the move. That copy "
+		"doesn't grow, and hasn't joined the ISR.",
+		"If the old copy is of an earlier topic with this name, the move never ends.",
+		"Press C to cancel this move, and plan it with another target. To use broker @, "
+		"stop it, delete the partition's folder, and start it again. " CHECK_RESTART },
 	[MOVE_DIR_OFFLINE] = { "log dir offline on @",
 		"A log dir of broker @ is offline, and the move needs a replica that the broker "
 		"doesn't list.",
@@ -74,6 +80,14 @@ static const struct move_advice by_blocker[] = {
 		"Press 4 to see what the deletion is waiting for." },
 };
 
+static const struct move_advice kept_down = { "broker @ is down",
+	"Broker @ is down. The partition keeps its replica there.",
+	"The move ends only when all target replicas are in sync, also the one on broker @.",
+	"Start broker @. If it is lost, press C to cancel this move, then plan it again without "
+	"broker @." };
+static const struct move_advice dirs_down = { "broker @ is down", "Broker @ is down.",
+	"When broker @ starts, it continues with the data that is on its disk.",
+	"Start broker @." };
 static const struct move_advice no_controller = { "no controller",
 	"All target replicas are in sync, but no controller is known.",
 	"The next controller ends the move.", "Press 1 to check the controller." };
@@ -111,6 +125,8 @@ static struct move_advice blocker_advice(
 		return mv->blocker == MOVE_CONTROLLER ? no_controller : no_isr;
 	if (mv->blocker == MOVE_SHARED_RATE)
 		ad.why = sharers_text(cl, id, ar);
+	if (mv->blocker == MOVE_BROKER_DOWN && !ids_has(mv->adding.v, mv->adding.n, id))
+		ad = move_is_between_dirs(mv) ? dirs_down : kept_down;
 	if (move_is_between_dirs(mv) && mv->blocker == MOVE_NO_GROWTH)
 		ad.help = "Check the throttle and server.log of broker @. To copy again from the "
 			  "start, move the replica to its current log dir, then to the target log "
@@ -171,6 +187,12 @@ struct move_advice move_advice(const struct cluster *cl, const struct move *mv, 
 				? "The topic or the replica was deleted during the move."
 				: "The entry was removed from /admin/reassign_partitions." };
 	case MOVE_SUBMITTED:
+		if (mv->copies)
+			return (struct move_advice){
+				"nothing copied yet",
+				"The target hasn't reported any bytes of the copy yet.",
+				.next = "If that lasts, kafops shows the move as queued or stuck."
+			};
 		return (struct move_advice){ .next = "The controller starts the move." };
 	case MOVE_DONE:
 		return (struct move_advice){ 0 };
@@ -218,38 +240,57 @@ const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar)
 		(most + units[i].ms - 1) / units[i].ms, units[i].sign);
 }
 
-static const char *bytes_text(const struct move_progress *pr, bool is_whole, struct arena *ar)
+static const char *bytes_text(const struct progress *pr, struct arena *ar)
 {
-	char done[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX], rate[UNITS_TEXT_MAX];
-	const char *text;
+	const struct move_progress *sum = &pr->sum;
+	char done[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX];
+	bool is_whole = pr->has_all_sizes;
 
-	if (pr->total < 0 || (pr->total == 0 && !is_whole))
+	if (sum->total < 0 && pr->left > 0)
+		return arena_printf(
+			ar, "%s to copy", units_bytes_so_far(total, pr->left, is_whole));
+	if (sum->total < 0 || (sum->total == 0 && !is_whole))
 		return "size unknown";
-	text = arena_printf(ar, "%s of %s",
-		pr->done < 0 || (pr->done == 0 && !is_whole) ? "?" : units_bytes(done, pr->done),
-		units_bytes_so_far(total, pr->total, is_whole));
-	return pr->rate < 0 ? text
-			    : arena_printf(ar, "%s, %s/s", text, units_bytes(rate, pr->rate));
+	units_bytes_so_far(total, sum->total, is_whole);
+	if (sum->done < 0 || (sum->done == 0 && !is_whole))
+		return arena_printf(ar, "? of %s", total);
+	if (!str_same(units_bytes(done, sum->done), total) || !pr->has_work)
+		return arena_printf(ar, "%s of %s", done, total);
+	if (sum->done < sum->total)
+		return arena_printf(
+			ar, "all but %s of %s", units_bytes(done, sum->total - sum->done), total);
+	return arena_printf(ar, "%s copied so far", done);
+}
+
+const char *progress_text(const struct progress *pr, wall_ms now, struct arena *ar)
+{
+	const char *text = bytes_text(pr, ar), *left = move_eta_text(pr->sum.eta, now, ar);
+	dur_ms least = pr->sum.eta.earliest.ms - now.ms;
+	char number[UNITS_TEXT_MAX];
+
+	if (pr->sum.rate >= 0)
+		text = arena_printf(ar, "%s, %s/s", text, units_bytes(number, pr->sum.rate));
+	if (!pr->has_all_times)
+		left = least >= 1000 ? arena_printf(ar, "over %s", units_age(number, least)) : NULL;
+	return left ? arena_printf(ar, "%s, %s left", text, left) : text;
 }
 
 const char *move_progress_text(const struct move *mv, wall_ms now, struct arena *ar)
 {
-	const char *bytes = bytes_text(&mv->progress, true, ar);
-	const char *left = move_eta_text(mv->progress.eta, now, ar);
+	const struct progress pr = { mv->progress, .has_all_sizes = true, .has_all_times = true,
+		.has_work = mv->percent < 100 };
 
-	return left ? arena_printf(ar, "%s, %s left", bytes, left) : bytes;
+	return progress_text(&pr, now, ar);
 }
 
-const char *move_totals_text(const struct move_totals *sum, wall_ms now, struct arena *ar)
+const char *progress_floor_text(const struct progress *pr, struct arena *ar)
 {
-	const char *bytes = bytes_text(&sum->progress, sum->has_all_sizes, ar);
-	const char *left = move_eta_text(sum->progress.eta, now, ar);
-	dur_ms least = sum->progress.eta.earliest.ms - now.ms;
-	char age[UNITS_TEXT_MAX];
+	char rate[UNITS_TEXT_MAX];
 
-	if (sum->by_phase[MOVE_STUCK] > 0) /* the time of the other moves would promise an end */
-		return bytes;
-	if (!sum->has_all_times)
-		left = least >= 1000 ? arena_printf(ar, "over %s", units_age(age, least)) : NULL;
-	return left ? arena_printf(ar, "%s, %s left", bytes, left) : bytes;
+	if (!pr || pr->floor == 0)
+		return "Each paused copy still receives about 1 MiB every 11 s.";
+	return arena_printf(ar,
+		"Paused copies still receive about %s/s: 1 MiB each every 11 s, and a broker up to "
+		"10 MiB from each leader.",
+		units_bytes(rate, pr->floor));
 }

@@ -4,8 +4,7 @@
 
 #include <string.h>
 
-/* Later partitions may be copied a little faster than the present ones. */
-static const double least_share = 0.85;
+#include "core/run/run_counts.h"
 
 bool run_entry_is_open(const struct run_entry *entry)
 {
@@ -111,34 +110,23 @@ size_t run_count_moving(const struct run *run)
 	return n;
 }
 
-bool run_copies_between_brokers(const struct run *run)
+static bool has_copy(const struct run *run, enum copy_kind kind)
 {
-	for (size_t i = 0; i < run->n_parts; i++) {
-		const struct plan_entry *from = &run->parts[i].original,
-					*to = &run->parts[i].target;
-
-		for (size_t r = 0; r < to->n_replicas; r++)
-			if (!ids_has(from->replicas, from->n_replicas, to->replicas[r]))
+	for (size_t at = 0; at < run->n_parts; at++)
+		for (size_t i = 0; i < run->parts[at].target.n_replicas; i++)
+			if (part_copy_kind(&run->parts[at], i) == kind)
 				return true;
-	}
 	return false;
 }
 
-static bool changes_dir(const struct plan_entry *from, const struct plan_entry *to)
+bool run_copies_between_brokers(const struct run *run)
 {
-	for (size_t i = 0; i < to->n_replicas; i++)
-		if (plan_dir(to, i) && ids_has(from->replicas, from->n_replicas, to->replicas[i]) &&
-			!str_same(plan_dir_on(from, to->replicas[i]), plan_dir(to, i)))
-			return true;
-	return false;
+	return has_copy(run, COPY_BETWEEN_BROKERS);
 }
 
 bool run_copies_between_dirs(const struct run *run)
 {
-	for (size_t i = 0; i < run->n_parts; i++)
-		if (changes_dir(&run->parts[i].original, &run->parts[i].target))
-			return true;
-	return false;
+	return has_copy(run, COPY_BETWEEN_DIRS);
 }
 
 static void put_count(struct strbuf *out, size_t n, const char *state)
@@ -149,15 +137,20 @@ static void put_count(struct strbuf *out, size_t n, const char *state)
 		strbuf_printf(out, ", %s %s", units_count(count, (int64_t)n), state);
 }
 
-const char *run_done_text(const struct run *run, struct arena *ar)
+const char *run_done_text(const struct run *run, const struct cluster *cl, struct arena *ar)
 {
+	struct run_counts counts = run_counts_of(run, cl);
 	char done[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
 	struct strbuf text;
 
 	strbuf_init(&text);
 	strbuf_printf(&text, "%s of %s done", units_count(done, (int64_t)run->by_state[PART_DONE]),
 		units_count(all, (int64_t)run->n_parts));
-	put_count(&text, run_count_moving(run), "moving");
+	put_count(&text, counts.moving, "moving");
+	put_count(&text, counts.starting, "starting");
+	put_count(&text, counts.to_verify, "to verify");
+	put_count(&text, counts.cancelling, "being cancelled");
+	put_count(&text, counts.unknown, "unknown");
 	for (enum part_state state = PART_DONE + 1; state < PART_STATES; state++)
 		put_count(&text, run->by_state[state], part_state_name(state));
 	return strbuf_to_arena(&text, ar);
@@ -181,83 +174,4 @@ const char *run_throttle_text(const struct run *run, struct arena *ar)
 		return dirs ? dirs : "none";
 	return arena_printf(ar, "%s, %s", brokers ? brokers : "none between brokers",
 		dirs ? dirs : "none between log dirs");
-}
-
-/* ---- progress ---- */
-
-static void add_parts(struct move_totals *sum, const struct run *run)
-{
-	for (size_t i = 0; i < run->n_parts; i++) {
-		const struct run_part *part = &run->parts[i];
-
-		if (part->state > PART_DONE)
-			continue;
-		sum->has_all_sizes &= part->bytes >= 0;
-		sum->progress.total += part->bytes > 0 ? part->bytes : 0;
-		sum->progress.done += part->bytes > 0 && part->state == PART_DONE ? part->bytes : 0;
-	}
-}
-
-static void add_active(struct run_progress *pr, const struct move *mv)
-{
-	int64_t *rate = &pr->sum.progress.rate;
-
-	pr->sum.n_active++;
-	pr->sum.by_phase[mv->phase]++;
-	if (mv->progress.rate >= 0)
-		*rate = (*rate > 0 ? *rate : 0) + mv->progress.rate;
-	if (mv->phase == MOVE_STUCK && !pr->stuck)
-		pr->stuck = mv;
-}
-
-/* A partition counts at most its planned bytes, so that the sum doesn't fall when it is done. */
-static void add_moves(struct run_progress *pr, const struct run *run, const struct moves *moves)
-{
-	const struct run_part *last = NULL;
-	const struct move *mv;
-	int64_t room = 0;
-
-	for (size_t i = 0; (mv = moves_at(moves, i)); i++) {
-		const struct run_part *part = part_of(run, mv);
-		int64_t bytes;
-
-		if (!part || part->state >= PART_DONE)
-			continue;
-		if (move_is_active(mv))
-			add_active(pr, mv);
-		room = part == last ? room : part->bytes;
-		last = part;
-		bytes = mv->progress.done < room ? mv->progress.done : room;
-		if (bytes > 0) {
-			pr->sum.progress.done += bytes;
-			room -= bytes;
-		}
-	}
-}
-
-struct run_progress run_progress_of(
-	const struct run_entry *entry, const struct moves *moves, wall_ms now)
-{
-	const struct move_totals *all = moves_totals(moves);
-	const struct run *run = entry->run;
-	struct run_progress pr = { .sum = { .progress.rate = -1, .has_all_sizes = true } };
-	struct move_progress *sum = &pr.sum.progress;
-	bool is_alone;
-
-	add_parts(&pr.sum, run);
-	add_moves(&pr, run, moves);
-	is_alone = all->n_active > 0 && pr.sum.n_active == all->n_active;
-	if (is_alone) /* this rate includes copies that are too short to have their own */
-		sum->rate = all->progress.rate;
-	if (run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING) {
-		sum->rate = -1;
-	} else if (is_alone && (run->by_state[PART_WAITING] == 0 || run->mode == RUN_STOPPING)) {
-		sum->eta = all->progress.eta;
-		pr.sum.has_all_times = all->has_all_times;
-	} else if (sum->rate > RUN_PAUSE_RATE && run->mode == RUN_ACTIVE && !pr.stuck) {
-		sum->eta.earliest.ms = now.ms +
-			(dur_ms)(least_share * 1000 * (double)(sum->total - sum->done) /
-				(double)sum->rate);
-	}
-	return pr;
 }

@@ -396,13 +396,14 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 	const struct overview_sum *su = &lo->sums->of[OVERVIEW_MOVING];
 	bool has_entries = cl->reassign_fact.know == KNOW_PRESENT && cl->reassign.n > 0;
 	const struct move_totals *sum = lo->moves ? moves_totals(lo->moves) : NULL;
+	struct progress pr = sum ? progress_of(lo->moves, lo->runs, NULL, lo->now) : (struct progress){ 0 };
 
 	set_count(lo, li, (int64_t)(sum ? sum->n_active : topic_count(&cl->totals, PT_MOVING) + lo->dirs->n_future), overview_is_whole(cl, PT_MOVING), CELL_BUSY);
-	if (sum && (sum->by_phase[MOVE_STUCK] > 0 || (sum->n_active > 0 && sum->progress.total > 0))) {
+	if (sum && (sum->by_phase[MOVE_STUCK] > 0 || (pr.has_work && (pr.sum.total > 0 || pr.left > 0)))) {
 		if (sum->by_phase[MOVE_STUCK] > 0)
 			strbuf_printf(sb, "%zu stuck; ", sum->by_phase[MOVE_STUCK]);
 		li->count_style = li->text_style = sb->len ? CELL_DEGRADED : CELL_BUSY;
-		strbuf_put(sb, move_totals_text(sum, lo->now, lo->text));
+		strbuf_put(sb, progress_text(&pr, lo->now, lo->text));
 		return;
 	}
 	if (su->n_topics > 0)

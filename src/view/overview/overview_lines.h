@@ -43,6 +43,7 @@ struct overview_look {
 	int width;            /* of the terminal: OVERVIEW_NARROW and OVERVIEW_WIDE, view/overview/overview_views.h */
 	struct arena *text;   /* takes the texts */
 	const struct moves *moves;          /* NULL: their progress is unknown */
+	const struct run_list *runs;        /* may be NULL */
 };
 
 /* How many. */

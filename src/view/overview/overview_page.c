@@ -131,7 +131,7 @@ static size_t count(struct view *view)
 	ov->dirs = overview_dirs(view->cl);
 	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
 		view->problems, view->deletions, view->now, view->page.width, view->kept,
-		view->moves };
+		view->moves, view->runs };
 	ov->lines = arena_alloc(view->kept, (OVERVIEW_LINES_MAX + n_problems) * sizeof(*ov->lines));
 	n = overview_lines(&ov->look, ov->lines);
 	for (size_t i = 0; i < n_problems; i++)

@@ -57,7 +57,7 @@ static void put_runs(struct view *view)
 		page_row(&view->page, arena_printf(ar, PLAN_ROW_RUN "%s", entry->id),
 			entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run",
 			arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar), state.text,
-				run_done_text(entry->run, ar)),
+				run_done_text(entry->run, view->cl, ar)),
 			state.style);
 	}
 }

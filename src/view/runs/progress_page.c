@@ -2,6 +2,7 @@
 /* The page of a run. Step 4 shows its progress and what comes next, step 5 its result. */
 #include <ctype.h>
 
+#include "core/run/run_counts.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_views.h"
 
@@ -12,11 +13,11 @@ static const char *next_text(const struct run_entry *entry, const char *after_st
 	const struct run *run = entry->run;
 
 	if (entry->status && entry->status->has_full_dir)
-		return "Paused copies still grow. Press F to cancel the copies into the full disk, "
-		       "or free space and press c to continue.";
+		return "Press F to cancel the copies into the full disk, or free space and press c "
+		       "to continue.";
 	if (run->mode == RUN_PAUSED)
-		return "Press c to continue. A paused run doesn't finish without kafops: its "
-		       "copies stay at 1 kB/s, also after you quit.";
+		return "Press c to continue. A paused run doesn't finish without kafops, and "
+		       "stays paused after you quit.";
 	if (entry->held == HELD_BY_NONE)
 		return "No process drives this run. Press c to resume it, or C to cancel the rest.";
 	if (run->mode == RUN_CANCELLING)
@@ -41,12 +42,12 @@ static const char *next_text(const struct run_entry *entry, const char *after_st
 
 /* Returns what happens next. A move's own advice doesn't fit here, where C cancels the whole run.
  */
-static const char *put_stuck(struct view *view, const struct run_progress *pr)
+static const char *put_stuck(struct view *view, const struct progress *pr)
 {
 	struct page *pg = &view->page;
 	const struct move *mv = pr->stuck;
 	struct move_advice advice = move_advice(view->cl, mv, pg->text);
-	size_t n = pr->sum.by_phase[MOVE_STUCK];
+	size_t n = pr->n_stuck;
 
 	view_append(view, "; %s %s stuck", view_counted(view, n, "move"), n > 1 ? "are" : "is");
 	view->head[view->n_head - 1].style = CELL_WRONG;
@@ -82,7 +83,7 @@ static void put_errors(struct page *pg, const struct run *run)
 
 static void put_open(struct view *view, const struct run_entry *entry)
 {
-	struct run_progress pr = run_progress_of(entry, view->moves, view->now);
+	struct progress pr = progress_of(view->moves, NULL, entry, view->now);
 	const struct run *run = entry->run;
 	struct page *pg = &view->page;
 	bool is_paused = run->mode == RUN_PAUSED;
@@ -95,8 +96,10 @@ static void put_open(struct view *view, const struct run_entry *entry)
 			pg, "WHY", "Another tool has cancelled a move of this run.", CELL_DEGRADED);
 	if (pr.stuck && !is_paused)
 		after_stuck = put_stuck(view, &pr);
-	if (pr.sum.progress.total > 0 || !pr.sum.has_all_sizes)
-		view_line(view, CELL_NORMAL, "%s", move_totals_text(&pr.sum, view->now, pg->text));
+	if (pr.sum.total > 0 || !pr.has_all_sizes)
+		view_line(view, CELL_NORMAL, "%s", progress_text(&pr, view->now, pg->text));
+	if (is_paused && run_counts_of(run, view->cl).moving > 0)
+		page_text(pg, "PAUSE", progress_floor_text(&pr, pg->text), CELL_DEGRADED);
 	page_text(
 		pg, "NEXT", next_text(entry, after_stuck), is_paused ? CELL_DEGRADED : CELL_NORMAL);
 	put_errors(pg, run);
@@ -164,7 +167,8 @@ static void put_state(struct view *view, const struct run_entry *entry)
 	for (char *at = word; *at; at++)
 		*at = (char)toupper((unsigned char)*at);
 	view_line(view, state.style, "%s   %s: %s", word, run_entry_name(entry, pg->text),
-		entry->run ? run_done_text(entry->run, pg->text) : "its state is unknown");
+		entry->run ? run_done_text(entry->run, view->cl, pg->text)
+			   : "its state is unknown");
 	page_text(pg, "ERROR", entry->error, CELL_WRONG);
 	page_text(pg, "REFUSED", entry->refusal, CELL_WRONG);
 }

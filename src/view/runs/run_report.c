@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/tool_command.h"
+#include "core/run/run_counts.h"
 #include "view/moves/run_text.h"
 
 enum { COLUMNS = 78, LABEL_COLUMNS = 11, LISTED_MAX = 50, REQUESTS_MAX = 4 };
@@ -83,14 +84,16 @@ static const char *or_unknown(const char *text)
 	return text ? text : "unknown";
 }
 
-const char *run_report_counts(const struct run *run, struct arena *ar)
+const char *run_report_counts(const struct run *run, const struct cluster *cl, struct arena *ar)
 {
+	struct run_counts sent = run_counts_of(run, cl);
 	const size_t *n = run->by_state;
 	const struct {
 		size_t n;
 		const char *name;
-	} others[] = { { n[PART_SUBMITTED] + n[PART_COPYING] + n[PART_IN_SYNC], "moving" },
-		{ n[PART_WAITING], "waiting" }, { n[PART_UNKNOWN], "unknown" },
+	} others[] = { { sent.moving, "moving" }, { sent.starting, "starting" },
+		{ sent.to_verify, "to verify" }, { sent.cancelling, "being cancelled" },
+		{ n[PART_WAITING], "waiting" }, { sent.unknown, "unknown" },
 		{ n[PART_CANCELLED], "cancelled" }, { n[PART_REFUSED], "refused" },
 		{ n[PART_FAILED], "failed" } };
 	const char *text = arena_printf(ar, "%zu done", n[PART_DONE]);
@@ -150,7 +153,7 @@ static void put_head(struct run_reporter *rp)
 		put(rp, "Ended", "not yet, the run is %s",
 			run->mode == RUN_PAUSED ? "paused" : "open");
 	put(rp, "Result", "%s: %s.%s%s", str_counted(rp->ar, run->n_parts, "partition"),
-		run_report_counts(run, rp->ar), result ? " " : "", result ? result : "");
+		run_report_counts(run, rp->cl, rp->ar), result ? " " : "", result ? result : "");
 	if (run->by_state[PART_DONE] > 0 && !run->only_cancels)
 		put(rp, "Verified", "%s reached the planned replicas and log dirs.",
 			str_counted(rp->ar, run->by_state[PART_DONE], "partition"));

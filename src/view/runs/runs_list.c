@@ -23,7 +23,8 @@ static struct value get_partitions(const struct item *it)
 {
 	const struct run *run = entry(it)->run;
 
-	return run ? value_ranked((int64_t)run->n_parts, CELL_NORMAL, run_done_text(run, it->ar))
+	return run ? value_ranked(
+			     (int64_t)run->n_parts, CELL_NORMAL, run_done_text(run, it->cl, it->ar))
 		   : value_unknown();
 }
 

@@ -12,6 +12,7 @@
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"
 #include "tests/lib/unit.h"
+#include "view/overview/overview_views.h"
 #include "view/runs/run_views.h"
 
 #define MB INT64_C(1000000)
@@ -27,12 +28,14 @@ static struct run *run;
 static struct run_entry entry;
 static struct driver_status status;
 static struct run_form form;
+static dur_ms clock_step; /* by which the wall clock has been set */
 
 static int setup(void **state)
 {
 	fx = fixture_new();
 	all = moves_new();
 	ar = arena_new(0);
+	clock_step = 0;
 	return 0;
 }
 
@@ -51,12 +54,17 @@ static mono_ms mono(void)
 	return (mono_ms){ 1 + fx->at };
 }
 
+static wall_ms now(void)
+{
+	return (wall_ms){ fixture_now(fx).ms + clock_step };
+}
+
 /* Returns the first move. */
 static const struct move *update(void)
 {
 	struct changes ch = model_changes(fx->md);
 
-	moves_update(all, fixture_cluster(fx), &ch, mono(), fixture_now(fx));
+	moves_update(all, fixture_cluster(fx), &ch, mono(), now());
 	model_changes_clear(fx->md);
 	return moves_at(all, 0);
 }
@@ -135,7 +143,7 @@ static const struct move *play(const char *name, int first, int last)
 	return update();
 }
 
-static void assert_shows(const struct view_type *type, const char *part)
+static const char *text_of(const struct view_type *type)
 {
 	const char *key = update() ? update()->key : NULL;
 	struct view *view = view_new(type, fixture_cluster(fx), type->write ? entry.id : key);
@@ -148,7 +156,7 @@ static void assert_shows(const struct view_type *type, const char *part)
 	view_take_moves(view, all);
 	view_take_runs(view, &runs);
 	view->run_form = &form;
-	view_update(view, NULL, NULL, fixture_now(fx));
+	view_update(view, NULL, NULL, now());
 	for (size_t i = 0; i < view->n_head; i++)
 		text = arena_printf(ar, "%s %s", text, view->head[i].text);
 	for (size_t i = 0; i < view->n_foot; i++)
@@ -161,10 +169,33 @@ static void assert_shows(const struct view_type *type, const char *part)
 			if (*row.cells[col].text)
 				text = arena_printf(ar, "%s %s", text, row.cells[col].text);
 	}
-	if (!strstr(text, part))
-		fail_msg("no \"%s\" in: %s", part, text);
+	text = arena_strdup(ar, text);
 	view_free(&view);
 	problems_free(&problems);
+	return text;
+}
+
+static void assert_shows(const struct view_type *type, const char *part)
+{
+	if (!strstr(text_of(type), part))
+		fail_msg("no \"%s\" in: %s", part, text_of(type));
+}
+
+static void assert_lacks(const struct view_type *type, const char *part)
+{
+	if (strstr(text_of(type), part))
+		fail_msg("\"%s\" in: %s", part, text_of(type));
+}
+
+static void throttle_target(int64_t rate)
+{
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":\"0:4\"}}");
+	set("/config/brokers/4",
+		arena_printf(ar,
+			"{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":"
+			"\"%lld\"}}",
+			(long long)rate));
 }
 
 static void without_moves_nothing_is_due(void **state)
@@ -289,6 +320,7 @@ static void each_blocker_names_its_broker(void **state)
 	set_state(-1, "1");
 	assert_shows(&move_list, "no leader, needs 1");
 	set_state(1, "1,2,3");
+	sizes(100, 90);
 	for (int i = 0; i < 4; i++)
 		sizes(100, 100);
 	assert_shows(&move_list, "4 isn't in the ISR");
@@ -383,7 +415,7 @@ static void a_copy_behind_another_is_queued(void **state)
 			i));
 	}
 	assert_int_equal(update()->phase, MOVE_QUEUED);
-	assert_true(moves_totals(all)->progress.eta.earliest.ms >
+	assert_true(progress_of(all, NULL, NULL, now()).sum.eta.earliest.ms >
 		moves_at(all, 1)->progress.eta.latest.ms);
 }
 
@@ -400,15 +432,13 @@ static void the_rate_is_measured_again_after_a_large_change_of_the_throttle(void
 	load("RP-05-api-style.zktree");
 	for (int i = 1; i < 6; i++)
 		sizes(1000, 100 * i);
-	set("/config/topics/orders",
-		"{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":\"0:4\"}}");
-	set("/config/brokers/4",
-		"{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"1000000\"}}");
-	assert_int_equal(update()->progress.eta.likely.ms, 0);
+	throttle_target(MB);
+	assert_int_equal(update()->progress.rate, -1);
+	assert_shows(&move_list, "8-10m left");
 	for (int i = 1; i < 4; i++)
 		sizes(1000, 550 + 10 * i);
 	assert_int_equal(update()->progress.rate, MB);
-	assert_int_equal(moves_totals(all)->progress.rate, MB);
+	assert_int_equal(progress_of(all, NULL, NULL, now()).sum.rate, MB);
 }
 
 static void an_old_log_on_the_target_does_not_count_for_the_rate(void **state)
@@ -430,7 +460,7 @@ static void an_old_log_on_the_target_does_not_count_for_the_rate(void **state)
 				"{\"controller_epoch\":7,\"leader\":2,\"version\":1,\"leader_"
 				"epoch\":9,\"isr\":[2]}");
 	}
-	assert_in_range(moves_totals(all)->progress.rate, MB / 2, MB);
+	assert_in_range(progress_of(all, NULL, NULL, now()).sum.rate, MB / 2, MB);
 }
 
 static void each_broker_has_its_own_dir_move(void **state)
@@ -440,6 +470,80 @@ static void each_broker_has_its_own_dir_move(void **state)
 	assert_int_equal(play("LD-18-two-brokers.logdirs.json", 1, 1)->percent, 25);
 	assert_int_equal(moves_at(all, 1)->percent, 50);
 	assert_int_equal(moves_totals(all)->n_active, 2);
+}
+
+static void a_replica_that_stays_is_not_called_a_target(void **state)
+{
+	load("RP-05-api-style.zktree");
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", "4", NULL });
+	assert_shows(&move_page, "Broker 3 is down. The partition keeps its replica there");
+	assert_lacks(&move_page, "another target");
+}
+
+static void a_replica_without_bytes_is_not_copying(void **state)
+{
+	load("RP-05-api-style.zktree");
+	sizes(100, 0);
+	assert_shows(&move_list, "submitted: nothing copied yet");
+	assert_lacks(&move_list, "copying");
+	for (int i = 0; i < 3; i++)
+		sizes(100, 0);
+	assert_shows(&move_list, "no progress on 4");
+	assert_int_equal(sizes(100, 1)->phase, MOVE_COPYING);
+}
+
+static void a_move_that_is_stuck_on_an_old_copy_names_it(void **state)
+{
+	load("RP-05-api-style.zktree");
+	for (int i = 0; i < 5; i++)
+		sizes(1, 3);
+	assert_shows(&move_list, "old copy on 4");
+	assert_shows(&move_page, "earlier topic");
+}
+
+static void a_cancelled_move_keeps_its_bytes_in_the_total(void **state)
+{
+	static const char format[] =
+		"link 3 up\ndir /a\nholds orders 0 size=9000\nholds orders 1 size=9000\ndir /b\n"
+		"holds orders 0 size=2048 future\n%sdisks 3\n";
+
+	load("fixture-a.zktree");
+	report(arena_printf(ar, format, "holds orders 1 size=4096 future\n"));
+	assert_shows(&move_list, "6.0 KiB of 18 KiB");
+	report(arena_printf(ar, format, ""));
+	assert_shows(&move_list, "6.0 KiB of 18 KiB");
+}
+
+static void times_survive_a_step_of_the_wall_clock(void **state)
+{
+	static const dur_ms steps[] = { 3600000, -3600000, 0 };
+
+	load("RP-05-api-style.zktree");
+	for (int i = 1; i < 6; i++)
+		sizes(1000, 20 * i);
+	const char *copying = text_of(&move_list);
+
+	for (size_t i = 0; i < 3; i++) {
+		clock_step = steps[i];
+		assert_string_equal(text_of(&move_list), copying);
+	}
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", "3", NULL });
+	update();
+	after(120000);
+	for (size_t i = 0; i < 3; i++) {
+		clock_step = steps[i];
+		assert_shows(&move_list, "stuck 2m: broker 4 is down");
+	}
+}
+
+static void a_step_of_the_wall_clock_does_not_change_how_long_a_move_is_listed(void **state)
+{
+	play("RP-08-normal.events", 1, 6);
+	clock_step = 3600000;
+	assert_non_null(after(MOVE_KEPT_MS / 2));
+	assert_shows(&move_page, "done after 4s");
+	clock_step = -3600000;
+	assert_null(after(MOVE_KEPT_MS / 2));
 }
 
 /* ---- runs ---- */
@@ -466,6 +570,7 @@ static void start_run(void)
 	run = run_new(plan, fixture_cluster(fx),
 		&(struct run_settings){ .plan.throttle = 12 << 20 }, fixture_now(fx));
 	plan_free(&plan);
+	run->parts[1].original.replicas = run->parts[0].original.replicas;
 	run->user = "oncall";
 	run->host = "ops1";
 	run->parts[0].bytes = run->parts[1].bytes = 1000 * MB;
@@ -499,17 +604,146 @@ static void the_time_of_a_run_includes_waiting_partitions(void **state)
 	start_run();
 	for (int i = 0; i <= 4; i++)
 		sizes(1000, 100 * i);
-	assert_shows(&progress_page, "381 MiB of 1.9 GiB, 9.5 MiB/s, over 2m left");
+	assert_shows(&progress_page, "381 MiB of 1.9 GiB, 9.5 MiB/s, 2-3m left");
 	set_part(1, PART_CANCELLED);
-	assert_true(run_progress_of(&entry, all, fixture_now(fx)).sum.has_all_times);
+	assert_shows(&progress_page, "45-59s left");
 }
 
 static void a_growing_partition_counts_its_planned_bytes(void **state)
 {
 	start_run();
 	sizes(3000, 2500);
-	assert_int_equal(
-		run_progress_of(&entry, all, fixture_now(fx)).sum.progress.done, 1000 * MB);
+	assert_int_equal(progress_of(all, NULL, &entry, now()).sum.done, 1000 * MB);
+}
+
+static void all_screens_show_the_numbers_of_the_run(void **state)
+{
+	static const struct view_type *const types[] = { &move_list, &progress_page,
+		&overview_page };
+
+	start_run();
+	throttle_target(12 << 20);
+	sizes(1000, 400);
+	for (size_t i = 0; i < 3; i++)
+		assert_shows(types[i], "381 MiB of 1.9 GiB, 2-3m left");
+}
+
+static void a_partition_that_kafka_has_moved_is_neither_moving_nor_done(void **state)
+{
+	start_run();
+	play("RP-08-normal.events", 4, 6);
+	assert_shows(&move_list, "0 of 2 done, 1 to verify;");
+	assert_lacks(&move_list, "1 done");
+	assert_shows(&progress_page, "0 of 2 done, 1 to verify");
+	assert_shows(&runs_list, "0 of 2 done, 1 to verify");
+}
+
+static void the_bytes_of_a_run_survive_a_new_process(void **state)
+{
+	start_run();
+	play("RP-08-normal.events", 4, 6);
+	moves_free(&all);
+	all = moves_new();
+	assert_shows(&progress_page, "954 MiB of 1.9 GiB");
+}
+
+static void the_bytes_of_a_run_survive_a_cancel(void **state)
+{
+	start_run();
+	sizes(1000, 400);
+	set(ORDERS, "{\"version\":2,\"partitions\":{\"0\":[1,2,3],\"1\":[2,3,1]}}");
+	set_part(0, PART_CANCELLED);
+	assert_shows(&progress_page, "381 MiB of 1.9 GiB");
+}
+
+static void the_bytes_never_look_complete_while_partitions_remain(void **state)
+{
+	start_run();
+	run->parts[1].bytes = 0;
+	play("RP-08-normal.events", 4, 6);
+	set_part(0, PART_DONE);
+	assert_shows(&progress_page, "954 MiB copied so far");
+	run->parts[1].bytes = 2048;
+	assert_shows(&progress_page, "all but 2.0 KiB of 954 MiB");
+}
+
+static void a_burst_does_not_shorten_the_time_left(void **state)
+{
+	start_run();
+	run->settings.plan.throttle = MB;
+	throttle_target(MB);
+	for (int i = 1; i <= 4; i++)
+		sizes(1000, 100 * i);
+	assert_shows(&progress_page, "26-30m left");
+	assert_shows(&move_page, "9-12m left");
+}
+
+static void a_copy_that_is_slower_than_its_throttle_takes_longer(void **state)
+{
+	start_run();
+	throttle_target(12 << 20);
+	for (int i = 1; i <= 8; i++)
+		sizes(1000, 10 * i);
+	assert_shows(&progress_page, "977 KiB/s, 2");
+	assert_lacks(&progress_page, "over");
+}
+
+static void a_throttle_below_the_floor_does_not_lengthen_the_time_left(void **state)
+{
+	start_run();
+	run->settings.plan.throttle = 10000;
+	throttle_target(10000);
+	sizes(1000, 400);
+	assert_shows(&progress_page, "4-6h left");
+}
+
+static void a_run_and_other_moves_add_up_only_what_remains(void **state)
+{
+	start_run();
+	sizes(1000, 400);
+	report("link 3 up\ndir /a\nholds orders 2 size=500000000\ndir /b\nholds orders 2 "
+	       "size=100000000 future\ndisks 3\n");
+	assert_shows(&move_list, "2 moves: 1.9 GiB to copy");
+	assert_shows(&progress_page, "381 MiB of 1.9 GiB");
+}
+
+static void the_run_file_keeps_the_bytes_for_a_process_without_sizes(void **state)
+{
+	struct err err = { 0 };
+	struct strbuf text;
+
+	start_run();
+	sizes(1000, 400);
+	struct driver *driver = driver_new(run);
+	struct command *cm =
+		driver_step(driver, &(struct run_facts){ .cl = fixture_cluster(fx), .now = now() });
+
+	command_free(&cm);
+	driver_free(&driver);
+	strbuf_init(&text);
+	run_write(run, &text);
+	run_free(&run);
+	entry.run = run = run_read(text.s, text.len, &err);
+	entry.id = run->id;
+	strbuf_fini(&text);
+	fixture_free(&fx);
+	moves_free(&all);
+	fx = fixture_new();
+	all = moves_new();
+	play("RP-08-normal.events", 1, 3);
+	assert_shows(&progress_page, "381 MiB of 1.9 GiB");
+}
+
+static void a_paused_run_states_what_its_copies_still_receive(void **state)
+{
+	start_run();
+	sizes(1000, 400);
+	run->mode = RUN_PAUSED;
+	assert_shows(&progress_page, "about 93 KiB/s");
+	assert_shows(&move_list, "about 93 KiB/s");
+	assert_lacks(&move_list, "1 kB/s");
+	status.has_full_dir = true;
+	assert_shows(&progress_page, "about 93 KiB/s");
 }
 
 static void a_stuck_run_says_so_first_and_names_the_remedy(void **state)
@@ -523,12 +757,11 @@ static void a_stuck_run_says_so_first_and_names_the_remedy(void **state)
 
 static void totals_with_a_stuck_move_have_no_time_left(void **state)
 {
-	struct move_totals sum = { .progress = { .total = MB, .rate = -1 }, .has_all_sizes = true };
-
-	sum.progress.eta.earliest.ms = 5000;
-	assert_non_null(strstr(move_totals_text(&sum, (wall_ms){ 1000 }, ar), "over 4s left"));
-	sum.by_phase[MOVE_STUCK] = 1;
-	assert_null(strstr(move_totals_text(&sum, (wall_ms){ 1000 }, ar), "left"));
+	start_run();
+	sizes(1000, 400);
+	assert_shows(&move_list, "left");
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", "4", NULL });
+	assert_lacks(&move_list, "left");
 }
 
 static void a_run_says_what_it_needs(void **state)
@@ -630,6 +863,23 @@ UNIT_MAIN()
 		TEST(a_move_that_the_run_has_not_sent_has_no_owner),
 		TEST(the_time_of_a_run_includes_waiting_partitions),
 		TEST(a_growing_partition_counts_its_planned_bytes),
+		TEST(a_replica_that_stays_is_not_called_a_target),
+		TEST(a_replica_without_bytes_is_not_copying),
+		TEST(a_move_that_is_stuck_on_an_old_copy_names_it),
+		TEST(a_cancelled_move_keeps_its_bytes_in_the_total),
+		TEST(times_survive_a_step_of_the_wall_clock),
+		TEST(a_step_of_the_wall_clock_does_not_change_how_long_a_move_is_listed),
+		TEST(all_screens_show_the_numbers_of_the_run),
+		TEST(a_partition_that_kafka_has_moved_is_neither_moving_nor_done),
+		TEST(the_bytes_of_a_run_survive_a_new_process),
+		TEST(the_bytes_of_a_run_survive_a_cancel),
+		TEST(the_bytes_never_look_complete_while_partitions_remain),
+		TEST(a_burst_does_not_shorten_the_time_left),
+		TEST(a_copy_that_is_slower_than_its_throttle_takes_longer),
+		TEST(a_throttle_below_the_floor_does_not_lengthen_the_time_left),
+		TEST(a_run_and_other_moves_add_up_only_what_remains),
+		TEST(the_run_file_keeps_the_bytes_for_a_process_without_sizes),
+		TEST(a_paused_run_states_what_its_copies_still_receive),
 		TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 		TEST(totals_with_a_stuck_move_have_no_time_left),
 		TEST(a_run_says_what_it_needs),

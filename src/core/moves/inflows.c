@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Measures what each broker receives, and what its throttle allows. */
+#include <stdlib.h>
+
+#include "base/array.h"
+#include "core/reassign/growth.h"
+#include "moves_parts.h"
+
+enum {
+	BURST_MS = 2000, /* a copy runs at full speed just after its throttle is raised */
+	GAP_MS = 2 * GROWTH_WINDOW_MS /* a shorter time without copies is part of the rate */
+};
+
+static size_t place_of(const struct moves *all, int32_t broker, bool is_between_dirs)
+{
+	return lower_bound(i, all->n_inflows,
+		all->inflows[i].broker < broker ||
+			(all->inflows[i].broker == broker &&
+				all->inflows[i].is_between_dirs < is_between_dirs));
+}
+
+static bool is_at(const struct moves *all, size_t at, int32_t broker, bool is_between_dirs)
+{
+	return at < all->n_inflows && all->inflows[at].broker == broker &&
+		all->inflows[at].is_between_dirs == is_between_dirs;
+}
+
+struct inflow *inflow_of(struct moves *all, int32_t broker, bool is_between_dirs)
+{
+	size_t at = place_of(all, broker, is_between_dirs);
+
+	if (!is_at(all, at, broker, is_between_dirs)) {
+		array_insert(all->inflows, all->n_inflows, at);
+		all->inflows[at] =
+			(struct inflow){ .broker = broker, .is_between_dirs = is_between_dirs };
+	}
+	return &all->inflows[at];
+}
+
+const struct inflow *inflow_find(const struct moves *all, int32_t broker, bool is_between_dirs)
+{
+	size_t at = place_of(all, broker, is_between_dirs);
+
+	return is_at(all, at, broker, is_between_dirs) && all->inflows[at].used.ms
+		? &all->inflows[at]
+		: NULL;
+}
+
+bool throttle_has_changed(int64_t before, int64_t now)
+{
+	return now / 2 > before || before / 2 > now;
+}
+
+struct meter meter_after_burst(mono_ms now)
+{
+	return (struct meter){ .from = { now.ms + BURST_MS } };
+}
+
+struct pace inflow_pace(const struct inflow *inflow, int64_t limit)
+{
+	if (!inflow || (limit == INT64_MAX && inflow->metered_throttle < INT64_MAX))
+		return pace_at(limit);
+	return meter_pace(&inflow->meter, inflow->metered_throttle, limit);
+}
+
+static int by_inflow_and_size(const void *a, const void *b)
+{
+	const struct copy *x = *(struct copy *const *)a, *y = *(struct copy *const *)b;
+	int by = ids_cmp(&x->broker, &y->broker);
+
+	by = by ? by : x->is_between_dirs - y->is_between_dirs;
+	return by ? by : (copy_left(x) > copy_left(y)) - (copy_left(x) < copy_left(y));
+}
+
+int64_t floor_over_time(int64_t floor, int64_t left, int64_t largest)
+{
+	double lasting = largest > 0 ? (double)left / (double)largest * COPY_FLOOR : 0;
+
+	floor = lasting < (double)floor ? (int64_t)lasting : floor;
+	return floor > COPY_FLOOR ? floor : COPY_FLOOR;
+}
+
+/* A broker moves one replica at a time between log dirs. */
+static int64_t floor_of(struct copy *const *copies, size_t n)
+{
+	struct ids leaders = { 0 };
+	size_t most;
+
+	for (size_t i = 0; i < n; i++)
+		ids_add(&leaders, copies[i]->source);
+	most = copies[0]->is_between_dirs ? 1 : leaders.n * FLOOR_COPIES_PER_LEADER;
+	ids_fini(&leaders);
+	return COPY_FLOOR * (int64_t)(n < most ? n : most);
+}
+
+/* `copies` are sorted by the bytes that they have left. */
+static void add_copies(struct inflow *inflow, struct copy *const *copies, size_t n)
+{
+	int64_t floor = floor_of(copies, n), ahead = 0, before = 0;
+
+	inflow->n_copies = n;
+	inflow->throttle = 0;
+	for (size_t i = 0; i < n; i++) {
+		struct copy *copy = copies[i];
+		int64_t left = disk_bytes_plus(0, copy_left(copy)), sharing = (int64_t)(n - i);
+
+		ahead = disk_bytes_plus(ahead,
+			left - before > INT64_MAX / sharing ? INT64_MAX
+							    : (left - before) * sharing);
+		before = left;
+		copy->ahead = copy_left(copy) < 0 ? -1 : ahead;
+		copy->floor = floor / (int64_t)n;
+		inflow->writes = disk_bytes_plus(inflow->writes, copy->writes);
+		if (copy->broker_throttle > inflow->throttle)
+			inflow->throttle = copy->broker_throttle;
+	}
+	inflow->left = ahead;
+	floor = floor_over_time(floor, ahead, before);
+	inflow->throttle = floor > inflow->throttle ? floor : inflow->throttle;
+}
+
+static void measure(const struct moves *all, struct inflow *inflow)
+{
+	if (inflow->meter.n > 0 && throttle_has_changed(inflow->metered_throttle, inflow->throttle))
+		inflow->meter = meter_after_burst(all->mono);
+	if (inflow->meter.n == 0 || inflow->throttle < inflow->metered_throttle)
+		inflow->metered_throttle = inflow->throttle;
+	meter_add(&inflow->meter, cluster_broker_find(all->cl, inflow->broker)->disks_fact.seen,
+		inflow->copied);
+	inflow->used = all->mono;
+}
+
+void inflows_sample(struct moves *all)
+{
+	struct copy **copies = all->running;
+
+	for (size_t i = 0; i < all->n_inflows; i++) {
+		struct inflow *inflow = &all->inflows[i];
+
+		if (inflow->n_copies > 0)
+			inflow->used = all->mono;
+		if (inflow->used.ms && mono_since(all->mono, inflow->used) > GAP_MS) {
+			inflow->meter.n = 0;
+			inflow->copied = inflow->used.ms = 0;
+		}
+		inflow->n_copies = 0;
+		inflow->left = inflow->writes = 0;
+	}
+	if (all->n_running > 1)
+		qsort(copies, all->n_running, sizeof(struct copy *), by_inflow_and_size);
+	for (size_t first = 0, end = 0; first < all->n_running; first = end) {
+		struct inflow *inflow =
+			inflow_of(all, copies[first]->broker, copies[first]->is_between_dirs);
+
+		while (end < all->n_running && copies[end]->broker == inflow->broker &&
+			copies[end]->is_between_dirs == inflow->is_between_dirs)
+			end++;
+		add_copies(inflow, copies + first, end - first);
+		measure(all, inflow);
+	}
+	all->n_running = 0;
+}

@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Adds up copies by broker. The broker that needs longest decides the time left. */
+#include "core/moves/progress.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/reassign/growth.h"
+#include "core/run/run_counts.h"
+#include "moves_parts.h"
+
+/* A run's throttle also limits what a leader sends. */
+enum { LANE_SENT = COPY_NONE, LANE_KINDS };
+enum { BURST_SECONDS = GROWTH_WINDOW_MS / 1000 };
+
+/* The copies that share one throttle. */
+struct copy_lane {
+	int64_t left, running_left, largest, writes, floor;
+	size_t n_running;
+	int64_t throttle; /* of a run that still sets rates; 0: none */
+	int64_t wanted;   /* the rate that this run has set on the broker; 0: none */
+	mono_ms seen;     /* when `left` was true */
+};
+
+struct tally {
+	const struct moves *all;
+	const struct cluster *cl;
+	wall_ms now;
+	struct progress pr;
+	struct copy_lane *lanes; /* by broker, then by kind; one more broker for the unknown ones */
+	size_t n_runs, n_other_moves;
+	bool is_on_hold; /* the end depends on an operator */
+};
+
+static struct copy_lane *lane_of(struct tally *ta, int32_t broker, int kind)
+{
+	size_t at = cluster_broker_place(ta->cl, broker);
+
+	if (at < ta->cl->n_brokers && ta->cl->brokers[at]->id != broker)
+		at = ta->cl->n_brokers;
+	return &ta->lanes[at * LANE_KINDS + (size_t)kind];
+}
+
+/* `copy` is NULL if no broker reports it. */
+static void add_copy(
+	struct copy_lane *lane, const struct copy *copy, int64_t left, int64_t throttle)
+{
+	lane->left = disk_bytes_plus(lane->left, left);
+	lane->largest = left > lane->largest ? left : lane->largest;
+	if (throttle > 0 && (!lane->throttle || throttle < lane->throttle))
+		lane->throttle = throttle;
+	if (!copy || !copy->grew.ms)
+		return;
+	lane->n_running++;
+	lane->running_left = disk_bytes_plus(lane->running_left, left);
+	lane->writes = disk_bytes_plus(lane->writes, copy->writes);
+	lane->floor += copy->floor;
+	lane->seen = mono_latest(lane->seen, copy->seen);
+}
+
+/* `is_saved`: the sizes in the run file are current. */
+static void add_state(struct tally *ta, const struct move *mv, bool is_saved)
+{
+	if (mv->phase == MOVE_STUCK && ta->pr.n_stuck++ == 0)
+		ta->pr.stuck = mv;
+	ta->pr.has_all_times &= mv->blocker == MOVE_UNBLOCKED || mv->blocker == MOVE_OTHER_COPIES ||
+		(mv->blocker == MOVE_UNREPORTED && is_saved);
+	ta->pr.has_work = true;
+}
+
+/* ---- runs ---- */
+
+/* The copy of replica `i`, also if its move was cancelled. */
+static const struct copy *copy_of(const struct tally *ta, const struct run_part *part, size_t i)
+{
+	int32_t id = part->target.replicas[i];
+	const struct move *mv = move_named(ta->all,
+		(struct replica_name){ part->target.topic, part->target.partition,
+			part_copy_kind(part, i) == COPY_BETWEEN_DIRS ? id : BROKER_NONE });
+
+	if (!mv)
+		return NULL;
+	if (part->is_cancelling || part->state == PART_CANCELLED
+			? mv->phase == MOVE_DONE
+			: !move_is_active(mv) || part->state >= PART_DONE)
+		return NULL;
+	return copy_on(mv, id);
+}
+
+static bool will_copy(const struct run *run, const struct run_part *part)
+{
+	return part->state < PART_DONE && !part->is_cancelling && run->mode != RUN_CANCELLING &&
+		(part->state != PART_WAITING || run->mode != RUN_STOPPING);
+}
+
+static void add_run_copy(struct tally *ta, const struct run_entry *entry,
+	const struct run_part *part, size_t i, const struct copy *copy, int64_t left)
+{
+	const struct plan_settings *settings = &entry->run->settings.plan;
+	enum copy_kind kind = part_copy_kind(part, i);
+	int64_t throttle = kind == COPY_BETWEEN_DIRS ? settings->dir_throttle : settings->throttle;
+
+	add_copy(lane_of(ta, part->target.replicas[i], (int)kind), copy, left, throttle);
+	if (kind == COPY_BETWEEN_BROKERS && throttle > 0)
+		add_copy(lane_of(ta, copy ? copy->source : part->original.replicas[0], LANE_SENT),
+			copy, left, throttle);
+}
+
+/*
+ * A partition counts at most its planned bytes, so that the sum doesn't fall when it is done.
+ * Returns the most that one of its copies has left.
+ */
+static int64_t add_part(
+	struct tally *ta, const struct run_entry *entry, const struct run_part *part)
+{
+	int64_t n = (int64_t)part_count_copies(part), planned = disk_bytes_plus(0, part->bytes);
+	int64_t done = part_bytes_copied(part, ta->cl), seen = 0, most = 0;
+
+	for (size_t i = 0; part->state != PART_DONE && i < part->target.n_replicas; i++) {
+		if (part_copy_kind(part, i) == COPY_NONE)
+			continue;
+		const struct copy *copy = part->state != PART_WAITING && part->sent_at.ms
+			? copy_of(ta, part, i)
+			: NULL;
+		int64_t left =
+			copy && copy_left(copy) >= 0 ? copy_left(copy) : (planned - done) / n;
+
+		if (copy && copy->done > 0)
+			seen += copy->done < planned / n ? copy->done : planned / n;
+		if (!will_copy(entry->run, part) || part_copy_is_complete(part, i, ta->cl))
+			continue;
+		add_run_copy(ta, entry, part, i, copy, left);
+		most = left > most ? left : most;
+	}
+	ta->pr.has_all_sizes &= part->bytes >= 0;
+	ta->pr.has_work |= part->state < PART_DONE;
+	ta->pr.sum.total = disk_bytes_plus(ta->pr.sum.total, planned);
+	ta->pr.sum.done = disk_bytes_plus(ta->pr.sum.done, seen > done ? seen : done);
+	return most;
+}
+
+static void add_run(struct tally *ta, const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+	int64_t throttle = run->settings.plan.throttle, serial = 0;
+	bool has_waiting = run->by_state[PART_WAITING] > 0 && run->mode == RUN_ACTIVE;
+
+	/* With few partitions at once, their times add up. Each may begin with a burst. */
+	for (size_t i = 0; i < run->n_parts; i++) {
+		int64_t left = add_part(ta, entry, &run->parts[i]);
+
+		if (left / BURST_SECONDS > throttle && run->parts[i].state == PART_WAITING)
+			serial = disk_bytes_plus(serial, left - throttle * BURST_SECONDS);
+	}
+	if (serial > 0 && throttle > COPY_FLOOR && run->settings.parallel > 0 &&
+		run->settings.plan.dir_throttle == 0)
+		ta->pr.sum.eta = eta_later(ta->pr.sum.eta,
+			pace_eta(pace_at(throttle), ta->now, serial / run->settings.parallel, 0));
+	for (size_t i = 0; i < run->n_rates; i++)
+		if (run->rates[i].setting == THROTTLE_FOLLOWER_RATE)
+			lane_of(ta, run->rates[i].broker, COPY_BETWEEN_BROKERS)->wanted =
+				entry->held == HELD_BY_NONE ? INT64_MAX : run->rates[i].wanted;
+	ta->is_on_hold |= run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING ||
+		(has_waiting && entry->held == HELD_BY_NONE);
+	ta->pr.has_all_times &= !(has_waiting && entry->status && entry->status->blocker);
+	ta->n_runs++;
+}
+
+/* A run that no process drives, and of which nothing moves, isn't part of the present. */
+static bool is_under_way(const struct run_entry *entry, const struct cluster *cl)
+{
+	return entry->run && !entry->run->ended_at.ms && !entry->run->only_cancels &&
+		(entry->held != HELD_BY_NONE || run_counts_of(entry->run, cl).moving > 0);
+}
+
+/* ---- moves ---- */
+
+static bool is_of_run(const struct move *mv, const struct run *run)
+{
+	const struct run_part *part = run ? run_find(run, mv->topic, mv->partition) : NULL;
+
+	if (!part || part->state >= PART_DONE)
+		return false;
+	/* The file of another process can be a moment behind the cluster. */
+	return part->state != PART_WAITING ||
+		(move_is_between_dirs(mv)
+				? str_same(mv->to_dir, plan_dir_on(&part->target, mv->broker))
+				: ids_same(mv->target.v, mv->target.n, part->target.replicas,
+					  part->target.n_replicas));
+}
+
+static void add_other_move(struct tally *ta, const struct move *mv)
+{
+	int kind = move_is_between_dirs(mv) ? COPY_BETWEEN_DIRS : COPY_BETWEEN_BROKERS;
+
+	for (size_t i = 0; i < mv->n_copies; i++)
+		if (!mv->copies[i].is_complete)
+			add_copy(lane_of(ta, mv->copies[i].broker, kind), &mv->copies[i],
+				copy_left(&mv->copies[i]), 0);
+	ta->pr.sum.done = disk_bytes_plus(ta->pr.sum.done, mv->progress.done);
+	ta->pr.sum.total = disk_bytes_plus(ta->pr.sum.total, mv->progress.total);
+	ta->pr.has_all_sizes &= mv->percent >= 0;
+	ta->n_other_moves++;
+}
+
+static void add_all(struct tally *ta, const struct run_list *runs)
+{
+	size_t n_runs = runs ? runs->n : 0;
+	const struct run **counted = mem_array(n_runs + 1, sizeof(*counted));
+	const struct move *mv;
+
+	for (size_t i = 0; i < n_runs; i++)
+		if (is_under_way(&runs->v[i], ta->cl)) {
+			counted[ta->n_runs] = runs->v[i].run;
+			add_run(ta, &runs->v[i]);
+		}
+	for (size_t i = 0; (mv = moves_at(ta->all, i)); i++) {
+		size_t at = 0;
+
+		if (!move_is_active(mv))
+			continue;
+		while (counted[at] && !is_of_run(mv, counted[at]))
+			at++;
+		if (!counted[at])
+			add_other_move(ta, mv);
+		add_state(ta, mv, false);
+	}
+	mem_free(&counted);
+	if (ta->n_runs == 0) {
+		ta->pr.sum.done = disk_bytes_plus(ta->pr.sum.done, ta->all->ended_done);
+		ta->pr.sum.total = disk_bytes_plus(ta->pr.sum.total, ta->all->ended_total);
+	} else if (ta->n_other_moves > 0) {
+		ta->pr.sum.done = ta->pr.sum.total = -1;
+	}
+}
+
+/* ---- rate and time ---- */
+
+/* A run lowers a target's rate while its leaders feed other targets, and raises it afterwards. */
+static int64_t throttle_ahead(const struct copy_lane *lane, int64_t present)
+{
+	int64_t rate = present;
+
+	if (lane->throttle && lane->throttle <= present)
+		rate = lane->throttle;
+	else if (lane->throttle && present >= lane->wanted)
+		rate = present + (lane->throttle - present) / 2;
+	return rate > lane->floor ? rate : lane->floor;
+}
+
+static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, int kind)
+{
+	const struct inflow *inflow =
+		kind == LANE_SENT ? NULL : inflow_find(ta->all, broker, kind == COPY_BETWEEN_DIRS);
+	int64_t rate = inflow ? meter_rate(&inflow->meter) : -1;
+	struct eta eta;
+
+	if (kind != LANE_SENT) {
+		ta->pr.left = disk_bytes_plus(ta->pr.left, lane.left);
+		ta->pr.floor += lane.floor;
+	}
+	if (inflow && inflow->n_copies > lane.n_running) { /* other moves take their share */
+		int64_t other = inflow->left - lane.running_left;
+
+		lane.left = disk_bytes_plus(lane.left, other < lane.left ? other : lane.left);
+		rate = rate < 0 ? rate : rate / (int64_t)inflow->n_copies * (int64_t)lane.n_running;
+	}
+	if (rate >= 0)
+		ta->pr.sum.rate = disk_bytes_plus(rate, ta->pr.sum.rate);
+	lane.floor = floor_over_time(lane.floor, lane.left, lane.largest);
+	if (inflow && lane.seen.ms)
+		lane.seen = mono_latest(lane.seen, inflow->received);
+	eta = pace_eta(inflow_pace(inflow,
+			       throttle_ahead(&lane,
+				       inflow && inflow->n_copies ? inflow->throttle : INT64_MAX)),
+		lane.seen.ms ? moves_wall(ta->all, lane.seen) : ta->now, lane.left, lane.writes);
+	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
+	ta->pr.has_all_times &= eta.likely.ms != 0;
+}
+
+static void add_lanes(struct tally *ta)
+{
+	struct progress *pr = &ta->pr;
+
+	for (size_t at = 0; at <= ta->cl->n_brokers; at++)
+		for (int kind = 0; kind < LANE_KINDS; kind++) {
+			const struct copy_lane *lane = &ta->lanes[at * LANE_KINDS + (size_t)kind];
+
+			if (lane->left > 0 || lane->n_running > 0)
+				add_lane(ta, *lane,
+					at < ta->cl->n_brokers ? ta->cl->brokers[at]->id
+							       : BROKER_NONE,
+					kind);
+		}
+	pr->has_all_times &= pr->has_all_sizes;
+	if (ta->is_on_hold || pr->stuck) { /* the time of the other copies would promise an end */
+		pr->sum.eta = (struct eta){ 0 };
+		pr->has_all_times = false;
+	}
+}
+
+struct progress progress_of(const struct moves *all, const struct run_list *runs,
+	const struct run_entry *only, wall_ms now)
+{
+	struct tally ta = { all, all->cl, now,
+		.pr = { .sum.rate = -1, .has_all_sizes = true, .has_all_times = true } };
+	const struct move *mv;
+
+	if (!ta.cl)
+		return (struct progress){ .sum = { .done = -1, .total = -1, .rate = -1 } };
+	ta.lanes = mem_array((ta.cl->n_brokers + 1) * LANE_KINDS, sizeof(*ta.lanes));
+	if (only)
+		add_run(&ta, only);
+	else
+		add_all(&ta, runs);
+	for (size_t i = 0; only && (mv = moves_at(all, i)); i++)
+		if (move_is_active(mv) && is_of_run(mv, only->run))
+			add_state(&ta, mv, only->held == HELD_BY_OTHER && ta.cl->n_disks == 0);
+	add_lanes(&ta);
+	mem_free(&ta.lanes);
+	return ta.pr;
+}

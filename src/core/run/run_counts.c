@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compares the partitions of a run with the cluster, to count them and their bytes. */
+#include "core/run/run_counts.h"
+
+#include "base/str.h"
+#include "part.h"
+
+enum copy_kind part_copy_kind(const struct run_part *part, size_t i)
+{
+	const struct plan_entry *from = &part->original;
+	const char *dir = plan_dir(&part->target, i);
+	int32_t id = part->target.replicas[i];
+
+	if (!ids_has(from->replicas, from->n_replicas, id))
+		return COPY_BETWEEN_BROKERS;
+	return dir && !str_same(plan_dir_on(from, id), dir) ? COPY_BETWEEN_DIRS : COPY_NONE;
+}
+
+size_t part_count_copies(const struct run_part *part)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < part->target.n_replicas; i++)
+		n += part_copy_kind(part, i) != COPY_NONE;
+	return n;
+}
+
+bool part_copy_is_complete(const struct run_part *part, size_t i, const struct cluster *cl)
+{
+	int32_t id = part->target.replicas[i];
+	const struct partition *pt;
+
+	if (part->state == PART_WAITING || part->state == PART_DONE)
+		return part->state == PART_DONE;
+	if (part_copy_kind(part, i) == COPY_BETWEEN_DIRS)
+		return str_same(part_logs(cl, &part->target, id).dir, plan_dir(&part->target, i));
+	pt = part_lookup(cl, &part->target);
+	return part->has_arrived ||
+		(pt && (part_is_at(pt, &part->target) || ids_has(pt->isr, pt->n_isr, id)));
+}
+
+static int64_t reported_bytes(const struct run_part *part, const struct cluster *cl)
+{
+	int64_t bytes = 0, n = (int64_t)part_count_copies(part), n_complete = 0;
+
+	for (size_t i = 0; i < part->target.n_replicas; i++) {
+		enum copy_kind kind = part_copy_kind(part, i);
+		struct replica_logs logs = part_logs(cl, &part->target, part->target.replicas[i]);
+		const struct disk_replica *re =
+			kind == COPY_BETWEEN_DIRS ? logs.future : logs.current;
+
+		if (kind == COPY_NONE)
+			continue;
+		if (part_copy_is_complete(part, i, cl))
+			n_complete++;
+		else if (re && re->size_bytes > 0)
+			bytes +=
+				re->size_bytes < part->bytes / n ? re->size_bytes : part->bytes / n;
+	}
+	return n_complete == n ? part->bytes : bytes + part->bytes / n * n_complete;
+}
+
+int64_t part_bytes_copied(const struct run_part *part, const struct cluster *cl)
+{
+	int64_t bytes;
+
+	if (part->bytes <= 0 || part->state == PART_WAITING)
+		return 0;
+	if (part->state == PART_DONE || part->copied >= part->bytes)
+		return part->bytes;
+	bytes = part->state < PART_DONE ? reported_bytes(part, cl) : 0;
+	return bytes > part->copied ? bytes : part->copied;
+}
+
+static size_t *counter_of(
+	struct run_counts *counts, const struct run_part *part, const struct cluster *cl)
+{
+	const struct partition *pt = cl && cl->loaded_once ? part_lookup(cl, &part->target) : NULL;
+	bool awaits_dir = false;
+
+	if (!pt)
+		return part->state == PART_UNKNOWN ? &counts->unknown : &counts->moving;
+	if (part_is_moving(pt))
+		return &counts->moving;
+	for (size_t i = 0; i < part->target.n_replicas; i++) {
+		const char *dir = plan_dir(&part->target, i);
+		struct replica_logs logs = part_logs(cl, &part->target, part->target.replicas[i]);
+
+		if (logs.future || (!logs.dir && part_copy_kind(part, i) == COPY_BETWEEN_DIRS))
+			return &counts->moving;
+		awaits_dir |= dir && logs.dir && !str_same(dir, logs.dir);
+	}
+	if (part->is_cancelling)
+		return &counts->cancelling;
+	if (part_is_at(pt, &part->target))
+		return awaits_dir ? &counts->starting : &counts->to_verify;
+	if (part->state == PART_UNKNOWN)
+		return &counts->unknown;
+	return part->state == PART_SUBMITTED ? &counts->starting : &counts->to_verify;
+}
+
+struct run_counts run_counts_of(const struct run *run, const struct cluster *cl)
+{
+	struct run_counts counts = { 0 };
+
+	for (size_t i = 0; !run->ended_at.ms && i < run->n_parts; i++)
+		if (run->parts[i].state != PART_WAITING && run->parts[i].state < PART_DONE)
+			++*counter_of(&counts, &run->parts[i], cl);
+	return counts;
+}
