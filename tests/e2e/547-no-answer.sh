@@ -82,10 +82,14 @@ exec {marker}>"$scratch/marker"
 wait_text -E 'quiet\.02' && keys Down D
 wait_text "Type the topic's name" && answer quiet.01
 ok 'without an answer the topic is not said to be queued' wait_text 'sent, checking the outcome: sent, no answer'
+keys q q
+screen_has 'has no answer yet' || keys q
+ok 'q warns of the request' screen_has 'has no answer yet'
 printf 'create\t/admin/delete_topics/quiet.01\tnull\n' >&"$marker"
 exec {marker}>&-
 wait $!
 ok '... until its marker is there' wait_text '1 topic is queued for deletion'
+ok '... and the warning ends with the request' screen_lacks 'has no answer yet'
 is '... as the journal says, too' "$(journal)" 'quiet.01=taken queued for deletion: no answer, but the deletion marker is in ZooKeeper'
 keys C-c
 exec {peer_in}>&-

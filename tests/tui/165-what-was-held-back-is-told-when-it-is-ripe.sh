@@ -21,6 +21,14 @@ ok "it did no work but that" was_idle
 ok "it is no problem after 29 s" shows_at "$TRACES/ripening.trace" 29s "Other problems        0"
 ok "... and a problem after 30 s" shows_at "$TRACES/ripening.trace" 30s "Other problems        1"
 
+console_start KAFOPS_VIEW= replay "$TRACES/ripening.trace" --at 1s --speed 20
+keys Z
+ok "a key that does nothing gets a hint" message_has "Z does nothing here"
+keys . Z
+ok "a hint ends by itself" poll message_lacks "Z does nothing here"
+keys q
+poll console_has_ended
+
 ok "a replay starts after a minute" console_start KAFOPS_VIEW= replay "$TRACES/ripening.trace" --at 60s
 ok "the skipped time counts" wait_text "Other problems        1"
 keys '['

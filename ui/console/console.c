@@ -539,7 +539,7 @@ static void console_click(struct console *co, int x, int y)
 	}
 }
 
-void console_key(struct console *co, const struct term_event *ev)
+static void console_take_key(struct console *co, const struct term_event *ev)
 {
 	struct screen *sc = screens_top(&co->st);
 
@@ -573,6 +573,15 @@ void console_key(struct console *co, const struct term_event *ev)
 		else
 			console_say_elsewhere(co, ev->key);
 	}
+}
+
+void console_key(struct console *co, const struct term_event *ev)
+{
+	bool was_pending = co->message[0] && !co->is_shown;
+
+	console_take_key(co, ev);
+	if (!was_pending && !co->is_shown && !co->is_bad)
+		co->hint_since = session_mono(co->ss);
 }
 
 /* ---- all ------------------------------------------------------------------------------ */

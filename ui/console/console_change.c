@@ -434,6 +434,7 @@ void console_change_update(struct console *co, const struct changes *ch)
 	take_news(co, operate_update(&co->op, ch));
 	if (gate_take_end(co->op.gate))
 		finish(co, co->op.change->cm);
+	console_expire_message(co);
 	if (!console_is_unread(co) && gate_take_message(co->op.gate, text, sizeof(text), &is_bad)) {
 		console_say(co, is_bad, "%s", text);
 		co->is_until_deleted = !is_bad;

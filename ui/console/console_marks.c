@@ -65,7 +65,7 @@ void console_mark(struct console *co)
 	else if (tp->czxid != 0)
 		choice_mark(co->marks, tp, true);
 	else
-		console_say(co, true, "%s has not been read from ZooKeeper yet. Try again in a moment.", tp->name);
+		console_say(co, false, "%s has not been read from ZooKeeper yet. Try again in a moment.", tp->name);
 	console_marks_count(co);
 	tablewin_move(&sc->tw, tb, 1);
 }

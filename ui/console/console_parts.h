@@ -17,6 +17,7 @@ bool console_needs_look(const struct console *co, const char *view); /* line 2 m
 
 /* console_keys.c */
 bool console_say_too_early(struct console *co, const struct term_event *ev); /* true: the key belongs to the answer that confirms a change, and isn't asked for yet */
+void console_expire_message(struct console *co);
 void console_say_elsewhere(struct console *co, int32_t key); /* a key does nothing here: says so, and where it works */
 
 /* console_query.c: filter and order of the screen on view */

@@ -15,6 +15,8 @@
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 
+enum { HINT_MS = 60000 };
+
 /* ---- the line of messages ----------------------------------------------------------------------- */
 
 void console_say(struct console *co, bool is_bad, const char *fmt, ...)
@@ -26,8 +28,18 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...)
 	va_end(ap);
 	co->is_bad = is_bad;
 	co->is_until_deleted = false;
+	co->until_answer = 0;
+	co->hint_since = (mono_ms){ 0 };
 	co->is_shown = false;
 	co->dirty = true;
+}
+
+/* A hint would otherwise hide the selection, or that no broker answers, until the next key. */
+void console_expire_message(struct console *co)
+{
+	if ((co->until_answer && change_running(co->op.change) != co->until_answer) ||
+	    (co->hint_since.ms && mono_since(session_mono(co->ss), co->hint_since) >= HINT_MS))
+		co->message[0] = '\0';
 }
 
 bool console_is_unread(const struct console *co)
@@ -76,4 +88,5 @@ void console_quit(struct console *co)
 	}
 	co->quit_told = out;
 	console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.", co->op.change->cm->ops->name, record_id_text(id, out));
+	co->until_answer = out;
 }
