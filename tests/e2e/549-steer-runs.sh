@@ -19,7 +19,7 @@ write_paused_run()
         version: 1, id: "grow", ended_at: 0, cluster_id: $cluster, started_at: $now, mode: "paused",
         throttle: 5000000, log_dir_throttle: 7000000, log_dir_sizes: [], rates: [], lists: [], notes: [],
         partitions: [{topic: "t.00", partition: 0, replicas: [1, 2], from: [1], czxid: $czxid, bytes: 1000,
-            state: "copying", accepted: true}]
+            copied: 400, state: "copying", accepted: true}]
     }' >"$run_file"
 }
 
@@ -50,6 +50,9 @@ printf 'set\t/brokers/topics/t.00\t%s\n' \
     sandbox zk-batch >&2
 
 write_paused_run
+is '--runs has the progress of the run, and no time left at a pause' \
+    "$(isolated "$KAFOPS" reassign --zookeeper "$KAFOPS_ZK" --runs --json |
+        jq -c '.items[0] | [.done, .moving, .bytes_done, .bytes_total, .seconds_left]')" '[0,1,400,1000,null]'
 is '--continue is refused if no process drives the run' "$(control --continue)" 'status 3: paused 5000000 7000000'
 
 console_start --zookeeper "$KAFOPS_ZK" --operate

@@ -107,7 +107,9 @@ def reassignment_agrees(item, logs, move, time, suspects):
 
 def agrees(item, logs, move, time, suspects):
     """`suspects` are brokers with a fault that the controller doesn't log."""
-    if not item or item["phase"] in (*ENDED, "submitted", "leftover-entry"):
+    if not item or item["phase"] in (*ENDED, "leftover-entry"):
+        return not logs.is_moving(move, time)
+    if item["phase"] == "submitted" and item["bytes_done"] is None:  # else it has no bytes yet
         return not logs.is_moving(move, time)
     if not logs.is_moving(move, time):
         return False

@@ -3,7 +3,6 @@
 #include "base/array.h"
 #include "base/mem.h"
 #include "core/reassign/growth.h"
-#include "core/throttles/throttle_effect.h"
 #include "moves_parts.h"
 
 static int64_t larger(int64_t a, int64_t b)
@@ -162,7 +161,7 @@ static enum move_blocker stall_cause(
 static struct eta copy_eta(struct moves *all, const struct copy *copy)
 {
 	const struct inflow *inflow = inflow_of(all, copy->broker, copy->is_between_dirs);
-	int64_t limit = larger(copy->throttle, COPY_FLOOR);
+	int64_t limit = larger(copy->throttle, THROTTLE_FLOOR);
 	wall_ms from = moves_wall(all, copy->seen);
 	struct eta own = pace_eta(
 		meter_pace(&copy->meter, limit, limit), from, copy_left(copy), copy->writes);

@@ -74,10 +74,10 @@ static int by_inflow_and_size(const void *a, const void *b)
 
 int64_t floor_over_time(int64_t floor, int64_t left, int64_t largest)
 {
-	double lasting = largest > 0 ? (double)left / (double)largest * COPY_FLOOR : 0;
+	double lasting = largest > 0 ? (double)left / (double)largest * THROTTLE_FLOOR : 0;
 
 	floor = lasting < (double)floor ? (int64_t)lasting : floor;
-	return floor > COPY_FLOOR ? floor : COPY_FLOOR;
+	return floor > THROTTLE_FLOOR ? floor : THROTTLE_FLOOR;
 }
 
 /* A broker moves one replica at a time between log dirs. */
@@ -90,7 +90,7 @@ static int64_t floor_of(struct copy *const *copies, size_t n)
 		ids_add(&leaders, copies[i]->source);
 	most = copies[0]->is_between_dirs ? 1 : leaders.n * FLOOR_COPIES_PER_LEADER;
 	ids_fini(&leaders);
-	return COPY_FLOOR * (int64_t)(n < most ? n : most);
+	return THROTTLE_FLOOR * (int64_t)(n < most ? n : most);
 }
 
 /* `copies` are sorted by the bytes that they have left. */

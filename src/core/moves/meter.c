@@ -61,7 +61,7 @@ struct eta pace_eta(struct pace pace, wall_ms from, int64_t left, int64_t writes
 {
 	const dur_ms blur = GROWTH_WINDOW_MS / 2;
 	double time, least, shortest;
-	dur_ms likely;
+	dur_ms margin;
 
 	if (pace.rate <= writes || left < 0)
 		return (struct eta){ 0 };
@@ -70,9 +70,9 @@ struct eta pace_eta(struct pace pace, wall_ms from, int64_t left, int64_t writes
 		return (struct eta){ 0 };
 	least = (double)left * 1000 / (double)pace.limit;
 	shortest = time * (1 - pace.error) - (double)blur;
-	likely = (dur_ms)time + (pace.limit < INT64_MAX ? blur / 2 : 0);
+	margin = (dur_ms)(time * pace.error) + blur + (pace.limit < INT64_MAX ? blur / 2 : 0);
 	return (struct eta){ { from.ms + (dur_ms)(shortest > least ? shortest : least) },
-		{ from.ms + likely }, { from.ms + likely + (dur_ms)(time * pace.error) + blur } };
+		{ from.ms + (dur_ms)time }, { from.ms + (dur_ms)time + margin } };
 }
 
 struct eta eta_later(struct eta a, struct eta b)

@@ -7,9 +7,10 @@
 #define CORE_MOVES_MOVES_PARTS_H
 
 #include "core/moves/moves.h"
+#include "core/throttles/throttle_effect.h"
 
-/* A follower fetches 1 MiB a partition and 10 MiB a leader every 11 s, under any throttle. */
-enum { COPY_FLOOR = (1 << 20) / 11, FLOOR_COPIES_PER_LEADER = 10 };
+/* One fetch takes at most 10 MiB, so only as many copies get THROTTLE_FLOOR. */
+enum { FLOOR_COPIES_PER_LEADER = 10 };
 
 /* A replica that a move creates. */
 struct copy {

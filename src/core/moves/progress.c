@@ -101,7 +101,10 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 
 	add_copy(lane_of(ta, part->target.replicas[i], (int)kind), copy, left, throttle);
 	if (kind == COPY_BETWEEN_BROKERS && throttle > 0)
-		add_copy(lane_of(ta, copy ? copy->source : part->original.replicas[0], LANE_SENT),
+		add_copy(lane_of(ta,
+				 copy && copy->source >= 0 ? copy->source
+							   : part->original.replicas[0],
+				 LANE_SENT),
 			copy, left, throttle);
 }
 
@@ -151,7 +154,7 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 		if (left / BURST_SECONDS > throttle && run->parts[i].state == PART_WAITING)
 			serial = disk_bytes_plus(serial, left - throttle * BURST_SECONDS);
 	}
-	if (serial > 0 && throttle > COPY_FLOOR && run->settings.parallel > 0 &&
+	if (serial > 0 && throttle > THROTTLE_FLOOR && run->settings.parallel > 0 &&
 		run->settings.plan.dir_throttle == 0)
 		ta->pr.sum.eta = eta_later(ta->pr.sum.eta,
 			pace_eta(pace_at(throttle), ta->now, serial / run->settings.parallel, 0));

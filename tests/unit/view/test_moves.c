@@ -734,6 +734,16 @@ static void the_run_file_keeps_the_bytes_for_a_process_without_sizes(void **stat
 	assert_shows(&progress_page, "381 MiB of 1.9 GiB");
 }
 
+static void a_leader_that_feeds_two_brokers_decides_the_time_left(void **state)
+{
+	static const int32_t other_target[] = { 5, 2, 3 };
+
+	start_run();
+	run->parts[1].target.replicas = other_target;
+	sizes(1000, 400);
+	assert_shows(&progress_page, "2-3m left");
+}
+
 static void a_paused_run_states_what_its_copies_still_receive(void **state)
 {
 	start_run();
@@ -879,6 +889,7 @@ UNIT_MAIN()
 		TEST(a_throttle_below_the_floor_does_not_lengthen_the_time_left),
 		TEST(a_run_and_other_moves_add_up_only_what_remains),
 		TEST(the_run_file_keeps_the_bytes_for_a_process_without_sizes),
+		TEST(a_leader_that_feeds_two_brokers_decides_the_time_left),
 		TEST(a_paused_run_states_what_its_copies_still_receive),
 		TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 		TEST(totals_with_a_stuck_move_have_no_time_left),
