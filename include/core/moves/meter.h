@@ -33,6 +33,8 @@ struct pace {
 void meter_add(struct meter *meter, mono_ms at, int64_t bytes);
 /* Bytes per second; -1 until the samples cover GROWTH_WINDOW_MS. */
 int64_t meter_rate(const struct meter *meter);
+/* True if the samples show a rate above `limit`, by more than one jump. */
+bool meter_exceeds(const struct meter *meter, int64_t limit);
 /* `limit`, unless the samples show a rate below `metered`, the limit while they were taken. */
 struct pace meter_pace(const struct meter *meter, int64_t metered, int64_t limit);
 struct pace pace_at(int64_t limit);

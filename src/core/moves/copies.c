@@ -161,7 +161,7 @@ static enum move_blocker stall_cause(
 static struct eta copy_eta(struct moves *all, const struct copy *copy)
 {
 	const struct inflow *inflow = inflow_of(all, copy->broker, copy->is_between_dirs);
-	int64_t limit = larger(copy->throttle, THROTTLE_FLOOR);
+	int64_t limit = limit_with(larger(copy->throttle, THROTTLE_FLOOR), inflow->excess);
 	wall_ms from = moves_wall(all, copy->seen);
 	struct eta own = pace_eta(
 		meter_pace(&copy->meter, limit, limit), from, copy_left(copy), copy->writes);

@@ -56,11 +56,17 @@ struct meter meter_after_burst(mono_ms now)
 	return (struct meter){ .from = { now.ms + BURST_MS } };
 }
 
+int64_t limit_with(int64_t limit, double excess)
+{
+	return limit < INT64_MAX / 2 ? limit + (int64_t)((double)limit * excess) : limit;
+}
+
 struct pace inflow_pace(const struct inflow *inflow, int64_t limit)
 {
 	if (!inflow || (limit == INT64_MAX && inflow->metered_throttle < INT64_MAX))
 		return pace_at(limit);
-	return meter_pace(&inflow->meter, inflow->metered_throttle, limit);
+	return meter_pace(
+		&inflow->meter, inflow->metered_throttle, limit_with(limit, inflow->excess));
 }
 
 static int by_inflow_and_size(const void *a, const void *b)
@@ -99,6 +105,7 @@ static void add_copies(struct inflow *inflow, struct copy *const *copies, size_t
 	int64_t floor = floor_of(copies, n), ahead = 0, before = 0;
 
 	inflow->n_copies = n;
+	inflow->floor = floor;
 	inflow->throttle = 0;
 	for (size_t i = 0; i < n; i++) {
 		struct copy *copy = copies[i];
@@ -119,14 +126,32 @@ static void add_copies(struct inflow *inflow, struct copy *const *copies, size_t
 	inflow->throttle = floor > inflow->throttle ? floor : inflow->throttle;
 }
 
+/* A follower that is just below its throttle makes one more whole fetch. That can double the rate.
+ */
+static void measure_excess(struct inflow *inflow, mono_ms seen)
+{
+	int64_t limit = inflow->throttle, most = inflow->floor < limit ? inflow->floor : limit,
+		more;
+
+	if (llabs(limit - inflow->steady_throttle) > limit / 10) {
+		inflow->steady = (struct meter){ .from = { seen.ms + 1 } };
+		inflow->steady_throttle = limit;
+	}
+	meter_add(&inflow->steady, seen, inflow->copied);
+	more = meter_exceeds(&inflow->steady, limit) ? meter_rate(&inflow->steady) - limit : 0;
+	inflow->excess = (double)(more < most ? more : most) / (double)limit;
+}
+
 static void measure(const struct moves *all, struct inflow *inflow)
 {
+	mono_ms seen = cluster_broker_find(all->cl, inflow->broker)->disks_fact.seen;
+
 	if (inflow->meter.n > 0 && throttle_has_changed(inflow->metered_throttle, inflow->throttle))
 		inflow->meter = meter_after_burst(all->mono);
 	if (inflow->meter.n == 0 || inflow->throttle < inflow->metered_throttle)
 		inflow->metered_throttle = inflow->throttle;
-	meter_add(&inflow->meter, cluster_broker_find(all->cl, inflow->broker)->disks_fact.seen,
-		inflow->copied);
+	meter_add(&inflow->meter, seen, inflow->copied);
+	measure_excess(inflow, seen);
 	inflow->used = all->mono;
 }
 
@@ -140,7 +165,7 @@ void inflows_sample(struct moves *all)
 		if (inflow->n_copies > 0)
 			inflow->used = all->mono;
 		if (inflow->used.ms && mono_since(all->mono, inflow->used) > GAP_MS) {
-			inflow->meter.n = 0;
+			inflow->meter.n = inflow->steady.n = 0;
 			inflow->copied = inflow->used.ms = 0;
 		}
 		inflow->n_copies = 0;

@@ -36,6 +36,13 @@ int64_t meter_rate(const struct meter *meter)
 		(double)span);
 }
 
+bool meter_exceeds(const struct meter *meter, int64_t limit)
+{
+	double span = (double)span_of(meter);
+
+	return (double)meter_rate(meter) * span > (double)limit * (span + GROWTH_WINDOW_MS);
+}
+
 struct pace pace_at(int64_t limit)
 {
 	return (struct pace){ limit < INT64_MAX ? limit : -1, limit, throttle_error };

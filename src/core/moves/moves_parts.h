@@ -42,10 +42,13 @@ struct inflow {
 	mono_ms received, sent;   /* when a copy to the broker, or from it, last grew */
 	mono_ms used;             /* when it last had a copy */
 	int64_t metered_throttle; /* the lowest since the meter began */
+	struct meter steady;      /* since the throttle last changed */
+	int64_t steady_throttle;
+	double excess; /* the share by which whole fetches exceed the throttle, as measured */
 
 	/* Sums over the running copies in this update. */
 	size_t n_copies;
-	int64_t left, writes;
+	int64_t left, writes, floor;
 	int64_t throttle; /* what it allows, with the floor; INT64_MAX: a copy has none */
 };
 
@@ -113,6 +116,8 @@ const struct inflow *inflow_find(const struct moves *all, int32_t broker, bool i
 void inflows_sample(struct moves *all);
 /* The rate to expect if the throttle allows `limit` from now on. `inflow` may be NULL. */
 struct pace inflow_pace(const struct inflow *inflow, int64_t limit);
+/* `limit` plus the share `excess`. */
+int64_t limit_with(int64_t limit, double excess);
 /* Small copies end early, and take their share of the floor with them. */
 int64_t floor_over_time(int64_t floor, int64_t left, int64_t largest);
 /* The old rate says nothing after a throttle has more than doubled or halved. */

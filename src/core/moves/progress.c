@@ -250,6 +250,19 @@ static int64_t throttle_ahead(const struct copy_lane *lane, int64_t present)
 	return rate > lane->floor ? rate : lane->floor;
 }
 
+/* Leaders have no throttle of their own, so they send what their targets fetch. */
+static double mean_excess(const struct moves *all)
+{
+	double sum = 0, n = 0;
+
+	for (size_t i = 0; i < all->n_inflows; i++)
+		if (all->inflows[i].n_copies > 0 && !all->inflows[i].is_between_dirs) {
+			sum += all->inflows[i].excess;
+			n++;
+		}
+	return n > 0 ? sum / n : 0;
+}
+
 static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, int kind)
 {
 	const struct inflow *inflow =
@@ -260,6 +273,8 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 	if (kind != LANE_SENT) {
 		ta->pr.left = disk_bytes_plus(ta->pr.left, lane.left);
 		ta->pr.floor += lane.floor;
+	} else {
+		lane.throttle = limit_with(lane.throttle, mean_excess(ta->all));
 	}
 	if (inflow && inflow->n_copies > lane.n_running) { /* other moves take their share */
 		int64_t other = inflow->left - lane.running_left;

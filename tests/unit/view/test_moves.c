@@ -674,8 +674,8 @@ static void a_burst_does_not_shorten_the_time_left(void **state)
 	throttle_target(MB);
 	for (int i = 1; i <= 4; i++)
 		sizes(1000, 100 * i);
-	assert_shows(&progress_page, "26-30m left");
-	assert_shows(&move_page, "9-12m left");
+	assert_shows(&progress_page, "24-27m left");
+	assert_shows(&move_page, "9-11m left");
 }
 
 static void a_copy_that_is_slower_than_its_throttle_takes_longer(void **state)
@@ -742,6 +742,15 @@ static void a_leader_that_feeds_two_brokers_decides_the_time_left(void **state)
 	run->parts[1].target.replicas = other_target;
 	sizes(1000, 400);
 	assert_shows(&progress_page, "2-3m left");
+}
+
+static void whole_fetches_that_exceed_the_throttle_shorten_the_time_left(void **state)
+{
+	load("RP-05-api-style.zktree");
+	throttle_target(120000);
+	for (int i = 1; i <= 8; i++)
+		sizes(76, 2 * i);
+	assert_in_range(update()->progress.eta.likely.ms - now().ms, 280000, 310000);
 }
 
 static void a_paused_run_states_what_its_copies_still_receive(void **state)
@@ -890,6 +899,7 @@ UNIT_MAIN()
 		TEST(a_run_and_other_moves_add_up_only_what_remains),
 		TEST(the_run_file_keeps_the_bytes_for_a_process_without_sizes),
 		TEST(a_leader_that_feeds_two_brokers_decides_the_time_left),
+		TEST(whole_fetches_that_exceed_the_throttle_shorten_the_time_left),
 		TEST(a_paused_run_states_what_its_copies_still_receive),
 		TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 		TEST(totals_with_a_stuck_move_have_no_time_left),
