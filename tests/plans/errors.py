@@ -171,6 +171,53 @@ def moving_partition(cluster):
     cancel_moves(cluster)
 
 
+def records_of(broker, topic):
+    return b"".join(log.read_bytes()
+                    for log in sorted(HOME.glob(f"broker-{broker}/d[12]/{topic}-0/*.log")))
+
+
+def old_copy(cluster):
+    """The old topic has single-record batches, so that truncation leaves some of them."""
+    cluster.create("reused", [[1, 3]])
+    for _ in range(8):
+        cluster.must("produce", "reused", 0, 1)
+    sandbox("stop-broker", 3)
+    PLAN.write_text(plan_text(entry("reused", [1, 2])))
+    cluster.execute()
+    cluster.wait_moved("reused", [1, 2])
+    cluster.topics_tool("--delete", "--topic", "reused")
+    wait("the deletion", lambda: not cluster.znode("/brokers/topics/reused"))
+    new_topic(cluster, "reused", [1, 2])
+    for _ in range(3):
+        cluster.must("produce", "reused", 0, 1)
+    deleted, present = records_of(3, "reused"), records_of(1, "reused")
+    sandbox("start-broker", 3)
+    wait("the orphan", lambda: cluster.kafops("--replace", "1=3", "--topic", "reused")[0] == 3)
+    is_old = cluster.version < "2.8"
+    result = "the new leader has records of the deleted topic" if is_old else "the move hangs"
+    with claim(f"old-copy: Kafka accepts the plan, and {result}"):
+        force(cluster, "old-copy", plan_text(entry("reused", [3, 2])))
+        equal(happens(lambda: cluster.has_moved("reused", [3, 2]), 20), is_old)
+        copy = records_of(3, "reused")
+        note(f"broker 3 has {len(copy)} bytes, the topic had {len(present)}")
+        assert copy and deleted.startswith(copy) and copy != present
+    cancel_moves(cluster)
+
+
+def broken_throttle(cluster):
+    rate = "follower.replication.throttled.rate"
+    cluster.configure("brokers", 2, f"{rate}=100000")
+    for topic, leaders in ("empty-item", ",0:1"), ("blank", "1:1, 1:2"):
+        with claim(f"throttle-list-broken: with the leader list '{leaders}', no throttle holds"):
+            new_topic(cluster, topic, [1], records=1200)
+            cluster.configure("topics", topic, f"leader.replication.throttled.replicas=[{leaders}],"
+                              "follower.replication.throttled.replicas=0:2")
+            force(cluster, "throttle-list-broken", plan_text(entry(topic, [2])),
+                  ["--throttle", "100kB"])
+            assert happens(lambda: cluster.has_moved(topic, [2]), 20)
+    cluster.configure("brokers", 2, rate, "--delete-config")
+
+
 def wait_for_failed_dir():
     log = HOME / "broker-3/broker.log"
     wait("the log dir's failure", lambda: "Stopping serving logs in dir" in log.read_text())
@@ -249,6 +296,8 @@ def run(version):
         too_few_replicas(cluster)
         bad_dirs(cluster)
         moving_partition(cluster)
+        old_copy(cluster)
+        broken_throttle(cluster)
         new_topic(cluster, "stays", [1])
         move_to_dir(cluster, "stays", 3, log_dir(3, 1))
         full_disk(cluster)
@@ -258,4 +307,5 @@ def run(version):
         table = (HERE / "../../src/core/reassign/plan_check_kinds.def").read_text()
         kinds = set(re.findall(r'"(.+)", ERROR', table))
         kinds.remove("new-replica-blocked")  # only up to Kafka 2.6
+        kinds.remove("throttle-unreadable")  # a limit of kafops, not of Kafka
         equal(kinds - tested_kinds, set())

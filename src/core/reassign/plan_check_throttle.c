@@ -149,7 +149,8 @@ static void report_list(struct report *rp, const struct plan_check *ck, const st
 {
 	if (report_found(rp, KIND_THROTTLE_LIST_BROKEN))
 		report_text(rp, BROKER_NONE, NULL,
-			"The copies would run at full speed. %s has an empty or malformed item, so "
+			"The copies would run at full speed. %s has an empty item, a blank or "
+			"another fault, so "
 			"brokers ignore the topic's throttled replicas. Correct the list, or "
 			"remove it: %s",
 			throttle_setting_name(setting), removal(rp, ck->fa->cl, tp->name, setting));

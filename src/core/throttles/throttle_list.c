@@ -105,14 +105,14 @@ static struct throttle_list list_of_names(const struct replica_name *v, size_t n
 	return list;
 }
 
-/* Returns how many entries it has left out. Empty members go, too: with one, brokers ignore the list. */
+/* Returns how many entries it has left out. Empty members and blanks go, too: with one, brokers ignore the list. */
 static size_t put_kept(struct strbuf *out, const char *text, const struct follower_edit *edit)
 {
 	struct throttle_list remove = list_of_names(edit->remove, edit->n_remove);
 	size_t n = 0, len;
 
 	while (*text != '\0') {
-		const char *start = text, *member = next_member(&text, &len);
+		const char *member = next_member(&text, &len);
 		int32_t partition, broker;
 
 		if (!parse_pair(member, len, &partition, &broker))
@@ -120,7 +120,7 @@ static size_t put_kept(struct strbuf *out, const char *text, const struct follow
 		if (throttle_list_has(&remove, partition, broker))
 			n++;
 		else
-			strbuf_printf(out, "%s%.*s", out->len > 0 ? "," : "", (int)strcspn(start, ","), start);
+			strbuf_printf(out, "%s%.*s", out->len > 0 ? "," : "", (int)len, member);
 	}
 	throttle_list_fini(&remove);
 	return n;

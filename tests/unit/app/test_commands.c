@@ -486,9 +486,10 @@ static void each_broker_gets_one_dir_request_even_if_another_is_silent(void **st
 static void an_edit_and_its_inverse_restore_a_list_exactly(void **state)
 {
 	static const char *const lists[][2] = { { NULL, "0:4" }, { "", "0:4" }, { "*", "*" },
-		{ "10:1, 2:1", "10:1, 2:1,0:4" } };
+		{ "10:1,2:1", "10:1,2:1,0:4" } };
 	const struct replica_name ours[] = { { NULL, 0, 4 }, { NULL, 0, 4 } };
 	const struct follower_edit add = { .add = ours, .n_add = 2 };
+	const char *with_blanks = "1:1 , 2:4";
 	struct arena *ar = arena_new(0);
 
 	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++) {
@@ -504,6 +505,8 @@ static void an_edit_and_its_inverse_restore_a_list_exactly(void **state)
 		assert_true(str_same(text, lists[i][0]));
 	}
 	assert_false(throttle_list_edit(&(const char *){ "0:x" }, &add, ar));
+	assert_true(throttle_list_edit(&with_blanks, &add, ar));
+	assert_string_equal(with_blanks, "1:1,2:4,0:4"); /* brokers fail on blanks */
 	arena_free(&ar);
 }
 

@@ -430,7 +430,7 @@ static void an_old_copy_on_a_target_needs_an_option(void **state)
 	check_case("F-20-onto-old-copy", true, "old-copy", "--reuse-old-copies");
 	plan("--reuse-old-copies --reassignment-json-file",
 		fixture_case("F-20-onto-old-copy.plan.json"));
-	assert_prints("expose data");
+	assert_prints("old copy");
 	assert_false(is_refused);
 	plan("--reuse-old-copies --drain 1", NULL);
 	assert_false(is_refused);

@@ -484,7 +484,7 @@ CLAIM(a_copy_onto_an_old_copy_can_expose_data)
 {
 	fixture_plan_partition(fp, "t", 0)->orphan_on = 4;
 	apply();
-	assert_list("1,4", "E:old-copy", "can expose data");
+	assert_list("1,4", "E:old-copy", "can expose and lose data");
 	assert_list("1,3", "", "");
 }
 
