@@ -193,7 +193,7 @@ def old_copy(cluster):
     deleted, present = records_of(3, "reused"), records_of(1, "reused")
     sandbox("start-broker", 3)
     wait("the orphan", lambda: cluster.kafops("--replace", "1=3", "--topic", "reused")[0] == 3)
-    is_old = cluster.version < "2.8"
+    is_old = cluster.version < "3"
     result = "the new leader has records of the deleted topic" if is_old else "the move hangs"
     with claim(f"old-copy: Kafka accepts the plan, and {result}"):
         force(cluster, "old-copy", plan_text(entry("reused", [3, 2])))

@@ -39,6 +39,7 @@ keys 5 && wait_gone 'Start all moves'
 after '7 returns from the moves' 'Start all moves' 7
 after 'a file is not overwritten silently' 'drain-1.json exists' w Enter
 after '... and stays after no' 'is unchanged' no Enter
+ok 'the file has the throttle' grep -q '"throttle":52428800' drain-1.json
 ok 'a saved plan leaves no draft' test -z "$(drafts drain-1)"
 after 'r edits the selection' '8 errors' q q A r 2=3 Enter
 after '... as one step' '0 errors' u
@@ -63,6 +64,8 @@ after 'a draft without its end is reported' 'Later edits are missing' q Down Ent
 plan_of '"replicas":[3,2],"from":[7,8]' >old.json
 after 'n compares with now' '1 reassigned' ':plan old.json' Enter n
 after 'N accepts the present replicas' '0 errors' N
+plan_of '"replicas":[1,2,3]' | sed 's/^{/{"throttle":3145728,/' >slow.json
+after 'a loaded plan has its saved throttle' '3.0 MiB/s' ':plan slow.json' Enter c
 after 'a missing file is reported' "can't read none.json" ':plan none.json' Enter
 pasted "$(printf '%s\n%s\n%5000s\n%s\n%s\n' 'Current partition replica assignment' \
 	"$(plan_of '"replicas":[1]')" '' 'Proposed partition reassignment configuration' \

@@ -80,8 +80,9 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 		return "Set together with a throttle that running moves use. To remove it:";
 	case THROTTLE_EMPTY:
 		if (to->is_ignored)
-			return "No effect: brokers before Kafka 3.9 ignore a default rate. To "
-			       "remove it:";
+			return arena_printf(ar,
+				"Kafka before 3.9 ignores this default of %s. To remove it:",
+				throttle_limit_text(to, ar));
 		return "It limits nothing. To remove it:";
 	default:
 		return arena_printf(

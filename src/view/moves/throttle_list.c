@@ -20,14 +20,15 @@ static struct value get_value(const struct item *it)
 	if (item_is_batch(it) && (it->form == FORM_DATA || rate < 0))
 		return value_text(it->form == FORM_DATA || to->value[0] ? to->value : "none");
 	return value_ranked(rate < RANK_LAST ? rate : RANK_LAST - 1, CELL_NORMAL,
-		throttle_limit_text(to, it->ar));
+		to->is_ignored && !item_is_batch(it) ? "no effect"
+						     : throttle_limit_text(to, it->ar));
 }
 
 static struct value get_moves(const struct item *it)
 {
 	const struct throttle *to = it->of;
 
-	if (to->is_ignored && it->form != FORM_DATA && it->form != FORM_ORDER)
+	if (to->is_ignored && item_is_batch(it) && it->form != FORM_DATA)
 		return value_text("no effect");
 	if (item_is_batch(it))
 		return to->n_serves > 0 || to->is_whole
@@ -70,7 +71,7 @@ static const struct field fields[] = {
 	{ field_text, "APPLIES TO", "name", FIELD_GROWS | FIELD_SEARCH, MEMBER(owner), .min = 17,
 		.fit = 17, .max = 256 },
 	{ get_value, "VALUE", "value", FIELD_RIGHT, .min = 10, .json = "value" },
-	{ get_moves, "MOVES", "serves", FIELD_AMOUNT, .min = 8, .max = 9, .json = "serves" },
+	{ get_moves, "MOVES", "serves", FIELD_AMOUNT, .min = 8, .json = "serves" },
 	{ field_text, "SETTING", "setting", FIELD_GROWS | FIELD_BY_TEXT | FIELD_SEARCH,
 		MEMBER(setting_name), .min = 39, .max = 46, .need = 1, .json = "setting" },
 	{ field_text, MEMBER(name), .json = "name" },

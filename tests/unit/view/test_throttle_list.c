@@ -137,6 +137,18 @@ static void enter_opens_the_topic_or_broker_but_not_the_default(void **state)
 	assert_false(throttle_list.enter(NULL, "broker:<default>/1", &to));
 }
 
+static void a_default_rate_has_no_effect_on_old_brokers(void **state)
+{
+	struct shown li = shown_new(BROKER("4") "/config/brokers/<default>\t{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"9\"}}\n");
+
+	fixture_said(li.fx, "settings 4 inter.broker.protocol.version=2.8\n");
+	look(&li, "", -1);
+	assert_rows(&li,
+		"  APPLIES TO             VALUE    MOVES SETTING\n"
+		"  all brokers        no effect        0 follower.replication.throttled.rate\n");
+	shown_free(&li);
+}
+
 static void the_row_under_the_cursor_has_its_command(void **state)
 {
 	struct shown li = shown_new(tree);
@@ -194,6 +206,7 @@ UNIT_MAIN()
 		cmocka_unit_test(leftover_throttles_come_first_and_others_may_be_permanent),
 		cmocka_unit_test(a_throttle_that_was_just_set_is_not_left_over_yet),
 		cmocka_unit_test(the_profile_decides_how_long_a_throttle_is_new),
+		cmocka_unit_test(a_default_rate_has_no_effect_on_old_brokers),
 		cmocka_unit_test(enter_opens_the_topic_or_broker_but_not_the_default),
 		cmocka_unit_test(the_row_under_the_cursor_has_its_command),
 		cmocka_unit_test(configs_that_cannot_be_read_are_no_zero),
