@@ -144,16 +144,18 @@ libcore_a_SOURCES = \
 	src/core/change/throttle_move.c \
 	include/core/run/driver.h src/core/run/driver.c \
 	include/core/run/run.h src/core/run/run.c \
-	include/core/run/run_check.h src/core/run/run_check.c \
+	include/core/run/run_check.h src/core/run/checks/run_check.c \
 	include/core/run/shares.h src/core/run/shares.c \
+	include/core/run/unmet.h src/core/run/checks/unmet.c \
+	src/core/run/checks/cancel_check.c \
 	src/core/run/dirs.c \
 	src/core/run/drive.h src/core/run/drive.c \
 	src/core/run/follow.c \
 	src/core/run/gates.c \
-	src/core/run/goal_result.c \
+	src/core/run/checks/goal_result.c \
 	src/core/run/lists.c \
 	src/core/run/orders.c \
-	src/core/run/part.h src/core/run/part.c \
+	include/core/run/part.h src/core/run/part.c \
 	src/core/run/rates.c \
 	src/core/run/requests.c \
 	src/core/run/run_format.h \

@@ -69,9 +69,10 @@ static void make_room(struct audit *au)
 	au->n_left_out += n;
 }
 
+/* A run reads the outcomes of its requests from the cluster. */
 static void keep_later(struct audit_unknown *un, const struct record *re)
 {
-	if (re->at.ms < un->at.ms)
+	if (re->run != NULL || re->at.ms < un->at.ms)
 		return;
 	un->id = re->id;
 	un->at = re->at;

@@ -104,7 +104,7 @@ def new_topic_on_drained(t):
               "--expect-partitions", 1, *SLOW)
     t.shows("copying")
     t.create([t.a], records=1, topic="late")
-    run.finish()
+    run.finish(5)
     assert f"Broker {t.a} has 1 new partition" in run.report(), run.report()
 
 

@@ -69,9 +69,9 @@ class Run:
                 key[0], self.originals[key], key[1])
         return items
 
-    def finish(self):
+    def finish(self, status=0):
         self.control(*FAST)
-        self.ends(0, *["done"] * len(self.entries))
+        self.ends(status, *["done"] * len(self.entries))
 
     def report(self, *options):
         return self.trial.kafops("reassign", "--report", self.id, *options).stdout

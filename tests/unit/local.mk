@@ -102,8 +102,8 @@ tests_unit_view_unit_SOURCES = \
 
 test_programs += tests/unit/io/unit
 tests_unit_io_unit_LDADD = $(FIXTURES) $(IO_LIBS) $(CMOCKA_LIBS)
-# For test_net.c.
-tests_unit_io_unit_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=getaddrinfo
+# For test_net.c and test_lease.c.
+tests_unit_io_unit_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=getaddrinfo -Wl,--wrap=clock_wall
 tests_unit_io_unit_SOURCES = \
 	tests/lib/unit.c \
 	tests/unit/io/test_config.c \

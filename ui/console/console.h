@@ -28,7 +28,7 @@ struct deletions;
 struct problems;
 struct term_event;
 
-enum { CONSOLE_MESSAGE_MAX = 320, CONSOLE_VIEW_MAX = 32 };
+enum { CONSOLE_MESSAGE_MAX = 640, CONSOLE_VIEW_MAX = 32 };
 
 struct console {
 	struct session *ss;

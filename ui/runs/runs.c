@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/reassign/growth.h"
+#include "core/run/unmet.h"
 #include "runs_parts.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
@@ -76,12 +77,73 @@ bool runs_is_count(const char *text, size_t n, struct err *err)
 
 /* ---- news ---- */
 
+static uint64_t fact_of(const struct run_entry *entry)
+{
+	if (entry && entry->has_orders)
+		return 0;
+	if (!run_entry_is_open(entry))
+		return 1;
+	return (2 + (uint64_t)entry->run->mode) << 8 | entry->held << 1 | entry->is_stalled;
+}
+
+void runs_tie_message(struct console *co, const char *id)
+{
+	struct run_ui *ru = co->runs;
+
+	str_printf(ru->said.text, sizeof(ru->said.text), "%s", co->message);
+	str_printf(ru->said.id, sizeof(ru->said.id), "%s", id);
+	ru->said.fact = fact_of(run_entry_named(ru->list, id));
+	ru->said.is_offer = false;
+}
+
+static void review_message(struct console *co)
+{
+	struct run_ui *ru = co->runs;
+	const struct run_entry *entry = run_entry_named(ru->list, ru->said.id);
+	bool is_on_screen = co->message[0] && str_same(co->message, ru->said.text);
+
+	if (!ru->said.id[0] || fact_of(entry) == ru->said.fact)
+		return;
+	if (ru->said.fact == 0 && entry && entry->refusal) {
+		console_say(co, true, "%s", entry->refusal);
+		runs_tie_message(co, entry->id);
+	} else if (ru->said.fact == 0) {
+		ru->said.fact = fact_of(entry);
+	} else {
+		if (is_on_screen)
+			co->message[0] = '\0';
+		if (ru->said.is_offer)
+			map_remove(ru->offered, ru->said.id);
+		ru->said.id[0] = '\0';
+		co->dirty = true;
+	}
+}
+
+/* The first thing that the run leaves to the operator, after a space; or "". */
+static const char *unmet_text(struct console *co, const struct run *run)
+{
+	struct plan *unmet = run_unmet(run, session_cluster(co->ss));
+	const struct plan_finding *first = unmet->findings;
+	const char *text = "";
+
+	if (unmet->n_findings > 0 && first->partition >= 0)
+		text = arena_printf(
+			co->ar, " %s %d: %s", first->topic, first->partition, first->text);
+	else if (unmet->n_findings > 0)
+		text = arena_printf(co->ar, " %s", first->text);
+	if (unmet->n_findings > 1)
+		text = arena_printf(
+			co->ar, "%s The report has %zu more.", text, unmet->n_findings - 1);
+	plan_free(&unmet);
+	return text;
+}
+
 static void announce_end(struct console *co, const struct run_entry *entry)
 {
 	struct cell state = run_entry_state(entry);
 	const char *text =
 		arena_printf(co->ar, "Run %s: %s.", run_entry_name(entry, co->ar), state.text);
-	const char *path;
+	const char *path, *unmet;
 	struct err err = { 0 };
 	struct strbuf report;
 
@@ -90,12 +152,11 @@ static void announce_end(struct console *co, const struct run_entry *entry)
 		return;
 	}
 	strbuf_init(&report);
-	run_report(entry->run, session_cluster(co->ss), &report);
+	run_report(entry, co->runs->list->options, session_cluster(co->ss), true, &report);
 	path = runner_save_report(co->runs->runner, entry->id, &report, &err);
 	strbuf_fini(&report);
-	if (path && strlen(path) + 2 > (size_t)co->width && strchr(path, '/'))
-		path = arena_printf(co->ar, "%s, in the runs folder.", strrchr(path, '/') + 1);
-	console_say(co, !path || state.style == CELL_WRONG, "%s %s: %s", text,
+	unmet = unmet_text(co, entry->run);
+	console_say(co, !path || *unmet || state.style == CELL_WRONG, "%s%s %s: %s", text, unmet,
 		path ? "Report" : "Can't save the report", path ? path : err.text);
 }
 
@@ -103,19 +164,23 @@ static void offer_resume(struct console *co, const struct run_entry *entry)
 {
 	struct map *offered = co->runs->offered;
 
-	if (entry->held != HELD_BY_NONE || map_find(offered, entry->id) || console_is_unread(co))
+	if ((entry->held != HELD_BY_NONE && !entry->is_stalled) || map_find(offered, entry->id) ||
+		console_is_unread(co))
 		return;
 	map_set(offered, entry->id, offered);
 	console_say(co, true, "Run %s is %s: %s. Press 7 to %s it.", run_entry_name(entry, co->ar),
 		run_entry_state(entry).text,
 		run_done_text(entry->run, session_cluster(co->ss), co->ar),
-		runs_refusal(co) ? "see" : "resume");
+		runs_refusal(co) || entry->is_stalled ? "see" : "resume");
+	runs_tie_message(co, entry->id);
+	co->runs->said.is_offer = true;
 }
 
 static void announce(struct console *co)
 {
 	struct run_ui *ru = co->runs;
 
+	review_message(co);
 	for (size_t i = 0; i < ru->list->n; i++) {
 		const struct run_entry *entry = &ru->list->v[i];
 
@@ -124,6 +189,7 @@ static void announce(struct console *co)
 			map_set(ru->offered, entry->id, ru);
 		} else if (map_remove(ru->driven, entry->id)) {
 			announce_end(co, entry);
+			runs_tie_message(co, entry->id);
 		} else if (run_entry_is_open(entry)) {
 			offer_resume(co, entry);
 		}
@@ -153,6 +219,7 @@ dur_ms runs_drive(struct console *co)
 		runs_changed(co);
 	else
 		announce(co); /* an offer may have waited for another message */
+	term_set_stop_warning(runs_is_driving(co) ? "\nkafops: " RUN_SUSPEND_WARNING "\n" : NULL);
 	if (co->runs->quit_at.ms)
 		co->quit = !runner_is_sending(co->runs->runner) ||
 			session_mono(co->ss).ms >= co->runs->quit_at.ms;
@@ -214,12 +281,19 @@ void runs_report_unfinished(const struct console *co)
 {
 	const struct run_entry *entry;
 
+	if (runner_withdraw(co->runs->runner) && !term_is_lost())
+		fputs("kafops: your last request is withdrawn, because the run's process hasn't "
+		      "taken it.\n",
+			stderr);
 	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
 		if (entry->held == HELD_BY_US && !term_is_lost())
 			fprintf(stderr,
 				"kafops: run %s isn't finished: %s.\n%s\n"
-				"Resume it in view 7, or with kafops reassign --resume.\n",
+				"Resume it in view 7, or with: %s%s\n",
 				entry->id,
 				run_done_text(entry->run, session_cluster(co->ss), co->ar),
-				after_quit(entry->run));
+				after_quit(entry->run),
+				run_command(entry, co->runs->list->options,
+					"--operate --execute --resume", co->ar),
+				entry->run->mode == RUN_PAUSED ? " --continue" : "");
 }

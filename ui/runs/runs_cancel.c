@@ -25,6 +25,7 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 {
 	struct run_form *form = &co->runs->form;
 	struct run_facts fa = runner_facts(co->runs->runner);
+	const struct run_entry *entry = runs_entry_here(co);
 	struct plan *partitions;
 
 	if (!runs_may_write(co))
@@ -34,10 +35,13 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 	plan_free(&form->cancel);
 	form->cancel = run_check_cancel(partitions, &fa);
 	plan_free(&partitions);
-	if (form->cancel->n == 0 && !plan_has_error(form->cancel))
-		console_say(co, false, "Nothing to cancel: no move is in progress here.");
-	else
+	if (form->cancel->n > 0 || plan_has_error(form->cancel))
 		screens_push(&co->st, &cancel_page, NULL, fa.now);
+	else if (run_entry_is_open(entry) && entry->held == HELD_BY_NONE)
+		console_say(co, false, "No move is left to cancel. %s",
+			run_keys_text(entry->run, fa.cl, co->ar));
+	else
+		console_say(co, false, "Nothing to cancel: no move is in progress here.");
 }
 
 /* Returns false, and shows the new result, if it has another kind of finding. */
@@ -75,6 +79,10 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 			co, false, "Cancel requested for %s.", str_counted(co->ar, n, "partition"));
 	else
 		console_say(co, true, "%s", err->text);
+	const struct run_entry *owner = plan_owner(ru->list, ru->form.cancel);
+
+	if (owner)
+		runs_tie_message(co, owner->id);
 	runs_changed(co);
 	screens_pop(&co->st, session_now(co->ss));
 	return true;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/problems/problems.h"
+#include "core/run/unmet.h"
 #include "runs_parts.h"
 #include "view/overview/overview_views.h"
 
@@ -40,14 +41,13 @@ void runs_open(struct console *co, const char *id)
 
 static bool can_undo(const struct run_entry *entry)
 {
-	return entry && entry->run && !run_entry_is_open(entry) &&
-		entry->run->by_state[PART_DONE] + entry->run->by_state[PART_FAILED] > 0;
+	return entry && entry->run && run_can_undo(entry->run);
 }
 
 static void undo(struct console *co, const struct run_entry *entry)
 {
 	if (run_entry_is_open(entry)) {
-		console_say(co, false, "The run hasn't ended. Press C to cancel the rest, then u.");
+		console_say(co, false, "The run hasn't ended. Finish, cancel or close it first.");
 	} else if (!can_undo(entry)) {
 		console_say(co, false, "Nothing to undo: no partition is known to have moved.");
 	} else if (planner_may_drop(co)) {
@@ -133,6 +133,8 @@ bool runs_act(struct console *co, enum action a)
 		runs_steer(co, ORDER_CONTINUE);
 	else if (a == ACTION_RUN_STOP)
 		runs_steer(co, ORDER_STOP);
+	else if (a == ACTION_RUN_CLOSE)
+		runs_steer(co, ORDER_CLOSE);
 	else if (a == ACTION_RUN_CANCEL_FULL)
 		runs_steer(co, ORDER_CANCEL_FULL);
 	else
@@ -140,7 +142,7 @@ bool runs_act(struct console *co, enum action a)
 	return true;
 }
 
-static bool can_steer(const struct run_entry *entry, enum action a)
+static bool can_steer(const struct console *co, const struct run_entry *entry, enum action a)
 {
 	enum run_mode mode = entry->run->mode;
 
@@ -153,6 +155,13 @@ static bool can_steer(const struct run_entry *entry, enum action a)
 		return entry->held != HELD_BY_NONE && mode == RUN_ACTIVE;
 	case ACTION_RUN_CANCEL_FULL:
 		return entry->status && entry->status->has_full_dir;
+	case ACTION_RUN_CANCEL:
+	case ACTION_RUN_THROTTLE:
+		return entry->run->by_state[PART_WAITING] + run_count_moving(entry->run) > 0;
+	case ACTION_RUN_CLOSE:
+		return entry->run->by_state[PART_WAITING] == 0 &&
+			(entry->held == HELD_BY_NONE || run_count_moving(entry->run) > 0) &&
+			run_may_close(entry->run, session_cluster(co->ss), NULL);
 	default:
 		return true;
 	}
@@ -182,5 +191,5 @@ bool runs_key_works(const struct console *co, enum action a)
 	if ((console_where(co) & IN_FOLLOWING) &&
 		(a == ACTION_RUN_CANCEL || (a == ACTION_RUN_THROTTLE && !entry)))
 		return mv && move_is_active(mv);
-	return run_entry_is_open(entry) && can_steer(entry, a);
+	return run_entry_is_open(entry) && can_steer(co, entry, a);
 }

@@ -19,6 +19,13 @@ struct run_ui {
 	struct map *offered;   /* the ids of the runs that need no more offer to resume */
 	mono_ms quit_at;       /* at the latest, if a request stays unanswered; {0}: not quitting */
 
+	/* The last message about a run. It ends when the run changes. */
+	struct {
+		char text[CONSOLE_MESSAGE_MAX], id[VIEW_ARG_MAX];
+		uint64_t fact; /* 0: our request is pending */
+		bool is_offer;
+	} said;
+
 	/* What the open question is about. */
 	char subject[VIEW_ARG_MAX]; /* a run's id or a move's key */
 	enum run_verb verb;
@@ -27,6 +34,8 @@ struct run_ui {
 /* runs.c */
 /* Call it after each change of the runner. */
 void runs_changed(struct console *co);
+/* Ties the present message to the state of a run, or to the outcome of our request for it. */
+void runs_tie_message(struct console *co, const char *id);
 /* Returns false, and says why, if nothing can be sent. */
 bool runs_may_write(struct console *co);
 /* The move under the cursor or on the page, or NULL. */

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Throttle, pause, continue and stop. A run that this console doesn't drive needs a "yes" first. */
 #include "core/change/move_commands.h"
+#include "core/run/unmet.h"
 #include "runs_parts.h"
+#include "view/runs/run_report.h"
 
 static const struct {
 	const char *question, *message;
@@ -14,6 +16,7 @@ static const struct {
 	[ORDER_STOP] = { "Stop it? (yes or no) ",
 		"Stop requested. The partitions that are moving will finish." },
 	[ORDER_CANCEL_FULL] = { "Cancel these copies? (yes or no) ", "Cancel requested." },
+	[ORDER_CLOSE] = { "Close it? (yes or no) ", "Requested to close the run." },
 };
 
 static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
@@ -29,6 +32,7 @@ static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
 					 &(struct run_order){ verb, .rate = rate }, &err);
 
 	console_say(co, !is_sent, "%s", is_sent ? verbs[verb].message : err.text);
+	runs_tie_message(co, ru->subject);
 	runs_changed(co);
 	return is_sent;
 }
@@ -58,6 +62,8 @@ static const char *driver_text(const struct run_entry *entry, struct arena *ar)
 		return "";
 	if (entry->held == HELD_BY_NONE)
 		return arena_printf(ar, "This console takes over run %s.", name);
+	if (entry->is_stalled)
+		return run_stalled_text(entry, ar);
 	return arena_printf(ar, "The request goes to %s, which drives run %s.",
 		entry->holder ? entry->holder : "another process", name);
 }
@@ -74,15 +80,26 @@ static bool confirm_order(struct console *co, const char *text, struct err *err)
 void runs_steer(struct console *co, enum run_verb verb)
 {
 	const struct run_entry *entry = choose_run(co, verb);
+	struct err err = { 0 };
 	const char *help;
 
 	if (!entry)
 		return;
+	if (verb == ORDER_CLOSE && !run_may_close(entry->run, session_cluster(co->ss), &err)) {
+		console_say(co, true, "%s", err.text);
+		return;
+	}
 	help = driver_text(entry, co->planner->ar);
+	if (verb == ORDER_CLOSE)
+		help = arena_printf(co->planner->ar, "Left: %s. " RUN_CLOSE_EFFECT,
+			run_left_text(entry->run, session_cluster(co->ss), co->ar));
 	if (verb == ORDER_CANCEL_FULL)
 		help = arena_printf(co->planner->ar,
 			"Partitions that copy into a full disk keep their original replicas. On "
-			"Kafka 2.6 to 3.4.0 this frees no space. %s",
+			"Kafka 2.6 to 3.4.0 this frees no space. After a cancelled move between "
+			"log "
+			"dirs, retention and compaction stay off for that replica until its broker "
+			"restarts. %s",
 			help);
 	if (verb == ORDER_CONTINUE && entry->held != HELD_BY_NONE &&
 		entry->run->mode == RUN_ACTIVE) {

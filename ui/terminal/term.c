@@ -410,12 +410,21 @@ static void term_give_back(void)
 	fflush(stdout);
 }
 
+static const char *stop_warning;
+
+void term_set_stop_warning(const char *text)
+{
+	stop_warning = text;
+}
+
 /* A SIGTSTP is pending. */
 static void term_stop(void)
 {
 	struct sigaction stop = { .sa_handler = SIG_DFL }, catch;
 
 	term_give_back();
+	if (stop_warning)
+		fd_write_all(STDOUT_FILENO, stop_warning, strlen(stop_warning));
 	sigemptyset(&stop.sa_mask);
 	sigaction(SIGTSTP, &stop, &catch);
 	term_mask(SIG_UNBLOCK, SIGTSTP, SIGCONT); /* stands still here */

@@ -50,6 +50,8 @@ bool term_is_lost(void);
 bool term_is_ours(void);
 /* Gives the terminal back and stops the process group, as Ctrl-Z does. */
 void term_suspend(void);
+/* Printed at each stop, where the shell's prompt follows. Static storage; NULL: nothing. */
+void term_set_stop_warning(const char *text);
 
 /* Milliseconds until term_next has something to say without anything to read; -1: never. */
 dur_ms term_wait(void);

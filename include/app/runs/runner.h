@@ -42,8 +42,12 @@ bool runner_order(
 	struct runner *rn, const char *id, const struct run_order *order, struct err *err);
 /* Cancels the moves of these partitions (NULL: all): through their runs, or else by a new run. */
 bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err *err);
+/* Withdraws the orders that other processes haven't taken. True if there were any. */
+bool runner_withdraw(struct runner *rn);
 /* Stores the text next to the run file. Returns the path, which is valid as long as the entry. */
 const char *runner_save_report(
 	struct runner *rn, const char *id, const struct strbuf *text, struct err *err);
+/* The options in use, also those from variables, with absolute paths. The texts are in `ar`. */
+struct run_options runner_options(const struct options *opt, struct arena *ar);
 
 #endif

@@ -61,6 +61,19 @@ struct run_topic {
 	const char *before; /* NULL: the list wasn't set */
 };
 
+/* A replica whose move between log dirs was cancelled. Kafka stops its retention and compaction. */
+struct run_uncleaned {
+	const char *topic;
+	int32_t partition, broker;
+	int64_t czxid; /* of the broker's registration at that time */
+};
+
+/* What the plan leaves on a drained broker or in a drained log dir, as the check has announced. */
+struct run_staying {
+	int32_t broker, n_replicas;
+	int64_t czxid; /* of the newest topic at the start */
+};
+
 struct run_settings {
 	struct plan_settings plan; /* throttles, sizes of log dirs, fill limit */
 	uint32_t parallel;         /* 0: RUN_PARALLEL, without nearly empty partitions */
@@ -77,8 +90,10 @@ struct run_note {
 	enum note_kind {
 		NOTE_EVENT,
 		NOTE_REQUEST,
-		NOTE_RATE,    /* repeats what `rates` says about a broker */
-		NOTE_THROTTLE /* the operator has changed a throttle */
+		NOTE_RATE,     /* repeats what `rates` says about a broker */
+		NOTE_THROTTLE, /* the operator has changed a throttle */
+		NOTE_BLOCKED,
+		NOTE_UNBLOCKED
 	} kind;
 };
 
@@ -98,6 +113,11 @@ struct run {
 	struct run_rate *rates;
 	struct run_topic *topics; /* sorted */
 	struct run_note *notes;
+	struct run_uncleaned *uncleaned;
+	struct run_staying *staying;
+	size_t n_uncleaned, n_staying;
+	bool is_closed;      /* the operator has given up the throttles that can't be restored */
+	bool is_goal_missed; /* goal_result tells of more than the check has announced */
 	size_t n_parts, n_rates, n_topics, n_notes, cap_rates, cap_notes;
 	size_t by_state[PART_STATES];
 	size_t n_noted;          /* notes so far, with those that the transcript has lost */
@@ -115,7 +135,8 @@ struct run_order {
 		ORDER_CONTINUE,
 		ORDER_STOP, /* after the partitions that are moving; the rest can be resumed */
 		ORDER_CANCEL,
-		ORDER_CANCEL_FULL /* the copies into log dirs that are nearly full */
+		ORDER_CANCEL_FULL, /* the copies into log dirs that are nearly full */
+		ORDER_CLOSE        /* without waiting for brokers that are lost */
 	} verb;
 	int64_t rate;      /* 0: no throttle */
 	const char *topic; /* to cancel; NULL: all partitions */
@@ -133,6 +154,8 @@ const struct run_part *run_find(const struct run *run, const char *topic, int32_
 bool run_saw_replica(const struct run *run, struct replica_name what, int64_t czxid);
 /* The plan that undoes the run, without topics that were recreated. The caller frees it. */
 struct plan *run_inverse(const struct run *run, const struct cluster *cl);
+/* The run has ended, and that plan isn't empty. */
+bool run_can_undo(const struct run *run);
 /* `goal_result`, preceded by the present state if that differs. NULL: not checked. */
 const char *run_goal_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 const char *part_state_name(enum part_state state);

@@ -17,8 +17,8 @@ void run_check_start(
  * What a cancel of `partitions` (NULL: all) would do. The result has an entry for each of them that
  * is moving between brokers or log dirs, or hasn't ended in an open run: `replicas` is what it
  * returns to. An error about a partition refuses only this partition. The caller frees the plan.
- * Kinds: "no-original", "dead-original", "order-unknown", "data-stays", "old-kafka",
- * "no-zookeeper", "below-min-isr".
+ * Kinds: "no-original", "deleting", "below-min-isr", "dead-original", "out-of-sync",
+ * "cleaning-off", "dir-offline", "order-unknown", "data-stays", "old-kafka", "no-zookeeper".
  */
 struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa);
 

@@ -7,19 +7,29 @@
 
 struct run_entry {
 	const char *id, *path;
-	const struct run *run; /* NULL: the file can't be read, and `error` says why */
+	const char *argument;    /* names the run in a command: the id, or else the path */
+	const char *report_path; /* NULL unless this process has saved the report */
+	const struct run *run;   /* NULL: the file can't be read, and `error` says why */
 	enum run_holder { HELD_BY_NONE, HELD_BY_US, HELD_BY_OTHER } held;
 	const char *holder;                 /* "process 4711 on ops1"; NULL: none */
 	const struct driver_status *status; /* NULL unless this process drives or drove the run */
+	bool is_stalled;                    /* the holder is suspended, or doesn't renew its lock */
+	bool is_withdrawn;   /* our last order, because the holder didn't take it; see `refusal` */
 	bool has_orders;     /* from this process, which the holder hasn't carried out yet */
 	const char *refusal; /* why the holder refused our last order; NULL: it didn't */
 	const char *error;   /* why this process can't read or drive the run; NULL: it can */
+};
+
+/* The options that lead another command to the same runs. Quoted, and each after a space. */
+struct run_options {
+	const char *cluster, *folder;
 };
 
 struct run_list {
 	struct run_entry *v; /* open runs first, then the latest that have ended */
 	size_t n;
 	const char *error; /* why the runs folder can't be read; NULL: it can */
+	struct run_options options;
 };
 
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */

@@ -2,7 +2,7 @@
 /*
  * A lock file that names its holder, and that works between hosts. It is free as soon as a holder
  * on this host has exited, or when a holder elsewhere hasn't renewed it for LEASE_EXPIRY_MS.
- * Thread: any.
+ * The file system's clock measures that time, so the hosts' clocks may differ. Thread: any.
  */
 #ifndef IO_FILES_LEASE_H
 #define IO_FILES_LEASE_H
@@ -19,7 +19,10 @@ struct lease *lease_take(const char *path, bool expires_here, struct err *err);
 /* Call it right before each act that the lease protects. False: the lease is lost. */
 bool lease_renew(const struct lease *lease, struct err *err);
 void lease_release(struct lease **pp);
-/* Writes nothing. Sets `holder` to "" if the lease is free. */
-void lease_holder(const char *path, char holder[LEASE_HOLDER_MAX]);
+/*
+ * Creates nothing. Sets `holder` to "" if the lease is free. Returns true if the holder is stalled:
+ * suspended, or late with its renewal.
+ */
+bool lease_holder(const char *path, char holder[LEASE_HOLDER_MAX]);
 
 #endif

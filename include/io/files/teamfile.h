@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Files in a folder that several users may share. A new file or folder gets the group and the
- * permissions of its parent, whatever the umask. Thread: any. Waits for the disk.
+ * permissions of its parent, whatever the umask. No function follows a symbolic link anywhere in a
+ * path, because another user may have put it there. Thread: any. Waits for the disk.
  */
 #ifndef IO_FILES_TEAMFILE_H
 #define IO_FILES_TEAMFILE_H
+
+#include <limits.h>
 
 #include "base/err.h"
 #include "base/str.h"
@@ -15,6 +18,18 @@ struct file_stamp {
 	int64_t inode, size, modified_ns, changed_ns;
 };
 
+/* Makes a path that the operator has chosen absolute and free of links. It needn't exist yet. */
+bool teamfile_resolve(const char *path, char out[PATH_MAX], struct err *err);
+/* Like open(2). A new file is private. */
+int teamfile_open(const char *path, int flags);
+/* Removes a file or an empty folder. */
+bool teamfile_remove(const char *path);
+/* Keeps teamfile_withdraw from removing the file, until the result is closed. -1: it is removed. */
+int teamfile_pin(const char *path);
+/* Removes a file that no process has pinned. */
+bool teamfile_withdraw(const char *path);
+/* The clock that stamps the files next to `path`, in seconds. On NFS, that of the server. */
+int64_t teamfile_now(const char *path);
 struct file_stamp teamfile_stamp(const char *path);
 bool teamfile_is_same(struct file_stamp a, struct file_stamp b);
 /* Sets "can't VERB PATH: REASON" from errno. ERR_NOT_FOUND: the path doesn't exist. */

@@ -3,14 +3,29 @@
 #ifndef VIEW_RUNS_RUN_REPORT_H
 #define VIEW_RUNS_RUN_REPORT_H
 
-#include "core/run/run.h"
+#include "core/run/run_list.h"
 
 /*
  * Appends printable lines of up to 78 columns; only commands and long names are wider. Also reports
- * an open run. `cl` provides a broker's address and the leftover replicas.
+ * an open run. Unless `is_whole`, a long list of partitions is cut short.
  */
-void run_report(const struct run *run, const struct cluster *cl, struct strbuf *out);
+void run_report(const struct run_entry *entry, struct run_options options, const struct cluster *cl,
+	bool is_whole, struct strbuf *out);
+/* "kafops reassign --cluster prod WORDS RUN", to be pasted into a shell. */
+const char *run_command(const struct run_entry *entry, struct run_options options,
+	const char *words, struct arena *ar);
+/* What keeps a run open: "2 unfinished partitions, and the throttle on broker 3 (down)". */
+const char *run_left_text(const struct run *run, const struct cluster *cl, struct arena *ar);
+/* Why a holder that is stalled matters, and what helps. */
+const char *run_stalled_text(const struct run_entry *entry, struct arena *ar);
 /* "12 done, 3 moving, 1 failed" */
 const char *run_report_counts(const struct run *run, const struct cluster *cl, struct arena *ar);
+
+#define RUN_CLOSE_EFFECT \
+	"Closing ends the run for good. A throttle that can't be restored stays set. No more " \
+	"partitions start, and stuck moves may continue unthrottled."
+#define RUN_SUSPEND_WARNING \
+	"the run is suspended too. Kafka keeps copying, but no partition starts, no disk is " \
+	"watched, and no other kafops can steer the run. Type fg to continue."
 
 #endif

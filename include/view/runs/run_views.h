@@ -21,6 +21,10 @@ extern const struct view_type progress_page, report_page;
 
 /* Writes the first findings of each kind, errors first. */
 void run_put_findings(struct page *pg, const struct plan *plan);
+/* What is left of an open run that no process drives, and what each key does. */
+const char *run_keys_text(const struct run *run, const struct cluster *cl, struct arena *ar);
+/* Writes what the run leaves to the operator. */
+void run_put_unmet(struct page *pg, const struct run *run, const struct cluster *cl);
 /* The report of the run view->arg. */
 void run_put_report(const struct view *view, struct strbuf *out);
 bool run_has_finding(const struct plan *plan, const char *kind);

@@ -11,8 +11,9 @@ enum { SCAN_MS = 1000, ORDER_POLL_MS = 100 };
 
 struct runner *runner_new(const struct options *opt, struct operate *op, const struct growth *gr)
 {
-	struct runner rn = { .opt = opt, .op = op, .growth = gr };
+	struct runner rn = { .opt = opt, .op = op, .growth = gr, .ar = arena_new(0) };
 
+	rn.list.options = runner_options(opt, rn.ar);
 	return mem_dup(&rn, sizeof(rn));
 }
 
@@ -35,6 +36,7 @@ void runner_free(struct runner **pp)
 	session_follow_moves(rn->op->ss, false);
 	mem_free(&rn->list.v);
 	mem_free(&rn->others);
+	arena_free(&rn->ar);
 	mem_free(pp);
 }
 
@@ -86,6 +88,16 @@ static void poll_slot(struct runner *rn, struct run_slot *slot)
 	}
 }
 
+/* Another user or host may have finished a run that has open intents in our journal. */
+static void settle_journal(struct runner *rn, struct run_slot *slot)
+{
+	if (slot->has_ended && slot->run != NULL && !slot->has_settled_journal &&
+		rn->opt->policy.operate) {
+		operate_close_intents(rn->op, slot->id);
+		slot->has_settled_journal = true;
+	}
+}
+
 /* A new move may belong to a run that another process has just saved. */
 static bool has_new_moves(struct runner *rn)
 {
@@ -101,6 +113,8 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 		if (has_new_moves(rn) || runner_until(rn, rn->next_scan) == 0) {
 			rn->next_scan = runner_after(rn, SCAN_MS);
 			folder_scan(rn, false);
+			for (size_t i = 0; i < rn->n_slots; i++)
+				settle_journal(rn, rn->slots[i]);
 		}
 		if (runner_until(rn, rn->next_poll) == 0) {
 			rn->next_poll = runner_after(rn, ORDER_POLL_MS);
@@ -180,7 +194,7 @@ const struct run_entry *runner_start(struct runner *rn, struct run *run, struct 
 bool runner_resume(struct runner *rn, const char *id, struct err *err)
 {
 	struct run_slot *slot = may_operate(rn, err) ? slot_named(rn, id, err) : NULL;
-	bool is_ok = slot != NULL && hold_take(rn, slot, err);
+	bool is_ok = slot != NULL && hold_check_journal(err) && hold_take(rn, slot, err);
 
 	if (is_ok)
 		orders_poll(rn, slot);
@@ -280,6 +294,16 @@ bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err 
 	return is_ok;
 }
 
+bool runner_withdraw(struct runner *rn)
+{
+	bool has_withdrawn = false;
+
+	for (size_t i = 0; i < rn->n_slots; i++)
+		has_withdrawn |= orders_withdraw(rn, rn->slots[i]);
+	runner_publish(rn, NULL);
+	return has_withdrawn;
+}
+
 const char *runner_save_report(
 	struct runner *rn, const char *id, const struct strbuf *text, struct err *err)
 {
@@ -293,7 +317,12 @@ const char *runner_save_report(
 	}
 	stem = strlen(slot->path) - (str_ends(slot->path, ".json") ? strlen(".json") : 0);
 	str_printf(path, sizeof(path), "%.*s.report.txt", (int)stem, slot->path);
+	if (!teamfile_save(path, text, err))
+		return NULL;
 	if (slot->report_path == NULL)
 		slot->report_path = mem_strdup(path);
-	return teamfile_save(path, text, err) ? slot->report_path : NULL;
+	for (size_t i = 0; i < rn->list.n; i++)
+		if (rn->list.v[i].id == slot->id)
+			rn->list.v[i].report_path = slot->report_path;
+	return slot->report_path;
 }

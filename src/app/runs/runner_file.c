@@ -25,6 +25,23 @@ const char *slot_path(const struct run_slot *slot, const char *name, char out[PA
 	return out;
 }
 
+void slot_list(const struct run_slot *slot, const char *suffix, struct strset *names)
+{
+	struct strset all = { 0 };
+	char path[PATH_MAX];
+
+	teamfile_list(slot_path(slot, NULL, path), suffix, &all, NULL);
+	const char **own = mem_array(all.n + 1, sizeof(*own));
+	size_t n = 0;
+
+	for (size_t i = 0; i < all.n; i++)
+		if (str_same(all.v[i] + strspn(all.v[i], "0123456789-"), suffix))
+			own[n++] = all.v[i];
+	strset_fill(names, own, n);
+	mem_free(&own);
+	strset_fini(&all);
+}
+
 struct run *runfile_read(const char *path, const char *cluster_id, struct err *err)
 {
 	const char *slash = strrchr(path, '/');
@@ -95,7 +112,7 @@ static void save(void *arg)
 	if (!teamfile_write(slot_path(io->slot, name, temporary), &io->slot->text, &io->err))
 		return;
 	if (!lease_renew(io->slot->lease, &io->err))
-		unlink(temporary);
+		teamfile_remove(temporary);
 	else if (teamfile_rename(temporary, io->slot->path, &io->err))
 		io->stamp = teamfile_stamp(io->slot->path);
 }

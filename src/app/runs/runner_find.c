@@ -46,6 +46,7 @@ static void follow_to_folder(struct runner *rn, const char *path)
 		mem_free(&rn->folder);
 		rn->root = mem_strndup(folder, (size_t)(strrchr(folder, '/') - folder) + 1);
 		rn->folder = mem_strdup(folder);
+		rn->has_left_folder = true;
 		rn->stamp = (struct file_stamp){ 0 };
 		folder_scan(rn, true);
 	}

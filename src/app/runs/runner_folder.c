@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "io/clock.h"
 #include "io/files/state_dir.h"
 #include "io/files/userfile.h"
 
@@ -16,14 +15,17 @@ enum { STAMP_TICK_MS = 2000 };
 
 void folder_open(struct runner *rn, const char *cluster_id)
 {
-	char root[USERFILE_PATH_MAX];
+	char given[USERFILE_PATH_MAX], root[PATH_MAX];
 	struct strbuf path;
 
 	rn->cluster_id = mem_strdup(cluster_id);
 	rn->has_news = true;
 	err_init(&rn->error);
-	if (rn->opt->runs_dir != NULL ? !userfile_path(rn->opt->runs_dir, root, &rn->error)
-				      : !state_dir_path(root, sizeof(root), "runs", &rn->error)) {
+	bool is_found = rn->opt->runs_dir != NULL
+		? userfile_path(rn->opt->runs_dir, given, &rn->error)
+		: state_dir_path(given, sizeof(given), "runs", &rn->error);
+
+	if (!is_found || !teamfile_resolve(given, root, &rn->error)) {
 		err_wrap(&rn->error, "can't find the runs folder");
 		return;
 	}
@@ -115,8 +117,10 @@ void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits)
 	if (slot->lease != NULL || !slot_finish_io(rn, slot, waits))
 		return;
 	/* The lock first: if it is free, the file is the holder's last version. */
-	lease_holder(slot_path(slot, "lock", path), holder);
-	rn->has_news |= !str_same(holder, slot->holder);
+	bool is_stalled = lease_holder(slot_path(slot, "lock", path), holder);
+
+	rn->has_news |= !str_same(holder, slot->holder) || is_stalled != slot->is_stalled;
+	slot->is_stalled = is_stalled;
 	memcpy(slot->holder, holder, sizeof(holder));
 	stamp = teamfile_stamp(slot->path);
 	if (teamfile_is_same(stamp, slot->stamp))
@@ -193,9 +197,12 @@ bool folder_scan(struct runner *rn, bool waits)
 	bool is_whole = true;
 
 	if (stamp.inode == 0 || !teamfile_is_same(stamp, rn->stamp))
+		rn->stamp_seen = runner_after(rn, 0);
+	rn->stamp = stamp;
+	if (rn->stamp_seen.ms != 0)
 		read_names(rn);
-	if (clock_wall().ms - stamp.changed_ns / 1000000 > STAMP_TICK_MS)
-		rn->stamp = stamp;
+	if (rn->stamp_seen.ms < runner_after(rn, -STAMP_TICK_MS).ms)
+		rn->stamp_seen.ms = 0;
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		struct run_slot *slot = rn->slots[i];
 

@@ -2,9 +2,22 @@
 /* Takes, keeps and releases the right to drive a run. */
 #include "runner_parts.h"
 
-#include <unistd.h>
-
 #include "base/log.h"
+#include "io/files/journal.h"
+
+static bool has_file(const struct run_slot *slot)
+{
+	return teamfile_stamp(slot->path).inode != 0;
+}
+
+bool hold_check_journal(struct err *err)
+{
+	char path[JOURNAL_PATH_MAX];
+	struct err why = { 0 };
+
+	return (journal_default_path(path, &why) && journal_check(path, &why)) ||
+		err_set(err, ERR_REFUSED, "%s. Nothing was sent.", why.text);
+}
 
 static bool lock(struct runner *rn, struct run_slot *slot, struct err *err)
 {
@@ -16,12 +29,12 @@ static bool lock(struct runner *rn, struct run_slot *slot, struct err *err)
 	slot->lease = lease_take(slot_path(slot, "lock", path), false, err);
 	if (slot->lease == NULL)
 		return false;
-	lease_holder(path, slot->holder);
+	slot->is_stalled = lease_holder(path, slot->holder);
 	slot->renewed = runner_after(rn, 0);
 	/* An earlier holder that wakes up must not complete its save. */
-	teamfile_list(slot_path(slot, NULL, path), ".new", &names, NULL);
+	slot_list(slot, ".new", &names);
 	for (size_t i = 0; i < names.n; i++)
-		unlink(slot_path(slot, names.v[i], path));
+		teamfile_remove(slot_path(slot, names.v[i], path));
 	strset_fini(&names);
 	return true;
 }
@@ -31,10 +44,10 @@ static void unlock(struct run_slot *slot, bool is_for_good)
 	char path[PATH_MAX];
 
 	if (is_for_good && lease_renew(slot->lease, NULL))
-		unlink(slot_path(slot, "lock", path));
+		teamfile_remove(slot_path(slot, "lock", path));
 	lease_release(&slot->lease);
 	if (is_for_good)
-		rmdir(slot_path(slot, NULL, path));
+		teamfile_remove(slot_path(slot, NULL, path));
 	slot->holder[0] = '\0';
 	slot->is_obeying = false;
 }
@@ -57,7 +70,7 @@ static struct run_slot *reserve(struct runner *rn, const char *id, struct err *e
 	if (folder_find(rn, id) != NULL)
 		return NULL;
 	slot = folder_add(rn, id, NULL);
-	if (access(slot->path, F_OK) != 0 && lock(rn, slot, err) && access(slot->path, F_OK) != 0)
+	if (!has_file(slot) && lock(rn, slot, err) && !has_file(slot))
 		return slot;
 	if (err->code == ERR_REFUSED)
 		err_init(err);
@@ -73,6 +86,10 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
 	struct err why = { 0 };
 	struct run_slot *slot;
 
+	if (!hold_check_journal(err)) {
+		run_free(&run);
+		return NULL;
+	}
 	run->user = arena_strdup(run->ar, who->login != NULL ? who->login : "unknown");
 	run->host = arena_strdup(run->ar, who->host != NULL ? who->host : "unknown");
 	for (int n = 2; (slot = reserve(rn, run->id, &why)) == NULL && why.code == ERR_NONE; n++)
@@ -114,8 +131,8 @@ bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
 		return why.code != ERR_REFUSED
 			? folder_fail(&why, err)
 			: err_set(err, ERR_REFUSED,
-				  "%s drives run %s. Steer the run with reassign --control, or end "
-				  "that process first",
+				  "%s drives run %s. Steer the run from here, or end that process "
+				  "first",
 				  why.text, slot->id);
 	/* Only now the file can't change any more. */
 	if (slot->driver != NULL || !teamfile_is_same(slot->stamp, teamfile_stamp(slot->path)))
@@ -173,7 +190,7 @@ bool hold_renew(struct runner *rn, struct run_slot *slot)
 	}
 	unlock(slot, false);
 	/* The whole folder was removed. */
-	if (why.code == ERR_NOT_FOUND && access(slot->path, F_OK) != 0 && lock(rn, slot, NULL)) {
+	if (why.code == ERR_NOT_FOUND && !has_file(slot) && lock(rn, slot, NULL)) {
 		slot->run->gen++;
 		return true;
 	}

@@ -1,11 +1,60 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Makes the list of runs, and lets the model look up the open ones. */
+/* Makes the list of runs, with the options that lead to them, and shows the model the open ones. */
 #include "runner_parts.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/hash.h"
+#include "io/files/userfile.h"
+
+/* Links stay, because a path such as /etc/kafka/current should keep its meaning. */
+static const char *absolute(const char *given, struct arena *ar)
+{
+	char path[USERFILE_PATH_MAX], folder[PATH_MAX];
+
+	if (!userfile_path(given, path, NULL))
+		return given;
+	if (path[0] == '/' || getcwd(folder, sizeof(folder)) == NULL)
+		return arena_strdup(ar, path);
+	return arena_printf(ar, "%s/%s", folder, path);
+}
+
+/* What the profile has set needs no option. */
+static void put_option(struct strbuf *out, const struct options *opt, enum option_id id,
+	const char *name, struct arena *ar)
+{
+	const char *value = opt->value[id];
+
+	if (value == NULL || opt->origin[id] == BY_FILE)
+		return;
+	if (id == OPT_CONFIG || id == OPT_COMMAND_CONFIG || id == OPT_RUNS_DIR)
+		value = absolute(value, ar);
+	else if (id == OPT_ZK_AUTH && opt->zk_auth != NULL)
+		value = arena_printf(ar, "digest:%s", absolute(opt->zk_auth, ar));
+	strbuf_printf(out, " --%s ", name);
+	strbuf_put_shell(out, value);
+}
+
+struct run_options runner_options(const struct options *opt, struct arena *ar)
+{
+	struct strbuf cluster, folder;
+
+	strbuf_init(&cluster);
+	strbuf_init(&folder);
+	if (opt->cluster != NULL)
+		put_option(&cluster, opt, OPT_CONFIG, "config", ar);
+	put_option(&cluster, opt, OPT_CLUSTER, "cluster", ar);
+	put_option(&cluster, opt, OPT_ZOOKEEPER, "zookeeper", ar);
+	put_option(&cluster, opt, OPT_ZK_AUTH, "zk-auth", ar);
+	put_option(&cluster, opt, OPT_BOOTSTRAP_SERVER, "bootstrap-server", ar);
+	put_option(&cluster, opt, OPT_COMMAND_CONFIG, "command-config", ar);
+	if (!opt->has_zookeeper)
+		strbuf_put(&cluster, " --zookeeper HOSTS");
+	put_option(&folder, opt, OPT_RUNS_DIR, "runs-dir", ar);
+	return (struct run_options){ strbuf_to_arena(&cluster, ar), strbuf_to_arena(&folder, ar) };
+}
 
 static bool uses(const struct run *run, struct replica_name what)
 {
@@ -74,12 +123,23 @@ static const char *text_of(const struct err *err)
 	return err->code != ERR_NONE ? err->text : NULL;
 }
 
-static struct run_entry entry_of(const struct run_slot *slot)
+static bool is_found_by_id(const struct runner *rn, const struct run_slot *slot)
+{
+	char usual[PATH_MAX];
+
+	str_printf(usual, sizeof(usual), "%s/%s.json", rn->folder, slot->id);
+	return !rn->has_left_folder && str_same(slot->path, usual);
+}
+
+static struct run_entry entry_of(const struct runner *rn, const struct run_slot *slot)
 {
 	struct run_entry entry = {
 		.id = slot->id,
 		.path = slot->path,
+		.argument = is_found_by_id(rn, slot) ? slot->id : slot->path,
+		.report_path = slot->report_path,
 		.run = slot->run,
+		.is_withdrawn = slot->is_withdrawn,
 		.status = slot->driver != NULL ? driver_status(slot->driver) : NULL,
 		.has_orders = slot->n_sent > 0 || slot->is_obeying,
 		.refusal = text_of(&slot->refusal),
@@ -89,6 +149,7 @@ static struct run_entry entry_of(const struct run_slot *slot)
 	if (slot->holder[0] != '\0') {
 		entry.held = slot->lease != NULL ? HELD_BY_US : HELD_BY_OTHER;
 		entry.holder = slot->holder;
+		entry.is_stalled = slot->is_stalled;
 	}
 	return entry;
 }
@@ -102,7 +163,7 @@ const struct run_entry *runner_publish(struct runner *rn, const struct run_slot 
 	list->error = text_of(&rn->error);
 	for (size_t i = 0; i < rn->n_slots; i++)
 		if (rn->slots[i]->run != NULL || rn->slots[i]->error.code != ERR_NONE)
-			*array_push(list->v, list->n, rn->cap_list) = entry_of(rn->slots[i]);
+			*array_push(list->v, list->n, rn->cap_list) = entry_of(rn, rn->slots[i]);
 	if (list->n > 1)
 		qsort(list->v, list->n, sizeof(*list->v), by_rank);
 	for (size_t i = 0; wanted != NULL && i < list->n; i++)

@@ -2,13 +2,14 @@
 /*
  * Gives orders to a run. Those for another process are files in the run's work folder. The holder
  * removes such a file after it has saved the run, and leaves a second file if it refuses.
+ * The sender withdraws an order that isn't taken in time, so that it can't act hours later.
  */
 #include "runner_parts.h"
 
 #include <string.h>
 #include <unistd.h>
 
-enum { ORDERS_VERSION = 1 };
+enum { ORDERS_VERSION = 1, ORDER_PATIENCE_MS = 30000 };
 
 static const char *const verbs[] = {
 	[ORDER_THROTTLE] = "throttle",
@@ -18,6 +19,7 @@ static const char *const verbs[] = {
 	[ORDER_STOP] = "stop",
 	[ORDER_CANCEL] = "cancel",
 	[ORDER_CANCEL_FULL] = "cancel-full",
+	[ORDER_CLOSE] = "close",
 };
 
 /* ---- the file ---- */
@@ -120,7 +122,7 @@ static void obey_file(struct runner *rn, struct run_slot *slot, const char *path
 	if (err.code != ERR_NONE)
 		teamfile_save(refusal_path(path, answer),
 			&(struct strbuf){ .s = err.text, .len = strlen(err.text) }, NULL);
-	unlink(path);
+	teamfile_remove(path);
 }
 
 static void take_orders(struct runner *rn, struct run_slot *slot)
@@ -128,10 +130,16 @@ static void take_orders(struct runner *rn, struct run_slot *slot)
 	struct strset names = { 0 };
 	char path[PATH_MAX];
 
-	teamfile_list(slot_path(slot, NULL, path), ".order", &names, NULL);
-	for (size_t i = 0; i < names.n; i++)
+	slot_list(slot, ".order", &names);
+	for (size_t i = 0; i < names.n; i++) {
+		int pin = teamfile_pin(slot_path(slot, names.v[i], path));
+
+		if (pin < 0)
+			continue;
 		if (slot->error.code == ERR_NONE && lease_renew(slot->lease, NULL))
-			obey_file(rn, slot, slot_path(slot, names.v[i], path));
+			obey_file(rn, slot, path);
+		close(pin);
+	}
 	strset_fini(&names);
 }
 
@@ -163,6 +171,8 @@ static bool send_orders(struct runner *rn, struct run_slot *slot, const struct r
 	if (!is_ok)
 		return folder_fail(&why, err);
 	*array_push(slot->sent, slot->n_sent, slot->cap_sent) = mem_strdup(path);
+	slot->withdraw_at =
+		runner_after(rn, rn->opt->timeout > 0 ? rn->opt->timeout : ORDER_PATIENCE_MS);
 	return true;
 }
 
@@ -174,7 +184,10 @@ bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_orde
 	size_t n_taken = 0;
 
 	err_init(&slot->refusal);
+	slot->is_withdrawn = false;
 	rn->has_news = true;
+	if (slot->holder[0] == '\0' && !hold_check_journal(err))
+		return false;
 	if (!hold_take(rn, slot, &why))
 		return why.code == ERR_REFUSED ? send_orders(rn, slot, orders, n, err)
 					       : err_set(err, why.code, "%s", why.text);
@@ -207,7 +220,7 @@ static void take_answers(struct runner *rn, struct run_slot *slot)
 		strbuf_init(&text);
 		if (teamfile_read(refusal_path(slot->sent[0], path), ERR_TEXT_MAX, &text, NULL))
 			err_set(&slot->refusal, ERR_REFUSED, "%s", text.s);
-		unlink(path);
+		teamfile_remove(path);
 		strbuf_fini(&text);
 		mem_free(&slot->sent[0]);
 		array_remove(slot->sent, slot->n_sent, 0);
@@ -225,9 +238,26 @@ static void take_over(struct runner *rn, struct run_slot *slot)
 		take_orders(rn, slot);
 	} else if (why.code != ERR_REFUSED) {
 		for (size_t i = 0; i < slot->n_sent; i++)
-			unlink(slot->sent[i]);
+			teamfile_remove(slot->sent[i]);
 		slot->refusal = why;
 	}
+}
+
+/* The latest first: the holder takes them in order, and may have begun. */
+bool orders_withdraw(struct runner *rn, struct run_slot *slot)
+{
+	size_t n_before = slot->n_sent;
+
+	while (slot->n_sent > 0 && teamfile_withdraw(slot->sent[slot->n_sent - 1]))
+		mem_free(&slot->sent[--slot->n_sent]);
+	if (slot->n_sent == n_before)
+		return false;
+	err_set(&slot->refusal, ERR_TIMEOUT,
+		"The request is withdrawn, because %s didn't take it. Continue or end that "
+		"process, and try again.",
+		slot->holder[0] != '\0' ? slot->holder : "the run's process");
+	slot->is_withdrawn = rn->has_news = true;
+	return true;
 }
 
 void orders_poll(struct runner *rn, struct run_slot *slot)
@@ -239,5 +269,7 @@ void orders_poll(struct runner *rn, struct run_slot *slot)
 	take_answers(rn, slot);
 	if (slot->n_sent > 0 && slot->holder[0] == '\0')
 		take_over(rn, slot);
+	else if (runner_until(rn, slot->withdraw_at) == 0)
+		orders_withdraw(rn, slot);
 	folder_refresh(rn, slot, slot->n_sent == 0);
 }

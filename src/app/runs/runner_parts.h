@@ -24,6 +24,8 @@ struct run_slot {
 	bool is_pinned; /* this process has used the run, so it stays listed */
 	struct err error;
 	char holder[LEASE_HOLDER_MAX]; /* "": none */
+	bool is_stalled;               /* the holder */
+	bool has_settled_journal;
 
 	struct lease *lease;   /* NULL: this process doesn't drive the run */
 	struct driver *driver; /* stays after the lease, until the file changes */
@@ -33,6 +35,8 @@ struct run_slot {
 
 	char **sent; /* paths of our orders that the holder hasn't taken */
 	size_t n_sent, cap_sent;
+	mono_ms withdraw_at;
+	bool is_withdrawn;
 	bool is_obeying; /* our own driver has taken an order, and still has requests to send */
 	struct err refusal;
 };
@@ -53,8 +57,11 @@ struct runner {
 	struct operate *op;
 	const struct growth *growth;
 	char *cluster_id;
-	char *root, *folder; /* of all clusters, and of this one. NULL: `error` says why */
+	char *root, *folder;  /* of all clusters, and of this one. NULL: `error` says why */
+	bool has_left_folder; /* that the options name */
 	struct file_stamp stamp;
+	mono_ms stamp_seen; /* first; {0}: the names were read again a tick later */
+	struct arena *ar;
 	struct err error;
 	struct run_slot **slots; /* sorted by id */
 	size_t n_slots, cap_list, cap_others;
@@ -89,6 +96,8 @@ static inline bool slot_is_open(const struct run_slot *slot)
 
 /* runner_file.c. The path of `name` in the run's work folder; with NULL, that of the folder. */
 const char *slot_path(const struct run_slot *slot, const char *name, char out[PATH_MAX]);
+/* The files there that kafops has made: digits and dashes, then `suffix`. */
+void slot_list(const struct run_slot *slot, const char *suffix, struct strset *names);
 struct run *runfile_read(const char *path, const char *cluster_id, struct err *err);
 /* Reads only the start of the file. False if in doubt. */
 bool runfile_has_ended(const char *path);
@@ -121,6 +130,8 @@ struct run_slot *slot_named(struct runner *rn, const char *name, struct err *err
 
 /* runner_hold.c. Saves and holds a new run. Takes `run` in any case. */
 struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err);
+/* ERR_REFUSED: the journal takes no record, so no request could be sent. */
+bool hold_check_journal(struct err *err);
 /* ERR_REFUSED: another process holds the run. */
 bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err);
 /* Not during the slot's turn. */
@@ -143,5 +154,6 @@ bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_orde
 	struct err *err);
 /* Takes the orders of other processes, and their answers to ours. */
 void orders_poll(struct runner *rn, struct run_slot *slot);
+bool orders_withdraw(struct runner *rn, struct run_slot *slot);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "core/reassign/growth.h"
 #include "reassign.h"
+#include "view/runs/run_report.h"
 
 enum mode_id { VERIFY, LIST, RUNS, REPORT, RESUME, CONTROL, CANCEL, UNDO, START, MODES };
 
@@ -56,6 +57,7 @@ static const struct {
 	{ OPT_CONTINUE, STEERING },
 	{ OPT_PAUSE, 1U << CONTROL },
 	{ OPT_STOP, 1U << CONTROL },
+	{ OPT_CLOSE, 1U << CONTROL },
 };
 
 static bool find_mode(const struct options *opt, enum mode_id *mode, struct err *err)
@@ -69,7 +71,7 @@ static bool find_mode(const struct options *opt, enum mode_id *mode, struct err 
 				opt->set_by[modes[*mode].option], opt->set_by[modes[i].option]);
 		*mode = i;
 	}
-	if (*mode == START && (opt->pauses || opt->continues || opt->stops))
+	if (*mode == START && (opt->pauses || opt->continues || opt->stops || opt->closes))
 		return err_set(err, ERR_USAGE,
 			"which run? Add --control RUN. To list the runs, use --runs");
 	return *mode != START || opt->plan_file ||
@@ -81,16 +83,16 @@ static bool find_mode(const struct options *opt, enum mode_id *mode, struct err 
 
 static const char *usage_error(const struct options *opt, enum mode_id mode)
 {
-	int n_verbs = opt->pauses + opt->continues + opt->stops;
+	int n_verbs = opt->pauses + opt->continues + opt->stops + opt->closes;
 
 	if (!opt->plan_file && (mode == VERIFY || opt->use != PLAN_USE_NONE))
 		return "which plan? Add --reassignment-json-file FILE";
 	if (n_verbs > 1)
-		return "use only one of --pause, --continue and --stop";
+		return "use only one of --pause, --continue, --stop and --close";
 	if (mode == CONTROL && n_verbs == 0 && !opt->value[OPT_THROTTLE] &&
 		!opt->value[OPT_DIR_THROTTLE])
 		return "--control needs --throttle RATE, --replica-alter-log-dirs-throttle RATE, "
-		       "--pause, --continue or --stop";
+		       "--pause, --continue, --stop or --close";
 	if (opt->output == OUTPUT_PLAN &&
 		(opt->execute || (mode != REPORT && mode != UNDO && mode != START)))
 		return "--output plan prints the plan of --report RUN or --undo RUN, without "
@@ -191,34 +193,33 @@ const struct run_entry *reassign_find(struct reassign *re, const char *name)
 	return NULL;
 }
 
-const char *reassign_command(struct reassign *re, const char *option, const char *id)
+const char *reassign_command(struct reassign *re, const char *option, const struct run_entry *entry)
 {
-	static const struct {
-		enum option_id id;
-		const char *name;
-	} kept[] = { { OPT_CONFIG, "config" }, { OPT_CLUSTER, "cluster" },
-		{ OPT_ZOOKEEPER, "zookeeper" }, { OPT_ZK_AUTH, "zk-auth" },
-		{ OPT_BOOTSTRAP_SERVER, "bootstrap-server" },
-		{ OPT_COMMAND_CONFIG, "command-config" }, { OPT_RUNS_DIR, "runs-dir" } };
-	const struct options *opt = re->opt;
-	struct strbuf line;
+	return run_command(entry, runner_options(re->opt, re->ar),
+		arena_printf(re->ar, "--operate --execute %s", option), re->ar);
+}
 
-	strbuf_init(&line);
-	strbuf_put(&line, "kafops reassign");
-	/* Includes the variables, because the next shell may not have them. */
-	for (size_t i = 0; i < sizeof(kept) / sizeof(*kept); i++) {
-		if (!opt->value[kept[i].id] || opt->origin[kept[i].id] == BY_FILE ||
-			(kept[i].id == OPT_CONFIG && !opt->cluster))
-			continue;
-		strbuf_printf(&line, " --%s ", kept[i].name);
-		strbuf_put_shell(&line, opt->value[kept[i].id]);
-	}
-	if (!opt->has_zookeeper)
-		strbuf_put(&line, " --zookeeper HOSTS");
-	strbuf_printf(&line, " --operate --execute %s ", option);
-	/* The run's file may be outside the runs folder. */
-	strbuf_put_shell(&line, opt->run && !opt->value[OPT_UNDO] ? opt->run : id);
-	return strbuf_to_arena(&line, re->ar);
+const char *reassign_other_command(struct reassign *re, const char *words)
+{
+	struct run_options options = runner_options(re->opt, re->ar);
+
+	return arena_printf(re->ar, "kafops %s%s%s", words, options.cluster, options.folder);
+}
+
+void reassign_note_dry_run(struct reassign *re, const char *deed, int64_t count, const char *more)
+{
+	const struct options *opt = re->opt;
+
+	batch_note(re->job,
+		arena_printf(re->ar, "Nothing was sent. To %s,%s add:%s%s --execute%s%s", deed,
+			opt->read_only ? " remove --read-only, and" : "",
+			opt->has_zookeeper ? "" : " --zookeeper HOSTS",
+			opt->operate ? "" : " --operate",
+			count < 0 || opt->expect_partitions >= 0
+				? ""
+				: arena_printf(
+					  re->ar, " --expect-partitions %lld", (long long)count),
+			more));
 }
 
 /* The gate checks this too, but an order to another process doesn't pass our gate. */
@@ -289,7 +290,7 @@ const struct batch_command cmd_runs = {
 	.nothing = "the runs folder has no run of this cluster",
 	.fields = (const char *const[]){ "run", "state", "goal", "user", "started_at", "ended_at",
 		"partitions", "done", "holder", "file", "error", "moving", "bytes_done",
-		"bytes_total", "seconds_left", NULL },
+		"bytes_total", "seconds_left", "unmet", NULL },
 	.table_fields = (const char *const[]){ "run", "state", "partitions=PARTS", "done", "user",
 		"holder", NULL },
 	.no_states = true,

@@ -45,7 +45,12 @@ int reassign_fail(struct reassign *re, const struct err *err);
 /* As runner_find, but the run is readable. NULL: the job has failed. */
 const struct run_entry *reassign_find(struct reassign *re, const char *name);
 /* A complete command line for this cluster, such as "kafops reassign ... --resume ID". */
-const char *reassign_command(struct reassign *re, const char *option, const char *id);
+const char *reassign_command(
+	struct reassign *re, const char *option, const struct run_entry *entry);
+/* The same for a command that needs no run, such as "moves". */
+const char *reassign_other_command(struct reassign *re, const char *words);
+/* Ends a dry run with the options to add. `count` is for --expect-partitions; -1: not needed. */
+void reassign_note_dry_run(struct reassign *re, const char *deed, int64_t count, const char *more);
 
 /* reassign_items.c */
 extern const char *const reassign_fields[];
@@ -53,6 +58,12 @@ void reassign_stream_init(struct reassign *re);
 struct reassign_row *reassign_add(
 	struct reassign *re, const struct plan_entry *target, enum part_state state);
 void reassign_add_run(struct reassign *re, const struct run *run);
+/* An item belongs to the run, which is readable. */
+bool reassign_names_run(const struct reassign *re, const struct run_entry *entry);
+/* Before a change: keeps findings and forecast for the answer, and shows them to a person. */
+void reassign_keep_check(struct reassign *re);
+/* Warns about what a run leaves, for an answer without the report. */
+void reassign_warn_unmet(struct reassign *re, const struct run *run);
 
 /* reassign_follow.c */
 typedef bool reassign_until(struct reassign *re, const void *ctx);
@@ -60,6 +71,8 @@ typedef bool reassign_until(struct reassign *re, const void *ctx);
 int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx);
 /* Stores and prints the report of a run that this process drove, and says what remains. */
 void reassign_leave(struct reassign *re, const struct run_entry *entry);
+/* Says what is left of each run that no process drives, and how to finish it. */
+void reassign_note_open_runs(struct reassign *re);
 int reassign_status(const struct run *run, enum driver_phase phase);
 /* Drives a run to its end, and makes the answer. */
 int reassign_follow(struct reassign *re, const char *id);
@@ -74,6 +87,7 @@ int reassign_control(struct reassign *re);
 int reassign_cancel(struct reassign *re);
 
 /* reassign_show.c */
+const char *reassign_run_state(const struct run_entry *entry);
 int reassign_verify(struct reassign *re);
 int reassign_list(struct reassign *re);
 int reassign_list_runs(struct reassign *re);

@@ -2,12 +2,15 @@
 /* Drives runs without a screen: the loop, progress lines, and what remains at the exit. */
 #include <errno.h>
 #include <poll.h>
+#include <signal.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/map.h"
 #include "core/reassign/growth.h"
 #include "core/run/run_counts.h"
+#include "core/run/unmet.h"
 #include "reassign.h"
 #include "view/moves/move_text.h"
 #include "view/runs/run_report.h"
@@ -54,7 +57,7 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 			arena_printf(fo->ar, "To %s: %s --continue",
 				run->mode == RUN_PAUSED ? "end the pause"
 							: "continue at your own risk",
-				reassign_command(re, "--control", run->id)));
+				reassign_command(re, "--control", entry)));
 	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->moves, i)); i++) {
 		const struct run_part *part =
 			mv->phase <= MOVE_WAITING ? run_find(run, mv->topic, mv->partition) : NULL;
@@ -64,9 +67,9 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 			continue;
 		advice = move_advice(re->job->cl, mv, fo->ar);
 		say_at(fo, now,
-			arena_printf(fo->ar, "%s %d is %s. %s See kafops moves.", mv->topic,
-				mv->partition, mv->phase == MOVE_STUCK ? "stuck" : "waiting",
-				advice.why ? advice.why : ""));
+			arena_printf(fo->ar, "%s %d is %s. %s See: %s", mv->topic, mv->partition,
+				mv->phase == MOVE_STUCK ? "stuck" : "waiting",
+				advice.why ? advice.why : "", reassign_other_command(re, "moves")));
 		break;
 	}
 }
@@ -195,6 +198,34 @@ static int end_early(struct follower *fo)
 	return EXIT_IN_PROGRESS;
 }
 
+/* The signal is blocked while this runs, so the process stops when it unblocks the signal. */
+static void on_suspend(int sig)
+{
+	static const char text[] = "\nkafops: " RUN_SUSPEND_WARNING "\n";
+	struct sigaction stop = { .sa_handler = SIG_DFL }, catch;
+	int error = errno;
+	sigset_t set;
+
+	fd_write_all(STDERR_FILENO, text, sizeof(text) - 1);
+	sigemptyset(&set);
+	sigaddset(&set, sig);
+	sigaction(sig, &stop, &catch);
+	raise(sig);
+	pthread_sigmask(SIG_UNBLOCK, &set, NULL);
+	sigaction(sig, &catch, NULL);
+	errno = error;
+}
+
+static void warn_at_suspend(void)
+{
+	struct sigaction action;
+
+	if (sigaction(SIGTSTP, NULL, &action) == 0 && action.sa_handler == SIG_DFL)
+		sigaction(SIGTSTP,
+			&(struct sigaction){ .sa_handler = on_suspend, .sa_flags = SA_RESTART },
+			NULL);
+}
+
 int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 {
 	struct follower fo = { .re = re,
@@ -206,6 +237,8 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 	dur_ms limit = re->opt->watch_for > 0 ? re->opt->watch_for : INT64_MAX;
 	int status = EXIT_DONE;
 
+	if (runner_is_busy(re->runner))
+		warn_at_suspend();
 	turn(&fo, 0);
 	while (status == EXIT_DONE && !is_done(re, ctx)) {
 		dur_ms left = limit - mono_since(re->job->mono, re->begun);
@@ -220,50 +253,83 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 	return status;
 }
 
-static void warn_open(struct reassign *re, const struct run *run)
+static const char *resume_text(struct reassign *re, const struct run_entry *entry)
 {
-	bool is_paused = run->mode == RUN_PAUSED;
-	struct ids brokers = { 0 };
+	return arena_printf(re->ar, "To resume: %s%s", reassign_command(re, "--resume", entry),
+		entry->run->mode == RUN_PAUSED ? " --continue" : "");
+}
+
+/* NULL unless only a lost broker keeps the run open. */
+static const char *close_text(struct reassign *re, const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+	bool needs_lost_broker = run_count_moving(run) > 0;
+
+	for (size_t i = 0; i < run->n_rates; i++)
+		needs_lost_broker |= !run->rates[i].is_restored &&
+			cluster_broker_alive(re->job->cl, run->rates[i].broker) == KNOW_ABSENT;
+	if (!needs_lost_broker || !run_may_close(run, re->job->cl, NULL))
+		return NULL;
+	return arena_printf(re->ar, "If the broker never returns, close the run: %s --close",
+		reassign_command(re, "--control", entry));
+}
+
+static void warn_open(struct reassign *re, const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+	const char *closing = close_text(re, entry);
 	struct run_counts sent = run_counts_of(run, re->job->cl);
 	size_t n_moving = sent.moving + sent.starting + sent.unknown;
 
 	warn_aloud(re,
 		arena_printf(re->ar, "Run %s is still open: %s.%s", run->id,
 			run_report_counts(run, re->job->cl, re->ar),
-			is_paused              ? " It is paused, and won't finish without kafops."
-				: n_moving > 0 ? " Kafka continues the moves that have started."
-					       : ""));
-	for (size_t i = 0; i < run->n_rates; i++)
-		if (!run->rates[i].is_restored)
-			ids_add(&brokers, run->rates[i].broker);
-	ids_sort(&brokers);
-	if (brokers.n > 0)
-		warn_aloud(re,
-			arena_printf(re->ar, "The run's throttles remain on broker%s %s.",
-				brokers.n > 1 ? "s" : "", ids_text(brokers.v, brokers.n, re->ar)));
-	ids_fini(&brokers);
-	warn_aloud(re,
-		arena_printf(re->ar, "To resume: %s%s", reassign_command(re, "--resume", run->id),
-			is_paused ? " --continue" : ""));
+			run->mode == RUN_PAUSED ? " It is paused, and won't finish without kafops."
+				: n_moving > 0  ? " Kafka continues the moves that have started."
+						: ""));
+	warn_aloud(re, arena_printf(re->ar, "Left: %s.", run_left_text(run, re->job->cl, re->ar)));
+	warn_aloud(re, resume_text(re, entry));
+	if (closing)
+		warn_aloud(re, closing);
+}
+
+void reassign_note_open_runs(struct reassign *re)
+{
+	const struct run_entry *entry;
+
+	for (size_t i = 0; (entry = run_entry_open_at(runner_list(re->runner), i)); i++) {
+		if (entry->held != HELD_BY_NONE)
+			continue;
+		const char *closing = close_text(re, entry);
+
+		batch_warn(re->job, "Run %s is still open. Left: %s.", entry->id,
+			run_left_text(entry->run, re->job->cl, re->ar));
+		batch_note(re->job, resume_text(re, entry));
+		if (closing)
+			batch_note(re->job, closing);
+	}
 }
 
 void reassign_leave(struct reassign *re, const struct run_entry *entry)
 {
+	struct run_options options = runner_list(re->runner)->options;
 	struct err err = { 0 };
 	struct strbuf report;
 	const char *path;
 
 	if (entry->status && entry->status->phase == DRIVER_LEFT_OPEN && entry->status->blocker)
 		warn_aloud(re, entry->status->blocker);
+	if (run_entry_is_open(entry) || re->opt->output != OUTPUT_TABLE)
+		reassign_warn_unmet(re, entry->run);
 	if (run_entry_is_open(entry)) {
-		warn_open(re, entry->run);
+		warn_open(re, entry);
 		return;
 	}
 	strbuf_init(&report);
-	run_report(entry->run, re->job->cl, &report);
-	if (re->opt->output == OUTPUT_TABLE)
-		strbuf_put(&re->rest.text, report.s);
+	run_report(entry, options, re->job->cl, true, &report);
 	path = runner_save_report(re->runner, entry->id, &report, &err);
+	if (re->opt->output == OUTPUT_TABLE)
+		run_report(entry, options, re->job->cl, path == NULL, &re->rest.text);
 	if (path)
 		batch_note(re->job, arena_printf(re->ar, "The report is saved in %s", path));
 	else
@@ -276,7 +342,7 @@ int reassign_status(const struct run *run, enum driver_phase phase)
 	const size_t *n = run->by_state;
 
 	if (n[PART_REFUSED] + n[PART_FAILED] > 0 || (n[PART_CANCELLED] > 0 && !run->only_cancels) ||
-		phase == DRIVER_LEFT_OPEN)
+		phase == DRIVER_LEFT_OPEN || run->is_goal_missed || run->is_closed)
 		return EXIT_SOME_FAILED;
 	return run->ended_at.ms != 0 || phase == DRIVER_SUBMITTED ? EXIT_DONE : EXIT_IN_PROGRESS;
 }

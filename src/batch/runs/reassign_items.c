@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The items and the envelope of `kafops reassign`. */
+#include <stdio.h>
+
 #include "base/array.h"
+#include "core/run/unmet.h"
 #include "reassign.h"
 #include "view/plans/plan_fields.h"
 
@@ -57,6 +60,107 @@ static json_t *make_item(void *ctx, size_t at)
 	return item;
 }
 
+static json_t *id_json(int32_t id)
+{
+	return batch_count(id >= 0, id);
+}
+
+static void add_unmet(json_t *list, const struct run *run, const struct cluster *cl)
+{
+	struct plan *unmet = run_unmet(run, cl);
+
+	for (size_t i = 0; i < unmet->n_findings; i++) {
+		const struct plan_finding *fi = &unmet->findings[i];
+		json_t *item = json_object();
+
+		json_put(item, "run", json_text(run->id));
+		json_put(item, "severity", json_text(severity_name(fi->severity)));
+		json_put(item, "kind", json_text(fi->kind));
+		json_put(item, "topic", json_text(fi->topic));
+		json_put(item, "partition", id_json(fi->partition));
+		json_put(item, "broker", id_json(fi->broker));
+		json_put(item, "text", json_text(fi->text));
+		json_push(list, item);
+	}
+	plan_free(&unmet);
+}
+
+static json_t *run_json(const struct run_entry *entry)
+{
+	json_t *item = json_object(), *timeline = json_array();
+	const struct run *run = entry->run;
+
+	for (size_t i = 0; i < run->n_notes; i++) {
+		const struct run_note *note = &run->notes[i];
+
+		if (note->kind == NOTE_REQUEST || note->kind == NOTE_RATE)
+			continue;
+		json_t *line = json_object();
+
+		json_put(line, "at", batch_time(note->at));
+		json_put(line, "severity", json_text(severity_name(note->severity)));
+		json_put(line, "text", json_text(note->text));
+		json_push(timeline, line);
+	}
+	json_put(item, "run", json_text(entry->id));
+	json_put(item, "state", json_text(reassign_run_state(entry)));
+	json_put(item, "goal_result", json_text(run->goal_result));
+	json_put(item, "report", json_text(entry->report_path));
+	json_put(item, "timeline", timeline);
+	return item;
+}
+
+bool reassign_names_run(const struct reassign *re, const struct run_entry *entry)
+{
+	for (size_t i = 0; entry->run && i < re->n_rows; i++)
+		if (str_same(re->rows[i].run, entry->id))
+			return true;
+	return false;
+}
+
+static void put_runs(struct reassign *re, struct printer *pr)
+{
+	const struct run_list *list = re->runner ? runner_list(re->runner) : NULL;
+	json_t *runs = json_array(), *unmet = json_array();
+
+	for (size_t i = 0; list && i < list->n; i++) {
+		if (!reassign_names_run(re, &list->v[i]))
+			continue;
+		json_push(runs, run_json(&list->v[i]));
+		add_unmet(unmet, list->v[i].run, re->job->cl);
+	}
+	print_json(pr, ",\"runs\":", runs);
+	print_json(pr, ",\"unmet\":", unmet);
+}
+
+void reassign_warn_unmet(struct reassign *re, const struct run *run)
+{
+	struct plan *unmet = run_unmet(run, re->job->cl);
+
+	for (size_t i = 0; i < unmet->n_findings; i++) {
+		const struct plan_finding *fi = &unmet->findings[i];
+
+		if (run->ended_at.ms == 0 && str_same(fi->kind, "throttle-remains"))
+			continue;
+		if (fi->partition >= 0)
+			batch_warn(re->job, "%s %d: %s", fi->topic, fi->partition, fi->text);
+		else
+			batch_warn(re->job, "%s", fi->text);
+	}
+	plan_free(&unmet);
+}
+
+void reassign_keep_check(struct reassign *re)
+{
+	plan_print_rest(re->job, &re->rest);
+	re->has_started = true;
+	fputs(re->rest.messages.s, stderr);
+	if (re->opt->output == OUTPUT_TABLE) {
+		fputs(re->rest.text.s, stderr);
+		strbuf_clear(&re->rest.text);
+	}
+}
+
 static void put_rest(void *ctx, struct printer *pr)
 {
 	struct reassign *re = ctx;
@@ -66,6 +170,8 @@ static void put_rest(void *ctx, struct printer *pr)
 	if (re->opt->output == OUTPUT_TABLE && re->n_rows > 0 && re->rest.text.len > 0)
 		strbuf_putc(&pr->text, '\n');
 	strbuf_put(&pr->text, re->rest.text.s);
+	if (re->opt->output == OUTPUT_JSON)
+		put_runs(re, pr);
 }
 
 void reassign_stream_init(struct reassign *re)

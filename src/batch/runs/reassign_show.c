@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` that only read: --verify, --list, --runs and --report. */
 #include "core/run/run_counts.h"
+#include "core/run/unmet.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -21,18 +22,13 @@ static void note_remains(struct reassign *re)
 {
 	const struct run_list *list = runner_list(re->runner);
 	struct throttles throttles = throttles_of(re->job->cl);
-	const struct run_entry *entry;
 
-	for (size_t i = 0; (entry = run_entry_open_at(list, i)); i++)
-		if (entry->held == HELD_BY_NONE)
-			batch_note(re->job,
-				arena_printf(re->ar,
-					"A run is still open. To finish it and restore its "
-					"throttles: %s",
-					reassign_command(re, "--resume", entry->id)));
+	reassign_note_open_runs(re);
 	if (!run_entry_open_at(list, 0) && (throttles.n_leftover > 0 || !re->opt->has_zookeeper))
 		batch_note(re->job,
-			"--verify removes no throttles. Use kafops throttles --clear-leftover.");
+			arena_printf(re->ar,
+				"--verify removes no throttles. To see the leftovers: %s",
+				reassign_other_command(re, "throttles --clear-leftover")));
 	throttles_fini(&throttles);
 }
 
@@ -117,13 +113,27 @@ int reassign_list(struct reassign *re)
 	if (re->n_rows == 0 && !re->job->is_undecided)
 		batch_note(re->job, "no reassignment is in progress");
 	if (moves_totals(re->moves)->n_active > 0)
-		batch_note(re->job, "for progress, blockers and log-dir moves, use kafops moves");
+		batch_note(re->job,
+			arena_printf(re->ar, "for progress, blockers and log-dir moves, use: %s",
+				reassign_other_command(re, "moves")));
 	return EXIT_DONE;
 }
 
-static const char *run_state(const struct run_entry *entry)
+static json_t *unmet_kinds(const struct run *run, const struct cluster *cl)
 {
-	if (!run_entry_is_open(entry) || entry->run->mode == RUN_PAUSED)
+	struct plan *unmet = run_unmet(run, cl);
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < unmet->n_findings; i++)
+		if (i == 0 || !str_same(unmet->findings[i].kind, unmet->findings[i - 1].kind))
+			json_push(list, json_text(unmet->findings[i].kind));
+	plan_free(&unmet);
+	return list;
+}
+
+const char *reassign_run_state(const struct run_entry *entry)
+{
+	if (!run_entry_is_open(entry) || entry->is_stalled || entry->run->mode == RUN_PAUSED)
 		return run_entry_state(entry).text;
 	if (entry->held == HELD_BY_NONE)
 		return "interrupted";
@@ -160,7 +170,7 @@ int reassign_list_runs(struct reassign *re)
 		json_t *item = json_object();
 
 		json_put(item, "run", json_text(entry->id));
-		json_put(item, "state", json_text(run_state(entry)));
+		json_put(item, "state", json_text(reassign_run_state(entry)));
 		json_put(item, "goal", json_text(run->goal));
 		json_put(item, "user", json_text(run->user));
 		json_put(item, "started_at", batch_time(run->started_at));
@@ -171,7 +181,11 @@ int reassign_list_runs(struct reassign *re)
 		json_put(item, "file", json_text(entry->path));
 		json_put(item, "error", json_text(entry->error));
 		put_progress(item, re, entry);
+		json_put(item, "unmet", entry->run ? unmet_kinds(run, re->job->cl) : json_null());
 		json_push(re->job->items, item);
+		if (run_entry_is_open(entry) && entry->is_stalled)
+			batch_warn(
+				re->job, "Run %s: %s", entry->id, run_stalled_text(entry, re->ar));
 		if (!entry->run) {
 			batch_warn(re->job, "%s", entry->error);
 			re->job->is_undecided = true;
@@ -201,11 +215,13 @@ int reassign_report(struct reassign *re)
 	if (!entry)
 		return EXIT_FAILED;
 	if (re->opt->output == OUTPUT_TABLE) {
-		run_report(entry->run, re->job->cl, &re->rest.text);
+		run_report(
+			entry, runner_list(re->runner)->options, re->job->cl, true, &re->rest.text);
 	} else if (re->opt->output == OUTPUT_PLAN) {
 		write_plan(re, entry->run);
 	} else {
 		reassign_add_run(re, entry->run);
+		reassign_warn_unmet(re, entry->run);
 	}
 	return EXIT_DONE;
 }

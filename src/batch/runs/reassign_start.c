@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks a plan file or the inverse of a run, and with --execute runs it. */
-#include <stdio.h>
-
 #include "core/reassign/forecast.h"
 #include "reassign.h"
+#include "view/runs/run_report.h"
 
 /* Returns the run, or NULL if the plan has errors or changes nothing. */
 static struct run *check(struct reassign *re)
@@ -78,12 +77,12 @@ static void note_owner(struct reassign *re)
 			arena_printf(re->ar,
 				"A run already moves partitions of this plan. To change its "
 				"throttle: %s --throttle RATE",
-				reassign_command(re, "--control", owner->id)));
+				reassign_command(re, "--control", owner)));
 	else if (owner)
 		batch_note(re->job,
 			arena_printf(re->ar,
 				"An interrupted run has partitions of this plan. To resume it: %s",
-				reassign_command(re, "--resume", owner->id)));
+				reassign_command(re, "--resume", owner)));
 }
 
 /* The options for the rates that come from the plan file, so that a printed command shows them. */
@@ -117,24 +116,10 @@ static int confirm(struct reassign *re)
 	if (totals.n_changed == 0)
 		batch_note(re->job, "Nothing to do: all partitions are already as planned.");
 	else if (!re->opt->execute)
-		batch_note(re->job,
-			arena_printf(re->ar,
-				"Nothing was sent. To run this plan, add: --operate --execute "
-				"--expect-partitions %zu%s",
-				totals.n_changed, saved_throttles(re)));
+		reassign_note_dry_run(re, "run this plan",
+			re->opt->value[OPT_UNDO] ? -1 : (int64_t)totals.n_changed,
+			saved_throttles(re));
 	return EXIT_DONE;
-}
-
-/* Findings and forecast read the cluster, so they are written before it changes. */
-static void keep_check(struct reassign *re)
-{
-	plan_print_rest(re->job, &re->rest);
-	re->has_started = true;
-	fputs(re->rest.messages.s, stderr);
-	if (re->opt->output == OUTPUT_TABLE) {
-		fputs(re->rest.text.s, stderr);
-		strbuf_clear(&re->rest.text);
-	}
 }
 
 int reassign_start(struct reassign *re)
@@ -151,7 +136,7 @@ int reassign_start(struct reassign *re)
 		const struct run_entry *entry = runner_start(re->runner, run, &err);
 
 		if (entry) {
-			keep_check(re);
+			reassign_keep_check(re);
 			batch_say(arena_printf(
 				re->ar, "Run %s is saved in %s", entry->id, entry->path));
 			return reassign_follow(re, arena_strdup(re->ar, entry->id));
@@ -172,9 +157,8 @@ int reassign_undo(struct reassign *re)
 		return EXIT_FAILED;
 	if (run_entry_is_open(entry))
 		return reassign_refuse(re,
-			"run %s is still open. Finish it with --resume or end it with --cancel, "
-			"then undo it.",
-			entry->id);
+			"run %s is still open. Left: %s. Finish, cancel or close it, then undo it.",
+			entry->id, run_left_text(entry->run, re->job->cl, re->ar));
 	plan_free(&re->plan);
 	re->plan = re->job->plan->plan = run_inverse(entry->run, re->job->cl);
 	return reassign_start(re);

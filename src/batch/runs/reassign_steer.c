@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` for moves that have begun: --resume, --control and --cancel. */
+#include "core/run/unmet.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -22,8 +23,8 @@ static struct order_list orders_of(const struct options *opt)
 			.rate = opt->plan.dir_throttle };
 	if (opt->pauses || opt->stops)
 		orders.v[orders.n++].verb = opt->pauses ? ORDER_PAUSE : ORDER_STOP;
-	else if (opt->continues)
-		orders.v[orders.n++].verb = ORDER_CONTINUE;
+	else if (opt->continues || opt->closes)
+		orders.v[orders.n++].verb = opt->closes ? ORDER_CLOSE : ORDER_CONTINUE;
 	return orders;
 }
 
@@ -43,7 +44,8 @@ static void note_orders(struct reassign *re)
 		[ORDER_DIR_THROTTLE] = "set the log-dir throttle to ",
 		[ORDER_PAUSE] = "pause the run",
 		[ORDER_CONTINUE] = "continue the run",
-		[ORDER_STOP] = "stop after the partitions that are moving" };
+		[ORDER_STOP] = "stop after the partitions that are moving",
+		[ORDER_CLOSE] = "close the run" };
 	struct order_list orders = orders_of(re->opt);
 	char bytes[UNITS_TEXT_MAX];
 
@@ -60,16 +62,19 @@ static void note_orders(struct reassign *re)
 	}
 }
 
-static int show_dry_run(struct reassign *re, const struct run *run, const char *verb)
+static int show_dry_run(struct reassign *re, const struct run *run, const char *deed)
 {
 	reassign_add_run(re, run);
 	batch_note(re->job,
-		arena_printf(re->ar, "Run %s, as last saved: %s.", run->id,
-			run_report_counts(run, re->job->cl, re->ar)));
+		arena_printf(re->ar, "Run %s, as last saved: %s. Left: %s.", run->id,
+			run_report_counts(run, re->job->cl, re->ar),
+			run_left_text(run, re->job->cl, re->ar)));
 	note_orders(re);
-	batch_note(re->job,
-		arena_printf(
-			re->ar, "Nothing was sent. To %s the run, add: --operate --execute", verb));
+	if (re->opt->closes)
+		batch_note(re->job, RUN_CLOSE_EFFECT);
+	else if (run->mode == RUN_PAUSED && !re->opt->continues && !re->opt->stops)
+		batch_note(re->job, "The run stays paused without --continue.");
+	reassign_note_dry_run(re, deed, -1, "");
 	return EXIT_DONE;
 }
 
@@ -85,13 +90,17 @@ int reassign_resume(struct reassign *re)
 	if (!run_entry_is_open(entry)) {
 		reassign_add_run(re, entry->run);
 		batch_note(re->job, arena_printf(re->ar, "Nothing to do: run %s has ended.", id));
+		reassign_warn_unmet(re, entry->run);
 		return reassign_status(entry->run, DRIVER_ENDED);
 	}
+	if (entry->is_stalled)
+		return reassign_refuse(
+			re, "run %s is stalled. %s", id, run_stalled_text(entry, re->ar));
 	if (entry->held == HELD_BY_OTHER)
 		return reassign_refuse(re, "%s drives run %s. To steer the run, use --control.",
 			entry->holder, id);
 	if (!re->opt->execute)
-		return show_dry_run(re, entry->run, "resume");
+		return show_dry_run(re, entry->run, "resume the run");
 	if (!runner_resume(re->runner, id, &err) || !give_orders(re, id, &err))
 		return reassign_fail(re, &err);
 	return reassign_follow(re, id);
@@ -117,25 +126,38 @@ static bool is_carried_out(struct reassign *re, const void *ctx)
 	return is_late(re) || (!has_orders(re) && !runner_is_sending(re->runner));
 }
 
+static bool is_closed(struct reassign *re, const void *ctx)
+{
+	return is_late(re) || (is_carried_out(re, NULL) && !runner_is_busy(re->runner));
+}
+
 /* Reports on each run that got an order. `status` is that of the wait. */
 static int end_orders(struct reassign *re, int status)
 {
 	const struct run_list *list = runner_list(re->runner);
 	int worst = runner_is_sending(re->runner) ? EXIT_IN_PROGRESS : EXIT_DONE;
 
+	runner_withdraw(re->runner);
 	for (size_t i = 0; i < list->n; i++) {
 		const struct run_entry *entry = &list->v[i];
 
-		if (entry->has_orders) {
+		if (entry->has_orders && entry->status && entry->status->blocker) {
 			batch_warn(re->job,
-				"Run %s hasn't carried out the request yet, but may still do so. "
-				"Check its process with kafops reassign --runs.",
-				entry->id);
+				"Run %s has saved the request, but can't carry it out. %s",
+				entry->id, entry->status->blocker);
+			worst = EXIT_SOME_FAILED;
+		} else if (entry->has_orders) {
+			batch_warn(re->job,
+				"Run %s has the request, but hasn't carried it out yet. To check: "
+				"%s",
+				entry->id, reassign_other_command(re, "reassign --runs"));
 			worst = EXIT_IN_PROGRESS;
 		} else if (entry->refusal) {
 			batch_warn(re->job, "%s", entry->refusal);
-			worst = EXIT_REFUSED;
+			worst = entry->is_withdrawn ? EXIT_IN_PROGRESS : EXIT_REFUSED;
 		}
+		if (entry->is_stalled && entry->refusal)
+			batch_warn(re->job, "%s", run_stalled_text(entry, re->ar));
 		if (!entry->status || !entry->run)
 			continue;
 		if (entry->error)
@@ -174,16 +196,20 @@ int reassign_control(struct reassign *re)
 		return reassign_refuse(re, "run %s has ended.", id);
 	if (entry->held == HELD_BY_NONE && re->opt->continues)
 		return reassign_refuse(re, "no process drives the run. To resume it: %s --continue",
-			reassign_command(re, "--resume", id));
+			reassign_command(re, "--resume", entry));
+	if (re->opt->closes && !run_may_close(entry->run, re->job->cl, &err))
+		return reassign_refuse(re, "%s", err.text);
 	if (!re->opt->execute)
-		return show_dry_run(re, entry->run, "steer");
+		return show_dry_run(
+			re, entry->run, re->opt->closes ? "close the run" : "steer the run");
 	if (!give_orders(re, id, &err))
 		return reassign_fail(re, &err);
 	/* Without another process, this one must wait for the moves to restore the throttles. */
 	if (re->opt->stops && runner_is_busy(re->runner))
 		return reassign_follow(re, id);
-	status = end_orders(re, reassign_wait(re, is_carried_out, NULL));
-	if (status == EXIT_DONE)
+	status = end_orders(
+		re, reassign_wait(re, re->opt->closes ? is_closed : is_carried_out, NULL));
+	if (status == EXIT_DONE && !re->opt->closes)
 		status = check_throttles(re, id);
 	if (status == EXIT_DONE)
 		note_orders(re);
@@ -292,8 +318,10 @@ static int confirm_cancel(struct reassign *re)
 	const struct options *opt = re->opt;
 	size_t n_moving = re->n_rows - count_rows(re, PART_WAITING);
 
-	if (re->job->is_refused || (re->n_rows > 0 && count_rows(re, PART_REFUSED) == re->n_rows))
+	if (re->job->is_refused || (re->n_rows > 0 && count_rows(re, PART_REFUSED) == re->n_rows)) {
+		reassign_note_open_runs(re);
 		return reassign_refuse(re, "these moves can't be cancelled.");
+	}
 	if (opt->expect_partitions >= 0 && n_moving > (size_t)opt->expect_partitions)
 		return reassign_refuse(re,
 			"--expect-partitions is %lld, but the moves of %s would be cancelled.",
@@ -308,17 +336,26 @@ static int confirm_cancel(struct reassign *re)
 				"Remove --preserve-throttles.",
 				run->id);
 	}
-	if (re->n_rows == 0)
+	if (re->n_rows == 0) {
 		batch_note(re->job,
 			opt->plan_file ? "Nothing to cancel: no partition of the plan is moving."
 				       : "Nothing to cancel: no partition is moving.");
-	else if (!opt->execute)
-		batch_note(re->job,
-			arena_printf(re->ar,
-				"Nothing was sent. To cancel these moves, add: --operate --execute "
-				"--expect-partitions %zu",
-				re->n_rows));
+		reassign_note_open_runs(re);
+	} else if (!opt->execute) {
+		reassign_note_dry_run(
+			re, "cancel these moves", opt->plan_file ? -1 : (int64_t)re->n_rows, "");
+	}
 	return EXIT_DONE;
+}
+
+/* reassign_leave has reported the runs of this process. */
+static void warn_unmet_of_others(struct reassign *re)
+{
+	const struct run_list *list = runner_list(re->runner);
+
+	for (size_t i = 0; i < list->n; i++)
+		if (!list->v[i].status && reassign_names_run(re, &list->v[i]))
+			reassign_warn_unmet(re, list->v[i].run);
 }
 
 static int take_outcomes(struct reassign *re)
@@ -357,11 +394,13 @@ int reassign_cancel(struct reassign *re)
 	status = confirm_cancel(re);
 	if (status != EXIT_DONE || !re->opt->execute || re->n_rows == 0)
 		return status;
+	reassign_keep_check(re);
 	/* After a failure, the cancels of other runs may still be under way. */
 	if (!runner_cancel(re->runner, re->plan, &err))
 		batch_warn(re->job, "%s", err.text);
 	find_owners(re);
 	status = end_orders(re, reassign_wait(re, is_cancelled, NULL));
+	warn_unmet_of_others(re);
 	outcome = take_outcomes(re);
 	return status == EXIT_DONE || status == EXIT_REFUSED ? outcome : status;
 }

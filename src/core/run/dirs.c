@@ -102,6 +102,8 @@ static void explain_missing_move(struct driver *dr, const struct dir_replica *re
 		re->dt->odd_report = re->logs.br->disks_asked;
 	if (!is_reported_after(re, re->dt->odd_report))
 		return;
+	if (re->logs.current && !re->logs.future && disks_offline(re->logs.br->disks) == 0)
+		run_set_uncleaned(dr->run, dr->cl, re->task->part, re->id, true);
 	if (disks_offline(re->logs.br->disks) > 0)
 		give_up(dr, re, "The broker has an offline log dir." RESUMES);
 	else if (re->logs.current && re->logs.future)

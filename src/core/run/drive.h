@@ -7,8 +7,9 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/change/move_commands.h"
+#include "core/run/part.h"
 #include "core/run/shares.h"
-#include "part.h"
+#include "core/run/unmet.h"
 
 enum {
 	RETRY_MS = 2000,
@@ -189,8 +190,5 @@ void lists_reconcile(struct driver *dr, struct command *cm);
 
 /* requests.c */
 struct command *requests_next(struct driver *dr);
-
-/* goal_result.c */
-const char *goal_result(struct run *run, const struct cluster *cl);
 
 #endif

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One step of a run: follow the partitions, schedule more, and request the difference. */
+#include <string.h>
+
 #include "core/run/run_counts.h"
 #include "drive.h"
 
@@ -17,6 +19,12 @@ struct driver *driver_new(struct run *run)
 	strbuf_init(&dr->gate);
 	strbuf_init(&dr->failure);
 	schedule_init(dr);
+	for (size_t i = 0; i < run->n_notes; i++) {
+		if (run->notes[i].kind >= NOTE_BLOCKED)
+			strbuf_clear(&dr->noted);
+		if (run->notes[i].kind == NOTE_BLOCKED)
+			strbuf_put(&dr->noted, run->notes[i].text);
+	}
 	for (size_t i = 0; i < run->n_parts; i++)
 		if (run->parts[i].state != PART_WAITING && run->parts[i].state < PART_DONE)
 			drive_add_task(dr, &run->parts[i]);
@@ -172,9 +180,9 @@ static enum driver_phase phase_of(const struct driver *dr, bool is_sending)
 	bool may_leave = run->settings.no_wait && !is_busy && run->mode == RUN_ACTIVE;
 
 	if (drive_is_closing(dr))
-		return is_busy               ? DRIVER_VERIFYING
-			: dr->n_unrestorable ? DRIVER_LEFT_OPEN
-					     : DRIVER_ENDED;
+		return is_busy                                  ? DRIVER_VERIFYING
+			: dr->n_unrestorable && !run->is_closed ? DRIVER_LEFT_OPEN
+								: DRIVER_ENDED;
 	if (run->by_state[PART_WAITING] > 0)
 		return DRIVER_MOVING;
 	for (size_t i = 0; may_leave && i < dr->n_tasks; i++)
@@ -203,20 +211,31 @@ static void conclude(struct driver *dr)
 		str_counted(dr->scratch, run->n_parts, "partition"));
 }
 
-/* The transcript gets a blocker that lasts, once. */
+static void note_end_of_blocker(struct driver *dr)
+{
+	const char *rest = strstr(dr->noted.s, ". ");
+
+	if (dr->noted.len > 0 && !dr->run->is_closed)
+		run_note(dr->run, dr->now, SEVERITY_INFO, "No longer blocks the run: %.*s",
+			rest ? (int)(rest - dr->noted.s) + 1 : (int)dr->noted.len, dr->noted.s)
+			->kind = NOTE_UNBLOCKED;
+	strbuf_clear(&dr->noted);
+}
+
+/* The transcript gets a blocker that lasts, once, and its end. */
 static void note_blocker(struct driver *dr)
 {
 	const char *blocker = dr->status.has_full_dir ? NULL : dr->status.blocker;
 
 	if (!blocker) {
 		dr->note_at.ms = dr->now.ms + LAG_MS;
-		strbuf_clear(&dr->noted);
+		note_end_of_blocker(dr);
 	} else if (!str_same(blocker, dr->noted.s) &&
 		(drive_is_past(dr, dr->note_at, 0) || dr->status.phase == DRIVER_LEFT_OPEN)) {
 		dr->note_at.ms = dr->now.ms + PATIENCE_MS;
 		strbuf_clear(&dr->noted);
 		strbuf_put(&dr->noted, blocker);
-		run_note(dr->run, dr->now, SEVERITY_WARNING, "%s", blocker);
+		run_note(dr->run, dr->now, SEVERITY_WARNING, "%s", blocker)->kind = NOTE_BLOCKED;
 	}
 }
 
@@ -244,6 +263,8 @@ static void report(struct driver *dr, bool is_sending)
 	if (dr->status.phase < DRIVER_SUBMITTED &&
 		!drive_is_past(dr, dr->failed_at, RETRY_MS + LAG_MS))
 		drive_block(dr, dr->failure.s);
+	if (dr->run->is_closed)
+		dr->status.blocker = NULL;
 	note_blocker(dr);
 	if (dr->run->mode == RUN_PAUSED && !drive_is_closing(dr))
 		drive_block(dr, "The run is paused. It doesn't finish until you continue it.");

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Records the operator's orders in the run. The next steps carry them out. */
+#include "core/run/unmet.h"
 #include "drive.h"
 
 static void set_mode(struct driver *dr, enum run_mode mode, const char *text)
@@ -47,19 +48,17 @@ static bool go_on(struct driver *dr, struct err *err)
 
 static bool cancel_part(struct driver *dr, struct run_part *part, struct err *err)
 {
-	const struct topic *tp = cluster_topic_find(dr->cl, part->target.topic);
+	const char *kind, *refusal = part_cancel_refusal(dr->cl, &part->target, &kind);
 	const struct partition *pt = part_lookup(dr->cl, &part->target);
-	bool is_moving = tp && pt && part_is_moving(pt);
+	bool is_moving = pt && part_is_moving(pt);
 
 	if (part->state == PART_WAITING && !(is_moving && part_heads_for(pt, &part->target))) {
 		drive_end(dr, part, PART_CANCELLED, NULL);
 		return true;
 	}
-	if (is_moving && (tp->deleting || !part_can_return(dr->cl, pt)))
-		return err_set(err, ERR_REFUSED, "Can't cancel %s:%d. %s", tp->name, pt->id,
-			tp->deleting ? "Kafka refuses this while the topic is queued for deletion."
-				     : "No original replica is alive and in sync, so a cancel "
-				       "could lose data.");
+	if (refusal)
+		return err_set(err, ERR_REFUSED, "Can't cancel %s:%d. %s", part->target.topic,
+			part->target.partition, refusal);
 	if (!dr->task_of[part - dr->run->parts])
 		drive_add_task(dr, part);
 	if (part->state == PART_WAITING)
@@ -119,6 +118,28 @@ static bool cancel_many(struct driver *dr, bool only_full, struct err *err)
 	return true;
 }
 
+static bool close_run(struct driver *dr, struct err *err)
+{
+	struct run *run = dr->run;
+
+	if (!run_may_close(run, dr->cl, err))
+		return false;
+	run_note(run, dr->now, SEVERITY_WARNING,
+		"Closed. kafops restores the throttles that it can, and leaves the others.");
+	for (size_t i = 0; i < run->n_parts; i++) {
+		if (run->parts[i].state == PART_WAITING)
+			drive_end(dr, &run->parts[i], PART_CANCELLED, NULL);
+		else
+			drive_end(dr, &run->parts[i], PART_FAILED,
+				"The run was closed while the move couldn't be cancelled. Kafka "
+				"may continue the move, without a throttle.");
+	}
+	if (run->by_state[PART_DONE] < run->n_parts)
+		run->mode = RUN_CANCELLING;
+	run->is_closed = true;
+	return true;
+}
+
 static bool obey(struct driver *dr, const struct run_order *order, struct err *err)
 {
 	if (order->verb == ORDER_THROTTLE || order->verb == ORDER_DIR_THROTTLE)
@@ -127,6 +148,8 @@ static bool obey(struct driver *dr, const struct run_order *order, struct err *e
 		return cancel_one(dr, order, err);
 	if (order->verb == ORDER_CANCEL || order->verb == ORDER_CANCEL_FULL)
 		return cancel_many(dr, order->verb == ORDER_CANCEL_FULL, err);
+	if (order->verb == ORDER_CLOSE)
+		return close_run(dr, err);
 	if (dr->run->mode == RUN_CANCELLING)
 		return err_set(err, ERR_REFUSED, "Run %s is being cancelled.", dr->run->id);
 	if (order->verb == ORDER_CONTINUE)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Looks up the partitions of a run in the cluster. */
-#include "part.h"
+#include "core/run/part.h"
 
 #include "core/cluster/health.h"
 
@@ -42,11 +42,17 @@ uint16_t part_origin(const struct partition *pt, int32_t out[REPLICAS_MAX])
 	return n;
 }
 
+bool part_is_offline_on(const struct partition *pt, int32_t broker)
+{
+	return pt->reported && ids_has(pt->reported->offline, pt->reported->n_offline, broker);
+}
+
 bool part_can_return(const struct cluster *cl, const struct partition *pt)
 {
 	for (size_t i = 0; i < pt->n_isr; i++)
 		if (!ids_has(partition_adding(pt), pt->n_adding, pt->isr[i]) &&
-			cluster_broker_alive(cl, pt->isr[i]) == KNOW_PRESENT)
+			cluster_broker_alive(cl, pt->isr[i]) == KNOW_PRESENT &&
+			!part_is_offline_on(pt, pt->isr[i]))
 			return true;
 	return false;
 }

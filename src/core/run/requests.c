@@ -20,8 +20,11 @@ static void take_partition(struct driver *dr, struct task *task, const struct co
 static void take_dir(
 	struct driver *dr, struct task *task, struct dir_task *dt, const struct command_item *it)
 {
-	if (!attempt_record(dr, &dt->attempt, it))
+	if (!attempt_record(dr, &dt->attempt, it)) {
+		if (dt->need == DIR_RETURN && dt->n_restarts == 0)
+			run_set_uncleaned(dr->run, dr->cl, task->part, it->broker, false);
 		return;
+	}
 	/* If the placement is lost, the replica moves to its dir afterwards. */
 	if (dt->need == DIR_PLACE) {
 		dt->is_placed = true;
@@ -163,6 +166,8 @@ static void add_dir(struct driver *dr, struct command *cm, struct task *task, si
 						 : part->target.dirs[i]);
 	if (task->dirs[i].need == DIR_PLACE)
 		return;
+	if (task->dirs[i].need == DIR_RETURN)
+		run_set_uncleaned(dr->run, dr->cl, part, name.broker, true);
 	part->dirs_sent_at = dr->now;
 	if (!part->sent_at.ms)
 		part->sent_at = dr->now;

@@ -4,7 +4,8 @@
 
 #include "base/array.h"
 #include "base/str.h"
-#include "part.h"
+#include "core/run/part.h"
+#include "core/run/unmet.h"
 
 enum { ID_GOAL_MAX = 32 };
 
@@ -131,6 +132,7 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	run->settings.plan.sizes = sizes;
 	for (size_t i = 0; i < plan->n; i++)
 		add_part(run, &plan->v[i], cl);
+	goal_count_staying(run, cl);
 	return run;
 }
 
@@ -165,6 +167,8 @@ void run_free(struct run **pp)
 	mem_free(&(*pp)->rates);
 	mem_free(&(*pp)->topics);
 	mem_free(&(*pp)->notes);
+	mem_free(&(*pp)->uncleaned);
+	mem_free(&(*pp)->staying);
 	arena_free(&(*pp)->ar);
 	mem_free(pp);
 }
@@ -202,6 +206,21 @@ static const char *dir_to_restore(const struct run_part *part, size_t at)
 	return plan_dir(&part->original, at);
 }
 
+static bool may_have_moved(const struct run_part *part)
+{
+	return part->state != PART_WAITING && (part->state <= PART_DONE || part->has_arrived);
+}
+
+bool run_can_undo(const struct run *run)
+{
+	for (size_t i = 0; run->ended_at.ms != 0 && i < run->n_parts; i++)
+		if (may_have_moved(&run->parts[i]) &&
+			(run->parts[i].state != PART_CANCELLED ||
+				!part_keeps_replicas(&run->parts[i])))
+			return true;
+	return false;
+}
+
 struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 {
 	const struct topic *reported = NULL;
@@ -213,7 +232,7 @@ struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 		const struct run_part *part = &run->parts[at];
 		struct plan_entry entry = part->original;
 
-		if (part->state == PART_WAITING || (part->state > PART_DONE && !part->has_arrived))
+		if (!may_have_moved(part))
 			continue;
 		const struct topic *tp = cluster_topic_find(cl, entry.topic);
 

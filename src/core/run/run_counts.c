@@ -3,7 +3,7 @@
 #include "core/run/run_counts.h"
 
 #include "base/str.h"
-#include "part.h"
+#include "core/run/part.h"
 
 enum copy_kind part_copy_kind(const struct run_part *part, size_t i)
 {

@@ -23,7 +23,8 @@ static const char *setting_word(int value)
 
 static const char *kind_word(int value)
 {
-	return (const char *const[]){ "event", "request", "rate", "throttle" }[value];
+	return (const char *const[]){ "event", "request", "rate", "throttle", "blocked",
+		"unblocked" }[value];
 }
 
 static const char *severity_word(int value)
@@ -33,9 +34,11 @@ static const char *severity_word(int value)
 
 #define MAY(type, member) .offset = offsetof(struct type, member)
 #define MUST(type, member) MAY(type, member), .is_required = true
+#define SOME_RECORDS(member, count, type, table) \
+	FIELD_RECORDS, MAY(run, member), .fields = (table), .size = sizeof(struct type), \
+		.count_offset = offsetof(struct run, count)
 #define RECORDS(member, count, type, table) \
-	FIELD_RECORDS, MUST(run, member), .fields = (table), .size = sizeof(struct type), \
-					  .count_offset = offsetof(struct run, count)
+	SOME_RECORDS(member, count, type, table), .is_required = true
 
 static const struct run_field part_fields[] = {
 	{ "topic", FIELD_TEXT, MUST(run_part, target.topic) },
@@ -79,6 +82,21 @@ static const struct run_field topic_fields[] = {
 	{ 0 },
 };
 
+static const struct run_field uncleaned_fields[] = {
+	{ "topic", FIELD_TEXT, MUST(run_uncleaned, topic) },
+	{ "partition", FIELD_I32, MUST(run_uncleaned, partition) },
+	{ "broker", FIELD_I32, MUST(run_uncleaned, broker) },
+	{ "czxid", FIELD_I64, MAY(run_uncleaned, czxid) },
+	{ 0 },
+};
+
+static const struct run_field staying_fields[] = {
+	{ "broker", FIELD_I32, MUST(run_staying, broker) },
+	{ "replicas", FIELD_I32, MUST(run_staying, n_replicas) },
+	{ "czxid", FIELD_I64, MUST(run_staying, czxid) },
+	{ 0 },
+};
+
 static const struct run_field size_fields[] = {
 	{ "broker", FIELD_I32, MUST(dir_size, broker), .min = BROKER_NONE },
 	{ "log_dir", FIELD_TEXT, MAY(dir_size, path) },
@@ -90,7 +108,7 @@ static const struct run_field note_fields[] = {
 	{ "at", FIELD_TIME, MUST(run_note, at) },
 	{ "severity", FIELD_ENUM, MUST(run_note, severity), .max = SEVERITY_ERROR,
 		.word = severity_word },
-	{ "kind", FIELD_ENUM, MAY(run_note, kind), .max = NOTE_THROTTLE, .word = kind_word },
+	{ "kind", FIELD_ENUM, MAY(run_note, kind), .max = NOTE_UNBLOCKED, .word = kind_word },
 	{ "text", FIELD_TEXT, MUST(run_note, text) },
 	{ 0 },
 };
@@ -108,6 +126,10 @@ const struct run_field run_fields[] = {
 	{ "only_cancels", FIELD_BOOL, MAY(run, only_cancels) },
 	{ "cancelled_elsewhere", FIELD_BOOL, MAY(run, is_cancelled_elsewhere) },
 	{ "goal_result", FIELD_TEXT, MAY(run, goal_result) },
+	{ "goal_missed", FIELD_BOOL, MAY(run, is_goal_missed) },
+	{ "closed", FIELD_BOOL, MAY(run, is_closed) },
+	{ "staying", SOME_RECORDS(staying, n_staying, run_staying, staying_fields) },
+	{ "cleaning_off", SOME_RECORDS(uncleaned, n_uncleaned, run_uncleaned, uncleaned_fields) },
 	{ "throttle", FIELD_I64, MAY(run, settings.plan.throttle) },
 	{ "log_dir_throttle", FIELD_I64, MAY(run, settings.plan.dir_throttle) },
 	{ "within_ms", FIELD_I64, MAY(run, settings.plan.within) },
@@ -216,6 +238,9 @@ static bool is_set(const struct run_field *field, const void *at)
 		return *(const char *const *)at != NULL;
 	if (field->type == FIELD_BOOL)
 		return *(const bool *)at;
+	if (field->type == FIELD_RECORDS)
+		return *(const size_t *)((const char *)at - field->offset + field->count_offset) >
+			0;
 	if (field->type == FIELD_DIRS)
 		return ((const struct plan_entry *)at)->dirs != NULL;
 	return field->type == FIELD_I32 ? *(const int32_t *)at != 0 : *(const int64_t *)at != 0;

@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -157,6 +158,24 @@ static bool append(int fd, const char *path, const struct strbuf *line, struct e
 	if (ftruncate(fd, st.st_size) == 0)
 		fdatasync(fd);
 	return fail(path, error, err);
+}
+
+/* Reserves the room, because the count of free blocks shows no quota. */
+bool journal_check(const char *path, struct err *err)
+{
+	enum { ROOM_BYTES = 16 * 1024 };
+	int fd = open_file(path, err), error = 0;
+	struct rlimit limit;
+	struct stat st;
+
+	if (fd < 0)
+		return false;
+	if (fstat(fd, &st) != 0 || fallocate(fd, FALLOC_FL_KEEP_SIZE, st.st_size, ROOM_BYTES) != 0)
+		error = errno == EOPNOTSUPP || errno == ENOSYS ? 0 : errno;
+	else if (getrlimit(RLIMIT_FSIZE, &limit) == 0 && limit.rlim_cur <= (rlim_t)st.st_size)
+		error = EFBIG;
+	close(fd);
+	return error == 0 || fail(path, error, err);
 }
 
 bool journal_write(const char *path, const struct record *re, struct err *err)

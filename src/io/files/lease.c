@@ -19,8 +19,8 @@
 #include "io/clock.h"
 #include "io/files/teamfile.h"
 
-enum { LINE_BYTES = 128, HOST_BYTES = 65, GUARD_WAIT_MS = 200 };
-enum { OPEN_FLAGS = O_CLOEXEC | O_NOCTTY | O_NONBLOCK | O_NOFOLLOW };
+enum { LINE_BYTES = 128, HOST_BYTES = 65, GUARD_WAIT_MS = 200, LATE_MS = 2 * LEASE_RENEW_MS };
+enum { OPEN_FLAGS = O_NOCTTY | O_NONBLOCK };
 
 struct lease_claim {
 	long pid, token; /* token 0: there is no claim */
@@ -85,34 +85,71 @@ static bool guard(int fd)
 	return true;
 }
 
+static bool is_older(int fd, const char *path, dur_ms age)
+{
+	struct stat st;
+
+	return fstat(fd, &st) == 0 && st.st_mtime < teamfile_now(path) - age / 1000;
+}
+
 /* If the lease isn't free, `err` names the holder. */
-static bool is_free(int fd, bool expires_here, struct err *err)
+static bool is_free(int fd, const char *path, bool expires_here, struct err *err)
 {
 	struct lease_claim claim = read_claim(fd);
 	char host[HOST_BYTES];
 	bool is_here = str_same(claim.host, this_host(host));
-	struct stat st;
 
 	if (claim.token <= 0 || (is_here && !is_locked(fd, claim.token)))
 		return true;
-	if ((expires_here || !is_here) && fstat(fd, &st) == 0 &&
-		st.st_mtime < (clock_wall().ms - LEASE_EXPIRY_MS) / 1000)
+	if ((expires_here || !is_here) && is_older(fd, path, LEASE_EXPIRY_MS))
 		return true;
 	return err_set(err, ERR_REFUSED, "process %ld on %s", claim.pid, claim.host);
 }
 
-void lease_holder(const char *path, char holder[LEASE_HOLDER_MAX])
+static bool is_suspended(struct lease_claim claim)
 {
-	int fd = open(path, O_RDONLY | OPEN_FLAGS);
+	char path[32], line[LINE_BYTES] = "", host[HOST_BYTES];
+	const char *end_of_name = NULL;
+
+	str_printf(path, sizeof(path), "/proc/%ld/stat", claim.pid);
+	int fd = str_same(claim.host, this_host(host)) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+
+	if (fd < 0)
+		return false;
+	if (read(fd, line, sizeof(line) - 1) > 0)
+		end_of_name = strrchr(line, ')');
+	close(fd);
+	return end_of_name && str_starts(end_of_name, ") T");
+}
+
+bool lease_holder(const char *path, char holder[LEASE_HOLDER_MAX])
+{
+	int fd = teamfile_open(path, O_RDONLY | OPEN_FLAGS);
 	struct err who = { 0 };
+	bool is_stalled = false;
 
 	if (fd >= 0) {
-		is_free(fd, false, &who);
+		is_stalled = !is_free(fd, path, false, &who) &&
+			(is_suspended(read_claim(fd)) || is_older(fd, path, LATE_MS));
 		close(fd);
 	} else if (errno == EACCES) {
 		err_set(&who, ERR_REFUSED, "another user");
 	}
 	str_printf(holder, LEASE_HOLDER_MAX, "%s", who.text);
+	return is_stalled;
+}
+
+/* A hard link would make us write to another file. */
+static int open_to_write(const char *path)
+{
+	int fd = teamfile_open(path, O_RDWR | OPEN_FLAGS);
+	struct stat st;
+
+	if (fd < 0 || (fstat(fd, &st) == 0 && st.st_nlink <= 1))
+		return fd;
+	close(fd);
+	errno = ELOOP;
+	return -1;
 }
 
 static long new_token(void)
@@ -129,11 +166,11 @@ static bool put_claim(const struct lease *lease, bool expires_here, struct err *
 	char line[LINE_BYTES], host[HOST_BYTES];
 
 	/* The first test keeps those who wait from delaying the holder's renewal. */
-	if (!is_free(lease->fd, expires_here, err))
+	if (!is_free(lease->fd, lease->path, expires_here, err))
 		return false;
 	if (!guard(lease->fd))
 		return teamfile_fail("lock", lease->path, err);
-	if (!is_free(lease->fd, expires_here, err))
+	if (!is_free(lease->fd, lease->path, expires_here, err))
 		return false;
 	str_printf(
 		line, sizeof(line), "%ld %ld %s\n", (long)getpid(), lease->token, this_host(host));
@@ -148,7 +185,7 @@ struct lease *lease_take(const char *path, bool expires_here, struct err *err)
 
 	lease.fd = teamfile_create(path);
 	if (lease.fd < 0 && errno == EEXIST)
-		lease.fd = open(path, O_RDWR | OPEN_FLAGS);
+		lease.fd = open_to_write(path);
 	if (lease.fd < 0)
 		teamfile_fail("write", path, err);
 	else if (put_claim(&lease, expires_here, err))
@@ -162,7 +199,7 @@ struct lease *lease_take(const char *path, bool expires_here, struct err *err)
 /* Opens the path again, because the file may have been replaced. */
 static bool update(const struct lease *lease, bool releases, struct err *err)
 {
-	int fd = open(lease->path, O_RDWR | OPEN_FLAGS);
+	int fd = teamfile_open(lease->path, O_RDWR | OPEN_FLAGS);
 	struct lease_claim claim;
 	bool is_ok;
 

@@ -46,8 +46,10 @@ bool state_dir_make(const char *folder, struct err *err)
 		if (c != '/' && c != '\0')
 			continue;
 		*p = '\0';
-		if (mkdir(path, 0700) != 0 && errno != EEXIST && errno != EISDIR && !(errno == EROFS && access(path, X_OK) == 0))
-			return err_set(err, ERR_IO, "%s: %s", path, strerror(errno));
+		int error = mkdir(path, 0700) == 0 ? 0 : errno;
+
+		if (error && error != EEXIST && error != EISDIR && !(error == EROFS && access(path, X_OK) == 0))
+			return err_set(err, ERR_IO, "%s: %s", path, strerror(error));
 		*p = c;
 		if (c == '\0')
 			return true;

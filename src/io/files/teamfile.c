@@ -5,14 +5,16 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/array.h"
 #include "base/fd.h"
+#include "io/clock.h"
 
 enum { TO_READ = O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK, SHOWN_PATH_MAX = 130 };
 
@@ -23,7 +25,104 @@ bool teamfile_fail(const char *verb, const char *path, struct err *err)
 	char reason[128];
 
 	return err_set(err, error == ENOENT ? ERR_NOT_FOUND : ERR_IO, "can't %s %s%s: %s", verb,
-		tail == path ? "" : "...", tail, strerror_r(error, reason, sizeof(reason)));
+		tail == path ? "" : "...", tail,
+		error == ELOOP ? "the path has a link, and kafops follows none in the runs folder"
+			       : strerror_r(error, reason, sizeof(reason)));
+}
+
+bool teamfile_resolve(const char *path, char out[PATH_MAX], struct err *err)
+{
+	char head[PATH_MAX], real[PATH_MAX];
+	size_t n = strlen(path);
+
+	while (!str_copyn(head, sizeof(head), path, n) || !realpath(n ? head : ".", real)) {
+		if (n == 0)
+			return teamfile_fail("find", path, err);
+		while (--n > 0 && path[n - 1] != '/')
+			;
+	}
+	return str_printf(out, PATH_MAX, "%s%s%s", real, path[n] && real[1] ? "/" : "", path + n) ||
+		err_set(err, ERR_USAGE, "the path is too long");
+}
+
+/* Keeps errno. */
+static void close_quietly(int fd)
+{
+	int error = errno;
+
+	if (fd >= 0)
+		close(fd);
+	errno = error;
+}
+
+static int open_in(int folder, const char *name, int flags)
+{
+	int fd = openat(folder, name, flags | O_NOFOLLOW | O_CLOEXEC, 0600);
+	struct stat st;
+
+	if (fd < 0 && errno == ENOTDIR && fstatat(folder, name, &st, AT_SYMLINK_NOFOLLOW) == 0)
+		errno = S_ISLNK(st.st_mode) ? ELOOP : ENOTDIR;
+	return fd;
+}
+
+/* Opens one folder at a time, so that no link can appear between a check and its use. */
+static int open_parent(const char *path, const char **name)
+{
+	int folder = open(*path == '/' ? "/" : ".", O_PATH | O_DIRECTORY | O_CLOEXEC);
+	char part[PATH_MAX];
+
+	for (const char *slash; folder >= 0 && (slash = strchr(path, '/')); path = slash + 1) {
+		if (slash == path || !str_copyn(part, sizeof(part), path, (size_t)(slash - path)))
+			continue;
+		int next = open_in(folder, part, O_PATH | O_DIRECTORY);
+
+		close_quietly(folder);
+		folder = next;
+	}
+	*name = path;
+	return folder;
+}
+
+int teamfile_open(const char *path, int flags)
+{
+	const char *name;
+	int folder = open_parent(path, &name);
+	int fd = folder >= 0 ? open_in(folder, *name ? name : ".", flags) : -1;
+
+	close_quietly(folder);
+	return fd;
+}
+
+bool teamfile_remove(const char *path)
+{
+	const char *name;
+	int folder = open_parent(path, &name);
+	bool is_ok = folder >= 0 &&
+		(unlinkat(folder, name, 0) == 0 ||
+			(errno == EISDIR && unlinkat(folder, name, AT_REMOVEDIR) == 0));
+
+	close_quietly(folder);
+	return is_ok;
+}
+
+int teamfile_pin(const char *path)
+{
+	int fd = teamfile_open(path, TO_READ);
+
+	if (fd >= 0 && (flock(fd, LOCK_SH | LOCK_NB) == 0 || errno != EWOULDBLOCK) &&
+		teamfile_stamp(path).inode != 0)
+		return fd;
+	close_quietly(fd);
+	return -1;
+}
+
+bool teamfile_withdraw(const char *path)
+{
+	int fd = teamfile_open(path, O_RDWR | O_NOCTTY | O_NONBLOCK);
+	bool is_ok = fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0 && teamfile_remove(path);
+
+	close_quietly(fd);
+	return is_ok;
 }
 
 static int64_t nanoseconds(struct timespec ts)
@@ -33,12 +132,15 @@ static int64_t nanoseconds(struct timespec ts)
 
 struct file_stamp teamfile_stamp(const char *path)
 {
-	int fd = open(path, TO_READ); /* makes NFS refresh its cached attributes */
+	int fd = teamfile_open(path, TO_READ); /* makes NFS refresh its cached attributes */
 	struct stat st;
 
-	if (fd >= 0)
-		close(fd);
-	if (stat(path, &st) != 0)
+	if (fd < 0 && errno != ENOENT)
+		fd = teamfile_open(path, O_PATH);
+	bool exists = fd >= 0 && fstat(fd, &st) == 0;
+
+	close_quietly(fd);
+	if (!exists)
 		return (struct file_stamp){ 0 };
 	return (struct file_stamp){ (int64_t)st.st_ino, st.st_size, nanoseconds(st.st_mtim),
 		nanoseconds(st.st_ctim) };
@@ -56,6 +158,18 @@ static const char *parent_of(const char *path, char out[PATH_MAX])
 	return slash && str_copyn(out, PATH_MAX, path, (size_t)(slash - path) + 1) ? out : ".";
 }
 
+/* Who may not write to the folder has only the local clock, but can't take a lock either. */
+int64_t teamfile_now(const char *path)
+{
+	char parent[PATH_MAX];
+	int fd = teamfile_open(parent_of(path, parent), TO_READ);
+	struct stat st;
+	bool is_stamped = fd >= 0 && futimens(fd, NULL) == 0 && fstat(fd, &st) == 0;
+
+	close_quietly(fd);
+	return is_stamped ? st.st_mtime : clock_wall().ms / 1000;
+}
+
 /* In a sticky folder like /tmp, and in that of a foreign group, the file stays private. */
 static void inherit(int fd, const char *path, mode_t most)
 {
@@ -70,7 +184,7 @@ static void inherit(int fd, const char *path, mode_t most)
 static bool sync_parent(const char *path, struct err *err)
 {
 	char parent[PATH_MAX];
-	int fd = open(parent_of(path, parent), TO_READ);
+	int fd = teamfile_open(parent_of(path, parent), TO_READ);
 	bool is_ok = (fd >= 0 && (fsync(fd) == 0 || errno == EINVAL)) ||
 		teamfile_fail("write", path, err);
 
@@ -81,21 +195,25 @@ static bool sync_parent(const char *path, struct err *err)
 
 bool teamfile_make_folder(const char *path, struct err *err)
 {
-	int fd;
+	const char *name;
+	int folder = open_parent(path, &name), fd = -1;
+	bool is_new = folder >= 0 && mkdirat(folder, name, 0700) == 0;
 
-	if (mkdir(path, 0700) != 0)
-		return errno == EEXIST || teamfile_fail("create", path, err);
-	fd = open(path, TO_READ | O_DIRECTORY | O_NOFOLLOW);
+	if (is_new || (folder >= 0 && errno == EEXIST))
+		fd = open_in(folder, name, TO_READ | O_DIRECTORY);
+	close_quietly(folder);
 	if (fd < 0)
 		return teamfile_fail("create", path, err);
-	inherit(fd, path, 02775);
+	if (is_new)
+		inherit(fd, path, 02775);
 	close(fd);
-	return sync_parent(path, err);
+	return !is_new || sync_parent(path, err);
 }
 
 bool teamfile_list(const char *folder, const char *suffix, struct strset *out, struct err *err)
 {
-	DIR *dir = opendir(folder);
+	int fd = teamfile_open(folder, TO_READ | O_DIRECTORY);
+	DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
 	bool is_ok = dir != NULL || errno == ENOENT || teamfile_fail("read", folder, err);
 	struct arena *ar = arena_new(0);
 	const struct dirent *found;
@@ -107,6 +225,8 @@ bool teamfile_list(const char *folder, const char *suffix, struct strset *out, s
 			*array_push(names, n, cap) = arena_strdup(ar, found->d_name);
 	if (dir != NULL)
 		closedir(dir);
+	else
+		close_quietly(fd);
 	strset_fill(out, names, n);
 	mem_free(&names);
 	arena_free(&ar);
@@ -132,7 +252,7 @@ static bool read_up_to(int fd, size_t most, struct strbuf *out)
 
 bool teamfile_read(const char *path, size_t most, struct strbuf *out, struct err *err)
 {
-	int fd = open(path, TO_READ);
+	int fd = teamfile_open(path, TO_READ);
 	struct stat st;
 	bool is_ok;
 
@@ -148,7 +268,7 @@ bool teamfile_read(const char *path, size_t most, struct strbuf *out, struct err
 
 int teamfile_create(const char *path)
 {
-	int fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	int fd = teamfile_open(path, O_RDWR | O_CREAT | O_EXCL);
 
 	if (fd >= 0)
 		inherit(fd, path, 0664);
@@ -167,16 +287,23 @@ bool teamfile_write(const char *path, const struct strbuf *text, struct err *err
 	if (close(fd) != 0)
 		is_ok = teamfile_fail("write", path, err);
 	if (!is_ok)
-		unlink(path);
+		teamfile_remove(path);
 	return is_ok;
 }
 
 bool teamfile_rename(const char *from, const char *to, struct err *err)
 {
-	if (rename(from, to) == 0)
+	const char *old_name, *new_name;
+	int old_folder = open_parent(from, &old_name), new_folder = open_parent(to, &new_name);
+	bool is_renamed = old_folder >= 0 && new_folder >= 0 &&
+		renameat(old_folder, old_name, new_folder, new_name) == 0;
+
+	close_quietly(old_folder);
+	close_quietly(new_folder);
+	if (is_renamed)
 		return sync_parent(to, err);
 	teamfile_fail("write", to, err);
-	unlink(from);
+	teamfile_remove(from);
 	return false;
 }
 
@@ -185,6 +312,6 @@ bool teamfile_save(const char *path, const struct strbuf *text, struct err *err)
 	char temporary[PATH_MAX + 32];
 
 	str_printf(temporary, sizeof(temporary), "%s.%ld.tmp", path, (long)getpid());
-	unlink(temporary);
+	teamfile_remove(temporary);
 	return teamfile_write(temporary, text, err) && teamfile_rename(temporary, path, err);
 }

@@ -75,6 +75,8 @@ struct cell run_entry_state(const struct run_entry *entry)
 		return (struct cell){ "unreadable", CELL_WRONG };
 	if (!run_entry_is_open(entry))
 		return end_state(run);
+	if (entry->is_stalled)
+		return (struct cell){ "stalled", CELL_DEGRADED };
 	if (run->mode == RUN_PAUSED)
 		return (struct cell){ "paused", CELL_DEGRADED };
 	if (entry->held == HELD_BY_NONE)

@@ -4,14 +4,18 @@
 
 #include "core/run/run_counts.h"
 #include "view/plans/plan_form.h"
+#include "view/runs/run_report.h"
 #include "view/runs/run_views.h"
 
 enum { ERRORS_SHOWN = 3 };
 
-static const char *next_text(const struct run_entry *entry, const char *after_stuck)
+static const char *next_text(
+	struct view *view, const struct run_entry *entry, const char *after_stuck)
 {
 	const struct run *run = entry->run;
 
+	if (entry->is_stalled)
+		return run_stalled_text(entry, view->page.text);
 	if (entry->status && entry->status->has_full_dir)
 		return "Press F to cancel the copies into the full disk, or free space and press c "
 		       "to continue.";
@@ -19,7 +23,7 @@ static const char *next_text(const struct run_entry *entry, const char *after_st
 		return "Press c to continue. A paused run doesn't finish without kafops, and "
 		       "stays paused after you quit.";
 	if (entry->held == HELD_BY_NONE)
-		return "No process drives this run. Press c to resume it, or C to cancel the rest.";
+		return run_keys_text(run, view->cl, view->page.text);
 	if (run->mode == RUN_CANCELLING)
 		return "kafops restores the original replicas, then the throttles.";
 	if (run->mode == RUN_STOPPING)
@@ -100,9 +104,10 @@ static void put_open(struct view *view, const struct run_entry *entry)
 		view_line(view, CELL_NORMAL, "%s", progress_text(&pr, view->now, pg->text));
 	if (is_paused && run_counts_of(run, view->cl).moving > 0)
 		page_text(pg, "PAUSE", progress_floor_text(&pr, pg->text), CELL_DEGRADED);
-	page_text(
-		pg, "NEXT", next_text(entry, after_stuck), is_paused ? CELL_DEGRADED : CELL_NORMAL);
+	page_text(pg, "NEXT", next_text(view, entry, after_stuck),
+		is_paused ? CELL_DEGRADED : CELL_NORMAL);
 	put_errors(pg, run);
+	run_put_unmet(pg, run, view->cl);
 	if (entry->held == HELD_BY_OTHER)
 		page_printf(pg, "DRIVER", CELL_NORMAL, "%s. %s",
 			entry->holder ? entry->holder : "unknown",
@@ -121,6 +126,8 @@ static const char *restore_text(const struct run *run)
 {
 	if (run->n_rates == 0)
 		return "The run has set no throttle.";
+	if (run->is_closed)
+		return "The run was closed. kafops has restored the throttles that it could.";
 	return run->settings.preserves_throttles ? "The run's throttles stay, as requested."
 						 : "The run's throttles are removed.";
 }
@@ -133,15 +140,17 @@ static void put_result(struct view *view, const struct run *run)
 
 	view_append(view, "; ended %s, after %s", units_moment(at, run->ended_at, view->now),
 		units_dur(took, run->ended_at.ms - run->started_at.ms));
-	page_text(pg, "GOAL", run_goal_text(run, view->cl, pg->text), CELL_NORMAL);
+	page_text(pg, "GOAL", run_goal_text(run, view->cl, pg->text),
+		run->is_goal_missed ? CELL_DEGRADED : CELL_NORMAL);
 	if (n_done > 0)
 		page_printf(pg, "VERIFIED", CELL_NORMAL,
 			"%s reached the planned replicas and log dirs.",
 			view_counted(view, n_done, "partition"));
 	put_errors(pg, run);
+	run_put_unmet(pg, run, view->cl);
 	page_text(pg, "THROTTLE", restore_text(run), CELL_NORMAL);
 	page_printf(pg, "NEXT", CELL_NORMAL, "Press r to read the report, or w to save it.%s",
-		n_done > 0 ? " Press u to plan the undo." : "");
+		run_can_undo(run) ? " Press u to plan the undo." : "");
 }
 
 static void put_transcript(struct view *view, const struct run *run)
@@ -190,6 +199,7 @@ static void describe(struct view *view)
 		put_open(view, entry);
 	else
 		put_result(view, run);
+	page_text(&view->page, "REPORT", entry->report_path, CELL_NORMAL);
 	page_printf(&view->page, "STARTED", CELL_NORMAL, "%s by %s on %s, as %s",
 		units_moment(at, run->started_at, view->now), run->user ? run->user : "?",
 		run->host ? run->host : "?", entry->id);
@@ -201,7 +211,7 @@ const struct view_type progress_page = {
 	.where = IN_PROGRESS,
 	.asks = ASK_DISKS | ASK_REASSIGNING,
 	.is_text = true,
-	.describe_on = VIEW_RUNS | VIEW_MOVES | VIEW_WIDTH,
+	.describe_on = VIEW_RUNS | VIEW_MOVES | VIEW_WIDTH | CHG_BROKERS | CHG_DISKS,
 	.describe = describe,
 	.label_columns = 10,
 	.write = run_put_report,

@@ -13,14 +13,19 @@ struct report_state {
 	bool is_open;
 };
 
-void run_put_report(const struct view *view, struct strbuf *out)
+static void put_report(const struct view *view, bool is_whole, struct strbuf *out)
 {
 	const struct run_entry *entry = run_entry_named(view->runs, view->arg);
 
 	if (entry && entry->run)
-		run_report(entry->run, view->cl, out);
+		run_report(entry, view->runs->options, view->cl, is_whole, out);
 	else
 		strbuf_printf(out, "Can't read the run %s.\n", view->arg);
+}
+
+void run_put_report(const struct view *view, struct strbuf *out)
+{
+	put_report(view, true, out);
 }
 
 static void open_report(struct view *view)
@@ -47,7 +52,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	pg->width = view->page.width;
 	page_begin(pg);
 	strbuf_init(&text);
-	run_put_report(view, &text);
+	put_report(view, false, &text);
 	for (char *rest = text.s; rest && *rest;) {
 		const char *line = strsep(&rest, "\n");
 

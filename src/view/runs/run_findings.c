@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Shows and counts the findings of the checks before a start and before a cancel. */
+/* Shows the findings before a start and before a cancel, and what a run leaves. */
 #include "base/map.h"
+#include "core/run/unmet.h"
 #include "view/plans/plan_form.h"
+#include "view/runs/run_report.h"
 #include "view/runs/run_views.h"
 
 enum { FINDINGS_PER_KIND = 2 };
@@ -37,11 +39,12 @@ static void put_kind(struct page *pg, const struct plan *plan, const char *kind)
 
 	for (size_t i = 0; i < plan->n_findings; i++) {
 		const struct plan_finding *finding = &plan->findings[i];
-		const char *text = finding->text;
 
 		if (!str_same(finding->kind, kind) || n++ >= FINDINGS_PER_KIND)
 			continue;
-		if (finding->topic)
+		const char *text = arena_strdup(pg->text, finding->text);
+
+		if (finding->topic && finding->partition >= 0)
 			text = arena_printf(
 				pg->text, "%s %d: %s", finding->topic, finding->partition, text);
 		page_text(pg, labels[finding->severity], text,
@@ -68,4 +71,29 @@ void run_put_findings(struct page *pg, const struct plan *plan)
 	map_free(&shown, NULL);
 	if (plan->n_findings > 0)
 		page_gap(pg);
+}
+
+void run_put_unmet(struct page *pg, const struct run *run, const struct cluster *cl)
+{
+	struct plan *unmet = run_unmet(run, cl);
+
+	put_kind(pg, unmet, "cleaning-off");
+	put_kind(pg, unmet, "leftover-replica");
+	if (run->ended_at.ms != 0)
+		put_kind(pg, unmet, "throttle-remains");
+	plan_free(&unmet);
+}
+
+const char *run_keys_text(const struct run *run, const struct cluster *cl, struct arena *ar)
+{
+	const char *keys = "Press c to resume the run, or C to cancel these partitions.";
+
+	if (run->by_state[PART_WAITING] + run_count_moving(run) == 0)
+		keys = "Press c to restore the throttles and end the run. If a broker never "
+		       "returns, press X to close the run and leave its throttle.";
+	else if (run->by_state[PART_WAITING] == 0 && run_may_close(run, cl, NULL))
+		keys = "These moves can't be cancelled. Press c to keep following them, or X to "
+		       "close the run and leave them.";
+	return arena_printf(
+		ar, "No process drives this run. Left: %s. %s", run_left_text(run, cl, ar), keys);
 }

@@ -11,12 +11,16 @@
 #include "base/utf8.h"
 #include "core/cluster/tool_command.h"
 #include "core/run/run_counts.h"
+#include "core/run/unmet.h"
 #include "view/moves/run_text.h"
 
 enum { COLUMNS = 78, LABEL_COLUMNS = 11, LISTED_MAX = 50, REQUESTS_MAX = 4 };
 
 struct run_reporter {
+	const struct run_entry *entry;
 	const struct run *run;
+	struct run_options options;
+	bool is_whole;
 	const struct cluster *cl;
 	struct strbuf *out;
 	struct arena *ar;
@@ -54,13 +58,14 @@ __attribute__((format(printf, 3, 4))) static void put(
 
 static bool has_room(struct run_reporter *rp)
 {
-	return rp->n_listed++ < LISTED_MAX;
+	return rp->is_whole || rp->n_listed++ < LISTED_MAX;
 }
 
 static void begin_section(struct run_reporter *rp, const char *heading)
 {
 	if (rp->n_listed > LISTED_MAX)
-		put(rp, "", "and %zu more", rp->n_listed - LISTED_MAX);
+		put(rp, "", "and %zu more, which the saved report lists",
+			rp->n_listed - LISTED_MAX);
 	rp->heading = heading;
 	rp->n_listed = 0;
 }
@@ -102,6 +107,50 @@ const char *run_report_counts(const struct run *run, const struct cluster *cl, s
 		if (others[i].n > 0)
 			text = arena_printf(ar, "%s, %zu %s", text, others[i].n, others[i].name);
 	return text;
+}
+
+const char *run_command(const struct run_entry *entry, struct run_options options,
+	const char *words, struct arena *ar)
+{
+	struct strbuf line;
+
+	strbuf_init(&line);
+	strbuf_printf(&line, "kafops reassign%s%s %s ", options.cluster, options.folder, words);
+	strbuf_put_shell(&line, entry->argument);
+	return strbuf_to_arena(&line, ar);
+}
+
+const char *run_left_text(const struct run *run, const struct cluster *cl, struct arena *ar)
+{
+	size_t n_open = run_count_moving(run) + run->by_state[PART_WAITING];
+	struct ids brokers = { 0 };
+	struct strbuf text;
+
+	strbuf_init(&text);
+	if (n_open > 0)
+		strbuf_put(&text, str_counted(ar, n_open, "unfinished partition"));
+	for (size_t i = 0; i < run->n_rates; i++)
+		if (run_rate_remains(run, &run->rates[i], cl))
+			ids_add(&brokers, run->rates[i].broker);
+	ids_sort(&brokers);
+	if (brokers.n > 0)
+		strbuf_printf(&text, "%sthe throttle on broker%s", text.len ? ", and " : "",
+			brokers.n > 1 ? "s" : "");
+	for (size_t i = 0; i < brokers.n; i++)
+		strbuf_printf(&text, "%s %d%s", i ? "," : "", brokers.v[i],
+			cluster_broker_alive(cl, brokers.v[i]) == KNOW_ABSENT ? " (down)" : "");
+	ids_fini(&brokers);
+	if (text.len == 0)
+		strbuf_put(&text, run->n_topics > 0 ? "the throttle lists" : "the final check");
+	return strbuf_to_arena(&text, ar);
+}
+
+const char *run_stalled_text(const struct run_entry *entry, struct arena *ar)
+{
+	return arena_printf(ar,
+		"The driver, %s, is suspended or doesn't renew its lock. No partition starts, and "
+		"no request is taken. Continue that process with fg, or end it and resume the run.",
+		entry->holder);
 }
 
 static void put_bytes(struct run_reporter *rp)
@@ -199,52 +248,33 @@ static void put_partitions(
 	}
 }
 
-static void put_leftovers_of(
-	struct run_reporter *rp, const struct plan_entry *entry, unsigned min_polls)
+/* The head has the goal, and an open run is expected to have its throttles. */
+static void put_unmet(struct run_reporter *rp)
 {
-	char size[UNITS_TEXT_MAX];
+	struct plan *unmet = run_unmet(rp->run, rp->cl);
 
-	for (size_t i = 0; i < entry->n_replicas; i++) {
-		int32_t id = entry->replicas[i];
-		const struct disk_replica *log = cluster_disk_replica(
-			rp->cl, id, entry->topic, entry->partition, false, NULL);
+	begin_section(rp, "Needs attention");
+	for (size_t i = 0; i < unmet->n_findings; i++) {
+		const struct plan_finding *fi = &unmet->findings[i];
 
-		if (log && log->is_orphan && log->orphan_polls >= min_polls && has_room(rp))
-			put(rp, "", "%s %d: %s on broker %d", entry->topic, entry->partition,
-				units_bytes(size, log->size_bytes), id);
+		if (str_same(fi->kind, "goal-missed") ||
+			(str_same(fi->kind, "throttle-remains") && rp->run->ended_at.ms == 0) ||
+			!has_room(rp))
+			continue;
+		if (fi->partition >= 0)
+			put(rp, "", "%s %d: %s", fi->topic, fi->partition, fi->text);
+		else
+			put(rp, "", "%s", fi->text);
 	}
-}
-
-/* Brokers delete the old replicas of a finished move at once, so one report proves nothing. */
-static void put_leftovers(struct run_reporter *rp)
-{
-	begin_section(rp, "Leftover replicas, as the brokers last reported them");
-	for (size_t i = 0; i < rp->run->n_parts; i++) {
-		const struct run_part *part = &rp->run->parts[i];
-
-		if (part->state == PART_DONE)
-			put_leftovers_of(rp, &part->original, 2);
-		else if (part->state > PART_DONE)
-			put_leftovers_of(rp, &part->target, 0);
-	}
-	if (rp->n_listed == 0)
-		return;
-	begin_section(rp, NULL);
-	put(rp, "",
-		"Check with kafops dirs --replicas whether they still exist. To remove one, "
-		"reassign its partition to that broker and back. The check refuses that if the "
-		"replica may be of another topic of this name. Don't delete its folder while the "
-		"broker runs.");
+	plan_free(&unmet);
 }
 
 static const char *rate_after(struct run_reporter *rp, const struct run_rate *rate)
 {
-	const struct broker *br = cluster_broker_find(rp->cl, rate->broker);
 	const char *value;
 
-	if (!br || !fact_is_known(&br->config_fact))
+	if (!run_rate_now(rate, rp->cl, &value))
 		return "unknown";
-	value = zk_config_find(&br->config, throttle_setting_name(rate->setting));
 	return value ? value : "not set";
 }
 
@@ -253,8 +283,11 @@ static void put_throttles(struct run_reporter *rp)
 	begin_section(rp, "Throttle rates, in bytes per second");
 	for (size_t i = 0; i < rp->run->n_rates; i++) {
 		const struct run_rate *rate = &rp->run->rates[i];
-		const char *remark = rate->is_restored ? "" : " (not restored yet)";
+		const char *remark =
+			rp->run->ended_at.ms ? " (not restored)" : " (not restored yet)";
 
+		if (!run_rate_remains(rp->run, rate, rp->cl))
+			remark = "";
 		put(rp, "", "broker %d, %s rate: before %s, now %s%s", rate->broker,
 			rate->setting == THROTTLE_DIR_RATE ? "log-dir" : "follower",
 			rate->before ? rate->before : "not set", rate_after(rp, rate),
@@ -287,13 +320,9 @@ static void put_timeline(struct run_reporter *rp)
 
 static void put_kafops(struct run_reporter *rp, const char *option, const char *rest)
 {
-	struct strbuf line;
-
-	strbuf_init(&line);
-	strbuf_printf(&line, "  kafops reassign %s ", option);
-	strbuf_put_shell(&line, rp->run->id);
-	strbuf_put(&line, rest);
-	put_line(rp, strbuf_to_arena(&line, rp->ar));
+	put_line(rp,
+		arena_printf(rp->ar, "  %s%s", run_command(rp->entry, rp->options, option, rp->ar),
+			rest));
 }
 
 static void put_tool(struct run_reporter *rp, const char *tool, const char *rest)
@@ -361,29 +390,29 @@ static void put_next_step(struct run_reporter *rp)
 
 	if (run->ended_at.ms == 0) {
 		begin_section(rp, "To resume, if no process drives the run");
-		put_kafops(rp, "--resume", "");
-	} else if (run->by_state[PART_DONE] + run->by_state[PART_FAILED] > 0) {
+		put_kafops(rp, "--resume", run->mode == RUN_PAUSED ? " --continue" : "");
+	} else if (run_can_undo(run)) {
 		begin_section(rp, "To undo");
 		put_kafops(rp, "--undo", with_throttles(rp, ""));
 	} else {
 		return;
 	}
-	put(rp, "",
-		"Add --cluster or --zookeeper to see what would happen. Then add --operate "
-		"--execute.");
+	put(rp, "", "This only shows what would happen. To do it, add: --operate --execute");
 }
 
-void run_report(const struct run *run, const struct cluster *cl, struct strbuf *out)
+void run_report(const struct run_entry *entry, struct run_options options, const struct cluster *cl,
+	bool is_whole, struct strbuf *out)
 {
-	struct run_reporter rp = { .run = run, .cl = cl, .out = out, .ar = arena_new(0) };
+	struct run_reporter rp = { entry, entry->run, options, is_whole, cl, out,
+		.ar = arena_new(0) };
 
 	put_head(&rp);
+	put_unmet(&rp);
 	put_partitions(&rp, "Failed or refused", PART_REFUSED, PART_FAILED);
 	put_partitions(&rp, "Cancelled", PART_CANCELLED, PART_CANCELLED);
 	put_partitions(&rp, "In progress", PART_SUBMITTED, PART_IN_SYNC);
 	put_partitions(&rp, "Not started", PART_WAITING, PART_WAITING);
 	put_partitions(&rp, "Done", PART_DONE, PART_DONE);
-	put_leftovers(&rp);
 	put_throttles(&rp);
 	put_timeline(&rp);
 	put_commands(&rp);

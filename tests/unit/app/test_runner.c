@@ -225,8 +225,8 @@ static void files_get_the_permissions_of_the_folder(void **state)
 	assert_true(stat(first(&ann)->path, &st) == 0 && (st.st_mode & 0777) == 0660);
 	assert_true(stat("team/fixture/one.json.d", &st) == 0 && (st.st_mode & 0777) == 0770);
 	assert_true(stat(first(&bob)->path, &st) == 0 && (st.st_mode & 0777) == 0600);
-	assert_string_equal(
-		runner_save_report(ann.rn, "one", &text, &err), "team/fixture/one.report.txt");
+	assert_true(str_ends(
+		runner_save_report(ann.rn, "one", &text, &err), "/team/fixture/one.report.txt"));
 	assert_int_equal(teamfile_stamp("team/fixture/one.report.txt").size, 2);
 }
 
@@ -318,11 +318,60 @@ static void a_removed_folder_is_written_again(void **state)
 	assert_non_null(ann.saved);
 }
 
+static void assert_link_is_refused(const char *folder)
+{
+	char elsewhere[PATH_MAX];
+
+	str_printf(elsewhere, sizeof(elsewhere), "%s/elsewhere", scratch);
+	assert_int_equal(rename(folder, elsewhere), 0);
+	assert_int_equal(symlink(elsewhere, folder), 0);
+	scratch_write(FOLDER "one.json.d/7.new", "mine");
+	assert_refused(&bob, NULL, "the path has a link");
+	assert_int_equal(access(FOLDER "one.json.d/7.new", F_OK), 0);
+	assert_true(unlink(folder) == 0 && rename(elsewhere, folder) == 0);
+}
+
+static void no_link_in_the_runs_folder_is_followed(void **state)
+{
+	start(&ann, "one", 0);
+	runner_free(&ann.rn);
+	assert_link_is_refused("kafops/runs/fixture");
+	assert_link_is_refused(FOLDER "one.json.d");
+}
+
+static void the_runs_folder_itself_may_be_a_link(void **state)
+{
+	assert_true(mkdir("team", 0700) == 0 && symlink("team", "link") == 0);
+	ann.opt.runs_dir = "link/runs/";
+	start(&ann, "one", 0);
+	assert_int_equal(access("team/runs/fixture/one.json", F_OK), 0);
+}
+
+static void only_names_that_kafops_makes_are_removed(void **state)
+{
+	start(&ann, "one", 0);
+	runner_free(&ann.rn);
+	scratch_write(FOLDER "one.json.d/thesis.new", "mine");
+	scratch_write(FOLDER "one.json.d/pizza.order", "mine");
+	assert_true(runner_resume(bob.rn, "one", &err));
+	assert_int_equal(access(FOLDER "one.json.d/thesis.new", F_OK), 0);
+	assert_int_equal(access(FOLDER "one.json.d/pizza.order", F_OK), 0);
+}
+
 /* ---- requests ---- */
+
+static void a_run_without_a_journal_does_not_open(void **state)
+{
+	assert_true(mkdir("kafops", 0700) == 0 && mkdir("kafops/journal", 0700) == 0);
+	assert_null(runner_start(ann.rn, new_run("one", 1000000), &err));
+	assert_has(err.text, "can't write to the journal");
+	assert_int_equal(access(FOLDER "one.json", F_OK), -1);
+}
 
 static void a_run_without_a_file_does_not_start(void **state)
 {
-	scratch_write("kafops", "");
+	scratch_write("team", "");
+	ann.opt.runs_dir = "team";
 	assert_null(runner_start(ann.rn, new_run("one", 0), &err));
 	assert_has(err.text, "Not a directory. Nothing was sent");
 	assert_false(runner_is_busy(ann.rn));
@@ -338,7 +387,7 @@ static void nothing_is_sent_until_the_file_can_be_saved(void **state)
 	setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 200, before.rlim_max });
 	pass(&ann, 3000);
 	setrlimit(RLIMIT_FSIZE, &before);
-	assert_int_equal(access("kafops/journal", F_OK), -1);
+	assert_int_equal(teamfile_stamp("kafops/journal").size, 0);
 	assert_has(first(&ann)->error, "until the run file can be saved");
 	pass(&ann, 10000);
 	assert_null(first(&ann)->error);
@@ -456,9 +505,23 @@ static void a_resume_closes_the_open_intents_of_the_run(void **state)
 	start(&ann, "one", 0);
 	pass(&ann, 0);
 	runner_free(&ann.rn);
-	assert_true(audit_last_unknown(bob.op.journal, ann.ss.now).id != 0);
-	assert_true(runner_resume(bob.rn, NULL, &err));
+	assert_int_equal(audit_index(bob.op.journal, &err)->n, 1);
 	assert_true(audit_last_unknown(bob.op.journal, ann.ss.now).id == 0);
+	assert_true(runner_resume(bob.rn, NULL, &err));
+	assert_int_equal(audit_index(bob.op.journal, &err)->n, 0);
+}
+
+static void a_run_that_has_ended_elsewhere_leaves_no_open_intent(void **state)
+{
+	struct run *ended = new_run("one", 0);
+
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	runner_free(&ann.rn);
+	ended->ended_at.ms = FIXTURE_START;
+	write_run(FOLDER "one.json", ended);
+	pass(&bob, 1000);
+	assert_int_equal(audit_index(bob.op.journal, &err)->n, 0);
 }
 
 /* ---- orders ---- */
@@ -489,6 +552,33 @@ static void an_order_outlives_both_processes_and_a_damaged_one_is_skipped(void *
 	log_in(&ann);
 	assert_true(runner_resume(ann.rn, "one", &err));
 	assert_int_equal(first(&ann)->run->mode, RUN_PAUSED);
+}
+
+static void an_order_that_is_not_taken_in_time_is_withdrawn(void **state)
+{
+	start(&ann, "one", 0);
+	order(&bob, (struct run_order){ .verb = ORDER_CANCEL });
+	pass(&bob, 31000);
+	assert_has(first(&bob)->refusal, "withdrawn");
+	pass(&ann, 200);
+	assert_int_equal(first(&ann)->run->mode, RUN_ACTIVE);
+}
+
+static void an_order_that_the_holder_is_reading_is_not_called_withdrawn(void **state)
+{
+	struct strset names = { 0 };
+	char path[PATH_MAX];
+
+	start(&ann, "one", 0);
+	order(&bob, (struct run_order){ .verb = ORDER_CANCEL });
+	teamfile_list(FOLDER "one.json.d", ".order", &names, NULL);
+	str_printf(path, sizeof(path), FOLDER "one.json.d/%s", names.v[0]);
+	strset_fini(&names);
+	int pin = teamfile_pin(path);
+
+	assert_false(runner_withdraw(bob.rn));
+	close(pin);
+	assert_true(runner_withdraw(bob.rn));
 }
 
 static void the_sender_takes_over_if_the_holder_exits(void **state)
@@ -578,6 +668,10 @@ UNIT_MAIN()
 		TEST(a_file_in_another_runs_folder_brings_the_runs_there),
 		TEST(a_removed_or_damaged_file_is_written_again),
 		TEST(a_removed_folder_is_written_again),
+		TEST(no_link_in_the_runs_folder_is_followed),
+		TEST(the_runs_folder_itself_may_be_a_link),
+		TEST(only_names_that_kafops_makes_are_removed),
+		TEST(a_run_without_a_journal_does_not_open),
 		TEST(a_run_without_a_file_does_not_start),
 		TEST(nothing_is_sent_until_the_file_can_be_saved),
 		TEST(a_large_run_is_saved_before_its_request),
@@ -590,6 +684,9 @@ UNIT_MAIN()
 		TEST(a_resume_closes_the_open_intents_of_the_run),
 		TEST(an_order_reaches_the_holder_in_100_ms_and_a_refusal_returns),
 		TEST(an_order_outlives_both_processes_and_a_damaged_one_is_skipped),
+		TEST(a_run_that_has_ended_elsewhere_leaves_no_open_intent),
+		TEST(an_order_that_is_not_taken_in_time_is_withdrawn),
+		TEST(an_order_that_the_holder_is_reading_is_not_called_withdrawn),
 		TEST(the_sender_takes_over_if_the_holder_exits),
 		TEST(a_throttle_for_an_undriven_run_starts_no_partition_but_a_resume_does),
 		TEST(an_order_is_pending_while_a_resumed_run_waits_for_facts),

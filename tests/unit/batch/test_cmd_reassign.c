@@ -17,6 +17,7 @@ static void assert_says(const char *words, const char *text)
 {
 	struct arena *ar = arena_new(0);
 	char *rest = arena_printf(ar, "kafops %s", words), *argv[20];
+	const struct run_entry entry = { .argument = "ID" };
 	struct err err = { 0 };
 	const char *said = err.text;
 	struct batch_job job;
@@ -29,7 +30,7 @@ static void assert_says(const char *words, const char *text)
 		assert_true(batch_job_init(&job, &opt, NULL, &err));
 		job.command = &cmd_reassign;
 		if (cmd_reassign.prepare(&job, &err))
-			said = arena_strdup(ar, reassign_command(job.reassign, "--resume", "ID"));
+			said = arena_strdup(ar, reassign_command(job.reassign, "--resume", &entry));
 		batch_job_fini(&job);
 		options_fini(&opt);
 	}
@@ -74,15 +75,15 @@ static void the_run_to_resume_is_optional(void **state)
 	assert_says("reassign --resume", "--resume ID");
 	assert_says("reassign --resume --operate", "--resume ID");
 	assert_says("--resume reassign", "--resume ID");
-	assert_says("reassign --resume /a/b.json", "--resume /a/b.json");
-	assert_says("reassign --resume=b", "--resume b");
+	assert_says("reassign --resume /a/b.json", "--resume ID");
+	assert_says("reassign --resume=b", "--resume ID");
 }
 
 static void the_command_to_resume_repeats_the_connection(void **state)
 {
 	assert_says("reassign --list --bootstrap-server k:1", "k:1 --zookeeper HOSTS --operate");
-	assert_says("reassign --runs-dir a;b --zookeeper z:1/k --throttle 5MB " PLAN,
-		"kafops reassign --zookeeper z:1/k --runs-dir 'a;b' --operate --execute --resume "
+	assert_says("reassign --runs-dir /a;b --zookeeper z:1/k --throttle 5MB " PLAN,
+		"kafops reassign --zookeeper z:1/k --runs-dir '/a;b' --operate --execute --resume "
 		"ID");
 }
 
@@ -107,6 +108,9 @@ static void a_stopped_or_cancelled_run_is_no_success(void **state)
 	assert_int_equal(reassign_status(&run, DRIVER_LEFT_OPEN), 5);
 	run.ended_at.ms = 1;
 	assert_int_equal(reassign_status(&run, DRIVER_ENDED), 0);
+	run.is_goal_missed = true;
+	assert_int_equal(reassign_status(&run, DRIVER_ENDED), 5);
+	run.is_goal_missed = false;
 	run.by_state[PART_CANCELLED] = 1;
 	assert_int_equal(reassign_status(&run, DRIVER_ENDED), 5);
 	run.only_cancels = true;

@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/run/run_check.h"
 #include "core/run/shares.h"
+#include "core/run/unmet.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
 
@@ -262,6 +263,146 @@ static void a_cancel_is_refused_only_without_a_live_original(void **state)
 	assert_true(str_starts(kinds(run_check_cancel(NULL, &facts)), "no-original!"));
 }
 
+/* Takes the plan. */
+static void assert_finds(struct plan *found, const char *kind, const char *words)
+{
+	const char *text = "";
+
+	for (size_t i = 0; i < found->n_findings; i++)
+		if (str_same(found->findings[i].kind, kind))
+			text = arena_printf(ar, "%s%s", text, found->findings[i].text);
+	plan_free(&found);
+	if (!strstr(text, words))
+		fail_msg("%s lacks \"%s\": %s", kind, words, text);
+}
+
+static void a_cancel_says_when_it_stops_producers_or_risks_data(void **state)
+{
+	for (int32_t id = 1; id <= 4; id++)
+		fixture_plan_broker(fp, id)->min_isr = 2;
+	start_foreign_move();
+	assert_string_equal(kinds(run_check_cancel(NULL, &facts)), "order-unknown");
+	fixture_plan_partition(fp, "t", 0)->out_of_sync = 4;
+	fixture_plan_apply(fp);
+	assert_finds(run_check_cancel(NULL, &facts), "below-min-isr", "acks=all stay stopped");
+	assert_finds(run_check_cancel(NULL, &facts), "out-of-sync", "its failure loses data");
+	fixture_znode(fp->fx, "/brokers/topics/t/partitions/0/state",
+		"{\"controller_epoch\":1,\"leader\":2,\"version\":1,\"leader_epoch\":9,\"isr\":[2,"
+		"4]}");
+	assert_finds(run_check_cancel(NULL, &facts), "below-min-isr", "The cancel stops producers");
+}
+
+static void a_cancel_is_refused_while_the_topic_is_queued_for_deletion(void **state)
+{
+	start_foreign_move();
+	fixture_children(fp->fx, "/admin/delete_topics", (const char *const[]){ "t", NULL });
+	assert_true(str_starts(kinds(run_check_cancel(NULL, &facts)), "deleting!"));
+}
+
+/* Steps the driver until it has a request, which the broker answers with `outcome`. */
+static void answer_next_request(enum item_state outcome)
+{
+	struct command *cm = NULL;
+
+	for (int i = 0; !cm && i < 10; i++) {
+		fp->fx->at += 1000;
+		facts.now = fixture_now(fp->fx);
+		fixture_plan_apply(fp);
+		cm = driver_step(driver, &facts);
+	}
+	assert_non_null(cm);
+	cm->items[0].state = outcome;
+	driver_sent(driver, &facts, cm, 0, NULL);
+	command_free(&cm);
+}
+
+static void a_cancelled_move_between_log_dirs_leaves_retention_off(void **state)
+{
+	struct strbuf text;
+
+	fixture_plan_partition(fp, "t", 2)->future = 2;
+	fixture_plan_apply(fp);
+	assert_finds(run_check_cancel(NULL, &facts), "cleaning-off", "until broker 2 restarts");
+	run = run_new_cancel(NULL, facts.cl, facts.now);
+	driver = driver_new(run);
+	answer_next_request(ITEM_FAILED);
+	assert_int_equal(run->n_uncleaned, 0);
+	answer_next_request(ITEM_DONE);
+	strbuf_init(&text);
+	run_write(run, &text);
+	driver_free(&driver);
+	run_free(&run);
+	run = run_read(text.s, text.len, NULL);
+	strbuf_fini(&text);
+	assert_finds(run_unmet(run, facts.cl), "cleaning-off", "until broker 2 restarts");
+}
+
+/* Drains t:0 from broker 1, and leaves t:1 and t:2 there. */
+static void drain_one_partition(void)
+{
+	entry(0, 3, 2, NULL);
+	plan->goal = "drain 1";
+	run = run_new(plan, facts.cl, &(struct run_settings){ .no_elect = true }, facts.now);
+	driver = driver_new(run);
+	fixture_plan_partition(fp, "t", 0)->replicas[0] = 3;
+}
+
+static void step_to_the_end(void)
+{
+	fixture_plan_apply(fp);
+	for (int i = 0; i < 30; i++) {
+		fp->fx->at += 1000;
+		facts.now = fixture_now(fp->fx);
+		assert_null(driver_step(driver, &facts));
+	}
+}
+
+static void a_drain_of_some_partitions_meets_its_goal(void **state)
+{
+	drain_one_partition();
+	step_to_the_end();
+	assert_string_equal(
+		run->goal_result, "Broker 1 keeps 2 partitions that the plan didn't include.");
+	assert_string_equal(kinds(run_unmet(run, facts.cl)), "");
+}
+
+static void a_partition_that_the_check_has_not_announced_misses_the_goal(void **state)
+{
+	drain_one_partition();
+	fixture_plan_topic(fp, "t", "3,2 1,2 1,2 1,2", 1000);
+	step_to_the_end();
+	assert_finds(run_unmet(run, facts.cl), "goal-missed", "and has 1 more");
+}
+
+static void a_run_can_be_closed_when_its_move_cannot_be_cancelled(void **state)
+{
+	const struct run_order close = { .verb = ORDER_CLOSE };
+
+	entry(0, 4, 2, NULL);
+	run = run_new(plan, facts.cl, &(struct run_settings){ 0 }, facts.now);
+	driver = driver_new(run);
+	answer_next_request(ITEM_DONE);
+	start_foreign_move();
+	assert_false(driver_order(driver, &facts, &close, NULL));
+	fixture_plan_broker(fp, 1)->is_down = fixture_plan_broker(fp, 2)->is_down = true;
+	step_to_the_end();
+	assert_true(driver_order(driver, &facts, &close, NULL));
+	step_to_the_end();
+	assert_true(run->ended_at.ms != 0);
+	assert_non_null(strstr(run->parts[0].error, "without a throttle"));
+}
+
+static void the_transcript_says_how_a_blocker_of_an_earlier_process_has_ended(void **state)
+{
+	drain_one_partition();
+	run_note(run, facts.now, SEVERITY_WARNING, "Broker 3 is down. Start it.")->kind =
+		NOTE_BLOCKED;
+	driver_free(&driver);
+	driver = driver_new(run);
+	step_to_the_end();
+	assert_string_equal(run->notes[2].text, "No longer blocks the run: Broker 3 is down.");
+}
+
 static void the_comparison_sees_order_dirs_and_moves(void **state)
 {
 	fixture_plan_partition(fp, "t", 2)->future = 2;
@@ -436,6 +577,13 @@ UNIT_MAIN()
 		TEST(a_full_transcript_keeps_its_beginning_and_end),
 		TEST(the_check_before_a_start_names_each_obstacle),
 		TEST(a_cancel_is_refused_only_without_a_live_original),
+		TEST(a_cancel_says_when_it_stops_producers_or_risks_data),
+		TEST(a_cancel_is_refused_while_the_topic_is_queued_for_deletion),
+		TEST(a_cancelled_move_between_log_dirs_leaves_retention_off),
+		TEST(a_drain_of_some_partitions_meets_its_goal),
+		TEST(a_partition_that_the_check_has_not_announced_misses_the_goal),
+		TEST(a_run_can_be_closed_when_its_move_cannot_be_cancelled),
+		TEST(the_transcript_says_how_a_blocker_of_an_earlier_process_has_ended),
 		TEST(the_comparison_sees_order_dirs_and_moves),
 		TEST(without_a_list_of_moves_extra_replicas_are_no_verdict),
 		TEST(the_end_of_a_pause_overrides_no_gate),

@@ -11,8 +11,21 @@
 
 #include <cmocka.h>
 
+#include "base/units.h"
 #include "tests/lib/scratch.h"
 #include "tests/lib/unit.h"
+
+static dur_ms clock_error;
+
+/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): the linker's names */
+wall_ms __real_clock_wall(void);
+wall_ms __wrap_clock_wall(void);
+
+wall_ms __wrap_clock_wall(void)
+{
+	return (wall_ms){ __real_clock_wall().ms + clock_error };
+}
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 
 static bool can_take(bool expires_here)
 {
@@ -100,6 +113,45 @@ static void a_lease_of_another_host_expires_after_a_minute(void **state)
 	assert_true(can_take(false));
 }
 
+static bool can_take_with_clock_error(dur_ms error)
+{
+	bool is_taken;
+
+	clock_error = error;
+	is_taken = can_take(false);
+	clock_error = 0;
+	return is_taken;
+}
+
+static void a_wrong_local_clock_neither_shortens_nor_extends_a_lease(void **state)
+{
+	scratch_write("lock", "4711 999 ops-elsewhere\n");
+	assert_false(can_take_with_clock_error(600000));
+	scratch_age("lock", 62);
+	assert_true(can_take_with_clock_error(-600000));
+}
+
+static void a_holder_that_is_suspended_or_does_not_renew_is_stalled(void **state)
+{
+	pid_t pid = await_stop(start_rival(NULL));
+	char holder[LEASE_HOLDER_MAX];
+	bool is_stalled = lease_holder("lock", holder);
+
+	finish(pid);
+	assert_true(is_stalled);
+	scratch_write("lock", "4711 999 ops-elsewhere\n");
+	assert_false(lease_holder("lock", holder));
+	scratch_age("lock", 30);
+	assert_true(lease_holder("lock", holder));
+}
+
+static void a_lock_that_is_a_link_to_another_file_is_refused(void **state)
+{
+	scratch_write("notes", "mine");
+	assert_int_equal(link("notes", "lock"), 0);
+	assert_false(can_take(false));
+}
+
 static void only_the_holder_can_renew_or_release(void **state)
 {
 	struct lease *first = lease_take("lock", true, NULL), *second;
@@ -145,6 +197,9 @@ UNIT_MAIN()
 		TEST(a_killed_holder_frees_the_lease_while_it_is_still_a_zombie),
 		TEST(a_stopped_process_notices_that_it_has_lost_the_lease),
 		TEST(a_lease_of_another_host_expires_after_a_minute),
+		TEST(a_wrong_local_clock_neither_shortens_nor_extends_a_lease),
+		TEST(a_holder_that_is_suspended_or_does_not_renew_is_stalled),
+		TEST(a_lock_that_is_a_link_to_another_file_is_refused),
 		TEST(only_the_holder_can_renew_or_release),
 		TEST(exactly_one_of_many_processes_takes_over),
 	};

@@ -147,7 +147,7 @@ static const char *text_of(const struct view_type *type)
 {
 	const char *key = update() ? update()->key : NULL;
 	struct view *view = view_new(type, fixture_cluster(fx), type->write ? entry.id : key);
-	struct run_list runs = { &entry, .n = run != NULL };
+	struct run_list runs = { &entry, .n = run != NULL, .options = { "", "" } };
 	const struct table *tb = view_table(view);
 	struct problems *problems = problems_new();
 	const char *text = tb->title;
@@ -577,7 +577,8 @@ static void start_run(void)
 	run->parts[0].sent_at = fixture_now(fx);
 	set_part(0, PART_COPYING);
 	status = (struct driver_status){ 0 };
-	entry = (struct run_entry){ run->id, .run = run, .held = HELD_BY_US, .status = &status };
+	entry = (struct run_entry){ run->id, .argument = run->id, .run = run, .held = HELD_BY_US,
+		.status = &status };
 	play("RP-08-normal.events", 2, 3);
 }
 
@@ -795,7 +796,7 @@ static void a_run_says_what_it_needs(void **state)
 	status.has_full_dir = true;
 	assert_shows(&progress_page, "Press F");
 	run->mode = RUN_ACTIVE;
-	entry = (struct run_entry){ run->id, .run = run };
+	entry = (struct run_entry){ run->id, .argument = run->id, .run = run };
 	assert_shows(&progress_page, "Press c to resume");
 	entry.held = HELD_BY_OTHER;
 	entry.holder = "process 7 on ops2";

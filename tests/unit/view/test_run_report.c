@@ -51,6 +51,7 @@ static void end_parts(size_t first, enum part_state end)
 	for (size_t i = first; i < PARTS; i++) {
 		run->by_state[run->parts[i].state]--;
 		run->parts[i].state = end;
+		run->parts[i].has_arrived = end == PART_DONE;
 		run->by_state[end]++;
 	}
 	run->ended_at.ms = DAY_MS + 90000;
@@ -62,7 +63,9 @@ static bool reports(const char *text)
 	bool is_found;
 
 	strbuf_init(&out);
-	run_report(run, fixture_cluster(fp->fx), &out);
+	run_report(&(struct run_entry){ .run = run, .argument = run->id },
+		(struct run_options){ " --cluster prod", " --runs-dir /team" },
+		fixture_cluster(fp->fx), true, &out);
 	is_found = strstr(out.s, text) != NULL;
 	strbuf_fini(&out);
 	return is_found;
@@ -85,10 +88,11 @@ static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
 			    "Result     60 partitions: 60 done. Broker 1 is empty.\n"
 			    "Verified   60 partitions reached the planned replicas and log dirs.\n"
 			    "Moved      60 KiB"));
-	assert_true(reports("  orders 49: 1,2 -> 3,2\n  and 10 more\n"));
+	assert_true(reports("  orders 59: 1,2 -> 3,2\n"));
 	assert_true(reports("plan.json --execute --throttle 1048576\n"));
 	assert_true(reports("kafka-leader-election.sh"));
-	assert_true(reports("--undo drain-1-19700102-000000 --throttle 1048576\n"));
+	assert_true(
+		reports("--runs-dir /team --undo drain-1-19700102-000000 --throttle 1048576\n"));
 	assert_false(reports("Failed"));
 }
 
@@ -128,13 +132,16 @@ static void many_cancels_do_not_hide_a_failure(void **state)
 static void an_open_run_names_the_throttles_that_remain(void **state)
 {
 	*array_push(run->rates, run->n_rates, run->cap_rates) =
-		(struct run_rate){ .broker = 3, .setting = THROTTLE_FOLLOWER_RATE, .before = "7" };
+		(struct run_rate){ 3, THROTTLE_FOLLOWER_RATE, .before = "7", .values = { 9 } };
+	assert_false(reports("not restored"));
 	fixture_children(fp->fx, "/config/brokers", (const char *const[]){ "3", NULL });
 	fixture_znode(fp->fx, "/config/brokers/3",
 		"{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"9\"}}");
 	assert_true(reports("broker 3, follower rate: before 7, now 9 (not restored yet)"));
 	assert_true(reports("--resume drain-1-"));
 	assert_false(reports("--undo"));
+	end_parts(0, PART_CANCELLED);
+	assert_true(reports("Needs attention\n  Broker 3 still has the run's follower."));
 }
 
 static void an_unknown_size_is_not_counted_as_zero(void **state)

@@ -20,6 +20,8 @@ const struct partition *part_lookup(const struct cluster *cl, const struct plan_
 bool part_heads_for(const struct partition *pt, const struct plan_entry *entry);
 /* Writes the replicas that Kafka's cancel leaves, and returns how many. */
 uint16_t part_origin(const struct partition *pt, int32_t out[REPLICAS_MAX]);
+/* The replica is in an offline log dir. */
+bool part_is_offline_on(const struct partition *pt, int32_t broker);
 /* An original replica is alive and in sync. */
 bool part_can_return(const struct cluster *cl, const struct partition *pt);
 /* Adds the brokers that keep their partial copy after a cancel. */
@@ -28,6 +30,11 @@ void part_add_keepers(struct ids *out, const struct cluster *cl, const struct pa
 const struct run *part_other_run(const struct run_facts *fa, const struct plan_entry *entry);
 /* Names each of `partitions` (NULL: all) that moves between brokers or log dirs. Free the plan. */
 struct plan *part_list_moving(const struct plan *partitions, const struct cluster *cl);
+/* Why a move can't be cancelled, with the kind of the finding; NULL: it can. */
+const char *part_cancel_refusal(
+	const struct cluster *cl, const struct plan_entry *entry, const char **kind);
+/* Reports what forbids both a run and a cancel. */
+void part_check_cluster(struct plan *out, const struct cluster *cl);
 
 static inline bool part_is_moving(const struct partition *pt)
 {

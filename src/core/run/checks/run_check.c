@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Checks whether a run or a cancel may start, and compares a plan with the cluster. */
+/* Checks whether a run may start, and compares a plan with the cluster. */
 #include "core/run/run_check.h"
 
 #include <stdlib.h>
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "part.h"
+#include "core/run/part.h"
 
 static bool is_before_2_4(const struct broker *br)
 {
@@ -15,7 +15,7 @@ static bool is_before_2_4(const struct broker *br)
 	return least > 0 && least < KAFKA_VERSION(2, 4);
 }
 
-static void check_cluster(struct plan *out, const struct cluster *cl)
+void part_check_cluster(struct plan *out, const struct cluster *cl)
 {
 	if (cluster_is_stale(cl) || !cluster_brokers_are_known(cl))
 		plan_report(out, NULL, SEVERITY_ERROR, "no-zookeeper",
@@ -60,7 +60,7 @@ void run_check_start(
 	uint32_t parallel = run->settings.parallel ? run->settings.parallel : RUN_PARALLEL;
 	struct plan *moving = part_list_moving(NULL, fa->cl);
 
-	check_cluster(out, fa->cl);
+	part_check_cluster(out, fa->cl);
 	for (size_t i = 0; i < fa->n_others; i++)
 		check_other_run(out, run, fa->others[i]);
 	if (moving->n > 0)
@@ -81,100 +81,6 @@ void run_check_start(
 			"partitions per broker, so the throttle may not hold. At any rate, a "
 			"broker fetches up to 1 MiB every 11 s for each partition.");
 	plan_free(&moving);
-}
-
-/* A cancel removes the added replicas, also those that are in sync. */
-static void check_min_isr(struct plan *out, const struct plan_entry *entry,
-	const struct cluster *cl, const struct partition *pt)
-{
-	int32_t min_isr = cluster_min_isr(cl, cluster_topic_find(cl, entry->topic), pt);
-	int32_t n_left = 0;
-
-	for (size_t i = 0; i < pt->n_isr; i++)
-		n_left += !ids_has(partition_adding(pt), pt->n_adding, pt->isr[i]);
-	if (n_left > 0 && n_left < min_isr)
-		plan_report(out, entry, SEVERITY_WARNING, "below-min-isr",
-			"After the cancel, the partition has %s, and min.insync.replicas is %d. %s",
-			str_counted(out->ar, (size_t)n_left, "in-sync replica"), min_isr,
-			pt->n_isr >= min_isr
-				? "The cancel stops producers with acks=all."
-				: "Producers with acks=all fail already, and the move would end "
-				  "that.");
-}
-
-static void check_originals(struct plan *out, const struct plan_entry *entry,
-	const struct cluster *cl, const struct partition *pt)
-{
-	struct ids dead = { 0 };
-
-	for (size_t i = 0; i < entry->n_replicas; i++)
-		if (cluster_broker_alive(cl, entry->replicas[i]) == KNOW_ABSENT)
-			ids_push(&dead, entry->replicas[i]);
-	if (!part_can_return(cl, pt))
-		plan_report(out, entry, SEVERITY_ERROR, "no-original",
-			"No original replica (%s) is alive and in sync, so a cancel could lose "
-			"data. Bring one back first, or let the move finish.",
-			ids_text(entry->replicas, entry->n_replicas, out->ar));
-	else if (dead.n > 0)
-		plan_report(out, entry, SEVERITY_WARNING, "dead-original",
-			"The original %s %s %s down. After the cancel, the partition is "
-			"under-replicated.",
-			dead.n > 1 ? "brokers" : "broker", ids_text(dead.v, dead.n, out->ar),
-			dead.n > 1 ? "are" : "is")
-			->broker = dead.v[0];
-	ids_fini(&dead);
-}
-
-static void add_open_parts(struct plan *out, const struct plan *partitions, const struct run *run)
-{
-	for (size_t i = 0; i < run->n_parts; i++) {
-		const struct plan_entry *entry = &run->parts[i].original;
-
-		if (run->parts[i].state < PART_DONE &&
-			(!partitions || plan_find(partitions, entry->topic, entry->partition)))
-			plan_set(out, entry);
-	}
-}
-
-struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa)
-{
-	struct plan *out = part_list_moving(partitions, fa->cl);
-	struct ids keepers = { 0 };
-	int32_t ids[REPLICAS_MAX];
-	size_t n_unordered = 0;
-
-	check_cluster(out, fa->cl);
-	for (size_t i = 0; i < fa->n_others; i++)
-		add_open_parts(out, partitions, fa->others[i]);
-	for (size_t i = 0; i < out->n; i++) {
-		struct plan_entry entry = out->v[i];
-		const struct partition *pt = part_lookup(fa->cl, &entry);
-
-		if (pt && entry.n_replicas == 0) {
-			entry.n_replicas = part_origin(pt, ids);
-			entry.replicas = ids;
-			plan_set(out, &entry);
-			n_unordered += part_is_moving(pt) && entry.n_replicas > 1;
-		}
-		if (pt && part_is_moving(pt)) {
-			check_originals(out, &entry, fa->cl, pt);
-			check_min_isr(out, &entry, fa->cl, pt);
-			part_add_keepers(&keepers, fa->cl, pt);
-		}
-	}
-	if (n_unordered > 0)
-		plan_report(out, NULL, SEVERITY_WARNING, "order-unknown",
-			"No run file has the original replicas of %s. After the cancel, their "
-			"order and the preferred leader may differ.",
-			str_counted(out->ar, n_unordered, "partition"));
-	ids_sort(&keepers);
-	if (keepers.n > 0)
-		plan_report(out, NULL, SEVERITY_WARNING, "data-stays",
-			"On Kafka 2.6.0 to 3.4.0 a cancel frees no space. The data copied so far "
-			"stays on broker%s %s.",
-			keepers.n > 1 ? "s" : "", ids_text(keepers.v, keepers.n, out->ar));
-	ids_fini(&keepers);
-	return out;
 }
 
 static struct comparison compare_replica(const struct plan_entry *entry, size_t at,

@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks what a cancel would do to data and to clients. */
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/run/part.h"
+#include "core/run/run_check.h"
+
+const char *part_cancel_refusal(
+	const struct cluster *cl, const struct plan_entry *entry, const char **kind)
+{
+	const struct topic *tp = cluster_topic_find(cl, entry->topic);
+	const struct partition *pt = part_lookup(cl, entry);
+
+	if (!tp || !pt || !part_is_moving(pt))
+		return NULL;
+	*kind = tp->deleting ? "deleting" : "no-original";
+	if (tp->deleting)
+		return "Kafka refuses a cancel while the topic is queued for deletion. The "
+		       "deletion waits for the move.";
+	if (part_can_return(cl, pt))
+		return NULL;
+	return "No original replica is alive and in sync, so a cancel could lose data. Bring one "
+	       "back first, or let the move finish.";
+}
+
+static bool is_serving(const struct cluster *cl, const struct partition *pt, int32_t broker)
+{
+	return ids_has(pt->isr, pt->n_isr, broker) && !part_is_offline_on(pt, broker) &&
+		cluster_broker_alive(cl, broker) == KNOW_PRESENT;
+}
+
+/* The cancel removes the added replicas from the ISR. */
+static void check_producers(struct plan *out, const struct plan_entry *entry,
+	const struct cluster *cl, const struct ids *serving)
+{
+	const struct partition *pt = part_lookup(cl, entry);
+	int32_t min_isr = cluster_min_isr(cl, cluster_topic_find(cl, entry->topic), pt), n_now = 0;
+
+	for (size_t i = 0; i < pt->n_isr; i++)
+		n_now += is_serving(cl, pt, pt->isr[i]);
+	if ((int32_t)serving->n < min_isr)
+		plan_report(out, entry, SEVERITY_WARNING, "below-min-isr",
+			"%s: %s in sync afterwards, and min.insync.replicas is %d. %s",
+			n_now >= min_isr ? "The cancel stops producers with acks=all"
+					 : "Producers with acks=all stay stopped",
+			serving->n == 1 ? "1 replica is"
+					: arena_printf(out->ar, "%u replicas are", serving->n),
+			min_isr, "Consider letting the move finish.");
+	else if (min_isr < 0 && (int32_t)serving->n < n_now)
+		plan_report(out, entry, SEVERITY_WARNING, "below-min-isr",
+			"The cancel may stop producers with acks=all: it leaves %s in sync, and "
+			"min.insync.replicas is unknown.",
+			str_counted(out->ar, serving->n, "replica"));
+}
+
+static void check_originals(
+	struct plan *out, const struct plan_entry *entry, const struct cluster *cl)
+{
+	const struct partition *pt = part_lookup(cl, entry);
+	struct ids serving = { 0 };
+	const char *risk = "";
+
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		if (is_serving(cl, pt, entry->replicas[i]))
+			ids_push(&serving, entry->replicas[i]);
+	check_producers(out, entry, cl, &serving);
+	if (serving.n == 1)
+		risk = arena_printf(out->ar,
+			" Only broker %d has all records, so its failure loses data.",
+			serving.v[0]);
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		int32_t id = entry->replicas[i];
+		bool is_down = cluster_broker_alive(cl, id) == KNOW_ABSENT;
+		const char *state =
+			part_is_offline_on(pt, id) ? "in an offline log dir" : "not in sync";
+
+		if (!ids_has(serving.v, serving.n, id))
+			plan_report(out, entry, SEVERITY_WARNING,
+				is_down ? "dead-original" : "out-of-sync",
+				"The original replica on broker %d is %s. After the cancel, the "
+				"partition is under-replicated.%s",
+				id, is_down ? "down" : state, risk)
+				->broker = id;
+	}
+	ids_fini(&serving);
+}
+
+static void check_dirs(struct plan *out, const struct plan_entry *entry, const struct cluster *cl)
+{
+	const struct partition *pt = part_lookup(cl, entry);
+
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		int32_t id = pt->ids[i];
+		struct replica_logs logs = part_logs(cl, entry, id);
+
+		if (!logs.future || ids_has(partition_adding(pt), pt->n_adding, id))
+			continue;
+		if (!logs.br->up || !logs.current)
+			plan_report(out, entry, SEVERITY_WARNING, "dir-offline",
+				"Broker %d %s, so its move between log dirs can't be cancelled. "
+				"After the broker's restart, Kafka may continue the move without a "
+				"throttle.",
+				id, logs.br->up ? "has an offline log dir" : "is down")
+				->broker = id;
+		else
+			plan_report(out, entry, SEVERITY_WARNING, "cleaning-off",
+				"After the cancel, retention and compaction stay off for this "
+				"replica until broker %d restarts. Its disk use grows, and expired "
+				"records stay. A move that finishes doesn't cause this.",
+				id)
+				->broker = id;
+	}
+}
+
+static void add_open_parts(struct plan *out, const struct plan *partitions, const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct plan_entry *entry = &run->parts[i].original;
+
+		if (run->parts[i].state < PART_DONE &&
+			(!partitions || plan_find(partitions, entry->topic, entry->partition)))
+			plan_set(out, entry);
+	}
+}
+
+static void check_partition(struct plan *out, const struct plan_entry *entry,
+	const struct cluster *cl, struct ids *keepers)
+{
+	const char *kind, *refusal = part_cancel_refusal(cl, entry, &kind);
+	const struct partition *pt = part_lookup(cl, entry);
+
+	if (refusal) {
+		plan_report(out, entry, SEVERITY_ERROR, kind, "%s", refusal);
+		return;
+	}
+	if (part_is_moving(pt)) {
+		check_originals(out, entry, cl);
+		part_add_keepers(keepers, cl, pt);
+	}
+	check_dirs(out, entry, cl);
+}
+
+struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa)
+{
+	struct plan *out = part_list_moving(partitions, fa->cl);
+	struct ids keepers = { 0 };
+	int32_t ids[REPLICAS_MAX];
+	size_t n_unordered = 0;
+
+	part_check_cluster(out, fa->cl);
+	for (size_t i = 0; i < fa->n_others; i++)
+		add_open_parts(out, partitions, fa->others[i]);
+	for (size_t i = 0; i < out->n; i++) {
+		struct plan_entry entry = out->v[i];
+		const struct partition *pt = part_lookup(fa->cl, &entry);
+
+		if (pt && entry.n_replicas == 0) {
+			entry.n_replicas = part_origin(pt, ids);
+			entry.replicas = ids;
+			plan_set(out, &entry);
+			n_unordered += part_is_moving(pt) && entry.n_replicas > 1;
+		}
+		if (pt)
+			check_partition(out, &entry, fa->cl, &keepers);
+	}
+	if (n_unordered > 0)
+		plan_report(out, NULL, SEVERITY_WARNING, "order-unknown",
+			"No run file has the original replicas of %s. After the cancel, their "
+			"order and the preferred leader may differ.",
+			str_counted(out->ar, n_unordered, "partition"));
+	ids_sort(&keepers);
+	if (keepers.n > 0)
+		plan_report(out, NULL, SEVERITY_WARNING, "data-stays",
+			"On Kafka 2.6.0 to 3.4.0 a cancel frees no space. The data copied so far "
+			"stays on broker%s %s.",
+			keepers.n > 1 ? "s" : "", ids_text(keepers.v, keepers.n, out->ar));
+	ids_fini(&keepers);
+	return out;
+}

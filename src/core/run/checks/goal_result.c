@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks whether the brokers or the log dir that a run drained are empty. */
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/goals/goal.h"
+#include "core/run/unmet.h"
+
+struct goal_check {
+	const struct run *run;
+	const struct cluster *cl;
+	struct arena *ar;
+	bool is_later; /* than the end of the run, so the operator may want what is there now */
+	bool is_missed;
+};
+
+/* The replicas on a drained broker, or in a drained log dir. */
+struct remainder {
+	size_t n_all, n_outside, n_newer; /* outside the run; of these, of topics newer than it */
+	bool is_unknown;
+};
+
+static const struct run_staying *staying_on(const struct run *run, int32_t broker)
+{
+	for (size_t i = 0; i < run->n_staying; i++)
+		if (run->staying[i].broker == broker)
+			return &run->staying[i];
+	return NULL;
+}
+
+static void count(struct remainder *left, const struct run *run, const struct topic *tp,
+	struct replica_name replica)
+{
+	const struct run_staying *staying = staying_on(run, replica.broker);
+
+	left->n_all++;
+	if (run_find(run, replica.topic, replica.partition))
+		return;
+	left->n_outside++;
+	if (tp)
+		left->n_newer +=
+			staying ? tp->czxid > staying->czxid : tp->created.ms > run->started_at.ms;
+}
+
+static struct remainder on_broker(const struct run *run, const struct cluster *cl, int32_t id)
+{
+	struct remainder left = { .is_unknown = !cluster_assignments_are_whole(cl) };
+
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		for (size_t i = 0; i < tp->n_parts; i++)
+			if (ids_has(tp->parts[i].ids, tp->parts[i].n_replicas, id))
+				count(&left, run, tp,
+					(struct replica_name){ tp->name, tp->parts[i].id, id });
+	}
+	return left;
+}
+
+static struct remainder in_dir(
+	const struct run *run, const struct cluster *cl, int32_t id, const char *path)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+	const struct disk_dir *dir = br && br->up ? disks_dir(br->disks, path) : NULL;
+	struct remainder left = { .is_unknown = !dir || dir->error };
+
+	for (size_t i = 0; !left.is_unknown && i < br->disks->n_replicas; i++) {
+		const struct disk_replica *log = &br->disks->replicas[i];
+
+		if (&br->disks->dirs[log->dir] == dir)
+			count(&left, run, cluster_topic_find(cl, log->topic),
+				(struct replica_name){ log->topic, log->partition, id });
+	}
+	return left;
+}
+
+static struct remainder remainder_of(
+	const struct run *run, const struct cluster *cl, int32_t id, const char *dir)
+{
+	return dir ? in_dir(run, cl, id, dir) : on_broker(run, cl, id);
+}
+
+/* Returns false if something remains that the check hasn't announced. */
+static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t id, const char *dir)
+{
+	const struct run_staying *staying = staying_on(ck->run, id);
+	struct remainder left = remainder_of(ck->run, ck->cl, id, dir);
+	const char *noun = dir ? "replica" : "partition";
+	size_t n_kept = left.n_outside - left.n_newer, n_more;
+
+	if (staying && n_kept > (size_t)staying->n_replicas)
+		n_kept = (size_t)staying->n_replicas;
+	n_more = left.n_all - n_kept;
+	strbuf_put(out, out->len ? " " : "");
+	if (dir)
+		strbuf_printf(out, "Log dir %s of broker %d ", dir, id);
+	else
+		strbuf_printf(out, "Broker %d ", id);
+	if (left.n_all == 0 && left.is_unknown)
+		strbuf_put(out,
+			dir ? "can't be checked."
+			    : "may still have partitions of topics that kafops can't read.");
+	else if (left.n_all == 0)
+		strbuf_put(out, "is empty.");
+	else if (ck->is_later)
+		strbuf_printf(out, "has %s.", str_counted(ck->ar, left.n_all, noun));
+	else if (n_kept > 0)
+		strbuf_printf(out, "keeps %s that the plan didn't include%s.",
+			str_counted(ck->ar, n_kept, noun),
+			n_more ? arena_printf(ck->ar, ", and has %zu more", n_more) : "");
+	else if (left.n_all == left.n_outside)
+		strbuf_printf(out, "has %s. Drain it again.",
+			str_counted(ck->ar, n_more, dir ? "new replica" : "new partition"));
+	else
+		strbuf_printf(
+			out, "still has %s. Drain it again.", str_counted(ck->ar, n_more, noun));
+	return n_more == 0 && !left.is_unknown;
+}
+
+static bool parse(struct goal *goal, enum goal_kind kind, const char *text)
+{
+	size_t n = strlen(goal_name(kind));
+
+	return text && str_starts(text, goal_name(kind)) && text[n] == ' ' &&
+		goal_parse(goal, kind, text + n + 1, NULL);
+}
+
+static bool parse_drain(struct goal *goal, const char *text)
+{
+	return parse(goal, GOAL_DRAIN, text) || parse(goal, GOAL_REPLACE, text) ||
+		parse(goal, GOAL_DRAIN_DIR, text);
+}
+
+void goal_count_staying(struct run *run, const struct cluster *cl)
+{
+	int64_t newest = 0;
+	struct goal goal;
+
+	if (!parse_drain(&goal, run->goal))
+		return;
+	for (size_t t = 0; t < cl->n_topics; t++)
+		newest = cl->topics[t]->czxid > newest ? cl->topics[t]->czxid : newest;
+	run->staying = mem_array(goal.brokers.n + 1, sizeof(*run->staying));
+	for (size_t i = 0; i < goal.brokers.n; i++) {
+		int32_t id = goal.brokers.v[i];
+
+		run->staying[i] = (struct run_staying){ id,
+			(int32_t)remainder_of(run, cl, id, goal.dir).n_outside, newest };
+	}
+	run->n_staying = goal.brokers.n;
+	goal_fini(&goal);
+}
+
+static const char *describe(struct goal_check *ck)
+{
+	struct strbuf out;
+	struct goal goal;
+
+	if (!parse_drain(&goal, ck->run->goal))
+		return NULL;
+	strbuf_init(&out);
+	for (size_t i = 0; i < goal.brokers.n; i++)
+		ck->is_missed |= !put_result(&out, ck, goal.brokers.v[i], goal.dir);
+	goal_fini(&goal);
+	return strbuf_to_arena(&out, ck->ar);
+}
+
+const char *goal_result(struct run *run, const struct cluster *cl)
+{
+	struct goal_check ck = { run, cl, .ar = run->ar };
+	const char *text = describe(&ck);
+
+	run->is_goal_missed = ck.is_missed;
+	return text;
+}
+
+const char *run_goal_text(const struct run *run, const struct cluster *cl, struct arena *ar)
+{
+	struct goal_check ck = { run, cl, .ar = ar };
+	const char *now = run->goal_result ? describe(&ck) : NULL;
+
+	if (!now || str_same(now, run->goal_result))
+		return run->goal_result;
+	ck.is_later = true;
+	return arena_printf(ar, "Now: %s When the run ended: %s", describe(&ck), run->goal_result);
+}

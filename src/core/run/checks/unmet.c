@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds what a run leaves to the operator. */
+#include "core/run/unmet.h"
+
+#include "base/array.h"
+#include "base/str.h"
+#include "core/run/part.h"
+
+void run_set_uncleaned(struct run *run, const struct cluster *cl, const struct run_part *part,
+	int32_t broker, bool is_so)
+{
+	const struct broker *br = cluster_broker_find(cl, broker);
+	size_t at = 0;
+
+	while (at < run->n_uncleaned &&
+		(run->uncleaned[at].broker != broker ||
+			run->uncleaned[at].partition != part->target.partition ||
+			!str_same(run->uncleaned[at].topic, part->target.topic)))
+		at++;
+	if (at < run->n_uncleaned)
+		array_remove(run->uncleaned, run->n_uncleaned, at);
+	if (is_so) {
+		array_insert(run->uncleaned, run->n_uncleaned, at);
+		run->uncleaned[at] = (struct run_uncleaned){ part->target.topic,
+			part->target.partition, broker, br ? br->czxid : 0 };
+	}
+	run->gen++;
+}
+
+/* A broker also registers again when it has only lost its session. */
+static void find_uncleaned(struct plan *out, const struct run *run, const struct cluster *cl)
+{
+	for (size_t i = 0; i < run->n_uncleaned; i++) {
+		const struct run_uncleaned *log = &run->uncleaned[i];
+		const struct broker *br = cluster_broker_find(cl, log->broker);
+		bool is_new = br && br->up && log->czxid && br->czxid > log->czxid;
+
+		plan_report(out, &(struct plan_entry){ log->topic, .partition = log->partition },
+			is_new ? SEVERITY_INFO : SEVERITY_WARNING, "cleaning-off",
+			is_new ? "Retention and compaction were off on broker %d after the cancel. "
+				 "The broker has registered again since. If it restarted, they "
+				 "work."
+			       : "Retention and compaction are off for this replica until broker "
+				 "%d "
+				 "restarts, because its move between log dirs was cancelled.",
+			log->broker)
+			->broker = log->broker;
+	}
+}
+
+bool run_rate_now(const struct run_rate *rate, const struct cluster *cl, const char **value)
+{
+	const struct broker *br = cluster_broker_find(cl, rate->broker);
+	const char *name = throttle_setting_name(rate->setting);
+
+	*value = br ? zk_config_find(&br->config, name) : NULL;
+	for (size_t i = 0; !br && i < cl->n_configs_only; i++) {
+		if (cl->configs_only[i].id != rate->broker)
+			continue;
+		*value = zk_config_find(&cl->configs_only[i].config, name);
+		return fact_is_known(&cl->configs_only[i].fact);
+	}
+	return fact_is_known(br ? &br->config_fact : &cl->config_brokers_fact);
+}
+
+bool run_rate_remains(const struct run *run, const struct run_rate *rate, const struct cluster *cl)
+{
+	const char *value;
+	int64_t number;
+
+	if (rate->is_restored)
+		return false;
+	if (!run_rate_now(rate, cl, &value))
+		return run->sent_at.ms != 0;
+	if (!value || str_same(value, rate->before) || !str_to_i64(value, 1, INT64_MAX, &number))
+		return false;
+	for (size_t i = 0; i < RUN_RATE_VALUES; i++)
+		if (rate->values[i] == number)
+			return true;
+	return false;
+}
+
+static void find_rates(struct plan *out, const struct run *run, const struct cluster *cl)
+{
+	for (size_t i = 0; i < run->n_rates; i++) {
+		const struct run_rate *rate = &run->rates[i];
+		bool is_down = cluster_broker_alive(cl, rate->broker) == KNOW_ABSENT;
+		const char *cure = "";
+
+		if (!run_rate_remains(run, rate, cl))
+			continue;
+		if (run->ended_at.ms != 0)
+			cure = arena_printf(out->ar, " %s with kafka-configs%s.",
+				rate->before ? arena_printf(out->ar, "Set it to %s", rate->before)
+					     : "Delete it",
+				is_down ? " if a broker with this id starts" : "");
+		plan_report(out, NULL, SEVERITY_WARNING, "throttle-remains",
+			"Broker %d %sstill has the run's %s.%s", rate->broker,
+			is_down ? "is down, and " : "", throttle_setting_name(rate->setting), cure)
+			->broker = rate->broker;
+	}
+}
+
+static bool has_own_entry(const struct run *run, const struct topic *tp)
+{
+	struct throttle_list list;
+	bool has_entry = false;
+
+	throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &list);
+	for (size_t i = 0; i < list.n && !has_entry; i++) {
+		const struct run_part *part = run_find(run, tp->name, list.v[i].partition);
+
+		has_entry = part && part_adds(part, list.v[i].broker);
+	}
+	throttle_list_fini(&list);
+	return has_entry;
+}
+
+static void find_lists(struct plan *out, const struct run *run, const struct cluster *cl)
+{
+	for (size_t i = 0; i < run->n_topics; i++) {
+		const struct topic *tp = cluster_topic_find(cl, run->topics[i].name);
+
+		if (!tp || (fact_is_known(&tp->config_fact) && !has_own_entry(run, tp)))
+			continue;
+		plan_report(out, NULL, SEVERITY_WARNING, "throttle-remains",
+			"Topic %s still has the run's entries in %s.%s", tp->name,
+			throttle_setting_name(THROTTLE_FOLLOWER_LIST),
+			run->ended_at.ms != 0 ? " Remove them with kafka-configs." : "")
+			->topic = arena_strdup(out->ar, tp->name);
+	}
+}
+
+static void find_leftovers(struct plan *out, const struct run_part *part, const struct cluster *cl)
+{
+	const struct plan_entry *entry = part->state == PART_DONE ? &part->original : &part->target;
+	/* Brokers delete the old replicas of a finished move at once: one report proves nothing. */
+	unsigned min_polls = part->state == PART_DONE ? 2 : 0;
+	char size[UNITS_TEXT_MAX];
+
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		int32_t id = entry->replicas[i];
+		const struct disk_replica *log = part_logs(cl, entry, id).current;
+
+		if (!log || !log->is_orphan || log->orphan_polls < min_polls)
+			continue;
+		const struct topic *tp = cluster_topic_find(cl, entry->topic);
+
+		plan_report(out, entry, SEVERITY_WARNING, "leftover-replica",
+			"Broker %d keeps a leftover replica of %s. %s", id,
+			units_bytes(size, log->size_bytes),
+			tp && tp->czxid == part->czxid && part->sent_at.ms != 0
+				? "To remove it, reassign the partition to that broker and back. "
+				  "Don't delete its folder while the broker runs."
+				: "It may be of an earlier topic, so don't reassign the partition "
+				  "there. Stop the broker, delete the folder, and start the "
+				  "broker.")
+			->broker = id;
+	}
+}
+
+struct plan *run_unmet(const struct run *run, const struct cluster *cl)
+{
+	struct plan *out = plan_new();
+
+	if (run->is_goal_missed && run->goal_result)
+		plan_report(out, NULL, SEVERITY_WARNING, "goal-missed", "%s", run->goal_result);
+	find_rates(out, run, cl);
+	find_lists(out, run, cl);
+	find_uncleaned(out, run, cl);
+	for (size_t i = 0; i < run->n_parts; i++)
+		if (run->parts[i].state >= PART_DONE)
+			find_leftovers(out, &run->parts[i], cl);
+	return out;
+}
+
+bool run_may_close(const struct run *run, const struct cluster *cl, struct err *err)
+{
+	const char *kind;
+
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct run_part *part = &run->parts[i];
+
+		if (part->state != PART_WAITING && part->state < PART_DONE &&
+			!part_cancel_refusal(cl, &part->target, &kind))
+			return err_set(err, ERR_REFUSED,
+				"Can't close the run while %s:%d is moving. Cancel the move, or "
+				"let "
+				"it finish.",
+				part->target.topic, part->target.partition);
+	}
+	return true;
+}
