@@ -230,6 +230,21 @@ static void add_bytes(struct move *mv)
 	mv->percent = (int)larger(mv->percent, percent);
 }
 
+/* False if each copy is empty, or has only the bytes of an old copy. */
+static bool may_have_begun(const struct move *mv)
+{
+	for (size_t i = 0; i < mv->n_copies; i++) {
+		const struct copy *copy = &mv->copies[i];
+		bool is_old = copy->size > copy->source_size ||
+			(copy->has_old_log && copy->size == copy->source_size);
+
+		if (copy->is_complete || copy->has_grown || copy_left(copy) < 0 ||
+			(copy->size > 0 ? !is_old : copy->source_size == 0))
+			return true;
+	}
+	return mv->n_copies == 0;
+}
+
 void copies_rate(struct moves *all, struct move *mv)
 {
 	struct eta last = { 0 };
@@ -261,7 +276,6 @@ void copies_rate(struct moves *all, struct move *mv)
 		mv->progress.eta = last;
 	if (rate == 0 && mv->blocker == MOVE_OTHER_COPIES)
 		mv->phase = MOVE_QUEUED;
-	else if (mv->phase == MOVE_COPYING && mv->progress.done == 0 && mv->progress.total > 0 &&
-		mv->blocker != MOVE_UNREPORTED)
+	else if (mv->phase == MOVE_COPYING && mv->blocker != MOVE_UNREPORTED && !may_have_begun(mv))
 		mv->phase = MOVE_SUBMITTED;
 }

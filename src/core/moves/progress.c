@@ -238,14 +238,17 @@ static void add_all(struct tally *ta, const struct run_list *runs)
 
 /* ---- rate and time ---- */
 
-/* A run lowers a target's rate while its leaders feed other targets, and raises it afterwards. */
+/*
+ * A run lowers a target's rate while its leaders feed other targets, and raises it afterwards.
+ * A rate at the floor is from a pause that has just ended. Any other lower rate isn't the run's.
+ */
 static int64_t throttle_ahead(const struct copy_lane *lane, int64_t present)
 {
 	int64_t rate = present;
 
 	if (lane->throttle && lane->throttle <= present)
 		rate = lane->throttle;
-	else if (lane->throttle && present >= lane->wanted)
+	else if (lane->throttle && (present >= lane->wanted || present <= lane->floor))
 		rate = present + (lane->throttle - present) / 2;
 	return rate > lane->floor ? rate : lane->floor;
 }

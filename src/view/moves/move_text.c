@@ -190,7 +190,7 @@ struct move_advice move_advice(const struct cluster *cl, const struct move *mv, 
 		if (mv->copies)
 			return (struct move_advice){
 				"nothing copied yet",
-				"The target hasn't reported any bytes of the copy yet.",
+				"The target hasn't reported any copied bytes yet.",
 				.next = "If that lasts, kafops shows the move as queued or stuck."
 			};
 		return (struct move_advice){ .next = "The controller starts the move." };

@@ -495,7 +495,8 @@ static void a_replica_without_bytes_is_not_copying(void **state)
 static void a_move_that_is_stuck_on_an_old_copy_names_it(void **state)
 {
 	load("RP-05-api-style.zktree");
-	for (int i = 0; i < 5; i++)
+	assert_int_equal(sizes(1, 3)->phase, MOVE_SUBMITTED);
+	for (int i = 0; i < 4; i++)
 		sizes(1, 3);
 	assert_shows(&move_list, "old copy on 4");
 	assert_shows(&move_page, "earlier topic");
