@@ -143,7 +143,16 @@ struct replica_place {
 	const char *state;
 	const struct disks *ds;        /* NULL if the broker's log dirs are unknown */
 	const struct disk_replica *dr; /* NULL if no known log dir has the replica */
+	const struct partition *pt;
 };
+
+/* The state doesn't say it of a replica that is being added or removed. */
+static json_t *in_sync_json(const struct replica_place *place)
+{
+	if (!fact_is_known(&place->pt->state))
+		return json_null();
+	return json_boolean(ids_has(place->pt->isr, place->pt->n_isr, place->broker));
+}
 
 /* Appends to `list`, or without a list as "1:in-sync /data/d1 954 MiB" to `sb`. */
 static void put_place(const struct replica_place *place, json_t *list, struct strbuf *sb)
@@ -163,6 +172,7 @@ static void put_place(const struct replica_place *place, json_t *list, struct st
 		json_put(one, "size_bytes", size >= 0 ? json_integer(size) : json_null());
 		json_put(one, "offset_lag", lag >= 0 ? json_integer(lag) : json_null());
 		json_put(one, "future", place->ds ? json_boolean(is_future) : json_null());
+		json_put(one, "in_sync", in_sync_json(place));
 		json_push(list, one);
 		return;
 	}
@@ -181,7 +191,7 @@ static void put_places(const struct item *it, int32_t id, json_t *list, struct s
 	const struct broker *br = cluster_broker_find(it->cl, id);
 	const struct disks *ds = br ? broker_current_disks(it->cl, br) : NULL;
 	struct replica_place place = { id, health_replica_word(health_replica(it->cl, it->pt, id)),
-		ds, NULL };
+		ds, NULL, it->pt };
 	const struct disk_replica *first =
 		ds ? disks_replica(ds, it->tp->name, it->pt->id, false) : NULL;
 

@@ -371,10 +371,10 @@ static void replicas_have_a_state_each(void **state)
 	opt.topic_pattern = "legacy.audit";
 	opt.with_replicas = true;
 	assert_field(fx, &cmd_describe, &opt, true, "replica_states",
-		"[{\"broker\":4,\"state\":\"in-sync\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null},"
-		"{\"broker\":5,\"state\":\"broker-down\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null}] "
-		"[{\"broker\":5,\"state\":\"broker-down\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null},"
-		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null}] ");
+		"[{\"broker\":4,\"state\":\"in-sync\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null,\"in_sync\":true},"
+		"{\"broker\":5,\"state\":\"broker-down\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null,\"in_sync\":false}] "
+		"[{\"broker\":5,\"state\":\"broker-down\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null,\"in_sync\":false},"
+		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null,\"in_sync\":true}] ");
 	fixture_free(&fx);
 }
 

@@ -170,8 +170,8 @@ static void what_was_known_of_a_broker_that_went_down_is_not_shown_as_now(void *
 	assert_field(fx, &cmd_dirs, &opt, true, "topic", "orders null ");
 	assert_field(fx, &cmd_dirs, &opt, true, "broker", "2 1 ");
 	assert_field(fx, &cmd_describe, &opt, true, "replica_states",
-		"[{\"broker\":1,\"state\":\"broker-down\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null},"
-		"{\"broker\":2,\"state\":\"in-sync\",\"log_dir\":\"/d1\",\"size_bytes\":9,\"offset_lag\":0,\"future\":false}] ");
+		"[{\"broker\":1,\"state\":\"broker-down\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":null,\"in_sync\":true},"
+		"{\"broker\":2,\"state\":\"in-sync\",\"log_dir\":\"/d1\",\"size_bytes\":9,\"offset_lag\":0,\"future\":false,\"in_sync\":true}] ");
 	fixture_free(&fx);
 }
 
@@ -261,8 +261,8 @@ static void two_copies_of_a_replica_that_moves_are_one_replica(void **state)
 	opt.with_replicas = true;
 	assert_answer(fx, &cmd_dirs, &opt, true, active);
 	assert_field(fx, &cmd_describe, &opt, true, "replica_states",
-		"[{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000000000,\"offset_lag\":0,\"future\":false},"
-		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d2\",\"size_bytes\":400000000,\"offset_lag\":61234,\"future\":true}] ");
+		"[{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000000000,\"offset_lag\":0,\"future\":false,\"in_sync\":true},"
+		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d2\",\"size_bytes\":400000000,\"offset_lag\":61234,\"future\":true,\"in_sync\":true}] ");
 	opt.output = OUTPUT_TABLE;
 	assert_field(fx, &cmd_describe, &opt, true, "replica_states", "1:in-sync /data/d1 954 MiB, 1:copy to /data/d2 381 MiB lag 61,234 ");
 	fixture_free(&fx);
@@ -306,7 +306,7 @@ static void a_future_copy_that_vanished_is_shown_no_more(void **state)
 	assert_field(fx, &cmd_dirs, &opt, true, "size_bytes", "1000500000 0 ");
 	opt.with_replicas = true;
 	assert_field(fx, &cmd_describe, &opt, true, "replica_states",
-		"[{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000500000,\"offset_lag\":0,\"future\":false}] ");
+		"[{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000500000,\"offset_lag\":0,\"future\":false,\"in_sync\":true}] ");
 	mem_free(&lines);
 	fixture_free(&fx);
 }
@@ -360,11 +360,11 @@ static void the_same_partition_moves_on_two_brokers(void **state)
 	assert_field(fx, &cmd_dirs, &opt, true, "size_bytes", "1000 250 1000 500 1000 ");
 	assert_field(fx, &cmd_dirs, &opt, true, "offset_lag", "0 750 0 500 0 ");
 	assert_field(fx, &cmd_describe, &opt, true, "replica_states",
-		"[{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000,\"offset_lag\":0,\"future\":false},"
-		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d2\",\"size_bytes\":250,\"offset_lag\":750,\"future\":true},"
-		"{\"broker\":2,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000,\"offset_lag\":0,\"future\":false},"
-		"{\"broker\":2,\"state\":\"in-sync\",\"log_dir\":\"/data/d2\",\"size_bytes\":500,\"offset_lag\":500,\"future\":true},"
-		"{\"broker\":3,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000,\"offset_lag\":0,\"future\":false}] ");
+		"[{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000,\"offset_lag\":0,\"future\":false,\"in_sync\":true},"
+		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/data/d2\",\"size_bytes\":250,\"offset_lag\":750,\"future\":true,\"in_sync\":true},"
+		"{\"broker\":2,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000,\"offset_lag\":0,\"future\":false,\"in_sync\":true},"
+		"{\"broker\":2,\"state\":\"in-sync\",\"log_dir\":\"/data/d2\",\"size_bytes\":500,\"offset_lag\":500,\"future\":true,\"in_sync\":true},"
+		"{\"broker\":3,\"state\":\"in-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":1000,\"offset_lag\":0,\"future\":false,\"in_sync\":true}] ");
 	fixture_free(&fx);
 }
 
@@ -410,7 +410,7 @@ static void a_replica_on_a_dir_that_is_offline_is_not_online(void **state)
 	assert_has(fx, &cmd_topics, &opt, "! the size of 1 topic is incomplete, because kafops can't read the log dirs of broker 3 (offline: /data/d2)\n", true);
 	assert_field(fx, &cmd_describe, &opt, true, "offline_replicas", "[] [] [3] ");
 	assert_has(fx, &cmd_describe, &opt,
-		"{\"broker\":3,\"state\":\"dir-offline\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":false},"
+		"{\"broker\":3,\"state\":\"dir-offline\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":false,\"in_sync\":false},"
 		"{\"broker\":4,\"state\":\"out-of-sync\",\"log_dir\":\"/data/d1\",\"size_bytes\":5,", true);
 	assert_field(fx, &cmd_dirs, &opt, true, "topic", "orders orders orders orders orders orders orders orders null null ");
 	fixture_free(&fx);
@@ -427,9 +427,9 @@ static void every_future_copy_is_an_entry(void **state)
 	fixture_said(fx, "dir /d1 error=56\ndir /d2\nholds orders 0 size=4 lag=-1 future\ndir /d3\nholds orders 0 size=2 lag=0 future\ndisks 1\n");
 	opt.with_replicas = true;
 	assert_field(fx, &cmd_describe, &opt, true, "replica_states",
-		"[{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":false},"
-		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/d2\",\"size_bytes\":4,\"offset_lag\":null,\"future\":true},"
-		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/d3\",\"size_bytes\":2,\"offset_lag\":0,\"future\":true}] ");
+		"[{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":null,\"size_bytes\":null,\"offset_lag\":null,\"future\":false,\"in_sync\":true},"
+		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/d2\",\"size_bytes\":4,\"offset_lag\":null,\"future\":true,\"in_sync\":true},"
+		"{\"broker\":1,\"state\":\"in-sync\",\"log_dir\":\"/d3\",\"size_bytes\":2,\"offset_lag\":0,\"future\":true,\"in_sync\":true}] ");
 	fixture_free(&fx);
 }
 
