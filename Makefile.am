@@ -102,7 +102,7 @@ libcore_a_SOURCES = \
 	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
 	src/core/problems/topic_config.h src/core/problems/topic_config.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
-	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_refuser.c src/core/model/model_observe.c \
+	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_clock.c src/core/model/model_refuser.c src/core/model/model_observe.c \
 	include/core/cluster/kafka_version.h src/core/cluster/kafka_version.c \
 	include/core/settings/zkconnect.h src/core/settings/zkconnect.c \
 	include/core/zookeeper/zkdata.h src/core/zookeeper/zkdata.c \

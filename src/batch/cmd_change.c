@@ -40,7 +40,8 @@ const struct batch_command cmd_elect = {
 		"error", "journal_id", NULL },
 	.table_fields = (const char *const[]){ "topic", "partition=PART", "leader", "preferred",
 		"action", "error", NULL },
-	.asks = ASK_METADATA | ASK_SETTINGS, /* the settings show that each broker answers */
+	/* The settings show that each broker answers. */
+	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
 	.needs_zookeeper = true,
 	.act = elect,
 };

@@ -12,10 +12,13 @@
 #include "core/select/choice.h"
 #include "view/changes/appraisal_text.h"
 
-enum { TOPICS_WANTED_MAX = 200 };
+enum {
+	TOPICS_WANTED_MAX = 200,
+	LOOK_AGAIN_MS = 3000 /* a client that retries asks for its topic again within this time */
+};
 
 static const char *const fields[] = { "topic", "action", "way", "error", "journal_id", "partitions",
-	"replicas", "size_bytes", "findings", NULL };
+	"replicas", "size_bytes", "findings", "state", NULL };
 static const char *const table_fields[] = { "topic", "action", "partitions=PARTS", "replicas",
 	"size_bytes=SIZE", "error", NULL };
 
@@ -65,6 +68,32 @@ static json_t *finding_of(const char *severity, const char *kind, const char *te
 	return v;
 }
 
+/* The deletion of the item's topic, not that of another topic with its name. */
+static const struct deletion *deletion_of(
+	const struct batch_change *bc, const struct command_item *it)
+{
+	const struct deletion *de = deletions_find(bc->ds, it->topic);
+
+	return de && it->state == ITEM_DONE && de->czxid != 0 && de->czxid != it->czxid ? NULL : de;
+}
+
+/* Of a topic that is queued, by this command or before it. */
+static enum deletion_state state_of(const struct batch_change *bc, const struct command_item *it)
+{
+	const struct topic *tp = cluster_topic_find(bc->job->cl, it->topic);
+	const struct deletion *de = deletion_of(bc, it);
+	bool is_other = tp != NULL && tp->czxid != 0 && it->czxid != 0 && tp->czxid != it->czxid;
+
+	if (de != NULL)
+		return de->state == DELETION_DONE && is_other ? DELETION_RECREATED : de->state;
+	return tp == NULL ? DELETION_DONE : is_other ? DELETION_RECREATED : DELETION_QUEUED;
+}
+
+static bool is_queued(const struct command_item *it)
+{
+	return it->state == ITEM_DONE || it->state == ITEM_NOT_NEEDED;
+}
+
 static bool fill(const struct batch_change *bc, const struct command_item *it, json_t *out)
 {
 	const struct findings *fs = &bc->op.change->findings;
@@ -101,6 +130,8 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 		json_put(out, "size_bytes",
 			json_text(units_bytes_so_far(size, it->size_bytes, false)));
 	json_put(out, "findings", list);
+	if (bc->job->opt->wait && is_queued(it))
+		json_put(out, "state", json_text(deletion_state_name(state_of(bc, it))));
 	return true;
 }
 
@@ -191,6 +222,8 @@ void delete_say_followed(struct batch_job *job, size_t n_gone, size_t n_open, si
 struct delete_progress {
 	struct delete_left *left; /* n_open + n_bad */
 	size_t n_gone, n_open, n_bad;
+	size_t n_back;    /* of n_gone: the name exists again */
+	const char *back; /* the first of these */
 };
 
 static struct delete_progress progress_of(struct batch_change *bc, struct arena *ar)
@@ -203,17 +236,16 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 	for (size_t i = 0; i < n; i++) {
 		const struct command_item *it =
 			i < cm->n_items ? &cm->items[i] : &cm->left_out[i - cm->n_items];
-		const struct deletion *de = deletions_find(bc->ds, it->topic);
+		const struct deletion *de = deletion_of(bc, it);
+		enum deletion_state state = state_of(bc, it);
 		const char *why = "queued";
 		bool has_ended;
 
-		if (it->state != ITEM_DONE && it->state != ITEM_NOT_NEEDED)
+		if (!is_queued(it))
 			continue;
-		if (de != NULL && it->state == ITEM_DONE && de->czxid != 0 &&
-			de->czxid != it->czxid)
-			de = NULL;
-		if (de != NULL ? de->state == DELETION_DONE || de->state == DELETION_RECREATED
-			       : cluster_topic_find(bc->job->cl, it->topic) == NULL) {
+		if (state == DELETION_RECREATED && pr.n_back++ == 0)
+			pr.back = it->topic;
+		if (state == DELETION_DONE || state == DELETION_RECREATED) {
 			pr.n_gone++;
 			continue;
 		}
@@ -231,6 +263,31 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 	return pr;
 }
 
+/* Without auto-creation, someone has created the topic on purpose. That is no failure. */
+static void say_back(struct batch_change *bc, const struct delete_progress *pr)
+{
+	bool is_by_client = cluster_auto_creates(bc->job->cl) != KNOW_ABSENT;
+	const char *subject = pr->n_back > 1
+		? arena_printf(bc->job->ar, "%s and %zu more were", pr->back, pr->n_back - 1)
+		: arena_printf(bc->job->ar, "%s was", pr->back);
+
+	batch_warn(bc->job, "%s deleted and then created again%s", subject,
+		is_by_client ? ", probably by a client (auto.create.topics.enable). Stop the "
+			       "clients, then delete again."
+			     : ".");
+	bc->has_failed |= is_by_client;
+}
+
+static void look_again(struct batch_change *bc, dur_ms most)
+{
+	mono_ms begun = session_mono(bc->op.ss);
+
+	most = most < LOOK_AGAIN_MS ? most : LOOK_AGAIN_MS;
+	for (dur_ms left = most; left > 0 && bc->signal == 0;
+		left = most - mono_since(session_mono(bc->op.ss), begun))
+		batch_change_turn(bc, left);
+}
+
 /* True: some deletions are still in progress. */
 static bool follow(struct batch_change *bc)
 {
@@ -245,6 +302,12 @@ static bool follow(struct batch_change *bc)
 		left = limit - mono_since(session_mono(bc->op.ss), begun);
 		arena_clear(ar);
 	}
+	if (pr.n_gone > pr.n_back && cluster_auto_creates(bc->job->cl) != KNOW_ABSENT) {
+		look_again(bc, left);
+		pr = progress_of(bc, ar);
+	}
+	if (pr.n_back > 0)
+		say_back(bc, &pr);
 	delete_say_left(bc->job, pr.left, pr.n_open + pr.n_bad);
 	if (pr.n_gone + pr.n_open + pr.n_bad > 0)
 		delete_say_followed(bc->job, pr.n_gone, pr.n_open, pr.n_bad);

@@ -41,5 +41,6 @@ const struct wire_change wire_elect_leaders = {
 	.encode = encode,
 	.read = read_answer,
 	.meanings = meanings,
-	.find_out = "if the preferred replica leads the partition, the request was executed",
+	.find_out = "the controller may still execute the request. If the preferred replica "
+		    "leads the partition, the request was executed",
 };

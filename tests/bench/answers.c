@@ -145,10 +145,11 @@ void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t b
 
 /* ---- the rest -------------------------------------------------------------------------- */
 
-void answers_configs(struct wire_writer *wr, int64_t broker)
+void answers_configs(struct wire_writer *wr, int64_t broker, bool auto_create)
 {
-	static const char *const settings[][2] = {
-		{ "auto.create.topics.enable", "false" }, { "delete.topic.enable", "true" },
+	const char *const settings[][2] = {
+		{ "auto.create.topics.enable", auto_create ? "true" : "false" },
+		{ "delete.topic.enable", "true" },
 		{ "log.dirs", "/data/d1/kafka,/data/d2/kafka" }, { "min.insync.replicas", "2" },
 	};
 	char id[24];

@@ -26,7 +26,7 @@ struct answers {
 void answers_metadata(const struct answers *an, struct wire_writer *wr, const int64_t *v, size_t n);
 /* What one broker holds. Of 100 replicas `grown` are larger by a byte times `round`. */
 void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t broker, int64_t grown, int64_t round);
-void answers_configs(struct wire_writer *wr, int64_t broker);
+void answers_configs(struct wire_writer *wr, int64_t broker, bool auto_create);
 void answers_reassigning(struct wire_writer *wr);
 /* What these brokers offer: the versions above. */
 void answers_versions(struct wire_writer *wr, int16_t version);

@@ -301,7 +301,7 @@ static void make_answers(void)
 	answers_reassigning(&sv.reassigning);
 	for (int64_t b = 0; b < sv.an.brokers; b++) {
 		answers_logdirs(&sv.an, &sv.logdirs[b], b + 1, 0, 0);
-		answers_configs(&sv.configs[b], b + 1);
+		answers_configs(&sv.configs[b], b + 1, false);
 	}
 }
 

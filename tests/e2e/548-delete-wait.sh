@@ -38,7 +38,7 @@ follow()
 result_is() { wait "$following"; is "$1" "$(cat "$scratch/result")" "$2"; }
 
 zk_up
-coproc PEER { exec "$top_builddir/tests/peer/controller" "$KAFOPS_ZK" "$scratch/peer.log"; }
+coproc PEER { AUTO_CREATE=$scratch/auto-create exec "$top_builddir/tests/peer/controller" "$KAFOPS_ZK" "$scratch/peer.log"; }
 peer_pid=$!
 peer_answers
 printf '[profile k]\nzookeeper = %s\nmany-percent = 100\n' "$KAFOPS_ZK" >"$scratch/config"
@@ -63,6 +63,18 @@ printf 'delete\t/admin/delete_topics/kept.00\n' | sandbox zk-batch >&2
 result_is "a topic whose marker is removed won't be deleted, and the command fails" \
     "1 topic deleted, 1 won't be deleted; status 5"
 ok '... and names the topic and its state' grep -qE 'kept\.00.*(marker-removed|refused)' "$scratch/output"
+
+touch "$scratch/auto-create"
+peer topics back 1
+delete back.00 --wait --for 60s --json >"$scratch/result" &
+following=$!
+poll grep -q " arrived .* back.00=" "$scratch/peer.log"
+peer idle
+peer clear back
+peer topics back 1
+wait "$following"
+ok 'a topic that a client creates again fails the command' grep -q 'status 5$' "$scratch/result"
+ok '... and JSON has its state' grep -qE '"state": ?"recreated"' "$scratch/output"
 
 peer_input=${PEER[1]}
 exec {peer_input}>&-

@@ -58,7 +58,7 @@ static struct znode_stat stat_now(struct fixture *fx, const char *path)
 
 	fx->zxid++;
 	return (struct znode_stat){
-		.czxid = 1000 + fx->zxid, .mzxid = 1000 + fx->zxid, .ctime = now, .mtime = now,
+		.czxid = 1000 + fx->zxid, .mzxid = 1000 + fx->zxid, .ctime = { now.ms - fx->zk_behind }, .mtime = { now.ms - fx->zk_behind },
 		.ephemeral_owner = ephemeral ? 77 : 0,
 	};
 }

@@ -23,6 +23,7 @@ struct fixture {
 	uint32_t epoch;
 	int64_t at;    /* milliseconds since FIXTURE_START, of the last event */
 	int64_t zxid;
+	dur_ms zk_behind; /* by so much the times of nodes are earlier than the events */
 };
 
 struct fixture *fixture_new(void);

@@ -89,6 +89,8 @@ static void do_stat(struct script *sc)
 		*eq = '\0';
 		if (strcmp(sc->words[i], "czxid") == 0)
 			sc->stat.czxid = v;
+		else if (strcmp(sc->words[i], "mzxid") == 0)
+			sc->stat.mzxid = v;
 		else if (strcmp(sc->words[i], "mtime") == 0)
 			sc->stat.mtime.ms = v;
 		else if (strcmp(sc->words[i], "ctime") == 0)

@@ -14,6 +14,7 @@
  *   idle                  "idle", when no request is under way any more, and none waits to be read
  *   state PREFIX          "state NAME=there|queued|gone ..."
  *   clear PREFIX          takes away what is left of them; "cleared"
+ * auto.create.topics.enable is true while the file $AUTO_CREATE exists.
  * It ends with its input. As Kafka's, it does what it was asked though who asked is gone, and answers error 3 for what is queued or gone.
  *
  * LOG has a line for each step of a DeleteTopics, times in microseconds of CLOCK_MONOTONIC:
@@ -27,6 +28,7 @@
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -489,7 +491,7 @@ static bool on_request(int fd, const uint8_t *frame, size_t n)
 	if (key == wire_api_get(WIRE_API_VERSIONS)->key)
 		put_versions(&wr, version);
 	else if (key == wire_api_get(WIRE_DESCRIBE_CONFIGS)->key && version == ANSWERS_VERSION_CONFIGS)
-		answers_configs(&wr, 1);
+		answers_configs(&wr, 1, access(getenv("AUTO_CREATE") ? getenv("AUTO_CREATE") : "", F_OK) == 0);
 	else if (key == wire_api_get(WIRE_DESCRIBE_LOG_DIRS)->key && version == ANSWERS_VERSION_LOGDIRS)
 		put_logdirs(&wr);
 	else if (key == wire_api_get(WIRE_LIST_REASSIGNMENTS)->key)

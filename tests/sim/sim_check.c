@@ -120,6 +120,7 @@ static bool blocker_held(struct sim *si, const struct sim_life *lf, const struct
 	case BLOCKER_NEVER_ELECTED: return sim_held(&lf->is, from, TRUE_NO_STATE, 0, 0);
 	case BLOCKER_MARKER_HAS_CHILD: return sim_held(&lf->is, from, TRUE_CHILD, 0, 0);
 	case BLOCKER_INELIGIBLE_LEFT_OVER: return sim_held(&lf->is, from, TRUE_LEFT_OVER, 0, 0);
+	case BLOCKER_NO_SUCH_TOPIC: return sim_held(&lf->is, from, 0, 0, TRUE_NODE);
 	case BLOCKER_FORGOTTEN: return sim_held(&lf->is, from, 0, TRUE_QUEUED, TRUE_MARKER);
 	default: return false; /* never certain */
 	}

@@ -105,6 +105,8 @@ struct topic {
 	char *why;                /* unreadable: why */
 	int32_t json_version;
 	char *topic_id;           /* NULL when none */
+	char *former_id;          /* that the same node had before, and the replicas still have; "": it is unknown; NULL: the id never changed */
+	wall_ms id_changed;       /* mtime of the node that replaced it */
 	bool quoted_ids;          /* broker ids stand as strings: no controller can start after the next election */
 	int32_t negative_partition; /* the node has a partition with this number; 0: none. It is not in `parts` */
 	char *stops_controllers;  /* what is wrong with the node's data, so that no controller can start after the next election; NULL: nothing */
@@ -204,6 +206,10 @@ struct cluster {
 	bool loaded;                 /* this epoch's first reading is complete */
 	bool loaded_once;            /* some epoch's was */
 	uint32_t load_done, load_total;
+
+	dur_ms clock_ahead;          /* of this host against ZooKeeper's; 0: about the same, or unknown */
+	bool is_clock_seen;          /* a node changed while we watched, so a clock that is ahead has shown, too */
+	wall_ms newest_write;        /* the latest mtime of any node */
 
 	struct fact root; char *root_missing; /* KNOW_ABSENT: the first missing node of the chroot; root_why: EV_ROOT */
 	char *root_why;              /* KNOW_UNREADABLE: why it can't be looked at */
@@ -341,6 +347,19 @@ const char *cluster_replica_dir(const struct cluster *cl, int32_t broker, const 
 bool cluster_assignments_are_whole(const struct cluster *cl);
 /* And every partition's state: so are counts of leaders and by verdict, but for verdicts that are open (health_doubts). */
 bool cluster_counts_are_whole(const struct cluster *cl);
+
+/* How long ago ZooKeeper wrote `at`. A clock that is known to be ahead doesn't make it older. */
+dur_ms cluster_age(const struct cluster *cl, wall_ms at, wall_ms now);
+/* "This host's clock is 10m ahead of ZooKeeper's.", or "" if no difference is known. */
+enum { CLOCK_TEXT_MAX = 96 };
+const char *cluster_clock_text(const struct cluster *cl, char out[CLOCK_TEXT_MAX]);
+
+/* The topic's id was replaced, and a broker that has the former id has not started since. It refuses every new leader or ISR. */
+bool cluster_topic_id_differs(const struct cluster *cl, const struct topic *tp);
+/* The broker has the replica's log but doesn't use it (offset lag -1). That is normal for a moment after its start. */
+bool cluster_replica_is_refused(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition);
+/* auto.create.topics.enable of the brokers that are up: KNOW_PRESENT on any, KNOW_ABSENT off on all, else KNOW_UNKNOWN. */
+enum know cluster_auto_creates(const struct cluster *cl);
 
 /* The data on screen may be old: no session, or this epoch's reading isn't complete. */
 bool cluster_is_stale(const struct cluster *cl);

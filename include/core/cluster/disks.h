@@ -52,6 +52,7 @@ struct disks {
 	size_t n_replicas;
 	char **names;                /* of the topics, each once, sorted */
 	size_t n_names;
+	size_t n_unused;             /* current replicas with offset lag -1 */
 	size_t n_twice;              /* replicas for which disks_is_twice holds */
 	dur_ms round_trip;           /* from the request to the answer; 0 in a trace */
 	mono_ms last_activity;       /* by the model: of the cluster when the answer arrived */

@@ -42,7 +42,11 @@ enum problem_kind {
 	PROBLEM_REASSIGN_LEFTOVER,    /* entries in it that nothing runs: the next election will execute them. Not critical where it will find nothing to do */
 	PROBLEM_ELECTION_STORM,       /* the controller epoch rises again and again within seconds */
 	PROBLEM_NO_ELECTION,          /* partitions stay without a leader although an in-sync replica is up */
+	PROBLEM_TOPIC_ID_MISSING,     /* a topic node has lost its id: the next controller makes up another (KAFKA-14190) */
+	PROBLEM_TOPIC_ID_CHANGED,     /* it has another id than the replicas */
+	PROBLEM_REPLICA_REFUSED,      /* a broker doesn't use the log of its replica. Critical only on the leader */
 	/* The others. */
+	PROBLEM_CLOCK,                /* this host's clock differs from ZooKeeper's */
 	PROBLEM_FOREIGN_BROKERS,      /* the brokers asked are of another cluster */
 	PROBLEM_CONTROLLER_DIFFERS,   /* brokers' metadata names another controller than /controller */
 	PROBLEM_NEW_ID,               /* a broker that is down came back under another id */

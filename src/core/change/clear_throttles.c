@@ -6,14 +6,15 @@
 #include "check.h"
 
 #include "core/pattern/policy.h"
-#include "core/throttles/throttle.h"
+#include "core/problems/held_replicas.h"
 
 /* Tools set the throttles before the moves start, so a new throttle only looks leftover. */
 static bool is_recent(const struct command_facts *fa, wall_ms changed)
 {
 	int64_t least_ms = (int64_t)fa->po->leftover_minutes * 60000;
 
-	return least_ms > 0 && (changed.ms == 0 || fa->now.ms - changed.ms < least_ms);
+	return least_ms > 0 &&
+		(changed.ms == 0 || cluster_age(fa->cl, changed, fa->now) < least_ms);
 }
 
 /* Whether a move may still need a list. Then its brokers are added to `needed`. */
@@ -43,6 +44,7 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 	struct command_item *it = command_add(cm, to->topic != NULL ? to->topic : "",
 		PARTITION_NONE, to->broker, to->setting_name);
 	const struct broker *br = cluster_broker_find(fa->cl, to->broker);
+	char clock[CLOCK_TEXT_MAX];
 
 	it->name = arena_printf(cm->text, "%s %s", to->owner, to->setting_name);
 	it->detail = it->before = arena_strdup(cm->text, to->value);
@@ -50,8 +52,9 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 		command_leave_out(it, ITEM_EXCLUDED, "may-be-needed",
 			arena_printf(cm->text,
 				"A move may still need this. Retry when no listed partition is "
-				"moving and the throttles have been unchanged for %u min.",
-				fa->po->leftover_minutes));
+				"moving and the throttles have been unchanged for %u min.%s%s",
+				fa->po->leftover_minutes, fa->cl->clock_ahead != 0 ? " " : "",
+				cluster_clock_text(fa->cl, clock)));
 	else if (to->topic != NULL && cluster_topic_find(fa->cl, to->topic)->deleting)
 		command_leave_out(it, ITEM_NOT_NEEDED, "deleting", "The topic is being deleted.");
 	else if (to->topic == NULL && cluster_broker_alive(fa->cl, to->broker) != KNOW_PRESENT)
@@ -103,6 +106,61 @@ static void check_throttle(struct check *ck, const struct topic *tp)
 		check_warn(ck, now->reason, "%s", now->text)->skips = true;
 }
 
+/* No move has followed the list, and nothing but this host's clock says that it is old. */
+static bool is_age_unconfirmed(const struct command_facts *fa, const struct topic *tp)
+{
+	return !fa->cl->is_clock_seen && tp->changed.ms <= tp->config_changed.ms &&
+		fa->cl->newest_write.ms - tp->config_changed.ms <
+		(int64_t)fa->po->leftover_minutes * 60000;
+}
+
+static void check_ages(struct check *ck)
+{
+	char set[UNITS_TEXT_MAX], now[UNITS_TEXT_MAX];
+
+	for (size_t i = 0; i < ck->cm->n_items; i++) {
+		const struct topic *tp = cluster_topic_find(ck->cl, ck->cm->items[i].topic);
+
+		if (tp == NULL || !is_age_unconfirmed(ck->fa, tp))
+			continue;
+		check_warn(ck, "age-unconfirmed",
+			"A list of %s was set at %s by ZooKeeper's clock, and no move has followed. "
+			"Only this host's clock (%s) says that the list is old. If that clock is "
+			"fast, a move may be about to start.",
+			tp->name, units_moment(set, tp->config_changed, ck->fa->now),
+			units_moment(now, ck->fa->now, ck->fa->now))
+			->is_volatile = true;
+		return;
+	}
+}
+
+static void check_held(struct check *ck)
+{
+	struct held_replicas held = held_replicas_of(ck->cl);
+	struct throttles all = held.n > 0 ? throttles_of(ck->cl) : (struct throttles){ .n = 0 };
+
+	for (const struct throttle *to = all.v; to && to < all.v + all.n; to++) {
+		struct command_item like = { .topic = to->topic, .partition = PARTITION_NONE,
+			.broker = BROKER_NONE, .setting = to->setting_name };
+		const struct command_item *it = to->topic ? command_item_find(ck->cm, &like) : NULL;
+		size_t n = 0;
+
+		if (it == NULL || it->is_deselected)
+			continue;
+		held_replicas_by(&held, ck->cl, to, ck->out.text, &n);
+		ck->item = &ck->cm->items[it - ck->cm->items];
+		if (n > 0)
+			check_warn(ck, "catches-up",
+				"Limits %s. Without the list, the copying has no limit, which can "
+				"slow producers.",
+				str_counted(ck->out.text, n, "out-of-sync replica"))
+				->is_volatile = true;
+	}
+	ck->item = NULL;
+	throttles_fini(&all);
+	mem_free(&held.v);
+}
+
 /* Each throttle must be one that would be selected now, with the value that the journal gets. */
 static void check(struct check *ck)
 {
@@ -112,6 +170,8 @@ static void check(struct check *ck)
 	select_leftover(now, ck->fa, NULL, false);
 	check_controller(ck, "get the request");
 	check_items(ck, check_throttle, "There is no leftover throttle that can be removed now.");
+	check_ages(ck);
+	check_held(ck);
 	command_free(&now);
 }
 

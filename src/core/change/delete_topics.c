@@ -49,7 +49,7 @@ static struct command_words words(
 	out.request =
 		arena_printf(ar, "DeleteTopics to the controller, at most %u topics at a time",
 			fa->po->group_topics);
-	out.warning = "This can't be undone.";
+	out.warning = "This can't be undone. All records are lost.";
 	return out;
 }
 

@@ -102,7 +102,9 @@ static void check_allowed(struct check *ck, const struct topic *tp)
 		return;
 	}
 	if (tp->internal)
-		check_warn(ck, "internal", "Kafka itself stores its data in this topic.");
+		check_warn(ck, "internal",
+			"Kafka itself stores its data in this topic. Deleting it loses the data of "
+			"all consumer groups or transactions, and can stop consumers and producers.");
 	if (pr > PROTECTION_NONE)
 		check_warn(
 			ck, "protected", "%s.", policy_protection_text(ck->out.text, po, tp->name));
@@ -258,15 +260,28 @@ static void check_length(struct check *ck, const struct topic *tp)
 	ids_fini(&unsure);
 }
 
-static bool creates_by_itself(const struct cluster *cl)
+/* The controller deletes only the assigned replicas. */
+static void check_orphans(struct check *ck, const struct topic *tp)
 {
-	for (size_t i = 0; i < cl->n_brokers; i++) {
-		const char *value = broker_setting(cl->brokers[i], "auto.create.topics.enable");
+	struct ids brokers = { NULL, 0 };
 
-		if (cl->brokers[i]->up && value != NULL && strcmp(value, "true") == 0)
-			return true;
+	for (size_t i = 0; i < ck->cl->n_brokers; i++) {
+		const struct broker *br = ck->cl->brokers[i];
+		size_t n = 0;
+		const struct disk_replica *v = br->disks ? disks_topic(br->disks, tp->name, &n) : NULL;
+
+		for (size_t j = 0; j < n; j++)
+			if (v[j].is_orphan)
+				ids_add(&brokers, br->id);
 	}
-	return false;
+	if (brokers.n > 0)
+		check_warn(ck, "orphan-stays",
+			"The deletion doesn't remove the orphan replicas on %s. They can expose "
+			"data: a new topic with this name may serve their records. View 6 or "
+			"`kafops dirs --replicas` lists them.",
+			check_ids(ck->out.text, "broker", &brokers))
+			->is_volatile = true;
+	ids_fini(&brokers);
 }
 
 static void check_writers(struct check *ck, const struct topic *tp)
@@ -276,13 +291,14 @@ static void check_writers(struct check *ck, const struct topic *tp)
 	for (size_t i = 0; ap != NULL && i < ap->n_active; i++) {
 		if (strcmp(ap->active[i], tp->name) != 0)
 			continue;
-		if (creates_by_itself(ck->cl))
+		if (cluster_auto_creates(ck->cl) == KNOW_PRESENT)
 			check_warn(ck, "auto-create",
 				"Still receives writes, and auto.create.topics.enable is on, so "
 				"the topic may come back empty at once. Stop the producers first.");
 		else
 			check_warn(ck, "last-writes",
-				"Still receives writes: the last one was less than 10 s ago.");
+				"Still receives writes: the last one was less than 10 s ago. The "
+				"deletion stops these producers.");
 	}
 }
 
@@ -320,6 +336,7 @@ static void check_topic(struct check *ck, const struct topic *tp)
 	check_blocked(ck, tp, true);
 	check_standing(ck, tp, de);
 	check_length(ck, tp);
+	check_orphans(ck, tp);
 	check_writers(ck, tp);
 }
 
@@ -412,6 +429,10 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 		return;
 	}
 	check_enabled(ck);
+	if (cluster_auto_creates(ck->cl) == KNOW_PRESENT)
+		check_warn(ck, "auto-create-enabled",
+			"auto.create.topics.enable is on: a client that asks for a deleted topic "
+			"can create it again, empty and with default settings.");
 	check_writes(ck, ap);
 	check_groups(ck, ap);
 	if (ck->out.words.cluster != NULL)

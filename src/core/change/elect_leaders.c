@@ -3,6 +3,8 @@
 #include "check.h"
 
 #include "core/change/move_commands.h"
+#include "core/cluster/health.h"
+#include "core/cluster/kafka_version.h"
 
 static const char *id_text(struct arena *ar, int32_t broker)
 {
@@ -12,6 +14,18 @@ static const char *id_text(struct arena *ar, int32_t broker)
 static bool is_preferred(const struct partition *pt)
 {
 	return pt->n_replicas > 0 && pt->leader == pt->ids[0] && !(pt->flags & PT_OFFLINE);
+}
+
+/* The broker knows it before the controller does. */
+static bool is_in_offline_dir(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	const struct broker *br = cluster_broker_find(cl, pt->ids[0]);
+
+	return health_replica(cl, pt, pt->ids[0]) == REPLICA_DIR_OFFLINE ||
+		(br != NULL && br->disks != NULL && disks_offline(br->disks) > 0 &&
+			br->disks_seen.ms > pt->changed.ms &&
+			!disks_replica(br->disks, tp->name, pt->id, false));
 }
 
 /* Why the preferred replica can't become the leader: the kind and `text`. NULL: it can. */
@@ -42,6 +56,18 @@ static const char *obstacle(const struct cluster *cl, const struct topic *tp,
 	if (br != NULL && cluster_broker_is_silent(cl, br)) {
 		*text = arena_printf(ar, "The preferred broker %d doesn't answer.", br->id);
 		return "preferred-silent";
+	}
+	if (is_in_offline_dir(cl, tp, pt)) {
+		*text = arena_printf(ar,
+			"The preferred replica on broker %d is in an offline log dir. Electing it "
+			"would stop producers.",
+			pt->ids[0]);
+		return "preferred-dir-offline";
+	}
+	if (cluster_topic_id_differs(cl, tp)) {
+		*text = "The topic's id has changed, so brokers refuse a new leader. An election "
+			"would stop producers.";
+		return "topic-id-changed";
 	}
 	return NULL;
 }
@@ -118,6 +144,39 @@ static const struct partition *partition_of(const struct command_item *it, const
 	return str_to_i64(it->after, pt->ids[0], pt->ids[0], &id) ? pt : NULL;
 }
 
+/* Before Kafka 3.8, a new leader epoch pauses the cleaning of a log that is being copied. */
+static void check_dir_moves(struct check *ck, const struct topic *tp, const struct partition *pt)
+{
+	struct ids brokers = { NULL, 0 };
+
+	for (size_t i = 0; i < pt->n_replicas; i++)
+		if (cluster_disk_replica(ck->cl, pt->ids[i], tp->name, pt->id, true, NULL) &&
+			broker_least_version(cluster_broker_find(ck->cl, pt->ids[i])) <
+				KAFKA_VERSION(3, 8))
+			ids_add(&brokers, pt->ids[i]);
+	if (brokers.n > 0)
+		check_warn(ck, "dir-move",
+			"The replica on %s is moving to another log dir. Before Kafka 3.8, an "
+			"election now turns off its retention and compaction until the broker "
+			"restarts. Wait for the move.",
+			check_ids(ck->out.text, "broker", &brokers));
+	ids_fini(&brokers);
+}
+
+static void check_effects(struct check *ck, const struct topic *tp, const struct partition *pt)
+{
+	if (cluster_replica_is_refused(ck->cl, pt->ids[0], tp->name, pt->id))
+		check_warn(ck, "preferred-refused",
+			"Broker %d doesn't use its replica (offset lag -1). Electing it can stop "
+			"producers.",
+			pt->ids[0]);
+	if ((pt->flags & PT_UNDER_MIN) && !(pt->flags & PT_OFFLINE))
+		check_warn(ck, "under-min-isr",
+			"Already under min ISR, which stops producers with acks=all. The election "
+			"doesn't change that.");
+	check_dir_moves(ck, tp, pt);
+}
+
 /* A partition that got its preferred leader meanwhile is sent, too: Kafka changes nothing then. */
 static void check_partition(struct check *ck, const struct topic *tp)
 {
@@ -127,6 +186,8 @@ static void check_partition(struct check *ck, const struct topic *tp)
 
 	if (kind != NULL)
 		check_warn(ck, kind, "%s kafops leaves the leader as it is.", text)->skips = true;
+	else
+		check_effects(ck, tp, pt);
 }
 
 static void check(struct check *ck)
@@ -154,7 +215,8 @@ static struct command_words words(
 			ar, "Elect %s", str_counted(ar, cm->n_items, "preferred leader")),
 		.effect = arena_printf(ar, "elect %s", command_names(ar, cm)),
 		.request = "ElectLeaders (preferred) to the controller",
-		.how = "No data is copied. Clients switch to the new leader after a short pause.",
+		.how = "No data is copied. Clients switch to the new leader after a short pause. "
+		       "Producers without acks=all can lose their last records.",
 	};
 }
 

@@ -57,7 +57,7 @@ static struct command_words words(
 		"kafops creates %s node /admin/delete_topics/NAME in ZooKeeper%s. The controller "
 		"then deletes the topic%s. No broker checks your permissions.",
 		is_one ? "the" : "a", is_one ? "" : " for each topic", is_one ? "" : "s");
-	out.warning = "This bypasses Kafka's ACLs and can't be undone.";
+	out.warning = "This bypasses Kafka's ACLs and can't be undone. All records are lost.";
 	return out;
 }
 

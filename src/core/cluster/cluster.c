@@ -249,6 +249,56 @@ bool cluster_counts_are_whole(const struct cluster *cl)
 	return cluster_assignments_are_whole(cl) && topic_count(&cl->totals, PT_KNOWN) == cl->n_partitions;
 }
 
+dur_ms cluster_age(const struct cluster *cl, wall_ms at, wall_ms now)
+{
+	return now.ms - at.ms - (cl->clock_ahead > 0 ? cl->clock_ahead : 0);
+}
+
+const char *cluster_clock_text(const struct cluster *cl, char out[CLOCK_TEXT_MAX])
+{
+	dur_ms by = cl->clock_ahead < 0 ? -cl->clock_ahead : cl->clock_ahead;
+	char text[UNITS_TEXT_MAX];
+
+	if (by == 0)
+		return "";
+	str_printf(out, CLOCK_TEXT_MAX, "This host's clock is %s %s ZooKeeper's.", units_age(text, by + 5000), cl->clock_ahead > 0 ? "ahead of" : "behind");
+	return out;
+}
+
+bool cluster_topic_id_differs(const struct cluster *cl, const struct topic *tp)
+{
+	for (size_t i = 0; tp->former_id != NULL && tp->topic_id != NULL && i < tp->n_parts; i++)
+		for (size_t j = 0; j < tp->parts[i].n_replicas; j++) {
+			const struct broker *br = cluster_broker_find(cl, tp->parts[i].ids[j]);
+
+			if (br == NULL || !br->up || br->since.ms <= tp->id_changed.ms)
+				return true;
+		}
+	return false;
+}
+
+bool cluster_replica_is_refused(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition)
+{
+	const struct disk_replica *dr = cluster_disk_replica(cl, broker, topic, partition, false, NULL);
+
+	return dr != NULL && dr->lag == -1 && cluster_broker_alive(cl, broker) == KNOW_PRESENT;
+}
+
+enum know cluster_auto_creates(const struct cluster *cl)
+{
+	enum know know = KNOW_ABSENT;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const char *value = broker_setting(cl->brokers[i], "auto.create.topics.enable");
+
+		if (cl->brokers[i]->up && str_same(value, "true"))
+			return KNOW_PRESENT;
+		if (cl->brokers[i]->up && value == NULL)
+			know = KNOW_UNKNOWN;
+	}
+	return know;
+}
+
 bool cluster_is_stale(const struct cluster *cl)
 {
 	return cl->conn.state != CONN_UP || !cl->loaded;

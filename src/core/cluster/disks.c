@@ -198,6 +198,7 @@ static void sum_up(struct disks *ds)
 		dir->n_replicas += !dr->is_future;
 		dir->n_future += dr->is_future;
 		ds->n_twice += disks_is_twice(ds, i);
+		ds->n_unused += !ds->replicas[i].is_future && ds->replicas[i].lag == -1;
 	}
 }
 

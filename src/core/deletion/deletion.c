@@ -335,7 +335,7 @@ static void time_rest(struct deletion_entry *en, struct deletion_analysis *an)
 {
 	wall_ms moved = last_move(an);
 	mono_ms mono = an->snap->mono;
-	dur_ms ago = an->snap->now.ms > moved.ms && moved.ms != 0 ? an->snap->now.ms - moved.ms : 0;
+	dur_ms age = cluster_age(an->snap->cl, moved, an->snap->now), ago = age > 0 && moved.ms != 0 ? age : 0;
 
 	if (en->is_new)
 		en->moved_at = (mono_ms){ mono.ms - ago };

@@ -148,6 +148,8 @@ static const struct {
 		"The controller retries only when a broker that has a replica of the topic starts, or after a controller election." },
 	[BLOCKER_FORGOTTEN] = { "marker removed", "the deletion marker was removed, so the next controller will not know about the deletion",
 		"The present controller finishes the deletion." },
+	[BLOCKER_NO_SUCH_TOPIC] = { "no such topic", "there is no such topic, and only its deletion marker exists",
+		"The controller removes the marker, at the latest with the next deletion or controller election." },
 	[BLOCKER_UNKNOWN] = { "cause unknown", "kafops can't tell what the deletion is waiting for", "" },
 };
 
@@ -340,6 +342,9 @@ static void say_act(struct deletion_analysis *an, const struct deletion_blocker 
 		break;
 	case BLOCKER_NO_TRIGGER:
 	case BLOCKER_REFUSED_STALE: act_restart(an, bl, act, true); break;
+	case BLOCKER_NO_SUCH_TOPIC:
+		say_text(act, "Don't create a topic with this name while the marker exists: the controller would delete it. If the marker stays, see controller.log.");
+		break;
 	case BLOCKER_DELETION_DISABLED: say_text(act, ENABLE_DELETION); break;
 	default: break;
 	}
@@ -404,6 +409,9 @@ void deletion_advise(struct deletion_analysis *an)
 	} else if (de->n_blockers > 0) {
 		say_why(&why, an);
 		say_blocked(an, &next, &act);
+	} else if (an->node == KNOW_ABSENT && de->czxid == 0) {
+		say_text(&why, words[BLOCKER_NO_SUCH_TOPIC].why);
+		say_text(&next, "There is no such topic. The controller removes the marker.");
 	} else {
 		say_going(an, &next);
 	}

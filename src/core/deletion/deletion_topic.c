@@ -422,6 +422,8 @@ static void finishing(struct deletion_analysis *an, const char *rule, enum certa
 		return;
 	if (an->node == KNOW_ABSENT && an->hist->n_children < 0)
 		deletion_block(an, BLOCKER_MARKER_HAS_CHILD, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
+	else if (an->node == KNOW_ABSENT)
+		deletion_block(an, BLOCKER_NO_SUCH_TOPIC, CERTAINTY_CERTAIN, BROKER_NONE, NULL, 0);
 	else
 		deletion_block(an, BLOCKER_UNKNOWN, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
 }
@@ -460,7 +462,7 @@ static int rank(const struct deletion_blocker *bl)
 		[BLOCKER_CONTROLLER_ABSENT] = 0, [BLOCKER_MARKER_HAS_CHILD] = 1, [BLOCKER_BROKER_DOWN] = 2, [BLOCKER_LOG_DIR_OFFLINE] = 3,
 		[BLOCKER_REASSIGNING] = 4, [BLOCKER_CONTROLLER_SILENT] = 5, [BLOCKER_BROKER_SILENT] = 6, [BLOCKER_DELETION_DISABLED] = 7,
 		[BLOCKER_REPLICA_ERROR] = 8, [BLOCKER_NEVER_ELECTED] = 9, [BLOCKER_INELIGIBLE_LEFT_OVER] = 10, [BLOCKER_NO_TRIGGER] = 11,
-		[BLOCKER_REFUSED_STALE] = 12, [BLOCKER_FORGOTTEN] = 13, [BLOCKER_UNKNOWN] = 14,
+		[BLOCKER_REFUSED_STALE] = 12, [BLOCKER_FORGOTTEN] = 13, [BLOCKER_NO_SUCH_TOPIC] = 14, [BLOCKER_UNKNOWN] = 15,
 	};
 
 	return by_kind[bl->kind] + (bl->certainty < CERTAINTY_LIKELY ? BLOCKER_KINDS : 0);

@@ -41,7 +41,8 @@ const char *blocker_kind_name(enum blocker_kind k)
 		[BLOCKER_CONTROLLER_SILENT] = "controller-silent", [BLOCKER_DELETION_DISABLED] = "deletion-disabled",
 		[BLOCKER_NEVER_ELECTED] = "never-elected", [BLOCKER_REFUSED_STALE] = "refused-stale", [BLOCKER_REPLICA_ERROR] = "replica-error",
 		[BLOCKER_MARKER_HAS_CHILD] = "marker-has-child", [BLOCKER_INELIGIBLE_LEFT_OVER] = "ineligible-left-over",
-		[BLOCKER_NO_TRIGGER] = "no-trigger", [BLOCKER_FORGOTTEN] = "forgotten", [BLOCKER_UNKNOWN] = "unknown",
+		[BLOCKER_NO_TRIGGER] = "no-trigger", [BLOCKER_FORGOTTEN] = "forgotten", [BLOCKER_NO_SUCH_TOPIC] = "no-such-topic",
+		[BLOCKER_UNKNOWN] = "unknown",
 	};
 
 	return names[k];

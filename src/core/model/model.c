@@ -415,6 +415,7 @@ static void begin_epoch(struct model *md, uint32_t epoch)
 {
 	md->cl.epoch = epoch;
 	md->cl.loaded = false;
+	md->has_zk_offset = md->cl.is_clock_seen = false; /* another server may have another clock */
 	md->cl.load_done = md->cl.load_total = 0;
 	md->bits |= CHG_CONN | CHG_PROGRESS;
 }
@@ -467,6 +468,7 @@ void model_apply(struct model *md, struct event *ev)
 		if (ev->source != SOURCE_BROKERS && ev->epoch > md->cl.epoch)
 			begin_epoch(md, ev->epoch);
 		note_znode(&md->cl, ev);
+		model_clock_note(md, ev);
 		apply(md, ev);
 		model_history_due(md);
 	}

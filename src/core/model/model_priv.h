@@ -21,6 +21,10 @@ struct waiting_config {
 
 struct model {
 	struct cluster cl;
+	int64_t newest_zxid;     /* the highest mzxid that was read */
+	int64_t zk_offset;       /* ZooKeeper's clock less the monotonic one, at least; valid with has_zk_offset */
+	bool has_zk_offset;
+	wall_ms first_topic_id;  /* the earliest mtime of a topic node with an id; {0} none */
 	uint32_t bits;            /* CHG_* */
 	struct topic **changed;   /* topics with `dirty` */
 	size_t n_changed, cap_changed;
@@ -176,5 +180,8 @@ void model_judge_topic(struct model *md, struct topic *tp, const struct turn *tu
 void model_judge_all(struct model *md, const struct event *ev);
 /* The same for what a broker leads: its settings are others. */
 void model_judge_led(struct model *md, int32_t broker, const struct event *ev);
+
+/* model_clock.c: compares the times of nodes with this host's clock. Before the event is applied. */
+void model_clock_note(struct model *md, const struct event *ev);
 
 #endif

@@ -7,6 +7,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/health.h"
 #include "model_priv.h"
 
 /* ---- life of topics ----------------------------------------------------------------- */
@@ -118,6 +119,7 @@ static void topic_drop(struct model *md, struct topic *tp)
 	zk_config_fini(&tp->config);
 	mem_free(&tp->config_why);
 	mem_free(&tp->topic_id);
+	mem_free(&tp->former_id);
 	mem_free(&tp->why);
 	mem_free(&tp->stops_controllers);
 	model_disks_reflag(md, tp->name);
@@ -306,8 +308,38 @@ void model_topic_assign(struct model *md, struct topic *tp, const struct zk_topi
 	model_brokers_prune(md);
 }
 
+/* A new controller gives each topic without an id a new one. That is harmless only if no topic had an id before. */
+static bool is_id_made_up(const struct model *md, const struct topic *tp, const struct event *ev)
+{
+	int64_t elected = md->cl.controller_since.ms;
+
+	return md->first_topic_id.ms != 0 && md->first_topic_id.ms < elected && tp->changed.ms < elected && ev->stat.mtime.ms >= elected;
+}
+
+static void topic_note_id(struct model *md, struct topic *tp, const struct event *ev)
+{
+	const char *id = ev->u.topic.topic_id;
+
+	if (id != NULL && (md->first_topic_id.ms == 0 || ev->stat.mtime.ms < md->first_topic_id.ms))
+		md->first_topic_id = ev->stat.mtime;
+	if (tp->czxid == 0 || ev->stat.czxid != tp->czxid || (id != NULL && str_same(id, tp->former_id))) {
+		mem_free(&tp->former_id);
+		return;
+	}
+	if (str_same(id, tp->topic_id) || (id == NULL && tp->topic_id == NULL))
+		return;
+	if (tp->former_id == NULL && id != NULL && tp->topic_id != NULL && topic_count(&tp->counts, PT_UNDER) > 0)
+		return; /* only a person replaces an id: here, to repair a fault from before our start */
+	tp->id_changed = ev->stat.mtime;
+	if (tp->former_id == NULL && (tp->topic_id != NULL || is_id_made_up(md, tp, ev)))
+		tp->former_id = mem_strdup(tp->topic_id != NULL ? tp->topic_id : "");
+	else if (str_same(tp->former_id, ""))
+		mem_free(&tp->former_id); /* someone has written the replicas' id */
+}
+
 static void topic_take_node(struct model *md, struct topic *tp, struct event *ev)
 {
+	topic_note_id(md, tp, ev);
 	tp->json_version = ev->u.topic.json_version;
 	tp->quoted_ids = ev->u.topic.quoted_ids;
 	tp->negative_partition = ev->u.topic.negative_partition;

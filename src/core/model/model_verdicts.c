@@ -213,12 +213,14 @@ void model_wait_for_new_topics(struct model *md)
 void model_topic_is_new(struct model *md, struct topic *tp, const struct event *ev)
 {
 	wall_ms made = ev->stat.ctime;
+	dur_ms age;
 
 	tp->creating_until = (wall_ms){ 0 };
-	if (!md->waits_for_new || ev->seen_wall.ms - made.ms >= MODEL_CREATING_MS)
+	if (!md->waits_for_new || cluster_age(&md->cl, made, ev->seen_wall) >= MODEL_CREATING_MS)
 		return;
 	/* ZooKeeper's clock may be ahead of ours: that must not hide a problem for longer. */
-	tp->creating_until.ms = (made.ms < ev->seen_wall.ms ? made.ms : ev->seen_wall.ms) + MODEL_CREATING_MS;
+	age = cluster_age(&md->cl, made, ev->seen_wall);
+	tp->creating_until.ms = ev->seen_wall.ms - (age > 0 ? age : 0) + MODEL_CREATING_MS;
 	creating_note(md, tp);
 }
 

@@ -379,7 +379,7 @@ bool problems_just_started(const struct problem_scan *scan, int32_t broker)
 {
 	const struct broker *br = cluster_broker_find(scan->cl, broker);
 
-	return br == NULL || !br->up || scan->now.ms - br->since.ms < 60000;
+	return br == NULL || !br->up || cluster_age(scan->cl, br->since, scan->now) < 60000;
 }
 
 bool problems_plan(struct strbuf *out, const char *topic, int32_t partition, const int32_t *replicas, size_t n)

@@ -290,12 +290,31 @@ static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
 	}
 }
 
+static void scan_refused(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr)
+{
+	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
+	const struct partition *pt = topic_partition_find(tp, dr->partition);
+	struct sighting si = SIGHTING(PROBLEM_REPLICA_REFUSED);
+
+	if (pt == NULL || tp->deleting || !ids_has(pt->ids, pt->n_replicas, br->id) || !is_dirs_word(scan, br))
+		return;
+	si.topic = dr->topic;
+	si.partition = dr->partition;
+	si.broker = br->id;
+	si.is_harmless = pt->leader != br->id;
+	si.key = si.is_harmless ? NULL : "leader";
+	if (br->disks_fact.know == KNOW_PRESENT)
+		si.answer = br->disks_fact.seen;
+	problems_see(scan->tr, &si, "The %s has the replica in %s, but doesn't use it (offset lag -1). Its topic id probably differs from the one in ZooKeeper.",
+		si.is_harmless ? "broker" : "leader", br->disks->dirs[dr->dir].path);
+}
+
 static bool is_worth_a_look(const struct disks *ds)
 {
 	for (size_t i = 0; i < ds->n_dirs; i++)
 		if (ds->dirs[i].n_orphans > 0)
 			return true;
-	return ds->n_twice > 0;
+	return ds->n_twice + ds->n_unused > 0;
 }
 
 void scan_disks(const struct problem_scan *scan)
@@ -318,6 +337,8 @@ void scan_disks(const struct problem_scan *scan)
 
 			if (dr->is_orphan && dr->orphan_polls > 0)
 				see_orphan(scan, br, dr);
+			if (dr->lag == -1 && !dr->is_future)
+				scan_refused(scan, br, dr);
 			if (disks_is_twice(ds, j))
 				see_twice(scan, br, dr, dr - 1);
 		}

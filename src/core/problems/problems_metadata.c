@@ -3,6 +3,7 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/cluster/kafka_version.h"
 #include "problems_parts.h"
 
 /* ---- the cluster ------------------------------------------------------------------------------- */
@@ -18,8 +19,19 @@ static void scan_foreign(const struct problem_scan *scan)
 	problems_see(scan->tr, &si, "ZooKeeper has cluster %s, but the brokers that answer belong to cluster %s.", cl->cluster_id, cl->foreign_id);
 }
 
+static void scan_clock(const struct problem_scan *scan)
+{
+	struct sighting si = SIGHTING(PROBLEM_CLOCK);
+	char text[CLOCK_TEXT_MAX];
+
+	si.place = "this host";
+	if (scan->cl->clock_ahead != 0)
+		problems_see(scan->tr, &si, "%s", cluster_clock_text(scan->cl, text));
+}
+
 void scan_cluster(const struct problem_scan *scan)
 {
+	scan_clock(scan);
 	scan_storm(scan);
 	scan_epoch(scan);
 	scan_election_request(scan);
@@ -189,11 +201,67 @@ static void scan_topic(const struct problem_scan *scan, const struct topic *tp)
 		scan_differing(scan, tp);
 }
 
+/* The controller adds the id to a topic that an old tool has just created. */
+enum { ID_HOLD_MS = 15000 };
+
+static void scan_id(const struct problem_scan *scan, const struct topic *tp, bool uses_ids)
+{
+	struct sighting si = topic_sighting(tp->topic_id != NULL ? PROBLEM_TOPIC_ID_CHANGED : PROBLEM_TOPIC_ID_MISSING, tp);
+	bool is_former_known = tp->former_id != NULL && *tp->former_id != '\0';
+
+	if (tp->deleting || tp->node.know != KNOW_PRESENT || !problems_zk_says(scan->cl, &tp->node) ||
+	    (tp->topic_id != NULL ? !cluster_topic_id_differs(scan->cl, tp) : !uses_ids && tp->former_id == NULL))
+		return;
+	si.since = tp->former_id != NULL ? tp->id_changed : tp->changed;
+	si.since_exact = tp->former_id != NULL;
+	si.hold = tp->former_id != NULL ? 0 : ID_HOLD_MS;
+	if (is_former_known)
+		problems_see(scan->tr, &si, "/brokers/topics/%s had the topic id %s, and now has %s.", tp->name, tp->former_id, tp->topic_id != NULL ? tp->topic_id : "none");
+	else if (tp->topic_id != NULL)
+		problems_see(scan->tr, &si, "/brokers/topics/%s had no topic id, and a new controller wrote %s. The replicas probably have another id.", tp->name, tp->topic_id);
+	else
+		problems_see(scan->tr, &si, "/brokers/topics/%s has no topic id, although the controller uses ids.", tp->name);
+}
+
+/* A new controller writes a topic's node only to add an id, or for a move. */
+enum { BACKFILL_MS = 10000, REJOIN_HOLD_MS = 20000 };
+
+/* For a change that kafops didn't see. On Kafka 2.8, a replica that stays out of sync after a restart is the only sign. */
+static void scan_rewritten(const struct problem_scan *scan, const struct topic *tp)
+{
+	struct sighting si = topic_sighting(PROBLEM_TOPIC_ID_CHANGED, tp);
+	int64_t elected = scan->cl->controller_since.ms;
+
+	if (tp->created.ms >= elected || tp->changed.ms < elected || tp->changed.ms > elected + BACKFILL_MS || topic_count(&tp->counts, PT_MOVING) > 0)
+		return;
+	si.is_harmless = true;
+	si.hold = REJOIN_HOLD_MS;
+	si.since = tp->changed;
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+		for (size_t i = 0; i < pt->n_replicas; i++) {
+			const struct broker *br = cluster_broker_find(scan->cl, pt->ids[i]);
+
+			if (br == NULL || !br->up || br->since.ms <= tp->changed.ms || !health_misses(pt, br->id))
+				continue;
+			problems_see(scan->tr, &si, "The topic may have a new id: the controller wrote /brokers/topics/%s at its election, and broker %d is out of sync "
+				"since its restart.", tp->name, br->id);
+			return;
+		}
+}
+
 void scan_topics(const struct problem_scan *scan)
 {
+	const struct cluster *cl = scan->cl;
+	bool uses_ids = broker_protocol_version(cluster_broker_find(cl, cl->controller.broker)) >= KAFKA_VERSION(2, 8);
+
 	scan_elections(scan);
-	for (size_t i = 0; i < scan->cl->n_topics; i++)
-		scan_topic(scan, scan->cl->topics[i]);
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		scan_topic(scan, cl->topics[i]);
+		if (cl->topics[i]->former_id != NULL || (uses_ids && cl->topics[i]->topic_id == NULL))
+			scan_id(scan, cl->topics[i], uses_ids);
+		else if (cl->topics[i]->topic_id != NULL && topic_count(&cl->topics[i]->counts, PT_UNDER) > 0)
+			scan_rewritten(scan, cl->topics[i]);
+	}
 }
 
 /* ---- moves --------------------------------------------------------------------------------------- */

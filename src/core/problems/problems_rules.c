@@ -16,7 +16,10 @@ enum { SECOND = 1000, MINUTE = 60000 };
 #define KIND(kind) (1u << PROBLEM_##kind)
 /* What stays as it is while no controller works. */
 #define WITHOUT_CONTROLLER (KIND(CONTROLLER_DIFFERS) | KIND(NO_ELECTION) | KIND(ZOMBIE_REASSIGNMENT) | KIND(NO_STATE_NODES) | \
-	KIND(MARKER_WITHOUT_TOPIC) | KIND(METADATA_LISTS_GONE) | KIND(METADATA_MISSES) | KIND(STATE_DIFFERS))
+	KIND(MARKER_WITHOUT_TOPIC) | KIND(METADATA_LISTS_GONE) | KIND(METADATA_MISSES) | KIND(STATE_DIFFERS) | KIND(REPLICA_REFUSED))
+
+#define RESTORE_TOPIC_ID "Read the id in the file partition.metadata of a replica, and write the node again with this `topic_id`, with `set`. "
+#define GET_TOPIC "zookeeper-shell {zk} get /brokers/topics/{topic}"
 
 const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 	[PROBLEM_NO_CONTROLLER] = {
@@ -156,6 +159,46 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"Look in controller.log of the controller for an error at this time, and correct its cause. Then, or if there is no error, move the "
 			"controller: press a. Don't restart the brokers that hold the in-sync replicas.",
 			NULL, true,
+		},
+	},
+	[PROBLEM_TOPIC_ID_MISSING] = {
+		.name = "topic id missing", .names = "topic ids missing", .group = GROUP_TOPICS, .is_poison = true,
+		.many = "{n} nodes in /brokers/topics have no topic id.",
+		.advice = {
+			"The next controller gives the topic a new id. Then brokers refuse their replicas, which can stop producers (KAFKA-14190).",
+			"Don't restart or move the controller. " RESTORE_TOPIC_ID "Don't use tools older than Kafka 2.8 with --zookeeper: they remove the id.",
+			GET_TOPIC, false,
+		},
+	},
+	[PROBLEM_TOPIC_ID_CHANGED] = {
+		.name = "topic id changed", .names = "topic ids changed", .group = GROUP_TOPICS, .is_poison = true,
+		.many = "{n} nodes in /brokers/topics have another topic id than before.",
+		.advice = {
+			"Brokers refuse a new leader for the topic, and a broker that restarts refuses its replicas. This can stop producers (KAFKA-14190).",
+			"Don't restart brokers or elect leaders yet. " RESTORE_TOPIC_ID "Then move the controller: press a. "
+			"If the ids are the same, ignore this problem.",
+			GET_TOPIC, true,
+		},
+	},
+	[PROBLEM_REPLICA_REFUSED] = {
+		.name = "replica refused by its broker", .names = "replicas refused by their brokers", .group = GROUP_DISKS, .is_poison = true,
+		.hold = 20 * SECOND, .answers = 2, .by_controller = true,
+		.many = "Brokers have {n} of their replicas on disk, but don't use them.",
+		.advice = {
+			"The replica copies nothing. If it is the leader, producers and consumers can't use the partition.",
+			"Compare `topic_id` in the topic's node with the file partition.metadata of each replica. If all replicas have the same other id, "
+			"write that id into the node, with `set`, and move the controller. If only this replica differs, it is of a deleted topic: stop its "
+			"broker while the other replicas are in sync, move the directory out of the log dir, and start the broker. If no id differs, see "
+			"state-change.log of the broker.",
+			GET_TOPIC, false,
+		},
+	},
+	[PROBLEM_CLOCK] = {
+		.name = "clock differs from ZooKeeper's", .names = "clock differs from ZooKeeper's", .group = GROUP_CLUSTER, .hold = 15 * SECOND,
+		.advice = {
+			"Ages and durations on the screen are wrong by this much. kafops corrects for a fast clock before it removes a leftover throttle.",
+			"Check the time synchronization of this host and of the ZooKeeper servers.",
+			NULL, false,
 		},
 	},
 	[PROBLEM_FOREIGN_BROKERS] = {

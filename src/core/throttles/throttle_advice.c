@@ -38,7 +38,7 @@ static dur_ms age_of(const struct cluster *cl, const struct throttle *to, wall_m
 	const struct broker *br = cluster_broker_find(cl, to->broker);
 	int64_t changed = tp ? tp->config_changed.ms : br ? br->config_changed.ms : 0;
 
-	return changed ? now.ms - changed : INT64_MAX;
+	return changed ? cluster_age(cl, (wall_ms){ changed }, now) : INT64_MAX;
 }
 
 bool throttle_is_new(

@@ -127,6 +127,12 @@ static size_t put_abreast(struct view *view, const struct deletion *dl, size_t i
 	return i;
 }
 
+static bool has_no_topic(const struct view *view, const struct deletion *dl)
+{
+	return dl->n_replicas == 0 && dl->czxid == 0 && !dl->is_unmarked &&
+		(deletion_state_is_end(dl->state) || !cluster_topic_find(view->cl, dl->topic));
+}
+
 /* The partitions that have a waiting replica, or the others. */
 static void put_rows(
 	struct view *view, const struct deletion *dl, const size_t widths[ABREAST_MAX], bool waiting)
@@ -157,9 +163,8 @@ static void put_partitions(struct view *view, const struct deletion *dl)
 {
 	size_t widths[ABREAST_MAX] = { 0 };
 
-	if (dl->n_replicas == 0 && dl->czxid == 0 && !dl->is_unmarked &&
-		deletion_state_is_end(dl->state))
-		return; /* there was no such topic */
+	if (has_no_topic(view, dl))
+		return;
 	page_gap(&view->page);
 	if (dl->n_replicas == 0)
 		page_text(&view->page, "PART",
@@ -319,6 +324,8 @@ static void title_state(struct view *view, const struct deletion *dl)
 	char text[UNITS_TEXT_MAX];
 
 	view_title(view, "   %s", deletion_state_name(dl->state));
+	if (has_no_topic(view, dl))
+		view_title(view, ", no such topic");
 	if (dl->is_ineligible)
 		view_title(view, ", ineligible for deletion%s",
 			dl->ineligible_certainty == CERTAINTY_CERTAIN ? "" : "?");

@@ -42,8 +42,25 @@ static bool has_critical(const struct problems *tr, enum problem_kind kind)
 	return false;
 }
 
-static void put_wrong(struct strbuf *sb, const struct cluster *cl, const struct overview_dirs *od, const struct problems *tr)
+/* The deletion also continues without its marker. */
+static void put_internal(struct strbuf *sb, const struct overview_look *lo)
 {
+	static const char *const names[] = { "__consumer_offsets", "__transaction_state" };
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		const struct topic *tp = cluster_topic_find(lo->cl, names[i]);
+		const struct deletion *dl = lo->deletions ? deletions_find(lo->deletions, names[i]) : NULL;
+
+		if (tp && (tp->deleting || (dl && !deletion_state_is_end(dl->state))))
+			strbuf_printf(sb, "%sinternal topic %s is being deleted", sb->len ? "; " : "", names[i]);
+	}
+}
+
+static void put_wrong(struct strbuf *sb, const struct overview_look *lo)
+{
+	const struct overview_dirs *od = lo->dirs;
+	const struct problems *tr = lo->problems;
+	const struct cluster *cl = lo->cl;
 	size_t n_silent = 0;
 
 	for (size_t i = 0; i < cl->n_brokers; i++)
@@ -51,6 +68,7 @@ static void put_wrong(struct strbuf *sb, const struct cluster *cl, const struct 
 	if (cl->broker_ids_fact.know == KNOW_PRESENT && cl->n_brokers == 0)
 		put_piece(sb, "no broker is registered");
 	put_critical(sb, tr);
+	put_internal(sb, lo);
 	if (cl->controller_fact.know == KNOW_ABSENT && cl->n_brokers > 0 && !has_critical(tr, PROBLEM_NO_CONTROLLER))
 		put_piece(sb, "no controller");
 	if (cluster_brokers_are_known(cl))
@@ -78,6 +96,10 @@ static void put_missing(struct strbuf *sb, const struct cluster *cl)
 	put_count(sb, states, "partition's state", "partitions' states", " can't be read");
 	if (cl->controller_fact.know == KNOW_UNREADABLE)
 		put_piece(sb, "the controller's node can't be read");
+	if (cluster_brokers_are_known(cl))
+		put_count(sb, topic_count(&cl->totals, PT_ALIVE_UNKNOWN), "partition is", "partitions are", " being created");
+	if (sb->len == 0 && !overview_is_whole(cl, PT_OFFLINE))
+		put_piece(sb, "offline partitions unknown");
 }
 
 /* What only brokers know. An offline log dir or a partition under min ISR shows as under-replicated without them, so it is no reason
@@ -109,8 +131,13 @@ static void put_minor(struct strbuf *sb, const struct overview_look *lo)
 {
 	size_t waiting = 0, others = 0;
 
-	for (size_t i = 0; lo->deletions && i < deletions_count(lo->deletions); i++)
-		waiting += deletions_at(lo->deletions, i)->state == DELETION_WAITING;
+	for (size_t i = 0; lo->deletions && i < deletions_count(lo->deletions); i++) {
+		const struct deletion *dl = deletions_at(lo->deletions, i);
+
+		waiting += dl->state == DELETION_WAITING;
+		if (dl->czxid != 0 && topic_is_internal(dl->topic) && (dl->state == DELETION_DONE || dl->state == DELETION_RECREATED))
+			strbuf_printf(sb, "%sinternal topic %s was deleted", sb->len ? "; " : "", dl->topic);
+	}
 	for (size_t i = 0; lo->problems && i < problems_count(lo->problems); i++)
 		others += problems_at(lo->problems, i)->kind != PROBLEM_THROTTLE_LEFT;
 	put_count(sb, waiting, "deletion", "deletions", " waiting");
@@ -133,7 +160,7 @@ static enum overview_verdict judge(const struct overview_look *lo, struct strbuf
 	enum overview_verdict ve = OVERVIEW_UNKNOWN;
 
 	strbuf_init(&wrong);
-	put_wrong(&wrong, cl, lo->dirs, lo->problems);
+	put_wrong(&wrong, lo);
 	if (cluster_is_stale(cl)) {
 		put_piece(sb, stale_text(cl));
 		if (wrong.len > 0)

@@ -3,7 +3,8 @@
  * The one answer to "is the cluster healthy?".
  *
  *   UNHEALTHY  no working controller, a broker down or silent, a partition offline, under min ISR or under-replicated (not those
- *              that are only being moved), a log dir offline, or a problem that can lose data or break the next controller election
+ *              that are only being moved), a log dir offline, an internal topic being deleted, or a problem that can lose data or break
+ *              the next controller election
  *   UNKNOWN    none of that is known, and something that would show it can't be read, isn't read yet, or is old
  *   HEALTHY    neither; what else needs a look is counted behind it: deletions that wait, leftover throttles, other problems
  *

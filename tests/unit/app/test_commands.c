@@ -278,6 +278,91 @@ static void list_and_rate_must_be_five_minutes_old(void **state)
 	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 0);
 }
 
+static const char *warning(struct gate_bench *be, const char *kind, const char *name)
+{
+	const struct finding *fi = findings_find(&be->cg->findings, kind, name);
+
+	return fi != NULL && fi->severity == SEVERITY_WARNING ? fi->text : "";
+}
+
+static void a_fast_clock_does_not_make_a_new_list_old(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm;
+
+	be->fx->at += be->fx->zk_behind = 600000;
+	fixture_new_epoch(be->fx);
+	fixture_loaded(be->fx);
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "0:1"));
+	cm = begin(be, &command_clear_throttles, NULL);
+	assert_int_equal(cm->n_items, 0);
+	assert_non_null(strstr(cm->left_out[0].text, "clock is 10m ahead"));
+	be->fx->at += 300001;
+	assert_int_equal(begin(be, &command_clear_throttles, NULL)->n_items, 2);
+}
+
+static void an_age_that_only_the_local_clock_shows_is_a_warning(void **state)
+{
+	struct gate_bench *be = *state;
+
+	fixture_new_epoch(be->fx); /* as after a start: no change was seen as it happened */
+	fixture_loaded(be->fx);
+	begin(be, &command_clear_throttles, NULL);
+	assert_non_null(strstr(warning(be, "age-unconfirmed", NULL), "this host's clock"));
+	fixture_znode(be->fx, ORDERS "/partitions/0/state", STATE("2", "1,2"));
+	begin(be, &command_clear_throttles, NULL);
+	assert_string_equal(warning(be, "age-unconfirmed", NULL), "");
+}
+
+static void a_replica_that_will_copy_without_a_limit_is_a_warning(void **state)
+{
+	struct gate_bench *be = *state;
+
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "2:2"));
+	be->fx->at += 300001;
+	begin(be, &command_clear_throttles, NULL);
+	assert_non_null(strstr(warning(be, "catches-up", "topic orders " LIST), "slow producers"));
+}
+
+static void no_leader_is_elected_in_an_offline_log_dir(void **state)
+{
+	struct gate_bench *be = *state;
+
+	fixture_said(be->fx, "dir /d1\nholds orders 1 size=5\ndir /d2 error=56\ndisks 1\n");
+	assert_string_equal(begin(be, &command_elect_leaders, "orders")->left_out[0].reason,
+		"preferred-dir-offline");
+	assert_int_equal(be->cg->cm->n_items, 1);
+}
+
+static void no_leader_is_elected_after_the_topic_id_has_changed(void **state)
+{
+	struct gate_bench *be = *state;
+	const struct command *cm;
+
+	fixture_znode(be->fx, ORDERS,
+		"{\"topic_id\":\"ZkS7jq0yT3GJm1bVt5cW2A\",\"partitions\":{\"0\":[1,2]}}");
+	fixture_znode(be->fx, ORDERS,
+		"{\"topic_id\":\"Rk1hZ2ljVG9waWNJZFh4eA\",\"partitions\":{\"0\":[1,2]}}");
+	cm = begin(be, &command_elect_leaders, "orders");
+	assert_int_equal(cm->n_items, 0);
+	assert_non_null(strstr(cm->left_out[0].text, "stop producers"));
+}
+
+static void an_election_warns_of_what_it_does_to_data_and_producers(void **state)
+{
+	struct gate_bench *be = *state;
+
+	fixture_said(be->fx,
+		"dir /d1\nholds orders 0 size=5 lag=-1\nholds orders 1 size=5\n"
+		"dir /d2\nholds orders 1 size=1 future\ndisks 1\n");
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG("min.insync.replicas", "3"));
+	begin(be, &command_elect_leaders, "orders");
+	assert_non_null(strstr(warning(be, "preferred-refused", "orders:0"), "stop producers"));
+	assert_non_null(strstr(warning(be, "dir-move", "orders:1"), "retention"));
+	assert_non_null(strstr(warning(be, "under-min-isr", "orders:1"), "doesn't change"));
+	assert_int_equal(be->cg->findings.n_errors, 0);
+}
+
 static void a_list_of_all_replicas_and_its_rates_stay(void **state)
 {
 	struct gate_bench *be = *state;
@@ -586,6 +671,12 @@ UNIT_MAIN()
 		CLAIM(a_rate_goes_to_its_broker_before_the_lists),
 		CLAIM(the_lists_stay_if_a_rate_is_refused),
 		CLAIM(list_and_rate_must_be_five_minutes_old),
+		CLAIM(a_fast_clock_does_not_make_a_new_list_old),
+		CLAIM(an_age_that_only_the_local_clock_shows_is_a_warning),
+		CLAIM(a_replica_that_will_copy_without_a_limit_is_a_warning),
+		CLAIM(no_leader_is_elected_in_an_offline_log_dir),
+		CLAIM(no_leader_is_elected_after_the_topic_id_has_changed),
+		CLAIM(an_election_warns_of_what_it_does_to_data_and_producers),
 		CLAIM(a_list_of_all_replicas_and_its_rates_stay),
 		CLAIM(only_the_value_in_the_journal_is_removed),
 		CLAIM(a_move_that_starts_keeps_its_throttles),

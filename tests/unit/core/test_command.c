@@ -239,6 +239,29 @@ static void nothing_stands_against_a_topic_that_is_well(void **state)
 	world_free(w);
 }
 
+static void the_check_says_that_clients_can_create_an_idle_topic_again(void **state)
+{
+	struct world *w = world_new(&command_delete_topics);
+
+	choose(w, "orders", true);
+	not_found(w, "auto-create-enabled", NULL);
+	fixture_said(w->fx, "settings 1 auto.create.topics.enable=true\n");
+	assert_has(found(w, SEVERITY_WARNING, "auto-create-enabled", NULL), "can create it again");
+	world_free(w);
+}
+
+static void an_orphan_survives_the_deletion_and_can_expose_data(void **state)
+{
+	struct world *w = world_new(&command_delete_topics);
+
+	choose(w, "payments_eu", true);
+	fixture_said(w->fx, "dir /d\nholds payments_eu 0 size=2048\ndisks 2\n");
+	not_found(w, "orphan-stays", "payments_eu");
+	fixture_said(w->fx, "dir /d\nholds payments_eu 0 size=2048\ndisks 1\n");
+	assert_has(found(w, SEVERITY_WARNING, "orphan-stays", "payments_eu"), "can expose data");
+	world_free(w);
+}
+
 static void no_topic_is_nothing_to_do(void **state)
 {
 	struct world *w = world_new(&command_delete_topics);
@@ -967,6 +990,8 @@ UNIT_MAIN()
 		cmocka_unit_test(a_cluster_without_a_name_loses_nothing_large),
 		cmocka_unit_test(moving_the_controller_wants_a_word_and_the_clusters_name),
 		cmocka_unit_test(nothing_stands_against_a_topic_that_is_well),
+		cmocka_unit_test(the_check_says_that_clients_can_create_an_idle_topic_again),
+		cmocka_unit_test(an_orphan_survives_the_deletion_and_can_expose_data),
 		cmocka_unit_test(no_topic_is_nothing_to_do),
 		cmocka_unit_test(another_cluster_than_the_profiles_is_refused),
 		cmocka_unit_test(old_facts_are_refused),

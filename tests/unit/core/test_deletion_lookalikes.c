@@ -463,7 +463,7 @@ static void p12_a_marker_that_stays_has_a_child_or_a_stuck_controller(void **sta
 	assert_topic(st, "T9 finishing certain: marker-has-child certain");
 	assert_non_null(strstr(st->de->act, "Delete the child nodes of /admin/delete_topics/t in ZooKeeper, but not the node itself. See Other problems in view 1 for the command."));
 	st->edit = children_none;
-	assert_topic(st, "T9 finishing certain: unknown likely");
+	assert_topic(st, "T9 finishing certain: no-such-topic certain");
 	stage_free(&st);
 }
 

@@ -158,17 +158,32 @@ static void a_topic_that_is_being_created_is_no_problem_until_it_takes_too_long(
 	model_settle(ov.fx->md, fixture_now(ov.fx)); /* the others are as new */
 	create_topic(ov.fx);
 	look(&ov, "");
-	assert_int_equal(strncmp(ov.tb->title, "HEALTHY", 7), 0);
+	assert_string_equal(ov.tb->title, "UNKNOWN   2 partitions are being created");
 	assert_int_equal(topic_count(&fixture_cluster(ov.fx)->totals, PT_OFFLINE), 0);
 	due.ms = fixture_now(ov.fx).ms + model_settle_wait(ov.fx->md, fixture_now(ov.fx));
 	assert_true(due.ms == cluster_topic_find(fixture_cluster(ov.fx), "new")->created.ms + MODEL_CREATING_MS);
 	model_settle(ov.fx->md, (wall_ms){ due.ms - 1 });
 	look(&ov, "");
-	assert_int_equal(strncmp(ov.tb->title, "HEALTHY", 7), 0);
+	assert_true(str_starts(ov.tb->title, "UNKNOWN"));
 	model_settle(ov.fx->md, due);
 	look(&ov, "");
 	assert_string_equal(ov.tb->title, "UNHEALTHY   2 partitions offline; 2 under min ISR; 2 under-replicated");
 	assert_true(model_settle_wait(ov.fx->md, due) == -1);
+	over_free(&ov);
+}
+
+static void an_internal_topic_that_is_being_deleted_is_unhealthy(void **state)
+{
+	struct over ov = over_new();
+
+	fixture_load_text(ov.fx, healthy);
+	fixture_children(ov.fx, "/admin/delete_topics", (const char *const[]){ "__consumer_offsets", NULL });
+	look(&ov, "");
+	assert_true(str_starts(ov.tb->title, "HEALTHY")); /* there is no such topic */
+	fixture_children(ov.fx, "/brokers/topics", (const char *const[]){ "__consumer_offsets", "a", "b", NULL });
+	fixture_znode(ov.fx, "/brokers/topics/__consumer_offsets", "{\"version\":1,\"partitions\":{}}");
+	look(&ov, "");
+	assert_string_equal(ov.tb->title, "UNHEALTHY   internal topic __consumer_offsets is being deleted");
 	over_free(&ov);
 }
 
@@ -868,6 +883,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_healthy_cluster_is_well_and_its_zeros_are_dim),
 		cmocka_unit_test(a_topic_that_is_being_created_is_no_problem_until_it_takes_too_long),
+		cmocka_unit_test(an_internal_topic_that_is_being_deleted_is_unhealthy),
 		cmocka_unit_test(a_command_that_answers_once_reports_a_new_topic_as_it_is),
 		cmocka_unit_test(at_min_isr_says_how_many_partitions_are_offline),
 		cmocka_unit_test(a_broker_down_is_not_well_and_says_what_of_it),
