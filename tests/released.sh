@@ -35,6 +35,14 @@ ok 'the request without an answer is the only warning' same "$(jq -r '.warnings[
 	'delete-topics 1a2aa514890ff821: outcome unknown'
 ok '... and there is one' same "$(jq '.warnings | length' journal.json)" 1
 
+cp "$released/78d5035/journal" .local/state/kafops/journal
+kafops journal --json >journal.json
+values_2() { jq -nS --slurpfile old "$released/78d5035/journal" --slurpfile now journal.json "$1"; }
+ok 'each record of version 2 is read with all its values' \
+	same "$(values_2 '[$old, $now[0].items] | transpose[] | .[0] as $o | .[1] | with_entries(select(.key | in($o)))')" "$(values_2 '$old[]')"
+ok '... and without a warning' same "$(jq '.warnings | length' journal.json)" 0
+cp "$released/journal" .local/state/kafops/journal
+
 # ---- trace ----
 console_start 120x24 KAFOPS_VIEW=deletions replay deletion.trace --at 12
 ok 'the trace shows what a deletion waits for' wait_text 'broker 2 down'

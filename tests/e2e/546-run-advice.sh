@@ -103,10 +103,10 @@ is 'a run file elsewhere has a report' "$(reassign --report "'from mail.json'")"
 is '... whose undo names the file' "$(as_printed "$(printed --undo)")" 0
 
 # ---- text, JSON and exit status ----
-write_run drain 'done' '.goal = "drain 1"'
+write_run drain 'done' '.goal = "drain 1" | .partitions += [.partitions[0] + {topic: "u", partition: range(184)}]'
 is 'a drained broker that is not empty fails the run' "$(reassign --resume --operate --execute --json)" 5
 is '... and the JSON says why' "$(json '.unmet[].kind')" goal-missed
-ok '... and names the report' test -s "$(json '.runs[0].report')"
+is '... and names a report with every partition' "$(grep -c '^  u [0-9]' "$(json '.runs[0].report')")" 184
 
 # ---- a broker that never returns ----
 set_replicas 1 ''
@@ -114,7 +114,10 @@ printf 'create-r\t/config/brokers/2\t{"version":1,"config":{"%s":"5000"}}\n' "$R
 write_run lost cancelled 'throttled | .mode = "cancelling"'
 is 'a cancel finds nothing to cancel' "$(reassign --cancel)" 0
 ok '... and says what is left' said 'Left: the throttle on broker 2 (down).'
-is 'its command to resume leaves the run open' "$(as_printed "$(printed --resume)")" 5
+resume=$(printed --resume)
+reassign --cancel --json >/dev/null
+is '... also to a script' "$(json '.unmet[].kind')" throttle-remains
+is 'its command to resume leaves the run open' "$(as_printed "$resume")" 5
 is 'the command to close it works' "$(as_printed "$(printed --close) --json")" 0
 ok '... and ends the run' has_ended lost
 is '... and names the throttle' "$(json '.unmet[] | "\(.kind) \(.broker)"')" 'throttle-remains 2'
@@ -142,6 +145,17 @@ is 'a run is refused if the journal is full' \
     "$(as_printed "ulimit -f 64; XDG_STATE_HOME=$scratch/full $undo --operate --execute --for 3")" 3
 ok '... with the cause' said 'File too large'
 is '... before it has a file' "$(ls "$folder")" grow.json
+
+mkdir "$scratch/read-only"
+at_exit 'umount "$scratch/read-only" 2>/dev/null'
+echo '{"partitions":[{"topic":"t.00","partition":0,"replicas":[1]}]}' >"$scratch/plan.json"
+if mount -t tmpfs -o ro kafops-test "$scratch/read-only" 2>/dev/null; then
+    reassign --runs-dir read-only/runs --reassignment-json-file plan.json --operate --execute \
+        --expect-partitions 1 >/dev/null
+    ok 'a runs folder on a read-only disk is refused with the cause' said 'Read-only file system'
+else
+    skip 'a runs folder on a read-only disk is refused with the cause' "can't mount a tmpfs"
+fi
 
 # ---- a broker that takes no throttle ----
 set_replicas 2,1 1
@@ -180,6 +194,27 @@ send fg Enter
 wait_text 'RUNNING'
 is 'after fg, the next order is taken' "$(reassign --control grow --throttle none --operate --execute)" 0
 ok '... and the cancel is not' saved_mode_is grow active
+
+shell_start
+send "\$KAFOPS reassign ${console[*]@Q} --operate --execute --resume" Enter
+wait_text 'with 1 partition'
+send C-z
+ok 'Ctrl-Z warns in a batch run too' wait_text 'the run is suspended too'
+wait_text Stopped
+send fg Enter
+is '... which continues after fg' "$(reassign --control grow --pause --operate --execute)" 0
+terminals_stop
+
+# ---- the first message of a console ----
+write_run grow copying '.mode = "paused"'
+jq -c --arg at "$(date -u +%FT%T.000Z)" --arg cluster "$CLUSTER_ID" \
+    '.at = $at | .cluster_id = $cluster | .run = "grow"' \
+    <(head -n 1 "$top_srcdir/tests/released/78d5035/journal") >>"$scratch/.local/state/kafops/journal"
+console_start "${console[@]}"
+ok 'an unanswered request of a run does not hide the run' wait_text 'Run grow is paused: 0 of 1 done, 1 moving'
+ok '... and does not mark the journal' screen_lacks '8journal!'
+set_replicas 1,2 ''
+ok 'the message follows the moves' wait_gone '1 moving'
 terminals_stop
 
 peer_input=${PEER[1]}

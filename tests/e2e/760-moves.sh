@@ -141,8 +141,11 @@ drain_dir()
 }
 keys 6 R Enter && drain_dir
 ok 'a log-dir move names its run' wait_text -E 'STARTED +run drain-dir'
-keys C && wait_text -E 'Cancel the move of 1 ' && confirm 1
+keys C && wait_text -E 'Cancel the move of 1 '
+ok 'a cancel warns that retention stays off' screen_has 'retention and compaction stay'
+confirm 1
 ok 'C cancels it' wait_text -E 'Run drain-dir.*: cancelled'
+ok '... and names the replica without retention' screen_has 'audit.log 0: Retention'
 ok '... and the replica stays' poll is_at audit.log "$source:$to"
 keys 7 && wait_text -E CANCELLED && keys R && drain_dir
 ok 'the lag falls' poll lag_is_below "$(poll lag)"
@@ -150,4 +153,25 @@ keys t && enter none && keys :runs Enter
 ok 'the log dir is drained' wait_text -E '> drain-dir.* done +1 of 1 done'
 ok 'the broker agrees' poll is_at audit.log "$source:$from"
 is 'the throttles are as before again' "$(throttles)" "$before"
+terminals_stop
+
+# The cluster is put into the state in which the earlier release left its run.
+sandbox add-broker >/dev/null
+echo 'shipments 3 @1' | sandbox make
+sandbox fill shipments 24000000 >/dev/null
+sandbox kafka configs --alter --entity-type brokers --entity-name 3 \
+    --add-config follower.replication.throttled.rate=100000 2>&1 | diag
+sandbox kafka configs --alter --entity-type topics --entity-name shipments \
+    --add-config follower.replication.throttled.replicas=1:3 2>&1 | diag
+echo '{"version":1,"partitions":[{"topic":"shipments","partition":1,"replicas":[3]}]}' >"$scratch/plan"
+ask reassign --operate --execute --reassignment-json-file "$scratch/plan" --expect-partitions 1 --no-wait \
+    --runs-dir "$scratch/forgotten" | diag
+czxid=$(($(sandbox zk stat /brokers/topics/shipments 2>&1 | sed -n 's/^cZxid = //p')))
+sed -E "s/orders/shipments/; s|/data/broker-|${from%/broker-*}/broker-|g; s/\"czxid\":76/\"czxid\":$czxid/" \
+    "$top_srcdir/tests/released/78d5035/unfinished.json" |
+    jq --arg id "$(ask brokers | jq -r .cluster_id)" '.cluster_id = $id' >"$scratch/released.json"
+is 'the move of the earlier release is in progress' "$(ask moves | jq -r '.items[].topic')" shipments
+ask reassign --operate --execute --resume "$scratch/released.json" --throttle 20MB >"$scratch/resumed"
+is 'its run resumes and ends' "$?: $(jq -r '[.items[].state] | join(" ")' "$scratch/resumed")" '0: done done done'
+is '... with the throttles restored' "$(throttles)" "$before"
 done_testing

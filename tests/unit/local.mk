@@ -48,6 +48,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_problems.c \
 	tests/unit/core/test_properties.c \
 	tests/unit/core/test_record.c \
+	tests/unit/core/test_released_runs.c \
 	tests/unit/core/test_run.c \
 	tests/unit/core/test_servers.c \
 	tests/unit/core/test_throttle.c \

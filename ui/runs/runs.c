@@ -96,14 +96,41 @@ void runs_tie_message(struct console *co, const char *id)
 	ru->said.is_offer = false;
 }
 
+static const char *offer_text(struct console *co, const struct run_entry *entry)
+{
+	return arena_printf(co->ar, "Run %s is %s: %s. Press 7 to %s it.",
+		run_entry_name(entry, co->ar), run_entry_state(entry).text,
+		run_done_text(entry->run, session_cluster(co->ss), co->ar),
+		runs_refusal(co) || entry->is_stalled ? "see" : "resume");
+}
+
+static void say_offer(struct console *co, const struct run_entry *entry)
+{
+	console_say(co, true, "%s", offer_text(co, entry));
+	runs_tie_message(co, entry->id);
+	co->runs->said.is_offer = true;
+}
+
 static void review_message(struct console *co)
 {
 	struct run_ui *ru = co->runs;
 	const struct run_entry *entry = run_entry_named(ru->list, ru->said.id);
 	bool is_on_screen = co->message[0] && str_same(co->message, ru->said.text);
 
-	if (!ru->said.id[0] || fact_of(entry) == ru->said.fact)
+	if (!ru->said.id[0])
 		return;
+	if (fact_of(entry) == ru->said.fact) {
+		/* Kafka finishes moves without the run. */
+		if (is_on_screen && ru->said.is_offer &&
+			(co->dirty || session_changes(co->ss).bits) &&
+			!str_same(co->message, offer_text(co, entry))) {
+			bool was_shown = co->is_shown;
+
+			say_offer(co, entry);
+			co->is_shown = was_shown;
+		}
+		return;
+	}
 	if (ru->said.fact == 0 && entry && entry->refusal) {
 		console_say(co, true, "%s", entry->refusal);
 		runs_tie_message(co, entry->id);
@@ -168,12 +195,7 @@ static void offer_resume(struct console *co, const struct run_entry *entry)
 		console_is_unread(co))
 		return;
 	map_set(offered, entry->id, offered);
-	console_say(co, true, "Run %s is %s: %s. Press 7 to %s it.", run_entry_name(entry, co->ar),
-		run_entry_state(entry).text,
-		run_done_text(entry->run, session_cluster(co->ss), co->ar),
-		runs_refusal(co) || entry->is_stalled ? "see" : "resume");
-	runs_tie_message(co, entry->id);
-	co->runs->said.is_offer = true;
+	say_offer(co, entry);
 }
 
 static void announce(struct console *co)

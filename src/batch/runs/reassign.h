@@ -32,9 +32,10 @@ struct reassign {
 
 	struct reassign_row *rows;
 	size_t n_rows, cap_rows;
-	bool shows_plan;     /* the rows are the entries of the checked plan */
-	bool has_started;    /* `rest` has the findings and the forecast from before the start */
-	struct printer rest; /* follows the items */
+	bool shows_plan;      /* the rows are the entries of the checked plan */
+	bool names_open_runs; /* that no process drives, also without an item */
+	bool has_started;     /* `rest` has the findings and the forecast from before the start */
+	struct printer rest;  /* follows the items */
 };
 
 /* cmd_reassign.c */
@@ -58,7 +59,7 @@ void reassign_stream_init(struct reassign *re);
 struct reassign_row *reassign_add(
 	struct reassign *re, const struct plan_entry *target, enum part_state state);
 void reassign_add_run(struct reassign *re, const struct run *run);
-/* An item belongs to the run, which is readable. */
+/* The answer is also about this run, which is readable. */
 bool reassign_names_run(const struct reassign *re, const struct run_entry *entry);
 /* Before a change: keeps findings and forecast for the answer, and shows them to a person. */
 void reassign_keep_check(struct reassign *re);

@@ -297,6 +297,7 @@ void reassign_note_open_runs(struct reassign *re)
 {
 	const struct run_entry *entry;
 
+	re->names_open_runs = true;
 	for (size_t i = 0; (entry = run_entry_open_at(runner_list(re->runner), i)); i++) {
 		if (entry->held != HELD_BY_NONE)
 			continue;

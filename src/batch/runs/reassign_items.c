@@ -115,7 +115,7 @@ bool reassign_names_run(const struct reassign *re, const struct run_entry *entry
 	for (size_t i = 0; entry->run && i < re->n_rows; i++)
 		if (str_same(re->rows[i].run, entry->id))
 			return true;
-	return false;
+	return re->names_open_runs && run_entry_is_open(entry) && entry->held == HELD_BY_NONE;
 }
 
 static void put_runs(struct reassign *re, struct printer *pr)

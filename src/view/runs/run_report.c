@@ -197,7 +197,9 @@ static void put_head(struct run_reporter *rp)
 	if (run->ended_at.ms != 0)
 		put(rp, "Ended", "%s %s UTC, after %s", date_text(rp, run->ended_at),
 			clock_text(rp, run->ended_at),
-			units_dur(took, run->ended_at.ms - run->started_at.ms));
+			run->ended_at.ms < run->started_at.ms
+				? "a change of the clock"
+				: units_dur(took, run->ended_at.ms - run->started_at.ms));
 	else
 		put(rp, "Ended", "not yet, the run is %s",
 			run->mode == RUN_PAUSED ? "paused" : "open");

@@ -392,6 +392,17 @@ static void a_run_can_be_closed_when_its_move_cannot_be_cancelled(void **state)
 	assert_non_null(strstr(run->parts[0].error, "without a throttle"));
 }
 
+static void a_cancel_names_the_partial_copy_on_a_broker_that_is_down(void **state)
+{
+	drain_one_partition();
+	fixture_plan_broker(fp, 3)->is_down = true;
+	fixture_plan_apply(fp);
+	run->parts[0].state = PART_CANCELLED;
+	assert_string_equal(kinds(run_unmet(run, facts.cl)), "");
+	run->parts[0].sent_at = facts.now;
+	assert_finds(run_unmet(run, facts.cl), "leftover-replica", "Broker 3 is down");
+}
+
 static void the_transcript_says_how_a_blocker_of_an_earlier_process_has_ended(void **state)
 {
 	drain_one_partition();
@@ -582,6 +593,7 @@ UNIT_MAIN()
 		TEST(a_cancelled_move_between_log_dirs_leaves_retention_off),
 		TEST(a_drain_of_some_partitions_meets_its_goal),
 		TEST(a_partition_that_the_check_has_not_announced_misses_the_goal),
+		TEST(a_cancel_names_the_partial_copy_on_a_broker_that_is_down),
 		TEST(a_run_can_be_closed_when_its_move_cannot_be_cancelled),
 		TEST(the_transcript_says_how_a_blocker_of_an_earlier_process_has_ended),
 		TEST(the_comparison_sees_order_dirs_and_moves),

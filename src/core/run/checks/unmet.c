@@ -142,6 +142,13 @@ static void find_leftovers(struct plan *out, const struct run_part *part, const 
 		int32_t id = entry->replicas[i];
 		const struct disk_replica *log = part_logs(cl, entry, id).current;
 
+		if (part->state == PART_CANCELLED && part->sent_at.ms != 0 && !part->has_arrived &&
+			part_adds(part, id) && cluster_broker_alive(cl, id) == KNOW_ABSENT) {
+			plan_report(out, entry, SEVERITY_WARNING, "leftover-replica",
+				"Broker %d is down, and probably keeps the partial copy.", id)
+				->broker = id;
+			continue;
+		}
 		if (!log || !log->is_orphan || log->orphan_polls < min_polls)
 			continue;
 		const struct topic *tp = cluster_topic_find(cl, entry->topic);

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The run files, the plan and the draft of an earlier release open whole. See tests/released. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/reassign/plan_draft.h"
+#include "core/reassign/plan_json.h"
+#include "core/run/run.h"
+#include "tests/lib/fixture_plan.h"
+#include "tests/lib/unit.h"
+
+static char text[4096];
+
+static size_t load(const char *name)
+{
+	char path[64];
+
+	str_printf(path, sizeof(path), "../released/78d5035/%s", name);
+	FILE *file = fopen(fixture_case(path), "r");
+
+	assert_non_null(file);
+	size_t n = fread(text, 1, sizeof(text) - 1, file);
+
+	text[n] = '\0';
+	fclose(file);
+	return n;
+}
+
+/* The first line has the version, which may have risen. */
+static void assert_run_is_whole(const char *name, size_t n_done, size_t n_waiting)
+{
+	struct run *run = run_read(text, load(name), NULL);
+	struct strbuf out;
+
+	assert_non_null(run);
+	assert_int_equal(run->by_state[PART_DONE], n_done);
+	assert_int_equal(run->by_state[PART_WAITING], n_waiting);
+	strbuf_init(&out);
+	run_write(run, &out);
+	assert_string_equal(strchr(out.s, '\n'), strchr(text, '\n'));
+	strbuf_fini(&out);
+	run_free(&run);
+}
+
+static void the_runs_are_written_as_they_were_read(void **state)
+{
+	assert_run_is_whole("finished.json", 1, 0);
+	assert_run_is_whole("unfinished.json", 0, 2);
+}
+
+static void the_plan_is_written_as_it_was_read(void **state)
+{
+	struct plan *plan = plan_new();
+	struct strbuf out;
+
+	plan_read(plan, text, load("plan.json"), PLAN_USE_NONE);
+	assert_int_equal(plan->n_findings, 0);
+	strbuf_init(&out);
+	plan_write(&out, plan, true);
+	assert_string_equal(out.s, text);
+	strbuf_fini(&out);
+	plan_free(&plan);
+}
+
+static void the_draft_has_its_finding_its_plan_and_its_edit(void **state)
+{
+	struct fixture_plan *fp = fixture_plan_new(3);
+	const struct plan_facts fa = { .cl = fixture_plan_apply(fp) };
+	const struct strbuf draft = { .s = text, .len = load("drain.draft") };
+	bool is_whole;
+	struct plan_editor *ed = plan_draft_read(&draft, &fa, &is_whole);
+
+	assert_true(is_whole);
+	assert_string_equal(ed->plan->goal, "drain 1");
+	assert_int_equal(ed->plan->n, 8);
+	assert_int_equal(ed->plan->findings[0].n_staying, 41);
+	assert_int_equal(ed->plan->v[0].replicas[0], 2);
+	plan_edit_undo(ed);
+	assert_int_equal(ed->plan->v[0].replicas[0], 3);
+	plan_editor_free(&ed);
+	fixture_plan_free(&fp);
+}
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_runs_are_written_as_they_were_read),
+		cmocka_unit_test(the_plan_is_written_as_it_was_read),
+		cmocka_unit_test(the_draft_has_its_finding_its_plan_and_its_edit),
+	};
+
+	return cmocka_run_group_tests_name("core/released_runs", tests, NULL, NULL);
+}
