@@ -62,6 +62,8 @@ said() { grep -qF -- "$1" "$output"; }
 
 json() { grep '^{' "$output" | jq -r "$1"; }
 
+screen_has_wrapped() { screen | tr -d ' \n' | grep -qF -- "${1// /}"; }
+
 saved_mode_is() { [ "$(jq -r .mode "$folder/$1.json")" = "$2" ]; }
 
 has_ended() { [ "$(jq .ended_at "$folder/$1.json")" != 0 ]; }
@@ -132,8 +134,7 @@ keys X
 answer yes
 ok 'X closes the run' poll has_ended lost
 wait_text 'Report:'
-ok '... and the console shows the whole path of the report' \
-    eval 'screen | tr -d " \n" | grep -qF "${folder// /}/lost.report.txt"'
+ok '... and the console shows the whole path of the report' screen_has_wrapped "$folder/lost.report.txt"
 terminals_stop
 
 # ---- a journal without room ----
@@ -147,7 +148,7 @@ ok '... with the cause' said 'File too large'
 is '... before it has a file' "$(ls "$folder")" grow.json
 
 mkdir "$scratch/read-only"
-at_exit 'umount "$scratch/read-only" 2>/dev/null'
+at_exit "umount ${scratch@Q}/read-only 2>/dev/null"
 echo '{"partitions":[{"topic":"t.00","partition":0,"replicas":[1]}]}' >"$scratch/plan.json"
 if mount -t tmpfs -o ro kafops-test "$scratch/read-only" 2>/dev/null; then
     reassign --runs-dir read-only/runs --reassignment-json-file plan.json --operate --execute \
@@ -163,7 +164,8 @@ printf 'set\t/brokers/topics/t.00/partitions/0/state\t%s\n' \
     '{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":1,"isr":[2]}' | sandbox zk-batch >&2
 write_run back copying '.partitions[0] += {replicas: [2, 1], from: [2]}'
 is 'a throttle that the broker cannot set fails' \
-    "$(reassign --control back --throttle 1MB --operate --execute --timeout 10s)" 5
+    "$(reassign --control back --throttle 1MB --operate --execute)" 5
+ok '... after a few attempts, not after --timeout' said 'continue at their previous rate'
 
 # ---- a suspended console ----
 printf 'set\t/brokers/topics/t.00/partitions/0/state\t%s\n' \

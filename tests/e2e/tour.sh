@@ -178,7 +178,7 @@ lose_terminal_and_resume()
     console_start KAFOPS_VIEW= --zookeeper "$KAFOPS_ZK" --operate
     ok 'the next console offers the run' wait_text "Run drain-$drained is unfinished"
     keys 7 Enter
-    wait_text 'Press c to resume it'
+    wait_text 'No process drives this run'
     keys c
     wait_text 'Continue it?'
     answer yes

@@ -24,6 +24,7 @@
 #include "kclient_parts.h"
 #include "kconn.h"
 #include "io/net/net.h"
+#include "wire/code.h"
 #include "wire/metadata.h"
 
 static const struct wire_change *const codecs[] = {
@@ -321,8 +322,15 @@ static bool send_request(struct kafka_write *kw, struct err *err)
 	const struct kwrite_request *rq = kw->rq;
 	int16_t version;
 
-	if (!kconn_choose(kw->conn, rq->codec->api, &version, err))
-		return false;
+	if (!kconn_choose(kw->conn, rq->codec->api, &version, err)) {
+		if (err->code != ERR_UNSUPPORTED || rq->what.api == REQUEST_DELETE_TOPICS)
+			return false;
+		/* With an error code, a run knows that more attempts won't help. */
+		give_up(kw, err->text);
+		for (size_t i = 0; i < kw->oc->n; i++)
+			kw->oc->items[i].kafka_error = WIRE_UNSUPPORTED_VERSION;
+		return true;
+	}
 	rq->codec->encode(kconn_begin(kw->conn, rq->codec->api, version), &rq->what);
 	if (!kconn_send(kw->conn, kc->now, rq->what.timeout_ms + kclient_patience(kc), on_answer, kw, err))
 		return false;
