@@ -169,7 +169,8 @@ ask reassign --operate --execute --reassignment-json-file "$scratch/plan" --expe
 czxid=$(($(sandbox zk stat /brokers/topics/shipments 2>&1 | sed -n 's/^cZxid = //p')))
 sed -E "s/orders/shipments/; s|/data/broker-|${from%/broker-*}/broker-|g; s/\"czxid\":76/\"czxid\":$czxid/" \
     "$top_srcdir/tests/released/78d5035/unfinished.json" |
-    jq --arg id "$(ask brokers | jq -r .cluster_id)" '.cluster_id = $id' >"$scratch/released.json"
+    jq --arg id "$(ask brokers | jq -r .cluster_id)" --argjson now "$(now_ms)" \
+        '.cluster_id = $id | .started_at = $now' >"$scratch/released.json"
 is 'the move of the earlier release is in progress' "$(ask moves | jq -r '.items[].topic')" shipments
 ask reassign --operate --execute --resume "$scratch/released.json" --throttle 20MB >"$scratch/resumed"
 is 'its run resumes and ends' "$?: $(jq -r '[.items[].state] | join(" ")' "$scratch/resumed")" '0: done done done'
