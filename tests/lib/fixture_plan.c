@@ -304,6 +304,8 @@ static void add_replicas(struct disks *ds, const struct fixture_broker *br, cons
 				continue;
 			add_replica(ds, pt->dirs[r], name, p, false,
 				pt->adding >> r & 1 ? pt->copied : pt->bytes);
+			if (pt->refused >> r & 1)
+				ds->replicas[ds->n_replicas - 1].lag = -1;
 			if (pt->future >> r & 1)
 				add_replica(ds, (pt->dirs[r] + 1) % br->n_dirs, name, p, true,
 					pt->copied);

@@ -37,6 +37,7 @@ struct fixture_partition {
 	uint8_t n_replicas;
 	uint8_t out_of_sync, adding, removing; /* masks; an added replica is out of sync, too */
 	uint8_t future;                        /* mask: being copied to the broker's next log dir */
+	uint8_t refused;                       /* mask: the broker has the log but doesn't use it */
 	int64_t bytes;
 	int64_t copied;    /* the size of added and future replicas */
 	int32_t orphan_on; /* a broker outside `replicas` that lists the partition; 0: none */

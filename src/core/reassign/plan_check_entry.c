@@ -439,6 +439,29 @@ static void check_unclean_election(struct report *rp, const struct entry_diff *d
 			df->pt->isr[0]);
 }
 
+/* A new list needs the present leader, and all replicas that stay. */
+static void check_topic_id(struct report *rp, const struct entry_diff *df)
+{
+	for (size_t i = 0; i < df->n_present; i++) {
+		int32_t id = df->present[i];
+
+		if ((id == df->pt->leader ||
+			    ids_has(df->entry->replicas, df->entry->n_replicas, id)) &&
+			cluster_replica_is_refused(df->cl, id, df->tp->name, df->pt->id) &&
+			report_found(rp, KIND_REPLICA_REFUSED))
+			report_text(rp, id, BRIEF("%d refuses its replica", id),
+				"Broker %d has the replica but doesn't use it, probably because "
+				"the topic id differs. A move waits for this replica, and as the "
+				"leader it stops producers. See the problem in the overview first.",
+				id);
+	}
+	if (cluster_topic_id_differs(df->cl, df->tp) && report_found(rp, KIND_TOPIC_ID_CHANGED))
+		report_text(rp, BROKER_NONE, "topic id changed",
+			"The topic's id in ZooKeeper differs from the id of its replicas. Brokers "
+			"then refuse a new leader or ISR, so the plan can get stuck and stop "
+			"producers. See the problem in the overview first.");
+}
+
 static void check_constraint(struct report *rp, const struct entry_diff *df)
 {
 	const char *value = zk_config_find(&df->tp->config, "confluent.placement.constraints");
@@ -501,6 +524,7 @@ void check_entry_rules(struct report *rp, const struct entry_diff *df)
 		check_entry_goal(rp, df);
 	if (df->is_valid && df->change >= PLAN_ORDER) {
 		check_min_isr(rp, df);
+		check_topic_id(rp, df);
 		check_constraint(rp, df);
 	}
 	if (df->is_valid && df->change == PLAN_MOVE) {

@@ -616,6 +616,29 @@ CLAIM(a_replacement_names_only_one_empty_broker)
 	assert_found("W:empty-target", "broker 4");
 }
 
+CLAIM(keeping_a_replica_that_its_broker_refuses_can_stop_producers)
+{
+	fixture_plan_partition(fp, "t", 0)->refused = 1 << 1;
+	apply();
+	assert_list("2,1", "W:replica-refused I:order-only", "stops producers");
+	assert_list("1,4", "", "");
+	fixture_plan_partition(fp, "t", 0)->refused = 1;
+	apply();
+	assert_list("4,2", "W:replica-refused", "Broker 1");
+}
+
+CLAIM(a_topic_id_that_was_replaced_can_stop_producers)
+{
+	for (int id = 1; id <= 2; id++)
+		fixture_znode(fp->fx, "/brokers/topics/t",
+			arena_printf(ar,
+				"{\"version\":3,\"topic_id\":\"%dAAAAAAAAAAAAAAAAAAAAA\","
+				"\"partitions\":{\"0\":[1,2],\"1\":[2,3]}}",
+				id));
+	assert_list("1,4", "W:topic-id-changed", "stop producers");
+	assert_list("1/d2,2", "", "");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -675,6 +698,8 @@ UNIT_MAIN()
 		WORLD_TEST(a_rate_that_one_partition_exceeds_is_a_warning),
 		WORLD_TEST(a_deletion_that_waits_for_the_drained_broker_is_named),
 		WORLD_TEST(a_replacement_names_only_one_empty_broker),
+		WORLD_TEST(keeping_a_replica_that_its_broker_refuses_can_stop_producers),
+		WORLD_TEST(a_topic_id_that_was_replaced_can_stop_producers),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
