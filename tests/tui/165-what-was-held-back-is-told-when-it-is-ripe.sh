@@ -48,13 +48,13 @@ at() { sed "s/^{\"t\":0/{\"t\":$1/"; }
 } >"$scratch/new.trace"
 ok "a topic is created" console_start KAFOPS_VIEW= replay "$scratch/new.trace" --at 3s --speed 4 --delay 1m
 ok "its partition is not offline at first" wait_text "Topics                1"
-ok "... so the cluster is healthy" screen_has ' HEALTHY '
+ok "... so the headline says that it is being created" screen_has 'UNKNOWN   1 partition is being created'
 ok "... and not unhealthy" screen_lacks UNHEALTHY
 keys .
 ok "after 10 s it is offline" wait_text "UNHEALTHY   1 partition offline"
 ok "... by time alone" is_before_the_end
 keys q
 ok "q ends it, too" ended_with 0
-ok "the partition is not offline 9 s after its creation" shows_at "$scratch/new.trace" 11s " HEALTHY "
+ok "the partition is not offline 9 s after its creation" shows_at "$scratch/new.trace" 11s "is being created"
 ok "... and offline after 10 s" shows_at "$scratch/new.trace" 12s "UNHEALTHY   1 partition offline"
 done_testing
