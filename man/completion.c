@@ -120,9 +120,11 @@ static void put_summary(const char *help, const char *escaped)
 	}
 }
 
-/* Prints the names of the user's profiles. */
-static const char print_profiles[] =
-	"sed -n 's/^\\[profile  *\\([^] ]*\\) *\\].*/\\1/p' \"${XDG_CONFIG_HOME:-$HOME/.config}/kafops/config\" 2>/dev/null";
+/* Prints the names of the profiles in a file. Only valid names: bash's compgen runs what it finds in a word. */
+#define SED_PROFILES \
+	"env LC_ALL=C sed -nE 's/^[[:blank:]]*[[][[:blank:]]*[Pp]rofile[[:blank:]]+([A-Za-z0-9._-]+)[[:blank:]]*].*/\\1/p'"
+
+static const char print_profiles[] = SED_PROFILES " \"${XDG_CONFIG_HOME:-$HOME/.config}/kafops/config\" 2>/dev/null";
 
 /* ---- bash ------------------------------------------------------------------------------------- */
 
@@ -289,7 +291,7 @@ static void fish(void)
 	     "function __kafops_profiles\n"
 	     "    set -l config $HOME/.config\n"
 	     "    set -q XDG_CONFIG_HOME; and set config $XDG_CONFIG_HOME\n"
-	     "    sed -n 's/^\\[profile  *\\([^] ]*\\) *\\].*/\\1/p' $config/kafops/config 2>/dev/null\n"
+	     "    " SED_PROFILES " $config/kafops/config 2>/dev/null\n"
 	     "end\n"
 	     "complete -c kafops -f\n"
 	     "complete -c kafops -n '__kafops_in replay' -F");

@@ -8,7 +8,14 @@
 
 dir=$top_builddir/completion
 mkdir -p "$scratch/config/kafops"
-printf '[profile prod-eu]\n[profile test]\n' >"$scratch/config/kafops/config"
+cat >"$scratch/config/kafops/config" <<'END'
+[profile prod-eu]
+  [ Profile test ] # kafops reads this, too
+[profile $(touch${IFS}X)]
+[profile `touch${IFS}X`]
+[profile (touch)]
+END
+cd "$scratch" || exit
 export XDG_CONFIG_HOME=$scratch/config
 
 # in_bash WORD...: what bash offers for the last WORD of the command line.
@@ -24,7 +31,7 @@ in_fish() { fish --no-config -c "source $dir/kafops.fish; complete -C 'kafops $1
 in_zsh()
 {
     terminals_stop
-    terminal_open env 'PS1=zsh> ' zsh -f
+    terminal_open env 'PS1=zsh> ' XDG_CONFIG_HOME="$XDG_CONFIG_HOME" zsh -f
     wait_text 'zsh>' || return
     send -l "fpath=($dir \$fpath); autoload -Uz compinit; compinit -u -d $scratch/zcompdump; PS1='ready> '"
     send Enter
@@ -54,4 +61,6 @@ is 'fish completes commands' "$(in_fish del)" 'delete deletions'
 is 'fish completes options and profiles' "$(in_fish 'topics --outp') $(in_fish '--cluster ')" '--output prod-eu test'
 ok 'zsh completes commands' in_zsh de 'deletions +-- '
 ok 'zsh completes options' in_zsh 'topics --outp' 'topics --output'
+ok 'zsh completes the names of profiles' in_zsh '--cluster ' '^prod-eu +test *$'
+ok 'no shell runs the name of a profile' test ! -e X
 done_testing
