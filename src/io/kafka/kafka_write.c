@@ -200,13 +200,24 @@ static const struct kclient_address *anybody(const struct kclient *kc)
 	return l->n > 0 ? &l->v[0] : NULL;
 }
 
+/* Servers lock an account after a few refused logins, and a run repeats its requests. */
+static bool may_log_in(struct kafka_write *kw)
+{
+	struct err err = { 0 };
+
+	if (klogin_may_try(kw->kc, kw->broker, &err))
+		return true;
+	give_up(kw, err.text);
+	return false;
+}
+
 static void connect_to(struct kafka_write *kw, const struct kclient_address *ad, bool asks_who)
 {
 	struct kclient *kc = kw->kc;
 	const struct client_config *cc = kc->opt.config;
 	struct kconn_where where = {
 		.broker = ad->id >= 0 ? ad->id : BROKER_NONE, .host = ad->host, .port = ad->port, .tls = kc->opt.tls,
-		.login = client_protocol_has_sasl(cc->protocol) ? &cc->login : NULL,
+		.login = client_protocol_has_sasl(cc->protocol) ? &cc->login : NULL, .waits_for_turn = true,
 		.client_id = kc->client_id, .ready_timeout_ms = kclient_patience(kc), .may_write = true, .was_answered = kc->was_answered,
 	};
 
@@ -214,6 +225,8 @@ static void connect_to(struct kafka_write *kw, const struct kclient_address *ad,
 	kw->broker = where.broker;
 	kw->asks_who = asks_who;
 	kw->step = KWRITE_CONNECTING;
+	if (!may_log_in(kw))
+		return;
 	kw->conn = kconn_new(&where, kc->now);
 	kw->is_ready = true;
 }
@@ -349,12 +362,17 @@ static void conn_turn(struct kafka_write *kw)
 	kw->is_ready = false;
 	err_init(&err);
 	if (!kconn_on_ready(kw->conn, kw->kc->now, &err)) {
+		if (kconn_is_login_refused(kw->conn)) {
+			klogin_hold(kw->kc, &err);
+			klinks_hold(kw->kc, NULL, &err);
+		}
 		if (kw->step != KWRITE_OVER && kw->step != KWRITE_MOVES)
 			give_up(kw, err.text);
 		return;
 	}
 	if (kw->step != KWRITE_CONNECTING || kconn_state(kw->conn) != KCONN_READY)
 		return;
+	klogin_accepted(kw->kc);
 	kw->is_ready = true;
 	if (!(kw->asks_who ? send_who(kw, &err) : send_request(kw, &err)))
 		give_up(kw, err.text);
@@ -390,13 +408,20 @@ void kafka_write_turn(struct kafka_write *kw)
 	for (;;) {
 		if (kw->conn && is_due(kw))
 			conn_turn(kw);
+		if (kw->conn && kconn_awaits_turn(kw->conn))
+			may_log_in(kw);
 		if (kw->rq)
 			act(kw);
 		if (!kw->rq && (rq = take_request(kw)) != NULL)
 			begin(kw, rq);
-		else if (!kw->conn || !is_due(kw))
+		else if (!kw->rq || (kw->conn && !is_due(kw)))
 			return;
 	}
+}
+
+struct kconn *kafka_write_conn(const struct kafka_write *kw)
+{
+	return kw->conn;
 }
 
 size_t kafka_write_poll(const struct kafka_write *kw, struct pollfd *fds, mono_ms *until)

@@ -280,6 +280,7 @@ static void loop(struct kclient *kc)
 		klinks_turn(kc);
 		if (kc->write)
 			kafka_write_turn(kc->write);
+		klogin_turn(kc, kc->write ? kafka_write_conn(kc->write) : NULL);
 		if (kc->is_list_new)
 			continue;
 		if (!is_held)

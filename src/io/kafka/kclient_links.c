@@ -65,7 +65,7 @@ static void connect_link(struct klink *ln)
 	const struct client_config *cc = kc->opt.config;
 	struct kconn_where where = {
 		.broker = klink_broker(ln), .host = ln->host, .port = ln->port, .tls = kc->opt.tls,
-		.login = client_protocol_has_sasl(cc->protocol) ? &cc->login : NULL,
+		.login = client_protocol_has_sasl(cc->protocol) ? &cc->login : NULL, .waits_for_turn = true,
 		.client_id = kc->client_id, .ready_timeout_ms = kclient_patience(kc),
 	};
 
@@ -75,7 +75,6 @@ static void connect_link(struct klink *ln)
 	for (int k = 0; k < KPOLL_KINDS; k++)
 		ln->asks[k].is_out = false;
 	ln->tries++;
-	klogin_begun(ln);
 	set_state(ln, LINK_CONNECTING);
 }
 
@@ -87,7 +86,8 @@ static void on_up(struct klink *ln)
 	log_put(LOG_INFO, "kclient", "%s: %s: connected", kconn_name(ln->conn), address);
 	ln->tries = 0;
 	ln->n_tried = 0;
-	klogin_accepted(ln);
+	ln->login_wait = 0;
+	klogin_accepted(ln->kc);
 	ln->wants_back = false;
 	ln->up_at = ln->kc->now;
 	err_init(&ln->err);
@@ -145,17 +145,15 @@ static void tell_failed(struct klink *ln)
 }
 
 /* They would be refused, too, and each refusal counts. */
-static void hold_others(struct klink *ln)
+void klinks_hold(struct kclient *kc, const struct klink *except, const struct err *why)
 {
-	struct kclient *kc = ln->kc;
-
 	for (size_t i = 0; i < kc->n_links; i++) {
 		struct klink *other = kc->links[i];
 
-		if (other == ln || other->state == LINK_UP)
+		if (other == except || other->state == LINK_UP)
 			continue;
 		kconn_free(&other->conn);
-		other->err = ln->err;
+		other->err = *why;
 		tell_failed(other);
 	}
 }
@@ -174,8 +172,6 @@ static void on_failure(struct klink *ln, const struct err *err)
 	}
 	log_put(LOG_WARN, "kclient", "%s", err->text);
 	ln->err = *err;
-	if (!is_login)
-		klogin_not_tried(ln);
 	if (!is_login && !was_up && take_next_listener(ln)) {
 		connect_link(ln);
 		return;
@@ -187,7 +183,7 @@ static void on_failure(struct klink *ln, const struct err *err)
 	kasks_note(kc, err);
 	plan_retry(ln);
 	if (is_login && klogin_refused(ln))
-		hold_others(ln);
+		klinks_hold(kc, ln, &ln->err);
 	tell_failed(ln);
 }
 

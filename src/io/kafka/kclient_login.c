@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * When a connection may log in. Servers count logins that they refuse, and lock the account after a
- * few. So as long as no broker has accepted the login, the connections try it one after the other,
+ * few. So while no connection is logged in, each login waits for the answer to the one before,
  * and the first refusal ends that for all of them: the next one tries after 5 minutes, then 10, up
  * to an hour, or when the user asks (kclient_retry). While other brokers accept the login, only the
  * one that refuses it waits so long.
@@ -11,6 +11,7 @@
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
 #include "kclient_parts.h"
+#include "kconn.h"
 
 mono_ms klogin_due(const struct klink *ln)
 {
@@ -20,9 +21,40 @@ mono_ms klogin_due(const struct klink *ln)
 	return has_login && !kc->is_login_proven ? kc->next_login : (mono_ms){ 0 };
 }
 
-void klogin_begun(struct klink *ln)
+static bool is_any_up(const struct kclient *kc, const struct klink *except)
 {
-	ln->kc->next_login = (mono_ms){ ln->kc->now.ms + ln->kc->times.login_apart };
+	for (size_t i = 0; i < kc->n_links; i++)
+		if (kc->links[i] != except && kc->links[i]->state == LINK_UP)
+			return true;
+	return false;
+}
+
+void klogin_turn(struct kclient *kc, struct kconn *write)
+{
+	bool is_safe = kc->is_login_proven && is_any_up(kc, NULL), is_taken = write && kconn_has_turn(write);
+
+	for (size_t i = 0; i < kc->n_links; i++)
+		is_taken |= kc->links[i]->conn && kconn_has_turn(kc->links[i]->conn);
+	for (size_t i = 0; i <= kc->n_links && (is_safe || !is_taken); i++) {
+		struct kconn *conn = i == 0 ? write : kc->links[i - 1]->conn;
+
+		if (conn && kconn_awaits_turn(conn)) {
+			kconn_give_turn(conn, kc->now);
+			is_taken = true;
+		}
+	}
+	atomic_store(&kc->is_login_open, is_taken && !kc->is_login_proven);
+}
+
+bool klogin_may_try(const struct kclient *kc, int32_t broker, struct err *err)
+{
+	const struct klink *ln = klink_find(kc, broker);
+
+	if (kc->refused.code != ERR_NONE && kc->now.ms < kc->next_login.ms)
+		return err_set(err, ERR_REFUSED, "%s", kc->refused.text);
+	if (ln && ln->login_wait > 0 && kc->now.ms < ln->retry_at.ms)
+		return err_set(err, ERR_REFUSED, "%s", ln->err.text);
+	return true;
 }
 
 static void set_refused(struct kclient *kc, const struct err *err)
@@ -43,52 +75,44 @@ bool kclient_is_login_refused(struct kclient *kc, struct err *err)
 	refused = kc->refused;
 	pthread_mutex_unlock(&kc->lock);
 	if (refused.code != ERR_NONE)
-		err_set(err, refused.code, "%s", refused.text);
-	return refused.code != ERR_NONE;
+		return !err_set(err, refused.code, "%s", refused.text);
+	return atomic_load(&kc->is_login_open) && !err_set(err, ERR_REFUSED, "no broker has accepted the login yet. Try again in a moment");
 }
 
-void klogin_accepted(struct klink *ln)
+void klogin_accepted(struct kclient *kc)
 {
-	set_refused(ln->kc, NULL);
-	ln->kc->is_login_proven = true;
-	ln->kc->login_wait = ln->login_wait = 0;
+	set_refused(kc, NULL);
+	atomic_store(&kc->is_login_open, false);
+	kc->is_login_proven = true;
+	kc->login_wait = 0;
 }
 
-void klogin_not_tried(struct klink *ln)
+void klogin_hold(struct kclient *kc, const struct err *why)
 {
-	/* It failed before or for another reason: the next one needn't wait for it. */
-	ln->kc->next_login = (mono_ms){ 0 };
-}
-
-static bool is_accepted_elsewhere(const struct klink *ln)
-{
-	const struct kclient *kc = ln->kc;
-
-	for (size_t i = 0; i < kc->n_links; i++)
-		if (kc->links[i] != ln && kc->links[i]->state == LINK_UP)
-			return true;
-	return false;
+	kc->login_wait = dur_doubled(kc->login_wait, kc->times.login_first, kc->times.login_most);
+	kc->next_login = (mono_ms){ kc->now.ms + kc->login_wait };
+	kc->is_login_proven = false;
+	set_refused(kc, why);
 }
 
 bool klogin_refused(struct klink *ln)
 {
 	struct kclient *kc = ln->kc;
-	bool is_for_all = !is_accepted_elsewhere(ln);
-	dur_ms *wait = is_for_all ? &kc->login_wait : &ln->login_wait;
+	bool is_for_all = !is_any_up(kc, ln) || !kc->is_login_proven;
 	char text[UNITS_TEXT_MAX];
 	struct err said = ln->err;
+	dur_ms wait;
 
-	*wait = dur_doubled(*wait, kc->times.login_first, kc->times.login_most);
-	ln->retry_at = (mono_ms){ kc->now.ms + *wait };
-	if (is_for_all) {
-		kc->is_login_proven = false;
-		set_refused(kc, &said);
-		kc->next_login = ln->retry_at;
-	}
+	if (is_for_all)
+		klogin_hold(kc, &said);
+	else
+		ln->login_wait = dur_doubled(ln->login_wait, kc->times.login_first, kc->times.login_most);
+	wait = is_for_all ? kc->login_wait : ln->login_wait;
+	ln->retry_at = (mono_ms){ kc->now.ms + wait };
 	if (!kc->opt.once) {
 		err_init(&ln->err);
 		err_set(&ln->err, said.code, "%s. Next login in %s; :reconnect tries now",
-			said.text, units_dur(text, *wait));
+			said.text, units_dur(text, wait));
 	}
 	return is_for_all;
 }

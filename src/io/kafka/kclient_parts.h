@@ -121,6 +121,7 @@ struct kclient {
 	bool is_login_proven;     /* a broker has accepted it, and none was alone in refusing it */
 	mono_ms next_login;       /* else none begins before that */
 	dur_ms login_wait;        /* after the last refusal; 0: there was none */
+	atomic_bool is_login_open; /* a login that no broker has accepted yet awaits its answer */
 	atomic_bool wants_retry;  /* kclient_retry was called */
 	struct err refused;       /* guarded by lock: why the login was refused, as long as no broker accepts it */
 	struct pollfd *fds;
@@ -147,6 +148,8 @@ void klinks_free(struct kclient *kc);
 struct klink *klink_find(const struct kclient *kc, int32_t id);
 /* Those that are ready go as far as they can; those that are wanted begin. */
 void klinks_turn(struct kclient *kc);
+/* Ends the connections that are not up, because a login was refused. */
+void klinks_hold(struct kclient *kc, const struct klink *except, const struct err *why);
 /* How many descriptors kc->fds holds from `at` on, and until when to wait for them ({0}: for ever). */
 size_t klinks_poll(struct kclient *kc, size_t at, mono_ms *until);
 void klinks_polled(struct kclient *kc, size_t at);
@@ -158,9 +161,13 @@ const char *klink_why(const struct klink *ln, const struct err *err);
 /* ---- kclient_login ---- */
 /* When this connection may begin, for the sake of its login; {0}: at any time. */
 mono_ms klogin_due(const struct klink *ln);
-void klogin_begun(struct klink *ln);
-void klogin_accepted(struct klink *ln);
-void klogin_not_tried(struct klink *ln); /* it failed, and not by a refusal of the login */
+/* Lets the connections log in that may do so now. `write` is the connection of kafka_write, or NULL. */
+void klogin_turn(struct kclient *kc, struct kconn *write);
+/* False: the login was refused, and this broker must not get it again yet. */
+bool klogin_may_try(const struct kclient *kc, int32_t broker, struct err *err);
+void klogin_accepted(struct kclient *kc);
+/* No connection may try the login for now. */
+void klogin_hold(struct kclient *kc, const struct err *why);
 /* The login was refused, as ln->err says. True: no connection may try it for now. */
 bool klogin_refused(struct klink *ln);
 void klogin_retry(struct kclient *kc);
@@ -185,6 +192,7 @@ struct kafka_write *kafka_write_new(struct kclient *kc);
 void kafka_write_take_inbox(struct kafka_write *kw);
 /* As far as possible without waiting. */
 void kafka_write_turn(struct kafka_write *kw);
+struct kconn *kafka_write_conn(const struct kafka_write *kw); /* NULL between requests */
 /* Fills fds[0..NET_FDS_MAX), returns how many, and until when to wait for them ({0}: for ever). */
 size_t kafka_write_poll(const struct kafka_write *kw, struct pollfd *fds, mono_ms *until);
 void kafka_write_polled(struct kafka_write *kw, const struct pollfd *fds);

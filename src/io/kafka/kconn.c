@@ -124,9 +124,12 @@ static bool on_versions(struct kconn *kc, int16_t version, struct wire_reader *r
 		return err_wrap(&kc->err, "%s", wire_api_get(WIRE_API_VERSIONS)->name);
 	}
 	kc->versions = vs;
-	if (kc->login)
+	if (kc->login && !kc->waits_for_turn)
 		return kconn_login_begin(kc);
-	kconn_up(kc);
+	if (kc->login)
+		kc->phase = KCONN_TO_GET_TURN;
+	else
+		kconn_up(kc);
 	return true;
 }
 
@@ -142,12 +145,14 @@ bool kconn_on_own(struct kconn *kc, const struct flight *fl, struct wire_reader 
 
 /* ---- turns --------------------------------------------------------------------------------- */
 
-static bool is_due_again(const struct kconn *kc)
+static bool is_login_due(const struct kconn *kc)
 {
+	if (kc->phase == KCONN_TO_GET_TURN)
+		return kc->has_turn;
 	return kc->phase == KCONN_UP && kc->again_at.ms && kc->now.ms >= kc->again_at.ms;
 }
 
-static bool log_in_again(struct kconn *kc)
+static bool log_in(struct kconn *kc)
 {
 	kc->until = (mono_ms){ kc->now.ms + kc->ready_timeout_ms };
 	return kconn_login_begin(kc);
@@ -165,7 +170,7 @@ static bool turn(struct kconn *kc)
 		return true;
 	if (kc->phase == KCONN_TO_CONNECT && !ask_versions(kc, VERSIONS_FIRST))
 		return false;
-	if (is_due_again(kc) && !log_in_again(kc))
+	if (is_login_due(kc) && !log_in(kc))
 		return false;
 	if (!kconn_login_on_first(kc) || !kconn_write(kc) || !kconn_read(kc) || !kconn_write(kc))
 		return false;
@@ -203,6 +208,8 @@ mono_ms kconn_deadline(const struct kconn *kc)
 		return net_deadline(kc->net);
 	if (kc->phase == KCONN_TO_HEAR_WHO)
 		return kc->until;
+	if (kc->phase == KCONN_TO_GET_TURN && kc->has_turn)
+		return kc->now;
 	if (other.ms && (!due || other.ms < due->until.ms))
 		return other;
 	return due ? due->until : (mono_ms){ 0 };
@@ -234,6 +241,22 @@ bool kconn_send(struct kconn *kc, mono_ms now, dur_ms timeout_ms, kconn_on_answe
 		return err_set(err, kc->err.code, "%s", kc->err.text);
 	kc->now = now;
 	return kconn_put(kc, timeout_ms, answer, ctx, err) || err_wrap(err, "%s", kc->name);
+}
+
+bool kconn_awaits_turn(const struct kconn *kc)
+{
+	return kc->state == KCONN_OPENING && kc->phase == KCONN_TO_GET_TURN && !kc->has_turn;
+}
+
+void kconn_give_turn(struct kconn *kc, mono_ms now)
+{
+	kc->now = now;
+	kc->has_turn = true;
+}
+
+bool kconn_has_turn(const struct kconn *kc)
+{
+	return kc->state == KCONN_OPENING && kc->has_turn;
 }
 
 bool kconn_is_login_refused(const struct kconn *kc)
@@ -280,6 +303,7 @@ struct kconn *kconn_new(const struct kconn_where *where, mono_ms now)
 	set_name(kc, where->broker);
 	kc->client_id = mem_strdup(where->client_id ? where->client_id : SOFTWARE);
 	kc->login = where->login;
+	kc->waits_for_turn = where->waits_for_turn;
 	kc->host = mem_strdup(where->host);
 	kc->port = where->port;
 	kc->is_bootstrap = where->broker == BROKER_NONE;

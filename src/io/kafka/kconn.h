@@ -45,6 +45,7 @@ struct kconn_where {
 	int port;
 	struct net_tls *tls;       /* borrowed; NULL: plain */
 	const struct client_login *login; /* borrowed; NULL: none */
+	bool waits_for_turn;       /* the first login begins only after kconn_give_turn */
 	const char *client_id;     /* NULL: "kafops" */
 	dur_ms ready_timeout_ms;   /* for all that comes before it is ready */
 	bool may_write;            /* else an API that changes a cluster can't be begun: that would be a bug */
@@ -86,6 +87,10 @@ struct wire_writer *kconn_begin(struct kconn *kc, enum wire_api api, int16_t ver
  * is not called. An answer is due within `timeout_ms`. */
 bool kconn_send(struct kconn *kc, mono_ms now, dur_ms timeout_ms, kconn_on_answer *answer, void *ctx, struct err *err)
 	__attribute__((warn_unused_result));
+bool kconn_awaits_turn(const struct kconn *kc);
+/* The login begins at the next kconn_on_ready, and has `ready_timeout_ms` again. */
+void kconn_give_turn(struct kconn *kc, mono_ms now);
+bool kconn_has_turn(const struct kconn *kc); /* and the login hasn't ended yet */
 bool kconn_is_login_refused(const struct kconn *kc); /* by the broker: user or password */
 bool kconn_is_hearing(const struct kconn *kc); /* an answer has come in part */
 size_t kconn_waiting(const struct kconn *kc); /* requests without an answer so far */

@@ -32,7 +32,7 @@ struct flights {
 	size_t n;
 };
 
-enum kconn_phase { KCONN_TO_CONNECT, KCONN_TO_HEAR_VERSIONS, KCONN_TO_SHAKE_HANDS, KCONN_TO_LOG_IN, KCONN_UP, KCONN_TO_HEAR_WHO };
+enum kconn_phase { KCONN_TO_CONNECT, KCONN_TO_HEAR_VERSIONS, KCONN_TO_GET_TURN, KCONN_TO_SHAKE_HANDS, KCONN_TO_LOG_IN, KCONN_UP, KCONN_TO_HEAR_WHO };
 
 struct kconn {
 	enum kconn_state state;
@@ -61,6 +61,7 @@ struct kconn {
 	char *host;
 	struct sasl_first *first; /* while our first token is awaited */
 	struct sasl_login *sasl;  /* from then on, while logging in */
+	bool waits_for_turn, has_turn;
 	bool is_login_done;       /* we are content, the broker isn't yet */
 	bool is_login_refused;    /* user or password */
 	mono_ms again_at;         /* to log in again; {0}: never */

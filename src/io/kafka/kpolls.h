@@ -51,7 +51,6 @@ struct kpolls_times {
 	int32_t jitter_percent;  /* up or down */
 	dur_ms refused;          /* at least so long after a refusal, of an answer or a connection */
 	dur_ms login_first, login_most; /* after a login that was refused, doubling each time (io/kafka/kclient_login) */
-	dur_ms login_apart;      /* between logins of which none has been accepted yet */
 	dur_ms next_candidate;   /* when one broker has not connected by then, the next one is tried as well */
 	dur_ms backoff_first, backoff_most; /* between attempts to connect */
 	dur_ms idle;             /* a connection closed after so long without a request was closed for that */

@@ -10,7 +10,7 @@ const struct kpolls_times kpolls_times_usual = {
 	.slow = 5,
 	.jitter_percent = 10,
 	.refused = 30000,
-	.login_first = 5 * 60 * 1000, .login_most = 60 * 60 * 1000, .login_apart = 1000,
+	.login_first = 5 * 60 * 1000, .login_most = 60 * 60 * 1000,
 	.next_candidate = 1000,
 	.backoff_first = 250, .backoff_most = 30000,
 	.idle = 60000,

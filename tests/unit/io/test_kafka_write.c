@@ -494,6 +494,31 @@ static void at_the_end_what_is_out_is_unknown_and_what_waits_was_not_sent(void *
 	end(&ca);
 }
 
+static void a_refused_login_is_not_sent_again_with_the_next_request(void **state)
+{
+	struct call ca;
+
+	begin(&ca, "accept; expect ApiVersions 3; answer 0000 05 001100000001 00 001200000003 00 001400000003 00 002400000001 00 00000000 00;"
+		"expect SaslHandshake 1; answer 0000 00000001 0005 504c41494e; expect SaslAuthenticate 1;"
+		"answer 003a 0003 626164 00000000 0000000000000000; bye", NULL);
+	ca.config.protocol = CLIENT_SASL_PLAINTEXT;
+	ca.config.login.mechanism = CLIENT_PLAIN;
+	ca.config.login.username = mem_strdup("ops");
+	secret_set(&ca.config.login.password, "pass");
+	start_registered(&ca, 3);
+	for (uint64_t id = 1; id <= 2; id++) {
+		struct event *ev;
+
+		ask(&ca, id, 1, 30000);
+		ev = hear(&ca, id);
+		assert_int_equal(ev->u.outcome->items[0].code, OUTCOME_REFUSED);
+		assert_non_null(strstr(ev->u.outcome->items[0].text, "the broker refused the login as ops"));
+		event_free(&ev);
+	}
+	end(&ca);
+	client_login_fini(&ca.config.login);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -522,6 +547,7 @@ UNIT_MAIN()
 		cmocka_unit_test(an_answer_that_is_overdue_is_not_waited_for_and_not_heard),
 		cmocka_unit_test(an_answer_that_comes_twice_is_one_outcome),
 		cmocka_unit_test(at_the_end_what_is_out_is_unknown_and_what_waits_was_not_sent),
+		cmocka_unit_test(a_refused_login_is_not_sent_again_with_the_next_request),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -789,8 +789,9 @@ static void it_ends_at_once_whatever_it_waits_for(void **state)
 
 /* ---- logins ------------------------------------------------------------------------------------ */
 
-#define LOGIN_HELLO "accept; expect ApiVersions 3; answer 0000 06 000300000005 00 001100000001 00 001200000003 00 002300000001 00 002400000001 00 " \
-	"00000000 00; expect SaslHandshake 1; answer 0000 00000001 0005 504c41494e; expect SaslAuthenticate 1;"
+#define LOGIN_VERSIONS "answer 0000 06 000300000005 00 001100000001 00 001200000003 00 002300000001 00 002400000001 00 00000000 00;"
+#define LOGIN_HELLO "accept; expect ApiVersions 3;" LOGIN_VERSIONS \
+	"expect SaslHandshake 1; answer 0000 00000001 0005 504c41494e; expect SaslAuthenticate 1;"
 #define REFUSED "answer 003a 0003 626164 00000000 0000000000000000; bye;"
 #define ACCEPTED "answer 0000 ffff 00000000 0000000000000000;"
 
@@ -811,29 +812,33 @@ static bool is_any_up(const struct call *ca)
 	return false;
 }
 
-/* Both brokers are at one port, which takes one connection at a time: a second login would be one too many for the script. */
+/* Broker 4 is ready for a login while broker 3 holds its answer back. */
 static void a_refused_login_is_sent_once_for_all_brokers_until_the_user_asks(void **state)
 {
 	struct call ca;
 
-	begin(&ca, ASK_DISKS, LOGIN_HELLO REFUSED "pause;" LOGIN_HELLO ACCEPTED "pause; cut", NULL);
+	begin(&ca, ASK_DISKS, LOGIN_HELLO "pause;" REFUSED LOGIN_HELLO ACCEPTED "pause; cut",
+		"accept; expect ApiVersions 3; pause;" LOGIN_VERSIONS "pause; bye; pause");
 	ca.opt.once = false;
-	ca.times.login_apart = PEER_PATIENCE_MS;
 	ca.config.protocol = CLIENT_SASL_PLAINTEXT;
 	ca.config.login.mechanism = CLIENT_PLAIN;
 	ca.config.login.username = mem_strdup("ops");
 	secret_set(&ca.config.login.password, "pass");
-	start(&ca);
-	ca.at[1] = ca.at[0];
-	ca.at[1].id = 4;
-	kclient_brokers(ca.kc, ca.at, 2);
+	start_registered(&ca);
+	peer_wait_pause(&ca.peers[0]);
+	peer_wait_pause(&ca.peers[1]);
+	peer_go_on(&ca.peers[1]);
+	peer_wait_pause(&ca.peers[1]);
+	peer_go_on(&ca.peers[1]);
+	peer_go_on(&ca.peers[0]);
 	hear_refused(&ca, 3);
 	hear_refused(&ca, 4);
-	peer_go_on(&ca.peers[0]);
+	peer_wait_pause(&ca.peers[1]);
 	kclient_retry(ca.kc);
 	while (!is_any_up(&ca))
 		hear_more(&ca);
 	peer_go_on(&ca.peers[0]);
+	peer_go_on(&ca.peers[1]);
 	end(&ca);
 	client_login_fini(&ca.config.login);
 }
