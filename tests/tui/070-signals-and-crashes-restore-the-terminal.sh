@@ -28,4 +28,10 @@ for sig in SEGV:139 ABRT:134 BUS:135; do
 	ok "SIG${sig%:*}: the terminal is as before" terminal_is_restored
 	ok "SIG${sig%:*}: it has last words" stderr_has "kafops: "
 done
+for name in linux vt100; do
+	console_start TERM=$name replay "$TRACES/cluster.trace" --at 13
+	keys q
+	wait_text 'after the console'
+	is "TERM=$name has no second screen: the console leaves nothing behind" "$(screen | xargs)" 'after the console'
+done
 done_testing

@@ -44,6 +44,7 @@ static struct {
 	bool is_up;          /* curses has the terminal */
 	bool is_lost;
 	bool ascii, color, mouse;
+	bool has_second_screen; /* else the console clears its last picture at the end */
 	bool pastes;         /* is asked to tell what is pasted */
 	struct term_keys keys; /* being read */
 	bool resized;
@@ -116,7 +117,7 @@ static void term_prepare_restore(void)
 	term_restore_add("sgr0");
 	term_restore_add("cnorm");
 	term_restore_add("rmkx");
-	term_restore_add("rmcup");
+	term_restore_add(term.has_second_screen ? "rmcup" : "clear");
 	term_collect('\r');
 }
 
@@ -173,6 +174,8 @@ static void term_endwin(void)
 	if (term.reports) /* first: if the shell takes the terminal meanwhile, SIGTTOU stops endwin */
 		term_write_text(term_report_off);
 	endwin();
+	if (!term.has_second_screen)
+		fd_write_all(STDOUT_FILENO, term.restore, term.restore_len);
 }
 
 /* ---- up ------------------------------------------------------------------------ */
@@ -328,6 +331,7 @@ bool term_up(const struct options *opt, struct err *err)
 	term.mouse = term.mouse && tigetstr("kmous") && tigetstr("kmous") != (char *)-1;
 	/* A terminal of another kind than ANSI's would print what asks for it; of that kind, those that don't know it pass it over. */
 	term.pastes = str_starts(tigetstr("cup"), "\033[");
+	term.has_second_screen = tigetstr("rmcup") && tigetstr("rmcup") != (char *)-1;
 	term_prepare_restore();
 	term.is_up = true;
 	term_move_stderr();
