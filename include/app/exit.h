@@ -20,6 +20,8 @@ enum exit_status {
 };
 
 bool exit_init(void);
+/* From now on a crash leaves no core file. Call it before reading a secret. */
+void exit_forbid_core(void);
 void exit_unblock(void);
 void exit_block(void);             /* again, before a library starts a thread */
 /* If the program was started with SIGHUP ignored, as by nohup, ignores it again and returns true. */

@@ -23,4 +23,8 @@ bool markfile_save(const char *path, bool overwrite, const struct choice *ch, co
 bool markfile_load(const char *path, struct choice *ch, const struct cluster *cl, const struct policy *po, struct choice_loaded *out,
 	struct err *err) __attribute__((warn_unused_result));
 
+struct strbuf;
+/* Saves the text of a view in the same way as a selection. */
+bool markfile_export(const char *path, bool overwrite, const struct strbuf *text, struct err *err) __attribute__((warn_unused_result));
+
 #endif

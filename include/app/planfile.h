@@ -9,6 +9,8 @@
 
 /* Appends the content of a regular file. ERR_NOT_FOUND: there is no such file. */
 bool planfile_read(const char *path, struct strbuf *text, struct err *err);
+/* The same without a limit on the entries, because each edit adds some to a draft. */
+bool planfile_read_draft(const char *path, struct strbuf *text, struct err *err);
 /* For batch commands: also reads a pipe, and standard input as "-". A signal ends the wait. */
 bool planfile_read_stream(const char *path, struct strbuf *text, struct err *err);
 /* Saves atomically, with `from` and `goal`. ERR_REFUSED: it exists, and `overwrite` is false. */

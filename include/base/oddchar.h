@@ -3,8 +3,11 @@
 #ifndef BASE_ODDCHAR_H
 #define BASE_ODDCHAR_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+
+struct err;
 
 struct oddchar {
 	int32_t first, last;
@@ -16,5 +19,9 @@ struct oddchar {
 const struct oddchar *oddchar_of(int32_t cp);
 /* The first odd character in s[0..n), and its code point. */
 const struct oddchar *oddchar_find(const char *s, size_t n, int32_t *cp);
+/* Skips blanks and tabs, and the odd characters that stand for a blank. */
+const char *oddchar_skip_blanks(const char *s);
+/* Names the first odd character of `typed` in the error that refuses it. Returns false. */
+bool oddchar_explain(const char *typed, struct err *err);
 
 #endif

@@ -63,7 +63,7 @@ char *units_moment(char out[UNITS_TEXT_MAX], wall_ms at, wall_ms now);
 /* The same of when something began: "≤03:09:51" where that is only known to be then or earlier. */
 char *units_since(char out[UNITS_TEXT_MAX], wall_ms at, bool is_exact, wall_ms now);
 
-/* "500ms", "10s", "2m", "1h", "1d", a bare number is seconds (a fraction allowed: "0.5";
+/* "500ms", "10s", "90 min", "2H", "1h30m", "1d", a bare number is seconds (a fraction allowed: "0.5";
  * what is finer than a millisecond is cut off, unless nothing would be left). */
 bool units_parse_dur(const char *s, dur_ms *out) __attribute__((warn_unused_result));
 /* A size or a rate: "1000", "50MB", "1.5 TiB", "12MiB/s". kB, MB, ... are powers of 1000.

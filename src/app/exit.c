@@ -11,6 +11,8 @@
 #include <signal.h>
 #include <stdarg.h>
 #include <string.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "base/mem.h"
@@ -29,7 +31,7 @@ static const int crash_signals[] = { SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, S
 static int wake_pipe[2] = { -1, -1 };
 static bool is_nohup;
 static volatile sig_atomic_t first_signal;
-static volatile sig_atomic_t continued;
+static volatile sig_atomic_t continued, forbids_core;
 static void (*volatile restore)(void);
 
 static void restore_terminal(void)
@@ -55,6 +57,9 @@ static void die_of(int sig)
 	struct sigaction sa = { .sa_handler = SIG_DFL };
 	sigset_t set;
 
+	/* A core_pattern with a pipe ignores RLIMIT_CORE. Done earlier, this would also lock out debuggers. */
+	if (forbids_core)
+		prctl(PR_SET_DUMPABLE, 0);
 	sigaction(sig, &sa, NULL);
 	sigemptyset(&set);
 	sigaddset(&set, sig);
@@ -175,6 +180,12 @@ bool exit_init(void)
 	handle(SIGXFSZ, SIG_IGN, 0); /* write(2) says it as well */
 	mem_on_exhausted(last_words);
 	return true;
+}
+
+void exit_forbid_core(void)
+{
+	forbids_core = 1;
+	setrlimit(RLIMIT_CORE, &(struct rlimit){ 0, 0 });
 }
 
 bool exit_obey_nohup(void)

@@ -23,6 +23,11 @@ bool markfile_save(const char *path, bool overwrite, const struct choice *ch, co
 	return is_ok;
 }
 
+bool markfile_export(const char *path, bool overwrite, const struct strbuf *text, struct err *err)
+{
+	return userfile_save(path, overwrite, text, err);
+}
+
 bool markfile_load(const char *path, struct choice *ch, const struct cluster *cl, const struct policy *po, struct choice_loaded *out,
 	struct err *err)
 {

@@ -5,10 +5,12 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/array.h"
 #include "base/err.h"
 #include "base/mem.h"
+#include "base/oddchar.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "io/zookeeper/zk.h"
@@ -221,6 +223,8 @@ static bool set_parallel(struct options *opt, enum option_id id, const char *val
 /* Reads "BROKER:DIR", "BROKER" or "DIR". */
 static bool parse_place(const char *text, const char *end, struct dir_size *size)
 {
+	char *path;
+
 	if (*text != '/') {
 		size_t len = strcspn(text, ":=");
 
@@ -229,13 +233,13 @@ static bool parse_place(const char *text, const char *end, struct dir_size *size
 			return false;
 		if (text + len == end)
 			return true;
-		text += len + 1;
+		text = oddchar_skip_blanks(text + len + 1);
 	}
 	if (*text != '/')
 		return false;
-	while (end > text + 1 && end[-1] == '/') /* brokers report paths without it */
-		end--;
-	size->path = mem_strndup(text, (size_t)(end - text));
+	path = mem_strndup(text, (size_t)(end - text));
+	str_tidy_path(path);
+	size->path = path;
 	return true;
 }
 
@@ -245,7 +249,7 @@ bool options_add_dir_size(struct options *opt, const char *value, struct err *er
 	struct dir_size size = { .broker = BROKER_NONE };
 
 	if (!units_parse_bytes(equals ? equals + 1 : value, &size.bytes) || size.bytes == 0 ||
-		str_ends(value, "/s") || (equals && !parse_place(value, equals, &size)))
+		strchr(equals ? equals : value, '/') || str_ends(value, "ps") || (equals && !parse_place(value, equals, &size)))
 		return err_set(err, ERR_USAGE,
 			"write a size such as 2TB, or 3:/data/d2=500GiB for one log dir");
 	array_insert(opt->dir_sizes, opt->plan.n_sizes, opt->plan.n_sizes);
@@ -269,7 +273,7 @@ static bool set_plan(struct options *opt, enum option_id id, const char *value, 
 	}
 	*rate = 0;
 	*(id == OPT_THROTTLE ? &opt->plan.is_throttle_given : &opt->plan.is_dir_throttle_given) = true;
-	return str_same(value, "none") || (units_parse_bytes(value, rate) && *rate > 0) ||
+	return strcasecmp(value, "none") == 0 || (units_parse_bytes(value, rate) && *rate > 0) ||
 		err_set(err, ERR_USAGE, "write bytes per second above 0, such as 50000000 or 50MB");
 }
 
@@ -606,9 +610,9 @@ bool options_parse_words(int argc, char **argv, struct options *out, struct err 
 			only_words = true;
 		} else if (!only_words && argv[i][0] == '-' && argv[i][1] != '\0') {
 			if (!take_option(out, argc, argv, &i, err))
-				return false;
+				return oddchar_explain(argv[i], err);
 		} else if (!take_word(out, argv[i], only_words, err)) {
-			return false;
+			return oddchar_explain(argv[i], err);
 		}
 	}
 	return out->help || out->version || check(out, err);

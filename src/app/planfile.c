@@ -21,6 +21,21 @@ static bool fail(struct err *err)
 	return err_set(err, code, "%s", strerror_r(errno, reason, sizeof(reason)));
 }
 
+/* Parsing and checking millions of entries takes many seconds. Counting them doesn't. */
+static bool check_entries(const struct strbuf *text, struct err *err)
+{
+	static const char key[] = "\"topic\"";
+	const char *at = text->s, *end = text->s + text->len;
+	char limit[UNITS_TEXT_MAX];
+
+	for (int n = 0; (at = memmem(at, (size_t)(end - at), key, sizeof(key) - 1)); at++)
+		if (++n > PLAN_FILE_MAX_ENTRIES)
+			return err_set(err, ERR_LIMIT,
+				"it has more than %s entries, the limit for a plan. Split the file",
+				units_count(limit, PLAN_FILE_MAX_ENTRIES));
+	return true;
+}
+
 static bool too_large(struct err *err)
 {
 	return err_set(err, ERR_LIMIT, "it is larger than %d MiB, the limit for a plan",
@@ -79,16 +94,23 @@ static bool read_path(const char *path, bool may_wait, struct strbuf *text, stru
 	return is_ok || err_wrap(err, "can't read %s", path);
 }
 
-bool planfile_read(const char *path, struct strbuf *text, struct err *err)
+bool planfile_read_draft(const char *path, struct strbuf *text, struct err *err)
 {
 	return read_path(path, false, text, err);
+}
+
+bool planfile_read(const char *path, struct strbuf *text, struct err *err)
+{
+	return read_path(path, false, text, err) &&
+		(check_entries(text, err) || err_wrap(err, "can't read %s", path));
 }
 
 bool planfile_read_stream(const char *path, struct strbuf *text, struct err *err)
 {
 	if (!str_same(path, "-"))
-		return read_path(path, true, text, err);
-	return read_all(STDIN_FILENO, true, text, err) ||
+		return read_path(path, true, text, err) &&
+			(check_entries(text, err) || err_wrap(err, "can't read %s", path));
+	return (read_all(STDIN_FILENO, true, text, err) && check_entries(text, err)) ||
 		err_wrap(err, "can't read standard input");
 }
 

@@ -164,9 +164,14 @@ static void note_unused(struct reach *re, enum client_use use, const char *what)
 	struct strbuf list;
 
 	strbuf_init(&list);
-	for (size_t i = 0; i < cc->n_settings; i++)
-		if (cc->settings[i].use == use)
-			strbuf_printf(&list, "%s%s (line %u)", list.len > 0 ? ", " : "", cc->settings[i].key, cc->settings[i].at.line);
+	for (size_t i = 0; i < cc->n_settings; i++) {
+		const struct client_setting *st = &cc->settings[i];
+
+		if (st->use == use && str_same(st->key, "***"))
+			strbuf_printf(&list, "%sline %u", list.len > 0 ? ", " : "", st->at.line);
+		else if (st->use == use)
+			strbuf_printf(&list, "%s%s (line %u)", list.len > 0 ? ", " : "", st->key, st->at.line);
+	}
 	if (list.len > 0)
 		note(&re->notes, "%s: %s: %s", re->file, what, list.s);
 	strbuf_fini(&list);

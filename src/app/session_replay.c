@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A session that plays a trace, by the trace's clock. */
 #include "session_parts.h"
+#include "app/exit.h"
 #include "base/str.h"
 #include "io/clock.h"
 #include "io/files/trace.h"
@@ -86,10 +87,15 @@ bool player_drain(struct session *ss)
 	size_t n = 0;
 
 	while (has_due_event(pl)) {
+		struct event *ev;
+
 		if (++n % SESSION_DRAIN_CHUNK == 0 && mono_since(clock_mono(), begun) >= SESSION_DRAIN_MS)
 			return true;
 		advance(ss, trace_time(pl->trace, pl->next));
-		model_apply(ss->model, trace_event(pl->trace, pl->next++));
+		ev = trace_event(pl->trace, pl->next++);
+		if (ev == NULL)
+			exit_die(EXIT_FAILED, "the recording was changed during the replay. Start the replay again");
+		model_apply(ss->model, ev);
 	}
 	advance(ss, pl->at);
 	return false;

@@ -2,6 +2,9 @@
 /* The table of characters that look like ASCII, or like nothing. */
 #include "base/oddchar.h"
 
+#include <string.h>
+
+#include "base/err.h"
 #include "base/utf8.h"
 
 static const struct oddchar table[] = {
@@ -39,4 +42,32 @@ const struct oddchar *oddchar_find(const char *s, size_t n, int32_t *cp)
 	for (size_t at = 0; at < n && !odd; odd = oddchar_of(*cp))
 		at += utf8_decode(s + at, n - at, cp);
 	return odd;
+}
+
+const char *oddchar_skip_blanks(const char *s)
+{
+	for (size_t n; *s; s += n) {
+		int32_t cp;
+
+		n = utf8_decode(s, strnlen(s, 4), &cp);
+		if (cp != ' ' && cp != '\t' && !(oddchar_of(cp) && oddchar_of(cp)->plain == ' '))
+			break;
+	}
+	return s;
+}
+
+bool oddchar_explain(const char *typed, struct err *err)
+{
+	int32_t cp;
+	const struct oddchar *odd = oddchar_find(typed, strlen(typed), &cp);
+	struct err before;
+	bool has_stop;
+
+	if (!odd || !err)
+		return false;
+	before = *err;
+	has_stop = strchr(".?", before.text[strlen(before.text) - 1]) != NULL;
+	err_init(err);
+	return err_set(err, before.code, "%s%s The text has %s (U+%04X)%s", before.text,
+		has_stop ? "" : ".", odd->name, (unsigned)cp, has_stop ? "." : "");
 }

@@ -296,7 +296,7 @@ void strbuf_put_shell(struct strbuf *sb, const char *s)
 {
 	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.,:/=@%+";
 
-	if (*s && !s[strspn(s, plain)]) {
+	if (*s && *s != '=' && !s[strspn(s, plain)]) { /* zsh expands =NAME */
 		strbuf_put(sb, s);
 		return;
 	}
@@ -304,9 +304,24 @@ void strbuf_put_shell(struct strbuf *sb, const char *s)
 	for (; *s; s++)
 		if (*s == '\'')
 			strbuf_put(sb, "'\\''");
+		else if (*s == '\\' && strchr("\\'", s[1])) /* fish has these escapes in quotes; also at the end */
+			strbuf_put(sb, "'\\\\'");
 		else
 			strbuf_putc(sb, *s);
 	strbuf_putc(sb, '\'');
+}
+
+void str_tidy_path(char *path)
+{
+	char *to = path;
+
+	for (const char *s = path + strspn(path, " \t"); *s; s++)
+		if (*s != '/' || to == path || to[-1] != '/')
+			*to++ = *s;
+	while (to > path && (to[-1] == ' ' || to[-1] == '\t'))
+		to--;
+	to -= to > path + 1 && to[-1] == '/';
+	*to = '\0';
 }
 
 char *strbuf_take(struct strbuf *sb)

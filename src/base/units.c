@@ -4,8 +4,10 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 
+#include "base/oddchar.h"
 #include "base/str.h"
 
 enum {
@@ -268,17 +270,26 @@ char *units_since(char out[UNITS_TEXT_MAX], wall_ms at, bool is_exact, wall_ms n
 
 /* ---- reading ------------------------------------------------------------- */
 
-/* Milliseconds of the unit that `s` names, 0 when it names none. */
-static int64_t units_unit_ms(const char *s)
+/* Reads the name of a unit, and returns its milliseconds. 0: there is no such unit. */
+static int64_t units_read_time_unit(const char **s)
 {
-	static const struct { const char *name; int64_t ms; } units[] = {
-		{ "", SECOND_MS }, { "ms", 1 }, { "s", SECOND_MS },
-		{ "m", MINUTE_MS }, { "h", HOUR_MS }, { "d", DAY_MS },
+	static const struct { const char *names[5]; int64_t ms; } units[] = {
+		{ { "ms", "msec" }, 1 },
+		{ { "s", "sec", "secs", "second", "seconds" }, SECOND_MS },
+		{ { "m", "min", "mins", "minute", "minutes" }, MINUTE_MS },
+		{ { "h", "hr", "hrs", "hour", "hours" }, HOUR_MS },
+		{ { "d", "day", "days" }, DAY_MS },
 	};
+	const char *name = *s;
+	size_t n;
 
+	while ((**s | ' ') >= 'a' && (**s | ' ') <= 'z')
+		++*s;
+	n = (size_t)(*s - name);
 	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++)
-		if (strcmp(units[i].name, s) == 0)
-			return units[i].ms;
+		for (size_t k = 0; k < 5 && units[i].names[k]; k++)
+			if (strlen(units[i].names[k]) == n && strncasecmp(units[i].names[k], name, n) == 0)
+				return units[i].ms;
 	return 0;
 }
 
@@ -294,28 +305,50 @@ static bool units_read_digits(const char **s, size_t max, int64_t *out, size_t *
 	return str_to_i64(text, 0, INT64_MAX, out);
 }
 
-bool units_parse_dur(const char *s, dur_ms *out)
+/* Adds one number with its unit. *unit_ms is the unit before it, or 0, and must become smaller. */
+static bool units_add_time(const char **s, int64_t *unit_ms, dur_ms *sum)
 {
-	int64_t whole, part = 0, scale = 1, unit_ms, ms;
+	int64_t whole, part = 0, scale = 1, before = *unit_ms, ms;
 	size_t digits = 0, unused;
 
-	if (!units_read_digits(&s, 18, &whole, &unused))
+	if (!units_read_digits(s, 18, &whole, &unused))
 		return false;
 	/* Nine digits of a day in milliseconds still fit. */
-	if (*s == '.' && (s++, !units_read_digits(&s, 9, &part, &digits)))
+	if (**s == '.' && (++*s, !units_read_digits(s, 9, &part, &digits)))
 		return false;
-	unit_ms = units_unit_ms(s);
-	if (unit_ms == 0 || __builtin_mul_overflow(whole, unit_ms, &ms))
+	*s = oddchar_skip_blanks(*s);
+	*unit_ms = **s == '\0' && before == 0 ? SECOND_MS : units_read_time_unit(s);
+	if (*unit_ms == 0 || (before > 0 && *unit_ms >= before) || __builtin_mul_overflow(whole, *unit_ms, &ms))
 		return false;
 	while (digits-- > 0)
 		scale *= 10;
 	/* What is too fine for us must not turn into "never". */
-	if (ms == 0 && part > 0 && part * unit_ms / scale == 0)
+	if (ms == 0 && part > 0 && part * *unit_ms / scale == 0)
 		return false;
-	if (__builtin_add_overflow(ms, part * unit_ms / scale, &ms))
-		return false;
-	*out = ms;
+	return !__builtin_add_overflow(ms, part * *unit_ms / scale, &ms) && !__builtin_add_overflow(*sum, ms, sum);
+}
+
+bool units_parse_dur(const char *s, dur_ms *out)
+{
+	int64_t unit_ms = 0;
+	dur_ms sum = 0;
+
+	s = oddchar_skip_blanks(s);
+	do {
+		if (!units_add_time(&s, &unit_ms, &sum))
+			return false;
+		s = oddchar_skip_blanks(s);
+	} while (*s != '\0');
+	*out = sum;
 	return true;
+}
+
+/* Skips "/s" or "/sec". */
+static const char *units_skip_per_second(const char *s)
+{
+	const char *unit = *s == '/' ? oddchar_skip_blanks(s + 1) : "";
+
+	return units_read_time_unit(&unit) == SECOND_MS ? oddchar_skip_blanks(unit) : s;
 }
 
 /* Bytes of the unit that `s` names, 0 when it names none. */
@@ -335,8 +368,8 @@ static int64_t units_unit_bytes(const char *s)
 		for (const char *p = prefixes; p <= prefix; p += 2)
 			bytes *= base;
 	}
-	s += *s == 'B' || *s == 'b';
-	return *s == '\0' || strcmp(s, "/s") == 0 ? bytes : 0;
+	s += str_starts(s, "Bps") ? 3 : *s == 'B' || *s == 'b';
+	return *units_skip_per_second(oddchar_skip_blanks(s)) == '\0' ? bytes : 0;
 }
 
 bool units_parse_bytes(const char *s, int64_t *out)
@@ -344,11 +377,12 @@ bool units_parse_bytes(const char *s, int64_t *out)
 	int64_t whole, part = 0, scale = 1, unit, bytes;
 	size_t digits = 0, unused;
 
+	s = oddchar_skip_blanks(s);
 	if (!units_read_digits(&s, 19, &whole, &unused))
 		return false;
 	if (*s == '.' && (s++, !units_read_digits(&s, 3, &part, &digits)))
 		return false;
-	unit = units_unit_bytes(s + (*s == ' '));
+	unit = units_unit_bytes(oddchar_skip_blanks(s));
 	if (unit == 0 || (unit == 1 && digits > 0))
 		return false;
 	while (digits-- > 0)

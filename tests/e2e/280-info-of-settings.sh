@@ -31,11 +31,11 @@ is 'SC-01: each line is read as Java reads it' "$(settings SC-01-client.properti
 security.protocol=SASL_SSL@5
 ssl.truststore.password=***@6
 ssl.truststore.location=C:\certs\trust.jks@7
-empty.value=@8
-no.separator=@9
+***=@8
+***=@9
 unicode.name=***@10'
 ok '... the blank behind the password is kept, and said' warned 'SC-01-client.properties:6: ssl.truststore.password begins or ends with a space. kafops keeps the space; Kafka'\''s own tools remove it'
-ok '... what is not known is said' warned 'SC-01-client.properties: unknown settings, ignored: empty.value (line 8), no.separator (line 9), unicode.name (line 10)'
+ok '... what is not known is said' warned 'SC-01-client.properties: unknown settings, ignored: line 8, line 9, unicode.name (line 10)'
 is '... and that the store of another machine is not here' "$status,$(cat err),$(jq -c .complete out)" \
     '5,kafops: SC-01-client.properties: line 7, column 1: ssl.truststore.location: C:\certs\trust.jks: No such file or directory,false'
 ok '... the password is not shown' no_secret
@@ -52,6 +52,20 @@ is '... other commands refuse it at the start' "$?,$(wc -l <err)" 1,1
 "$KAFOPS" --zookeeper localhost:1 --command-config SC-03-jaas.properties >out 2>err
 is '... so does the console' "$?,$(cat err)" \
     '1,kafops: SC-03-jaas.properties: line 3, column 18: sasl.jaas.config: character 96: it must end with ;'
+
+# ---- a crash ----
+# crash_report: bash's report of a kafops that gets SIGABRT while it waits for a password.
+crash_report()
+{
+    rm -f pipe && mkfifo pipe && exec 3<>pipe
+    put c sasl.password=file:pipe
+    ulimit -S -c hard
+    LC_ALL=C bash -c '"$@" & echo $! >pid; wait $!' _ "$KAFOPS" info --command-config c 2>&1 3>&- &
+    poll eval 'ls -l "/proc/$(cat pid)/fd" | grep -q "$scratch/pipe"' 2>/dev/null
+    kill -ABRT "$(cat pid)"
+    wait $!
+}
+is 'a crash leaves no core file once kafops reads secrets' "$(crash_report | grep -o 'Aborted *[(a-z )]*' | xargs)" Aborted
 
 # ---- what is shown ----
 put c security.protocol=sasl_plaintext sasl.mechanism=SCRAM-SHA-512 \
@@ -76,9 +90,9 @@ is 'so is a variable' "$(jq -c '.items[] | select(.name == "bootstrap-server") |
 ok '... and what it overrules' warned 'c:6: metadata.broker.list is ignored because KAFOPS_BOOTSTRAP_SERVER is given'
 "$KAFOPS" info --output table --command-config c >out 2>err
 is 'the table has them, too' "$(awk '$1 == "acks" { print $2, $3 }' out),$(grep -c '^kafops: c' err)" 'all c:5,4'
-put c $'evil\e[2Jname=\x1b]0;x\a'
+put c $'evil\e[2J.client.id=\x1b]0;x\a'
 info c
-ok 'names from a file stay text' grep -Fq 'evil^[[2Jname (line 1)' out
+ok 'names from a file stay text' grep -Fq 'evil^[[2J.client.id (line 1)' out
 chmod 644 c && printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN sasl.username=u sasl.password=geheim >c
 info c
 ok 'a password that everybody may read is said' warned 'c: every user of this machine can read this file, and it holds a password. Run chmod o-r on it'

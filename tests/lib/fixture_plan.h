@@ -22,6 +22,7 @@ enum { FIXTURE_REPLICAS_MAX = 8, FIXTURE_DIRS_MAX = 16 };
 struct fixture_broker {
 	int32_t id;
 	const char *rack;                 /* borrowed; NULL: none */
+	const char *dir_prefix;           /* borrowed; replaces "/d" in the reported paths */
 	int n_dirs;                       /* 1 at first; 0: the broker answers no request */
 	int64_t volume[FIXTURE_DIRS_MAX]; /* bytes; 0: not reported */
 	unsigned offline_dirs;            /* a bit per log dir */

@@ -101,6 +101,9 @@ ok "overwritten" grep -q "^  orders.events " "$scratch/view.txt"
 tsv_written() { screen | tail -3 | tr -d '\n' | grep -q 'rows written to.*view\.tsv'; }
 keys w C-u; typed "$scratch/view.tsv"; keys Enter; ok "tsv by its name" poll tsv_written
 ok "tab separated, all columns" grep -q $'^orders.events\t6\t3\tunder' "$scratch/view.tsv"
+chmod 444 "$scratch/view.txt"
+keys w C-u; typed "$scratch/view.txt"; keys Enter; wait_text "Overwrite it?"
+keys y Enter; ok "a read-only file is not replaced" wait_text "can't write"
 keys w C-u; typed "/nonexistent/x"; keys Enter; ok "a file that can't be written is a message" wait_text "can't write"
 
 keys y; ok "y copies" wait_text "if the terminal allows it: audit.log"

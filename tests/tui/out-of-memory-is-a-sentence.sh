@@ -28,7 +28,7 @@ ok "the terminal is as before" terminal_is_restored
 ok "there is a sentence" stderr_has "kafops: out of memory: "
 ok "and nothing else" test "$(wc -l <"$pane/stderr")" = 1
 
-truncate -s 1G "$scratch/larger.trace"
-small() { (ulimit -v "$limit" && says_once "kafops: out of memory: can't allocate 1073741825 bytes" 1 "$KAFOPS" replay "$scratch/larger.trace"); }
-ok "out of memory before there is a screen is one as well" small
+truncate -s 2G "$scratch/larger.trace"
+small() { (ulimit -v $((limit + 65536)) && says_once "$1" 1 "$KAFOPS" replay "$scratch/larger.trace"); }
+ok "a recording is not held in memory" small "larger.trace: line 1: it is longer than 16 MiB, the limit for a line"
 done_testing

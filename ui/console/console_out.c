@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "app/markfile.h"
 #include "app/options.h"
 #include "app/session.h"
 #include "base/err.h"
@@ -69,7 +70,7 @@ static bool console_write_text(const struct view *view, const char *path, bool o
 
 	strbuf_init(&text);
 	view->type->write(view, &text);
-	is_saved = export_save(path, overwrite, &text, err);
+	is_saved = markfile_export(path, overwrite, &text, err);
 	strbuf_fini(&text);
 	return is_saved;
 }

@@ -176,7 +176,7 @@ void planner_open_draft(struct console *co, const char *path)
 	struct draftfile *old = draftfile_open(path, &err);
 
 	forget_text(co->planner);
-	if (old && planfile_read(path, &co->planner->text, &err))
+	if (old && planfile_read_draft(path, &co->planner->text, &err))
 		restore(co, old, path);
 	else
 		console_say(co, true, "Can't open the draft: %s.", err.text);

@@ -123,15 +123,6 @@ void runs_steer(struct console *co, enum run_verb verb)
 
 /* ---- the throttle ---- */
 
-static bool parse_rate(const char *text, int64_t *rate, struct err *err)
-{
-	struct plan_settings settings = { 0 };
-	bool is_valid = plan_input_throttle(&settings, text, NULL) && settings.within == 0;
-
-	*rate = settings.throttle;
-	return is_valid || err_set(err, ERR_USAGE, "Type a rate with a unit (50MiB/s), or none.");
-}
-
 /* The rate between log dirs follows the other rate as long as both are equal. */
 static bool set_run_throttle(struct console *co, const char *text, struct err *err)
 {
@@ -141,7 +132,7 @@ static bool set_run_throttle(struct console *co, const char *text, struct err *e
 		entry->run->settings.plan.throttle == entry->run->settings.plan.dir_throttle;
 	int64_t rate;
 
-	if (!parse_rate(text, &rate, err))
+	if (!plan_input_rate(text, &rate, err))
 		return false;
 	if (send_order(co, ru->verb, rate) && sets_both)
 		send_order(co, ORDER_DIR_THROTTLE, rate);
@@ -154,7 +145,7 @@ static bool set_move_throttle(struct console *co, const char *text, struct err *
 	struct command *cm;
 	int64_t rate;
 
-	if (!parse_rate(text, &rate, err))
+	if (!plan_input_rate(text, &rate, err))
 		return false;
 	if (!mv || !move_is_active(mv))
 		return err_set(

@@ -6,7 +6,7 @@
 #include "base/strset.h"
 #include "core/reassign/plan.h"
 
-enum { PLAN_FILE_MAX_BYTES = 128 * 1024 * 1024 };
+enum { PLAN_FILE_MAX_BYTES = 128 * 1024 * 1024, PLAN_FILE_MAX_ENTRIES = 500000 };
 
 /* Which of the two plans that --generate prints. */
 enum plan_use { PLAN_USE_NONE, PLAN_USE_CURRENT, PLAN_USE_PROPOSED };

@@ -92,7 +92,7 @@ enum client_use {
 
 /* One line of the file, as `kafops info` may show it. */
 struct client_setting {
-	char *key;            /* UTF-8 as written, to be made printable like any text from outside */
+	char *key;            /* UTF-8 as written, to be made printable; *** if the line may be part of a secret */
 	char *shown;          /* masked: *** for a secret and for whatever is not known */
 	const char *means;    /* Kafka's name, where `key` is a synonym; else NULL. Static */
 	enum client_use use;

@@ -8,6 +8,8 @@
 #ifndef CORE_SETTINGS_CONFIG_KEYS_H
 #define CORE_SETTINGS_CONFIG_KEYS_H
 
+#include <stdbool.h>
+
 enum setting {
 	SETTING_NONE, /* known, but without meaning here */
 	SETTING_BOOTSTRAP, SETTING_CLIENT_ID, SETTING_REQUEST_TIMEOUT, SETTING_PROTOCOL,
@@ -40,5 +42,7 @@ const char *config_setting_name(enum setting setting);
 
 /* The i-th row, NULL behind the last. */
 const struct config_key *config_key_at(unsigned i);
+/* True if the value of a public setting has swallowed a secret one, as in "SSL ssl.key.password=x". */
+bool config_text_has_secret(const char *text);
 
 #endif

@@ -40,6 +40,8 @@ bool teamfile_make_folder(const char *path, struct err *err);
 bool teamfile_list(const char *folder, const char *suffix, struct strset *out, struct err *err);
 /* Appends the first `most` bytes of a regular file. */
 bool teamfile_read(const char *path, size_t most, struct strbuf *out, struct err *err);
+/* Refuses a larger file with ERR_LIMIT, where teamfile_read would return its beginning. */
+bool teamfile_read_whole(const char *path, size_t limit, struct strbuf *out, struct err *err);
 /* Opens a new file to read and write. Returns -1 and sets errno, also if the file exists. */
 int teamfile_create(const char *path);
 /* Writes and syncs a new file. A failure leaves no file. */

@@ -47,7 +47,7 @@ bool trace_write(struct trace_writer *tw, const struct event *ev, struct err *er
 void trace_close(struct trace_writer **pp);
 
 struct trace;
-/* Reads the whole file. A torn last line is tolerated (trace_is_torn); any other bad line is an error with its number. */
+/* Checks the whole file, and keeps only an index of it in memory. A torn last line is tolerated (trace_is_torn); any other bad line is an error with its number. */
 struct trace *trace_open(const char *path, struct err *err) __attribute__((warn_unused_result));
 void trace_free(struct trace **pp);
 bool trace_is_torn(const struct trace *tr);
@@ -56,7 +56,8 @@ wall_ms trace_started_at(const struct trace *tr);
 size_t trace_count(const struct trace *tr);
 dur_ms trace_length(const struct trace *tr);          /* time of the last event */
 dur_ms trace_time(const struct trace *tr, size_t i);  /* of event i, non-decreasing */
-/* A fresh event, the caller's, with times on the trace's clock: seen_wall = started_at + t, seen = 1 + t. */
+/* A fresh event, the caller's, with times on the trace's clock: seen_wall = started_at + t, seen = 1 + t.
+ * NULL: the file has changed since it was opened. */
 struct event *trace_event(const struct trace *tr, size_t i);
 
 #endif

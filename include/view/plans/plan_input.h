@@ -24,8 +24,10 @@ bool plan_input_dirs(
 	struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
 /* Turns "3:d1" into "3:/data/d1". Returns any other text as it is. */
 const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar);
-/* A rate, a time, or "none". */
+/* A rate, a time, or "none". "50m" and "50M" could be both, and are refused. */
 bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err);
+/* A rate, or "none" for 0. For prompts that take no time. */
+bool plan_input_rate(const char *text, int64_t *rate, struct err *err);
 
 /* The words that can replace the text from `start` on. */
 struct completions {

@@ -49,7 +49,7 @@ struct run *runfile_read(const char *path, const char *cluster_id, struct err *e
 	struct strbuf text;
 
 	strbuf_init(&text);
-	if (teamfile_read(path, FILE_MAX_BYTES, &text, err)) {
+	if (teamfile_read_whole(path, FILE_MAX_BYTES, &text, err)) {
 		run = run_read(text.s, text.len, err);
 		if (run == NULL)
 			err_wrap(err, "can't read %s", slash ? slash + 1 : path);

@@ -72,7 +72,7 @@ static json_t *read_orders(const char *path, struct err *err)
 	int64_t version;
 
 	strbuf_init(&text);
-	if (teamfile_read(path, JSON_INPUT_MAX_BYTES, &text, err))
+	if (teamfile_read_whole(path, JSON_INPUT_MAX_BYTES, &text, err))
 		doc = json_read_object(text.s, text.len, err);
 	if (doc != NULL && json_need_i64(doc, "version", 1, ORDERS_VERSION, &version, err) &&
 		json_need_arr(doc, "orders", &list, err))

@@ -3,17 +3,18 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/oddchar.h"
 #include "base/str.h"
 #include "core/goals/goal.h"
 
 /* The readers move *s past what they read, and past the blanks around it. */
 static bool read_number(const char **s, int32_t *out)
 {
-	const char *start = *s + strspn(*s, " \t");
+	const char *start = oddchar_skip_blanks(*s);
 	size_t length = strspn(start, "0123456789");
 
 	*out = str_number(start, length);
-	*s = start + length + strspn(start + length, " \t");
+	*s = oddchar_skip_blanks(start + length);
 	return *out >= 0;
 }
 
@@ -60,9 +61,11 @@ static const char *read_argument(struct goal *goal, const char *s)
 			return "a number of replicas, such as 3";
 		return NULL;
 	case GOAL_DRAIN_DIR:
-		if (!read_broker(&s, &goal->brokers) || !read_char(&s, ':') || *s != '/')
+		if (!read_broker(&s, &goal->brokers) || !read_char(&s, ':') ||
+			*oddchar_skip_blanks(s) != '/')
 			return "a broker id and an absolute path, such as 3:/data/d2";
-		goal->dir = mem_strdup(s);
+		goal->dir = mem_strdup(oddchar_skip_blanks(s));
+		str_tidy_path(goal->dir);
 		return NULL;
 	case GOAL_REPLACE:
 		return read_list(goal, s) ? NULL
@@ -76,8 +79,10 @@ static bool parse(struct goal *goal, const char *arg, struct err *err)
 {
 	const char *expected = read_argument(goal, arg);
 
-	if (expected)
-		return err_set(err, ERR_USAGE, "expected %s, but got '%s'", expected, arg);
+	if (expected) {
+		err_set(err, ERR_USAGE, "expected %s, but got '%s'", expected, arg);
+		return oddchar_explain(arg, err);
+	}
 	for (uint32_t i = 0; i < goal->brokers.n; i++) {
 		int32_t id = goal->brokers.v[i];
 

@@ -28,7 +28,7 @@ enum {
 };
 
 struct pattern {
-	char *prepared;
+	char *typed, *prepared;
 	pcre2_code *code;
 	pcre2_match_data *match_data;
 	pcre2_match_context *limits;
@@ -66,6 +66,28 @@ static char *prepare(const char *typed)
 	return prepared;
 }
 
+/* The column in `typed`, from 1, of an offset in the prepared pattern. */
+static size_t typed_column(const char *typed, size_t at)
+{
+	size_t i = 0;
+
+	while (typed[i] && (unsigned char)typed[i] <= ' ')
+		i++;
+	i += strspn(typed + i, "\"' ");
+	for (; typed[i] && (at > 0 || typed[i] == ' '); i++)
+		at -= typed[i] != ' ';
+	return i + 1;
+}
+
+static bool rewrite(const struct pattern *pn, struct strbuf *text, struct err *err)
+{
+	size_t at;
+
+	return pattern_rewrite(pn->prepared, text, &at, err) ||
+	       (*pn->prepared && err_wrap(err, "pattern \"%.80s%s\", column %zu", pn->typed, strlen(pn->typed) > 80 ? "..." : "",
+					  typed_column(pn->typed, at)));
+}
+
 /* ---- compiling and matching ----------------------------------------------- */
 
 static bool compile(struct pattern *pn, const struct strbuf *text, struct err *err)
@@ -87,8 +109,8 @@ static bool compile(struct pattern *pn, const struct strbuf *text, struct err *e
 	if (pn->code)
 		return true;
 	pcre2_get_error_message(code, why, sizeof(why));
-	return err_set(err, ERR_USAGE, "pattern \"%.80s%s\": %s", pn->prepared,
-		       strlen(pn->prepared) > 80 ? "..." : "", (const char *)why);
+	return err_set(err, ERR_USAGE, "pattern \"%.80s%s\": %s", pn->typed,
+		       strlen(pn->typed) > 80 ? "..." : "", (const char *)why);
 }
 
 static void make_ready(struct pattern *pn)
@@ -121,9 +143,10 @@ struct pattern *pattern_new(const char *typed, struct err *err)
 	}
 	err_init(&why);
 	pn = mem_zalloc(sizeof(*pn));
+	pn->typed = mem_strdup(typed);
 	pn->prepared = prepare(typed);
 	strbuf_init(&text);
-	ok = pattern_rewrite(pn->prepared, &text, &why) && compile(pn, &text, &why);
+	ok = rewrite(pn, &text, &why) && compile(pn, &text, &why);
 	strbuf_fini(&text);
 	if (ok) {
 		make_ready(pn);
@@ -144,6 +167,7 @@ void pattern_free(struct pattern **pp)
 	pcre2_match_context_free(pn->limits);
 	pcre2_match_data_free(pn->match_data);
 	pcre2_code_free(pn->code);
+	mem_free(&pn->typed);
 	mem_free(&pn->prepared);
 	mem_free(pp);
 }
@@ -164,7 +188,7 @@ enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err
 		return PATTERN_NO;
 	pcre2_get_error_message(rc, why, sizeof(why));
 	err_set(err, ERR_LIMIT, "can't decide whether the pattern \"%.80s\" matches \"%.80s\" (%s)",
-		pn->prepared, name, (const char *)why);
+		pn->typed, name, (const char *)why);
 	return PATTERN_GAVE_UP;
 }
 

@@ -56,9 +56,10 @@ struct pattern_reader {
 	struct pattern_span { size_t at, n; bool is_closed; } names[NAMES_MAX];
 	int n_names;
 	struct err *err;
+	size_t error_at;
 };
 
-/* Always false. Columns count from 1. */
+/* Always false. */
 __attribute__((format(printf, 3, 4)))
 static bool refuse(struct pattern_reader *rd, size_t at, const char *fmt, ...)
 {
@@ -69,8 +70,9 @@ static bool refuse(struct pattern_reader *rd, size_t at, const char *fmt, ...)
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
-	err_set(rd->err, ERR_USAGE, "pattern \"%.*s%s\", column %zu: %s", 80, rd->s,
-		strlen(rd->s) > 80 ? "..." : "", at + 1, text.s);
+	if (rd->err->code == ERR_NONE)
+		rd->error_at = at;
+	err_set(rd->err, ERR_USAGE, "%s", text.s);
 	strbuf_fini(&text);
 	return false;
 }
@@ -591,9 +593,11 @@ static bool read_all(struct pattern_reader *rd)
 	return true;
 }
 
-bool pattern_rewrite(const char *prepared, struct strbuf *out, struct err *err)
+bool pattern_rewrite(const char *prepared, struct strbuf *out, size_t *at, struct err *err)
 {
 	struct pattern_reader rd = { .s = prepared, .out = out, .err = err };
+	bool is_ok = read_all(&rd);
 
-	return read_all(&rd);
+	*at = rd.error_at;
+	return is_ok;
 }

@@ -13,7 +13,8 @@ struct strbuf;
 
 /* Appends what PCRE2 is to compile in place of `prepared`. False when that is no pattern for Java, or
  * one that the two may not read alike: the error quotes it and names the column. `err` is not NULL. */
-bool pattern_rewrite(const char *prepared, struct strbuf *out, struct err *err)
+/* After an error, *at is its offset in `prepared`. */
+bool pattern_rewrite(const char *prepared, struct strbuf *out, size_t *at, struct err *err)
 	__attribute__((warn_unused_result));
 
 #endif

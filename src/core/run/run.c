@@ -18,6 +18,8 @@ static const char *make_id(struct arena *ar, const char *goal, wall_ms now)
 	for (; goal && *goal && id.len < ID_GOAL_MAX; goal++) {
 		if ((*goal >= 'a' && *goal <= 'z') || (*goal >= '0' && *goal <= '9'))
 			strbuf_putc(&id, *goal);
+		else if (*goal >= 'A' && *goal <= 'Z')
+			strbuf_putc(&id, (char)(*goal - 'A' + 'a'));
 		else if (id.len > 0 && !str_ends(id.s, "-"))
 			strbuf_putc(&id, '-');
 	}

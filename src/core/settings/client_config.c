@@ -171,6 +171,8 @@ static char *shown_value(const struct properties *pp, const char *key, const str
 {
 	const char *s = secret_reveal(value);
 
+	if (!(row && row->shown == CONFIG_LOGIN) && !(row && row->shown == CONFIG_URL && strchr(s, '?')) && config_text_has_secret(s))
+		return mem_strdup(secret_text(value));
 	if (row && row->setting != SETTING_NONE && row->shown != CONFIG_URL && (is_reference(s) || config_is_placeholder(pp, s)))
 		return mem_strdup(s);
 	if (row ? row->shown == CONFIG_SHOWN : config_is_provider_key(key))
@@ -278,6 +280,9 @@ static bool keep_value(struct config_build *cb, enum setting setting, const stru
 	}
 	*cv = (struct client_value){ pr->key, pr->key_at, pr->value_at, entry, cv->v, false };
 	secret_setn(&cv->v, secret_reveal(&pr->value), pr->value.n);
+	if (config_key_find(pr->key)->shown == CONFIG_SHOWN && config_text_has_secret(secret_reveal(&cv->v)))
+		return config_fail(cb, setting, ERR_FORMAT, err, "the value includes another setting. Write each setting on a line of its own, "
+				   "without a backslash at the end");
 	if (!is_password(setting))
 		trim(&cv->v); /* before, for Kafka cuts what stands in the file */
 	if (!config_expand(cb, setting, &is_expanded, err))
@@ -307,18 +312,39 @@ static bool is_meant_as_protocol(const struct property *pr, const char *near)
 	       str_ends(value, "SSL") || str_ends(value, "SASL_PLAINTEXT");
 }
 
-static void note_unknown(struct client_config *cc, const struct properties *pp, const struct property *pr, unsigned *lookups)
+/* The known name behind a prefix: of "producer.security.protocol", say. */
+static const char *behind_prefix(const char *key)
 {
-	const char *near = *lookups > 0 ? config_key_near(pr->key) : NULL;
+	for (const char *dot = strchr(key, '.'); dot; dot = strchr(dot + 1, '.'))
+		if (config_key_find(dot + 1))
+			return dot + 1;
+	return NULL;
+}
 
-	*lookups -= *lookups > 0;
+/* A password that was wrapped onto a line of its own reads as a name. So an unknown name is shown only if it has a value and looks like Kafka's. */
+static const char *shown_key(const struct property *pr, bool is_near)
+{
+	bool is_dotted = strchr(pr->key, '.') && !pr->key[strspn(pr->key, "abcdefghijklmnopqrstuvwxyz0123456789._-")];
+
+	if (config_key_find(pr->key) || config_is_provider_key(pr->key))
+		return pr->key;
+	is_near = is_near || str_casefind(pr->key, "protocol") || str_same(pr->key, "export"); /* from a shell script */
+	return pr->value.n > 0 && (is_dotted || is_near || behind_prefix(pr->key)) ? pr->key : "***";
+}
+
+static void note_unknown(struct client_config *cc, const struct properties *pp, const struct property *pr, const char *near)
+{
+	const char *key = shown_key(pr, near);
+
 	if (is_meant_as_protocol(pr, near) && !properties_find(pp, "security.protocol")) {
 		config_note(cc, pr->key_at, "kafops connects in PLAINTEXT, because \"%s\" is an unknown "
-			    "setting%s. Write security.protocol", pr->key,
+			    "setting%s. Write security.protocol", key,
 			    strstr(pr->key, "\xc2\xa0") ? " (it has a no-break space)" : "");
 		cc->notes[cc->n_notes - 1].is_warning = true;
 	} else if (near) {
-		config_note(cc, pr->key_at, "unknown setting %s. Did you mean %s?", pr->key, near);
+		config_note(cc, pr->key_at, "unknown setting %s. Did you mean %s?", key, near);
+	} else if (pr->value.n == 0) {
+		config_note(cc, pr->key_at, "this line has no value. If it belongs to the line above, join the two lines");
 	}
 }
 
@@ -329,12 +355,13 @@ static void note_raw(struct client_config *cc, const struct properties *pp, cons
 			    "Write special characters as \\uXXXX", pr->key);
 }
 
-static void list_entry(struct client_config *cc, const struct properties *pp, const struct property *pr, const struct config_key *row)
+static void list_entry(struct client_config *cc, const struct properties *pp, const struct property *pr, const struct config_key *row,
+		       bool is_near)
 {
 	struct client_setting *st = &cc->settings[cc->n_settings++];
 	bool is_ours = (row && row->setting != SETTING_NONE) || config_is_provider_key(pr->key);
 
-	*st = (struct client_setting){ .key = mem_strdup(pr->key), .shown = shown_value(pp, pr->key, row, &pr->value), .at = pr->key_at };
+	*st = (struct client_setting){ .key = mem_strdup(shown_key(pr, is_near)), .shown = shown_value(pp, pr->key, row, &pr->value), .at = pr->key_at };
 	if (row && row->setting != SETTING_NONE && strcmp(config_setting_name(row->setting), row->name) != 0)
 		st->means = config_setting_name(row->setting);
 	st->use = pr->later != PROPERTIES_NONE ? CLIENT_OVERRIDDEN : is_ours ? CLIENT_USED : row ? CLIENT_NO_MEANING : CLIENT_UNKNOWN;
@@ -344,28 +371,21 @@ static bool read_entry(struct config_build *cb, const struct properties *pp, siz
 {
 	const struct property *pr = &pp->v[i];
 	const struct config_key *row = config_key_find(pr->key);
+	const char *near = !row && *lookups > 0 ? config_key_near(pr->key) : NULL;
 
-	list_entry(cb->cc, pp, pr, row);
+	*lookups -= !row && *lookups > 0;
+	list_entry(cb->cc, pp, pr, row, near);
 	if (pr->later != PROPERTIES_NONE) {
-		config_note(cb->cc, pr->key_at, "%s is ignored: line %u sets it again", pr->key,
+		config_note(cb->cc, pr->key_at, "%s is ignored: line %u sets it again", shown_key(pr, near),
 			    pp->v[pr->later].key_at.line);
 		return true;
 	}
 	if (!row && !config_is_provider_key(pr->key))
-		note_unknown(cb->cc, pp, pr, lookups);
+		note_unknown(cb->cc, pp, pr, near);
 	if (!row || row->setting == SETTING_NONE)
 		return true;
 	note_raw(cb->cc, pp, pr);
 	return keep_value(cb, row->setting, pr, i, err);
-}
-
-/* The known name behind a prefix: of "producer.security.protocol", say. */
-static const char *behind_prefix(const char *key)
-{
-	for (const char *dot = strchr(key, '.'); dot; dot = strchr(dot + 1, '.'))
-		if (config_key_find(dot + 1))
-			return dot + 1;
-	return NULL;
 }
 
 static bool is_of_jaas_file(const struct property *pr)
@@ -389,7 +409,7 @@ static bool check_some_known(const struct properties *pp, struct err *err)
 			near = behind_prefix(key);
 		if (near)
 			return err_set(err, ERR_FORMAT, "line %u: unknown setting %.80s. Did you mean %s? The file has no setting that kafops knows, so kafops doesn't use it",
-				       pp->v[i].key_at.line, key, near);
+				       pp->v[i].key_at.line, shown_key(&pp->v[i], true), near);
 	}
 	return pp->n == 0 || err_set(err, ERR_FORMAT, "the file has no setting of Kafka's clients, such as security.protocol. Is it the right file?");
 }
@@ -469,7 +489,7 @@ void client_config_list(const struct properties *pp, struct client_config *out)
 	*out = (struct client_config){ .protocol = CLIENT_PLAINTEXT };
 	out->settings = mem_array(pp->n + 1, sizeof(*out->settings));
 	for (size_t i = 0; i < pp->n; i++)
-		list_entry(out, pp, &pp->v[i], config_key_find(pp->v[i].key));
+		list_entry(out, pp, &pp->v[i], config_key_find(pp->v[i].key), i < NEAR_LOOKUPS_MAX && config_key_near(pp->v[i].key));
 }
 
 static void material_fini(struct client_material *cm)

@@ -214,21 +214,17 @@ static bool resolve_directory(struct config_build *cb, enum setting setting,
 	return is_ok;
 }
 
-/* Kafka looks for the pattern anywhere in the name (Pattern.asPredicate). */
+/* Kafka matches the whole name (Matcher.matches). In a topic pattern, a comma would mean "or". */
 static bool check_pattern(struct config_build *cb, enum setting setting, struct span alias,
 			  const char *name, struct err *err)
 {
 	const char *allowed = parameter(cb->pp, alias, ".param.allowlist.pattern");
 	enum pattern_match match;
 	struct pattern *pn;
-	struct strbuf text;
 
 	if (!allowed)
 		return true;
-	strbuf_init(&text);
-	strbuf_printf(&text, ".*(?:%s).*", allowed);
-	pn = strchr(allowed, ',') ? NULL : pattern_new(text.s, NULL);
-	strbuf_fini(&text);
+	pn = strpbrk(allowed, ", \"'") ? NULL : pattern_new(allowed, NULL);
 	if (!pn)
 		return config_fail(cb, setting, ERR_UNSUPPORTED, err,
 				   "kafops can't read the pattern in "
@@ -238,7 +234,7 @@ static bool check_pattern(struct config_build *cb, enum setting setting, struct 
 	pattern_free(&pn);
 	return match == PATTERN_YES ||
 	       config_fail(cb, setting, ERR_REFUSED, err,
-			   "the variable %s doesn't match " PREFIX ".%.*s.param.allowlist.pattern",
+			   "the whole name %s must match " PREFIX ".%.*s.param.allowlist.pattern",
 			   name, (int)alias.n, alias.s);
 }
 

@@ -37,6 +37,19 @@ const char *config_setting_name(enum setting setting)
 	return "?";
 }
 
+bool config_text_has_secret(const char *text)
+{
+	static const char *const words[] = { "password", "secret", "jaas.config", "keystore.key", "key.pem", "user.info" };
+
+	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
+		for (const char *at = text; (at = strstr(at, words[i])) != NULL;) {
+			at += strlen(words[i]);
+			if (at[strspn(at, " \t")] == '=')
+				return true;
+		}
+	return false;
+}
+
 /* ---- near misses ------------------------------------------------------------ */
 
 /* Without case, and with a point for _ and -. False for a name too long to be near one. */

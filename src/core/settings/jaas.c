@@ -14,12 +14,20 @@
 
 #include "base/err.h"
 #include "base/mem.h"
+#include "base/oddchar.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/settings/config_keys.h"
 
 enum { END = -1 };
 
 enum token_kind { TOKEN_END, TOKEN_TEXT, TOKEN_OTHER };
+
+/* A character of base/oddchar. */
+struct odd_place {
+	int32_t c;
+	unsigned at; /* 0: there is none */
+};
 
 struct tokens {
 	const char *s;
@@ -32,6 +40,8 @@ struct tokens {
 	struct secret text;    /* TOKEN_TEXT */
 	/* Of the whole. */
 	unsigned open_quote;   /* where a quote begins that its line doesn't close; 0 for none */
+	struct odd_place odd;  /* the first that seems to stand for a plain character */
+	struct odd_place curly; /* the first curly quote between plain quotes */
 };
 
 /* ---- StreamTokenizer -------------------------------------------------------- */
@@ -56,6 +66,15 @@ static int32_t take(struct tokens *tk)
 	tk->n -= width;
 	tk->at += width > 0;
 	return c;
+}
+
+/* Keeps the first character that looks like one of `plain`. */
+static void note_odd(const struct tokens *tk, const char *plain, struct odd_place *place)
+{
+	const struct oddchar *odd = oddchar_of(peek(tk));
+
+	if (place->at == 0 && odd && strchr(plain, odd->plain))
+		*place = (struct odd_place){ peek(tk), tk->at };
 }
 
 static bool is_blank(int32_t c)
@@ -164,6 +183,7 @@ static void take_quoted(struct tokens *tk)
 	while (peek(tk) != END && peek(tk) != quote && !is_eol(peek(tk))) {
 		const char *s = tk->s;
 
+		note_odd(tk, "\"", &tk->curly);
 		if (take(tk) == '\\')
 			take_escape(tk);
 		else
@@ -173,6 +193,8 @@ static void take_quoted(struct tokens *tk)
 		take(tk);
 	else if (tk->open_quote == 0)
 		tk->open_quote = tk->begin;
+	if (tk->open_quote > 0 && tk->odd.at == 0)
+		tk->odd = tk->curly;
 	tk->kind = TOKEN_TEXT;
 }
 
@@ -196,8 +218,10 @@ static void take_word(struct tokens *tk)
 {
 	const char *s = tk->s;
 
-	while (is_alpha(peek(tk)) || is_numeric(peek(tk)))
+	while (is_alpha(peek(tk)) || is_numeric(peek(tk))) {
+		note_odd(tk, "\" ", &tk->odd);
 		take(tk);
+	}
 	secret_setn(&tk->text, s, (size_t)(tk->s - s));
 	tk->kind = TOKEN_TEXT;
 }
@@ -303,6 +327,8 @@ static struct jaas_option *find_option(const struct jaas *ja, const char *name)
 	return NULL;
 }
 
+static bool is_shown(const char *name);
+
 /* The value stands in tk->text. */
 static bool keep_option(struct tokens *tk, const char *name, struct jaas *ja, struct err *err)
 {
@@ -310,6 +336,9 @@ static bool keep_option(struct tokens *tk, const char *name, struct jaas *ja, st
 
 	if (has_nul(&tk->text))
 		return fail_at(tk->begin, "an option can't contain a NUL character", err);
+	/* A name has no curly quote. If one was meant to end the name, the password is in it. */
+	if (is_shown(name) && tk->curly.at > tk->begin && tk->odd.at == 0)
+		tk->odd = tk->curly;
 	if (!op && ja->n == JAAS_OPTIONS_MAX)
 		return err_set(err, ERR_LIMIT, "more than %d options", JAAS_OPTIONS_MAX);
 	if (!op) {
@@ -363,13 +392,19 @@ static bool read_entry(struct tokens *tk, struct jaas *ja, struct err *err)
 bool jaas_read(const char *s, struct jaas *out, struct err *err)
 {
 	struct tokens tk = { .s = s, .n = strlen(s), .at = 1 };
+	struct err why = { 0 };
 	bool is_ok;
 
 	*out = (struct jaas){ .module = NULL };
 	if (tk.n > JAAS_INPUT_MAX_BYTES)
 		return err_set(err, ERR_LIMIT, "the value has %zu bytes; the limit is %d", tk.n, JAAS_INPUT_MAX_BYTES);
 	out->v = mem_array(JAAS_OPTIONS_MAX, sizeof(*out->v));
-	is_ok = read_entry(&tk, out, err);
+	is_ok = read_entry(&tk, out, &why) && tk.odd.at == 0;
+	if (tk.odd.at > 0)
+		err_set(err, ERR_FORMAT, "character %u: replace %s (U+%04X) with %s", tk.odd.at, oddchar_of(tk.odd.c)->name,
+			(unsigned)tk.odd.c, oddchar_of(tk.odd.c)->plain == ' ' ? "a space" : "\"");
+	else if (!is_ok)
+		err_set(err, why.code, "%s", why.text);
 	secret_fini(&tk.text);
 	if (!is_ok)
 		jaas_fini(out);
@@ -449,7 +484,7 @@ void jaas_put_masked(struct strbuf *out, const struct jaas *ja)
 		const struct jaas_option *op = &ja->v[i];
 
 		strbuf_printf(out, " %s=", is_name_known(op->name) ? op->name : "***");
-		if (is_shown(op->name))
+		if (is_shown(op->name) && !config_text_has_secret(secret_reveal(&op->value)))
 			put_value(out, secret_reveal(&op->value));
 		else
 			strbuf_put(out, "***");

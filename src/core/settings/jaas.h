@@ -6,7 +6,8 @@
  * either kind with the escapes of C, and the comments of C and C++.
  *   org.apache.kafka.common.security.scram.ScramLoginModule required
  *       username="ops" password="...";
- * Refused though Kafka takes it: an option without a name, a NUL.
+ * Refused though Kafka takes it: an option without a name, a NUL, and a curly
+ * quote or no-break space in place of the plain one.
  *
  * Every option value is a secret. No error quotes the input, for where a quote
  * is missing anything may be part of a password: errors say at which character

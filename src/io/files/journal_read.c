@@ -37,7 +37,7 @@ static void end_line(struct reading *re)
 
 	err_init(&why);
 	if (re->is_too_long)
-		re->rd->bad(re->rd->ctx, re->line_at, "longer than any record");
+		re->rd->bad(re->rd->ctx, re->line_at, "it is longer than 16 MiB, the limit for a line");
 	else if (record_read(re->line.s, re->line.len, &record, &why))
 		re->rd->record(re->rd->ctx, record, re->line_at);
 	else if (re->line.len > 0)
@@ -155,8 +155,12 @@ bool journal_read(const char *path, struct journal_place *place, const struct jo
 	re.line_at = place->offset;
 	strbuf_init(&re.line);
 	ok = read_to(fd, (uint64_t)st.st_size, &re, &error);
+	if (ok && re.is_too_long) { /* no interrupted kafops has left that */
+		end_line(&re);
+		re.line_at = (uint64_t)st.st_size;
+	}
 	place->offset = re.line_at;
-	place->is_torn = re.line.len > 0 || re.is_too_long;
+	place->is_torn = re.line.len > 0;
 	strbuf_fini(&re.line);
 	close(fd);
 	return ok || fail(path, error, err);

@@ -266,6 +266,15 @@ bool teamfile_read(const char *path, size_t most, struct strbuf *out, struct err
 	return is_ok;
 }
 
+bool teamfile_read_whole(const char *path, size_t limit, struct strbuf *out, struct err *err)
+{
+	if ((uint64_t)teamfile_stamp(path).size > limit)
+		return err_set(err, ERR_LIMIT,
+			"can't read %s: it is larger than %zu MiB, the limit for this kind of file",
+			path, limit >> 20);
+	return teamfile_read(path, limit, out, err);
+}
+
 int teamfile_create(const char *path)
 {
 	int fd = teamfile_open(path, O_RDWR | O_CREAT | O_EXCL);

@@ -24,18 +24,17 @@
 #include "trace_parts.h"
 #include "trace_words.h"
 
-/* A file of this size is no trace of ours: a day of a busy cluster has a tenth. */
-#define TRACE_FILE_MAX_BYTES ((int64_t)4 * 1024 * 1024 * 1024)
+enum { CHUNK_BYTES = 64 * 1024 };
 
 struct trace_line {
-	size_t at, len;
+	off_t at;
+	size_t len;
 	dur_ms t;
 };
 
 struct trace {
 	uint32_t magic;
-	char *data;
-	size_t len;
+	int fd;
 	bool is_torn;
 	char *zookeeper;
 	wall_ms started_at;
@@ -343,9 +342,9 @@ static bool read_header(struct trace *tr, const json_t *obj, struct err *err)
 	return true;
 }
 
-static bool read_line(struct trace *tr, size_t at, size_t len, struct err *err)
+static bool read_line(struct trace *tr, off_t at, const struct strbuf *line, struct err *err)
 {
-	json_t *obj = json_read_object(tr->data + at, len, err);
+	json_t *obj = json_read_object(line->s, line->len, err);
 	dur_ms last = tr->n > 0 ? tr->lines[tr->n - 1].t : 0;
 	struct event *ev;
 	struct err bad;
@@ -366,7 +365,7 @@ static bool read_line(struct trace *tr, size_t at, size_t len, struct err *err)
 		if (!ok)
 			err_set(err, bad.code, "%s", bad.text);
 		if (ev != NULL)
-			*array_push(tr->lines, tr->n, tr->cap) = (struct trace_line){ at, len, t };
+			*array_push(tr->lines, tr->n, tr->cap) = (struct trace_line){ at, line->len, t };
 		event_free(&ev);
 	}
 	json_decref(obj);
@@ -382,59 +381,67 @@ static bool is_whole(const char *data, size_t n)
 	return v != NULL;
 }
 
-static bool read_lines(struct trace *tr, struct err *err)
+/* A line of the file, as far as it has been read. */
+struct trace_scan {
+	struct strbuf line;
+	off_t at;
+	size_t number;
+};
+
+static bool scan_chunk(struct trace *tr, struct trace_scan *sc, const char *data, size_t n, struct err *err)
 {
-	size_t number = 0;
+	while (n > 0) {
+		const char *end = memchr(data, '\n', n);
+		size_t part = end != NULL ? (size_t)(end - data) : n;
 
-	for (size_t at = 0; at < tr->len;) {
-		const char *nl = memchr(tr->data + at, '\n', tr->len - at);
-		size_t len = nl != NULL ? (size_t)(nl - (tr->data + at)) : tr->len - at;
-
-		number++;
-		if (nl == NULL && number > 1 && !is_whole(tr->data + at, len)) {
-			tr->is_torn = true;
-			return true;
-		}
-		if (!read_line(tr, at, len, err))
-			return err_wrap(err, "line %zu", number);
-		at += len + 1;
+		if (sc->line.len + part > JSON_INPUT_MAX_BYTES)
+			return err_set(err, ERR_LIMIT, "it is longer than 16 MiB, the limit for a line");
+		strbuf_putn(&sc->line, data, part);
+		if (end == NULL)
+			break;
+		if (!read_line(tr, sc->at, &sc->line, err))
+			return false;
+		sc->at += (off_t)sc->line.len + 1;
+		sc->number++;
+		strbuf_clear(&sc->line);
+		data += part + 1;
+		n -= part + 1;
 	}
-	if (tr->zookeeper == NULL)
-		return err_set(err, ERR_FORMAT, "this is not a kafops trace: it is empty");
 	return true;
+}
+
+static bool scan(struct trace *tr, struct trace_scan *sc, struct err *err)
+{
+	char chunk[CHUNK_BYTES];
+	ssize_t n;
+
+	while ((n = read(tr->fd, chunk, sizeof(chunk))) != 0) {
+		if (n < 0 && errno != EINTR)
+			return err_set(err, ERR_IO, "%s", strerror(errno));
+		if (n > 0 && !scan_chunk(tr, sc, chunk, (size_t)n, err))
+			return false;
+	}
+	tr->is_torn = sc->line.len > 0 && sc->number > 1 && !is_whole(sc->line.s, sc->line.len);
+	return sc->line.len == 0 || tr->is_torn || read_line(tr, sc->at, &sc->line, err);
 }
 
 static bool read_file(struct trace *tr, const char *path, struct err *err)
 {
+	struct trace_scan sc = { .number = 1 };
 	struct stat st;
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	bool ok;
 
-	if (fd < 0)
+	tr->fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	if (tr->fd < 0)
 		return err_set(err, ERR_IO, "%s", strerror(errno));
-	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode)) {
-		close(fd);
+	if (fstat(tr->fd, &st) != 0 || !S_ISREG(st.st_mode))
 		return err_set(err, ERR_IO, "not a regular file");
-	}
-	if (st.st_size > TRACE_FILE_MAX_BYTES) {
-		close(fd);
-		return err_set(err, ERR_LIMIT, "more than 4 GiB, the limit for a trace");
-	}
-	tr->data = mem_alloc((size_t)st.st_size + 1);
-	while (tr->len < (size_t)st.st_size) {
-		ssize_t n = read(fd, tr->data + tr->len, (size_t)st.st_size - tr->len);
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n < 0) {
-			err_set(err, ERR_IO, "%s", strerror(errno));
-			close(fd);
-			return false;
-		}
-		if (n == 0)
-			break;
-		tr->len += (size_t)n;
-	}
-	close(fd);
-	return true;
+	if (st.st_size > TRACE_FILE_MAX_BYTES)
+		return err_set(err, ERR_LIMIT, "it is larger than 4 GiB, the limit for a recording");
+	strbuf_init(&sc.line);
+	ok = scan(tr, &sc, err) || err_wrap(err, "line %zu", sc.number);
+	strbuf_fini(&sc.line);
+	return ok && (tr->zookeeper != NULL || err_set(err, ERR_FORMAT, "this is not a kafops trace: it is empty"));
 }
 
 struct trace *trace_open(const char *path, struct err *err)
@@ -442,7 +449,7 @@ struct trace *trace_open(const char *path, struct err *err)
 	struct trace *tr = mem_zalloc(sizeof(*tr));
 
 	tr->magic = TRACE_MAGIC;
-	if (!read_file(tr, path, err) || !read_lines(tr, err)) {
+	if (!read_file(tr, path, err)) {
 		err_wrap(err, "%s", path);
 		trace_free(&tr);
 	}
@@ -456,7 +463,8 @@ void trace_free(struct trace **pp)
 	if (tr == NULL)
 		return;
 	assert(tr->magic == TRACE_MAGIC);
-	mem_free(&tr->data);
+	if (tr->fd >= 0)
+		close(tr->fd);
 	mem_free(&tr->lines);
 	mem_free(&tr->zookeeper);
 	tr->magic = 0;
@@ -500,13 +508,15 @@ struct event *trace_event(const struct trace *tr, size_t i)
 	struct event *ev;
 	struct err err;
 	json_t *obj;
+	char *text;
 
 	assert(i < tr->n);
 	ln = &tr->lines[i];
 	err_init(&err);
-	obj = json_read_object(tr->data + ln->at, ln->len, &err);
+	text = mem_alloc(ln->len);
+	obj = pread(tr->fd, text, ln->len, ln->at) == (ssize_t)ln->len ? json_read_object(text, ln->len, &err) : NULL;
+	mem_free(&text);
 	ev = obj != NULL ? read_event(tr, obj, ln->t, &err) : NULL;
-	assert(ev != NULL); /* it was read once, when the trace was opened */
 	json_decref(obj);
 	return ev;
 }

@@ -7,6 +7,9 @@
 
 enum { TRACE_MAGIC = 0x74726331, TRACE_VERSION = 1 };
 
+/* A day of a busy cluster has a tenth of this. */
+#define TRACE_FILE_MAX_BYTES ((int64_t)4 * 1024 * 1024 * 1024)
+
 static const char *const trace_rc_words[] = {
 	[ZNODE_OK] = "ok", [ZNODE_ABSENT] = "absent", [ZNODE_NO_PERMISSION] = "no permission", [ZNODE_FAILED] = "failed"
 };

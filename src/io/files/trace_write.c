@@ -29,6 +29,7 @@ struct trace_writer {
 	wall_ms started_at;
 	mono_ms base; /* monotonic time of started_at, {0} until the first event */
 	dur_ms last;  /* times in a trace do not go back */
+	int64_t size;
 	struct strbuf line;
 };
 
@@ -38,6 +39,9 @@ static bool write_line(struct trace_writer *tw, json_t *obj, struct err *err)
 	json_write(&tw->line, obj);
 	strbuf_putc(&tw->line, '\n');
 	json_decref(obj);
+	tw->size += (int64_t)tw->line.len;
+	if (tw->size > TRACE_FILE_MAX_BYTES)
+		return err_set(err, ERR_LIMIT, "%s: it has reached 4 GiB, the limit for a recording", tw->path);
 	return fd_write_all(tw->fd, tw->line.s, tw->line.len) ||
 		err_set(err, ERR_IO, "%s: %s", tw->path, strerror(errno));
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "base/fd.h"
@@ -32,7 +33,7 @@ bool userfile_path(const char *path, char out[USERFILE_PATH_MAX], struct err *er
 	return true;
 }
 
-/* Follows a symbolic link. Only a regular file may be replaced. */
+/* Follows a symbolic link. Only a regular file that isn't read-only may be replaced. */
 static bool find_place(
 	char full[USERFILE_PATH_MAX], const char *path, bool overwrite, struct err *err)
 {
@@ -53,8 +54,35 @@ static bool find_place(
 		return err_set(err, ERR_USAGE, "the file name is too long");
 	if (stat(full, &st) != 0)
 		return fail(path, err);
-	return S_ISREG(st.st_mode) ||
-		err_set(err, ERR_IO, "can't write %s: not a regular file", path);
+	if (!S_ISREG(st.st_mode))
+		return err_set(err, ERR_IO, "can't write %s: not a regular file", path);
+	/* For root, access() ignores the mode. */
+	if (!(st.st_mode & (S_IWUSR | S_IWGRP | S_IWOTH)) ||
+		(access(full, W_OK) != 0 && errno == EACCES))
+		return err_set(err, ERR_IO,
+			"can't write %s: the file is read-only. Choose another name", path);
+	return true;
+}
+
+/* Gives the new file the group, mode and ACL of the old one. Only root can keep the owner, too. */
+static bool keep_access(int fd, const char *full, const struct stat *old)
+{
+	static const char name[] = "system.posix_acl_access";
+	char acl[4096];
+	ssize_t n = getxattr(full, name, acl, sizeof(acl));
+	struct stat st;
+
+	if (fstat(fd, &st) != 0)
+		return false;
+	if (fchown(fd, old->st_uid, old->st_gid) != 0 && st.st_gid != old->st_gid &&
+		fchown(fd, (uid_t)-1, old->st_gid) != 0)
+		return false;
+	if (n <= 0)
+		fremovexattr(fd, name); /* the folder's default */
+	else if (fsetxattr(fd, name, acl, (size_t)n, 0) != 0)
+		return false;
+	/* File systems without modes refuse any fchmod(). */
+	return fchmod(fd, old->st_mode & 0777) == 0 || st.st_mode == old->st_mode;
 }
 
 /* Without hard links, an empty file reserves the name. */
@@ -82,14 +110,20 @@ static bool write_file(const char *full, const char *path, bool overwrite, const
 	struct err *err)
 {
 	char temporary[USERFILE_PATH_MAX + 32];
-	bool is_ok;
+	struct stat old;
+	bool replaces = overwrite && stat(full, &old) == 0, is_ok;
 	int fd;
 
 	str_printf(temporary, sizeof(temporary), "%s.%ld.new", full, (long)getpid());
-	fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0666);
+	fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW,
+		replaces ? 0600 : 0666);
 	if (fd < 0)
 		return fail(path, err);
-	is_ok = (fd_write_all(fd, sb->s, sb->len) && fsync(fd) == 0) || fail(path, err);
+	is_ok = !replaces || keep_access(fd, full, &old) ||
+		err_set(err, ERR_IO,
+			"can't write %s: kafops can't keep its group and mode. Choose another name",
+			path);
+	is_ok = is_ok && ((fd_write_all(fd, sb->s, sb->len) && fsync(fd) == 0) || fail(path, err));
 	if (close(fd) != 0 && is_ok)
 		is_ok = fail(path, err);
 	is_ok = is_ok && put_there(temporary, full, path, overwrite, err);

@@ -272,6 +272,13 @@ void table_put_tsv(struct strbuf *out, const char *s)
 	}
 }
 
+/* Spreadsheets run a cell that starts like a formula, also after blanks or in quotes. */
+static bool table_is_formula(const char *s)
+{
+	s += strspn(s, " ");
+	return *s && strchr("=+-@\"", *s) && (*s == '"' || *s == '=' || s[1 + strspn(s + 1, "0123456789.")]);
+}
+
 void table_tsv(const struct table *tb, struct strbuf *out)
 {
 	struct arena *ar = arena_new(0);
@@ -288,6 +295,8 @@ void table_tsv(const struct table *tb, struct strbuf *out)
 		for (size_t c = 0; c < tb->n_cols; c++) {
 			if (c)
 				strbuf_putc(out, '\t');
+			if (ro.cells[c].text && table_is_formula(ro.cells[c].text))
+				strbuf_putc(out, '\'');
 			if (ro.cells[c].text)
 				table_put_tsv(out, ro.cells[c].text);
 		}

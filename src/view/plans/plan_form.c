@@ -95,9 +95,14 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 {
 	struct plan_settings before = form->fa.settings;
 	bool had_chosen = form->has_chosen_throttle;
+	int64_t rate;
 
-	if (!plan_input_throttle(&form->fa.settings, text, err))
+	if (!plan_form_accepts_time(form) && plan_input_rate(text, &rate, NULL)) {
+		form->fa.settings.throttle = rate;
+		form->fa.settings.within = 0;
+	} else if (!plan_input_throttle(&form->fa.settings, text, err)) {
 		return false;
+	}
 	form->has_chosen_throttle = true;
 	form->version++;
 	if (update_throttle(form) > 0 || form->fa.settings.within == 0)

@@ -3,8 +3,10 @@
 #include "view/plans/plan_input.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "base/mem.h"
+#include "base/oddchar.h"
 #include "view/text/disk_text.h"
 
 static const char separators[] = ", []", digits[] = "0123456789";
@@ -58,10 +60,12 @@ bool plan_input_replicas(
 		size_t length = strcspn(text, separators);
 
 		ids[n] = str_number(text, length);
-		if (ids[n++] < 0)
-			return err_set(err, ERR_USAGE,
+		if (ids[n++] < 0) {
+			err_set(err, ERR_USAGE,
 				"\"%.*s\" is not a broker id. Type ids with commas: 1,2,3",
 				(int)length, text);
+			return oddchar_explain(text, err);
+		}
 		text += length;
 	}
 	if (n == 0)
@@ -90,23 +94,36 @@ static size_t dir_length(const char *text)
 	}
 }
 
-static const char *path_of(const struct disks *ds, const char *name, struct arena *ar)
+static const char *path_of(const struct disks *ds, const char *typed, struct arena *ar)
 {
+	char *name = arena_strdup(ar, typed);
+
+	str_tidy_path(name);
 	for (size_t i = 0; ds && i < ds->n_dirs; i++)
 		if (str_same(disk_dir_label(ds, i, ar), name))
 			return ds->dirs[i].path;
 	return str_same(name, "any") ? NULL : name;
 }
 
+/* True if "4:disk 2" is one log dir, and not "4:disk" and the start of "2:d1". */
+static bool is_one_dir(struct plan_editor *ed, const char *text)
+{
+	size_t colon = strcspn(text, ":"), at;
+	const struct disks *ds = disks_of(ed->cl, str_number(text, colon));
+	const char *path = text[colon] ? path_of(ds, text + colon + 1, ed->ar) : NULL;
+
+	return path && disks_dir_find(ds, path, &at);
+}
+
 const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar)
 {
-	size_t colon = strcspn(text, ":");
-	int32_t id = str_number(text, colon);
-	const char *path;
+	const char *word = oddchar_skip_blanks(text), *path;
+	size_t colon = strcspn(word, ":");
+	int32_t id = str_number(word, colon);
 
-	if (!text[colon] || id < 0)
+	if (!word[colon] || id < 0)
 		return text;
-	path = path_of(disks_of(cl, id), text + colon + 1, ar);
+	path = path_of(disks_of(cl, id), word + colon + 1, ar);
 	return path ? arena_printf(ar, "%d:%s", id, path) : text;
 }
 
@@ -140,10 +157,12 @@ bool plan_input_dirs(struct plan_editor *ed, struct plan_key key, const char *te
 		return false;
 	dirs = arena_alloc(ed->ar, (entry.n_replicas + 1) * sizeof(*dirs));
 	while (*(text += strspn(text, ", "))) {
-		const char *word = arena_strndup(ed->ar, text, dir_length(text));
+		const char *word = is_one_dir(ed, text)
+			? text
+			: arena_strndup(ed->ar, text, dir_length(text));
 
 		if (!str_same(word, "any") && !read_dir(ed, &entry, word, dirs, err))
-			return false;
+			return oddchar_explain(word, err);
 		text += strlen(word);
 	}
 	entry.dirs = dirs;
@@ -151,17 +170,48 @@ bool plan_input_dirs(struct plan_editor *ed, struct plan_key key, const char *te
 	return true;
 }
 
+/* Returns what follows the number, and the blanks around it. */
+static const char *unit_of(const char *text)
+{
+	text = oddchar_skip_blanks(text);
+	return oddchar_skip_blanks(text + strspn(text, "0123456789."));
+}
+
+static bool is_none(const char *text)
+{
+	text = oddchar_skip_blanks(text);
+	return strncasecmp(text, "none", 4) == 0 && !*oddchar_skip_blanks(text + 4);
+}
+
+bool plan_input_rate(const char *text, int64_t *rate, struct err *err)
+{
+	const char *unit = unit_of(text);
+	/* The other prompt for a throttle takes times, so "90m" may well be one. */
+	bool may_be_time = *unit == 'm' && !*oddchar_skip_blanks(unit + 1);
+
+	*rate = 0;
+	if (is_none(text) || (*unit && !may_be_time && units_parse_bytes(text, rate) && *rate > 0))
+		return true;
+	err_set(err, ERR_USAGE, "Type a rate with a unit (50MiB/s), or none.");
+	return oddchar_explain(text, err);
+}
+
 bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err)
 {
-	bool has_unit = text[strspn(text, "0123456789. ")] != '\0';
+	const char *number = oddchar_skip_blanks(text);
+	int length = (int)strspn(number, "0123456789.");
 	int64_t rate = 0;
 	dur_ms time = 0;
-	bool is_valid =
-		has_unit && (units_parse_dur(text, &time) || units_parse_bytes(text, &rate));
+	bool is_time = *unit_of(text) && units_parse_dur(text, &time) && time > 0;
 
-	if (!str_same(text, "none") && (!is_valid || (rate <= 0 && time <= 0)))
-		return err_set(err, ERR_USAGE,
-			"Type a rate with a unit (50MiB/s), a time (4h, 90m), or none.");
+	if (is_time && units_parse_bytes(text, &rate))
+		return err_set(err, ERR_USAGE, "Type %.*smin for a time, or %.*sMiB/s for a rate.",
+			length, number, length, number);
+	if (!is_time && !plan_input_rate(text, &rate, NULL)) {
+		err_set(err, ERR_USAGE,
+			"Type a rate with a unit (50MiB/s), a time (4h, 90min), or none.");
+		return oddchar_explain(text, err);
+	}
 	settings->throttle = rate;
 	settings->within = time;
 	return true;
@@ -170,11 +220,14 @@ bool plan_input_throttle(struct plan_settings *settings, const char *text, struc
 /* ---- completing ---- */
 
 /* True if one of the words before `end` begins with this broker. */
-static bool is_named(const char *text, size_t end, int32_t broker)
+static bool is_named(const char *text, size_t end, int32_t broker, bool needs_colon)
 {
-	for (size_t at = 0; at < end; at += strcspn(text + at, ", =") + 1)
-		if (str_number(text + at, strspn(text + at, digits)) == broker)
+	for (size_t at = 0; at < end; at += strcspn(text + at, ", =") + 1) {
+		size_t n = strspn(text + at, digits);
+
+		if (str_number(text + at, n) == broker && (!needs_colon || text[at + n] == ':'))
 			return true;
+	}
 	return false;
 }
 
@@ -184,10 +237,11 @@ static void offer(struct completions *out, const char *text, const char *word)
 		out->v[out->n++] = word;
 }
 
-struct completions plan_complete(const struct cluster *cl, enum plan_input input,
-	const struct plan_entry *entry, const char *text, struct arena *ar)
+/* Completes the word that includes text[at]. */
+static struct completions complete_at(const struct cluster *cl, enum plan_input input,
+	const struct plan_entry *entry, const char *text, size_t at, struct arena *ar)
 {
-	struct completions out = { .start = input == INPUT_PATH ? 0 : strlen(text) };
+	struct completions out = { .start = at };
 	size_t most = cl->n_brokers + 1;
 
 	while (out.start > 0 && !strchr(", =", text[out.start - 1]))
@@ -198,7 +252,7 @@ struct completions plan_complete(const struct cluster *cl, enum plan_input input
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
-		if (is_named(text, out.start, br->id))
+		if (is_named(text, out.start, br->id, input == INPUT_DIRS))
 			continue;
 		if (input == INPUT_BROKERS || (input == INPUT_TARGETS && br->up))
 			offer(&out, text, arena_printf(ar, "%d", br->id));
@@ -215,4 +269,19 @@ struct completions plan_complete(const struct cluster *cl, enum plan_input input
 		}
 	}
 	return out;
+}
+
+struct completions plan_complete(const struct cluster *cl, enum plan_input input,
+	const struct plan_entry *entry, const char *text, struct arena *ar)
+{
+	const char *colon = input == INPUT_DIRS ? strrchr(text, ':') : NULL;
+
+	if (colon) { /* the name of the last log dir may go on after a blank */
+		struct completions words =
+			complete_at(cl, input, entry, text, (size_t)(colon - text), ar);
+
+		if (words.n > 0)
+			return words;
+	}
+	return complete_at(cl, input, entry, text, input == INPUT_PATH ? 0 : strlen(text), ar);
 }

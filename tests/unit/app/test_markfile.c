@@ -180,6 +180,34 @@ static void what_is_no_file_is_neither_read_nor_replaced(void **state)
 	assert_non_null(strstr(err.text, "No such file or directory"));
 }
 
+static void a_replaced_file_keeps_its_mode_and_group(void **state)
+{
+	gid_t group = geteuid() == 0 ? 4711 : getegid();
+	struct stat st;
+	struct err err;
+
+	assert_true(save(*state, path_of("set"), false, &err));
+	assert_int_equal(chown(path_of("set"), (uid_t)-1, group), 0);
+	assert_int_equal(chmod(path_of("set"), 0620), 0);
+	assert_true(save(*state, path_of("set"), true, &err));
+	assert_int_equal(stat(path_of("set"), &st), 0);
+	assert_int_equal(st.st_mode & 07777, 0620);
+	assert_int_equal(st.st_gid, group);
+}
+
+static void a_read_only_file_is_not_replaced(void **state)
+{
+	struct bench *be = *state;
+	struct err err;
+
+	assert_true(save(be, path_of("set"), false, &err));
+	assert_int_equal(chmod(path_of("set"), 0444), 0);
+	choice_clear(be->ch);
+	assert_false(save(be, path_of("set"), true, &err));
+	assert_non_null(strstr(err.text, "set: the file is read-only"));
+	assert_int_equal(load(be, path_of("set")), 1);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -188,6 +216,9 @@ UNIT_MAIN()
 		cmocka_unit_test_setup_teardown(a_save_that_fails_leaves_what_was_there, setup, teardown),
 		cmocka_unit_test_setup_teardown(a_link_stays_a_link, setup, teardown),
 		cmocka_unit_test_setup_teardown(what_is_no_file_is_neither_read_nor_replaced, setup, teardown),
+		cmocka_unit_test_setup_teardown(
+			a_replaced_file_keeps_its_mode_and_group, setup, teardown),
+		cmocka_unit_test_setup_teardown(a_read_only_file_is_not_replaced, setup, teardown),
 	};
 
 	return cmocka_run_group_tests_name("app/markfile", tests, NULL, NULL);

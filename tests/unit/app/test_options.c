@@ -448,6 +448,13 @@ static void options_of_the_first_release_still_work(void **state)
 	}
 }
 
+static void a_refusal_names_a_character_that_only_looks_right(void **state)
+{
+	assert_refused("plan --throttle \xe2\x80\x9c" "50MB\xe2\x80\x9d", "--throttle \xe2\x80\x9c" "50MB\xe2\x80\x9d: write bytes per second above 0, such as "
+		"50000000 or 50MB. The text has a curly quote (U+201C)");
+	assert_refused("\xe2\x80\x93json", "unknown command \xe2\x80\x93json; see kafops --help. The text has a long dash (U+2013)");
+}
+
 UNIT_MAIN()
 {
 	static const char *const variables[] = {
@@ -478,6 +485,7 @@ UNIT_MAIN()
 		cmocka_unit_test(info_says_the_value_in_use_and_what_set_it),
 		cmocka_unit_test(another_spelling_is_refused_by_its_own_name),
 		cmocka_unit_test(options_of_the_first_release_still_work),
+		cmocka_unit_test(a_refusal_names_a_character_that_only_looks_right),
 	};
 
 	/* No variable of who runs this. */

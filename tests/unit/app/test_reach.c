@@ -220,10 +220,10 @@ static void a_file_that_is_none_is_an_error(void **state)
 
 static void what_is_not_used_is_noted_in_one_sentence(void **state)
 {
-	struct reach *re = reach_of("acks=all\nfoo=1\nlinger.ms=5\nbar=2\nclient.idd=x\n");
+	struct reach *re = reach_of("acks=all\nmy.foo=1\nlinger.ms=5\npa55\nclient.idd=x\n");
 
 	assert_no_error(re);
-	assert_note(re, "c: unknown settings, ignored: foo (line 2), bar (line 4), client.idd (line 5)");
+	assert_note(re, "c: unknown settings, ignored: my.foo (line 2), line 4, client.idd (line 5)");
 	assert_note(re, "c: settings that kafops ignores: acks (line 1), linger.ms (line 3)");
 	assert_note(re, "c:5: unknown setting client.idd. Did you mean client.id?");
 	reach_free(&re);

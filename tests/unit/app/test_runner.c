@@ -310,6 +310,13 @@ static void a_removed_or_damaged_file_is_written_again(void **state)
 	assert_true(runner_resume(bob.rn, "one", &err));
 }
 
+static void a_file_over_the_limit_is_refused_by_name(void **state)
+{
+	scratch_write("large.json", "{");
+	assert_int_equal(truncate("large.json", (256 << 20) + 1), 0);
+	assert_refused(&ann, "./large.json", "large.json: it is larger than 256 MiB, the limit");
+}
+
 static void a_removed_folder_is_written_again(void **state)
 {
 	start(&ann, "one", 0);
@@ -667,6 +674,7 @@ UNIT_MAIN()
 		TEST(a_file_from_anywhere_is_locked_and_driven_in_place),
 		TEST(a_file_in_another_runs_folder_brings_the_runs_there),
 		TEST(a_removed_or_damaged_file_is_written_again),
+		TEST(a_file_over_the_limit_is_refused_by_name),
 		TEST(a_removed_folder_is_written_again),
 		TEST(no_link_in_the_runs_folder_is_followed),
 		TEST(the_runs_folder_itself_may_be_a_link),

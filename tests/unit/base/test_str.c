@@ -199,6 +199,8 @@ static void a_shell_word_has_quotes_where_it_needs_them(void **state)
 	static const char *const words[][2] = {
 		{ "b1.example:9092,b2", "b1.example:9092,b2" }, { "--json", "--json" }, { "", "''" },
 		{ "a b", "'a b'" }, { "a.*", "'a.*'" }, { "$(x)`y`", "'$(x)`y`'" }, { "it's", "'it'\\''s'" },
+		{ "=ls", "'=ls'" }, /* zsh expands it */
+		{ "a\\.b", "'a\\.b'" }, { "a\\", "'a'\\\\''" }, /* fish reads \' as a quote */
 	};
 	struct strbuf sb;
 

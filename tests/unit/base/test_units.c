@@ -184,6 +184,8 @@ static void durations_are_read(void **state)
 		{ "500ms", 500 }, { "10s", 10 * SEC }, { "2m", 2 * MIN }, { "1h", HOUR },
 		{ "1d", DAY }, { "7", 7 * SEC }, { "0.5", 500 }, { "1.5h", 90 * MIN },
 		{ "0", 0 }, { "0.0", 0 }, { "0.001", 1 }, { "0.123456789d", 10666666 },
+		{ "1h30m", 90 * MIN }, { "90min", 90 * MIN }, { "2H", 2 * HOUR }, { "3h05m", 185 * MIN },
+		{ " 1 hour 30 Minutes ", 90 * MIN }, { "2d4h", 52 * HOUR }, { "10\xc2\xa0sec", 10 * SEC },
 	};
 
 	for (size_t i = 0; i < COUNT(cases); i++) {
@@ -197,8 +199,8 @@ static void durations_are_read(void **state)
 static void what_is_no_duration_is_refused(void **state)
 {
 	static const char *const bad[] = {
-		"", "s", "-1s", "+1s", " 1s", "1s ", "1 s", ".5", "5.", "1.s", "1.2.3", "1w",
-		"1S", "1h2m", "1e3", "0.0001", "0.5ms", "9223372036854775807", "999999999999999999d",
+		"", "s", "-1s", "+1s", "1h30", "1h1h", "2m1h", "1,5h", "1 2", "1:30", ".5", "5.", "1.s", "1.2.3", "1w",
+		"1month", "1e3", "0.0001", "0.5ms", "9223372036854775807", "999999999999999999d",
 		"99999999999999999999", "0.1234567891", "nan", "inf", "0x1",
 	};
 
@@ -234,6 +236,20 @@ static void a_size_that_may_still_grow_has_a_question_mark(void **state)
 	assert_string_equal(units_bytes_so_far(out, 5, false), "5 B?");
 }
 
+static void sizes_and_rates_are_read_as_people_type_them(void **state)
+{
+	static const char *const good[] = { "50MB", " 50 MB ", "50\xc2\xa0MB/s", "50MB/sec", "50 MB / s", "50MBps", "50MB/S" };
+	static const char *const bad[] = { "50Mb", "50Mbps", "50mbps", "50mbit", "50MB/min", "1,5GB", "50 000", "50MB/" };
+	int64_t bytes;
+
+	for (size_t i = 0; i < COUNT(good); i++)
+		if (!units_parse_bytes(good[i], &bytes) || bytes != 50000000)
+			fail_msg("\"%s\" was not read", good[i]);
+	for (size_t i = 0; i < COUNT(bad); i++)
+		if (units_parse_bytes(bad[i], &bytes))
+			fail_msg("\"%s\" was read", bad[i]);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -252,6 +268,7 @@ UNIT_MAIN()
 		cmocka_unit_test(what_is_no_duration_is_refused),
 		cmocka_unit_test(since_is_the_difference),
 		cmocka_unit_test(a_size_that_may_still_grow_has_a_question_mark),
+		cmocka_unit_test(sizes_and_rates_are_read_as_people_type_them),
 	};
 
 	return cmocka_run_group_tests_name("units", tests, group_setup, NULL);

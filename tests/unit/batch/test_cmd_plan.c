@@ -446,6 +446,18 @@ static void a_plan_with_observers_is_refused(void **state)
 	assert_true(is_refused);
 }
 
+static void a_plan_over_the_limit_is_refused_before_it_is_parsed(void **state)
+{
+	FILE *file = fopen(scratch, "w");
+
+	for (int i = 0; i <= 500000; i++)
+		fputs("{\"topic\":", file);
+	assert_int_equal(fclose(file), 0);
+	plan("--reassignment-json-file", scratch);
+	assert_prints(scratch);
+	assert_prints("more than 500,000 entries, the limit for a plan");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -487,6 +499,8 @@ UNIT_MAIN()
 			the_same_list_for_every_partition_is_a_warning, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			an_old_copy_on_a_target_needs_an_option, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_plan_over_the_limit_is_refused_before_it_is_parsed, set_up, tear_down),
 	};
 
 	return cmocka_run_group_tests_name("batch/cmd_plan", tests, NULL, NULL);

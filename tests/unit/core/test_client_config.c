@@ -116,7 +116,7 @@ static void assert_shown(const struct client_config *cc, const char *key, const 
 static void assert_hidden(const struct client_config *cc, const char *text)
 {
 	for (size_t i = 0; i < cc->n_settings; i++)
-		if (strstr(cc->settings[i].shown, text))
+		if (strstr(cc->settings[i].shown, text) || strstr(cc->settings[i].key, text))
 			fail_msg("%s: %s", cc->settings[i].key, cc->settings[i].shown);
 	for (size_t i = 0; i < cc->n_notes; i++)
 		assert_null(strstr(cc->notes[i].text, text));
@@ -398,7 +398,7 @@ static void kafkas_own_config_providers_give_values(void **state)
 		{ FILES "ssl.key.password=<${file:/secrets/db.properties:user}-${file:/secrets/db.properties:user}>", "<ops-ops>" },
 		{ FOLDERS "ssl.key.password=${dir:/secrets:pw}", "from folder" },
 		{ VARIABLES "ssl.key.password=${env:KAFKA_PW}", "from variable" },
-		{ VARIABLES "config.providers.env.param.allowlist.pattern=^KAFKA_\nssl.key.password=${env:KAFKA_PW}", "from variable" },
+		{ VARIABLES "config.providers.env.param.allowlist.pattern=^KAFKA_.*\nssl.key.password=${env:KAFKA_PW}", "from variable" },
 		{ FILES "config.providers.file.param.allowed.paths=/secrets\nssl.key.password=${file:/link/db.properties:user}", "ops" },
 		{ "ssl.key.password=${no placeholder}$x{a:b}", "${no placeholder}$x{a:b}" },
 	};
@@ -451,8 +451,8 @@ static void a_placeholder_that_cant_be_resolved_is_refused_and_never_sent(void *
 		{ FOLDERS "ssl.key.password=${dir:/secrets:../pw}", "line 3, column 1: ssl.key.password: DirectoryConfigProvider needs the name of a file in "
 		  "the folder: ${dir:/FOLDER:FILE}" },
 		{ VARIABLES "ssl.key.password=${env:x:KAFKA_PW}", "line 3, column 1: ssl.key.password: EnvVarConfigProvider takes no path: ${env:NAME}" },
-		{ VARIABLES "config.providers.env.param.allowlist.pattern=^DB_\nssl.key.password=${env:KAFKA_PW}", "line 4, column 1: ssl.key.password: the "
-		  "variable KAFKA_PW doesn't match config.providers.env.param.allowlist.pattern" },
+		{ VARIABLES "config.providers.env.param.allowlist.pattern=KAFKA\nssl.key.password=${env:KAFKA_PW}", "line 4, column 1: ssl.key.password: the "
+		  "whole name KAFKA_PW must match config.providers.env.param.allowlist.pattern" },
 	};
 
 	for (size_t i = 0; i < COUNT(cases); i++)
@@ -639,6 +639,43 @@ static void what_is_refused_can_be_listed(void **state)
 	properties_fini(&pp);
 }
 
+static void a_password_on_a_line_of_its_own_is_named_by_the_number(void **state)
+{
+	static const char *const lines[] = { "pa55", "pa55\";", "pa55.word", "pa55==", "pa55 and more", "pa55:word", "pa55=SSL", "pa55\npa55" };
+
+	for (size_t i = 0; i < COUNT(lines); i++) {
+		struct client_config cc;
+		char text[100];
+
+		str_printf(text, sizeof(text), "ssl.key.password=\n%s\n", lines[i]);
+		read_text(text, &cc);
+		assert_hidden(&cc, "pa55");
+		assert_int_equal(cc.settings[1].at.line, 2);
+		client_config_fini(&cc);
+	}
+}
+
+static void a_password_that_is_joined_to_another_setting_stays_hidden(void **state)
+{
+	static const char *const texts[] = { "client.id=a\\\nssl.key.password=pa55", "security.protocol=SSL ssl.key.password = pa55",
+		"bootstrap.servers=b:1,\\\nsasl.oauthbearer.client.secret=pa55", "sasl.jaas.config=" PLAIN " required username=\"a password=pa55\";" };
+
+	for (size_t i = 0; i < COUNT(texts); i++) {
+		struct client_config cc;
+		struct properties pp;
+		struct err err = { 0 };
+
+		if (read_bytes(texts[i], strlen(texts[i]), &cc, &err))
+			client_config_fini(&cc);
+		assert_null(strstr(err.text, "pa55"));
+		assert_true(properties_read(texts[i], strlen(texts[i]), &pp, NULL));
+		client_config_list(&pp, &cc);
+		assert_hidden(&cc, "pa55");
+		client_config_fini(&cc);
+		properties_fini(&pp);
+	}
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -671,6 +708,8 @@ UNIT_MAIN()
 		cmocka_unit_test(no_secret_is_shown_whatever_holds_it),
 		cmocka_unit_test(letters_that_kafka_reads_otherwise_are_noted),
 		cmocka_unit_test(notes_are_bounded),
+		cmocka_unit_test(a_password_on_a_line_of_its_own_is_named_by_the_number),
+		cmocka_unit_test(a_password_that_is_joined_to_another_setting_stays_hidden),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -117,7 +117,8 @@ static void a_goal_that_does_not_fit_the_cluster_is_an_error(void **state)
 	given("---", "1,2", 10);
 	expect(GOAL_DRAIN, "9", "error:unknown-broker");
 	expect(GOAL_FACTOR, "4", "error:cannot-place");
-	expect(GOAL_DRAIN_DIR, "1:/d1/", "error:unknown-dir");
+	expect(GOAL_DRAIN_DIR, "1:/d9", "error:unknown-dir");
+	expect(GOAL_DRAIN_DIR, "1: //d1/ ", "error:cannot-place");
 	expect(GOAL_DRAIN_DIR, "1:/d1", "error:cannot-place");
 }
 

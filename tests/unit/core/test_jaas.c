@@ -10,6 +10,7 @@
 
 #include "base/err.h"
 #include "base/mem.h"
+#include "base/oddchar.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/settings/properties.h"
@@ -95,7 +96,9 @@ static void compare(const struct vector *vc)
 	strbuf_init(&form);
 	vector_bytes(&input, vc->input);
 	is_ok = jaas_read(input.s, &ja, &err);
-	if (is_ok != (vc->is_ok && !is_nameless && !vector_is_unwritable(vc->result)))
+	if (strstr(err.text, "(U+"))
+		assert_non_null(oddchar_find(input.s, input.len, &(int32_t){ 0 }));
+	else if (is_ok != (vc->is_ok && !is_nameless && !vector_is_unwritable(vc->result)))
 		fail_msg("line %u of the table: %s", vc->line, is_ok ? "was read" : err.text);
 	if (is_ok) {
 		put_form(&form, &ja);
@@ -254,6 +257,24 @@ static void an_unknown_option_may_be_a_piece_of_a_password(void **state)
 	assert_masked("a.B required password=\"pa\" ss=\"word\";", "a.B required password=*** ***=***;");
 }
 
+#define NBSP "\xc2\xa0"
+#define OPEN "\xe2\x80\x9c"
+#define CLOSE "\xe2\x80\x9d"
+
+static void a_character_from_a_word_processor_is_named(void **state)
+{
+	struct jaas ja;
+
+	assert_refused("M" NBSP "required a=b;", "character 2: replace a no-break space (U+00A0) with a space");
+	assert_refused("M required a=\"b\"" NBSP "password=\"c\";", "character 17: replace a no-break space (U+00A0) with a space");
+	assert_refused("M required password=" OPEN "b" CLOSE ";", "character 21: replace a curly quote (U+201C) with \"");
+	assert_refused("M required password=\"b" CLOSE ";", "character 23: replace a curly quote (U+201D) with \"");
+	assert_refused("M required username=\"a" CLOSE " password=" OPEN "b\";", "character 23: replace a curly quote (U+201D) with \"");
+	read_text("M required password=\"" OPEN NBSP "\";", &ja);
+	assert_option(&ja, "password", OPEN NBSP);
+	jaas_fini(&ja);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -267,6 +288,7 @@ UNIT_MAIN()
 		cmocka_unit_test(sizes_are_bounded),
 		cmocka_unit_test(values_are_masked_but_for_harmless_ones),
 		cmocka_unit_test(an_unknown_option_may_be_a_piece_of_a_password),
+		cmocka_unit_test(a_character_from_a_word_processor_is_named),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -177,9 +177,10 @@ static void what_java_takes_for_an_error_is_refused(void **state)
 		{ "a\\", "pattern \"a\\\", column 2: nothing after the backslash" },
 		{ "a{", "pattern \"a{\", column 2: a brace starts a repeat count, as in {3}. For a literal brace, write \\{" },
 		{ "a{x}", "pattern \"a{x}\", column 2: a brace starts a repeat count, as in {3}. For a literal brace, write \\{" },
-		{ "a{1,3}", "pattern \"a{1|3}\", column 2: a comma means \"or\" in a topic pattern, so {n,m} "
+		{ "a{1,3}", "pattern \"a{1,3}\", column 2: a comma means \"or\" in a topic pattern, so {n,m} "
 		  "can't be written; {n} can" },
-		{ "a{2,}", "pattern \"a{2|}\", column 2: a comma means \"or\" in a topic pattern, so {n,m} "
+		{ " 'a, b)'", "pattern \" 'a, b)'\", column 7: \")\" without \"(\"" },
+		{ "a{2,}", "pattern \"a{2,}\", column 2: a comma means \"or\" in a topic pattern, so {n,m} "
 		  "can't be written; {n} can" },
 		{ "(*UTF)a", "pattern \"(*UTF)a\", column 2: nothing to repeat before \"*\"; any text is \".*\"" },
 		{ "(?<1a>b)", "pattern \"(?<1a>b)\", column 4: a group's name begins with a letter" },

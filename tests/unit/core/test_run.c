@@ -174,7 +174,7 @@ static void make_run(struct run_settings settings)
 	entry(0, 1, 2, "/d1");
 	entry(1, 3, 2, NULL);
 	entry(2, 3, 2, "/d2");
-	plan->goal = "drain-dir 2:/d1";
+	plan->goal = "Drain-dir 2:/D1";
 	run = run_new(plan, facts.cl, &settings, facts.now);
 }
 

@@ -511,6 +511,17 @@ static void who_it_is_comes_from_the_system(void **state)
 	record_who_fini(&who);
 }
 
+static void a_last_line_over_the_limit_is_not_taken_for_an_interrupted_write(void **state)
+{
+	struct place *pl = *state;
+
+	must_put(pl->path, RECORD_INTENT, 1, RECORD_NO_OUTCOME);
+	assert_int_equal(truncate(pl->path, JOURNAL_LINE_MAX_BYTES + INT64_C(1000000)), 0);
+	look(pl->path);
+	assert_false(seen.place.is_torn);
+	assert_int_equal(seen.n_bad, 1);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -531,6 +542,8 @@ UNIT_MAIN()
 		cmocka_unit_test_setup_teardown(two_processes_never_mix_their_lines, begin, end),
 		cmocka_unit_test_setup_teardown(a_writer_that_dies_within_a_line_leaves_a_readable_journal, begin, end),
 		cmocka_unit_test_setup_teardown(a_killed_writer_loses_nothing_that_was_said_to_be_written, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_last_line_over_the_limit_is_not_taken_for_an_interrupted_write, begin, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

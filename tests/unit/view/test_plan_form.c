@@ -163,8 +163,9 @@ static void a_throttle_is_a_rate_or_a_time(void **state)
 	struct plan_settings se = { 0 };
 
 	assert_true(plan_input_throttle(&se, "2MiB/s", NULL) && se.throttle == 2 << 20);
-	assert_true(plan_input_throttle(&se, "2m", NULL) && se.within == 120000 && !se.throttle);
-	assert_true(plan_input_throttle(&se, "none", NULL) && !se.within);
+	assert_true(plan_input_throttle(&se, "2min", NULL) && se.within == 120000 && !se.throttle);
+	assert_true(plan_input_throttle(&se, "1h30m", NULL) && se.within == 5400000);
+	assert_true(plan_input_throttle(&se, " None", NULL) && !se.within);
 }
 
 static void a_time_never_leaves_copies_without_a_throttle(void **state)
@@ -447,6 +448,51 @@ static void a_blocked_move_has_no_time(void **state)
 
 #define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
 
+static void a_bare_m_is_asked_about_where_a_time_is_possible(void **state)
+{
+	static const char *const typed[] = { "50m", "50 m", "50M", " 50 M ", NULL };
+
+	edit(a1, "2,4");
+	for (size_t i = 0; typed[i]; i++) {
+		struct err err = { 0 };
+
+		assert_false(plan_form_set_throttle(&form, typed[i], &err));
+		assert_has(err.text, "Type 50min for a time, or 50MiB/s for a rate");
+	}
+	assert_false(form.has_chosen_throttle);
+}
+
+static void without_a_time_only_a_capital_m_is_a_rate(void **state)
+{
+	assert_true(plan_input_dirs(form.ed, a0, "1:d2", NULL));
+	commit(1);
+	assert_false(plan_form_set_throttle(&form, "90 m", NULL));
+	assert_true(plan_form_set_throttle(&form, "30M", NULL));
+	assert_int_equal(form.fa.settings.throttle, 30 << 20);
+}
+
+static void a_log_dir_may_end_in_a_slash_or_a_number(void **state)
+{
+	struct completions words;
+	const struct cluster *cl;
+
+	fixture_plan_broker(fp, 4)->dir_prefix = "/mnt/disk ";
+	cl = fixture_plan_apply(fp);
+	edit(a0, "4,2");
+	assert_true(plan_input_dirs(form.ed, a0, "2:/d2/ 4:disk 2", NULL));
+	commit(1);
+	assert_string_equal(form.ed->plan->v[0].dirs[0], "/mnt/disk 2");
+	assert_string_equal(form.ed->plan->v[0].dirs[1], "/d2");
+	assert_true(plan_input_dirs(form.ed, a0, "2: d1/, 4:/mnt/disk 1/", NULL));
+	commit(1);
+	assert_string_equal(entries(form.ed), "a 0 4,2 4:disk 1 2:d1;");
+	assert_string_equal(plan_input_path(cl, " 4:disk 2/ ", ar), "4:/mnt/disk 2");
+	words = plan_complete(cl, INPUT_DIRS, &form.ed->plan->v[0], "2:d1 4:disk ", ar);
+	assert_int_equal(words.start, 5);
+	assert_int_equal(words.n, 2);
+	assert_int_equal(plan_complete(cl, INPUT_DIRS, &form.ed->plan->v[0], "4:disk 2 ", ar).n, 2);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -472,6 +518,9 @@ UNIT_MAIN()
 		TEST(a_running_plan_is_no_error),
 		TEST(a_copy_to_the_planned_log_dir_is_a_running_plan),
 		TEST(step_4_gives_only_the_advice_that_applies),
+		TEST(a_bare_m_is_asked_about_where_a_time_is_possible),
+		TEST(without_a_time_only_a_capital_m_is_a_rate),
+		TEST(a_log_dir_may_end_in_a_slash_or_a_number),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -241,6 +241,26 @@ static void of_a_path_that_does_not_fit_the_end_is_shown(void **state)
 		assert_non_null(table_cut(&path, hostile[k][0], 3, 0, false, buf));
 }
 
+static const char *const formulas[] = { "=1+1", "+a", "-a", "@a", " =a", "\"=a\"", "-", "-12", "a=b" };
+
+static void fill_formula(const struct table *tb, size_t i, struct row *out, struct arena *ar)
+{
+	row_put(out, 0, formulas[i], CELL_NORMAL);
+}
+
+static void a_spreadsheet_runs_no_cell_of_an_export(void **state)
+{
+	struct table tb = table_of(name_count_note, 1);
+	struct strbuf out;
+
+	tb.fill = fill_formula;
+	tb.n_rows = sizeof(formulas) / sizeof(*formulas);
+	strbuf_init(&out);
+	table_tsv(&tb, &out);
+	assert_string_equal(out.s, "name\n'=1+1\n'+a\n'-a\n'@a\n' =a\n'\"=a\"\n-\n-12\na=b\n");
+	strbuf_fini(&out);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -254,6 +274,7 @@ UNIT_MAIN()
 		cmocka_unit_test(at_most_has_a_plain_form),
 		cmocka_unit_test(tab_separated_text_has_no_control_byte),
 		cmocka_unit_test(zero_of_a_count_is_dim),
+		cmocka_unit_test(a_spreadsheet_runs_no_cell_of_an_export),
 	};
 
 	return cmocka_run_group_tests_name("view/list/table", tests, NULL, NULL);
