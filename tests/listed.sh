@@ -17,9 +17,19 @@ unlisted()
     done
 }
 
+# The decoders and the codecs of changes that src/wire offers, and that no fuzz target uses.
+unfuzzed()
+{
+    local name
+    for name in $(grep -ohP 'wire_\w*decode\w*(?=\()|struct wire_change \Kwire_\w+' ../include/wire/*.h); do
+        grep -qw "$name" fuzz/fuzz_wire.c || echo "$name"
+    done
+}
+
 ./run --list >"$scratch/listed"
 is 'tests/suites lists every test' "$(unlisted)" ''
 is 'scripts/check runs every suite' "$(grep -o '^[a-z][^ ]*' suites | sort -u | while read -r suite; do
     grep -qw -- "$suite" ../scripts/check || echo "$suite"
 done)" ''
+is 'every codec has a fuzz target' "$(unfuzzed)" ''
 done_testing

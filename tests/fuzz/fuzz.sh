@@ -14,7 +14,7 @@ top=$(cd "$(dirname "$0")/../.." && pwd)
 runs=${FUZZ_RUNS:-10000000}
 jobs=${FUZZ_JOBS:-1}
 here=$PWD/fuzz
-programs="wire kanswer zkdata settings profiles plans runs"
+programs=$(basename -s .c "$top"/tests/fuzz/fuzz_*.c | sed 's/^fuzz_//')
 export ASAN_OPTIONS=${ASAN_OPTIONS:-malloc_context_size=2:quarantine_size_mb=8:detect_leaks=1}
 export top_srcdir=$top
 
@@ -54,6 +54,7 @@ run()
     local program=${program_of[$1]} begun=$SECONDS corpus=$here/corpus/$1 longest=1024 fuzzer
     # Each unknown key of a file is held against every known one: the more lines, the fewer inputs.
     [ "$1" != settings ] || longest=400
+    [ "$program" != files ] || longest=4096
     mkdir -p "$corpus"
     "$here/tests/fuzz/replay_$program" --seeds "$1" "$corpus"
     FUZZ_TARGET=$1 "$here/tests/fuzz/fuzz_$program" -runs="$runs" -max_len="$longest" -timeout=20 -rss_limit_mb=4096 \

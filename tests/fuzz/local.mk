@@ -2,6 +2,7 @@
 # Each fuzz_NAME.c makes two programs: replay_NAME runs its corpus, and fuzz_NAME needs libFuzzer.
 REPLAY_MAIN = tests/fuzz/fuzz.c tests/fuzz/replay.c
 test_programs += \
+	tests/fuzz/replay_files \
 	tests/fuzz/replay_kanswer \
 	tests/fuzz/replay_plans \
 	tests/fuzz/replay_profiles \
@@ -9,6 +10,8 @@ test_programs += \
 	tests/fuzz/replay_settings \
 	tests/fuzz/replay_wire \
 	tests/fuzz/replay_zkdata
+tests_fuzz_replay_files_SOURCES = tests/fuzz/fuzz_files.c $(REPLAY_MAIN)
+tests_fuzz_replay_files_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
 tests_fuzz_replay_kanswer_SOURCES = tests/fuzz/fuzz_kanswer.c $(REPLAY_MAIN)
 tests_fuzz_replay_plans_SOURCES = tests/fuzz/fuzz_plans.c $(REPLAY_MAIN)
 tests_fuzz_replay_profiles_SOURCES = tests/fuzz/fuzz_profiles.c $(REPLAY_MAIN)
@@ -20,6 +23,7 @@ tests_fuzz_replay_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(REPLAY_MAIN)
 if FUZZ
 FUZZER_MAIN = tests/fuzz/fuzz.c tests/fuzz/libfuzzer.c
 test_programs += \
+	tests/fuzz/fuzz_files \
 	tests/fuzz/fuzz_kanswer \
 	tests/fuzz/fuzz_plans \
 	tests/fuzz/fuzz_profiles \
@@ -27,6 +31,9 @@ test_programs += \
 	tests/fuzz/fuzz_settings \
 	tests/fuzz/fuzz_wire \
 	tests/fuzz/fuzz_zkdata
+tests_fuzz_fuzz_files_SOURCES = tests/fuzz/fuzz_files.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_files_LDADD = $(tests_fuzz_replay_files_LDADD)
+tests_fuzz_fuzz_files_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_kanswer_SOURCES = tests/fuzz/fuzz_kanswer.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_kanswer_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_plans_SOURCES = tests/fuzz/fuzz_plans.c $(FUZZER_MAIN)

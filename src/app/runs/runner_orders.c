@@ -43,7 +43,7 @@ static void write_orders(const struct run_order *orders, size_t n, struct strbuf
 	json_decref(doc);
 }
 
-static bool read_order(const json_t *item, struct run_order *order, struct err *err)
+bool orders_read_one(const json_t *item, struct run_order *order, struct err *err)
 {
 	const char *verb;
 	int64_t partition;
@@ -64,8 +64,7 @@ static bool read_order(const json_t *item, struct run_order *order, struct err *
 	return err_set(err, ERR_FORMAT, "the kafops that drives the run has no order \"%s\"", verb);
 }
 
-/* A new reference to the list of orders, or NULL. */
-static json_t *read_orders(const char *path, struct err *err)
+json_t *orders_read_file(const char *path, struct err *err)
 {
 	json_t *doc = NULL, *list = NULL;
 	struct strbuf text;
@@ -107,13 +106,13 @@ static bool obey(
 static void obey_file(struct runner *rn, struct run_slot *slot, const char *path)
 {
 	struct err err = { 0 };
-	json_t *list = read_orders(path, &err);
+	json_t *list = orders_read_file(path, &err);
 	char answer[PATH_MAX];
 
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		struct run_order order = { 0 };
 
-		if (read_order(json_array_get(list, i), &order, &err))
+		if (orders_read_one(json_array_get(list, i), &order, &err))
 			obey(rn, slot, &order, &err);
 	}
 	json_decref(list);

@@ -7,6 +7,7 @@
 
 #include "app/runs/runner.h"
 #include "app/session.h"
+#include "base/json.h"
 #include "base/array.h"
 #include "io/files/lease.h"
 #include "io/files/teamfile.h"
@@ -155,5 +156,8 @@ bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_orde
 /* Takes the orders of other processes, and their answers to ours. */
 void orders_poll(struct runner *rn, struct run_slot *slot);
 bool orders_withdraw(struct runner *rn, struct run_slot *slot);
+/* A new reference to the list of orders, or NULL. */
+json_t *orders_read_file(const char *path, struct err *err);
+bool orders_read_one(const json_t *item, struct run_order *order, struct err *err);
 
 #endif

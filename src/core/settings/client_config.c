@@ -14,6 +14,7 @@
 
 #include "base/err.h"
 #include "base/mem.h"
+#include "base/oddchar.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "client_config_parts.h"
@@ -89,6 +90,7 @@ bool config_fail(const struct config_build *cb, enum setting setting, enum err_c
 		err_set(err, code, "line %u, column %u: %s: %s", cv->at.line, cv->at.column, cv->key, text.s);
 	else
 		err_set(err, code, "%s: %s", config_setting_name(setting), text.s);
+	oddchar_explain(text.s, err); /* only what the message quotes, never a secret */
 	strbuf_fini(&text);
 	return false;
 }

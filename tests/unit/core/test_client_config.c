@@ -676,6 +676,12 @@ static void a_password_that_is_joined_to_another_setting_stays_hidden(void **sta
 	}
 }
 
+static void a_refused_value_has_its_odd_character_named(void **state)
+{
+	assert_refused("security.protocol=SSL\xc2\xa0", "line 1, column 1: security.protocol: unknown protocol \"SSL\xc2\xa0\". Use PLAINTEXT, SSL, "
+		       "SASL_PLAINTEXT or SASL_SSL. The text has a no-break space (U+00A0)");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -710,6 +716,7 @@ UNIT_MAIN()
 		cmocka_unit_test(notes_are_bounded),
 		cmocka_unit_test(a_password_on_a_line_of_its_own_is_named_by_the_number),
 		cmocka_unit_test(a_password_that_is_joined_to_another_setting_stays_hidden),
+		cmocka_unit_test(a_refused_value_has_its_odd_character_named),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
