@@ -34,6 +34,7 @@ struct disk_replica {
 	bool is_future;              /* being copied into `dir`; the current one lies elsewhere on this broker */
 	bool is_orphan;              /* by the model: ZooKeeper assigns it not to this broker, and its topic is not queued for deletion */
 	uint8_t orphan_polls;        /* by the model: answers in a row in which it was one, up to 255 */
+	bool has_not_grown;          /* by the model: the answer before had the same size */
 	uint32_t origin;             /* by the model: disk_origin of the topic that the replica was assigned to when first listed; 0: not judged yet */
 };
 

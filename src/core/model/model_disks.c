@@ -190,13 +190,15 @@ static bool is_same_without_orphans(struct disk_run before, struct disk_run now)
 	return true;
 }
 
-static void keep_origins(struct disk_run before, struct disk_run now)
+static void carry_over(struct disk_run before, struct disk_run now)
 {
 	for (size_t i = 0, j = 0; i < now.n; i++) {
 		while (j < before.n && before.v[j].partition < now.v[i].partition)
 			j++;
-		if (j < before.n && before.v[j].partition == now.v[i].partition)
-			now.v[i].origin = before.v[j].origin;
+		if (j == before.n || before.v[j].partition != now.v[i].partition)
+			continue;
+		now.v[i].origin = before.v[j].origin;
+		now.v[i].has_not_grown = now.v[i].size_bytes == before.v[j].size_bytes;
 	}
 }
 
@@ -216,7 +218,7 @@ static void merge(struct model *md, struct broker *br, struct disks *fresh)
 			break;
 		resize(md, by <= 0 ? before.v[0].topic : now.v[0].topic, by <= 0 ? before : none, by >= 0 ? now : none);
 		if (by == 0)
-			keep_origins(before, now);
+			carry_over(before, now);
 		if (by > 0 || (by == 0 && !(has_same_owners && is_same_without_orphans(before, now))))
 			flag_run(md, fresh, br->id, by == 0 ? before : none, now);
 		i += by <= 0 ? before.n : 0;

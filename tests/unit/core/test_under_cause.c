@@ -143,6 +143,20 @@ static void a_throttle_that_holds_a_replica_back_has_its_rate_and_what_is_left(v
 	fixture_free(&fx);
 }
 
+static void a_replica_that_does_not_grow_is_not_copying(void **state)
+{
+	struct fixture *fx = cluster_of(without_3);
+
+	fixture_znode(fx, "/config/topics/b", "{\"version\":1,\"config\":{}}");
+	fixture_said(fx, "dir /d1\nholds b 0 size=5000\ndisks 2\ndir /d1\nholds b 0 size=1000 lag=-1\ndisks 3\n");
+	assert_causes(fx, "unknown 3: 3 of 3 partitions, 2 topics\n");
+	fixture_said(fx, "dir /d1\nholds b 0 size=2000\ndisks 3\n");
+	assert_causes(fx, "copying 3: 1 of 1 partitions, 1 topics, 3000 to copy\nunknown 3: 2 of 2 partitions, 1 topics\n");
+	fixture_said(fx, "dir /d1\nholds b 0 size=2000\ndisks 3\n");
+	assert_causes(fx, "unknown 3: 3 of 3 partitions, 2 topics\n");
+	fixture_free(&fx);
+}
+
 static void a_config_that_cannot_be_read_leaves_the_cause_open(void **state)
 {
 	struct fixture *fx = cluster_of(without_3);
@@ -173,6 +187,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_move_whose_new_replica_is_complete_waits_for_the_dead_broker),
 		cmocka_unit_test(a_log_dir_that_is_offline_comes_before_a_throttle),
 		cmocka_unit_test(a_throttle_that_holds_a_replica_back_has_its_rate_and_what_is_left),
+		cmocka_unit_test(a_replica_that_does_not_grow_is_not_copying),
 		cmocka_unit_test(a_config_that_cannot_be_read_leaves_the_cause_open),
 		cmocka_unit_test(a_broker_that_is_up_and_does_not_answer_is_the_cause),
 	};
