@@ -7,6 +7,7 @@
 #define CORE_PATTERN_PATTERN_READ_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 struct err;
 struct strbuf;
