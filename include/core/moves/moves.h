@@ -40,6 +40,7 @@ enum move_blocker {
 	MOVE_NO_GROWTH,
 	MOVE_SHARED_RATE, /* replicas that no move adds use up the target's throttle */
 	MOVE_LEADER_THROTTLE,
+	MOVE_REFUSED,  /* a broker has a log of the partition, but doesn't use it */
 	MOVE_OLD_COPY, /* the target had a log of the partition before the move */
 	MOVE_DIR_OFFLINE,
 	MOVE_BROKER_DOWN,

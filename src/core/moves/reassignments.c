@@ -97,6 +97,10 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 		move_block(mv, MOVE_DIR_OFFLINE, broker, (struct since){ 0 });
 		is_blocked = true;
 	}
+	if (!is_synced && !is_blocked &&
+		cluster_replica_is_refused(all->cl, broker, tp->name, pt->id) &&
+		!(copy && is_report_older(all, mv, tp, broker)))
+		move_block(mv, MOVE_REFUSED, broker, (struct since){ 0 });
 	if (why.cause == UNDER_THROTTLED && why.rate < mv->throttle)
 		mv->throttle = why.rate;
 	if (copy) {

@@ -50,6 +50,12 @@ static const struct move_advice by_blocker[] = {
 		"The copy gets only the rest, which can be nothing.",
 		"On broker @, " RAISE_THROTTLE
 		" If that doesn't help, search the target's server.log for this partition." },
+	[MOVE_REFUSED] = { "@ refuses its replica",
+		"Broker @ has a log of the partition, but doesn't use it. The likely cause is "
+		"another topic id.",
+		"That is normal for a moment after the broker's start. Otherwise the move never "
+		"ends.",
+		"Press 1 and open the problem about this replica." },
 	[MOVE_OLD_COPY] = { "old copy on @",
 		"Broker @ probably had an old copy of the partition before the move. That copy "
 		"doesn't grow, and hasn't joined the ISR.",

@@ -502,6 +502,16 @@ static void a_move_that_is_stuck_on_an_old_copy_names_it(void **state)
 	assert_shows(&move_page, "earlier topic");
 }
 
+static void a_replica_that_its_broker_refuses_is_not_copying(void **state)
+{
+	load("RP-05-api-style.zktree");
+	set_state(1, "1,2");
+	sizes(100, 40);
+	report("link 3 up\ndir /d\nholds orders 0 size=7 lag=-1\ndisks 3\n");
+	assert_lacks(&overview_page, "copying");
+	assert_shows(&move_list, "3 refuses its replica");
+}
+
 static void a_cancelled_move_keeps_its_bytes_in_the_total(void **state)
 {
 	static const char format[] =
@@ -887,6 +897,7 @@ UNIT_MAIN()
 		TEST(a_replica_that_stays_is_not_called_a_target),
 		TEST(a_replica_without_bytes_is_not_copying),
 		TEST(a_move_that_is_stuck_on_an_old_copy_names_it),
+		TEST(a_replica_that_its_broker_refuses_is_not_copying),
 		TEST(a_cancelled_move_keeps_its_bytes_in_the_total),
 		TEST(times_survive_a_step_of_the_wall_clock),
 		TEST(a_step_of_the_wall_clock_does_not_change_how_long_a_move_is_listed),
