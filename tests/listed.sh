@@ -21,7 +21,7 @@ unlisted()
 unfuzzed()
 {
     local name
-    for name in $(grep -ohP 'wire_\w*decode\w*(?=\()|struct wire_change \Kwire_\w+' ../include/wire/*.h); do
+    grep -ohP 'wire_\w*decode\w*(?=\()|struct wire_change \Kwire_\w+' ../include/wire/*.h | while read -r name; do
         grep -qw "$name" fuzz/fuzz_wire.c || echo "$name"
     done
 }
