@@ -85,14 +85,19 @@ static void check_floor(struct report *rp, const struct plan_check *ck)
 }
 
 /* With zookeeper.set.acl, only brokers may read /config/brokers. Kafka 2.4 hides the rates too. */
-static bool hides_rates(const struct cluster *cl, const struct broker *br)
+static bool hides_rate(
+	const struct cluster *cl, const struct broker *br, enum throttle_setting setting)
 {
+	const char *shown = broker_setting(br, throttle_setting_name(setting));
+	int64_t rate;
+
 	if (fact_is_known(&br->config_fact) ||
 		(br->config_fact.know != KNOW_UNREADABLE &&
 			cl->config_brokers_fact.know != KNOW_UNREADABLE))
 		return false;
 	return br->settings_fact.know != KNOW_PRESENT ||
-		broker_least_version(br) < KAFKA_VERSION(2, 5);
+		broker_least_version(br) < KAFKA_VERSION(2, 5) ||
+		(shown && !str_to_i64(shown, 0, INT64_MAX, &rate));
 }
 
 static void check_rates_readable(struct report *rp, const struct plan_check *ck)
@@ -103,12 +108,14 @@ static void check_rates_readable(struct report *rp, const struct plan_check *ck)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
-		if (!br->up || !hides_rates(cl, br))
+		if (!br->up)
 			continue;
-		if (throttles_copies(ck) && loads_count(ck->loads, br->id, STEP_ADD) > 0)
+		if (throttles_copies(ck) && loads_count(ck->loads, br->id, STEP_ADD) > 0 &&
+			hides_rate(cl, br, THROTTLE_FOLLOWER_RATE))
 			ids_push(&copying, br->id);
 		if (ck->fa->settings.dir_throttle > 0 &&
-			loads_count(ck->loads, br->id, STEP_DIR_IN) > 0)
+			loads_count(ck->loads, br->id, STEP_DIR_IN) > 0 &&
+			hides_rate(cl, br, THROTTLE_DIR_RATE))
 			ids_push(&moving, br->id);
 	}
 #define WAYS_OUT \
