@@ -193,10 +193,6 @@ void under_cause_of_replica(const struct cluster *cl, const struct topic *tp, co
 		it->cause = UNDER_SILENT;
 		return;
 	}
-	if (cluster_replica_is_refused(cl, it->broker, tp->name, pt->id)) {
-		it->cause = UNDER_UNKNOWN; /* nothing is copied; a problem says why */
-		return;
-	}
 	it->has_all_bytes = bytes_to_copy(cl, tp, pt, it->broker, &it->bytes);
 	if (is_throttled(cl, pt, li, it, &is_known)) {
 		it->cause = UNDER_THROTTLED;
