@@ -148,19 +148,21 @@ libcore_a_SOURCES = \
 	include/core/run/shares.h src/core/run/shares.c \
 	include/core/run/unmet.h src/core/run/checks/unmet.c \
 	src/core/run/checks/cancel_check.c \
+	src/core/run/barrier.h src/core/run/barrier.c \
 	src/core/run/dirs.c \
 	src/core/run/drive.h src/core/run/drive.c \
 	src/core/run/follow.c \
 	src/core/run/gates.c \
 	src/core/run/checks/goal_result.c \
 	src/core/run/lists.c \
+	src/core/run/measure.c \
 	src/core/run/orders.c \
 	include/core/run/part.h src/core/run/part.c \
 	src/core/run/rates.c \
 	src/core/run/requests.c \
-	src/core/run/run_format.h \
-	src/core/run/run_read.c \
-	src/core/run/run_write.c \
+	src/core/run/file/run_format.h \
+	src/core/run/file/run_read.c \
+	src/core/run/file/run_write.c \
 	src/core/run/schedule.c \
 	src/core/run/settings.c \
 	include/core/run/run_list.h src/core/run/run_list.c

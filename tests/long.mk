@@ -3,16 +3,19 @@
 # After the file's name come the variables that make a run partial; the suite's script explains them.
 LONG_SUITE = KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_builddir=$(abs_builddir) \
 	bash $(srcdir)/tests/lib/result.sh
-.PHONY: truth truth-plans truth-runs sim sim-runs kill kill-runs soak fuzz bench
+.PHONY: truth truth-plans truth-runs truth-rates sim sim-runs kill kill-runs soak fuzz bench
 
-truth: all truth-plans truth-runs
+truth: all truth-plans truth-runs truth-rates
 	$(LONG_SUITE) truth 'TRUTH_VERSIONS TRUTH_SCENARIOS' bash $(srcdir)/tests/e2e/truth-table.sh
 
 truth-plans: all
 	$(LONG_SUITE) truth-plans 'TRUTH_VERSIONS TRUTH_PARTS' bash $(srcdir)/tests/plans/run.sh
 
 truth-runs: all
-	$(LONG_SUITE) truth-runs TRUTH_VERSIONS bash $(srcdir)/tests/runs/table.sh
+	$(LONG_SUITE) truth-runs TRUTH_VERSIONS bash $(srcdir)/tests/runs/table.sh all
+
+truth-rates: all
+	$(LONG_SUITE) truth-rates TRUTH_VERSIONS bash $(srcdir)/tests/runs/table.sh rates
 
 sim: tests/sim/simmain tests/sim/runs/simruns
 	$(LONG_SUITE) sim 'SIM_PARTS SIM_RUNS SIM_SEED SIM_STEPS' bash $(srcdir)/tests/sim/long

@@ -6,8 +6,10 @@ import statistics
 import sys
 import time
 
+import debugger
+import rates
+import scenarios
 from cluster import Cluster
-from scenarios import SCENARIOS
 from tap import claim, note, results
 from trial import Trial, delays
 
@@ -15,9 +17,13 @@ from trial import Trial, delays
 NETWORK = ("--set", "*:replica.fetch.min.bytes=9000000", "--set", "*:replica.fetch.wait.max.ms=200")
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
-version, names = sys.argv[1], sys.argv[2:] or list(SCENARIOS)
+SCENARIOS = {**scenarios.SCENARIOS, **rates.SCENARIOS}
+GROUPS = {"all": scenarios.SCENARIOS, "rates": rates.SCENARIOS}
+version, names = sys.argv[1], [name for word in sys.argv[2:] for name in GROUPS.get(word, [word])]
+# Rates are measured with Kafka's own pause after a throttled fetch.
+options = ("--set", "*:replica.fetch.backoff.ms=1000") if names[0] in rates.SCENARIOS else NETWORK
 print(f"1..{len(names)}")
-with Cluster(version, "----", *NETWORK) as cluster:
+with Cluster(version, "----", *options, *debugger.OPTIONS) as cluster:
     for name in names:
         begun, trial = time.monotonic(), Trial(cluster, name)
         with claim(name):

@@ -7,6 +7,7 @@ import signal
 import time
 from datetime import datetime, timezone
 
+import debugger
 from cluster import PLAN, disks, entry, log_dir, plan_text, sandbox
 from judge import judge, seconds
 from tap import equal, note, wait
@@ -295,7 +296,7 @@ def cancel_all(t):
 
 @scenario
 def cancel_one(t):
-    t.create([t.a, t.b], [t.a, t.c])
+    t.create([t.a, t.b], [t.c, t.a])
     run = copying(t, [t.b, t.c], [t.b, t.c])
     t.shows("copying", partition=1)
     t.change("--cancel", *t.plan(run.entries[0]))
@@ -340,6 +341,85 @@ def two_runs(t):
     first.ends(5, "cancelled")
     t.has_rate(t.b, 30000)
     second.finish()
+
+
+# ---- Kafka is late, or ignores what it has accepted
+
+def stays_throttled(t, run):
+    """Without the throttle, the copy would have ended before kafops shows its second size."""
+    t.shows("copying")
+    time.sleep(4)
+    assert disks()[f"{t.topic}-0", t.b][1] < 3 << 20
+    run.finish()
+
+
+@scenario
+def configs_are_held(t):
+    t.create([t.a])
+    with debugger.held(t.b, "/config/changes-event-process-thread"):
+        run = t.start([t.b])
+        run.says(f"Broker {t.b} hasn't applied the throttle yet")
+        equal(t.cluster.replicas(t.topic), [t.a])
+    stays_throttled(t, run)
+
+
+@scenario
+def born_with_list(t):
+    t.cluster.create(t.topic, [[t.a]], "--config", f"{FOLLOWER_LIST}=*")
+    t.cluster.must("produce", t.topic, 0, 1200)
+    t.configs["topics", t.topic] = {FOLLOWER_LIST: "*"}
+    stays_throttled(t, t.start([t.b]))
+
+
+@scenario
+def list_with_empty_item(t):
+    t.create([t.a])
+    t.cluster.configure("topics", t.topic, f"{FOLLOWER_LIST}=[,0:{t.b}]")
+    t.configs["topics", t.topic] = {FOLLOWER_LIST: f"0:{t.b}"}
+    stays_throttled(t, t.start([t.b]))
+
+
+@scenario
+def throttle_breaks(t):
+    """After the check, an empty item in the leader list makes brokers ignore the follower list."""
+    t.create(*[[t.a]] * 10, records=2000)
+    with debugger.held(t.b, "/config/changes-event-process-thread"):
+        run = t.start(*[[t.b]] * 10, options=("--throttle", "200kB"))
+        t.has_rate(t.b, 200000)
+        t.cluster.configure("topics", t.topic, f"leader.replication.throttled.replicas=[,0:{t.a}]")
+    t.configs["topics", t.topic]["leader.replication.throttled.replicas"] = f",0:{t.a}"
+    answer = json.loads(run.exits(4))
+    assert [item["state"] for item in answer["items"]].count("waiting") >= 4, answer["items"]
+    equal([rate["exceeded"] for rate in answer["rates"]], [True])
+    assert "--continue" in run.said() and "(exceeded)" in run.report(), run.said()
+    run.resume()
+    run.exits(4)
+    run.resume("--continue")
+    run.ends(0, *["done"] * 10)
+
+
+@scenario
+def controller_is_held(t):
+    t.create([t.a])
+    with debugger.held(t.controller, "controller-event-thread"):
+        run = t.start([t.b])
+        run.says("It may still execute the last request")
+        t.change("--cancel", *t.plan(*run.entries), "--for", "15s", status=4)
+        t.has_rate(t.b, 20000)
+    run.ends(5, "cancelled")
+    assert disks().get((f"{t.topic}-0", t.b), (None, 0))[1] < 3 << 20
+
+
+@scenario
+def topic_node_is_locked(t):
+    t.create([t.a], records=10)
+    sandbox("zk", "setAcl", f"/brokers/topics/{t.topic}", "world:anyone:ra")
+    try:
+        run = t.start([t.b], options=())
+        run.says("UNKNOWN_SERVER_ERROR")
+        assert "UNKNOWN_SERVER_ERROR" in run.ends(5, "failed")[0]["error"]
+    finally:
+        sandbox("zk", "setAcl", f"/brokers/topics/{t.topic}", "world:anyone:cdrwa")
 
 
 # ---- Other tools interfere

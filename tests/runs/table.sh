@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# make truth-runs: runs all scenarios on all versions at the same time, and prints the table.
+# table.sh all|rates: runs these scenarios on all versions at the same time, and prints the table.
 #
 # From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_LOGS (a folder that keeps the logs).
 
@@ -13,8 +13,8 @@ mkdir -p "$logs"
 
 pids=() files=() status=0
 for version in "${versions[@]}"; do
-    files+=("$logs/runs-$version.log")
-    bash "$here/run.sh" "$version" all >"${files[-1]}" 2>&1 &
+    files+=("$logs/runs-$1-$version.log")
+    bash "$here/run.sh" "$version" "$1" >"${files[-1]}" 2>&1 &
     pids+=($!)
 done
 for pid in "${pids[@]}"; do
@@ -29,6 +29,7 @@ awk -v versions="${versions[*]}" '
         cell[$NF, column] = $1 == "ok" ? "ok" : "FAILED"
     }
     /^# [0-9]+\.[0-9]+\.[0-9]+: / { notes = notes substr($0, 3) "\n" }
+    /^[0-9]+\.[0-9]+\.[0-9]+ / { notes = notes $0 "\n" }
     END {
         columns = split(versions, version, " ")
         names[0] = "scenario"

@@ -24,6 +24,7 @@ tests_sim_runs_simruns_LDADD = $(APP_LIBS)
 tests_sim_runs_simruns_SOURCES = \
 	tests/sim/runs/brokers.c \
 	tests/sim/runs/checks.c \
+	tests/sim/runs/configs.c \
 	tests/sim/runs/controller.c \
 	tests/sim/runs/facts.c \
 	tests/sim/runs/faults.c \

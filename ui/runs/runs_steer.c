@@ -25,7 +25,7 @@ static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
 	const struct run_entry *entry = run_entry_named(ru->list, ru->subject);
 	/* Resuming overrides no gate, and finishes an interrupted cancel. */
 	bool resumes = verb == ORDER_CONTINUE && run_entry_is_open(entry) &&
-		entry->held == HELD_BY_NONE && entry->run->mode != RUN_PAUSED;
+		entry->held == HELD_BY_NONE && !run_needs_continue(entry->run);
 	struct err err = { 0 };
 	bool is_sent = resumes ? runner_resume(ru->runner, ru->subject, &err)
 			       : runner_order(ru->runner, ru->subject,
@@ -101,8 +101,8 @@ void runs_steer(struct console *co, enum run_verb verb)
 			"dirs, retention and compaction stay off for that replica until its broker "
 			"restarts. %s",
 			help);
-	if (verb == ORDER_CONTINUE && entry->held != HELD_BY_NONE &&
-		entry->run->mode == RUN_ACTIVE) {
+	if (verb == ORDER_CONTINUE && entry->run->mode == RUN_ACTIVE &&
+		(entry->held != HELD_BY_NONE || run_needs_continue(entry->run))) {
 		if (entry->status && !entry->status->has_closed_gate) {
 			console_say(co, false, "The run isn't paused.");
 			return;

@@ -42,6 +42,10 @@ const struct command_item *command_add_log_dir(
 const struct command_item *command_add_rate(struct command *cm, const struct cluster *cl,
 	int32_t broker, enum throttle_setting setting, const char *value);
 
+/* For command_set_throttles: sets or deletes SETTING_BARRIER. Reason: "broker-down". */
+const struct command_item *command_add_barrier(
+	struct command *cm, const struct cluster *cl, int32_t broker, bool is_set);
+
 /*
  * For command_set_throttles. Other entries and "*" stay as they are. The request sets the whole
  * list, so edit a list again only when `cl` shows the last edit (see command_ops.evidence).

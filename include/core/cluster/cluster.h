@@ -157,7 +157,7 @@ struct broker {
 	char *disks_why;
 	struct disks *disks;      /* of the last answer that told them; NULL: none so far */
 	wall_ms disks_seen;       /* when that was */
-	wall_ms disks_asked;      /* when its request was sent: the answer shows all that the broker did before */
+	mono_ms disks_asked;      /* when its request was sent: the answer shows all that the broker did before */
 	struct disks *lost;       /* what lay in dirs that failed since we look (disk_dir.failed), as their broker last told it; NULL: none is known */
 	wall_ms lost_seen;        /* when that was */
 	struct fact settings_fact;
@@ -270,6 +270,7 @@ struct cluster {
 	char *foreign_id;            /* the brokers are of another cluster, this one: nothing they say is taken. NULL: no */
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
+	mono_ms reassigning_asked;   /* when that request was sent: the controller has worked off all that it had queued before */
 	size_t n_disks;              /* brokers whose log dirs are known */
 	size_t n_links_up;           /* connections to brokers that are up */
 
@@ -297,6 +298,8 @@ size_t cluster_broker_place(const struct cluster *cl, int32_t id);
 const struct broker *cluster_broker_find(const struct cluster *cl, int32_t id);
 /* A setting in force on a broker (NULL: of none), by its last answer: NULL where that has none of this name, or is no answer but a failure. */
 const char *broker_setting(const struct broker *br, const char *key);
+/* A rate that is set on this very broker (NULL: of none): by ZooKeeper, or else as the broker shows it. *value NULL: not set. False: unknown. */
+bool broker_own_rate(const struct broker *br, const char *key, const char **value);
 /* Its delete.topic.enable, which counts where the controller is: 1 true, 0 false, -1 unknown. */
 int8_t broker_may_delete(const struct broker *br);
 /* `tp` may be NULL. */

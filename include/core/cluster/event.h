@@ -73,6 +73,11 @@ enum {
 	ASK_ALL = 15
 };
 
+/* In EV_BROKER_SETTINGS, rates are listed only if they are set on the broker itself. Up to 2.5.0 their value is hidden. */
+#define SETTING_HIDDEN "(hidden)"
+/* A made-up setting of a broker, hidden too. core/run/barrier.c sets and deletes it. */
+#define SETTING_BARRIER "kafops.barrier"
+
 enum link_state { LINK_NONE = 0, LINK_CONNECTING, LINK_UP, LINK_FAILED };
 
 /* The connection to one broker as the adapter sees it. */
@@ -94,6 +99,7 @@ struct reassigning {
 struct reassigning_list {    /* sorted by topic, partition */
 	struct reassigning *v;
 	size_t n;
+	dur_ms round_trip;       /* from the request to the answer; 0 in a trace */
 };
 void reassigning_list_fini(struct reassigning_list *l);
 

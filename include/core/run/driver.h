@@ -19,6 +19,7 @@ struct run_facts {
 	const struct run *const *others; /* the other open runs of the cluster */
 	size_t n_others;
 	wall_ms now;
+	mono_ms mono;
 	bool reuses_old_copies; /* --reuse-old-copies of this process */
 };
 

@@ -14,6 +14,8 @@ struct replica_logs {
 
 struct replica_logs part_logs(
 	const struct cluster *cl, const struct plan_entry *entry, int32_t broker);
+/* What a follower fetches of one partition at once. `br` may be NULL. */
+int64_t broker_fetch_bytes(const struct broker *br);
 /* NULL if the cluster has no such partition. */
 const struct partition *part_lookup(const struct cluster *cl, const struct plan_entry *entry);
 /* The partition has the entry's replicas, or is moving to them. */

@@ -52,6 +52,13 @@ struct run_rate {
 	int64_t wanted;     /* by this run; 0: no longer needed */
 	bool is_restored;
 	int64_t values[RUN_RATE_VALUES]; /* that runs may have set, latest first; then 0 */
+
+	/* What the broker has copied for the run, by the sizes that it has reported. */
+	int64_t throttle; /* the last one; 0: nothing was measured */
+	int64_t copied;
+	dur_ms copy_ms;
+	int64_t peak; /* the highest rate of 30 s, or of an excess; 0: none so far */
+	bool is_exceeded;
 };
 
 /* A topic whose follower list may have entries of the run. */
@@ -108,6 +115,7 @@ struct run {
 	enum run_mode mode;
 	bool only_cancels;           /* from run_new_cancel */
 	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */
+	bool is_throttle_broken;     /* exceeded twice; the run waits for ORDER_CONTINUE */
 	wall_ms sent_at;             /* of its last request */
 	struct run_part *parts; /* sorted by topic and partition; only partitions that change */
 	struct run_rate *rates;
@@ -158,6 +166,11 @@ struct plan *run_inverse(const struct run *run, const struct cluster *cl);
 bool run_can_undo(const struct run *run);
 /* `goal_result`, preceded by the present state if that differs. NULL: not checked. */
 const char *run_goal_text(const struct run *run, const struct cluster *cl, struct arena *ar);
+/* As measured; -1: unknown. */
+int64_t run_rate_mean(const struct run_rate *rate);
+int64_t run_rate_peak(const struct run_rate *rate);
+/* The run is paused, or its throttle doesn't hold. Resuming alone starts no partition. */
+bool run_needs_continue(const struct run *run);
 const char *part_state_name(enum part_state state);
 const char *run_mode_name(enum run_mode mode);
 /* Adds a line to the transcript. A full transcript loses a line in the middle. */

@@ -7,6 +7,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* A follower tests its quota only before a fetch, and the quota forgets after this time. */
+enum { QUOTA_WINDOW_MS = 11000 };
+
 /* Brokers are indexes below n_brokers. Rates are bytes per second. */
 struct shares {
 	int64_t throttle;
@@ -15,14 +18,15 @@ struct shares {
 	struct share_copy {
 		size_t leader, target;
 		int64_t writes; /* of producers to the partition; -1: unknown */
-	} *copies;
+		int64_t fetch;  /* bytes that arrive at once, however low the rate */
+	} * copies;
 	size_t n, cap;
 	struct broker_share {
 		int64_t rate; /* to set on the broker; 0: it receives no copy */
 		size_t n_in, n_out;
-		double writes_in, writes_out;
+		double writes_in, writes_out, fetch_in, fetch_out;
 		double demand; /* what it would send, if each target had the rate 1 */
-	} *brokers;
+	} * brokers;
 };
 
 void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_final);
@@ -30,7 +34,8 @@ void shares_fini(struct shares *sh);
 void shares_add(struct shares *sh, struct share_copy copy);
 /* Fills in `brokers`, so that no broker sends or receives more than the throttle. */
 void shares_divide(struct shares *sh);
-/* Keeps the copies from index `first` on only if the writes leave enough of each rate. */
-bool shares_admit(struct shares *sh, size_t first);
+/* Keeps the copies from index `first` on only if each rate is enough for them. */
+enum share_limit { SHARE_ADMITTED, SHARE_WRITES, SHARE_FETCHES };
+enum share_limit shares_admit(struct shares *sh, size_t first);
 
 #endif

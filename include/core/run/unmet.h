@@ -7,12 +7,13 @@
 
 /*
  * Returns only findings, in a plan that the caller frees. The partitions have their own states.
- * They are grouped by kind: "goal-missed", "throttle-remains", "cleaning-off", "leftover-replica".
+ * They are grouped by kind: "goal-missed", "throttle-exceeded", "throttle-broken",
+ * "throttle-remains", "cleaning-off", "leftover-replica".
  */
 struct plan *run_unmet(const struct run *run, const struct cluster *cl);
 /* False if the rate is restored, or if the cluster shows that the run hasn't set it. */
 bool run_rate_remains(const struct run *run, const struct run_rate *rate, const struct cluster *cl);
-/* The broker's value in ZooKeeper; NULL: not set. Returns false if it is unknown. */
+/* The broker's present value; NULL: not set. Returns false if it is unknown. */
 bool run_rate_now(const struct run_rate *rate, const struct cluster *cl, const char **value);
 /* A run can be closed unless it has a move that can still be cancelled. */
 bool run_may_close(const struct run *run, const struct cluster *cl, struct err *err);

@@ -115,6 +115,7 @@ struct follower_edit {
 	const struct replica_name *add, *remove;
 	size_t n_add, n_remove;
 	bool keeps_key; /* a list that becomes empty is set to "", and not deleted */
+	bool writes_again; /* also if nothing changes, and without empty members: brokers apply only a list that is written */
 };
 
 /* Edits the value of a list (NULL: not set). Other entries keep their order, and "*" stays. False: the value is no list. */

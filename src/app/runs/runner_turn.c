@@ -8,7 +8,6 @@
 enum {
 	POLL_MS = 5,       /* for a thread, or for the folder's lock */
 	GAP_MS = 20,       /* after a turn: other processes get the lock, and facts accumulate */
-	APPLY_MS = 300,    /* brokers apply a throttle this long after ZooKeeper has it */
 	STEP_MS = 1000,    /* without new facts, and after a failure */
 	PATIENCE_MS = 5000 /* then the operator learns who has the folder's lock */
 };
@@ -25,7 +24,8 @@ struct run_facts turn_facts(struct runner *rn, const struct run_slot *slot)
 		.others = rn->others,
 		.n_others = n,
 		.reuses_old_copies = rn->opt->plan.reuses_old_copies,
-		.now = session_now(rn->op->ss) };
+		.now = session_now(rn->op->ss),
+		.mono = session_mono(rn->op->ss) };
 }
 
 bool turn_may_send(void *ctx, struct err *err)
@@ -122,7 +122,7 @@ static void end_command(
 		rn->turn.settled = runner_after(rn, RUNNER_SETTLE_MS);
 	slot->next_step = runner_after(rn, 0);
 	rn->has_news = true;
-	end_turn(rn, refusal != NULL ? STEP_MS : is_throttle ? APPLY_MS : 0);
+	end_turn(rn, refusal != NULL ? STEP_MS : 0);
 }
 
 static void step(struct runner *rn, struct run_slot *slot)

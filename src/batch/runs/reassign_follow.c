@@ -256,7 +256,7 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 static const char *resume_text(struct reassign *re, const struct run_entry *entry)
 {
 	return arena_printf(re->ar, "To resume: %s%s", reassign_command(re, "--resume", entry),
-		entry->run->mode == RUN_PAUSED ? " --continue" : "");
+		run_needs_continue(entry->run) ? " --continue" : "");
 }
 
 /* NULL unless only a lost broker keeps the run open. */

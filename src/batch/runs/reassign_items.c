@@ -85,6 +85,27 @@ static void add_unmet(json_t *list, const struct run *run, const struct cluster 
 	plan_free(&unmet);
 }
 
+static void add_rates(json_t *list, const struct run *run)
+{
+	for (const struct run_rate *rate = run->rates; rate < run->rates + run->n_rates; rate++) {
+		int64_t mean = run_rate_mean(rate), peak = run_rate_peak(rate);
+
+		if (rate->throttle == 0)
+			continue;
+		json_t *item = json_object();
+
+		json_put(item, "run", json_text(run->id));
+		json_put(item, "broker", id_json(rate->broker));
+		json_put(item, "kind",
+			json_text(rate->setting == THROTTLE_DIR_RATE ? "log-dir" : "reassignment"));
+		json_put(item, "throttle", batch_count(true, rate->throttle));
+		json_put(item, "mean_bytes_per_s", batch_count(mean >= 0, mean));
+		json_put(item, "peak_bytes_per_s", batch_count(peak >= 0, peak));
+		json_put(item, "exceeded", json_boolean(rate->is_exceeded));
+		json_push(list, item);
+	}
+}
+
 static json_t *run_json(const struct run_entry *entry)
 {
 	json_t *item = json_object(), *timeline = json_array();
@@ -121,16 +142,18 @@ bool reassign_names_run(const struct reassign *re, const struct run_entry *entry
 static void put_runs(struct reassign *re, struct printer *pr)
 {
 	const struct run_list *list = re->runner ? runner_list(re->runner) : NULL;
-	json_t *runs = json_array(), *unmet = json_array();
+	json_t *runs = json_array(), *unmet = json_array(), *rates = json_array();
 
 	for (size_t i = 0; list && i < list->n; i++) {
 		if (!reassign_names_run(re, &list->v[i]))
 			continue;
 		json_push(runs, run_json(&list->v[i]));
 		add_unmet(unmet, list->v[i].run, re->job->cl);
+		add_rates(rates, list->v[i].run);
 	}
 	print_json(pr, ",\"runs\":", runs);
 	print_json(pr, ",\"unmet\":", unmet);
+	print_json(pr, ",\"rates\":", rates);
 }
 
 void reassign_warn_unmet(struct reassign *re, const struct run *run)

@@ -36,7 +36,8 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 	const struct broker *br = cluster_broker_find(cl, it->broker);
 	const char *future = dir_of(it, cl, true);
 
-	if (br == NULL || br->disks_asked.ms <= it->sent_at.ms ||
+	if (br == NULL || br->disks == NULL ||
+		br->disks_seen.ms - br->disks->round_trip <= it->sent_at.ms ||
 		!str_same(future != NULL ? future : dir_of(it, cl, false), it->after))
 		return NULL;
 	return "no answer, but the broker reports the replica in this log dir";

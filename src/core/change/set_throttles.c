@@ -16,32 +16,36 @@
 static bool read_value(const struct command_item *it, const struct cluster *cl, const char **value)
 {
 	const struct topic *tp = command_item_topic(it, cl);
-	const struct broker *br = cluster_broker_find(cl, it->broker);
 
-	*value = NULL;
-	if ((tp == NULL && br == NULL) || !fact_is_known(tp ? &tp->config_fact : &br->config_fact))
-		return false;
-	*value = zk_config_find(tp ? &tp->config : &br->config, it->setting);
-	return true;
+	if (tp == NULL)
+		return broker_own_rate(cluster_broker_find(cl, it->broker), it->setting, value);
+	*value = zk_config_find(&tp->config, it->setting);
+	return fact_is_known(&tp->config_fact);
 }
 
-static const char *evidence(const struct command_item *it, const struct cluster *cl)
+static bool is_in_place(const struct command_item *it, const struct cluster *cl)
 {
 	const char *value;
 
-	return read_value(it, cl, &value) && str_same(value, it->after)
+	return read_value(it, cl, &value) && str_same(value, it->after);
+}
+
+/* Nothing shows whether a value was written again. */
+static const char *evidence(const struct command_item *it, const struct cluster *cl)
+{
+	return is_in_place(it, cl) && !str_same(it->before, it->after)
 		? "no answer, but ZooKeeper shows the change"
 		: NULL;
 }
 
 static struct command_item setting_item(struct command *cm, const struct cluster *cl,
-	const char *topic, int32_t broker, enum throttle_setting setting)
+	const char *topic, int32_t broker, const char *setting)
 {
 	struct command_item it =
 		command_item_of(cm, cl, (struct replica_name){ topic, PARTITION_NONE, broker });
 	const char *value;
 
-	it.setting = throttle_setting_name(setting);
+	it.setting = setting;
 	it.name = broker != BROKER_NONE ? arena_printf(cm->text, "broker %d %s", broker, it.setting)
 					: arena_printf(cm->text, "topic %s %s", topic, it.setting);
 	if (read_value(&it, cl, &value) && value != NULL)
@@ -57,11 +61,11 @@ static const char *limit_text(const struct command_item *it, const char *value, 
 }
 
 static const struct command_item *append(
-	struct command *cm, const struct cluster *cl, struct command_item *it)
+	struct command *cm, const struct cluster *cl, struct command_item *it, bool writes_again)
 {
 	it->detail = arena_printf(cm->text, "%s -> %s", limit_text(it, it->before, cm->text),
 		limit_text(it, it->after, cm->text));
-	if (it->reason == NULL && evidence(it, cl) != NULL)
+	if (it->reason == NULL && is_in_place(it, cl) && !writes_again)
 		command_leave_out(it, ITEM_NOT_NEEDED, "not-needed", NULL);
 	return command_append(cm, cl, it);
 }
@@ -69,16 +73,27 @@ static const struct command_item *append(
 const struct command_item *command_add_rate(struct command *cm, const struct cluster *cl,
 	int32_t broker, enum throttle_setting setting, const char *value)
 {
-	struct command_item it = setting_item(cm, cl, "", broker, setting);
+	struct command_item it = setting_item(cm, cl, "", broker, throttle_setting_name(setting));
 
 	it.after = value != NULL ? arena_strdup(cm->text, value) : NULL;
-	return append(cm, cl, &it);
+	return append(cm, cl, &it, false);
+}
+
+const struct command_item *command_add_barrier(
+	struct command *cm, const struct cluster *cl, int32_t broker, bool is_set)
+{
+	struct command_item it = setting_item(cm, cl, "", broker, SETTING_BARRIER);
+
+	it.after = is_set ? "1" : NULL;
+	it.detail = is_set ? "set" : "delete";
+	return command_append(cm, cl, &it);
 }
 
 const struct command_item *command_add_followers(struct command *cm, const struct cluster *cl,
 	const char *topic, const struct follower_edit *edit)
 {
-	struct command_item it = setting_item(cm, cl, topic, BROKER_NONE, THROTTLE_FOLLOWER_LIST);
+	struct command_item it = setting_item(
+		cm, cl, topic, BROKER_NONE, throttle_setting_name(THROTTLE_FOLLOWER_LIST));
 
 	it.after = it.before;
 	if (!throttle_list_edit(&it.after, edit, cm->text))
@@ -89,7 +104,7 @@ const struct command_item *command_add_followers(struct command *cm, const struc
 		command_leave_out(&it, ITEM_EXCLUDED, "invalid-list",
 			"The topic's list of throttled replicas would be longer than Kafka allows. "
 			"Move fewer partitions at once.");
-	return append(cm, cl, &it);
+	return append(cm, cl, &it, edit->writes_again);
 }
 
 static struct obstacle obstacle(const struct command_item *it, const struct cluster *cl,
@@ -102,11 +117,10 @@ static struct obstacle obstacle(const struct command_item *it, const struct clus
 		ob = obstacle_of_broker(cl, it->broker, ar);
 	else if (tp == NULL)
 		ob = (struct obstacle){ "topic-changed", "The topic no longer exists." };
-	if (ob.kind != NULL)
+	if (ob.kind != NULL || str_same(it->setting, SETTING_BARRIER))
 		return ob;
 	if (!read_value(it, cl, &value))
-		return (struct obstacle){ "unread",
-			"Can't read the current value from ZooKeeper." };
+		return (struct obstacle){ "unread", "Can't read the current value." };
 	if (!str_same(value, it->before))
 		return (struct obstacle){ "throttle-changed",
 			"The throttle has just changed. kafops leaves it as it is." };

@@ -48,6 +48,20 @@ const char *broker_setting(const struct broker *br, const char *key)
 	return br != NULL && br->settings_fact.know == KNOW_PRESENT ? zk_config_find(&br->settings, key) : NULL;
 }
 
+bool broker_own_rate(const struct broker *br, const char *key, const char **value)
+{
+	if (br != NULL && fact_is_known(&br->config_fact)) {
+		*value = zk_config_find(&br->config, key);
+		return true;
+	}
+	*value = broker_setting(br, key);
+	if (str_same(*value, SETTING_HIDDEN)) {
+		*value = NULL;
+		return false;
+	}
+	return br != NULL && br->up && br->settings_fact.know == KNOW_PRESENT;
+}
+
 int8_t broker_may_delete(const struct broker *br)
 {
 	const char *set = broker_setting(br, "delete.topic.enable");

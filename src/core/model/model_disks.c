@@ -310,7 +310,7 @@ void model_disks(struct model *md, struct event *ev)
 	disks_free(&br->disks);
 	br->disks = ev->u.disks;
 	br->disks_seen = ev->seen_wall;
-	br->disks_asked = (wall_ms){ ev->seen_wall.ms - br->disks->round_trip };
+	br->disks_asked = (mono_ms){ ev->seen.ms - br->disks->round_trip };
 	ev->u.disks = NULL;
 	forget_old_id(md, br);
 	model_observe_disks(md, br);

@@ -573,6 +573,7 @@ void model_reassigning(struct model *md, struct event *ev)
 	reassigning_list_fini(&cl->reassigning);
 	if (ev->know == KNOW_PRESENT) {
 		cl->reassigning = ev->u.reassigning;
+		cl->reassigning_asked = (mono_ms){ ev->seen.ms - cl->reassigning.round_trip };
 		memset(&ev->u.reassigning, 0, sizeof(ev->u.reassigning));
 	}
 }

@@ -88,16 +88,14 @@ static void check_floor(struct report *rp, const struct plan_check *ck)
 static bool hides_rate(
 	const struct cluster *cl, const struct broker *br, enum throttle_setting setting)
 {
-	const char *shown = broker_setting(br, throttle_setting_name(setting));
-	int64_t rate;
+	const char *rate;
 
 	if (fact_is_known(&br->config_fact) ||
 		(br->config_fact.know != KNOW_UNREADABLE &&
 			cl->config_brokers_fact.know != KNOW_UNREADABLE))
 		return false;
-	return br->settings_fact.know != KNOW_PRESENT ||
-		broker_least_version(br) < KAFKA_VERSION(2, 5) ||
-		(shown && !str_to_i64(shown, 0, INT64_MAX, &rate));
+	return !broker_own_rate(br, throttle_setting_name(setting), &rate) ||
+		broker_least_version(br) < KAFKA_VERSION(2, 5);
 }
 
 static void check_rates_readable(struct report *rp, const struct plan_check *ck)

@@ -47,7 +47,7 @@ static bool is_up(const struct dir_replica *re)
 	return re->logs.br && re->logs.br->up;
 }
 
-static bool is_reported_after(const struct dir_replica *re, wall_ms at)
+static bool is_reported_after(const struct dir_replica *re, mono_ms at)
 {
 	return re->logs.br && re->logs.br->disks && re->logs.br->disks_asked.ms > at.ms;
 }
@@ -75,6 +75,22 @@ static void give_up(struct driver *dr, const struct dir_replica *re, const char 
 	re->dt->attempt.error = arena_strdup(dr->run->ar, why);
 }
 
+/* Another tool's moves count too: they wait in the same queues. */
+static void watch_futures(struct driver *dr, struct broker_memo *memo, const struct broker *br)
+{
+	int64_t bytes = 0;
+
+	if (memo->future_asked.ms == br->disks_asked.ms)
+		return;
+	for (size_t i = 0; i < br->disks->n_replicas; i++)
+		if (br->disks->replicas[i].is_future)
+			bytes = disk_bytes_plus(bytes, br->disks->replicas[i].size_bytes);
+	if (bytes != memo->future_bytes)
+		memo->dir_progress_at = dr->now;
+	memo->future_bytes = bytes;
+	memo->future_asked = br->disks_asked;
+}
+
 /* A move with 0 bytes is queued while another grows. Else a leader epoch has ended it for good. */
 static void watch_copy(struct driver *dr, const struct dir_replica *re)
 {
@@ -82,16 +98,15 @@ static void watch_copy(struct driver *dr, const struct dir_replica *re)
 	struct dir_task *dt = re->dt;
 	int doublings = dt->n_restarts < DOUBLINGS_MAX ? dt->n_restarts : DOUBLINGS_MAX;
 
-	if (dt->copied != re->logs.future->size_bytes || !dt->has_begun ||
-		dr->run->mode == RUN_PAUSED)
+	watch_futures(dr, memo, re->logs.br);
+	if (!dt->has_begun || dr->run->mode == RUN_PAUSED)
 		memo->dir_progress_at = dr->now;
-	dt->copied = re->logs.future->size_bytes;
 	dt->has_begun = true;
 	dt->odd_report.ms = 0;
-	wall_ms since = wall_latest(memo->dir_progress_at, dt->answered_at);
+	mono_ms since = mono_latest(memo->dir_progress_at, dt->answered_at);
 
-	if (dt->copied == 0 &&
-		is_reported_after(re, (wall_ms){ since.ms + (STALL_MS << doublings) }))
+	if (re->logs.future->size_bytes == 0 &&
+		is_reported_after(re, (mono_ms){ since.ms + (STALL_MS << doublings) }))
 		dt->need = DIR_RETURN;
 }
 
@@ -221,9 +236,12 @@ bool dirs_cancel(struct driver *dr, struct task *task)
 			: is_fresh && (!re.logs.current || is_hidden)
 			? "A log dir is offline." RESUMES " Cancel it then."
 			: re.dt->attempt.error;
+		/* A request without an answer may still start the move. The cancel queues behind
+		 * it. */
+		bool is_over = is_fresh && !re.logs.future && !is_hidden &&
+			!(re.dt->attempt.is_in_doubt && re.logs.current);
 
-		if (!re.wanted || !ids_has(task->pt->ids, task->pt->n_replicas, re.id) ||
-			(is_fresh && !re.logs.future && !is_hidden))
+		if (!re.wanted || !ids_has(task->pt->ids, task->pt->n_replicas, re.id) || is_over)
 			continue;
 		if (why)
 			error = drive_text(dr,

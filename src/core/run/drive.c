@@ -15,7 +15,8 @@ void drive_enter(struct driver *dr, const struct run_facts *fa)
 {
 	dr->fa = fa;
 	dr->cl = fa->cl;
-	dr->now = fa->now;
+	dr->now = fa->mono;
+	dr->wall = fa->now;
 }
 
 void drive_free_value(void *value)
@@ -64,7 +65,7 @@ void drive_set_state(struct driver *dr, struct run_part *part, enum part_state s
 void drive_note_part(
 	struct driver *dr, const struct run_part *part, enum severity severity, const char *text)
 {
-	run_note(dr->run, dr->now, severity, "%s:%d: %s", part->target.topic,
+	run_note(dr->run, dr->wall, severity, "%s:%d: %s", part->target.topic,
 		part->target.partition, text);
 }
 
@@ -73,7 +74,7 @@ void drive_end(struct driver *dr, struct run_part *part, enum part_state state, 
 	if (part->state >= PART_DONE)
 		return;
 	drive_set_state(dr, part, state);
-	part->ended_at = dr->now;
+	part->ended_at = dr->wall;
 	part->is_cancelling = false;
 	if (why || state == PART_DONE)
 		part->error = why ? arena_strdup(dr->run->ar, why) : NULL;
@@ -95,7 +96,7 @@ void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part)
 	if (run->mode != RUN_ACTIVE)
 		return;
 	run->mode = RUN_STOPPING;
-	run_note(run, dr->now, SEVERITY_WARNING, "kafops sends no more partitions.");
+	run_note(run, dr->wall, SEVERITY_WARNING, "kafops sends no more partitions.");
 }
 
 struct broker_memo *drive_broker(struct driver *dr, int32_t id)
@@ -128,19 +129,23 @@ static int weight_of_failure(const struct command_item *it)
 
 bool attempt_record(struct driver *dr, struct retry *at, const struct command_item *it)
 {
-	if (it->state == ITEM_DONE || it->state == ITEM_UNKNOWN || it->state == ITEM_LOST ||
-		it->state == ITEM_SENT) {
+	bool is_in_doubt =
+		it->state == ITEM_UNKNOWN || it->state == ITEM_LOST || it->state == ITEM_SENT;
+
+	if (it->state == ITEM_DONE) {
 		*at = (struct retry){ .not_before = { dr->now.ms + SETTLE_MS } };
 		return true;
 	}
-	at->not_before.ms = dr->now.ms + RETRY_MS;
+	at->is_in_doubt = is_in_doubt && weight_of_failure(it) == 0;
+	at->not_before.ms = dr->now.ms + (is_in_doubt ? SETTLE_MS : RETRY_MS);
 	at->n_failures += weight_of_failure(it);
+	at->has_server_error = is_in_doubt && !at->is_in_doubt;
 	if (at->n_failures >= TRIES_MAX) {
 		at->error = arena_strdup(dr->run->ar, why_text(it->text));
-	} else if (it->text) {
+	} else if (it->text && !at->is_in_doubt) {
 		strbuf_clear(&dr->failure);
 		strbuf_printf(&dr->failure, "Retrying the request for %s: %s", it->name, it->text);
-		dr->failed_at = dr->now;
+		dr->retry_at = at->not_before;
 	}
-	return false;
+	return is_in_doubt;
 }

@@ -21,23 +21,25 @@ enum {
 
 /* The attempts at one request. */
 struct retry {
-	wall_ms not_before;
+	mono_ms not_before;
 	int n_failures;
-	const char *error; /* final; NULL: more attempts may follow */
+	const char *error;     /* final; NULL: more attempts may follow */
+	bool is_in_doubt;      /* the last attempt has no answer, and may still be executed */
+	bool has_server_error; /* it has an answer that leaves its effect open */
 };
 
 /* A replica of the target, if the plan names its log dir. */
 struct dir_task {
 	enum { DIR_NOTHING, DIR_PLACE, DIR_MOVE, DIR_RETURN } need;
 	struct retry attempt;
-	bool is_placed;     /* the broker remembers the dir */
-	bool is_copying;    /* or about to */
-	bool has_begun;     /* the broker has accepted or reported the move */
-	bool is_restarting; /* the stalled move is cancelled, and must be requested again */
+	bool is_placed;      /* the broker remembers the dir */
+	bool is_copying;     /* or about to */
+	bool has_begun;      /* the broker has accepted or reported the move */
+	bool is_restarting;  /* the stalled move is cancelled, and must be requested again */
+	bool is_measured[2]; /* the copy from the leader, and that between log dirs */
 	int n_restarts;
-	int64_t copied;
-	wall_ms answered_at;
-	wall_ms odd_report; /* the first that lacked the move */
+	mono_ms answered_at;
+	mono_ms odd_report; /* the first that lacked the move */
 };
 
 enum need { NEED_NOTHING, NEED_START, NEED_CANCEL, NEED_ORDER, NEED_ELECTION };
@@ -49,44 +51,90 @@ struct task {
 	const struct partition *pt; /* the same; NULL: unknown */
 	enum need need, last_need;
 	struct retry attempt; /* at last_need */
-	wall_ms answered_at, arrived_at;
-	wall_ms settled_at; /* the log dirs are as planned, too */
+	mono_ms answered_at, arrived_at;
+	mono_ms listed_at;  /* since then the follower list names the new replicas */
+	mono_ms settled_at; /* the log dirs are as planned, too */
 	bool is_small, holds_slot;
 	bool lacks_throttle;
 	bool is_put_back;
 	struct dir_task dirs[];
 };
 
+/* A copy, from its request until a report of its broker has shown its end. */
+struct measured_copy {
+	const struct run_part *part;
+	size_t replica;
+	enum throttle_setting setting;
+	int32_t broker;
+	int64_t size; /* in the last report; -1: unknown */
+	mono_ms ended_at;
+	bool is_final;
+};
+
+/* What a broker copies under one of its rates. */
+struct gauge {
+	size_t n_copies;
+	mono_ms from; /* the next report shows the growth since then */
+	wall_ms from_wall;
+	mono_ms judge_from; /* a changed throttle may not be in force before */
+	mono_ms counted_at;
+	dur_ms busy_ms;                     /* of copying, since `from` */
+	double excess, excess_over_floor;   /* bytes */
+	int64_t excess_bytes, window_bytes; /* copied since there is an excess, and for the peak */
+	dur_ms excess_ms, window_ms;
+	dur_ms trial_ms; /* that the throttle must still hold, after it was exceeded */
+};
+
 struct broker_memo {
 	int32_t id;
-	bool was_up; /* when the gates were set */
+	bool was_up, was_reachable; /* since the gates were set */
 	bool is_noted_down;
 	int64_t arrived; /* bytes that its last report may lack */
-	wall_ms arrived_at;
-	wall_ms dir_progress_at;
+	mono_ms arrived_at;
+	int64_t future_bytes; /* of all moves between its log dirs, at future_asked */
+	mono_ms future_asked, dir_progress_at;
+	struct gauge gauges[2]; /* of the follower rate, and of the rate between log dirs */
+};
+
+/* The changes that show when a broker has applied a throttle. */
+struct barrier {
+	mono_ms needed, passed; /* it must cover, or covers, what was written by then */
+	mono_ms began_at, waiting_since;
+	int n_rounds; /* left */
+	int64_t probe;
+	int64_t had_rate; /* what the broker showed when the round began */
+	bool is_by_marker, is_slow, is_repeated;
+	bool is_in_force; /* the broker shows the wanted rate, or a lower one */
 };
 
 /* A rate or a list that the driver writes. */
 struct setting_memo {
 	struct retry attempt;
 	char *before, *after; /* of the last write */
+	int32_t broker;       /* that got it */
 	bool is_awaited;      /* the facts don't show that write yet */
 	bool was_in_place, is_foreign;
-	unsigned n_orders; /* of the driver, when the setting was last in place */
-	wall_ms clean_since;
+	unsigned n_orders;  /* of the driver, when the setting was last in place */
+	unsigned n_repairs; /* of the driver plus one, when a list was last written */
+	mono_ms answered_at, clean_since;
+	struct barrier barrier;            /* of a rate */
+	const struct barrier *marker_user; /* of SETTING_BARRIER: the last one */
 };
 
 struct driver {
 	struct run *run;
 	struct driver_status status;
-	const struct run_facts *fa; /* with `cl` and `now`: valid during a call */
+	const struct run_facts *fa; /* with the next three: valid during a call */
 	const struct cluster *cl;
-	wall_ms now;
+	mono_ms now;
+	wall_ms wall;                /* for the run file, never for a wait */
 	struct arena *scratch;       /* cleared by each step */
 	struct strbuf noted;         /* the last blocker in the transcript */
 	struct strbuf gate, failure; /* of the last scheduling, and of the last request */
 	const char *pace;            /* why fewer partitions move than may; static */
-	wall_ms began_at, not_before, failed_at, schedule_at, note_at, others_seen_at;
+	mono_ms began_at, not_before, retry_at, schedule_at, note_at, others_seen_at;
+	mono_ms unanswered_at; /* the controller's queue may hold a request; {0}: it holds none */
+	mono_ms flushed_at;    /* when that was ruled out */
 
 	struct task **tasks; /* sorted like the run's partitions */
 	size_t n_tasks, cap_tasks;
@@ -98,10 +146,13 @@ struct driver {
 	size_t n_brokers;
 	struct map *settings;  /* setting_memo */
 	struct map *unhealthy; /* by topic, when the gates were set */
-	bool is_at_fill_limit, accepts_fill;
-	bool may_start;    /* the run is active, and the gates of the cluster are open */
-	const char *deed;  /* what the command in flight requests, for the transcript */
-	unsigned n_orders; /* that change rates */
+	struct measured_copy *copies;
+	size_t n_copies, cap_copies;
+	bool is_at_fill_limit, accepts_fill, accepts_excess;
+	bool may_start;     /* the run is active, and the gates of the cluster are open */
+	const char *deed;   /* what the command in flight requests, for the transcript */
+	unsigned n_orders;  /* that change rates */
+	unsigned n_repairs; /* of throttles that were exceeded */
 	size_t n_restoring, n_unrestorable; /* settings, in this step */
 };
 
@@ -123,9 +174,10 @@ struct broker_memo *drive_broker(struct driver *dr, int32_t id);
 /* Takes an item that was sent or left out. True: it has, or may have, taken effect. */
 bool attempt_record(struct driver *dr, struct retry *at, const struct command_item *it);
 
-static inline bool drive_is_past(const struct driver *dr, wall_ms since, dur_ms time)
+/* {0} is long ago. */
+static inline bool drive_is_past(const struct driver *dr, mono_ms since, dur_ms time)
 {
-	return dr->now.ms - since.ms >= time;
+	return !since.ms || mono_since(dr->now, since) >= time;
 }
 
 static inline bool attempt_is_due(const struct driver *dr, const struct retry *at)
@@ -137,7 +189,8 @@ static inline bool attempt_is_due(const struct driver *dr, const struct retry *a
 static inline bool drive_is_closing(const struct driver *dr)
 {
 	return dr->n_tasks == 0 &&
-		(dr->run->by_state[PART_WAITING] == 0 || dr->run->mode >= RUN_STOPPING);
+		(dr->run->by_state[PART_WAITING] == 0 || dr->run->mode >= RUN_STOPPING ||
+			dr->run->is_throttle_broken);
 }
 
 /* The broker is receiving a copy from the leader, or is about to. */
@@ -145,6 +198,20 @@ static inline bool task_copies_to(const struct task *task, int32_t broker)
 {
 	return !task->part->has_arrived && part_adds(task->part, broker) &&
 		!(task->pt && ids_has(task->pt->isr, task->pt->n_isr, broker));
+}
+
+/* The rate limits a copy of target replica `i`, now or soon. */
+static inline bool task_is_limited_by(
+	const struct task *task, size_t i, enum throttle_setting setting)
+{
+	return setting == THROTTLE_DIR_RATE ? task->dirs[i].is_copying
+					    : task_copies_to(task, task->part->target.replicas[i]);
+}
+
+static inline int64_t run_throttle(const struct run *run, enum throttle_setting setting)
+{
+	return setting == THROTTLE_DIR_RATE ? run->settings.plan.dir_throttle
+					    : run->settings.plan.throttle;
 }
 
 /* follow.c: compares a partition with the cluster, and sets what it needs. */
@@ -180,7 +247,7 @@ void schedule_shares(const struct driver *dr, struct shares *sh, bool with_waiti
 struct setting_memo *setting_memo(
 	struct driver *dr, const char *topic, int32_t broker, const char *setting);
 void setting_memo_free(void *memo);
-bool setting_is_awaited(const struct driver *dr, struct setting_memo *memo, const char *present);
+bool setting_is_awaited(struct driver *dr, struct setting_memo *memo, const char *present);
 /* Call it with each step. True: the setting has stayed restored for long enough. */
 bool setting_stays_clean(const struct driver *dr, struct setting_memo *memo, bool is_clean);
 void setting_sent(struct driver *dr, const struct command_item *it);
@@ -188,7 +255,16 @@ void setting_hold_task(struct driver *dr, const struct setting_memo *memo, struc
 void rates_reconcile(struct driver *dr, struct command *cm);
 void lists_reconcile(struct driver *dr, struct command *cm);
 
-/* requests.c */
+/* measure.c. Takes the brokers' new reports. */
+void measure_step(struct driver *dr);
+/* Begins to measure the copies that this step has requested. */
+void measure_add_copies(struct driver *dr);
+/* Why the broker gets no copy in addition to those that are admitted, or NULL. */
+const char *measure_gate(
+	struct driver *dr, int32_t broker, enum throttle_setting setting, size_t n_admitted);
+
+/* requests.c. Finds out whether the controller may still execute a request without an answer. */
+void requests_follow_queue(struct driver *dr);
 struct command *requests_next(struct driver *dr);
 
 #endif

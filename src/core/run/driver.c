@@ -43,6 +43,7 @@ void driver_free(struct driver **pp)
 	mem_free(&dr->task_of);
 	mem_free(&dr->queue);
 	mem_free(&dr->brokers);
+	mem_free(&dr->copies);
 	map_free(&dr->settings, setting_memo_free);
 	map_free(&dr->unhealthy, drive_free_value);
 	strbuf_fini(&dr->noted);
@@ -58,10 +59,12 @@ const struct driver_status *driver_status(const struct driver *dr)
 }
 
 /* When a request of the previous process has taken effect. Its host's clock may be ahead. */
-static wall_ms after_lag(const struct driver *dr, wall_ms sent_at)
+static mono_ms after_lag(const struct driver *dr, wall_ms sent_at)
 {
-	return (wall_ms){ sent_at.ms ? (sent_at.ms < dr->now.ms ? sent_at.ms : dr->now.ms) + LAG_MS
-				     : 0 };
+	dur_ms age = dr->wall.ms - sent_at.ms;
+	dur_ms left = age > 0 ? LAG_MS - age : LAG_MS;
+
+	return (mono_ms){ sent_at.ms && dr->now.ms + left > 0 ? dr->now.ms + left : 0 };
 }
 
 static const char *throttle_text(struct driver *dr, const char *between, int64_t rate)
@@ -88,10 +91,13 @@ static void begin(struct driver *dr)
 		struct task *task = dr->tasks[t];
 
 		task->answered_at = after_lag(dr, task->part->sent_at);
+		if (task->part->state < PART_COPYING && task->part->sent_at.ms &&
+			!task->part->is_accepted && !part_keeps_replicas(task->part))
+			dr->unanswered_at = mono_latest(dr->not_before, (mono_ms){ 1 });
 		for (size_t i = 0; i < task->part->target.n_replicas; i++)
 			task->dirs[i].answered_at = after_lag(dr, task->part->dirs_sent_at);
 	}
-	run_note(run, dr->now, SEVERITY_INFO, "%s with %s to %s.%s%s",
+	run_note(run, dr->wall, SEVERITY_INFO, "%s with %s to %s.%s%s",
 		run->sent_at.ms ? "Resumed" : "Started",
 		str_counted(dr->scratch, dr->n_tasks + run->by_state[PART_WAITING], "partition"),
 		run->mode == RUN_CANCELLING ? "cancel" : "move",
@@ -136,6 +142,7 @@ static void follow_tasks(struct driver *dr)
 		if (!full)
 			full = gates_full_dir(dr, task);
 	}
+	measure_step(dr);
 	drop_ended_tasks(dr);
 	dr->status.has_full_dir = full != NULL;
 	if (!full)
@@ -144,7 +151,7 @@ static void follow_tasks(struct driver *dr)
 	if (dr->run->mode != RUN_PAUSED) {
 		dr->run->mode = RUN_PAUSED;
 		dr->n_orders++;
-		run_note(dr->run, dr->now, SEVERITY_ERROR, "kafops has paused the run. %s", full);
+		run_note(dr->run, dr->wall, SEVERITY_ERROR, "kafops has paused the run. %s", full);
 	}
 }
 
@@ -180,7 +187,7 @@ static enum driver_phase phase_of(const struct driver *dr, bool is_sending)
 	bool may_leave = run->settings.no_wait && !is_busy && run->mode == RUN_ACTIVE;
 
 	if (drive_is_closing(dr))
-		return is_busy                                  ? DRIVER_VERIFYING
+		return is_busy || dr->n_copies > 0              ? DRIVER_VERIFYING
 			: dr->n_unrestorable && !run->is_closed ? DRIVER_LEFT_OPEN
 								: DRIVER_ENDED;
 	if (run->by_state[PART_WAITING] > 0)
@@ -198,15 +205,15 @@ static void conclude(struct driver *dr)
 	size_t n_waiting = run->by_state[PART_WAITING];
 
 	if (dr->status.phase == DRIVER_SUBMITTED) {
-		run_note(run, dr->now, SEVERITY_INFO,
+		run_note(run, dr->wall, SEVERITY_INFO,
 			"All partitions are submitted. Resume the run later to finish it.");
 		return;
 	}
 	if (n_waiting == 0 && run->mode != RUN_CANCELLING)
 		run->goal_result = goal_result(run, dr->cl);
 	if (n_waiting == 0 && dr->status.phase == DRIVER_ENDED)
-		run->ended_at = dr->now;
-	run_note(run, dr->now, SEVERITY_INFO, "%s with %zu of %s done.",
+		run->ended_at = dr->wall;
+	run_note(run, dr->wall, SEVERITY_INFO, "%s with %zu of %s done.",
 		run->ended_at.ms ? "Ended" : "Stopped", run->by_state[PART_DONE],
 		str_counted(dr->scratch, run->n_parts, "partition"));
 }
@@ -216,7 +223,7 @@ static void note_end_of_blocker(struct driver *dr)
 	const char *rest = strstr(dr->noted.s, ". ");
 
 	if (dr->noted.len > 0 && !dr->run->is_closed)
-		run_note(dr->run, dr->now, SEVERITY_INFO, "No longer blocks the run: %.*s",
+		run_note(dr->run, dr->wall, SEVERITY_INFO, "No longer blocks the run: %.*s",
 			rest ? (int)(rest - dr->noted.s) + 1 : (int)dr->noted.len, dr->noted.s)
 			->kind = NOTE_UNBLOCKED;
 	strbuf_clear(&dr->noted);
@@ -235,7 +242,7 @@ static void note_blocker(struct driver *dr)
 		dr->note_at.ms = dr->now.ms + PATIENCE_MS;
 		strbuf_clear(&dr->noted);
 		strbuf_put(&dr->noted, blocker);
-		run_note(dr->run, dr->now, SEVERITY_WARNING, "%s", blocker)->kind = NOTE_BLOCKED;
+		run_note(dr->run, dr->wall, SEVERITY_WARNING, "%s", blocker)->kind = NOTE_BLOCKED;
 	}
 }
 
@@ -249,7 +256,7 @@ static void note_outages(struct driver *dr)
 		if (is_down == memo->is_noted_down || (is_down && !memo->was_up))
 			continue;
 		memo->is_noted_down = is_down;
-		run_note(dr->run, dr->now, is_down ? SEVERITY_WARNING : SEVERITY_INFO,
+		run_note(dr->run, dr->wall, is_down ? SEVERITY_WARNING : SEVERITY_INFO,
 			is_down ? "Broker %d went down." : "Broker %d is up again.", memo->id);
 	}
 }
@@ -260,8 +267,7 @@ static void report(struct driver *dr, bool is_sending)
 
 	dr->status.phase = phase_of(dr, is_sending);
 	dr->status.is_settled = !is_sending && dr->n_restoring == 0;
-	if (dr->status.phase < DRIVER_SUBMITTED &&
-		!drive_is_past(dr, dr->failed_at, RETRY_MS + LAG_MS))
+	if (dr->status.phase < DRIVER_SUBMITTED && !drive_is_past(dr, dr->retry_at, LAG_MS))
 		drive_block(dr, dr->failure.s);
 	if (dr->run->is_closed)
 		dr->status.blocker = NULL;
@@ -299,11 +305,13 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	if (!drive_is_past(dr, dr->not_before, 0))
 		return NULL;
 	note_outages(dr);
+	requests_follow_queue(dr);
 	follow_tasks(dr);
 	start_tasks(dr);
 	cm = requests_next(dr);
+	measure_add_copies(dr);
 	if (cm) {
-		dr->run->sent_at = dr->now;
+		dr->run->sent_at = dr->wall;
 		dr->run->gen++;
 	}
 	report(dr, cm != NULL);

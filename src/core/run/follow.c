@@ -30,7 +30,9 @@ static void follow_waiting(struct driver *dr, struct task *task)
 	else if (dr->run->mode != RUN_ACTIVE || gates_of_task(dr, task))
 		task->is_put_back = true;
 	else if (dirs_place(dr, task) && require(task, NEED_START))
-		drive_end(dr, task->part, PART_REFUSED, task->attempt.error);
+		drive_end(dr, task->part,
+			task->attempt.has_server_error ? PART_FAILED : PART_REFUSED,
+			task->attempt.error);
 }
 
 static void follow_moving(struct driver *dr, struct task *task)
@@ -105,27 +107,20 @@ static void follow_cancelled(struct driver *dr, struct task *task)
 /* The request is out, and the facts show the original replicas. Usually the facts are late. */
 static void follow_unseen(struct driver *dr, struct task *task)
 {
-	const struct broker *controller = cluster_broker_find(dr->cl, dr->cl->controller.broker);
 	struct run_part *part = task->part;
+	mono_ms since = mono_latest(task->answered_at, dr->flushed_at);
 
-	/* A start and a cancel each raise the epoch. So may a restart, but stopping is safer. */
-	if (part->is_accepted || task->pt->leader_epoch >= (int64_t)part->epoch + 2) {
-		if (drive_is_past(dr, task->answered_at,
-			    task->pt->leader_epoch > part->epoch ? SETTLE_MS : PATIENCE_MS))
-			follow_cancelled(dr, task);
+	if (!part->is_accepted && (dr->unanswered_at.ms || !drive_is_past(dr, since, SETTLE_MS))) {
+		drive_set_state(dr, part, PART_UNKNOWN);
 		return;
 	}
-	drive_set_state(dr, part, PART_UNKNOWN);
-	if (controller && cluster_broker_is_silent(dr->cl, controller)) {
-		task->answered_at = dr->now;
-		drive_block(dr,
-			drive_text(dr,
-				"The controller (broker %d) doesn't answer. It may still execute "
-				"the last request, so kafops waits.",
-				controller->id));
-	} else if (drive_is_past(dr, task->answered_at, SETTLE_MS)) {
+	/* A start and a cancel each raise the epoch. So may a restart, but stopping is safer. */
+	if (!part->is_accepted && task->pt->leader_epoch < (int64_t)part->epoch + 2) {
 		drive_set_state(dr, part, PART_WAITING);
 		follow_waiting(dr, task);
+	} else if (drive_is_past(dr, task->answered_at,
+			   task->pt->leader_epoch > part->epoch ? SETTLE_MS : PATIENCE_MS)) {
+		follow_cancelled(dr, task);
 	}
 }
 

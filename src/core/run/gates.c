@@ -20,8 +20,12 @@ void gates_set(struct driver *dr)
 {
 	const struct cluster *cl = dr->cl;
 
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		drive_broker(dr, cl->brokers[i]->id)->was_up = cl->brokers[i]->up;
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		struct broker_memo *memo = drive_broker(dr, cl->brokers[i]->id);
+
+		memo->was_up = cl->brokers[i]->up;
+		memo->was_reachable = false;
+	}
 	map_clear(dr->unhealthy, drive_free_value);
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
@@ -63,20 +67,38 @@ static const char *gate_of_topic(struct driver *dr, const struct topic *tp)
 	return NULL;
 }
 
+static const char *gate_of_broker(struct driver *dr, struct broker_memo *memo)
+{
+	const struct broker *br = cluster_broker_find(dr->cl, memo->id);
+	bool is_silent = br && cluster_broker_is_silent(dr->cl, br);
+
+	memo->was_up |= br && br->up;
+	memo->was_reachable |= br && br->up && br->link.state == LINK_UP && !is_silent;
+	if (!(memo->was_up && cluster_broker_alive(dr->cl, memo->id) != KNOW_PRESENT) &&
+		!(memo->was_reachable && is_silent))
+		return NULL;
+	return drive_text(dr,
+		"Broker %d is %s. The run waits until the broker returns, or until you continue "
+		"the run without it.",
+		memo->id, is_silent ? "unreachable" : "down");
+}
+
 const char *gates_of_cluster(struct driver *dr)
 {
 	const struct cluster *cl = dr->cl;
 	const char *why = NULL;
 
+	if (dr->run->is_throttle_broken)
+		return "The throttle doesn't hold, so no more partitions start.";
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		drive_broker(dr, cl->brokers[i]->id)->was_up |= cl->brokers[i]->up;
-	for (size_t i = 0; i < dr->n_brokers; i++)
-		if (dr->brokers[i].was_up &&
-			cluster_broker_alive(cl, dr->brokers[i].id) != KNOW_PRESENT)
-			return drive_text(dr,
-				"Broker %d is down. The run waits until the broker returns, or "
-				"until you continue the run without it.",
-				dr->brokers[i].id);
+		drive_broker(dr, cl->brokers[i]->id);
+	for (size_t i = dr->n_brokers; i-- > 0;) {
+		const char *gate = gate_of_broker(dr, &dr->brokers[i]);
+
+		why = gate ? gate : why;
+	}
+	if (why)
+		return why;
 	if (cl->controller_fact.know == KNOW_ABSENT)
 		return "The cluster has no controller. The run waits for one.";
 	for (size_t t = 0; !why && has_unhealthy(&cl->totals) && t < cl->n_topics; t++)
@@ -106,6 +128,9 @@ static const char *gate_of_replica(struct driver *dr, struct run_part *part, siz
 
 		return drive_broker(dr, id)->was_up ? why : refuse(dr, part, why);
 	}
+	if (cluster_broker_is_silent(dr->cl, br))
+		return drive_text(
+			dr, "Broker %d is unreachable. Its partitions wait until it answers.", id);
 	if (!br->disks)
 		return NULL;
 	const struct disk_dir *dir = wanted ? disks_dir(br->disks, wanted) : NULL;

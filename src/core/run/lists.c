@@ -17,7 +17,8 @@ struct list_view {
 	struct setting_memo *memo;
 	struct throttle_list present;
 	struct list_entries add, remove;
-	bool is_awaited, is_used;
+	bool is_awaited, is_used, must_write;
+	bool is_written; /* by this process. Brokers ignore the list that a topic is created with */
 };
 
 static const char *list_text(const struct topic *tp)
@@ -92,9 +93,11 @@ static void find_missing(struct driver *dr, struct list_view *lv)
 				&lv->present, target->partition, target->replicas[i]);
 
 			lv->is_used = true;
+			lv->must_write |= !lv->is_written;
 			if (!is_listed)
 				push(&lv->add, target->partition, target->replicas[i]);
-			if (!is_listed || lv->is_awaited)
+			if (!is_listed || !lv->is_written ||
+				(lv->is_awaited && !dr->tasks[t]->listed_at.ms))
 				setting_hold_task(dr, lv->memo, dr->tasks[t]);
 		}
 	}
@@ -138,10 +141,10 @@ static void edit_list(
 	struct driver *dr, struct command *cm, const struct list_view *lv, bool keeps_key)
 {
 	const struct follower_edit edit = { lv->add.v, lv->remove.v, lv->add.n, lv->remove.n,
-		keeps_key };
+		keeps_key, .writes_again = lv->must_write };
 
 	if (lv->memo->was_in_place && lv->present.n == 0 && lv->add.n > 0)
-		run_note(dr->run, dr->now, SEVERITY_WARNING,
+		run_note(dr->run, dr->wall, SEVERITY_WARNING,
 			"The throttle of topic %s was removed outside this run. kafops sets it "
 			"again.",
 			lv->tp->name);
@@ -164,11 +167,12 @@ static bool reconcile(
 	bool was_set = topic->before && throttle_list_parse(topic->before, &before);
 
 	lv.is_awaited = setting_is_awaited(dr, lv.memo, list_text(tp));
+	lv.is_written = lv.memo->n_repairs > dr->n_repairs;
 	throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &lv.present);
 	find_missing(dr, &lv);
 	find_surplus(dr, &lv, &before);
-	bool is_settled =
-		fact_is_known(&tp->config_fact) && !lv.is_awaited && lv.add.n + lv.remove.n == 0;
+	bool is_settled = fact_is_known(&tp->config_fact) && !lv.is_awaited && !lv.must_write &&
+		lv.add.n + lv.remove.n == 0;
 	bool is_clean = setting_stays_clean(dr, lv.memo, is_settled && !lv.is_used);
 
 	if (is_settled)
@@ -215,4 +219,12 @@ void lists_reconcile(struct driver *dr, struct command *cm)
 	}
 	run->gen += n_kept != run->n_topics;
 	run->n_topics = n_kept;
+	for (size_t t = 0; t < dr->n_tasks; t++) {
+		struct task *task = dr->tasks[t];
+
+		if (task->lacks_throttle || !run->settings.plan.throttle)
+			task->listed_at.ms = 0;
+		else if (!task->listed_at.ms)
+			task->listed_at = dr->now;
+	}
 }

@@ -6,7 +6,7 @@
 static void set_mode(struct driver *dr, enum run_mode mode, const char *text)
 {
 	if (dr->run->mode != mode)
-		run_note(dr->run, dr->now, SEVERITY_INFO, "%s", text);
+		run_note(dr->run, dr->wall, SEVERITY_INFO, "%s", text);
 	dr->run->mode = mode;
 }
 
@@ -20,7 +20,8 @@ static bool set_throttle(struct driver *dr, const struct run_order *order, struc
 		return err_set(err, ERR_USAGE, "A throttle can't be negative.");
 	*(is_for_dirs ? &settings->dir_throttle : &settings->throttle) = order->rate;
 	dr->n_orders++;
-	run_note(dr->run, dr->now, SEVERITY_INFO, "The throttle%s is now %s%s.",
+	dr->run->is_throttle_broken = false;
+	run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle%s is now %s%s.",
 		is_for_dirs ? " between log dirs" : "",
 		order->rate ? units_bytes(rate, order->rate) : "off", order->rate ? "/s" : "")
 		->kind = NOTE_THROTTLE;
@@ -35,11 +36,16 @@ static bool go_on(struct driver *dr, struct err *err)
 		if (why)
 			return err_set(err, ERR_REFUSED, "%s", why);
 	}
-	if (dr->run->mode == RUN_ACTIVE && dr->status.has_closed_gate &&
+	if (dr->run->mode == RUN_ACTIVE && dr->run->is_throttle_broken) {
+		dr->run->is_throttle_broken = false;
+		dr->accepts_excess = true;
+		run_note(dr->run, dr->wall, SEVERITY_WARNING,
+			"Continued, although the throttle doesn't hold.");
+	} else if (dr->run->mode == RUN_ACTIVE && dr->status.has_closed_gate &&
 		!cluster_is_stale(dr->cl)) {
 		dr->accepts_fill |= dr->may_start && dr->is_at_fill_limit;
 		gates_set(dr);
-		run_note(dr->run, dr->now, SEVERITY_WARNING,
+		run_note(dr->run, dr->wall, SEVERITY_WARNING,
 			"Continued in spite of the closed gate.");
 	}
 	set_mode(dr, RUN_ACTIVE, "Continued.");
@@ -109,11 +115,11 @@ static bool cancel_many(struct driver *dr, bool only_full, struct err *err)
 			n_refused ? why.text : "No copy of this run goes into a full log dir.");
 	run->mode = only_full && run->mode != RUN_CANCELLING ? RUN_STOPPING : RUN_CANCELLING;
 	dr->status.has_full_dir = false;
-	run_note(run, dr->now, SEVERITY_INFO, "Cancelling %s.%s",
+	run_note(run, dr->wall, SEVERITY_INFO, "Cancelling %s.%s",
 		str_counted(dr->scratch, n, "partition"),
 		only_full ? " The run stops after the other moving partitions." : "");
 	if (n_refused > 0)
-		run_note(run, dr->now, SEVERITY_ERROR, "%s will keep moving. %s",
+		run_note(run, dr->wall, SEVERITY_ERROR, "%s will keep moving. %s",
 			str_counted(dr->scratch, n_refused, "partition"), why.text);
 	return true;
 }
@@ -124,7 +130,7 @@ static bool close_run(struct driver *dr, struct err *err)
 
 	if (!run_may_close(run, dr->cl, err))
 		return false;
-	run_note(run, dr->now, SEVERITY_WARNING,
+	run_note(run, dr->wall, SEVERITY_WARNING,
 		"Closed. kafops restores the throttles that it can, and leaves the others.");
 	for (size_t i = 0; i < run->n_parts; i++) {
 		if (run->parts[i].state == PART_WAITING)

@@ -2,6 +2,7 @@
 /* Looks up the partitions of a run in the cluster. */
 #include "core/run/part.h"
 
+#include "base/str.h"
 #include "core/cluster/health.h"
 
 struct replica_logs part_logs(
@@ -17,6 +18,14 @@ struct replica_logs part_logs(
 	logs.dir = logs.current ? ds->dirs[logs.current->dir].path : NULL;
 	logs.future_dir = logs.future ? ds->dirs[logs.future->dir].path : NULL;
 	return logs;
+}
+
+int64_t broker_fetch_bytes(const struct broker *br)
+{
+	const char *text = broker_setting(br, "replica.fetch.max.bytes");
+	int64_t bytes;
+
+	return text && str_to_i64(text, 1, INT32_MAX, &bytes) ? bytes : 1 << 20;
 }
 
 const struct partition *part_lookup(const struct cluster *cl, const struct plan_entry *entry)

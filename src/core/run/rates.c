@@ -3,18 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "drive.h"
-
-/* One rate of one broker, in this step. */
-struct rate_view {
-	int32_t id;
-	enum throttle_setting setting;
-	const struct broker *br; /* may be NULL */
-	struct setting_memo *memo;
-	bool is_known;
-	const char *present; /* NULL: not set */
-	int64_t number;      /* the same; 0: none */
-};
+#include "barrier.h"
+#include "core/run/unmet.h"
 
 static struct run_rate *find_rate(const struct run *run, int32_t id, enum throttle_setting setting)
 {
@@ -39,13 +29,8 @@ static struct rate_view view_of(struct driver *dr, int32_t id, enum throttle_set
 	struct rate_view rv = { id, setting, cluster_broker_find(cl, id),
 		.memo = setting_memo(dr, "", id, name) };
 
-	rv.is_known = fact_is_known(rv.br ? &rv.br->config_fact : &cl->config_brokers_fact);
-	rv.present = rv.br ? zk_config_find(&rv.br->config, name) : NULL;
-	for (size_t i = 0; !rv.br && i < cl->n_configs_only; i++)
-		if (cl->configs_only[i].id == id) {
-			rv.is_known = fact_is_known(&cl->configs_only[i].fact);
-			rv.present = zk_config_find(&cl->configs_only[i].config, name);
-		}
+	rv.is_known = run_rate_now(&(struct run_rate){ id, .setting = setting }, cl, &rv.present);
+	rv.shown = broker_setting(rv.br, name);
 	if (!rv.present || !str_to_i64(rv.present, 1, INT64_MAX, &rv.number))
 		rv.number = 0;
 	return rv;
@@ -84,21 +69,26 @@ static struct run_rate *open_rate(
 		if (other && (has_value(other, rv->number) || (!rv->present && other->wanted)))
 			before = other->before;
 	}
-	if (!rate)
+	if (!rate) {
 		rate = array_push(run->rates, run->n_rates, run->cap_rates);
-	*rate = (struct run_rate){ rv->id, rv->setting,
-		.before = before ? arena_strdup(run->ar, before) : NULL };
+		*rate = (struct run_rate){ rv->id, .setting = rv->setting };
+	}
+	rate->before = before ? arena_strdup(run->ar, before) : NULL;
+	rate->is_restored = false;
+	memset(rate->values, 0, sizeof(rate->values));
 	rv->memo->was_in_place = false;
-	run_note(run, dr->now, SEVERITY_INFO, "Throttling broker %d. Its %s was %s.", rv->id,
+	rv->memo->barrier.passed.ms = 0;
+	run_note(run, dr->wall, SEVERITY_INFO, "Throttling broker %d. Its %s was %s.", rv->id,
 		throttle_setting_name(rv->setting), before ? before : "not set")
 		->kind = NOTE_RATE;
 	return rate;
 }
 
-/* Returns the lowest rate that a run wants, or 0. Also learns what the other runs have set. */
-static int64_t share(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
+/* Sets what the run wants, and returns the lowest rate that any run wants, or 0. */
+static int64_t share(
+	struct driver *dr, struct run_rate *rate, const struct rate_view *rv, int64_t wanted)
 {
-	int64_t lowest = rate->wanted;
+	int64_t lowest = wanted;
 
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_rate *other = rate_of_other(dr, i, rv);
@@ -108,7 +98,13 @@ static int64_t share(struct driver *dr, struct run_rate *rate, const struct rate
 		if (other && other->wanted && (!lowest || other->wanted < lowest))
 			lowest = other->wanted;
 	}
-	remember(dr, rate, rate->wanted, rv->number);
+	int64_t probe = wanted ? barrier_rate(rv, lowest) : 0;
+
+	if (probe && probe < lowest)
+		wanted = lowest = probe;
+	dr->run->gen += rate->wanted != wanted;
+	rate->wanted = wanted;
+	remember(dr, rate, wanted, rv->number);
 	remember(dr, rate, lowest, rv->number);
 	return lowest;
 }
@@ -123,7 +119,7 @@ static bool may_overwrite(
 		return has_value(rate, rv->number);
 	if (!rv->present || str_same(rv->present, rate->before) || memo->n_orders != dr->n_orders) {
 		if (memo->was_in_place && !rv->present)
-			run_note(dr->run, dr->now, SEVERITY_WARNING,
+			run_note(dr->run, dr->wall, SEVERITY_WARNING,
 				"The throttle of broker %d was removed outside this run. kafops "
 				"sets it again.",
 				rv->id);
@@ -131,7 +127,7 @@ static bool may_overwrite(
 		return true;
 	}
 	if (!memo->is_foreign)
-		run_note(dr->run, dr->now, SEVERITY_WARNING,
+		run_note(dr->run, dr->wall, SEVERITY_WARNING,
 			"The throttle of broker %d was set to %s outside this run. kafops leaves "
 			"it.",
 			rv->id, rv->present);
@@ -156,109 +152,147 @@ static void close_rate(struct driver *dr, struct run_rate *rate, const struct ra
 
 	rate->is_restored = true;
 	rate->wanted = 0;
-	run_note(dr->run, dr->now, SEVERITY_INFO, "Broker %d: %s is %s%s.", rv->id,
+	run_note(dr->run, dr->wall, SEVERITY_INFO, "Broker %d: %s is %s%s.", rv->id,
 		throttle_setting_name(rv->setting), rv->present ? rv->present : "not set",
 		is_as_before ? ", as before the run" : "")
 		->kind = is_as_before ? NOTE_RATE : NOTE_EVENT;
 }
 
-static int64_t throttle_of(const struct run *run, enum throttle_setting setting)
+/* Requests the rate that the runs want. True: the facts show it, or a rate that must stay. */
+static bool write_rate(struct driver *dr, struct command *cm, struct run_rate *rate,
+	const struct rate_view *rv, int64_t needed)
 {
-	return setting == THROTTLE_DIR_RATE ? run->settings.plan.dir_throttle
-					    : run->settings.plan.throttle;
+	int64_t idle = drive_is_closing(dr) && !dr->run->settings.preserves_throttles
+		? 0
+		: run_throttle(dr->run, rv->setting);
+	int64_t lowest = share(dr, rate, rv, needed ? needed : idle);
+	const char *value = lowest ? drive_text(dr, "%" PRId64, lowest) : rate->before;
+
+	if (setting_is_awaited(dr, rv->memo, rv->present))
+		return false;
+	if (rv->is_known &&
+		(str_same(rv->present, value) || !may_overwrite(dr, rate, rv, needed > 0))) {
+		rv->memo->was_in_place = rv->present != NULL;
+		rv->memo->n_orders = dr->n_orders;
+		return true;
+	}
+	if (!obstacle(dr, rv) && attempt_is_due(dr, &rv->memo->attempt))
+		command_add_rate(cm, dr->cl, rv->id, rv->setting, value);
+	return false;
 }
 
-/* `needed` is 0 if no throttled copy goes to the broker. True: a copy may start. */
-static bool reconcile(struct driver *dr, struct command *cm, struct run_rate *rate,
+static void name_blocker(struct driver *dr, const struct rate_view *rv, const char *why)
+{
+	mono_ms since = rv->memo->barrier.waiting_since;
+
+	if (why)
+		drive_block(dr,
+			drive_text(dr,
+				drive_is_closing(dr)
+					? "Broker %d %s, and still has the run's throttle. "
+					  "Resume the run later to restore it."
+					: "Can't set the throttle: broker %d %s.",
+				rv->id, why));
+	else if (since.ms && drive_is_past(dr, since, SETTLE_MS) && !rv->memo->is_awaited)
+		drive_block(dr,
+			drive_text(dr,
+				"Broker %d hasn't applied the throttle yet. No copy to it starts "
+				"until it has.",
+				rv->id));
+}
+
+/* `needed` is 0 if no throttled copy goes to the broker. */
+static void reconcile(struct driver *dr, struct command *cm, struct run_rate *rate,
 	const struct rate_view *rv, int64_t needed)
 {
 	bool is_closing = drive_is_closing(dr);
-	int64_t idle = is_closing && !dr->run->settings.preserves_throttles
-		? 0
-		: throttle_of(dr->run, rv->setting);
+	bool is_written = write_rate(dr, cm, rate, rv, needed);
+	bool is_settled = barrier_step(dr, cm, rv, needed, is_written) && is_written;
+	const char *why = is_settled || rv->memo->is_awaited ? NULL : obstacle(dr, rv);
 
-	dr->run->gen += rate->wanted != (needed ? needed : idle);
-	rate->wanted = needed ? needed : idle;
-	int64_t lowest = share(dr, rate, rv);
-	const char *value = lowest ? drive_text(dr, "%" PRId64, lowest) : rate->before;
-	bool is_awaited = setting_is_awaited(dr, rv->memo, rv->present);
-	bool is_settled = rv->is_known && !is_awaited &&
-		(str_same(rv->present, value) || !may_overwrite(dr, rate, rv, needed > 0));
-	const char *why = is_settled || is_awaited ? NULL : obstacle(dr, rv);
-
-	if (is_settled) {
-		rv->memo->was_in_place = rv->present != NULL;
-		rv->memo->n_orders = dr->n_orders;
-	} else if (!why && attempt_is_due(dr, &rv->memo->attempt)) {
-		command_add_rate(cm, dr->cl, rv->id, rv->setting, value);
-	}
 	dr->status.lacks_throttle |= why && rv->br && rv->br->up;
-	if (why && (is_closing || needed))
-		drive_block(dr,
-			drive_text(dr,
-				is_closing ? "Broker %d %s, and still has the run's throttle. "
-					     "Resume the run later to restore it."
-					   : "Can't set the throttle: broker %d %s.",
-				rv->id, why));
+	if (!is_settled && (is_closing || needed))
+		name_blocker(dr, rv, why);
 	if (setting_stays_clean(dr, rv->memo, is_settled && (is_closing || !rate->wanted)))
 		close_rate(dr, rate, rv);
 	else if (why)
 		dr->n_unrestorable++;
 	else
 		dr->n_restoring += is_closing || !is_settled;
-	return is_settled;
 }
 
-static bool is_limited_by(const struct task *task, size_t i, enum throttle_setting setting)
+static void provide(
+	struct driver *dr, struct command *cm, const struct rate_view *rv, int64_t needed)
 {
-	return setting == THROTTLE_DIR_RATE ? task->dirs[i].is_copying
-					    : task_copies_to(task, task->part->target.replicas[i]);
-}
+	struct run_rate *rate = find_rate(dr->run, rv->id, rv->setting);
 
-/* Returns what the copies to the broker must wait for, or NULL. */
-static const struct setting_memo *provide(struct driver *dr, struct command *cm, int32_t id,
-	enum throttle_setting setting, int64_t needed)
-{
-	struct run_rate *rate = find_rate(dr->run, id, setting);
-	struct rate_view rv = view_of(dr, id, setting);
-
-	if ((!rate || rate->is_restored) && !rv.is_known) {
+	if ((!rate || rate->is_restored) && !rv->is_known) {
+		rv->memo->barrier.is_in_force = false;
 		dr->status.lacks_throttle = true;
 		drive_block(dr,
 			drive_text(dr,
-				"Can't set the throttle: the config of broker %d is unknown.", id));
-		return rv.memo;
+				"Can't set the throttle: the config of broker %d is unknown.",
+				rv->id));
+		return;
 	}
 	if (!rate || rate->is_restored)
-		rate = open_rate(dr, rate, &rv);
-	return reconcile(dr, cm, rate, &rv, needed) ? NULL : rv.memo;
+		rate = open_rate(dr, rate, rv);
+	reconcile(dr, cm, rate, rv, needed);
+}
+
+static bool is_about_to_start(const struct task *task, size_t i, enum throttle_setting setting)
+{
+	return task_is_limited_by(task, i, setting) &&
+		(setting == THROTTLE_DIR_RATE ? task->dirs[i].need == DIR_MOVE
+					      : task->part->state == PART_WAITING);
+}
+
+/* A move between log dirs has no list, so any barrier covers it. */
+static mono_ms listed_at(const struct task *task, enum throttle_setting setting)
+{
+	return setting == THROTTLE_DIR_RATE ? (mono_ms){ 1 } : task->listed_at;
+}
+
+static mono_ms last_listed(const struct driver *dr, int32_t id, enum throttle_setting setting)
+{
+	mono_ms last = { 0 };
+
+	for (size_t t = 0; t < dr->n_tasks; t++)
+		for (size_t i = 0; i < dr->tasks[t]->part->target.n_replicas; i++)
+			if (dr->tasks[t]->part->target.replicas[i] == id &&
+				is_about_to_start(dr->tasks[t], i, setting))
+				last = mono_latest(last, listed_at(dr->tasks[t], setting));
+	return last;
 }
 
 static void reconcile_setting(struct driver *dr, struct command *cm, enum throttle_setting setting,
 	const struct shares *sh)
 {
 	struct run *run = dr->run;
-	int64_t throttle = run->mode == RUN_PAUSED ? RUN_PAUSE_RATE : throttle_of(run, setting);
-	struct {
-		bool is_used;
-		const struct setting_memo *missing;
-	} *brokers = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*brokers));
+	int64_t throttle = run->mode == RUN_PAUSED ? RUN_PAUSE_RATE : run_throttle(run, setting);
+	/* Of the brokers that copy; the others have no memo. */
+	struct rate_view *views =
+		arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*views));
 
 	for (size_t t = 0; throttle && t < dr->n_tasks; t++)
 		for (size_t i = 0; i < dr->tasks[t]->part->target.n_replicas; i++) {
 			int32_t id = dr->tasks[t]->part->target.replicas[i];
 
-			if (!is_limited_by(dr->tasks[t], i, setting) ||
+			if (!task_is_limited_by(dr->tasks[t], i, setting) ||
 				cluster_broker_alive(dr->cl, id) != KNOW_PRESENT)
 				continue;
 			size_t at = cluster_broker_place(dr->cl, id);
 
-			if (!brokers[at].is_used)
-				brokers[at].missing = provide(
-					dr, cm, id, setting, sh ? sh->brokers[at].rate : throttle);
-			brokers[at].is_used = true;
-			if (brokers[at].missing)
-				setting_hold_task(dr, brokers[at].missing, dr->tasks[t]);
+			if (!views[at].memo) {
+				views[at] = view_of(dr, id, setting);
+				barrier_require(&views[at], last_listed(dr, id, setting));
+				provide(dr, cm, &views[at], sh ? sh->brokers[at].rate : throttle);
+			}
+			if (is_about_to_start(dr->tasks[t], i, setting)
+					? !barrier_is_passed(
+						  &views[at], listed_at(dr->tasks[t], setting))
+					: views[at].memo->attempt.error != NULL)
+				setting_hold_task(dr, barrier_memo(dr, &views[at]), dr->tasks[t]);
 		}
 	for (size_t i = 0; i < run->n_rates; i++) {
 		struct run_rate *rate = &run->rates[i];
@@ -267,7 +301,7 @@ static void reconcile_setting(struct driver *dr, struct command *cm, enum thrott
 			continue;
 		struct rate_view rv = view_of(dr, rate->broker, setting);
 
-		if (!rv.br || !brokers[cluster_broker_place(dr->cl, rv.id)].is_used)
+		if (!rv.br || !views[cluster_broker_place(dr->cl, rv.id)].memo)
 			reconcile(dr, cm, rate, &rv, 0);
 	}
 }

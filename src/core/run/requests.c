@@ -2,11 +2,15 @@
 /* Turns what the partitions need into commands, and takes their outcomes. */
 #include "drive.h"
 
+enum { POLL_MS = 5000 }; /* of the controller's reassignments */
+
 static void take_partition(struct driver *dr, struct task *task, const struct command_item *it)
 {
 	struct run_part *part = task->part;
 	bool was_sent = attempt_record(dr, &task->attempt, it);
 
+	if (task->attempt.is_in_doubt)
+		dr->unanswered_at = dr->now;
 	if (task->need != NEED_START || part->state != PART_SUBMITTED)
 		return;
 	task->answered_at = dr->now;
@@ -28,7 +32,7 @@ static void take_dir(
 	/* If the placement is lost, the replica moves to its dir afterwards. */
 	if (dt->need == DIR_PLACE) {
 		dt->is_placed = true;
-		dt->attempt.not_before.ms = 0;
+		dt->attempt = (struct retry){ 0 };
 		return;
 	}
 	bool is_accepted = it->state == ITEM_DONE && it->kafka_error == 0;
@@ -84,14 +88,32 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
 	if (refusal) {
 		strbuf_clear(&dr->failure);
 		strbuf_put(&dr->failure, refusal);
-		dr->failed_at = dr->now;
+		dr->retry_at.ms = dr->now.ms + RETRY_MS;
 	}
 	/* Routine lines must not push the others out of the transcript. */
 	if (dr->deed && dr->run->n_notes < RUN_NOTES_MAX / 4 && command_totals(cm).n[ITEM_DONE] > 0)
-		run_note(dr->run, dr->now, SEVERITY_INFO, "Requested %s %s.", dr->deed,
+		run_note(dr->run, dr->wall, SEVERITY_INFO, "Requested %s %s.", dr->deed,
 			command_names(dr->scratch, cm))
 			->kind = NOTE_REQUEST;
 	dr->run->gen++;
+}
+
+/* The controller works off one queue, whatever a request's timeout. It answers a poll from there.
+ */
+void requests_follow_queue(struct driver *dr)
+{
+	if (!dr->unanswered_at.ms)
+		return;
+	if (dr->cl->reassigning_asked.ms > dr->unanswered_at.ms) {
+		dr->unanswered_at.ms = 0;
+		dr->flushed_at = dr->now;
+	} else if (dr->n_tasks > 0 && drive_is_past(dr, dr->unanswered_at, 2 * POLL_MS)) {
+		drive_block(dr,
+			drive_text(dr,
+				"The controller (broker %d) doesn't answer. It may still execute "
+				"the last request, so kafops waits and keeps the throttles.",
+				dr->cl->controller.broker));
+	}
 }
 
 static struct command *unless_empty(struct driver *dr, struct command *cm, const char *deed)
@@ -116,21 +138,21 @@ static void add_partition(struct driver *dr, struct command *cm, struct task *ta
 			task->need == NEED_CANCEL ? 0 : to->n_replicas);
 	if (task->need == NEED_START) {
 		drive_set_state(dr, part, PART_SUBMITTED);
-		part->sent_at = dr->now;
+		part->sent_at = dr->wall;
 		part->epoch = task->pt->leader_epoch;
 	}
 }
 
 static bool may_start(const struct driver *dr, const struct task *task)
 {
-	return !task->lacks_throttle && dr->may_start;
+	return !task->lacks_throttle && dr->may_start && !dr->unanswered_at.ms;
 }
 
 static struct command *for_partitions(struct driver *dr, enum need need, const char *deed)
 {
 	struct command *cm = NULL;
 
-	for (size_t t = 0; t < dr->n_tasks; t++) {
+	for (size_t t = 0; !dr->unanswered_at.ms && t < dr->n_tasks; t++) {
 		struct task *task = dr->tasks[t];
 
 		if (task->need != need || !attempt_is_due(dr, &task->attempt) ||
@@ -168,9 +190,9 @@ static void add_dir(struct driver *dr, struct command *cm, struct task *task, si
 		return;
 	if (task->dirs[i].need == DIR_RETURN)
 		run_set_uncleaned(dr->run, dr->cl, part, name.broker, true);
-	part->dirs_sent_at = dr->now;
+	part->dirs_sent_at = dr->wall;
 	if (!part->sent_at.ms)
-		part->sent_at = dr->now;
+		part->sent_at = dr->wall;
 }
 
 static struct command *for_dirs(struct driver *dr)
@@ -195,8 +217,8 @@ struct command *requests_next(struct driver *dr)
 
 	dr->n_restoring = dr->n_unrestorable = 0;
 	dr->status.lacks_throttle = false;
-	rates_reconcile(dr, throttles);
 	lists_reconcile(dr, throttles);
+	rates_reconcile(dr, throttles);
 	if ((cm = for_partitions(dr, NEED_CANCEL, "the cancel of")) ||
 		(cm = for_partitions(dr, NEED_ORDER, "the original order of")) ||
 		(cm = for_dirs(dr)) ||

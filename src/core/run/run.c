@@ -257,6 +257,26 @@ struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 	return plan;
 }
 
+int64_t run_rate_mean(const struct run_rate *rate)
+{
+	double mean = rate->copy_ms > 0 ? (double)rate->copied * 1000 / (double)rate->copy_ms : -1;
+
+	return mean < (double)INT64_MAX ? (int64_t)mean : INT64_MAX;
+}
+
+int64_t run_rate_peak(const struct run_rate *rate)
+{
+	return rate->peak > 0 && rate->peak > run_rate_mean(rate) ? rate->peak
+								  : run_rate_mean(rate);
+}
+
+bool run_needs_continue(const struct run *run)
+{
+	return run->mode == RUN_PAUSED ||
+		(run->mode == RUN_ACTIVE && run->is_throttle_broken &&
+			run->by_state[PART_WAITING] > 0);
+}
+
 const char *part_state_name(enum part_state state)
 {
 	static const char *const names[PART_STATES] = { "waiting", "submitted", "unknown",

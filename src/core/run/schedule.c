@@ -12,12 +12,20 @@ enum {
 	CHOICE = 256,          /* candidates beyond the free slots */
 	BLOCKED_MAX = 2000,    /* partitions to look past, while others move */
 	MEASURE_MS = 30000,    /* writes that aren't measured by then never will be */
-	SCHEDULE_MS = 1000
+	SCHEDULE_MS = 1000,
+	DIR_QUEUE_SECONDS = 10, /* of moves between log dirs that may wait on a broker */
+	DIR_SPEED = 10 << 20    /* assumed for that, without a throttle */
 };
 
 struct disk_load {
 	size_t n_copies;
 	int64_t incoming;
+};
+
+/* The moves between the log dirs of one broker. */
+struct dir_queue {
+	size_t n;
+	int64_t bytes;
 };
 
 /* One end of a copy. */
@@ -26,6 +34,7 @@ struct disk_use {
 	int32_t broker;
 	const struct disk_dir *dir; /* that receives `bytes`; NULL: a source, or unknown */
 	int64_t bytes;
+	enum { USE_SOURCE, USE_NEW_REPLICA, USE_OTHER_DIR } kind;
 };
 
 struct candidate {
@@ -40,6 +49,8 @@ struct candidate {
 struct round {
 	struct driver *dr;
 	struct disk_load **loads; /* by broker, then by log dir */
+	struct dir_queue *queues; /* by broker */
+	size_t *n_new;            /* replicas, by broker */
 	struct shares shares;
 	struct candidate *v;
 	size_t n, cap;
@@ -86,11 +97,16 @@ static void add_shares(const struct driver *dr, struct shares *sh, const struct 
 
 		if (!task_copies_to(task, id) || cluster_broker_alive(cl, id) != KNOW_PRESENT)
 			continue;
+		int64_t fetch = broker_fetch_bytes(cluster_broker_find(cl, id));
+
+		if (task->part->bytes >= 0 && task->part->bytes < fetch)
+			fetch = task->part->bytes;
 		shares_add(sh,
 			(struct share_copy){ task->pt && task->pt->leader >= 0
 					? cluster_broker_place(cl, task->pt->leader)
 					: cl->n_brokers,
-				cluster_broker_place(cl, id), task->pt ? writes_of(dr, task) : 0 });
+				cluster_broker_place(cl, id), task->pt ? writes_of(dr, task) : 0,
+				fetch });
 	}
 }
 
@@ -129,7 +145,8 @@ static void add_uses(struct round *rd, struct candidate *ca, size_t i, int64_t s
 	if (to.br)
 		ca->uses[ca->n_uses++] = (struct disk_use){
 			load_of(rd, to.br, dir ? (size_t)(dir - to.br->disks->dirs) : 0), to.br->id,
-			dir, size - disk_bytes_plus(0, copy ? copy->size_bytes : 0)
+			dir, size - disk_bytes_plus(0, copy ? copy->size_bytes : 0),
+			is_new ? USE_NEW_REPLICA : USE_OTHER_DIR
 		};
 	if (from.br)
 		ca->uses[ca->n_uses++] = (struct disk_use){
@@ -153,13 +170,18 @@ static struct candidate candidate_of(struct round *rd, const struct task *task)
 	return ca;
 }
 
-static void occupy(const struct candidate *ca)
+static void occupy(struct round *rd, const struct candidate *ca)
 {
-	for (size_t i = 0; i < ca->n_uses; i++) {
-		struct disk_load *load = ca->uses[i].load;
+	for (const struct disk_use *use = ca->uses; use < ca->uses + ca->n_uses; use++) {
+		size_t at = cluster_broker_place(rd->dr->cl, use->broker);
 
-		load->n_copies++;
-		load->incoming = disk_bytes_plus(load->incoming, ca->uses[i].bytes);
+		use->load->n_copies++;
+		use->load->incoming = disk_bytes_plus(use->load->incoming, use->bytes);
+		rd->n_new[at] += use->kind == USE_NEW_REPLICA;
+		if (use->kind == USE_OTHER_DIR) {
+			rd->queues[at].n++;
+			rd->queues[at].bytes = disk_bytes_plus(rd->queues[at].bytes, use->bytes);
+		}
 	}
 }
 
@@ -189,6 +211,42 @@ static bool has_room(struct round *rd, const struct candidate *ca)
 			!is_open(rd,
 				gates_of_dir(rd->dr, use->broker, use->dir,
 					disk_bytes_plus(use->load->incoming, use->bytes))))
+			return false;
+	}
+	return true;
+}
+
+/* A broker copies one replica per thread. Retention is off for those that wait, too. */
+static bool fits_dir_queue(struct round *rd, const struct disk_use *use, const struct dir_queue *qu)
+{
+	const struct run_settings *settings = &rd->dr->run->settings;
+	const struct disks *ds = cluster_broker_find(rd->dr->cl, use->broker)->disks;
+	int64_t speed = settings->plan.dir_throttle ? settings->plan.dir_throttle : DIR_SPEED;
+
+	if (settings->no_wait || qu->n < 2 || qu->n < ds->n_dirs / 2 ||
+		disk_bytes_plus(qu->bytes, use->bytes) / DIR_QUEUE_SECONDS <= speed)
+		return true;
+	if (!rd->dr->pace)
+		rd->dr->pace = "A broker gets few moves between log dirs at once, because they "
+			       "switch retention off.";
+	return false;
+}
+
+static bool fits_brokers(struct round *rd, const struct candidate *ca)
+{
+	for (const struct disk_use *use = ca->uses; use < ca->uses + ca->n_uses; use++) {
+		size_t at = cluster_broker_place(rd->dr->cl, use->broker);
+
+		if (use->kind == USE_NEW_REPLICA &&
+			!is_open(rd,
+				measure_gate(rd->dr, use->broker, THROTTLE_FOLLOWER_RATE,
+					rd->n_new[at])))
+			return false;
+		if (use->kind == USE_OTHER_DIR &&
+			!(is_open(rd,
+				  measure_gate(rd->dr, use->broker, THROTTLE_DIR_RATE,
+					  rd->queues[at].n)) &&
+				fits_dir_queue(rd, use, &rd->queues[at])))
 			return false;
 	}
 	return true;
@@ -247,13 +305,19 @@ static bool leaves_enough_rate(struct round *rd, const struct candidate *ca)
 	if (!rd->shares.throttle || rd->shares.is_final)
 		return true;
 	add_shares(rd->dr, &rd->shares, &task);
-	if (rd->shares.n == first || shares_admit(&rd->shares, first))
-		return true;
-	if (!rd->dr->pace)
-		rd->dr->pace = writes_of(rd->dr, &task) < 0
-			? "kafops measures the producers' writes before it sends more partitions."
-			: "With more partitions at once, the producers' writes would use too much "
-			  "of the throttle.";
+	enum share_limit limit =
+		rd->shares.n > first ? shares_admit(&rd->shares, first) : SHARE_ADMITTED;
+
+	if (limit == SHARE_ADMITTED || rd->dr->pace)
+		return limit == SHARE_ADMITTED;
+	if (limit == SHARE_FETCHES)
+		rd->dr->pace = "With more partitions at once, Kafka would exceed the throttle.";
+	else if (writes_of(rd->dr, &task) < 0)
+		rd->dr->pace =
+			"kafops measures the producers' writes before it sends more partitions.";
+	else
+		rd->dr->pace = "With more partitions at once, the producers' writes would use too "
+			       "much of the throttle.";
 	return false;
 }
 
@@ -261,12 +325,13 @@ static void admit(struct round *rd, const struct candidate *ca)
 {
 	int64_t *n_free = ca->is_small ? &rd->n_free_small : &rd->n_free;
 
-	if (*n_free <= 0 || !has_room(rd, ca) || !leaves_enough_rate(rd, ca))
+	if (*n_free <= 0 || !has_room(rd, ca) || !fits_brokers(rd, ca) ||
+		!leaves_enough_rate(rd, ca))
 		return;
 	struct task *task = drive_add_task(rd->dr, ca->part);
 
 	--*n_free;
-	occupy(ca);
+	occupy(rd, ca);
 	task->is_small = ca->is_small;
 	follow_task(rd->dr, task);
 }
@@ -290,11 +355,13 @@ static void fill_slots(struct round *rd)
 	struct driver *dr = rd->dr;
 
 	rd->loads = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*rd->loads));
+	rd->queues = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*rd->queues));
+	rd->n_new = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*rd->n_new));
 	for (size_t i = 0; i < dr->n_tasks; i++)
 		if (dr->tasks[i]->pt) {
 			struct candidate ca = candidate_of(rd, dr->tasks[i]);
 
-			occupy(&ca);
+			occupy(rd, &ca);
 		}
 	schedule_shares(dr, &rd->shares, true);
 	gather(rd);

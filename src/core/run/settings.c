@@ -28,10 +28,24 @@ void setting_memo_free(void *memo)
 	mem_free(&me);
 }
 
-bool setting_is_awaited(const struct driver *dr, struct setting_memo *memo, const char *present)
+bool setting_is_awaited(struct driver *dr, struct setting_memo *memo, const char *present)
 {
 	if (!memo->is_awaited)
 		return false;
+	/* A broker that has answered nothing since may still have the request in its queue. */
+	const struct broker *br = cluster_broker_find(dr->cl, memo->broker);
+
+	if (memo->attempt.is_in_doubt && br && br->up &&
+		br->settings_fact.seen.ms <= memo->answered_at.ms &&
+		!str_same(present, memo->after)) {
+		if (cluster_broker_is_silent(dr->cl, br))
+			drive_block(dr,
+				drive_text(dr,
+					"Broker %d doesn't answer. It may still change a throttle, "
+					"so kafops waits.",
+					br->id));
+		return true;
+	}
 	/* A third value may have replaced ours before the facts could show it. */
 	dur_ms early = str_same(present, memo->before) ? 0 : SETTLE_MS - LAG_MS;
 
@@ -60,12 +74,16 @@ void setting_sent(struct driver *dr, const struct command_item *it)
 	struct setting_memo *memo = setting_memo(dr, it->topic, it->broker, it->setting);
 
 	memo->is_awaited = attempt_record(dr, &memo->attempt, it);
+	memo->answered_at = dr->now;
+	memo->broker = it->broker != BROKER_NONE ? it->broker : dr->cl->controller.broker;
+	if (it->state == ITEM_DONE)
+		memo->n_repairs = dr->n_repairs + 1;
 	mem_free(&memo->before);
 	mem_free(&memo->after);
 	memo->before = mem_strdup_or_null(it->before);
 	memo->after = mem_strdup_or_null(it->after);
 	if (memo->attempt.error)
-		run_note(dr->run, dr->now, SEVERITY_ERROR, "Can't change %s: %s", it->name,
+		run_note(dr->run, dr->wall, SEVERITY_ERROR, "Can't change %s: %s", it->name,
 			memo->attempt.error);
 }
 

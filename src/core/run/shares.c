@@ -6,6 +6,10 @@
 
 #include "base/array.h"
 
+/* The last fetch of each quota window may exceed the rate. Kafka itself keeps about 1 s below it.
+ */
+enum { FETCH_SECONDS = 2 };
+
 void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_final)
 {
 	*sh = (struct shares){ throttle, is_final, n_brokers,
@@ -49,7 +53,9 @@ void shares_divide(struct shares *sh)
 		brokers[copy->target].rate = sh->throttle;
 		brokers[copy->target].n_in++;
 		brokers[copy->target].writes_in += writes;
+		brokers[copy->target].fetch_in += (double)copy->fetch;
 		brokers[copy->leader].n_out++;
+		brokers[copy->leader].fetch_out += (double)copy->fetch;
 		brokers[copy->leader].writes_out += writes;
 	}
 	if (sh->is_final)
@@ -70,18 +76,24 @@ void shares_divide(struct shares *sh)
 }
 
 /* A target may always have one copy. But one leader can't feed any number of such targets. */
-static bool is_harmed(
+static enum share_limit limit_of(
 	const struct shares *sh, const struct broker_share *before, const struct broker_share *now)
 {
-	if (now->n_in > 1 && now->writes_in > (double)now->rate / 4 &&
-		(now->n_in > before->n_in || now->rate < before->rate))
-		return true;
-	return before->n_out > 0 && now->n_out > before->n_out &&
-		now->writes_out > (double)sh->throttle / 2;
+	bool gets_more = now->n_in > 1 && (now->n_in > before->n_in || now->rate < before->rate);
+	bool sends_more = before->n_out > 0 && now->n_out > before->n_out;
+
+	if ((gets_more && now->fetch_in > (double)now->rate * FETCH_SECONDS) ||
+		(sends_more && now->fetch_out > (double)sh->throttle * FETCH_SECONDS))
+		return SHARE_FETCHES;
+	if ((gets_more && now->writes_in > (double)now->rate / 4) ||
+		(sends_more && now->writes_out > (double)sh->throttle / 2))
+		return SHARE_WRITES;
+	return SHARE_ADMITTED;
 }
 
-bool shares_admit(struct shares *sh, size_t first)
+enum share_limit shares_admit(struct shares *sh, size_t first)
 {
+	enum share_limit limit = SHARE_ADMITTED;
 	size_t n = sh->n;
 
 	sh->n = first;
@@ -90,9 +102,10 @@ bool shares_admit(struct shares *sh, size_t first)
 
 	sh->n = n;
 	shares_divide(sh);
-	for (size_t i = 0; i < sh->n_brokers; i++)
-		if (is_harmed(sh, &before[i], &sh->brokers[i]))
-			sh->n = first;
+	for (size_t i = 0; !limit && i < sh->n_brokers; i++)
+		limit = limit_of(sh, &before[i], &sh->brokers[i]);
+	if (limit)
+		sh->n = first;
 	mem_free(&before);
-	return sh->n == n;
+	return limit;
 }

@@ -153,7 +153,7 @@ bool throttle_list_edit(const char **text, const struct follower_edit *edit, str
 	strbuf_init(&out);
 	n_changes = put_kept(&out, before, edit);
 	n_changes += put_added(&out, &old, edit);
-	if (n_changes > 0)
+	if (n_changes > 0 || (edit->writes_again && old.n > 0))
 		*text = out.len > 0 || edit->keeps_key ? arena_strdup(ar, out.s) : NULL;
 	strbuf_fini(&out);
 	throttle_list_fini(&old);

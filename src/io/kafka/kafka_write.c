@@ -388,7 +388,10 @@ static void act(struct kafka_write *kw)
 
 		kconn_free(&kw->conn);
 		kw->oc = NULL;
-		if (kw->rq->what.api == REQUEST_ALTER_LOG_DIRS)
+		if (kw->rq->what.api == REQUEST_ALTER_CONFIGS)
+			kpolls_settings_changed(kw->kc->polls, kw->rq->what.broker, kw->kc->now);
+		/* A run measures the effect of a rate. */
+		if (kw->rq->what.to == TO_BROKER)
 			kpolls_disks_changed(kw->kc->polls, kw->rq->what.broker, kw->kc->now);
 		tell(kw, &kw->rq, oc);
 	}

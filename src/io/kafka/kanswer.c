@@ -26,6 +26,7 @@ const char *const kanswer_settings[] = {
 	"delete.topic.enable",
 	"follower.replication.throttled.rate",
 	"inter.broker.protocol.version",
+	SETTING_BARRIER,
 	"leader.replication.throttled.rate",
 	"log.dir",
 	"log.dirs",
@@ -33,6 +34,7 @@ const char *const kanswer_settings[] = {
 	"min.insync.replicas",
 	"num.partitions",
 	"replica.alter.log.dirs.io.max.bytes.per.second",
+	"replica.fetch.max.bytes",
 	"replica.lag.time.max.ms",
 	"unclean.leader.election.enable",
 	"zookeeper.session.timeout.ms",
@@ -245,6 +247,16 @@ static const struct wire_config *config_find(const struct wire_config_resource *
 	return NULL;
 }
 
+/* Brokers also list the cluster's default rate, and the one in their file. Neither is the broker's to restore. */
+static const char *value_of(const struct wire_config *wc)
+{
+	bool is_hidden = wc->is_sensitive || !wc->value;
+
+	if (!str_ends(wc->name, ".rate") && !str_ends(wc->name, ".per.second") && !str_same(wc->name, SETTING_BARRIER))
+		return is_hidden ? NULL : wc->value;
+	return wc->source != WIRE_SOURCE_BROKER ? NULL : is_hidden ? SETTING_HIDDEN : wc->value;
+}
+
 static struct event *settings_event(const struct kanswer *an, const struct wire_config_resource *rs)
 {
 	struct zk_config *cfg;
@@ -258,10 +270,10 @@ static struct event *settings_event(const struct kanswer *an, const struct wire_
 	for (size_t i = 0; i < kanswer_n_settings; i++) {
 		const struct wire_config *wc = config_find(rs, kanswer_settings[i]);
 
-		if (!wc || !wc->value || wc->is_sensitive)
+		if (!wc || !value_of(wc))
 			continue;
 		cfg->v[cfg->n].key = mem_strdup(wc->name);
-		cfg->v[cfg->n++].value = mem_strdup(wc->value);
+		cfg->v[cfg->n++].value = mem_strdup(value_of(wc));
 	}
 	return ev;
 }

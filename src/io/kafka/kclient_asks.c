@@ -166,6 +166,8 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		take_metadata(kc, ev->u.metadata);
 	if (ev->kind == EV_DISKS && ev->know == KNOW_PRESENT)
 		ev->u.disks->round_trip = as->took;
+	if (ev->kind == EV_REASSIGNING && ev->know == KNOW_PRESENT)
+		ev->u.reassigning.round_trip = as->took;
 	kpolls_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
 	if (ev->kind == EV_METADATA && !(kc->opt.asks & ASK_METADATA))
 		event_free(&ev); /* it was asked for to find the controller */

@@ -425,6 +425,14 @@ void kpolls_disks_changed(struct kpolls *kp, int32_t id, mono_ms now)
 		br->disks.wanted = (mono_ms){ now.ms + kp->times.disks_changed };
 }
 
+void kpolls_settings_changed(struct kpolls *kp, int32_t id, mono_ms now)
+{
+	struct polled_broker *br = find(kp, id);
+
+	if (br)
+		br->settings.changed = now;
+}
+
 void kpolls_quiet(struct kpolls *kp, mono_ms from)
 {
 	kp->quiet_from = from;

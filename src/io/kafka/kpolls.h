@@ -12,6 +12,7 @@
  *                            10 s; or as long as the last answer takes at 20 kB/s
  *                            0.3 s after a request that changes them, but at least 5 s after the last poll
  *   settings                 of each broker every minute, and when its connection is up again
+ *                            after a request that changes them: after 20 ms, then ever more rarely; while log dirs are wanted often, every 5 s
  * In a quiet cluster (kpolls_quiet) large answers come more rarely, up to 5 minutes apart: Metadata of all topics at 25 kB/s, and
  * log dirs that aren't wanted often at 50 kB/s for all brokers together.
  * A broker that takes longer than a fifth of the time between two answers is asked more rarely; one that refuses, every 30 s at most.
@@ -44,6 +45,7 @@ struct kpolls_times {
 	dur_ms metadata, topics, reassigning, disks, disks_often, settings; /* between two of a kind */
 	dur_ms queued, queued_hot, disks_hot; /* Metadata of queued topics; for a while (kpolls_queued); log dirs of who hosts them, for a while */
 	dur_ms disks_changed, disks_apart; /* log dirs after a request that changes them; but so long after the last poll */
+	dur_ms settings_changed, settings_often; /* settings after a request that changes them; later, while log dirs are wanted often */
 	int64_t metadata_bytes_per_s, disks_bytes_per_s;
 	int64_t quiet_metadata_bytes_per_s, quiet_disks_bytes_per_s;
 	dur_ms quiet_most;
@@ -75,6 +77,8 @@ void kpolls_controller(struct kpolls *kp, int32_t id);
 void kpolls_want(struct kpolls *kp, bool has_topics, bool disks_often, bool is_looking);
 /* A request may have changed the log dirs of this broker. */
 void kpolls_disks_changed(struct kpolls *kp, int32_t id, mono_ms now);
+/* The same for its settings, which a broker applies some time after the answer. */
+void kpolls_settings_changed(struct kpolls *kp, int32_t id, mono_ms now);
 /* Metadata and log dirs that were queried at `from` or later may be queried more rarely; {0}: none. */
 void kpolls_quiet(struct kpolls *kp, mono_ms from);
 /* What is watched of deletions: whether there are topics, and until when they are asked for very often; who the controller is by ZooKeeper (BROKER_NONE:

@@ -11,6 +11,7 @@ struct poll {
 	mono_ms asked;     /* while it is out, and of the last time */
 	mono_ms hot_until; /* what was asked before then is asked again very soon */
 	mono_ms wanted;    /* of log dirs: a report from this time or later is wanted; {0}: none */
+	mono_ms changed;   /* of settings: the last request that changed them; {0}: none */
 	bool is_host;      /* of log dirs: of a broker with queued topics */
 	dur_ms wait;       /* at least so long after `asked`, for what the last answer was */
 	size_t bytes;      /* of the last answer; 0: it was refused */

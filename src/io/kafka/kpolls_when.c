@@ -5,6 +5,7 @@
 const struct kpolls_times kpolls_times_usual = {
 	.metadata = 5000, .topics = 5000, .reassigning = 5000, .disks = 30000, .disks_often = 10000, .settings = 60000,
 	.queued = 5000, .queued_hot = 2000, .disks_hot = 2000, .disks_changed = 300, .disks_apart = 5000,
+	.settings_changed = 20, .settings_often = 5000,
 	.metadata_bytes_per_s = 100 * 1000, .disks_bytes_per_s = 20 * 1000,
 	.quiet_metadata_bytes_per_s = 25 * 1000, .quiet_disks_bytes_per_s = 50 * 1000, .quiet_most = 5 * 60 * 1000,
 	.slow = 5,
@@ -127,11 +128,22 @@ static mono_ms regular_due_at(const struct kpolls *kp, enum kpoll kind, const st
 	return po->asked.ms && often.ms < po->due.ms ? often : po->due;
 }
 
+/* Each wait is half of the time since the change. */
+static mono_ms changed_due_at(const struct kpolls *kp, const struct poll *po)
+{
+	mono_ms from = mono_latest(po->asked, po->changed);
+	dur_ms wait = larger(mono_since(from, po->changed) / 2, kp->times.settings_changed);
+
+	return (mono_ms){ from.ms + larger(kp->disks_often ? dur_sooner(wait, kp->times.settings_often) : wait, po->wait) };
+}
+
 mono_ms when_due_at(const struct kpolls *kp, enum kpoll kind, const struct poll *po)
 {
 	mono_ms regular = regular_due_at(kp, kind, po);
 	mono_ms extra = mono_latest(po->wanted, (mono_ms){ po->asked.ms + larger(kp->times.disks_apart, po->wait) });
 
+	if (po->changed.ms && regular.ms)
+		return mono_earliest(regular, changed_due_at(kp, po));
 	return po->wanted.ms > po->asked.ms && extra.ms < regular.ms ? extra : regular;
 }
 

@@ -77,6 +77,7 @@ void run_put_unmet(struct page *pg, const struct run *run, const struct cluster 
 {
 	struct plan *unmet = run_unmet(run, cl);
 
+	put_kind(pg, unmet, "throttle-exceeded");
 	put_kind(pg, unmet, "cleaning-off");
 	put_kind(pg, unmet, "leftover-replica");
 	if (run->ended_at.ms != 0)
@@ -88,7 +89,11 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 {
 	const char *keys = "Press c to resume the run, or C to cancel these partitions.";
 
-	if (run->by_state[PART_WAITING] + run_count_moving(run) == 0)
+	if (run->mode == RUN_ACTIVE && run_needs_continue(run))
+		keys = "The throttle doesn't hold. Press c to continue at your own risk, t to set "
+		       "it "
+		       "again and retry, or C to cancel these partitions.";
+	else if (run->by_state[PART_WAITING] + run_count_moving(run) == 0)
 		keys = "Press c to restore the throttles and end the run. If a broker never "
 		       "returns, press X to close the run and leave its throttle.";
 	else if (run->by_state[PART_WAITING] == 0 && run_may_close(run, cl, NULL))

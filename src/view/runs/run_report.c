@@ -297,6 +297,25 @@ static void put_throttles(struct run_reporter *rp)
 	}
 }
 
+static void put_measured(struct run_reporter *rp)
+{
+	char mean[UNITS_TEXT_MAX], peak[UNITS_TEXT_MAX], throttle[UNITS_TEXT_MAX];
+
+	begin_section(rp, "Measured copy rates, with Kafka's initial burst");
+	for (size_t i = 0; i < rp->run->n_rates; i++) {
+		const struct run_rate *rate = &rp->run->rates[i];
+
+		if (run_rate_mean(rate) >= 0)
+			put(rp, "", "broker %d%s: mean %s/s, peak %s/s, throttle %s/s%s",
+				rate->broker,
+				rate->setting == THROTTLE_DIR_RATE ? ", log dirs" : "",
+				units_bytes(mean, run_rate_mean(rate)),
+				units_bytes(peak, run_rate_peak(rate)),
+				units_bytes(throttle, rate->throttle),
+				rate->is_exceeded ? " (exceeded)" : "");
+	}
+}
+
 static void put_timeline(struct run_reporter *rp)
 {
 	const char *date = date_text(rp, rp->run->started_at);
@@ -392,7 +411,7 @@ static void put_next_step(struct run_reporter *rp)
 
 	if (run->ended_at.ms == 0) {
 		begin_section(rp, "To resume, if no process drives the run");
-		put_kafops(rp, "--resume", run->mode == RUN_PAUSED ? " --continue" : "");
+		put_kafops(rp, "--resume", run_needs_continue(run) ? " --continue" : "");
 	} else if (run_can_undo(run)) {
 		begin_section(rp, "To undo");
 		put_kafops(rp, "--undo", with_throttles(rp, ""));
@@ -415,6 +434,7 @@ void run_report(const struct run_entry *entry, struct run_options options, const
 	put_partitions(&rp, "In progress", PART_SUBMITTED, PART_IN_SYNC);
 	put_partitions(&rp, "Not started", PART_WAITING, PART_WAITING);
 	put_partitions(&rp, "Done", PART_DONE, PART_DONE);
+	put_measured(&rp);
 	put_throttles(&rp);
 	put_timeline(&rp);
 	put_commands(&rp);

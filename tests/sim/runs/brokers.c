@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Brokers: logs, disks and throttled copies. Source: ReplicaManager and LogManager, 2.5 to 3.9. */
 #include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "base/mem.h"
@@ -42,25 +41,9 @@ int64_t dir_used(struct world *w, int32_t id, int dir)
 
 int64_t broker_rate(const struct world *w, int32_t id, enum throttle_setting setting)
 {
-	const char *text = w->brokers[id].config[setting];
+	const char *text = w->brokers[id].applied[setting];
 
-	return text ? strtoll(text, NULL, 10) : INT64_MAX;
-}
-
-void brokers_read_list(struct world *w, const struct sim_topic *tp)
-{
-	const char *list = tp->config[THROTTLE_FOLLOWER_LIST];
-	const char *padded = arena_printf(w->ar, ",%s,", list ? list : "");
-	/* Brokers fail on an empty element, and then throttle nothing. */
-	bool is_valid = !strstr(padded, ",,") && w->defect != IGNORES_LISTS;
-	char entry[32];
-
-	EACH_PART (w, pt)
-		for (int32_t id = 1; pt->topic == tp && id <= w->n_brokers; id++) {
-			str_printf(entry, sizeof(entry), ",%d:%d,", pt->id, id);
-			pt->logs[id].is_listed =
-				is_valid && (str_same(list, "*") || strstr(padded, entry));
-		}
+	return text && !w->ignores_rates ? strtoll(text, NULL, 10) : INT64_MAX;
 }
 
 void broker_kill(struct world *w, int32_t id)
@@ -93,8 +76,9 @@ void broker_start(struct world *w, int32_t id)
 	br->dirs[1].is_offline = br->dirs[2].is_offline = false;
 	EACH_PART (w, pt) {
 		pt->logs[id].remembered_dir = 0;
-		pt->logs[id].is_stalled = false;
+		pt->logs[id].is_stalled = pt->logs[id].lacks_retention = false;
 	}
+	configs_load(w, id);
 	publish_broker(w, id);
 }
 
@@ -132,6 +116,7 @@ int16_t broker_move_log(struct world *w, int32_t id, struct sim_part *pt, const 
 	if (log->future_dir && log->future_dir != dir && !br->dirs[log->future_dir].is_offline) {
 		check_discarded(w, pt, id);
 		drop_future(log);
+		log->lacks_retention = true; /* KAFKA-15082 */
 	}
 	if (log->dir != dir && log->future_dir != dir)
 		log->remembered_dir = dir;
@@ -211,7 +196,8 @@ static void fetch(struct world *w, int32_t id)
 	}
 	for (int64_t i = 0; i < n; i++)
 		copy(w, copies[i], id,
-			copies[i]->logs[id].is_listed ? MAX(quota, 0) / n_listed : FULL_SPEED / n);
+			copies[i]->logs[id].is_listed ? MAX(quota / n_listed, FLOOR_RATE)
+						      : FULL_SPEED / n);
 }
 
 /* One partition at a time, so the others stay at 0 bytes. */
@@ -248,6 +234,7 @@ void brokers_tick(struct world *w)
 		const struct sim_broker *br = &w->brokers[id];
 
 		if (br->is_running) {
+			configs_tick(w, id);
 			fetch(w, id);
 			copy_between_dirs(w, id);
 		} else if (br->is_registered && w->now >= br->died_at + SESSION_MS) {

@@ -10,6 +10,7 @@
 enum { REACTION_MS = 15000 };
 /* A broker may be ahead of its throttle by the bytes of this time. Kafka averages over 11 s. */
 enum { BURST_SECONDS = 3 };
+enum { LARGE_MB = 55 };
 
 static const char *text_of(struct world *w, const struct replicas *list)
 {
@@ -20,7 +21,8 @@ static bool is_rate_saved(const struct run *run, const struct command_item *it)
 {
 	for (size_t i = 0; i < run->n_rates; i++)
 		if (run->rates[i].broker == it->broker && !run->rates[i].is_restored &&
-			str_same(throttle_setting_name(run->rates[i].setting), it->setting))
+			(str_same(throttle_setting_name(run->rates[i].setting), it->setting) ||
+				str_same(it->setting, SETTING_BARRIER)))
 			return true;
 	return false;
 }
@@ -45,6 +47,17 @@ void check_sent(struct process *pr, const struct request *rq, const struct comma
 		fail(pr->w, "journal: %s is sent without an intent", it->name);
 	if (pr->saved->ended_at.ms || !is_saved(pr->saved, rq, it))
 		fail(pr->w, "saved: %s is sent before the run file has it", it->name);
+	if (rq->api != REQUEST_ALTER_REASSIGNMENTS)
+		return;
+	const struct run_part *part = run_find(pr->saved, it->topic, it->partition);
+
+	for (size_t i = 0; part && i < it->target.n; i++)
+		if (pr->polls[it->target.v[i]].link == LINK_FAILED &&
+			pr->polls[pr->w->controller].link == LINK_UP &&
+			!ids_has(part->original.replicas, part->original.n_replicas,
+				it->target.v[i]))
+			fail(pr->w, "unreachable: %s is sent to broker %d", it->name,
+				it->target.v[i]);
 }
 
 /* Kafka has no conditional request, so a process can overwrite a change that it hasn't seen yet. */
@@ -52,7 +65,7 @@ void check_submission(struct world *w, struct sim_part *pt, const struct replica
 {
 	if (replicas_same(target, &pt->target) && ++pt->n_submissions > 1)
 		fail(w, "twice: the controller accepted %s again", pt->name);
-	if (pt->foreign_target.n && w->now > pt->foreign_at + REACTION_MS)
+	if (pt->foreign_target.n && w->now > pt->foreign_at + REACTION_MS && !w->is_working_off)
 		fail(w, "foreign: kafops overwrote another tool's change of %s", pt->name);
 }
 
@@ -64,6 +77,11 @@ void check_discarded(struct world *w, const struct sim_part *pt, int32_t id)
 	if (log->future_bytes / (REACTION_MS / SECOND) > rate && !pt->may_be_cancelled &&
 		!w->may_fail)
 		fail(w, "twice: broker %d had to discard a growing copy of %s", id, pt->name);
+	EACH_PART (w, other)
+		if (!log->is_stalled && !pt->may_be_cancelled && !w->may_fail && !other->owner &&
+			other->logs[id].future_dir)
+			fail(w, "retention: the move of %s was only queued, and is cancelled",
+				pt->name);
 }
 
 void check_excuse(struct process *pr)
@@ -81,12 +99,15 @@ static int64_t throttle_of(const struct process *pr, enum direction direction)
 
 static bool must_throttle(const struct process *pr, enum direction direction)
 {
-	return throttle_of(pr, direction) && pr->w->now >= pr->excused_until;
+	return throttle_of(pr, direction) && pr->w->now >= pr->excused_until &&
+		!pr->w->ignores_rates;
 }
 
 static void count(struct process *pr, int32_t id, enum direction direction, int64_t bytes)
 {
 	pr->traffic[id][direction].total += bytes;
+	if (direction != BETWEEN_DIRS && (pr->was_lowered || pr->w->now < pr->paused_until))
+		bytes = MAX(bytes - FLOOR_RATE * TICK / SECOND, 0);
 	pr->traffic[id][direction].excess += bytes;
 	pr->last_copy_at = pr->w->now;
 }
@@ -121,7 +142,8 @@ static bool is_given_up(const struct sim_part *pt)
 
 void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes)
 {
-	if (pt->foreign_target.n || pt->topic->is_deleting || !bytes || is_given_up(pt))
+	if (!pt->owner || pt->foreign_target.n || pt->topic->is_deleting || !bytes ||
+		is_given_up(pt))
 		return;
 	if (must_throttle(pt->owner, BETWEEN_DIRS) &&
 		broker_rate(w, id, THROTTLE_DIR_RATE) == INT64_MAX)
@@ -170,11 +192,23 @@ static bool is_impaired(const struct process *pr)
 	const struct world *w = pr->w;
 
 	EACH_BROKER (w, id)
-		if (!w->brokers[id].is_running || has_offline_dir(&w->brokers[id]))
+		if (!w->brokers[id].is_running || has_offline_dir(&w->brokers[id]) ||
+			w->now < w->brokers[id].slow_until)
 			return true;
 	return (pr->saved && !pr->driver && !pr->is_finished) || !w->controller ||
-		w->now < MAX(pr->cut_until, pr->slow_until) ||
+		w->now < MAX(pr->cut_until, pr->slow_until) || w->now < w->held_until ||
 		w->now < MAX(pr->no_file_until, pr->no_journal_until);
+}
+
+/* Retention is off for a move that waits, too. Small moves don't wait for long. */
+static void check_dir_queue(struct process *pr, int32_t id)
+{
+	int n = 0;
+
+	EACH_PART (pr->w, pt)
+		n += pt->owner == pr && pt->logs[id].future_dir && pt->bytes > LARGE_MB * MB;
+	if (n > 2)
+		fail(pr->w, "retention: broker %d has %d large moves between log dirs", id, n);
 }
 
 void check_tick(struct world *w)
@@ -185,6 +219,8 @@ void check_tick(struct world *w)
 		if (pr->impaired_at == w->now && w->now < pr->excused_until)
 			check_excuse(pr);
 		check_parallel(pr);
+		for (int32_t id = 1; w->now % SECOND == 0 && id <= w->n_brokers; id++)
+			check_dir_queue(pr, id);
 		EACH_BROKER (w, id)
 			for (enum direction direction = 0; direction < DIRECTIONS; direction++)
 				if (pr->traffic[id][direction].excess)
@@ -238,8 +274,21 @@ static void check_result(struct world *w, const struct sim_part *pt)
 			part_state_name(part->state), part->error ? part->error : "no error");
 }
 
+static void check_alarms(const struct process *pr)
+{
+	for (size_t i = 0; i < pr->saved->n_rates; i++)
+		if (pr->saved->rates[i].is_exceeded && !pr->excused_until && !pr->w->ignores_rates)
+			fail(pr->w, "alarm: run %d reports that broker %d exceeded the throttle",
+				pr->number, pr->saved->rates[i].broker);
+}
+
 void check_end(struct world *w)
 {
+	EACH_PROCESS (w, pr)
+		check_alarms(pr);
+	EACH_BROKER (w, id)
+		if (w->brokers[id].has_marker)
+			fail(w, "restored: broker %d has " SETTING_BARRIER, id);
 	EACH_BROKER (w, id)
 		check_restored(w, arena_printf(w->ar, "broker %d", id), w->brokers[id].config,
 			w->brokers[id].config_before);

@@ -168,6 +168,7 @@ int16_t controller_elect(struct world *w, struct sim_part *pt)
 void controller_resign(struct world *w)
 {
 	w->controller = 0;
+	w->held_until = 0;
 	w->election_at = w->now + ELECTION_MS;
 	publish_controller(w);
 }
@@ -223,7 +224,7 @@ void controller_tick(struct world *w)
 {
 	if (!w->controller && w->now >= w->election_at)
 		elect_controller(w);
-	if (!w->brokers[w->controller].is_running)
+	if (!w->brokers[w->controller].is_running || w->now < w->held_until)
 		return;
 	EACH_PART (w, pt) {
 		if (keep_only(pt, live_replicas(w, pt)))

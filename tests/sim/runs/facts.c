@@ -9,10 +9,11 @@
 #include "core/zookeeper/zkpath.h"
 #include "tests/sim/runs/world.h"
 
-enum { POLL_MS = 5000, LAG_MS = 300, SLOW_MS = 4000, STORAGE_ERROR = 56, RECORD_BYTES = 1000 };
+enum { POLL_MS = 5000, SETTINGS_MS = 60000, LAG_MS = 300, SLOW_MS = 4000 };
+enum { STORAGE_ERROR = 56, RECORD_BYTES = 1000 };
 
 /* The two times of an event. */
-#define NOW(w) (mono_ms){ (w)->now }, world_wall(w)
+#define NOW(w) (mono_ms){ (w)->now }, process_wall(w)
 
 static int64_t lag(struct process *pr)
 {
@@ -25,6 +26,12 @@ static void read_znode(struct process *pr, const struct znode_write *zn)
 	const char *names[BROKERS + TOPICS];
 	size_t n = 0;
 
+	if (w->locks_broker_configs && str_starts(zn->path, "/config/brokers/")) {
+		model_apply(pr->md,
+			event_from_znode(zn->path, ZNODE_NO_PERMISSION, "no permission", NULL, 0,
+				NULL, pr->session, NOW(w)));
+		return;
+	}
 	if (!zkpath_is_list(zkpath_parse(zn->path).kind)) {
 		model_apply(pr->md,
 			event_from_znode(zn->path, zn->data ? ZNODE_OK : ZNODE_ABSENT, NULL,
@@ -107,19 +114,67 @@ static struct event *describe_dirs(struct world *w, int32_t id)
 	return ev;
 }
 
+static void add_setting(struct zk_config *config, const char *key, const char *value)
+{
+	if (value)
+		config->v[config->n++] = (struct zk_setting){ mem_strdup(key), mem_strdup(value) };
+}
+
+static void add_rate(struct world *w, int32_t id, struct zk_config *config, enum throttle_setting s)
+{
+	const char *value = w->brokers[id].applied[s];
+
+	add_setting(
+		config, throttle_setting_name(s), value && w->hides_rates ? SETTING_HIDDEN : value);
+}
+
 static struct event *describe_settings(struct world *w, int32_t id)
 {
 	struct event *ev = event_of_broker(EV_BROKER_SETTINGS, id, NULL, NOW(w));
 	struct zk_config *config = &ev->u.config;
 
-	config->n = 2;
-	config->v = mem_array(config->n, sizeof(*config->v));
-	config->v[0].key = mem_strdup("inter.broker.protocol.version");
-	config->v[0].value =
-		mem_strdup(arena_printf(w->ar, "%d.%d", w->version / 100, w->version % 100));
-	config->v[1].key = mem_strdup("min.insync.replicas");
-	config->v[1].value = mem_strdup("1");
+	config->v = mem_array(5, sizeof(*config->v));
+	add_rate(w, id, config, THROTTLE_FOLLOWER_RATE);
+	add_setting(config, "inter.broker.protocol.version",
+		arena_printf(w->ar, "%d.%d", w->version / 100, w->version % 100));
+	add_setting(config, SETTING_BARRIER, w->brokers[id].shows_marker ? SETTING_HIDDEN : NULL);
+	add_setting(config, "min.insync.replicas", "1");
+	add_rate(w, id, config, THROTTLE_DIR_RATE);
 	return ev;
+}
+
+/* At the times of io/kafka/kpolls. */
+static bool poll_settings(struct process *pr, int32_t id)
+{
+	struct world *w = pr->w;
+	struct poll *poll = &pr->polls[id];
+
+	if (poll->link != LINK_UP || w->now < poll->settings_at)
+		return false;
+	model_apply(pr->md, describe_settings(w, id));
+	poll->settings_at =
+		w->now + (poll->changed_at ? MIN(w->now - poll->changed_at, POLL_MS) : SETTINGS_MS);
+	return true;
+}
+
+/* The answer passes through the controller's queue. The driver needs only its time. */
+static void poll_controller(struct process *pr)
+{
+	struct world *w = pr->w;
+	struct event *ev;
+
+	if (pr->polls[w->controller].link != LINK_UP)
+		pr->list_asked_at = 0;
+	else if (!pr->list_asked_at && w->now >= pr->listed_at + POLL_MS)
+		pr->list_asked_at = w->now;
+	if (!pr->list_asked_at || w->now < w->held_until ||
+		requests_are_queued(w, pr->list_asked_at))
+		return;
+	ev = event_of_broker(EV_REASSIGNING, w->controller, NULL, NOW(w));
+	ev->u.reassigning.round_trip = w->now - pr->list_asked_at;
+	model_apply(pr->md, ev);
+	pr->listed_at = w->now;
+	pr->list_asked_at = 0;
 }
 
 static void set_link(struct process *pr, int32_t id, uint8_t state)
@@ -130,10 +185,8 @@ static void set_link(struct process *pr, int32_t id, uint8_t state)
 	};
 
 	event_free(&pr->polls[id].answer);
-	pr->polls[id] = (struct poll){ .link = state };
+	pr->polls[id] = (struct poll){ .link = state, .changed_at = pr->polls[id].changed_at };
 	model_apply(pr->md, event_link(id, &link, NOW(w)));
-	if (state == LINK_UP)
-		model_apply(pr->md, describe_settings(w, id));
 }
 
 static bool poll_broker(struct process *pr, int32_t id)
@@ -155,7 +208,7 @@ static bool poll_broker(struct process *pr, int32_t id)
 	}
 	poll->answer->u.disks->round_trip = w->now - poll->answer->seen.ms;
 	poll->answer->seen = (mono_ms){ w->now };
-	poll->answer->seen_wall = world_wall(w);
+	poll->answer->seen_wall = process_wall(w);
 	model_apply(pr->md, poll->answer);
 	growth_sample(pr->growth, model_cluster(pr->md));
 	poll->answer = NULL;
@@ -177,9 +230,11 @@ bool facts_deliver(struct process *pr)
 	}
 	EACH_BROKER (w, id) {
 		has_news |= poll_broker(pr, id);
+		has_news |= poll_settings(pr, id);
 		is_polling |= pr->polls[id].link == LINK_UP &&
 			(pr->polls[id].answer || !pr->polls[id].at);
 	}
+	poll_controller(pr);
 	if (is_up && !is_polling && !fact_is_known(&model_cluster(pr->md)->asked_fact))
 		model_apply(pr->md, event_of_broker(EV_BROKERS_ASKED, BROKER_NONE, NULL, NOW(w)));
 	return has_news;

@@ -119,6 +119,21 @@ void controller_moves(struct world *w, const struct action *ac)
 	controller_resign(w);
 }
 
+void controller_hangs(struct world *w, const struct action *ac)
+{
+	w->held_until = w->controller ? w->now + 2 * ac->duration : 0;
+}
+
+/* The target's thread stands still behind an older notification, and is slow afterwards. */
+void configs_lag(struct world *w, const struct action *ac)
+{
+	struct sim_broker *br = &w->brokers[target_of(ac->pt)];
+
+	configs_notify(w, target_of(ac->pt), NULL);
+	br->next_notice_at = w->now + ac->duration / 8;
+	br->slow_until = w->now + ac->duration;
+}
+
 /* Another tool submits the present replicas again. */
 void epoch_rises(struct world *w, const struct action *ac)
 {
@@ -199,9 +214,12 @@ void other_cancels_move(struct world *w, const struct action *ac)
 void other_wipes_throttles(struct world *w, const struct action *ac)
 {
 	EACH_BROKER (w, id)
-		if (w->brokers[id].is_running)
+		if (w->brokers[id].is_running) {
 			memset(w->brokers[id].config, 0, sizeof(w->brokers[id].config));
+			configs_notify(w, id, NULL);
+		}
 	memset(ac->pt->topic->config, 0, sizeof(ac->pt->topic->config));
+	configs_notify(w, 0, ac->pt->topic);
 	publish_cluster(w);
 	w->were_throttles_wiped = true;
 	EACH_PROCESS (w, pr)
@@ -241,6 +259,16 @@ void facts_lag(struct world *w, const struct action *ac)
 {
 	if (w->n_processes == 1) /* a known limit, see ../README */
 		ac->pt->owner->slow_until = w->now + ac->duration;
+}
+
+void clock_goes_back(struct world *w, const struct action *ac)
+{
+	w->skew -= 200 * ac->duration;
+}
+
+void clock_goes_forward(struct world *w, const struct action *ac)
+{
+	w->skew += 200 * ac->duration;
 }
 
 void run_file_fails(struct world *w, const struct action *ac)
@@ -290,6 +318,7 @@ void operator_raises(struct world *w, const struct action *ac)
 void operator_lowers(struct world *w, const struct action *ac)
 {
 	set_throttles(ac->pt->owner, MB);
+	ac->pt->owner->was_lowered = true;
 }
 
 void operator_pauses(struct world *w, const struct action *ac)

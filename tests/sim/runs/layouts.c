@@ -104,6 +104,64 @@ void large_copy(struct world *w)
 	layout_add(w, ORDERS, "1,2", "3/2,2", 150);
 }
 
+void born_with_list(struct world *w)
+{
+	large_copy(w);
+	preset_list(w, ORDERS, "*");
+	w->topics[ORDERS].is_born_with_list = true;
+}
+
+/* The list names the new replica already. The run leaves it repaired. */
+void list_with_empty_item(struct world *w)
+{
+	large_copy(w);
+	preset_list(w, ORDERS, ",0:3");
+	w->topics[ORDERS].config_before[THROTTLE_FOLLOWER_LIST] = "0:3";
+}
+
+/* The rate is enough for the fetches of one copy. */
+void slow_copies(struct world *w)
+{
+	add_brokers(w, 4, 10000);
+	add_run(w, 1, RUN_PARALLEL)->settings.plan.throttle = MB / 10;
+	for (int i = 0; i < 12; i++)
+		layout_add(w, ORDERS, "1", i % 4 ? "3" : "2", 5);
+}
+
+void one_by_one(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	add_run(w, 1, 1);
+	for (int i = 0; i < 6; i++)
+		layout_add(w, ORDERS, "1", "2", 40);
+}
+
+/* Even at full speed, each copy takes as long as a report. */
+void many_waves(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	add_run(w, 1, RUN_PARALLEL);
+	for (int i = 0; i < 8; i++)
+		layout_add(w, ORDERS, "1", "2", 300);
+}
+
+void many_dirs(struct world *w)
+{
+	add_brokers(w, 2, 10000);
+	add_run(w, 2, RUN_PARALLEL);
+	for (int i = 0; i < 8; i++)
+		layout_add(w, ORDERS, "1,2", "1/2,2", 60);
+}
+
+/* Another tool's move between log dirs comes first in the broker's queue. */
+void behind_other_move(struct world *w)
+{
+	add_brokers(w, 2, 10000);
+	add_run(w, 2, 2);
+	layout_add(w, UNPLANNED, "1,2", NULL, 600)->logs[1].future_dir = 2;
+	layout_add(w, ORDERS, "1,2", "1/2,2", 20);
+}
+
 /* Without a throttle. The copy and the log-dir move take longer than a reaction may take. */
 void unthrottled_copy(struct world *w)
 {

@@ -24,7 +24,8 @@ static struct run_facts facts_of(struct process *pr)
 		.growth = pr->growth,
 		.others = (const struct run *const *)&other->saved,
 		.n_others = other->saved && !other->saved->ended_at.ms,
-		.now = world_wall(pr->w) };
+		.now = process_wall(pr->w),
+		.mono = { pr->w->now } };
 }
 
 static struct command_facts gate_facts(void *ctx)
@@ -32,7 +33,7 @@ static struct command_facts gate_facts(void *ctx)
 	struct process *pr = ctx;
 
 	return (struct command_facts){
-		.cl = model_cluster(pr->md), .po = &pr->policy, .now = world_wall(pr->w)
+		.cl = model_cluster(pr->md), .po = &pr->policy, .now = process_wall(pr->w)
 	};
 }
 
@@ -92,6 +93,7 @@ void process_kill(struct process *pr, int64_t downtime)
 	}
 	pr->is_sending = pr->is_connected = false;
 	pr->session = 0;
+	pr->list_asked_at = 0;
 	pr->starts_at = pr->w->now + downtime;
 	pr->impaired_at = pr->w->now;
 }
@@ -166,7 +168,7 @@ static struct run *new_run(struct process *pr)
 
 	settings.parallel += pr->w->defect == IGNORES_PARALLEL;
 	if (!plan_check_totals(check).n_errors) {
-		run = run_new(plan, fa.cl, &settings, world_wall(pr->w));
+		run = run_new(plan, fa.cl, &settings, process_wall(pr->w));
 		run->user = "oncall";
 		run->host = "ops1";
 	}
@@ -191,6 +193,10 @@ static void open_run(struct process *pr)
 	world_reach(pr->w, pr, AT_START);
 	if (pr->run->mode == RUN_STOPPING)
 		process_order(pr, (struct run_order){ .verb = ORDER_CONTINUE });
+	if (pr->run->is_throttle_broken && pr->run->mode == RUN_ACTIVE) {
+		pr->n_stops++;
+		process_order(pr, (struct run_order){ .verb = ORDER_CONTINUE });
+	}
 }
 
 bool process_order(struct process *pr, struct run_order order)

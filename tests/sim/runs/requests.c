@@ -8,7 +8,7 @@
 #include "src/io/kafka/kafka_outcome.h"
 #include "tests/sim/runs/world.h"
 
-enum { LATE_REQUEST_MS = 8000, LATE_ANSWER_MS = 25000 };
+enum { LATE_REQUEST_MS = 8000, LATE_ANSWER_MS = 25000, BACKLOG_MS = 15000 };
 enum { SERVER_ERROR = -1, UNKNOWN_TOPIC = 3, NOT_CONTROLLER = 41, INVALID_REQUEST = 42 };
 
 struct flight {
@@ -18,7 +18,8 @@ struct flight {
 	enum fate fate;
 	int64_t due_at;
 	bool has_arrived;
-	bool is_abandoned; /* by a killed process; the broker still executes it */
+	int32_t queued_epoch; /* of the controller in whose queue it waits; 0: none */
+	bool is_abandoned;    /* by a killed process; the broker still executes it */
 	struct wire_results results;
 };
 
@@ -47,7 +48,9 @@ static enum throttle_setting setting_of(const struct command_item *it)
 	return setting;
 }
 
-static int16_t alter_config(struct world *w, int32_t broker, const struct command_item *it)
+/* A request makes one notification for all settings of a broker. */
+static int16_t alter_config(
+	struct world *w, int32_t broker, const struct command_item *it, bool is_first)
 {
 	struct sim_topic *tp = *it->topic ? part_of(w, it)->topic : NULL;
 
@@ -58,10 +61,15 @@ static int16_t alter_config(struct world *w, int32_t broker, const struct comman
 	if (tp) {
 		tp->config[setting_of(it)] = it->after;
 		publish_topic(w, tp);
-		brokers_read_list(w, tp);
+		configs_notify(w, 0, tp);
 		return 0;
 	}
-	w->brokers[broker].config[setting_of(it)] = it->after;
+	if (str_same(it->setting, SETTING_BARRIER))
+		w->brokers[broker].has_marker = it->after != NULL;
+	else
+		w->brokers[broker].config[setting_of(it)] = it->after;
+	if (is_first)
+		configs_notify(w, broker, NULL);
 	if (w->defect == LEAVES_RATE)
 		w->brokers[broker].config[THROTTLE_LEADER_RATE] = "1";
 	publish_broker(w, broker);
@@ -76,6 +84,8 @@ static int16_t reassign(struct world *w, const struct command_item *it)
 
 	for (size_t i = 0; i < target.n; i++)
 		target.v[i] = it->target.v[i];
+	if (pt->topic->is_locked)
+		return SERVER_ERROR;
 	error = controller_reassign(w, pt, target);
 	if (!error)
 		check_submission(w, pt, &target);
@@ -87,7 +97,7 @@ static int16_t reassign(struct world *w, const struct command_item *it)
 static int16_t execute_item(struct world *w, const struct flight *fl, const struct command_item *it)
 {
 	if (fl->rq.api == REQUEST_ALTER_CONFIGS)
-		return alter_config(w, fl->broker, it);
+		return alter_config(w, fl->broker, it, it == fl->rq.items);
 	if (fl->rq.api == REQUEST_ALTER_LOG_DIRS)
 		return broker_move_log(w, fl->broker, part_of(w, it), it->after);
 	if (fl->broker != w->controller)
@@ -99,10 +109,57 @@ static int16_t execute_item(struct world *w, const struct flight *fl, const stru
 	return reassign(w, it);
 }
 
+bool requests_are_queued(const struct world *w, int64_t at)
+{
+	for (size_t i = 0; i < w->n_flights; i++)
+		if (w->flights[i].queued_epoch && w->flights[i].due_at <= at)
+			return true;
+	return false;
+}
+
+/* The client gives up, but the request stays in the queue. True: it does. */
+static bool enqueue(struct world *w, size_t at)
+{
+	struct flight queued = w->flights[at];
+
+	if (queued.rq.api == REQUEST_ALTER_CONFIGS || queued.rq.api == REQUEST_ALTER_LOG_DIRS ||
+		queued.broker != w->controller || queued.fate == REQUEST_LOST ||
+		(w->now >= w->held_until && !requests_are_queued(w, w->now)))
+		return false;
+	w->flights[at].has_arrived = true;
+	w->flights[at].fate = ANSWER_LATE;
+	queued.queued_epoch = w->controller_epoch;
+	queued.due_at = w->now;
+	queued.is_abandoned = queued.has_arrived = true;
+	*array_push(w->flights, w->n_flights, w->cap_flights) = queued;
+	return true;
+}
+
+static void work_off_queue(struct world *w)
+{
+	for (size_t i = 0; i < w->n_flights;) {
+		struct flight fl = w->flights[i];
+		bool is_lost = fl.queued_epoch != w->controller_epoch || !w->controller;
+
+		if (!fl.queued_epoch ||
+			(!is_lost &&
+				(w->now < w->held_until + BACKLOG_MS ||
+					!w->brokers[fl.broker].is_running))) {
+			i++;
+			continue;
+		}
+		array_remove(w->flights, w->n_flights, i);
+		w->is_working_off = true;
+		for (size_t k = 0; !is_lost && k < fl.rq.n; k++)
+			execute_item(w, &fl, &fl.rq.items[k]);
+		w->is_working_off = false;
+	}
+}
+
 static void arrive(struct world *w, struct flight *fl)
 {
 	fl->has_arrived = true;
-	fl->due_at = w->now + draw(w, 1, 2) * TICK;
+	fl->due_at = w->now + (fl->rq.api == REQUEST_ALTER_CONFIGS ? 0 : draw(w, 1, 2) * TICK);
 	if (fl->fate == REQUEST_LOST || !w->brokers[fl->broker].is_running)
 		return;
 	fl->results.v = arena_alloc(w->ar, fl->rq.n * sizeof(*fl->results.v));
@@ -136,6 +193,10 @@ static void answer(struct world *w, const struct flight *fl)
 	if (!gate_outcome(fl->pr->gate, oc))
 		fail(w, "gate: it doesn't know its own request");
 	fl->pr->step_at = w->now;
+	if (fl->rq.api == REQUEST_ALTER_CONFIGS) {
+		fl->pr->polls[fl->broker].changed_at = w->now;
+		fl->pr->polls[fl->broker].settings_at = w->now + TICK;
+	}
 	outcome_free(&oc);
 }
 
@@ -148,15 +209,17 @@ static int64_t delay_of(const struct flight *fl)
 
 void requests_tick(struct world *w)
 {
+	work_off_queue(w);
 	for (size_t i = w->n_flights; i-- > 0;) {
 		struct flight fl = w->flights[i];
 
-		if (fl.fate != ON_TIME)
+		if (fl.fate != ON_TIME || fl.queued_epoch)
 			fl.pr->impaired_at = w->now;
-		if (w->now < fl.due_at + delay_of(&fl))
+		if (fl.queued_epoch || w->now < fl.due_at + delay_of(&fl))
 			continue;
 		if (!fl.has_arrived) {
-			arrive(w, &w->flights[i]);
+			if (!enqueue(w, i))
+				arrive(w, &w->flights[i]);
 			continue;
 		}
 		array_remove(w->flights, w->n_flights, i);
@@ -203,7 +266,9 @@ static struct command_item copy_item(struct arena *ar, const struct command_item
 static enum moment moment_of(const struct request *rq, const struct command_item *it)
 {
 	if (rq->api == REQUEST_ALTER_CONFIGS)
-		return *it->topic ? AT_LIST : it->after ? AT_RATE : AT_RESTORE;
+		return *it->topic                                             ? AT_LIST
+			: it->after || str_same(it->setting, SETTING_BARRIER) ? AT_RATE
+									      : AT_RESTORE;
 	if (rq->api == REQUEST_ALTER_LOG_DIRS)
 		return AT_DIR_REQUEST;
 	return rq->api == REQUEST_ELECT_LEADERS ? AT_ELECTION : AT_SUBMISSION;

@@ -95,6 +95,79 @@ static void hides_change(struct world *w, const struct action *ac)
 	ac->pt->foreign_at = -ac->duration;
 }
 
+static void cancels_later(struct world *w, const struct action *ac)
+{
+	world_schedule(
+		w, (struct action){ operator_cancels_all, ac->moment, ac->duration, .pt = ac->pt });
+}
+
+static void restarts_later(struct world *w, const struct action *ac)
+{
+	world_schedule(
+		w, (struct action){ process_restarts, ac->moment, 7 * SECOND, .pt = ac->pt });
+}
+
+static void locks_topic(struct world *w, const struct action *ac)
+{
+	ac->pt->topic->is_locked = w->may_fail = true;
+}
+
+static void fails_with_server_error(struct world *w)
+{
+	const struct run_part *part = w->processes->saved->parts;
+
+	if (part->state != PART_FAILED || !strstr(part->error, "UNKNOWN_SERVER_ERROR"))
+		fail(w, "result: %s is %s (%s)", w->parts->name, part_state_name(part->state),
+			part->error ? part->error : "no error");
+}
+
+static void locked_drain(struct world *w)
+{
+	small_drain(w);
+	w->locks_broker_configs = true;
+	w->hides_rates = false;
+}
+
+static void sets_own_rate(struct world *w, const struct action *ac)
+{
+	struct sim_broker *br = &w->brokers[2];
+
+	br->config[THROTTLE_FOLLOWER_RATE] = br->config_before[THROTTLE_FOLLOWER_RATE] = "900000";
+	configs_notify(w, 2, NULL);
+	publish_broker(w, 2);
+}
+
+static void ignores_rates(struct world *w, const struct action *ac)
+{
+	w->ignores_rates = true;
+}
+
+/* One partition shows the excess, one is the trial, and one may start before a report. */
+static void stops_until_continued(struct world *w)
+{
+	const struct run *run = w->processes->saved;
+	size_t n_before = 0;
+
+	for (size_t i = 0; i < run->n_notes; i++)
+		for (size_t k = 0; str_starts(run->notes[i].text, "Continued") && k < run->n_parts;
+			k++)
+			n_before += run->parts[k].sent_at.ms < run->notes[i].at.ms;
+	if (w->processes->n_stops != 1 || n_before > 4 || !run->rates->is_exceeded)
+		fail(w, "result: the run stopped %d times, after %zu partitions",
+			w->processes->n_stops, n_before);
+}
+
+static void reports_measured_rate(struct world *w)
+{
+	const struct run_rate *rate = w->processes->saved->rates;
+	int64_t mean = rate->copied * SECOND / MAX(rate->copy_ms, 1);
+
+	if (rate->copied != 240 * MB || mean < MB * 9 / 10 || mean > MB || rate->peak < mean ||
+		rate->peak > MB * 11 / 10)
+		fail(w, "result: the run measured %jd bytes, at %jd and up to %jd per second",
+			(intmax_t)rate->copied, (intmax_t)mean, (intmax_t)rate->peak);
+}
+
 #define DRAIN(text, ...) \
 	{ \
 		.claim = text, .layout = small_drain, .fault = __VA_ARGS__ \
@@ -110,6 +183,18 @@ const struct scenario scenarios[] = {
 	DRAIN("the run finishes after a target dies", target_dies),
 	DRAIN("the run finishes after a source dies", source_dies),
 	DRAIN("the run finishes after the controller moves", controller_moves),
+	DRAIN("the run finishes after the controller hangs", controller_hangs),
+	DRAIN("a cancel outlasts a request in the controller's queue", controller_hangs,
+		cancels_later, is_cancelled, BIT(AT_SUBMISSION)),
+	DRAIN("a queued request outlasts a kill", controller_hangs, restarts_later,
+		.moments = BIT(AT_SUBMISSION)),
+	DRAIN("a lasting server error fails its partition", locks_topic,
+		.check = fails_with_server_error, .moments = ONCE),
+	DRAIN("no copy starts before its broker has applied the throttle", configs_lag),
+	DRAIN("a kill during the barrier leaves nothing behind", configs_lag, restarts_later,
+		.moments = UNTIL_COPIED),
+	DRAIN("the run finishes after the clock goes back", clock_goes_back),
+	DRAIN("the run finishes after the clock goes forward", clock_goes_forward),
 	DRAIN("a log-dir move survives a restart of its broker", dir_mover_restarts),
 	DRAIN("the run ends after the source's log dir fails", source_dir_fails),
 	DRAIN("the run ends after the target's log dir fails", target_dir_fails),
@@ -153,6 +238,19 @@ const struct scenario scenarios[] = {
 		.moments = DIR_MOVING),
 	{ "a log-dir move that stalls at 0 bytes is restarted", queued_dirs, epoch_rises,
 		.moments = DIR_MOVING },
+	{ "a move behind another tool's move isn't restarted", behind_other_move, .moments = ONCE },
+	{ "a broker gets few large log-dir moves at once", many_dirs, .moments = ONCE },
+	{ "a list that a topic was created with holds", born_with_list, .moments = ONCE },
+	{ "a list with an empty item is repaired", list_with_empty_item, .moments = ONCE },
+	{ "a low throttle holds for many partitions", slow_copies, .moments = ONCE },
+	{ "the brokers' answers replace config nodes that can't be read", locked_drain,
+		.moments = ONCE },
+	{ "another tool's rate stays, and the next copies start", one_by_one, sets_own_rate,
+		.moments = BIT(AT_COPYING) },
+	{ "the run measures what a broker copies", one_by_one, .check = reports_measured_rate,
+		.moments = ONCE },
+	{ "a throttle that doesn't hold stops the run", many_waves, ignores_rates,
+		.check = stops_until_continued, .moments = ONCE },
 	{ "a copy stops before its disk is full", large_copy, disk_fills, .moments = UNTIL_COPIED },
 	{ "copies into one log dir start only if they fit together", copies_to_one_dir,
 		crowds_shared_dir, .moments = MOVING | BIT(AT_SUBMISSION) },
@@ -175,7 +273,7 @@ const struct scenario scenarios[] = {
 	DRAIN("self-test: an overwritten change is found", hides_change, .moments = ONCE,
 		.failure = "foreign"),
 	FINDS("a repeated request", small_drain, SENDS_TWICE, "twice"),
-	FINDS("one move too many", queued_dirs, IGNORES_PARALLEL, "parallel"),
+	FINDS("one move too many", copies_to_one_dir, IGNORES_PARALLEL, "parallel"),
 	FINDS("an unthrottled copy", small_drain, IGNORES_LISTS, "unthrottled"),
 	FINDS("a copy that is too fast", small_drain, DOUBLES_RATE, "rate"),
 	FINDS("a copy that is too slow", large_copy, HALVES_RATE, "speed", .check = uses_throttle),

@@ -23,6 +23,11 @@ wall_ms world_wall(const struct world *w)
 	return (wall_ms){ INT64_C(1700000000000) + w->now };
 }
 
+wall_ms process_wall(const struct world *w)
+{
+	return (wall_ms){ world_wall(w).ms + w->skew };
+}
+
 void trace(struct world *w, const char *fmt, ...)
 {
 	va_list ap;
@@ -58,6 +63,7 @@ struct world *world_new(uint64_t seed, bool is_traced)
 	w->ar = arena_new(0);
 	w->is_traced = is_traced;
 	w->version = versions[seed % COUNT(versions)];
+	w->hides_rates = w->version == KAFKA_VERSION(2, 5) && seed % 2;
 	for (int t = 0; t < TOPICS; t++)
 		w->topics[t].name = names[t];
 	for (int i = 0; i < PROCESSES; i++) {
@@ -78,6 +84,7 @@ void world_free(struct world **pp)
 	}
 	mem_free(&w->writes);
 	mem_free(&w->flights);
+	mem_free(&w->notices);
 	arena_free(&w->ar);
 	mem_free(pp);
 }
@@ -128,6 +135,8 @@ void world_run(struct world *w)
 {
 	trace(w, "Kafka %d.%d", w->version / 100, w->version % 100);
 	publish_cluster(w);
+	EACH_BROKER (w, id)
+		configs_load(w, id);
 	for (bool is_busy = true; is_busy && !w->failure; w->now += TICK) {
 		is_busy = apply_actions(w);
 		brokers_tick(w);

@@ -11,6 +11,7 @@
 /* Brokers and log dirs are numbered from 1, and 0 means none. Times are ms since the start. */
 enum { BROKERS = 8, DIRS = 2, TOPICS = 4, PARTS = 80, PROCESSES = 2, ACTIONS = 64 };
 enum { TICK = 100, SECOND = 1000, MB = 1000000 };
+enum { FLOOR_RATE = (1 << 20) / 11 }; /* a copy gets one fetch in each quota window */
 
 #define COUNT(array) (sizeof(array) / sizeof(*(array)))
 #define BIT(n) (1U << (n))
@@ -31,6 +32,7 @@ struct sim_log {
 	bool is_stalled; /* the future replica never grows */
 	bool is_listed;  /* in the topic's follower list */
 	bool was_in_sync;
+	bool lacks_retention; /* after a cancelled move between log dirs, until a restart */
 };
 
 struct sim_topic {
@@ -38,6 +40,8 @@ struct sim_topic {
 	const char *config[THROTTLE_SETTINGS], *config_before[THROTTLE_SETTINGS];
 	int32_t n_parts; /* 0: the topic doesn't exist */
 	bool is_deleting;
+	bool is_born_with_list; /* which no notification has announced */
+	bool is_locked;         /* the controller may not write its node */
 };
 
 struct sim_part {
@@ -68,6 +72,16 @@ struct sim_broker {
 	int64_t died_at;
 	struct sim_dir dirs[DIRS + 1];
 	const char *config[THROTTLE_SETTINGS], *config_before[THROTTLE_SETTINGS];
+	const char *applied[THROTTLE_SETTINGS];
+	bool has_marker, shows_marker; /* SETTING_BARRIER */
+	size_t n_notices;              /* that it has handled */
+	int64_t next_notice_at, slow_until;
+};
+
+/* A child of /config/changes. */
+struct notice {
+	int32_t broker;
+	const struct sim_topic *topic;
 };
 
 /* What a broker has copied for one run. */
@@ -107,7 +121,9 @@ struct process {
 		int64_t at;
 		struct event *answer; /* on its way */
 		uint8_t link;
+		int64_t settings_at, changed_at; /* the next poll, and our last write */
 	} polls[BROKERS + 1];
+	int64_t listed_at, list_asked_at; /* the polls of the controller's reassignments */
 
 	/* Faults. */
 	int64_t cut_until, slow_until, no_file_until, no_journal_until, paused_until;
@@ -116,6 +132,8 @@ struct process {
 	/* Checks. */
 	int64_t impaired_at;   /* the last time that it couldn't see or act */
 	int64_t excused_until; /* its throttle may be missing */
+	bool was_lowered;      /* its throttle, when more copies were running than that allows */
+	int n_stops;           /* because the throttle didn't hold */
 	struct traffic traffic[BROKERS + 1][DIRECTIONS];
 	int64_t last_copy_at;
 };
@@ -177,6 +195,13 @@ struct world {
 	int64_t volume;
 	int32_t n_brokers, controller, controller_epoch;
 	int64_t election_at;
+	int64_t held_until;  /* the controller's event thread */
+	bool is_working_off; /* requests that have waited for it */
+	int64_t skew;        /* of the processes' wall clock */
+	bool hides_rates;    /* as up to Kafka 2.5.0 */
+	bool locks_broker_configs, ignores_rates;
+	struct notice *notices;
+	size_t n_notices, cap_notices;
 	struct sim_broker brokers[BROKERS + 1];
 	struct sim_topic topics[TOPICS];
 	struct sim_part parts[PARTS];
@@ -205,6 +230,7 @@ void world_schedule(struct world *w, struct action ac);
 void world_reach(struct world *w, const struct process *pr, enum moment moment);
 int64_t draw(struct world *w, int64_t low, int64_t high);
 wall_ms world_wall(const struct world *w);
+wall_ms process_wall(const struct world *w);
 void trace(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void fail(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 
@@ -212,6 +238,8 @@ void fail(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2
 typedef void layout_fn(struct world *w);
 layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
+layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
+layout_fn one_by_one, many_waves;
 /* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
 struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);
 
@@ -237,8 +265,12 @@ void broker_kill(struct world *w, int32_t id);
 void broker_start(struct world *w, int32_t id);
 void broker_fail_dir(struct world *w, int32_t id, int dir);
 int16_t broker_move_log(struct world *w, int32_t id, struct sim_part *pt, const char *path);
-void brokers_read_list(struct world *w, const struct sim_topic *tp);
 void brokers_tick(struct world *w);
+
+/* configs.c */
+void configs_load(struct world *w, int32_t id);
+void configs_notify(struct world *w, int32_t broker, const struct sim_topic *tp);
+void configs_tick(struct world *w, int32_t id);
 
 /* znodes.c */
 struct znode_write {
@@ -262,6 +294,8 @@ bool request_send(void *process, const struct request *rq, struct err *err);
 /* Gives the fate to the request on its way, or else to the next one. */
 void request_doom(struct process *pr, enum fate fate);
 void requests_abandon(struct process *pr);
+/* The controller's queue has a request from that time or earlier. */
+bool requests_are_queued(const struct world *w, int64_t at);
 void requests_tick(struct world *w);
 
 /* process.c */

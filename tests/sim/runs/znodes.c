@@ -34,9 +34,9 @@ static void put(struct world *w, const char *path, const char *data)
 		trace(w, "znode %s %s", path, data ? data : "deleted");
 }
 
-static const char *config_json(struct world *w, const char *const *config)
+static const char *config_json(struct world *w, const char *const *config, bool has_marker)
 {
-	const char *text = "";
+	const char *text = has_marker ? "\"" SETTING_BARRIER "\":\"1\"" : "";
 
 	for (enum throttle_setting s = 0; s < THROTTLE_SETTINGS; s++)
 		if (config[s])
@@ -70,7 +70,7 @@ void publish_broker(struct world *w, int32_t id)
 		w->brokers[id].is_registered ? data : NULL);
 	put(w, "/config/brokers", all);
 	put(w, arena_printf(w->ar, "/config/brokers/%d", id),
-		config_json(w, w->brokers[id].config));
+		config_json(w, w->brokers[id].config, w->brokers[id].has_marker));
 }
 
 static const char *assignment_json(struct world *w, const struct sim_topic *tp)
@@ -116,7 +116,7 @@ void publish_topic(struct world *w, const struct sim_topic *tp)
 		tp->n_parts ? assignment_json(w, tp) : NULL);
 	put(w, "/config/topics", names);
 	put(w, arena_printf(w->ar, "/config/topics/%s", tp->name),
-		tp->n_parts ? config_json(w, tp->config) : NULL);
+		tp->n_parts ? config_json(w, tp->config, false) : NULL);
 	put(w, "/admin/delete_topics", markers);
 }
 
@@ -148,10 +148,8 @@ void publish_cluster(struct world *w)
 	publish_controller(w);
 	EACH_BROKER (w, id)
 		publish_broker(w, id);
-	for (int t = 0; t < TOPICS; t++) {
+	for (int t = 0; t < TOPICS; t++)
 		publish_topic(w, &w->topics[t]);
-		brokers_read_list(w, &w->topics[t]);
-	}
 	EACH_PART (w, pt)
 		publish_state(w, pt);
 }

@@ -585,7 +585,7 @@ CLAIM(a_throttle_needs_a_rate_that_can_be_read)
 	assert_list("1,4", "", "");
 	fixture_said(fp->fx,
 		"settings 4 inter.broker.protocol.version=2.5 "
-		"follower.replication.throttled.rate=***");
+		"follower.replication.throttled.rate=" SETTING_HIDDEN);
 	assert_found("E:throttle-unreadable", "broker 4");
 	fixture_plan_broker(fp, 4)->version = "2.4-IV1";
 	apply();

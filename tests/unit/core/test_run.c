@@ -43,6 +43,12 @@ static int set_up(void **state)
 	return 0;
 }
 
+static void set_time(void)
+{
+	facts.now = fixture_now(fp->fx);
+	facts.mono.ms = fp->fx->at + 1;
+}
+
 static int tear_down(void **state)
 {
 	shares_fini(&sh);
@@ -67,6 +73,7 @@ static void the_sample_is_written_as_it_was_read(void **state)
 	assert_int_equal(run->parts[0].original.replicas[0], 1);
 	strbuf_init(&out);
 	run_write(run, &out);
+	*strchr(sample, '1') = '2'; /* the version */
 	assert_string_equal(strbuf_to_arena(&out, ar), sample);
 }
 
@@ -92,7 +99,7 @@ static void a_plan_is_not_called_a_damaged_run(void **state)
 static void damage_is_named(void **state)
 {
 	static const char *const cases[][3] = {
-		{ "\"version\":1", "\"more\":[],\"version\":2", "A newer kafops" },
+		{ "\"version\":1", "\"more\":[],\"version\":3", "A newer kafops" },
 		{ "paused", "pausd", "line 10, column 1. \"mode\" has an invalid value" },
 		{ "\"throttle\"", "\"throtle\"", "\"throtle\" is unknown" },
 		{ "\"host\"", "\"user\"", "\"user\" appears twice" },
@@ -119,14 +126,14 @@ static void damage_is_named(void **state)
 
 static void copy(size_t leader, size_t target)
 {
-	shares_add(&sh, (struct share_copy){ leader, target, 0 });
+	shares_add(&sh, (struct share_copy){ leader, target, .writes = 0 });
 	shares_divide(&sh);
 }
 
 static bool admits(size_t leader, size_t target, int64_t writes)
 {
-	shares_add(&sh, (struct share_copy){ leader, target, writes });
-	return shares_admit(&sh, sh.n - 1);
+	shares_add(&sh, (struct share_copy){ leader, target, .writes = writes });
+	return shares_admit(&sh, sh.n - 1) == SHARE_ADMITTED;
 }
 
 static void only_targets_of_one_leader_share_its_rate(void **state)
@@ -306,8 +313,8 @@ static void answer_next_request(enum item_state outcome)
 
 	for (int i = 0; !cm && i < 10; i++) {
 		fp->fx->at += 1000;
-		facts.now = fixture_now(fp->fx);
 		fixture_plan_apply(fp);
+		set_time();
 		cm = driver_step(driver, &facts);
 	}
 	assert_non_null(cm);
@@ -352,7 +359,7 @@ static void step_to_the_end(void)
 	fixture_plan_apply(fp);
 	for (int i = 0; i < 30; i++) {
 		fp->fx->at += 1000;
-		facts.now = fixture_now(fp->fx);
+		set_time();
 		assert_null(driver_step(driver, &facts));
 	}
 }
@@ -447,7 +454,7 @@ static void assert_step(const char *blocker)
 	bool is_sent;
 
 	fixture_plan_apply(fp);
-	facts.now = fixture_now(fp->fx);
+	set_time();
 	cm = driver_step(driver, &facts);
 	is_sent = cm != NULL;
 	command_free(&cm);

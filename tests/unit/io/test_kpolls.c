@@ -932,10 +932,28 @@ static void log_dirs_follow_a_dir_request_but_stay_5_s_apart(void **unused)
 	kpolls_free(&wo.kp);
 }
 
+static void settings_follow_their_change_at_once_and_then_ever_more_rarely(void **unused)
+{
+	struct world wo;
+	mono_ms changed;
+
+	begin(&wo, 1u << KPOLL_SETTINGS, false, 1);
+	serve(&wo);
+	changed = wo.now;
+	kpolls_settings_changed(wo.kp, 0, changed);
+	assert_int_equal(kpolls_deadline(wo.kp, wo.now).ms, changed.ms + 20);
+	run(&wo, 1000);
+	assert_in_range(total(&wo, KPOLL_SETTINGS), 5, 14);
+	run(&wo, 600000);
+	assert_in_range(total(&wo, KPOLL_SETTINGS), 15, 40);
+	kpolls_free(&wo.kp);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(log_dirs_follow_a_dir_request_but_stay_5_s_apart),
+		cmocka_unit_test(settings_follow_their_change_at_once_and_then_ever_more_rarely),
 		cmocka_unit_test(at_first_everything_is_asked_at_once),
 		cmocka_unit_test(once_is_once),
 		cmocka_unit_test(nothing_is_over_before_the_brokers_are_known),

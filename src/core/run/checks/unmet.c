@@ -53,14 +53,16 @@ bool run_rate_now(const struct run_rate *rate, const struct cluster *cl, const c
 	const struct broker *br = cluster_broker_find(cl, rate->broker);
 	const char *name = throttle_setting_name(rate->setting);
 
-	*value = br ? zk_config_find(&br->config, name) : NULL;
-	for (size_t i = 0; !br && i < cl->n_configs_only; i++) {
+	if (br)
+		return broker_own_rate(br, name, value);
+	*value = NULL;
+	for (size_t i = 0; i < cl->n_configs_only; i++) {
 		if (cl->configs_only[i].id != rate->broker)
 			continue;
 		*value = zk_config_find(&cl->configs_only[i].config, name);
 		return fact_is_known(&cl->configs_only[i].fact);
 	}
-	return fact_is_known(br ? &br->config_fact : &cl->config_brokers_fact);
+	return fact_is_known(&cl->config_brokers_fact);
 }
 
 bool run_rate_remains(const struct run *run, const struct run_rate *rate, const struct cluster *cl)
@@ -99,6 +101,28 @@ static void find_rates(struct plan *out, const struct run *run, const struct clu
 			is_down ? "is down, and " : "", throttle_setting_name(rate->setting), cure)
 			->broker = rate->broker;
 	}
+}
+
+static void find_excess(struct plan *out, const struct run *run)
+{
+	char peak[UNITS_TEXT_MAX], throttle[UNITS_TEXT_MAX];
+
+	for (const struct run_rate *rate = run->rates; rate < run->rates + run->n_rates; rate++)
+		if (rate->is_exceeded)
+			plan_report(out, NULL, SEVERITY_WARNING, "throttle-exceeded",
+				"Broker %d has exceeded the throttle%s: it copied up to %s/s, and "
+				"the "
+				"throttle is %s/s.",
+				rate->broker,
+				rate->setting == THROTTLE_DIR_RATE ? " between log dirs" : "",
+				units_bytes(peak, run_rate_peak(rate)),
+				units_bytes(throttle, rate->throttle))
+				->broker = rate->broker;
+	if (run->is_throttle_broken && run->by_state[PART_WAITING] > 0)
+		plan_report(out, NULL, SEVERITY_ERROR, "throttle-broken",
+			"The throttle doesn't hold, so no more partitions start. Check the "
+			"brokers' "
+			"logs. Set the throttle again to retry, or continue at your own risk.");
 }
 
 static bool has_own_entry(const struct run *run, const struct topic *tp)
@@ -172,6 +196,7 @@ struct plan *run_unmet(const struct run *run, const struct cluster *cl)
 
 	if (run->is_goal_missed && run->goal_result)
 		plan_report(out, NULL, SEVERITY_WARNING, "goal-missed", "%s", run->goal_result);
+	find_excess(out, run);
 	find_rates(out, run, cl);
 	find_lists(out, run, cl);
 	find_uncleaned(out, run, cl);

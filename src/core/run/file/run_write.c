@@ -36,7 +36,7 @@ static const char *severity_word(int value)
 #define MUST(type, member) MAY(type, member), .is_required = true
 #define SOME_RECORDS(member, count, type, table) \
 	FIELD_RECORDS, MAY(run, member), .fields = (table), .size = sizeof(struct type), \
-		.count_offset = offsetof(struct run, count)
+					 .count_offset = offsetof(struct run, count)
 #define RECORDS(member, count, type, table) \
 	SOME_RECORDS(member, count, type, table), .is_required = true
 
@@ -72,6 +72,11 @@ static const struct run_field rate_fields[] = {
 	{ "wanted", FIELD_I64, MAY(run_rate, wanted) },
 	{ "values", FIELD_VALUES, MUST(run_rate, values) },
 	{ "restored", FIELD_BOOL, MAY(run_rate, is_restored) },
+	{ "throttle", FIELD_I64, MAY(run_rate, throttle) },
+	{ "copied_bytes", FIELD_I64, MAY(run_rate, copied) },
+	{ "copy_ms", FIELD_I64, MAY(run_rate, copy_ms) },
+	{ "peak", FIELD_I64, MAY(run_rate, peak) },
+	{ "exceeded", FIELD_BOOL, MAY(run_rate, is_exceeded) },
 	{ 0 },
 };
 
@@ -125,6 +130,7 @@ const struct run_field run_fields[] = {
 	{ "mode", FIELD_ENUM, MUST(run, mode), .max = RUN_CANCELLING, .word = mode_word },
 	{ "only_cancels", FIELD_BOOL, MAY(run, only_cancels) },
 	{ "cancelled_elsewhere", FIELD_BOOL, MAY(run, is_cancelled_elsewhere) },
+	{ "throttle_broken", FIELD_BOOL, MAY(run, is_throttle_broken) },
 	{ "goal_result", FIELD_TEXT, MAY(run, goal_result) },
 	{ "goal_missed", FIELD_BOOL, MAY(run, is_goal_missed) },
 	{ "closed", FIELD_BOOL, MAY(run, is_closed) },

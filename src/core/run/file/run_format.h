@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The fields of the run file, for its writer and its reader. */
-#ifndef CORE_RUN_RUN_FORMAT_H
-#define CORE_RUN_RUN_FORMAT_H
+#ifndef CORE_RUN_FILE_RUN_FORMAT_H
+#define CORE_RUN_FILE_RUN_FORMAT_H
 
 #include "core/run/run.h"
 
-enum { RUN_FILE_VERSION = 1 };
+enum { RUN_FILE_VERSION = 2 }; /* version 1 only lacks some optional fields */
 
 enum field_type {
 	FIELD_TEXT,

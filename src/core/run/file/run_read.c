@@ -14,6 +14,7 @@ struct run_reader {
 	struct json_walk wk;
 	struct arena *ar;
 	struct err err;
+	int64_t version;
 };
 
 __attribute__((format(printf, 3, 0))) static void on_fault(
@@ -217,7 +218,7 @@ static void read_fields(struct run_reader *rd, struct walk_value object,
 			(*name != *fields[i].name || !str_same(name, fields[i].name)))
 			i++;
 		if (fields == run_fields && str_same(name, "version"))
-			expect(rd, json_walk_value(&rd->wk).n == RUN_FILE_VERSION,
+			expect(rd, json_walk_value(&rd->wk).n == rd->version,
 				"\"version\" appears twice.");
 		else if (expect(rd, fields[i].name != NULL, "The field \"%.40s\" is unknown.",
 				 name) &&
@@ -324,8 +325,9 @@ static bool read_run(struct run_reader *rd, struct run *run, int64_t version)
 			"A newer kafops wrote this run file (version %" PRId64
 			"). Use that kafops for the run.",
 			version);
-	if (version != RUN_FILE_VERSION)
+	if (version < 1)
 		return refuse(&rd->err, "It isn't a JSON object with a \"version\".");
+	rd->version = version;
 	read_fields(rd, json_walk_value(&rd->wk), run_fields, (char *)run);
 	move_sizes_to_arena(run);
 	while (rd->wk.at < rd->wk.end && *rd->wk.at && strchr(" \t\r\n", *rd->wk.at))

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What rates.c and barrier.c share. */
+#ifndef CORE_RUN_BARRIER_H
+#define CORE_RUN_BARRIER_H
+
+#include "drive.h"
+
+/* One rate of one broker, in this step. */
+struct rate_view {
+	int32_t id;
+	enum throttle_setting setting;
+	const struct broker *br; /* may be NULL */
+	struct setting_memo *memo;
+	bool is_known;
+	const char *present; /* as written; NULL: not set */
+	int64_t number;      /* the same; 0: none */
+	const char *shown;   /* as applied, or SETTING_HIDDEN; NULL: not set, or unknown */
+};
+
+/* A copy waits for the lists that were written by then. */
+void barrier_require(const struct rate_view *rv, mono_ms listed_at);
+/* The rate that this round sets in place of the slightly higher `rate`; 0: none. */
+int64_t barrier_rate(const struct rate_view *rv, int64_t rate);
+/*
+ * `wanted` is 0 if no copy needs the rate. `is_written`: the facts show the rate that the runs
+ * want. True: kafops awaits nothing from the broker.
+ */
+bool barrier_step(struct driver *dr, struct command *cm, const struct rate_view *rv, int64_t wanted,
+	bool is_written);
+/* The broker has applied its rate, and all lists that were written by `listed_at`. */
+bool barrier_is_passed(const struct rate_view *rv, mono_ms listed_at);
+/* The setting that the copies are waiting for. */
+const struct setting_memo *barrier_memo(struct driver *dr, const struct rate_view *rv);
+
+#endif
