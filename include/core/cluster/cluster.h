@@ -359,7 +359,7 @@ const char *cluster_clock_text(const struct cluster *cl, char out[CLOCK_TEXT_MAX
 
 /* The topic's id was replaced, and a broker that has the former id has not started since. It refuses every new leader or ISR. */
 bool cluster_topic_id_differs(const struct cluster *cl, const struct topic *tp);
-/* The broker has the replica's log but doesn't use it (offset lag -1). That is normal for a moment after its start. */
+/* The broker has the replica's log but doesn't use it (offset lag -1). That is normal after its start, so false then. */
 bool cluster_replica_is_refused(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition);
 /* auto.create.topics.enable of the brokers that are up: KNOW_PRESENT on any, KNOW_ABSENT off on all, else KNOW_UNKNOWN. */
 enum know cluster_auto_creates(const struct cluster *cl);

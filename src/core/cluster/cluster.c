@@ -291,11 +291,18 @@ bool cluster_topic_id_differs(const struct cluster *cl, const struct topic *tp)
 	return false;
 }
 
+enum { STARTING_MS = 20000 }; /* until the controller has given a new broker its replicas */
+
 bool cluster_replica_is_refused(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition)
 {
 	const struct disk_replica *dr = cluster_disk_replica(cl, broker, topic, partition, false, NULL);
+	const struct broker *br = cluster_broker_find(cl, broker);
 
-	return dr != NULL && dr->lag == -1 && cluster_broker_alive(cl, broker) == KNOW_PRESENT;
+	if (dr == NULL || dr->lag != -1 || cluster_broker_alive(cl, broker) != KNOW_PRESENT)
+		return false;
+	dur_ms uptime = br->disks_seen.ms - br->since.ms; /* by two clocks */
+
+	return uptime > STARTING_MS || uptime < -STARTING_MS;
 }
 
 enum know cluster_auto_creates(const struct cluster *cl)

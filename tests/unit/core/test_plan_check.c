@@ -624,6 +624,9 @@ CLAIM(keeping_a_replica_that_its_broker_refuses_can_stop_producers)
 {
 	fixture_plan_partition(fp, "t", 0)->refused = 1 << 1;
 	apply();
+	assert_list("2,1", "I:order-only", ""); /* the broker has just started */
+	fp->fx->at += 30000;
+	apply();
 	assert_list("2,1", "W:replica-refused I:order-only", "stops producers");
 	assert_list("1,4", "", "");
 	fixture_plan_partition(fp, "t", 0)->refused = 1;

@@ -148,6 +148,7 @@ static void a_replica_that_does_not_grow_is_not_copying(void **state)
 	struct fixture *fx = cluster_of(without_3);
 
 	fixture_znode(fx, "/config/topics/b", "{\"version\":1,\"config\":{}}");
+	fx->at += 30000;
 	fixture_said(fx, "dir /d1\nholds b 0 size=5000\ndisks 2\ndir /d1\nholds b 0 size=1000 lag=-1\ndisks 3\n");
 	assert_causes(fx, "unknown 3: 3 of 3 partitions, 2 topics\n");
 	fixture_said(fx, "dir /d1\nholds b 0 size=2000\ndisks 3\n");
