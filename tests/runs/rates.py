@@ -150,4 +150,4 @@ def applied_late(t):
 @scenario
 def low_rate(t):
     """At once, the partitions would get ten times the rate."""
-    copy_to_one_broker(t, 12, 100, 100_000)
+    copy_to_one_broker(t, 12, 200, 100_000)

@@ -80,6 +80,7 @@ struct gauge {
 	mono_ms counted_at;
 	dur_ms busy_ms;                     /* of copying, since `from` */
 	double excess, excess_over_floor;   /* bytes */
+	double lead;                        /* bytes ahead of the throttle itself, at `from` */
 	int64_t excess_bytes, window_bytes; /* copied since there is an excess, and for the peak */
 	dur_ms excess_ms, window_ms;
 	dur_ms trial_ms; /* that the throttle must still hold, after it was exceeded */
@@ -259,6 +260,8 @@ void lists_reconcile(struct driver *dr, struct command *cm);
 void measure_step(struct driver *dr);
 /* Begins to measure the copies that this step has requested. */
 void measure_add_copies(struct driver *dr);
+/* Kafka's last fetches have put the broker ahead of the throttle. */
+bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting setting);
 /* Why the broker gets no copy in addition to those that are admitted, or NULL. */
 const char *measure_gate(
 	struct driver *dr, int32_t broker, enum throttle_setting setting, size_t n_admitted);

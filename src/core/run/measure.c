@@ -51,6 +51,7 @@ static void end_idle_time(struct driver *dr, struct gauge *ga, int64_t throttle)
 	ga->excess = drained(ga->excess, 0, tolerance * (double)throttle, time);
 	ga->excess_over_floor =
 		drained(ga->excess_over_floor, 0, tolerance * (double)throttle, time);
+	ga->lead = drained(ga->lead, 0, (double)throttle, time);
 	ga->from = dr->now;
 	ga->from_wall = dr->wall;
 	ga->judge_from.ms = ga->busy_ms = 0;
@@ -143,6 +144,8 @@ static void judge(
 		ga->excess_bytes = ga->excess_ms = 0;
 	ga->excess_bytes = disk_bytes_plus(ga->excess_bytes, bytes);
 	ga->excess_ms += time < ga->busy_ms || ga->busy_ms == 0 ? time : ga->busy_ms;
+	ga->lead = drained(ga->lead, bytes, throttle, time);
+	ga->lead = ga->lead < burst ? ga->lead : burst;
 	ga->excess = drained(ga->excess, bytes, limit, time);
 	ga->excess_over_floor =
 		drained(ga->excess_over_floor, bytes, floor > limit ? floor : limit, time);
@@ -247,13 +250,24 @@ void measure_step(struct driver *dr)
 		if (rate->throttle != throttle) {
 			if (rate->throttle)
 				ga->judge_from.ms = dr->now.ms + SETTLE_MS;
-			ga->excess = ga->excess_over_floor = 0;
+			ga->lead = ga->excess = ga->excess_over_floor = 0;
 			rate->throttle = throttle;
 		}
 		if (br && br->disks && br->disks_asked.ms > ga->from.ms)
 			take_report(dr, rate, br);
 	}
 	follow_copies(dr);
+}
+
+bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting setting)
+{
+	const struct gauge *ga = gauge_of(dr, broker, setting);
+	double throttle = (double)run_throttle(dr->run, setting);
+	double fetch = (double)broker_fetch_bytes(cluster_broker_find(dr->cl, broker));
+	dur_ms time = mono_since(dr->now, ga->from);
+
+	return throttle > 0 && !dr->accepts_excess && time < QUOTA_WINDOW_MS &&
+		drained(ga->lead, 0, throttle, time) > fetch + throttle * QUOTA_WINDOW_MS / 2000;
 }
 
 const char *measure_gate(

@@ -232,23 +232,27 @@ static bool fits_dir_queue(struct round *rd, const struct disk_use *use, const s
 	return false;
 }
 
+static bool fits_broker(struct round *rd, const struct disk_use *use)
+{
+	size_t at = cluster_broker_place(rd->dr->cl, use->broker);
+	bool is_new = use->kind == USE_NEW_REPLICA;
+	enum throttle_setting setting = is_new ? THROTTLE_FOLLOWER_RATE : THROTTLE_DIR_RATE;
+	size_t n_admitted = is_new ? rd->n_new[at] : rd->queues[at].n;
+
+	if (!is_open(rd, measure_gate(rd->dr, use->broker, setting, n_admitted)))
+		return false;
+	if (!measure_is_ahead(rd->dr, use->broker, setting))
+		return is_new || fits_dir_queue(rd, use, &rd->queues[at]);
+	if (!rd->dr->pace)
+		rd->dr->pace = "The copies are ahead of the throttle, so the next partition waits.";
+	return false;
+}
+
 static bool fits_brokers(struct round *rd, const struct candidate *ca)
 {
-	for (const struct disk_use *use = ca->uses; use < ca->uses + ca->n_uses; use++) {
-		size_t at = cluster_broker_place(rd->dr->cl, use->broker);
-
-		if (use->kind == USE_NEW_REPLICA &&
-			!is_open(rd,
-				measure_gate(rd->dr, use->broker, THROTTLE_FOLLOWER_RATE,
-					rd->n_new[at])))
+	for (size_t i = 0; i < ca->n_uses; i++)
+		if (ca->uses[i].kind != USE_SOURCE && !fits_broker(rd, &ca->uses[i]))
 			return false;
-		if (use->kind == USE_OTHER_DIR &&
-			!(is_open(rd,
-				  measure_gate(rd->dr, use->broker, THROTTLE_DIR_RATE,
-					  rd->queues[at].n)) &&
-				fits_dir_queue(rd, use, &rd->queues[at])))
-			return false;
-	}
 	return true;
 }
 
