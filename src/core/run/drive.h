@@ -78,9 +78,10 @@ struct gauge {
 	wall_ms from_wall;
 	mono_ms judge_from; /* a changed throttle may not be in force before */
 	mono_ms counted_at;
-	dur_ms busy_ms;                     /* of copying, since `from` */
-	double excess, excess_over_floor;   /* bytes */
-	double lead;                        /* bytes ahead of the throttle itself, at `from` */
+	dur_ms busy_ms;                   /* of copying, since `from` */
+	double excess, excess_over_floor; /* bytes */
+	bool was_paused;                  /* since then; such a time is left out of mean and peak */
+	double lead;                      /* bytes ahead of the throttle itself, at `from` */
 	int64_t excess_bytes, window_bytes; /* copied since there is an excess, and for the peak */
 	dur_ms excess_ms, window_ms;
 	dur_ms trial_ms; /* that the throttle must still hold, after it was exceeded */

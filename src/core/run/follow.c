@@ -78,8 +78,8 @@ static void note_leftovers(struct driver *dr, const struct run_part *part)
 		if (br && part_adds(part, br->id) && (!br->up || broker_keeps_cancelled_copies(br)))
 			drive_note_part(dr, part, SEVERITY_WARNING,
 				drive_text(dr,
-					"The partial copy probably stays on broker %d. kafops dirs "
-					"--replicas lists it as an orphan.",
+					"The partial copy probably stays on broker %d, as an "
+					"orphan.",
 					br->id));
 	}
 }

@@ -200,8 +200,9 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 		copy->size = size < copy->size ? -1 : size;
 		copy->is_final = copy->ended_at.ms && br->disks_asked.ms >= copy->ended_at.ms;
 	}
-	if (is_whole)
+	if (is_whole && !ga->was_paused)
 		record(dr, rate, ga, bytes);
+	ga->was_paused = false;
 	if (ga->from.ms >= ga->judge_from.ms)
 		judge(dr, rate, ga, bytes, time > by_wall ? time : by_wall);
 	ga->busy_ms = 0;
@@ -247,6 +248,7 @@ void measure_step(struct driver *dr)
 
 		if (ga->n_copies == 0)
 			continue;
+		ga->was_paused |= dr->run->mode == RUN_PAUSED;
 		if (rate->throttle != throttle) {
 			if (rate->throttle)
 				ga->judge_from.ms = dr->now.ms + SETTLE_MS;

@@ -130,6 +130,10 @@ static void describe(struct view *view)
 static void row_head(const struct item *it, struct strbuf *out)
 {
 	strbuf_printf(out, "%s\n", throttle_advice(it->cl, it->policy, it->of, it->now, it->ar));
+	if (throttle(it)->broker != BROKER_NONE &&
+		cluster_broker_alive(it->cl, throttle(it)->broker) == KNOW_ABSENT)
+		strbuf_printf(out, "This command works when broker %d is up again:\n",
+			throttle(it)->broker);
 	throttle_put_command(out, it->cl, it->of, 1u << throttle(it)->setting, "  ");
 }
 

@@ -94,8 +94,9 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 		       "it "
 		       "again and retry, or C to cancel these partitions.";
 	else if (run->by_state[PART_WAITING] + run_count_moving(run) == 0)
-		keys = "Press c to restore the throttles and end the run. If a broker never "
-		       "returns, press X to close the run and leave its throttle.";
+		keys = "When all brokers are up, press c to restore the throttles and end the "
+		       "run. If a broker never returns, press X to close the run and leave its "
+		       "throttle.";
 	else if (run->by_state[PART_WAITING] == 0 && run_may_close(run, cl, NULL))
 		keys = "These moves can't be cancelled. Press c to keep following them, or X to "
 		       "close the run and leave them.";

@@ -301,7 +301,8 @@ static void put_measured(struct run_reporter *rp)
 {
 	char mean[UNITS_TEXT_MAX], peak[UNITS_TEXT_MAX], throttle[UNITS_TEXT_MAX];
 
-	begin_section(rp, "Measured copy rates, with Kafka's initial burst");
+	begin_section(
+		rp, "Measured copy rates. Kafka allows a burst, so a short copy can be faster");
 	for (size_t i = 0; i < rp->run->n_rates; i++) {
 		const struct run_rate *rate = &rp->run->rates[i];
 
@@ -312,7 +313,7 @@ static void put_measured(struct run_reporter *rp)
 				units_bytes(mean, run_rate_mean(rate)),
 				units_bytes(peak, run_rate_peak(rate)),
 				units_bytes(throttle, rate->throttle),
-				rate->is_exceeded ? " (exceeded)" : "");
+				rate->is_exceeded ? " (exceeded)" : " (held)");
 	}
 }
 

@@ -145,6 +145,15 @@ void many_waves(struct world *w)
 		layout_add(w, ORDERS, "1", "2", 300);
 }
 
+/* The copies to broker 3 free a slot every second. */
+void two_targets(struct world *w)
+{
+	add_brokers(w, 4, 10000);
+	add_run(w, 0, 8);
+	for (int i = 0; i < 40; i++)
+		layout_add(w, ORDERS, "1", i % 2 ? "3" : "2", 20);
+}
+
 void many_dirs(struct world *w)
 {
 	add_brokers(w, 2, 10000);

@@ -239,6 +239,8 @@ const struct scenario scenarios[] = {
 	{ "a log-dir move that stalls at 0 bytes is restarted", queued_dirs, epoch_rises,
 		.moments = DIR_MOVING },
 	{ "a move behind another tool's move isn't restarted", behind_other_move, .moments = ONCE },
+	{ "nothing is sent to a target that is unreachable", two_targets, target_dies,
+		.moments = MOVING },
 	{ "a broker gets few large log-dir moves at once", many_dirs, .moments = ONCE },
 	{ "a list that a topic was created with holds", born_with_list, .moments = ONCE },
 	{ "a list with an empty item is repaired", list_with_empty_item, .moments = ONCE },

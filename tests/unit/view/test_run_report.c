@@ -190,6 +190,17 @@ static void a_changed_throttle_is_not_reported_for_the_whole_run(void **state)
 	assert_true(reports("Throttle   1.0 MiB/s per broker, after the last change"));
 }
 
+static void the_report_says_whether_the_throttle_held(void **state)
+{
+	run->rates = mem_array(1, sizeof(*run->rates));
+	run->rates[run->n_rates++] = (struct run_rate){ 3, THROTTLE_FOLLOWER_RATE,
+		.throttle = 1 << 20, .copied = 50 << 20, .copy_ms = 100000, .peak = 1 << 20 };
+	assert_true(reports("broker 3: mean 512 KiB/s, peak 1.0 MiB/s, throttle 1.0 MiB/s (held)"));
+	assert_false(reports("exceeded"));
+	run->rates->is_exceeded = true;
+	assert_true(reports("Broker 3 has exceeded the throttle"));
+}
+
 static void the_timeline_does_not_repeat_the_table_of_rates(void **state)
 {
 	run_note(run, run->started_at, SEVERITY_INFO, "Throttling broker 3. Its rate was 7.")
@@ -226,6 +237,8 @@ UNIT_MAIN()
 			the_head_has_only_the_throttle_that_applies, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_changed_throttle_is_not_reported_for_the_whole_run, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_report_says_whether_the_throttle_held, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			the_timeline_does_not_repeat_the_table_of_rates, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(the_timeline_shows_each_new_day, set_up, tear_down),
