@@ -31,7 +31,7 @@ struct pace {
 
 /* `bytes` is a running total. */
 void meter_add(struct meter *meter, mono_ms at, int64_t bytes);
-/* Bytes per second; -1 until the samples cover GROWTH_WINDOW_MS. */
+/* Bytes per second; -1 until the samples cover QUOTA_WINDOW_MS. */
 int64_t meter_rate(const struct meter *meter);
 /* True if the samples show a rate above `limit`, by more than one jump. */
 bool meter_exceeds(const struct meter *meter, int64_t limit);

@@ -4,9 +4,7 @@
 #define CORE_REASSIGN_GROWTH_H
 
 #include "core/cluster/cluster.h"
-
-/* Brokers average their throttles over this time, so a shorter one gives no useful rate. */
-enum { GROWTH_WINDOW_MS = 11000 };
+#include "core/throttles/throttle_effect.h"
 
 struct growth *growth_new(void);
 void growth_free(struct growth **pp);

@@ -7,8 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A follower tests its quota only before a fetch, and the quota forgets after this time. */
-enum { QUOTA_WINDOW_MS = 11000 };
+#include "core/throttles/throttle_effect.h"
 
 /* Brokers are indexes below n_brokers. Rates are bytes per second. */
 struct shares {
@@ -34,8 +33,8 @@ void shares_fini(struct shares *sh);
 void shares_add(struct shares *sh, struct share_copy copy);
 /* Fills in `brokers`, so that no broker sends or receives more than the throttle. */
 void shares_divide(struct shares *sh);
-/* Keeps the copies from index `first` on only if each rate is enough for them. */
 enum share_limit { SHARE_ADMITTED, SHARE_WRITES, SHARE_FETCHES };
+/* Keeps the copies from index `first` on only if each rate is enough for them. */
 enum share_limit shares_admit(struct shares *sh, size_t first);
 
 #endif

@@ -5,8 +5,10 @@
 
 #include "core/throttles/throttle.h"
 
-/* Bytes per second. At any rate, a follower fetches 1 MiB of a partition every 11 s. */
-enum { THROTTLE_FLOOR = (1 << 20) / 11 + 1 };
+/* Brokers average a throttle over this time, so a shorter time gives no useful rate. */
+enum { QUOTA_WINDOW_MS = 11000, QUOTA_WINDOW_SECONDS = QUOTA_WINDOW_MS / 1000 };
+/* Bytes per second. Under any throttle, a follower fetches 1 MiB of a partition in each window. */
+enum { THROTTLE_FLOOR = (1 << 20) / QUOTA_WINDOW_SECONDS + 1 };
 
 /*
  * The broker fails on this value of a list (NULL: not set), and applies no further setting of the

@@ -3,12 +3,11 @@
 #include <stdlib.h>
 
 #include "base/array.h"
-#include "core/reassign/growth.h"
 #include "moves_parts.h"
 
 enum {
 	BURST_MS = 2000, /* a copy runs at full speed just after its throttle is raised */
-	GAP_MS = 2 * GROWTH_WINDOW_MS /* a shorter time without copies is part of the rate */
+	GAP_MS = 2 * QUOTA_WINDOW_MS /* a shorter time without copies is part of the rate */
 };
 
 static size_t place_of(const struct moves *all, int32_t broker, bool is_between_dirs)

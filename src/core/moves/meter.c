@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "core/reassign/growth.h"
+#include "core/throttles/throttle_effect.h"
 
 enum { MIN_STEP_MS = 4000 };
 static const double min_error = 0.15, throttle_error = 0.1, max_time_ms = 1e12;
@@ -30,7 +30,7 @@ int64_t meter_rate(const struct meter *meter)
 {
 	dur_ms span = span_of(meter);
 
-	if (span < GROWTH_WINDOW_MS)
+	if (span < QUOTA_WINDOW_MS)
 		return -1;
 	return (int64_t)((double)(meter->v[meter->n - 1].bytes - meter->v[0].bytes) * 1000 /
 		(double)span);
@@ -40,7 +40,7 @@ bool meter_exceeds(const struct meter *meter, int64_t limit)
 {
 	double span = (double)span_of(meter);
 
-	return (double)meter_rate(meter) * span > (double)limit * (span + GROWTH_WINDOW_MS);
+	return (double)meter_rate(meter) * span > (double)limit * (span + QUOTA_WINDOW_MS);
 }
 
 struct pace pace_at(int64_t limit)
@@ -57,16 +57,16 @@ struct pace meter_pace(const struct meter *meter, int64_t metered, int64_t limit
 	if (rate < 0 || rate >= limit ||
 		(limit < INT64_MAX &&
 			(double)rate * span >= (double)(metered < limit ? metered : limit) *
-					(span - GROWTH_WINDOW_MS)))
+					(span - QUOTA_WINDOW_MS)))
 		return pace_at(limit);
-	error = GROWTH_WINDOW_MS / 2.0 / span;
+	error = QUOTA_WINDOW_MS / 2.0 / span;
 	return (struct pace){ rate, limit, error > min_error ? error : min_error };
 }
 
 /* A throttled copy may join the ISR only with the fetch after its last jump. */
 struct eta pace_eta(struct pace pace, wall_ms from, int64_t left, int64_t writes)
 {
-	const dur_ms blur = GROWTH_WINDOW_MS / 2;
+	const dur_ms blur = QUOTA_WINDOW_MS / 2;
 	double time, least, shortest;
 	dur_ms margin;
 

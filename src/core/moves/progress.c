@@ -4,13 +4,11 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/reassign/growth.h"
 #include "core/run/run_counts.h"
 #include "moves_parts.h"
 
 /* A run's throttle also limits what a leader sends. */
 enum { LANE_SENT = COPY_NONE, LANE_KINDS };
-enum { BURST_SECONDS = GROWTH_WINDOW_MS / 1000 };
 
 /* The copies that share one throttle. */
 struct copy_lane {
@@ -151,8 +149,8 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 	for (size_t i = 0; i < run->n_parts; i++) {
 		int64_t left = add_part(ta, entry, &run->parts[i]);
 
-		if (left / BURST_SECONDS > throttle && run->parts[i].state == PART_WAITING)
-			serial = disk_bytes_plus(serial, left - throttle * BURST_SECONDS);
+		if (left / QUOTA_WINDOW_SECONDS > throttle && run->parts[i].state == PART_WAITING)
+			serial = disk_bytes_plus(serial, left - throttle * QUOTA_WINDOW_SECONDS);
 	}
 	if (serial > 0 && throttle > THROTTLE_FLOOR && run->settings.parallel > 0 &&
 		run->settings.plan.dir_throttle == 0)

@@ -12,8 +12,8 @@
 #include "plan_check_impl.h"
 
 enum {
-	BURST_SECONDS = GROWTH_WINDOW_MS / 1000, /* how early or late a throttled copy can end */
-	SLACK_PERCENT = 10,                      /* an estimate: no lane is busy all the time */
+	BURST_SECONDS = QUOTA_WINDOW_SECONDS, /* how early or late a throttled copy can end */
+	SLACK_PERCENT = 10,                   /* an estimate: no lane is busy all the time */
 	WRITES_SHARE = 4, /* a run limits its copies, so that writes use 1/4 of the rate */
 };
 #define RATE_MAX (INT64_C(1) << 50)

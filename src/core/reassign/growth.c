@@ -72,7 +72,7 @@ static bool window_add(struct window *window, int64_t bytes, dur_ms time, int64_
 {
 	window->bytes = disk_bytes_plus(window->bytes, bytes);
 	window->time += time;
-	if (window->time < GROWTH_WINDOW_MS)
+	if (window->time < QUOTA_WINDOW_MS)
 		return false;
 	*rate = (int64_t)((double)window->bytes * 1000 / (double)window->time);
 	*window = (struct window){ 0 };
