@@ -150,14 +150,10 @@ static void review_message(struct console *co)
 static const char *unmet_text(struct console *co, const struct run *run)
 {
 	struct plan *unmet = run_unmet(run, session_cluster(co->ss));
-	const struct plan_finding *first = unmet->findings;
 	const char *text = "";
 
-	if (unmet->n_findings > 0 && first->partition >= 0)
-		text = arena_printf(
-			co->ar, " %s %d: %s", first->topic, first->partition, first->text);
-	else if (unmet->n_findings > 0)
-		text = arena_printf(co->ar, " %s", first->text);
+	if (unmet->n_findings > 0)
+		text = arena_printf(co->ar, " %s", run_finding_text(unmet->findings, co->ar));
 	if (unmet->n_findings > 1)
 		text = arena_printf(
 			co->ar, "%s The report has %zu more.", text, unmet->n_findings - 1);

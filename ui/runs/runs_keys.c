@@ -157,10 +157,10 @@ static bool can_steer(const struct console *co, const struct run_entry *entry, e
 		return entry->status && entry->status->has_full_dir;
 	case ACTION_RUN_CANCEL:
 	case ACTION_RUN_THROTTLE:
-		return entry->run->by_state[PART_WAITING] + run_count_moving(entry->run) > 0;
+		return entry->run->by_state[PART_WAITING] + run_count_started(entry->run) > 0;
 	case ACTION_RUN_CLOSE:
 		return entry->run->by_state[PART_WAITING] == 0 &&
-			(entry->held == HELD_BY_NONE || run_count_moving(entry->run) > 0) &&
+			(entry->held == HELD_BY_NONE || run_count_started(entry->run) > 0) &&
 			run_may_close(entry->run, session_cluster(co->ss), NULL);
 	default:
 		return true;

@@ -19,7 +19,7 @@ struct cell run_entry_state(const struct run_entry *entry);
 /* The id without date and time. */
 const char *run_entry_name(const struct run_entry *entry, struct arena *ar);
 
-size_t run_count_moving(const struct run *run);
+size_t run_count_started(const struct run *run);
 bool run_copies_between_brokers(const struct run *run);
 bool run_copies_between_dirs(const struct run *run);
 /* "64 of 214 done, 42 moving, 3 to verify, 1 failed" */

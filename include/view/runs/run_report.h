@@ -18,6 +18,8 @@ const char *run_command(const struct run_entry *entry, struct run_options option
 const char *run_left_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 /* Why a holder that is stalled matters, and what helps. */
 const char *run_stalled_text(const struct run_entry *entry, struct arena *ar);
+/* "orders 3: TEXT", or only the text if the finding names no partition. The result is in `ar`. */
+const char *run_finding_text(const struct plan_finding *finding, struct arena *ar);
 /* "12 done, 3 moving, 1 failed" */
 const char *run_report_counts(const struct run *run, const struct cluster *cl, struct arena *ar);
 

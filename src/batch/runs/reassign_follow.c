@@ -263,7 +263,7 @@ static const char *resume_text(struct reassign *re, const struct run_entry *entr
 static const char *close_text(struct reassign *re, const struct run_entry *entry)
 {
 	const struct run *run = entry->run;
-	bool needs_lost_broker = run_count_moving(run) > 0;
+	bool needs_lost_broker = run_count_started(run) > 0;
 
 	for (size_t i = 0; i < run->n_rates; i++)
 		needs_lost_broker |= !run->rates[i].is_restored &&

@@ -6,6 +6,7 @@
 #include "core/run/unmet.h"
 #include "reassign.h"
 #include "view/plans/plan_fields.h"
+#include "view/runs/run_report.h"
 
 enum { COLUMNS = 80 };
 
@@ -165,10 +166,7 @@ void reassign_warn_unmet(struct reassign *re, const struct run *run)
 
 		if (run->ended_at.ms == 0 && str_same(fi->kind, "throttle-remains"))
 			continue;
-		if (fi->partition >= 0)
-			batch_warn(re->job, "%s %d: %s", fi->topic, fi->partition, fi->text);
-		else
-			batch_warn(re->job, "%s", fi->text);
+		batch_warn(re->job, "%s", run_finding_text(fi, re->ar));
 	}
 	plan_free(&unmet);
 }

@@ -80,7 +80,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 	if (run->mode == RUN_PAUSED)
 		return (struct cell){ "paused", CELL_DEGRADED };
 	if (entry->held == HELD_BY_NONE)
-		return (struct cell){ run->mode == RUN_STOPPING && run_count_moving(run) == 0
+		return (struct cell){ run->mode == RUN_STOPPING && run_count_started(run) == 0
 				? "stopped"
 				: "unfinished",
 			CELL_DEGRADED };
@@ -103,7 +103,7 @@ const char *run_entry_name(const struct run_entry *entry, struct arena *ar)
 		: arena_strdup(ar, entry->id);
 }
 
-size_t run_count_moving(const struct run *run)
+size_t run_count_started(const struct run *run)
 {
 	size_t n = 0;
 

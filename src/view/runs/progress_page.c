@@ -192,7 +192,7 @@ static void describe(struct view *view)
 	char at[UNITS_TEXT_MAX];
 
 	plan_put_steps(
-		view, run && run->by_state[PART_WAITING] + run_count_moving(run) == 0 ? 5 : 4);
+		view, run && run->by_state[PART_WAITING] + run_count_started(run) == 0 ? 5 : 4);
 	view_empty(view, "The runs folder no longer lists the run %s.", view->arg);
 	if (entry)
 		put_state(view, entry);

@@ -42,11 +42,8 @@ static void put_kind(struct page *pg, const struct plan *plan, const char *kind)
 
 		if (!str_same(finding->kind, kind) || n++ >= FINDINGS_PER_KIND)
 			continue;
-		const char *text = arena_strdup(pg->text, finding->text);
+		const char *text = run_finding_text(finding, pg->text);
 
-		if (finding->topic && finding->partition >= 0)
-			text = arena_printf(
-				pg->text, "%s %d: %s", finding->topic, finding->partition, text);
 		page_text(pg, labels[finding->severity], text,
 			plan_severity_style(finding->severity));
 	}
@@ -93,7 +90,7 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 		keys = "The throttle doesn't hold. Press c to continue at your own risk, t to set "
 		       "it "
 		       "again and retry, or C to cancel these partitions.";
-	else if (run->by_state[PART_WAITING] + run_count_moving(run) == 0)
+	else if (run->by_state[PART_WAITING] + run_count_started(run) == 0)
 		keys = "When all brokers are up, press c to restore the throttles and end the "
 		       "run. If a broker never returns, press X to close the run and leave its "
 		       "throttle.";

@@ -122,7 +122,7 @@ const char *run_command(const struct run_entry *entry, struct run_options option
 
 const char *run_left_text(const struct run *run, const struct cluster *cl, struct arena *ar)
 {
-	size_t n_open = run_count_moving(run) + run->by_state[PART_WAITING];
+	size_t n_open = run_count_started(run) + run->by_state[PART_WAITING];
 	struct ids brokers = { 0 };
 	struct strbuf text;
 
@@ -151,6 +151,13 @@ const char *run_stalled_text(const struct run_entry *entry, struct arena *ar)
 		"The driver, %s, is suspended or doesn't renew its lock. No partition starts, and "
 		"no request is taken. Continue that process with fg, or end it and resume the run.",
 		entry->holder);
+}
+
+const char *run_finding_text(const struct plan_finding *finding, struct arena *ar)
+{
+	if (!finding->topic || finding->partition < 0)
+		return arena_strdup(ar, finding->text);
+	return arena_printf(ar, "%s %d: %s", finding->topic, finding->partition, finding->text);
 }
 
 static void put_bytes(struct run_reporter *rp)
@@ -263,10 +270,7 @@ static void put_unmet(struct run_reporter *rp)
 			(str_same(fi->kind, "throttle-remains") && rp->run->ended_at.ms == 0) ||
 			!has_room(rp))
 			continue;
-		if (fi->partition >= 0)
-			put(rp, "", "%s %d: %s", fi->topic, fi->partition, fi->text);
-		else
-			put(rp, "", "%s", fi->text);
+		put(rp, "", "%s", run_finding_text(fi, rp->ar));
 	}
 	plan_free(&unmet);
 }
