@@ -313,5 +313,5 @@ void runs_report_unfinished(const struct console *co)
 				after_quit(entry->run),
 				run_command(entry, co->runs->list->options,
 					"--operate --execute --resume", co->ar),
-				entry->run->mode == RUN_PAUSED ? " --continue" : "");
+				run_needs_continue(entry->run) ? " --continue" : "");
 }
