@@ -14,7 +14,7 @@
 
 enum {
 	TOPICS_WANTED_MAX = 200,
-	LOOK_AGAIN_MS = 3000 /* a client that retries asks for its topic again within this time */
+	RECHECK_MS = 3000 /* a client that retries asks for its topic again within this time */
 };
 
 static const char *const fields[] = { "topic", "action", "way", "error", "journal_id", "partitions",
@@ -222,8 +222,8 @@ void delete_say_followed(struct batch_job *job, size_t n_gone, size_t n_open, si
 struct delete_progress {
 	struct delete_left *left; /* n_open + n_bad */
 	size_t n_gone, n_open, n_bad;
-	size_t n_back;    /* of n_gone: the name exists again */
-	const char *back; /* the first of these */
+	size_t n_recreated;    /* of n_gone: the name exists again */
+	const char *recreated; /* the first of these */
 };
 
 static struct delete_progress progress_of(struct batch_change *bc, struct arena *ar)
@@ -243,8 +243,8 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 
 		if (!is_queued(it))
 			continue;
-		if (state == DELETION_RECREATED && pr.n_back++ == 0)
-			pr.back = it->topic;
+		if (state == DELETION_RECREATED && pr.n_recreated++ == 0)
+			pr.recreated = it->topic;
 		if (state == DELETION_DONE || state == DELETION_RECREATED) {
 			pr.n_gone++;
 			continue;
@@ -263,13 +263,14 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 	return pr;
 }
 
-/* Without auto-creation, someone has created the topic on purpose. That is no failure. */
-static void say_back(struct batch_change *bc, const struct delete_progress *pr)
+/* Without auto-creation, the topic was recreated on purpose, which isn't a failure. */
+static void say_recreated(struct batch_change *bc, const struct delete_progress *pr)
 {
 	bool is_by_client = cluster_auto_creates(bc->job->cl) != KNOW_ABSENT;
-	const char *subject = pr->n_back > 1
-		? arena_printf(bc->job->ar, "%s and %zu more were", pr->back, pr->n_back - 1)
-		: arena_printf(bc->job->ar, "%s was", pr->back);
+	const char *subject = pr->n_recreated > 1
+		? arena_printf(
+			  bc->job->ar, "%s and %zu more were", pr->recreated, pr->n_recreated - 1)
+		: arena_printf(bc->job->ar, "%s was", pr->recreated);
 
 	batch_warn(bc->job, "%s deleted and then created again%s", subject,
 		is_by_client ? ", probably by a client (auto.create.topics.enable). Stop the "
@@ -278,11 +279,11 @@ static void say_back(struct batch_change *bc, const struct delete_progress *pr)
 	bc->has_failed |= is_by_client;
 }
 
-static void look_again(struct batch_change *bc, dur_ms most)
+static void wait_for_clients(struct batch_change *bc, dur_ms most)
 {
 	mono_ms begun = session_mono(bc->op.ss);
 
-	most = most < LOOK_AGAIN_MS ? most : LOOK_AGAIN_MS;
+	most = most < RECHECK_MS ? most : RECHECK_MS;
 	for (dur_ms left = most; left > 0 && bc->signal == 0;
 		left = most - mono_since(session_mono(bc->op.ss), begun))
 		batch_change_turn(bc, left);
@@ -302,12 +303,12 @@ static bool follow(struct batch_change *bc)
 		left = limit - mono_since(session_mono(bc->op.ss), begun);
 		arena_clear(ar);
 	}
-	if (pr.n_gone > pr.n_back && cluster_auto_creates(bc->job->cl) != KNOW_ABSENT) {
-		look_again(bc, left);
+	if (pr.n_gone > pr.n_recreated && cluster_auto_creates(bc->job->cl) != KNOW_ABSENT) {
+		wait_for_clients(bc, left);
 		pr = progress_of(bc, ar);
 	}
-	if (pr.n_back > 0)
-		say_back(bc, &pr);
+	if (pr.n_recreated > 0)
+		say_recreated(bc, &pr);
 	delete_say_left(bc->job, pr.left, pr.n_open + pr.n_bad);
 	if (pr.n_gone + pr.n_open + pr.n_bad > 0)
 		delete_say_followed(bc->job, pr.n_gone, pr.n_open, pr.n_bad);

@@ -56,7 +56,7 @@ struct console {
 	bool is_bad;                     /* the message is about something that failed */
 	bool is_until_deleted;           /* the message says that topics are queued: it goes when they are deleted */
 	bool is_shown;                   /* it has been on the screen: the next key may take it away */
-	uint64_t until_answer;           /* the message is about this request, and goes with its answer; 0: it isn't */
+	uint64_t until_answer;           /* the message is about this request, and ends with its answer; 0: it isn't */
 	mono_ms hint_since;              /* the message is a hint in reply to a key, and expires; {0}: it isn't */
 	bool dirty;                      /* something typed shows */
 	bool is_busy;                    /* a plan is being checked, a slice in each frame */

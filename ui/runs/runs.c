@@ -77,6 +77,7 @@ bool runs_is_count(const char *text, size_t n, struct err *err)
 
 /* ---- news ---- */
 
+/* Changes with the state of the run. 0: our request is pending. */
 static uint64_t fact_of(const struct run_entry *entry)
 {
 	if (entry && entry->has_orders)

@@ -96,9 +96,9 @@ void runs_steer(struct console *co, enum run_verb verb)
 	if (verb == ORDER_CANCEL_FULL)
 		help = arena_printf(co->planner->ar,
 			"Partitions that copy into a full disk keep their original replicas. On "
-			"Kafka 2.6 to 3.4.0 this frees no space. After a cancelled move between "
-			"log "
-			"dirs, retention and compaction stay off for that replica until its broker "
+			"Kafka 2.6.0 to 3.4.0 this frees no space. After a cancelled move between "
+			"log dirs, retention and compaction stay off for that replica until its "
+			"broker "
 			"restarts. %s",
 			help);
 	if (verb == ORDER_CONTINUE && entry->run->mode == RUN_ACTIVE &&

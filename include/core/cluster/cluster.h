@@ -105,8 +105,8 @@ struct topic {
 	char *why;                /* unreadable: why */
 	int32_t json_version;
 	char *topic_id;           /* NULL when none */
-	char *former_id;          /* that the same node had before, and the replicas still have; "": it is unknown; NULL: the id never changed */
-	wall_ms id_changed;       /* mtime of the node that replaced it */
+	char *former_id;          /* the id that the replicas still have, before the node changed; "": unknown; NULL: the id never changed */
+	wall_ms id_changed;       /* mtime of the node when the id changed */
 	bool quoted_ids;          /* broker ids stand as strings: no controller can start after the next election */
 	int32_t negative_partition; /* the node has a partition with this number; 0: none. It is not in `parts` */
 	char *stops_controllers;  /* what is wrong with the node's data, so that no controller can start after the next election; NULL: nothing */
@@ -208,7 +208,7 @@ struct cluster {
 	uint32_t load_done, load_total;
 
 	dur_ms clock_ahead;          /* of this host against ZooKeeper's; 0: about the same, or unknown */
-	bool is_clock_seen;          /* a node changed while we watched, so a clock that is ahead has shown, too */
+	bool is_clock_seen;          /* a node changed while kafops watched, so clock_ahead also covers a fast clock */
 	wall_ms newest_write;        /* the latest mtime of any node */
 
 	struct fact root; char *root_missing; /* KNOW_ABSENT: the first missing node of the chroot; root_why: EV_ROOT */
@@ -270,7 +270,7 @@ struct cluster {
 	char *foreign_id;            /* the brokers are of another cluster, this one: nothing they say is taken. NULL: no */
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
-	mono_ms reassigning_asked;   /* when that request was sent: the controller has worked off all that it had queued before */
+	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
 	size_t n_disks;              /* brokers whose log dirs are known */
 	size_t n_links_up;           /* connections to brokers that are up */
 
@@ -298,7 +298,7 @@ size_t cluster_broker_place(const struct cluster *cl, int32_t id);
 const struct broker *cluster_broker_find(const struct cluster *cl, int32_t id);
 /* A setting in force on a broker (NULL: of none), by its last answer: NULL where that has none of this name, or is no answer but a failure. */
 const char *broker_setting(const struct broker *br, const char *key);
-/* A rate that is set on this very broker (NULL: of none): by ZooKeeper, or else as the broker shows it. *value NULL: not set. False: unknown. */
+/* The broker's own rate, from ZooKeeper or else from the broker. `br` may be NULL. *value NULL: not set. False: unknown. */
 bool broker_own_rate(const struct broker *br, const char *key, const char **value);
 /* Its delete.topic.enable, which counts where the controller is: 1 true, 0 false, -1 unknown. */
 int8_t broker_may_delete(const struct broker *br);

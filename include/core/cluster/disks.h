@@ -40,7 +40,7 @@ struct disk_replica {
 
 enum { DISK_ORIGIN_UNKNOWN = 1 }; /* it was an orphan already */
 
-/* Stands for one topic, and not for another of its name. Half a czxid, because there is one for each replica. */
+/* Tells a topic from a recreated one. A 32-bit hash of the czxid, because each replica stores it. */
 static inline uint32_t disk_origin(int64_t czxid)
 {
 	return (uint32_t)(((uint64_t)czxid * UINT64_C(0x9e3779b97f4a7c15)) >> 32) | 2;

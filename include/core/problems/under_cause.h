@@ -25,7 +25,7 @@ enum under_cause {
 	UNDER_DIR_OFFLINE,   /* the replica lies in a log dir that is offline */
 	UNDER_SILENT,        /* its broker is registered and doesn't answer, while others do */
 	UNDER_THROTTLED,     /* a replication throttle limits the copy */
-	UNDER_COPYING,       /* nothing of all that; it has bytes to copy, and isn't known to stand still */
+	UNDER_COPYING,       /* nothing of all that; it has bytes to copy, and isn't known to be stuck */
 	UNDER_UNKNOWN,       /* nothing of all that is known */
 	UNDER_CAUSES
 };

@@ -50,8 +50,7 @@ enum old_copy {
 
 enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
 	const struct partition *pt, int32_t broker);
-/* A broker that is down and has a replica of the topic, so that a deletion waits; or BROKER_NONE.
- */
+/* A broker that is down and so blocks the topic's deletion, or BROKER_NONE. */
 int32_t plan_deletion_blocker(const struct cluster *cl, const struct topic *tp);
 /* The settings, with the plan's own throttles where the operator has given none. */
 struct plan_settings plan_settings_for(const struct plan *plan, struct plan_settings given);

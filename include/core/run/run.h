@@ -125,7 +125,7 @@ struct run {
 	struct run_staying *staying;
 	size_t n_uncleaned, n_staying;
 	bool is_closed;      /* the operator has given up the throttles that can't be restored */
-	bool is_goal_missed; /* goal_result tells of more than the check has announced */
+	bool is_goal_missed; /* more remains than the check has announced */
 	size_t n_parts, n_rates, n_topics, n_notes, cap_rates, cap_notes;
 	size_t by_state[PART_STATES];
 	size_t n_noted;          /* notes so far, with those that the transcript has lost */

@@ -24,6 +24,6 @@ void goal_count_staying(struct run *run, const struct cluster *cl);
 const char *goal_result(struct run *run, const struct cluster *cl);
 /* The replica's move between log dirs is being cancelled, or the broker has refused that. */
 void run_set_uncleaned(struct run *run, const struct cluster *cl, const struct run_part *part,
-	int32_t broker, bool is_so);
+	int32_t broker, bool is_uncleaned);
 
 #endif

@@ -99,8 +99,8 @@ void table_put_tsv(struct strbuf *out, const char *s);
 /* The header line and rows first..first+count as plain text, `width` columns, printable, trailing blanks dropped. */
 void table_print(const struct table *tb, size_t width, size_t first, size_t count, bool ascii, struct strbuf *out);
 
-/* All columns and rows, tab separated, control bytes escaped; first line the column names. */
-/* A cell that a spreadsheet would run gets a ' in front. */
+/* All columns and rows, tab separated, control bytes escaped; first line the column names.
+ * A cell that a spreadsheet would run gets a ' in front. */
 void table_tsv(const struct table *tb, struct strbuf *out);
 
 /* The text of a cell of that column as it is to be put on `width` columns: itself, or shortened in `buf`: a path to "…" (`ascii`: "~") and its end,

@@ -7,8 +7,8 @@
 
 #include "app/runs/runner.h"
 #include "app/session.h"
-#include "base/json.h"
 #include "base/array.h"
+#include "base/json.h"
 #include "io/files/lease.h"
 #include "io/files/teamfile.h"
 
@@ -59,9 +59,9 @@ struct runner {
 	const struct growth *growth;
 	char *cluster_id;
 	char *root, *folder;  /* of all clusters, and of this one. NULL: `error` says why */
-	bool has_left_folder; /* that the options name */
+	bool has_left_folder; /* `folder` isn't the one that the options name */
 	struct file_stamp stamp;
-	mono_ms stamp_seen; /* first; {0}: the names were read again a tick later */
+	mono_ms stamp_seen; /* when `stamp` changed; {0}: the names are up to date */
 	struct arena *ar;
 	struct err error;
 	struct run_slot **slots; /* sorted by id */

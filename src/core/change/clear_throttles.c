@@ -106,7 +106,7 @@ static void check_throttle(struct check *ck, const struct topic *tp)
 		check_warn(ck, now->reason, "%s", now->text)->skips = true;
 }
 
-/* No move has followed the list, and nothing but this host's clock says that it is old. */
+/* No move has followed the list, and only this host's clock says that the list is old. */
 static bool is_age_unconfirmed(const struct command_facts *fa, const struct topic *tp)
 {
 	return !fa->cl->is_clock_seen && tp->changed.ms <= tp->config_changed.ms &&
@@ -124,7 +124,8 @@ static void check_ages(struct check *ck)
 		if (tp == NULL || !is_age_unconfirmed(ck->fa, tp))
 			continue;
 		check_warn(ck, "age-unconfirmed",
-			"A list of %s was set at %s by ZooKeeper's clock, and no move has followed. "
+			"A list of %s was set at %s by ZooKeeper's clock, and no move has "
+			"followed. "
 			"Only this host's clock (%s) says that the list is old. If that clock is "
 			"fast, a move may be about to start.",
 			tp->name, units_moment(set, tp->config_changed, ck->fa->now),
@@ -140,8 +141,10 @@ static void check_held(struct check *ck)
 	struct throttles all = held.n > 0 ? throttles_of(ck->cl) : (struct throttles){ .n = 0 };
 
 	for (const struct throttle *to = all.v; to && to < all.v + all.n; to++) {
-		struct command_item like = { .topic = to->topic, .partition = PARTITION_NONE,
-			.broker = BROKER_NONE, .setting = to->setting_name };
+		struct command_item like = { .topic = to->topic,
+			.partition = PARTITION_NONE,
+			.broker = BROKER_NONE,
+			.setting = to->setting_name };
 		const struct command_item *it = to->topic ? command_item_find(ck->cm, &like) : NULL;
 		size_t n = 0;
 

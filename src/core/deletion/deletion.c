@@ -423,7 +423,7 @@ static void fill_head(struct deletion *de, const struct deletion_history *hist)
 	de->orphans = -1;
 }
 
-/* A doubt about the phase is one about the state, too. Only "done" says more than the state: that the files are gone. */
+/* An uncertain phase makes the state uncertain. The exception is "done", which also claims that the files are deleted. */
 static void cap_states(struct deletion *de)
 {
 	for (struct deletion_replica *dr = de->replicas; dr && dr < de->replicas + de->n_replicas; dr++)

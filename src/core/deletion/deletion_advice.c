@@ -453,7 +453,7 @@ static char *trigger_text(struct deletion_analysis *an, const struct history_att
 	return say_take(&sy, an->ar);
 }
 
-/* Replicas on a broker that is down, or in an offline log dir. An election also resets the others, which are only left. */
+/* Replicas on a broker that is down, or in an offline log dir. After an election, the remaining replicas may only have been reset. */
 static bool has_left_ineligible(const struct deletion_analysis *an, const struct history_attempt *ha, bool is_current)
 {
 	if (ha->left == 0 || ha->trigger == HISTORY_CONTROLLER)

@@ -297,8 +297,7 @@ static void prepare_balance(struct goal_context *gc)
 		node->is_up = node->is_open = false;
 		if (gc->goal->kind == GOAL_ADD)
 			plan_report(gc->plan, NULL, SEVERITY_INFO, "broker-stays-empty",
-				"Broker %d is empty and stays so. To use it, name it too.",
-				node->id)
+				"Broker %d stays empty. To use it, name it too.", node->id)
 				->broker = node->id;
 	}
 }

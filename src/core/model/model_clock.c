@@ -35,7 +35,7 @@ void model_clock_note(struct model *md, const struct event *ev)
 		measure(md, ev);
 	if (!md->has_zk_offset)
 		return;
-	/* With each event, because someone may set this host's clock. */
+	/* With each event, because this host's clock can be set at any time. */
 	ahead = ev->seen_wall.ms - ev->seen.ms - md->zk_offset;
 	ahead = ahead > -CLOCK_SAME_MS && ahead < CLOCK_SAME_MS ? 0 : ahead;
 	if (ahead / 1000 != md->cl.clock_ahead / 1000)

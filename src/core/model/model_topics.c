@@ -329,12 +329,12 @@ static void topic_note_id(struct model *md, struct topic *tp, const struct event
 	if (str_same(id, tp->topic_id) || (id == NULL && tp->topic_id == NULL))
 		return;
 	if (tp->former_id == NULL && id != NULL && tp->topic_id != NULL && topic_count(&tp->counts, PT_UNDER) > 0)
-		return; /* only a person replaces an id: here, to repair a fault from before our start */
+		return; /* probably an operator repairs a fault from before kafops started */
 	tp->id_changed = ev->stat.mtime;
 	if (tp->former_id == NULL && (tp->topic_id != NULL || is_id_made_up(md, tp, ev)))
 		tp->former_id = mem_strdup(tp->topic_id != NULL ? tp->topic_id : "");
 	else if (str_same(tp->former_id, ""))
-		mem_free(&tp->former_id); /* someone has written the replicas' id */
+		mem_free(&tp->former_id); /* an operator has written the replicas' id */
 }
 
 static void topic_take_node(struct model *md, struct topic *tp, struct event *ev)

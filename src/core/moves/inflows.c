@@ -125,8 +125,7 @@ static void add_copies(struct inflow *inflow, struct copy *const *copies, size_t
 	inflow->throttle = floor > inflow->throttle ? floor : inflow->throttle;
 }
 
-/* A follower that is just below its throttle makes one more whole fetch. That can double the rate.
- */
+/* A follower just below its throttle makes one more whole fetch, which can double the rate. */
 static void measure_excess(struct inflow *inflow, mono_ms seen)
 {
 	int64_t limit = inflow->throttle, most = inflow->floor < limit ? inflow->floor : limit,

@@ -166,7 +166,7 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 	ta->n_runs++;
 }
 
-/* A run that no process drives, and of which nothing moves, isn't part of the present. */
+/* An open run counts only while a process drives it, or one of its partitions moves. */
 static bool is_under_way(const struct run_entry *entry, const struct cluster *cl)
 {
 	return entry->run && !entry->run->ended_at.ms && !entry->run->only_cancels &&

@@ -13,8 +13,7 @@ struct err;
 struct strbuf;
 
 /* Appends what PCRE2 is to compile in place of `prepared`. False when that is no pattern for Java, or
- * one that the two may not read alike: the error quotes it and names the column. `err` is not NULL. */
-/* After an error, *at is its offset in `prepared`. */
+ * one that the two may not read alike. Then *at is the error's offset in `prepared`. `err` is not NULL. */
 bool pattern_rewrite(const char *prepared, struct strbuf *out, size_t *at, struct err *err)
 	__attribute__((warn_unused_result));
 

@@ -243,7 +243,7 @@ static void scan_rewritten(const struct problem_scan *scan, const struct topic *
 
 			if (br == NULL || !br->up || br->since.ms <= tp->changed.ms || !health_misses(pt, br->id))
 				continue;
-			problems_see(scan->tr, &si, "The topic may have a new id: the controller wrote /brokers/topics/%s at its election, and broker %d is out of sync "
+			problems_see(scan->tr, &si, "The topic may have a new id: the controller wrote /brokers/topics/%s at its election, and broker %d has been out of sync "
 				"since its restart.", tp->name, br->id);
 			return;
 		}

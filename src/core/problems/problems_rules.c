@@ -186,7 +186,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.many = "Brokers have {n} of their replicas on disk, but don't use them.",
 		.advice = {
 			"The replica copies nothing. If it is the leader, producers and consumers can't use the partition.",
-			"Compare `topic_id` in the topic's node with the file partition.metadata of each replica. If all replicas have the same other id, "
+			"Compare `topic_id` in the topic's node with the file partition.metadata of each replica. If all replicas agree on another id, "
 			"write that id into the node, with `set`, and move the controller. If only this replica differs, it is of a deleted topic: stop its "
 			"broker while the other replicas are in sync, move the directory out of the log dir, and start the broker. If no id differs, see "
 			"state-change.log of the broker.",
@@ -196,7 +196,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 	[PROBLEM_CLOCK] = {
 		.name = "clock differs from ZooKeeper's", .names = "clock differs from ZooKeeper's", .group = GROUP_CLUSTER, .hold = 15 * SECOND,
 		.advice = {
-			"Ages and durations on the screen are wrong by this much. kafops corrects for a fast clock before it removes a leftover throttle.",
+			"Ages and durations on the screen are wrong by the difference. kafops corrects for a fast clock before it removes a leftover throttle.",
 			"Check the time synchronization of this host and of the ZooKeeper servers.",
 			NULL, false,
 		},

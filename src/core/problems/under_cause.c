@@ -173,7 +173,7 @@ static bool may_move(const struct cluster *cl, const struct topic *tp)
 	return topic_count(&tp->counts, PT_MOVING) > 0 || cl->reassign.n > 0 || !fact_is_known(&cl->reassign_fact) || tp->node.source != SOURCE_ZOOKEEPER;
 }
 
-static bool stands_still(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t broker)
+static bool is_stuck(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t broker)
 {
 	const struct disk_replica *dr = cluster_disk_replica(cl, broker, tp->name, pt->id, false, NULL);
 
@@ -199,7 +199,7 @@ void under_cause_of_replica(const struct cluster *cl, const struct topic *tp, co
 		it->is_needed = may_move(cl, tp);
 		return;
 	}
-	it->cause = is_known && it->has_all_bytes && it->bytes > 0 && !stands_still(cl, tp, pt, it->broker) ? UNDER_COPYING : UNDER_UNKNOWN;
+	it->cause = is_known && it->has_all_bytes && it->bytes > 0 && !is_stuck(cl, tp, pt, it->broker) ? UNDER_COPYING : UNDER_UNKNOWN;
 }
 
 static bool has_live_leader(const struct cluster *cl, const struct partition *pt)

@@ -204,12 +204,12 @@ static void check_old_copy(struct report *rp, const struct entry_diff *df, int32
 	else
 		report_text(rp, id, BRIEF("old copy on %d", id),
 			"The move can expose and lose data. Broker %d has an old copy of the "
-			"partition in "
-			"%s, which may be of an earlier topic of this name. Then that topic's "
+			"partition in %s, which may be of an earlier topic of this name. Then that "
+			"topic's "
 			"records replace the present ones, or the move is stuck.%s",
 			id, cluster_replica_dir(df->cl, id, df->tp->name, df->pt->id, false),
 			is_accepted ? ""
-				    : " Choose another broker, or stop this one and remove the "
+				    : " Choose another broker, or stop this broker and remove the "
 				      "folder. If you know that the copy is of this topic, use "
 				      "--reuse-old-copies.");
 }

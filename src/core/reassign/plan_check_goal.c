@@ -122,7 +122,7 @@ static const char *what_remains(const struct cluster *cl, int32_t id, bool is_de
 	return is_deleting ? "Only topics that are queued for deletion remain. The deletion is "
 			     "waiting for this broker, which is down. To see what helps, run "
 			     "kafops deletions or open view 4."
-			   : "The broker is down, so move what remains too.";
+			   : "The broker is down. Move the remaining partitions too.";
 }
 
 /* Names one partition as an example, preferably of a topic in the plan. */

@@ -78,13 +78,14 @@ static void check_floor(struct report *rp, const struct plan_check *ck)
 
 	if (rate > 0 && rate < THROTTLE_FLOOR && report_found(rp, KIND_THROTTLE_TOO_LOW))
 		report_text(rp, BROKER_NONE, NULL,
-			"Kafka can't keep a copy at %s/s. At any rate, a broker fetches up to 1 "
-			"MiB every 11 s for each partition. Expect %s/s on each target broker, or "
+			"Kafka can't keep a copy at %s/s. Under any throttle, a broker fetches up "
+			"to 1 MiB of each partition every 11 s. Expect %s/s on each target broker, "
+			"or "
 			"set a rate of at least 100kB.",
 			units_bytes(given, rate), units_bytes(lowest, THROTTLE_FLOOR));
 }
 
-/* With zookeeper.set.acl, only brokers may read /config/brokers. Kafka 2.4 hides the rates too. */
+/* With zookeeper.set.acl, only brokers may read /config/brokers. Up to 2.5.0 they hide a rate. */
 static bool hides_rate(
 	const struct cluster *cl, const struct broker *br, enum throttle_setting setting)
 {
@@ -117,7 +118,7 @@ static void check_rates_readable(struct report *rp, const struct plan_check *ck)
 			ids_push(&moving, br->id);
 	}
 #define WAYS_OUT \
-	"So a run could neither confirm nor restore it. Allow kafops to read /config/brokers " \
+	"A run could neither confirm nor restore it. Allow kafops to read /config/brokers " \
 	"(--zk-auth), or from Kafka 2.5.1 on allow it DescribeConfigs on the cluster. To copy " \
 	"at full speed, use "
 	report_brokers(rp, KIND_THROTTLE_UNREADABLE, &copying, "Can't read the throttle of",
@@ -155,13 +156,13 @@ static void report_list(struct report *rp, const struct plan_check *ck, const st
 	if (report_found(rp, KIND_THROTTLE_LIST_BROKEN))
 		report_text(rp, BROKER_NONE, NULL,
 			"The copies would run at full speed. %s has an empty item, a blank or "
-			"another fault, so "
-			"brokers ignore the topic's throttled replicas. Correct the list, or "
+			"another fault, so brokers ignore the topic's throttled replicas. Correct "
+			"the list, or "
 			"remove it: %s",
 			throttle_setting_name(setting), removal(rp, ck->fa->cl, tp->name, setting));
 }
 
-/* The run rewrites the follower list, so there only a value that is no list at all matters. */
+/* The run rewrites the follower list, so that list only has to be readable. */
 static void check_lists(struct report *rp, const struct plan_check *ck, const struct topic *tp)
 {
 	const char *followers = list_text(tp, THROTTLE_FOLLOWER_LIST);

@@ -69,7 +69,7 @@ static void check_fewer_replicas(struct report *rp, const struct plan_check *ck)
 	}
 	report_text(rp, BROKER_NONE, NULL,
 		"The plan lowers the replication factor of %s in %s%s %s. Kafka deletes the "
-		"dropped replicas, so fewer failures can lose data or stop producers.%s",
+		"dropped replicas, so it takes fewer failures to lose data or stop producers.%s",
 		partitions_text(rp, ck->n_shrunk),
 		n_topics > 1 ? str_counted(rp->ar, n_topics, "topic") : "topic",
 		n_topics > 1 ? ", including" : "", example ? example->name : "?",

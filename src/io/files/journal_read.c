@@ -155,7 +155,7 @@ bool journal_read(const char *path, struct journal_place *place, const struct jo
 	re.line_at = place->offset;
 	strbuf_init(&re.line);
 	ok = read_to(fd, (uint64_t)st.st_size, &re, &error);
-	if (ok && re.is_too_long) { /* no interrupted kafops has left that */
+	if (ok && re.is_too_long) { /* an interrupted write never leaves such a long line */
 		end_line(&re);
 		re.line_at = (uint64_t)st.st_size;
 	}

@@ -158,7 +158,7 @@ static const char *parent_of(const char *path, char out[PATH_MAX])
 	return slash && str_copyn(out, PATH_MAX, path, (size_t)(slash - path) + 1) ? out : ".";
 }
 
-/* Who may not write to the folder has only the local clock, but can't take a lock either. */
+/* A user who can't write to the folder gets the local clock, and can't take a lock anyway. */
 int64_t teamfile_now(const char *path)
 {
 	char parent[PATH_MAX];

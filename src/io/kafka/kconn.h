@@ -90,7 +90,7 @@ bool kconn_send(struct kconn *kc, mono_ms now, dur_ms timeout_ms, kconn_on_answe
 bool kconn_awaits_turn(const struct kconn *kc);
 /* The login begins at the next kconn_on_ready, and has `ready_timeout_ms` again. */
 void kconn_give_turn(struct kconn *kc, mono_ms now);
-bool kconn_has_turn(const struct kconn *kc); /* and the login hasn't ended yet */
+bool kconn_has_turn(const struct kconn *kc); /* false again when the login has ended */
 bool kconn_is_login_refused(const struct kconn *kc); /* by the broker: user or password */
 bool kconn_is_hearing(const struct kconn *kc); /* an answer has come in part */
 size_t kconn_waiting(const struct kconn *kc); /* requests without an answer so far */

@@ -13,7 +13,7 @@ enum {
 	ABREAST_MAX = 16,
 	BAR_COLUMNS = 36,
 	FIRST_SCREEN = 17, /* rows below the bar at 80x24 */
-	ATTEMPTS_FIRST = 3 /* are on the first screen in any case */
+	ATTEMPTS_FIRST = 3 /* the newest, always on the first screen */
 };
 
 /* ---- sentences ---- */
@@ -134,8 +134,8 @@ static bool has_no_topic(const struct view *view, const struct deletion *dl)
 }
 
 /* The partitions that have a waiting replica, or the others. */
-static void put_rows(
-	struct view *view, const struct deletion *dl, const size_t widths[ABREAST_MAX], bool waiting)
+static void put_rows(struct view *view, const struct deletion *dl, const size_t widths[ABREAST_MAX],
+	bool waiting)
 {
 	struct arena *ar = view->page.text;
 
@@ -231,8 +231,8 @@ static size_t put_last_attempts(struct view *view, const struct deletion *dl)
 	if (older > 0)
 		page_printf(pg, "", CELL_DIM, "%zu more below the partitions", older);
 	else if (!dl->is_followed)
-		page_text(pg, "", "There may be more: kafops wasn't running all the time.",
-			CELL_DIM);
+		page_text(
+			pg, "", "There may be more: kafops wasn't running all the time.", CELL_DIM);
 	return older;
 }
 

@@ -67,7 +67,7 @@ static int64_t update_throttle(struct plan_form *form)
 	} else if (settings->within > 0) {
 		rate = forecast_of_traffic(form->ed->check, ar).throttle;
 	}
-	/* The rate between log dirs follows the other rate, unless it was given apart. */
+	/* The rate between log dirs follows the other rate, unless it was set separately. */
 	if (!form->options.is_dir_throttle_given && form->options.dir_throttle == 0 &&
 		(saved->dir_throttle == 0 || rate != saved->throttle))
 		settings->dir_throttle = rate > 0 ? rate : 0;

@@ -88,8 +88,7 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 
 	if (run->mode == RUN_ACTIVE && run_needs_continue(run))
 		keys = "The throttle doesn't hold. Press c to continue at your own risk, t to set "
-		       "it "
-		       "again and retry, or C to cancel these partitions.";
+		       "it again and retry, or C to cancel these partitions.";
 	else if (run->by_state[PART_WAITING] + run_count_started(run) == 0)
 		keys = "When all brokers are up, press c to restore the throttles and end the "
 		       "run. If a broker never returns, press X to close the run and leave its "

@@ -148,8 +148,9 @@ const char *run_left_text(const struct run *run, const struct cluster *cl, struc
 const char *run_stalled_text(const struct run_entry *entry, struct arena *ar)
 {
 	return arena_printf(ar,
-		"The driver, %s, is suspended or doesn't renew its lock. No partition starts, and "
-		"no request is taken. Continue that process with fg, or end it and resume the run.",
+		"The driver, %s, is suspended or doesn't renew its lock. It starts no partition "
+		"and takes no request. Continue that process with fg, or end it and resume the "
+		"run.",
 		entry->holder);
 }
 

@@ -146,7 +146,7 @@ struct replica_place {
 	const struct partition *pt;
 };
 
-/* The state doesn't say it of a replica that is being added or removed. */
+/* The states "adding" and "removing" don't show whether the replica is in sync. */
 static json_t *in_sync_json(const struct replica_place *place)
 {
 	if (!fact_is_known(&place->pt->state))

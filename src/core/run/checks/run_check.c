@@ -78,8 +78,8 @@ void run_check_start(
 	else if (run->settings.no_wait && run->settings.plan.throttle > 0)
 		plan_report(out, NULL, SEVERITY_WARNING, "throttle-unwatched",
 			"With --no-wait, kafops neither measures the copies nor limits the "
-			"partitions per broker, so the throttle may not hold. At any rate, a "
-			"broker fetches up to 1 MiB every 11 s for each partition.");
+			"partitions per broker, so the throttle may not hold. Under any throttle, "
+			"a broker fetches up to 1 MiB of each partition every 11 s.");
 	plan_free(&moving);
 }
 

@@ -7,7 +7,7 @@
 #include "core/run/part.h"
 
 void run_set_uncleaned(struct run *run, const struct cluster *cl, const struct run_part *part,
-	int32_t broker, bool is_so)
+	int32_t broker, bool is_uncleaned)
 {
 	const struct broker *br = cluster_broker_find(cl, broker);
 	size_t at = 0;
@@ -19,7 +19,7 @@ void run_set_uncleaned(struct run *run, const struct cluster *cl, const struct r
 		at++;
 	if (at < run->n_uncleaned)
 		array_remove(run->uncleaned, run->n_uncleaned, at);
-	if (is_so) {
+	if (is_uncleaned) {
 		array_insert(run->uncleaned, run->n_uncleaned, at);
 		run->uncleaned[at] = (struct run_uncleaned){ part->target.topic,
 			part->target.partition, broker, br ? br->czxid : 0 };
@@ -41,8 +41,7 @@ static void find_uncleaned(struct plan *out, const struct run *run, const struct
 				 "The broker has registered again since. If it restarted, they "
 				 "work."
 			       : "Retention and compaction are off for this replica until broker "
-				 "%d "
-				 "restarts, because its move between log dirs was cancelled.",
+				 "%d restarts, because its move between log dirs was cancelled.",
 			log->broker)
 			->broker = log->broker;
 	}
@@ -87,18 +86,19 @@ static void find_rates(struct plan *out, const struct run *run, const struct clu
 	for (size_t i = 0; i < run->n_rates; i++) {
 		const struct run_rate *rate = &run->rates[i];
 		bool is_down = cluster_broker_alive(cl, rate->broker) == KNOW_ABSENT;
-		const char *cure = "";
+		const char *advice = "";
 
 		if (!run_rate_remains(run, rate, cl))
 			continue;
 		if (run->ended_at.ms != 0)
-			cure = arena_printf(out->ar, " %s with kafka-configs%s.",
+			advice = arena_printf(out->ar, " %s with kafka-configs%s.",
 				rate->before ? arena_printf(out->ar, "Set it to %s", rate->before)
 					     : "Delete it",
 				is_down ? " if a broker with this id starts" : "");
 		plan_report(out, NULL, SEVERITY_WARNING, "throttle-remains",
 			"Broker %d %sstill has the run's %s.%s", rate->broker,
-			is_down ? "is down, and " : "", throttle_setting_name(rate->setting), cure)
+			is_down ? "is down, and " : "", throttle_setting_name(rate->setting),
+			advice)
 			->broker = rate->broker;
 	}
 }
@@ -111,8 +111,7 @@ static void find_excess(struct plan *out, const struct run *run)
 		if (rate->is_exceeded)
 			plan_report(out, NULL, SEVERITY_WARNING, "throttle-exceeded",
 				"Broker %d has exceeded the throttle%s: it copied up to %s/s, and "
-				"the "
-				"throttle is %s/s.",
+				"the throttle is %s/s.",
 				rate->broker,
 				rate->setting == THROTTLE_DIR_RATE ? " between log dirs" : "",
 				units_bytes(peak, run_rate_peak(rate)),
@@ -121,8 +120,8 @@ static void find_excess(struct plan *out, const struct run *run)
 	if (run->is_throttle_broken && run->by_state[PART_WAITING] > 0)
 		plan_report(out, NULL, SEVERITY_ERROR, "throttle-broken",
 			"The throttle doesn't hold, so no more partitions start. Check the "
-			"brokers' "
-			"logs. Set the throttle again to retry, or continue at your own risk.");
+			"brokers' logs. Set the throttle again to retry, or continue at your own "
+			"risk.");
 }
 
 static bool has_own_entry(const struct run *run, const struct topic *tp)
@@ -217,8 +216,7 @@ bool run_may_close(const struct run *run, const struct cluster *cl, struct err *
 			!part_cancel_refusal(cl, &part->target, &kind))
 			return err_set(err, ERR_REFUSED,
 				"Can't close the run while %s:%d is moving. Cancel the move, or "
-				"let "
-				"it finish.",
+				"let it finish.",
 				part->target.topic, part->target.partition);
 	}
 	return true;
