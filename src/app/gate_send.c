@@ -55,7 +55,8 @@ static void say_end(struct gate *g)
 			first_refusal(cm));
 	if (unknown > 0)
 		strbuf_printf(message(g, true),
-			"OUTCOME UNKNOWN for %zu %s%s. Check the %s before you try again. Kafka may "
+			"OUTCOME UNKNOWN for %zu %s%s. Check the %s before you try again. Kafka "
+			"may "
 			"still execute the request.",
 			unknown, ops->noun, unknown == 1 ? "" : "s", ops->view);
 	log_put(g->is_bad ? LOG_ERROR : LOG_INFO, "gate", "%s", g->message.s);

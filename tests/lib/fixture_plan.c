@@ -324,8 +324,8 @@ static struct disks *disks_of(const struct fixture_plan *fp, const struct fixtur
 		bool is_offline = br->offline_dirs >> d & 1;
 		char path[TEXT_MAX];
 
-		str_printf(path, sizeof(path), "%s%d", br->dir_prefix ? br->dir_prefix : "/d",
-			d + 1);
+		str_printf(
+			path, sizeof(path), "%s%d", br->dir_prefix ? br->dir_prefix : "/d", d + 1);
 		disks_add_dir(ds, path, is_offline ? STORAGE_ERROR : 0,
 			br->volume[d] && !is_offline ? br->volume[d] : -1, -1);
 	}

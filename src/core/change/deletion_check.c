@@ -104,7 +104,8 @@ static void check_allowed(struct check *ck, const struct topic *tp)
 	if (tp->internal)
 		check_warn(ck, "internal",
 			"Kafka itself stores its data in this topic. Deleting it loses the data of "
-			"all consumer groups or transactions, and can stop consumers and producers.");
+			"all consumer groups or transactions, and can stop consumers and "
+			"producers.");
 	if (pr > PROTECTION_NONE)
 		check_warn(
 			ck, "protected", "%s.", policy_protection_text(ck->out.text, po, tp->name));
@@ -268,7 +269,8 @@ static void check_orphans(struct check *ck, const struct topic *tp)
 	for (size_t i = 0; i < ck->cl->n_brokers; i++) {
 		const struct broker *br = ck->cl->brokers[i];
 		size_t n = 0;
-		const struct disk_replica *v = br->disks ? disks_topic(br->disks, tp->name, &n) : NULL;
+		const struct disk_replica *v =
+			br->disks ? disks_topic(br->disks, tp->name, &n) : NULL;
 
 		for (size_t j = 0; j < n; j++)
 			if (v[j].is_orphan)

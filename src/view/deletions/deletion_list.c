@@ -375,9 +375,8 @@ static const char *search_text(const struct item *it)
 {
 	const struct deletion *dl = it->of;
 
-	return item_printf(
-		it, "%s %s %s%s", dl->topic, deletion_state_name(dl->state), dl->why ? dl->why : "",
-		dl->is_ineligible ? " ReplicaDeletionIneligible" : "");
+	return item_printf(it, "%s %s %s%s", dl->topic, deletion_state_name(dl->state),
+		dl->why ? dl->why : "", dl->is_ineligible ? " ReplicaDeletionIneligible" : "");
 }
 
 static void style(const struct item *it, struct row *row)

@@ -157,9 +157,8 @@ bool plan_input_dirs(struct plan_editor *ed, struct plan_key key, const char *te
 		return false;
 	dirs = arena_alloc(ed->ar, (entry.n_replicas + 1) * sizeof(*dirs));
 	while (*(text += strspn(text, ", "))) {
-		const char *word = is_one_dir(ed, text)
-			? text
-			: arena_strndup(ed->ar, text, dir_length(text));
+		const char *word =
+			is_one_dir(ed, text) ? text : arena_strndup(ed->ar, text, dir_length(text));
 
 		if (!str_same(word, "any") && !read_dir(ed, &entry, word, dirs, err))
 			return oddchar_explain(word, err);
