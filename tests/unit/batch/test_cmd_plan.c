@@ -416,7 +416,7 @@ static void the_same_list_for_every_partition_is_a_warning(void **state)
 
 	fixture_plan_topic(fp, "web", "1,2,3 2,3,1 3,1,2 1,3,2 2,1,3 3,2,1", 10);
 	cluster = fixture_plan_apply(fp);
-	check_case("F-23-same-order", false, "leaders-on-one-broker", "6 of the plan's 6");
+	check_case("same-order", false, "leaders-on-one-broker", "6 of the plan's 6");
 	fixture_plan_free(&fp);
 }
 
@@ -427,9 +427,9 @@ static void an_old_copy_on_a_target_needs_an_option(void **state)
 	fixture_plan_topic(fp, "reused", "1,2", 10);
 	fixture_plan_partition(fp, "reused", 0)->orphan_on = 3;
 	cluster = fixture_plan_apply(fp);
-	check_case("F-20-onto-old-copy", true, "old-copy", "--reuse-old-copies");
+	check_case("onto-old-copy", true, "old-copy", "--reuse-old-copies");
 	plan("--reuse-old-copies --reassignment-json-file",
-		fixture_case("F-20-onto-old-copy.plan.json"));
+		fixture_case("onto-old-copy.plan.json"));
 	assert_prints("old copy");
 	assert_false(is_refused);
 	plan("--reuse-old-copies --drain 1", NULL);
