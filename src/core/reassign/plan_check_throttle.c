@@ -79,7 +79,8 @@ static void check_floor(struct report *rp, const struct plan_check *ck)
 	if (rate > 0 && rate < THROTTLE_FLOOR && report_found(rp, KIND_THROTTLE_TOO_LOW))
 		report_text(rp, BROKER_NONE, NULL,
 			"Kafka can't keep a copy at %s/s. Under any throttle, a broker fetches up "
-			"to 1 MiB of each partition every 11 s. Expect %s/s on each target broker, "
+			"to 1 MiB every 11 s for each partition. Expect %s/s on each target "
+			"broker, "
 			"or "
 			"set a rate of at least 100kB.",
 			units_bytes(given, rate), units_bytes(lowest, THROTTLE_FLOOR));

@@ -79,7 +79,7 @@ void run_check_start(
 		plan_report(out, NULL, SEVERITY_WARNING, "throttle-unwatched",
 			"With --no-wait, kafops neither measures the copies nor limits the "
 			"partitions per broker, so the throttle may not hold. Under any throttle, "
-			"a broker fetches up to 1 MiB of each partition every 11 s.");
+			"a broker fetches up to 1 MiB every 11 s for each partition.");
 	plan_free(&moving);
 }
 
