@@ -75,11 +75,14 @@ class Run:
                 *(["--resume", saved["id"]] if saved else start)]
 
     def moment(self, saved):
-        """A request is short, so most kills come 0.1 to 300 ms after a line of the journal."""
+        """A request is short, so most kills come 0.1 to 300 ms after a line of the journal.
+
+        Each process writes about ten lines before a copy starts, to see the throttle applied.
+        """
         if self.random.random() < (0.15 if saved else 0.5):
             return [int(10 ** self.random.uniform(4, 6.5))]
         return [int(10 ** self.random.uniform(2, 5.5)), self.journal, "\n",
-                self.random.randint(1, 4)]
+                self.random.randint(1, 16)]
 
     def note_kill(self, records):
         saved = self.saved()

@@ -57,8 +57,8 @@ struct run_rate {
 	int64_t throttle; /* the last one; 0: nothing was measured */
 	int64_t copied;
 	dur_ms copy_ms;
-	int64_t peak; /* the highest rate of 30 s, or of an excess; 0: none so far */
-	bool is_exceeded;
+	int64_t peak;       /* the highest rate of 30 s, or of an excess; 0: none so far */
+	const char *excess; /* describes the first one; NULL: the throttle has held */
 };
 
 /* A topic whose follower list may have entries of the run. */

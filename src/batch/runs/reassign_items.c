@@ -102,7 +102,7 @@ static void add_rates(json_t *list, const struct run *run)
 		json_put(item, "throttle", batch_count(true, rate->throttle));
 		json_put(item, "mean_bytes_per_s", batch_count(mean >= 0, mean));
 		json_put(item, "peak_bytes_per_s", batch_count(peak >= 0, peak));
-		json_put(item, "exceeded", json_boolean(rate->is_exceeded));
+		json_put(item, "exceeded", json_boolean(rate->excess != NULL));
 		json_push(list, item);
 	}
 }

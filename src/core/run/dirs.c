@@ -141,7 +141,9 @@ static void follow_replica(struct driver *dr, const struct dir_replica *re)
 {
 	struct dir_task *dt = re->dt;
 
-	if (!is_up(re)) {
+	if (!is_up(re) && dr->run->mode == RUN_CANCELLING && !re->task->part->dirs_sent_at.ms) {
+		give_up(dr, re, "The broker is down, and the run is cancelled.");
+	} else if (!is_up(re)) {
 		dt->odd_report.ms = 0;
 		dt->answered_at = dr->now;
 		drive_block(dr,
@@ -180,8 +182,9 @@ static const char *failure_of(struct driver *dr, const struct dir_replica *re)
 	const char *why = re->dt->attempt.error;
 	bool may_resume = ds && disks_offline(ds) > 0 && !str_ends(why, RESUMES);
 
-	return drive_text(dr, "The replica on broker %d didn't reach %s: %s%s%s", re->id,
-		re->wanted, why, str_ends(why, ".") ? "" : ".", may_resume ? RESUMES : "");
+	return drive_text(dr, "The replica on broker %d %s %s: %s%s%s", re->id,
+		re->logs.current ? "didn't reach" : "wasn't seen in", re->wanted, why,
+		str_ends(why, ".") ? "" : ".", may_resume ? RESUMES : "");
 }
 
 bool dirs_follow(struct driver *dr, struct task *task)

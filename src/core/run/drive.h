@@ -261,6 +261,8 @@ void lists_reconcile(struct driver *dr, struct command *cm);
 void measure_step(struct driver *dr);
 /* Begins to measure the copies that this step has requested. */
 void measure_add_copies(struct driver *dr);
+/* The operator has set a throttle, so an earlier excess no longer counts. */
+void measure_retry(struct driver *dr);
 /* Kafka's last fetches have put the broker ahead of the throttle. */
 bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting setting);
 /* Why the broker gets no copy in addition to those that are admitted, or NULL. */

@@ -18,6 +18,7 @@ static struct gauge *gauge_of(struct driver *dr, int32_t id, enum throttle_setti
 	return &drive_broker(dr, id)->gauges[setting == THROTTLE_DIR_RATE];
 }
 
+/* -1: the broker's last report has no such log. */
 static int64_t size_of(const struct driver *dr, const struct measured_copy *copy)
 {
 	const struct plan_entry *target = &copy->part->target;
@@ -26,7 +27,7 @@ static int64_t size_of(const struct driver *dr, const struct measured_copy *copy
 		str_same(logs.dir, plan_dir(target, copy->replica));
 	const struct disk_replica *log = is_current ? logs.current : logs.future;
 
-	return disk_bytes_plus(0, log ? log->size_bytes : 0);
+	return log ? disk_bytes_plus(0, log->size_bytes) : -1;
 }
 
 static bool has_begun(const struct task *task, size_t i, enum throttle_setting setting)
@@ -66,7 +67,7 @@ static void add_copy(struct driver *dr, struct task *task, size_t i, enum thrott
 	bool is_new = setting == THROTTLE_DIR_RATE ? !task->dirs[i].has_begun
 						   : task->part->state == PART_SUBMITTED;
 
-	copy.size = is_new ? size_of(dr, &copy) : -1;
+	copy.size = is_new ? disk_bytes_plus(0, size_of(dr, &copy)) : -1;
 	if (ga->n_copies++ == 0)
 		end_idle_time(dr, ga, run_throttle(dr->run, setting));
 	*array_push(dr->copies, dr->n_copies, dr->cap_copies) = copy;
@@ -93,31 +94,38 @@ static const char *excess_text(
 {
 	char size[UNITS_TEXT_MAX], took[UNITS_TEXT_MAX], throttle[UNITS_TEXT_MAX];
 
-	return drive_text(dr, "Broker %d copied %s%s in %s, although the throttle is %s/s.",
+	return drive_text(dr, "Broker %d copied %s%s in %s, although the throttle was %s/s.",
 		rate->broker, units_bytes(size, bytes),
 		rate->setting == THROTTLE_DIR_RATE ? " between its log dirs" : "",
 		units_dur(took, time + 999), units_bytes(throttle, rate->throttle));
 }
 
-static void react(struct driver *dr, const struct run_rate *rate, struct gauge *ga)
+static void react(struct driver *dr, struct run_rate *rate, struct gauge *ga)
 {
-	const char *what = excess_text(dr, rate, ga->excess_bytes, ga->excess_ms);
+	struct setting_memo *memo =
+		setting_memo(dr, "", rate->broker, throttle_setting_name(rate->setting));
 	struct run *run = dr->run;
+	const char *what =
+		drive_text(dr, "%s%s", excess_text(dr, rate, ga->excess_bytes, ga->excess_ms),
+			memo->is_foreign ? " Another tool has set the broker's rate." : "");
 
+	if (!rate->excess)
+		rate->excess = arena_strdup(run->ar, what);
+	run->gen++;
 	ga->excess = ga->excess_over_floor = 0;
 	ga->judge_from.ms = dr->now.ms + SETTLE_MS;
 	if (dr->accepts_excess || run->is_throttle_broken)
 		return;
-	if (ga->trial_ms > 0) {
+	if (ga->trial_ms > 0 || memo->is_foreign) {
 		run->is_throttle_broken = true;
-		run_note(run, dr->wall, SEVERITY_ERROR, "%s Writing it again didn't help.", what);
+		run_note(run, dr->wall, SEVERITY_ERROR, "%s%s", what,
+			memo->is_foreign ? "" : " Writing the throttle again didn't help.");
 		return;
 	}
 	run_note(run, dr->wall, SEVERITY_WARNING, "%s kafops writes the throttle again.", what);
 	ga->trial_ms = WINDOW_MS;
 	dr->n_repairs++;
-	setting_memo(dr, "", rate->broker, throttle_setting_name(rate->setting))->barrier.needed =
-		dr->now;
+	memo->barrier.needed = dr->now;
 	for (size_t t = 0; t < dr->n_tasks; t++)
 		dr->tasks[t]->is_put_back |= dr->tasks[t]->part->state == PART_WAITING;
 }
@@ -152,14 +160,12 @@ static void judge(
 	if (ga->excess > burst && ga->excess_ms > 0)
 		raise_peak(rate, ga->excess_bytes, ga->excess_ms);
 	if (ga->excess_over_floor > burst) {
-		rate->is_exceeded = true;
-		dr->run->gen++;
 		react(dr, rate, ga);
-	} else if (ga->excess > burst && !rate->is_exceeded) {
-		rate->is_exceeded = true;
-		run_note(dr->run, dr->wall, SEVERITY_WARNING,
+	} else if (ga->excess > burst && !rate->excess) {
+		rate->excess = arena_printf(dr->run->ar,
 			"%s Kafka can't slow a copy below one fetch in 11 s.",
 			excess_text(dr, rate, ga->excess_bytes, ga->excess_ms));
+		run_note(dr->run, dr->wall, SEVERITY_WARNING, "%s", rate->excess);
 	} else if (ga->trial_ms > 0 && (ga->trial_ms -= ga->busy_ms) <= 0) {
 		run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle of broker %d holds again.",
 			rate->broker);
@@ -196,8 +202,8 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 		is_whole &= copy->size >= 0;
 		if (copy->size >= 0 && size > copy->size)
 			bytes = disk_bytes_plus(bytes, size - copy->size);
-		/* An offline dir hides a log, and a restart shows it again. */
-		copy->size = size < copy->size ? -1 : size;
+		/* A log that an offline dir hides hasn't grown when a restart shows it again. */
+		copy->size = size < 0 && copy->size == 0 ? 0 : size;
 		copy->is_final = copy->ended_at.ms && br->disks_asked.ms >= copy->ended_at.ms;
 	}
 	if (is_whole && !ga->was_paused)
@@ -259,6 +265,14 @@ void measure_step(struct driver *dr)
 			take_report(dr, rate, br);
 	}
 	follow_copies(dr);
+}
+
+void measure_retry(struct driver *dr)
+{
+	dr->n_repairs += dr->run->is_throttle_broken;
+	dr->run->is_throttle_broken = false;
+	for (size_t i = 0; i < dr->n_brokers; i++)
+		dr->brokers[i].gauges[0].trial_ms = dr->brokers[i].gauges[1].trial_ms = 0;
 }
 
 bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting setting)

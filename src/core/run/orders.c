@@ -20,7 +20,7 @@ static bool set_throttle(struct driver *dr, const struct run_order *order, struc
 		return err_set(err, ERR_USAGE, "A throttle can't be negative.");
 	*(is_for_dirs ? &settings->dir_throttle : &settings->throttle) = order->rate;
 	dr->n_orders++;
-	dr->run->is_throttle_broken = false;
+	measure_retry(dr);
 	run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle%s is now %s%s.",
 		is_for_dirs ? " between log dirs" : "",
 		order->rate ? units_bytes(rate, order->rate) : "off", order->rate ? "/s" : "")
@@ -135,6 +135,10 @@ static bool close_run(struct driver *dr, struct err *err)
 	for (size_t i = 0; i < run->n_parts; i++) {
 		if (run->parts[i].state == PART_WAITING)
 			drive_end(dr, &run->parts[i], PART_CANCELLED, NULL);
+		else if (run->parts[i].state == PART_IN_SYNC)
+			drive_end(dr, &run->parts[i], PART_FAILED,
+				"The replicas are as planned, but the run was closed before it "
+				"verified the log dirs and the leader.");
 		else
 			drive_end(dr, &run->parts[i], PART_FAILED,
 				"The run was closed while the move couldn't be cancelled. Kafka "

@@ -196,6 +196,12 @@ struct lease *lease_take(const char *path, bool expires_here, struct err *err)
 	return NULL;
 }
 
+/* A write gets its time from the file system, whatever this process takes the time to be. */
+static bool touch(int fd)
+{
+	return pwrite(fd, "\n", 1, LINE_BYTES - 1) == 1;
+}
+
 /* Opens the path again, because the file may have been replaced. */
 static bool update(const struct lease *lease, bool releases, struct err *err)
 {
@@ -212,7 +218,7 @@ static bool update(const struct lease *lease, bool releases, struct err *err)
 	else if (claim.token != lease->token)
 		is_ok = err_set(err, ERR_REFUSED, "process %ld on %s has taken over the lock",
 			claim.pid, claim.host);
-	if (is_ok && !(releases ? write_line(fd, "") : futimens(fd, NULL) == 0))
+	if (is_ok && !(releases ? write_line(fd, "") : touch(fd)))
 		is_ok = teamfile_fail("renew", lease->path, err);
 	lock_byte(fd, 0, F_UNLCK); /* a child that another thread forks may keep `fd` open */
 	close(fd);

@@ -318,7 +318,7 @@ static void put_measured(struct run_reporter *rp)
 				units_bytes(mean, run_rate_mean(rate)),
 				units_bytes(peak, run_rate_peak(rate)),
 				units_bytes(throttle, rate->throttle),
-				rate->is_exceeded ? " (exceeded)" : " (held)");
+				rate->excess ? " (exceeded)" : " (held)");
 	}
 }
 

@@ -277,7 +277,7 @@ static void check_result(struct world *w, const struct sim_part *pt)
 static void check_alarms(const struct process *pr)
 {
 	for (size_t i = 0; i < pr->saved->n_rates; i++)
-		if (pr->saved->rates[i].is_exceeded && !pr->excused_until && !pr->w->ignores_rates)
+		if (pr->saved->rates[i].excess && !pr->excused_until && !pr->w->ignores_rates)
 			fail(pr->w, "alarm: run %d reports that broker %d exceeded the throttle",
 				pr->number, pr->saved->rates[i].broker);
 }

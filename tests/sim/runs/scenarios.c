@@ -107,6 +107,20 @@ static void restarts_later(struct world *w, const struct action *ac)
 		w, (struct action){ process_restarts, ac->moment, 7 * SECOND, .pt = ac->pt });
 }
 
+/* The target never returns in time, and the operator cancels the run. */
+static void loses_target(struct world *w, const struct action *ac)
+{
+	target_dies(w, &(struct action){ .pt = ac->pt, .duration = 1000 * SECOND });
+	w->may_fail = true;
+}
+
+static void ends_partition_without_target(struct world *w)
+{
+	if (w->processes->saved->parts->ended_at.ms >
+		w->processes->saved->started_at.ms + 500 * SECOND)
+		fail(w, "ends: the cancel has waited for the lost broker");
+}
+
 static void locks_topic(struct world *w, const struct action *ac)
 {
 	ac->pt->topic->is_locked = w->may_fail = true;
@@ -152,7 +166,7 @@ static void stops_until_continued(struct world *w)
 		for (size_t k = 0; str_starts(run->notes[i].text, "Continued") && k < run->n_parts;
 			k++)
 			n_before += run->parts[k].sent_at.ms < run->notes[i].at.ms;
-	if (w->processes->n_stops != 1 || n_before > 4 || !run->rates->is_exceeded)
+	if (w->processes->n_stops != 1 || n_before > 4 || !run->rates->excess)
 		fail(w, "result: the run stopped %d times, after %zu partitions",
 			w->processes->n_stops, n_before);
 }
@@ -241,6 +255,8 @@ const struct scenario scenarios[] = {
 	{ "a move behind another tool's move isn't restarted", behind_other_move, .moments = ONCE },
 	{ "nothing is sent to a target that is unreachable", two_targets, target_dies,
 		.moments = MOVING },
+	{ "a cancel doesn't wait for a target that died after its copy", large_copy, loses_target,
+		cancels_later, ends_partition_without_target, .moments = BIT(AT_IN_SYNC) },
 	{ "a broker gets few large log-dir moves at once", many_dirs, .moments = ONCE },
 	{ "a list that a topic was created with holds", born_with_list, .moments = ONCE },
 	{ "a list with an empty item is repaired", list_with_empty_item, .moments = ONCE },

@@ -197,8 +197,8 @@ static void the_report_says_whether_the_throttle_held(void **state)
 		.throttle = 1 << 20, .copied = 50 << 20, .copy_ms = 100000, .peak = 1 << 20 };
 	assert_true(reports("broker 3: mean 512 KiB/s, peak 1.0 MiB/s, throttle 1.0 MiB/s (held)"));
 	assert_false(reports("exceeded"));
-	run->rates->is_exceeded = true;
-	assert_true(reports("Broker 3 has exceeded the throttle"));
+	run->rates->excess = "Broker 3 copied 90 MiB in 5s";
+	assert_true(reports("Broker 3 copied 90 MiB") && reports("(exceeded)"));
 }
 
 static void the_timeline_does_not_repeat_the_table_of_rates(void **state)

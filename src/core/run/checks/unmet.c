@@ -105,23 +105,15 @@ static void find_rates(struct plan *out, const struct run *run, const struct clu
 
 static void find_excess(struct plan *out, const struct run *run)
 {
-	char peak[UNITS_TEXT_MAX], throttle[UNITS_TEXT_MAX];
-
 	for (const struct run_rate *rate = run->rates; rate < run->rates + run->n_rates; rate++)
-		if (rate->is_exceeded)
-			plan_report(out, NULL, SEVERITY_WARNING, "throttle-exceeded",
-				"Broker %d has exceeded the throttle%s: it copied up to %s/s, and "
-				"the throttle is %s/s.",
-				rate->broker,
-				rate->setting == THROTTLE_DIR_RATE ? " between log dirs" : "",
-				units_bytes(peak, run_rate_peak(rate)),
-				units_bytes(throttle, rate->throttle))
+		if (rate->excess)
+			plan_report(out, NULL, SEVERITY_WARNING, "throttle-exceeded", "%s",
+				rate->excess)
 				->broker = rate->broker;
 	if (run->is_throttle_broken && run->by_state[PART_WAITING] > 0)
 		plan_report(out, NULL, SEVERITY_ERROR, "throttle-broken",
-			"The throttle doesn't hold, so no more partitions start. Check the "
-			"brokers' logs. Set the throttle again to retry, or continue at your own "
-			"risk.");
+			"The throttle doesn't hold, so no more partitions start. Set the throttle "
+			"again to retry, or continue at your own risk.");
 }
 
 static bool has_own_entry(const struct run *run, const struct topic *tp)
@@ -157,8 +149,6 @@ static void find_lists(struct plan *out, const struct run *run, const struct clu
 static void find_leftovers(struct plan *out, const struct run_part *part, const struct cluster *cl)
 {
 	const struct plan_entry *entry = part->state == PART_DONE ? &part->original : &part->target;
-	/* Brokers delete the old replicas of a finished move at once: one report proves nothing. */
-	unsigned min_polls = part->state == PART_DONE ? 2 : 0;
 	char size[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; i < entry->n_replicas; i++) {
@@ -172,7 +162,12 @@ static void find_leftovers(struct plan *out, const struct run_part *part, const 
 				->broker = id;
 			continue;
 		}
-		if (!log || !log->is_orphan || log->orphan_polls < min_polls)
+		/* Most brokers delete a replica at once, so one report proves nothing. */
+		if (!log || !log->is_orphan ||
+			(log->orphan_polls < 2 &&
+				(part->state == PART_DONE ||
+					!broker_keeps_cancelled_copies(
+						cluster_broker_find(cl, id)))))
 			continue;
 		const struct topic *tp = cluster_topic_find(cl, entry->topic);
 
@@ -213,6 +208,8 @@ bool run_may_close(const struct run *run, const struct cluster *cl, struct err *
 		const struct run_part *part = &run->parts[i];
 
 		if (part->state != PART_WAITING && part->state < PART_DONE &&
+			!(part->has_arrived && !part->dirs_sent_at.ms &&
+				!part_keeps_replicas(part)) &&
 			!part_cancel_refusal(cl, &part->target, &kind))
 			return err_set(err, ERR_REFUSED,
 				"Can't close the run while %s:%d is moving. Cancel the move, or "

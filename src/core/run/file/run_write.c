@@ -76,7 +76,7 @@ static const struct run_field rate_fields[] = {
 	{ "copied_bytes", FIELD_I64, MAY(run_rate, copied) },
 	{ "copy_ms", FIELD_I64, MAY(run_rate, copy_ms) },
 	{ "peak", FIELD_I64, MAY(run_rate, peak) },
-	{ "exceeded", FIELD_BOOL, MAY(run_rate, is_exceeded) },
+	{ "excess", FIELD_TEXT, MAY(run_rate, excess) },
 	{ 0 },
 };
 
