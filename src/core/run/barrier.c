@@ -66,7 +66,9 @@ int64_t barrier_rate(const struct rate_view *rv, int64_t rate)
 
 	if (ba->n_rounds == 0 || ba->is_by_marker || rate <= ROUNDS)
 		return 0;
-	if (!ba->probe && (ba->n_rounds == ROUNDS || rate == ba->had_rate))
+	/* The rate can change during a round, also to the value that the broker shows already. */
+	if (ba->probe ? rate == ba->had_rate && ba->probe >= rate
+		      : ba->n_rounds == ROUNDS || rate == ba->had_rate)
 		ba->probe = rate - 1 == ba->had_rate ? rate - 2 : rate - 1;
 	return ba->probe;
 }
@@ -121,15 +123,14 @@ static bool is_slow(struct driver *dr, const struct rate_view *rv)
 static void end_round(struct driver *dr, const struct rate_view *rv)
 {
 	struct barrier *ba = &rv->memo->barrier;
-	bool repeats = ba->n_rounds == 1 && ba->is_slow && !ba->is_repeated;
+	bool repeats = ba->n_rounds == 1 && !ba->is_repeated &&
+		!drive_is_past(dr, drive_broker(dr, rv->id)->slow_at, PATIENCE_MS);
 
 	ba->is_repeated |= repeats;
 	ba->waiting_since.ms = 0;
 	begin_round(dr, rv, repeats ? ROUNDS : ba->n_rounds - 1);
-	if (ba->n_rounds > 0)
-		return;
-	ba->passed = ba->began_at;
-	ba->is_slow = false;
+	if (ba->n_rounds == 0)
+		ba->passed = ba->began_at;
 }
 
 static void begin_if_due(struct driver *dr, const struct rate_view *rv)
@@ -168,8 +169,8 @@ bool barrier_step(struct driver *dr, struct command *cm, const struct rate_view 
 		ba->needed.ms = ba->waiting_since.ms = 0;
 	if (ba->n_rounds > 0 && is_round_over(rv))
 		end_round(dr, rv);
-	else if (ba->n_rounds > 0 || (is_used && !ba->is_by_marker))
-		ba->is_slow |= is_slow(dr, rv);
+	else if ((ba->n_rounds > 0 || (is_used && !ba->is_by_marker)) && is_slow(dr, rv))
+		drive_broker(dr, rv->id)->slow_at = dr->now;
 	if (ba->n_rounds == 0 && is_used && is_low_enough)
 		begin_if_due(dr, rv);
 	bool is_clear = write_marker(dr, cm, rv);

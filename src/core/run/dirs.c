@@ -131,9 +131,18 @@ static void explain_missing_move(struct driver *dr, const struct dir_replica *re
 		give_up(dr, re, "The broker doesn't report the replica.");
 }
 
+/* A restart makes a broker forget a placement. By then, the partition has given up its slot. */
+static bool has_slot(const struct run *run, const struct run_part *part)
+{
+	const size_t *n = run->by_state;
+
+	return part->state != PART_IN_SYNC || !run->settings.parallel ||
+		n[PART_SUBMITTED] + n[PART_UNKNOWN] + n[PART_COPYING] < run->settings.parallel;
+}
+
 static bool may_begin(const struct driver *dr, const struct task *task)
 {
-	return dr->run->mode != RUN_PAUSED &&
+	return dr->run->mode != RUN_PAUSED && has_slot(dr->run, task->part) &&
 		(part_keeps_replicas(task->part) || drive_is_past(dr, task->arrived_at, EPOCH_MS));
 }
 

@@ -94,6 +94,7 @@ struct broker_memo {
 	int64_t arrived; /* bytes that its last report may lack */
 	mono_ms arrived_at;
 	int64_t future_bytes; /* of all moves between its log dirs, at future_asked */
+	mono_ms slow_at;      /* when it was last seen to apply a config late */
 	mono_ms future_asked, dir_progress_at;
 	struct gauge gauges[2]; /* of the follower rate, and of the rate between log dirs */
 };
@@ -105,7 +106,7 @@ struct barrier {
 	int n_rounds; /* left */
 	int64_t probe;
 	int64_t had_rate; /* what the broker showed when the round began */
-	bool is_by_marker, is_slow, is_repeated;
+	bool is_by_marker, is_repeated;
 	bool is_in_force; /* the broker shows the wanted rate, or a lower one */
 };
 

@@ -56,6 +56,7 @@ struct round {
 	size_t n, cap;
 	int64_t n_free, n_free_small;
 	const char *gate;
+	bool is_measuring; /* the writes to some candidate */
 };
 
 static int larger_first(const void *a, const void *b)
@@ -309,6 +310,8 @@ static bool leaves_enough_rate(struct round *rd, const struct candidate *ca)
 	if (!rd->shares.throttle || rd->shares.is_final)
 		return true;
 	add_shares(rd->dr, &rd->shares, &task);
+	for (size_t i = first; rd->is_measuring && i < rd->shares.n; i++)
+		rd->shares.copies[i].writes = -1;
 	enum share_limit limit =
 		rd->shares.n > first ? shares_admit(&rd->shares, first) : SHARE_ADMITTED;
 
@@ -316,7 +319,7 @@ static bool leaves_enough_rate(struct round *rd, const struct candidate *ca)
 		return limit == SHARE_ADMITTED;
 	if (limit == SHARE_FETCHES)
 		rd->dr->pace = "With more partitions at once, Kafka would exceed the throttle.";
-	else if (writes_of(rd->dr, &task) < 0)
+	else if (rd->is_measuring)
 		rd->dr->pace =
 			"kafops measures the producers' writes before it sends more partitions.";
 	else
@@ -354,6 +357,16 @@ static void choose(struct round *rd)
 		}
 }
 
+/* Brokers report at different times. The partitions of the first must not take all slots. */
+static bool is_measuring(const struct round *rd)
+{
+	for (size_t i = 0; rd->shares.throttle && i < rd->n; i++)
+		if (writes_of(rd->dr,
+			    &(struct task){ rd->v[i].part, rd->v[i].tp, .pt = rd->v[i].pt }) < 0)
+			return true;
+	return false;
+}
+
 static void fill_slots(struct round *rd)
 {
 	struct driver *dr = rd->dr;
@@ -369,6 +382,7 @@ static void fill_slots(struct round *rd)
 		}
 	schedule_shares(dr, &rd->shares, true);
 	gather(rd);
+	rd->is_measuring = is_measuring(rd);
 	choose(rd);
 	shares_fini(&rd->shares);
 	mem_free(&rd->v);

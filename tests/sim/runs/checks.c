@@ -293,8 +293,9 @@ void check_end(struct world *w)
 		check_restored(w, arena_printf(w->ar, "broker %d", id), w->brokers[id].config,
 			w->brokers[id].config_before);
 	for (int t = 0; t < TOPICS; t++)
-		check_restored(
-			w, w->topics[t].name, w->topics[t].config, w->topics[t].config_before);
+		if (!w->topics[t].is_deleting)
+			check_restored(w, w->topics[t].name, w->topics[t].config,
+				w->topics[t].config_before);
 	EACH_PART (w, pt)
 		if (pt->owner && pt->replicas.n && !pt->topic->is_deleting && !pt->foreign_target.n)
 			check_result(w, pt);

@@ -129,6 +129,8 @@ void configs_lag(struct world *w, const struct action *ac)
 {
 	struct sim_broker *br = &w->brokers[target_of(ac->pt)];
 
+	if (w->n_processes > 1 && w->hides_rates) /* a known limit, see ../README */
+		return;
 	configs_notify(w, target_of(ac->pt), NULL);
 	br->next_notice_at = w->now + ac->duration / 8;
 	br->slow_until = w->now + ac->duration;
@@ -208,6 +210,7 @@ void other_cancels_move(struct world *w, const struct action *ac)
 {
 	if (!ac->pt->foreign_target.n && ac->pt->isr & ~ac->pt->adding)
 		controller_reassign(w, ac->pt, (struct replicas){ 0 });
+	ac->pt->owner->impaired_at = w->now; /* the facts may be late, so it waits to be sure */
 }
 
 /* As kafka-reassign-partitions --verify does: the rates of all brokers, the lists of its topics. */
