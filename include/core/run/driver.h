@@ -47,6 +47,8 @@ struct driver *driver_new(struct run *run);
 void driver_free(struct driver **pp);
 /* The next command, which the caller owns, or NULL. Call it with new facts, and once a second. */
 struct command *driver_step(struct driver *dr, const struct run_facts *fa);
+/* Call it while `cm` is in flight. True: the status now names a broker that doesn't answer. */
+bool driver_await(struct driver *dr, const struct run_facts *fa, const struct command *cm);
 /* Takes the outcomes. Items that are still pending weren't sent, and `refusal` says why. */
 void driver_sent(struct driver *dr, const struct run_facts *fa, const struct command *cm,
 	uint64_t journal_id, const char *refusal);

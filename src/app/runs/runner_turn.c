@@ -189,8 +189,12 @@ static void await_outcome(struct runner *rn, const struct changes *ch)
 
 	if (change_running(cg))
 		gate_update(rn->op->run_gate, ch);
-	if (change_running(cg))
+	if (change_running(cg)) {
+		struct run_facts fa = turn_facts(rn, rn->turn.slot);
+
+		rn->has_news |= driver_await(rn->turn.slot->driver, &fa, cg->cm);
 		return;
+	}
 	gate_take_message(rn->op->run_gate, message, sizeof(message), &is_bad); /* the log has it */
 	if (cg->step == CHANGE_DONE)
 		end_command(rn, cg->cm, cg->id, NULL);

@@ -78,6 +78,25 @@ static void take_left_out(struct driver *dr, const struct command *cm)
 		take_item(dr, cm, &cm->left_out[i], 0);
 }
 
+bool driver_await(struct driver *dr, const struct run_facts *fa, const struct command *cm)
+{
+	drive_enter(dr, fa);
+	for (size_t i = 0; !dr->status.blocker && i < cm->n_items; i++) {
+		int32_t id = cm->items[i].broker;
+		const struct broker *br = cluster_broker_find(
+			dr->cl, id != BROKER_NONE ? id : dr->cl->controller.broker);
+
+		if (cm->items[i].state != ITEM_SENT || !br || !cluster_broker_is_silent(dr->cl, br))
+			continue;
+		dr->status.blocker = drive_text(dr,
+			"Broker %d doesn't answer. kafops waits for its request before it sends "
+			"the next.",
+			br->id);
+		return true;
+	}
+	return false;
+}
+
 void driver_sent(struct driver *dr, const struct run_facts *fa, const struct command *cm,
 	uint64_t journal_id, const char *refusal)
 {

@@ -494,6 +494,21 @@ static void the_end_of_a_pause_overrides_no_gate(void **state)
 	assert_step(NULL);
 }
 
+static void a_request_in_flight_names_its_silent_broker(void **state)
+{
+	struct command *cm;
+
+	make_paused_run(10);
+	continue_run();
+	cm = driver_step(driver, &facts);
+	cm->items[0].state = ITEM_SENT;
+	assert_false(driver_await(driver, &facts, cm));
+	fixture_said(fp->fx, "link 1 up\nlink 3 failed\n");
+	assert_true(driver_await(driver, &facts, cm));
+	assert_true(str_starts(driver_status(driver)->blocker, "Broker 3 doesn't answer"));
+	command_free(&cm);
+}
+
 static void continuing_without_a_broker_keeps_the_fill_limit(void **state)
 {
 	make_paused_run(90);
@@ -606,6 +621,7 @@ UNIT_MAIN()
 		TEST(the_comparison_sees_order_dirs_and_moves),
 		TEST(without_a_list_of_moves_extra_replicas_are_no_verdict),
 		TEST(the_end_of_a_pause_overrides_no_gate),
+		TEST(a_request_in_flight_names_its_silent_broker),
 		TEST(continuing_without_a_broker_keeps_the_fill_limit),
 		TEST(continuing_accepts_only_the_partitions_that_are_under_replicated_now),
 		TEST(continuing_never_fills_a_log_dir_to_95_percent),
