@@ -82,8 +82,11 @@ static enum share_limit limit_of(
 	bool gets_more = now->n_in > 1 && (now->n_in > before->n_in || now->rate < before->rate);
 	bool sends_more = before->n_out > 0 && now->n_out > before->n_out;
 
-	if ((gets_more && now->fetch_in > (double)now->rate * FETCH_SECONDS) ||
-		(sends_more && now->fetch_out > (double)sh->throttle * FETCH_SECONDS))
+	/* An empty partition adds no fetch. */
+	if ((gets_more && now->fetch_in > (double)now->rate * FETCH_SECONDS &&
+		    (now->fetch_in > before->fetch_in || now->rate < before->rate)) ||
+		(sends_more && now->fetch_out > (double)sh->throttle * FETCH_SECONDS &&
+			now->fetch_out > before->fetch_out))
 		return SHARE_FETCHES;
 	if ((gets_more && now->writes_in > (double)now->rate / 4) ||
 		(sends_more && now->writes_out > (double)sh->throttle / 2))

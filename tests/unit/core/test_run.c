@@ -156,6 +156,22 @@ static void many_leaders_allow_the_whole_rate_unless_it_is_final(void **state)
 	assert_int_equal(sh.brokers[5].rate, 400);
 }
 
+static enum share_limit limit_for(size_t leader, size_t target, int64_t fetch)
+{
+	shares_add(&sh, (struct share_copy){ leader, target, .fetch = fetch });
+	return shares_admit(&sh, sh.n - 1);
+}
+
+static void a_rate_allows_the_fetches_of_two_seconds_but_always_one_copy(void **state)
+{
+	assert_int_equal(limit_for(0, 5, 1200), SHARE_ADMITTED);
+	assert_int_equal(limit_for(1, 5, 1200), SHARE_ADMITTED);
+	assert_int_equal(limit_for(2, 5, 1), SHARE_FETCHES);
+	assert_int_equal(limit_for(3, 6, 9000), SHARE_ADMITTED);
+	assert_int_equal(limit_for(3, 7, 9000), SHARE_FETCHES);
+	assert_int_equal(limit_for(3, 6, 0), SHARE_ADMITTED);
+}
+
 static void writes_use_at_most_a_quarter_of_a_rate(void **state)
 {
 	assert_true(admits(0, 5, 150));
@@ -605,6 +621,7 @@ UNIT_MAIN()
 		TEST(damage_is_named),
 		TEST(only_targets_of_one_leader_share_its_rate),
 		TEST(many_leaders_allow_the_whole_rate_unless_it_is_final),
+		TEST(a_rate_allows_the_fetches_of_two_seconds_but_always_one_copy),
 		TEST(writes_use_at_most_a_quarter_of_a_rate),
 		TEST(a_run_has_what_changes_and_undoes_what_moved),
 		TEST(a_full_transcript_keeps_its_beginning_and_end),
