@@ -77,12 +77,13 @@ class Run:
     def moment(self, saved):
         """A request is short, so most kills come 0.1 to 300 ms after a line of the journal.
 
-        Each process writes about ten lines before a copy starts, to see the throttle applied.
+        A process writes about ten lines before a copy starts, to see the throttle applied. Next to
+        other runs it writes many more.
         """
         if self.random.random() < (0.15 if saved else 0.5):
             return [int(10 ** self.random.uniform(4, 6.5))]
         return [int(10 ** self.random.uniform(2, 5.5)), self.journal, "\n",
-                self.random.randint(1, 16)]
+                self.random.randint(1, self.random.choice([12, 12, 80]))]
 
     def note_kill(self, records):
         saved = self.saved()
