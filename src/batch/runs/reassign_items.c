@@ -88,7 +88,8 @@ static void add_unmet(json_t *list, const struct run *run, const struct cluster 
 
 static void add_rates(json_t *list, const struct run *run)
 {
-	for (const struct run_rate *rate = run->rates; rate < run->rates + run->n_rates; rate++) {
+	for (const struct run_rate *rate = run->rates; rate && rate < run->rates + run->n_rates;
+		rate++) {
 		int64_t mean = run_rate_mean(rate), peak = run_rate_peak(rate);
 
 		if (rate->throttle == 0)

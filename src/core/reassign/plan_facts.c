@@ -49,7 +49,7 @@ enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
 
 int32_t plan_deletion_blocker(const struct cluster *cl, const struct topic *tp)
 {
-	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++)
 		for (size_t i = 0; i < pt->n_replicas; i++)
 			if (cluster_broker_alive(cl, pt->ids[i]) == KNOW_ABSENT)
 				return pt->ids[i];

@@ -194,7 +194,8 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 	bool is_whole = true;
 	int64_t bytes = 0;
 
-	for (struct measured_copy *copy = dr->copies; copy < dr->copies + dr->n_copies; copy++) {
+	for (struct measured_copy *copy = dr->copies; copy && copy < dr->copies + dr->n_copies;
+		copy++) {
 		if (copy->broker != br->id || copy->setting != rate->setting)
 			continue;
 		int64_t size = size_of(dr, copy);
@@ -221,7 +222,8 @@ static void follow_copies(struct driver *dr)
 {
 	size_t n = 0;
 
-	for (struct measured_copy *copy = dr->copies; copy < dr->copies + dr->n_copies; copy++) {
+	for (struct measured_copy *copy = dr->copies; copy && copy < dr->copies + dr->n_copies;
+		copy++) {
 		const struct task *task = dr->task_of[copy->part - dr->run->parts];
 		struct gauge *ga = gauge_of(dr, copy->broker, copy->setting);
 
@@ -246,8 +248,8 @@ static void follow_copies(struct driver *dr)
 void measure_step(struct driver *dr)
 {
 	follow_copies(dr);
-	for (struct run_rate *rate = dr->run->rates; rate < dr->run->rates + dr->run->n_rates;
-		rate++) {
+	for (struct run_rate *rate = dr->run->rates;
+		rate && rate < dr->run->rates + dr->run->n_rates; rate++) {
 		const struct broker *br = cluster_broker_find(dr->cl, rate->broker);
 		struct gauge *ga = gauge_of(dr, rate->broker, rate->setting);
 		int64_t throttle = run_throttle(dr->run, rate->setting);

@@ -43,7 +43,7 @@ bool throttle_list_fails_on(const char *text, int32_t broker)
 static void add_sharers(struct throttle_sharers *all, const struct cluster *cl,
 	const struct topic *tp, const struct throttle_list *list)
 {
-	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++)
 		for (size_t i = 0; i < pt->n_replicas; i++) {
 			struct replica_name name = { tp->name, pt->id, BROKER_NONE };
 			int32_t id = pt->ids[i];

@@ -105,7 +105,8 @@ static void find_rates(struct plan *out, const struct run *run, const struct clu
 
 static void find_excess(struct plan *out, const struct run *run)
 {
-	for (const struct run_rate *rate = run->rates; rate < run->rates + run->n_rates; rate++)
+	for (const struct run_rate *rate = run->rates; rate && rate < run->rates + run->n_rates;
+		rate++)
 		if (rate->excess)
 			plan_report(out, NULL, SEVERITY_WARNING, "throttle-exceeded", "%s",
 				rate->excess)
