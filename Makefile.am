@@ -292,15 +292,15 @@ libapp_a_SOURCES = \
 	include/app/exit.h src/app/exit.c \
 	include/app/gate.h src/app/gate_parts.h src/app/gate.c \
 	src/app/gate_send.c \
-	include/app/operate.h src/app/operate.c \
+	include/app/session/operate.h src/app/session/operate.c \
 	include/app/libraries.h src/app/libraries.c \
-	include/app/loop.h src/app/loop.c \
+	include/app/world/loop.h src/app/world/loop.c \
 	include/app/markfile.h src/app/markfile.c \
 	include/app/options.def include/app/options.h src/app/options.c \
 	src/app/options_parts.h src/app/options_habit.c src/app/options_profile.c \
 	include/app/reach.h src/app/reach.c \
-	include/app/session.h src/app/session.c \
-	src/app/session_parts.h src/app/session_inquiry.c src/app/session_live.c src/app/session_memory.c src/app/session_queue.c src/app/session_replay.c \
+	include/app/session/session.h src/app/session/session.c \
+	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_queue.c src/app/session/session_replay.c \
 	include/app/planfile.h src/app/planfile.c \
 	include/app/draftfile.h src/app/draftfile.c \
 	include/app/runs/runner.h src/app/runs/runner.c \
@@ -316,16 +316,16 @@ libapp_a_SOURCES = \
 libbatch_a_SOURCES = \
 	src/batch/asking.h src/batch/asking.c \
 	include/batch/batch.h include/batch/commands.def src/batch/batch.c \
-	src/batch/deletion_item.h src/batch/deletion_item.c \
+	src/batch/commands/deletion_item.h src/batch/commands/deletion_item.c \
 	include/batch/job.h src/batch/job.c \
 	include/batch/print.h src/batch/print.c \
-	src/batch/watch.h src/batch/watch.c \
-	src/batch/reported.h src/batch/reported.c \
-	src/batch/cmd_brokers.c src/batch/cmd_delete.c \
-	src/batch/cmd_delete.h src/batch/change.h src/batch/change.c \
-	src/batch/cmd_change.c src/batch/cmd_deletions.c src/batch/cmd_describe.c src/batch/cmd_dirs.c src/batch/cmd_info.c src/batch/cmd_journal.c \
-	src/batch/cmd_moves.c src/batch/cmd_topics.c \
-	src/batch/cmd_plan.c \
+	include/batch/watch.h src/batch/watch.c \
+	include/batch/reported.h src/batch/reported.c \
+	src/batch/commands/cmd_brokers.c src/batch/commands/cmd_delete.c \
+	src/batch/commands/cmd_delete.h src/batch/commands/change.h src/batch/commands/change.c \
+	src/batch/commands/cmd_change.c src/batch/commands/cmd_deletions.c src/batch/commands/cmd_describe.c src/batch/commands/cmd_dirs.c src/batch/commands/cmd_info.c src/batch/commands/cmd_journal.c \
+	src/batch/commands/cmd_moves.c src/batch/commands/cmd_topics.c \
+	src/batch/commands/cmd_plan.c \
 	include/batch/plan_request.h src/batch/plan_request.c \
 	src/batch/runs/reassign.h \
 	src/batch/runs/cmd_reassign.c \

@@ -11,7 +11,7 @@
 #include "app/libraries.h"
 #include "app/options.h"
 #include "app/reach.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/err.h"
 #include "base/log.h"
 #include "base/mem.h"

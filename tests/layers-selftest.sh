@@ -81,7 +81,7 @@ make_plain_tree() {
 	put src/io/net/sasl.c '#include <sasl/sasl.h>'
 	put src/io/net/sasl_kerberos.c '#include <gssapi/gssapi_ext.h>' '#include <krb5/krb5.h>'
 	put src/app/gate.c '#include "core/change/port_write.h"'
-	put src/app/session.c '#include "io/zookeeper/zk_write.h"'
+	put src/app/session/session.c '#include "io/zookeeper/zk_write.h"'
 	put ui/terminal/canvas.c '#include <curses.h>' '#include "view/table.h"'
 	put src/main.c '#include "base/err.h"'
 	for layer in base core wire view io app batch ui; do
@@ -228,7 +228,7 @@ plant src/core/a.c '#include HEADER' "no include line is computed"
 plant src/core/b.c '#include "nowhere.h"' "$ours"
 plant src/core/c.c '#include "../base/private.h"' "$ours" "core includes only"
 plant src/core/d.c '#include "zookeeper/zookeeper.h"' "$ours" "core includes only" "zookeeper only"
-plant src/app/loop.c '#include "core/change/port_write.h"' "core/change/port_write.h is for"
+plant src/app/world/loop.c '#include "core/change/port_write.h"' "core/change/port_write.h is for"
 plant src/view/e.c '#include "core/change/port_write.h"' "core/change/port_write.h is for"
 plant src/app/exit.c '#include "io/zookeeper/zk_write.h"' "io/*_write.h is for"
 plant src/core/f.c '#include <jansson.h>' "jansson only"

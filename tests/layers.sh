@@ -114,7 +114,7 @@ done
 includes_where "core/change/port_write.h is for io and app/gate.c" \
 	'what == "core/change/port_write.h" && layer != "io" && path != "src/app/gate.c"'
 includes_where "io/*_write.h is for io and app/session.c" \
-	'what ~ /^io\/.*_write\.h$/ && layer != "io" && path != "src/app/session.c"'
+	'what ~ /^io\/.*_write\.h$/ && layer != "io" && path != "src/app/session/session.c"'
 
 # ---- outside libraries -------------------------------------------------------
 

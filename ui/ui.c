@@ -14,9 +14,9 @@
 #include <time.h>
 
 #include "app/exit.h"
-#include "app/loop.h"
+#include "app/world/loop.h"
 #include "app/options.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/err.h"
 #include "base/log.h"
 #include "core/deletion/deletion.h"

@@ -12,7 +12,7 @@
 #include <stddef.h>
 
 #include "app/options.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/json.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"

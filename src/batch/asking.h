@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/err.h"
 
 struct batch_command;

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "reported.h"
+#include "batch/reported.h"
 #include "core/cluster/health.h"
 #include "core/pattern/pattern.h"
 #include "core/throttles/throttle.h"

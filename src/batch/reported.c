@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "reported.h"
+#include "batch/reported.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "watch.h"
+#include "batch/watch.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -9,7 +9,7 @@
 
 #include "app/exit.h"
 #include "app/runs/runner.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/err.h"
 #include "base/str.h"
 #include "batch/print.h"

@@ -13,7 +13,7 @@
 
 #include "core/select/choice.h"
 #include "core/select/preview.h"
-#include "app/operate.h"
+#include "app/session/operate.h"
 #include "ui/terminal/keymap.h"
 #include "ui/console/prompt.h"
 #include "ui/views/screen.h"

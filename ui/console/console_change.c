@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "core/cluster/health.h"

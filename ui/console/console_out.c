@@ -5,7 +5,7 @@
 
 #include "app/markfile.h"
 #include "app/options.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/err.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"

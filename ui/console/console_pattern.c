@@ -10,7 +10,7 @@
 #include <time.h>
 
 #include "app/options.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/str.h"
 
 enum { CONSOLE_LOOK_MS = 30, CONSOLE_LOOK_LONG_MS = 1000 };

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/err.h"
 #include "base/str.h"
 #include "view/list/table.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "app/audit.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "core/change/command.h"
 #include "core/change/record.h"
 #include "core/moves/moves.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "app/options.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"

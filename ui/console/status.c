@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/deletion/deletion.h"

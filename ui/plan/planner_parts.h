@@ -4,7 +4,7 @@
 #define UI_PLAN_PLANNER_PARTS_H
 
 #include "app/draftfile.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/map.h"
 #include "ui/console/console_parts.h"
 #include "ui/plan/planner.h"

@@ -3,7 +3,7 @@
 #include "ui/views/journal_source.h"
 
 #include "app/audit.h"
-#include "app/operate.h"
+#include "app/session/operate.h"
 
 void journal_source_read(struct journal_source *source, struct view *view, wall_ms now)
 {

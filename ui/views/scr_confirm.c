@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ui/views/scr_confirm.h"
 
-#include "app/operate.h"
-#include "app/session.h"
+#include "app/session/operate.h"
+#include "app/session/session.h"
 #include "view/changes/vm_confirm.h"
 
 static void scr_confirm_open(struct view *view)

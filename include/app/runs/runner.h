@@ -6,7 +6,7 @@
 #ifndef APP_RUNS_RUNNER_H
 #define APP_RUNS_RUNNER_H
 
-#include "app/operate.h"
+#include "app/session/operate.h"
 #include "core/run/run_list.h"
 
 /* Borrows all arguments. Writes nothing until a run starts. The owner samples `gr`. */

@@ -6,7 +6,7 @@
 #include <limits.h>
 
 #include "app/runs/runner.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/array.h"
 #include "base/json.h"
 #include "io/files/lease.h"

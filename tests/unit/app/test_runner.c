@@ -18,7 +18,7 @@
 #include "core/change/port_write.h"
 #include "core/cluster/outcome.h"
 #include "io/files/teamfile.h"
-#include "src/app/session_parts.h"
+#include "src/app/session/session_parts.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/scratch.h"
 #include "tests/lib/unit.h"

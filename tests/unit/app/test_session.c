@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A session with nobody at the other end: whether it could write, and that what came of a request reaches who asked. */
-#include "app/session.h"
+#include "app/session/session.h"
 
 #include <poll.h>
 #include <setjmp.h>
@@ -18,7 +18,7 @@
 #include "core/settings/zkconnect.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "src/app/session_parts.h"
+#include "src/app/session/session_parts.h"
 #include "tests/lib/change.h"
 #include "tests/lib/unit.h"
 

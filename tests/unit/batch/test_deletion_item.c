@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* batch/deletion_item: what `kafops deletions --watch` tells of a deletion, event by event. */
-#include "src/batch/deletion_item.h"
+#include "src/batch/commands/deletion_item.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

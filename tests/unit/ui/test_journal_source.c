@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "app/gate.h"
-#include "app/operate.h"
+#include "app/session/operate.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"

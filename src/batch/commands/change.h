@@ -3,7 +3,7 @@
 #ifndef BATCH_CHANGE_H
 #define BATCH_CHANGE_H
 
-#include "app/operate.h"
+#include "app/session/operate.h"
 #include "batch/job.h"
 
 struct batch_change {

@@ -3,7 +3,7 @@
 #ifndef APP_SESSION_PARTS_H
 #define APP_SESSION_PARTS_H
 
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/err.h"
 
 struct appraisal;

@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/cluster/disks.h"
 #include "batch/job.h"
-#include "reported.h"
+#include "batch/reported.h"
 
 static const char *const fields[] = { "broker", "log_dir", "state", "error", "size_bytes",
 	"replicas", "future_replicas", "orphans", "total_bytes", "usable_bytes", NULL };

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "deletion_item.h"
 #include "batch/job.h"
-#include "watch.h"
+#include "batch/watch.h"
 
 static const char *const fields[] = {
 	"topic", "czxid", "state", "marked_at", "attempts", "replicas_total", "replicas_by_phase", "bytes_left", "bytes_left_as_of", "blockers",

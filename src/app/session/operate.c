@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Joins the gate with the session, the journal and the appraisal. */
-#include "app/operate.h"
+#include "app/session/operate.h"
 
 #include <sys/random.h>
 
 #include "app/audit.h"
-#include "app/session.h"
+#include "app/session/session.h"
 #include "base/mem.h"
 #include "core/cluster/outcome.h"
 #include "io/files/journal.h"

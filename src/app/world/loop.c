@@ -4,7 +4,7 @@
  * A resize, a stop or a continue is let in only while we wait: one that came just before the wait
  * would else be noticed at the next wake-up, which may be a second away.
  */
-#include "app/loop.h"
+#include "app/world/loop.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -12,7 +12,7 @@
 #include <signal.h>
 
 #include "app/exit.h"
-#include "app/session.h"
+#include "app/session/session.h"
 
 enum { FD_SIGNALS, FD_SESSION, FD_INPUT, FDS };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops brokers: one item per broker that is registered or has replicas. */
 #include "batch/job.h"
-#include "reported.h"
+#include "batch/reported.h"
 
 static const char *const fields[] = { "broker", "state", "host", "port", "endpoints", "rack",
 	"since", "controller", "leaders", "replicas", "under_replicated_followers", "size_bytes",

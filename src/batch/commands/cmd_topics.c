@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops topics: one item per topic. */
 #include "batch/job.h"
-#include "reported.h"
+#include "batch/reported.h"
 
 static const char *const fields[] = { "topic", "partitions", "replication_factor",
 	"mixed_replication", "under_replicated", "offline", "under_min_isr", "at_min_isr",

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops describe: one item per partition, like kafka-topics --describe. */
 #include "batch/job.h"
-#include "reported.h"
+#include "batch/reported.h"
 #include "view/text/topic_facts.h"
 
 static const char *const fields[] = { "topic", "partition", "leader", "leader_epoch", "replicas",

@@ -4,8 +4,8 @@
 #include "batch/job.h"
 #include "core/moves/moves.h"
 #include "core/problems/held_replicas.h"
-#include "reported.h"
-#include "watch.h"
+#include "batch/reported.h"
+#include "batch/watch.h"
 
 static const char *const move_fields[] = { "topic", "partition", "phase", "adding_replicas",
 	"removing_replicas", "bytes_done", "bytes_total", "bytes_per_s", "seconds_left",
