@@ -44,9 +44,9 @@ const struct console_view *console_views(size_t *n)
 	return console_view_list;
 }
 
-unsigned console_where(const struct console *co)
+uint64_t console_where(const struct console *co)
 {
-	unsigned where = screens_top(&co->st)->type->where;
+	uint64_t where = screens_top(&co->st)->type->where;
 
 	return where | (session_replay(co->ss).is_replay ? IN_REPLAY : 0);
 }
@@ -122,9 +122,9 @@ static void console_enter(struct console *co)
 /* Of the view one is in, over it. */
 static void console_help(struct console *co)
 {
-	char where[16];
+	char where[24];
 
-	str_printf(where, sizeof(where), "%u", console_where(co));
+	str_printf(where, sizeof(where), "%llu", (unsigned long long)console_where(co));
 	console_change_away(co);
 	console_open(co, &help_page, where);
 }

@@ -86,7 +86,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 void console_fini(struct console *co);
 void console_key(struct console *co, const struct term_event *ev);
 /* Where keys are looked up now: IN_*. */
-unsigned console_where(const struct console *co);
+uint64_t console_where(const struct console *co);
 bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
 /* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */
 bool console_key_is_text(const struct console *co, int32_t key);

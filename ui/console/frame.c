@@ -485,7 +485,7 @@ static bool frame_is_text(const struct console *co, enum action a)
 
 static void frame_keys(const struct console *co, const struct layout *lo)
 {
-	unsigned where = co->pr.kind != PROMPT_NONE ? IN_PROMPT : console_where(co);
+	uint64_t where = co->pr.kind != PROMPT_NONE ? IN_PROMPT : console_where(co);
 	struct layout_piece lp[LAYOUT_PIECES_MAX] = { 0 };
 	struct { char key[16]; const char *label; } fk[LAYOUT_PIECES_MAX];
 	uint8_t step = LAYOUT_PIECES_MAX;

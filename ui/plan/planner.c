@@ -32,7 +32,7 @@ void planner_fini(struct console *co)
 
 void planner_update(struct console *co, const struct changes *ch)
 {
-	unsigned where = screens_top(&co->st)->type->where;
+	uint64_t where = screens_top(&co->st)->type->where;
 
 	if (where & IN_GOALS) {
 		planner_list_drafts(co);
@@ -141,7 +141,7 @@ static void open_view(struct console *co, const char *path)
 
 	/* Returns to the step that another view covers. */
 	for (size_t i = co->st.n; !*path && i-- > 0;) {
-		unsigned where = co->st.v[i]->type->where;
+		uint64_t where = co->st.v[i]->type->where;
 
 		if (where == IN_GOALS)
 			break;
@@ -199,7 +199,7 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 bool planner_act(struct console *co, enum action a, const char *arg)
 {
 	planner_note_action(co, a);
-	if (!(keymap_row(a)->where & ~(unsigned)IN_PLANNING) && console_is_frozen(co))
+	if (!(keymap_row(a)->where & ~(uint64_t)IN_PLANNING) && console_is_frozen(co))
 		return true;
 	arena_clear(co->planner->ar);
 	co->planner->continues = false;

@@ -27,7 +27,7 @@ static const char *take_origin(struct console *co, const struct screen *sc)
 {
 	struct plan_ui *pl = co->planner;
 	const char *key = screen_key(sc), *arg = sc->view->arg;
-	unsigned where = sc->type->where;
+	uint64_t where = sc->type->where;
 
 	if (where == IN_TOPICS) {
 		scope_selection(co, key);

@@ -67,7 +67,7 @@ bool keymap_next_key(const char **at, int32_t *key)
 	return true;
 }
 
-enum action keymap_find(unsigned where, int32_t key)
+enum action keymap_find(uint64_t where, int32_t key)
 {
 	for (size_t i = 0; i < KEYMAP_ROWS; i++) {
 		const char *at = keymap_rows[i].keys;
@@ -82,7 +82,7 @@ enum action keymap_find(unsigned where, int32_t key)
 	return ACTION_NONE;
 }
 
-enum action keymap_by_name(unsigned where, const char *name)
+enum action keymap_by_name(uint64_t where, const char *name)
 {
 	for (size_t i = 0; i < KEYMAP_ROWS; i++)
 		if ((keymap_rows[i].where & where) && *keymap_rows[i].name && !strcmp(keymap_rows[i].name, name))
@@ -115,7 +115,7 @@ const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX])
 	return out;
 }
 
-const char *keymap_place(unsigned where)
+const char *keymap_place(uint64_t where)
 {
 	switch (where) {
 	case IN_ALL: return "Everywhere";

@@ -27,8 +27,8 @@ enum key {
 
 /* Where an action works. A screen asks with its own bit (view/list/views.def), and IN_REPLAY besides while a trace is played. */
 enum {
-	IN_REPLAY = 1 << PLACES,
-	IN_PROMPT = IN_REPLAY << 1,
+	IN_REPLAY = UINT64_C(1) << 62,
+	IN_PROMPT = UINT64_C(1) << 63,
 	IN_PLANNED = IN_PLAN | IN_CHECK | IN_START | IN_COMMANDS, /* the screens of an open plan */
 	IN_PLANNING = IN_GOALS | IN_PLANNED,
 	IN_CHECKED = IN_CHECK | IN_START,
@@ -50,16 +50,16 @@ enum action {
 struct action_row {
 	enum action id;
 	const char *name, *keys, *label;
-	unsigned where;
+	uint64_t where;
 	const char *help;
 };
 
 /* The row of an action, not of ACTION_NONE. Rows stand in the order of the table. */
 const struct action_row *keymap_row(enum action a);
 /* ACTION_NONE when the key means nothing there. */
-enum action keymap_find(unsigned where, int32_t key);
+enum action keymap_find(uint64_t where, int32_t key);
 /* By the name that `:` takes, or took in an earlier version, among those that work `where`. */
-enum action keymap_by_name(unsigned where, const char *name);
+enum action keymap_by_name(uint64_t where, const char *name);
 
 /* Reads the name of a key out of a row's `keys`: moves *at behind it. False at the end of the string. A name
  * that is none gives KEYS_NONE. */
@@ -70,6 +70,6 @@ enum { KEYMAP_KEY_MAX = 16 };
 const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX]);
 
 /* The title of a place, for help and manual: "Topics". `where` is one bit, or a set that actions.def uses. */
-const char *keymap_place(unsigned where);
+const char *keymap_place(uint64_t where);
 
 #endif

@@ -54,7 +54,7 @@ static void help_action(const struct help_sink *si, const struct action_row *ar)
 }
 
 /* The keys of the places, each under its title. */
-static void help_keys(const struct help_sink *si, const unsigned *places, size_t n)
+static void help_keys(const struct help_sink *si, const uint64_t *places, size_t n)
 {
 	for (size_t p = 0; p < n; p++) {
 		bool has_title = false;
@@ -71,7 +71,7 @@ static void help_keys(const struct help_sink *si, const unsigned *places, size_t
 }
 
 /* A part of the list, in the table's order. */
-static void help_range(const struct help_sink *si, const char *title, unsigned where, enum action first, enum action last)
+static void help_range(const struct help_sink *si, const char *title, uint64_t where, enum action first, enum action last)
 {
 	help_title(si, title);
 	for (enum action a = first; a <= last; a++)
@@ -82,7 +82,7 @@ static void help_range(const struct help_sink *si, const char *title, unsigned w
 /* For the manual: all of them, by place. */
 static void help_all_keys(const struct help_sink *si)
 {
-	static const unsigned places[] = { IN_ALL, IN_WRITING, IN_LISTS, IN_OPENING, IN_REASSIGNING, IN_OVERVIEW, IN_PROBLEM, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_DIRS, IN_DIR, IN_THROTTLES, IN_DELETION, IN_CONFIRM,
+	static const uint64_t places[] = { IN_ALL, IN_WRITING, IN_LISTS, IN_OPENING, IN_REASSIGNING, IN_OVERVIEW, IN_PROBLEM, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_DIRS, IN_DIR, IN_THROTTLES, IN_DELETION, IN_CONFIRM,
 		IN_GOALS, IN_PLAN, IN_PLANNED, IN_CHECK, IN_CHECKED, IN_START, IN_COMMANDS,
 		IN_STEERING, IN_FOLLOWING, IN_MOVES, IN_ANY_RUN, IN_PROGRESS, IN_CANCEL, IN_JOURNAL, IN_RECORD, IN_HELP, IN_REPLAY };
 
@@ -90,9 +90,9 @@ static void help_all_keys(const struct help_sink *si)
 }
 
 /* On the screen: what works in the view that it was opened from, and nothing else. */
-static void help_keys_here(const struct help_sink *si, unsigned where)
+static void help_keys_here(const struct help_sink *si, uint64_t where)
 {
-	unsigned view = where & ~(unsigned)IN_REPLAY;
+	uint64_t view = where & ~(uint64_t)IN_REPLAY;
 
 	help_range(si, keymap_place(view), view, ACTION_NONE + 1, ACTION_UP - 1);
 	if (where & IN_REPLAY)
@@ -101,7 +101,7 @@ static void help_keys_here(const struct help_sink *si, unsigned where)
 	help_range(si, "Moving around", view, ACTION_UP, ACTION_RIGHT);
 }
 
-static void help_filter(const struct help_sink *si, unsigned where)
+static void help_filter(const struct help_sink *si, uint64_t where)
 {
 	static const struct { const struct view_type *type; const char *words; } lists[] = {
 #define LIST(id, type, title, words) { &type, words },
@@ -177,9 +177,9 @@ static void help_marks(const struct help_sink *si)
 	help_entry(si, "2/3", "DIRS column: 2 of 3 log dirs are online");
 }
 
-void help_each(enum help_part part, unsigned where, void (*fn)(const struct help_line *hl, void *ctx), void *ctx)
+void help_each(enum help_part part, uint64_t where, void (*fn)(const struct help_line *hl, void *ctx), void *ctx)
 {
-	static const unsigned typing[] = { IN_PROMPT };
+	static const uint64_t typing[] = { IN_PROMPT };
 	struct help_sink si = { .fn = fn, .ctx = ctx };
 
 	switch (part) {
@@ -247,7 +247,7 @@ static void help_describe(struct view *view)
 	view->page.cols[0] = (struct column){ "KEY", "key", .min = keys, .max = keys };
 	view->page.cols[1] = (struct column){ "MEANS", "help", .min = text, .max = text };
 	for (enum help_part p = HELP_KEYS; p < HELP_PARTS; p++)
-		help_each(p, view->arg ? (unsigned)strtoul(view->arg, NULL, 10) : 0, help_put, view);
+		help_each(p, view->arg ? strtoull(view->arg, NULL, 10) : 0, help_put, view);
 	view_title(view, "Help");
 	if (*view->qu.text)
 		view_title(view, ": lines that match /%s/", view->qu.text);

@@ -24,6 +24,6 @@ enum help_part { HELP_KEYS, HELP_FILTER, HELP_STATES, HELP_MARKS, HELP_TYPING, H
 
 /* Calls back with each line of a part, in order: keys and filter words that work `where` (IN_*, with IN_REPLAY in a replay), or 0: all, for the
  * manual. help_page takes `where` as its `arg`, a decimal number. */
-void help_each(enum help_part part, unsigned where, void (*fn)(const struct help_line *hl, void *ctx), void *ctx);
+void help_each(enum help_part part, uint64_t where, void (*fn)(const struct help_line *hl, void *ctx), void *ctx);
 
 #endif

@@ -84,7 +84,7 @@ struct view_target {
 struct view_type {
 	const char *name;   /* of the `:` command and of the overview's line that open it */
 	const char *tab;    /* the entry that is highlighted in the line of views */
-	unsigned where;     /* IN_*: decides which keys work */
+	uint64_t where;     /* IN_*: decides which keys work */
 	unsigned asks;      /* ASK_*: what brokers are polled for more often while it is shown */
 	bool is_text;       /* scrolls without a cursor */
 	bool reads_journal; /* needs view->journal in every update */

@@ -16,7 +16,7 @@ static void no_key_is_bound_twice_in_one_place(void **state)
 	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
 		for (enum action b = a; b < ACTION_COUNT; b++) {
 			const char *ka = keymap_row(a)->keys, *kb;
-			unsigned wa = keymap_row(a)->where, wb = keymap_row(b)->where;
+			uint64_t wa = keymap_row(a)->where, wb = keymap_row(b)->where;
 			int32_t x, y;
 
 			/* A replay's keys work on every screen. */
@@ -61,7 +61,7 @@ static void names_are_given_once(void **state)
 {
 	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++)
 		if (*keymap_row(a)->name)
-			assert_int_equal(keymap_by_name(~0u, keymap_row(a)->name), a);
+			assert_int_equal(keymap_by_name(UINT64_MAX, keymap_row(a)->name), a);
 }
 
 static void names_of_earlier_versions_still_work(void **state)
@@ -73,7 +73,7 @@ static void names_of_earlier_versions_still_work(void **state)
 	};
 
 	for (size_t i = 0; i < sizeof(old) / sizeof(old[0]); i++)
-		assert_int_equal(keymap_by_name(~0u, old[i].name), old[i].a);
+		assert_int_equal(keymap_by_name(UINT64_MAX, old[i].name), old[i].a);
 	assert_int_equal(keymap_by_name(IN_BROKERS, "mark"), ACTION_NONE);
 }
 
@@ -89,7 +89,7 @@ static void names_of_the_first_release_still_work(void **state)
 	assert_non_null(f);
 	while (fgets(line, sizeof(line), f) != NULL)
 		if (sscanf(line, "action %63s", name) == 1) {
-			if (keymap_by_name(~0u, name) == ACTION_NONE)
+			if (keymap_by_name(UINT64_MAX, name) == ACTION_NONE)
 				fail_msg(":%s is unknown", name);
 			n++;
 		}
@@ -149,7 +149,7 @@ static void keys_are_looked_up_by_place(void **state)
 /* But for ":", which is left out first, and R in topics, which displaces others once topics are selected. */
 static void labels_fit_into_eighty_columns(void **state)
 {
-	static const unsigned places[] = { IN_OVERVIEW, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_GOALS, IN_CHECK, IN_COMMANDS, IN_HELP, IN_PROMPT };
+	static const uint64_t places[] = { IN_OVERVIEW, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_GOALS, IN_CHECK, IN_COMMANDS, IN_HELP, IN_PROMPT };
 
 	for (size_t p = 0; p < sizeof(places) / sizeof(places[0]); p++) {
 		size_t columns = 0;
