@@ -3,7 +3,7 @@
 #ifndef CORE_REASSIGN_PLAN_FACTS_H
 #define CORE_REASSIGN_PLAN_FACTS_H
 
-#include "core/cluster/cluster.h"
+#include "core/cluster/assignment.h"
 #include "core/cluster/kafka_version.h"
 #include "core/reassign/plan.h"
 #include "core/reassign/plan_moves.h"
@@ -60,8 +60,6 @@ struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const str
 /* What a new replica must copy: the leader's size, else the largest replica's; -1 unknown. */
 int64_t plan_partition_bytes(
 	const struct cluster *cl, const struct topic *tp, const struct partition *pt);
-/* Writes the present replicas, or the target of a partition that is moving. Returns how many. */
-uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX]);
 /* The present replicas are neither the entry's `from` nor its target. `pt` may be NULL. */
 bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt);
 /* Like plan_set, but leaves the log dirs of replicas that aren't in `present` to Kafka. */

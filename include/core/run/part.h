@@ -18,14 +18,6 @@ struct replica_logs part_logs(
 int64_t broker_fetch_bytes(const struct broker *br);
 /* NULL if the cluster has no such partition. */
 const struct partition *part_lookup(const struct cluster *cl, const struct plan_entry *entry);
-/* The partition has the entry's replicas, or is moving to them. */
-bool part_heads_for(const struct partition *pt, const struct plan_entry *entry);
-/* Writes the replicas that Kafka's cancel leaves, and returns how many. */
-uint16_t part_origin(const struct partition *pt, int32_t out[REPLICAS_MAX]);
-/* The replica is in an offline log dir. */
-bool part_is_offline_on(const struct partition *pt, int32_t broker);
-/* An original replica is alive and in sync. */
-bool part_can_return(const struct cluster *cl, const struct partition *pt);
 /* Adds the brokers that keep their partial copy after a cancel. */
 void part_add_keepers(struct ids *out, const struct cluster *cl, const struct partition *pt);
 /* The run among fa->others in which the partition hasn't ended, or NULL. */
@@ -38,15 +30,14 @@ const char *part_cancel_refusal(
 /* Reports what forbids both a run and a cancel. */
 void part_check_cluster(struct plan *out, const struct cluster *cl);
 
-static inline bool part_is_moving(const struct partition *pt)
+static inline bool part_heads_for(const struct partition *pt, const struct plan_entry *entry)
 {
-	return pt->n_adding + pt->n_removing > 0;
+	return partition_heads_for(pt, entry->replicas, entry->n_replicas);
 }
 
 static inline bool part_is_at(const struct partition *pt, const struct plan_entry *entry)
 {
-	return !part_is_moving(pt) &&
-		ids_same(pt->ids, pt->n_replicas, entry->replicas, entry->n_replicas);
+	return partition_is_at(pt, entry->replicas, entry->n_replicas);
 }
 
 static inline bool part_adds(const struct run_part *part, int32_t broker)

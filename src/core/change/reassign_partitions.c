@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/change/move_commands.h"
+#include "core/cluster/assignment.h"
 
 const struct command_item *command_add_reassignment(struct command *cm, const struct cluster *cl,
 	const char *topic, int32_t partition, const int32_t *replicas, size_t n)
@@ -31,22 +32,6 @@ static bool is_original(const struct partition *pt, int32_t broker)
 		!ids_has(partition_adding(pt), pt->n_adding, broker);
 }
 
-/* The controller deletes added replicas that a new target drops, even the last in-sync ones. */
-static bool drops_last_copy(
-	const struct command_item *it, const struct cluster *cl, const struct partition *pt)
-{
-	bool drops = false;
-
-	for (size_t i = 0; i < pt->n_adding; i++)
-		drops |= !ids_has(it->target.v, it->target.n, partition_adding(pt)[i]);
-	for (size_t i = 0; drops && i < pt->n_isr; i++)
-		if (cluster_broker_alive(cl, pt->isr[i]) != KNOW_ABSENT &&
-			(is_original(pt, pt->isr[i]) ||
-				ids_has(it->target.v, it->target.n, pt->isr[i])))
-			return false;
-	return drops;
-}
-
 static struct obstacle obstacle(const struct command_item *it, const struct cluster *cl,
 	const struct topic *tp, struct arena *ar)
 {
@@ -56,7 +41,7 @@ static struct obstacle obstacle(const struct command_item *it, const struct clus
 	if (ob.kind != NULL)
 		return ob;
 	pt = topic_partition_find(tp, it->partition);
-	if (drops_last_copy(it, cl, pt))
+	if (partition_cancel_loses_data(cl, pt, it->target.v, it->target.n))
 		return (struct obstacle){ "no-original-in-sync",
 			"No original replica is alive and in sync, so a cancel could lose data. "
 			"Wait until an original replica is in sync." };
@@ -72,7 +57,6 @@ static void check(struct check *ck)
 	check_obstacles(ck);
 }
 
-/* The controller stores the target first, then the replicas to remove (ReplicaAssignment). */
 static const char *evidence(const struct command_item *it, const struct cluster *cl)
 {
 	const struct topic *tp = command_item_topic(it, cl);
@@ -82,8 +66,7 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 		return NULL;
 	if (it->target.n == 0)
 		return pt->flags & PT_MOVING ? NULL : "no answer, but ZooKeeper shows no move";
-	return ids_same(
-		       pt->ids, (size_t)pt->n_replicas - pt->n_removing, it->target.v, it->target.n)
+	return partition_heads_for(pt, it->target.v, it->target.n)
 		? "no answer, but ZooKeeper shows the requested replicas"
 		: NULL;
 }

@@ -45,7 +45,7 @@ static void read_partition(struct goal_context *gc, const struct topic *tp,
 	const struct partition *pt, bool is_selected)
 {
 	int32_t ids[REPLICAS_MAX];
-	int nodes[REPLICAS_MAX], n = plan_present_replicas(pt, ids);
+	int nodes[REPLICAS_MAX], n = partition_target(pt, ids);
 	bool is_valid = n > 0;
 
 	for (int i = 0; i < n; i++) {
@@ -240,7 +240,7 @@ static bool is_changed(const struct part *part)
 	for (int i = 0; i < part->n; i++)
 		if (part->replicas[i].node == NOWHERE || replica_is_copy(&part->replicas[i]))
 			return true;
-	return part->leader != 0 || part->n != plan_present_replicas(part->pt, from);
+	return part->leader != 0 || part->n != partition_target(part->pt, from);
 }
 
 /* A replica without a place stays where it is, so that the entry loses no data. */
@@ -251,7 +251,7 @@ static void write_partition(struct goal_context *gc, const struct part *part)
 	struct plan_entry entry = { part->tp->name, ids, dirs, from, .partition = part->pt->id };
 	const struct replica *unplaced = NULL;
 
-	entry.n_from = plan_present_replicas(part->pt, from);
+	entry.n_from = partition_target(part->pt, from);
 	for (int i = 0; i < part->n; i++) {
 		/* The leader comes first, and the others keep their order. */
 		const struct replica *re =

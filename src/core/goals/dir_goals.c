@@ -82,7 +82,7 @@ static bool read_log(
 	int32_t ids[REPLICAS_MAX];
 
 	pt = plan_partition(dc->gc->cl, tp, pt, dc->gc->plan->ar);
-	if (!pt || !ids_has(ids, plan_present_replicas(pt, ids), dc->br->id)) {
+	if (!pt || !ids_has(ids, partition_target(pt, ids), dc->br->id)) {
 		dc->pm->nodes[log->dir].load += bytes;
 		return false;
 	}
@@ -225,7 +225,7 @@ static size_t write_entry(struct plan *plan, const struct dir_move *moves, size_
 
 	while (n < n_moves && move_cmp(&moves[n], moves) == 0)
 		n++;
-	entry.n_replicas = entry.n_from = plan_present_replicas(moves->pt, ids);
+	entry.n_replicas = entry.n_from = partition_target(moves->pt, ids);
 	for (size_t i = 0; i < entry.n_replicas; i++) {
 		dirs[i] = NULL;
 		for (size_t m = 0; m < n; m++)

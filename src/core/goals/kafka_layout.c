@@ -146,7 +146,7 @@ static size_t largest_factor(const struct cluster *cl, const struct topic *tp, s
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		size_t factor =
-			plan_present_replicas(plan_partition(cl, tp, &tp->parts[i], ar), replicas);
+			partition_target(plan_partition(cl, tp, &tp->parts[i], ar), replicas);
 
 		if (factor > largest)
 			largest = factor;
@@ -186,8 +186,8 @@ static void add_topic(struct plan *plan, const struct cluster *cl,
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		entry.partition = tp->parts[i].id;
-		entry.n_replicas = entry.n_from = plan_present_replicas(
-			plan_partition(cl, tp, &tp->parts[i], plan->ar), from);
+		entry.n_replicas = entry.n_from =
+			partition_target(plan_partition(cl, tp, &tp->parts[i], plan->ar), from);
 		if (entry.n_replicas == 0)
 			continue;
 		kafka_layout_replicas(layout, entry.partition, entry.n_replicas, replicas);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds reassignments in the topic nodes and in /admin/reassign_partitions, with their phases. */
+#include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
 #include "core/cluster/kafka_version.h"
 #include "core/problems/under_cause.h"
@@ -22,17 +23,13 @@ static struct ids ids_without(const int32_t *v, size_t n, const int32_t *drop, s
 	return rest;
 }
 
-static bool has_target(const struct move *mv, const struct ids *target)
-{
-	return ids_same(mv->target.v, mv->target.n, target->v, target->n);
-}
-
 /* Another target, or a recreated topic, makes it a new move. */
 static void set_target(struct move *mv, const struct topic *tp, const struct ids *target)
 {
 	int64_t czxid = tp ? tp->czxid : 0;
 
-	if (!move_has_ended(mv) && mv->czxid == czxid && has_target(mv, target))
+	if (!move_has_ended(mv) && mv->czxid == czxid &&
+		ids_same(mv->target.v, mv->target.n, target->v, target->n))
 		return;
 	move_reset(mv);
 	mv->czxid = czxid;
@@ -160,16 +157,13 @@ static void find_in_topic(struct moves *all, const struct topic *tp)
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		const struct partition *pt = &tp->parts[i];
-		struct ids target;
+		int32_t ids[REPLICAS_MAX];
 		struct move *mv;
 
 		if (!(pt->flags & PT_MOVING))
 			continue;
 		mv = move_at(all, (struct replica_name){ tp->name, pt->id, BROKER_NONE });
-		target = ids_without(
-			pt->ids, pt->n_replicas, partition_removing(pt), pt->n_removing);
-		set_target(mv, tp, &target);
-		ids_fini(&target);
+		set_target(mv, tp, &(struct ids){ ids, partition_target(pt, ids) });
 		follow(all, mv, tp, pt, &lists);
 	}
 	under_lists_fini(&lists);
@@ -251,5 +245,6 @@ void reassignment_missing(struct moves *all, struct move *mv)
 		return;
 	}
 	mv->result = ids_without(pt->ids, pt->n_replicas, NULL, 0);
-	move_found(all, mv, has_target(mv, &mv->result) ? MOVE_DONE : MOVE_CANCELLED);
+	move_found(all, mv,
+		partition_is_at(pt, mv->target.v, mv->target.n) ? MOVE_DONE : MOVE_CANCELLED);
 }

@@ -2,6 +2,7 @@
 /* Where ZooKeeper differs from what brokers report by the Kafka protocol. */
 #include "base/array.h"
 #include "base/str.h"
+#include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
 #include "core/cluster/kafka_version.h"
 #include "problems_parts.h"
@@ -300,13 +301,9 @@ static struct sighting move_sighting(const struct cluster *cl, const char *topic
 /* What the move would end with. */
 static void put_target(struct strbuf *plan, const struct topic *tp, const struct partition *pt)
 {
-	struct ids to = { NULL, 0 };
+	int32_t to[REPLICAS_MAX];
 
-	for (uint32_t i = 0; i < pt->n_replicas; i++)
-		if (!ids_has(partition_removing(pt), pt->n_removing, pt->ids[i]))
-			ids_push(&to, pt->ids[i]);
-	problems_plan(plan, tp->name, pt->id, to.v, to.n);
-	ids_fini(&to);
+	problems_plan(plan, tp->name, pt->id, to, partition_target(pt, to));
 }
 
 static void see_unlisted(const struct problem_scan *scan, const struct topic *tp, const struct partition *pt)

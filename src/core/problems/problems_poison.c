@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/cluster/assignment.h"
 #include "core/cluster/kafka_version.h"
 #include "problems_parts.h"
 
@@ -69,20 +70,6 @@ static void see_quoted(const struct problem_scan *scan)
 
 /* ---- its entries ------------------------------------------------------------------------------- */
 
-/* What the controller would compare: replicas without those being removed, in their order (ReplicaAssignment.targetReplicas). */
-static bool is_target(const struct partition *pt, const struct ids *wanted)
-{
-	uint32_t n = 0;
-
-	for (uint32_t i = 0; i < pt->n_replicas; i++) {
-		if (ids_has(partition_removing(pt), pt->n_removing, pt->ids[i]))
-			continue;
-		if (n >= wanted->n || wanted->v[n++] != pt->ids[i])
-			return false;
-	}
-	return n == wanted->n;
-}
-
 static struct sighting entry_sighting(const struct cluster *cl, const struct zk_move *mv, const char *key)
 {
 	struct sighting si = SIGHTING(PROBLEM_REASSIGN_LEFTOVER);
@@ -106,7 +93,7 @@ static void see_homeless(const struct problem_scan *scan, const struct zk_move *
 
 static void see_idle(const struct problem_scan *scan, const struct zk_move *mv, const struct partition *pt)
 {
-	bool is_done = is_target(pt, &mv->replicas);
+	bool is_done = partition_heads_for(pt, mv->replicas.v, mv->replicas.n);
 	struct sighting si = entry_sighting(scan->cl, mv, is_done ? "done" : "idle");
 	char wanted[IDS_TEXT_MAX], has[IDS_TEXT_MAX];
 
@@ -121,7 +108,7 @@ static void see_idle(const struct problem_scan *scan, const struct zk_move *mv, 
 		si.is_harmless = true;
 		si.advice = &done_advice;
 		problems_see(scan->tr, &si, "%s wants replicas %s, which the partition has. The entry is still there.", reassign_path, wanted);
-	} else if (pt->n_adding + pt->n_removing > 0) {
+	} else if (partition_is_moving(pt)) {
 		problems_see(scan->tr, &si, "%s wants replicas %s, but the partition is being moved to others (now %s).", reassign_path, wanted, has);
 	} else {
 		problems_see(scan->tr, &si, "%s wants replicas %s. The partition has %s, and the controller doesn't move it.", reassign_path, wanted, has);
@@ -148,7 +135,7 @@ static bool scan_entry(const struct problem_scan *scan, const struct zk_move *mv
 		see_homeless(scan, mv, "partition");
 		return false;
 	}
-	if (!kafka_marks_moves(cl, tp) || (pt->n_adding + pt->n_removing > 0 && is_target(pt, &mv->replicas)))
+	if (!kafka_marks_moves(cl, tp) || (partition_is_moving(pt) && partition_heads_for(pt, mv->replicas.v, mv->replicas.n)))
 		return false;
 	see_idle(scan, mv, pt);
 	return true;

@@ -106,7 +106,7 @@ static int32_t first_on_broker(
 		const struct plan_entry *entry = plan_find(ck->plan, tp->name, pt->id);
 
 		if (entry ? ids_has(entry->replicas, entry->n_replicas, broker)
-			  : ids_has(ids, plan_present_replicas(pt, ids), broker))
+			  : ids_has(ids, partition_target(pt, ids), broker))
 			return pt->id;
 	}
 	return -1;

@@ -68,7 +68,7 @@ static bool present_entry(
 
 	if (!pt)
 		return false;
-	n = plan_present_replicas(pt, ids);
+	n = partition_target(pt, ids);
 	*out = (struct plan_entry){ .topic = arena_strdup(ar, key.topic),
 		.partition = key.partition,
 		.n_replicas = n,
@@ -100,7 +100,7 @@ void plan_add_origins(struct plan *plan, const struct cluster *cl)
 
 		if (!pt)
 			continue;
-		entry.n_from = plan_present_replicas(pt, present);
+		entry.n_from = partition_target(pt, present);
 		entry.from = present;
 		plan_set(plan, &entry);
 	}

@@ -109,16 +109,6 @@ int64_t plan_partition_bytes(
 	return most;
 }
 
-uint16_t plan_present_replicas(const struct partition *pt, int32_t out[REPLICAS_MAX])
-{
-	uint16_t n = 0;
-
-	for (size_t i = 0; i < pt->n_replicas; i++)
-		if (!ids_has(partition_removing(pt), pt->n_removing, pt->ids[i]))
-			out[n++] = pt->ids[i];
-	return n;
-}
-
 bool plan_can_name_dir(const char *topic, int32_t partition)
 {
 	size_t length = strlen(topic) + 1;
@@ -136,14 +126,8 @@ bool plan_refuses_replicas(const struct broker *br)
 
 bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt)
 {
-	int32_t now[REPLICAS_MAX];
-	uint16_t n;
-
-	if (!pt || !entry->from)
-		return false;
-	n = plan_present_replicas(pt, now);
-	return !ids_same(now, n, entry->from, entry->n_from) &&
-		!ids_same(now, n, entry->replicas, entry->n_replicas);
+	return pt && entry->from && !partition_heads_for(pt, entry->from, entry->n_from) &&
+		!partition_heads_for(pt, entry->replicas, entry->n_replicas);
 }
 
 void plan_set_with_any_dirs(

@@ -14,7 +14,7 @@ static const char *require(struct task *task, enum need need)
 static void fail_as_changed(struct driver *dr, struct task *task)
 {
 	int32_t ids[REPLICAS_MAX];
-	uint16_t n = plan_present_replicas(task->pt, ids);
+	uint16_t n = partition_target(task->pt, ids);
 
 	drive_end(dr, task->part, PART_FAILED,
 		drive_text(dr,
@@ -242,7 +242,7 @@ bool follow_look_up(struct driver *dr, struct task *task)
 		task->pt = topic_partition_find(tp, part->target.partition);
 	if (!task->pt)
 		drive_end(dr, part, PART_FAILED, "The topic was deleted.");
-	else if (tp->deleting && !part_is_moving(task->pt)) /* a deletion waits for the move */
+	else if (tp->deleting && !partition_is_moving(task->pt)) /* a deletion waits for the move */
 		drive_end(dr, part, PART_FAILED, "The topic is being deleted.");
 	return part->state < PART_DONE;
 }
@@ -270,7 +270,7 @@ void follow_task(struct driver *dr, struct task *task)
 	else if (is_original && part->state < PART_COPYING)
 		follow_unseen(dr, task);
 	else if (is_original ||
-		(!part->has_arrived && part->state != PART_WAITING && !part_is_moving(pt) &&
+		(!part->has_arrived && part->state != PART_WAITING && !partition_is_moving(pt) &&
 			is_as_cancelled(part, pt)))
 		follow_cancelled(dr, task);
 	else

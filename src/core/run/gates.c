@@ -53,7 +53,7 @@ static const char *gate_of_topic(struct driver *dr, const struct topic *tp)
 
 		/* At the end of a move, the old replicas leave the ISR before they leave the list.
 		 */
-		if (!worse || part_is_moving(pt))
+		if (!worse || partition_is_moving(pt))
 			continue;
 		const struct run_part *part = run_find(dr->run, tp->name, pt->id);
 

@@ -56,7 +56,7 @@ static bool cancel_part(struct driver *dr, struct run_part *part, struct err *er
 {
 	const char *kind, *refusal = part_cancel_refusal(dr->cl, &part->target, &kind);
 	const struct partition *pt = part_lookup(dr->cl, &part->target);
-	bool is_moving = pt && part_is_moving(pt);
+	bool is_moving = pt && partition_is_moving(pt);
 
 	if (part->state == PART_WAITING && !(is_moving && part_heads_for(pt, &part->target))) {
 		drive_end(dr, part, PART_CANCELLED, NULL);

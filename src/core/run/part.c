@@ -33,39 +33,6 @@ const struct partition *part_lookup(const struct cluster *cl, const struct plan_
 	return cluster_partition_find(cl, entry->topic, entry->partition);
 }
 
-bool part_heads_for(const struct partition *pt, const struct plan_entry *entry)
-{
-	int32_t ids[REPLICAS_MAX];
-	uint16_t n = plan_present_replicas(pt, ids);
-
-	return ids_same(ids, n, entry->replicas, entry->n_replicas);
-}
-
-uint16_t part_origin(const struct partition *pt, int32_t out[REPLICAS_MAX])
-{
-	uint16_t n = 0;
-
-	for (size_t i = 0; i < pt->n_replicas; i++)
-		if (!ids_has(partition_adding(pt), pt->n_adding, pt->ids[i]))
-			out[n++] = pt->ids[i];
-	return n;
-}
-
-bool part_is_offline_on(const struct partition *pt, int32_t broker)
-{
-	return pt->reported && ids_has(pt->reported->offline, pt->reported->n_offline, broker);
-}
-
-bool part_can_return(const struct cluster *cl, const struct partition *pt)
-{
-	for (size_t i = 0; i < pt->n_isr; i++)
-		if (!ids_has(partition_adding(pt), pt->n_adding, pt->isr[i]) &&
-			cluster_broker_alive(cl, pt->isr[i]) == KNOW_PRESENT &&
-			!part_is_offline_on(pt, pt->isr[i]))
-			return true;
-	return false;
-}
-
 void part_add_keepers(struct ids *out, const struct cluster *cl, const struct partition *pt)
 {
 	for (size_t i = 0; i < pt->n_adding; i++) {
@@ -105,7 +72,7 @@ struct plan *part_list_moving(const struct plan *partitions, const struct cluste
 		const struct topic *tp = cl->topics[t];
 
 		for (size_t i = 0; topic_count(&tp->counts, PT_MOVING) && i < tp->n_parts; i++)
-			if (part_is_moving(&tp->parts[i]))
+			if (partition_is_moving(&tp->parts[i]))
 				add_if_listed(out, partitions, cl, tp->name, tp->parts[i].id);
 	}
 	for (size_t b = 0; b < cl->n_brokers; b++) {

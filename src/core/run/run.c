@@ -94,7 +94,7 @@ static void add_part(struct run *run, const struct plan_entry *target, const str
 
 	if (!pt)
 		return;
-	original.n_replicas = part_origin(pt, ids);
+	original.n_replicas = partition_origin(pt, ids);
 	for (size_t i = 0; i < original.n_replicas; i++)
 		dirs[i] = part_logs(cl, target, ids[i]).dir;
 	size_t n_copies = count_copies(target, &original);
@@ -150,7 +150,7 @@ struct run *run_new_cancel(const struct plan *partitions, const struct cluster *
 	for (size_t at = 0; at < moving->n; at++) {
 		struct plan_entry target = moving->v[at];
 
-		target.n_replicas = plan_present_replicas(part_lookup(cl, &target), ids);
+		target.n_replicas = partition_target(part_lookup(cl, &target), ids);
 		for (size_t i = 0; i < target.n_replicas; i++)
 			dirs[i] = part_logs(cl, &target, ids[i]).future_dir;
 		target.replicas = ids;

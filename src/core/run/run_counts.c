@@ -80,7 +80,7 @@ static size_t *counter_of(
 
 	if (!pt)
 		return part->state == PART_UNKNOWN ? &counts->unknown : &counts->moving;
-	if (part_is_moving(pt))
+	if (partition_is_moving(pt))
 		return &counts->moving;
 	for (size_t i = 0; i < part->target.n_replicas; i++) {
 		const char *dir = plan_dir(&part->target, i);

@@ -12,6 +12,7 @@
 #include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/assignment.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
 #include "core/cluster/kafka_version.h"
@@ -108,13 +109,6 @@ static struct side side_of(const struct topic *tp, enum throttle_setting setting
 	return si;
 }
 
-/* An order is carried out when the assignment is what it says. */
-static bool is_done(const struct zk_move *mv, const struct partition *pt)
-{
-	return pt->n_adding + pt->n_removing == 0 && mv->replicas.n == pt->n_replicas &&
-		(mv->replicas.n == 0 || memcmp(mv->replicas.v, pt->ids, mv->replicas.n * sizeof(*pt->ids)) == 0);
-}
-
 static int order_cmp(const void *a, const void *b)
 {
 	const struct zk_move *x = *(const struct zk_move *const *)a, *y = *(const struct zk_move *const *)b;
@@ -147,7 +141,7 @@ static const struct zk_move *asked_for(const struct scan *sc, const struct topic
 {
 	const struct zk_move *mv = order_from(sc, tp->name, pt->id);
 
-	return mv != NULL && mv->partition == pt->id && !is_done(mv, pt) ? mv : NULL;
+	return mv != NULL && mv->partition == pt->id && !partition_is_at(pt, mv->replicas.v, mv->replicas.n) ? mv : NULL;
 }
 
 static void add_move(struct scan *sc, const struct partition *pt, const struct zk_move *asked)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The texts about moves: progress, why a move waits, and what safely helps. */
 #include "view/moves/move_text.h"
+#include "core/cluster/assignment.h"
 #include "core/throttles/throttle_effect.h"
 
 #include <string.h>
@@ -153,7 +154,7 @@ static struct move_advice leftover_advice(const struct cluster *cl, const struct
 	if (!pt) {
 		ad.brief = "no such partition";
 		ad.next = "Nothing moves unless the partition is created.";
-	} else if (ids_same(pt->ids, pt->n_replicas, mv->target.v, mv->target.n)) {
+	} else if (partition_is_at(pt, mv->target.v, mv->target.n)) {
 		ad.brief = "already as requested";
 		ad.next = "The replicas are already as requested. The next controller removes the "
 			  "entry.";

@@ -41,7 +41,7 @@ static size_t replicas_of(const struct item *it, enum side side, int32_t ids[REP
 	const struct plan_entry *entry = it->of;
 
 	if (side == NOW || !entry)
-		return it->pt ? plan_present_replicas(it->pt, ids) : 0;
+		return it->pt ? partition_target(it->pt, ids) : 0;
 	for (size_t i = 0; i < entry->n_replicas; i++)
 		ids[i] = entry->replicas[i];
 	return entry->n_replicas;

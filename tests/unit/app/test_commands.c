@@ -544,6 +544,20 @@ static void no_request_drops_the_only_replica_in_sync(void **state)
 	assert_int_equal(gate_accept(be->gate), GATE_REFUSED);
 }
 
+static void a_cancel_does_not_rely_on_a_replica_in_an_offline_log_dir(void **state)
+{
+	struct gate_bench *be = *state;
+	struct command *cm = command_new(&command_reassign_partitions);
+
+	start_move(be);
+	fixture_znode(be->fx, ORDERS "/partitions/0/state", STATE("4", "4,2"));
+	fixture_said(be->fx,
+		"lives 1 2 4\nsays orders 0 leader=4 replicas=4,2,1 isr=4,2 offline=2\n"
+		"metadata 1 some\n");
+	assert_string_equal(reassign(be, cm, 0, BROKER_NONE), "no-original-in-sync");
+	command_free(&cm);
+}
+
 static void each_broker_gets_one_dir_request_even_if_another_is_silent(void **state)
 {
 	struct gate_bench *be = *state;
@@ -657,6 +671,7 @@ UNIT_MAIN()
 		CLAIM(a_bad_partition_does_not_stop_the_reassignment_of_the_others),
 		CLAIM(zookeeper_shows_a_reassignment_without_an_answer),
 		CLAIM(no_request_drops_the_only_replica_in_sync),
+		CLAIM(a_cancel_does_not_rely_on_a_replica_in_an_offline_log_dir),
 		CLAIM(each_broker_gets_one_dir_request_even_if_another_is_silent),
 		CLAIM(an_edit_and_its_inverse_restore_a_list_exactly),
 		CLAIM(a_foreign_move_gets_its_rates_and_no_new_leader_throttle),

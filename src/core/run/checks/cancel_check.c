@@ -11,22 +11,16 @@ const char *part_cancel_refusal(
 	const struct topic *tp = cluster_topic_find(cl, entry->topic);
 	const struct partition *pt = part_lookup(cl, entry);
 
-	if (!tp || !pt || !part_is_moving(pt))
+	if (!tp || !pt || !partition_is_moving(pt))
 		return NULL;
 	*kind = tp->deleting ? "deleting" : "no-original";
 	if (tp->deleting)
 		return "Kafka refuses a cancel while the topic is queued for deletion. The "
 		       "deletion waits for the move.";
-	if (part_can_return(cl, pt))
+	if (!partition_cancel_loses_data(cl, pt, NULL, 0))
 		return NULL;
 	return "No original replica is alive and in sync, so a cancel could lose data. Bring one "
 	       "back first, or let the move finish.";
-}
-
-static bool is_serving(const struct cluster *cl, const struct partition *pt, int32_t broker)
-{
-	return ids_has(pt->isr, pt->n_isr, broker) && !part_is_offline_on(pt, broker) &&
-		cluster_broker_alive(cl, broker) == KNOW_PRESENT;
 }
 
 /* The cancel removes the added replicas from the ISR. */
@@ -37,7 +31,7 @@ static void check_producers(struct plan *out, const struct plan_entry *entry,
 	int32_t min_isr = cluster_min_isr(cl, cluster_topic_find(cl, entry->topic), pt), n_now = 0;
 
 	for (size_t i = 0; i < pt->n_isr; i++)
-		n_now += is_serving(cl, pt, pt->isr[i]);
+		n_now += partition_is_served_by(cl, pt, pt->isr[i]);
 	if ((int32_t)serving->n < min_isr)
 		plan_report(out, entry, SEVERITY_WARNING, "below-min-isr",
 			"%s: %s in sync afterwards, and min.insync.replicas is %d. %s",
@@ -61,7 +55,7 @@ static void check_originals(
 	const char *risk = "";
 
 	for (size_t i = 0; i < entry->n_replicas; i++)
-		if (is_serving(cl, pt, entry->replicas[i]))
+		if (partition_is_served_by(cl, pt, entry->replicas[i]))
 			ids_push(&serving, entry->replicas[i]);
 	check_producers(out, entry, cl, &serving);
 	if (serving.n == 1)
@@ -72,7 +66,7 @@ static void check_originals(
 		int32_t id = entry->replicas[i];
 		bool is_down = cluster_broker_alive(cl, id) == KNOW_ABSENT;
 		const char *state =
-			part_is_offline_on(pt, id) ? "in an offline log dir" : "not in sync";
+			partition_is_offline_on(pt, id) ? "in an offline log dir" : "not in sync";
 
 		if (!ids_has(serving.v, serving.n, id))
 			plan_report(out, entry, SEVERITY_WARNING,
@@ -133,7 +127,7 @@ static void check_partition(struct plan *out, const struct plan_entry *entry,
 		plan_report(out, entry, SEVERITY_ERROR, kind, "%s", refusal);
 		return;
 	}
-	if (part_is_moving(pt)) {
+	if (partition_is_moving(pt)) {
 		check_originals(out, entry, cl);
 		part_add_keepers(keepers, cl, pt);
 	}
@@ -155,10 +149,10 @@ struct plan *run_check_cancel(const struct plan *partitions, const struct run_fa
 		const struct partition *pt = part_lookup(fa->cl, &entry);
 
 		if (pt && entry.n_replicas == 0) {
-			entry.n_replicas = part_origin(pt, ids);
+			entry.n_replicas = partition_origin(pt, ids);
 			entry.replicas = ids;
 			plan_set(out, &entry);
-			n_unordered += part_is_moving(pt) && entry.n_replicas > 1;
+			n_unordered += partition_is_moving(pt) && entry.n_replicas > 1;
 		}
 		if (pt)
 			check_partition(out, &entry, fa->cl, &keepers);

@@ -146,8 +146,8 @@ struct comparison run_compare(
 		return (struct comparison){ PART_UNKNOWN, "The topic's replicas are unknown." };
 	if (!pt)
 		return (struct comparison){ PART_FAILED, "The partition doesn't exist." };
-	if (part_is_moving(pt) ? part_heads_for(pt, entry)
-			       : !kafka_marks_moves(cl, tp) && is_in_znode(entry, cl))
+	if (partition_is_moving(pt) ? part_heads_for(pt, entry)
+				    : !kafka_marks_moves(cl, tp) && is_in_znode(entry, cl))
 		return (struct comparison){ PART_COPYING, "The reassignment is in progress." };
 	if (may_be_moving(entry, cl, tp, pt))
 		return (struct comparison){ PART_UNKNOWN,
@@ -155,9 +155,9 @@ struct comparison run_compare(
 	if (!part_is_at(pt, entry))
 		return (struct comparison){ PART_FAILED,
 			arena_printf(ar, "%s %s, but the plan has %s.",
-				part_is_moving(pt) ? "The partition is moving to"
-						   : "The replicas are",
-				ids_text(ids, plan_present_replicas(pt, ids), ar),
+				partition_is_moving(pt) ? "The partition is moving to"
+							: "The replicas are",
+				ids_text(ids, partition_target(pt, ids), ar),
 				ids_text(entry->replicas, entry->n_replicas, ar)) };
 	if (!(pt->flags & PT_KNOWN))
 		return (struct comparison){ PART_UNKNOWN, "The partition's ISR is unknown." };
