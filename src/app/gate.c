@@ -87,7 +87,7 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 		const struct finding *fi = &fs->v[re->n_findings];
 
 		re->findings[re->n_findings] = (struct record_finding){ severity_name(fi->severity),
-			fi->kind, fi->topic, fi->text };
+			fi->kind, fi->topic, fi->text, fi->cause, (int64_t)fi->n_replicas };
 	}
 	if (re->phase != RECORD_INTENT)
 		return;

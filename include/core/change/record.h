@@ -63,6 +63,8 @@ static inline const char *record_item_name(const struct record_item *it)
 
 struct record_finding {
 	const char *severity, *kind, *topic, *text; /* topic NULL: of the command as a whole */
+	const char *cause;     /* as in struct finding; NULL also in records of earlier releases */
+	int64_t replicas;      /* that wait because of `cause` */
 };
 
 struct record {

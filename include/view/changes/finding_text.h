@@ -27,7 +27,5 @@ struct finding_group {
 struct finding_group *finding_groups(const struct finding *v, size_t n, size_t *n_groups);
 /* Without names where it is about all of the `n_topics` topics of the command (0: always with names). `out` is appended to. */
 void finding_group_text(const struct finding_group *fg, size_t n_topics, struct strbuf *out);
-/* Restores `cause` and `n_replicas` from the text, because the journal stores neither. */
-void finding_read_cause(struct finding *fi, struct arena *ar);
 
 #endif

@@ -17,8 +17,8 @@ const char *const record_fields[] = { "v", "id", "at", "phase", "user", "pid", "
 	"cluster_id", "zookeeper", "mode", "command", "danger", "effect", "pattern", "items",
 	"findings", "request", "way", "broker", "controller_epoch", "text", NULL };
 
-/* An EXTRA is a text that is written only if it is set. */
-enum member_type { TEXT, EXTRA, INT32, INT64, OUTCOME };
+/* An EXTRA is a text, and an EXTRA64 a number, that is written only if it is set. */
+enum member_type { TEXT, EXTRA, INT32, INT64, EXTRA64, OUTCOME };
 
 struct record_member {
 	const char *key; /* NULL ends a table */
@@ -58,6 +58,8 @@ static const struct record_member finding_members[] = {
 	{ "kind", TEXT, .offset = offsetof(struct record_finding, kind) },
 	{ "topic", TEXT, .offset = offsetof(struct record_finding, topic) },
 	{ "text", TEXT, .offset = offsetof(struct record_finding, text) },
+	{ "cause", EXTRA, .offset = offsetof(struct record_finding, cause) },
+	{ "replicas", EXTRA64, .offset = offsetof(struct record_finding, replicas), 0 },
 	{ 0 },
 };
 
@@ -220,10 +222,11 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 	for (; m->key != NULL; m++) {
 		const void *at = (const char *)base + m->offset;
 
-		if (m->type == INT32 || m->type == INT64) {
+		if (m->type == INT32 || m->type == INT64 || m->type == EXTRA64) {
 			int64_t n = m->type == INT32 ? *(const int32_t *)at : *(const int64_t *)at;
 
-			json_put(obj, m->key, n != m->null ? json_integer(n) : json_null());
+			if (n != m->null || m->type != EXTRA64)
+				json_put(obj, m->key, n != m->null ? json_integer(n) : json_null());
 		} else if (m->type == OUTCOME) {
 			json_put(obj, m->key, json_text(record_outcome_name(*(const int *)at)));
 		} else if (m->type == TEXT || *(const char *const *)at != NULL) {
@@ -339,7 +342,7 @@ static bool read_members(
 
 			ok = json_opt_i64(obj, m->key, m->min, m->max, &n, err);
 			*(int32_t *)at = (int32_t)n;
-		} else if (m->type == INT64) {
+		} else if (m->type == INT64 || m->type == EXTRA64) {
 			ok = json_opt_i64(obj, m->key, INT64_MIN, INT64_MAX, at, err);
 		} else if (m->type == OUTCOME) {
 			ok = read_outcome(obj, at, err);

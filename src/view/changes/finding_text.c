@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/changes/finding_text.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -75,17 +72,6 @@ static void put_names(const struct finding_group *fg, struct strbuf *out)
 	}
 	if (fg->n > fg->n_names)
 		strbuf_printf(out, " and %s more", units_count(more, (int64_t)(fg->n - fg->n_names)));
-}
-
-void finding_read_cause(struct finding *fi, struct arena *ar)
-{
-	static const char waits[] = " The deletion will wait for the ";
-	const char *at = strstr(fi->text, waits);
-
-	if (at == NULL)
-		return;
-	fi->cause = arena_printf(ar, "%.*s", (int)(at - fi->text), fi->text);
-	fi->n_replicas = strtoul(at + strlen(waits), NULL, 10);
 }
 
 void finding_group_text(const struct finding_group *fg, size_t n_topics, struct strbuf *out)

@@ -94,8 +94,8 @@ static void push_findings(struct view *vm, const struct record *re)
 
 		v[i] = (struct finding){
 			.severity = severity_of(fi->severity), .kind = or_unknown(fi->kind), .topic = fi->topic, .text = or_unknown(fi->text),
+			.cause = fi->cause, .n_replicas = fi->replicas > 0 ? (size_t)fi->replicas : 0,
 		};
-		finding_read_cause(&v[i], vm->page.text);
 	}
 	push_groups(vm, re, v);
 	mem_free(&v);
