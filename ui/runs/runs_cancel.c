@@ -44,37 +44,25 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 		console_say(co, false, "Nothing to cancel: no move is in progress here.");
 }
 
-/* Returns false, and shows the new result, if it has another kind of finding. */
-static bool check_again(struct console *co)
+static bool has_changed(struct console *co, enum gate_verdict verdict)
 {
-	struct run_form *form = &co->runs->form;
-	struct run_facts fa = runner_facts(co->runs->runner);
-	struct plan *fresh = run_check_cancel(form->cancel, &fa);
-
-	for (size_t i = 0; i < fresh->n_findings; i++) {
-		if (run_has_finding(form->cancel, fresh->findings[i].kind))
-			continue;
-		plan_free(&form->cancel);
-		form->cancel = fresh;
+	if (verdict == GATE_CHANGED)
 		console_say(co, true, "The check has a new finding. Nothing was sent.");
-		return false;
-	}
-	plan_free(&fresh);
-	return true;
+	return verdict == GATE_CHANGED;
 }
 
 static bool cancel(struct console *co, const char *text, struct err *err)
 {
 	struct run_ui *ru = co->runs;
 	size_t n = run_count_cancellable(ru->form.cancel);
-	struct run_order order = { .verb = ORDER_CANCEL };
+	enum gate_verdict verdict;
 
 	if (!runs_is_count(text, n, err))
 		return false;
-	if (!check_again(co))
+	verdict = runner_confirm_cancel(ru->runner, &ru->form.cancel, ru->form.cancel_run, err);
+	if (has_changed(co, verdict))
 		return true;
-	if (ru->form.cancel_run[0] ? runner_order(ru->runner, ru->form.cancel_run, &order, err)
-				   : runner_cancel(ru->runner, ru->form.cancel, err))
+	if (verdict == GATE_OK)
 		console_say(
 			co, false, "Cancel requested for %s.", str_counted(co->ar, n, "partition"));
 	else
@@ -90,7 +78,8 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 
 void runs_ask_cancel(struct console *co)
 {
-	if (run_count_cancellable(co->runs->form.cancel) > 0 && check_again(co))
+	if (run_count_cancellable(co->runs->form.cancel) > 0 &&
+		!has_changed(co, runner_accept_cancel(co->runs->runner, &co->runs->form.cancel)))
 		planner_ask(co,
 			(struct plan_question){ "Type how many partitions to cancel: ",
 				"Esc leaves the moves as they are.", .answer = cancel,

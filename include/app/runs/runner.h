@@ -42,6 +42,14 @@ bool runner_order(
 	struct runner *rn, const char *id, const struct run_order *order, struct err *err);
 /* Cancels the moves of these partitions (NULL: all): through their runs, or else by a new run. */
 bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err *err);
+/*
+ * The operator's two steps before a cancel, as in app/gate.h. `*shown` is from run_check_cancel.
+ * GATE_CHANGED: a new check has another kind of finding, and replaces `*shown`.
+ * `id` is the run to cancel as a whole, or "".
+ */
+enum gate_verdict runner_accept_cancel(struct runner *rn, struct plan **shown);
+enum gate_verdict runner_confirm_cancel(
+	struct runner *rn, struct plan **shown, const char *id, struct err *err);
 /* Withdraws the orders that other processes haven't taken. True if there were any. */
 bool runner_withdraw(struct runner *rn);
 /* Stores the text next to the run file. Returns the path, which is valid as long as the entry. */

@@ -27,7 +27,6 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 void run_put_unmet(struct page *pg, const struct run *run, const struct cluster *cl);
 /* The report of the run view->arg. */
 void run_put_report(const struct view *view, struct strbuf *out);
-bool run_has_finding(const struct plan *plan, const char *kind);
 /* The number of partitions for which the cancel isn't refused. */
 size_t run_count_cancellable(const struct plan *cancel);
 

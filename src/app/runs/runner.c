@@ -294,6 +294,34 @@ bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err 
 	return is_ok;
 }
 
+enum gate_verdict runner_accept_cancel(struct runner *rn, struct plan **shown)
+{
+	struct run_facts fa = runner_facts(rn);
+	struct plan *fresh = run_check_cancel(*shown, &fa);
+
+	for (size_t i = 0; i < fresh->n_findings; i++) {
+		if (!run_has_finding(*shown, fresh->findings[i].kind)) {
+			plan_free(shown);
+			*shown = fresh;
+			return GATE_CHANGED;
+		}
+	}
+	plan_free(&fresh);
+	return GATE_OK;
+}
+
+enum gate_verdict runner_confirm_cancel(
+	struct runner *rn, struct plan **shown, const char *id, struct err *err)
+{
+	struct run_order all = { .verb = ORDER_CANCEL };
+
+	if (runner_accept_cancel(rn, shown) != GATE_OK)
+		return GATE_CHANGED;
+	if (*id != '\0' ? runner_order(rn, id, &all, err) : runner_cancel(rn, *shown, err))
+		return GATE_OK;
+	return GATE_REFUSED;
+}
+
 bool runner_withdraw(struct runner *rn)
 {
 	bool has_withdrawn = false;

@@ -147,10 +147,9 @@ static void step(struct runner *rn, struct run_slot *slot)
 	slot_save(rn, slot);
 }
 
-/* The operator has confirmed the run as a whole. */
+/* The operator has confirmed the run or its cancel. The gate refuses a command with a question. */
 static void hand_to_gate(struct runner *rn, const struct run_slot *slot)
 {
-	const struct change *cg = gate_change(rn->op->run_gate);
 	struct run_turn *turn = &rn->turn;
 
 	if (turn->cm->ops->api != REQUEST_ALTER_CONFIGS)
@@ -160,8 +159,7 @@ static void hand_to_gate(struct runner *rn, const struct run_slot *slot)
 	turn->cm = NULL;
 	turn->stage = TURN_SENDING;
 	if (gate_accept(rn->op->run_gate) == GATE_OK)
-		gate_confirm(
-			rn->op->run_gate, cg->findings.words.answer, cg->findings.words.cluster);
+		gate_confirm(rn->op->run_gate, NULL, NULL);
 }
 
 static void after_save(struct runner *rn, struct run_slot *slot)

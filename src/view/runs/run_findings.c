@@ -8,14 +8,6 @@
 
 enum { FINDINGS_PER_KIND = 2 };
 
-bool run_has_finding(const struct plan *plan, const char *kind)
-{
-	for (size_t i = 0; i < plan->n_findings; i++)
-		if (str_same(plan->findings[i].kind, kind))
-			return true;
-	return false;
-}
-
 size_t run_count_cancellable(const struct plan *cancel)
 {
 	size_t n = cancel->n;

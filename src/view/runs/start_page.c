@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 4 before the confirmation: what kafops and Kafka will do, and where it is safe to stop. */
+#include "core/run/run_check.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_views.h"

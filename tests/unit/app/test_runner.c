@@ -17,6 +17,7 @@
 #include "base/mem.h"
 #include "core/change/port_write.h"
 #include "core/cluster/outcome.h"
+#include "core/run/run_check.h"
 #include "io/files/teamfile.h"
 #include "src/app/session/session_parts.h"
 #include "tests/lib/fixture_plan.h"
@@ -661,6 +662,44 @@ static void a_cancel_is_saved_first_and_other_moves_get_a_run(void **state)
 	assert_true(bob.saved->parts[0].is_cancelling);
 }
 
+static struct plan *check_cancel_of_all(struct user *user)
+{
+	struct run_facts fa = runner_facts(user->rn);
+
+	return run_check_cancel(NULL, &fa);
+}
+
+static void a_new_kind_of_finding_needs_another_confirmation_of_the_cancel(void **state)
+{
+	show_moving("two");
+	pass(&bob, 0);
+	struct plan *shown = check_cancel_of_all(&bob);
+
+	assert_int_equal(runner_accept_cancel(bob.rn, &shown), GATE_OK);
+	fixture_plan_partition(fp, "two", 0)->out_of_sync = 8;
+	fixture_plan_apply(fp);
+	assert_int_equal(runner_confirm_cancel(bob.rn, &shown, "", &err), GATE_CHANGED);
+	assert_true(run_has_finding(shown, "out-of-sync"));
+	assert_false(runner_is_busy(bob.rn));
+
+	assert_int_equal(runner_confirm_cancel(bob.rn, &shown, "", &err), GATE_OK);
+	pass(&bob, 1000);
+	assert_int_equal(bob.n_requests, 1);
+	plan_free(&shown);
+}
+
+static void a_confirmed_cancel_of_a_run_includes_its_waiting_partitions(void **state)
+{
+	start(&ann, "one", 0);
+	struct plan *shown = check_cancel_of_all(&ann);
+
+	assert_int_equal(runner_confirm_cancel(ann.rn, &shown, "none", NULL), GATE_REFUSED);
+	assert_int_equal(runner_confirm_cancel(ann.rn, &shown, "one", &err), GATE_OK);
+	pass(&ann, 1000);
+	assert_int_equal(first(&ann)->run->by_state[PART_CANCELLED], 2);
+	plan_free(&shown);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -700,6 +739,8 @@ UNIT_MAIN()
 		TEST(an_order_is_pending_while_a_resumed_run_waits_for_facts),
 		TEST(an_order_for_an_undriven_run_fails_if_it_cannot_be_saved),
 		TEST(a_cancel_is_saved_first_and_other_moves_get_a_run),
+		TEST(a_new_kind_of_finding_needs_another_confirmation_of_the_cancel),
+		TEST(a_confirmed_cancel_of_a_run_includes_its_waiting_partitions),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
