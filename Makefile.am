@@ -66,6 +66,7 @@ libcore_a_SOURCES = \
 	include/core/pattern/pattern.h src/core/pattern/pattern.c \
 	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c src/core/pattern/pattern_typo.c \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
+	include/core/world/world_facts.h \
 	include/core/select/preview.h src/core/select/preview.c \
 	include/core/settings/properties.h src/core/settings/properties.c \
 	include/core/change/record.h src/core/change/record.c \
@@ -296,6 +297,7 @@ libapp_a_SOURCES = \
 	include/app/session/operate.h src/app/session/operate.c \
 	include/app/libraries.h src/app/libraries.c \
 	include/app/world/loop.h src/app/world/loop.c \
+	include/app/world/world.h src/app/world/world.c \
 	include/app/markfile.h src/app/markfile.c \
 	include/app/options.def include/app/options.h src/app/options.c \
 	src/app/options_parts.h src/app/options_habit.c src/app/options_profile.c \

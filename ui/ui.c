@@ -19,10 +19,7 @@
 #include "app/session/session.h"
 #include "base/err.h"
 #include "base/log.h"
-#include "core/deletion/deletion.h"
 #include "core/model/model.h"
-#include "core/moves/moves.h"
-#include "core/problems/problems.h"
 #include "ui/console/console.h"
 #include "ui/console/frame.h"
 #include "ui/plan/planner.h"
@@ -35,7 +32,8 @@ _Static_assert(1000 / UI_FRAME_MS + UI_FRAMES_AHEAD <= 20, "20 frames a second a
 
 struct ui {
 	struct console co;
-	struct loop_hooks hooks;
+	struct loop loop;
+	dur_ms wait;          /* until the next turn, at the latest */
 	mono_ms painted;      /* the last frame, on the real clock also in a replay */
 	dur_ms credit;        /* for frames, left at that moment */
 	bool is_keyed;        /* a key was read since the last frame */
@@ -56,11 +54,11 @@ static bool ui_input(void *ctx)
 	struct term_event ev;
 	bool is_behind = false;
 
-	while (!ui->co.quit && term_next(&ev)) {
+	while (ui->painted.ms && !ui->co.quit && term_next(&ev)) { /* keys act on a frame */
 		ev.is_behind = is_behind;
 		is_behind |= ev.key != KEYS_RESIZE;
 		/* Rows borrow from problems and deletions, which a replay step may have replaced. */
-		if (!ev.is_behind && ui->co.dirty && session_replay(ui->co.ss).is_replay) {
+		if (!ev.is_behind && (ui->co.dirty || ui->co.world.changed) && session_replay(ui->co.ss).is_replay) {
 			struct changes ch = session_changes(ui->co.ss);
 
 			screens_update(&ui->co.st, &ch, session_now(ui->co.ss));
@@ -68,7 +66,7 @@ static bool ui_input(void *ctx)
 		console_key(&ui->co, &ev);
 		ui->is_keyed = true;
 	}
-	ui->hooks.input_fd = term_fd();
+	ui->loop.input_fd = term_fd();
 	return !ui->co.quit && !term_is_lost();
 }
 
@@ -87,21 +85,6 @@ static int64_t ui_tick(const struct ui *ui, mono_ms real, dur_ms *wait)
 	return now / delay;
 }
 
-/* Until a problem appears or ends, or a deletion changes its state, by time alone: real time, in a replay as fast as that goes. -1: none will. */
-static dur_ms ui_ripe_wait(const struct console *co)
-{
-	struct replay_info re = session_replay(co->ss);
-	dur_ms wait = dur_sooner(problems_wait(co->problems, session_mono(co->ss)), deletions_wait(co->deletions, session_mono(co->ss)));
-
-	if (co->is_busy)
-		return 0;
-	wait = dur_sooner(wait, session_settle_wait(co->ss));
-	wait = dur_sooner(wait, moves_wait(co->moves, session_mono(co->ss)));
-	if (wait <= 0 || !re.is_replay)
-		return wait;
-	return re.paused || re.speed <= 0 ? -1 : (dur_ms)((double)wait / re.speed) + 1;
-}
-
 static void ui_take_message(struct console *co)
 {
 	char text[CONSOLE_MESSAGE_MAX];
@@ -116,17 +99,17 @@ static void ui_take_message(struct console *co)
 		console_say(co, true, "%s", err.text);
 }
 
-/* Brings the screens up to date and paints. */
-static void ui_frame(struct console *co)
+/* Brings the screens up to date, and paints unless kafops is in the background. */
+static void ui_frame(struct console *co, const struct changes *ch, bool is_seen)
 {
-	struct changes ch = session_changes(co->ss);
-
 	/* The help wraps by the width, which only the last frame knows; a resize is followed by a second update. */
 	term_size(&co->width, &co->height);
 	view_resize(screens_top(&co->st)->view, co->width);
 	co->st.width = co->width;
-	console_update(co, &ch);
-	session_changes_clear(co->ss);
+	console_update(co, ch);
+	co->dirty = true;
+	if (!is_seen)
+		return;
 	frame_paint(co);
 	co->is_shown = co->pr.kind == PROMPT_NONE; /* a prompt takes its line */
 	console_want(co);
@@ -141,8 +124,10 @@ static dur_ms ui_credit(const struct ui *ui, mono_ms real)
 }
 
 /* The time until a frame may be painted; 0 or less: now. A key waits for no credit. */
-static dur_ms ui_frame_wait(const struct ui *ui, mono_ms real)
+static dur_ms ui_frame_wait(void *ctx)
 {
+	const struct ui *ui = ctx;
+	mono_ms real = ui_mono();
 	dur_ms gap = ui->painted.ms ? UI_GAP_MS - mono_since(real, ui->painted) : 0;
 	dur_ms due = ui->is_keyed ? 0 : UI_FRAME_MS - ui_credit(ui, real);
 
@@ -150,42 +135,57 @@ static dur_ms ui_frame_wait(const struct ui *ui, mono_ms real)
 }
 
 /* Paints where it is time; how long to sleep then. */
-static dur_ms ui_turn(struct ui *ui)
+static dur_ms ui_turn(struct ui *ui, const struct changes *ch)
 {
 	mono_ms real = ui_mono();
-	dur_ms wait, rest = ui_frame_wait(ui, real), ripe = ui_ripe_wait(&ui->co);
+	dur_ms wait;
 	int64_t tick = ui_tick(ui, real, &wait);
+	bool is_seen = term_is_ours();
 
-	ui->hooks.is_holding = false;
-	if (!term_is_ours()) {
+	if (is_seen) {
+		ui_take_message(&ui->co);
+	} else {
 		session_look_away(ui->co.ss);
-		return UI_AWAY_MS;
+		wait = UI_AWAY_MS;
 	}
-	ui_take_message(&ui->co);
-	ui->co.dirty |= ui->co.op.has_news;
-	if (!ui->co.dirty && tick == ui->tick && !session_changes(ui->co.ss).bits && ripe != 0)
-		return dur_sooner(wait, ripe);
-	if (rest > 0) {
-		ui->hooks.is_holding = !runs_is_driving(&ui->co);
-		return dur_sooner(wait, rest);
-	}
-	ui_frame(&ui->co);
+	if (!ui->co.dirty && !ui->co.is_busy && tick == ui->tick && !ui->co.world.changed && !session_changes(ui->co.ss).bits)
+		return wait;
+	if (!ch)
+		return dur_sooner(wait, ui_frame_wait(ui) > 0 ? ui_frame_wait(ui) : 0);
+	ui_frame(&ui->co, ch, is_seen);
 	ui->tick = tick;
 	ui->credit = ui_credit(ui, real) > UI_FRAME_MS ? ui_credit(ui, real) - UI_FRAME_MS : 0;
 	ui->painted = real;
 	ui->is_keyed = false;
-	return dur_sooner(wait, ui_ripe_wait(&ui->co));
+	return ui->co.is_busy ? 0 : wait;
 }
 
-static dur_ms ui_before_sleep(void *ctx)
+static void ui_show(void *ctx, const struct changes *ch)
 {
 	struct ui *ui = ctx;
-	dur_ms wait = runs_drive(&ui->co);
 
-	wait = dur_sooner(wait, ui_turn(ui));
+	runs_follow(&ui->co);
+	ui->wait = ui_turn(ui, ch);
 	if (!ui->co.dirty && !ui->co.is_busy)
 		term_report();
-	return dur_sooner(wait, term_wait());
+	ui->wait = ui->co.quit ? 0 : dur_sooner(ui->wait, term_wait());
+}
+
+/* A resize, a stop or a continue that came just before the sleep would be noticed only at the next wake-up. */
+static void ui_loop(struct ui *ui)
+{
+	sigset_t set, before;
+
+	sigemptyset(&set);
+	sigaddset(&set, SIGWINCH);
+	sigaddset(&set, SIGTSTP);
+	sigaddset(&set, SIGCONT);
+	pthread_sigmask(SIG_BLOCK, &set, &before);
+	ui->loop = (struct loop){ .world = &ui->co.world, .ctx = ui, .read_keys = ui_input, .input_fd = term_fd(),
+		.hold = ui_frame_wait, .show = ui_show };
+	while (loop_turn(&ui->loop, ui->wait))
+		continue;
+	pthread_sigmask(SIG_SETMASK, &before, NULL);
 }
 
 static void ui_say_no_view(const struct options *opt)
@@ -204,9 +204,9 @@ static void ui_say_unanswered(const struct console *co)
 {
 	char id[RECORD_ID_MAX];
 
-	if (change_running(co->op.change))
+	if (change_running(co->world.op.change))
 		fprintf(stderr, "kafops: no answer yet to %s %s. Check the outcome with: kafops %s; kafops journal\n",
-			co->op.change->cm->ops->name, record_id_text(id, co->op.change->id), co->op.change->cm->ops->view);
+			co->world.op.change->cm->ops->name, record_id_text(id, co->world.op.change->id), co->world.op.change->cm->ops->view);
 }
 
 int ui_run(struct session *ss, const struct options *opt)
@@ -226,10 +226,8 @@ int ui_run(struct session *ss, const struct options *opt)
 		return EXIT_USAGE;
 	}
 	console_init(&ui.co, ss, opt, first);
-	ui.hooks = (struct loop_hooks){
-		.ctx = &ui, .input = ui_input, .before_sleep = ui_before_sleep, .input_fd = term_fd(),
-	};
-	sig = loop_run(ss, &ui.hooks);
+	ui_loop(&ui);
+	sig = ui.loop.signal;
 	if (!sig && term_is_lost())
 		sig = SIGHUP;
 	term_down();

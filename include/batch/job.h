@@ -13,6 +13,7 @@
 
 #include "app/options.h"
 #include "app/session/session.h"
+#include "app/world/loop.h"
 #include "base/json.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
@@ -23,7 +24,6 @@ struct batch_command;
 struct err;
 struct pattern;
 struct reach;
-struct session;
 struct throttles;
 struct watch_ops;
 
@@ -41,9 +41,8 @@ struct batch_job {
 	struct item_stream stream;         /* replaces `items` if it is set */
 	struct plan_request *plan;
 	struct reassign *reassign;
-	struct runner *runner;             /* with `op` and `growth`; NULL unless the command knows runs */
-	struct operate *op;
-	struct growth *growth;
+	struct world world;                /* with the command's parts */
+	struct loop loop;
 	const char *const *table_fields;   /* replaces the command's if it is set */
 	struct field_set fields;           /* of the items; set by the first batch_add */
 	struct arena *ar;                  /* for the texts of one item */
@@ -75,7 +74,7 @@ struct batch_command {
 	bool needs_brokers;                /* without their word there is nothing to tell */
 	bool needs_zookeeper;              /* nor without it */
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
-	bool knows_runs;                   /* reads the runs folder */
+	unsigned parts;                    /* WORLD_*: what it reads of the world */
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
 	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
@@ -83,7 +82,7 @@ struct batch_command {
 	void (*release)(struct batch_job *job);
 	void (*run)(struct batch_job *job);
 	/* Once all is read: makes the items, and changes the cluster where that is asked for (--execute); NULL: it changes nothing. The exit status. */
-	int (*act)(struct batch_job *job, struct session *ss);
+	int (*act)(struct batch_job *job);
 	const struct watch_ops *watch;     /* what --watch tells after that; NULL: it has no --watch */
 };
 

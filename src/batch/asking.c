@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "asking.h"
 
-#include <errno.h>
-#include <poll.h>
 #include <string.h>
 
-#include "app/exit.h"
 #include "app/reach.h"
 #include "base/str.h"
 #include "batch/job.h"
@@ -146,22 +143,6 @@ static void set_brokers_timed_out(const struct cluster *cl, const char *within, 
 
 enum { LOOK_EVERY_MS = 1000 /* for not every event wakes (session_fd) */ };
 
-/* Sleeps until something happens, at most `wait`. */
-static void sleep_until(const struct session *ss, dur_ms wait)
-{
-	struct pollfd fds[2] = {
-		{ .fd = session_fd(ss), .events = POLLIN },
-		{ .fd = exit_fd(), .events = POLLIN },
-	};
-	dur_ms own = session_wait(ss);
-
-	if (own >= 0 && own < wait)
-		wait = own;
-	/* Interrupted or not: the loop looks at everything again. */
-	if (poll(fds, 2, wait > LOOK_EVERY_MS ? LOOK_EVERY_MS : (int)wait) < 0 && errno != EINTR)
-		exit_die(EXIT_FAILED, "poll: %s", strerror(errno));
-}
-
 static bool is_settled(const struct asked *sd)
 {
 	return !sd->is_asked || sd->has_failed || sd->text[0] != '\0';
@@ -228,21 +209,12 @@ static void time_out(struct asking *as, const struct session *ss, dur_ms timeout
 	asked_fail(&as->brokers, &err);
 }
 
-static void wait_for_all(struct asking *as, struct session *ss, dur_ms timeout)
+static void wait_for_all(struct asking *as, struct loop *loop, dur_ms timeout)
 {
-	mono_ms begun;
+	const struct session *ss = loop->world->ss;
+	mono_ms begun = session_mono(ss);
 
-	session_tick(ss);
-	begun = session_mono(ss);
-	for (;;) {
-		dur_ms left;
-
-		session_tick(ss);
-		while (session_drain(ss))
-			if ((as->signal = exit_signal()) != 0)
-				return;
-		if ((as->signal = exit_signal()) != 0)
-			return;
+	for (dur_ms left = 0; loop_turn(loop, dur_sooner(left, LOOK_EVERY_MS));) {
 		look(as, ss);
 		if (is_settled(&as->zookeeper) && is_settled(&as->brokers))
 			return;
@@ -251,7 +223,6 @@ static void wait_for_all(struct asking *as, struct session *ss, dur_ms timeout)
 			time_out(as, ss, timeout);
 			return;
 		}
-		sleep_until(ss, left);
 	}
 }
 
@@ -262,9 +233,9 @@ void asking_nobody(struct asking *as)
 	settle(&as->brokers, "not asked");
 }
 
-void asking_wait(struct asking *as, struct session *ss, const struct options *opt)
+void asking_wait(struct asking *as, struct batch_job *job)
 {
-	wait_for_all(as, ss, opt->timeout);
+	wait_for_all(as, &job->loop, job->opt->timeout);
 	if (!as->zookeeper.is_asked)
 		settle(&as->zookeeper, "not asked");
 	if (!as->brokers.is_asked)

@@ -32,7 +32,6 @@ const char *asked_reason(const struct asked *sd); /* why it has failed */
 struct asking {
 	struct session_ask ask;
 	struct asked zookeeper, brokers;
-	int signal;                   /* one came meanwhile; 0 none */
 };
 
 /* By --from, the options that say where the cluster is, and what the command is about. False (ERR_USAGE) when nobody is
@@ -42,7 +41,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 /* Nobody is asked. */
 void asking_nobody(struct asking *as);
 /* Waits until every source has said all or has failed, at most --timeout. */
-void asking_wait(struct asking *as, struct session *ss, const struct options *opt);
+void asking_wait(struct asking *as, struct batch_job *job);
 /* Something can be answered from what came. */
 bool asking_has_answer(const struct asking *as);
 /* Whoever failed, in part too: warnings, one a reason. False when nothing did. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * One command from start to end: open a session, wait until all is read (or
- * it is plain that it won't be), make the items, print them. No screen, one poll.
+ * it is plain that it won't be), make the items, print them.
  */
 #include "batch/batch.h"
 
@@ -11,7 +11,6 @@
 
 #include "app/exit.h"
 #include "app/reach.h"
-#include "app/runs/runner.h"
 #include "app/session/session.h"
 #include "base/err.h"
 #include "base/str.h"
@@ -21,7 +20,6 @@
 #include "batch/print.h"
 #include "batch/watch.h"
 #include "core/change/record.h"
-#include "core/reassign/growth.h"
 
 static const struct { const char *name, *words; const struct batch_command *command; } commands[] = {
 #define COMMAND(id, name, words) { name, words, &cmd_##id },
@@ -121,25 +119,16 @@ static void answer_failed(struct answer *an, struct asked *source, const struct 
 	batch_warn(&an->job, "%s", why->text);
 }
 
-static void open_runs(struct batch_job *job, struct session *ss)
+/* Not earlier, because the parts would be updated many times while the cluster is read. */
+static void open_parts(struct batch_job *job, struct session *ss)
 {
-	job->op = mem_alloc(sizeof(*job->op));
-	operate_init(job->op, job->opt, ss);
-	job->growth = growth_new();
-	job->runner = runner_new(job->opt, job->op, job->growth);
-	runner_update(job->runner, NULL);
-	if (runner_list(job->runner)->error)
-		batch_warn(job, "%s", runner_list(job->runner)->error);
-}
-
-static void close_runs(struct batch_job *job)
-{
-	if (!job->runner)
-		return;
-	runner_free(&job->runner);
-	growth_free(&job->growth);
-	operate_fini(job->op);
-	mem_free(&job->op);
+	world_close(&job->world);
+	world_open(&job->world, job->opt, ss, job->command->parts);
+	world_drive(&job->world);
+	world_update(&job->world);
+	world_clear_changes(&job->world);
+	if (job->world.runner && job->world.facts.runs->error)
+		batch_warn(job, "%s", job->world.facts.runs->error);
 }
 
 static void answer_make(struct answer *an, struct session *ss)
@@ -156,12 +145,11 @@ static void answer_make(struct answer *an, struct session *ss)
 	}
 	an->is_made = true;
 	warn_lists(&an->job);
-	if (an->command->knows_runs)
-		open_runs(&an->job, ss);
+	open_parts(&an->job, ss);
 	if (!batch_job_decide(&an->job))
 		an->acted = -1;
 	else if (an->command->act != NULL)
-		an->acted = an->command->act(&an->job, ss);
+		an->acted = an->command->act(&an->job);
 	else
 		an->command->run(&an->job);
 	an->env.complete &= !an->job.is_undecided;
@@ -263,14 +251,14 @@ static int answer_print(struct answer *an)
 }
 
 /* The answer as the first line, and then what changes. */
-static int answer_watch(struct answer *an, struct session *ss)
+static int answer_watch(struct answer *an)
 {
 	struct err err;
 	int status;
 
 	err_init(&err);
 	answer_end(an);
-	status = watch_run(&an->job, ss, &an->env, &err);
+	status = watch_run(&an->job, &an->env, &err);
 	if (err.code != ERR_NONE)
 		batch_say(err.text);
 	return status;
@@ -298,11 +286,11 @@ static int run_with_session(struct answer *an, struct session *ss)
 	struct session_stats stats;
 	char message[ERR_TEXT_MAX];
 
-	asking_wait(&an->asking, ss, an->job.opt);
-	if (an->asking.signal != 0 && an->job.opt->execute)
+	asking_wait(&an->asking, &an->job);
+	if (an->job.loop.signal != 0 && an->job.opt->execute)
 		batch_say("Interrupted. Nothing was sent.");
-	if (an->asking.signal != 0)
-		return exit_status_of_signal(an->asking.signal);
+	if (an->job.loop.signal != 0)
+		return exit_status_of_signal(an->job.loop.signal);
 	session_tick(ss);
 	an->job.mono = session_mono(ss);
 	an->job.now = session_now(ss);
@@ -322,7 +310,7 @@ static int run_with_session(struct answer *an, struct session *ss)
 	warn_settings(an);
 	if (session_take_message(ss, message, sizeof(message)))
 		batch_say(message);
-	return an->job.opt->watch && an->is_made && !an->job.has_given_up ? answer_watch(an, ss) : answer_print(an);
+	return an->job.opt->watch && an->is_made && !an->job.has_given_up ? answer_watch(an) : answer_print(an);
 }
 
 /* ---- the command ----------------------------------------------------------------- */
@@ -371,9 +359,11 @@ static int run_command(struct answer *an, const struct options *opt)
 		return err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED;
 	}
 	an->job.cl = session_cluster(ss);
+	world_open(&an->job.world, opt, ss, 0);
+	an->job.loop.world = &an->job.world;
 	exit_unblock();
 	status = run_with_session(an, ss);
-	close_runs(&an->job);
+	world_close(&an->job.world);
 	session_free(&ss);
 	return status;
 }

@@ -1,30 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* --watch: prints the answer, and then a line for each change. */
 #include "batch/watch.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "app/exit.h"
-#include "app/runs/runner.h"
-#include "app/session/session.h"
 #include "base/err.h"
 #include "base/str.h"
-#include "batch/print.h"
 
 enum { TOPICS_MAX = 200 };
 
 struct watch {
 	struct batch_job *job;
-	struct session *ss;
 	const struct watch_ops *ops;
 	void *self;
-	int error;               /* errno of a line that could not be written */
+	int error; /* errno of a line that could not be written */
 };
-
-/* ---- lines ------------------------------------------------------------------------------- */
 
 static bool put_line(void *ctx, json_t *line)
 {
@@ -51,76 +44,40 @@ static void put_snapshot(struct watch *wa, const struct envelope *env)
 	(void)put_line(wa, line);
 }
 
-/* ---- turns -------------------------------------------------------------------------------- */
-
-static void look(struct watch *wa, bool at_all)
+static void look(void *ctx, const struct changes *ch)
 {
-	struct changes ch = session_changes(wa->ss);
+	struct watch *wa = ctx;
+	struct batch_job *job = wa->job;
 	const char *names[TOPICS_MAX];
 
-	wa->job->mono = session_mono(wa->ss);
-	wa->job->now = session_now(wa->ss);
-	if (wa->job->runner)
-		runner_update(wa->job->runner, &ch);
-	wa->ops->look(wa->self, wa->job, at_all ? NULL : &ch, put_line, wa);
-	session_changes_clear(wa->ss);
-	session_want(wa->ss, names, wa->ops->topics ? wa->ops->topics(wa->self, names, TOPICS_MAX) : 0, wa->ops->asks);
+	if (job->loop.signal || job->loop.has_lost_reader)
+		return;
+	job->mono = session_mono(job->world.ss);
+	job->now = session_now(job->world.ss);
+	wa->ops->look(wa->self, job, ch, put_line, wa);
+	session_want(job->world.ss, names,
+		wa->ops->topics ? wa->ops->topics(job, names, TOPICS_MAX) : 0, wa->ops->asks);
 }
 
-/* Something to read, a signal, the end of our reader, or `wait` over (-1: never). */
-static bool sleep_for(struct watch *wa, dur_ms wait)
+int watch_run(struct batch_job *job, const struct envelope *env, struct err *err)
 {
-	struct pollfd fds[3] = {
-		{ .fd = session_fd(wa->ss), .events = POLLIN },
-		{ .fd = exit_fd(), .events = POLLIN },
-		{ .fd = STDOUT_FILENO },       /* a pipe without a reader: POLLERR, whatever is asked for */
-	};
-
-	if (poll(fds, 3, wait < 0 ? -1 : wait > 60000 ? 60000 : (int)wait) < 0 && errno != EINTR)
-		exit_die(EXIT_FAILED, "poll: %s", strerror(errno));
-	return !(fds[2].revents & (POLLERR | POLLHUP | POLLNVAL));
-}
-
-static int go_on(struct watch *wa)
-{
-	mono_ms begun = session_mono(wa->ss);
-	dur_ms limit = wa->job->opt->watch_for;
-
-	for (;;) {
-		dur_ms left = -1, wait;
-		int sig;
-
-		session_tick(wa->ss);
-		while (session_drain(wa->ss))
-			if ((sig = exit_signal()) != 0)
-				return exit_status_of_signal(sig);
-		if ((sig = exit_signal()) != 0)
-			return exit_status_of_signal(sig);
-		wait = wa->ops->wait(wa->self, wa->job);
-		if (session_changes(wa->ss).bits || wait == 0)
-			look(wa, false);
-		if (wa->error)
-			return wa->error == EPIPE ? EXIT_DONE : EXIT_FAILED;
-		if (limit > 0 && (left = limit - mono_since(session_mono(wa->ss), begun)) <= 0)
-			return EXIT_DONE;
-		wa->job->mono = session_mono(wa->ss);
-		wait = dur_sooner(dur_sooner(wa->ops->wait(wa->self, wa->job), session_wait(wa->ss)), left);
-		if (!sleep_for(wa, wait))
-			return EXIT_DONE;
-	}
-}
-
-int watch_run(struct batch_job *job, struct session *ss, const struct envelope *env, struct err *err)
-{
-	struct watch wa = { .job = job, .ss = ss, .ops = job->command->watch };
-	int status;
+	struct watch wa = { .job = job, .ops = job->command->watch };
+	dur_ms limit = job->opt->watch_for > 0 ? job->opt->watch_for : INT64_MAX;
+	mono_ms begun = job->mono;
 
 	put_snapshot(&wa, env);
-	wa.self = wa.ops->begin(job);
-	look(&wa, true);
-	status = wa.error ? wa.error == EPIPE ? EXIT_DONE : EXIT_FAILED : go_on(&wa);
-	wa.ops->end(&wa.self);
-	if (status == EXIT_FAILED)
-		err_set(err, ERR_IO, "standard output: %s", strerror(wa.error));
-	return status;
+	wa.self = wa.ops->begin ? wa.ops->begin(job) : NULL;
+	look(&wa, NULL);
+	job->loop = (struct loop){ &job->world, &wa, .show = look, .n_outputs = 1 };
+	while (!wa.error && !job->loop.has_lost_reader && mono_since(job->mono, begun) < limit &&
+		loop_turn(&job->loop, limit - mono_since(job->mono, begun)))
+		continue;
+	if (wa.ops->end)
+		wa.ops->end(&wa.self);
+	if (job->loop.signal)
+		return exit_status_of_signal(job->loop.signal);
+	if (wa.error == 0 || wa.error == EPIPE)
+		return EXIT_DONE;
+	err_set(err, ERR_IO, "standard output: %s", strerror(wa.error));
+	return EXIT_FAILED;
 }

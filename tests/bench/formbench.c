@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "app/draftfile.h"
+#include "core/reassign/growth.h"
 #include "tests/lib/fixture_plan.h"
 #include "view/plans/plan_form.h"
 
@@ -14,6 +15,7 @@ enum { BROKERS = 60, TOPICS = 2000, PARTITIONS = 100, ROUNDS = 20 };
 
 static const struct changes none;
 static struct plan_form form;
+static struct world_facts world = { .form = &form };
 static struct draftfile *draft;
 static struct view *view;
 static struct query query;
@@ -127,15 +129,15 @@ int main(void)
 
 	fixture_plan_dirs(fp, 2, INT64_C(1) << 44);
 	fixture_plan_fill(fp, TOPICS, PARTITIONS, 3, 1 << 30);
-	plan_form_init(&form, fixture_plan_apply(fp), &(struct plan_settings){ 0 });
+	world.cl = fixture_plan_apply(fp);
+	plan_form_init(&form, world.cl, growth_new(), &(struct plan_settings){ 0 });
 	plan_form_take(&form, plan_editor_new(move_everything(form.fa.cl), &form.fa), "bench");
 	draft = draftfile_create("formbench", form.name, NULL);
 	require(draft != NULL, "creating a draft in XDG_STATE_HOME");
 	finish_step(1);
 	ar = arena_new(0);
 	query_init(&query);
-	view = view_new(&plan_list, form.fa.cl, NULL);
-	view->form = &form;
+	view = view_new(&plan_list, &world, NULL);
 	view_update(view, NULL, &query, (wall_ms){ 1 });
 	measure("cursor", move_cursor);
 	measure("filter", filter);
@@ -149,6 +151,7 @@ int main(void)
 	arena_free(&ar);
 	draftfile_close(&draft);
 	plan_form_fini(&form);
+	growth_free(&form.growth);
 	fixture_plan_free(&fp);
 	return 0;
 }

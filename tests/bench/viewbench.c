@@ -147,7 +147,7 @@ static void bench_screen(struct view *vm, const char *name)
 /* A broker that holds a replica of everything: built; a few topics changed; the answer to a probe, which changes nothing. */
 static void bench_broker(struct model *md, const struct query *qu, size_t topics)
 {
-	struct view *vm = view_new(&broker_replica_list, model_cluster(md), "1");
+	struct view *vm = view_new(&broker_replica_list, &(struct world_facts){ .cl = model_cluster(md) }, "1");
 	struct changes probe = { .bits = CHG_CONN };
 	double built[ROUNDS], changed[ROUNDS], probed[ROUNDS];
 
@@ -246,8 +246,8 @@ static void print_rows(const struct table *tb)
 static void bench_dirs(const struct query *qu)
 {
 	struct model *md = model_new();
-	struct view *vm = view_new(&dir_list, model_cluster(md), NULL);
-	struct view *one = view_new(&dir_replica_list, model_cluster(md), "1:/data/disk00/kafka-logs");
+	struct view *vm = view_new(&dir_list, &(struct world_facts){ .cl = model_cluster(md) }, NULL);
+	struct view *one = view_new(&dir_replica_list, &(struct world_facts){ .cl = model_cluster(md) }, "1:/data/disk00/kafka-logs");
 	double built[ROUNDS], screen[ROUNDS], opened[ROUNDS], rows[ROUNDS];
 
 	tell_many(md);
@@ -339,7 +339,7 @@ static struct query query_of(const char *text, int col)
 /* The worst night: every partition misses broker 3, which is down. */
 static void bench_overview(struct model *md, const struct query *qu, size_t topics, size_t partitions)
 {
-	struct view *vm = view_new(&overview_page, model_cluster(md), NULL);
+	struct view *vm = view_new(&overview_page, &(struct world_facts){ .cl = model_cluster(md) }, NULL);
 	struct changes log_dirs = { .bits = CHG_DISKS };
 	double all[ROUNDS], changed[ROUNDS], disks[ROUNDS];
 	static const char *const ids[] = { "1", "2" };
@@ -383,7 +383,7 @@ static size_t argument(int argc, char **argv, int i, size_t otherwise)
 static void bench_partitions(const struct query *qu)
 {
 	struct model *md = model_new();
-	struct view *vm = view_new(&partition_list, model_cluster(md), "team00.stream-of-things.v0");
+	struct view *vm = view_new(&partition_list, &(struct world_facts){ .cl = model_cluster(md) }, "team00.stream-of-things.v0");
 
 	list_topics(md, 1);
 	add_topic(md, 0, 5000);
@@ -397,7 +397,7 @@ int main(int argc, char **argv)
 {
 	size_t topics = argument(argc, argv, 1, 30000), partitions = argument(argc, argv, 2, 6);
 	struct model *md = model_new();
-	struct view *vm = view_new(&topic_list, model_cluster(md), NULL);
+	struct view *vm = view_new(&topic_list, &(struct world_facts){ .cl = model_cluster(md) }, NULL);
 	struct query worst = query_of("", -1), by_leaders = query_of("", view_column(&topic_list, "leaders")), filtered = query_of("things v1", -1),
 		by_size = query_of("", view_column(&topic_list, "bytes"));
 

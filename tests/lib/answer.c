@@ -9,6 +9,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/deletion/deletion.h"
 
 /* An item has the fields that its command names, in that order. */
 static void assert_fields(json_t *item, const char *const *fields)
@@ -25,6 +26,17 @@ static void assert_fields(json_t *item, const char *const *fields)
 	assert_null(fields[n]);
 }
 
+static void run(struct batch_job *job, const struct batch_command *command)
+{
+	job->command = command;
+	if (command->parts & WORLD_DELETIONS) {
+		job->world.deletions = deletions_new();
+		(void)deletions_update(job->world.deletions, job->cl, NULL, job->mono, job->now);
+	}
+	command->run(job);
+	deletions_free(&job->world.deletions);
+}
+
 /* An answer to compare: each item on a line, then "! " and each warning. `decided` says whether all filters were. */
 char *answer_of(const struct fixture *fx, const struct batch_command *command, const struct options *opt, bool decided)
 {
@@ -35,8 +47,7 @@ char *answer_of(const struct fixture *fx, const struct batch_command *command, c
 	err_init(&err);
 	assert_true(batch_job_init(&job, opt, fixture_cluster(fx), &err));
 	job.links = fixture_cluster(fx);
-	job.command = command;
-	command->run(&job);
+	run(&job, command);
 	batch_job_end(&job);
 	assert_int_equal(job.is_undecided, !decided);
 	strbuf_init(&out);
@@ -69,8 +80,7 @@ void assert_field(const struct fixture *fx, const struct batch_command *command,
 
 	err_init(&err);
 	assert_true(batch_job_init(&job, opt, fixture_cluster(fx), &err));
-	job.command = command;
-	command->run(&job);
+	run(&job, command);
 	batch_job_end(&job);
 	assert_int_equal(job.is_undecided, !decided);
 	strbuf_init(&out);

@@ -20,6 +20,8 @@ struct fixture *fixture_new(void)
 	setenv("TZ", "UTC", 1);
 	tzset();
 	fx->md = model_new();
+	fx->world = mem_zalloc(sizeof(*fx->world));
+	fx->world->cl = model_cluster(fx->md);
 	fx->said = said_new();
 	fixture_new_epoch(fx);
 	return fx;
@@ -30,6 +32,7 @@ void fixture_free(struct fixture **pp)
 	if (!*pp)
 		return;
 	model_free(&(*pp)->md);
+	mem_free(&(*pp)->world);
 	said_free(&(*pp)->said);
 	mem_free(pp);
 }

@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "core/model/model.h"
+#include "core/world/world_facts.h"
 #include "view/list/query.h"
 
 #define FIXTURE_START INT64_C(1700000000000) /* 2023-11-14T22:13:20Z */
@@ -20,6 +21,7 @@ struct said;
 struct fixture {
 	struct model *md;
 	struct said *said;
+	struct world_facts *world; /* for views; has only the cluster at first */
 	uint32_t epoch;
 	int64_t at;    /* milliseconds since FIXTURE_START, of the last event */
 	int64_t zxid;

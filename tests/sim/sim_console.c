@@ -46,7 +46,7 @@ static void look_at_one(struct sim_console *co)
 	if (co->vm_one != NULL && strcmp(co->vm_one->arg, key) == 0)
 		return;
 	view_free(&co->vm_one);
-	co->vm_one = view_new(&deletion_page, model_cluster(co->md), key);
+	co->vm_one = view_new(&deletion_page, &co->world, key);
 	view_resize(co->vm_one, 100);
 }
 
@@ -55,7 +55,7 @@ static void update_views(struct sim *si, const struct changes *ch)
 	struct sim_console *co = si->con;
 	bool is_told = si->broken != SIM_BROKEN_VIEW || si->now < SIM_BROKEN_MS;
 
-	view_take_deletions(co->vm_list, co->ds);
+	co->world.versions.deletions++;
 	if (is_told) {
 		view_update(co->vm_list, ch, &co->qu, sim_view_clock(si));
 		view_update(co->vm_topics, ch, &co->qu, sim_view_clock(si));
@@ -63,7 +63,6 @@ static void update_views(struct sim *si, const struct changes *ch)
 	}
 	look_at_one(co);
 	if (co->vm_one != NULL) {
-		view_take_deletions(co->vm_one, co->ds);
 		view_update(co->vm_one, ch, NULL, sim_view_clock(si));
 	}
 }
@@ -202,12 +201,11 @@ void sim_console_session(struct sim *si, bool up)
 
 static void begin_views(struct sim_console *co)
 {
-	const struct cluster *cl = model_cluster(co->md);
-
+	co->world = (struct world_facts){ .cl = model_cluster(co->md), .deletions = co->ds };
 	query_init(&co->qu);
-	co->vm_list = view_new(&deletion_list, cl, NULL);
-	co->vm_topics = view_new(&topic_list, cl, NULL);
-	co->vm_brokers = view_new(&broker_list, cl, NULL);
+	co->vm_list = view_new(&deletion_list, &co->world, NULL);
+	co->vm_topics = view_new(&topic_list, &co->world, NULL);
+	co->vm_brokers = view_new(&broker_list, &co->world, NULL);
 }
 
 void sim_console_begin(struct sim *si, bool with_memory)

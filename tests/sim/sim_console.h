@@ -13,6 +13,7 @@
 #include "src/io/kafka/kpolls.h"
 #include "src/io/zookeeper/zk_watch.h"
 #include "tests/sim/sim.h"
+#include "core/world/world_facts.h"
 #include "view/list/view.h"
 #include "view/deletions/deletion_views.h"
 
@@ -62,6 +63,7 @@ struct sim_console {
 	bool is_turn_due;
 	struct sim_links li;
 	/* views, as screens hold them */
+	struct world_facts world;
 	struct query qu;
 	struct view *vm_list;
 	struct view *vm_topics;

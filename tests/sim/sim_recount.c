@@ -199,14 +199,13 @@ static void check_list(struct sim *si)
 {
 	struct sim_console *co = si->con;
 	const struct table *tb = view_table(co->vm_list);
-	struct view *anew = view_new(&deletion_list, model_cluster(co->md), NULL);
+	struct view *anew = view_new(&deletion_list, &co->world, NULL);
 
 	if (tb->n_rows != deletions_count(co->ds))
 		sim_fail(si, "the list has %zu rows for %zu deletions", tb->n_rows, deletions_count(co->ds));
 	for (size_t i = 0; i < tb->n_rows && !si->has_failed; i++)
 		if (!is_deletion(co->ds, tb->key(tb, i)))
 			sim_fail(si, "the list has a row %s that is no deletion", tb->key(tb, i));
-	view_take_deletions(anew, co->ds);
 	view_update(anew, &everything, &co->qu, sim_view_clock(si));
 	if (!si->has_failed)
 		compare_tables(si, "list of deletions", tb, view_table(anew));
@@ -220,9 +219,8 @@ static void check_one(struct sim *si)
 
 	if (co->vm_one == NULL)
 		return;
-	anew = view_new(&deletion_page, model_cluster(co->md), co->vm_one->arg);
+	anew = view_new(&deletion_page, &co->world, co->vm_one->arg);
 	view_resize(anew, 100);
-	view_take_deletions(anew, co->ds);
 	view_update(anew, &everything, NULL, sim_view_clock(si));
 	compare_tables(si, "page of a deletion", view_table(co->vm_one), view_table(anew));
 	view_free(&anew);
@@ -231,8 +229,8 @@ static void check_one(struct sim *si)
 static void check_topics(struct sim *si)
 {
 	struct sim_console *co = si->con;
-	struct view *anew = view_new(&topic_list, model_cluster(co->md), NULL);
-	struct view *brokers = view_new(&broker_list, model_cluster(co->md), NULL);
+	struct view *anew = view_new(&topic_list, &co->world, NULL);
+	struct view *brokers = view_new(&broker_list, &co->world, NULL);
 
 	view_update(anew, &everything, &co->qu, sim_view_clock(si));
 	compare_tables(si, "topics", view_table(co->vm_topics), view_table(anew));

@@ -143,7 +143,8 @@ tests_unit_app_unit_SOURCES = \
 	tests/unit/app/test_profile.c \
 	tests/unit/app/test_reach.c \
 	tests/unit/app/test_runner.c \
-	tests/unit/app/test_session.c
+	tests/unit/app/test_session.c \
+	tests/unit/app/test_world.c
 
 test_programs += tests/unit/batch/unit
 tests_unit_batch_unit_LDADD = $(FIXTURES) libbatch.a $(APP_LIBS) $(CMOCKA_LIBS)

@@ -10,9 +10,6 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
-#include "core/deletion/deletion.h"
-#include "core/moves/moves.h"
-#include "core/problems/problems.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
@@ -147,58 +144,11 @@ bool console_is_frozen(struct console *co)
 	return true;
 }
 
-/* ---- disagreements and deletions ------------------------------------------------------------------- */
-
-/* What is inferred from the facts, anew. */
-static void console_infer_anew(struct console *co)
-{
-	screens_take_problems(&co->st, NULL);
-	screens_take_deletions(&co->st, NULL);
-	problems_free(&co->problems);
-	deletions_free(&co->deletions);
-	moves_free(&co->moves);
-	co->problems = problems_new();
-	co->deletions = deletions_new();
-	co->moves = moves_new();
-	co->problems_begun = false;
-	screens_take_problems(&co->st, co->problems);
-	screens_take_deletions(&co->st, co->deletions);
-	screens_take_moves(&co->st, co->moves);
-	co->op.ds = co->deletions;
-}
-
-/* Returns true if the deletions changed. */
-static bool console_infer(struct console *co, const struct changes *ch)
-{
-	bool differs;
-
-	if (problems_update(co->problems, session_cluster(co->ss), co->problems_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss)))
-		screens_take_problems(&co->st, co->problems); /* time alone may have ripened it */
-	differs = deletions_update(co->deletions, session_cluster(co->ss), co->problems_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss));
-	if (differs)
-		screens_take_deletions(&co->st, co->deletions);
-	if (moves_update(co->moves, session_cluster(co->ss), co->problems_begun ? ch : NULL, session_mono(co->ss), session_now(co->ss)))
-		screens_take_moves(&co->st, co->moves);
-	co->problems_begun = true;
-	return differs;
-}
-
-static void console_on_replay_step(void *ctx)
-{
-	struct console *co = ctx;
-	struct changes ch = session_changes(co->ss);
-
-	console_infer(co, &ch);
-	co->dirty = true;
-}
-
 void console_update(struct console *co, const struct changes *ch)
 {
-	bool differs = console_infer(co, ch);
-
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
-	console_change_update(co, differs ? NULL : ch);
+	console_change_update(co);
 	planner_update(co, ch);
 	runs_update(co);
 	screens_update(&co->st, ch, session_now(co->ss));
@@ -210,7 +160,7 @@ static void console_replay_seek(struct console *co, dur_ms by)
 {
 	session_replay_seek(co->ss, session_replay(co->ss).at + by);
 	if (by < 0)
-		console_infer_anew(co); /* what was found lies ahead now */
+		world_restart(&co->world); /* what was found lies ahead now */
 }
 
 static void console_escape(struct console *co)
@@ -602,16 +552,11 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	session_wait_for_new_topics(ss);
 	co->ar = arena_new(0);
 	prompt_init(&co->pr);
-	screens_init(&co->st, session_cluster(ss));
-	co->st.policy = &opt->policy;
-	co->marks = choice_new();
-	co->st.marks = co->marks;
+	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS);
+	screens_init(&co->st, &co->world.facts);
+	co->world.facts.marks = co->marks = choice_new();
 	planner_init(co);
-	operate_init(&co->op, opt, ss);
-	co->st.change = &co->op;
 	runs_init(co);
-	session_on_replay_step(ss, console_on_replay_step, co);
-	console_infer_anew(co);
 	console_open(co, first->type, NULL);
 	if (options_note(opt, 0, note, sizeof(note)))
 		console_say(co, true, "%s", note);
@@ -620,17 +565,13 @@ void console_init(struct console *co, struct session *ss, const struct options *
 
 void console_fini(struct console *co)
 {
-	session_on_replay_step(co->ss, NULL, NULL);
 	screens_fini(&co->st);
 	runs_fini(co);
 	planner_fini(co);
-	operate_fini(&co->op);
+	world_close(&co->world);
 	console_pattern_close(co);
 	console_range_drop(co);
 	choice_free(&co->marks);
-	problems_free(&co->problems);
-	deletions_free(&co->deletions);
-	moves_free(&co->moves);
 	prompt_fini(&co->pr);
 	tablewin_saved_fini(&co->before_tw);
 	arena_free(&co->ar);

@@ -13,7 +13,7 @@
 
 #include "core/select/choice.h"
 #include "core/select/preview.h"
-#include "app/session/operate.h"
+#include "app/world/world.h"
 #include "ui/terminal/keymap.h"
 #include "ui/console/prompt.h"
 #include "ui/views/screen.h"
@@ -24,8 +24,6 @@ struct arena;
 struct options;
 struct session;
 struct changes;
-struct deletions;
-struct problems;
 struct term_event;
 
 enum { CONSOLE_MESSAGE_MAX = 640, CONSOLE_VIEW_MAX = 32 };
@@ -34,16 +32,12 @@ struct console {
 	struct session *ss;
 	const struct options *opt;
 	struct screens st;
-	struct problems *problems;
-	struct deletions *deletions;
-	struct moves *moves;
-	bool problems_begun;               /* both have looked everywhere once */
+	struct world world;
 	struct choice *marks;            /* topics */
 	struct choice_totals marked;     /* what they hold */
 	char *range_from;                /* the topic where a range begins; NULL: none does */
 	struct previewer *previewer;     /* while a pattern is being typed, else NULL */
 	struct preview preview;          /* its last look */
-	struct operate op;               /* the gate, with the change in progress */
 	bool asks_cluster;               /* the confirmation is at its second question */
 	struct plan_ui *planner;
 	struct run_ui *runs;
@@ -97,7 +91,7 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...) __attrib
 void console_marks_text(const struct console *co, char *out, size_t size);
 /* The letter of each column while one is chosen to sort by: the first of its title that no column before it has. */
 void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX]);
-/* Brings all that is looked at up to date with what changed. */
+/* Brings all that is looked at up to date, after an update of the world. */
 void console_update(struct console *co, const struct changes *ch);
 /* Tells the session which topics and what of the brokers' word are on view. */
 void console_want(struct console *co);

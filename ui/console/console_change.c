@@ -32,7 +32,7 @@ static void console_change_page(struct console *co)
 	if (!console_is_confirming(co) &&
 		!screens_pop_to(&co->st, &scr_confirm, session_now(co->ss)))
 		screens_push(&co->st, &scr_confirm, NULL, session_now(co->ss));
-	screens_top(&co->st)->tw.has_cursor = change_can_deselect(co->op.change);
+	screens_top(&co->st)->tw.has_cursor = change_can_deselect(co->world.op.change);
 	tablewin_reset(&screens_top(&co->st)->tw);
 	screen_requery(screens_top(&co->st), session_now(co->ss));
 	co->dirty = true;
@@ -63,25 +63,25 @@ static void ask(struct console *co, bool asks_cluster)
 	prompt_open(&co->pr, PROMPT_CONFIRM, "");
 	str_printf(co->pr.question, sizeof(co->pr.question), "%s",
 		asks_cluster ? "Type the cluster's name, too: "
-			     : co->op.change->findings.words.question);
+			     : co->world.op.change->findings.words.question);
 }
 
 /* Shows the page of the step that the change is in now. True: the gate let it pass. */
 static bool show_verdict(struct console *co, enum gate_verdict verdict)
 {
 	if (verdict == GATE_REFUSED)
-		console_say(co, true, "%s", co->op.change->refused);
+		console_say(co, true, "%s", co->world.op.change->refused);
 	else if (verdict != GATE_OK)
 		console_say(co, true,
 			"Something changed since you pressed %s. Check it again. Nothing was sent.",
-			co->op.change->cm->ops->key);
+			co->world.op.change->cm->ops->key);
 	console_change_page(co);
 	return verdict == GATE_OK;
 }
 
 void console_change_leave(struct console *co)
 {
-	gate_drop(co->op.gate);
+	gate_drop(co->world.op.gate);
 	if (console_is_confirming(co))
 		screens_pop(&co->st, session_now(co->ss));
 	co->dirty = true;
@@ -89,7 +89,7 @@ void console_change_leave(struct console *co)
 
 static void show_result(struct console *co)
 {
-	const struct command_ops *ops = co->op.change->cm->ops;
+	const struct command_ops *ops = co->world.op.change->cm->ops;
 	const struct view_type *view = ops->opens_view ? console_view_named(ops->view)->type : NULL;
 
 	if (view != NULL && !screens_pop_to(&co->st, view, session_now(co->ss)))
@@ -98,7 +98,7 @@ static void show_result(struct console *co)
 
 void console_change_go_on(struct console *co)
 {
-	const struct change *cg = co->op.change;
+	const struct change *cg = co->world.op.change;
 
 	if (cg->step == CHANGE_DONE) {
 		console_change_leave(co);
@@ -110,18 +110,18 @@ void console_change_go_on(struct console *co)
 		console_say(co, true, "%s",
 			cg->read_only ? cg->read_only
 				      : "Nothing can be sent until the errors are resolved.");
-	else if (!show_verdict(co, gate_accept(co->op.gate)))
+	else if (!show_verdict(co, gate_accept(co->world.op.gate)))
 		return;
 	else if (cg->findings.words.answer != NULL)
 		ask(co, false);
 	else
-		show_verdict(co, gate_confirm(co->op.gate, NULL, NULL));
+		show_verdict(co, gate_confirm(co->world.op.gate, NULL, NULL));
 }
 
 /* A wrong answer is named, and the right one isn't. */
 static void take_answer(struct console *co)
 {
-	const struct command_words *words = &co->op.change->findings.words;
+	const struct command_words *words = &co->world.op.change->findings.words;
 	const char *name = co->asks_cluster ? "the cluster's name" : words->answer_name;
 	const char *typed = co->pr.le.text;
 
@@ -138,7 +138,8 @@ static void take_answer(struct console *co)
 		if (!co->asks_cluster && words->cluster != NULL)
 			ask(co, true);
 		else
-			show_verdict(co, gate_confirm(co->op.gate, words->answer, words->cluster));
+			show_verdict(
+				co, gate_confirm(co->world.op.gate, words->answer, words->cluster));
 	}
 }
 
@@ -162,27 +163,27 @@ bool console_change_key(struct console *co, const struct term_event *ev)
 
 void console_change_znode(struct console *co)
 {
-	if (co->op.change->step != CHANGE_CHECKED || !co->op.change->offers_fallback) {
+	if (co->world.op.change->step != CHANGE_CHECKED || !co->world.op.change->offers_fallback) {
 		console_say(co, true, "z works only when Kafka can't delete the topic on request.");
 		return;
 	}
-	gate_fall_back(co->op.gate);
+	gate_fall_back(co->world.op.gate);
 	console_change_page(co);
 }
 
 /* Another screen takes its place, so a change that is not sent is dropped. */
 void console_change_away(struct console *co)
 {
-	if (co->st.n > 0 && console_is_confirming(co) && !change_running(co->op.change))
+	if (co->st.n > 0 && console_is_confirming(co) && !change_running(co->world.op.change))
 		console_change_leave(co);
 }
 
 void console_change_stop(struct console *co)
 {
-	gate_stop(co->op.gate);
+	gate_stop(co->world.op.gate);
 	console_say(co, false,
-		change_running(co->op.change) ? "kafops stops after the next answer."
-					      : "Nothing is being sent.");
+		change_running(co->world.op.change) ? "kafops stops after the next answer."
+						    : "Nothing is being sent.");
 }
 
 static const char *cursor_key(const struct console *co)
@@ -194,7 +195,7 @@ void console_change_toggle(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
 
-	if (console_is_frozen(co) || !gate_toggle(co->op.gate, cursor_key(co)))
+	if (console_is_frozen(co) || !gate_toggle(co->world.op.gate, cursor_key(co)))
 		return;
 	screen_requery(sc, session_now(co->ss));
 	co->dirty = true;
@@ -222,7 +223,7 @@ static bool offers_election(const struct console *co, enum action a)
 
 bool console_key_works(const struct console *co, enum action a)
 {
-	const struct change *cg = co->op.change;
+	const struct change *cg = co->world.op.change;
 
 	if (a == ACTION_MOVE_CONTROLLER)
 		return co->st.n > 0 && co->st.v[co->st.n - 1]->type == &problem_page &&
@@ -246,14 +247,14 @@ bool console_key_works(const struct console *co, enum action a)
 /* Takes `cm`. Without errors and warnings, a question comes at once. */
 void console_change_begin(struct console *co, struct command *cm)
 {
-	const struct findings *fs = &co->op.change->findings;
+	const struct findings *fs = &co->world.op.change->findings;
 
-	if (!operate_begin(&co->op, cm, APPRAISE_MS))
+	if (!operate_begin(&co->world.op, cm, APPRAISE_MS))
 		console_say(co, true,
 			"Another change is still being sent. Wait until it is done, or press x to "
 			"stop it.");
-	else if (co->op.change->read_only != NULL)
-		console_say(co, true, "%s", co->op.change->read_only);
+	else if (co->world.op.change->read_only != NULL)
+		console_say(co, true, "%s", co->world.op.change->read_only);
 	else if (fs->n_errors + fs->n_warnings == 0 && fs->words.answer != NULL)
 		console_change_go_on(co);
 	console_change_page(co);
@@ -277,7 +278,7 @@ static void begin_with_topic(
 
 static void begin_with_selection(struct console *co, const struct command_ops *ops)
 {
-	struct command_facts fa = operate_facts(&co->op);
+	struct command_facts fa = operate_facts(&co->world.op);
 	struct command *cm = command_new(ops);
 	size_t n;
 	struct choice_mark *marks = choice_list(co->marks, &n);
@@ -299,7 +300,7 @@ static void begin_with_selection(struct console *co, const struct command_ops *o
 static struct command *draft(
 	struct console *co, const struct command_ops *ops, const struct topic *tp)
 {
-	struct command_facts fa = operate_facts(&co->op);
+	struct command_facts fa = operate_facts(&co->world.op);
 	struct command *cm = command_new(ops);
 
 	ops->select(cm, &fa, tp, true);
@@ -391,7 +392,7 @@ bool console_acts_enter(struct console *co)
 /* What is typed belongs to what was shown. */
 static void take_news(struct console *co, enum gate_verdict news)
 {
-	const char *lines = co->op.change->difference.s;
+	const char *lines = co->world.op.change->difference.s;
 	bool asks = co->pr.kind == PROMPT_CONFIRM;
 
 	if (news == GATE_WARNED && asks && (co->pr.le.text[0] != '\0' || co->asks_cluster)) {
@@ -405,7 +406,7 @@ static void take_news(struct console *co, enum gate_verdict news)
 		co->message[0] = '\0';
 	if (asks) {
 		prompt_close(&co->pr, false);
-		console_say(co, true, SINCE_THE_CHECK "%s: %.*s", co->op.change->cm->ops->key,
+		console_say(co, true, SINCE_THE_CHECK "%s: %.*s", co->world.op.change->cm->ops->key,
 			(int)strcspn(lines, "\n"), lines);
 	}
 	console_change_page(co);
@@ -426,19 +427,20 @@ static void finish(struct console *co, const struct command *cm)
 		show_result(co);
 }
 
-void console_change_update(struct console *co, const struct changes *ch)
+void console_change_update(struct console *co)
 {
 	char text[CONSOLE_MESSAGE_MAX];
 	bool is_bad;
 
-	take_news(co, operate_update(&co->op, ch));
-	if (gate_take_end(co->op.gate))
-		finish(co, co->op.change->cm);
+	take_news(co, co->world.verdict);
+	if (gate_take_end(co->world.op.gate))
+		finish(co, co->world.op.change->cm);
 	console_expire_message(co);
-	if (!console_is_unread(co) && gate_take_message(co->op.gate, text, sizeof(text), &is_bad)) {
+	if (!console_is_unread(co) &&
+		gate_take_message(co->world.op.gate, text, sizeof(text), &is_bad)) {
 		console_say(co, is_bad, "%s", text);
 		co->is_until_deleted = !is_bad;
 	}
-	if (co->is_until_deleted && co->message[0] != '\0' && gate_has_deleted(co->op.gate))
+	if (co->is_until_deleted && co->message[0] != '\0' && gate_has_deleted(co->world.op.gate))
 		co->message[0] = '\0';
 }

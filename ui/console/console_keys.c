@@ -41,7 +41,7 @@ void console_say_elsewhere(struct console *co, int32_t key)
 /* The next Enter asks for the answer. */
 static bool is_before_question(const struct console *co)
 {
-	return co->op.change->step == CHANGE_CHECKED && co->op.change->findings.words.answer && console_key_works(co, ACTION_GO_ON);
+	return co->world.op.change->step == CHANGE_CHECKED && co->world.op.change->findings.words.answer && console_key_works(co, ACTION_GO_ON);
 }
 
 bool console_key_is_text(const struct console *co, int32_t key)
@@ -58,7 +58,7 @@ bool console_key_is_text(const struct console *co, int32_t key)
 
 bool console_say_too_early(struct console *co, const struct term_event *ev)
 {
-	const struct change *cg = co->op.change;
+	const struct change *cg = co->world.op.change;
 	int32_t key = ev->key;
 
 	/* Where Enter alone confirms, pasted text must not send the change. */
@@ -69,7 +69,7 @@ bool console_say_too_early(struct console *co, const struct term_event *ev)
 	if (!console_key_is_text(co, key))
 		return false;
 	if (is_before_question(co))
-		console_say(co, false, "Press Enter to continue, then type %s.", co->op.change->findings.words.answer_name);
+		console_say(co, false, "Press Enter to continue, then type %s.", co->world.op.change->findings.words.answer_name);
 	else
 		console_say_elsewhere(co, key);
 	return true;

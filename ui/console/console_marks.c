@@ -39,8 +39,8 @@ void console_marks_update(struct console *co, const struct changes *ch)
 {
 	size_t gone;
 
-	if ((ch->bits & CHG_TOPICS) && co->op.change->step >= CHANGE_SENDING)
-		console_unmark_deleted(co, co->op.change->cm);
+	if ((ch->bits & CHG_TOPICS) && co->world.op.change->step >= CHANGE_SENDING)
+		console_unmark_deleted(co, co->world.op.change->cm);
 	gone = choice_sync(co->marks, session_cluster(co->ss), ch);
 	if (gone > 0)
 		console_say(co, false, "%zu selected topic%s been deleted or recreated, and %s no longer selected.", gone, gone == 1 ? " has" : "s have",

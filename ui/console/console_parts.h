@@ -75,6 +75,6 @@ void console_change_leave(struct console *co);
 void console_change_away(struct console *co);
 void console_change_stop(struct console *co);
 void console_change_toggle(struct console *co);
-void console_change_update(struct console *co, const struct changes *ch); /* what the facts do to it; `ch` NULL: look anyway */
+void console_change_update(struct console *co); /* what the facts do to it */
 
 #endif

@@ -37,7 +37,7 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...)
 /* A hint would otherwise hide the selection, or that no broker answers, until the next key. */
 void console_expire_message(struct console *co)
 {
-	if ((co->until_answer && change_running(co->op.change) != co->until_answer) ||
+	if ((co->until_answer && change_running(co->world.op.change) != co->until_answer) ||
 	    (co->hint_since.ms && mono_since(session_mono(co->ss), co->hint_since) >= HINT_MS))
 		co->message[0] = '\0';
 }
@@ -57,7 +57,7 @@ void console_look_back(struct console *co, bool is_start)
 
 	if (session_replay(co->ss).is_replay)
 		return;
-	un = audit_last_unknown(co->op.journal, session_now(co->ss));
+	un = audit_last_unknown(co->world.op.journal, session_now(co->ss));
 	co->unknown_at = un.at;
 	if (!is_start || un.id == 0 || co->message[0])
 		return;
@@ -69,16 +69,16 @@ bool console_needs_look(const struct console *co, const char *view)
 	if (!strcmp(view, "journal"))
 		return co->unknown_at.ms != 0 && session_now(co->ss).ms - co->unknown_at.ms < AUDIT_UNKNOWN_MS;
 	if (!strcmp(view, "moves"))
-		return moves_totals(co->moves)->by_phase[MOVE_STUCK] > 0;
+		return moves_totals(co->world.moves)->by_phase[MOVE_STUCK] > 0;
 	if (!strcmp(view, "plan"))
 		return runs_need_attention(co);
-	return status_needs_look(session_cluster(co->ss), co->deletions, view);
+	return status_needs_look(session_cluster(co->ss), co->world.deletions, view);
 }
 
 /* What came of a request that is out is written down by this program alone: the first time that is said. */
 void console_quit(struct console *co)
 {
-	uint64_t out = change_running(co->op.change);
+	uint64_t out = change_running(co->world.op.change);
 	char id[RECORD_ID_MAX];
 
 	if (out == co->quit_told || out == 0) {
@@ -87,6 +87,6 @@ void console_quit(struct console *co)
 		return;
 	}
 	co->quit_told = out;
-	console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.", co->op.change->cm->ops->name, record_id_text(id, out));
+	console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.", co->world.op.change->cm->ops->name, record_id_text(id, out));
 	co->until_answer = out;
 }

@@ -19,5 +19,5 @@ void console_want(struct console *co)
 		names[n++] = sc->view->arg;
 	for (size_t i = 0; sc->type == &topic_list && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
 		names[n++] = tb->key(tb, sc->tw.top + i);
-	session_want(co->ss, names, n, sc->type->asks | (moves_totals(co->moves)->n_active > 0 ? ASK_DISKS : 0));
+	session_want(co->ss, names, n, sc->type->asks | (moves_totals(co->world.moves)->n_active > 0 ? ASK_DISKS : 0));
 }

@@ -9,12 +9,12 @@ void planner_init(struct console *co)
 {
 	struct plan_ui *pl = mem_zalloc(sizeof(*pl));
 
-	plan_form_init(&pl->form, session_cluster(co->ss), &co->opt->plan);
+	plan_form_init(&pl->form, session_cluster(co->ss), co->world.growth, &co->opt->plan);
 	pl->ar = arena_new(0);
 	pl->drafts_ar = arena_new(0);
 	strbuf_init(&pl->text);
 	co->planner = pl;
-	co->st.form = &pl->form;
+	co->world.facts.form = &pl->form;
 }
 
 void planner_fini(struct console *co)

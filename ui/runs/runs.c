@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Drives the runner, and says when a run has ended, can be resumed, or is left unfinished. */
+/* Says when a run has ended, can be resumed, or is left unfinished. */
 #include <stdio.h>
 #include <string.h>
 
-#include "core/reassign/growth.h"
 #include "core/run/unmet.h"
 #include "runs_parts.h"
 #include "ui/console/status.h"
@@ -16,20 +15,18 @@ void runs_init(struct console *co)
 {
 	struct run_ui *ru = mem_zalloc(sizeof(*ru));
 
-	ru->runner = runner_new(co->opt, &co->op, co->planner->form.growth);
+	ru->runner = co->world.runner;
 	ru->list = runner_list(ru->runner);
 	ru->driven = map_new();
 	ru->offered = map_new();
 	co->runs = ru;
-	co->st.run_form = &ru->form;
-	screens_take_runs(&co->st, ru->list);
+	co->world.facts.run_form = &ru->form;
 }
 
 void runs_fini(struct console *co)
 {
 	struct run_ui *ru = co->runs;
 
-	runner_free(&ru->runner);
 	run_free(&ru->form.run);
 	plan_free(&ru->form.findings);
 	plan_free(&ru->form.cancel);
@@ -218,31 +215,22 @@ static void announce(struct console *co)
 void runs_changed(struct console *co)
 {
 	announce(co);
-	screens_take_runs(&co->st, co->runs->list);
+	co->world.facts.versions.runs++;
 	co->runs->plan_version = 0;
 	co->dirty = true;
 }
 
-bool runs_is_driving(const struct console *co)
+void runs_follow(struct console *co)
 {
-	return runner_is_busy(co->runs->runner);
-}
-
-dur_ms runs_drive(struct console *co)
-{
-	struct changes ch = session_changes(co->ss);
-
-	if (runs_is_driving(co) && (ch.bits & CHG_DISKS))
-		growth_sample(co->planner->form.growth, session_cluster(co->ss));
-	if (runner_update(co->runs->runner, &ch))
+	if (co->world.changed & WORLD_RUNS)
 		runs_changed(co);
 	else
 		announce(co); /* an offer may have waited for another message */
-	term_set_stop_warning(runs_is_driving(co) ? "\nkafops: " RUN_SUSPEND_WARNING "\n" : NULL);
+	term_set_stop_warning(
+		runner_is_busy(co->runs->runner) ? "\nkafops: " RUN_SUSPEND_WARNING "\n" : NULL);
 	if (co->runs->quit_at.ms)
 		co->quit = !runner_is_sending(co->runs->runner) ||
 			session_mono(co->ss).ms >= co->runs->quit_at.ms;
-	return co->quit ? 0 : runner_wait(co->runs->runner);
 }
 
 bool runs_need_attention(const struct console *co)

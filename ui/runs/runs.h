@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The console's runs: starts them, drives them through app/runs, and takes the keys that steer. */
+/* The console's runs: starts them, reports on them, and takes the keys that steer. */
 #ifndef UI_RUNS_RUNS_H
 #define UI_RUNS_RUNS_H
 
 #include "ui/console/console.h"
 
-/* After planner_init and operate_init. */
 void runs_init(struct console *co);
 void runs_fini(struct console *co);
-/* Call with each turn, also without a frame. Returns the time until the next call; -1: never. */
-dur_ms runs_drive(struct console *co);
-bool runs_is_driving(const struct console *co);
+/* Call with each turn, also without a frame. */
+void runs_follow(struct console *co);
 /* Call before each frame, after planner_update. */
 void runs_update(struct console *co);
 /* Returns false if the action isn't about runs or moves. */

@@ -16,7 +16,7 @@ static const char *key_here(const struct console *co)
 
 const struct move *runs_move_here(const struct console *co)
 {
-	return console_where(co) & IN_FOLLOWING ? moves_find(co->moves, key_here(co)) : NULL;
+	return console_where(co) & IN_FOLLOWING ? moves_find(co->world.moves, key_here(co)) : NULL;
 }
 
 const struct run_entry *runs_entry_here(const struct console *co)
@@ -78,8 +78,8 @@ static void plan_again(struct console *co, const struct run_entry *entry)
 
 static void open_leftover_replicas(struct console *co)
 {
-	for (size_t i = 0; i < problems_count(co->problems); i++) {
-		const struct problem *problem = problems_at(co->problems, i);
+	for (size_t i = 0; i < problems_count(co->world.problems); i++) {
+		const struct problem *problem = problems_at(co->world.problems, i);
 
 		if (problem->kind == PROBLEM_ORPHAN_ADOPTED) {
 			screens_push(&co->st, &problem_page, problem->key, session_now(co->ss));
@@ -187,7 +187,7 @@ bool runs_key_works(const struct console *co, enum action a)
 	if (runs_refusal(co))
 		return false;
 	if (a == ACTION_RUN_CANCEL_ALL)
-		return moves_totals(co->moves)->n_active > 1;
+		return moves_totals(co->world.moves)->n_active > 1;
 	if ((console_where(co) & IN_FOLLOWING) &&
 		(a == ACTION_RUN_CANCEL || (a == ACTION_RUN_THROTTLE && !entry)))
 		return mv && move_is_active(mv);

@@ -119,7 +119,7 @@ static bool start(struct console *co, const char *text, struct err *err)
 
 void runs_ask_start(struct console *co)
 {
-	struct command_facts fa = operate_facts(&co->op);
+	struct command_facts fa = operate_facts(&co->world.op);
 
 	if (check_again(co))
 		planner_ask(co,

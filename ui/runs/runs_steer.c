@@ -141,7 +141,7 @@ static bool set_run_throttle(struct console *co, const char *text, struct err *e
 
 static bool set_move_throttle(struct console *co, const char *text, struct err *err)
 {
-	const struct move *mv = moves_find(co->moves, co->runs->subject);
+	const struct move *mv = moves_find(co->world.moves, co->runs->subject);
 	struct command *cm;
 	int64_t rate;
 

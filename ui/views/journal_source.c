@@ -26,7 +26,7 @@ void journal_source_read(struct journal_source *source, struct view *view, wall_
 			: st.n_bad > 0 ? st.bad[st.n_bad - 1].offset
 				       : 0,
 		.error = st.error,
-		.running = view->operate ? change_running(view->operate->change) : 0,
+		.running = view->world->operate ? change_running(view->world->operate->change) : 0,
 		.is_elsewhere = audit_is_under_way,
 		.version = st.version * (INTENTS_MAX + 1),
 	};

@@ -34,7 +34,7 @@ static void scr_acts_put(struct page *pg, const struct cluster *cl, const struct
 static void scr_acts_describe(struct view *view)
 {
 	const char *topic = arena_strndup(view->page.text, view->arg, strcspn(view->arg, "/"));
-	const struct deletion *de = view->deletions ? deletions_find(view->deletions, topic) : NULL;
+	const struct deletion *de = view->world->deletions ? deletions_find(view->world->deletions, topic) : NULL;
 	struct table *tb = &view->page.tb;
 
 	if (!str_printf(tb->title, sizeof(tb->title), "%s   %s   actions", topic, de ? deletion_state_name(de->state) : "-"))

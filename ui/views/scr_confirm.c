@@ -18,11 +18,12 @@ static void scr_confirm_close(struct view *view)
 /* A change can have very many lines, so vm_confirm keeps its page while nothing differs. */
 static void scr_confirm_describe(struct view *view)
 {
-	struct command_facts fa = operate_facts(view->operate);
+	struct command_facts fa = operate_facts(view->world->operate);
 	struct vm_confirm *vm = view->state;
 
 	vm->page.width = view->page.width;
-	vm_confirm_update(vm, view->operate->change, &fa, session_mono(view->operate->ss));
+	vm_confirm_update(
+		vm, view->world->operate->change, &fa, session_mono(view->world->operate->ss));
 	view->page.tb = vm->page.tb;
 }
 

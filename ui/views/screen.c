@@ -13,13 +13,13 @@ enum { SCREEN_MAGIC = 0x5343524e };
 
 /* ---- one --------------------------------------------------------------------- */
 
-static struct screen *screen_new(const struct cluster *cl, const struct view_type *type, const char *arg)
+static struct screen *screen_new(const struct world_facts *world, const struct view_type *type, const char *arg)
 {
 	struct screen *sc = mem_zalloc(sizeof(*sc));
 
 	sc->magic = SCREEN_MAGIC;
 	sc->type = type;
-	sc->view = view_new(type, cl, arg);
+	sc->view = view_new(type, world, arg);
 	query_init(&sc->qu);
 	tablewin_init(&sc->tw, !type->is_text);
 	return sc;
@@ -102,37 +102,9 @@ void screen_requery(struct screen *sc, wall_ms now)
 
 /* ---- the stack ------------------------------------------------------------------- */
 
-void screens_init(struct screens *st, const struct cluster *cl)
+void screens_init(struct screens *st, const struct world_facts *world)
 {
-	*st = (struct screens){ .cl = cl };
-}
-
-void screens_take_problems(struct screens *st, const struct problems *tr)
-{
-	st->problems = tr;
-	for (size_t i = 0; i < st->n; i++)
-		view_take_problems(st->v[i]->view, tr);
-}
-
-void screens_take_deletions(struct screens *st, const struct deletions *ds)
-{
-	st->deletions = ds;
-	for (size_t i = 0; i < st->n; i++)
-		view_take_deletions(st->v[i]->view, ds);
-}
-
-void screens_take_moves(struct screens *st, const struct moves *moves)
-{
-	st->moves = moves;
-	for (size_t i = 0; i < st->n; i++)
-		view_take_moves(st->v[i]->view, moves);
-}
-
-void screens_take_runs(struct screens *st, const struct run_list *runs)
-{
-	st->runs = runs;
-	for (size_t i = 0; i < st->n; i++)
-		view_take_runs(st->v[i]->view, runs);
+	*st = (struct screens){ .world = world };
 }
 
 void screens_fini(struct screens *st)
@@ -149,21 +121,12 @@ struct screen *screens_top(const struct screens *st)
 
 struct screen *screens_push(struct screens *st, const struct view_type *type, const char *arg, wall_ms now)
 {
-	struct screen *sc = screen_new(st->cl, type, arg);
+	struct screen *sc = screen_new(st->world, type, arg);
 
 	if (st->n == SCREENS_MAX)
 		screen_free(&st->v[--st->n]);
-	view_take_problems(sc->view, st->problems);
-	view_take_deletions(sc->view, st->deletions);
-	view_take_moves(sc->view, st->moves);
-	view_take_runs(sc->view, st->runs);
 	if (st->width > 0)
 		view_resize(sc->view, st->width);
-	sc->view->form = st->form;
-	sc->view->run_form = st->run_form;
-	sc->view->marks = st->marks;
-	sc->view->operate = st->change;
-	sc->view->policy = st->policy;
 	st->v[st->n++] = sc;
 	screen_requery(sc, now);
 	return sc;

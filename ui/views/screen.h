@@ -34,28 +34,14 @@ struct screen {
 };
 
 struct screens {
-	const struct cluster *cl;
-	const struct policy *policy;
-	const struct plan_form *form;
-	const struct problems *problems;
-	const struct deletions *deletions;
-	const struct moves *moves;
-	const struct run_list *runs;
-	const struct run_form *run_form;
-	const struct choice *marks; /* handed to each that is opened; NULL: none */
-	const struct operate *change; /* the same */
+	const struct world_facts *world;
 	struct screen *v[SCREENS_MAX]; /* v[n - 1] is on view */
 	size_t n;
 	int width; /* of the terminal; 0: unknown */
 };
 
-void screens_init(struct screens *st, const struct cluster *cl);
+void screens_init(struct screens *st, const struct world_facts *world);
 void screens_fini(struct screens *st);
-/* Hands it to all that are open, and to those that will be. */
-void screens_take_problems(struct screens *st, const struct problems *tr);
-void screens_take_deletions(struct screens *st, const struct deletions *ds);
-void screens_take_moves(struct screens *st, const struct moves *moves);
-void screens_take_runs(struct screens *st, const struct run_list *runs);
 struct screen *screens_top(const struct screens *st); /* never NULL after the first push */
 /* Opens a screen on top and fills it. A full stack gives up the one under the top. */
 struct screen *screens_push(struct screens *st, const struct view_type *type, const char *arg, wall_ms now);

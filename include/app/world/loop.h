@@ -1,31 +1,30 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * One turn of the program: wait, read keys, drain events, run due timers, then
- * the before-sleep hook (paint). Hooks as in a classic event loop; one poll.
- * Thread: UI thread.
- */
-#ifndef APP_LOOP_H
-#define APP_LOOP_H
+/* The only loop: a turn sleeps, reads keys, drains the session and updates the world. */
+#ifndef APP_WORLD_LOOP_H
+#define APP_WORLD_LOOP_H
 
-#include <stdbool.h>
+#include "app/world/world.h"
 
-#include "base/units.h"
-
-struct session;
-
-struct loop_hooks {
+/* Only `world` must be set. */
+struct loop {
+	struct world *world;
 	void *ctx;
-	/* Keys are (or may be) there: read until none. Called after every wake-up. False ends the loop. */
-	bool (*input)(void *ctx);
-	/* Nothing more to do now: paint if need be. Returns the milliseconds until it wants to be called again whatever happens, -1: never. */
-	dur_ms (*before_sleep)(void *ctx);
-	int input_fd;             /* -1: none; looked at every turn */
-	/* Set by before_sleep: a frame is due when its wait is over, and until then nobody would see what the session
-	 * brings. It is left in the queue, so that a burst costs a wake-up a frame and not one an event. */
-	bool is_holding;
+	/* Reads the keys from `input_fd` before each slice of events. False ends the turn. */
+	bool (*read_keys)(void *ctx);
+	int input_fd; /* -1: none at present */
+	/* The time until the next update may come, so that a burst of events costs few updates. */
+	dur_ms (*hold)(void *ctx);
+	/* Ends a turn. `ch` has the changes of the update, and is NULL if the update was held. */
+	void (*show)(void *ctx, const struct changes *ch);
+	unsigned n_outputs; /* 1: watches standard output for its reader; 2: standard error too */
+
+	int signal; /* that asks for the end; 0: none. It stops the runs */
+	bool has_lost_reader;
+	bool has_more; /* events are left in the queue */
 };
 
-/* Runs until input says no, a signal asks for the end, or the input ends. Returns the signal's number, 0 otherwise. */
-int loop_run(struct session *ss, const struct loop_hooks *hooks);
+/* Sleeps until something is due, at most `wait` (-1: no limit). False if a signal has come, or
+ * read_keys ends the loop. Without read_keys, the turn is completed, and more turns may follow. */
+bool loop_turn(struct loop *loop, dur_ms wait);
 
 #endif

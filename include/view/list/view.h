@@ -15,6 +15,7 @@
 #define VIEW_LIST_VIEW_H
 
 #include "core/model/model.h"
+#include "core/world/world_facts.h"
 #include "view/list/field.h"
 #include "view/list/page.h"
 #include "view/list/query.h"
@@ -42,18 +43,10 @@ struct view {
 	char *arg;   /* what was opened, such as a topic's name; NULL if nothing */
 	void *state; /* type->state_size bytes, cleared at first */
 
-	/* The sources, all borrowed. A source that the view doesn't read may be NULL. */
-	const struct cluster *cl;
-	const struct problems *problems;
-	const struct deletions *deletions;
-	const struct moves *moves;
-	const struct run_list *runs;
-	const struct run_form *run_form;
-	const struct choice *marks;
-	const struct policy *policy;
-	const struct plan_form *form;
-	const struct journal_facts *journal;
-	const struct operate *operate; /* only code in ui can look into it */
+	const struct world_facts *world;
+	const struct cluster *cl;            /* short for world->cl */
+	const struct journal_facts *journal; /* only with type->reads_journal */
+	struct world_versions seen;          /* in the last update */
 
 	/* The current update. */
 	struct query qu;
@@ -141,15 +134,12 @@ struct view_type {
 	void (*row_head)(const struct item *it, struct strbuf *out);
 };
 
-/* Copies `arg`. */
-struct view *view_new(const struct view_type *type, const struct cluster *cl, const char *arg);
+/* Borrows `world`, and copies `arg`. */
+struct view *view_new(
+	const struct view_type *type, const struct world_facts *world, const char *arg);
 void view_free(struct view **pp);
-/* These take effect in the next update. Call view_take_* again when the content has changed. */
+/* Takes effect in the next update. */
 void view_resize(struct view *view, int width);
-void view_take_problems(struct view *view, const struct problems *problems);
-void view_take_deletions(struct view *view, const struct deletions *deletions);
-void view_take_moves(struct view *view, const struct moves *moves);
-void view_take_runs(struct view *view, const struct run_list *runs);
 /* `ch` has all changes since the view's last update, or is NULL if they are unknown. A NULL `qu`
  * keeps the query. Returns true if the view may look different. */
 bool view_update(struct view *view, const struct changes *ch, const struct query *qu, wall_ms now);

@@ -1,89 +1,86 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * The turn: wait, read keys, drain, paint. Why keys after every wake-up: a resize shows only as a key (ncurses).
- * A resize, a stop or a continue is let in only while we wait: one that came just before the wait
- * would else be noticed at the next wake-up, which may be a second away.
- */
+/* One turn of the loop, for console and batch. */
 #include "app/world/loop.h"
 
 #include <errno.h>
 #include <poll.h>
-#include <pthread.h>
 #include <signal.h>
+#include <string.h>
+#include <unistd.h>
 
 #include "app/exit.h"
 #include "app/session/session.h"
 
-enum { FD_SIGNALS, FD_SESSION, FD_INPUT, FDS };
+enum { FD_SIGNALS, FD_SESSION, FD_INPUT, FD_OUTPUT, FD_ERRORS, FDS };
 
-static int sooner(dur_ms a, dur_ms b)
+static dur_ms hold_time(const struct loop *loop)
 {
-	dur_ms d = dur_sooner(a, b);
-
-	return d > 3600000 ? 3600000 : (int)d;
+	return loop->hold ? loop->hold(loop->ctx) : 0;
 }
 
-/* `waiting` is the mask to wait with. */
-static void block_screen_signals(sigset_t *before, sigset_t *waiting)
+/* A console blocks the terminal's signals. It gets them only here, so it never sleeps on one. */
+static void poll_for(struct pollfd *fds, nfds_t n, dur_ms wait)
 {
-	static const int signals[] = { SIGWINCH, SIGTSTP, SIGCONT };
-	sigset_t set;
+	struct timespec time = { wait / 1000, wait % 1000 * 1000000 };
+	sigset_t mask;
 
-	sigemptyset(&set);
-	for (size_t i = 0; i < sizeof(signals) / sizeof(*signals); i++)
-		sigaddset(&set, signals[i]);
-	pthread_sigmask(SIG_BLOCK, &set, before);
-	*waiting = *before;
-	for (size_t i = 0; i < sizeof(signals) / sizeof(*signals); i++)
-		sigdelset(waiting, signals[i]);
+	pthread_sigmask(SIG_SETMASK, NULL, &mask);
+	sigdelset(&mask, SIGWINCH);
+	sigdelset(&mask, SIGTSTP);
+	sigdelset(&mask, SIGCONT);
+	if (ppoll(fds, n, wait < 0 ? NULL : &time, &mask) < 0 && errno != EINTR)
+		exit_die(EXIT_FAILED, "poll: %s", strerror(errno));
 }
 
-/* poll in milliseconds, -1 without end. */
-static int wait_for(struct pollfd *fds, int ms, const sigset_t *mask)
+static void sleep_for(struct loop *loop, dur_ms wait)
 {
-	struct timespec ts = { .tv_sec = ms / 1000, .tv_nsec = ms % 1000 * 1000000L };
+	const struct world *world = loop->world;
+	dur_ms due = world_wait(world), held = hold_time(loop);
+	/* While an update is held, only a run needs new events at once. */
+	bool ignores_events =
+		due == 0 && held > 0 && !(world->runner && runner_is_busy(world->runner));
+	/* A pipe without a reader reports an error, whatever the events are. */
+	struct pollfd fds[FDS] = { [FD_SIGNALS] = { exit_fd(), POLLIN },
+		[FD_SESSION] = { ignores_events ? -1 : session_fd(world->ss), POLLIN },
+		[FD_INPUT] = { loop->read_keys ? loop->input_fd : -1, POLLIN },
+		[FD_OUTPUT] = { STDOUT_FILENO },
+		[FD_ERRORS] = { STDERR_FILENO } };
 
-	return ppoll(fds, FDS, ms < 0 ? NULL : &ts, mask);
+	wait = dur_sooner(wait, due >= 0 && held > due ? held : due);
+	wait = dur_sooner(wait, ignores_events ? -1 : session_wait(world->ss));
+	wait = dur_sooner(wait, world->runner ? runner_wait(world->runner) : -1);
+	poll_for(fds, FD_OUTPUT + (loop->has_lost_reader ? 0 : loop->n_outputs),
+		loop->has_more ? 0 : wait);
+	loop->has_lost_reader |= fds[FD_OUTPUT].revents || fds[FD_ERRORS].revents;
+	loop->signal = exit_signal();
+	if (!loop->signal && (fds[FD_INPUT].revents & (POLLHUP | POLLERR | POLLNVAL)))
+		loop->signal = SIGHUP; /* the terminal is gone, also if no signal has come */
 }
 
-static int run(struct session *ss, const struct loop_hooks *hooks, const sigset_t *mask)
+bool loop_turn(struct loop *loop, dur_ms wait)
 {
-	struct pollfd fds[FDS] = {
-		[FD_SIGNALS] = { .fd = exit_fd(), .events = POLLIN },
-		[FD_SESSION] = { .events = POLLIN },
-		[FD_INPUT] = { .events = POLLIN },
-	};
+	struct world *world = loop->world;
+	struct changes ch;
+	bool is_held;
 
-	for (;;) {
-		dur_ms wanted;
-		bool more;
-		int sig;
-
-		session_tick(ss);
-		more = session_drain(ss);
-		wanted = hooks->before_sleep(hooks->ctx);
-		fds[FD_SESSION].fd = hooks->is_holding ? -1 : session_fd(ss);
-		fds[FD_INPUT].fd = hooks->input_fd;
-		if (wait_for(fds, more ? 0 : sooner(wanted, hooks->is_holding ? -1 : session_wait(ss)), mask) < 0 && errno != EINTR)
-			return 0;
-		sig = exit_signal();
-		if (sig != 0)
-			return sig;
-		session_tick(ss);
-		if (!hooks->input(hooks->ctx))
-			return 0;
-		if (fds[FD_INPUT].revents & (POLLHUP | POLLERR | POLLNVAL))
-			return SIGHUP; /* the terminal is gone, whether or not the signal reached us */
-	}
-}
-
-int loop_run(struct session *ss, const struct loop_hooks *hooks)
-{
-	sigset_t before, waiting;
-	int sig;
-
-	block_screen_signals(&before, &waiting);
-	sig = run(ss, hooks, &waiting);
-	pthread_sigmask(SIG_SETMASK, &before, NULL);
-	return sig;
+	sleep_for(loop, wait);
+	session_tick(world->ss);
+	if (loop->read_keys && (loop->signal || !loop->read_keys(loop->ctx)))
+		return false;
+	session_tick(world->ss); /* a key may take a while, or move a replay */
+	do
+		loop->has_more = session_drain(world->ss);
+	while (loop->has_more && !loop->read_keys && !(loop->signal = exit_signal()));
+	if (loop->signal && world->runner)
+		runner_stop(world->runner);
+	world_drive(world);
+	is_held = hold_time(loop) > 0;
+	if (!is_held)
+		world_update(world);
+	ch = session_changes(world->ss);
+	if (loop->show)
+		loop->show(loop->ctx, is_held ? NULL : &ch);
+	if (!is_held)
+		world_clear_changes(world);
+	return !loop->signal;
 }

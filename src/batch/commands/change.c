@@ -2,33 +2,24 @@
 /* Drives a command through the gate without a screen. */
 #include "change.h"
 
-#include <errno.h>
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "app/exit.h"
-#include "app/runs/runner.h"
 #include "base/mem.h"
 #include "core/cluster/appraisal.h"
-#include "core/deletion/deletion.h"
 #include "view/changes/finding_text.h"
 
 enum { TURN_MS = 1000, STOPPING_MS = 5000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
 
-void batch_change_init(struct batch_change *bc, struct batch_job *job, struct session *ss,
-	const struct command_ops *ops)
+void batch_change_init(
+	struct batch_change *bc, struct batch_job *job, const struct command_ops *ops)
 {
 	const char *pattern = job->opt->topic_pattern;
-	struct command_facts fa;
+	struct command_facts fa = operate_facts(&job->world.op);
 
-	*bc = (struct batch_change){ .job = job, .ds = deletions_new(), .cm = command_new(ops) };
-	(void)deletions_update(bc->ds, job->cl, NULL, job->mono, job->now);
-	session_changes_clear(ss);
-	operate_init(&bc->op, job->opt, ss);
-	bc->op.ds = bc->ds;
+	*bc = (struct batch_change){ .job = job, .op = &job->world.op, .cm = command_new(ops) };
 	bc->cm->pattern = pattern;
-	fa = operate_facts(&bc->op);
 	if (pattern == NULL)
 		ops->select(bc->cm, &fa, NULL, false);
 	for (size_t i = 0; pattern != NULL && i < job->cl->n_topics; i++)
@@ -41,22 +32,7 @@ void batch_change_init(struct batch_change *bc, struct batch_job *job, struct se
 
 void batch_change_turn(struct batch_change *bc, dur_ms most_ms)
 {
-	struct session *ss = bc->op.ss;
-	struct pollfd fds[] = { { session_fd(ss), POLLIN, 0 }, { exit_fd(), POLLIN, 0 } };
-	int wait = most_ms < 0 ? 0 : most_ms < TURN_MS ? (int)most_ms : TURN_MS;
-	struct changes ch;
-
-	/* After a signal its descriptor stays readable. */
-	if (poll(fds, bc->signal != 0 ? 1 : 2, wait) < 0 && errno != EINTR)
-		exit_die(EXIT_FAILED, "poll: %s", strerror(errno));
-	session_tick(ss);
-	while (session_drain(ss))
-		;
-	bc->signal = exit_signal();
-	ch = session_changes(ss);
-	(void)deletions_update(bc->ds, session_cluster(ss), &ch, session_mono(ss), session_now(ss));
-	operate_update(&bc->op, &ch);
-	session_changes_clear(ss);
+	loop_turn(&bc->job->loop, most_ms < 0 ? 0 : dur_sooner(most_ms, TURN_MS));
 }
 
 /* Findings about items are warnings only next to a table, which has no column for them. */
@@ -113,14 +89,14 @@ static void warn_refused(struct batch_job *job, const struct change *cg)
 
 static void execute(struct batch_change *bc)
 {
-	const struct change *cg = bc->op.change;
+	const struct change *cg = bc->op->change;
 	const struct command_words *words = &cg->findings.words;
-	enum gate_verdict verdict = gate_accept(bc->op.gate);
+	enum gate_verdict verdict = gate_accept(bc->op->gate);
 	char text[GATE_TEXT_MAX];
 	mono_ms stopped;
 
 	if (verdict == GATE_OK && is_expected(bc, words))
-		verdict = gate_confirm(bc->op.gate, words->answer, words->cluster);
+		verdict = gate_confirm(bc->op->gate, words->answer, words->cluster);
 	if (verdict == GATE_REFUSED)
 		warn_refused(bc->job, cg);
 	else if (verdict != GATE_OK)
@@ -129,25 +105,25 @@ static void execute(struct batch_change *bc)
 			"again.");
 	bc->job->sent_id = change_running(cg);
 	bc->is_refused = !change_running(cg);
-	while (change_running(cg) && bc->signal == 0)
+	while (change_running(cg) && bc->job->loop.signal == 0)
 		batch_change_turn(bc, TURN_MS);
 	/* After a signal, waits a little for the answer to the current request. */
-	gate_stop(bc->op.gate);
-	stopped = session_mono(bc->op.ss);
-	while (change_running(cg) && mono_since(session_mono(bc->op.ss), stopped) <= STOPPING_MS)
+	gate_stop(bc->op->gate);
+	stopped = session_mono(bc->op->ss);
+	while (change_running(cg) && mono_since(session_mono(bc->op->ss), stopped) <= STOPPING_MS)
 		batch_change_turn(bc, TURN_MS);
-	if (gate_take_message(bc->op.gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
+	if (gate_take_message(bc->op->gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
 		batch_warn(bc->job, "%s", text);
 }
 
 void batch_change_run(struct batch_change *bc)
 {
 	const struct options *opt = bc->job->opt;
-	const struct findings *fs = &bc->op.change->findings;
+	const struct findings *fs = &bc->op->change->findings;
 	dur_ms most = opt->execute ? 0 : opt->timeout < APPRAISE_MS ? opt->timeout : APPRAISE_MS;
 	struct findings left_out;
 
-	operate_begin(&bc->op, bc->cm, most);
+	operate_begin(bc->op, bc->cm, most);
 	left_out = command_left_out(bc->cm);
 	warn_findings(bc->job, &left_out, true);
 	findings_fini(&left_out);
@@ -156,11 +132,11 @@ void batch_change_run(struct batch_change *bc)
 		for (size_t i = 0; i < fs->n_errors; i++)
 			if (str_same(fs->v[i].kind, "wrong-cluster"))
 				batch_warn(bc->job, "error: %s", fs->v[i].text);
-		gate_drop(bc->op.gate);
+		gate_drop(bc->op->gate);
 		return;
 	}
-	while (operate_is_appraising(&bc->op) && bc->signal == 0)
-		batch_change_turn(bc, most - mono_since(session_mono(bc->op.ss), bc->job->mono));
+	while (operate_is_appraising(bc->op) && bc->job->loop.signal == 0)
+		batch_change_turn(bc, most - mono_since(session_mono(bc->op->ss), bc->job->mono));
 	warn_findings(bc->job, fs, false);
 	warn_findings(bc->job, fs, true);
 	if (opt->execute)
@@ -175,7 +151,7 @@ void batch_change_run(struct batch_change *bc)
 static const char *action_of(const struct batch_change *bc, const struct batch_change_form *form,
 	const struct command_item *it, const char **error)
 {
-	const struct change *cg = bc->op.change;
+	const struct change *cg = bc->op->change;
 	bool is_refused = bc->is_refused || cg->stopped != NULL;
 
 	if (it->state == ITEM_DONE || it->state == ITEM_NOT_NEEDED)
@@ -202,8 +178,8 @@ static void put_item(struct batch_change *bc, const struct batch_change_form *fo
 		json_put(out, *field, json_null());
 	json_put(out, "action", json_text(action_of(bc, form, it, &error)));
 	json_put(out, "error", json_text(error));
-	if (bc->op.change->id != 0 && it->reason == NULL)
-		json_put(out, "journal_id", json_text(record_id_text(id, bc->op.change->id)));
+	if (bc->op->change->id != 0 && it->reason == NULL)
+		json_put(out, "journal_id", json_text(record_id_text(id, bc->op->change->id)));
 	if (form->fill(bc, it, out))
 		json_push(bc->job->items, out);
 	else
@@ -217,12 +193,12 @@ static int status_of(const struct batch_change *bc)
 
 	for (size_t i = 0; i < cm->n_left_out; i++)
 		has_excluded |= cm->left_out[i].state == ITEM_EXCLUDED;
-	if (bc->signal != 0)
-		return exit_status_of_signal(bc->signal);
+	if (bc->job->loop.signal != 0)
+		return exit_status_of_signal(bc->job->loop.signal);
 	if (cm->n_items == 0 && has_excluded)
 		return EXIT_REFUSED;
 	if (bc->is_refused ||
-		(change_is_open(bc->op.change) && bc->op.change->findings.n_errors > 0))
+		(change_is_open(bc->op->change) && bc->op->change->findings.n_errors > 0))
 		return EXIT_REFUSED;
 	if (cm->n_items > 0 && command_totals(cm).n_refused == cm->n_items)
 		return EXIT_FAILED;
@@ -242,24 +218,23 @@ int batch_change_end(struct batch_change *bc, const struct batch_change_form *fo
 			put_item(bc, form, &cm->items[i++]);
 		else
 			put_item(bc, form, &cm->left_out[k++]);
-	operate_fini(&bc->op);
-	deletions_free(&bc->ds);
+	world_close(&bc->job->world);
 	return status;
 }
 
-int batch_change(struct batch_job *job, struct session *ss, const struct command_ops *ops,
-	const struct batch_change_form *form)
+int batch_change(
+	struct batch_job *job, const struct command_ops *ops, const struct batch_change_form *form)
 {
 	struct batch_change bc;
 
-	batch_change_init(&bc, job, ss, ops);
+	batch_change_init(&bc, job, ops);
 	batch_change_run(&bc);
 	return batch_change_end(&bc, form);
 }
 
 void batch_warn_ignored_runs(struct batch_job *job)
 {
-	const struct run_list *list = runner_list(job->runner);
+	const struct run_list *list = job->world.facts.runs;
 
 	for (size_t i = 0; i < list->n; i++)
 		if (!list->v[i].run)

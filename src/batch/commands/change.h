@@ -3,23 +3,20 @@
 #ifndef BATCH_CHANGE_H
 #define BATCH_CHANGE_H
 
-#include "app/session/operate.h"
 #include "batch/job.h"
 
 struct batch_change {
 	struct batch_job *job;
-	struct operate op;
-	struct deletions *ds;
+	struct operate *op; /* the world's */
 	struct command *cm;
 	bool is_refused;   /* as a whole */
 	const char *unfit; /* the option that doesn't confirm the change; NULL: none */
 	bool has_failed;   /* in part, or the journal lacks the outcome */
-	int signal;
 };
 
 /* Selects the items for the topics of --topic, or without it for the cluster. */
-void batch_change_init(struct batch_change *bc, struct batch_job *job, struct session *ss,
-	const struct command_ops *ops);
+void batch_change_init(
+	struct batch_change *bc, struct batch_job *job, const struct command_ops *ops);
 /* Checks the command. With --execute, sends it and waits for the outcome. */
 void batch_change_run(struct batch_change *bc);
 /* Waits for news, at most `most_ms` or a second. */
@@ -32,10 +29,10 @@ struct batch_change_form {
 	bool (*fill)(const struct batch_change *bc, const struct command_item *it, json_t *out);
 };
 
-/* Makes the items of the answer, frees all, and returns the exit status. */
+/* Makes the items of the answer, closes the world, and returns the exit status. */
 int batch_change_end(struct batch_change *bc, const struct batch_change_form *form);
 /* All three steps. */
-int batch_change(struct batch_job *job, struct session *ss, const struct command_ops *ops,
-	const struct batch_change_form *form);
+int batch_change(
+	struct batch_job *job, const struct command_ops *ops, const struct batch_change_form *form);
 
 #endif

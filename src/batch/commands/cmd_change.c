@@ -25,12 +25,12 @@ static bool fill_election(const struct batch_change *bc, const struct command_it
 	return it->state != ITEM_NOT_NEEDED || bc->job->opt->output != OUTPUT_TABLE;
 }
 
-static int elect(struct batch_job *job, struct session *ss)
+static int elect(struct batch_job *job)
 {
 	static const struct batch_change_form form = { "would-elect", "elected", "not-needed",
 		fill_election };
 
-	return batch_change(job, ss, &command_elect_leaders, &form);
+	return batch_change(job, &command_elect_leaders, &form);
 }
 
 const struct batch_command cmd_elect = {
@@ -43,6 +43,7 @@ const struct batch_command cmd_elect = {
 	/* The settings show that each broker answers. */
 	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
 	.needs_zookeeper = true,
+	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.act = elect,
 };
 
@@ -58,7 +59,7 @@ static bool fill_throttle(const struct batch_change *bc, const struct command_it
 	return true;
 }
 
-static int clear_leftover(struct batch_job *job, struct session *ss)
+static int clear_leftover(struct batch_job *job)
 {
 	static const struct batch_change_form form = { "would-remove", "removed", "not-needed",
 		fill_throttle };
@@ -71,7 +72,7 @@ static int clear_leftover(struct batch_job *job, struct session *ss)
 			"throttles.");
 	throttles_fini(&all);
 	batch_warn_ignored_runs(job);
-	return batch_change(job, ss, &command_clear_throttles, &form);
+	return batch_change(job, &command_clear_throttles, &form);
 }
 
 const struct batch_command cmd_clear_leftover = {
@@ -83,6 +84,6 @@ const struct batch_command cmd_clear_leftover = {
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_SETTINGS, /* as for cmd_elect */
 	.needs_zookeeper = true,
-	.knows_runs = true,
+	.parts = WORLD_DELETIONS | WORLD_RUNS,
 	.act = clear_leftover,
 };

@@ -25,9 +25,9 @@ static const char *const table_fields[] = { "topic", "action", "partitions=PARTS
 /* The console warns about a deletion that was requested before. A script never repeats it. */
 static void leave_out_repeats(struct batch_change *bc)
 {
-	struct command_facts fa = operate_facts(&bc->op);
+	struct command_facts fa = operate_facts(bc->op);
 	struct err err = { 0 };
-	const struct intents *index = audit_index(bc->op.journal, &err);
+	const struct intents *index = audit_index(bc->op->journal, &err);
 	char at[UNITS_TEXT_MAX], until[UNITS_TEXT_MAX];
 
 	if (index != NULL)
@@ -72,7 +72,7 @@ static json_t *finding_of(const char *severity, const char *kind, const char *te
 static const struct deletion *deletion_of(
 	const struct batch_change *bc, const struct command_item *it)
 {
-	const struct deletion *de = deletions_find(bc->ds, it->topic);
+	const struct deletion *de = deletions_find(bc->job->world.deletions, it->topic);
 
 	return de && it->state == ITEM_DONE && de->czxid != 0 && de->czxid != it->czxid ? NULL : de;
 }
@@ -96,8 +96,8 @@ static bool is_queued(const struct command_item *it)
 
 static bool fill(const struct batch_change *bc, const struct command_item *it, json_t *out)
 {
-	const struct findings *fs = &bc->op.change->findings;
-	const struct appraisal *ap = operate_facts(&bc->op).ap;
+	const struct findings *fs = &bc->op->change->findings;
+	const struct appraisal *ap = operate_facts(bc->op).ap;
 	bool is_in = it->reason == NULL;
 	json_t *list = json_array();
 	char size[UNITS_TEXT_MAX];
@@ -139,14 +139,14 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 
 static void note_appraisal(struct batch_change *bc)
 {
-	const struct appraisal *ap = operate_facts(&bc->op).ap;
+	const struct appraisal *ap = operate_facts(bc->op).ap;
 	struct strbuf text;
 
 	if (ap == NULL)
 		return;
 	strbuf_init(&text);
 	/* What is a warning of the command as a whole was said as such. */
-	if (!appraisal_text_writes(ap, bc->cm->n_items, session_mono(bc->op.ss), &text) ||
+	if (!appraisal_text_writes(ap, bc->cm->n_items, session_mono(bc->op->ss), &text) ||
 		ap->n_active > 0)
 		batch_note(bc->job, text.s);
 	strbuf_clear(&text);
@@ -259,7 +259,7 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 		else if (pr.n_open++ < TOPICS_WANTED_MAX)
 			wanted[n_wanted++] = it->topic;
 	}
-	session_want(bc->op.ss, wanted, n_wanted, ASK_DISKS | ASK_METADATA);
+	session_want(bc->op->ss, wanted, n_wanted, ASK_DISKS | ASK_METADATA);
 	return pr;
 }
 
@@ -281,11 +281,11 @@ static void say_recreated(struct batch_change *bc, const struct delete_progress 
 
 static void wait_for_clients(struct batch_change *bc, dur_ms most)
 {
-	mono_ms begun = session_mono(bc->op.ss);
+	mono_ms begun = session_mono(bc->op->ss);
 
 	most = most < RECHECK_MS ? most : RECHECK_MS;
-	for (dur_ms left = most; left > 0 && bc->signal == 0;
-		left = most - mono_since(session_mono(bc->op.ss), begun))
+	for (dur_ms left = most; left > 0 && bc->job->loop.signal == 0;
+		left = most - mono_since(session_mono(bc->op->ss), begun))
 		batch_change_turn(bc, left);
 }
 
@@ -294,13 +294,13 @@ static bool follow(struct batch_change *bc)
 {
 	dur_ms limit = bc->job->opt->watch_for > 0 ? bc->job->opt->watch_for : INT64_MAX,
 	       left = limit;
-	mono_ms begun = session_mono(bc->op.ss);
+	mono_ms begun = session_mono(bc->op->ss);
 	struct arena *ar = arena_new(0);
 	struct delete_progress pr;
 
-	while ((pr = progress_of(bc, ar)).n_open > 0 && bc->signal == 0 && left > 0) {
+	while ((pr = progress_of(bc, ar)).n_open > 0 && bc->job->loop.signal == 0 && left > 0) {
 		batch_change_turn(bc, left);
-		left = limit - mono_since(session_mono(bc->op.ss), begun);
+		left = limit - mono_since(session_mono(bc->op->ss), begun);
 		arena_clear(ar);
 	}
 	if (pr.n_gone > pr.n_recreated && cluster_auto_creates(bc->job->cl) != KNOW_ABSENT) {
@@ -317,7 +317,7 @@ static bool follow(struct batch_change *bc)
 	return pr.n_open > 0;
 }
 
-static int act(struct batch_job *job, struct session *ss)
+static int act(struct batch_job *job)
 {
 	static const struct batch_change_form form = { "would-delete", "requested",
 		"already-queued", fill };
@@ -325,11 +325,11 @@ static int act(struct batch_job *job, struct session *ss)
 	bool is_in_progress;
 	int status;
 
-	batch_change_init(&bc, job, ss, &command_delete_topics);
+	batch_change_init(&bc, job, &command_delete_topics);
 	leave_out_repeats(&bc);
 	batch_change_run(&bc);
 	note_appraisal(&bc);
-	if (!job->opt->execute && bc.op.change->findings.n_errors == 0)
+	if (!job->opt->execute && bc.op->change->findings.n_errors == 0)
 		delete_say_dry_run(job, bc.cm);
 	is_in_progress = job->opt->wait && !bc.is_refused && follow(&bc);
 	status = batch_change_end(&bc, &form);
@@ -343,5 +343,6 @@ const struct batch_command cmd_delete = {
 	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING,
 	.needs_zookeeper = true,
 	.remembers = true,
+	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.act = act,
 };

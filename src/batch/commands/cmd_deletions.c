@@ -17,12 +17,11 @@ static const char *const table_fields[] = { "topic", "state", "ineligible", "mar
 
 static void run(struct batch_job *job)
 {
-	struct deletions *ds = deletions_new();
+	const struct deletions *ds = job->world.deletions;
 	size_t more = cluster_unfollowed(job->cl);
 
 	if (more > 0)
 		batch_warn(job, "%zu more topics are queued for deletion. kafops can't follow so many: see kafops topics", more);
-	(void)deletions_update(ds, job->cl, NULL, job->mono, job->now);
 	for (size_t i = 0; i < deletions_count(ds); i++) {
 		const struct deletion *dl = deletions_at(ds, i);
 
@@ -33,13 +32,11 @@ static void run(struct batch_job *job)
 		else
 			batch_add(job, (struct item){ .of = dl });
 	}
-	deletions_free(&ds);
 }
 
 /* ---- --watch ------------------------------------------------------------------------------------ */
 
 struct watching {
-	struct deletions *ds;
 	struct deletion_watch *dw;
 	struct batch_job *job;
 	bool (*tell)(void *ctx, json_t *line);
@@ -50,7 +47,6 @@ static void *watch_begin(struct batch_job *job)
 {
 	struct watching *wt = mem_zalloc(sizeof(*wt));
 
-	wt->ds = deletions_new();
 	wt->dw = deletion_watch_new();
 	wt->job = job;
 	return wt;
@@ -61,7 +57,6 @@ static void watch_end(void **self)
 	struct watching *wt = *self;
 
 	deletion_watch_free(&wt->dw);
-	deletions_free(&wt->ds);
 	mem_free(self);
 }
 
@@ -77,37 +72,33 @@ static bool watch_tell(void *ctx, json_t *line)
 	return wt->tell(wt->ctx, line);
 }
 
-static void watch_look(void *self, const struct batch_job *job, const struct changes *ch, bool (*tell)(void *ctx, json_t *line), void *ctx)
+static void watch_look(void *self, struct batch_job *job, const struct changes *ch, bool (*tell)(void *ctx, json_t *line), void *ctx)
 {
 	struct watching *wt = self;
 
 	wt->tell = tell;
 	wt->ctx = ctx;
-	if (deletions_update(wt->ds, job->cl, ch, job->mono, job->now) || !ch || (ch->bits & (CHG_CLUSTER | CHG_TOPICS)))
-		(void)deletion_watch_look(wt->dw, job->cl, wt->ds, job->now, watch_wants, watch_tell, wt);
+	if ((job->world.changed & WORLD_DELETIONS) || !ch || (ch->bits & (CHG_CLUSTER | CHG_TOPICS)))
+		(void)deletion_watch_look(wt->dw, job->cl, job->world.deletions, job->now, watch_wants, watch_tell, wt);
 }
 
-static dur_ms watch_wait(const void *self, const struct batch_job *job)
+static size_t watch_topics(const struct batch_job *job, const char **names, size_t max)
 {
-	return deletions_wait(((const struct watching *)self)->ds, job->mono);
-}
-
-static size_t watch_topics(const void *self, const char **names, size_t max)
-{
-	const struct watching *wt = self;
+	const struct deletions *ds = job->world.deletions;
 	size_t n = 0;
 
-	for (size_t i = 0; i < deletions_count(wt->ds) && n < max; i++)
-		if (!deletion_state_is_end(deletions_at(wt->ds, i)->state))
-			names[n++] = deletions_at(wt->ds, i)->topic;
+	for (size_t i = 0; i < deletions_count(ds) && n < max; i++)
+		if (!deletion_state_is_end(deletions_at(ds, i)->state))
+			names[n++] = deletions_at(ds, i)->topic;
 	return n;
 }
 
 const struct watch_ops watch_deletions = {
-	.begin = watch_begin, .end = watch_end, .look = watch_look, .wait = watch_wait, .topics = watch_topics, .asks = ASK_DISKS | ASK_METADATA,
+	.begin = watch_begin, .end = watch_end, .look = watch_look, .topics = watch_topics, .asks = ASK_DISKS | ASK_METADATA,
 };
 
 const struct batch_command cmd_deletions = {
 	.list = BATCH_NO_LIST, .nothing = "no topic is queued for deletion", .entity = &deletion_list, .fields = fields, .table_fields = table_fields,
-	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING, .needs_zookeeper = true, .remembers = true, .run = run, .watch = &watch_deletions,
+	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING, .needs_zookeeper = true, .remembers = true,
+	.parts = WORLD_DELETIONS, .run = run, .watch = &watch_deletions,
 };

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops moves and kafops throttles: what is being copied, and what limits the copies. */
-#include "app/runs/runner.h"
 #include "batch/job.h"
-#include "core/moves/moves.h"
-#include "core/problems/held_replicas.h"
 #include "batch/reported.h"
 #include "batch/watch.h"
+#include "core/moves/moves.h"
+#include "core/problems/held_replicas.h"
 
 static const char *const move_fields[] = { "topic", "partition", "phase", "adding_replicas",
 	"removing_replicas", "bytes_done", "bytes_total", "bytes_per_s", "seconds_left",
@@ -23,7 +22,7 @@ static bool wants(struct batch_job *job, const struct move *mv)
 /* --watch prints JSON, whatever --output says. */
 static json_t *item_of(struct batch_job *job, const struct move *mv)
 {
-	struct item it = { .of = mv, .extra = job->runner ? runner_list(job->runner) : NULL };
+	struct item it = { .of = mv, .extra = job->world.facts.runs };
 
 	if (job->opt->watch)
 		it.form = FORM_DATA;
@@ -71,10 +70,9 @@ static bool has_leftover_replicas(const struct cluster *cl)
 static void list_moves(struct batch_job *job)
 {
 	struct throttles throttles = throttles_of(job->cl);
-	struct moves *all = moves_new();
+	const struct moves *all = job->world.moves;
 	const struct move *mv;
 
-	moves_update(all, job->cl, NULL, job->mono, job->now);
 	for (size_t i = 0; (mv = moves_at(all, i)); i++)
 		if (wants(job, mv))
 			json_push(job->items, item_of(job, mv));
@@ -90,24 +88,7 @@ static void list_moves(struct batch_job *job)
 			job, "leftover throttles can slow down replication: see kafops throttles");
 	if (has_leftover_replicas(job->cl))
 		batch_note(job, "leftover replicas use disk space: see the orphans in kafops dirs");
-	moves_free(&all);
 	throttles_fini(&throttles);
-}
-
-struct move_watch {
-	struct batch_job *job;
-	struct moves *all;
-};
-
-static void *watch_begin(struct batch_job *job)
-{
-	return mem_dup(&(struct move_watch){ job, moves_new() }, sizeof(struct move_watch));
-}
-
-static void watch_end(void **self)
-{
-	moves_free(&((struct move_watch *)*self)->all);
-	mem_free(self);
 }
 
 static json_t *event_of(struct batch_job *job, const struct move *mv)
@@ -125,31 +106,19 @@ static json_t *event_of(struct batch_job *job, const struct move *mv)
 	return line;
 }
 
-static void watch_look(void *self, const struct batch_job *job, const struct changes *ch,
+static void watch_look(void *self, struct batch_job *job, const struct changes *ch,
 	bool (*print)(void *ctx, json_t *line), void *ctx)
 {
-	struct move_watch *watch = self;
 	const struct move *mv;
 
-	/* The first call has no changes, and finds the moves of the snapshot. */
-	if (!moves_update(watch->all, job->cl, ch, job->mono, job->now) || !ch)
+	if (!(job->world.changed & WORLD_MOVES))
 		return;
-	for (size_t i = 0; (mv = moves_at(watch->all, i)); i++)
-		if (mv->news != MOVE_NO_NEWS && wants(watch->job, mv) &&
-			!print(ctx, event_of(watch->job, mv)))
+	for (size_t i = 0; (mv = moves_at(job->world.moves, i)); i++)
+		if (mv->news != MOVE_NO_NEWS && wants(job, mv) && !print(ctx, event_of(job, mv)))
 			return;
 }
 
-static dur_ms watch_wait(const void *self, const struct batch_job *job)
-{
-	return moves_wait(((const struct move_watch *)self)->all, job->mono);
-}
-
-static const struct watch_ops watch_moves = { .begin = watch_begin,
-	.end = watch_end,
-	.look = watch_look,
-	.wait = watch_wait,
-	.asks = ASK_DISKS };
+static const struct watch_ops watch_moves = { .look = watch_look, .asks = ASK_DISKS };
 
 const struct batch_command cmd_moves = { .nothing = "no move is in progress",
 	.entity = &move_list,
@@ -157,7 +126,7 @@ const struct batch_command cmd_moves = { .nothing = "no move is in progress",
 	.table_fields = move_columns,
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_DISKS,
 	.needs_zookeeper = true,
-	.knows_runs = true,
+	.parts = WORLD_MOVES | WORLD_RUNS,
 	.run = list_moves,
 	.watch = &watch_moves };
 
@@ -185,5 +154,5 @@ const struct batch_command cmd_throttles = { .list = BATCH_NO_LIST,
 	.table_fields = throttle_columns,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
 	.needs_zookeeper = true,
-	.knows_runs = true,
+	.parts = WORLD_RUNS,
 	.run = list_throttles };

@@ -3,7 +3,6 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "core/reassign/growth.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -156,7 +155,6 @@ static void release(struct batch_job *job)
 
 	if (!re)
 		return;
-	moves_free(&re->moves);
 	strbuf_fini(&re->rest.text);
 	strbuf_fini(&re->rest.messages);
 	arena_free(&re->ar);
@@ -253,7 +251,7 @@ static int check_access(struct reassign *re)
 	return EXIT_DONE;
 }
 
-static int act(struct batch_job *job, struct session *ss)
+static int act(struct batch_job *job)
 {
 	struct reassign *re = job->reassign;
 	int status = check_access(re);
@@ -266,11 +264,7 @@ static int act(struct batch_job *job, struct session *ss)
 	if (re->mode == &modes[START] || re->mode == &modes[UNDO] || re->mode == &modes[CANCEL])
 		batch_warn_ignored_runs(job);
 	re->begun = job->mono;
-	re->moves = moves_new();
-	re->runner = job->runner;
-	growth_sample(job->growth, job->cl);
-	moves_update(re->moves, job->cl, NULL, job->mono, job->now);
-	session_changes_clear(ss);
+	re->runner = job->world.runner;
 	return re->mode->run(re);
 }
 
@@ -279,7 +273,7 @@ const struct batch_command cmd_reassign = {
 	.table_fields = (const char *const[]){ "topic", "partition=PART", "replicas=NOW",
 		"target_replicas=TARGET", "state", "error", NULL },
 	.asks = ASK_ALL,
-	.knows_runs = true,
+	.parts = WORLD_MOVES | WORLD_RUNS | WORLD_GROWTH,
 	.prepare = prepare,
 	.act = act,
 	.release = release,
@@ -294,7 +288,7 @@ const struct batch_command cmd_runs = {
 	.table_fields = (const char *const[]){ "run", "state", "partitions=PARTS", "done", "user",
 		"holder", NULL },
 	.no_states = true,
-	.knows_runs = true,
+	.parts = WORLD_MOVES | WORLD_RUNS | WORLD_GROWTH,
 	.prepare = prepare,
 	.act = act,
 	.release = release,

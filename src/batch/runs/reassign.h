@@ -4,7 +4,6 @@
 #define BATCH_RUNS_REASSIGN_H
 
 #include "app/exit.h"
-#include "app/runs/runner.h"
 #include "batch/plan_request.h"
 #include "core/moves/moves.h"
 #include "core/run/run_check.h"
@@ -27,8 +26,7 @@ struct reassign {
 	bool is_nohup;
 
 	mono_ms begun;
-	struct moves *moves;
-	struct runner *runner; /* the job's */
+	struct runner *runner; /* the world's */
 
 	struct reassign_row *rows;
 	size_t n_rows, cap_rows;

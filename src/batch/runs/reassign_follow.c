@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Drives runs without a screen: the loop, progress lines, and what remains at the exit. */
+/* Drives runs without a screen: progress lines, and what remains at the exit. */
 #include <errno.h>
-#include <poll.h>
 #include <signal.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/fd.h"
 #include "base/map.h"
-#include "core/reassign/growth.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "reassign.h"
@@ -25,7 +23,6 @@ struct follower {
 	wall_ms since;      /* older notes are from an earlier process */
 	mono_ms line_at;
 	dur_ms line_gap;
-	bool has_lost_reader;
 };
 
 static void say_at(struct follower *fo, wall_ms at, const char *text)
@@ -40,7 +37,7 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 	const struct run *run = entry->run;
 	struct reassign *re = fo->re;
 	wall_ms now = re->job->now;
-	struct progress pr = progress_of(re->moves, NULL, entry, now);
+	struct progress pr = progress_of(re->job->world.moves, NULL, entry, now);
 	const struct move *mv;
 
 	say_at(fo, now,
@@ -58,7 +55,8 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 				run->mode == RUN_PAUSED ? "end the pause"
 							: "continue at your own risk",
 				reassign_command(re, "--control", entry)));
-	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->moves, i)); i++) {
+	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->job->world.moves, i));
+		i++) {
 		const struct run_part *part =
 			mv->phase <= MOVE_WAITING ? run_find(run, mv->topic, mv->partition) : NULL;
 		struct move_advice advice;
@@ -131,42 +129,13 @@ static void protect_disks(struct follower *fo)
 	}
 }
 
-static void sleep_for(struct follower *fo, dur_ms wait)
-{
-	struct session *ss = fo->re->job->op->ss;
-	/* A pipe without a reader reports an error, whatever the events are. */
-	struct pollfd fds[] = { { session_fd(ss), POLLIN, 0 }, { exit_fd(), POLLIN, 0 },
-		{ STDOUT_FILENO, 0, 0 }, { STDERR_FILENO, 0, 0 } };
-	nfds_t n = fo->re->is_nohup || fo->has_lost_reader ? 2 : 4;
-
-	wait = dur_sooner(dur_sooner(wait, TURN_MS), runner_wait(fo->re->runner));
-	if (poll(fds, n, (int)wait) < 0 && errno != EINTR)
-		exit_die(EXIT_FAILED, "poll: %s", strerror(errno));
-	fo->has_lost_reader |= fds[2].revents != 0 || fds[3].revents != 0;
-	if (exit_signal() != 0)
-		runner_stop(fo->re->runner);
-}
-
 static void turn(struct follower *fo, dur_ms wait)
 {
-	struct reassign *re = fo->re;
-	struct batch_job *job = re->job;
-	struct session *ss = re->job->op->ss;
-	struct changes ch;
+	struct batch_job *job = fo->re->job;
 
-	sleep_for(fo, wait);
-	session_tick(ss);
-	while (session_drain(ss))
-		;
-	job->mono = session_mono(ss);
-	job->now = session_now(ss);
-	ch = session_changes(ss);
-	if (ch.bits & CHG_DISKS)
-		growth_sample(job->growth, job->cl);
-	moves_update(re->moves, job->cl, &ch, job->mono, job->now);
-	operate_update(job->op, &ch);
-	runner_update(re->runner, &ch);
-	session_changes_clear(ss);
+	loop_turn(&job->loop, dur_sooner(wait, TURN_MS));
+	job->mono = session_mono(job->world.ss);
+	job->now = session_now(job->world.ss);
 	say_news(fo);
 	protect_disks(fo);
 	arena_clear(fo->ar);
@@ -193,8 +162,9 @@ static int end_early(struct follower *fo)
 		return exit_status_of_signal(exit_signal());
 	}
 	warn_aloud(re,
-		fo->has_lost_reader ? "Stopped following, because no program reads the output."
-				    : "Stopped following, because the time of --for is over.");
+		re->job->loop.has_lost_reader
+			? "Stopped following, because no program reads the output."
+			: "Stopped following, because the time of --for is over.");
 	return EXIT_IN_PROGRESS;
 }
 
@@ -239,11 +209,12 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 
 	if (runner_is_busy(re->runner))
 		warn_at_suspend();
+	re->job->loop.n_outputs = re->is_nohup ? 0 : 2;
 	turn(&fo, 0);
 	while (status == EXIT_DONE && !is_done(re, ctx)) {
 		dur_ms left = limit - mono_since(re->job->mono, re->begun);
 
-		if (exit_signal() != 0 || fo.has_lost_reader || left <= 0)
+		if (exit_signal() != 0 || re->job->loop.has_lost_reader || left <= 0)
 			status = end_early(&fo);
 		else
 			turn(&fo, left);

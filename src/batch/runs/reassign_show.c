@@ -98,7 +98,8 @@ int reassign_list(struct reassign *re)
 	re->job->table_fields = columns;
 	if (!re->job->cl->loaded_once)
 		list_from_controller(re);
-	for (size_t i = 0; re->job->cl->loaded_once && (mv = moves_at(re->moves, i)); i++) {
+	for (size_t i = 0; re->job->cl->loaded_once && (mv = moves_at(re->job->world.moves, i));
+		i++) {
 		struct plan_entry target = { .topic = mv->topic,
 			.partition = mv->partition,
 			.replicas = mv->target.v,
@@ -112,7 +113,7 @@ int reassign_list(struct reassign *re)
 	}
 	if (re->n_rows == 0 && !re->job->is_undecided)
 		batch_note(re->job, "no reassignment is in progress");
-	if (moves_totals(re->moves)->n_active > 0)
+	if (moves_totals(re->job->world.moves)->n_active > 0)
 		batch_note(re->job,
 			arena_printf(re->ar, "for progress, blockers and log-dir moves, use: %s",
 				reassign_other_command(re, "moves")));
@@ -147,7 +148,7 @@ static void put_progress(json_t *item, struct reassign *re, const struct run_ent
 	size_t n_moving = 0;
 
 	if (entry->run) {
-		pr = progress_of(re->moves, NULL, entry, now);
+		pr = progress_of(re->job->world.moves, NULL, entry, now);
 		n_moving = run_counts_of(entry->run, re->job->cl).moving;
 	}
 	json_put(item, "moving", batch_count(entry->run, (int64_t)n_moving));

@@ -326,11 +326,11 @@ static int compare_places(const void *a, const void *b)
 /* Within a state, the oldest request or the latest end comes first. */
 static size_t count(struct view *view)
 {
-	size_t n = view->deletions ? deletions_count(view->deletions) : 0;
+	size_t n = view->world->deletions ? deletions_count(view->world->deletions) : 0;
 	struct deletion_place *places = arena_alloc(view->kept, (n + 1) * sizeof(*places));
 
 	for (size_t i = 0; i < n; i++) {
-		const struct deletion *dl = deletions_at(view->deletions, i);
+		const struct deletion *dl = deletions_at(view->world->deletions, i);
 		int64_t requested = dl->marked_at.ms ? dl->marked_at.ms : INT64_MAX;
 
 		places[i] = (struct deletion_place){ state_ranks[dl->state],
@@ -349,7 +349,7 @@ static const struct deletion_place *place_of(const struct item *it)
 
 static bool load(struct item *it)
 {
-	const struct deletions *all = it->view->deletions;
+	const struct deletions *all = it->view->world->deletions;
 	size_t at = place_of(it)->at;
 
 	it->of = all && at < deletions_count(all) ? deletions_at(all, at) : NULL;
@@ -397,7 +397,7 @@ static void title(struct view *view)
 	int64_t bytes = 0;
 
 	for (size_t i = 0; i < view->n_all; i++) {
-		const struct deletion *dl = deletions_at(view->deletions, i);
+		const struct deletion *dl = deletions_at(view->world->deletions, i);
 
 		by_state[dl->state]++;
 		if (deletion_state_is_end(dl->state))
@@ -411,7 +411,7 @@ static void title(struct view *view)
 	if (view->qu.n_words > 0)
 		view_title(view, "%s shown; ", view_shown(view));
 	strbuf_init(&states);
-	deletion_put_counts(&states, ": ", view->deletions);
+	deletion_put_counts(&states, ": ", view->world->deletions);
 	view_title(view, "%s queued%s", view_counted(view, queued, "topic"), states.s);
 	strbuf_fini(&states);
 	if (replicas > 0)

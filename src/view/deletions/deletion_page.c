@@ -358,7 +358,7 @@ static void describe(struct view *view)
 		return;
 	partition = strchr(view->arg + strlen(topic), '#');
 	view_title(view, "%s%s%s", topic, partition ? " " : "", partition ? partition + 1 : "");
-	dl = find(view->deletions, topic, czxid);
+	dl = find(view->world->deletions, topic, czxid);
 	if (!dl)
 		return;
 	title_state(view, dl);

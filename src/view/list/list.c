@@ -64,9 +64,11 @@ static struct item item_of(const struct list *list, struct arena *ar)
 {
 	const struct view *view = list->view;
 
-	return (struct item){
-		.cl = view->cl, .view = view, .policy = view->policy, .now = view->now, .ar = ar
-	};
+	return (struct item){ .cl = view->cl,
+		.view = view,
+		.policy = view->world->policy,
+		.now = view->now,
+		.ar = ar };
 }
 
 /* ---- filter and order ---- */

@@ -8,12 +8,14 @@
 
 #include "list.h"
 
-struct view *view_new(const struct view_type *type, const struct cluster *cl, const char *arg)
+struct view *view_new(
+	const struct view_type *type, const struct world_facts *world, const char *arg)
 {
 	struct view *view = mem_zalloc(sizeof(*view));
 
 	view->type = type;
-	view->cl = cl;
+	view->world = world;
+	view->cl = world->cl;
 	view->arg = arg ? mem_strdup(arg) : NULL;
 	view->state = type->state_size ? mem_zalloc(type->state_size) : NULL;
 	view->kept = arena_new(0);
@@ -49,28 +51,15 @@ void view_resize(struct view *view, int width)
 	view->page.width = width;
 }
 
-void view_take_problems(struct view *view, const struct problems *problems)
+static void follow_world(struct view *view)
 {
-	view->problems = problems;
-	view->reasons |= VIEW_PROBLEMS;
-}
+	const struct world_versions *now = &view->world->versions;
 
-void view_take_deletions(struct view *view, const struct deletions *deletions)
-{
-	view->deletions = deletions;
-	view->reasons |= VIEW_DELETIONS;
-}
-
-void view_take_moves(struct view *view, const struct moves *moves)
-{
-	view->moves = moves;
-	view->reasons |= VIEW_MOVES;
-}
-
-void view_take_runs(struct view *view, const struct run_list *runs)
-{
-	view->runs = runs;
-	view->reasons |= VIEW_RUNS;
+	view->reasons |= now->problems != view->seen.problems ? VIEW_PROBLEMS : 0;
+	view->reasons |= now->deletions != view->seen.deletions ? VIEW_DELETIONS : 0;
+	view->reasons |= now->moves != view->seen.moves ? VIEW_MOVES : 0;
+	view->reasons |= now->runs != view->seen.runs ? VIEW_RUNS : 0;
+	view->seen = *now;
 }
 
 static void describe(struct view *view)
@@ -99,6 +88,7 @@ bool view_update(struct view *view, const struct changes *ch, const struct query
 	if (!view->is_built)
 		ch = NULL;
 	view->reasons |= VIEW_ALWAYS | (ch ? ch->bits : VIEW_ANY_CHANGE);
+	follow_world(view);
 	if (now.ms / 1000 != view->now.ms / 1000)
 		view->reasons |= VIEW_TICK;
 	if (qu && !query_equal(&view->qu, qu)) {

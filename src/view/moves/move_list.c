@@ -128,7 +128,7 @@ static struct value get_phase(const struct item *it)
 
 static bool awaits_verification(const struct view *view, const struct move *mv)
 {
-	const struct run_entry *owner = move_owner(view->runs, mv);
+	const struct run_entry *owner = move_owner(view->world->runs, mv);
 
 	return owner && run_find(owner->run, mv->topic, mv->partition)->state < PART_DONE;
 }
@@ -169,7 +169,8 @@ static struct value get_why(const struct item *it)
 /* Kafka doesn't record who started a move. In batch, it->extra is the struct run_list. */
 static struct value get_owner(const struct item *it)
 {
-	const struct run_entry *owner = move_owner(it->view ? it->view->runs : it->extra, it->of);
+	const struct run_entry *owner =
+		move_owner(it->view ? it->view->world->runs : it->extra, it->of);
 
 	if (!owner)
 		return value_unknown();
@@ -237,21 +238,21 @@ static const struct field fields[] = {
 /* In a large run, listing them again after each change would delay the keys. */
 static bool hides_done(const struct view *view)
 {
-	return moves_totals(view->moves)->by_phase[MOVE_DONE] > DONE_ROWS_MAX;
+	return moves_totals(view->world->moves)->by_phase[MOVE_DONE] > DONE_ROWS_MAX;
 }
 
 static size_t count(struct view *view)
 {
 	size_t n = 0;
 
-	while (moves_at(view->moves, n))
+	while (moves_at(view->world->moves, n))
 		n++;
 	return n;
 }
 
 static bool load(struct item *it)
 {
-	it->of = moves_at(it->view->moves, it->at);
+	it->of = moves_at(it->view->world->moves, it->at);
 	return it->of && !(move(it)->phase == MOVE_DONE && hides_done(it->view));
 }
 
@@ -269,7 +270,8 @@ static void style(const struct item *it, struct row *row)
 /* A run counts its ended partitions itself, also those that the list no longer has. */
 static void describe_phases(struct view *view, const struct move_totals *sum)
 {
-	enum move_phase end = run_entry_open_at(view->runs, 0) ? MOVE_CANCELLED : MOVE_PHASES;
+	enum move_phase end =
+		run_entry_open_at(view->world->runs, 0) ? MOVE_CANCELLED : MOVE_PHASES;
 
 	for (enum move_phase phase = 0; phase < end; phase++) {
 		if (sum->by_phase[phase] == 0)
@@ -309,12 +311,12 @@ static void put_foot(struct view *view, size_t n, const char *noun, const char *
 
 static void describe_leftovers(struct view *view)
 {
-	size_t n_throttles = problems_throttles_of(view->problems, view->cl)->n_leftover,
+	size_t n_throttles = problems_throttles_of(view->world->problems, view->cl)->n_leftover,
 	       n_replicas = 0;
 
-	for (size_t i = 0; i < problems_count(view->problems); i++)
-		if (problems_at(view->problems, i)->kind == PROBLEM_ORPHAN_ADOPTED)
-			n_replicas += problems_at(view->problems, i)->n_own;
+	for (size_t i = 0; i < problems_count(view->world->problems); i++)
+		if (problems_at(view->world->problems, i)->kind == PROBLEM_ORPHAN_ADOPTED)
+			n_replicas += problems_at(view->world->problems, i)->n_own;
 	put_foot(view, n_throttles, "leftover throttle",
 		"can slow down replication. Press T to review and clear.");
 	put_foot(view, n_replicas, "leftover replica",
@@ -330,7 +332,7 @@ static void describe_run(struct view *view, const struct run_entry *entry)
 	view_line(view, state.style, "Run %s, %s: %s", run_entry_name(entry, ar), state.text,
 		run_done_text(entry->run, view->cl, ar));
 	if (entry->run->mode == RUN_PAUSED) {
-		struct progress pr = progress_of(view->moves, NULL, entry, view->now);
+		struct progress pr = progress_of(view->world->moves, NULL, entry, view->now);
 
 		if (run_counts_of(entry->run, view->cl).moving > 0)
 			view_line(view, CELL_NORMAL, "%s", progress_floor_text(&pr, ar));
@@ -360,7 +362,7 @@ static void describe_old_sizes(struct view *view)
 
 	for (size_t i = 0; i < view->cl->n_brokers; i++) {
 		const struct broker *br = view->cl->brokers[i];
-		dur_ms time = view->now.ms - moves_wall(view->moves, br->disks_fact.seen).ms;
+		dur_ms time = view->now.ms - moves_wall(view->world->moves, br->disks_fact.seen).ms;
 
 		if (br->up && br->disks && time > OLD_SIZES_MS) {
 			view_line(view, CELL_DIM,
@@ -374,8 +376,8 @@ static void describe_old_sizes(struct view *view)
 
 static void describe(struct view *view)
 {
-	const struct move_totals *sum = moves_totals(view->moves);
-	struct progress pr = progress_of(view->moves, view->runs, NULL, view->now);
+	const struct move_totals *sum = moves_totals(view->world->moves);
+	struct progress pr = progress_of(view->world->moves, view->world->runs, NULL, view->now);
 	size_t n_unreported = count_unreported(view->cl);
 
 	view->is_partial = !view->cl->loaded_once || !cluster_assignments_are_whole(view->cl);
@@ -385,10 +387,10 @@ static void describe(struct view *view)
 	describe_phases(view, sum);
 	if (sum->by_phase[MOVE_STUCK] > 0)
 		view->head[0].style = CELL_WRONG;
-	if (hides_done(view) && !run_entry_open_at(view->runs, 0))
+	if (hides_done(view) && !run_entry_open_at(view->world->runs, 0))
 		view_append(view, " (too many to list)");
-	for (size_t i = 0; i < RUNS_SHOWN && run_entry_open_at(view->runs, i); i++)
-		describe_run(view, run_entry_open_at(view->runs, i));
+	for (size_t i = 0; i < RUNS_SHOWN && run_entry_open_at(view->world->runs, i); i++)
+		describe_run(view, run_entry_open_at(view->world->runs, i));
 	if (n_unreported > 0)
 		view_line(view, CELL_DIM,
 			"Sizes and log-dir moves of %s are unknown. Press 6 to see why.",

@@ -82,7 +82,7 @@ static void describe_owner(struct page *pg, const struct run_entry *owner)
 
 static void describe(struct view *view)
 {
-	const struct move *mv = moves_find(view->moves, view->arg);
+	const struct move *mv = moves_find(view->world->moves, view->arg);
 	struct page *pg = &view->page;
 	struct move_advice advice;
 	char text[UNITS_TEXT_MAX];
@@ -114,7 +114,7 @@ static void describe(struct view *view)
 	else
 		describe_replicas(view, mv);
 	describe_steps(pg, mv, view->now);
-	describe_owner(pg, move_owner(view->runs, mv));
+	describe_owner(pg, move_owner(view->world->runs, mv));
 }
 
 const struct view_type move_page = {

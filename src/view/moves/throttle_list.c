@@ -88,7 +88,7 @@ static const struct field fields[] = {
 
 static bool load(struct item *it)
 {
-	const struct throttles *all = problems_throttles_of(it->view->problems, it->cl);
+	const struct throttles *all = problems_throttles_of(it->view->world->problems, it->cl);
 
 	it->of = it->at < all->n ? &all->v[it->at] : NULL;
 	return it->of != NULL;
@@ -107,12 +107,12 @@ static struct value order(const struct item *it)
 
 static void describe(struct view *view)
 {
-	const struct throttles *all = problems_throttles_of(view->problems, view->cl);
+	const struct throttles *all = problems_throttles_of(view->world->problems, view->cl);
 	const char *unread = view_counted(view, all->n_unread, "config");
 	size_t n_new = 0;
 
 	for (size_t i = 0; i < all->n; i++)
-		n_new += throttle_is_new(view->cl, view->policy, &all->v[i], view->now);
+		n_new += throttle_is_new(view->cl, view->world->policy, &all->v[i], view->now);
 	view->is_partial = all->n_unread > 0;
 	view_title(view, "%s, %zu leftover", view_all(view), all->n_leftover);
 	if (n_new > 0)

@@ -118,24 +118,26 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 
 	if (view->reasons & VIEW_THROTTLE_CHANGES)
 		overview_throttles_look(&ov->throttles,
-			view->problems ? problems_throttles(view->problems) : &ov->memo, view->cl);
+			view->world->problems ? problems_throttles(view->world->problems)
+					      : &ov->memo,
+			view->cl);
 	overview_sums_update(&ov->sums, view->cl, ch);
 	return view->reasons & VIEW_ANY_CHANGE;
 }
 
 static size_t count(struct view *view)
 {
-	size_t n_problems = view->problems ? problems_count(view->problems) : 0, n;
+	size_t n_problems = view->world->problems ? problems_count(view->world->problems) : 0, n;
 	struct overview_state *ov = view->state;
 
 	ov->dirs = overview_dirs(view->cl);
 	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
-		view->problems, view->deletions, view->now, view->page.width, view->kept,
-		view->moves, view->runs };
+		view->world->problems, view->world->deletions, view->now, view->page.width,
+		view->kept, view->world->moves, view->world->runs };
 	ov->lines = arena_alloc(view->kept, (OVERVIEW_LINES_MAX + n_problems) * sizeof(*ov->lines));
 	n = overview_lines(&ov->look, ov->lines);
 	for (size_t i = 0; i < n_problems; i++)
-		ov->lines[n++] = problem_line(view, problems_at(view->problems, i));
+		ov->lines[n++] = problem_line(view, problems_at(view->world->problems, i));
 	ov->n_lines = n;
 	return n;
 }

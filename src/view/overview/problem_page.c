@@ -178,7 +178,8 @@ static void push_parts(struct view *view, const struct last_seen *last)
 
 static void describe(struct view *view)
 {
-	const struct problem *t = view->problems ? problems_find(view->problems, view->arg) : NULL;
+	const struct problem *t =
+		view->world->problems ? problems_find(view->world->problems, view->arg) : NULL;
 	struct last_seen *last = view->state;
 
 	if (t)

@@ -15,7 +15,7 @@ struct check_lines {
 /* Shows one finding per kind if the errors would push Copy and Time off a screen of 24 lines. */
 static struct plan_lines finding_lines(struct view *view)
 {
-	const struct plan_check *ck = view->form->ed->check;
+	const struct plan_check *ck = view->world->form->ed->check;
 	int width = (int)page_columns(&view->page);
 	struct plan_lines lines = plan_finding_lines(ck, FINDINGS_PER_KIND, width, view->kept);
 
@@ -26,15 +26,15 @@ static struct plan_lines finding_lines(struct view *view)
 
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
-	const struct plan_check *ck = view->form->ed->check;
+	const struct plan_check *ck = view->world->form->ed->check;
 	struct check_lines *lines = view->state;
 	struct forecast fc;
 
-	if (lines->version == view->form->version && !(view->reasons & VIEW_WIDTH))
+	if (lines->version == view->world->form->version && !(view->reasons & VIEW_WIDTH))
 		return false;
 	arena_clear(view->kept);
 	fc = forecast_of(ck, view->kept);
-	lines->version = view->form->version;
+	lines->version = view->world->form->version;
 	lines->findings = finding_lines(view);
 	lines->totals = forecast_total_lines(&fc, view->kept);
 	lines->table = forecast_table_lines(&fc, view->page.width - CURSOR_COLUMNS, view->kept);
@@ -69,25 +69,26 @@ static void put_lines(struct page *pg, struct plan_lines lines)
 
 static void describe(struct view *view)
 {
-	struct plan_totals totals = plan_check_totals(view->form->ed->check);
+	struct plan_totals totals = plan_check_totals(view->world->form->ed->check);
 	const struct check_lines *lines = view->state;
 	char rate[UNITS_TEXT_MAX];
 
 	plan_describe_step(view, 3);
-	if (plan_form_has_started(view->form)) {
+	if (plan_form_has_started(view->world->form)) {
 		page_row(&view->page, PLAN_ROW_CONTINUE, "",
 			"NEXT     Follow the plan, or show how to verify it", CELL_NORMAL);
 		put_findings(&view->page, lines->findings, false);
 		return;
 	}
-	if (lines->proposed_throttle > 0 && view->form->fa.settings.within == 0)
+	if (lines->proposed_throttle > 0 && view->world->form->fa.settings.within == 0)
 		view_line(view, CELL_NORMAL,
 			"Proposed throttle: %s/s, from measured copies. Press t to change it.",
 			units_bytes(rate, lines->proposed_throttle));
 	if (totals.n_errors == 0 && totals.n_changed > 0)
 		page_row(&view->page, PLAN_ROW_CONTINUE, "",
-			view->form->refusal ? "NEXT     Save the plan, and show how to run it"
-					    : "NEXT     Show what the run will do, then confirm it",
+			view->world->form->refusal
+				? "NEXT     Save the plan, and show how to run it"
+				: "NEXT     Show what the run will do, then confirm it",
 			CELL_NORMAL);
 	put_findings(&view->page, lines->findings, true);
 	if (totals.n_changed > 0)

@@ -30,12 +30,12 @@ static void put_throttles(struct strbuf *out, const struct plan_form *form, cons
 static void put_command(
 	const struct view *view, const char *action, const char *gap, struct strbuf *out)
 {
-	const char *path = view->form->path;
+	const char *path = view->world->form->path;
 	bool is_in_home = str_starts(path, "~/");
 
 	strbuf_printf(out, "kafka-reassign-partitions.sh --%s", action);
 	if (str_same(action, "execute"))
-		put_throttles(out, view->form, gap);
+		put_throttles(out, view->world->form, gap);
 	if (needs_zookeeper(view->cl)) {
 		strbuf_printf(out, "%s--zookeeper ", gap);
 		strbuf_put_shell(out, view->arg);
@@ -105,20 +105,21 @@ static void put_start(struct view *view)
 {
 	struct page *pg = &view->page;
 
-	if (plan_form_has_started(view->form)) {
+	if (plan_form_has_started(view->world->form)) {
 		page_text(pg, "",
-			view->form->progress.phase == PLAN_DONE
+			view->world->form->progress.phase == PLAN_DONE
 				? "No partition is left to move."
 				: "Kafka moves the partitions, also if you quit kafops.",
 			CELL_NORMAL);
-	} else if (plan_check_totals(view->form->ed->check).n_errors > 0) {
+	} else if (plan_check_totals(view->world->form->ed->check).n_errors > 0) {
 		page_text(pg, "",
 			"The cluster has changed, and the plan now has errors. Press Esc to see "
 			"them.",
 			CELL_WRONG);
 	} else {
 		view_line(view, CELL_NORMAL, "%s To use Kafka's own tool:",
-			view->form->refusal ? view->form->refusal : "kafops has sent nothing.");
+			view->world->form->refusal ? view->world->form->refusal
+						   : "kafops has sent nothing.");
 		put_step(view, "execute",
 			"Start all moves. Keep the output: it has the plan that undoes them.");
 	}
@@ -128,12 +129,12 @@ static void put_safe_ways(struct view *view)
 {
 	struct page *pg = &view->page;
 
-	if (view->form->refusal) {
-		view_line(view, CELL_NORMAL, "%s", view->form->refusal);
+	if (view->world->form->refusal) {
+		view_line(view, CELL_NORMAL, "%s", view->world->form->refusal);
 		page_text(pg, "",
 			"To run the plan with kafops, start the console with --operate and type:",
 			CELL_NORMAL);
-		page_printf(pg, "", CELL_BUSY, "  :plan %s", view->form->path);
+		page_printf(pg, "", CELL_BUSY, "  :plan %s", view->world->form->path);
 	} else {
 		page_text(pg, "", "To run the plan with kafops, press Esc.", CELL_NORMAL);
 	}
@@ -150,18 +151,18 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 {
 	uint64_t *version = view->state, before = *version;
 
-	*version = view->form->version;
+	*version = view->world->form->version;
 	return *version != before;
 }
 
 static void describe(struct view *view)
 {
-	enum plan_phase phase = view->form->progress.phase;
+	enum plan_phase phase = view->world->form->progress.phase;
 	struct page *pg = &view->page;
 	struct dir_warnings warnings = { .pg = pg };
 
 	plan_describe_step(view, 4);
-	plan_check_skim(view->form->ed->check, 1, put_dir_warning, &warnings);
+	plan_check_skim(view->world->form->ed->check, 1, put_dir_warning, &warnings);
 	if (warnings.is_unsafe && phase == PLAN_NOT_RUNNING) {
 		put_safe_ways(view);
 		return;
@@ -174,7 +175,7 @@ static void describe(struct view *view)
 	page_gap(pg);
 	if (phase != PLAN_DONE)
 		page_text(pg, "", "Press 5 to follow the moves, and 7 to return.", CELL_NORMAL);
-	if (changes_preferred_leader(view->form->ed->plan))
+	if (changes_preferred_leader(view->world->form->ed->plan))
 		page_text(pg, "",
 			"At the end, elect the new preferred leaders: in the overview, press E on "
 			"the line \"Not preferred\". This needs --operate.",

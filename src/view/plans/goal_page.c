@@ -51,7 +51,7 @@ static void put_runs(struct view *view)
 	struct arena *ar = view->page.text;
 	const struct run_entry *entry;
 
-	for (size_t i = 0; (entry = run_entry_open_at(view->runs, i)); i++) {
+	for (size_t i = 0; (entry = run_entry_open_at(view->world->runs, i)); i++) {
 		struct cell state = run_entry_state(entry);
 
 		page_row(&view->page, arena_printf(ar, PLAN_ROW_RUN "%s", entry->id),
@@ -64,7 +64,7 @@ static void put_runs(struct view *view)
 
 static void put_scope(struct view *view)
 {
-	const struct plan_form *form = view->form;
+	const struct plan_form *form = view->world->form;
 	struct table *tb = &view->page.tb;
 
 	tb->sort_text[0] = '\0';
@@ -82,7 +82,7 @@ static void put_scope(struct view *view)
 
 static void describe(struct view *view)
 {
-	const struct plan_form *form = view->form;
+	const struct plan_form *form = view->world->form;
 	struct page *pg = &view->page;
 
 	plan_describe_step(view, 1);
@@ -105,7 +105,7 @@ static void describe(struct view *view)
 		"a plan, a topics-to-move file, output of Kafka's tool", CELL_NORMAL);
 	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the current assignment",
 		CELL_NORMAL);
-	if (view->runs && (view->runs->n > 0 || view->runs->error))
+	if (view->world->runs && (view->world->runs->n > 0 || view->world->runs->error))
 		page_row(pg, PLAN_ROW_RUNS, "List the runs", "read a report, or undo a run",
 			CELL_NORMAL);
 	for (size_t i = 1; i < form->drafts.n; i++) /* so that they can't push the goals away */

@@ -156,7 +156,7 @@ static bool put_first_finding(const struct plan_finding *finding, void *out)
 
 static bool is_running(const struct item *it)
 {
-	const struct plan_form *form = it->view ? it->view->form : NULL;
+	const struct plan_form *form = it->view ? it->view->world->form : NULL;
 
 	return form && it->of && plan_entry_runs_well(form->ed, it->of);
 }
@@ -189,7 +189,7 @@ static struct value is_outdated(const struct item *it)
 /* The role of the matrix's broker number it->arg. */
 static struct value get_role(const struct item *it)
 {
-	size_t at = it->view->form->first_broker + it->arg;
+	size_t at = it->view->world->form->first_broker + it->arg;
 	int32_t broker = at < it->cl->n_brokers ? it->cl->brokers[at]->id : BROKER_NONE;
 	int32_t ids[REPLICAS_MAX];
 	bool has_now = ids_has(ids, replicas_of(it, NOW, ids), broker);

@@ -19,11 +19,11 @@ enum {
 		CHG_REASSIGN | CHG_METADATA | CHG_CLUSTER | CHG_PROGRESS
 };
 
-void plan_form_init(
-	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings)
+void plan_form_init(struct plan_form *form, const struct cluster *cl, struct growth *growth,
+	const struct plan_settings *settings)
 {
 	*form = (struct plan_form){ .fa = { .cl = cl, .settings = *settings } };
-	form->fa.growth = form->growth = growth_new();
+	form->fa.growth = form->growth = growth;
 	form->options = *settings;
 	form->selected = map_new();
 }
@@ -31,7 +31,6 @@ void plan_form_init(
 void plan_form_fini(struct plan_form *form)
 {
 	plan_editor_free(&form->ed);
-	growth_free(&form->growth);
 	map_free(&form->selected, NULL);
 	strset_fini(&form->scope);
 	strset_fini(&form->topics);
@@ -261,7 +260,7 @@ void plan_put_steps(struct view *view, int step)
 
 void plan_describe_step(struct view *view, int step)
 {
-	const struct plan_form *form = view->form;
+	const struct plan_form *form = view->world->form;
 	struct table *tb = &view->page.tb;
 	enum plan_phase phase = form->is_typing ? PLAN_NOT_RUNNING : form->progress.phase;
 	struct plan_totals totals;

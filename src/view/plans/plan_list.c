@@ -112,7 +112,7 @@ static bool may_name_partition(const struct query *qu)
 
 static size_t count(struct view *view)
 {
-	const struct plan_form *form = view->form;
+	const struct plan_form *form = view->world->form;
 	struct plan_rows *rows = view->state;
 	size_t at = 0;
 
@@ -141,7 +141,7 @@ static size_t count(struct view *view)
 /* The row that is being typed into must stay under the cursor. */
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
-	const struct plan_form *form = view->form;
+	const struct plan_form *form = view->world->form;
 	struct plan_rows *rows = view->state;
 	bool has_scrolled = rows->first_broker != form->first_broker;
 
@@ -157,7 +157,7 @@ static const struct plan_row *row_of(const struct item *it)
 
 static bool load(struct item *it)
 {
-	const struct plan_editor *ed = it->view->form->ed;
+	const struct plan_editor *ed = it->view->world->form->ed;
 	const struct plan_row *row = row_of(it);
 	const struct plan_entry *entry = row->at < ed->plan->n ? &ed->plan->v[row->at] : NULL;
 
@@ -193,7 +193,7 @@ static const char *search_text(const struct item *it)
 
 static void style(const struct item *it, struct row *row)
 {
-	if (map_find(it->view->form->selected, key_text(it)))
+	if (map_find(it->view->world->form->selected, key_text(it)))
 		row->mark = '*';
 }
 
@@ -212,7 +212,7 @@ static size_t fit_column(struct view *view, const char *name, size_t columns, si
 /* Returns the width of the columns that list and matrix share. */
 static size_t describe_rows(struct view *view)
 {
-	const struct plan_editor *ed = view->form->ed;
+	const struct plan_editor *ed = view->world->form->ed;
 	const struct plan_entry *last =
 		ed->last.topic ? plan_find(ed->plan, ed->last.topic, ed->last.partition) : NULL;
 	struct plan_rows *rows = view->state;
@@ -222,7 +222,7 @@ static size_t describe_rows(struct view *view)
 	view_empty(view,
 		"No partition changes. Press c to see the findings, a to show all partitions, or "
 		"Esc to choose another goal.");
-	if (plan_form_has_started(view->form))
+	if (plan_form_has_started(view->world->form))
 		view_empty(view, "No partition is left to move. Press a to show all partitions.");
 	if (last)
 		measure_ids(rows, last->replicas, last->n_replicas);

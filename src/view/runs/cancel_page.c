@@ -22,7 +22,7 @@ static void put_partitions(struct view *view, const struct plan *plan)
 
 static void describe(struct view *view)
 {
-	const struct run_form *form = view->run_form;
+	const struct run_form *form = view->world->run_form;
 	size_t n = run_count_cancellable(form->cancel);
 
 	view_title(view, "Cancel the move of %s",

@@ -90,7 +90,7 @@ static void put_errors(struct page *pg, const struct run *run)
 
 static void put_open(struct view *view, const struct run_entry *entry)
 {
-	struct progress pr = progress_of(view->moves, NULL, entry, view->now);
+	struct progress pr = progress_of(view->world->moves, NULL, entry, view->now);
 	const struct run *run = entry->run;
 	struct page *pg = &view->page;
 	bool is_paused = run->mode == RUN_PAUSED;
@@ -187,7 +187,7 @@ static void put_state(struct view *view, const struct run_entry *entry)
 
 static void describe(struct view *view)
 {
-	const struct run_entry *entry = run_entry_named(view->runs, view->arg);
+	const struct run_entry *entry = run_entry_named(view->world->runs, view->arg);
 	const struct run *run = entry ? entry->run : NULL;
 	char at[UNITS_TEXT_MAX];
 

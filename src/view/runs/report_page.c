@@ -15,10 +15,10 @@ struct report_state {
 
 static void put_report(const struct view *view, bool is_whole, struct strbuf *out)
 {
-	const struct run_entry *entry = run_entry_named(view->runs, view->arg);
+	const struct run_entry *entry = run_entry_named(view->world->runs, view->arg);
 
 	if (entry && entry->run)
-		run_report(entry, view->runs->options, view->cl, is_whole, out);
+		run_report(entry, view->world->runs->options, view->cl, is_whole, out);
 	else
 		strbuf_printf(out, "Can't read the run %s.\n", view->arg);
 }
@@ -42,7 +42,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 {
 	struct report_state *state = view->state;
 	struct page *pg = &state->page;
-	bool is_open = run_entry_is_open(run_entry_named(view->runs, view->arg));
+	bool is_open = run_entry_is_open(run_entry_named(view->world->runs, view->arg));
 	char at[UNITS_TEXT_MAX];
 	struct strbuf text;
 

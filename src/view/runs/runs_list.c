@@ -63,7 +63,7 @@ static const struct field fields[] = {
 
 static bool load(struct item *it)
 {
-	const struct run_list *runs = it->view->runs;
+	const struct run_list *runs = it->view->world->runs;
 
 	it->of = runs && it->at < runs->n ? &runs->v[it->at] : NULL;
 	return it->of != NULL;
@@ -77,8 +77,8 @@ static const char *key_of(const struct item *it, int32_t *partition)
 static void describe(struct view *view)
 {
 	view_title(view, "%s", view_all(view));
-	if (view->runs && view->runs->error)
-		view_line(view, CELL_WRONG, "%s", view->runs->error);
+	if (view->world->runs && view->world->runs->error)
+		view_line(view, CELL_WRONG, "%s", view->world->runs->error);
 	view_empty(view, "No run of this cluster was found. Press 7 to plan one.");
 }
 

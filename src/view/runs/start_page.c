@@ -16,20 +16,20 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	struct start_state *state = view->state;
 	struct forecast fc;
 
-	if (state->version == view->form->version)
+	if (state->version == view->world->form->version)
 		return false;
 	arena_clear(view->kept);
-	fc = forecast_of(view->form->ed->check, view->kept);
-	*state = (struct start_state){ view->form->version, forecast_time_text(&fc, view->kept),
-		fc.never };
+	fc = forecast_of(view->world->form->ed->check, view->kept);
+	*state = (struct start_state){ view->world->form->version,
+		forecast_time_text(&fc, view->kept), fc.never };
 	return true;
 }
 
 static void put_verdict(struct view *view)
 {
-	const struct run_form *form = view->run_form;
+	const struct run_form *form = view->world->run_form;
 
-	if (plan_check_totals(view->form->ed->check).n_errors > 0 || form->run->n_parts == 0)
+	if (plan_check_totals(view->world->form->ed->check).n_errors > 0 || form->run->n_parts == 0)
 		view_line(view, CELL_WRONG,
 			"The cluster has changed, and the plan can't run. Press Esc to see why.");
 	else if (!plan_has_error(form->findings))
@@ -67,13 +67,13 @@ static void put_steps(struct page *pg, const struct run *run)
 static void describe(struct view *view)
 {
 	const struct start_state *state = view->state;
-	const struct run *run = view->run_form->run;
+	const struct run *run = view->world->run_form->run;
 	struct page *pg = &view->page;
 	const char *throttle = run_throttle_text(run, pg->text);
 
 	plan_describe_step(view, 4);
 	put_verdict(view);
-	run_put_findings(pg, view->run_form->findings);
+	run_put_findings(pg, view->world->run_form->findings);
 	if (run_copies_between_brokers(run) || run_copies_between_dirs(run)) {
 		page_printf(pg, "THROTTLE",
 			str_starts(throttle, "none") ? CELL_DEGRADED : CELL_NORMAL,

@@ -214,7 +214,7 @@ static enum verdict topic_word(const struct item *it, const struct query_word *w
 
 static void style(const struct item *it, struct row *row)
 {
-	if (it->view->marks && choice_has(it->view->marks, it->tp))
+	if (it->view->world->marks && choice_has(it->view->world->marks, it->tp))
 		row->mark = '*';
 	if (topic_is_old(it->cl, it->tp))
 		row_set_old(row);

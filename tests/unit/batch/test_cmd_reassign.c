@@ -124,13 +124,14 @@ static void a_controller_without_the_api_does_not_prove_that_nothing_moves(void 
 	struct cluster cl = { .reassigning_fact.know = KNOW_ABSENT };
 	struct options opt = { 0 };
 	struct batch_job job;
-	struct reassign re = { .job = &job, .plan = plan_new(), .moves = moves_new() };
+	struct reassign re = { .job = &job, .plan = plan_new() };
 
 	assert_true(batch_job_init(&job, &opt, &cl, NULL));
+	job.world.moves = moves_new();
 	reassign_list(&re);
 	assert_true(job.is_undecided);
+	moves_free(&job.world.moves);
 	batch_job_fini(&job);
-	moves_free(&re.moves);
 	plan_free(&re.plan);
 }
 

@@ -84,8 +84,8 @@ static void begin(struct console_like *co)
 	co->op.gate = gate_new(&(struct gate_options){
 		.ctx = co, .facts = facts, .port = &co->port, .write = write_record, .index = empty_index, .who = &co->who, .seed = 5 });
 	co->op.change = gate_change(co->op.gate);
-	co->list = view_new(&journal_list, fixture_cluster(co->fx), NULL);
-	co->list->operate = &co->op;
+	co->list = view_new(&journal_list, co->fx->world, NULL);
+	co->fx->world->operate = &co->op;
 }
 
 static void end(struct console_like *co)
@@ -151,7 +151,7 @@ static void what_another_one_left_is_unknown(void **state)
 	(void)state;
 	begin(&co);
 	send(&co);
-	co.list->operate = NULL;
+	co.fx->world->operate = NULL;
 	assert_string_equal(outcome(&co), "OUTCOME UNKNOWN");
 	end(&co);
 }

@@ -49,7 +49,9 @@ static const wall_ms now = { 1000 };
 
 static void begin(struct screens *st)
 {
-	screens_init(st, NULL);
+	static const struct world_facts world;
+
+	screens_init(st, &world);
 	screens_push(st, &ops_below, NULL, now);
 	screens_push(st, &ops_above, NULL, now);
 	assert_int_equal(below.n_updates, 1);

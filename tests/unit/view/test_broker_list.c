@@ -35,7 +35,7 @@ static void assert_text(const struct view *vm, size_t width, const char *expecte
 static void fixture_a_at_80_columns(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -69,7 +69,7 @@ static void load_odd(struct fixture *fx)
 static void odd_registrations_at_160_columns(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	load_odd(fx);
@@ -87,7 +87,7 @@ static void odd_registrations_at_160_columns(void **state)
 static void a_broker_that_goes_is_down_since_then(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("down", -1, false);
 	struct arena *ar = arena_new(0);
@@ -119,7 +119,7 @@ static void filter_words_are_about_brokers(void **state)
 		{ "leader", 1 }, { "!leader", 1 }, { "controller", 1 }, { "down", 0 }, { "up", 2 }, { "b1.example", 1 }, { "\"up\"", 0 }, { "leader b2", 0 },
 	};
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 
 	fixture_load_text(fx,
 		"/controller\t{\"version\":1,\"brokerid\":2,\"timestamp\":\"1\"}\n"
@@ -141,7 +141,7 @@ static void filter_words_are_about_brokers(void **state)
 static void without_the_list_of_brokers_nobody_is_down(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", -1, false);
 	struct arena *ar = arena_new(0);
@@ -166,7 +166,7 @@ static void without_the_list_of_brokers_nobody_is_down(void **state)
 static void no_list_of_brokers_means_that_all_are_down(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", -1, false);
 	struct arena *ar = arena_new(0);
@@ -188,7 +188,7 @@ static void no_list_of_brokers_means_that_all_are_down(void **state)
 static void counts_that_are_not_whole_have_a_question_mark(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", NULL });
@@ -216,7 +216,7 @@ static void counts_that_are_not_whole_have_a_question_mark(void **state)
 static void rows_sort_by_any_column(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu;
 
@@ -249,7 +249,7 @@ static void rows_sort_by_any_column(void **state)
 static void hostile_hosts_and_racks_keep_the_columns_aligned(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", -1, false);
 
@@ -284,7 +284,7 @@ static void hostile_hosts_and_racks_keep_the_columns_aligned(void **state)
 static void brokers_have_the_sizes_and_dirs_that_they_tell(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&broker_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", COL_SIZE, true);
 	struct arena *ar = arena_new(0);

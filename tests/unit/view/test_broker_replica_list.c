@@ -50,7 +50,7 @@ static const char two_topics[] =
 static void a_broker_lists_its_replicas_the_worst_first(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_replica_list, fixture_cluster(fx), "2");
+	struct view *vm = view_new(&broker_replica_list, fx->world, "2");
 	struct query qu = fixture_query("", -1, false);
 	struct cell head[VIEW_HEAD_MAX];
 
@@ -74,7 +74,7 @@ static void a_broker_lists_its_replicas_the_worst_first(void **state)
 static void what_a_broker_holds_is_open_while_topics_are_not_read(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_replica_list, fixture_cluster(fx), "2"), *none = view_new(&broker_replica_list, fixture_cluster(fx), "1");
+	struct view *vm = view_new(&broker_replica_list, fx->world, "2"), *none = view_new(&broker_replica_list, fx->world, "1");
 	struct query qu = fixture_query("", -1, false);
 	struct cell head[VIEW_HEAD_MAX];
 	struct changes ch;
@@ -103,7 +103,7 @@ static void what_a_broker_holds_is_open_while_topics_are_not_read(void **state)
 static void a_broker_that_never_was_there_holds_what_topics_name(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_replica_list, fixture_cluster(fx), "7"), *none = view_new(&broker_replica_list, fixture_cluster(fx), "99");
+	struct view *vm = view_new(&broker_replica_list, fx->world, "7"), *none = view_new(&broker_replica_list, fx->world, "99");
 	struct query qu = fixture_query("", -1, false);
 	struct changes ch;
 	struct cell head[VIEW_HEAD_MAX];
@@ -137,7 +137,7 @@ static void the_filter_holds_text_verdicts_and_words_about_topics(void **state)
 		{ "PAY !under", 1 }, { "nothing", 0 },
 	};
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_replica_list, fixture_cluster(fx), "2");
+	struct view *vm = view_new(&broker_replica_list, fx->world, "2");
 
 	fixture_load_text(fx, two_topics);
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
@@ -154,7 +154,7 @@ static void the_filter_holds_text_verdicts_and_words_about_topics(void **state)
 static void keys_hold_after_the_list_of_topics_has_changed(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_replica_list, fixture_cluster(fx), "2");
+	struct view *vm = view_new(&broker_replica_list, fx->world, "2");
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", 0, false);
 
@@ -244,10 +244,10 @@ static void rows_after_many_changes_are_those_built_anew(void **state)
 	for (int col = -1; col < 7; col++) {
 		struct query qu = fixture_query(col == 3 ? "!ok" : "", col, col % 2 == 0);
 
-		vm = view_new(&broker_replica_list, fixture_cluster(fx), "2");
+		vm = view_new(&broker_replica_list, fx->world, "2");
 		update(vm, fx, &qu);
 		for (unsigned step = 0; step < 100; step++) {
-			struct view *fresh = view_new(&broker_replica_list, fixture_cluster(fx), "2");
+			struct view *fresh = view_new(&broker_replica_list, fx->world, "2");
 
 			for (unsigned n = 1 + pick(3); n > 0; n--)
 				random_state(fx);
@@ -268,7 +268,7 @@ static void rows_after_many_changes_are_those_built_anew(void **state)
 static void replicas_have_the_sizes_that_the_broker_tells(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&broker_replica_list, fixture_cluster(fx), "2");
+	struct view *vm = view_new(&broker_replica_list, fx->world, "2");
 	struct query qu = fixture_query("", COL_SIZE, true);
 	struct cell head[VIEW_HEAD_MAX];
 

@@ -23,7 +23,7 @@ static const char *title_of(size_t n)
 	static char title[256];
 	struct model *md = model_new();
 	struct deletions *ds = deletions_new();
-	struct view *vm = view_new(&deletion_list, model_cluster(md), NULL);
+	struct view *vm = view_new(&deletion_list, &(struct world_facts){ .cl = model_cluster(md), .deletions = ds }, NULL);
 	struct query all = fixture_query("", -1, false);
 	const char **names = mem_array(n + 1, sizeof(*names));
 
@@ -35,7 +35,6 @@ static const char *title_of(size_t n)
 	}
 	model_apply(md, event_from_children("/admin/delete_topics", ZNODE_OK, NULL, names, n, NULL, 1, (mono_ms){ 1000 }, (wall_ms){ 1000 }));
 	(void)deletions_update(ds, model_cluster(md), NULL, (mono_ms){ 1000 }, (wall_ms){ 1000 });
-	view_take_deletions(vm, ds);
 	assert_true(view_update(vm, NULL, &all, (wall_ms){ 1000 }));
 	str_printf(title, sizeof(title), "%s", view_table(vm)->title);
 	for (size_t i = 0; i < n; i++)
@@ -66,7 +65,7 @@ static void the_age_of_one_that_is_over_is_that_of_its_end(void **state)
 	static const char *const ghost[] = { "ghost" };
 	struct model *md = model_new();
 	struct deletions *ds = deletions_new();
-	struct view *vm = view_new(&deletion_list, model_cluster(md), NULL);
+	struct view *vm = view_new(&deletion_list, &(struct world_facts){ .cl = model_cluster(md), .deletions = ds }, NULL);
 	struct query all = fixture_query("", -1, false);
 	struct znode_stat st = { .czxid = 9, .ctime = { 1000 }, .mtime = { 1000 }, .n_children = 0 };
 	struct strbuf text;
@@ -76,7 +75,6 @@ static void the_age_of_one_that_is_over_is_that_of_its_end(void **state)
 	model_apply(md, event_from_znode("/admin/delete_topics/ghost", ZNODE_OK, NULL, "", 0, &st, 1, (mono_ms){ 1000 }, (wall_ms){ 1000 }));
 	list_at(md, "/admin/delete_topics", NULL, 0, 61000);
 	(void)deletions_update(ds, model_cluster(md), NULL, (mono_ms){ 91000 }, (wall_ms){ 91000 });
-	view_take_deletions(vm, ds);
 	assert_true(view_update(vm, NULL, &all, (wall_ms){ 91000 }));
 	strbuf_init(&text);
 	table_print(view_table(vm), 160, 0, 1, false, &text);
@@ -108,8 +106,8 @@ static void attempts_stay_on_the_first_screen(void **state)
 	(void)deletions_update(ds, fixture_cluster(fx), NULL, (mono_ms){ 1000 }, (wall_ms){ 1000 });
 	strbuf_clear(&text);
 	strbuf_printf(&text, "t/%lld", (long long)deletions_at(ds, 0)->czxid);
-	vm = view_new(&deletion_page, fixture_cluster(fx), text.s);
-	view_take_deletions(vm, ds);
+	vm = view_new(&deletion_page, fx->world, text.s);
+	fx->world->deletions = ds;
 	assert_true(view_update(vm, NULL, &all, (wall_ms){ 1000 }));
 	assert_true(deletions_at(ds, 0)->n_blockers >= 12);
 	while (row < vm->page.n_rows && !strstr(vm->page.rows[row].label, "TRY"))

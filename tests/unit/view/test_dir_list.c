@@ -65,7 +65,7 @@ static const char told[] =
 static void offline_dirs_come_first_then_the_fullest(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load_text(fx, tree);
@@ -88,7 +88,7 @@ static void offline_dirs_come_first_then_the_fullest(void **state)
 static void brokers_that_tell_no_totals_have_no_bar(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load_text(fx, tree);
@@ -120,7 +120,7 @@ static const char *cell_of(const struct view *vm, size_t i, size_t col, unsigned
 static void a_broker_whose_dirs_are_not_known_is_a_row_that_says_why(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load_text(fx, tree);
@@ -147,7 +147,7 @@ static void a_broker_whose_dirs_are_not_known_is_a_row_that_says_why(void **stat
 static void a_broker_that_was_never_asked_says_so(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 	struct arena *ar = arena_new(0);
 
@@ -170,7 +170,7 @@ static void a_broker_that_was_never_asked_says_so(void **state)
 static void what_a_broker_told_before_it_went_stays_as_old(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	struct query qu = fixture_query("old", -1, false);
 	struct arena *ar = arena_new(0);
 	unsigned style;
@@ -196,7 +196,7 @@ static void what_a_broker_told_before_it_went_stays_as_old(void **state)
 static void a_refusal_after_an_answer_makes_it_old_and_says_why(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	struct query qu = fixture_query("old", -1, false);
 	struct arena *ar = arena_new(0);
 
@@ -229,7 +229,7 @@ static void filter_words_are_about_dirs(void **state)
 		{ "3:/data/d1", "3:/data/d1 " },
 	};
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 
 	fixture_load_text(fx, tree);
 	fixture_said(fx, told);
@@ -247,7 +247,7 @@ static void filter_words_are_about_dirs(void **state)
 static void rows_sort_by_any_column_and_are_found_again(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu;
 
@@ -306,7 +306,7 @@ static void say_hostile_dirs(struct fixture *fx)
 static void hostile_paths_and_numbers_keep_the_columns_aligned(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", -1, false);
 
@@ -338,7 +338,7 @@ static void hostile_paths_and_numbers_keep_the_columns_aligned(void **state)
 static void without_brokers_it_says_what_is_missing(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	update(vm, fx, &qu);
@@ -354,7 +354,7 @@ static void without_brokers_it_says_what_is_missing(void **state)
 static void the_column_as_of_keeps_the_name_told(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&dir_list, fx->world, NULL);
 
 	assert_string_equal(view_table(vm)->cols[10].title, "AS OF");
 	assert_string_equal(view_table(vm)->cols[10].name, "told");

@@ -48,7 +48,7 @@ static const char told[] =
 static void a_dir_lists_its_replicas_the_largest_first(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_replica_list, fixture_cluster(fx), "2:/data/d1");
+	struct view *vm = view_new(&dir_replica_list, fx->world, "2:/data/d1");
 	struct query qu = fixture_query("", -1, false);
 	struct cell head[VIEW_HEAD_MAX];
 
@@ -72,7 +72,7 @@ static void a_dir_lists_its_replicas_the_largest_first(void **state)
 static void a_future_replica_says_where_it_comes_from(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_replica_list, fixture_cluster(fx), "2:/data/d2");
+	struct view *vm = view_new(&dir_replica_list, fx->world, "2:/data/d2");
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", -1, false);
 
@@ -111,7 +111,7 @@ static void filter_words_are_about_replicas(void **state)
 		{ "!orphan", "orders-1 orders-0 orders-2 " }, { "future", "" }, { "orders-2", "orders-2 " }, { "RAY", "stray-4 " },
 	};
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_replica_list, fixture_cluster(fx), "2:/data/d1");
+	struct view *vm = view_new(&dir_replica_list, fx->world, "2:/data/d1");
 
 	fixture_load_text(fx, tree);
 	fixture_said(fx, told);
@@ -128,7 +128,7 @@ static void filter_words_are_about_replicas(void **state)
 static void a_filter_follows_who_leads(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_replica_list, fixture_cluster(fx), "2:/data/d1");
+	struct view *vm = view_new(&dir_replica_list, fx->world, "2:/data/d1");
 	struct query qu = fixture_query("leader", -1, false);
 
 	fixture_load_text(fx, tree);
@@ -145,7 +145,7 @@ static void a_filter_follows_who_leads(void **state)
 static void an_assignment_that_comes_later_ends_an_orphan(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_replica_list, fixture_cluster(fx), "2:/data/d1");
+	struct view *vm = view_new(&dir_replica_list, fx->world, "2:/data/d1");
 	struct query qu = fixture_query("orphan", -1, false);
 
 	fixture_load_text(fx, tree);
@@ -163,8 +163,8 @@ static void an_assignment_that_comes_later_ends_an_orphan(void **state)
 static void what_can_not_be_shown_says_why(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *here = view_new(&dir_replica_list, fixture_cluster(fx), "2:/data/d3"), *none = view_new(&dir_replica_list, fixture_cluster(fx), "3:"),
-		*gone = view_new(&dir_replica_list, fixture_cluster(fx), "77:/x");
+	struct view *here = view_new(&dir_replica_list, fx->world, "2:/data/d3"), *none = view_new(&dir_replica_list, fx->world, "3:"),
+		*gone = view_new(&dir_replica_list, fx->world, "77:/x");
 	struct query qu = fixture_query("", -1, false);
 	struct cell head[VIEW_HEAD_MAX];
 	struct changes ch = { 0 };
@@ -194,7 +194,7 @@ static void what_can_not_be_shown_says_why(void **state)
 static void another_answer_replaces_the_rows_and_a_broker_that_goes_leaves_them_old(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_replica_list, fixture_cluster(fx), "2:/data/d1");
+	struct view *vm = view_new(&dir_replica_list, fx->world, "2:/data/d1");
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", -1, false);
 	struct cell head[VIEW_HEAD_MAX];
@@ -226,7 +226,7 @@ static void another_answer_replaces_the_rows_and_a_broker_that_goes_leaves_them_
 static void rows_sort_by_any_column_and_are_found_again(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&dir_replica_list, fixture_cluster(fx), "2:/data/d1");
+	struct view *vm = view_new(&dir_replica_list, fx->world, "2:/data/d1");
 	const struct table *tb = view_table(vm);
 	struct query qu;
 

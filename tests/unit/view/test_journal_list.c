@@ -33,7 +33,7 @@ static int begin(void **state)
 	w->fx = fixture_new();
 	fixture_load(w->fx, fixture_case("fixture-a.zktree"));
 	intents_init(&w->open);
-	w->vm = view_new(&journal_list, NULL, NULL);
+	w->vm = view_new(&journal_list, w->fx->world, NULL);
 	w->vm->journal = &w->jf;
 	strbuf_init(&w->text);
 	*state = w;
@@ -136,7 +136,7 @@ static void an_intent_that_another_program_carries_out_is_under_way(void **state
 	w->jf.is_elsewhere = always;
 	assert_has(shown(w, ""), "sending, process 4711");
 	assert_int_equal(view_table(w->vm)->title_style, CELL_NORMAL);
-	vm = view_new(&record_page, fixture_cluster(w->fx), "0000000000000007");
+	vm = view_new(&record_page, w->fx->world, "0000000000000007");
 	view_resize(vm, 120);
 	vm->journal = &w->jf;
 	view_update(vm, NULL, NULL, (wall_ms){ FIXTURE_START });
@@ -208,7 +208,7 @@ static void what_is_wrong_with_the_file_stands_in_the_title(void **state)
 static const char *record_text(struct world *w, uint64_t id)
 {
 	char text[RECORD_ID_MAX];
-	struct view *vr = view_new(&record_page, fixture_cluster(w->fx), record_id_text(text, id));
+	struct view *vr = view_new(&record_page, w->fx->world, record_id_text(text, id));
 
 	strbuf_clear(&w->text);
 	w->jf.open = &w->open;

@@ -61,7 +61,7 @@ static void update(struct view *view, struct fixture *fx, const struct query *qu
 
 static void assert_like_new(struct view *kept, struct fixture *fx)
 {
-	struct view *fresh = view_new(kept->type, kept->cl, kept->arg);
+	struct view *fresh = view_new(kept->type, kept->world, kept->arg);
 	const struct table *a = view_table(kept), *b = view_table(fresh);
 
 	update(fresh, fx, &kept->qu);
@@ -76,7 +76,7 @@ static void change_at_random(const struct view_type *type, const char *arg)
 {
 	static const char *const filters[] = { "", "under", "!offline", "leader 1" };
 	struct fixture *fx = many_topics();
-	struct view *view = view_new(type, fixture_cluster(fx), arg);
+	struct view *view = view_new(type, fx->world, arg);
 	unsigned seed = 1;
 
 	for (int col = -1; col < (int)view_table(view)->n_cols; col++) {
@@ -125,7 +125,7 @@ static void only_changed_topics_are_ranked_and_only_painted_cells_are_made(void 
 	struct strbuf out;
 
 	type.fields = fields;
-	view = view_new(&type, fixture_cluster(fx), NULL);
+	view = view_new(&type, fx->world, NULL);
 	update(view, fx, &qu);
 	set_state(fx, 7, 0, 1);
 	update(view, fx, &qu);
@@ -148,7 +148,7 @@ static void a_key_leads_to_its_entity_until_the_entity_is_gone(void **state)
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		struct fixture *fx = many_topics();
-		struct view *view = view_new(rows[i].type, fixture_cluster(fx), rows[i].arg);
+		struct view *view = view_new(rows[i].type, fx->world, rows[i].arg);
 		const struct table *tb = view_table(view);
 		struct item it;
 

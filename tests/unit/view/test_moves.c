@@ -146,16 +146,16 @@ static const struct move *play(const char *name, int first, int last)
 static const char *text_of(const struct view_type *type)
 {
 	const char *key = update() ? update()->key : NULL;
-	struct view *view = view_new(type, fixture_cluster(fx), type->write ? entry.id : key);
+	struct view *view = view_new(type, fx->world, type->write ? entry.id : key);
 	struct run_list runs = { &entry, .n = run != NULL, .options = { "", "" } };
 	const struct table *tb = view_table(view);
 	struct problems *problems = problems_new();
 	const char *text = tb->title;
 
-	view_take_problems(view, problems);
-	view_take_moves(view, all);
-	view_take_runs(view, &runs);
-	view->run_form = &form;
+	fx->world->problems = problems;
+	fx->world->moves = all;
+	fx->world->runs = &runs;
+	fx->world->run_form = &form;
 	view_update(view, NULL, NULL, now());
 	for (size_t i = 0; i < view->n_head; i++)
 		text = arena_printf(ar, "%s %s", text, view->head[i].text);

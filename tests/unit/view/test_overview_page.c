@@ -27,10 +27,10 @@ static struct over over_new(void)
 {
 	struct over ov = { .fx = fixture_new() };
 
-	ov.vm = view_new(&overview_page, fixture_cluster(ov.fx), NULL);
+	ov.vm = view_new(&overview_page, ov.fx->world, NULL);
 	ov.tb = view_table(ov.vm);
 	ov.problems = problems_new();
-	view_take_problems(ov.vm, ov.problems);
+	ov.fx->world->problems = ov.problems;
 	return ov;
 }
 
@@ -291,8 +291,7 @@ static void changes_give_what_a_new_look_gives(void **state)
 	fixture_znode(ov.fx, "/brokers/topics/b/partitions/0/state", "{\"controller_epoch\":1,\"leader\":2,\"version\":1,\"leader_epoch\":2,\"isr\":[2]}");
 	fixture_znode(ov.fx, "/brokers/topics/a", "{\"version\":3,\"partitions\":{\"0\":[1,2,3],\"1\":[4,2,1]},\"adding_replicas\":{\"1\":[4]},\"removing_replicas\":{}}");
 	look(&ov, "");
-	fresh = view_new(&overview_page, fixture_cluster(ov.fx), NULL);
-	view_take_problems(fresh, ov.problems);
+	fresh = view_new(&overview_page, ov.fx->world, NULL);
 	view_update(fresh, NULL, &qu, fixture_now(ov.fx));
 	for (size_t i = 0; i < ov.tb->n_rows; i++) {
 		struct arena *ar = arena_new(0);
@@ -628,9 +627,9 @@ static void a_disagreement_opened_says_all_and_what_to_open_and_when_it_is_over(
 	const struct table *tb;
 
 	spoil(&ov);
-	vm = view_new(&problem_page, NULL, ov.tb->key(ov.tb, ov.tb->n_rows - 1) + strlen("problem:"));
+	vm = view_new(&problem_page, ov.fx->world, ov.tb->key(ov.tb, ov.tb->n_rows - 1) + strlen("problem:"));
 	tb = view_table(vm);
-	view_take_problems(vm, ov.problems);
+	ov.fx->world->versions.problems++;
 	view_update(vm, NULL, NULL, fixture_now(ov.fx));
 	assert_string_equal(tb->title, "deletion marker without a topic: nosuch");
 	assert_cell(tb, 0, "Since", "22:13:46 or earlier, for at least 1h");
@@ -643,7 +642,7 @@ static void a_disagreement_opened_says_all_and_what_to_open_and_when_it_is_over(
 	/* The marker goes. */
 	fixture_children(ov.fx, "/admin/delete_topics", (const char *const[]){ NULL });
 	look(&ov, "");
-	view_take_problems(vm, ov.problems);
+	ov.fx->world->versions.problems++;
 	view_update(vm, NULL, NULL, fixture_now(ov.fx));
 	assert_cell(tb, 0, "Solved", "23:13:48. It was:");
 	assert_int_equal(tb->find(tb, "0/topic:nosuch"), tb->n_rows - 1);
@@ -653,9 +652,8 @@ static void a_disagreement_opened_says_all_and_what_to_open_and_when_it_is_over(
 
 static void a_disagreement_that_never_was_says_so(void **state)
 {
-	struct view *vm = view_new(&problem_page, NULL, "none");
+	struct view *vm = view_new(&problem_page, &(struct world_facts){ 0 }, "none");
 
-	view_take_problems(vm, NULL);
 	view_update(vm, NULL, NULL, (wall_ms){ FIXTURE_START });
 	assert_int_equal(view_table(vm)->n_rows, 0);
 	assert_string_equal(view_table(vm)->empty, "this problem no longer exists");
@@ -668,10 +666,10 @@ static void text_of_a_disagreement_wraps_at_any_width(void **state)
 	struct view *vm;
 
 	spoil(&ov);
-	vm = view_new(&problem_page, NULL, ov.tb->key(ov.tb, ov.tb->n_rows - 2) + strlen("problem:"));
+	vm = view_new(&problem_page, ov.fx->world, ov.tb->key(ov.tb, ov.tb->n_rows - 2) + strlen("problem:"));
 	for (int width = 1; width < 300; width += 7) {
 		view_resize(vm, width);
-		view_take_problems(vm, ov.problems);
+		ov.fx->world->versions.problems++;
 		view_update(vm, NULL, NULL, fixture_now(ov.fx));
 		assert_true(view_table(vm)->n_rows > 3);
 	}

@@ -86,7 +86,7 @@ static void kill_broker_7(struct fixture *fx)
 static void a_healthy_topic_says_so(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders");
+	struct view *vm = view_new(&partition_list, fx->world, "orders");
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -108,7 +108,7 @@ static void a_healthy_topic_says_so(void **state)
 static void a_dead_broker_is_named_with_the_time(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders.events");
+	struct view *vm = view_new(&partition_list, fx->world, "orders.events");
 	struct query qu = fixture_query("", -1, false);
 
 	load_orders(fx);
@@ -132,7 +132,7 @@ static void a_dead_broker_is_named_with_the_time(void **state)
 static void a_time_that_is_a_bound_is_marked(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "legacy.audit");
+	struct view *vm = view_new(&partition_list, fx->world, "legacy.audit");
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -151,7 +151,7 @@ static void a_time_that_is_a_bound_is_marked(void **state)
 static void a_partition_without_leader_is_wrong_all_along(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders");
+	struct view *vm = view_new(&partition_list, fx->world, "orders");
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
@@ -177,7 +177,7 @@ static void a_partition_without_leader_is_wrong_all_along(void **state)
 static void found_offline_is_a_bound_and_a_moving_controller_moves_it_not(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "a");
+	struct view *vm = view_new(&partition_list, fx->world, "a");
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
 
@@ -197,7 +197,7 @@ static void found_offline_is_a_bound_and_a_moving_controller_moves_it_not(void *
 static void offline_partitions_name_the_brokers_they_are_waiting_for(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "a");
+	struct view *vm = view_new(&partition_list, fx->world, "a");
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
 
@@ -222,7 +222,7 @@ static void offline_partitions_name_the_brokers_they_are_waiting_for(void **stat
 static void partitions_that_a_filter_could_not_decide_are_counted(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "payments.eu");
+	struct view *vm = view_new(&partition_list, fx->world, "payments.eu");
 	struct query qu = fixture_query("at-min", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -236,7 +236,7 @@ static void partitions_that_a_filter_could_not_decide_are_counted(void **state)
 static void what_can_not_be_read_says_why_in_its_place(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "payments_eu");
+	struct view *vm = view_new(&partition_list, fx->world, "payments_eu");
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -270,7 +270,7 @@ static void what_can_not_be_read_says_why_in_its_place(void **state)
 static void what_is_not_read_yet_is_a_question_mark(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "a");
+	struct view *vm = view_new(&partition_list, fx->world, "a");
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_children(fx, "/brokers/ids", brokers_124_5_9);
@@ -296,7 +296,7 @@ static void what_is_not_read_yet_is_a_question_mark(void **state)
 static void dangers_have_a_line_of_their_own(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "bad");
+	struct view *vm = view_new(&partition_list, fx->world, "bad");
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
 
@@ -322,7 +322,7 @@ static void dangers_have_a_line_of_their_own(void **state)
 static void a_topic_that_goes_and_comes_again_is_another(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders");
+	struct view *vm = view_new(&partition_list, fx->world, "orders");
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
 	size_t n;
@@ -347,7 +347,7 @@ static void a_topic_that_goes_and_comes_again_is_another(void **state)
 static void a_topic_that_was_never_there_is_not_gone(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "no\x1b[31msuch");
+	struct view *vm = view_new(&partition_list, fx->world, "no\x1b[31msuch");
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
 
@@ -363,7 +363,7 @@ static void a_topic_that_was_never_there_is_not_gone(void **state)
 static void rows_sort_by_any_column_and_filter_by_verdict(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders.events");
+	struct view *vm = view_new(&partition_list, fx->world, "orders.events");
 	const struct table *tb = view_table(vm);
 	struct query qu;
 
@@ -396,7 +396,7 @@ static void rows_sort_by_any_column_and_filter_by_verdict(void **state)
 static void widths_hang_on_the_assignment_alone(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders.events");
+	struct view *vm = view_new(&partition_list, fx->world, "orders.events");
 	uint16_t before[TABLE_COLUMNS_MAX], after[TABLE_COLUMNS_MAX];
 	struct query qu = fixture_query("", -1, false);
 
@@ -416,7 +416,7 @@ static void widths_hang_on_the_assignment_alone(void **state)
 static void assert_advice(const char *configs, const char *said, const char *const *expected)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "t");
+	struct view *vm = view_new(&partition_list, fx->world, "t");
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
 	struct strbuf tree;
@@ -464,7 +464,7 @@ static void for_a_log_dir_offline_the_disk_comes_before_a_restart(void **state)
 static void different_brokers_are_counted(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "t");
+	struct view *vm = view_new(&partition_list, fx->world, "t");
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
 
@@ -493,7 +493,7 @@ static const char placed_tree[] =
 static void a_partition_has_its_leaders_size_and_where_its_replicas_lie(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders");
+	struct view *vm = view_new(&partition_list, fx->world, "orders");
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load_text(fx, placed_tree);
@@ -522,7 +522,7 @@ static void a_partition_has_its_leaders_size_and_where_its_replicas_lie(void **s
 static void a_replica_in_an_offline_dir_has_its_mark(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders");
+	struct view *vm = view_new(&partition_list, fx->world, "orders");
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load_text(fx, placed_tree);
@@ -544,7 +544,7 @@ static void a_replica_in_an_offline_dir_has_its_mark(void **state)
 static void without_an_override_min_isr_is_the_brokers_own(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&partition_list, fixture_cluster(fx), "orders");
+	struct view *vm = view_new(&partition_list, fx->world, "orders");
 	struct query qu = fixture_query("", -1, false);
 	struct cell lines[VIEW_HEAD_MAX + 1];
 

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 #include <string.h>
 
+#include "core/reassign/growth.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
 #include "view/plans/plan_form.h"
@@ -16,6 +17,7 @@ static const struct plan_key a0 = { "a", 0 }, a1 = { "a", 1 }, b0 = { "b-1", 0 }
 static const struct changes none;
 static struct fixture_plan *fp;
 static struct plan_form form;
+static struct world_facts world = { .form = &form };
 static struct arena *ar;
 static struct view *view;
 
@@ -26,7 +28,8 @@ static int set_up(void **state)
 	fixture_plan_dirs(fp, 2, 1000000);
 	fixture_plan_topic(fp, "a", "1,2 2,3", 1000);
 	fixture_plan_topic(fp, "b-1", "3,1", 1000);
-	plan_form_init(&form, fixture_plan_apply(fp), &(struct plan_settings){ 0 });
+	world.cl = fixture_plan_apply(fp);
+	plan_form_init(&form, world.cl, growth_new(), &(struct plan_settings){ 0 });
 	plan_form_take(&form, plan_editor_new(plan_new(), &form.fa), "drain ../8,9");
 	return 0;
 }
@@ -35,6 +38,7 @@ static int tear_down(void **state)
 {
 	view_free(&view);
 	plan_form_fini(&form);
+	growth_free(&form.growth);
 	fixture_plan_free(&fp);
 	arena_free(&ar);
 	return 0;
@@ -86,8 +90,7 @@ static const char *shown(const struct view_type *type, const char *filter)
 	struct strbuf text;
 
 	if (!view)
-		view = view_new(type, form.fa.cl, "zk:2181/k");
-	view->form = &form;
+		view = view_new(type, &world, "zk:2181/k");
 	view_update(view, NULL, &qu, fixture_now(fp->fx));
 	strbuf_init(&text);
 	table_print(view_table(view), 80, 0, 30, true, &text);

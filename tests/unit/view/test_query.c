@@ -307,7 +307,7 @@ static void a_view_of_other_things_has_words_of_its_own(void **state)
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		struct query qu = fixture_query(cases[i].text, -1, false);
-		struct view *view = view_new(&one, NULL, NULL);
+		struct view *view = view_new(&one, &(struct world_facts){ 0 }, NULL);
 
 		*(int *)view->state = cases[i].row;
 		view_update(view, NULL, &qu, (wall_ms){ FIXTURE_START });

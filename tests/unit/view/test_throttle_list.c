@@ -39,9 +39,9 @@ static struct shown shown_new(const char *text)
 {
 	struct shown li = { .fx = fixture_new(), .problems = problems_new() };
 
-	li.vm = view_new(&throttle_list, fixture_cluster(li.fx), NULL);
-	view_take_problems(li.vm, li.problems);
-	li.vm->policy = &five_minutes;
+	li.vm = view_new(&throttle_list, li.fx->world, NULL);
+	li.fx->world->problems = li.problems;
+	li.fx->world->policy = &five_minutes;
 	li.tb = view_table(li.vm);
 	fixture_load_text(li.fx, text);
 	fixture_said(li.fx, "dir /d1\ndisks 4\n");
@@ -116,7 +116,7 @@ static void the_profile_decides_how_long_a_throttle_is_new(void **state)
 	struct shown li = shown_new(tree);
 	struct policy po = { .leftover_minutes = 0 };
 
-	li.vm->policy = &po;
+	li.fx->world->policy = &po;
 	look(&li, "", -1);
 	assert_string_equal(li.tb->title, "5 throttles, 2 leftover");
 	po.leftover_minutes = 60;

@@ -56,7 +56,7 @@ static void set_state(struct fixture *fx, const char *topic, int partition, int 
 static void fixture_a_at_80_columns(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -78,7 +78,7 @@ static void fixture_a_at_80_columns(void **state)
 static void fixture_a_at_160_columns(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -98,7 +98,7 @@ static void fixture_a_at_160_columns(void **state)
 static void narrow_screens_keep_name_state_and_urp(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("legacy", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -118,7 +118,7 @@ static void what_is_not_read_yet_is_a_question_mark(void **state)
 {
 	static const char *const topics[] = { "a", "b", NULL };
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 	struct arena *ar = arena_new(0);
 	struct row ro;
@@ -151,7 +151,7 @@ static void an_unreadable_topic_is_shown_as_such(void **state)
 {
 	static const char *const topics[] = { "bad", "good", NULL };
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_children(fx, "/brokers/topics", topics);
@@ -170,7 +170,7 @@ static void an_unreadable_topic_is_shown_as_such(void **state)
 static void without_the_list_of_brokers_nothing_is_well(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_children_unreadable(fx, "/brokers/ids", "no permission to read it");
@@ -199,7 +199,7 @@ static void without_the_list_of_brokers_nothing_is_well(void **state)
 static void what_is_not_all_read_is_not_all_in_sync(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", NULL });
@@ -225,7 +225,7 @@ static void what_is_not_all_read_is_not_all_in_sync(void **state)
 static void of_several_brokers_that_are_down_each_is_named(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_load_text(fx, "/brokers/ids/1\t{\"host\":\"b1\",\"port\":9092,\"jmx_port\":-1,\"timestamp\":\"1\",\"version\":1}\n"
@@ -240,7 +240,7 @@ static void of_several_brokers_that_are_down_each_is_named(void **state)
 static void a_filter_counts_what_it_could_not_decide(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("at-min", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -258,7 +258,7 @@ static void a_filter_counts_what_it_could_not_decide(void **state)
 static void for_is_the_time_of_the_state_that_is_named(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", "3", NULL });
@@ -283,7 +283,7 @@ static void sorting_by_each_column_keeps_unknown_last(void **state)
 {
 	static const char *const topics[] = { "a", "b", "c", "d", NULL };
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	size_t n_cols = view_table(vm)->n_cols;
 
 	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", NULL });
@@ -316,7 +316,7 @@ static void numbers_sort_as_numbers_and_ties_by_name(void **state)
 {
 	static const char *const topics[] = { "a", "b", "c", NULL };
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", 1, true);
 
@@ -342,7 +342,7 @@ static void numbers_sort_as_numbers_and_ties_by_name(void **state)
 static void an_empty_list_says_why(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("nothing-like-it", -1, false);
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
@@ -360,7 +360,7 @@ static void an_empty_list_says_why(void **state)
 static void facts_of_an_earlier_session_are_old(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("tmp", -1, false);
 	struct arena *ar = arena_new(0);
@@ -388,7 +388,7 @@ static void hostile_names_keep_the_columns_aligned(void **state)
 	char longest[250];
 	const char *topics[] = { longest, "esc\x1b[2Jape", "bad\xff", "\xe6\x9d\xb1\xe4\xba\xac", "e\xcc\x81", "\xcc\x81", "tab\tnl\n", NULL };
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 
 	memset(longest, 'a', 249);
@@ -413,7 +413,7 @@ static void hostile_names_keep_the_columns_aligned(void **state)
 static void widths_stay_while_only_values_change(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 	uint16_t before[TABLE_COLUMNS_MAX], after[TABLE_COLUMNS_MAX];
 
@@ -490,7 +490,7 @@ static void a_kept_view_equals_a_fresh_one(void **state)
 {
 	static const char *const texts[] = { "", "", "t1", "under", "!ok", "moving", "unreadable", "deleting", "at-min", "!under-min" };
 	struct fixture *fx = fixture_new();
-	struct view *kept = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *kept = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 	const char *names[41];
 	char text[40][16];
@@ -505,7 +505,7 @@ static void a_kept_view_equals_a_fresh_one(void **state)
 	fixture_children(fx, "/brokers/topics", names);
 	fixture_children(fx, "/config/topics", (const char *const[]){ NULL });
 	for (int step = 0; step < 1500; step++) {
-		struct view *fresh = view_new(&topic_list, fixture_cluster(fx), NULL);
+		struct view *fresh = view_new(&topic_list, fx->world, NULL);
 		struct changes ch;
 
 		for (uint32_t n = roll(4); n > 0; n--)
@@ -526,7 +526,7 @@ static void a_kept_view_equals_a_fresh_one(void **state)
 static void an_update_without_a_change_says_so(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", -1, false);
 	struct changes none = { 0, NULL, 0 };
 
@@ -553,7 +553,7 @@ static const char sized_tree[] =
 static void sizes_are_open_until_every_broker_of_a_topic_has_told(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	struct query qu = fixture_query("", view_column(&topic_list, "bytes"), true);
 
 	fixture_load_text(fx, sized_tree);
@@ -579,7 +579,7 @@ static void sizes_are_open_until_every_broker_of_a_topic_has_told(void **state)
 static void what_only_the_brokers_say_is_dim(void **state)
 {
 	struct fixture *fx = fixture_new();
-	struct view *vm = view_new(&topic_list, fixture_cluster(fx), NULL);
+	struct view *vm = view_new(&topic_list, fx->world, NULL);
 	const struct table *tb = view_table(vm);
 	struct query qu = fixture_query("", -1, false);
 	struct arena *ar = arena_new(0);

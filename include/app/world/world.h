@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Owns all that is derived from a session's cluster, for console and batch. The loop updates it. */
+#ifndef APP_WORLD_WORLD_H
+#define APP_WORLD_WORLD_H
+
+#include "app/runs/runner.h"
+#include "core/world/world_facts.h"
+
+/* A part that isn't open costs nothing. */
+enum {
+	WORLD_PROBLEMS = 1 << 0,
+	WORLD_DELETIONS = 1 << 1,
+	WORLD_MOVES = 1 << 2,
+	WORLD_GATE = 1 << 3,
+	WORLD_RUNS = 1 << 4,   /* opens the gate too, and measures growth while it drives a run */
+	WORLD_GROWTH = 1 << 5, /* with WORLD_RUNS: always measures growth */
+	WORLD_CLOCK = 1 << 6   /* only in `changed`: a replay has reached another second */
+};
+
+struct world {
+	struct world_facts facts;
+	struct session *ss;
+	unsigned parts;
+	struct problems *problems;
+	struct deletions *deletions;
+	struct moves *moves;
+	struct growth *growth;
+	struct runner *runner;
+	struct operate op;
+
+	unsigned changed;          /* WORLD_*, since world_clear_changes */
+	enum gate_verdict verdict; /* of the last update */
+	bool has_begun;            /* the parts have read the whole cluster once */
+};
+
+/* Borrows `opt` and `ss`. The parts are empty until the first update. Don't move `world`. */
+void world_open(struct world *world, const struct options *opt, struct session *ss, unsigned parts);
+/* Also accepts a world that is cleared or closed. */
+void world_close(struct world *world);
+/* Forgets problems, deletions and moves, after a replay has gone back in time. */
+void world_restart(struct world *world);
+
+/* Lets the runs take their next step. */
+void world_drive(struct world *world);
+/* Updates the other parts with the session's changes and time. */
+void world_update(struct world *world);
+/* Clears `changed` and the session's changes, after all readers have seen them. */
+void world_clear_changes(struct world *world);
+/* The real time until world_update is due; -1: never. */
+dur_ms world_wait(const struct world *world);
+
+#endif

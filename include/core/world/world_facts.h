@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* All that a view may read. app/world owns it and keeps it up to date. */
+#ifndef CORE_WORLD_WORLD_FACTS_H
+#define CORE_WORLD_WORLD_FACTS_H
+
+#include <stdint.h>
+
+/* All is borrowed. What no view reads may be NULL. */
+struct world_facts {
+	const struct cluster *cl;
+	const struct policy *policy;
+	const struct problems *problems;
+	const struct deletions *deletions;
+	const struct moves *moves;
+	const struct run_list *runs;
+	const struct operate *operate; /* only code in ui can look into it */
+	/* Each grows when its part changes. */
+	struct world_versions {
+		uint64_t problems, deletions, moves, runs;
+	} versions;
+
+	/* The console adds what the operator is preparing. */
+	const struct choice *marks;
+	const struct plan_form *form;
+	const struct run_form *run_form;
+};
+
+#endif

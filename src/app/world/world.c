@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Creates the parts of the world, and updates them in the order in which they read each other. */
+#include "app/world/world.h"
+
+#include "app/session/session.h"
+#include "core/deletion/deletion.h"
+#include "core/moves/moves.h"
+#include "core/problems/problems.h"
+#include "core/reassign/growth.h"
+
+static void note_change(struct world *world, unsigned parts)
+{
+	struct world_versions *versions = &world->facts.versions;
+
+	world->changed |= parts;
+	versions->problems += (parts & WORLD_PROBLEMS) != 0;
+	versions->deletions += (parts & WORLD_DELETIONS) != 0;
+	versions->moves += (parts & WORLD_MOVES) != 0;
+	versions->runs += (parts & WORLD_RUNS) != 0;
+}
+
+static void forget(struct world *world)
+{
+	problems_free(&world->problems);
+	deletions_free(&world->deletions);
+	moves_free(&world->moves);
+	world->has_begun = false;
+}
+
+void world_restart(struct world *world)
+{
+	forget(world);
+	if (world->parts & WORLD_PROBLEMS)
+		world->facts.problems = world->problems = problems_new();
+	if (world->parts & WORLD_DELETIONS)
+		world->facts.deletions = world->op.ds = world->deletions = deletions_new();
+	if (world->parts & WORLD_MOVES)
+		world->facts.moves = world->moves = moves_new();
+	note_change(world, world->parts);
+}
+
+static void infer(struct world *world)
+{
+	const struct cluster *cl = world->facts.cl;
+	struct changes changes = session_changes(world->ss);
+	const struct changes *ch = world->has_begun ? &changes : NULL;
+	mono_ms mono = session_mono(world->ss);
+	wall_ms now = session_now(world->ss);
+
+	if (world->problems && problems_update(world->problems, cl, ch, mono, now))
+		note_change(world, WORLD_PROBLEMS);
+	if (world->deletions && deletions_update(world->deletions, cl, ch, mono, now))
+		note_change(world, WORLD_DELETIONS);
+	if (world->moves && moves_update(world->moves, cl, ch, mono, now))
+		note_change(world, WORLD_MOVES);
+	world->has_begun = true;
+}
+
+static void on_replay_step(void *ctx)
+{
+	infer(ctx);
+	note_change(ctx, WORLD_CLOCK);
+}
+
+void world_open(struct world *world, const struct options *opt, struct session *ss, unsigned parts)
+{
+	*world = (struct world){ .facts = { .cl = session_cluster(ss), .policy = &opt->policy },
+		.ss = ss,
+		.parts = parts };
+	if (parts & (WORLD_GATE | WORLD_RUNS)) {
+		operate_init(&world->op, opt, ss);
+		world->facts.operate = &world->op;
+	}
+	if (parts & WORLD_RUNS) {
+		world->growth = growth_new();
+		world->runner = runner_new(opt, &world->op, world->growth);
+		world->facts.runs = runner_list(world->runner);
+	}
+	world_restart(world);
+	session_on_replay_step(ss, on_replay_step, world);
+}
+
+void world_close(struct world *world)
+{
+	if (world->ss)
+		session_on_replay_step(world->ss, NULL, NULL);
+	runner_free(&world->runner);
+	growth_free(&world->growth);
+	if (world->facts.operate)
+		operate_fini(&world->op);
+	forget(world);
+	*world = (struct world){ 0 };
+}
+
+void world_drive(struct world *world)
+{
+	struct changes ch = session_changes(world->ss);
+
+	if (!world->runner)
+		return;
+	if (((ch.bits & CHG_DISKS) || !world->has_begun) &&
+		((world->parts & WORLD_GROWTH) || runner_is_busy(world->runner)))
+		growth_sample(world->growth, world->facts.cl);
+	if (runner_update(world->runner, &ch))
+		note_change(world, WORLD_RUNS);
+}
+
+void world_update(struct world *world)
+{
+	struct changes ch = session_changes(world->ss);
+	bool has_news = world->op.has_news;
+
+	infer(world);
+	if (world->facts.operate) /* its checks read the deletions */
+		world->verdict =
+			operate_update(&world->op, world->changed & WORLD_DELETIONS ? NULL : &ch);
+	if (has_news || world->verdict != GATE_OK)
+		note_change(world, WORLD_GATE);
+}
+
+void world_clear_changes(struct world *world)
+{
+	session_changes_clear(world->ss);
+	world->changed = 0;
+}
+
+dur_ms world_wait(const struct world *world)
+{
+	struct replay_info replay = session_replay(world->ss);
+	mono_ms mono = session_mono(world->ss);
+	dur_ms wait = session_settle_wait(world->ss);
+
+	if (world->changed || world->op.has_news || session_changes(world->ss).bits)
+		return 0;
+	if (world->problems)
+		wait = dur_sooner(wait, problems_wait(world->problems, mono));
+	if (world->deletions)
+		wait = dur_sooner(wait, deletions_wait(world->deletions, mono));
+	if (world->moves)
+		wait = dur_sooner(wait, moves_wait(world->moves, mono));
+	if (wait <= 0 || !replay.is_replay)
+		return wait;
+	return replay.paused || replay.speed <= 0 ? -1 : (dur_ms)((double)wait / replay.speed) + 1;
+}
