@@ -340,11 +340,11 @@ libbatch_a_SOURCES = \
 
 libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
-	ui/console/console.h ui/console/console.c \
-	ui/console/console_parts.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
-	ui/console/console_told.c \
+	ui/dispatch.h ui/dispatch.c \
+	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
+	ui/console/console_message.c ui/console/console_question.c ui/console/console_screens.c \
 	ui/console/export.h ui/console/export.c \
-	ui/console/frame.h ui/console/frame.c \
+	ui/frame.h ui/frame.c \
 	ui/views/frozen.h ui/views/frozen.c \
 	ui/views/journal_source.h ui/views/journal_source.c \
 	ui/views/help.h ui/views/help.c \
@@ -371,11 +371,11 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/plan/planner_file.c \
 	ui/plan/planner_goal.c \
 	ui/plan/planner_prompt.c \
+	ui/plan/planner_start.c \
 	ui/runs/runs.h ui/runs/runs.c \
 	ui/runs/runs_parts.h \
 	ui/runs/runs_cancel.c \
 	ui/runs/runs_keys.c \
-	ui/runs/runs_start.c \
 	ui/runs/runs_steer.c
 libui_a_CFLAGS = $(AM_CFLAGS) $(NCURSES_CFLAGS)
 

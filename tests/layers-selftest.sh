@@ -341,6 +341,13 @@ put include/core/b/b.h 'struct twice {'
 put src/core/b/b.c '#include "core/a/a.h"'
 expect "a includes b" "no folders of src" "core/a"
 expect "b includes a" "no folders of src" "core/b"
+put ui/low/low.c '#include "ui/top.h"'
+put ui/top.h '#include "ui/middle/middle.h"'
+put ui/middle/middle.h '#include "ui/low/low.h"'
+put ui/low/low.h ''
+for folder in ui ui/low ui/middle; do
+	expect "$folder is in a circle" "no folders of src or ui" $folder
+done
 expect "a struct is defined twice" "no two structs" "twice"
 run "folders"
 

@@ -261,11 +261,11 @@ awk -F'\t' '$2 ~ /\.c$/ { sub(/\/[^\/]*$/, "", $2); n[$2]++ }
 claim "no folder has more than 20 .c files" "$scratch/bad"
 
 # A circle between layers breaks a rule above, so only folders of one layer are compared.
-awk -F'\t' '$1 != "ui" && $4 == "quoted" && index($5, $1 "/") == 1 {
+awk -F'\t' '$4 == "quoted" && index($5, $1 "/") == 1 {
 	sub(/^(src|include)\//, "", $2); sub(/\/[^\/]*$/, "", $2); sub(/\/[^\/]*$/, "", $5)
 	print $2, $5 }' "$scratch/includes" | sort -u | tsort 2>&1 >/dev/null |
 	sed '/contains a loop/d; s/^tsort: //' | sort -u >"$scratch/bad"
-claim "no folders of src include each other in a circle" "$scratch/bad"
+claim "no folders of src or ui include each other in a circle" "$scratch/bad"
 
 (cd "$top_srcdir" && cut -f2 "$scratch/files" | xargs grep -ohE '\bstruct [a-z0-9_]+ \{' /dev/null) |
 	cut -d' ' -f2 | sort | uniq -d >"$scratch/bad"

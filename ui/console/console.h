@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The console as a thing that is looked at and typed into: the screens that are open, the prompt, the message.
- * Takes keys, runs actions, and says what needs painting; ui/console/frame paints it, ui/ui keeps the time.
- * Thread: UI thread.
+ * The state of the console, and what all its parts use: messages, screens, questions, the selection and the confirmation of a change.
+ * Each file below calls only the files that are listed before it. Thread: UI thread.
  */
 #ifndef UI_CONSOLE_CONSOLE_H
 #define UI_CONSOLE_CONSOLE_H
@@ -11,22 +10,30 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "app/options.h"
+#include "app/session/session.h"
+#include "app/world/world.h"
 #include "core/select/choice.h"
 #include "core/select/preview.h"
-#include "app/world/world.h"
 #include "ui/terminal/keymap.h"
 #include "ui/console/prompt.h"
 #include "ui/views/screen.h"
 #include "ui/views/tablewin.h"
 #include "view/list/table.h"
+#include "view/plans/plan_input.h"
 
-struct arena;
-struct options;
-struct session;
-struct changes;
+struct console;
 struct term_event;
 
 enum { CONSOLE_MESSAGE_MAX = 640, CONSOLE_VIEW_MAX = 32 };
+
+struct ui_question {
+	const char *label, *help;
+	enum plan_input input; /* what Tab completes */
+	/* On failure the question stays open. On success it may have asked the next question. */
+	bool (*answer)(struct console *co, const char *text, struct err *err);
+	bool must_be_typed; /* it confirms a change, so pasted text is no answer */
+};
 
 struct console {
 	struct session *ss;
@@ -42,6 +49,8 @@ struct console {
 	struct plan_ui *planner;
 	struct run_ui *runs;
 	struct prompt pr;
+	struct ui_question question;        /* while the prompt is PROMPT_QUESTION */
+	struct err mistake;              /* in its answer */
 	struct query before;             /* the filter before the prompt that changes it, */
 	struct tablewin_saved before_tw; /* and where the cursor was */
 	char file[LINEEDIT_MAX];         /* to be overwritten, if the answer is yes, */
@@ -61,6 +70,7 @@ struct console {
 	int width, height;               /* of the terminal, as last painted */
 	int table_y;                     /* line of the table's header, as last painted */
 	struct arena *ar;                /* scratch */
+	struct arena *key_ar;            /* cleared before each action, so it lasts as long as a question */
 };
 
 /* The views of line 2, by number. */
@@ -69,31 +79,104 @@ struct console_view {
 	enum action action;
 	const struct view_type *type;
 };
+
+/* console_message.c */
+void console_say(struct console *co, bool is_bad, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+/* A message that stays: nobody can have read it yet, or it says what failed and no key was pressed since. What comes by itself waits for that. */
+bool console_is_unread(const struct console *co);
+void console_expire_message(struct console *co);
+void console_look_back(struct console *co, bool is_start); /* at the start, and when something was sent: what the journal has */
+
+/* console_query.c: filter and order of the screen on view */
+void console_filter(struct console *co, const char *text);
+void console_filter_live(struct console *co);
+void console_filter_open(struct console *co);
+void console_filter_cancel(struct console *co);
+void console_sort_by(struct console *co, int col);
+void console_sort_named(struct console *co, const char *name);
+void console_sort_choose(struct console *co);              /* the next key is a column's letter, */
+void console_sort_key(struct console *co, int32_t key);    /* or anything else, which leaves the order as it is */
+void console_sort_reverse(struct console *co);
+/* The letter of each column while one is chosen to sort by: the first of its title that no column before it has. */
+void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX]);
+
+/* console_screens.c */
 const struct console_view *console_views(size_t *n);
 /* NULL: there is none of that name. */
 const struct console_view *console_view_named(const char *name);
-/* "2topics", "2topics!": how line 2 has it; marked where it needs a look. */
-void console_view_text(const struct console *co, const struct console_view *cv, char out[CONSOLE_VIEW_MAX]);
-
-/* `first` is the view to begin with. */
-void console_init(struct console *co, struct session *ss, const struct options *opt, const struct console_view *first);
-void console_fini(struct console *co);
-void console_key(struct console *co, const struct term_event *ev);
 /* Where keys are looked up now: IN_*. */
 uint64_t console_where(const struct console *co);
-bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
-/* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */
-bool console_key_is_text(const struct console *co, int32_t key);
-/* A message that stays: nobody can have read it yet, or it says what failed and no key was pressed since. What comes by itself waits for that. */
-bool console_is_unread(const struct console *co);
-void console_say(struct console *co, bool is_bad, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+bool console_is_frozen(struct console *co); /* and says so */
+bool console_is_confirming(const struct console *co);
+void console_change_leave(struct console *co);
+void console_change_away(struct console *co);
+void console_open(struct console *co, const struct view_type *type, const char *arg);
+void console_view(struct console *co, const struct view_type *type); /* returns to it, if it is open */
+struct screen *console_show(struct console *co, const struct view_type *type); /* the same, with its rows up to date */
+void console_move(struct console *co, enum action a);
+bool console_move_to(struct console *co, const char *key); /* false: no row has this key */
+
+/* console_question.c */
+void console_ask(struct console *co, struct ui_question question, const char *text);
+bool console_is_yes(const char *text);
+bool console_is_count(const char *text, size_t n, struct err *err); /* of partitions */
+enum prompt_result console_prompt_edit(struct console *co, const struct term_event *ev); /* a key or pasted text */
+bool console_refuse_paste(struct console *co, const struct term_event *ev); /* true: it may be pasted, and the prompt says so */
+enum prompt_result console_answer_key(struct console *co, const struct term_event *ev);
+
+/* console_out.c: what leaves the program: a row's name, a view as a file */
+void console_copy(struct console *co);
+void console_write_open(struct console *co);
+void console_write(struct console *co, const char *path, bool overwrite);
+
+/* console_marks.c: topics marked by hand, and sets of them as files */
+void console_mark(struct console *co);
+void console_mark_range(struct console *co);
+bool console_range_drop(struct console *co); /* true: there was one */
+void console_mark_all(struct console *co);
+void console_mark_invert(struct console *co);
+void console_mark_none(struct console *co);
+void console_marks_save(struct console *co, const char *path, bool overwrite);
+void console_marks_load(struct console *co, const char *path);
+/* With every change: marks go with their topics. */
+void console_marks_update(struct console *co, const struct changes *ch);
+void console_marks_count(struct console *co);
+/* "marked 2 topics, 8 partitions, 800 GiB; struck out: ..." */
+void console_marks_say(struct console *co, const struct choice_tally *tally);
 /* What is marked, for the line of messages; "" when there is nothing to say. */
 void console_marks_text(const struct console *co, char *out, size_t size);
-/* The letter of each column while one is chosen to sort by: the first of its title that no column before it has. */
-void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX]);
-/* Brings all that is looked at up to date, after an update of the world. */
-void console_update(struct console *co, const struct changes *ch);
-/* Tells the session which topics and what of the brokers' word are on view. */
+
+/* console_pattern.c: marking by a pattern, with what it would take */
+void console_pattern_open(struct console *co);
+void console_pattern_live(struct console *co);
+/* True: it is done, and the prompt may close. */
+bool console_pattern_accept(struct console *co);
+void console_pattern_close(struct console *co);
+void console_pattern_update(struct console *co, const struct changes *ch);
+
+/* console_change.c: changes of the cluster, through app/gate */
+void console_change_begin(struct console *co, struct command *cm);
+void console_delete(struct console *co);        /* the marked topics, else the one under the cursor */
+void console_elect(struct console *co, enum action a);
+void console_change_cluster(struct console *co, const struct command_ops *ops); /* a command that selects its items itself */
+void console_move_controller(struct console *co);
+void console_acts(struct console *co);          /* what would help a deletion */
+bool console_acts_enter(struct console *co);    /* false: that is not on view */
+void console_change_go_on(struct console *co);
+void console_change_znode(struct console *co);
+bool console_change_key(struct console *co, const struct term_event *ev); /* while it is typed; true: nothing else is done */
+void console_change_stop(struct console *co);
+void console_change_toggle(struct console *co);
+void console_change_update(struct console *co); /* what the facts do to it */
+bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
+
+/* console_keys.c */
+/* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */
+bool console_key_is_text(const struct console *co, int32_t key);
+bool console_say_too_early(struct console *co, const struct term_event *ev); /* true: the key belongs to the answer that confirms a change, and isn't asked for yet */
+void console_say_elsewhere(struct console *co, int32_t key); /* a key does nothing here: says so, and where it works */
+
+/* console_want.c: tells the session which topics and which answers of brokers are on the screen */
 void console_want(struct console *co);
 
 #endif

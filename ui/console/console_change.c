@@ -3,7 +3,7 @@
  * The keys of a change, which drive the gate. The items are copied when the key is pressed, so
  * nothing that moves on the screen changes them. An answer must be typed, not pasted.
  */
-#include "ui/console/console_parts.h"
+#include "ui/console/console.h"
 
 #include <string.h>
 
@@ -20,11 +20,6 @@
 #define SINCE_THE_CHECK "Changed since you pressed "
 
 enum { APPRAISE_MS = 14000 };
-
-static bool console_is_confirming(const struct console *co)
-{
-	return screens_top(&co->st)->type == &scr_confirm;
-}
 
 /* Shows the page from its first line. */
 static void console_change_page(struct console *co)
@@ -77,14 +72,6 @@ static bool show_verdict(struct console *co, enum gate_verdict verdict)
 			co->world.op.change->cm->ops->key);
 	console_change_page(co);
 	return verdict == GATE_OK;
-}
-
-void console_change_leave(struct console *co)
-{
-	gate_drop(co->world.op.gate);
-	if (console_is_confirming(co))
-		screens_pop(&co->st, session_now(co->ss));
-	co->dirty = true;
 }
 
 static void show_result(struct console *co)
@@ -143,17 +130,14 @@ static void take_answer(struct console *co)
 	}
 }
 
-/* An Enter right behind other keys may be pasted, on a terminal that doesn't mark pasted text. */
 bool console_change_key(struct console *co, const struct term_event *ev)
 {
 	int32_t key = ev->key;
 
 	if (key == KEYS_UP || key == KEYS_DOWN || key == KEYS_PGUP || key == KEYS_PGDN)
 		console_move(co, keymap_find(IN_CONFIRM, key));
-	else if (key == KEYS_PASTE)
-		note(co, "type it, don't paste it");
-	else if (key == KEYS_ENTER && ev->is_behind)
-		note(co, "pasted? Press Enter again");
+	else if (console_refuse_paste(co, ev))
+		return true;
 	else if (key == KEYS_ENTER)
 		take_answer(co);
 	else
@@ -169,13 +153,6 @@ void console_change_znode(struct console *co)
 	}
 	gate_fall_back(co->world.op.gate);
 	console_change_page(co);
-}
-
-/* Another screen takes its place, so a change that is not sent is dropped. */
-void console_change_away(struct console *co)
-{
-	if (co->st.n > 0 && console_is_confirming(co) && !change_running(co->world.op.change))
-		console_change_leave(co);
 }
 
 void console_change_stop(struct console *co)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the console says about a key that does nothing here. */
-#include "ui/console/console_parts.h"
+#include "ui/console/console.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "ui/console/console_parts.h"
+#include "ui/console/console.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
  * time for one more name, so that keys stay responsive. If the preview stopped early, Enter
  * completes it, and the next Enter selects.
  */
-#include "ui/console/console_parts.h"
+#include "ui/console/console.h"
 
 #include <string.h>
 #include <time.h>

@@ -60,7 +60,7 @@ const char *prompt_label(const struct prompt *pr)
 	case PROMPT_FILTER: return "/";
 	case PROMPT_COMMAND: return ":";
 	case PROMPT_PATTERN: return "select by pattern: ";
-	case PROMPT_PLAN:
+	case PROMPT_QUESTION:
 	case PROMPT_CONFIRM: return pr->question;
 	case PROMPT_FILE: return "write to: ";
 	case PROMPT_OVERWRITE: return "The file exists. Overwrite it? (yes or no) ";

@@ -13,7 +13,7 @@
 
 #include "ui/terminal/lineedit.h"
 
-enum prompt_kind { PROMPT_NONE = 0, PROMPT_FILTER, PROMPT_COMMAND, PROMPT_FILE, PROMPT_OVERWRITE, PROMPT_PATTERN, PROMPT_CONFIRM, PROMPT_PLAN, PROMPT_KINDS };
+enum prompt_kind { PROMPT_NONE = 0, PROMPT_FILTER, PROMPT_COMMAND, PROMPT_FILE, PROMPT_OVERWRITE, PROMPT_PATTERN, PROMPT_CONFIRM, PROMPT_QUESTION, PROMPT_KINDS };
 enum { PROMPT_HISTORY_MAX = 50, PROMPT_NOTE_MAX = 128, PROMPT_QUESTION_MAX = 96 };
 
 struct prompt_history {
@@ -25,7 +25,7 @@ struct prompt {
 	enum prompt_kind kind;           /* PROMPT_NONE: not open */
 	struct lineedit le;
 	bool is_proposed;                /* the text is a proposal: the first character typed replaces it */
-	char question[PROMPT_QUESTION_MAX]; /* of PROMPT_CONFIRM and PROMPT_PLAN, whose lines are not remembered */
+	char question[PROMPT_QUESTION_MAX]; /* of PROMPT_CONFIRM and PROMPT_QUESTION, whose lines are not remembered */
 	char note[PROMPT_NOTE_MAX];      /* at the right: what is wrong, or could be meant */
 	struct prompt_history history[PROMPT_KINDS];
 	size_t at;                       /* in the history; n: the line being typed */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * The texts of the frame's first three lines: cluster, connection, mode, clock; the current view; what needs attention.
- * Texts only, from a const cluster; ui/console/frame paints them.
+ * Texts only, from a const cluster; ui/frame paints them.
  * Thread: UI thread; pure.
  */
 #ifndef UI_CONSOLE_STATUS_H

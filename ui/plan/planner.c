@@ -1,16 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Leads through the steps of a plan. */
+/* Leads through the steps of a plan, and saves it. */
 #include <string.h>
 
+#include "app/planfile.h"
+#include "core/reassign/forecast.h"
 #include "planner_parts.h"
-#include "ui/runs/runs.h"
+#include "ui/terminal/term.h"
 
 void planner_init(struct console *co)
 {
 	struct plan_ui *pl = mem_zalloc(sizeof(*pl));
 
 	plan_form_init(&pl->form, session_cluster(co->ss), co->world.growth, &co->opt->plan);
-	pl->ar = arena_new(0);
 	pl->drafts_ar = arena_new(0);
 	strbuf_init(&pl->text);
 	co->planner = pl;
@@ -23,7 +24,6 @@ void planner_fini(struct console *co)
 
 	draftfile_close(&pl->draft);
 	plan_form_fini(&pl->form);
-	arena_free(&pl->ar);
 	arena_free(&pl->drafts_ar);
 	strbuf_fini(&pl->text);
 	mem_free(&pl->origin_row);
@@ -42,26 +42,111 @@ void planner_update(struct console *co, const struct changes *ch)
 		planner_keep_draft(co); /* the cluster id may be known now */
 	co->is_busy =
 		plan_form_update(&co->planner->form, ch, where & IN_PLANNED, session_mono(co->ss));
+	planner_start_update(co);
 }
 
-struct screen *planner_show(struct console *co, const struct view_type *type)
+static void planner_continue(struct console *co);
+
+/* ---- saving ---- */
+
+static bool write_file(struct console *co, bool overwrite, struct err *err)
 {
-	console_view(co, type);
-	screen_requery(screens_top(&co->st), session_now(co->ss));
-	return screens_top(&co->st);
+	struct plan_ui *pl = co->planner;
+	size_t n_errors;
+
+	if (!planfile_save(pl->subject, overwrite, pl->form.ed->plan, err))
+		return false;
+	pl->form.is_saved = str_copy(pl->form.path, sizeof(pl->form.path), pl->subject);
+	plan_form_check(&pl->form);
+	planner_keep_draft(co);
+	n_errors = plan_form_has_started(&pl->form)
+		? 0
+		: plan_check_totals(pl->form.ed->check).n_errors;
+	console_say(co, n_errors > 0, "Saved to %s.%s", pl->subject,
+		n_errors > 0 ? " The plan has errors, so don't run it." : "");
+	if (pl->continues)
+		planner_continue(co);
+	return true;
 }
 
-bool planner_move_to(struct console *co, const char *key)
+static bool overwrite_file(struct console *co, const char *text, struct err *err)
 {
-	struct screen *sc = screens_top(&co->st);
-	const struct table *tb = screen_table(sc);
-	size_t row;
+	if (!console_is_yes(text))
+		console_say(co, false, "Not saved. %s is unchanged.", co->planner->subject);
+	else if (!write_file(co, true, err))
+		console_say(co, true, "%s", err->text);
+	return true;
+}
 
-	screen_requery(sc, session_now(co->ss));
-	row = tb->find(tb, key);
-	if (row < tb->n_rows)
-		tablewin_move_to(&sc->tw, tb, row);
-	return row < tb->n_rows;
+/* The plan stays unsaved, because only its draft has the error. */
+static bool save_incomplete(struct console *co, const char *text, struct err *err)
+{
+	const struct plan_ui *pl = co->planner;
+
+	if (!console_is_yes(text))
+		console_say(co, false, "Not saved.");
+	else if (planfile_save(pl->subject, false, pl->form.ed->plan, err))
+		console_say(co, true, "Saved an incomplete plan to %s.", pl->subject);
+	else if (err->code == ERR_REFUSED)
+		console_say(
+			co, true, "Not saved: %s. An incomplete plan needs a new file.", err->text);
+	else
+		console_say(co, true, "%s", err->text);
+	return true;
+}
+
+static const struct ui_question incomplete_question = { "Save it anyway? (yes or no) ",
+	"The plan is incomplete: it lacks what kafops could not read or place. The saved file "
+	"would not show these errors, and may pass a later check.",
+	.answer = save_incomplete };
+
+static bool save_file(struct console *co, const char *path, struct err *err)
+{
+	struct plan_ui *pl = co->planner;
+
+	pl->subject = arena_strdup(co->key_ar, path);
+	forecast_keep_throttles(pl->form.ed->check);
+	if (plan_edit_source_error(pl->form.ed)) {
+		console_ask(co, incomplete_question, "");
+		return true;
+	}
+	if (write_file(co, false, err))
+		return true;
+	if (err->code != ERR_REFUSED)
+		return false;
+	console_ask(co,
+		(struct ui_question){ "Overwrite it? (yes or no) ",
+			arena_printf(co->key_ar, "The file %s exists.", path),
+			.answer = overwrite_file },
+		"");
+	return true;
+}
+
+/* With --operate, the check is for a run with kafops and doesn't have this warning. */
+static const char *save_help(const struct plan_form *form)
+{
+	if (plan_form_names_dirs(form) && plan_least_version(form->fa.cl) < KAFKA_VERSION(3, 9))
+		return "The plan names log dirs. Run the file with kafops: on Kafka 2.6 to 3.8, "
+		       "kafka-reassign-partitions can take a log dir offline with such a plan.";
+	return "The file works with kafka-reassign-partitions and with kafops.";
+}
+
+static void planner_save(struct console *co, const char *path)
+{
+	const struct plan_form *form = &co->planner->form;
+	const struct ui_question question = { "save to: ", save_help(form), .answer = save_file };
+	struct err err = { 0 };
+
+	if (form->ed->plan->n == 0) {
+		console_say(co, true, "The plan is empty. No file was written.");
+	} else if (!*path) {
+		console_ask(co, question,
+			form->path[0] ? form->path
+				      : arena_printf(co->key_ar, "%s.json", form->name));
+		co->pr.is_proposed = true;
+	} else if (!save_file(co, path, &err)) {
+		console_say(co, true, "%s", err.text);
+	}
 }
 
 /* ---- steps 3 and 4 ---- */
@@ -77,17 +162,17 @@ static bool set_throttle(struct console *co, const char *text, struct err *err)
 
 static void ask_throttle(struct console *co)
 {
-	const char *help = arena_printf(co->planner->ar,
+	const char *help = arena_printf(co->key_ar,
 		"A throttle limits each broker's copy rate, so that clients keep their share of "
 		"network and disks. Type a rate (50MiB/s)%s or none.",
 		plan_form_accepts_time(&co->planner->form) ? ", the time to finish in (4h)," : "");
 
-	planner_ask(co, (struct plan_question){ "throttle: ", help, .answer = set_throttle }, "");
+	console_ask(co, (struct ui_question){ "throttle: ", help, .answer = set_throttle }, "");
 }
 
 /* Asks for what step 4 still needs. Each answer calls this again.
  * From step 4 itself, and if kafops can't run the plan, it leads to Kafka's tool. */
-void planner_continue(struct console *co)
+static void planner_continue(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
 	struct plan_totals totals = { 0 };
@@ -95,7 +180,7 @@ void planner_continue(struct console *co)
 	plan_form_check(form);
 	if (!plan_form_has_started(form))
 		totals = plan_check_totals(form->ed->check);
-	else if (runs_follow_plan(co))
+	else if (planner_follow_run(co))
 		return;
 	co->planner->continues = true;
 	if (totals.n_errors > 0)
@@ -105,7 +190,7 @@ void planner_continue(struct console *co)
 		ask_throttle(co);
 	else if ((console_where(co) & IN_CHECK) && !runs_refusal(co) &&
 		!plan_form_has_started(form))
-		runs_offer_start(co);
+		planner_offer_start(co);
 	else if (!form->is_saved)
 		planner_save(co, "");
 	else
@@ -116,14 +201,14 @@ void planner_continue(struct console *co)
 static void open_finding(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
-	const char *key = arena_strdup(pl->ar, screen_key(screens_top(&co->st)));
+	const char *key = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
 	const char *row = strchr(key, ':');
-	struct plan_key about = plan_key_parse(row ? row + 1 : "", pl->ar);
+	struct plan_key about = plan_key_parse(row ? row + 1 : "", co->key_ar);
 
 	if (row && about.topic && plan_find(pl->form.ed->plan, about.topic, about.partition)) {
 		screens_pop(&co->st, session_now(co->ss));
 		if (!(console_where(co) & IN_PLAN))
-			planner_show(co, &plan_list);
+			console_show(co, &plan_list);
 		planner_reveal(co, row + 1);
 	} else if (row) {
 		console_say(co, false, "This finding is not about a row. Press Esc to go back.");
@@ -146,7 +231,7 @@ static void open_view(struct console *co, const char *path)
 		if (where == IN_GOALS)
 			break;
 		if ((where & IN_PLANNED) || (where == IN_PROGRESS && i + 1 < co->st.n)) {
-			planner_show(co, co->st.v[i]->type);
+			console_show(co, co->st.v[i]->type);
 			return;
 		}
 	}
@@ -154,7 +239,7 @@ static void open_view(struct console *co, const char *path)
 	if (*path)
 		planner_load(co, path);
 	else if (co->planner->form.ed && !was_in_menu)
-		planner_show(co, &plan_list);
+		console_show(co, &plan_list);
 }
 
 static bool run_action(struct console *co, enum action a, const char *arg)
@@ -174,7 +259,7 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 		return true;
 	case ACTION_PLAN_CHECK:
 		plan_form_check(&co->planner->form);
-		planner_show(co, &check_page);
+		console_show(co, &check_page);
 		return true;
 	case ACTION_PLAN_FINDING:
 		open_finding(co);
@@ -191,6 +276,12 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 	case ACTION_PLAN_COPY_COMMAND:
 		console_copy(co);
 		return true;
+	case ACTION_RUN_START:
+		planner_ask_start(co);
+		return true;
+	case ACTION_RUN_ADDITIONAL:
+		planner_toggle_additional(co);
+		return true;
 	default:
 		return (console_where(co) & IN_PLAN) && planner_edit(co, a);
 	}
@@ -199,13 +290,41 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 bool planner_act(struct console *co, enum action a, const char *arg)
 {
 	planner_note_action(co, a);
-	if (!(keymap_row(a)->where & ~(uint64_t)IN_PLANNING) && console_is_frozen(co))
+	if (!(keymap_row(a)->where & ~(uint64_t)(IN_PLANNING | IN_ANY_RUN)) &&
+		console_is_frozen(co))
 		return true;
-	arena_clear(co->planner->ar);
 	co->planner->continues = false;
-	if (!run_action(co, a, arg))
+	if (a == ACTION_RUN_UNDO)
+		planner_undo_run(co, runs_entry_here(co));
+	else if (a == ACTION_RUN_AGAIN)
+		planner_plan_again(co, runs_entry_here(co));
+	else if (!run_action(co, a, arg))
 		return false;
 	screen_requery(screens_top(&co->st), session_now(co->ss));
+	return true;
+}
+
+static bool is_pasted_plan(const struct console *co, const struct term_event *ev)
+{
+	if (ev->key != KEYS_PASTE || !(console_where(co) & IN_GOALS))
+		return false;
+	return co->pr.kind == PROMPT_NONE ||
+		(co->pr.kind == PROMPT_QUESTION && (!ev->text || memchr(ev->text, '{', ev->n)));
+}
+
+bool planner_key(struct console *co, const struct term_event *ev)
+{
+	co->planner->form.last_key = session_mono(co->ss);
+	if (is_pasted_plan(co, ev)) {
+		planner_note_action(co, ACTION_NONE);
+		prompt_close(&co->pr, false);
+		planner_paste(co, ev);
+		return true;
+	}
+	if (co->pr.kind != PROMPT_QUESTION || co->question.input == INPUT_OTHER ||
+		keymap_find(IN_ALL, ev->key) == ACTION_REPAINT)
+		return false;
+	planner_answer_key(co, ev);
 	return true;
 }
 
@@ -215,13 +334,13 @@ bool planner_key_works(const struct console *co, enum action a)
 
 	switch (a) {
 	case ACTION_PLAN_DISCARD:
-		return screen_key(sc)[0] == '/' || str_same(screen_key(sc), PLAN_ROW_CONTINUE);
+		return planner_can_discard(co);
 	case ACTION_FILTER:
 		return !(sc->type->where & (IN_GOALS | IN_CHECK | IN_COMMANDS));
 	case ACTION_LINE_OLDER:
-		return co->pr.kind != PROMPT_PLAN;
+		return co->pr.kind != PROMPT_QUESTION;
 	case ACTION_LINE_COMPLETE:
-		return co->pr.kind != PROMPT_PLAN || co->planner->question.input != INPUT_OTHER;
+		return co->pr.kind != PROMPT_QUESTION || co->question.input != INPUT_OTHER;
 	default:
 		return true;
 	}

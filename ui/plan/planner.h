@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The console's plan view: what its keys do. Nothing here writes to the cluster. */
+/* The console's plan view: what its keys do. Its last step starts a run. */
 #ifndef UI_PLAN_PLANNER_H
 #define UI_PLAN_PLANNER_H
 
@@ -10,7 +10,7 @@ void planner_fini(struct console *co);
 void planner_update(struct console *co, const struct changes *ch);
 /* Returns false if the action is not the planner's. */
 bool planner_act(struct console *co, enum action a, const char *arg);
-/* Sees every key first. Returns true if it took the key: an answer, or a pasted plan. */
+/* Sees every key first. Returns true if it took the key: a list, or a pasted plan. */
 bool planner_key(struct console *co, const struct term_event *ev);
 bool planner_key_works(const struct console *co, enum action a);
 /* Returns false, and warns, if closing the plan would lose it. Repeating the action confirms. */

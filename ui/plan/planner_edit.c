@@ -12,24 +12,25 @@ struct plan_keys {
 
 static const char *partitions(const struct console *co, size_t n)
 {
-	return str_counted(co->planner->ar, n, "partition");
+	return str_counted(co->key_ar, n, "partition");
 }
 
 static struct plan_key cursor_of(const struct console *co)
 {
-	return plan_key_parse(screen_key(screens_top(&co->st)), co->planner->ar);
+	return plan_key_parse(screen_key(screens_top(&co->st)), co->key_ar);
 }
 
 /* The selected partitions, else the one in pl->row. */
-static struct plan_keys targets_of(struct plan_ui *pl)
+static struct plan_keys targets_of(struct console *co)
 {
+	struct plan_ui *pl = co->planner;
 	struct map_iter it = map_iter(pl->form.selected);
 	size_t most = map_count(it.mp) + 1;
-	struct plan_keys keys = { .v = arena_alloc(pl->ar, most * sizeof(*keys.v)) };
+	struct plan_keys keys = { .v = arena_alloc(co->key_ar, most * sizeof(*keys.v)) };
 	const char *text;
 
 	while (map_next(&it, &text, NULL)) {
-		keys.v[keys.n] = plan_key_parse(text, pl->ar);
+		keys.v[keys.n] = plan_key_parse(text, co->key_ar);
 		keys.n += keys.v[keys.n].topic != NULL;
 	}
 	if (keys.n == 0 && pl->row.topic)
@@ -60,7 +61,7 @@ static void commit(struct console *co, const char *verb)
 static void apply_to_targets(struct console *co,
 	void (*edit)(struct plan_editor *ed, struct plan_key key), const char *verb)
 {
-	struct plan_keys keys = targets_of(co->planner);
+	struct plan_keys keys = targets_of(co);
 
 	for (size_t i = 0; i < keys.n; i++)
 		edit(co->planner->form.ed, keys.v[i]);
@@ -71,24 +72,24 @@ static void apply_to_targets(struct console *co,
 
 void planner_reveal(struct console *co, const char *key)
 {
-	if (planner_move_to(co, key))
+	if (console_move_to(co, key))
 		return;
 	co->planner->form.rows_gen++;
-	if (planner_move_to(co, key))
+	if (console_move_to(co, key))
 		return;
 	console_filter(co, "");
-	planner_move_to(co, key);
+	console_move_to(co, key);
 }
 
 static void toggle_matrix(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
 	const struct view_type *other = sc->type == &plan_list ? &plan_matrix : &plan_list;
-	const char *filter = arena_strdup(co->planner->ar, sc->qu.text);
+	const char *filter = arena_strdup(co->key_ar, sc->qu.text);
 	struct tablewin_saved cursor = tablewin_save(&sc->tw);
 
 	screens_pop(&co->st, session_now(co->ss));
-	tablewin_restore(&planner_show(co, other)->tw, &cursor);
+	tablewin_restore(&console_show(co, other)->tw, &cursor);
 	console_filter(co, filter);
 }
 
@@ -129,42 +130,54 @@ static void select_all(struct console *co)
 
 /* ---- edits ---- */
 
+bool planner_stage_cell(struct console *co, const char *text, struct err *err)
+{
+	struct plan_ui *pl = co->planner;
+
+	plan_edit_cancel(pl->form.ed);
+	return co->question.input == INPUT_DIRS
+		? plan_input_dirs(pl->form.ed, pl->row, text, err)
+		: plan_input_replicas(pl->form.ed, pl->row, text, err);
+}
+
 static bool accept_cell(struct console *co, const char *text, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
 
-	if (!pl->question.stage(pl->form.ed, pl->row, text, err))
+	if (!planner_stage_cell(co, text, err))
 		return false;
+	pl->form.is_typing = false;
 	finish_step(co, plan_edit_commit(pl->form.ed));
 	return true;
 }
 
 static void edit_cell(struct console *co, bool is_dirs)
 {
-	static const struct plan_question replicas = { "new replicas: ",
+	static const struct ui_question replicas = { "new replicas: ",
 		"Type broker ids with commas. The first is the preferred leader. A first digit "
 		"replaces the old list; Backspace or a comma edits it.",
-		INPUT_TARGETS, accept_cell, "new", .stage = plan_input_replicas };
-	static const struct plan_question dirs = { "log dirs: ",
+		INPUT_TARGETS, .answer = accept_cell };
+	static const struct ui_question dirs = { "log dirs: ",
 		"Type BROKER:DIR for one or more replicas. The other replicas stay in their log "
 		"dir, or go where the broker chooses.",
-		INPUT_DIRS, accept_cell, "dirs", .stage = plan_input_dirs };
+		INPUT_DIRS, .answer = accept_cell };
 	struct plan_ui *pl = co->planner;
 	struct plan_entry entry;
 	const char *text = "";
 
-	if (!pl->row.topic || !plan_edit_entry(pl->form.ed, pl->row, pl->ar, &entry))
+	if (!pl->row.topic || !plan_edit_entry(pl->form.ed, pl->row, co->key_ar, &entry))
 		return;
 	/* From now on, the cursor follows the row. */
-	planner_move_to(co, plan_key_text(pl->row, pl->ar));
+	console_move_to(co, plan_key_text(pl->row, co->key_ar));
 	if (is_dirs && screens_top(&co->st)->type == &plan_matrix)
 		toggle_matrix(co);
 	if (!is_dirs)
-		text = ids_text(entry.replicas, entry.n_replicas, pl->ar);
+		text = ids_text(entry.replicas, entry.n_replicas, co->key_ar);
 	else if (entry.dirs)
-		text = plan_dirs_text(pl->form.fa.cl, &entry, pl->ar);
-	if (strlen(text) < LINEEDIT_MAX)
-		planner_ask(co, is_dirs ? dirs : replicas, text);
+		text = plan_dirs_text(pl->form.fa.cl, &entry, co->key_ar);
+	pl->form.is_typing = strlen(text) < LINEEDIT_MAX;
+	if (pl->form.is_typing)
+		console_ask(co, is_dirs ? dirs : replicas, text);
 	else
 		console_say(
 			co, true, "This list is too long for the form. Edit it in the saved file.");
@@ -173,7 +186,7 @@ static void edit_cell(struct console *co, bool is_dirs)
 
 static bool replace(struct console *co, const char *text, struct err *err)
 {
-	struct plan_keys keys = targets_of(co->planner);
+	struct plan_keys keys = targets_of(co);
 	struct goal goal;
 
 	if (!goal_parse(&goal, GOAL_REPLACE, text, err))
@@ -189,14 +202,13 @@ static bool replace(struct console *co, const char *text, struct err *err)
 static void ask_replace(struct console *co)
 {
 	size_t n = map_count(co->planner->form.selected);
-	const char *help = arena_printf(co->planner->ar,
+	const char *help = arena_printf(co->key_ar,
 		"Type two broker ids, for example 8=11. This changes the column NEW of %s.",
-		n > 0 ? str_counted(co->planner->ar, n, "selected partition")
+		n > 0 ? str_counted(co->key_ar, n, "selected partition")
 		      : "this row. For more rows, first select them with Space or A");
 
-	planner_ask(co,
-		(struct plan_question){
-			"replace OLD=NEW: ", help, INPUT_BROKERS, .answer = replace },
+	console_ask(co,
+		(struct ui_question){ "replace OLD=NEW: ", help, INPUT_BROKERS, .answer = replace },
 		"");
 }
 
@@ -209,7 +221,7 @@ static void copy_down(struct console *co)
 	if (map_count(pl->form.selected) == 0)
 		console_move(co, ACTION_DOWN);
 	pl->row = cursor_of(co);
-	keys = targets_of(pl);
+	keys = targets_of(co);
 	for (size_t i = 0; source.topic && i < keys.n; i++)
 		plan_edit_copy(pl->form.ed, keys.v[i], source);
 	commit(co, "changed");
@@ -226,7 +238,7 @@ static void undo(struct console *co, bool is_redo)
 	}
 	finish_step(co, n);
 	if (plan_find(ed->plan, ed->last.topic, ed->last.partition))
-		planner_reveal(co, plan_key_text(ed->last, co->planner->ar));
+		planner_reveal(co, plan_key_text(ed->last, co->key_ar));
 	console_say(co, false, is_redo ? "Redone for %s." : "Undone for %s. Press Ctrl-R to redo.",
 		partitions(co, n));
 }
@@ -236,7 +248,7 @@ static void compare(struct console *co)
 	struct plan_form *form = &co->planner->form;
 	const struct plan *plan = form->ed->plan;
 	size_t n_outdated = 0, n_done = 0, n_missing = 0;
-	struct item it = { .cl = form->fa.cl, .ar = co->planner->ar };
+	struct item it = { .cl = form->fa.cl, .ar = co->key_ar };
 
 	plan_form_check(form);
 	for (size_t i = 0; i < plan->n; i++) {

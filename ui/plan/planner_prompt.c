@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The planner's questions, and the lines that explain a question or the row under the cursor. */
+/* Completes and previews answers, and explains a question or the row under the cursor. */
 #include <string.h>
 
 #include "planner_parts.h"
@@ -7,70 +7,27 @@
 
 enum { FOOTER_HEIGHT = 3, CHECK_OTHER_LINES = 7 /* the frame, the header and the hint */ };
 
-void planner_ask(struct console *co, struct plan_question question, const char *text)
-{
-	struct plan_ui *pl = co->planner;
-
-	pl->question = question;
-	pl->form.is_typing = question.stage != NULL;
-	err_init(&pl->mistake);
-	prompt_open(&co->pr, PROMPT_PLAN, text);
-	str_printf(co->pr.question, sizeof(co->pr.question), "%s", question.label);
-}
-
-bool planner_is_yes(const char *text)
-{
-	return str_same(text, "y") || str_same(text, "yes");
-}
-
-static void close_question(struct console *co)
-{
-	struct plan_form *form = &co->planner->form;
-
-	if (form->is_typing)
-		plan_edit_cancel(form->ed);
-	form->is_typing = false;
-	prompt_close(&co->pr, false);
-}
-
-static void accept_answer(struct console *co)
-{
-	struct plan_ui *pl = co->planner;
-	const char *text = arena_strdup(pl->ar, co->pr.le.text);
-	struct plan_question question = pl->question;
-	struct err err;
-
-	err_init(&err);
-	close_question(co);
-	if (!question.answer(co, text, &err)) {
-		planner_ask(co, question, question.must_be_typed ? "" : text);
-		pl->mistake = err;
-	}
-	screen_requery(screens_top(&co->st), session_now(co->ss));
-}
-
 static struct completions completions_of(const struct console *co)
 {
 	const struct plan_ui *pl = co->planner;
 	struct plan_entry entry = { 0 };
 
-	if (pl->question.stage)
+	if (pl->form.is_typing)
 		plan_edit_entry(pl->form.ed, pl->row, co->ar, &entry);
-	return plan_complete(pl->form.fa.cl, pl->question.input, &entry, co->pr.le.text, co->ar);
+	return plan_complete(pl->form.fa.cl, co->question.input, &entry, co->pr.le.text, co->ar);
 }
 
 static void preview_answer(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
 
-	err_init(&pl->mistake);
-	if (!pl->question.stage)
+	err_init(&co->mistake);
+	if (!pl->form.is_typing)
 		return;
-	plan_edit_cancel(pl->form.ed);
-	if (pl->question.stage(pl->form.ed, pl->row, co->pr.le.text, &pl->mistake))
+	if (planner_stage_cell(co, co->pr.le.text, &co->mistake))
 		plan_edit_preview(pl->form.ed);
 	else if (completions_of(co).n > 0)
-		err_init(&pl->mistake); /* the word is only unfinished */
+		err_init(&co->mistake); /* the word is only unfinished */
 }
 
 static void each_completion(void *ctx, prompt_take_fn *take, void *take_ctx)
@@ -82,14 +39,6 @@ static void each_completion(void *ctx, prompt_take_fn *take, void *take_ctx)
 		take(take_ctx,
 			arena_printf(
 				co->ar, "%.*s%s", (int)words.start, co->pr.le.text, words.v[i]));
-}
-
-static bool is_pasted_plan(const struct console *co, const struct term_event *ev)
-{
-	if (ev->key != KEYS_PASTE || !(console_where(co) & IN_GOALS))
-		return false;
-	return co->pr.kind == PROMPT_NONE ||
-		(co->pr.kind == PROMPT_PLAN && (!ev->text || memchr(ev->text, '{', ev->n)));
 }
 
 /* The prompt would join pasted lines, and "2\n3" must not become broker 23. */
@@ -111,60 +60,32 @@ static enum prompt_result paste_list(struct console *co, const struct term_event
 	return result;
 }
 
-static enum prompt_result edit_answer(struct console *co, const struct term_event *ev)
+void planner_answer_key(struct console *co, const struct term_event *ev)
 {
-	if (co->planner->question.must_be_typed &&
-		(ev->key == KEYS_PASTE || (ev->key == KEYS_ENTER && ev->is_behind))) {
-		str_printf(co->pr.note, sizeof(co->pr.note), "%s",
-			ev->key == KEYS_PASTE ? "type it, don't paste it"
-					      : "pasted? Press Enter again");
-		return PROMPT_IGNORED;
-	}
-	if (ev->key == KEYS_PASTE && ev->text && co->planner->question.input != INPUT_OTHER)
-		return paste_list(co, ev);
-	if (co->planner->form.is_typing && (ev->key == ',' || ev->key == ' '))
-		co->pr.is_proposed = false;
-	return console_prompt_edit(co, ev);
-}
+	struct plan_form *form = &co->planner->form;
+	enum prompt_result result;
 
-bool planner_key(struct console *co, const struct term_event *ev)
-{
-	co->planner->form.last_key = session_mono(co->ss);
-	if (is_pasted_plan(co, ev)) {
-		planner_note_action(co, ACTION_NONE);
-		close_question(co);
-		planner_paste(co, ev);
-		return true;
-	}
-	if (co->pr.kind != PROMPT_PLAN || keymap_find(IN_ALL, ev->key) == ACTION_REPAINT)
-		return false;
-	switch (edit_answer(co, ev)) {
-	case PROMPT_COMPLETE:
+	if (form->is_typing && (ev->key == ',' || ev->key == ' '))
+		co->pr.is_proposed = false;
+	result =
+		ev->key == KEYS_PASTE && ev->text ? paste_list(co, ev) : console_answer_key(co, ev);
+	if (result == PROMPT_COMPLETE) {
 		prompt_complete(&co->pr, each_completion, co);
 		co->pr.note[0] = '\0'; /* the footer lists the completions */
-		preview_answer(co);
-		break;
-	case PROMPT_EDITED:
-		preview_answer(co);
-		break;
-	case PROMPT_ACCEPTED:
-		accept_answer(co);
-		break;
-	case PROMPT_CANCELLED:
-		close_question(co);
-		break;
-	default:
-		break;
 	}
-	return true;
+	if (result == PROMPT_COMPLETE || result == PROMPT_EDITED)
+		preview_answer(co);
+	if (result == PROMPT_CANCELLED && form->is_typing) {
+		plan_edit_cancel(form->ed);
+		form->is_typing = false;
+	}
 }
 
 int planner_edited_column(const struct console *co)
 {
-	const struct plan_ui *pl = co->planner;
+	const char *column = co->question.input == INPUT_DIRS ? "dirs" : "new";
 
-	return pl->form.is_typing ? view_column(screens_top(&co->st)->type, pl->question.column)
-				  : -1;
+	return co->planner->form.is_typing ? view_column(screens_top(&co->st)->type, column) : -1;
 }
 
 /* ---- the footer ---- */
@@ -199,12 +120,12 @@ static void put_finding(const struct console *co, struct cell *cell)
 static struct plan_footer question_footer(const struct console *co)
 {
 	const struct plan_ui *pl = co->planner;
-	struct plan_footer footer = { .text.text = pl->question.help, .height = FOOTER_HEIGHT };
+	struct plan_footer footer = { .text.text = co->question.help, .height = FOOTER_HEIGHT };
 	struct completions words = completions_of(co);
 	struct strbuf line;
 
-	if (pl->mistake.code)
-		footer.text = (struct cell){ pl->mistake.text, CELL_WRONG };
+	if (co->mistake.code)
+		footer.text = (struct cell){ co->mistake.text, CELL_WRONG };
 	else if (pl->form.is_typing)
 		put_finding(co, &footer.text);
 	strbuf_init(&line);
@@ -283,7 +204,7 @@ struct plan_footer planner_footer(const struct console *co)
 {
 	struct plan_footer footer = { .height = 1 };
 
-	if (co->pr.kind == PROMPT_PLAN)
+	if (co->pr.kind == PROMPT_QUESTION)
 		return question_footer(co);
 	switch (screens_top(&co->st)->type->where) {
 	case IN_PLAN:

@@ -4,9 +4,10 @@
 #include <string.h>
 
 #include "core/run/unmet.h"
-#include "runs_parts.h"
 #include "ui/console/status.h"
+#include "ui/runs/runs.h"
 #include "ui/terminal/term.h"
+#include "view/plans/plan_form.h"
 #include "view/runs/run_report.h"
 
 enum { QUIT_WAIT_MS = 3000 };
@@ -60,16 +61,36 @@ bool runs_may_write(struct console *co)
 	return !refusal;
 }
 
-bool runs_is_count(const char *text, size_t n, struct err *err)
+static const char *key_here(const struct console *co)
 {
-	char count[UNITS_TEXT_MAX];
-	int64_t typed;
+	const struct screen *sc = screens_top(&co->st);
 
-	return str_to_i64(text, (int64_t)n, (int64_t)n, &typed) ||
-		str_same(text, units_count(count, (int64_t)n)) ||
-		err_set(err, ERR_USAGE,
-			"That isn't the number of partitions. Nothing was sent. Try again, or "
-			"press Esc.");
+	return sc->view->arg ? sc->view->arg : screen_key(sc);
+}
+
+const struct move *runs_move_here(const struct console *co)
+{
+	return console_where(co) & IN_FOLLOWING ? moves_find(co->world.moves, key_here(co)) : NULL;
+}
+
+const struct run_entry *runs_entry_here(const struct console *co)
+{
+	const struct run_list *list = co->runs->list;
+	const struct move *mv = runs_move_here(co);
+
+	if (!(console_where(co) & IN_FOLLOWING))
+		return run_entry_named(list, key_here(co));
+	if (mv && (move_is_active(mv) || !run_entry_open_at(list, 0)))
+		return move_owner(list, mv);
+	return run_entry_open_at(list, 1) ? NULL : run_entry_open_at(list, 0);
+}
+
+void runs_open(struct console *co, const char *id)
+{
+	wall_ms now = session_now(co->ss);
+
+	if (!screens_pop_to(&co->st, &progress_page, now) || !str_same(key_here(co), id))
+		screens_push(&co->st, &progress_page, id, now);
 }
 
 /* ---- news ---- */
@@ -257,7 +278,7 @@ static const char *after_quit(const struct run *run)
 
 static bool quit(struct console *co, const char *text, struct err *err)
 {
-	if (planner_is_yes(text)) {
+	if (console_is_yes(text)) {
 		runner_stop(co->runs->runner);
 		co->runs->quit_at.ms = session_mono(co->ss).ms + QUIT_WAIT_MS;
 		console_say(co, false, "Quitting after the answer to the last request.");
@@ -274,9 +295,9 @@ void runs_quit(struct console *co)
 			ours = entry;
 	co->quit = !ours;
 	if (ours)
-		planner_ask(co,
-			(struct plan_question){ "Quit anyway? (yes or no) ",
-				arena_printf(co->planner->ar,
+		console_ask(co,
+			(struct ui_question){ "Quit anyway? (yes or no) ",
+				arena_printf(co->key_ar,
 					"Run %s isn't finished. %s The next start offers to resume "
 					"it.",
 					run_entry_name(ours, co->ar), after_quit(ours->run)),

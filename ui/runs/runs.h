@@ -1,16 +1,39 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The console's runs: starts them, reports on them, and takes the keys that steer. */
+/* The console's runs: reports on them, and takes the keys that steer them. */
 #ifndef UI_RUNS_RUNS_H
 #define UI_RUNS_RUNS_H
 
+#include "app/runs/runner.h"
+#include "base/map.h"
+#include "core/run/run_check.h"
 #include "ui/console/console.h"
+#include "view/runs/run_views.h"
+
+struct run_ui {
+	struct runner *runner; /* the world's */
+	const struct run_list *list;
+	struct run_form form;
+	uint64_t plan_version; /* that form.run was made from */
+	struct map *driven;    /* the ids of the runs whose end is still to be announced */
+	struct map *offered;   /* the ids of the runs that need no more offer to resume */
+	mono_ms quit_at;       /* at the latest, if a request stays unanswered; {0}: not quitting */
+
+	/* The last message about a run. It ends when the run changes. */
+	struct {
+		char text[CONSOLE_MESSAGE_MAX], id[VIEW_ARG_MAX];
+		uint64_t fact; /* 0: our request is pending */
+		bool is_offer;
+	} said;
+
+	/* What the open question is about. */
+	char subject[VIEW_ARG_MAX]; /* a run's id or a move's key */
+	enum run_verb verb;
+};
 
 void runs_init(struct console *co);
 void runs_fini(struct console *co);
 /* Call with each turn, also without a frame. */
 void runs_follow(struct console *co);
-/* Call before each frame, after planner_update. */
-void runs_update(struct console *co);
 /* Returns false if the action isn't about runs or moves. */
 bool runs_act(struct console *co, enum action a);
 bool runs_key_works(const struct console *co, enum action a);
@@ -19,12 +42,18 @@ bool runs_need_attention(const struct console *co);
 
 /* Opens the page of a run. */
 void runs_open(struct console *co, const char *id);
-/* Opens the run that carries out the open plan. Returns false if there is none. */
-bool runs_follow_plan(struct console *co);
 /* Why kafops can't run a plan itself, or NULL. */
 const char *runs_refusal(const struct console *co);
-/* Opens step 4 for the open plan. */
-void runs_offer_start(struct console *co);
+/* Call it after each change of the runner. */
+void runs_changed(struct console *co);
+/* Ties the present message to the state of a run, or to the outcome of our request for it. */
+void runs_tie_message(struct console *co, const char *id);
+/* Returns false, and says why, if nothing can be sent. */
+bool runs_may_write(struct console *co);
+/* The move under the cursor or on the page, or NULL. */
+const struct move *runs_move_here(const struct console *co);
+/* The run that the keys apply to, or NULL. */
+const struct run_entry *runs_entry_here(const struct console *co);
 
 /* Quits, after a question if this console drives a run. */
 void runs_quit(struct console *co);

@@ -57,7 +57,7 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 	size_t n = run_count_cancellable(ru->form.cancel);
 	enum gate_verdict verdict;
 
-	if (!runs_is_count(text, n, err))
+	if (!console_is_count(text, n, err))
 		return false;
 	verdict = runner_confirm_cancel(ru->runner, &ru->form.cancel, ru->form.cancel_run, err);
 	if (has_changed(co, verdict))
@@ -80,8 +80,8 @@ void runs_ask_cancel(struct console *co)
 {
 	if (run_count_cancellable(co->runs->form.cancel) > 0 &&
 		!has_changed(co, runner_accept_cancel(co->runs->runner, &co->runs->form.cancel)))
-		planner_ask(co,
-			(struct plan_question){ "Type how many partitions to cancel: ",
+		console_ask(co,
+			(struct ui_question){ "Type how many partitions to cancel: ",
 				"Esc leaves the moves as they are.", .answer = cancel,
 				.must_be_typed = true },
 			"");

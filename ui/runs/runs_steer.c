@@ -70,7 +70,7 @@ static const char *driver_text(const struct run_entry *entry, struct arena *ar)
 
 static bool confirm_order(struct console *co, const char *text, struct err *err)
 {
-	if (planner_is_yes(text))
+	if (console_is_yes(text))
 		send_order(co, co->runs->verb, 0);
 	else
 		console_say(co, false, "Nothing was sent.");
@@ -89,12 +89,12 @@ void runs_steer(struct console *co, enum run_verb verb)
 		console_say(co, true, "%s", err.text);
 		return;
 	}
-	help = driver_text(entry, co->planner->ar);
+	help = driver_text(entry, co->key_ar);
 	if (verb == ORDER_CLOSE)
-		help = arena_printf(co->planner->ar, "Left: %s. " RUN_CLOSE_EFFECT,
+		help = arena_printf(co->key_ar, "Left: %s. " RUN_CLOSE_EFFECT,
 			run_left_text(entry->run, session_cluster(co->ss), co->ar));
 	if (verb == ORDER_CANCEL_FULL)
-		help = arena_printf(co->planner->ar,
+		help = arena_printf(co->key_ar,
 			"Partitions that copy into a full disk keep their original replicas. On "
 			"Kafka 2.6.0 to 3.4.0 this frees no space. After a cancelled move between "
 			"log dirs, retention and compaction stay off for that replica until its "
@@ -107,15 +107,14 @@ void runs_steer(struct console *co, enum run_verb verb)
 			console_say(co, false, "The run isn't paused.");
 			return;
 		}
-		help = arena_printf(co->planner->ar,
+		help = arena_printf(co->key_ar,
 			"More partitions will start, despite the problem that the run is waiting "
 			"for. %s",
 			help);
 	}
 	if (*help)
-		planner_ask(co,
-			(struct plan_question){
-				verbs[verb].question, help, .answer = confirm_order },
+		console_ask(co,
+			(struct ui_question){ verbs[verb].question, help, .answer = confirm_order },
 			"");
 	else
 		send_order(co, verb, 0);
@@ -160,8 +159,8 @@ static bool set_move_throttle(struct console *co, const char *text, struct err *
 static void ask_move_throttle(struct console *co, const struct move *mv)
 {
 	str_printf(co->runs->subject, sizeof(co->runs->subject), "%s", mv->key);
-	planner_ask(co,
-		(struct plan_question){ "throttle: ",
+	console_ask(co,
+		(struct ui_question){ "throttle: ",
 			"No known run has started this move. Type a rate (50MiB/s) or none. The "
 			"next page shows which settings would change.",
 			.answer = set_move_throttle },
@@ -184,10 +183,10 @@ void runs_ask_throttle(struct console *co)
 	is_between_dirs = (mv && move_is_active(mv) && move_is_between_dirs(mv)) ||
 		!run_copies_between_brokers(entry->run);
 	co->runs->verb = is_between_dirs ? ORDER_DIR_THROTTLE : ORDER_THROTTLE;
-	planner_ask(co,
-		(struct plan_question){
+	console_ask(co,
+		(struct ui_question){
 			is_between_dirs ? "throttle between log dirs: " : "throttle: ",
-			arena_printf(co->planner->ar,
+			arena_printf(co->key_ar,
 				"The run's throttle is %s. Type a rate (50MiB/s) or none. %s",
 				run_throttle_text(entry->run, co->ar), driver_text(entry, co->ar)),
 			.answer = set_run_throttle },

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "ui/console/console_parts.h"
+/* Sets up the console, the planner and the runs, and passes each key and each change to them. */
+#include "ui/dispatch.h"
 
 #include <ctype.h>
 #include <string.h>
 
+#include "app/audit.h"
 #include "app/options.h"
 #include "app/session/session.h"
 #include "base/err.h"
@@ -23,59 +25,7 @@
 
 enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 
-static const struct console_view console_view_list[] = {
-	{ "1", "overview", ACTION_VIEW_OVERVIEW, &overview_page },
-	{ "2", "topics", ACTION_VIEW_TOPICS, &topic_list },
-	{ "3", "brokers", ACTION_VIEW_BROKERS, &broker_list },
-	{ "4", "deletions", ACTION_VIEW_DELETIONS, &deletion_list },
-	{ "5", "moves", ACTION_VIEW_MOVES, &move_list },
-	{ "6", "dirs", ACTION_VIEW_DIRS, &dir_list },
-	{ "7", "plan", ACTION_VIEW_PLAN, &goal_page },
-	{ "8", "journal", ACTION_VIEW_JOURNAL, &journal_list },
-	{ "?", "help", ACTION_HELP, &help_page },
-};
-
-const struct console_view *console_views(size_t *n)
-{
-	*n = sizeof(console_view_list) / sizeof(console_view_list[0]);
-	return console_view_list;
-}
-
-uint64_t console_where(const struct console *co)
-{
-	uint64_t where = screens_top(&co->st)->type->where;
-
-	return where | (session_replay(co->ss).is_replay ? IN_REPLAY : 0);
-}
-
 /* ---- screens ----------------------------------------------------------------- */
-
-/* A picture is held while one looks at it: who leaves it lets it go. */
-static void console_unfreeze(struct console *co)
-{
-	if (co->st.n > 0 && screens_top(&co->st)->frozen)
-		screen_freeze(screens_top(&co->st), false, session_now(co->ss));
-}
-
-static void console_open(struct console *co, const struct view_type *type, const char *arg)
-{
-	arg = arg ? arena_strdup(co->ar, arg) : NULL; /* it may be a key of the paused picture */
-	console_unfreeze(co);
-	screens_push(&co->st, type, arg, session_now(co->ss));
-}
-
-/* All of a view: a filter that the row of another view set is dropped, one that was typed stays. */
-void console_view(struct console *co, const struct view_type *type)
-{
-	if (screens_top(&co->st)->type != type) {
-		console_change_away(co);
-		console_unfreeze(co);
-		if (!screens_pop_to(&co->st, type, session_now(co->ss)))
-			console_open(co, type, NULL);
-	}
-	if (screens_top(&co->st)->is_filtered_by_row)
-		console_filter(co, "");
-}
 
 /* The key of the topics shows all topics, also after a filter was typed. */
 static void console_view_by_key(struct console *co, const struct view_type *type)
@@ -136,21 +86,12 @@ static void console_open_topic(struct console *co, const char *name)
 		console_open(co, &partition_list, name);
 }
 
-bool console_is_frozen(struct console *co)
-{
-	if (!screens_top(&co->st)->frozen)
-		return false;
-	console_say(co, false, "The screen is paused. Press P to resume.");
-	return true;
-}
-
 void console_update(struct console *co, const struct changes *ch)
 {
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_change_update(co);
 	planner_update(co, ch);
-	runs_update(co);
 	screens_update(&co->st, ch, session_now(co->ss));
 }
 
@@ -189,28 +130,25 @@ static void console_freeze(struct console *co)
 		screen_requery(sc, session_now(co->ss));
 }
 
-void console_move(struct console *co, enum action a)
+/* What came of a request that is out is written down by this program alone: the first time that is said. */
+static void console_quit(struct console *co)
 {
-	struct screen *sc = screens_top(&co->st);
-	const struct table *tb = screen_table(sc);
-	long page = sc->tw.page > 1 ? (long)sc->tw.page - 1 : 1;
+	uint64_t out = change_running(co->world.op.change);
+	char id[RECORD_ID_MAX];
 
-	switch (a) {
-	case ACTION_UP: tablewin_move(&sc->tw, tb, -1); break;
-	case ACTION_DOWN: tablewin_move(&sc->tw, tb, 1); break;
-	case ACTION_PAGE_UP: tablewin_move(&sc->tw, tb, -page); break;
-	case ACTION_HELP_PAGE:
-	case ACTION_PAGE_DOWN: tablewin_move(&sc->tw, tb, page); break;
-	case ACTION_FIRST: tablewin_move(&sc->tw, tb, -(long)tb->n_rows); break;
-	case ACTION_LAST: tablewin_move(&sc->tw, tb, (long)tb->n_rows); break;
-	case ACTION_LEFT: tablewin_shift(&sc->tw, tb, (size_t)co->width, -1); break;
-	case ACTION_RIGHT: tablewin_shift(&sc->tw, tb, (size_t)co->width, 1); break;
-	default: break;
+	if (out == co->quit_told || out == 0) {
+		if (planner_may_drop(co))
+			runs_quit(co);
+		return;
 	}
+	co->quit_told = out;
+	console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.", co->world.op.change->cm->ops->name, record_id_text(id, out));
+	co->until_answer = out;
 }
 
 static void console_act(struct console *co, enum action a, const char *arg)
 {
+	arena_clear(co->key_ar);
 	if (planner_act(co, a, arg) || runs_act(co, a))
 		return;
 	switch (a) {
@@ -396,16 +334,6 @@ static void console_candidates(void *ctx, prompt_take_fn *take, void *take_ctx)
 			take(take_ctx, line);
 }
 
-enum prompt_result console_prompt_edit(struct console *co, const struct term_event *ev)
-{
-	if (ev->key != KEYS_PASTE)
-		return prompt_key(&co->pr, ev->key);
-	if (ev->text)
-		return prompt_paste(&co->pr, ev->text, ev->n);
-	str_printf(co->pr.note, sizeof(co->pr.note), "not pasted: the text is too long or incomplete");
-	return PROMPT_IGNORED;
-}
-
 static void console_prompt_key(struct console *co, const struct term_event *ev)
 {
 	enum prompt_result re;
@@ -442,6 +370,17 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 
 /* ---- keys and mouse ---------------------------------------------------------------------- */
 
+static bool console_needs_look(const struct console *co, const char *view)
+{
+	if (!strcmp(view, "journal"))
+		return co->unknown_at.ms != 0 && session_now(co->ss).ms - co->unknown_at.ms < AUDIT_UNKNOWN_MS;
+	if (!strcmp(view, "moves"))
+		return moves_totals(co->world.moves)->by_phase[MOVE_STUCK] > 0;
+	if (!strcmp(view, "plan"))
+		return runs_need_attention(co);
+	return status_needs_look(session_cluster(co->ss), co->world.deletions, view);
+}
+
 void console_view_text(const struct console *co, const struct console_view *cv, char out[CONSOLE_VIEW_MAX])
 {
 	str_printf(out, CONSOLE_VIEW_MAX, "%s%s%s", cv->key, cv->name, console_needs_look(co, cv->name) ? "!" : "");
@@ -449,16 +388,18 @@ void console_view_text(const struct console *co, const struct console_view *cv, 
 
 static void console_click_view(struct console *co, int x)
 {
+	size_t n;
+	const struct console_view *views = console_views(&n);
 	int at = 0;
 
-	for (size_t i = 0; i < sizeof(console_view_list) / sizeof(console_view_list[0]); i++) {
+	for (size_t i = 0; i < n; i++) {
 		char text[CONSOLE_VIEW_MAX];
 		int w;
 
-		console_view_text(co, &console_view_list[i], text);
+		console_view_text(co, &views[i], text);
 		w = canvas_columns(text);
 		if (x >= at && x < at + w) {
-			console_act(co, console_view_list[i].action, "");
+			console_act(co, views[i].action, "");
 			return;
 		}
 		at += w + 1;
@@ -499,6 +440,8 @@ static void console_take_key(struct console *co, const struct term_event *ev)
 	if (co->pr.kind != PROMPT_NONE) {
 		if (keymap_find(IN_ALL, ev->key) == ACTION_REPAINT)
 			canvas_repaint();
+		else if (co->pr.kind == PROMPT_QUESTION)
+			console_answer_key(co, ev);
 		else
 			console_prompt_key(co, ev);
 		return;
@@ -536,14 +479,6 @@ void console_key(struct console *co, const struct term_event *ev)
 
 /* ---- all ------------------------------------------------------------------------------ */
 
-const struct console_view *console_view_named(const char *name)
-{
-	for (size_t i = 0; i < sizeof(console_view_list) / sizeof(console_view_list[0]); i++)
-		if (!strcmp(console_view_list[i].name, name))
-			return &console_view_list[i];
-	return NULL;
-}
-
 void console_init(struct console *co, struct session *ss, const struct options *opt, const struct console_view *first)
 {
 	char note[CONSOLE_MESSAGE_MAX];
@@ -551,6 +486,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	*co = (struct console){ .ss = ss, .opt = opt, .dirty = true };
 	session_wait_for_new_topics(ss);
 	co->ar = arena_new(0);
+	co->key_ar = arena_new(0);
 	prompt_init(&co->pr);
 	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS);
 	screens_init(&co->st, &co->world.facts);
@@ -575,4 +511,5 @@ void console_fini(struct console *co)
 	prompt_fini(&co->pr);
 	tablewin_saved_fini(&co->before_tw);
 	arena_free(&co->ar);
+	arena_free(&co->key_ar);
 }

@@ -3,8 +3,8 @@
  * Paints the whole: cluster, views, title or banner, content, message or prompt, keys.
  * Thread: UI thread.
  */
-#ifndef UI_CONSOLE_FRAME_H
-#define UI_CONSOLE_FRAME_H
+#ifndef UI_FRAME_H
+#define UI_FRAME_H
 
 struct console;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 4: turns the open plan into a run, after a fresh check and a typed confirmation. */
 #include "core/reassign/forecast.h"
-#include "runs_parts.h"
+#include "planner_parts.h"
 
 static void prepare(struct console *co)
 {
@@ -23,7 +23,7 @@ static void prepare(struct console *co)
 	co->runs->plan_version = plan->version;
 }
 
-void runs_update(struct console *co)
+void planner_start_update(struct console *co)
 {
 	struct plan_form *plan = &co->planner->form;
 	bool was_for_run = plan->fa.is_for_run;
@@ -35,7 +35,7 @@ void runs_update(struct console *co)
 		prepare(co);
 }
 
-void runs_offer_start(struct console *co)
+void planner_offer_start(struct console *co)
 {
 	struct plan_form *plan = &co->planner->form;
 
@@ -43,10 +43,10 @@ void runs_offer_start(struct console *co)
 	plan->has_chosen_throttle |= plan->fa.settings.throttle > 0;
 	co->runs->form.is_additional = false;
 	prepare(co);
-	planner_show(co, &start_page);
+	console_show(co, &start_page);
 }
 
-void runs_toggle_additional(struct console *co)
+void planner_toggle_additional(struct console *co)
 {
 	co->runs->form.is_additional = !co->runs->form.is_additional;
 	prepare(co);
@@ -54,7 +54,7 @@ void runs_toggle_additional(struct console *co)
 		co->runs->form.is_additional ? "may" : "won't");
 }
 
-bool runs_follow_plan(struct console *co)
+bool planner_follow_run(struct console *co)
 {
 	const struct run_entry *entry = plan_owner(co->runs->list, co->planner->form.ed->plan);
 
@@ -75,7 +75,7 @@ static bool check_again(struct console *co)
 	plan_form_check(plan);
 	prepare(co);
 	totals = plan_check_totals(plan->ed->check);
-	ru->n_warnings = totals.n_warnings + ru->form.findings->n_findings;
+	co->planner->n_warnings = totals.n_warnings + ru->form.findings->n_findings;
 	if (cluster_is_stale(plan->fa.cl) || !plan->fa.cl->loaded_once)
 		why = "Can't check the plan, because ZooKeeper's data isn't up to date.";
 	else if (totals.n_errors > 0 || plan_has_error(ru->form.findings))
@@ -92,21 +92,22 @@ static bool check_again(struct console *co)
 static bool start(struct console *co, const char *text, struct err *err)
 {
 	struct run_ui *ru = co->runs;
-	size_t n_warnings = ru->n_warnings;
+	size_t n_warnings = co->planner->n_warnings;
 	const struct run_entry *entry;
 
 	if (!check_again(co))
 		return true;
-	if (ru->n_warnings > n_warnings) {
+	if (co->planner->n_warnings > n_warnings) {
 		console_say(co, true,
 			"The plan has a new warning. Nothing was sent. Press Esc to see it.");
 		return true;
 	}
-	if (!runs_is_count(text, ru->form.run->n_parts, err))
+	if (!console_is_count(text, ru->form.run->n_parts, err))
 		return false;
 	entry = runner_start(ru->runner, ru->form.run, err);
 	ru->form.run = NULL;
 	if (entry) {
+		planner_enter(co, false);
 		planner_close(co);
 		runs_open(co, entry->id);
 	} else {
@@ -117,14 +118,14 @@ static bool start(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-void runs_ask_start(struct console *co)
+void planner_ask_start(struct console *co)
 {
 	struct command_facts fa = operate_facts(&co->world.op);
 
 	if (check_again(co))
-		planner_ask(co,
-			(struct plan_question){ "Type how many partitions to move: ",
-				arena_printf(co->planner->ar, "This starts the run in cluster %s.",
+		console_ask(co,
+			(struct ui_question){ "Type how many partitions to move: ",
+				arena_printf(co->key_ar, "This starts the run in cluster %s.",
 					command_cluster_name(co->ar, &fa)),
 				.answer = start, .must_be_typed = true },
 			"");

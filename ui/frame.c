@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "ui/console/frame.h"
+#include "ui/frame.h"
 
 #include <string.h>
 
@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "ui/terminal/canvas.h"
-#include "ui/console/console.h"
+#include "ui/dispatch.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/layout.h"

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Opens and leaves screens, and moves the cursor. */
+#include "ui/console/console.h"
+
+#include <string.h>
+
+#include "ui/views/help.h"
+#include "ui/views/scr_confirm.h"
+#include "view/overview/overview_views.h"
+#include "view/plans/plan_form.h"
+
+static const struct console_view views[] = {
+	{ "1", "overview", ACTION_VIEW_OVERVIEW, &overview_page },
+	{ "2", "topics", ACTION_VIEW_TOPICS, &topic_list },
+	{ "3", "brokers", ACTION_VIEW_BROKERS, &broker_list },
+	{ "4", "deletions", ACTION_VIEW_DELETIONS, &deletion_list },
+	{ "5", "moves", ACTION_VIEW_MOVES, &move_list },
+	{ "6", "dirs", ACTION_VIEW_DIRS, &dir_list },
+	{ "7", "plan", ACTION_VIEW_PLAN, &goal_page },
+	{ "8", "journal", ACTION_VIEW_JOURNAL, &journal_list },
+	{ "?", "help", ACTION_HELP, &help_page },
+};
+
+const struct console_view *console_views(size_t *n)
+{
+	*n = sizeof(views) / sizeof(views[0]);
+	return views;
+}
+
+const struct console_view *console_view_named(const char *name)
+{
+	for (size_t i = 0; i < sizeof(views) / sizeof(views[0]); i++)
+		if (!strcmp(views[i].name, name))
+			return &views[i];
+	return NULL;
+}
+
+uint64_t console_where(const struct console *co)
+{
+	uint64_t where = screens_top(&co->st)->type->where;
+
+	return where | (session_replay(co->ss).is_replay ? IN_REPLAY : 0);
+}
+
+bool console_is_frozen(struct console *co)
+{
+	if (!screens_top(&co->st)->frozen)
+		return false;
+	console_say(co, false, "The screen is paused. Press P to resume.");
+	return true;
+}
+
+bool console_is_confirming(const struct console *co)
+{
+	return screens_top(&co->st)->type == &scr_confirm;
+}
+
+void console_change_leave(struct console *co)
+{
+	gate_drop(co->world.op.gate);
+	if (console_is_confirming(co))
+		screens_pop(&co->st, session_now(co->ss));
+	co->dirty = true;
+}
+
+/* Another screen takes its place, so a change that is not sent is dropped. */
+void console_change_away(struct console *co)
+{
+	if (co->st.n > 0 && console_is_confirming(co) && !change_running(co->world.op.change))
+		console_change_leave(co);
+}
+
+/* Leaving a paused screen resumes it. */
+static void unfreeze(struct console *co)
+{
+	if (co->st.n > 0 && screens_top(&co->st)->frozen)
+		screen_freeze(screens_top(&co->st), false, session_now(co->ss));
+}
+
+void console_open(struct console *co, const struct view_type *type, const char *arg)
+{
+	arg = arg ? arena_strdup(co->ar, arg) : NULL; /* it may belong to the paused screen */
+	unfreeze(co);
+	screens_push(&co->st, type, arg, session_now(co->ss));
+}
+
+/* Drops a filter that the row of another view has set. A typed filter stays. */
+void console_view(struct console *co, const struct view_type *type)
+{
+	if (screens_top(&co->st)->type != type) {
+		console_change_away(co);
+		unfreeze(co);
+		if (!screens_pop_to(&co->st, type, session_now(co->ss)))
+			console_open(co, type, NULL);
+	}
+	if (screens_top(&co->st)->is_filtered_by_row)
+		console_filter(co, "");
+}
+
+struct screen *console_show(struct console *co, const struct view_type *type)
+{
+	console_view(co, type);
+	screen_requery(screens_top(&co->st), session_now(co->ss));
+	return screens_top(&co->st);
+}
+
+void console_move(struct console *co, enum action a)
+{
+	struct screen *sc = screens_top(&co->st);
+	const struct table *tb = screen_table(sc);
+	long page = sc->tw.page > 1 ? (long)sc->tw.page - 1 : 1;
+
+	if (a == ACTION_UP || a == ACTION_DOWN)
+		tablewin_move(&sc->tw, tb, a == ACTION_UP ? -1 : 1);
+	else if (a == ACTION_PAGE_UP || a == ACTION_PAGE_DOWN || a == ACTION_HELP_PAGE)
+		tablewin_move(&sc->tw, tb, a == ACTION_PAGE_UP ? -page : page);
+	else if (a == ACTION_FIRST || a == ACTION_LAST)
+		tablewin_move(&sc->tw, tb, (long)tb->n_rows * (a == ACTION_FIRST ? -1 : 1));
+	else if (a == ACTION_LEFT || a == ACTION_RIGHT)
+		tablewin_shift(&sc->tw, tb, (size_t)co->width, a == ACTION_LEFT ? -1 : 1);
+}
+
+bool console_move_to(struct console *co, const char *key)
+{
+	struct screen *sc = screens_top(&co->st);
+	const struct table *tb = screen_table(sc);
+	size_t row;
+
+	screen_requery(sc, session_now(co->ss));
+	row = tb->find(tb, key);
+	if (row < tb->n_rows)
+		tablewin_move_to(&sc->tw, tb, row);
+	return row < tb->n_rows;
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The top of the console: it knows ui/console, ui/runs and ui/plan, and they don't know it. */
+#ifndef UI_DISPATCH_H
+#define UI_DISPATCH_H
+
+#include "ui/console/console.h"
+
+/* `first` is the view to begin with. */
+void console_init(struct console *co, struct session *ss, const struct options *opt,
+	const struct console_view *first);
+void console_fini(struct console *co);
+void console_key(struct console *co, const struct term_event *ev);
+/* Brings the screen up to date, after an update of the world. */
+void console_update(struct console *co, const struct changes *ch);
+/* "2topics", "2topics!": a view in line 2, with a mark if it needs attention. */
+void console_view_text(
+	const struct console *co, const struct console_view *cv, char out[CONSOLE_VIEW_MAX]);
+
+#endif
