@@ -3,8 +3,8 @@
  * Connects the gate to a session: its facts, its write port if it has one, the user's journal, and
  * the appraisal of topics before their deletion. The gate never waits for the appraisal.
  */
-#ifndef APP_OPERATE_H
-#define APP_OPERATE_H
+#ifndef APP_SESSION_OPERATE_H
+#define APP_SESSION_OPERATE_H
 
 #include "app/gate.h"
 #include "base/err.h"

@@ -4,8 +4,8 @@
  * writes the trace, collects change bits. The write port is there only when it is asked for.
  * Thread: UI thread.
  */
-#ifndef APP_SESSION_H
-#define APP_SESSION_H
+#ifndef APP_SESSION_SESSION_H
+#define APP_SESSION_SESSION_H
 
 #include <stdbool.h>
 #include <stddef.h>

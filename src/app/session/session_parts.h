@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the files of app/session share, and nobody else. */
-#ifndef APP_SESSION_PARTS_H
-#define APP_SESSION_PARTS_H
+#ifndef APP_SESSION_SESSION_PARTS_H
+#define APP_SESSION_SESSION_PARTS_H
 
 #include "app/session/session.h"
 #include "base/err.h"

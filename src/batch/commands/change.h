@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Drives the gate for a batch command: a dry run, or with --execute the change itself. */
-#ifndef BATCH_CHANGE_H
-#define BATCH_CHANGE_H
+#ifndef BATCH_COMMANDS_CHANGE_H
+#define BATCH_COMMANDS_CHANGE_H
 
 #include "batch/job.h"
 

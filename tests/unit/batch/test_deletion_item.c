@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* batch/deletion_item: what `kafops deletions --watch` tells of a deletion, event by event. */
+/* batch/commands/deletion_item: what `kafops deletions --watch` tells of a deletion, event by event. */
 #include "src/batch/commands/deletion_item.h"
 
 #include <setjmp.h>
@@ -237,5 +237,5 @@ UNIT_MAIN()
 		cmocka_unit_test(the_item_names_a_missing_controller),
 	};
 
-	return cmocka_run_group_tests_name("batch/deletion_item", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("batch/commands/deletion_item", tests, NULL, NULL);
 }
