@@ -55,7 +55,9 @@ libcore_a_SOURCES = \
 	include/core/cluster/disks.h src/core/cluster/disks.c \
 	include/core/cluster/event.h src/core/cluster/event.c \
 	include/core/cluster/health.h src/core/cluster/health.c \
-	include/core/zookeeper/ids.h src/core/zookeeper/ids.c \
+	include/core/cluster/types/ids.h src/core/cluster/types/ids.c \
+	include/core/cluster/types/config.h src/core/cluster/types/config.c \
+	include/core/cluster/types/broker_info.h src/core/cluster/types/broker_info.c \
 	include/core/change/intents.h src/core/change/intents.c \
 	src/core/settings/jaas.h src/core/settings/jaas.c \
 	include/core/cluster/metadata.h src/core/cluster/metadata.c \

@@ -61,7 +61,7 @@ bool wire_get_bool(struct wire_reader *rd, const char *what); /* any byte but 0 
 /* At most five bytes; more than 32 bits are an error. */
 uint32_t wire_get_uvarint(struct wire_reader *rd, const char *what);
 void wire_get_uuid(struct wire_reader *rd, uint8_t out[WIRE_UUID_BYTES], const char *what);
-/* An INT32 within [0, PARTITIONS_MAX) of core/zookeeper/ids.h; -1 for another one, which the caller leaves out: Kafka takes any number that a
+/* An INT32 within [0, PARTITIONS_MAX) of core/cluster/types/ids.h; -1 for another one, which the caller leaves out: Kafka takes any number that a
  * topic node has (run on 2.8.2), and the rest of the answer is good. */
 int32_t wire_get_partition(struct wire_reader *rd, const char *what);
 

@@ -94,8 +94,8 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 	re->request = words.request;
 	if (!cm->ops->to_zookeeper && fa->cl->controller_fact.know == KNOW_PRESENT)
 		re->broker = fa->cl->controller.broker;
-	if (fa->cl->controller_epoch_fact.know == KNOW_PRESENT)
-		re->controller_epoch = fa->cl->controller_epoch;
+	if (fa->cl->zk.controller_epoch_fact.know == KNOW_PRESENT)
+		re->controller_epoch = fa->cl->zk.controller_epoch;
 }
 
 /* A line of the journal has a limit, so a large record becomes several with the same id. */

@@ -70,22 +70,22 @@ const char *asked_reason(const struct asked *sd)
 /* What can't get better by waiting: the root of the cluster isn't there. */
 static bool is_wrong_root(const struct cluster *cl, const char *zookeeper, struct err *err)
 {
-	if (cl->root.know == KNOW_UNREADABLE) {
-		err_set(err, ERR_REFUSED, "%s: can't read the chroot: %s", zookeeper, why_text(cl->root_why));
+	if (cl->zk.root.know == KNOW_UNREADABLE) {
+		err_set(err, ERR_REFUSED, "%s: can't read the chroot: %s", zookeeper, why_text(cl->zk.root_why));
 		return true;
 	}
-	if (cl->root_why != NULL && (cl->root.know == KNOW_ABSENT || (cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know == KNOW_ABSENT))) {
+	if (cl->zk.root_why != NULL && (cl->zk.root.know == KNOW_ABSENT || (cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know == KNOW_ABSENT))) {
 		const char *chroot = strchr(zookeeper, '/');
 
-		err_set(err, ERR_NOT_FOUND, "%s: no Kafka cluster at %s. %s", zookeeper, chroot != NULL ? chroot : "/", cl->root_why);
+		err_set(err, ERR_NOT_FOUND, "%s: no Kafka cluster at %s. %s", zookeeper, chroot != NULL ? chroot : "/", cl->zk.root_why);
 		return true;
 	}
-	if (cl->root.know == KNOW_ABSENT) {
+	if (cl->zk.root.know == KNOW_ABSENT) {
 		err_set(err, ERR_NOT_FOUND, "%s: ZooKeeper has no node %s. Write the chroot once, after the last server: zk1:2181,zk2:2181/kafka",
-			zookeeper, cl->root_missing ? cl->root_missing : "/");
+			zookeeper, cl->zk.root_missing ? cl->zk.root_missing : "/");
 		return true;
 	}
-	if (cl->loaded_once && cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know == KNOW_ABSENT) {
+	if (cl->zk.loaded_once && cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know == KNOW_ABSENT) {
 		err_set(err, ERR_NOT_FOUND, "%s: no Kafka cluster here (there is no /brokers). If Kafka uses a chroot, write it after the last server: zk1:2181,zk2:2181/kafka", zookeeper);
 		return true;
 	}
@@ -95,7 +95,7 @@ static bool is_wrong_root(const struct cluster *cl, const char *zookeeper, struc
 /* "zk1:2181 refused". Every server does, so there is nothing to wait for. */
 static void set_refused(const struct cluster *cl, const char *zookeeper, struct err *err)
 {
-	const struct conn_info *co = &cl->conn;
+	const struct conn_info *co = &cl->zk.conn;
 	const char *advice = zkconnect_advice(co->error);
 
 	err_set(err, ERR_NET, "%s: no ZooKeeper session: %s %s%s%s", zookeeper, co->server, co->error,
@@ -104,7 +104,7 @@ static void set_refused(const struct cluster *cl, const char *zookeeper, struct 
 
 static void set_timed_out(const struct cluster *cl, const char *zookeeper, const char *within, struct err *err)
 {
-	const struct conn_info *co = &cl->conn;
+	const struct conn_info *co = &cl->zk.conn;
 	const char *advice = zkconnect_advice(co->error);
 	char tries[32] = "";
 
@@ -112,7 +112,7 @@ static void set_timed_out(const struct cluster *cl, const char *zookeeper, const
 		str_printf(tries, sizeof(tries), " (%d %s)", co->tries, co->tries == 1 ? "try" : "tries");
 	if (co->state == CONN_UP)
 		err_set(err, ERR_TIMEOUT, "%s: read only %u of %u nodes within %s. Allow more time with --timeout",
-			zookeeper, cl->load_done, cl->load_total, within);
+			zookeeper, cl->zk.load_done, cl->zk.load_total, within);
 	else if (co->error[0])
 		err_set(err, ERR_TIMEOUT, "%s: no ZooKeeper session within %s: %s %s%s%s%s", zookeeper, within,
 			co->server[0] ? co->server : "server", co->error, tries, *advice ? ". " : "", advice);
@@ -163,9 +163,9 @@ static void look(struct asking *as, const struct session *ss)
 	if (!is_settled(&as->zookeeper)) {
 		if (is_wrong_root(cl, session_zookeeper(ss), &err))
 			asked_fail(&as->zookeeper, &err);
-		else if (cl->loaded_once) /* the session of a batch command may be closed by now: what counts is that all was read */
+		else if (cl->zk.loaded_once) /* the session of a batch command may be closed by now: what counts is that all was read */
 			settle(&as->zookeeper, "live");
-		else if (cl->conn.is_refused) {
+		else if (cl->zk.conn.is_refused) {
 			set_refused(cl, session_zookeeper(ss), &err);
 			asked_fail(&as->zookeeper, &err);
 		}

@@ -91,11 +91,11 @@ static void warn_lists(struct batch_job *job)
 		batch_warn(job, "can't read /brokers/ids: %s. kafops doesn't know which brokers are up", why_text(cl->broker_ids_why));
 	if (cl->topics_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "can't read /brokers/topics: %s", why_text(cl->topics_why));
-	if (cl->markers_fact.know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read /admin/delete_topics: %s", why_text(cl->markers_why));
-	if (cl->config_topics_fact.know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read /config/topics: %s", why_text(cl->config_topics_why));
-	if (cl->conn.readonly_server)
+	if (cl->zk.markers_fact.know == KNOW_UNREADABLE)
+		batch_warn(job, "can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
+	if (cl->zk.config_topics_fact.know == KNOW_UNREADABLE)
+		batch_warn(job, "can't read /config/topics: %s", why_text(cl->zk.config_topics_why));
+	if (cl->zk.conn.readonly_server)
 		batch_warn(job, "the ZooKeeper server has lost its quorum, so its data may be old");
 }
 

@@ -362,8 +362,8 @@ static void warn_unread_configs(struct batch_job *job)
 {
 	const struct cluster *cl = job->cl;
 
-	if (cl->config_brokers_fact.know == KNOW_UNREADABLE)
-		batch_warn(job, "/config/brokers can't be read: %s", why_text(cl->config_brokers_why));
+	if (cl->zk.config_brokers_fact.know == KNOW_UNREADABLE)
+		batch_warn(job, "/config/brokers can't be read: %s", why_text(cl->zk.config_brokers_why));
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE)
 			batch_warn(job, "/config/brokers/%d can't be read: %s", cl->brokers[i]->id, why_text(cl->brokers[i]->config_why));
@@ -386,7 +386,7 @@ void batch_warn_throttles(struct batch_job *job, const struct throttles *all)
 				   throttle_name(to, name, sizeof(name)), throttle_setting_name(to->setting), to->why);
 	}
 	warn_unread_configs(job);
-	job->is_undecided |= all->n_unread > 0 || job->cl->config_topics_fact.know == KNOW_UNREADABLE;
+	job->is_undecided |= all->n_unread > 0 || job->cl->zk.config_topics_fact.know == KNOW_UNREADABLE;
 }
 
 /* ---- items ----------------------------------------------------------------------- */

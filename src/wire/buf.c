@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 enum { UVARINT_MAX_BYTES = 5, WRITER_CAP_FIRST = 256 };
 

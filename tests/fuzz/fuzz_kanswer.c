@@ -49,7 +49,7 @@ static void check_reassigning(const struct reassigning_list *l)
 		assert(topic_name_cmp(l->v[i - 1].topic, l->v[i].topic) <= 0);
 }
 
-static void check_settings(const struct zk_config *cfg)
+static void check_settings(const struct kafka_config *cfg)
 {
 	for (size_t i = 1; i < cfg->n; i++)
 		assert(strcmp(cfg->v[i - 1].key, cfg->v[i].key) < 0);

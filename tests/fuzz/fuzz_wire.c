@@ -12,7 +12,7 @@
 
 #include "base/err.h"
 #include "base/mem.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "fuzz_answer.h"
 #include "wire/configs.h"
 #include "wire/header.h"

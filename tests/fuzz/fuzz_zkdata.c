@@ -33,7 +33,7 @@ static void check_ids(const struct ids *l)
 
 static void fuzz_broker(const char *data, size_t n, struct err *err)
 {
-	struct zk_broker br;
+	struct broker_info br;
 	char text[64];
 
 	if (!zk_broker_decode(data, n, &br, err)) {
@@ -41,13 +41,13 @@ static void fuzz_broker(const char *data, size_t n, struct err *err)
 		return;
 	}
 	assert(br.json_version >= 1);
-	assert((br.n_endpoints == 0) == !zk_broker_main_endpoint(&br));
+	assert((br.n_endpoints == 0) == !broker_main_endpoint(&br));
 	for (size_t i = 0; i < br.n_endpoints; i++) {
 		assert(br.endpoints[i].listener[0] != '\0');
-		zk_endpoint_text(&br.endpoints[i], text, sizeof(text));
+		endpoint_text(&br.endpoints[i], text, sizeof(text));
 		assert(strlen(text) < sizeof(text));
 	}
-	zk_broker_fini(&br);
+	broker_info_fini(&br);
 }
 
 static void fuzz_topic(const char *data, size_t n, struct err *err)
@@ -82,7 +82,7 @@ static void fuzz_state(const char *data, size_t n, struct err *err)
 
 static void fuzz_config(const char *data, size_t n, struct err *err)
 {
-	struct zk_config cfg;
+	struct kafka_config cfg;
 
 	if (!zk_config_decode(data, n, &cfg, err)) {
 		fuzz_check_failure(err);
@@ -90,9 +90,9 @@ static void fuzz_config(const char *data, size_t n, struct err *err)
 	}
 	for (size_t i = 0; i < cfg.n; i++) {
 		assert(i == 0 || strcmp(cfg.v[i - 1].key, cfg.v[i].key) < 0);
-		assert(zk_config_find(&cfg, cfg.v[i].key) == cfg.v[i].value);
+		assert(kafka_config_find(&cfg, cfg.v[i].key) == cfg.v[i].value);
 	}
-	zk_config_fini(&cfg);
+	kafka_config_fini(&cfg);
 }
 
 static void fuzz_reassign(const char *data, size_t n, struct err *err)

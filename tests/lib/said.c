@@ -212,13 +212,13 @@ static struct event *do_reassigning(struct said *sd, mono_ms seen, wall_ms wall)
 
 static int setting_cmp(const void *a, const void *b)
 {
-	return strcmp(((const struct zk_setting *)a)->key, ((const struct zk_setting *)b)->key);
+	return strcmp(((const struct kafka_setting *)a)->key, ((const struct kafka_setting *)b)->key);
 }
 
 static struct event *do_settings(struct said *sd, mono_ms seen, wall_ms wall)
 {
 	struct event *ev = event_of_broker(EV_BROKER_SETTINGS, (int32_t)to_number(sd, word(sd, 1)), NULL, seen, wall);
-	struct zk_config *cf = &ev->u.config;
+	struct kafka_config *cf = &ev->u.config;
 
 	cf->v = mem_array(sd->n, sizeof(*cf->v));
 	for (size_t i = 2; i < sd->n; i++) {

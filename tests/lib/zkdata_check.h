@@ -20,11 +20,11 @@ typedef bool decode_fn(const char *data, size_t n, struct err *err);
 
 static inline bool broker(const char *data, size_t n, struct err *err)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	if (!zk_broker_decode(data, n, &br, err))
 		return false;
-	zk_broker_fini(&br);
+	broker_info_fini(&br);
 	return true;
 }
 
@@ -74,11 +74,11 @@ static inline bool cluster_id(const char *data, size_t n, struct err *err)
 
 static inline bool config(const char *data, size_t n, struct err *err)
 {
-	struct zk_config cfg;
+	struct kafka_config cfg;
 
 	if (!zk_config_decode(data, n, &cfg, err))
 		return false;
-	zk_config_fini(&cfg);
+	kafka_config_fini(&cfg);
 	return true;
 }
 
@@ -133,7 +133,7 @@ static inline void assert_ids(struct ids l, const char *expected)
 	strbuf_fini(&sb);
 }
 
-static inline void assert_endpoint(const struct zk_broker *br, size_t i, const char *listener, const char *protocol,
+static inline void assert_endpoint(const struct broker_info *br, size_t i, const char *listener, const char *protocol,
 			    const char *text)
 {
 	char got[300];
@@ -141,7 +141,7 @@ static inline void assert_endpoint(const struct zk_broker *br, size_t i, const c
 	assert_true(i < br->n_endpoints);
 	assert_string_equal(br->endpoints[i].listener, listener);
 	assert_string_equal(br->endpoints[i].protocol, protocol);
-	zk_endpoint_text(&br->endpoints[i], got, sizeof(got));
+	endpoint_text(&br->endpoints[i], got, sizeof(got));
 	assert_string_equal(got, text);
 }
 

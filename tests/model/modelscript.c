@@ -285,7 +285,7 @@ static void expect_partition(struct script *sc)
 	else if (sc->n > 5)
 		expect_verdict(sc, pt, what);
 	else
-		want(sc, "age", pt->state.epoch == cl->epoch ? "fresh" : "old", what);
+		want(sc, "age", pt->state.epoch == cl->zk.epoch ? "fresh" : "old", what);
 }
 
 static void expect_broker(struct script *sc)

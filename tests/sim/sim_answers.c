@@ -118,7 +118,7 @@ static struct event *answer_disks(struct sim *si, struct sim_broker *br)
 	return ev;
 }
 
-static void put_setting(struct zk_config *cfg, const char *key, const char *value)
+static void put_setting(struct kafka_config *cfg, const char *key, const char *value)
 {
 	cfg->v[cfg->n].key = mem_strdup(key);
 	cfg->v[cfg->n++].value = mem_strdup(value);

@@ -66,7 +66,7 @@ static void count_topic(struct sim *si, struct tally *ta, const struct topic *tp
 	if (memcmp(&counts, &tp->counts, sizeof(counts)) != 0)
 		sim_fail(si, "model: the counts of %s are not those of its partitions", tp->name);
 	count_size(si, tp);
-	if (tp->deleting != strset_has(&model_cluster(si->con->md)->markers, tp->name))
+	if (tp->deleting != strset_has(&model_cluster(si->con->md)->zk.markers, tp->name))
 		sim_fail(si, "model: %s is %sbeing deleted, and its marker says otherwise", tp->name, tp->deleting ? "" : "not ");
 }
 

@@ -24,7 +24,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "io/clock.h"
 #include "src/io/kafka/kconn.h"
 #include "io/net/net.h"

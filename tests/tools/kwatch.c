@@ -97,7 +97,7 @@ static void put_reassigning(json_t *obj, const struct reassigning_list *l)
 	json_put(obj, "moves", arr);
 }
 
-static void put_settings(json_t *obj, const struct zk_config *cfg)
+static void put_settings(json_t *obj, const struct kafka_config *cfg)
 {
 	json_t *all = json_object();
 

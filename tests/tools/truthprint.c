@@ -52,7 +52,7 @@ static void name_brokers(void)
 
 	for (size_t i = 0; i < cl->n_brokers && n < ADDRESSES; i++) {
 		const struct broker *br = cl->brokers[i];
-		const struct zk_endpoint *ep = br->up && br->has_info ? zk_broker_main_endpoint(&br->info) : NULL;
+		const struct endpoint *ep = br->up && br->has_info ? broker_main_endpoint(&br->info) : NULL;
 
 		if (ep != NULL)
 			v[n++] = (struct kclient_address){ .id = br->id, .host = ep->host, .port = ep->port };

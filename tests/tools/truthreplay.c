@@ -80,9 +80,9 @@ int main(int argc, char **argv)
 		look(at);
 	}
 	printf("events %zu, seconds %.0f, lists %zu\n", trace_count(trace), (double)trace_length(trace) / 1000, n_lists);
-	if (!model_cluster(md)->loaded_once)
+	if (!model_cluster(md)->zk.loaded_once)
 		fprintf(stderr, "truthreplay: %s: nothing was read\n", argv[1]);
-	at = model_cluster(md)->loaded_once ? n_told > 0 : 2;
+	at = model_cluster(md)->zk.loaded_once ? n_told > 0 : 2;
 	trace_free(&trace);
 	problems_free(&tr);
 	model_free(&md);

@@ -20,7 +20,7 @@ enum { STATUS_ID_SHOWN = 6, STATUS_SILENT_MS = 5000, STATUS_OTHER_CLUSTER_MS = 6
 /* Since the last answer of any kind; since the state began when there never was one. */
 static dur_ms status_silence(const struct cluster *cl, mono_ms now)
 {
-	mono_ms from = cl->conn.last_answer.ms ? cl->conn.last_answer : cl->conn_seen;
+	mono_ms from = cl->zk.conn.last_answer.ms ? cl->zk.conn.last_answer : cl->zk.conn_seen;
 	dur_ms d = from.ms ? mono_since(now, from) : 0;
 
 	return d > 0 ? d : 0;
@@ -28,16 +28,16 @@ static dur_ms status_silence(const struct cluster *cl, mono_ms now)
 
 enum status_mood status_conn(const struct cluster *cl, mono_ms now, char out[STATUS_WORD_MAX])
 {
-	if (cl->conn.state != CONN_UP) {
-		if (!cl->loaded_once) {
-			str_printf(out, STATUS_WORD_MAX, "%s", cl->conn.state == CONN_CLOSED ? "closed" : "connecting");
-			return cl->conn.error[0] ? STATUS_BAD : STATUS_BUSY;
+	if (cl->zk.conn.state != CONN_UP) {
+		if (!cl->zk.loaded_once) {
+			str_printf(out, STATUS_WORD_MAX, "%s", cl->zk.conn.state == CONN_CLOSED ? "closed" : "connecting");
+			return cl->zk.conn.error[0] ? STATUS_BAD : STATUS_BUSY;
 		}
 		str_printf(out, STATUS_WORD_MAX, "STALE %lld s", (long long)(status_silence(cl, now) / 1000));
 		return STATUS_BAD;
 	}
-	if (!cl->loaded) {
-		unsigned long long done = cl->load_done, total = cl->load_total;
+	if (!cl->zk.loaded) {
+		unsigned long long done = cl->zk.load_done, total = cl->zk.load_total;
 
 		if (!total)
 			str_printf(out, STATUS_WORD_MAX, "reading");
@@ -45,14 +45,14 @@ enum status_mood status_conn(const struct cluster *cl, mono_ms now, char out[STA
 			str_printf(out, STATUS_WORD_MAX, "reading %llu %%", done < total ? done * 100 / total : 100);
 		return STATUS_BUSY;
 	}
-	if (cl->conn.last_answer.ms && status_silence(cl, now) >= STATUS_SILENT_MS) {
+	if (cl->zk.conn.last_answer.ms && status_silence(cl, now) >= STATUS_SILENT_MS) {
 		str_printf(out, STATUS_WORD_MAX, "silent %lld s", (long long)(status_silence(cl, now) / 1000));
 		return STATUS_BUSY;
 	}
-	if (cl->conn.latency < 0)
+	if (cl->zk.conn.latency < 0)
 		str_printf(out, STATUS_WORD_MAX, "live");
 	else
-		str_printf(out, STATUS_WORD_MAX, "live %lld ms", (long long)cl->conn.latency);
+		str_printf(out, STATUS_WORD_MAX, "live %lld ms", (long long)cl->zk.conn.latency);
 	return STATUS_GOOD;
 }
 
@@ -126,11 +126,11 @@ enum status_mood status_controller(const struct cluster *cl, char out[STATUS_WOR
 	else if (absent)
 		str_printf(id, sizeof(id), "-");
 	str_printf(brief, STATUS_WORD_MAX, "ctrl %s", id);
-	if (cl->controller_epoch_fact.know == KNOW_PRESENT)
-		str_printf(out, STATUS_WORD_MAX, "ctrl %s e%d", id, cl->controller_epoch);
+	if (cl->zk.controller_epoch_fact.know == KNOW_PRESENT)
+		str_printf(out, STATUS_WORD_MAX, "ctrl %s e%d", id, cl->zk.controller_epoch);
 	else
 		str_printf(out, STATUS_WORD_MAX, "ctrl %s e?", id);
-	return absent && cl->loaded ? STATUS_BAD : STATUS_GOOD;
+	return absent && cl->zk.loaded ? STATUS_BAD : STATUS_GOOD;
 }
 
 /* ---- line 2 ------------------------------------------------------------------ */
@@ -183,7 +183,7 @@ void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT
 /* "zk2.example:2181 refused (3 attempts)" */
 static void status_attempt(const struct cluster *cl, char *out, size_t size)
 {
-	const struct conn_info *co = &cl->conn;
+	const struct conn_info *co = &cl->zk.conn;
 	char tries[32] = "";
 
 	if (co->tries > 0)
@@ -198,9 +198,9 @@ static void status_stale(const struct cluster *cl, mono_ms now, wall_ms now_wall
 	char clock[UNITS_TEXT_MAX], attempt[STATUS_TEXT_MAX];
 
 	status_attempt(cl, attempt, sizeof(attempt));
-	if (cl->conn.loss == CONN_LOSS_EXPIRED)
+	if (cl->zk.conn.loss == CONN_LOSS_EXPIRED)
 		str_printf(out, STATUS_TEXT_MAX, "ZooKeeper session expired, reconnecting: %s", attempt);
-	else if (cl->conn.loss == CONN_LOSS_AUTH)
+	else if (cl->zk.conn.loss == CONN_LOSS_AUTH)
 		str_printf(out, STATUS_TEXT_MAX, "ZooKeeper rejected the credentials: %s", attempt);
 	else
 		str_printf(out, STATUS_TEXT_MAX, "ZooKeeper unreachable since %s: %s",
@@ -209,19 +209,19 @@ static void status_stale(const struct cluster *cl, mono_ms now, wall_ms now_wall
 
 static bool status_wrong_place(const struct cluster *cl, char out[STATUS_TEXT_MAX])
 {
-	if (cl->conn.state != CONN_UP)
+	if (cl->zk.conn.state != CONN_UP)
 		return false;
-	if (cl->root.know == KNOW_UNREADABLE) {
-		str_printf(out, STATUS_TEXT_MAX, "The chroot can't be read: %s", why_text(cl->root_why));
+	if (cl->zk.root.know == KNOW_UNREADABLE) {
+		str_printf(out, STATUS_TEXT_MAX, "The chroot can't be read: %s", why_text(cl->zk.root_why));
 		return true;
 	}
-	if (cl->root_why && !cl->cluster_id && (cl->root.know == KNOW_ABSENT || cl->broker_ids_fact.know == KNOW_ABSENT)) {
-		str_printf(out, STATUS_TEXT_MAX, "No Kafka cluster %s%s. %s", cl->root_missing ? "at " : "here", cl->root_missing ? cl->root_missing : "", cl->root_why);
+	if (cl->zk.root_why && !cl->cluster_id && (cl->zk.root.know == KNOW_ABSENT || cl->broker_ids_fact.know == KNOW_ABSENT)) {
+		str_printf(out, STATUS_TEXT_MAX, "No Kafka cluster %s%s. %s", cl->zk.root_missing ? "at " : "here", cl->zk.root_missing ? cl->zk.root_missing : "", cl->zk.root_why);
 		return true;
 	}
-	if (cl->root.know == KNOW_ABSENT) {
+	if (cl->zk.root.know == KNOW_ABSENT) {
 		str_printf(out, STATUS_TEXT_MAX, cl->cluster_id ? "%s was deleted from ZooKeeper." :
-			   "%s doesn't exist in ZooKeeper. Check the chroot.", cl->root_missing ? cl->root_missing : "/");
+			   "%s doesn't exist in ZooKeeper. Check the chroot.", cl->zk.root_missing ? cl->zk.root_missing : "/");
 		return true;
 	}
 	if (cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know != KNOW_PRESENT) {
@@ -250,7 +250,7 @@ bool status_other_cluster(const struct cluster *cl, const struct policy *po, cha
 
 bool status_banner(const struct cluster *cl, mono_ms now, wall_ms now_wall, char out[STATUS_TEXT_MAX])
 {
-	if (cl->loaded_once && cl->conn.state != CONN_UP) {
+	if (cl->zk.loaded_once && cl->zk.conn.state != CONN_UP) {
 		status_stale(cl, now, now_wall, out);
 		return true;
 	}
@@ -258,20 +258,20 @@ bool status_banner(const struct cluster *cl, mono_ms now, wall_ms now_wall, char
 		return true;
 	if (cl->cluster_id_before && now_wall.ms - cl->cluster_id_changed.ms < STATUS_OTHER_CLUSTER_MS) {
 		str_printf(out, STATUS_TEXT_MAX, "ANOTHER CLUSTER: %s has id %s, it was %s. Are these servers one ensemble?",
-			   cl->conn.server, cl->cluster_id ? cl->cluster_id : "?", cl->cluster_id_before);
+			   cl->zk.conn.server, cl->cluster_id ? cl->cluster_id : "?", cl->cluster_id_before);
 		return true;
 	}
-	if (cl->loaded_once && !cl->loaded) {
+	if (cl->zk.loaded_once && !cl->zk.loaded) {
 		str_printf(out, STATUS_TEXT_MAX, "%s. Reading again: dim values are old.",
-			   cl->conn.loss == CONN_LOSS_EXPIRED ? "ZooKeeper session expired" : "ZooKeeper connection lost");
+			   cl->zk.conn.loss == CONN_LOSS_EXPIRED ? "ZooKeeper session expired" : "ZooKeeper connection lost");
 		return true;
 	}
-	if (cl->conn.readonly_server) {
-		str_printf(out, STATUS_TEXT_MAX, "READ-ONLY SERVER: %s has lost its quorum, data may be old", cl->conn.server);
+	if (cl->zk.conn.readonly_server) {
+		str_printf(out, STATUS_TEXT_MAX, "READ-ONLY SERVER: %s has lost its quorum, data may be old", cl->zk.conn.server);
 		return true;
 	}
-	if (cl->reassign_fact.know == KNOW_PRESENT &&
-	    (cl->reassign.shape == ZK_REASSIGN_NO_LIST || cl->reassign.shape == ZK_REASSIGN_QUOTED_IDS)) {
+	if (cl->zk.reassign_fact.know == KNOW_PRESENT &&
+	    (cl->zk.reassign.shape == ZK_REASSIGN_NO_LIST || cl->zk.reassign.shape == ZK_REASSIGN_QUOTED_IDS)) {
 		str_printf(out, STATUS_TEXT_MAX, "The next controller election will fail. See Other problems in view 1.");
 		return true;
 	}
@@ -320,10 +320,10 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 
 size_t status_nothing(const struct cluster *cl, const char *zookeeper, char lines[STATUS_LINES_MAX][STATUS_TEXT_MAX])
 {
-	const struct conn_info *co = &cl->conn;
+	const struct conn_info *co = &cl->zk.conn;
 	size_t n = 0;
 
-	if (cl->loaded_once || co->state == CONN_UP || cl->topics_fact.know != KNOW_UNKNOWN)
+	if (cl->zk.loaded_once || co->state == CONN_UP || cl->topics_fact.know != KNOW_UNKNOWN)
 		return 0;
 	str_printf(lines[n++], STATUS_TEXT_MAX, " Connecting to ZooKeeper %s", zookeeper);
 	str_printf(lines[n++], STATUS_TEXT_MAX, "%s", "");

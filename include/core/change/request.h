@@ -3,7 +3,7 @@
 #ifndef CORE_CHANGE_REQUEST_H
 #define CORE_CHANGE_REQUEST_H
 
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 /* The API of a request. io/kafka/kafka_write has the codec of each Kafka API. */
 enum request_api {

@@ -15,7 +15,7 @@
 
 #include "core/cluster/disks.h"
 #include "core/cluster/event.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "core/cluster/history.h"
 #include "core/zookeeper/zkdata.h"
 
@@ -124,7 +124,7 @@ struct topic {
 	struct fact config_fact;  /* of /config/topics/T; absent = no overrides; unreadable with config.bad_key: brokers can't read it either */
 	char *config_why;
 	wall_ms config_changed;   /* mtime of it; {0} unknown or none */
-	struct zk_config config;
+	struct kafka_config config;
 	int32_t min_isr;          /* the override of min.insync.replicas, -1 when there is none or it is no number */
 	int64_t size_bytes;       /* sum over the current replicas that brokers found in their log dirs; cluster_size_is_whole */
 	uint32_t n_sized;         /* how many */
@@ -140,7 +140,7 @@ struct broker {
 	struct fact reg;          /* registration; absent = down */
 	char *why;
 	bool up;                  /* registered (readable or not) */
-	struct zk_broker info;    /* of the last registration read, kept while it is down */
+	struct broker_info info;    /* of the last registration read, kept while it is down */
 	bool has_info;
 	int64_t czxid;            /* broker epoch */
 	wall_ms since;            /* up: ctime of the registration; down: when that was seen; {0} unknown */
@@ -148,7 +148,7 @@ struct broker {
 	uint32_t leaders, replicas, under_followers; /* counts over all partitions read so far */
 	struct fact config_fact;  /* of /config/brokers/N */
 	char *config_why;
-	struct zk_config config;
+	struct kafka_config config;
 	wall_ms config_changed;   /* mtime of it; {0} unknown */
 	mono_ms dir_rate_seen;    /* when its rate for moves between log dirs was seen to change; {0}: it is as it was first read */
 	/* By its own word. */
@@ -162,7 +162,7 @@ struct broker {
 	wall_ms lost_seen;        /* when that was */
 	struct fact settings_fact;
 	char *settings_why;
-	struct zk_config settings; /* in force on it (DescribeConfigs), those that kafops looks at */
+	struct kafka_config settings; /* in force on it (DescribeConfigs), those that kafops looks at */
 	int32_t min_isr;          /* min.insync.replicas among them, -1 unknown */
 };
 
@@ -172,7 +172,7 @@ struct broker_config {
 	struct fact fact;            /* present or unreadable */
 	wall_ms changed;
 	char *why;
-	struct zk_config config;
+	struct kafka_config config;
 };
 
 /* A topic that the brokers' metadata lists and ZooKeeper does not. */
@@ -195,10 +195,8 @@ struct run_lookup {
 
 enum { EPOCH_RISES = 8 };
 
-struct cluster {
-	uint64_t facts_gen;          /* rises with each event, or part of one, that the model takes */
-	uint64_t structure_gen;      /* rises when topics, brokers, assignments, markers or configs may have changed */
-	mono_ms last_activity;       /* a znode changed after the first reading, or metadata lacked a topic; {0}: never */
+/* What only ZooKeeper knows. Without ZooKeeper it is all zero, which means unknown. */
+struct zookeeper_facts {
 	uint32_t epoch;              /* of the ZooKeeper connection now; facts with an older one are not yet read again */
 	struct conn_info conn;       /* state of the session */
 	mono_ms conn_seen;
@@ -206,17 +204,11 @@ struct cluster {
 	bool loaded;                 /* this epoch's first reading is complete */
 	bool loaded_once;            /* some epoch's was */
 	uint32_t load_done, load_total;
-
 	dur_ms clock_ahead;          /* of this host against ZooKeeper's; 0: about the same, or unknown */
 	bool is_clock_seen;          /* a node changed while kafops watched, so clock_ahead also covers a fast clock */
 	wall_ms newest_write;        /* the latest mtime of any node */
-
 	struct fact root; char *root_missing; /* KNOW_ABSENT: the first missing node of the chroot; root_why: EV_ROOT */
 	char *root_why;              /* KNOW_UNREADABLE: why it can't be looked at */
-	struct fact cluster_id_fact; char *cluster_id; char *cluster_id_why;
-	char *cluster_id_before;     /* another cluster was read before this one, by the same connect string; NULL: none */
-	wall_ms cluster_id_changed;  /* when that was noticed */
-	struct fact controller_fact; struct zk_controller controller; char *controller_why;
 	bool controller_persistent;  /* the node is not ephemeral: a KRaft controller owns it */
 	wall_ms controller_since;    /* ctime of /controller */
 	int64_t controller_czxid;    /* of /controller: identity of this time in office; 0 unknown */
@@ -228,15 +220,27 @@ struct cluster {
 	struct fact reassign_fact; struct zk_reassign reassign; char *reassign_why;
 	char *election_bad;          /* what is wrong with /admin/preferred_replica_election, so that no controller can start; NULL: nothing */
 	wall_ms reassign_changed;    /* mtime of /admin/reassign_partitions; {0} unknown or none */
+	struct fact markers_fact; char *markers_why;
+	struct fact config_topics_fact; char *config_topics_why;
+	struct fact config_brokers_fact; char *config_brokers_why;
+	struct strset markers;   /* children of /admin/delete_topics, sorted */
+};
+
+struct cluster {
+	uint64_t facts_gen;          /* rises with each event, or part of one, that the model takes */
+	uint64_t structure_gen;      /* rises when topics, brokers, assignments, markers or configs may have changed */
+	mono_ms last_activity;       /* a znode changed after the first reading, or metadata lacked a topic; {0}: never */
+	struct zookeeper_facts zk;
+
+	struct fact cluster_id_fact; char *cluster_id; char *cluster_id_why;
+	char *cluster_id_before;     /* another cluster was read before this one, by the same connect string; NULL: none */
+	wall_ms cluster_id_changed;  /* when that was noticed */
+	struct fact controller_fact; struct zk_controller controller; char *controller_why;
 
 	/* The lists: know of the node itself, with `why` when unreadable. */
 	struct fact broker_ids_fact; char *broker_ids_why;
 	wall_ms broker_ids_since;    /* the list has been followed without a gap since then: who isn't in it was down then, too, or `since` says when it went */
 	struct fact topics_fact; char *topics_why;
-	struct fact markers_fact; char *markers_why;
-	struct fact config_topics_fact; char *config_topics_why;
-	struct fact config_brokers_fact; char *config_brokers_why;
-	struct strset markers;   /* children of /admin/delete_topics, sorted */
 
 	/* Deletions that are watched, and those that ended a while ago: by topic, then czxid. */
 	struct deletion_history **histories;
@@ -251,7 +255,7 @@ struct cluster {
 	struct topic_counts totals;  /* over all topics */
 	size_t n_topics_read;        /* topics whose node was read, so that their partitions are known */
 	size_t n_partitions, n_replicas;
-	struct zk_config default_config; /* /config/brokers/<default> */
+	struct kafka_config default_config; /* /config/brokers/<default> */
 	struct broker_config *configs_only; /* /config/brokers/N of those not in `brokers`; sorted by id */
 	size_t n_configs_only;
 

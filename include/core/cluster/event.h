@@ -20,7 +20,7 @@
 #include <stdint.h>
 
 #include "base/strset.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "core/zookeeper/zkdata.h"
 
 struct appraisal;
@@ -94,7 +94,7 @@ struct link_info {
 /* A reassignment that the controller has under way (ListPartitionReassignments). */
 struct reassigning {
 	char *topic;
-	struct zk_assignment as; /* replicas hold both others */
+	struct assignment as; /* replicas hold both others */
 };
 struct reassigning_list {    /* sorted by topic, partition */
 	struct reassigning *v;
@@ -161,14 +161,14 @@ struct event {
 		struct conn_info *conn;
 		struct { uint32_t done, total; } progress;
 		struct strset list;
-		struct zk_broker broker;
+		struct broker_info broker;
 		struct zk_topic topic;
 		struct zk_state state;
 		struct zk_controller controller;
 		int64_t number;
 		char *text;
 		struct zk_reassign reassign;
-		struct zk_config config;
+		struct kafka_config config;
 		struct zk_feature feature;
 		struct zk_migration migration;
 		struct link_info *link;

@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 enum { HISTORY_KEPT_MS = 3600000, HISTORY_REST_MS = 3000, HISTORY_ATTEMPTS_MAX = 200, HISTORY_WHY_MAX = 64 /* bytes, the final 0 included */, HISTORIES_MAX = 5000, HISTORIES_UNMARKED_MAX = 200 };
 

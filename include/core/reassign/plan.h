@@ -7,7 +7,7 @@
 #define CORE_REASSIGN_PLAN_H
 
 #include "core/cluster/severity.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 /* One partition. The plan owns all that an entry points to, and never changes or frees it before
  * plan_free. So a copy of an entry stays valid. */

@@ -28,7 +28,7 @@ struct strbuf;
 /* Why a deletion leaves a topic out. Only CHOICE_UNREAD also prevents selecting it. */
 enum choice_why {
 	CHOICE_OK = 0,
-	CHOICE_INTERNAL,    /* Kafka's own (core/zookeeper/ids) */
+	CHOICE_INTERNAL,    /* Kafka's own (core/cluster/types/ids) */
 	CHOICE_PROTECTED,   /* by the profile, or whether it is can't be decided */
 	CHOICE_QUEUED,      /* for deletion, already */
 	CHOICE_UNREAD,      /* ZooKeeper has not said which topic this is: there is no czxid to hold on to */

@@ -7,7 +7,7 @@
  * 1.1 to 3.9): what it accepts is accepted, by key and whatever the order;
  * unknown keys are tolerated, and so is what stands behind the closing bracket;
  * what it would choke on is an error that names the field, what was expected
- * and what stood there. Bounds: core/zookeeper/ids.h.
+ * and what stood there. Bounds: core/cluster/types/ids.h.
  * On failure `out` holds nothing to free. A successful struct is freed by its _fini.
  * Thread: any (pure); called from the adapter's thread.
  */
@@ -18,8 +18,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/settings/client_config.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/broker_info.h"
+#include "core/cluster/types/config.h"
+#include "core/cluster/types/ids.h"
 
 struct err;
 
@@ -34,54 +35,23 @@ struct znode_stat {
 
 /* /brokers/ids/N, JSON versions 1 to 5. Versions above 5 are read as 5.
  * See doc/kafka-in-zookeeper.md#broker-registration. */
-struct zk_endpoint {
-	char *listener;  /* "INTERNAL" */
-	char *protocol;  /* from listener_security_protocol_map, else the listener's name */
-	char *host;      /* without brackets; NULL when the node names none */
-	int32_t port;    /* -1 when the node says so */
-};
-struct zk_broker {
-	int32_t json_version;
-	struct zk_endpoint *endpoints; /* in the node's order; version 1: one, PLAINTEXT */
-	size_t n_endpoints;
-	char *rack;      /* NULL when unset */
-	int32_t jmx_port;
-	wall_ms timestamp; /* {0} when missing or not a number */
-};
-bool zk_broker_decode(const char *data, size_t n, struct zk_broker *out, struct err *err) __attribute__((warn_unused_result));
-void zk_broker_fini(struct zk_broker *b);
-/* The endpoint people mean by "the broker": the first PLAINTEXT one, else the first; NULL if none. */
-const struct zk_endpoint *zk_broker_main_endpoint(const struct zk_broker *b);
-/* The endpoint for a client with this security.protocol: the first that speaks it and has a host and a port, whatever its
- * listener is called. NULL if none. Kafka's clients get that listener from the bootstrap server (MetadataCache); where two listeners
- * speak one protocol, which of them is the clients' can't be told from the registration. */
-const struct zk_endpoint *zk_broker_endpoint_for(const struct zk_broker *b, enum client_protocol protocol);
-/* The next one like it; NULL behind the last. To be tried where the first can't be reached. */
-const struct zk_endpoint *zk_broker_endpoint_next(const struct zk_broker *b, enum client_protocol protocol, const struct zk_endpoint *after);
-/* "host:port", brackets round an IPv6 host; the bare host when the node has no port. Nothing else.
- * out[size] always terminated. */
-void zk_endpoint_text(const struct zk_endpoint *ep, char *out, size_t size);
+bool zk_broker_decode(const char *data, size_t n, struct broker_info *out, struct err *err) __attribute__((warn_unused_result));
 
 /* /brokers/topics/T, JSON versions 1 to 3 (doc/kafka-in-zookeeper.md#topic-node).
  * The version is never looked at;
  * missing adding/removing = empty, missing topic_id = none, missing partitions = no partitions.
  * Broker ids that stand as strings are read as the numbers they spell and noted in `quoted_ids` (they
  * break the next controller election: doc/kafka-in-zookeeper.md#reassignment-node). */
-struct zk_assignment {
-	int32_t partition;
-	struct ids replicas, adding, removing;
-};
 struct zk_topic {
 	int32_t json_version; /* 0 when missing */
 	char *topic_id;       /* NULL when none; as it stands */
-	struct zk_assignment *parts; /* sorted by partition */
+	struct assignment *parts; /* sorted by partition */
 	size_t n_parts;
 	bool quoted_ids;
 	int32_t negative_partition; /* one that is left out of `parts`; 0: none */
 };
 bool zk_topic_decode(const char *data, size_t n, struct zk_topic *out, struct err *err) __attribute__((warn_unused_result));
 void zk_topic_fini(struct zk_topic *t);
-void zk_assignment_fini(struct zk_assignment *as);
 
 /*
  * Of a topic, state or preferred election node that could not be decoded: the next controller can't start, and neither can those after it. Kafka's decoders ignore
@@ -118,29 +88,15 @@ bool zk_cluster_id_decode(const char *data, size_t n, char **out, struct err *er
  * object, is no overrides, as in Kafka; the version is never looked at. Broken JSON is an error here.
  * One value that isn't a string makes the whole node unreadable for Kafka (ConfigEntityZNode.decode throws). Decoding succeeds then,
  * without any setting, and `bad_key` names the setting to correct: an event with it is KNOW_UNREADABLE. */
-struct zk_setting {
-	char *key, *value;
-};
-struct zk_config {
-	struct zk_setting *v;
-	size_t n;
-	char *bad_key;        /* the first by name whose value isn't a string; NULL: there is none */
-	const char *bad_kind; /* what the value is: "null", "a number"; static */
-	size_t n_bad;         /* how many settings are like that */
-	struct zk_setting *intended; /* with bad_key: all settings as strings; a value that isn't evident is NULL */
-	size_t n_intended;
-};
-bool zk_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err) __attribute__((warn_unused_result));
+bool zk_config_decode(const char *data, size_t n, struct kafka_config *out, struct err *err) __attribute__((warn_unused_result));
 /* For /config/brokers/N: also masks every setting that Kafka doesn't define. */
-bool zk_broker_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err)
+bool zk_broker_config_decode(const char *data, size_t n, struct kafka_config *out, struct err *err)
 	__attribute__((warn_unused_result));
-void zk_config_fini(struct zk_config *c);
 enum zk_entity { ZK_ENTITY_TOPIC, ZK_ENTITY_BROKER };
 /* How a setting may be kept and shown: "***" for a secret (static), else `value`. Decoded settings are so already. */
 const char *zk_setting_shown(enum zk_entity entity, const char *key, const char *value);
 /* The bytes of such a node for a recording: the version and the settings, secrets masked; mem_free it. NULL when it isn't JSON. */
 char *zk_config_masked(enum zk_entity entity, const char *data, size_t n);
-const char *zk_config_find(const struct zk_config *c, const char *key); /* NULL when not set */
 
 /* /admin/reassign_partitions (doc/kafka-in-zookeeper.md#reassignment-node).
  * Decoding succeeds for every payload: `shape` says what the

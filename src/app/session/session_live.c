@@ -208,9 +208,9 @@ struct kclient_address *live_addresses(const struct session *ss, size_t *n)
 	*n = 0;
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
-		const struct zk_endpoint *ep = is_registered(br) ? zk_broker_endpoint_for(&br->info, protocol) : NULL;
+		const struct endpoint *ep = is_registered(br) ? broker_endpoint_next(&br->info, protocol, NULL) : NULL;
 
-		for (; ep != NULL; ep = zk_broker_endpoint_next(&br->info, protocol, ep))
+		for (; ep != NULL; ep = broker_endpoint_next(&br->info, protocol, ep))
 			list[(*n)++] = (struct kclient_address){ br->id, ep->host, ep->port };
 	}
 	return list;
@@ -236,7 +236,7 @@ static void tell_brokers(struct session *ss)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
-		if (is_registered(br) && br->link.state == LINK_NONE && zk_broker_endpoint_for(&br->info, protocol) == NULL)
+		if (is_registered(br) && br->link.state == LINK_NONE && broker_endpoint_next(&br->info, protocol, NULL) == NULL)
 			say_no_endpoint(ss, br, protocol);
 	}
 	for (size_t i = 0; i < n; i++)

@@ -72,7 +72,7 @@ void queue_tell(struct session *ss)
 	bool has_changed = model_changes(ss->model).bits & (CHG_DELETIONS | CHG_CLUSTER);
 
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
-	if (cl->markers_fact.know == KNOW_UNKNOWN || (ss->live.has_sent_queue && !has_changed))
+	if (cl->zk.markers_fact.know == KNOW_UNKNOWN || (ss->live.has_sent_queue && !has_changed))
 		return;
 	kclient_queued(ss->live.kafka, queue_of(cl));
 	ss->live.has_sent_queue = true;

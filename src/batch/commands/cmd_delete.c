@@ -37,8 +37,8 @@ static void leave_out_repeats(struct batch_change *bc)
 	for (size_t i = 0; i < bc->cm->n_items; i++) {
 		struct command_item *it = &bc->cm->items[i];
 		const struct earlier_request *er = &it->earlier;
-		bool is_new_controller = fa.cl->controller_epoch_fact.know == KNOW_PRESENT &&
-			er->epoch >= 0 && er->epoch != fa.cl->controller_epoch;
+		bool is_new_controller = fa.cl->zk.controller_epoch_fact.know == KNOW_PRESENT &&
+			er->epoch >= 0 && er->epoch != fa.cl->zk.controller_epoch;
 
 		if (cluster_topic_find(fa.cl, it->topic)->deleting)
 			command_leave_out(it, ITEM_NOT_NEEDED, "already-queued",

@@ -46,7 +46,7 @@ static void warn_unreadable(struct batch_job *job, const struct fact *fa, const 
 
 static const char *migration_text(const struct cluster *cl)
 {
-	bool is_known = cl->migration_fact.know != KNOW_UNKNOWN && cl->controller_fact.know != KNOW_UNKNOWN;
+	bool is_known = cl->zk.migration_fact.know != KNOW_UNKNOWN && cl->controller_fact.know != KNOW_UNKNOWN;
 
 	if (cluster_in_migration(cl))
 		return "to KRaft";
@@ -55,9 +55,9 @@ static const char *migration_text(const struct cluster *cl)
 
 static const char *feature_text(const struct cluster *cl)
 {
-	switch ((enum know)cl->feature_fact.know) {
+	switch ((enum know)cl->zk.feature_fact.know) {
 	case KNOW_PRESENT:
-		return cl->feature.enabled ? "enabled" : "disabled";
+		return cl->zk.feature.enabled ? "enabled" : "disabled";
 	case KNOW_ABSENT:
 		return "absent";
 	default:
@@ -109,8 +109,8 @@ static void put_cluster(struct batch_job *job)
 
 	put_text(job, "cluster_id", cl->cluster_id);
 	put_count(job, "controller", is_there(&cl->controller_fact), cl->controller.broker);
-	put_json(job, "controller_since", batch_time(is_there(&cl->controller_fact) ? cl->controller_since : (wall_ms){ 0 }), "cluster");
-	put_count(job, "controller_epoch", is_there(&cl->controller_epoch_fact), cl->controller_epoch);
+	put_json(job, "controller_since", batch_time(is_there(&cl->controller_fact) ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
+	put_count(job, "controller_epoch", is_there(&cl->zk.controller_epoch_fact), cl->zk.controller_epoch);
 	put_text(job, "migration", migration_text(cl));
 	put_text(job, "feature_versioning", feature_text(cl));
 	put_count(job, "brokers_up", has_brokers, (int64_t)cluster_brokers_up(cl));
@@ -120,15 +120,15 @@ static void put_cluster(struct batch_job *job)
 	put_count(job, "replicas", has_topics, (int64_t)cl->n_replicas);
 	warn_unreadable(job, &cl->cluster_id_fact, "/cluster/id", cl->cluster_id_why);
 	warn_unreadable(job, &cl->controller_fact, "/controller", cl->controller_why);
-	warn_unreadable(job, &cl->controller_epoch_fact, "/controller_epoch", cl->controller_epoch_why);
-	warn_unreadable(job, &cl->feature_fact, "/feature", cl->feature_why);
-	warn_unreadable(job, &cl->migration_fact, "/migration", cl->migration_why);
-	warn_unreadable(job, &cl->reassign_fact, "/admin/reassign_partitions", cl->reassign_why);
+	warn_unreadable(job, &cl->zk.controller_epoch_fact, "/controller_epoch", cl->zk.controller_epoch_why);
+	warn_unreadable(job, &cl->zk.feature_fact, "/feature", cl->zk.feature_why);
+	warn_unreadable(job, &cl->zk.migration_fact, "/migration", cl->zk.migration_why);
+	warn_unreadable(job, &cl->zk.reassign_fact, "/admin/reassign_partitions", cl->zk.reassign_why);
 }
 
 static void put_session(struct batch_job *job)
 {
-	const struct conn_info *co = &job->cl->conn;
+	const struct conn_info *co = &job->cl->zk.conn;
 	char id[32];
 
 	str_printf(id, sizeof(id), "0x%llx", (unsigned long long)co->session_id);

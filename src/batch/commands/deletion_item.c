@@ -248,7 +248,7 @@ static void look_controller(struct looking *lk, const struct cluster *cl)
 {
 	struct deletion_watch *dw = lk->dw;
 	int32_t id = cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker : BROKER_NONE;
-	int32_t epoch = cl->controller_epoch_fact.know == KNOW_PRESENT ? cl->controller_epoch : -1;
+	int32_t epoch = cl->zk.controller_epoch_fact.know == KNOW_PRESENT ? cl->zk.controller_epoch : -1;
 	json_t *line;
 
 	if (id == dw->controller && epoch == dw->controller_epoch)

@@ -96,9 +96,9 @@ int reassign_list(struct reassign *re)
 	const struct move *mv;
 
 	re->job->table_fields = columns;
-	if (!re->job->cl->loaded_once)
+	if (!re->job->cl->zk.loaded_once)
 		list_from_controller(re);
-	for (size_t i = 0; re->job->cl->loaded_once && (mv = moves_at(re->job->world.moves, i));
+	for (size_t i = 0; re->job->cl->zk.loaded_once && (mv = moves_at(re->job->world.moves, i));
 		i++) {
 		struct plan_entry target = { .topic = mv->topic,
 			.partition = mv->partition,

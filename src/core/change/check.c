@@ -103,14 +103,14 @@ static void check_freshness(struct check *ck)
 {
 	const struct cluster *cl = ck->cl;
 
-	if (cl->conn.state != CONN_UP)
+	if (cl->zk.conn.state != CONN_UP)
 		check_error(ck, "stale",
 			"No ZooKeeper session, so the data may be old. Try again when the "
 			"connection is live.");
-	else if (!cl->loaded)
+	else if (!cl->zk.loaded)
 		check_error(
 			ck, "stale", "kafops is still reading ZooKeeper. Try again in a moment.");
-	if (cl->conn.state == CONN_UP && cl->conn.readonly_server)
+	if (cl->zk.conn.state == CONN_UP && cl->zk.conn.readonly_server)
 		check_error(ck, "zookeeper-read-only",
 			"The ZooKeeper server has lost its quorum, so its data may be old. Try "
 			"again when the quorum is back.");

@@ -53,7 +53,7 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 			arena_printf(cm->text,
 				"A move may still need this. Retry when no listed partition is "
 				"moving and the throttles have been unchanged for %u min.%s%s",
-				fa->po->leftover_minutes, fa->cl->clock_ahead != 0 ? " " : "",
+				fa->po->leftover_minutes, fa->cl->zk.clock_ahead != 0 ? " " : "",
 				cluster_clock_text(fa->cl, clock)));
 	else if (to->topic != NULL && cluster_topic_find(fa->cl, to->topic)->deleting)
 		command_leave_out(it, ITEM_NOT_NEEDED, "deleting", "The topic is being deleted.");
@@ -109,8 +109,8 @@ static void check_throttle(struct check *ck, const struct topic *tp)
 /* No move has followed the list, and only this host's clock says that the list is old. */
 static bool is_age_unconfirmed(const struct command_facts *fa, const struct topic *tp)
 {
-	return !fa->cl->is_clock_seen && tp->changed.ms <= tp->config_changed.ms &&
-		fa->cl->newest_write.ms - tp->config_changed.ms <
+	return !fa->cl->zk.is_clock_seen && tp->changed.ms <= tp->config_changed.ms &&
+		fa->cl->zk.newest_write.ms - tp->config_changed.ms <
 		(int64_t)fa->po->leftover_minutes * 60000;
 }
 
@@ -185,7 +185,7 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 
 	if ((tp == NULL && br == NULL) ||
 		!fact_is_known(tp ? &tp->config_fact : &br->config_fact) ||
-		zk_config_find(tp ? &tp->config : &br->config, it->setting) != NULL)
+		kafka_config_find(tp ? &tp->config : &br->config, it->setting) != NULL)
 		return NULL;
 	return "removed: no answer, but ZooKeeper no longer has the setting";
 }

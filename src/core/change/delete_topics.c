@@ -32,11 +32,11 @@ static void check_way(struct check *ck, enum topic_standing standing)
 static void check(struct check *ck)
 {
 	check_controller(ck, "delete the topics");
-	if (ck->cl->markers_fact.know == KNOW_UNREADABLE)
+	if (ck->cl->zk.markers_fact.know == KNOW_UNREADABLE)
 		check_warn(ck, "markers-unreadable",
 			"Can't read /admin/delete_topics: %s. kafops doesn't know which topics are "
 			"already queued, and can't follow these deletions.",
-			why_text(ck->cl->markers_why));
+			why_text(ck->cl->zk.markers_why));
 	deletion_check(ck, check_way);
 }
 

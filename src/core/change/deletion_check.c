@@ -442,9 +442,9 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 			"More than %u topics or %u %% of the partitions, so you type the cluster's "
 			"name, too.",
 			ck->fa->po->many_topics, ck->fa->po->many_percent);
-	if (ck->cl->reassign_fact.know == KNOW_PRESENT && ck->cl->reassign.n > 0) {
-		own.n_entries = ck->cl->reassign.n;
-		own.entries = mem_dup(ck->cl->reassign.v, own.n_entries * sizeof(*own.entries));
+	if (ck->cl->zk.reassign_fact.know == KNOW_PRESENT && ck->cl->zk.reassign.n > 0) {
+		own.n_entries = ck->cl->zk.reassign.n;
+		own.entries = mem_dup(ck->cl->zk.reassign.v, own.n_entries * sizeof(*own.entries));
 		qsort(own.entries, own.n_entries, sizeof(*own.entries), entry_cmp);
 	}
 	ck->own = &own;
@@ -483,7 +483,7 @@ const char *deletion_shown(const struct command_item *it, const struct cluster *
 	if (tp == NULL || (tp->czxid != 0 && it->czxid != 0 && tp->czxid != it->czxid))
 		return "queued for deletion and already deleted: no answer, but the topic no "
 		       "longer exists in ZooKeeper";
-	if (tp->deleting && cl->markers_fact.know == KNOW_PRESENT)
+	if (tp->deleting && cl->zk.markers_fact.know == KNOW_PRESENT)
 		return "queued for deletion: no answer, but the deletion marker is in ZooKeeper";
 	return NULL;
 }

@@ -17,10 +17,10 @@ static void check_way(struct check *ck, enum topic_standing standing)
 
 static void check(struct check *ck)
 {
-	if (ck->cl->markers_fact.know != KNOW_PRESENT)
+	if (ck->cl->zk.markers_fact.know != KNOW_PRESENT)
 		check_error(ck, "markers-unreadable",
 			"kafops can't write a deletion marker: /admin/delete_topics %s.",
-			check_missing(ck, &ck->cl->markers_fact, ck->cl->markers_why));
+			check_missing(ck, &ck->cl->zk.markers_fact, ck->cl->zk.markers_why));
 	deletion_check(ck, check_way);
 }
 

@@ -10,7 +10,7 @@
 static void select_controller(
 	struct command *cm, const struct command_facts *fa, const struct topic *tp, bool by_hand)
 {
-	command_add(cm, "", PARTITION_NONE, BROKER_NONE, NULL)->czxid = fa->cl->controller_czxid;
+	command_add(cm, "", PARTITION_NONE, BROKER_NONE, NULL)->czxid = fa->cl->zk.controller_czxid;
 }
 
 static void about(struct check *ck, const char *topic, struct finding *fi)
@@ -76,10 +76,10 @@ static void check_topic_nodes(struct check *ck, const struct topic *tp)
 static void check(struct check *ck)
 {
 	const struct cluster *cl = ck->cl;
-	const struct zk_reassign *plan = &cl->reassign;
+	const struct zk_reassign *plan = &cl->zk.reassign;
 
 	if (check_controller(ck, "hand over its role") &&
-		(cl->controller_czxid == 0 || cl->controller_czxid != ck->cm->items[0].czxid))
+		(cl->zk.controller_czxid == 0 || cl->zk.controller_czxid != ck->cm->items[0].czxid))
 		check_error(ck, "controller-changed",
 			"Another controller was elected since you started this (now broker %d). "
 			"Check whether you still need to move it.",
@@ -87,17 +87,17 @@ static void check(struct check *ck)
 	check_resurrected(ck);
 	for (size_t i = 0; i < cl->n_topics; i++)
 		check_topic_nodes(ck, cl->topics[i]);
-	if (cl->controller_epoch_is_bad)
+	if (cl->zk.controller_epoch_is_bad)
 		check_error(ck, "poison",
 			"/controller_epoch must be a decimal number, and it isn't one. %s. Correct "
 			"the node first.",
 			NO_CONTROLLER);
-	if (cl->election_bad != NULL)
+	if (cl->zk.election_bad != NULL)
 		check_error(ck, "poison",
 			"Kafka can't read /admin/preferred_replica_election: %s. %s. Delete the "
 			"node first.",
-			cl->election_bad, NO_CONTROLLER);
-	if (cl->reassign_fact.know != KNOW_PRESENT)
+			cl->zk.election_bad, NO_CONTROLLER);
+	if (cl->zk.reassign_fact.know != KNOW_PRESENT)
 		return;
 	if (plan->shape == ZK_REASSIGN_NO_LIST || plan->shape == ZK_REASSIGN_QUOTED_IDS)
 		check_error(ck, "poison",

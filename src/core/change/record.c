@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/outcome.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 const char *const record_fields[] = { "v", "id", "at", "phase", "user", "pid", "version",
 	"cluster_id", "zookeeper", "mode", "command", "danger", "effect", "pattern", "items",

@@ -19,7 +19,7 @@ static bool read_value(const struct command_item *it, const struct cluster *cl, 
 
 	if (tp == NULL)
 		return broker_own_rate(cluster_broker_find(cl, it->broker), it->setting, value);
-	*value = zk_config_find(&tp->config, it->setting);
+	*value = kafka_config_find(&tp->config, it->setting);
 	return fact_is_known(&tp->config_fact);
 }
 

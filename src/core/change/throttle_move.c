@@ -11,7 +11,7 @@
 static void add_rate(struct command *cm, const struct cluster *cl, int32_t broker,
 	enum throttle_setting setting, int64_t rate)
 {
-	if (rate == 0 && zk_config_find(&cl->default_config, throttle_setting_name(setting)))
+	if (rate == 0 && kafka_config_find(&cl->default_config, throttle_setting_name(setting)))
 		rate = INT64_MAX;
 	command_add_rate(cm, cl, broker, setting,
 		rate > 0 ? arena_printf(cm->text, "%" PRId64, rate) : NULL);

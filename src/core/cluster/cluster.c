@@ -45,13 +45,13 @@ const struct broker *cluster_broker_find(const struct cluster *cl, int32_t id)
 
 const char *broker_setting(const struct broker *br, const char *key)
 {
-	return br != NULL && br->settings_fact.know == KNOW_PRESENT ? zk_config_find(&br->settings, key) : NULL;
+	return br != NULL && br->settings_fact.know == KNOW_PRESENT ? kafka_config_find(&br->settings, key) : NULL;
 }
 
 bool broker_own_rate(const struct broker *br, const char *key, const char **value)
 {
 	if (br != NULL && fact_is_known(&br->config_fact)) {
-		*value = zk_config_find(&br->config, key);
+		*value = kafka_config_find(&br->config, key);
 		return true;
 	}
 	*value = broker_setting(br, key);
@@ -128,7 +128,7 @@ static bool has_same_address(const struct broker *a, const struct broker *b)
 		return false;
 	for (size_t i = 0; i < a->info.n_endpoints; i++)
 		for (size_t j = 0; j < b->info.n_endpoints; j++) {
-			const struct zk_endpoint *x = &a->info.endpoints[i], *y = &b->info.endpoints[j];
+			const struct endpoint *x = &a->info.endpoints[i], *y = &b->info.endpoints[j];
 
 			if (x->port > 0 && x->port == y->port && x->host != NULL && x->host[0] != '\0' && str_same(x->host, y->host))
 				return true;
@@ -186,7 +186,7 @@ bool fact_is_old(const struct cluster *cl, const struct fact *fact)
 {
 	if (fact->know == KNOW_UNKNOWN)
 		return false;
-	return fact->source == SOURCE_BROKERS ? cl->n_links_up == 0 : fact->epoch < cl->epoch;
+	return fact->source == SOURCE_BROKERS ? cl->n_links_up == 0 : fact->epoch < cl->zk.epoch;
 }
 
 int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
@@ -229,7 +229,7 @@ bool cluster_owner_is_known(const struct cluster *cl, const char *topic)
 {
 	const struct topic *tp = cluster_topic_find(cl, topic);
 
-	if (cl->topics_fact.source != SOURCE_ZOOKEEPER || !is_read(&cl->markers_fact))
+	if (cl->topics_fact.source != SOURCE_ZOOKEEPER || !is_read(&cl->zk.markers_fact))
 		return false;
 	return tp != NULL ? tp->node.know == KNOW_PRESENT && tp->node.source == SOURCE_ZOOKEEPER : is_read(&cl->topics_fact);
 }
@@ -265,17 +265,17 @@ bool cluster_counts_are_whole(const struct cluster *cl)
 
 dur_ms cluster_age(const struct cluster *cl, wall_ms at, wall_ms now)
 {
-	return now.ms - at.ms - (cl->clock_ahead > 0 ? cl->clock_ahead : 0);
+	return now.ms - at.ms - (cl->zk.clock_ahead > 0 ? cl->zk.clock_ahead : 0);
 }
 
 const char *cluster_clock_text(const struct cluster *cl, char out[CLOCK_TEXT_MAX])
 {
-	dur_ms by = cl->clock_ahead < 0 ? -cl->clock_ahead : cl->clock_ahead;
+	dur_ms by = cl->zk.clock_ahead < 0 ? -cl->zk.clock_ahead : cl->zk.clock_ahead;
 	char text[UNITS_TEXT_MAX];
 
 	if (by == 0)
 		return "";
-	str_printf(out, CLOCK_TEXT_MAX, "This host's clock is %s %s ZooKeeper's.", units_age(text, by + 5000), cl->clock_ahead > 0 ? "ahead of" : "behind");
+	str_printf(out, CLOCK_TEXT_MAX, "This host's clock is %s %s ZooKeeper's.", units_age(text, by + 5000), cl->zk.clock_ahead > 0 ? "ahead of" : "behind");
 	return out;
 }
 
@@ -322,7 +322,7 @@ enum know cluster_auto_creates(const struct cluster *cl)
 
 bool cluster_is_stale(const struct cluster *cl)
 {
-	return cl->conn.state != CONN_UP || !cl->loaded;
+	return cl->zk.conn.state != CONN_UP || !cl->zk.loaded;
 }
 
 static bool is_quiet(const struct disks *ds)
@@ -354,8 +354,8 @@ mono_ms cluster_quiet_from(const struct cluster *cl)
 
 bool cluster_in_migration(const struct cluster *cl)
 {
-	if (cl->migration_fact.know == KNOW_PRESENT || cl->migration_fact.know == KNOW_UNREADABLE)
+	if (cl->zk.migration_fact.know == KNOW_PRESENT || cl->zk.migration_fact.know == KNOW_UNREADABLE)
 		return true;
 	return cl->controller_fact.know == KNOW_PRESENT &&
-		(cl->controller_persistent || cl->controller.kraft_epoch > 0);
+		(cl->zk.controller_persistent || cl->controller.kraft_epoch > 0);
 }

@@ -7,7 +7,7 @@
 
 #include "base/array.h"
 #include "base/mem.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 enum { KAFKA_STORAGE_ERROR = 56 };
 

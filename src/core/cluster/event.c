@@ -24,7 +24,7 @@ void reassigning_list_fini(struct reassigning_list *l)
 {
 	for (size_t i = 0; i < l->n; i++) {
 		mem_free(&l->v[i].topic);
-		zk_assignment_fini(&l->v[i].as);
+		assignment_fini(&l->v[i].as);
 	}
 	mem_free(&l->v);
 	l->n = 0;
@@ -59,7 +59,7 @@ static void payload_fini(struct event *ev)
 		strset_fini(&ev->u.list);
 		break;
 	case EV_BROKER:
-		zk_broker_fini(&ev->u.broker);
+		broker_info_fini(&ev->u.broker);
 		break;
 	case EV_TOPIC:
 		zk_topic_fini(&ev->u.topic);
@@ -76,7 +76,7 @@ static void payload_fini(struct event *ev)
 	case EV_TOPIC_CONFIG:
 	case EV_BROKER_CONFIG:
 	case EV_BROKER_SETTINGS:
-		zk_config_fini(&ev->u.config);
+		kafka_config_fini(&ev->u.config);
 		break;
 	case EV_LINK:
 		mem_free(&ev->u.link);
@@ -310,7 +310,7 @@ static struct event *from_path(const char *path, enum znode_rc rc, const char *r
 	return ev;
 }
 
-static char *bad_config_text(const struct zk_config *cfg)
+static char *bad_config_text(const struct kafka_config *cfg)
 {
 	struct strbuf sb;
 

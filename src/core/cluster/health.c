@@ -4,7 +4,7 @@
 
 #include <assert.h>
 
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 static bool isr_has(const struct partition *pt, int32_t id)
 {

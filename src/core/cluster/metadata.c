@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 void metadata_answer_free(struct metadata_answer **pp)
 {

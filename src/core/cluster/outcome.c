@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 /* By their numbers in org.apache.kafka.common.protocol.Errors. */
 static const struct {

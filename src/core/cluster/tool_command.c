@@ -15,13 +15,13 @@ bool tool_word_is_plain(const char *s)
 	return *s != '\0' && *s != '-' && s[strspn(s, plain)] == '\0';
 }
 
-static const struct zk_endpoint *endpoint_of(const struct cluster *cl, int32_t broker)
+static const struct endpoint *endpoint_of(const struct cluster *cl, int32_t broker)
 {
-	const struct zk_endpoint *first = NULL;
+	const struct endpoint *first = NULL;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
-		const struct zk_endpoint *ep = br->up && br->has_info ? zk_broker_main_endpoint(&br->info) : NULL;
+		const struct endpoint *ep = br->up && br->has_info ? broker_main_endpoint(&br->info) : NULL;
 
 		if (ep == NULL || ep->port < 0 || ep->host == NULL || ep->host[0] == '\0' || cluster_broker_is_silent(cl, br))
 			continue;
@@ -34,14 +34,14 @@ static const struct zk_endpoint *endpoint_of(const struct cluster *cl, int32_t b
 
 void tool_put_server(struct strbuf *out, const struct cluster *cl, int32_t broker)
 {
-	const struct zk_endpoint *ep = endpoint_of(cl, broker);
+	const struct endpoint *ep = endpoint_of(cl, broker);
 	char server[SERVER_TEXT_MAX];
 
 	if (ep == NULL) {
 		strbuf_put(out, TOOL_ADDRESS_UNKNOWN);
 		return;
 	}
-	zk_endpoint_text(ep, server, sizeof(server));
+	endpoint_text(ep, server, sizeof(server));
 	strbuf_put_shell(out, server);
 	/* Without it the tool speaks plain text, and hangs at a listener that doesn't. */
 	if (!str_same(ep->protocol, "PLAINTEXT"))

@@ -91,7 +91,7 @@ static struct broker_stamp stamp_of(const struct broker_status *bs)
 		texts = hash_text(texts, br->link.error);
 	texts = hash_text(texts, br->disks_why);
 	texts = hash_text(texts, broker_setting(br, "delete.topic.enable"));
-	texts = hash_text(texts, zk_config_find(&br->settings, "log.segment.delete.delay.ms"));
+	texts = hash_text(texts, kafka_config_find(&br->settings, "log.segment.delete.delay.ms"));
 	return (struct broker_stamp){
 		.id = bs->id, .reach = bs->reach, .n_unread = bs->n_unread, .since = br->since.ms, .czxid = br->czxid, .told = bs->told.ms,
 		.answered = bs->reach == BROKER_SILENT ? br->link.last_answer.ms : 0, .silent = bs->silent.ms, .texts = texts,

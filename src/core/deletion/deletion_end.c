@@ -61,7 +61,7 @@ static void count_orphans(struct deletion_analysis *an)
 static dur_ms delete_delay(const struct deletion_analysis *an, int32_t broker)
 {
 	const struct broker_status *bs = snapshot_broker(an->snap, broker);
-	const char *set = bs != NULL && bs->br != NULL ? zk_config_find(&bs->br->settings, "log.segment.delete.delay.ms") : NULL;
+	const char *set = bs != NULL && bs->br != NULL ? kafka_config_find(&bs->br->settings, "log.segment.delete.delay.ms") : NULL;
 	dur_ms ms;
 
 	return set != NULL && str_to_i64(set, 0, INT64_C(86400000) * 3650, &ms) ? ms : DELETE_DELAY_MS;

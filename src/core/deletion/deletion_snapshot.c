@@ -35,7 +35,7 @@ static enum reachability reachability_of(const struct snapshot *snap, const stru
 
 static void fill_broker(const struct snapshot *snap, struct broker_status *bs, const struct broker *br)
 {
-	const struct zk_endpoint *ep = br->has_info ? zk_broker_main_endpoint(&br->info) : NULL;
+	const struct endpoint *ep = br->has_info ? broker_main_endpoint(&br->info) : NULL;
 
 	*bs = (struct broker_status){ .id = br->id, .br = br, .reach = (uint8_t)reachability_of(snap, br) };
 	if (br->disks != NULL) {
@@ -100,7 +100,7 @@ static void fill_controller(struct snapshot *snap, const struct snapshot *was)
 	int32_t id = status == CONTROLLER_UNKNOWN || status == CONTROLLER_ABSENT ? BROKER_NONE : cl->controller.broker;
 	bool is_same;
 
-	snap->epoch = cl->controller_epoch_fact.know == KNOW_PRESENT && !fact_is_old(cl, &cl->controller_epoch_fact) ? cl->controller_epoch : -1;
+	snap->epoch = cl->zk.controller_epoch_fact.know == KNOW_PRESENT && !fact_is_old(cl, &cl->zk.controller_epoch_fact) ? cl->zk.controller_epoch : -1;
 	snap->controller = (uint8_t)status;
 	snap->controller_id = id;
 	snap->enabled = broker_may_delete(cluster_broker_find(cl, id));
@@ -108,7 +108,7 @@ static void fill_controller(struct snapshot *snap, const struct snapshot *was)
 	for (size_t i = 0; i < cl->n_brokers && snap->disabled_id == BROKER_NONE; i++)
 		if (cl->brokers[i]->up && cl->brokers[i]->id != id && broker_may_delete(cl->brokers[i]) == 0)
 			snap->disabled_id = cl->brokers[i]->id;
-	snap->elected = cl->controller_fact.know == KNOW_PRESENT ? cl->controller_since : (wall_ms){ 0 };
+	snap->elected = cl->controller_fact.know == KNOW_PRESENT ? cl->zk.controller_since : (wall_ms){ 0 };
 	/* Seen to come: then our clock is the better one, as it is that of answers. Not so what changed while the session was lost. */
 	if (was != NULL && was->elected_seen && id == was->controller_id && snap->epoch == was->epoch) {
 		snap->elected = was->elected;

@@ -100,7 +100,7 @@ static void bar_old_copies(struct goal_context *gc, int node)
 	for (size_t r = 0; br->disks && r < br->disks->n_replicas; r++) {
 		const struct disk_replica *log = &br->disks->replicas[r];
 
-		if (!log->is_orphan && gc->cl->loaded_once)
+		if (!log->is_orphan && gc->cl->zk.loaded_once)
 			continue;
 		size_t at = lower_bound(i, pm->n_parts, part_cmp(&pm->parts[i], log) < 0);
 		struct part *part = &pm->parts[at];

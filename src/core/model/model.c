@@ -75,7 +75,7 @@ struct broker *model_broker_need(struct model *md, int32_t id)
 	br->id = id;
 	br->min_isr = -1;
 	br->link.latency = -1;
-	br->config_fact.know = cl->config_brokers_fact.know == KNOW_PRESENT ? KNOW_ABSENT : KNOW_UNKNOWN;
+	br->config_fact.know = cl->zk.config_brokers_fact.know == KNOW_PRESENT ? KNOW_ABSENT : KNOW_UNKNOWN;
 	cl->brokers[at] = br;
 	cl->structure_gen++;
 	model_broker_config_meet(md, br);
@@ -87,11 +87,11 @@ static void broker_free(struct model *md, struct broker *br)
 {
 	model_disks_forget(md, br);
 	md->cl.n_links_up -= br->link.state == LINK_UP;
-	zk_config_fini(&br->settings);
+	kafka_config_fini(&br->settings);
 	mem_free(&br->settings_why);
 	if (br->has_info)
-		zk_broker_fini(&br->info);
-	zk_config_fini(&br->config);
+		broker_info_fini(&br->info);
+	kafka_config_fini(&br->config);
 	mem_free(&br->config_why);
 	mem_free(&br->why);
 	mem_free(&br);
@@ -211,7 +211,7 @@ static void on_broker(struct model *md, struct event *ev)
 	}
 	if (ev->know == KNOW_PRESENT) {
 		if (br->has_info)
-			zk_broker_fini(&br->info);
+			broker_info_fini(&br->info);
 		br->info = ev->u.broker;
 		br->has_info = true;
 		memset(&ev->u.broker, 0, sizeof(ev->u.broker));
@@ -227,20 +227,20 @@ static void on_conn(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
 
-	if (cl->conn.state != ev->u.conn->state || cl->conn_since.ms == 0)
-		cl->conn_since = ev->seen_wall;
+	if (cl->zk.conn.state != ev->u.conn->state || cl->zk.conn_since.ms == 0)
+		cl->zk.conn_since = ev->seen_wall;
 	if (ev->u.conn->state != CONN_UP)
-		cl->loaded = false;
-	cl->conn = *ev->u.conn;
-	cl->conn_seen = ev->seen;
+		cl->zk.loaded = false;
+	cl->zk.conn = *ev->u.conn;
+	cl->zk.conn_seen = ev->seen;
 	md->bits |= CHG_CONN;
 }
 
 static void on_loaded(struct model *md, struct event *ev)
 {
 	(void)ev;
-	md->cl.loaded = true;
-	md->cl.loaded_once = true;
+	md->cl.zk.loaded = true;
+	md->cl.zk.loaded_once = true;
 	md->bits |= CHG_CONN | CHG_PROGRESS | CHG_TOPIC;
 }
 
@@ -259,19 +259,19 @@ static void on_controller(struct model *md, struct event *ev)
 
 	if (!take_fact(md, ev, &cl->controller_fact, &cl->controller_why))
 		return;
-	if (cl->controller.broker != ev->u.controller.broker || cl->controller_czxid != ev->stat.czxid)
+	if (cl->controller.broker != ev->u.controller.broker || cl->zk.controller_czxid != ev->stat.czxid)
 		cl->controller_denials = 0;
 	cl->controller = ev->u.controller;
-	cl->controller_persistent = ev->stat.ephemeral_owner == 0;
-	cl->controller_since = ev->stat.ctime;
-	cl->controller_czxid = ev->stat.czxid;
+	cl->zk.controller_persistent = ev->stat.ephemeral_owner == 0;
+	cl->zk.controller_since = ev->stat.ctime;
+	cl->zk.controller_czxid = ev->stat.czxid;
 	model_history_controller(md);
 }
 
 void model_broker_forget_info(struct broker *br)
 {
 	if (br->has_info)
-		zk_broker_fini(&br->info);
+		broker_info_fini(&br->info);
 	br->has_info = br->up = false;
 	br->since = (wall_ms){ 0 };
 }
@@ -282,7 +282,7 @@ static void forget_brokers_down(struct model *md)
 	for (size_t i = 0; i < md->cl.n_brokers; i++) {
 		struct broker *br = md->cl.brokers[i];
 
-		if (br->up && br->reg.epoch == md->cl.epoch)
+		if (br->up && br->reg.epoch == md->cl.zk.epoch)
 			continue;
 		model_broker_forget_info(br);
 	}
@@ -312,68 +312,68 @@ static void on_cluster_id(struct model *md, struct event *ev)
 
 static void on_reassign(struct model *md, struct event *ev)
 {
-	bool has = take_fact(md, ev, &md->cl.reassign_fact, &md->cl.reassign_why);
+	bool has = take_fact(md, ev, &md->cl.zk.reassign_fact, &md->cl.zk.reassign_why);
 
 	md->bits |= CHG_REASSIGN;
-	zk_reassign_fini(&md->cl.reassign);
-	memset(&md->cl.reassign, 0, sizeof(md->cl.reassign));
-	md->cl.reassign_changed = has ? ev->stat.mtime : (wall_ms){ 0 };
+	zk_reassign_fini(&md->cl.zk.reassign);
+	memset(&md->cl.zk.reassign, 0, sizeof(md->cl.zk.reassign));
+	md->cl.zk.reassign_changed = has ? ev->stat.mtime : (wall_ms){ 0 };
 	if (has) {
-		md->cl.reassign = ev->u.reassign;
+		md->cl.zk.reassign = ev->u.reassign;
 		memset(&ev->u.reassign, 0, sizeof(ev->u.reassign));
 	}
 }
 
 static void on_election(struct model *md, struct event *ev)
 {
-	mem_free(&md->cl.election_bad);
+	mem_free(&md->cl.zk.election_bad);
 	if (ev->stops_controllers)
-		model_text_take(&md->cl.election_bad, &ev->why);
+		model_text_take(&md->cl.zk.election_bad, &ev->why);
 	md->bits |= CHG_CLUSTER;
 }
 
 static void on_root(struct model *md, struct event *ev)
 {
-	md->cl.root = model_fact(ev);
-	model_text_take(&md->cl.root_missing, &ev->name);
-	model_text_take(&md->cl.root_why, &ev->why);
+	md->cl.zk.root = model_fact(ev);
+	model_text_take(&md->cl.zk.root_missing, &ev->name);
+	model_text_take(&md->cl.zk.root_why, &ev->why);
 	md->bits |= CHG_CONN;
 }
 
 static void on_progress(struct model *md, struct event *ev)
 {
-	md->cl.load_done = ev->u.progress.done;
-	md->cl.load_total = ev->u.progress.total;
+	md->cl.zk.load_done = ev->u.progress.done;
+	md->cl.zk.load_total = ev->u.progress.total;
 	md->bits |= CHG_PROGRESS;
 }
 
 static void on_controller_epoch(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
-	bool rose = cl->controller_epoch_fact.know == KNOW_PRESENT && ev->know == KNOW_PRESENT && ev->u.number > cl->controller_epoch;
+	bool rose = cl->zk.controller_epoch_fact.know == KNOW_PRESENT && ev->know == KNOW_PRESENT && ev->u.number > cl->zk.controller_epoch;
 
-	cl->controller_epoch_is_bad = ev->stops_controllers;
-	if (!take_fact(md, ev, &cl->controller_epoch_fact, &cl->controller_epoch_why))
+	cl->zk.controller_epoch_is_bad = ev->stops_controllers;
+	if (!take_fact(md, ev, &cl->zk.controller_epoch_fact, &cl->zk.controller_epoch_why))
 		return;
-	cl->controller_epoch = (int32_t)ev->u.number;
+	cl->zk.controller_epoch = (int32_t)ev->u.number;
 	md->epoch_written = ev->stat.mtime.ms != 0 || !rose ? ev->stat.mtime : ev->seen_wall;
 	model_history_controller(md);
 	if (!rose)
 		return;
-	memmove(&cl->epoch_rises[1], &cl->epoch_rises[0], (EPOCH_RISES - 1) * sizeof(*cl->epoch_rises));
-	cl->epoch_rises[0] = ev->stat.mtime.ms != 0 ? ev->stat.mtime : ev->seen_wall;
+	memmove(&cl->zk.epoch_rises[1], &cl->zk.epoch_rises[0], (EPOCH_RISES - 1) * sizeof(*cl->zk.epoch_rises));
+	cl->zk.epoch_rises[0] = ev->stat.mtime.ms != 0 ? ev->stat.mtime : ev->seen_wall;
 }
 
 static void on_feature(struct model *md, struct event *ev)
 {
-	if (take_fact(md, ev, &md->cl.feature_fact, &md->cl.feature_why))
-		md->cl.feature = ev->u.feature;
+	if (take_fact(md, ev, &md->cl.zk.feature_fact, &md->cl.zk.feature_why))
+		md->cl.zk.feature = ev->u.feature;
 }
 
 static void on_migration(struct model *md, struct event *ev)
 {
-	if (take_fact(md, ev, &md->cl.migration_fact, &md->cl.migration_why))
-		md->cl.migration = ev->u.migration;
+	if (take_fact(md, ev, &md->cl.zk.migration_fact, &md->cl.zk.migration_why))
+		md->cl.zk.migration = ev->u.migration;
 }
 
 /* A hint that something was written, which its own watch tells. */
@@ -413,10 +413,10 @@ static void apply(struct model *md, struct event *ev)
 
 static void begin_epoch(struct model *md, uint32_t epoch)
 {
-	md->cl.epoch = epoch;
-	md->cl.loaded = false;
-	md->has_zk_offset = md->cl.is_clock_seen = false; /* another server may have another clock */
-	md->cl.load_done = md->cl.load_total = 0;
+	md->cl.zk.epoch = epoch;
+	md->cl.zk.loaded = false;
+	md->has_zk_offset = md->cl.zk.is_clock_seen = false; /* another server may have another clock */
+	md->cl.zk.load_done = md->cl.zk.load_total = 0;
 	md->bits |= CHG_CONN | CHG_PROGRESS;
 }
 
@@ -447,7 +447,7 @@ bool model_apply_part(struct model *md, struct event **pp)
 /* An event over an older connection is of no use. */
 static bool is_old(const struct model *md, const struct event *ev)
 {
-	return ev->source != SOURCE_BROKERS && ev->epoch < md->cl.epoch;
+	return ev->source != SOURCE_BROKERS && ev->epoch < md->cl.zk.epoch;
 }
 
 /* Probes of the session and answers of brokers arrive all the time, also when nothing changes. */
@@ -456,7 +456,7 @@ static void note_znode(struct cluster *cl, const struct event *ev)
 	if (ev->source == SOURCE_BROKERS || ev->kind == EV_CONN || ev->kind == EV_PROGRESS)
 		return;
 	cl->structure_gen += ev->kind != EV_STATE;
-	if (cl->loaded_once)
+	if (cl->zk.loaded_once)
 		cl->last_activity = ev->seen;
 }
 
@@ -465,7 +465,7 @@ void model_apply(struct model *md, struct event *ev)
 	md->cl.facts_gen++;
 	if (!is_old(md, ev) && !is_foreign(md, ev)) {
 		md->seen = ev->seen_wall;
-		if (ev->source != SOURCE_BROKERS && ev->epoch > md->cl.epoch)
+		if (ev->source != SOURCE_BROKERS && ev->epoch > md->cl.zk.epoch)
 			begin_epoch(md, ev->epoch);
 		note_znode(&md->cl, ev);
 		model_clock_note(md, ev);
@@ -481,7 +481,7 @@ static void model_init(struct model *md)
 {
 	memset(md, 0, sizeof(*md));
 	md->cl.topic_by_name = map_new();
-	md->cl.conn.latency = -1;
+	md->cl.zk.conn.latency = -1;
 	md->cl.metadata_controller = BROKER_NONE;
 	md->waiting = map_new();
 }
@@ -501,26 +501,26 @@ static void model_fini(struct model *md)
 		broker_free(md, cl->brokers[i]);
 	mem_free(&cl->brokers);
 	model_broker_configs_clear(md);
-	zk_reassign_fini(&cl->reassign);
-	model_list_take(&cl->markers, NULL);
+	zk_reassign_fini(&cl->zk.reassign);
+	model_list_take(&cl->zk.markers, NULL);
 	model_list_take(&md->configs, NULL);
 	mem_free(&cl->cluster_id);
 	mem_free(&cl->cluster_id_why);
 	mem_free(&cl->cluster_id_before);
-	mem_free(&cl->root_missing);
-	mem_free(&cl->root_why);
+	mem_free(&cl->zk.root_missing);
+	mem_free(&cl->zk.root_why);
 	mem_free(&cl->controller_why);
 	mem_free(&cl->metadata_why);
-	mem_free(&cl->controller_epoch_why);
-	mem_free(&cl->feature_why);
-	mem_free(&cl->migration_why);
-	mem_free(&cl->reassign_why);
-	mem_free(&cl->election_bad);
+	mem_free(&cl->zk.controller_epoch_why);
+	mem_free(&cl->zk.feature_why);
+	mem_free(&cl->zk.migration_why);
+	mem_free(&cl->zk.reassign_why);
+	mem_free(&cl->zk.election_bad);
 	mem_free(&cl->broker_ids_why);
 	mem_free(&cl->topics_why);
-	mem_free(&cl->markers_why);
-	mem_free(&cl->config_topics_why);
-	mem_free(&cl->config_brokers_why);
+	mem_free(&cl->zk.markers_why);
+	mem_free(&cl->zk.config_topics_why);
+	mem_free(&cl->zk.config_brokers_why);
 	mem_free(&cl->asked_why);
 	mem_free(&cl->foreign_id);
 	mem_free(&cl->reassigning_why);

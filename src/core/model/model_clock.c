@@ -11,18 +11,18 @@ enum { CLOCK_SAME_MS = 30000 };
 static void measure(struct model *md, const struct event *ev)
 {
 	int64_t offset = ev->stat.mtime.ms - ev->seen.ms;
-	bool is_live = md->cl.loaded && ev->stat.mzxid > md->newest_zxid;
-	bool is_first = is_live ? !md->cl.is_clock_seen : !md->has_zk_offset;
+	bool is_live = md->cl.zk.loaded && ev->stat.mzxid > md->newest_zxid;
+	bool is_first = is_live ? !md->cl.zk.is_clock_seen : !md->has_zk_offset;
 
-	md->cl.newest_write = wall_latest(md->cl.newest_write, ev->stat.mtime);
+	md->cl.zk.newest_write = wall_latest(md->cl.zk.newest_write, ev->stat.mtime);
 	if (ev->stat.mzxid > md->newest_zxid)
 		md->newest_zxid = ev->stat.mzxid;
-	if (!is_live && (md->cl.is_clock_seen || ev->stat.mtime.ms <= ev->seen_wall.ms))
+	if (!is_live && (md->cl.zk.is_clock_seen || ev->stat.mtime.ms <= ev->seen_wall.ms))
 		return;
 	if (is_first || offset > md->zk_offset)
 		md->zk_offset = offset;
 	md->has_zk_offset = true;
-	md->cl.is_clock_seen |= is_live;
+	md->cl.zk.is_clock_seen |= is_live;
 }
 
 void model_clock_note(struct model *md, const struct event *ev)
@@ -38,7 +38,7 @@ void model_clock_note(struct model *md, const struct event *ev)
 	/* With each event, because this host's clock can be set at any time. */
 	ahead = ev->seen_wall.ms - ev->seen.ms - md->zk_offset;
 	ahead = ahead > -CLOCK_SAME_MS && ahead < CLOCK_SAME_MS ? 0 : ahead;
-	if (ahead / 1000 != md->cl.clock_ahead / 1000)
+	if (ahead / 1000 != md->cl.zk.clock_ahead / 1000)
 		md->bits |= CHG_CLUSTER;
-	md->cl.clock_ahead = ahead;
+	md->cl.zk.clock_ahead = ahead;
 }

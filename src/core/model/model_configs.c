@@ -22,7 +22,7 @@ static size_t place(const struct cluster *cl, int32_t id, bool *is_there)
 
 static void entry_fini(struct broker_config *bc)
 {
-	zk_config_fini(&bc->config);
+	kafka_config_fini(&bc->config);
 	mem_free(&bc->why);
 }
 
@@ -75,11 +75,11 @@ void model_broker_config_leave(struct model *md, struct broker *br)
 	memset(&br->config, 0, sizeof(br->config));
 }
 
-static void take_config(struct zk_config *config, struct event *ev)
+static void take_config(struct kafka_config *config, struct event *ev)
 {
 	if (ev->know == KNOW_UNREADABLE && ev->u.config.bad_key == NULL)
 		return;
-	zk_config_fini(config);
+	kafka_config_fini(config);
 	memset(config, 0, sizeof(*config));
 	if (ev->know != KNOW_ABSENT) {
 		*config = ev->u.config;
@@ -111,8 +111,8 @@ static void take_only(struct cluster *cl, int32_t id, struct event *ev)
 static void note_dir_rate(struct broker *br, const struct event *ev)
 {
 	const char *name = throttle_setting_name(THROTTLE_DIR_RATE);
-	const char *old = zk_config_find(&br->config, name);
-	const char *fresh = ev->know == KNOW_PRESENT ? zk_config_find(&ev->u.config, name) : NULL;
+	const char *old = kafka_config_find(&br->config, name);
+	const char *fresh = ev->know == KNOW_PRESENT ? kafka_config_find(&ev->u.config, name) : NULL;
 	bool was_known = fact_is_known(&br->config_fact);
 
 	if (was_known && fresh != NULL && (old == NULL || strcmp(old, fresh) != 0))
@@ -165,8 +165,8 @@ void model_broker_configs_list(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
 
-	cl->config_brokers_fact = model_fact(ev);
-	model_text_take(&cl->config_brokers_why, &ev->why);
+	cl->zk.config_brokers_fact = model_fact(ev);
+	model_text_take(&cl->zk.config_brokers_why, &ev->why);
 	md->bits |= CHG_BROKERS;
 	if (ev->know == KNOW_UNREADABLE)
 		return;
@@ -177,7 +177,7 @@ void model_broker_configs_list(struct model *md, struct event *ev)
 			continue;
 		br->config_fact = model_fact(ev);
 		br->config_fact.know = KNOW_ABSENT;
-		zk_config_fini(&br->config);
+		kafka_config_fini(&br->config);
 		memset(&br->config, 0, sizeof(br->config));
 	}
 	for (size_t i = cl->n_configs_only; i-- > 0;)
@@ -186,7 +186,7 @@ void model_broker_configs_list(struct model *md, struct event *ev)
 			drop(cl, i);
 		}
 	if (!is_default_listed(ev)) {
-		zk_config_fini(&cl->default_config);
+		kafka_config_fini(&cl->default_config);
 		memset(&cl->default_config, 0, sizeof(cl->default_config));
 	}
 }
@@ -199,5 +199,5 @@ void model_broker_configs_clear(struct model *md)
 		entry_fini(&cl->configs_only[i]);
 	mem_free(&cl->configs_only);
 	cl->n_configs_only = 0;
-	zk_config_fini(&cl->default_config);
+	kafka_config_fini(&cl->default_config);
 }

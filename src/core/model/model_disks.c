@@ -44,7 +44,7 @@ struct owner {
 static struct owner owner_of(const struct cluster *cl, const char *name)
 {
 	const struct topic *tp = cluster_topic_find(cl, name);
-	bool is_going = tp != NULL ? tp->deleting : strset_has(&cl->markers, name);
+	bool is_going = tp != NULL ? tp->deleting : strset_has(&cl->zk.markers, name);
 
 	return (struct owner){ tp, !is_going && cluster_owner_is_known(cl, name) };
 }

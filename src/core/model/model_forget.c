@@ -34,7 +34,7 @@ static void forget_states(struct model *md, struct topic *tp)
 static void forget_broker(struct model *md, struct broker *br)
 {
 	model_disks_forget(md, br);
-	zk_config_fini(&br->settings);
+	kafka_config_fini(&br->settings);
 	memset(&br->settings, 0, sizeof(br->settings));
 	br->settings_fact = (struct fact){ .know = KNOW_UNKNOWN };
 	mem_free(&br->settings_why);

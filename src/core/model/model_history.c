@@ -62,7 +62,7 @@ size_t cluster_unfollowed(const struct cluster *cl)
 
 	for (size_t i = 0; i < cl->n_histories; i++)
 		open += cl->histories[i]->end == HISTORY_OPEN;
-	return cl->markers.n > open ? cl->markers.n - open : 0;
+	return cl->zk.markers.n > open ? cl->zk.markers.n - open : 0;
 }
 
 struct deletion_history *model_history_live(struct model *md, const char *topic)
@@ -176,7 +176,7 @@ void model_history_moved(struct model *md, struct deletion_history *wi)
 
 int32_t model_controller_epoch(const struct cluster *cl)
 {
-	return cl->controller_epoch_fact.know == KNOW_PRESENT ? cl->controller_epoch : -1;
+	return cl->zk.controller_epoch_fact.know == KNOW_PRESENT ? cl->zk.controller_epoch : -1;
 }
 
 /* How far it was when the next one came. Of one that is older than our looking that was not seen. */
@@ -213,7 +213,7 @@ static void broker_tries(struct model *md, struct deletion_history *wi, const st
 static void controller_tries(struct model *md, struct deletion_history *wi)
 {
 	const struct cluster *cl = &md->cl;
-	int64_t apart = cl->controller_since.ms - md->epoch_written.ms;
+	int64_t apart = cl->zk.controller_since.ms - md->epoch_written.ms;
 	bool is_known = cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER &&
 		apart > -SAME_ELECTION_MS && apart < SAME_ELECTION_MS;
 
@@ -388,9 +388,9 @@ static void settle(struct model *md, struct deletion_history *wi)
 {
 	const struct cluster *cl = &md->cl;
 	const struct topic *tp = topic_read(md, wi->topic);
-	bool is_marked = strset_has(&cl->markers, wi->topic);
+	bool is_marked = strset_has(&cl->zk.markers, wi->topic);
 
-	if (!list_is_read(&cl->markers_fact))
+	if (!list_is_read(&cl->zk.markers_fact))
 		return;
 	if (tp != NULL && wi->czxid == 0 && tp->czxid != 0 && history_is_live(wi))
 		adopt(md, wi, tp->czxid);
@@ -399,7 +399,7 @@ static void settle(struct model *md, struct deletion_history *wi)
 			recreated(md, wi, tp->czxid);
 	} else if (is_marked && wi->end == HISTORY_MARKER_GONE) {
 		reopen(md, wi);
-	} else if (!is_marked && tp != NULL && tp->node.epoch == cl->epoch && wi->end == HISTORY_OPEN) {
+	} else if (!is_marked && tp != NULL && tp->node.epoch == cl->zk.epoch && wi->end == HISTORY_OPEN) {
 		end(md, wi, HISTORY_MARKER_GONE);
 	} else if (!is_marked && history_is_live(wi) && list_is_read(&cl->topics_fact) && cluster_topic_find(cl, wi->topic) == NULL) {
 		end(md, wi, HISTORY_GONE);
@@ -455,7 +455,7 @@ void model_history_vanished(struct model *md, const struct topic *tp)
 	const struct cluster *cl = &md->cl;
 	struct deletion_history *wi;
 
-	if (!list_is_read(&cl->markers_fact) || cl->markers_fact.epoch != cl->epoch || strset_has(&cl->markers, tp->name) ||
+	if (!list_is_read(&cl->zk.markers_fact) || cl->zk.markers_fact.epoch != cl->zk.epoch || strset_has(&cl->zk.markers, tp->name) ||
 	    model_history_live(md, tp->name) != NULL)
 		return;
 	/* Where nodes are removed by the thousand, the last ones stand for the rest. */
@@ -482,7 +482,7 @@ void model_history_disprove(struct model *md, const char *name)
 
 void model_history_markers(struct model *md, const struct strset *old, bool was_read)
 {
-	const struct strset *now = &md->cl.markers;
+	const struct strset *now = &md->cl.zk.markers;
 
 	for (size_t i = md->cl.n_histories; i-- > 0;)
 		if (i < md->cl.n_histories)
@@ -518,7 +518,7 @@ void model_history_topic(struct model *md, const char *name)
 	if (md->cl.n_histories == 0)
 		return;
 	settle_name(md, name);
-	if (strset_has(&md->cl.markers, name))
+	if (strset_has(&md->cl.zk.markers, name))
 		need(md, name, false);
 	tp = topic_read(md, name);
 	wi = model_history_live(md, name);

@@ -185,7 +185,7 @@ static void assignments_of(const struct md_topic *mt, struct zk_topic *out)
 	if (mt->n_partitions > 0)
 		out->parts = mem_array(mt->n_partitions, sizeof(*out->parts));
 	for (uint32_t i = 0; i < mt->n_partitions; i++) {
-		struct zk_assignment *as = &out->parts[out->n_parts++];
+		struct assignment *as = &out->parts[out->n_parts++];
 
 		as->partition = mt->partitions[i].partition;
 		for (uint32_t j = 0; j < mt->partitions[i].n_replicas; j++)
@@ -381,9 +381,9 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 	br->up = true;
 	br->reg = model_fact(te->ev);
 	if (br->has_info)
-		zk_broker_fini(&br->info);
-	br->info = (struct zk_broker){ .endpoints = mem_zalloc(sizeof(*br->info.endpoints)), .n_endpoints = 1, .jmx_port = -1 };
-	br->info.endpoints[0] = (struct zk_endpoint){
+		broker_info_fini(&br->info);
+	br->info = (struct broker_info){ .endpoints = mem_zalloc(sizeof(*br->info.endpoints)), .n_endpoints = 1, .jmx_port = -1 };
+	br->info.endpoints[0] = (struct endpoint){
 		.listener = mem_strdup(""), .protocol = mem_strdup(""), .host = mem_strdup(mb->host), .port = mb->port,
 	};
 	br->info.rack = mem_strdup_or_null(mb->rack);
@@ -459,8 +459,8 @@ static void take_controller(const struct telling *te)
 		cl->controller_fact = model_fact(te->ev);
 		cl->controller_fact.know = says >= 0 ? KNOW_PRESENT : KNOW_ABSENT;
 		cl->controller = (struct zk_controller){ .broker = says, .kraft_epoch = -1 };
-		cl->controller_since = (wall_ms){ 0 };
-		cl->controller_czxid = 0;
+		cl->zk.controller_since = (wall_ms){ 0 };
+		cl->zk.controller_czxid = 0;
 		te->md->bits |= CHG_CLUSTER;
 	}
 	take_denial(te);
@@ -590,11 +590,11 @@ void model_broker_settings(struct model *md, struct event *ev)
 	md->bits |= CHG_BROKERS | CHG_METADATA;
 	if (ev->know != KNOW_PRESENT)
 		return;
-	zk_config_fini(&br->settings);
+	kafka_config_fini(&br->settings);
 	br->settings = ev->u.config;
 	memset(&ev->u.config, 0, sizeof(ev->u.config));
 	model_refuser_settings(md, br);
-	min_isr = zk_config_find(&br->settings, "min.insync.replicas");
+	min_isr = kafka_config_find(&br->settings, "min.insync.replicas");
 	if (min_isr == NULL || !str_to_i64(min_isr, 1, INT32_MAX, &n))
 		n = -1;
 	if (br->min_isr == (int32_t)n)

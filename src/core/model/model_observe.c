@@ -264,7 +264,7 @@ void model_observe_state(struct model *md, const struct topic *tp, const struct 
 static bool is_controllers(const struct cluster *cl, const struct event *ev)
 {
 	return cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER &&
-		cl->controller_fact.epoch == cl->epoch && ev->id >= 0 && cl->controller.broker == ev->id;
+		cl->controller_fact.epoch == cl->zk.epoch && ev->id >= 0 && cl->controller.broker == ev->id;
 }
 
 void model_observe_report(struct model *md, const struct event *ev, const char *topic, enum know says)

@@ -15,7 +15,7 @@
 struct waiting_config {
 	struct fact fact;
 	char *why;
-	struct zk_config config;
+	struct kafka_config config;
 	wall_ms changed;
 };
 

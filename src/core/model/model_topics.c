@@ -16,7 +16,7 @@ void waiting_config_free(void *p)
 {
 	struct waiting_config *wc = p;
 
-	zk_config_fini(&wc->config);
+	kafka_config_fini(&wc->config);
 	mem_free(&wc->why);
 	mem_free(&wc);
 }
@@ -32,7 +32,7 @@ static void wait_config(struct model *md, const char *name, struct waiting_confi
 /* The override of min.insync.replicas; Kafka refuses values that are no numbers, so one here is nobody's. */
 static void set_min_isr(struct topic *tp)
 {
-	const char *v = zk_config_find(&tp->config, "min.insync.replicas");
+	const char *v = kafka_config_find(&tp->config, "min.insync.replicas");
 	int64_t n;
 
 	tp->min_isr = v != NULL && str_to_i64(v, 1, INT32_MAX, &n) ? (int32_t)n : -1;
@@ -40,7 +40,7 @@ static void set_min_isr(struct topic *tp)
 
 static void topic_take_config(struct topic *tp, struct waiting_config *wc)
 {
-	zk_config_fini(&tp->config);
+	kafka_config_fini(&tp->config);
 	tp->config = wc->config;
 	tp->config_fact = wc->fact;
 	model_text_take(&tp->config_why, &wc->why);
@@ -54,7 +54,7 @@ static void topic_take_config(struct topic *tp, struct waiting_config *wc)
 /* The list of configs doesn't name it. */
 static void topic_has_no_config(struct model *md, struct topic *tp)
 {
-	tp->config_fact = md->cl.config_topics_fact;
+	tp->config_fact = md->cl.zk.config_topics_fact;
 	tp->config_fact.know = KNOW_ABSENT;
 }
 
@@ -65,13 +65,13 @@ static struct topic *topic_new(struct model *md, const char *name)
 
 	tp->name = mem_strdup(name);
 	tp->internal = topic_is_internal(name);
-	tp->deleting = strset_has(&md->cl.markers, name);
+	tp->deleting = strset_has(&md->cl.zk.markers, name);
 	tp->rf = -1;
 	tp->min_isr = -1;
 	if (wc != NULL)
 		topic_take_config(tp, wc);
-	else if (md->cl.config_topics_fact.know == KNOW_ABSENT ||
-		 (md->cl.config_topics_fact.know == KNOW_PRESENT && !strset_has(&md->configs, name)))
+	else if (md->cl.zk.config_topics_fact.know == KNOW_ABSENT ||
+		 (md->cl.zk.config_topics_fact.know == KNOW_PRESENT && !strset_has(&md->configs, name)))
 		topic_has_no_config(md, tp);
 	map_set(md->cl.topic_by_name, name, tp);
 	model_disks_size_topic(md, tp);
@@ -116,7 +116,7 @@ static void topic_drop(struct model *md, struct topic *tp)
 	for (size_t i = 0; i < tp->n_parts; i++)
 		partition_fini(&tp->parts[i]);
 	mem_free(&tp->parts);
-	zk_config_fini(&tp->config);
+	kafka_config_fini(&tp->config);
 	mem_free(&tp->config_why);
 	mem_free(&tp->topic_id);
 	mem_free(&tp->former_id);
@@ -163,7 +163,7 @@ void model_topic_remove(struct model *md, struct topic *tp)
 /* The list was read over this connection. */
 static bool topics_are_watched(const struct cluster *cl)
 {
-	return cl->topics_fact.source == SOURCE_ZOOKEEPER && cl->topics_fact.know == KNOW_PRESENT && cl->topics_fact.epoch == cl->epoch;
+	return cl->topics_fact.source == SOURCE_ZOOKEEPER && cl->topics_fact.know == KNOW_PRESENT && cl->topics_fact.epoch == cl->zk.epoch;
 }
 
 static void topic_vanish(struct model *md, struct topic *tp, bool was_read)
@@ -223,7 +223,7 @@ void model_topics_list(struct model *md, struct event *ev)
 
 /* ---- topic node --------------------------------------------------------------------- */
 
-static void partition_assign(struct partition *pt, const struct zk_assignment *as)
+static void partition_assign(struct partition *pt, const struct assignment *as)
 {
 	size_t n;
 
@@ -311,7 +311,7 @@ void model_topic_assign(struct model *md, struct topic *tp, const struct zk_topi
 /* A new controller gives each topic without an id a new one. That is harmless only if no topic had an id before. */
 static bool is_id_made_up(const struct model *md, const struct topic *tp, const struct event *ev)
 {
-	int64_t elected = md->cl.controller_since.ms;
+	int64_t elected = md->cl.zk.controller_since.ms;
 
 	return md->first_topic_id.ms != 0 && md->first_topic_id.ms < elected && tp->changed.ms < elected && ev->stat.mtime.ms >= elected;
 }
@@ -501,7 +501,7 @@ static void topic_drop_config(struct model *md, struct topic *tp, const struct e
 	topic_has_no_config(md, tp);
 	if (!had)
 		return;
-	zk_config_fini(&tp->config);
+	kafka_config_fini(&tp->config);
 	memset(&tp->config, 0, sizeof(tp->config));
 	mem_free(&tp->config_why);
 	tp->config_changed = (wall_ms){ 0 };
@@ -514,8 +514,8 @@ void model_topic_configs_list(struct model *md, struct event *ev)
 	struct map_iter it = map_iter(md->waiting);
 	const char *name;
 
-	md->cl.config_topics_fact = model_fact(ev);
-	model_text_take(&md->cl.config_topics_why, &ev->why);
+	md->cl.zk.config_topics_fact = model_fact(ev);
+	model_text_take(&md->cl.zk.config_topics_why, &ev->why);
 	md->bits |= CHG_CLUSTER;
 	if (ev->know == KNOW_UNREADABLE)
 		return;
@@ -547,25 +547,25 @@ static void take_markers(struct model *md, struct event *ev, bool was_read)
 {
 	struct strset old = { NULL, 0 };
 
-	model_list_take(&old, &md->cl.markers);
-	model_list_take(&md->cl.markers, ev->know == KNOW_PRESENT ? &ev->u.list : NULL);
+	model_list_take(&old, &md->cl.zk.markers);
+	model_list_take(&md->cl.zk.markers, ev->know == KNOW_PRESENT ? &ev->u.list : NULL);
 	for (size_t i = 0; i < old.n; i++)
-		if (!strset_has(&md->cl.markers, old.v[i]))
+		if (!strset_has(&md->cl.zk.markers, old.v[i]))
 			set_deleting(md, old.v[i], false, ev);
-	for (size_t i = 0; i < md->cl.markers.n; i++)
-		if (!strset_has(&old, md->cl.markers.v[i]))
-			set_deleting(md, md->cl.markers.v[i], true, ev);
+	for (size_t i = 0; i < md->cl.zk.markers.n; i++)
+		if (!strset_has(&old, md->cl.zk.markers.v[i]))
+			set_deleting(md, md->cl.zk.markers.v[i], true, ev);
 	model_history_markers(md, &old, was_read);
 	model_list_take(&old, NULL);
 }
 
 void model_markers(struct model *md, struct event *ev)
 {
-	bool is_other = is_other_word(&md->cl.markers_fact, ev);
-	bool was_read = fact_is_known(&md->cl.markers_fact);
+	bool is_other = is_other_word(&md->cl.zk.markers_fact, ev);
+	bool was_read = fact_is_known(&md->cl.zk.markers_fact);
 
-	md->cl.markers_fact = model_fact(ev);
-	model_text_take(&md->cl.markers_why, &ev->why);
+	md->cl.zk.markers_fact = model_fact(ev);
+	model_text_take(&md->cl.zk.markers_why, &ev->why);
 	md->bits |= CHG_DELETIONS;
 	if (ev->know != KNOW_UNREADABLE)
 		take_markers(md, ev, was_read);

@@ -126,7 +126,7 @@ static void since_keep(struct since *si, const struct judgement *ju, unsigned fl
 void model_judge(struct model *md, struct topic *tp, struct partition *pt, const struct turn *tu)
 {
 	const struct cluster *cl = &md->cl;
-	struct judgement ju = { pt, pt->flags, tu, tu->was_sure && tp->node.epoch == cl->epoch && pt->state.epoch == cl->epoch };
+	struct judgement ju = { pt, pt->flags, tu, tu->was_sure && tp->node.epoch == cl->zk.epoch && pt->state.epoch == cl->zk.epoch };
 
 	pt->flags = health_partition(cl, tp, pt);
 	since_keep(&pt->offline_since, &ju, PT_OFFLINE, leaderless_from(cl, tp, pt));

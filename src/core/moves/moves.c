@@ -271,7 +271,7 @@ bool moves_update(struct moves *all, const struct cluster *cl, const struct chan
 	mono_ms mono, wall_ms now)
 {
 	if (!ch || ch->bits)
-		all->is_outdated = all->n > 0 || cl->reassign.n > 0 || has_copies(cl);
+		all->is_outdated = all->n > 0 || cl->zk.reassign.n > 0 || has_copies(cl);
 	all->cl = cl;
 	follow_clock(all, mono, now);
 	if (moves_wait(all, mono) != 0)

@@ -210,9 +210,9 @@ static void find_entry(struct moves *all, const struct zk_move *entry)
 	set_target(mv, tp, &entry->replicas);
 	if (mv->phase == MOVE_LEFTOVER ||
 		moves_has_passed(
-			all, anchor_at(all, &mv->pickup, cl->reassign_changed), PICKUP_MS)) {
+			all, anchor_at(all, &mv->pickup, cl->zk.reassign_changed), PICKUP_MS)) {
 		move_found(all, mv, MOVE_LEFTOVER);
-		mv->stalled.at = cl->reassign_changed;
+		mv->stalled.at = cl->zk.reassign_changed;
 	} else {
 		move_found(all, mv, MOVE_SUBMITTED);
 	}
@@ -225,11 +225,11 @@ void reassignments_find(struct moves *all)
 	for (size_t i = 0; topic_count(&cl->totals, PT_MOVING) > 0 && i < cl->n_topics; i++)
 		if (topic_count(&cl->topics[i]->counts, PT_MOVING) > 0)
 			find_in_topic(all, cl->topics[i]);
-	if (!cl->loaded_once || cl->reassign_fact.know != KNOW_PRESENT ||
-		cl->reassign.shape != ZK_REASSIGN_OK)
+	if (!cl->zk.loaded_once || cl->zk.reassign_fact.know != KNOW_PRESENT ||
+		cl->zk.reassign.shape != ZK_REASSIGN_OK)
 		return;
-	for (size_t i = 0; i < cl->reassign.n; i++)
-		find_entry(all, &cl->reassign.v[i]);
+	for (size_t i = 0; i < cl->zk.reassign.n; i++)
+		find_entry(all, &cl->zk.reassign.v[i]);
 }
 
 void reassignment_missing(struct moves *all, struct move *mv)

@@ -47,7 +47,7 @@ static bool is_rate_of(const struct cluster *cl, const struct throttle *to, int3
 
 	return to->broker == broker ||
 		(to->broker == BROKER_NONE && br &&
-			!zk_config_find(&br->config, throttle_setting_name(to->setting)));
+			!kafka_config_find(&br->config, throttle_setting_name(to->setting)));
 }
 
 static bool limits(

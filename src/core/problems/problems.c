@@ -227,12 +227,12 @@ static void scan_group(const struct problem_scan *scan, enum problem_group group
 /* A new controller takes up what the one before left, and says its own. */
 static void note_controller(struct problems *tr, const struct cluster *cl)
 {
-	if (tr->controller != cl->controller.broker || tr->controller_since.ms != cl->controller_since.ms ||
-	    tr->controller_epoch != cl->controller_epoch)
+	if (tr->controller != cl->controller.broker || tr->controller_since.ms != cl->zk.controller_since.ms ||
+	    tr->controller_epoch != cl->zk.controller_epoch)
 		restart_all(tr, true);
 	tr->controller = cl->controller.broker;
-	tr->controller_since = cl->controller_since;
-	tr->controller_epoch = cl->controller_epoch;
+	tr->controller_since = cl->zk.controller_since;
+	tr->controller_epoch = cl->zk.controller_epoch;
 }
 
 /* ---- what others call ------------------------------------------------------------------------------- */
@@ -265,7 +265,7 @@ static void freeze(struct problems *tr, const struct cluster *cl)
 {
 	tr->is_frozen = true;
 	tr->storm = (struct storm){ .is_known = false };
-	if (cl->loaded_once)
+	if (cl->zk.loaded_once)
 		return;
 	tr->is_changed = tr->list.n > 0;
 	map_clear(tr->by_key, found_free);
@@ -372,7 +372,7 @@ const struct problem *problems_find(const struct problems *tr, const char *key)
 
 bool problems_zk_says(const struct cluster *cl, const struct fact *fact)
 {
-	return fact->source == SOURCE_ZOOKEEPER && fact->epoch == cl->epoch && fact_is_known(fact);
+	return fact->source == SOURCE_ZOOKEEPER && fact->epoch == cl->zk.epoch && fact_is_known(fact);
 }
 
 bool problems_just_started(const struct problem_scan *scan, int32_t broker)

@@ -43,7 +43,7 @@ static const struct problem_advice broker_advice = { broker_next, broker_mends, 
  * Returns the node with all values corrected. An override is never dropped, because the default can
  * delete records. NULL: a value isn't evident (`note` names it), is masked, or has a shell's quote.
  */
-static char *corrected_node(const struct zk_setting *settings, size_t n, struct strbuf *note)
+static char *corrected_node(const struct kafka_setting *settings, size_t n, struct strbuf *note)
 {
 	json_t *top = json_object(), *config = json_object();
 	struct strbuf text;
@@ -70,7 +70,7 @@ static char *corrected_node(const struct zk_setting *settings, size_t n, struct 
 	return NULL;
 }
 
-static void see_bad(const struct problem_scan *scan, struct sighting *si, const char *path, const struct zk_config *cfg, const char *note)
+static void see_bad(const struct problem_scan *scan, struct sighting *si, const char *path, const struct kafka_config *cfg, const char *note)
 {
 	problems_see(scan->tr, si, "%s: the value of %s is %s, not a string.%s%s", path, cfg->bad_key, cfg->bad_kind,
 		cfg->n_bad > 1 ? " There are more values like this in the node." : "", note);
@@ -97,7 +97,7 @@ static void scan_topic(const struct problem_scan *scan, const struct topic *tp)
 	mem_free(&node);
 }
 
-static void scan_broker(const struct problem_scan *scan, int32_t broker, const struct zk_config *cfg)
+static void scan_broker(const struct problem_scan *scan, int32_t broker, const struct kafka_config *cfg)
 {
 	struct sighting si = SIGHTING(PROBLEM_CONFIG_TYPE);
 	char path[64] = "/config/brokers/<default>";

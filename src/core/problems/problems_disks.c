@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/cluster/health.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "problems_parts.h"
 #include "core/reassign/plan_facts.h"
 

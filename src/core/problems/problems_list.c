@@ -408,7 +408,7 @@ bool problem_list_connect(struct problem_list *tl, const struct cluster *cl)
 	strbuf_init(&kafka);
 	strbuf_init(&zk);
 	tool_put_server(&kafka, cl, BROKER_NONE);
-	strbuf_printf(&zk, "%s%s", cl->conn.server[0] != '\0' ? cl->conn.server : TOOL_ADDRESS_UNKNOWN, cl->conn.server[0] != '\0' ? cl->conn.chroot : "");
+	strbuf_printf(&zk, "%s%s", cl->zk.conn.server[0] != '\0' ? cl->zk.conn.server : TOOL_ADDRESS_UNKNOWN, cl->zk.conn.server[0] != '\0' ? cl->zk.conn.chroot : "");
 	is_changed = set_address(&tl->kafka, &kafka);
 	return set_address(&tl->zk, &zk) || is_changed;
 }

@@ -161,7 +161,7 @@ static char *find_loss(const struct cluster *cl, int min_polls)
 			add_disks(&ls, cl, cl->brokers[i], min_polls);
 	/* Log dirs are queried less often than metadata, or not at all. */
 	for (size_t i = 0; problems_zk_says(cl, &cl->topics_fact) && i < cl->n_md_only; i++)
-		if (cl->md_only[i].polls >= min_polls && !strset_has(&cl->markers, cl->md_only[i].name) && cluster_topic_find(cl, cl->md_only[i].name) == NULL &&
+		if (cl->md_only[i].polls >= min_polls && !strset_has(&cl->zk.markers, cl->md_only[i].name) && cluster_topic_find(cl, cl->md_only[i].name) == NULL &&
 		    !may_be_deleted(cl, cl->md_only[i].name)) {
 			add_name(&ls, cl, cl->md_only[i].name);
 			ls.n_listed++;

@@ -26,7 +26,7 @@ static void scan_clock(const struct problem_scan *scan)
 	char text[CLOCK_TEXT_MAX];
 
 	si.place = "this host";
-	if (scan->cl->clock_ahead != 0)
+	if (scan->cl->zk.clock_ahead != 0)
 		problems_see(scan->tr, &si, "%s", cluster_clock_text(scan->cl, text));
 }
 
@@ -231,7 +231,7 @@ enum { BACKFILL_MS = 10000, REJOIN_HOLD_MS = 20000 };
 static void scan_rewritten(const struct problem_scan *scan, const struct topic *tp)
 {
 	struct sighting si = topic_sighting(PROBLEM_TOPIC_ID_CHANGED, tp);
-	int64_t elected = scan->cl->controller_since.ms;
+	int64_t elected = scan->cl->zk.controller_since.ms;
 
 	if (tp->created.ms >= elected || tp->changed.ms < elected || tp->changed.ms > elected + BACKFILL_MS || topic_count(&tp->counts, PT_MOVING) > 0)
 		return;
@@ -397,7 +397,7 @@ static void scan_gone(const struct problem_scan *scan, const struct md_only *mo)
 {
 	struct sighting si = SIGHTING(PROBLEM_METADATA_LISTS_GONE);
 
-	if (strset_has(&scan->cl->markers, mo->name) || problems_just_started(scan, mo->from))
+	if (strset_has(&scan->cl->zk.markers, mo->name) || problems_just_started(scan, mo->from))
 		return;
 	si.topic = mo->name;
 	si.since = mo->since;
@@ -409,10 +409,10 @@ void scan_names(const struct problem_scan *scan)
 {
 	const struct cluster *cl = scan->cl;
 
-	if (!problems_zk_says(cl, &cl->topics_fact) || !problems_zk_says(cl, &cl->markers_fact))
+	if (!problems_zk_says(cl, &cl->topics_fact) || !problems_zk_says(cl, &cl->zk.markers_fact))
 		return;
-	for (size_t i = 0; i < cl->markers.n && !cluster_in_migration(cl); i++)
-		scan_marker(scan, cl->markers.v[i]);
+	for (size_t i = 0; i < cl->zk.markers.n && !cluster_in_migration(cl); i++)
+		scan_marker(scan, cl->zk.markers.v[i]);
 	for (size_t i = 0; i < cl->n_md_only; i++)
 		scan_gone(scan, &cl->md_only[i]);
 }

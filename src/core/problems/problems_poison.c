@@ -41,7 +41,7 @@ static struct sighting node_sighting(const struct cluster *cl, enum problem_kind
 	struct sighting si = SIGHTING(kind);
 
 	si.place = reassign_path;
-	si.since = cl->reassign_changed;
+	si.since = cl->zk.reassign_changed;
 	return si;
 }
 
@@ -51,21 +51,21 @@ static void see_void_node(const struct problem_scan *scan)
 
 	si.is_harmless = true;
 	si.advice = &void_advice;
-	problems_see(scan->tr, &si, "The controller ignores the node: %s.", scan->cl->reassign.why);
+	problems_see(scan->tr, &si, "The controller ignores the node: %s.", scan->cl->zk.reassign.why);
 }
 
 static void see_no_list(const struct problem_scan *scan)
 {
 	struct sighting si = node_sighting(scan->cl, PROBLEM_REASSIGN_NO_LIST);
 
-	problems_see(scan->tr, &si, "The node has no list that a controller can read: %s.", scan->cl->reassign.why);
+	problems_see(scan->tr, &si, "The node has no list that a controller can read: %s.", scan->cl->zk.reassign.why);
 }
 
 static void see_quoted(const struct problem_scan *scan)
 {
 	struct sighting si = node_sighting(scan->cl, PROBLEM_REASSIGN_QUOTED);
 
-	problems_see(scan->tr, &si, "The node has broker ids as strings: %s.", scan->cl->reassign.why);
+	problems_see(scan->tr, &si, "The node has broker ids as strings: %s.", scan->cl->zk.reassign.why);
 }
 
 /* ---- its entries ------------------------------------------------------------------------------- */
@@ -76,7 +76,7 @@ static struct sighting entry_sighting(const struct cluster *cl, const struct zk_
 
 	si.topic = mv->topic;
 	si.partition = mv->partition;
-	si.since = cl->reassign_changed;
+	si.since = cl->zk.reassign_changed;
 	si.key = key;
 	return si;
 }
@@ -144,7 +144,7 @@ static bool scan_entry(const struct problem_scan *scan, const struct zk_move *mv
 /* A plan is taken up entry by entry: as long as that goes on, the rest isn't left. */
 static void scan_entries(const struct problem_scan *scan)
 {
-	const struct zk_reassign *re = &scan->cl->reassign;
+	const struct zk_reassign *re = &scan->cl->zk.reassign;
 	size_t n_idle = 0;
 
 	for (size_t i = 0; i < re->n; i++)
@@ -158,11 +158,11 @@ void scan_reassign(const struct problem_scan *scan)
 {
 	const struct cluster *cl = scan->cl;
 
-	if (!problems_zk_says(cl, &cl->reassign_fact) || cl->reassign_fact.know != KNOW_PRESENT || cluster_in_migration(cl)) {
+	if (!problems_zk_says(cl, &cl->zk.reassign_fact) || cl->zk.reassign_fact.know != KNOW_PRESENT || cluster_in_migration(cl)) {
 		*scan->n_idle = 0;
 		return;
 	}
-	switch (cl->reassign.shape) {
+	switch (cl->zk.reassign.shape) {
 	case ZK_REASSIGN_NO_LIST:
 		see_no_list(scan);
 		break;
@@ -214,9 +214,9 @@ void storm_note(struct storm *st, const struct cluster *cl, mono_ms mono, wall_m
 		st->begun = (wall_ms){ 0 };
 		memset(st->rises, 0, sizeof(st->rises)); /* or one election more would be another storm */
 	}
-	if (!problems_zk_says(cl, &cl->controller_epoch_fact) || cl->controller_epoch_fact.know != KNOW_PRESENT)
+	if (!problems_zk_says(cl, &cl->zk.controller_epoch_fact) || cl->zk.controller_epoch_fact.know != KNOW_PRESENT)
 		return;
-	st->epoch = cl->controller_epoch;
+	st->epoch = cl->zk.controller_epoch;
 	if (st->is_known && st->epoch > before)
 		note_rises(st, (int64_t)st->epoch - before, mono);
 	st->is_known = true;
@@ -235,7 +235,7 @@ void scan_epoch(const struct problem_scan *scan)
 	const struct cluster *cl = scan->cl;
 	struct sighting si = SIGHTING(PROBLEM_EPOCH_TYPE);
 
-	if (!cl->controller_epoch_is_bad || cluster_in_migration(cl))
+	if (!cl->zk.controller_epoch_is_bad || cluster_in_migration(cl))
 		return;
 	si.place = "/controller_epoch";
 	problems_see(scan->tr, &si, "/controller_epoch must be a decimal number, and it isn't one.");
@@ -245,10 +245,10 @@ void scan_election_request(const struct problem_scan *scan)
 {
 	struct sighting si = SIGHTING(PROBLEM_ELECTION_TYPE);
 
-	if (scan->cl->election_bad == NULL || cluster_in_migration(scan->cl))
+	if (scan->cl->zk.election_bad == NULL || cluster_in_migration(scan->cl))
 		return;
 	si.place = "/admin/preferred_replica_election";
-	problems_see(scan->tr, &si, "Kafka can't read the node: %s.", scan->cl->election_bad);
+	problems_see(scan->tr, &si, "Kafka can't read the node: %s.", scan->cl->zk.election_bad);
 }
 
 void scan_storm(const struct problem_scan *scan)

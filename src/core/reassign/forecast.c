@@ -74,11 +74,11 @@ int64_t configured_rate(
 	const struct cluster *cl, const struct broker *br, enum throttle_setting setting)
 {
 	const char *key = throttle_setting_name(setting);
-	const char *value = zk_config_find(&br->config, key);
+	const char *value = kafka_config_find(&br->config, key);
 	int64_t rate;
 
 	if (!value && throttle_default_acts(br) == KNOW_PRESENT)
-		value = zk_config_find(&cl->default_config, key);
+		value = kafka_config_find(&cl->default_config, key);
 	return value && str_to_i64(value, 0, RATE_MAX, &rate) ? rate : -1;
 }
 
@@ -186,7 +186,7 @@ static bool read_list(
 	const struct topic *tp, enum throttle_setting setting, struct throttle_list *out)
 {
 	if (throttle_list_fails_on(
-		    zk_config_find(&tp->config, throttle_setting_name(setting)), BROKER_NONE))
+		    kafka_config_find(&tp->config, throttle_setting_name(setting)), BROKER_NONE))
 		return false;
 	throttle_list_of(tp, setting, out);
 	return true;

@@ -338,7 +338,7 @@ static void read_racks(struct plan_check *ck)
 void plan_check_later(struct plan_check *ck)
 {
 	plan_free(&ck->requested);
-	ck->requested = plan_of_znode(&ck->fa->cl->reassign);
+	ck->requested = plan_of_znode(&ck->fa->cl->zk.reassign);
 	read_racks(ck);
 	goal_terms_read(&ck->terms, ck->plan->goal);
 	throttle_facts_read(&ck->throttles, ck->fa->cl);

@@ -421,7 +421,7 @@ static void check_source(struct report *rp, const struct entry_diff *df)
 static bool elects_uncleanly(const struct entry_diff *df)
 {
 	static const char key[] = "unclean.leader.election.enable";
-	const char *value = zk_config_find(&df->tp->config, key);
+	const char *value = kafka_config_find(&df->tp->config, key);
 
 	if (!value)
 		value = broker_setting(cluster_broker_find(df->cl, df->cl->controller.broker), key);
@@ -464,7 +464,7 @@ static void check_topic_id(struct report *rp, const struct entry_diff *df)
 
 static void check_constraint(struct report *rp, const struct entry_diff *df)
 {
-	const char *value = zk_config_find(&df->tp->config, "confluent.placement.constraints");
+	const char *value = kafka_config_find(&df->tp->config, "confluent.placement.constraints");
 
 	if (value && *value && report_found(rp, KIND_PLACEMENT_CONSTRAINT))
 		report_text(rp, BROKER_NONE, "placement constraint",

@@ -7,7 +7,7 @@
 
 static const char *list_text(const struct topic *tp, enum throttle_setting setting)
 {
-	return zk_config_find(&tp->config, throttle_setting_name(setting));
+	return kafka_config_find(&tp->config, throttle_setting_name(setting));
 }
 
 void throttle_facts_fini(struct throttle_facts *tf)
@@ -94,7 +94,7 @@ static bool hides_rate(
 
 	if (fact_is_known(&br->config_fact) ||
 		(br->config_fact.know != KNOW_UNREADABLE &&
-			cl->config_brokers_fact.know != KNOW_UNREADABLE))
+			cl->zk.config_brokers_fact.know != KNOW_UNREADABLE))
 		return false;
 	return !broker_own_rate(br, throttle_setting_name(setting), &rate) ||
 		broker_least_version(br) < KAFKA_VERSION(2, 5);

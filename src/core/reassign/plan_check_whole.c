@@ -152,7 +152,7 @@ static void report_unread(struct report *rp, const char *question, const char *n
 
 static void check_zookeeper(struct report *rp, const struct cluster *cl)
 {
-	if (!cl->loaded_once && cl->conn.state == CONN_STARTING) {
+	if (!cl->zk.loaded_once && cl->zk.conn.state == CONN_STARTING) {
 		if (report_found(rp, KIND_STALE))
 			report_text(rp, BROKER_NONE, NULL,
 				"ZooKeeper was not queried, so topic configs and queued deletions "
@@ -160,14 +160,14 @@ static void check_zookeeper(struct report *rp, const struct cluster *cl)
 	} else if (cluster_is_stale(cl) && report_found(rp, KIND_STALE)) {
 		report_text(rp, BROKER_NONE, NULL,
 			"%s Check the plan again when the data is up to date.",
-			cl->loaded_once ? "The data from ZooKeeper is stale."
+			cl->zk.loaded_once ? "The data from ZooKeeper is stale."
 					: "kafops hasn't read the whole cluster from ZooKeeper.");
 	}
 	if (!cluster_brokers_are_known(cl))
 		report_unread(rp, "the brokers are up", "/brokers/ids");
-	if (!fact_is_known(&cl->markers_fact))
+	if (!fact_is_known(&cl->zk.markers_fact))
 		report_unread(rp, "topics are queued for deletion", "/admin/delete_topics");
-	if (!fact_is_known(&cl->reassign_fact) && cl->reassigning_fact.know != KNOW_PRESENT)
+	if (!fact_is_known(&cl->zk.reassign_fact) && cl->reassigning_fact.know != KNOW_PRESENT)
 		report_unread(rp, "partitions are moving", "/admin/reassign_partitions");
 }
 
@@ -193,7 +193,7 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 			"min.insync.replicas is unknown for %s%s. Not checked: whether the plan "
 			"leaves enough replicas.",
 			partitions_text(rp, n[MARK_NO_MIN_ISR]),
-			ck->fa->cl->loaded_once ? ""
+			ck->fa->cl->zk.loaded_once ? ""
 						: ", because topic overrides are in ZooKeeper");
 }
 

@@ -39,7 +39,7 @@ const struct partition *plan_partition(const struct cluster *cl, const struct to
 
 	if (at == list->n || move_cmp(&list->v[at], tp->name, pt->id) != 0)
 		return pt;
-	const struct zk_assignment *as = &list->v[at].as;
+	const struct assignment *as = &list->v[at].as;
 	size_t n_ids = (size_t)as->replicas.n + as->adding.n + as->removing.n;
 	struct partition *copy = arena_alloc(ar, sizeof(*copy));
 

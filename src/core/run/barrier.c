@@ -35,7 +35,7 @@ static bool shows_marker(const struct rate_view *rv)
 
 static bool has_marker(const struct rate_view *rv)
 {
-	return rv->br && (shows_marker(rv) || zk_config_find(&rv->br->config, SETTING_BARRIER));
+	return rv->br && (shows_marker(rv) || kafka_config_find(&rv->br->config, SETTING_BARRIER));
 }
 
 static struct setting_memo *marker_memo(struct driver *dr, const struct rate_view *rv)

@@ -23,7 +23,7 @@ struct list_view {
 
 static const char *list_text(const struct topic *tp)
 {
-	return zk_config_find(&tp->config, throttle_setting_name(THROTTLE_FOLLOWER_LIST));
+	return kafka_config_find(&tp->config, throttle_setting_name(THROTTLE_FOLLOWER_LIST));
 }
 
 static bool needs_entry(const struct driver *dr, const struct task *task, int32_t broker)

@@ -95,7 +95,7 @@ struct scan {
 
 bool throttle_list_of(const struct topic *tp, enum throttle_setting setting, struct throttle_list *out)
 {
-	const char *text = zk_config_find(&tp->config, names[setting]);
+	const char *text = kafka_config_find(&tp->config, names[setting]);
 
 	memset(out, 0, sizeof(*out));
 	return (text == NULL || throttle_list_parse(text, out)) && fact_is_known(&tp->config_fact);
@@ -119,7 +119,7 @@ static int order_cmp(const void *a, const void *b)
 
 static void sort_orders(struct scan *sc)
 {
-	const struct zk_reassign *re = &sc->cl->reassign;
+	const struct zk_reassign *re = &sc->cl->zk.reassign;
 
 	sc->orders = mem_array(re->n + 1, sizeof(*sc->orders));
 	for (size_t i = 0; i < re->n; i++)
@@ -132,9 +132,9 @@ static void sort_orders(struct scan *sc)
 static const struct zk_move *order_from(const struct scan *sc, const char *topic, int32_t partition)
 {
 	const struct zk_move key = { .topic = (char *)(uintptr_t)topic, .partition = partition }, *at = &key;
-	size_t lo = lower_bound(i, sc->cl->reassign.n, order_cmp(&sc->orders[i], &at) < 0);
+	size_t lo = lower_bound(i, sc->cl->zk.reassign.n, order_cmp(&sc->orders[i], &at) < 0);
 
-	return lo < sc->cl->reassign.n && strcmp(sc->orders[lo]->topic, topic) == 0 ? sc->orders[lo] : NULL;
+	return lo < sc->cl->zk.reassign.n && strcmp(sc->orders[lo]->topic, topic) == 0 ? sc->orders[lo] : NULL;
 }
 
 static const struct zk_move *asked_for(const struct scan *sc, const struct topic *tp, const struct partition *pt)
@@ -162,10 +162,10 @@ static void gather_moves(struct scan *sc)
 	const struct cluster *cl = sc->cl;
 
 	sort_orders(sc);
-	sc->is_whole = cluster_assignments_are_whole(cl) && fact_is_known(&cl->reassign_fact);
+	sc->is_whole = cluster_assignments_are_whole(cl) && fact_is_known(&cl->zk.reassign_fact);
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		const struct topic *tp = cl->topics[i];
-		bool is_ordered = cl->reassign.n > 0 && order_from(sc, tp->name, 0) != NULL;
+		bool is_ordered = cl->zk.reassign.n > 0 && order_from(sc, tp->name, 0) != NULL;
 
 		/* Brokers' metadata doesn't say what is being added. */
 		sc->is_whole &= tp->node.source == SOURCE_ZOOKEEPER;
@@ -347,7 +347,7 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 		size_t n_before = to->n_serves;
 
 		to->is_ignored &= acts == KNOW_ABSENT || !br->up;
-		if (acts != KNOW_ABSENT && zk_config_find(&br->config, names[to->setting]) == NULL)
+		if (acts != KNOW_ABSENT && kafka_config_find(&br->config, names[to->setting]) == NULL)
 			serve_broker(sc, to, br);
 		if (acts == KNOW_UNKNOWN && to->n_serves > n_before) {
 			to->n_serves = n_before;
@@ -366,9 +366,9 @@ static void serve_none(const struct scan *sc, struct throttle *to)
 }
 
 /* br NULL: of <default> (`id` BROKER_NONE), or of a broker that isn't there. */
-static void look_at_rate(struct scan *sc, const struct zk_config *config, int32_t id, const struct broker *br, enum throttle_setting setting)
+static void look_at_rate(struct scan *sc, const struct kafka_config *config, int32_t id, const struct broker *br, enum throttle_setting setting)
 {
-	const char *value = zk_config_find(config, names[setting]);
+	const char *value = kafka_config_find(config, names[setting]);
 	struct throttle *to;
 	int64_t rate = 0;
 
@@ -389,7 +389,7 @@ static void look_at_rate(struct scan *sc, const struct zk_config *config, int32_
 	conclude(to, rate == INT64_MAX || to->is_ignored);
 }
 
-static void look_at_rates(struct scan *sc, const struct zk_config *config, int32_t id, const struct broker *br)
+static void look_at_rates(struct scan *sc, const struct kafka_config *config, int32_t id, const struct broker *br)
 {
 	for (int st = 0; st < THROTTLE_LEADER_LIST; st++)
 		look_at_rate(sc, config, id, br, (enum throttle_setting)st);
@@ -438,7 +438,7 @@ static bool is_served(const struct scan *sc, const struct moving *mo, enum throt
 
 static void look_at_list(struct scan *sc, const struct topic *tp, enum throttle_setting setting)
 {
-	const char *value = zk_config_find(&tp->config, names[setting]);
+	const char *value = kafka_config_find(&tp->config, names[setting]);
 	const struct moving_topic *mt;
 	struct throttle_list list;
 	struct throttle *to;
@@ -451,7 +451,7 @@ static void look_at_list(struct scan *sc, const struct topic *tp, enum throttle_
 		conclude(to, false);
 		return;
 	}
-	if (tp->node.know != KNOW_PRESENT || tp->node.source != SOURCE_ZOOKEEPER || !fact_is_known(&sc->cl->reassign_fact))
+	if (tp->node.know != KNOW_PRESENT || tp->node.source != SOURCE_ZOOKEEPER || !fact_is_known(&sc->cl->zk.reassign_fact))
 		set_doubt(to, moves_unknown);
 	mt = moving_find(sc, tp->name);
 	for (size_t i = 0; mt != NULL && i < mt->n; i++)
@@ -564,7 +564,7 @@ struct throttles throttles_of(const struct cluster *cl)
 
 	gather_moves(&sc);
 	share_moves(&sc);
-	th.n_unread = !fact_is_known(&cl->config_brokers_fact) + !fact_is_known(&cl->topics_fact);
+	th.n_unread = !fact_is_known(&cl->zk.config_brokers_fact) + !fact_is_known(&cl->topics_fact);
 	look_at_brokers(&sc);
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		th.n_unread += !fact_is_known(&cl->topics[i]->config_fact);
@@ -614,13 +614,13 @@ void throttles_memo_fini(struct throttles_memo *me)
 bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_setting setting, int64_t *rate)
 {
 	const struct broker *br = cluster_broker_find(cl, id);
-	const char *text = br ? zk_config_find(&br->config, throttle_setting_name(setting)) : NULL;
+	const char *text = br ? kafka_config_find(&br->config, throttle_setting_name(setting)) : NULL;
 
 	*rate = INT64_MAX;
 	if (!br || !fact_is_known(&br->config_fact))
 		return false;
 	if (!text && throttle_default_acts(br) != KNOW_ABSENT) {
-		text = zk_config_find(&cl->default_config, throttle_setting_name(setting));
+		text = kafka_config_find(&cl->default_config, throttle_setting_name(setting));
 		if (text && throttle_default_acts(br) == KNOW_UNKNOWN)
 			return false;
 	}

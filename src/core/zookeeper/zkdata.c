@@ -364,7 +364,7 @@ bool zk_cluster_id_decode(const char *data, size_t n, char **out, struct err *er
 
 static int setting_cmp(const void *a, const void *b)
 {
-	return strcmp(((const struct zk_setting *)a)->key, ((const struct zk_setting *)b)->key);
+	return strcmp(((const struct kafka_setting *)a)->key, ((const struct kafka_setting *)b)->key);
 }
 
 /* Returns false if the value has no evident form as a string. */
@@ -394,10 +394,10 @@ static bool put_as_string(struct strbuf *out, const json_t *value)
 	return true;
 }
 
-static void take_setting(struct zk_config *cfg, enum zk_entity entity, const char *key,
+static void take_setting(struct kafka_config *cfg, enum zk_entity entity, const char *key,
 			 const json_t *value)
 {
-	struct zk_setting *setting = &cfg->v[cfg->n++];
+	struct kafka_setting *setting = &cfg->v[cfg->n++];
 	struct strbuf text;
 
 	strbuf_init(&text);
@@ -414,16 +414,6 @@ static void take_setting(struct zk_config *cfg, enum zk_entity entity, const cha
 	cfg->bad_kind = json_kind(value);
 }
 
-static void settings_free(struct zk_setting **settings, size_t *n)
-{
-	for (size_t i = 0; i < *n; i++) {
-		mem_free(&(*settings)[i].key);
-		mem_free(&(*settings)[i].value);
-	}
-	mem_free(settings);
-	*n = 0;
-}
-
 /* Always false. The parser quotes the bytes it stopped at, which may be part of a password. */
 static bool hide_quoted(struct err *err)
 {
@@ -436,12 +426,12 @@ static bool hide_quoted(struct err *err)
 
 /* ConfigEntityZNode.decode looks for an object in an object and is content with
  * neither; no data is no overrides. Broken JSON is too for Kafka: we say so. */
-static bool decode_config(enum zk_entity entity, const char *data, size_t n, struct zk_config *out,
+static bool decode_config(enum zk_entity entity, const char *data, size_t n, struct kafka_config *out,
 			  struct err *err)
 {
 	json_t *top, *config, *value;
 	const char *key;
-	struct zk_config cfg = { 0 };
+	struct kafka_config cfg = { 0 };
 
 	if (n == 0) {
 		*out = cfg;
@@ -468,29 +458,14 @@ static bool decode_config(enum zk_entity entity, const char *data, size_t n, str
 	return true;
 }
 
-bool zk_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err)
+bool zk_config_decode(const char *data, size_t n, struct kafka_config *out, struct err *err)
 {
 	return decode_config(ZK_ENTITY_TOPIC, data, n, out, err);
 }
 
-bool zk_broker_config_decode(const char *data, size_t n, struct zk_config *out, struct err *err)
+bool zk_broker_config_decode(const char *data, size_t n, struct kafka_config *out, struct err *err)
 {
 	return decode_config(ZK_ENTITY_BROKER, data, n, out, err);
-}
-
-void zk_config_fini(struct zk_config *c)
-{
-	settings_free(&c->v, &c->n);
-	settings_free(&c->intended, &c->n_intended);
-	mem_free(&c->bad_key);
-	c->n_bad = 0;
-}
-
-const char *zk_config_find(const struct zk_config *c, const char *key)
-{
-	size_t at = lower_bound(i, c->n, strcmp(c->v[i].key, key) < 0);
-
-	return at < c->n && strcmp(c->v[at].key, key) == 0 ? c->v[at].value : NULL;
 }
 
 /* ---- /feature, /migration ------------------------------------------------- */

@@ -24,7 +24,7 @@
 /* An assignment and where it stood, for sorting: of two that name one partition
  * ("1" and "01") the later wins, as in Kafka's toMap. */
 struct placed {
-	struct zk_assignment as;
+	struct assignment as;
 	size_t at;
 };
 
@@ -35,13 +35,6 @@ static int placed_cmp(const void *a, const void *b)
 	if (x->as.partition != y->as.partition)
 		return x->as.partition < y->as.partition ? -1 : 1;
 	return x->at < y->at ? -1 : x->at > y->at;
-}
-
-void zk_assignment_fini(struct zk_assignment *as)
-{
-	ids_fini(&as->replicas);
-	ids_fini(&as->adding);
-	ids_fini(&as->removing);
 }
 
 /* A field that is an object when it is there (null is not one). */
@@ -90,7 +83,7 @@ static bool read_placed(json_t *parts, const json_t *adding, const json_t *remov
 			return false;
 		if (pl->as.partition < 0) { /* Kafka takes it */
 			tp->negative_partition = pl->as.partition;
-			zk_assignment_fini(&pl->as);
+			assignment_fini(&pl->as);
 			(*n)--;
 		}
 	}
@@ -104,7 +97,7 @@ static void take_placed(struct zk_topic *tp, struct placed *v, size_t n)
 	tp->parts = mem_array(n, sizeof(*tp->parts));
 	for (size_t i = 0; i < n; i++) {
 		if (i + 1 < n && v[i].as.partition == v[i + 1].as.partition)
-			zk_assignment_fini(&v[i].as);
+			assignment_fini(&v[i].as);
 		else
 			tp->parts[tp->n_parts++] = v[i].as;
 	}
@@ -132,7 +125,7 @@ static bool read_parts(const json_t *node, struct zk_topic *tp, struct err *err)
 	if (ok && n_read > 0)
 		take_placed(tp, v, n_read);
 	for (size_t i = 0; !ok && i < n_read; i++)
-		zk_assignment_fini(&v[i].as);
+		assignment_fini(&v[i].as);
 	mem_free(&v);
 	return ok;
 }
@@ -174,7 +167,7 @@ bool zk_topic_decode(const char *data, size_t n, struct zk_topic *out, struct er
 void zk_topic_fini(struct zk_topic *t)
 {
 	for (size_t i = 0; i < t->n_parts; i++)
-		zk_assignment_fini(&t->parts[i]);
+		assignment_fini(&t->parts[i]);
 	mem_free(&t->parts);
 	mem_free(&t->topic_id);
 	t->n_parts = 0;

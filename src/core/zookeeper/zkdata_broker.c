@@ -112,14 +112,7 @@ static bool is_blank(const char *s)
 	return s[strspn(s, " \t\r\n\v\f")] == '\0';
 }
 
-static void endpoint_fini(struct zk_endpoint *ep)
-{
-	mem_free(&ep->listener);
-	mem_free(&ep->protocol);
-	mem_free(&ep->host);
-}
-
-static bool read_endpoint(const char *s, const json_t *map, struct zk_endpoint *ep, struct err *err)
+static bool read_endpoint(const char *s, const json_t *map, struct endpoint *ep, struct err *err)
 {
 	struct endpoint_span listener, host;
 	const char *protocol;
@@ -141,7 +134,7 @@ static bool read_endpoint(const char *s, const json_t *map, struct zk_endpoint *
 	return false;
 }
 
-static bool read_endpoints(json_t *node, struct zk_broker *br, struct err *err)
+static bool read_endpoints(json_t *node, struct broker_info *br, struct err *err)
 {
 	json_t *map, *list;
 	size_t n;
@@ -167,7 +160,7 @@ static bool read_endpoints(json_t *node, struct zk_broker *br, struct err *err)
 }
 
 /* Version 1 has one listener, by host and port. */
-static bool read_host_port(json_t *node, struct zk_broker *br, struct err *err)
+static bool read_host_port(json_t *node, struct broker_info *br, struct err *err)
 {
 	const char *host = NULL;
 	int32_t port;
@@ -176,7 +169,7 @@ static bool read_host_port(json_t *node, struct zk_broker *br, struct err *err)
 		return false;
 	br->endpoints = mem_array(1, sizeof(*br->endpoints));
 	br->n_endpoints = 1;
-	br->endpoints[0] = (struct zk_endpoint){
+	br->endpoints[0] = (struct endpoint){
 		.listener = mem_strdup("PLAINTEXT"),
 		.protocol = mem_strdup("PLAINTEXT"),
 		.host = host[0] != '\0' ? mem_strdup(host) : NULL,
@@ -187,7 +180,7 @@ static bool read_host_port(json_t *node, struct zk_broker *br, struct err *err)
 
 /* ---- the node ------------------------------------------------------------- */
 
-static bool read_broker(json_t *node, struct zk_broker *br, struct err *err)
+static bool read_broker(json_t *node, struct broker_info *br, struct err *err)
 {
 	const char *rack = NULL;
 
@@ -206,9 +199,9 @@ static bool read_broker(json_t *node, struct zk_broker *br, struct err *err)
 	return true;
 }
 
-bool zk_broker_decode(const char *data, size_t n, struct zk_broker *out, struct err *err)
+bool zk_broker_decode(const char *data, size_t n, struct broker_info *out, struct err *err)
 {
-	struct zk_broker br = { 0 };
+	struct broker_info br = { 0 };
 	json_t *node;
 	bool ok;
 
@@ -222,49 +215,6 @@ bool zk_broker_decode(const char *data, size_t n, struct zk_broker *out, struct 
 	if (ok)
 		*out = br;
 	else
-		zk_broker_fini(&br);
+		broker_info_fini(&br);
 	return ok;
-}
-
-void zk_broker_fini(struct zk_broker *b)
-{
-	for (size_t i = 0; i < b->n_endpoints; i++)
-		endpoint_fini(&b->endpoints[i]);
-	mem_free(&b->endpoints);
-	mem_free(&b->rack);
-	b->n_endpoints = 0;
-}
-
-const struct zk_endpoint *zk_broker_main_endpoint(const struct zk_broker *b)
-{
-	for (size_t i = 0; i < b->n_endpoints; i++)
-		if (strcmp(b->endpoints[i].protocol, "PLAINTEXT") == 0)
-			return &b->endpoints[i];
-	return b->n_endpoints > 0 ? &b->endpoints[0] : NULL;
-}
-
-const struct zk_endpoint *zk_broker_endpoint_for(const struct zk_broker *b, enum client_protocol protocol)
-{
-	return zk_broker_endpoint_next(b, protocol, NULL);
-}
-
-const struct zk_endpoint *zk_broker_endpoint_next(const struct zk_broker *b, enum client_protocol protocol, const struct zk_endpoint *after)
-{
-	const char *name = client_protocol_name(protocol);
-
-	for (size_t i = after ? (size_t)(after - b->endpoints) + 1 : 0; i < b->n_endpoints; i++) {
-		const struct zk_endpoint *ep = &b->endpoints[i];
-
-		if (strcmp(ep->protocol, name) == 0 && ep->host && ep->port > 0)
-			return ep;
-	}
-	return NULL;
-}
-
-void zk_endpoint_text(const struct zk_endpoint *ep, char *out, size_t size)
-{
-	if (ep->port < 0)
-		str_printf(out, size, "%s", ep->host ? ep->host : ""); /* cut when it doesn't fit */
-	else
-		servers_text(ep->host ? ep->host : "", (int)ep->port, out, size);
 }

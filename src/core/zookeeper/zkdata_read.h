@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 #include "base/json.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 struct err;
 

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 static const struct shape {
 	enum zkpath_kind kind;

@@ -259,7 +259,7 @@ static const char *value_of(const struct wire_config *wc)
 
 static struct event *settings_event(const struct kanswer *an, const struct wire_config_resource *rs)
 {
-	struct zk_config *cfg;
+	struct kafka_config *cfg;
 	struct event *ev;
 
 	if (rs->error != WIRE_NO_ERROR)

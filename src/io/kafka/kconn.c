@@ -11,7 +11,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "kconn_parts.h"
 #include "io/net/net.h"
 #include "io/net/sasl.h"

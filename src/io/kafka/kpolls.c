@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "kpolls_parts.h"
 
 /* ---- what there is ------------------------------------------------------------------- */

@@ -15,7 +15,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "core/cluster/outcome.h"
 #include "io/clock.h"
 #include "zk_parts.h"

@@ -29,14 +29,14 @@ static struct value get_address(const struct item *it)
 
 static struct value get_host(const struct item *it)
 {
-	const struct zk_endpoint *ep = has_info(it) ? zk_broker_main_endpoint(&it->br->info) : NULL;
+	const struct endpoint *ep = has_info(it) ? broker_main_endpoint(&it->br->info) : NULL;
 
 	return value_text(ep ? ep->host : NULL);
 }
 
 static struct value get_port(const struct item *it)
 {
-	const struct zk_endpoint *ep = has_info(it) ? zk_broker_main_endpoint(&it->br->info) : NULL;
+	const struct endpoint *ep = has_info(it) ? broker_main_endpoint(&it->br->info) : NULL;
 
 	return ep ? value_of(VALUE_NUMBER, ep->port) : value_unknown();
 }
@@ -160,7 +160,7 @@ static struct value get_listeners(const struct item *it)
 		return value_text(broker_listeners_text(it->br, it->ar));
 	list = json_array();
 	for (size_t i = 0; i < it->br->info.n_endpoints; i++) {
-		const struct zk_endpoint *ep = &it->br->info.endpoints[i];
+		const struct endpoint *ep = &it->br->info.endpoints[i];
 		json_t *one = json_object();
 
 		json_put(one, "listener", json_text(ep->listener));
@@ -254,9 +254,9 @@ static void describe(struct view *view)
 	}
 	if (cl->controller_fact.know == KNOW_PRESENT) {
 		view_title(view, "; controller %d", cl->controller.broker);
-		if (cl->controller_since.ms)
+		if (cl->zk.controller_since.ms)
 			view_title(view, " for %s",
-				units_dur(text, view->now.ms - cl->controller_since.ms));
+				units_dur(text, view->now.ms - cl->zk.controller_since.ms));
 	} else if (cl->controller_fact.know == KNOW_ABSENT) {
 		view_title(view, "; no controller");
 		view_title_style(view, CELL_WRONG);

@@ -5,7 +5,7 @@
  */
 #include <stdlib.h>
 
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"
@@ -75,7 +75,7 @@ static struct value get_role(const struct item *it)
 		return pt->leader == id ? value_ranked(4, CELL_NORMAL, "leader")
 					: value_ranked(5, CELL_NORMAL, "follower");
 	if (!is_assigned &&
-		((tp && tp->deleting) || (!pt && strset_has(&it->cl->markers, dr->topic))))
+		((tp && tp->deleting) || (!pt && strset_has(&it->cl->zk.markers, dr->topic))))
 		return value_ranked(6, CELL_BUSY, "deleting");
 	return value_if(it->form == FORM_ORDER, VALUE_NUMBER, 7);
 }

@@ -432,9 +432,9 @@ static void describe(struct view *view)
 	const struct cluster *cl = view->cl;
 
 	title(view);
-	if (cl->markers_fact.know == KNOW_UNREADABLE)
-		view_empty(view, "Can't read /admin/delete_topics: %s", why_text(cl->markers_why));
-	else if (cl->markers_fact.know == KNOW_UNKNOWN)
+	if (cl->zk.markers_fact.know == KNOW_UNREADABLE)
+		view_empty(view, "Can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
+	else if (cl->zk.markers_fact.know == KNOW_UNKNOWN)
 		view_empty(view, "Reading the queued deletions");
 	else
 		view_empty(view, "No topic is queued for deletion");

@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 void deletion_put_counts(struct strbuf *sb, const char *lead, const struct deletions *all)
 {

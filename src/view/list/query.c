@@ -12,7 +12,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "view/text/topic_facts.h"
 
 enum { QUERY_IS_TEXT = 0, QUERY_REPLICA_MAX = 280 };

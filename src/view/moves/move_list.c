@@ -263,7 +263,7 @@ static const char *key_of(const struct item *it, int32_t *partition)
 
 static void style(const struct item *it, struct row *row)
 {
-	if (cluster_is_stale(it->cl) && it->cl->loaded_once)
+	if (cluster_is_stale(it->cl) && it->cl->zk.loaded_once)
 		row_set_old(row);
 }
 
@@ -289,14 +289,14 @@ static void describe_request_node(struct view *view)
 {
 	const struct cluster *cl = view->cl;
 
-	if (cl->reassign_fact.know == KNOW_UNREADABLE) {
+	if (cl->zk.reassign_fact.know == KNOW_UNREADABLE) {
 		view_line(view, CELL_DEGRADED, "Can't read /admin/reassign_partitions: %s",
-			why_text(cl->reassign_why));
-	} else if (cl->reassign_fact.know == KNOW_PRESENT && cl->reassign.shape != ZK_REASSIGN_OK) {
+			why_text(cl->zk.reassign_why));
+	} else if (cl->zk.reassign_fact.know == KNOW_PRESENT && cl->zk.reassign.shape != ZK_REASSIGN_OK) {
 		view_line(view, CELL_DEGRADED,
 			"/admin/reassign_partitions has no valid plan and blocks new plans. Press "
 			"1.");
-		view_line(view, CELL_NORMAL, "  %s", cl->reassign.why);
+		view_line(view, CELL_NORMAL, "  %s", cl->zk.reassign.why);
 	}
 }
 
@@ -380,7 +380,7 @@ static void describe(struct view *view)
 	struct progress pr = progress_of(view->world->moves, view->world->runs, NULL, view->now);
 	size_t n_unreported = count_unreported(view->cl);
 
-	view->is_partial = !view->cl->loaded_once || !cluster_assignments_are_whole(view->cl);
+	view->is_partial = !view->cl->zk.loaded_once || !cluster_assignments_are_whole(view->cl);
 	view_title(view, "%s", view_so_far(view, sum->n_active, !view->is_partial, "move"));
 	if (pr.has_work)
 		view_title(view, ": %s", progress_text(&pr, view->now, view->page.text));

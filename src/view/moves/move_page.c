@@ -8,7 +8,7 @@ static const char *replica_text(
 	const struct disk_replica *re =
 		cluster_disk_replica(view->cl, id, mv->topic, pt->id, false, NULL);
 	const struct broker *br = cluster_broker_find(view->cl, id);
-	const struct zk_endpoint *endpoint = br ? zk_broker_main_endpoint(&br->info) : NULL;
+	const struct endpoint *endpoint = br ? broker_main_endpoint(&br->info) : NULL;
 	const char *state = "out of sync", *role = "kept";
 	char size[UNITS_TEXT_MAX];
 

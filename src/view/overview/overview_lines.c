@@ -141,16 +141,16 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 /* "for 3d2h, no change in the last hour". Of changes before kafops started only the last one is known, by its time. */
 static void put_elections(struct strbuf *sb, const struct overview_look *lo)
 {
-	dur_ms since = lo->now.ms - lo->cl->controller_since.ms;
+	dur_ms since = lo->now.ms - lo->cl->zk.controller_since.ms;
 	char text[UNITS_TEXT_MAX];
 	size_t n = 0;
 
-	while (n < EPOCH_RISES && lo->cl->epoch_rises[n].ms && lo->now.ms - lo->cl->epoch_rises[n].ms < hour_ms)
+	while (n < EPOCH_RISES && lo->cl->zk.epoch_rises[n].ms && lo->now.ms - lo->cl->zk.epoch_rises[n].ms < hour_ms)
 		n++;
-	strbuf_printf(sb, "for %s", lo->cl->controller_since.ms ? units_dur(text, since > 0 ? since : 0) : "?");
+	strbuf_printf(sb, "for %s", lo->cl->zk.controller_since.ms ? units_dur(text, since > 0 ? since : 0) : "?");
 	if (n > 0)
 		strbuf_printf(sb, ", %s%zu change%s in the last hour", n == EPOCH_RISES ? "at least " : "", n, n == 1 ? "" : "s");
-	else if (lo->cl->controller_since.ms && since >= hour_ms)
+	else if (lo->cl->zk.controller_since.ms && since >= hour_ms)
 		strbuf_put(sb, ", no change in the last hour");
 }
 
@@ -168,7 +168,7 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 	case KNOW_ABSENT:
 		li->count = "-";
 		li->text = "no broker is the controller";
-		li->count_style = li->text_style = cl->loaded ? CELL_WRONG : CELL_DIM;
+		li->count_style = li->text_style = cl->zk.loaded ? CELL_WRONG : CELL_DIM;
 		return;
 	case KNOW_PRESENT:
 		break;
@@ -187,7 +187,7 @@ static void put_unreadable(const struct overview_look *lo, struct overview_line 
 	const struct cluster *cl = lo->cl;
 	size_t topics = cl->n_topics - cl->n_topics_read, states = topic_count(&cl->totals, PT_UNREADABLE);
 
-	if (!cl->loaded || topics + states == 0)
+	if (!cl->zk.loaded || topics + states == 0)
 		return;
 	if (topics > 0)
 		strbuf_printf(sb, "; %zu can't be read", topics);
@@ -216,7 +216,7 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 
 static void line_zookeeper(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	const struct conn_info *co = &lo->cl->conn;
+	const struct conn_info *co = &lo->cl->zk.conn;
 	char text[UNITS_TEXT_MAX];
 
 	li->is_live = true;
@@ -372,19 +372,19 @@ static bool put_deletions(const struct overview_look *lo, struct overview_line *
 static void line_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct cluster *cl = lo->cl;
-	size_t n = cl->markers.n;
+	size_t n = cl->zk.markers.n;
 
-	if (cl->markers_fact.know == KNOW_UNREADABLE) {
-		set_unreadable(lo, li, "/admin/delete_topics", cl->markers_why);
+	if (cl->zk.markers_fact.know == KNOW_UNREADABLE) {
+		set_unreadable(lo, li, "/admin/delete_topics", cl->zk.markers_why);
 		return;
 	}
-	set_count(lo, li, (int64_t)n, cl->markers_fact.know != KNOW_UNKNOWN, CELL_BUSY);
+	set_count(lo, li, (int64_t)n, cl->zk.markers_fact.know != KNOW_UNKNOWN, CELL_BUSY);
 	if (n == 0)
 		return;
 	if (put_deletions(lo, li, sb))
 		return;
 	for (size_t i = 0; i < n && i < NAMED; i++)
-		strbuf_printf(sb, "%s%s", i ? ", " : "queued: ", cl->markers.v[i]);
+		strbuf_printf(sb, "%s%s", i ? ", " : "queued: ", cl->zk.markers.v[i]);
 	if (n > NAMED)
 		strbuf_printf(sb, " and %zu more", n - NAMED);
 }
@@ -394,7 +394,7 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 {
 	const struct cluster *cl = lo->cl;
 	const struct overview_sum *su = &lo->sums->of[OVERVIEW_MOVING];
-	bool has_entries = cl->reassign_fact.know == KNOW_PRESENT && cl->reassign.n > 0;
+	bool has_entries = cl->zk.reassign_fact.know == KNOW_PRESENT && cl->zk.reassign.n > 0;
 	const struct move_totals *sum = lo->moves ? moves_totals(lo->moves) : NULL;
 	struct progress pr = sum ? progress_of(lo->moves, lo->runs, NULL, lo->now) : (struct progress){ 0 };
 
@@ -411,7 +411,7 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 	if (lo->dirs->n_future > 0)
 		strbuf_printf(sb, "%s%zu between log dirs", sb->len ? ", " : "", lo->dirs->n_future);
 	if (has_entries)
-		strbuf_printf(sb, "%s%zu in /admin/reassign_partitions", sb->len ? ", " : "", cl->reassign.n);
+		strbuf_printf(sb, "%s%zu in /admin/reassign_partitions", sb->len ? ", " : "", cl->zk.reassign.n);
 	if (sb->len == 0)
 		return;
 	li->text_style = CELL_BUSY;
@@ -421,14 +421,14 @@ static void line_throttles(const struct overview_look *lo, struct overview_line 
 {
 	const struct overview_throttles *ot = lo->throttles;
 
-	set_count(lo, li, (int64_t)ot->n, lo->cl->loaded_once && ot->n_unread == 0, CELL_NORMAL);
+	set_count(lo, li, (int64_t)ot->n, lo->cl->zk.loaded_once && ot->n_unread == 0, CELL_NORMAL);
 	if (ot->n_left > 0) {
 		strbuf_printf(sb, "%zu leftover: %s", ot->n_left, ot->left.s);
 		li->count_style = li->text_style = CELL_DEGRADED;
 	} else if (ot->n_unused > 0) {
 		strbuf_printf(sb, "%zu not used by a move, may be set on purpose", ot->n_unused);
 	}
-	if (ot->n_unread > 0 && lo->cl->loaded_once)
+	if (ot->n_unread > 0 && lo->cl->zk.loaded_once)
 		strbuf_printf(sb, "%s%zu config%s can't be read", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s");
 }
 
@@ -501,7 +501,7 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 {
 	size_t n = lo->problems ? problems_count(lo->problems) : 0;
 
-	set_count(lo, li, (int64_t)n, lo->problems && lo->cl->loaded_once, CELL_DEGRADED);
+	set_count(lo, li, (int64_t)n, lo->problems && lo->cl->zk.loaded_once, CELL_DEGRADED);
 	if (n == 0)
 		return;
 	put_kinds(sb, lo);

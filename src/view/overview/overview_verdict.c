@@ -148,9 +148,9 @@ static void put_minor(struct strbuf *sb, const struct overview_look *lo)
 /* Nothing of it is sure: no session, or not all read in this one. */
 static const char *stale_text(const struct cluster *cl)
 {
-	if (cl->conn.state != CONN_UP)
-		return cl->loaded_once ? "no answer from ZooKeeper" : "not connected to ZooKeeper yet";
-	return cl->loaded_once ? "reading again" : "still reading";
+	if (cl->zk.conn.state != CONN_UP)
+		return cl->zk.loaded_once ? "no answer from ZooKeeper" : "not connected to ZooKeeper yet";
+	return cl->zk.loaded_once ? "reading again" : "still reading";
 }
 
 static enum overview_verdict judge(const struct overview_look *lo, struct strbuf *sb)
@@ -164,7 +164,7 @@ static enum overview_verdict judge(const struct overview_look *lo, struct strbuf
 	if (cluster_is_stale(cl)) {
 		put_piece(sb, stale_text(cl));
 		if (wrong.len > 0)
-			strbuf_printf(sb, "; %s %s", cl->loaded_once ? "before:" : "so far:", wrong.s);
+			strbuf_printf(sb, "; %s %s", cl->zk.loaded_once ? "before:" : "so far:", wrong.s);
 	} else if (wrong.len > 0) {
 		ve = OVERVIEW_UNHEALTHY;
 		put_piece(sb, wrong.s);

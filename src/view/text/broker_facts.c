@@ -16,14 +16,14 @@ bool broker_is_unreadable(const struct broker *br)
 
 const char *broker_address_text(const struct broker *br, struct arena *ar)
 {
-	const struct zk_endpoint *ep = br->has_info ? zk_broker_main_endpoint(&br->info) : NULL;
+	const struct endpoint *ep = br->has_info ? broker_main_endpoint(&br->info) : NULL;
 	char text[ENDPOINT_TEXT_MAX];
 
 	if (broker_is_unreadable(br))
 		return arena_printf(ar, "unreadable: %s", why_text(br->why));
 	if (!ep)
 		return NULL;
-	zk_endpoint_text(ep, text, sizeof(text));
+	endpoint_text(ep, text, sizeof(text));
 	return arena_strdup(ar, text);
 }
 
@@ -36,10 +36,10 @@ const char *broker_listeners_text(const struct broker *br, struct arena *ar)
 		return NULL;
 	strbuf_init(&sb);
 	for (size_t i = 0; i < br->info.n_endpoints; i++) {
-		const struct zk_endpoint *ep = &br->info.endpoints[i];
+		const struct endpoint *ep = &br->info.endpoints[i];
 		char address[ENDPOINT_TEXT_MAX];
 
-		zk_endpoint_text(ep, address, sizeof(address));
+		endpoint_text(ep, address, sizeof(address));
 		strbuf_printf(&sb, "%s%s %s", i ? ", " : "", ep->listener, address);
 		if (ep->protocol && strcmp(ep->protocol, ep->listener) != 0)
 			strbuf_printf(&sb, " %s", ep->protocol);
@@ -105,7 +105,7 @@ bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, 
 	is_any = down.n > 0;
 	if (is_any) {
 		const struct broker *br = cluster_broker_find(cl, down.v[0]);
-		const struct zk_endpoint *ep = has_room && down.n == 1 && br->has_info ? zk_broker_main_endpoint(&br->info) : NULL;
+		const struct endpoint *ep = has_room && down.n == 1 && br->has_info ? broker_main_endpoint(&br->info) : NULL;
 
 		brokers_put(sb, &down);
 		if (ep && ep->host && ep->host[0])

@@ -4,7 +4,7 @@
  * The view's argument is the topic's name. A row's key is the partition's number.
  */
 #include "base/array.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "topic_head.h"
 #include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"

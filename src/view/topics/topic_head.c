@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "view/text/broker_facts.h"
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
@@ -64,7 +64,7 @@ static void put_min_isr(struct strbuf *sb, const struct cluster *cl, const struc
 /* "orders.events   48 partitions   RF 3   1.2 TiB   min.insync.replicas 2": what matters for safety. */
 static void set_title(struct view *view, const struct topic *tp, struct strbuf *sb)
 {
-	const char *min = zk_config_find(&tp->config, min_isr_name);
+	const char *min = kafka_config_find(&tp->config, min_isr_name);
 
 	if (tp->node.know != KNOW_PRESENT && tp->n_parts == 0) {
 		strbuf_put(sb, tp->node.know == KNOW_UNREADABLE ? "unreadable" : "not read yet");

@@ -128,7 +128,7 @@ static struct value get_leaders(const struct item *it)
 
 static struct value get_overrides(const struct item *it)
 {
-	const struct zk_config *config = &it->tp->config;
+	const struct kafka_config *config = &it->tp->config;
 	bool is_known = fact_is_known(&it->tp->config_fact);
 	json_t *settings;
 
@@ -160,7 +160,7 @@ static struct value is_mixed(const struct item *it)
 
 static struct value is_deleting(const struct item *it)
 {
-	return value_if(fact_is_known(&it->cl->markers_fact), VALUE_BOOL, it->tp->deleting);
+	return value_if(fact_is_known(&it->cl->zk.markers_fact), VALUE_BOOL, it->tp->deleting);
 }
 
 static struct value is_moving(const struct item *it)
@@ -270,9 +270,9 @@ static void title(struct view *view)
 		view_title(view, "%s of %s topics%s; ", view_shown(view),
 			view_count(view, view->n_all), view_undecided(view));
 	is_wrong = title_problems(view);
-	if (!cl->loaded && cl->load_total > 0)
-		view_title(view, "reading %s of %s; ", view_count(view, cl->load_done),
-			view_count(view, cl->load_total));
+	if (!cl->zk.loaded && cl->zk.load_total > 0)
+		view_title(view, "reading %s of %s; ", view_count(view, cl->zk.load_done),
+			view_count(view, cl->zk.load_total));
 	if (view->qu.n_words == 0)
 		view_title(view, "%s, ", view_counted(view, view->n_all, "topic"));
 	view_title(view, "%s",
@@ -296,7 +296,7 @@ static void describe(struct view *view)
 		title(view);
 	if (view_table(view)->n_rows > 0)
 		return;
-	if (cl->root.know == KNOW_ABSENT)
+	if (cl->zk.root.know == KNOW_ABSENT)
 		view_empty(view,
 			"Write the chroot once, after the last server, for example "
 			"zk1:2181,zk2:2181/kafka");

@@ -114,13 +114,13 @@ static struct event *describe_dirs(struct world *w, int32_t id)
 	return ev;
 }
 
-static void add_setting(struct zk_config *config, const char *key, const char *value)
+static void add_setting(struct kafka_config *config, const char *key, const char *value)
 {
 	if (value)
-		config->v[config->n++] = (struct zk_setting){ mem_strdup(key), mem_strdup(value) };
+		config->v[config->n++] = (struct kafka_setting){ mem_strdup(key), mem_strdup(value) };
 }
 
-static void add_rate(struct world *w, int32_t id, struct zk_config *config, enum throttle_setting s)
+static void add_rate(struct world *w, int32_t id, struct kafka_config *config, enum throttle_setting s)
 {
 	const char *value = w->brokers[id].applied[s];
 
@@ -131,7 +131,7 @@ static void add_rate(struct world *w, int32_t id, struct zk_config *config, enum
 static struct event *describe_settings(struct world *w, int32_t id)
 {
 	struct event *ev = event_of_broker(EV_BROKER_SETTINGS, id, NULL, NOW(w));
-	struct zk_config *config = &ev->u.config;
+	struct kafka_config *config = &ev->u.config;
 
 	config->v = mem_array(5, sizeof(*config->v));
 	add_rate(w, id, config, THROTTLE_FOLLOWER_RATE);

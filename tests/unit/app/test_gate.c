@@ -103,7 +103,7 @@ static bool fake_send(void *ctx, const struct request *rq, struct err *err)
 	assert_true(rq->timeout_ms > 0);
 	assert_int_equal(rq->to, rq->api == REQUEST_DELETE_TOPICS ? TO_CONTROLLER : TO_ZOOKEEPER);
 	if (rq->api == REQUEST_DELETE_CONTROLLER)
-		assert_true(rq->items[0].czxid == fixture_cluster(w->fx)->controller_czxid);
+		assert_true(rq->items[0].czxid == fixture_cluster(w->fx)->zk.controller_czxid);
 	strbuf_printf(&w->told, "port %s", calls[rq->api]);
 	forget_out(w);
 	w->id = rq->id;
@@ -1022,7 +1022,7 @@ static void an_intent_says_to_whom_it_goes(void **state)
 	(void)state;
 	must_send(w);
 	assert_int_equal(w->records[0]->broker, cl->controller.broker);
-	assert_int_equal(w->records[0]->controller_epoch, cl->controller_epoch);
+	assert_int_equal(w->records[0]->controller_epoch, cl->zk.controller_epoch);
 	world_free(w);
 }
 

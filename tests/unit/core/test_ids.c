@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

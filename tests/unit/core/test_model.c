@@ -204,8 +204,8 @@ static void check_histories(const struct cluster *cl)
 		}
 		check_history(wi);
 	}
-	for (size_t i = 0; i < cl->markers.n; i++)
-		assert_int_equal(cluster_history_find(cl, cl->markers.v[i])->end, HISTORY_OPEN);
+	for (size_t i = 0; i < cl->zk.markers.n; i++)
+		assert_int_equal(cluster_history_find(cl, cl->zk.markers.v[i])->end, HISTORY_OPEN);
 }
 
 static void check(const struct model *md)

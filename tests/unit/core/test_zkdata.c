@@ -203,22 +203,22 @@ static void features_and_migration_are_read(void **unused)
 
 static void settings_are_sorted_and_found(void **unused)
 {
-	struct zk_config cfg;
+	struct kafka_config cfg;
 
 	MUST(zk_config_decode, "{\"version\":7,\"config\":{\"retention.ms\":\"1\",\"cleanup.policy\":\"\",\"b\":\"17\","
 	     "\"e\":\"a\\u0000b\"}}", &cfg);
 	assert_int_equal(cfg.n, 4);
 	assert_string_equal(cfg.v[0].key, "b");
 	assert_string_equal(cfg.v[3].key, "retention.ms");
-	assert_string_equal(zk_config_find(&cfg, "retention.ms"), "1");
-	assert_string_equal(zk_config_find(&cfg, "cleanup.policy"), "");
-	assert_string_equal(zk_config_find(&cfg, "b"), "17");
-	assert_string_equal(zk_config_find(&cfg, "e"), "\"a\\u0000b\"");
+	assert_string_equal(kafka_config_find(&cfg, "retention.ms"), "1");
+	assert_string_equal(kafka_config_find(&cfg, "cleanup.policy"), "");
+	assert_string_equal(kafka_config_find(&cfg, "b"), "17");
+	assert_string_equal(kafka_config_find(&cfg, "e"), "\"a\\u0000b\"");
 	assert_null(cfg.bad_key);
-	assert_null(zk_config_find(&cfg, "a"));
-	assert_null(zk_config_find(&cfg, "z"));
-	zk_config_fini(&cfg);
-	assert_null(zk_config_find(&cfg, "b"));
+	assert_null(kafka_config_find(&cfg, "a"));
+	assert_null(kafka_config_find(&cfg, "z"));
+	kafka_config_fini(&cfg);
+	assert_null(kafka_config_find(&cfg, "b"));
 }
 
 /* ConfigEntityZNode.decode: v.to[String] throws, and nothing of the node is read. */
@@ -232,14 +232,14 @@ static void a_config_value_that_is_no_string_is_named_and_nothing_of_the_config_
 	};
 
 	for (size_t i = 0; i < COUNT(cases); i++) {
-		struct zk_config cfg;
+		struct kafka_config cfg;
 
 		MUST(zk_config_decode, cases[i].data, &cfg);
 		assert_int_equal(cfg.n, 0);
 		assert_string_equal(cfg.bad_key, cases[i].key);
 		assert_string_equal(cfg.bad_kind, cases[i].kind);
 		assert_int_equal(cfg.n_bad, cases[i].n);
-		zk_config_fini(&cfg);
+		kafka_config_fini(&cfg);
 		assert_null(cfg.bad_key);
 	}
 }
@@ -273,13 +273,13 @@ static void a_decoded_config_holds_no_secret_and_neither_does_an_error_about_it(
 {
 	static const char data[] = "{\"config\":{\"ssl.key.password\":\"hunter2\",\"retention.ms\":\"1\"}}";
 	static const char broken[] = "{\"config\":{\"ssl.key.password\":hunter2}}";
-	struct zk_config cfg;
+	struct kafka_config cfg;
 	struct err err;
 
 	MUST(zk_config_decode, data, &cfg);
-	assert_string_equal(zk_config_find(&cfg, "ssl.key.password"), "***");
-	assert_string_equal(zk_config_find(&cfg, "retention.ms"), "1");
-	zk_config_fini(&cfg);
+	assert_string_equal(kafka_config_find(&cfg, "ssl.key.password"), "***");
+	assert_string_equal(kafka_config_find(&cfg, "retention.ms"), "1");
+	kafka_config_fini(&cfg);
 	err_init(&err);
 	assert_false(zk_config_decode(broken, strlen(broken), &cfg, &err));
 	assert_string_equal(err.text, "bad JSON at line 1 column 36: invalid token");
@@ -293,11 +293,11 @@ static void a_config_that_is_none_is_no_overrides(void **unused)
 	};
 
 	for (size_t i = 0; i < COUNT(none); i++) {
-		struct zk_config cfg;
+		struct kafka_config cfg;
 
 		MUST(zk_config_decode, none[i], &cfg);
 		assert_int_equal(cfg.n, 0);
-		zk_config_fini(&cfg);
+		kafka_config_fini(&cfg);
 	}
 }
 
@@ -305,7 +305,7 @@ static void a_config_that_is_none_is_no_overrides(void **unused)
 
 static void check_broker_v1(const char *data, size_t n)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	assert_true(zk_broker_decode(data, n, &br, NULL));
 	assert_int_equal(br.n_endpoints, 1);
@@ -313,48 +313,48 @@ static void check_broker_v1(const char *data, size_t n)
 	assert_null(br.rack);
 	assert_int_equal(br.jmx_port, 9999);
 	assert_int_equal(br.timestamp.ms, 1400000000000);
-	zk_broker_fini(&br);
+	broker_info_fini(&br);
 }
 
 static void check_broker_v2(const char *data, size_t n)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	assert_true(zk_broker_decode(data, n, &br, NULL));
 	assert_int_equal(br.n_endpoints, 2);
 	assert_endpoint(&br, 0, "PLAINTEXT", "PLAINTEXT", "b2.example:9092");
 	assert_endpoint(&br, 1, "SSL", "SSL", "b2.example:9093");
-	assert_ptr_equal(zk_broker_main_endpoint(&br), &br.endpoints[0]);
-	zk_broker_fini(&br);
+	assert_ptr_equal(broker_main_endpoint(&br), &br.endpoints[0]);
+	broker_info_fini(&br);
 }
 
 static void check_host_null(const char *data, size_t n)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	assert_true(zk_broker_decode(data, n, &br, NULL));
 	assert_int_equal(br.n_endpoints, 2);
 	assert_endpoint(&br, 0, "SASL_SSL", "SASL_SSL", "b3.example:9092");
 	assert_endpoint(&br, 1, "SASL_PLAINTEXT", "SASL_PLAINTEXT", "b3.example:9093");
-	assert_ptr_equal(zk_broker_main_endpoint(&br), &br.endpoints[0]);
-	zk_broker_fini(&br);
+	assert_ptr_equal(broker_main_endpoint(&br), &br.endpoints[0]);
+	broker_info_fini(&br);
 }
 
 static void check_map(const char *data, size_t n)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	assert_true(zk_broker_decode(data, n, &br, NULL));
 	assert_int_equal(br.n_endpoints, 2);
 	assert_endpoint(&br, 0, "INTERNAL", "PLAINTEXT", "b4-int.example:9092");
 	assert_endpoint(&br, 1, "EXTERNAL", "SASL_SSL", "b4.example:9443");
 	assert_string_equal(br.rack, "eu-1a");
-	zk_broker_fini(&br);
+	broker_info_fini(&br);
 }
 
 static void check_ipv6(const char *data, size_t n)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	assert_true(zk_broker_decode(data, n, &br, NULL));
 	assert_int_equal(br.n_endpoints, 2);
@@ -362,7 +362,7 @@ static void check_ipv6(const char *data, size_t n)
 	assert_string_equal(br.endpoints[1].host, "fe80::1%eth0");
 	assert_endpoint(&br, 0, "PLAINTEXT", "PLAINTEXT", "[2001:db8::7]:9092");
 	assert_endpoint(&br, 1, "SSL", "SSL", "[fe80::1%eth0]:9093");
-	zk_broker_fini(&br);
+	broker_info_fini(&br);
 }
 
 static void check_topic_v1(const char *data, size_t n)
@@ -469,15 +469,15 @@ static void handed_cases_are_decoded_as_demanded(void **unused)
 static const char *endpoint_for(const char *node, enum client_protocol protocol)
 {
 	static char text[80];
-	struct zk_broker br;
-	const struct zk_endpoint *ep;
+	struct broker_info br;
+	const struct endpoint *ep;
 
 	assert_true(zk_broker_decode(node, strlen(node), &br, NULL));
-	ep = zk_broker_endpoint_for(&br, protocol);
+	ep = broker_endpoint_next(&br, protocol, NULL);
 	text[0] = '\0';
 	if (ep)
-		zk_endpoint_text(ep, text, sizeof(text));
-	zk_broker_fini(&br);
+		endpoint_text(ep, text, sizeof(text));
+	broker_info_fini(&br);
 	return text;
 }
 

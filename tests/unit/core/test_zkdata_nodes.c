@@ -11,7 +11,7 @@
 
 static void a_listener_takes_its_protocol_from_the_map_whatever_its_case(void **unused)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	MUST(zk_broker_decode, V4 "\"listener_security_protocol_map\":{\"IN\":\"sasl_ssl\"},"
 	     "\"endpoints\":[\"in://b:9092\"],\"rack\":null,\"timestamp\":\"1700000000000\",\"x\":{}}", &br);
@@ -20,7 +20,7 @@ static void a_listener_takes_its_protocol_from_the_map_whatever_its_case(void **
 	assert_int_equal(br.timestamp.ms, 1700000000000);
 	assert_int_equal(br.json_version, 4);
 	assert_int_equal(br.jmx_port, -1);
-	zk_broker_fini(&br);
+	broker_info_fini(&br);
 }
 
 static void hosts_are_split_as_kafka_splits_them(void **unused)
@@ -37,13 +37,13 @@ static void hosts_are_split_as_kafka_splits_them(void **unused)
 	};
 
 	for (size_t i = 0; i < COUNT(cases); i++) {
-		struct zk_broker br;
+		struct broker_info br;
 		char data[200];
 
 		snprintf(data, sizeof(data), V4 "\"endpoints\":[\"%s\"]}", cases[i].endpoint);
 		MUST(zk_broker_decode, data, &br);
 		assert_endpoint(&br, 0, "SSL", "SSL", cases[i].text);
-		zk_broker_fini(&br);
+		broker_info_fini(&br);
 	}
 }
 
@@ -55,38 +55,38 @@ static void a_host_that_the_node_does_not_name_is_null(void **unused)
 	};
 
 	for (size_t i = 0; i < COUNT(nodes); i++) {
-		struct zk_broker br;
+		struct broker_info br;
 
 		MUST(zk_broker_decode, nodes[i], &br);
 		assert_int_equal(br.n_endpoints, 1);
 		assert_null(br.endpoints[0].host);
-		assert_null(zk_broker_endpoint_for(&br, CLIENT_SSL));
-		zk_broker_fini(&br);
+		assert_null(broker_endpoint_next(&br, CLIENT_SSL, NULL));
+		broker_info_fini(&br);
 	}
 }
 
 static void the_main_endpoint_is_the_first_plaintext_one(void **unused)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	MUST(zk_broker_decode, V4 "\"endpoints\":[\"SSL://a:1\",\"PLAINTEXT://b:2\",\"PLAINTEXT://c:3\"]}", &br);
-	assert_string_equal(zk_broker_main_endpoint(&br)->host, "b");
-	zk_broker_fini(&br);
+	assert_string_equal(broker_main_endpoint(&br)->host, "b");
+	broker_info_fini(&br);
 	MUST(zk_broker_decode, V4 "\"endpoints\":[\"SSL://a:1\",\"SASL_SSL://b:2\"]}", &br);
-	assert_string_equal(zk_broker_main_endpoint(&br)->host, "a");
-	zk_broker_fini(&br);
+	assert_string_equal(broker_main_endpoint(&br)->host, "a");
+	broker_info_fini(&br);
 	MUST(zk_broker_decode, V4 "\"endpoints\":[]}", &br);
-	assert_null(zk_broker_main_endpoint(&br));
-	zk_broker_fini(&br);
+	assert_null(broker_main_endpoint(&br));
+	broker_info_fini(&br);
 }
 
 static void a_version_above_five_is_read_as_five(void **unused)
 {
-	struct zk_broker br;
+	struct broker_info br;
 
 	MUST(zk_broker_decode, "{\"version\":6,\"jmx_port\":1,\"endpoints\":[\"SSL://a:1\"],\"features\":{\"f\":7}}", &br);
 	assert_int_equal(br.json_version, 6);
-	zk_broker_fini(&br);
+	broker_info_fini(&br);
 }
 
 static void a_broker_kafka_would_choke_on_is_refused(void **unused)
@@ -350,7 +350,7 @@ static void a_failure_leaves_nothing_behind(void **unused)
 {
 	struct zk_state st = { .leader = 77 };
 	struct zk_topic tp = { .json_version = 77 };
-	struct zk_broker br = { .json_version = 77 };
+	struct broker_info br = { .json_version = 77 };
 
 	assert_false(zk_state_decode("{", 1, &st, NULL));
 	assert_false(zk_topic_decode("{", 1, &tp, NULL));

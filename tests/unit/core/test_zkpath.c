@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "tests/lib/unit.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))

@@ -15,7 +15,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "core/cluster/outcome.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"

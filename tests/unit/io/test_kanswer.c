@@ -256,8 +256,8 @@ static void settings_are_those_that_kafops_looks_at_and_have_a_value(void **stat
 	assert_int_equal(ev->know, KNOW_PRESENT);
 	assert_int_equal(ev->u.config.n, 2);
 	assert_string_equal(ev->u.config.v[0].key, "log.dirs");
-	assert_string_equal(zk_config_find(&ev->u.config, "num.partitions"), "8");
-	assert_null(zk_config_find(&ev->u.config, "log.dir"));
+	assert_string_equal(kafka_config_find(&ev->u.config, "num.partitions"), "8");
+	assert_null(kafka_config_find(&ev->u.config, "log.dir"));
 	event_free(&ev);
 }
 

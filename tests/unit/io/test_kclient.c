@@ -16,7 +16,7 @@
 #include "core/settings/client_config.h"
 #include "core/cluster/disks.h"
 #include "core/cluster/event.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "core/cluster/metadata.h"
 #include "io/evq.h"
 #include "src/io/kafka/kpolls.h"
@@ -195,7 +195,7 @@ static void once_is_each_question_once(void **state)
 	assert_string_equal(ev->u.disks->dirs[0].path, "/a");
 	event_free(&ev);
 	ev = hear(&ca, EV_BROKER_SETTINGS, 3);
-	assert_string_equal(zk_config_find(&ev->u.config, "num.partitions"), "8");
+	assert_string_equal(kafka_config_find(&ev->u.config, "num.partitions"), "8");
 	event_free(&ev);
 	hear_present(&ca, EV_REASSIGNING, 3);
 	hear_present(&ca, EV_BROKERS_ASKED, BROKER_NONE);

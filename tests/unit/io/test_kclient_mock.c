@@ -22,7 +22,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "io/evq.h"
 #include "src/io/kafka/kpolls.h"
 #include "tests/lib/unit.h"

@@ -14,7 +14,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "io/clock.h"
 #include "io/net/net.h"
 #include "tests/lib/peer.h"

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "tests/lib/unit.h"
 
 enum { ALL = (1 << KPOLL_KINDS) - 1, MD = 1 << KPOLL_METADATA, DISKS = 1 << KPOLL_DISKS, SETTINGS = 1 << KPOLL_SETTINGS,

@@ -21,7 +21,7 @@
 #include "core/cluster/appraisal.h"
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"

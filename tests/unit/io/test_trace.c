@@ -152,7 +152,7 @@ static void no_secret_of_a_config_is_recorded(void **state)
 	assert_null(strstr(get_file(), "hunter2"));
 	assert_non_null(strstr(get_file(), "86400000"));
 	ev = trace_event(tr, 0);
-	assert_string_equal(zk_config_find(&ev->u.config, "ssl.keystore.password"), "***");
+	assert_string_equal(kafka_config_find(&ev->u.config, "ssl.keystore.password"), "***");
 	event_free(&ev);
 	ev = trace_event(tr, 1);
 	assert_string_equal(ev->why, "ssl.keystore.password: expected a string, found an array");
@@ -629,8 +629,8 @@ static void unknown_broker_settings_are_neither_shown_nor_recorded(void **state)
 	struct trace_writer *tw = create();
 	struct trace *tr;
 
-	assert_string_equal(zk_config_find(&ev->u.config, "x.auth.header"), "***");
-	assert_string_equal(zk_config_find(&ev->u.config, "num.io.threads"), "16");
+	assert_string_equal(kafka_config_find(&ev->u.config, "x.auth.header"), "***");
+	assert_string_equal(kafka_config_find(&ev->u.config, "num.io.threads"), "16");
 	write_event(tw, ev);
 	write_event(tw, znode(1, "/config/brokers/<default>", node, strlen(node)));
 	ev = znode(2, "/config/brokers/2", bad, strlen(bad));

@@ -157,24 +157,24 @@ static void the_connection_says_how_it_is(void **state)
 	char out[STATUS_WORD_MAX];
 	mono_ms now = { 100000 };
 
-	cl.conn.state = CONN_CONNECTING;
+	cl.zk.conn.state = CONN_CONNECTING;
 	assert_int_equal(status_conn(&cl, now, out), STATUS_BUSY);
 	assert_string_equal(out, "connecting");
-	cl.conn.state = CONN_UP;
-	cl.load_done = 2;
-	cl.load_total = 25;
+	cl.zk.conn.state = CONN_UP;
+	cl.zk.load_done = 2;
+	cl.zk.load_total = 25;
 	assert_int_equal(status_conn(&cl, now, out), STATUS_BUSY);
 	assert_string_equal(out, "reading 8 %");
-	cl.loaded = cl.loaded_once = true;
-	cl.conn.latency = 2;
-	cl.conn.last_answer = (mono_ms){ 99000 };
+	cl.zk.loaded = cl.zk.loaded_once = true;
+	cl.zk.conn.latency = 2;
+	cl.zk.conn.last_answer = (mono_ms){ 99000 };
 	assert_int_equal(status_conn(&cl, now, out), STATUS_GOOD);
 	assert_string_equal(out, "live 2 ms");
-	cl.conn.last_answer = (mono_ms){ 92000 };
+	cl.zk.conn.last_answer = (mono_ms){ 92000 };
 	assert_int_equal(status_conn(&cl, now, out), STATUS_BUSY);
 	assert_string_equal(out, "silent 8 s");
-	cl.conn.state = CONN_CONNECTING;
-	cl.conn.last_answer = (mono_ms){ 85000 };
+	cl.zk.conn.state = CONN_CONNECTING;
+	cl.zk.conn.last_answer = (mono_ms){ 85000 };
 	assert_int_equal(status_conn(&cl, now, out), STATUS_BAD);
 	assert_string_equal(out, "STALE 15 s");
 }

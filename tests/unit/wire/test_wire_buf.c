@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "core/zookeeper/ids.h"
+#include "core/cluster/types/ids.h"
 #include "tests/lib/hex.h"
 #include "tests/lib/unit.h"
 

@@ -111,8 +111,8 @@ static struct comparison compare_replica(const struct plan_entry *entry, size_t 
 /* Before Kafka 2.4, only /admin/reassign_partitions shows a move. */
 static bool is_in_znode(const struct plan_entry *entry, const struct cluster *cl)
 {
-	for (size_t i = 0; i < cl->reassign.n; i++) {
-		const struct zk_move *move = &cl->reassign.v[i];
+	for (size_t i = 0; i < cl->zk.reassign.n; i++) {
+		const struct zk_move *move = &cl->zk.reassign.v[i];
 
 		if (move->partition == entry->partition && str_same(move->topic, entry->topic))
 			return ids_same(move->replicas.v, move->replicas.n, entry->replicas,
@@ -125,7 +125,7 @@ static bool is_in_znode(const struct plan_entry *entry, const struct cluster *cl
 static bool may_be_moving(const struct plan_entry *entry, const struct cluster *cl,
 	const struct topic *tp, const struct partition *pt)
 {
-	if (kafka_marks_moves(cl, tp) || fact_is_known(&cl->reassign_fact))
+	if (kafka_marks_moves(cl, tp) || fact_is_known(&cl->zk.reassign_fact))
 		return false;
 	for (size_t i = 0; i < entry->n_replicas; i++)
 		if (!ids_has(pt->ids, pt->n_replicas, entry->replicas[i]))

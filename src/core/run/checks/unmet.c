@@ -58,10 +58,10 @@ bool run_rate_now(const struct run_rate *rate, const struct cluster *cl, const c
 	for (size_t i = 0; i < cl->n_configs_only; i++) {
 		if (cl->configs_only[i].id != rate->broker)
 			continue;
-		*value = zk_config_find(&cl->configs_only[i].config, name);
+		*value = kafka_config_find(&cl->configs_only[i].config, name);
 		return fact_is_known(&cl->configs_only[i].fact);
 	}
-	return fact_is_known(&cl->config_brokers_fact);
+	return fact_is_known(&cl->zk.config_brokers_fact);
 }
 
 bool run_rate_remains(const struct run *run, const struct run_rate *rate, const struct cluster *cl)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lists of broker ids, and what is known of topic names. See core/zookeeper/ids.h. */
-#include "core/zookeeper/ids.h"
+/* Lists of broker ids, and what is known of topic names. See core/cluster/types/ids.h. */
+#include "core/cluster/types/ids.h"
 
 #include <assert.h>
 #include <string.h>
@@ -114,4 +114,11 @@ size_t names_place(const void *list, size_t n, const char *(*at)(const void *lis
 	if (is_there)
 		*is_there = low < n && topic_name_cmp(at(list, low), name) == 0;
 	return low;
+}
+
+void assignment_fini(struct assignment *as)
+{
+	ids_fini(&as->replicas);
+	ids_fini(&as->adding);
+	ids_fini(&as->removing);
 }

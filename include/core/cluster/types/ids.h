@@ -4,8 +4,8 @@
  * of core shares: what is known of a fact, where from, and a list of ids.
  * Thread: any (pure).
  */
-#ifndef CORE_ZOOKEEPER_IDS_H
-#define CORE_ZOOKEEPER_IDS_H
+#ifndef CORE_CLUSTER_TYPES_IDS_H
+#define CORE_CLUSTER_TYPES_IDS_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -66,6 +66,13 @@ void ids_put(struct strbuf *out, const struct ids *l, uint32_t most);
 const char *ids_listed(const struct ids *l, uint32_t most, struct arena *ar);
 /* Orders ids upwards, for qsort and bsearch. */
 int ids_cmp(const void *a, const void *b);
+
+/* A partition's replicas. During a reassignment, `replicas` also has those of the other two. */
+struct assignment {
+	int32_t partition;
+	struct ids replicas, adding, removing;
+};
+void assignment_fini(struct assignment *as);
 
 /* Kafka's internal set, by literal name (Topic.INTERNAL_TOPICS; 3.9 adds
  * __share_group_state). A leading "__" alone does not make a topic internal. */
