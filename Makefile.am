@@ -54,6 +54,8 @@ libcore_a_SOURCES = \
 	src/core/deletion/deletion_ineligible.c \
 	include/core/cluster/disks.h src/core/cluster/disks.c \
 	include/core/cluster/event.h src/core/cluster/event.c \
+	include/core/cluster/identity.h src/core/cluster/identity.c \
+	include/core/cluster/freshness.h src/core/cluster/freshness.c \
 	include/core/cluster/health.h src/core/cluster/health.c \
 	include/core/cluster/types/ids.h src/core/cluster/types/ids.c \
 	include/core/cluster/types/config.h src/core/cluster/types/config.c \
@@ -63,7 +65,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/metadata.h src/core/cluster/metadata.c \
 	include/core/model/model.h src/core/model/model.c \
 	src/core/model/model_priv.h src/core/model/model_topics.c src/core/model/model_verdicts.c \
-	src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
+	src/core/model/model_assignments.c src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
 	include/core/cluster/outcome.h src/core/cluster/outcome.c \
 	include/core/pattern/pattern.h src/core/pattern/pattern.c \
 	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c src/core/pattern/pattern_typo.c \

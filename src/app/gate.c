@@ -54,12 +54,12 @@ bool gate_hand_over(struct gate *g, const struct request *rq, struct err *err)
 
 static struct record_item record_item_of(const struct command_item *it)
 {
-	struct record_item out = { it->topic, it->czxid, -1, -1, it->size_bytes, RECORD_NO_OUTCOME,
-		it->kafka_error, it->text, NULL, it->before, it->after };
+	struct record_item out = { it->topic, it->identity, -1, -1, it->size_bytes,
+		RECORD_NO_OUTCOME, it->kafka_error, it->text, NULL, it->before, it->after };
 
 	if (it->detail != NULL) {
 		out.name = it->name;
-		out.czxid = 0;
+		out.identity = (struct identity){ 0 };
 	} else if (*it->topic != '\0') {
 		out.partitions = it->n_partitions;
 		out.replicas = it->n_replicas;

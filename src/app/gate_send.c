@@ -285,7 +285,7 @@ bool gate_has_deleted(const struct gate *g)
 	for (size_t i = 0; i < cm->n_items; i++) {
 		const struct topic *tp = cluster_topic_find(cl, cm->items[i].topic);
 
-		if (cm->items[i].state == ITEM_DONE && tp && tp->czxid == cm->items[i].czxid)
+		if (cm->items[i].state == ITEM_DONE && topic_is(tp, &cm->items[i].identity))
 			return false;
 	}
 	return command_totals(cm).n[ITEM_DONE] > 0;

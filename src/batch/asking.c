@@ -85,7 +85,7 @@ static bool is_wrong_root(const struct cluster *cl, const char *zookeeper, struc
 			zookeeper, cl->zk.root_missing ? cl->zk.root_missing : "/");
 		return true;
 	}
-	if (cl->zk.loaded_once && cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know == KNOW_ABSENT) {
+	if (cluster_was_read(cl) && cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know == KNOW_ABSENT) {
 		err_set(err, ERR_NOT_FOUND, "%s: no Kafka cluster here (there is no /brokers). If Kafka uses a chroot, write it after the last server: zk1:2181,zk2:2181/kafka", zookeeper);
 		return true;
 	}
@@ -163,7 +163,7 @@ static void look(struct asking *as, const struct session *ss)
 	if (!is_settled(&as->zookeeper)) {
 		if (is_wrong_root(cl, session_zookeeper(ss), &err))
 			asked_fail(&as->zookeeper, &err);
-		else if (cl->zk.loaded_once) /* the session of a batch command may be closed by now: what counts is that all was read */
+		else if (cluster_was_read(cl)) /* the session of a batch command may be closed by now: what counts is that all was read */
 			settle(&as->zookeeper, "live");
 		else if (cl->zk.conn.is_refused) {
 			set_refused(cl, session_zookeeper(ss), &err);

@@ -95,7 +95,7 @@ static void warn_lists(struct batch_job *job)
 		batch_warn(job, "can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
 	if (cl->zk.config_topics_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "can't read /config/topics: %s", why_text(cl->zk.config_topics_why));
-	if (cl->zk.conn.readonly_server)
+	if (cluster_lacks_quorum(cl))
 		batch_warn(job, "the ZooKeeper server has lost its quorum, so its data may be old");
 }
 

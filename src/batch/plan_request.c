@@ -170,7 +170,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 {
 	const struct options *opt = job->opt;
 
-	if (!job->cl->zk.loaded_once && job->cl->metadata_fact.know != KNOW_PRESENT) {
+	if (!cluster_was_read(job->cl) && job->cl->metadata_fact.know != KNOW_PRESENT) {
 		job->is_undecided = true;
 		return false;
 	}

@@ -70,7 +70,7 @@ static void choose_partitions(struct trial *tr, bool is_small)
 	uint32_t used = 0;
 
 	for (int p = 0; p < tr->n_parts; p++) {
-		struct assignment *as = &tr->before[p];
+		struct bench_assignment *as = &tr->before[p];
 		int n = is_small && !between(0, 3) ? between(1, factor) : factor;
 
 		tr->size[p] = tr->has_sizes ? between(1000, 9999) : 1;
@@ -165,7 +165,7 @@ static struct plan *make_plan(const struct trial *tr, const struct cluster *cl, 
 static void apply_entry(struct trial *tr, const struct plan_entry *entry)
 {
 	int p = entry->partition;
-	struct assignment *as = &tr->after[p], was = tr->before[p];
+	struct bench_assignment *as = &tr->after[p], was = tr->before[p];
 
 	as->nodes = 0;
 	for (size_t i = entry->n_replicas; i-- > 0;) {
@@ -175,7 +175,7 @@ static void apply_entry(struct trial *tr, const struct plan_entry *entry)
 		int64_t *room = &tr->room[node][moves_dirs(tr) ? 0 : dir];
 
 		require(!has(as->nodes, node), "replicas are on different brokers");
-		*as = (struct assignment){ as->nodes | 1u << node, node };
+		*as = (struct bench_assignment){ as->nodes | 1u << node, node };
 		if (has(was.nodes, node))
 			continue;
 		*room -= tr->size[p];

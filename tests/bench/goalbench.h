@@ -8,7 +8,7 @@
 enum { NODES_MAX = 32, PARTS_MAX = 4000, DIRS_MAX = 3 };
 
 /* Sets of nodes are bit masks. Node i is broker i + 1, or log dir i of broker 1. */
-struct assignment {
+struct bench_assignment {
 	uint32_t nodes;
 	int leader;
 };
@@ -21,7 +21,7 @@ struct trial {
 	uint32_t named; /* the nodes in the goal; the last node is the replacement */
 	bool has_sizes, has_volumes;
 	int64_t size[PARTS_MAX];
-	struct assignment before[PARTS_MAX], after[PARTS_MAX];
+	struct bench_assignment before[PARTS_MAX], after[PARTS_MAX];
 };
 
 /* Smaller is better, in this order. */
@@ -48,8 +48,9 @@ static inline bool drains(const struct trial *tr)
 /* goalbench_oracle.c */
 int oracle_racks(const struct trial *tr, uint32_t nodes);
 bool oracle_allows(const struct trial *tr, int part, uint32_t nodes);
-void oracle_loads(const struct trial *tr, const struct assignment *parts, int64_t loads[NODES_MAX]);
-struct result oracle_result(const struct trial *tr, const struct assignment *parts);
+void oracle_loads(
+	const struct trial *tr, const struct bench_assignment *parts, int64_t loads[NODES_MAX]);
+struct result oracle_result(const struct trial *tr, const struct bench_assignment *parts);
 /* By exhaustive search. `miss` is INT64_MAX if no plan exists. */
 struct result oracle_best(const struct trial *tr);
 /* No plan misses less, and no plan that misses so little moves less. */

@@ -53,7 +53,7 @@ bool oracle_allows(const struct trial *tr, int part, uint32_t nodes)
 	return oracle_racks(tr, nodes) >= oracle_racks(tr, before);
 }
 
-static void add_load(const struct trial *tr, int part, struct assignment as, int64_t *loads)
+static void add_load(const struct trial *tr, int part, struct bench_assignment as, int64_t *loads)
 {
 	if (tr->kind == GOAL_SPREAD_LEADERS)
 		loads[as.leader]++;
@@ -62,7 +62,8 @@ static void add_load(const struct trial *tr, int part, struct assignment as, int
 			loads[__builtin_ctz(as.nodes)] += tr->size[part];
 }
 
-void oracle_loads(const struct trial *tr, const struct assignment *parts, int64_t loads[NODES_MAX])
+void oracle_loads(
+	const struct trial *tr, const struct bench_assignment *parts, int64_t loads[NODES_MAX])
 {
 	memset(loads, 0, NODES_MAX * sizeof(*loads));
 	for (int p = 0; p < tr->n_parts; p++)
@@ -93,7 +94,8 @@ static int64_t distance(const struct trial *tr, struct limits li, const int64_t 
 	return sum;
 }
 
-static void add_cost(const struct trial *tr, int part, struct assignment as, struct result *sum)
+static void add_cost(
+	const struct trial *tr, int part, struct bench_assignment as, struct result *sum)
 {
 	if (!balances(tr))
 		sum->miss += count(as.nodes) - oracle_racks(tr, as.nodes);
@@ -102,7 +104,7 @@ static void add_cost(const struct trial *tr, int part, struct assignment as, str
 	sum->moved += tr->size[part] * count(as.nodes & ~tr->before[part].nodes);
 }
 
-struct result oracle_result(const struct trial *tr, const struct assignment *parts)
+struct result oracle_result(const struct trial *tr, const struct bench_assignment *parts)
 {
 	int64_t loads[NODES_MAX];
 
@@ -124,7 +126,8 @@ struct exhaustion {
 	struct limits limits;
 	struct result best;
 	struct result rest[SEARCH_PARTS + 1]; /* the cheapest options from each partition on */
-	struct assignment options[SEARCH_PARTS][SEARCH_OPTIONS + 1]; /* an empty set ends a list */
+	struct bench_assignment options[SEARCH_PARTS]
+				       [SEARCH_OPTIONS + 1]; /* an empty set ends a list */
 	struct visit {
 		int64_t key;
 		struct result cost;
@@ -165,7 +168,7 @@ static void try_all(struct exhaustion *ex, int part, const struct state *st)
 		ex->best = least;
 		return;
 	}
-	for (const struct assignment *as = ex->options[part]; as->nodes; as++) {
+	for (const struct bench_assignment *as = ex->options[part]; as->nodes; as++) {
 		struct state next = *st;
 		bool fits = true;
 
@@ -184,21 +187,21 @@ struct result oracle_best(const struct trial *tr)
 	struct exhaustion ex = { tr, limits_of(tr), .best = { INT64_MAX, 0 } };
 
 	for (int p = 0; p < tr->n_parts; p++) {
-		struct assignment *option = ex.options[p];
+		struct bench_assignment *option = ex.options[p];
 
 		for (uint32_t change = 0; change < 1u << tr->n_nodes; change++) {
 			uint32_t nodes = tr->before[p].nodes ^ change;
 
 			for (int i = 0; i < tr->n_nodes && oracle_allows(tr, p, nodes); i++)
 				if (tr->kind == GOAL_SPREAD_LEADERS ? has(nodes, i) : i == 0)
-					*option++ = (struct assignment){ nodes, i };
+					*option++ = (struct bench_assignment){ nodes, i };
 		}
 	}
 	for (int p = tr->n_parts; p-- > 0;) {
 		if (!ex.options[p][0].nodes)
 			return ex.best;
 		ex.rest[p] = ex.best;
-		for (const struct assignment *as = ex.options[p]; as->nodes; as++) {
+		for (const struct bench_assignment *as = ex.options[p]; as->nodes; as++) {
 			struct result cost = ex.rest[p + 1];
 
 			add_cost(tr, p, *as, &cost);

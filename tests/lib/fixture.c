@@ -105,8 +105,8 @@ static void apply_znode(struct fixture *fx, const char *path, enum znode_rc rc, 
 		tp = cluster_topic_find(model_cluster(fx->md), name);
 		mem_free(&name);
 	}
-	if (tp && tp->czxid) {
-		stat.czxid = tp->czxid;
+	if (tp && tp->identity.czxid) {
+		stat.czxid = tp->identity.czxid;
 		stat.ctime = tp->created;
 	}
 	ev = event_from_znode(path, rc, why, data, len, &stat, fx->epoch, seen, fixture_now(fx));

@@ -37,7 +37,7 @@ static void lie(struct sim *si, const struct deletion *de, const struct sim_hist
 	char past[200];
 
 	put_past(hi, past, sizeof(past));
-	sim_fail(si, "%s/%lld (%s, %s): %s; looked for since %lld, now %lld; it was%s", de->topic, (long long)de->czxid, de->rule,
+	sim_fail(si, "%s/%lld (%s, %s): %s; looked for since %lld, now %lld; it was%s", de->topic, (long long)de->identity.czxid, de->rule,
 		deletion_state_name(de->state), what, (long long)from, (long long)si->now, past);
 }
 
@@ -190,12 +190,12 @@ static void check_counts(struct sim *si, const struct deletion *de)
 
 static void check_deletion(struct sim *si, const struct deletion *de)
 {
-	struct sim_life *lf = sim_life_find(si, de->topic, de->czxid);
+	struct sim_life *lf = sim_life_find(si, de->topic, de->identity.czxid);
 	int64_t from = since(si, BROKER_NONE);
 
 	check_counts(si, de);
-	if (lf == NULL && de->czxid != 0)
-		sim_fail(si, "%s/%lld: a topic that never was", de->topic, (long long)de->czxid);
+	if (lf == NULL && de->identity.czxid != 0)
+		sim_fail(si, "%s/%lld: a topic that never was", de->topic, (long long)de->identity.czxid);
 	if (lf == NULL)
 		return;
 	check_end(si, de, lf);
@@ -227,7 +227,7 @@ static const struct deletion *told(const struct sim *si, const struct sim_life *
 	for (size_t i = 0; i < deletions_count(si->con->ds); i++) {
 		const struct deletion *de = deletions_at(si->con->ds, i);
 
-		if (de->czxid == lf->czxid && strcmp(de->topic, sim_name(lf->topic)) == 0)
+		if (de->identity.czxid == lf->czxid && strcmp(de->topic, sim_name(lf->topic)) == 0)
 			return de;
 	}
 	return NULL;

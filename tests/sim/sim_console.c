@@ -42,7 +42,7 @@ static void look_at_one(struct sim_console *co)
 		view_free(&co->vm_one);
 		return;
 	}
-	str_printf(key, sizeof(key), "%s/%lld", de->topic, (long long)de->czxid);
+	str_printf(key, sizeof(key), "%s/%lld", de->topic, (long long)de->identity.czxid);
 	if (co->vm_one != NULL && strcmp(co->vm_one->arg, key) == 0)
 		return;
 	view_free(&co->vm_one);

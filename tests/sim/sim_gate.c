@@ -181,9 +181,9 @@ static bool port_move(struct sim *si, const struct request *rq, struct err *err)
 	if (!si->zk.is_up)
 		return err_set(err, ERR_NET, "no session");
 	hand_over(si, rq);
-	if (zn != NULL && zn->stat.czxid == rq->items[0].czxid)
+	if (zn != NULL && zn->stat.czxid == rq->items[0].identity.czxid)
 		sim_controller_gone(si);
-	settle(si, 5, zn != NULL && zn->stat.czxid == rq->items[0].czxid ? OUTCOME_DONE : OUTCOME_REFUSED, 0);
+	settle(si, 5, zn != NULL && zn->stat.czxid == rq->items[0].identity.czxid ? OUTCOME_DONE : OUTCOME_REFUSED, 0);
 	return true;
 }
 

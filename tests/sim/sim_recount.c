@@ -108,7 +108,7 @@ void sim_check_model(struct sim *si)
 
 static void put_deletion(struct strbuf *sb, const struct deletion *de)
 {
-	strbuf_printf(sb, "%s/%lld %d %d %s left %lld as of %lld why %s next %s act %s orphans %d free %lld new %lld\n", de->topic, (long long)de->czxid, de->state,
+	strbuf_printf(sb, "%s/%lld %d %d %s left %lld as of %lld why %s next %s act %s orphans %d free %lld new %lld\n", de->topic, (long long)de->identity.czxid, de->state,
 		de->certainty, de->rule, (long long)de->bytes_left, (long long)de->bytes_as_of.ms, de->why, de->next, de->act, de->orphans,
 		(long long)de->space_free_at.ms, (long long)de->new_czxid);
 	for (size_t i = 0; i < de->n_replicas; i++) {
@@ -185,12 +185,12 @@ static const struct changes everything = { .bits = UINT32_MAX };
 static bool is_deletion(const struct deletions *ds, const char *key)
 {
 	char topic[DELETION_TOPIC_MAX];
-	int64_t czxid;
+	struct identity id;
 
-	if (!deletion_key_parse(key, topic, &czxid))
+	if (!deletion_key_parse(key, topic, &id))
 		return false;
 	for (size_t i = 0; i < deletions_count(ds); i++)
-		if (deletions_at(ds, i)->czxid == czxid && str_same(deletions_at(ds, i)->topic, topic))
+		if (deletions_at(ds, i)->identity.czxid == id.czxid && str_same(deletions_at(ds, i)->topic, topic))
 			return true;
 	return false;
 }

@@ -25,6 +25,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
+#include "core/cluster/identity.h"
 #include "core/cluster/outcome.h"
 #include "core/settings/properties.h"
 #include "core/settings/zkconnect.h"
@@ -110,7 +111,7 @@ static bool ask(const char *what, uint64_t id, char **save, struct err *err)
 	if (word == NULL || !str_to_i64(word, 0, INT64_MAX, &number))
 		return err_set(err, ERR_USAGE, "no number");
 	if (strcmp(what, "move") == 0)
-		return zk_write_move_controller(zk, id, number, err);
+		return zk_write_move_controller(zk, id, &(struct identity){ .czxid = number }, err);
 	while (n < NAMES_MAX && (word = strtok_r(NULL, " ", save)) != NULL)
 		names[n++] = word;
 	return kafka_write_send(kc, delete_request(id, names, n, number), err);

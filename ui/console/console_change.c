@@ -237,9 +237,9 @@ void console_change_begin(struct console *co, struct command *cm)
 	console_change_page(co);
 }
 
-/* `czxid` NULL: the topic that has the name now. */
-static void begin_with_topic(
-	struct console *co, const struct command_ops *ops, const char *name, const int64_t *czxid)
+/* `id` NULL: the topic that has the name now. */
+static void begin_with_topic(struct console *co, const struct command_ops *ops, const char *name,
+	const struct identity *id)
 {
 	struct command *cm = command_new(ops);
 	struct command_item *it = command_add_topic(cm, session_cluster(co->ss), name, true);
@@ -249,7 +249,7 @@ static void begin_with_topic(
 		command_free(&cm);
 		return;
 	}
-	it->czxid = czxid != NULL ? *czxid : it->czxid;
+	it->identity = id != NULL ? *id : it->identity;
 	console_change_begin(co, cm);
 }
 
@@ -353,14 +353,14 @@ bool console_acts_enter(struct console *co)
 	const struct screen *sc = screens_top(&co->st);
 	const char *key = cursor_key(co);
 	char topic[DELETION_TOPIC_MAX];
-	int64_t czxid;
+	struct identity id;
 
 	if (sc->type != &scr_acts || key == NULL)
 		return false;
 	if (str_same(key, SCR_ACTS_CONTROLLER))
 		console_change_begin(co, draft(co, &command_move_controller, NULL));
-	else if (str_same(key, SCR_ACTS_MARKER) && deletion_key_parse(sc->view->arg, topic, &czxid))
-		begin_with_topic(co, &command_mark_topics, topic, &czxid);
+	else if (str_same(key, SCR_ACTS_MARKER) && deletion_key_parse(sc->view->arg, topic, &id))
+		begin_with_topic(co, &command_mark_topics, topic, &id);
 	return true;
 }
 

@@ -62,7 +62,7 @@ void console_mark(struct console *co)
 		return;
 	if (choice_has(co->marks, tp))
 		choice_unmark(co->marks, tp->name);
-	else if (tp->czxid != 0)
+	else if (identity_is_known(&tp->identity))
 		choice_mark(co->marks, tp, true);
 	else
 		console_say(co, false, "%s has not been read from ZooKeeper yet. Try again in a moment.", tp->name);

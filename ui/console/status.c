@@ -130,7 +130,7 @@ enum status_mood status_controller(const struct cluster *cl, char out[STATUS_WOR
 		str_printf(out, STATUS_WORD_MAX, "ctrl %s e%d", id, cl->zk.controller_epoch);
 	else
 		str_printf(out, STATUS_WORD_MAX, "ctrl %s e?", id);
-	return absent && cl->zk.loaded ? STATUS_BAD : STATUS_GOOD;
+	return absent && !cluster_is_stale(cl) ? STATUS_BAD : STATUS_GOOD;
 }
 
 /* ---- line 2 ------------------------------------------------------------------ */

@@ -30,7 +30,7 @@ void planner_keep_draft(struct console *co)
 	struct strbuf *text = &pl->form.ed->draft;
 
 	err_init(err);
-	if (!pl->form.fa.cl->cluster_id && !pl->form.fa.cl->zk.loaded_once)
+	if (!pl->form.fa.cl->cluster_id && !cluster_was_read(pl->form.fa.cl))
 		err_set(err, ERR_NOT_FOUND, "the cluster id was not read yet");
 	else if (!pl->draft)
 		pl->draft = draftfile_create(draft_folder(co), pl->form.name, err);

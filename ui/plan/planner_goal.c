@@ -99,7 +99,7 @@ static const char *missing_facts(const struct console *co)
 {
 	const struct cluster *cl = session_cluster(co->ss);
 
-	if (!cl->zk.loaded_once)
+	if (!cluster_was_read(cl))
 		return "kafops is still reading the cluster. The plan appears when that is done.";
 	if (cluster_is_stale(cl))
 		return "Waiting for ZooKeeper, because the assignment may have changed. Press "
@@ -139,7 +139,7 @@ static bool make_plan(struct console *co, const char *text, struct err *err)
 	struct plan *plan;
 	struct goal goal;
 
-	if (!pl->form.fa.cl->zk.loaded_once || !goal_parse(&goal, pl->goal, pl->subject, err))
+	if (!cluster_was_read(pl->form.fa.cl) || !goal_parse(&goal, pl->goal, pl->subject, err))
 		return false;
 	goal.topics = pl->form.scope.n > 0 ? &pl->form.scope : NULL;
 	plan = plan_new();

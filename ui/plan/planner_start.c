@@ -76,7 +76,7 @@ static bool check_again(struct console *co)
 	prepare(co);
 	totals = plan_check_totals(plan->ed->check);
 	co->planner->n_warnings = totals.n_warnings + ru->form.findings->n_findings;
-	if (cluster_is_stale(plan->fa.cl) || !plan->fa.cl->zk.loaded_once)
+	if (cluster_is_stale(plan->fa.cl))
 		why = "Can't check the plan, because ZooKeeper's data isn't up to date.";
 	else if (totals.n_errors > 0 || plan_has_error(ru->form.findings))
 		why = "The run can't start until the errors are resolved.";

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What would help a deletion (argument "topic/czxid"): who can do it, and what can be done from here. Keys of rows: SCR_ACTS_*. */
+/* What would help a deletion (argument "topic/identity"): who can do it, and what can be done from here. Keys of rows: SCR_ACTS_*. */
 #ifndef UI_VIEWS_SCR_ACTS_H
 #define UI_VIEWS_SCR_ACTS_H
 

@@ -21,6 +21,7 @@
 #include "base/json.h"
 #include "base/units.h"
 #include "core/change/command.h"
+#include "core/cluster/identity.h"
 
 struct err;
 struct strbuf;
@@ -46,7 +47,7 @@ enum { RECORD_NO_OUTCOME = -1 };
 
 struct record_item {
 	const char *topic;           /* "" of a command that is about none */
-	int64_t czxid;         /* 0 unknown */
+	struct identity identity;
 	int64_t partitions, replicas, size_bytes; /* -1 unknown */
 	int outcome;           /* enum outcome_code, or RECORD_NO_OUTCOME */
 	int kafka_error;       /* 0 none */

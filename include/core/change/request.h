@@ -3,6 +3,7 @@
 #ifndef CORE_CHANGE_REQUEST_H
 #define CORE_CHANGE_REQUEST_H
 
+#include "core/cluster/identity.h"
 #include "core/cluster/types/ids.h"
 
 /* The API of a request. io/kafka/kafka_write has the codec of each Kafka API. */
@@ -53,7 +54,7 @@ struct command_item {
 	int32_t partition; /* PARTITION_NONE if none */
 	int32_t broker;    /* that must get the request; BROKER_NONE: the command's usual target */
 	const char *setting;        /* NULL if none */
-	int64_t czxid;              /* of the topic or znode: a recreated one is another item */
+	struct identity identity;   /* of the topic or znode: a recreated one is another item */
 	const char *before, *after; /* the values, for the journal; NULL: none */
 	const char *detail;         /* the same for the screen; NULL for a whole topic */
 	struct ids target;          /* the replicas of a reassignment; none: cancel it */

@@ -15,8 +15,10 @@
 
 #include "core/cluster/disks.h"
 #include "core/cluster/event.h"
+#include "core/cluster/freshness.h"
 #include "core/cluster/types/ids.h"
 #include "core/cluster/history.h"
+#include "core/cluster/identity.h"
 #include "core/zookeeper/zkdata.h"
 
 struct map;
@@ -85,6 +87,7 @@ struct partition {
 	char *why;         /* state unreadable: why */
 	wall_ms changed;   /* mtime of the state node */
 	struct since offline_since, under_since, under_min_since; /* of PT_OFFLINE, PT_UNDER, PT_UNDER_MIN */
+	mono_ms held_since; /* Metadata has shown other replicas since then (model_assignments.c); {0}: no */
 	struct reported_state *reported; /* NULL: nothing beyond */
 };
 
@@ -101,7 +104,7 @@ struct topic_counts {
 
 struct topic {
 	char *name;
-	struct fact node;         /* of the topic node; source SOURCE_BROKERS: their metadata, as the node isn't known (then czxid 0, no times, what is being added or removed unknown) */
+	struct fact node;         /* of the topic node; source SOURCE_BROKERS: their metadata, as the node isn't known (then no times) */
 	char *why;                /* unreadable: why */
 	int32_t json_version;
 	char *topic_id;           /* NULL when none */
@@ -114,7 +117,7 @@ struct topic {
 	bool internal;
 	bool deleting;            /* a child of /admin/delete_topics has its name */
 	int32_t rf;               /* of the lowest partition, without those being added; -1 unknown */
-	int64_t czxid;            /* identity */
+	struct identity identity; /* unknown while `node` is provisional */
 	wall_ms created, changed; /* ctime, mtime of the topic node; {0} unknown */
 	wall_ms creating_until;   /* a partition without a state node is being created (model_wait_for_new_topics); {0}: it is offline */
 	wall_ms last_change;      /* newest mtime among topic node, states and config */
@@ -142,7 +145,7 @@ struct broker {
 	bool up;                  /* registered (readable or not) */
 	struct broker_info info;    /* of the last registration read, kept while it is down */
 	bool has_info;
-	int64_t czxid;            /* broker epoch */
+	struct identity identity; /* of its last registration; the czxid is the broker epoch */
 	wall_ms since;            /* up: ctime of the registration; down: when that was seen; {0} unknown */
 	bool since_exact;         /* false: at least since then */
 	uint32_t leaders, replicas, under_followers; /* counts over all partitions read so far */
@@ -189,8 +192,8 @@ struct md_only {
 struct run_lookup {
 	const char *(*find)(const void *ctx, struct replica_name what);
 	const void *ctx;
-	/* A run, open or ended, saw this replica of the topic with this czxid. May be NULL. */
-	bool (*saw)(const void *ctx, struct replica_name what, int64_t czxid);
+	/* A run, open or ended, saw this replica of the topic with this identity. May be NULL. */
+	bool (*saw)(const void *ctx, struct replica_name what, const struct identity *topic);
 };
 
 enum { EPOCH_RISES = 8 };
@@ -211,7 +214,7 @@ struct zookeeper_facts {
 	char *root_why;              /* KNOW_UNREADABLE: why it can't be looked at */
 	bool controller_persistent;  /* the node is not ephemeral: a KRaft controller owns it */
 	wall_ms controller_since;    /* ctime of /controller */
-	int64_t controller_czxid;    /* of /controller: identity of this time in office; 0 unknown */
+	struct identity controller_term; /* of /controller */
 	struct fact controller_epoch_fact; int32_t controller_epoch; char *controller_epoch_why;
 	bool controller_epoch_is_bad; /* it has data that is no number: no controller can start after the next election */
 	struct fact feature_fact; struct zk_feature feature; char *feature_why;
@@ -226,7 +229,11 @@ struct zookeeper_facts {
 	struct strset markers;   /* children of /admin/delete_topics, sorted */
 };
 
+/* Who owns assignments, leaders and ISRs. */
+enum cluster_mode { MODE_ZOOKEEPER, MODE_BROKERS };
+
 struct cluster {
+	enum cluster_mode mode;
 	uint64_t facts_gen;          /* rises with each event, or part of one, that the model takes */
 	uint64_t structure_gen;      /* rises when topics, brokers, assignments, markers or configs may have changed */
 	mono_ms last_activity;       /* a znode changed after the first reading, or metadata lacked a topic; {0}: never */
@@ -306,10 +313,21 @@ const char *broker_setting(const struct broker *br, const char *key);
 bool broker_own_rate(const struct broker *br, const char *key, const char **value);
 /* Its delete.topic.enable, which counts where the controller is: 1 true, 0 false, -1 unknown. */
 int8_t broker_may_delete(const struct broker *br);
+/* `tp` exists and is that topic; or exists and is known to be another one. */
+static inline bool topic_is(const struct topic *tp, const struct identity *id) { return tp && identity_same(&tp->identity, id); }
+static inline bool topic_replaces(const struct topic *tp, const struct identity *id) { return tp && identity_differs(&tp->identity, id); }
+/* Which replicas are being added and removed is known. */
+bool topic_moves_are_known(const struct cluster *cl, const struct topic *tp);
+/* The reassignment in the controller's last list, or NULL. */
+const struct assignment *cluster_listed_move(const struct cluster *cl, const char *topic, int32_t partition);
+/* Brokers reported the assignment, or the state of `pt` (NULL: of any partition). For the field `from`. */
+bool topic_is_from_brokers(const struct topic *tp, const struct partition *pt);
 /* `tp` may be NULL. */
 const struct partition *topic_partition_find(const struct topic *tp, int32_t id);
 const struct partition *cluster_partition_find(const struct cluster *cl, const char *topic, int32_t id);
 
+/* A topic that isn't in `topics` doesn't exist. Metadata omits forbidden and queued topics, so only ZooKeeper shows this. */
+bool cluster_lists_all_topics(const struct cluster *cl);
 /* The list of brokers was read, or is known not to be there: who is not in it is down. */
 bool cluster_brokers_are_known(const struct cluster *cl);
 /* Registered now, as far as is known: KNOW_PRESENT, KNOW_ABSENT, or KNOW_UNKNOWN. The list decides (none: nobody is);
@@ -331,9 +349,6 @@ const struct broker *cluster_broker_returned_as(const struct cluster *cl, const 
 
 /* How many are known to be registered. */
 size_t cluster_brokers_up(const struct cluster *cl);
-
-/* An old value is on view: read over an earlier ZooKeeper connection, or a broker's word while none can be reached. */
-bool fact_is_old(const struct cluster *cl, const struct fact *fact);
 
 /* min.insync.replicas in force: the override, else what the leader's broker says. -1 unknown. */
 int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
@@ -367,9 +382,6 @@ bool cluster_topic_id_differs(const struct cluster *cl, const struct topic *tp);
 bool cluster_replica_is_refused(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition);
 /* auto.create.topics.enable of the brokers that are up: KNOW_PRESENT on any, KNOW_ABSENT off on all, else KNOW_UNKNOWN. */
 enum know cluster_auto_creates(const struct cluster *cl);
-
-/* The data on screen may be old: no session, or this epoch's reading isn't complete. */
-bool cluster_is_stale(const struct cluster *cl);
 
 /*
  * Answers of brokers from this time on are expected to differ only in sizes: the cluster is healthy,

@@ -11,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "core/cluster/identity.h"
 #include "base/units.h"
 
 struct disk_dir {
@@ -40,10 +41,10 @@ struct disk_replica {
 
 enum { DISK_ORIGIN_UNKNOWN = 1 }; /* it was an orphan already */
 
-/* Tells a topic from a recreated one. A 32-bit hash of the czxid, because each replica stores it. */
-static inline uint32_t disk_origin(int64_t czxid)
+/* Tells a topic from a recreated one. A 32-bit hash of its identity, because each replica stores it. */
+static inline uint32_t disk_origin(const struct identity *topic)
 {
-	return (uint32_t)(((uint64_t)czxid * UINT64_C(0x9e3779b97f4a7c15)) >> 32) | 2;
+	return (uint32_t)((identity_hash(topic) * UINT64_C(0x9e3779b97f4a7c15)) >> 32) | 2;
 }
 
 struct disks {

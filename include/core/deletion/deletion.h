@@ -18,6 +18,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
+#include "core/cluster/identity.h"
 #include "core/model/model.h"
 
 enum certainty { CERTAINTY_NONE = 0, CERTAINTY_GUESS, CERTAINTY_LIKELY, CERTAINTY_CERTAIN };
@@ -107,7 +108,7 @@ enum { DELETION_ACT_PUT_MARKER = 1, DELETION_ACT_MOVE_CONTROLLER = 2, DELETION_A
 
 struct deletion {
 	char *topic;                     /* hostile text */
-	int64_t czxid;                   /* of the topic node: identity; 0 unknown (the node was gone before we looked) */
+	struct identity identity;        /* of the topic; unknown if it was deleted before kafops looked */
 	enum deletion_state state;
 	uint8_t certainty;               /* of the state */
 	const char *rule;                /* code in doc/deletion-rules.md, "T4"; static */

@@ -6,6 +6,7 @@
 #ifndef CORE_MOVES_MOVES_H
 #define CORE_MOVES_MOVES_H
 
+#include "core/cluster/identity.h"
 #include "core/model/model.h"
 #include "core/moves/meter.h"
 
@@ -61,7 +62,7 @@ struct move_progress {
 struct move {
 	char *key, *topic;
 	int32_t partition;
-	int64_t czxid; /* of the topic */
+	struct identity identity; /* of the topic */
 
 	/* A reassignment. Kafka doesn't store the original order, so `origin` is sorted. */
 	struct ids origin, target, adding, removing;

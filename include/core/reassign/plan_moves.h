@@ -5,13 +5,6 @@
 
 #include "core/cluster/cluster.h"
 
-/*
- * Returns `pt`, which may be NULL. But metadata doesn't show moves: if the topic's znode is unknown
- * and the controller lists a move, the result is a copy in `ar` that has the move.
- */
-const struct partition *plan_partition(const struct cluster *cl, const struct topic *tp,
-	const struct partition *pt, struct arena *ar);
-
 /* A log that a move in progress will fill or remove. */
 struct pending_log {
 	const struct broker *br;

@@ -7,6 +7,7 @@
 #define CORE_RUN_RUN_H
 
 #include "base/err.h"
+#include "core/cluster/identity.h"
 #include "core/reassign/plan_facts.h"
 #include "core/throttles/throttle.h"
 
@@ -29,7 +30,7 @@ enum part_state {
 
 struct run_part {
 	struct plan_entry target, original; /* with log dirs, if known */
-	int64_t czxid;                      /* of the topic */
+	struct identity identity;           /* of the topic */
 	int64_t bytes;                      /* to copy; -1: unknown */
 	int64_t copied;                     /* the most that brokers have reported of `bytes` */
 	enum part_state state;
@@ -64,7 +65,7 @@ struct run_rate {
 /* A topic whose follower list may have entries of the run. */
 struct run_topic {
 	const char *name;
-	int64_t czxid;
+	struct identity identity;
 	const char *before; /* NULL: the list wasn't set */
 };
 
@@ -72,13 +73,13 @@ struct run_topic {
 struct run_uncleaned {
 	const char *topic;
 	int32_t partition, broker;
-	int64_t czxid; /* of the broker's registration at that time */
+	struct identity identity; /* of the broker's registration at that time */
 };
 
 /* What the plan leaves on a drained broker or in a drained log dir, as the check has announced. */
 struct run_staying {
 	int32_t broker, n_replicas;
-	int64_t czxid; /* of the newest topic at the start */
+	struct identity identity; /* of the newest topic at the start */
 };
 
 struct run_settings {
@@ -159,7 +160,7 @@ struct run *run_new_cancel(const struct plan *partitions, const struct cluster *
 void run_free(struct run **pp);
 const struct run_part *run_find(const struct run *run, const char *topic, int32_t partition);
 /* The broker had the replica before the run, or the run began to copy it there. */
-bool run_saw_replica(const struct run *run, struct replica_name what, int64_t czxid);
+bool run_saw_replica(const struct run *run, struct replica_name what, const struct identity *topic);
 /* The plan that undoes the run, without topics that were recreated. The caller frees it. */
 struct plan *run_inverse(const struct run *run, const struct cluster *cl);
 /* The run has ended, and that plan isn't empty. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Topics that are marked, by hand or by a pattern. A mark is on the thing, not on its name: a topic that went and was made again
- * (another czxid) is not marked any more. Filters and orders of a view do not touch it.
+ * is not marked any more. Filters and orders of a view do not touch it.
  *
  * Any topic can be selected once its node is read. Each command decides what it leaves out. The tally names in advance what a deletion
  * leaves out: internal, protected and queued topics, unless the profile allows them by hand.
@@ -31,7 +31,7 @@ enum choice_why {
 	CHOICE_INTERNAL,    /* Kafka's own (core/cluster/types/ids) */
 	CHOICE_PROTECTED,   /* by the profile, or whether it is can't be decided */
 	CHOICE_QUEUED,      /* for deletion, already */
-	CHOICE_UNREAD,      /* ZooKeeper has not said which topic this is: there is no czxid to hold on to */
+	CHOICE_UNREAD,      /* its identity is unknown */
 	CHOICE_WHYS
 };
 
@@ -39,7 +39,7 @@ enum { CHOICE_NAMES_SHOWN = 3, CHOICE_FILE_MAX_BYTES = 16 * 1024 * 1024 };
 
 struct choice_mark {
 	const char *name;   /* hostile text; borrowed until the mark goes */
-	int64_t czxid;
+	struct identity identity;
 	bool by_hand;       /* by itself; false: a pattern, a span or a file took it */
 };
 
@@ -68,7 +68,7 @@ const char *choice_why_word(enum choice_why why); /* "internal", "protected", "a
 /* The same as sentences: what protects it, and how it can be deleted all the same. */
 const char *choice_why_text(struct arena *ar, const struct policy *po, const char *name, bool by_hand, enum choice_why why);
 
-/* False: it was marked already. The topic must have a czxid. */
+/* False: it was marked already. The topic must have an identity. */
 bool choice_mark(struct choice *ch, const struct topic *tp, bool by_hand);
 /* Selects one of many, and adds it to `tally`. */
 void choice_mark_counted(struct choice *ch, const struct policy *po, const struct topic *tp, struct choice_tally *tally);

@@ -20,6 +20,7 @@
 #include <stdint.h>
 
 struct err;
+struct identity;
 struct zk;
 
 /* Creates /admin/delete_topics/<name> with null data, as brokers do, and with the access list of its parent, which is read first. A marker
@@ -29,6 +30,6 @@ bool zk_write_create_marker(struct zk *zk, uint64_t id, const char *name, struct
 /* Deletes /controller if its czxid is this one, in one transaction with a check that nobody was elected since that was looked at: each election
  * writes /controller_epoch (KafkaZkClient.registerControllerAndIncrementControllerEpoch: in one transaction with /controller,
  * since Kafka 2.1). The item's name is "". False: no session. */
-bool zk_write_move_controller(struct zk *zk, uint64_t id, int64_t czxid, struct err *err) __attribute__((warn_unused_result));
+bool zk_write_move_controller(struct zk *zk, uint64_t id, const struct identity *term, struct err *err) __attribute__((warn_unused_result));
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * The pages of a deletion, and what they share with the list of deletions.
- * A deletion's key is "topic/czxid", because the same name can be deleted twice.
+ * A deletion's key is "topic/identity", because the same name can be deleted twice.
  */
 #ifndef VIEW_DELETIONS_DELETION_VIEWS_H
 #define VIEW_DELETIONS_DELETION_VIEWS_H
@@ -14,7 +14,7 @@
 extern const struct view_type deletion_page;
 
 enum { DELETION_TOPIC_MAX = VIEW_ARG_MAX };
-bool deletion_key_parse(const char *key, char topic[DELETION_TOPIC_MAX], int64_t *czxid)
+bool deletion_key_parse(const char *key, char topic[DELETION_TOPIC_MAX], struct identity *id)
 	__attribute__((warn_unused_result));
 
 /* Parts of a batch item that the events of --watch use, too. */

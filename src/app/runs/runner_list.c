@@ -76,12 +76,12 @@ static const char *find_user(const void *ctx, struct replica_name what)
 	return NULL;
 }
 
-static bool saw_replica(const void *ctx, struct replica_name what, int64_t czxid)
+static bool saw_replica(const void *ctx, struct replica_name what, const struct identity *topic)
 {
 	const struct runner *rn = ctx;
 
 	for (size_t i = 0; i < rn->n_slots; i++)
-		if (rn->slots[i]->run != NULL && run_saw_replica(rn->slots[i]->run, what, czxid))
+		if (rn->slots[i]->run != NULL && run_saw_replica(rn->slots[i]->run, what, topic))
 			return true;
 	return false;
 }

@@ -76,7 +76,7 @@ static bool put_topic(const struct cluster *cl, const struct command_item *ct, s
 	const struct topic *tp = cluster_topic_find(cl, ct->name);
 	int32_t *ids;
 
-	if (tp == NULL || tp->deleting || tp->czxid != ct->czxid)
+	if (!topic_is(tp, &ct->identity) || tp->deleting)
 		return false;
 	ids = mem_array(tp->n_parts + 1, sizeof(*ids));
 	*out = (struct rdk_topic){ .name = tp->name, .partitions = ids };

@@ -100,7 +100,7 @@ void keeper_turn(struct session *ss)
 
 	if (!ke->is_on)
 		return;
-	if (cl->cluster_id != NULL && cl->cluster_id_fact.source == SOURCE_ZOOKEEPER && cl->cluster_id_fact.know == KNOW_PRESENT &&
+	if (cl->cluster_id != NULL && fact_is_confirmed(cl, &cl->cluster_id_fact) &&
 	    (ke->cluster_id == NULL || strcmp(ke->cluster_id, cl->cluster_id) != 0))
 		begin(ss, cl->cluster_id);
 	if (ke->memory == NULL)

@@ -74,7 +74,8 @@ static const struct deletion *deletion_of(
 {
 	const struct deletion *de = deletions_find(bc->job->world.deletions, it->topic);
 
-	return de && it->state == ITEM_DONE && de->czxid != 0 && de->czxid != it->czxid ? NULL : de;
+	return de && it->state == ITEM_DONE && identity_differs(&de->identity, &it->identity) ? NULL
+											      : de;
 }
 
 /* Of a topic that is queued, by this command or before it. */
@@ -82,7 +83,7 @@ static enum deletion_state state_of(const struct batch_change *bc, const struct 
 {
 	const struct topic *tp = cluster_topic_find(bc->job->cl, it->topic);
 	const struct deletion *de = deletion_of(bc, it);
-	bool is_other = tp != NULL && tp->czxid != 0 && it->czxid != 0 && tp->czxid != it->czxid;
+	bool is_other = topic_replaces(tp, &it->identity);
 
 	if (de != NULL)
 		return de->state == DELETION_DONE && is_other ? DELETION_RECREATED : de->state;

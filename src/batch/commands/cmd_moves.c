@@ -48,7 +48,8 @@ static void warn_unknown(struct batch_job *job)
 	if (cl->zk.reassign_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "can't read /admin/reassign_partitions: %s",
 			why_text(cl->zk.reassign_why));
-	else if (cl->zk.reassign_fact.know == KNOW_PRESENT && cl->zk.reassign.shape != ZK_REASSIGN_OK)
+	else if (cl->zk.reassign_fact.know == KNOW_PRESENT &&
+		cl->zk.reassign.shape != ZK_REASSIGN_OK)
 		batch_warn(job,
 			"/admin/reassign_partitions has no valid plan and blocks new plans: %s",
 			cl->zk.reassign.why);

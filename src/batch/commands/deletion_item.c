@@ -94,7 +94,7 @@ static json_t *line_new(const struct looking *lk, const char *event, const struc
 	json_put(v, "event", json_text(event));
 	if (dl) {
 		json_put(v, "topic", json_text(dl->topic));
-		json_put(v, "czxid", batch_count(dl->czxid != 0, dl->czxid));
+		json_put(v, "czxid", batch_count(dl->identity.czxid != 0, dl->identity.czxid));
 		json_put(v, "state", json_text(deletion_state_name(dl->state)));
 	}
 	return v;
@@ -216,9 +216,9 @@ static void look_one(struct looking *lk, const struct cluster *cl, const struct 
 	char key[1200];
 	struct told *to;
 	const struct topic *tp = cluster_topic_find(cl, dl->topic);
-	bool is_new, is_end = deletion_state_is_end(dl->state), node_gone = tp == NULL || tp->czxid != dl->czxid;
+	bool is_new, is_end = deletion_state_is_end(dl->state), node_gone = !topic_is(tp, &dl->identity);
 
-	str_printf(key, sizeof(key), "%s/%lld", dl->topic, (long long)dl->czxid);
+	str_printf(key, sizeof(key), "%s/%lld", dl->topic, (long long)dl->identity.czxid);
 	to = map_find(lk->dw->told, key);
 	is_new = to == NULL;
 	if (is_new) {
@@ -232,7 +232,7 @@ static void look_one(struct looking *lk, const struct cluster *cl, const struct 
 	}
 	to->turn = lk->dw->turn;
 	look_attempts(lk, to, dl);
-	if (node_gone && !to->node_gone && dl->czxid != 0)
+	if (node_gone && !to->node_gone && dl->identity.czxid != 0)
 		tell(lk, line_new(lk, "znode-gone", dl));
 	to->node_gone = node_gone;
 	if (!is_end) {

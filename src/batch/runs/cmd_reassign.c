@@ -242,7 +242,7 @@ static int check_access(struct reassign *re)
 		return reassign_refuse(re,
 			"the brokers belong to another cluster. Check --bootstrap-server and "
 			"--zookeeper.");
-	if (!cl->zk.loaded_once)
+	if (!cluster_was_read(cl))
 		return reassign_refuse(re, "kafops can't read ZooKeeper.");
 	/* The run would retry forever. An order is different: it is saved, or passed on. */
 	if (cl->asked_fact.know == KNOW_UNREADABLE && re->mode != &modes[CONTROL] &&

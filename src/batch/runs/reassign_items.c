@@ -22,8 +22,7 @@ static json_t *brokers_json(const int32_t *ids, size_t n)
 static void put_replicas(json_t *item, struct batch_job *job, const struct plan_entry *target)
 {
 	const struct topic *tp = cluster_topic_find(job->cl, target->topic);
-	const struct partition *pt =
-		plan_partition(job->cl, tp, topic_partition_find(tp, target->partition), job->ar);
+	const struct partition *pt = topic_partition_find(tp, target->partition);
 
 	json_put(item, "topic", json_text(target->topic));
 	json_put(item, "partition", json_integer(target->partition));

@@ -62,33 +62,6 @@ int reassign_verify(struct reassign *re)
 	return n[PART_DONE] < re->plan->n ? EXIT_IN_PROGRESS : EXIT_DONE;
 }
 
-static void list_from_controller(struct reassign *re)
-{
-	const struct cluster *cl = re->job->cl;
-	int32_t replicas[REPLICAS_MAX];
-
-	if (cl->reassigning_fact.know != KNOW_PRESENT) {
-		re->job->is_undecided = true;
-		batch_warn(re->job,
-			"The controller didn't list its reassignments. To read them from "
-			"ZooKeeper, use --zookeeper.");
-	}
-	for (size_t i = 0; i < cl->reassigning.n; i++) {
-		const struct reassigning *move = &cl->reassigning.v[i];
-		struct plan_entry target = {
-			.topic = move->topic, .partition = move->as.partition, .replicas = replicas
-		};
-
-		for (size_t k = 0; k < move->as.replicas.n && k < REPLICAS_MAX; k++)
-			if (!ids_has(move->as.removing.v, move->as.removing.n,
-				    move->as.replicas.v[k]))
-				replicas[target.n_replicas++] = move->as.replicas.v[k];
-		plan_set(re->plan, &target);
-	}
-	for (size_t i = 0; i < re->plan->n; i++)
-		set_owner(re, reassign_add(re, &re->plan->v[i], PART_COPYING));
-}
-
 int reassign_list(struct reassign *re)
 {
 	static const char *const columns[] = { "topic", "partition=PART", "replicas", "adding",
@@ -96,10 +69,13 @@ int reassign_list(struct reassign *re)
 	const struct move *mv;
 
 	re->job->table_fields = columns;
-	if (!re->job->cl->zk.loaded_once)
-		list_from_controller(re);
-	for (size_t i = 0; re->job->cl->zk.loaded_once && (mv = moves_at(re->job->world.moves, i));
-		i++) {
+	if (!cluster_was_read(re->job->cl) && re->job->cl->reassigning_fact.know != KNOW_PRESENT) {
+		re->job->is_undecided = true;
+		batch_warn(re->job,
+			"The controller didn't list its reassignments. To read them from "
+			"ZooKeeper, use --zookeeper.");
+	}
+	for (size_t i = 0; (mv = moves_at(re->job->world.moves, i)); i++) {
 		struct plan_entry target = { .topic = mv->topic,
 			.partition = mv->partition,
 			.replicas = mv->target.v,

@@ -103,14 +103,9 @@ static void check_freshness(struct check *ck)
 {
 	const struct cluster *cl = ck->cl;
 
-	if (cl->zk.conn.state != CONN_UP)
-		check_error(ck, "stale",
-			"No ZooKeeper session, so the data may be old. Try again when the "
-			"connection is live.");
-	else if (!cl->zk.loaded)
-		check_error(
-			ck, "stale", "kafops is still reading ZooKeeper. Try again in a moment.");
-	if (cl->zk.conn.state == CONN_UP && cl->zk.conn.readonly_server)
+	if (cluster_is_stale(cl))
+		check_error(ck, "stale", "%s", cluster_stale_advice(cl));
+	if (cluster_lacks_quorum(cl))
 		check_error(ck, "zookeeper-read-only",
 			"The ZooKeeper server has lost its quorum, so its data may be old. Try "
 			"again when the quorum is back.");
@@ -177,7 +172,8 @@ struct findings command_check(const struct command *cm, const struct command_fac
 		qsort(fs->v, fs->n, sizeof(*fs->v), finding_cmp);
 	fs->digest = hash_text(HASH_START, cm->ops->name);
 	for (size_t i = 0; i < cm->n_items; i++)
-		fs->digest = hash_int(hash_text(fs->digest, cm->items[i].name), cm->items[i].czxid);
+		fs->digest = hash_int(hash_text(fs->digest, cm->items[i].name),
+			(int64_t)identity_hash(&cm->items[i].identity));
 	for (size_t i = 0; i < fs->n; i++) {
 		struct finding *fi = &fs->v[i];
 		uint64_t kind = hash_text(hash_int(HASH_START, fi->severity), fi->kind);

@@ -81,9 +81,9 @@ struct command_item *command_add_topic(
 		return NULL;
 	it = command_add(cm, name, PARTITION_NONE, BROKER_NONE, NULL);
 	it->by_hand |= by_hand;
-	if (it->czxid != 0) /* added before */
+	if (identity_is_known(&it->identity)) /* added before */
 		return it;
-	it->czxid = tp->czxid;
+	it->identity = tp->identity;
 	it->n_partitions = (uint32_t)tp->n_parts;
 	for (size_t i = 0; i < tp->n_parts; i++)
 		it->n_replicas += tp->parts[i].n_replicas;

@@ -36,13 +36,13 @@ static bool check_same(struct check *ck, const struct topic *tp)
 			why_text(tp->why));
 		return false;
 	}
-	if (tp->czxid == 0 || ck->item->czxid == 0) {
+	if (!identity_is_known(&tp->identity) || !identity_is_known(&ck->item->identity)) {
 		check_error(ck, "unread",
 			"kafops has not read the topic's node in ZooKeeper yet. Try again in a "
 			"moment.");
 		return false;
 	}
-	if (tp->czxid != ck->item->czxid) {
+	if (!topic_is(tp, &ck->item->identity)) {
 		check_error(ck, "recreated",
 			"The topic was deleted and recreated after you selected it. If you still "
 			"want to delete it, select it again.")
@@ -118,17 +118,13 @@ static void check_allowed(struct check *ck, const struct topic *tp)
 static void check_moving(struct check *ck, const struct topic *tp)
 {
 	const struct deletion_checker *own = ck->own;
-	const struct reassigning_list *reported = &ck->cl->reassigning;
-	size_t n = ck->cl->reassigning_fact.know == KNOW_PRESENT ? reported->n : 0;
-	size_t at = lower_bound(i, n, topic_name_cmp(reported->v[i].topic, tp->name) < 0);
+	size_t at;
 	struct ids moving = { NULL, 0 }, entries = { NULL, 0 };
 	struct strbuf server;
 
-	for (; at < n && str_same(reported->v[at].topic, tp->name); at++)
-		ids_add(&moving, reported->v[at].as.partition);
 	for (size_t i = 0; i < tp->n_parts; i++)
 		if ((tp->parts[i].flags & PT_MOVING) ||
-			tp->parts[i].n_adding + tp->parts[i].n_removing > 0)
+			cluster_listed_move(ck->cl, tp->name, tp->parts[i].id))
 			ids_add(&moving, tp->parts[i].id);
 	at = lower_bound(i, own->n_entries, topic_name_cmp(own->entries[i].topic, tp->name) < 0);
 	for (; at < own->n_entries && str_same(own->entries[at].topic, tp->name); at++)
@@ -478,9 +474,9 @@ const char *deletion_shown(const struct command_item *it, const struct cluster *
 {
 	const struct topic *tp = cluster_topic_find(cl, it->topic);
 
-	if (cl->topics_fact.know != KNOW_PRESENT || cl->topics_fact.source != SOURCE_ZOOKEEPER)
+	if (!cluster_lists_all_topics(cl))
 		return NULL;
-	if (tp == NULL || (tp->czxid != 0 && it->czxid != 0 && tp->czxid != it->czxid))
+	if (tp == NULL || topic_replaces(tp, &it->identity))
 		return "queued for deletion and already deleted: no answer, but the topic no "
 		       "longer exists in ZooKeeper";
 	if (tp->deleting && cl->zk.markers_fact.know == KNOW_PRESENT)

@@ -117,7 +117,7 @@ static void select_topic(
 			continue;
 		it = command_add(cm, tp->name, pt->id, BROKER_NONE, NULL);
 		it->name = arena_printf(cm->text, "%s:%d", tp->name, pt->id);
-		it->czxid = tp->czxid;
+		it->identity = tp->identity;
 		describe(cm, cl, tp, pt, it);
 	}
 }
@@ -137,7 +137,7 @@ static const struct partition *partition_of(const struct command_item *it, const
 	const struct partition *pt = NULL;
 	int64_t id;
 
-	if (tp != NULL && tp->czxid == it->czxid)
+	if (topic_is(tp, &it->identity))
 		pt = topic_partition_find(tp, it->partition);
 	if (pt == NULL || pt->n_replicas == 0)
 		return NULL;

@@ -81,9 +81,11 @@ size_t intent_n_open(const struct record *re)
 
 enum { KEY_MAX = 2 * ZNODE_NAME_MAX };
 
-static const char *key_of(char key[KEY_MAX], const char *cluster, const char *topic, int64_t czxid)
+static const char *key_of(char key[KEY_MAX], const char *cluster, const char *topic, const struct identity *id)
 {
-	str_printf(key, KEY_MAX, "%lld/%s/%s", (long long)czxid, topic, cluster);
+	char text[IDENTITY_TEXT_MAX];
+
+	str_printf(key, KEY_MAX, "%s/%s/%s", identity_text(id, text), topic, cluster);
 	return key;
 }
 
@@ -95,7 +97,7 @@ static void index_deletion(struct intents *in, const struct record *re, const st
 
 	if (in->earlier == NULL)
 		in->earlier = map_new();
-	er = map_find(in->earlier, key_of(key, re->cluster_id, it->topic, it->czxid));
+	er = map_find(in->earlier, key_of(key, re->cluster_id, it->topic, &it->identity));
 	if (er == NULL)
 		map_set(in->earlier, key, er = mem_zalloc(sizeof(*er)));
 	if (re->phase == RECORD_INTENT) {
@@ -128,7 +130,7 @@ bool intents_recall(const struct intents *in, struct command *cm, const struct c
 		uint64_t before = it->earlier.id;
 
 		if (in->earlier != NULL && cluster != NULL)
-			er = map_find(in->earlier, key_of(key, cluster, it->topic, it->czxid));
+			er = map_find(in->earlier, key_of(key, cluster, it->topic, &it->identity));
 		it->earlier = er != NULL ? *er : (struct earlier_request){ .id = 0 };
 		if (fa->now.ms - it->earlier.at.ms >= INTENT_HOLDS_MS)
 			it->earlier.id = 0;

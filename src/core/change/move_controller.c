@@ -10,7 +10,8 @@
 static void select_controller(
 	struct command *cm, const struct command_facts *fa, const struct topic *tp, bool by_hand)
 {
-	command_add(cm, "", PARTITION_NONE, BROKER_NONE, NULL)->czxid = fa->cl->zk.controller_czxid;
+	command_add(cm, "", PARTITION_NONE, BROKER_NONE, NULL)->identity =
+		fa->cl->zk.controller_term;
 }
 
 static void about(struct check *ck, const char *topic, struct finding *fi)
@@ -79,7 +80,7 @@ static void check(struct check *ck)
 	const struct zk_reassign *plan = &cl->zk.reassign;
 
 	if (check_controller(ck, "hand over its role") &&
-		(cl->zk.controller_czxid == 0 || cl->zk.controller_czxid != ck->cm->items[0].czxid))
+		!identity_same(&cl->zk.controller_term, &ck->cm->items[0].identity))
 		check_error(ck, "controller-changed",
 			"Another controller was elected since you started this (now broker %d). "
 			"Check whether you still need to move it.",
@@ -116,8 +117,8 @@ static struct command_words words(
 	return (struct command_words){
 		.title = "Move the controller",
 		.effect = "delete /controller, so that the brokers elect a controller",
-		.request = arena_printf(
-			ar, "delete /controller with czxid %lld", (long long)cm->items[0].czxid),
+		.request = arena_printf(ar, "delete /controller with czxid %lld",
+			(long long)cm->items[0].identity.czxid),
 		.how = "kafops deletes the node /controller, unless another controller was elected "
 		       "meanwhile. The brokers then elect a controller, which reads all metadata. "
 		       "Until it is ready, no partition gets a new leader, and no topic is created "

@@ -11,7 +11,7 @@ struct command_item command_item_of(
 	struct command_item it = { .topic = arena_strdup(cm->text, what.topic),
 		.partition = what.partition,
 		.broker = what.broker,
-		.czxid = tp != NULL ? tp->czxid : 0,
+		.identity = tp != NULL ? tp->identity : (struct identity){ 0 },
 		.size_bytes = -1,
 		.state = ITEM_PENDING };
 
@@ -24,7 +24,7 @@ const struct topic *command_item_topic(const struct command_item *it, const stru
 {
 	const struct topic *tp = cluster_topic_find(cl, it->topic);
 
-	return tp != NULL && tp->czxid == it->czxid ? tp : NULL;
+	return topic_is(tp, &it->identity) ? tp : NULL;
 }
 
 const struct command_item *command_append(

@@ -62,7 +62,7 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 	const struct topic *tp = command_item_topic(it, cl);
 	const struct partition *pt = topic_partition_find(tp, it->partition);
 
-	if (pt == NULL || tp->node.source != SOURCE_ZOOKEEPER)
+	if (pt == NULL || !topic_moves_are_known(cl, tp))
 		return NULL;
 	if (it->target.n == 0)
 		return pt->flags & PT_MOVING ? NULL : "no answer, but ZooKeeper shows no move";

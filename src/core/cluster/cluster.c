@@ -71,6 +71,35 @@ int8_t broker_may_delete(const struct broker *br)
 	return strcmp(set, "false") == 0 ? 0 : strcmp(set, "true") == 0 ? 1 : -1;
 }
 
+bool topic_moves_are_known(const struct cluster *cl, const struct topic *tp)
+{
+	return tp->node.source == SOURCE_ZOOKEEPER;
+}
+
+static int move_cmp(const struct reassigning *move, const char *topic, int32_t partition)
+{
+	int by = topic_name_cmp(move->topic, topic);
+
+	return by != 0 ? by : ids_cmp(&move->as.partition, &partition);
+}
+
+const struct assignment *cluster_listed_move(const struct cluster *cl, const char *topic, int32_t partition)
+{
+	const struct reassigning *moves = cl->reassigning.v;
+	size_t n = cl->reassigning_fact.know == KNOW_PRESENT ? cl->reassigning.n : 0;
+	size_t at = lower_bound(i, n, move_cmp(&moves[i], topic, partition) < 0);
+
+	return at < n && move_cmp(&moves[at], topic, partition) == 0 ? &moves[at].as : NULL;
+}
+
+bool topic_is_from_brokers(const struct topic *tp, const struct partition *pt)
+{
+	for (size_t i = 0; !pt && i < tp->n_parts; i++)
+		if (tp->parts[i].state.source == SOURCE_BROKERS)
+			return true;
+	return tp->node.source == SOURCE_BROKERS || (pt && pt->state.source == SOURCE_BROKERS);
+}
+
 const struct partition *topic_partition_find(const struct topic *tp, int32_t id)
 {
 	size_t at;
@@ -87,6 +116,11 @@ const struct partition *topic_partition_find(const struct topic *tp, int32_t id)
 const struct partition *cluster_partition_find(const struct cluster *cl, const char *topic, int32_t id)
 {
 	return topic_partition_find(cluster_topic_find(cl, topic), id);
+}
+
+bool cluster_lists_all_topics(const struct cluster *cl)
+{
+	return cl->topics_fact.know == KNOW_PRESENT && cl->topics_fact.source == SOURCE_ZOOKEEPER;
 }
 
 bool cluster_brokers_are_known(const struct cluster *cl)
@@ -180,13 +214,6 @@ size_t cluster_brokers_up(const struct cluster *cl)
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		n += cluster_broker_alive(cl, cl->brokers[i]->id) == KNOW_PRESENT;
 	return n;
-}
-
-bool fact_is_old(const struct cluster *cl, const struct fact *fact)
-{
-	if (fact->know == KNOW_UNKNOWN)
-		return false;
-	return fact->source == SOURCE_BROKERS ? cl->n_links_up == 0 : fact->epoch < cl->zk.epoch;
 }
 
 int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
@@ -318,11 +345,6 @@ enum know cluster_auto_creates(const struct cluster *cl)
 			know = KNOW_UNKNOWN;
 	}
 	return know;
-}
-
-bool cluster_is_stale(const struct cluster *cl)
-{
-	return cl->zk.conn.state != CONN_UP || !cl->zk.loaded;
 }
 
 static bool is_quiet(const struct disks *ds)

@@ -93,7 +93,7 @@ static struct broker_stamp stamp_of(const struct broker_status *bs)
 	texts = hash_text(texts, broker_setting(br, "delete.topic.enable"));
 	texts = hash_text(texts, kafka_config_find(&br->settings, "log.segment.delete.delay.ms"));
 	return (struct broker_stamp){
-		.id = bs->id, .reach = bs->reach, .n_unread = bs->n_unread, .since = br->since.ms, .czxid = br->czxid, .told = bs->told.ms,
+		.id = bs->id, .reach = bs->reach, .n_unread = bs->n_unread, .since = br->since.ms, .czxid = br->identity.czxid, .told = bs->told.ms,
 		.answered = bs->reach == BROKER_SILENT ? br->link.last_answer.ms : 0, .silent = bs->silent.ms, .texts = texts,
 	};
 }
@@ -249,7 +249,7 @@ static int entry_cmp(const struct deletion_entry *en, const struct deletion_hist
 {
 	int by = topic_name_cmp(en->de.topic, hist->topic);
 
-	return by != 0 ? by : (en->de.czxid > hist->czxid) - (en->de.czxid < hist->czxid);
+	return by != 0 ? by : (en->de.identity.czxid > hist->czxid) - (en->de.identity.czxid < hist->czxid);
 }
 
 static struct deletion_entry *entry_new(const struct deletion_history *hist)
@@ -258,7 +258,7 @@ static struct deletion_entry *entry_new(const struct deletion_history *hist)
 
 	en->ar = arena_new(1); /* the least */
 	en->de.topic = arena_strdup(en->ar, hist->topic);
-	en->de.czxid = hist->czxid;
+	en->de.identity.czxid = hist->czxid;
 	en->is_new = true;
 	return en;
 }
@@ -357,7 +357,7 @@ static enum know was_failed_over(const struct snapshot *snap, const struct delet
 
 static enum know topic_node_state(const struct cluster *cl, const struct deletion_history *hist, const struct topic *tp)
 {
-	if (tp != NULL && tp->czxid != 0 && hist->czxid != 0 && tp->czxid != hist->czxid)
+	if (tp != NULL && tp->identity.czxid != 0 && hist->czxid != 0 && tp->identity.czxid != hist->czxid)
 		return KNOW_ABSENT;
 	if (tp == NULL || tp->node.know == KNOW_ABSENT) {
 		bool is_read = cl->topics_fact.source == SOURCE_ZOOKEEPER && fact_is_known(&cl->topics_fact);
@@ -501,7 +501,7 @@ static bool analyse_again(struct deletion_entry *en, const struct snapshot *snap
 	an.ar = arena_new(text_bytes(en->hist));
 	an.de = &de;
 	de.topic = arena_strdup(an.ar, en->hist->topic);
-	de.czxid = en->hist->czxid;
+	de.identity.czxid = en->hist->czxid;
 	begin_analysis(&an, snap, en);
 	fill_head(&de, en->hist);
 	deletion_analyse(&an);

@@ -409,7 +409,7 @@ void deletion_advise(struct deletion_analysis *an)
 	} else if (de->n_blockers > 0) {
 		say_why(&why, an);
 		say_blocked(an, &next, &act);
-	} else if (an->node == KNOW_ABSENT && de->czxid == 0) {
+	} else if (an->node == KNOW_ABSENT && de->identity.czxid == 0) {
 		say_text(&why, words[BLOCKER_NO_SUCH_TOPIC].why);
 		say_text(&next, "There is no such topic. The controller removes the marker.");
 	} else {

@@ -100,7 +100,7 @@ static void bar_old_copies(struct goal_context *gc, int node)
 	for (size_t r = 0; br->disks && r < br->disks->n_replicas; r++) {
 		const struct disk_replica *log = &br->disks->replicas[r];
 
-		if (!log->is_orphan && gc->cl->zk.loaded_once)
+		if (!log->is_orphan && cluster_was_read(gc->cl))
 			continue;
 		size_t at = lower_bound(i, pm->n_parts, part_cmp(&pm->parts[i], log) < 0);
 		struct part *part = &pm->parts[at];
@@ -187,8 +187,7 @@ void broker_placement_read(struct goal_context *gc)
 		bool is_selected = goal_selects(gc, tp);
 
 		for (size_t p = 0; p < tp->n_parts; p++)
-			read_partition(gc, tp, plan_partition(cl, tp, &tp->parts[p], gc->pm.ar),
-				is_selected);
+			read_partition(gc, tp, &tp->parts[p], is_selected);
 	}
 	if (gc->goal->kind != GOAL_SPREAD_LEADERS) {
 		for (int i = 0; i < gc->pm.n_nodes && !gc->fa->settings.reuses_old_copies; i++)

@@ -81,7 +81,6 @@ static bool read_log(
 	int64_t bytes = larger(log->size_bytes, 0);
 	int32_t ids[REPLICAS_MAX];
 
-	pt = plan_partition(dc->gc->cl, tp, pt, dc->gc->plan->ar);
 	if (!pt || !ids_has(ids, partition_target(pt, ids), dc->br->id)) {
 		dc->pm->nodes[log->dir].load += bytes;
 		return false;

@@ -139,14 +139,13 @@ static bool check_racks(struct plan *plan, const struct layout_broker *brokers, 
 	return !is_mixed;
 }
 
-static size_t largest_factor(const struct cluster *cl, const struct topic *tp, struct arena *ar)
+static size_t largest_factor(const struct topic *tp)
 {
 	int32_t replicas[REPLICAS_MAX];
 	size_t largest = 0;
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
-		size_t factor =
-			partition_target(plan_partition(cl, tp, &tp->parts[i], ar), replicas);
+		size_t factor = partition_target(&tp->parts[i], replicas);
 
 		if (factor > largest)
 			largest = factor;
@@ -160,7 +159,7 @@ static const struct topic *usable_topic(
 {
 	const struct plan_entry where = { .topic = name, .partition = -1 };
 	const struct topic *tp = cluster_topic_find(cl, name);
-	size_t factor = tp ? largest_factor(cl, tp, plan->ar) : 0;
+	size_t factor = tp ? largest_factor(tp) : 0;
 
 	if (!tp)
 		plan_report(plan, &where, SEVERITY_ERROR, "unknown-topic",
@@ -186,8 +185,7 @@ static void add_topic(struct plan *plan, const struct cluster *cl,
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		entry.partition = tp->parts[i].id;
-		entry.n_replicas = entry.n_from =
-			partition_target(plan_partition(cl, tp, &tp->parts[i], plan->ar), from);
+		entry.n_replicas = entry.n_from = partition_target(&tp->parts[i], from);
 		if (entry.n_replicas == 0)
 			continue;
 		kafka_layout_replicas(layout, entry.partition, entry.n_replicas, replicas);

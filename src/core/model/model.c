@@ -206,7 +206,7 @@ static void on_broker(struct model *md, struct event *ev)
 		if (ev->stat.ctime.ms != 0) {
 			br->since = ev->stat.ctime;
 			br->since_exact = true;
-			br->czxid = ev->stat.czxid;
+			br->identity.czxid = ev->stat.czxid;
 		}
 	}
 	if (ev->know == KNOW_PRESENT) {
@@ -259,12 +259,12 @@ static void on_controller(struct model *md, struct event *ev)
 
 	if (!take_fact(md, ev, &cl->controller_fact, &cl->controller_why))
 		return;
-	if (cl->controller.broker != ev->u.controller.broker || cl->zk.controller_czxid != ev->stat.czxid)
+	if (cl->controller.broker != ev->u.controller.broker || cl->zk.controller_term.czxid != ev->stat.czxid)
 		cl->controller_denials = 0;
 	cl->controller = ev->u.controller;
 	cl->zk.controller_persistent = ev->stat.ephemeral_owner == 0;
 	cl->zk.controller_since = ev->stat.ctime;
-	cl->zk.controller_czxid = ev->stat.czxid;
+	cl->zk.controller_term.czxid = ev->stat.czxid;
 	model_history_controller(md);
 }
 

@@ -46,7 +46,7 @@ static bool is_moving(const struct model *md, const struct deletion_history *wi)
 {
 	const struct topic *tp = map_find(md->cl.topic_by_name, wi->topic);
 
-	for (size_t i = 0; tp != NULL && tp->czxid == wi->czxid && i < tp->n_parts; i++)
+	for (size_t i = 0; tp != NULL && tp->identity.czxid == wi->czxid && i < tp->n_parts; i++)
 		if (tp->parts[i].n_adding + tp->parts[i].n_removing > 0)
 			return true;
 	return false;

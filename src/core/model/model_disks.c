@@ -72,7 +72,7 @@ static void judge(struct disks *ds, struct disk_replica *dr, const struct owner 
 {
 	set_orphan(ds, dr, is_orphan(ow, dr->partition, broker));
 	if (dr->origin == 0 && ow->is_known)
-		dr->origin = dr->is_orphan ? DISK_ORIGIN_UNKNOWN : disk_origin(ow->tp->czxid);
+		dr->origin = dr->is_orphan ? DISK_ORIGIN_UNKNOWN : disk_origin(&ow->tp->identity);
 }
 
 static void reflag_run(struct model *md, struct broker *br, struct disk_run r, const struct owner *ow)

@@ -287,7 +287,7 @@ static bool list_is_read(const struct fact *fa)
 static void begin(struct model *md, const char *name, bool came)
 {
 	struct topic *tp = topic_read(md, name);
-	int64_t czxid = tp != NULL ? tp->czxid : 0;
+	int64_t czxid = tp != NULL ? tp->identity.czxid : 0;
 	size_t at = place(&md->cl, name, czxid);
 	struct deletion_history *wi;
 
@@ -392,11 +392,11 @@ static void settle(struct model *md, struct deletion_history *wi)
 
 	if (!list_is_read(&cl->zk.markers_fact))
 		return;
-	if (tp != NULL && wi->czxid == 0 && tp->czxid != 0 && history_is_live(wi))
-		adopt(md, wi, tp->czxid);
-	if (tp != NULL && tp->czxid != wi->czxid) {
+	if (tp != NULL && wi->czxid == 0 && tp->identity.czxid != 0 && history_is_live(wi))
+		adopt(md, wi, tp->identity.czxid);
+	if (tp != NULL && tp->identity.czxid != wi->czxid) {
 		if (wi->end != HISTORY_RECREATED && wi->czxid != 0) /* of a marker without a topic nothing comes back */
-			recreated(md, wi, tp->czxid);
+			recreated(md, wi, tp->identity.czxid);
 	} else if (is_marked && wi->end == HISTORY_MARKER_GONE) {
 		reopen(md, wi);
 	} else if (!is_marked && tp != NULL && tp->node.epoch == cl->zk.epoch && wi->end == HISTORY_OPEN) {
@@ -522,7 +522,7 @@ void model_history_topic(struct model *md, const char *name)
 		need(md, name, false);
 	tp = topic_read(md, name);
 	wi = model_history_live(md, name);
-	if (tp == NULL || wi == NULL || wi->czxid != tp->czxid)
+	if (tp == NULL || wi == NULL || wi->czxid != tp->identity.czxid)
 		return;
 	if (wi->awaits_topic)
 		model_history_touch(md, wi);
@@ -543,7 +543,7 @@ void model_history_reassigned(struct model *md, const struct topic *tp, wall_ms 
 {
 	struct deletion_history *wi = model_history_live(md, tp->name);
 
-	if (wi != NULL && wi->czxid == tp->czxid)
+	if (wi != NULL && wi->czxid == tp->identity.czxid)
 		attempt(md, wi, HISTORY_REASSIGNED, BROKER_NONE, at);
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The model's other word: what brokers say by the Kafka protocol. ZooKeeper owns
+ * Applies what brokers report. ZooKeeper owns
  * assignment, leader and ISR; the brokers' word fills in while the owner's isn't known,
  * and stands beside it where the two differ (struct reported_state).
  */
@@ -179,45 +179,11 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 
 /* ---- topics ------------------------------------------------------------------------------ */
 
-static void assignments_of(const struct md_topic *mt, struct zk_topic *out)
-{
-	memset(out, 0, sizeof(*out));
-	if (mt->n_partitions > 0)
-		out->parts = mem_array(mt->n_partitions, sizeof(*out->parts));
-	for (uint32_t i = 0; i < mt->n_partitions; i++) {
-		struct assignment *as = &out->parts[out->n_parts++];
-
-		as->partition = mt->partitions[i].partition;
-		for (uint32_t j = 0; j < mt->partitions[i].n_replicas; j++)
-			ids_push(&as->replicas, mt->partitions[i].replicas[j]);
-	}
-}
-
-static bool has_same_assignment(const struct topic *tp, const struct md_topic *mt)
-{
-	if (tp->node.know != KNOW_PRESENT || tp->n_parts != mt->n_partitions)
-		return false;
-	for (size_t i = 0; i < tp->n_parts; i++) {
-		const struct md_partition *mp = &mt->partitions[i];
-
-		if (tp->parts[i].id != mp->partition || tp->parts[i].n_replicas != model_bounded(mp->n_replicas) ||
-		    (mp->n_replicas > 0 && memcmp(tp->parts[i].ids, mp->replicas, tp->parts[i].n_replicas * sizeof(int32_t)) != 0))
-			return false;
-	}
-	return true;
-}
-
 /* The node isn't known: partitions and replicas as the brokers have them. */
 static bool fill_node(const struct telling *te, struct topic *tp, const struct md_topic *mt)
 {
-	struct zk_topic zt;
-	bool changed = !has_same_assignment(tp, mt);
+	bool changed = model_assign_reported(te->md, tp, mt, te->ev) || tp->node.know != KNOW_PRESENT;
 
-	if (changed) {
-		assignments_of(mt, &zt);
-		model_topic_assign(te->md, tp, &zt, te->ev);
-		zk_topic_fini(&zt);
-	}
 	te->md->cl.n_topics_read -= tp->node.know == KNOW_PRESENT;
 	tp->node = model_fact(te->ev);
 	te->md->cl.n_topics_read += 1;
@@ -460,7 +426,7 @@ static void take_controller(const struct telling *te)
 		cl->controller_fact.know = says >= 0 ? KNOW_PRESENT : KNOW_ABSENT;
 		cl->controller = (struct zk_controller){ .broker = says, .kraft_epoch = -1 };
 		cl->zk.controller_since = (wall_ms){ 0 };
-		cl->zk.controller_czxid = 0;
+		cl->zk.controller_term.czxid = 0;
 		te->md->bits |= CHG_CLUSTER;
 	}
 	take_denial(te);
@@ -575,6 +541,7 @@ void model_reassigning(struct model *md, struct event *ev)
 		cl->reassigning = ev->u.reassigning;
 		cl->reassigning_asked = (mono_ms){ ev->seen.ms - cl->reassigning.round_trip };
 		memset(&ev->u.reassigning, 0, sizeof(ev->u.reassigning));
+		model_assign_listed(md, ev);
 	}
 }
 

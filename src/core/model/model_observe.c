@@ -55,8 +55,8 @@ static struct history_replica replica_new(struct model *md, const struct topic *
 		listed(&wr, br->disks, dr, br->disks_seen);
 	else
 		find_lost(&wr, br, tp);
-	if (wr.dir != NULL && br->czxid != 0 && br->since_exact && br->up && br->since.ms <= br->disks_seen.ms)
-		wr.broker_czxid = br->czxid;
+	if (wr.dir != NULL && br->identity.czxid != 0 && br->since_exact && br->up && br->since.ms <= br->disks_seen.ms)
+		wr.broker_czxid = br->identity.czxid;
 	return wr;
 }
 
@@ -148,7 +148,7 @@ static bool observe_replica(const struct model *md, const char *topic, struct hi
 {
 	const struct disk_replica *dr = disks_replica(br->disks, topic, wr->partition, false);
 
-	wr->broker_czxid = br->czxid;
+	wr->broker_czxid = br->identity.czxid;
 	if (dr != NULL)
 		return seen_listed(md, wr, br->disks, dr);
 	return disks_replica(br->disks, topic, wr->partition, true) == NULL && unlisted(md, wr, br->disks);
@@ -249,7 +249,7 @@ void model_observe_state(struct model *md, const struct topic *tp, const struct 
 {
 	struct deletion_history *wi = model_history_live(md, tp->name);
 
-	if (wi == NULL || wi->czxid != tp->czxid)
+	if (wi == NULL || wi->czxid != tp->identity.czxid)
 		return;
 	model_observe_states(md, wi, tp);
 	/* A leader elsewhere, or another ISR, is life going on. */

@@ -61,8 +61,8 @@ void model_markers(struct model *md, struct event *ev);
 void model_topics_clear(struct model *md);
 struct topic *model_topic_add(struct model *md, const char *name);    /* that isn't there */
 void model_topic_remove(struct model *md, struct topic *tp);          /* frees it */
-/* Partitions and replicas as `zt` has them, identity and times from the event. */
-void model_topic_assign(struct model *md, struct topic *tp, const struct zk_topic *zt, const struct event *ev);
+/* `list` is sorted, and may borrow from the topic's partitions. */
+void model_topic_assign(struct model *md, struct topic *tp, const struct assignment *list, size_t n, const struct event *ev);
 void waiting_config_free(void *p);
 
 /* model_metadata.c: the brokers' word on the cluster */
@@ -77,6 +77,11 @@ void model_brokers_asked(struct model *md, struct event *ev);
 /* The state node was read: what the brokers said is another's word, or the same. */
 void model_reported_meets_state(struct partition *pt);
 void model_reported_free(struct reported_state **pp);
+
+/* model_assignments.c. True: the assignment has changed. */
+struct md_topic;
+bool model_assign_reported(struct model *md, struct topic *tp, const struct md_topic *mt, const struct event *ev);
+void model_assign_listed(struct model *md, const struct event *ev);
 
 /* model_forget.c */
 /* The brokers turned out to be of another cluster, or this one another, as `ev` tells: nothing they said is kept. */

@@ -225,9 +225,9 @@ void model_topics_list(struct model *md, struct event *ev)
 
 static void partition_assign(struct partition *pt, const struct assignment *as)
 {
+	int32_t *old = pt->ids;
 	size_t n;
 
-	mem_free(&pt->ids);
 	pt->n_replicas = model_bounded(as->replicas.n);
 	pt->n_adding = model_bounded(as->adding.n);
 	pt->n_removing = model_bounded(as->removing.n);
@@ -239,35 +239,36 @@ static void partition_assign(struct partition *pt, const struct assignment *as)
 		memcpy(pt->ids + pt->n_replicas, as->adding.v, pt->n_adding * sizeof(int32_t));
 	if (pt->n_removing)
 		memcpy(pt->ids + pt->n_replicas + pt->n_adding, as->removing.v, pt->n_removing * sizeof(int32_t));
+	mem_free(&old);
 }
 
 /* The partitions of the payload, with the states already known of those that stay. Nothing is in the counts. */
-static void topic_merge_parts(struct topic *tp, const struct zk_topic *zt)
+static void topic_merge_parts(struct topic *tp, const struct assignment *list, size_t n)
 {
 	struct partition *fresh = NULL;
 	size_t i = 0;
 
-	if (zt->n_parts > 0)
-		fresh = mem_array(zt->n_parts, sizeof(*fresh));
-	for (size_t j = 0; j < zt->n_parts; j++) {
+	if (n > 0)
+		fresh = mem_array(n, sizeof(*fresh));
+	for (size_t j = 0; j < n; j++) {
 		struct partition *pt = &fresh[j];
 
-		while (i < tp->n_parts && tp->parts[i].id < zt->parts[j].partition)
+		while (i < tp->n_parts && tp->parts[i].id < list[j].partition)
 			partition_fini(&tp->parts[i++]);
-		if (i < tp->n_parts && tp->parts[i].id == zt->parts[j].partition) {
+		if (i < tp->n_parts && tp->parts[i].id == list[j].partition) {
 			*pt = tp->parts[i++];
 		} else {
-			pt->id = zt->parts[j].partition;
+			pt->id = list[j].partition;
 			pt->leader = BROKER_NONE;
 			pt->leader_epoch = pt->controller_epoch = -1;
 		}
-		partition_assign(pt, &zt->parts[j]);
+		partition_assign(pt, &list[j]);
 	}
 	while (i < tp->n_parts)
 		partition_fini(&tp->parts[i++]);
 	mem_free(&tp->parts);
 	tp->parts = fresh;
-	tp->n_parts = zt->n_parts;
+	tp->n_parts = n;
 }
 
 /* Another node under the same name: nothing known of the partitions holds any more. */
@@ -287,20 +288,30 @@ static void topic_summarise(struct topic *tp)
 		tp->mixed_replication |= partition_rf(&tp->parts[i]) != tp->rf;
 }
 
-void model_topic_assign(struct model *md, struct topic *tp, const struct zk_topic *zt, const struct event *ev)
+static void topic_take_stat(struct model *md, struct topic *tp, const struct event *ev)
+{
+	struct identity now = { .czxid = ev->stat.czxid };
+
+	if (topic_replaces(tp, &now))
+		topic_forget_states(tp);
+	if (now.czxid != tp->identity.czxid)
+		model_topic_is_new(md, tp, ev);
+	if (tp->topic_id != NULL && strlen(tp->topic_id) == TOPIC_ID_LENGTH)
+		memcpy(now.topic_id, tp->topic_id, TOPIC_ID_LENGTH);
+	tp->identity = now;
+	tp->created = ev->stat.ctime;
+	tp->changed = ev->stat.mtime;
+	tp->last_change = wall_latest(tp->last_change, ev->stat.mtime);
+}
+
+void model_topic_assign(struct model *md, struct topic *tp, const struct assignment *list, size_t n, const struct event *ev)
 {
 	struct turn tu = model_turn(ev, ev->source == SOURCE_ZOOKEEPER && tp->node.epoch == ev->epoch && tp->node.know == KNOW_PRESENT);
 
 	model_tally_topic(md, tp, -1);
-	if (tp->czxid != 0 && ev->stat.czxid != tp->czxid)
-		topic_forget_states(tp);
-	if (ev->stat.czxid != tp->czxid)
-		model_topic_is_new(md, tp, ev);
-	tp->czxid = ev->stat.czxid;
-	tp->created = ev->stat.ctime;
-	tp->changed = ev->stat.mtime;
-	tp->last_change = wall_latest(tp->last_change, ev->stat.mtime);
-	topic_merge_parts(tp, zt);
+	if (ev->source == SOURCE_ZOOKEEPER)
+		topic_take_stat(md, tp, ev);
+	topic_merge_parts(tp, list, n);
 	topic_summarise(tp);
 	for (size_t i = 0; i < tp->n_parts; i++)
 		model_judge(md, tp, &tp->parts[i], &tu);
@@ -322,7 +333,7 @@ static void topic_note_id(struct model *md, struct topic *tp, const struct event
 
 	if (id != NULL && (md->first_topic_id.ms == 0 || ev->stat.mtime.ms < md->first_topic_id.ms))
 		md->first_topic_id = ev->stat.mtime;
-	if (tp->czxid == 0 || ev->stat.czxid != tp->czxid || (id != NULL && str_same(id, tp->former_id))) {
+	if (tp->identity.czxid == 0 || ev->stat.czxid != tp->identity.czxid || (id != NULL && str_same(id, tp->former_id))) {
 		mem_free(&tp->former_id);
 		return;
 	}
@@ -344,7 +355,7 @@ static void topic_take_node(struct model *md, struct topic *tp, struct event *ev
 	tp->quoted_ids = ev->u.topic.quoted_ids;
 	tp->negative_partition = ev->u.topic.negative_partition;
 	model_text_take(&tp->topic_id, &ev->u.topic.topic_id);
-	model_topic_assign(md, tp, &ev->u.topic, ev);
+	model_topic_assign(md, tp, ev->u.topic.parts, ev->u.topic.n_parts, ev);
 }
 
 static size_t parts_moving(const struct topic *tp)
@@ -374,9 +385,9 @@ void model_topic_node(struct model *md, struct event *ev)
 		tp = model_topic_add(md, ev->name);
 	if (tp->node.know == KNOW_PRESENT && tp->node.source == SOURCE_ZOOKEEPER) {
 		n_moving = parts_moving(tp);
-		was = tp->czxid;
+		was = tp->identity.czxid;
 	}
-	is_same = tp->node.know == KNOW_PRESENT && tp->czxid == ev->stat.czxid && tp->changed.ms == ev->stat.mtime.ms;
+	is_same = tp->node.know == KNOW_PRESENT && tp->identity.czxid == ev->stat.czxid && tp->changed.ms == ev->stat.mtime.ms;
 	if (ev->know == KNOW_PRESENT)
 		topic_take_node(md, tp, ev);
 	md->cl.n_topics_read -= tp->node.know == KNOW_PRESENT;
@@ -393,7 +404,7 @@ void model_topic_node(struct model *md, struct event *ev)
 	model_text_take(&tp->why, &ev->why);
 	model_topic_mark(md, tp);
 	model_history_topic(md, tp->name);
-	if (ev->know == KNOW_PRESENT && was == tp->czxid && parts_moving(tp) < n_moving)
+	if (ev->know == KNOW_PRESENT && was == tp->identity.czxid && parts_moving(tp) < n_moving)
 		model_history_reassigned(md, tp, ev->stat.mtime.ms != 0 ? ev->stat.mtime : ev->seen_wall);
 }
 

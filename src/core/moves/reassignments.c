@@ -26,13 +26,13 @@ static struct ids ids_without(const int32_t *v, size_t n, const int32_t *drop, s
 /* Another target, or a recreated topic, makes it a new move. */
 static void set_target(struct move *mv, const struct topic *tp, const struct ids *target)
 {
-	int64_t czxid = tp ? tp->czxid : 0;
+	struct identity id = tp ? tp->identity : (struct identity){ 0 };
 
-	if (!move_has_ended(mv) && mv->czxid == czxid &&
+	if (!move_has_ended(mv) && identity_hash(&mv->identity) == identity_hash(&id) &&
 		ids_same(mv->target.v, mv->target.n, target->v, target->n))
 		return;
 	move_reset(mv);
-	mv->czxid = czxid;
+	mv->identity = id;
 	mv->target = ids_without(target->v, target->n, NULL, 0);
 }
 
@@ -225,7 +225,7 @@ void reassignments_find(struct moves *all)
 	for (size_t i = 0; topic_count(&cl->totals, PT_MOVING) > 0 && i < cl->n_topics; i++)
 		if (topic_count(&cl->topics[i]->counts, PT_MOVING) > 0)
 			find_in_topic(all, cl->topics[i]);
-	if (!cl->zk.loaded_once || cl->zk.reassign_fact.know != KNOW_PRESENT ||
+	if (!cluster_was_read(cl) || cl->zk.reassign_fact.know != KNOW_PRESENT ||
 		cl->zk.reassign.shape != ZK_REASSIGN_OK)
 		return;
 	for (size_t i = 0; i < cl->zk.reassign.n; i++)
@@ -238,9 +238,9 @@ void reassignment_missing(struct moves *all, struct move *mv)
 	const struct partition *pt = topic_partition_find(tp, mv->partition);
 
 	if (cluster_is_stale(all->cl) ||
-		(tp && (!fact_is_known(&tp->node) || tp->node.source != SOURCE_ZOOKEEPER)))
+		(tp && (!fact_is_known(&tp->node) || !topic_moves_are_known(all->cl, tp))))
 		return;
-	if (!pt || tp->czxid != mv->czxid || mv->phase == MOVE_LEFTOVER) {
+	if (!pt || !topic_is(tp, &mv->identity) || mv->phase == MOVE_LEFTOVER) {
 		move_found(all, mv, MOVE_REMOVED);
 		return;
 	}

@@ -265,7 +265,7 @@ static void freeze(struct problems *tr, const struct cluster *cl)
 {
 	tr->is_frozen = true;
 	tr->storm = (struct storm){ .is_known = false };
-	if (cl->zk.loaded_once)
+	if (cluster_was_read(cl))
 		return;
 	tr->is_changed = tr->list.n > 0;
 	map_clear(tr->by_key, found_free);

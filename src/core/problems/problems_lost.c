@@ -43,7 +43,7 @@ bool problems_was_deleted(const struct cluster *cl, const char *topic)
 
 	if (hist == NULL || hist->is_unmarked || hist->czxid == 0)
 		return false;
-	return tp == NULL ? hist->end == HISTORY_GONE : hist->end == HISTORY_RECREATED && hist->new_czxid == tp->czxid;
+	return tp == NULL ? hist->end == HISTORY_GONE : hist->end == HISTORY_RECREATED && hist->new_czxid == tp->identity.czxid;
 }
 
 bool problems_may_have_moved(const struct topic *tp)

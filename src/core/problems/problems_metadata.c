@@ -273,20 +273,6 @@ static const struct problem_advice theirs_advice = {
 	PLAN_COMMAND " --cancel --preserve-throttles", false,
 };
 
-static int move_cmp(const struct reassigning *mv, const char *topic, int32_t partition)
-{
-	int by = topic_name_cmp(mv->topic, topic);
-
-	return by != 0 ? by : (mv->as.partition > partition) - (mv->as.partition < partition);
-}
-
-static bool is_listed(const struct cluster *cl, const char *topic, int32_t partition)
-{
-	size_t at = lower_bound(i, cl->reassigning.n, move_cmp(&cl->reassigning.v[i], topic, partition) < 0);
-
-	return at < cl->reassigning.n && move_cmp(&cl->reassigning.v[at], topic, partition) == 0;
-}
-
 static struct sighting move_sighting(const struct cluster *cl, const char *topic, int32_t partition, const char *key)
 {
 	struct sighting si = SIGHTING(PROBLEM_ZOMBIE_REASSIGNMENT);
@@ -331,7 +317,7 @@ static void scan_unlisted(const struct problem_scan *scan, const struct topic *t
 	    cl->reassigning_fact.seen.ms <= tp->node.seen.ms)
 		return;
 	for (size_t i = 0; i < tp->n_parts; i++)
-		if ((tp->parts[i].flags & PT_MOVING) && !is_listed(cl, tp->name, tp->parts[i].id))
+		if ((tp->parts[i].flags & PT_MOVING) && !cluster_listed_move(cl, tp->name, tp->parts[i].id))
 			see_unlisted(scan, tp, &tp->parts[i]);
 }
 

@@ -22,7 +22,7 @@ struct partition_growth {
 };
 
 struct topic_growth {
-	int64_t czxid;
+	struct identity identity;
 	size_t n;
 	struct partition_growth parts[]; /* in the order of the topic's */
 };
@@ -81,7 +81,7 @@ static bool window_add(struct window *window, int64_t bytes, dur_ms time, int64_
 
 static bool is_current(const struct topic_growth *topic, const struct topic *tp)
 {
-	return topic && topic->czxid == tp->czxid && topic->n == tp->n_parts;
+	return topic && !topic_replaces(tp, &topic->identity) && topic->n == tp->n_parts;
 }
 
 static struct topic_growth *topic_of(struct growth *gr, const struct topic *tp)
@@ -90,10 +90,10 @@ static struct topic_growth *topic_of(struct growth *gr, const struct topic *tp)
 
 	if (!is_current(topic, tp)) {
 		topic = mem_zalloc(sizeof(*topic) + tp->n_parts * sizeof(*topic->parts));
-		topic->czxid = tp->czxid;
 		topic->n = tp->n_parts;
 		free_value(map_set(gr->topics, tp->name, topic));
 	}
+	topic->identity = tp->identity;
 	return topic;
 }
 

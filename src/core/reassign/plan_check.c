@@ -68,8 +68,7 @@ static void read_topic(struct plan_check *ck, struct topic_sums *topic, const ch
 	topic->n_partitions = tp ? (int64_t)tp->n_parts : 0;
 	topic->present = (struct factor_sums){ 0 };
 	for (int64_t p = 0; p < topic->n_partitions; p++) {
-		const struct partition *pt =
-			plan_partition(ck->fa->cl, tp, &tp->parts[p], ck->scratch);
+		const struct partition *pt = &tp->parts[p];
 
 		add_factor(&topic->present, pt->n_replicas - pt->n_removing, 1);
 	}

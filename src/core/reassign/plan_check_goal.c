@@ -96,13 +96,12 @@ static size_t n_explained(const struct plan *plan, int32_t broker)
 }
 
 /* The first partition of the topic that ends on the broker, or -1. */
-static int32_t first_on_broker(
-	const struct plan_check *ck, const struct topic *tp, int32_t broker, struct arena *ar)
+static int32_t first_on_broker(const struct plan_check *ck, const struct topic *tp, int32_t broker)
 {
 	int32_t ids[REPLICAS_MAX];
 
 	for (size_t p = 0; p < tp->n_parts; p++) {
-		const struct partition *pt = plan_partition(ck->fa->cl, tp, &tp->parts[p], ar);
+		const struct partition *pt = &tp->parts[p];
 		const struct plan_entry *entry = plan_find(ck->plan, tp->name, pt->id);
 
 		if (entry ? ids_has(entry->replicas, entry->n_replicas, broker)
@@ -138,7 +137,7 @@ static void report_not_empty(struct report *rp, const struct plan_check *ck, int
 
 		if (tp->deleting)
 			rank = DELETING;
-		int32_t partition = rank > best ? first_on_broker(ck, tp, id, rp->ar) : -1;
+		int32_t partition = rank > best ? first_on_broker(ck, tp, id) : -1;
 
 		if (partition >= 0) {
 			best = rank;

@@ -79,7 +79,6 @@ void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at)
 	df->requested = plan_find(ck->requested, entry->topic, entry->partition);
 	df->tp = cluster_topic_find(df->cl, entry->topic);
 	df->pt = topic_partition_find(df->tp, entry->partition);
-	df->pt = plan_partition(df->cl, df->tp, df->pt, ck->scratch);
 	df->n_present = df->pt ? partition_target(df->pt, df->present) : 0;
 	df->is_too_long = entry->n_replicas > SHORT_LIST && entry->n_replicas > df->cl->n_brokers;
 	df->is_valid = df->pt && entry->n_replicas > 0 && !df->is_too_long;

@@ -39,8 +39,6 @@ static void check_other_moves(struct report *rp, const struct plan_check *ck)
 {
 	size_t n = topic_count(&ck->fa->cl->totals, PT_MOVING);
 
-	if (ck->fa->cl->topics_fact.source == SOURCE_BROKERS)
-		n = ck->fa->cl->reassigning.n;
 	n = n > ck->requested->n ? n : ck->requested->n;
 	if (n > 0 && report_found(rp, KIND_OTHER_MOVES))
 		report_text(rp, BROKER_NONE, NULL,
@@ -152,7 +150,7 @@ static void report_unread(struct report *rp, const char *question, const char *n
 
 static void check_zookeeper(struct report *rp, const struct cluster *cl)
 {
-	if (!cl->zk.loaded_once && cl->zk.conn.state == CONN_STARTING) {
+	if (cl->mode == MODE_BROKERS) {
 		if (report_found(rp, KIND_STALE))
 			report_text(rp, BROKER_NONE, NULL,
 				"ZooKeeper was not queried, so topic configs and queued deletions "
@@ -160,8 +158,9 @@ static void check_zookeeper(struct report *rp, const struct cluster *cl)
 	} else if (cluster_is_stale(cl) && report_found(rp, KIND_STALE)) {
 		report_text(rp, BROKER_NONE, NULL,
 			"%s Check the plan again when the data is up to date.",
-			cl->zk.loaded_once ? "The data from ZooKeeper is stale."
-					: "kafops hasn't read the whole cluster from ZooKeeper.");
+			cluster_was_read(cl)
+				? "The data from ZooKeeper is stale."
+				: "kafops hasn't read the whole cluster from ZooKeeper.");
 	}
 	if (!cluster_brokers_are_known(cl))
 		report_unread(rp, "the brokers are up", "/brokers/ids");
@@ -193,8 +192,9 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 			"min.insync.replicas is unknown for %s%s. Not checked: whether the plan "
 			"leaves enough replicas.",
 			partitions_text(rp, n[MARK_NO_MIN_ISR]),
-			ck->fa->cl->zk.loaded_once ? ""
-						: ", because topic overrides are in ZooKeeper");
+			cluster_was_read(ck->fa->cl)
+				? ""
+				: ", because topic overrides are in ZooKeeper");
 }
 
 static void check_fill(

@@ -37,12 +37,12 @@ enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
 	log = cluster_disk_replica(cl, broker, tp->name, pt->id, false, NULL);
 	if (!log)
 		return OLD_COPY_NONE;
-	if (tp->czxid == 0)
+	if (!identity_is_known(&tp->identity))
 		return OLD_COPY_UNKNOWN;
-	if (log->origin == disk_origin(tp->czxid) ||
+	if (log->origin == disk_origin(&tp->identity) ||
 		(cl->runs.saw &&
 			cl->runs.saw(cl->runs.ctx,
-				(struct replica_name){ tp->name, pt->id, broker }, tp->czxid)))
+				(struct replica_name){ tp->name, pt->id, broker }, &tp->identity)))
 		return OLD_COPY_OF_TOPIC;
 	return OLD_COPY_UNKNOWN;
 }

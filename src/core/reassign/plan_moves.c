@@ -1,56 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the moves in progress in znodes, in the controller's list and in the log dirs. */
+/* Finds the moves in progress in assignments and log dirs. */
 #include "core/reassign/plan_moves.h"
 
-#include "base/array.h"
-#include "base/mem.h"
 #include "core/cluster/health.h"
 #include "core/reassign/plan_facts.h"
-
-static bool needs_list(const struct cluster *cl, const struct topic *tp)
-{
-	return cl->reassigning.n > 0 && tp->node.source == SOURCE_BROKERS;
-}
-
-static int move_cmp(const struct reassigning *move, const char *topic, int32_t partition)
-{
-	int order = topic_name_cmp(move->topic, topic);
-
-	return order ? order : ids_cmp(&move->as.partition, &partition);
-}
-
-static uint16_t copy_ids(int32_t *to, const struct ids *from)
-{
-	uint16_t n = 0;
-
-	for (; n < from->n && n < REPLICAS_MAX; n++)
-		to[n] = from->v[n];
-	return n;
-}
-
-const struct partition *plan_partition(const struct cluster *cl, const struct topic *tp,
-	const struct partition *pt, struct arena *ar)
-{
-	const struct reassigning_list *list = &cl->reassigning;
-
-	if (!pt || !needs_list(cl, tp))
-		return pt;
-	size_t at = lower_bound(i, list->n, move_cmp(&list->v[i], tp->name, pt->id) < 0);
-
-	if (at == list->n || move_cmp(&list->v[at], tp->name, pt->id) != 0)
-		return pt;
-	const struct assignment *as = &list->v[at].as;
-	size_t n_ids = (size_t)as->replicas.n + as->adding.n + as->removing.n;
-	struct partition *copy = arena_alloc(ar, sizeof(*copy));
-
-	*copy = *pt;
-	copy->flags |= PT_MOVING;
-	copy->ids = arena_alloc(ar, (n_ids + 1) * sizeof(*copy->ids));
-	copy->n_replicas = copy_ids(copy->ids, &as->replicas);
-	copy->n_adding = copy_ids(copy->ids + copy->n_replicas, &as->adding);
-	copy->n_removing = copy_ids(copy->ids + copy->n_replicas + copy->n_adding, &as->removing);
-	return copy;
-}
 
 static int64_t bytes_of(const struct disk_replica *log)
 {
@@ -103,18 +56,14 @@ static void each_future_log(const struct broker *br, pending_log_fn *fn, void *c
 
 void plan_each_pending_log(const struct cluster *cl, pending_log_fn *fn, void *ctx)
 {
-	struct arena *ar = arena_new(0);
-
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
 
-		if (!needs_list(cl, tp) && topic_count(&tp->counts, PT_MOVING) == 0)
+		if (topic_count(&tp->counts, PT_MOVING) == 0)
 			continue;
 		for (size_t p = 0; p < tp->n_parts; p++)
-			each_reassigned_log(
-				cl, tp, plan_partition(cl, tp, &tp->parts[p], ar), fn, ctx);
+			each_reassigned_log(cl, tp, &tp->parts[p], fn, ctx);
 	}
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		each_future_log(cl->brokers[i], fn, ctx);
-	arena_free(&ar);
 }

@@ -233,12 +233,12 @@ bool follow_look_up(struct driver *dr, struct task *task)
 	const struct topic *tp = task->tp = cluster_topic_find(dr->cl, part->target.topic);
 
 	task->pt = NULL;
-	if (tp && (!fact_is_known(&tp->node) || tp->node.source != SOURCE_ZOOKEEPER)) {
+	if (tp && (!fact_is_known(&tp->node) || !topic_moves_are_known(dr->cl, tp))) {
 		drive_block(dr,
 			drive_text(dr, "Can't read topic %s from ZooKeeper.", part->target.topic));
 		return false;
 	}
-	if (tp && tp->czxid == part->czxid)
+	if (topic_is(tp, &part->identity))
 		task->pt = topic_partition_find(tp, part->target.partition);
 	if (!task->pt)
 		drive_end(dr, part, PART_FAILED, "The topic was deleted.");

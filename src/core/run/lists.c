@@ -62,11 +62,11 @@ static void open_list(struct driver *dr, struct task *task)
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_topic *other = find_topic(dr->fa->others[i], tp);
 
-		if (other && other->czxid == tp->czxid)
+		if (other && topic_is(tp, &other->identity))
 			before = other->before;
 	}
 	array_insert(run->topics, run->n_topics, at);
-	run->topics[at] = (struct run_topic){ task->part->target.topic, tp->czxid,
+	run->topics[at] = (struct run_topic){ task->part->target.topic, tp->identity,
 		before ? arena_strdup(run->ar, before) : NULL };
 	run->gen++;
 }
@@ -211,7 +211,7 @@ void lists_reconcile(struct driver *dr, struct command *cm)
 	for (size_t i = 0; i < run->n_topics; i++) {
 		const struct topic *tp = cluster_topic_find(dr->cl, run->topics[i].name);
 		/* A write during the deletion could leave a config node behind. */
-		bool is_deleted = !tp || (tp->czxid && tp->czxid != run->topics[i].czxid) ||
+		bool is_deleted = !tp || topic_replaces(tp, &run->topics[i].identity) ||
 			(tp->deleting && topic_count(&tp->counts, PT_MOVING) == 0);
 
 		if (!is_deleted && !reconcile(dr, cm, &run->topics[i], tp))

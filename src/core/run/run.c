@@ -107,7 +107,7 @@ static void add_part(struct run *run, const struct plan_entry *target, const str
 
 	part->target = copy_entry(run->ar, topic, target);
 	part->original = copy_entry(run->ar, topic, &original);
-	part->czxid = tp->czxid;
+	part->identity = tp->identity;
 	for (size_t i = 0; i < target->n_replicas; i++)
 		part->reuses_old_copy |=
 			plan_old_copy(cl, tp, pt, target->replicas[i]) != OLD_COPY_NONE;
@@ -185,11 +185,11 @@ const struct run_part *run_find(const struct run *run, const char *topic, int32_
 	return &run->parts[at];
 }
 
-bool run_saw_replica(const struct run *run, struct replica_name what, int64_t czxid)
+bool run_saw_replica(const struct run *run, struct replica_name what, const struct identity *topic)
 {
 	const struct run_part *part = run_find(run, what.topic, what.partition);
 
-	if (!part || part->czxid != czxid)
+	if (!part || !identity_same(&part->identity, topic))
 		return false;
 	if (part_adds(part, what.broker))
 		return part->has_arrived || (part->is_accepted && !part->reuses_old_copy);
@@ -238,7 +238,7 @@ struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 			continue;
 		const struct topic *tp = cluster_topic_find(cl, entry.topic);
 
-		if (tp && tp->czxid && tp->czxid != part->czxid) {
+		if (topic_replaces(tp, &part->identity)) {
 			if (tp != reported)
 				plan_report(plan, NULL, SEVERITY_WARNING, "left-out",
 					"The plan leaves out topic %s, which was recreated after "

@@ -75,7 +75,8 @@ int64_t part_bytes_copied(const struct run_part *part, const struct cluster *cl)
 static size_t *counter_of(
 	struct run_counts *counts, const struct run_part *part, const struct cluster *cl)
 {
-	const struct partition *pt = cl && cl->zk.loaded_once ? part_lookup(cl, &part->target) : NULL;
+	const struct partition *pt =
+		cl && cluster_was_read(cl) ? part_lookup(cl, &part->target) : NULL;
 	bool awaits_dir = false;
 
 	if (!pt)

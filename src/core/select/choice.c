@@ -48,7 +48,7 @@ enum choice_why choice_may(const struct policy *po, const struct topic *tp, bool
 
 enum choice_why choice_judge(const struct policy *po, const struct topic *tp, bool by_hand, enum protection protection)
 {
-	if (tp->czxid == 0)
+	if (!identity_is_known(&tp->identity))
 		return CHOICE_UNREAD;
 	if (tp->internal && !(by_hand && po->internal_by_hand))
 		return CHOICE_INTERNAL;
@@ -93,13 +93,13 @@ bool choice_mark(struct choice *ch, const struct topic *tp, bool by_hand)
 {
 	struct choice_mark *mk = map_find(ch->marks, tp->name);
 
-	assert(tp->czxid != 0);
-	if (mk != NULL && mk->czxid == tp->czxid) {
+	assert(identity_is_known(&tp->identity));
+	if (mk != NULL && topic_is(tp, &mk->identity)) {
 		mk->by_hand = mk->by_hand || by_hand;
 		return false;
 	}
 	mk = mem_zalloc(sizeof(*mk));
-	*mk = (struct choice_mark){ .name = mem_strdup(tp->name), .czxid = tp->czxid, .by_hand = by_hand };
+	*mk = (struct choice_mark){ .name = mem_strdup(tp->name), .identity = tp->identity, .by_hand = by_hand };
 	mark_free(map_set(ch->marks, mk->name, mk));
 	return true;
 }
@@ -121,7 +121,7 @@ bool choice_has(const struct choice *ch, const struct topic *tp)
 {
 	const struct choice_mark *mk = map_find(ch->marks, tp->name);
 
-	return mk != NULL && mk->czxid == tp->czxid;
+	return mk != NULL && topic_is(tp, &mk->identity);
 }
 
 size_t choice_count(const struct choice *ch)
@@ -222,7 +222,7 @@ static bool is_gone(const struct choice_mark *mk, const struct cluster *cl)
 {
 	const struct topic *tp = cluster_topic_find(cl, mk->name);
 
-	return tp == NULL || (tp->czxid != 0 && tp->czxid != mk->czxid);
+	return tp == NULL || topic_replaces(tp, &mk->identity);
 }
 
 static size_t sync_all(struct choice *ch, const struct cluster *cl)

@@ -442,7 +442,7 @@ bool previewer_mark(const struct previewer *pv, struct choice *ch, size_t *n)
 	for (size_t i = 0; i < pv->n_hits; i++) {
 		const struct topic *tp = pv->cl->topics[pv->hits[i]];
 
-		if (tp->czxid != 0)
+		if (identity_is_known(&tp->identity))
 			*n += choice_mark(ch, tp, false);
 	}
 	return true;

@@ -167,8 +167,7 @@ static void gather_moves(struct scan *sc)
 		const struct topic *tp = cl->topics[i];
 		bool is_ordered = cl->zk.reassign.n > 0 && order_from(sc, tp->name, 0) != NULL;
 
-		/* Brokers' metadata doesn't say what is being added. */
-		sc->is_whole &= tp->node.source == SOURCE_ZOOKEEPER;
+		sc->is_whole &= topic_moves_are_known(cl, tp);
 		if (!is_ordered && topic_count(&tp->counts, PT_MOVING) == 0)
 			continue;
 		add_topic(sc, tp);
@@ -451,7 +450,7 @@ static void look_at_list(struct scan *sc, const struct topic *tp, enum throttle_
 		conclude(to, false);
 		return;
 	}
-	if (tp->node.know != KNOW_PRESENT || tp->node.source != SOURCE_ZOOKEEPER || !fact_is_known(&sc->cl->zk.reassign_fact))
+	if (tp->node.know != KNOW_PRESENT || !topic_moves_are_known(sc->cl, tp) || !fact_is_known(&sc->cl->zk.reassign_fact))
 		set_doubt(to, moves_unknown);
 	mt = moving_find(sc, tp->name);
 	for (size_t i = 0; mt != NULL && i < mt->n; i++)

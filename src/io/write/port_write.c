@@ -28,7 +28,7 @@ static bool send_request(void *ctx, const struct request *rq, struct err *err)
 	if (rq->api == REQUEST_CREATE_MARKER)
 		return zk_write_create_marker(wr->zk, rq->id, rq->items[0].topic, err);
 	assert(rq->api == REQUEST_DELETE_CONTROLLER);
-	return zk_write_move_controller(wr->zk, rq->id, rq->items[0].czxid, err);
+	return zk_write_move_controller(wr->zk, rq->id, &rq->items[0].identity, err);
 }
 
 struct port_write *port_write_new(struct zk *zk, struct kclient *kc)

@@ -17,6 +17,7 @@
 #include "base/str.h"
 #include "core/cluster/types/ids.h"
 #include "core/cluster/outcome.h"
+#include "core/cluster/identity.h"
 #include "io/clock.h"
 #include "zk_parts.h"
 
@@ -399,10 +400,10 @@ bool zk_write_create_marker(struct zk *zk, uint64_t id, const char *name, struct
 	return put(zk, change_new(zk, CHANGE_MARK, id, name), err);
 }
 
-bool zk_write_move_controller(struct zk *zk, uint64_t id, int64_t czxid, struct err *err)
+bool zk_write_move_controller(struct zk *zk, uint64_t id, const struct identity *term, struct err *err)
 {
 	struct zk_change *ch = change_new(zk, CHANGE_MOVE, id, "");
 
-	ch->czxid = czxid;
+	ch->czxid = term->czxid;
 	return put(zk, ch, err);
 }

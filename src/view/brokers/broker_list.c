@@ -180,7 +180,7 @@ static struct value get_overrides(const struct item *it)
 
 static struct value get_epoch(const struct item *it)
 {
-	return value_if(it->br->czxid != 0, VALUE_NUMBER, it->br->czxid);
+	return value_if(it->br->identity.czxid != 0, VALUE_NUMBER, it->br->identity.czxid);
 }
 
 static const struct field fields[] = {

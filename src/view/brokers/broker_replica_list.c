@@ -140,7 +140,7 @@ static void style(const struct item *it, struct row *row)
 {
 	if (fact_is_old(it->cl, &it->pt->state))
 		row_set_old(row);
-	else if (it->pt->state.source == SOURCE_BROKERS)
+	else if (fact_is_provisional(it->cl, &it->pt->state))
 		row->style = CELL_DIM;
 }
 

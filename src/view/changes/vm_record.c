@@ -114,7 +114,7 @@ static const char *now_of(const struct view *vm, const struct record *re, const 
 	tp = cluster_topic_find(cl, it->topic);
 	if (tp == NULL)
 		return "now: the topic no longer exists";
-	if (it->czxid != 0 && tp->czxid != 0 && tp->czxid != it->czxid)
+	if (topic_replaces(tp, &it->identity))
 		return "now: a new topic has this name, so the old one was deleted";
 	return tp->deleting ? "now: queued for deletion" : "now: still there, not queued for deletion";
 }
@@ -125,10 +125,10 @@ static const char *gone_of(const struct view *vm, const struct record *re, const
 	const struct cluster *cl = vm->cl;
 	const struct topic *tp;
 
-	if (now_of(vm, re, it) == NULL || cl->topics_fact.know != KNOW_PRESENT || cl->topics_fact.source != SOURCE_ZOOKEEPER)
+	if (now_of(vm, re, it) == NULL || !cluster_lists_all_topics(cl))
 		return NULL;
 	tp = cluster_topic_find(cl, it->topic);
-	return tp == NULL ? "now deleted" : it->czxid != 0 && tp->czxid != 0 && tp->czxid != it->czxid ? "now deleted; a new topic has this name" : NULL;
+	return tp == NULL ? "now deleted" : topic_replaces(tp, &it->identity) ? "now deleted; a new topic has this name" : NULL;
 }
 
 static void push_item(struct view *vm, const struct record *re, const struct record_item *it, const char *label)

@@ -36,7 +36,8 @@ static const struct deletion *deletion(const struct item *it)
 
 static struct value get_czxid(const struct item *it)
 {
-	return value_if(deletion(it)->czxid != 0, VALUE_NUMBER, deletion(it)->czxid);
+	return value_if(
+		deletion(it)->identity.czxid != 0, VALUE_NUMBER, deletion(it)->identity.czxid);
 }
 
 static struct value get_state(const struct item *it)
@@ -331,11 +332,14 @@ static size_t count(struct view *view)
 
 	for (size_t i = 0; i < n; i++) {
 		const struct deletion *dl = deletions_at(view->world->deletions, i);
+		char id[IDENTITY_TEXT_MAX];
 		int64_t requested = dl->marked_at.ms ? dl->marked_at.ms : INT64_MAX;
 
 		places[i] = (struct deletion_place){ state_ranks[dl->state],
 			deletion_state_is_end(dl->state) ? -dl->ended_at.ms : requested,
-			arena_printf(view->kept, "%s/%lld", dl->topic, (long long)dl->czxid), i };
+			arena_printf(
+				view->kept, "%s/%s", dl->topic, identity_text(&dl->identity, id)),
+			i };
 	}
 	qsort(places, n, sizeof(*places), compare_places);
 	*(struct deletion_place **)view->state = places;
@@ -361,13 +365,13 @@ static const char *key_of(const struct item *it, int32_t *partition)
 	return place_of(it)->key;
 }
 
-bool deletion_key_parse(const char *key, char topic[DELETION_TOPIC_MAX], int64_t *czxid)
+bool deletion_key_parse(const char *key, char topic[DELETION_TOPIC_MAX], struct identity *id)
 {
 	const char *slash = strrchr(key, '/');
 
 	if (!slash)
 		return false;
-	*czxid = strtoll(slash + 1, NULL, 10);
+	*id = identity_parse(slash + 1);
 	return str_copyn(topic, DELETION_TOPIC_MAX, key, (size_t)(slash - key));
 }
 
@@ -433,7 +437,8 @@ static void describe(struct view *view)
 
 	title(view);
 	if (cl->zk.markers_fact.know == KNOW_UNREADABLE)
-		view_empty(view, "Can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
+		view_empty(
+			view, "Can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
 	else if (cl->zk.markers_fact.know == KNOW_UNKNOWN)
 		view_empty(view, "Reading the queued deletions");
 	else

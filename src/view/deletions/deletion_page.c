@@ -129,7 +129,7 @@ static size_t put_abreast(struct view *view, const struct deletion *dl, size_t i
 
 static bool has_no_topic(const struct view *view, const struct deletion *dl)
 {
-	return dl->n_replicas == 0 && dl->czxid == 0 && !dl->is_unmarked &&
+	return dl->n_replicas == 0 && !identity_is_known(&dl->identity) && !dl->is_unmarked &&
 		(deletion_state_is_end(dl->state) || !cluster_topic_find(view->cl, dl->topic));
 }
 
@@ -337,10 +337,11 @@ static void title_state(struct view *view, const struct deletion *dl)
 	view_title_style(view, deletion_state_style(dl));
 }
 
-static const struct deletion *find(const struct deletions *all, const char *topic, int64_t czxid)
+static const struct deletion *find(
+	const struct deletions *all, const char *topic, const struct identity *id)
 {
 	for (size_t i = 0; all && i < deletions_count(all); i++)
-		if (deletions_at(all, i)->czxid == czxid &&
+		if (identity_hash(&deletions_at(all, i)->identity) == identity_hash(id) &&
 			str_same(deletions_at(all, i)->topic, topic))
 			return deletions_at(all, i);
 	return NULL;
@@ -351,14 +352,14 @@ static void describe(struct view *view)
 	char topic[DELETION_TOPIC_MAX];
 	const struct deletion *dl;
 	const char *partition;
-	int64_t czxid;
+	struct identity which;
 
 	view_empty(view, "kafops doesn't follow this deletion any more");
-	if (!deletion_key_parse(view->arg, topic, &czxid))
+	if (!deletion_key_parse(view->arg, topic, &which))
 		return;
 	partition = strchr(view->arg + strlen(topic), '#');
 	view_title(view, "%s%s%s", topic, partition ? " " : "", partition ? partition + 1 : "");
-	dl = find(view->world->deletions, topic, czxid);
+	dl = find(view->world->deletions, topic, &which);
 	if (!dl)
 		return;
 	title_state(view, dl);

@@ -263,7 +263,7 @@ static const char *key_of(const struct item *it, int32_t *partition)
 
 static void style(const struct item *it, struct row *row)
 {
-	if (cluster_is_stale(it->cl) && it->cl->zk.loaded_once)
+	if (cluster_is_stale(it->cl) && cluster_was_read(it->cl))
 		row_set_old(row);
 }
 
@@ -292,7 +292,8 @@ static void describe_request_node(struct view *view)
 	if (cl->zk.reassign_fact.know == KNOW_UNREADABLE) {
 		view_line(view, CELL_DEGRADED, "Can't read /admin/reassign_partitions: %s",
 			why_text(cl->zk.reassign_why));
-	} else if (cl->zk.reassign_fact.know == KNOW_PRESENT && cl->zk.reassign.shape != ZK_REASSIGN_OK) {
+	} else if (cl->zk.reassign_fact.know == KNOW_PRESENT &&
+		cl->zk.reassign.shape != ZK_REASSIGN_OK) {
 		view_line(view, CELL_DEGRADED,
 			"/admin/reassign_partitions has no valid plan and blocks new plans. Press "
 			"1.");
@@ -380,7 +381,7 @@ static void describe(struct view *view)
 	struct progress pr = progress_of(view->world->moves, view->world->runs, NULL, view->now);
 	size_t n_unreported = count_unreported(view->cl);
 
-	view->is_partial = !view->cl->zk.loaded_once || !cluster_assignments_are_whole(view->cl);
+	view->is_partial = !cluster_was_read(view->cl) || !cluster_assignments_are_whole(view->cl);
 	view_title(view, "%s", view_so_far(view, sum->n_active, !view->is_partial, "move"));
 	if (pr.has_work)
 		view_title(view, ": %s", progress_text(&pr, view->now, view->page.text));

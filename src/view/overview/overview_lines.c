@@ -168,7 +168,7 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 	case KNOW_ABSENT:
 		li->count = "-";
 		li->text = "no broker is the controller";
-		li->count_style = li->text_style = cl->zk.loaded ? CELL_WRONG : CELL_DIM;
+		li->count_style = li->text_style = cluster_is_stale(cl) ? CELL_DIM : CELL_WRONG;
 		return;
 	case KNOW_PRESENT:
 		break;
@@ -187,7 +187,7 @@ static void put_unreadable(const struct overview_look *lo, struct overview_line 
 	const struct cluster *cl = lo->cl;
 	size_t topics = cl->n_topics - cl->n_topics_read, states = topic_count(&cl->totals, PT_UNREADABLE);
 
-	if (!cl->zk.loaded || topics + states == 0)
+	if (cluster_is_stale(cl) || topics + states == 0)
 		return;
 	if (topics > 0)
 		strbuf_printf(sb, "; %zu can't be read", topics);
@@ -421,14 +421,14 @@ static void line_throttles(const struct overview_look *lo, struct overview_line 
 {
 	const struct overview_throttles *ot = lo->throttles;
 
-	set_count(lo, li, (int64_t)ot->n, lo->cl->zk.loaded_once && ot->n_unread == 0, CELL_NORMAL);
+	set_count(lo, li, (int64_t)ot->n, cluster_was_read(lo->cl) && ot->n_unread == 0, CELL_NORMAL);
 	if (ot->n_left > 0) {
 		strbuf_printf(sb, "%zu leftover: %s", ot->n_left, ot->left.s);
 		li->count_style = li->text_style = CELL_DEGRADED;
 	} else if (ot->n_unused > 0) {
 		strbuf_printf(sb, "%zu not used by a move, may be set on purpose", ot->n_unused);
 	}
-	if (ot->n_unread > 0 && lo->cl->zk.loaded_once)
+	if (ot->n_unread > 0 && cluster_was_read(lo->cl))
 		strbuf_printf(sb, "%s%zu config%s can't be read", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s");
 }
 
@@ -501,7 +501,7 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 {
 	size_t n = lo->problems ? problems_count(lo->problems) : 0;
 
-	set_count(lo, li, (int64_t)n, lo->problems && lo->cl->zk.loaded_once, CELL_DEGRADED);
+	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl), CELL_DEGRADED);
 	if (n == 0)
 		return;
 	put_kinds(sb, lo);

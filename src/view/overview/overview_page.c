@@ -164,7 +164,7 @@ static const char *key_of(const struct item *it, int32_t *partition)
 
 static void style(const struct item *it, struct row *row)
 {
-	if (cluster_is_stale(it->cl) && it->cl->zk.loaded_once && !line_of(it)->is_live)
+	if (cluster_is_stale(it->cl) && cluster_was_read(it->cl) && !line_of(it)->is_live)
 		row_set_old(row);
 }
 

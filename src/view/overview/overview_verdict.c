@@ -135,7 +135,7 @@ static void put_minor(struct strbuf *sb, const struct overview_look *lo)
 		const struct deletion *dl = deletions_at(lo->deletions, i);
 
 		waiting += dl->state == DELETION_WAITING;
-		if (dl->czxid != 0 && topic_is_internal(dl->topic) && (dl->state == DELETION_DONE || dl->state == DELETION_RECREATED))
+		if (identity_is_known(&dl->identity) && topic_is_internal(dl->topic) && (dl->state == DELETION_DONE || dl->state == DELETION_RECREATED))
 			strbuf_printf(sb, "%sinternal topic %s was deleted", sb->len ? "; " : "", dl->topic);
 	}
 	for (size_t i = 0; lo->problems && i < problems_count(lo->problems); i++)
@@ -143,14 +143,6 @@ static void put_minor(struct strbuf *sb, const struct overview_look *lo)
 	put_count(sb, waiting, "deletion", "deletions", " waiting");
 	put_count(sb, lo->throttles->n_left, "leftover throttle", "leftover throttles", "");
 	put_count(sb, others, "problem", "problems", "");
-}
-
-/* Nothing of it is sure: no session, or not all read in this one. */
-static const char *stale_text(const struct cluster *cl)
-{
-	if (cl->zk.conn.state != CONN_UP)
-		return cl->zk.loaded_once ? "no answer from ZooKeeper" : "not connected to ZooKeeper yet";
-	return cl->zk.loaded_once ? "reading again" : "still reading";
 }
 
 static enum overview_verdict judge(const struct overview_look *lo, struct strbuf *sb)
@@ -162,9 +154,9 @@ static enum overview_verdict judge(const struct overview_look *lo, struct strbuf
 	strbuf_init(&wrong);
 	put_wrong(&wrong, lo);
 	if (cluster_is_stale(cl)) {
-		put_piece(sb, stale_text(cl));
+		put_piece(sb, cluster_stale_reason(cl));
 		if (wrong.len > 0)
-			strbuf_printf(sb, "; %s %s", cl->zk.loaded_once ? "before:" : "so far:", wrong.s);
+			strbuf_printf(sb, "; %s %s", cluster_was_read(cl) ? "before:" : "so far:", wrong.s);
 	} else if (wrong.len > 0) {
 		ve = OVERVIEW_UNHEALTHY;
 		put_piece(sb, wrong.s);

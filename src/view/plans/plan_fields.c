@@ -26,7 +26,6 @@ void plan_item_load(
 	if (!it->tp || strcmp(it->tp->name, entry->topic) != 0)
 		it->tp = cluster_topic_find(it->cl, entry->topic);
 	it->pt = topic_partition_find(it->tp, entry->partition);
-	it->pt = plan_partition(it->cl, it->tp, it->pt, it->ar);
 }
 
 static struct plan_effect effect_of(const struct item *it)

@@ -15,14 +15,9 @@ static bool is_copying_to_dir(const struct cluster *cl, const struct plan_entry 
 
 static bool is_reassigning(const struct cluster *cl, const struct plan_entry *entry)
 {
-	const struct topic *tp = cluster_topic_find(cl, entry->topic);
-	struct arena *ar = arena_new(0);
-	const struct partition *pt =
-		plan_partition(cl, tp, topic_partition_find(tp, entry->partition), ar);
-	bool is_moving = pt && (pt->n_adding > 0 || pt->n_removing > 0);
+	const struct partition *pt = cluster_partition_find(cl, entry->topic, entry->partition);
 
-	arena_free(&ar);
-	return is_moving;
+	return pt && (pt->flags & PT_MOVING);
 }
 
 /* The check compares an entry with the target of a move in progress. */

@@ -43,18 +43,9 @@ struct value topic_get_name(const struct item *it)
 	return value_ranked((int64_t)it->at, CELL_NORMAL, it->tp->name);
 }
 
-static bool is_reported(const struct fact *fact)
-{
-	return fact->source == SOURCE_BROKERS && fact->know != KNOW_UNKNOWN;
-}
-
 struct value topic_get_source(const struct item *it)
 {
-	bool reported = is_reported(&it->tp->node) || (it->pt && is_reported(&it->pt->state));
-
-	for (size_t i = 0; !it->pt && !reported && i < it->tp->n_parts; i++)
-		reported = is_reported(&it->tp->parts[i].state);
-	return value_text(reported ? "brokers" : "zookeeper");
+	return value_text(topic_is_from_brokers(it->tp, it->pt) ? "brokers" : "zookeeper");
 }
 
 struct value partition_get_number(const struct item *it)

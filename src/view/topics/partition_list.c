@@ -13,7 +13,7 @@ enum { LIST_FIT = 28, LIST_MAX = 120 }; /* columns for a list of brokers */
 
 struct opened_topic {
 	bool was_there;
-	int64_t czxid; /* tells a recreated topic from the one that was opened */
+	struct identity identity; /* tells a recreated topic from the one that was opened */
 	wall_ms deleted, recreated;
 	size_t place; /* in cluster.topics, while topics_gen is the same */
 	uint64_t topics_gen;
@@ -113,27 +113,24 @@ static struct value get_changed(const struct item *it)
 	return it->pt->changed.ms ? value_time(VALUE_TIME, it->pt->changed) : state_number(it, 0);
 }
 
-/* The brokers' metadata doesn't say which replicas are being added or removed. */
-static bool knows_moves(const struct item *it)
-{
-	return it->tp->node.source == SOURCE_ZOOKEEPER;
-}
-
 static struct value get_adding(const struct item *it)
 {
-	return knows_moves(it) ? value_ids(partition_adding(it->pt), it->pt->n_adding)
-			       : value_unknown();
+	return topic_moves_are_known(it->cl, it->tp)
+		? value_ids(partition_adding(it->pt), it->pt->n_adding)
+		: value_unknown();
 }
 
 static struct value get_removing(const struct item *it)
 {
-	return knows_moves(it) ? value_ids(partition_removing(it->pt), it->pt->n_removing)
-			       : value_unknown();
+	return topic_moves_are_known(it->cl, it->tp)
+		? value_ids(partition_removing(it->pt), it->pt->n_removing)
+		: value_unknown();
 }
 
 static struct value is_moving(const struct item *it)
 {
-	return value_if(knows_moves(it), VALUE_BOOL, it->pt->flags & PT_MOVING);
+	return value_if(
+		topic_moves_are_known(it->cl, it->tp), VALUE_BOOL, it->pt->flags & PT_MOVING);
 }
 
 static struct value is_under(const struct item *it)
@@ -296,10 +293,10 @@ static size_t count(struct view *view)
 	}
 	opened->was_there = true;
 	opened->deleted = (wall_ms){ 0 };
-	if (opened->czxid != 0 && tp->czxid != 0 && tp->czxid != opened->czxid)
+	if (topic_replaces(tp, &opened->identity))
 		opened->recreated = tp->created.ms ? tp->created : view->now;
-	if (tp->czxid != 0)
-		opened->czxid = tp->czxid;
+	if (identity_is_known(&tp->identity))
+		opened->identity = tp->identity;
 	opened->place = cluster_topic_place(view->cl, view->arg, NULL);
 	opened->topics_gen = view->cl->topics_gen;
 	opened->labels = arena_alloc(view->kept, (view->cl->n_brokers + 1) * sizeof(size_t));
@@ -334,7 +331,7 @@ static void style(const struct item *it, struct row *row)
 		row_set_old(row);
 	else if (it->pt->flags & PT_OFFLINE)
 		row->style = CELL_WRONG;
-	else if (it->pt->state.source == SOURCE_BROKERS)
+	else if (fact_is_provisional(it->cl, &it->pt->state))
 		row->style = CELL_DIM;
 }
 

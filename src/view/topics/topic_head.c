@@ -207,7 +207,7 @@ static void head_unreadable(struct view *view, const struct topic *tp)
 
 static void head_warnings(struct view *view, const struct topic *tp, wall_ms recreated, struct strbuf *sb)
 {
-	if (tp->node.source == SOURCE_BROKERS)
+	if (fact_is_provisional(view->cl, &tp->node))
 		view_line(view, CELL_DIM, "Reported by the brokers. The topic's node in ZooKeeper is unknown.");
 	if (tp->deleting)
 		view_line(view, CELL_BUSY, "queued for deletion");

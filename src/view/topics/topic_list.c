@@ -165,8 +165,8 @@ static struct value is_deleting(const struct item *it)
 
 static struct value is_moving(const struct item *it)
 {
-	return value_if(topic_is_read(it->tp) && it->tp->node.source == SOURCE_ZOOKEEPER,
-		VALUE_BOOL, topic_count(&it->tp->counts, PT_MOVING));
+	return value_if(topic_is_read(it->tp) && topic_moves_are_known(it->cl, it->tp), VALUE_BOOL,
+		topic_count(&it->tp->counts, PT_MOVING));
 }
 
 static struct value is_internal(const struct item *it)
@@ -218,7 +218,7 @@ static void style(const struct item *it, struct row *row)
 		row->mark = '*';
 	if (topic_is_old(it->cl, it->tp))
 		row_set_old(row);
-	else if (topic_is_said(it->tp))
+	else if (it->cl->mode == MODE_ZOOKEEPER && topic_is_from_brokers(it->tp, NULL))
 		row->style = CELL_DIM;
 }
 
@@ -270,9 +270,11 @@ static void title(struct view *view)
 		view_title(view, "%s of %s topics%s; ", view_shown(view),
 			view_count(view, view->n_all), view_undecided(view));
 	is_wrong = title_problems(view);
-	if (!cl->zk.loaded && cl->zk.load_total > 0)
-		view_title(view, "reading %s of %s; ", view_count(view, cl->zk.load_done),
-			view_count(view, cl->zk.load_total));
+	unsigned done, total;
+
+	if (cluster_is_reading(cl, &done, &total))
+		view_title(view, "reading %s of %s; ", view_count(view, done),
+			view_count(view, total));
 	if (view->qu.n_words == 0)
 		view_title(view, "%s, ", view_counted(view, view->n_all, "topic"));
 	view_title(view, "%s",

@@ -117,10 +117,12 @@ static struct event *describe_dirs(struct world *w, int32_t id)
 static void add_setting(struct kafka_config *config, const char *key, const char *value)
 {
 	if (value)
-		config->v[config->n++] = (struct kafka_setting){ mem_strdup(key), mem_strdup(value) };
+		config->v[config->n++] =
+			(struct kafka_setting){ mem_strdup(key), mem_strdup(value) };
 }
 
-static void add_rate(struct world *w, int32_t id, struct kafka_config *config, enum throttle_setting s)
+static void add_rate(
+	struct world *w, int32_t id, struct kafka_config *config, enum throttle_setting s)
 {
 	const char *value = w->brokers[id].applied[s];
 

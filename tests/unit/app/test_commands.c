@@ -485,7 +485,7 @@ static void submit(struct gate_bench *be, struct command *cm)
 /* orders:0 moves from 1,2 to 4,2. The topic keeps its czxid. */
 static void start_move(struct gate_bench *be)
 {
-	be->fx->zxid = cluster_topic_find(facts(be).cl, "orders")->czxid - 1001;
+	be->fx->zxid = cluster_topic_find(facts(be).cl, "orders")->identity.czxid - 1001;
 	fixture_znode(be->fx, ORDERS,
 		"{\"version\":2,\"partitions\":{\"0\":[4,2,1],\"1\":[1,2]},\"adding_replicas\":{"
 		"\"0\":[4]},\"removing_replicas\":{\"0\":[1]}}");

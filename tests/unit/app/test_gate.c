@@ -103,7 +103,7 @@ static bool fake_send(void *ctx, const struct request *rq, struct err *err)
 	assert_true(rq->timeout_ms > 0);
 	assert_int_equal(rq->to, rq->api == REQUEST_DELETE_TOPICS ? TO_CONTROLLER : TO_ZOOKEEPER);
 	if (rq->api == REQUEST_DELETE_CONTROLLER)
-		assert_true(rq->items[0].czxid == fixture_cluster(w->fx)->zk.controller_czxid);
+		assert_true(rq->items[0].identity.czxid == fixture_cluster(w->fx)->zk.controller_term.czxid);
 	strbuf_printf(&w->told, "port %s", calls[rq->api]);
 	forget_out(w);
 	w->id = rq->id;
@@ -836,7 +836,7 @@ static void the_record_tells_who_what_and_how(void **state)
 	assert_string_equal(re->request, "DeleteTopics to the controller, at most 20 topics at a time");
 	assert_int_equal(re->danger, 3);
 	assert_int_equal(re->items[0].partitions, 3);
-	assert_true(re->items[0].czxid != 0);
+	assert_true(re->items[0].identity.czxid != 0);
 	world_free(w);
 }
 
@@ -926,7 +926,7 @@ static void answered_before(struct world *w, int outcome, int16_t kafka_error)
 	re->cluster_id = mem_strdup(fixture_cluster(w->fx)->cluster_id);
 	re->n_items = 1;
 	re->items = mem_array(1, sizeof(*re->items));
-	re->items[0] = (struct record_item){ .topic = mem_strdup("orders"), .czxid = w->cm->items[0].czxid, .outcome = outcome, .kafka_error = kafka_error };
+	re->items[0] = (struct record_item){ .topic = mem_strdup("orders"), .identity.czxid = w->cm->items[0].identity.czxid, .outcome = outcome, .kafka_error = kafka_error };
 	w->records[w->n_records++] = re;
 }
 
@@ -966,7 +966,7 @@ static void what_was_said_of_another_topic_of_that_name_does_not_count(void **st
 
 	(void)state;
 	answered_before(w, OUTCOME_REFUSED, 29);
-	w->records[0]->items[0].czxid++;
+	w->records[0]->items[0].identity.czxid++;
 	assert_int_equal(submit(w), GATE_OK);
 	answered_before(w, OUTCOME_REFUSED, 3);
 	assert_int_equal(submit(w), GATE_OK);

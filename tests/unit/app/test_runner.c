@@ -454,7 +454,7 @@ static void the_model_knows_the_partitions_and_rates_of_open_runs(void **state)
 	assert_non_null(cluster_run_of(cl, (struct replica_name){ NULL, -1, 3 }));
 	assert_null(cluster_run_of(cl, (struct replica_name){ NULL, -1, 1 }));
 	assert_true(cl->runs.saw(cl->runs.ctx, (struct replica_name){ "one", 1, 1 },
-		cluster_topic_find(cl, "one")->czxid));
+		&cluster_topic_find(cl, "one")->identity));
 	runner_free(&ann.rn);
 	assert_null(cl->runs.find);
 }

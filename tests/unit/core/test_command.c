@@ -113,7 +113,7 @@ static void a_topic_is_in_a_command_once_and_sorted(void **state)
 	assert_int_equal(w->cm->items[0].n_partitions, 3);
 	assert_int_equal(w->cm->items[0].n_replicas, 9);
 	assert_int_equal(w->cm->items[0].size_bytes, -1);
-	assert_true(w->cm->items[0].czxid != 0);
+	assert_true(w->cm->items[0].identity.czxid != 0);
 	assert_true(w->cm->items[1].by_hand);
 	world_free(w);
 }

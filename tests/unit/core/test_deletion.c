@@ -160,7 +160,7 @@ static void step(struct fixture *fx)
 
 static void print_deletion(struct strbuf *sb, const struct deletion *de)
 {
-	strbuf_printf(sb, "%s/%" PRId64 " %s %s %s why=%s next=%s act=%s acts=%u left=%" PRId64 " orphans=%d free=%" PRId64 " ended=%" PRId64 "\n", de->topic, de->czxid,
+	strbuf_printf(sb, "%s/%" PRId64 " %s %s %s why=%s next=%s act=%s acts=%u left=%" PRId64 " orphans=%d free=%" PRId64 " ended=%" PRId64 "\n", de->topic, de->identity.czxid,
 		de->rule, deletion_state_name(de->state), certainty_name((enum certainty)de->certainty), de->why, de->next, de->act, de->acts, de->bytes_left,
 		de->orphans, de->space_free_at.ms, de->ended_at.ms);
 	for (size_t i = 0; i < de->n_replicas; i++) {

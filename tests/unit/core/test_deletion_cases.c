@@ -267,7 +267,7 @@ static void di_08_tells_the_end_and_the_new_topic_apart(void **state)
 	de = run_to(ru, 10);
 	assert_int_equal(de->state, DELETION_RECREATED);
 	assert_int_equal(de->ended_at.ms, FIXTURE_START + ru->start + 3200);
-	assert_true(de->new_czxid != 0 && de->new_czxid != de->czxid);
+	assert_true(de->new_czxid != 0 && de->new_czxid != de->identity.czxid);
 	assert_false(cluster_topic_find(fixture_cluster(ru->fx), "orders")->deleting);
 	assert_int_equal(deletions_count(ru->ds), 1);
 	run_free(ru);

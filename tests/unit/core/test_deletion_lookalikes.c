@@ -439,7 +439,7 @@ static void p11_made_again_is_another_czxid(void **state)
 	fixture_children(st->fx, "/brokers/topics", again);
 	fixture_znode(st->fx, "/brokers/topics/t", "{\"version\":2,\"partitions\":{\"0\":[2]},\"adding_replicas\":{},\"removing_replicas\":{}}");
 	assert_topic(st, "T12 recreated certain");
-	assert_true(st->de->new_czxid != 0 && st->de->new_czxid != st->de->czxid);
+	assert_true(st->de->new_czxid != 0 && st->de->new_czxid != st->de->identity.czxid);
 	stage_free(&st);
 }
 

@@ -428,7 +428,7 @@ static void one_whose_node_was_never_read_is_told_too(void **state)
 	deletions_update(ds, fixture_cluster(st->fx), NULL, (mono_ms){ 1 + st->fx->at }, fixture_now(st->fx));
 	de = deletions_find(ds, "u");
 	assert_non_null(de);
-	assert_true(de->is_unmarked && de->czxid == 0 && de->state == DELETION_DONE && de->certainty == CERTAINTY_LIKELY);
+	assert_true(de->is_unmarked && de->identity.czxid == 0 && de->state == DELETION_DONE && de->certainty == CERTAINTY_LIKELY);
 	assert_int_equal(de->n_replicas, 0);
 	assert_null(strstr(de->end_reason, "No topic had this name"));
 	deletions_free(&ds);
@@ -474,7 +474,7 @@ static void a_marker_that_is_seen_after_its_topic_went_is_of_the_same_deletion(v
 	stage_look(st);
 	assert_int_equal(deletions_count(st->ds), 1);
 	assert_false(st->de->is_unmarked);
-	assert_true(st->de->czxid != 0);
+	assert_true(st->de->identity.czxid != 0);
 	stage_unmark(st);
 	assert_topic(st, "T11 done certain");
 	assert_int_equal(deletions_count(st->ds), 1);

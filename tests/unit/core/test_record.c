@@ -31,7 +31,7 @@ static struct record *example(enum record_phase phase, uint64_t id)
 	re->danger = 3;
 	re->n_items = 2;
 	re->items = mem_array(2, sizeof(*re->items));
-	re->items[0] = (struct record_item){ .topic = mem_strdup("a"), .czxid = 77, .partitions = 4, .replicas = 12, .size_bytes = 100, .outcome = RECORD_NO_OUTCOME };
+	re->items[0] = (struct record_item){ .topic = mem_strdup("a"), .identity.czxid = 77, .partitions = 4, .replicas = 12, .size_bytes = 100, .outcome = RECORD_NO_OUTCOME };
 	re->items[1] = (struct record_item){ .topic = mem_strdup("b\x1b[2J"), .partitions = -1, .replicas = -1, .size_bytes = -1, .outcome = RECORD_NO_OUTCOME };
 	return re;
 }

@@ -605,10 +605,11 @@ static void an_undo_leaves_out_a_recreated_topic(void **state)
 	entry(0, 1, 3, NULL);
 	run = run_new(plan, facts.cl, &(struct run_settings){ 0 }, facts.now);
 	run->parts[0].state = PART_DONE;
-	assert_true(run_saw_replica(run, left, facts.cl->topics[0]->czxid));
-	assert_false(run_saw_replica(run, (struct replica_name){ "t", 0, 4 }, run->parts[0].czxid));
-	run->parts[0].czxid++;
-	assert_false(run_saw_replica(run, left, facts.cl->topics[0]->czxid));
+	assert_true(run_saw_replica(run, left, &facts.cl->topics[0]->identity));
+	assert_false(
+		run_saw_replica(run, (struct replica_name){ "t", 0, 4 }, &run->parts[0].identity));
+	run->parts[0].identity.czxid++;
+	assert_false(run_saw_replica(run, left, &facts.cl->topics[0]->identity));
 	assert_string_equal(kinds(run_inverse(run, facts.cl)), "left-out");
 }
 

@@ -105,7 +105,7 @@ static void attempts_stay_on_the_first_screen(void **state)
 	fixture_loaded(fx);
 	(void)deletions_update(ds, fixture_cluster(fx), NULL, (mono_ms){ 1000 }, (wall_ms){ 1000 });
 	strbuf_clear(&text);
-	strbuf_printf(&text, "t/%lld", (long long)deletions_at(ds, 0)->czxid);
+	strbuf_printf(&text, "t/%lld", (long long)deletions_at(ds, 0)->identity.czxid);
 	vm = view_new(&deletion_page, fx->world, text.s);
 	fx->world->deletions = ds;
 	assert_true(view_update(vm, NULL, &all, (wall_ms){ 1000 }));

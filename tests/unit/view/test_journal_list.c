@@ -227,7 +227,7 @@ static void a_record_says_what_the_cluster_says_of_an_unknown_outcome(void **sta
 
 	add(w, 1, RECORD_INTENT, "orders", RECORD_NO_OUTCOME);
 	add(w, 2, RECORD_INTENT, "gone", RECORD_NO_OUTCOME);
-	add(w, 3, RECORD_INTENT, "payments_eu", RECORD_NO_OUTCOME)->items[0].czxid = 5;
+	add(w, 3, RECORD_INTENT, "payments_eu", RECORD_NO_OUTCOME)->items[0].identity.czxid = 5;
 	intents_fini(&w->open); /* it copied record 3 before the czxid was set */
 	intents_init(&w->open);
 	for (size_t i = 0; i < w->jf.n; i++)

@@ -84,7 +84,7 @@ static const struct move *load(const char *tree)
 /* Keeps the czxid, so that the topic isn't recreated. */
 static const struct move *set(const char *path, const char *data)
 {
-	fx->zxid = cluster_topic_find(fixture_cluster(fx), "orders")->czxid - 1001;
+	fx->zxid = cluster_topic_find(fixture_cluster(fx), "orders")->identity.czxid - 1001;
 	fixture_znode(fx, path, data);
 	return update();
 }

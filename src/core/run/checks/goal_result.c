@@ -39,8 +39,8 @@ static void count(struct remainder *left, const struct run *run, const struct to
 		return;
 	left->n_outside++;
 	if (tp)
-		left->n_newer +=
-			staying ? tp->czxid > staying->czxid : tp->created.ms > run->started_at.ms;
+		left->n_newer += staying ? identity_is_newer(&tp->identity, &staying->identity)
+					 : tp->created.ms > run->started_at.ms;
 }
 
 static struct remainder on_broker(const struct run *run, const struct cluster *cl, int32_t id)
@@ -134,13 +134,15 @@ static bool parse_drain(struct goal *goal, const char *text)
 
 void goal_count_staying(struct run *run, const struct cluster *cl)
 {
-	int64_t newest = 0;
+	struct identity newest = { 0 };
 	struct goal goal;
 
 	if (!parse_drain(&goal, run->goal))
 		return;
 	for (size_t t = 0; t < cl->n_topics; t++)
-		newest = cl->topics[t]->czxid > newest ? cl->topics[t]->czxid : newest;
+		if (!identity_is_known(&newest) ||
+			identity_is_newer(&cl->topics[t]->identity, &newest))
+			newest = cl->topics[t]->identity;
 	run->staying = mem_array(goal.brokers.n + 1, sizeof(*run->staying));
 	for (size_t i = 0; i < goal.brokers.n; i++) {
 		int32_t id = goal.brokers.v[i];

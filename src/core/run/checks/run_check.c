@@ -137,7 +137,7 @@ struct comparison run_compare(
 	const struct plan_entry *entry, const struct cluster *cl, struct arena *ar)
 {
 	const struct topic *tp = cluster_topic_find(cl, entry->topic);
-	const struct partition *pt = plan_partition(cl, tp, part_lookup(cl, entry), ar);
+	const struct partition *pt = topic_partition_find(tp, entry->partition);
 	struct comparison result = { PART_DONE, NULL };
 	int32_t ids[REPLICAS_MAX];
 

@@ -21,8 +21,9 @@ void run_set_uncleaned(struct run *run, const struct cluster *cl, const struct r
 		array_remove(run->uncleaned, run->n_uncleaned, at);
 	if (is_uncleaned) {
 		array_insert(run->uncleaned, run->n_uncleaned, at);
-		run->uncleaned[at] = (struct run_uncleaned){ part->target.topic,
-			part->target.partition, broker, br ? br->czxid : 0 };
+		run->uncleaned[at] =
+			(struct run_uncleaned){ part->target.topic, part->target.partition, broker,
+				br ? br->identity : (struct identity){ 0 } };
 	}
 	run->gen++;
 }
@@ -33,7 +34,7 @@ static void find_uncleaned(struct plan *out, const struct run *run, const struct
 	for (size_t i = 0; i < run->n_uncleaned; i++) {
 		const struct run_uncleaned *log = &run->uncleaned[i];
 		const struct broker *br = cluster_broker_find(cl, log->broker);
-		bool is_new = br && br->up && log->czxid && br->czxid > log->czxid;
+		bool is_new = br && br->up && identity_is_newer(&br->identity, &log->identity);
 
 		plan_report(out, &(struct plan_entry){ log->topic, .partition = log->partition },
 			is_new ? SEVERITY_INFO : SEVERITY_WARNING, "cleaning-off",
@@ -175,7 +176,7 @@ static void find_leftovers(struct plan *out, const struct run_part *part, const 
 		plan_report(out, entry, SEVERITY_WARNING, "leftover-replica",
 			"Broker %d keeps a leftover replica of %s. %s", id,
 			units_bytes(size, log->size_bytes),
-			tp && tp->czxid == part->czxid && part->sent_at.ms != 0
+			topic_is(tp, &part->identity) && part->sent_at.ms != 0
 				? "To remove it, reassign the partition to that broker and back. "
 				  "Don't delete its folder while the broker runs."
 				: "It may be of an earlier topic, so don't reassign the partition "

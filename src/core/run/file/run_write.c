@@ -47,7 +47,7 @@ static const struct run_field part_fields[] = {
 	{ "log_dirs", FIELD_DIRS, MAY(run_part, target) },
 	{ "from", FIELD_REPLICAS, MUST(run_part, original) },
 	{ "from_log_dirs", FIELD_DIRS, MAY(run_part, original) },
-	{ "czxid", FIELD_I64, MUST(run_part, czxid) },
+	{ "czxid", FIELD_I64, MUST(run_part, identity.czxid) },
 	{ "bytes", FIELD_I64, MAY(run_part, bytes), .min = -1 },
 	{ "copied", FIELD_I64, MAY(run_part, copied) },
 	{ "state", FIELD_ENUM, MUST(run_part, state), .max = PART_CANCELLED, .word = state_word },
@@ -82,7 +82,7 @@ static const struct run_field rate_fields[] = {
 
 static const struct run_field topic_fields[] = {
 	{ "topic", FIELD_TEXT, MUST(run_topic, name) },
-	{ "czxid", FIELD_I64, MUST(run_topic, czxid) },
+	{ "czxid", FIELD_I64, MUST(run_topic, identity.czxid) },
 	{ "before", FIELD_TEXT, MAY(run_topic, before) },
 	{ 0 },
 };
@@ -91,14 +91,14 @@ static const struct run_field uncleaned_fields[] = {
 	{ "topic", FIELD_TEXT, MUST(run_uncleaned, topic) },
 	{ "partition", FIELD_I32, MUST(run_uncleaned, partition) },
 	{ "broker", FIELD_I32, MUST(run_uncleaned, broker) },
-	{ "czxid", FIELD_I64, MAY(run_uncleaned, czxid) },
+	{ "czxid", FIELD_I64, MAY(run_uncleaned, identity.czxid) },
 	{ 0 },
 };
 
 static const struct run_field staying_fields[] = {
 	{ "broker", FIELD_I32, MUST(run_staying, broker) },
 	{ "replicas", FIELD_I32, MUST(run_staying, n_replicas) },
-	{ "czxid", FIELD_I64, MUST(run_staying, czxid) },
+	{ "czxid", FIELD_I64, MUST(run_staying, identity.czxid) },
 	{ 0 },
 };
 
