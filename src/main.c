@@ -73,11 +73,8 @@ static bool check_command(const struct options *opt, struct err *err)
 {
 	char profiles[ERR_TEXT_MAX];
 
-	if (opt->command != NULL || opt->has_zookeeper)
+	if (opt->command != NULL || opt->has_zookeeper || opt->bootstrap_server != NULL)
 		return true;
-	if (opt->bootstrap_server != NULL)
-		return err_set(err, ERR_USAGE, "the console needs ZooKeeper. Write: kafops --zookeeper zk1:2181,zk2:2181/kafka. "
-			"Commands work without ZooKeeper, as in: kafops topics --bootstrap-server %s", opt->bootstrap_server);
 	if (opt->cluster != NULL)
 		return err_set(err, ERR_USAGE, "the profile %s has no ZooKeeper servers. Write zookeeper = zk1:2181,zk2:2181/kafka into %s",
 			opt->cluster, opt->config.file);
@@ -94,6 +91,8 @@ static int run_console(const struct options *opt, struct reach *reach)
 
 	err_init(&err);
 	ask.operate = opt->policy.operate;
+	ask.only_brokers = opt->from == FROM_BROKERS;
+	ask.zookeeper = opt->has_zookeeper && !(ask.only_brokers && opt->bootstrap_server != NULL);
 	if (opt->replay_file != NULL)
 		exit_unblock(); /* no thread will be started, and a large trace takes a while to read */
 	ss = session_new(opt, reach, ask, &err);

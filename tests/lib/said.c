@@ -139,6 +139,8 @@ static void do_says(struct said *sd)
 	struct md_topic *mt = topic_of(sd, word(sd, 1));
 	struct md_partition *mp = &mt->partitions[mt->n_partitions++];
 
+	for (int i = 0; value(sd, "id") != NULL && i < MD_UUID_BYTES; i++)
+		mt->id[i] = (uint8_t)(number_of(sd, "id", 0) + i);
 	mp->partition = (int32_t)to_number(sd, word(sd, 2));
 	mp->leader = (int32_t)number_of(sd, "leader", BROKER_NONE);
 	mp->leader_epoch = (int32_t)number_of(sd, "epoch", -1);

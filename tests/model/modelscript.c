@@ -210,6 +210,8 @@ static void expect_topic(struct script *sc)
 		want(sc, what, know_words[tp->config_fact.know], strcmp(word(sc, 4), "present") == 0 ? "known" : word(sc, 4));
 	else if (strcmp(what, "from") == 0)
 		want(sc, what, source_words[tp->node.source], word(sc, 4));
+	else if (strcmp(what, "serial") == 0)
+		want_n(sc, what, tp->identity.serial, number(sc, 4));
 	else if (strcmp(what, "missing") == 0)
 		want_n(sc, what, tp->md_missing, number(sc, 4));
 	else if (strcmp(what, "size") == 0) {
@@ -268,6 +270,8 @@ static void expect_partition(struct script *sc)
 		str_printf(isr + strlen(isr), sizeof(isr) - strlen(isr), "%s%d", i ? "," : "", pt->isr[i]);
 	if (strcmp(what, "leader") == 0)
 		want_n(sc, what, pt->leader, number(sc, 5));
+	else if (strcmp(what, "replicas") == 0)
+		want_n(sc, what, pt->n_replicas, number(sc, 5));
 	else if (strcmp(what, "isr") == 0)
 		want(sc, what, isr, word(sc, 5));
 	else if (strcmp(what, "state") == 0)
@@ -501,6 +505,7 @@ static void do_at(struct script *sc) { sc->at = number(sc, 1); }
 static void do_epoch(struct script *sc) { sc->epoch = (uint32_t)number(sc, 1); }
 static void do_znode(struct script *sc) { do_read(sc, ZNODE_OK); }
 static void do_unreadable(struct script *sc) { do_read(sc, ZNODE_NO_PERMISSION); }
+static void do_alone(struct script *sc) { model_set_mode(sc->md, MODE_BROKERS); }
 static void do_loaded(struct script *sc) { apply(sc, event_new(EV_LOADED, sc->epoch, mono(sc), wall(sc))); }
 static void do_clear(struct script *sc) { model_changes_clear(sc->md); }
 static void do_scene(struct script *sc);
@@ -510,7 +515,7 @@ static void do_line(struct script *sc)
 	static const struct { const char *verb; void (*run)(struct script *); } verbs[] = {
 		{ "at", do_at }, { "epoch", do_epoch }, { "conn", do_conn }, { "stat", do_stat }, { "znode", do_znode },
 		{ "unreadable", do_unreadable }, { "absent", do_absent }, { "children", do_children }, { "loaded", do_loaded },
-		{ "clear", do_clear }, { "tick", do_tick }, { "expect", do_expect }, { "scene", do_scene },
+		{ "alone", do_alone }, { "clear", do_clear }, { "tick", do_tick }, { "expect", do_expect }, { "scene", do_scene },
 	};
 
 	if (do_said(sc))

@@ -10,7 +10,7 @@ struct fact;
 
 /* The data may be old or incomplete. */
 bool cluster_is_stale(const struct cluster *cl);
-/* Why, in a few words: "no answer from ZooKeeper". */
+/* Only while it is stale. Why, in a few words: "no answer from ZooKeeper". */
 const char *cluster_stale_reason(const struct cluster *cl);
 /* Why, as sentences for an operator whose change is refused. */
 const char *cluster_stale_advice(const struct cluster *cl);

@@ -38,6 +38,9 @@ struct model *model_new(void);
 void model_free(struct model **pp);
 const struct cluster *model_cluster(const struct model *md);
 
+/* Before the first event. The default is MODE_ZOOKEEPER. */
+void model_set_mode(struct model *md, enum cluster_mode mode);
+
 /* Takes `ev`. */
 void model_apply(struct model *md, struct event *ev);
 /* The same in parts, so that keys are answered between them: of an answer about very many topics some at a time, of any

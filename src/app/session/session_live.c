@@ -75,13 +75,16 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 
 bool live_open(struct session *ss, const struct options *opt, struct reach *reach, struct session_ask ask, struct err *err)
 {
+	bool has_zookeeper = ask.zookeeper && !ask.only_brokers;
+
+	model_set_mode(ss->model, has_zookeeper ? MODE_ZOOKEEPER : MODE_BROKERS);
 	ss->live.reach = reach;
 	ss->live.keeper.is_on = ask.memory && ask.zookeeper;
 	ss->live.may_write = ask.operate;
 	if (!str_copy(ss->zookeeper, sizeof(ss->zookeeper), ask.zookeeper ? opt->zookeeper : ""))
 		return err_set(err, ERR_LIMIT, "--zookeeper is too long");
 	if (opt->record_file != NULL) {
-		ss->live.record = trace_create(opt->record_file, opt->zookeeper, clock_wall(), err);
+		ss->live.record = trace_create(opt->record_file, has_zookeeper ? opt->zookeeper : "", clock_wall(), err);
 		if (ss->live.record == NULL)
 			return err_wrap(err, "--record");
 	}

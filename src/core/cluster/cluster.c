@@ -73,7 +73,7 @@ int8_t broker_may_delete(const struct broker *br)
 
 bool topic_moves_are_known(const struct cluster *cl, const struct topic *tp)
 {
-	return tp->node.source == SOURCE_ZOOKEEPER;
+	return cl->mode == MODE_BROKERS ? cl->reassigning_fact.know == KNOW_PRESENT : tp->node.source == SOURCE_ZOOKEEPER;
 }
 
 static int move_cmp(const struct reassigning *move, const char *topic, int32_t partition)
@@ -256,6 +256,8 @@ bool cluster_owner_is_known(const struct cluster *cl, const char *topic)
 {
 	const struct topic *tp = cluster_topic_find(cl, topic);
 
+	if (cl->mode == MODE_BROKERS)
+		return tp != NULL && tp->node.know == KNOW_PRESENT && topic_moves_are_known(cl, tp);
 	if (cl->topics_fact.source != SOURCE_ZOOKEEPER || !is_read(&cl->zk.markers_fact))
 		return false;
 	return tp != NULL ? tp->node.know == KNOW_PRESENT && tp->node.source == SOURCE_ZOOKEEPER : is_read(&cl->topics_fact);

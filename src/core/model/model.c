@@ -548,6 +548,11 @@ void model_free(struct model **pp)
 	mem_free(pp);
 }
 
+void model_set_mode(struct model *md, enum cluster_mode mode)
+{
+	md->cl.mode = mode;
+}
+
 void model_set_runs(struct model *md, struct run_lookup runs)
 {
 	md->cl.runs = runs;
@@ -561,10 +566,12 @@ void model_reset(struct model *md)
 	struct run_lookup runs = md->cl.runs;
 	uint64_t gen = md->cl.topics_gen, facts = md->cl.facts_gen, structure = md->cl.structure_gen;
 	bool waits_for_new = md->waits_for_new;
+	enum cluster_mode mode = md->cl.mode;
 
 	model_fini(md);
 	model_init(md);
 	md->waits_for_new = waits_for_new;
+	md->cl.mode = mode;
 	md->cl.runs = runs;
 	md->cl.topics_gen = gen + 1;
 	md->cl.facts_gen = facts + 1;

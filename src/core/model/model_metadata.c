@@ -160,13 +160,16 @@ static bool differs_from_state(const struct cluster *cl, const struct partition 
 
 static bool take_partition(const struct telling *te, struct topic *tp, struct partition *pt, const struct md_partition *mp)
 {
-	struct turn tu = { false, te->ev->seen_wall, te->ev->seen_wall };
+	bool is_alone = te->md->cl.mode == MODE_BROKERS;
+	struct turn tu = { is_alone, te->ev->seen_wall, te->ev->seen_wall };
 	bool fills = may_fill(&pt->state), changed = false;
 	bool differs = !fills && differs_from_state(&te->md->cl, pt, mp);
 	uint16_t flags = pt->flags;
 
 	if (!fills && !differs && mp->n_offline == 0 && pt->reported == NULL)
 		return false; /* nearly all, nearly always */
+	if (is_alone && model_is_behind(pt, mp))
+		return false;
 	model_tally(te->md, tp, pt, -1);
 	if (fills)
 		changed = fill_state(te, pt, mp);
@@ -187,6 +190,10 @@ static bool fill_node(const struct telling *te, struct topic *tp, const struct m
 	te->md->cl.n_topics_read -= tp->node.know == KNOW_PRESENT;
 	tp->node = model_fact(te->ev);
 	te->md->cl.n_topics_read += 1;
+	if (te->md->cl.mode == MODE_BROKERS)
+		model_identify(te->md, tp, mt);
+	if (te->md->cl.mode == MODE_BROKERS && changed)
+		model_disks_reflag(te->md, tp->name);
 	return changed;
 }
 
@@ -290,6 +297,10 @@ static void take_told(const struct telling *te, const struct md_topic *mt)
 	}
 	if (mt->n_partitions > 0)
 		model_observe_report(te->md, te->ev, mt->name, KNOW_PRESENT);
+	if (tp != NULL && cl->mode == MODE_BROKERS && model_is_recreated(te->md, tp, mt, te->ev)) {
+		model_topic_remove(te->md, tp);
+		tp = NULL;
+	}
 	if (tp == NULL && may_fill(&cl->topics_fact))
 		tp = model_topic_add(te->md, mt->name);
 	if (tp != NULL)
@@ -344,6 +355,11 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 	struct broker *br = model_broker_need(te->md, mb->id);
 	bool was_up = br->up;
 
+	if (!was_up && te->md->cl.mode == MODE_BROKERS) {
+		br->identity = (struct identity){ .serial = ++te->md->serial };
+		br->since_exact = cluster_brokers_are_known(&te->md->cl);
+		br->since = br->since_exact ? te->ev->seen_wall : (wall_ms){ 0 };
+	}
 	br->up = true;
 	br->reg = model_fact(te->ev);
 	if (br->has_info)
@@ -386,7 +402,7 @@ static void take_brokers(const struct telling *te)
 		br->reg = model_fact(te->ev);
 		br->reg.know = KNOW_ABSENT;
 		br->since = te->ev->seen_wall;
-		br->since_exact = false;
+		br->since_exact = cl->mode == MODE_BROKERS;
 	}
 	if (cl->broker_ids_fact.know == KNOW_UNKNOWN)
 		cl->broker_ids_since = te->ev->seen_wall;
@@ -529,6 +545,7 @@ void model_link(struct model *md, struct event *ev)
 void model_reassigning(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
+	bool was_known = cl->reassigning_fact.know == KNOW_PRESENT;
 
 	cl->brokers_seen = ev->seen;
 	cl->reassigning_fact = model_fact(ev);
@@ -542,6 +559,10 @@ void model_reassigning(struct model *md, struct event *ev)
 		cl->reassigning_asked = (mono_ms){ ev->seen.ms - cl->reassigning.round_trip };
 		memset(&ev->u.reassigning, 0, sizeof(ev->u.reassigning));
 		model_assign_listed(md, ev);
+	}
+	if (cl->mode == MODE_BROKERS && !was_known) {
+		cl->structure_gen++;
+		model_disks_reflag_all(md);
 	}
 }
 

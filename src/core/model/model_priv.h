@@ -25,6 +25,7 @@ struct model {
 	int64_t zk_offset;       /* ZooKeeper's clock less the monotonic one, at least; valid with has_zk_offset */
 	bool has_zk_offset;
 	wall_ms first_topic_id;  /* the earliest mtime of a topic node with an id; {0} none */
+	uint32_t serial;         /* of the newest identity */
 	uint32_t bits;            /* CHG_* */
 	struct topic **changed;   /* topics with `dirty` */
 	size_t n_changed, cap_changed;
@@ -82,6 +83,13 @@ void model_reported_free(struct reported_state **pp);
 struct md_topic;
 bool model_assign_reported(struct model *md, struct topic *tp, const struct md_topic *mt, const struct event *ev);
 void model_assign_listed(struct model *md, const struct event *ev);
+
+/* model_identity.c: without ZooKeeper */
+struct md_partition;
+bool model_is_recreated(const struct model *md, const struct topic *tp, const struct md_topic *mt, const struct event *ev);
+void model_identify(struct model *md, struct topic *tp, const struct md_topic *mt);
+/* The answer is older than what the model has. */
+bool model_is_behind(const struct partition *pt, const struct md_partition *mp);
 
 /* model_forget.c */
 /* The brokers turned out to be of another cluster, or this one another, as `ev` tells: nothing they said is kept. */

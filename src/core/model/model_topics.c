@@ -96,7 +96,7 @@ static void keep_config(struct model *md, struct topic *tp)
 {
 	struct waiting_config *wc;
 
-	if (tp->config_fact.know != KNOW_PRESENT)
+	if (tp->config_fact.know != KNOW_PRESENT || tp->config_fact.source == SOURCE_BROKERS)
 		return;
 	wc = mem_zalloc(sizeof(*wc));
 	wc->config = tp->config;

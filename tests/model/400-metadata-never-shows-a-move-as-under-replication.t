@@ -1,0 +1,33 @@
+# Metadata is ahead of the controller's list at the start of a move, and behind it at the end.
+alone
+at 1000
+link 1 up
+lives 1 2 3
+says a 0 leader=1 epoch=4 replicas=1,2 isr=1,2
+metadata 1 all controller=1
+reassigning 1
+at 2000
+lives 1 2 3
+says a 0 leader=1 epoch=5 replicas=1,3,2 isr=1,2
+metadata 1 all controller=1
+expect partition a 0 replicas 2
+expect total under 0
+at 2100
+reassigns a 0 replicas=1,3,2 adding=3 removing=2
+reassigning 1
+expect partition a 0 replicas 3
+expect partition a 0 moving yes
+expect total under 0
+at 3000
+reassigning 1
+at 3100
+lives 1 2 3
+says a 0 leader=1 epoch=5 replicas=1,3,2 isr=1,2
+metadata 1 all controller=1
+expect partition a 0 moving yes
+at 4000
+lives 1 2 3
+says a 0 leader=1 epoch=7 replicas=1,3 isr=1,3
+metadata 1 all controller=1
+expect partition a 0 replicas 2
+expect partition a 0 moving no
