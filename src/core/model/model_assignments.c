@@ -114,6 +114,8 @@ void model_assign_listed(struct model *md, const struct event *ev)
 			const struct assignment *move =
 				cluster_listed_move(&md->cl, tp->name, tp->parts[i].id);
 
+			if (move)
+				tp->parts[i].held_since.ms = 0;
 			list[i] = move ? *move : assignment_of(&tp->parts[i]);
 		}
 		if (assign(md, tp, list, tp->n_parts, ev))
