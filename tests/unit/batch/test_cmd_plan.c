@@ -336,6 +336,7 @@ static void without_zookeeper_the_controller_reports_the_moves(void **state)
 {
 	model_free(&fx->md);
 	fx->md = model_new();
+	model_set_mode(fx->md, MODE_BROKERS);
 	cluster = fixture_cluster(fx);
 	fixture_said(fx,
 		"lives 1 2 3 4\nsays t 0 leader=1 replicas=1,3,2 isr=1,2\nmetadata 1 all "
