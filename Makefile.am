@@ -67,6 +67,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_priv.h src/core/model/model_topics.c src/core/model/model_verdicts.c \
 	src/core/model/model_assignments.c src/core/model/model_identity.c src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
 	include/core/cluster/outcome.h src/core/cluster/outcome.c \
+	include/core/cluster/polls.def include/core/cluster/polls.h src/core/cluster/polls.c \
 	include/core/pattern/pattern.h src/core/pattern/pattern.c \
 	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c src/core/pattern/pattern_typo.c \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
@@ -265,12 +266,17 @@ libio_a_SOURCES = \
 	include/io/files/journal.h src/io/files/journal.c src/io/files/journal_read.c \
 	src/io/kafka/kafka_outcome.h src/io/kafka/kafka_outcome.c \
 	include/io/kafka/kafka_write.h src/io/kafka/kafka_write.c \
-	include/io/kafka/kanswer.h src/io/kafka/kanswer.c \
 	include/io/kafka/kclient.h src/io/kafka/kclient_parts.h src/io/kafka/kclient.c src/io/kafka/kclient_asks.c src/io/kafka/kclient_links.c src/io/kafka/kclient_login.c \
 	src/io/kafka/kconn.h src/io/kafka/kconn.c \
 	src/io/kafka/kconn_parts.h src/io/kafka/kconn_flights.c src/io/kafka/kconn_login.c src/io/kafka/kconn_who.c \
-	src/io/kafka/kpolls.h src/io/kafka/kpolls.c \
-	src/io/kafka/kpolls_parts.h src/io/kafka/kpolls_when.c \
+	include/io/polls/needs.h src/io/polls/needs.c \
+	include/io/polls/pace.h src/io/polls/pace.c \
+	include/io/polls/poll.h src/io/polls/poll.c \
+	include/io/polls/schedule.h src/io/polls/schedule.c \
+	src/io/polls/poll_disks.c \
+	src/io/polls/poll_metadata.c \
+	src/io/polls/poll_reassigning.c \
+	src/io/polls/poll_settings.c \
 	include/io/files/memory.h src/io/files/memory.c \
 	src/io/files/memory_parts.h src/io/files/memory_text.c \
 	include/io/net/net.h src/io/net/net.c \
@@ -307,7 +313,7 @@ libapp_a_SOURCES = \
 	src/app/options_parts.h src/app/options_habit.c src/app/options_profile.c \
 	include/app/reach.h src/app/reach.c \
 	include/app/session/session.h src/app/session/session.c \
-	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_queue.c src/app/session/session_replay.c \
+	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_needs.c src/app/session/session_replay.c \
 	include/app/planfile.h src/app/planfile.c \
 	include/app/draftfile.h src/app/draftfile.c \
 	include/app/runs/runner.h src/app/runs/runner.c \

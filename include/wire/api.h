@@ -14,12 +14,11 @@
 struct err;
 
 enum wire_api {
-#define API(id, key, name, versions, flexible_from, to, effect, since) WIRE_##id,
+#define API(id, key, name, versions, flexible_from, effect, since) WIRE_##id,
 #include "wire/apis.def"
 	WIRE_APIS
 };
 
-enum wire_to { WIRE_TO_ANY, WIRE_TO_BROKER, WIRE_TO_RESOURCE, WIRE_TO_CONTROLLER };
 enum wire_effect { WIRE_READS, WIRE_WRITES };
 
 struct wire_api_row {
@@ -27,7 +26,6 @@ struct wire_api_row {
 	const char *name;
 	uint32_t versions;     /* bit N: we have a codec for version N */
 	int16_t flexible_from; /* INT16_MAX when no version is flexible */
-	enum wire_to to;
 	enum wire_effect effect;
 	const char *since;     /* first Kafka version, "2.4" */
 };

@@ -249,37 +249,34 @@ bool asking_has_answer(const struct asking *as)
 
 /* ---- warnings --------------------------------------------------------------------------------- */
 
-/* One reason, and the brokers that gave it. */
-static void warn_brokers(struct batch_job *job, const char *what, const struct fact *(*fact)(const struct broker *br),
-	const char *(*why)(const struct broker *br), bool *is_partial)
+/* One warning for each reason, with the brokers that gave it. */
+static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 {
 	const struct cluster *cl = job->cl;
+	bool has_failed = poll_failure(cl, NULL, kind) != NULL;
 
+	if (has_failed)
+		batch_warn(job, "can't read the brokers' %s: %s", poll_name(kind), poll_failure(cl, NULL, kind));
 	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const char *why = poll_failure(cl, cl->brokers[i], kind);
+		bool is_first = why != NULL;
 		struct strbuf ids;
 		size_t n = 0;
-		bool is_first = true;
 
-		if (fact(cl->brokers[i])->know != KNOW_UNREADABLE)
-			continue;
-		for (size_t j = 0; j < i; j++)
-			is_first &= fact(cl->brokers[j])->know != KNOW_UNREADABLE || strcmp(why(cl->brokers[j]), why(cl->brokers[i])) != 0;
+		for (size_t j = 0; is_first && j < i; j++)
+			is_first = !str_same(poll_failure(cl, cl->brokers[j], kind), why);
 		if (!is_first)
 			continue;
 		strbuf_init(&ids);
 		for (size_t j = i; j < cl->n_brokers; j++)
-			if (fact(cl->brokers[j])->know == KNOW_UNREADABLE && strcmp(why(cl->brokers[j]), why(cl->brokers[i])) == 0)
+			if (str_same(poll_failure(cl, cl->brokers[j], kind), why))
 				strbuf_printf(&ids, "%s%d", n++ > 0 ? ", " : "", cl->brokers[j]->id);
-		batch_warn(job, "can't read the %s of broker%s %s: %s", what, n == 1 ? "" : "s", ids.s, why(cl->brokers[i]));
+		batch_warn(job, "can't read the %s of broker%s %s: %s", poll_name(kind), n == 1 ? "" : "s", ids.s, why);
 		strbuf_fini(&ids);
-		*is_partial = true;
+		has_failed = true;
 	}
+	return has_failed;
 }
-
-static const struct fact *disks_fact(const struct broker *br) { return &br->disks_fact; }
-static const char *disks_why(const struct broker *br) { return why_text(br->disks_why); }
-static const struct fact *settings_fact(const struct broker *br) { return &br->settings_fact; }
-static const char *settings_why(const struct broker *br) { return why_text(br->settings_why); }
 
 bool asking_warn(const struct asking *as, struct batch_job *job)
 {
@@ -289,13 +286,9 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 		batch_warn(job, "%s", asked_reason(&as->zookeeper));
 	if (as->brokers.has_failed)
 		batch_warn(job, "brokers: %s", asked_reason(&as->brokers));
-	if (as->brokers.is_asked && !as->brokers.has_failed) {
-		warn_brokers(job, "log dirs", disks_fact, disks_why, &is_partial);
-		warn_brokers(job, "settings", settings_fact, settings_why, &is_partial);
-		if (job->cl->metadata_fact.know == KNOW_UNREADABLE && (as->ask.brokers & ASK_METADATA)) {
-			batch_warn(job, "can't read the brokers' metadata: %s", why_text(job->cl->metadata_why));
-			is_partial = true;
-		}
-	}
+	/* Metadata, the first poll, comes last. */
+	for (int k = 1; !as->brokers.has_failed && k <= POLL_KINDS; k++)
+		if (as->ask.brokers >> k % POLL_KINDS & 1)
+			is_partial |= warn_poll(job, k % POLL_KINDS);
 	return is_partial || as->zookeeper.has_failed || as->brokers.has_failed;
 }

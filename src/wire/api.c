@@ -12,8 +12,8 @@ enum { VERSION_MAX = 31 };
 #define NEVER INT16_MAX
 
 static const struct wire_api_row rows[WIRE_APIS] = {
-#define API(id, key, name, versions, flexible_from, to, effect, since) \
-	[WIRE_##id] = { key, name, versions, flexible_from, WIRE_TO_##to, WIRE_##effect, since },
+#define API(id, key, name, versions, flexible_from, effect, since) \
+	[WIRE_##id] = { key, name, versions, flexible_from, WIRE_##effect, since },
 #include "wire/apis.def"
 };
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What the brokers' word costs in a large cluster, after it has come: decoding on the kafka thread (io/kafka/kanswer), and on
+ * What the brokers' word costs in a large cluster, after it has come: decoding on the kafka thread (io/polls/poll), and on
  * the UI thread the model's turn, which keeps keys waiting. Prints a line a figure: name TAB value TAB unit. Times are of the
  * processor.
  *
@@ -22,7 +22,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "core/model/model.h"
-#include "io/kafka/kanswer.h"
+#include "io/polls/poll.h"
 #include "tests/bench/answers.h"
 #include "wire/header.h"
 
@@ -57,13 +57,13 @@ static struct event *decode(const struct wire_writer *wr, enum wire_api api, int
 {
 	double begun = now_ms();
 	struct wire_reader rd;
-	struct kanswer an = { .api = api, .version = version, .broker = broker, .is_all = true, .rd = &rd, .seen = { 2 }, .seen_wall = bench_now };
+	struct poll_answer an = { .poll = poll_find(wire_api_get(api)->key, NULL), .version = version, .broker = broker, .rd = &rd, .seen = { 2 }, .seen_wall = bench_now };
 	struct event *ev = NULL;
 	struct err err;
 
 	err_init(&err);
 	if (wire_response_begin(&rd, wr->data, wr->n, api, version, 0, &err))
-		ev = kanswer_event(&an, &err);
+		ev = poll_decode(&an, &err);
 	if (ev == NULL || ev->know != KNOW_PRESENT) {
 		fprintf(stderr, "wordbench: %s\n", ev != NULL ? ev->why : err.text);
 		exit(EXIT_FAILURE);

@@ -62,10 +62,10 @@ since() { seen=$(($(wc -l <"$scratch/watch") + 1)); }
 
 ok 'metadata is what describe says of ZooKeeper, partition by partition' poll same_metadata
 ok 'log dirs are what kafka-log-dirs says' poll same_disks
-is 'each question was asked once' "$(of metadata 1 | wc -l),$(of 'log dirs' 1 | wc -l),$(of 'broker settings' 1 | wc -l),$(of reassigning 1 | wc -l),$(of 'brokers asked' 1 | wc -l)" 1,3,3,1,1
+is 'each question was asked once' "$(of metadata 1 | wc -l),$(of 'log dirs' 1 | wc -l),$(of settings 1 | wc -l),$(of reassigning 1 | wc -l),$(of 'brokers asked' 1 | wc -l)" 1,3,3,1,1
 is 'the controller is named' "$(of metadata .controller)" "$(sandbox controller)"
 is 'the controller is asked for reassignments' "$(of reassigning .broker)" "$(sandbox controller)"
-is 'settings are those in force' "$(of 'broker settings' '.settings["delete.topic.enable"]' | sort -u)" true
+is 'settings are those in force' "$(of settings '.settings["delete.topic.enable"]' | sort -u)" true
 
 once --bootstrap "${brokers[1]#*=}"
 is 'one bootstrap server leads to all brokers' "$(of 'log dirs' .broker | sort | paste -sd,)" 1,2,3

@@ -300,7 +300,7 @@ const char fuzz_corpus[] = "tests/wire/vectors";
 
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "buf", .n_ways = 2, .run = fuzz_buf }, /* classic, flexible */
-#define API(id, key, api_name, versions, flexible_from, to, effect, since) \
+#define API(id, key, api_name, versions, flexible_from, effect, since) \
 	{ .name = api_name, .which = WIRE_##id, .n_ways = N_VERSIONS(versions), .run = fuzz_api, .is_seed = is_answer, .skip = WIRE_PREFIX_BYTES },
 #include "wire/apis.def"
 };

@@ -3,7 +3,7 @@
 REPLAY_MAIN = tests/fuzz/fuzz.c tests/fuzz/replay.c
 test_programs += \
 	tests/fuzz/replay_files \
-	tests/fuzz/replay_kanswer \
+	tests/fuzz/replay_polls \
 	tests/fuzz/replay_plans \
 	tests/fuzz/replay_profiles \
 	tests/fuzz/replay_runs \
@@ -12,7 +12,7 @@ test_programs += \
 	tests/fuzz/replay_zkdata
 tests_fuzz_replay_files_SOURCES = tests/fuzz/fuzz_files.c $(REPLAY_MAIN)
 tests_fuzz_replay_files_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
-tests_fuzz_replay_kanswer_SOURCES = tests/fuzz/fuzz_kanswer.c $(REPLAY_MAIN)
+tests_fuzz_replay_polls_SOURCES = tests/fuzz/fuzz_polls.c $(REPLAY_MAIN)
 tests_fuzz_replay_plans_SOURCES = tests/fuzz/fuzz_plans.c $(REPLAY_MAIN)
 tests_fuzz_replay_profiles_SOURCES = tests/fuzz/fuzz_profiles.c $(REPLAY_MAIN)
 tests_fuzz_replay_runs_SOURCES = tests/fuzz/fuzz_runs.c $(REPLAY_MAIN)
@@ -24,7 +24,7 @@ if FUZZ
 FUZZER_MAIN = tests/fuzz/fuzz.c tests/fuzz/libfuzzer.c
 test_programs += \
 	tests/fuzz/fuzz_files \
-	tests/fuzz/fuzz_kanswer \
+	tests/fuzz/fuzz_polls \
 	tests/fuzz/fuzz_plans \
 	tests/fuzz/fuzz_profiles \
 	tests/fuzz/fuzz_runs \
@@ -34,8 +34,8 @@ test_programs += \
 tests_fuzz_fuzz_files_SOURCES = tests/fuzz/fuzz_files.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_files_LDADD = $(tests_fuzz_replay_files_LDADD)
 tests_fuzz_fuzz_files_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
-tests_fuzz_fuzz_kanswer_SOURCES = tests/fuzz/fuzz_kanswer.c $(FUZZER_MAIN)
-tests_fuzz_fuzz_kanswer_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_polls_SOURCES = tests/fuzz/fuzz_polls.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_polls_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_plans_SOURCES = tests/fuzz/fuzz_plans.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_plans_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_profiles_SOURCES = tests/fuzz/fuzz_profiles.c $(FUZZER_MAIN)

@@ -2,7 +2,7 @@
 /*
  * A whole cluster and a console before it, in one process and on one virtual clock: an ensemble (sim_zk.c), brokers (sim_broker.c) and the
  * controller's deletion machine (sim_controller.c, sim_states.c, sim_tdm.c), and a console made of the real parts (sim_console.c, sim_kafka.c, sim_answers.c: zk_watch
- * and kpolls behind fake servers, the model, the deletions, the views, the gate). What happens is a plan (sim_plan.c); one event is taken a
+ * and schedule behind fake servers, the model, the deletions, the views, the gate). What happens is a plan (sim_plan.c); one event is taken a
  * step, and after each one it is checked that nothing is told that is not so (sim_check.c, sim_recount.c).
  *
  * The console gets what a real one gets: answers of the ensemble in its order, answers of brokers in theirs, late or lost. The checks

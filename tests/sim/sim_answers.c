@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a broker answers at the moment it takes a question, as io/kafka/kanswer tells it. */
+/* What a broker answers at the moment it takes a question, as io/polls/poll tells it. */
 #include <string.h>
 
 #include "base/mem.h"
@@ -38,7 +38,7 @@ static bool is_asked(const struct sim_ask *as, int t)
 	for (size_t i = 0; i < as->n_names; i++)
 		if (strcmp(as->names[i], sim_name(t)) == 0)
 			return true;
-	return as->kind == KPOLL_METADATA;
+	return as->kind == POLL_METADATA;
 }
 
 static void put_brokers(struct sim *si, struct metadata_answer *ma)
@@ -55,7 +55,7 @@ static struct event *answer_metadata(struct sim *si, const struct sim_broker *br
 	struct event *ev = of_broker(si, EV_METADATA, br->id);
 
 	ma->arena = arena_new(0);
-	ma->is_all = as->kind == KPOLL_METADATA;
+	ma->is_all = as->kind == POLL_METADATA;
 	ma->md.controller = br->controller;
 	ma->md.cluster_id = "c2ltdWxhdGVkLWNsdXN0ZQ";
 	ma->md.topics = arena_alloc(ma->arena, (SIM_TOPICS + SIM_ASK_NAMES) * sizeof(*ma->md.topics));
@@ -170,9 +170,9 @@ static struct event *answer_moves(struct sim *si, const struct sim_broker *br)
 struct event *sim_answer(struct sim *si, struct sim_broker *br, const struct sim_ask *as)
 {
 	switch (as->kind) {
-	case KPOLL_DISKS: return answer_disks(si, br);
-	case KPOLL_SETTINGS: return answer_settings(si, br);
-	case KPOLL_REASSIGNING: return answer_moves(si, br);
+	case POLL_DISKS: return answer_disks(si, br);
+	case POLL_SETTINGS: return answer_settings(si, br);
+	case POLL_REASSIGNING: return answer_moves(si, br);
 	default: return answer_metadata(si, br, as);
 	}
 }

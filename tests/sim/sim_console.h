@@ -10,7 +10,7 @@
 #include "core/change/intents.h"
 #include "core/change/port_write.h"
 #include "core/change/record.h"
-#include "src/io/kafka/kpolls.h"
+#include "io/polls/schedule.h"
 #include "src/io/zookeeper/zk_watch.h"
 #include "tests/sim/sim.h"
 #include "core/world/world_facts.h"
@@ -21,7 +21,7 @@ enum { SIM_RECORDS = 256, SIM_ANSWERS = 128, SIM_KEPT = 32, SIM_ASK_NAMES = 6 };
 
 /* A question on its way. */
 struct sim_ask {
-	enum kpoll kind;
+	enum poll_kind kind;
 	int32_t broker;
 	uint32_t conn;
 	int64_t asked, made, from; /* made: when the broker took it; from: of the console that asks */
@@ -29,7 +29,7 @@ struct sim_ask {
 	size_t n_names;
 };
 
-/* A connection to a broker; one request of a kind at a time, as kpolls has it. */
+/* A connection to a broker; one request of a kind at a time, as schedule has it. */
 struct sim_link {
 	bool is_listed;
 	uint8_t state;          /* enum link_state */
@@ -45,7 +45,7 @@ struct sim_link {
 struct sim_reading { int64_t last, before; };
 
 struct sim_links {
-	struct kpolls *polls;
+	struct schedule *polls;
 	struct sim_link v[SIM_BROKERS + 1];
 	bool is_asked;
 	uint32_t wake;          /* of the last timer set */

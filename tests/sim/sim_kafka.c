@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The console's connections to brokers, as io/kafka/kclient holds them: whom io/kafka/kpolls wants asked, and when, and what is told of a connection that fails or falls silent. Answers of two brokers overtake each other, and ZooKeeper's.
+ * The console's connections to brokers, as io/kafka/kclient holds them: whom io/polls/schedule wants asked, and when, and what is told of a connection that fails or falls silent. Answers of two brokers overtake each other, and ZooKeeper's.
  */
 #include <string.h>
 
@@ -48,9 +48,9 @@ static void set_state(struct sim *si, int32_t id, enum link_state state)
 
 static void give_up(struct sim *si, int32_t id, unsigned kinds)
 {
-	if (kinds & (1u << KPOLL_DISKS))
+	if (kinds & (1u << POLL_DISKS))
 		sim_console_event(si, event_of_broker(EV_DISKS, id, "it can't be reached", sim_mono(si), sim_wall(si)));
-	if (kinds & (1u << KPOLL_SETTINGS))
+	if (kinds & (1u << POLL_SETTINGS))
 		sim_console_event(si, event_of_broker(EV_BROKER_SETTINGS, id, "it can't be reached", sim_mono(si), sim_wall(si)));
 }
 
@@ -65,8 +65,8 @@ static void fail(struct sim *si, int32_t id, const char *why)
 		ln->backoff = 0;
 	ln->conn++;
 	str_printf(ln->error, sizeof(ln->error), "%s", why);
-	ln->retry_at = si->now + kpolls_retry(li->polls, &ln->backoff, false, sim_mono(si));
-	given = kpolls_link(li->polls, id, KPOLLS_LINK_FAILED, sim_mono(si));
+	ln->retry_at = si->now + schedule_retry(li->polls, &ln->backoff, false, sim_mono(si));
+	given = schedule_link(li->polls, id, LINK_FAILED, sim_mono(si));
 	set_state(si, id, LINK_FAILED);
 	give_up(si, id, given);
 }
@@ -114,7 +114,7 @@ static void connected(struct sim *si, int64_t a, int64_t b, void *p)
 		ln->tries = 0;
 		ln->wants_back = false;
 		ln->up_at = si->now;
-		kpolls_link(links(si)->polls, as->broker, KPOLLS_LINK_UP, sim_mono(si));
+		schedule_link(links(si)->polls, as->broker, LINK_UP, sim_mono(si));
 		set_state(si, as->broker, LINK_UP);
 	} else if (si->now - as->asked >= SIM_REQUEST_MS) {
 		fail(si, as->broker, "no answer");
@@ -142,12 +142,12 @@ static void connect_to(struct sim *si, int32_t id)
 static void note_reading(struct sim *si, const struct sim_ask *as)
 {
 	struct sim_links *li = links(si);
-	struct sim_reading *rd = as->kind == KPOLL_DISKS ? &li->disks[as->broker] : as->kind == KPOLL_QUEUED ? &li->word : NULL;
+	struct sim_reading *rd = as->kind == POLL_DISKS ? &li->disks[as->broker] : as->kind == POLL_QUEUED ? &li->word : NULL;
 
 	if (rd == NULL)
 		return;
 	/* The first of a row of questions has no reading before it. */
-	rd->before = as->kind == KPOLL_QUEUED && as->made - rd->last > 12000 ? as->made : rd->last;
+	rd->before = as->kind == POLL_QUEUED && as->made - rd->last > 12000 ? as->made : rd->last;
 	rd->last = as->made;
 }
 
@@ -171,7 +171,7 @@ static void arrived(struct sim *si, int64_t slot, int64_t b, void *p)
 	ln->last_answer = si->now;
 	ln->is_silent = false;
 	if (ev == NULL) {
-		kpolls_not_controller(li->polls, as->broker, sim_mono(si));
+		schedule_not_controller(li->polls, as->kind, as->broker, sim_mono(si));
 		pump(si);
 		return;
 	}
@@ -179,8 +179,8 @@ static void arrived(struct sim *si, int64_t slot, int64_t b, void *p)
 	ev->seen = sim_mono(si);
 	ev->seen_wall = sim_wall(si);
 	if (ev->kind == EV_METADATA)
-		kpolls_controller(li->polls, ev->u.metadata->md.controller);
-	kpolls_answered(li->polls, as->kind, as->broker, 200, false, sim_mono(si));
+		schedule_controller(li->polls, ev->u.metadata->md.controller);
+	schedule_answered(li->polls, as->kind, as->broker, 200, false, sim_mono(si));
 	sim_console_event(si, ev);
 	if (si->now - ln->since >= 5000) {
 		ln->since = si->now;
@@ -230,12 +230,12 @@ static void taken(struct sim *si, int64_t a, int64_t b, void *p)
 	}
 }
 
-static void ask(struct sim *si, enum kpoll kind, int32_t id)
+static void ask(struct sim *si, enum poll_kind kind, int32_t id)
 {
 	struct sim_ask as = { .kind = kind, .broker = id, .conn = links(si)->v[id].conn, .asked = si->now, .from = si->con->no };
 	const struct cluster *cl = model_cluster(si->con->md);
 
-	for (size_t i = 0; kind == KPOLL_QUEUED && i < cl->n_histories && as.n_names < SIM_ASK_NAMES; i++)
+	for (size_t i = 0; kind == POLL_QUEUED && i < cl->n_histories && as.n_names < SIM_ASK_NAMES; i++)
 		if (history_is_live(cl->histories[i]) && strlen(cl->histories[i]->topic) < sizeof(as.names[0]))
 			str_printf(as.names[as.n_names++], sizeof(as.names[0]), "%s", cl->histories[i]->topic);
 	again(si, sim_between(si, 1, 5), taken, &as);
@@ -248,7 +248,7 @@ static bool is_wanted(const struct sim *si, int32_t id)
 	const struct sim_link *ln = &links(si)->v[id];
 
 	return ln->is_listed && (ln->state == LINK_NONE || ln->state == LINK_FAILED) &&
-		(kpolls_needs(links(si)->polls, id, sim_mono(si)) || ln->wants_back);
+		(schedule_needs(links(si)->polls, id, sim_mono(si)) || ln->wants_back);
 }
 
 static void wake(struct sim *si, int64_t no, int64_t from, void *p)
@@ -261,7 +261,7 @@ static void wake(struct sim *si, int64_t no, int64_t from, void *p)
 static void sleep_until_due(struct sim *si)
 {
 	struct sim_links *li = links(si);
-	int64_t at = kpolls_deadline(li->polls, sim_mono(si)).ms;
+	int64_t at = schedule_deadline(li->polls, sim_mono(si)).ms;
 
 	at = at != 0 ? at - 100000 : INT64_MAX;
 	for (int id = 1; id <= si->n_brokers; id++)
@@ -275,13 +275,13 @@ static void sleep_until_due(struct sim *si)
 static void settle_first(struct sim *si)
 {
 	struct sim_links *li = links(si);
-	unsigned given = kpolls_give_up(li->polls);
+	unsigned given = schedule_give_up(li->polls);
 
-	if (given & (1u << KPOLL_METADATA))
+	if (given & (1u << POLL_METADATA))
 		sim_console_event(si, event_of_broker(EV_METADATA, BROKER_NONE, "nobody can be reached", sim_mono(si), sim_wall(si)));
-	if (given & (1u << KPOLL_REASSIGNING))
+	if (given & (1u << POLL_REASSIGNING))
 		sim_console_event(si, event_of_broker(EV_REASSIGNING, BROKER_NONE, "nobody can be reached", sim_mono(si), sim_wall(si)));
-	if (li->is_asked || !kpolls_is_first_over(li->polls))
+	if (li->is_asked || !schedule_is_first_over(li->polls))
 		return;
 	li->is_asked = true;
 	sim_console_event(si, event_of_broker(EV_BROKERS_ASKED, BROKER_NONE, NULL, sim_mono(si), sim_wall(si)));
@@ -290,13 +290,13 @@ static void settle_first(struct sim *si)
 static void pump(struct sim *si)
 {
 	struct sim_links *li = links(si);
-	enum kpoll kind;
+	enum poll_kind kind;
 	int32_t id;
 
 	for (id = 1; id <= si->n_brokers; id++)
 		if (is_wanted(si, id) && si->now >= li->v[id].retry_at)
 			connect_to(si, id);
-	while (kpolls_next(li->polls, sim_mono(si), &kind, &id))
+	while (schedule_next(li->polls, sim_mono(si), &kind, &id))
 		ask(si, kind, id);
 	settle_first(si);
 	sleep_until_due(si);
@@ -319,7 +319,7 @@ static void part_with(struct sim *si, int32_t id)
 	struct sim_link *ln = &links(si)->v[id];
 	bool was_there = ln->state != LINK_NONE;
 
-	kpolls_link(links(si)->polls, id, KPOLLS_LINK_NONE, sim_mono(si));
+	schedule_link(links(si)->polls, id, LINK_NONE, sim_mono(si));
 	ln->conn++;
 	if (was_there)
 		set_state(si, id, LINK_NONE);
@@ -351,7 +351,7 @@ static void tell_brokers(struct sim *si, const struct cluster *cl)
 			part_with(si, id);
 		li->v[id].is_listed = is_listed[id];
 	}
-	kpolls_brokers(li->polls, ids, n, sim_mono(si));
+	schedule_brokers(li->polls, ids, n, sim_mono(si));
 }
 
 static mono_ms hot_until(const struct sim *si, wall_ms since)
@@ -363,7 +363,8 @@ static mono_ms hot_until(const struct sim *si, wall_ms since)
 
 static void tell_queue(struct sim *si, const struct cluster *cl)
 {
-	struct kclient_host hosts[SIM_BROKERS];
+	struct poll_subject hosts[SIM_BROKERS], topic = { .topic = "any" };
+	struct needs needs = { .controller = cl->controller.broker };
 	size_t n = 0, n_topics = 0;
 	mono_ms hot = { 0 };
 	bool is_known = cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER;
@@ -383,7 +384,7 @@ static void tell_queue(struct sim *si, const struct cluster *cl)
 				}
 		}
 		if (is_host)
-			hosts[n++] = (struct kclient_host){ id, until };
+			hosts[n++] = (struct poll_subject){ .broker = id, .hot_until = until };
 	}
 	for (size_t i = 0; i < cl->n_histories; i++)
 		if (history_is_live(cl->histories[i])) {
@@ -392,7 +393,11 @@ static void tell_queue(struct sim *si, const struct cluster *cl)
 			n_topics++;
 			hot = at.ms > hot.ms ? at : hot;
 		}
-	kpolls_queued(links(si)->polls, n_topics > 0, hot, is_known ? cl->controller.broker : BROKER_NONE, hosts, n);
+	topic.hot_until = hot;
+	needs.has_controller = is_known;
+	needs.subjects[POLL_QUEUED] = (struct poll_subjects){ &topic, n_topics > 0 };
+	needs.subjects[POLL_DISKS] = (struct poll_subjects){ hosts, n };
+	schedule_follow(links(si)->polls, &needs);
 }
 
 void sim_links_turn(struct sim *si, uint32_t bits)
@@ -409,9 +414,9 @@ void sim_links_turn(struct sim *si, uint32_t bits)
 
 void sim_links_begin(struct sim *si)
 {
-	unsigned kinds = 1u << KPOLL_METADATA | 1u << KPOLL_QUEUED | 1u << KPOLL_REASSIGNING | 1u << KPOLL_DISKS | 1u << KPOLL_SETTINGS;
+	unsigned kinds = 1u << POLL_METADATA | 1u << POLL_QUEUED | 1u << POLL_REASSIGNING | 1u << POLL_DISKS | 1u << POLL_SETTINGS;
 
-	links(si)->polls = kpolls_new(&kpolls_times_usual, kinds, false, si->plan.seed + (uint64_t)si->now);
+	links(si)->polls = schedule_new((struct poll_times[]){ poll_times_usual() }, kinds, false, si->plan.seed + (uint64_t)si->now);
 	for (int id = 1; id <= si->n_brokers; id++)
 		links(si)->disks[id].last = links(si)->disks[id].before = si->now;
 	links(si)->word.last = links(si)->word.before = si->now;
@@ -421,7 +426,7 @@ void sim_links_end(struct sim *si)
 {
 	for (size_t i = 0; i < SIM_ANSWERS; i++)
 		event_free(&links(si)->answers[i]);
-	kpolls_free(&links(si)->polls);
+	schedule_free(&links(si)->polls);
 }
 
 /* What is told may be as old as the reading and the one before. */

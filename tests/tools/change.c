@@ -39,13 +39,16 @@
 #include "io/zookeeper/zk.h"
 #include "io/zookeeper/zk_write.h"
 #include "tests/lib/change.h"
+#include "tests/lib/needs.h"
+
+static struct needs needs;
 
 enum { ADDRESSES_MAX = 16, NAMES_MAX = 600, LINE_MAX_BYTES = 65536, IDS_MAX = 1000 };
 
 static struct client_config config = { .request_timeout_ms = CLIENT_REQUEST_TIMEOUT_DEFAULT_MS };
 static struct zk_options zo = { .session_timeout = 10000, .may_write = true };
 static struct kclient_options ko = { .config = &config, .may_write = true };
-static struct kclient_address brokers[ADDRESSES_MAX], bootstrap[ADDRESSES_MAX];
+static struct broker_address brokers[ADDRESSES_MAX], bootstrap[ADDRESSES_MAX];
 static size_t n_brokers;
 static bool has_zk;
 static int64_t controller = BROKER_NONE, request_timeout_ms;
@@ -197,7 +200,7 @@ static bool read_settings(const char *path, struct err *err)
 }
 
 /* [ID=]HOST:PORT; false when it isn't. */
-static bool read_address(char *text, bool has_id, struct kclient_address *out)
+static bool read_address(char *text, bool has_id, struct broker_address *out)
 {
 	char *host = has_id ? strchr(text, '=') : text, *colon = strrchr(text, ':');
 	int64_t id = BROKER_NONE, port;
@@ -207,7 +210,7 @@ static bool read_address(char *text, bool has_id, struct kclient_address *out)
 	*colon = '\0';
 	if (has_id)
 		*host++ = '\0';
-	*out = (struct kclient_address){ .host = host };
+	*out = (struct broker_address){ .host = host };
 	if (!str_to_i64(colon + 1, 1, 65535, &port) || (has_id && !str_to_i64(text, 0, INT32_MAX, &id)))
 		return false;
 	out->id = (int32_t)id;
@@ -267,8 +270,8 @@ static bool start_kafka(struct err *err)
 	if (kc == NULL)
 		return false;
 	if (n_brokers > 0)
-		kclient_brokers(kc, brokers, n_brokers);
-	kclient_controller(kc, (int32_t)controller);
+		need_brokers(kc, &needs, brokers, n_brokers);
+	need_controller(kc, &needs, (int32_t)controller);
 	return true;
 }
 

@@ -19,6 +19,9 @@
 #include "core/cluster/metadata.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
+#include "tests/lib/needs.h"
+
+static struct needs needs;
 
 enum { ADDRESSES_MAX = 64 };
 
@@ -176,7 +179,7 @@ static void watch(struct evq *q, bool once)
 }
 
 /* [ID=]HOST:PORT; false when it isn't. */
-static bool read_address(const char *text, bool has_id, struct kclient_address *out)
+static bool read_address(const char *text, bool has_id, struct broker_address *out)
 {
 	const char *host = has_id ? strchr(text, '=') : text, *colon = strrchr(text, ':');
 	int64_t id = -1, port;
@@ -187,7 +190,7 @@ static bool read_address(const char *text, bool has_id, struct kclient_address *
 	    !str_to_i64(colon + 1, 1, 65535, &port))
 		return false;
 	host += has_id;
-	*out = (struct kclient_address){ (int32_t)id, mem_strndup(host, (size_t)(colon - host)), (int)port };
+	*out = (struct broker_address){ (int32_t)id, mem_strndup(host, (size_t)(colon - host)), (int)port };
 	return true;
 }
 
@@ -195,7 +198,7 @@ int main(int argc, char **argv)
 {
 	struct client_config config = { .request_timeout_ms = CLIENT_REQUEST_TIMEOUT_DEFAULT_MS };
 	struct kclient_options opt = { .config = &config, .asks = ASK_ALL };
-	struct kclient_address brokers[ADDRESSES_MAX], bootstrap[ADDRESSES_MAX];
+	struct broker_address brokers[ADDRESSES_MAX], bootstrap[ADDRESSES_MAX];
 	size_t n = 0;
 	struct kclient *kc;
 	struct evq *q;
@@ -225,7 +228,7 @@ int main(int argc, char **argv)
 		return 1;
 	}
 	if (n > 0)
-		kclient_brokers(kc, brokers, n);
+		need_brokers(kc, &needs, brokers, n);
 	watch(q, opt.once);
 	kclient_free(&kc);
 	print_all(q);

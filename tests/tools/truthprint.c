@@ -22,6 +22,9 @@
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
 #include "io/zookeeper/zk.h"
+#include "tests/lib/needs.h"
+
+static struct needs needs;
 
 enum { ADDRESSES = 64 };
 
@@ -47,7 +50,7 @@ static void print_list(mono_ms now)
 static void name_brokers(void)
 {
 	const struct cluster *cl = model_cluster(md);
-	struct kclient_address v[ADDRESSES];
+	struct broker_address v[ADDRESSES];
 	size_t n = 0;
 
 	for (size_t i = 0; i < cl->n_brokers && n < ADDRESSES; i++) {
@@ -55,9 +58,9 @@ static void name_brokers(void)
 		const struct endpoint *ep = br->up && br->has_info ? broker_main_endpoint(&br->info) : NULL;
 
 		if (ep != NULL)
-			v[n++] = (struct kclient_address){ .id = br->id, .host = ep->host, .port = ep->port };
+			v[n++] = (struct broker_address){ .id = br->id, .host = ep->host, .port = ep->port };
 	}
-	kclient_brokers(kc, v, n);
+	need_brokers(kc, &needs, v, n);
 }
 
 static void turn(struct evq *q)
@@ -132,7 +135,6 @@ int main(int argc, char **argv)
 		fprintf(stderr, "truthprint: %s\n", err.text);
 		return 1;
 	}
-	kclient_want(kc, NULL, 0, 0, true);
 	loop(q);
 	zk_free(&zk);
 	kclient_free(&kc);

@@ -112,11 +112,11 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_journal.c \
 	tests/unit/io/test_kafka_outcome.c \
 	tests/unit/io/test_kafka_write.c \
-	tests/unit/io/test_kanswer.c \
+	tests/unit/io/test_polls.c \
 	tests/unit/io/test_kclient.c \
 	tests/unit/io/test_kclient_mock.c \
 	tests/unit/io/test_kconn.c \
-	tests/unit/io/test_kpolls.c \
+	tests/unit/io/test_schedule.c \
 	tests/unit/io/test_lease.c \
 	tests/unit/io/test_memory.c \
 	tests/unit/io/test_net.c \

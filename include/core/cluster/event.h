@@ -4,7 +4,7 @@
  * who holds it frees it or hands it on. Adapters decode; the model never sees
  * bytes. Decoding (event_from_znode, event_from_children) is pure and is called from the adapter's thread.
  *
- * What brokers answer becomes an event in io (io/kafka/kanswer), since it takes wire's codecs.
+ * What brokers answer becomes an event in io (io/polls/poll), since it takes wire's codecs.
  *
  * An event says in `know` what was found:
  *   KNOW_PRESENT     the payload is in `u`
@@ -20,6 +20,7 @@
 #include <stdint.h>
 
 #include "base/strset.h"
+#include "core/cluster/polls.h"
 #include "core/cluster/types/ids.h"
 #include "core/zookeeper/zkdata.h"
 
@@ -55,22 +56,11 @@ enum event_kind {
 	                      * one is near, `why` says so: "There is one at /kafka-prod." */
 	/* What brokers say; source is SOURCE_BROKERS, epoch 0. */
 	EV_LINK,             /* id: the broker, BROKER_NONE for a bootstrap server; u.link */
-	EV_METADATA,         /* id: who was asked; u.metadata, sorted (metadata_sort) */
-	EV_DISKS,            /* id; u.disks: its log dirs. Unreadable: the broker refused, the last answer stands */
-	EV_REASSIGNING,      /* id: the controller; u.reassigning: what it has under way (API 46), all of it. Absent: it is too old to say */
-	EV_BROKER_SETTINGS,  /* id; u.config: settings in force on it, those that kafops looks at (DescribeConfigs) */
+#define POLL(id, type, event, ...) event, /* id: the broker that answered */
+#include "core/cluster/polls.def"
 	EV_BROKERS_ASKED,    /* each of what was to be asked at first was answered or given up. Unreadable: no broker could be reached */
 	EV_APPRAISAL,        /* u.appraised: how far an inquiry about topics is (io/kafka/rdk). For who began it: the model has no use for it, and no trace holds it */
 	EV_OUTCOME           /* u.outcome: what came of a request that changes the cluster. For the gate: the model has no use for it, and no trace holds it */
-};
-
-/* What brokers can be asked: bits. */
-enum {
-	ASK_METADATA = 1,        /* EV_METADATA */
-	ASK_DISKS = 2,           /* EV_DISKS, of every broker */
-	ASK_SETTINGS = 4,        /* EV_BROKER_SETTINGS, of every broker */
-	ASK_REASSIGNING = 8,     /* EV_REASSIGNING, of the controller */
-	ASK_ALL = 15
 };
 
 /* In EV_BROKER_SETTINGS, rates are listed only if they are set on the broker itself. Up to 2.5.0 their value is hidden. */
@@ -172,9 +162,9 @@ struct event {
 		struct zk_feature feature;
 		struct zk_migration migration;
 		struct link_info *link;
-		struct metadata_answer *metadata;
+		struct metadata_answer *metadata; /* sorted (metadata_sort) */
 		struct disks *disks;
-		struct reassigning_list reassigning;
+		struct reassigning_list reassigning; /* absent: the controller is too old to say */
 		struct outcome *outcome;
 		struct { uint64_t id; struct appraisal *ap; } appraised; /* id of the inquiry */
 	} u;

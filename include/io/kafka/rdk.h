@@ -35,7 +35,7 @@
 struct client_config;
 struct err;
 struct evq;
-struct kclient_address;
+struct broker_address;
 struct rdk;
 
 enum { RDK_IN_FLIGHT = 10, RDK_RUNNING_MAX = 4 };
@@ -58,7 +58,7 @@ extern const struct rdk_times rdk_times_usual; /* 10 s apart, at most 15 s */
 struct rdk_options {
 	uint64_t id;             /* given back with each event */
 	const struct client_config *config;
-	const struct kclient_address *servers; /* to begin with; there is one at least */
+	const struct broker_address *servers; /* to begin with; there is one at least */
 	size_t n_servers;
 	const char *client_id;
 	const struct rdk_topic *topics;

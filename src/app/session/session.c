@@ -8,6 +8,7 @@
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
+#include "io/polls/poll.h"
 #include "io/write/port_write.h"
 #include "io/files/trace.h"
 #include "io/zookeeper/zk.h"
@@ -97,8 +98,10 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 	ss->live.wanted = hash;
 	if (ss->live.zk != NULL)
 		zk_want(ss->live.zk, topics, n);
-	if (ss->live.kafka != NULL)
-		kclient_want(ss->live.kafka, topics, n, asks, true);
+	poll_subjects_fill_topics(&ss->live.needs.subjects[POLL_TOPICS], topics, n < POLL_SUBJECTS_MAX ? n : POLL_SUBJECTS_MAX);
+	ss->live.needs.often = asks;
+	ss->live.needs.is_idle = false;
+	live_pass_needs(ss);
 }
 
 void session_set_runs(struct session *ss, struct run_lookup runs)
@@ -121,9 +124,9 @@ void session_look_away(struct session *ss)
 		session_want(ss, NULL, 0, 0);
 		return;
 	}
-	if (ss->live.kafka != NULL && ss->live.wanted != 0)
-		kclient_want(ss->live.kafka, NULL, 0, 0, false);
+	ss->live.needs.is_idle |= ss->live.wanted != 0;
 	ss->live.wanted = 0;
+	live_pass_needs(ss);
 }
 
 void session_reconnect(struct session *ss)

@@ -28,9 +28,9 @@ void session_inquire_end(struct session *ss)
 
 /* The listeners that have answered, else all. librdkafka may pick any address, and the inquiry
  * ends at the first listener that refuses our certificate or login. */
-static struct kclient_address *working_addresses(const struct session *ss, size_t *n)
+static struct broker_address *working_addresses(const struct session *ss, size_t *n)
 {
-	struct kclient_address *list = live_addresses(ss, n);
+	struct broker_address *list = live_addresses(ss, n);
 	size_t n_working = 0;
 
 	for (size_t i = 0; i < *n; i++) {
@@ -49,16 +49,16 @@ static struct kclient_address *working_addresses(const struct session *ss, size_
 }
 
 /* The same that the kafka thread asks: librdkafka asks whom it reaches first for the rest. Free the array. */
-static struct kclient_address *servers_of(const struct session *ss, size_t *n)
+static struct broker_address *servers_of(const struct session *ss, size_t *n)
 {
 	const struct bootstrap *bs = reach_bootstrap(ss->live.reach);
-	struct kclient_address *out;
+	struct broker_address *out;
 
 	if (!ss->live.by_bootstrap)
 		return working_addresses(ss, n);
 	out = mem_array(bs->n, sizeof(*out));
 	for (*n = 0; *n < bs->n; (*n)++)
-		out[*n] = (struct kclient_address){ BROKER_NONE, bs->servers[*n].host, bs->servers[*n].port };
+		out[*n] = (struct broker_address){ BROKER_NONE, bs->servers[*n].host, bs->servers[*n].port };
 	return out;
 }
 
@@ -87,7 +87,7 @@ static bool put_topic(const struct cluster *cl, const struct command_item *ct, s
 	return true;
 }
 
-static bool begin(struct session *ss, const struct command *cm, const struct kclient_address *servers, size_t n_servers, struct err *err)
+static bool begin(struct session *ss, const struct command *cm, const struct broker_address *servers, size_t n_servers, struct err *err)
 {
 	const struct cluster *cl = session_cluster(ss);
 	struct rdk_topic *topics = mem_array(cm->n_items + 1, sizeof(*topics));
@@ -107,7 +107,7 @@ static bool begin(struct session *ss, const struct command *cm, const struct kcl
 
 bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)
 {
-	struct kclient_address *servers;
+	struct broker_address *servers;
 	bool is_begun;
 	size_t n;
 

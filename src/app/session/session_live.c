@@ -8,7 +8,6 @@
  */
 #include "app/reach.h"
 #include "session_parts.h"
-#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -49,7 +48,7 @@ static bool open_zookeeper(struct session *ss, const struct options *opt, struct
 static bool open_brokers(struct session *ss, const struct options *opt, struct session_ask ask, struct err *err)
 {
 	const struct bootstrap *bs = reach_bootstrap(ss->live.reach);
-	struct kclient_address addresses[SERVERS_MAX];
+	struct broker_address addresses[SERVERS_MAX];
 	struct kclient_options ko = {
 		.config = reach_config(ss->live.reach),
 		.tls = reach_tls(ss->live.reach),
@@ -63,11 +62,11 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.may_write = ask.operate,
 		.keep_raw = opt->record_file != NULL,
 		/* Bootstrap servers answer whether ZooKeeper does or not. */
-		.awaits_queue = ask.zookeeper && !ask.only_brokers && bs->n == 0 && (ask.brokers & ASK_METADATA),
+		.awaits_subjects = ask.zookeeper && !ask.only_brokers && bs->n == 0 && (ask.brokers & ASK_METADATA),
 	};
 
 	for (size_t i = 0; i < bs->n; i++)
-		addresses[i] = (struct kclient_address){ BROKER_NONE, bs->servers[i].host, bs->servers[i].port };
+		addresses[i] = (struct broker_address){ BROKER_NONE, bs->servers[i].host, bs->servers[i].port };
 	ss->live.by_bootstrap = bs->n > 0;
 	ss->live.kafka = kclient_new(&ko, ss->live.queue, err);
 	return ss->live.kafka != NULL;
@@ -113,6 +112,7 @@ void live_close(struct live *li)
 		reach_leave(li->reach);
 	zk_free(&li->zk);
 	free_taken(li);
+	needs_fini(&li->needs);
 	evq_free(&li->queue);
 	trace_close(&li->record);
 }
@@ -198,11 +198,11 @@ static bool is_registered(const struct broker *br)
 	return br->up && br->reg.know == KNOW_PRESENT;
 }
 
-struct kclient_address *live_addresses(const struct session *ss, size_t *n)
+struct broker_address *live_addresses(const struct session *ss, size_t *n)
 {
 	const struct cluster *cl = model_cluster(ss->model);
 	enum client_protocol protocol = reach_config(ss->live.reach)->protocol;
-	struct kclient_address *list;
+	struct broker_address *list;
 	size_t most = 1;
 
 	for (size_t i = 0; i < cl->n_brokers; i++)
@@ -214,7 +214,7 @@ struct kclient_address *live_addresses(const struct session *ss, size_t *n)
 		const struct endpoint *ep = is_registered(br) ? broker_endpoint_next(&br->info, protocol, NULL) : NULL;
 
 		for (; ep != NULL; ep = broker_endpoint_next(&br->info, protocol, ep))
-			list[(*n)++] = (struct kclient_address){ br->id, ep->host, ep->port };
+			list[(*n)++] = (struct broker_address){ br->id, ep->host, ep->port };
 	}
 	return list;
 }
@@ -232,9 +232,9 @@ static void tell_brokers(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
 	enum client_protocol protocol = reach_config(ss->live.reach)->protocol;
-	uint64_t hash = HASH_START;
+	struct needs *needs = &ss->live.needs;
 	size_t n;
-	struct kclient_address *list = live_addresses(ss, &n);
+	struct broker_address *list = live_addresses(ss, &n);
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
@@ -242,27 +242,14 @@ static void tell_brokers(struct session *ss)
 		if (is_registered(br) && br->link.state == LINK_NONE && broker_endpoint_next(&br->info, protocol, NULL) == NULL)
 			say_no_endpoint(ss, br, protocol);
 	}
+	address_list_clear(&needs->brokers);
 	for (size_t i = 0; i < n; i++)
-		hash = hash_int(hash_text(hash_int(hash, list[i].id), list[i].host), list[i].port);
-	kclient_why_no_brokers(ss->live.kafka, live_why_no_brokers(ss));
-	if (hash != ss->live.sent_brokers)
-		kclient_brokers(ss->live.kafka, list, n);
-	ss->live.sent_brokers = hash;
+		if (list[i].id >= 0)
+			address_list_add(&needs->brokers, list[i].id, list[i].host, list[i].port);
+	needs->why_no_brokers = live_why_no_brokers(ss);
+	needs->has_brokers = true;
+	kclient_need(ss->live.kafka, needs);
 	mem_free(&list);
-}
-
-/* /controller is ahead of what brokers say of it. */
-static void tell_controller(struct live *li, const struct cluster *cl)
-{
-	bool is_known = cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER;
-
-	kclient_controller(li->kafka, is_known ? cl->controller.broker : BROKER_NONE);
-}
-
-/* An inquiry means that an operator is about to delete topics, and needs current log dirs. So does a run. */
-static void tell_quiet(struct live *li, const struct cluster *cl)
-{
-	kclient_quiet(li->kafka, li->inquiry.rd != NULL || li->follows_moves ? (mono_ms){ 0 } : cluster_quiet_from(cl));
 }
 
 /* If it has changed and is known in full. */
@@ -286,11 +273,7 @@ bool live_drain(struct session *ss)
 			look_at_brokers(ss);
 	} while (is_more && mono_since(clock_mono(), begun) < SESSION_DRAIN_MS);
 	look_at_brokers(ss);
-	if (ss->live.kafka != NULL) {
-		tell_controller(&ss->live, model_cluster(ss->model));
-		tell_quiet(&ss->live, model_cluster(ss->model));
-		queue_tell(ss);
-	}
+	live_pass_needs(ss);
 	keeper_turn(ss);
 	return is_more;
 }

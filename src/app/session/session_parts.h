@@ -5,6 +5,7 @@
 
 #include "app/session/session.h"
 #include "base/err.h"
+#include "io/polls/needs.h"
 
 struct appraisal;
 struct evq;
@@ -48,10 +49,9 @@ struct live {
 	struct inquiry inquiry;
 	struct event *taken;     /* from the queue, not yet with the model */
 	bool is_begun;           /* the first of them is with the model in part */
-	uint64_t sent_brokers;   /* hash of the last kclient_brokers; 0: none yet */
+	struct needs needs;      /* the next snapshot for the kafka thread */
 	uint64_t wanted;         /* hash of the last session_want; 0: none is in force */
 	bool follows_moves;
-	bool has_sent_queue;
 	bool by_bootstrap;       /* brokers are those that the bootstrap servers name */
 };
 
@@ -88,7 +88,7 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 void live_close(struct live *li);
 bool live_drain(struct session *ss);
 /* The addresses of the brokers that are registered: each listener for security.protocol. Free the array; the hosts stay the cluster's. */
-struct kclient_address *live_addresses(const struct session *ss, size_t *n);
+struct broker_address *live_addresses(const struct session *ss, size_t *n);
 /* A static text; NULL when a broker is up. */
 const char *live_why_no_brokers(const struct session *ss);
 
@@ -102,9 +102,8 @@ dur_ms keeper_wait(const struct session *ss); /* until it needs a turn; -1: it d
 /* Writes what was not written yet, and waits for that. */
 void keeper_end(struct session *ss);
 
-/* session_queue.c */
-/* Tells the kafka thread what is watched of deletions, where that changed. */
-void queue_tell(struct session *ss);
+/* session_needs.c */
+void live_pass_needs(struct session *ss);
 
 /* session_replay.c */
 bool player_open(struct session *ss, const struct options *opt, struct err *err) __attribute__((warn_unused_result));

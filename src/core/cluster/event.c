@@ -75,21 +75,13 @@ static void payload_fini(struct event *ev)
 		break;
 	case EV_TOPIC_CONFIG:
 	case EV_BROKER_CONFIG:
-	case EV_BROKER_SETTINGS:
 		kafka_config_fini(&ev->u.config);
 		break;
 	case EV_LINK:
 		mem_free(&ev->u.link);
 		break;
-	case EV_METADATA:
-		metadata_answer_free(&ev->u.metadata);
-		break;
-	case EV_DISKS:
-		disks_free(&ev->u.disks);
-		break;
-	case EV_REASSIGNING:
-		reassigning_list_fini(&ev->u.reassigning);
-		break;
+#define POLL(id, type, event, name, payload, free, ...) case event: free(&ev->u.payload); break;
+#include "core/cluster/polls.def"
 	case EV_APPRAISAL:
 		appraisal_fini(ev->u.appraised.ap);
 		mem_free(&ev->u.appraised.ap);
@@ -264,23 +256,7 @@ static bool decode(struct event *ev, const char *data, size_t len, struct err *e
 	case EV_MARKER:
 	case EV_ROOT:
 		return true;
-	case EV_CONN:
-	case EV_PROGRESS:
-	case EV_LOADED:
-	case EV_BROKER_IDS:
-	case EV_TOPICS:
-	case EV_DELETE_TOPICS:
-	case EV_CONFIG_TOPICS:
-	case EV_CONFIG_BROKERS:
-	case EV_CONFIG_CHANGES:
-	case EV_LINK:
-	case EV_METADATA:
-	case EV_DISKS:
-	case EV_REASSIGNING:
-	case EV_BROKER_SETTINGS:
-	case EV_BROKERS_ASKED:
-	case EV_APPRAISAL:
-	case EV_OUTCOME:
+	default:
 		break;
 	}
 	return err_set(err, ERR_FORMAT, "not a node with data");
@@ -441,8 +417,9 @@ const char *event_kind_name(enum event_kind kind)
 		[EV_CONFIG_BROKERS] = "config brokers", [EV_BROKER_CONFIG] = "broker config",
 		[EV_CONFIG_CHANGES] = "config changes", [EV_FEATURE] = "feature",
 		[EV_MIGRATION] = "migration", [EV_ROOT] = "root",
-		[EV_LINK] = "link", [EV_METADATA] = "metadata", [EV_DISKS] = "log dirs",
-		[EV_REASSIGNING] = "reassigning", [EV_BROKER_SETTINGS] = "broker settings",
+		[EV_LINK] = "link",
+#define POLL(id, type, event, name, ...) [event] = name,
+#include "core/cluster/polls.def"
 		[EV_BROKERS_ASKED] = "brokers asked", [EV_APPRAISAL] = "appraisal", [EV_OUTCOME] = "outcome",
 	};
 

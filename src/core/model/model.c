@@ -400,8 +400,9 @@ static void (*const handlers[])(struct model *md, struct event *ev) = {
 	[EV_CONFIG_TOPICS] = model_topic_configs_list, [EV_TOPIC_CONFIG] = model_topic_config,
 	[EV_CONFIG_BROKERS] = model_broker_configs_list, [EV_BROKER_CONFIG] = model_broker_config, [EV_CONFIG_CHANGES] = on_config_changes,
 	[EV_FEATURE] = on_feature, [EV_MIGRATION] = on_migration, [EV_ROOT] = on_root,
-	[EV_LINK] = model_link, [EV_METADATA] = model_metadata, [EV_DISKS] = model_disks, [EV_REASSIGNING] = model_reassigning,
-	[EV_BROKER_SETTINGS] = model_broker_settings, [EV_BROKERS_ASKED] = model_brokers_asked,
+	[EV_LINK] = model_link, [EV_BROKERS_ASKED] = model_brokers_asked,
+#define POLL(id, type, event, name, payload, free, handler, fact) [event] = handler,
+#include "core/cluster/polls.def"
 	[EV_APPRAISAL] = on_outcome, [EV_OUTCOME] = on_outcome,
 };
 
@@ -423,7 +424,7 @@ static void begin_epoch(struct model *md, uint32_t epoch)
 /* A broker of another cluster says nothing of this one; its Metadata tells whether it still is. */
 static bool is_foreign(const struct model *md, const struct event *ev)
 {
-	return md->cl.foreign_id != NULL && (ev->kind == EV_DISKS || ev->kind == EV_REASSIGNING || ev->kind == EV_BROKER_SETTINGS);
+	return md->cl.foreign_id != NULL && ev->kind > EV_METADATA && ev->kind < EV_BROKERS_ASKED;
 }
 
 bool model_apply_part(struct model *md, struct event **pp)

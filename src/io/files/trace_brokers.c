@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "base64.h"
-#include "io/kafka/kanswer.h"
+#include "io/polls/poll.h"
 #include "io/files/trace.h"
 #include "trace_parts.h"
 #include "trace_words.h"
@@ -17,16 +17,14 @@
 
 static const char TOO_LARGE[] = "the answer was too large for a trace";
 
-/* Words of "what"; the events that answers become. */
-static const char *const what_words[] = { "metadata", "log dirs", "reassigning", "settings" };
-static const enum event_kind what_kinds[] = { EV_METADATA, EV_DISKS, EV_REASSIGNING, EV_BROKER_SETTINGS };
-
-static const char *what_word(enum event_kind kind)
+/* The first poll that gives this event; POLL_KINDS: none. */
+static enum poll_kind poll_of(const struct event *ev)
 {
-	for (size_t i = 0; i < TRACE_N_WORDS(what_words); i++)
-		if (what_kinds[i] == kind)
-			return what_words[i];
-	return NULL;
+	enum poll_kind kind = 0;
+
+	while (kind < POLL_KINDS && poll_event_kind(kind) != ev->kind)
+		kind++;
+	return kind;
 }
 
 static bool has_body(const struct event *ev)
@@ -42,7 +40,7 @@ const char *trace_brokers_kind(const struct event *ev)
 		return "link";
 	if (ev->kind == EV_BROKERS_ASKED)
 		return "asked";
-	if (!what_word((enum event_kind)ev->kind))
+	if (poll_of(ev) == POLL_KINDS)
 		return NULL;
 	return has_body(ev) ? "answer" : "unanswered";
 }
@@ -96,9 +94,11 @@ void trace_brokers_put(json_t *obj, const struct event *ev)
 	} else if (ev->kind == EV_BROKERS_ASKED) {
 		put_rc(obj, ev);
 	} else if (has_body(ev)) {
+		if (poll_find(ev->raw->api, NULL) != poll_of(ev))
+			json_put(obj, "what", json_text(poll_name(poll_of(ev))));
 		put_answer(obj, ev->raw);
 	} else {
-		json_put(obj, "what", json_text(what_word((enum event_kind)ev->kind)));
+		json_put(obj, "what", json_text(poll_name(poll_of(ev))));
 		put_rc(obj, ev);
 	}
 }
@@ -139,50 +139,40 @@ static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, 
 	return event_link(broker, &li, seen, wall);
 }
 
-static struct event *answer_of(const struct kanswer *an, const struct strbuf *body, struct err *err)
+static struct event *answer_of(struct poll_answer an, const struct strbuf *body, struct err *err)
 {
-	bool is_flexible = wire_api_is_flexible(an->api, an->version);
+	enum wire_api api = poll_types[an.poll]->api;
 	struct wire_reader rd;
-	struct kanswer here = *an;
 	struct event *ev;
 
-	wire_reader_init(&rd, body->s, body->len, is_flexible);
-	here.rd = &rd;
-	ev = kanswer_event(&here, err);
+	wire_reader_init(&rd, body->s, body->len, wire_api_is_flexible(api, an.version));
+	an.rd = &rd;
+	ev = poll_decode(&an, err);
 	if (ev)
-		event_keep_answer(ev, wire_api_get(an->api)->key, an->version, an->is_all, body->s, body->len);
+		event_keep_answer(ev, wire_api_get(api)->key, an.version, an.poll == POLL_METADATA, body->s, body->len);
 	return ev;
-}
-
-/* The API of a key, one whose answers become events; WIRE_APIS when it is none. */
-static enum wire_api api_of(int64_t key, int64_t version)
-{
-	int api = 0;
-
-	while (api < WIRE_APIS && wire_api_get((enum wire_api)api)->key != key)
-		api++;
-	return api < WIRE_APIS && kanswer_takes((enum wire_api)api) && wire_api_speaks((enum wire_api)api, (int16_t)version) ?
-		(enum wire_api)api : WIRE_APIS;
 }
 
 static struct event *read_answer(const json_t *obj, int32_t broker, mono_ms seen, wall_ms wall, struct err *err)
 {
-	struct kanswer an = { .broker = broker, .seen = seen, .seen_wall = wall, .is_all = json_is_true(json_object_get(obj, "all")) };
+	struct poll_answer an = { .broker = broker, .seen = seen, .seen_wall = wall };
+	const char *s, *what = NULL;
 	struct event *ev = NULL;
 	struct strbuf body;
 	int64_t key, version;
-	const char *s;
 
 	if (!json_need_i64(obj, "api", 0, INT16_MAX, &key, err) || !json_need_i64(obj, "version", 0, INT16_MAX, &version, err) ||
-	    !json_need_str(obj, "body64", &s, err))
+	    !json_need_str(obj, "body64", &s, err) || !json_opt_str(obj, "what", &what, err))
 		return NULL;
-	an.api = api_of(key, version);
+	an.poll = poll_find(key, what);
 	an.version = (int16_t)version;
-	if (an.api == WIRE_APIS)
+	if (an.poll == POLL_KINDS || !wire_api_speaks(poll_types[an.poll]->api, an.version))
 		return NULL;
+	if (an.poll == POLL_METADATA && !json_is_true(json_object_get(obj, "all")))
+		an.poll = POLL_TOPICS;
 	strbuf_init(&body);
 	if (base64_read(&body, s))
-		ev = answer_of(&an, &body, err);
+		ev = answer_of(an, &body, err);
 	else
 		err_set(err, ERR_FORMAT, "body64: is not base64");
 	strbuf_fini(&body);
@@ -212,11 +202,11 @@ static struct event *read_rc(const json_t *obj, enum event_kind kind, int32_t br
 
 static struct event *read_unanswered(const json_t *obj, int32_t broker, mono_ms seen, wall_ms wall, struct err *err)
 {
-	size_t what;
+	const char *what;
 
-	if (!trace_need_word(obj, "what", what_words, TRACE_N_WORDS(what_words), &what, err))
+	if (!json_need_str(obj, "what", &what, err) || poll_find(-1, what) == POLL_KINDS)
 		return NULL;
-	return read_rc(obj, what_kinds[what], broker, seen, wall, err);
+	return read_rc(obj, poll_event_kind(poll_find(-1, what)), broker, seen, wall, err);
 }
 
 struct event *trace_brokers_read(const char *kind, const json_t *obj, mono_ms seen, wall_ms wall, struct err *err)

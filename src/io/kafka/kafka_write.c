@@ -65,7 +65,7 @@ struct kafka_write {
 	uint8_t step;              /* enum kwrite_step */
 	uint8_t moves;
 	int32_t broker;            /* connected to; BROKER_NONE: not known which it is */
-	struct kclient_address next; /* host is ours */
+	struct broker_address next; /* host is ours */
 	struct outcome *oc;
 };
 
@@ -165,7 +165,7 @@ static void give_up(struct kafka_write *kw, const char *why)
 
 /* ---- whom to ask ----------------------------------------------------------------------------- */
 
-static const struct kclient_address *address_in(const struct klist *l, int32_t id)
+static const struct broker_address *address_in(const struct address_list *l, int32_t id)
 {
 	for (size_t i = 0; i < l->n; i++)
 		if (l->v[i].id == id)
@@ -174,9 +174,9 @@ static const struct kclient_address *address_in(const struct klist *l, int32_t i
 }
 
 /* By the listener that is used with it in any case. */
-static const struct kclient_address *address_of(const struct kclient *kc, int32_t id)
+static const struct broker_address *address_of(const struct kclient *kc, int32_t id)
 {
-	const struct klist *l = kc->registered.n > 0 ? &kc->registered : &kc->told;
+	const struct address_list *l = kc->needs.brokers.n > 0 ? &kc->needs.brokers : &kc->told;
 	const struct klink *ln = klink_find(kc, id);
 
 	/* Of several listeners the one that could be reached. */
@@ -187,9 +187,9 @@ static const struct kclient_address *address_of(const struct kclient *kc, int32_
 }
 
 /* Somebody who can say who the controller is: one that is connected, if there is any. */
-static const struct kclient_address *anybody(const struct kclient *kc)
+static const struct broker_address *anybody(const struct kclient *kc)
 {
-	const struct klist *l = kc->registered.n > 0 ? &kc->registered : kc->told.n > 0 ? &kc->told : &kc->bootstrap;
+	const struct address_list *l = kc->needs.brokers.n > 0 ? &kc->needs.brokers : kc->told.n > 0 ? &kc->told : &kc->bootstrap;
 
 	for (size_t i = 0; i < l->n; i++) {
 		const struct klink *ln = klink_find(kc, l->v[i].id);
@@ -211,7 +211,7 @@ static bool may_log_in(struct kafka_write *kw)
 	return false;
 }
 
-static void connect_to(struct kafka_write *kw, const struct kclient_address *ad, bool asks_who)
+static void connect_to(struct kafka_write *kw, const struct broker_address *ad, bool asks_who)
 {
 	struct kclient *kc = kw->kc;
 	const struct client_config *cc = kc->opt.config;
@@ -234,9 +234,8 @@ static void connect_to(struct kafka_write *kw, const struct kclient_address *ad,
 static void begin(struct kafka_write *kw, struct kwrite_request *rq)
 {
 	const struct kclient *kc = kw->kc;
-	int32_t named = atomic_load(&kc->named_controller);
-	int32_t controller = named != BROKER_NONE ? named : kc->controller;
-	const struct kclient_address *ad = address_of(kc, rq->what.to == TO_BROKER ? rq->what.broker : controller);
+	int32_t controller = kc->needs.has_controller ? kc->needs.controller : kc->controller;
+	const struct broker_address *ad = address_of(kc, rq->what.to == TO_BROKER ? rq->what.broker : controller);
 	bool asks_who = ad == NULL && rq->what.to == TO_CONTROLLER;
 
 	kw->rq = rq;
@@ -254,7 +253,7 @@ static void begin(struct kafka_write *kw, struct kwrite_request *rq)
 
 static void take_who(struct kafka_write *kw, const struct metadata *md)
 {
-	const struct kclient_address *known = address_of(kw->kc, md->controller);
+	const struct broker_address *known = address_of(kw->kc, md->controller);
 
 	if (md->controller < 0) {
 		give_up(kw, "no broker is the controller at the moment. Try again in a moment");
@@ -265,13 +264,13 @@ static void take_who(struct kafka_write *kw, const struct metadata *md)
 		return;
 	}
 	for (uint32_t i = 0; i < md->n_brokers; i++) {
-		struct kclient_address said = { md->brokers[i].id, md->brokers[i].host, md->brokers[i].port };
+		struct broker_address said = { md->brokers[i].id, md->brokers[i].host, md->brokers[i].port };
 
 		if (said.id != md->controller)
 			continue;
 		said = known ? *known : said;
 		mem_free(&kw->next.host);
-		kw->next = (struct kclient_address){ said.id, mem_strdup(said.host), said.port };
+		kw->next = (struct broker_address){ said.id, mem_strdup(said.host), said.port };
 		kw->step = KWRITE_MOVES;
 		return;
 	}
@@ -389,10 +388,10 @@ static void act(struct kafka_write *kw)
 		kconn_free(&kw->conn);
 		kw->oc = NULL;
 		if (kw->rq->what.api == REQUEST_ALTER_CONFIGS)
-			kpolls_settings_changed(kw->kc->polls, kw->rq->what.broker, kw->kc->now);
+			schedule_changed(kw->kc->polls, POLL_SETTINGS, kw->rq->what.broker, kw->kc->now);
 		/* A run measures the effect of a rate. */
 		if (kw->rq->what.to == TO_BROKER)
-			kpolls_disks_changed(kw->kc->polls, kw->rq->what.broker, kw->kc->now);
+			schedule_changed(kw->kc->polls, POLL_DISKS, kw->rq->what.broker, kw->kc->now);
 		tell(kw, &kw->rq, oc);
 	}
 }

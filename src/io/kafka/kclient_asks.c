@@ -1,40 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What is asked over the connections, and what the answers become. */
+/* Sends the polls that are due, and turns their answers and failures into events. */
 #include <assert.h>
-#include <string.h>
 
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/units.h"
-#include "core/settings/client_config.h"
-#include "core/cluster/disks.h"
-#include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
+#include "core/settings/client_config.h"
 #include "io/clock.h"
-#include "io/kafka/kanswer.h"
 #include "kclient_parts.h"
 #include "kconn.h"
-#include "wire/configs.h"
-#include "wire/logdirs.h"
-#include "wire/metadata.h"
-#include "wire/reassign.h"
-
-static const enum wire_api apis[KPOLL_KINDS] = {
-	[KPOLL_METADATA] = WIRE_METADATA, [KPOLL_TOPICS] = WIRE_METADATA, [KPOLL_WHO] = WIRE_METADATA, [KPOLL_QUEUED] = WIRE_METADATA,
-	[KPOLL_REASSIGNING] = WIRE_LIST_REASSIGNMENTS,
-	[KPOLL_DISKS] = WIRE_DESCRIBE_LOG_DIRS, [KPOLL_SETTINGS] = WIRE_DESCRIBE_CONFIGS,
-};
 
 enum { SILENT_TIMES_LAST = 3, SILENT_LATE_MS = 1000 };
 
-/* ---- what went wrong --------------------------------------------------------------------------- */
-
-/* Refusals help more than that a peer speaks something else, and that more than that nobody is there. */
+/* A refusal explains most, then a wrong protocol, and an unreachable address least. */
 static int help_of(enum err_code code)
 {
-	return code == ERR_REFUSED ? 4 : code == ERR_FORMAT || code == ERR_UNSUPPORTED || code == ERR_LIMIT ? 3 :
-	       code == ERR_NONE ? 0 : code == ERR_NET ? 1 : 2;
+	return code == ERR_REFUSED                                                   ? 4
+		: code == ERR_FORMAT || code == ERR_UNSUPPORTED || code == ERR_LIMIT ? 3
+		: code == ERR_NONE                                                   ? 0
+		: code == ERR_NET                                                    ? 1
+										     : 2;
 }
 
 void kasks_note(struct kclient *kc, const struct err *err)
@@ -43,36 +29,41 @@ void kasks_note(struct kclient *kc, const struct err *err)
 		kc->best = *err;
 }
 
-static void tell_unreadable(struct kclient *kc, enum kpoll kind, int32_t broker, const char *why)
+static void tell_unreadable(
+	struct kclient *kc, enum poll_kind kind, int32_t broker, const char *why)
 {
-	kclient_emit(kc, event_of_broker((enum event_kind)kanswer_kind(apis[kind]), broker, why, kc->now, clock_wall()));
+	kclient_emit(
+		kc, event_of_broker(poll_event_kind(kind), broker, why, kc->now, clock_wall()));
 }
 
-/* Why the controller can't be asked. */
-static void tell_no_controller(struct kclient *kc)
+static void tell_no_controller(struct kclient *kc, enum poll_kind kind)
 {
 	const struct klink *ln = klink_find(kc, kc->controller);
 	char why[ERR_TEXT_MAX];
 
 	if (ln)
-		tell_unreadable(kc, KPOLL_REASSIGNING, ln->id, klink_why(ln, &ln->err));
+		str_printf(why, sizeof(why), "%s", klink_why(ln, &ln->err));
 	else if (!kc->has_metadata)
-		tell_unreadable(kc, KPOLL_REASSIGNING, BROKER_NONE, "no broker reports which broker is the controller");
+		str_printf(why, sizeof(why), "no broker reports which broker is the controller");
 	else if (kc->controller == BROKER_NONE)
-		tell_unreadable(kc, KPOLL_REASSIGNING, BROKER_NONE, "the brokers report no controller");
-	else if (str_printf(why, sizeof(why), "the controller is broker %d, which is not registered", (int)kc->controller))
-		tell_unreadable(kc, KPOLL_REASSIGNING, kc->controller, why);
+		str_printf(why, sizeof(why), "the brokers report no controller");
+	else
+		str_printf(why, sizeof(why), "the controller is broker %d, which is not registered",
+			(int)kc->controller);
+	tell_unreadable(kc, kind, kc->controller, why);
 }
 
-/* Without an error no connection was tried: who calls kclient_brokers leaves out brokers that have no listener for us. */
+/* Without an error, no connection was tried: the needs omit brokers without a usable listener. */
 static const char *best_why(const struct kclient *kc, char out[ERR_TEXT_MAX])
 {
-	const char *why = kc->best.code != ERR_NONE ? kc->best.text : kc->why_no_brokers;
+	const char *why = kc->best.code != ERR_NONE ? kc->best.text : kc->needs.why_no_brokers;
 
 	if (why)
 		return why;
-	str_printf(out, ERR_TEXT_MAX, "no broker is registered with a listener for security.protocol %s, and no bootstrap server is given",
-		   client_protocol_name(kc->opt.config->protocol));
+	str_printf(out, ERR_TEXT_MAX,
+		"no broker is registered with a listener for security.protocol %s, and no "
+		"bootstrap server is given",
+		client_protocol_name(kc->opt.config->protocol));
 	return out;
 }
 
@@ -80,59 +71,59 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds)
 {
 	char why[ERR_TEXT_MAX];
 
-	for (int k = KPOLL_DISKS; ln && k <= KPOLL_SETTINGS; k++)
-		if (kinds >> k & 1)
-			tell_unreadable(kc, (enum kpoll)k, ln->id, klink_why(ln, &ln->err));
-	if (!ln && (kinds >> KPOLL_METADATA & 1) && (kc->opt.asks & ASK_METADATA))
-		tell_unreadable(kc, KPOLL_METADATA, BROKER_NONE, best_why(kc, why));
-	if (!ln && (kinds >> KPOLL_REASSIGNING & 1))
-		tell_no_controller(kc);
-}
-
-/* Somebody said something of the cluster; a bootstrap server whose Metadata can't be read did not. */
-static bool somebody_was_reached(const struct kclient *kc)
-{
-	return kc->was_answered && (kc->has_metadata || kc->registered.n > 0);
+	for (enum poll_kind k = 0; k < POLL_KINDS; k++) {
+		if (!((kinds & kc->opt.asks) >> k & 1) || poll_whole(k) != k)
+			continue;
+		if (ln)
+			tell_unreadable(kc, k, ln->id, klink_why(ln, &ln->err));
+		else if (poll_types[k]->target == POLL_TO_ANY)
+			tell_unreadable(kc, k, BROKER_NONE, best_why(kc, why));
+		else
+			tell_no_controller(kc, k);
+	}
 }
 
 void kasks_settle(struct kclient *kc)
 {
+	/* A bootstrap server whose Metadata is unusable doesn't count. */
+	bool was_reached = kc->was_answered && (kc->has_metadata || kc->needs.brokers.n > 0);
 	char why[ERR_TEXT_MAX];
 
-	if (kc->awaits || kc->awaits_queue)
+	if ((kc->opt.awaits_brokers && !kc->needs.has_brokers) ||
+		(kc->opt.awaits_subjects && kc->opt.once && !kc->needs.has_subjects))
 		return;
-	kasks_give_up(kc, NULL, kpolls_give_up(kc->polls));
-	if (!kpolls_is_first_over(kc->polls)) {
+	kasks_give_up(kc, NULL, schedule_give_up(kc->polls));
+	if (!schedule_is_first_over(kc->polls)) {
 		kc->is_asked_told = false;
 	} else if (!kc->is_asked_told) {
 		kc->is_asked_told = true;
-		kclient_emit(kc, event_of_broker(EV_BROKERS_ASKED, BROKER_NONE, somebody_was_reached(kc) ? NULL : best_why(kc, why),
-						 kc->now, clock_wall()));
+		kclient_emit(kc,
+			event_of_broker(EV_BROKERS_ASKED, BROKER_NONE,
+				was_reached ? NULL : best_why(kc, why), kc->now, clock_wall()));
 	}
 }
 
-/* ---- answers ----------------------------------------------------------------------------------------- */
-
-/* What Metadata says of whom to ask. */
+/* Metadata names the controller and the brokers. */
 static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 {
 	const struct metadata *md = &ma->md;
 
 	kc->controller = md->controller >= 0 ? md->controller : BROKER_NONE;
-	kpolls_controller(kc->polls, kc->controller);
+	schedule_controller(kc->polls, kc->controller);
 	if (!ma->is_all)
 		return;
 	kc->has_metadata = true;
-	if (kc->registered.n > 0 || md->n_brokers == 0)
+	if (kc->needs.brokers.n > 0 || md->n_brokers == 0)
 		return;
-	klist_clear(&kc->told);
+	address_list_clear(&kc->told);
 	for (uint32_t i = 0; i < md->n_brokers; i++)
 		if (md->brokers[i].id >= 0)
-			klist_add(&kc->told, md->brokers[i].id, md->brokers[i].host, md->brokers[i].port);
+			address_list_add(&kc->told, md->brokers[i].id, md->brokers[i].host,
+				md->brokers[i].port);
 	kc->is_list_new = true;
 }
 
-/* Not read, or of another broker than the controller. */
+/* The answer is malformed, or the broker isn't the controller. */
 static void on_no_event(struct kask *as, const struct err *err)
 {
 	struct klink *ln = as->ln;
@@ -140,17 +131,18 @@ static void on_no_event(struct kask *as, const struct err *err)
 	struct err named;
 
 	if (err->code == ERR_NOT_FOUND) {
-		if (!kpolls_not_controller(kc->polls, ln->id, kc->now))
-			tell_unreadable(kc, as->kind, ln->id, "the controller is moving to another broker");
+		if (!schedule_not_controller(kc->polls, as->kind, ln->id, kc->now))
+			tell_unreadable(
+				kc, as->kind, ln->id, "the controller is moving to another broker");
 		return;
 	}
 	named = *err;
 	err_wrap(&named, "%s", kconn_name(ln->conn));
 	log_put(LOG_WARN, "kclient", "%s", named.text);
 	kasks_note(kc, &named);
-	kpolls_useless(kc->polls, as->kind, ln->id, kc->now);
-	/* Of Metadata in the first round: another one may do better. */
-	if ((as->kind != KPOLL_METADATA || kc->has_metadata) && as->kind != KPOLL_TOPICS && as->kind != KPOLL_WHO && as->kind != KPOLL_QUEUED)
+	schedule_useless(kc->polls, as->kind, ln->id, kc->now);
+	/* In the first round, another broker may give usable Metadata. */
+	if ((as->kind != POLL_METADATA || kc->has_metadata) && poll_whole(as->kind) == as->kind)
 		tell_unreadable(kc, as->kind, klink_broker(ln), err->text);
 }
 
@@ -164,33 +156,28 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ev->why);
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata);
-	if (ev->kind == EV_DISKS && ev->know == KNOW_PRESENT)
-		ev->u.disks->round_trip = as->took;
-	if (ev->kind == EV_REASSIGNING && ev->know == KNOW_PRESENT)
-		ev->u.reassigning.round_trip = as->took;
-	kpolls_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
+	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
 	if (ev->kind == EV_METADATA && !(kc->opt.asks & ASK_METADATA))
-		event_free(&ev); /* it was asked for to find the controller */
+		event_free(&ev); /* it only served to find the controller */
 	else
 		kclient_emit(kc, ev);
 }
 
-/* Answers come in the order of the requests: it is the oldest that the broker is at. */
+/* Answers come in the order of the requests: the broker is working on the oldest. */
 static const struct kask *oldest_out(const struct klink *ln)
 {
 	const struct kask *oldest = NULL;
 
-	for (int k = 0; k < KPOLL_KINDS; k++)
+	for (int k = 0; k < POLL_KINDS; k++)
 		if (ln->asks[k].is_out && (!oldest || ln->asks[k].asked.ms < oldest->asked.ms))
 			oldest = &ln->asks[k];
 	return oldest;
 }
 
-/* How long the answer may be expected to take; -1 unknown. What a broker has of its own, and has never told, may take as long as it likes:
- * the log dirs of a large one, say. */
+/* -1: unknown. A broker's first answer about itself may take any time, such as many log dirs. */
 static dur_ms expected(const struct klink *ln, const struct kask *as)
 {
-	bool is_own = as->kind == KPOLL_DISKS || as->kind == KPOLL_SETTINGS;
+	bool is_own = poll_types[as->kind]->target == POLL_TO_EACH;
 
 	return is_own || as->took > ln->kc->took[as->kind] ? as->took : ln->kc->took[as->kind];
 }
@@ -221,15 +208,17 @@ void kasks_note_silence(struct klink *ln)
 
 	if (!at.ms || now.ms < at.ms)
 		return;
-	/* We come late ourselves, from a stop or a sleep: it gets as long once more. */
+	/* kafops itself was stopped or asleep, so the broker gets the same time again. */
 	if (mono_since(now, at) > SILENT_LATE_MS) {
 		ln->listened = now;
 		return;
 	}
 	as = oldest_out(ln);
 	err_init(&ln->err);
-	err_set(&ln->err, ERR_TIMEOUT, "no answer to %s within %s", wire_api_get(apis[as->kind])->name,
-		silence_limit(ln, as) < 1000 ? units_limit(within, silence_limit(ln, as)) : units_dur(within, silence_limit(ln, as)));
+	err_set(&ln->err, ERR_TIMEOUT, "no answer to %s within %s",
+		wire_api_get(poll_types[as->kind]->api)->name,
+		silence_limit(ln, as) < 1000 ? units_limit(within, silence_limit(ln, as))
+					     : units_dur(within, silence_limit(ln, as)));
 	log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ln->err.text);
 	ln->is_silent = true;
 	klink_tell(ln);
@@ -253,20 +242,14 @@ static void note_answer(struct kask *as)
 		klink_tell(ln);
 }
 
-static void note_throttle(const struct kask *as, dur_ms throttle)
-{
-	if (throttle == 0)
-		return;
-	log_put(LOG_INFO, "kclient", "%s: the request quota is exceeded. kafops sends nothing for %lld ms", kconn_name(as->ln->conn), (long long)throttle);
-	kpolls_throttled(as->ln->kc->polls, as->ln->id, throttle, as->ln->kc->now);
-}
-
 static void on_answer(void *ctx, const struct kconn_answer *an)
 {
 	struct kask *as = ctx;
 	struct kclient *kc = as->ln->kc;
-	struct kanswer ka = { .api = an->api, .version = an->version, .broker = klink_broker(as->ln), .is_all = as->kind == KPOLL_METADATA,
-			      .rd = an->rd };
+	struct poll_answer ka = { .poll = as->kind,
+		.version = an->version,
+		.broker = klink_broker(as->ln),
+		.rd = an->rd };
 	const uint8_t *body;
 	struct event *ev;
 	struct err err;
@@ -275,90 +258,81 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 
 	as->is_out = false;
 	if (an->err) {
-		as->ln->has_lost = true; /* with the connection, so kclient_links sees to it */
+		as->ln->has_lost = true; /* kclient_links handles the lost connection */
 		return;
 	}
 	kc->now = clock_mono();
 	ka.seen = kc->now;
 	ka.seen_wall = clock_wall();
+	ka.round_trip = mono_since(kc->now, as->asked);
 	body = an->rd->data + an->rd->at;
 	n = wire_reader_left(an->rd);
-	throttle = kanswer_throttle(&ka);
+	throttle = poll_throttle(&ka);
 	err_init(&err);
-	ev = kanswer_event(&ka, &err);
+	ev = poll_decode(&ka, &err);
 	if (ev && kc->opt.keep_raw)
-		event_keep_answer(ev, wire_api_get(an->api)->key, an->version, ka.is_all, body, n);
+		event_keep_answer(ev, wire_api_get(an->api)->key, an->version,
+			as->kind == POLL_METADATA, body, n);
 	note_answer(as);
-	note_throttle(as, throttle);
+	if (throttle > 0)
+		log_put(LOG_INFO, "kclient",
+			"%s: the request quota is exceeded. kafops sends nothing for %lld ms",
+			kconn_name(as->ln->conn), (long long)throttle);
+	schedule_throttled(kc->polls, as->ln->id, throttle, kc->now);
 	if (ev)
 		on_event(as, ev, an->n);
 	else
 		on_no_event(as, &err);
 }
 
-/* ---- requests ------------------------------------------------------------------------------------------- */
-
-/* The next names of those queued, as many as go into one request. */
-static void encode_queued(struct kclient *kc, struct wire_writer *wr, int16_t version)
+/* With more subjects than fit, each request continues where the last one stopped. */
+static void encode(struct kask *as, struct wire_writer *wr, int16_t version)
 {
-	const char *names[KCLIENT_WANT_MAX];
-	size_t n = kc->queue.topics.n < KCLIENT_WANT_MAX ? kc->queue.topics.n : KCLIENT_WANT_MAX;
+	struct kclient *kc = as->ln->kc;
+	const struct poll_subjects *all = &kc->needs.subjects[as->kind];
+	bool is_own = poll_types[as->kind]->target == POLL_TO_EACH;
+	size_t *next = is_own ? &as->next_subject : &kc->next_subject[as->kind];
+	struct poll_subject subjects[POLL_SUBJECTS_MAX];
+	const char *topics[POLL_SUBJECTS_MAX];
+	struct poll_request request = { version, as->ln->id, kclient_patience(kc), subjects, topics,
+		0 };
 
-	for (size_t i = 0; i < n; i++)
-		names[i] = kc->queue.topics.v[kc->queue_at++ % kc->queue.topics.n];
-	kc->queue_at = kc->queue.topics.n > 0 ? kc->queue_at % kc->queue.topics.n : 0;
-	wire_metadata_encode(wr, version, names, n);
-}
-
-static void encode(struct kclient *kc, struct wire_writer *wr, enum kpoll kind, const struct klink *ln, int16_t version)
-{
-	char name[16];
-	struct wire_config_query qu = { WIRE_RESOURCE_BROKER, name, kanswer_settings, kanswer_n_settings };
-
-	switch (kind) {
-	case KPOLL_METADATA:
-		wire_metadata_encode(wr, version, NULL, 0);
-		break;
-	case KPOLL_TOPICS:
-		wire_metadata_encode(wr, version, (const char *const *)kc->want.topics.v, kc->want.topics.n);
-		break;
-	case KPOLL_WHO:
-		wire_metadata_encode(wr, version, (const char *const[]){ NULL }, 0);
-		break;
-	case KPOLL_QUEUED:
-		encode_queued(kc, wr, version);
-		break;
-	case KPOLL_REASSIGNING:
-		wire_reassign_encode_list(wr, version, (int32_t)kclient_patience(kc), NULL, 0);
-		break;
-	case KPOLL_DISKS:
-		wire_logdirs_encode(wr, version, NULL, 0);
-		break;
-	default:
-		if (str_printf(name, sizeof(name), "%d", (int)ln->id))
-			wire_configs_encode(wr, version, &qu, 1, false);
+	for (size_t i = 0; i < all->n && request.n < POLL_SUBJECTS_MAX; i++) {
+		*next %= all->n;
+		subjects[request.n] = all->v[(*next)++];
+		topics[request.n] = subjects[request.n].topic;
+		request.n += !is_own || subjects[request.n].broker == as->ln->id;
 	}
+	if (request.n < POLL_SUBJECTS_MAX)
+		*next = 0;
+	poll_types[as->kind]->encode(wr, &request);
 }
 
-/* It does not offer what it is asked. Told once a connection. */
-static void on_unsupported(struct klink *ln, enum kpoll kind, const struct err *err)
+/* The broker lacks the API. Reported once for each connection. */
+static void on_unsupported(struct klink *ln, enum poll_kind kind, const struct err *err)
 {
 	struct kclient *kc = ln->kc;
 	bool is_told = ln->unsupported >> kind & 1;
+	struct event *ev;
 
 	ln->unsupported |= 1u << kind;
-	if (apis[kind] == WIRE_METADATA) {
+	if (poll_types[kind]->api == WIRE_METADATA) {
 		kasks_note(kc, err);
-		kpolls_useless(kc->polls, kind, ln->id, kc->now);
+		schedule_useless(kc->polls, kind, ln->id, kc->now);
 		return;
 	}
 	kc->was_answered = true;
-	kpolls_answered(kc->polls, kind, ln->id, 0, true, kc->now);
-	if (!is_told)
-		kclient_emit(kc, kanswer_unsupported(apis[kind], ln->id, klink_why(ln, err), kc->now, clock_wall()));
+	schedule_answered(kc->polls, kind, ln->id, 0, true, kc->now);
+	if (is_told)
+		return;
+	ev = event_of_broker(poll_event_kind(kind), ln->id,
+		poll_types[kind]->is_optional ? NULL : klink_why(ln, err), kc->now, clock_wall());
+	if (poll_types[kind]->is_optional)
+		ev->know = KNOW_ABSENT;
+	kclient_emit(kc, ev);
 }
 
-static void ask(struct klink *ln, enum kpoll kind)
+static void ask(struct klink *ln, enum poll_kind kind)
 {
 	struct kclient *kc = ln->kc;
 	struct kask *as = &ln->asks[kind];
@@ -366,15 +340,15 @@ static void ask(struct klink *ln, enum kpoll kind)
 	struct err err;
 
 	err_init(&err);
-	if (!kconn_choose(ln->conn, apis[kind], &version, &err)) {
+	if (!kconn_choose(ln->conn, poll_types[kind]->api, &version, &err)) {
 		on_unsupported(ln, kind, &err);
 		return;
 	}
 	as->asked = kc->now;
-	encode(kc, kconn_begin(ln->conn, apis[kind], version), kind, ln, version);
+	encode(as, kconn_begin(ln->conn, poll_types[kind]->api, version), version);
 	if (!kconn_send(ln->conn, kc->now, kclient_patience(kc), on_answer, as, &err)) {
 		log_put(LOG_WARN, "kclient", "%s", err.text);
-		kpolls_useless(kc->polls, kind, ln->id, kc->now);
+		schedule_useless(kc->polls, kind, ln->id, kc->now);
 	} else {
 		as->is_out = true;
 	}
@@ -383,10 +357,10 @@ static void ask(struct klink *ln, enum kpoll kind)
 
 void kasks_send(struct kclient *kc)
 {
-	enum kpoll kind;
+	enum poll_kind kind;
 	int32_t id;
 
-	while (kpolls_next(kc->polls, kc->now, &kind, &id)) {
+	while (schedule_next(kc->polls, kc->now, &kind, &id)) {
 		struct klink *ln = klink_find(kc, id);
 
 		assert(ln && ln->conn);

@@ -52,7 +52,7 @@ static void set_state(struct klink *ln, enum link_state state)
 	klink_tell(ln);
 }
 
-static bool is_at(const struct klink *ln, const struct kclient_address *ad)
+static bool is_at(const struct klink *ln, const struct broker_address *ad)
 {
 	return ln->id == ad->id && ln->port == ad->port && strcmp(ln->host, ad->host) == 0;
 }
@@ -72,7 +72,7 @@ static void connect_link(struct klink *ln)
 	ln->conn = kconn_new(&where, kc->now);
 	ln->is_ready = true;
 	ln->unsupported = 0;
-	for (int k = 0; k < KPOLL_KINDS; k++)
+	for (int k = 0; k < POLL_KINDS; k++)
 		ln->asks[k].is_out = false;
 	ln->tries++;
 	set_state(ln, LINK_CONNECTING);
@@ -91,13 +91,13 @@ static void on_up(struct klink *ln)
 	ln->wants_back = false;
 	ln->up_at = ln->kc->now;
 	err_init(&ln->err);
-	kpolls_link(ln->kc->polls, ln->id, KPOLLS_LINK_UP, ln->kc->now);
+	schedule_link(ln->kc->polls, ln->id, LINK_UP, ln->kc->now);
 	set_state(ln, LINK_UP);
 }
 
 static void plan_retry(struct klink *ln)
 {
-	ln->retry_at = (mono_ms){ ln->kc->now.ms + kpolls_retry(ln->kc->polls, &ln->backoff, ln->err.code == ERR_REFUSED, ln->kc->now) };
+	ln->retry_at = (mono_ms){ ln->kc->now.ms + schedule_retry(ln->kc->polls, &ln->backoff, ln->err.code == ERR_REFUSED, ln->kc->now) };
 }
 
 /* It was closed with nothing asked, after long enough for that to be the reason (connections.max.idle.ms). */
@@ -111,13 +111,13 @@ static bool was_idle(const struct klink *ln, const struct err *err)
 /* Another listener of the same protocol: true when there is one that was not tried since the broker was last reached. */
 static bool take_next_listener(struct klink *ln)
 {
-	const struct klist *l = &ln->kc->registered;
-	const struct kclient_address *next = NULL;
+	const struct address_list *l = &ln->kc->needs.brokers;
+	const struct broker_address *next = NULL;
 	bool is_behind = false;
 	size_t n = 0;
 
 	for (size_t i = 0; i < l->n; i++) {
-		const struct kclient_address *ad = &l->v[i];
+		const struct broker_address *ad = &l->v[i];
 
 		if (ad->id != ln->id)
 			continue;
@@ -138,7 +138,7 @@ static bool take_next_listener(struct klink *ln)
 /* `ln` has no connection, and ln->err says why. */
 static void tell_failed(struct klink *ln)
 {
-	unsigned given_up = kpolls_link(ln->kc->polls, ln->id, KPOLLS_LINK_FAILED, ln->kc->now);
+	unsigned given_up = schedule_link(ln->kc->polls, ln->id, LINK_FAILED, ln->kc->now);
 
 	set_state(ln, LINK_FAILED);
 	kasks_give_up(ln->kc, ln, given_up);
@@ -166,7 +166,7 @@ static void on_failure(struct klink *ln, const struct err *err)
 	kconn_free(&ln->conn);
 	if (is_idle) {
 		log_put(LOG_INFO, "kclient", "%s (idle)", err->text);
-		kpolls_link(kc->polls, ln->id, KPOLLS_LINK_NONE, kc->now);
+		schedule_link(kc->polls, ln->id, LINK_NONE, kc->now);
 		set_state(ln, LINK_NONE);
 		return;
 	}
@@ -219,7 +219,7 @@ static bool is_wanted(const struct klink *ln)
 {
 	const struct kclient *kc = ln->kc;
 
-	return kpolls_needs(kc->polls, ln->id, kc->now) || (ln->wants_back && kc->want.is_looking);
+	return schedule_needs(kc->polls, ln->id, kc->now) || (ln->wants_back && !kc->needs.is_idle);
 }
 
 /* Bootstrap servers have done their part once a broker is there. */
@@ -235,7 +235,7 @@ static void let_go_of_bootstrap(struct kclient *kc)
 		if (ln->id >= 0 || !ln->conn || kconn_waiting(ln->conn) > 0)
 			continue;
 		kconn_free(&ln->conn);
-		kpolls_link(kc->polls, ln->id, KPOLLS_LINK_NONE, kc->now);
+		schedule_link(kc->polls, ln->id, LINK_NONE, kc->now);
 		set_state(ln, LINK_NONE);
 	}
 }
@@ -295,7 +295,7 @@ void klinks_polled(struct kclient *kc, size_t at)
 
 /* ---- the list -------------------------------------------------------------------------------------- */
 
-static struct klink *link_new(struct kclient *kc, const struct kclient_address *ad)
+static struct klink *link_new(struct kclient *kc, const struct broker_address *ad)
 {
 	struct klink *ln = mem_zalloc(sizeof(*ln));
 
@@ -305,8 +305,8 @@ static struct klink *link_new(struct kclient *kc, const struct kclient_address *
 	ln->port = ad->port;
 	ln->latency = -1;
 	err_init(&ln->err);
-	for (int k = 0; k < KPOLL_KINDS; k++)
-		ln->asks[k] = (struct kask){ .ln = ln, .kind = (enum kpoll)k, .took = -1 };
+	for (int k = 0; k < POLL_KINDS; k++)
+		ln->asks[k] = (struct kask){ .ln = ln, .kind = (enum poll_kind)k, .took = -1 };
 	return ln;
 }
 
@@ -322,7 +322,7 @@ static void part_with(struct klink **pp)
 {
 	struct klink *ln = *pp;
 
-	kpolls_link(ln->kc->polls, ln->id, KPOLLS_LINK_NONE, ln->kc->now);
+	schedule_link(ln->kc->polls, ln->id, LINK_NONE, ln->kc->now);
 	err_init(&ln->err);
 	if (ln->state != LINK_NONE)
 		set_state(ln, LINK_NONE);
@@ -330,7 +330,7 @@ static void part_with(struct klink **pp)
 }
 
 /* By any listener of its broker. */
-static bool is_listed(const struct klist *l, const struct klink *ln)
+static bool is_listed(const struct address_list *l, const struct klink *ln)
 {
 	for (size_t i = 0; i < l->n; i++)
 		if (is_at(ln, &l->v[i]))
@@ -339,12 +339,12 @@ static bool is_listed(const struct klist *l, const struct klink *ln)
 }
 
 /* The link of an address, taken out of the old ones where it is there. */
-static struct klink *take_link(struct kclient *kc, const struct kclient_address *ad)
+static struct klink *take_link(struct kclient *kc, const struct broker_address *ad)
 {
 	for (size_t i = 0; i < kc->n_links; i++) {
 		struct klink *ln = kc->links[i];
 
-		if (!ln || ln->id != ad->id || !(is_at(ln, ad) || is_listed(&kc->registered, ln)))
+		if (!ln || ln->id != ad->id || !(is_at(ln, ad) || is_listed(&kc->needs.brokers, ln)))
 			continue;
 		kc->links[i] = NULL;
 		return ln;
@@ -352,32 +352,37 @@ static struct klink *take_link(struct kclient *kc, const struct kclient_address 
 	return link_new(kc, ad);
 }
 
-static void wish(struct klist *l, const struct klist *more, size_t from)
+/* The index of the broker's first listener, or list->n. */
+static size_t first_listener(const struct address_list *list, int32_t id)
+{
+	size_t at = 0;
+
+	while (at < list->n && list->v[at].id != id)
+		at++;
+	return at;
+}
+
+static void wish(struct address_list *l, const struct address_list *more, size_t from)
 {
 	for (size_t i = 0; i < more->n; i++) {
-		const struct kclient_address *ad = &more->v[(from + i) % more->n];
+		const struct broker_address *ad = &more->v[first_listener(more, more->v[(from + i) % more->n].id)];
 
-		/* Of several listeners the first, wherever we begin. */
-		for (size_t k = 0; ad->id >= 0 && k < more->n; k++)
-			if (more->v[k].id == ad->id) {
-				ad = &more->v[k];
-				break;
-			}
-		klist_add(l, ad->id, ad->host, ad->port);
+		if (first_listener(l, ad->id) == l->n)
+			address_list_add(l, ad->id, ad->host, ad->port);
 	}
 }
 
 void klinks_take_list(struct kclient *kc)
 {
-	const struct klist *known = kc->registered.n > 0 ? &kc->registered : &kc->told;
-	struct klist wanted = { NULL, 0 };
+	const struct address_list *known = kc->needs.brokers.n > 0 ? &kc->needs.brokers : &kc->told;
+	struct address_list wanted = { NULL, 0 };
 	struct klink **links;
 	int32_t *ids;
 
 	kc->is_list_new = false;
 	/* Each console begins with another one. */
-	wish(&wanted, known, (size_t)kpolls_jitter(kc->polls, 1000));
-	if (kc->registered.n == 0)
+	wish(&wanted, known, (size_t)schedule_jitter(kc->polls, 1000));
+	if (kc->needs.brokers.n == 0)
 		wish(&wanted, &kc->bootstrap, 0);
 	links = mem_array(wanted.n + 1, sizeof(struct klink *));
 	ids = mem_array(wanted.n + 1, sizeof(*ids));
@@ -391,10 +396,10 @@ void klinks_take_list(struct kclient *kc)
 	mem_free(&kc->links);
 	kc->links = links;
 	kc->n_links = wanted.n;
-	kpolls_brokers(kc->polls, ids, wanted.n, kc->now);
-	kclient_apply_queue(kc);
+	schedule_brokers(kc->polls, ids, wanted.n, kc->now);
+	schedule_follow(kc->polls, &kc->needs);
 	mem_free(&ids);
-	klist_clear(&wanted);
+	address_list_clear(&wanted);
 }
 
 void klinks_free(struct kclient *kc)

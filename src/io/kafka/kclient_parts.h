@@ -14,50 +14,31 @@
 #include "base/err.h"
 #include "base/units.h"
 #include "io/kafka/kclient.h"
-#include "kpolls.h"
+#include "io/polls/schedule.h"
 
 struct event;
 struct kafka_write;
 struct kconn;
 struct pollfd;
 
-enum { KCLIENT_MAGIC = 0x6b636c31, KCLIENT_BROKERS_MAX = 4096 };
-
-/* Copies of addresses. */
-struct klist {
-	struct kclient_address *v; /* hosts are ours */
-	size_t n;
-};
-
-struct kwant {
-	struct strset topics;
-	unsigned often;
-	bool is_looking;
-};
-
-/* What other threads have passed since the last turn. A later value replaces an earlier one. */
-struct kinbox {
-	bool has_brokers, has_want, has_queue;
-	struct klist brokers;
-	struct kwant want;
-	struct kclient_queue queue;
-};
+enum { KCLIENT_MAGIC = 0x6b636c31 };
 
 struct klink;
 
 /* A request that is out, for its answer. */
 struct kask {
 	struct klink *ln;
-	enum kpoll kind;
+	enum poll_kind kind;
 	mono_ms asked;
 	bool is_out;
+	size_t next_subject;      /* of a poll that goes to each broker */
 	dur_ms took;              /* the last time; -1: it was never answered */
 };
 
 /* The connection to one broker. */
 struct klink {
 	struct kclient *kc;
-	int32_t id;               /* as kpolls has it */
+	int32_t id;               /* as schedule has it */
 	char *host;
 	int port;
 	struct kconn *conn;       /* NULL: none */
@@ -75,48 +56,41 @@ struct klink {
 	struct err err;           /* of the last failure */
 	dur_ms login_wait;        /* after this broker alone refused the login; 0: it did not */
 	size_t n_tried;           /* listeners, since it was last up */
-	unsigned unsupported;     /* bits of enum kpoll: told that it does not offer it */
-	struct kask asks[KPOLL_KINDS];
+	unsigned unsupported;     /* bits of enum poll_kind: told that it does not offer it */
+	struct kask asks[POLL_KINDS];
 };
 
 struct kclient {
 	uint32_t magic;
 	struct kclient_options opt; /* bootstrap and client_id are not used: below */
-	struct klist bootstrap;
+	struct address_list bootstrap;
 	char *client_id;
-	struct kpolls_times times;
+	struct poll_times times;
 
 	struct thread *thread;
 	int wake;                 /* eventfd */
 	atomic_bool stop;
 	pthread_mutex_t lock;     /* guards the following */
-	struct kinbox inbox;
+	struct needs passed;      /* by kclient_need */
+	bool is_passed_new;
 	struct kafka_write *write; /* NULL: nothing can be changed. Its inbox is under the lock, the rest of it the thread's */
-	atomic_int named_controller; /* by kclient_controller */
-	_Atomic int64_t quiet_from; /* by kclient_quiet */
-	const char *_Atomic why_no_brokers;
 	pthread_mutex_t out_lock; /* guards q */
 	struct evq *q;            /* NULL when nobody listens any more */
 
 	/* The kafka thread's. */
 	mono_ms now;
-	struct kpolls *polls;
+	struct schedule *polls;
 	struct klink **links;
 	size_t n_links;
-	struct klist registered;  /* by ZooKeeper; none: `told` and bootstrap */
-	struct klist told;        /* by the last Metadata of all topics */
+	struct needs needs;       /* without brokers in it, `told` and the bootstrap servers count */
+	struct address_list told;        /* by the last Metadata of all topics */
 	bool is_list_new;         /* to be taken after the turn */
-	bool awaits;              /* kclient_brokers was not called yet, and will be */
-	struct kwant want;
-	struct kclient_queue queue;
-	int32_t queue_controller; /* that polls of the queue go by: named_controller, at the last look */
-	size_t queue_at;          /* the next of its topics to ask for */
-	bool awaits_queue;        /* kclient_queued was not called yet, and will be */
+	size_t next_subject[POLL_KINDS]; /* of the cluster's polls */
 	int32_t controller;       /* as the last Metadata named it */
 	bool has_metadata;        /* some of all topics came */
 	bool is_asked_told;
 	bool was_answered;        /* anything, by anybody */
-	dur_ms took[KPOLL_KINDS]; /* what any broker can answer: whoever did last; -1 nobody */
+	dur_ms took[POLL_KINDS]; /* what any broker can answer: whoever did last; -1 nobody */
 	struct err best;          /* of failures so far the one that helps most */
 	bool is_login_proven;     /* a broker has accepted it, and none was alone in refusing it */
 	mono_ms next_login;       /* else none begins before that */
@@ -133,13 +107,8 @@ struct kclient {
 void kclient_emit(struct kclient *kc, struct event *ev);
 /* How long a broker may take to connect, or to answer. */
 dur_ms kclient_patience(const struct kclient *kc);
-/* What is watched of deletions, for the brokers that there are now. */
-void kclient_apply_queue(struct kclient *kc);
 /* Ends the wait of the kafka thread. Thread: any. */
 void kclient_wake(struct kclient *kc);
-void klist_clear(struct klist *l);
-void klist_add(struct klist *l, int32_t id, const char *host, int port);
-void klist_add_listener(struct klist *l, int32_t id, const char *host, int port); /* also of a broker that is there */
 
 /* ---- kclient_links ---- */
 /* Makes the connections be those to whom the lists say. */
@@ -175,7 +144,7 @@ void klogin_retry(struct kclient *kc);
 /* ---- kclient_asks ---- */
 /* All that is due. */
 void kasks_send(struct kclient *kc);
-/* Events for what is given up, bits of enum kpoll. `ln` NULL: of the cluster's polls. */
+/* Events for what is given up, bits of enum poll_kind. `ln` NULL: of the cluster's polls. */
 void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds);
 /* The end of the first round, once it is there. */
 void kasks_settle(struct kclient *kc);

@@ -323,7 +323,7 @@ static void thread_main(void *ctx)
 
 /* ---- beginning ------------------------------------------------------------------------------------------------- */
 
-static char *join_servers(const struct kclient_address *v, size_t n)
+static char *join_servers(const struct broker_address *v, size_t n)
 {
 	struct strbuf text;
 

@@ -145,7 +145,7 @@ static struct event *describe_settings(struct world *w, int32_t id)
 	return ev;
 }
 
-/* At the times of io/kafka/kpolls. */
+/* At the times of io/polls/schedule. */
 static bool poll_settings(struct process *pr, int32_t id)
 {
 	struct world *w = pr->w;

@@ -22,6 +22,7 @@
 #include "tests/lib/peer.h"
 #include "tests/lib/change.h"
 #include "tests/lib/unit.h"
+#include "tests/lib/needs.h"
 
 /* Metadata to v5, ApiVersions to v3, DeleteTopics to v3. */
 #define HELLO "accept; expect ApiVersions 3; answer 0000 04 000300000005 00 001200000003 00 001400000003 00 00000000 00;"
@@ -40,11 +41,12 @@
 struct call {
 	struct client_config config;
 	struct kclient_options opt;
-	struct kclient_address at[2];
+	struct broker_address at[2];
 	struct peer_run peers[2];
 	int n_peers;
 	struct evq *q;
 	struct kclient *kc;
+	struct needs needs;
 	struct event *taken; /* from the queue, not looked at so far */
 };
 
@@ -55,7 +57,7 @@ static void begin(struct call *ca, const char *script, const char *script2)
 	ca->opt = (struct kclient_options){ .config = &ca->config, .may_write = true };
 	for (const char *const *sc = (const char *const[]){ script, script2, NULL }; *sc; sc++) {
 		ca->peers[ca->n_peers] = peer_start(NULL, *sc);
-		ca->at[ca->n_peers] = (struct kclient_address){ 3 + ca->n_peers, "127.0.0.1", ca->peers[ca->n_peers].port };
+		ca->at[ca->n_peers] = (struct broker_address){ 3 + ca->n_peers, "127.0.0.1", ca->peers[ca->n_peers].port };
 		ca->n_peers++;
 	}
 }
@@ -75,8 +77,8 @@ static void start(struct call *ca)
 static void start_registered(struct call *ca, int32_t controller)
 {
 	start(ca);
-	kclient_brokers(ca->kc, ca->at, (size_t)ca->n_peers);
-	kclient_controller(ca->kc, controller);
+	need_brokers(ca->kc, &ca->needs, ca->at, (size_t)ca->n_peers);
+	need_controller(ca->kc, &ca->needs, controller);
 }
 
 static struct event *next(struct call *ca)
@@ -94,6 +96,7 @@ static void end(struct call *ca)
 	struct event *ev;
 
 	assert_true(kclient_free(&ca->kc));
+	needs_fini(&ca->needs);
 	for (int i = 0; i < ca->n_peers; i++)
 		peer_end(&ca->peers[i]);
 	while ((ev = next(ca)) != NULL) {
@@ -166,10 +169,10 @@ static void topics_are_asked_of_the_controller_that_zookeeper_names(void **unuse
 
 	begin(&ca, HELLO EXPECT_BOTH BOTH_ARE("0000", "0003") "bye", NULL);
 	ca.at[0].id = 4;
-	ca.at[1] = (struct kclient_address){ 3, "127.0.0.1", 1 };
+	ca.at[1] = (struct broker_address){ 3, "127.0.0.1", 1 };
 	start(&ca);
-	kclient_brokers(ca.kc, ca.at, 2);
-	kclient_controller(ca.kc, 4);
+	need_brokers(ca.kc, &ca.needs, ca.at, 2);
+	need_controller(ca.kc, &ca.needs, 4);
 	ask(&ca, 17, 2, 30000);
 	ev = hear(&ca, 17);
 	assert_int_equal(ev->u.outcome->n, 2);
@@ -205,7 +208,7 @@ static void a_bootstrap_server_says_where_the_controller_is(void **unused)
 		(unsigned)ca.peers[0].port));
 	ca.peers[1] = peer_start(NULL, script);
 	ca.n_peers = 2;
-	ca.at[1] = (struct kclient_address){ BROKER_NONE, "127.0.0.1", ca.peers[1].port };
+	ca.at[1] = (struct broker_address){ BROKER_NONE, "127.0.0.1", ca.peers[1].port };
 	ca.opt.bootstrap = &ca.at[1];
 	ca.opt.n_bootstrap = 1;
 	ca.opt.once = true;
@@ -488,6 +491,7 @@ static void at_the_end_what_is_out_is_unknown_and_what_waits_was_not_sent(void *
 	fd = (struct pollfd){ .fd = ca.peers[0].out, .events = POLLIN };
 	assert_int_equal(poll(&fd, 1, PEER_PATIENCE_MS), 1);
 	assert_true(kclient_free(&ca.kc));
+	needs_fini(&ca.needs);
 	hear_one(&ca, 1, OUTCOME_UNKNOWN, 0, BROKER_NONE, "kafops exited");
 	hear_one(&ca, 2, OUTCOME_REFUSED, 0, BROKER_NONE, "nothing was sent: kafops exited");
 	peer_go_on(&ca.peers[0]);

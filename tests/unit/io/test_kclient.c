@@ -19,9 +19,10 @@
 #include "core/cluster/types/ids.h"
 #include "core/cluster/metadata.h"
 #include "io/evq.h"
-#include "src/io/kafka/kpolls.h"
+#include "io/polls/schedule.h"
 #include "tests/lib/peer.h"
 #include "tests/lib/unit.h"
+#include "tests/lib/needs.h"
 
 /* Metadata to v5, ApiVersions to v3, DescribeConfigs to v1, DescribeLogDirs to v1, ListPartitionReassignments v0. */
 #define HELLO "accept; expect ApiVersions 3; answer 0000 06 000300000005 00 001200000003 00 002000000001 00 002300000001 00 " \
@@ -40,13 +41,14 @@
 
 struct call {
 	struct client_config config;
-	struct kpolls_times times;
+	struct poll_times times;
 	struct kclient_options opt;
-	struct kclient_address at[2];
+	struct broker_address at[2];
 	struct peer_run peers[2];
 	int n_peers;
 	struct evq *q;
 	struct kclient *kc;
+	struct needs needs;
 	struct event *heard, **end; /* that nobody waited for so far */
 };
 
@@ -55,12 +57,12 @@ static void begin(struct call *ca, unsigned asks, const char *script, const char
 	memset(ca, 0, sizeof(*ca));
 	ca->end = &ca->heard;
 	ca->config.request_timeout_ms = 15000;
-	ca->times = kpolls_times_usual;
+	ca->times = poll_times_usual();
 	ca->times.backoff_first = ca->times.backoff_most = ca->times.refused = 1;
 	ca->opt = (struct kclient_options){ .config = &ca->config, .asks = asks, .once = true, .times = &ca->times };
 	for (const char *const *sc = (const char *const[]){ script, script2, NULL }; *sc; sc++) {
 		ca->peers[ca->n_peers] = peer_start(NULL, *sc);
-		ca->at[ca->n_peers] = (struct kclient_address){ 3 + ca->n_peers, "127.0.0.1", ca->peers[ca->n_peers].port };
+		ca->at[ca->n_peers] = (struct broker_address){ 3 + ca->n_peers, "127.0.0.1", ca->peers[ca->n_peers].port };
 		ca->n_peers++;
 	}
 }
@@ -80,7 +82,7 @@ static void start(struct call *ca)
 static void start_registered(struct call *ca)
 {
 	start(ca);
-	kclient_brokers(ca->kc, ca->at, (size_t)ca->n_peers);
+	need_brokers(ca->kc, &ca->needs, ca->at, (size_t)ca->n_peers);
 }
 
 static void end(struct call *ca)
@@ -88,6 +90,7 @@ static void end(struct call *ca)
 	struct event *ev;
 
 	assert_true(kclient_free(&ca->kc));
+	needs_fini(&ca->needs);
 	for (int i = 0; i < ca->n_peers; i++)
 		peer_end(&ca->peers[i]);
 	evq_free(&ca->q);
@@ -234,7 +237,7 @@ static void by_bootstrap(unsigned asks)
 		"0009 3132372e302e302e31 %08x ffff 0001 63 00000007 00000001 0000 0001 74 00 00000000; bye", (unsigned)ca.peers[0].port));
 	ca.peers[1] = peer_start(NULL, script);
 	ca.n_peers = 2;
-	ca.at[1] = (struct kclient_address){ BROKER_NONE, "127.0.0.1", ca.peers[1].port };
+	ca.at[1] = (struct broker_address){ BROKER_NONE, "127.0.0.1", ca.peers[1].port };
 	ca.opt.bootstrap = &ca.at[1];
 	ca.opt.n_bootstrap = 1;
 	start(&ca);
@@ -270,7 +273,7 @@ static void brokers_that_are_awaited_are_asked_before_the_end_is_told(void **sta
 	start(&ca);
 	hear_present(&ca, EV_METADATA, BROKER_NONE);
 	assert_false(was_heard(&ca, EV_BROKERS_ASKED));
-	kclient_brokers(ca.kc, &ca.at[1], 1);
+	need_brokers(ca.kc, &ca.needs, &ca.at[1], 1);
 	peer_go_on(&ca.peers[0]);
 	hear_present(&ca, EV_DISKS, 4);
 	hear_present(&ca, EV_BROKERS_ASKED, BROKER_NONE);
@@ -283,10 +286,10 @@ static void brokers_that_come_later_are_asked_and_the_end_is_told_again(void **s
 
 	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "answer " DISKS_BODY "; bye", HELLO EXPECT_DISKS "answer " DISKS_BODY "; bye");
 	start(&ca);
-	kclient_brokers(ca.kc, ca.at, 1);
+	need_brokers(ca.kc, &ca.needs, ca.at, 1);
 	hear_present(&ca, EV_DISKS, 3);
 	hear_present(&ca, EV_BROKERS_ASKED, BROKER_NONE);
-	kclient_brokers(ca.kc, ca.at, 2);
+	need_brokers(ca.kc, &ca.needs, ca.at, 2);
 	hear_present(&ca, EV_DISKS, 4);
 	hear_present(&ca, EV_BROKERS_ASKED, BROKER_NONE);
 	assert_false(was_heard(&ca, EV_DISKS));
@@ -310,9 +313,9 @@ static void begin_silence(struct call *ca, const char *script, const char *scrip
 {
 	begin(ca, ASK_DISKS, script, script2);
 	ca->opt.once = false;
-	ca->times.disks = 1;
+	ca->times.pace[POLL_DISKS].every = 1;
 	ca->times.slow = 0;
-	ca->times.disks_bytes_per_s = 0;
+	ca->times.pace[POLL_DISKS].bytes_per_s = 0;
 	ca->times.silent = 1;
 }
 
@@ -361,7 +364,7 @@ static void a_broker_that_is_not_registered_any_more_is_let_go_of(void **state)
 	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "answer " DISKS_BODY "; bye", HELLO EXPECT_DISKS "answer " DISKS_BODY "; pause; bye");
 	start_registered(&ca);
 	hear_present(&ca, EV_BROKERS_ASKED, BROKER_NONE);
-	kclient_brokers(ca.kc, &ca.at[1], 1);
+	need_brokers(ca.kc, &ca.needs, &ca.at[1], 1);
 	hear_link(&ca, 3, LINK_NONE);
 	peer_end(&ca.peers[0]);
 	peer_go_on(&ca.peers[1]);
@@ -376,21 +379,22 @@ static void a_broker_at_another_address_is_connected_to_anew(void **state)
 
 	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "answer " DISKS_BODY "; bye", HELLO EXPECT_DISKS "answer " DISKS_BODY "; bye");
 	ca.opt.once = false;
-	ca.times.disks = 1;
+	ca.times.pace[POLL_DISKS].every = 1;
 	ca.times.slow = 0;
-	ca.times.disks_bytes_per_s = 0;
+	ca.times.pace[POLL_DISKS].bytes_per_s = 0;
 	start(&ca);
-	kclient_want(ca.kc, NULL, 0, 0, false); /* the first round alone */
-	kclient_brokers(ca.kc, ca.at, 1);
+	need_view(ca.kc, &ca.needs, 0, false); /* the first round alone */
+	need_brokers(ca.kc, &ca.needs, ca.at, 1);
 	hear_present(&ca, EV_DISKS, 3);
 	ca.at[1].id = 3;
-	kclient_brokers(ca.kc, &ca.at[1], 1);
+	need_brokers(ca.kc, &ca.needs, &ca.at[1], 1);
 	hear_link(&ca, 3, LINK_NONE);
-	kclient_want(ca.kc, NULL, 0, 0, true);
+	need_view(ca.kc, &ca.needs, 0, true);
 	hear_present(&ca, EV_DISKS, 3);
-	kclient_want(ca.kc, NULL, 0, 0, false);
+	need_view(ca.kc, &ca.needs, 0, false);
 	/* More answers than one may have been asked for: what comes of them is not looked at. */
 	assert_true(kclient_free(&ca.kc));
+	needs_fini(&ca.needs);
 	peer_end(&ca.peers[0]);
 	peer_stop(&ca.peers[1]);
 	ca.n_peers = 0;
@@ -406,10 +410,10 @@ static void topics_on_view_are_asked_for_by_name_where_all_come_rarely(void **st
 	begin(&ca, ASK_METADATA, HELLO "expect Metadata 5 ffffffff 00; answer " METADATA_BODY "; pause;"
 	      "expect Metadata 5 00000001 0001 74 00; answer " METADATA_BODY "; bye", NULL);
 	ca.opt.once = false;
-	ca.times.metadata = 1000000;
+	ca.times.pace[POLL_METADATA].every = 1000000;
 	start_registered(&ca);
 	hear_present(&ca, EV_METADATA, 3);
-	kclient_want(ca.kc, topics, 2, 0, true);
+	need_topics(ca.kc, &ca.needs, POLL_TOPICS, topics, 2);
 	peer_go_on(&ca.peers[0]);
 	ev = hear(&ca, EV_METADATA, 3);
 	assert_false(ev->u.metadata->is_all);
@@ -421,21 +425,19 @@ static void topics_on_view_are_asked_for_by_name_where_all_come_rarely(void **st
 static void queued_topics_are_asked_for_by_name_of_the_controller_that_zookeeper_names(void **state)
 {
 	static const char *const topics[] = { "aa", "", "bb" };
-	struct kclient_queue queue = { 0 };
 	struct call ca;
 	struct event *ev;
 
 	begin(&ca, ASK_METADATA, HELLO "expect Metadata 5 ffffffff 00; answer " METADATA_BODY "; bye",
 	      HELLO "expect Metadata 5 00000002 0002 6161 0002 6262 00; answer " METADATA_BODY "; bye");
-	ca.opt.awaits_queue = true;
+	ca.opt.awaits_subjects = true;
 	start(&ca);
-	kclient_brokers(ca.kc, ca.at, 1);
+	need_brokers(ca.kc, &ca.needs, ca.at, 1);
 	hear_present(&ca, EV_METADATA, 3);
-	kclient_brokers(ca.kc, ca.at, 2);
-	strset_fill(&queue.topics, topics, 3);
+	need_brokers(ca.kc, &ca.needs, ca.at, 2);
 	/* In the session's order. With the queue first, broker 3 may get the request. */
-	kclient_controller(ca.kc, 4);
-	kclient_queued(ca.kc, queue);
+	need_controller(ca.kc, &ca.needs, 4);
+	need_topics(ca.kc, &ca.needs, POLL_QUEUED, topics, 3);
 	ev = hear(&ca, EV_METADATA, 4);
 	assert_int_equal(ev->know, KNOW_PRESENT);
 	assert_false(ev->u.metadata->is_all);
@@ -446,15 +448,14 @@ static void queued_topics_are_asked_for_by_name_of_the_controller_that_zookeeper
 
 static void without_queued_topics_the_end_is_told_when_that_is_known(void **state)
 {
-	struct kclient_queue queue = { 0 };
 	struct call ca;
 
 	begin(&ca, ASK_METADATA, HELLO "expect Metadata 5 ffffffff 00; answer " METADATA_BODY "; bye", NULL);
-	ca.opt.awaits_queue = true;
+	ca.opt.awaits_subjects = true;
 	start_registered(&ca);
 	hear_present(&ca, EV_METADATA, 3);
 	assert_false(was_heard(&ca, EV_BROKERS_ASKED));
-	kclient_queued(ca.kc, queue);
+	need_topics(ca.kc, &ca.needs, POLL_QUEUED, NULL, 0);
 	hear_present(&ca, EV_BROKERS_ASKED, BROKER_NONE);
 	end(&ca);
 }
@@ -616,7 +617,7 @@ static void a_connection_that_was_lost_is_wanted_back_until_it_is_up(void **stat
 
 	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "answer " DISKS_BODY "; cut; accept; cut; accept; cut;" HELLO "bye", NULL);
 	ca.opt.once = false;
-	ca.times.disks = 1000000; /* nothing is due there */
+	ca.times.pace[POLL_DISKS].every = 1000000; /* nothing is due there */
 	start_registered(&ca);
 	hear_present(&ca, EV_DISKS, 3);
 	hear_link(&ca, 3, LINK_UP);
@@ -697,7 +698,7 @@ static void no_broker_at_all_is_told(void **state)
 
 	begin(&ca, ASK_ALL, NULL, NULL);
 	start(&ca);
-	kclient_brokers(ca.kc, NULL, 0);
+	need_brokers(ca.kc, &ca.needs, NULL, 0);
 	hear_unreadable(&ca, EV_BROKERS_ASKED, BROKER_NONE, "no broker is registered with a listener for security.protocol PLAINTEXT, and no bootstrap server is given");
 	end(&ca);
 }
@@ -775,13 +776,14 @@ static void it_ends_at_once_whatever_it_waits_for(void **state)
 
 	begin(&ca, ASK_ALL, "accept; expect ApiVersions 3; pause; bye", NULL);
 	start(&ca);
-	kclient_brokers(ca.kc, ca.at, 1);
+	need_brokers(ca.kc, &ca.needs, ca.at, 1);
 	hear_link(&ca, 3, LINK_CONNECTING);
 	for (int i = 0; i < 100; i++) { /* it may find its inbox full */
-		kclient_brokers(ca.kc, ca.at, 1);
-		kclient_want(ca.kc, (const char *const[]){ "t" }, 1, ASK_DISKS, i % 2);
+		need_brokers(ca.kc, &ca.needs, ca.at, 1);
+		need_view(ca.kc, &ca.needs, ASK_DISKS, i % 2);
 	}
 	assert_true(kclient_free(&ca.kc));
+	needs_fini(&ca.needs);
 	peer_stop(&ca.peers[0]);
 	ca.n_peers = 0;
 	end(&ca);
@@ -853,7 +855,7 @@ static void the_next_listener_is_tried_when_one_cant_be_reached(void **state)
 	start(&ca);
 	ca.at[1] = ca.at[0];
 	ca.at[0].port = 1; /* nothing listens there */
-	kclient_brokers(ca.kc, ca.at, 2);
+	need_brokers(ca.kc, &ca.needs, ca.at, 2);
 	hear_present(&ca, EV_DISKS, 3);
 	hear_present(&ca, EV_BROKERS_ASKED, BROKER_NONE);
 	end(&ca);

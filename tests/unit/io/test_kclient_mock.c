@@ -24,8 +24,9 @@
 #include "core/cluster/event.h"
 #include "core/cluster/types/ids.h"
 #include "io/evq.h"
-#include "src/io/kafka/kpolls.h"
+#include "io/polls/schedule.h"
 #include "tests/lib/unit.h"
+#include "tests/lib/needs.h"
 
 enum { BROKERS = 3, PATIENCE_MS = 20000 };
 
@@ -33,9 +34,10 @@ struct world {
 	rd_kafka_t *rk;
 	rd_kafka_mock_cluster_t *cluster;
 	struct client_config config;
-	struct kpolls_times times;
-	struct kclient_address brokers[BROKERS];
+	struct poll_times times;
+	struct broker_address brokers[BROKERS];
 	struct kclient *kc;
+	struct needs needs;
 	struct evq *q;
 	struct event *heard;
 };
@@ -49,7 +51,7 @@ static void read_addresses(struct world *wo)
 		const char *colon = strchr(at, ':');
 
 		assert_non_null(colon);
-		wo->brokers[i] = (struct kclient_address){ i + 1, mem_strndup(at, (size_t)(colon - at)), (int)strtol(colon + 1, NULL, 10) };
+		wo->brokers[i] = (struct broker_address){ i + 1, mem_strndup(at, (size_t)(colon - at)), (int)strtol(colon + 1, NULL, 10) };
 		at = colon + strcspn(colon, ",") + 1;
 	}
 }
@@ -68,7 +70,7 @@ static void begin(struct world *wo, unsigned asks, bool once)
 	assert_non_null(wo->cluster);
 	read_addresses(wo);
 	wo->config.request_timeout_ms = 10000;
-	wo->times = kpolls_times_usual;
+	wo->times = poll_times_usual();
 	wo->times.backoff_first = wo->times.backoff_most = 20;
 	opt.config = &wo->config;
 	opt.times = &wo->times;
@@ -76,7 +78,7 @@ static void begin(struct world *wo, unsigned asks, bool once)
 	wo->q = evq_new(&err);
 	wo->kc = kclient_new(&opt, wo->q, &err);
 	assert_non_null(wo->kc);
-	kclient_brokers(wo->kc, wo->brokers, BROKERS);
+	need_brokers(wo->kc, &wo->needs, wo->brokers, BROKERS);
 }
 
 static void end(struct world *wo)
@@ -84,6 +86,7 @@ static void end(struct world *wo)
 	struct event *ev;
 
 	assert_true(kclient_free(&wo->kc));
+	needs_fini(&wo->needs);
 	evq_free(&wo->q);
 	while ((ev = wo->heard) != NULL) {
 		wo->heard = ev->next;

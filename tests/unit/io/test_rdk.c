@@ -45,7 +45,7 @@ struct world {
 	rd_kafka_mock_cluster_t *cluster;
 	struct client_config config;
 	struct rdk_times times;
-	struct kclient_address server;
+	struct broker_address server;
 	char host[32];
 	bool has_offsets;
 	const struct rdk_topic *topics;
@@ -65,7 +65,7 @@ static void world_init(struct world *wo, int port)
 	wo->config.tls.versions = CLIENT_TLS_1_2 | CLIENT_TLS_1_3;
 	wo->times = (struct rdk_times){ .apart_ms = 1500, .ask_ms = 10000, .groups_ms = 10000, .total_ms = 15000 };
 	memcpy(wo->host, "127.0.0.1", 10);
-	wo->server = (struct kclient_address){ BROKER_NONE, wo->host, port };
+	wo->server = (struct broker_address){ BROKER_NONE, wo->host, port };
 	wo->topics = topics;
 	wo->n_topics = 2;
 }

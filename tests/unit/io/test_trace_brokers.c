@@ -17,7 +17,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "tests/lib/hex.h"
-#include "io/kafka/kanswer.h"
+#include "io/polls/poll.h"
 #include "io/files/trace.h"
 #include "tests/lib/unit.h"
 #include "wire/buf.h"
@@ -91,7 +91,8 @@ static char *file_text(void)
 static struct event *answer(enum wire_api api, int16_t version, int32_t broker, bool is_all, const char *hex)
 {
 	struct wire_reader rd;
-	struct kanswer an = { .api = api, .version = version, .broker = broker, .is_all = is_all, .rd = &rd, .seen = mono_at(20),
+	struct poll_answer an = { .poll = api == WIRE_METADATA && !is_all ? POLL_TOPICS : poll_find(wire_api_get(api)->key, NULL),
+			      .version = version, .broker = broker, .rd = &rd, .seen = mono_at(20),
 			      .seen_wall = wall_at(20) };
 	struct event *ev;
 	struct err err;
@@ -100,7 +101,7 @@ static struct event *answer(enum wire_api api, int16_t version, int32_t broker, 
 
 	err_init(&err);
 	wire_reader_init(&rd, body, n, wire_api_is_flexible(api, version));
-	ev = kanswer_event(&an, &err);
+	ev = poll_decode(&an, &err);
 	if (!ev)
 		fail_msg("%s", err.text);
 	event_keep_answer(ev, wire_api_get(api)->key, version, is_all, body, n);
@@ -175,7 +176,9 @@ static void what_could_not_be_asked_comes_back(void **state)
 	assert_int_equal(ev->know, KNOW_UNREADABLE);
 	assert_string_equal(ev->why, "b4:9092: refused");
 	event_free(&ev);
-	ev = and_back(kanswer_unsupported(WIRE_LIST_REASSIGNMENTS, 4, "too old", mono_at(3), wall_at(3)));
+	ev = event_of_broker(EV_REASSIGNING, 4, NULL, mono_at(3), wall_at(3));
+	ev->know = KNOW_ABSENT;
+	ev = and_back(ev);
 	assert_int_equal(ev->kind, EV_REASSIGNING);
 	assert_int_equal(ev->know, KNOW_ABSENT);
 	event_free(&ev);
@@ -265,7 +268,6 @@ static void bad_lines_are_named_and_unknown_apis_are_skipped(void **state)
 		"{\"t\":1,\"ev\":\"answer\",\"broker\":\"x\",\"api\":3,\"version\":5,\"body64\":\"AA==\"}",
 		/* error 41 gives no event, so it is in no trace */
 		"{\"t\":1,\"ev\":\"answer\",\"broker\":1,\"api\":46,\"version\":0,\"body64\":\"AAAAAAApAAEA\"}",
-		"{\"t\":1,\"ev\":\"unanswered\",\"what\":\"weather\",\"rc\":\"failed\"}",
 		"{\"t\":1,\"ev\":\"unanswered\",\"what\":\"metadata\",\"rc\":\"ok\"}",
 		"{\"t\":1,\"ev\":\"asked\"}",
 		"{\"t\":1,\"ev\":\"link\",\"state\":\"sideways\"}",

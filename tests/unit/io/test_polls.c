@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* On the messages of tests/wire/vectors, which Kafka's own classes wrote, and on some by hand. */
-#include "io/kafka/kanswer.h"
+#include "io/polls/poll.h"
 
 #include <dirent.h>
 #include <setjmp.h>
@@ -53,14 +53,14 @@ static struct bytes vector(const char *file)
 static struct event *event_of(enum wire_api api, int16_t version, const struct bytes *frame, struct err *err)
 {
 	struct wire_reader rd;
-	struct kanswer an = { .api = api, .version = version, .broker = 3, .is_all = true, .rd = &rd, .seen = { 7 }, .seen_wall = { 8 } };
+	struct poll_answer an = { .poll = poll_find(wire_api_get(api)->key, NULL), .version = version, .broker = 3, .rd = &rd, .seen = { 7 }, .seen_wall = { 8 } };
 	int32_t id;
 
 	wire_reader_init(&rd, frame->v, frame->n, false);
 	id = wire_get_i32(&rd, "correlation id");
 	if (!wire_response_begin(&rd, frame->v, frame->n, api, version, id, err))
 		return NULL;
-	return kanswer_event(&an, err);
+	return poll_decode(&an, err);
 }
 
 static struct event *event_of_file(const char *file, struct err *err)
@@ -280,25 +280,6 @@ static void an_answer_about_no_broker_is_broken(void **state)
 	assert_int_equal(err.code, ERR_FORMAT);
 }
 
-static void the_table_of_settings_is_sorted(void **state)
-{
-	for (size_t i = 1; i < kanswer_n_settings; i++)
-		assert_true(strcmp(kanswer_settings[i - 1], kanswer_settings[i]) < 0);
-}
-
-static void what_an_old_broker_does_not_offer_is_absent_or_says_why(void **state)
-{
-	struct event *ev = kanswer_unsupported(WIRE_LIST_REASSIGNMENTS, 3, "too old", (mono_ms){ 7 }, (wall_ms){ 8 });
-
-	assert_int_equal(ev->kind, EV_REASSIGNING);
-	assert_int_equal(ev->know, KNOW_ABSENT);
-	event_free(&ev);
-	ev = kanswer_unsupported(WIRE_DESCRIBE_LOG_DIRS, 3, "too old", (mono_ms){ 7 }, (wall_ms){ 8 });
-	assert_int_equal(ev->know, KNOW_UNREADABLE);
-	assert_string_equal(ev->why, "too old");
-	event_free(&ev);
-}
-
 /* ---- broken ones ------------------------------------------------------------------------------ */
 
 static void an_answer_cut_anywhere_is_an_error(void **state)
@@ -328,13 +309,13 @@ static void an_answer_cut_anywhere_is_an_error(void **state)
 static dur_ms throttle_of(enum wire_api api, int16_t version, const char *body)
 {
 	struct wire_reader rd;
-	struct kanswer an = { .api = api, .version = version, .broker = 3, .rd = &rd };
+	struct poll_answer an = { .poll = poll_find(wire_api_get(api)->key, NULL), .version = version, .broker = 3, .rd = &rd };
 	size_t n;
 	uint8_t *v = hex_bytes(body, &n);
 	dur_ms d;
 
 	wire_reader_init(&rd, v, n, false);
-	d = kanswer_throttle(&an);
+	d = poll_throttle(&an);
 	assert_int_equal(rd.at, 0);
 	mem_free(&v);
 	return d;
@@ -367,8 +348,6 @@ UNIT_MAIN()
 		cmocka_unit_test(settings_are_those_that_kafops_looks_at_and_have_a_value),
 		cmocka_unit_test(settings_that_we_may_not_see_say_which_right_is_missing),
 		cmocka_unit_test(an_answer_about_no_broker_is_broken),
-		cmocka_unit_test(the_table_of_settings_is_sorted),
-		cmocka_unit_test(what_an_old_broker_does_not_offer_is_absent_or_says_why),
 		cmocka_unit_test(an_answer_cut_anywhere_is_an_error),
 	};
 

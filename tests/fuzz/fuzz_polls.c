@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Fuzz target `answers`: a frame taken for the answer of an API that we ask
- * becomes an event or an error. A way is a version of one of these APIs. Seeds
+ * becomes an event or an error. A way is a version of one of the polls. Seeds
  * are the answers in tests/wire/vectors.
  */
 #include "fuzz.h"
@@ -15,7 +15,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "fuzz_answer.h"
-#include "io/kafka/kanswer.h"
+#include "io/polls/poll.h"
 #include "wire/header.h"
 
 const char *const fuzz_words[] = {
@@ -65,14 +65,15 @@ static void check(const struct event *ev)
 		check_disks(ev->u.disks);
 	else if (ev->kind == EV_REASSIGNING)
 		check_reassigning(&ev->u.reassigning);
-	else
+	else if (ev->kind == EV_BROKER_SETTINGS)
 		check_settings(&ev->u.config);
 }
 
-static void fuzz_answer(enum wire_api api, int16_t version, const uint8_t *frame, size_t n)
+static void fuzz_answer(enum poll_kind poll, int16_t version, const uint8_t *frame, size_t n)
 {
+	enum wire_api api = poll_types[poll]->api;
 	struct wire_reader rd;
-	struct kanswer an = { .api = api, .version = version, .broker = 1, .rd = &rd, .seen = { 1 }, .seen_wall = { 1 } };
+	struct poll_answer an = { .poll = poll, .version = version, .broker = 1, .rd = &rd, .seen = { 1 }, .seen_wall = { 1 } };
 	struct event *ev;
 	struct err err;
 	int32_t id;
@@ -82,48 +83,38 @@ static void fuzz_answer(enum wire_api api, int16_t version, const uint8_t *frame
 	id = wire_get_i32(&rd, "correlation id");
 	if (!wire_response_begin(&rd, frame, n, api, version, id, &err))
 		return;
-	ev = kanswer_event(&an, &err);
+	ev = poll_decode(&an, &err);
 	assert((ev == NULL) == (err.code != ERR_NONE));
 	if (ev)
 		check(ev);
 	event_free(&ev);
 }
 
-enum { N_WAYS = 18 }; /* versions of the APIs that kanswer_takes; way_api holds it against the table */
+enum { WAYS_PER_POLL = 9, N_WAYS = POLL_KINDS * WAYS_PER_POLL };
 
-/* The ways are the versions of these APIs, in the table's order. */
-static enum wire_api way_api(size_t way, int16_t *version)
+/* A poll with fewer versions than ways repeats them. */
+static int16_t way_version(size_t way)
 {
-	enum wire_api found = WIRE_APIS;
-	size_t n_before = 0;
+	enum wire_api api = poll_types[way / WAYS_PER_POLL]->api;
+	size_t n = N_VERSIONS(wire_api_get(api)->versions);
 
-	for (enum wire_api api = 0; api < WIRE_APIS; api++) {
-		size_t n = kanswer_takes(api) ? N_VERSIONS(wire_api_get(api)->versions) : 0;
-
-		if (way >= n_before && way < n_before + n) {
-			found = api;
-			*version = fuzz_version(api, way - n_before);
-		}
-		n_before += n;
-	}
-	assert(n_before == N_WAYS && found != WIRE_APIS);
-	return found;
+	assert(n <= WAYS_PER_POLL);
+	return fuzz_version(api, way % WAYS_PER_POLL % n);
 }
 
 static void fuzz_way(int which, size_t way, const uint8_t *frame, size_t n)
 {
-	int16_t version;
-	enum wire_api api = way_api(way, &version);
-
-	fuzz_answer(api, version, frame, n);
+	fuzz_answer(way / WAYS_PER_POLL, way_version(way), frame, n);
 }
 
 static bool is_answer(int which, size_t way, const char *name)
 {
-	int16_t version;
-	enum wire_api api = way_api(way, &version);
+	enum poll_kind poll = way / WAYS_PER_POLL;
+	enum wire_api api = poll_types[poll]->api;
 
-	return fuzz_is_answer(api, version, name);
+	return poll_whole(poll) == poll &&
+		way % WAYS_PER_POLL < N_VERSIONS(wire_api_get(api)->versions) &&
+		fuzz_is_answer(api, way_version(way), name);
 }
 
 const char fuzz_corpus[] = "tests/wire/vectors";

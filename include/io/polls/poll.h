@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The row of one poll, and how an answer becomes an event. Thread: any (pure). */
+#ifndef IO_POLLS_POLL_H
+#define IO_POLLS_POLL_H
+
+#include "core/cluster/event.h"
+#include "io/polls/pace.h"
+#include "wire/api.h"
+#include "wire/buf.h"
+
+enum { POLL_SUBJECTS_MAX = 200 }; /* in one request; the next request continues with the others */
+
+enum poll_target {
+	POLL_TO_ANY,              /* the controller if possible, a bootstrap server last */
+	POLL_TO_CONTROLLER,       /* as Metadata names it */
+	POLL_TO_NAMED_CONTROLLER, /* as ZooKeeper names it, else as Metadata does */
+	POLL_TO_EACH,             /* a broker gets the subjects that name it */
+};
+
+enum poll_when {
+	POLL_ALWAYS,
+	POLL_WITH_SUBJECTS,    /* while the snapshot has subjects for it */
+	POLL_BETWEEN_METADATA, /* the same, but only while Metadata of all topics is rarer */
+	POLL_ON_DEMAND,        /* when the schedule looks for the controller */
+};
+
+struct poll_request {
+	int16_t version;
+	int32_t broker;
+	dur_ms timeout;
+	const struct poll_subject *subjects;
+	const char *const *topics; /* of the subjects */
+	size_t n;
+};
+
+struct poll_answer {
+	enum poll_kind poll;
+	int16_t version;
+	int32_t broker;         /* BROKER_NONE for a bootstrap server */
+	struct wire_reader *rd; /* at the start of the body */
+	mono_ms seen;
+	wall_ms seen_wall;
+	dur_ms round_trip; /* 0 in a trace */
+};
+
+struct poll_type {
+	enum wire_api api;
+	enum poll_target target;
+	enum poll_when when;
+	struct poll_pace pace;
+	unsigned asked_with;     /* ASK_* that turn it on, besides its own bit */
+	unsigned often_with;     /* ASK_* that make it frequent, besides its own bit */
+	bool follows_reconnect;  /* due when a broker is back, which may have restarted */
+	bool is_optional;        /* a broker without the API gives an absent fact, not a failure */
+	int16_t throttles_since; /* the first version whose client waits for a quota (KIP-219) */
+	const char *forbidden;   /* names the missing right, and what is unknown without it */
+	void (*encode)(struct wire_writer *wr, const struct poll_request *request);
+	/*
+	 * `scratch` is freed after the call. NULL with `err`: the body is malformed, or
+	 * (ERR_NOT_FOUND) the broker isn't the controller.
+	 */
+	struct event *(*decode)(
+		const struct poll_answer *answer, struct arena *scratch, struct err *err);
+};
+
+extern const struct poll_type *const poll_types[POLL_KINDS];
+
+/* The first poll with this API key and name; -1 and NULL match any. POLL_KINDS: none. */
+enum poll_kind poll_find(int64_t key, const char *name);
+/* The POLL whose event a PART gives; of a POLL, itself. */
+enum poll_kind poll_whole(enum poll_kind kind);
+enum event_kind poll_event_kind(enum poll_kind kind);
+struct event *poll_decode(const struct poll_answer *answer, struct err *err);
+/* How long the broker wants no further request. Call it before poll_decode. */
+dur_ms poll_throttle(const struct poll_answer *answer);
+
+/* For decoders: an event without a payload yet, or with `why` an unreadable event. */
+struct event *poll_event(const struct poll_answer *answer, const char *why);
+/* For decoders: the result of an answer with an error code. `message` may be NULL. */
+struct event *poll_error(
+	const struct poll_answer *answer, int16_t code, const char *message, struct err *err);
+
+#endif

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Decides which poll goes to which broker, and when. It has no sockets and no clock.
+ *
+ * At first every poll is due. The first round is over when each was answered or given up: a
+ * broker's own polls when its connection fails, Metadata when it failed everywhere, and the
+ * controller's polls when there is no controller. With `once`, nothing follows.
+ * A poll has at most one open request, at each broker if it goes to each.
+ * Bootstrap servers have ids below BROKER_NONE, and get only polls for any broker.
+ * Thread: the owner's.
+ */
+#ifndef IO_POLLS_SCHEDULE_H
+#define IO_POLLS_SCHEDULE_H
+
+#include "io/polls/needs.h"
+#include "io/polls/poll.h"
+
+struct schedule;
+
+enum { SCHEDULE_THROTTLE_MAX_MS = 60000 };
+
+struct poll_times {
+	struct poll_pace pace[POLL_KINDS];
+	int32_t slow;                       /* a poll waits this many times its answer's time */
+	dur_ms refused;                     /* the wait after a refused request or connection */
+	dur_ms login_first, login_most;     /* the wait after a refused login; it doubles */
+	dur_ms next_candidate;              /* then the next broker is tried for Metadata, too */
+	dur_ms backoff_first, backoff_most; /* between attempts to connect */
+	dur_ms idle;                        /* a broker may close a connection that is this idle */
+	dur_ms tell;                        /* between two EV_LINK that only report an answer */
+	dur_ms silent;                      /* a broker that doesn't answer for so long is silent */
+	dur_ms unread;                      /* polls pause when answers stay unread for so long */
+};
+struct poll_times poll_times_usual(void);
+
+static inline int32_t schedule_bootstrap_id(size_t i)
+{
+	return -2 - (int32_t)i;
+}
+
+/* `polls`: ASK_* of exactly the polls to send. */
+struct schedule *schedule_new(
+	const struct poll_times *times, unsigned polls, bool once, uint64_t seed);
+void schedule_free(struct schedule **pp);
+
+/* The brokers to ask, the preferred first. Call schedule_follow afterwards. */
+void schedule_brokers(struct schedule *sched, const int32_t *ids, size_t n, mono_ms now);
+void schedule_follow(struct schedule *sched, const struct needs *needs);
+/* The controller that Metadata names, or BROKER_NONE. */
+void schedule_controller(struct schedule *sched, int32_t id);
+/* kafops has changed what this poll reports at this broker. */
+void schedule_changed(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
+/* `takes` counts the reads of the event queue. False: its reader is blocked, so polls pause. */
+bool schedule_read(struct schedule *sched, bool has_unread, uint64_t takes, mono_ms now);
+/* Returns ASK_* of the broker's own polls that a failure gives up in the first round. */
+unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link, mono_ms now);
+/* Something is due there, so the broker needs a connection. */
+bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now);
+
+/* The next request for a broker that is connected. It counts as open from now on. */
+bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id);
+void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
+	bool is_refused, mono_ms now);
+/* The answer was unusable. In the first round, another broker is asked for Metadata. */
+void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
+/* The broker wants no request for so long (KIP-219). */
+void schedule_throttled(struct schedule *sched, int32_t id, dur_ms wait, mono_ms now);
+/* Makes Metadata due. False: it was the second time in the first round, which gives up. */
+bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
+/* Returns ASK_* of the cluster's polls that are given up in the first round, each once. */
+unsigned schedule_give_up(struct schedule *sched);
+bool schedule_is_first_over(const struct schedule *sched);
+
+/* When schedule_next or schedule_needs may change by themselves; {0}: never. */
+mono_ms schedule_deadline(const struct schedule *sched, mono_ms now);
+dur_ms schedule_jitter(struct schedule *sched, dur_ms wait);
+/* The wait before the next attempt to connect. *backoff starts at 0 and doubles. */
+dur_ms schedule_retry(struct schedule *sched, dur_ms *backoff, bool is_refused, mono_ms now);
+
+#endif

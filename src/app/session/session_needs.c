@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the snapshot of what the session needs from the brokers, and passes it on. */
+#include "base/mem.h"
+#include "io/clock.h"
+#include "io/kafka/kclient.h"
+#include "session_parts.h"
+
+/* Polls are more frequent for HOT_MS: of topics after a new marker, of log dirs after a change. */
+enum { HOT_MS = 30000 };
+
+/* {0} if the time is over. */
+static mono_ms hot_until(wall_ms since)
+{
+	dur_ms left = since.ms + HOT_MS - clock_wall().ms;
+
+	return (mono_ms){ left <= 0 ? 0 : clock_mono().ms + (left < HOT_MS ? left : HOT_MS) };
+}
+
+/* A removed marker is of interest until the controller lists the topic again. */
+static bool is_followed(const struct deletion_history *history)
+{
+	bool is_listed = history->ctrl_lists == KNOW_PRESENT && history->ctrl_polls >= 3;
+
+	return history->end == HISTORY_OPEN || (history->end == HISTORY_MARKER_GONE && !is_listed);
+}
+
+/* hosts[i] belongs to cl->brokers[i]. */
+static void add_hosts(struct poll_subject *hosts, const struct cluster *cl,
+	const struct deletion_history *history)
+{
+	mono_ms hot = hot_until(history->changed);
+
+	for (size_t i = 0; i < history->n_replicas; i++) {
+		size_t at = cluster_broker_place(cl, history->replicas[i].broker);
+
+		if (at == cl->n_brokers || cl->brokers[at]->id != history->replicas[i].broker)
+			continue;
+		hosts[at].broker = history->replicas[i].broker;
+		hosts[at].hot_until = mono_latest(hosts[at].hot_until, hot);
+	}
+}
+
+/* The topics that are queued for deletion, and the log dirs of their brokers. */
+static void need_deletions(struct needs *needs, const struct cluster *cl)
+{
+	struct poll_subject *hosts = mem_array(cl->n_brokers + 1, sizeof(*hosts));
+	struct poll_subject *topics = mem_array(cl->n_histories + 1, sizeof(*topics));
+	size_t n = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		hosts[i].broker = BROKER_NONE;
+	for (size_t i = 0; i < cl->n_histories; i++) {
+		const struct deletion_history *history = cl->histories[i];
+
+		if (!is_followed(history))
+			continue;
+		topics[n].topic = history->topic;
+		topics[n++].hot_until = hot_until(history->first_seen);
+		add_hosts(hosts, cl, history);
+	}
+	poll_subjects_fill(&needs->subjects[POLL_QUEUED], topics, n);
+	poll_subjects_fill(&needs->subjects[POLL_DISKS], hosts, cl->n_brokers);
+	needs->has_subjects = true;
+	mem_free(&topics);
+	mem_free(&hosts);
+}
+
+void live_pass_needs(struct session *ss)
+{
+	const struct cluster *cl = model_cluster(ss->model);
+	bool has_changed = model_changes(ss->model).bits & (CHG_DELETIONS | CHG_CLUSTER);
+	struct live *li = &ss->live;
+	struct needs *needs = &li->needs;
+	/* An inquiry precedes a deletion, which needs current log dirs. So does a run. */
+	bool is_busy = li->inquiry.rd != NULL || li->follows_moves;
+
+	if (li->kafka == NULL)
+		return;
+	needs->has_controller = cl->mode == MODE_ZOOKEEPER &&
+		fact_is_confirmed(cl, &cl->controller_fact) &&
+		cl->controller.broker != BROKER_NONE;
+	needs->controller = cl->controller.broker;
+	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);
+	/* The first round of a batch command waits for the queue, even if the queue is empty. */
+	if (cl->zk.markers_fact.know != KNOW_UNKNOWN && (!needs->has_subjects || has_changed))
+		need_deletions(needs, cl);
+	kclient_need(li->kafka, needs);
+}

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "core/cluster/polls.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mem.h"
+#include "core/cluster/cluster.h"
+
+int poll_subject_cmp(const void *a, const void *b)
+{
+	const struct poll_subject *x = a, *y = b;
+	int by_topic = strcmp(x->topic ? x->topic : "", y->topic ? y->topic : "");
+
+	if (x->broker != y->broker)
+		return x->broker < y->broker ? -1 : 1;
+	return by_topic ? by_topic : (x->partition > y->partition) - (x->partition < y->partition);
+}
+
+void poll_subjects_fill(struct poll_subjects *subjects, const struct poll_subject *v, size_t n)
+{
+	struct poll_subject *copy = mem_array(n + 1, sizeof(*copy));
+	size_t n_valid = 0, n_kept = 0;
+
+	/* A znode can have any name. */
+	for (size_t i = 0; i < n; i++)
+		if (!v[i].topic || (v[i].topic[0] && strlen(v[i].topic) <= TOPIC_NAME_MAX))
+			copy[n_valid++] = v[i];
+	qsort(copy, n_valid, sizeof(*copy), poll_subject_cmp);
+	for (size_t i = 0; i < n_valid; i++) {
+		if (n_kept == 0 || poll_subject_cmp(&copy[n_kept - 1], &copy[i]) != 0) {
+			copy[n_kept] = copy[i];
+			copy[n_kept++].topic = mem_strdup_or_null(copy[i].topic);
+		}
+		copy[n_kept - 1].hot_until =
+			mono_latest(copy[n_kept - 1].hot_until, copy[i].hot_until);
+	}
+	poll_subjects_fini(subjects);
+	*subjects = (struct poll_subjects){ copy, n_kept };
+}
+
+void poll_subjects_fill_topics(struct poll_subjects *subjects, const char *const *names, size_t n)
+{
+	struct poll_subject *v = mem_array(n + 1, sizeof(*v));
+
+	for (size_t i = 0; i < n; i++)
+		v[i].topic = names[i];
+	poll_subjects_fill(subjects, v, n);
+	mem_free(&v);
+}
+
+void poll_subjects_fini(struct poll_subjects *subjects)
+{
+	while (subjects->n > 0)
+		mem_free(&subjects->v[--subjects->n].topic);
+	mem_free(&subjects->v);
+}
+
+static const char *failure(const struct fact *fact, const char *why)
+{
+	return fact->know == KNOW_UNREADABLE ? why_text(why) : NULL;
+}
+
+const char *poll_failure(const struct cluster *cl, const struct broker *br, enum poll_kind kind)
+{
+	const char *failures[POLL_KINDS] = {
+#define BROKER_FACT(x) (br ? failure(&br->x##_fact, br->x##_why) : NULL)
+#define CLUSTER_FACT(x) (br ? NULL : failure(&cl->x##_fact, cl->x##_why))
+#define NO_FACT NULL
+#define POLL(id, type, event, name, payload, free, handler, fact) [POLL_##id] = fact,
+#include "core/cluster/polls.def"
+	};
+
+	return failures[kind];
+}
+
+const char *poll_name(enum poll_kind kind)
+{
+	static const char *const names[POLL_KINDS] = {
+#define POLL(id, type, event, name, ...) [POLL_##id] = name,
+#include "core/cluster/polls.def"
+	};
+
+	return names[kind];
+}

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "io/polls/poll.h"
+
+#include <assert.h>
+
+#include "base/err.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "wire/code.h"
+
+#define POLL(id, type, ...) extern const struct poll_type type;
+#define PART(id, type) extern const struct poll_type type;
+#include "core/cluster/polls.def"
+
+const struct poll_type *const poll_types[POLL_KINDS] = {
+#define POLL(id, type, ...) &type,
+#define PART(id, type) &type,
+#include "core/cluster/polls.def"
+};
+
+enum poll_kind poll_find(int64_t key, const char *name)
+{
+	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++)
+		if ((key < 0 || wire_api_get(poll_types[kind]->api)->key == key) &&
+			(!name || str_same(name, poll_name(kind))))
+			return kind;
+	return POLL_KINDS;
+}
+
+enum poll_kind poll_whole(enum poll_kind kind)
+{
+	return poll_name(kind) ? kind : poll_whole(kind - 1);
+}
+
+enum event_kind poll_event_kind(enum poll_kind kind)
+{
+	static const enum event_kind events[POLL_KINDS] = {
+#define POLL(id, type, event, ...) [POLL_##id] = event,
+#include "core/cluster/polls.def"
+	};
+
+	return events[poll_whole(kind)];
+}
+
+struct event *poll_decode(const struct poll_answer *answer, struct err *err)
+{
+	struct arena *scratch = arena_new(0);
+	struct event *ev;
+
+	assert(wire_api_speaks(poll_types[answer->poll]->api, answer->version));
+	ev = poll_types[answer->poll]->decode(answer, scratch, err);
+	arena_free(&scratch);
+	return ev;
+}
+
+dur_ms poll_throttle(const struct poll_answer *answer)
+{
+	struct wire_reader rd = *answer->rd;
+	int32_t ms = wire_get_i32(&rd, "throttle time");
+	int16_t since = poll_types[poll_whole(answer->poll)]->throttles_since;
+
+	return answer->version >= since && ms > 0 ? ms : 0;
+}
+
+struct event *poll_event(const struct poll_answer *answer, const char *why)
+{
+	return event_of_broker(poll_event_kind(answer->poll), answer->broker, why, answer->seen,
+		answer->seen_wall);
+}
+
+struct event *poll_error(
+	const struct poll_answer *answer, int16_t code, const char *message, struct err *err)
+{
+	const struct poll_type *type = poll_types[answer->poll];
+	struct err why;
+
+	if (wire_code_act(code) == WIRE_ACT_FORBIDDEN)
+		return poll_event(answer, type->forbidden);
+	if (wire_code_act(code) == WIRE_ACT_CONTROLLER && type->target == POLL_TO_CONTROLLER) {
+		err_set(err, ERR_NOT_FOUND, "broker %d is not the controller", (int)answer->broker);
+		return NULL;
+	}
+	err_init(&why);
+	wire_code_err(code, message, &why);
+	err_wrap(&why, "%s", wire_api_get(type->api)->name);
+	return poll_event(answer, why.text);
+}

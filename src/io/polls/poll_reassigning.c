@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The poll of the reassignments that the controller has in progress. */
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "io/polls/poll.h"
+#include "wire/code.h"
+#include "wire/reassign.h"
+
+static void encode(struct wire_writer *wr, const struct poll_request *request)
+{
+	wire_reassign_encode_list(wr, request->version, (int32_t)request->timeout, NULL, 0);
+}
+
+static struct ids copy_ids(const int32_t *v, uint32_t n)
+{
+	return (struct ids){ n > 0 ? mem_dup(v, n * sizeof(*v)) : NULL, n };
+}
+
+static void add_moves(struct reassigning_list *list, const struct wire_reassign_topic *tp)
+{
+	for (uint32_t i = 0; i < tp->n_partitions; i++) {
+		const struct wire_reassignment *from = &tp->partitions[i];
+		struct reassigning *move = &list->v[list->n++];
+
+		move->topic = mem_strdup(tp->name);
+		move->as.partition = from->partition;
+		move->as.replicas = copy_ids(from->replicas, from->n_replicas);
+		move->as.adding = copy_ids(from->adding, from->n_adding);
+		move->as.removing = copy_ids(from->removing, from->n_removing);
+	}
+}
+
+static int move_cmp(const void *a, const void *b)
+{
+	const struct reassigning *x = a, *y = b;
+	int by = topic_name_cmp(x->topic, y->topic);
+
+	return by ? by : (x->as.partition > y->as.partition) - (x->as.partition < y->as.partition);
+}
+
+static struct event *decode(
+	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct wire_reassignments body;
+	struct reassigning_list *list;
+	struct event *ev;
+
+	if (!wire_reassign_decode_list(answer->rd, answer->version, scratch, &body, err))
+		return NULL;
+	if (body.error != WIRE_NO_ERROR)
+		return poll_error(answer, body.error, body.message, err);
+	ev = poll_event(answer, NULL);
+	list = &ev->u.reassigning;
+	list->round_trip = answer->round_trip;
+	list->v = mem_array(body.n_partitions + 1, sizeof(*list->v));
+	for (uint32_t i = 0; i < body.n_topics; i++)
+		add_moves(list, &body.topics[i]);
+	qsort(list->v, list->n, sizeof(*list->v), move_cmp);
+	return ev;
+}
+
+const struct poll_type poll_reassigning = {
+	.api = WIRE_LIST_REASSIGNMENTS,
+	.target = POLL_TO_CONTROLLER,
+	.pace = { .every = 5000 },
+	.is_optional = true, /* before Kafka 2.4 */
+	.forbidden =
+		"no permission for ListPartitionReassignments (needs DESCRIBE on the cluster). "
+		"kafops reads reassignments only from ZooKeeper",
+	.encode = encode,
+	.decode = decode,
+};

@@ -1,0 +1,562 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "io/polls/schedule.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+
+/* One poll, at one broker or for the cluster. */
+struct slot {
+	enum poll_kind kind;
+	struct timer timer;
+	struct polled_broker *owner; /* NULL: the cluster's */
+	int32_t at;                  /* the broker that has the open request */
+	int n_not_controller;        /* such answers in the first round */
+	bool is_open, is_first_over, is_given_up;
+};
+
+struct polled_broker {
+	int32_t id;
+	enum link_state link;
+	bool has_failed; /* since it was listed or last up */
+	bool is_useless; /* its Metadata was */
+	mono_ms throttled_until;
+	struct slot slots[POLL_KINDS];
+};
+
+struct schedule {
+	struct poll_times times;
+	unsigned polls;
+	bool once, has_brokers, is_idle, is_unread;
+	uint64_t seed, takes;
+	mono_ms taken; /* when `takes` last rose */
+	mono_ms quiet_from;
+	mono_ms begun;            /* of the search for a broker that gives Metadata; {0}: none */
+	size_t bytes[POLL_KINDS]; /* of the last answers of all brokers */
+	int32_t controller, named_controller;
+	bool seeks_controller;
+	struct slot cluster[POLL_KINDS];
+	struct polled_broker **brokers;
+	size_t n_brokers;
+	struct slot **slots; /* all that are in use: the cluster's, then each broker's */
+	size_t n_slots;
+};
+
+struct poll_times poll_times_usual(void)
+{
+	struct poll_times times = {
+		.slow = 5,
+		.refused = 30000,
+		.login_first = 5 * 60 * 1000,
+		.login_most = 60 * 60 * 1000,
+		.next_candidate = 1000,
+		.backoff_first = 250,
+		.backoff_most = 30000,
+		.idle = 60000,
+		.tell = 5000,
+		.silent = 5000,
+		.unread = 5000,
+	};
+
+	for (int k = 0; k < POLL_KINDS; k++)
+		times.pace[k] = poll_types[k]->pace;
+	return times;
+}
+
+static bool is_bootstrap(const struct polled_broker *br)
+{
+	return br->id < BROKER_NONE;
+}
+
+static struct polled_broker *find(const struct schedule *sched, int32_t id)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (sched->brokers[i] && sched->brokers[i]->id == id)
+			return sched->brokers[i];
+	return NULL;
+}
+
+static struct slot *find_slot(struct schedule *sched, enum poll_kind kind, int32_t id)
+{
+	struct polled_broker *br = find(sched, id);
+
+	if (poll_types[kind]->target != POLL_TO_EACH)
+		return &sched->cluster[kind];
+	return br ? &br->slots[kind] : NULL;
+}
+
+static bool has_metadata(const struct schedule *sched)
+{
+	return sched->cluster[POLL_METADATA].is_first_over;
+}
+
+/* ---- when ---- */
+
+static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
+{
+	const struct timer *timer = &slot->timer;
+	/* Metadata slows down only where the topics on view have a poll of their own. */
+	bool is_quiet = sched->quiet_from.ms && timer->sent.ms >= sched->quiet_from.ms &&
+		(slot->owner || timer->wait > sched->times.pace[POLL_TOPICS].every);
+
+	return timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
+}
+
+static bool is_due(const struct schedule *sched, const struct slot *slot, mono_ms now)
+{
+	enum poll_when when = poll_types[slot->kind]->when;
+	bool is_watched = !sched->is_idle && !sched->is_unread;
+	dur_ms metadata_interval = timer_interval(&sched->cluster[POLL_METADATA].timer);
+
+	if (when == POLL_ON_DEMAND)
+		return sched->seeks_controller && is_watched && !slot->is_open;
+	if (slot->is_open || !(sched->polls >> slot->kind & 1) ||
+		(slot->is_first_over && (sched->once || !is_watched)) ||
+		(when != POLL_ALWAYS && !slot->timer.has_subjects))
+		return false;
+	if (when == POLL_BETWEEN_METADATA &&
+		(!is_watched || !has_metadata(sched) ||
+			metadata_interval <= slot->timer.pace->every))
+		return false;
+	return now.ms >= due_at(sched, slot).ms;
+}
+
+/* ---- to which broker ---- */
+
+static bool takes_requests(const struct polled_broker *br, mono_ms now)
+{
+	return br->link == LINK_UP && now.ms >= br->throttled_until.ms;
+}
+
+static bool is_usable(const struct polled_broker *br)
+{
+	return !br->has_failed && !br->is_useless;
+}
+
+static bool is_any_usable(const struct schedule *sched)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (is_usable(sched->brokers[i]))
+			return true;
+	return false;
+}
+
+/* If a new controller hangs, the other brokers still report the old one. */
+static int32_t latest_controller(const struct schedule *sched)
+{
+	return sched->named_controller != BROKER_NONE ? sched->named_controller : sched->controller;
+}
+
+static int preference(const struct schedule *sched, const struct polled_broker *br)
+{
+	return is_bootstrap(br) ? 0 : br->id == latest_controller(sched) ? 2 : 1;
+}
+
+static struct polled_broker *best_connected(const struct schedule *sched, mono_ms now)
+{
+	struct polled_broker *best = NULL;
+
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		struct polled_broker *br = sched->brokers[i];
+
+		if (takes_requests(br, now) && (has_metadata(sched) || !br->is_useless) &&
+			(!best || preference(sched, br) > preference(sched, best)))
+			best = br;
+	}
+	return best;
+}
+
+/* The preferred usable broker is tried first, and one more after each `next_candidate`. */
+static bool is_candidate(const struct schedule *sched, const struct polled_broker *br, mono_ms now)
+{
+	dur_ms rank = 0, tried = 1;
+	bool is_earlier = true;
+
+	if (!is_usable(br))
+		return !is_any_usable(sched);
+	if (sched->begun.ms && sched->times.next_candidate > 0)
+		tried += mono_since(now, sched->begun) / sched->times.next_candidate;
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *other = sched->brokers[i];
+		int lead = preference(sched, other) - preference(sched, br);
+
+		is_earlier = is_earlier && other != br;
+		rank += is_usable(other) && (lead > 0 || (lead == 0 && is_earlier));
+	}
+	return rank < tried;
+}
+
+/* The broker that should get the poll, connected or not. NULL: unknown. */
+static struct polled_broker *target_of(const struct schedule *sched, const struct slot *slot)
+{
+	if (slot->owner)
+		return slot->owner;
+	if (poll_types[slot->kind]->target == POLL_TO_CONTROLLER)
+		return has_metadata(sched) ? find(sched, sched->controller) : NULL;
+	return find(sched, latest_controller(sched));
+}
+
+bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now)
+{
+	const struct polled_broker *br = find(sched, id);
+
+	for (int k = 0; br && k < POLL_KINDS; k++) {
+		enum poll_target target = poll_types[k]->target;
+		const struct slot *slot =
+			target == POLL_TO_EACH ? &br->slots[k] : &sched->cluster[k];
+
+		if (!is_due(sched, slot, now))
+			continue;
+		if (!is_bootstrap(br) && target_of(sched, slot) == br)
+			return true;
+		if (target == POLL_TO_ANY && !best_connected(sched, now) &&
+			is_candidate(sched, br, now))
+			return true;
+	}
+	return false;
+}
+
+bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id)
+{
+	for (size_t i = 0; i < sched->n_slots; i++) {
+		struct slot *slot = sched->slots[i];
+		const struct polled_broker *br;
+
+		if (!is_due(sched, slot, now))
+			continue;
+		br = poll_types[slot->kind]->target == POLL_TO_ANY ? best_connected(sched, now)
+								   : target_of(sched, slot);
+		if (!br || !takes_requests(br, now))
+			continue;
+		slot->is_open = true;
+		slot->timer.sent = now;
+		*kind = slot->kind;
+		*id = slot->at = br->id;
+		return true;
+	}
+	return false;
+}
+
+mono_ms schedule_deadline(const struct schedule *sched, mono_ms now)
+{
+	dur_ms step = dur_longer(sched->times.next_candidate, 1);
+	dur_ms steps = mono_since(now, sched->begun) / step + 1;
+	mono_ms first = { 0 };
+
+	/* A poll that is due now waits for a connection. */
+	for (size_t i = 0; i < sched->n_slots; i++) {
+		mono_ms at = due_at(sched, sched->slots[i]);
+
+		if (at.ms > now.ms && is_due(sched, sched->slots[i], at))
+			first = mono_earliest(first, at);
+	}
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (sched->brokers[i]->throttled_until.ms > now.ms)
+			first = mono_earliest(first, sched->brokers[i]->throttled_until);
+	if (sched->begun.ms && (size_t)steps < sched->n_brokers && is_any_usable(sched) &&
+		is_due(sched, &sched->cluster[POLL_METADATA], now) && !best_connected(sched, now))
+		first = mono_earliest(first, (mono_ms){ sched->begun.ms + steps * step });
+	return first;
+}
+
+/* ---- answers and connections ---- */
+
+void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
+	bool is_refused, mono_ms now)
+{
+	struct slot *slot = find_slot(sched, kind, id);
+	int64_t rate = sched->times.pace[kind].bytes_per_s;
+	struct timer *timer;
+
+	if (!slot || !slot->is_open || slot->at != id)
+		return;
+	timer = &slot->timer;
+	sched->bytes[kind] -= timer->bytes;
+	timer->bytes = is_refused ? 0 : bytes;
+	sched->bytes[kind] += timer->bytes;
+	timer->wait = dur_longer(rate ? (int64_t)bytes * 1000 / rate : 0,
+		mono_since(now, timer->sent) * sched->times.slow);
+	if (is_refused)
+		timer->wait = dur_longer(timer->wait, sched->times.refused);
+	timer_plan(timer, slot->owner && !slot->is_first_over, &sched->seed);
+	slot->is_open = slot->is_given_up = false;
+	slot->is_first_over = true;
+	if (kind == POLL_METADATA)
+		sched->begun = (mono_ms){ 0 };
+	if (kind == POLL_METADATA || kind == POLL_CONTROLLER)
+		sched->seeks_controller = false;
+}
+
+void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now)
+{
+	struct polled_broker *br = find(sched, id);
+
+	if (br && kind == POLL_METADATA && !has_metadata(sched) && sched->cluster[kind].is_open) {
+		br->is_useless = true;
+		sched->cluster[kind].is_open = false;
+	} else {
+		schedule_answered(sched, kind, id, 0, true, now);
+	}
+}
+
+void schedule_throttled(struct schedule *sched, int32_t id, dur_ms wait, mono_ms now)
+{
+	struct polled_broker *br = find(sched, id);
+	mono_ms until = { now.ms + dur_sooner(wait, SCHEDULE_THROTTLE_MAX_MS) };
+
+	if (br && wait > 0)
+		br->throttled_until = mono_latest(br->throttled_until, until);
+}
+
+bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now)
+{
+	struct slot *slot = &sched->cluster[kind], *metadata = &sched->cluster[POLL_METADATA];
+	bool is_first = !slot->is_first_over;
+
+	schedule_answered(sched, kind, id, 0, false, now);
+	if (sched->controller == id)
+		sched->controller = BROKER_NONE;
+	if (is_first && ++slot->n_not_controller > 1)
+		return false;
+	if (is_first) {
+		slot->is_first_over = metadata->is_first_over = false;
+		slot->timer.due = (mono_ms){ 0 };
+	}
+	if (is_first || metadata->timer.wait <= metadata->timer.pace->every)
+		metadata->timer.due = (mono_ms){ 0 };
+	else
+		sched->seeks_controller = true;
+	return true;
+}
+
+/* The requests that are open at this broker will get no answer, so they are due again. */
+static void recall(struct schedule *sched, int32_t id, mono_ms now)
+{
+	for (size_t i = 0; i < sched->n_slots; i++) {
+		struct slot *slot = sched->slots[i];
+		dur_ms wait = mono_since(now, slot->timer.sent) * sched->times.slow;
+
+		if (!slot->is_open || slot->at != id)
+			continue;
+		slot->is_open = false;
+		if (slot->is_first_over)
+			slot->timer.wait = dur_longer(slot->timer.wait, wait);
+		if (slot->owner)
+			slot->timer.due = (mono_ms){ 0 };
+	}
+}
+
+/* The first round waits for it. A console doesn't wait for polls that need subjects. */
+static bool is_awaited(const struct schedule *sched, const struct slot *slot)
+{
+	enum poll_when when = poll_types[slot->kind]->when;
+
+	return !slot->is_first_over && (sched->polls >> slot->kind & 1) &&
+		(when == POLL_ALWAYS ||
+			(when == POLL_WITH_SUBJECTS && sched->once && slot->timer.has_subjects));
+}
+
+unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link, mono_ms now)
+{
+	struct polled_broker *br = find(sched, id);
+	unsigned given_up = 0;
+
+	if (!br)
+		return 0;
+	if (link != LINK_UP)
+		recall(sched, id, now);
+	for (int k = 0; k < POLL_KINDS && !is_bootstrap(br); k++) {
+		struct slot *slot = &br->slots[k];
+
+		if (link == LINK_UP && br->link != LINK_UP && poll_types[k]->follows_reconnect)
+			slot->timer.due = (mono_ms){ 0 };
+		if (link == LINK_FAILED && slot->owner && is_awaited(sched, slot)) {
+			given_up |= 1u << k;
+			slot->is_first_over = true;
+		}
+	}
+	br->link = link;
+	br->has_failed = link == LINK_FAILED || (br->has_failed && link != LINK_UP);
+	return given_up;
+}
+
+unsigned schedule_give_up(struct schedule *sched)
+{
+	unsigned given_up = 0;
+
+	for (size_t i = 0; sched->has_brokers && i < sched->n_slots; i++) {
+		struct slot *slot = sched->slots[i];
+		const struct polled_broker *br;
+
+		if (slot->owner || slot->is_open || !is_awaited(sched, slot))
+			continue;
+		br = target_of(sched, slot);
+		if (poll_types[slot->kind]->target == POLL_TO_ANY
+				? is_any_usable(sched)
+				: !has_metadata(sched) || (br && !br->has_failed))
+			continue;
+		slot->is_first_over = slot->is_given_up = true;
+		given_up |= 1u << slot->kind;
+	}
+	return given_up;
+}
+
+bool schedule_is_first_over(const struct schedule *sched)
+{
+	for (size_t i = 0; i < sched->n_slots; i++)
+		if (is_awaited(sched, sched->slots[i]))
+			return false;
+	return sched->has_brokers;
+}
+
+dur_ms schedule_jitter(struct schedule *sched, dur_ms wait)
+{
+	return pace_jitter(wait, &sched->seed);
+}
+
+dur_ms schedule_retry(struct schedule *sched, dur_ms *backoff, bool is_refused, mono_ms now)
+{
+	dur_ms wait;
+
+	*backoff = dur_doubled(*backoff, sched->times.backoff_first, sched->times.backoff_most);
+	wait = is_refused ? dur_longer(*backoff, sched->times.refused) : *backoff;
+	return pace_align(now, schedule_jitter(sched, wait), wait);
+}
+
+/* ---- input ---- */
+
+/* Lists the slots of a broker, or of the cluster if `owner` is NULL. */
+static void list_slots(struct schedule *sched, struct polled_broker *owner)
+{
+	for (int k = 0; k < POLL_KINDS; k++) {
+		struct slot *slot = owner ? &owner->slots[k] : &sched->cluster[k];
+
+		slot->kind = (enum poll_kind)k;
+		slot->timer.pace = &sched->times.pace[k];
+		if ((poll_types[k]->target == POLL_TO_EACH) != (owner != NULL) ||
+			(owner && is_bootstrap(owner)))
+			continue;
+		slot->owner = owner;
+		sched->slots = mem_realloc_array(sched->slots, sched->n_slots + 1, sizeof(slot));
+		sched->slots[sched->n_slots++] = slot;
+		sched->bytes[k] += slot->timer.bytes;
+	}
+}
+
+/* Moves the broker out of the schedule's list, or creates it. */
+static struct polled_broker *take_broker(struct schedule *sched, int32_t id)
+{
+	struct polled_broker *br = find(sched, id);
+
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (sched->brokers[i] == br)
+			sched->brokers[i] = NULL;
+	if (br)
+		return br;
+	/* What was given up gets another chance with a new broker. */
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (sched->cluster[k].is_given_up && poll_types[k]->when == POLL_ALWAYS)
+			sched->cluster[k].is_first_over = sched->cluster[k].is_given_up = false;
+	br = mem_zalloc(sizeof(*br));
+	br->id = id;
+	return br;
+}
+
+static void free_brokers(struct schedule *sched)
+{
+	while (sched->n_brokers > 0)
+		mem_free(&sched->brokers[--sched->n_brokers]);
+	mem_free(&sched->brokers);
+}
+
+void schedule_brokers(struct schedule *sched, const int32_t *ids, size_t n, mono_ms now)
+{
+	struct polled_broker **brokers = mem_array(n + 1, sizeof(struct polled_broker *));
+
+	for (size_t i = 0; i < n; i++)
+		brokers[i] = take_broker(sched, ids[i]);
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (sched->brokers[i])
+			recall(sched, sched->brokers[i]->id, now);
+	free_brokers(sched);
+	sched->brokers = brokers;
+	sched->n_brokers = n;
+	sched->n_slots = 0;
+	memset(sched->bytes, 0, sizeof(sched->bytes));
+	list_slots(sched, NULL);
+	for (size_t i = 0; i < n; i++)
+		list_slots(sched, brokers[i]);
+	sched->has_brokers = true;
+	if (!sched->begun.ms && !has_metadata(sched))
+		sched->begun = now;
+}
+
+static void follow_subjects(struct slot *slot, const struct poll_subjects *subjects)
+{
+	slot->timer.has_subjects = false;
+	slot->timer.hot_until = (mono_ms){ 0 };
+	for (size_t i = 0; i < subjects->n; i++) {
+		if (slot->owner && subjects->v[i].broker != slot->owner->id)
+			continue;
+		slot->timer.has_subjects = true;
+		slot->timer.hot_until =
+			mono_latest(slot->timer.hot_until, subjects->v[i].hot_until);
+	}
+}
+
+void schedule_follow(struct schedule *sched, const struct needs *needs)
+{
+	sched->is_idle = needs->is_idle;
+	sched->quiet_from = needs->quiet_from;
+	sched->named_controller = needs->has_controller ? needs->controller : BROKER_NONE;
+	for (size_t i = 0; i < sched->n_slots; i++) {
+		struct slot *slot = sched->slots[i];
+		unsigned often = 1u << slot->kind | poll_types[slot->kind]->often_with;
+
+		slot->timer.is_often = needs->often & often;
+		follow_subjects(slot, &needs->subjects[slot->kind]);
+	}
+}
+
+void schedule_controller(struct schedule *sched, int32_t id)
+{
+	sched->controller = id;
+}
+
+void schedule_changed(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now)
+{
+	struct slot *slot = find_slot(sched, kind, id);
+
+	if (slot)
+		timer_note_change(&slot->timer, now);
+}
+
+bool schedule_read(struct schedule *sched, bool has_unread, uint64_t takes, mono_ms now)
+{
+	if (!has_unread || takes != sched->takes || sched->taken.ms == 0) {
+		sched->takes = takes;
+		sched->taken = now;
+	}
+	sched->is_unread = mono_since(now, sched->taken) >= sched->times.unread;
+	return !sched->is_unread;
+}
+
+struct schedule *schedule_new(
+	const struct poll_times *times, unsigned polls, bool once, uint64_t seed)
+{
+	struct schedule *sched = mem_zalloc(sizeof(*sched));
+
+	*sched = (struct schedule){ .times = *times, .polls = polls, .once = once, .seed = seed };
+	sched->controller = sched->named_controller = BROKER_NONE;
+	list_slots(sched, NULL);
+	return sched;
+}
+
+void schedule_free(struct schedule **pp)
+{
+	if (*pp == NULL)
+		return;
+	free_brokers(*pp);
+	mem_free(&(*pp)->slots);
+	mem_free(pp);
+}
