@@ -231,6 +231,7 @@ libview_a_SOURCES = \
 	include/view/text/under_text.h src/view/text/under_text.c \
 	include/view/topics/partition_fields.h src/view/topics/partition_fields.c \
 	src/view/topics/partition_list.c \
+	include/view/zookeeper/session_text.h src/view/zookeeper/session_text.c \
 	include/view/topics/preview_text.h src/view/topics/preview_text.c \
 	src/view/topics/topic_head.h src/view/topics/topic_head.c \
 	src/view/topics/topic_list.c \

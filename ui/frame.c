@@ -25,11 +25,6 @@ enum { FRAME_HEAD_LINES = 3, FRAME_WRAP_HEIGHT = 16, FRAME_TABLE_MIN = 3 };
 /* What is left beside a note for what is typed. */
 enum { FRAME_ANSWER_COLUMNS = 12, FRAME_CHOICE_MAX = 4 };
 
-static unsigned frame_mood(enum status_mood mood)
-{
-	return mood == STATUS_BAD ? STYLE_WRONG : mood == STATUS_BUSY ? STYLE_BUSY : STYLE_NORMAL;
-}
-
 static unsigned frame_cell(unsigned style)
 {
 	switch (style) {
@@ -81,12 +76,12 @@ static void frame_status_texts(const struct console *co, struct frame_piece fp[P
 	status_name(cl, &co->opt->policy, fp[PIECE_CLUSTER].full, fp[PIECE_CLUSTER].brief);
 	fp[PIECE_CLUSTER].style = frame_tint(co->opt->tint);
 	frame_where(session_zookeeper(co->ss), &fp[PIECE_WHERE]);
-	fp[PIECE_BROKERS].style = frame_mood(status_brokers(cl, fp[PIECE_BROKERS].full, fp[PIECE_BROKERS].brief));
-	fp[PIECE_CTRL].style = frame_mood(status_controller(cl, fp[PIECE_CTRL].full, fp[PIECE_CTRL].brief));
+	fp[PIECE_BROKERS].style = frame_cell(status_brokers(cl, fp[PIECE_BROKERS].full, fp[PIECE_BROKERS].brief));
+	fp[PIECE_CTRL].style = frame_cell(status_controller(cl, fp[PIECE_CTRL].full, fp[PIECE_CTRL].brief));
 	if (status_replay(co->ss, fp[PIECE_CONN].full))
 		fp[PIECE_CONN].style = STYLE_STRONG;
 	else
-		fp[PIECE_CONN].style = frame_mood(status_conn(cl, session_mono(co->ss), fp[PIECE_CONN].full));
+		fp[PIECE_CONN].style = frame_cell(zktext_state(cl, session_mono(co->ss), fp[PIECE_CONN].full));
 	str_printf(fp[PIECE_MODE].full, STATUS_WORD_MAX, "%s", status_mode(cl, &co->opt->policy));
 	fp[PIECE_MODE].style = status_operates(cl, &co->opt->policy) ? STYLE_OPERATE : STYLE_NORMAL;
 	str_printf(fp[PIECE_CLOCK].full, STATUS_WORD_MAX, "%s", units_clock(clock, session_now(co->ss)));
@@ -167,7 +162,7 @@ static size_t frame_title_len(const char *title, int width)
 static bool frame_banner(const struct console *co, char banner[STATUS_TEXT_MAX])
 {
 	return status_other_cluster(session_cluster(co->ss), &co->opt->policy, banner) ||
-	       status_banner(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), banner);
+	       zktext_banner(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), banner);
 }
 
 /* One of the numbered views: its title can be spared. That of anything else names what is open. */
@@ -270,19 +265,32 @@ static int frame_head(const struct console *co, const struct screen *sc, const s
 	return used;
 }
 
+/* Until the cluster answers: what kafops tries, and why it fails. False: there is something to show. */
+static bool frame_connecting(const struct console *co, const struct layout *lo)
+{
+	struct strbuf sb;
+	int y = 1;
+
+	strbuf_init(&sb);
+	zktext_put_connecting(&sb, session_cluster(co->ss), session_zookeeper(co->ss));
+	for (const char *s = sb.s; *s && y < lo->content_height; y++) {
+		size_t len = strcspn(s, "\n");
+
+		canvas_put(1, lo->content + y, lo->width - 1, y > 1 ? STYLE_NORMAL : STYLE_STRONG, arena_strndup(co->ar, s, len));
+		s += len + (s[len] != '\0');
+	}
+	strbuf_fini(&sb);
+	return y > 1;
+}
+
 static void frame_content(struct console *co, const struct layout *lo)
 {
 	struct screen *sc = screens_top(&co->st);
 	const struct table *tb = screen_table(sc);
-	char nothing[STATUS_LINES_MAX][STATUS_TEXT_MAX];
-	size_t n = !sc->type->is_text ? status_nothing(session_cluster(co->ss), session_zookeeper(co->ss), nothing) : 0;
 	int y = lo->content, end = lo->content + lo->content_height;
 
-	if (n) {
-		for (size_t i = 0; i < n && y + 1 < end; i++)
-			canvas_put(0, ++y, lo->width, i ? STYLE_NORMAL : STYLE_STRONG, nothing[i]);
+	if (!sc->type->is_text && frame_connecting(co, lo))
 		return;
-	}
 	y += frame_head(co, sc, lo, y);
 	co->table_y = y;
 	if (tb->n_rows)

@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "batch/job.h"
 #include "core/settings/servers.h"
-#include "core/settings/zkconnect.h"
+#include "view/zookeeper/session_text.h"
 
 /* ---- whom ------------------------------------------------------------------------------ */
 
@@ -67,59 +67,6 @@ const char *asked_reason(const struct asked *sd)
 	return sd->text + strlen(failed_word);
 }
 
-/* What can't get better by waiting: the root of the cluster isn't there. */
-static bool is_wrong_root(const struct cluster *cl, const char *zookeeper, struct err *err)
-{
-	if (cl->zk.root.know == KNOW_UNREADABLE) {
-		err_set(err, ERR_REFUSED, "%s: can't read the chroot: %s", zookeeper, why_text(cl->zk.root_why));
-		return true;
-	}
-	if (cl->zk.root_why != NULL && (cl->zk.root.know == KNOW_ABSENT || (cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know == KNOW_ABSENT))) {
-		const char *chroot = strchr(zookeeper, '/');
-
-		err_set(err, ERR_NOT_FOUND, "%s: no Kafka cluster at %s. %s", zookeeper, chroot != NULL ? chroot : "/", cl->zk.root_why);
-		return true;
-	}
-	if (cl->zk.root.know == KNOW_ABSENT) {
-		err_set(err, ERR_NOT_FOUND, "%s: ZooKeeper has no node %s. Write the chroot once, after the last server: zk1:2181,zk2:2181/kafka",
-			zookeeper, cl->zk.root_missing ? cl->zk.root_missing : "/");
-		return true;
-	}
-	if (cluster_was_read(cl) && cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know == KNOW_ABSENT) {
-		err_set(err, ERR_NOT_FOUND, "%s: no Kafka cluster here (there is no /brokers). If Kafka uses a chroot, write it after the last server: zk1:2181,zk2:2181/kafka", zookeeper);
-		return true;
-	}
-	return false;
-}
-
-/* "zk1:2181 refused". Every server does, so there is nothing to wait for. */
-static void set_refused(const struct cluster *cl, const char *zookeeper, struct err *err)
-{
-	const struct conn_info *co = &cl->zk.conn;
-	const char *advice = zkconnect_advice(co->error);
-
-	err_set(err, ERR_NET, "%s: no ZooKeeper session: %s %s%s%s", zookeeper, co->server, co->error,
-		*advice ? ". " : "", advice);
-}
-
-static void set_timed_out(const struct cluster *cl, const char *zookeeper, const char *within, struct err *err)
-{
-	const struct conn_info *co = &cl->zk.conn;
-	const char *advice = zkconnect_advice(co->error);
-	char tries[32] = "";
-
-	if (co->tries > 0)
-		str_printf(tries, sizeof(tries), " (%d %s)", co->tries, co->tries == 1 ? "try" : "tries");
-	if (co->state == CONN_UP)
-		err_set(err, ERR_TIMEOUT, "%s: read only %u of %u nodes within %s. Allow more time with --timeout",
-			zookeeper, cl->zk.load_done, cl->zk.load_total, within);
-	else if (co->error[0])
-		err_set(err, ERR_TIMEOUT, "%s: no ZooKeeper session within %s: %s %s%s%s%s", zookeeper, within,
-			co->server[0] ? co->server : "server", co->error, tries, *advice ? ". " : "", advice);
-	else
-		err_set(err, ERR_TIMEOUT, "%s: no ZooKeeper session within %s: no server answered", zookeeper, within);
-}
-
 /* The first connection that has something to say about itself. */
 static const struct broker *link_with_error(const struct cluster *cl)
 {
@@ -161,14 +108,10 @@ static void look(struct asking *as, const struct session *ss)
 
 	err_init(&err);
 	if (!is_settled(&as->zookeeper)) {
-		if (is_wrong_root(cl, session_zookeeper(ss), &err))
+		if (!zktext_check(cl, session_zookeeper(ss), NULL, &err))
 			asked_fail(&as->zookeeper, &err);
 		else if (cluster_was_read(cl)) /* the session of a batch command may be closed by now: what counts is that all was read */
 			settle(&as->zookeeper, "live");
-		else if (cl->zk.conn.is_refused) {
-			set_refused(cl, session_zookeeper(ss), &err);
-			asked_fail(&as->zookeeper, &err);
-		}
 	}
 	err_init(&err); /* what follows is about the brokers */
 	/* ZooKeeper may say so after the brokers have said all. */
@@ -196,11 +139,9 @@ static void time_out(struct asking *as, const struct session *ss, dur_ms timeout
 	struct err err;
 
 	units_limit(within, timeout);
-	if (!is_settled(&as->zookeeper)) {
-		err_init(&err);
-		set_timed_out(cl, session_zookeeper(ss), within, &err);
+	err_init(&err);
+	if (!is_settled(&as->zookeeper) && !zktext_check(cl, session_zookeeper(ss), within, &err))
 		asked_fail(&as->zookeeper, &err);
-	}
 	look(as, ss);
 	if (is_settled(&as->brokers))
 		return;

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "batch/job.h"
 #include "core/settings/client_config.h"
+#include "view/zookeeper/session_text.h"
 
 static const char *const fields[] = { "name", "value", "set_by", NULL };
 
@@ -31,11 +32,6 @@ static void put_text(struct batch_job *job, const char *name, const char *value)
 static void put_count(struct batch_job *job, const char *name, bool is_known, int64_t n)
 {
 	put_json(job, name, batch_count(is_known, n), "cluster");
-}
-
-static bool is_there(const struct fact *fa)
-{
-	return fa->know == KNOW_PRESENT;
 }
 
 static void warn_unreadable(struct batch_job *job, const struct fact *fa, const char *path, const char *why)
@@ -108,9 +104,9 @@ static void put_cluster(struct batch_job *job)
 	bool has_topics = cl->topics_fact.know == KNOW_PRESENT, has_brokers = cluster_brokers_are_known(cl);
 
 	put_text(job, "cluster_id", cl->cluster_id);
-	put_count(job, "controller", is_there(&cl->controller_fact), cl->controller.broker);
-	put_json(job, "controller_since", batch_time(is_there(&cl->controller_fact) ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
-	put_count(job, "controller_epoch", is_there(&cl->zk.controller_epoch_fact), cl->zk.controller_epoch);
+	put_count(job, "controller", cl->controller_fact.know == KNOW_PRESENT, cl->controller.broker);
+	put_json(job, "controller_since", batch_time(cl->controller_fact.know == KNOW_PRESENT ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
+	put_count(job, "controller_epoch", cl->zk.controller_epoch_fact.know == KNOW_PRESENT, cl->zk.controller_epoch);
 	put_text(job, "migration", migration_text(cl));
 	put_text(job, "feature_versioning", feature_text(cl));
 	put_count(job, "brokers_up", has_brokers, (int64_t)cluster_brokers_up(cl));
@@ -128,15 +124,12 @@ static void put_cluster(struct batch_job *job)
 
 static void put_session(struct batch_job *job)
 {
-	const struct conn_info *co = &job->cl->zk.conn;
-	char id[32];
+	json_t *items = zktext_session_json(job->cl), *value;
+	const char *name;
 
-	str_printf(id, sizeof(id), "0x%llx", (unsigned long long)co->session_id);
-	put_json(job, "zookeeper_server", json_text(co->server[0] ? co->server : NULL), "session");
-	put_json(job, "zookeeper_server_read_only", batch_bool(co->state == CONN_UP, co->readonly_server), "session");
-	put_json(job, "zookeeper_session_id", json_text(co->session_id ? id : NULL), "session");
-	put_json(job, "zookeeper_session_timeout_ms", batch_count(co->session_timeout > 0, co->session_timeout), "session");
-	put_json(job, "zookeeper_latency_ms", batch_count(co->latency >= 0, co->latency), "session");
+	json_object_foreach(items, name, value)
+		put_json(job, name, json_incref(value), "session");
+	json_decref(items);
 	if (!job->stats)
 		return;
 	put_json(job, "zookeeper_watches", json_integer((json_int_t)job->stats->watches), "session");
@@ -160,12 +153,6 @@ static void put_link(struct batch_job *job, const struct broker *br)
 	put_json(job, name, json_text(li->error[0] ? li->error : NULL), "brokers");
 }
 
-static void put_links(struct batch_job *job)
-{
-	for (size_t i = 0; i < job->links->n_brokers; i++)
-		put_link(job, job->links->brokers[i]);
-}
-
 static void run(struct batch_job *job)
 {
 	options_each(job->opt, put_option, job);
@@ -178,8 +165,8 @@ static void run(struct batch_job *job)
 		put_cluster(job);
 		put_session(job);
 	}
-	if (job->links)
-		put_links(job);
+	for (size_t i = 0; job->links && i < job->links->n_brokers; i++)
+		put_link(job, job->links->brokers[i]);
 }
 
 const struct batch_command cmd_info = { .list = BATCH_NO_LIST, .fields = fields, .table_fields = fields, .asks = ASK_SETTINGS, .run = run };

@@ -16,6 +16,7 @@
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 #include "view/overview/overview_views.h"
+#include "view/zookeeper/session_text.h"
 
 enum {
 	TEXT_INDENT = 28,     /* the columns of the label and the count */
@@ -23,22 +24,8 @@ enum {
 	NAMED = 4,            /* things named one by one */
 	DIR_SHOWN = 18        /* bytes of a log dir's path */
 };
-static const dur_ms hour_ms = 3600 * 1000;
 
 /* ---- pieces of a line ------------------------------------------------------------ */
-
-static void put_blanks_to(struct strbuf *sb, size_t columns)
-{
-	do
-		strbuf_putc(sb, ' ');
-	while (utf8_columns(sb->s) < columns);
-}
-
-/* Up to where the second half of a text begins. */
-static void put_pad(struct strbuf *sb, const struct overview_look *lo)
-{
-	put_blanks_to(sb, lo->width >= OVERVIEW_NARROW ? SINCE_COLUMNS : 0);
-}
 
 /* "since 03:09:51"; narrow "03:09:51". */
 static void put_since(struct strbuf *sb, const struct overview_look *lo, struct since si)
@@ -50,7 +37,9 @@ static void put_since(struct strbuf *sb, const struct overview_look *lo, struct 
 		strbuf_put(sb, is_narrow ? "?" : "since ?");
 	else
 		strbuf_printf(sb, "%s%s", is_narrow ? "" : "since ", units_since(text, si.at, si.exact, lo->now));
-	put_pad(sb, lo);
+	do
+		strbuf_putc(sb, ' ');
+	while (!is_narrow && utf8_columns(sb->s) < SINCE_COLUMNS);
 }
 
 static void set_count(const struct overview_look *lo, struct overview_line *li, int64_t n, bool is_whole, enum cell_style style)
@@ -138,22 +127,6 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		strbuf_put(sb, "all up");
 }
 
-/* "for 3d2h, no change in the last hour". Of changes before kafops started only the last one is known, by its time. */
-static void put_elections(struct strbuf *sb, const struct overview_look *lo)
-{
-	dur_ms since = lo->now.ms - lo->cl->zk.controller_since.ms;
-	char text[UNITS_TEXT_MAX];
-	size_t n = 0;
-
-	while (n < EPOCH_RISES && lo->cl->zk.epoch_rises[n].ms && lo->now.ms - lo->cl->zk.epoch_rises[n].ms < hour_ms)
-		n++;
-	strbuf_printf(sb, "for %s", lo->cl->zk.controller_since.ms ? units_dur(text, since > 0 ? since : 0) : "?");
-	if (n > 0)
-		strbuf_printf(sb, ", %s%zu change%s in the last hour", n == EPOCH_RISES ? "at least " : "", n, n == 1 ? "" : "s");
-	else if (lo->cl->zk.controller_since.ms && since >= hour_ms)
-		strbuf_put(sb, ", no change in the last hour");
-}
-
 static void line_controller(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct cluster *cl = lo->cl;
@@ -174,11 +147,7 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 		break;
 	}
 	li->count = arena_printf(lo->text, "%d", cl->controller.broker);
-	if (cluster_in_migration(cl)) {
-		strbuf_put(sb, "a KRaft controller: the cluster is migrating to KRaft");
-	} else {
-		put_elections(sb, lo);
-	}
+	zktext_put_elections(sb, cl, lo->now);
 }
 
 /* What is left once all that can be read has been. */
@@ -216,20 +185,8 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 
 static void line_zookeeper(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	const struct conn_info *co = &lo->cl->zk.conn;
-	char text[UNITS_TEXT_MAX];
-
 	li->is_live = true;
-	li->text_style = co->state == CONN_UP ? CELL_NORMAL : CELL_WRONG;
-	strbuf_put(sb, co->state == CONN_UP ? "connected" : "no session");
-	put_pad(sb, lo);
-	strbuf_put(sb, co->server[0] ? co->server : "not tried to connect yet");
-	if (co->state == CONN_UP && co->latency >= 0)
-		strbuf_printf(sb, ", answers in %lld ms", (long long)co->latency);
-	if (co->state == CONN_UP && co->session_id)
-		strbuf_printf(sb, ", session 0x%llx, timeout %s", (unsigned long long)co->session_id, units_dur(text, co->session_timeout));
-	if (co->state != CONN_UP && co->error[0])
-		strbuf_printf(sb, ": %s", co->error);
+	li->text_style = (uint8_t)zktext_put_session(sb, lo->cl, SINCE_COLUMNS);
 }
 
 /* ---- partitions ------------------------------------------------------------------------ */
@@ -379,9 +336,7 @@ static void line_deletions(const struct overview_look *lo, struct overview_line 
 		return;
 	}
 	set_count(lo, li, (int64_t)n, cl->zk.markers_fact.know != KNOW_UNKNOWN, CELL_BUSY);
-	if (n == 0)
-		return;
-	if (put_deletions(lo, li, sb))
+	if (n == 0 || put_deletions(lo, li, sb))
 		return;
 	for (size_t i = 0; i < n && i < NAMED; i++)
 		strbuf_printf(sb, "%s%s", i ? ", " : "queued: ", cl->zk.markers.v[i]);
@@ -412,9 +367,8 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 		strbuf_printf(sb, "%s%zu between log dirs", sb->len ? ", " : "", lo->dirs->n_future);
 	if (has_entries)
 		strbuf_printf(sb, "%s%zu in /admin/reassign_partitions", sb->len ? ", " : "", cl->zk.reassign.n);
-	if (sb->len == 0)
-		return;
-	li->text_style = CELL_BUSY;
+	if (sb->len > 0)
+		li->text_style = CELL_BUSY;
 }
 
 static void line_throttles(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)

@@ -48,11 +48,11 @@ static void a_broker_that_is_registered_but_unreachable_is_counted(void **state)
 
 	fixture_load_text(fx, tree);
 	fixture_said(fx, "link 1 failed refused\nlink 2 up\n");
-	assert_int_equal(status_brokers(fixture_cluster(fx), full, brief), STATUS_BAD);
+	assert_int_equal(status_brokers(fixture_cluster(fx), full, brief), CELL_WRONG);
 	assert_string_equal(full, "2/2 up, 1 unreachable");
 	assert_string_equal(brief, "1?/2");
 	fixture_said(fx, "link 1 up\n");
-	assert_int_equal(status_brokers(fixture_cluster(fx), full, brief), STATUS_GOOD);
+	assert_int_equal(status_brokers(fixture_cluster(fx), full, brief), CELL_NORMAL);
 	assert_string_equal(full, "2/2 brokers");
 	fixture_free(&fx);
 }
@@ -153,29 +153,29 @@ static void another_cluster_than_the_profiles_is_told_and_not_operated(void **st
 
 static void the_connection_says_how_it_is(void **state)
 {
-	static struct cluster cl; /* all that status_conn looks at is set below */
+	static struct cluster cl; /* all that zktext_state looks at is set below */
 	char out[STATUS_WORD_MAX];
 	mono_ms now = { 100000 };
 
 	cl.zk.conn.state = CONN_CONNECTING;
-	assert_int_equal(status_conn(&cl, now, out), STATUS_BUSY);
+	assert_int_equal(zktext_state(&cl, now, out), CELL_BUSY);
 	assert_string_equal(out, "connecting");
 	cl.zk.conn.state = CONN_UP;
 	cl.zk.load_done = 2;
 	cl.zk.load_total = 25;
-	assert_int_equal(status_conn(&cl, now, out), STATUS_BUSY);
+	assert_int_equal(zktext_state(&cl, now, out), CELL_BUSY);
 	assert_string_equal(out, "reading 8 %");
 	cl.zk.loaded = cl.zk.loaded_once = true;
 	cl.zk.conn.latency = 2;
 	cl.zk.conn.last_answer = (mono_ms){ 99000 };
-	assert_int_equal(status_conn(&cl, now, out), STATUS_GOOD);
+	assert_int_equal(zktext_state(&cl, now, out), CELL_NORMAL);
 	assert_string_equal(out, "live 2 ms");
 	cl.zk.conn.last_answer = (mono_ms){ 92000 };
-	assert_int_equal(status_conn(&cl, now, out), STATUS_BUSY);
+	assert_int_equal(zktext_state(&cl, now, out), CELL_BUSY);
 	assert_string_equal(out, "silent 8 s");
 	cl.zk.conn.state = CONN_CONNECTING;
 	cl.zk.conn.last_answer = (mono_ms){ 85000 };
-	assert_int_equal(status_conn(&cl, now, out), STATUS_BAD);
+	assert_int_equal(zktext_state(&cl, now, out), CELL_WRONG);
 	assert_string_equal(out, "STALE 15 s");
 }
 
