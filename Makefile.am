@@ -102,6 +102,8 @@ libcore_a_SOURCES = \
 	include/core/throttles/throttle.h src/core/throttles/throttle.c src/core/throttles/throttle_command.c src/core/throttles/throttle_list.c \
 	include/core/throttles/throttle_effect.h src/core/throttles/throttle_effect.c \
 	include/core/throttles/throttle_advice.h src/core/throttles/throttle_advice.c \
+	include/core/cluster/transitions.h src/core/cluster/transitions.c \
+	src/core/model/model_transitions.h src/core/model/model_transitions.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \

@@ -19,6 +19,7 @@
 #include "core/cluster/types/ids.h"
 #include "core/cluster/history.h"
 #include "core/cluster/identity.h"
+#include "core/cluster/transitions.h"
 #include "core/zookeeper/zkdata.h"
 
 struct map;
@@ -286,6 +287,7 @@ struct cluster {
 	size_t n_links_up;           /* connections to brokers that are up */
 
 	struct run_lookup runs;      /* {0}: no run is known */
+	struct transitions transitions;
 };
 
 /*

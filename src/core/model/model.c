@@ -118,7 +118,7 @@ void model_brokers_prune(struct model *md)
 }
 
 /* Returns true when up or down changed. */
-static bool broker_set_up(struct broker *br, bool up, const struct event *ev)
+static bool broker_set_up(struct model *md, struct broker *br, bool up, const struct event *ev)
 {
 	bool was_sure = br->reg.epoch == ev->epoch;
 
@@ -130,6 +130,7 @@ static bool broker_set_up(struct broker *br, bool up, const struct event *ev)
 			br->reg.know = KNOW_ABSENT;
 		return false;
 	}
+	model_note_broker(md, br, up);
 	br->up = up;
 	br->reg = model_fact(ev);
 	br->reg.know = up ? KNOW_UNKNOWN : KNOW_ABSENT;
@@ -181,7 +182,7 @@ static void on_broker_ids(struct model *md, struct event *ev)
 		bool up = n > 0 && bsearch(&br->id, ids, n, sizeof(*ids), ids_cmp) != NULL;
 
 		is_lost |= br->up && !up;
-		changed |= broker_set_up(br, up, ev);
+		changed |= broker_set_up(md, br, up, ev);
 	}
 	mem_free(&ids);
 	if (is_lost)
@@ -198,7 +199,7 @@ static void on_broker(struct model *md, struct event *ev)
 	if (br == NULL)
 		return;
 	was = cluster_broker_alive(&md->cl, ev->id);
-	broker_set_up(br, ev->know != KNOW_ABSENT, ev);
+	broker_set_up(md, br, ev->know != KNOW_ABSENT, ev);
 	br->reg = model_fact(ev);
 	md->bits |= CHG_BROKERS;
 	if (ev->know != KNOW_ABSENT) {
@@ -257,6 +258,7 @@ static void on_controller(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
 
+	model_note_controller(md, ev->know == KNOW_PRESENT ? ev->u.controller.broker : BROKER_NONE, ev->stat.czxid);
 	if (!take_fact(md, ev, &cl->controller_fact, &cl->controller_why))
 		return;
 	if (cl->controller.broker != ev->u.controller.broker || cl->zk.controller_term.czxid != ev->stat.czxid)
@@ -305,6 +307,7 @@ static void on_cluster_id(struct model *md, struct event *ev)
 		model_text_take(&cl->cluster_id_before, &cl->cluster_id);
 		cl->cluster_id_changed = ev->seen_wall;
 		forget_brokers_down(md);
+		transitions_clear(&cl->transitions);
 		model_histories_clear(md); /* its deletions are not these */
 	}
 	model_text_take(&cl->cluster_id, &ev->u.text);
@@ -352,6 +355,8 @@ static void on_controller_epoch(struct model *md, struct event *ev)
 	struct cluster *cl = &md->cl;
 	bool rose = cl->zk.controller_epoch_fact.know == KNOW_PRESENT && ev->know == KNOW_PRESENT && ev->u.number > cl->zk.controller_epoch;
 
+	model_note_number(md, (struct transition){ .kind = TRANSITION_CONTROLLER_EPOCH }, model_controller_epoch(cl),
+		ev->know == KNOW_PRESENT ? (int32_t)ev->u.number : -1);
 	cl->zk.controller_epoch_is_bad = ev->stops_controllers;
 	if (!take_fact(md, ev, &cl->zk.controller_epoch_fact, &cl->zk.controller_epoch_why))
 		return;
@@ -427,11 +432,18 @@ static bool is_foreign(const struct model *md, const struct event *ev)
 	return md->cl.foreign_id != NULL && ev->kind > EV_METADATA && ev->kind < EV_BROKERS_ASKED;
 }
 
+static void begin_event(struct model *md, const struct event *ev)
+{
+	md->seen = ev->seen_wall;
+	md->source = ev->source;
+	md->was_read = cluster_was_read(&md->cl);
+}
+
 bool model_apply_part(struct model *md, struct event **pp)
 {
 	struct event *ev = *pp;
 
-	md->seen = ev->seen_wall;
+	begin_event(md, ev);
 	if (ev->kind != EV_METADATA) {
 		*pp = NULL;
 		model_apply(md, ev);
@@ -465,7 +477,7 @@ void model_apply(struct model *md, struct event *ev)
 {
 	md->cl.facts_gen++;
 	if (!is_old(md, ev) && !is_foreign(md, ev)) {
-		md->seen = ev->seen_wall;
+		begin_event(md, ev);
 		if (ev->source != SOURCE_BROKERS && ev->epoch > md->cl.zk.epoch)
 			begin_epoch(md, ev->epoch);
 		note_znode(&md->cl, ev);
@@ -494,6 +506,7 @@ static void model_fini(struct model *md)
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		disks_free(&cl->brokers[i]->disks);
 	cl->n_disks = 0;
+	transitions_clear(&cl->transitions);
 	model_histories_clear(md);
 	model_topics_clear(md);
 	mem_free(&cl->topics);
@@ -568,9 +581,11 @@ void model_reset(struct model *md)
 	uint64_t gen = md->cl.topics_gen, facts = md->cl.facts_gen, structure = md->cl.structure_gen;
 	bool waits_for_new = md->waits_for_new;
 	enum cluster_mode mode = md->cl.mode;
+	uint64_t position = md->cl.transitions.end + 1; /* behind it, every reader gets a gap */
 
 	model_fini(md);
 	model_init(md);
+	md->cl.transitions.first = md->cl.transitions.end = position;
 	md->waits_for_new = waits_for_new;
 	md->cl.mode = mode;
 	md->cl.runs = runs;

@@ -75,20 +75,25 @@ void model_broker_config_leave(struct model *md, struct broker *br)
 	memset(&br->config, 0, sizeof(br->config));
 }
 
-static void take_config(struct kafka_config *config, struct event *ev)
+/* `ev` NULL: the node is gone. */
+static void take_config(struct model *md, int32_t broker, struct kafka_config *config, struct event *ev)
 {
-	if (ev->know == KNOW_UNREADABLE && ev->u.config.bad_key == NULL)
+	struct kafka_config fresh = { 0 };
+
+	if (ev != NULL && ev->know == KNOW_UNREADABLE && ev->u.config.bad_key == NULL)
 		return;
-	kafka_config_fini(config);
-	memset(config, 0, sizeof(*config));
-	if (ev->know != KNOW_ABSENT) {
-		*config = ev->u.config;
+	if (ev != NULL && ev->know != KNOW_ABSENT) {
+		fresh = ev->u.config;
 		memset(&ev->u.config, 0, sizeof(ev->u.config));
 	}
+	model_note_config(md, NULL, broker, config, &fresh);
+	kafka_config_fini(config);
+	*config = fresh;
 }
 
-static void take_only(struct cluster *cl, int32_t id, struct event *ev)
+static void take_only(struct model *md, int32_t id, struct event *ev)
 {
+	struct cluster *cl = &md->cl;
 	struct broker_config *bc;
 	bool is_there;
 	size_t at = place(cl, id, &is_there);
@@ -104,7 +109,7 @@ static void take_only(struct cluster *cl, int32_t id, struct event *ev)
 	bc->fact = model_fact(ev);
 	bc->changed = ev->stat.mtime;
 	model_text_take(&bc->why, &ev->why);
-	take_config(&bc->config, ev);
+	take_config(md, id, &bc->config, ev);
 }
 
 /* Before the config is taken. */
@@ -126,21 +131,21 @@ void model_broker_config(struct model *md, struct event *ev)
 
 	md->bits |= CHG_BROKERS;
 	if (strcmp(ev->name, "<default>") == 0) {
-		take_config(&md->cl.default_config, ev);
+		take_config(md, BROKER_NONE, &md->cl.default_config, ev);
 		return;
 	}
 	if (!model_broker_id(ev->name, &id))
 		return;
 	br = model_broker_find(md, id);
 	if (br == NULL) {
-		take_only(&md->cl, id, ev);
+		take_only(md, id, ev);
 		return;
 	}
 	note_dir_rate(br, ev);
 	br->config_changed = ev->stat.mtime;
 	br->config_fact = model_fact(ev);
 	model_text_take(&br->config_why, &ev->why);
-	take_config(&br->config, ev);
+	take_config(md, id, &br->config, ev);
 }
 
 static bool is_listed(const struct event *ev, int32_t broker)
@@ -149,14 +154,6 @@ static bool is_listed(const struct event *ev, int32_t broker)
 
 	for (size_t j = 0; ev->know == KNOW_PRESENT && j < ev->u.list.n; j++)
 		if (model_broker_id(ev->u.list.v[j], &id) && id == broker)
-			return true;
-	return false;
-}
-
-static bool is_default_listed(const struct event *ev)
-{
-	for (size_t j = 0; ev->know == KNOW_PRESENT && j < ev->u.list.n; j++)
-		if (strcmp(ev->u.list.v[j], "<default>") == 0)
 			return true;
 	return false;
 }
@@ -177,18 +174,15 @@ void model_broker_configs_list(struct model *md, struct event *ev)
 			continue;
 		br->config_fact = model_fact(ev);
 		br->config_fact.know = KNOW_ABSENT;
-		kafka_config_fini(&br->config);
-		memset(&br->config, 0, sizeof(br->config));
+		take_config(md, br->id, &br->config, NULL);
 	}
 	for (size_t i = cl->n_configs_only; i-- > 0;)
 		if (!is_listed(ev, cl->configs_only[i].id)) {
 			entry_fini(&cl->configs_only[i]);
 			drop(cl, i);
 		}
-	if (!is_default_listed(ev)) {
-		kafka_config_fini(&cl->default_config);
-		memset(&cl->default_config, 0, sizeof(cl->default_config));
-	}
+	if (ev->know != KNOW_PRESENT || !strset_has(&ev->u.list, "<default>"))
+		take_config(md, BROKER_NONE, &cl->default_config, NULL);
 }
 
 void model_broker_configs_clear(struct model *md)

@@ -261,11 +261,13 @@ static void keep_lost(struct broker *br, const struct disk_dir *dir)
 	br->lost_seen = br->disks_seen;
 }
 
-static void note_failures(const struct model *md, struct broker *br, struct disks *fresh)
+static void note_failures(struct model *md, struct broker *br, struct disks *fresh)
 {
 	for (size_t i = 0; i < fresh->n_dirs; i++) {
 		struct disk_dir *dir = &fresh->dirs[i], *was = disks_dir(br->disks, dir->path);
 
+		if (was != NULL)
+			model_note_number(md, (struct transition){ TRANSITION_LOG_DIR, .broker = br->id, .name = dir->path }, was->error, dir->error);
 		if (dir->error == 0)
 			continue;
 		dir->failed = was != NULL && was->error != 0 ? was->failed : md->seen;

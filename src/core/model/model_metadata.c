@@ -38,20 +38,9 @@ void model_reported_free(struct reported_state **pp)
 	mem_free(pp);
 }
 
-/* Orders of an ISR mean nothing: the controller and the leaders write them as they come. */
-static bool is_same_set(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
-{
-	if (n_a != n_b)
-		return false;
-	for (size_t i = 0; i < n_a; i++)
-		if (!ids_has(b, n_b, a[i]))
-			return false;
-	return true;
-}
-
 static bool reported_differs(const struct partition *pt, int32_t leader, const int32_t *isr, size_t n_isr)
 {
-	return pt->leader != leader || !is_same_set(pt->isr, pt->n_isr, isr, n_isr);
+	return pt->leader != leader || !ids_same_set(pt->isr, pt->n_isr, isr, n_isr);
 }
 
 static void set_differs(struct partition *pt, struct reported_state *wd, bool differs)
@@ -101,7 +90,7 @@ static bool take_word(const struct telling *te, struct partition *pt, const stru
 	int32_t offline[REPLICAS_MAX];
 	uint16_t n_offline = mp->n_offline > 0 ? dirs_offline(te->says, mp, offline) : 0;
 	struct reported_state *wd = pt->reported;
-	bool is_new = wd == NULL || !wd->differs || wd->leader != mp->leader || !is_same_set(wd->isr, wd->n_isr, mp->isr, mp->n_isr);
+	bool is_new = wd == NULL || !wd->differs || wd->leader != mp->leader || !ids_same_set(wd->isr, wd->n_isr, mp->isr, mp->n_isr);
 	bool changed;
 
 	if (!differs && n_offline == 0) {
@@ -110,7 +99,7 @@ static bool take_word(const struct telling *te, struct partition *pt, const stru
 	}
 	if (wd == NULL)
 		wd = pt->reported = mem_zalloc(sizeof(*wd));
-	changed = is_new || !is_same_set(wd->offline, wd->n_offline, offline, n_offline);
+	changed = is_new || !ids_same_set(wd->offline, wd->n_offline, offline, n_offline);
 	if (differs && wd->polls == 0)
 		wd->since = te->ev->seen_wall;
 	wd->polls = differs ? one_more(wd->polls) : 0;
@@ -125,11 +114,13 @@ static bool take_word(const struct telling *te, struct partition *pt, const stru
 }
 
 /* The state node isn't known: what the brokers say is all there is. */
-static bool fill_state(const struct telling *te, struct partition *pt, const struct md_partition *mp)
+static bool fill_state(const struct telling *te, const struct topic *tp, struct partition *pt, const struct md_partition *mp)
 {
 	bool changed = pt->state.know != KNOW_PRESENT || reported_differs(pt, mp->leader, mp->isr, mp->n_isr) ||
 		pt->leader_epoch != mp->leader_epoch;
 
+	if (changed)
+		model_note_state(te->md, tp, pt, mp->leader, mp->isr, mp->n_isr);
 	pt->leader = mp->leader;
 	pt->leader_epoch = mp->leader_epoch;
 	pt->controller_epoch = -1;
@@ -145,7 +136,7 @@ static bool fill_state(const struct telling *te, struct partition *pt, const str
 static bool is_leaderless_in_both(const struct cluster *cl, const struct partition *pt, const struct md_partition *mp)
 {
 	return mp->leader < 0 && (pt->leader < 0 || cluster_broker_alive(cl, pt->leader) == KNOW_ABSENT) &&
-		(mp->n_isr == 0 || is_same_set(pt->isr, pt->n_isr, mp->isr, mp->n_isr));
+		(mp->n_isr == 0 || ids_same_set(pt->isr, pt->n_isr, mp->isr, mp->n_isr));
 }
 
 /* Whether the state node's word and this one differ in what both can say. */
@@ -172,7 +163,7 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 		return false;
 	model_tally(te->md, tp, pt, -1);
 	if (fills)
-		changed = fill_state(te, pt, mp);
+		changed = fill_state(te, tp, pt, mp);
 	changed |= take_word(te, pt, mp, differs);
 	if (changed)
 		model_judge(te->md, tp, pt, &tu);
@@ -285,6 +276,7 @@ static void take_told(const struct telling *te, const struct md_topic *mt)
 {
 	struct cluster *cl = &te->md->cl;
 	struct topic *tp = map_find(cl->topic_by_name, mt->name);
+	enum transition_kind how = tp == NULL ? TRANSITION_TOPIC_CREATED : TRANSITION_TOPIC_RECREATED;
 
 	if (mt->error != 0 && mt->n_partitions == 0) {
 		if (tp != NULL && mt->error == UNKNOWN_TOPIC_OR_PARTITION) {
@@ -302,7 +294,7 @@ static void take_told(const struct telling *te, const struct md_topic *mt)
 		tp = NULL;
 	}
 	if (tp == NULL && may_fill(&cl->topics_fact))
-		tp = model_topic_add(te->md, mt->name);
+		tp = model_topic_add(te->md, mt->name, how);
 	if (tp != NULL)
 		take_topic(te, tp, mt);
 	else
@@ -336,11 +328,13 @@ static void take_absences(const struct telling *te)
 			n--;
 		if (n > 0 && by == 0)
 			continue;
-		if (fills)
+		if (fills) {
+			model_note_topic(te->md, TRANSITION_TOPIC_DELETED, cl->topics[i]);
 			model_topic_remove(te->md, cl->topics[i]);
-		else
-			miss_topic(te, cl->topics[i]);
-		if (!fills && cl->topics[i]->md_visible)
+			continue;
+		}
+		miss_topic(te, cl->topics[i]);
+		if (cl->topics[i]->md_visible)
 			model_observe_report(te->md, te->ev, cl->topics[i]->name, KNOW_ABSENT);
 	}
 	if (fills)
@@ -360,6 +354,7 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 		br->since_exact = cluster_brokers_are_known(&te->md->cl);
 		br->since = br->since_exact ? te->ev->seen_wall : (wall_ms){ 0 };
 	}
+	model_note_broker(te->md, br, true);
 	br->up = true;
 	br->reg = model_fact(te->ev);
 	if (br->has_info)
@@ -398,6 +393,7 @@ static void take_brokers(const struct telling *te)
 		if (is_told(te->says, br->id) || !br->up || !may_fill(&br->reg))
 			continue;
 		changed = true;
+		model_note_broker(te->md, br, false);
 		br->up = false;
 		br->reg = model_fact(te->ev);
 		br->reg.know = KNOW_ABSENT;
@@ -438,6 +434,7 @@ static void take_controller(const struct telling *te)
 	te->md->bits |= cl->metadata_controller != says ? CHG_METADATA : 0;
 	cl->metadata_controller = says;
 	if (may_fill(&cl->controller_fact)) {
+		model_note_controller(te->md, says, 0);
 		cl->controller_fact = model_fact(te->ev);
 		cl->controller_fact.know = says >= 0 ? KNOW_PRESENT : KNOW_ABSENT;
 		cl->controller = (struct zk_controller){ .broker = says, .kraft_epoch = -1 };
@@ -578,6 +575,8 @@ void model_broker_settings(struct model *md, struct event *ev)
 	md->bits |= CHG_BROKERS | CHG_METADATA;
 	if (ev->know != KNOW_PRESENT)
 		return;
+	if (br->settings.n > 0 && md->cl.mode == MODE_BROKERS) /* else the znode shows the change */
+		model_note_config(md, NULL, br->id, &br->settings, &ev->u.config);
 	kafka_config_fini(&br->settings);
 	br->settings = ev->u.config;
 	memset(&ev->u.config, 0, sizeof(ev->u.config));

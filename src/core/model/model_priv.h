@@ -9,7 +9,7 @@
 #ifndef CORE_MODEL_MODEL_PRIV_H
 #define CORE_MODEL_MODEL_PRIV_H
 
-#include "core/model/model.h"
+#include "model_transitions.h"
 
 /* A topic's config read before the topic was (Kafka writes /config/topics/T first), or left after it went. */
 struct waiting_config {
@@ -32,6 +32,8 @@ struct model {
 	struct map *waiting;      /* name -> struct waiting_config */
 	struct strset configs; /* children of /config/topics, sorted */
 	wall_ms seen;             /* of the event being applied */
+	uint8_t source;           /* of that event */
+	bool was_read;            /* the first reading was complete before that event */
 	wall_ms epoch_written;    /* mtime of /controller_epoch; {0} unknown */
 	bool waits_for_new;       /* model_wait_for_new_topics */
 	wall_ms creating_due;     /* the first topic.creating_until; {0}: none */
@@ -60,7 +62,7 @@ void model_topic_config(struct model *md, struct event *ev);
 void model_topic_configs_list(struct model *md, struct event *ev);
 void model_markers(struct model *md, struct event *ev);
 void model_topics_clear(struct model *md);
-struct topic *model_topic_add(struct model *md, const char *name);    /* that isn't there */
+struct topic *model_topic_add(struct model *md, const char *name, enum transition_kind how); /* that isn't there */
 void model_topic_remove(struct model *md, struct topic *tp);          /* frees it */
 /* `list` is sorted, and may borrow from the topic's partitions. */
 void model_topic_assign(struct model *md, struct topic *tp, const struct assignment *list, size_t n, const struct event *ev);

@@ -58,7 +58,7 @@ static void topic_has_no_config(struct model *md, struct topic *tp)
 	tp->config_fact.know = KNOW_ABSENT;
 }
 
-static struct topic *topic_new(struct model *md, const char *name)
+static struct topic *topic_new(struct model *md, const char *name, enum transition_kind how)
 {
 	struct topic *tp = mem_zalloc(sizeof(*tp));
 	struct waiting_config *wc = map_remove(md->waiting, name);
@@ -74,6 +74,7 @@ static struct topic *topic_new(struct model *md, const char *name)
 		 (md->cl.zk.config_topics_fact.know == KNOW_PRESENT && !strset_has(&md->configs, name)))
 		topic_has_no_config(md, tp);
 	map_set(md->cl.topic_by_name, name, tp);
+	model_note_topic(md, how, tp);
 	model_disks_size_topic(md, tp);
 	model_disks_reflag(md, name);
 	md->cl.topics_gen++;
@@ -138,11 +139,11 @@ void model_topics_clear(struct model *md)
 	md->cl.n_topics = 0;
 }
 
-struct topic *model_topic_add(struct model *md, const char *name)
+struct topic *model_topic_add(struct model *md, const char *name, enum transition_kind how)
 {
 	struct cluster *cl = &md->cl;
 	size_t at = cluster_topic_place(cl, name, NULL);
-	struct topic *tp = topic_new(md, name);
+	struct topic *tp = topic_new(md, name, how);
 
 	array_insert(cl->topics, cl->n_topics, at);
 	cl->topics[at] = tp;
@@ -168,6 +169,7 @@ static bool topics_are_watched(const struct cluster *cl)
 
 static void topic_vanish(struct model *md, struct topic *tp, bool was_read)
 {
+	model_note_topic(md, TRANSITION_TOPIC_DELETED, tp);
 	if (was_read)
 		model_history_vanished(md, tp);
 	topic_drop(md, tp);
@@ -188,7 +190,7 @@ static void topics_merge(struct model *md, const struct strset *l, bool was_read
 		if (i < n_old && strcmp(old[i]->name, l->v[j]) == 0)
 			fresh[n++] = old[i++];
 		else
-			fresh[n++] = topic_new(md, l->v[j]);
+			fresh[n++] = topic_new(md, l->v[j], TRANSITION_TOPIC_CREATED);
 	}
 	while (i < n_old)
 		topic_vanish(md, old[i++], was_read);
@@ -243,7 +245,7 @@ static void partition_assign(struct partition *pt, const struct assignment *as)
 }
 
 /* The partitions of the payload, with the states already known of those that stay. Nothing is in the counts. */
-static void topic_merge_parts(struct topic *tp, const struct assignment *list, size_t n)
+static void topic_merge_parts(struct model *md, struct topic *tp, const struct assignment *list, size_t n)
 {
 	struct partition *fresh = NULL;
 	size_t i = 0;
@@ -262,6 +264,7 @@ static void topic_merge_parts(struct topic *tp, const struct assignment *list, s
 			pt->leader = BROKER_NONE;
 			pt->leader_epoch = pt->controller_epoch = -1;
 		}
+		model_note_assignment(md, tp, pt, &list[j]);
 		partition_assign(pt, &list[j]);
 	}
 	while (i < tp->n_parts)
@@ -272,8 +275,9 @@ static void topic_merge_parts(struct topic *tp, const struct assignment *list, s
 }
 
 /* Another node under the same name: nothing known of the partitions holds any more. */
-static void topic_forget_states(struct topic *tp)
+static void topic_forget_states(struct model *md, struct topic *tp)
 {
+	model_note_topic(md, TRANSITION_TOPIC_RECREATED, tp);
 	for (size_t i = 0; i < tp->n_parts; i++)
 		partition_fini(&tp->parts[i]);
 	mem_free(&tp->parts);
@@ -293,7 +297,7 @@ static void topic_take_stat(struct model *md, struct topic *tp, const struct eve
 	struct identity now = { .czxid = ev->stat.czxid };
 
 	if (topic_replaces(tp, &now))
-		topic_forget_states(tp);
+		topic_forget_states(md, tp);
 	if (now.czxid != tp->identity.czxid)
 		model_topic_is_new(md, tp, ev);
 	if (tp->topic_id != NULL && strlen(tp->topic_id) == TOPIC_ID_LENGTH)
@@ -311,7 +315,7 @@ void model_topic_assign(struct model *md, struct topic *tp, const struct assignm
 	model_tally_topic(md, tp, -1);
 	if (ev->source == SOURCE_ZOOKEEPER)
 		topic_take_stat(md, tp, ev);
-	topic_merge_parts(tp, list, n);
+	topic_merge_parts(md, tp, list, n);
 	topic_summarise(tp);
 	for (size_t i = 0; i < tp->n_parts; i++)
 		model_judge(md, tp, &tp->parts[i], &tu);
@@ -375,14 +379,16 @@ void model_topic_node(struct model *md, struct event *ev)
 	bool is_same;
 
 	if (ev->know == KNOW_ABSENT) {
-		if (tp != NULL && topics_are_watched(&md->cl))
+		if (tp == NULL)
+			return;
+		model_note_topic(md, TRANSITION_TOPIC_DELETED, tp);
+		if (topics_are_watched(&md->cl))
 			model_history_vanished(md, tp);
-		if (tp != NULL)
-			model_topic_remove(md, tp);
+		model_topic_remove(md, tp);
 		return;
 	}
 	if (tp == NULL)
-		tp = model_topic_add(md, ev->name);
+		tp = model_topic_add(md, ev->name, TRANSITION_TOPIC_CREATED);
 	if (tp->node.know == KNOW_PRESENT && tp->node.source == SOURCE_ZOOKEEPER) {
 		n_moving = parts_moving(tp);
 		was = tp->identity.czxid;
@@ -464,6 +470,8 @@ void model_state(struct model *md, struct event *ev)
 	model_tally(md, tp, pt, -1);
 	if (was_written_unseen(pt, ev)) /* and may have been well in between */
 		pt->offline_since = pt->under_since = pt->under_min_since = (struct since){ { 0 }, false };
+	if (ev->know == KNOW_PRESENT)
+		model_note_state(md, tp, pt, ev->u.state.leader, ev->u.state.isr.v, ev->u.state.isr.n);
 	partition_take_state(pt, ev);
 	model_reported_meets_state(pt);
 	model_judge(md, tp, pt, &tu);
@@ -499,6 +507,8 @@ void model_topic_config(struct model *md, struct event *ev)
 		return;
 	}
 	tu = model_turn(ev, config_is_sure(tp, ev));
+	if (fact_is_known(&tp->config_fact) && ev->know != KNOW_UNREADABLE)
+		model_note_config(md, tp->name, BROKER_NONE, &tp->config, &wc->config);
 	topic_take_config(tp, wc);
 	model_judge_topic(md, tp, &tu);
 }
@@ -512,6 +522,7 @@ static void topic_drop_config(struct model *md, struct topic *tp, const struct e
 	topic_has_no_config(md, tp);
 	if (!had)
 		return;
+	model_note_config(md, tp->name, BROKER_NONE, &tp->config, NULL);
 	kafka_config_fini(&tp->config);
 	memset(&tp->config, 0, sizeof(tp->config));
 	mem_free(&tp->config_why);

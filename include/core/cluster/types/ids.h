@@ -59,6 +59,8 @@ void ids_sort(struct ids *l);
 bool ids_has(const int32_t *v, size_t n, int32_t id);
 /* The order counts. */
 bool ids_same(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b);
+/* For ISRs, which the controller and the leaders write in any order. */
+bool ids_same_set(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b);
 /* "3,7,9", as a replica list is typed. */
 const char *ids_text(const int32_t *v, size_t n, struct arena *ar);
 /* "3, 7, 9"; of more than `most` "1, 2, 3, 4 and 5 more". */

@@ -47,6 +47,14 @@ bool ids_same(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
 	return n_a == n_b && (n_a == 0 || memcmp(a, b, n_a * sizeof(*a)) == 0);
 }
 
+bool ids_same_set(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
+{
+	for (size_t i = 0; i < n_a; i++)
+		if (!ids_has(b, n_b, a[i]))
+			return false;
+	return n_a == n_b;
+}
+
 const char *ids_text(const int32_t *v, size_t n, struct arena *ar)
 {
 	struct strbuf text;

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compares new values with those in the model, and appends the differences as transitions. */
+#include "base/str.h"
+#include "core/cluster/assignment.h"
+#include "model_priv.h"
+
+static void append(struct model *md, struct transition tr)
+{
+	tr.at = md->seen;
+	if (md->was_read)
+		transitions_append(&md->cl.transitions, &tr);
+}
+
+void model_note_number(struct model *md, struct transition tr, int32_t before, int32_t after)
+{
+	tr.before.number = before;
+	tr.after.number = after;
+	if (before != after)
+		append(md, tr);
+}
+
+void model_note_topic(struct model *md, enum transition_kind kind, const struct topic *tp)
+{
+	append(md, (struct transition){ kind, .topic = tp->name });
+}
+
+void model_note_broker(struct model *md, const struct broker *br, bool is_up)
+{
+	enum transition_kind kind = is_up ? TRANSITION_BROKER_UP : TRANSITION_BROKER_DOWN;
+
+	if (br->up != is_up)
+		append(md, (struct transition){ kind, .broker = br->id });
+}
+
+void model_note_controller(struct model *md, int32_t broker, int64_t czxid)
+{
+	const struct cluster *cl = &md->cl;
+	struct transition tr = { TRANSITION_CONTROLLER, .after.number = broker };
+
+	tr.before.number =
+		cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker : BROKER_NONE;
+	if (tr.before.number != broker || (broker >= 0 && czxid != cl->zk.controller_term.czxid))
+		append(md, tr);
+}
+
+/* Two sources can disagree for a moment, so only values from one source are compared. */
+void model_note_state(struct model *md, const struct topic *tp, const struct partition *pt,
+	int32_t leader, const int32_t *isr, uint32_t n_isr)
+{
+	struct transition tr = { TRANSITION_LEADER, pt->id, .topic = tp->name };
+
+	if (!fact_is_known(&pt->state) || pt->state.source != md->source)
+		return;
+	model_note_number(md, tr, pt->leader, leader);
+	tr.kind = TRANSITION_ISR;
+	tr.before = (struct transition_value){ .n_ids = pt->n_isr, .ids = pt->isr };
+	tr.after = (struct transition_value){ .n_ids = n_isr, .ids = isr };
+	if (!ids_same_set(pt->isr, pt->n_isr, isr, n_isr))
+		append(md, tr);
+}
+
+void model_note_assignment(struct model *md, const struct topic *tp, const struct partition *pt,
+	const struct assignment *as)
+{
+	struct transition tr = { TRANSITION_ASSIGNMENT, pt->id, .topic = tp->name,
+		.before = { partition_is_moving(pt), pt->n_replicas, pt->ids, NULL },
+		.after = {
+			as->adding.n + as->removing.n > 0, as->replicas.n, as->replicas.v, NULL } };
+
+	if (tp->n_parts > 0 && tp->node.source == md->source &&
+		(tr.before.number != tr.after.number ||
+			!ids_same(pt->ids, pt->n_replicas, as->replicas.v, as->replicas.n)))
+		append(md, tr);
+}
+
+void model_note_config(struct model *md, const char *topic, int32_t broker,
+	const struct kafka_config *before, const struct kafka_config *after)
+{
+	struct transition tr = { TRANSITION_CONFIG, .broker = broker, .topic = topic };
+
+	if (before->bad_key || (after && after->bad_key)) /* its settings are unknown */
+		return;
+	for (size_t i = 0; i < before->n + (after ? after->n : 0); i++) {
+		tr.name = i < before->n ? before->v[i].key : after->v[i - before->n].key;
+		tr.before.text = kafka_config_find(before, tr.name);
+		tr.after.text = after ? kafka_config_find(after, tr.name) : NULL;
+		if (i < before->n ? !str_same(tr.before.text, tr.after.text) : !tr.before.text)
+			append(md, tr);
+	}
+}
