@@ -49,7 +49,7 @@ struct deletion_watch {
 	struct map *told;            /* "topic/czxid" -> struct told */
 	uint64_t turn;
 	bool is_begun;
-	int32_t controller, controller_epoch;
+	uint64_t position;           /* in the cluster's transitions */
 };
 
 struct looking {
@@ -74,7 +74,6 @@ struct deletion_watch *deletion_watch_new(void)
 	struct deletion_watch *dw = mem_zalloc(sizeof(*dw));
 
 	dw->told = map_new();
-	dw->controller = BROKER_NONE;
 	return dw;
 }
 
@@ -246,15 +245,16 @@ static void look_one(struct looking *lk, const struct cluster *cl, const struct 
 
 static void look_controller(struct looking *lk, const struct cluster *cl)
 {
-	struct deletion_watch *dw = lk->dw;
 	int32_t id = cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker : BROKER_NONE;
 	int32_t epoch = cl->zk.controller_epoch_fact.know == KNOW_PRESENT ? cl->zk.controller_epoch : -1;
+	const struct transition *tr;
+	bool has_changed = false;
 	json_t *line;
 
-	if (id == dw->controller && epoch == dw->controller_epoch)
+	while ((tr = transitions_next(&cl->transitions, &lk->dw->position)) != NULL)
+		has_changed |= tr->kind == TRANSITION_CONTROLLER || tr->kind == TRANSITION_CONTROLLER_EPOCH;
+	if (!has_changed)
 		return;
-	dw->controller = id;
-	dw->controller_epoch = epoch;
 	line = line_new(lk, "controller-changed", NULL);
 	json_put(line, "broker", batch_count(id != BROKER_NONE, id));
 	json_put(line, "epoch", batch_count(epoch >= 0, epoch));

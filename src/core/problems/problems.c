@@ -24,9 +24,7 @@ struct problems {
 	bool is_changed;       /* the list differs since the last update */
 	mono_ms mono;          /* of this update */
 	wall_ms now;
-	int32_t controller;    /* as it was at the last update */
-	wall_ms controller_since;
-	int32_t controller_epoch;
+	uint64_t position;     /* in the cluster's transitions */
 };
 
 /* ---- what is found -------------------------------------------------------------------------- */
@@ -225,14 +223,18 @@ static void scan_group(const struct problem_scan *scan, enum problem_group group
 }
 
 /* A new controller takes up what the one before left, and says its own. */
-static void note_controller(struct problems *tr, const struct cluster *cl)
+static void read_transitions(struct problems *tr, const struct cluster *cl)
 {
-	if (tr->controller != cl->controller.broker || tr->controller_since.ms != cl->zk.controller_since.ms ||
-	    tr->controller_epoch != cl->zk.controller_epoch)
-		restart_all(tr, true);
-	tr->controller = cl->controller.broker;
-	tr->controller_since = cl->zk.controller_since;
-	tr->controller_epoch = cl->zk.controller_epoch;
+	const struct transition *next;
+
+	while ((next = transitions_next(&cl->transitions, &tr->position)) != NULL) {
+		bool is_election = (next->kind == TRANSITION_CONTROLLER || next->kind == TRANSITION_CONTROLLER_EPOCH) && next->after.number >= 0;
+
+		if (is_election || next->kind == TRANSITION_GAP)
+			restart_all(tr, true);
+		if (next->kind == TRANSITION_CONTROLLER_EPOCH && next->before.number >= 0)
+			storm_add_rises(&tr->storm, (int64_t)next->after.number - next->before.number, tr->mono);
+	}
 }
 
 /* ---- what others call ------------------------------------------------------------------------------- */
@@ -245,7 +247,6 @@ struct problems *problems_new(void)
 	problem_list_init(&tr->list);
 	tr->throttles = mem_zalloc(sizeof(*tr->throttles));
 	tr->is_frozen = true;
-	tr->controller = BROKER_NONE;
 	return tr;
 }
 
@@ -264,7 +265,7 @@ void problems_free(struct problems **pp)
 static void freeze(struct problems *tr, const struct cluster *cl)
 {
 	tr->is_frozen = true;
-	tr->storm = (struct storm){ .is_known = false };
+	tr->storm = (struct storm){ 0 };
 	if (cluster_was_read(cl))
 		return;
 	tr->is_changed = tr->list.n > 0;
@@ -275,14 +276,16 @@ static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t b
 {
 	struct problem_scan scan = { tr, cl, tr->mono, tr->now, &tr->storm, &tr->n_idle };
 
-	if (tr->is_frozen)
+	if (tr->is_frozen) {
 		restart_all(tr, false);
+		tr->position = cl->transitions.end; /* the times of these changes are unknown */
+	}
 	tr->is_frozen = false;
 	if (tr->structure_gen != cl->structure_gen)
 		bits |= CHG_STRUCTURE;
 	tr->structure_gen = cl->structure_gen;
-	note_controller(tr, cl);
-	storm_note(&tr->storm, cl, tr->mono, tr->now);
+	read_transitions(tr, cl);
+	storm_update(&tr->storm, tr->mono, tr->now);
 	for (int g = 0; g < PROBLEM_GROUPS; g++)
 		if (bits & groups[g].bits)
 			scan_group(&scan, (enum problem_group)g);

@@ -126,13 +126,12 @@ void problems_restart(struct problems *tr, enum problem_kind kind);
 /* Elections as they are noticed: how often the epoch rose, and when. */
 enum { STORM_RISES = 8 };
 struct storm {
-	bool is_known;        /* an epoch was read since the data was stale */
-	int32_t epoch;
 	mono_ms rises[STORM_RISES]; /* newest first; {0} none */
 	wall_ms begun;        /* {0}: there is none */
 };
-/* The epoch now. */
-void storm_note(struct storm *st, const struct cluster *cl, mono_ms mono, wall_ms now);
+void storm_add_rises(struct storm *st, int64_t n, mono_ms mono);
+/* Begins or ends the storm. */
+void storm_update(struct storm *st, mono_ms mono, wall_ms now);
 /* When it will be over, if nothing happens; {0}: there is none. */
 mono_ms storm_end(const struct storm *st);
 

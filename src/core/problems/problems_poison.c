@@ -193,7 +193,7 @@ static bool is_within(const struct storm *st, int rises, dur_ms d)
 	return st->rises[rises - 1].ms != 0 && mono_since(st->rises[0], st->rises[rises - 1]) <= d;
 }
 
-static void note_rises(struct storm *st, int64_t n, mono_ms mono)
+void storm_add_rises(struct storm *st, int64_t n, mono_ms mono)
 {
 	for (int64_t i = 0; i < n && i < STORM_RISES; i++) {
 		memmove(&st->rises[1], &st->rises[0], (STORM_RISES - 1) * sizeof(*st->rises));
@@ -206,20 +206,12 @@ static bool is_calm(const struct storm *st, mono_ms mono)
 	return mono_since(mono, st->rises[0]) >= CALM_MS;
 }
 
-void storm_note(struct storm *st, const struct cluster *cl, mono_ms mono, wall_ms now)
+void storm_update(struct storm *st, mono_ms mono, wall_ms now)
 {
-	int32_t before = st->epoch;
-
 	if (st->begun.ms != 0 && is_calm(st, mono)) {
 		st->begun = (wall_ms){ 0 };
 		memset(st->rises, 0, sizeof(st->rises)); /* or one election more would be another storm */
 	}
-	if (!problems_zk_says(cl, &cl->zk.controller_epoch_fact) || cl->zk.controller_epoch_fact.know != KNOW_PRESENT)
-		return;
-	st->epoch = cl->zk.controller_epoch;
-	if (st->is_known && st->epoch > before)
-		note_rises(st, (int64_t)st->epoch - before, mono);
-	st->is_known = true;
 	if (st->begun.ms == 0 && (is_within(st, FAST_RISES, FAST_MS) || is_within(st, SLOW_RISES, SLOW_MS)) &&
 	    !is_calm(st, mono))
 		st->begun = now;
@@ -259,5 +251,5 @@ void scan_storm(const struct problem_scan *scan)
 		return;
 	si.place = "/controller_epoch";
 	si.since = scan->storm->begun;
-	problems_see(scan->tr, &si, "Controllers are elected again and again: the controller epoch is %d now.", scan->storm->epoch);
+	problems_see(scan->tr, &si, "Controllers are elected again and again: the controller epoch is %d now.", scan->cl->zk.controller_epoch);
 }

@@ -12,8 +12,7 @@
 enum { LIST_FIT = 28, LIST_MAX = 120 }; /* columns for a list of brokers */
 
 struct opened_topic {
-	bool was_there;
-	struct identity identity; /* tells a recreated topic from the one that was opened */
+	uint64_t position; /* in the cluster's transitions */
 	wall_ms deleted, recreated;
 	size_t place; /* in cluster.topics, while topics_gen is the same */
 	uint64_t topics_gen;
@@ -271,10 +270,27 @@ static const struct field fields[] = {
 	{ 0 },
 };
 
+static void read_transitions(struct view *view, struct opened_topic *opened)
+{
+	const struct transition *tr;
+
+	if (!view->is_built)
+		opened->position = view->cl->transitions.end;
+	while ((tr = transitions_next(&view->cl->transitions, &opened->position))) {
+		if (tr->kind != TRANSITION_GAP && !str_same(tr->topic, view->arg))
+			continue;
+		if (tr->kind == TRANSITION_TOPIC_RECREATED ||
+			(tr->kind == TRANSITION_TOPIC_CREATED && opened->deleted.ms))
+			opened->recreated = tr->at;
+		opened->deleted.ms = tr->kind == TRANSITION_TOPIC_DELETED ? tr->at.ms : 0;
+	}
+}
+
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
 	const struct topic *tp = cluster_topic_find(view->cl, view->arg);
 
+	read_transitions(view, view->state);
 	for (size_t i = 0; ch && i < ch->n_topics; i++)
 		if (ch->topics[i] == tp)
 			return true;
@@ -286,17 +302,8 @@ static size_t count(struct view *view)
 	const struct topic *tp = cluster_topic_find(view->cl, view->arg);
 	struct opened_topic *opened = view->state;
 
-	if (!tp) {
-		if (opened->was_there && opened->deleted.ms == 0)
-			opened->deleted = view->now;
+	if (!tp)
 		return 0;
-	}
-	opened->was_there = true;
-	opened->deleted = (wall_ms){ 0 };
-	if (topic_replaces(tp, &opened->identity))
-		opened->recreated = tp->created.ms ? tp->created : view->now;
-	if (identity_is_known(&tp->identity))
-		opened->identity = tp->identity;
 	opened->place = cluster_topic_place(view->cl, view->arg, NULL);
 	opened->topics_gen = view->cl->topics_gen;
 	opened->labels = arena_alloc(view->kept, (view->cl->n_brokers + 1) * sizeof(size_t));
@@ -386,7 +393,8 @@ static void describe(struct view *view)
 		describe_missing(view, opened->deleted);
 		return;
 	}
-	topic_head(view, tp, opened->recreated);
+	topic_head(
+		view, tp, opened->recreated.ms && tp->created.ms ? tp->created : opened->recreated);
 	explain_signs(view, tp);
 	if (tp->node.know == KNOW_UNREADABLE)
 		view_empty(view, "The topic's node can't be read: %s", why_text(tp->why));
