@@ -94,6 +94,7 @@ struct deletion_history {
 	bool is_remembered;      /* begun by another run of the program */
 	bool is_dirty;           /* differs from what io/files/memory has */
 	wall_ms dirtied;         /* since when, or when last */
+	uint32_t revision;       /* rises with each change; never stored */
 };
 
 struct deletion_history *history_new(const char *topic, int64_t czxid);  /* nothing seen yet */

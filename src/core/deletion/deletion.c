@@ -14,22 +14,12 @@
 #include "base/str.h"
 #include "deletion_parts.h"
 
-/* The fields of a history that the analysis depends on. `dirtied` covers its replicas. */
-struct history_stamp {
-	int64_t dirtied, pass_seen, ended;
-	int32_t n_children, ctrl_epoch, epoch_first;
-	uint8_t end, ctrl_lists;
-	bool has_polls;
-	size_t n_attempts;
-	uint32_t n_anonymous; /* attempts without a broker id: a controller's id may come later */
-};
-
 /* A history and the deletion inferred from it. */
 struct deletion_entry {
 	struct deletion de;     /* first: what is handed out; all it points to lies in `ar` */
 	struct arena *ar;
 	const struct deletion_history *hist; /* of this update */
-	struct history_stamp stamp; /* at the last analysis */
+	uint32_t revision;      /* of the history at the last analysis */
 	wall_ms moved;          /* the last change, by the times of nodes and answers */
 	mono_ms moved_at;       /* when that was, by the monotonic clock */
 	mono_ms due;            /* time alone may change it then; {0} never */
@@ -147,33 +137,6 @@ static int32_t *changed_brokers(const struct deletions *ds, const struct snapsho
 	return out;
 }
 
-static struct history_stamp history_stamp(const struct deletion_history *hist)
-{
-	struct history_stamp hs;
-
-	memset(&hs, 0, sizeof(hs)); /* compared as bytes */
-	hs.dirtied = hist->dirtied.ms;
-	hs.pass_seen = hist->pass_seen.ms;
-	hs.ended = hist->ended.ms;
-	hs.n_children = hist->n_children;
-	hs.ctrl_epoch = hist->ctrl_epoch;
-	hs.epoch_first = hist->epoch_first;
-	hs.end = hist->end;
-	hs.ctrl_lists = hist->ctrl_lists;
-	hs.has_polls = hist->ctrl_polls > 0;
-	hs.n_attempts = hist->n_attempts;
-	for (size_t i = 0; i < hist->n_attempts; i++)
-		hs.n_anonymous += hist->attempts[i].id == BROKER_NONE;
-	return hs;
-}
-
-static bool has_changed_history(const struct deletion_entry *en)
-{
-	struct history_stamp now = history_stamp(en->hist);
-
-	return memcmp(&now, &en->stamp, sizeof(now)) != 0;
-}
-
 static bool has_changed_broker(const struct deletion_history *hist, const int32_t *ids, size_t n)
 {
 	for (size_t i = 0; n > 0 && i < hist->n_replicas; i++)
@@ -224,7 +187,7 @@ static void mark_stale(struct deletions *ds, const struct snapshot *snap, const 
 	for (size_t i = 0; i < ds->n; i++) {
 		struct deletion_entry *en = ds->v[i];
 
-		en->is_stale |= en->is_new || is_all || (en->due.ms != 0 && en->due.ms <= snap->mono.ms) || has_changed_history(en) ||
+		en->is_stale |= en->is_new || is_all || (en->due.ms != 0 && en->due.ms <= snap->mono.ms) || en->revision != en->hist->revision ||
 			has_changed_broker(en->hist, ids, n) || (is_ended && deletion_state_is_end(en->de.state));
 	}
 	if (!is_all)
@@ -517,7 +480,7 @@ static bool analyse_again(struct deletion_entry *en, const struct snapshot *snap
 	arena_free(&en->ar);
 	en->ar = an.ar;
 	en->de = de;
-	en->stamp = history_stamp(en->hist);
+	en->revision = en->hist->revision;
 	en->is_new = en->is_stale = false;
 	return differs;
 }

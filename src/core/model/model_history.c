@@ -152,6 +152,7 @@ void model_history_touch(struct model *md, struct deletion_history *wi)
 
 	wi->is_dirty = true;
 	wi->dirtied = md->seen;
+	wi->revision++;
 	md->bits |= CHG_DELETIONS;
 	if (tp != NULL)
 		model_topic_mark(md, tp);
@@ -196,6 +197,7 @@ static void attempt(struct model *md, struct deletion_history *wi, enum history_
 	struct history_attempt as = { .trigger = (uint8_t)trigger, .id = id, .epoch = model_controller_epoch(&md->cl), .at = at };
 
 	count_last(md, wi, at);
+	wi->revision++; /* a known attempt may get its broker */
 	if (!history_attempt_add(wi, &as))
 		return;
 	wi->changed = md->seen;

@@ -183,6 +183,7 @@ static void observe_host(struct model *md, struct deletion_history *wi, const st
 	else if (has_any && md->seen.ms - wi->dirtied.ms >= DIRTY_AT_MOST_MS) {
 		wi->is_dirty = true;
 		wi->dirtied = md->seen;
+		wi->revision++;
 		md->bits |= CHG_DELETIONS;
 	}
 }
