@@ -15,6 +15,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct secret {
 	char *bytes;  /* NULL when nothing was ever set; else n bytes and a NUL */
@@ -30,6 +31,7 @@ void secret_set(struct secret *sc, const char *s);
 void secret_setn(struct secret *sc, const void *bytes, size_t n);
 void secret_putn(struct secret *sc, const void *bytes, size_t n);
 void secret_putc(struct secret *sc, char c);
+void secret_put_utf8(struct secret *out, uint32_t cp);
 /* Hands the bytes over to `to`, whose own are wiped; `from` is as after init. */
 void secret_move(struct secret *to, struct secret *from);
 

@@ -28,6 +28,10 @@ bool str_ends(const char *s, const char *suffix);
 void str_tidy_path(char *path);
 /* The end of a path that tells most: from a '/' on, at most `max` bytes, but its last component at least. `path` itself when all of it fits. */
 const char *str_path_tail(const char *path, size_t max);
+/* The value of a hexadecimal digit, or -1. */
+int str_hex_digit(int32_t c);
+/* ASCII only: tolower(3) depends on the locale. */
+char str_lower(char c);
 /* Finds `needle` in `s` without regard to ASCII case; NULL when absent. An empty needle matches at s. */
 const char *str_casefind(const char *s, const char *needle);
 

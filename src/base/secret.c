@@ -71,6 +71,26 @@ void secret_putc(struct secret *sc, char c)
 	secret_putn(sc, &c, 1);
 }
 
+void secret_put_utf8(struct secret *out, uint32_t cp)
+{
+	if (cp < 0x80) {
+		secret_putc(out, (char)cp);
+		return;
+	}
+	if (cp < 0x800) {
+		secret_putc(out, (char)(0xc0 | cp >> 6));
+	} else {
+		if (cp < 0x10000) {
+			secret_putc(out, (char)(0xe0 | cp >> 12));
+		} else {
+			secret_putc(out, (char)(0xf0 | cp >> 18));
+			secret_putc(out, (char)(0x80 | (cp >> 12 & 0x3f)));
+		}
+		secret_putc(out, (char)(0x80 | (cp >> 6 & 0x3f)));
+	}
+	secret_putc(out, (char)(0x80 | (cp & 0x3f)));
+}
+
 void secret_move(struct secret *to, struct secret *from)
 {
 	struct secret moved = *from;

@@ -137,8 +137,16 @@ bool str_is_near(const char *typed, const char *meant, size_t *distance)
 	return *distance <= most && *distance < m && *distance < n;
 }
 
-/* tolower(3) asks the locale. */
-static char str_lower(char c)
+int str_hex_digit(int32_t c)
+{
+	if (c >= '0' && c <= '9')
+		return c - '0';
+	if (c >= 'a' && c <= 'f')
+		return c - 'a' + 10;
+	return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
+}
+
+char str_lower(char c)
 {
 	return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
 }

@@ -45,26 +45,6 @@ static size_t decode_16(const char *data, size_t n, enum encoding enc, uint32_t 
 	return 4;
 }
 
-static void put_cp(struct secret *out, uint32_t cp)
-{
-	if (cp < 0x80) {
-		secret_putc(out, (char)cp);
-		return;
-	}
-	if (cp < 0x800) {
-		secret_putc(out, (char)(0xc0 | cp >> 6));
-	} else {
-		if (cp < 0x10000) {
-			secret_putc(out, (char)(0xe0 | cp >> 12));
-		} else {
-			secret_putc(out, (char)(0xf0 | cp >> 18));
-			secret_putc(out, (char)(0x80 | (cp >> 12 & 0x3f)));
-		}
-		secret_putc(out, (char)(0x80 | (cp >> 6 & 0x3f)));
-	}
-	secret_putc(out, (char)(0x80 | (cp & 0x3f)));
-}
-
 /* What it looks like, or 0 for what can't be seen. */
 static uint32_t as_typed(uint32_t cp)
 {
@@ -101,7 +81,7 @@ void typed_text(const char *data, size_t n, bool blanks_too, struct secret *out)
 			if (cp == '\r' || !is_after_return)
 				secret_putc(out, '\n');
 		} else if (!blanks_too || as_typed(cp) != 0 || cp == 0) {
-			put_cp(out, blanks_too ? as_typed(cp) : cp);
+			secret_put_utf8(out, blanks_too ? as_typed(cp) : cp);
 		}
 		is_after_return = cp == '\r' && decoded >= 0;
 	}

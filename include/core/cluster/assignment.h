@@ -18,6 +18,8 @@ uint16_t partition_origin(const struct partition *pt, int32_t out[REPLICAS_MAX])
 bool partition_heads_for(const struct partition *pt, const int32_t *target, size_t n);
 /* The partition has these replicas, and isn't moving. */
 bool partition_is_at(const struct partition *pt, const int32_t *target, size_t n);
+/* A replica that is being added isn't in sync yet. */
+bool partition_is_copying(const struct partition *pt);
 
 /* The replica is in an offline log dir. */
 bool partition_is_offline_on(const struct partition *pt, int32_t broker);

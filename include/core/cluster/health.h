@@ -32,6 +32,8 @@ enum verdict { VERDICT_NO, VERDICT_YES, VERDICT_UNDECIDED };
 enum verdict health_verdict(const struct partition *pt, unsigned flag);
 /* The flags of partitions with a known state that leave the verdict `flag` open. */
 unsigned health_doubts(unsigned flag);
+/* One of these partitions has such a flag. */
+bool health_count_is_open(const struct topic_counts *counts, unsigned flag);
 
 /* Whether the broker holds a replica that should be in the ISR and isn't: what makes a partition under-replicated. */
 bool health_misses(const struct partition *pt, int32_t broker);

@@ -66,6 +66,8 @@ static inline const char *plan_dir(const struct plan_entry *entry, size_t i)
 
 /* The same for the replica on `broker`. Also NULL if the entry has no such replica. */
 const char *plan_dir_on(const struct plan_entry *entry, int32_t broker);
+/* Copies the `dirs` of an entry. */
+const char *const *plan_copy_dirs(struct arena *ar, const struct plan_entry *entry);
 
 /* Adds a finding about `entry`, or about the whole plan if that is NULL. The caller may fill in
  * the rest until the next call. */

@@ -35,6 +35,14 @@ bool partition_is_at(const struct partition *pt, const int32_t *target, size_t n
 	return !partition_is_moving(pt) && partition_heads_for(pt, target, n);
 }
 
+bool partition_is_copying(const struct partition *pt)
+{
+	for (size_t i = 0; i < pt->n_adding; i++)
+		if (!ids_has(pt->isr, pt->n_isr, partition_adding(pt)[i]))
+			return true;
+	return false;
+}
+
 bool partition_is_offline_on(const struct partition *pt, int32_t broker)
 {
 	return pt->reported && ids_has(pt->reported->offline, pt->reported->n_offline, broker);

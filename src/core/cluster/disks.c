@@ -283,6 +283,14 @@ size_t disks_unread(const struct disks *ds)
 	return n;
 }
 
+bool disks_have_orphans(const struct disks *ds)
+{
+	for (size_t i = 0; i < ds->n_dirs; i++)
+		if (ds->dirs[i].n_orphans > 0)
+			return true;
+	return false;
+}
+
 int disk_percent(int64_t used, int64_t total)
 {
 	double percent = (double)used * 100 / (double)total;

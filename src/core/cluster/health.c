@@ -98,6 +98,14 @@ unsigned health_doubts(unsigned flag)
 	}
 }
 
+bool health_count_is_open(const struct topic_counts *counts, unsigned flag)
+{
+	for (unsigned doubts = health_doubts(flag); doubts != 0; doubts &= doubts - 1)
+		if (topic_count(counts, doubts) > 0)
+			return true;
+	return false;
+}
+
 enum verdict health_verdict(const struct partition *pt, unsigned flag)
 {
 	/* The assignment alone decides. */

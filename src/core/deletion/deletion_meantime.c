@@ -15,20 +15,12 @@ static uint32_t count_refilled(const struct deletion_analysis *an)
 	return n;
 }
 
-static bool is_by_controller(const struct deletion *de)
-{
-	for (size_t i = 0; i < de->n_blockers; i++)
-		if (de->blockers[i].kind == BLOCKER_CONTROLLER_ABSENT || de->blockers[i].kind == BLOCKER_CONTROLLER_SILENT)
-			return true;
-	return false;
-}
-
 /* Of what is not known to wait for an event of its own nothing can be said: a controller that is stuck looks the same. */
 static const char *others(const struct deletion *de)
 {
 	const struct deletion_blocker *bl = &de->blockers[0];
 
-	if (is_by_controller(de))
+	if (deletion_blocker_of(de, BLOCKER_CONTROLLER_ABSENT) != NULL || deletion_blocker_of(de, BLOCKER_CONTROLLER_SILENT) != NULL)
 		return "All other deletions are waiting for the controller, too.";
 	return bl->kind != BLOCKER_UNKNOWN && bl->certainty >= CERTAINTY_LIKELY ? "Other deletions are not blocked." : NULL;
 }

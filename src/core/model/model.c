@@ -164,7 +164,7 @@ static void on_broker_ids(struct model *md, struct event *ev)
 	model_text_take(&cl->broker_ids_why, &ev->why);
 	md->bits |= CHG_BROKERS;
 	if (ev->know == KNOW_UNREADABLE) {
-		model_judge_all(md, ev);
+		model_judge_led(md, BROKER_NONE, ev);
 		return;
 	}
 	if (ev->know == KNOW_PRESENT && ev->u.list.n > 0) {
@@ -188,7 +188,7 @@ static void on_broker_ids(struct model *md, struct event *ev)
 	if (is_lost)
 		model_attempts_lost(md);
 	if (changed || first)
-		model_judge_all(md, ev);
+		model_judge_led(md, BROKER_NONE, ev);
 }
 
 static void on_broker(struct model *md, struct event *ev)
@@ -218,7 +218,7 @@ static void on_broker(struct model *md, struct event *ev)
 		memset(&ev->u.broker, 0, sizeof(ev->u.broker));
 	}
 	if (cluster_broker_alive(&md->cl, ev->id) != was)
-		model_judge_all(md, ev);
+		model_judge_led(md, BROKER_NONE, ev);
 	model_history_broker(md, br);
 }
 

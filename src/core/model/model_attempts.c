@@ -8,6 +8,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/health.h"
 #include "model_priv.h"
 
 enum { NAMED_MAX = 8 }; /* brokers; more don't fit into the text */
@@ -46,10 +47,7 @@ static bool is_moving(const struct model *md, const struct deletion_history *wi)
 {
 	const struct topic *tp = map_find(md->cl.topic_by_name, wi->topic);
 
-	for (size_t i = 0; tp != NULL && tp->identity.czxid == wi->czxid && i < tp->n_parts; i++)
-		if (tp->parts[i].n_adding + tp->parts[i].n_removing > 0)
-			return true;
-	return false;
+	return tp != NULL && tp->identity.czxid == wi->czxid && topic_count(&tp->counts, PT_MOVING) > 0;
 }
 
 bool model_attempt_note(const struct model *md, struct deletion_history *wi)

@@ -35,7 +35,6 @@ static void forget_broker(struct model *md, struct broker *br)
 {
 	model_disks_forget(md, br);
 	kafka_config_fini(&br->settings);
-	memset(&br->settings, 0, sizeof(br->settings));
 	br->settings_fact = (struct fact){ .know = KNOW_UNKNOWN };
 	mem_free(&br->settings_why);
 	br->min_isr = -1;
@@ -78,6 +77,6 @@ void model_forget_reported(struct model *md, const struct event *ev)
 	cl->metadata_controller = BROKER_NONE;
 	cl->controller_polls = cl->controller_denials = 0;
 	model_brokers_prune(md);
-	model_judge_all(md, ev);
+	model_judge_led(md, BROKER_NONE, ev);
 	md->bits |= CHG_BROKERS | CHG_METADATA | CHG_DISKS | CHG_COUNTS;
 }

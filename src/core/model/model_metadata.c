@@ -405,7 +405,7 @@ static void take_brokers(const struct telling *te)
 	cl->broker_ids_fact = model_fact(te->ev);
 	te->md->bits |= CHG_BROKERS;
 	if (changed)
-		model_judge_all(te->md, te->ev);
+		model_judge_led(te->md, BROKER_NONE, te->ev);
 }
 
 /* What the named broker itself reports, apart from others that may not have heard of it. */

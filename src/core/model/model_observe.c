@@ -246,7 +246,7 @@ void model_observe_states(struct model *md, struct deletion_history *wi, const s
 	}
 }
 
-void model_observe_state(struct model *md, const struct topic *tp, const struct state_was *was, const struct partition *pt)
+void model_observe_state(struct model *md, const struct topic *tp, const struct partition *was, const struct partition *pt)
 {
 	struct deletion_history *wi = model_history_live(md, tp->name);
 
@@ -254,8 +254,8 @@ void model_observe_state(struct model *md, const struct topic *tp, const struct 
 		return;
 	model_observe_states(md, wi, tp);
 	/* A leader elsewhere, or another ISR, is life going on. */
-	if (pt->leader < 0 && was->know != KNOW_UNKNOWN && was->source == SOURCE_ZOOKEEPER &&
-	    (was->know != pt->state.know || was->leader != pt->leader || was->leader_epoch != pt->leader_epoch || was->n_isr != pt->n_isr))
+	if (pt->leader < 0 && was->state.know != KNOW_UNKNOWN && was->state.source == SOURCE_ZOOKEEPER &&
+	    (was->state.know != pt->state.know || was->leader != pt->leader || was->leader_epoch != pt->leader_epoch || was->n_isr != pt->n_isr))
 		model_history_moved(md, wi);
 }
 

@@ -155,15 +155,10 @@ void model_refuser_controller(struct model *md, struct deletion_history *wi);
 void model_refuser_settings(struct model *md, const struct broker *br);
 
 /* model_observe.c: what is seen of them */
-struct state_was {
-	uint8_t know, source;
-	int32_t leader, leader_epoch;
-	uint16_t n_isr;
-};
 void model_observe_assignment(struct model *md, struct deletion_history *wi, const struct topic *tp);
 void model_observe_states(struct model *md, struct deletion_history *wi, const struct topic *tp);
-/* A state node was read; what it was before. */
-void model_observe_state(struct model *md, const struct topic *tp, const struct state_was *was, const struct partition *pt);
+/* A state node was read; `was` is a shallow copy from before. */
+void model_observe_state(struct model *md, const struct topic *tp, const struct partition *was, const struct partition *pt);
 /* The broker's log dirs were told. */
 void model_observe_disks(struct model *md, const struct broker *br);
 /* An answer to Metadata lists the topic (KNOW_PRESENT), or would if the broker knew it (KNOW_ABSENT). */
@@ -191,9 +186,7 @@ void model_judge(struct model *md, struct topic *tp, struct partition *pt, const
 void model_topic_is_new(struct model *md, struct topic *tp, const struct event *ev);
 /* Judges all of a topic again: its surroundings changed. */
 void model_judge_topic(struct model *md, struct topic *tp, const struct turn *tu);
-/* The same for every topic: brokers came or went. */
-void model_judge_all(struct model *md, const struct event *ev);
-/* The same for what a broker leads: its settings are others. */
+/* The same for what a broker leads, because its settings changed. BROKER_NONE: for all, because brokers came or went. */
 void model_judge_led(struct model *md, int32_t broker, const struct event *ev);
 
 /* model_clock.c: compares the times of nodes with this host's clock. Before the event is applied. */

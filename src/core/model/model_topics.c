@@ -362,15 +362,6 @@ static void topic_take_node(struct model *md, struct topic *tp, struct event *ev
 	model_topic_assign(md, tp, ev->u.topic.parts, ev->u.topic.n_parts, ev);
 }
 
-static size_t parts_moving(const struct topic *tp)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < tp->n_parts; i++)
-		n += tp->parts[i].n_adding + tp->parts[i].n_removing > 0;
-	return n;
-}
-
 void model_topic_node(struct model *md, struct event *ev)
 {
 	struct topic *tp = map_find(md->cl.topic_by_name, ev->name);
@@ -390,7 +381,7 @@ void model_topic_node(struct model *md, struct event *ev)
 	if (tp == NULL)
 		tp = model_topic_add(md, ev->name, TRANSITION_TOPIC_CREATED);
 	if (tp->node.know == KNOW_PRESENT && tp->node.source == SOURCE_ZOOKEEPER) {
-		n_moving = parts_moving(tp);
+		n_moving = topic_count(&tp->counts, PT_MOVING);
 		was = tp->identity.czxid;
 	}
 	is_same = tp->node.know == KNOW_PRESENT && tp->identity.czxid == ev->stat.czxid && tp->changed.ms == ev->stat.mtime.ms;
@@ -410,7 +401,7 @@ void model_topic_node(struct model *md, struct event *ev)
 	model_text_take(&tp->why, &ev->why);
 	model_topic_mark(md, tp);
 	model_history_topic(md, tp->name);
-	if (ev->know == KNOW_PRESENT && was == tp->identity.czxid && parts_moving(tp) < n_moving)
+	if (ev->know == KNOW_PRESENT && was == tp->identity.czxid && topic_count(&tp->counts, PT_MOVING) < n_moving)
 		model_history_reassigned(md, tp, ev->stat.mtime.ms != 0 ? ev->stat.mtime : ev->seen_wall);
 }
 
@@ -458,14 +449,13 @@ void model_state(struct model *md, struct event *ev)
 {
 	struct topic *tp = map_find(md->cl.topic_by_name, ev->name);
 	const struct partition *found = topic_partition_find(tp, ev->id);
-	struct partition *pt;
-	struct state_was was;
+	struct partition *pt, was;
 	struct turn tu;
 
 	if (found == NULL)
 		return;
 	pt = &tp->parts[found - tp->parts];
-	was = (struct state_was){ pt->state.know, pt->state.source, pt->leader, pt->leader_epoch, pt->n_isr };
+	was = *pt;
 	tu = model_turn(ev, pt->state.epoch == ev->epoch);
 	model_tally(md, tp, pt, -1);
 	if (was_written_unseen(pt, ev)) /* and may have been well in between */
@@ -524,7 +514,6 @@ static void topic_drop_config(struct model *md, struct topic *tp, const struct e
 		return;
 	model_note_config(md, tp->name, BROKER_NONE, &tp->config, NULL);
 	kafka_config_fini(&tp->config);
-	memset(&tp->config, 0, sizeof(tp->config));
 	mem_free(&tp->config_why);
 	tp->config_changed = (wall_ms){ 0 };
 	set_min_isr(tp);

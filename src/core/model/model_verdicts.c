@@ -170,19 +170,6 @@ static bool judge_again(struct model *md, struct topic *tp, struct partition *pt
 	return rejudge(md, tp, pt, &tu);
 }
 
-void model_judge_all(struct model *md, const struct event *ev)
-{
-	for (size_t i = 0; i < md->cl.n_topics; i++) {
-		struct topic *tp = md->cl.topics[i];
-		bool changed = false;
-
-		for (size_t j = 0; j < tp->n_parts; j++)
-			changed |= judge_again(md, tp, &tp->parts[j], ev);
-		if (changed)
-			model_topic_mark(md, tp);
-	}
-}
-
 void model_judge_led(struct model *md, int32_t broker, const struct event *ev)
 {
 	for (size_t i = 0; i < md->cl.n_topics; i++) {
@@ -190,7 +177,7 @@ void model_judge_led(struct model *md, int32_t broker, const struct event *ev)
 		bool changed = false;
 
 		for (size_t j = 0; j < tp->n_parts; j++)
-			if (tp->parts[j].leader == broker)
+			if (broker == BROKER_NONE || tp->parts[j].leader == broker)
 				changed |= judge_again(md, tp, &tp->parts[j], ev);
 		if (changed)
 			model_topic_mark(md, tp);

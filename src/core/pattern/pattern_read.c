@@ -120,15 +120,6 @@ static void put_literal(struct pattern_reader *rd, unsigned char c)
 		strbuf_printf(rd->out, "\\x%02x", c);
 }
 
-static int hex_value(char c)
-{
-	if (is_digit(c))
-		return c - '0';
-	if (c >= 'a' && c <= 'f')
-		return c - 'a' + 10;
-	return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
-}
-
 /* \xhh or \x{h...}, `at` on what follows the x. */
 static bool read_hex(struct pattern_reader *rd, size_t from, unsigned char *out)
 {
@@ -137,8 +128,8 @@ static bool read_hex(struct pattern_reader *rd, size_t from, unsigned char *out)
 	unsigned v = 0;
 
 	rd->at += is_braced;
-	for (; hex_value(rd->s[rd->at]) >= 0 && (is_braced || digits < 2); rd->at++, digits++)
-		if ((v = v * 16 + (unsigned)hex_value(rd->s[rd->at])) > 0x7f)
+	for (; str_hex_digit(rd->s[rd->at]) >= 0 && (is_braced || digits < 2); rd->at++, digits++)
+		if ((v = v * 16 + (unsigned)str_hex_digit(rd->s[rd->at])) > 0x7f)
 			return refuse(rd, from, "topic names contain only ASCII characters");
 	if (digits == 0 || (!is_braced && digits < 2) || (is_braced && rd->s[rd->at] != '}'))
 		return refuse(rd, from, "expected \\xhh or \\x{hh}");

@@ -309,14 +309,6 @@ static void scan_refused(const struct problem_scan *scan, const struct broker *b
 		si.is_harmless ? "broker" : "leader", br->disks->dirs[dr->dir].path);
 }
 
-static bool is_worth_a_look(const struct disks *ds)
-{
-	for (size_t i = 0; i < ds->n_dirs; i++)
-		if (ds->dirs[i].n_orphans > 0)
-			return true;
-	return ds->n_twice + ds->n_unused > 0;
-}
-
 void scan_disks(const struct problem_scan *scan)
 {
 	const struct cluster *cl = scan->cl;
@@ -330,7 +322,7 @@ void scan_disks(const struct problem_scan *scan)
 		if (ds != NULL && disks_offline(ds) > 0 && is_dirs_word(scan, br))
 			scan_dirs(scan, br);
 		/* A broker that is down or does not answer still has what it had. */
-		if (ds == NULL || !is_worth_a_look(ds))
+		if (ds == NULL || (ds->n_twice + ds->n_unused == 0 && !disks_have_orphans(ds)))
 			continue;
 		for (size_t j = 0; j < ds->n_replicas; j++) {
 			const struct disk_replica *dr = &ds->replicas[j];

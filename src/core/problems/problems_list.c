@@ -194,14 +194,6 @@ static void fill_into(const struct problem_list *tl, const struct joined *jo, co
 	}
 }
 
-static const char *kept(struct problem_list *tl, struct strbuf *sb)
-{
-	const char *out = arena_strdup(tl->text, sb->s);
-
-	strbuf_fini(sb);
-	return out;
-}
-
 static const char *fill(struct problem_list *tl, const struct joined *jo, const char *text)
 {
 	struct strbuf sb;
@@ -210,7 +202,7 @@ static const char *fill(struct problem_list *tl, const struct joined *jo, const 
 		return "";
 	strbuf_init(&sb);
 	fill_into(tl, jo, text, &sb);
-	return kept(tl, &sb);
+	return strbuf_to_arena(&sb, tl->text);
 }
 
 /* A command for each finding, without those that say the same as the one before; or one with a plan of all. */
@@ -234,7 +226,7 @@ static const char *commands(struct problem_list *tl, const struct joined *jo)
 			strbuf_printf(&sb, "%s%s", sb.len > 0 ? "\n" : "", line.s);
 	}
 	strbuf_fini(&line);
-	return kept(tl, &sb);
+	return strbuf_to_arena(&sb, tl->text);
 }
 
 /* Without the broker, where all have the same. */
@@ -269,7 +261,7 @@ static const char *subject_of(struct problem_list *tl, const struct joined *jo)
 		strbuf_printf(&sb, " and %s more", units_count(count, (int64_t)(jo->n_own - NAMED)));
 	if (jo->broker != BROKER_NONE)
 		strbuf_printf(&sb, " on broker %d", jo->broker);
-	return kept(tl, &sb);
+	return strbuf_to_arena(&sb, tl->text);
 }
 
 static void put_parts(struct problem_list *tl, const struct joined *jo, struct problem *t)

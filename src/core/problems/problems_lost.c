@@ -141,14 +141,6 @@ static char *describe_loss(const struct lost *ls)
 	return strbuf_take(&text);
 }
 
-static bool has_orphans(const struct disks *ds)
-{
-	for (size_t i = 0; ds != NULL && i < ds->n_dirs; i++)
-		if (ds->dirs[i].n_orphans > 0)
-			return true;
-	return false;
-}
-
 /* `min_polls`: the answers that a broker must have given since ZooKeeper was read. */
 static char *find_loss(const struct cluster *cl, int min_polls)
 {
@@ -157,7 +149,7 @@ static char *find_loss(const struct cluster *cl, int min_polls)
 
 	strbuf_init(&ls.first);
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (has_orphans(cl->brokers[i]->disks))
+		if (cl->brokers[i]->disks != NULL && disks_have_orphans(cl->brokers[i]->disks))
 			add_disks(&ls, cl, cl->brokers[i], min_polls);
 	/* Log dirs are queried less often than metadata, or not at all. */
 	for (size_t i = 0; problems_zk_says(cl, &cl->topics_fact) && i < cl->n_md_only; i++)

@@ -7,6 +7,7 @@
 #include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/assignment.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
 #include "core/throttles/throttle.h"
@@ -132,14 +133,7 @@ static bool is_throttled(const struct cluster *cl, const struct partition *pt, c
 /* All that a reassignment copies is there, and what it waits for is a replica that it keeps. */
 static bool move_waits_for(const struct partition *pt, int32_t broker)
 {
-	const int32_t *adding = partition_adding(pt);
-
-	if (pt->n_adding + pt->n_removing == 0 || ids_has(partition_removing(pt), pt->n_removing, broker))
-		return false;
-	for (size_t i = 0; i < pt->n_adding; i++)
-		if (!ids_has(pt->isr, pt->n_isr, adding[i]))
-			return false;
-	return true;
+	return partition_is_moving(pt) && !partition_is_copying(pt) && !ids_has(partition_removing(pt), pt->n_removing, broker);
 }
 
 /* Its broker reports a log dir that is offline, and the replica in none of the others. */

@@ -74,7 +74,7 @@ static const int32_t *copy_ids(struct arena *ar, const int32_t *ids, size_t n)
 	return n > 0 ? memcpy(arena_alloc(ar, n * sizeof(*ids)), ids, n * sizeof(*ids)) : NULL;
 }
 
-static const char *const *copy_dirs(struct arena *ar, const struct plan_entry *entry)
+const char *const *plan_copy_dirs(struct arena *ar, const struct plan_entry *entry)
 {
 	const char **dirs = NULL;
 
@@ -97,7 +97,7 @@ static struct plan_entry copy_entry(struct plan *plan, size_t at, const struct p
 	copy.topic = shares_topic ? plan->v[at - 1].topic : arena_strdup(plan->ar, entry->topic);
 	copy.replicas = copy_ids(plan->ar, entry->replicas, entry->n_replicas);
 	copy.from = copy_ids(plan->ar, entry->from, entry->n_from);
-	copy.dirs = copy_dirs(plan->ar, entry);
+	copy.dirs = plan_copy_dirs(plan->ar, entry);
 	return copy;
 }
 

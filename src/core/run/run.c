@@ -54,18 +54,11 @@ static struct plan_entry copy_entry(
 	struct arena *ar, const char *topic, const struct plan_entry *entry)
 {
 	int32_t *ids = arena_alloc(ar, (entry->n_replicas + 1U) * sizeof(*ids));
-	const char **dirs = NULL;
 
-	for (size_t i = 0; i < entry->n_replicas; i++) {
+	for (size_t i = 0; i < entry->n_replicas; i++)
 		ids[i] = entry->replicas[i];
-		if (!plan_dir(entry, i))
-			continue;
-		if (!dirs)
-			dirs = arena_alloc(ar, entry->n_replicas * sizeof(*dirs));
-		dirs[i] = arena_strdup(ar, entry->dirs[i]);
-	}
-	return (struct plan_entry){ topic, ids, dirs, .partition = entry->partition,
-		.n_replicas = entry->n_replicas };
+	return (struct plan_entry){ topic, ids, plan_copy_dirs(ar, entry),
+		.partition = entry->partition, .n_replicas = entry->n_replicas };
 }
 
 /* The replicas that need a copy, from another broker or from another log dir. */

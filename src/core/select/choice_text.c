@@ -13,20 +13,6 @@
 
 static const char cluster_words[] = "# cluster ";
 
-/* Topic.validate (Kafka): letters, digits, ".", "_", "-", at most 249, neither "." nor "..". */
-static bool is_legal(const char *name, size_t n)
-{
-	if (n == 0 || n > TOPIC_NAME_MAX || strcmp(name, ".") == 0 || strcmp(name, "..") == 0)
-		return false;
-	for (size_t i = 0; i < n; i++) {
-		char c = name[i];
-
-		if (!((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-'))
-			return false;
-	}
-	return true;
-}
-
 /* ---- written ------------------------------------------------------------------------- */
 
 void choice_put_text(const struct choice *ch, const struct cluster *cl, const char *profile, wall_ms now, struct strbuf *out,
@@ -38,12 +24,12 @@ void choice_put_text(const struct choice *ch, const struct cluster *cl, const ch
 
 	*n_left_out = 0;
 	strbuf_put(out, "# topics selected in kafops, one per line\n");
-	strbuf_printf(out, "%s%s\n", cluster_words, cl->cluster_id != NULL && is_legal(cl->cluster_id, strlen(cl->cluster_id)) ? cl->cluster_id : "?");
+	strbuf_printf(out, "%s%s\n", cluster_words, cl->cluster_id != NULL && topic_name_is_legal(cl->cluster_id) ? cl->cluster_id : "?");
 	if (profile != NULL)
 		strbuf_printf(out, "# profile %s\n", profile);
 	strbuf_printf(out, "# saved %s\n", units_rfc3339(at, now));
 	for (size_t i = 0; i < n; i++) {
-		if (is_legal(list[i].name, strlen(list[i].name)))
+		if (topic_name_is_legal(list[i].name))
 			strbuf_printf(out, "%s\n", list[i].name);
 		else
 			++*n_left_out;
@@ -90,7 +76,7 @@ static bool take_line(struct names *nm, const char *line, size_t n, size_t numbe
 	if (memchr(line, '\0', n) != NULL)
 		return err_set(err, ERR_FORMAT, "line %zu has a zero byte. A list of topics is a text file with one name per line", number);
 	column = (size_t)(line - begin) + 1;
-	if (!str_copyn(name, sizeof(name), line, n) || !is_legal(name, n))
+	if (!str_copyn(name, sizeof(name), line, n) || !topic_name_is_legal(name))
 		return err_set(err, ERR_FORMAT, "line %zu, column %zu: \"%.*s%s\" can't be a topic's name. Write one name per line", number, column,
 			       n > 40 ? 40 : (int)n, line, n > 40 ? "..." : "");
 	if (map_find(nm->seen, name) == NULL)

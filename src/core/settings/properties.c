@@ -15,6 +15,7 @@
 #include "base/err.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "base/utf8.h"
 
 static const char bom[] = "\xef\xbb\xbf";
@@ -146,42 +147,12 @@ static bool fail_at(struct properties_place at, enum err_code code, const char *
 	return err_set(err, code, "line %u, column %u: %s", at.line, at.column, what);
 }
 
-static void put_code_point(struct secret *out, int32_t cp)
-{
-	if (cp < 0x80) {
-		secret_putc(out, (char)cp);
-	} else if (cp < 0x800) {
-		secret_putc(out, (char)(0xc0 | (cp >> 6)));
-		secret_putc(out, (char)(0x80 | (cp & 0x3f)));
-	} else if (cp < 0x10000) {
-		secret_putc(out, (char)(0xe0 | (cp >> 12)));
-		secret_putc(out, (char)(0x80 | ((cp >> 6) & 0x3f)));
-		secret_putc(out, (char)(0x80 | (cp & 0x3f)));
-	} else {
-		secret_putc(out, (char)(0xf0 | (cp >> 18)));
-		secret_putc(out, (char)(0x80 | ((cp >> 12) & 0x3f)));
-		secret_putc(out, (char)(0x80 | ((cp >> 6) & 0x3f)));
-		secret_putc(out, (char)(0x80 | (cp & 0x3f)));
-	}
-}
-
-static int hex_digit(int32_t c)
-{
-	if (c >= '0' && c <= '9')
-		return c - '0';
-	if (c >= 'a' && c <= 'f')
-		return c - 'a' + 10;
-	if (c >= 'A' && c <= 'F')
-		return c - 'A' + 10;
-	return -1;
-}
-
 /* The four digits behind \u, which stands at v[*i]; *i goes behind them. */
 static bool read_unit(const struct place_char *v, size_t n, size_t *i, int32_t *unit, struct err *err)
 {
 	*unit = 0;
 	for (size_t k = 0; k < 4; k++) {
-		int digit = *i + 2 + k < n ? hex_digit(v[*i + 2 + k].c) : -1;
+		int digit = *i + 2 + k < n ? str_hex_digit(v[*i + 2 + k].c) : -1;
 
 		if (digit < 0)
 			return fail_at(v[*i].at, ERR_FORMAT, "\\u needs four hexadecimal digits. "
@@ -244,7 +215,7 @@ static bool convert(const struct place_char *v, size_t n, struct secret *out, st
 		}
 		if (cp == 0)
 			return fail_at(at, ERR_FORMAT, "a setting can't contain a NUL character", err);
-		put_code_point(out, cp);
+		secret_put_utf8(out, (uint32_t)cp);
 	}
 	return true;
 }

@@ -35,11 +35,6 @@ enum { RSA_KEY_BITS = 1024, EC_KEY_BITS = 224, SHA1_BITS = 63, STRONG_BITS = 80,
 
 /* ---- host names ----------------------------------------------------------------------------- */
 
-static char lower(char c)
-{
-	return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
-}
-
 /* One label; each * stands for any letters, also for none (HostnameChecker.matchWildCards). */
 static bool label_fits(const char *name, size_t n, const char *pattern, size_t m)
 {
@@ -49,7 +44,7 @@ static bool label_fits(const char *name, size_t n, const char *pattern, size_t m
 		if (k < m && pattern[k] == '*') {
 			star = k++;
 			retry = i;
-		} else if (k < m && lower(pattern[k]) == lower(name[i])) {
+		} else if (k < m && str_lower(pattern[k]) == str_lower(name[i])) {
 			i++;
 			k++;
 		} else if (star != SIZE_MAX) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
 #include "core/model/model.h"
 #include "core/throttles/throttle.h"
@@ -33,14 +34,7 @@ static const unsigned overview_flags[OVERVIEW_KINDS] = {
 
 static bool lacks_only_added(const struct partition *pt)
 {
-	const int32_t *adding = partition_adding(pt);
-
-	if ((pt->flags & (PT_KNOWN | PT_MOVING | PT_UNDER)) != (PT_KNOWN | PT_MOVING))
-		return false;
-	for (size_t i = 0; i < pt->n_adding; i++)
-		if (!ids_has(pt->isr, pt->n_isr, adding[i]))
-			return true;
-	return false;
+	return (pt->flags & (PT_KNOWN | PT_UNDER)) == PT_KNOWN && partition_is_copying(pt);
 }
 
 /* The one broker that all partitions off their preferred leader prefer. */
@@ -296,12 +290,7 @@ void overview_put_kind(struct strbuf *sb, enum problem_kind kind, size_t n)
 
 bool overview_is_whole(const struct cluster *cl, unsigned flag)
 {
-	unsigned doubts = health_doubts(flag);
-
 	if (flag == PT_MOVING) /* the assignments alone decide */
 		return cluster_assignments_are_whole(cl);
-	for (unsigned bit = 1; bit <= doubts; bit <<= 1)
-		if ((doubts & bit) && topic_count(&cl->totals, bit) > 0)
-			return false;
-	return cluster_counts_are_whole(cl);
+	return !health_count_is_open(&cl->totals, flag) && cluster_counts_are_whole(cl);
 }

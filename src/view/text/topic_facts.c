@@ -19,14 +19,9 @@ bool topic_is_whole(const struct topic *tp)
 
 bool topic_count_is_whole(const struct topic *tp, unsigned flag)
 {
-	unsigned doubts = health_doubts(flag);
-
 	if (flag == PT_MOVING) /* the assignment alone decides */
 		return topic_is_read(tp);
-	for (unsigned bit = 1; bit <= doubts; bit <<= 1)
-		if ((doubts & bit) && topic_count(&tp->counts, bit) > 0)
-			return false;
-	return topic_is_whole(tp);
+	return !health_count_is_open(&tp->counts, flag) && topic_is_whole(tp);
 }
 
 void topic_rf_range(const struct topic *tp, int32_t *low, int32_t *high)
