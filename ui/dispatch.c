@@ -6,8 +6,6 @@
 #include <string.h>
 
 #include "app/audit.h"
-#include "app/options.h"
-#include "app/session/session.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -16,12 +14,9 @@
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"
-#include "ui/views/scr_confirm.h"
-#include "view/overview/overview_views.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
-#include "view/list/table.h"
-#include "view/plans/plan_form.h"
+#include "view/overview/overview_views.h"
 
 enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 
@@ -110,7 +105,7 @@ static void console_escape(struct console *co)
 
 	if (console_range_drop(co))
 		return;
-	if (sc->type == &scr_confirm) {
+	if (console_is_confirming(co)) {
 		console_change_leave(co);
 		return;
 	}
@@ -179,7 +174,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 		if (*arg)
 			console_sort_named(co, arg);
 		else
-			console_sort_choose(co);
+			co->is_sorting = true;
 		break;
 	case ACTION_SORT_REVERSE:
 		if (!console_is_frozen(co))
@@ -188,8 +183,8 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_MARK: console_mark(co); break;
 	case ACTION_MARK_PATTERN: console_pattern_open(co); break;
 	case ACTION_MARK_RANGE: console_mark_range(co); break;
-	case ACTION_MARK_ALL: console_mark_all(co); break;
-	case ACTION_MARK_INVERT: console_mark_invert(co); break;
+	case ACTION_MARK_ALL:
+	case ACTION_MARK_INVERT: console_mark_all(co, a == ACTION_MARK_INVERT); break;
 	case ACTION_MARK_NONE: console_mark_none(co); break;
 	case ACTION_MARKS_SAVE: console_marks_save(co, arg, false); break;
 	case ACTION_MARKS_LOAD: console_marks_load(co, arg); break;
@@ -201,7 +196,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 			console_help(co);
 		break;
 	case ACTION_BACK:
-		if (screens_top(&co->st)->type == &scr_confirm)
+		if (console_is_confirming(co))
 			console_change_leave(co);
 		else if (!screens_pop(&co->st, session_now(co->ss)))
 			console_quit(co);
@@ -260,7 +255,7 @@ static void console_accept(struct console *co)
 	case PROMPT_COMMAND: console_run(co, line); break;
 	case PROMPT_FILE: console_write(co, line, false); break;
 	case PROMPT_OVERWRITE:
-		if (strcmp(line, "y") && strcmp(line, "yes"))
+		if (!console_is_yes(line))
 			console_say(co, false, "%s is unchanged.", co->file);
 		else if (co->file_is_marks)
 			console_marks_save(co, co->file, true);

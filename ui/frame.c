@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "app/options.h"
-#include "app/session/session.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -16,7 +14,6 @@
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
 #include "view/topics/preview_text.h"
-#include "view/list/table.h"
 
 /* "9lkx3A", "STALE 9999 s", "reading 43 %": what comes after doesn't jump. */
 enum { FRAME_CLUSTER_COLUMNS = 6, FRAME_CONN_COLUMNS = 12 };

@@ -15,8 +15,6 @@
 
 #include "app/exit.h"
 #include "app/world/loop.h"
-#include "app/options.h"
-#include "app/session/session.h"
 #include "base/err.h"
 #include "base/log.h"
 #include "core/model/model.h"

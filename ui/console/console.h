@@ -94,8 +94,7 @@ void console_filter_open(struct console *co);
 void console_filter_cancel(struct console *co);
 void console_sort_by(struct console *co, int col);
 void console_sort_named(struct console *co, const char *name);
-void console_sort_choose(struct console *co);              /* the next key is a column's letter, */
-void console_sort_key(struct console *co, int32_t key);    /* or anything else, which leaves the order as it is */
+void console_sort_key(struct console *co, int32_t key); /* a column's letter; any other key leaves the order as it is */
 void console_sort_reverse(struct console *co);
 /* The letter of each column while one is chosen to sort by: the first of its title that no column before it has. */
 void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX]);
@@ -133,8 +132,7 @@ void console_write(struct console *co, const char *path, bool overwrite);
 void console_mark(struct console *co);
 void console_mark_range(struct console *co);
 bool console_range_drop(struct console *co); /* true: there was one */
-void console_mark_all(struct console *co);
-void console_mark_invert(struct console *co);
+void console_mark_all(struct console *co, bool inverts);
 void console_mark_none(struct console *co);
 void console_marks_save(struct console *co, const char *path, bool overwrite);
 void console_marks_load(struct console *co, const char *path);

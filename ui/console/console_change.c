@@ -7,7 +7,6 @@
 
 #include <string.h>
 
-#include "app/session/session.h"
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "core/cluster/health.h"
@@ -31,11 +30,6 @@ static void console_change_page(struct console *co)
 	tablewin_reset(&screens_top(&co->st)->tw);
 	screen_requery(screens_top(&co->st), session_now(co->ss));
 	co->dirty = true;
-}
-
-static void note(struct console *co, const char *text)
-{
-	str_printf(co->pr.note, sizeof(co->pr.note), "%s", text);
 }
 
 /* In scratch memory. */
@@ -113,9 +107,9 @@ static void take_answer(struct console *co)
 	const char *typed = co->pr.le.text;
 
 	if (*typed == '\0') {
-		note(co, arena_printf(co->ar, "Nothing was sent. Type %s", name));
+		prompt_note(&co->pr, arena_printf(co->ar, "Nothing was sent. Type %s", name));
 	} else if (!str_same(typed, co->asks_cluster ? words->cluster : words->answer)) {
-		note(co,
+		prompt_note(&co->pr,
 			arena_printf(co->ar, "%s isn't %s. Nothing was sent. Try again",
 				shortened(co, typed, 12), name));
 		lineedit_clear(&co->pr.le);
@@ -200,14 +194,17 @@ static bool offers_election(const struct console *co, enum action a)
 
 bool console_key_works(const struct console *co, enum action a)
 {
+	const struct screen *sc = screens_top(&co->st);
 	const struct change *cg = co->world.op.change;
 
+	if (a == ACTION_FILTER)
+		return !(sc->type->where &
+			(IN_GOALS | IN_CHECKED | IN_COMMANDS | IN_CANCEL | IN_PROGRESS |
+				IN_REPORT));
 	if (a == ACTION_MOVE_CONTROLLER)
-		return co->st.n > 0 && co->st.v[co->st.n - 1]->type == &problem_page &&
-			problem_page_moves_controller(co->st.v[co->st.n - 1]->view);
+		return sc->type == &problem_page && problem_page_moves_controller(sc->view);
 	if (a == ACTION_COPY_COMMAND)
-		return co->st.n > 0 && co->st.v[co->st.n - 1]->type == &problem_page &&
-			problem_page_has_command(co->st.v[co->st.n - 1]->view);
+		return sc->type == &problem_page && problem_page_has_command(sc->view);
 	if (a == ACTION_ELECT || a == ACTION_ELECT_PARTITION || a == ACTION_ELECT_ALL)
 		return offers_election(co, a);
 	if (a == ACTION_TOGGLE_ITEM)
@@ -337,15 +334,11 @@ void console_move_controller(struct console *co)
 void console_acts(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
-	const char *key = sc->type == &deletion_list ? tablewin_key(&sc->tw, screen_table(sc))
-						     : sc->view->arg;
+	const char *key = sc->view->arg;
 	char arg[VIEW_ARG_MAX];
 
-	if (!key || sc->type == &scr_acts ||
-		!str_copyn(arg, sizeof(arg), key,
-			sc->type == &deletion_list ? strlen(key) : strcspn(key, "#")))
-		return;
-	screens_push(&co->st, &scr_acts, arg, session_now(co->ss));
+	if (key && sc->type != &scr_acts && str_copyn(arg, sizeof(arg), key, strcspn(key, "#")))
+		screens_push(&co->st, &scr_acts, arg, session_now(co->ss));
 }
 
 bool console_acts_enter(struct console *co)
@@ -375,7 +368,7 @@ static void take_news(struct console *co, enum gate_verdict news)
 	if (news == GATE_WARNED && asks && (co->pr.le.text[0] != '\0' || co->asks_cluster)) {
 		prompt_close(&co->pr, false);
 		ask(co, false);
-		note(co, "new warning: type it again");
+		prompt_note(&co->pr, "new warning: type it again");
 	}
 	if (news != GATE_CHANGED)
 		return;

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "ui/terminal/term.h"
-#include "ui/views/scr_confirm.h"
 
 /* The view where the key has a meaning of its own; NULL: it has none, or the key works in many places. */
 static const struct console_view *view_with_key(int32_t key)
@@ -49,7 +48,7 @@ bool console_key_is_text(const struct console *co, int32_t key)
 	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", others[] = "0123456789._-";
 	enum action a = keymap_find(IN_CONFIRM, key);
 
-	if (screens_top(&co->st)->type != &scr_confirm || key <= 0 || key > 127 || (a != ACTION_NONE && keymap_row(a)->where == IN_CONFIRM))
+	if (!console_is_confirming(co) || key <= 0 || key > 127 || (a != ACTION_NONE && keymap_row(a)->where == IN_CONFIRM))
 		return false;
 	if (is_before_question(co))
 		return strchr(letters, (int)key) || strchr(others, (int)key);

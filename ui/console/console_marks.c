@@ -4,20 +4,12 @@
 #include <string.h>
 
 #include "app/markfile.h"
-#include "app/options.h"
-#include "app/session/session.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
-#include "view/list/table.h"
-
-static const struct policy *console_policy(const struct console *co)
-{
-	return &co->opt->policy;
-}
 
 void console_marks_count(struct console *co)
 {
@@ -129,7 +121,7 @@ void console_mark_range(struct console *co)
 		return;
 	}
 	if (console_range(co, &from, &to)) {
-		choice_mark_span(co->marks, session_cluster(co->ss), console_policy(co), console_row_name, tb, from, to, &tally);
+		choice_mark_span(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, tb, from, to, &tally);
 		console_range_drop(co);
 		console_marks_say(co, &tally);
 		return;
@@ -138,7 +130,7 @@ void console_mark_range(struct console *co)
 	console_range_drop(co);
 }
 
-void console_mark_all(struct console *co)
+void console_mark_all(struct console *co, bool inverts)
 {
 	const struct table *tb = screen_table(screens_top(&co->st));
 	struct choice_tally tally = { 0 };
@@ -146,19 +138,7 @@ void console_mark_all(struct console *co)
 	if (console_is_frozen(co))
 		return;
 	console_range_drop(co);
-	choice_mark_span(co->marks, session_cluster(co->ss), console_policy(co), console_row_name, tb, 0, tb->n_rows, &tally);
-	console_marks_say(co, &tally);
-}
-
-void console_mark_invert(struct console *co)
-{
-	const struct table *tb = screen_table(screens_top(&co->st));
-	struct choice_tally tally = { 0 };
-
-	if (console_is_frozen(co))
-		return;
-	console_range_drop(co);
-	choice_invert_span(co->marks, session_cluster(co->ss), console_policy(co), console_row_name, tb, 0, tb->n_rows, &tally);
+	(inverts ? choice_invert_span : choice_mark_span)(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, tb, 0, tb->n_rows, &tally);
 	console_marks_say(co, &tally);
 }
 
@@ -225,7 +205,7 @@ void console_marks_save(struct console *co, const char *path, bool overwrite)
 		console_say(co, true, "Name a file, for example :save-selection team12.txt");
 	} else if (n == 0) {
 		console_say(co, true, "No topic is selected. No file was written.");
-	} else if (markfile_save(path, overwrite, co->marks, session_cluster(co->ss), console_policy(co), session_now(co->ss), &left_out, &err)) {
+	} else if (markfile_save(path, overwrite, co->marks, session_cluster(co->ss), &co->opt->policy, session_now(co->ss), &left_out, &err)) {
 		console_say(co, left_out > 0, "%zu topic%s saved to %s%s", n - left_out, n - left_out == 1 ? "" : "s", path,
 			    left_out > 0 ? "; names that Kafka doesn't allow were left out" : "");
 	} else if (err.code == ERR_REFUSED) {
@@ -274,7 +254,7 @@ void console_marks_load(struct console *co, const char *path)
 	err_init(&err);
 	if (!*path)
 		console_say(co, true, "Name a file, for example :load-selection team12.txt");
-	else if (!markfile_load(path, co->marks, session_cluster(co->ss), console_policy(co), &lo, &err))
+	else if (!markfile_load(path, co->marks, session_cluster(co->ss), &co->opt->policy, &lo, &err))
 		console_say(co, true, "%s", err.text);
 	else if (lo.n_names == 0)
 		console_say(co, true, "%s names no topic. The selection is unchanged.", path);

@@ -6,7 +6,6 @@
 #include <stdio.h>
 
 #include "app/audit.h"
-#include "app/session/session.h"
 #include "core/change/command.h"
 #include "core/change/record.h"
 

@@ -4,14 +4,11 @@
 #include <string.h>
 
 #include "app/markfile.h"
-#include "app/options.h"
-#include "app/session/session.h"
 #include "base/err.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "ui/console/export.h"
 #include "ui/terminal/term.h"
-#include "view/list/table.h"
 
 enum { CONSOLE_ABOUT_MAX = 1024 };
 

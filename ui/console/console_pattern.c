@@ -9,8 +9,6 @@
 #include <string.h>
 #include <time.h>
 
-#include "app/options.h"
-#include "app/session/session.h"
 #include "base/str.h"
 
 enum { CONSOLE_LOOK_MS = 30, CONSOLE_LOOK_LONG_MS = 1000 };
@@ -64,11 +62,6 @@ void console_pattern_close(struct console *co)
 	previewer_free(&co->previewer);
 }
 
-static void console_pattern_note(struct console *co, const char *text)
-{
-	str_printf(co->pr.note, sizeof(co->pr.note), "%s", text);
-}
-
 /* What stands in the way of marking, said beside the line; NULL: nothing does. */
 static const char *console_pattern_hinders(struct console *co)
 {
@@ -89,14 +82,14 @@ bool console_pattern_accept(struct console *co)
 	size_t n;
 
 	if (hinders) {
-		console_pattern_note(co, hinders);
+		prompt_note(&co->pr, hinders);
 		return false;
 	}
 	if (!co->preview.is_empty) {
 		if (!previewer_mark(co->previewer, co->marks, &n)) {
 			previewer_update(co->previewer, NULL);
 			console_look(co, CONSOLE_LOOK_MS);
-			console_pattern_note(co, "the list of topics changed: check again");
+			prompt_note(&co->pr, "the list of topics changed: check again");
 			return false;
 		}
 		console_marks_say(co, &co->preview.struck);

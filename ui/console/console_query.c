@@ -5,10 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "app/session/session.h"
 #include "base/err.h"
 #include "base/str.h"
-#include "view/list/table.h"
 
 void console_filter(struct console *co, const char *text)
 {
@@ -19,7 +17,7 @@ void console_filter(struct console *co, const char *text)
 	err_init(&err);
 	if (!query_set_text(&sc->qu, text, &err)) {
 		if (co->pr.kind == PROMPT_FILTER)
-			str_printf(co->pr.note, sizeof(co->pr.note), "%.*s", PROMPT_NOTE_MAX - 1, err.text);
+			prompt_note(&co->pr, err.text);
 		else
 			console_say(co, true, "%s", err.text);
 		return;
@@ -27,7 +25,7 @@ void console_filter(struct console *co, const char *text)
 	sc->is_filtered_by_row = false;
 	if (query_star_hint(&sc->qu, hint)) {
 		if (co->pr.kind == PROMPT_FILTER)
-			str_printf(co->pr.note, sizeof(co->pr.note), "%.*s", PROMPT_NOTE_MAX - 1, hint);
+			prompt_note(&co->pr, hint);
 		else
 			console_say(co, false, "%s", hint);
 	}
@@ -61,7 +59,7 @@ void console_filter_open(struct console *co)
 	co->before_tw = tablewin_save(&sc->tw);
 	prompt_open(&co->pr, PROMPT_FILTER, sc->qu.text);
 	if (sc->frozen)
-		str_printf(co->pr.note, sizeof(co->pr.note), "paused: press P to see the result");
+		prompt_note(&co->pr, "paused: press P to see the result");
 }
 
 void console_filter_cancel(struct console *co)
@@ -116,11 +114,6 @@ void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX])
 				c = *next;
 		out[i] = taken[i] = c;
 	}
-}
-
-void console_sort_choose(struct console *co)
-{
-	co->is_sorting = true;
 }
 
 void console_sort_key(struct console *co, int32_t key)

@@ -35,8 +35,7 @@ enum prompt_result console_prompt_edit(struct console *co, const struct term_eve
 		return prompt_key(&co->pr, ev->key);
 	if (ev->text)
 		return prompt_paste(&co->pr, ev->text, ev->n);
-	str_printf(
-		co->pr.note, sizeof(co->pr.note), "not pasted: the text is too long or incomplete");
+	prompt_note(&co->pr, "not pasted: the text is too long or incomplete");
 	return PROMPT_IGNORED;
 }
 
@@ -45,7 +44,7 @@ bool console_refuse_paste(struct console *co, const struct term_event *ev)
 {
 	if (ev->key != KEYS_PASTE && !(ev->key == KEYS_ENTER && ev->is_behind))
 		return false;
-	str_printf(co->pr.note, sizeof(co->pr.note), "%s",
+	prompt_note(&co->pr,
 		ev->key == KEYS_PASTE ? "type it, don't paste it" : "pasted? Press Enter again");
 	return true;
 }

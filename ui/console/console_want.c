@@ -2,9 +2,7 @@
 /* What is on view is read first, and asked of brokers more often. */
 #include "ui/console/console.h"
 
-#include "app/session/session.h"
 #include "core/moves/moves.h"
-#include "view/list/table.h"
 
 enum { CONSOLE_WANT_MAX = 512 };
 

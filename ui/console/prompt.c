@@ -54,6 +54,11 @@ void prompt_close(struct prompt *pr, bool accepted)
 	pr->note[0] = '\0';
 }
 
+void prompt_note(struct prompt *pr, const char *text)
+{
+	str_printf(pr->note, sizeof(pr->note), "%.*s", PROMPT_NOTE_MAX - 1, text);
+}
+
 const char *prompt_label(const struct prompt *pr)
 {
 	switch (pr->kind) {
@@ -150,7 +155,7 @@ enum prompt_result prompt_paste(struct prompt *pr, const char *text, size_t n)
 		lineedit_clear(&le);
 	pr->note[0] = '\0';
 	if (!prompt_insert_all(&le, text, n)) {
-		str_printf(pr->note, sizeof(pr->note), "not pasted: too long");
+		prompt_note(pr, "not pasted: too long");
 		return PROMPT_IGNORED;
 	}
 	if (le.len == pr->le.len && !pr->is_proposed)
@@ -197,7 +202,7 @@ bool prompt_complete(struct prompt *pr, void (*each)(void *ctx, prompt_take_fn *
 
 	each(ctx, prompt_match, &pm);
 	if (!pm.n) {
-		str_printf(pr->note, sizeof(pr->note), "no match");
+		prompt_note(pr, "no match");
 		return false;
 	}
 	grew = strlen(pm.common) > pr->le.len;

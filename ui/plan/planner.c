@@ -330,13 +330,9 @@ bool planner_key(struct console *co, const struct term_event *ev)
 
 bool planner_key_works(const struct console *co, enum action a)
 {
-	const struct screen *sc = screens_top(&co->st);
-
 	switch (a) {
 	case ACTION_PLAN_DISCARD:
 		return planner_can_discard(co);
-	case ACTION_FILTER:
-		return !(sc->type->where & (IN_GOALS | IN_CHECK | IN_COMMANDS));
 	case ACTION_LINE_OLDER:
 		return co->pr.kind != PROMPT_QUESTION;
 	case ACTION_LINE_COMPLETE:

@@ -8,7 +8,7 @@ static void prepare(struct console *co)
 	const struct plan_form *plan = &co->planner->form;
 	struct run_form *form = &co->runs->form;
 	struct run_settings settings = { .plan = plan->fa.settings };
-	struct run_facts fa = runner_facts(co->runs->runner);
+	struct run_facts fa = runner_facts(co->world.runner);
 
 	if (settings.plan.within > 0) {
 		int64_t rate = forecast_of_traffic(plan->ed->check, co->ar).throttle;
@@ -104,7 +104,7 @@ static bool start(struct console *co, const char *text, struct err *err)
 	}
 	if (!console_is_count(text, ru->form.run->n_parts, err))
 		return false;
-	entry = runner_start(ru->runner, ru->form.run, err);
+	entry = runner_start(co->world.runner, ru->form.run, err);
 	ru->form.run = NULL;
 	if (entry) {
 		planner_enter(co, false);

@@ -16,8 +16,7 @@ void runs_init(struct console *co)
 {
 	struct run_ui *ru = mem_zalloc(sizeof(*ru));
 
-	ru->runner = co->world.runner;
-	ru->list = runner_list(ru->runner);
+	ru->list = runner_list(co->world.runner);
 	ru->driven = map_new();
 	ru->offered = map_new();
 	co->runs = ru;
@@ -195,7 +194,7 @@ static void announce_end(struct console *co, const struct run_entry *entry)
 	}
 	strbuf_init(&report);
 	run_report(entry, co->runs->list->options, session_cluster(co->ss), true, &report);
-	path = runner_save_report(co->runs->runner, entry->id, &report, &err);
+	path = runner_save_report(co->world.runner, entry->id, &report, &err);
 	strbuf_fini(&report);
 	unmet = unmet_text(co, entry->run);
 	console_say(co, !path || *unmet || state.style == CELL_WRONG, "%s%s %s: %s", text, unmet,
@@ -248,9 +247,9 @@ void runs_follow(struct console *co)
 	else
 		announce(co); /* an offer may have waited for another message */
 	term_set_stop_warning(
-		runner_is_busy(co->runs->runner) ? "\nkafops: " RUN_SUSPEND_WARNING "\n" : NULL);
+		runner_is_busy(co->world.runner) ? "\nkafops: " RUN_SUSPEND_WARNING "\n" : NULL);
 	if (co->runs->quit_at.ms)
-		co->quit = !runner_is_sending(co->runs->runner) ||
+		co->quit = !runner_is_sending(co->world.runner) ||
 			session_mono(co->ss).ms >= co->runs->quit_at.ms;
 }
 
@@ -279,7 +278,7 @@ static const char *after_quit(const struct run *run)
 static bool quit(struct console *co, const char *text, struct err *err)
 {
 	if (console_is_yes(text)) {
-		runner_stop(co->runs->runner);
+		runner_stop(co->world.runner);
 		co->runs->quit_at.ms = session_mono(co->ss).ms + QUIT_WAIT_MS;
 		console_say(co, false, "Quitting after the answer to the last request.");
 	}
@@ -309,7 +308,7 @@ void runs_report_unfinished(const struct console *co)
 {
 	const struct run_entry *entry;
 
-	if (runner_withdraw(co->runs->runner) && !term_is_lost())
+	if (runner_withdraw(co->world.runner) && !term_is_lost())
 		fputs("kafops: your last request is withdrawn, because the run's process hasn't "
 		      "taken it.\n",
 			stderr);

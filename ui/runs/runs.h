@@ -10,7 +10,6 @@
 #include "view/runs/run_views.h"
 
 struct run_ui {
-	struct runner *runner; /* the world's */
 	const struct run_list *list;
 	struct run_form form;
 	uint64_t plan_version; /* that form.run was made from */

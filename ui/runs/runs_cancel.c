@@ -24,7 +24,7 @@ static struct plan *partitions_here(struct console *co)
 void runs_offer_cancel(struct console *co, bool wants_all)
 {
 	struct run_form *form = &co->runs->form;
-	struct run_facts fa = runner_facts(co->runs->runner);
+	struct run_facts fa = runner_facts(co->world.runner);
 	const struct run_entry *entry = runs_entry_here(co);
 	struct plan *partitions;
 
@@ -59,7 +59,8 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 
 	if (!console_is_count(text, n, err))
 		return false;
-	verdict = runner_confirm_cancel(ru->runner, &ru->form.cancel, ru->form.cancel_run, err);
+	verdict =
+		runner_confirm_cancel(co->world.runner, &ru->form.cancel, ru->form.cancel_run, err);
 	if (has_changed(co, verdict))
 		return true;
 	if (verdict == GATE_OK)
@@ -79,7 +80,7 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 void runs_ask_cancel(struct console *co)
 {
 	if (run_count_cancellable(co->runs->form.cancel) > 0 &&
-		!has_changed(co, runner_accept_cancel(co->runs->runner, &co->runs->form.cancel)))
+		!has_changed(co, runner_accept_cancel(co->world.runner, &co->runs->form.cancel)))
 		console_ask(co,
 			(struct ui_question){ "Type how many partitions to cancel: ",
 				"Esc leaves the moves as they are.", .answer = cancel,

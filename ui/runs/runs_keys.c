@@ -93,8 +93,6 @@ bool runs_key_works(const struct console *co, enum action a)
 	const struct run_entry *entry;
 	const struct move *mv;
 
-	if (a == ACTION_FILTER)
-		return !(console_where(co) & (IN_START | IN_CANCEL | IN_PROGRESS | IN_REPORT));
 	if (a < ACTION_RUN_MOVES || a > ACTION_LEFTOVER_REPLICAS)
 		return true;
 	entry = runs_entry_here(co);

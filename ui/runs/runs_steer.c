@@ -27,8 +27,8 @@ static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
 	bool resumes = verb == ORDER_CONTINUE && run_entry_is_open(entry) &&
 		entry->held == HELD_BY_NONE && !run_needs_continue(entry->run);
 	struct err err = { 0 };
-	bool is_sent = resumes ? runner_resume(ru->runner, ru->subject, &err)
-			       : runner_order(ru->runner, ru->subject,
+	bool is_sent = resumes ? runner_resume(co->world.runner, ru->subject, &err)
+			       : runner_order(co->world.runner, ru->subject,
 					 &(struct run_order){ verb, .rate = rate }, &err);
 
 	console_say(co, !is_sent, "%s", is_sent ? verbs[verb].message : err.text);
