@@ -380,8 +380,8 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/plan/planner.h \
 	ui/plan/planner_parts.h \
 	ui/plan/planner.c \
+	ui/plan/planner_draft.c \
 	ui/plan/planner_edit.c \
-	ui/plan/planner_file.c \
 	ui/plan/planner_goal.c \
 	ui/plan/planner_prompt.c \
 	ui/plan/planner_start.c \

@@ -25,7 +25,7 @@ struct plan_ui {
 	size_t n_warnings;   /* when the confirmation of the start was asked */
 };
 
-/* planner_file.c */
+/* planner_draft.c */
 /* Takes the editor and opens the form. `path` is the file that has this plan, or NULL. */
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path);
 /* Forgets the plan and its draft. No screen of the plan may be open. */
