@@ -229,6 +229,7 @@ libview_a_SOURCES = \
 	src/view/overview/problem_page.c \
 	include/view/text/broker_facts.h src/view/text/broker_facts.c \
 	include/view/text/disk_text.h src/view/text/disk_text.c \
+	include/view/polled/polled_text.h src/view/polled/polled_text.c \
 	include/view/text/topic_facts.h src/view/text/topic_facts.c \
 	include/view/text/under_text.h src/view/text/under_text.c \
 	include/view/topics/partition_fields.h src/view/topics/partition_fields.c \
@@ -467,7 +468,8 @@ completion/kafops.fish: man/completion$(EXEEXT)
 
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
-dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/reassignment.md doc/runs.md
+dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/reassignment.md doc/runs.md \
+	doc/without-zookeeper.md
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a $(APP_LIBS) $(NCURSES_LIBS)

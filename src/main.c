@@ -22,13 +22,19 @@
 #include "ui/terminal/term.h"
 #include "ui/ui.h"
 
+static const char cluster_help[] =
+	"CLUSTER is one of\n"
+	"  --bootstrap-server HOST:PORT  poll the brokers; what only ZooKeeper knows is unknown\n"
+	"  --zookeeper HOSTS[/chroot]    watch ZooKeeper, and query the brokers too\n"
+	"  --cluster NAME                use a profile\n\n";
+
 static void print_command_help(const char *command)
 {
-	bool is_replay = strcmp(command, "replay") == 0;
+	bool is_replay = strcmp(command, "replay") == 0, needs_cluster = !is_replay && !batch_does_without_reach(command);
 
 	printf("kafops %s: %s\n\n", command, is_replay ? "play back a recording" : batch_words(command));
-	printf("usage: kafops %s%s [OPTION...]%s\n\noptions\n", command,
-	       is_replay || batch_does_without_reach(command) ? "" : " --zookeeper HOSTS[/chroot]", is_replay ? " FILE" : "");
+	printf("usage: kafops %s%s [OPTION...]%s\n\n%soptions\n", command, needs_cluster ? " CLUSTER" : "", is_replay ? " FILE" : "",
+	       needs_cluster ? cluster_help : "");
 	options_usage(stdout, command);
 }
 
@@ -38,11 +44,11 @@ static void print_help(const char *command)
 		print_command_help(command);
 		return;
 	}
-	puts("kafops: operations console for Apache Kafka clusters with ZooKeeper. Read-only without --operate.\n");
-	puts("usage: kafops --zookeeper HOSTS[/chroot] [OPTION...]          open the console\n"
-	     "       kafops COMMAND --zookeeper HOSTS[/chroot] [OPTION...]  run one command\n"
-	     "       kafops replay FILE [OPTION...]                         play back a recording\n\n"
-	     "commands");
+	puts("kafops: operations console for Apache Kafka clusters in ZooKeeper mode. Read-only without --operate.\n");
+	printf("usage: kafops CLUSTER [OPTION...]          open the console\n"
+	       "       kafops COMMAND CLUSTER [OPTION...]  run one command\n"
+	       "       kafops replay FILE [OPTION...]      play back a recording\n\n"
+	       "%scommands\n", cluster_help);
 	batch_usage(stdout);
 	puts("\noptions");
 	options_usage(stdout, NULL);
@@ -68,18 +74,25 @@ static int end_of_text(void)
 	return EXIT_FAILED;
 }
 
-/* What must be there for the command asked for. */
-static bool check_command(const struct options *opt, struct err *err)
+/* The client settings may name the brokers, so only `reach` shows for sure that no cluster is named. May be NULL. */
+static bool check_console(const struct options *opt, const struct reach *reach, struct err *err)
 {
+	bool has_brokers = reach != NULL ? reach_bootstrap(reach)->n > 0 : opt->bootstrap_server != NULL || opt->command_config != NULL;
 	char profiles[ERR_TEXT_MAX];
 
-	if (opt->command != NULL || opt->has_zookeeper || opt->bootstrap_server != NULL)
+	if (opt->command != NULL)
+		return true;
+	if (opt->from == FROM_ZOOKEEPER && !opt->has_zookeeper)
+		return err_set(err, ERR_USAGE, "--from zookeeper needs --zookeeper zk1:2181,zk2:2181/kafka");
+	if (opt->from == FROM_ZOOKEEPER && opt->policy.operate)
+		return err_set(err, ERR_USAGE, "changes need the brokers, so --operate doesn't work with --from zookeeper");
+	if (opt->has_zookeeper || has_brokers)
 		return true;
 	if (opt->cluster != NULL)
-		return err_set(err, ERR_USAGE, "the profile %s has no ZooKeeper servers. Write zookeeper = zk1:2181,zk2:2181/kafka into %s",
+		return err_set(err, ERR_USAGE, "the profile %s has no servers. Write bootstrap-server = kafka1:9092 or zookeeper = zk1:2181,zk2:2181/kafka into %s",
 			opt->cluster, opt->config.file);
 	options_profiles_text(opt, profiles, sizeof(profiles));
-	return err_set(err, ERR_USAGE, "which cluster? Write: kafops --zookeeper zk1:2181,zk2:2181/kafka%s", profiles);
+	return err_set(err, ERR_USAGE, "which cluster? Write: kafops --zookeeper zk1:2181,zk2:2181/kafka, or --bootstrap-server kafka1:9092%s", profiles);
 }
 
 static int run_console(const struct options *opt, struct reach *reach)
@@ -90,9 +103,15 @@ static int run_console(const struct options *opt, struct reach *reach)
 	int status;
 
 	err_init(&err);
+	if (!check_console(opt, reach, &err)) {
+		fprintf(stderr, "kafops: %s\n", err.text);
+		return EXIT_USAGE;
+	}
+	if (opt->from == FROM_ZOOKEEPER)
+		ask.brokers = 0;
 	ask.operate = opt->policy.operate;
 	ask.only_brokers = opt->from == FROM_BROKERS;
-	ask.zookeeper = opt->has_zookeeper && !(ask.only_brokers && opt->bootstrap_server != NULL);
+	ask.zookeeper = opt->has_zookeeper && !(ask.only_brokers && reach_bootstrap(reach)->n > 0);
 	if (opt->replay_file != NULL)
 		exit_unblock(); /* no thread will be started, and a large trace takes a while to read */
 	ss = session_new(opt, reach, ask, &err);
@@ -159,7 +178,7 @@ int main(int argc, char **argv)
 		perror("kafops: no pipe for signals");
 		return EXIT_FAILED;
 	}
-	if (!options_parse(argc, argv, &opt, &err) || (!opt.help && !opt.version && !check_command(&opt, &err))) {
+	if (!options_parse(argc, argv, &opt, &err) || (!opt.help && !opt.version && !check_console(&opt, NULL, &err))) {
 		fprintf(stderr, "kafops: %s\n", err.text);
 		return EXIT_USAGE;
 	}

@@ -14,6 +14,7 @@
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
 #include "view/topics/preview_text.h"
+#include "view/polled/polled_text.h"
 
 /* "9lkx3A", "STALE 9999 s", "reading 43 %": what comes after doesn't jump. */
 enum { FRAME_CLUSTER_COLUMNS = 6, FRAME_CONN_COLUMNS = 12 };
@@ -72,13 +73,13 @@ static void frame_status_texts(const struct console *co, struct frame_piece fp[P
 	str_printf(fp[PIECE_NAME].full, STATUS_WORD_MAX, "kafops");
 	status_name(cl, &co->opt->policy, fp[PIECE_CLUSTER].full, fp[PIECE_CLUSTER].brief);
 	fp[PIECE_CLUSTER].style = frame_tint(co->opt->tint);
-	frame_where(session_zookeeper(co->ss), &fp[PIECE_WHERE]);
+	frame_where(session_address(co->ss), &fp[PIECE_WHERE]);
 	fp[PIECE_BROKERS].style = frame_cell(status_brokers(cl, fp[PIECE_BROKERS].full, fp[PIECE_BROKERS].brief));
 	fp[PIECE_CTRL].style = frame_cell(status_controller(cl, fp[PIECE_CTRL].full, fp[PIECE_CTRL].brief));
 	if (status_replay(co->ss, fp[PIECE_CONN].full))
 		fp[PIECE_CONN].style = STYLE_STRONG;
 	else
-		fp[PIECE_CONN].style = frame_cell(zktext_state(cl, session_mono(co->ss), fp[PIECE_CONN].full));
+		fp[PIECE_CONN].style = frame_cell(status_conn(cl, session_mono(co->ss), fp[PIECE_CONN].full));
 	str_printf(fp[PIECE_MODE].full, STATUS_WORD_MAX, "%s", status_mode(cl, &co->opt->policy));
 	fp[PIECE_MODE].style = status_operates(cl, &co->opt->policy) ? STYLE_OPERATE : STYLE_NORMAL;
 	str_printf(fp[PIECE_CLOCK].full, STATUS_WORD_MAX, "%s", units_clock(clock, session_now(co->ss)));
@@ -159,7 +160,8 @@ static size_t frame_title_len(const char *title, int width)
 static bool frame_banner(const struct console *co, char banner[STATUS_TEXT_MAX])
 {
 	return status_other_cluster(session_cluster(co->ss), &co->opt->policy, banner) ||
-	       zktext_banner(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), banner);
+	       zktext_banner(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), banner) ||
+	       polled_banner(session_cluster(co->ss), banner, STATUS_TEXT_MAX);
 }
 
 /* One of the numbered views: its title can be spared. That of anything else names what is open. */
@@ -269,11 +271,14 @@ static bool frame_connecting(const struct console *co, const struct layout *lo)
 	int y = 1;
 
 	strbuf_init(&sb);
-	zktext_put_connecting(&sb, session_cluster(co->ss), session_zookeeper(co->ss));
-	for (const char *s = sb.s; *s && y < lo->content_height; y++) {
+	if (*session_zookeeper(co->ss))
+		zktext_put_connecting(&sb, session_cluster(co->ss), session_zookeeper(co->ss));
+	if (sb.len == 0)
+		polled_put_connecting(&sb, session_cluster(co->ss), session_address(co->ss));
+	for (const char *s = sb.s; *s && y < lo->content_height;) {
 		size_t len = strcspn(s, "\n");
 
-		canvas_put(1, lo->content + y, lo->width - 1, y > 1 ? STYLE_NORMAL : STYLE_STRONG, arena_strndup(co->ar, s, len));
+		y += frame_paragraph(lo->content + y, lo->width, lo->content_height - y, y > 1 ? STYLE_NORMAL : STYLE_STRONG, arena_strndup(co->ar, s, len));
 		s += len + (s[len] != '\0');
 	}
 	strbuf_fini(&sb);

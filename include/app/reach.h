@@ -51,6 +51,7 @@ const struct client_config *reach_config(const struct reach *re);
 struct net_tls *reach_tls(const struct reach *re);
 /* Of --bootstrap-server, else of bootstrap.servers; n is 0 for neither. */
 const struct bootstrap *reach_bootstrap(const struct reach *re);
+const char *reach_bootstrap_text(const struct reach *re); /* as written; "" without any */
 /* client.id, else "kafops". */
 const char *reach_client_id(const struct reach *re);
 

@@ -36,6 +36,7 @@ struct reach {
 	struct client_config config;
 	struct net_tls *tls;
 	struct bootstrap bootstrap;
+	const char *bootstrap_text;
 	struct secret digest;
 	struct err err;
 	struct reach_texts notes, warnings;
@@ -311,11 +312,13 @@ static bool find_bootstrap(struct reach *re, const struct options *opt, struct e
 
 	if (opt->bootstrap.n > 0) {
 		re->bootstrap = opt->bootstrap;
+		re->bootstrap_text = opt->bootstrap_server;
 		if (st)
 			note(&re->notes, "%s:%u: %s is ignored because %s is given", re->file, st->at.line, st->key,
 			     opt->set_by[OPT_BOOTSTRAP_SERVER] ? opt->set_by[OPT_BOOTSTRAP_SERVER] : "--bootstrap-server");
 		return true;
 	}
+	re->bootstrap_text = re->config.bootstrap;
 	note_protocols(re, st);
 	return !re->config.bootstrap || bootstrap_parse(re->config.bootstrap, &re->bootstrap, err) ||
 	       wrap_setting(re, "bootstrap.servers", err);
@@ -437,6 +440,11 @@ const struct client_config *reach_config(const struct reach *re)
 struct net_tls *reach_tls(const struct reach *re)
 {
 	return re->tls;
+}
+
+const char *reach_bootstrap_text(const struct reach *re)
+{
+	return re->bootstrap_text ? re->bootstrap_text : "";
 }
 
 const struct bootstrap *reach_bootstrap(const struct reach *re)

@@ -28,8 +28,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka");
 	if (!opt->has_zookeeper && !has_bootstrap(reach)) {
 		options_profiles_text(opt, profiles, sizeof(profiles));
-		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka%s%s",
-			opt->from == FROM_BROKERS ? ", or --bootstrap-server kafka1:9092" : "", profiles);
+		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka, or --bootstrap-server kafka1:9092%s", profiles);
 	}
 	if (command->needs_zookeeper && (opt->from == FROM_BROKERS || !opt->has_zookeeper))
 		return err_set(err, ERR_USAGE, "%s reads from ZooKeeper, so it doesn't work %s", opt->command,
@@ -44,6 +43,9 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	/* Metadata for want of ZooKeeper; and where they may be of another cluster, for that stands there. */
 	if (opt->from != FROM_ZOOKEEPER)
 		as->ask.brokers = of_brokers | (as->ask.zookeeper && opt->from == FROM_BOTH && !has_bootstrap(reach) ? 0 : ASK_METADATA);
+	/* Only the controller's list shows moves, and that a controller works. */
+	if (opt->from == FROM_BROKERS || !opt->has_zookeeper)
+		as->ask.brokers |= ASK_REASSIGNING;
 	as->ask.patience_ms = opt->value[OPT_TIMEOUT] != NULL ? opt->timeout * 3 / 4 : ASKING_PATIENCE_MS;
 	as->zookeeper.is_asked = as->ask.zookeeper;
 	as->brokers.is_asked = as->ask.brokers != 0;
@@ -83,7 +85,8 @@ static void set_brokers_timed_out(const struct cluster *cl, const char *within, 
 	if (br != NULL)
 		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s; broker %d: %s", within, br->id, br->link.error);
 	else
-		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s. Allow more time with --timeout, or leave the brokers out with --from zookeeper", within);
+		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s. Allow more time with --timeout%s", within,
+			cl->mode == MODE_ZOOKEEPER ? ", or leave the brokers out with --from zookeeper" : "");
 }
 
 /* ---- waiting ------------------------------------------------------------------------------- */

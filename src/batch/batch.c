@@ -20,6 +20,7 @@
 #include "batch/print.h"
 #include "batch/watch.h"
 #include "core/change/record.h"
+#include "view/polled/polled_text.h"
 
 static const struct { const char *name, *words; const struct batch_command *command; } commands[] = {
 #define COMMAND(id, name, words) { name, words, &cmd_##id },
@@ -119,6 +120,18 @@ static void answer_failed(struct answer *an, struct asked *source, const struct 
 	batch_warn(&an->job, "%s", why->text);
 }
 
+/* Brokers repeat their caches, so an answer alone doesn't show that the data is fresh. */
+static void check_freshness(struct answer *an)
+{
+	struct err why;
+
+	if (!cluster_is_polled(an->job.cl) || !cluster_is_stale(an->job.cl) || an->asking.brokers.has_failed)
+		return;
+	err_init(&why);
+	err_set(&why, ERR_NET, "the data may be old: %s", cluster_stale_reason(an->job.cl));
+	answer_failed(an, &an->asking.brokers, &why);
+}
+
 /* Not earlier, because the parts would be updated many times while the cluster is read. */
 static void open_parts(struct batch_job *job, struct session *ss)
 {
@@ -139,6 +152,7 @@ static void answer_make(struct answer *an, struct session *ss)
 	an->env.complete = !asking_warn(&an->asking, &an->job);
 	if (an->command->act == NULL) /* the check of a change reports a wrong cluster itself */
 		an->env.complete &= is_expected_cluster(an);
+	check_freshness(an);
 	if (!is_list_readable(an->job.cl, an->command, &err)) {
 		answer_failed(an, &an->asking.zookeeper, &err);
 		return;
@@ -157,6 +171,8 @@ static void answer_make(struct answer *an, struct session *ss)
 	if (batch_job_found_no_topic(&an->job, &an->no_topic)) {
 		batch_warn(&an->job, "%s", an->no_topic.text);
 		batch_hint_part(&an->job);
+		if (cluster_is_polled(an->job.cl))
+			batch_note(&an->job, "The brokers don't list topics that are being deleted, or that this login may not describe.");
 	}
 }
 

@@ -67,8 +67,6 @@ ok "--view names the first one" console_start KAFOPS_VIEW= replay --view brokers
 ok "which it is" wait_text "3 brokers: 2 up"
 keys q
 ok "and q ends from there" ended_with 0
-ok "the console with --bootstrap-server alone names a command that works" \
-	says_once "as in: kafops topics --bootstrap-server b1.invalid:9092" 2 "$KAFOPS" --bootstrap-server b1.invalid:9092
 ok "a view that is none is a sentence" says_once "--view: no view is named nosuch. Views: overview, topics, brokers, deletions, moves, dirs, plan, journal, help" 2 \
 	"$KAFOPS" replay --view nosuch "$TRACES/cluster.trace"
 

@@ -541,9 +541,51 @@ def moves(folder):
     tr.save()
 
 
+def brokers_only(folder):
+    """No ZooKeeper. Nobody answers at first; healthy at 2 s, with a topic on disk that Metadata omits; broker 3 is down
+    from 10 s; no controller at 20 s; log dirs and moves are forbidden at 30 s; nobody answers from 41 s to 55 s."""
+    tr = Trace(folder + "/brokers-only.trace", zookeeper="")
+    names = [n for n in TOPICS if not n.startswith("team12")]
+    nothing_moves = struct.pack(">ih", 0, 0) + b"\0" + compact_array([]) + b"\0"
+
+    def poll(up, controller=1):
+        def partition(replicas):
+            isr = [b for b in replicas if b in up]
+            return isr[0] if isr else -1, replicas, isr or replicas, [b for b in replicas if b not in up]
+        topics = {n: [partition(r) for r in assignment(n, *TOPICS[n][:2])] for n in names}
+        tr.answer(1, 3, 5, metadata(up, "9lkx3AmZTqWkXrJVxXnI8g", controller, topics), all=True)
+
+    tr.asked("kafka01.example:9092: connection refused")
+    tr.at(2)
+    poll([1, 2, 3])
+    tr.answer(1, 46, 0, nothing_moves)
+    for b in HOSTS:
+        held_here = {n: [(p, (p + 1) * GIB, 0, 0) for p, r in enumerate(assignment(n, *t[:2])) if b in r]
+                     for n, t in TOPICS.items()}
+        tr.link(b, "up")
+        tr.answer(b, 35, 4, log_dirs([("/data/d1/kafka", 0, {n: v for n, v in held_here.items() if v}, 500 * GIB, 350 * GIB)]))
+    tr.asked()
+    tr.at(10)
+    poll([1, 2])
+    tr.link(3, "failed", "kafka03.example:9092: connection refused")
+    tr.at(20)
+    poll([1, 2], -1)
+    tr.at(30)
+    poll([1, 2])
+    tr.unanswered(1, "reassigning", "not authorized: this login needs Describe on the cluster")
+    for b in (1, 2):
+        tr.unanswered(b, "log dirs", "not authorized: this login needs Describe on the cluster")
+    tr.at(40)
+    poll([1, 2])
+    for b in (1, 2):
+        tr.at(41).link(b, "failed", "kafka%02d.example:9092: connection refused" % b)
+    tr.at(55).link(1, "failed", "kafka01.example:9092: connection refused")
+    tr.save()
+
+
 if __name__ == "__main__":
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     os.makedirs(sys.argv[1], exist_ok=True)
-    for make in (cluster, nobody, silent, chroot, disks, marks, empty, hostile, unwell, steady, ripening, moves):
+    for make in (cluster, nobody, silent, chroot, disks, marks, empty, hostile, unwell, steady, ripening, moves, brokers_only):
         make(sys.argv[1])

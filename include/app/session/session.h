@@ -98,6 +98,8 @@ void session_on_replay_step(struct session *ss, void (*fn)(void *ctx), void *ctx
 bool session_has_bootstrap(const struct session *ss);
 /* The ensemble and chroot as given, for titles. */
 const char *session_zookeeper(const struct session *ss);
+/* For screens: the ZooKeeper servers, or else the bootstrap servers. */
+const char *session_address(const struct session *ss);
 /* A message for the operator that came up outside any screen (trace can't be written, ...); "" when none; cleared by reading. */
 bool session_take_message(struct session *ss, char *out, size_t size);
 

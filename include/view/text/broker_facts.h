@@ -19,6 +19,8 @@ bool broker_is_unreadable(const struct broker *br);
 const char *broker_address_text(const struct broker *br, struct arena *ar);
 /* "INTERNAL b1.example:9092, EXTERNAL b1.example:9093 SASL_SSL": the protocol where the name doesn't say it. NULL: unknown. */
 const char *broker_listeners_text(const struct broker *br, struct arena *ar);
+/* Metadata has only the address of the listener that kafops uses, without its name. */
+bool broker_listeners_are_known(const struct cluster *cl, const struct broker *br);
 bool broker_is_controller(const struct cluster *cl, const struct broker *br);
 /* Since when it is up or down; of a broker that was down already when the list of brokers was first read, that moment, as a
  * bound. at {0}: unknown. */

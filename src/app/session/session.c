@@ -181,6 +181,13 @@ const char *session_zookeeper(const struct session *ss)
 	return ss->zookeeper;
 }
 
+const char *session_address(const struct session *ss)
+{
+	if (ss->zookeeper[0] != '\0')
+		return ss->zookeeper;
+	return ss->live.reach != NULL ? reach_bootstrap_text(ss->live.reach) : "brokers only";
+}
+
 bool session_take_message(struct session *ss, char *out, size_t size)
 {
 	bool has = ss->message[0] != '\0' && size > 0;

@@ -5,9 +5,10 @@
 
 #include "base/array.h"
 #include "base/str.h"
-#include "core/cluster/disks.h"
 #include "batch/job.h"
 #include "batch/reported.h"
+#include "core/cluster/disks.h"
+#include "view/polled/polled_text.h"
 
 static const char *const fields[] = { "broker", "log_dir", "state", "error", "size_bytes",
 	"replicas", "future_replicas", "orphans", "total_bytes", "usable_bytes", NULL };
@@ -163,6 +164,7 @@ static void warn_offline(struct batch_job *job, const struct broker *br, const s
 static void run(struct batch_job *job)
 {
 	bool was_asked = batch_brokers_were_asked(job);
+	size_t n_unlisted = cluster_unlisted(job->cl);
 	struct founds fs = { NULL, 0, 0 };
 
 	batch_warn_data_loss(job);
@@ -187,6 +189,10 @@ static void run(struct batch_job *job)
 	}
 	put_replicas(job, &fs);
 	match_topics(job);
+	if (n_unlisted > 0)
+		batch_warn(job, "%zu replica%s on disk %s %s", n_unlisted,
+			n_unlisted == 1 ? "" : "s", n_unlisted == 1 ? "is" : "are",
+			unlisted_legend);
 	if (!was_asked)
 		batch_warn(job, "log dirs are unknown, because the brokers were not queried");
 }

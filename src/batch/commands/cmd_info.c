@@ -103,6 +103,7 @@ static void put_cluster(struct batch_job *job)
 	const struct cluster *cl = job->cl;
 	bool has_topics = cl->topics_fact.know == KNOW_PRESENT, has_brokers = cluster_brokers_are_known(cl);
 
+	put_text(job, "mode", cl->mode == MODE_ZOOKEEPER ? "zookeeper" : "brokers");
 	put_text(job, "cluster_id", cl->cluster_id);
 	put_count(job, "controller", cl->controller_fact.know == KNOW_PRESENT, cl->controller.broker);
 	put_json(job, "controller_since", batch_time(cl->controller_fact.know == KNOW_PRESENT ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
@@ -130,10 +131,10 @@ static void put_session(struct batch_job *job)
 	json_object_foreach(items, name, value)
 		put_json(job, name, json_incref(value), "session");
 	json_decref(items);
-	if (!job->stats)
+	if (!job->stats && job->cl->mode == MODE_ZOOKEEPER)
 		return;
-	put_json(job, "zookeeper_watches", json_integer((json_int_t)job->stats->watches), "session");
-	put_json(job, "zookeeper_reads", json_integer((json_int_t)job->stats->reads), "session");
+	put_json(job, "zookeeper_watches", job->stats ? json_integer((json_int_t)job->stats->watches) : json_null(), "session");
+	put_json(job, "zookeeper_reads", job->stats ? json_integer((json_int_t)job->stats->reads) : json_null(), "session");
 }
 
 /* How each broker was reached: NAME_address, NAME_connection, NAME_error. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The list of brokers, and the fields of `kafops brokers`. A row's key is the broker's id. */
 #include "view/list/view.h"
+#include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 
@@ -154,7 +155,7 @@ static struct value get_listeners(const struct item *it)
 {
 	json_t *list;
 
-	if (!has_info(it))
+	if (!has_info(it) || !broker_listeners_are_known(it->cl, it->br))
 		return value_unknown();
 	if (!item_is_batch(it))
 		return value_text(broker_listeners_text(it->br, it->ar));
@@ -204,9 +205,10 @@ static const struct field fields[] = {
 	{ get_rack, "RACK", "rack", FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 4,
 		.fit = 20, .need = 8, .json = "rack" },
 	{ get_listeners, "LISTENERS", "listeners", FIELD_GROWS | FIELD_BY_TEXT, .min = 9, .fit = 40,
-		.max = 240, .need = 9, .json = "endpoints" },
+		.max = 240, .need = 9, .has_data = view_has_zookeeper, .json = "endpoints" },
 	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT, .min = 5, .need = 10 },
-	{ get_epoch, "EPOCH", "czxid", FIELD_AMOUNT, .min = 14, .need = 11 },
+	{ get_epoch, "EPOCH", "czxid", FIELD_AMOUNT, .min = 14, .need = 11,
+		.has_data = view_has_zookeeper },
 	{ get_host, .json = "host" },
 	{ get_port, .json = "port" },
 	{ get_state, .word = "up", "is registered in ZooKeeper" },
@@ -263,6 +265,8 @@ static void describe(struct view *view)
 	} else if (cl->controller_fact.know == KNOW_UNREADABLE) {
 		view_title(view, "; controller unreadable: %s", why_text(cl->controller_why));
 	}
+	polled_explain(view, POLL_DISKS, "Sizes and log dirs");
+	polled_legend(view, "start times, listeners and epochs");
 
 	if (cl->broker_ids_fact.know == KNOW_UNREADABLE)
 		view_empty(view, "/brokers/ids can't be read: %s", why_text(cl->broker_ids_why));

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "core/cluster/types/ids.h"
+#include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"
@@ -206,12 +207,18 @@ static void head_disks(struct view *view, const struct broker *br)
 
 	if (br->disks) {
 		size_t offline = disks_offline(br->disks);
+		size_t unlisted = broker_unlisted(view->cl, br, NULL);
 
 		view_line(view, offline > 0 ? CELL_WRONG : plain, "%s in %s",
 			units_bytes(text, disks_size(br->disks)),
 			view_counted(view, br->disks->n_dirs, "log dir"));
 		if (offline > 0)
 			view_append(view, ", %zu offline", offline);
+		if (unlisted > 0) {
+			view_append(
+				view, "; %s not listed", view_counted(view, unlisted, "replica"));
+			view_legend(view, unlisted_legend);
+		}
 		if (why)
 			view_append(view, "; last known data, as of %s: %s",
 				units_moment(text, br->disks_seen, view->now), why);
@@ -225,7 +232,7 @@ static void head_settings(struct view *view, const struct broker *br)
 	const char *listeners = broker_listeners_text(br, view->page.text);
 	struct strbuf sb;
 
-	if (listeners)
+	if (listeners && broker_listeners_are_known(view->cl, br))
 		view_line(view, CELL_DIM, "listeners %s", listeners);
 	strbuf_init(&sb);
 	for (size_t i = 0; i < br->config.n; i++)
@@ -242,7 +249,10 @@ static void describe(struct view *view)
 	bool is_whole = cluster_assignments_are_whole(view->cl);
 	const char *replicas;
 
-	view_empty(view, "No topic %shas a replica on broker %d.", is_whole ? "" : "read so far ",
+	view_empty(view, "No topic %shas a replica on broker %d.",
+		cluster_is_polled(view->cl) ? "that the brokers list "
+			: is_whole          ? ""
+					    : "read so far ",
 		id_of(view));
 	if (!br) {
 		view_title(view, "broker %d   not registered, and no topic has a replica on it",

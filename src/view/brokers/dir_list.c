@@ -8,6 +8,7 @@
 #include "base/array.h"
 #include "base/utf8.h"
 #include "view/list/view.h"
+#include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 
@@ -16,8 +17,9 @@ enum { FULL = 900 /* thousandths of a volume */, BAR_COLUMNS = 10 };
 struct dir_totals {
 	size_t *ends;                /* by broker: the index after its last row */
 	size_t n_brokers, n_unknown; /* brokers */
-	size_t n_dirs, n_offline, n_errors, n_orphans;
-	bool has_volumes; /* Kafka reports them since 3.3 */
+	size_t n_dirs, n_offline, n_errors, n_orphans, n_unlisted;
+	uint32_t *unlisted; /* by row: replicas whose topic Metadata omits */
+	bool has_volumes;   /* Kafka reports them since 3.3 */
 };
 
 /* A broker doesn't report the content of a log dir that has an error. */
@@ -133,12 +135,25 @@ static struct value get_future(const struct item *it)
 	return value_styled(CELL_BUSY, value_of(VALUE_COUNT, it->dir->n_future));
 }
 
+static uint32_t unlisted_in(const struct item *it)
+{
+	return it->view ? ((const struct dir_totals *)it->view->state)->unlisted[it->at] : 0;
+}
+
+static struct value get_unlisted(const struct item *it)
+{
+	return value_if(is_read(it), VALUE_COUNT, unlisted_in(it));
+}
+
 /* In batch, `extra` points to a bool: the assignments of all topics in the log dir are known. */
 static struct value get_orphans(const struct item *it)
 {
 	if (!is_read(it) || (it->extra && !*(const bool *)it->extra))
 		return value_unknown();
-	return value_styled(CELL_WRONG, value_of(VALUE_COUNT, it->dir->n_orphans));
+	if (cluster_is_polled(it->cl) && it->cl->reassigning_fact.know != KNOW_PRESENT)
+		return value_unknown();
+	return value_styled(
+		CELL_WRONG, value_so_far(unlisted_in(it) == 0, VALUE_COUNT, it->dir->n_orphans));
 }
 
 static struct value get_as_of(const struct item *it)
@@ -166,11 +181,18 @@ static struct value get_why(const struct item *it)
 	const char *why = broker_disks_why(it->cl, it->br, it->ar);
 	char when[UNITS_TEXT_MAX];
 
-	if (why && is_old(it).n)
+	/* The head has a refusal once. */
+	if (why && str_same(why, polled_refusal(it->cl, POLL_DISKS)))
+		why = it->dir ? item_printf(it, "as of %s",
+					units_moment(when, it->br->disks_seen, it->now))
+			      : NULL;
+	else if (why && is_old(it).n)
 		why = item_printf(
 			it, "%s; as of %s", why, units_moment(when, it->br->disks_seen, it->now));
 	else if (!why && it->dir && it->dir->error && !disk_dir_is_offline(it->dir))
 		why = item_printf(it, "Kafka error %d", it->dir->error);
+	else if (!why && unlisted_in(it) > 0)
+		why = item_printf(it, "%u not listed", unlisted_in(it));
 	return why ? value_text(why) : value_ranked(RANK_LAST, CELL_NORMAL, "");
 }
 
@@ -205,6 +227,8 @@ static const struct field fields[] = {
 	{ is_full, .word = "full", "uses 90 % of its volume or more" },
 	{ get_future, .word = "future", "has replicas being copied into it" },
 	{ get_orphans, .word = "orphans", "has replicas on disk that no assignment lists" },
+	{ get_unlisted, .word = "not-listed",
+		"has replicas of topics that the brokers don't list" },
 	{ 0 },
 };
 
@@ -228,6 +252,11 @@ static size_t count(struct view *view)
 		}
 		all->ends[i] = all->n_dirs + all->n_unknown;
 	}
+	all->unlisted = arena_alloc(
+		view->kept, (all->n_dirs + all->n_unknown + 1) * sizeof(*all->unlisted));
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		all->n_unlisted += broker_unlisted(
+			cl, cl->brokers[i], &all->unlisted[i > 0 ? all->ends[i - 1] : 0]);
 	return all->n_dirs + all->n_unknown;
 }
 
@@ -318,6 +347,11 @@ static void describe(struct view *view)
 	title_old(view);
 	if (all->n_orphans > 0)
 		view_title(view, "; %s", view_counted(view, all->n_orphans, "orphan"));
+	if (all->n_unlisted > 0) {
+		view_title(view, "; %s not listed", view_counted(view, all->n_unlisted, "replica"));
+		view_legend(view, unlisted_legend);
+	}
+	polled_explain(view, POLL_DISKS, "Log dirs");
 	view_title_style(view, all->n_errors > 0 ? CELL_WRONG : CELL_NORMAL);
 
 	if (view->n_all > 0)

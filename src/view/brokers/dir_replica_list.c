@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/cluster/types/ids.h"
+#include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"
@@ -77,7 +78,19 @@ static struct value get_role(const struct item *it)
 	if (!is_assigned &&
 		((tp && tp->deleting) || (!pt && strset_has(&it->cl->zk.markers, dr->topic))))
 		return value_ranked(6, CELL_BUSY, "deleting");
+	if (topic_is_unlisted(it->cl, dr->topic))
+		return value_ranked(0, CELL_NORMAL, "not listed");
 	return value_if(it->form == FORM_ORDER, VALUE_NUMBER, 7);
+}
+
+static size_t role_width(const struct item *it)
+{
+	return cluster_is_polled(it->cl) ? strlen("not listed") : 0;
+}
+
+static struct value is_unlisted(const struct item *it)
+{
+	return value_of(VALUE_BOOL, topic_is_unlisted(it->cl, replica(it)->topic));
 }
 
 static struct value is_deleting(const struct item *it)
@@ -127,6 +140,8 @@ static struct value is_future(const struct item *it)
 /* `extra` points to a bool: the topic's assignment is known. */
 static struct value is_orphan(const struct item *it)
 {
+	if (it->form == FORM_TABLE && is_unlisted(it).n)
+		return value_text("not listed");
 	return value_if(*(const bool *)it->extra, VALUE_BOOL, replica(it)->is_orphan);
 }
 
@@ -135,7 +150,7 @@ static const struct field fields[] = {
 		.json = "topic" },
 	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 5, .json = "partition" },
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .json = "size_bytes" },
-	{ get_role, "ROLE", "role", .min = 8 },
+	{ get_role, "ROLE", "role", .min = 8, .fit = 10, .width = role_width },
 	{ get_copy, "COPY", "copy", FIELD_GROWS, .min = 9, .fit = 16, .max = 60, .need = 1,
 		.width = copy_width },
 	{ get_lag, "LAG", "lag", FIELD_AMOUNT, .min = 11, .need = 2, .json = "offset_lag" },
@@ -148,6 +163,7 @@ static const struct field fields[] = {
 	{ get_role, .word = "adding", "is being added by a reassignment" },
 	{ get_role, .word = "removing", "is being removed by a reassignment" },
 	{ get_role, .word = "orphan", "is on disk, but in no assignment" },
+	{ is_unlisted, .word = "not-listed", "is on disk, but the brokers don't list its topic" },
 	{ get_role, .word = "future", "is being copied from another log dir of the broker" },
 	{ is_deleting, .word = "deleting", "belongs to a topic that is queued for deletion" },
 	{ 0 },
@@ -238,8 +254,10 @@ static void style(const struct item *it, struct row *row)
 }
 
 /* "1.8 TiB in 431 replicas, 2 future, 1 orphan; the disk is 91% full, 180 GiB of 2.0 TiB free" */
-static void head_content(struct view *view, const struct disk_dir *dir)
+static void head_content(struct view *view, const struct broker *br, const struct disk_dir *dir)
 {
+	uint32_t *by_dir = arena_alloc(view->page.text, br->disks->n_dirs * sizeof(*by_dir));
+	const uint32_t *unlisted = &by_dir[dir - br->disks->dirs];
 	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
 
 	view_line(view, CELL_NORMAL, "%s", "");
@@ -252,6 +270,10 @@ static void head_content(struct view *view, const struct disk_dir *dir)
 		view_append(view, ", %s future", view_count(view, dir->n_future));
 	if (dir->n_orphans > 0)
 		view_append(view, ", %s", view_counted(view, dir->n_orphans, "orphan"));
+	if (broker_unlisted(view->cl, br, by_dir) > 0 && *unlisted > 0) {
+		view_append(view, ", %s not listed", view_count(view, *unlisted));
+		view_legend(view, unlisted_legend);
+	}
 	if (disk_dir_used(dir) >= 0)
 		view_append(view, "; the disk is %d%% full, %s of %s free", disk_dir_used(dir) / 10,
 			units_bytes(a, dir->usable_bytes), units_bytes(b, dir->total_bytes));
@@ -276,8 +298,8 @@ static void describe(struct view *view)
 		view_title(view, "   %s", address);
 	view_title_style(view, dir && dir->error ? CELL_WRONG : CELL_NORMAL);
 
-	if (dir && !dir->error)
-		head_content(view, dir);
+	if (br && dir && !dir->error)
+		head_content(view, br, dir);
 	if (why && br->disks)
 		view_line(view, CELL_DIM, "last known data, as of %s: %s",
 			units_moment(when, br->disks_seen, view->now), why);

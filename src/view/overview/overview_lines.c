@@ -11,6 +11,7 @@
 #include "view/text/broker_facts.h"
 #include "view/deletions/deletion_text.h"
 #include "view/text/disk_text.h"
+#include "view/polled/polled_text.h"
 #include "view/overview/overview_facts.h"
 #include "view/list/table.h"
 #include "view/text/topic_facts.h"
@@ -147,7 +148,12 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 		break;
 	}
 	li->count = arena_printf(lo->text, "%d", cl->controller.broker);
-	zktext_put_elections(sb, cl, lo->now);
+	if (cluster_is_polled(cl)) {
+		li->text = "elections unknown without ZooKeeper";
+		li->text_style = CELL_DIM;
+	} else {
+		zktext_put_elections(sb, cl, lo->now);
+	}
 }
 
 /* What is left once all that can be read has been. */
@@ -186,7 +192,12 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 static void line_zookeeper(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	li->is_live = true;
-	li->text_style = (uint8_t)zktext_put_session(sb, lo->cl, SINCE_COLUMNS);
+	if (cluster_is_polled(lo->cl)) {
+		li->text = "not used: kafops polls the brokers";
+		li->text_style = CELL_DIM;
+	} else {
+		li->text_style = (uint8_t)zktext_put_session(sb, lo->cl, SINCE_COLUMNS);
+	}
 }
 
 /* ---- partitions ------------------------------------------------------------------------ */
@@ -224,7 +235,9 @@ static bool set_verdict(const struct overview_look *lo, struct overview_line *li
 	set_count(lo, li, n, overview_is_whole(lo->cl, flag), style);
 	if (n > 0)
 		return true;
-	if (flag == PT_UNDER_MIN && doubts > 0)
+	if (flag == PT_UNDER_MIN && doubts > 0 && polled_refusal(lo->cl, POLL_SETTINGS))
+		strbuf_put(sb, polled_refusal(lo->cl, POLL_SETTINGS));
+	else if (flag == PT_UNDER_MIN && doubts > 0)
 		strbuf_printf(sb, "min.insync.replicas is unknown for %s partition%s", units_count(text, doubts), doubts == 1 ? "" : "s");
 	return false;
 }
@@ -263,7 +276,7 @@ static void line_under(const struct overview_look *lo, struct overview_line *li,
 static void line_only_moving(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	(void)sb;
-	set_count(lo, li, lo->sums->only_moving, cluster_counts_are_whole(lo->cl), CELL_BUSY);
+	set_count(lo, li, lo->sums->only_moving, cluster_counts_are_whole(lo->cl) && overview_is_whole(lo->cl, PT_MOVING), CELL_BUSY);
 	if (lo->sums->only_moving > 0)
 		li->text = "not counted above";
 }
@@ -326,11 +339,27 @@ static bool put_deletions(const struct overview_look *lo, struct overview_line *
 	return true;
 }
 
+/* Brokers don't list the queue, so only the deletions that kafops follows are known. */
+static void line_followed_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
+{
+	int64_t n = 0;
+
+	for (size_t i = 0; lo->deletions && i < deletions_count(lo->deletions); i++)
+		n += !deletion_state_is_end(deletions_at(lo->deletions, i)->state);
+	set_count(lo, li, n, false, CELL_BUSY);
+	if (!put_deletions(lo, li, sb))
+		set_unknown(li, "queue unknown without ZooKeeper");
+}
+
 static void line_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct cluster *cl = lo->cl;
 	size_t n = cl->zk.markers.n;
 
+	if (cluster_is_polled(cl)) {
+		line_followed_deletions(lo, li, sb);
+		return;
+	}
 	if (cl->zk.markers_fact.know == KNOW_UNREADABLE) {
 		set_unreadable(lo, li, "/admin/delete_topics", cl->zk.markers_why);
 		return;
@@ -369,6 +398,8 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 		strbuf_printf(sb, "%s%zu in /admin/reassign_partitions", sb->len ? ", " : "", cl->zk.reassign.n);
 	if (sb->len > 0)
 		li->text_style = CELL_BUSY;
+	else if (polled_refusal(cl, POLL_REASSIGNING))
+		set_unknown(li, polled_refusal(cl, POLL_REASSIGNING));
 }
 
 static void line_throttles(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -423,6 +454,8 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 			strbuf_printf(sb, " and %zu more", od->n_offline - 1);
 		li->count_style = li->text_style = CELL_WRONG;
 	}
+	if (lo->n_unlisted > 0)
+		strbuf_printf(sb, "%s%zu replica%s not listed", sb->len ? "; " : "", lo->n_unlisted, lo->n_unlisted == 1 ? "" : "s");
 	if (od->fullest) {
 		strbuf_printf(sb, "%sfullest %d %%: ", sb->len ? "; " : "", od->fullest_used / 10);
 		put_dir(sb, od->fullest, od->fullest_dir);
@@ -455,7 +488,9 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 {
 	size_t n = lo->problems ? problems_count(lo->problems) : 0;
 
-	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl), CELL_DEGRADED);
+	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl) && !cluster_is_polled(lo->cl), CELL_DEGRADED);
+	if (n == 0 && cluster_is_polled(lo->cl))
+		li->text = "most checks need ZooKeeper";
 	if (n == 0)
 		return;
 	put_kinds(sb, lo);

@@ -44,6 +44,7 @@ struct overview_look {
 	struct arena *text;   /* takes the texts */
 	const struct moves *moves;          /* NULL: their progress is unknown */
 	const struct run_list *runs;        /* may be NULL */
+	size_t n_unlisted;    /* replicas on disk whose topic Metadata omits */
 };
 
 /* How many. */

@@ -12,6 +12,7 @@
 #include "overview_verdict.h"
 #include "view/overview/overview_facts.h"
 #include "view/overview/overview_views.h"
+#include "view/polled/polled_text.h"
 
 enum { PROBLEM_COLUMNS = 52 }; /* for a problem's kind and subject, before its details */
 
@@ -133,7 +134,7 @@ static size_t count(struct view *view)
 	ov->dirs = overview_dirs(view->cl);
 	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
 		view->world->problems, view->world->deletions, view->now, view->page.width,
-		view->kept, view->world->moves, view->world->runs };
+		view->kept, view->world->moves, view->world->runs, cluster_unlisted(view->cl) };
 	ov->lines = arena_alloc(view->kept, (OVERVIEW_LINES_MAX + n_problems) * sizeof(*ov->lines));
 	n = overview_lines(&ov->look, ov->lines);
 	for (size_t i = 0; i < n_problems; i++)

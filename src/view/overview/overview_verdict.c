@@ -6,6 +6,7 @@
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
 #include "view/overview/overview_facts.h"
+#include "view/polled/polled_text.h"
 #include "overview_lines.h"
 
 static void put_piece(struct strbuf *sb, const char *text)
@@ -126,6 +127,20 @@ static void put_not_queried(struct strbuf *sb, const struct cluster *cl)
 		put_piece(sb, "log dirs unknown");
 }
 
+/* Metadata omits some topics, and a refused poll hides more. */
+static void put_limits(struct strbuf *sb, const struct overview_look *lo)
+{
+	const struct cluster *cl = lo->cl;
+
+	put_piece(sb, lo->n_unlisted > 0 ? "listed topics only" : "as the brokers report it");
+	if (topic_count(&cl->totals, PT_MIN_UNKNOWN) > 0)
+		put_piece(sb, "min ISR unknown");
+	if (lo->dirs->n_brokers < cl->n_brokers)
+		put_piece(sb, "log dirs unknown");
+	if (!overview_is_whole(cl, PT_MOVING))
+		put_piece(sb, "moves unknown");
+}
+
 /* What a person should look at when there is time. Leftover throttles are counted from the configs, not among the problems. */
 static void put_minor(struct strbuf *sb, const struct overview_look *lo)
 {
@@ -164,10 +179,12 @@ static enum overview_verdict judge(const struct overview_look *lo, struct strbuf
 	} else {
 		put_missing(sb, cl);
 		ve = sb->len > 0 ? OVERVIEW_UNKNOWN : OVERVIEW_HEALTHY;
-		if (ve == OVERVIEW_HEALTHY) {
+		if (ve == OVERVIEW_HEALTHY && cluster_is_polled(cl))
+			put_limits(sb, lo);
+		else if (ve == OVERVIEW_HEALTHY)
 			put_not_queried(sb, cl);
+		if (ve == OVERVIEW_HEALTHY)
 			put_minor(sb, lo);
-		}
 	}
 	strbuf_fini(&wrong);
 	return ve;

@@ -6,6 +6,7 @@
 #include "base/array.h"
 #include "core/cluster/types/ids.h"
 #include "topic_head.h"
+#include "view/polled/polled_text.h"
 #include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"
 
@@ -92,7 +93,8 @@ static struct value state_number(const struct item *it, int32_t n)
 		return value_if(it->pt->flags & PT_KNOWN, VALUE_NUMBER, n);
 	if (it->pt->state.know != KNOW_PRESENT)
 		return value_none(it->pt->state.know == KNOW_ABSENT);
-	return value_if(n >= 0 || !item_is_batch(it), VALUE_NUMBER, n);
+	return value_if(
+		n >= 0 || !(item_is_batch(it) || cluster_is_polled(it->cl)), VALUE_NUMBER, n);
 }
 
 static struct value get_leader_epoch(const struct item *it)
@@ -107,7 +109,7 @@ static struct value get_controller_epoch(const struct item *it)
 
 static struct value get_changed(const struct item *it)
 {
-	if (it->form == FORM_ORDER)
+	if (it->form == FORM_ORDER || cluster_is_polled(it->cl))
 		return value_time(VALUE_AGE, it->pt->changed);
 	return it->pt->changed.ms ? value_time(VALUE_TIME, it->pt->changed) : state_number(it, 0);
 }
@@ -256,8 +258,9 @@ static const struct field fields[] = {
 	{ get_leader_epoch, "EPOCH", "leader_epoch", FIELD_AMOUNT, .min = 6, .need = 5,
 		.json = "leader_epoch" },
 	{ get_controller_epoch, "CTRL EPOCH", "controller_epoch", FIELD_AMOUNT, .min = 10,
-		.need = 7 },
-	{ get_changed, "CHANGED", "changed", FIELD_RIGHT, .min = 10, .need = 6 },
+		.need = 7, .has_data = view_has_zookeeper },
+	{ get_changed, "CHANGED", "changed", FIELD_RIGHT, .min = 10, .need = 6,
+		.has_data = view_has_zookeeper },
 	{ topic_get_name, .json = "topic" },
 	{ topic_get_source, .json = "from" },
 	{ get_adding, .json = "adding_replicas" },
@@ -347,7 +350,14 @@ static void describe_missing(struct view *view, wall_ms deleted)
 	char when[UNITS_TEXT_MAX];
 
 	view_title_style(view, CELL_WRONG);
-	if (deleted.ms) {
+	if (cluster_is_polled(view->cl) && cluster_was_read(view->cl)) {
+		view_title(view, "not listed");
+		if (deleted.ms)
+			view_title(view, " since %s", units_moment(when, deleted, view->now));
+		view_empty(view,
+			"The brokers don't list this topic. It doesn't exist, is being deleted, or "
+			"this login lacks the right Describe on it.");
+	} else if (deleted.ms) {
 		view_title(view, "deleted %s", units_moment(when, deleted, view->now));
 		view_empty(view, "The topic was deleted %s.", when);
 	} else if (view->cl->topics_fact.know == KNOW_UNKNOWN) {

@@ -9,6 +9,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/types/ids.h"
 #include "view/text/broker_facts.h"
+#include "view/polled/polled_text.h"
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 
@@ -201,6 +202,10 @@ static void head_unreadable(struct view *view, const struct topic *tp)
 		view_line(view, CELL_WRONG, "The topic's node can't be read: %s", why_text(tp->why));
 	if (tp->config_fact.know == KNOW_UNREADABLE)
 		view_line(view, CELL_WRONG, "Config overrides can't be read: %s", why_text(tp->config_why));
+	polled_explain(view, POLL_DISKS, "Sizes");
+	polled_explain(view, POLL_REASSIGNING, "Moves");
+	if (tp->min_isr < 0 && tp->config_fact.know != KNOW_UNREADABLE)
+		polled_explain(view, POLL_SETTINGS, "min.insync.replicas");
 	if (pt)
 		view_line(view, CELL_WRONG, "The state of partition %d can't be read: %s", pt->id, why_text(pt->why));
 }
@@ -234,7 +239,10 @@ static void head_identity(struct view *view, const struct topic *tp, struct strb
 
 	if (tp->node.know != KNOW_PRESENT)
 		return;
-	strbuf_printf(sb, "topic id %s", tp->topic_id ? tp->topic_id : "-");
+	if (cluster_is_polled(view->cl))
+		strbuf_printf(sb, "topic id %s, times unknown without ZooKeeper", tp->topic_id ? tp->topic_id : "not reported");
+	else
+		strbuf_printf(sb, "topic id %s", tp->topic_id ? tp->topic_id : "-");
 	if (tp->created.ms)
 		strbuf_printf(sb, ", created %s ago", units_dur(text, view->now.ms - tp->created.ms));
 	if (tp->last_change.ms)

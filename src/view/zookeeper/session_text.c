@@ -193,7 +193,7 @@ json_t *zktext_session_json(const struct cluster *cl)
 	json_put(items, "zookeeper_session_timeout_ms",
 		co->session_timeout > 0 ? json_integer(co->session_timeout) : json_null());
 	json_put(items, "zookeeper_latency_ms",
-		co->latency >= 0 ? json_integer(co->latency) : json_null());
+		co->server[0] && co->latency >= 0 ? json_integer(co->latency) : json_null());
 	return items;
 }
 
