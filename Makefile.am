@@ -273,6 +273,9 @@ libio_a_SOURCES = \
 	include/io/kafka/kclient.h src/io/kafka/kclient_parts.h src/io/kafka/kclient.c src/io/kafka/kclient_asks.c src/io/kafka/kclient_links.c src/io/kafka/kclient_login.c \
 	src/io/kafka/kconn.h src/io/kafka/kconn.c \
 	src/io/kafka/kconn_parts.h src/io/kafka/kconn_flights.c src/io/kafka/kconn_login.c src/io/kafka/kconn_who.c \
+	src/io/kafka/guarded.h src/io/kafka/guarded.c \
+	src/io/kafka/request.h src/io/kafka/request.c \
+	include/io/files/unanswered.h src/io/files/unanswered.c \
 	include/io/polls/needs.h src/io/polls/needs.c \
 	include/io/polls/pace.h src/io/polls/pace.c \
 	include/io/polls/poll.h src/io/polls/poll.c \

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Metadata (3), versions 4 to 9 and 12: brokers, controller, topics with their
+ * Metadata (3), versions 4 to 12: brokers, controller, topics with their
  * partitions as one broker sees them.
  *
  * Every request says AllowAutoTopicCreation=false: asking never makes a topic.

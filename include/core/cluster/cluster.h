@@ -283,6 +283,8 @@ struct cluster {
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
 	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
+	bool lacks_controller;       /* DOUBT_CONTROLLER, until a controller answers */
+	bool is_overdue;             /* DOUBT_ZOOKEEPER, until that poll gets an answer */
 	size_t n_disks;              /* brokers whose log dirs are known */
 	size_t n_links_up;           /* connections to brokers that are up */
 

@@ -129,16 +129,25 @@ struct event_raw {
 	char **children;     /* of RAW_CHILDREN */
 	size_t n_children;
 	int16_t api, version; /* of an answer: Kafka's key and the version spoken */
+	bool is_alone;       /* of an answer: kafops had no ZooKeeper */
 	bool is_all;         /* of an answer to Metadata: all topics were asked for */
 };
 
 enum znode_rc { ZNODE_OK = 0, ZNODE_ABSENT, ZNODE_NO_PERMISSION, ZNODE_FAILED };
+
+/* Without ZooKeeper: what a failed poll says about the freshness of all data. */
+enum doubt {
+	DOUBT_NONE,
+	DOUBT_ZOOKEEPER, /* a request that needs ZooKeeper on the broker is overdue */
+	DOUBT_CONTROLLER /* no broker works as the controller */
+};
 
 struct event {
 	uint32_t magic;
 	uint8_t kind;        /* enum event_kind */
 	uint8_t source;      /* enum source */
 	uint8_t know;        /* enum know */
+	uint8_t doubt;       /* enum doubt */
 	uint32_t epoch;      /* of the connection; starts at 1 */
 	mono_ms seen;
 	wall_ms seen_wall;

@@ -27,6 +27,7 @@ struct poll_subject {
 	int32_t partition;
 	int32_t broker;    /* the broker to ask, if the poll goes to each broker */
 	mono_ms hot_until; /* the poll is most frequent until then */
+	int64_t version;   /* for POLL_SWEEP, a subject with another version is a new one */
 };
 
 /* Sorted by broker, topic and partition, without duplicates. Owns the names. */

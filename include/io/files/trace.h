@@ -24,6 +24,7 @@
  * asked for all topics), "link" the state of a connection, "unanswered" what was asked and could not be had ("what" is a name from
  * core/cluster/polls.def; an answer has it unless its poll is the first with that API), "asked" the end of the first round. "broker" is missing for a
  * bootstrap server. A trace holds only polls, never a login. Unknown polls are skipped. An answer over TRACE_BODY_MAX_BYTES is an "unanswered" that says so.
+ * Without ZooKeeper, an answer has "alone":true, and an "unanswered" may have "doubt": zookeeper or controller (enum doubt).
  * Thread: UI thread.
  */
 #ifndef IO_FILES_TRACE_H

@@ -34,13 +34,14 @@ struct kclient_options {
 	size_t n_bootstrap;
 	const char *client_id;          /* copied; NULL: from `config`, else "kafops" */
 	unsigned asks;                  /* ASK_* */
+	bool is_alone;                  /* kafops has no ZooKeeper */
 	bool once;                      /* only the first round */
 	dur_ms patience_ms;             /* for connecting or an answer; 0: request.timeout.ms */
 	bool awaits_brokers;            /* the first round waits for needs.has_brokers */
 	bool awaits_subjects;           /* with `once`, also for needs.has_subjects */
 	bool may_write;                 /* without it, io/kafka/kafka_write doesn't exist */
 	bool keep_raw;                  /* answers keep their bytes, for a trace */
-	const struct poll_times *times; /* for tests; copied; NULL: poll_times_usual */
+	const struct poll_times *times; /* for tests; copied; NULL: the usual ones */
 };
 
 struct kclient *kclient_new(const struct kclient_options *opt, struct evq *q, struct err *err)

@@ -12,8 +12,9 @@
 /* 0 turns a rule off. */
 struct poll_pace {
 	dur_ms every;
-	dur_ms often;              /* while it is on view or has subjects */
-	dur_ms hot;                /* until the hot_until of a subject */
+	dur_ms often; /* while it is on view or has subjects */
+	dur_ms hot;   /* until the hot_until of a subject */
+	int32_t slow; /* at least this many times the answer's time, instead of poll_times.slow */
 	int64_t bytes_per_s;       /* large answers come as rarely as they take at this rate */
 	int64_t quiet_bytes_per_s; /* the same in a quiet cluster, for all brokers together */
 	dur_ms after_change;       /* after kafops has changed what the poll reports */

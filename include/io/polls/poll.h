@@ -19,8 +19,9 @@ enum poll_target {
 
 enum poll_when {
 	POLL_ALWAYS,
-	POLL_WITH_SUBJECTS,    /* while the snapshot has subjects for it */
-	POLL_BETWEEN_METADATA, /* the same, but only while Metadata of all topics is rarer */
+	POLL_WITH_SUBJECTS, /* while the snapshot has subjects for it */
+	POLL_SWEEP, /* the same, but all subjects in a row, and at once when there is a new one */
+	POLL_BETWEEN_METADATA, /* while it has subjects, and Metadata of all topics is rarer */
 	POLL_ON_DEMAND,        /* when the schedule looks for the controller */
 };
 
@@ -31,6 +32,7 @@ struct poll_request {
 	const struct poll_subject *subjects;
 	const char *const *topics; /* of the subjects */
 	size_t n;
+	bool is_alone; /* kafops has no ZooKeeper */
 };
 
 struct poll_answer {
@@ -41,6 +43,7 @@ struct poll_answer {
 	mono_ms seen;
 	wall_ms seen_wall;
 	dur_ms round_trip; /* 0 in a trace */
+	bool is_alone;
 };
 
 struct poll_type {
@@ -48,12 +51,20 @@ struct poll_type {
 	enum poll_target target;
 	enum poll_when when;
 	struct poll_pace pace;
-	unsigned asked_with;     /* ASK_* that turn it on, besides its own bit */
-	unsigned often_with;     /* ASK_* that make it frequent, besides its own bit */
-	bool follows_reconnect;  /* due when a broker is back, which may have restarted */
+	struct poll_pace pace_alone; /* without ZooKeeper, if it differs */
+	bool is_only_alone;          /* never sent when kafops has ZooKeeper */
+	bool needs_operate;          /* it validates a change */
+	bool needs_zookeeper;        /* on the broker (io/kafka/guarded.h); not with POLL_TO_EACH */
+	bool follows_metadata;       /* without ZooKeeper, it goes out with each Metadata request */
+	unsigned asked_with;         /* ASK_* that turn it on, besides its own bit */
+	unsigned often_with;         /* ASK_* that make it frequent, besides its own bit */
+	bool follows_reconnect;      /* due when a broker is back, which may have restarted */
 	bool is_optional;        /* a broker without the API gives an absent fact, not a failure */
 	int16_t throttles_since; /* the first version whose client waits for a quota (KIP-219) */
 	const char *forbidden;   /* names the missing right, and what is unknown without it */
+	const char *forbidden_alone; /* without ZooKeeper, if it differs */
+	/* With needs_zookeeper: the broker has read ZooKeeper for this answer. May be NULL. */
+	bool (*has_read_zookeeper)(const struct event *ev);
 	void (*encode)(struct wire_writer *wr, const struct poll_request *request);
 	/*
 	 * `scratch` is freed after the call. NULL with `err`: the body is malformed, or

@@ -30,8 +30,11 @@ struct poll_times {
 	dur_ms tell;                        /* between two EV_LINK that only report an answer */
 	dur_ms silent;                      /* a broker that doesn't answer for so long is silent */
 	dur_ms unread;                      /* polls pause when answers stay unread for so long */
+	dur_ms overdue;                     /* for a request that needs ZooKeeper */
+	bool is_alone;                      /* kafops has no ZooKeeper */
 };
 struct poll_times poll_times_usual(void);
+struct poll_times poll_times_alone(void);
 
 static inline int32_t schedule_bootstrap_id(size_t i)
 {
@@ -46,6 +49,8 @@ void schedule_free(struct schedule **pp);
 /* The brokers to ask, the preferred first. Call schedule_follow afterwards. */
 void schedule_brokers(struct schedule *sched, const int32_t *ids, size_t n, mono_ms now);
 void schedule_follow(struct schedule *sched, const struct needs *needs);
+/* Starts a sweep for each subject that `old` lacks. Call it after schedule_follow. */
+void schedule_compare(struct schedule *sched, const struct needs *old, const struct needs *needs);
 /* The controller that Metadata names, or BROKER_NONE. */
 void schedule_controller(struct schedule *sched, int32_t id);
 /* kafops has changed what this poll reports at this broker. */
@@ -57,15 +62,20 @@ unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link,
 /* Something is due there, so the broker needs a connection. */
 bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now);
 
-/* The next request for a broker that is connected. It counts as open from now on. */
+/* The next request for a broker that is connected. It counts as open from now on.
+ * Of the polls that need ZooKeeper only one is open, and the caller chooses its broker. */
 bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id);
 void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
 	bool is_refused, mono_ms now);
 /* The answer was unusable. In the first round, another broker is asked for Metadata. */
 void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
+/* A poll that needs ZooKeeper wasn't sent, or lost its connection. */
+void schedule_failed(struct schedule *sched, enum poll_kind kind, mono_ms now);
+/* A poll that needs ZooKeeper stays open. Returns ASK_* of it and of the polls that it holds up. */
+unsigned schedule_overdue(struct schedule *sched);
 /* The broker wants no request for so long (KIP-219). */
 void schedule_throttled(struct schedule *sched, int32_t id, dur_ms wait, mono_ms now);
-/* Makes Metadata due. False: it was the second time in the first round, which gives up. */
+/* Makes Metadata due. False: the second time in a row, in the first round or without ZooKeeper. */
 bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
 /* Returns ASK_* of the cluster's polls that are given up in the first round, each once. */
 unsigned schedule_give_up(struct schedule *sched);

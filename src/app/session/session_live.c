@@ -56,6 +56,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.n_bootstrap = bs->n,
 		.client_id = reach_client_id(ss->live.reach),
 		.asks = ask.brokers,
+		.is_alone = !ask.zookeeper || ask.only_brokers,
 		.once = reads_once(opt, ask),
 		.patience_ms = ask.patience_ms,
 		.awaits_brokers = ask.zookeeper && bs->n == 0,

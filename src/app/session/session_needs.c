@@ -77,8 +77,7 @@ void live_pass_needs(struct session *ss)
 	if (li->kafka == NULL)
 		return;
 	needs->has_controller = cl->mode == MODE_ZOOKEEPER &&
-		fact_is_confirmed(cl, &cl->controller_fact) &&
-		cl->controller.broker != BROKER_NONE;
+		fact_is_confirmed(cl, &cl->controller_fact) && cl->controller.broker != BROKER_NONE;
 	needs->controller = cl->controller.broker;
 	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */

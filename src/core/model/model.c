@@ -411,8 +411,26 @@ static void (*const handlers[])(struct model *md, struct event *ev) = {
 	[EV_APPRAISAL] = on_outcome, [EV_OUTCOME] = on_outcome,
 };
 
+static void take_doubt(struct model *md, const struct event *ev)
+{
+	struct cluster *cl = &md->cl;
+	bool was_overdue = cl->is_overdue, lacked_controller = cl->lacks_controller;
+
+	if (ev->kind == EV_REASSIGNING)
+		cl->lacks_controller = ev->doubt == DOUBT_CONTROLLER;
+	if (ev->doubt == DOUBT_ZOOKEEPER) {
+		cl->is_overdue = true;
+		md->overdue_kind = ev->kind;
+	} else if (ev->know == KNOW_PRESENT && ev->kind == md->overdue_kind) {
+		cl->is_overdue = false;
+	}
+	if (cl->is_overdue != was_overdue || cl->lacks_controller != lacked_controller)
+		md->bits |= CHG_CONN | CHG_CLUSTER;
+}
+
 static void apply(struct model *md, struct event *ev)
 {
+	take_doubt(md, ev);
 	assert(ev->kind < sizeof(handlers) / sizeof(handlers[0]));
 	handlers[ev->kind](md, ev);
 }

@@ -26,6 +26,7 @@ struct model {
 	bool has_zk_offset;
 	wall_ms first_topic_id;  /* the earliest mtime of a topic node with an id; {0} none */
 	uint32_t serial;         /* of the newest identity */
+	uint8_t overdue_kind;    /* of the event that set cl.is_overdue */
 	uint32_t bits;            /* CHG_* */
 	struct topic **changed;   /* topics with `dirty` */
 	size_t n_changed, cap_changed;

@@ -27,6 +27,8 @@ static enum poll_kind poll_of(const struct event *ev)
 	return kind;
 }
 
+static const char *const doubt_words[] = { [DOUBT_NONE] = "none", [DOUBT_ZOOKEEPER] = "zookeeper", [DOUBT_CONTROLLER] = "controller" };
+
 static bool has_body(const struct event *ev)
 {
 	return ev->raw && ev->raw->data && ev->raw->len <= TRACE_BODY_MAX_BYTES;
@@ -68,6 +70,8 @@ static void put_answer(json_t *obj, const struct event_raw *raw)
 	json_put(obj, "version", json_integer(raw->version));
 	if (raw->is_all)
 		json_put(obj, "all", json_true());
+	if (raw->is_alone)
+		json_put(obj, "alone", json_true());
 	strbuf_init(&b64);
 	base64_write(&b64, raw->data, raw->len);
 	json_put(obj, "body64", json_text(b64.s));
@@ -83,6 +87,8 @@ static void put_rc(json_t *obj, const struct event *ev)
 	json_put(obj, "rc", json_text(trace_rc_words[rc]));
 	if (why)
 		json_put(obj, "why", json_text(why));
+	if (ev->doubt != DOUBT_NONE)
+		json_put(obj, "doubt", json_text(doubt_words[ev->doubt]));
 }
 
 void trace_brokers_put(json_t *obj, const struct event *ev)
@@ -150,12 +156,14 @@ static struct event *answer_of(struct poll_answer an, const struct strbuf *body,
 	ev = poll_decode(&an, err);
 	if (ev)
 		event_keep_answer(ev, wire_api_get(api)->key, an.version, an.poll == POLL_METADATA, body->s, body->len);
+	if (ev)
+		ev->raw->is_alone = an.is_alone;
 	return ev;
 }
 
 static struct event *read_answer(const json_t *obj, int32_t broker, mono_ms seen, wall_ms wall, struct err *err)
 {
-	struct poll_answer an = { .broker = broker, .seen = seen, .seen_wall = wall };
+	struct poll_answer an = { .broker = broker, .seen = seen, .seen_wall = wall, .is_alone = json_is_true(json_object_get(obj, "alone")) };
 	const char *s, *what = NULL;
 	struct event *ev = NULL;
 	struct strbuf body;
@@ -184,8 +192,10 @@ static struct event *read_rc(const json_t *obj, enum event_kind kind, int32_t br
 {
 	const char *why = NULL;
 	struct event *ev;
-	size_t rc;
+	size_t rc, doubt = DOUBT_NONE;
 
+	if (json_object_get(obj, "doubt") && !trace_need_word(obj, "doubt", doubt_words, TRACE_N_WORDS(doubt_words), &doubt, err))
+		return NULL;
 	if (!trace_need_word(obj, "rc", trace_rc_words, TRACE_N_WORDS(trace_rc_words), &rc, err) || !json_opt_str(obj, "why", &why, err))
 		return NULL;
 	if (rc == ZNODE_OK && kind != EV_BROKERS_ASKED) {
@@ -195,6 +205,7 @@ static struct event *read_rc(const json_t *obj, enum event_kind kind, int32_t br
 	if (rc != ZNODE_OK && rc != ZNODE_ABSENT && !why)
 		why = "could not be queried";
 	ev = event_of_broker(kind, broker, rc == ZNODE_OK || rc == ZNODE_ABSENT ? NULL : why, seen, wall);
+	ev->doubt = (uint8_t)doubt;
 	if (rc == ZNODE_ABSENT)
 		ev->know = KNOW_ABSENT;
 	return ev;

@@ -22,7 +22,7 @@
 #include "io/clock.h"
 #include "kafka_outcome.h"
 #include "kclient_parts.h"
-#include "kconn.h"
+#include "request.h"
 #include "io/net/net.h"
 #include "wire/code.h"
 #include "wire/metadata.h"
@@ -321,7 +321,7 @@ static bool send_who(struct kafka_write *kw, struct err *err)
 	struct kclient *kc = kw->kc;
 	int16_t version;
 
-	if (!kconn_choose(kw->conn, WIRE_METADATA, &version, err))
+	if (!request_choose(kc, kw->conn, WIRE_METADATA, &version, err))
 		return false;
 	wire_metadata_encode(kconn_begin(kw->conn, WIRE_METADATA, version), version, (const char *const[]){ NULL }, 0);
 	kw->step = KWRITE_ASKED_WHO;

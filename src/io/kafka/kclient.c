@@ -14,6 +14,7 @@
 #include "base/thread.h"
 #include "core/cluster/event.h"
 #include "core/settings/client_config.h"
+#include "guarded.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "kclient_parts.h"
@@ -67,8 +68,9 @@ static void take_inbox(struct kclient *kc)
 	if (kc->is_passed_new) {
 		kc->is_list_new |= kc->passed.has_brokers != kc->needs.has_brokers ||
 			!address_list_equal(&kc->passed.brokers, &kc->needs.brokers);
+		schedule_follow(kc->polls, &kc->passed);
+		schedule_compare(kc->polls, &kc->needs, &kc->passed);
 		needs_copy(&kc->needs, &kc->passed);
-		schedule_follow(kc->polls, &kc->needs);
 	}
 	kc->is_passed_new = false;
 	if (kc->write)
@@ -107,6 +109,7 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 	if (kc->write)
 		n += kafka_write_poll(kc->write, &kc->fds[n], &write_due);
 	until = mono_earliest(until, write_due);
+	n += guarded_poll(kc->guard, &kc->fds[n], &until);
 	if (is_held)
 		until = mono_earliest(until, (mono_ms){ kc->now.ms + FULL_WAIT_MS });
 	else
@@ -127,6 +130,7 @@ static void thread_main(void *arg)
 {
 	struct kclient *kc = arg;
 
+	kc->guard = guarded_new(kc);
 	kc->is_list_new = kc->bootstrap.n > 0;
 	while (!atomic_load(&kc->stop)) {
 		bool is_held;
@@ -144,6 +148,7 @@ static void thread_main(void *arg)
 		klogin_turn(kc, kc->write ? kafka_write_conn(kc->write) : NULL);
 		if (kc->is_list_new)
 			continue;
+		guarded_turn(kc->guard);
 		if (!is_held)
 			kasks_send(kc);
 		kasks_settle(kc);
@@ -151,6 +156,7 @@ static void thread_main(void *arg)
 	}
 	if (kc->write)
 		kafka_write_end(kc->write);
+	guarded_free(&kc->guard);
 	klinks_free(kc);
 }
 
@@ -178,10 +184,16 @@ static unsigned polls_of(const struct kclient_options *opt)
 	unsigned polls = opt->n_bootstrap > 0 ? ASK_METADATA : 0;
 
 	for (int k = 0; k < POLL_KINDS; k++) {
-		if (!(opt->asks & (1u << k | poll_types[k]->asked_with)))
+		const struct poll_type *type = poll_types[k];
+
+		if (!(opt->asks & (1u << k | type->asked_with)) ||
+			(type->is_only_alone && !opt->is_alone) ||
+			(type->needs_operate && !opt->may_write))
 			continue;
 		/* Metadata names the controller. */
-		polls |= 1u << k | (poll_types[k]->target == POLL_TO_CONTROLLER ? ASK_METADATA : 0);
+		polls |= 1u << k |
+			(type->target == POLL_TO_CONTROLLER || type->needs_zookeeper ? ASK_METADATA
+										     : 0);
 	}
 	return polls;
 }
@@ -200,7 +212,9 @@ static void copy_options(struct kclient *kc, const struct kclient_options *opt)
 	const char *client_id = opt->client_id ? opt->client_id : opt->config->client_id;
 
 	kc->opt = *opt;
-	kc->times = opt->times ? *opt->times : poll_times_usual();
+	kc->times = opt->times  ? *opt->times
+		: opt->is_alone ? poll_times_alone()
+				: poll_times_usual();
 	kc->client_id = mem_strdup_or_null(client_id);
 	for (size_t i = 0; i < opt->n_bootstrap; i++)
 		address_list_add(&kc->bootstrap, schedule_bootstrap_id(i), opt->bootstrap[i].host,

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Sends the polls that are due, and turns their answers and failures into events. */
-#include <assert.h>
-
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/client_config.h"
+#include "guarded.h"
 #include "io/clock.h"
 #include "kclient_parts.h"
-#include "kconn.h"
+#include "request.h"
 
 enum { SILENT_TIMES_LAST = 3, SILENT_LATE_MS = 1000 };
 
@@ -36,6 +35,16 @@ static void tell_unreadable(
 		kc, event_of_broker(poll_event_kind(kind), broker, why, kc->now, clock_wall()));
 }
 
+static void doubt_controller(
+	struct kclient *kc, enum poll_kind kind, int32_t broker, const char *why)
+{
+	struct event *ev =
+		event_of_broker(poll_event_kind(kind), broker, why, kc->now, clock_wall());
+
+	ev->doubt = kc->opt.is_alone ? DOUBT_CONTROLLER : DOUBT_NONE;
+	kclient_emit(kc, ev);
+}
+
 static void tell_no_controller(struct kclient *kc, enum poll_kind kind)
 {
 	const struct klink *ln = klink_find(kc, kc->controller);
@@ -50,7 +59,7 @@ static void tell_no_controller(struct kclient *kc, enum poll_kind kind)
 	else
 		str_printf(why, sizeof(why), "the controller is broker %d, which is not registered",
 			(int)kc->controller);
-	tell_unreadable(kc, kind, kc->controller, why);
+	doubt_controller(kc, kind, kc->controller, why);
 }
 
 /* Without an error, no connection was tried: the needs omit brokers without a usable listener. */
@@ -113,6 +122,8 @@ static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 	if (!ma->is_all)
 		return;
 	kc->has_metadata = true;
+	if (kc->opt.is_alone)
+		guarded_take_metadata(kc->guard, md);
 	if (kc->needs.brokers.n > 0 || md->n_brokers == 0)
 		return;
 	address_list_clear(&kc->told);
@@ -132,7 +143,7 @@ static void on_no_event(struct kask *as, const struct err *err)
 
 	if (err->code == ERR_NOT_FOUND) {
 		if (!schedule_not_controller(kc->polls, as->kind, ln->id, kc->now))
-			tell_unreadable(
+			doubt_controller(
 				kc, as->kind, ln->id, "the controller is moving to another broker");
 		return;
 	}
@@ -245,67 +256,20 @@ static void note_answer(struct kask *as)
 static void on_answer(void *ctx, const struct kconn_answer *an)
 {
 	struct kask *as = ctx;
-	struct kclient *kc = as->ln->kc;
-	struct poll_answer ka = { .poll = as->kind,
-		.version = an->version,
-		.broker = klink_broker(as->ln),
-		.rd = an->rd };
-	const uint8_t *body;
+	struct err err = { 0 };
 	struct event *ev;
-	struct err err;
-	dur_ms throttle;
-	size_t n;
 
 	as->is_out = false;
 	if (an->err) {
 		as->ln->has_lost = true; /* kclient_links handles the lost connection */
 		return;
 	}
-	kc->now = clock_mono();
-	ka.seen = kc->now;
-	ka.seen_wall = clock_wall();
-	ka.round_trip = mono_since(kc->now, as->asked);
-	body = an->rd->data + an->rd->at;
-	n = wire_reader_left(an->rd);
-	throttle = poll_throttle(&ka);
-	err_init(&err);
-	ev = poll_decode(&ka, &err);
-	if (ev && kc->opt.keep_raw)
-		event_keep_answer(ev, wire_api_get(an->api)->key, an->version,
-			as->kind == POLL_METADATA, body, n);
+	ev = request_decode(as->ln->kc, as->kind, as->ln->id, as->asked, an, &err);
 	note_answer(as);
-	if (throttle > 0)
-		log_put(LOG_INFO, "kclient",
-			"%s: the request quota is exceeded. kafops sends nothing for %lld ms",
-			kconn_name(as->ln->conn), (long long)throttle);
-	schedule_throttled(kc->polls, as->ln->id, throttle, kc->now);
 	if (ev)
 		on_event(as, ev, an->n);
 	else
 		on_no_event(as, &err);
-}
-
-/* With more subjects than fit, each request continues where the last one stopped. */
-static void encode(struct kask *as, struct wire_writer *wr, int16_t version)
-{
-	struct kclient *kc = as->ln->kc;
-	const struct poll_subjects *all = &kc->needs.subjects[as->kind];
-	bool is_own = poll_types[as->kind]->target == POLL_TO_EACH;
-	size_t *next = is_own ? &as->next_subject : &kc->next_subject[as->kind];
-	struct poll_subject subjects[POLL_SUBJECTS_MAX];
-	const char *topics[POLL_SUBJECTS_MAX];
-	struct poll_request request = { version, as->ln->id, kclient_patience(kc), subjects, topics,
-		0 };
-
-	for (size_t i = 0; i < all->n && request.n < POLL_SUBJECTS_MAX; i++) {
-		*next %= all->n;
-		subjects[request.n] = all->v[(*next)++];
-		topics[request.n] = subjects[request.n].topic;
-		request.n += !is_own || subjects[request.n].broker == as->ln->id;
-	}
-	if (request.n < POLL_SUBJECTS_MAX)
-		*next = 0;
-	poll_types[as->kind]->encode(wr, &request);
 }
 
 /* The broker lacks the API. Reported once for each connection. */
@@ -336,16 +300,18 @@ static void ask(struct klink *ln, enum poll_kind kind)
 {
 	struct kclient *kc = ln->kc;
 	struct kask *as = &ln->asks[kind];
+	bool is_own = poll_types[kind]->target == POLL_TO_EACH;
 	int16_t version;
 	struct err err;
 
 	err_init(&err);
-	if (!kconn_choose(ln->conn, poll_types[kind]->api, &version, &err)) {
+	if (!request_choose(kc, ln->conn, poll_types[kind]->api, &version, &err)) {
 		on_unsupported(ln, kind, &err);
 		return;
 	}
 	as->asked = kc->now;
-	encode(as, kconn_begin(ln->conn, poll_types[kind]->api, version), version);
+	request_encode(kc, kind, ln->id, is_own ? &as->next_subject : &kc->next_subject[kind],
+		ln->conn, version);
 	if (!kconn_send(ln->conn, kc->now, kclient_patience(kc), on_answer, as, &err)) {
 		log_put(LOG_WARN, "kclient", "%s", err.text);
 		schedule_useless(kc->polls, kind, ln->id, kc->now);
@@ -361,9 +327,9 @@ void kasks_send(struct kclient *kc)
 	int32_t id;
 
 	while (schedule_next(kc->polls, kc->now, &kind, &id)) {
-		struct klink *ln = klink_find(kc, id);
-
-		assert(ln && ln->conn);
-		ask(ln, kind);
+		if (poll_types[kind]->needs_zookeeper)
+			guarded_begin(kc->guard, kind);
+		else
+			ask(klink_find(kc, id), kind);
 	}
 }

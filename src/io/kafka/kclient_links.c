@@ -263,7 +263,7 @@ size_t klinks_poll(struct kclient *kc, size_t at, mono_ms *until)
 	size_t n = at;
 
 	*until = (mono_ms){ 0 };
-	array_reserve(kc->fds, kc->cap_fds, at + (kc->n_links + 1) * NET_FDS_MAX); /* one more for kafka_write's */
+	array_reserve(kc->fds, kc->cap_fds, at + (kc->n_links + 2) * NET_FDS_MAX); /* also for kafka_write and guarded */
 	for (size_t i = 0; i < kc->n_links; i++) {
 		const struct klink *ln = kc->links[i];
 		mono_ms due = { 0 };

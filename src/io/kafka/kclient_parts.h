@@ -80,6 +80,7 @@ struct kclient {
 	/* The kafka thread's. */
 	mono_ms now;
 	struct schedule *polls;
+	struct guarded *guard;
 	struct klink **links;
 	size_t n_links;
 	struct needs needs;       /* without brokers in it, `told` and the bootstrap servers count */

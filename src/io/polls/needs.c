@@ -50,7 +50,8 @@ static bool subjects_equal(const struct poll_subjects *a, const struct poll_subj
 {
 	for (size_t i = 0; a->n == b->n && i < a->n; i++)
 		if (poll_subject_cmp(&a->v[i], &b->v[i]) != 0 ||
-			a->v[i].hot_until.ms != b->v[i].hot_until.ms)
+			a->v[i].hot_until.ms != b->v[i].hot_until.ms ||
+			a->v[i].version != b->v[i].version)
 			return false;
 	return a->n == b->n;
 }

@@ -93,7 +93,9 @@ void timer_plan(struct timer *timer, bool spreads, uint64_t *seed)
 
 	if (spreads)
 		wait = dur_longer(wait / 2 + random_up_to(wait / 2, seed), timer->wait);
-	timer->due = (mono_ms){ timer->sent.ms + pace_align(timer->sent, wait, usual) };
+	wait = pace_align(timer->sent, wait, usual);
+	timer->due =
+		(mono_ms){ timer->sent.ms + dur_longer(wait, timer->pace->slow ? timer->wait : 0) };
 }
 
 void timer_note_change(struct timer *timer, mono_ms now)

@@ -75,7 +75,9 @@ struct event *poll_error(
 	struct err why;
 
 	if (wire_code_act(code) == WIRE_ACT_FORBIDDEN)
-		return poll_event(answer, type->forbidden);
+		return poll_event(answer,
+			answer->is_alone && type->forbidden_alone ? type->forbidden_alone
+								  : type->forbidden);
 	if (wire_code_act(code) == WIRE_ACT_CONTROLLER && type->target == POLL_TO_CONTROLLER) {
 		err_set(err, ERR_NOT_FOUND, "broker %d is not the controller", (int)answer->broker);
 		return NULL;

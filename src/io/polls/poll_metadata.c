@@ -4,7 +4,7 @@
 #include "io/polls/poll.h"
 #include "wire/metadata.h"
 
-enum { BYTES_PER_S = 100 * 1000 };
+enum { BYTES_PER_S = 100 * 1000, ALONE_BYTES_PER_S = 500 * 1000 };
 
 static void encode_all(struct wire_writer *wr, const struct poll_request *request)
 {
@@ -36,6 +36,7 @@ const struct poll_type poll_metadata = {
 	.api = WIRE_METADATA,
 	.target = POLL_TO_ANY,
 	.pace = { .every = 5000, .bytes_per_s = BYTES_PER_S, .quiet_bytes_per_s = 25 * 1000 },
+	.pace_alone = { .every = 1000, .slow = 20, .bytes_per_s = ALONE_BYTES_PER_S },
 	.throttles_since = 6,
 	.encode = encode_all,
 	.decode = decode,
@@ -46,6 +47,7 @@ const struct poll_type poll_topics = {
 	.target = POLL_TO_ANY,
 	.when = POLL_BETWEEN_METADATA,
 	.pace = { .every = 5000, .bytes_per_s = BYTES_PER_S },
+	.pace_alone = { .every = 1000, .bytes_per_s = ALONE_BYTES_PER_S },
 	.asked_with = ASK_METADATA,
 	.encode = encode_named,
 	.decode = decode,

@@ -64,10 +64,16 @@ const struct poll_type poll_reassigning = {
 	.api = WIRE_LIST_REASSIGNMENTS,
 	.target = POLL_TO_CONTROLLER,
 	.pace = { .every = 5000 },
+	.pace_alone = { .every = 2000, .bytes_per_s = 500 * 1000 },
+	/* Metadata alone shows a replica that is being added as out of sync. */
+	.follows_metadata = true,
 	.is_optional = true, /* before Kafka 2.4 */
 	.forbidden =
 		"no permission for ListPartitionReassignments (needs DESCRIBE on the cluster). "
 		"kafops reads reassignments only from ZooKeeper",
+	.forbidden_alone =
+		"no permission for ListPartitionReassignments (needs DESCRIBE on the cluster). "
+		"Reassignments stay unknown",
 	.encode = encode,
 	.decode = decode,
 };

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "io/polls/schedule.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
+
+enum { HICCUP_MS = 250, HICCUP_TIMES = 4 };
 
 /* One poll, at one broker or for the cluster. */
 struct slot {
@@ -11,8 +14,10 @@ struct slot {
 	struct timer timer;
 	struct polled_broker *owner; /* NULL: the cluster's */
 	int32_t at;                  /* the broker that has the open request */
-	int n_not_controller;        /* such answers in the first round */
-	bool is_open, is_first_over, is_given_up;
+	int n_not_controller;        /* such answers in a row */
+	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
+	dur_ms took;                 /* the last answer */
+	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
 };
 
 struct polled_broker {
@@ -56,11 +61,28 @@ struct poll_times poll_times_usual(void)
 		.tell = 5000,
 		.silent = 5000,
 		.unread = 5000,
+		.overdue = 5000,
 	};
 
 	for (int k = 0; k < POLL_KINDS; k++)
 		times.pace[k] = poll_types[k]->pace;
 	return times;
+}
+
+struct poll_times poll_times_alone(void)
+{
+	struct poll_times times = poll_times_usual();
+
+	times.is_alone = true;
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (poll_types[k]->pace_alone.every)
+			times.pace[k] = poll_types[k]->pace_alone;
+	return times;
+}
+
+static bool is_guarded(const struct slot *slot)
+{
+	return poll_types[slot->kind]->needs_zookeeper;
 }
 
 static bool is_bootstrap(const struct polled_broker *br)
@@ -99,7 +121,17 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 	bool is_quiet = sched->quiet_from.ms && timer->sent.ms >= sched->quiet_from.ms &&
 		(slot->owner || timer->wait > sched->times.pace[POLL_TOPICS].every);
 
+	if (slot->n_left > 0 && !slot->is_refused)
+		return (mono_ms){ 0 };
 	return timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
+}
+
+static bool is_guard_busy(const struct schedule *sched)
+{
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (poll_types[k]->needs_zookeeper && sched->cluster[k].is_open)
+			return true;
+	return false;
 }
 
 static bool is_due(const struct schedule *sched, const struct slot *slot, mono_ms now)
@@ -111,8 +143,13 @@ static bool is_due(const struct schedule *sched, const struct slot *slot, mono_m
 	if (when == POLL_ON_DEMAND)
 		return sched->seeks_controller && is_watched && !slot->is_open;
 	if (slot->is_open || !(sched->polls >> slot->kind & 1) ||
-		(slot->is_first_over && (sched->once || !is_watched)) ||
-		(when != POLL_ALWAYS && !slot->timer.has_subjects))
+		(slot->is_first_over && slot->n_left == 0 && (sched->once || !is_watched)))
+		return false;
+	/* Without ZooKeeper, Metadata of no topic still shows the brokers and the controller. */
+	if (when != POLL_ALWAYS && !slot->timer.has_subjects &&
+		!(when == POLL_BETWEEN_METADATA && sched->times.is_alone && !sched->once))
+		return false;
+	if (is_guarded(slot) && (!has_metadata(sched) || is_guard_busy(sched)))
 		return false;
 	if (when == POLL_BETWEEN_METADATA &&
 		(!is_watched || !has_metadata(sched) ||
@@ -149,7 +186,10 @@ static int32_t latest_controller(const struct schedule *sched)
 
 static int preference(const struct schedule *sched, const struct polled_broker *br)
 {
-	return is_bootstrap(br) ? 0 : br->id == latest_controller(sched) ? 2 : 1;
+	/* Brokers' caches differ, so the model would jump back and forth between them. */
+	bool was_last = sched->times.is_alone && br->id == sched->cluster[POLL_METADATA].at;
+
+	return is_bootstrap(br) ? 0 : br->id == latest_controller(sched) ? 3 : was_last ? 2 : 1;
 }
 
 static struct polled_broker *best_connected(const struct schedule *sched, mono_ms now)
@@ -205,7 +245,7 @@ bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now)
 		const struct slot *slot =
 			target == POLL_TO_EACH ? &br->slots[k] : &sched->cluster[k];
 
-		if (!is_due(sched, slot, now))
+		if (poll_types[k]->needs_zookeeper || !is_due(sched, slot, now))
 			continue;
 		if (!is_bootstrap(br) && target_of(sched, slot) == br)
 			return true;
@@ -214,6 +254,29 @@ bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now)
 			return true;
 	}
 	return false;
+}
+
+static void hasten_followers(struct schedule *sched, mono_ms now)
+{
+	for (int k = 0; k < POLL_KINDS; k++) {
+		struct timer *timer = &sched->cluster[k].timer;
+		dur_ms least = dur_longer(timer->wait, timer->pace->every / 4);
+
+		if (poll_types[k]->follows_metadata && mono_since(now, timer->sent) >= least)
+			timer->due = (mono_ms){ 0 };
+	}
+}
+
+static void open_slot(struct schedule *sched, struct slot *slot, int32_t id, mono_ms now)
+{
+	slot->is_open = true;
+	slot->timer.sent = now;
+	slot->at = id;
+	if (poll_types[slot->kind]->when == POLL_SWEEP) {
+		size_t n = slot->n_left > 0 ? slot->n_left : slot->n_subjects;
+
+		slot->n_left = n > POLL_SUBJECTS_MAX ? n - POLL_SUBJECTS_MAX : 0;
+	}
 }
 
 bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id)
@@ -226,12 +289,14 @@ bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, in
 			continue;
 		br = poll_types[slot->kind]->target == POLL_TO_ANY ? best_connected(sched, now)
 								   : target_of(sched, slot);
-		if (!br || !takes_requests(br, now))
+		if (is_guarded(slot) ? br && now.ms < br->throttled_until.ms
+				     : !br || !takes_requests(br, now))
 			continue;
-		slot->is_open = true;
-		slot->timer.sent = now;
 		*kind = slot->kind;
-		*id = slot->at = br->id;
+		*id = is_guarded(slot) ? BROKER_NONE : br->id;
+		open_slot(sched, slot, *id, now);
+		if (sched->times.is_alone && poll_whole(*kind) == POLL_METADATA)
+			hasten_followers(sched, now);
 		return true;
 	}
 	return false;
@@ -261,6 +326,20 @@ mono_ms schedule_deadline(const struct schedule *sched, mono_ms now)
 
 /* ---- answers and connections ---- */
 
+/* The least time between two requests, by how long the answer took. */
+static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, dur_ms took)
+{
+	/* The answer may have waited for another process, or for ZooKeeper's return. */
+	if (is_guarded(slot))
+		return 0;
+	if (!slot->timer.pace->slow)
+		return took * sched->times.slow;
+	/* One pause of the broker must not freeze the view for minutes. */
+	if (slot->is_first_over)
+		took = dur_sooner(took, dur_longer(slot->took * HICCUP_TIMES, HICCUP_MS));
+	return (took + 1) * slot->timer.pace->slow; /* times are rounded down */
+}
+
 void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
 	bool is_refused, mono_ms now)
 {
@@ -268,18 +347,23 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	int64_t rate = sched->times.pace[kind].bytes_per_s;
 	struct timer *timer;
 
-	if (!slot || !slot->is_open || slot->at != id)
+	if (!slot || !slot->is_open || (slot->at != id && !is_guarded(slot)))
 		return;
 	timer = &slot->timer;
 	sched->bytes[kind] -= timer->bytes;
 	timer->bytes = is_refused ? 0 : bytes;
 	sched->bytes[kind] += timer->bytes;
 	timer->wait = dur_longer(rate ? (int64_t)bytes * 1000 / rate : 0,
-		mono_since(now, timer->sent) * sched->times.slow);
+		rest_after(sched, slot, mono_since(now, timer->sent)));
+	slot->took = mono_since(now, timer->sent);
+	slot->is_refused = is_refused;
+	slot->n_not_controller = 0;
+	if (is_refused)
+		slot->n_left = 0;
 	if (is_refused)
 		timer->wait = dur_longer(timer->wait, sched->times.refused);
 	timer_plan(timer, slot->owner && !slot->is_first_over, &sched->seed);
-	slot->is_open = slot->is_given_up = false;
+	slot->is_open = slot->is_overdue = slot->is_given_up = false;
 	slot->is_first_over = true;
 	if (kind == POLL_METADATA)
 		sched->begun = (mono_ms){ 0 };
@@ -299,6 +383,27 @@ void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, m
 	}
 }
 
+void schedule_failed(struct schedule *sched, enum poll_kind kind, mono_ms now)
+{
+	sched->cluster[kind].n_left = 0;
+	sched->cluster[kind].timer.sent = now;
+	schedule_answered(sched, kind, BROKER_NONE, 0, false, now);
+}
+
+unsigned schedule_overdue(struct schedule *sched)
+{
+	unsigned held = 0;
+
+	for (int k = 0; k < POLL_KINDS; k++) {
+		struct slot *slot = &sched->cluster[k];
+
+		slot->is_overdue = is_guarded(slot) &&
+			(slot->is_open || (slot->timer.has_subjects && (sched->polls >> k & 1)));
+		held |= (unsigned)slot->is_overdue << k;
+	}
+	return held;
+}
+
 void schedule_throttled(struct schedule *sched, int32_t id, dur_ms wait, mono_ms now)
 {
 	struct polled_broker *br = find(sched, id);
@@ -312,11 +417,14 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 {
 	struct slot *slot = &sched->cluster[kind], *metadata = &sched->cluster[POLL_METADATA];
 	bool is_first = !slot->is_first_over;
+	int times = slot->n_not_controller + 1;
 
+	slot->n_left = 0;
 	schedule_answered(sched, kind, id, 0, false, now);
+	slot->n_not_controller = times;
 	if (sched->controller == id)
 		sched->controller = BROKER_NONE;
-	if (is_first && ++slot->n_not_controller > 1)
+	if (is_first && times > 1)
 		return false;
 	if (is_first) {
 		slot->is_first_over = metadata->is_first_over = false;
@@ -326,7 +434,7 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 		metadata->timer.due = (mono_ms){ 0 };
 	else
 		sched->seeks_controller = true;
-	return true;
+	return times == 1 || !sched->times.is_alone;
 }
 
 /* The requests that are open at this broker will get no answer, so they are due again. */
@@ -339,7 +447,9 @@ static void recall(struct schedule *sched, int32_t id, mono_ms now)
 		if (!slot->is_open || slot->at != id)
 			continue;
 		slot->is_open = false;
-		if (slot->is_first_over)
+		if (poll_types[slot->kind]->when == POLL_SWEEP)
+			slot->n_left = slot->n_subjects;
+		if (slot->is_first_over && !sched->times.is_alone)
 			slot->timer.wait = dur_longer(slot->timer.wait, wait);
 		if (slot->owner)
 			slot->timer.due = (mono_ms){ 0 };
@@ -351,7 +461,12 @@ static bool is_awaited(const struct schedule *sched, const struct slot *slot)
 {
 	enum poll_when when = poll_types[slot->kind]->when;
 
-	return !slot->is_first_over && (sched->polls >> slot->kind & 1) &&
+	if (when == POLL_SWEEP)
+		return sched->once && (sched->polls >> slot->kind & 1) && !slot->is_overdue &&
+			!slot->is_refused &&
+			(slot->is_open || slot->n_left > 0 ||
+				(!slot->is_first_over && slot->n_subjects > 0));
+	return !slot->is_overdue && !slot->is_first_over && (sched->polls >> slot->kind & 1) &&
 		(when == POLL_ALWAYS ||
 			(when == POLL_WITH_SUBJECTS && sched->once && slot->timer.has_subjects));
 }
@@ -372,6 +487,7 @@ unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link,
 			slot->timer.due = (mono_ms){ 0 };
 		if (link == LINK_FAILED && slot->owner && is_awaited(sched, slot)) {
 			given_up |= 1u << k;
+			slot->n_left = 0;
 			slot->is_first_over = true;
 		}
 	}
@@ -388,7 +504,7 @@ unsigned schedule_give_up(struct schedule *sched)
 		struct slot *slot = sched->slots[i];
 		const struct polled_broker *br;
 
-		if (slot->owner || slot->is_open || !is_awaited(sched, slot))
+		if (slot->owner || slot->is_open || is_guarded(slot) || !is_awaited(sched, slot))
 			continue;
 		br = target_of(sched, slot);
 		if (poll_types[slot->kind]->target == POLL_TO_ANY
@@ -396,6 +512,7 @@ unsigned schedule_give_up(struct schedule *sched)
 				: !has_metadata(sched) || (br && !br->has_failed))
 			continue;
 		slot->is_first_over = slot->is_given_up = true;
+		slot->n_left = 0;
 		given_up |= 1u << slot->kind;
 	}
 	return given_up;
@@ -493,15 +610,18 @@ void schedule_brokers(struct schedule *sched, const int32_t *ids, size_t n, mono
 
 static void follow_subjects(struct slot *slot, const struct poll_subjects *subjects)
 {
-	slot->timer.has_subjects = false;
+	slot->n_subjects = 0;
 	slot->timer.hot_until = (mono_ms){ 0 };
 	for (size_t i = 0; i < subjects->n; i++) {
 		if (slot->owner && subjects->v[i].broker != slot->owner->id)
 			continue;
-		slot->timer.has_subjects = true;
+		slot->n_subjects++;
 		slot->timer.hot_until =
 			mono_latest(slot->timer.hot_until, subjects->v[i].hot_until);
 	}
+	slot->timer.has_subjects = slot->n_subjects > 0;
+	if (slot->n_left > slot->n_subjects)
+		slot->n_left = slot->n_subjects;
 }
 
 void schedule_follow(struct schedule *sched, const struct needs *needs)
@@ -515,6 +635,29 @@ void schedule_follow(struct schedule *sched, const struct needs *needs)
 
 		slot->timer.is_often = needs->often & often;
 		follow_subjects(slot, &needs->subjects[slot->kind]);
+	}
+}
+
+static bool is_new(const struct poll_subject *subject, const struct poll_subjects *old)
+{
+	const struct poll_subject *found = old->n > 0
+		? bsearch(subject, old->v, old->n, sizeof(*subject), poll_subject_cmp)
+		: NULL;
+
+	return !found || found->version != subject->version;
+}
+
+void schedule_compare(struct schedule *sched, const struct needs *old, const struct needs *needs)
+{
+	for (enum poll_kind k = 0; k < POLL_KINDS; k++) {
+		const struct poll_subjects *subjects = &needs->subjects[k];
+
+		for (size_t i = 0; poll_types[k]->when == POLL_SWEEP && i < subjects->n; i++) {
+			struct slot *slot = find_slot(sched, k, subjects->v[i].broker);
+
+			if (slot && is_new(&subjects->v[i], &old->subjects[k]))
+				slot->n_left = slot->n_subjects;
+		}
 	}
 }
 

@@ -139,7 +139,7 @@ static void brokers_too_old_for_us_are_told(void **state)
 		else if (ev->kind != EV_LINK)
 			assert_int_equal(ev->know, KNOW_UNREADABLE);
 		if (ev->kind == EV_METADATA)
-			assert_non_null(strstr(ev->why, "Metadata: the broker supports versions 0 to 2, kafops supports 4 to 9 and 12"));
+			assert_non_null(strstr(ev->why, "Metadata: the broker supports versions 0 to 2, kafops supports 4 to 12"));
 		if (ev->kind == EV_DISKS || ev->kind == EV_BROKER_SETTINGS)
 			assert_non_null(strstr(ev->why, "the broker doesn't support it"));
 		n_metadata += ev->kind == EV_METADATA;

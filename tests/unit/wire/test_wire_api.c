@@ -30,7 +30,7 @@ static const struct chosen {
 	enum wire_api api;
 	int v11, v25, v28, v39; /* -1: none */
 } chosen[] = {
-	{ WIRE_METADATA, 5, 9, 9, 12 },
+	{ WIRE_METADATA, 5, 9, 11, 12 },
 	{ WIRE_SASL_HANDSHAKE, 1, 1, 1, 1 },
 	{ WIRE_API_VERSIONS, 1, 3, 3, 3 },
 	{ WIRE_DELETE_TOPICS, 1, 4, 5, 5 },
@@ -81,7 +81,7 @@ static void without_a_common_version_a_sentence_says_why(void **unused)
 	static const struct wire_range future[] = { { 3, 13, 15 }, { 35, 5, 6 } };
 	static const struct wire_range old[] = { { 3, 0, 3 }, { 46, 0, -1 } };
 
-	assert_none(WIRE_METADATA, future, 2, "Metadata: the broker supports versions 13 to 15, kafops supports 4 to 9 and 12");
+	assert_none(WIRE_METADATA, future, 2, "Metadata: the broker supports versions 13 to 15, kafops supports 4 to 12");
 	assert_none(WIRE_DESCRIBE_LOG_DIRS, future, 2, "DescribeLogDirs: the broker supports versions 5 to 6, kafops supports 0 to 4");
 	assert_none(WIRE_LIST_REASSIGNMENTS, old, 2, "ListPartitionReassignments: the broker supports versions 0 to -1, kafops supports 0");
 	assert_none(WIRE_LIST_REASSIGNMENTS, kafka_1_1, COUNT(kafka_1_1),
@@ -95,7 +95,7 @@ static void metadata_that_could_make_a_topic_is_not_spoken(void **unused)
 
 	for (int16_t v = INT16_MIN; v < 4; v++)
 		assert_false(wire_api_speaks(WIRE_METADATA, v));
-	assert_none(WIRE_METADATA, old, 1, "Metadata: the broker supports versions 0 to 3, kafops supports 4 to 9 and 12");
+	assert_none(WIRE_METADATA, old, 1, "Metadata: the broker supports versions 0 to 3, kafops supports 4 to 12");
 }
 
 static void versions_far_off_are_not_spoken(void **unused)

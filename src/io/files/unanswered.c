@@ -1,0 +1,280 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "io/files/unanswered.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "base/str.h"
+#include "io/files/state_dir.h"
+
+enum { ENTRIES_MAX = 64, LINE_MAX_BYTES = 64 };
+
+static const char header[] = "kafops-unanswered 1\n", footer[] = "end\n";
+
+struct unanswered_entry {
+	int32_t broker;
+	wall_ms sent;
+	uint64_t fingerprint;
+	bool is_excused; /* another broker has read ZooKeeper since */
+};
+
+struct unanswered_note {
+	char path[PATH_MAX];
+	int fd;
+	struct unanswered_entry v[ENTRIES_MAX];
+	size_t n;
+};
+
+/* A clock that was set back must not make a request young for ever. */
+static dur_ms age(const struct unanswered_entry *entry, wall_ms now)
+{
+	return llabs(now.ms - entry->sent.ms);
+}
+
+static bool parse_entry(char *line, struct unanswered_entry *entry)
+{
+	static const int64_t most[] = { INT32_MAX, INT64_MAX / 2, INT64_MAX, 1 };
+	int64_t fields[4];
+
+	for (size_t i = 0; i < 4; i++) {
+		const char *word = strsep(&line, " ");
+
+		if (!word || !str_to_i64(word, 0, most[i], &fields[i]))
+			return false;
+	}
+	*entry = (struct unanswered_entry){ (int32_t)fields[0], { fields[1] }, (uint64_t)fields[2],
+		fields[3] };
+	return line == NULL;
+}
+
+/* Text after the footer is left from a longer note, whose writer was killed. */
+static bool parse(struct unanswered_note *note, char *text)
+{
+	if (!str_starts(text, header))
+		return text[0] == '\0';
+	for (text += strlen(header); text && !str_starts(text, footer); note->n++)
+		if (note->n == ENTRIES_MAX || !parse_entry(strsep(&text, "\n"), &note->v[note->n]))
+			return false;
+	return text != NULL;
+}
+
+static bool find_path(struct unanswered_note *note, const char *cluster_id, struct err *err)
+{
+	struct strbuf name;
+	bool is_ok;
+
+	strbuf_init(&name);
+	strbuf_put(&name, "unanswered/");
+	state_dir_put_id(&name, cluster_id && cluster_id[0] ? cluster_id : "unknown");
+	is_ok = state_dir_path(note->path, sizeof(note->path), name.s, err);
+	strbuf_fini(&name);
+	return is_ok;
+}
+
+/* Opens, locks and reads the note. ERR_REFUSED: it is locked. Close note->fd in any case. */
+static bool load(
+	struct unanswered_note *note, const char *cluster_id, bool creates, struct err *err)
+{
+	char folder[PATH_MAX], text[(ENTRIES_MAX + 1) * LINE_MAX_BYTES];
+	ssize_t n;
+
+	note->fd = -1;
+	note->n = 0;
+	if (!find_path(note, cluster_id, err))
+		return false;
+	if (creates &&
+		!(state_dir_path(folder, sizeof(folder), "unanswered", err) &&
+			state_dir_make(folder, err)))
+		return false;
+	note->fd =
+		open(note->path, O_RDWR | O_CLOEXEC | O_NOFOLLOW | (creates ? O_CREAT : 0), 0600);
+	if (note->fd < 0)
+		return err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+	if (flock(note->fd, LOCK_EX | LOCK_NB) != 0)
+		return errno == EWOULDBLOCK
+			? err_set(err, ERR_REFUSED, "%s is locked by another process", note->path)
+			: err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+	n = pread(note->fd, text, sizeof(text) - 1, 0);
+	if (n < 0)
+		return err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+	text[n] = '\0';
+	return parse(note, text) ||
+		err_set(err, ERR_FORMAT,
+			"%s is damaged or from a newer kafops. Remove it while ZooKeeper works",
+			note->path);
+}
+
+static bool store(const struct unanswered_note *note, struct err *err)
+{
+	struct strbuf text;
+	bool is_ok;
+
+	strbuf_init(&text);
+	strbuf_put(&text, note->n > 0 ? header : "");
+	for (const struct unanswered_entry *entry = note->v; entry < note->v + note->n; entry++)
+		strbuf_printf(&text, "%" PRId32 " %" PRId64 " %" PRIu64 " %d\n", entry->broker,
+			entry->sent.ms, entry->fingerprint, entry->is_excused);
+	strbuf_put(&text, note->n > 0 ? footer : "");
+	errno = ENOSPC; /* the cause of a short write */
+	is_ok = (pwrite(note->fd, text.s, text.len, 0) == (ssize_t)text.len &&
+			ftruncate(note->fd, (off_t)text.len) == 0) ||
+		err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+	strbuf_fini(&text);
+	return is_ok;
+}
+
+static void release(struct unanswered_note *note)
+{
+	if (note->fd >= 0)
+		close(note->fd);
+}
+
+static size_t count_at(const struct unanswered_note *note, int32_t broker)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < note->n; i++)
+		n += note->v[i].broker == broker;
+	return n;
+}
+
+static void forget_old_excused(struct unanswered_note *note, wall_ms now)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < note->n; i++)
+		if (!note->v[i].is_excused || age(&note->v[i], now) < UNANSWERED_LAST_RETRY_MS)
+			note->v[n++] = note->v[i];
+	note->n = n;
+}
+
+/* The first retry comes at once, because a process may have been killed on a healthy cluster. */
+static dur_ms retry_wait(size_t n_open, size_t n_at_broker)
+{
+	dur_ms wait = 0;
+
+	if (n_at_broker >= UNANSWERED_BUDGET)
+		return UNANSWERED_LAST_RETRY_MS;
+	for (size_t i = 1; i < n_open; i++)
+		wait = dur_doubled(wait, UNANSWERED_RETRY_MS, UNANSWERED_LAST_RETRY_MS);
+	return wait;
+}
+
+static enum unanswered_verdict judge(const struct unanswered_note *note,
+	const struct unanswered_request *request, int32_t broker, struct err *err)
+{
+	size_t n_open = 0, n_at_broker = count_at(note, broker);
+	bool has_changed = true;
+	dur_ms newest = -1, oldest = 0;
+	char since[UNITS_TEXT_MAX];
+
+	for (const struct unanswered_entry *entry = note->v; entry < note->v + note->n; entry++) {
+		oldest = age(entry, request->sent) > oldest ? age(entry, request->sent) : oldest;
+		if (entry->is_excused)
+			continue;
+		n_open++;
+		newest = dur_sooner(newest, age(entry, request->sent));
+		has_changed &= entry->fingerprint != (request->fingerprint & INT64_MAX);
+	}
+	if (n_open > 0 && newest < UNANSWERED_OVERDUE_MS)
+		return UNANSWERED_WAIT;
+	if (n_at_broker < UNANSWERED_LIMIT && note->n < ENTRIES_MAX &&
+		(has_changed || newest >= retry_wait(n_open, n_at_broker)))
+		return UNANSWERED_SEND;
+	err_set(err, ERR_TIMEOUT,
+		"not queried, because a request that needs ZooKeeper has had no answer for %s, "
+		"and more would block the brokers. If ZooKeeper works again, remove %s",
+		units_dur(since, oldest), note->path);
+	return UNANSWERED_OVERDUE;
+}
+
+static enum unanswered_verdict claim(struct unanswered_note *note,
+	struct unanswered_request *request, const int32_t *brokers, size_t n, struct err *err)
+{
+	enum unanswered_verdict verdict;
+	int32_t best = brokers[0];
+
+	forget_old_excused(note, request->sent);
+	for (size_t i = 1; i < n; i++)
+		if (count_at(note, brokers[i]) < count_at(note, best))
+			best = brokers[i];
+	verdict = judge(note, request, best, err);
+	if (verdict != UNANSWERED_SEND)
+		return verdict;
+	if (best != request->broker) {
+		request->broker = best;
+		return UNANSWERED_ELSEWHERE;
+	}
+	note->v[note->n++] = (struct unanswered_entry){ best, request->sent,
+		request->fingerprint & INT64_MAX, false };
+	return store(note, err) ? UNANSWERED_SEND : UNANSWERED_FAILED;
+}
+
+enum unanswered_verdict unanswered_claim(
+	struct unanswered_request *request, const int32_t *brokers, size_t n, struct err *err)
+{
+	enum unanswered_verdict verdict;
+	struct unanswered_note note;
+
+	if (load(&note, request->cluster_id, true, err))
+		verdict = claim(&note, request, brokers, n, err);
+	else
+		verdict = err->code == ERR_REFUSED ? UNANSWERED_LOCKED : UNANSWERED_FAILED;
+	release(&note);
+	return verdict;
+}
+
+bool unanswered_clear(const struct unanswered_request *request, bool has_read_zookeeper)
+{
+	struct unanswered_note note;
+	struct err err = { 0 };
+	size_t n = 0;
+
+	if (load(&note, request->cluster_id, false, &err)) {
+		for (size_t i = 0; i < note.n; i++) {
+			struct unanswered_entry entry = note.v[i];
+
+			entry.is_excused |= has_read_zookeeper;
+			if (entry.broker != request->broker ||
+				(entry.sent.ms != request->sent.ms && !has_read_zookeeper))
+				note.v[n++] = entry;
+		}
+		note.n = n;
+		store(&note, &err); /* after a failure, the next claim reports the cause */
+	}
+	release(&note);
+	return err.code != ERR_REFUSED;
+}
+
+bool unanswered_is_open(const struct unanswered_request *request)
+{
+	struct unanswered_note note;
+	struct err err = { 0 };
+	bool is_open = !load(&note, request->cluster_id, false, &err) && err.code == ERR_REFUSED;
+
+	for (size_t i = 0; i < note.n; i++)
+		is_open |= !note.v[i].is_excused && note.v[i].sent.ms == request->sent.ms;
+	release(&note);
+	return is_open;
+}
+
+bool unanswered_is_overdue(const char *cluster_id, wall_ms now)
+{
+	struct unanswered_note note;
+	struct err err = { 0 };
+	/* A locked note may say anything. */
+	bool is_overdue = !load(&note, cluster_id, false, &err) && err.code == ERR_REFUSED;
+
+	for (size_t i = 0; i < note.n; i++)
+		is_overdue |=
+			!note.v[i].is_excused && age(&note.v[i], now) >= UNANSWERED_OVERDUE_MS;
+	release(&note);
+	return is_overdue;
+}

@@ -1,0 +1,365 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "guarded.h"
+
+#include <poll.h>
+
+#include "base/hash.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/settings/client_config.h"
+#include "io/clock.h"
+#include "io/files/unanswered.h"
+#include "io/net/net.h"
+#include "kclient_parts.h"
+#include "kconn.h"
+#include "request.h"
+
+enum { NOTE_RETRY_MS = 5, OVERDUE_CHECK_MS = 1000, EXIT_WAIT_MS = 500 };
+static const dur_ms no_timeout = INT64_MAX / 4;
+
+enum guarded_step {
+	GUARDED_IDLE,
+	GUARDED_CLAIMING, /* connecting, or waiting for the request of another process */
+	GUARDED_SENT,
+	GUARDED_OVERDUE
+};
+
+struct guarded {
+	struct kclient *kc;
+	char *cluster_id;
+	uint64_t fingerprint;
+	struct kconn *conn; /* to request.broker; NULL: none */
+	enum guarded_step step;
+	enum poll_kind kind;
+	struct unanswered_request request;
+	int32_t controller; /* when the request was sent */
+	mono_ms since;      /* of the request, or of the last look into the note */
+	mono_ms due;        /* of the next step; {0}: it comes with the connection */
+	bool must_clear;    /* the answer has come, but the note was locked */
+	bool has_read_zookeeper;
+};
+
+struct guarded *guarded_new(struct kclient *kc)
+{
+	struct guarded *guard = mem_zalloc(sizeof(*guard));
+
+	guard->kc = kc;
+	guard->request.broker = BROKER_NONE;
+	return guard;
+}
+
+/* Sums, because brokers list the same things in different orders. */
+void guarded_take_metadata(struct guarded *guard, const struct metadata *md)
+{
+	int64_t brokers = 0, epochs = 0;
+
+	for (uint32_t i = 0; i < md->n_brokers; i++)
+		brokers += (int64_t)md->brokers[i].id + 1;
+	for (uint32_t i = 0; i < md->n_topics; i++)
+		for (uint32_t k = 0; k < md->topics[i].n_partitions; k++)
+			epochs += (int64_t)md->topics[i].partitions[k].leader_epoch + 2;
+	guard->fingerprint =
+		hash_int(hash_int(hash_int(HASH_START, md->controller), brokers), epochs);
+	mem_free(&guard->cluster_id);
+	guard->cluster_id = mem_strdup_or_null(md->cluster_id);
+	guard->request.cluster_id = guard->cluster_id;
+}
+
+static void enter(struct guarded *guard, enum guarded_step step, dur_ms wait)
+{
+	guard->step = step;
+	guard->due = (mono_ms){ wait < 0 ? 0 : guard->kc->now.ms + wait };
+}
+
+static void report(struct guarded *guard, enum poll_kind kind, enum doubt doubt, const char *why)
+{
+	struct event *ev = event_of_broker(
+		poll_event_kind(kind), guard->request.broker, why, guard->kc->now, clock_wall());
+
+	log_put(LOG_WARN, "kclient", "%s: %s", poll_name(poll_whole(kind)), why);
+	ev->doubt = (uint8_t)doubt;
+	kclient_emit(guard->kc, ev);
+}
+
+/* Ends the poll without an answer. */
+static void skip(struct guarded *guard)
+{
+	schedule_failed(guard->kc->polls, guard->kind, guard->kc->now);
+	enter(guard, GUARDED_IDLE, -1);
+}
+
+static void fail(struct guarded *guard, enum doubt doubt, const char *why)
+{
+	report(guard, guard->kind, doubt, why);
+	skip(guard);
+}
+
+static void clear_note(struct guarded *guard)
+{
+	guard->must_clear = !unanswered_clear(&guard->request, guard->has_read_zookeeper);
+}
+
+static void on_answer(void *ctx, const struct kconn_answer *answer)
+{
+	struct guarded *guard = ctx;
+	struct kclient *kc = guard->kc;
+	const struct poll_type *type = poll_types[guard->kind];
+	int32_t broker = guard->request.broker;
+	struct err err = { 0 };
+	struct event *ev;
+
+	if (answer->err)
+		return; /* turn_connection gets the same error */
+	ev = request_decode(kc, guard->kind, broker, guard->since, answer, &err);
+	guard->has_read_zookeeper = ev && ev->know == KNOW_PRESENT && type->has_read_zookeeper &&
+		type->has_read_zookeeper(ev);
+	clear_note(guard);
+	enter(guard, GUARDED_IDLE, -1);
+	if (ev) {
+		schedule_answered(kc->polls, guard->kind, broker, answer->n,
+			ev->know == KNOW_UNREADABLE, kc->now);
+		kclient_emit(kc, ev);
+	} else if (err.code != ERR_NOT_FOUND) {
+		schedule_useless(kc->polls, guard->kind, broker, kc->now);
+		report(guard, guard->kind, DOUBT_NONE, err.text);
+	} else if (!schedule_not_controller(kc->polls, guard->kind, broker, kc->now)) {
+		report(guard, guard->kind, DOUBT_NONE,
+			"the controller is moving to another broker");
+	}
+}
+
+static void send_request(struct guarded *guard, int16_t version)
+{
+	struct kclient *kc = guard->kc;
+	struct err err = { 0 };
+
+	request_encode(kc, guard->kind, guard->request.broker, &kc->next_subject[guard->kind],
+		guard->conn, version);
+	guard->since = kc->now;
+	guard->controller = kc->controller;
+	if (kconn_send(guard->conn, kc->now, no_timeout, on_answer, guard, &err)) {
+		enter(guard, GUARDED_SENT, kc->times.overdue);
+		return;
+	}
+	fail(guard, DOUBT_NONE, err.text);
+	guard->has_read_zookeeper = false;
+	clear_note(guard);
+}
+
+static void connect_broker(struct guarded *guard)
+{
+	struct kclient *kc = guard->kc;
+	const struct client_config *config = kc->opt.config;
+	const struct klink *link = klink_find(kc, guard->request.broker);
+	struct kconn_where where = { .broker = link->id,
+		.host = link->host,
+		.port = link->port,
+		.tls = kc->opt.tls,
+		.login = client_protocol_has_sasl(config->protocol) ? &config->login : NULL,
+		.client_id = kc->client_id,
+		.ready_timeout_ms = kclient_patience(kc),
+		.was_answered = kc->was_answered };
+	struct err err = { 0 };
+
+	kconn_free(&guard->conn);
+	if (!klogin_may_try(kc, link->id, &err)) {
+		fail(guard, DOUBT_NONE, err.text);
+		return;
+	}
+	guard->conn = kconn_new(&where, kc->now);
+	enter(guard, GUARDED_CLAIMING, 0);
+}
+
+/* The brokers that can answer: the connected one, the controller, the others. They may repeat. */
+static size_t list_brokers(const struct guarded *guard, int32_t *ids)
+{
+	const struct kclient *kc = guard->kc;
+	bool is_any = poll_types[guard->kind]->target == POLL_TO_ANY;
+	size_t n = 0;
+
+	for (size_t i = 0; i < kc->n_links + 2; i++) {
+		const struct klink *link = i >= 2
+			? kc->links[i - 2]
+			: klink_find(kc,
+				  i == 0 && guard->conn ? guard->request.broker : kc->controller);
+
+		if (link && link->id >= 0 && link->state != LINK_FAILED && !link->is_silent &&
+			(is_any || link->id == kc->controller))
+			ids[n++] = link->id;
+	}
+	return n;
+}
+
+static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
+{
+	struct kclient *kc = guard->kc;
+	struct unanswered_request request = guard->request;
+	struct err err = { 0 };
+	int16_t version = 0;
+
+	if (!guard->conn)
+		request.broker = BROKER_NONE;
+	else if (!kconn_choose(guard->conn, poll_types[guard->kind]->api, &version, &err)) {
+		schedule_useless(kc->polls, guard->kind, request.broker, kc->now);
+		report(guard, guard->kind, DOUBT_NONE, err.text);
+		enter(guard, GUARDED_IDLE, -1);
+		return;
+	}
+	request.sent = clock_wall();
+	request.fingerprint = guard->fingerprint;
+	switch (unanswered_claim(&request, brokers, n, &err)) {
+	case UNANSWERED_SEND:
+		guard->request = request;
+		send_request(guard, version);
+		break;
+	case UNANSWERED_ELSEWHERE:
+		guard->request = request;
+		connect_broker(guard);
+		break;
+	case UNANSWERED_WAIT:
+		guard->since = kc->now;
+		enter(guard, GUARDED_CLAIMING, NOTE_RETRY_MS);
+		break;
+	case UNANSWERED_LOCKED:
+		enter(guard, GUARDED_CLAIMING, NOTE_RETRY_MS);
+		if (mono_since(kc->now, guard->since) >= kclient_patience(kc))
+			fail(guard, DOUBT_NONE, err.text);
+		break;
+	case UNANSWERED_OVERDUE:
+		fail(guard, DOUBT_ZOOKEEPER, err.text);
+		break;
+	case UNANSWERED_FAILED:
+		err_wrap(&err,
+			"not queried, because kafops can't record the request in its state folder");
+		fail(guard, DOUBT_NONE, err.text);
+		break;
+	}
+}
+
+static void try_to_send(struct guarded *guard)
+{
+	int32_t *brokers = mem_array(guard->kc->n_links + 2, sizeof(*brokers));
+	size_t n = list_brokers(guard, brokers);
+
+	if (guard->conn && kconn_state(guard->conn) != KCONN_READY)
+		enter(guard, GUARDED_CLAIMING, -1);
+	else if (poll_types[guard->kind]->when != POLL_ALWAYS &&
+		guard->kc->needs.subjects[guard->kind].n == 0)
+		skip(guard);
+	else if (n > 0)
+		claim(guard, brokers, n);
+	else
+		fail(guard, DOUBT_NONE,
+			poll_types[guard->kind]->target == POLL_TO_ANY ? "no broker answers"
+								       : "no controller answers");
+	mem_free(&brokers);
+}
+
+static void report_overdue(struct guarded *guard)
+{
+	struct kclient *kc = guard->kc;
+	unsigned held = schedule_overdue(kc->polls);
+	char why[ERR_TEXT_MAX], within[UNITS_TEXT_MAX];
+
+	str_printf(why, sizeof(why),
+		"broker %d hasn't answered %s within %s. The broker needs ZooKeeper for that, so "
+		"ZooKeeper may be down",
+		(int)guard->request.broker, wire_api_get(poll_types[guard->kind]->api)->name,
+		units_limit(within, kc->times.overdue));
+	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++)
+		if (held >> kind & 1)
+			report(guard, kind, DOUBT_ZOOKEEPER, why);
+	enter(guard, GUARDED_OVERDUE, OVERDUE_CHECK_MS);
+}
+
+/* Each of these shows that ZooKeeper works, so only this broker or connection is stuck. */
+static void check_overdue(struct guarded *guard)
+{
+	const struct kclient *kc = guard->kc;
+
+	enter(guard, GUARDED_OVERDUE, OVERDUE_CHECK_MS);
+	if (klink_find(kc, guard->request.broker) && kc->controller == guard->controller &&
+		unanswered_is_open(&guard->request))
+		return;
+	kconn_free(&guard->conn);
+	guard->since = kc->now;
+	enter(guard, GUARDED_CLAIMING, 0);
+}
+
+static void turn_connection(struct guarded *guard)
+{
+	bool was_ready = kconn_state(guard->conn) == KCONN_READY;
+	struct err err = { 0 };
+
+	if (kconn_on_ready(guard->conn, guard->kc->now, &err)) {
+		if (!was_ready && kconn_state(guard->conn) == KCONN_READY) {
+			guard->since = guard->kc->now;
+			enter(guard, GUARDED_CLAIMING, 0);
+		}
+		return;
+	}
+	if (kconn_is_login_refused(guard->conn)) {
+		klogin_hold(guard->kc, &err);
+		klinks_hold(guard->kc, NULL, &err);
+	}
+	kconn_free(&guard->conn);
+	/* A request stays in the note, because its thread on the broker may still be blocked. */
+	if (guard->step == GUARDED_OVERDUE)
+		fail(guard, DOUBT_ZOOKEEPER, err.text);
+	else if (guard->step == GUARDED_SENT || !was_ready)
+		fail(guard, DOUBT_NONE, err.text);
+}
+
+void guarded_begin(struct guarded *guard, enum poll_kind kind)
+{
+	guard->kind = kind;
+	guard->since = guard->kc->now;
+	enter(guard, GUARDED_CLAIMING, 0);
+}
+
+void guarded_turn(struct guarded *guard)
+{
+	if (guard->conn)
+		turn_connection(guard);
+	if (guard->must_clear)
+		clear_note(guard);
+	if (guard->must_clear || !guard->due.ms || guard->kc->now.ms < guard->due.ms)
+		return;
+	if (guard->step == GUARDED_CLAIMING)
+		try_to_send(guard);
+	else if (guard->step == GUARDED_SENT)
+		report_overdue(guard);
+	else
+		check_overdue(guard);
+}
+
+size_t guarded_poll(const struct guarded *guard, struct pollfd *fds, mono_ms *until)
+{
+	*until = mono_earliest(*until,
+		guard->must_clear ? (mono_ms){ guard->kc->now.ms + NOTE_RETRY_MS } : guard->due);
+	if (!guard->conn)
+		return 0;
+	*until = mono_earliest(*until, kconn_deadline(guard->conn));
+	return kconn_poll(guard->conn, fds);
+}
+
+void guarded_free(struct guarded **pp)
+{
+	struct guarded *guard = *pp;
+	mono_ms end = { clock_mono().ms + EXIT_WAIT_MS };
+
+	while ((guard->step == GUARDED_SENT || guard->must_clear) && clock_mono().ms < end.ms) {
+		struct pollfd fds[NET_FDS_MAX];
+
+		poll(fds, guard->conn ? kconn_poll(guard->conn, fds) : 0, NOTE_RETRY_MS);
+		guard->kc->now = clock_mono();
+		if (guard->must_clear)
+			clear_note(guard);
+		else
+			turn_connection(guard);
+	}
+	kconn_free(&guard->conn);
+	mem_free(&guard->cluster_id);
+	mem_free(pp);
+}

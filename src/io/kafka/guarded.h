@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Sends the polls that need ZooKeeper on the broker: one at a time, on a connection of their own,
+ * and only when the note that all processes share allows it (io/files/unanswered).
+ * A request has no time-out. It is reported as overdue, and the connection keeps waiting.
+ * Thread: the kafka thread.
+ */
+#ifndef IO_KAFKA_GUARDED_H
+#define IO_KAFKA_GUARDED_H
+
+#include "core/cluster/metadata.h"
+#include "core/cluster/polls.h"
+
+struct kclient;
+struct pollfd;
+
+struct guarded *guarded_new(struct kclient *kc);
+/* Waits a moment for an open request, so that a normal exit leaves nothing in the note. */
+void guarded_free(struct guarded **pp);
+/* After each Metadata answer about all topics. */
+void guarded_take_metadata(struct guarded *guard, const struct metadata *md);
+/* The schedule has opened this poll. */
+void guarded_begin(struct guarded *guard, enum poll_kind kind);
+void guarded_turn(struct guarded *guard);
+/* Fills at most NET_FDS_MAX of `fds`, and returns how many. May move *until forward. */
+size_t guarded_poll(const struct guarded *guard, struct pollfd *fds, mono_ms *until);
+
+#endif
