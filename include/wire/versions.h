@@ -32,5 +32,7 @@ bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena 
 	__attribute__((warn_unused_result));
 /* A broker with these APIs runs at least this KAFKA_VERSION: 2.4, 2.6, 2.7 or 3.5. Else 0. */
 int wire_versions_least_kafka(const struct wire_versions *vs);
+/* A broker with these APIs runs in KRaft mode. */
+bool wire_versions_are_kraft(const struct wire_versions *vs);
 
 #endif

@@ -12,6 +12,7 @@
 #include "app/exit.h"
 #include "app/reach.h"
 #include "app/session/session.h"
+#include "core/cluster/kafka_version.h"
 #include "base/err.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -96,6 +97,8 @@ static void warn_lists(struct batch_job *job)
 		batch_warn(job, "can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
 	if (cl->zk.config_topics_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "can't read /config/topics: %s", why_text(cl->zk.config_topics_why));
+	if (cluster_is_kraft(cl))
+		batch_warn(job, "%s", kraft_warning);
 	if (cluster_lacks_quorum(cl))
 		batch_warn(job, "the ZooKeeper server has lost its quorum, so its data may be old");
 }

@@ -69,3 +69,17 @@ int wire_versions_least_kafka(const struct wire_versions *vs)
 				return firsts[f].kafka;
 	return 0;
 }
+
+/* By "listeners" in the schemas: only "zkBroker" takes LeaderAndIsr, and it lacks DescribeQuorum. */
+bool wire_versions_are_kraft(const struct wire_versions *vs)
+{
+	enum { LEADER_AND_ISR = 4, DESCRIBE_QUORUM = 55 };
+	bool has_quorum = false;
+
+	for (uint32_t i = 0; i < vs->n; i++) {
+		if (vs->v[i].key == LEADER_AND_ISR)
+			return false;
+		has_quorum |= vs->v[i].key == DESCRIBE_QUORUM;
+	}
+	return has_quorum;
+}

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/session/session.h"
+#include "core/cluster/kafka_version.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/deletion/deletion.h"
@@ -52,7 +53,7 @@ static bool status_is_expected(const struct cluster *cl, const struct policy *po
 
 bool status_operates(const struct cluster *cl, const struct policy *po)
 {
-	return po->operate && status_is_expected(cl, po);
+	return po->operate && status_is_expected(cl, po) && !cluster_is_kraft(cl);
 }
 
 const char *status_mode(const struct cluster *cl, const struct policy *po)
@@ -177,6 +178,8 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 			   cl->cluster_id ? cl->cluster_id : "?");
 		return true;
 	}
+	if (cluster_is_kraft(cl))
+		return str_printf(out, STATUS_TEXT_MAX, "%s", kraft_warning);
 	if (cl->asked_fact.know == KNOW_UNKNOWN || cl->n_links_up > 0)
 		return false;
 	if (cluster_is_polled(cl) && cl->topics_fact.know == KNOW_UNKNOWN)

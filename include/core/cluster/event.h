@@ -77,6 +77,7 @@ struct link_info {
 	mono_ms last_answer;     /* {0} when there was none */
 	dur_ms latency;          /* of the last answer, -1 unknown */
 	int32_t least_version;   /* of Kafka, by the APIs that the broker offers (KAFKA_VERSION); 0 unknown */
+	bool is_kraft;           /* by the same APIs; false if unknown */
 	char address[160];       /* "kafka3.example:9093" */
 	char error[256];         /* last error, a sentence; "" when none. Of LINK_UP: what has had no answer for too long */
 };

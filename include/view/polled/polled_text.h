@@ -33,6 +33,8 @@ void polled_legend(struct view *view, const char *what);
 /* For a field's `has_data`: only ZooKeeper knows the value. */
 bool view_has_zookeeper(const struct view *view);
 
+extern const char kraft_warning[];
+
 /* Metadata omits the topic. It may be forbidden, queued for deletion, or deleted. */
 bool topic_is_unlisted(const struct cluster *cl, const char *name);
 /* Counts a broker's replicas of such topics. Adds them to `by_dir`, which may be NULL. */

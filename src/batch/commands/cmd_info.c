@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops info: every option with what set it, then what was found of the cluster. */
+#include "core/cluster/kafka_version.h"
 #include "base/err.h"
 #include "app/reach.h"
 #include "base/str.h"
@@ -103,9 +104,9 @@ static void put_cluster(struct batch_job *job)
 	const struct cluster *cl = job->cl;
 	bool has_topics = cl->topics_fact.know == KNOW_PRESENT, has_brokers = cluster_brokers_are_known(cl);
 
-	put_text(job, "mode", cl->mode == MODE_ZOOKEEPER ? "zookeeper" : "brokers");
+	put_text(job, "mode", cl->mode == MODE_ZOOKEEPER ? "zookeeper" : cluster_is_kraft(cl) ? "kraft" : "brokers");
 	put_text(job, "cluster_id", cl->cluster_id);
-	put_count(job, "controller", cl->controller_fact.know == KNOW_PRESENT, cl->controller.broker);
+	put_count(job, "controller", cl->controller_fact.know == KNOW_PRESENT && !cluster_is_kraft(cl), cl->controller.broker);
 	put_json(job, "controller_since", batch_time(cl->controller_fact.know == KNOW_PRESENT ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
 	put_count(job, "controller_epoch", cl->zk.controller_epoch_fact.know == KNOW_PRESENT, cl->zk.controller_epoch);
 	put_text(job, "migration", migration_text(cl));

@@ -6,6 +6,7 @@
 
 #include "base/array.h"
 #include "base/hash.h"
+#include "core/cluster/kafka_version.h"
 #include "core/pattern/policy.h"
 
 struct finding *check_say(
@@ -113,6 +114,8 @@ static void check_freshness(struct check *ck)
 
 static void check_migration(struct check *ck)
 {
+	if (cluster_is_kraft(ck->cl))
+		check_error(ck, "kraft", "%s", kraft_refusal);
 	if (!cluster_in_migration(ck->cl))
 		return;
 	if (ck->cm->ops->to_zookeeper)

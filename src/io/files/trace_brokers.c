@@ -58,6 +58,8 @@ static void put_link(json_t *obj, const struct event *ev)
 	json_put(obj, "latency", json_integer(li->latency));
 	if (li->least_version)
 		json_put(obj, "least_version", json_integer(li->least_version));
+	if (li->is_kraft)
+		json_put(obj, "kraft", json_true());
 	json_put(obj, "address", json_text(li->address));
 	json_put(obj, "error", json_text(li->error));
 }
@@ -140,6 +142,7 @@ static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, 
 	li.state = (uint8_t)state;
 	li.tries = (int32_t)tries;
 	li.least_version = (int32_t)least_version;
+	li.is_kraft = json_is_true(json_object_get(obj, "kraft"));
 	if (age >= 0)
 		li.last_answer.ms = age < seen.ms ? seen.ms - age : 1;
 	return event_link(broker, &li, seen, wall);

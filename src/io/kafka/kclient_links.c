@@ -38,6 +38,7 @@ void klink_tell(struct klink *ln)
 	struct link_info li = { .state = ln->state, .tries = ln->tries, .last_answer = ln->last_answer, .latency = ln->latency };
 
 	li.least_version = ln->conn ? kconn_least_version(ln->conn) : 0;
+	li.is_kraft = ln->conn && kconn_is_kraft(ln->conn);
 	servers_text(ln->host, ln->port, li.address, sizeof(li.address));
 	if ((ln->state != LINK_UP || ln->is_silent) && !str_copy(li.error, sizeof(li.error), klink_why(ln, &ln->err)))
 		li.error[sizeof(li.error) - 1] = '\0';

@@ -222,6 +222,11 @@ int kconn_least_version(const struct kconn *kc)
 	return kc->versions ? wire_versions_least_kafka(kc->versions) : 0;
 }
 
+bool kconn_is_kraft(const struct kconn *kc)
+{
+	return kc->versions && wire_versions_are_kraft(kc->versions);
+}
+
 bool kconn_choose(const struct kconn *kc, enum wire_api api, int16_t *version, struct err *err)
 {
 	assert(kc->versions != NULL);

@@ -5,6 +5,9 @@
 
 enum { LATE_MS = 10000 };
 
+/* In KRaft mode, Metadata names a random broker as the controller. */
+const char kraft_warning[] =
+	"KRaft is not supported: changes are disabled, and the controller is wrong";
 const char unlisted_legend[] =
 	"not listed: the topic is deleted, being deleted, or hidden from this login";
 

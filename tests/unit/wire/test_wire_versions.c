@@ -85,10 +85,21 @@ static void the_apis_show_the_least_kafka_version(void **state)
 	assert_int_equal(wire_versions_least_kafka(&vs), 305);
 }
 
+static void a_kraft_broker_offers_the_quorum_and_no_leader_and_isr(void **state)
+{
+	struct wire_range apis[] = { { 1, 0, 13 }, { 55, 0, 1 }, { 4, 0, 7 } };
+	struct wire_versions vs = { .v = apis };
+
+	(void)state;
+	for (vs.n = 0; vs.n <= 3; vs.n++)
+		assert_int_equal(wire_versions_are_kraft(&vs), vs.n == 2);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_apis_show_the_least_kafka_version),
+		cmocka_unit_test(a_kraft_broker_offers_the_quorum_and_no_leader_and_isr),
 		cmocka_unit_test(a_request_is_the_bytes_of_the_schema),
 		cmocka_unit_test(a_broker_that_lacks_the_version_answers_in_the_oldest_form),
 		cmocka_unit_test(what_is_not_an_answer_is_refused_with_its_place),

@@ -33,6 +33,8 @@ void part_check_cluster(struct plan *out, const struct cluster *cl)
 			->broker = br->id;
 		break;
 	}
+	if (cluster_is_kraft(cl))
+		plan_report(out, NULL, SEVERITY_ERROR, "kraft", "%s", kraft_refusal);
 }
 
 static void check_other_run(struct plan *out, const struct run *run, const struct run *other)
