@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "wire/api.h"
 
-static void begin(struct wire_writer *wr, enum wire_api api, int16_t version)
+void answers_begin(struct wire_writer *wr, enum wire_api api, int16_t version)
 {
 	wire_writer_init(wr, WIRE_FRAME_MAX_BYTES);
 	wire_put_i32(wr, 0);
@@ -35,10 +35,10 @@ static void put_topic_name(const struct answers *an, struct wire_writer *wr, int
 
 /* ---- Metadata --------------------------------------------------------------------- */
 
-static void put_replicas(const struct answers *an, struct wire_writer *wr, int64_t t, int64_t p)
+static void put_replicas(const struct answers *an, struct wire_writer *wr, int64_t t, int64_t p, int64_t n)
 {
-	wire_put_count(wr, (size_t)an->rf, "replicas");
-	for (int64_t r = 0; r < an->rf; r++)
+	wire_put_count(wr, (size_t)n, "replicas");
+	for (int64_t r = 0; r < n; r++)
 		wire_put_i32(wr, replica(an, t, p, r));
 }
 
@@ -48,8 +48,8 @@ static void put_partition(const struct answers *an, struct wire_writer *wr, int6
 	wire_put_i32(wr, (int32_t)p);
 	wire_put_i32(wr, replica(an, t, p, 0));
 	wire_put_i32(wr, 0); /* leader epoch */
-	put_replicas(an, wr, t, p);
-	put_replicas(an, wr, t, p); /* all in sync */
+	put_replicas(an, wr, t, p, an->rf);
+	put_replicas(an, wr, t, p, an->rf - (an->has_shrunk && t % 100 == 0 && p == 0)); /* the ISR */
 	wire_put_count(wr, 0, "offline");
 	wire_put_tags(wr);
 }
@@ -72,7 +72,7 @@ void answers_metadata(const struct answers *an, struct wire_writer *wr, const in
 {
 	size_t topics = v != NULL ? n : (size_t)an->topics;
 
-	begin(wr, WIRE_METADATA, ANSWERS_VERSION_METADATA);
+	answers_begin(wr, WIRE_METADATA, ANSWERS_VERSION_METADATA);
 	wire_put_i32(wr, 0);
 	wire_put_count(wr, (size_t)an->brokers, "brokers");
 	for (int64_t b = 1; b <= an->brokers; b++) {
@@ -128,7 +128,7 @@ void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t b
 {
 	char path[32];
 
-	begin(wr, WIRE_DESCRIBE_LOG_DIRS, ANSWERS_VERSION_LOGDIRS);
+	answers_begin(wr, WIRE_DESCRIBE_LOG_DIRS, ANSWERS_VERSION_LOGDIRS);
 	wire_put_i32(wr, 0);
 	wire_put_count(wr, ANSWERS_DIRS, "results");
 	for (int64_t d = 0; d < ANSWERS_DIRS; d++) {
@@ -154,7 +154,7 @@ void answers_configs(struct wire_writer *wr, int64_t broker, bool auto_create)
 	};
 	char id[24];
 
-	begin(wr, WIRE_DESCRIBE_CONFIGS, ANSWERS_VERSION_CONFIGS);
+	answers_begin(wr, WIRE_DESCRIBE_CONFIGS, ANSWERS_VERSION_CONFIGS);
 	wire_put_i32(wr, 0);
 	wire_put_count(wr, 1, "results");
 	wire_put_i16(wr, 0);
@@ -180,7 +180,7 @@ void answers_configs(struct wire_writer *wr, int64_t broker, bool auto_create)
 
 void answers_reassigning(struct wire_writer *wr)
 {
-	begin(wr, WIRE_LIST_REASSIGNMENTS, 0);
+	answers_begin(wr, WIRE_LIST_REASSIGNMENTS, 0);
 	wire_put_i32(wr, 0);
 	wire_put_i16(wr, 0);
 	wire_put_string(wr, NULL, "message");
@@ -194,7 +194,7 @@ void answers_versions(struct wire_writer *wr, int16_t version)
 		{ 3, ANSWERS_VERSION_METADATA }, { 18, 3 }, { 32, ANSWERS_VERSION_CONFIGS }, { 35, ANSWERS_VERSION_LOGDIRS }, { 46, 0 },
 	};
 
-	begin(wr, WIRE_API_VERSIONS, version);
+	answers_begin(wr, WIRE_API_VERSIONS, version);
 	wr->is_flexible = wire_api_is_flexible(WIRE_API_VERSIONS, version);
 	wire_put_i16(wr, 0);
 	wire_put_count(wr, sizeof(offered) / sizeof(offered[0]), "API keys");

@@ -6,14 +6,16 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs; all without a name
+#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs
+#                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real. All without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
 . "$(dirname "$0")/lib.sh"
+. "$(dirname "$0")/alone.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs alone alone-real}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -192,7 +194,12 @@ if wanted idle60; then
     idle_with_60 50 "${IDLE_SECONDS:-180}"
 fi
 
-if wanted real || wanted plan; then
+if wanted alone; then
+    alone_small
+    alone_large
+fi
+
+if wanted real || wanted plan || wanted alone-real; then
     [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down >/dev/null 2>&1
     # Servers as operators run them: with the JVM's second compiler, which the sandbox does without to start fast, and in
     # use for a while, for a cold one compiles most of the time.
@@ -257,10 +264,17 @@ if wanted real; then
     note "ratios to those, no target: describe $(ratio "$(of tuned-topics)" "$(of describe)"), topics $(ratio "$(of tuned-topics)" "$(of topics)"), dirs $(ratio "$(of tuned-log-dirs)" "$(of dirs)")"
 fi
 
-if wanted plan; then
+if wanted plan || wanted alone-real; then
     sandbox add-broker >/dev/null || bail_out "broker 4 didn't start"
     printf '{"version":1,"topics":[%s]}\n' "$(seq -s, -f '{"topic":"bench-%g"}' 80)" \
         >"$scratch/topics.json"
+fi
+
+if wanted alone-real; then
+    alone_real
+fi
+
+if wanted plan; then
     for _ in $(seq 11); do
         timed drain 1 "$KAFOPS" plan --zookeeper "$KAFOPS_ZK" --drain 3 --output plan
         timed generate 5 sandbox kafka reassign-partitions --bootstrap-server "$KAFOPS_BOOTSTRAP" \

@@ -18,17 +18,23 @@ bench_zookeeper()
     servers=$KAFOPS_ZK
 }
 
-# serve CHROOT MODE OPTIONS...: seeds a tree and starts its brokers, which end with the script.
-# MODE and OPTIONS are those of mdserve. Sets `served` to the process of the brokers.
-serve()
+# start_brokers MODE OPTIONS...: starts mdserve, which ends with the script.
+# Sets `served` to its process and `bootstrap` to its first broker.
+start_brokers()
 {
-    local chroot=$1 mode=$2
-    shift 2
     rm -f "$scratch/served"
-    "$bench/mdserve" "$mode" "$@" >"$scratch/served" &
+    "$bench/mdserve" "$@" >"$scratch/served" &
     served=$!
     poll test -s "$scratch/served" || bail_out "mdserve (process $served) didn't start"
-    seed "$chroot" "$@"
+    # shellcheck disable=SC2034
+    bootstrap=127.0.0.1:$(head -n 1 "$scratch/served")
+}
+
+# serve CHROOT MODE OPTIONS...: starts brokers and seeds their tree.
+serve()
+{
+    start_brokers "${@:2}"
+    seed "$1" "${@:3}"
 }
 
 # seed CHROOT OPTIONS...: adds topics on the brokers that were started last.

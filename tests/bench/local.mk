@@ -13,12 +13,19 @@ EXTRA_PROGRAMS += \
 	tests/bench/markbench \
 	tests/bench/mdserve \
 	tests/bench/ptybench \
+	tests/bench/record.so \
+	tests/bench/replay \
 	tests/bench/viewbench \
 	tests/bench/wirebench \
 	tests/bench/wordbench
 tests_bench_formbench_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
-tests_bench_mdserve_SOURCES = tests/bench/mdserve.c tests/bench/answers.c
+tests_bench_mdserve_SOURCES = tests/bench/mdserve.c tests/bench/answers.c tests/bench/answers_configs.c
 tests_bench_ptybench_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS) $(VTERM_CFLAGS)
 tests_bench_ptybench_LDADD = $(VTERM_LIBS) -lutil $(ZOOKEEPER_LIBS)
+tests_bench_record_so_SOURCES = tests/bench/record.c tests/bench/record.h
+tests_bench_record_so_CFLAGS = $(PRELOAD_CFLAGS) -U_FORTIFY_SOURCE
+tests_bench_record_so_LDFLAGS = -shared
+tests_bench_record_so_LDADD =
+tests_bench_replay_LDADD =
 tests_bench_viewbench_LDADD = libview.a $(CORE_LIBS)
 tests_bench_wordbench_SOURCES = tests/bench/wordbench.c tests/bench/answers.c

@@ -6,6 +6,10 @@
  *
  *   mdserve MODE [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S]      as of zkseed
  *
+ * --slow MS delays each Metadata answer about all topics, as a large cluster does, and prints a line for it:
+ *   "metadata" TAB time of the request TAB time of the answer's last byte, in ms
+ * SIGUSR2 shrinks some ISRs, or expands them again.
+ *
  * MODE is `answering`, `silent` (brokers accept connections and never answer) or `refusing` (the
  * ports are reserved, and connections are refused).
  *
@@ -15,6 +19,7 @@
  */
 #include <arpa/inet.h>
 #include <errno.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -22,6 +27,7 @@
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/mem.h"
@@ -40,8 +46,9 @@ struct client {
 static struct {
 	bool is_silent, is_refusing;
 	struct answers an;
+	int64_t slow_ms;
 	int listeners[BROKERS_MAX];
-	struct wire_writer metadata, logdirs[BROKERS_MAX], configs[BROKERS_MAX], reassigning;
+	struct wire_writer metadata, logdirs[BROKERS_MAX], reassigning;
 	struct client clients[CLIENTS_MAX];
 	size_t n_clients;
 	unsigned long asked[BROKERS_MAX][APIS_MAX];
@@ -98,6 +105,7 @@ static void take_client(int broker)
 		return;
 	if (sv.n_clients == CLIENTS_MAX)
 		die("too many connections");
+	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){ 1 }, sizeof(int)); /* as Kafka does */
 	sv.clients[sv.n_clients++] = (struct client){ .fd = fd, .broker = broker, .buf = mem_alloc(FRAME_MAX) };
 }
 
@@ -110,10 +118,10 @@ static void drop_client(size_t at)
 
 /* ---- answering ------------------------------------------------------------------------ */
 
-static void send_all(int fd, const uint8_t *v, size_t n)
+static void send_all(int fd, const uint8_t *v, size_t n, int flags)
 {
 	while (n > 0) {
-		ssize_t sent = send(fd, v, n, MSG_NOSIGNAL);
+		ssize_t sent = send(fd, v, n, MSG_NOSIGNAL | flags);
 
 		if (sent <= 0)
 			return; /* the next read says that it is gone */
@@ -128,8 +136,8 @@ static void answer(const struct client *cl, struct wire_writer *wr, int32_t id)
 	uint8_t prefix[4] = { (uint8_t)(n >> 24), (uint8_t)(n >> 16), (uint8_t)(n >> 8), (uint8_t)n };
 
 	answers_set_id(wr, id);
-	send_all(cl->fd, prefix, sizeof(prefix));
-	send_all(cl->fd, wr->data, wr->n);
+	send_all(cl->fd, prefix, sizeof(prefix), MSG_MORE);
+	send_all(cl->fd, wr->data, wr->n, 0);
 }
 
 static void answer_once(const struct client *cl, struct wire_writer *wr, int32_t id)
@@ -152,6 +160,26 @@ static int64_t topic_number(struct wire_span name)
 	return str_to_i64(digits + strspn(digits, " "), 0, INT32_MAX, &n) ? n : -1;
 }
 
+static double now_ms(void)
+{
+	struct timespec ts;
+
+	clock_gettime(CLOCK_MONOTONIC, &ts);
+	return (double)ts.tv_sec * 1e3 + (double)ts.tv_nsec / 1e6;
+}
+
+static void answer_all_topics(const struct client *cl, int32_t id)
+{
+	double begun = now_ms();
+
+	poll(NULL, 0, (int)sv.slow_ms);
+	answer(cl, &sv.metadata, id);
+	if (sv.slow_ms == 0)
+		return;
+	printf("metadata\t%.1f\t%.1f\n", begun, now_ms());
+	fflush(stdout);
+}
+
 /* Of all topics when the list is null. */
 static void on_metadata(const struct client *cl, struct wire_reader *rd, int32_t id)
 {
@@ -160,7 +188,7 @@ static void on_metadata(const struct client *cl, struct wire_reader *rd, int32_t
 	struct wire_writer wr;
 
 	if (n == 0) {
-		answer(cl, &sv.metadata, id);
+		answer_all_topics(cl, id);
 		return;
 	}
 	n -= 1;
@@ -202,7 +230,8 @@ static bool on_request(const struct client *cl, const uint8_t *frame, size_t n)
 	} else if (key == wire_api_get(WIRE_DESCRIBE_LOG_DIRS)->key && version == ANSWERS_VERSION_LOGDIRS) {
 		answer(cl, &sv.logdirs[cl->broker], id);
 	} else if (key == wire_api_get(WIRE_DESCRIBE_CONFIGS)->key && version == ANSWERS_VERSION_CONFIGS) {
-		answer(cl, &sv.configs[cl->broker], id);
+		answers_requested_configs(&wr, &rd);
+		answer_once(cl, &wr, id);
 	} else if (key == wire_api_get(WIRE_LIST_REASSIGNMENTS)->key) {
 		answer(cl, &sv.reassigning, id);
 	} else {
@@ -263,10 +292,14 @@ static bool on_signal(void)
 
 	if (read(sv.signals, &si, sizeof(si)) != sizeof(si))
 		return true;
-	if (si.ssi_signo != SIGUSR1)
-		return false;
-	print_counts();
-	return true;
+	if (si.ssi_signo == SIGUSR1)
+		print_counts();
+	if (si.ssi_signo == SIGUSR2) {
+		sv.an.has_shrunk = !sv.an.has_shrunk;
+		wire_writer_fini(&sv.metadata);
+		answers_metadata(&sv.an, &sv.metadata, NULL, 0);
+	}
+	return si.ssi_signo != SIGTERM;
 }
 
 /* ---- start --------------------------------------------------------------------------------- */
@@ -299,10 +332,8 @@ static void make_answers(void)
 {
 	answers_metadata(&sv.an, &sv.metadata, NULL, 0);
 	answers_reassigning(&sv.reassigning);
-	for (int64_t b = 0; b < sv.an.brokers; b++) {
+	for (int64_t b = 0; b < sv.an.brokers; b++)
 		answers_logdirs(&sv.an, &sv.logdirs[b], b + 1, 0, 0);
-		answers_configs(&sv.configs[b], b + 1, false);
-	}
 }
 
 static void take_signals(void)
@@ -311,6 +342,7 @@ static void take_signals(void)
 
 	sigemptyset(&set);
 	sigaddset(&set, SIGUSR1);
+	sigaddset(&set, SIGUSR2);
 	sigaddset(&set, SIGTERM);
 	sigprocmask(SIG_BLOCK, &set, NULL);
 	sv.signals = signalfd(-1, &set, SFD_CLOEXEC);
@@ -321,7 +353,7 @@ static void options(int argc, char **argv)
 {
 	const struct { const char *name; int64_t *v, most; } numbers[] = {
 		{ "--topics", &sv.an.topics, 100000 }, { "--partitions", &sv.an.partitions, 100000 }, { "--rf", &sv.an.rf, 16 },
-		{ "--brokers", &sv.an.brokers, BROKERS_MAX },
+		{ "--brokers", &sv.an.brokers, BROKERS_MAX }, { "--slow", &sv.slow_ms, 60000 },
 	};
 	const char *mode = argc > 1 ? argv[1] : "";
 
@@ -338,7 +370,7 @@ static void options(int argc, char **argv)
 			if (strcmp(argv[i], numbers[k].name) == 0)
 				ok = str_to_i64(argv[i + 1], 1, numbers[k].most, numbers[k].v);
 		if (!ok)
-			die("usage: mdserve MODE [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S]");
+			die("usage: mdserve MODE [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S] [--slow MS]");
 	}
 }
 

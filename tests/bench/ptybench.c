@@ -17,6 +17,8 @@
  *                                           N times: ms from the write of partition 0's state to the row's
  *                                           new word on the terminal; prints "median p99 max" in ms. TOPIC is
  *                                           the first by name, and the rows are sorted so: always on view
+ *   ptybench polled PID TOPIC N PROGRAM ARGS...
+ *                                           the same, from a SIGUSR2 to the mdserve with this PID
  *   ptybench idle SECONDS PROGRAM ARGS...   after loading: "cpu% rss_kib bytes_to_terminal" over SECONDS. SIGUSR1 goes to the process that
  *                                           PTYBENCH_TELL names when they begin and when they end
  *   ptybench rss PROGRAM ARGS...            resident KiB when loaded
@@ -26,7 +28,7 @@
  *   ptybench tour KEYS PROGRAM ARGS...      "live load_cpu keys_cpu peak_kib": ms to live, processor ms until then, processor
  *                                           ms for KEYS typed after that, peak resident KiB
  *   ptybench batch FILE PROGRAM ARGS...     "ms cpu peak_kib" of a command without a terminal; its output goes to FILE
- * `live` in line 1 says that all is loaded. A wait is over after 5 minutes, with exit status 1.
+ * `live` or `polled` in line 1 says that all is loaded. A wait is over after 5 minutes, with exit status 1.
  */
 #include <ctype.h>
 #include <errno.h>
@@ -199,7 +201,7 @@ static bool has_status(const struct console *co, const char *text)
 
 static bool is_live(const struct console *co)
 {
-	return has_status(co, " live ");
+	return has_status(co, " live ") || has_status(co, " polled ");
 }
 
 static void wait_for(struct console *co, bool (*is_so)(const struct console *), const char *what)
@@ -441,6 +443,32 @@ static int mode_latency(const char *hosts, const char *topic, int n, char **argv
 	return 0;
 }
 
+/* The pauses spread the changes over the interval of the poll, from just after an answer on. */
+static int mode_polled(pid_t brokers, const char *topic, int n, char **argv)
+{
+	double *took = calloc((size_t)n, sizeof(*took));
+	struct console co;
+
+	console_start(&co, argv);
+	wait_for(&co, is_useful, "no useful screen");
+	type_keys(&co, ":sort topic\r");
+	for (int i = 0; i < n; i++) {
+		double begun = now_ms() + 1000.0 * i / n;
+
+		while (now_ms() < begun)
+			console_read(&co, 1);
+		kill(brokers, SIGUSR2);
+		while (word_of(&co, topic) != (i % 2 ? 'o' : 'u'))
+			if (!console_read(&co, 1) || now_ms() - begun > 60000)
+				die("a change never showed");
+		took[i] = now_ms() - begun;
+	}
+	print_spread(took, (size_t)n);
+	console_end(&co);
+	free(took);
+	return 0;
+}
+
 static long status_kib(pid_t pid, const char *key)
 {
 	char path[64], line[256];
@@ -628,6 +656,8 @@ int main(int argc, char **argv)
 		return mode_load(argv + 2);
 	if (argc >= 6 && strcmp(argv[1], "latency") == 0)
 		return mode_latency(argv[2], argv[3], (int)strtol(argv[4], NULL, 10), argv + 5);
+	if (argc >= 6 && strcmp(argv[1], "polled") == 0)
+		return mode_polled((pid_t)strtol(argv[2], NULL, 10), argv[3], (int)strtol(argv[4], NULL, 10), argv + 5);
 	if (argc >= 4 && strcmp(argv[1], "idle") == 0)
 		return mode_idle((int)strtol(argv[2], NULL, 10), argv + 3);
 	if (argc >= 3 && strcmp(argv[1], "rss") == 0)
