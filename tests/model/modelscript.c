@@ -470,6 +470,8 @@ static void do_expect(struct script *sc)
 		want_n(sc, word(sc, 2), topic_count(&cl->totals, flag_of(sc, word(sc, 2))), number(sc, 3));
 	else if (strcmp(what, "changed") == 0)
 		expect_changed(sc);
+	else if (strcmp(what, "news") == 0)
+		want(sc, what, model_changes(sc->md).bits ? "yes" : "no", word(sc, 2));
 	else if (strcmp(what, "dir") == 0)
 		expect_dir(sc);
 	else if (strcmp(what, "orphan") == 0)

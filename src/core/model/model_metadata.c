@@ -113,11 +113,16 @@ static bool take_word(const struct telling *te, struct partition *pt, const stru
 	return changed;
 }
 
+static bool is_new_state(const struct partition *pt, const struct md_partition *mp)
+{
+	return pt->state.know != KNOW_PRESENT || reported_differs(pt, mp->leader, mp->isr, mp->n_isr) ||
+		pt->leader_epoch != mp->leader_epoch;
+}
+
 /* The state node isn't known: what the brokers say is all there is. */
 static bool fill_state(const struct telling *te, const struct topic *tp, struct partition *pt, const struct md_partition *mp)
 {
-	bool changed = pt->state.know != KNOW_PRESENT || reported_differs(pt, mp->leader, mp->isr, mp->n_isr) ||
-		pt->leader_epoch != mp->leader_epoch;
+	bool changed = is_new_state(pt, mp);
 
 	if (changed)
 		model_note_state(te->md, tp, pt, mp->leader, mp->isr, mp->n_isr);
@@ -161,6 +166,10 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 		return false; /* nearly all, nearly always */
 	if (is_alone && model_is_behind(pt, mp))
 		return false;
+	if (fills && mp->n_offline == 0 && pt->reported == NULL && !is_new_state(pt, mp)) {
+		pt->state = model_fact(te->ev);
+		return false;
+	}
 	model_tally(te->md, tp, pt, -1);
 	if (fills)
 		changed = fill_state(te, tp, pt, mp);
@@ -343,12 +352,22 @@ static void take_absences(const struct telling *te)
 	cl->metadata_from = te->ev->id;
 }
 
+static bool is_same_info(const struct broker *br, const struct md_broker *mb)
+{
+	const struct endpoint *ep = br->info.endpoints;
+
+	return br->up && br->reg.source == SOURCE_BROKERS && br->info.n_endpoints == 1 && ep->port == mb->port &&
+		str_same(ep->host, mb->host) && str_same(br->info.rack, mb->rack);
+}
+
 /* True when it was not up before. */
 static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 {
 	struct broker *br = model_broker_need(te->md, mb->id);
 	bool was_up = br->up;
 
+	if (!is_same_info(br, mb))
+		te->md->bits |= CHG_BROKERS;
 	if (!was_up && te->md->cl.mode == MODE_BROKERS) {
 		br->identity = (struct identity){ .serial = ++te->md->serial };
 		br->since_exact = cluster_brokers_are_known(&te->md->cl);
@@ -403,9 +422,10 @@ static void take_brokers(const struct telling *te)
 	if (cl->broker_ids_fact.know == KNOW_UNKNOWN)
 		cl->broker_ids_since = te->ev->seen_wall;
 	cl->broker_ids_fact = model_fact(te->ev);
+	if (!changed)
+		return;
 	te->md->bits |= CHG_BROKERS;
-	if (changed)
-		model_judge_led(te->md, BROKER_NONE, te->ev);
+	model_judge_led(te->md, BROKER_NONE, te->ev);
 }
 
 /* What the named broker itself reports, apart from others that may not have heard of it. */
@@ -435,12 +455,13 @@ static void take_controller(const struct telling *te)
 	cl->metadata_controller = says;
 	if (may_fill(&cl->controller_fact)) {
 		model_note_controller(te->md, says, 0);
+		if (cl->controller_fact.know == KNOW_UNKNOWN || cl->controller.broker != says)
+			te->md->bits |= CHG_CLUSTER;
 		cl->controller_fact = model_fact(te->ev);
 		cl->controller_fact.know = says >= 0 ? KNOW_PRESENT : KNOW_ABSENT;
 		cl->controller = (struct zk_controller){ .broker = says, .kraft_epoch = -1 };
 		cl->zk.controller_since = (wall_ms){ 0 };
 		cl->zk.controller_term.czxid = 0;
-		te->md->bits |= CHG_CLUSTER;
 	}
 	take_denial(te);
 	if (cl->controller_fact.source != SOURCE_ZOOKEEPER || cl->controller_fact.know != KNOW_PRESENT || cl->controller.broker == says) {
@@ -462,9 +483,9 @@ static bool take_cluster_id(const struct telling *te)
 	if (may_fill(&cl->cluster_id_fact)) {
 		char *copy = mem_strdup(says);
 
+		te->md->bits |= str_same(cl->cluster_id, says) ? 0 : CHG_CLUSTER;
 		cl->cluster_id_fact = model_fact(te->ev);
 		model_text_take(&cl->cluster_id, &copy);
-		te->md->bits |= CHG_CLUSTER;
 	}
 	if (cl->cluster_id != NULL && strcmp(cl->cluster_id, says) != 0) {
 		char *copy = mem_strdup(says);
@@ -490,6 +511,12 @@ static bool take_head(const struct telling *te)
 	return true;
 }
 
+/* Comparisons with ZooKeeper and deletions count answers. Otherwise an unchanged answer sets no bit. */
+static bool counts_answers(const struct cluster *cl)
+{
+	return cl->mode == MODE_ZOOKEEPER || cl->n_histories > 0;
+}
+
 bool model_metadata_part(struct model *md, struct event *ev)
 {
 	struct metadata_answer *ma = ev->u.metadata;
@@ -506,7 +533,8 @@ bool model_metadata_part(struct model *md, struct event *ev)
 		return true;
 	ma->is_begun = true;
 	take_topics(&te, ma);
-	md->bits |= CHG_COUNTS;
+	if (counts_answers(&md->cl) || md->cl.metadata_fact.know != KNOW_PRESENT)
+		md->bits |= CHG_COUNTS;
 	if (ma->n_taken < ma->md.n_topics)
 		return false;
 	md_only_prune(&te, ma->is_all);
@@ -547,7 +575,8 @@ void model_reassigning(struct model *md, struct event *ev)
 	cl->brokers_seen = ev->seen;
 	cl->reassigning_fact = model_fact(ev);
 	model_text_take(&cl->reassigning_why, &ev->why);
-	md->bits |= CHG_METADATA;
+	if (counts_answers(cl) || !was_known || ev->know != KNOW_PRESENT || cl->reassigning.n + ev->u.reassigning.n > 0)
+		md->bits |= CHG_METADATA;
 	if (ev->know == KNOW_UNREADABLE)
 		return;
 	reassigning_list_fini(&cl->reassigning);

@@ -9,9 +9,8 @@
 
 static void tally_flags(struct topic_counts *c, uint16_t flags, int sign)
 {
-	for (unsigned i = 0; i < PT_FLAGS; i++)
-		if (flags & (1u << i))
-			c->by_flag[i] += (uint32_t)sign;
+	for (unsigned rest = flags; rest != 0; rest &= rest - 1)
+		c->by_flag[__builtin_ctz(rest)] += (uint32_t)sign;
 }
 
 static void tally_brokers(struct model *md, const struct partition *pt, int sign)
