@@ -117,12 +117,29 @@ static void choose_disks(struct placement *pm, struct replicas copies)
 	}
 }
 
+/* False if each copy has only one possible node, as when a broker is replaced. */
+static bool has_choice(const struct placement *pm, struct replicas copies)
+{
+	for (size_t i = 0; i < copies.n; i++) {
+		const struct replica *re = copies.v[i];
+
+		for (int k = 0; k < re->part->n; k++) /* two copies of a partition can swap */
+			if (&re->part->replicas[k] != re && replica_is_copy(&re->part->replicas[k]))
+				return true;
+		for (int node = 0; node < pm->n_nodes; node++)
+			if (placement_is_candidate(pm, re, node))
+				return true;
+	}
+	return false;
+}
+
 void even_out(struct placement *pm, struct replicas copies)
 {
 	long steps = SWAP_STEPS / pm->n_sharing;
 
 	do
 		move_all(pm, copies);
-	while (copies.n <= SWAP_COPIES_MAX && swap_all(pm, copies, &steps));
+	while (copies.n <= SWAP_COPIES_MAX && has_choice(pm, copies) &&
+		swap_all(pm, copies, &steps));
 	choose_disks(pm, copies);
 }
