@@ -66,6 +66,8 @@ void strbuf_clear(struct strbuf *sb);
 void strbuf_put(struct strbuf *sb, const char *s);
 void strbuf_putn(struct strbuf *sb, const char *s, size_t n);
 void strbuf_putc(struct strbuf *sb, char c);
+void strbuf_put_number(struct strbuf *sb, int64_t n); /* many times faster than printf */
+void strbuf_put_numbers(struct strbuf *sb, const int32_t *v, size_t n); /* "1,2,3" */
 void strbuf_printf(struct strbuf *sb, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void strbuf_vprintf(struct strbuf *sb, const char *fmt, va_list ap) __attribute__((format(printf, 2, 0)));
 /* Appends `s` as one word of a shell command, in quotes where it needs them. */

@@ -39,6 +39,7 @@ struct batch_job {
 	struct pattern *pattern;           /* NULL: all topics */
 	json_t *items;                     /* array of objects */
 	struct item_stream stream;         /* replaces `items` if it is set */
+	struct { struct partition_item *v; size_t n, cap; } partitions; /* the stream of describe */
 	struct plan_request *plan;
 	struct reassign *reassign;
 	struct world world;                /* with the command's parts */
@@ -139,6 +140,10 @@ void batch_warn_ignored_runs(struct batch_job *job);
 void batch_add(struct batch_job *job, struct item it);
 /* Returns the item instead of adding it. Clears job->ar. */
 json_t *batch_item(struct batch_job *job, struct item it);
+/* Reads the item's values for item_stream.load. The caller clears job->ar first. */
+void batch_load(struct batch_job *job, struct item it, struct value *values);
+/* The command's fields. */
+const struct field_set *batch_fields(struct batch_job *job);
 /* Adds an item in which every field is null. The result is borrowed, to fill in what is known. */
 json_t *batch_add_unknown(struct batch_job *job);
 

@@ -15,6 +15,8 @@
 #include "base/str.h"
 
 struct err;
+struct field_set;
+struct value;
 
 struct printer {
 	FILE *out;              /* NULL: only collect the text */
@@ -33,8 +35,16 @@ struct item_stream {
 	void (*put_rest)(void *ctx, struct printer *pr);
 	void *ctx;
 	size_t n_items;
+	/* Replaces `item`, and is several times faster. The values last until the next call. */
+	void (*load)(void *ctx, size_t at, struct value *values);
+	const struct field_set *fields; /* of these values */
 	size_t max_columns; /* of the table; a first or last cell that is too wide gets its own line */
 };
+
+static inline bool item_stream_is_set(const struct item_stream *stream)
+{
+	return stream->item || stream->load;
+}
 
 struct envelope {
 	const char *command;

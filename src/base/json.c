@@ -324,6 +324,10 @@ void json_write(struct strbuf *out, const json_t *v)
 	struct strbuf raw;
 	int failed;
 
+	if (json_is_null(v) || json_is_boolean(v)) { /* jansson would allocate for each */
+		strbuf_put(out, json_is_null(v) ? "null" : json_is_true(v) ? "true" : "false");
+		return;
+	}
 	strbuf_init(&raw);
 	failed = json_dump_callback(v, json_take_chunk, &raw, flags);
 	assert(!failed);

@@ -268,7 +268,34 @@ void strbuf_putn(struct strbuf *sb, const char *s, size_t n)
 
 void strbuf_putc(struct strbuf *sb, char c)
 {
-	strbuf_putn(sb, &c, 1);
+	if (sb->len + 1 >= sb->cap)
+		strbuf_grow(sb, 1);
+	sb->s[sb->len++] = c;
+	sb->s[sb->len] = '\0';
+}
+
+void strbuf_put_number(struct strbuf *sb, int64_t n)
+{
+	char digits[20];
+	size_t at = sizeof(digits);
+	uint64_t rest = n < 0 ? 0 - (uint64_t)n : (uint64_t)n;
+
+	do
+		digits[--at] = (char)('0' + rest % 10);
+	while ((rest /= 10) > 0);
+	if (n < 0)
+		strbuf_putc(sb, '-');
+	while (at < sizeof(digits))
+		strbuf_putc(sb, digits[at++]);
+}
+
+void strbuf_put_numbers(struct strbuf *sb, const int32_t *v, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		if (i > 0)
+			strbuf_putc(sb, ',');
+		strbuf_put_number(sb, v[i]);
+	}
 }
 
 void strbuf_printf(struct strbuf *sb, const char *fmt, ...)

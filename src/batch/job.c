@@ -308,8 +308,10 @@ void batch_job_end(struct batch_job *job)
 	size_t more = job->n_warned > BATCH_WARNINGS_MAX ? job->n_warned - BATCH_WARNINGS_MAX : 0;
 	char text[64];
 
-	if (job->has_given_up)
+	if (job->has_given_up) {
 		json_array_clear(job->items);
+		job->stream.n_items = 0;
+	}
 	warn_left_out(job, job->no_brokers.partitions, job->no_brokers.topics,
 		      "can't read the list of brokers, so kafops doesn't know whether their leaders are up");
 	warn_left_out(job, job->no_min.partitions, job->no_min.topics,
@@ -391,7 +393,7 @@ void batch_warn_throttles(struct batch_job *job, const struct throttles *all)
 
 /* ---- items ----------------------------------------------------------------------- */
 
-static const struct field_set *fields_of(struct batch_job *job)
+const struct field_set *batch_fields(struct batch_job *job)
 {
 	const struct batch_command *command = job->command;
 
@@ -402,16 +404,25 @@ static const struct field_set *fields_of(struct batch_job *job)
 	return &job->fields;
 }
 
+static struct item *completed(const struct batch_job *job, struct item *it)
+{
+	it->cl = job->cl;
+	it->now = job->now;
+	it->ar = job->ar;
+	if (!item_is_batch(it))
+		it->form = job->opt->output == OUTPUT_TABLE ? FORM_TABLE : FORM_DATA;
+	return it;
+}
+
+void batch_load(struct batch_job *job, struct item it, struct value *values)
+{
+	field_set_load(batch_fields(job), completed(job, &it), values);
+}
+
 json_t *batch_item(struct batch_job *job, struct item it)
 {
-	json_t *item;
+	json_t *item = field_set_json(batch_fields(job), completed(job, &it));
 
-	it.cl = job->cl;
-	it.now = job->now;
-	it.ar = job->ar;
-	if (!item_is_batch(&it))
-		it.form = job->opt->output == OUTPUT_TABLE ? FORM_TABLE : FORM_DATA;
-	item = field_set_json(fields_of(job), &it);
 	arena_clear(job->ar);
 	return item;
 }
@@ -423,7 +434,7 @@ void batch_add(struct batch_job *job, struct item it)
 
 json_t *batch_add_unknown(struct batch_job *job)
 {
-	const struct field_set *set = fields_of(job);
+	const struct field_set *set = batch_fields(job);
 	json_t *item = json_object();
 
 	for (size_t i = 0; i < set->n; i++)

@@ -2,6 +2,7 @@
 /* Formats the answer, and writes it in pieces. */
 #include "batch/print.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -13,6 +14,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "view/list/field.h"
 #include "view/list/table.h"
 
 enum { PIECE_BYTES = 64 * 1024, GAP = 2 };
@@ -29,13 +31,67 @@ static void write_if_above(struct printer *pr, size_t bytes)
 
 static size_t count_items(const struct envelope *env)
 {
-	return env->stream.item ? env->stream.n_items : json_array_size(env->items);
+	return item_stream_is_set(&env->stream) ? env->stream.n_items : json_array_size(env->items);
 }
 
-/* A new reference. */
-static json_t *item_at(const struct envelope *env, size_t at)
+/* One item: a JSON object, or values. A value is a number, ids, a text that no format escapes, or JSON. */
+struct print_row {
+	json_t *object;
+	const struct field_set *fields;
+	struct value values[FIELD_SET_MAX];
+	size_t n;
+};
+
+static bool is_plain(const char *s)
 {
-	return env->stream.item ? env->stream.item(env->stream.ctx, at) : json_incref(json_array_get(env->items, at));
+	while (*s >= ' ' && *s <= '~' && *s != '"' && *s != '\\')
+		s++;
+	return *s == '\0';
+}
+
+static struct value simplified(struct value value)
+{
+	bool is_number = value.type >= VALUE_NUMBER && value.type <= VALUE_BYTES_SHORT;
+
+	if (!value.is_bound && is_number)
+		return value_of(VALUE_NUMBER, value.n);
+	if (!value.is_bound && (value.type == VALUE_IDS || (value.type == VALUE_TEXT && value.text && is_plain(value.text))))
+		return value;
+	return value_json(value_to_json(value));
+}
+
+static void row_init(struct print_row *row, const struct envelope *env, size_t at)
+{
+	const struct item_stream *stream = &env->stream;
+
+	row->fields = stream->fields;
+	row->n = stream->load ? stream->fields->n : 0;
+	row->object = NULL;
+	if (stream->load)
+		stream->load(stream->ctx, at, row->values);
+	else
+		row->object = stream->item ? stream->item(stream->ctx, at) : json_incref(json_array_get(env->items, at));
+	for (size_t i = 0; i < row->n; i++)
+		row->values[i] = simplified(row->values[i]);
+}
+
+static void row_fini(struct print_row *row)
+{
+	for (size_t i = 0; i < row->n; i++)
+		if (row->values[i].type == VALUE_JSON)
+			json_decref(row->values[i].json);
+	json_decref(row->object);
+}
+
+/* A value that isn't JSON. */
+static void put_plain(struct strbuf *out, const struct value *value)
+{
+	if (value->type == VALUE_NUMBER)
+		strbuf_put_number(out, value->n);
+	else if (value->type == VALUE_IDS)
+		strbuf_put_numbers(out, value->ids, (size_t)value->n);
+	else
+		strbuf_put(out, value->text);
 }
 
 /* ---- JSON ------------------------------------------------------------------------ */
@@ -73,14 +129,50 @@ void print_json(struct printer *pr, const char *before, json_t *value)
 	json_decref(value);
 }
 
+static void put_json_value(struct strbuf *out, const struct value *value)
+{
+	const char *around = value->type == VALUE_IDS ? "[]" : value->type == VALUE_TEXT ? "\"\"" : NULL;
+
+	if (around)
+		strbuf_putc(out, around[0]);
+	if (value->type == VALUE_JSON)
+		json_write(out, value->json);
+	else
+		put_plain(out, value);
+	if (around)
+		strbuf_putc(out, around[1]);
+}
+
+static void put_json_row(struct strbuf *out, const struct print_row *row)
+{
+	if (row->object) {
+		json_write(out, row->object);
+		return;
+	}
+	for (size_t i = 0; i < row->n; i++) {
+		strbuf_putn(out, i ? ",\"" : "{\"", 2);
+		strbuf_put(out, row->fields->v[i]->json);
+		strbuf_putn(out, "\":", 2);
+		put_json_value(out, &row->values[i]);
+	}
+	strbuf_putc(out, '}');
+}
+
 /* Leaves the envelope open for more fields. */
 static void put_json(struct printer *pr, const struct envelope *env)
 {
 	print_json(pr, "", head_json(env));
 	pr->text.len--; /* the closing brace */
 	strbuf_put(&pr->text, ",\"items\":[");
-	for (size_t i = 0; i < count_items(env) && pr->error == 0; i++)
-		print_json(pr, i ? "," : "", item_at(env, i));
+	for (size_t i = 0; i < count_items(env) && pr->error == 0; i++) {
+		struct print_row row;
+
+		write_if_above(pr, PIECE_BYTES);
+		strbuf_put(&pr->text, i ? "," : "");
+		row_init(&row, env, i);
+		put_json_row(&pr->text, &row);
+		row_fini(&row);
+	}
 	strbuf_putc(&pr->text, ']');
 }
 
@@ -93,7 +185,7 @@ static void put_scalar(struct strbuf *out, const json_t *v)
 		strbuf_put(out, json_string_value(v));
 		break;
 	case JSON_INTEGER:
-		strbuf_printf(out, "%lld", (long long)json_integer_value(v));
+		strbuf_put_number(out, json_integer_value(v));
 		break;
 	case JSON_TRUE:
 		strbuf_put(out, "true");
@@ -178,6 +270,10 @@ static void put_tsv_value(struct strbuf *out, json_t *v)
 {
 	struct strbuf text;
 
+	if (json_is_null(v) || json_is_boolean(v) || json_is_integer(v)) {
+		put_scalar(out, v);
+		return;
+	}
 	strbuf_init(&text);
 	/* Unknown is empty; this is known. */
 	if ((json_is_array(v) && json_array_size(v) == 0) || (json_is_object(v) && json_object_size(v) == 0))
@@ -194,26 +290,42 @@ static void put_tsv_value(struct strbuf *out, json_t *v)
 	strbuf_fini(&text);
 }
 
+static void put_tsv_row(struct strbuf *out, const struct print_row *row)
+{
+	const char *key, *before = "";
+	json_t *v;
+
+	json_object_foreach(row->object, key, v) {
+		strbuf_put(out, before);
+		put_tsv_value(out, v);
+		before = "\t";
+	}
+	for (const struct value *value = row->values; value < row->values + row->n; value++) {
+		if (value > row->values)
+			strbuf_putc(out, '\t');
+		if (value->type == VALUE_JSON)
+			put_tsv_value(out, value->json);
+		else if (value->type == VALUE_IDS && value->n == 0)
+			strbuf_put(out, "none");
+		else
+			put_plain(out, value);
+	}
+	strbuf_putc(out, '\n');
+}
+
 static void put_tsv(struct printer *pr, const struct envelope *env)
 {
 	struct strbuf *out = &pr->text;
-	const char *key, *before;
-	json_t *v;
 
 	for (size_t i = 0; env->fields[i]; i++)
 		strbuf_printf(out, "%s%s", i ? "\t" : "", env->fields[i]);
 	strbuf_putc(out, '\n');
 	for (size_t i = 0; i < count_items(env) && pr->error == 0; i++) {
-		json_t *item = item_at(env, i);
+		struct print_row row;
 
-		before = "";
-		json_object_foreach(item, key, v) {
-			strbuf_put(out, before);
-			put_tsv_value(out, v);
-			before = "\t";
-		}
-		strbuf_putc(out, '\n');
-		json_decref(item);
+		row_init(&row, env, i);
+		put_tsv_row(out, &row);
+		row_fini(&row);
 		write_if_above(pr, PIECE_BYTES);
 	}
 }
@@ -223,6 +335,7 @@ static void put_tsv(struct printer *pr, const struct envelope *env)
 struct print_column {
 	char *field;
 	char *title;
+	size_t at;          /* of its value in a row of fields */
 	size_t width;
 	bool is_right;      /* holds numbers, or nothing known, alone */
 	bool is_bytes;
@@ -256,28 +369,46 @@ static void column_init(struct print_column *co, const char *field)
 	co->is_bytes = str_ends(co->field, "_bytes") || strncmp(co->field, "bytes_", strlen("bytes_")) == 0;
 }
 
-/* Sets tb->cell, and returns its width. Without an item, the cell is the title. */
-static size_t load_cell(struct print_table *tb, struct print_column *co, json_t *item)
+static struct value find_value(struct print_column *co, const struct print_row *row)
 {
-	json_t *v = item ? json_object_get(item, co->field) : NULL;
+	if (row->object)
+		return value_json(json_object_get(row->object, co->field));
+	while (strcmp(row->fields->v[co->at]->json, co->field) != 0) {
+		co->at++;
+		assert(co->at < row->n);
+	}
+	return row->values[co->at];
+}
+
+/* Sets tb->cell, and returns its width. Without a row, the cell is the title. */
+static size_t load_cell(struct print_table *tb, struct print_column *co, const struct print_row *row)
+{
+	struct value value = row ? find_value(co, row) : value_text(co->title);
 	char size[UNITS_TEXT_MAX];
 
 	strbuf_clear(&tb->cell);
-	if (!item)
-		strbuf_put(&tb->cell, co->title);
-	else if (co->is_bytes && json_is_integer(v))
-		strbuf_put(&tb->cell, units_bytes(size, json_integer_value(v)));
+	if (value.type == VALUE_JSON && json_is_integer(value.json))
+		value = value_of(VALUE_NUMBER, json_integer_value(value.json));
+	if (value.type == VALUE_JSON) {
+		put_value(&tb->cell, value.json);
+		co->is_right &= !value.json || json_is_null(value.json) || json_is_number(value.json);
+		return utf8_columnsn(tb->cell.s, tb->cell.len);
+	}
+	if (co->is_bytes && value.type == VALUE_NUMBER)
+		strbuf_put(&tb->cell, units_bytes(size, value.n));
 	else
-		put_value(&tb->cell, v);
-	if (v && !json_is_null(v) && !json_is_number(v))
-		co->is_right = false;
-	return utf8_columnsn(tb->cell.s, tb->cell.len);
+		put_plain(&tb->cell, &value);
+	co->is_right &= !row || value.type == VALUE_NUMBER;
+	return tb->cell.len;
 }
 
 static void put_blanks(struct strbuf *out, size_t n)
 {
-	while (n-- > 0)
-		strbuf_putc(out, ' ');
+	static const char blanks[] = "                                ";
+
+	for (; n > strlen(blanks); n -= strlen(blanks))
+		strbuf_put(out, blanks);
+	strbuf_putn(out, blanks, n);
 }
 
 static void end_line(struct strbuf *out)
@@ -287,16 +418,14 @@ static void end_line(struct strbuf *out)
 	strbuf_putc(out, '\n');
 }
 
-/* Takes the item. */
-static void measure_row(struct print_table *tb, json_t *item)
+static void measure_row(struct print_table *tb, const struct print_row *row)
 {
 	for (size_t c = 0; c < tb->n_cols; c++) {
-		size_t columns = load_cell(tb, &tb->cols[c], item);
+		size_t columns = load_cell(tb, &tb->cols[c], row);
 
 		if (columns > tb->cols[c].width)
 			tb->cols[c].width = columns;
 	}
-	json_decref(item);
 }
 
 /* The first column gives way to the last one's title, and the last column gets what remains. */
@@ -314,12 +443,11 @@ static void narrow(struct print_table *tb, size_t max_columns)
 	tb->last_room = max_columns - between - first->width;
 }
 
-/* Takes the item. */
-static void put_row(struct strbuf *out, struct print_table *tb, json_t *item)
+static void put_row(struct strbuf *out, struct print_table *tb, const struct print_row *row)
 {
 	for (size_t c = 0; c < tb->n_cols; c++) {
 		struct print_column *co = &tb->cols[c];
-		size_t columns = load_cell(tb, co, item);
+		size_t columns = load_cell(tb, co, row);
 		size_t padding = columns > co->width ? co->width : co->width - columns;
 
 		if (c + 1 == tb->n_cols && columns > tb->last_room)
@@ -331,13 +459,13 @@ static void put_row(struct strbuf *out, struct print_table *tb, json_t *item)
 		put_blanks(out, co->is_right ? 0 : padding);
 	}
 	end_line(out);
-	json_decref(item);
 }
 
 static void put_table(struct printer *pr, const struct envelope *env, const char *const *fields)
 {
 	struct print_table tb = { .last_room = SIZE_MAX };
 	size_t n_rows = count_items(env);
+	struct print_row row;
 
 	while (fields[tb.n_cols])
 		tb.n_cols++;
@@ -347,12 +475,17 @@ static void put_table(struct printer *pr, const struct envelope *env, const char
 	tb.cols = mem_array(tb.n_cols, sizeof(*tb.cols));
 	for (size_t c = 0; c < tb.n_cols; c++)
 		column_init(&tb.cols[c], fields[c]);
-	for (size_t i = 0; i < n_rows; i++)
-		measure_row(&tb, item_at(env, i));
+	for (size_t i = 0; i < n_rows; i++) {
+		row_init(&row, env, i);
+		measure_row(&tb, &row);
+		row_fini(&row);
+	}
 	narrow(&tb, env->stream.max_columns);
 	put_row(&pr->text, &tb, NULL);
 	for (size_t i = 0; i < n_rows && pr->error == 0; i++) {
-		put_row(&pr->text, &tb, item_at(env, i));
+		row_init(&row, env, i);
+		put_row(&pr->text, &tb, &row);
+		row_fini(&row);
 		write_if_above(pr, PIECE_BYTES);
 	}
 	for (size_t c = 0; c < tb.n_cols; c++) {

@@ -26,6 +26,25 @@ static void assert_fields(json_t *item, const char *const *fields)
 	assert_null(fields[n]);
 }
 
+/* Puts the items of a stream into job->items, as --output json prints them. */
+static void collect_stream(struct batch_job *job)
+{
+	struct envelope env = { .warnings = job->warnings, .stream = job->stream };
+	char *text;
+	size_t n;
+	FILE *out = open_memstream(&text, &n);
+	struct err err;
+
+	err_init(&err);
+	assert_true(print_envelope(out, OUTPUT_JSON, &env, NULL, &err));
+	fclose(out);
+	json_t *printed = json_read(text, n, &err);
+
+	assert_int_equal(json_array_extend(job->items, json_object_get(printed, "items")), 0);
+	json_decref(printed);
+	mem_free(&text);
+}
+
 static void run(struct batch_job *job, const struct batch_command *command)
 {
 	job->command = command;
@@ -34,6 +53,8 @@ static void run(struct batch_job *job, const struct batch_command *command)
 		(void)deletions_update(job->world.deletions, job->cl, NULL, job->mono, job->now);
 	}
 	command->run(job);
+	if (job->stream.load)
+		collect_stream(job);
 	deletions_free(&job->world.deletions);
 }
 

@@ -56,6 +56,7 @@ enum value_type {
 	VALUE_TIME,        /* "03:09:51" or RFC 3339 */
 	VALUE_AGE,         /* "3h" or RFC 3339 */
 	VALUE_TEXT,
+	VALUE_IDS, /* `n` broker ids; only for FORM_TABLE and FORM_DATA */
 	VALUE_JSON /* only for FORM_TABLE and FORM_DATA */
 };
 
@@ -66,6 +67,7 @@ struct value {
 	int64_t n;     /* the amount, a wall_ms, or the rank that a text sorts by */
 	union {
 		const char *text;
+		const int32_t *ids;
 		json_t *json; /* owned */
 	};
 };
@@ -174,7 +176,7 @@ struct value value_since(struct since since);
 /* A sum of sizes. A batch table shows the known part, like the screen. */
 struct value value_size(const struct item *it, bool is_whole, int64_t bytes);
 struct value value_json(json_t *json); /* takes `json` */
-struct value value_ids(const int32_t *ids, size_t n);
+struct value value_ids(const int32_t *ids, size_t n); /* borrows `ids` */
 /* For batch: objects in JSON, and "orders:0 orders:1 orders:2 and 40 more" in a table. */
 struct value value_replicas(const struct item *it, const struct replica_name *v, size_t n);
 json_t *value_to_json(struct value value);
@@ -207,6 +209,8 @@ struct field_set {
 
 /* `names` are JSON names that `fields` must have, and end with NULL. */
 void field_set_init(struct field_set *set, const struct field *fields, const char *const *names);
+/* Reads one value for each field. */
+void field_set_load(const struct field_set *set, struct item *it, struct value *values);
 /* Returns a new object. */
 json_t *field_set_json(const struct field_set *set, struct item *it);
 

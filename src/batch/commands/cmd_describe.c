@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops describe: one item per partition, like kafka-topics --describe. */
+#include "base/array.h"
 #include "batch/job.h"
 #include "batch/reported.h"
 #include "view/text/topic_facts.h"
@@ -20,13 +21,41 @@ static const char *const detail_table_fields[] = { "topic", "partition=PART", "l
 	"isr", "adding_replicas=ADDING", "removing_replicas=REMOVING", "state",
 	"waiting_for=WAITING FOR", "replica_states=REPLICA STATES", NULL };
 
-/* A topic whose partitions are unknown gets one item, so that it isn't dropped silently. */
-static void add_unknown(struct batch_job *job, const struct topic *tp)
-{
-	json_t *item = batch_add_unknown(job);
+/* A topic whose partitions are unknown gets one item without `pt`, so that it isn't dropped. */
+struct partition_item {
+	const struct topic *tp;
+	const struct partition *pt;
+};
 
-	json_put(item, "topic", json_text(tp->name));
-	json_put(item, "from", json_text("zookeeper"));
+static void add(struct batch_job *job, const struct topic *tp, const struct partition *pt)
+{
+	*array_push(job->partitions.v, job->partitions.n, job->partitions.cap) =
+		(struct partition_item){ tp, pt };
+	job->stream.n_items = job->partitions.n;
+}
+
+static void load(void *ctx, size_t at, struct value *values)
+{
+	struct batch_job *job = ctx;
+	const struct partition_item *item = &job->partitions.v[at];
+
+	arena_clear(job->ar);
+	if (item->pt) {
+		batch_load(job, (struct item){ .tp = item->tp, .pt = item->pt }, values);
+		return;
+	}
+	for (size_t i = 0; i < job->fields.n; i++) {
+		values[i] = value_unknown();
+		if (str_same(job->fields.v[i]->json, "topic"))
+			values[i] = value_text(item->tp->name);
+		if (str_same(job->fields.v[i]->json, "from"))
+			values[i] = value_text("zookeeper");
+	}
+}
+
+static void release(struct batch_job *job)
+{
+	mem_free(&job->partitions.v);
 }
 
 static void describe_partitions(struct batch_job *job, const struct topic *tp)
@@ -37,7 +66,7 @@ static void describe_partitions(struct batch_job *job, const struct topic *tp)
 		enum verdict ve = batch_wants_partition(job, tp, &tp->parts[i]);
 
 		if (ve == VERDICT_YES) {
-			batch_add(job, (struct item){ .tp = tp, .pt = &tp->parts[i] });
+			add(job, tp, &tp->parts[i]);
 			batch_warn_reported(job, tp, &tp->parts[i]);
 		}
 		undecided += ve == VERDICT_UNDECIDED;
@@ -48,6 +77,7 @@ static void describe_partitions(struct batch_job *job, const struct topic *tp)
 
 static void run(struct batch_job *job)
 {
+	job->stream = (struct item_stream){ .ctx = job, .load = load, .fields = batch_fields(job) };
 	for (size_t i = 0; i < job->cl->n_topics; i++) {
 		const struct topic *tp = job->cl->topics[i];
 
@@ -56,7 +86,7 @@ static void run(struct batch_job *job)
 		if (topic_is_read(tp))
 			describe_partitions(job, tp);
 		else if (batch_wants_topic(job, tp) == VERDICT_YES)
-			add_unknown(job, tp);
+			add(job, tp, NULL);
 		else if (batch_wants_topic(job, tp) == VERDICT_UNDECIDED)
 			batch_undecided(job, tp, 0);
 		batch_warn_unreadable(job, tp);
@@ -75,4 +105,5 @@ const struct batch_command cmd_describe = {
 	.asks = ASK_METADATA | ASK_SETTINGS,
 	.detail_asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
 	.run = run,
+	.release = release,
 };

@@ -26,6 +26,16 @@ json_t *plan_print_item(void *ctx, size_t at)
 	return batch_item(job, it);
 }
 
+static void load_item(void *ctx, size_t at, struct value *values)
+{
+	struct batch_job *job = ctx;
+	struct item it = { .cl = job->cl, .ar = job->ar };
+
+	arena_clear(job->ar);
+	plan_item_load(&it, job->plan->plan, job->plan->ck, at);
+	batch_load(job, it, values);
+}
+
 static json_t *amount(int64_t n)
 {
 	return batch_count(n >= 0, n);
@@ -171,7 +181,10 @@ static bool prepare(struct batch_job *job, struct err *err)
 	if (!job->plan)
 		return false;
 	job->is_refused = plan_has_error(job->plan->plan);
-	job->stream = (struct item_stream){ plan_print_item, plan_print_rest, job,
+	job->stream = (struct item_stream){ .put_rest = plan_print_rest,
+		.ctx = job,
+		.load = load_item,
+		.fields = &job->fields,
 		.max_columns = COLUMNS };
 	field_set_init(&job->fields, plan_fields, fields);
 	return true;

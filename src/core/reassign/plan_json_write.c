@@ -5,23 +5,19 @@
 #include "base/json.h"
 #include "base/str.h"
 
-static void put_ids(struct strbuf *out, const char *field, const int32_t *ids, size_t n)
-{
-	strbuf_printf(out, ",\"%s\":[", field);
-	for (size_t i = 0; i < n; i++)
-		strbuf_printf(out, i ? ",%d" : "%d", ids[i]);
-	strbuf_putc(out, ']');
-}
-
 static void put_entry(struct strbuf *out, const struct plan_entry *entry, bool with_origin)
 {
 	strbuf_put(out, "{\"topic\":");
 	json_write_text(out, entry->topic);
-	strbuf_printf(out, ",\"partition\":%d", entry->partition);
-	put_ids(out, "replicas", entry->replicas, entry->n_replicas);
-	if (with_origin && entry->from)
-		put_ids(out, "from", entry->from, entry->n_from);
-	strbuf_put(out, ",\"log_dirs\":[");
+	strbuf_put(out, ",\"partition\":");
+	strbuf_put_number(out, entry->partition);
+	strbuf_put(out, ",\"replicas\":[");
+	strbuf_put_numbers(out, entry->replicas, entry->n_replicas);
+	if (with_origin && entry->from) {
+		strbuf_put(out, "],\"from\":[");
+		strbuf_put_numbers(out, entry->from, entry->n_from);
+	}
+	strbuf_put(out, "],\"log_dirs\":[");
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		strbuf_put(out, i ? "," : "");
 		json_write_text(out, plan_dir(entry, i) ? plan_dir(entry, i) : "any");

@@ -81,11 +81,16 @@ struct value value_json(json_t *json)
 
 struct value value_ids(const int32_t *ids, size_t n)
 {
+	return (struct value){ VALUE_IDS, .n = (int64_t)n, .ids = ids };
+}
+
+static json_t *ids_json(const int32_t *ids, size_t n)
+{
 	json_t *list = json_array();
 
 	for (size_t i = 0; i < n; i++)
 		json_push(list, json_integer(ids[i]));
-	return value_json(list);
+	return list;
 }
 
 static json_t *replicas_json(const struct replica_name *v, size_t n)
@@ -150,6 +155,8 @@ json_t *value_to_json(struct value value)
 		return json_text(units_rfc3339(text, (wall_ms){ value.n }));
 	case VALUE_TEXT:
 		return json_text(value.text);
+	case VALUE_IDS:
+		return ids_json(value.ids, (size_t)value.n);
 	case VALUE_JSON:
 		return value.json;
 	default:
@@ -159,7 +166,7 @@ json_t *value_to_json(struct value value)
 
 static const char *text_of(struct value value, wall_ms now, char out[UNITS_TEXT_MAX])
 {
-	assert(value.type != VALUE_JSON);
+	assert(value.type != VALUE_IDS && value.type != VALUE_JSON);
 	switch (value.type) {
 	case VALUE_ABSENT:
 		return "-";
@@ -312,6 +319,12 @@ void field_set_init(struct field_set *set, const struct field *fields, const cha
 		assert(field->get && set->n < FIELD_SET_MAX);
 		set->v[set->n] = field;
 	}
+}
+
+void field_set_load(const struct field_set *set, struct item *it, struct value *values)
+{
+	for (size_t i = 0; i < set->n; i++)
+		values[i] = get(set->v[i], it);
 }
 
 json_t *field_set_json(const struct field_set *set, struct item *it)

@@ -60,6 +60,13 @@ static struct value get_partition(const struct item *it)
 	return value_of(VALUE_NUMBER, entry ? entry->partition : it->pt->id);
 }
 
+static struct value value_copied_ids(const struct item *it, const int32_t *ids, size_t n)
+{
+	int32_t *copy = arena_alloc(it->ar, (n + 1) * sizeof(*ids));
+
+	return value_ids(memcpy(copy, ids, n * sizeof(*ids)), n);
+}
+
 static struct value get_replicas(const struct item *it)
 {
 	int32_t ids[REPLICAS_MAX];
@@ -70,7 +77,7 @@ static struct value get_replicas(const struct item *it)
 	if (it->arg == NOW && !it->pt)
 		return value_none(true);
 	if (item_is_batch(it))
-		return value_ids(ids, n);
+		return value_copied_ids(it, ids, n);
 	strbuf_init(&sb);
 	for (size_t i = 0; i < n && it->form != FORM_ORDER; i++) {
 		strbuf_put(&sb, i ? "," : "");
@@ -90,7 +97,7 @@ static struct value get_difference(const struct item *it)
 	for (size_t i = 0; i < n; i++)
 		if (!ids_has(others, n_others, ids[i]) && !ids_has(ids, n_kept, ids[i]))
 			ids[n_kept++] = ids[i];
-	return it->pt ? value_ids(ids, n_kept) : value_unknown();
+	return it->pt ? value_copied_ids(it, ids, n_kept) : value_unknown();
 }
 
 static struct value get_present_dirs(const struct item *it)

@@ -142,15 +142,15 @@ static struct value is_under(const struct item *it)
 static struct value replicas_where(
 	const struct item *it, bool (*test)(const struct item *it, int32_t id))
 {
-	json_t *list;
+	int32_t *ids = arena_alloc(it->ar, (it->pt->n_replicas + 1u) * sizeof(*ids));
+	size_t n = 0;
 
 	if (!cluster_brokers_are_known(it->cl))
 		return value_unknown();
-	list = json_array();
 	for (size_t i = 0; i < it->pt->n_replicas; i++)
 		if (test(it, it->pt->ids[i]))
-			json_push(list, json_integer(it->pt->ids[i]));
-	return value_json(list);
+			ids[n++] = it->pt->ids[i];
+	return value_ids(ids, n);
 }
 
 /* The broker is down, or the metadata reports the replica's log dir as offline. */

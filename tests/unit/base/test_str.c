@@ -154,6 +154,19 @@ static void strbuf_is_a_string_at_all_times(void **state)
 	strbuf_fini(&sb);
 }
 
+static void numbers_are_written_as_printf_writes_them(void **state)
+{
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	strbuf_put_number(&sb, INT64_MIN);
+	strbuf_putc(&sb, ' ');
+	strbuf_put_numbers(&sb, NULL, 0);
+	strbuf_put_numbers(&sb, (int32_t[]){ 0, -1, INT32_MAX }, 3);
+	assert_string_equal(sb.s, "-9223372036854775808 0,-1,2147483647");
+	strbuf_fini(&sb);
+}
+
 static void strbuf_grows_without_losing_a_byte(void **state)
 {
 	struct strbuf sb;
@@ -256,6 +269,7 @@ UNIT_MAIN()
 		cmocka_unit_test(anything_else_is_not_a_number),
 		cmocka_unit_test(number_out_of_range_is_refused),
 		cmocka_unit_test(strbuf_is_a_string_at_all_times),
+		cmocka_unit_test(numbers_are_written_as_printf_writes_them),
 		cmocka_unit_test(strbuf_grows_without_losing_a_byte),
 		cmocka_unit_test(strbuf_formats_of_any_length),
 		cmocka_unit_test(strbuf_holds_nuls),
