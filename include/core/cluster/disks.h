@@ -85,6 +85,7 @@ bool disk_dir_is_offline(const struct disk_dir *dir);
 size_t disks_offline(const struct disks *ds);     /* dirs that are */
 size_t disks_unread(const struct disks *ds);      /* these, and dirs with another error: what lies in them isn't told */
 bool disks_have_orphans(const struct disks *ds);
+bool disks_have_futures(const struct disks *ds);  /* `ds` may be NULL */
 /* The sum; b below 0 counts as 0. Sizes come from outside: a sum that does not fit stays at the most. */
 int64_t disk_bytes_plus(int64_t a, int64_t b);
 /* How full a disk is, rounded down as on every screen. `total` is above 0. */

@@ -283,6 +283,14 @@ size_t disks_unread(const struct disks *ds)
 	return n;
 }
 
+bool disks_have_futures(const struct disks *ds)
+{
+	for (size_t i = 0; ds != NULL && i < ds->n_dirs; i++)
+		if (ds->dirs[i].n_future > 0)
+			return true;
+	return false;
+}
+
 bool disks_have_orphans(const struct disks *ds)
 {
 	for (size_t i = 0; i < ds->n_dirs; i++)

@@ -7,14 +7,6 @@
 
 enum { STALL_MS = 60000 };
 
-bool dir_moves_exist(const struct broker *br)
-{
-	for (size_t i = 0; br->disks && i < br->disks->n_dirs; i++)
-		if (br->disks->dirs[i].n_future > 0)
-			return true;
-	return false;
-}
-
 static void follow(struct moves *all, struct move *mv, bool has_offline_dir)
 {
 	int64_t rate;
@@ -67,7 +59,7 @@ void dir_moves_find(struct moves *all)
 	for (size_t b = 0; b < all->cl->n_brokers; b++) {
 		const struct broker *br = all->cl->brokers[b];
 
-		if (!dir_moves_exist(br))
+		if (!disks_have_futures(br->disks))
 			continue;
 		for (size_t i = 0; i < br->disks->n_replicas; i++)
 			if (br->disks->replicas[i].is_future)

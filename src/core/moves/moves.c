@@ -242,7 +242,7 @@ static int compare_moves(const void *a, const void *b)
 static bool has_copies(const struct cluster *cl)
 {
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (dir_moves_exist(cl->brokers[i]))
+		if (disks_have_futures(cl->brokers[i]->disks))
 			return true;
 	return topic_count(&cl->totals, PT_MOVING) > 0;
 }

@@ -95,7 +95,6 @@ bool moves_has_passed(struct moves *all, wall_ms since, dur_ms time);
 /* reassignments.c and dir_moves.c. *_missing decides about a move that wasn't found again. */
 void reassignments_find(struct moves *all);
 void reassignment_missing(struct moves *all, struct move *mv);
-bool dir_moves_exist(const struct broker *br);
 void dir_moves_find(struct moves *all);
 void dir_move_missing(struct moves *all, struct move *mv);
 

@@ -267,12 +267,10 @@ static void check_reassigning(struct report *rp, const struct entry_diff *df)
 static void check_future_replica(struct report *rp, const struct entry_diff *df, int32_t id)
 {
 	const struct broker *br = cluster_broker_find(df->cl, id);
-	const struct disk_replica *future;
-	size_t n_future = 0;
+	const struct disk_replica *future = br && br->up && disks_have_futures(br->disks)
+		? disks_replica(br->disks, df->tp->name, df->pt->id, true)
+		: NULL;
 
-	for (size_t d = 0; br && br->up && br->disks && d < br->disks->n_dirs; d++)
-		n_future += br->disks->dirs[d].n_future;
-	future = n_future ? disks_replica(br->disks, df->tp->name, df->pt->id, true) : NULL;
 	if (future && report_found(rp, KIND_ALREADY_MOVING))
 		report_text(rp, id, "already moving",
 			"Broker %d is already moving its replica to log dir %s. Wait for that move "

@@ -37,11 +37,9 @@ static void each_reassigned_log(const struct cluster *cl, const struct topic *tp
 static void each_future_log(const struct broker *br, pending_log_fn *fn, void *ctx)
 {
 	const struct disks *ds = br->disks;
-	size_t n_future = 0;
+	size_t n = disks_have_futures(ds) ? ds->n_replicas : 0;
 
-	for (size_t d = 0; ds && d < ds->n_dirs; d++)
-		n_future += ds->dirs[d].n_future;
-	for (size_t i = 0; n_future > 0 && i < ds->n_replicas; i++) {
+	for (size_t i = 0; i < n; i++) {
 		const struct disk_replica *to = &ds->replicas[i];
 		const struct disk_replica *from =
 			to->is_future ? disks_replica(ds, to->topic, to->partition, false) : NULL;

@@ -11,6 +11,7 @@
 
 #include "base/str.h"
 #include "core/cluster/types/ids.h"
+#include "zkdata_read.h"
 
 static const struct shape {
 	enum zkpath_kind kind;
@@ -53,19 +54,7 @@ static const struct shape *shape_find(enum zkpath_kind kind)
 /* A decimal as ZooKeeper children of Kafka have it: no sign, no leading zero, 31 bits. */
 static bool read_canonical(const char *s, size_t n, int32_t *out)
 {
-	int64_t v = 0;
-
-	if (n == 0 || n > 10 || (n > 1 && s[0] == '0'))
-		return false;
-	for (size_t i = 0; i < n; i++) {
-		if (s[i] < '0' || s[i] > '9')
-			return false;
-		v = v * 10 + (s[i] - '0');
-	}
-	if (v > INT32_MAX)
-		return false;
-	*out = (int32_t)v;
-	return true;
+	return n > 0 && s[0] >= (n > 1 ? '1' : '0') && zkread_parse_int(s, n, out);
 }
 
 static bool shape_match(const struct shape *sh, const char *path, struct zkpath *out)

@@ -4,6 +4,7 @@
  * The view's argument is the topic's name. A row's key is the partition's number.
  */
 #include "base/array.h"
+#include "core/cluster/assignment.h"
 #include "core/cluster/types/ids.h"
 #include "topic_head.h"
 #include "view/polled/polled_text.h"
@@ -156,10 +157,8 @@ static struct value replicas_where(
 /* The broker is down, or the metadata reports the replica's log dir as offline. */
 static bool is_offline(const struct item *it, int32_t id)
 {
-	const struct reported_state *reported = it->pt->reported;
-
 	return cluster_broker_alive(it->cl, id) == KNOW_ABSENT ||
-		(reported && ids_has(reported->offline, reported->n_offline, id));
+		partition_is_offline_on(it->pt, id);
 }
 
 static struct value get_offline(const struct item *it)

@@ -63,6 +63,19 @@ static void watched_fini(struct watched *wd)
 	stage_free(&wd->st);
 }
 
+static void an_election_is_reported_once(void **state)
+{
+	struct watched wd;
+
+	watched_init(&wd);
+	stage_elect(wd.st, 2);
+	look(&wd);
+	assert_string_equal(wd.told.s, "controller-changed; ");
+	look(&wd);
+	assert_string_equal(wd.told.s, "");
+	watched_fini(&wd);
+}
+
 static void what_the_snapshot_has_is_not_told(void **state)
 {
 	struct watched wd = { .st = stage_new(), .dw = deletion_watch_new() };
@@ -228,6 +241,7 @@ static void the_item_names_a_missing_controller(void **state)
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_election_is_reported_once),
 		cmocka_unit_test(what_the_snapshot_has_is_not_told),
 		cmocka_unit_test(a_deletion_that_comes_is_told_as_queued),
 		cmocka_unit_test(a_marker_put_again_is_told_as_queued_again),

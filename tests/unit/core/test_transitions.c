@@ -88,7 +88,7 @@ static const char *news(void)
 			strbuf_printf(&out, " %d", tr->topic ? tr->partition : tr->broker);
 		if (tr->name)
 			strbuf_printf(&out, " %s", tr->name);
-		if (memcmp(&tr->before, &tr->after, sizeof(tr->after)) || tr->after.number) {
+		if (memcmp(&tr->before, &tr->after, sizeof(tr->after)) != 0 || tr->after.number) {
 			strbuf_putc(&out, ' ');
 			put_value(&out, &tr->before);
 			strbuf_putc(&out, '>');
