@@ -67,6 +67,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_priv.h src/core/model/model_topics.c src/core/model/model_verdicts.c \
 	src/core/model/model_assignments.c src/core/model/model_identity.c src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
 	include/core/cluster/outcome.h src/core/cluster/outcome.c \
+	include/core/cluster/config_answers.h src/core/cluster/config_answers.c \
 	include/core/cluster/polls.def include/core/cluster/polls.h src/core/cluster/polls.c \
 	include/core/pattern/pattern.h src/core/pattern/pattern.c \
 	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c src/core/pattern/pattern_typo.c \
@@ -283,7 +284,7 @@ libio_a_SOURCES = \
 	src/io/polls/poll_disks.c \
 	src/io/polls/poll_metadata.c \
 	src/io/polls/poll_reassigning.c \
-	src/io/polls/poll_settings.c \
+	src/io/polls/poll_configs.c \
 	include/io/files/memory.h src/io/files/memory.c \
 	src/io/files/memory_parts.h src/io/files/memory_text.c \
 	include/io/net/net.h src/io/net/net.c \
@@ -320,7 +321,7 @@ libapp_a_SOURCES = \
 	src/app/options_parts.h src/app/options_habit.c src/app/options_profile.c \
 	include/app/reach.h src/app/reach.c \
 	include/app/session/session.h src/app/session/session.c \
-	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_needs.c src/app/session/session_replay.c \
+	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_needs.c src/app/session/session_configs.c src/app/session/session_replay.c \
 	include/app/planfile.h src/app/planfile.c \
 	include/app/draftfile.h src/app/draftfile.c \
 	include/app/runs/runner.h src/app/runs/runner.c \
@@ -334,7 +335,7 @@ libapp_a_SOURCES = \
 	src/app/runs/runner_turn.c
 
 libbatch_a_SOURCES = \
-	src/batch/asking.h src/batch/asking.c \
+	src/batch/asking.h src/batch/asking.c src/batch/configs.h src/batch/configs.c \
 	include/batch/batch.h include/batch/commands.def src/batch/batch.c \
 	src/batch/commands/deletion_item.h src/batch/commands/deletion_item.c \
 	include/batch/job.h src/batch/job.c \

@@ -53,6 +53,7 @@ struct batch_job {
 	bool has_match;                    /* a topic whose name matches the pattern was met, whatever the filters say of it */
 	bool is_undecided;                 /* a filter asked for could not be decided for something */
 	uint64_t sent_id;                  /* of the journal: a change was sent under it; 0 none was */
+	bool lacks_configs;                /* a warning says that needed topic configs are unknown */
 	bool has_given_up;                 /* the pattern can't be decided for a name: nothing is selected, whatever else matches */
 	bool is_refused;                   /* the check found an error: exit status 3 */
 	bool has_failed;                   /* what the items come from can't be read (batch_fail) */
@@ -81,6 +82,8 @@ struct batch_command {
 	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
 	bool (*prepare)(struct batch_job *job, struct err *err);
 	void (*release)(struct batch_job *job);
+	/* Without ZooKeeper: the answer needs this topic's config. NULL: it needs none. */
+	bool (*reads_config)(struct batch_job *job, const struct topic *tp);
 	void (*run)(struct batch_job *job);
 	/* Once all is read: makes the items, and changes the cluster where that is asked for (--execute); NULL: it changes nothing. The exit status. */
 	int (*act)(struct batch_job *job);
@@ -126,6 +129,10 @@ void batch_warn_unmatched(struct batch_job *job);
 /* By the one report filter that was asked for. */
 enum verdict batch_wants_partition(const struct batch_job *job, const struct topic *tp, const struct partition *pt);
 enum verdict batch_wants_topic(const struct batch_job *job, const struct topic *tp);
+/* For reads_config. */
+bool batch_prints_topic(struct batch_job *job, const struct topic *tp);
+bool batch_moving_topic(struct batch_job *job, const struct topic *tp);
+bool batch_any_topic(struct batch_job *job, const struct topic *tp);
 /* Notes that `n` partitions of it, or the topic itself, could not be decided. */
 void batch_undecided(struct batch_job *job, const struct topic *tp, size_t n);
 /* Says what of a topic can't be read. */

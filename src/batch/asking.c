@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "batch/job.h"
 #include "core/settings/servers.h"
+#include "view/polled/polled_text.h"
 #include "view/zookeeper/session_text.h"
 
 /* ---- whom ------------------------------------------------------------------------------ */
@@ -45,7 +46,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 		as->ask.brokers = of_brokers | (as->ask.zookeeper && opt->from == FROM_BOTH && !has_bootstrap(reach) ? 0 : ASK_METADATA);
 	/* Only the controller's list shows moves, and that a controller works. */
 	if (opt->from == FROM_BROKERS || !opt->has_zookeeper)
-		as->ask.brokers |= ASK_REASSIGNING;
+		as->ask.brokers |= ASK_REASSIGNING | (command->reads_config ? ASK_SETTINGS : 0);
 	as->ask.patience_ms = opt->value[OPT_TIMEOUT] != NULL ? opt->timeout * 3 / 4 : ASKING_PATIENCE_MS;
 	as->zookeeper.is_asked = as->ask.zookeeper;
 	as->brokers.is_asked = as->ask.brokers != 0;
@@ -222,6 +223,18 @@ static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 	return has_failed;
 }
 
+/* With ZooKeeper, the topics' nodes show them too. */
+static bool warn_reassignments(struct batch_job *job)
+{
+	enum know know = job->cl->reassigning_fact.know;
+
+	if (know == KNOW_ABSENT)
+		batch_note(job, "Reassignments are unknown, because brokers report them only from Kafka 2.4 on.");
+	if (know == KNOW_UNREADABLE)
+		batch_warn(job, "can't read the reassignments: %s", why_text(job->cl->reassigning_why));
+	return know == KNOW_UNREADABLE;
+}
+
 bool asking_warn(const struct asking *as, struct batch_job *job)
 {
 	bool is_partial = false;
@@ -234,5 +247,7 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 	for (int k = 1; !as->brokers.has_failed && k <= POLL_KINDS; k++)
 		if (as->ask.brokers >> k % POLL_KINDS & 1)
 			is_partial |= warn_poll(job, k % POLL_KINDS);
+	if (cluster_is_polled(job->cl) && !as->brokers.has_failed && (job->command->list != BATCH_NO_LIST || (job->command->asks & ASK_REASSIGNING)))
+		is_partial |= warn_reassignments(job);
 	return is_partial || as->zookeeper.has_failed || as->brokers.has_failed;
 }

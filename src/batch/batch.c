@@ -20,6 +20,7 @@
 #include "batch/job.h"
 #include "batch/print.h"
 #include "batch/watch.h"
+#include "configs.h"
 #include "core/change/record.h"
 #include "view/polled/polled_text.h"
 
@@ -155,13 +156,16 @@ static void answer_make(struct answer *an, struct session *ss)
 	an->env.complete = !asking_warn(&an->asking, &an->job);
 	if (an->command->act == NULL) /* the check of a change reports a wrong cluster itself */
 		an->env.complete &= is_expected_cluster(an);
-	check_freshness(an);
 	if (!is_list_readable(an->job.cl, an->command, &err)) {
 		answer_failed(an, &an->asking.zookeeper, &err);
 		return;
 	}
 	an->is_made = true;
 	warn_lists(&an->job);
+	batch_read_command_configs(&an->job);
+	if (an->job.loop.signal != 0)
+		return;
+	check_freshness(an);
 	open_parts(&an->job, ss);
 	if (!batch_job_decide(&an->job))
 		an->acted = -1;
@@ -169,7 +173,9 @@ static void answer_make(struct answer *an, struct session *ss)
 		an->acted = an->command->act(&an->job);
 	else
 		an->command->run(&an->job);
-	an->env.complete &= !an->job.is_undecided;
+	if (an->job.lacks_configs) /* a plan reads its configs later */
+		check_freshness(an);
+	an->env.complete &= !an->job.is_undecided && !an->job.lacks_configs;
 	batch_hint_star(&an->job);
 	if (batch_job_found_no_topic(&an->job, &an->no_topic)) {
 		batch_warn(&an->job, "%s", an->no_topic.text);
@@ -317,6 +323,8 @@ static int run_with_session(struct answer *an, struct session *ss)
 	if (asking_has_answer(&an->asking)) {
 		an->job.stats = session_stats(ss, &stats) ? &stats : NULL;
 		answer_make(an, ss);
+		if (an->job.loop.signal != 0 && an->acted < 0)
+			return exit_status_of_signal(an->job.loop.signal);
 		an->env.cluster_id = cl->cluster_id;
 	} else {
 		an->env.complete = !asking_warn(&an->asking, &an->job);

@@ -10,6 +10,7 @@
 #include "base/utf8.h"
 #include "batch/reported.h"
 #include "core/cluster/health.h"
+#include "view/polled/polled_text.h"
 #include "core/pattern/pattern.h"
 #include "core/throttles/throttle.h"
 #include "core/select/preview.h"
@@ -350,7 +351,7 @@ void batch_warn_unreadable(struct batch_job *job, const struct topic *tp)
 		batch_warn(job, "%s: can't read the topic's node: %s", tp->name, why_text(tp->why));
 	else if (tp->node.know == KNOW_UNKNOWN)
 		batch_warn(job, "%s: the topic's node was not read in time", tp->name);
-	if (tp->config_fact.know == KNOW_UNREADABLE)
+	if (topic_config_is_broken(tp))
 		batch_warn(job, "%s: can't read the topic's overrides: %s", tp->name, why_text(tp->config_why));
 	if (topic_count(&tp->counts, PT_UNREADABLE) == 0)
 		return;
@@ -367,13 +368,15 @@ static void warn_unread_configs(struct batch_job *job)
 	if (cl->zk.config_brokers_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "/config/brokers can't be read: %s", why_text(cl->zk.config_brokers_why));
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE)
+		if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE && cluster_is_polled(cl))
+			batch_warn(job, "can't read the rates of broker %d: %s", cl->brokers[i]->id, why_text(cl->brokers[i]->config_why));
+		else if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE)
 			batch_warn(job, "/config/brokers/%d can't be read: %s", cl->brokers[i]->id, why_text(cl->brokers[i]->config_why));
 	for (size_t i = 0; i < cl->n_configs_only; i++)
 		if (cl->configs_only[i].fact.know == KNOW_UNREADABLE)
 			batch_warn(job, "/config/brokers/%d can't be read: %s", cl->configs_only[i].id, why_text(cl->configs_only[i].why));
 	for (size_t i = 0; i < cl->n_topics; i++)
-		if (cl->topics[i]->config_fact.know == KNOW_UNREADABLE)
+		if (topic_config_is_broken(cl->topics[i]))
 			batch_warn(job, "/config/topics/%s can't be read: %s", cl->topics[i]->name, why_text(cl->topics[i]->config_why));
 }
 

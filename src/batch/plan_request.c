@@ -3,6 +3,7 @@
 #include "batch/plan_request.h"
 
 #include "app/planfile.h"
+#include "configs.h"
 #include "core/reassign/plan_edit.h"
 
 enum { FROM_FILE = GOAL_KINDS, SOURCES };
@@ -194,6 +195,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	if (opt->output_file)
 		plan_add_origins(rq->plan, job->cl);
 	check_cluster_id(rq->plan, job);
+	batch_read_plan_configs(job, rq->plan);
 	rq->ck = plan_check_new(rq->plan, &rq->facts);
 	return true;
 }

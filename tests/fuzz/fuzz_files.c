@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/hash.h"
+#include "base/mem.h"
 #include "core/change/record.h"
 #include "core/cluster/event.h"
 #include "core/goals/goal.h"
@@ -18,6 +19,7 @@
 #include "io/files/lease.h"
 #include "io/files/memory.h"
 #include "io/files/trace.h"
+#include "io/files/unanswered.h"
 #include "src/app/runs/runner_parts.h"
 #include "src/io/files/memory_parts.h"
 #include "tests/lib/fixture_plan.h"
@@ -185,6 +187,17 @@ static void fuzz_orders(int which, size_t way, const uint8_t *bytes, size_t n)
 	json_decref(list);
 }
 
+static void fuzz_unanswered(int which, size_t way, const uint8_t *bytes, size_t n)
+{
+	struct unanswered_note note = { .n = 0 };
+	char *text = mem_strndup((const char *)bytes, n);
+
+	if (unanswered_parse(&note, text))
+		for (size_t i = 0; i < note.n; i++)
+			assert(note.v[i].broker >= 0 && note.v[i].sent.ms >= 0);
+	mem_free(&text);
+}
+
 static void fuzz_lock(int which, size_t way, const uint8_t *bytes, size_t n)
 {
 	char holder[LEASE_HOLDER_MAX];
@@ -234,5 +247,6 @@ const struct fuzz_target fuzz_targets[] = {
 	{ "order", 4, 1, fuzz_orders, .is_seed = is_seed },
 	{ "lock", 5, 1, fuzz_lock, .is_seed = is_seed },
 	{ "typed", 6, 2, fuzz_prompt, .is_seed = is_seed },
+	{ "unanswered", 7, 1, fuzz_unanswered, .is_seed = is_seed },
 };
 const size_t fuzz_n_targets = sizeof(fuzz_targets) / sizeof(fuzz_targets[0]);

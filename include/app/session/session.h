@@ -63,6 +63,17 @@ void session_changes_clear(struct session *ss);
 
 /* The topics on view, to be read first; and what of the brokers' word is (ASK_*), to be asked more often. Repeating a call is cheap. */
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks);
+/* Without ZooKeeper, brokers are asked only for the topic configs that are needed. The first user is served first. */
+enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIG_USERS };
+bool session_polls_configs(const struct session *ss);
+/* Replaces the topics of this user. Repeating a call is cheap. */
+void session_need_configs(struct session *ss, enum config_user user, const char *const *topics, size_t n);
+/* How many of them have had no answer yet. */
+size_t session_unread_configs(const struct session *ss, enum config_user user);
+/* How many of them the broker has refused, and the first. */
+size_t session_refused_configs(const struct session *ss, enum config_user user, const struct topic **first);
+/* A request of any process is overdue (io/files/unanswered). */
+bool session_has_overdue_request(const struct session *ss);
 /* Nobody looks until the next session_want: brokers are asked nothing. */
 void session_look_away(struct session *ss);
 /* See model_set_runs. */

@@ -127,7 +127,8 @@ struct topic {
 	struct topic_counts counts;
 	struct fact config_fact;  /* of /config/topics/T; absent = no overrides; unreadable with config.bad_key: brokers can't read it either */
 	char *config_why;
-	wall_ms config_changed;   /* mtime of it; {0} unknown or none */
+	mono_ms config_asked;     /* without ZooKeeper: when the last request that got an answer was sent */
+	wall_ms config_changed;   /* mtime of it, or without ZooKeeper when a change was seen; {0} unknown or none */
 	struct kafka_config config;
 	int32_t min_isr;          /* the override of min.insync.replicas, -1 when there is none or it is no number */
 	int64_t size_bytes;       /* sum over the current replicas that brokers found in their log dirs; cluster_size_is_whole */
@@ -283,6 +284,8 @@ struct cluster {
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
 	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
+	struct fact topic_configs_fact; char *topic_configs_why; /* of the last request; unreadable: why configs stay unknown or old */
+	uint64_t n_config_answers;
 	bool lacks_controller;       /* DOUBT_CONTROLLER, until a controller answers */
 	bool is_overdue;             /* DOUBT_ZOOKEEPER, until that poll gets an answer */
 	size_t n_disks;              /* brokers whose log dirs are known */
@@ -326,6 +329,8 @@ bool topic_moves_are_known(const struct cluster *cl, const struct topic *tp);
 const struct assignment *cluster_listed_move(const struct cluster *cl, const char *topic, int32_t partition);
 /* Brokers reported the assignment, or the state of `pt` (NULL: of any partition). For the field `from`. */
 bool topic_is_from_brokers(const struct topic *tp, const struct partition *pt);
+/* The config's znode can't be read. A login that may not ask brokers for the config is no fault of the topic. */
+bool topic_config_is_broken(const struct topic *tp);
 /* `tp` may be NULL. */
 const struct partition *topic_partition_find(const struct topic *tp, int32_t id);
 const struct partition *cluster_partition_find(const struct cluster *cl, const char *topic, int32_t id);

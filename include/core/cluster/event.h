@@ -20,6 +20,7 @@
 #include <stdint.h>
 
 #include "base/strset.h"
+#include "core/cluster/config_answers.h"
 #include "core/cluster/polls.h"
 #include "core/cluster/types/ids.h"
 #include "core/zookeeper/zkdata.h"
@@ -174,6 +175,8 @@ struct event {
 		struct link_info *link;
 		struct metadata_answer *metadata; /* sorted (metadata_sort) */
 		struct disks *disks;
+		struct broker_settings settings;
+		struct topic_configs topic_configs;
 		struct reassigning_list reassigning; /* absent: the controller is too old to say */
 		struct outcome *outcome;
 		struct { uint64_t id; struct appraisal *ap; } appraised; /* id of the inquiry */

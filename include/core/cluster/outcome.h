@@ -27,6 +27,7 @@ unsigned outcome_meaning(int16_t kafka_error);
 /* Of one thing that was asked for. */
 struct outcome_item {
 	char *name;         /* topic; "" of move_controller */
+	char *configured_topic; /* whose config the request changes; NULL: none */
 	uint8_t code;       /* enum outcome_code */
 	int16_t kafka_error; /* the answer's; 0 none */
 	bool is_for_all;    /* refused for a reason that holds for whatever would be asked for next */

@@ -45,6 +45,8 @@ struct plan {
 
 struct plan *plan_new(void);
 void plan_free(struct plan **pp);
+/* The topics of the entries. Free the array; the names stay the plan's. */
+const char **plan_topic_names(const struct plan *plan, size_t *n);
 /* Orders entries by topic and partition, for qsort. */
 int plan_entry_cmp(const void *a, const void *b);
 /* Compares the replicas and their log dirs. */

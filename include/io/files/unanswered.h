@@ -13,6 +13,7 @@
 #ifndef IO_FILES_UNANSWERED_H
 #define IO_FILES_UNANSWERED_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,6 +22,7 @@
 #include "base/units.h"
 
 enum {
+	UNANSWERED_MAX = 64, /* requests in a note */
 	UNANSWERED_OVERDUE_MS = 5000,
 	UNANSWERED_RETRY_MS = 60000, /* before the third request; doubles after each */
 	UNANSWERED_LAST_RETRY_MS = 24 * 60 * 60 * 1000,
@@ -56,5 +58,22 @@ bool unanswered_clear(const struct unanswered_request *request, bool has_read_zo
 bool unanswered_is_open(const struct unanswered_request *request);
 /* A request is overdue, and no broker has read ZooKeeper since. */
 bool unanswered_is_overdue(const char *cluster_id, wall_ms now);
+
+/* For the fuzzer. */
+struct unanswered_entry {
+	int32_t broker;
+	wall_ms sent;
+	uint64_t fingerprint;
+	bool is_excused; /* another broker has read ZooKeeper since */
+};
+
+struct unanswered_note {
+	char path[PATH_MAX];
+	int fd;
+	struct unanswered_entry v[UNANSWERED_MAX];
+	size_t n;
+};
+
+bool unanswered_parse(struct unanswered_note *note, char *text);
 
 #endif

@@ -57,7 +57,7 @@ struct poll_type {
 	bool needs_zookeeper;        /* on the broker (io/kafka/guarded.h); not with POLL_TO_EACH */
 	bool follows_metadata;       /* without ZooKeeper, it goes out with each Metadata request */
 	unsigned asked_with;         /* ASK_* that turn it on, besides its own bit */
-	unsigned often_with;         /* ASK_* that make it frequent, besides its own bit */
+	unsigned often_with;         /* with ZooKeeper, other ASK_* that make it frequent */
 	bool follows_reconnect;      /* due when a broker is back, which may have restarted */
 	bool is_optional;        /* a broker without the API gives an absent fact, not a failure */
 	int16_t throttles_since; /* the first version whose client waits for a quota (KIP-219) */

@@ -89,7 +89,7 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 {
 	uint64_t hash;
 
-	asks |= ss->live.follows_moves ? ASK_DISKS : 0;
+	asks |= ss->live.follows_moves ? ASK_DISKS | ASK_SETTINGS : 0;
 	hash = hash_int(HASH_START, asks);
 	for (size_t i = 0; i < n; i++)
 		hash = hash_text(hash, topics[i]);
@@ -99,8 +99,10 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 	if (ss->live.zk != NULL)
 		zk_want(ss->live.zk, topics, n);
 	poll_subjects_fill_topics(&ss->live.needs.subjects[POLL_TOPICS], topics, n < POLL_SUBJECTS_MAX ? n : POLL_SUBJECTS_MAX);
+	ss->live.configs.has_new_topics = true;
 	ss->live.needs.often = asks;
 	ss->live.needs.is_idle = false;
+	session_need_configs(ss, CONFIGS_FOR_VIEW, topics, n);
 	live_pass_needs(ss);
 }
 

@@ -69,6 +69,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 	for (size_t i = 0; i < bs->n; i++)
 		addresses[i] = (struct broker_address){ BROKER_NONE, bs->servers[i].host, bs->servers[i].port };
 	ss->live.by_bootstrap = bs->n > 0;
+	ss->live.configs = (struct config_needs){ .is_on = ko.is_alone, .repeats = !ko.once, .fills = opt->command == NULL };
 	ss->live.kafka = kclient_new(&ko, ss->live.queue, err);
 	return ss->live.kafka != NULL;
 }
@@ -114,6 +115,7 @@ void live_close(struct live *li)
 	zk_free(&li->zk);
 	free_taken(li);
 	needs_fini(&li->needs);
+	configs_fini(&li->configs);
 	evq_free(&li->queue);
 	trace_close(&li->record);
 }
@@ -155,6 +157,8 @@ static bool take_next(struct session *ss, bool *is_list)
 	*is_list = is_of_list(li->taken);
 	if (li->taken->kind == EV_APPRAISAL)
 		inquiry_take(ss, li->taken);
+	if (li->taken->kind == EV_OUTCOME)
+		configs_take_outcome(&li->configs, li->taken);
 	if (li->taken->kind == EV_OUTCOME && ss->on_outcome != NULL)
 		ss->on_outcome(ss->outcome_ctx, li->taken->u.outcome);
 	li->is_begun = !model_apply_part(ss->model, &li->taken);

@@ -65,6 +65,20 @@ static void need_deletions(struct needs *needs, const struct cluster *cl)
 	mem_free(&hosts);
 }
 
+/* Metadata of all topics is rare in a large cluster, and a run needs its own topics more often. */
+static void need_run_topics(struct live *li)
+{
+	const struct poll_subjects *view = &li->configs.of[CONFIGS_FOR_VIEW];
+	const struct poll_subjects *runs = &li->configs.of[CONFIGS_FOR_RUNS];
+	struct poll_subject *all = mem_array(view->n + runs->n + 1, sizeof(*all));
+
+	for (size_t i = 0; i < view->n + runs->n; i++)
+		all[i] = i < view->n ? view->v[i] : runs->v[i - view->n];
+	poll_subjects_fill(&li->needs.subjects[POLL_TOPICS], all, view->n + runs->n);
+	li->configs.has_new_topics = false;
+	mem_free(&all);
+}
+
 void live_pass_needs(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
@@ -83,5 +97,8 @@ void live_pass_needs(struct session *ss)
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
 	if (cl->zk.markers_fact.know != KNOW_UNKNOWN && (!needs->has_subjects || has_changed))
 		need_deletions(needs, cl);
+	if (li->configs.is_on && li->configs.has_new_topics)
+		need_run_topics(li);
+	configs_choose(ss);
 	kclient_need(li->kafka, needs);
 }

@@ -37,6 +37,20 @@ struct inquiry {
 	void *ctx;
 };
 
+/* The topics whose configs are needed (session_configs.c). */
+struct config_needs {
+	bool is_on;
+	bool repeats;            /* the session keeps polling */
+	bool fills;              /* a console reads the other topics too */
+	bool has_new_topics;     /* since the last snapshot */
+	struct poll_subjects of[CONFIG_USERS];
+	uint64_t hashes[CONFIG_USERS];
+	struct poll_subjects changed; /* by kafops, and not read since */
+	struct poll_subjects fill;
+	mono_ms next_choice, next_fill;
+	uint64_t n_answers;      /* at the last choice */
+};
+
 /* The ports, open. */
 struct live {
 	struct evq *queue;       /* NULL in a replay */
@@ -49,6 +63,7 @@ struct live {
 	struct inquiry inquiry;
 	struct event *taken;     /* from the queue, not yet with the model */
 	bool is_begun;           /* the first of them is with the model in part */
+	struct config_needs configs;
 	struct needs needs;      /* the next snapshot for the kafka thread */
 	uint64_t wanted;         /* hash of the last session_want; 0: none is in force */
 	bool follows_moves;
@@ -101,6 +116,11 @@ void keeper_turn(struct session *ss);
 dur_ms keeper_wait(const struct session *ss); /* until it needs a turn; -1: it doesn't */
 /* Writes what was not written yet, and waits for that. */
 void keeper_end(struct session *ss);
+
+/* session_configs.c */
+void configs_choose(struct session *ss); /* puts the due topics into the snapshot */
+void configs_take_outcome(struct config_needs *configs, const struct event *ev);
+void configs_fini(struct config_needs *configs);
 
 /* session_needs.c */
 void live_pass_needs(struct session *ss);

@@ -3,6 +3,10 @@
 #include "app/world/world.h"
 
 #include "app/session/session.h"
+#include "base/array.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/change/change.h"
 #include "core/deletion/deletion.h"
 #include "core/moves/moves.h"
 #include "core/problems/problems.h"
@@ -92,6 +96,52 @@ void world_close(struct world *world)
 	*world = (struct world){ 0 };
 }
 
+struct topic_names {
+	const char **v;
+	size_t n, cap;
+};
+
+static void add_name(struct topic_names *names, const char *topic)
+{
+	if (names->n > 0 && str_same(names->v[names->n - 1], topic))
+		return;
+	array_reserve(names->v, names->cap, names->n + 1);
+	names->v[names->n++] = topic;
+}
+
+static void need_run_configs(struct world *world)
+{
+	const struct run_list *runs = world->facts.runs;
+	struct topic_names names = { 0 };
+
+	for (size_t i = 0; i < runs->n; i++) {
+		const struct run *run = runs->v[i].run;
+
+		if (!run || runs->v[i].held != HELD_BY_US)
+			continue;
+		for (size_t k = 0; k < run->n_parts; k++)
+			if (run->parts[k].state < PART_DONE)
+				add_name(&names, run->parts[k].target.topic);
+		for (size_t k = 0; k < run->n_topics; k++)
+			add_name(&names, run->topics[k].name);
+	}
+	session_need_configs(world->ss, CONFIGS_FOR_RUNS, names.v, names.n);
+	mem_free(&names.v);
+}
+
+static void need_command_configs(struct world *world)
+{
+	const struct change *change = world->op.change;
+	bool is_open = change && (change_is_open(change) || change_running(change));
+	struct topic_names names = { 0 };
+
+	for (size_t i = 0; is_open && i < change->cm->n_items; i++)
+		if (change->cm->items[i].setting)
+			add_name(&names, change->cm->items[i].topic);
+	session_need_configs(world->ss, CONFIGS_FOR_COMMAND, names.v, names.n);
+	mem_free(&names.v);
+}
+
 void world_drive(struct world *world)
 {
 	struct changes ch = session_changes(world->ss);
@@ -103,6 +153,8 @@ void world_drive(struct world *world)
 		growth_sample(world->growth, world->facts.cl);
 	if (runner_update(world->runner, &ch))
 		note_change(world, WORLD_RUNS);
+	if (session_polls_configs(world->ss))
+		need_run_configs(world);
 }
 
 void world_update(struct world *world)
@@ -116,6 +168,8 @@ void world_update(struct world *world)
 			operate_update(&world->op, world->changed & WORLD_DELETIONS ? NULL : &ch);
 	if (has_news || world->verdict != GATE_OK)
 		note_change(world, WORLD_GATE);
+	if (world->facts.operate && session_polls_configs(world->ss))
+		need_command_configs(world);
 }
 
 void world_clear_changes(struct world *world)

@@ -104,6 +104,7 @@ const struct batch_command cmd_describe = {
 	.detail_table_fields = detail_table_fields,
 	.asks = ASK_METADATA | ASK_SETTINGS,
 	.detail_asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
+	.reads_config = batch_prints_topic,
 	.run = run,
 	.release = release,
 };

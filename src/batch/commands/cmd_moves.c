@@ -128,6 +128,7 @@ const struct batch_command cmd_moves = { .nothing = "no move is in progress",
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_DISKS,
 	.needs_zookeeper = true,
 	.parts = WORLD_MOVES | WORLD_RUNS,
+	.reads_config = batch_moving_topic,
 	.run = list_moves,
 	.watch = &watch_moves };
 
@@ -156,4 +157,5 @@ const struct batch_command cmd_throttles = { .list = BATCH_NO_LIST,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
 	.needs_zookeeper = true,
 	.parts = WORLD_RUNS,
+	.reads_config = batch_any_topic,
 	.run = list_throttles };

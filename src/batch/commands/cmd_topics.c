@@ -54,4 +54,5 @@ const struct batch_command cmd_topics = { .entity = &topic_list,
 	.fields = fields,
 	.table_fields = table_fields,
 	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS,
+	.reads_config = batch_prints_topic,
 	.run = run };

@@ -275,6 +275,7 @@ const struct batch_command cmd_reassign = {
 	.asks = ASK_ALL,
 	.parts = WORLD_MOVES | WORLD_RUNS | WORLD_GROWTH,
 	.prepare = prepare,
+	.reads_config = batch_moving_topic,
 	.act = act,
 	.release = release,
 };

@@ -216,6 +216,11 @@ size_t cluster_brokers_up(const struct cluster *cl)
 	return n;
 }
 
+bool topic_config_is_broken(const struct topic *tp)
+{
+	return tp->config_fact.know == KNOW_UNREADABLE && tp->config_fact.source != SOURCE_BROKERS;
+}
+
 int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
 {
 	const struct broker *br;

@@ -136,7 +136,7 @@ enum topic_state health_topic(const struct topic *tp)
 		return TOPIC_UNDER_MIN;
 	if (topic_count(c, PT_UNDER) > 0)
 		return TOPIC_UNDER;
-	if (topic_count(c, PT_UNREADABLE) > 0 || tp->config_fact.know == KNOW_UNREADABLE)
+	if (topic_count(c, PT_UNREADABLE) > 0 || topic_config_is_broken(tp))
 		return TOPIC_UNREADABLE;
 	if (topic_count(c, PT_MOVING) > 0)
 		return TOPIC_MOVING;

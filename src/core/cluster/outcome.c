@@ -63,6 +63,7 @@ void outcome_free(struct outcome **pp)
 		return;
 	for (size_t i = 0; i < oc->n; i++) {
 		mem_free(&oc->items[i].name);
+		mem_free(&oc->items[i].configured_topic);
 		mem_free(&oc->items[i].text);
 	}
 	mem_free(&oc->items);

@@ -421,7 +421,7 @@ static void take_doubt(struct model *md, const struct event *ev)
 	if (ev->doubt == DOUBT_ZOOKEEPER) {
 		cl->is_overdue = true;
 		md->overdue_kind = ev->kind;
-	} else if (ev->know == KNOW_PRESENT && ev->kind == md->overdue_kind) {
+	} else if (ev->know == KNOW_PRESENT && (ev->kind == md->overdue_kind || ev->kind == EV_TOPIC_CONFIGS)) {
 		cl->is_overdue = false;
 	}
 	if (cl->is_overdue != was_overdue || cl->lacks_controller != lacked_controller)
@@ -556,6 +556,7 @@ static void model_fini(struct model *md)
 	mem_free(&cl->asked_why);
 	mem_free(&cl->foreign_id);
 	mem_free(&cl->reassigning_why);
+	mem_free(&cl->topic_configs_why);
 	reassigning_list_fini(&cl->reassigning);
 	for (size_t i = 0; i < cl->n_md_only; i++)
 		mem_free(&cl->md_only[i].name);

@@ -2,11 +2,14 @@
 /*
  * The model's broker configs: /config/brokers/N and <default>. A config may be read before anything names its
  * broker, and stays after it went, so those of brokers that aren't there stand in a list of their own.
+ * Without ZooKeeper, the configs of brokers and topics come from DescribeConfigs.
  */
 #include <string.h>
 
 #include "base/array.h"
+#include "base/map.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "model_priv.h"
 #include "core/throttles/throttle.h"
 
@@ -113,11 +116,11 @@ static void take_only(struct model *md, int32_t id, struct event *ev)
 }
 
 /* Before the config is taken. */
-static void note_dir_rate(struct broker *br, const struct event *ev)
+static void note_dir_rate(struct broker *br, const struct kafka_config *config, const struct event *ev)
 {
 	const char *name = throttle_setting_name(THROTTLE_DIR_RATE);
 	const char *old = kafka_config_find(&br->config, name);
-	const char *fresh = ev->know == KNOW_PRESENT ? kafka_config_find(&ev->u.config, name) : NULL;
+	const char *fresh = ev->know == KNOW_PRESENT ? kafka_config_find(config, name) : NULL;
 	bool was_known = fact_is_known(&br->config_fact);
 
 	if (was_known && fresh != NULL && (old == NULL || strcmp(old, fresh) != 0))
@@ -141,7 +144,7 @@ void model_broker_config(struct model *md, struct event *ev)
 		take_only(md, id, ev);
 		return;
 	}
-	note_dir_rate(br, ev);
+	note_dir_rate(br, &ev->u.config, ev);
 	br->config_changed = ev->stat.mtime;
 	br->config_fact = model_fact(ev);
 	model_text_take(&br->config_why, &ev->why);
@@ -194,4 +197,94 @@ void model_broker_configs_clear(struct model *md)
 	mem_free(&cl->configs_only);
 	cl->n_configs_only = 0;
 	kafka_config_fini(&cl->default_config);
+}
+
+/* Moves `from` into `to`. True: they differed. */
+static bool replace_config(struct kafka_config *to, struct kafka_config *from)
+{
+	bool differs = to->n != from->n;
+
+	for (size_t i = 0; !differs && i < to->n; i++)
+		differs = !str_same(to->v[i].key, from->v[i].key) || !str_same(to->v[i].value, from->v[i].value);
+	/* Views may point into a config until they are told of a change. */
+	if (differs) {
+		kafka_config_fini(to);
+		*to = *from;
+		*from = (struct kafka_config){ 0 };
+	}
+	return differs;
+}
+
+static bool hides_a_rate(const struct kafka_config *config)
+{
+	for (int setting = 0; setting < THROTTLE_LEADER_LIST; setting++)
+		if (str_same(kafka_config_find(config, throttle_setting_name(setting)), SETTING_HIDDEN))
+			return true;
+	return false;
+}
+
+void model_reported_configs(struct model *md, struct broker *br, struct event *ev)
+{
+	struct broker_settings *settings = &ev->u.settings;
+	const char *why = ev->why;
+	struct fact old = br->config_fact;
+	bool has_changed = false;
+
+	if (!why && !settings->has_defaults)
+		return;
+	if (!why && hides_a_rate(&settings->overrides)) {
+		why = "the broker hides the values of its throttle rates, as Kafka does up to 2.5.0";
+		kafka_config_fini(&settings->overrides);
+		settings->overrides = (struct kafka_config){ 0 };
+	}
+	if (ev->know == KNOW_PRESENT) {
+		note_dir_rate(br, &settings->overrides, ev);
+		has_changed = replace_config(&br->config, &settings->overrides);
+		md->cl.structure_gen += replace_config(&md->cl.default_config, &settings->defaults);
+	}
+	br->config_fact = model_fact(ev);
+	br->config_fact.know = why ? KNOW_UNREADABLE : KNOW_PRESENT;
+	mem_free(&br->config_why);
+	br->config_why = mem_strdup_or_null(why);
+	if (has_changed && old.know == KNOW_PRESENT)
+		br->config_changed = ev->seen_wall;
+	md->cl.structure_gen += has_changed || old.know != br->config_fact.know;
+}
+
+static void take_topic_config(struct model *md, struct topic *tp, struct topic_config *config, const struct event *ev)
+{
+	enum know old = tp->config_fact.know;
+	struct turn turn = { old == KNOW_PRESENT, ev->seen_wall, ev->seen_wall };
+	bool has_changed = replace_config(&tp->config, &config->overrides);
+
+	tp->config_fact = model_fact(ev);
+	tp->config_fact.know = config->is_read ? KNOW_PRESENT : KNOW_UNREADABLE;
+	model_text_take(&tp->config_why, &config->why);
+	if (!has_changed && old == tp->config_fact.know)
+		return;
+	if (old == KNOW_PRESENT && config->is_read)
+		tp->config_changed = ev->seen_wall;
+	md->cl.structure_gen++;
+	model_topic_set_min_isr(tp);
+	model_judge_topic(md, tp, &turn);
+}
+
+void model_topic_configs(struct model *md, struct event *ev)
+{
+	struct topic_configs *configs = &ev->u.topic_configs;
+	struct cluster *cl = &md->cl;
+
+	md->bits |= cl->topic_configs_fact.know != ev->know ? CHG_CLUSTER : CHG_METADATA;
+	cl->topic_configs_fact = model_fact(ev);
+	model_text_take(&cl->topic_configs_why, &ev->why);
+	cl->n_config_answers++;
+	for (size_t i = 0; i < configs->n; i++) {
+		struct topic *tp = map_find(cl->topic_by_name, configs->v[i].topic);
+
+		if (!tp)
+			continue;
+		tp->config_asked = (mono_ms){ ev->seen.ms - configs->round_trip };
+		if (configs->v[i].is_read || configs->v[i].why)
+			take_topic_config(md, tp, &configs->v[i], ev);
+	}
 }

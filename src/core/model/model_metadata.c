@@ -600,6 +600,8 @@ void model_broker_settings(struct model *md, struct event *ev)
 
 	md->cl.brokers_seen = ev->seen;
 	br->settings_fact = model_fact(ev);
+	if (md->cl.mode == MODE_BROKERS)
+		model_reported_configs(md, br, ev);
 	model_text_take(&br->settings_why, &ev->why);
 	md->bits |= CHG_BROKERS | CHG_METADATA;
 	if (ev->know != KNOW_PRESENT)

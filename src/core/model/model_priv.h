@@ -67,6 +67,7 @@ struct topic *model_topic_add(struct model *md, const char *name, enum transitio
 void model_topic_remove(struct model *md, struct topic *tp);          /* frees it */
 /* `list` is sorted, and may borrow from the topic's partitions. */
 void model_topic_assign(struct model *md, struct topic *tp, const struct assignment *list, size_t n, const struct event *ev);
+void model_topic_set_min_isr(struct topic *tp);
 void waiting_config_free(void *p);
 
 /* model_metadata.c: the brokers' word on the cluster */
@@ -101,6 +102,9 @@ void model_forget_reported(struct model *md, const struct event *ev);
 /* model_configs.c: configs of brokers */
 void model_broker_config(struct model *md, struct event *ev);
 void model_broker_configs_list(struct model *md, struct event *ev);
+void model_topic_configs(struct model *md, struct event *ev);
+/* Without ZooKeeper, a broker's settings also give its config and the default config. */
+void model_reported_configs(struct model *md, struct broker *br, struct event *ev);
 void model_broker_configs_clear(struct model *md);
 /* A broker that is new here takes over its config; one that goes leaves it behind. */
 void model_broker_config_meet(struct model *md, struct broker *br);

@@ -30,7 +30,7 @@ static void wait_config(struct model *md, const char *name, struct waiting_confi
 }
 
 /* The override of min.insync.replicas; Kafka refuses values that are no numbers, so one here is nobody's. */
-static void set_min_isr(struct topic *tp)
+void model_topic_set_min_isr(struct topic *tp)
 {
 	const char *v = kafka_config_find(&tp->config, "min.insync.replicas");
 	int64_t n;
@@ -48,7 +48,7 @@ static void topic_take_config(struct topic *tp, struct waiting_config *wc)
 	tp->last_change = wall_latest(tp->last_change, wc->changed);
 	memset(&wc->config, 0, sizeof(wc->config));
 	waiting_config_free(wc);
-	set_min_isr(tp);
+	model_topic_set_min_isr(tp);
 }
 
 /* The list of configs doesn't name it. */
@@ -516,7 +516,7 @@ static void topic_drop_config(struct model *md, struct topic *tp, const struct e
 	kafka_config_fini(&tp->config);
 	mem_free(&tp->config_why);
 	tp->config_changed = (wall_ms){ 0 };
-	set_min_isr(tp);
+	model_topic_set_min_isr(tp);
 	model_judge_topic(md, tp, &tu);
 }
 

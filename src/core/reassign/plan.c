@@ -159,3 +159,14 @@ bool plan_has_error(const struct plan *plan)
 {
 	return plan_has_finding(plan, SEVERITY_ERROR);
 }
+
+const char **plan_topic_names(const struct plan *plan, size_t *n)
+{
+	const char **names = mem_array(plan->n + 1, sizeof(*names));
+
+	*n = 0;
+	for (size_t i = 0; i < plan->n; i++)
+		if (*n == 0 || strcmp(names[*n - 1], plan->v[i].topic) != 0)
+			names[(*n)++] = plan->v[i].topic;
+	return names;
+}

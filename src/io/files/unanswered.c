@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,23 +13,9 @@
 #include "base/str.h"
 #include "io/files/state_dir.h"
 
-enum { ENTRIES_MAX = 64, LINE_MAX_BYTES = 64 };
+enum { LINE_MAX_BYTES = 64 };
 
 static const char header[] = "kafops-unanswered 1\n", footer[] = "end\n";
-
-struct unanswered_entry {
-	int32_t broker;
-	wall_ms sent;
-	uint64_t fingerprint;
-	bool is_excused; /* another broker has read ZooKeeper since */
-};
-
-struct unanswered_note {
-	char path[PATH_MAX];
-	int fd;
-	struct unanswered_entry v[ENTRIES_MAX];
-	size_t n;
-};
 
 /* A clock that was set back must not make a request young for ever. */
 static dur_ms age(const struct unanswered_entry *entry, wall_ms now)
@@ -55,12 +40,13 @@ static bool parse_entry(char *line, struct unanswered_entry *entry)
 }
 
 /* Text after the footer is left from a longer note, whose writer was killed. */
-static bool parse(struct unanswered_note *note, char *text)
+bool unanswered_parse(struct unanswered_note *note, char *text)
 {
 	if (!str_starts(text, header))
 		return text[0] == '\0';
 	for (text += strlen(header); text && !str_starts(text, footer); note->n++)
-		if (note->n == ENTRIES_MAX || !parse_entry(strsep(&text, "\n"), &note->v[note->n]))
+		if (note->n == UNANSWERED_MAX ||
+			!parse_entry(strsep(&text, "\n"), &note->v[note->n]))
 			return false;
 	return text != NULL;
 }
@@ -82,7 +68,7 @@ static bool find_path(struct unanswered_note *note, const char *cluster_id, stru
 static bool load(
 	struct unanswered_note *note, const char *cluster_id, bool creates, struct err *err)
 {
-	char folder[PATH_MAX], text[(ENTRIES_MAX + 1) * LINE_MAX_BYTES];
+	char folder[PATH_MAX], text[(UNANSWERED_MAX + 1) * LINE_MAX_BYTES];
 	ssize_t n;
 
 	note->fd = -1;
@@ -105,7 +91,7 @@ static bool load(
 	if (n < 0)
 		return err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
 	text[n] = '\0';
-	return parse(note, text) ||
+	return unanswered_parse(note, text) ||
 		err_set(err, ERR_FORMAT,
 			"%s is damaged or from a newer kafops. Remove it while ZooKeeper works",
 			note->path);
@@ -185,7 +171,7 @@ static enum unanswered_verdict judge(const struct unanswered_note *note,
 	}
 	if (n_open > 0 && newest < UNANSWERED_OVERDUE_MS)
 		return UNANSWERED_WAIT;
-	if (n_at_broker < UNANSWERED_LIMIT && note->n < ENTRIES_MAX &&
+	if (n_at_broker < UNANSWERED_LIMIT && note->n < UNANSWERED_MAX &&
 		(has_changed || newest >= retry_wait(n_open, n_at_broker)))
 		return UNANSWERED_SEND;
 	err_set(err, ERR_TIMEOUT,

@@ -387,6 +387,8 @@ static void act(struct kafka_write *kw)
 
 		kconn_free(&kw->conn);
 		kw->oc = NULL;
+		for (size_t i = 0; kw->rq->what.api == REQUEST_ALTER_CONFIGS && i < oc->n; i++)
+			oc->items[i].configured_topic = mem_strdup_or_null(kw->rq->what.items[i].topic[0] ? kw->rq->what.items[i].topic : NULL);
 		if (kw->rq->what.api == REQUEST_ALTER_CONFIGS)
 			schedule_changed(kw->kc->polls, POLL_SETTINGS, kw->rq->what.broker, kw->kc->now);
 		/* A run measures the effect of a rate. */

@@ -631,7 +631,8 @@ void schedule_follow(struct schedule *sched, const struct needs *needs)
 	sched->named_controller = needs->has_controller ? needs->controller : BROKER_NONE;
 	for (size_t i = 0; i < sched->n_slots; i++) {
 		struct slot *slot = sched->slots[i];
-		unsigned often = 1u << slot->kind | poll_types[slot->kind]->often_with;
+		unsigned often = 1u << slot->kind |
+			(sched->times.is_alone ? 0 : poll_types[slot->kind]->often_with);
 
 		slot->timer.is_often = needs->often & often;
 		follow_subjects(slot, &needs->subjects[slot->kind]);

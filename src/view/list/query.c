@@ -56,7 +56,7 @@ static enum verdict query_has_overrides(const struct topic *tp)
 
 static enum verdict query_is_unreadable(const struct topic *tp)
 {
-	if (tp->node.know == KNOW_UNREADABLE || tp->config_fact.know == KNOW_UNREADABLE || topic_count(&tp->counts, PT_UNREADABLE) > 0)
+	if (tp->node.know == KNOW_UNREADABLE || topic_config_is_broken(tp) || topic_count(&tp->counts, PT_UNREADABLE) > 0)
 		return VERDICT_YES;
 	return topic_is_whole(tp) && query_knows_config(tp) ? VERDICT_NO : VERDICT_UNDECIDED;
 }

@@ -975,9 +975,107 @@ static void settings_follow_their_change_at_once_and_then_ever_more_rarely(void 
 	schedule_free(&wo.kp);
 }
 
+/* ---- without ZooKeeper ---- */
+
+static void begin_alone(struct world *wo, unsigned kinds, bool once)
+{
+	static const int32_t ids[] = { 0, 1, 2 };
+	struct poll_times times = poll_times_alone();
+
+	*wo = (struct world){ .now = { 1000 }, .n = 3, .took = 2 };
+	wo->kp = schedule_new(&times, kinds, once, 1);
+	schedule_brokers(wo->kp, ids, 3, wo->now);
+	schedule_controller(wo->kp, 1);
+	for (int32_t id = 0; id < 3; id++)
+		schedule_link(wo->kp, id, LINK_UP, wo->now);
+}
+
+static void alone_metadata_comes_each_second_with_the_reassignments(void **unused)
+{
+	struct world wo;
+
+	begin_alone(&wo, MD | REASSIGNING, false);
+	run(&wo, 100000);
+	assert_in_range(total(&wo, POLL_METADATA), 95, 106);
+	assert_int_equal(total(&wo, POLL_REASSIGNING), total(&wo, POLL_METADATA));
+	schedule_free(&wo.kp);
+}
+
+static void alone_full_metadata_waits_twenty_times_its_answer(void **unused)
+{
+	struct world wo;
+
+	begin_alone(&wo, MD | ASK_TOPICS, false);
+	wo.took = 400;
+	for (int i = 1; i <= 50; i++) {
+		while (serve(&wo), total(&wo, POLL_METADATA) < i)
+			wo.now = schedule_deadline(wo.kp, wo.now);
+		run(&wo, 20 * wo.took - 1);
+		assert_int_equal(total(&wo, POLL_METADATA), i);
+	}
+	assert_true(total(&wo, POLL_TOPICS) > 100);
+	schedule_free(&wo.kp);
+}
+
+static void alone_one_slow_answer_does_not_freeze_the_view(void **unused)
+{
+	struct world wo;
+
+	begin_alone(&wo, MD, false);
+	serve(&wo);
+	wo.now = schedule_deadline(wo.kp, wo.now);
+	wo.took = 4000;
+	serve(&wo);
+	assert_in_range(mono_since(schedule_deadline(wo.kp, wo.now), wo.now), 4000, 6000);
+	schedule_free(&wo.kp);
+}
+
+static void alone_metadata_stays_with_one_broker_while_the_controller_is_away(void **unused)
+{
+	static const int32_t shuffled[] = { 2, 1, 0 };
+	struct world wo;
+
+	begin_alone(&wo, MD, false);
+	schedule_link(wo.kp, 1, LINK_FAILED, wo.now);
+	run(&wo, 5000);
+	schedule_brokers(wo.kp, shuffled, 3, wo.now);
+	run(&wo, 5000);
+	assert_int_equal(wo.asked[POLL_METADATA][0], total(&wo, POLL_METADATA));
+	schedule_free(&wo.kp);
+}
+
+static void a_sweep_sends_all_subjects_in_a_row_and_one_request_at_a_time(void **unused)
+{
+	static struct poll_subject subjects[2 * POLL_SUBJECTS_MAX + 1];
+	const struct needs none = { 0 };
+	enum poll_kind kind;
+	struct world wo;
+	int32_t id;
+
+	begin_alone(&wo, MD | ASK_TOPIC_CONFIGS, true);
+	serve(&wo);
+	wo.needs.subjects[POLL_TOPIC_CONFIGS] = (struct poll_subjects){ subjects, 401 };
+	schedule_follow(wo.kp, &wo.needs);
+	schedule_compare(wo.kp, &none, &wo.needs);
+	for (int i = 0; i < 3; i++) {
+		assert_false(schedule_is_first_over(wo.kp));
+		assert_true(schedule_next(wo.kp, wo.now, &kind, &id));
+		assert_false(schedule_next(wo.kp, wo.now, &kind, &id));
+		schedule_answered(wo.kp, kind, 1, 100, false, wo.now);
+	}
+	assert_true(schedule_is_first_over(wo.kp));
+	assert_false(schedule_next(wo.kp, wo.now, &kind, &id));
+	schedule_free(&wo.kp);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(alone_metadata_comes_each_second_with_the_reassignments),
+		cmocka_unit_test(alone_full_metadata_waits_twenty_times_its_answer),
+		cmocka_unit_test(alone_one_slow_answer_does_not_freeze_the_view),
+		cmocka_unit_test(alone_metadata_stays_with_one_broker_while_the_controller_is_away),
+		cmocka_unit_test(a_sweep_sends_all_subjects_in_a_row_and_one_request_at_a_time),
 		cmocka_unit_test(log_dirs_follow_a_dir_request_but_stay_5_s_apart),
 		cmocka_unit_test(settings_follow_their_change_at_once_and_then_ever_more_rarely),
 		cmocka_unit_test(at_first_everything_is_asked_at_once),

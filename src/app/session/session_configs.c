@@ -1,0 +1,245 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Chooses the topics whose configs the brokers are asked for, when kafops has no ZooKeeper.
+ *
+ * Each topic costs the broker one read in ZooKeeper. So kafops reads the needed topics first, and
+ * repeats them at a limited rate. A console fills in the others slowly. When nothing is due, one
+ * topic stays in the snapshot, because its answers show that ZooKeeper works.
+ */
+#include "base/hash.h"
+#include "base/mem.h"
+#include "core/cluster/health.h"
+#include "core/cluster/outcome.h"
+#include "io/clock.h"
+#include "io/files/unanswered.h"
+#include "io/polls/poll.h"
+#include "session_parts.h"
+
+enum {
+	CHOOSE_EVERY_MS = 100,
+	FILL_TOPICS = 50,
+	FILL_EVERY_MS = 1000,
+	UNKNOWN_TOPIC_MS = 1000, /* a new topic reaches the brokers' caches at different times */
+	REFUSED_MS = 30000,
+	TROUBLED_MS = 30000
+};
+
+/* A config is read again after `least`, or after `per_topic` times the number of topics. */
+static const struct config_refresh {
+	dur_ms least, per_topic;
+} refresh_of_run = { 1000, 10 }, refresh_of_view = { 5000, 50 }, refresh_of_rest = { 300000, 100 };
+
+struct config_batch {
+	struct poll_subject v[POLL_SUBJECTS_MAX];
+	size_t n;
+};
+
+static dur_ms refresh_time(const struct config_refresh *refresh, size_t n_topics)
+{
+	return dur_longer(refresh->least, refresh->per_topic * (dur_ms)n_topics);
+}
+
+static bool is_due(const struct topic *tp, dur_ms refresh, mono_ms now)
+{
+	if (tp->config_fact.know == KNOW_UNKNOWN)
+		refresh = dur_sooner(refresh, UNKNOWN_TOPIC_MS);
+	if (tp->config_fact.know == KNOW_UNREADABLE)
+		refresh = dur_longer(refresh, REFUSED_MS);
+	return !tp->config_asked.ms || mono_since(now, tp->config_asked) >= refresh;
+}
+
+/* With a new version, the kafka thread asks at once, also for a topic of its last request. */
+static void add(struct config_batch *batch, const struct topic *tp, int64_t since)
+{
+	if (batch->n < POLL_SUBJECTS_MAX)
+		batch->v[batch->n++] = (struct poll_subject){ .topic = tp->name,
+			.version = tp->config_asked.ms + since };
+}
+
+/* The `version` of each subject is the time from which an answer counts. */
+static void add_unread(
+	struct config_batch *batch, const struct cluster *cl, const struct poll_subjects *subjects)
+{
+	for (size_t i = 0; i < subjects->n; i++) {
+		const struct topic *tp = cluster_topic_find(cl, subjects->v[i].topic);
+
+		if (tp && tp->config_asked.ms <= subjects->v[i].version)
+			add(batch, tp, subjects->v[i].version);
+	}
+}
+
+static void add_needed(
+	struct config_batch *batch, const struct session *ss, enum config_user user, mono_ms now)
+{
+	const struct config_needs *configs = &ss->live.configs;
+	const struct poll_subjects *subjects = &configs->of[user];
+	dur_ms refresh = refresh_time(
+		user == CONFIGS_FOR_RUNS ? &refresh_of_run : &refresh_of_view, subjects->n);
+
+	for (size_t i = 0; i < subjects->n && batch->n < POLL_SUBJECTS_MAX; i++) {
+		const struct topic *tp =
+			cluster_topic_find(session_cluster(ss), subjects->v[i].topic);
+
+		if (tp && (configs->repeats ? is_due(tp, refresh, now) : !tp->config_asked.ms))
+			add(batch, tp, 0);
+	}
+}
+
+/* Moves and missing replicas come first, because their throttle and min ISR are of interest. */
+static void choose_fill(struct config_needs *configs, const struct cluster *cl, mono_ms now)
+{
+	static const unsigned ranks[] = { PT_MOVING, PT_UNDER, 0 };
+	dur_ms refresh = refresh_time(&refresh_of_rest, cl->n_topics);
+	struct poll_subject chosen[FILL_TOPICS];
+	size_t n = 0;
+
+	for (size_t rank = 0; rank < (configs->fills ? 3 : 1); rank++)
+		for (size_t i = 0; i < cl->n_topics && n < FILL_TOPICS; i++) {
+			const struct topic *tp = cl->topics[i];
+
+			if ((!ranks[rank] || topic_count(&tp->counts, ranks[rank]) > 0) &&
+				is_due(tp, ranks[rank] ? TROUBLED_MS : refresh, now))
+				chosen[n++] = (struct poll_subject){ .topic = tp->name,
+					.version = tp->config_asked.ms };
+		}
+	poll_subjects_fill(&configs->fill, chosen, n);
+	configs->next_fill = (mono_ms){ now.ms + FILL_EVERY_MS };
+}
+
+static void add_fill(struct config_batch *batch, struct config_needs *configs,
+	const struct cluster *cl, mono_ms now)
+{
+	size_t n_before = batch->n;
+
+	add_unread(batch, cl, &configs->fill);
+	if (batch->n > n_before || now.ms < configs->next_fill.ms)
+		return;
+	choose_fill(configs, cl, now);
+	add_unread(batch, cl, &configs->fill);
+}
+
+/* A subject of the last snapshot causes no extra request. A refusal would prove nothing. */
+static void add_probe(
+	struct config_batch *batch, const struct cluster *cl, const struct poll_subjects *last)
+{
+	for (size_t i = 0; i < last->n && batch->n == 0; i++) {
+		const struct topic *tp = cluster_topic_find(cl, last->v[i].topic);
+
+		if (tp && (tp->config_fact.know == KNOW_PRESENT || cl->is_overdue))
+			batch->v[batch->n++] = last->v[i];
+	}
+	for (size_t i = 0; i < cl->n_topics && batch->n == 0; i++)
+		if (cl->topics[i]->config_fact.know == KNOW_PRESENT || cl->is_overdue)
+			add(batch, cl->topics[i], 0);
+}
+
+void configs_choose(struct session *ss)
+{
+	const struct cluster *cl = session_cluster(ss);
+	struct config_needs *configs = &ss->live.configs;
+	struct poll_subjects *subjects = &ss->live.needs.subjects[POLL_TOPIC_CONFIGS];
+	mono_ms now = clock_mono();
+	struct config_batch batch;
+
+	if (!configs->is_on ||
+		(now.ms < configs->next_choice.ms && cl->n_config_answers == configs->n_answers))
+		return;
+	configs->next_choice = (mono_ms){ now.ms + CHOOSE_EVERY_MS };
+	configs->n_answers = cl->n_config_answers;
+	batch.n = 0;
+	add_unread(&batch, cl, &configs->changed);
+	if (batch.n == 0)
+		poll_subjects_fini(&configs->changed);
+	for (enum config_user user = 0; user < CONFIG_USERS; user++)
+		add_needed(&batch, ss, user, now);
+	if (configs->repeats && !ss->live.needs.is_idle)
+		add_fill(&batch, configs, cl, now);
+	if (configs->repeats)
+		add_probe(&batch, cl, subjects);
+	poll_subjects_fill(subjects, batch.v, batch.n);
+}
+
+void configs_take_outcome(struct config_needs *configs, const struct event *ev)
+{
+	const struct outcome *outcome = ev->u.outcome;
+	struct poll_subject *all = mem_array(outcome->n + configs->changed.n + 1, sizeof(*all));
+	size_t n = 0;
+
+	for (size_t i = 0; configs->is_on && i < outcome->n; i++)
+		if (outcome->items[i].configured_topic)
+			all[n++].topic = outcome->items[i].configured_topic;
+	if (n > 0) {
+		for (size_t i = 0; i < configs->changed.n; i++)
+			all[n++].topic = configs->changed.v[i].topic;
+		for (size_t i = 0; i < n; i++)
+			all[i].version = ev->seen.ms;
+		poll_subjects_fill(&configs->changed, all, n);
+		configs->next_choice = (mono_ms){ 0 };
+	}
+	mem_free(&all);
+}
+
+void configs_fini(struct config_needs *configs)
+{
+	for (int user = 0; user < CONFIG_USERS; user++)
+		poll_subjects_fini(&configs->of[user]);
+	poll_subjects_fini(&configs->changed);
+	poll_subjects_fini(&configs->fill);
+}
+
+bool session_polls_configs(const struct session *ss)
+{
+	return ss->live.configs.is_on;
+}
+
+void session_need_configs(
+	struct session *ss, enum config_user user, const char *const *topics, size_t n)
+{
+	struct config_needs *configs = &ss->live.configs;
+	uint64_t hash = HASH_START;
+
+	for (size_t i = 0; configs->is_on && i < n; i++)
+		hash = hash_text(hash, topics[i]);
+	if (!configs->is_on || hash == configs->hashes[user])
+		return;
+	configs->hashes[user] = hash;
+	poll_subjects_fill_topics(&configs->of[user], topics, n);
+	configs->next_choice = (mono_ms){ 0 };
+	configs->has_new_topics = true;
+	live_pass_needs(ss);
+}
+
+size_t session_unread_configs(const struct session *ss, enum config_user user)
+{
+	const struct poll_subjects *subjects = &ss->live.configs.of[user];
+	size_t n = 0;
+
+	for (size_t i = 0; i < subjects->n; i++) {
+		const struct topic *tp =
+			cluster_topic_find(session_cluster(ss), subjects->v[i].topic);
+
+		n += tp && !tp->config_asked.ms;
+	}
+	return n;
+}
+
+size_t session_refused_configs(
+	const struct session *ss, enum config_user user, const struct topic **first)
+{
+	const struct poll_subjects *subjects = &ss->live.configs.of[user];
+	size_t n = 0;
+
+	for (size_t i = 0; i < subjects->n; i++) {
+		const struct topic *tp =
+			cluster_topic_find(session_cluster(ss), subjects->v[i].topic);
+
+		if (tp && tp->config_fact.know == KNOW_UNREADABLE && n++ == 0)
+			*first = tp;
+	}
+	return n;
+}
+
+bool session_has_overdue_request(const struct session *ss)
+{
+	return unanswered_is_overdue(session_cluster(ss)->cluster_id, clock_wall());
+}

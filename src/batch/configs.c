@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "configs.h"
+
+#include "base/mem.h"
+#include "batch/plan_request.h"
+
+/* One warning for all topics, because the reason is nearly always the same missing right. */
+static void warn_refused(struct batch_job *job)
+{
+	const struct topic *first;
+	size_t n = session_refused_configs(job->world.ss, CONFIGS_FOR_BATCH, &first);
+
+	if (n == 0 || job->lacks_configs)
+		return;
+	job->lacks_configs = true;
+	batch_warn(job, "can't read the config of %s%s: %s", first->name,
+		n > 1 ? arena_printf(job->ar, " and %zu more", n - 1) : "",
+		why_text(first->config_why));
+}
+
+static void read_configs(struct batch_job *job, const char *const *topics, size_t n, bool is_probe)
+{
+	struct session *ss = job->world.ss;
+	mono_ms begun = session_mono(ss);
+	char limit[UNITS_TEXT_MAX];
+	const char *why;
+	size_t n_unread;
+
+	session_need_configs(ss, CONFIGS_FOR_BATCH, topics, n);
+	for (;;) {
+		dur_ms left = job->opt->timeout - mono_since(session_mono(ss), begun);
+
+		why = poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
+		n_unread = session_unread_configs(ss, CONFIGS_FOR_BATCH);
+		if (n_unread == 0 || why || left <= 0 || !loop_turn(&job->loop, left))
+			break;
+	}
+	if (!is_probe)
+		warn_refused(job);
+	session_need_configs(ss, CONFIGS_FOR_BATCH, NULL, 0);
+	job->mono = session_mono(ss);
+	job->now = session_now(ss);
+	if (n_unread == 0 || job->lacks_configs || (is_probe && why && !cluster_is_stale(job->cl)))
+		return;
+	job->lacks_configs = true;
+	if (why)
+		batch_warn(job, "can't read topic configs: %s", why);
+	else
+		batch_warn(job,
+			"the configs of %zu topic%s were not read within %s. Allow more time with "
+			"--timeout, or select fewer topics",
+			n_unread, n_unread == 1 ? "" : "s", units_limit(limit, job->opt->timeout));
+}
+
+void batch_read_command_configs(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+	bool (*reads)(struct batch_job *, const struct topic *) = job->command->reads_config;
+	const char **topics;
+	size_t n = 0;
+
+	if (!session_polls_configs(job->world.ss))
+		return;
+	topics = mem_array(cl->n_topics + 1, sizeof(*topics));
+	for (size_t i = 0; reads && i < cl->n_topics; i++)
+		if (reads(job, cl->topics[i]))
+			topics[n++] = cl->topics[i]->name;
+	/* Only such a request shows whether ZooKeeper works. A change depends on that. */
+	if (n == 0 && cl->n_topics > 0 &&
+		(job->opt->execute || session_has_overdue_request(job->world.ss))) {
+		topics[0] = cl->topics[0]->name;
+		read_configs(job, topics, 1, true);
+	} else {
+		read_configs(job, topics, n, false);
+	}
+	mem_free(&topics);
+	if (job->plan)
+		batch_read_plan_configs(job, job->plan->plan);
+}
+
+void batch_read_plan_configs(struct batch_job *job, const struct plan *plan)
+{
+	const char **topics;
+	size_t n;
+
+	if (!job->world.ss || !session_polls_configs(job->world.ss))
+		return;
+	topics = plan_topic_names(plan, &n);
+	read_configs(job, topics, n, false);
+	mem_free(&topics);
+}
+
+bool batch_prints_topic(struct batch_job *job, const struct topic *tp)
+{
+	return batch_wants_name(job, tp) && batch_wants_topic(job, tp) != VERDICT_NO;
+}
+
+bool batch_any_topic(struct batch_job *job, const struct topic *tp)
+{
+	return true;
+}
+
+bool batch_moving_topic(struct batch_job *job, const struct topic *tp)
+{
+	return topic_count(&tp->counts, PT_MOVING) > 0;
+}

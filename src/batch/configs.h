@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The second round of a batch command without ZooKeeper: the topic configs that it needs. */
+#ifndef BATCH_CONFIGS_H
+#define BATCH_CONFIGS_H
+
+#include "batch/job.h"
+
+/* Both wait, at most --timeout, and warn if configs stay unknown. With ZooKeeper they do nothing.
+ */
+void batch_read_command_configs(struct batch_job *job);
+void batch_read_plan_configs(struct batch_job *job, const struct plan *plan);
+
+#endif

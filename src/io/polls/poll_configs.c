@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The polls of DescribeConfigs: the settings of each broker, and the overrides of named topics. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/err.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "io/polls/poll.h"
+#include "wire/code.h"
+#include "wire/configs.h"
+
+/* Sorted, as the settings in an event are. */
+static const char *const keys[] = {
+	"auto.create.topics.enable",
+	"auto.leader.rebalance.enable",
+	"default.replication.factor",
+	"delete.topic.enable",
+	"follower.replication.throttled.rate",
+	"inter.broker.protocol.version",
+	SETTING_BARRIER,
+	"leader.replication.throttled.rate",
+	"log.dir",
+	"log.dirs",
+	"log.segment.delete.delay.ms",
+	"min.insync.replicas",
+	"num.partitions",
+	"replica.alter.log.dirs.io.max.bytes.per.second",
+	"replica.fetch.max.bytes",
+	"replica.lag.time.max.ms",
+	"unclean.leader.election.enable",
+	"zookeeper.session.timeout.ms",
+};
+enum { N_KEYS = sizeof(keys) / sizeof(keys[0]), UNKNOWN_TOPIC = 3 };
+
+/* Without ZooKeeper, only all keys show the broker's overrides. The name "" gives the defaults. */
+static void encode_settings(struct wire_writer *wr, const struct poll_request *request)
+{
+	char name[16];
+	struct wire_config_query queries[] = {
+		{ WIRE_RESOURCE_BROKER, name, request->is_alone ? NULL : keys, N_KEYS },
+		{ WIRE_RESOURCE_BROKER, "", NULL, 0 },
+	};
+
+	str_printf(name, sizeof(name), "%d", (int)request->broker);
+	wire_configs_encode(wr, request->version, queries, request->is_alone ? 2 : 1, false);
+}
+
+static int setting_cmp(const void *a, const void *b)
+{
+	return strcmp(
+		((const struct kafka_setting *)a)->key, ((const struct kafka_setting *)b)->key);
+}
+
+/* Version 0 has no sources, and marks only the values that aren't overrides. */
+static struct kafka_config settings_from(
+	const struct wire_config_resource *resource, enum wire_source source)
+{
+	struct kafka_config out = { .v = mem_array(resource->n_configs + 1, sizeof(*out.v)) };
+
+	for (uint32_t i = 0; i < resource->n_configs; i++) {
+		const struct wire_config *config = &resource->configs[i];
+		bool is_old_override = config->source == WIRE_SOURCE_UNKNOWN &&
+			source == WIRE_SOURCE_TOPIC && !config->is_default;
+
+		if (config->source != source && !is_old_override)
+			continue;
+		out.v[out.n].key = mem_strdup(config->name);
+		out.v[out.n++].value = mem_strdup(
+			config->is_sensitive || !config->value ? SETTING_HIDDEN : config->value);
+	}
+	qsort(out.v, out.n, sizeof(*out.v), setting_cmp);
+	out.v = mem_realloc_array(out.v, out.n + 1, sizeof(*out.v));
+	return out;
+}
+
+/* A broker also lists the default rate and the rate in its file. A run restores neither. */
+static const char *value_of(const struct wire_config *config)
+{
+	bool is_hidden = config->is_sensitive || !config->value;
+
+	if (!str_ends(config->name, ".rate") && !str_ends(config->name, ".per.second") &&
+		!str_same(config->name, SETTING_BARRIER))
+		return is_hidden ? NULL : config->value;
+	if (config->source != WIRE_SOURCE_BROKER)
+		return NULL;
+	return is_hidden ? SETTING_HIDDEN : config->value;
+}
+
+static const char *find_value(const struct wire_config_resource *resource, const char *key)
+{
+	for (uint32_t i = 0; i < resource->n_configs; i++)
+		if (strcmp(resource->configs[i].name, key) == 0)
+			return value_of(&resource->configs[i]);
+	return NULL;
+}
+
+static struct kafka_config settings_in_force(const struct wire_config_resource *resource)
+{
+	struct kafka_config out = { .v = mem_array(N_KEYS, sizeof(*out.v)) };
+
+	for (size_t i = 0; i < N_KEYS; i++) {
+		const char *value = find_value(resource, keys[i]);
+
+		if (!value)
+			continue;
+		out.v[out.n].key = mem_strdup(keys[i]);
+		out.v[out.n++].value = mem_strdup(value);
+	}
+	return out;
+}
+
+static bool decode_body(const struct poll_answer *answer, struct arena *scratch,
+	struct wire_configs *body, struct err *err)
+{
+	return wire_configs_decode(answer->rd, answer->version, scratch, body, err) &&
+		(body->n_resources > 0 ||
+			err_set(err, ERR_FORMAT, "DescribeConfigs: the broker's answer is empty"));
+}
+
+static struct event *decode_settings(
+	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+{
+	const struct wire_config_resource *own, *defaults = NULL;
+	struct wire_configs body;
+	struct event *ev;
+
+	if (!decode_body(answer, scratch, &body, err))
+		return NULL;
+	own = body.resources;
+	/* The order of the resources is the broker's. */
+	if (answer->is_alone && body.n_resources == 2) {
+		defaults = &body.resources[own->name[0] ? 1 : 0];
+		own = &body.resources[own->name[0] ? 0 : 1];
+	}
+	if (own->error != WIRE_NO_ERROR)
+		return poll_error(answer, own->error, own->message, err);
+	ev = poll_event(answer, NULL);
+	ev->u.settings.in_force = settings_in_force(own);
+	if (defaults && defaults->error == WIRE_NO_ERROR) {
+		ev->u.settings.overrides = settings_from(own, WIRE_SOURCE_BROKER);
+		ev->u.settings.defaults = settings_from(defaults, WIRE_SOURCE_CLUSTER);
+		ev->u.settings.has_defaults = true;
+	}
+	return ev;
+}
+
+const struct poll_type poll_settings = {
+	.api = WIRE_DESCRIBE_CONFIGS,
+	.target = POLL_TO_EACH,
+	/* A broker applies a change some time after its answer. */
+	.pace = { .every = 60000, .after_change = 20, .repeat_often = 5000 },
+	.pace_alone = { .every = 30000, .often = 2000, .after_change = 20 },
+	.often_with = ASK_DISKS,
+	.follows_reconnect = true,
+	.throttles_since = 2,
+	.forbidden = "no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). "
+		     "The settings of running brokers stay unknown",
+	.encode = encode_settings,
+	.decode = decode_settings,
+};
+
+/* Asking for fewer keys would cost the broker the same read in ZooKeeper. */
+static void encode_topics(struct wire_writer *wr, const struct poll_request *request)
+{
+	struct wire_config_query queries[POLL_SUBJECTS_MAX];
+
+	for (size_t i = 0; i < request->n; i++)
+		queries[i] = (struct wire_config_query){ WIRE_RESOURCE_TOPIC, request->topics[i],
+			NULL, 0 };
+	wire_configs_encode(wr, request->version, queries, request->n, false);
+}
+
+static struct topic_config topic_config_of(
+	const struct poll_answer *answer, const struct wire_config_resource *resource)
+{
+	struct topic_config config = { .topic = mem_strdup(resource->name) };
+	struct err why = { 0 };
+
+	if (resource->error == WIRE_NO_ERROR) {
+		config.is_read = true;
+		config.overrides = settings_from(resource, WIRE_SOURCE_TOPIC);
+	} else if (wire_code_act(resource->error) == WIRE_ACT_FORBIDDEN) {
+		config.why = mem_strdup(poll_types[answer->poll]->forbidden);
+	} else if (resource->error != UNKNOWN_TOPIC) {
+		wire_code_err(resource->error, resource->message, &why);
+		err_wrap(&why, "DescribeConfigs");
+		config.why = mem_strdup(why.text);
+	}
+	return config;
+}
+
+static struct event *decode_topics(
+	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct topic_configs *configs;
+	struct wire_configs body;
+	struct event *ev;
+
+	if (!decode_body(answer, scratch, &body, err))
+		return NULL;
+	ev = poll_event(answer, NULL);
+	configs = &ev->u.topic_configs;
+	configs->round_trip = answer->round_trip;
+	configs->v = mem_array(body.n_resources, sizeof(*configs->v));
+	for (uint32_t i = 0; i < body.n_resources; i++)
+		configs->v[configs->n++] = topic_config_of(answer, &body.resources[i]);
+	return ev;
+}
+
+/* A broker refuses a topic, or finds it unknown, before it reads ZooKeeper. */
+static bool has_read_zookeeper(const struct event *ev)
+{
+	for (size_t i = 0; i < ev->u.topic_configs.n; i++)
+		if (ev->u.topic_configs.v[i].is_read)
+			return true;
+	return false;
+}
+
+/* src/app/session/session_configs.c chooses the topics. */
+const struct poll_type poll_topic_configs = {
+	.api = WIRE_DESCRIBE_CONFIGS,
+	.target = POLL_TO_ANY,
+	.when = POLL_SWEEP,
+	.pace = { .every = 5000 },
+	.is_only_alone = true,
+	.needs_zookeeper = true,
+	.asked_with = ASK_METADATA,
+	.throttles_since = 2,
+	.forbidden = "no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the topic)",
+	.has_read_zookeeper = has_read_zookeeper,
+	.encode = encode_topics,
+	.decode = decode_topics,
+};

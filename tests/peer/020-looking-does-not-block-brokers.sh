@@ -1,0 +1,44 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+# commands N: runs N commands at once, and prints how often each exit status came.
+commands()
+{
+    for _ in $(seq "$1"); do { alone topics >/dev/null 2>&1; echo $?; } & done | sort | uniq -c | xargs
+}
+note=$XDG_STATE_HOME/kafops/unanswered/scripted
+
+brokers_up
+is 'parallel commands on a healthy cluster all get their configs' "$(commands 10)" '10 0'
+is '... and leave the note empty' "$(cat "$note")" ''
+
+echo "kafops-unanswered 1
+1 $(($(now_ms) - 60000)) 0 0
+end" >"$note"
+is 'the request of a killed process is retried' "$(answer_of .complete topics --unavailable-partitions)" '0 true'
+
+: >"$note"
+console_start --bootstrap-server "$address"
+poll grep -q 'configs.* t2' "$scratch/requests"
+state zookeeper-down
+forget_requests
+ok 'an unanswered request makes the console stale' wait_text 'ZooKeeper may be down'
+is '30 commands are incomplete' "$(commands 15) $(commands 15)" '15 5 15 5'
+is '... and so is one that needs no config' "$(answer_of .complete topics --unavailable-partitions)" '5 false'
+ok '... which says why' warns 'needs ZooKeeper has had no answer'
+ok 'no broker has a second request' test "$(grep configs "$scratch/requests" | cut -c1 | sort | uniq -d)" = ''
+ok 'the other polls go on' poll has_requests metadata $(($(requests metadata) + 2))
+
+state
+ok 'the late answer makes the console live again' poll screen_lacks 'ZooKeeper may be down'
+is '... and lets commands read configs' "$(commands 3)" '3 0'
+terminals_stop
+
+forget_requests
+rm -r "${note%/*}" && : >"${note%/*}"
+is 'without a state folder, configs are unknown' "$(answer_of '.items[0].overrides' topics)" '5 null'
+ok '... with the reason' warns "can't record the request"
+is '... and none is requested' "$(topics_read)" ''
+done_testing

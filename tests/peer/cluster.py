@@ -1,0 +1,158 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""cluster.py FOLDER [TOPICS]: brokers 1 and 2 on 127.0.0.1, which only answer polls.
+
+Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
+FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings or
+configs. The topics are t0, t1, ..., each with one partition on both brokers.
+
+The words in FOLDER/state take effect with the next request:
+  forbid-REQUEST    the login lacks the right
+  lack-API          the broker doesn't offer it: dirs, reassignments or configs
+  zookeeper-down    configs get no answer until the word is removed
+  no-controller     Metadata names no controller
+  deposed           broker 1 denies that it is the controller
+  shrunk            broker 2 isn't in the ISR of t1
+  rate, hidden-rate broker 1 has a follower rate, or has one and hides its value
+  retention         t0 has another override
+"""
+import io
+import os
+import socket
+import struct
+import sys
+import threading
+import time
+
+VERSIONS = {"metadata": (3, 7), "dirs": (35, 1), "reassignments": (46, 0), "configs": (32, 1)}
+TOPIC, BROKER = 2, 4
+FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_DEFAULT = 1, 2, 3, 5
+RATE = "follower.replication.throttled.rate"
+
+folder = sys.argv[1]
+topics = [f"t{i}" for i in range(int(sys.argv[2]) if len(sys.argv) > 2 else 3)]
+listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2)}
+
+
+def has(word):
+    with open(f"{folder}/state") as file:
+        return word in file.read().split()
+
+
+def log(*words):
+    with open(f"{folder}/requests", "a") as file:
+        file.write(" ".join(map(str, words)) + "\n")
+
+
+def pack(form, *values):
+    return struct.pack(">" + form, *values)
+
+
+def text(value):
+    return pack("h", -1) if value is None else pack("h", len(value)) + value.encode()
+
+
+def array(items):
+    return pack("i", len(items)) + b"".join(items)
+
+
+def ids(*values):
+    return array([pack("i", value) for value in values])
+
+
+def take(body, form):
+    return struct.unpack(">" + form, body.read(struct.calcsize(form)))[0]
+
+
+def take_text(body):
+    return body.read(max(take(body, "h"), 0)).decode()
+
+
+def api_versions(broker, body):
+    offered = [pack("hhhb", key, 0, last, 0)
+               for name, (key, last) in VERSIONS.items() if not has(f"lack-{name}")]
+    return pack("hb", 0, len(offered) + 1) + b"".join(offered) + pack("ib", 0, 0)
+
+
+def metadata(broker, body):
+    count = take(body, "i")
+    names = topics if count < 0 else [take_text(body) for _ in range(count)]
+    log(broker, "metadata")
+
+    def topic(name):
+        isr = ids(1) if name == "t1" and has("shrunk") else ids(1, 2)
+        return pack("h", 0) + text(name) + b"\0" + array([pack("hiii", 0, 0, 1, 0) + ids(1, 2) + isr + ids()])
+
+    brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
+               for number, listener in listeners.items()]
+    return (pack("i", 0) + array(brokers) + text("scripted") + pack("i", -1 if has("no-controller") else 1)
+            + array([] if has("forbid-metadata") else [topic(name) for name in names]))
+
+
+def dirs(broker, body):
+    log(broker, "dirs")
+    replicas = [text(name) + array([pack("iqq?", 0, 1000, 0, False)]) for name in topics]
+    return pack("i", 0) + array([] if has("forbid-dirs") else [pack("h", 0) + text("/d") + array(replicas)])
+
+
+def reassignments(broker, body):
+    log(broker, "reassignments")
+    error = 31 if has("forbid-reassignments") else 41 if broker != 1 or has("deposed") else 0
+    return pack("bihbbb", 0, 0, error, 0, 1, 0)
+
+
+def settings_of(kind, name):
+    if kind == TOPIC:
+        own = [("min.insync.replicas", "2", FROM_TOPIC)] if name == "t1" else []
+        own += [("retention.ms", "7200000", FROM_TOPIC)] if name == "t0" and has("retention") else []
+        return [("segment.ms", "1", FROM_DEFAULT)] + own
+    if name == "":
+        return [(RATE, "777", FROM_CLUSTER)] if has("rate") else []
+    has_rate = name == "1" and (has("rate") or has("hidden-rate"))
+    rates = [(RATE, "5000" if has("rate") else None, FROM_BROKER)] if has_rate else []
+    return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates
+
+
+def configs(broker, body):
+    wanted = []
+    for _ in range(take(body, "i")):
+        wanted.append((take(body, "b"), take_text(body)))
+        for _ in range(take(body, "i")):
+            take_text(body)
+    request = "configs" if wanted[0][0] == TOPIC else "settings"
+    error = 0 if not has(f"forbid-{request}") else 29 if request == "configs" else 31
+    log(broker, request, *(name for kind, name in wanted if kind == TOPIC))
+    while request == "configs" and not error and has("zookeeper-down"):
+        time.sleep(0.02)
+
+    def resource(kind, name):
+        entries = [text(key) + text(value) + pack("?b?", False, source, value is None) + array([])
+                   for key, value, source in ([] if error else settings_of(kind, name))]
+        return pack("h", error) + text(None) + pack("b", kind) + text(name) + array(entries)
+
+    return pack("i", 0) + array([resource(kind, name) for kind, name in wanted])
+
+
+def serve(broker, connection):
+    handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs}
+    try:
+        with connection, connection.makefile("rb") as stream:
+            while True:
+                body = io.BytesIO(stream.read(take(stream, "i")))
+                key, _, correlation, _ = take(body, "h"), take(body, "h"), take(body, "i"), take_text(body)
+                answer = pack("i", correlation) + handlers[key](broker, body)
+                connection.sendall(pack("i", len(answer)) + answer)
+    except (OSError, struct.error):
+        pass  # the client has gone
+
+
+def listen(broker):
+    while True:
+        threading.Thread(target=serve, args=(broker, listeners[broker].accept()[0]), daemon=True).start()
+
+
+threading.Thread(target=listen, args=(2,), daemon=True).start()
+with open(f"{folder}/address.new", "w") as out:
+    out.write(f"127.0.0.1:{listeners[1].getsockname()[1]}\n")
+os.rename(f"{folder}/address.new", f"{folder}/address")
+listen(1)

@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+#
+# Runs kafops without ZooKeeper against the scripted brokers of cluster.py.
+
+# shellcheck source=../lib/harness.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
+
+command -v tmux >/dev/null || skip_all "tmux is not installed"
+
+# Consoles and commands share the note of unanswered requests.
+harness_env+=(XDG_STATE_HOME="$XDG_STATE_HOME")
+
+# state WORD...: replaces the state of the cluster; see cluster.py.
+state() { echo "$*" >"$scratch/state.new" && mv "$scratch/state.new" "$scratch/state"; }
+
+# brokers_up [TOPICS]: sets $address.
+brokers_up()
+{
+    state
+    LD_PRELOAD='' "$top_srcdir/tests/peer/cluster.py" "$scratch" "$@" >"$scratch/cluster.log" 2>&1 &
+    at_exit "kill $!"
+    poll test -s "$scratch/address"
+    address=$(cat "$scratch/address")
+}
+
+alone() { isolated "$KAFOPS" "$@" --bootstrap-server "$address" </dev/null; }
+
+# answer_of FILTER ARG...: prints the exit status, and jq's FILTER of the JSON answer.
+answer_of()
+{
+    alone "${@:2}" --json >"$scratch/answer.log" 2>&1
+    echo "$? $(grep -v '^kafops: ' "$scratch/answer.log" | jq -c "$1")"
+}
+
+warns() { grep -qE -- "$1" "$scratch/answer.log"; }
+forget_requests() { : >"$scratch/requests"; }
+# topics_read: prints the topics whose configs were requested, with repetitions.
+topics_read() { sed -n 's/^. configs //p' "$scratch/requests" | xargs; }
+requests() { grep -c " $1" "$scratch/requests"; }
+has_requests() { [ "$(requests "$1")" -ge "$2" ]; }
