@@ -480,7 +480,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	char note[CONSOLE_MESSAGE_MAX];
 
 	*co = (struct console){ .ss = ss, .opt = opt, .dirty = true };
-	session_wait_for_new_topics(ss);
+	model_wait_for_new_topics(session_model(ss));
 	co->ar = arena_new(0);
 	co->key_ar = arena_new(0);
 	prompt_init(&co->pr);

@@ -4,7 +4,7 @@
  * thread polls the descriptor and takes the whole list at once.
  *
  * The descriptor is written only when the list was empty, so a burst costs one
- * wake-up. evq_take drains it. No lock is held while events are applied.
+ * wake-up. evq_take_some drains it. No lock is held while events are applied.
  * Pushing always works; who reads paths that change asks evq_is_full first, so that
  * changes pile up as paths to look at, each once, and not as events.
  */
@@ -40,9 +40,8 @@ uint64_t evq_takes(struct evq *q, bool *has_some);
 
 /* Readable while something is queued (but see evq_gather). Thread: consumer. */
 int evq_fd(const struct evq *q);
-/* The whole list in order of pushing, linked by `next`; NULL when empty. The caller owns the events. Thread: consumer. */
-struct event *evq_take(struct evq *q);
-/* At most `max` of them; the descriptor stays readable while more are left. */
+/* At most `max` events in order of pushing, linked by `next`; NULL when empty. The caller owns the events. Thread: consumer.
+ * The descriptor stays readable while more are left. */
 struct event *evq_take_some(struct evq *q, size_t max);
 
 #endif

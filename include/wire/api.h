@@ -31,8 +31,6 @@ struct wire_api_row {
 };
 
 const struct wire_api_row *wire_api_get(enum wire_api api);
-/* NULL when we don't speak it. */
-const struct wire_api_row *wire_api_find(int16_t key);
 bool wire_api_speaks(enum wire_api api, int16_t version);
 bool wire_api_is_flexible(enum wire_api api, int16_t version);
 

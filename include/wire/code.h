@@ -46,10 +46,6 @@ const struct wire_code *wire_code_find(int16_t value);
 /* GIVE_UP for a code we have no words for. */
 enum wire_act wire_code_act(int16_t value);
 
-enum { WIRE_CODE_NAME_MAX = 40 };
-/* "NOT_CONTROLLER", else "error 123". */
-char *wire_code_name(char out[WIRE_CODE_NAME_MAX], int16_t value);
-
 /* False for no message, and for the dump of the request that comes with a denial. */
 bool wire_message_helps(const char *message);
 

@@ -188,17 +188,6 @@ static void swap_out(struct evq *q)
 	pthread_mutex_unlock(&q->lock);
 }
 
-struct event *evq_take(struct evq *q)
-{
-	struct event *head;
-
-	assert(q->magic == EVQ_MAGIC);
-	swap_out(q);
-	head = q->mine.head;
-	q->mine.head = q->mine.tail = NULL;
-	return head;
-}
-
 struct event *evq_take_some(struct evq *q, size_t max)
 {
 	struct event *head, *last;

@@ -23,14 +23,6 @@ const struct wire_api_row *wire_api_get(enum wire_api api)
 	return &rows[api];
 }
 
-const struct wire_api_row *wire_api_find(int16_t key)
-{
-	for (size_t i = 0; i < WIRE_APIS; i++)
-		if (rows[i].key == key)
-			return &rows[i];
-	return NULL;
-}
-
 static bool has_version(uint32_t versions, int version)
 {
 	return version >= 0 && version <= VERSION_MAX && (versions >> version & 1);

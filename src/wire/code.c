@@ -27,17 +27,6 @@ enum wire_act wire_code_act(int16_t value)
 	return code ? code->act : WIRE_ACT_GIVE_UP;
 }
 
-char *wire_code_name(char out[WIRE_CODE_NAME_MAX], int16_t value)
-{
-	const struct wire_code *code = wire_code_find(value);
-
-	if (code)
-		str_printf(out, WIRE_CODE_NAME_MAX, "%s", code->name);
-	else
-		str_printf(out, WIRE_CODE_NAME_MAX, "error %d", value);
-	return out;
-}
-
 static enum err_code err_code_of(enum wire_act act)
 {
 	switch (act) {

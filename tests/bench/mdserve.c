@@ -34,6 +34,7 @@
 #include "base/str.h"
 #include "tests/bench/answers.h"
 #include "wire/api.h"
+#include "tests/lib/api_find.h"
 
 enum { BROKERS_MAX = 64, CLIENTS_MAX = 512, FRAME_MAX = 1 << 20, APIS_MAX = 64, FIRST_PORT = 20000, LAST_PORT = 32000, TOPICS_MAX = 10000 };
 

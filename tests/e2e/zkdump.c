@@ -25,6 +25,7 @@
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/zookeeper/zk.h"
+#include "tests/lib/event_name.h"
 
 enum { BREATH_US = 4000 };
 
@@ -332,7 +333,7 @@ static bool drain(struct zk *zk, struct evq *q)
 	struct event *next;
 	bool is_loaded = false;
 
-	for (struct event *ev = evq_take(q); ev != NULL; ev = next) {
+	for (struct event *ev = evq_take_some(q, SIZE_MAX); ev != NULL; ev = next) {
 		next = ev->next;
 		is_loaded = is_loaded || ev->kind == EV_LOADED;
 		if (is_measuring)

@@ -2,6 +2,7 @@
 #include "tests/lib/fakezk.h"
 
 #include "base/mem.h"
+#include "tests/lib/event_name.h"
 
 struct request {
 	struct request *next;

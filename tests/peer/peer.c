@@ -33,6 +33,7 @@
 #include "base/mem.h"
 #include "wire/api.h"
 #include "wire/buf.h"
+#include "tests/lib/api_find.h"
 
 enum { REQUESTS_MAX = 64, FRAME_MAX = 1 << 20, PATIENCE_S = 20 };
 

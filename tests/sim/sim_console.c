@@ -12,6 +12,7 @@
 #include "core/change/command.h"
 #include "core/cluster/metadata.h"
 #include "core/cluster/history.h"
+#include "tests/lib/event_name.h"
 
 /* ---- a turn ----------------------------------------------------------------------------------------------------- */
 

@@ -92,7 +92,7 @@ static void print_event(const struct event *ev)
 
 static void drain(void)
 {
-	for (struct event *ev = evq_take(q), *next; ev != NULL; ev = next) {
+	for (struct event *ev = evq_take_some(q, SIZE_MAX), *next; ev != NULL; ev = next) {
 		next = ev->next;
 		print_event(ev);
 		event_free(&ev);

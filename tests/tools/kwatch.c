@@ -20,6 +20,7 @@
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
 #include "tests/lib/needs.h"
+#include "tests/lib/event_name.h"
 
 static struct needs needs;
 
@@ -152,7 +153,7 @@ static void print(const struct event *ev)
 /* True when the end was told. */
 static bool print_all(struct evq *q)
 {
-	struct event *ev = evq_take(q), *next;
+	struct event *ev = evq_take_some(q, SIZE_MAX), *next;
 	bool is_asked = false;
 
 	for (; ev; ev = next) {

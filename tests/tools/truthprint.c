@@ -69,7 +69,7 @@ static void turn(struct evq *q)
 	struct changes ch;
 	mono_ms now;
 
-	for (struct event *ev = evq_take(q); ev != NULL; ev = next) {
+	for (struct event *ev = evq_take_some(q, SIZE_MAX); ev != NULL; ev = next) {
 		next = ev->next;
 		model_apply(md, ev);
 	}

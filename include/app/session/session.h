@@ -57,9 +57,10 @@ bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(vo
 	__attribute__((warn_unused_result));
 void session_inquire_end(struct session *ss);
 
+/* Only the session applies events to it. */
+struct model *session_model(const struct session *ss);
 const struct cluster *session_cluster(const struct session *ss);
 struct changes session_changes(const struct session *ss);
-void session_changes_clear(struct session *ss);
 
 /* The topics on view, to be read first; and what of the brokers' word is (ASK_*), to be asked more often. Repeating a call is cheap. */
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks);
@@ -76,8 +77,6 @@ size_t session_refused_configs(const struct session *ss, enum config_user user, 
 bool session_has_overdue_request(const struct session *ss);
 /* Nobody looks until the next session_want: brokers are asked nothing. */
 void session_look_away(struct session *ss);
-/* See model_set_runs. */
-void session_set_runs(struct session *ss, struct run_lookup runs);
 /* While a run is driven, brokers are queried for their log dirs, whatever is on view. */
 void session_follow_moves(struct session *ss, bool follows);
 /* Connects to brokers again at once, also where a refused login is waited for. */
@@ -87,9 +86,6 @@ void session_reconnect(struct session *ss);
 wall_ms session_now(const struct session *ss);
 mono_ms session_mono(const struct session *ss);
 void session_tick(struct session *ss);
-/* core/model/model: topics that are being created aren't offline. The time until that ends for one of them, -1: there is none. */
-void session_wait_for_new_topics(struct session *ss);
-dur_ms session_settle_wait(const struct session *ss);
 /* Milliseconds until the session itself needs a turn (the next event of a replay; memory to be written); -1: never. */
 dur_ms session_wait(const struct session *ss);
 

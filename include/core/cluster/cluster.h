@@ -205,7 +205,6 @@ struct zookeeper_facts {
 	uint32_t epoch;              /* of the ZooKeeper connection now; facts with an older one are not yet read again */
 	struct conn_info conn;       /* state of the session */
 	mono_ms conn_seen;
-	wall_ms conn_since;          /* of this state */
 	bool loaded;                 /* this epoch's first reading is complete */
 	bool loaded_once;            /* some epoch's was */
 	uint32_t load_done, load_total;

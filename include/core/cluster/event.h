@@ -219,6 +219,4 @@ void event_keep_raw(struct event *ev, const char *path, enum znode_rc rc, const 
 /* The same for an answer's body. */
 void event_keep_answer(struct event *ev, int16_t api, int16_t version, bool is_all, const void *body, size_t n);
 
-const char *event_kind_name(enum event_kind kind);
-
 #endif

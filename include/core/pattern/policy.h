@@ -45,7 +45,5 @@ void policy_fini(struct policy *po);
 enum protection policy_protection(const struct policy *po, const char *topic, const char **rule);
 /* Why the topic is protected, without a final full stop. */
 const char *policy_protection_text(struct arena *ar, const struct policy *po, const char *topic);
-/* The patterns that protect by default, NULL after the last. */
-const char *policy_default_rule(size_t i);
 
 #endif

@@ -73,7 +73,6 @@ void zk_state_fini(struct zk_state *s);
 /* /controller, JSON versions 1 and 2 (doc/kafka-in-zookeeper.md#controller). */
 struct zk_controller {
 	int32_t broker;
-	wall_ms timestamp;   /* {0} when missing */
 	int64_t kraft_epoch; /* -1 when missing: a ZooKeeper controller */
 };
 bool zk_controller_decode(const char *data, size_t n, struct zk_controller *out, struct err *err) __attribute__((warn_unused_result));

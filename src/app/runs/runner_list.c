@@ -95,7 +95,7 @@ static void update_model(struct runner *rn)
 			hash += hash_text(
 				HASH_START + slot_is_open(rn->slots[i]), rn->slots[i]->id);
 	if (hash != rn->open_runs)
-		session_set_runs(rn->op->ss,
+		model_set_runs(session_model(rn->op->ss),
 			hash ? (struct run_lookup){ find_user, rn, saw_replica }
 			     : (struct run_lookup){ 0 });
 	rn->open_runs = hash;

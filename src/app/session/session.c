@@ -70,6 +70,11 @@ void session_on_outcome(struct session *ss, void (*fn)(void *ctx, const struct o
 	ss->outcome_ctx = ctx;
 }
 
+struct model *session_model(const struct session *ss)
+{
+	return ss->model;
+}
+
 const struct cluster *session_cluster(const struct session *ss)
 {
 	return model_cluster(ss->model);
@@ -78,11 +83,6 @@ const struct cluster *session_cluster(const struct session *ss)
 struct changes session_changes(const struct session *ss)
 {
 	return model_changes(ss->model);
-}
-
-void session_changes_clear(struct session *ss)
-{
-	model_changes_clear(ss->model);
 }
 
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks)
@@ -104,11 +104,6 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 	ss->live.needs.is_idle = false;
 	session_need_configs(ss, CONFIGS_FOR_VIEW, topics, n);
 	live_pass_needs(ss);
-}
-
-void session_set_runs(struct session *ss, struct run_lookup runs)
-{
-	model_set_runs(ss->model, runs);
 }
 
 void session_follow_moves(struct session *ss, bool follows)
@@ -146,16 +141,6 @@ void session_tick(struct session *ss)
 		player_tick(ss);
 	}
 	model_settle(ss->model, ss->now);
-}
-
-void session_wait_for_new_topics(struct session *ss)
-{
-	model_wait_for_new_topics(ss->model);
-}
-
-dur_ms session_settle_wait(const struct session *ss)
-{
-	return model_settle_wait(ss->model, ss->now);
 }
 
 wall_ms session_now(const struct session *ss)

@@ -174,7 +174,7 @@ void world_update(struct world *world)
 
 void world_clear_changes(struct world *world)
 {
-	session_changes_clear(world->ss);
+	model_changes_clear(session_model(world->ss));
 	world->changed = 0;
 }
 
@@ -182,7 +182,7 @@ dur_ms world_wait(const struct world *world)
 {
 	struct replay_info replay = session_replay(world->ss);
 	mono_ms mono = session_mono(world->ss);
-	dur_ms wait = session_settle_wait(world->ss);
+	dur_ms wait = model_settle_wait(session_model(world->ss), session_now(world->ss));
 
 	if (world->changed || world->op.has_news || session_changes(world->ss).bits)
 		return 0;

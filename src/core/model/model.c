@@ -228,8 +228,6 @@ static void on_conn(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
 
-	if (cl->zk.conn.state != ev->u.conn->state || cl->zk.conn_since.ms == 0)
-		cl->zk.conn_since = ev->seen_wall;
 	if (ev->u.conn->state != CONN_UP)
 		cl->zk.loaded = false;
 	cl->zk.conn = *ev->u.conn;
@@ -381,21 +379,8 @@ static void on_migration(struct model *md, struct event *ev)
 		md->cl.zk.migration = ev->u.migration;
 }
 
-/* A hint that something was written, which its own watch tells. */
-static void on_config_changes(struct model *md, struct event *ev)
-{
-	(void)md;
-	(void)ev;
-}
-
-/* What came of a request is the gate's, and what it changed is told by its own events; an inquiry's answer is for who began it. */
-static void on_outcome(struct model *md, struct event *ev)
-{
-	(void)md;
-	(void)ev;
-}
-
-static void (*const handlers[])(struct model *md, struct event *ev) = {
+/* NULL: the event is only a hint, or it is for the gate or an inquiry. */
+static void (*const handlers[EV_OUTCOME + 1])(struct model *md, struct event *ev) = {
 	[EV_CONN] = on_conn, [EV_PROGRESS] = on_progress, [EV_LOADED] = on_loaded,
 	[EV_BROKER_IDS] = on_broker_ids, [EV_BROKER] = on_broker,
 	[EV_TOPICS] = model_topics_list, [EV_TOPIC] = model_topic_node, [EV_STATE] = model_state,
@@ -403,12 +388,11 @@ static void (*const handlers[])(struct model *md, struct event *ev) = {
 	[EV_DELETE_TOPICS] = model_markers, [EV_MARKER] = model_history_marker, [EV_REASSIGN] = on_reassign,
 	[EV_ELECTION] = on_election,
 	[EV_CONFIG_TOPICS] = model_topic_configs_list, [EV_TOPIC_CONFIG] = model_topic_config,
-	[EV_CONFIG_BROKERS] = model_broker_configs_list, [EV_BROKER_CONFIG] = model_broker_config, [EV_CONFIG_CHANGES] = on_config_changes,
+	[EV_CONFIG_BROKERS] = model_broker_configs_list, [EV_BROKER_CONFIG] = model_broker_config,
 	[EV_FEATURE] = on_feature, [EV_MIGRATION] = on_migration, [EV_ROOT] = on_root,
 	[EV_LINK] = model_link, [EV_BROKERS_ASKED] = model_brokers_asked,
 #define POLL(id, type, event, name, payload, free, handler, fact) [event] = handler,
 #include "core/cluster/polls.def"
-	[EV_APPRAISAL] = on_outcome, [EV_OUTCOME] = on_outcome,
 };
 
 static void take_doubt(struct model *md, const struct event *ev)
@@ -432,7 +416,8 @@ static void apply(struct model *md, struct event *ev)
 {
 	take_doubt(md, ev);
 	assert(ev->kind < sizeof(handlers) / sizeof(handlers[0]));
-	handlers[ev->kind](md, ev);
+	if (handlers[ev->kind] != NULL)
+		handlers[ev->kind](md, ev);
 }
 
 static void begin_epoch(struct model *md, uint32_t epoch)

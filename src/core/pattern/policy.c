@@ -53,14 +53,6 @@ static bool is_default(size_t i, const char *topic)
 	return defaults[i].end == NULL || (*defaults[i].end == '\0' ? *topic == '\0' : str_ends(topic, defaults[i].end));
 }
 
-const char *policy_default_rule(size_t i)
-{
-	for (size_t k = 0; k < DEFAULTS; k++)
-		if ((k == 0 || strcmp(defaults[k].rule, defaults[k - 1].rule) != 0) && i-- == 0)
-			return defaults[k].rule;
-	return NULL;
-}
-
 enum protection policy_protection(const struct policy *po, const char *topic, const char **rule)
 {
 	const char *unused;

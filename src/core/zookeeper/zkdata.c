@@ -201,18 +201,6 @@ bool zkread_ids(const json_t *v, const char *field, const char *key, bool *quote
 	return true;
 }
 
-wall_ms zkread_timestamp(const json_t *obj)
-{
-	const json_t *v = json_object_get(obj, "timestamp");
-	wall_ms at = { 0 };
-
-	if (json_is_integer(v))
-		at.ms = json_integer_value(v);
-	else if (json_is_string(v) && !str_to_i64(json_string_value(v), INT64_MIN, INT64_MAX, &at.ms))
-		at.ms = 0;
-	return at;
-}
-
 char *zkread_text(const json_t *v)
 {
 	struct strbuf text;
@@ -328,7 +316,6 @@ bool zk_controller_decode(const char *data, size_t n, struct zk_controller *out,
 		  (!epoch || zkread_int32(epoch, epoch_key, &kraft_epoch, err));
 
 	if (ok) {
-		co.timestamp = zkread_timestamp(obj);
 		co.kraft_epoch = kraft_epoch;
 		*out = co;
 	}

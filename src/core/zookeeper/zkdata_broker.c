@@ -195,7 +195,6 @@ static bool read_broker(json_t *node, struct broker_info *br, struct err *err)
 		return false;
 	if (rack)
 		br->rack = mem_strdup(rack);
-	br->timestamp = zkread_timestamp(node);
 	return true;
 }
 

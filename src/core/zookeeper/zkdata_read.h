@@ -38,8 +38,6 @@ bool zkread_ids(const json_t *v, const char *field, const char *key, bool *quote
 /* Java's Integer.parseInt: an optional sign, then digits to the end. False when it isn't, or doesn't fit. */
 bool zkread_parse_int(const char *s, size_t n, int32_t *out);
 
-/* A field "timestamp": milliseconds as a string, or a number; anything else is {0}. */
-wall_ms zkread_timestamp(const json_t *obj);
 
 /* A copy (mem_free) of a string that holds no NUL; of any other value, its JSON text. */
 char *zkread_text(const json_t *v);

@@ -16,6 +16,7 @@
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
 #include "tests/lib/unit.h"
+#include "tests/lib/event_name.h"
 
 static void protect(struct policy *po, const char *pattern)
 {
@@ -42,6 +43,7 @@ static void default_rules_protect_what_their_patterns_match(void **state)
 		"_schemas", "_schemas2", "a._schemas", "__schemas", "_confluent", "_confluent-metrics", "_confluent.support", "__confluent", "confluent", "_conflu",
 		"mm2-offsets.a.internal", "mm2-.internal", "mm2-internal", "mm2.internal", "mm2-a.internal.b", "a.mm2-b.internal", "mm2-ainternal", "mm2-", "orders", "",
 	};
+	static const char *const rules[] = { "(.*[._-])?connect-(configs|offsets|status)", "_schemas", "_confluent.*", "mm2-.*\\.internal", NULL };
 	struct policy po;
 	struct err err;
 
@@ -51,18 +53,17 @@ static void default_rules_protect_what_their_patterns_match(void **state)
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		const char *rule, *expected = NULL;
 
-		for (size_t k = 0; policy_default_rule(k) != NULL; k++) {
-			struct pattern *pn = pattern_new(policy_default_rule(k), &err);
+		for (size_t k = 0; rules[k] != NULL; k++) {
+			struct pattern *pn = pattern_new(rules[k], &err);
 
 			assert_non_null(pn);
 			if (pattern_test(pn, names[i], &err) == PATTERN_YES)
-				expected = policy_default_rule(k);
+				expected = rules[k];
 			pattern_free(&pn);
 		}
 		assert_int_equal(policy_protection(&po, names[i], &rule), expected != NULL ? PROTECTION_DEFAULT : PROTECTION_NONE);
-		assert_ptr_equal(rule, expected);
+		assert_true(expected != NULL ? strcmp(rule, expected) == 0 : rule == NULL);
 	}
-	assert_null(policy_default_rule(4));
 	po.no_default_protection = true;
 	assert_false(is_protected(&po, "_schemas"));
 	policy_fini(&po);

@@ -118,11 +118,9 @@ static void a_controller_may_be_of_kraft(void **unused)
 
 	MUST(zk_controller_decode, "{\"version\":1,\"brokerid\":3,\"timestamp\":\"1700000000000\"}", &co);
 	assert_int_equal(co.broker, 3);
-	assert_int_equal(co.timestamp.ms, 1700000000000);
 	assert_int_equal(co.kraft_epoch, -1);
 	MUST(zk_controller_decode, "{\"version\":2,\"brokerid\":3000,\"kraftControllerEpoch\":5}", &co);
 	assert_int_equal(co.kraft_epoch, 5);
-	assert_int_equal(co.timestamp.ms, 0);
 }
 
 static void a_controller_epoch_is_decimal_text(void **unused)
@@ -312,7 +310,6 @@ static void check_broker_v1(const char *data, size_t n)
 	assert_endpoint(&br, 0, "PLAINTEXT", "PLAINTEXT", "b1.example:9092");
 	assert_null(br.rack);
 	assert_int_equal(br.jmx_port, 9999);
-	assert_int_equal(br.timestamp.ms, 1400000000000);
 	broker_info_fini(&br);
 }
 

@@ -64,7 +64,7 @@ static void events_come_out_in_order(void **state)
 
 	for (int32_t i = 0; i < 100; i++)
 		evq_push(q, numbered(1, i));
-	ev = evq_take(q);
+	ev = evq_take_some(q, SIZE_MAX);
 	for (int32_t i = 0; i < 100; i++) {
 		struct event *next = ev->next;
 
@@ -73,7 +73,7 @@ static void events_come_out_in_order(void **state)
 		ev = next;
 	}
 	assert_null(ev);
-	assert_null(evq_take(q));
+	assert_null(evq_take_some(q, SIZE_MAX));
 	evq_free(&q);
 	assert_null(q);
 }
@@ -86,7 +86,7 @@ static void descriptor_is_readable_only_while_something_is_queued(void **state)
 	evq_push(q, numbered(1, 0));
 	assert_true(is_readable(q));
 	evq_push(q, numbered(1, 1));
-	assert_int_equal(free_list(evq_take(q)), 2);
+	assert_int_equal(free_list(evq_take_some(q, SIZE_MAX)), 2);
 	assert_false(is_readable(q));
 	evq_free(&q);
 }
@@ -100,7 +100,7 @@ static void burst_costs_one_wake_up(void **state)
 		evq_push(q, numbered(1, i));
 	while (is_readable(q)) {
 		wakes++;
-		assert_int_equal(free_list(evq_take(q)), 1000);
+		assert_int_equal(free_list(evq_take_some(q, SIZE_MAX)), 1000);
 	}
 	assert_int_equal(wakes, 1);
 	evq_free(&q);
@@ -113,7 +113,7 @@ static void wake_without_event_wakes_once(void **state)
 	evq_wake(q);
 	evq_wake(q);
 	assert_true(is_readable(q));
-	assert_null(evq_take(q));
+	assert_null(evq_take_some(q, SIZE_MAX));
 	assert_false(is_readable(q));
 	evq_free(&q);
 }
@@ -133,11 +133,11 @@ static void gathered_facts_wake_when_there_are_enough(void **state)
 	assert_false(is_readable(q));
 	evq_push(q, of_kind(EV_TOPIC_CONFIG));
 	assert_true(is_readable(q));
-	assert_int_equal(free_list(evq_take(q)), 3);
+	assert_int_equal(free_list(evq_take_some(q, SIZE_MAX)), 3);
 	assert_false(is_readable(q));
 	evq_push(q, of_kind(EV_PROGRESS));
 	assert_false(is_readable(q));
-	assert_int_equal(free_list(evq_take(q)), 1); /* who looks by itself has it all the same */
+	assert_int_equal(free_list(evq_take_some(q, SIZE_MAX)), 1); /* who looks by itself has it all the same */
 	evq_free(&q);
 }
 
@@ -152,7 +152,7 @@ static void an_event_of_another_kind_wakes_with_all_before_it(void **state)
 		assert_false(is_readable(q));
 		evq_push(q, of_kind(kinds[i]));
 		assert_true(is_readable(q));
-		assert_int_equal(free_list(evq_take(q)), 2);
+		assert_int_equal(free_list(evq_take_some(q, SIZE_MAX)), 2);
 	}
 	evq_free(&q);
 }
@@ -194,7 +194,7 @@ static void a_queue_that_nobody_takes_from_says_that_it_is_full(void **state)
 	evq_push(q, numbered(1, 50000)); /* and takes it all the same */
 	assert_int_equal(free_list(evq_take_some(q, 1)), 1);
 	assert_false(evq_is_full(q));
-	assert_int_equal(free_list(evq_take(q)), 50000);
+	assert_int_equal(free_list(evq_take_some(q, SIZE_MAX)), 50000);
 	evq_free(&q);
 }
 
@@ -207,7 +207,7 @@ static void taking_all_after_some_keeps_order(void **state)
 		evq_push(q, numbered(1, i));
 	assert_int_equal(free_list(evq_take_some(q, 2)), 2);
 	evq_push(q, numbered(1, 6));
-	ev = evq_take(q);
+	ev = evq_take_some(q, SIZE_MAX);
 	for (int32_t i = 2; i <= 6; i++) {
 		struct event *next = ev->next;
 
@@ -266,7 +266,7 @@ static void nothing_is_lost_between_threads(void **state)
 		struct event *ev;
 
 		assert_int_equal(poll(&fd, 1, 10000), 1);
-		ev = turns++ % 2 == 0 ? evq_take(q) : evq_take_some(q, 100);
+		ev = turns++ % 2 == 0 ? evq_take_some(q, SIZE_MAX) : evq_take_some(q, 100);
 		assert_non_null(ev); /* readable means something is there */
 		while (ev != NULL) {
 			struct event *after = ev->next;
@@ -281,7 +281,7 @@ static void nothing_is_lost_between_threads(void **state)
 	for (int i = 0; i < PRODUCERS; i++)
 		pthread_join(pr[i].thread, NULL);
 	assert_false(is_readable(q));
-	assert_null(evq_take(q));
+	assert_null(evq_take_some(q, SIZE_MAX));
 	evq_free(&q);
 }
 

@@ -23,6 +23,7 @@
 #include "tests/lib/change.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/needs.h"
+#include "tests/lib/event_name.h"
 
 /* Metadata to v5, ApiVersions to v3, DeleteTopics to v3. */
 #define HELLO "accept; expect ApiVersions 3; answer 0000 04 000300000005 00 001200000003 00 001400000003 00 00000000 00;"
@@ -83,7 +84,7 @@ static void start_registered(struct call *ca, int32_t controller)
 
 static struct event *next(struct call *ca)
 {
-	struct event *ev = ca->taken ? ca->taken : evq_take(ca->q);
+	struct event *ev = ca->taken ? ca->taken : evq_take_some(ca->q, SIZE_MAX);
 
 	if (ev)
 		ca->taken = ev->next;

@@ -23,6 +23,7 @@
 #include "tests/lib/peer.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/needs.h"
+#include "tests/lib/event_name.h"
 
 /* Metadata to v5, ApiVersions to v3, DescribeConfigs to v1, DescribeLogDirs to v1, ListPartitionReassignments v0. */
 #define HELLO "accept; expect ApiVersions 3; answer 0000 06 000300000005 00 001200000003 00 002000000001 00 002300000001 00 " \
@@ -106,7 +107,7 @@ static void hear_more(struct call *ca)
 
 	if (poll(&fd, 1, PEER_PATIENCE_MS) == 0)
 		fail_msg("no event came");
-	*ca->end = evq_take(ca->q);
+	*ca->end = evq_take_some(ca->q, SIZE_MAX);
 	while (*ca->end)
 		ca->end = &(*ca->end)->next;
 }

@@ -106,7 +106,7 @@ static struct event *next(struct world *wo)
 	while (!wo->heard) {
 		if (poll(&fd, 1, PATIENCE_MS) == 0)
 			fail_msg("no event came");
-		wo->heard = evq_take(wo->q);
+		wo->heard = evq_take_some(wo->q, SIZE_MAX);
 	}
 	ev = wo->heard;
 	wo->heard = ev->next;

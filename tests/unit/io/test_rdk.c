@@ -129,7 +129,7 @@ static const struct appraisal *next(struct world *wo)
 	while (!wo->heard) {
 		if (poll(&fd, 1, PATIENCE_MS) == 0)
 			fail_msg("no event came");
-		wo->heard = evq_take(wo->q);
+		wo->heard = evq_take_some(wo->q, SIZE_MAX);
 	}
 	wo->now = wo->heard;
 	wo->heard = wo->now->next;
@@ -475,7 +475,7 @@ static void nothing_is_told_after_the_end_and_the_thread_goes(void **state)
 	rdk_end(&wo.rd);
 	assert_true(rdk_are_over(PATIENCE_MS));
 	event_free(&wo.now);
-	for (struct event *ev = evq_take(wo.q), *following; ev; ev = following) {
+	for (struct event *ev = evq_take_some(wo.q, SIZE_MAX), *following; ev; ev = following) {
 		following = ev->next;
 		assert_true(ev->u.appraised.ap->writes_pending);
 		event_free(&ev);

@@ -9,6 +9,7 @@
 
 #include "base/err.h"
 #include "tests/lib/unit.h"
+#include "tests/lib/api_find.h"
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 

@@ -35,12 +35,8 @@ static void an_error_has_the_brokers_name_and_words(void **unused)
 
 static void a_code_without_words_is_its_number(void **unused)
 {
-	char name[WIRE_CODE_NAME_MAX];
-
 	assert_null(wire_code_find(12345));
 	assert_int_equal(wire_code_act(12345), WIRE_ACT_GIVE_UP);
-	assert_string_equal(wire_code_name(name, 12345), "error 12345");
-	assert_string_equal(wire_code_name(name, INT16_MIN), "error -32768");
 	assert_err(12345, "Something.", ERR_NET, "error 12345: Something.");
 	assert_err(12345, NULL, ERR_NET, "error 12345");
 }
@@ -64,13 +60,11 @@ static void the_table_is_in_order(void **unused)
 
 	for (int v = INT16_MIN; v <= INT16_MAX; v++) {
 		const struct wire_code *code = wire_code_find((int16_t)v);
-		char name[WIRE_CODE_NAME_MAX];
 
 		if (!code)
 			continue;
 		assert_true(code->value > last);
 		last = code->value;
-		assert_string_equal(wire_code_name(name, code->value), code->name);
 		assert_true(strlen(code->meaning) > 5 && code->meaning[strlen(code->meaning) - 1] != '.');
 		n++;
 	}

@@ -18,7 +18,6 @@ struct broker_info {
 	size_t n_endpoints;
 	char *rack; /* NULL: not set */
 	int32_t jmx_port;
-	wall_ms timestamp; /* {0}: unknown */
 };
 
 void broker_info_fini(struct broker_info *b);
