@@ -21,6 +21,7 @@ struct address_list {
 
 void address_list_clear(struct address_list *list);
 void address_list_add(struct address_list *list, int32_t id, const char *host, int port);
+const struct broker_address *address_list_find(const struct address_list *list, int32_t id);
 bool address_list_equal(const struct address_list *a, const struct address_list *b);
 
 /* All zero is a valid start: someone is looking, and nothing is known. */

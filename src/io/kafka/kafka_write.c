@@ -165,14 +165,6 @@ static void give_up(struct kafka_write *kw, const char *why)
 
 /* ---- whom to ask ----------------------------------------------------------------------------- */
 
-static const struct broker_address *address_in(const struct address_list *l, int32_t id)
-{
-	for (size_t i = 0; i < l->n; i++)
-		if (l->v[i].id == id)
-			return &l->v[i];
-	return NULL;
-}
-
 /* By the listener that is used with it in any case. */
 static const struct broker_address *address_of(const struct kclient *kc, int32_t id)
 {
@@ -183,7 +175,7 @@ static const struct broker_address *address_of(const struct kclient *kc, int32_t
 	for (size_t i = 0; ln && i < l->n; i++)
 		if (l->v[i].id == id && l->v[i].port == ln->port && strcmp(l->v[i].host, ln->host) == 0)
 			return &l->v[i];
-	return address_in(l, id);
+	return address_list_find(l, id);
 }
 
 /* Somebody who can say who the controller is: one that is connected, if there is any. */

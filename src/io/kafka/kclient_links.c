@@ -353,22 +353,12 @@ static struct klink *take_link(struct kclient *kc, const struct broker_address *
 	return link_new(kc, ad);
 }
 
-/* The index of the broker's first listener, or list->n. */
-static size_t first_listener(const struct address_list *list, int32_t id)
-{
-	size_t at = 0;
-
-	while (at < list->n && list->v[at].id != id)
-		at++;
-	return at;
-}
-
 static void wish(struct address_list *l, const struct address_list *more, size_t from)
 {
 	for (size_t i = 0; i < more->n; i++) {
-		const struct broker_address *ad = &more->v[first_listener(more, more->v[(from + i) % more->n].id)];
+		const struct broker_address *ad = address_list_find(more, more->v[(from + i) % more->n].id);
 
-		if (first_listener(l, ad->id) == l->n)
+		if (!address_list_find(l, ad->id))
 			address_list_add(l, ad->id, ad->host, ad->port);
 	}
 }

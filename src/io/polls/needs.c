@@ -22,6 +22,14 @@ void address_list_add(struct address_list *list, int32_t id, const char *host, i
 	list->v[list->n++] = (struct broker_address){ id, mem_strdup(host), port };
 }
 
+const struct broker_address *address_list_find(const struct address_list *list, int32_t id)
+{
+	for (size_t i = 0; i < list->n; i++)
+		if (list->v[i].id == id)
+			return &list->v[i];
+	return NULL;
+}
+
 bool address_list_equal(const struct address_list *a, const struct address_list *b)
 {
 	for (size_t i = 0; a->n == b->n && i < a->n; i++)
