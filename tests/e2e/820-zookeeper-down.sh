@@ -27,7 +27,7 @@ commands()
     done | sort | uniq -c | xargs
 }
 
-kafka_up "${1:-2.8.2}" 2 "${long_sessions[@]}"
+kafka_up "${1:-2.8.2}" 2
 printf '%s\n' 'orders 2 2 retention.ms=7200000' 'events 1 2' | must sandbox make
 ok 'brokers report the overrides of a topic' poll prints '{"retention.ms":"7200000"}' overrides
 is 'parallel commands on a healthy cluster are all complete' "$(commands 15)" '15 0'

@@ -22,7 +22,7 @@ alone brokers >/dev/null
 is 'the list of brokers needs no topic config' "$(topics_read)" ''
 
 forget_requests
-state
+state healthy
 console_start --bootstrap-server "$address"
 typed ':topic t0' && keys Enter
 ok 'a console fills in the other topics' poll grep -q ' t99\b' "$scratch/requests"

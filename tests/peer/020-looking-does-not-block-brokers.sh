@@ -10,7 +10,7 @@ commands()
 }
 note=$XDG_STATE_HOME/kafops/unanswered/scripted
 
-brokers_up
+brokers_up 3
 is 'parallel commands on a healthy cluster all get their configs' "$(commands 10)" '10 0'
 is '... and leave the note empty' "$(cat "$note")" ''
 
@@ -20,7 +20,7 @@ end" >"$note"
 is 'the request of a killed process is retried' "$(answer_of .complete topics --unavailable-partitions)" '0 true'
 
 : >"$note"
-console_start --bootstrap-server "$address"
+console_start --bootstrap-server "$address" --record "$scratch/trace"
 poll grep -q 'configs.* t2' "$scratch/requests"
 state zookeeper-down
 forget_requests
@@ -31,9 +31,16 @@ ok '... which says why' warns 'needs ZooKeeper has had no answer'
 ok 'no broker has a second request' test "$(grep configs "$scratch/requests" | cut -c1 | sort | uniq -d)" = ''
 ok 'the other polls go on' poll has_requests metadata $(($(requests metadata) + 2))
 
-state
+state healthy
 ok 'the late answer makes the console live again' poll screen_lacks 'ZooKeeper may be down'
 is '... and lets commands read configs' "$(commands 3)" '3 0'
+terminals_stop
+
+overdue_at=$(jq 'select(.doubt == "zookeeper") | .t' "$scratch/trace" | head -n 1)
+console_start replay "$scratch/trace" --at "$((overdue_at + 1))ms"
+ok 'a replay is stale at the same time' wait_text 'ZooKeeper may be down'
+typed ':topic t1' && keys Enter
+ok '... and has the configs' wait_text 'min.insync.replicas 2'
 terminals_stop
 
 forget_requests
@@ -41,4 +48,8 @@ rm -r "${note%/*}" && : >"${note%/*}"
 is 'without a state folder, configs are unknown' "$(answer_of '.items[0].overrides' topics)" '5 null'
 ok '... with the reason' warns "can't record the request"
 is '... and none is requested' "$(topics_read)" ''
+console_start --bootstrap-server "$address"
+wait_text '3 topics'
+typed ':topic t1' && keys Enter
+ok "... and a topic's page gives the reason too" wait_text "overrides.*can't record"
 done_testing

@@ -14,7 +14,7 @@ costs()
     ok '... and the data is not stale' test "$(grep -c 'may be old' "$scratch/answer.log")" = 0
 }
 
-brokers_up
+brokers_up 3
 is 'with all rights, all is known' "$(fields)" '0 [1,2000,false,{},0]'
 costs forbid-dirs '[1,null,false,{},0]' 'needs DESCRIBE on the cluster'
 costs lack-dirs '[1,null,false,{},0]' "DescribeLogDirs: the broker doesn't support it"

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""cluster.py FOLDER [TOPICS]: brokers 1 and 2 on 127.0.0.1, which only answer polls.
+"""cluster.py FOLDER TOPICS: brokers 1 and 2 on 127.0.0.1, which only answer polls.
 
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
 FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings or
 configs. The topics are t0, t1, ..., each with one partition on both brokers.
 
 The words in FOLDER/state take effect with the next request:
+  healthy           no effect
   forbid-REQUEST    the login lacks the right
   lack-API          the broker doesn't offer it: dirs, reassignments or configs
   zookeeper-down    configs get no answer until the word is removed
@@ -30,7 +31,7 @@ FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_DEFAULT = 1, 2, 3, 5
 RATE = "follower.replication.throttled.rate"
 
 folder = sys.argv[1]
-topics = [f"t{i}" for i in range(int(sys.argv[2]) if len(sys.argv) > 2 else 3)]
+topics = [f"t{i}" for i in range(int(sys.argv[2]))]
 listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2)}
 
 
@@ -121,8 +122,9 @@ def configs(broker, body):
             take_text(body)
     request = "configs" if wanted[0][0] == TOPIC else "settings"
     error = 0 if not has(f"forbid-{request}") else 29 if request == "configs" else 31
+    is_blocked = request == "configs" and not error and has("zookeeper-down")
     log(broker, request, *(name for kind, name in wanted if kind == TOPIC))
-    while request == "configs" and not error and has("zookeeper-down"):
+    while is_blocked and has("zookeeper-down"):
         time.sleep(0.02)
 
     def resource(kind, name):

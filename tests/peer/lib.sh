@@ -14,11 +14,11 @@ harness_env+=(XDG_STATE_HOME="$XDG_STATE_HOME")
 # state WORD...: replaces the state of the cluster; see cluster.py.
 state() { echo "$*" >"$scratch/state.new" && mv "$scratch/state.new" "$scratch/state"; }
 
-# brokers_up [TOPICS]: sets $address.
+# brokers_up TOPICS: sets $address.
 brokers_up()
 {
-    state
-    LD_PRELOAD='' "$top_srcdir/tests/peer/cluster.py" "$scratch" "$@" >"$scratch/cluster.log" 2>&1 &
+    : >"$scratch/state"
+    LD_PRELOAD='' "$top_srcdir/tests/peer/cluster.py" "$scratch" "$1" >"$scratch/cluster.log" 2>&1 &
     at_exit "kill $!"
     poll test -s "$scratch/address"
     address=$(cat "$scratch/address")

@@ -274,7 +274,7 @@ void model_topic_configs(struct model *md, struct event *ev)
 	struct topic_configs *configs = &ev->u.topic_configs;
 	struct cluster *cl = &md->cl;
 
-	md->bits |= cl->topic_configs_fact.know != ev->know ? CHG_CLUSTER : CHG_METADATA;
+	md->bits |= cl->topic_configs_fact.know != ev->know ? CHG_CLUSTER : 0;
 	cl->topic_configs_fact = model_fact(ev);
 	model_text_take(&cl->topic_configs_why, &ev->why);
 	cl->n_config_answers++;
