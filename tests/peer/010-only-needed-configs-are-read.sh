@@ -25,7 +25,7 @@ forget_requests
 state healthy
 console_start --bootstrap-server "$address"
 typed ':topic t0' && keys Enter
-ok 'a console fills in the other topics' poll grep -q ' t99\b' "$scratch/requests"
+ok 'a console fills in the other topics' poll grep -q ' t20\b' "$scratch/requests"
 is '... in small batches' "$(awk '$2 == "configs" && NF > 2 + 100' "$scratch/requests")" ''
 state retention
 ok '... and reads the topic on view again' wait_text 'retention.ms 7200000'

@@ -51,5 +51,5 @@ is '... and none is requested' "$(topics_read)" ''
 console_start --bootstrap-server "$address"
 wait_text '3 topics'
 typed ':topic t1' && keys Enter
-ok "... and a topic's page gives the reason too" wait_text "overrides.*can't record"
+ok "... and a topic's page gives the reason too" wait_text "overrides unknown: not queried"
 done_testing
