@@ -50,7 +50,7 @@ libcore_a_SOURCES = \
 	src/core/change/clear_throttles.c \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
-	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
+	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_request.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
 	src/core/deletion/deletion_ineligible.c \
 	include/core/cluster/disks.h src/core/cluster/disks.c \
 	include/core/cluster/event.h src/core/cluster/event.c \
@@ -65,7 +65,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/metadata.h src/core/cluster/metadata.c \
 	include/core/model/model.h src/core/model/model.c \
 	src/core/model/model_priv.h src/core/model/model_topics.c src/core/model/model_verdicts.c \
-	src/core/model/model_assignments.c src/core/model/model_identity.c src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
+	src/core/model/model_assignments.c src/core/model/model_identity.c src/core/model/model_requests.c src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
 	include/core/cluster/outcome.h src/core/cluster/outcome.c \
 	include/core/cluster/config_answers.h src/core/cluster/config_answers.c \
 	include/core/cluster/polls.def include/core/cluster/polls.h src/core/cluster/polls.c \
@@ -182,6 +182,7 @@ libwire_a_SOURCES = \
 	include/wire/buf.h src/wire/buf.c \
 	include/wire/code.h src/wire/codes.def src/wire/code.c \
 	include/wire/configs.h src/wire/configs.c \
+	include/wire/validate.h src/wire/validate.c \
 	include/wire/header.h src/wire/header.c \
 	include/wire/logdirs.h src/wire/logdirs.c \
 	include/wire/metadata.h src/wire/metadata.c \
@@ -281,6 +282,7 @@ libio_a_SOURCES = \
 	include/io/polls/pace.h src/io/polls/pace.c \
 	include/io/polls/poll.h src/io/polls/poll.c \
 	include/io/polls/schedule.h src/io/polls/schedule.c \
+	src/io/polls/poll_deletion_queue.c \
 	src/io/polls/poll_disks.c \
 	src/io/polls/poll_metadata.c \
 	src/io/polls/poll_reassigning.c \

@@ -41,6 +41,8 @@ struct gate_options {
 	uint64_t seed;         /* random, so that two programs never make the same id */
 	/* Optional; asked before each request. False stops the change. */
 	bool (*may_send)(void *ctx, struct err *err);
+	/* Optional; called right before each request is sent. */
+	void (*will_send)(void *ctx, const struct request *rq);
 };
 
 struct gate *gate_new(const struct gate_options *opt);

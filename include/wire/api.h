@@ -19,7 +19,7 @@ enum wire_api {
 	WIRE_APIS
 };
 
-enum wire_effect { WIRE_READS, WIRE_WRITES };
+enum wire_effect { WIRE_READS, WIRE_WRITES, WIRE_VALIDATES };
 
 struct wire_api_row {
 	int16_t key;

@@ -47,6 +47,8 @@ bool gate_hand_over(struct gate *g, const struct request *rq, struct err *err)
 	assert(g->change.step == CHANGE_SENDING && rq->id == g->change.id);
 	if (g->opt.may_send != NULL && !g->opt.may_send(g->opt.ctx, err))
 		return false;
+	if (g->opt.will_send != NULL)
+		g->opt.will_send(g->opt.ctx, rq);
 	return g->opt.port->send(g->opt.port->ctx, rq, err);
 }
 
@@ -94,8 +96,7 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 	re->request = words.request;
 	if (!cm->ops->to_zookeeper && fa->cl->controller_fact.know == KNOW_PRESENT)
 		re->broker = fa->cl->controller.broker;
-	if (fa->cl->zk.controller_epoch_fact.know == KNOW_PRESENT)
-		re->controller_epoch = fa->cl->zk.controller_epoch;
+	re->controller_epoch = cluster_controller_epoch(fa->cl);
 }
 
 /* A line of the journal has a limit, so a large record becomes several with the same id. */

@@ -21,6 +21,7 @@
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
+#include "wire/validate.h"
 #include "wire/versions.h"
 
 const char *const fuzz_words[] = {
@@ -101,6 +102,12 @@ static void check_logdirs(const struct wire_logdirs *ld)
 	assert(topic == ld->n_topics && replica == ld->n_replicas);
 	for (uint32_t i = 0; i < ld->n_replicas; i++)
 		check_partition(ld->replicas[i].partition);
+}
+
+static void check_validation(const struct wire_validation *va)
+{
+	for (uint32_t i = 0; i < va->n; i++)
+		assert(strlen(va->v[i].topic) <= WIRE_STRING_MAX);
 }
 
 static void check_reassignments(const struct wire_reassignments *rs)
@@ -229,6 +236,9 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		FUZZ(wire_reassignments, wire_reassign_decode_list, check_reassignments);
+		break;
+	case WIRE_CREATE_PARTITIONS:
+		FUZZ(wire_validation, wire_validate_decode, check_validation);
 		break;
 	case WIRE_APIS:
 		break;

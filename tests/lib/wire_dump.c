@@ -10,6 +10,7 @@
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
+#include "wire/validate.h"
 #include "wire/versions.h"
 
 static void put_text(struct strbuf *sb, const char *path, const char *field, const char *v)
@@ -168,6 +169,20 @@ static void dump_reassignments(struct strbuf *sb, const struct wire_reassignment
 	put_number(sb, "", "topics.size", rs->n_topics);
 	for (uint32_t i = 0; i < rs->n_topics; i++)
 		dump_reassign_topic(sb, (unsigned)i, &rs->topics[i]);
+}
+
+static void dump_validation(struct strbuf *sb, const struct wire_validation *va)
+{
+	char path[128];
+
+	put_number(sb, "", "throttleTimeMs", va->throttle_ms);
+	put_number(sb, "", "results.size", va->n);
+	for (uint32_t i = 0; i < va->n; i++) {
+		str_printf(path, sizeof(path), "results[%u].", (unsigned)i);
+		put_text(sb, path, "name", va->v[i].topic);
+		put_number(sb, path, "errorCode", va->v[i].error);
+		put_text(sb, path, "errorMessage", va->v[i].message);
+	}
 }
 
 static void dump_config(struct strbuf *sb, const char *at, int16_t version, const struct wire_config *cfg)
@@ -350,6 +365,9 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		DECODE(wire_reassignments, wire_reassign_decode_list, dump_reassignments(sb, &out));
+		break;
+	case WIRE_CREATE_PARTITIONS:
+		DECODE(wire_validation, wire_validate_decode, dump_validation(sb, &out));
 		break;
 	case WIRE_APIS:
 		break;

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/cluster/outcome.h"
 #include "core/model/model.h"
 #include "core/problems/under_cause.h"
 #include "core/zookeeper/zkpath.h"
@@ -507,6 +508,52 @@ static void do_at(struct script *sc) { sc->at = number(sc, 1); }
 static void do_epoch(struct script *sc) { sc->epoch = (uint32_t)number(sc, 1); }
 static void do_znode(struct script *sc) { do_read(sc, ZNODE_OK); }
 static void do_unreadable(struct script *sc) { do_read(sc, ZNODE_NO_PERMISSION); }
+enum { REQUEST_ID = 7 };
+
+static void do_requests(struct script *sc)
+{
+	model_request_deletion(sc->md, word(sc, 1), REQUEST_ID, (wall_ms){ sc->at });
+}
+
+static uint8_t choice_of(struct script *sc, size_t i, const char *const *names)
+{
+	for (uint8_t k = 0; names[k] != NULL; k++)
+		if (strcmp(word(sc, i), names[k]) == 0)
+			return k;
+	fail(sc, "unknown word '%s'", word(sc, i));
+	return 0;
+}
+
+static void do_outcome(struct script *sc)
+{
+	struct outcome *oc = outcome_new(REQUEST_ID, 1);
+
+	oc->items[0].name = mem_strdup(word(sc, 1));
+	oc->items[0].code = choice_of(sc, 2, (const char *const[]){ "done", "refused", "unknown", NULL });
+	oc->items[0].kafka_error = sc->n > 3 ? (int16_t)number(sc, 3) : 0;
+	model_apply(sc->md, event_outcome(oc, (mono_ms){ sc->at }, (wall_ms){ sc->at }));
+}
+
+static void do_queue(struct script *sc)
+{
+	struct event *ev = event_of_broker(EV_DELETION_QUEUE, 1, NULL, (mono_ms){ sc->at }, (wall_ms){ sc->at });
+	struct queue_entry entry = { mem_strdup(word(sc, 1)),
+		choice_of(sc, 2, (const char *const[]){ "unknown", "exists", "queued", "gone", "forbidden", NULL }) };
+
+	ev->u.queue = (struct queue_answer){ .v = mem_dup(&entry, sizeof(entry)), .n = 1 };
+	model_apply(sc->md, ev);
+}
+
+/* Keeps only the first history, as the deletion memory would. */
+static void do_restart(struct script *sc)
+{
+	struct deletion_history *kept = history_copy(model_cluster(sc->md)->histories[0]);
+
+	kept->request.queue = QUEUE_UNKNOWN;
+	model_reset(sc->md);
+	model_remember(sc->md, kept);
+}
+
 static void do_alone(struct script *sc) { model_set_mode(sc->md, MODE_BROKERS); }
 static void do_loaded(struct script *sc) { apply(sc, event_new(EV_LOADED, sc->epoch, mono(sc), wall(sc))); }
 static void do_clear(struct script *sc) { model_changes_clear(sc->md); }
@@ -517,6 +564,7 @@ static void do_line(struct script *sc)
 	static const struct { const char *verb; void (*run)(struct script *); } verbs[] = {
 		{ "at", do_at }, { "epoch", do_epoch }, { "conn", do_conn }, { "stat", do_stat }, { "znode", do_znode },
 		{ "unreadable", do_unreadable }, { "absent", do_absent }, { "children", do_children }, { "loaded", do_loaded },
+		{ "requests", do_requests }, { "outcome", do_outcome }, { "queue", do_queue }, { "restart", do_restart },
 		{ "alone", do_alone }, { "clear", do_clear }, { "tick", do_tick }, { "expect", do_expect }, { "scene", do_scene },
 	};
 

@@ -20,6 +20,7 @@ struct err;
 struct outcome;
 struct port_write;
 struct reach;
+struct request;
 struct session;
 
 /* Who is asked, and what of. */
@@ -49,6 +50,8 @@ bool session_drain(struct session *ss);
 const struct port_write *session_port(const struct session *ss);
 /* What came of a request that changes the cluster is handed to `fn` (gate_outcome), between the facts before and after it. NULL: to nobody. */
 void session_on_outcome(struct session *ss, void (*fn)(void *ctx, const struct outcome *oc), void *ctx);
+/* Call it before DeleteTopics is sent. Without ZooKeeper, it saves the replicas of the topics, which no broker shows afterwards. */
+void session_note_deletion(struct session *ss, const struct request *rq);
 
 /* Brokers can be asked what io/kafka/rdk asks: not in a replay, not without them. */
 bool session_can_inquire(const struct session *ss);

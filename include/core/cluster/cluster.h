@@ -336,6 +336,12 @@ const struct partition *cluster_partition_find(const struct cluster *cl, const c
 
 /* A topic that isn't in `topics` doesn't exist. Metadata omits forbidden and queued topics, so only ZooKeeper shows this. */
 bool cluster_lists_all_topics(const struct cluster *cl);
+/* kafops has no ZooKeeper: it sees no marker and no queue of deletions, and can write no znode. */
+static inline bool cluster_is_polled(const struct cluster *cl) { return cl->mode == MODE_BROKERS; }
+/* -1: unknown. */
+int32_t cluster_controller_epoch(const struct cluster *cl);
+/* Whether the list of queued deletions was read. *why (may be NULL) says why it is unreadable. */
+enum know cluster_deletion_queue(const struct cluster *cl, const char **why);
 /* The list of brokers was read, or is known not to be there: who is not in it is down. */
 bool cluster_brokers_are_known(const struct cluster *cl);
 /* Registered now, as far as is known: KNOW_PRESENT, KNOW_ABSENT, or KNOW_UNKNOWN. The list decides (none: nobody is);

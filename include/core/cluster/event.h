@@ -61,7 +61,7 @@ enum event_kind {
 #include "core/cluster/polls.def"
 	EV_BROKERS_ASKED,    /* each of what was to be asked at first was answered or given up. Unreadable: no broker could be reached */
 	EV_APPRAISAL,        /* u.appraised: how far an inquiry about topics is (io/kafka/rdk). For who began it: the model has no use for it, and no trace holds it */
-	EV_OUTCOME           /* u.outcome: what came of a request that changes the cluster. For the gate: the model has no use for it, and no trace holds it */
+	EV_OUTCOME           /* u.outcome: what came of a request that changes the cluster. For the gate, and for a requested deletion. No trace holds it */
 };
 
 /* In EV_BROKER_SETTINGS, rates are listed only if they are set on the broker itself. Up to 2.5.0 their value is hidden. */
@@ -94,6 +94,17 @@ struct reassigning_list {    /* sorted by topic, partition */
 	dur_ms round_trip;       /* from the request to the answer; 0 in a trace */
 };
 void reassigning_list_fini(struct reassigning_list *l);
+
+/* Whether topics exist, are queued for deletion or are gone, as the controller answers. */
+struct queue_answer {
+	struct queue_entry {
+		char *topic;
+		uint8_t state;       /* enum queue_state */
+	} *v;
+	size_t n;
+	dur_ms round_trip;       /* 0 in a trace */
+};
+void queue_answer_fini(struct queue_answer *answer);
 
 enum conn_state {
 	CONN_STARTING = 0,   /* nothing tried yet */
@@ -178,6 +189,7 @@ struct event {
 		struct broker_settings settings;
 		struct topic_configs topic_configs;
 		struct reassigning_list reassigning; /* absent: the controller is too old to say */
+		struct queue_answer queue;
 		struct outcome *outcome;
 		struct { uint64_t id; struct appraisal *ap; } appraised; /* id of the inquiry */
 	} u;

@@ -4,6 +4,7 @@
  * went, when it was seen gone, when a log dir failed, under which controller epoch. They are facts and evidence; what follows
  * from them is core/deletion/deletion's. The model keeps one history a deletion, from the moment that its marker (or its memory) is there
  * until HISTORY_KEPT_MS after its end (HISTORY_MARKER_GONE: for as long as the controller goes on with it, by its own word); io/files/memory keeps them over a restart of the program, under cluster id, topic and czxid.
+ * Without ZooKeeper there is no marker: a history begins when kafops requests the deletion (struct history_request).
  * Written by core/model/model alone. Thread: UI thread.
  */
 #ifndef CORE_CLUSTER_HISTORY_H
@@ -14,6 +15,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
+#include "core/cluster/identity.h"
 #include "core/cluster/types/ids.h"
 
 enum { HISTORY_KEPT_MS = 3600000, HISTORY_REST_MS = 3000, HISTORY_ATTEMPTS_MAX = 200, HISTORY_WHY_MAX = 64 /* bytes, the final 0 included */, HISTORIES_MAX = 5000, HISTORIES_UNMARKED_MAX = 200 };
@@ -56,10 +58,27 @@ enum history_end {
 	HISTORY_OPEN = 0,
 	HISTORY_GONE,            /* topic node and marker are gone */
 	HISTORY_RECREATED,       /* the same, and the name came back with another czxid */
-	HISTORY_MARKER_GONE      /* the marker went and the topic node of the same czxid stayed: refused, taken away by hand, or resurrected; core/deletion/deletion tells which as far as it can */
+	HISTORY_MARKER_GONE,     /* the marker went and the topic node of the same czxid stayed: refused, taken away by hand, or resurrected; core/deletion/deletion tells which as far as it can */
+	HISTORY_NOT_DELETED      /* of a request: Kafka refused it, didn't execute it, or lists the same topic again */
+};
+
+/* What the controller answers about a name to a request that only validates. */
+enum queue_state { QUEUE_UNKNOWN, QUEUE_EXISTS, QUEUE_QUEUED, QUEUE_GONE, QUEUE_FORBIDDEN };
+
+/* A deletion that kafops requested without ZooKeeper. deletion_history.marked is the time of the first request. */
+struct history_request {
+	uint64_t id;             /* of the last request in the journal; 0: this history began with a marker */
+	struct identity topic;
+	wall_ms answered;        /* when the outcome of the last request arrived, even an unknown one; {0} not yet */
+	bool is_accepted;
+	bool was_unlisted;       /* the topic has left Metadata */
+	int16_t refusal;         /* Kafka's error; 0 none */
+	uint8_t queue;           /* enum queue_state; never stored */
+	wall_ms queue_since;
 };
 
 struct deletion_history {
+	struct history_request request;
 	char *topic;
 	int64_t czxid;           /* of the topic node; 0: there was none when the marker was first seen */
 	int64_t marker_czxid;    /* 0: not read */
@@ -100,6 +119,8 @@ struct deletion_history {
 struct deletion_history *history_new(const char *topic, int64_t czxid);  /* nothing seen yet */
 struct deletion_history *history_copy(const struct deletion_history *wi);
 void history_free(struct deletion_history **pp);
+/* Tells the histories of one name apart, and sorts them. */
+static inline int64_t history_key(const struct deletion_history *wi) { return wi->request.id != 0 ? wi->marked.ms : wi->czxid; }
 /* Not ended, as far as this one tells: marker or topic node may go on. */
 bool history_is_live(const struct deletion_history *wi);
 /* Takes over what another one of the same deletion has seen and this one has not (or later, or earlier where the first time counts).

@@ -117,6 +117,9 @@ struct deletion {
 	wall_ms marked_at;               /* ctime of the marker; {0} unknown */
 	wall_ms ended_at;                /* {0}: not ended */
 	bool is_unmarked;                /* no marker was seen, only that the topic went: nothing before that is known */
+	uint64_t request_id;             /* in the journal, if kafops requested it without ZooKeeper; else 0 */
+	bool is_accepted;                /* with request_id: the controller has accepted the request */
+	bool is_untraceable;             /* with request_id: brokers refuse every request that would show its end */
 	bool is_followed;                /* watched since the marker came: attempts are all there are */
 	struct deletion_replica *replicas; /* by partition, then in the order of the assignment; of one that ended, as last known */
 	size_t n_replicas;
@@ -140,6 +143,9 @@ struct deletion {
 	int32_t orphans;                 /* replicas left on brokers that were not up; -1 unknown */
 	int64_t new_czxid;               /* DELETION_RECREATED */
 };
+
+/* For every list of deletions without ZooKeeper. */
+#define DELETIONS_UNKNOWN "Without ZooKeeper, kafops knows only the deletions that it requested on this host. Other deletions are unknown."
 
 struct deletions;
 

@@ -27,6 +27,8 @@ enum { MEMORY_MAX_BYTES = 8 * 1024 * 1024, MEMORY_LOCK_MS = 1000 };
 
 /* Touches nothing yet. NULL (ERR_USAGE) where no folder is known: XDG_STATE_HOME is no absolute path and there is no HOME; or the id is too long. */
 struct memory *memory_open(const char *cluster_id, struct err *err) __attribute__((warn_unused_result));
+/* The same for <cluster id>.requests.json: the deletions that kafops requested without ZooKeeper. Older versions can't read these. */
+struct memory *memory_open_requests(const char *cluster_id, struct err *err) __attribute__((warn_unused_result));
 /* Waits for the write that goes on: MEMORY_LOCK_MS for the lock, and as long as the disk takes. */
 void memory_close(struct memory **pp);
 

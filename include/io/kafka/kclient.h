@@ -39,6 +39,7 @@ struct kclient_options {
 	dur_ms patience_ms;             /* for connecting or an answer; 0: request.timeout.ms */
 	bool awaits_brokers;            /* the first round waits for needs.has_brokers */
 	bool awaits_subjects;           /* with `once`, also for needs.has_subjects */
+	bool may_validate; /* polls that validate a change are sent, also without may_write */
 	bool may_write;                 /* without it, io/kafka/kafka_write doesn't exist */
 	bool keep_raw;                  /* answers keep their bytes, for a trace */
 	const struct poll_times *times; /* for tests; copied; NULL: the usual ones */

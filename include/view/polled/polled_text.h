@@ -10,11 +10,6 @@
 
 struct view;
 
-static inline bool cluster_is_polled(const struct cluster *cl)
-{
-	return cl->mode != MODE_ZOOKEEPER;
-}
-
 /* "connecting", "polled 1 s", "STALE 14 s". */
 enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, size_t size);
 

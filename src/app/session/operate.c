@@ -44,10 +44,16 @@ static void on_outcome(void *ctx, const struct outcome *oc)
 		op->has_news |= gate_outcome(op->gate, oc);
 }
 
+static void will_send(void *ctx, const struct request *rq)
+{
+	if (rq->api == REQUEST_DELETE_TOPICS)
+		session_note_deletion(((struct operate *)ctx)->ss, rq);
+}
+
 void operate_init(struct operate *op, const struct options *opt, struct session *ss)
 {
 	struct gate_options gate = { op, get_facts, write_record, get_index, session_port(ss),
-		.who = &op->who };
+		.who = &op->who, .will_send = will_send };
 	char path[JOURNAL_PATH_MAX];
 
 	*op = (struct operate){ .ss = ss, .po = &opt->policy, .journal = audit_new_index() };

@@ -61,9 +61,10 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.patience_ms = ask.patience_ms,
 		.awaits_brokers = ask.zookeeper && bs->n == 0,
 		.may_write = ask.operate,
+		.may_validate = ss->live.may_validate,
 		.keep_raw = opt->record_file != NULL,
 		/* Bootstrap servers answer whether ZooKeeper does or not. */
-		.awaits_subjects = ask.zookeeper && !ask.only_brokers && bs->n == 0 && (ask.brokers & ASK_METADATA),
+		.awaits_subjects = (ask.zookeeper && !ask.only_brokers && bs->n == 0 && (ask.brokers & ASK_METADATA)) || ss->live.may_validate,
 	};
 
 	for (size_t i = 0; i < bs->n; i++)
@@ -80,7 +81,8 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 
 	model_set_mode(ss->model, has_zookeeper ? MODE_ZOOKEEPER : MODE_BROKERS);
 	ss->live.reach = reach;
-	ss->live.keeper.is_on = ask.memory && ask.zookeeper;
+	ss->live.keeper.is_on = ask.memory;
+	ss->live.may_validate = opt->policy.operate && ask.memory && !has_zookeeper;
 	ss->live.may_write = ask.operate;
 	if (!str_copy(ss->zookeeper, sizeof(ss->zookeeper), ask.zookeeper ? opt->zookeeper : ""))
 		return err_set(err, ERR_LIMIT, "--zookeeper is too long");
@@ -278,7 +280,7 @@ bool live_drain(struct session *ss)
 			look_at_brokers(ss);
 	} while (is_more && mono_since(clock_mono(), begun) < SESSION_DRAIN_MS);
 	look_at_brokers(ss);
-	live_pass_needs(ss);
 	keeper_turn(ss);
+	live_pass_needs(ss);
 	return is_more;
 }

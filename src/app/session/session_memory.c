@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/change/request.h"
 #include "io/clock.h"
 #include "io/files/memory.h"
 
@@ -27,6 +28,22 @@ static void remember(void *ctx, struct deletion_history *wi)
 	model_remember(ss->model, wi);
 }
 
+static void read_now(struct session *ss)
+{
+	struct keeper *ke = &ss->live.keeper;
+	struct err err = { 0 };
+
+	ke->topics_gen = model_cluster(ss->model)->topics_gen;
+	if (memory_read(ke->memory, remember, ss, &err)) {
+		model_requests_settle(ss->model);
+	} else if (err.code == ERR_FORMAT) {
+		say(ss, "The saved history of deletions is damaged", &err);
+	} else {
+		say(ss, "Can't save the history of deletions", &err);
+		memory_close(&ke->memory);
+	}
+}
+
 /* The cluster is known: what was kept of it. */
 static void begin(struct session *ss, const char *cluster_id)
 {
@@ -38,19 +55,11 @@ static void begin(struct session *ss, const char *cluster_id)
 	mem_free(&ke->cluster_id);
 	ke->cluster_id = mem_strdup(cluster_id);
 	ke->is_due = ke->is_writing = ke->has_failed = false;
-	ke->memory = memory_open(cluster_id, &err);
-	if (ke->memory == NULL) {
+	ke->memory = (cluster_is_polled(model_cluster(ss->model)) ? memory_open_requests : memory_open)(cluster_id, &err);
+	if (ke->memory == NULL)
 		say(ss, "Can't save the history of deletions", &err);
-		return;
-	}
-	if (memory_read(ke->memory, remember, ss, &err))
-		return;
-	if (err.code == ERR_FORMAT) {
-		say(ss, "The saved history of deletions is damaged", &err);
-		return;
-	}
-	say(ss, "Can't save the history of deletions", &err);
-	memory_close(&ke->memory);
+	else
+		read_now(ss);
 }
 
 static bool is_dirty(const struct cluster *cl)
@@ -103,6 +112,9 @@ void keeper_turn(struct session *ss)
 	if (cl->cluster_id != NULL && fact_is_confirmed(cl, &cl->cluster_id_fact) &&
 	    (ke->cluster_id == NULL || strcmp(ke->cluster_id, cl->cluster_id) != 0))
 		begin(ss, cl->cluster_id);
+	/* Another kafops on this host saves its request before the topic leaves Metadata. */
+	if (ke->memory != NULL && cluster_is_polled(cl) && ke->topics_gen != cl->topics_gen)
+		read_now(ss);
 	if (ke->memory == NULL)
 		return;
 	hear(ss);
@@ -110,6 +122,21 @@ void keeper_turn(struct session *ss)
 		ke->is_due = is_dirty(cl);
 	if (ke->is_due && !ke->is_writing && clock_mono().ms >= ke->next.ms)
 		write_now(ss);
+}
+
+void session_note_deletion(struct session *ss, const struct request *rq)
+{
+	struct keeper *ke = &ss->live.keeper;
+
+	if (!cluster_is_polled(model_cluster(ss->model)))
+		return;
+	for (size_t i = 0; i < rq->n; i++)
+		model_request_deletion(ss->model, rq->items[i].topic, rq->id, clock_wall());
+	if (ke->memory == NULL)
+		return;
+	memory_wait(ke->memory);
+	write_now(ss);
+	memory_wait(ke->memory);
 }
 
 dur_ms keeper_wait(const struct session *ss)

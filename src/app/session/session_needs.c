@@ -41,7 +41,7 @@ static void add_hosts(struct poll_subject *hosts, const struct cluster *cl,
 }
 
 /* The topics that are queued for deletion, and the log dirs of their brokers. */
-static void need_deletions(struct needs *needs, const struct cluster *cl)
+static void need_deletions(struct needs *needs, const struct cluster *cl, bool may_validate)
 {
 	struct poll_subject *hosts = mem_array(cl->n_brokers + 1, sizeof(*hosts));
 	struct poll_subject *topics = mem_array(cl->n_histories + 1, sizeof(*topics));
@@ -55,10 +55,14 @@ static void need_deletions(struct needs *needs, const struct cluster *cl)
 		if (!is_followed(history))
 			continue;
 		topics[n].topic = history->topic;
-		topics[n++].hot_until = hot_until(history->first_seen);
+		topics[n++].hot_until =
+			hot_until(history->request.id ? history->changed : history->first_seen);
 		add_hosts(hosts, cl, history);
 	}
-	poll_subjects_fill(&needs->subjects[POLL_QUEUED], topics, n);
+	if (!cluster_is_polled(cl))
+		poll_subjects_fill(&needs->subjects[POLL_QUEUED], topics, n);
+	else if (may_validate)
+		poll_subjects_fill(&needs->subjects[POLL_DELETION_QUEUE], topics, n);
 	poll_subjects_fill(&needs->subjects[POLL_DISKS], hosts, cl->n_brokers);
 	needs->has_subjects = true;
 	mem_free(&topics);
@@ -79,6 +83,16 @@ static void need_run_topics(struct live *li)
 	mem_free(&all);
 }
 
+/* Without ZooKeeper, deletions come from the memory, which is read with the first Metadata. */
+static bool knows_deletions(const struct session *ss)
+{
+	const struct cluster *cl = model_cluster(ss->model);
+
+	if (!cluster_is_polled(cl))
+		return cluster_deletion_queue(cl, NULL) != KNOW_UNKNOWN;
+	return cl->metadata_fact.know != KNOW_UNKNOWN || cl->asked_fact.know != KNOW_UNKNOWN;
+}
+
 void live_pass_needs(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
@@ -95,8 +109,8 @@ void live_pass_needs(struct session *ss)
 	needs->controller = cl->controller.broker;
 	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
-	if (cl->zk.markers_fact.know != KNOW_UNKNOWN && (!needs->has_subjects || has_changed))
-		need_deletions(needs, cl);
+	if (knows_deletions(ss) && (!needs->has_subjects || has_changed))
+		need_deletions(needs, cl, li->may_validate);
 	if (li->configs.is_on && li->configs.has_new_topics)
 		need_run_topics(li);
 	configs_choose(ss);

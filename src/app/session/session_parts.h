@@ -26,6 +26,7 @@ struct keeper {
 	bool is_due;             /* something is to be written */
 	bool is_writing;
 	bool has_failed;         /* that was said */
+	uint64_t topics_gen;     /* of the cluster at the last reading */
 	mono_ms next;            /* not before */
 };
 
@@ -57,6 +58,7 @@ struct live {
 	struct zk *zk;           /* NULL: ZooKeeper is not asked */
 	struct kclient *kafka;   /* NULL: brokers are not asked */
 	bool may_write;          /* the adapters were made so */
+	bool may_validate;       /* requests that only validate a change may be sent */
 	struct reach *reach;
 	struct trace_writer *record;
 	struct keeper keeper;

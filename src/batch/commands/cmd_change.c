@@ -42,7 +42,7 @@ const struct batch_command cmd_elect = {
 		"action", "error", NULL },
 	/* The settings show that each broker answers. */
 	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
-	.needs_zookeeper = true,
+	.needs_brokers = true,
 	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.act = elect,
 };

@@ -37,8 +37,8 @@ static void leave_out_repeats(struct batch_change *bc)
 	for (size_t i = 0; i < bc->cm->n_items; i++) {
 		struct command_item *it = &bc->cm->items[i];
 		const struct earlier_request *er = &it->earlier;
-		bool is_new_controller = fa.cl->zk.controller_epoch_fact.know == KNOW_PRESENT &&
-			er->epoch >= 0 && er->epoch != fa.cl->zk.controller_epoch;
+		int32_t epoch = cluster_controller_epoch(fa.cl);
+		bool is_new_controller = epoch >= 0 && er->epoch >= 0 && er->epoch != epoch;
 
 		if (cluster_topic_find(fa.cl, it->topic)->deleting)
 			command_leave_out(it, ITEM_NOT_NEEDED, "already-queued",
@@ -49,13 +49,49 @@ static void leave_out_repeats(struct batch_change *bc)
 				arena_printf(bc->cm->text,
 					"%s already requested this deletion at %s (journal "
 					"%016llx), outcome unknown. A broker may still execute "
-					"that request, so kafops doesn't repeat it before %s, "
-					"unless another broker becomes the controller.",
+					"that request, so kafops doesn't repeat it before %s%s.",
 					er->by, units_moment(at, er->at, fa.now),
 					(unsigned long long)er->id,
 					units_moment(until,
-						(wall_ms){ er->at.ms + INTENT_HOLDS_MS }, fa.now)));
+						(wall_ms){ er->at.ms + INTENT_HOLDS_MS }, fa.now),
+					cluster_is_polled(fa.cl) ? ""
+								 : ", unless another broker "
+								   "becomes the controller"));
 	}
+}
+
+/* Metadata omits a queued topic, so without ZooKeeper only kafops's own requests show it. */
+static void add_unlisted(struct batch_change *bc)
+{
+	const struct deletions *ds = bc->job->world.deletions;
+
+	for (size_t i = 0; i < deletions_count(ds); i++) {
+		const struct deletion *de = deletions_at(ds, i);
+
+		if (de->request_id == 0 || deletion_state_is_end(de->state) ||
+			cluster_topic_find(bc->job->cl, de->topic) != NULL ||
+			!batch_wants_text(bc->job, de->topic, topic_is_internal(de->topic)))
+			continue;
+		command_leave_out(command_add(bc->cm, de->topic, PARTITION_NONE, BROKER_NONE, NULL),
+			ITEM_NOT_NEEDED, "already-queued",
+			choice_why_text(bc->cm->text, &bc->job->opt->policy, de->topic, true,
+				CHOICE_QUEUED));
+	}
+}
+
+/* What the check can't know without ZooKeeper. */
+static bool is_limit(const struct finding *fi)
+{
+	return str_same(fi->kind, "no-zookeeper") || str_same(fi->kind, "no-topic-id");
+}
+
+static void note_limits(struct batch_change *bc)
+{
+	const struct findings *fs = &bc->op->change->findings;
+
+	for (size_t i = 0; i < fs->n; i++)
+		if (is_limit(&fs->v[i]))
+			batch_note(bc->job, fs->v[i].text);
 }
 
 static json_t *finding_of(const char *severity, const char *kind, const char *text)
@@ -87,6 +123,8 @@ static enum deletion_state state_of(const struct batch_change *bc, const struct 
 
 	if (de != NULL)
 		return de->state == DELETION_DONE && is_other ? DELETION_RECREATED : de->state;
+	if (cluster_is_polled(bc->job->cl))
+		return DELETION_QUEUED;
 	return tp == NULL ? DELETION_DONE : is_other ? DELETION_RECREATED : DELETION_QUEUED;
 }
 
@@ -115,9 +153,10 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 		const struct finding *fi = &fs->v[i];
 
 		/* The appraisal of all topics is repeated for each. */
-		if (fi->topic != NULL
-				? str_same(fi->topic, it->name)
-				: fi->severity == SEVERITY_INFO && appraisal_text_covers(ap, fi))
+		if (fi->topic != NULL ? str_same(fi->topic, it->name)
+				      : is_limit(fi) ||
+					(fi->severity == SEVERITY_INFO &&
+						appraisal_text_covers(ap, fi)))
 			json_push(
 				list, finding_of(severity_name(fi->severity), fi->kind, fi->text));
 	}
@@ -223,9 +262,19 @@ void delete_say_followed(struct batch_job *job, size_t n_gone, size_t n_open, si
 struct delete_progress {
 	struct delete_left *left; /* n_open + n_bad */
 	size_t n_gone, n_open, n_bad;
+	size_t n_unconfirmed;    /* without ZooKeeper: the brokers can't show the end */
+	const char *unconfirmed; /* the first of these */
 	size_t n_recreated;    /* of n_gone: the name exists again */
 	const char *recreated; /* the first of these */
 };
+
+/* Without ZooKeeper, a topic counts as deleted only if each of its brokers has reported that. */
+static bool is_unconfirmed(const struct batch_change *bc, const struct deletion *de)
+{
+	return cluster_is_polled(bc->job->cl) &&
+		(de == NULL || de->is_untraceable ||
+			(de->state == DELETION_DONE && de->orphans != 0));
+}
 
 static struct delete_progress progress_of(struct batch_change *bc, struct arena *ar)
 {
@@ -244,6 +293,10 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 
 		if (!is_queued(it))
 			continue;
+		if (is_unconfirmed(bc, de)) {
+			pr.unconfirmed = pr.n_unconfirmed++ == 0 ? it->topic : pr.unconfirmed;
+			continue;
+		}
 		if (state == DELETION_RECREATED && pr.n_recreated++ == 0)
 			pr.recreated = it->topic;
 		if (state == DELETION_DONE || state == DELETION_RECREATED) {
@@ -280,6 +333,18 @@ static void say_recreated(struct batch_change *bc, const struct delete_progress 
 	bc->has_failed |= is_by_client;
 }
 
+static void say_unconfirmed(struct batch_change *bc, const struct delete_progress *pr)
+{
+	batch_warn(bc->job,
+		"Can't confirm that %s%s deleted: not every broker has reported that its replicas "
+		"are gone. See kafops dirs --replicas.",
+		pr->unconfirmed,
+		pr->n_unconfirmed > 1
+			? arena_printf(bc->job->ar, " and %zu more are", pr->n_unconfirmed - 1)
+			: " is");
+	bc->has_failed = true;
+}
+
 static void wait_for_clients(struct batch_change *bc, dur_ms most)
 {
 	mono_ms begun = session_mono(bc->op->ss);
@@ -310,6 +375,8 @@ static bool follow(struct batch_change *bc)
 	}
 	if (pr.n_recreated > 0)
 		say_recreated(bc, &pr);
+	if (pr.n_unconfirmed > 0)
+		say_unconfirmed(bc, &pr);
 	delete_say_left(bc->job, pr.left, pr.n_open + pr.n_bad);
 	if (pr.n_gone + pr.n_open + pr.n_bad > 0)
 		delete_say_followed(bc->job, pr.n_gone, pr.n_open, pr.n_bad);
@@ -328,7 +395,9 @@ static int act(struct batch_job *job)
 
 	batch_change_init(&bc, job, &command_delete_topics);
 	leave_out_repeats(&bc);
+	add_unlisted(&bc);
 	batch_change_run(&bc);
+	note_limits(&bc);
 	note_appraisal(&bc);
 	if (!job->opt->execute && bc.op->change->findings.n_errors == 0)
 		delete_say_dry_run(job, bc.cm);
@@ -342,7 +411,7 @@ const struct batch_command cmd_delete = {
 	.fields = fields,
 	.table_fields = table_fields,
 	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING,
-	.needs_zookeeper = true,
+	.needs_brokers = true,
 	.remembers = true,
 	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.act = act,

@@ -20,6 +20,10 @@ static void run(struct batch_job *job)
 	const struct deletions *ds = job->world.deletions;
 	size_t more = cluster_unfollowed(job->cl);
 
+	if (cluster_is_polled(job->cl)) {
+		batch_warn(job, DELETIONS_UNKNOWN);
+		job->is_undecided = true;
+	}
 	if (more > 0)
 		batch_warn(job, "%zu more topics are queued for deletion. kafops can't follow so many: see kafops topics", more);
 	for (size_t i = 0; i < deletions_count(ds); i++) {
@@ -99,6 +103,6 @@ const struct watch_ops watch_deletions = {
 
 const struct batch_command cmd_deletions = {
 	.list = BATCH_NO_LIST, .nothing = "no topic is queued for deletion", .entity = &deletion_list, .fields = fields, .table_fields = table_fields,
-	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING, .needs_zookeeper = true, .remembers = true,
+	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING, .remembers = true,
 	.parts = WORLD_DELETIONS, .run = run, .watch = &watch_deletions,
 };

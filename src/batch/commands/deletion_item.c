@@ -46,7 +46,7 @@ struct told {
 };
 
 struct deletion_watch {
-	struct map *told;            /* "topic/czxid" -> struct told */
+	struct map *told;            /* "topic/identity" -> struct told */
 	uint64_t turn;
 	bool is_begun;
 	uint64_t position;           /* in the cluster's transitions */
@@ -212,12 +212,12 @@ static const char *end_event(enum deletion_state st)
 
 static void look_one(struct looking *lk, const struct cluster *cl, const struct deletion *dl)
 {
-	char key[1200];
+	char key[1200], id[IDENTITY_TEXT_MAX];
 	struct told *to;
 	const struct topic *tp = cluster_topic_find(cl, dl->topic);
 	bool is_new, is_end = deletion_state_is_end(dl->state), node_gone = !topic_is(tp, &dl->identity);
 
-	str_printf(key, sizeof(key), "%s/%lld", dl->topic, (long long)dl->identity.czxid);
+	str_printf(key, sizeof(key), "%s/%s", dl->topic, identity_text(&dl->identity, id));
 	to = map_find(lk->dw->told, key);
 	is_new = to == NULL;
 	if (is_new) {
@@ -246,7 +246,7 @@ static void look_one(struct looking *lk, const struct cluster *cl, const struct 
 static void look_controller(struct looking *lk, const struct cluster *cl)
 {
 	int32_t id = cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker : BROKER_NONE;
-	int32_t epoch = cl->zk.controller_epoch_fact.know == KNOW_PRESENT ? cl->zk.controller_epoch : -1;
+	int32_t epoch = cluster_controller_epoch(cl);
 	const struct transition *tr;
 	bool has_changed = false;
 	json_t *line;

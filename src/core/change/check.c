@@ -169,7 +169,13 @@ struct findings command_check(const struct command *cm, const struct command_fac
 	check_identity(&ck);
 	check_freshness(&ck);
 	check_migration(&ck);
-	cm->ops->check(&ck);
+	if (cm->ops->to_zookeeper && cluster_is_polled(fa->cl))
+		check_error(&ck, "needs-zookeeper",
+			"This change is a write to ZooKeeper, and kafops runs on the brokers "
+			"alone. "
+			"Start kafops with --zookeeper.");
+	else
+		cm->ops->check(&ck);
 	retitle(&ck);
 	if (fs->n > 1)
 		qsort(fs->v, fs->n, sizeof(*fs->v), finding_cmp);

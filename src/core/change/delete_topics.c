@@ -31,12 +31,14 @@ static void check_way(struct check *ck, enum topic_standing standing)
 
 static void check(struct check *ck)
 {
+	const char *why;
+
 	check_controller(ck, "delete the topics");
-	if (ck->cl->zk.markers_fact.know == KNOW_UNREADABLE)
+	if (cluster_deletion_queue(ck->cl, &why) == KNOW_UNREADABLE)
 		check_warn(ck, "markers-unreadable",
 			"Can't read /admin/delete_topics: %s. kafops doesn't know which topics are "
 			"already queued, and can't follow these deletions.",
-			why_text(ck->cl->zk.markers_why));
+			why);
 	deletion_check(ck, check_way);
 }
 

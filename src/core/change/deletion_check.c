@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "core/change/intents.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/health.h"
 #include "core/cluster/tool_command.h"
@@ -20,13 +21,25 @@ struct deletion_checker {
 
 /* ---- one topic ---- */
 
+/* Brokers don't list a topic that is queued for deletion either. */
+static void say_gone(struct check *ck)
+{
+	if (!cluster_is_polled(ck->cl))
+		check_error(ck, "gone", "The topic no longer exists. Remove it from the selection.")
+			->text_of_many =
+			"These topics no longer exist. Remove them from the selection.";
+	else
+		check_error(ck, "gone",
+			"The brokers no longer list the topic. Remove it from the selection.")
+			->text_of_many =
+			"The brokers no longer list these topics. Remove them from the selection.";
+}
+
 /* False: this is not the topic that was selected, so no other rule applies. */
 static bool check_same(struct check *ck, const struct topic *tp)
 {
 	if (tp == NULL || tp->node.know == KNOW_ABSENT) {
-		check_error(ck, "gone", "The topic no longer exists. Remove it from the selection.")
-			->text_of_many =
-			"These topics no longer exist. Remove them from the selection.";
+		say_gone(ck);
 		return false;
 	}
 	if (tp->node.know == KNOW_UNREADABLE) {
@@ -57,6 +70,14 @@ static bool check_same(struct check *ck, const struct topic *tp)
 			(unsigned)ck->item->n_partitions, ck->item->n_partitions == 1 ? "" : "s",
 			tp->n_parts);
 	return true;
+}
+
+/* Without ZooKeeper, the last Metadata may be older than the request. */
+static bool is_queued(const struct topic *tp, const struct deletion *de, wall_ms now)
+{
+	return tp->deleting ||
+		(de != NULL && de->is_accepted && !deletion_state_is_end(de->state) &&
+			topic_is(tp, &de->identity) && now.ms - de->marked_at.ms < INTENT_HOLDS_MS);
 }
 
 static void skip_queued(struct check *ck, const struct deletion *de)
@@ -324,7 +345,7 @@ static void check_topic(struct check *ck, const struct topic *tp)
 	if (!check_same(ck, tp))
 		return;
 	check_allowed(ck, tp);
-	if (tp->deleting) {
+	if (is_queued(tp, de, ck->fa->now)) {
 		skip_queued(ck, de);
 		return;
 	}
@@ -414,6 +435,36 @@ static int entry_cmp(const void *a, const void *b)
 	return topic_name_cmp(x->topic, y->topic);
 }
 
+/* Says once what brokers alone don't show. */
+static void check_limits(struct check *ck)
+{
+	bool has_ids = true, knows_moves = true;
+
+	if (!cluster_is_polled(ck->cl))
+		return;
+	for (size_t i = 0; i < ck->cm->n_items; i++) {
+		const struct topic *tp = cluster_topic_find(ck->cl, ck->cm->items[i].topic);
+
+		has_ids &= tp == NULL || tp->identity.topic_id[0] != '\0';
+		knows_moves &= tp == NULL || topic_moves_are_known(ck->cl, tp);
+	}
+	check_info(ck, "no-zookeeper",
+		"Not checked without ZooKeeper: leftover entries in /admin/reassign_partitions, "
+		"and a migration to KRaft.");
+	if (!has_ids)
+		check_info(ck, "no-topic-id",
+			"The brokers report no topic ids (they need Kafka 2.8). If a topic was "
+			"deleted and recreated after you selected it, kafops may not notice.");
+	if (!knows_moves)
+		check_warn(ck, "reassignments-unknown",
+			"Can't check whether a partition is being reassigned: %s. Deleting its "
+			"topic "
+			"would leave parts of the reassignment behind.",
+			ck->cl->reassigning_why != NULL
+				? ck->cl->reassigning_why
+				: "the controller doesn't list reassignments");
+}
+
 void deletion_check(struct check *ck, void (*check_way)(struct check *, enum topic_standing))
 {
 	static const struct appraisal not_queried;
@@ -427,6 +478,7 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 		return;
 	}
 	check_enabled(ck);
+	check_limits(ck);
 	if (cluster_auto_creates(ck->cl) == KNOW_PRESENT)
 		check_warn(ck, "auto-create-enabled",
 			"auto.create.topics.enable is on: a client that asks for a deleted topic "
@@ -474,12 +526,14 @@ const char *deletion_shown(const struct command_item *it, const struct cluster *
 {
 	const struct topic *tp = cluster_topic_find(cl, it->topic);
 
+	if (cluster_is_polled(cl) && !topic_is(tp, &it->identity))
+		return "queued for deletion: no answer, but the brokers no longer list the topic";
 	if (!cluster_lists_all_topics(cl))
 		return NULL;
 	if (tp == NULL || topic_replaces(tp, &it->identity))
 		return "queued for deletion and already deleted: no answer, but the topic no "
 		       "longer exists in ZooKeeper";
-	if (tp->deleting && cl->zk.markers_fact.know == KNOW_PRESENT)
+	if (tp->deleting && cluster_deletion_queue(cl, NULL) == KNOW_PRESENT)
 		return "queued for deletion: no answer, but the deletion marker is in ZooKeeper";
 	return NULL;
 }

@@ -202,9 +202,11 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 {
 	const struct partition *pt = partition_of(it, cluster_topic_find(cl, it->topic));
 
-	return pt != NULL && is_preferred(pt)
-		? "elected: no answer, but ZooKeeper shows the preferred leader"
-		: NULL;
+	if (pt == NULL || !is_preferred(pt))
+		return NULL;
+	return cluster_is_polled(cl)
+		? "elected: no answer, but the brokers show the preferred leader"
+		: "elected: no answer, but ZooKeeper shows the preferred leader";
 }
 
 static struct command_words words(

@@ -83,9 +83,11 @@ enum { KEY_MAX = 2 * ZNODE_NAME_MAX };
 
 static const char *key_of(char key[KEY_MAX], const char *cluster, const char *topic, const struct identity *id)
 {
+	struct identity stored = *id;
 	char text[IDENTITY_TEXT_MAX];
 
-	str_printf(key, KEY_MAX, "%s/%s/%s", identity_text(id, text), topic, cluster);
+	stored.serial = 0; /* means nothing to another process, so without ZooKeeper the name decides */
+	str_printf(key, KEY_MAX, "%s/%s/%s", identity_text(&stored, text), topic, cluster);
 	return key;
 }
 

@@ -123,6 +123,18 @@ bool cluster_lists_all_topics(const struct cluster *cl)
 	return cl->topics_fact.know == KNOW_PRESENT && cl->topics_fact.source == SOURCE_ZOOKEEPER;
 }
 
+int32_t cluster_controller_epoch(const struct cluster *cl)
+{
+	return cl->zk.controller_epoch_fact.know == KNOW_PRESENT ? cl->zk.controller_epoch : -1;
+}
+
+enum know cluster_deletion_queue(const struct cluster *cl, const char **why)
+{
+	if (why != NULL)
+		*why = why_text(cl->zk.markers_why);
+	return (enum know)cl->zk.markers_fact.know;
+}
+
 bool cluster_brokers_are_known(const struct cluster *cl)
 {
 	return fact_is_known(&cl->broker_ids_fact);

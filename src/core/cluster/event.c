@@ -20,6 +20,13 @@
 
 enum { EVENT_MAGIC = 0x6b6f6576 };
 
+void queue_answer_fini(struct queue_answer *answer)
+{
+	while (answer->n > 0)
+		mem_free(&answer->v[--answer->n].topic);
+	mem_free(&answer->v);
+}
+
 void reassigning_list_fini(struct reassigning_list *l)
 {
 	for (size_t i = 0; i < l->n; i++) {

@@ -309,10 +309,22 @@ static bool head_merge(struct deletion_history *wi, const struct deletion_histor
 	return changed;
 }
 
+static bool request_merge(struct history_request *ours, const struct history_request *other)
+{
+	bool changed = (other->is_accepted && !ours->is_accepted) || (other->was_unlisted && !ours->was_unlisted) ||
+		other->answered.ms > ours->answered.ms;
+
+	ours->is_accepted |= other->is_accepted;
+	ours->was_unlisted |= other->was_unlisted;
+	ours->answered = wall_latest(ours->answered, other->answered);
+	return changed;
+}
+
 bool history_merge(struct deletion_history *wi, const struct deletion_history *other)
 {
 	bool changed = head_merge(wi, other);
 
+	changed |= request_merge(&wi->request, &other->request);
 	changed |= replicas_merge(wi, other);
 	changed |= attempts_merge(wi, other);
 	return changed;

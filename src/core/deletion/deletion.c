@@ -19,6 +19,7 @@ struct deletion_entry {
 	struct deletion de;     /* first: what is handed out; all it points to lies in `ar` */
 	struct arena *ar;
 	const struct deletion_history *hist; /* of this update */
+	int64_t key;            /* history_key */
 	uint32_t revision;      /* of the history at the last analysis */
 	wall_ms moved;          /* the last change, by the times of nodes and answers */
 	mono_ms moved_at;       /* when that was, by the monotonic clock */
@@ -212,7 +213,7 @@ static int entry_cmp(const struct deletion_entry *en, const struct deletion_hist
 {
 	int by = topic_name_cmp(en->de.topic, hist->topic);
 
-	return by != 0 ? by : (en->de.identity.czxid > hist->czxid) - (en->de.identity.czxid < hist->czxid);
+	return by != 0 ? by : (en->key > history_key(hist)) - (en->key < history_key(hist));
 }
 
 static struct deletion_entry *entry_new(const struct deletion_history *hist)
@@ -221,7 +222,7 @@ static struct deletion_entry *entry_new(const struct deletion_history *hist)
 
 	en->ar = arena_new(1); /* the least */
 	en->de.topic = arena_strdup(en->ar, hist->topic);
-	en->de.identity.czxid = hist->czxid;
+	en->key = history_key(hist);
 	en->is_new = true;
 	return en;
 }
@@ -436,7 +437,7 @@ static bool same_deletion(const struct deletion *a, const struct deletion *b)
 {
 	return a->state == b->state && a->certainty == b->certainty && a->marked_at.ms == b->marked_at.ms && a->ended_at.ms == b->ended_at.ms &&
 		a->is_ineligible == b->is_ineligible && a->ineligible_certainty == b->ineligible_certainty &&
-		a->is_followed == b->is_followed && a->tries == b->tries && a->is_unmarked == b->is_unmarked && a->bytes_left == b->bytes_left && a->bytes_as_of.ms == b->bytes_as_of.ms && a->acts == b->acts &&
+		a->is_accepted == b->is_accepted && a->is_untraceable == b->is_untraceable && a->is_followed == b->is_followed && a->tries == b->tries && a->is_unmarked == b->is_unmarked && a->bytes_left == b->bytes_left && a->bytes_as_of.ms == b->bytes_as_of.ms && a->acts == b->acts &&
 		a->space_free_at.ms == b->space_free_at.ms && a->orphans == b->orphans && a->new_czxid == b->new_czxid && str_same(a->rule, b->rule) &&
 		str_same(a->why, b->why) && str_same(a->next, b->next) && str_same(a->act, b->act) &&
 		str_same(a->meantime, b->meantime) && str_same(a->end_reason, b->end_reason) && same_lists(a, b);
@@ -467,12 +468,16 @@ static bool analyse_again(struct deletion_entry *en, const struct snapshot *snap
 	de.identity.czxid = en->hist->czxid;
 	begin_analysis(&an, snap, en);
 	fill_head(&de, en->hist);
-	deletion_analyse(&an);
-	deletion_ineligible(&an);
-	cap_states(&de);
+	if (en->hist->request.id != 0) {
+		deletion_of_request(&an);
+	} else {
+		deletion_analyse(&an);
+		deletion_ineligible(&an);
+		cap_states(&de);
+		deletion_advise(&an);
+	}
 	if (deletion_state_is_end(de.state))
 		de.ended_at = en->hist->ended;
-	deletion_advise(&an);
 	deletion_meantime(&an);
 	deletion_attempts(&an);
 	en->due = due(en, &an);

@@ -180,10 +180,13 @@ const char *deletion_bad_dir(const struct broker_status *bs, const struct histor
 
 /* Fills an->de (zeroed but for topic and czxid). */
 void deletion_analyse(struct deletion_analysis *an);
+void deletion_of_request(struct deletion_analysis *an); /* in place of it and of deletion_advise, without ZooKeeper */
 void deletion_ineligible(struct deletion_analysis *an); /* after deletion_analyse */
 void deletion_end(struct deletion_analysis *an);       /* the marker is gone */
 void deletion_after_pass(struct deletion_analysis *an); /* T3 to T7b, after deletion_replicas */
 void deletion_replicas(struct deletion_analysis *an);  /* verdicts of all, with evidence */
+void deletion_sum_up(struct deletion *de);             /* phases and bytes, from its replicas */
+void deletion_order_blockers(struct deletion *de);
 void deletion_set(struct deletion_analysis *an, enum deletion_state st, enum certainty c, const char *rule);
 /* Takes all of them back: of a queue that is not known the blockers can't be. */
 void deletion_unblock(struct deletion_analysis *an);

@@ -174,7 +174,7 @@ static void block_by_replica(struct deletion_analysis *an, const struct history_
 
 /* ---- replicas ------------------------------------------------------------------------------------------- */
 
-static void sum_up(struct deletion *de)
+void deletion_sum_up(struct deletion *de)
 {
 	bool is_whole = true;
 
@@ -243,7 +243,7 @@ void deletion_replicas(struct deletion_analysis *an)
 	de->n_replicas = n;
 	for (size_t i = 0; i < n; i++)
 		put_replica(an, i);
-	sum_up(de);
+	deletion_sum_up(de);
 }
 
 /* ---- the rules --------------------------------------------------------------------------------------------- */
@@ -469,7 +469,7 @@ static int rank(const struct deletion_blocker *bl)
 }
 
 /* Stable, few. */
-static void order_blockers(struct deletion *de)
+void deletion_order_blockers(struct deletion *de)
 {
 	for (size_t i = 1; i < de->n_blockers; i++)
 		for (size_t j = i; j > 0 && rank(&de->blockers[j]) < rank(&de->blockers[j - 1]); j--) {
@@ -490,7 +490,7 @@ void deletion_analyse(struct deletion_analysis *an)
 	read_facts(an);
 	if (!an->has_marker) {
 		deletion_end(an);
-		order_blockers(an->de);
+		deletion_order_blockers(an->de);
 		return;
 	}
 	deletion_replicas(an);
@@ -511,7 +511,7 @@ void deletion_analyse(struct deletion_analysis *an)
 		queued_somehow(an);
 	if (an->snap->in_migration)
 		an->de->certainty = CERTAINTY_GUESS;
-	order_blockers(an->de);
+	deletion_order_blockers(an->de);
 }
 
 const struct deletion_blocker *deletion_blocker_of(const struct deletion *de, enum blocker_kind k)

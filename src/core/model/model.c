@@ -353,7 +353,7 @@ static void on_controller_epoch(struct model *md, struct event *ev)
 	struct cluster *cl = &md->cl;
 	bool rose = cl->zk.controller_epoch_fact.know == KNOW_PRESENT && ev->know == KNOW_PRESENT && ev->u.number > cl->zk.controller_epoch;
 
-	model_note_number(md, (struct transition){ .kind = TRANSITION_CONTROLLER_EPOCH }, model_controller_epoch(cl),
+	model_note_number(md, (struct transition){ .kind = TRANSITION_CONTROLLER_EPOCH }, cluster_controller_epoch(cl),
 		ev->know == KNOW_PRESENT ? (int32_t)ev->u.number : -1);
 	cl->zk.controller_epoch_is_bad = ev->stops_controllers;
 	if (!take_fact(md, ev, &cl->zk.controller_epoch_fact, &cl->zk.controller_epoch_why))
@@ -379,7 +379,7 @@ static void on_migration(struct model *md, struct event *ev)
 		md->cl.zk.migration = ev->u.migration;
 }
 
-/* NULL: the event is only a hint, or it is for the gate or an inquiry. */
+/* NULL: the event is only a hint, or it is for an inquiry. */
 static void (*const handlers[EV_OUTCOME + 1])(struct model *md, struct event *ev) = {
 	[EV_CONN] = on_conn, [EV_PROGRESS] = on_progress, [EV_LOADED] = on_loaded,
 	[EV_BROKER_IDS] = on_broker_ids, [EV_BROKER] = on_broker,
@@ -393,6 +393,7 @@ static void (*const handlers[EV_OUTCOME + 1])(struct model *md, struct event *ev
 	[EV_LINK] = model_link, [EV_BROKERS_ASKED] = model_brokers_asked,
 #define POLL(id, type, event, name, payload, free, handler, fact) [event] = handler,
 #include "core/cluster/polls.def"
+	[EV_OUTCOME] = model_request_outcome,
 };
 
 static void take_doubt(struct model *md, const struct event *ev)
@@ -455,6 +456,7 @@ bool model_apply_part(struct model *md, struct event **pp)
 	md->cl.facts_gen++;
 	if (!model_metadata_part(md, ev))
 		return false;
+	model_requests_settle(md);
 	model_history_due(md);
 	event_free(pp);
 	return true;
@@ -486,6 +488,7 @@ void model_apply(struct model *md, struct event *ev)
 		note_znode(&md->cl, ev);
 		model_clock_note(md, ev);
 		apply(md, ev);
+		model_requests_settle(md);
 		model_history_due(md);
 	}
 	event_free(&ev);

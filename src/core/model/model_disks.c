@@ -271,7 +271,7 @@ static void note_failures(struct model *md, struct broker *br, struct disks *fre
 		if (dir->error == 0)
 			continue;
 		dir->failed = was != NULL && was->error != 0 ? was->failed : md->seen;
-		dir->failed_epoch = was != NULL && was->error != 0 ? was->failed_epoch : model_controller_epoch(&md->cl);
+		dir->failed_epoch = was != NULL && was->error != 0 ? was->failed_epoch : cluster_controller_epoch(&md->cl);
 		if (was != NULL && was->error == 0)
 			keep_lost(br, was);
 	}

@@ -20,17 +20,17 @@ enum {
 
 /* ---- the list ------------------------------------------------------------------------- */
 
-static bool is_before(const struct deletion_history *wi, const char *topic, int64_t czxid)
+static bool is_before(const struct deletion_history *wi, const char *topic, int64_t key)
 {
 	int by = topic_name_cmp(wi->topic, topic);
 
-	return by < 0 || (by == 0 && wi->czxid < czxid);
+	return by < 0 || (by == 0 && history_key(wi) < key);
 }
 
 /* Where it stands, or would. */
-static size_t place(const struct cluster *cl, const char *topic, int64_t czxid)
+static size_t place(const struct cluster *cl, const char *topic, int64_t key)
 {
-	return lower_bound(i, cl->n_histories, is_before(cl->histories[i], topic, czxid));
+	return lower_bound(i, cl->n_histories, is_before(cl->histories[i], topic, key));
 }
 
 static bool is_of(const struct cluster *cl, size_t at, const char *topic)
@@ -43,7 +43,7 @@ static bool is_nearer(const struct deletion_history *a, const struct deletion_hi
 {
 	int by_a = a->end == HISTORY_OPEN ? 2 : a->end == HISTORY_MARKER_GONE, by_b = b->end == HISTORY_OPEN ? 2 : b->end == HISTORY_MARKER_GONE;
 
-	return by_a != by_b ? by_a > by_b : a->ended.ms != b->ended.ms ? a->ended.ms > b->ended.ms : a->czxid > b->czxid;
+	return by_a != by_b ? by_a > by_b : a->ended.ms != b->ended.ms ? a->ended.ms > b->ended.ms : history_key(a) > history_key(b);
 }
 
 const struct deletion_history *cluster_history_find(const struct cluster *cl, const char *topic)
@@ -70,7 +70,7 @@ struct deletion_history *model_history_live(struct model *md, const char *topic)
 	const struct cluster *cl = &md->cl;
 	const struct deletion_history *wi = cl->n_histories > 0 ? cluster_history_find(cl, topic) : NULL;
 
-	return wi != NULL && history_is_live(wi) ? cl->histories[place(cl, topic, wi->czxid)] : NULL;
+	return wi != NULL && history_is_live(wi) ? cl->histories[place(cl, topic, history_key(wi))] : NULL;
 }
 
 static void take_out(struct model *md, size_t at)
@@ -84,7 +84,7 @@ static void take_out(struct model *md, size_t at)
 static void put_in(struct model *md, struct deletion_history *wi)
 {
 	struct cluster *cl = &md->cl;
-	size_t at = place(cl, wi->topic, wi->czxid);
+	size_t at = place(cl, wi->topic, history_key(wi));
 
 	array_insert(cl->histories, cl->n_histories, at);
 	cl->histories[at] = wi;
@@ -175,11 +175,6 @@ void model_history_moved(struct model *md, struct deletion_history *wi)
 
 /* ---- attempts ------------------------------------------------------------------------- */
 
-int32_t model_controller_epoch(const struct cluster *cl)
-{
-	return cl->zk.controller_epoch_fact.know == KNOW_PRESENT ? cl->zk.controller_epoch : -1;
-}
-
 /* How far it was when the next one came. Of one that is older than our looking that was not seen. */
 static void count_last(const struct model *md, struct deletion_history *wi, wall_ms until)
 {
@@ -192,9 +187,9 @@ static void count_last(const struct model *md, struct deletion_history *wi, wall
 	(void)model_attempt_note(md, wi);
 }
 
-static void attempt(struct model *md, struct deletion_history *wi, enum history_trigger trigger, int32_t id, wall_ms at)
+void model_history_attempt(struct model *md, struct deletion_history *wi, enum history_trigger trigger, int32_t id, wall_ms at)
 {
-	struct history_attempt as = { .trigger = (uint8_t)trigger, .id = id, .epoch = model_controller_epoch(&md->cl), .at = at };
+	struct history_attempt as = { .trigger = (uint8_t)trigger, .id = id, .epoch = cluster_controller_epoch(&md->cl), .at = at };
 
 	count_last(md, wi, at);
 	wi->revision++; /* a known attempt may get its broker */
@@ -208,8 +203,8 @@ static void attempt(struct model *md, struct deletion_history *wi, enum history_
 /* A registration made since the marker came. */
 static void broker_tries(struct model *md, struct deletion_history *wi, const struct broker *br)
 {
-	if (wi->marked.ms != 0 && br->up && br->reg.source == SOURCE_ZOOKEEPER && br->since_exact && br->since.ms > wi->marked.ms)
-		attempt(md, wi, HISTORY_BROKER_STARTED, br->id, br->since);
+	if (wi->marked.ms != 0 && br->up && !fact_is_provisional(&md->cl, &br->reg) && br->since_exact && br->since.ms > wi->marked.ms)
+		model_history_attempt(md, wi, HISTORY_BROKER_STARTED, br->id, br->since);
 }
 
 static void controller_tries(struct model *md, struct deletion_history *wi)
@@ -220,7 +215,7 @@ static void controller_tries(struct model *md, struct deletion_history *wi)
 		apart > -SAME_ELECTION_MS && apart < SAME_ELECTION_MS;
 
 	if (wi->marked.ms != 0 && md->epoch_written.ms > wi->marked.ms)
-		attempt(md, wi, HISTORY_CONTROLLER, is_known ? cl->controller.broker : BROKER_NONE, md->epoch_written);
+		model_history_attempt(md, wi, HISTORY_CONTROLLER, is_known ? cl->controller.broker : BROKER_NONE, md->epoch_written);
 }
 
 /* All that came since the marker, as far as it is known. */
@@ -257,7 +252,7 @@ void model_history_broker(struct model *md, const struct broker *br)
 
 void model_history_controller(struct model *md)
 {
-	int32_t epoch = model_controller_epoch(&md->cl);
+	int32_t epoch = cluster_controller_epoch(&md->cl);
 
 	for (size_t i = 0; i < md->cl.n_histories; i++) {
 		struct deletion_history *wi = md->cl.histories[i];
@@ -303,7 +298,7 @@ static void begin(struct model *md, const char *name, bool came)
 	wi = history_new(name, czxid);
 	wi->first_seen = wi->changed = md->seen;
 	wi->came = came;
-	wi->epoch_first = model_controller_epoch(&md->cl);
+	wi->epoch_first = cluster_controller_epoch(&md->cl);
 	put_in(md, wi);
 	if (tp != NULL) {
 		model_observe_assignment(md, wi, tp);
@@ -343,7 +338,7 @@ static void adopt(struct model *md, struct deletion_history *wi, int64_t czxid)
 
 /* ---- ends --------------------------------------------------------------------------------- */
 
-static void end(struct model *md, struct deletion_history *wi, enum history_end how)
+void model_history_end(struct model *md, struct deletion_history *wi, enum history_end how)
 {
 	struct history_attempt *last = wi->n_attempts > 0 ? &wi->attempts[wi->n_attempts - 1] : NULL;
 
@@ -351,7 +346,7 @@ static void end(struct model *md, struct deletion_history *wi, enum history_end 
 	wi->ended = md->seen;
 	wi->awaits_topic = how == HISTORY_MARKER_GONE;
 	/* Called at rest before a slow broker was through: the end takes that back. */
-	if (how != HISTORY_MARKER_GONE && last != NULL && (last->rested.ms == 0 || last->left > 0)) {
+	if ((how == HISTORY_GONE || how == HISTORY_RECREATED) && last != NULL && (last->rested.ms == 0 || last->left > 0)) {
 		last->rested = md->seen;
 		last->effect_seen = true;
 		last->done = (uint32_t)wi->n_replicas; /* Kafka takes the node away when all are (TopicDeletionManager.completeDeleteTopic) */
@@ -367,7 +362,7 @@ static void end(struct model *md, struct deletion_history *wi, enum history_end 
 static void recreated(struct model *md, struct deletion_history *wi, int64_t czxid)
 {
 	if (history_is_live(wi))
-		end(md, wi, HISTORY_RECREATED);
+		model_history_end(md, wi, HISTORY_RECREATED);
 	wi->end = HISTORY_RECREATED;
 	wi->new_czxid = czxid;
 	model_history_touch(md, wi);
@@ -402,9 +397,9 @@ static void settle(struct model *md, struct deletion_history *wi)
 	} else if (is_marked && wi->end == HISTORY_MARKER_GONE) {
 		reopen(md, wi);
 	} else if (!is_marked && tp != NULL && tp->node.epoch == cl->zk.epoch && wi->end == HISTORY_OPEN) {
-		end(md, wi, HISTORY_MARKER_GONE);
+		model_history_end(md, wi, HISTORY_MARKER_GONE);
 	} else if (!is_marked && history_is_live(wi) && list_is_read(&cl->topics_fact) && cluster_topic_find(cl, wi->topic) == NULL) {
-		end(md, wi, HISTORY_GONE);
+		model_history_end(md, wi, HISTORY_GONE);
 	}
 }
 
@@ -506,7 +501,7 @@ void model_history_marker(struct model *md, struct event *ev)
 	if (wi->marker_czxid != ev->stat.czxid || wi->n_attempts == 0) {
 		wi->marker_czxid = ev->stat.czxid;
 		wi->marked = ev->stat.ctime;
-		attempt(md, wi, wi->came || wi->n_attempts > 0 ? HISTORY_MARKED : HISTORY_FOUND, BROKER_NONE, ev->stat.ctime);
+		model_history_attempt(md, wi, wi->came || wi->n_attempts > 0 ? HISTORY_MARKED : HISTORY_FOUND, BROKER_NONE, ev->stat.ctime);
 		model_history_touch(md, wi);
 	}
 	look_for_tries(md, wi);
@@ -546,12 +541,46 @@ void model_history_reassigned(struct model *md, const struct topic *tp, wall_ms 
 	struct deletion_history *wi = model_history_live(md, tp->name);
 
 	if (wi != NULL && wi->czxid == tp->identity.czxid)
-		attempt(md, wi, HISTORY_REASSIGNED, BROKER_NONE, at);
+		model_history_attempt(md, wi, HISTORY_REASSIGNED, BROKER_NONE, at);
 }
 
 /* ---- memory --------------------------------------------------------------------------------- */
 
-void model_remember(struct model *md, struct deletion_history *wi)
+bool model_history_add(struct model *md, struct deletion_history *wi)
+{
+	if (!make_room(md, false)) {
+		history_free(&wi);
+		return false;
+	}
+	put_in(md, wi);
+	model_history_touch(md, wi);
+	return true;
+}
+
+/* A request may be in the model already: the memory is read again when topics change. */
+static void remember_request(struct model *md, struct deletion_history *wi)
+{
+	const struct cluster *cl = &md->cl;
+	size_t at = place(cl, wi->topic, history_key(wi));
+
+	if (is_of(cl, at, wi->topic) && history_key(cl->histories[at]) == history_key(wi)) {
+		if (history_is_live(cl->histories[at]))
+			join(md, at, wi);
+		else
+			history_free(&wi);
+		return;
+	}
+	wi->is_remembered = true;
+	wi->request.topic.serial = ++md->serial;
+	if (!model_history_add(md, wi))
+		return;
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->disks != NULL && cl->brokers[i]->disks_seen.ms > wi->changed.ms)
+			model_observe_host(md, wi, cl->brokers[i]);
+	due_at(md, md->seen.ms > 0 ? md->seen.ms : 1);
+}
+
+static void remember_marked(struct model *md, struct deletion_history *wi)
 {
 	size_t at = place(&md->cl, wi->topic, wi->czxid);
 	char *name = mem_strdup(wi->topic);
@@ -560,15 +589,19 @@ void model_remember(struct model *md, struct deletion_history *wi)
 	wi->came = false; /* nobody watched in between */
 	if (is_of(&md->cl, at, name) && md->cl.histories[at]->czxid == wi->czxid) {
 		join(md, at, wi);
-	} else if (make_room(md, false)) {
-		put_in(md, wi);
-		model_history_touch(md, wi);
+	} else if (model_history_add(md, wi)) {
 		due_at(md, md->seen.ms > 0 ? md->seen.ms : 1);
-	} else {
-		history_free(&wi);
 	}
 	model_history_topic(md, name);
 	mem_free(&name);
+}
+
+void model_remember(struct model *md, struct deletion_history *wi)
+{
+	if (wi->request.id != 0)
+		remember_request(md, wi);
+	else
+		remember_marked(md, wi);
 }
 
 void model_histories_kept(struct model *md)

@@ -384,6 +384,8 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 	};
 	br->info.rack = mem_strdup_or_null(mb->rack);
 	br->has_info = true;
+	if (!was_up)
+		model_history_broker(te->md, br);
 	return !was_up;
 }
 

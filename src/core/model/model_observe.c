@@ -122,13 +122,13 @@ static bool unlisted(const struct model *md, struct history_replica *wr, const s
 		if (wr->dir_failed.ms != 0)
 			return false;
 		wr->dir_failed = md->seen;
-		wr->dir_failed_epoch = model_controller_epoch(&md->cl);
+		wr->dir_failed_epoch = cluster_controller_epoch(&md->cl);
 		return true;
 	}
 	if (wr->gone.ms != 0 || (dir == NULL && disks_unread(ds) > 0))
 		return false;
 	wr->gone = md->seen;
-	wr->gone_epoch = model_controller_epoch(&md->cl);
+	wr->gone_epoch = cluster_controller_epoch(&md->cl);
 	return true;
 }
 
@@ -162,10 +162,12 @@ static enum listing listing_of(const struct history_replica *wr)
 }
 
 /* The replicas of one deletion on one broker. What is seen for the first time is news, and no move. */
-static void observe_host(struct model *md, struct deletion_history *wi, const struct broker *br)
+void model_observe_host(struct model *md, struct deletion_history *wi, const struct broker *br)
 {
 	bool has_moved = false, has_news = false, has_any = false;
 
+	if (br->disks->n_dirs == 0)
+		return; /* a broker has at least one: this one told nothing */
 	for (size_t i = 0; i < wi->n_replicas; i++) {
 		struct history_replica *wr = &wi->replicas[i];
 		enum listing was = listing_of(wr);
@@ -190,11 +192,9 @@ static void observe_host(struct model *md, struct deletion_history *wi, const st
 
 void model_observe_disks(struct model *md, const struct broker *br)
 {
-	if (br->disks->n_dirs == 0)
-		return; /* a broker has at least one: this one told nothing */
 	for (size_t i = 0; i < md->cl.n_histories; i++)
 		if (history_is_live(md->cl.histories[i]))
-			observe_host(md, md->cl.histories[i], br);
+			model_observe_host(md, md->cl.histories[i], br);
 }
 
 /* ---- state nodes ------------------------------------------------------------------------------ */
@@ -271,7 +271,7 @@ static bool is_controllers(const struct cluster *cl, const struct event *ev)
 void model_observe_report(struct model *md, const struct event *ev, const char *topic, enum know says)
 {
 	struct deletion_history *wi = model_history_live(md, topic);
-	int32_t epoch = model_controller_epoch(&md->cl);
+	int32_t epoch = cluster_controller_epoch(&md->cl);
 
 	if (wi == NULL || !is_controllers(&md->cl, ev))
 		return;

@@ -145,7 +145,14 @@ struct deletion_history *model_history_live(struct model *md, const char *topic)
 /* It changed, for whoever looks; and: what it watches moved. */
 void model_history_touch(struct model *md, struct deletion_history *wi);
 void model_history_moved(struct model *md, struct deletion_history *wi);
-int32_t model_controller_epoch(const struct cluster *cl); /* -1 unknown */
+/* For model_requests.c. False: there is no room, and `wi` was freed. */
+bool model_history_add(struct model *md, struct deletion_history *wi);
+void model_history_attempt(struct model *md, struct deletion_history *wi, enum history_trigger trigger, int32_t id, wall_ms at);
+void model_history_end(struct model *md, struct deletion_history *wi, enum history_end how);
+
+/* model_requests.c: deletions that kafops requested without ZooKeeper */
+void model_request_outcome(struct model *md, struct event *ev);
+void model_deletion_queue(struct model *md, struct event *ev);
 
 /* model_attempts.c: what held up an attempt, by what the model sees of those left */
 /* Of the last one, when it is counted. True: it is another than before. */
@@ -166,6 +173,7 @@ void model_observe_states(struct model *md, struct deletion_history *wi, const s
 void model_observe_state(struct model *md, const struct topic *tp, const struct partition *was, const struct partition *pt);
 /* The broker's log dirs were told. */
 void model_observe_disks(struct model *md, const struct broker *br);
+void model_observe_host(struct model *md, struct deletion_history *wi, const struct broker *br); /* for one deletion */
 /* An answer to Metadata lists the topic (KNOW_PRESENT), or would if the broker knew it (KNOW_ABSENT). */
 void model_observe_report(struct model *md, const struct event *ev, const char *topic, enum know says);
 /* The brokers were others. */

@@ -378,6 +378,11 @@ bool problems_zk_says(const struct cluster *cl, const struct fact *fact)
 	return fact->source == SOURCE_ZOOKEEPER && fact->epoch == cl->zk.epoch && fact_is_known(fact);
 }
 
+bool problems_owner_says(const struct cluster *cl, const struct fact *fact)
+{
+	return cluster_is_polled(cl) ? fact_is_known(fact) : problems_zk_says(cl, fact);
+}
+
 bool problems_just_started(const struct problem_scan *scan, int32_t broker)
 {
 	const struct broker *br = cluster_broker_find(scan->cl, broker);

@@ -24,6 +24,13 @@ static const struct problem_advice denied_advice = {
 	NULL, true,
 };
 
+static const struct problem_advice no_election_advice = {
+	"Clients can't read or write these partitions until the controller elects a leader.",
+	"Look in controller.log of the controller for an error at this time, and correct its cause. If the partitions stay offline, another broker must "
+	"become the controller. kafops can do that only with --zookeeper. Don't restart the brokers that hold the in-sync replicas.",
+	NULL, false,
+};
+
 /* ---- partitions that could have a leader --------------------------------------------------------------- */
 
 /* Whether all log dirs of the broker work, as far as anything reports them: a replica in a dir that is offline can't lead. */
@@ -38,7 +45,7 @@ static bool can_lead(const struct cluster *cl, const struct partition *pt, int32
 
 static bool is_stuck(const struct cluster *cl, const struct partition *pt)
 {
-	if ((pt->flags & PT_OFFLINE) == 0 || !problems_zk_says(cl, &pt->state) || pt->state.know != KNOW_PRESENT)
+	if ((pt->flags & PT_OFFLINE) == 0 || !problems_owner_says(cl, &pt->state) || pt->state.know != KNOW_PRESENT)
 		return false;
 	for (uint32_t i = 0; i < pt->n_isr; i++)
 		if (can_lead(cl, pt, pt->isr[i]))
@@ -131,7 +138,8 @@ static void see_no_election(const struct problem_scan *scan, const struct stuck 
 	struct sighting si = SIGHTING(PROBLEM_NO_ELECTION);
 	struct strbuf sb;
 
-	si.place = "/controller"; /* one finding, whatever partitions there are */
+	si.place = cluster_is_polled(scan->cl) ? "controller" : "/controller"; /* one finding, whatever partitions there are */
+	si.advice = cluster_is_polled(scan->cl) ? &no_election_advice : NULL;
 	si.since = st->partition->offline_since.at;
 	si.since_exact = st->partition->offline_since.exact;
 	strbuf_init(&sb);
@@ -145,14 +153,15 @@ void scan_elections(const struct problem_scan *scan)
 	const struct cluster *cl = scan->cl;
 	struct stuck st;
 
-	if (!problems_zk_says(cl, &cl->controller_fact) || cluster_in_migration(cl) || cluster_brokers_up(cl) == 0)
+	/* Without ZooKeeper, a missing controller makes the data stale, so nothing is scanned. */
+	if (!problems_owner_says(cl, &cl->controller_fact) || cluster_in_migration(cl) || cluster_brokers_up(cl) == 0)
 		return;
 	if (cl->controller_fact.know == KNOW_ABSENT) {
 		see_none(scan);
 		return;
 	}
 	st = stuck_of(cl);
-	if (cluster_broker_alive(cl, cl->controller.broker) == KNOW_ABSENT || (st.n > 0 && cluster_controller_is_denied(cl)))
+	if (!cluster_is_polled(cl) && (cluster_broker_alive(cl, cl->controller.broker) == KNOW_ABSENT || (st.n > 0 && cluster_controller_is_denied(cl))))
 		see_idle(scan, &st);
 	else if (st.n > 0)
 		see_no_election(scan, &st);

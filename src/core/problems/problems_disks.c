@@ -59,11 +59,20 @@ static const struct problem_advice other_records_advice = {
 	NULL, false,
 };
 
+static const struct problem_advice unassigned_advice = {
+	"The replica stays on the disk. The assigned replicas may not have its records.",
+	"The replica is left from a move or from an earlier topic of this name. Without ZooKeeper, kafops can't tell which. Delete nothing before you know "
+	"where it comes from. If you are sure that you don't need the records, " MOVE_AWAY,
+	NULL, false,
+};
+
 static const struct problem_advice *orphan_advice(const struct cluster *cl, int32_t broker, const struct disk_replica *dr, const struct topic *tp,
 	const struct partition *pt)
 {
 	if (pt != NULL && (pt->flags & PT_OFFLINE))
 		return &only_copy_advice;
+	if (cluster_is_polled(cl))
+		return &unassigned_advice;
 	if (problems_was_deleted(cl, dr->topic))
 		return &deleted_advice;
 	if (pt == NULL)
@@ -79,6 +88,7 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
 	const struct partition *pt = topic_partition_find(tp, dr->partition);
 	struct sighting si = SIGHTING(tp != NULL ? PROBLEM_ORPHAN_ADOPTED : PROBLEM_ORPHAN_REPLICA);
+	const char *owner = cluster_is_polled(scan->cl) ? "Metadata" : "ZooKeeper";
 	char size[UNITS_TEXT_MAX], has[IDS_TEXT_MAX];
 
 	si.topic = dr->topic;
@@ -93,9 +103,9 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 	if (tp == NULL)
 		problems_see(scan->tr, &si, "The broker has %s of this partition on its disk, but the topic doesn't exist in ZooKeeper.", size);
 	else if (pt == NULL)
-		problems_see(scan->tr, &si, "The broker has %s of this partition on its disk, but the topic has no such partition in ZooKeeper.", size);
+		problems_see(scan->tr, &si, "The broker has %s of this partition on its disk, but the topic has no such partition in %s.", size, owner);
 	else
-		problems_see(scan->tr, &si, "The broker has %s of this partition on its disk, but ZooKeeper assigns it to %s.", size, problems_ids(has, pt->ids, pt->n_replicas));
+		problems_see(scan->tr, &si, "The broker has %s of this partition on its disk, but %s assigns it to %s.", size, owner, problems_ids(has, pt->ids, pt->n_replicas));
 }
 
 /* ---- a broker under a new id ----------------------------------------------------------------------------------- */
@@ -252,7 +262,7 @@ static void count_missed(const struct cluster *cl, const struct broker *br, uint
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		const struct topic *tp = cl->topics[i];
 
-		if (tp->deleting || !problems_zk_says(cl, &tp->node))
+		if (tp->deleting || !problems_owner_says(cl, &tp->node))
 			continue;
 		for (size_t j = 0; j < tp->n_parts; j++) {
 			const struct partition *pt = &tp->parts[j];
@@ -290,6 +300,14 @@ static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
 	}
 }
 
+static const struct problem_advice refused_advice = {
+	"The replica copies nothing. If it is the leader, producers and consumers can't use the partition.",
+	"Compare the topic's id with the file partition.metadata of each replica. If only this replica differs, it is of a deleted topic: stop its "
+	"broker while the other replicas are in sync, move the directory out of the log dir, and start the broker. If all replicas agree on another id, "
+	"the topic's node in ZooKeeper needs a repair: ask the operator of ZooKeeper. If no id differs, see state-change.log of the broker.",
+	NULL, false,
+};
+
 static void scan_refused(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr)
 {
 	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
@@ -303,6 +321,7 @@ static void scan_refused(const struct problem_scan *scan, const struct broker *b
 	si.broker = br->id;
 	si.is_harmless = pt->leader != br->id;
 	si.key = si.is_harmless ? NULL : "leader";
+	si.advice = cluster_is_polled(scan->cl) ? &refused_advice : NULL;
 	if (br->disks_fact.know == KNOW_PRESENT)
 		si.answer = br->disks_fact.seen;
 	problems_see(scan->tr, &si, "The %s has the replica in %s, but doesn't use it (offset lag -1). Its topic id probably differs from the one in ZooKeeper.",

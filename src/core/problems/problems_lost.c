@@ -145,8 +145,11 @@ static char *describe_loss(const struct lost *ls)
 static char *find_loss(const struct cluster *cl, int min_polls)
 {
 	char *text = NULL;
-	struct lost ls = { .names = map_new() };
+	struct lost ls = { 0 };
 
+	if (cluster_is_polled(cl)) /* Metadata omits topics, and has no times that would explain an orphan */
+		return NULL;
+	ls.names = map_new();
 	strbuf_init(&ls.first);
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->disks != NULL && disks_have_orphans(cl->brokers[i]->disks))

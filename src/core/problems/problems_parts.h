@@ -168,6 +168,8 @@ int64_t problems_assigned_bytes(const struct cluster *cl, const struct topic *tp
 
 /* ZooKeeper says it, over the connection of now. */
 bool problems_zk_says(const struct cluster *cl, const struct fact *fact);
+/* The same, or without ZooKeeper: the brokers report it. */
+bool problems_owner_says(const struct cluster *cl, const struct fact *fact);
 /* The broker was registered within the last minute: what it says may be older than its start. */
 bool problems_just_started(const struct problem_scan *scan, int32_t broker);
 /* Adds the entry that moves a partition to these replicas. False: the name can't stand in a command. */

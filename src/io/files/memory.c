@@ -36,7 +36,7 @@ struct memory {
 
 /* ---- where ---------------------------------------------------------------------------------- */
 
-struct memory *memory_open(const char *cluster_id, struct err *err)
+static struct memory *open_named(const char *cluster_id, const char *suffix, struct err *err)
 {
 	struct memory *me = mem_zalloc(sizeof(*me));
 	struct strbuf id;
@@ -47,7 +47,7 @@ struct memory *memory_open(const char *cluster_id, struct err *err)
 	strbuf_init(&id);
 	state_dir_put_id(&id, cluster_id);
 	ok = state_dir_path(me->folder, sizeof(me->folder), "memory", err);
-	if (ok && (id.len == 0 || id.len > ID_MAX || !str_printf(me->path, sizeof(me->path), "%s/%s.json", me->folder, id.s) ||
+	if (ok && (id.len == 0 || id.len > ID_MAX || !str_printf(me->path, sizeof(me->path), "%s/%s%s.json", me->folder, id.s, suffix) ||
 		   !str_printf(me->lock_path, sizeof(me->lock_path), "%s.lock", me->path) ||
 		   !str_printf(me->new_path, sizeof(me->new_path), "%s.new", me->path)))
 		ok = err_set(err, ERR_USAGE, "the cluster id can't be used as a file name");
@@ -55,6 +55,16 @@ struct memory *memory_open(const char *cluster_id, struct err *err)
 	if (!ok)
 		memory_close(&me);
 	return me;
+}
+
+struct memory *memory_open(const char *cluster_id, struct err *err)
+{
+	return open_named(cluster_id, "", err);
+}
+
+struct memory *memory_open_requests(const char *cluster_id, struct err *err)
+{
+	return open_named(cluster_id, ".requests", err);
 }
 
 const char *memory_path(const struct memory *me)
@@ -205,7 +215,7 @@ static bool put_file(const struct memory *me, const struct strbuf *text, struct 
 static struct deletion_history *same_of(const struct history_list *l, const struct deletion_history *wi)
 {
 	for (size_t i = 0; i < l->n; i++)
-		if (l->v[i]->czxid == wi->czxid && strcmp(l->v[i]->topic, wi->topic) == 0)
+		if (history_key(l->v[i]) == history_key(wi) && strcmp(l->v[i]->topic, wi->topic) == 0)
 			return l->v[i];
 	return NULL;
 }
@@ -213,7 +223,7 @@ static struct deletion_history *same_of(const struct history_list *l, const stru
 /* A deletion goes by its topic's identity: without one (the node was not read yet, or there is none) nobody could join it later. */
 static bool is_to_keep(const struct deletion_history *wi)
 {
-	return history_is_live(wi) && wi->czxid != 0;
+	return history_is_live(wi) && history_key(wi) != 0;
 }
 
 /* What others saw comes to ours, and their own ones; what ended goes. */

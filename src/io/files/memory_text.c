@@ -8,11 +8,13 @@
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/change/record.h"
 #include "core/cluster/event.h"
 #include "core/cluster/history.h"
 #include "base64.h"
 
-enum { MEMORY_VERSION = 1, WORDS = 5 };
+/* Version 2 adds `request`. A file without one is written as version 1. */
+enum { MEMORY_VERSION = 2, WORDS = 5 };
 
 static const char *const trigger_words[WORDS] = {
 	[HISTORY_MARKED] = "marked", [HISTORY_BROKER_STARTED] = "broker started", [HISTORY_CONTROLLER] = "controller elected",
@@ -92,6 +94,23 @@ static void put_controller(json_t *obj, const struct deletion_history *wi)
 	json_put(obj, "controller", word);
 }
 
+static void put_request(json_t *obj, const struct history_request *rq)
+{
+	char id[RECORD_ID_MAX];
+	json_t *request;
+
+	if (rq->id == 0)
+		return;
+	request = json_object();
+	json_put(request, "journal_id", json_text(record_id_text(id, rq->id)));
+	if (rq->topic.topic_id[0] != '\0')
+		json_put(request, "topic_id", json_text(rq->topic.topic_id));
+	put_number(request, "answered", rq->answered.ms, 0);
+	put_true(request, "accepted", rq->is_accepted);
+	put_true(request, "unlisted", rq->was_unlisted);
+	json_put(obj, "request", request);
+}
+
 static json_t *history_object(const struct deletion_history *wi)
 {
 	json_t *obj = json_object(), *replicas = json_array(), *attempts = json_array();
@@ -104,6 +123,7 @@ static json_t *history_object(const struct deletion_history *wi)
 	put_true(obj, "came", wi->came);
 	put_number(obj, "children", wi->n_children, -1);
 	put_number(obj, "epoch_first", wi->epoch_first, -1);
+	put_request(obj, &wi->request);
 	put_controller(obj, wi);
 	put_number(obj, "pass_seen", wi->pass_seen.ms, 0);
 	put_true(obj, "was_alive", wi->was_alive);
@@ -135,12 +155,15 @@ void memory_text(struct strbuf *out, const char *cluster_id, const struct histor
 	const struct deletion_history **order = mem_array(l->n + 1, sizeof(*order));
 	json_t *id = json_text(cluster_id);
 	const char *before = "\n";
+	int version = 1;
 
-	for (size_t i = 0; i < l->n; i++)
+	for (size_t i = 0; i < l->n; i++) {
 		order[i] = l->v[i];
+		version = l->v[i]->request.id != 0 ? MEMORY_VERSION : version;
+	}
 	if (l->n > 1)
 		qsort(order, l->n, sizeof(*order), newest_first);
-	strbuf_printf(out, "{\"kafops_memory\":%d,\"cluster\":", MEMORY_VERSION);
+	strbuf_printf(out, "{\"kafops_memory\":%d,\"cluster\":", version);
 	json_write(out, id);
 	strbuf_put(out, ",\"deletions\":[");
 	for (size_t i = 0; i < l->n; i++) {
@@ -305,6 +328,29 @@ static bool read_controller(const json_t *obj, struct deletion_history *wi, stru
 	return true;
 }
 
+static bool read_request(const json_t *obj, struct deletion_history *wi, struct err *err)
+{
+	struct history_request *rq = &wi->request;
+	json_t *request = NULL;
+	char *topic_id = NULL;
+	const char *id;
+
+	if (!json_opt_obj(obj, "request", &request, err))
+		return false;
+	if (request == NULL)
+		return true;
+	if (!json_need_str(request, "journal_id", &id, err) || !get_time(request, "answered", &rq->answered, err) ||
+	    !get_name(request, "topic_id", TOPIC_ID_LENGTH, &topic_id, err))
+		return err_wrap(err, "request");
+	str_printf(rq->topic.topic_id, sizeof(rq->topic.topic_id), "%s", topic_id != NULL ? topic_id : "");
+	mem_free(&topic_id);
+	rq->is_accepted = is_true(request, "accepted");
+	rq->was_unlisted = is_true(request, "unlisted");
+	if (!record_id_parse(id, &rq->id) || rq->id == 0 || wi->marked.ms == 0 || wi->czxid != 0 || wi->end != HISTORY_OPEN)
+		return err_set(err, ERR_FORMAT, "request: needs journal_id and marked, and no czxid or marker_gone");
+	return true;
+}
+
 static bool read_fields(const json_t *obj, struct deletion_history *wi, struct err *err)
 {
 	json_t *replicas = NULL, *attempts = NULL;
@@ -326,7 +372,7 @@ static bool read_fields(const json_t *obj, struct deletion_history *wi, struct e
 	wi->end = is_true(obj, "marker_gone") ? HISTORY_MARKER_GONE : HISTORY_OPEN;
 	if ((wi->end == HISTORY_OPEN) != (wi->ended.ms == 0))
 		return err_set(err, ERR_FORMAT, "ended: does not go with marker_gone");
-	return (replicas == NULL || read_replicas(replicas, wi, err)) && (attempts == NULL || read_attempts(attempts, wi, err));
+	return read_request(obj, wi, err) && (replicas == NULL || read_replicas(replicas, wi, err)) && (attempts == NULL || read_attempts(attempts, wi, err));
 }
 
 static struct deletion_history *read_history(const json_t *obj, struct err *err)

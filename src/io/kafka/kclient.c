@@ -188,7 +188,7 @@ static unsigned polls_of(const struct kclient_options *opt)
 
 		if (!(opt->asks & (1u << k | type->asked_with)) ||
 			(type->is_only_alone && !opt->is_alone) ||
-			(type->needs_operate && !opt->may_write))
+			(type->needs_operate && !opt->may_write && !opt->may_validate))
 			continue;
 		/* Metadata names the controller. */
 		polls |= 1u << k |

@@ -99,7 +99,8 @@ void kasks_settle(struct kclient *kc)
 	char why[ERR_TEXT_MAX];
 
 	if ((kc->opt.awaits_brokers && !kc->needs.has_brokers) ||
-		(kc->opt.awaits_subjects && kc->opt.once && !kc->needs.has_subjects))
+		(kc->opt.awaits_subjects && kc->opt.once && !kc->needs.has_subjects &&
+			(kc->opt.awaits_brokers || kc->has_metadata)))
 		return;
 	kasks_give_up(kc, NULL, schedule_give_up(kc->polls));
 	if (!schedule_is_first_over(kc->polls)) {

@@ -235,7 +235,7 @@ bool kconn_choose(const struct kconn *kc, enum wire_api api, int16_t *version, s
 
 struct wire_writer *kconn_begin(struct kconn *kc, enum wire_api api, int16_t version)
 {
-	assert(kc->versions != NULL && (kc->may_write || wire_api_get(api)->effect == WIRE_READS));
+	assert(kc->versions != NULL && (kc->may_write || wire_api_get(api)->effect != WIRE_WRITES));
 	return kconn_begin_own(kc, api, version);
 }
 

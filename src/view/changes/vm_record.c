@@ -9,6 +9,7 @@
 #include "core/cluster/cluster.h"
 #include "core/change/command.h"
 #include "core/cluster/outcome.h"
+#include "core/deletion/deletion.h"
 #include "view/changes/finding_text.h"
 #include "view/list/page.h"
 
@@ -49,7 +50,7 @@ static void push_head(struct view *vm, const struct record *re)
 					  who->ssh_client != NULL ? ", from " : "", who->ssh_client != NULL ? who->ssh_client : "",
 					  who->tty != NULL ? ", on " : "", who->tty != NULL ? who->tty : ""));
 	push_text(vm, "By", arena_printf(vm->page.text, "%s, process %lld, %s", or_unknown(who->version), (long long)who->pid, or_unknown(re->mode)));
-	push_text(vm, "Cluster", arena_printf(vm->page.text, "%s, by %s", or_unknown(re->cluster_id), or_unknown(re->zookeeper)));
+	push_text(vm, "Cluster", arena_printf(vm->page.text, "%s, by %s", or_unknown(re->cluster_id), re->zookeeper != NULL ? or_unknown(re->zookeeper) : "its brokers"));
 	push_text(vm, "Command", arena_printf(vm->page.text, "%s, danger level %d of 3", or_unknown(re->command), re->danger));
 	push_text(vm, "Effect", re->effect);
 	push_text(vm, "Pattern", re->pattern);
@@ -103,6 +104,28 @@ static void push_findings(struct view *vm, const struct record *re)
 
 /* ---- what came of it -------------------------------------------------------------------------------- */
 
+/* The deletion that this record requested without ZooKeeper, or NULL. */
+static const struct deletion *requested_by(const struct view *vm, const struct record *re, const struct record_item *it)
+{
+	const struct deletion *de = vm->world->deletions != NULL ? deletions_find(vm->world->deletions, it->topic) : NULL;
+
+	return de != NULL && de->request_id == re->id ? de : NULL;
+}
+
+/* Metadata omits queued topics, so only a deletion that kafops follows shows more. */
+static const char *now_by_brokers(const struct view *vm, const struct deletion *de, const struct topic *tp)
+{
+	if (de != NULL && de->state == DELETION_DONE)
+		return "now deleted";
+	if (de != NULL && de->state == DELETION_RECREATED)
+		return de->certainty == CERTAINTY_CERTAIN ? "now deleted; a new topic has this name" : "now probably deleted; a topic with this name is listed";
+	if (tp != NULL)
+		return "now: a topic with this name is listed";
+	if (de != NULL && !deletion_state_is_end(de->state))
+		return arena_printf(vm->page.text, "now: not deleted yet%s%s", *de->why ? ", " : "", de->why);
+	return "now: not listed, so deleted, still queued or hidden from this login";
+}
+
 /* What the cluster says of a topic whose outcome is not known; NULL: nothing can be said. */
 static const char *now_of(const struct view *vm, const struct record *re, const struct record_item *it)
 {
@@ -112,6 +135,8 @@ static const char *now_of(const struct view *vm, const struct record *re, const 
 	if (re->cluster_id == NULL || cl->cluster_id == NULL || strcmp(re->cluster_id, cl->cluster_id) != 0 || cluster_is_stale(cl) || !record_ops(re)->deletes_topics)
 		return NULL;
 	tp = cluster_topic_find(cl, it->topic);
+	if (cluster_is_polled(cl))
+		return now_by_brokers(vm, requested_by(vm, re, it), tp);
 	if (tp == NULL)
 		return "now: the topic no longer exists";
 	if (topic_replaces(tp, &it->identity))
@@ -125,6 +150,8 @@ static const char *gone_of(const struct view *vm, const struct record *re, const
 	const struct cluster *cl = vm->cl;
 	const struct topic *tp;
 
+	if (cluster_is_polled(cl))
+		return now_of(vm, re, it);
 	if (now_of(vm, re, it) == NULL || !cluster_lists_all_topics(cl))
 		return NULL;
 	tp = cluster_topic_find(cl, it->topic);

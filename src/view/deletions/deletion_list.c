@@ -416,7 +416,8 @@ static void title(struct view *view)
 		view_title(view, "%s shown; ", view_shown(view));
 	strbuf_init(&states);
 	deletion_put_counts(&states, ": ", view->world->deletions);
-	view_title(view, "%s queued%s", view_counted(view, queued, "topic"), states.s);
+	view_title(view, "%s %s%s", view_counted(view, queued, "topic"),
+		cluster_is_polled(view->cl) ? "queued by kafops" : "queued", states.s);
 	strbuf_fini(&states);
 	if (replicas > 0)
 		view_title(view, "; %s of %s replicas left", view_count(view, replicas - done),
@@ -433,13 +434,18 @@ static void title(struct view *view)
 
 static void describe(struct view *view)
 {
-	const struct cluster *cl = view->cl;
+	const char *why;
+	enum know queue = cluster_deletion_queue(view->cl, &why);
 
 	title(view);
-	if (cl->zk.markers_fact.know == KNOW_UNREADABLE)
-		view_empty(
-			view, "Can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
-	else if (cl->zk.markers_fact.know == KNOW_UNKNOWN)
+	if (cluster_is_polled(view->cl)) {
+		view_line(view, CELL_DIM,
+			"Only deletions that kafops requested on this host. Others need "
+			"ZooKeeper.");
+		view_empty(view, "None. Other deletions are unknown");
+	} else if (queue == KNOW_UNREADABLE)
+		view_empty(view, "Can't read /admin/delete_topics: %s", why);
+	else if (queue == KNOW_UNKNOWN)
 		view_empty(view, "Reading the queued deletions");
 	else
 		view_empty(view, "No topic is queued for deletion");

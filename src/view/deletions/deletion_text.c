@@ -61,7 +61,7 @@ static const char *end_text(const struct deletion *dl, wall_ms now, struct arena
 
 const char *deletion_why_text(const struct deletion *dl, wall_ms now, struct arena *ar)
 {
-	if (deletion_state_is_end(dl->state))
+	if (deletion_state_is_end(dl->state) && dl->request_id == 0)
 		return end_text(dl, now, ar);
 	return dl->why ? dl->why : "";
 }

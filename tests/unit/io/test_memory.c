@@ -370,6 +370,7 @@ static void values_that_can_not_be_are_errors(void **state)
 		"{\"kafops_memory\":1,\"cluster\":\"c\",\"deletions\":{}}",
 		"{\"kafops_memory\":1,\"cluster\":\"c\",\"deletions\":[1]}",
 		"{\"kafops_memory\":1,\"cluster\":\"c\",\"deletions\":[{}]}",
+		"{\"kafops_memory\":2,\"cluster\":\"c\",\"deletions\":[{\"topic\":\"a\",\"request\":{\"journal_id\":\"x\"}}]}",
 		"{\"kafops_memory\":1,\"cluster\":\"c\",\"deletions\":[{\"topic\":\"\"}]}",
 		"{\"kafops_memory\":1,\"cluster\":\"c\",\"deletions\":[{\"topic64\":\"!!\"}]}",
 		"{\"kafops_memory\":1,\"cluster\":\"c\",\"deletions\":[{\"topic\":\"a\",\"czxid\":-4}]}",
@@ -423,9 +424,33 @@ static void a_bad_file_is_set_aside_and_said(void **state)
 	memory_close(&me);
 }
 
+static void a_request_comes_back_from_a_file_of_its_own(void **state)
+{
+	struct memory *me = memory_open_requests("asked", NULL);
+	struct deletion_history *wi = deletion("a", 0);
+	struct history_list l = { NULL, 0 };
+	struct err err = { 0 };
+
+	wi->marked.ms = 1000;
+	wi->request = (struct history_request){ .id = 7, .topic = { .topic_id = "mQ4vT1xNSdWkR7c2LhB9eA", .serial = 4 }, .is_accepted = true, .queue = QUEUE_QUEUED };
+	write_well(me, &wi, 1);
+	assert_int_equal(read_back("asked").n, 0);
+	assert_true(memory_read(me, keep, &l, &err));
+	assert_int_equal(l.n, 1);
+	assert_int_equal(l.v[0]->n_replicas, 2);
+	assert_int_equal(l.v[0]->request.id, 7);
+	assert_string_equal(l.v[0]->request.topic.topic_id, wi->request.topic.topic_id);
+	assert_true(l.v[0]->request.is_accepted);
+	assert_int_equal(l.v[0]->request.topic.serial, 0);
+	assert_int_equal(l.v[0]->request.queue, QUEUE_UNKNOWN);
+	history_list_fini(&l);
+	history_free(&wi);
+	memory_close(&me);
+}
+
 static void a_file_of_a_newer_version_is_left_alone(void **state)
 {
-	static const char newer[] = "{\"kafops_memory\":2,\"cluster\":\"newer\",\"things\":[]}";
+	static const char newer[] = "{\"kafops_memory\":3,\"cluster\":\"newer\",\"things\":[]}";
 	struct memory *me = open_of("newer");
 	struct deletion_history *wi = deletion("a", 1);
 	struct history_list l = { NULL, 0 };
@@ -578,6 +603,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_file_cut_anywhere_is_an_error_and_no_more),
 		cmocka_unit_test(values_that_can_not_be_are_errors),
 		cmocka_unit_test(a_bad_file_is_set_aside_and_said),
+		cmocka_unit_test(a_request_comes_back_from_a_file_of_its_own),
 		cmocka_unit_test(a_file_of_a_newer_version_is_left_alone),
 		cmocka_unit_test(an_id_from_outside_leads_nowhere_else),
 		cmocka_unit_test(a_full_disk_is_told_once_and_the_old_file_stays),

@@ -124,7 +124,7 @@ static void deleting_topics_is_all_that_changes_a_cluster(void **unused)
 {
 	for (int api = 0; api < WIRE_APIS; api++)
 		assert_int_equal(wire_api_get((enum wire_api)api)->effect, api == WIRE_DELETE_TOPICS || api == WIRE_ELECT_LEADERS || api == WIRE_ALTER_CONFIGS ||
-			api == WIRE_ALTER_LOG_DIRS || api == WIRE_ALTER_REASSIGNMENTS ? WIRE_WRITES : WIRE_READS);
+			api == WIRE_ALTER_LOG_DIRS || api == WIRE_ALTER_REASSIGNMENTS ? WIRE_WRITES : api == WIRE_CREATE_PARTITIONS ? WIRE_VALIDATES : WIRE_READS);
 }
 
 UNIT_MAIN()

@@ -29,6 +29,7 @@
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
+#include "wire/validate.h"
 #include "wire/versions.h"
 #include "tests/lib/change.h"
 #include "tests/lib/unit.h"
@@ -226,6 +227,9 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		wire_reassign_encode_list(wr, v->version, 60000, topics, 2);
+		break;
+	case WIRE_CREATE_PARTITIONS:
+		wire_validate_encode(wr, (const char *const[]){ "orders", "t" }, 2, 30000);
 		break;
 	case WIRE_APIS:
 		break;

@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Follows the deletions that kafops requested without ZooKeeper. A deletion that waits for a dead
+ * broker has left Metadata and the log dirs of the other brokers, like one that is done. So it ends
+ * only when each broker that had a replica reports it as gone, or the controller says that it is
+ * done.
+ */
+#include "base/str.h"
+#include "core/cluster/outcome.h"
+#include "model_priv.h"
+
+/* Another broker than the controller may list a queued topic for this long. */
+enum { METADATA_LAG_MS = 10000 };
+/* A request can wait unread in a paused broker for this long. */
+enum { REQUEST_WAITS_MS = 600000 };
+
+static bool is_open_request(const struct deletion_history *hist)
+{
+	return hist != NULL && hist->request.id != 0 && hist->end == HISTORY_OPEN;
+}
+
+/* A serial means nothing to another process. */
+static bool has_other_id(const struct deletion_history *hist, const struct topic *tp)
+{
+	return hist->request.topic.topic_id[0] && tp->identity.topic_id[0] &&
+		topic_replaces(tp, &hist->request.topic);
+}
+
+/* ---- requests and answers ---- */
+
+static struct deletion_history *begin(struct model *md, const struct topic *tp, uint64_t id)
+{
+	struct deletion_history *hist = history_new(tp->name, 0);
+
+	hist->request = (struct history_request){ .id = id, .topic = tp->identity };
+	hist->marked = hist->first_seen = hist->changed = md->seen;
+	hist->came = true;
+	if (!model_history_add(md, hist))
+		return NULL;
+	model_observe_assignment(md, hist, tp);
+	return hist;
+}
+
+void model_request_deletion(struct model *md, const char *topic, uint64_t id, wall_ms now)
+{
+	const struct topic *tp = cluster_topic_find(&md->cl, topic);
+	struct deletion_history *hist = model_history_live(md, topic);
+
+	if (!cluster_is_polled(&md->cl) || tp == NULL)
+		return;
+	md->seen = now;
+	if (hist != NULL && hist->request.was_unlisted) {
+		model_history_end(md, hist,
+			topic_is(tp, &hist->request.topic) ? HISTORY_NOT_DELETED
+							   : HISTORY_RECREATED);
+		hist = NULL;
+	}
+	if (hist == NULL && (hist = begin(md, tp, id)) == NULL)
+		return;
+	hist->request.id = id;
+	hist->request.topic = tp->identity;
+	hist->request.answered = (wall_ms){ 0 };
+	model_observe_assignment(md, hist, tp);
+	model_history_attempt(md, hist, HISTORY_MARKED, BROKER_NONE, now);
+}
+
+static bool is_first_request(const struct deletion_history *hist)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < hist->n_attempts; i++)
+		n += hist->attempts[i].trigger == HISTORY_MARKED;
+	return n <= 1;
+}
+
+void model_request_outcome(struct model *md, struct event *ev)
+{
+	const struct outcome *oc = ev->u.outcome;
+
+	for (const struct outcome_item *it = oc->items; it < oc->items + oc->n; it++) {
+		struct deletion_history *hist = it->name ? model_history_live(md, it->name) : NULL;
+
+		if (!is_open_request(hist) || hist->request.id != oc->id)
+			continue;
+		hist->request.answered = md->seen;
+		hist->request.is_accepted |= it->code == OUTCOME_DONE;
+		/* Without an error, the controller answers after the topic has left its Metadata.
+		 */
+		hist->request.was_unlisted |= it->code == OUTCOME_DONE && it->kafka_error == 0;
+		model_history_touch(md, hist);
+		/* An earlier request with an unknown outcome may still be executed. */
+		if (it->code == OUTCOME_REFUSED && is_first_request(hist)) {
+			hist->request.refusal = it->kafka_error;
+			hist->request.was_unlisted = false;
+			model_history_end(md, hist, HISTORY_NOT_DELETED);
+		}
+	}
+}
+
+static void set_queue(struct model *md, struct deletion_history *hist, enum queue_state state)
+{
+	if (hist->request.queue == state)
+		return;
+	hist->request.queue = (uint8_t)state;
+	hist->request.queue_since = md->seen;
+	model_history_touch(md, hist);
+}
+
+void model_deletion_queue(struct model *md, struct event *ev)
+{
+	const struct queue_answer *answer = &ev->u.queue;
+
+	for (size_t i = 0; ev->know != KNOW_PRESENT && i < md->cl.n_histories; i++)
+		if (is_open_request(md->cl.histories[i]))
+			set_queue(md, md->cl.histories[i], QUEUE_FORBIDDEN);
+	for (size_t i = 0; ev->know == KNOW_PRESENT && i < answer->n; i++) {
+		struct deletion_history *hist = model_history_live(md, answer->v[i].topic);
+
+		/* An answer to an older question may be about an earlier topic of this name. */
+		if (is_open_request(hist) && md->seen.ms - answer->round_trip >= hist->marked.ms)
+			set_queue(md, hist, answer->v[i].state);
+	}
+}
+
+/* ---- the end ---- */
+
+static bool is_down(const struct cluster *cl, int32_t broker)
+{
+	return cluster_broker_alive(cl, broker) == KNOW_ABSENT;
+}
+
+/* The broker can report its log dirs, and wasn't asked for them after `since`. */
+static bool will_report(const struct cluster *cl, int32_t broker, wall_ms since)
+{
+	const struct broker *br = cluster_broker_find(cl, broker);
+
+	if (br == NULL || !br->up || br->disks_fact.know == KNOW_UNREADABLE ||
+		cluster_broker_is_silent(cl, br))
+		return false;
+	return br->disks == NULL || br->disks_seen.ms - br->disks->round_trip < since.ms;
+}
+
+static bool is_deleted(const struct cluster *cl, const struct deletion_history *hist)
+{
+	const struct history_request *rq = &hist->request;
+
+	if (rq->queue == QUEUE_QUEUED || rq->queue == QUEUE_EXISTS)
+		return false;
+	for (size_t i = 0; i < hist->n_replicas; i++)
+		if (hist->replicas[i].gone.ms == 0 &&
+			(rq->queue != QUEUE_GONE ||
+				will_report(cl, hist->replicas[i].broker, rq->queue_since)))
+			return false;
+	return hist->n_replicas > 0 || rq->queue == QUEUE_GONE;
+}
+
+static bool waits_for_broker(const struct cluster *cl, const struct deletion_history *hist)
+{
+	for (size_t i = 0; i < hist->n_replicas; i++)
+		if (hist->replicas[i].gone.ms == 0 && is_down(cl, hist->replicas[i].broker))
+			return true;
+	return false;
+}
+
+/* The topic had left Metadata, and the answer that lists its name is newer than that. */
+static bool is_listed_again(
+	const struct model *md, const struct deletion_history *hist, const struct topic *tp)
+{
+	const struct cluster *cl = &md->cl;
+
+	if (!hist->request.was_unlisted || tp->identity.serial == hist->request.topic.serial)
+		return false;
+	return cl->metadata_from == cl->controller.broker ||
+		md->seen.ms - hist->marked.ms >= METADATA_LAG_MS;
+}
+
+static enum history_end end_while_listed(
+	const struct model *md, const struct deletion_history *hist, const struct topic *tp)
+{
+	const struct history_request *rq = &hist->request;
+	bool exists = rq->queue == QUEUE_EXISTS;
+	wall_ms last = wall_latest(hist->marked, rq->answered);
+
+	if (has_other_id(hist, tp))
+		return HISTORY_RECREATED;
+	if (rq->queue == QUEUE_QUEUED)
+		return HISTORY_OPEN;
+	if (is_listed_again(md, hist, tp) && topic_is(tp, &rq->topic))
+		return exists ? HISTORY_NOT_DELETED : HISTORY_OPEN;
+	if (is_listed_again(md, hist, tp))
+		return exists || !waits_for_broker(&md->cl, hist) ? HISTORY_RECREATED
+								  : HISTORY_OPEN;
+	if (md->seen.ms - last.ms >= REQUEST_WAITS_MS && (exists || !rq->is_accepted))
+		return HISTORY_NOT_DELETED;
+	return HISTORY_OPEN;
+}
+
+static void settle(struct model *md, struct deletion_history *hist)
+{
+	const struct topic *tp = cluster_topic_find(&md->cl, hist->topic);
+	enum history_end end = HISTORY_OPEN;
+
+	if (tp == NULL && !hist->request.was_unlisted) {
+		hist->request.was_unlisted = true;
+		model_history_moved(md, hist);
+	}
+	if (tp != NULL)
+		end = end_while_listed(md, hist, tp);
+	else if (is_deleted(&md->cl, hist))
+		end = HISTORY_GONE;
+	if (end != HISTORY_OPEN)
+		model_history_end(md, hist, end);
+}
+
+void model_requests_settle(struct model *md)
+{
+	struct cluster *cl = &md->cl;
+
+	if (!cluster_is_polled(cl) || cl->topics_fact.know != KNOW_PRESENT)
+		return;
+	for (size_t i = 0; i < cl->n_histories; i++) {
+		struct deletion_history *hist = cl->histories[i];
+
+		if (!is_open_request(hist))
+			continue;
+		/* Another process has deleted a later topic of this name. */
+		if (i + 1 < cl->n_histories && str_same(cl->histories[i + 1]->topic, hist->topic) &&
+			cl->histories[i + 1]->request.was_unlisted)
+			model_history_end(md, hist,
+				hist->request.was_unlisted ? HISTORY_RECREATED
+							   : HISTORY_NOT_DELETED);
+		else
+			settle(md, hist);
+	}
+}

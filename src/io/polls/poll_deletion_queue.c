@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The poll that asks the controller whether deleted topics are still queued. */
+#include "base/mem.h"
+#include "core/cluster/history.h"
+#include "io/polls/poll.h"
+#include "wire/code.h"
+#include "wire/validate.h"
+
+enum {
+	UNKNOWN_TOPIC_OR_PARTITION = 3,
+	INVALID_TOPIC_EXCEPTION = 17,
+	INVALID_PARTITIONS = 37,
+	REASSIGNMENT_IN_PROGRESS = 60,
+};
+
+static void encode(struct wire_writer *wr, const struct poll_request *request)
+{
+	wire_validate_encode(wr, request->topics, request->n, (int32_t)request->timeout);
+}
+
+static enum queue_state state_of(int16_t error)
+{
+	switch (error) {
+	case WIRE_NO_ERROR:
+	case INVALID_PARTITIONS:
+	case REASSIGNMENT_IN_PROGRESS:
+		return QUEUE_EXISTS;
+	case INVALID_TOPIC_EXCEPTION:
+		return QUEUE_QUEUED;
+	case UNKNOWN_TOPIC_OR_PARTITION:
+		return QUEUE_GONE;
+	default:
+		return wire_code_act(error) == WIRE_ACT_FORBIDDEN ? QUEUE_FORBIDDEN : QUEUE_UNKNOWN;
+	}
+}
+
+static struct event *decode(
+	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct wire_validation body;
+	struct queue_answer *queue;
+	struct event *ev;
+
+	if (!wire_validate_decode(answer->rd, answer->version, scratch, &body, err))
+		return NULL;
+	if (body.n > 0 && wire_code_act(body.v[0].error) == WIRE_ACT_CONTROLLER)
+		return poll_error(answer, body.v[0].error, body.v[0].message, err);
+	ev = poll_event(answer, NULL);
+	queue = &ev->u.queue;
+	queue->round_trip = answer->round_trip;
+	queue->v = mem_array(body.n + 1, sizeof(*queue->v));
+	for (; queue->n < body.n; queue->n++)
+		queue->v[queue->n] = (struct queue_entry){ mem_strdup(body.v[queue->n].topic),
+			(uint8_t)state_of(body.v[queue->n].error) };
+	return ev;
+}
+
+const struct poll_type poll_deletion_queue = {
+	.api = WIRE_CREATE_PARTITIONS,
+	.target = POLL_TO_CONTROLLER,
+	.when = POLL_SWEEP,
+	.pace = { .every = 5000, .hot = 500 },
+	.is_only_alone = true,
+	.needs_operate = true,
+	.needs_zookeeper = true,
+	.asked_with = ASK_METADATA,
+	.is_optional = true,
+	.throttles_since = 1,
+	.forbidden = "no permission for CreatePartitions (needs ALTER on the topic)",
+	.encode = encode,
+	.decode = decode,
+};
