@@ -21,6 +21,8 @@ bool polled_banner(const struct cluster *cl, char *out, size_t size);
 void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const char *servers);
 /* Why a broker that answers refuses this poll, such as a missing right. NULL: none does. */
 const char *polled_refusal(const struct cluster *cl, enum poll_kind kind);
+/* The same for the configs of topics and brokers. */
+const char *polled_config_refusal(const struct cluster *cl);
 /* Adds the head line "`what` unknown: why" if a broker refuses this poll. */
 void polled_explain(struct view *view, enum poll_kind kind, const char *what);
 /* Adds the legend "`what` unknown without ZooKeeper". */

@@ -240,6 +240,8 @@ static void head_settings(struct view *view, const struct broker *br)
 			&sb, "%s%s %s", i ? "  " : "", br->config.v[i].key, br->config.v[i].value);
 	if (sb.len > 0)
 		view_line(view, CELL_NORMAL, "overrides %s", sb.s);
+	else if (cluster_is_polled(view->cl) && br->up && br->config_fact.know == KNOW_UNREADABLE)
+		view_line(view, CELL_DIM, "overrides unknown: %s", why_text(br->config_why));
 	strbuf_fini(&sb);
 }
 

@@ -235,8 +235,8 @@ static bool set_verdict(const struct overview_look *lo, struct overview_line *li
 	set_count(lo, li, n, overview_is_whole(lo->cl, flag), style);
 	if (n > 0)
 		return true;
-	if (flag == PT_UNDER_MIN && doubts > 0 && polled_refusal(lo->cl, POLL_SETTINGS))
-		strbuf_put(sb, polled_refusal(lo->cl, POLL_SETTINGS));
+	if (flag == PT_UNDER_MIN && doubts > 0 && polled_config_refusal(lo->cl))
+		strbuf_put(sb, polled_config_refusal(lo->cl));
 	else if (flag == PT_UNDER_MIN && doubts > 0)
 		strbuf_printf(sb, "min.insync.replicas is unknown for %s partition%s", units_count(text, doubts), doubts == 1 ? "" : "s");
 	return false;
@@ -413,7 +413,11 @@ static void line_throttles(const struct overview_look *lo, struct overview_line 
 	} else if (ot->n_unused > 0) {
 		strbuf_printf(sb, "%zu not used by a move, may be set on purpose", ot->n_unused);
 	}
-	if (ot->n_unread > 0 && cluster_was_read(lo->cl))
+	if (ot->n_unread > 0 && polled_config_refusal(lo->cl))
+		strbuf_printf(sb, "%s%s", sb->len ? "; " : "", polled_config_refusal(lo->cl));
+	else if (ot->n_unread > 0 && cluster_is_polled(lo->cl))
+		strbuf_printf(sb, "%s%zu config%s unknown", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s");
+	else if (ot->n_unread > 0 && cluster_was_read(lo->cl))
 		strbuf_printf(sb, "%s%zu config%s can't be read", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s");
 }
 

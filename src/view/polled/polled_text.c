@@ -59,19 +59,29 @@ void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 
 const char *polled_refusal(const struct cluster *cl, enum poll_kind kind)
 {
-	const char *why = NULL;
+	const char *why = poll_failure(cl, NULL, kind);
 
 	if (!cluster_is_polled(cl) || cluster_is_stale(cl))
 		return NULL;
 	if (kind == POLL_REASSIGNING && cl->reassigning_fact.know == KNOW_UNREADABLE)
 		return why_text(cl->reassigning_why);
+	for (size_t i = 0; !why && kind == POLL_TOPIC_CONFIGS && i < cl->n_topics; i++)
+		if (cl->topics[i]->config_fact.know == KNOW_UNREADABLE)
+			return why_text(cl->topics[i]->config_why);
 	for (size_t i = 0; !why && i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
 		if (br->up && br->link.state == LINK_UP && !br->link.error[0])
 			why = poll_failure(cl, br, kind);
 	}
-	return why ? why : poll_failure(cl, NULL, kind);
+	return why;
+}
+
+const char *polled_config_refusal(const struct cluster *cl)
+{
+	const char *why = polled_refusal(cl, POLL_TOPIC_CONFIGS);
+
+	return why ? why : polled_refusal(cl, POLL_SETTINGS);
 }
 
 void polled_explain(struct view *view, enum poll_kind kind, const char *what)

@@ -201,7 +201,7 @@ static void head_unreadable(struct view *view, const struct topic *tp)
 	if (tp->node.know == KNOW_UNREADABLE)
 		view_line(view, CELL_WRONG, "The topic's node can't be read: %s", why_text(tp->why));
 	if (tp->config_fact.know == KNOW_UNREADABLE)
-		view_line(view, CELL_WRONG, "Config overrides can't be read: %s", why_text(tp->config_why));
+		view_line(view, topic_config_is_broken(tp) ? CELL_WRONG : CELL_DIM, "Config overrides can't be read: %s", why_text(tp->config_why));
 	if (tp->config_fact.know == KNOW_UNKNOWN && poll_failure(view->cl, NULL, POLL_TOPIC_CONFIGS))
 		polled_explain(view, POLL_TOPIC_CONFIGS, "Config overrides");
 	polled_explain(view, POLL_DISKS, "Sizes");

@@ -301,6 +301,7 @@ static void describe(struct view *view)
 		title(view);
 	polled_explain(view, POLL_DISKS, "Sizes");
 	polled_explain(view, POLL_REASSIGNING, "Moves");
+	polled_explain(view, POLL_TOPIC_CONFIGS, "Overrides and min ISR");
 	polled_legend(view, "ages and queued deletions");
 	if (view_table(view)->n_rows > 0)
 		return;
