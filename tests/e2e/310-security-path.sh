@@ -165,13 +165,12 @@ ok 'a keytab leaves the cache of the operator alone' test ! -e "$scratch/operato
 # ---- who may what ----
 
 no_dirs='no permission for DescribeLogDirs (needs DESCRIBE on the cluster). Sizes and log dirs stay unknown'
-no_settings='no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). The settings of running brokers stay unknown'
 ids=$(seq -s ', ' "$brokers")
 reach sasl-watcher '' topics
 is 'a user without rights on the cluster sees the topics, with status 5' "$?,$(jq -c '[.sources.brokers, (.items[] | [.topic, .partitions])]' "$scratch/out")" \
     '5,["live",["e2e.alpha",4]]'
-ok '... of sizes it is said which right they want' warned "can't read the log dirs of brokers $ids: $no_dirs"
-ok '... and of settings' warned "can't read the settings of brokers $ids: $no_settings"
+ok '... of sizes it is said which right they want' warned "can't read the log dirs of brokers $ids: this login needs DESCRIBE on the cluster"
+ok '... and of settings' warned "can't read the settings of brokers $ids: this login needs DESCRIBE_CONFIGS on the cluster"
 by_zookeeper sasl-ssl-watcher
 is '... log dirs are not known, brokers are' "$?,$(jq -c '[.items[] | [.broker, .log_dir]] | unique' "$scratch/out" | jq -c 'all(.[]; .[1] == null) and length > 1')" 5,true
 ok '... for the same reason' warned "can't read the log dirs of brokers $ids: $no_dirs"

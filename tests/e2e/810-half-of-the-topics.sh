@@ -23,13 +23,13 @@ ok 'without rights, the list of topics says why it may be empty' wait_text 'only
 
 allow --operation Describe --topic our. --resource-pattern-type prefixed
 ok 'the console lists the topics that the login may describe' wait_text '2 topics, 2 partitions: all in sync'
-ok '... and names the right for sizes' wait_text -E '^ Sizes unknown: .*Describe .*[Cc]luster'
+ok '... and names the right for sizes' wait_text -E '^ Sizes unknown: .*DESCRIBE on the cluster'
 keys 6
-ok 'the log dirs name that right once' poll shown_once 'Describe .*[Cc]luster'
+ok 'the log dirs name that right once' poll shown_once 'DESCRIBE on the cluster'
 keys 1
-ok 'the overview names the right for moves' wait_text -E '^. Moves +\? .*Describe'
-ok '... and for min ISR' wait_text -E '^. Under min ISR +\? .*DescribeConfigs'
-ok '... and for throttles' wait_text -E '^. Throttles +\? .*DescribeConfigs'
+ok 'the overview names the right for moves' wait_text -E '^. Moves +\? .*DESCRIBE on the cluster'
+ok '... and for min ISR' wait_text -E '^. Under min ISR +\? .*DESCRIBE_CONFIGS'
+ok '... and for throttles' wait_text -E '^. Throttles +\? .*DESCRIBE_CONFIGS'
 ok "... and is healthy only for what it knows" wait_text -E '^ HEALTHY .*min ISR unknown; log dirs unknown; moves unknown'
 alone topics --json >"$scratch/topics.log"
 is 'a refused request makes a batch answer incomplete' $? 5
@@ -47,5 +47,5 @@ ok 'the log dirs count the replicas that are not listed' wait_text '4 replicas n
 keys 3 Enter
 ok "... and so does a broker's page" wait_text '2 replicas not listed'
 enter ':topic our.a'
-ok "a topic's page names the right for its overrides" wait_text -E "overrides can't be read: .*DescribeConfigs"
+ok "a topic's page names the right for its overrides" wait_text -E "overrides can't be read: .*DESCRIBE_CONFIGS"
 done_testing

@@ -572,9 +572,9 @@ def brokers_only(folder):
     poll([1, 2], -1)
     tr.at(30)
     poll([1, 2])
-    tr.unanswered(1, "reassigning", "not authorized: this login needs Describe on the cluster")
+    tr.unanswered(1, "reassigning", "this login needs DESCRIBE on the cluster")
     for b in (1, 2):
-        tr.unanswered(b, "log dirs", "not authorized: this login needs Describe on the cluster")
+        tr.unanswered(b, "log dirs", "this login needs DESCRIBE on the cluster")
     tr.at(40)
     poll([1, 2])
     for b in (1, 2):

@@ -51,7 +51,7 @@ struct poll_type {
 	enum poll_target target;
 	enum poll_when when;
 	struct poll_pace pace;
-	struct poll_pace pace_alone; /* without ZooKeeper, if it differs */
+	struct poll_pace pace_alone; /* without ZooKeeper; short, because screens show it in a row */
 	bool is_only_alone;          /* never sent when kafops has ZooKeeper */
 	bool needs_operate;          /* it validates a change */
 	bool needs_zookeeper;        /* on the broker (io/kafka/guarded.h); not with POLL_TO_EACH */
@@ -62,7 +62,7 @@ struct poll_type {
 	bool is_optional;        /* a broker without the API gives an absent fact, not a failure */
 	int16_t throttles_since; /* the first version whose client waits for a quota (KIP-219) */
 	const char *forbidden;   /* names the missing right, and what is unknown without it */
-	const char *forbidden_alone; /* without ZooKeeper, if it differs */
+	const char *forbidden_alone; /* without ZooKeeper; short, because screens show it in a row */
 	/* With needs_zookeeper: the broker has read ZooKeeper for this answer. May be NULL. */
 	bool (*has_read_zookeeper)(const struct event *ev);
 	void (*encode)(struct wire_writer *wr, const struct poll_request *request);

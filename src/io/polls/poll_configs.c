@@ -156,6 +156,7 @@ const struct poll_type poll_settings = {
 	.throttles_since = 2,
 	.forbidden = "no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). "
 		     "The settings of running brokers stay unknown",
+	.forbidden_alone = "this login needs DESCRIBE_CONFIGS on the cluster",
 	.encode = encode_settings,
 	.decode = decode_settings,
 };
@@ -227,7 +228,7 @@ const struct poll_type poll_topic_configs = {
 	.needs_zookeeper = true,
 	.asked_with = ASK_METADATA,
 	.throttles_since = 2,
-	.forbidden = "no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the topic)",
+	.forbidden = "this login needs DESCRIBE_CONFIGS on the topic",
 	.has_read_zookeeper = has_read_zookeeper,
 	.encode = encode_topics,
 	.decode = decode_topics,

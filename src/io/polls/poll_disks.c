@@ -34,7 +34,7 @@ static struct event *decode(
 	if (!wire_logdirs_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
 	if (wire_logdirs_is_refused(&body))
-		return poll_event(answer, poll_types[answer->poll]->forbidden);
+		return poll_error(answer, WIRE_CLUSTER_AUTHORIZATION_FAILED, NULL, err);
 	if (body.error != WIRE_NO_ERROR)
 		return poll_error(answer, body.error, NULL, err);
 	ev = poll_event(answer, NULL);
@@ -59,6 +59,7 @@ const struct poll_type poll_disks = {
 	.throttles_since = 1,
 	.forbidden = "no permission for DescribeLogDirs (needs DESCRIBE on the cluster). "
 		     "Sizes and log dirs stay unknown",
+	.forbidden_alone = "this login needs DESCRIBE on the cluster",
 	.encode = encode,
 	.decode = decode,
 };

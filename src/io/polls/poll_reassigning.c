@@ -71,9 +71,7 @@ const struct poll_type poll_reassigning = {
 	.forbidden =
 		"no permission for ListPartitionReassignments (needs DESCRIBE on the cluster). "
 		"kafops reads reassignments only from ZooKeeper",
-	.forbidden_alone =
-		"no permission for ListPartitionReassignments (needs DESCRIBE on the cluster). "
-		"Reassignments stay unknown",
+	.forbidden_alone = "this login needs DESCRIBE on the cluster",
 	.encode = encode,
 	.decode = decode,
 };

@@ -355,7 +355,7 @@ static void describe_missing(struct view *view, wall_ms deleted)
 			view_title(view, " since %s", units_moment(when, deleted, view->now));
 		view_empty(view,
 			"The brokers don't list this topic. It doesn't exist, is being deleted, or "
-			"this login lacks the right Describe on it.");
+			"this login lacks the right DESCRIBE on it.");
 	} else if (deleted.ms) {
 		view_title(view, "deleted %s", units_moment(when, deleted, view->now));
 		view_empty(view, "The topic was deleted %s.", when);

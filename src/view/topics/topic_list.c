@@ -321,7 +321,7 @@ static void describe(struct view *view)
 	else if (cluster_is_polled(cl))
 		view_empty(view,
 			"The brokers list no topics. They list only topics on which this login has "
-			"the right Describe.");
+			"the right DESCRIBE.");
 	else
 		view_empty(view, "The cluster has no topics.");
 }
