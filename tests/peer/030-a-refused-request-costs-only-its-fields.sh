@@ -18,7 +18,7 @@ brokers_up 3
 is 'with all rights, all is known' "$(fields)" '0 [1,2000,false,{},0]'
 costs forbid-dirs '[1,null,false,{},0]' 'needs DESCRIBE on the cluster'
 costs lack-dirs '[1,null,false,{},0]' "DescribeLogDirs: the broker doesn't support it"
-costs forbid-reassignments '[1,2000,null,{},0]' 'ListPartitionReassignments \(needs DESCRIBE on the cluster'
+costs forbid-reassignments '[1,2000,null,{},0]' 'reassignments.*needs DESCRIBE on the cluster'
 costs forbid-settings '[1,2000,false,{},null]' 'needs DESCRIBE_CONFIGS on the cluster'
 costs forbid-configs '[1,2000,false,null,null]' 'needs DESCRIBE_CONFIGS on the topic'
 costs lack-configs '[1,2000,false,null,null]' "DescribeConfigs: the broker doesn't support it"
