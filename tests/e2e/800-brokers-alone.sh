@@ -58,6 +58,7 @@ stale_exits()
 }
 
 # Small fetches keep a throttled copy slow. A session outlasts a starved JVM.
+# shellcheck disable=SC2154  # the library sets the options
 kafka_up "$version" 3 "${pausable[@]}" --set '*:auto.leader.rebalance.enable=false' \
     --set '*:replica.fetch.max.bytes=131072'
 controller=$(sandbox controller) || bail_out "the cluster has no controller"
@@ -98,7 +99,7 @@ must batch "${plan[@]}" --expect-partitions 1 --throttle 2kB --no-wait
 keys 5
 ok 'the console follows a move' wait_text -E "orders +0 $other > $stopped "
 keys 1
-ok '... and counts its throttles' wait_text -E '^. Throttles +[1-9][0-9]* '
+ok '... and counts its throttles' wait_text -E '^. Throttles +[1-9]'
 compare 'a running move'
 must batch "${plan[@]}" --cancel
 

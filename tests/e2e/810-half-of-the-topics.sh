@@ -14,6 +14,7 @@ replicas() { alone dirs --replicas --json | jq -r '.items[] | "\(.topic) \(.orph
 allow() { must sandbox kafka acls --add --allow-principal User:nobody "$@"; }
 shown_once() { [ "$(screen | grep -cE -- "$1")" = 1 ]; }
 
+# shellcheck disable=SC2154  # the library sets the options
 kafka_up "${1:-2.8.2}" 2 --sasl "${long_sessions[@]}"
 login=$KAFOPS_CLIENTS/sasl-nobody.properties
 printf '%s\n' {our,their}.{a,b}' 1 @1,2' | must sandbox make
