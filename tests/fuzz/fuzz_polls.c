@@ -73,7 +73,7 @@ static void fuzz_answer(enum poll_kind poll, int16_t version, const uint8_t *fra
 {
 	enum wire_api api = poll_types[poll]->api;
 	struct wire_reader rd;
-	struct poll_answer an = { .poll = poll, .version = version, .broker = 1, .rd = &rd, .seen = { 1 }, .seen_wall = { 1 } };
+	struct poll_answer an = { .poll = poll, .is_alone = true, .version = version, .broker = 1, .rd = &rd, .seen = { 1 }, .seen_wall = { 1 } };
 	struct event *ev;
 	struct err err;
 	int32_t id;
@@ -90,31 +90,41 @@ static void fuzz_answer(enum poll_kind poll, int16_t version, const uint8_t *fra
 	event_free(&ev);
 }
 
-enum { WAYS_PER_POLL = 9, N_WAYS = POLL_KINDS * WAYS_PER_POLL };
+enum { N_WAYS = 48 }; /* at least the versions of all polls; the spare ways repeat the first ones */
 
-/* A poll with fewer versions than ways repeats them. */
-static int16_t way_version(size_t way)
+static size_t n_versions(enum poll_kind poll)
 {
-	enum wire_api api = poll_types[way / WAYS_PER_POLL]->api;
-	size_t n = N_VERSIONS(wire_api_get(api)->versions);
+	return poll_whole(poll) == poll ? N_VERSIONS(wire_api_get(poll_types[poll]->api)->versions) : 0;
+}
 
-	assert(n <= WAYS_PER_POLL);
-	return fuzz_version(api, way % WAYS_PER_POLL % n);
+static enum poll_kind way_poll(size_t way, int16_t *version)
+{
+	enum poll_kind poll;
+	size_t n = 0;
+
+	for (poll = 0; poll < POLL_KINDS; poll++)
+		n += n_versions(poll);
+	assert(n > 0 && n <= N_WAYS);
+	for (poll = 0, way %= n; way >= n_versions(poll); poll++)
+		way -= n_versions(poll);
+	*version = fuzz_version(poll_types[poll]->api, way);
+	return poll;
 }
 
 static void fuzz_way(int which, size_t way, const uint8_t *frame, size_t n)
 {
-	fuzz_answer(way / WAYS_PER_POLL, way_version(way), frame, n);
+	int16_t version;
+	enum poll_kind poll = way_poll(way, &version);
+
+	fuzz_answer(poll, version, frame, n);
 }
 
 static bool is_answer(int which, size_t way, const char *name)
 {
-	enum poll_kind poll = way / WAYS_PER_POLL;
-	enum wire_api api = poll_types[poll]->api;
+	int16_t version;
+	enum poll_kind poll = way_poll(way, &version);
 
-	return poll_whole(poll) == poll &&
-		way % WAYS_PER_POLL < N_VERSIONS(wire_api_get(api)->versions) &&
-		fuzz_is_answer(api, way_version(way), name);
+	return fuzz_is_answer(poll_types[poll]->api, version, name);
 }
 
 const char fuzz_corpus[] = "tests/wire/vectors";

@@ -302,7 +302,7 @@ static void pump(struct sim *si)
 	sleep_until_due(si);
 }
 
-/* ---- what the model learns, told to the connections (app/session/session_live.c, app/session/session_queue.c) ---------------------------------------------- */
+/* ---- what the model learns, told to the connections (app/session/session_live.c, app/session/session_needs.c) ---------------------------------------------- */
 
 static bool brokers_are_read(const struct cluster *cl)
 {
