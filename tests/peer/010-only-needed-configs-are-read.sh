@@ -40,4 +40,6 @@ console_start --bootstrap-server "$address" --view brokers
 wait_text '2 up'
 keys Enter
 ok '... and a hidden rate has no value' screen_lacks 'throttled.rate'
+typed ':throttles' && keys Enter
+ok 'a hidden default rate is not called invalid' wait_text 'the brokers hide the value'
 done_testing

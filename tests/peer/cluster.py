@@ -14,7 +14,7 @@ The words in FOLDER/state take effect with the next request:
   no-controller     Metadata names no controller
   deposed           broker 1 denies that it is the controller
   shrunk            broker 2 isn't in the ISR of t1
-  rate, hidden-rate broker 1 has a follower rate, or has one and hides its value
+  rate, hidden-rate broker 1 and the default have a follower rate, shown or hidden
   retention         t0 has another override
 """
 import io
@@ -107,10 +107,10 @@ def settings_of(kind, name):
         own = [("min.insync.replicas", "2", FROM_TOPIC)] if name == "t1" else []
         own += [("retention.ms", "7200000", FROM_TOPIC)] if name == "t0" and has("retention") else []
         return [("segment.ms", "1", FROM_DEFAULT)] + own
+    any_rate = has("rate") or has("hidden-rate")
     if name == "":
-        return [(RATE, "777", FROM_CLUSTER)] if has("rate") else []
-    has_rate = name == "1" and (has("rate") or has("hidden-rate"))
-    rates = [(RATE, "5000" if has("rate") else None, FROM_BROKER)] if has_rate else []
+        return [(RATE, "777" if has("rate") else None, FROM_CLUSTER)] if any_rate else []
+    rates = [(RATE, "5000" if has("rate") else None, FROM_BROKER)] if name == "1" and any_rate else []
     return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates
 
 

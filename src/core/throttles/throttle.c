@@ -27,6 +27,7 @@ static const char *const names[THROTTLE_SETTINGS] = {
 
 static const char wrong_list[] = "the value is not a list of partition:broker, so brokers keep the previous one";
 static const char wrong_rate[] = "the value is not a number of bytes per second";
+static const char hidden_rate[] = "the brokers hide the value, as Kafka does up to 2.5.0";
 static const char moves_unknown[] = "some topics or /admin/reassign_partitions can't be read, so a move may be running";
 static const char disks_unknown[] = "the log dirs of the broker are unknown";
 static const char disks_before[] = "the broker has not reported its log dirs since the throttle was set";
@@ -377,7 +378,7 @@ static void look_at_rate(struct scan *sc, const struct kafka_config *config, int
 	if (br != NULL && setting != THROTTLE_LEADER_RATE) /* runs don't throttle leaders */
 		find_run(sc, to, -1);
 	if (!str_to_i64(value, 0, INT64_MAX, &rate))
-		set_doubt(to, wrong_rate);
+		set_doubt(to, strcmp(value, SETTING_HIDDEN) == 0 ? hidden_rate : wrong_rate);
 	else if (br != NULL)
 		serve_broker(sc, to, br);
 	else if (id == BROKER_NONE)
