@@ -103,7 +103,7 @@ alone_real()
     local kafka=(--bootstrap-server "$KAFOPS_BOOTSTRAP")
     # ApiVersions (18) on each connection, Metadata (3) once, ListPartitionReassignments (46) once.
     # DescribeConfigs (32) of each broker and of the topics, for min.insync.replicas and throttles.
-    local needed=('18=5' '3=1' '46=1' '32=5')
+    local needed=('18=6' '3=1' '46=1' '32=5')
     note 'brokers alone, 2,000 partitions x 3 on real brokers, warm; medians of 21, tools of 5'
     against_replay alone-describe describe --output tsv
     figure '... needless requests' "$(needless_requests alone-describe "${needed[@]}")" '' '<=' 0

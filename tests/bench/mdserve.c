@@ -271,14 +271,15 @@ static bool read_client(struct client *cl)
 static void print_counts(void)
 {
 	for (int64_t b = 0; b < sv.an.brokers; b++) {
+		const struct wire_api_row *row;
 		unsigned long all = 0;
 
 		for (int16_t k = 0; k < APIS_MAX; k++)
 			all += sv.asked[b][k];
 		printf("%d\t%lu\t", (int)b + 1, all);
 		for (int16_t k = 0; k < APIS_MAX; k++)
-			if (sv.asked[b][k] > 0)
-				printf(" %s=%lu", wire_api_find(k)->name, sv.asked[b][k]);
+			if (sv.asked[b][k] > 0 && (row = wire_api_find(k)) != NULL)
+				printf(" %s=%lu", row->name, sv.asked[b][k]);
 		printf("\n");
 	}
 	printf("end\n");
