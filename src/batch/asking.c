@@ -6,6 +6,7 @@
 #include "app/reach.h"
 #include "base/str.h"
 #include "batch/job.h"
+#include "configs.h"
 #include "core/settings/servers.h"
 #include "view/polled/polled_text.h"
 #include "view/zookeeper/session_text.h"
@@ -154,15 +155,21 @@ static void time_out(struct asking *as, const struct session *ss, dur_ms timeout
 	asked_fail(&as->brokers, &err);
 }
 
-static void wait_for_all(struct asking *as, struct loop *loop, dur_ms timeout)
+static void wait_for_all(struct asking *as, struct batch_job *job, dur_ms timeout)
 {
+	struct loop *loop = &job->loop;
 	const struct session *ss = loop->world->ss;
 	mono_ms begun = session_mono(ss);
+	bool has_topics = false;
 
 	for (dur_ms left = 0; loop_turn(loop, dur_sooner(left, LOOK_EVERY_MS));) {
 		look(as, ss);
 		if (is_settled(&as->zookeeper) && is_settled(&as->brokers))
 			return;
+		if (!has_topics && job->cl->topics_fact.know == KNOW_PRESENT) {
+			has_topics = true;
+			batch_request_configs_early(job);
+		}
 		left = timeout - mono_since(session_mono(ss), begun);
 		if (left <= 0) {
 			time_out(as, ss, timeout);
@@ -180,7 +187,7 @@ void asking_nobody(struct asking *as)
 
 void asking_wait(struct asking *as, struct batch_job *job)
 {
-	wait_for_all(as, &job->loop, job->opt->timeout);
+	wait_for_all(as, job, job->opt->timeout);
 	if (!as->zookeeper.is_asked)
 		settle(&as->zookeeper, "not asked");
 	if (!as->brokers.is_asked)

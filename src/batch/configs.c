@@ -52,19 +52,43 @@ static void read_configs(struct batch_job *job, const char *const *topics, size_
 			n_unread, n_unread == 1 ? "" : "s", units_limit(limit, job->opt->timeout));
 }
 
+/* The caller frees the array. */
+static const char **command_topics(struct batch_job *job, size_t *n)
+{
+	const struct cluster *cl = job->cl;
+	const char **topics = mem_array(cl->n_topics + 1, sizeof(*topics));
+
+	*n = 0;
+	for (size_t i = 0; job->command->reads_config && i < cl->n_topics; i++)
+		if (job->command->reads_config(job, cl->topics[i]))
+			topics[(*n)++] = cl->topics[i]->name;
+	return topics;
+}
+
+void batch_request_configs_early(struct batch_job *job)
+{
+	const struct options *opt = job->opt;
+	size_t n;
+
+	if (!session_polls_configs(job->world.ss) ||
+		job->command->reads_config != batch_prints_topic || opt->under_replicated ||
+		opt->unavailable || opt->under_min_isr || opt->at_min_isr)
+		return;
+	const char **topics = command_topics(job, &n);
+
+	session_need_configs(job->world.ss, CONFIGS_FOR_BATCH, topics, n);
+	mem_free(&topics);
+}
+
 void batch_read_command_configs(struct batch_job *job)
 {
 	const struct cluster *cl = job->cl;
-	bool (*reads)(struct batch_job *, const struct topic *) = job->command->reads_config;
-	const char **topics;
-	size_t n = 0;
+	size_t n;
 
 	if (!session_polls_configs(job->world.ss))
 		return;
-	topics = mem_array(cl->n_topics + 1, sizeof(*topics));
-	for (size_t i = 0; reads && i < cl->n_topics; i++)
-		if (reads(job, cl->topics[i]))
-			topics[n++] = cl->topics[i]->name;
+	const char **topics = command_topics(job, &n);
+
 	/* Only such a request shows whether ZooKeeper works. A change depends on that. */
 	if (n == 0 && cl->n_topics > 0 &&
 		(job->opt->execute || session_has_overdue_request(job->world.ss))) {

@@ -5,6 +5,8 @@
 
 #include "batch/job.h"
 
+/* Starts the second round during the first, if the names alone decide which topics it needs. */
+void batch_request_configs_early(struct batch_job *job);
 /* Both wait, at most --timeout, and warn if configs stay unknown. With ZooKeeper they do nothing.
  */
 void batch_read_command_configs(struct batch_job *job);
