@@ -106,6 +106,8 @@ libcore_a_SOURCES = \
 	include/core/cluster/transitions.h src/core/cluster/transitions.c \
 	src/core/model/model_transitions.h src/core/model/model_transitions.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
+	include/core/cluster/offsets.h src/core/cluster/offsets.c \
+	include/core/cluster/unlisted.h src/core/cluster/unlisted.c \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
 	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
@@ -166,7 +168,7 @@ libcore_a_SOURCES = \
 	src/core/run/checks/goal_result.c \
 	src/core/run/lists.c \
 	src/core/run/measure.c \
-	src/core/run/orders.c \
+	src/core/run/needs.c src/core/run/orders.c \
 	include/core/run/part.h src/core/run/part.c \
 	src/core/run/rates.c \
 	src/core/run/requests.c \
@@ -187,6 +189,7 @@ libwire_a_SOURCES = \
 	include/wire/logdirs.h src/wire/logdirs.c \
 	include/wire/metadata.h src/wire/metadata.c \
 	src/wire/pass.h src/wire/pass.c \
+	include/wire/offsets.h src/wire/offsets.c \
 	include/wire/reassign.h src/wire/reassign.c \
 	include/wire/sasl.h src/wire/sasl.c \
 	include/wire/change.h src/wire/change.c \
@@ -285,6 +288,7 @@ libio_a_SOURCES = \
 	src/io/polls/poll_deletion_queue.c \
 	src/io/polls/poll_disks.c \
 	src/io/polls/poll_metadata.c \
+	src/io/polls/poll_offsets.c \
 	src/io/polls/poll_reassigning.c \
 	src/io/polls/poll_configs.c \
 	include/io/files/memory.h src/io/files/memory.c \

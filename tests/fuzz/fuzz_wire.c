@@ -18,6 +18,7 @@
 #include "wire/header.h"
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
+#include "wire/offsets.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
@@ -79,6 +80,12 @@ static void check_metadata(const struct metadata *md)
 	assert(next == md->n_partitions);
 	for (uint32_t i = 0; i < md->n_partitions; i++)
 		check_md_partition(&md->partitions[i]);
+}
+
+static void check_offsets(const struct wire_offsets *offsets)
+{
+	for (uint32_t i = 0; i < offsets->n; i++)
+		check_partition(offsets->v[i].partition);
 }
 
 static void check_logdirs(const struct wire_logdirs *ld)
@@ -233,6 +240,9 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		break;
 	case WIRE_SASL_AUTHENTICATE:
 		FUZZ(wire_authenticate, wire_sasl_decode_token, check_authenticate);
+		break;
+	case WIRE_LIST_OFFSETS:
+		FUZZ(wire_offsets, wire_offsets_decode, check_offsets);
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		FUZZ(wire_reassignments, wire_reassign_decode_list, check_reassignments);

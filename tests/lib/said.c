@@ -245,6 +245,16 @@ static struct event *do_link(struct said *sd, mono_ms seen, wall_ms wall)
 	return event_link((int32_t)to_number(sd, word(sd, 1)), &info, seen, wall);
 }
 
+static struct event *do_offset(struct said *sd, enum event_kind kind, mono_ms seen, wall_ms wall)
+{
+	struct event *ev = event_of_broker(kind, (int32_t)to_number(sd, word(sd, 1)), NULL, seen, wall);
+	struct listed_offset one = { mem_strdup(word(sd, 2)), (int32_t)to_number(sd, word(sd, 3)),
+		{ value(sd, "offset") ? to_number(sd, value(sd, "offset")) : -1, value(sd, "time") ? to_number(sd, value(sd, "time")) : -1 } };
+
+	ev->u.offsets = (struct offset_list){ mem_dup(&one, sizeof(one)), 1 };
+	return ev;
+}
+
 static struct event *do_event(struct said *sd, mono_ms seen, wall_ms wall)
 {
 	const char *verb = word(sd, 0);
@@ -261,6 +271,10 @@ static struct event *do_event(struct said *sd, mono_ms seen, wall_ms wall)
 		return event_of_broker(EV_REASSIGNING, (int32_t)to_number(sd, word(sd, 1)), "no answer", seen, wall);
 	if (strcmp(verb, "settings") == 0)
 		return do_settings(sd, seen, wall);
+	if (strcmp(verb, "end-offset") == 0)
+		return do_offset(sd, EV_END_OFFSETS, seen, wall);
+	if (strcmp(verb, "first-record") == 0)
+		return do_offset(sd, EV_FIRST_RECORDS, seen, wall);
 	if (strcmp(verb, "link") == 0)
 		return do_link(sd, seen, wall);
 	if (strcmp(verb, "asked") == 0)

@@ -7,6 +7,7 @@
 #include "wire/configs.h"
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
+#include "wire/offsets.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
@@ -140,6 +141,35 @@ static void dump_logdirs(struct strbuf *sb, const struct wire_logdirs *ld)
 			dump_logdir_topic(sb, (unsigned)i, (unsigned)k, &ld->dirs[i].topics[k]);
 		put_number(sb, path, "totalBytes", ld->dirs[i].total_bytes);
 		put_number(sb, path, "usableBytes", ld->dirs[i].usable_bytes);
+	}
+}
+
+/* The codec keeps a flat list, without leader epochs. */
+static void dump_offsets(struct strbuf *sb, const struct wire_offsets *offsets)
+{
+	const struct wire_offset *v = offsets->v;
+	uint32_t n_topics = 0;
+	char path[128];
+
+	for (uint32_t i = 0; i < offsets->n; i++)
+		n_topics += i == 0 || v[i].topic != v[i - 1].topic;
+	put_number(sb, "", "throttleTimeMs", offsets->throttle_ms);
+	put_number(sb, "", "topics.size", n_topics);
+	for (uint32_t t = 0, first = 0, end = 0; t < n_topics; t++, first = end) {
+		while (end < offsets->n && v[end].topic == v[first].topic)
+			end++;
+		str_printf(path, sizeof(path), "topics[%u].", (unsigned)t);
+		put_text(sb, path, "name", v[first].topic);
+		put_number(sb, path, "partitions.size", end - first);
+		for (uint32_t i = first; i < end; i++) {
+			str_printf(path, sizeof(path), "topics[%u].partitions[%u].", (unsigned)t, (unsigned)(i - first));
+			put_number(sb, path, "partitionIndex", v[i].partition);
+			put_number(sb, path, "errorCode", v[i].error);
+			put_number(sb, path, "oldStyleOffsets.size", 0);
+			put_number(sb, path, "timestamp", v[i].timestamp);
+			put_number(sb, path, "offset", v[i].offset);
+			put_number(sb, path, "leaderEpoch", -1);
+		}
 	}
 }
 
@@ -362,6 +392,9 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		break;
 	case WIRE_SASL_AUTHENTICATE:
 		DECODE(wire_authenticate, wire_sasl_decode_token, dump_authenticate(sb, &out));
+		break;
+	case WIRE_LIST_OFFSETS:
+		DECODE(wire_offsets, wire_offsets_decode, dump_offsets(sb, &out));
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		DECODE(wire_reassignments, wire_reassign_decode_list, dump_reassignments(sb, &out));

@@ -111,8 +111,10 @@ class Cluster:
 
     def configure(self, kind, name, setting, action="--add-config"):
         """Retries, because the tool may ask a broker that doesn't know a new topic yet."""
+        source = (("--zookeeper", self.zookeeper) if self.version < "2.5"
+                  else ("--bootstrap-server", self.servers))
         wait(f"{action} {setting} on {name}", lambda: self.run(
-            "kafka.admin.ConfigCommand", "--bootstrap-server", self.servers, "--alter",
+            "kafka.admin.ConfigCommand", *source, "--alter",
             "--entity-type", kind, "--entity-name", name, action, setting)[0] == 0)
 
     def config(self, kind, name):

@@ -17,7 +17,7 @@ from trial import Trial, delays
 NETWORK = ("--set", "*:replica.fetch.min.bytes=9000000", "--set", "*:replica.fetch.wait.max.ms=200")
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
-SCENARIOS = {**scenarios.SCENARIOS, **rates.SCENARIOS}
+SCENARIOS = {**scenarios.SCENARIOS, **rates.SCENARIOS, "hidden-rate": scenarios.hidden_rate}
 GROUPS = {"all": scenarios.SCENARIOS, "rates": rates.SCENARIOS}
 version, names = sys.argv[1], [name for word in sys.argv[2:] for name in GROUPS.get(word, [word])]
 # Rates are measured with Kafka's own pause after a throttled fetch.

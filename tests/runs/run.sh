@@ -3,7 +3,7 @@
 #
 # run.sh VERSION [SCENARIO...]: tests `kafops reassign` and `kafops moves` on real brokers.
 # scenarios.py has the scenarios. The default is a few of them; `all` runs each.
-# `rates` runs those of rates.py, which measure throttles.
+# `rates` runs those of rates.py, which measure throttles. alone.sh sets ALONE.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"

@@ -330,6 +330,48 @@ SCENARIOS["ctrl-c"] = lambda t: interrupt(t, signal.SIGINT, 130)
 
 
 @scenario
+def source_changes(t):
+    """The run is resumed twice: with ZooKeeper if it was started without, and the reverse."""
+    t.create([t.a], [t.a], [t.a], records=600)
+    run = copying(t, [t.b], [t.b], [t.b], options=ONE_BY_ONE)
+    run.process.kill()
+    run.exits(-signal.SIGKILL)
+    t.is_alone = not t.is_alone
+    run.drive("--resume", run.id, "--throttle", 30000)
+    t.has_rate(t.b, 30000)
+    if t.cluster.version < "2.8":
+        run.control(*FAST)
+        answer = json.loads(run.exits(4))
+        equal([item["state"] for item in answer["items"]], ["done", "waiting", "waiting"])
+        equal([unmet["kind"] for unmet in answer["unmet"]], ["topics-unconfirmed"])
+        assert "--same-topics" in run.said(), run.said()
+    else:
+        run.process.kill()
+        run.exits(-signal.SIGKILL)
+    t.is_alone = not t.is_alone
+    run.resume(*FAST)
+    run.ends(0, "done", "done", "done")
+
+
+def hidden_rate(t):
+    """For Kafka 2.4.1 without ZooKeeper. Odd brokers have a rate, whose value they hide."""
+    source, (odd, *_), (even, *_) = (t.controller, [b for b in (t.a, t.b, t.c) if b % 2],
+                                     [b for b in (t.a, t.b, t.c) if not b % 2])
+    t.create([source], [source])
+    refusal = t.change(*t.plan(*t.entries([odd])), "--expect-partitions", 1, *SLOW, status=3)
+    assert "throttle-unreadable" in kinds(refusal), refusal
+    run = copying(t, [even], [even], options=ONE_BY_ONE)
+    t.has_rate(even, 20000)
+    run.control("--throttle", 30000)
+    t.has_rate(even, 30000)
+    assert disks()[f"{t.topic}-0", even][1] < 5 << 20
+    run.process.kill()
+    run.exits(-signal.SIGKILL)
+    run.resume(*FAST)
+    run.ends(0, "done", "done")
+
+
+@scenario
 def two_runs(t):
     t.create([t.a], [t.c])
     first = copying(t, [t.b])
@@ -483,6 +525,23 @@ def topic_is_deleted(t):
     t.expected.clear()
     t.cluster.topics.clear()
     del t.configs["topics", t.topic]
+
+
+@scenario
+def topic_is_recreated(t):
+    """kafops is stopped meanwhile, so no poll sees the gap. Only the first record differs."""
+    again = f"{t.topic}-again"
+    t.create([t.a])
+    t.create([t.a], records=10, topic=again)
+    run = copying(t, [t.b], entry(again, [t.b]), options=ONE_BY_ONE)
+    run.process.send_signal(signal.SIGSTOP)
+    t.cluster.topics_tool("--delete", "--topic", again)
+    wait("the deletion", lambda: not t.cluster.znode(f"/brokers/topics/{again}"))
+    t.cluster.topics.remove(again)
+    t.create([t.a], records=20, topic=again)
+    run.process.send_signal(signal.SIGCONT)
+    run.control(*FAST)
+    assert "deleted" in run.ends(5, "done", "failed")[1]["error"]
 
 
 # ---- Log dirs

@@ -52,7 +52,8 @@ class Run:
         self.trial.change("--control", self.id, *args)
 
     def resume(self, *args):
-        self.drive("--resume", self.id, *args)
+        confirms = self.trial.is_alone and self.trial.cluster.version < "2.8"
+        self.drive("--resume", self.id, *args, *["--same-topics"] * confirms)
 
     def exits(self, status):
         output = self.process.communicate(timeout=300)[0]
@@ -82,6 +83,7 @@ class Trial:
 
     def __init__(self, cluster, name):
         self.cluster, self.topic = cluster, name
+        self.is_alone = bool(os.environ.get("ALONE"))  # kafops doesn't get ZooKeeper's address
         self.folder = HOME.parent / name
         self.folder.mkdir()
         self.controller = cluster.znode("/controller")["brokerid"]
@@ -99,8 +101,10 @@ class Trial:
     # kafops
 
     def spawn(self, *args, **files):
+        source = (("--bootstrap-server", self.cluster.servers) if self.is_alone
+                  else ("--zookeeper", self.cluster.zookeeper))
         self.processes.append(subprocess.Popen(
-            [os.environ["KAFOPS"], *map(str, args), "--zookeeper", self.cluster.zookeeper],
+            [os.environ["KAFOPS"], *map(str, args), *source],
             text=True, stdin=subprocess.DEVNULL,
             env={**os.environ, "XDG_STATE_HOME": str(self.folder)}, **files))
         atexit.register(self.processes[-1].kill)  # if the test is interrupted

@@ -50,6 +50,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_record.c \
 	tests/unit/core/test_released_runs.c \
 	tests/unit/core/test_run.c \
+	tests/unit/core/test_run_alone.c \
 	tests/unit/core/test_servers.c \
 	tests/unit/core/test_throttle.c \
 	tests/unit/core/test_transitions.c \

@@ -75,6 +75,11 @@ public class Vectors {
 
     private static void one(boolean check, JsonNode message, short version, Path dir, int[] counts) throws Exception {
         String api = message.get("api").asText(), kind = message.get("kind").asText();
+        // Kafka 2.5 has no generated class for ListOffsets.
+        if (check && Vectors.class.getResource("/" + (PACKAGE + api + kind).replace('.', '/') + "Data.class") == null) {
+            counts[1]++;
+            return;
+        }
         Message data = (Message) Class.forName(PACKAGE + api + kind + "Data").getConstructor().newInstance();
         if (version > data.highestSupportedVersion()) {
             counts[1]++;

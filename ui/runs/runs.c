@@ -322,5 +322,5 @@ void runs_report_unfinished(const struct console *co)
 				after_quit(entry->run),
 				run_command(entry, co->runs->list->options,
 					"--operate --execute --resume", co->ar),
-				run_needs_continue(entry->run) ? " --continue" : "");
+				run_resume_options(entry->run));
 }

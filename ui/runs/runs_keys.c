@@ -70,6 +70,7 @@ static bool can_steer(const struct console *co, const struct run_entry *entry, e
 	switch (a) {
 	case ACTION_RUN_CONTINUE:
 		return entry->held == HELD_BY_NONE || mode == RUN_PAUSED || mode == RUN_STOPPING ||
+			run_awaits_confirmation(entry->run) ||
 			(entry->status && entry->status->has_closed_gate);
 	case ACTION_RUN_PAUSE:
 	case ACTION_RUN_STOP:

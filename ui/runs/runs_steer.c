@@ -17,6 +17,8 @@ static const struct {
 		"Stop requested. The partitions that are moving will finish." },
 	[ORDER_CANCEL_FULL] = { "Cancel these copies? (yes or no) ", "Cancel requested." },
 	[ORDER_CLOSE] = { "Close it? (yes or no) ", "Requested to close the run." },
+	[ORDER_SAME_TOPICS] = { "Are they the same topics? (yes or no) ",
+		"Confirmed the run's topics." },
 };
 
 static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
@@ -27,10 +29,14 @@ static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
 	bool resumes = verb == ORDER_CONTINUE && run_entry_is_open(entry) &&
 		entry->held == HELD_BY_NONE && !run_needs_continue(entry->run);
 	struct err err = { 0 };
-	bool is_sent = resumes ? runner_resume(co->world.runner, ru->subject, &err)
-			       : runner_order(co->world.runner, ru->subject,
-					 &(struct run_order){ verb, .rate = rate }, &err);
+	bool resumes_first = verb == ORDER_SAME_TOPICS && run_entry_is_open(entry) &&
+		entry->held == HELD_BY_NONE;
+	bool is_sent =
+		!(resumes || resumes_first) || runner_resume(co->world.runner, ru->subject, &err);
 
+	if (is_sent && !resumes)
+		is_sent = runner_order(co->world.runner, ru->subject,
+			&(struct run_order){ verb, .rate = rate }, &err);
 	console_say(co, !is_sent, "%s", is_sent ? verbs[verb].message : err.text);
 	runs_tie_message(co, ru->subject);
 	runs_changed(co);
@@ -77,6 +83,14 @@ static bool confirm_order(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
+/* Another process knows the topics that it has seen itself, so its run file decides. */
+static bool needs_confirmation(const struct console *co, const struct run_entry *entry)
+{
+	return entry->held == HELD_BY_NONE
+		? run_unidentified(entry->run, session_cluster(co->ss)) != NULL
+		: run_awaits_confirmation(entry->run);
+}
+
 void runs_steer(struct console *co, enum run_verb verb)
 {
 	const struct run_entry *entry = choose_run(co, verb);
@@ -90,6 +104,10 @@ void runs_steer(struct console *co, enum run_verb verb)
 		return;
 	}
 	help = driver_text(entry, co->key_ar);
+	if (verb == ORDER_CONTINUE && needs_confirmation(co, entry)) {
+		verb = co->runs->verb = ORDER_SAME_TOPICS;
+		help = arena_printf(co->key_ar, RUN_UNCONFIRMED " %s", help);
+	}
 	if (verb == ORDER_CLOSE)
 		help = arena_printf(co->key_ar, "Left: %s. " RUN_CLOSE_EFFECT,
 			run_left_text(entry->run, session_cluster(co->ss), co->ar));

@@ -21,6 +21,7 @@ struct outcome;
 struct port_write;
 struct reach;
 struct request;
+struct run_needs;
 struct session;
 
 /* Who is asked, and what of. */
@@ -82,6 +83,8 @@ bool session_has_overdue_request(const struct session *ss);
 void session_look_away(struct session *ss);
 /* While a run is driven, brokers are queried for their log dirs, whatever is on view. */
 void session_follow_moves(struct session *ss, bool follows);
+/* Polls what the runs of this process need. Replaces their earlier needs. */
+void session_follow_runs(struct session *ss, const struct run_needs *runs);
 /* Connects to brokers again at once, also where a refused login is waited for. */
 void session_reconnect(struct session *ss);
 

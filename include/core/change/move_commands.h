@@ -41,6 +41,9 @@ const struct command_item *command_add_log_dir(
  */
 const struct command_item *command_add_rate(struct command *cm, const struct cluster *cl,
 	int32_t broker, enum throttle_setting setting, const char *value);
+/* The same, also if the broker already shows the value or hides its rate. */
+const struct command_item *command_add_rate_again(struct command *cm, const struct cluster *cl,
+	int32_t broker, enum throttle_setting setting, const char *value);
 
 /* For command_set_throttles: sets or deletes SETTING_BARRIER. Reason: "broker-down". */
 const struct command_item *command_add_barrier(

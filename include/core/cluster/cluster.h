@@ -124,6 +124,9 @@ struct topic {
 	wall_ms last_change;      /* newest mtime among topic node, states and config */
 	struct partition *parts;  /* sorted by id */
 	size_t n_parts;
+	struct log_marks *marks;  /* by partition id; only of topics that a run has asked about */
+	uint32_t n_marks;
+	bool is_replaced;         /* the marks show a new topic, which the next Metadata brings */
 	struct topic_counts counts;
 	struct fact config_fact;  /* of /config/topics/T; absent = no overrides; unreadable with config.bad_key: brokers can't read it either */
 	char *config_why;

@@ -21,6 +21,7 @@
 
 #include "base/strset.h"
 #include "core/cluster/config_answers.h"
+#include "core/cluster/offsets.h"
 #include "core/cluster/polls.h"
 #include "core/cluster/types/ids.h"
 #include "core/zookeeper/zkdata.h"
@@ -161,6 +162,7 @@ struct event {
 	uint8_t source;      /* enum source */
 	uint8_t know;        /* enum know */
 	uint8_t doubt;       /* enum doubt */
+	uint16_t round_trip; /* as in struct fact */
 	uint32_t epoch;      /* of the connection; starts at 1 */
 	mono_ms seen;
 	wall_ms seen_wall;
@@ -190,6 +192,7 @@ struct event {
 		struct topic_configs topic_configs;
 		struct reassigning_list reassigning; /* absent: the controller is too old to say */
 		struct queue_answer queue;
+		struct offset_list offsets;
 		struct outcome *outcome;
 		struct { uint64_t id; struct appraisal *ap; } appraised; /* id of the inquiry */
 	} u;

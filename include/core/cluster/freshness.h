@@ -5,8 +5,12 @@
 
 #include <stdbool.h>
 
+#include "base/units.h"
+
+struct broker;
 struct cluster;
 struct fact;
+struct partition;
 
 /* The data may be old or incomplete. */
 bool cluster_is_stale(const struct cluster *cl);
@@ -27,5 +31,28 @@ bool fact_is_old(const struct cluster *cl, const struct fact *fact);
 bool fact_is_provisional(const struct cluster *cl, const struct fact *fact);
 /* The fact has a value that isn't provisional. */
 bool fact_is_confirmed(const struct cluster *cl, const struct fact *fact);
+
+/*
+ * The fact shows what happened before the returned time. That is `now` if ZooKeeper reports each
+ * change. A poll shows only what happened before its request.
+ */
+mono_ms fact_as_of(const struct cluster *cl, const struct fact *fact, mono_ms now);
+/* The same for the replicas, the move and the leader of a partition. */
+mono_ms partition_as_of(const struct cluster *cl, const struct partition *pt, mono_ms now);
+/* The fact shows what happened before `since`, and is new enough to base a write on it. */
+bool fact_is_current(const struct cluster *cl, const struct fact *fact, mono_ms since, mono_ms now);
+/* A change of an ISR can show this much later than other changes. */
+dur_ms cluster_isr_delay(const struct cluster *cl);
+/* The broker's rates are known only as it has applied them, which can be long after a write. */
+bool broker_rates_are_late(const struct broker *br);
+/* A move that a tool has requested is known, also if the controller hasn't started it yet. */
+bool cluster_knows_requested_moves(const struct cluster *cl);
+/* Why no reassignment can be known, or NULL. */
+const char *cluster_moves_failure(const struct cluster *cl);
+/* The time of a config's last change is known without having seen the change. */
+bool cluster_dates_configs(const struct cluster *cl);
+/* Chooses the message that fits the cluster, because only one of them may name ZooKeeper. */
+const char *cluster_phrase(
+	const struct cluster *cl, const char *with_zookeeper, const char *without);
 
 #endif

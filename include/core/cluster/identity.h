@@ -20,8 +20,19 @@ struct identity {
 };
 
 bool identity_is_known(const struct identity *id);
+/* Nothing but signs, such as a lower leader epoch, would show that the topic was recreated. */
+static inline bool identity_is_guessed(const struct identity *id)
+{
+	return id->serial && !id->czxid && !id->topic_id[0];
+}
 bool identity_same(const struct identity *a, const struct identity *b);
 bool identity_differs(const struct identity *a, const struct identity *b);
+static inline bool identity_is_comparable(const struct identity *a, const struct identity *b)
+{
+	return identity_same(a, b) || identity_differs(a, b);
+}
+/* Adds to `id` the members that only `other` has. */
+void identity_adopt(struct identity *id, const struct identity *other);
 /* `a` is known to have appeared after `b`. */
 bool identity_is_newer(const struct identity *a, const struct identity *b);
 uint64_t identity_hash(const struct identity *id);

@@ -42,6 +42,16 @@ struct driver_status {
 	const char *pace;     /* why fewer partitions move than `parallel` allows; may be NULL */
 };
 
+enum run_need { NEEDS_PARTITIONS, NEEDS_CONFIGS, NEEDS_MARKS, RUN_NEEDS };
+
+/* The topics and partitions to poll. The names belong to the runs. */
+struct run_needs {
+	struct {
+		struct poll_subject *v;
+		size_t n, cap;
+	} of[RUN_NEEDS];
+};
+
 /* Borrows the run, which is new or was read from its file. */
 struct driver *driver_new(struct run *run);
 void driver_free(struct driver **pp);
@@ -55,5 +65,8 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
 bool driver_order(struct driver *dr, const struct run_facts *fa, const struct run_order *order,
 	struct err *err);
 const struct driver_status *driver_status(const struct driver *dr);
+/* For a cluster that is polled: the driver writes nothing until these facts are current. */
+void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct run_needs *needs);
+void run_needs_fini(struct run_needs *needs);
 
 #endif

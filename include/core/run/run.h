@@ -13,6 +13,13 @@
 
 enum { RUN_PARALLEL = 50, RUN_PAUSE_RATE = 1000, RUN_RATE_VALUES = 8, RUN_NOTES_MAX = 500 };
 
+#define RUN_UNCONFIRMED \
+	"Can't tell whether the run's topics were deleted and recreated since it started, " \
+	"because " \
+	"there is no topic id to compare. No waiting partition starts until you confirm that " \
+	"they " \
+	"are the same topics."
+
 /* As `kafops reassign` prints them. */
 enum part_state {
 	PART_WAITING,
@@ -117,6 +124,7 @@ struct run {
 	bool only_cancels;           /* from run_new_cancel */
 	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */
 	bool is_throttle_broken;     /* exceeded twice; the run waits for ORDER_CONTINUE */
+	bool is_unconfirmed; /* its topics can't be identified; it waits for ORDER_SAME_TOPICS */
 	wall_ms sent_at;             /* of its last request */
 	struct run_part *parts; /* sorted by topic and partition; only partitions that change */
 	struct run_rate *rates;
@@ -145,7 +153,8 @@ struct run_order {
 		ORDER_STOP, /* after the partitions that are moving; the rest can be resumed */
 		ORDER_CANCEL,
 		ORDER_CANCEL_FULL, /* the copies into log dirs that are nearly full */
-		ORDER_CLOSE        /* without waiting for brokers that are lost */
+		ORDER_CLOSE,       /* without waiting for brokers that are lost */
+		ORDER_SAME_TOPICS  /* the operator confirms that no topic was recreated */
 	} verb;
 	int64_t rate;      /* 0: no throttle */
 	const char *topic; /* to cancel; NULL: all partitions */
@@ -172,6 +181,13 @@ int64_t run_rate_mean(const struct run_rate *rate);
 int64_t run_rate_peak(const struct run_rate *rate);
 /* The run is paused, or its throttle doesn't hold. Resuming alone starts no partition. */
 bool run_needs_continue(const struct run *run);
+/* Its last driver holds partitions back until it gets ORDER_SAME_TOPICS. */
+bool run_awaits_confirmation(const struct run *run);
+/* What `--resume` needs in addition, with a leading space. */
+const char *run_resume_options(const struct run *run);
+/* A waiting partition whose topic may have been recreated, for all that can be compared; or NULL.
+ */
+const struct run_part *run_unidentified(const struct run *run, const struct cluster *cl);
 const char *part_state_name(enum part_state state);
 const char *run_mode_name(enum run_mode mode);
 /* Adds a line to the transcript. A full transcript loses a line in the middle. */

@@ -7,8 +7,8 @@
 
 /*
  * Returns only findings, in a plan that the caller frees. The partitions have their own states.
- * They are grouped by kind: "goal-missed", "throttle-exceeded", "throttle-broken",
- * "throttle-remains", "cleaning-off", "leftover-replica".
+ * They are grouped by kind: "goal-missed", "topics-unconfirmed", "throttle-exceeded",
+ * "throttle-broken", "throttle-remains", "cleaning-off", "leftover-replica".
  */
 struct plan *run_unmet(const struct run *run, const struct cluster *cl);
 /* False if the rate is restored, or if the cluster shows that the run hasn't set it. */

@@ -25,5 +25,7 @@ const char *move_progress_text(const struct move *mv, wall_ms now, struct arena 
 const char *progress_text(const struct progress *pr, wall_ms now, struct arena *ar);
 /* What a pause can't prevent, as a sentence. `pr` is NULL if the number of copies is unknown. */
 const char *progress_floor_text(const struct progress *pr, struct arena *ar);
+/* Why moves may be missing from the list, or NULL. */
+const char *moves_gap_text(const struct cluster *cl, struct arena *ar);
 
 #endif

@@ -55,8 +55,10 @@ static bool has_folder(struct runner *rn, struct err *err)
 	}
 	if (rn->cluster_id == NULL)
 		return err_set(err, ERR_NOT_FOUND,
-			"runs are stored by cluster id, and the id is unknown. "
-			"Check that kafops can read /cluster/id in ZooKeeper");
+			"runs are stored by cluster id, and the id is unknown. %s",
+			cluster_phrase(session_cluster(rn->op->ss),
+				"Check that kafops can read /cluster/id in ZooKeeper",
+				"Check that a broker answers"));
 	return rn->folder != NULL || err_set(err, rn->error.code, "%s", rn->error.text);
 }
 
@@ -107,6 +109,21 @@ static bool has_new_moves(struct runner *rn)
 	return rn->n_moving > before;
 }
 
+static void pass_needs(struct runner *rn)
+{
+	struct run_needs needs = { 0 };
+
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		if (rn->slots[i]->lease == NULL || rn->slots[i]->driver == NULL)
+			continue;
+		struct run_facts fa = turn_facts(rn, rn->slots[i]);
+
+		driver_add_needs(rn->slots[i]->driver, &fa, &needs);
+	}
+	session_follow_runs(rn->op->ss, &needs);
+	run_needs_fini(&needs);
+}
+
 bool runner_update(struct runner *rn, const struct changes *ch)
 {
 	if (has_folder(rn, NULL)) {
@@ -126,6 +143,8 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 	if (!rn->has_news)
 		return false;
 	session_follow_moves(rn->op->ss, runner_is_busy(rn));
+	if (cluster_is_polled(session_cluster(rn->op->ss)))
+		pass_needs(rn);
 	runner_publish(rn, NULL);
 	rn->has_news = false;
 	return true;

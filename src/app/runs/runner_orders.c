@@ -20,6 +20,7 @@ static const char *const verbs[] = {
 	[ORDER_CANCEL] = "cancel",
 	[ORDER_CANCEL_FULL] = "cancel-full",
 	[ORDER_CLOSE] = "close",
+	[ORDER_SAME_TOPICS] = "same-topics",
 };
 
 /* ---- the file ---- */

@@ -98,8 +98,9 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 	ss->live.wanted = hash;
 	if (ss->live.zk != NULL)
 		zk_want(ss->live.zk, topics, n);
-	poll_subjects_fill_topics(&ss->live.needs.subjects[POLL_TOPICS], topics, n < POLL_SUBJECTS_MAX ? n : POLL_SUBJECTS_MAX);
 	ss->live.configs.has_new_topics = true;
+	poll_subjects_fill_topics(&ss->live.viewed, topics, n < POLL_SUBJECTS_MAX ? n : POLL_SUBJECTS_MAX);
+	live_need_topics(&ss->live);
 	ss->live.needs.often = asks;
 	ss->live.needs.is_idle = false;
 	session_need_configs(ss, CONFIGS_FOR_VIEW, topics, n);

@@ -118,6 +118,8 @@ void live_close(struct live *li)
 	free_taken(li);
 	needs_fini(&li->needs);
 	configs_fini(&li->configs);
+	poll_subjects_fini(&li->viewed);
+	poll_subjects_fini(&li->moved);
 	evq_free(&li->queue);
 	trace_close(&li->record);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Keeps the snapshot of what the session needs from the brokers, and passes it on. */
 #include "base/mem.h"
+#include "core/run/driver.h"
 #include "io/clock.h"
 #include "io/kafka/kclient.h"
 #include "session_parts.h"
@@ -115,4 +116,35 @@ void live_pass_needs(struct session *ss)
 		need_run_topics(li);
 	configs_choose(ss);
 	kclient_need(li->kafka, needs);
+}
+
+void live_need_topics(struct live *li)
+{
+	size_t n = li->viewed.n + li->moved.n;
+	const char **names = mem_array(n + 1, sizeof(*names));
+
+	for (size_t i = 0; i < n; i++)
+		names[i] = i < li->viewed.n ? li->viewed.v[i].topic
+					    : li->moved.v[i - li->viewed.n].topic;
+	poll_subjects_fill_topics(&li->needs.subjects[POLL_TOPICS], names, n);
+	mem_free(&names);
+}
+
+void session_follow_runs(struct session *ss, const struct run_needs *runs)
+{
+	struct poll_subjects *subjects = ss->live.needs.subjects;
+	size_t n = runs->of[NEEDS_CONFIGS].n;
+	const char **names = mem_array(n + 1, sizeof(*names));
+
+	for (enum poll_kind kind = POLL_END_OFFSETS; kind <= POLL_FIRST_RECORDS; kind++)
+		poll_subjects_fill(
+			&subjects[kind], runs->of[NEEDS_MARKS].v, runs->of[NEEDS_MARKS].n);
+	poll_subjects_fill(
+		&ss->live.moved, runs->of[NEEDS_PARTITIONS].v, runs->of[NEEDS_PARTITIONS].n);
+	live_need_topics(&ss->live);
+	for (size_t i = 0; i < n; i++)
+		names[i] = runs->of[NEEDS_CONFIGS].v[i].topic;
+	session_need_configs(ss, CONFIGS_FOR_RUNS, names, n);
+	mem_free(&names);
+	live_pass_needs(ss);
 }

@@ -67,6 +67,7 @@ struct live {
 	bool is_begun;           /* the first of them is with the model in part */
 	struct config_needs configs;
 	struct needs needs;      /* the next snapshot for the kafka thread */
+	struct poll_subjects viewed, moved; /* the topics on view, and those of the runs */
 	uint64_t wanted;         /* hash of the last session_want; 0: none is in force */
 	bool follows_moves;
 	bool by_bootstrap;       /* brokers are those that the bootstrap servers name */
@@ -126,6 +127,7 @@ void configs_fini(struct config_needs *configs);
 
 /* session_needs.c */
 void live_pass_needs(struct session *ss);
+void live_need_topics(struct live *li); /* after `viewed` or `moved` has changed */
 
 /* session_replay.c */
 bool player_open(struct session *ss, const struct options *opt, struct err *err) __attribute__((warn_unused_result));

@@ -109,26 +109,6 @@ static void add_name(struct topic_names *names, const char *topic)
 	names->v[names->n++] = topic;
 }
 
-static void need_run_configs(struct world *world)
-{
-	const struct run_list *runs = world->facts.runs;
-	struct topic_names names = { 0 };
-
-	for (size_t i = 0; i < runs->n; i++) {
-		const struct run *run = runs->v[i].run;
-
-		if (!run || runs->v[i].held != HELD_BY_US)
-			continue;
-		for (size_t k = 0; k < run->n_parts; k++)
-			if (run->parts[k].state < PART_DONE)
-				add_name(&names, run->parts[k].target.topic);
-		for (size_t k = 0; k < run->n_topics; k++)
-			add_name(&names, run->topics[k].name);
-	}
-	session_need_configs(world->ss, CONFIGS_FOR_RUNS, names.v, names.n);
-	mem_free(&names.v);
-}
-
 static void need_command_configs(struct world *world)
 {
 	const struct change *change = world->op.change;
@@ -153,8 +133,6 @@ void world_drive(struct world *world)
 		growth_sample(world->growth, world->facts.cl);
 	if (runner_update(world->runner, &ch))
 		note_change(world, WORLD_RUNS);
-	if (session_polls_configs(world->ss))
-		need_run_configs(world);
 }
 
 void world_update(struct world *world)

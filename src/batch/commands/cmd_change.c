@@ -83,7 +83,6 @@ const struct batch_command cmd_clear_leftover = {
 	.table_fields = (const char *const[]){ "scope", "name", "setting", "value", "action",
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_SETTINGS, /* as for cmd_elect */
-	.needs_zookeeper = true,
 	.parts = WORLD_DELETIONS | WORLD_RUNS,
 	.reads_config = batch_any_topic,
 	.act = clear_leftover,

@@ -5,6 +5,7 @@
 #include "batch/watch.h"
 #include "core/moves/moves.h"
 #include "core/problems/held_replicas.h"
+#include "view/moves/move_text.h"
 
 static const char *const move_fields[] = { "topic", "partition", "phase", "adding_replicas",
 	"removing_replicas", "bytes_done", "bytes_total", "bytes_per_s", "seconds_left",
@@ -33,7 +34,11 @@ static json_t *item_of(struct batch_job *job, const struct move *mv)
 static void warn_unknown(struct batch_job *job)
 {
 	const struct cluster *cl = job->cl;
+	const char *gap = moves_gap_text(cl, job->ar);
 
+	if (gap)
+		batch_warn(job, "%s", gap);
+	job->is_undecided |= cluster_moves_failure(cl) != NULL;
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		if (batch_wants_name(job, cl->topics[i]) &&
 			cl->topics[i]->node.know == KNOW_UNREADABLE) {
@@ -126,7 +131,6 @@ const struct batch_command cmd_moves = { .nothing = "no move is in progress",
 	.fields = move_fields,
 	.table_fields = move_columns,
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_DISKS,
-	.needs_zookeeper = true,
 	.parts = WORLD_MOVES | WORLD_RUNS,
 	.reads_config = batch_moving_topic,
 	.run = list_moves,
@@ -145,6 +149,10 @@ static void list_throttles(struct batch_job *job)
 	for (size_t i = 0; i < all.n; i++)
 		batch_add(job, (struct item){ .of = &all.v[i], .extra = &held });
 	batch_warn_throttles(job, &all);
+	for (size_t i = 0; cluster_is_polled(job->cl) && i < job->cl->n_brokers; i++)
+		if (!job->cl->brokers[i]->up)
+			batch_warn(job, "the rates of broker %d are unknown, because it is down",
+				job->cl->brokers[i]->id);
 	mem_free(&held.v);
 	throttles_fini(&all);
 }
@@ -155,7 +163,6 @@ const struct batch_command cmd_throttles = { .list = BATCH_NO_LIST,
 	.fields = throttle_fields,
 	.table_fields = throttle_columns,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
-	.needs_zookeeper = true,
 	.parts = WORLD_RUNS,
 	.reads_config = batch_any_topic,
 	.run = list_throttles };

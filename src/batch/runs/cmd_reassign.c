@@ -54,6 +54,7 @@ static const struct {
 	{ OPT_LOG_DIR_SIZE, STARTING },
 	{ OPT_MAX_FILL, STARTING },
 	{ OPT_CONTINUE, STEERING },
+	{ OPT_SAME_TOPICS, 1U << RESUME },
 	{ OPT_PAUSE, 1U << CONTROL },
 	{ OPT_STOP, 1U << CONTROL },
 	{ OPT_CLOSE, 1U << CONTROL },
@@ -98,10 +99,6 @@ static const char *usage_error(const struct options *opt, enum mode_id mode)
 		       "--execute";
 	if (mode == REPORT && opt->any_log_dir && opt->output != OUTPUT_PLAN)
 		return "with --report, --any-log-dir needs --output plan";
-	if (!opt->has_zookeeper && opt->execute)
-		return "kafops follows moves and throttles in ZooKeeper, so --execute needs "
-		       "--zookeeper zk1:2181,zk2:2181/kafka. --list and --verify work with "
-		       "--bootstrap-server alone";
 	if (opt->execute && opt->expect_partitions < 0 &&
 		(mode == START || (mode == CANCEL && !opt->plan_file)))
 		return "--execute needs --expect-partitions N, the number of partitions that "
@@ -209,9 +206,8 @@ void reassign_note_dry_run(struct reassign *re, const char *deed, int64_t count,
 	const struct options *opt = re->opt;
 
 	batch_note(re->job,
-		arena_printf(re->ar, "Nothing was sent. To %s,%s add:%s%s --execute%s%s", deed,
+		arena_printf(re->ar, "Nothing was sent. To %s,%s add:%s --execute%s%s", deed,
 			opt->read_only ? " remove --read-only, and" : "",
-			opt->has_zookeeper ? "" : " --zookeeper HOSTS",
 			opt->operate ? "" : " --operate",
 			count < 0 || opt->expect_partitions >= 0
 				? ""
@@ -243,7 +239,12 @@ static int check_access(struct reassign *re)
 			"the brokers belong to another cluster. Check --bootstrap-server and "
 			"--zookeeper.");
 	if (!cluster_was_read(cl))
-		return reassign_refuse(re, "kafops can't read ZooKeeper.");
+		return reassign_refuse(re, "kafops can't %s.",
+			cluster_phrase(cl, "read ZooKeeper", "read the cluster from any broker"));
+	if (cluster_moves_failure(cl) &&
+		(re->mode == &modes[RESUME] || re->mode == &modes[CONTROL]))
+		return reassign_refuse(re, "kafops can't tell which partitions are moving: %s.",
+			cluster_moves_failure(cl));
 	/* The run would retry forever. An order is different: it is saved, or passed on. */
 	if (cl->asked_fact.know == KNOW_UNREADABLE && re->mode != &modes[CONTROL] &&
 		re->mode != &modes[CANCEL])

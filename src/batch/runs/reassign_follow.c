@@ -226,8 +226,9 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 
 static const char *resume_text(struct reassign *re, const struct run_entry *entry)
 {
-	return arena_printf(re->ar, "To resume: %s%s", reassign_command(re, "--resume", entry),
-		run_needs_continue(entry->run) ? " --continue" : "");
+	return arena_printf(re->ar, "To resume%s: %s%s",
+		run_awaits_confirmation(entry->run) ? ", if no topic was recreated" : "",
+		reassign_command(re, "--resume", entry), run_resume_options(entry->run));
 }
 
 /* NULL unless only a lost broker keeps the run open. */

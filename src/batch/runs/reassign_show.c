@@ -24,7 +24,9 @@ static void note_remains(struct reassign *re)
 	struct throttles throttles = throttles_of(re->job->cl);
 
 	reassign_note_open_runs(re);
-	if (!run_entry_open_at(list, 0) && (throttles.n_leftover > 0 || !re->opt->has_zookeeper))
+	if (!run_entry_open_at(list, 0) &&
+		(throttles.n_leftover > 0 ||
+			(throttles.n_unread > 0 && !cluster_lists_all_topics(re->job->cl))))
 		batch_note(re->job,
 			arena_printf(re->ar,
 				"--verify removes no throttles. To see the leftovers: %s",
@@ -66,15 +68,20 @@ int reassign_list(struct reassign *re)
 {
 	static const char *const columns[] = { "topic", "partition=PART", "replicas", "adding",
 		"removing", "state", "run", NULL };
+	const struct cluster *cl = re->job->cl;
+	const char *gap = moves_gap_text(cl, re->ar);
+	bool is_unknown = cluster_moves_failure(cl) ||
+		(!cluster_was_read(cl) && cl->reassigning_fact.know != KNOW_PRESENT);
 	const struct move *mv;
 
 	re->job->table_fields = columns;
-	if (!cluster_was_read(re->job->cl) && re->job->cl->reassigning_fact.know != KNOW_PRESENT) {
-		re->job->is_undecided = true;
+	if (gap)
+		batch_warn(re->job, "%s", gap);
+	else if (is_unknown)
 		batch_warn(re->job,
 			"The controller didn't list its reassignments. To read them from "
 			"ZooKeeper, use --zookeeper.");
-	}
+	re->job->is_undecided |= is_unknown;
 	for (size_t i = 0; (mv = moves_at(re->job->world.moves, i)); i++) {
 		struct plan_entry target = { .topic = mv->topic,
 			.partition = mv->partition,
@@ -87,7 +94,7 @@ int reassign_list(struct reassign *re)
 					mv->phase == MOVE_SUBMITTED && !mv->copies ? PART_SUBMITTED
 										   : PART_COPYING));
 	}
-	if (re->n_rows == 0 && !re->job->is_undecided)
+	if (re->n_rows == 0 && !re->job->is_undecided && !gap)
 		batch_note(re->job, "no reassignment is in progress");
 	if (moves_totals(re->job->world.moves)->n_active > 0)
 		batch_note(re->job,

@@ -4,7 +4,7 @@
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
-enum { ORDERS_MAX = 3 };
+enum { ORDERS_MAX = 4 };
 
 struct order_list {
 	struct run_order v[ORDERS_MAX];
@@ -15,6 +15,8 @@ static struct order_list orders_of(const struct options *opt)
 {
 	struct order_list orders = { 0 };
 
+	if (opt->has_same_topics)
+		orders.v[orders.n++].verb = ORDER_SAME_TOPICS;
 	if (opt->value[OPT_THROTTLE])
 		orders.v[orders.n++] =
 			(struct run_order){ .verb = ORDER_THROTTLE, .rate = opt->plan.throttle };
@@ -45,7 +47,8 @@ static void note_orders(struct reassign *re)
 		[ORDER_PAUSE] = "pause the run",
 		[ORDER_CONTINUE] = "continue the run",
 		[ORDER_STOP] = "stop after the partitions that are moving",
-		[ORDER_CLOSE] = "close the run" };
+		[ORDER_CLOSE] = "close the run",
+		[ORDER_SAME_TOPICS] = "confirm that the topics were not recreated" };
 	struct order_list orders = orders_of(re->opt);
 	char bytes[UNITS_TEXT_MAX];
 
@@ -99,6 +102,9 @@ int reassign_resume(struct reassign *re)
 	if (entry->held == HELD_BY_OTHER)
 		return reassign_refuse(re, "%s drives run %s. To steer the run, use --control.",
 			entry->holder, id);
+	if (!re->opt->execute && !re->opt->has_same_topics &&
+		run_unidentified(entry->run, re->job->cl))
+		batch_warn(re->job, RUN_UNCONFIRMED " To confirm, add --same-topics.");
 	if (!re->opt->execute)
 		return show_dry_run(re, entry->run, "resume the run");
 	if (!runner_resume(re->runner, id, &err) || !give_orders(re, id, &err))

@@ -13,8 +13,9 @@ static bool is_recent(const struct command_facts *fa, wall_ms changed)
 {
 	int64_t least_ms = (int64_t)fa->po->leftover_minutes * 60000;
 
-	return least_ms > 0 &&
-		(changed.ms == 0 || cluster_age(fa->cl, changed, fa->now) < least_ms);
+	if (changed.ms == 0)
+		return least_ms > 0 && cluster_dates_configs(fa->cl);
+	return least_ms > 0 && cluster_age(fa->cl, changed, fa->now) < least_ms;
 }
 
 /* Whether a move may still need a list. Then its brokers are added to `needed`. */
@@ -109,6 +110,8 @@ static void check_throttle(struct check *ck, const struct topic *tp)
 /* No move has followed the list, and only this host's clock says that the list is old. */
 static bool is_age_unconfirmed(const struct command_facts *fa, const struct topic *tp)
 {
+	if (!cluster_dates_configs(fa->cl))
+		return tp->config_changed.ms == 0 && fa->po->leftover_minutes > 0;
 	return !fa->cl->zk.is_clock_seen && tp->changed.ms <= tp->config_changed.ms &&
 		fa->cl->zk.newest_write.ms - tp->config_changed.ms <
 		(int64_t)fa->po->leftover_minutes * 60000;
@@ -123,6 +126,12 @@ static void check_ages(struct check *ck)
 
 		if (tp == NULL || !is_age_unconfirmed(ck->fa, tp))
 			continue;
+		if (!cluster_dates_configs(ck->cl)) {
+			check_warn(ck, "age-unconfirmed",
+				"Brokers don't report when a throttle was set. If a tool has just "
+				"set these throttles, its moves will run at full speed.");
+			return;
+		}
 		check_warn(ck, "age-unconfirmed",
 			"A list of %s was set at %s by ZooKeeper's clock, and no move has "
 			"followed. "
@@ -187,7 +196,8 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 		!fact_is_known(tp ? &tp->config_fact : &br->config_fact) ||
 		kafka_config_find(tp ? &tp->config : &br->config, it->setting) != NULL)
 		return NULL;
-	return "removed: no answer, but ZooKeeper no longer has the setting";
+	return cluster_phrase(cl, "removed: no answer, but ZooKeeper no longer has the setting",
+		"removed: no answer, but the config no longer has the setting");
 }
 
 static struct command_words words(

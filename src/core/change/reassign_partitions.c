@@ -65,9 +65,13 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 	if (pt == NULL || !topic_moves_are_known(cl, tp))
 		return NULL;
 	if (it->target.n == 0)
-		return pt->flags & PT_MOVING ? NULL : "no answer, but ZooKeeper shows no move";
+		return pt->flags & PT_MOVING
+			? NULL
+			: cluster_phrase(cl, "no answer, but ZooKeeper shows no move",
+				  "no answer, but the controller lists no move");
 	return partition_heads_for(pt, it->target.v, it->target.n)
-		? "no answer, but ZooKeeper shows the requested replicas"
+		? cluster_phrase(cl, "no answer, but ZooKeeper shows the requested replicas",
+			  "no answer, but the partition has the requested replicas")
 		: NULL;
 }
 

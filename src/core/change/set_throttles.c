@@ -34,7 +34,8 @@ static bool is_in_place(const struct command_item *it, const struct cluster *cl)
 static const char *evidence(const struct command_item *it, const struct cluster *cl)
 {
 	return is_in_place(it, cl) && !str_same(it->before, it->after)
-		? "no answer, but ZooKeeper shows the change"
+		? cluster_phrase(cl, "no answer, but ZooKeeper shows the change",
+			  "no answer, but the config shows the change")
 		: NULL;
 }
 
@@ -79,6 +80,23 @@ const struct command_item *command_add_rate(struct command *cm, const struct clu
 	return append(cm, cl, &it, false);
 }
 
+static bool is_hidden(const struct command_item *it, const struct cluster *cl)
+{
+	return str_same(
+		broker_setting(cluster_broker_find(cl, it->broker), it->setting), SETTING_HIDDEN);
+}
+
+const struct command_item *command_add_rate_again(struct command *cm, const struct cluster *cl,
+	int32_t broker, enum throttle_setting setting, const char *value)
+{
+	struct command_item it = setting_item(cm, cl, "", broker, throttle_setting_name(setting));
+
+	if (!it.before && is_hidden(&it, cl))
+		it.before = SETTING_HIDDEN;
+	it.after = value != NULL ? arena_strdup(cm->text, value) : NULL;
+	return append(cm, cl, &it, true);
+}
+
 const struct command_item *command_add_barrier(
 	struct command *cm, const struct cluster *cl, int32_t broker, bool is_set)
 {
@@ -117,7 +135,8 @@ static struct obstacle obstacle(const struct command_item *it, const struct clus
 		ob = obstacle_of_broker(cl, it->broker, ar);
 	else if (tp == NULL)
 		ob = (struct obstacle){ "topic-changed", "The topic no longer exists." };
-	if (ob.kind != NULL || str_same(it->setting, SETTING_BARRIER))
+	if (ob.kind != NULL || str_same(it->setting, SETTING_BARRIER) ||
+		(str_same(it->before, SETTING_HIDDEN) && is_hidden(it, cl)))
 		return ob;
 	if (!read_value(it, cl, &value))
 		return (struct obstacle){ "unread", "Can't read the current value." };

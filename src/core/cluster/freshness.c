@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/cluster/cluster.h"
+#include "core/cluster/kafka_version.h"
+
+enum {
+	CACHE_LAG_MS = 500, /* from the controller to a broker's Metadata */
+	CURRENT_MS = 1000,
+	ISR_DELAY_MS = 62500 /* a leader reports after at most 60 s, and checks every 2.5 s */
+};
 
 /* Why brokers alone don't give a live view. */
 struct staleness {
@@ -90,4 +97,67 @@ bool fact_is_provisional(const struct cluster *cl, const struct fact *fact)
 bool fact_is_confirmed(const struct cluster *cl, const struct fact *fact)
 {
 	return fact->know == KNOW_PRESENT && !fact_is_provisional(cl, fact);
+}
+
+mono_ms fact_as_of(const struct cluster *cl, const struct fact *fact, mono_ms now)
+{
+	if (cl->mode == MODE_ZOOKEEPER)
+		return now;
+	return (mono_ms){ fact->round_trip < UINT16_MAX ? fact->seen.ms - fact->round_trip : 0 };
+}
+
+mono_ms partition_as_of(const struct cluster *cl, const struct partition *pt, mono_ms now)
+{
+	if (cl->mode == MODE_ZOOKEEPER)
+		return now;
+	mono_ms cached = { fact_as_of(cl, &pt->state, now).ms - CACHE_LAG_MS };
+
+	return cached.ms < cl->reassigning_asked.ms ? cached : cl->reassigning_asked;
+}
+
+bool fact_is_current(const struct cluster *cl, const struct fact *fact, mono_ms since, mono_ms now)
+{
+	return cl->mode == MODE_ZOOKEEPER ||
+		(fact_as_of(cl, fact, now).ms >= since.ms &&
+			mono_since(now, fact->seen) <= CURRENT_MS);
+}
+
+dur_ms cluster_isr_delay(const struct cluster *cl)
+{
+	for (size_t i = 0; cl->mode == MODE_BROKERS && i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up &&
+			broker_protocol_version(cl->brokers[i]) < KAFKA_VERSION(2, 7))
+			return ISR_DELAY_MS;
+	return 0;
+}
+
+bool broker_rates_are_late(const struct broker *br)
+{
+	return !fact_is_known(&br->config_fact) || br->config_fact.source == SOURCE_BROKERS;
+}
+
+bool cluster_knows_requested_moves(const struct cluster *cl)
+{
+	return cl->mode == MODE_BROKERS ? cl->reassigning_fact.know == KNOW_PRESENT
+					: fact_is_known(&cl->zk.reassign_fact);
+}
+
+const char *cluster_moves_failure(const struct cluster *cl)
+{
+	if (cl->mode != MODE_BROKERS)
+		return NULL;
+	if (cl->reassigning_fact.know == KNOW_ABSENT)
+		return "brokers report reassignments only from Kafka 2.4 on";
+	return cl->reassigning_fact.know == KNOW_UNREADABLE ? why_text(cl->reassigning_why) : NULL;
+}
+
+bool cluster_dates_configs(const struct cluster *cl)
+{
+	return cl->mode == MODE_ZOOKEEPER;
+}
+
+const char *cluster_phrase(
+	const struct cluster *cl, const char *with_zookeeper, const char *without)
+{
+	return cl->mode == MODE_ZOOKEEPER ? with_zookeeper : without;
 }

@@ -27,6 +27,16 @@ bool identity_differs(const struct identity *a, const struct identity *b)
 			(a->serial && b->serial));
 }
 
+void identity_adopt(struct identity *id, const struct identity *other)
+{
+	if (!id->czxid)
+		id->czxid = other->czxid;
+	if (!id->topic_id[0])
+		memcpy(id->topic_id, other->topic_id, sizeof(id->topic_id));
+	if (!id->serial)
+		id->serial = other->serial;
+}
+
 bool identity_is_newer(const struct identity *a, const struct identity *b)
 {
 	return a->czxid && b->czxid ? a->czxid > b->czxid : b->serial && a->serial > b->serial;

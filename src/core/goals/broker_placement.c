@@ -91,7 +91,7 @@ static int part_cmp(const struct part *part, const struct disk_replica *log)
 	return order ? order : ids_cmp(&part->pt->id, &log->partition);
 }
 
-/* Only ZooKeeper lets the model mark orphans. Without it, any log may be one. */
+/* Until the model can mark orphans, any log may be one. */
 static void bar_old_copies(struct goal_context *gc, int node)
 {
 	const struct broker *br = gc->cl->brokers[node];
@@ -100,7 +100,7 @@ static void bar_old_copies(struct goal_context *gc, int node)
 	for (size_t r = 0; br->disks && r < br->disks->n_replicas; r++) {
 		const struct disk_replica *log = &br->disks->replicas[r];
 
-		if (!log->is_orphan && cluster_was_read(gc->cl))
+		if (!log->is_orphan && cluster_was_read(gc->cl) && !cluster_moves_failure(gc->cl))
 			continue;
 		size_t at = lower_bound(i, pm->n_parts, part_cmp(&pm->parts[i], log) < 0);
 		struct part *part = &pm->parts[at];

@@ -129,7 +129,9 @@ static void read_broker(struct dir_context *dc)
 			log[1].partition == log->partition && log[1].topic == log->topic;
 
 		if (!log->is_future && !read_log(dc, log, has_future ? log + 1 : NULL))
-			n_left += log->dir == dc->drained;
+			n_left += log->dir == dc->drained &&
+				(cluster_lists_all_topics(dc->gc->cl) ||
+					cluster_topic_find(dc->gc->cl, log->topic));
 	}
 	if (n_left > 0)
 		plan_report(dc->gc->plan, NULL, SEVERITY_WARNING, "left-out",

@@ -2,6 +2,7 @@
 /* Checks that a goal fits the cluster, and hands it to the code that plans it. */
 #include "base/str.h"
 #include "context.h"
+#include "core/cluster/unlisted.h"
 #include "kafka_layout.h"
 
 static void use_kafka_layout(struct goal_context *gc)
@@ -85,7 +86,8 @@ static void check_goal(struct goal_context *gc)
 		(gc->cl->n_topics == 0 && !fact_is_known(&gc->cl->topics_fact))) {
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "cluster-unknown",
 			"The list of brokers or of topics is unknown. Plan again when kafops can "
-			"read both from ZooKeeper.");
+			"read both%s.",
+			cluster_phrase(gc->cl, " from ZooKeeper", ""));
 		return;
 	}
 	check_brokers(gc, &gc->goal->brokers);
@@ -96,6 +98,19 @@ static void check_goal(struct goal_context *gc)
 			"Replication factor %d is larger than the number of brokers (%zu up). "
 			"Choose a smaller factor or add brokers.",
 			gc->goal->factor, cluster_brokers_up(gc->cl));
+}
+
+/* The check names these replicas. */
+static bool may_leave_unlisted(const struct goal *goal, const struct cluster *cl)
+{
+	bool drains = goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE ||
+		goal->kind == GOAL_DRAIN_DIR;
+
+	for (uint32_t i = 0; drains && i < goal->brokers.n; i++)
+		if (unlisted_replicas(cl, cluster_broker_find(cl, goal->brokers.v[i]), goal->dir) !=
+			0)
+			return true;
+	return false;
 }
 
 void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa)
@@ -119,7 +134,7 @@ void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_fac
 		plan_use_any_dirs(plan, fa->cl);
 	if (plan->n == 0 && !plan_has_error(plan))
 		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "%s",
-			plan_has_finding(plan, SEVERITY_WARNING)
+			plan_has_finding(plan, SEVERITY_WARNING) || may_leave_unlisted(goal, fa->cl)
 				? "The plan is empty. See the warnings."
 				: "Nothing to do: the goal is already met.");
 }

@@ -91,6 +91,7 @@ void model_assign_listed(struct model *md, const struct event *ev);
 /* model_identity.c: without ZooKeeper */
 struct md_partition;
 bool model_is_recreated(const struct model *md, const struct topic *tp, const struct md_topic *mt, const struct event *ev);
+void model_offsets(struct model *md, struct event *ev);
 void model_identify(struct model *md, struct topic *tp, const struct md_topic *mt);
 /* The answer is older than what the model has. */
 bool model_is_behind(const struct partition *pt, const struct md_partition *mp);

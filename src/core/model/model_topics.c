@@ -121,6 +121,7 @@ static void topic_drop(struct model *md, struct topic *tp)
 	mem_free(&tp->config_why);
 	mem_free(&tp->topic_id);
 	mem_free(&tp->former_id);
+	mem_free(&tp->marks);
 	mem_free(&tp->why);
 	mem_free(&tp->stops_controllers);
 	model_disks_reflag(md, tp->name);

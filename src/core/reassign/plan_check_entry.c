@@ -46,7 +46,9 @@ static const char *topic_advice(struct report *rp, const struct entry_diff *df)
 				return arena_printf(rp->ar,
 					"Names are case-sensitive. Did you mean \"%s\"?",
 					df->cl->topics[i]->name);
-	return "Correct the name or remove the entry.";
+	return cluster_lists_all_topics(df->cl)
+		? "Correct the name or remove the entry."
+		: "Check the name, and that the login has DESCRIBE on the topic.";
 }
 
 static void check_exists(struct report *rp, const struct entry_diff *df)
@@ -55,8 +57,9 @@ static void check_exists(struct report *rp, const struct entry_diff *df)
 
 	if (tp ? tp->node.know == KNOW_ABSENT : fact_is_known(&df->cl->topics_fact)) {
 		if (report_found(rp, KIND_UNKNOWN_TOPIC))
-			report_text(rp, BROKER_NONE, "no such topic",
-				"Topic \"%s\" doesn't exist. %s", df->entry->topic,
+			report_text(rp, BROKER_NONE, "no such topic", "Topic \"%s\" %s. %s",
+				df->entry->topic,
+				cluster_phrase(df->cl, "doesn't exist", "isn't listed"),
 				topic_advice(rp, df));
 	} else if (tp && !df->pt && tp->node.know == KNOW_PRESENT) {
 		if (report_found(rp, KIND_UNKNOWN_PARTITION))

@@ -5,6 +5,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/unlisted.h"
 #include "plan_check_impl.h"
 
 /* Returns -1 if `text` doesn't start with a number. */
@@ -170,8 +171,10 @@ static void check_dir_emptied(struct report *rp, const struct plan_check *ck)
 		return;
 	struct dir_use *uses = loads_use(ck->loads, ck->fa, br);
 	size_t n = uses[dir - br->disks->dirs].n_final;
+	int64_t n_unlisted = unlisted_replicas(ck->fa->cl, br, dir->path);
 
-	if (n > n_explained(ck->plan, br->id) && report_found(rp, KIND_DIR_NOT_EMPTY))
+	if (n > n_explained(ck->plan, br->id) + (n_unlisted > 0 ? (size_t)n_unlisted : 0) &&
+		report_found(rp, KIND_DIR_NOT_EMPTY))
 		report_text(rp, br->id, NULL,
 			"Log dir %s of broker %d still has %s after this plan. Don't remove the "
 			"log dir until it is empty.",
@@ -195,8 +198,35 @@ static void check_empty_targets(struct report *rp, const struct plan_check *ck)
 		"If you are retiring such a broker, replace it in the plan (r in the form).");
 }
 
+static void check_unlisted(struct report *rp, const struct cluster *cl, int32_t id, const char *dir)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+	int64_t n = br ? unlisted_replicas(cl, br, dir) : 0;
+
+	if (n == 0 || !report_found(rp, KIND_UNLISTED_REPLICAS))
+		return;
+	if (n < 0)
+		report_text(rp, id, NULL,
+			"Not checked: whether broker %d has replicas of topics that " UNLISTED_WHY
+			". Its log dirs are unknown: %s.",
+			id,
+			!br->up                 ? "the broker is down"
+				: br->disks_why ? br->disks_why
+						: "the broker hasn't answered");
+	else
+		report_text(rp, id, NULL,
+			"%s %d won't be empty. It has %s of topics that " UNLISTED_WHY
+			". To plan them too, use a login with DESCRIBE on all topics.",
+			dir ? arena_printf(rp->ar, "Log dir %s of broker", dir) : "Broker", id,
+			str_counted(rp->ar, (size_t)n, "replica"));
+}
+
 void check_whole_goal(struct report *rp, const struct plan_check *ck)
 {
+	for (uint32_t i = 0; i < ck->terms.drained.n; i++)
+		check_unlisted(rp, ck->fa->cl, ck->terms.drained.v[i], NULL);
+	if (ck->terms.dir)
+		check_unlisted(rp, ck->fa->cl, ck->terms.dir_broker, ck->terms.dir);
 	/* A plan that never had an entry is explained by the goal's own findings. */
 	if (map_count(ck->topics) == 0 || ck->by_severity[SEVERITY_ERROR])
 		return;

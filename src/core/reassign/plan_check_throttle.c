@@ -100,6 +100,39 @@ static bool hides_rate(
 		broker_least_version(br) < KAFKA_VERSION(2, 5);
 }
 
+/* Without ZooKeeper. A run can restore a hidden rate only if it wasn't set, or another run has it.
+ */
+static void check_rate_shown(struct report *rp, const struct cluster *cl, const struct broker *br,
+	enum throttle_setting setting)
+{
+	const char *name = throttle_setting_name(setting);
+	const char *option =
+		setting == THROTTLE_DIR_RATE ? "replica-alter-log-dirs-throttle" : "throttle";
+
+	if (br->settings_fact.know == KNOW_UNREADABLE && report_found(rp, KIND_THROTTLE_UNREADABLE))
+		report_text(rp, br->id, NULL,
+			"Can't read the throttle of broker %d: %s. To copy at full speed, use --%s "
+			"none.",
+			br->id, why_text(br->settings_why), option);
+	else if (str_same(broker_setting(br, name), SETTING_HIDDEN) &&
+		!cluster_run_of(cl, (struct replica_name){ NULL, -1, br->id }) &&
+		report_found(rp, KIND_THROTTLE_UNREADABLE))
+		report_text(rp, br->id, NULL,
+			"Broker %d already has a %s and hides its value (Kafka up to 2.5.0), so a "
+			"run couldn't restore it. Delete the rate with kafka-configs, or use --%s "
+			"none.",
+			br->id, name, option);
+}
+
+static void check_rate(struct report *rp, const struct cluster *cl, const struct broker *br,
+	enum throttle_setting setting, struct ids *unread)
+{
+	if (cluster_is_polled(cl))
+		check_rate_shown(rp, cl, br, setting);
+	else if (hides_rate(cl, br, setting))
+		ids_push(unread, br->id);
+}
+
 static void check_rates_readable(struct report *rp, const struct plan_check *ck)
 {
 	const struct cluster *cl = ck->fa->cl;
@@ -110,13 +143,11 @@ static void check_rates_readable(struct report *rp, const struct plan_check *ck)
 
 		if (!br->up)
 			continue;
-		if (throttles_copies(ck) && loads_count(ck->loads, br->id, STEP_ADD) > 0 &&
-			hides_rate(cl, br, THROTTLE_FOLLOWER_RATE))
-			ids_push(&copying, br->id);
+		if (throttles_copies(ck) && loads_count(ck->loads, br->id, STEP_ADD) > 0)
+			check_rate(rp, cl, br, THROTTLE_FOLLOWER_RATE, &copying);
 		if (ck->fa->settings.dir_throttle > 0 &&
-			loads_count(ck->loads, br->id, STEP_DIR_IN) > 0 &&
-			hides_rate(cl, br, THROTTLE_DIR_RATE))
-			ids_push(&moving, br->id);
+			loads_count(ck->loads, br->id, STEP_DIR_IN) > 0)
+			check_rate(rp, cl, br, THROTTLE_DIR_RATE, &moving);
 	}
 #define WAYS_OUT \
 	"A run could neither confirm nor restore it. Allow kafops to read /config/brokers " \
@@ -173,9 +204,13 @@ static void check_lists(struct report *rp, const struct plan_check *ck, const st
 	if (tp->config_fact.know == KNOW_UNREADABLE && report_found(rp, KIND_THROTTLE_UNREADABLE))
 		report_text(rp, BROKER_NONE, NULL,
 			"Can't read the topic's config, so a run can't throttle its replicas. "
-			"Repair /config/topics/%s, or allow kafops to read it (--zk-auth). To copy "
-			"at full speed, use --throttle none.",
-			tp->name);
+			"%s. To copy at full speed, use --throttle none.",
+			cluster_phrase(ck->fa->cl,
+				arena_printf(rp->ar,
+					"Repair /config/topics/%s, or allow kafops to read it "
+					"(--zk-auth)",
+					tp->name),
+				arena_printf(rp->ar, "Cause: %s", why_text(tp->config_why))));
 	if (fails_on_a_target(ck, list_text(tp, THROTTLE_LEADER_LIST)))
 		report_list(rp, ck, tp, THROTTLE_LEADER_LIST);
 	if (followers && !throttle_list_parse(followers, &list))

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/cluster/unlisted.h"
 #include "plan_check_impl.h"
 
 static const char *partitions_text(struct report *rp, size_t n)
@@ -37,7 +38,8 @@ static void check_controller(struct report *rp, const struct cluster *cl)
 
 static void check_other_moves(struct report *rp, const struct plan_check *ck)
 {
-	size_t n = topic_count(&ck->fa->cl->totals, PT_MOVING);
+	size_t n = topic_count(&ck->fa->cl->totals, PT_MOVING) +
+		unlisted_moves(ck->fa->cl, BROKER_NONE);
 
 	n = n > ck->requested->n ? n : ck->requested->n;
 	if (n > 0 && report_found(rp, KIND_OTHER_MOVES))
@@ -148,20 +150,30 @@ static void report_unread(struct report *rp, const char *question, const char *n
 			"Not checked: whether %s, because %s wasn't read.", question, node);
 }
 
-static void check_zookeeper(struct report *rp, const struct cluster *cl)
+static void check_freshness(struct report *rp, const struct cluster *cl)
 {
-	if (cl->mode == MODE_BROKERS) {
-		if (report_found(rp, KIND_STALE))
-			report_text(rp, BROKER_NONE, NULL,
-				"ZooKeeper was not queried, so topic configs and queued deletions "
-				"are unknown. Add --zookeeper for a complete check.");
-	} else if (cluster_is_stale(cl) && report_found(rp, KIND_STALE)) {
+	if (cluster_is_stale(cl) && report_found(rp, KIND_STALE))
 		report_text(rp, BROKER_NONE, NULL,
 			"%s Check the plan again when the data is up to date.",
-			cluster_was_read(cl)
-				? "The data from ZooKeeper is stale."
-				: "kafops hasn't read the whole cluster from ZooKeeper.");
-	}
+			cluster_phrase(cl,
+				cluster_was_read(cl)
+					? "The data from ZooKeeper is stale."
+					: "kafops hasn't read the whole cluster from ZooKeeper.",
+				arena_printf(rp->ar, "The data is stale: %s.",
+					why_text(cluster_stale_reason(cl)))));
+}
+
+static void check_listed_moves(struct report *rp, const struct cluster *cl)
+{
+	if (!cluster_knows_requested_moves(cl) && report_found(rp, KIND_NOT_CHECKED))
+		report_text(rp, BROKER_NONE, NULL,
+			"Not checked: whether partitions are moving. Cause: %s.",
+			cluster_moves_failure(cl) ? cluster_moves_failure(cl)
+						  : "the controller hasn't answered yet");
+}
+
+static void check_nodes(struct report *rp, const struct cluster *cl)
+{
 	if (!cluster_brokers_are_known(cl))
 		report_unread(rp, "the brokers are up", "/brokers/ids");
 	if (!fact_is_known(&cl->zk.markers_fact))
@@ -194,7 +206,8 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 			partitions_text(rp, n[MARK_NO_MIN_ISR]),
 			cluster_was_read(ck->fa->cl)
 				? ""
-				: ", because topic overrides are in ZooKeeper");
+				: cluster_phrase(ck->fa->cl,
+					  ", because topic overrides are in ZooKeeper", ""));
 }
 
 static void check_fill(
@@ -332,7 +345,11 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_leader_spread(rp, ck);
 	check_targets(rp, ck);
 	check_dir_moves(rp, ck);
-	check_zookeeper(rp, ck->fa->cl);
+	check_freshness(rp, ck->fa->cl);
+	if (cluster_is_polled(ck->fa->cl))
+		check_listed_moves(rp, ck->fa->cl);
+	else
+		check_nodes(rp, ck->fa->cl);
 	check_known(rp, ck);
 	check_throttle_rules(rp, ck);
 	check_within(rp, ck);

@@ -115,7 +115,9 @@ static bool is_slow(struct driver *dr, const struct rate_view *rv)
 	bool is_by_marker = rv->memo->barrier.is_by_marker;
 	const struct setting_memo *memo = is_by_marker ? marker_memo(dr, rv) : rv->memo;
 
-	return rv->br && (is_by_marker ? memo->attempt.not_before.ms != 0 : !is_applied(rv)) &&
+	return rv->br &&
+		(is_by_marker ? memo->attempt.not_before.ms != 0
+			      : !is_applied(rv) || rate_is_pending(rv)) &&
 		mono_since(rv->br->settings_fact.seen, memo->answered_at) > SLOW_MS;
 }
 

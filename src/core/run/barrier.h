@@ -12,10 +12,20 @@ struct rate_view {
 	const struct broker *br; /* may be NULL */
 	struct setting_memo *memo;
 	bool is_known;
+	bool is_hidden;  /* so `present` is our last write, or else SETTING_HIDDEN */
+	bool is_late;    /* `present` changes only when the broker has applied a write */
+	bool is_current; /* a write may be based on `present` */
+	mono_ms as_of;
 	const char *present; /* as written; NULL: not set */
 	int64_t number;      /* the same; 0: none */
 	const char *shown;   /* as applied, or SETTING_HIDDEN; NULL: not set, or unknown */
 };
+
+/* Kafka has accepted a write that the broker doesn't show yet. */
+static inline bool rate_is_pending(const struct rate_view *rv)
+{
+	return rv->is_late && rv->memo->is_accepted && rv->memo->is_unseen;
+}
 
 /* A copy waits for the lists that were written by then. */
 void barrier_require(const struct rate_view *rv, mono_ms listed_at);

@@ -163,7 +163,9 @@ static void follow_replica(struct driver *dr, const struct dir_replica *re)
 	} else if (dt->is_restarting) {
 		dt->need = DIR_MOVE;
 	} else if (re->logs.br->disks_fact.know != KNOW_PRESENT) {
-		if (!re->logs.br->disks && drive_is_past(dr, re->task->arrived_at, PATIENCE_MS))
+		if (!re->logs.br->disks &&
+			drive_is_past(dr, mono_latest(re->task->arrived_at, dt->answered_at),
+				PATIENCE_MS))
 			give_up(dr, re, "The broker doesn't report its log dirs.");
 		drive_block(dr,
 			drive_text(dr, "Waiting for broker %d to report its log dirs.", re->id));

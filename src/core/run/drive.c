@@ -35,6 +35,11 @@ const char *drive_text(struct driver *dr, const char *fmt, ...)
 	return text;
 }
 
+const char *drive_cause(struct driver *dr, const char *why)
+{
+	return why ? cluster_phrase(dr->cl, "", drive_text(dr, ": %s", why)) : "";
+}
+
 void drive_block(struct driver *dr, const char *text)
 {
 	if (!dr->status.blocker && text && *text)
@@ -48,6 +53,7 @@ struct task *drive_add_task(struct driver *dr, struct run_part *part)
 	size_t at = lower_bound(i, dr->n_tasks, dr->tasks[i]->part < part);
 
 	task->part = part;
+	task->added_at = dr->now;
 	array_reserve(dr->tasks, dr->cap_tasks, dr->n_tasks + 1);
 	memmove(&dr->tasks[at + 1], &dr->tasks[at], (dr->n_tasks++ - at) * sizeof(task));
 	dr->tasks[at] = dr->task_of[part - dr->run->parts] = task;
@@ -133,9 +139,10 @@ bool attempt_record(struct driver *dr, struct retry *at, const struct command_it
 		it->state == ITEM_UNKNOWN || it->state == ITEM_LOST || it->state == ITEM_SENT;
 
 	if (it->state == ITEM_DONE) {
-		*at = (struct retry){ .not_before = { dr->now.ms + SETTLE_MS } };
+		*at = (struct retry){ { dr->now.ms + SETTLE_MS }, .answered_at = dr->now };
 		return true;
 	}
+	at->answered_at = dr->now;
 	at->is_in_doubt = is_in_doubt && weight_of_failure(it) == 0;
 	at->not_before.ms = dr->now.ms + (is_in_doubt ? SETTLE_MS : RETRY_MS);
 	at->n_failures += weight_of_failure(it);

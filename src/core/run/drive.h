@@ -7,6 +7,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/change/move_commands.h"
+#include "core/cluster/unlisted.h"
 #include "core/run/part.h"
 #include "core/run/shares.h"
 #include "core/run/unmet.h"
@@ -16,12 +17,13 @@ enum {
 	LAG_MS = 2000,       /* facts usually show a change within this time */
 	SETTLE_MS = 10000,   /* a request that facts don't show by then had no effect */
 	PATIENCE_MS = 60000, /* for a fact that should have come long ago */
-	TRIES_MAX = 3
+	TRIES_MAX = 3,
+	UNMARKED_MAX = 200 /* partitions whose marks are polled at once, long before their turn */
 };
 
 /* The attempts at one request. */
 struct retry {
-	mono_ms not_before;
+	mono_ms not_before, answered_at;
 	int n_failures;
 	const char *error;     /* final; NULL: more attempts may follow */
 	bool is_in_doubt;      /* the last attempt has no answer, and may still be executed */
@@ -51,7 +53,8 @@ struct task {
 	const struct partition *pt; /* the same; NULL: unknown */
 	enum need need, last_need;
 	struct retry attempt; /* at last_need */
-	mono_ms answered_at, arrived_at;
+	mono_ms added_at, answered_at, arrived_at;
+	mono_ms odd_since;  /* the facts show a change that the run may not have made */
 	mono_ms listed_at;  /* since then the follower list names the new replicas */
 	mono_ms settled_at; /* the log dirs are as planned, too */
 	bool is_small, holds_slot;
@@ -116,6 +119,8 @@ struct setting_memo {
 	char *before, *after; /* of the last write */
 	int32_t broker;       /* that got it */
 	bool is_awaited;      /* the facts don't show that write yet */
+	bool is_accepted;     /* Kafka has confirmed that write */
+	bool is_unseen;       /* the facts have never shown it */
 	bool was_in_place, is_foreign;
 	unsigned n_orders;  /* of the driver, when the setting was last in place */
 	unsigned n_repairs; /* of the driver plus one, when a list was last written */
@@ -136,6 +141,8 @@ struct driver {
 	struct strbuf gate, failure; /* of the last scheduling, and of the last request */
 	const char *pace;            /* why fewer partitions move than may; static */
 	mono_ms began_at, not_before, retry_at, schedule_at, note_at, others_seen_at;
+	mono_ms others_sent_at; /* another run has sent no request since then */
+	uint64_t others_hash;   /* of the times of their last requests */
 	mono_ms unanswered_at; /* the controller's queue may hold a request; {0}: it holds none */
 	mono_ms flushed_at;    /* when that was ruled out */
 
@@ -144,6 +151,9 @@ struct driver {
 	struct task **task_of;   /* by the index of a partition */
 	struct run_part **queue; /* largest first */
 	size_t queue_head;
+	const struct run_part *unmarked[UNMARKED_MAX];
+	size_t n_unmarked;
+	mono_ms scanned_at; /* for those */
 
 	struct broker_memo *brokers; /* sorted by id */
 	size_t n_brokers;
@@ -164,6 +174,8 @@ void drive_enter(struct driver *dr, const struct run_facts *fa);
 void drive_free_value(void *value);
 const char *drive_text(struct driver *dr, const char *fmt, ...)
 	__attribute__((format(printf, 2, 3)));
+/* To end a message with the reason that a broker has given: ": why", or "". */
+const char *drive_cause(struct driver *dr, const char *why);
 /* The first blocker of a step counts. */
 void drive_block(struct driver *dr, const char *text);
 struct task *drive_add_task(struct driver *dr, struct run_part *part);
@@ -178,9 +190,21 @@ struct broker_memo *drive_broker(struct driver *dr, int32_t id);
 bool attempt_record(struct driver *dr, struct retry *at, const struct command_item *it);
 
 /* {0} is long ago. */
+static inline bool is_past_at(mono_ms at, mono_ms since, dur_ms time)
+{
+	return !since.ms || mono_since(at, since) >= time;
+}
+
 static inline bool drive_is_past(const struct driver *dr, mono_ms since, dur_ms time)
 {
-	return !since.ms || mono_since(dr->now, since) >= time;
+	return is_past_at(dr->now, since, time);
+}
+
+/* The facts of the partition show what happened up to `time` after `since`. */
+static inline bool task_shows(
+	const struct driver *dr, const struct task *task, mono_ms since, dur_ms time)
+{
+	return is_past_at(partition_as_of(dr->cl, task->pt, dr->now), since, time);
 }
 
 static inline bool attempt_is_due(const struct driver *dr, const struct retry *at)
@@ -193,7 +217,7 @@ static inline bool drive_is_closing(const struct driver *dr)
 {
 	return dr->n_tasks == 0 &&
 		(dr->run->by_state[PART_WAITING] == 0 || dr->run->mode >= RUN_STOPPING ||
-			dr->run->is_throttle_broken);
+			dr->run->is_throttle_broken || dr->run->is_unconfirmed);
 }
 
 /* The broker is receiving a copy from the leader, or is about to. */
@@ -219,6 +243,8 @@ static inline int64_t run_throttle(const struct run *run, enum throttle_setting 
 
 /* follow.c: compares a partition with the cluster, and sets what it needs. */
 bool follow_look_up(struct driver *dr, struct task *task);
+/* Brokers don't list the topic, but they have the partition. */
+bool follow_is_unlisted(const struct driver *dr, const struct run_part *part);
 void follow_task(struct driver *dr, struct task *task);
 
 /* dirs.c: the same for its log dirs. True: nothing remains to be done. */
@@ -250,9 +276,14 @@ void schedule_shares(const struct driver *dr, struct shares *sh, bool with_waiti
 struct setting_memo *setting_memo(
 	struct driver *dr, const char *topic, int32_t broker, const char *setting);
 void setting_memo_free(void *memo);
-bool setting_is_awaited(struct driver *dr, struct setting_memo *memo, const char *present);
+/* `fact` is that of the setting's config. True: a write may be based on its value. */
+bool setting_is_current(
+	const struct driver *dr, const struct setting_memo *memo, const struct fact *fact);
+bool setting_is_awaited(
+	struct driver *dr, struct setting_memo *memo, const char *present, mono_ms as_of);
 /* Call it with each step. True: the setting has stayed restored for long enough. */
-bool setting_stays_clean(const struct driver *dr, struct setting_memo *memo, bool is_clean);
+bool setting_stays_clean(
+	const struct driver *dr, struct setting_memo *memo, bool is_clean, mono_ms as_of);
 void setting_sent(struct driver *dr, const struct command_item *it);
 void setting_hold_task(struct driver *dr, const struct setting_memo *memo, struct task *task);
 void rates_reconcile(struct driver *dr, struct command *cm);
@@ -272,6 +303,8 @@ const char *measure_gate(
 
 /* requests.c. Finds out whether the controller may still execute a request without an answer. */
 void requests_follow_queue(struct driver *dr);
+/* The polls show that the topic is still the same. Before that, nothing is sent for it. */
+bool task_is_checked(const struct driver *dr, const struct task *task);
 struct command *requests_next(struct driver *dr);
 
 #endif

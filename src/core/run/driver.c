@@ -87,6 +87,7 @@ static void begin(struct driver *dr)
 		if (run->parts[i].state == PART_WAITING &&
 			(run->parts[i].is_cancelling || run->mode == RUN_CANCELLING))
 			drive_end(dr, &run->parts[i], PART_CANCELLED, NULL);
+	run->is_unconfirmed = run_unidentified(run, dr->cl) != NULL;
 	for (size_t t = 0; t < dr->n_tasks; t++) {
 		struct task *task = dr->tasks[t];
 
@@ -165,7 +166,8 @@ static void start_tasks(struct driver *dr)
 		schedule_tasks(dr);
 		drop_ended_tasks(dr);
 	}
-	dr->status.has_closed_gate = gate || (dr->may_start && dr->is_at_fill_limit);
+	dr->status.has_closed_gate =
+		(gate && !dr->run->is_unconfirmed) || (dr->may_start && dr->is_at_fill_limit);
 	drive_block(dr, dr->may_start ? dr->gate.s : gate);
 }
 
@@ -279,6 +281,20 @@ static void report(struct driver *dr, bool is_sending)
 		conclude(dr);
 }
 
+/* A run holds the folder's lock until its change of throttles is answered. */
+static void note_others(struct driver *dr)
+{
+	uint64_t hash = 0;
+
+	for (size_t i = 0; i < dr->fa->n_others; i++)
+		hash += (uint64_t)dr->fa->others[i]->sent_at.ms;
+	if (dr->fa->n_others > 0)
+		dr->others_seen_at = dr->now;
+	if (hash != dr->others_hash)
+		dr->others_sent_at = dr->now;
+	dr->others_hash = hash;
+}
+
 struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 {
 	struct command *cm;
@@ -292,16 +308,17 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	if (cluster_is_stale(fa->cl) || !cluster_brokers_are_known(fa->cl) ||
 		!fact_is_known(&fa->cl->topics_fact)) {
 		drive_block(dr,
-			"The data from ZooKeeper is stale. kafops sends nothing until it is up to "
-			"date.");
+			drive_text(dr, "The data %s. kafops sends nothing until it is up to date.",
+				cluster_phrase(dr->cl, "from ZooKeeper is stale",
+					drive_text(dr, "is stale: %s",
+						why_text(cluster_stale_reason(dr->cl))))));
 		if (dr->began_at.ms)
 			note_blocker(dr);
 		return NULL;
 	}
 	if (!dr->began_at.ms)
 		begin(dr);
-	if (fa->n_others > 0)
-		dr->others_seen_at = dr->now;
+	note_others(dr);
 	if (!drive_is_past(dr, dr->not_before, 0))
 		return NULL;
 	note_outages(dr);

@@ -110,7 +110,8 @@ static void follow_unseen(struct driver *dr, struct task *task)
 	struct run_part *part = task->part;
 	mono_ms since = mono_latest(task->answered_at, dr->flushed_at);
 
-	if (!part->is_accepted && (dr->unanswered_at.ms || !drive_is_past(dr, since, SETTLE_MS))) {
+	if (!part->is_accepted &&
+		(dr->unanswered_at.ms || !task_shows(dr, task, since, SETTLE_MS))) {
 		drive_set_state(dr, part, PART_UNKNOWN);
 		return;
 	}
@@ -118,7 +119,7 @@ static void follow_unseen(struct driver *dr, struct task *task)
 	if (!part->is_accepted && task->pt->leader_epoch < (int64_t)part->epoch + 2) {
 		drive_set_state(dr, part, PART_WAITING);
 		follow_waiting(dr, task);
-	} else if (drive_is_past(dr, task->answered_at,
+	} else if (task_shows(dr, task, task->answered_at,
 			   task->pt->leader_epoch > part->epoch ? SETTLE_MS : PATIENCE_MS)) {
 		follow_cancelled(dr, task);
 	}
@@ -145,7 +146,7 @@ static bool verify_isr(struct driver *dr, struct task *task)
 		if (ids_has(task->pt->isr, task->pt->n_isr, id) &&
 			cluster_broker_alive(dr->cl, id) == KNOW_PRESENT)
 			continue;
-		if (drive_is_past(dr, task->settled_at, PATIENCE_MS))
+		if (task_shows(dr, task, task->settled_at, PATIENCE_MS + cluster_isr_delay(dr->cl)))
 			drive_end(dr, part, PART_FAILED,
 				drive_text(dr,
 					"The replicas are as planned, but the replica on broker %d "
@@ -226,6 +227,46 @@ static void follow_arrived(struct driver *dr, struct task *task)
 				task->attempt.error));
 }
 
+/* One log alone may be an orphan that outlives its topic. */
+static bool is_on_all(const struct cluster *cl, const struct plan_entry *entry)
+{
+	size_t n_found = 0;
+
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		struct replica_logs logs = part_logs(cl, entry, entry->replicas[i]);
+
+		if (!logs.br || !logs.br->up || !logs.br->disks)
+			continue;
+		if (!logs.current)
+			return false;
+		n_found++;
+	}
+	return n_found > 0;
+}
+
+bool follow_is_unlisted(const struct driver *dr, const struct run_part *part)
+{
+	return unlisted_topic_remains(dr->cl, part->target.topic) &&
+		(cluster_listed_move(dr->cl, part->target.topic, part->target.partition) ||
+			is_on_all(dr->cl, &part->original) || is_on_all(dr->cl, &part->target));
+}
+
+static const char *unread_text(struct driver *dr, const struct topic *tp)
+{
+	return cluster_phrase(dr->cl,
+		drive_text(dr, "Can't read topic %s from ZooKeeper.", tp->name),
+		drive_text(dr, "Can't tell which partitions are moving: %s.",
+			why_text(dr->cl->reassigning_why)));
+}
+
+static const char *deleted_text(const struct driver *dr, const struct topic *tp)
+{
+	return cluster_phrase(dr->cl, "The topic was deleted.",
+		tp ? "The topic was deleted and recreated. kafops leaves the new topic alone."
+		   : "Brokers no longer list the topic. It was deleted, or the login may not "
+		     "describe it.");
+}
+
 /* False: the partition has ended, or its facts are unknown. */
 bool follow_look_up(struct driver *dr, struct task *task)
 {
@@ -234,17 +275,43 @@ bool follow_look_up(struct driver *dr, struct task *task)
 
 	task->pt = NULL;
 	if (tp && (!fact_is_known(&tp->node) || !topic_moves_are_known(dr->cl, tp))) {
-		drive_block(dr,
-			drive_text(dr, "Can't read topic %s from ZooKeeper.", part->target.topic));
+		drive_block(dr, unread_text(dr, tp));
 		return false;
 	}
-	if (topic_is(tp, &part->identity))
+	if (!tp && follow_is_unlisted(dr, part)) {
+		drive_block(dr,
+			drive_text(dr,
+				"Brokers have replicas of topic %s, but don't list it. Either it "
+				"is being deleted, or the login needs DESCRIBE on the topic.",
+				part->target.topic));
+		task->is_put_back = part->state == PART_WAITING;
+		return false;
+	}
+	/* If the identities can't be compared, gates_of_task holds a waiting partition back. */
+	if (tp && identity_is_known(&tp->identity) && !topic_replaces(tp, &part->identity))
 		task->pt = topic_partition_find(tp, part->target.partition);
 	if (!task->pt)
-		drive_end(dr, part, PART_FAILED, "The topic was deleted.");
+		drive_end(dr, part, PART_FAILED, deleted_text(dr, tp));
 	else if (tp->deleting && !partition_is_moving(task->pt)) /* a deletion waits for the move */
 		drive_end(dr, part, PART_FAILED, "The topic is being deleted.");
 	return part->state < PART_DONE;
+}
+
+/* Polls from different moments can disagree. So a surprise counts when later polls show it too. */
+static void follow_surprise(
+	struct driver *dr, struct task *task, mono_ms odd_since, bool is_original)
+{
+	const struct run_part *part = task->part;
+
+	task->odd_since = odd_since.ms ? odd_since : dr->now;
+	if (!task_shows(dr, task, task->odd_since, 0))
+		return;
+	if (is_original ||
+		(!part->has_arrived && part->state != PART_WAITING &&
+			!partition_is_moving(task->pt) && is_as_cancelled(part, task->pt)))
+		follow_cancelled(dr, task);
+	else
+		fail_as_changed(dr, task);
 }
 
 void follow_task(struct driver *dr, struct task *task)
@@ -260,7 +327,9 @@ void follow_task(struct driver *dr, struct task *task)
 		return;
 	const struct partition *pt = task->pt;
 	bool is_original = !part->has_arrived && part_is_at(pt, &part->original);
+	mono_ms odd_since = task->odd_since;
 
+	task->odd_since.ms = 0;
 	if (part_is_at(pt, &part->target))
 		follow_arrived(dr, task);
 	else if (!part->has_arrived && part_heads_for(pt, &part->target))
@@ -269,10 +338,6 @@ void follow_task(struct driver *dr, struct task *task)
 		follow_waiting(dr, task);
 	else if (is_original && part->state < PART_COPYING)
 		follow_unseen(dr, task);
-	else if (is_original ||
-		(!part->has_arrived && part->state != PART_WAITING && !partition_is_moving(pt) &&
-			is_as_cancelled(part, pt)))
-		follow_cancelled(dr, task);
 	else
-		fail_as_changed(dr, task);
+		follow_surprise(dr, task, odd_since, is_original);
 }

@@ -88,6 +88,8 @@ const char *gates_of_cluster(struct driver *dr)
 	const struct cluster *cl = dr->cl;
 	const char *why = NULL;
 
+	if (dr->run->is_unconfirmed)
+		return RUN_UNCONFIRMED;
 	if (dr->run->is_throttle_broken)
 		return "The throttle doesn't hold, so no more partitions start.";
 	for (size_t i = 0; i < cl->n_brokers; i++)
@@ -163,6 +165,11 @@ const char *gates_of_task(struct driver *dr, const struct task *task)
 	int32_t min_isr = cluster_min_isr(dr->cl, task->tp, task->pt);
 	const char *why = NULL;
 
+	if (!topic_is(task->tp, &part->identity)) {
+		dr->run->gen += !dr->run->is_unconfirmed;
+		dr->run->is_unconfirmed = true;
+		return RUN_UNCONFIRMED;
+	}
 	if (part->target.n_replicas < min_isr &&
 		part->target.n_replicas < part->original.n_replicas)
 		return refuse(dr, part,

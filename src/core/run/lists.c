@@ -26,10 +26,17 @@ static const char *list_text(const struct topic *tp)
 	return kafka_config_find(&tp->config, throttle_setting_name(THROTTLE_FOLLOWER_LIST));
 }
 
+/* An entry in the list of a recreated topic would stay there. */
+static bool is_unchecked(const struct driver *dr, const struct task *task)
+{
+	return task->pt && task->part->state == PART_WAITING && !task->listed_at.ms &&
+		!task_is_checked(dr, task);
+}
+
 static bool needs_entry(const struct driver *dr, const struct task *task, int32_t broker)
 {
 	return (dr->run->settings.plan.throttle || dr->run->mode == RUN_PAUSED) && task &&
-		task_copies_to(task, broker);
+		task_copies_to(task, broker) && !is_unchecked(dr, task);
 }
 
 static size_t topic_place(const struct run *run, const char *name)
@@ -45,6 +52,15 @@ static const struct run_topic *find_topic(const struct run *run, const struct to
 									      : NULL;
 }
 
+static void name_unread(struct driver *dr, const struct topic *tp)
+{
+	if (!fact_is_known(&tp->config_fact))
+		drive_block(dr,
+			drive_text(dr,
+				"Can't set the throttle: the config of topic %s is unknown%s.",
+				tp->name, drive_cause(dr, tp->config_why)));
+}
+
 static void open_list(struct driver *dr, struct task *task)
 {
 	const struct topic *tp = task->tp;
@@ -52,17 +68,17 @@ static void open_list(struct driver *dr, struct task *task)
 	struct run *run = dr->run;
 	size_t at = topic_place(run, tp->name);
 
-	if (!fact_is_known(&tp->config_fact)) {
+	if (!fact_is_known(&tp->config_fact) ||
+		!setting_is_current(
+			dr, setting_memo(dr, tp->name, BROKER_NONE, NULL), &tp->config_fact)) {
 		task->lacks_throttle = true;
-		drive_block(dr,
-			drive_text(dr, "Can't set the throttle: the config of topic %s is unknown.",
-				tp->name));
+		name_unread(dr, tp);
 		return;
 	}
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_topic *other = find_topic(dr->fa->others[i], tp);
 
-		if (other && topic_is(tp, &other->identity))
+		if (other && !topic_replaces(tp, &other->identity))
 			before = other->before;
 	}
 	array_insert(run->topics, run->n_topics, at);
@@ -158,26 +174,28 @@ static bool reconcile(
 {
 	struct list_view lv = { tp, .memo = setting_memo(dr, tp->name, BROKER_NONE, NULL) };
 	struct throttle_list before = { 0 };
+	mono_ms as_of = fact_as_of(dr->cl, &tp->config_fact, dr->now);
+	bool is_current = setting_is_current(dr, lv.memo, &tp->config_fact);
 
 	/* Another tool has removed the list, so all later entries are the run's own. */
-	if (topic->before && fact_is_known(&tp->config_fact) && !list_text(tp)) {
+	if (topic->before && is_current && fact_is_known(&tp->config_fact) && !list_text(tp)) {
 		topic->before = NULL;
 		dr->run->gen++;
 	}
 	bool was_set = topic->before && throttle_list_parse(topic->before, &before);
 
-	lv.is_awaited = setting_is_awaited(dr, lv.memo, list_text(tp));
+	lv.is_awaited = setting_is_awaited(dr, lv.memo, list_text(tp), as_of);
 	lv.is_written = lv.memo->n_repairs > dr->n_repairs;
 	throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &lv.present);
 	find_missing(dr, &lv);
 	find_surplus(dr, &lv, &before);
 	bool is_settled = fact_is_known(&tp->config_fact) && !lv.is_awaited && !lv.must_write &&
 		lv.add.n + lv.remove.n == 0;
-	bool is_clean = setting_stays_clean(dr, lv.memo, is_settled && !lv.is_used);
+	bool is_clean = setting_stays_clean(dr, lv.memo, is_settled && !lv.is_used, as_of);
 
 	if (is_settled)
 		lv.memo->was_in_place = lv.is_used;
-	else if (attempt_is_due(dr, &lv.memo->attempt))
+	else if (is_current && attempt_is_due(dr, &lv.memo->attempt))
 		edit_list(dr, cm, &lv, was_set && before.n == 0);
 	if (!is_settled && lv.memo->attempt.error) {
 		dr->n_unrestorable++;
@@ -195,6 +213,18 @@ static bool reconcile(
 	return is_clean;
 }
 
+static bool is_unlisted(const struct driver *dr, const char *name)
+{
+	const struct run *run = dr->run;
+	size_t at =
+		lower_bound(i, run->n_parts, topic_name_cmp(run->parts[i].target.topic, name) < 0);
+
+	for (; at < run->n_parts && str_same(run->parts[at].target.topic, name); at++)
+		if (follow_is_unlisted(dr, &run->parts[at]))
+			return true;
+	return false;
+}
+
 void lists_reconcile(struct driver *dr, struct command *cm)
 {
 	struct run *run = dr->run;
@@ -203,6 +233,7 @@ void lists_reconcile(struct driver *dr, struct command *cm)
 	for (size_t t = 0; t < dr->n_tasks; t++) {
 		struct task *task = dr->tasks[t];
 
+		task->lacks_throttle |= is_unchecked(dr, task);
 		for (size_t i = 0; task->pt && i < task->part->target.n_replicas; i++)
 			if (needs_entry(dr, task, task->part->target.replicas[i]) &&
 				!find_topic(run, task->tp))
@@ -214,7 +245,15 @@ void lists_reconcile(struct driver *dr, struct command *cm)
 		bool is_deleted = !tp || topic_replaces(tp, &run->topics[i].identity) ||
 			(tp->deleting && topic_count(&tp->counts, PT_MOVING) == 0);
 
-		if (!is_deleted && !reconcile(dr, cm, &run->topics[i], tp))
+		if (!tp && is_unlisted(dr, run->topics[i].name)) {
+			dr->n_unrestorable++;
+			drive_block(dr,
+				drive_text(dr,
+					"Can't restore the throttle of topic %s, because brokers "
+					"don't list it.",
+					run->topics[i].name));
+			run->topics[n_kept++] = run->topics[i];
+		} else if (!is_deleted && !reconcile(dr, cm, &run->topics[i], tp))
 			run->topics[n_kept++] = run->topics[i];
 	}
 	run->gen += n_kept != run->n_topics;

@@ -22,15 +22,38 @@ static const struct run_rate *rate_of_other(
 	return rate && !rate->is_restored ? rate : NULL;
 }
 
+/* A run has set the rate, and knows what it was before. */
+static bool is_of_a_run(const struct driver *dr, const struct rate_view *rv)
+{
+	const struct run_rate *rate = find_rate(dr->run, rv->id, rv->setting);
+
+	for (size_t i = 0; i < dr->fa->n_others; i++)
+		if (rate_of_other(dr, i, rv))
+			return true;
+	return rate && !rate->is_restored;
+}
+
 static struct rate_view view_of(struct driver *dr, int32_t id, enum throttle_setting setting)
 {
 	const struct cluster *cl = dr->cl;
 	const char *name = throttle_setting_name(setting);
 	struct rate_view rv = { id, setting, cluster_broker_find(cl, id),
-		.memo = setting_memo(dr, "", id, name) };
+		.memo = setting_memo(dr, "", id, name), .is_current = true, .as_of = dr->now };
 
 	rv.is_known = run_rate_now(&(struct run_rate){ id, .setting = setting }, cl, &rv.present);
 	rv.shown = broker_setting(rv.br, name);
+	if (rv.br) {
+		rv.is_late = broker_rates_are_late(rv.br);
+		rv.is_current = setting_is_current(dr, rv.memo, &rv.br->settings_fact);
+	}
+	/* No wait may depend on the answer of a broker that gives none. */
+	if (rv.br && rv.br->up && !cluster_broker_is_silent(cl, rv.br))
+		rv.as_of = fact_as_of(cl, &rv.br->settings_fact, dr->now);
+	if (!rv.is_known && str_same(rv.shown, SETTING_HIDDEN) && is_of_a_run(dr, &rv)) {
+		rv.is_known = rv.is_hidden = true;
+		rv.present =
+			rv.memo->is_accepted && rv.memo->after ? rv.memo->after : SETTING_HIDDEN;
+	}
 	if (!rv.present || !str_to_i64(rv.present, 1, INT64_MAX, &rv.number))
 		rv.number = 0;
 	return rv;
@@ -66,7 +89,9 @@ static struct run_rate *open_rate(
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_rate *other = rate_of_other(dr, i, rv);
 
-		if (other && (has_value(other, rv->number) || (!rv->present && other->wanted)))
+		if (other &&
+			(rv->is_hidden || has_value(other, rv->number) ||
+				(!rv->present && other->wanted)))
 			before = other->before;
 	}
 	if (!rate) {
@@ -115,8 +140,10 @@ static bool may_overwrite(
 {
 	struct setting_memo *memo = rv->memo;
 
-	if (has_value(rate, rv->number) || !is_used)
-		return has_value(rate, rv->number);
+	if (rv->is_hidden || has_value(rate, rv->number))
+		return true;
+	if (!is_used)
+		return false;
 	if (!rv->present || str_same(rv->present, rate->before) || memo->n_orders != dr->n_orders) {
 		if (memo->was_in_place && !rv->present)
 			run_note(dr->run, dr->wall, SEVERITY_WARNING,
@@ -151,6 +178,7 @@ static void close_rate(struct driver *dr, struct run_rate *rate, const struct ra
 	bool is_as_before = str_same(rv->present, rate->before);
 
 	rate->is_restored = true;
+	rv->memo->is_accepted = false;
 	rate->wanted = 0;
 	run_note(dr->run, dr->wall, SEVERITY_INFO, "Broker %d: %s is %s%s.", rv->id,
 		throttle_setting_name(rv->setting), rv->present ? rv->present : "not set",
@@ -168,15 +196,23 @@ static bool write_rate(struct driver *dr, struct command *cm, struct run_rate *r
 	int64_t lowest = share(dr, rate, rv, needed ? needed : idle);
 	const char *value = lowest ? drive_text(dr, "%" PRId64, lowest) : rate->before;
 
-	if (setting_is_awaited(dr, rv->memo, rv->present))
+	if (setting_is_awaited(dr, rv->memo, rv->present, rv->as_of))
 		return false;
-	if (rv->is_known &&
+	/* The broker shows the wanted value, but may still apply another that the run has written.
+	 */
+	bool is_overtaken = rv->is_late && rv->memo->is_unseen && str_same(rv->present, value);
+
+	if (rv->is_known && !is_overtaken &&
 		(str_same(rv->present, value) || !may_overwrite(dr, rate, rv, needed > 0))) {
 		rv->memo->was_in_place = rv->present != NULL;
 		rv->memo->n_orders = dr->n_orders;
 		return true;
 	}
-	if (!obstacle(dr, rv) && attempt_is_due(dr, &rv->memo->attempt))
+	if (obstacle(dr, rv) || !rv->is_current || !attempt_is_due(dr, &rv->memo->attempt))
+		return false;
+	if (rv->is_hidden || is_overtaken)
+		command_add_rate_again(cm, dr->cl, rv->id, rv->setting, value);
+	else
 		command_add_rate(cm, dr->cl, rv->id, rv->setting, value);
 	return false;
 }
@@ -193,7 +229,8 @@ static void name_blocker(struct driver *dr, const struct rate_view *rv, const ch
 					  "Resume the run later to restore it."
 					: "Can't set the throttle: broker %d %s.",
 				rv->id, why));
-	else if (since.ms && drive_is_past(dr, since, SETTLE_MS) && !rv->memo->is_awaited)
+	else if (since.ms && drive_is_past(dr, since, SETTLE_MS) &&
+		(!rv->memo->is_awaited || rate_is_pending(rv)))
 		drive_block(dr,
 			drive_text(dr,
 				"Broker %d hasn't applied the throttle yet. No copy to it starts "
@@ -213,7 +250,8 @@ static void reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 	dr->status.lacks_throttle |= why && rv->br && rv->br->up;
 	if (!is_settled && (is_closing || needed))
 		name_blocker(dr, rv, why);
-	if (setting_stays_clean(dr, rv->memo, is_settled && (is_closing || !rate->wanted)))
+	if (setting_stays_clean(
+		    dr, rv->memo, is_settled && (is_closing || !rate->wanted), rv->as_of))
 		close_rate(dr, rate, rv);
 	else if (why)
 		dr->n_unrestorable++;
@@ -221,18 +259,28 @@ static void reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 		dr->n_restoring += is_closing || !is_settled;
 }
 
+static const char *unknown_text(struct driver *dr, const struct rate_view *rv)
+{
+	if (str_same(rv->shown, SETTING_HIDDEN))
+		return drive_text(dr,
+			"Can't set the throttle: broker %d already has a rate and hides its value, "
+			"so kafops couldn't restore it.",
+			rv->id);
+	return drive_text(dr, "Can't set the throttle: the config of broker %d is unknown%s.",
+		rv->id, drive_cause(dr, rv->br->settings_why));
+}
+
 static void provide(
 	struct driver *dr, struct command *cm, const struct rate_view *rv, int64_t needed)
 {
 	struct run_rate *rate = find_rate(dr->run, rv->id, rv->setting);
 
-	if ((!rate || rate->is_restored) && !rv->is_known) {
+	if ((!rate || rate->is_restored) && (!rv->is_known || !rv->is_current)) {
 		rv->memo->barrier.is_in_force = false;
-		dr->status.lacks_throttle = true;
-		drive_block(dr,
-			drive_text(dr,
-				"Can't set the throttle: the config of broker %d is unknown.",
-				rv->id));
+		dr->status.lacks_throttle |= !rv->is_known;
+		dr->n_restoring += rv->is_known;
+		if (!rv->is_known)
+			drive_block(dr, unknown_text(dr, rv));
 		return;
 	}
 	if (!rate || rate->is_restored)

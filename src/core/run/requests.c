@@ -162,9 +162,26 @@ static void add_partition(struct driver *dr, struct command *cm, struct task *ta
 	}
 }
 
+/* The facts are from the partition's turn. A leader that reports no marks only delays it. */
+bool task_is_checked(const struct driver *dr, const struct task *task)
+{
+	const struct topic *tp = task->tp;
+
+	if (tp->is_replaced || !task_shows(dr, task, task->added_at, -LAG_MS))
+		return false;
+	/* gates_of_task needs min.insync.replicas. */
+	if (cluster_is_polled(dr->cl) && tp->config_fact.know == KNOW_UNKNOWN &&
+		task->part->target.n_replicas < task->part->original.n_replicas)
+		return false;
+	return !identity_is_guessed(&tp->identity) ||
+		drive_is_past(dr, task->added_at, SETTLE_MS) ||
+		topic_marks_asked(tp, task->pt->id).ms >= task->added_at.ms;
+}
+
 static bool may_start(const struct driver *dr, const struct task *task)
 {
-	return !task->lacks_throttle && dr->may_start && !dr->unanswered_at.ms;
+	return !task->lacks_throttle && dr->may_start && !dr->unanswered_at.ms &&
+		task_is_checked(dr, task);
 }
 
 static struct command *for_partitions(struct driver *dr, enum need need, const char *deed)
@@ -175,6 +192,7 @@ static struct command *for_partitions(struct driver *dr, enum need need, const c
 		struct task *task = dr->tasks[t];
 
 		if (task->need != need || !attempt_is_due(dr, &task->attempt) ||
+			!task_shows(dr, task, task->attempt.answered_at, 0) ||
 			(need == NEED_START && !may_start(dr, task)))
 			continue;
 		if (!cm)
@@ -193,7 +211,8 @@ static bool dir_is_due(const struct driver *dr, const struct task *task, const s
 		return may_start(dr, task);
 	return dt->need == DIR_RETURN ||
 		(!task->lacks_throttle && !task->part->is_cancelling &&
-			dr->run->mode != RUN_PAUSED);
+			dr->run->mode != RUN_PAUSED &&
+			(task->part->sent_at.ms || task_is_checked(dr, task)));
 }
 
 static void add_dir(struct driver *dr, struct command *cm, struct task *task, size_t i)

@@ -216,9 +216,28 @@ bool run_can_undo(const struct run *run)
 	return false;
 }
 
+static bool is_unidentified(const struct run_part *part, const struct topic *tp)
+{
+	return tp && identity_is_known(&tp->identity) &&
+		!identity_is_comparable(&tp->identity, &part->identity);
+}
+
+const struct run_part *run_unidentified(const struct run *run, const struct cluster *cl)
+{
+	for (size_t i = 0; run->mode != RUN_CANCELLING && i < run->n_parts; i++) {
+		const struct run_part *part = &run->parts[i];
+
+		if (part->state == PART_WAITING &&
+			is_unidentified(part, cluster_topic_find(cl, part->target.topic)))
+			return part;
+	}
+	return NULL;
+}
+
 struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 {
 	const struct topic *reported = NULL;
+	bool is_warned = false;
 	struct plan *plan = plan_new();
 	const char *dirs[REPLICAS_MAX];
 
@@ -231,6 +250,14 @@ struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 			continue;
 		const struct topic *tp = cluster_topic_find(cl, entry.topic);
 
+		if (is_unidentified(part, tp) && !is_warned) {
+			plan_report(plan, NULL, SEVERITY_WARNING, "topics-unconfirmed",
+				"Can't tell whether topics such as %s were recreated after the "
+				"run, because there is no topic id to compare. The undo also moves "
+				"a recreated topic, if its replicas are as the run left them.",
+				tp->name);
+			is_warned = true;
+		}
 		if (topic_replaces(tp, &part->identity)) {
 			if (tp != reported)
 				plan_report(plan, NULL, SEVERITY_WARNING, "left-out",
@@ -268,6 +295,18 @@ bool run_needs_continue(const struct run *run)
 	return run->mode == RUN_PAUSED ||
 		(run->mode == RUN_ACTIVE && run->is_throttle_broken &&
 			run->by_state[PART_WAITING] > 0);
+}
+
+bool run_awaits_confirmation(const struct run *run)
+{
+	return run->is_unconfirmed && run->by_state[PART_WAITING] > 0;
+}
+
+const char *run_resume_options(const struct run *run)
+{
+	if (run_awaits_confirmation(run))
+		return run_needs_continue(run) ? " --same-topics --continue" : " --same-topics";
+	return run_needs_continue(run) ? " --continue" : "";
 }
 
 const char *part_state_name(enum part_state state)

@@ -266,8 +266,11 @@ static bool consider(struct round *rd, struct run_part *part)
 {
 	struct task task = { .part = part };
 
-	if (!follow_look_up(rd->dr, &task))
+	if (!follow_look_up(rd->dr, &task)) {
+		if (!task.tp && part->state == PART_WAITING)
+			is_open(rd, rd->dr->status.blocker);
 		return false;
+	}
 	const char *gate = gates_of_task(rd->dr, &task);
 
 	if (part->state != PART_WAITING || !is_open(rd, gate))

@@ -28,8 +28,20 @@ void setting_memo_free(void *memo)
 	mem_free(&me);
 }
 
-bool setting_is_awaited(struct driver *dr, struct setting_memo *memo, const char *present)
+bool setting_is_current(
+	const struct driver *dr, const struct setting_memo *memo, const struct fact *fact)
 {
+	mono_ms written = mono_latest(dr->not_before, dr->others_sent_at);
+
+	return fact_is_current(dr->cl, fact, mono_latest(written, memo->answered_at), dr->now);
+}
+
+bool setting_is_awaited(
+	struct driver *dr, struct setting_memo *memo, const char *present, mono_ms as_of)
+{
+	if (memo->is_awaited && as_of.ms < memo->answered_at.ms)
+		return true;
+	memo->is_unseen &= !str_same(present, memo->after);
 	if (!memo->is_awaited)
 		return false;
 	/* A broker that has answered nothing since may still have the request in its queue. */
@@ -49,7 +61,7 @@ bool setting_is_awaited(struct driver *dr, struct setting_memo *memo, const char
 	/* A third value may have replaced ours before the facts could show it. */
 	dur_ms early = str_same(present, memo->before) ? 0 : SETTLE_MS - LAG_MS;
 
-	if (str_same(present, memo->after) || drive_is_past(dr, memo->attempt.not_before, -early)) {
+	if (str_same(present, memo->after) || is_past_at(as_of, memo->attempt.not_before, -early)) {
 		memo->is_awaited = false;
 		memo->attempt.not_before.ms = 0;
 	}
@@ -57,16 +69,17 @@ bool setting_is_awaited(struct driver *dr, struct setting_memo *memo, const char
 }
 
 /* Another run may be about to write a value that it has computed from older facts. */
-bool setting_stays_clean(const struct driver *dr, struct setting_memo *memo, bool is_clean)
+bool setting_stays_clean(
+	const struct driver *dr, struct setting_memo *memo, bool is_clean, mono_ms as_of)
 {
 	if (!is_clean)
 		memo->clean_since.ms = 0;
 	else if (!memo->clean_since.ms)
 		memo->clean_since = dr->now;
 	/* The last write of the previous process may still arrive. */
-	return is_clean && drive_is_past(dr, dr->not_before, SETTLE_MS - LAG_MS) &&
+	return is_clean && is_past_at(as_of, dr->not_before, SETTLE_MS - LAG_MS) &&
 		(drive_is_past(dr, dr->others_seen_at, SETTLE_MS) ||
-			drive_is_past(dr, memo->clean_since, LAG_MS));
+			is_past_at(as_of, memo->clean_since, LAG_MS));
 }
 
 void setting_sent(struct driver *dr, const struct command_item *it)
@@ -74,6 +87,8 @@ void setting_sent(struct driver *dr, const struct command_item *it)
 	struct setting_memo *memo = setting_memo(dr, it->topic, it->broker, it->setting);
 
 	memo->is_awaited = attempt_record(dr, &memo->attempt, it);
+	memo->is_accepted = it->state == ITEM_DONE;
+	memo->is_unseen |= memo->is_awaited;
 	memo->answered_at = dr->now;
 	memo->broker = it->broker != BROKER_NONE ? it->broker : dr->cl->controller.broker;
 	if (it->state == ITEM_DONE)

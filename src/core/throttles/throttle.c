@@ -16,6 +16,7 @@
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
 #include "core/cluster/kafka_version.h"
+#include "core/cluster/unlisted.h"
 
 static const char *const names[THROTTLE_SETTINGS] = {
 	[THROTTLE_LEADER_RATE] = "leader.replication.throttled.rate",
@@ -28,12 +29,18 @@ static const char *const names[THROTTLE_SETTINGS] = {
 static const char wrong_list[] = "the value is not a list of partition:broker, so brokers keep the previous one";
 static const char wrong_rate[] = "the value is not a number of bytes per second";
 static const char hidden_rate[] = "the brokers hide the value, as Kafka does up to 2.5.0";
-static const char moves_unknown[] = "some topics or /admin/reassign_partitions can't be read, so a move may be running";
 static const char disks_unknown[] = "the log dirs of the broker are unknown";
 static const char disks_before[] = "the broker has not reported its log dirs since the throttle was set";
 static const char others_unknown[] = "some topic configs can't be read, and may name this broker";
 static const char version_unknown[] = "a default rate has no effect before Kafka 3.9, and the version of a broker is unknown";
+static const char topics_unlisted[] = "the broker may have replicas of topics that aren't listed, and these may use the rate";
 static const char lists_unknown[] = "the throttled replicas of a moving topic are unknown";
+
+static const char *moves_unknown(const struct cluster *cl)
+{
+	return cluster_phrase(cl, "some topics or /admin/reassign_partitions can't be read, so a move may be running",
+		"the controller hasn't listed its reassignments, so a move may be running");
+}
 
 const char *throttle_setting_name(enum throttle_setting setting)
 {
@@ -163,7 +170,7 @@ static void gather_moves(struct scan *sc)
 	const struct cluster *cl = sc->cl;
 
 	sort_orders(sc);
-	sc->is_whole = cluster_assignments_are_whole(cl) && fact_is_known(&cl->zk.reassign_fact);
+	sc->is_whole = cluster_assignments_are_whole(cl) && cluster_knows_requested_moves(cl);
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		const struct topic *tp = cl->topics[i];
 		bool is_ordered = cl->zk.reassign.n > 0 && order_from(sc, tp->name, 0) != NULL;
@@ -296,7 +303,9 @@ static void serve_moves(const struct scan *sc, struct throttle *to, int32_t brok
 	enum throttle_setting list = to->setting == THROTTLE_LEADER_RATE ? THROTTLE_LEADER_LIST : THROTTLE_FOLLOWER_LIST;
 
 	if (!sc->is_whole)
-		set_doubt(to, moves_unknown);
+		set_doubt(to, moves_unknown(sc->cl));
+	if (unlisted_moves(sc->cl, broker) > 0)
+		set_doubt(to, topics_unlisted);
 	for (size_t i = first_share(sc, broker); i < sc->n_shares && sc->shares[i].broker == broker; i++) {
 		const struct moving *mo = &sc->v[sc->shares[i].move];
 		const struct moving_topic *mt = &sc->topics[mo->of];
@@ -339,7 +348,7 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 	const struct cluster *cl = sc->cl;
 
 	if (!cluster_brokers_are_known(cl))
-		set_doubt(to, moves_unknown);
+		set_doubt(to, moves_unknown(sc->cl));
 	to->is_ignored = cluster_brokers_up(cl) > 0;
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
@@ -362,7 +371,7 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 static void serve_none(const struct scan *sc, struct throttle *to)
 {
 	if (!sc->is_whole || !cluster_brokers_are_known(sc->cl))
-		set_doubt(to, moves_unknown);
+		set_doubt(to, moves_unknown(sc->cl));
 }
 
 /* br NULL: of <default> (`id` BROKER_NONE), or of a broker that isn't there. */
@@ -407,7 +416,9 @@ static void look_at_brokers(struct scan *sc)
 		const struct broker_config *bc = j < cl->n_configs_only ? &cl->configs_only[j] : NULL;
 		bool is_there = bc == NULL || (br != NULL && br->id < bc->id);
 
-		sc->out->n_unread += !fact_is_known(is_there ? &br->config_fact : &bc->fact);
+		/* Only ZooKeeper knows the rates of a broker that is down. */
+		if (!is_there || br->up || !cluster_is_polled(cl))
+			sc->out->n_unread += !fact_is_known(is_there ? &br->config_fact : &bc->fact);
 		if (is_there)
 			look_at_rates(sc, &br->config, br->id, br);
 		else
@@ -451,8 +462,8 @@ static void look_at_list(struct scan *sc, const struct topic *tp, enum throttle_
 		conclude(to, false);
 		return;
 	}
-	if (tp->node.know != KNOW_PRESENT || !topic_moves_are_known(sc->cl, tp) || !fact_is_known(&sc->cl->zk.reassign_fact))
-		set_doubt(to, moves_unknown);
+	if (tp->node.know != KNOW_PRESENT || !topic_moves_are_known(sc->cl, tp) || !cluster_knows_requested_moves(sc->cl))
+		set_doubt(to, moves_unknown(sc->cl));
 	mt = moving_find(sc, tp->name);
 	for (size_t i = 0; mt != NULL && i < mt->n; i++)
 		if (is_served(sc, &sc->v[mt->first + i], setting))
@@ -525,7 +536,7 @@ static bool is_named(const struct ids *l, int32_t broker)
 }
 
 /* Of what no move needs only lists that name single replicas are surely a tool's, and the rates of brokers that such lists alone name. */
-static void set_unused(struct throttles *th, bool has_all_lists)
+static void set_unused(struct throttles *th, const struct cluster *cl, bool has_all_lists)
 {
 	struct named na = named_by(th);
 
@@ -539,6 +550,9 @@ static void set_unused(struct throttles *th, bool has_all_lists)
 		} else if (!has_all_lists) {
 			to->use = THROTTLE_UNCERTAIN;
 			set_doubt(to, others_unknown);
+		} else if (unlisted_replicas(cl, cluster_broker_find(cl, to->broker), NULL) != 0) {
+			to->use = THROTTLE_UNCERTAIN;
+			set_doubt(to, topics_unlisted);
 		}
 	}
 	ids_fini(&na.left);
@@ -564,7 +578,7 @@ struct throttles throttles_of(const struct cluster *cl)
 
 	gather_moves(&sc);
 	share_moves(&sc);
-	th.n_unread = !fact_is_known(&cl->zk.config_brokers_fact) + !fact_is_known(&cl->topics_fact);
+	th.n_unread = (!cluster_is_polled(cl) && !fact_is_known(&cl->zk.config_brokers_fact)) + !fact_is_known(&cl->topics_fact);
 	look_at_brokers(&sc);
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		th.n_unread += !fact_is_known(&cl->topics[i]->config_fact);
@@ -573,7 +587,7 @@ struct throttles throttles_of(const struct cluster *cl)
 			look_at_list(&sc, cl->topics[i], (enum throttle_setting)st);
 	}
 	set_beside(&th);
-	set_unused(&th, has_all_lists);
+	set_unused(&th, cl, has_all_lists);
 	for (size_t i = 0; i < th.n; i++)
 		th.n_leftover += th.v[i].use == THROTTLE_LEFT;
 	scan_fini(&sc);

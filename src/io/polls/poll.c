@@ -64,8 +64,12 @@ dur_ms poll_throttle(const struct poll_answer *answer)
 
 struct event *poll_event(const struct poll_answer *answer, const char *why)
 {
-	return event_of_broker(poll_event_kind(answer->poll), answer->broker, why, answer->seen,
-		answer->seen_wall);
+	struct event *ev = event_of_broker(poll_event_kind(answer->poll), answer->broker, why,
+		answer->seen, answer->seen_wall);
+
+	ev->round_trip =
+		(uint16_t)(answer->round_trip < UINT16_MAX ? answer->round_trip : UINT16_MAX);
+	return ev;
 }
 
 struct event *poll_error(

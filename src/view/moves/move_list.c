@@ -380,6 +380,7 @@ static void describe(struct view *view)
 	const struct move_totals *sum = moves_totals(view->world->moves);
 	struct progress pr = progress_of(view->world->moves, view->world->runs, NULL, view->now);
 	size_t n_unreported = count_unreported(view->cl);
+	const char *gap = moves_gap_text(view->cl, view->page.text);
 
 	view->is_partial = !cluster_was_read(view->cl) || !cluster_assignments_are_whole(view->cl);
 	view_title(view, "%s", view_so_far(view, sum->n_active, !view->is_partial, "move"));
@@ -399,10 +400,14 @@ static void describe(struct view *view)
 	else if (sum->n_active > 0)
 		describe_old_sizes(view);
 	describe_request_node(view);
+	if (gap)
+		view_line(view, CELL_DEGRADED, "%s", gap);
 	describe_leftovers(view);
 	if (view->is_partial)
-		view_empty(view,
-			"No move found so far. kafops hasn't read all topics from ZooKeeper.");
+		view_empty(view, "No move found so far. kafops hasn't read all topics%s.",
+			cluster_phrase(view->cl, " from ZooKeeper", ""));
+	else if (gap)
+		view_empty(view, "No move is known.");
 	else
 		view_empty(view, "No %s is in progress. Press 7 to plan one.",
 			n_unreported ? "reassignment" : "move");

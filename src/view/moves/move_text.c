@@ -2,6 +2,7 @@
 /* The texts about moves: progress, why a move waits, and what safely helps. */
 #include "view/moves/move_text.h"
 #include "core/cluster/assignment.h"
+#include "core/cluster/unlisted.h"
 #include "core/throttles/throttle_effect.h"
 
 #include <string.h>
@@ -300,4 +301,17 @@ const char *progress_floor_text(const struct progress *pr, struct arena *ar)
 		"Paused copies still receive about %s/s: 1 MiB each every 11 s, and a broker up to "
 		"10 MiB from each leader.",
 		units_bytes(rate, pr->floor));
+}
+
+const char *moves_gap_text(const struct cluster *cl, struct arena *ar)
+{
+	size_t n = unlisted_moves(cl, BROKER_NONE);
+
+	if (cluster_moves_failure(cl))
+		return arena_printf(
+			ar, "Reassignments are unknown: %s.", cluster_moves_failure(cl));
+	if (n == 0)
+		return NULL;
+	return arena_printf(
+		ar, "Not shown: %s of topics that " UNLISTED_WHY ".", str_counted(ar, n, "move"));
 }

@@ -29,6 +29,8 @@ static const char *next_text(
 	if (run->mode == RUN_STOPPING)
 		return "The moving partitions finish, and no others start. Then kafops restores "
 		       "the throttles. Press c to continue the run instead.";
+	if (run_awaits_confirmation(run))
+		return "The run stops after the moving partitions. Press c to confirm its topics.";
 	if (run_needs_continue(run))
 		return "The run stops after the moving partitions. Press t to set the throttle "
 		       "again and retry, or c to continue at your own risk.";

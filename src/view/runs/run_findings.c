@@ -78,7 +78,10 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 {
 	const char *keys = "Press c to resume the run, or C to cancel these partitions.";
 
-	if (run->mode == RUN_ACTIVE && run_needs_continue(run))
+	if (run_unidentified(run, cl))
+		keys = "Press c to confirm its topics and resume the run, or C to cancel these "
+		       "partitions.";
+	else if (run->mode == RUN_ACTIVE && run_needs_continue(run))
 		keys = "The throttle doesn't hold. Press c to continue at your own risk, t to set "
 		       "it again and retry, or C to cancel these partitions.";
 	else if (run->by_state[PART_WAITING] + run_count_started(run) == 0)

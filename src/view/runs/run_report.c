@@ -417,7 +417,7 @@ static void put_next_step(struct run_reporter *rp)
 
 	if (run->ended_at.ms == 0) {
 		begin_section(rp, "To resume, if no process drives the run");
-		put_kafops(rp, "--resume", run_needs_continue(run) ? " --continue" : "");
+		put_kafops(rp, "--resume", run_resume_options(run));
 	} else if (run_can_undo(run)) {
 		begin_section(rp, "To undo");
 		put_kafops(rp, "--undo", with_throttles(rp, ""));

@@ -9,13 +9,13 @@
 #include "core/zookeeper/zkpath.h"
 #include "tests/sim/runs/world.h"
 
-enum { POLL_MS = 5000, SETTINGS_MS = 60000, LAG_MS = 300, SLOW_MS = 4000 };
+enum { POLL_MS = 5000, SETTINGS_MS = 60000, ALONE_MS = 2000, LAG_MS = 300, SLOW_MS = 4000 };
 enum { STORAGE_ERROR = 56, RECORD_BYTES = 1000 };
 
 /* The two times of an event. */
 #define NOW(w) (mono_ms){ (w)->now }, process_wall(w)
 
-static int64_t lag(struct process *pr)
+int64_t facts_draw_lag(struct process *pr)
 {
 	return pr->w->now < pr->slow_until ? SLOW_MS : draw(pr->w, -TICK, LAG_MS);
 }
@@ -59,6 +59,8 @@ static void set_session(struct process *pr, bool is_up)
 		.last_answer = { w->now } };
 
 	pr->is_connected = is_up;
+	if (w->is_polled)
+		return;
 	pr->session += is_up || !pr->session;
 	model_apply(pr->md, event_conn(pr->session, NOW(w), &conn));
 	if (!is_up)
@@ -91,6 +93,9 @@ static void describe_dir(struct world *w, int32_t id, int dir, struct disks *ds)
 	EACH_PART (w, pt) {
 		const struct sim_log *log = &pt->logs[id];
 
+		/* A live broker deletes its replicas without waiting for the others. */
+		if (w->is_polled && pt->topic->is_deleting && !part_is_moving(pt))
+			continue;
 		if (log->dir == dir || log->future_dir == dir)
 			disks_add_topic(ds, at, pt->topic->name);
 		if (log->dir == dir)
@@ -142,6 +147,14 @@ static struct event *describe_settings(struct world *w, int32_t id)
 	add_setting(config, SETTING_BARRIER, w->brokers[id].shows_marker ? SETTING_HIDDEN : NULL);
 	add_setting(config, "min.insync.replicas", "1");
 	add_rate(w, id, config, THROTTLE_DIR_RATE);
+	if (!w->is_polled)
+		return ev;
+	ev->u.settings.has_defaults = true;
+	config = &ev->u.settings.overrides;
+	config->v = mem_array(3, sizeof(*config->v));
+	add_rate(w, id, config, THROTTLE_FOLLOWER_RATE);
+	add_setting(config, SETTING_BARRIER, w->brokers[id].shows_marker ? SETTING_HIDDEN : NULL);
+	add_rate(w, id, config, THROTTLE_DIR_RATE);
 	return ev;
 }
 
@@ -156,6 +169,8 @@ static bool poll_settings(struct process *pr, int32_t id)
 	model_apply(pr->md, describe_settings(w, id));
 	poll->settings_at =
 		w->now + (poll->changed_at ? MIN(w->now - poll->changed_at, POLL_MS) : SETTINGS_MS);
+	if (w->is_polled)
+		poll->settings_at = MIN(poll->settings_at, w->now + ALONE_MS);
 	return true;
 }
 
@@ -167,13 +182,15 @@ static void poll_controller(struct process *pr)
 
 	if (pr->polls[w->controller].link != LINK_UP)
 		pr->list_asked_at = 0;
-	else if (!pr->list_asked_at && w->now >= pr->listed_at + POLL_MS)
+	else if (!pr->list_asked_at && w->now >= pr->listed_at + (w->is_polled ? SECOND : POLL_MS))
 		pr->list_asked_at = w->now;
 	if (!pr->list_asked_at || w->now < w->held_until ||
 		requests_are_queued(w, pr->list_asked_at))
 		return;
 	ev = event_of_broker(EV_REASSIGNING, w->controller, NULL, NOW(w));
 	ev->u.reassigning.round_trip = w->now - pr->list_asked_at;
+	if (w->is_polled)
+		polled_list_moves(w, &ev->u.reassigning);
 	model_apply(pr->md, ev);
 	pr->listed_at = w->now;
 	pr->list_asked_at = 0;
@@ -205,7 +222,7 @@ static bool poll_broker(struct process *pr, int32_t id)
 		return false;
 	if (!poll->answer) {
 		poll->answer = describe_dirs(w, id);
-		poll->at = w->now + lag(pr);
+		poll->at = w->now + facts_draw_lag(pr);
 		return false;
 	}
 	poll->answer->u.disks->round_trip = w->now - poll->answer->seen.ms;
@@ -226,7 +243,9 @@ bool facts_deliver(struct process *pr)
 
 	if (has_news)
 		set_session(pr, is_up);
-	while (is_up && pr->n_seen < w->n_writes && w->writes[pr->n_seen].at + lag(pr) <= w->now) {
+	has_news |= w->is_polled && polled_deliver(pr);
+	while (is_up && !w->is_polled && pr->n_seen < w->n_writes &&
+		w->writes[pr->n_seen].at + facts_draw_lag(pr) <= w->now) {
 		read_znode(pr, &w->writes[pr->n_seen++]);
 		has_news = true;
 	}
@@ -237,6 +256,9 @@ bool facts_deliver(struct process *pr)
 			(pr->polls[id].answer || !pr->polls[id].at);
 	}
 	poll_controller(pr);
+	is_polling |= w->is_polled &&
+		(cluster_is_stale(model_cluster(pr->md)) ||
+			!fact_is_known(&model_cluster(pr->md)->reassigning_fact));
 	if (is_up && !is_polling && !fact_is_known(&model_cluster(pr->md)->asked_fact))
 		model_apply(pr->md, event_of_broker(EV_BROKERS_ASKED, BROKER_NONE, NULL, NOW(w)));
 	return has_news;

@@ -7,6 +7,8 @@
 
 enum { FAULT_MS = 40000, FAILURES_SHOWN = 100 };
 
+static bool is_polled;
+
 static const char *const moment_names[MOMENTS] = { "start", "rate", "list", "dir request",
 	"submission", "accepted", "copying", "in sync", "dir accepted", "dir copying", "election",
 	"restore" };
@@ -15,7 +17,8 @@ static const char *const moment_names[MOMENTS] = { "start", "rate", "list", "dir
 static bool run_variant(int number, int variant, bool is_traced)
 {
 	const struct scenario *sc = &scenarios[number - 1];
-	struct world *w = world_new((unsigned)(number + variant + variant / MOMENTS), is_traced);
+	struct world *w =
+		world_new((unsigned)(number + variant + variant / MOMENTS), is_traced, is_polled);
 	struct action ac = { .fn = sc->fault,
 		.moment = (enum moment)(variant % MOMENTS),
 		.duration = FAULT_MS,
@@ -70,7 +73,7 @@ static bool run_seeds(int n, int first, bool is_traced)
 	printf("1..1\n");
 	for (int i = 0; i < n + n_old && n_failed < FAILURES_SHOWN; i++) {
 		int seed = i < n ? first + i : old_bugs[i - n];
-		struct world *w = world_new((uint64_t)seed, is_traced);
+		struct world *w = world_new((uint64_t)seed, is_traced, is_polled);
 
 		random_layout(w);
 		faults_draw(w);
@@ -91,7 +94,8 @@ static _Noreturn void usage(void)
 	fputs("usage: simruns scenarios ROUNDS         run each scenario at each moment\n"
 	      "       simruns scenario NUMBER VARIANT  trace one of these runs\n"
 	      "       simruns seeds COUNT FIRST        run random simulations\n"
-	      "       simruns seed SEED                trace one of them\n",
+	      "       simruns seed SEED                trace one of them\n"
+	      "Put `polled` first to give kafops only the brokers' answers.\n",
 		stderr);
 	exit(2);
 }
@@ -110,6 +114,9 @@ int main(int argc, char **argv)
 	enum { MOST = INT32_MAX / MOMENTS };
 
 	setvbuf(stdout, NULL, _IOLBF, 0);
+	is_polled = argc > 1 && str_same(argv[1], "polled");
+	argc -= is_polled;
+	argv += is_polled;
 	if (argc == 3 && str_same(argv[1], "scenarios"))
 		return !run_scenarios(number_of(argv[2], 1, MOST));
 	if (argc == 4 && str_same(argv[1], "scenario"))

@@ -63,6 +63,7 @@ static void launch(struct process *pr)
 
 	trace(pr->w, "run %d: kafops starts", pr->number);
 	pr->md = model_new();
+	model_set_mode(pr->md, pr->w->is_polled ? MODE_BROKERS : MODE_ZOOKEEPER);
 	pr->growth = growth_new();
 	policy_init(&pr->policy);
 	pr->policy.operate = true;
@@ -91,6 +92,8 @@ void process_kill(struct process *pr, int64_t downtime)
 		event_free(&pr->polls[id].answer);
 		pr->polls[id] = (struct poll){ 0 };
 	}
+	for (int i = 0; i < CLUSTER_POLLS; i++)
+		event_free(&pr->cluster_polls[i].answer);
 	pr->is_sending = pr->is_connected = false;
 	pr->session = 0;
 	pr->list_asked_at = 0;
@@ -191,6 +194,8 @@ static void open_run(struct process *pr)
 	EACH_BROKER (pr->w, id) /* a new driver doesn't wait for a broker that is down already */
 		pr->w->may_fail |= !pr->w->brokers[id].is_running;
 	world_reach(pr->w, pr, AT_START);
+	if (run_unidentified(pr->run, model_cluster(pr->md)))
+		process_order(pr, (struct run_order){ .verb = ORDER_SAME_TOPICS });
 	if (pr->run->mode == RUN_STOPPING)
 		process_order(pr, (struct run_order){ .verb = ORDER_CONTINUE });
 	if (pr->run->is_throttle_broken && pr->run->mode == RUN_ACTIVE) {
@@ -260,6 +265,10 @@ static void step(struct process *pr)
 	struct run_facts fa = facts_of(pr);
 	struct command *cm = driver_step(pr->driver, &fa);
 
+	/* The driver begins with the first data that isn't stale. */
+	EACH_BROKER (pr->w, id)
+		pr->w->may_fail |=
+			pr->w->is_polled && pr->run->n_notes == 0 && !pr->w->brokers[id].is_running;
 	if (!save(pr)) {
 		if (cm)
 			driver_sent(pr->driver, &fa, cm, 0, "can't save the run file");

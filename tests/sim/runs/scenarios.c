@@ -25,7 +25,8 @@ static void uses_throttle(struct world *w)
 		most = MAX(most, MAX(pr->traffic[id][RECEIVED].total, pr->traffic[id][SENT].total));
 	percent = (int)(100 * most / allowed);
 	trace(w, "the busiest broker has used %d %% of the throttle", percent);
-	if (percent < USE_PERCENT)
+	/* Each wave waits for some polls. */
+	if (percent < USE_PERCENT - (w->is_polled ? 10 : 0))
 		fail(w, "speed: the busiest broker has used %d %% of the throttle", percent);
 }
 

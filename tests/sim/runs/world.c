@@ -51,7 +51,7 @@ void fail(struct world *w, const char *fmt, ...)
 	trace(w, "FAILED %s", w->failure);
 }
 
-struct world *world_new(uint64_t seed, bool is_traced)
+struct world *world_new(uint64_t seed, bool is_traced, bool is_polled)
 {
 	static const int versions[] = { KAFKA_VERSION(2, 5), KAFKA_VERSION(2, 8),
 		KAFKA_VERSION(3, 9) };
@@ -62,6 +62,7 @@ struct world *world_new(uint64_t seed, bool is_traced)
 	w->now = TICK;
 	w->ar = arena_new(0);
 	w->is_traced = is_traced;
+	w->is_polled = is_polled;
 	w->version = versions[seed % COUNT(versions)];
 	w->hides_rates = w->version == KAFKA_VERSION(2, 5) && seed % 2;
 	for (int t = 0; t < TOPICS; t++)
@@ -134,6 +135,12 @@ static void check_patience(struct process *pr)
 void world_run(struct world *w)
 {
 	trace(w, "Kafka %d.%d", w->version / 100, w->version % 100);
+	/* Without ZooKeeper, no run starts if a broker hides a rate that is set. */
+	EACH_BROKER (w, id)
+		if (w->is_polled &&
+			(w->brokers[id].config[THROTTLE_FOLLOWER_RATE] ||
+				w->brokers[id].config[THROTTLE_DIR_RATE]))
+			w->hides_rates = false;
 	publish_cluster(w);
 	EACH_BROKER (w, id)
 		configs_load(w, id);

@@ -10,6 +10,7 @@
 
 /* Brokers and log dirs are numbered from 1, and 0 means none. Times are ms since the start. */
 enum { BROKERS = 8, DIRS = 2, TOPICS = 4, PARTS = 80, PROCESSES = 2, ACTIONS = 64 };
+enum { CLUSTER_POLLS = 4 };
 enum { TICK = 100, SECOND = 1000, MB = 1000000 };
 enum { FLOOR_RATE = (1 << 20) / 11 }; /* a copy gets one fetch in each quota window */
 
@@ -52,6 +53,9 @@ struct sim_part {
 	unsigned isr, adding, removing; /* a bit per broker */
 	int64_t bytes, writes;          /* writes: bytes per second */
 	struct sim_log logs[BROKERS + 1];
+	unsigned reported_isr; /* in Metadata */
+	int32_t reported_epoch;
+	int64_t reported_at;
 
 	/* Only for plans and checks. */
 	struct process *owner; /* NULL: in no plan */
@@ -122,7 +126,7 @@ struct process {
 		struct event *answer; /* on its way */
 		uint8_t link;
 		int64_t settings_at, changed_at; /* the next poll, and our last write */
-	} polls[BROKERS + 1];
+	} polls[BROKERS + 1], cluster_polls[CLUSTER_POLLS];
 	int64_t listed_at, list_asked_at; /* the polls of the controller's reassignments */
 
 	/* Faults. */
@@ -188,6 +192,7 @@ struct world {
 	int64_t now;
 	struct arena *ar;
 	bool is_traced;
+	bool is_polled; /* kafops has no ZooKeeper */
 	enum defect defect;
 	const char *failure; /* the first; it starts with the name of the check */
 
@@ -222,7 +227,7 @@ struct world {
 };
 
 /* world.c */
-struct world *world_new(uint64_t seed, bool is_traced);
+struct world *world_new(uint64_t seed, bool is_traced, bool is_polled);
 void world_free(struct world **pp);
 /* Runs until the runs and the faults have ended, or a check fails. */
 void world_run(struct world *w);
@@ -288,6 +293,11 @@ void publish_state(struct world *w, const struct sim_part *pt);
 
 /* facts.c; false: nothing is due. */
 bool facts_deliver(struct process *pr);
+int64_t facts_draw_lag(struct process *pr);
+
+/* polled.c */
+bool polled_deliver(struct process *pr);
+void polled_list_moves(struct world *w, struct reassigning_list *list);
 
 /* requests.c */
 bool request_send(void *process, const struct request *rq, struct err *err);

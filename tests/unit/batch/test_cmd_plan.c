@@ -342,9 +342,7 @@ static void without_zookeeper_the_controller_reports_the_moves(void **state)
 		"lives 1 2 3 4\nsays t 0 leader=1 replicas=1,3,2 isr=1,2\nmetadata 1 all "
 		"controller=1");
 	plan("--json --replace 1=4", NULL);
-	assert_prints("whether topics are queued");
 	assert_prints("whether partitions are moving");
-	assert_prints("Add --zookeeper");
 	fixture_said(fx, "reassigns t 0 replicas=1,3,2 adding=3 removing=2\nreassigning 1");
 	plan("--json --replace 1=4", NULL);
 	assert_true(is_refused);

@@ -81,7 +81,7 @@ static void the_run_to_resume_is_optional(void **state)
 
 static void the_command_to_resume_repeats_the_connection(void **state)
 {
-	assert_says("reassign --list --bootstrap-server k:1", "k:1 --zookeeper HOSTS --operate");
+	assert_says("reassign --list --bootstrap-server k:1", "k:1 --operate");
 	assert_says("reassign --runs-dir /a;b --zookeeper z:1/k --throttle 5MB " PLAN,
 		"kafops reassign --zookeeper z:1/k --runs-dir '/a;b' --operate --execute --resume "
 		"ID");
@@ -95,7 +95,6 @@ static void habits_from_kafkas_tool_lead_to_the_right_command(void **state)
 	assert_says("reassign --list -o json", "Write: kafops reassign --list --output json");
 	assert_says("reassign a.json", "Write: kafops reassign --reassignment-json-file a.json");
 	assert_says("reassign --drain 8", "--drain is an option of kafops plan");
-	assert_says("reassign --bootstrap-server k:1 --execute " PLAN, "needs --zookeeper");
 	assert_says("reassign --verify --preserve-throttles " PLAN, "--resume ID");
 }
 

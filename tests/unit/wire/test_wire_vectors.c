@@ -26,6 +26,7 @@
 #include "wire/header.h"
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
+#include "wire/offsets.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
@@ -224,6 +225,9 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 		break;
 	case WIRE_SASL_AUTHENTICATE:
 		wire_sasl_encode_token(wr, v->version, "\0u\0p", 4);
+		break;
+	case WIRE_LIST_OFFSETS:
+		wire_offsets_encode(wr, two_topics, 2, WIRE_OFFSET_END);
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		wire_reassign_encode_list(wr, v->version, 60000, topics, 2);

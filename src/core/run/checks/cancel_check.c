@@ -2,6 +2,7 @@
 /* Checks what a cancel would do to data and to clients. */
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/unlisted.h"
 #include "core/run/part.h"
 #include "core/run/run_check.h"
 
@@ -11,6 +12,11 @@ const char *part_cancel_refusal(
 	const struct topic *tp = cluster_topic_find(cl, entry->topic);
 	const struct partition *pt = part_lookup(cl, entry);
 
+	if (!tp && unlisted_topic_remains(cl, entry->topic)) {
+		*kind = "unlisted";
+		return "Brokers don't list the topic. Either it is being deleted, or the login "
+		       "needs DESCRIBE on the topic.";
+	}
 	if (!tp || !pt || !partition_is_moving(pt))
 		return NULL;
 	*kind = tp->deleting ? "deleting" : "no-original";
@@ -58,6 +64,11 @@ static void check_originals(
 		if (partition_is_served_by(cl, pt, entry->replicas[i]))
 			ids_push(&serving, entry->replicas[i]);
 	check_producers(out, entry, cl, &serving);
+	if (cluster_isr_delay(cl) > 0 && ids_has(partition_adding(pt), pt->n_adding, pt->leader))
+		plan_report(out, entry, SEVERITY_WARNING, "isr-late",
+			"The leader is a new replica. Before Kafka 2.7, brokers report a change of "
+			"the ISR up to a minute late, so an original replica may no longer be in "
+			"sync.");
 	if (serving.n == 1)
 		risk = arena_printf(out->ar,
 			" Only broker %d has all records, so its failure loses data.",
@@ -165,6 +176,10 @@ struct plan *run_check_cancel(const struct plan *partitions, const struct run_fa
 		if (pt)
 			check_partition(out, &entry, fa->cl, &keepers);
 	}
+	if (!partitions && unlisted_moves(fa->cl, BROKER_NONE) > 0)
+		plan_report(out, NULL, SEVERITY_WARNING, "unlisted-moves",
+			"The cancel leaves out %s of topics that " UNLISTED_WHY ".",
+			str_counted(out->ar, unlisted_moves(fa->cl, BROKER_NONE), "move"));
 	if (n_unordered > 0)
 		plan_report(out, NULL, SEVERITY_WARNING, "order-unknown",
 			"No run file has the original replicas of %s. After the cancel, their "

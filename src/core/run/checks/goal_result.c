@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/unlisted.h"
 #include "core/goals/goal.h"
 #include "core/run/unmet.h"
 
@@ -68,7 +69,8 @@ static struct remainder in_dir(
 	for (size_t i = 0; !left.is_unknown && i < br->disks->n_replicas; i++) {
 		const struct disk_replica *log = &br->disks->replicas[i];
 
-		if (&br->disks->dirs[log->dir] == dir)
+		if (&br->disks->dirs[log->dir] == dir &&
+			(cluster_lists_all_topics(cl) || cluster_topic_find(cl, log->topic)))
 			count(&left, run, cluster_topic_find(cl, log->topic),
 				(struct replica_name){ log->topic, log->partition, id });
 	}
@@ -81,12 +83,23 @@ static struct remainder remainder_of(
 	return dir ? in_dir(run, cl, id, dir) : on_broker(run, cl, id);
 }
 
+/* A broker that is down can't show its log dirs, but other brokers would have such topics too. */
+static bool may_hide_replicas(const struct cluster *cl, int32_t id)
+{
+	bool may = cluster_broker_alive(cl, id) != KNOW_ABSENT;
+
+	for (size_t i = 0; !may && i < cl->n_brokers; i++)
+		may = cl->brokers[i]->up && unlisted_replicas(cl, cl->brokers[i], NULL) != 0;
+	return may;
+}
+
 /* Returns false if something remains that the check hasn't announced. */
 static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t id, const char *dir)
 {
 	const struct run_staying *staying = staying_on(ck->run, id);
 	struct remainder left = remainder_of(ck->run, ck->cl, id, dir);
 	const char *noun = dir ? "replica" : "partition";
+	int64_t n_unlisted = unlisted_replicas(ck->cl, cluster_broker_find(ck->cl, id), dir);
 	size_t n_kept = left.n_outside - left.n_newer, n_more;
 
 	if (staying && n_kept > (size_t)staying->n_replicas)
@@ -101,6 +114,8 @@ static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t 
 		strbuf_put(out,
 			dir ? "can't be checked."
 			    : "may still have partitions of topics that kafops can't read.");
+	else if (left.n_all == 0 && n_unlisted != 0)
+		strbuf_printf(out, "has no %s of a listed topic.", noun);
 	else if (left.n_all == 0)
 		strbuf_put(out, "is empty.");
 	else if (ck->is_later)
@@ -115,7 +130,15 @@ static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t 
 	else
 		strbuf_printf(
 			out, "still has %s. Drain it again.", str_counted(ck->ar, n_more, noun));
-	return n_more == 0 && !left.is_unknown;
+	if (n_unlisted > 0)
+		strbuf_printf(out, " It has %s of topics that " UNLISTED_WHY ".",
+			str_counted(ck->ar, (size_t)n_unlisted, "replica"));
+	else if (n_unlisted < 0 && !dir)
+		strbuf_put(out,
+			" Its log dirs are unknown, so it may have replicas of topics that aren't "
+			"listed.");
+	return n_more == 0 && !left.is_unknown &&
+		(n_unlisted == 0 || (n_unlisted < 0 && !may_hide_replicas(ck->cl, id)));
 }
 
 static bool parse(struct goal *goal, enum goal_kind kind, const char *text)

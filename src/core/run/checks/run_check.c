@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/unlisted.h"
 #include "core/run/part.h"
 
 static bool is_before_2_4(const struct broker *br)
@@ -18,9 +19,16 @@ static bool is_before_2_4(const struct broker *br)
 void part_check_cluster(struct plan *out, const struct cluster *cl)
 {
 	if (cluster_is_stale(cl) || !cluster_brokers_are_known(cl))
-		plan_report(out, NULL, SEVERITY_ERROR, "no-zookeeper",
-			"kafops follows moves and throttles in ZooKeeper, and has no current data "
-			"from it. Check the connection to ZooKeeper.");
+		plan_report(out, NULL, SEVERITY_ERROR, cluster_phrase(cl, "no-zookeeper", "stale"),
+			"%s",
+			cluster_phrase(cl,
+				"kafops follows moves and throttles in ZooKeeper, and has no "
+				"current data "
+				"from it. Check the connection to ZooKeeper.",
+				why_text(cluster_stale_advice(cl))));
+	else if (cluster_moves_failure(cl))
+		plan_report(out, NULL, SEVERITY_ERROR, "moves-unknown",
+			"Can't tell which partitions are moving: %s.", cluster_moves_failure(cl));
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
@@ -56,11 +64,27 @@ static void check_other_run(struct plan *out, const struct run *run, const struc
 			other->id, str_counted(out->ar, n, "partition"));
 }
 
+static void check_identities(struct plan *out, const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		if (!identity_is_guessed(&run->parts[i].identity))
+			continue;
+		plan_report(out, NULL, SEVERITY_WARNING, "no-topic-ids",
+			"Brokers report no topic ids before Kafka 2.8. The run notices a recreated "
+			"topic only by its leader epochs, offsets and first records, and can miss "
+			"one that was empty. A resumed run asks you to confirm its topics.");
+		return;
+	}
+}
+
 void run_check_start(
 	struct plan *out, const struct run *run, const struct run_facts *fa, bool is_additional)
 {
 	uint32_t parallel = run->settings.parallel ? run->settings.parallel : RUN_PARALLEL;
 	struct plan *moving = part_list_moving(NULL, fa->cl);
+	size_t n_unlisted = unlisted_moves(fa->cl, BROKER_NONE);
+	const char *advice = is_additional ? "This run adds to that load."
+					   : "Wait for the end, or use --additional.";
 
 	part_check_cluster(out, fa->cl);
 	for (size_t i = 0; i < fa->n_others; i++)
@@ -69,9 +93,13 @@ void run_check_start(
 		plan_report(out, NULL, is_additional ? SEVERITY_WARNING : SEVERITY_ERROR,
 			"other-moves", "Kafka is already moving %s (%s:%d%s). %s",
 			str_counted(out->ar, moving->n, "partition"), moving->v[0].topic,
-			moving->v[0].partition, moving->n > 1 ? ", ..." : "",
-			is_additional ? "This run adds to that load."
-				      : "Wait for the end, or use --additional.");
+			moving->v[0].partition, moving->n > 1 ? ", ..." : "", advice);
+	else if (n_unlisted > 0)
+		plan_report(out, NULL, is_additional ? SEVERITY_WARNING : SEVERITY_ERROR,
+			"other-moves",
+			"Kafka is already moving %s of topics that " UNLISTED_WHY ". %s",
+			str_counted(out->ar, n_unlisted, "partition"), advice);
+	check_identities(out, run);
 	if (run->settings.no_wait && run->n_parts > parallel)
 		plan_report(out, NULL, SEVERITY_ERROR, "no-wait",
 			"--no-wait sends all %zu partitions at once, but the limit is %u. Leave "
@@ -147,13 +175,19 @@ struct comparison run_compare(
 	       : !fact_is_known(&cl->topics_fact) && !fact_is_known(&cl->metadata_fact))
 		return (struct comparison){ PART_UNKNOWN, "The topic's replicas are unknown." };
 	if (!pt)
-		return (struct comparison){ PART_FAILED, "The partition doesn't exist." };
+		return unlisted_topic_remains(cl, entry->topic)
+			? (struct comparison){ PART_UNKNOWN,
+				  "Brokers have replicas of the topic, but don't list it." }
+			: (struct comparison){ PART_FAILED, "The partition doesn't exist." };
 	if (partition_is_moving(pt) ? part_heads_for(pt, entry)
 				    : !kafka_marks_moves(cl, tp) && is_in_znode(entry, cl))
 		return (struct comparison){ PART_COPYING, "The reassignment is in progress." };
 	if (may_be_moving(entry, cl, tp, pt))
 		return (struct comparison){ PART_UNKNOWN,
-			"The partition may still be moving. Only ZooKeeper shows that." };
+			cl->reassigning_fact.know == KNOW_UNREADABLE && cluster_moves_failure(cl)
+				? arena_printf(ar, "The partition may still be moving: %s.",
+					  cluster_moves_failure(cl))
+				: "The partition may still be moving. Only ZooKeeper shows that." };
 	if (!part_is_at(pt, entry))
 		return (struct comparison){ PART_FAILED,
 			arena_printf(ar, "%s %s, but the plan has %s.",

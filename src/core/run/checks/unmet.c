@@ -4,6 +4,7 @@
 
 #include "base/array.h"
 #include "base/str.h"
+#include "core/cluster/unlisted.h"
 #include "core/run/part.h"
 
 void run_set_uncleaned(struct run *run, const struct cluster *cl, const struct run_part *part,
@@ -136,15 +137,17 @@ static bool has_own_entry(const struct run *run, const struct topic *tp)
 static void find_lists(struct plan *out, const struct run *run, const struct cluster *cl)
 {
 	for (size_t i = 0; i < run->n_topics; i++) {
-		const struct topic *tp = cluster_topic_find(cl, run->topics[i].name);
+		const char *name = run->topics[i].name;
+		const struct topic *tp = cluster_topic_find(cl, name);
 
-		if (!tp || (fact_is_known(&tp->config_fact) && !has_own_entry(run, tp)))
+		if (tp ? fact_is_known(&tp->config_fact) && !has_own_entry(run, tp)
+		       : !unlisted_topic_remains(cl, name))
 			continue;
 		plan_report(out, NULL, SEVERITY_WARNING, "throttle-remains",
-			"Topic %s still has the run's entries in %s.%s", tp->name,
+			"Topic %s still has the run's entries in %s.%s", name,
 			throttle_setting_name(THROTTLE_FOLLOWER_LIST),
 			run->ended_at.ms != 0 ? " Remove them with kafka-configs." : "")
-			->topic = arena_strdup(out->ar, tp->name);
+			->topic = arena_strdup(out->ar, name);
 	}
 }
 
@@ -192,6 +195,8 @@ struct plan *run_unmet(const struct run *run, const struct cluster *cl)
 
 	if (run->is_goal_missed && run->goal_result)
 		plan_report(out, NULL, SEVERITY_WARNING, "goal-missed", "%s", run->goal_result);
+	if (run_awaits_confirmation(run))
+		plan_report(out, NULL, SEVERITY_ERROR, "topics-unconfirmed", RUN_UNCONFIRMED);
 	find_excess(out, run);
 	find_rates(out, run, cl);
 	find_lists(out, run, cl);

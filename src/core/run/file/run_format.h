@@ -5,10 +5,11 @@
 
 #include "core/run/run.h"
 
-enum { RUN_FILE_VERSION = 2 }; /* version 1 only lacks some optional fields */
+enum { RUN_FILE_VERSION = 3 }; /* versions 1 and 2 only lack some optional fields */
 
 enum field_type {
 	FIELD_TEXT,
+	FIELD_TOPIC_ID, /* of an identity */
 	FIELD_BOOL,
 	FIELD_I32,
 	FIELD_I64,

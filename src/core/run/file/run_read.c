@@ -70,6 +70,14 @@ static const char *read_text(struct run_reader *rd, const struct run_field *fiel
 	return rd->wk.text.s;
 }
 
+static void read_topic_id(struct run_reader *rd, const struct run_field *field, char *id)
+{
+	const char *text = read_text(rd, field);
+
+	if (expect_valid(rd, strlen(text) == TOPIC_ID_LENGTH, field))
+		memcpy(id, text, TOPIC_ID_LENGTH);
+}
+
 static bool read_bool(struct run_reader *rd, const struct run_field *field)
 {
 	read_kind(rd, field, WALK_OTHER);
@@ -171,6 +179,9 @@ static void read_value(struct run_reader *rd, const struct run_field *field, cha
 	switch (field->type) {
 	case FIELD_TEXT:
 		*(const char **)at = arena_strdup(rd->ar, read_text(rd, field));
+		break;
+	case FIELD_TOPIC_ID:
+		read_topic_id(rd, field, at);
 		break;
 	case FIELD_BOOL:
 		*(bool *)at = read_bool(rd, field);

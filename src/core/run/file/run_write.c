@@ -47,7 +47,8 @@ static const struct run_field part_fields[] = {
 	{ "log_dirs", FIELD_DIRS, MAY(run_part, target) },
 	{ "from", FIELD_REPLICAS, MUST(run_part, original) },
 	{ "from_log_dirs", FIELD_DIRS, MAY(run_part, original) },
-	{ "czxid", FIELD_I64, MUST(run_part, identity.czxid) },
+	{ "czxid", FIELD_I64, MAY(run_part, identity.czxid) },
+	{ "topic_id", FIELD_TOPIC_ID, MAY(run_part, identity.topic_id) },
 	{ "bytes", FIELD_I64, MAY(run_part, bytes), .min = -1 },
 	{ "copied", FIELD_I64, MAY(run_part, copied) },
 	{ "state", FIELD_ENUM, MUST(run_part, state), .max = PART_CANCELLED, .word = state_word },
@@ -82,7 +83,8 @@ static const struct run_field rate_fields[] = {
 
 static const struct run_field topic_fields[] = {
 	{ "topic", FIELD_TEXT, MUST(run_topic, name) },
-	{ "czxid", FIELD_I64, MUST(run_topic, identity.czxid) },
+	{ "czxid", FIELD_I64, MAY(run_topic, identity.czxid) },
+	{ "topic_id", FIELD_TOPIC_ID, MAY(run_topic, identity.topic_id) },
 	{ "before", FIELD_TEXT, MAY(run_topic, before) },
 	{ 0 },
 };
@@ -98,7 +100,7 @@ static const struct run_field uncleaned_fields[] = {
 static const struct run_field staying_fields[] = {
 	{ "broker", FIELD_I32, MUST(run_staying, broker) },
 	{ "replicas", FIELD_I32, MUST(run_staying, n_replicas) },
-	{ "czxid", FIELD_I64, MUST(run_staying, identity.czxid) },
+	{ "czxid", FIELD_I64, MAY(run_staying, identity.czxid) },
 	{ 0 },
 };
 
@@ -131,6 +133,7 @@ const struct run_field run_fields[] = {
 	{ "only_cancels", FIELD_BOOL, MAY(run, only_cancels) },
 	{ "cancelled_elsewhere", FIELD_BOOL, MAY(run, is_cancelled_elsewhere) },
 	{ "throttle_broken", FIELD_BOOL, MAY(run, is_throttle_broken) },
+	{ "unconfirmed", FIELD_BOOL, MAY(run, is_unconfirmed) },
 	{ "goal_result", FIELD_TEXT, MAY(run, goal_result) },
 	{ "goal_missed", FIELD_BOOL, MAY(run, is_goal_missed) },
 	{ "closed", FIELD_BOOL, MAY(run, is_closed) },
@@ -242,6 +245,8 @@ static bool is_set(const struct run_field *field, const void *at)
 {
 	if (field->type == FIELD_TEXT)
 		return *(const char *const *)at != NULL;
+	if (field->type == FIELD_TOPIC_ID)
+		return *(const char *)at != '\0';
 	if (field->type == FIELD_BOOL)
 		return *(const bool *)at;
 	if (field->type == FIELD_RECORDS)
@@ -277,6 +282,9 @@ static void put_value(struct strbuf *out, const struct run_field *field, const c
 	switch (field->type) {
 	case FIELD_TEXT:
 		put_text(out, *(const char *const *)at);
+		break;
+	case FIELD_TOPIC_ID:
+		put_text(out, at);
 		break;
 	case FIELD_BOOL:
 		strbuf_put(out, "true");

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "wire/offsets.h"
+
+#include "pass.h"
+
+enum { CONSUMER = -1, READ_UNCOMMITTED = 0, ANY_EPOCH = -1 };
+enum { TOPIC_BYTES = 2 + 4, PARTITION_BYTES = 4 + 2 + 8 + 8 + 4 }; /* at least */
+
+void wire_offsets_encode(
+	struct wire_writer *wr, const struct wire_topic_parts *topics, size_t n, int64_t time)
+{
+	wire_put_i32(wr, CONSUMER);
+	wire_put_i8(wr, READ_UNCOMMITTED);
+	wire_put_count(wr, n, "topics");
+	for (size_t t = 0; t < n; t++) {
+		wire_put_string(wr, topics[t].topic, "topic");
+		wire_put_count(wr, topics[t].n_partitions, "partitions");
+		for (size_t i = 0; i < topics[t].n_partitions; i++) {
+			wire_put_i32(wr, topics[t].partitions[i]);
+			wire_put_i32(wr, ANY_EPOCH);
+			wire_put_i64(wr, time);
+		}
+	}
+}
+
+static void read_topic(struct wire_pass *ps)
+{
+	const char *topic = wire_get_name(ps->rd, ps->ar, "topic");
+	uint32_t n = wire_get_count(ps->rd, PARTITION_BYTES, PARTITION_BYTES, "partitions");
+
+	for (uint32_t i = 0; i < n && wire_reader_ok(ps->rd); i++) {
+		struct wire_offset one = { .topic = topic };
+
+		one.partition = wire_get_partition(ps->rd, "partition");
+		one.error = wire_get_i16(ps->rd, "error code");
+		one.timestamp = wire_get_i64(ps->rd, "timestamp");
+		one.offset = wire_get_i64(ps->rd, "offset");
+		wire_get_i32(ps->rd, "leader epoch");
+		if (one.partition >= 0)
+			*(struct wire_offset *)wire_pass_next(ps, 0) = one;
+	}
+}
+
+static void read_answer(struct wire_pass *ps, void *out)
+{
+	struct wire_offsets *offsets = out;
+
+	offsets->v = wire_pass_here(ps, 0);
+	offsets->throttle_ms = wire_get_i32(ps->rd, "throttle time");
+	uint32_t n = wire_get_count(ps->rd, TOPIC_BYTES, TOPIC_BYTES, "topics");
+
+	for (uint32_t i = 0; i < n && wire_reader_ok(ps->rd); i++)
+		read_topic(ps);
+	offsets->n = ps->kinds[0].n;
+}
+
+bool wire_offsets_decode(struct wire_reader *rd, int16_t version, struct arena *ar,
+	struct wire_offsets *out, struct err *err)
+{
+	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
+
+	ps.kinds[0].element_bytes = sizeof(struct wire_offset);
+	return wire_pass_twice(&ps, WIRE_LIST_OFFSETS, read_answer, out, sizeof(*out), err);
+}

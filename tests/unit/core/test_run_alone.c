@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Plans and runs without ZooKeeper. tests/sim/runs drives whole runs on polled facts. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/change/move_commands.h"
+#include "core/goals/goal.h"
+#include "core/reassign/plan_check.h"
+#include "core/run/run_check.h"
+#include "core/run/unmet.h"
+#include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
+
+#define CLAIM(name) static void name(void **state)
+#define assert_contains(text, part) assert_string_equal(strstr(text, part) ? (part) : (text), part)
+
+static struct fixture *fx;
+static const struct cluster *cl;
+static struct arena *ar;
+static struct plan *plan;
+static struct run *run;
+static struct driver *driver;
+
+/* `partition` describes t:0, the only partition that the login sees. NULL: it sees none. */
+static void poll(const char *partition)
+{
+	fixture_said(fx,
+		arena_printf(ar,
+			"lives 1 2\n%s%s\nmetadata 1 all controller=1 cluster=c\nreassigning 1",
+			partition ? "says t 0 " : "", partition ? partition : ""));
+}
+
+static void report_dirs(int broker, const char *replicas)
+{
+	fixture_said(fx, arena_printf(ar, "dir /d1\n%s\ndisks %d", replicas, broker));
+}
+
+static int set_up(void **state)
+{
+	ar = arena_new(0);
+	plan = plan_new();
+	fx = fixture_new();
+	cl = fixture_cluster(fx);
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx, "link 1 up\nlink 2 up");
+	poll("leader=1 epoch=0 replicas=1 isr=1");
+	report_dirs(1, "holds t 0 size=10");
+	report_dirs(2, "");
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	driver_free(&driver);
+	run_free(&run);
+	plan_free(&plan);
+	fixture_free(&fx);
+	arena_free(&ar);
+	return 0;
+}
+
+static struct run_facts facts(void)
+{
+	return (struct run_facts){ cl, .now = fixture_now(fx), .mono = { fx->at + 1 } };
+}
+
+static bool add_finding(const struct plan_finding *finding, void *ctx)
+{
+	const char **text = ctx;
+
+	*text = arena_printf(ar, "%s%s: %s\n", *text, finding->kind, finding->text);
+	return true;
+}
+
+/* Plans the drain of broker 1, and returns all findings. */
+static const char *drain(int64_t throttle)
+{
+	struct plan_facts fa = { cl, .settings.throttle = throttle };
+	struct run_facts now = facts();
+	const char *text = "";
+	struct goal goal;
+
+	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", NULL));
+	goal_plan(plan, &goal, &fa);
+	goal_fini(&goal);
+	run = run_new(plan, cl, &(struct run_settings){ .plan = fa.settings }, now.now);
+	run_check_start(plan, run, &now, false);
+	struct plan_check *check = plan_check_new(plan, &fa);
+
+	plan_check_each(check, add_finding, &text);
+	plan_check_free(&check);
+	return text;
+}
+
+static void save_and_read(void)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	run_write(run, &text);
+	run_free(&run);
+	run = run_read(text.s, text.len, NULL);
+	assert_non_null(run);
+	strbuf_fini(&text);
+}
+
+/* Steps after each of some polls. True: the driver has sent something. */
+static bool sends(const char *partition)
+{
+	driver = driver ? driver : driver_new(run);
+	for (int i = 0; i < 10; i++) {
+		poll(partition);
+		struct run_facts fa = facts();
+		struct command *cm = driver_step(driver, &fa);
+
+		if (cm) {
+			command_free(&cm);
+			return true;
+		}
+	}
+	return false;
+}
+
+CLAIM(a_drain_names_the_replicas_of_unlisted_topics)
+{
+	report_dirs(1, "holds secret 0 size=10\nholds t 0 size=10");
+	assert_contains(drain(0), "unlisted-replicas: Broker 1 won't be empty. It has 1 replica");
+	poll("leader=2 epoch=2 replicas=2 isr=2");
+	assert_null(strstr(goal_result(run, cl), "is empty"));
+	assert_true(run->is_goal_missed);
+	report_dirs(1, "");
+	assert_string_equal(goal_result(run, cl), "Broker 1 is empty.");
+}
+
+CLAIM(a_broker_with_only_unlisted_topics_has_not_met_the_goal)
+{
+	poll(NULL);
+	assert_null(strstr(drain(0), "already met"));
+}
+
+CLAIM(a_broker_with_unknown_log_dirs_is_not_called_empty)
+{
+	fixture_said(fx, "refuses-disks 1");
+	assert_contains(drain(0), "Its log dirs are unknown: no permission");
+	poll("leader=2 epoch=2 replicas=2 isr=2");
+	assert_null(strstr(goal_result(run, cl), "is empty"));
+}
+
+CLAIM(the_move_of_an_unlisted_topic_is_another_move)
+{
+	fixture_said(fx, "reassigns secret 0 replicas=2,1 adding=2 removing=1\nreassigning 1");
+	assert_contains(drain(0), "other-moves: Kafka is already moving 1 partition of topics");
+}
+
+CLAIM(no_run_starts_without_the_list_of_moves)
+{
+	fixture_said(fx, "refuses-reassigning 1");
+	assert_contains(
+		drain(0), "moves-unknown: Can't tell which partitions are moving: no answer");
+}
+
+CLAIM(a_hidden_rate_that_is_set_refuses_a_throttle)
+{
+	fixture_said(fx, "settings 2 follower.replication.throttled.rate=" SETTING_HIDDEN);
+	assert_contains(drain(1000000), "throttle-unreadable: Broker 2 already has");
+}
+
+CLAIM(the_check_names_the_limit_without_topic_ids)
+{
+	const char *findings = drain(0);
+
+	assert_contains(findings, "no-topic-ids");
+	assert_null(strstr(findings, "ZooKeeper"));
+}
+
+CLAIM(a_resumed_run_without_topic_ids_waits_for_the_operator)
+{
+	drain(0);
+	save_and_read();
+	assert_false(sends("leader=1 epoch=0 replicas=1 isr=1"));
+	assert_true(run_awaits_confirmation(run));
+	assert_int_equal(run->by_state[PART_WAITING], 1);
+	struct run_facts fa = facts();
+
+	assert_true(driver_order(driver, &fa, &(struct run_order){ .verb = ORDER_CONTINUE }, NULL));
+	assert_false(sends("leader=1 epoch=0 replicas=1 isr=1"));
+	assert_true(
+		driver_order(driver, &fa, &(struct run_order){ .verb = ORDER_SAME_TOPICS }, NULL));
+	assert_true(sends("leader=1 epoch=0 replicas=1 isr=1"));
+}
+
+CLAIM(a_resumed_run_knows_its_topic_by_the_id)
+{
+	poll("leader=1 epoch=0 replicas=1 isr=1 id=1");
+	assert_null(strstr(drain(0), "no-topic-ids"));
+	save_and_read();
+	assert_true(sends("leader=1 epoch=0 replicas=1 isr=1 id=1"));
+}
+
+CLAIM(a_resumed_run_leaves_a_topic_with_another_id_alone)
+{
+	poll("leader=1 epoch=0 replicas=1 isr=1 id=1");
+	drain(0);
+	save_and_read();
+	assert_false(sends("leader=1 epoch=0 replicas=1 isr=1 id=2"));
+	assert_contains(run->parts[0].error, "recreated");
+}
+
+CLAIM(an_undo_warns_of_topics_that_it_cannot_identify)
+{
+	drain(0);
+	run->parts[0].state = PART_DONE;
+	save_and_read();
+	plan_free(&plan);
+	plan = run_inverse(run, cl);
+	assert_int_equal(plan->n, 1);
+	assert_true(run_has_finding(plan, "topics-unconfirmed"));
+}
+
+CLAIM(an_unlisted_topic_is_not_called_deleted_while_a_broker_has_it)
+{
+	drain(0);
+	assert_false(sends(NULL));
+	assert_contains(driver_status(driver)->blocker, "needs DESCRIBE on the topic");
+	report_dirs(1, "");
+	assert_false(sends(NULL));
+	assert_int_equal(run->parts[0].state, PART_FAILED);
+}
+
+CLAIM(metadata_from_before_a_request_shows_no_cancel)
+{
+	drain(0);
+	assert_true(sends("leader=1 epoch=0 replicas=1 isr=1"));
+	struct run_facts fa = facts();
+	struct command *cm = command_new(&command_reassign_partitions);
+
+	command_add_reassignment(cm, cl, "t", 0, (const int32_t[]){ 2 }, 1);
+	cm->items[0].state = ITEM_DONE;
+	driver_sent(driver, &fa, cm, 1, NULL);
+	command_free(&cm);
+	fx->at += 600000;
+	fixture_said(fx, "reassigning 1");
+	fa = facts();
+	assert_null(driver_step(driver, &fa));
+	assert_false(run->is_cancelled_elsewhere);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_drain_names_the_replicas_of_unlisted_topics),
+		TEST(a_broker_with_only_unlisted_topics_has_not_met_the_goal),
+		TEST(a_broker_with_unknown_log_dirs_is_not_called_empty),
+		TEST(the_move_of_an_unlisted_topic_is_another_move),
+		TEST(no_run_starts_without_the_list_of_moves),
+		TEST(a_hidden_rate_that_is_set_refuses_a_throttle),
+		TEST(the_check_names_the_limit_without_topic_ids),
+		TEST(a_resumed_run_without_topic_ids_waits_for_the_operator),
+		TEST(a_resumed_run_knows_its_topic_by_the_id),
+		TEST(a_resumed_run_leaves_a_topic_with_another_id_alone),
+		TEST(an_undo_warns_of_topics_that_it_cannot_identify),
+		TEST(an_unlisted_topic_is_not_called_deleted_while_a_broker_has_it),
+		TEST(metadata_from_before_a_request_shows_no_cancel),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
