@@ -21,6 +21,7 @@ declare -A unknown=(
 alone() { isolated timeout 180 "$KAFOPS" "$@" --bootstrap-server "$KAFOPS_BOOTSTRAP" --timeout 60s </dev/null; }
 
 # same_answer COMMAND ARG...: both answers are complete, and have the same items and fields.
+# Other programs change the free space of the disk, so it only has to be known in both.
 same_answer()
 {
     batch "$@" --json >"$scratch/with.json" 2>"$scratch/batch.log" &&
@@ -30,7 +31,8 @@ same_answer()
         --arg unknown "${unknown[$1]:-}" '
         def items: if .command == "info"
             then [.items | map(select(.set_by == "cluster" and .name != "mode")) | from_entries]
-            else .items | map(del(.from) | if .isr then .isr |= sort else . end) end;
+            else .items | map(del(.from) | if .isr then .isr |= sort else . end
+                | if .usable_bytes then .usable_bytes = "known" else . end) end;
         [($with[0] | items), ($without[0] | items)] | transpose[] | . as [$a, $b]
         | if $a == null or $b == null or ($a | keys_unsorted) != ($b | keys_unsorted) then "\($a) against \($b)"
           else $a | keys[] | . as $key
