@@ -24,7 +24,7 @@ keys 7 Enter && enter 1
 wait_text -E '2 partitions change, .* to copy; 0 errors'
 keys c t && enter 100KiB/s && keys Enter
 [ "$version" != 2.5.1 ] || ok 'the check names the limit without topic ids' wait_text 'no topic ids'
-ok 'the check does not name ZooKeeper' lines_lack 'tail -n +4' ZooKeeper
+ok 'the check does not name ZooKeeper' screen_lacks ZooKeeper
 keys Enter && wait_text 'Type how many' && answer 2
 ok 'the drain runs' wait_text -E 'RUNNING +drain-1: 0 of 2 done, 1 moving'
 ok '... with its throttle' poll has_rate 102400

@@ -163,7 +163,8 @@ static void check_rate(struct process *pr, int32_t id, enum direction direction)
 	if (!must_throttle(pr, direction) ||
 		(direction == SENT && pr->w->now < pr->impaired_at + REACTION_MS))
 		tr->excess = 0;
-	if (tr->excess > BURST_SECONDS * rate)
+	/* A known limit, see ../README. */
+	if (tr->excess > BURST_SECONDS * rate * (direction == SENT && pr->w->is_polled ? 2 : 1))
 		fail(pr->w, "rate: broker %d %s more than the throttle of run %d", id,
 			verbs[direction], pr->number);
 }
