@@ -190,7 +190,14 @@ truth_ten()
 # ---- log dirs ----
 
 # offline BROKER DIR: the broker has noticed, by writing there, as it does each second.
-offline() { grep -q "Stopping serving logs in dir $(dir_path "$1" "$2")" "$KAFOPS_SANDBOX_DIR/broker-$1/broker.log"; }
+# An earlier scenario may have failed the same dir, so only the log since the last start counts.
+offline()
+{
+    awk -v line="Stopping serving logs in dir $(dir_path "$1" "$2")" '
+        /\[KafkaServer id=[0-9]+\] started/ { found = 0 }
+        index($0, line) { found = 1 }
+        END { exit !found }' "$KAFOPS_SANDBOX_DIR/broker-$1/broker.log"
+}
 
 waits_for_dir()
 {

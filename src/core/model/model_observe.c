@@ -10,6 +10,8 @@
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
 
+enum { FAILED_RENAME_MS = 12000 }; /* a little more than one poll of log dirs */
+
 enum { DIRTY_AT_MOST_MS = 60000 }; /* that it was listed again as before is not kept more often */
 
 /* ---- the assignment --------------------------------------------------------------------- */
@@ -121,6 +123,9 @@ static bool unlisted(const struct model *md, struct history_replica *wr, const s
 	if (dir != NULL && dir->error != 0) {
 		if (wr->dir_failed.ms != 0)
 			return false;
+		/* A broker unlists a replica before it renames it, and reports the dir only after that has failed. */
+		if (md->seen.ms - wr->gone.ms <= FAILED_RENAME_MS)
+			wr->gone.ms = 0;
 		wr->dir_failed = md->seen;
 		wr->dir_failed_epoch = cluster_controller_epoch(&md->cl);
 		return true;

@@ -148,6 +148,7 @@ static struct stage *beside_a_bad_dir(const char *bad)
 	stage_pass(st);
 	stage_rest(st, REST);
 	stage_all_gone(st);
+	stage_rest(st, REST); /* a dir that fails sooner may have failed the deletion */
 	stage_bad_dir(st, 3, bad, -1);
 	return st;
 }
