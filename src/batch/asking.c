@@ -47,7 +47,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 		as->ask.brokers = of_brokers | (as->ask.zookeeper && opt->from == FROM_BOTH && !has_bootstrap(reach) ? 0 : ASK_METADATA);
 	/* Only the controller's list shows moves, and that a controller works. */
 	if (opt->from == FROM_BROKERS || !opt->has_zookeeper)
-		as->ask.brokers |= ASK_REASSIGNING | (command->reads_config ? ASK_SETTINGS : 0);
+		as->ask.brokers |= ASK_REASSIGNING | command->asks_alone | (command->reads_config ? ASK_SETTINGS : 0);
 	as->ask.patience_ms = opt->value[OPT_TIMEOUT] != NULL ? opt->timeout * 3 / 4 : ASKING_PATIENCE_MS;
 	as->zookeeper.is_asked = as->ask.zookeeper;
 	as->brokers.is_asked = as->ask.brokers != 0;

@@ -49,7 +49,7 @@ is 'the drain misses its goal' "$(check --throttle 1MB --operate --execute --exp
 is '... although its partition is done' "$(jq -r '.items[].state' "$scratch/out")" 'done'
 ok '... and says what remains' said 'It has 1 replica of topics that the login may not describe'
 
-configure topics orders follower.replication.throttled.replicas=0:1,0:2
+configure topics orders 'follower.replication.throttled.replicas=[0:1,0:2]'
 configure brokers 1 follower.replication.throttled.rate=5000000
 configure brokers 2 follower.replication.throttled.rate=5000000
 wait_config 1 brokers/1 follower.replication.throttled.rate

@@ -83,6 +83,7 @@ const struct batch_command cmd_clear_leftover = {
 	.table_fields = (const char *const[]){ "scope", "name", "setting", "value", "action",
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_SETTINGS, /* as for cmd_elect */
+	.asks_alone = ASK_DISKS, /* only log dirs show the topics that are not listed */
 	.parts = WORLD_DELETIONS | WORLD_RUNS,
 	.reads_config = batch_any_topic,
 	.act = clear_leftover,
