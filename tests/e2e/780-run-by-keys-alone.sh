@@ -10,7 +10,7 @@
 version=${1:-2.8.2}
 enter() { keys C-u && typed "$1" && keys Enter; }
 throttles() { "$KAFOPS" throttles --zookeeper "$KAFOPS_ZK" 2>&1; }
-has_rate() { throttles | grep -qE "follower.replication.throttled.rate +$1"; }
+has_rate() { "$KAFOPS" throttles --zookeeper "$KAFOPS_ZK" --json | grep -q "\"value\":\"$1\""; }
 
 kafka_up "$version" 2
 printf '%s 1 @1\n' orders users | sandbox make
