@@ -13,6 +13,7 @@ noinst_LIBRARIES = libbase.a libcore.a libwire.a libview.a libio.a libapp.a libb
 
 libbase_a_SOURCES = \
 	include/base/array.h src/base/array.c \
+	include/base/ascii.h \
 	include/base/banned.h \
 	include/base/hash.h \
 	include/base/err.h src/base/err.c \

@@ -11,7 +11,6 @@
 
 #include <signal.h>
 #include <stdio.h>
-#include <time.h>
 
 #include "app/exit.h"
 #include "app/world/loop.h"
@@ -37,14 +36,6 @@ struct ui {
 	bool is_keyed;        /* a key was read since the last frame */
 	int64_t tick;         /* of the clock that was painted */
 };
-
-static mono_ms ui_mono(void)
-{
-	struct timespec ts;
-
-	clock_gettime(CLOCK_MONOTONIC, &ts);
-	return (mono_ms){ (int64_t)ts.tv_sec * 1000 + ts.tv_nsec / 1000000 };
-}
 
 static bool ui_input(void *ctx)
 {
@@ -125,7 +116,7 @@ static dur_ms ui_credit(const struct ui *ui, mono_ms real)
 static dur_ms ui_frame_wait(void *ctx)
 {
 	const struct ui *ui = ctx;
-	mono_ms real = ui_mono();
+	mono_ms real = term_now();
 	dur_ms gap = ui->painted.ms ? UI_GAP_MS - mono_since(real, ui->painted) : 0;
 	dur_ms due = ui->is_keyed ? 0 : UI_FRAME_MS - ui_credit(ui, real);
 
@@ -135,7 +126,7 @@ static dur_ms ui_frame_wait(void *ctx)
 /* Paints where it is time; how long to sleep then. */
 static dur_ms ui_turn(struct ui *ui, const struct changes *ch)
 {
-	mono_ms real = ui_mono();
+	mono_ms real = term_now();
 	dur_ms wait;
 	int64_t tick = ui_tick(ui, real, &wait);
 	bool is_seen = term_is_ours();

@@ -37,6 +37,8 @@ int utf8_cp_columns(int32_t cp);
 /* Columns that the *printable form* of the string takes. */
 size_t utf8_columns(const char *s);
 size_t utf8_columnsn(const char *s, size_t n);
+/* Where the character of byte `at` begins. */
+size_t utf8_begin(const char *s, size_t at);
 
 /* Appends the printable form of s[0..n). With `ascii`, everything past ASCII is
  * escaped too, as \u{NNNN}. A combining character at the very start is

@@ -26,7 +26,7 @@ void evq_free(struct evq **pp);             /* frees what is still queued; no pr
  * are queued, and each event of another kind at once, with all before it. It should look by itself now and then, too. Before there is a producer. */
 void evq_gather(struct evq *q, size_t n);
 
-/* Takes `ev`. Thread: any. */
+/* Takes `ev`, and frees it if `q` is NULL because the consumer has left. Thread: any. */
 void evq_push(struct evq *q, struct event *ev);
 /* Wakes the consumer without an event. Thread: any. */
 void evq_wake(struct evq *q);

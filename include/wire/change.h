@@ -67,8 +67,9 @@ struct wire_result *wire_result_next(struct wire_pass *ps, struct wire_results *
 /* The index after the items that have the topic of item `from`. */
 size_t wire_topic_end(const struct request *rq, size_t from);
 size_t wire_count_topics(const struct request *rq);
-/* Topics, each with the numbers of its partitions. */
-void wire_put_partitions(struct wire_writer *wr, const struct request *rq);
+typedef void wire_item_fn(struct wire_writer *wr, const struct command_item *it);
+/* Topics, each with the numbers of its partitions. `put_rest` (may be NULL) follows each number. */
+void wire_put_partitions(struct wire_writer *wr, const struct request *rq, wire_item_fn *put_rest);
 /* Topics, each with the number and the error of its partitions. */
 void wire_read_partitions(struct wire_pass *ps, struct wire_results *results, bool has_messages);
 

@@ -24,12 +24,6 @@ enum wire_source {
 	WIRE_SOURCE_STATIC, WIRE_SOURCE_DEFAULT, WIRE_SOURCE_LOGGER
 };
 
-/* DescribeConfigsResponse.ConfigType. */
-enum wire_type {
-	WIRE_TYPE_UNKNOWN, WIRE_TYPE_BOOLEAN, WIRE_TYPE_STRING, WIRE_TYPE_INT, WIRE_TYPE_SHORT, WIRE_TYPE_LONG,
-	WIRE_TYPE_DOUBLE, WIRE_TYPE_LIST, WIRE_TYPE_CLASS, WIRE_TYPE_PASSWORD
-};
-
 /* A value that stands behind the one in force. */
 struct wire_synonym {
 	const char *name, *value; /* value may be NULL */
@@ -39,7 +33,7 @@ struct wire_synonym {
 struct wire_config {
 	const char *name, *value; /* value NULL: sensitive, or not set */
 	int8_t source;            /* enum wire_source; v1+, else UNKNOWN */
-	int8_t type;              /* enum wire_type; v3+, else UNKNOWN */
+	int8_t type;              /* DescribeConfigsResponse.ConfigType; v3+, else 0 */
 	bool is_read_only, is_sensitive;
 	bool is_default;          /* v0: as the broker says; v1+: source is DEFAULT */
 	struct wire_synonym *synonyms; /* [n_synonyms], the one in force first; v1+, when asked for */

@@ -14,14 +14,6 @@
 
 static const char err_cut_mark[] = "...";
 
-/* The largest length up to `max` at which no UTF-8 sequence is torn. */
-static size_t err_whole_length(const char *s, size_t max)
-{
-	while (max > 0 && ((unsigned char)s[max] & 0xc0) == 0x80)
-		max--;
-	return max;
-}
-
 static void err_store(struct err *err, const struct strbuf *raw)
 {
 	struct strbuf clean;
@@ -31,7 +23,7 @@ static void err_store(struct err *err, const struct strbuf *raw)
 	utf8_printable(&clean, raw->s, raw->len, false);
 	n = clean.len;
 	if (n >= sizeof(err->text))
-		n = err_whole_length(clean.s, sizeof(err->text) - sizeof(err_cut_mark));
+		n = utf8_begin(clean.s, sizeof(err->text) - sizeof(err_cut_mark));
 	memcpy(err->text, clean.s, n);
 	if (n < clean.len)
 		memcpy(err->text + n, err_cut_mark, sizeof(err_cut_mark));

@@ -172,12 +172,17 @@ size_t utf8_columns(const char *s)
 	return utf8_columnsn(s, strlen(s));
 }
 
-size_t utf8_columnsn(const char *s, size_t n)
+static size_t utf8_columns_as(const char *s, size_t n, bool ascii)
 {
 	size_t columns;
 
-	utf8_walk(s, n, SIZE_MAX, false, &columns);
+	utf8_walk(s, n, SIZE_MAX, ascii, &columns);
 	return columns;
+}
+
+size_t utf8_columnsn(const char *s, size_t n)
+{
+	return utf8_columns_as(s, n, false);
 }
 
 size_t utf8_fit(const char *s, size_t columns)
@@ -274,20 +279,11 @@ size_t utf8_clip(struct strbuf *out, const char *s, size_t columns, bool ascii)
 
 /* ---- shortening ---------------------------------------------------------- */
 
-/* Where the character of byte `at` begins. */
-static size_t utf8_begin(const char *s, size_t at)
+size_t utf8_begin(const char *s, size_t at)
 {
 	while (at > 0 && ((unsigned char)s[at] & 0xC0) == 0x80)
 		at--;
 	return at;
-}
-
-static size_t utf8_columns_as(const char *s, size_t n, bool ascii)
-{
-	size_t columns;
-
-	utf8_walk(s, n, SIZE_MAX, ascii, &columns);
-	return columns;
 }
 
 /* Where the longest end of s[from..) begins that fits. */

@@ -148,8 +148,7 @@ static void put_leader(struct strbuf *out, int32_t leader, const int32_t *isr, s
 		strbuf_put(out, "no leader, ISR ");
 	else
 		strbuf_printf(out, "leader %d, ISR ", leader);
-	for (size_t i = 0; i < n; i++)
-		strbuf_printf(out, "%s%d", i ? "," : "", isr[i]);
+	strbuf_put_numbers(out, isr, n);
 	strbuf_put(out, n ? "" : "none");
 }
 

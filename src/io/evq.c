@@ -121,6 +121,10 @@ static void lower_fd(struct evq *q)
 
 void evq_push(struct evq *q, struct event *ev)
 {
+	if (q == NULL) {
+		event_free(&ev);
+		return;
+	}
 	assert(q->magic == EVQ_MAGIC);
 	ev->next = NULL;
 	pthread_mutex_lock(&q->lock);

@@ -43,7 +43,7 @@ static void encode(struct wire_writer *wr, const struct request *rq)
 			.n = count_in_dir(items + i, rq->n - i) };
 
 		wire_put_string(wr, items[i].after, "log dir");
-		wire_put_partitions(wr, &of_dir);
+		wire_put_partitions(wr, &of_dir, NULL);
 		wire_put_tags(wr);
 		i += of_dir.n;
 	}

@@ -6,9 +6,8 @@
 #include "pass.h"
 #include "wire/change.h"
 
-static void put_partition(struct wire_writer *wr, const struct command_item *it)
+static void put_target(struct wire_writer *wr, const struct command_item *it)
 {
-	wire_put_i32(wr, it->partition);
 	if (it->target.n == 0)
 		wire_put_null_array(wr);
 	else
@@ -21,16 +20,7 @@ static void put_partition(struct wire_writer *wr, const struct command_item *it)
 static void encode(struct wire_writer *wr, const struct request *rq)
 {
 	wire_put_i32(wr, (int32_t)rq->timeout_ms);
-	wire_put_count(wr, wire_count_topics(rq), "topics");
-	for (size_t i = 0; i < rq->n;) {
-		size_t end = wire_topic_end(rq, i);
-
-		wire_put_string(wr, rq->items[i].topic, "topic");
-		wire_put_count(wr, end - i, "partitions");
-		for (; i < end; i++)
-			put_partition(wr, &rq->items[i]);
-		wire_put_tags(wr);
-	}
+	wire_put_partitions(wr, rq, put_target);
 	wire_put_tags(wr);
 }
 

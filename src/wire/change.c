@@ -39,7 +39,7 @@ bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd,
 	return wire_pass_twice(&ps, codec->api, codec->read, out, sizeof(*out), err);
 }
 
-void wire_put_partitions(struct wire_writer *wr, const struct request *rq)
+void wire_put_partitions(struct wire_writer *wr, const struct request *rq, wire_item_fn *put_rest)
 {
 	wire_put_count(wr, wire_count_topics(rq), "topics");
 	for (size_t i = 0; i < rq->n;) {
@@ -47,8 +47,11 @@ void wire_put_partitions(struct wire_writer *wr, const struct request *rq)
 
 		wire_put_string(wr, rq->items[i].topic, "topic");
 		wire_put_count(wr, end - i, "partitions");
-		for (; i < end; i++)
+		for (; i < end; i++) {
 			wire_put_i32(wr, rq->items[i].partition);
+			if (put_rest)
+				put_rest(wr, &rq->items[i]);
+		}
 		wire_put_tags(wr);
 	}
 }

@@ -12,7 +12,7 @@ enum { ELECTION_PREFERRED = 0 };
 static void encode(struct wire_writer *wr, const struct request *rq)
 {
 	wire_put_i8(wr, ELECTION_PREFERRED);
-	wire_put_partitions(wr, rq);
+	wire_put_partitions(wr, rq, NULL);
 	wire_put_i32(wr, (int32_t)rq->timeout_ms);
 	wire_put_tags(wr);
 }

@@ -56,7 +56,7 @@ static void put_setting(struct wire_writer *wr, const struct setting *setting)
 	wire_put_i8(wr, WIRE_SOURCE_STATIC);
 	wire_put_bool(wr, false);
 	wire_put_count(wr, 0, "synonyms");
-	wire_put_i8(wr, WIRE_TYPE_STRING);
+	wire_put_i8(wr, 2); /* ConfigType.STRING */
 	wire_put_string(wr, NULL, "documentation");
 	wire_put_tags(wr);
 }

@@ -39,9 +39,7 @@ static const char *shortened(struct console *co, const char *text, size_t column
 
 	strbuf_init(&out);
 	(void)utf8_shorten(&out, text, columns, 0, false);
-	text = arena_strdup(co->ar, out.s);
-	strbuf_fini(&out);
-	return text;
+	return strbuf_to_arena(&out, co->ar);
 }
 
 /* ---- from the check to the request ---- */

@@ -55,6 +55,7 @@ void term_set_stop_warning(const char *text);
 
 /* Milliseconds until term_next has something to say without anything to read; -1: never. */
 dur_ms term_wait(void);
+mono_ms term_now(void); /* the real clock, also in a replay */
 int term_fd(void);              /* to poll for keys; -1 while the terminal isn't ours */
 void term_size(int *width, int *height);
 bool term_is_ascii(void);

@@ -13,7 +13,7 @@
 /* Beyond curses' own keys. */
 enum { TERM_KEY_SGR = KEY_MAX + 1, TERM_KEY_OLD, TERM_KEY_PASTE, TERM_KEY_PASTE_END };
 
-static mono_ms now(void)
+mono_ms term_now(void)
 {
 	struct timespec ts;
 
@@ -110,16 +110,16 @@ static void put_paste(const struct term_keys *tk, enum paste_result re, struct t
 static bool take_key(struct term_keys *tk, bool ascii, int c, struct term_event *ev)
 {
 	if (c == 27) {
-		escape_begin(&tk->escape, now());
+		escape_begin(&tk->escape, term_now());
 		return false;
 	}
 	if (c == TERM_KEY_SGR || c == TERM_KEY_OLD) {
-		mouse_begin(&tk->report, c == TERM_KEY_SGR ? MOUSE_SGR : MOUSE_OLD, now());
+		mouse_begin(&tk->report, c == TERM_KEY_SGR ? MOUSE_SGR : MOUSE_OLD, term_now());
 		tk->is_late = false;
 		return false;
 	}
 	if (c == TERM_KEY_PASTE) {
-		paste_begin(&tk->paste, now());
+		paste_begin(&tk->paste, term_now());
 		return false;
 	}
 	if (c == TERM_KEY_PASTE_END)
@@ -137,9 +137,9 @@ static bool take_escape(struct term_keys *tk, enum escape_result er, int c, stru
 	size_t n;
 
 	if (er == ESCAPE_PASTE)
-		paste_begin(&tk->paste, now());
+		paste_begin(&tk->paste, term_now());
 	if (er == ESCAPE_MOUSE_SGR || er == ESCAPE_MOUSE_OLD) {
-		mouse_begin(&tk->report, er == ESCAPE_MOUSE_SGR ? MOUSE_SGR : MOUSE_OLD, now());
+		mouse_begin(&tk->report, er == ESCAPE_MOUSE_SGR ? MOUSE_SGR : MOUSE_OLD, term_now());
 		tk->is_late = tk->escape.is_spent;
 	}
 	if (er == ESCAPE_AGAIN) {
@@ -159,15 +159,15 @@ static bool take(struct term_keys *tk, bool ascii, int c, struct term_event *ev)
 	enum mouse_result mr;
 
 	if (tk->paste.is_under_way) {
-		enum paste_result re = c == TERM_KEY_PASTE_END ? paste_end(&tk->paste) : paste_take(&tk->paste, byte, now());
+		enum paste_result re = c == TERM_KEY_PASTE_END ? paste_end(&tk->paste) : paste_take(&tk->paste, byte, term_now());
 
 		if (re == PASTE_WHOLE)
 			put_paste(tk, re, ev);
 		return re == PASTE_WHOLE;
 	}
-	if (tk->report.form != MOUSE_NONE && (mr = mouse_take(&tk->report, c, now(), &ev->key, &ev->x, &ev->y)) != MOUSE_NO_PART)
+	if (tk->report.form != MOUSE_NONE && (mr = mouse_take(&tk->report, c, term_now(), &ev->key, &ev->x, &ev->y)) != MOUSE_NO_PART)
 		return mr == MOUSE_EVENT && !tk->is_late;
-	er = escape_take(&tk->escape, byte, now(), &ev->key);
+	er = escape_take(&tk->escape, byte, term_now(), &ev->key);
 	return er == ESCAPE_NO_PART ? take_key(tk, ascii, c, ev) : take_escape(tk, er, c, ev);
 }
 
@@ -185,13 +185,13 @@ bool term_keys_next(struct term_keys *tk, bool ascii, struct term_event *ev)
 		if (take(tk, ascii, c, ev))
 			return true;
 	}
-	mouse_look(&tk->report, now());
-	re = paste_look(&tk->paste, now());
+	mouse_look(&tk->report, term_now());
+	re = paste_look(&tk->paste, term_now());
 	if (re == PASTE_LOST) {
 		put_paste(tk, re, ev);
 		return true;
 	}
-	er = escape_look(&tk->escape, now(), &ev->key);
+	er = escape_look(&tk->escape, term_now(), &ev->key);
 	if (er == ESCAPE_NO_PART)
 		return false;
 	return take_escape(tk, er, ERR, ev) || (er == ESCAPE_AGAIN && term_keys_next(tk, ascii, ev));
@@ -199,5 +199,5 @@ bool term_keys_next(struct term_keys *tk, bool ascii, struct term_event *ev)
 
 dur_ms term_keys_wait(const struct term_keys *tk)
 {
-	return dur_sooner(paste_wait(&tk->paste, now()), escape_wait(&tk->escape, now()));
+	return dur_sooner(paste_wait(&tk->paste, term_now()), escape_wait(&tk->escape, term_now()));
 }

@@ -28,8 +28,8 @@ void intents_fini(struct intents *in);
 void intents_take(struct intents *in, const struct record *re);
 /* The open one of that id; NULL: there is none. */
 const struct record *intents_find(const struct intents *in, uint64_t id);
-/* Items of it without an outcome. */
-size_t intent_n_open(const struct record *re);
+/* The items with this enum outcome_code, or with RECORD_NO_OUTCOME the open ones. */
+size_t record_count(const struct record *re, int outcome);
 /* Sets `earlier` of the topics that `cm` would delete. True: it differs for a topic. */
 bool intents_recall(const struct intents *in, struct command *cm, const struct command_facts *fa);
 

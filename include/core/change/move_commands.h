@@ -14,13 +14,6 @@
 #include "core/change/command.h"
 #include "core/throttles/throttle.h"
 
-/* Answers that leave an item ITEM_DONE, with this `kafka_error`. */
-enum {
-	MOVE_DIR_NO_PARTITION = 3, /* both: the broker has no replica yet, and remembers the dir */
-	MOVE_DIR_NO_REPLICA = 9,
-	MOVE_NOTHING_TO_CANCEL = 85
-};
-
 /*
  * For command_reassign_partitions. With n == 0 the item cancels the partition's move.
  * Reasons: "partition-changed", "deleting", "broker-down", "no-original-in-sync".

@@ -9,15 +9,6 @@ static const char *const table_fields[] = { "at", "id", "who=USER", "phase", "co
 
 /* ---- for people ------------------------------------------------------------------------------ */
 
-static size_t count(const struct record *re, int outcome)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < re->n_items; i++)
-		n += re->items[i].outcome == outcome;
-	return n;
-}
-
 /* The console's words (view/changes/journal_list): a topic that was taken is queued; of /controller there is nothing to queue. */
 static const char *word_of(const struct record *re, int code)
 {
@@ -30,7 +21,7 @@ static void put_outcome(struct strbuf *out, const struct record *re)
 	const char *before = "";
 
 	for (int code = OUTCOME_DONE; code <= OUTCOME_UNKNOWN; code++) {
-		size_t n = count(re, code);
+		size_t n = record_count(re, code);
 
 		if (n > 0) {
 			strbuf_printf(out, "%s%zu %s", before, n, word_of(re, code));
@@ -89,9 +80,9 @@ static void warn(struct batch_job *job, const struct audit_state *st)
 	/* An outcome that was recorded as unknown counts as much as none. */
 	for (size_t i = 0; i < st->n; i++)
 		if (st->records[i]->phase == RECORD_OUTCOME)
-			warn_unknown(job, st->records[i], count(st->records[i], OUTCOME_UNKNOWN));
+			warn_unknown(job, st->records[i], record_count(st->records[i], OUTCOME_UNKNOWN));
 	for (size_t i = 0; i < st->open->n; i++)
-		warn_unknown(job, st->open->v[i], intent_n_open(st->open->v[i]));
+		warn_unknown(job, st->open->v[i], record_count(st->open->v[i], RECORD_NO_OUTCOME));
 }
 
 static void run(struct batch_job *job)

@@ -70,12 +70,12 @@ static void settle(struct record *open, const struct record *re)
 	}
 }
 
-size_t intent_n_open(const struct record *re)
+size_t record_count(const struct record *re, int outcome)
 {
 	size_t n = 0;
 
 	for (size_t i = 0; i < re->n_items; i++)
-		n += re->items[i].outcome == RECORD_NO_OUTCOME;
+		n += re->items[i].outcome == outcome;
 	return n;
 }
 
@@ -148,14 +148,14 @@ void intents_take(struct intents *in, const struct record *re)
 	if (re->cluster_id != NULL && str_same(re->command, command_delete_topics.name))
 		for (size_t i = 0; i < re->n_items; i++)
 			index_deletion(in, re, &re->items[i]);
-	if (re->phase == RECORD_INTENT && at == in->n && intent_n_open(re) > 0)
+	if (re->phase == RECORD_INTENT && at == in->n && record_count(re, RECORD_NO_OUTCOME) > 0)
 		open_one(in, re);
 	else if (re->phase == RECORD_INTENT && at < in->n && re->is_format_2)
 		record_append(in->v[at], re);
 	if ((re->phase != RECORD_OUTCOME && re->phase != RECORD_NOTE) || at == in->n)
 		return;
 	settle(in->v[at], re);
-	if (intent_n_open(in->v[at]) == 0)
+	if (record_count(in->v[at], RECORD_NO_OUTCOME) == 0)
 		drop(in, at);
 }
 

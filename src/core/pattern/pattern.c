@@ -11,6 +11,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -194,11 +195,6 @@ enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err
 
 /* ---- a star as in a shell ------------------------------------------------------- */
 
-static bool is_word(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
-}
-
 bool pattern_star_meant(const char *typed, struct strbuf *out)
 {
 	bool in_class = false, differs = false;
@@ -211,7 +207,7 @@ bool pattern_star_meant(const char *typed, struct strbuf *out)
 		}
 		if (*s == '[' || *s == ']')
 			in_class = *s == '[';
-		if (*s == '*' && !in_class && s > typed && is_word(s[-1]) && !(s > typed + 1 && s[-2] == '\\')) {
+		if (*s == '*' && !in_class && s > typed && ascii_is_alnum_or(s[-1], "_-") && !(s > typed + 1 && s[-2] == '\\')) {
 			strbuf_put(out, ".");
 			differs = true;
 		}

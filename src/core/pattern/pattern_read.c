@@ -17,6 +17,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/str.h"
 
@@ -86,21 +87,6 @@ static void item(struct pattern_reader *rd, bool can_repeat, bool can_be_empty)
 	rd->can_repeat = can_repeat;
 }
 
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
-
-static bool is_letter(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
-static bool is_one_of(char c, const char *set)
-{
-	return c != '\0' && strchr(set, c) != NULL;
-}
-
 static bool is_ascii(const struct pattern_reader *rd)
 {
 	return (unsigned char)rd->s[rd->at] < 0x80;
@@ -114,7 +100,7 @@ static bool refuse_byte(struct pattern_reader *rd)
 /* Writes one character so that it stands for itself, in a class or out of it. */
 static void put_literal(struct pattern_reader *rd, unsigned char c)
 {
-	if (is_letter((char)c) || is_digit((char)c))
+	if (ascii_is_letter((char)c) || ascii_is_digit((char)c))
 		strbuf_putc(rd->out, (char)c);
 	else
 		strbuf_printf(rd->out, "\\x%02x", c);
@@ -147,15 +133,15 @@ static bool read_char_escape(struct pattern_reader *rd, unsigned char *out)
 	size_t from = rd->at;
 	char c = rd->s[from + 1];
 
-	if (c == '\0' || is_digit(c) || (unsigned char)c >= 0x80)
+	if (c == '\0' || ascii_is_digit(c) || (unsigned char)c >= 0x80)
 		return false;
 	if (c == 'x') {
 		rd->at += 2;
 		return read_hex(rd, from, out);
 	}
-	if (is_letter(c) && !is_one_of(c, names))
+	if (ascii_is_letter(c) && !ascii_is_one_of(c, names))
 		return false;
-	*out = (unsigned char)(is_letter(c) ? values[strchr(names, c) - names] : c);
+	*out = (unsigned char)(ascii_is_letter(c) ? values[strchr(names, c) - names] : c);
 	rd->at += 2;
 	return true;
 }
@@ -204,7 +190,7 @@ static bool read_back_reference(struct pattern_reader *rd)
 		return refuse(rd, rd->at, "a look-behind can't contain a back reference");
 	if (number == 0)
 		return refuse(rd, rd->at, "\\0 is not supported");
-	if (is_digit(rd->s[rd->at + 2]))
+	if (ascii_is_digit(rd->s[rd->at + 2]))
 		return refuse(rd, rd->at, "a back reference of two digits is not supported");
 	if (!rd->is_closed[number])
 		return refuse(rd, rd->at, "\\%d: there is no such group before it to refer to", number);
@@ -219,9 +205,9 @@ static bool read_back_reference(struct pattern_reader *rd)
 static bool read_name(struct pattern_reader *rd, struct pattern_span *out)
 {
 	out->at = rd->at;
-	if (!is_letter(rd->s[rd->at]))
+	if (!ascii_is_letter(rd->s[rd->at]))
 		return refuse(rd, rd->at, "a group's name begins with a letter");
-	while (is_letter(rd->s[rd->at]) || is_digit(rd->s[rd->at]))
+	while (ascii_is_letter(rd->s[rd->at]) || ascii_is_digit(rd->s[rd->at]))
 		rd->at++;
 	out->n = rd->at - out->at;
 	if (rd->s[rd->at++] != '>')
@@ -269,11 +255,11 @@ static bool read_escape(struct pattern_reader *rd)
 		return read_quoted(rd);
 	if (c == 'k')
 		return read_named_reference(rd);
-	if (is_digit(c))
+	if (ascii_is_digit(c))
 		return read_back_reference(rd);
-	if (is_one_of(c, "dDsSwWhHvV") || is_one_of(c, "bBAzZG")) {
+	if (ascii_is_one_of(c, "dDsSwWhHvV") || ascii_is_one_of(c, "bBAzZG")) {
 		strbuf_printf(rd->out, "\\%c", c);
-		item(rd, !is_one_of(c, "bBAzZG"), is_one_of(c, "bBAzZG"));
+		item(rd, !ascii_is_one_of(c, "bBAzZG"), ascii_is_one_of(c, "bBAzZG"));
 		rd->at += 2;
 		return true;
 	}
@@ -306,7 +292,7 @@ static bool read_member(struct pattern_reader *rd, size_t open, bool *is_set, un
 		return true;
 	}
 	c = rd->s[rd->at + 1];
-	if (is_one_of(c, "dDsSwWhHvV")) {
+	if (ascii_is_one_of(c, "dDsSwWhHvV")) {
 		strbuf_printf(rd->out, "\\%c", c);
 		rd->at += 2;
 		*is_set = true;
@@ -331,7 +317,7 @@ static bool read_range(struct pattern_reader *rd, size_t open)
 	if (rd->s[rd->at] != '-' || rd->s[rd->at + 1] == ']' || is_set)
 		return true;
 	rd->at++;
-	if (rd->s[rd->at] == '\\' && is_one_of(rd->s[rd->at + 1], "dDsSwWhHvV"))
+	if (rd->s[rd->at] == '\\' && ascii_is_one_of(rd->s[rd->at + 1], "dDsSwWhHvV"))
 		return refuse(rd, from, "a range ends in a character");
 	if (!read_member(rd, open, &is_set, &high))
 		return false;
@@ -519,7 +505,7 @@ static bool read_quantifier(struct pattern_reader *rd)
 		return false;
 	rd->last_empty = rd->last_empty || c == '*' || c == '?' ||
 			 (c == '{' && strspn(rd->s + rd->at + 1, "0") + 2 == n);
-	if (is_one_of(rd->s[rd->at + n], "?+"))
+	if (ascii_is_one_of(rd->s[rd->at + n], "?+"))
 		n++;
 	strbuf_putn(rd->out, rd->s + rd->at, n);
 	rd->at += n;

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/oddchar.h"
 
 enum { USES = PLAN_USE_PROPOSED + 1 };
@@ -25,14 +26,9 @@ struct pasted_output {
 	const char *loose_json; /* a piece of JSON outside the documents */
 };
 
-static bool is_one_of(char c, const char *set)
-{
-	return c != '\0' && strchr(set, c);
-}
-
 static const char *past_blanks(const char *p, const char *end)
 {
-	while (p < end && is_one_of(*p, " \t\r\n"))
+	while (p < end && ascii_is_one_of(*p, " \t\r\n"))
 		p++;
 	return p;
 }
@@ -50,7 +46,7 @@ static bool starts(const char *p, const char *end, const char *word)
 static bool is_followed_by(const char *p, const char *end, const char *set)
 {
 	p = past_blanks(p + 1, end);
-	return p < end && is_one_of(*p, set);
+	return p < end && ascii_is_one_of(*p, set);
 }
 
 /* Prompts and log lines begin with a bracket, too. */
@@ -97,7 +93,7 @@ static enum plan_use note_text(
 			return use;
 		}
 	}
-	if (is_one_of(*p, ",]}\""))
+	if (ascii_is_one_of(*p, ",]}\""))
 		keep_first(&pa->loose_json, p);
 	keep_first(is_from_terminal(p, end) ? &pa->known_text : &pa->other_text, p);
 	return heading;

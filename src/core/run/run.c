@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/run/part.h"
 #include "core/run/unmet.h"
@@ -16,10 +17,8 @@ static const char *make_id(struct arena *ar, const char *goal, wall_ms now)
 
 	strbuf_init(&id);
 	for (; goal && *goal && id.len < ID_GOAL_MAX; goal++) {
-		if ((*goal >= 'a' && *goal <= 'z') || (*goal >= '0' && *goal <= '9'))
-			strbuf_putc(&id, *goal);
-		else if (*goal >= 'A' && *goal <= 'Z')
-			strbuf_putc(&id, (char)(*goal - 'A' + 'a'));
+		if (ascii_is_letter(*goal) || ascii_is_digit(*goal))
+			strbuf_putc(&id, str_lower(*goal));
 		else if (id.len > 0 && !str_ends(id.s, "-"))
 			strbuf_putc(&id, '-');
 	}

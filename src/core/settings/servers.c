@@ -8,15 +8,10 @@
 #include <arpa/inet.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/str.h"
 #include "span.h"
-
-static bool is_name_byte(char c)
-{
-	return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-	       c == '-' || c == '.' || c == '_';
-}
 
 /* An address, perhaps with a zone: fe80::1%eth0. */
 static bool is_ipv6(struct span sp)
@@ -26,7 +21,7 @@ static bool is_ipv6(struct span sp)
 	struct in6_addr ignored;
 
 	for (size_t i = 0; i < zone.n; i++)
-		if (!is_name_byte(zone.s[i]))
+		if (!ascii_is_alnum_or(zone.s[i], "-._"))
 			return false;
 	return (address.n == sp.n || zone.n > 0) && str_copyn(text, sizeof(text), address.s, address.n) &&
 	       inet_pton(AF_INET6, text, &ignored) == 1;
@@ -101,10 +96,10 @@ static bool read_server(struct span sp, const struct servers_form *form, struct 
 		return err_set(err, ERR_USAGE, "\"%.*s\" has no host; write %s", (int)sp.n, sp.s,
 			       form->text);
 	for (size_t i = 0; i < host.n; i++) {
-		if (span_is_blank(host.s[i]))
+		if (ascii_is_space(host.s[i]))
 			return err_set(err, ERR_USAGE, "\"%.*s\": a host name can't contain a space. "
 				       "Separate servers with commas", (int)sp.n, sp.s);
-		if (!is_name_byte(host.s[i]))
+		if (!ascii_is_alnum_or(host.s[i], "-._"))
 			return err_set(err, ERR_USAGE, "\"%.*s\" is not a host name; write %s",
 				       (int)host.n, host.s, form->text);
 	}
@@ -117,7 +112,7 @@ static struct span skip_protocol(struct span sp)
 	const char *at = memmem(sp.s, sp.n, "://", 3);
 
 	for (const char *s = sp.s; at && s < at; s++)
-		if (!is_name_byte(*s))
+		if (!ascii_is_alnum_or(*s, "-._"))
 			return sp;
 	return at ? (struct span){ at + 3, sp.n - (size_t)(at + 3 - sp.s) } : sp;
 }
@@ -127,7 +122,7 @@ static bool refuse_scheme(struct span sp, const char *at, const struct servers_f
 {
 	const char *scheme = at;
 
-	while (scheme > sp.s && scheme[-1] != ',' && !span_is_blank(scheme[-1]))
+	while (scheme > sp.s && scheme[-1] != ',' && !ascii_is_space(scheme[-1]))
 		scheme--;
 	return err_set(err, ERR_USAGE, "%s takes no protocol. Remove \"%.*s://\" and write %s", form->what, (int)(at - scheme), scheme,
 		       form->text);
@@ -138,7 +133,7 @@ bool servers_check_bytes(const char *s, size_t n, struct err *err)
 	for (size_t i = 0; i < n; i++) {
 		unsigned char c = (unsigned char)s[i];
 
-		if (c == 0x7f || (c < ' ' && !span_is_blank(s[i])))
+		if (c == 0x7f || (c < ' ' && !ascii_is_space(s[i])))
 			return err_set(err, ERR_USAGE, "a control byte 0x%02x at column %zu", c, i + 1);
 	}
 	return true;

@@ -7,22 +7,19 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "base/ascii.h"
+
 struct span {
 	const char *s;
 	size_t n;
 };
 
-/* What Java's String.trim drops, but for control bytes. */
-static inline bool span_is_blank(char c)
-{
-	return c == ' ' || (c >= '\t' && c <= '\r');
-}
-
+/* Drops what Java's String.trim drops, except control bytes. */
 static inline struct span span_trim(struct span sp)
 {
-	while (sp.n > 0 && span_is_blank(sp.s[sp.n - 1]))
+	while (sp.n > 0 && ascii_is_space(sp.s[sp.n - 1]))
 		sp.n--;
-	while (sp.n > 0 && span_is_blank(sp.s[0]))
+	while (sp.n > 0 && ascii_is_space(sp.s[0]))
 		sp = (struct span){ sp.s + 1, sp.n - 1 };
 	return sp;
 }

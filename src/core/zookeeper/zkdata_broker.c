@@ -9,6 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -69,12 +70,6 @@ static bool read_protocol(const char *listener, const json_t *map, const char **
 
 /* ---- endpoints ------------------------------------------------------------ */
 
-static bool is_host_byte(char c)
-{
-	return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-	       (c != '\0' && strchr("-%._:", c));
-}
-
 struct endpoint_span {
 	const char *s;
 	size_t n;
@@ -102,7 +97,7 @@ static bool split_endpoint(const char *s, struct endpoint_span *listener, struct
 	if (host->n > 0 && host->s[host->n - 1] == ']')
 		host->n--;
 	for (size_t i = 0; i < host->n; i++)
-		if (!is_host_byte(host->s[i]))
+		if (!ascii_is_alnum_or(host->s[i], "-%._:"))
 			return false;
 	return true;
 }

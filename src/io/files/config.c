@@ -8,6 +8,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/secret.h"
@@ -92,11 +93,6 @@ static size_t past_blanks(const struct config_reader *rd, size_t at)
 
 /* ---- [profile NAME] ----------------------------------------------------------------------- */
 
-static bool is_name_byte(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
-}
-
 static bool begin_profile(struct config_reader *rd, size_t at, const char *name)
 {
 	struct config *cf = rd->cf;
@@ -125,7 +121,7 @@ static bool take_section(struct config_reader *rd, size_t open)
 	if (rd->len - at < sizeof(word) || strncasecmp(rd->line + at, word, sizeof(word) - 1) != 0 || !is_blank(rd->line[at + sizeof(word) - 1]))
 		return refuse(rd, open, "write [profile NAME] to begin a profile");
 	name_at = at = past_blanks(rd, at + sizeof(word) - 1);
-	while (at + n < rd->len && is_name_byte(rd->line[at + n]))
+	while (at + n < rd->len && ascii_is_alnum_or(rd->line[at + n], "._-"))
 		n++;
 	if (n == 0)
 		return refuse(rd, at, "a profile's name can have letters, digits, \".\", \"_\" and \"-\"");

@@ -24,10 +24,7 @@ enum { FULL_WAIT_MS = 500 };
 void kclient_emit(struct kclient *kc, struct event *ev)
 {
 	pthread_mutex_lock(&kc->out_lock);
-	if (kc->q)
-		evq_push(kc->q, ev);
-	else
-		event_free(&ev);
+	evq_push(kc->q, ev);
 	pthread_mutex_unlock(&kc->out_lock);
 }
 

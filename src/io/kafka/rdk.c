@@ -134,10 +134,7 @@ void rdk_tell(struct rdk *rd)
 	struct event *ev = event_appraisal(rd->id, &rd->ap, clock_mono(), clock_wall());
 
 	pthread_mutex_lock(&rd->lock);
-	if (rd->q != NULL)
-		evq_push(rd->q, ev);
-	else
-		event_free(&ev);
+	evq_push(rd->q, ev);
 	pthread_mutex_unlock(&rd->lock);
 }
 

@@ -12,6 +12,7 @@
 #include <openssl/err.h>
 #include <openssl/pem.h>
 
+#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -65,16 +66,6 @@ static bool next_block(const struct pem *pm, const char *s, struct block *bl, st
 	return true;
 }
 
-static bool is_space(char c)
-{
-	return c == ' ' || (c >= '\t' && c <= '\r');
-}
-
-static bool is_base64(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '+' || c == '/' || c == '=';
-}
-
 static bool put_base64(const struct pem *pm, const struct block *bl, struct secret *out, struct err *err)
 {
 	unsigned column = 0;
@@ -82,9 +73,9 @@ static bool put_base64(const struct pem *pm, const struct block *bl, struct secr
 	for (size_t i = 0; i < bl->body_n; i++) {
 		char c = bl->body[i];
 
-		if (is_space(c))
+		if (ascii_is_space(c))
 			continue;
-		if (!is_base64(c))
+		if (!ascii_is_alnum_or(c, "+/="))
 			return err_set(err, ERR_FORMAT, "%s: the PEM block in line %u has a character that isn't base64",
 				       pm->how->name, bl->line);
 		secret_putc(out, c);
@@ -101,7 +92,7 @@ static bool put_lines(const struct pem *pm, const struct block *bl, struct secre
 {
 	size_t i = 0;
 
-	while (i < bl->body_n && bl->body[i] != '\n' && is_space(bl->body[i]))
+	while (i < bl->body_n && bl->body[i] != '\n' && ascii_is_space(bl->body[i]))
 		i++;
 	if (i == bl->body_n || bl->body[i] != '\n')
 		return err_set(err, ERR_FORMAT, "%s: write each header of the PEM block in line %u on its own line",

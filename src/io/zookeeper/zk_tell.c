@@ -15,10 +15,7 @@
 void zk_emit(struct zk *zk, struct event *ev)
 {
 	pthread_mutex_lock(&zk->out_lock);
-	if (zk->q != NULL)
-		evq_push(zk->q, ev);
-	else
-		event_free(&ev);
+	evq_push(zk->q, ev);
 	pthread_mutex_unlock(&zk->out_lock);
 }
 

@@ -17,11 +17,6 @@ static bool has_info(const struct item *it)
 		(!item_is_batch(it) || (it->br->up && it->br->reg.know == KNOW_PRESENT));
 }
 
-static struct value get_id(const struct item *it)
-{
-	return value_of(VALUE_NUMBER, it->br->id);
-}
-
 static struct value get_address(const struct item *it)
 {
 	return value_ranked(0, broker_is_unreadable(it->br) ? CELL_WRONG : CELL_NORMAL,
@@ -185,7 +180,7 @@ static struct value get_epoch(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_id, "BROKER", "broker", FIELD_RIGHT | FIELD_SEARCH, .min = 6, .fit = 11,
+	{ field_broker_id, "BROKER", "broker", FIELD_RIGHT | FIELD_SEARCH, .min = 6, .fit = 11,
 		.json = "broker" },
 	{ get_address, "ADDRESS", "address", FIELD_SEARCH | FIELD_NAME | FIELD_BY_TEXT, .min = 10,
 		.fit = 18, .max = 270 },

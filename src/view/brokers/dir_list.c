@@ -48,11 +48,6 @@ static struct value has_error(const struct item *it)
 	return value_if(it->dir, VALUE_BOOL, !is_read(it));
 }
 
-static struct value get_broker(const struct item *it)
-{
-	return value_of(VALUE_NUMBER, it->br->id);
-}
-
 static struct value get_path(const struct item *it)
 {
 	return value_text(it->dir ? it->dir->path : NULL);
@@ -197,7 +192,7 @@ static struct value get_why(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_broker, "BROKER", "broker", FIELD_RIGHT, .min = 6, .fit = 11, .json = "broker" },
+	{ field_broker_id, "BROKER", "broker", FIELD_RIGHT, .min = 6, .fit = 11, .json = "broker" },
 	{ get_path, "DIR", "dir", FIELD_PATH | FIELD_BY_TEXT, .min = 8, .fit = 24, .max = 200,
 		.json = "log_dir" },
 	{ get_state, "STATE", "state", .min = 8, .json = "state" },

@@ -30,11 +30,6 @@ static const struct disk_replica *replica(const struct item *it)
 	return it->of;
 }
 
-static struct value get_broker(const struct item *it)
-{
-	return value_of(VALUE_NUMBER, it->br->id);
-}
-
 static struct value get_path(const struct item *it)
 {
 	return value_text(it->br->disks->dirs[replica(it)->dir].path);
@@ -154,7 +149,7 @@ static const struct field fields[] = {
 	{ get_copy, "COPY", "copy", FIELD_GROWS, .min = 9, .fit = 16, .max = 60, .need = 1,
 		.width = copy_width },
 	{ get_lag, "LAG", "lag", FIELD_AMOUNT, .min = 11, .need = 2, .json = "offset_lag" },
-	{ get_broker, .json = "broker" },
+	{ field_broker_id, .json = "broker" },
 	{ get_path, .json = "log_dir" },
 	{ is_future, .json = "future" },
 	{ is_orphan, .json = "orphan" },

@@ -95,7 +95,7 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 {
 	const struct journal_facts *jf = view->journal;
 	const struct record *re = row->first, *intent = intents_find(jf->open, re->id);
-	bool is_open = intent && intent_n_open(intent) > 0;
+	bool is_open = intent && record_count(intent, RECORD_NO_OUTCOME) > 0;
 
 	if (re->phase == RECORD_REFUSED) {
 		strbuf_put(out, "refused");
@@ -171,8 +171,7 @@ static void set_texts(struct view *view, struct journal_row *row)
 	row->texts[TEXT_OUTCOME] = arena_strdup(ar, sb.s);
 	strbuf_clear(&sb);
 	put_what(&sb, row);
-	row->texts[TEXT_WHAT] = arena_strdup(ar, sb.s);
-	strbuf_fini(&sb);
+	row->texts[TEXT_WHAT] = strbuf_to_arena(&sb, ar);
 }
 
 /* Ids grow with time, so they order commands of the same millisecond. */

@@ -210,9 +210,8 @@ static void push_advice(struct view *vm, const struct record *in, const char *la
 static bool has_lost_answer(const struct journal_facts *jf, uint64_t id)
 {
 	for (size_t i = 0; i < jf->n; i++)
-		for (size_t k = 0; jf->records[i]->id == id && k < jf->records[i]->n_items; k++)
-			if (jf->records[i]->items[k].outcome == OUTCOME_UNKNOWN)
-				return true;
+		if (jf->records[i]->id == id && record_count(jf->records[i], OUTCOME_UNKNOWN) > 0)
+			return true;
 	return false;
 }
 
@@ -230,7 +229,7 @@ static void push_open(struct view *vm, const struct record *in, const struct jou
 		return;
 	}
 	page_text(&vm->page, "Unknown", arena_printf(vm->page.text, "No outcome recorded for %zu %s%s. kafops exited or lost the connection after sending the request.",
-						  intent_n_open(in), record_ops(in)->noun, intent_n_open(in) == 1 ? "" : "s"), CELL_WRONG);
+						  record_count(in, RECORD_NO_OUTCOME), record_ops(in)->noun, record_count(in, RECORD_NO_OUTCOME) == 1 ? "" : "s"), CELL_WRONG);
 	push_advice(vm, in, "");
 	for (size_t i = 0; i < in->n_items; i++)
 		if (in->items[i].outcome == RECORD_NO_OUTCOME)

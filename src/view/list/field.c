@@ -129,6 +129,11 @@ struct value field_text(const struct item *it)
 	return value_ranked((int64_t)it->at, CELL_NORMAL, *(const char *const *)member);
 }
 
+struct value field_broker_id(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, it->br->id);
+}
+
 static bool is_missing(struct value value)
 {
 	return value.type == VALUE_UNKNOWN || value.type == VALUE_ABSENT;

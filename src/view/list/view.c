@@ -194,8 +194,7 @@ __attribute__((format(printf, 2, 0))) static void append(
 	strbuf_init(&sb);
 	strbuf_put(&sb, line->text);
 	strbuf_vprintf(&sb, fmt, ap);
-	line->text = arena_strdup(view->page.text, sb.s);
-	strbuf_fini(&sb);
+	line->text = strbuf_to_arena(&sb, view->page.text);
 }
 
 void view_line(struct view *view, enum cell_style style, const char *fmt, ...)

@@ -30,7 +30,6 @@ const char *broker_address_text(const struct broker *br, struct arena *ar)
 const char *broker_listeners_text(const struct broker *br, struct arena *ar)
 {
 	struct strbuf sb;
-	const char *text;
 
 	if (!br->has_info || broker_is_unreadable(br))
 		return NULL;
@@ -44,9 +43,7 @@ const char *broker_listeners_text(const struct broker *br, struct arena *ar)
 		if (ep->protocol && strcmp(ep->protocol, ep->listener) != 0)
 			strbuf_printf(&sb, " %s", ep->protocol);
 	}
-	text = arena_strdup(ar, sb.s);
-	strbuf_fini(&sb);
-	return text;
+	return strbuf_to_arena(&sb, ar);
 }
 
 bool broker_listeners_are_known(const struct cluster *cl, const struct broker *br)

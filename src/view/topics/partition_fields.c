@@ -87,8 +87,7 @@ struct value partition_get_isr(const struct item *it)
 	if (item_is_batch(it))
 		return value_ids(pt->isr, pt->n_isr);
 	strbuf_init(&sb);
-	for (size_t i = 0; i < pt->n_isr; i++)
-		strbuf_printf(&sb, "%s%d", i ? "," : "", pt->isr[i]);
+	strbuf_put_numbers(&sb, pt->isr, pt->n_isr);
 	strbuf_put(&sb, pt->n_isr ? "" : "-");
 	return value_ranked(
 		0, pt->flags & PT_UNDER_MIN ? CELL_DEGRADED : CELL_NORMAL, item_take(it, &sb));

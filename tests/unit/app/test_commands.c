@@ -471,7 +471,7 @@ static void a_large_election_is_journaled_in_parts(void **state)
 	begin(be, &command_elect_leaders, "orders");
 	confirm(be);
 	assert_int_equal(be->index.n, 1);
-	assert_int_equal(intent_n_open(be->index.v[0]), RECORD_PART_MAX + 1);
+	assert_int_equal(record_count(be->index.v[0], RECORD_NO_OUTCOME), RECORD_PART_MAX + 1);
 	answer(be, OUTCOME_DONE);
 	assert_int_equal(be->index.n, 0);
 }

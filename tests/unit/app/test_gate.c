@@ -788,7 +788,7 @@ static void an_end_in_between_leaves_the_rest_unsent_and_the_request_open(void *
 	for (size_t i = 0; i < w->n_records; i++)
 		intents_take(&in, w->records[i]);
 	assert_int_equal(in.n, 1);
-	assert_int_equal(intent_n_open(in.v[0]), 2);
+	assert_int_equal(record_count(in.v[0], RECORD_NO_OUTCOME), 2);
 	intents_fini(&in);
 	world_free(w);
 }
@@ -904,7 +904,7 @@ static void a_killed_console_leaves_what_was_asked_and_is_not_known(void **state
 		assert_true(journal_open_intents(path, &in, &err));
 		assert_int_equal(in.n, open[dies]);
 		if (in.n)
-			assert_int_equal(intent_n_open(in.v[0]), 2);
+			assert_int_equal(record_count(in.v[0], RECORD_NO_OUTCOME), 2);
 		intents_fini(&in);
 		unlink(path);
 	}

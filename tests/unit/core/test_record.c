@@ -219,7 +219,7 @@ static void an_intent_is_open_until_each_item_has_its_outcome(void **state)
 	assert_int_equal(in.n, 2);
 	take(&in, outcome_of(1, "b\x1b[2J", OUTCOME_UNKNOWN));
 	assert_int_equal(in.n, 2);
-	assert_int_equal(intent_n_open(intents_find(&in, 1)), 1);
+	assert_int_equal(record_count(intents_find(&in, 1), RECORD_NO_OUTCOME), 1);
 	take(&in, outcome_of(1, "a", OUTCOME_DONE));
 	assert_int_equal(in.n, 1);
 	assert_null(intents_find(&in, 1));

@@ -60,8 +60,7 @@ const char *ids_text(const int32_t *v, size_t n, struct arena *ar)
 	struct strbuf text;
 
 	strbuf_init(&text);
-	for (size_t i = 0; i < n; i++)
-		strbuf_printf(&text, "%s%d", i ? "," : "", v[i]);
+	strbuf_put_numbers(&text, v, n);
 	return strbuf_to_arena(&text, ar);
 }
 
