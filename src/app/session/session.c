@@ -98,7 +98,6 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 	ss->live.wanted = hash;
 	if (ss->live.zk != NULL)
 		zk_want(ss->live.zk, topics, n);
-	ss->live.configs.has_new_topics = true;
 	poll_subjects_fill_topics(&ss->live.viewed, topics, n < POLL_SUBJECTS_MAX ? n : POLL_SUBJECTS_MAX);
 	live_need_topics(&ss->live);
 	ss->live.needs.often = asks;

@@ -205,7 +205,6 @@ void session_need_configs(
 	configs->hashes[user] = hash;
 	poll_subjects_fill_topics(&configs->of[user], topics, n);
 	configs->next_choice = (mono_ms){ 0 };
-	configs->has_new_topics = true;
 	live_pass_needs(ss);
 }
 

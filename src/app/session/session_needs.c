@@ -70,20 +70,6 @@ static void need_deletions(struct needs *needs, const struct cluster *cl, bool m
 	mem_free(&hosts);
 }
 
-/* Metadata of all topics is rare in a large cluster, and a run needs its own topics more often. */
-static void need_run_topics(struct live *li)
-{
-	const struct poll_subjects *view = &li->configs.of[CONFIGS_FOR_VIEW];
-	const struct poll_subjects *runs = &li->configs.of[CONFIGS_FOR_RUNS];
-	struct poll_subject *all = mem_array(view->n + runs->n + 1, sizeof(*all));
-
-	for (size_t i = 0; i < view->n + runs->n; i++)
-		all[i] = i < view->n ? view->v[i] : runs->v[i - view->n];
-	poll_subjects_fill(&li->needs.subjects[POLL_TOPICS], all, view->n + runs->n);
-	li->configs.has_new_topics = false;
-	mem_free(&all);
-}
-
 /* Without ZooKeeper, deletions come from the memory, which is read with the first Metadata. */
 static bool knows_deletions(const struct session *ss)
 {
@@ -112,12 +98,11 @@ void live_pass_needs(struct session *ss)
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
 	if (knows_deletions(ss) && (!needs->has_subjects || has_changed))
 		need_deletions(needs, cl, li->may_validate);
-	if (li->configs.is_on && li->configs.has_new_topics)
-		need_run_topics(li);
 	configs_choose(ss);
 	kclient_need(li->kafka, needs);
 }
 
+/* Metadata of all topics is rare in a large cluster, so these topics are polled in between. */
 void live_need_topics(struct live *li)
 {
 	size_t n = li->viewed.n + li->moved.n;

@@ -43,7 +43,6 @@ struct config_needs {
 	bool is_on;
 	bool repeats;            /* the session keeps polling */
 	bool fills;              /* a console reads the other topics too */
-	bool has_new_topics;     /* since the last snapshot */
 	struct poll_subjects of[CONFIG_USERS];
 	uint64_t hashes[CONFIG_USERS];
 	struct poll_subjects changed; /* by kafops, and not read since */

@@ -103,10 +103,8 @@ struct topic_names {
 
 static void add_name(struct topic_names *names, const char *topic)
 {
-	if (names->n > 0 && str_same(names->v[names->n - 1], topic))
-		return;
-	array_reserve(names->v, names->cap, names->n + 1);
-	names->v[names->n++] = topic;
+	if (names->n == 0 || !str_same(names->v[names->n - 1], topic))
+		*array_push(names->v, names->n, names->cap) = topic;
 }
 
 static void need_command_configs(struct world *world)

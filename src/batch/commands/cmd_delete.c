@@ -337,7 +337,7 @@ static void say_unconfirmed(struct batch_change *bc, const struct delete_progres
 {
 	batch_warn(bc->job,
 		"Can't confirm that %s%s deleted: not every broker has reported that its replicas "
-		"are gone. See kafops dirs --replicas.",
+		"are deleted. See kafops dirs --replicas.",
 		pr->unconfirmed,
 		pr->n_unconfirmed > 1
 			? arena_printf(bc->job->ar, " and %zu more are", pr->n_unconfirmed - 1)

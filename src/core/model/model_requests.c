@@ -2,8 +2,8 @@
 /*
  * Follows the deletions that kafops requested without ZooKeeper. A deletion that waits for a dead
  * broker has left Metadata and the log dirs of the other brokers, like one that is done. So it ends
- * only when each broker that had a replica reports it as gone, or the controller says that it is
- * done.
+ * only when each broker that had a replica reports it as deleted, or the controller reports
+ * that the deletion is done.
  */
 #include "base/str.h"
 #include "core/cluster/outcome.h"
@@ -84,8 +84,7 @@ void model_request_outcome(struct model *md, struct event *ev)
 			continue;
 		hist->request.answered = md->seen;
 		hist->request.is_accepted |= it->code == OUTCOME_DONE;
-		/* Without an error, the controller answers after the topic has left its Metadata.
-		 */
+		/* The controller reports success only after the topic has left its Metadata. */
 		hist->request.was_unlisted |= it->code == OUTCOME_DONE && it->kafka_error == 0;
 		model_history_touch(md, hist);
 		/* An earlier request with an unknown outcome may still be executed. */

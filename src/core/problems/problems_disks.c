@@ -61,7 +61,7 @@ static const struct problem_advice other_records_advice = {
 
 static const struct problem_advice unassigned_advice = {
 	"The replica stays on the disk. The assigned replicas may not have its records.",
-	"The replica is left from a move or from an earlier topic of this name. Without ZooKeeper, kafops can't tell which. Delete nothing before you know "
+	"The replica is left over from a move or from an earlier topic of this name. Without ZooKeeper, kafops can't tell which. Delete nothing before you know "
 	"where it comes from. If you are sure that you don't need the records, " MOVE_AWAY,
 	NULL, false,
 };
@@ -302,7 +302,7 @@ static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
 
 static const struct problem_advice refused_advice = {
 	"The replica copies nothing. If it is the leader, producers and consumers can't use the partition.",
-	"Compare the topic's id with the file partition.metadata of each replica. If only this replica differs, it is of a deleted topic: stop its "
+	"Compare the topic's id with the file partition.metadata of each replica. If only this replica differs, it belongs to a deleted topic: stop its "
 	"broker while the other replicas are in sync, move the directory out of the log dir, and start the broker. If all replicas agree on another id, "
 	"the topic's node in ZooKeeper needs a repair: ask the operator of ZooKeeper. If no id differs, see state-change.log of the broker.",
 	NULL, false,

@@ -255,7 +255,7 @@ bool unanswered_is_overdue(const char *cluster_id, wall_ms now)
 {
 	struct unanswered_note note;
 	struct err err = { 0 };
-	/* A locked note may say anything. */
+	/* A locked note can't be read, so assume the worst. */
 	bool is_overdue = !load(&note, cluster_id, false, &err) && err.code == ERR_REFUSED;
 
 	for (size_t i = 0; i < note.n; i++)
