@@ -172,8 +172,7 @@ struct findings command_check(const struct command *cm, const struct command_fac
 	if (cm->ops->to_zookeeper && cluster_is_polled(fa->cl))
 		check_error(&ck, "needs-zookeeper",
 			"This change is a write to ZooKeeper, and kafops runs on the brokers "
-			"alone. "
-			"Start kafops with --zookeeper.");
+			"alone. Start kafops with --zookeeper.");
 	else
 		cm->ops->check(&ck);
 	retitle(&ck);

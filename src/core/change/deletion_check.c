@@ -458,8 +458,7 @@ static void check_limits(struct check *ck)
 	if (!knows_moves)
 		check_warn(ck, "reassignments-unknown",
 			"Can't check whether a partition is being reassigned: %s. Deleting its "
-			"topic "
-			"would leave parts of the reassignment behind.",
+			"topic would leave parts of the reassignment behind.",
 			ck->cl->reassigning_why != NULL
 				? ck->cl->reassigning_why
 				: "the controller doesn't list reassignments");

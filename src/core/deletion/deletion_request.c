@@ -189,8 +189,7 @@ static void describe_open(struct deletion_analysis *an)
 			refusing->id, why_text(refusing->disks_why));
 		say(an, &de->act,
 			"With --operate and the right ALTER on the topic, kafops asks the "
-			"controller "
-			"whether the deletion is done.");
+			"controller whether the deletion is done.");
 	}
 }
 
@@ -249,8 +248,7 @@ static void describe_not_deleted(struct deletion_analysis *an)
 				      : arena_strdup(an->ar, "not sent");
 		de->end_reason = arena_printf(an->ar,
 			"The request was refused or not sent. Record %016llx in the journal has "
-			"the "
-			"reason.",
+			"the reason.",
 			(unsigned long long)rq->id);
 	} else {
 		deletion_set(an, DELETION_REFUSED, CERTAINTY_LIKELY, "B8");

@@ -23,8 +23,7 @@ void part_check_cluster(struct plan *out, const struct cluster *cl)
 			"%s",
 			cluster_phrase(cl,
 				"kafops follows moves and throttles in ZooKeeper, and has no "
-				"current data "
-				"from it. Check the connection to ZooKeeper.",
+				"current data from it. Check the connection to ZooKeeper.",
 				why_text(cluster_stale_advice(cl))));
 	else if (cluster_moves_failure(cl))
 		plan_report(out, NULL, SEVERITY_ERROR, "moves-unknown",
