@@ -204,7 +204,9 @@ if wanted real || wanted plan || wanted alone-real; then
     # Servers as operators run them: with the JVM's second compiler, which the sandbox does without to start fast, and in
     # use for a while, for a cold one compiles most of the time.
     kafka_up 2.8.2 3 --zk-jvm -XX:TieredStopAtLevel=4 --broker-jvm -XX:TieredStopAtLevel=4
-    seq -f 'bench-%g 25 3' 80 | sandbox make >/dev/null 2>&1 || bail_out 'no topics could be made'
+    for first in $(seq 1 5 80); do   # one request for all would time out on a busy machine
+        seq -f 'bench-%g 25 3' "$first" $((first + 4)) | sandbox make >"$scratch/made" 2>&1 || bail_out "can't create the topics: $(tail -n 3 "$scratch/made")"
+    done
     # A broker learns of topics a while after they are made.
     all_told()
     {
