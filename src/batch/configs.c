@@ -4,6 +4,9 @@
 #include "base/mem.h"
 #include "batch/plan_request.h"
 
+/* The first round waits for early configs, so they must arrive or be overdue before it ends. */
+enum { EARLY_TOPICS_MAX = 200 /* one request */, EARLY_TIMEOUT_MIN_MS = 30000 };
+
 /* One warning for all topics, because the reason is nearly always the same missing right. */
 static void warn_refused(struct batch_job *job)
 {
@@ -52,31 +55,47 @@ static void read_configs(struct batch_job *job, const char *const *topics, size_
 			n_unread, n_unread == 1 ? "" : "s", units_limit(limit, job->opt->timeout));
 }
 
-/* The caller frees the array. */
-static const char **command_topics(struct batch_job *job, size_t *n)
+/* The caller frees the array. `is_needed` may be NULL. */
+static const char **select_topics(struct batch_job *job,
+	bool (*is_needed)(struct batch_job *, const struct topic *), size_t *n)
 {
 	const struct cluster *cl = job->cl;
 	const char **topics = mem_array(cl->n_topics + 1, sizeof(*topics));
 
 	*n = 0;
-	for (size_t i = 0; job->command->reads_config && i < cl->n_topics; i++)
-		if (job->command->reads_config(job, cl->topics[i]))
+	for (size_t i = 0; is_needed && i < cl->n_topics; i++)
+		if (is_needed(job, cl->topics[i]))
 			topics[(*n)++] = cl->topics[i]->name;
 	return topics;
+}
+
+static bool is_drained(struct batch_job *job, const struct topic *tp)
+{
+	const struct ids *brokers = &job->plan->goal.brokers;
+
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+		for (uint32_t i = 0; i < brokers->n; i++)
+			if (ids_has(pt->ids, pt->n_replicas, brokers->v[i]))
+				return true;
+	return false;
 }
 
 void batch_request_configs_early(struct batch_job *job)
 {
 	const struct options *opt = job->opt;
+	bool drains_all = job->plan && job->plan->has_goal && job->plan->goal.kind == GOAL_DRAIN &&
+		!job->pattern && !opt->topics_file;
+	bool prints_by_name = job->command->reads_config == batch_prints_topic &&
+		!opt->under_replicated && !opt->unavailable && !opt->under_min_isr &&
+		!opt->at_min_isr;
 	size_t n;
 
-	if (!session_polls_configs(job->world.ss) ||
-		job->command->reads_config != batch_prints_topic || opt->under_replicated ||
-		opt->unavailable || opt->under_min_isr || opt->at_min_isr)
+	if (!session_polls_configs(job->world.ss) || (!drains_all && !prints_by_name))
 		return;
-	const char **topics = command_topics(job, &n);
+	const char **topics = select_topics(job, drains_all ? is_drained : batch_prints_topic, &n);
 
-	session_need_configs(job->world.ss, CONFIGS_FOR_BATCH, topics, n);
+	if (n <= EARLY_TOPICS_MAX && opt->timeout >= EARLY_TIMEOUT_MIN_MS)
+		session_need_configs(job->world.ss, CONFIGS_FOR_BATCH, topics, n);
 	mem_free(&topics);
 }
 
@@ -87,7 +106,7 @@ void batch_read_command_configs(struct batch_job *job)
 
 	if (!session_polls_configs(job->world.ss))
 		return;
-	const char **topics = command_topics(job, &n);
+	const char **topics = select_topics(job, job->command->reads_config, &n);
 
 	/* Only such a request shows whether ZooKeeper works. A change depends on that. */
 	if (n == 0 && cl->n_topics > 0 &&

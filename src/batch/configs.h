@@ -5,7 +5,7 @@
 
 #include "batch/job.h"
 
-/* Starts the second round during the first, if the names alone decide which topics it needs. */
+/* Starts the second round during the first, if Metadata alone decides which topics it needs. */
 void batch_request_configs_early(struct batch_job *job);
 /* Both wait, at most --timeout, and warn if configs stay unknown. With ZooKeeper they do nothing.
  */

@@ -1,0 +1,15 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+brokers_up 3
+is 'a drain is planned' "$(answer_of .complete plan --drain 3 | cut -d' ' -f2)" true
+is '... and reads no config twice' "$(topics_read | xargs -n 1 | sort | uniq -d)" ''
+
+state zookeeper-down
+is 'topics are listed although their configs time out' \
+    "$(answer_of '.items | length' topics --timeout 2)" '5 3'
+rm "$XDG_STATE_HOME/kafops/unanswered/scripted"
+is '... also with the default time limit' "$(answer_of '.items | length' topics)" '5 3'
+done_testing
