@@ -40,11 +40,11 @@ static void sleep_for(struct loop *loop, dur_ms wait)
 	bool ignores_events =
 		due == 0 && held > 0 && !(world->runner && runner_is_busy(world->runner));
 	/* A pipe without a reader reports an error, whatever the events are. */
-	struct pollfd fds[FDS] = { [FD_SIGNALS] = { exit_fd(), POLLIN },
-		[FD_SESSION] = { ignores_events ? -1 : session_fd(world->ss), POLLIN },
-		[FD_INPUT] = { loop->read_keys ? loop->input_fd : -1, POLLIN },
-		[FD_OUTPUT] = { STDOUT_FILENO },
-		[FD_ERRORS] = { STDERR_FILENO } };
+	struct pollfd fds[FDS] = { [FD_SIGNALS] = { exit_fd(), POLLIN, 0 },
+		[FD_SESSION] = { ignores_events ? -1 : session_fd(world->ss), POLLIN, 0 },
+		[FD_INPUT] = { loop->read_keys ? loop->input_fd : -1, POLLIN, 0 },
+		[FD_OUTPUT] = { .fd = STDOUT_FILENO },
+		[FD_ERRORS] = { .fd = STDERR_FILENO } };
 
 	wait = dur_sooner(wait, due >= 0 && held > due ? held : due);
 	wait = dur_sooner(wait, ignores_events ? -1 : session_wait(world->ss));

@@ -117,7 +117,7 @@ static void an_api_is_found_by_its_key(void **unused)
 {
 	for (int api = 0; api < WIRE_APIS; api++)
 		assert_ptr_equal(wire_api_find(wire_api_get((enum wire_api)api)->key), wire_api_get((enum wire_api)api));
-	assert_string_equal(wire_api_find(35)->name, "DescribeLogDirs");
+	assert_ptr_equal(wire_api_find(35), wire_api_get(WIRE_DESCRIBE_LOG_DIRS));
 	assert_null(wire_api_find(0));
 	assert_null(wire_api_find(-1));
 }
