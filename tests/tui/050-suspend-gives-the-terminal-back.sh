@@ -41,6 +41,7 @@ ok "q ends" poll shell_has_it
 send "clear" Enter
 send "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $scratch/log" Enter
 ok "up again" wait_text "broker 3 down"
+poll eval '! console_fits 80x24' # the console has reported its first size
 kill -STOP "$(job)"
 ok "kill -STOP: the shell says so" wait_text "Stopped"
 tmx resize-window -x 80 -y 24
