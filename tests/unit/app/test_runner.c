@@ -115,6 +115,7 @@ static void log_out(struct user *user)
 {
 	runner_free(&user->rn);
 	operate_fini(&user->op);
+	live_close(&user->ss.live);
 	policy_fini(&user->opt.policy);
 	outcome_free(&user->answer);
 	run_free(&user->saved);
