@@ -175,7 +175,7 @@ static void answer_make(struct answer *an, struct session *ss)
 		an->command->run(&an->job);
 	if (an->job.lacks_configs) /* a plan reads its configs later */
 		check_freshness(an);
-	an->env.complete &= !an->job.is_undecided && !an->job.lacks_configs;
+	an->env.complete &= !an->job.is_undecided && (!an->job.lacks_configs || an->job.cl->skips_topic_configs);
 	batch_hint_star(&an->job);
 	if (batch_job_found_no_topic(&an->job, &an->no_topic)) {
 		batch_warn(&an->job, "%s", an->no_topic.text);

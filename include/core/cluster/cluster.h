@@ -287,6 +287,7 @@ struct cluster {
 	struct reassigning_list reassigning; /* what the controller has under way */
 	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
 	struct fact topic_configs_fact; char *topic_configs_why; /* of the last request; unreadable: why configs stay unknown or old */
+	bool skips_topic_configs;    /* DOUBT_NOT_SENT: no source has failed */
 	uint64_t n_config_answers;
 	bool lacks_controller;       /* DOUBT_CONTROLLER, until a controller answers */
 	bool is_overdue;             /* DOUBT_ZOOKEEPER, until that poll gets an answer */

@@ -152,8 +152,9 @@ enum znode_rc { ZNODE_OK = 0, ZNODE_ABSENT, ZNODE_NO_PERMISSION, ZNODE_FAILED };
 /* Without ZooKeeper: what a failed poll says about the freshness of all data. */
 enum doubt {
 	DOUBT_NONE,
-	DOUBT_ZOOKEEPER, /* a request that needs ZooKeeper on the broker is overdue */
-	DOUBT_CONTROLLER /* no broker works as the controller */
+	DOUBT_ZOOKEEPER,  /* a request that needs ZooKeeper on the broker is overdue */
+	DOUBT_CONTROLLER, /* no broker works as the controller */
+	DOUBT_NOT_SENT    /* nothing, because kafops can't record such a request and didn't send it */
 };
 
 struct event {

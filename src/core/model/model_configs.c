@@ -277,6 +277,7 @@ void model_topic_configs(struct model *md, struct event *ev)
 	md->bits |= cl->topic_configs_fact.know != ev->know ? CHG_CLUSTER : 0;
 	cl->topic_configs_fact = model_fact(ev);
 	model_text_take(&cl->topic_configs_why, &ev->why);
+	cl->skips_topic_configs = ev->doubt == DOUBT_NOT_SENT;
 	cl->n_config_answers++;
 	for (size_t i = 0; i < configs->n; i++) {
 		struct topic *tp = map_find(cl->topic_by_name, configs->v[i].topic);

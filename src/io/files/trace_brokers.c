@@ -27,7 +27,8 @@ static enum poll_kind poll_of(const struct event *ev)
 	return kind;
 }
 
-static const char *const doubt_words[] = { [DOUBT_NONE] = "none", [DOUBT_ZOOKEEPER] = "zookeeper", [DOUBT_CONTROLLER] = "controller" };
+static const char *const doubt_words[] = { [DOUBT_NONE] = "none", [DOUBT_ZOOKEEPER] = "zookeeper", [DOUBT_CONTROLLER] = "controller",
+	[DOUBT_NOT_SENT] = "not sent" };
 
 static bool has_body(const struct event *ev)
 {

@@ -232,7 +232,7 @@ static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 	case UNANSWERED_FAILED:
 		err_wrap(&err,
 			"not queried, because kafops can't record the request in its state folder");
-		fail(guard, DOUBT_NONE, err.text);
+		fail(guard, DOUBT_NOT_SENT, err.text);
 		break;
 	}
 }
