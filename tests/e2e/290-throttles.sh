@@ -25,10 +25,9 @@ printf '{"version":1,"partitions":[{"topic":"e2e.throttled","partition":0,"repli
 is 'without throttles that is said' "$?,$(cat "$scratch/out" "$scratch/err")" '0,kafops: no throttle is set'
 
 "$KAFOPS" throttles --zookeeper "$KAFOPS_ZK" --from brokers >"$scratch/out" 2>"$scratch/err"
-is 'brokers are not asked for what only ZooKeeper says' "$?,$(cat "$scratch/out" "$scratch/err")" \
-    "2,kafops: throttles reads from ZooKeeper, so it doesn't work --from brokers"
+is '... also with --from brokers' "$?,$(cat "$scratch/out" "$scratch/err")" '0,kafops: no throttle is set'
 "$KAFOPS" throttles --bootstrap-server "$KAFOPS_BOOTSTRAP" >"$scratch/out" 2>"$scratch/err"
-is 'nor without ZooKeeper' "$?,$(cat "$scratch/out" "$scratch/err")" "2,kafops: throttles reads from ZooKeeper, so it doesn't work without --zookeeper"
+is '... and without ZooKeeper' "$?,$(cat "$scratch/out" "$scratch/err")" '0,kafops: no throttle is set'
 
 ok 'the tool begins a move that is throttled' reassign --execute --throttle 1000
 ok 'two rates a broker and two lists are found' eval 'poll all_of "[.items[] | .scope] == [\"broker\",\"broker\",\"broker\",\"broker\",\"topic\",\"topic\"]"'
