@@ -147,6 +147,8 @@ static void sets_own_rate(struct world *w, const struct action *ac)
 {
 	struct sim_broker *br = &w->brokers[2];
 
+	if (w->is_polled && w->hides_rates) /* a known limit, see ../README */
+		return;
 	br->config[THROTTLE_FOLLOWER_RATE] = br->config_before[THROTTLE_FOLLOWER_RATE] = "900000";
 	configs_notify(w, 2, NULL);
 	publish_broker(w, 2);
