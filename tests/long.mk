@@ -3,7 +3,7 @@
 # After the file's name come the variables that make a run partial; the suite's script explains them.
 LONG_SUITE = KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_builddir=$(abs_builddir) \
 	bash $(srcdir)/tests/lib/result.sh
-.PHONY: truth truth-plans truth-runs truth-rates sim sim-runs kill kill-runs soak fuzz bench
+.PHONY: truth truth-plans truth-runs truth-rates sim sim-runs sim-polled kill kill-runs soak fuzz bench
 
 truth: all truth-plans truth-runs truth-rates
 	$(LONG_SUITE) truth 'TRUTH_VERSIONS TRUTH_SCENARIOS' bash $(srcdir)/tests/e2e/truth-table.sh
@@ -22,6 +22,9 @@ sim: tests/sim/simmain tests/sim/runs/simruns
 
 sim-runs:
 	$(MAKE) $(AM_MAKEFLAGS) sim SIM_PARTS=runs
+
+sim-polled: tests/sim/runs/simruns
+	$(LONG_SUITE) sim-polled 'SIM_RUNS SIM_SEED' env SIM_PARTS=polled bash $(srcdir)/tests/sim/long
 
 kill: all kill-runs tests/peer/controller tests/tools/killat tests/tools/slowdisk.so
 	$(LONG_SUITE) kill 'KILL_RUNS KILL_REAL KILL_VERSION' bash $(srcdir)/tests/e2e/kill.sh
