@@ -82,7 +82,7 @@ struct console_view {
 
 /* console_message.c */
 void console_say(struct console *co, bool is_bad, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
-/* A message that stays: nobody can have read it yet, or it says what failed and no key was pressed since. What comes by itself waits for that. */
+/* The message was not shown yet, or it reports a failure and no key was pressed since. Automatic messages wait until it is read. */
 bool console_is_unread(const struct console *co);
 void console_expire_message(struct console *co);
 void console_look_back(struct console *co, bool is_start); /* at the start, and when something was sent: what the journal has */
@@ -171,7 +171,7 @@ bool console_key_works(const struct console *co, enum action a); /* there; now, 
 /* console_keys.c */
 /* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */
 bool console_key_is_text(const struct console *co, int32_t key);
-bool console_say_too_early(struct console *co, const struct term_event *ev); /* true: the key belongs to the answer that confirms a change, and isn't asked for yet */
+bool console_say_too_early(struct console *co, const struct term_event *ev); /* true: the key is part of a confirmation that kafops hasn't prompted for yet */
 void console_say_elsewhere(struct console *co, int32_t key); /* a key does nothing here: says so, and where it works */
 
 /* console_want.c: tells the session which topics and which answers of brokers are on the screen */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * What only brokers know of topics that are to be deleted: whether anything still writes to them, and which consumer groups have committed offsets
- * on them. Asked for by whoever prepares a deletion (app/session/operate), looked at by core/change/command, copied freely: it grows while it is asked.
+ * on them. app/session/operate requests it before a deletion, and core/change/command reads it. It grows as answers arrive, and may be copied.
  * Thread: any (a value); an appraisal belongs to its owner.
  */
 #ifndef CORE_CLUSTER_APPRAISAL_H

@@ -58,7 +58,7 @@ enum history_end {
 	HISTORY_OPEN = 0,
 	HISTORY_GONE,            /* topic node and marker are gone */
 	HISTORY_RECREATED,       /* the same, and the name came back with another czxid */
-	HISTORY_MARKER_GONE,     /* the marker went and the topic node of the same czxid stayed: refused, taken away by hand, or resurrected; core/deletion/deletion tells which as far as it can */
+	HISTORY_MARKER_GONE,     /* the marker was removed, but the same topic still exists. core/deletion/deletion decides whether it was refused, removed by hand or resurrected */
 	HISTORY_NOT_DELETED      /* of a request: Kafka refused it, didn't execute it, or lists the same topic again */
 };
 

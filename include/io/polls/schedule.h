@@ -67,7 +67,7 @@ bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now);
 bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id);
 void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
 	bool is_refused, mono_ms now);
-/* The answer was unusable. In the first round, another broker is asked for Metadata. */
+/* The answer was unusable. In the first round, kafops requests Metadata from another broker. */
 void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
 /* A poll that needs ZooKeeper wasn't sent, or lost its connection. */
 void schedule_failed(struct schedule *sched, enum poll_kind kind, mono_ms now);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Chooses the topics whose configs the brokers are asked for, when kafops has no ZooKeeper.
+ * Chooses the topics whose configs kafops requests from the brokers when it has no ZooKeeper.
  *
  * Each topic costs the broker one read in ZooKeeper. So kafops reads the needed topics first, and
  * repeats them at a limited rate. A console fills in the others slowly. When nothing is due, one

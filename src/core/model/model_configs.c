@@ -206,7 +206,7 @@ static bool replace_config(struct kafka_config *to, struct kafka_config *from)
 
 	for (size_t i = 0; !differs && i < to->n; i++)
 		differs = !str_same(to->v[i].key, from->v[i].key) || !str_same(to->v[i].value, from->v[i].value);
-	/* Views may point into a config until they are told of a change. */
+	/* Views may point into a config until a change bit is set. */
 	if (differs) {
 		kafka_config_fini(to);
 		*to = *from;

@@ -128,7 +128,7 @@ static bool is_down(const struct cluster *cl, int32_t broker)
 	return cluster_broker_alive(cl, broker) == KNOW_ABSENT;
 }
 
-/* The broker can report its log dirs, and wasn't asked for them after `since`. */
+/* The broker can report its log dirs, and no answer is to a request sent after `since`. */
 static bool will_report(const struct cluster *cl, int32_t broker, wall_ms since)
 {
 	const struct broker *br = cluster_broker_find(cl, broker);

@@ -91,7 +91,7 @@ struct kclient {
 	bool has_metadata;        /* some of all topics came */
 	bool is_asked_told;
 	bool was_answered;        /* anything, by anybody */
-	dur_ms took[POLL_KINDS]; /* what any broker can answer: whoever did last; -1 nobody */
+	dur_ms took[POLL_KINDS]; /* for polls to any broker: the time of the last answer; -1: none yet */
 	struct err best;          /* of failures so far the one that helps most */
 	bool is_login_proven;     /* a broker has accepted it, and none was alone in refusing it */
 	mono_ms next_login;       /* else none begins before that */
