@@ -75,7 +75,6 @@ struct batch_command {
 	unsigned asks, detail_asks;        /* ASK_*: what brokers are asked for beside ZooKeeper; the latter with --replicas */
 	unsigned asks_alone;               /* in addition, without ZooKeeper */
 	bool needs_brokers;                /* without their word there is nothing to tell */
-	bool needs_zookeeper;              /* nor without it */
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
 	unsigned parts;                    /* WORLD_*: what it reads of the world */
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */

@@ -32,9 +32,6 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 		options_profiles_text(opt, profiles, sizeof(profiles));
 		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka, or --bootstrap-server kafka1:9092%s", profiles);
 	}
-	if (command->needs_zookeeper && (opt->from == FROM_BROKERS || !opt->has_zookeeper))
-		return err_set(err, ERR_USAGE, "%s reads from ZooKeeper, so it doesn't work %s", opt->command,
-			opt->from == FROM_BROKERS ? "--from brokers" : "without --zookeeper");
 	/* Without bootstrap servers it is ZooKeeper that says where brokers are. */
 	as->ask.zookeeper = opt->has_zookeeper && (opt->from != FROM_BROKERS || !has_bootstrap(reach));
 	as->ask.only_brokers = opt->from == FROM_BROKERS;

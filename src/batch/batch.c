@@ -213,7 +213,7 @@ static void say_warnings(const struct answer *an)
 		batch_say(json_string_value(json_array_get(an->job.warnings, i)));
 	for (size_t i = 0; i < json_array_size(an->job.notes); i++)
 		batch_say(json_string_value(json_array_get(an->job.notes, i)));
-	if (an->no_topic.code != ERR_NONE || !an->is_made || an->job.stream.put_rest || ((an->command->needs_zookeeper || (an->command->parts & WORLD_DELETIONS)) && an->asking.zookeeper.has_failed))
+	if (an->no_topic.code != ERR_NONE || !an->is_made || an->job.stream.put_rest || ((an->command->parts & WORLD_DELETIONS) && an->asking.zookeeper.has_failed))
 		return;
 	if (opt->output == OUTPUT_TABLE && json_array_size(an->job.items) + an->job.stream.n_items == 0 && an->command != &cmd_info && !an->job.has_failed && !an->job.has_given_up)
 		batch_say(an->command->nothing && an->env.complete ? an->command->nothing : n > 0 ? "no certain match; see the warnings" : "nothing matches");
