@@ -22,6 +22,10 @@ is 'the request of a killed process is retried' "$(answer_of .complete topics --
 : >"$note"
 console_start --bootstrap-server "$address" --record "$scratch/trace"
 poll grep -q 'configs.* t2' "$scratch/requests"
+# The brokers log a request before they answer it, so wait until the console has the answer.
+typed ':topic t1' && keys Enter
+wait_text 'min.insync.replicas 2'
+keys 1
 state zookeeper-down
 forget_requests
 ok 'an unanswered request makes the console stale' wait_text 'ZooKeeper may be down'
