@@ -12,8 +12,9 @@
 kafops_top=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 kafops_cache=${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}
 
-# The Kafka versions that the sandbox knows, each with its Scala version.
+# The Kafka versions that the sandbox runs with ZooKeeper, and in KRaft mode. The newest is last.
 kafka_versions="1.1.1 2.4.1 2.5.1 2.8.2 3.9.1"
+kraft_versions="3.3.2 3.7.2 3.9.1 4.0.2 4.1.2 4.4.0"
 
 packages_build="gcc make autoconf automake pkg-config libncurses-dev
     libzookeeper-mt-dev libjansson-dev libpcre2-dev libssl-dev libsasl2-dev libkrb5-dev librdkafka-dev
@@ -82,7 +83,7 @@ packages_missing()
     done
 }
 
-# jdk_present: succeeds if a Java compiler of version 11 or later is installed.
+# jdk_present VERSION: succeeds if a Java compiler of that version or later is installed.
 jdk_present()
 {
     local version
@@ -90,14 +91,14 @@ jdk_present()
     version=$(javac -version 2>&1) || return 1
     version=${version#javac }
     version=${version%%[!0-9]*}
-    [ -n "$version" ] && [ "$version" -ge 11 ]
+    [ -n "$version" ] && [ "$version" -ge "$1" ]
 }
 
 # java_packages: prints the packages that bring a JDK and Maven, unless a JDK
 # and a Maven of any origin are installed.
 java_packages()
 {
-    jdk_present || printf 'default-jdk-headless\n'
+    jdk_present 11 || printf 'default-jdk-headless\n'
     command -v mvn >/dev/null || printf 'maven\n'
 }
 
@@ -157,6 +158,24 @@ kafops_quietly()
 
 # ---- Kafka's jars ----
 
+# is_among WORD LIST
+is_among() { [[ -n $1 && $1 != *' '* && " $2 " == *" $1 "* ]]; }
+
+# choose_kafka KRAFT [VERSION]: prints VERSION, or the default version of the mode. KRAFT is yes or no.
+choose_kafka()
+{
+    local version=${2:-2.8.2}
+    if [ "$1" = yes ]; then
+        version=${2:-${kraft_versions##* }}
+        is_among "$version" "$kraft_versions" ||
+            die "Kafka '$version' isn't available with --kraft. Choose one of: $kraft_versions"
+    elif ! is_among "$version" "$kafka_versions"; then
+        ! is_among "$version" "$kraft_versions" || die "Kafka $version is available only in KRaft mode. Add --kraft."
+        die "unknown Kafka version '$version'. Choose one of: $kafka_versions"
+    fi
+    printf '%s\n' "$version"
+}
+
 # jars_pom VERSION: prints a pom that depends on all that a broker, its
 # ZooKeeper and its tools need.
 jars_pom()
@@ -199,10 +218,8 @@ END
 jars()
 {
     local version=$1 dir=$kafops_cache/jars/$1
-    case " $kafka_versions " in
-    *" $version "*) ;;
-    *) die "unknown Kafka version '$version'. Choose one of: $kafka_versions" ;;
-    esac
+    is_among "$version" "$kafka_versions $kraft_versions" ||
+        die "unknown Kafka version '$version'. Choose one of: $kafka_versions"
     if ! jars_present "$version"; then
         command -v mvn >/dev/null || die "Maven (mvn) is missing, so Kafka's jars can't be downloaded. Install it: scripts/demo does that on Debian."
         mkdir -p "$kafops_cache/jars"

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154  # harness.sh sets the variables
 #
-# A real ZooKeeper and real Kafka brokers for a test, started by tests/sandbox.
+# Real Kafka brokers with ZooKeeper or KRaft controllers for a test, started by tests/sandbox.
 
 export KAFOPS_SANDBOX_DIR=$scratch/sandbox
 
@@ -51,6 +51,9 @@ kafka_up()
     cluster_up --kafka "$1" --brokers "$2" "${@:3}"
 }
 
+# kraft_up VERSION BROKERS [OPTION...]: starts a cluster without ZooKeeper. KAFOPS_ZK stays unset.
+kraft_up() { kafka_up "$1" "$2" --kraft "${@:3}"; }
+
 # Options of kafka_up. A session outlasts a pause of two thirds of its timeout: 12 s with
 # long_sessions, and 20 s with pausable, which is enough for a JVM to start meanwhile.
 # shellcheck disable=SC2034  # for the tests
@@ -70,6 +73,7 @@ wait_znode() { poll znode_holds "$1" "$2"; }
 
 # wait_config BROKER ENTITY KEY: waits until the broker has read KEY of ENTITY (brokers/ID or topics/NAME)
 # for the first time. Kafka's tools return earlier, so a copy could finish before its throttle applies.
+# In KRaft mode, use `sandbox sync`.
 wait_config()
 {
     poll grep -q "Processing override for entityPath: $2 with config: .*$3" "$KAFOPS_SANDBOX_DIR/broker-$1/broker.log"

@@ -16,6 +16,7 @@
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -222,10 +223,17 @@ public class KafkaTool {
         }
     }
 
-    // This poll() is the only one that 1.1.1 and 3.9 both have; it waits for a
-    // coordinator without end, so a watchdog ends the process.
-    @SuppressWarnings("deprecation")
-    private static void group(String servers, String group, String topic) {
+    // Kafka 1.1 has only poll(long), and Kafka 4 has only poll(Duration).
+    private static void poll(KafkaConsumer<byte[], byte[]> consumer, long ms) throws Exception {
+        try {
+            KafkaConsumer.class.getMethod("poll", long.class).invoke(consumer, ms);
+        } catch (NoSuchMethodException e) {
+            KafkaConsumer.class.getMethod("poll", Duration.class).invoke(consumer, Duration.ofMillis(ms));
+        }
+    }
+
+    // The consumer waits for a coordinator without end, so a watchdog ends the process.
+    private static void group(String servers, String group, String topic) throws Exception {
         new Timer(true).schedule(new TimerTask() {
             @Override
             public void run() {
@@ -242,7 +250,7 @@ public class KafkaTool {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(p)) {
             consumer.subscribe(Collections.singletonList(topic));
             while (consumer.assignment().isEmpty())
-                consumer.poll(200);
+                poll(consumer, 200);
             consumer.assignment().forEach(consumer::position);
             consumer.commitSync();
         }

@@ -21,7 +21,8 @@
 # Users: admin (may all), watcher (may describe topics, not the cluster), nobody
 # (no rights). PLAIN and SCRAM: the password is NAME-secret. Kerberos knows admin
 # and watcher. A client certificate is CN=ops, who may all; so may who comes
-# without a name.
+# without a name. In KRaft mode the listener CONTROLLER is plain text, and SCRAM
+# needs Kafka 3.5.
 
 readonly store_password=sandbox-secret realm=SANDBOX.EXAMPLE
 readonly sasl_users="admin watcher nobody"
@@ -53,6 +54,9 @@ listeners()
 
 # has_oauth: OAUTHBEARER came with Kafka 2.0 (KIP-255).
 has_oauth() { kafka_at_least 2 0; }
+
+# has_scram: SCRAM came to KRaft mode with Kafka 3.5 (KIP-900).
+has_scram() { [ "$kraft" = no ] || kafka_at_least 3 5; }
 
 mechanisms()
 {
@@ -211,6 +215,28 @@ users_make()
     rm -f "$dir/users.batch"
 }
 
+# security_format_options: options of kafka-storage that create the users in KRaft mode, one a line.
+security_format_options()
+{
+    local user bits
+    [ "$sasl" = yes ] && has_scram || return 0
+    for user in $sasl_users; do
+        for bits in 256 512; do
+            printf '%s\n' --add-scram "SCRAM-SHA-$bits=[name=$user,password=$user-secret]"
+        done
+    done
+}
+
+# rights_make: in KRaft mode only a running cluster can store an ACL. Runs once, so that a later
+# `wait` doesn't restore an ACL that a test has removed.
+rights_make()
+{
+    [ ! -f "$dir/clients/rights-made" ] || return 0
+    (verb_kafka acls --add --allow-principal User:watcher --operation Describe --topic '*') >/dev/null
+    verb_sync
+    : >"$dir/clients/rights-made"
+}
+
 # ---- brokers ----
 
 # security_broker N: further lines of server.properties.
@@ -254,19 +280,22 @@ listener.name.wrong_host.ssl.keystore.location=$dir/certs/wrong-host.p12
 END
 }
 
+security_authorizer()
+{
+    local class=kafka.security.auth.SimpleAclAuthorizer
+    ! kafka_at_least 2 4 || class=kafka.security.authorizer.AclAuthorizer
+    [ "$kraft" = no ] || class=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+    printf '%s\n' 'super.users=User:ANONYMOUS;User:admin;User:CN=ops' "authorizer.class.name=$class"
+}
+
 security_broker_sasl()
 {
     local name user users=
     for user in $sasl_users; do
         users="$users user_$user=\"$user-secret\""
     done
-    printf '%s\n' "sasl.enabled.mechanisms=$(mechanisms)" sasl.kerberos.service.name=kafka \
-        'super.users=User:ANONYMOUS;User:admin;User:CN=ops'
-    if kafka_at_least 2 4; then
-        printf 'authorizer.class.name=kafka.security.authorizer.AclAuthorizer\n'
-    else
-        printf 'authorizer.class.name=kafka.security.auth.SimpleAclAuthorizer\n'
-    fi
+    printf '%s\n' "sasl.enabled.mechanisms=$(mechanisms)" sasl.kerberos.service.name=kafka
+    security_authorizer
     for name in $(listeners | sed -n '/^SASL/s/.*/\L&/p'); do
         name=listener.name.$name
         cat <<END
@@ -385,7 +414,7 @@ clients_sasl()
     password SCRAM-SHA-256 admin admin-secret | sasl_client scram-256
     password SCRAM-SHA-512 admin admin-secret | sasl_client scram-512
     password PLAIN watcher watcher-secret | sasl_client watcher
-    password SCRAM-SHA-512 nobody nobody-secret | sasl_client nobody
+    password "$(has_scram && echo SCRAM-SHA-512 || echo PLAIN)" nobody nobody-secret | sasl_client nobody
     password PLAIN admin guessed | sasl_client wrong-password
     password SCRAM-SHA-256 admin guessed | sasl_client scram-wrong-password
     kerberos "useKeyTab=true storeKey=true keyTab=\"$dir/clients/admin.keytab\" principal=\"admin@$realm\"" |
