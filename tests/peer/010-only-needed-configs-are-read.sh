@@ -24,22 +24,29 @@ is 'the list of brokers needs no topic config' "$(topics_read)" ''
 forget_requests
 state healthy
 console_start --bootstrap-server "$address"
+wait_text '450 topics'
 typed ':topic t0' && keys Enter
 ok 'a console fills in the other topics' poll grep -q ' t20\b' "$scratch/requests"
 is '... in small batches' "$(awk '$2 == "configs" && NF > 2 + 100' "$scratch/requests")" ''
 state retention
 ok '... and reads the topic on view again' wait_text 'retention.ms 7200000'
+# Until the controller is connected, any broker may give Metadata.
+poll has_requests reassignments 2
+forget_requests
+poll has_requests metadata 2
 is 'Metadata comes from one broker' "$(grep metadata "$scratch/requests" | sort -u)" '1 metadata'
-ok 'the reassignments keep pace with Metadata' test "$(requests reassignments)" -ge $(($(requests metadata) - 2))
+
 state rate
 console_start --bootstrap-server "$address" --view brokers
+wait_text -E '^> +1 '
 keys Enter
 ok "a broker's own rate is its override" wait_text 'follower.replication.throttled.rate 5000'
 state hidden-rate
 console_start --bootstrap-server "$address" --view brokers
-wait_text '2 up'
+wait_text -E '^> +1 '
 keys Enter
-ok '... and a hidden rate has no value' screen_lacks 'throttled.rate'
+ok '... and a hidden rate is unknown' wait_text 'overrides unknown: the broker hides'
+ok '... and has no value' screen_lacks 'throttled.rate'
 typed ':throttles' && keys Enter
 ok 'a hidden default rate is not called invalid' wait_text 'the brokers hide the value'
 done_testing

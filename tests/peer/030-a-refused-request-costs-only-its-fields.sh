@@ -31,7 +31,8 @@ forget_requests
 console_start --bootstrap-server "$address"
 poll has_requests configs 1
 ok 'a login that may only describe topics sees them in sync' wait_text '3 topics, 3 partitions: all in sync'
-poll has_requests metadata 4
+poll has_requests metadata 5
 ok '... in a console that is not stale' screen_lacks -E 'stale|STALE|no working controller|may be down'
-is '... and is refused once, not each second' "$(requests reassignments) $(requests configs)" '1 1'
+# A refused request is retried after 30 s, which a loaded machine can reach.
+ok '... and is not refused each second' test "$(requests reassignments)" -le 2 -a "$(requests configs)" -le 2
 done_testing

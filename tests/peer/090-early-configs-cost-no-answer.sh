@@ -8,8 +8,9 @@ is 'a drain is planned' "$(answer_of .complete plan --drain 3 | cut -d' ' -f2)" 
 is '... and reads no config twice' "$(topics_read | xargs -n 1 | sort | uniq -d)" ''
 
 state zookeeper-down
+# The limit ends before the request is overdue, after 5 s.
 is 'topics are listed although their configs time out' \
-    "$(answer_of '.items | length' topics --timeout 2)" '5 3'
-rm "$XDG_STATE_HOME/kafops/unanswered/scripted"
+    "$(answer_of '.items | length' topics --timeout 4)" '5 3'
+rm -f "$XDG_STATE_HOME/kafops/unanswered/scripted"
 is '... also with the default time limit' "$(answer_of '.items | length' topics)" '5 3'
 done_testing
