@@ -108,6 +108,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_transitions.h src/core/model/model_transitions.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
 	include/core/cluster/offsets.h src/core/cluster/offsets.c \
+	src/core/cluster/traits.c \
 	include/core/cluster/unlisted.h src/core/cluster/unlisted.c \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \

@@ -334,6 +334,14 @@ expect "an API that writes reads" "$named" "wire_delete_topics: no such row that
 expect "the encoder has another name" "$named" "wire_delete_topics: kafka_write.o does not call it"
 run "an encoder that nobody calls"
 
+put src/core/model/knows.c 'cluster_is_polled(cl)'
+put src/app/session/session_live.c 'MODE_BROKERS'
+for word in MODE_KRAFT cluster_is_polled 'cl->mode' SOURCE_BROKERS fact.source czxid zk.conn zk.clock_ahead; do
+	echo "$word" >>"$src/src/view/asks.c"
+	expect "a view reads $word" "only 8 other files" "src/view/asks.c:$(wc -l <"$src/src/view/asks.c"):$word"
+done
+run "sources of facts"
+
 for n in $(seq 21); do put "src/core/full/$n.c" ''; done
 expect "21 files" "no folder has more" "src/core/full: 21"
 put include/core/a/a.h '#include "core/b/b.h"' 'struct twice {'

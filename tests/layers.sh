@@ -153,6 +153,24 @@ libc_headers=$(echo $libc_headers)
 includes_where "other angled headers are libc's" \
 	"form == \"angled\" && what !~ /$outside/ && !in_list(what, libc)"
 
+# ---- sources of facts --------------------------------------------------------
+
+# The wiring, the field czxid of files and output, and the command that deletes /controller.
+# Every other file asks core/cluster: a fact, freshness.h, identity.h or cluster_traits.
+may_see_source='src/app/session/session_live.c
+src/batch/commands/cmd_info.c
+src/batch/commands/deletion_item.c
+src/core/change/move_controller.c
+src/core/change/record.c
+src/core/run/file/run_write.c
+src/view/brokers/broker_list.c
+src/view/deletions/deletion_list.c'
+source_words='\b(SOURCE|MODE)_(ZOOKEEPER|BROKERS|KRAFT)\b|cluster_is_polled|(\bcl|cluster\([^()]*\))->mode\b|czxid'
+source_words+='|fact(\.|->)(source|epoch)\b|zk\.(epoch|conn|load|clock_ahead|is_clock_seen|newest_write)'
+(cd "$top_srcdir" && cut -f2 "$scratch/files" | grep -vE '/(zookeeper|cluster|model|deletion|problems|files)/' |
+	grep -vxF "$may_see_source" | xargs grep -noE "$source_words" /dev/null) >"$scratch/bad"
+claim "only 8 other files see the mode, a fact's source, czxid, or ZooKeeper's session or clock" "$scratch/bad"
+
 # ---- symbols -----------------------------------------------------------------
 # $scratch/symbols: object, undefined symbol.
 

@@ -17,7 +17,6 @@
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
 #include "view/overview/overview_views.h"
-#include "view/polled/polled_text.h"
 
 enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 
@@ -77,7 +76,7 @@ static void console_open_topic(struct console *co, const char *name)
 	if (!*name)
 		console_say(co, true, "Name a topic, for example :topic orders");
 	else if (!cluster_topic_find(session_cluster(co->ss), name))
-		console_say(co, true, cluster_is_polled(session_cluster(co->ss)) ? "The brokers list no topic named %s." : "No topic is named %s.", name);
+		console_say(co, true, cluster_traits(session_cluster(co->ss))->hides_topics ? "The brokers list no topic named %s." : "No topic is named %s.", name);
 	else
 		console_open(co, &partition_list, name);
 }

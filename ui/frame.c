@@ -79,7 +79,7 @@ static void frame_status_texts(const struct console *co, struct frame_piece fp[P
 	if (status_replay(co->ss, fp[PIECE_CONN].full))
 		fp[PIECE_CONN].style = STYLE_STRONG;
 	else
-		fp[PIECE_CONN].style = frame_cell(status_conn(cl, session_mono(co->ss), fp[PIECE_CONN].full));
+		fp[PIECE_CONN].style = frame_cell(zktext_state(cl, session_mono(co->ss), fp[PIECE_CONN].full));
 	str_printf(fp[PIECE_MODE].full, STATUS_WORD_MAX, "%s", status_mode(cl, &co->opt->policy));
 	fp[PIECE_MODE].style = status_operates(cl, &co->opt->policy) ? STYLE_OPERATE : STYLE_NORMAL;
 	str_printf(fp[PIECE_CLOCK].full, STATUS_WORD_MAX, "%s", units_clock(clock, session_now(co->ss)));

@@ -194,7 +194,7 @@ static bool settle_lost(struct gate *g, bool is_last)
 		const char *evidence = NULL;
 
 		if (it->state == ITEM_LOST && cm->ops->evidence != NULL && !cluster_is_stale(fa.cl))
-			evidence = cm->ops->evidence(it, fa.cl);
+			evidence = cm->ops->evidence(it, fa.cl, cm->text);
 		if (evidence != NULL) {
 			it->state = ITEM_DONE;
 			it->kafka_error = 0;

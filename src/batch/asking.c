@@ -8,7 +8,6 @@
 #include "batch/job.h"
 #include "configs.h"
 #include "core/settings/servers.h"
-#include "view/polled/polled_text.h"
 #include "view/zookeeper/session_text.h"
 
 /* ---- whom ------------------------------------------------------------------------------ */
@@ -85,7 +84,7 @@ static void set_brokers_timed_out(const struct cluster *cl, const char *within, 
 		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s; broker %d: %s", within, br->id, br->link.error);
 	else
 		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s. Allow more time with --timeout%s", within,
-			cl->mode == MODE_ZOOKEEPER ? ", or leave the brokers out with --from zookeeper" : "");
+			cluster_traits(cl)->timeout_advice);
 }
 
 /* ---- waiting ------------------------------------------------------------------------------- */
@@ -227,18 +226,6 @@ static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 	return has_failed;
 }
 
-/* With ZooKeeper, the topics' nodes show them too. */
-static bool warn_reassignments(struct batch_job *job)
-{
-	enum know know = job->cl->reassigning_fact.know;
-
-	if (know == KNOW_ABSENT)
-		batch_note(job, "Reassignments are unknown, because brokers report them only from Kafka 2.4 on.");
-	if (know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read the reassignments: %s", why_text(job->cl->reassigning_why));
-	return know == KNOW_UNREADABLE;
-}
-
 bool asking_warn(const struct asking *as, struct batch_job *job)
 {
 	bool is_partial = false;
@@ -251,7 +238,12 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 	for (int k = 1; !as->brokers.has_failed && k <= POLL_KINDS; k++)
 		if (as->ask.brokers >> k % POLL_KINDS & 1)
 			is_partial |= warn_poll(job, k % POLL_KINDS);
-	if (cluster_is_polled(job->cl) && !as->brokers.has_failed && (job->command->list != BATCH_NO_LIST || (job->command->asks & ASK_REASSIGNING)))
-		is_partial |= warn_reassignments(job);
+	if (cluster_moves_failure(job->cl) && !as->brokers.has_failed && (job->command->list != BATCH_NO_LIST || (job->command->asks & ASK_REASSIGNING))) {
+		if (job->cl->reassigning_fact.know == KNOW_UNREADABLE) {
+			batch_warn(job, "can't read the reassignments: %s", cluster_moves_failure(job->cl));
+			return true;
+		}
+		batch_note(job, "Reassignments are unknown, because brokers report them only from Kafka 2.4 on.");
+	}
 	return is_partial || as->zookeeper.has_failed || as->brokers.has_failed;
 }

@@ -129,7 +129,7 @@ static void check_freshness(struct answer *an)
 {
 	struct err why;
 
-	if (!cluster_is_polled(an->job.cl) || !cluster_is_stale(an->job.cl) || an->asking.brokers.has_failed)
+	if (!cluster_cache_doubt(an->job.cl) || an->asking.brokers.has_failed)
 		return;
 	err_init(&why);
 	err_set(&why, ERR_NET, "the data may be old: %s", cluster_stale_reason(an->job.cl));
@@ -180,7 +180,7 @@ static void answer_make(struct answer *an, struct session *ss)
 	if (batch_job_found_no_topic(&an->job, &an->no_topic)) {
 		batch_warn(&an->job, "%s", an->no_topic.text);
 		batch_hint_part(&an->job);
-		if (cluster_is_polled(an->job.cl))
+		if (cluster_traits(an->job.cl)->hides_topics)
 			batch_note(&an->job, "The brokers don't list topics that are being deleted, or that this login may not describe.");
 	}
 }

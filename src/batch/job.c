@@ -10,7 +10,6 @@
 #include "base/utf8.h"
 #include "batch/reported.h"
 #include "core/cluster/health.h"
-#include "view/polled/polled_text.h"
 #include "core/pattern/pattern.h"
 #include "core/throttles/throttle.h"
 #include "core/select/preview.h"
@@ -368,10 +367,9 @@ static void warn_unread_configs(struct batch_job *job)
 	if (cl->zk.config_brokers_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "/config/brokers can't be read: %s", why_text(cl->zk.config_brokers_why));
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE && cluster_is_polled(cl))
-			batch_warn(job, "can't read the rates of broker %d: %s", cl->brokers[i]->id, why_text(cl->brokers[i]->config_why));
-		else if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE)
-			batch_warn(job, "/config/brokers/%d can't be read: %s", cl->brokers[i]->id, why_text(cl->brokers[i]->config_why));
+		if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE)
+			batch_warn(job, cluster_traits(cl)->polls_configs ? "can't read the rates of broker %d: %s" : "/config/brokers/%d can't be read: %s",
+				cl->brokers[i]->id, why_text(cl->brokers[i]->config_why));
 	for (size_t i = 0; i < cl->n_configs_only; i++)
 		if (cl->configs_only[i].fact.know == KNOW_UNREADABLE)
 			batch_warn(job, "/config/brokers/%d can't be read: %s", cl->configs_only[i].id, why_text(cl->configs_only[i].why));

@@ -139,11 +139,13 @@ bool console_change_key(struct console *co, const struct term_event *ev)
 
 void console_change_znode(struct console *co)
 {
+	const char *refusal = cluster_traits(session_cluster(co->ss))->znode_refusal;
+
 	if (co->world.op.change->step != CHANGE_CHECKED || !co->world.op.change->offers_fallback) {
 		console_say(co, true,
-			cluster_is_polled(session_cluster(co->ss))
-				? "z writes to ZooKeeper, so it needs --zookeeper."
-				: "z works only when Kafka can't delete the topic on request.");
+			refusal ? "z writes to ZooKeeper, so %s."
+				: "z works only when Kafka can't delete the topic on request.",
+			refusal);
 		return;
 	}
 	gate_fall_back(co->world.op.gate);

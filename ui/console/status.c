@@ -17,11 +17,6 @@ enum { STATUS_ID_SHOWN = 6, STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000 }
 
 /* ---- line 1 ------------------------------------------------------------------ */
 
-enum cell_style status_conn(const struct cluster *cl, mono_ms now, char out[STATUS_WORD_MAX])
-{
-	return cluster_is_polled(cl) ? polled_state(cl, now, out, STATUS_WORD_MAX) : zktext_state(cl, now, out);
-}
-
 void status_cluster(const struct cluster *cl, char out[STATUS_WORD_MAX])
 {
 	const char *id = cl->cluster_id_fact.know == KNOW_PRESENT ? cl->cluster_id : NULL;
@@ -95,7 +90,7 @@ enum cell_style status_controller(const struct cluster *cl, char out[STATUS_WORD
 	if (cl->zk.controller_epoch_fact.know == KNOW_PRESENT)
 		str_printf(out, STATUS_WORD_MAX, "ctrl %s e%d", id, cl->zk.controller_epoch);
 	else
-		str_printf(out, STATUS_WORD_MAX, "ctrl %s%s", id, cluster_is_polled(cl) ? "" : " e?");
+		str_printf(out, STATUS_WORD_MAX, "ctrl %s%s", id, cluster_traits(cl)->knows_registrations ? " e?" : "");
 	return absent && !cluster_is_stale(cl) ? CELL_WRONG : CELL_NORMAL;
 }
 
@@ -182,7 +177,7 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 		return str_printf(out, STATUS_TEXT_MAX, "%s", kraft_warning);
 	if (cl->asked_fact.know == KNOW_UNKNOWN || cl->n_links_up > 0)
 		return false;
-	if (cluster_is_polled(cl) && cl->topics_fact.know == KNOW_UNKNOWN)
+	if (cluster_cache_doubt(cl) && cl->topics_fact.know == KNOW_UNKNOWN)
 		return false; /* the content shows the error */
 	if (cl->asked_fact.know == KNOW_UNREADABLE && cl->brokers_seen.ms == 0)
 		why = why_text(cl->asked_why);
@@ -213,7 +208,7 @@ void status_replay_state(const struct session *ss, const struct cluster *cl, mon
 		return;
 	str_printf(brief, STATUS_WORD_MAX, "%s", re.at_end ? "end of replay" : re.paused ? "paused" : "playing");
 	str_printf(out, STATUS_TEXT_MAX, "%s, %s long", brief, units_dur(length, re.length));
-	if (status_conn(cl, now, conn) == CELL_NORMAL)
+	if (zktext_state(cl, now, conn) == CELL_NORMAL)
 		return;
 	str_printf(out, STATUS_TEXT_MAX, "%s, %s", conn, brief);
 	str_printf(brief, STATUS_WORD_MAX, "%s", conn);

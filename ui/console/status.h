@@ -15,8 +15,6 @@ struct session;
 
 enum { STATUS_TEXT_MAX = SESSION_TEXT_MAX, STATUS_WORD_MAX = SESSION_WORD_MAX };
 
-/* "live 2 ms", "polled 1 s", "STALE 14 s". */
-enum cell_style status_conn(const struct cluster *cl, mono_ms now, char out[STATUS_WORD_MAX]);
 /* "9lkx3A": the first six characters of the cluster's id; "?" while unknown, "-" when there is none. */
 void status_cluster(const struct cluster *cl, char out[STATUS_WORD_MAX]);
 /* What the cluster is called: the profile, else as status_cluster; and a short form of it. */

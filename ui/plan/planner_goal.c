@@ -101,12 +101,13 @@ static const char *missing_facts(const struct console *co)
 
 	if (!cluster_was_read(cl))
 		return "kafops is still reading the cluster. The plan appears when that is done.";
-	if (cluster_is_stale(cl))
-		return cluster_phrase(cl,
-			"Waiting for ZooKeeper, because the assignment may have changed. Press "
-			"Enter to plan with the stale assignment.",
-			"Waiting for current data, because the assignment may have changed. Press "
-			"Enter to plan with the stale assignment.");
+	if (cluster_is_stale(cl)) {
+		str_printf(co->planner->waiting, sizeof(co->planner->waiting),
+			"Waiting for %s, because the assignment may have changed. Press Enter to "
+			"plan with the stale assignment.",
+			cluster_traits(cl)->origin);
+		return co->planner->waiting;
+	}
 	for (size_t i = 0; co->planner->goal != GOAL_SPREAD_LEADERS && i < cl->n_brokers; i++)
 		if (lacks_sizes(co, cl->brokers[i]))
 			return "Waiting for the brokers to report the sizes of their replicas. The "

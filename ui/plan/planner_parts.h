@@ -20,6 +20,7 @@ struct plan_ui {
 	const char *subject; /* the file or the goal's argument that it is about */
 	enum goal_kind goal;
 	wall_ms sizes_since; /* the goal waits for reports from this time on */
+	char waiting[128];   /* the question's help while the data is stale */
 	struct strbuf text;  /* being loaded */
 	bool continues;      /* to step 4 after the answer */
 	size_t n_warnings;   /* when the confirmation of the start was asked */

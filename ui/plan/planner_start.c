@@ -77,9 +77,9 @@ static bool check_again(struct console *co)
 	totals = plan_check_totals(plan->ed->check);
 	co->planner->n_warnings = totals.n_warnings + ru->form.findings->n_findings;
 	if (cluster_is_stale(plan->fa.cl))
-		why = cluster_phrase(plan->fa.cl,
-			"Can't check the plan, because ZooKeeper's data isn't up to date.",
-			"Can't check the plan, because the data isn't up to date.");
+		why = arena_printf(co->ar,
+			"Can't check the plan, because %s's data isn't up to date.",
+			cluster_traits(plan->fa.cl)->origin);
 	else if (totals.n_errors > 0 || plan_has_error(ru->form.findings))
 		why = "The run can't start until the errors are resolved.";
 	else if (ru->form.run->n_parts == 0)

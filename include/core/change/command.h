@@ -79,7 +79,8 @@ struct command_ops {
 	/* Optional. False: an earlier request in the journal forbids this item. */
 	bool (*allows)(const struct command_item *it, wall_ms now, struct err *err);
 	/* Optional. For a request without an answer: what shows it as done, or NULL. */
-	const char *(*evidence)(const struct command_item *it, const struct cluster *cl);
+	const char *(*evidence)(
+		const struct command_item *it, const struct cluster *cl, struct arena *ar);
 };
 
 #define COMMAND(id) extern const struct command_ops command_##id;

@@ -332,6 +332,8 @@ bool topic_moves_are_known(const struct cluster *cl, const struct topic *tp);
 const struct assignment *cluster_listed_move(const struct cluster *cl, const char *topic, int32_t partition);
 /* Brokers reported the assignment, or the state of `pt` (NULL: of any partition). For the field `from`. */
 bool topic_is_from_brokers(const struct topic *tp, const struct partition *pt);
+/* The assignment or a state is from brokers, and only fills in until ZooKeeper answers. */
+bool topic_is_provisional(const struct cluster *cl, const struct topic *tp);
 /* The config's znode can't be read. A login that may not ask brokers for the config is no fault of the topic. */
 bool topic_config_is_broken(const struct topic *tp);
 /* `tp` may be NULL. */
@@ -340,7 +342,26 @@ const struct partition *cluster_partition_find(const struct cluster *cl, const c
 
 /* A topic that isn't in `topics` doesn't exist. Metadata omits forbidden and queued topics, so only ZooKeeper shows this. */
 bool cluster_lists_all_topics(const struct cluster *cl);
-/* kafops has no ZooKeeper: it sees no marker and no queue of deletions, and can write no znode. */
+
+/* What kafops can know of this kind of cluster, and the words for it. Prefer a fact if one fits. */
+struct traits {
+	bool hides_topics;          /* a topic that isn't listed may still exist */
+	bool hides_queues;          /* the controller has queues, as of deletions, that kafops can't read */
+	bool has_markers;           /* markers show every deletion; without them, kafops follows its own requests */
+	bool knows_times;           /* the time of a change is known without having seen the change */
+	bool knows_registrations;   /* of brokers and the controller: all listeners, and epochs */
+	bool polls_configs;         /* configs arrive only on request, and only from brokers that are up */
+	const char *origin;         /* after "the data from" */
+	const char *gap;            /* after "times unknown"; NULL: they are known */
+	const char *unchecked;      /* why some problems are never found, or NULL */
+	const char *znode_refusal;  /* after "writes to ZooKeeper, so"; NULL: kafops can write there */
+	const char *moves_unread;   /* why a throttle may still be in use */
+	const char *id_advice;      /* if the cluster id is unknown */
+	const char *timeout_advice; /* after "Allow more time with --timeout" */
+};
+
+const struct traits *cluster_traits(const struct cluster *cl);
+/* Only for the folders that may look at a source (tests/layers.sh). Others ask cluster_traits. */
 static inline bool cluster_is_polled(const struct cluster *cl) { return cl->mode == MODE_BROKERS; }
 /* -1: unknown. */
 int32_t cluster_controller_epoch(const struct cluster *cl);
@@ -390,6 +411,8 @@ bool cluster_counts_are_whole(const struct cluster *cl);
 
 /* How long ago ZooKeeper wrote `at`. A clock that is known to be ahead doesn't make it older. */
 dur_ms cluster_age(const struct cluster *cl, wall_ms at, wall_ms now);
+/* Not only this host's clock says that `at` is `age` old: the clocks were compared, or a later write shows it. */
+bool cluster_confirms_age(const struct cluster *cl, wall_ms at, dur_ms age);
 /* "This host's clock is 10m ahead of ZooKeeper's.", or "" if no difference is known. */
 enum { CLOCK_TEXT_MAX = 96 };
 const char *cluster_clock_text(const struct cluster *cl, char out[CLOCK_TEXT_MAX]);

@@ -18,6 +18,8 @@ bool cluster_is_stale(const struct cluster *cl);
 const char *cluster_stale_reason(const struct cluster *cl);
 /* Why, as sentences for an operator whose change is refused. */
 const char *cluster_stale_advice(const struct cluster *cl);
+/* Why the data is stale if it comes from the brokers' caches, or NULL. */
+const char *cluster_cache_doubt(const struct cluster *cl);
 /* The whole cluster was read once. It may be stale by now. */
 bool cluster_was_read(const struct cluster *cl);
 /* A reading is in progress, and `done` of `total` nodes have arrived. */
@@ -31,6 +33,8 @@ bool fact_is_old(const struct cluster *cl, const struct fact *fact);
 bool fact_is_provisional(const struct cluster *cl, const struct fact *fact);
 /* The fact has a value that isn't provisional. */
 bool fact_is_confirmed(const struct cluster *cl, const struct fact *fact);
+/* kafops reads this fact from a znode, and has no result. */
+bool znode_is_unread(const struct cluster *cl, const struct fact *fact);
 
 /*
  * The fact shows what happened before the returned time. That is `now` if ZooKeeper reports each
@@ -47,12 +51,9 @@ dur_ms cluster_isr_delay(const struct cluster *cl);
 bool broker_rates_are_late(const struct broker *br);
 /* A move that a tool has requested is known, also if the controller hasn't started it yet. */
 bool cluster_knows_requested_moves(const struct cluster *cl);
+/* False: only the controller's list would show the moves, and that list is unknown. */
+bool cluster_shows_moves(const struct cluster *cl);
 /* Why no reassignment can be known, or NULL. */
 const char *cluster_moves_failure(const struct cluster *cl);
-/* The time of a config's last change is known without having seen the change. */
-bool cluster_dates_configs(const struct cluster *cl);
-/* Chooses the message that fits the cluster, because only one of them may name ZooKeeper. */
-const char *cluster_phrase(
-	const struct cluster *cl, const char *with_zookeeper, const char *without);
 
 #endif

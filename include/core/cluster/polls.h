@@ -47,6 +47,8 @@ struct cluster;
 
 /* Why the poll failed, or NULL. `br` is NULL for the polls that don't go to each broker. */
 const char *poll_failure(const struct cluster *cl, const struct broker *br, enum poll_kind kind);
+/* Why a broker that answers refuses this poll. NULL: none does, or ZooKeeper is the source. */
+const char *poll_refusal(const struct cluster *cl, enum poll_kind kind);
 const char *poll_name(enum poll_kind kind); /* NULL for a PART */
 
 #endif

@@ -34,6 +34,7 @@
 #include <stddef.h>
 
 #include "base/units.h"
+#include "core/cluster/cluster.h"
 
 struct err;
 struct event;
@@ -53,6 +54,7 @@ struct trace *trace_open(const char *path, struct err *err) __attribute__((warn_
 void trace_free(struct trace **pp);
 bool trace_is_torn(const struct trace *tr);
 const char *trace_zookeeper(const struct trace *tr);
+enum cluster_mode trace_mode(const struct trace *tr);
 wall_ms trace_started_at(const struct trace *tr);
 size_t trace_count(const struct trace *tr);
 dur_ms trace_length(const struct trace *tr);          /* time of the last event */

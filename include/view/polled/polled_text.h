@@ -4,8 +4,8 @@
 #define VIEW_POLLED_POLLED_TEXT_H
 
 #include "base/str.h"
-#include "core/cluster/cluster.h"
 #include "core/cluster/polls.h"
+#include "core/cluster/unlisted.h"
 #include "view/list/table.h"
 
 struct view;
@@ -19,24 +19,16 @@ enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, s
 bool polled_banner(const struct cluster *cl, char *out, size_t size);
 /* The lines of the screen before the first metadata; nothing after it. */
 void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const char *servers);
-/* Why a broker that answers refuses this poll, such as a missing right. NULL: none does. */
-const char *polled_refusal(const struct cluster *cl, enum poll_kind kind);
-/* The same for the configs of topics and brokers. */
-const char *polled_config_refusal(const struct cluster *cl);
 /* Adds the head line "`what` unknown: why" if a broker refuses this poll. */
 void polled_explain(struct view *view, enum poll_kind kind, const char *what);
 /* Adds the legend "`what` unknown without ZooKeeper". */
 void polled_legend(struct view *view, const char *what);
-/* For a field's `has_data`: only ZooKeeper knows the value. */
-bool view_has_zookeeper(const struct view *view);
+
+/* For a field's `has_data`: see struct traits. */
+bool view_has_times(const struct view *view);
+bool view_has_registrations(const struct view *view);
 
 extern const char kraft_warning[];
-
-/* Metadata omits the topic. It may be forbidden, queued for deletion, or deleted. */
-bool topic_is_unlisted(const struct cluster *cl, const char *name);
-/* Counts a broker's replicas of such topics. Adds them to `by_dir`, which may be NULL. */
-size_t broker_unlisted(const struct cluster *cl, const struct broker *br, uint32_t *by_dir);
-size_t cluster_unlisted(const struct cluster *cl);
 extern const char unlisted_legend[];
 
 #endif

@@ -10,7 +10,7 @@
 
 enum { SESSION_WORD_MAX = 64, SESSION_TEXT_MAX = 256 };
 
-/* "connecting", "reading 43 %", "live 2 ms", "STALE 14 s". */
+/* "connecting", "reading 43 %", "live 2 ms", "STALE 14 s". Without a session: polled_state. */
 enum cell_style zktext_state(const struct cluster *cl, mono_ms now, char out[SESSION_WORD_MAX]);
 /* The worst problem for line 3. False: there is none. */
 bool zktext_banner(const struct cluster *cl, mono_ms now, wall_ms wall, char out[SESSION_TEXT_MAX]);

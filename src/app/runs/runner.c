@@ -56,9 +56,7 @@ static bool has_folder(struct runner *rn, struct err *err)
 	if (rn->cluster_id == NULL)
 		return err_set(err, ERR_NOT_FOUND,
 			"runs are stored by cluster id, and the id is unknown. %s",
-			cluster_phrase(session_cluster(rn->op->ss),
-				"Check that kafops can read /cluster/id in ZooKeeper",
-				"Check that a broker answers"));
+			cluster_traits(session_cluster(rn->op->ss))->id_advice);
 	return rn->folder != NULL || err_set(err, rn->error.code, "%s", rn->error.text);
 }
 
@@ -143,7 +141,7 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 	if (!rn->has_news)
 		return false;
 	session_follow_moves(rn->op->ss, runner_is_busy(rn));
-	if (cluster_is_polled(session_cluster(rn->op->ss)))
+	if (cluster_traits(session_cluster(rn->op->ss))->polls_configs)
 		pass_needs(rn);
 	runner_publish(rn, NULL);
 	rn->has_news = false;

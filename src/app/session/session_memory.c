@@ -55,7 +55,7 @@ static void begin(struct session *ss, const char *cluster_id)
 	mem_free(&ke->cluster_id);
 	ke->cluster_id = mem_strdup(cluster_id);
 	ke->is_due = ke->is_writing = ke->has_failed = false;
-	ke->memory = (cluster_is_polled(model_cluster(ss->model)) ? memory_open_requests : memory_open)(cluster_id, &err);
+	ke->memory = (cluster_traits(model_cluster(ss->model))->has_markers ? memory_open : memory_open_requests)(cluster_id, &err);
 	if (ke->memory == NULL)
 		say(ss, "Can't save the history of deletions", &err);
 	else
@@ -113,7 +113,7 @@ void keeper_turn(struct session *ss)
 	    (ke->cluster_id == NULL || strcmp(ke->cluster_id, cl->cluster_id) != 0))
 		begin(ss, cl->cluster_id);
 	/* Another kafops on this host saves its request before the topic leaves Metadata. */
-	if (ke->memory != NULL && cluster_is_polled(cl) && ke->topics_gen != cl->topics_gen)
+	if (ke->memory != NULL && !cluster_traits(cl)->has_markers && ke->topics_gen != cl->topics_gen)
 		read_now(ss);
 	if (ke->memory == NULL)
 		return;
@@ -128,7 +128,7 @@ void session_note_deletion(struct session *ss, const struct request *rq)
 {
 	struct keeper *ke = &ss->live.keeper;
 
-	if (!cluster_is_polled(model_cluster(ss->model)))
+	if (cluster_traits(model_cluster(ss->model))->has_markers)
 		return;
 	for (size_t i = 0; i < rq->n; i++)
 		model_request_deletion(ss->model, rq->items[i].topic, rq->id, clock_wall());

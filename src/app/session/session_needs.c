@@ -60,7 +60,7 @@ static void need_deletions(struct needs *needs, const struct cluster *cl, bool m
 			hot_until(history->request.id ? history->changed : history->first_seen);
 		add_hosts(hosts, cl, history);
 	}
-	if (!cluster_is_polled(cl))
+	if (cluster_traits(cl)->has_markers)
 		poll_subjects_fill(&needs->subjects[POLL_QUEUED], topics, n);
 	else if (may_validate)
 		poll_subjects_fill(&needs->subjects[POLL_DELETION_QUEUE], topics, n);
@@ -75,7 +75,7 @@ static bool knows_deletions(const struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
 
-	if (!cluster_is_polled(cl))
+	if (cluster_traits(cl)->has_markers)
 		return cluster_deletion_queue(cl, NULL) != KNOW_UNKNOWN;
 	return cl->metadata_fact.know != KNOW_UNKNOWN || cl->asked_fact.know != KNOW_UNKNOWN;
 }
@@ -91,7 +91,7 @@ void live_pass_needs(struct session *ss)
 
 	if (li->kafka == NULL)
 		return;
-	needs->has_controller = cl->mode == MODE_ZOOKEEPER &&
+	needs->has_controller = cluster_traits(cl)->knows_registrations &&
 		fact_is_confirmed(cl, &cl->controller_fact) && cl->controller.broker != BROKER_NONE;
 	needs->controller = cl->controller.broker;
 	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);

@@ -54,9 +54,9 @@ static void leave_out_repeats(struct batch_change *bc)
 					(unsigned long long)er->id,
 					units_moment(until,
 						(wall_ms){ er->at.ms + INTENT_HOLDS_MS }, fa.now),
-					cluster_is_polled(fa.cl) ? ""
-								 : ", unless another broker "
-								   "becomes the controller"));
+					cluster_traits(fa.cl)->knows_registrations
+						? ", unless another broker becomes the controller"
+						: ""));
 	}
 }
 
@@ -123,7 +123,7 @@ static enum deletion_state state_of(const struct batch_change *bc, const struct 
 
 	if (de != NULL)
 		return de->state == DELETION_DONE && is_other ? DELETION_RECREATED : de->state;
-	if (cluster_is_polled(bc->job->cl))
+	if (!cluster_traits(bc->job->cl)->has_markers)
 		return DELETION_QUEUED;
 	return tp == NULL ? DELETION_DONE : is_other ? DELETION_RECREATED : DELETION_QUEUED;
 }
@@ -271,7 +271,7 @@ struct delete_progress {
 /* Without ZooKeeper, a topic counts as deleted only if each of its brokers has reported that. */
 static bool is_unconfirmed(const struct batch_change *bc, const struct deletion *de)
 {
-	return cluster_is_polled(bc->job->cl) &&
+	return !cluster_traits(bc->job->cl)->has_markers &&
 		(de == NULL || de->is_untraceable ||
 			(de->state == DELETION_DONE && de->orphans != 0));
 }

@@ -8,10 +8,6 @@
 #include "batch/job.h"
 #include "batch/watch.h"
 
-static const char *const fields[] = {
-	"topic", "czxid", "state", "marked_at", "attempts", "replicas_total", "replicas_by_phase", "bytes_left", "bytes_left_as_of", "blockers",
-	"next_trigger", "replica_states", "ended_at", "end_reason", "ineligible", NULL
-};
 static const char *const table_fields[] = { "topic", "state", "ineligible", "marked_at=REQUESTED", "attempts=TRY", "replicas_by_phase=REPLICAS",
 	"bytes_left=LEFT", "blockers=WHY", NULL };
 
@@ -20,7 +16,7 @@ static void run(struct batch_job *job)
 	const struct deletions *ds = job->world.deletions;
 	size_t more = cluster_unfollowed(job->cl);
 
-	if (cluster_is_polled(job->cl)) {
+	if (cluster_traits(job->cl)->hides_queues) {
 		batch_warn(job, DELETIONS_UNKNOWN);
 		job->is_undecided = true;
 	}
@@ -102,7 +98,7 @@ const struct watch_ops watch_deletions = {
 };
 
 const struct batch_command cmd_deletions = {
-	.list = BATCH_NO_LIST, .nothing = "no topic is queued for deletion", .entity = &deletion_list, .fields = fields, .table_fields = table_fields,
+	.list = BATCH_NO_LIST, .nothing = "no topic is queued for deletion", .entity = &deletion_list, .fields = batch_deletion_fields, .table_fields = table_fields,
 	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING, .remembers = true,
 	.parts = WORLD_DELETIONS, .run = run, .watch = &watch_deletions,
 };

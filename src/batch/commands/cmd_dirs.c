@@ -164,7 +164,7 @@ static void warn_offline(struct batch_job *job, const struct broker *br, const s
 static void run(struct batch_job *job)
 {
 	bool was_asked = batch_brokers_were_asked(job);
-	size_t n_unlisted = cluster_unlisted(job->cl);
+	size_t n_unlisted = unlisted_total(job->cl);
 	struct founds fs = { NULL, 0, 0 };
 
 	batch_warn_data_loss(job);

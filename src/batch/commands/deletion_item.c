@@ -11,6 +11,9 @@
 
 /* ---- the item ------------------------------------------------------------------------------- */
 
+const char *const batch_deletion_fields[] = { "topic", "czxid", "state", "marked_at", "attempts", "replicas_total", "replicas_by_phase",
+	"bytes_left", "bytes_left_as_of", "blockers", "next_trigger", "replica_states", "ended_at", "end_reason", "ineligible", NULL };
+
 /* JSON has the end next to the request. TSV has it last, because its columns can't move. */
 json_t *batch_deletion_item(const struct deletion *dl)
 {

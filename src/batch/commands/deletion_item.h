@@ -16,6 +16,7 @@ struct deletion;
 struct deletions;
 
 json_t *batch_deletion_item(const struct deletion *dl);
+extern const char *const batch_deletion_fields[]; /* in the order of TSV */
 
 /* What was told so far. */
 struct deletion_watch;

@@ -239,8 +239,7 @@ static int check_access(struct reassign *re)
 			"the brokers belong to another cluster. Check --bootstrap-server and "
 			"--zookeeper.");
 	if (!cluster_was_read(cl))
-		return reassign_refuse(re, "kafops can't %s.",
-			cluster_phrase(cl, "read ZooKeeper", "read the cluster from any broker"));
+		return reassign_refuse(re, "kafops can't read %s.", cluster_traits(cl)->origin);
 	if (cluster_moves_failure(cl) &&
 		(re->mode == &modes[RESUME] || re->mode == &modes[CONTROL]))
 		return reassign_refuse(re, "kafops can't tell which partitions are moving: %s.",

@@ -169,10 +169,9 @@ struct findings command_check(const struct command *cm, const struct command_fac
 	check_identity(&ck);
 	check_freshness(&ck);
 	check_migration(&ck);
-	if (cm->ops->to_zookeeper && cluster_is_polled(fa->cl))
-		check_error(&ck, "needs-zookeeper",
-			"This change is a write to ZooKeeper, and kafops runs on the brokers "
-			"alone. Start kafops with --zookeeper.");
+	if (cm->ops->to_zookeeper && cluster_traits(fa->cl)->znode_refusal)
+		check_error(&ck, "needs-zookeeper", "This change writes to ZooKeeper, so %s.",
+			cluster_traits(fa->cl)->znode_refusal);
 	else
 		cm->ops->check(&ck);
 	retitle(&ck);

@@ -14,7 +14,7 @@ static bool is_recent(const struct command_facts *fa, wall_ms changed)
 	int64_t least_ms = (int64_t)fa->po->leftover_minutes * 60000;
 
 	if (changed.ms == 0)
-		return least_ms > 0 && cluster_dates_configs(fa->cl);
+		return least_ms > 0 && cluster_traits(fa->cl)->knows_times;
 	return least_ms > 0 && cluster_age(fa->cl, changed, fa->now) < least_ms;
 }
 
@@ -45,7 +45,8 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 	struct command_item *it = command_add(cm, to->topic != NULL ? to->topic : "",
 		PARTITION_NONE, to->broker, to->setting_name);
 	const struct broker *br = cluster_broker_find(fa->cl, to->broker);
-	char clock[CLOCK_TEXT_MAX];
+	char text[CLOCK_TEXT_MAX];
+	const char *clock = cluster_clock_text(fa->cl, text);
 
 	it->name = arena_printf(cm->text, "%s %s", to->owner, to->setting_name);
 	it->detail = it->before = arena_strdup(cm->text, to->value);
@@ -54,8 +55,7 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 			arena_printf(cm->text,
 				"A move may still need this. Retry when no listed partition is "
 				"moving and the throttles have been unchanged for %u min.%s%s",
-				fa->po->leftover_minutes, fa->cl->zk.clock_ahead != 0 ? " " : "",
-				cluster_clock_text(fa->cl, clock)));
+				fa->po->leftover_minutes, *clock ? " " : "", clock));
 	else if (to->topic != NULL && cluster_topic_find(fa->cl, to->topic)->deleting)
 		command_leave_out(it, ITEM_NOT_NEEDED, "deleting", "The topic is being deleted.");
 	else if (to->topic == NULL && cluster_broker_alive(fa->cl, to->broker) != KNOW_PRESENT)
@@ -110,11 +110,11 @@ static void check_throttle(struct check *ck, const struct topic *tp)
 /* No move has followed the list, and only this host's clock says that the list is old. */
 static bool is_age_unconfirmed(const struct command_facts *fa, const struct topic *tp)
 {
-	if (!cluster_dates_configs(fa->cl))
+	if (!cluster_traits(fa->cl)->knows_times)
 		return tp->config_changed.ms == 0 && fa->po->leftover_minutes > 0;
-	return !fa->cl->zk.is_clock_seen && tp->changed.ms <= tp->config_changed.ms &&
-		fa->cl->zk.newest_write.ms - tp->config_changed.ms <
-		(int64_t)fa->po->leftover_minutes * 60000;
+	return tp->changed.ms <= tp->config_changed.ms &&
+		!cluster_confirms_age(
+			fa->cl, tp->config_changed, (dur_ms)fa->po->leftover_minutes * 60000);
 }
 
 static void check_ages(struct check *ck)
@@ -126,7 +126,7 @@ static void check_ages(struct check *ck)
 
 		if (tp == NULL || !is_age_unconfirmed(ck->fa, tp))
 			continue;
-		if (!cluster_dates_configs(ck->cl)) {
+		if (!cluster_traits(ck->cl)->knows_times) {
 			check_warn(ck, "age-unconfirmed",
 				"Brokers don't report when a throttle was set. If a tool has just "
 				"set these throttles, its moves will run at full speed.");
@@ -187,7 +187,8 @@ static void check(struct check *ck)
 	command_free(&now);
 }
 
-static const char *evidence(const struct command_item *it, const struct cluster *cl)
+static const char *evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
 	const struct topic *tp = cluster_topic_find(cl, it->topic);
 	const struct broker *br = cluster_broker_find(cl, it->broker);
@@ -196,8 +197,8 @@ static const char *evidence(const struct command_item *it, const struct cluster 
 		!fact_is_known(tp ? &tp->config_fact : &br->config_fact) ||
 		kafka_config_find(tp ? &tp->config : &br->config, it->setting) != NULL)
 		return NULL;
-	return cluster_phrase(cl, "removed: no answer, but ZooKeeper no longer has the setting",
-		"removed: no answer, but the config no longer has the setting");
+	return arena_printf(ar, "removed: no answer, but %s no longer has the setting",
+		cluster_traits(cl)->origin);
 }
 
 static struct command_words words(

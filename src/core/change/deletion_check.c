@@ -24,7 +24,7 @@ struct deletion_checker {
 /* Brokers don't list a topic that is queued for deletion either. */
 static void say_gone(struct check *ck)
 {
-	if (!cluster_is_polled(ck->cl))
+	if (!cluster_traits(ck->cl)->hides_topics)
 		check_error(ck, "gone", "The topic no longer exists. Remove it from the selection.")
 			->text_of_many =
 			"These topics no longer exist. Remove them from the selection.";
@@ -438,24 +438,22 @@ static int entry_cmp(const void *a, const void *b)
 /* Says once what brokers alone don't show. */
 static void check_limits(struct check *ck)
 {
-	bool has_ids = true, knows_moves = true;
+	bool has_ids = true;
 
-	if (!cluster_is_polled(ck->cl))
-		return;
 	for (size_t i = 0; i < ck->cm->n_items; i++) {
 		const struct topic *tp = cluster_topic_find(ck->cl, ck->cm->items[i].topic);
 
-		has_ids &= tp == NULL || tp->identity.topic_id[0] != '\0';
-		knows_moves &= tp == NULL || topic_moves_are_known(ck->cl, tp);
+		has_ids &= tp == NULL || !identity_is_guessed(&tp->identity);
 	}
-	check_info(ck, "no-zookeeper",
-		"Not checked without ZooKeeper: leftover entries in /admin/reassign_partitions, "
-		"and a migration to KRaft.");
+	if (cluster_traits(ck->cl)->hides_queues)
+		check_info(ck, "no-zookeeper",
+			"Not checked without ZooKeeper: leftover entries in "
+			"/admin/reassign_partitions, and a migration to KRaft.");
 	if (!has_ids)
 		check_info(ck, "no-topic-id",
 			"The brokers report no topic ids (they need Kafka 2.8). If a topic was "
 			"deleted and recreated after you selected it, kafops may not notice.");
-	if (!knows_moves)
+	if (!cluster_shows_moves(ck->cl))
 		check_warn(ck, "reassignments-unknown",
 			"Can't check whether a partition is being reassigned: %s. Deleting its "
 			"topic would leave parts of the reassignment behind.",
@@ -521,11 +519,12 @@ struct command_words deletion_confirmation(const struct command *cm, const struc
 	return words;
 }
 
-const char *deletion_shown(const struct command_item *it, const struct cluster *cl)
+const char *deletion_shown(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
 	const struct topic *tp = cluster_topic_find(cl, it->topic);
 
-	if (cluster_is_polled(cl) && !topic_is(tp, &it->identity))
+	if (cluster_traits(cl)->hides_topics && !topic_is(tp, &it->identity))
 		return "queued for deletion: no answer, but the brokers no longer list the topic";
 	if (!cluster_lists_all_topics(cl))
 		return NULL;

@@ -13,6 +13,7 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 /* The effect, which begins with `effect`, and what to type in order to `verb` the topics. */
 struct command_words deletion_confirmation(const struct command *cm, const struct command_facts *fa,
 	struct arena *ar, const char *effect, const char *verb);
-const char *deletion_shown(const struct command_item *it, const struct cluster *cl);
+const char *deletion_shown(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar);
 
 #endif

@@ -198,15 +198,15 @@ static void check(struct check *ck)
 		"left out.");
 }
 
-static const char *evidence(const struct command_item *it, const struct cluster *cl)
+static const char *evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
 	const struct partition *pt = partition_of(it, cluster_topic_find(cl, it->topic));
 
 	if (pt == NULL || !is_preferred(pt))
 		return NULL;
-	return cluster_is_polled(cl)
-		? "elected: no answer, but the brokers show the preferred leader"
-		: "elected: no answer, but ZooKeeper shows the preferred leader";
+	return arena_printf(ar, "elected: no answer, but %s shows the preferred leader",
+		cluster_traits(cl)->origin);
 }
 
 static struct command_words words(

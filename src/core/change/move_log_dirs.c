@@ -31,7 +31,8 @@ static struct obstacle obstacle(const struct command_item *it, const struct clus
 }
 
 /* No report shows a dir that the broker only remembers. */
-static const char *evidence(const struct command_item *it, const struct cluster *cl)
+static const char *evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
 	const struct broker *br = cluster_broker_find(cl, it->broker);
 	const char *future = dir_of(it, cl, true);

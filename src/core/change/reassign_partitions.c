@@ -57,22 +57,19 @@ static void check(struct check *ck)
 	check_obstacles(ck);
 }
 
-static const char *evidence(const struct command_item *it, const struct cluster *cl)
+static const char *evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
 	const struct topic *tp = command_item_topic(it, cl);
 	const struct partition *pt = topic_partition_find(tp, it->partition);
 
 	if (pt == NULL || !topic_moves_are_known(cl, tp))
 		return NULL;
-	if (it->target.n == 0)
-		return pt->flags & PT_MOVING
-			? NULL
-			: cluster_phrase(cl, "no answer, but ZooKeeper shows no move",
-				  "no answer, but the controller lists no move");
-	return partition_heads_for(pt, it->target.v, it->target.n)
-		? cluster_phrase(cl, "no answer, but ZooKeeper shows the requested replicas",
-			  "no answer, but the partition has the requested replicas")
-		: NULL;
+	if (it->target.n == 0 ? pt->flags & PT_MOVING
+			      : !partition_heads_for(pt, it->target.v, it->target.n))
+		return NULL;
+	return arena_printf(ar, "no answer, but %s shows %s", cluster_traits(cl)->origin,
+		it->target.n == 0 ? "no move" : "the requested replicas");
 }
 
 static struct command_words words(

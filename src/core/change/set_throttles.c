@@ -31,11 +31,11 @@ static bool is_in_place(const struct command_item *it, const struct cluster *cl)
 }
 
 /* Nothing shows whether a value was written again. */
-static const char *evidence(const struct command_item *it, const struct cluster *cl)
+static const char *evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
 	return is_in_place(it, cl) && !str_same(it->before, it->after)
-		? cluster_phrase(cl, "no answer, but ZooKeeper shows the change",
-			  "no answer, but the config shows the change")
+		? arena_printf(ar, "no answer, but %s shows the change", cluster_traits(cl)->origin)
 		: NULL;
 }
 

@@ -100,6 +100,11 @@ bool topic_is_from_brokers(const struct topic *tp, const struct partition *pt)
 	return tp->node.source == SOURCE_BROKERS || (pt && pt->state.source == SOURCE_BROKERS);
 }
 
+bool topic_is_provisional(const struct cluster *cl, const struct topic *tp)
+{
+	return cl->mode == MODE_ZOOKEEPER && topic_is_from_brokers(tp, NULL);
+}
+
 const struct partition *topic_partition_find(const struct topic *tp, int32_t id)
 {
 	size_t at;
@@ -312,6 +317,11 @@ bool cluster_counts_are_whole(const struct cluster *cl)
 dur_ms cluster_age(const struct cluster *cl, wall_ms at, wall_ms now)
 {
 	return now.ms - at.ms - (cl->zk.clock_ahead > 0 ? cl->zk.clock_ahead : 0);
+}
+
+bool cluster_confirms_age(const struct cluster *cl, wall_ms at, dur_ms age)
+{
+	return cl->zk.is_clock_seen || cl->zk.newest_write.ms - at.ms >= age;
 }
 
 const char *cluster_clock_text(const struct cluster *cl, char out[CLOCK_TEXT_MAX])

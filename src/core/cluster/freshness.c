@@ -61,6 +61,11 @@ const char *cluster_stale_advice(const struct cluster *cl)
 	       "live.";
 }
 
+const char *cluster_cache_doubt(const struct cluster *cl)
+{
+	return cluster_is_polled(cl) ? cluster_stale_reason(cl) : NULL;
+}
+
 bool cluster_was_read(const struct cluster *cl)
 {
 	if (cl->mode == MODE_BROKERS)
@@ -97,6 +102,11 @@ bool fact_is_provisional(const struct cluster *cl, const struct fact *fact)
 bool fact_is_confirmed(const struct cluster *cl, const struct fact *fact)
 {
 	return fact->know == KNOW_PRESENT && !fact_is_provisional(cl, fact);
+}
+
+bool znode_is_unread(const struct cluster *cl, const struct fact *fact)
+{
+	return cl->mode == MODE_ZOOKEEPER && !fact_is_known(fact);
 }
 
 mono_ms fact_as_of(const struct cluster *cl, const struct fact *fact, mono_ms now)
@@ -138,26 +148,19 @@ bool broker_rates_are_late(const struct broker *br)
 
 bool cluster_knows_requested_moves(const struct cluster *cl)
 {
-	return cl->mode == MODE_BROKERS ? cl->reassigning_fact.know == KNOW_PRESENT
-					: fact_is_known(&cl->zk.reassign_fact);
+	return cluster_shows_moves(cl) && !znode_is_unread(cl, &cl->zk.reassign_fact);
+}
+
+bool cluster_shows_moves(const struct cluster *cl)
+{
+	return cl->mode == MODE_ZOOKEEPER || cl->reassigning_fact.know == KNOW_PRESENT;
 }
 
 const char *cluster_moves_failure(const struct cluster *cl)
 {
-	if (cl->mode != MODE_BROKERS)
+	if (cluster_shows_moves(cl))
 		return NULL;
 	if (cl->reassigning_fact.know == KNOW_ABSENT)
 		return "brokers report reassignments only from Kafka 2.4 on";
 	return cl->reassigning_fact.know == KNOW_UNREADABLE ? why_text(cl->reassigning_why) : NULL;
-}
-
-bool cluster_dates_configs(const struct cluster *cl)
-{
-	return cl->mode == MODE_ZOOKEEPER;
-}
-
-const char *cluster_phrase(
-	const struct cluster *cl, const char *with_zookeeper, const char *without)
-{
-	return cl->mode == MODE_ZOOKEEPER ? with_zookeeper : without;
 }

@@ -74,6 +74,26 @@ const char *poll_failure(const struct cluster *cl, const struct broker *br, enum
 	return failures[kind];
 }
 
+const char *poll_refusal(const struct cluster *cl, enum poll_kind kind)
+{
+	const char *why = poll_failure(cl, NULL, kind);
+
+	if (!cluster_is_polled(cl) || cluster_is_stale(cl))
+		return NULL;
+	if (kind == POLL_REASSIGNING && cl->reassigning_fact.know == KNOW_UNREADABLE)
+		return why_text(cl->reassigning_why);
+	for (size_t i = 0; !why && kind == POLL_TOPIC_CONFIGS && i < cl->n_topics; i++)
+		if (cl->topics[i]->config_fact.know == KNOW_UNREADABLE)
+			return why_text(cl->topics[i]->config_why);
+	for (size_t i = 0; !why && i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		if (br->up && br->link.state == LINK_UP && !br->link.error[0])
+			why = poll_failure(cl, br, kind);
+	}
+	return why;
+}
+
 const char *poll_name(enum poll_kind kind)
 {
 	static const char *const names[POLL_KINDS] = {

@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 
-static bool is_unlisted(const struct cluster *cl, const char *topic)
+bool topic_is_unlisted(const struct cluster *cl, const char *topic)
 {
 	return !cluster_lists_all_topics(cl) && cl->topics_fact.know == KNOW_PRESENT &&
 		!cluster_topic_find(cl, topic);
@@ -19,7 +19,7 @@ bool unlisted_topic_remains(const struct cluster *cl, const char *topic)
 {
 	size_t n;
 
-	if (!is_unlisted(cl, topic))
+	if (!topic_is_unlisted(cl, topic))
 		return false;
 	for (size_t i = 0; i < cl->reassigning.n; i++)
 		if (str_same(cl->reassigning.v[i].topic, topic))
@@ -31,25 +31,42 @@ bool unlisted_topic_remains(const struct cluster *cl, const char *topic)
 	return false;
 }
 
-int64_t unlisted_replicas(const struct cluster *cl, const struct broker *br, const char *dir)
+static size_t count_replicas(const struct cluster *cl, const struct broker *br, const char *dir)
 {
 	const char *topic = NULL;
 	bool counts = false;
-	int64_t n = 0;
+	size_t n = 0;
 
-	if (cluster_lists_all_topics(cl) || cl->topics_fact.know != KNOW_PRESENT)
-		return 0;
-	if (!reports_dirs(cl, br))
-		return -1;
 	for (size_t i = 0; i < br->disks->n_replicas; i++) {
 		const struct disk_replica *log = &br->disks->replicas[i];
 
 		if (log->topic != topic)
-			counts = is_unlisted(cl, log->topic);
+			counts = topic_is_unlisted(cl, log->topic);
 		topic = log->topic;
 		n += counts &&
 			(dir ? str_same(br->disks->dirs[log->dir].path, dir) : !log->is_future);
 	}
+	return n;
+}
+
+int64_t unlisted_replicas(const struct cluster *cl, const struct broker *br, const char *dir)
+{
+	if (cluster_lists_all_topics(cl) || cl->topics_fact.know != KNOW_PRESENT)
+		return 0;
+	return reports_dirs(cl, br) ? (int64_t)count_replicas(cl, br, dir) : -1;
+}
+
+size_t unlisted_last_seen(const struct cluster *cl, const struct broker *br, const char *dir)
+{
+	return cluster_traits(cl)->hides_topics && br->disks ? count_replicas(cl, br, dir) : 0;
+}
+
+size_t unlisted_total(const struct cluster *cl)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		n += cl->brokers[i]->up ? unlisted_last_seen(cl, cl->brokers[i], NULL) : 0;
 	return n;
 }
 
@@ -60,7 +77,7 @@ size_t unlisted_moves(const struct cluster *cl, int32_t broker)
 	for (size_t i = 0; i < cl->reassigning.n; i++) {
 		const struct reassigning *move = &cl->reassigning.v[i];
 
-		n += is_unlisted(cl, move->topic) &&
+		n += topic_is_unlisted(cl, move->topic) &&
 			(broker == BROKER_NONE ||
 				ids_has(move->as.replicas.v, move->as.replicas.n, broker));
 	}

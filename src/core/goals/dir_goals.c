@@ -5,6 +5,7 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "context.h"
+#include "core/cluster/unlisted.h"
 #include "optimise.h"
 
 /* Moves are collected over all brokers, because a plan is only cheap to write in order. */
@@ -130,8 +131,7 @@ static void read_broker(struct dir_context *dc)
 
 		if (!log->is_future && !read_log(dc, log, has_future ? log + 1 : NULL))
 			n_left += log->dir == dc->drained &&
-				(cluster_lists_all_topics(dc->gc->cl) ||
-					cluster_topic_find(dc->gc->cl, log->topic));
+				!topic_is_unlisted(dc->gc->cl, log->topic);
 	}
 	if (n_left > 0)
 		plan_report(dc->gc->plan, NULL, SEVERITY_WARNING, "left-out",

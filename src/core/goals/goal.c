@@ -86,8 +86,8 @@ static void check_goal(struct goal_context *gc)
 		(gc->cl->n_topics == 0 && !fact_is_known(&gc->cl->topics_fact))) {
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "cluster-unknown",
 			"The list of brokers or of topics is unknown. Plan again when kafops can "
-			"read both%s.",
-			cluster_phrase(gc->cl, " from ZooKeeper", ""));
+			"read both from %s.",
+			cluster_traits(gc->cl)->origin);
 		return;
 	}
 	check_brokers(gc, &gc->goal->brokers);

@@ -164,7 +164,7 @@ static bool bytes_to_copy(const struct cluster *cl, const struct topic *tp, cons
 /* Entries of the request node may be moves that the topic doesn't show yet. What can't be read may be a move, too. */
 static bool may_move(const struct cluster *cl, const struct topic *tp)
 {
-	return topic_count(&tp->counts, PT_MOVING) > 0 || cl->zk.reassign.n > 0 || (!cluster_is_polled(cl) && !fact_is_known(&cl->zk.reassign_fact)) || !topic_moves_are_known(cl, tp);
+	return topic_count(&tp->counts, PT_MOVING) > 0 || cl->zk.reassign.n > 0 || znode_is_unread(cl, &cl->zk.reassign_fact) || !topic_moves_are_known(cl, tp);
 }
 
 static bool is_stuck(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t broker)

@@ -59,7 +59,8 @@ static void check_exists(struct report *rp, const struct entry_diff *df)
 		if (report_found(rp, KIND_UNKNOWN_TOPIC))
 			report_text(rp, BROKER_NONE, "no such topic", "Topic \"%s\" %s. %s",
 				df->entry->topic,
-				cluster_phrase(df->cl, "doesn't exist", "isn't listed"),
+				cluster_traits(df->cl)->hides_topics ? "isn't listed"
+								     : "doesn't exist",
 				topic_advice(rp, df));
 	} else if (tp && !df->pt && tp->node.know == KNOW_PRESENT) {
 		if (report_found(rp, KIND_UNKNOWN_PARTITION))

@@ -127,7 +127,7 @@ static void check_rate_shown(struct report *rp, const struct cluster *cl, const 
 static void check_rate(struct report *rp, const struct cluster *cl, const struct broker *br,
 	enum throttle_setting setting, struct ids *unread)
 {
-	if (cluster_is_polled(cl))
+	if (cluster_traits(cl)->polls_configs)
 		check_rate_shown(rp, cl, br, setting);
 	else if (hides_rate(cl, br, setting))
 		ids_push(unread, br->id);
@@ -205,12 +205,12 @@ static void check_lists(struct report *rp, const struct plan_check *ck, const st
 		report_text(rp, BROKER_NONE, NULL,
 			"Can't read the topic's config, so a run can't throttle its replicas. "
 			"%s. To copy at full speed, use --throttle none.",
-			cluster_phrase(ck->fa->cl,
-				arena_printf(rp->ar,
-					"Repair /config/topics/%s, or allow kafops to read it "
-					"(--zk-auth)",
-					tp->name),
-				arena_printf(rp->ar, "Cause: %s", why_text(tp->config_why))));
+			topic_config_is_broken(tp)
+				? arena_printf(rp->ar,
+					  "Repair /config/topics/%s, or allow kafops to read it "
+					  "(--zk-auth)",
+					  tp->name)
+				: arena_printf(rp->ar, "Cause: %s", why_text(tp->config_why)));
 	if (fails_on_a_target(ck, list_text(tp, THROTTLE_LEADER_LIST)))
 		report_list(rp, ck, tp, THROTTLE_LEADER_LIST);
 	if (followers && !throttle_list_parse(followers, &list))

@@ -152,33 +152,29 @@ static void report_unread(struct report *rp, const char *question, const char *n
 
 static void check_freshness(struct report *rp, const struct cluster *cl)
 {
+	const char *doubt = cluster_cache_doubt(cl);
+
 	if (cluster_is_stale(cl) && report_found(rp, KIND_STALE))
 		report_text(rp, BROKER_NONE, NULL,
 			"%s Check the plan again when the data is up to date.",
-			cluster_phrase(cl,
-				cluster_was_read(cl)
-					? "The data from ZooKeeper is stale."
-					: "kafops hasn't read the whole cluster from ZooKeeper.",
-				arena_printf(rp->ar, "The data is stale: %s.",
-					why_text(cluster_stale_reason(cl)))));
+			doubt ? arena_printf(rp->ar, "The data is stale: %s.", doubt)
+				: cluster_was_read(cl)
+				? "The data from ZooKeeper is stale."
+				: "kafops hasn't read the whole cluster from ZooKeeper.");
 }
 
-static void check_listed_moves(struct report *rp, const struct cluster *cl)
+static void check_unread(struct report *rp, const struct cluster *cl)
 {
-	if (!cluster_knows_requested_moves(cl) && report_found(rp, KIND_NOT_CHECKED))
+	if (!cluster_shows_moves(cl) && report_found(rp, KIND_NOT_CHECKED))
 		report_text(rp, BROKER_NONE, NULL,
 			"Not checked: whether partitions are moving. Cause: %s.",
 			cluster_moves_failure(cl) ? cluster_moves_failure(cl)
 						  : "the controller hasn't answered yet");
-}
-
-static void check_nodes(struct report *rp, const struct cluster *cl)
-{
-	if (!cluster_brokers_are_known(cl))
+	if (znode_is_unread(cl, &cl->broker_ids_fact))
 		report_unread(rp, "the brokers are up", "/brokers/ids");
-	if (!fact_is_known(&cl->zk.markers_fact))
+	if (znode_is_unread(cl, &cl->zk.markers_fact))
 		report_unread(rp, "topics are queued for deletion", "/admin/delete_topics");
-	if (!fact_is_known(&cl->zk.reassign_fact) && cl->reassigning_fact.know != KNOW_PRESENT)
+	if (znode_is_unread(cl, &cl->zk.reassign_fact) && cl->reassigning_fact.know != KNOW_PRESENT)
 		report_unread(rp, "partitions are moving", "/admin/reassign_partitions");
 }
 
@@ -204,10 +200,9 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 			"min.insync.replicas is unknown for %s%s. Not checked: whether the plan "
 			"leaves enough replicas.",
 			partitions_text(rp, n[MARK_NO_MIN_ISR]),
-			cluster_was_read(ck->fa->cl)
+			cluster_was_read(ck->fa->cl) || cluster_traits(ck->fa->cl)->polls_configs
 				? ""
-				: cluster_phrase(ck->fa->cl,
-					  ", because topic overrides are in ZooKeeper", ""));
+				: ", because topic overrides are in ZooKeeper");
 }
 
 static void check_fill(
@@ -346,10 +341,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_targets(rp, ck);
 	check_dir_moves(rp, ck);
 	check_freshness(rp, ck->fa->cl);
-	if (cluster_is_polled(ck->fa->cl))
-		check_listed_moves(rp, ck->fa->cl);
-	else
-		check_nodes(rp, ck->fa->cl);
+	check_unread(rp, ck->fa->cl);
 	check_known(rp, ck);
 	check_throttle_rules(rp, ck);
 	check_within(rp, ck);

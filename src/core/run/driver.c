@@ -308,10 +308,11 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	if (cluster_is_stale(fa->cl) || !cluster_brokers_are_known(fa->cl) ||
 		!fact_is_known(&fa->cl->topics_fact)) {
 		drive_block(dr,
-			drive_text(dr, "The data %s. kafops sends nothing until it is up to date.",
-				cluster_phrase(dr->cl, "from ZooKeeper is stale",
-					drive_text(dr, "is stale: %s",
-						why_text(cluster_stale_reason(dr->cl))))));
+			drive_text(dr,
+				"The data from %s is stale%s. kafops sends nothing until it is up "
+				"to date.",
+				cluster_traits(dr->cl)->origin,
+				drive_cause(dr, cluster_cache_doubt(dr->cl))));
 		if (dr->began_at.ms)
 			note_blocker(dr);
 		return NULL;

@@ -253,18 +253,20 @@ bool follow_is_unlisted(const struct driver *dr, const struct run_part *part)
 
 static const char *unread_text(struct driver *dr, const struct topic *tp)
 {
-	return cluster_phrase(dr->cl,
-		drive_text(dr, "Can't read topic %s from ZooKeeper.", tp->name),
-		drive_text(dr, "Can't tell which partitions are moving: %s.",
-			why_text(dr->cl->reassigning_why)));
+	if (cluster_shows_moves(dr->cl))
+		return drive_text(dr, "Can't read topic %s from %s.", tp->name,
+			cluster_traits(dr->cl)->origin);
+	return drive_text(dr, "Can't tell which partitions are moving: %s.",
+		why_text(dr->cl->reassigning_why));
 }
 
 static const char *deleted_text(const struct driver *dr, const struct topic *tp)
 {
-	return cluster_phrase(dr->cl, "The topic was deleted.",
-		tp ? "The topic was deleted and recreated. kafops leaves the new topic alone."
-		   : "Brokers no longer list the topic. It was deleted, or the login may not "
-		     "describe it.");
+	if (!cluster_traits(dr->cl)->hides_topics)
+		return "The topic was deleted.";
+	return tp ? "The topic was deleted and recreated. kafops leaves the new topic alone."
+		  : "Brokers no longer list the topic. It was deleted, or the login may not "
+		    "describe it.";
 }
 
 /* False: the partition has ended, or its facts are unknown. */

@@ -170,7 +170,7 @@ bool task_is_checked(const struct driver *dr, const struct task *task)
 	if (tp->is_replaced || !task_shows(dr, task, task->added_at, -LAG_MS))
 		return false;
 	/* gates_of_task needs min.insync.replicas. */
-	if (cluster_is_polled(dr->cl) && tp->config_fact.know == KNOW_UNKNOWN &&
+	if (cluster_traits(dr->cl)->polls_configs && tp->config_fact.know == KNOW_UNKNOWN &&
 		task->part->target.n_replicas < task->part->original.n_replicas)
 		return false;
 	return !identity_is_guessed(&tp->identity) ||

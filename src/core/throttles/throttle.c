@@ -36,12 +36,6 @@ static const char version_unknown[] = "a default rate has no effect before Kafka
 static const char topics_unlisted[] = "the broker may have replicas of topics that aren't listed, and these may use the rate";
 static const char lists_unknown[] = "the throttled replicas of a moving topic are unknown";
 
-static const char *moves_unknown(const struct cluster *cl)
-{
-	return cluster_phrase(cl, "some topics or /admin/reassign_partitions can't be read, so a move may be running",
-		"the controller hasn't listed its reassignments, so a move may be running");
-}
-
 const char *throttle_setting_name(enum throttle_setting setting)
 {
 	return names[setting];
@@ -303,7 +297,7 @@ static void serve_moves(const struct scan *sc, struct throttle *to, int32_t brok
 	enum throttle_setting list = to->setting == THROTTLE_LEADER_RATE ? THROTTLE_LEADER_LIST : THROTTLE_FOLLOWER_LIST;
 
 	if (!sc->is_whole)
-		set_doubt(to, moves_unknown(sc->cl));
+		set_doubt(to, cluster_traits(sc->cl)->moves_unread);
 	if (unlisted_moves(sc->cl, broker) > 0)
 		set_doubt(to, topics_unlisted);
 	for (size_t i = first_share(sc, broker); i < sc->n_shares && sc->shares[i].broker == broker; i++) {
@@ -348,7 +342,7 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 	const struct cluster *cl = sc->cl;
 
 	if (!cluster_brokers_are_known(cl))
-		set_doubt(to, moves_unknown(sc->cl));
+		set_doubt(to, cluster_traits(sc->cl)->moves_unread);
 	to->is_ignored = cluster_brokers_up(cl) > 0;
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
@@ -371,7 +365,7 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 static void serve_none(const struct scan *sc, struct throttle *to)
 {
 	if (!sc->is_whole || !cluster_brokers_are_known(sc->cl))
-		set_doubt(to, moves_unknown(sc->cl));
+		set_doubt(to, cluster_traits(sc->cl)->moves_unread);
 }
 
 /* br NULL: of <default> (`id` BROKER_NONE), or of a broker that isn't there. */
@@ -417,7 +411,7 @@ static void look_at_brokers(struct scan *sc)
 		bool is_there = bc == NULL || (br != NULL && br->id < bc->id);
 
 		/* Only ZooKeeper knows the rates of a broker that is down. */
-		if (!is_there || br->up || !cluster_is_polled(cl))
+		if (!is_there || br->up || !cluster_traits(cl)->polls_configs)
 			sc->out->n_unread += !fact_is_known(is_there ? &br->config_fact : &bc->fact);
 		if (is_there)
 			look_at_rates(sc, &br->config, br->id, br);
@@ -463,7 +457,7 @@ static void look_at_list(struct scan *sc, const struct topic *tp, enum throttle_
 		return;
 	}
 	if (tp->node.know != KNOW_PRESENT || !topic_moves_are_known(sc->cl, tp) || !cluster_knows_requested_moves(sc->cl))
-		set_doubt(to, moves_unknown(sc->cl));
+		set_doubt(to, cluster_traits(sc->cl)->moves_unread);
 	mt = moving_find(sc, tp->name);
 	for (size_t i = 0; mt != NULL && i < mt->n; i++)
 		if (is_served(sc, &sc->v[mt->first + i], setting))
@@ -578,7 +572,7 @@ struct throttles throttles_of(const struct cluster *cl)
 
 	gather_moves(&sc);
 	share_moves(&sc);
-	th.n_unread = (!cluster_is_polled(cl) && !fact_is_known(&cl->zk.config_brokers_fact)) + !fact_is_known(&cl->topics_fact);
+	th.n_unread = znode_is_unread(cl, &cl->zk.config_brokers_fact) + !fact_is_known(&cl->topics_fact);
 	look_at_brokers(&sc);
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		th.n_unread += !fact_is_known(&cl->topics[i]->config_fact);

@@ -481,6 +481,11 @@ const char *trace_zookeeper(const struct trace *tr)
 	return tr->zookeeper;
 }
 
+enum cluster_mode trace_mode(const struct trace *tr)
+{
+	return *tr->zookeeper ? MODE_ZOOKEEPER : MODE_BROKERS;
+}
+
 wall_ms trace_started_at(const struct trace *tr)
 {
 	return tr->started_at;

@@ -207,7 +207,7 @@ static void head_disks(struct view *view, const struct broker *br)
 
 	if (br->disks) {
 		size_t offline = disks_offline(br->disks);
-		size_t unlisted = broker_unlisted(view->cl, br, NULL);
+		size_t unlisted = unlisted_last_seen(view->cl, br, NULL);
 
 		view_line(view, offline > 0 ? CELL_WRONG : plain, "%s in %s",
 			units_bytes(text, disks_size(br->disks)),
@@ -240,7 +240,8 @@ static void head_settings(struct view *view, const struct broker *br)
 			&sb, "%s%s %s", i ? "  " : "", br->config.v[i].key, br->config.v[i].value);
 	if (sb.len > 0)
 		view_line(view, CELL_NORMAL, "overrides %s", sb.s);
-	else if (cluster_is_polled(view->cl) && br->up && br->config_fact.know == KNOW_UNREADABLE)
+	else if (cluster_traits(view->cl)->polls_configs && br->up &&
+		br->config_fact.know == KNOW_UNREADABLE)
 		view_line(view, CELL_DIM, "overrides unknown: %s", why_text(br->config_why));
 	strbuf_fini(&sb);
 }
@@ -252,9 +253,9 @@ static void describe(struct view *view)
 	const char *replicas;
 
 	view_empty(view, "No topic %shas a replica on broker %d.",
-		cluster_is_polled(view->cl) ? "that the brokers list "
-			: is_whole          ? ""
-					    : "read so far ",
+		cluster_traits(view->cl)->hides_topics ? "that the brokers list "
+			: is_whole                     ? ""
+						       : "read so far ",
 		id_of(view));
 	if (!br) {
 		view_title(view, "broker %d   not registered, and no topic has a replica on it",

@@ -17,8 +17,7 @@ enum { FULL = 900 /* thousandths of a volume */, BAR_COLUMNS = 10 };
 struct dir_totals {
 	size_t *ends;                /* by broker: the index after its last row */
 	size_t n_brokers, n_unknown; /* brokers */
-	size_t n_dirs, n_offline, n_errors, n_orphans, n_unlisted;
-	uint32_t *unlisted; /* by row: replicas whose topic Metadata omits */
+	size_t n_dirs, n_offline, n_errors, n_orphans;
 	bool has_volumes;   /* Kafka reports them since 3.3 */
 };
 
@@ -130,22 +129,21 @@ static struct value get_future(const struct item *it)
 	return value_styled(CELL_BUSY, value_of(VALUE_COUNT, it->dir->n_future));
 }
 
-static uint32_t unlisted_in(const struct item *it)
+static size_t unlisted_in(const struct item *it)
 {
-	return it->view ? ((const struct dir_totals *)it->view->state)->unlisted[it->at] : 0;
+	return it->view && it->dir ? unlisted_last_seen(it->cl, it->br, it->dir->path) : 0;
 }
 
 static struct value get_unlisted(const struct item *it)
 {
-	return value_if(is_read(it), VALUE_COUNT, unlisted_in(it));
+	return value_if(is_read(it), VALUE_COUNT, (int64_t)unlisted_in(it));
 }
 
 /* In batch, `extra` points to a bool: the assignments of all topics in the log dir are known. */
 static struct value get_orphans(const struct item *it)
 {
-	if (!is_read(it) || (it->extra && !*(const bool *)it->extra))
-		return value_unknown();
-	if (cluster_is_polled(it->cl) && it->cl->reassigning_fact.know != KNOW_PRESENT)
+	if (!is_read(it) || (it->extra && !*(const bool *)it->extra) ||
+		!cluster_shows_moves(it->cl))
 		return value_unknown();
 	return value_styled(
 		CELL_WRONG, value_so_far(unlisted_in(it) == 0, VALUE_COUNT, it->dir->n_orphans));
@@ -177,7 +175,7 @@ static struct value get_why(const struct item *it)
 	char when[UNITS_TEXT_MAX];
 
 	/* The head has a refusal once. */
-	if (why && str_same(why, polled_refusal(it->cl, POLL_DISKS)))
+	if (why && str_same(why, poll_refusal(it->cl, POLL_DISKS)))
 		why = it->dir ? item_printf(it, "as of %s",
 					units_moment(when, it->br->disks_seen, it->now))
 			      : NULL;
@@ -187,7 +185,7 @@ static struct value get_why(const struct item *it)
 	else if (!why && it->dir && it->dir->error && !disk_dir_is_offline(it->dir))
 		why = item_printf(it, "Kafka error %d", it->dir->error);
 	else if (!why && unlisted_in(it) > 0)
-		why = item_printf(it, "%u not listed", unlisted_in(it));
+		why = item_printf(it, "%zu not listed", unlisted_in(it));
 	return why ? value_text(why) : value_ranked(RANK_LAST, CELL_NORMAL, "");
 }
 
@@ -247,11 +245,6 @@ static size_t count(struct view *view)
 		}
 		all->ends[i] = all->n_dirs + all->n_unknown;
 	}
-	all->unlisted = arena_alloc(
-		view->kept, (all->n_dirs + all->n_unknown + 1) * sizeof(*all->unlisted));
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		all->n_unlisted += broker_unlisted(
-			cl, cl->brokers[i], &all->unlisted[i > 0 ? all->ends[i - 1] : 0]);
 	return all->n_dirs + all->n_unknown;
 }
 
@@ -326,6 +319,7 @@ static void describe(struct view *view)
 {
 	const struct dir_totals *all = view->state;
 	const char *dirs = view_counted(view, all->n_dirs, "log dir");
+	size_t n_unlisted = unlisted_total(view->cl);
 
 	/* The numbers of known log dirs matter more. Enter shows the whole reason. */
 	if (all->n_dirs > 0)
@@ -342,8 +336,8 @@ static void describe(struct view *view)
 	title_old(view);
 	if (all->n_orphans > 0)
 		view_title(view, "; %s", view_counted(view, all->n_orphans, "orphan"));
-	if (all->n_unlisted > 0) {
-		view_title(view, "; %s not listed", view_counted(view, all->n_unlisted, "replica"));
+	if (n_unlisted > 0) {
+		view_title(view, "; %s not listed", view_counted(view, n_unlisted, "replica"));
 		view_legend(view, unlisted_legend);
 	}
 	polled_explain(view, POLL_DISKS, "Log dirs");

@@ -51,6 +51,13 @@ static struct value get_size(const struct item *it)
 	return value_if(replica(it)->size_bytes >= 0, VALUE_BYTES, replica(it)->size_bytes);
 }
 
+static struct value is_unlisted(const struct item *it)
+{
+	return value_of(VALUE_BOOL,
+		cluster_traits(it->cl)->hides_topics &&
+			topic_is_unlisted(it->cl, replica(it)->topic));
+}
+
 static struct value get_role(const struct item *it)
 {
 	const struct disk_replica *dr = replica(it);
@@ -73,19 +80,14 @@ static struct value get_role(const struct item *it)
 	if (!is_assigned &&
 		((tp && tp->deleting) || (!pt && strset_has(&it->cl->zk.markers, dr->topic))))
 		return value_ranked(6, CELL_BUSY, "deleting");
-	if (topic_is_unlisted(it->cl, dr->topic))
+	if (is_unlisted(it).n)
 		return value_ranked(0, CELL_NORMAL, "not listed");
 	return value_if(it->form == FORM_ORDER, VALUE_NUMBER, 7);
 }
 
 static size_t role_width(const struct item *it)
 {
-	return cluster_is_polled(it->cl) ? strlen("not listed") : 0;
-}
-
-static struct value is_unlisted(const struct item *it)
-{
-	return value_of(VALUE_BOOL, topic_is_unlisted(it->cl, replica(it)->topic));
+	return cluster_traits(it->cl)->hides_topics ? strlen("not listed") : 0;
 }
 
 static struct value is_deleting(const struct item *it)
@@ -251,8 +253,7 @@ static void style(const struct item *it, struct row *row)
 /* "1.8 TiB in 431 replicas, 2 future, 1 orphan; the disk is 91% full, 180 GiB of 2.0 TiB free" */
 static void head_content(struct view *view, const struct broker *br, const struct disk_dir *dir)
 {
-	uint32_t *by_dir = arena_alloc(view->page.text, br->disks->n_dirs * sizeof(*by_dir));
-	const uint32_t *unlisted = &by_dir[dir - br->disks->dirs];
+	size_t unlisted = unlisted_last_seen(view->cl, br, dir->path);
 	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
 
 	view_line(view, CELL_NORMAL, "%s", "");
@@ -265,8 +266,8 @@ static void head_content(struct view *view, const struct broker *br, const struc
 		view_append(view, ", %s future", view_count(view, dir->n_future));
 	if (dir->n_orphans > 0)
 		view_append(view, ", %s", view_counted(view, dir->n_orphans, "orphan"));
-	if (broker_unlisted(view->cl, br, by_dir) > 0 && *unlisted > 0) {
-		view_append(view, ", %s not listed", view_count(view, *unlisted));
+	if (unlisted > 0) {
+		view_append(view, ", %s not listed", view_count(view, unlisted));
 		view_legend(view, unlisted_legend);
 	}
 	if (disk_dir_used(dir) >= 0)

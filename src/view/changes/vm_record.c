@@ -135,7 +135,7 @@ static const char *now_of(const struct view *vm, const struct record *re, const 
 	if (re->cluster_id == NULL || cl->cluster_id == NULL || strcmp(re->cluster_id, cl->cluster_id) != 0 || cluster_is_stale(cl) || !record_ops(re)->deletes_topics)
 		return NULL;
 	tp = cluster_topic_find(cl, it->topic);
-	if (cluster_is_polled(cl))
+	if (!cluster_traits(cl)->has_markers)
 		return now_by_brokers(vm, requested_by(vm, re, it), tp);
 	if (tp == NULL)
 		return "now: the topic no longer exists";
@@ -150,7 +150,7 @@ static const char *gone_of(const struct view *vm, const struct record *re, const
 	const struct cluster *cl = vm->cl;
 	const struct topic *tp;
 
-	if (cluster_is_polled(cl))
+	if (!cluster_traits(cl)->has_markers)
 		return now_of(vm, re, it);
 	if (now_of(vm, re, it) == NULL || !cluster_lists_all_topics(cl))
 		return NULL;

@@ -417,7 +417,7 @@ static void title(struct view *view)
 	strbuf_init(&states);
 	deletion_put_counts(&states, ": ", view->world->deletions);
 	view_title(view, "%s %s%s", view_counted(view, queued, "topic"),
-		cluster_is_polled(view->cl) ? "queued by kafops" : "queued", states.s);
+		cluster_traits(view->cl)->hides_queues ? "queued by kafops" : "queued", states.s);
 	strbuf_fini(&states);
 	if (replicas > 0)
 		view_title(view, "; %s of %s replicas left", view_count(view, replicas - done),
@@ -438,7 +438,7 @@ static void describe(struct view *view)
 	enum know queue = cluster_deletion_queue(view->cl, &why);
 
 	title(view);
-	if (cluster_is_polled(view->cl)) {
+	if (cluster_traits(view->cl)->hides_queues) {
 		view_line(view, CELL_DIM,
 			"Only deletions that kafops requested on this host. Others need "
 			"ZooKeeper.");

@@ -404,8 +404,8 @@ static void describe(struct view *view)
 		view_line(view, CELL_DEGRADED, "%s", gap);
 	describe_leftovers(view);
 	if (view->is_partial)
-		view_empty(view, "No move found so far. kafops hasn't read all topics%s.",
-			cluster_phrase(view->cl, " from ZooKeeper", ""));
+		view_empty(view, "No move found so far. kafops hasn't read all topics from %s.",
+			cluster_traits(view->cl)->origin);
 	else if (gap)
 		view_empty(view, "No move is known.");
 	else

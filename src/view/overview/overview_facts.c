@@ -291,6 +291,6 @@ void overview_put_kind(struct strbuf *sb, enum problem_kind kind, size_t n)
 bool overview_is_whole(const struct cluster *cl, unsigned flag)
 {
 	if (flag == PT_MOVING) /* the assignments alone decide */
-		return cluster_assignments_are_whole(cl) && (cl->mode == MODE_ZOOKEEPER || cl->reassigning_fact.know == KNOW_PRESENT);
+		return cluster_assignments_are_whole(cl) && cluster_shows_moves(cl);
 	return !health_count_is_open(&cl->totals, flag) && cluster_counts_are_whole(cl);
 }

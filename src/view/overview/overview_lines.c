@@ -5,13 +5,13 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/health.h"
+#include "core/cluster/polls.h"
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
 #include "view/moves/move_text.h"
 #include "view/text/broker_facts.h"
 #include "view/deletions/deletion_text.h"
 #include "view/text/disk_text.h"
-#include "view/polled/polled_text.h"
 #include "view/overview/overview_facts.h"
 #include "view/list/table.h"
 #include "view/text/topic_facts.h"
@@ -148,8 +148,8 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 		break;
 	}
 	li->count = arena_printf(lo->text, "%d", cl->controller.broker);
-	if (cluster_is_polled(cl)) {
-		li->text = "elections unknown without ZooKeeper";
+	if (!cluster_traits(cl)->knows_times) {
+		li->text = arena_printf(lo->text, "elections unknown %s", cluster_traits(cl)->gap);
 		li->text_style = CELL_DIM;
 	} else {
 		zktext_put_elections(sb, cl, lo->now);
@@ -192,12 +192,7 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 static void line_zookeeper(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	li->is_live = true;
-	if (cluster_is_polled(lo->cl)) {
-		li->text = "not used: kafops polls the brokers";
-		li->text_style = CELL_DIM;
-	} else {
-		li->text_style = (uint8_t)zktext_put_session(sb, lo->cl, SINCE_COLUMNS);
-	}
+	li->text_style = (uint8_t)zktext_put_session(sb, lo->cl, SINCE_COLUMNS);
 }
 
 /* ---- partitions ------------------------------------------------------------------------ */
@@ -226,6 +221,13 @@ static void put_partitions(struct strbuf *sb, const struct overview_look *lo, co
 	topic_put_partitions(sb, tp, flag);
 }
 
+static const char *config_refusal(const struct cluster *cl)
+{
+	const char *why = poll_refusal(cl, POLL_TOPIC_CONFIGS);
+
+	return why ? why : poll_refusal(cl, POLL_SETTINGS);
+}
+
 /* The count of a verdict; false when there is nothing more to say of it. What keeps it open is said where it is zero so far. */
 static bool set_verdict(const struct overview_look *lo, struct overview_line *li, unsigned flag, enum cell_style style, struct strbuf *sb)
 {
@@ -235,8 +237,8 @@ static bool set_verdict(const struct overview_look *lo, struct overview_line *li
 	set_count(lo, li, n, overview_is_whole(lo->cl, flag), style);
 	if (n > 0)
 		return true;
-	if (flag == PT_UNDER_MIN && doubts > 0 && polled_config_refusal(lo->cl))
-		strbuf_put(sb, polled_config_refusal(lo->cl));
+	if (flag == PT_UNDER_MIN && doubts > 0 && config_refusal(lo->cl))
+		strbuf_put(sb, config_refusal(lo->cl));
 	else if (flag == PT_UNDER_MIN && doubts > 0)
 		strbuf_printf(sb, "min.insync.replicas is unknown for %s partition%s", units_count(text, doubts), doubts == 1 ? "" : "s");
 	return false;
@@ -356,7 +358,7 @@ static void line_deletions(const struct overview_look *lo, struct overview_line 
 	const struct cluster *cl = lo->cl;
 	size_t n = cl->zk.markers.n;
 
-	if (cluster_is_polled(cl)) {
+	if (cluster_traits(cl)->hides_queues) {
 		line_followed_deletions(lo, li, sb);
 		return;
 	}
@@ -398,8 +400,8 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 		strbuf_printf(sb, "%s%zu in /admin/reassign_partitions", sb->len ? ", " : "", cl->zk.reassign.n);
 	if (sb->len > 0)
 		li->text_style = CELL_BUSY;
-	else if (polled_refusal(cl, POLL_REASSIGNING))
-		set_unknown(li, polled_refusal(cl, POLL_REASSIGNING));
+	else if (poll_refusal(cl, POLL_REASSIGNING))
+		set_unknown(li, poll_refusal(cl, POLL_REASSIGNING));
 }
 
 static void line_throttles(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -413,12 +415,11 @@ static void line_throttles(const struct overview_look *lo, struct overview_line 
 	} else if (ot->n_unused > 0) {
 		strbuf_printf(sb, "%zu not used by a move, may be set on purpose", ot->n_unused);
 	}
-	if (ot->n_unread > 0 && polled_config_refusal(lo->cl))
-		strbuf_printf(sb, "%s%s", sb->len ? "; " : "", polled_config_refusal(lo->cl));
-	else if (ot->n_unread > 0 && cluster_is_polled(lo->cl))
-		strbuf_printf(sb, "%s%zu config%s unknown", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s");
+	if (ot->n_unread > 0 && config_refusal(lo->cl))
+		strbuf_printf(sb, "%s%s", sb->len ? "; " : "", config_refusal(lo->cl));
 	else if (ot->n_unread > 0 && cluster_was_read(lo->cl))
-		strbuf_printf(sb, "%s%zu config%s can't be read", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s");
+		strbuf_printf(sb, "%s%zu config%s %s", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s",
+			cluster_traits(lo->cl)->polls_configs ? "unknown" : "can't be read");
 }
 
 /* "broker 2 …/broker-2/d1": dirs of a broker differ at their ends. */
@@ -492,9 +493,9 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 {
 	size_t n = lo->problems ? problems_count(lo->problems) : 0;
 
-	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl) && !cluster_is_polled(lo->cl), CELL_DEGRADED);
-	if (n == 0 && cluster_is_polled(lo->cl))
-		li->text = "most checks need ZooKeeper";
+	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl) && !cluster_traits(lo->cl)->unchecked, CELL_DEGRADED);
+	if (n == 0 && cluster_traits(lo->cl)->unchecked)
+		li->text = cluster_traits(lo->cl)->unchecked;
 	if (n == 0)
 		return;
 	put_kinds(sb, lo);

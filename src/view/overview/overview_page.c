@@ -134,7 +134,7 @@ static size_t count(struct view *view)
 	ov->dirs = overview_dirs(view->cl);
 	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
 		view->world->problems, view->world->deletions, view->now, view->page.width,
-		view->kept, view->world->moves, view->world->runs, cluster_unlisted(view->cl) };
+		view->kept, view->world->moves, view->world->runs, unlisted_total(view->cl) };
 	ov->lines = arena_alloc(view->kept, (OVERVIEW_LINES_MAX + n_problems) * sizeof(*ov->lines));
 	n = overview_lines(&ov->look, ov->lines);
 	for (size_t i = 0; i < n_problems; i++)

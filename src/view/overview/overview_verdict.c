@@ -6,7 +6,6 @@
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
 #include "view/overview/overview_facts.h"
-#include "view/polled/polled_text.h"
 #include "overview_lines.h"
 
 static void put_piece(struct strbuf *sb, const char *text)
@@ -179,7 +178,7 @@ static enum overview_verdict judge(const struct overview_look *lo, struct strbuf
 	} else {
 		put_missing(sb, cl);
 		ve = sb->len > 0 ? OVERVIEW_UNKNOWN : OVERVIEW_HEALTHY;
-		if (ve == OVERVIEW_HEALTHY && cluster_is_polled(cl))
+		if (ve == OVERVIEW_HEALTHY && cluster_traits(cl)->hides_topics)
 			put_limits(sb, lo);
 		else if (ve == OVERVIEW_HEALTHY)
 			put_not_queried(sb, cl);

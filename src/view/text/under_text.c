@@ -166,8 +166,7 @@ void under_put_advice(struct strbuf *sb, const struct cluster *cl, const struct 
 			"Repair the disk first, then restart the broker. A restart alone doesn't help.");
 		break;
 	case UNDER_SILENT:
-		strbuf_put(sb, cl->mode == MODE_ZOOKEEPER ? "Check the broker on its host: it is registered in ZooKeeper, but doesn't answer kafops." :
-			"Check the broker on its host: the other brokers list it as up, but it doesn't answer kafops.");
+		strbuf_printf(sb, "Check the broker on its host: it is registered in %s, but doesn't answer kafops.", cluster_traits(cl)->origin);
 		break;
 	case UNDER_THROTTLED:
 		put_throttle_advice(sb, cl, tp, v, n);

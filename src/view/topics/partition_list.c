@@ -95,7 +95,8 @@ static struct value state_number(const struct item *it, int32_t n)
 	if (it->pt->state.know != KNOW_PRESENT)
 		return value_none(it->pt->state.know == KNOW_ABSENT);
 	return value_if(
-		n >= 0 || !(item_is_batch(it) || cluster_is_polled(it->cl)), VALUE_NUMBER, n);
+		n >= 0 || (!item_is_batch(it) && cluster_traits(it->cl)->knows_registrations),
+		VALUE_NUMBER, n);
 }
 
 static struct value get_leader_epoch(const struct item *it)
@@ -110,7 +111,7 @@ static struct value get_controller_epoch(const struct item *it)
 
 static struct value get_changed(const struct item *it)
 {
-	if (it->form == FORM_ORDER || cluster_is_polled(it->cl))
+	if (it->form == FORM_ORDER || !cluster_traits(it->cl)->knows_times)
 		return value_time(VALUE_AGE, it->pt->changed);
 	return it->pt->changed.ms ? value_time(VALUE_TIME, it->pt->changed) : state_number(it, 0);
 }
@@ -257,9 +258,9 @@ static const struct field fields[] = {
 	{ get_leader_epoch, "EPOCH", "leader_epoch", FIELD_AMOUNT, .min = 6, .need = 5,
 		.json = "leader_epoch" },
 	{ get_controller_epoch, "CTRL EPOCH", "controller_epoch", FIELD_AMOUNT, .min = 10,
-		.need = 7, .has_data = view_has_zookeeper },
+		.need = 7, .has_data = view_has_registrations },
 	{ get_changed, "CHANGED", "changed", FIELD_RIGHT, .min = 10, .need = 6,
-		.has_data = view_has_zookeeper },
+		.has_data = view_has_times },
 	{ topic_get_name, .json = "topic" },
 	{ topic_get_source, .json = "from" },
 	{ get_adding, .json = "adding_replicas" },
@@ -349,7 +350,7 @@ static void describe_missing(struct view *view, wall_ms deleted)
 	char when[UNITS_TEXT_MAX];
 
 	view_title_style(view, CELL_WRONG);
-	if (cluster_is_polled(view->cl) && cluster_was_read(view->cl)) {
+	if (cluster_traits(view->cl)->hides_topics && cluster_was_read(view->cl)) {
 		view_title(view, "not listed");
 		if (deleted.ms)
 			view_title(view, " since %s", units_moment(when, deleted, view->now));

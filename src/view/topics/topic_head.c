@@ -241,10 +241,9 @@ static void head_identity(struct view *view, const struct topic *tp, struct strb
 
 	if (tp->node.know != KNOW_PRESENT)
 		return;
-	if (cluster_is_polled(view->cl))
-		strbuf_printf(sb, "topic id %s, times unknown without ZooKeeper", tp->topic_id ? tp->topic_id : "not reported");
-	else
-		strbuf_printf(sb, "topic id %s", tp->topic_id ? tp->topic_id : "-");
+	strbuf_printf(sb, "topic id %s", tp->topic_id ? tp->topic_id : identity_is_guessed(&tp->identity) ? "not reported" : "-");
+	if (!view_has_times(view))
+		strbuf_printf(sb, ", times unknown %s", cluster_traits(view->cl)->gap);
 	if (tp->created.ms)
 		strbuf_printf(sb, ", created %s ago", units_dur(text, view->now.ms - tp->created.ms));
 	if (tp->last_change.ms)

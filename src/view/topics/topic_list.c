@@ -148,7 +148,7 @@ static struct value get_id(const struct item *it)
 	uint64_t rank = 0;
 
 	if (!s)
-		return value_none(topic_is_read(it->tp) && !cluster_is_polled(it->cl));
+		return value_none(topic_is_read(it->tp) && !identity_is_guessed(&it->tp->identity));
 	for (size_t i = 0; i < sizeof(rank); i++, s += *s != '\0')
 		rank = rank << 8 | (unsigned char)*s;
 	return value_ranked((int64_t)(rank >> 1), CELL_NORMAL, it->tp->topic_id);
@@ -189,15 +189,15 @@ static const struct field fields[] = {
 	{ get_flagged, "OFFL", "offline", FIELD_AMOUNT, PT_OFFLINE, .min = 4, .fit = 16, .need = 1,
 		.width = flagged_width, .json = "offline" },
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .need = 5, .json = "size_bytes" },
-	{ get_created, "AGE", "age", FIELD_AMOUNT, .min = 4, .need = 6,
-		.has_data = view_has_zookeeper, .json = "created_at" },
+	{ get_created, "AGE", "age", FIELD_AMOUNT, .min = 4, .need = 6, .has_data = view_has_times,
+		.json = "created_at" },
 	{ get_worst_isr, "WORST ISR", "worst_isr", FIELD_RIGHT, .min = 9, .need = 7 },
 	{ get_leaders, "LEADERS", "leaders", FIELD_RIGHT, .min = 11, .need = 8 },
 	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT, .min = 5, .need = 9,
 		.json = "overrides" },
 	{ get_id, "TOPIC ID", "topic_id", .min = 22, .need = 10, .json = "topic_id" },
 	{ get_changed, "CHANGED", "changed", FIELD_RIGHT, .min = 7, .need = 11,
-		.has_data = view_has_zookeeper },
+		.has_data = view_has_times },
 	{ get_flagged, .arg = PT_UNDER_MIN, .json = "under_min_isr" },
 	{ get_flagged, .arg = PT_AT_MIN, .json = "at_min_isr" },
 	{ get_flagged, .arg = PT_NOT_PREFERRED, .json = "not_preferred" },
@@ -221,7 +221,7 @@ static void style(const struct item *it, struct row *row)
 		row->mark = '*';
 	if (topic_is_old(it->cl, it->tp))
 		row_set_old(row);
-	else if (!cluster_is_polled(it->cl) && topic_is_from_brokers(it->tp, NULL))
+	else if (topic_is_provisional(it->cl, it->tp))
 		row->style = CELL_DIM;
 }
 
@@ -318,7 +318,7 @@ static void describe(struct view *view)
 			"/brokers/topics doesn't exist: this is not the root of a Kafka cluster.");
 	else if (cl->topics_fact.know == KNOW_UNKNOWN)
 		view_empty(view, "The list of topics hasn't been read yet.");
-	else if (cluster_is_polled(cl))
+	else if (cluster_traits(cl)->hides_topics)
 		view_empty(view,
 			"The brokers list no topics. They list only topics on which this login has "
 			"the right DESCRIBE.");

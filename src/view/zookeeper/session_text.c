@@ -5,6 +5,7 @@
 
 #include "base/err.h"
 #include "core/settings/zkconnect.h"
+#include "view/polled/polled_text.h"
 
 /* A probe goes out every 2 s, so silence means that two have had no answer. */
 enum { SILENT_MS = 5000, OTHER_CLUSTER_MS = 600000, HOUR_MS = 3600000 };
@@ -24,6 +25,8 @@ enum cell_style zktext_state(const struct cluster *cl, mono_ms now, char out[SES
 	bool is_silent = zk->conn.last_answer.ms && quiet >= SILENT_MS;
 	size_t size = SESSION_WORD_MAX;
 
+	if (cluster_is_polled(cl))
+		return polled_state(cl, now, out, size);
 	if (zk->conn.state != CONN_UP && !zk->loaded_once)
 		str_printf(out, size, zk->conn.state == CONN_CLOSED ? "closed" : "connecting");
 	else if (zk->conn.state != CONN_UP)
@@ -146,6 +149,10 @@ enum cell_style zktext_put_session(struct strbuf *sb, const struct cluster *cl, 
 	bool is_up = co->state == CONN_UP;
 	char text[UNITS_TEXT_MAX];
 
+	if (cluster_is_polled(cl)) {
+		strbuf_put(sb, "not used: kafops polls the brokers");
+		return CELL_DIM;
+	}
 	strbuf_printf(sb, "%-*s%s", columns, is_up ? "connected" : "no session",
 		co->server[0] ? co->server : "not tried to connect yet");
 	if (is_up && co->latency >= 0)

@@ -69,8 +69,7 @@ static struct remainder in_dir(
 	for (size_t i = 0; !left.is_unknown && i < br->disks->n_replicas; i++) {
 		const struct disk_replica *log = &br->disks->replicas[i];
 
-		if (&br->disks->dirs[log->dir] == dir &&
-			(cluster_lists_all_topics(cl) || cluster_topic_find(cl, log->topic)))
+		if (&br->disks->dirs[log->dir] == dir && !topic_is_unlisted(cl, log->topic))
 			count(&left, run, cluster_topic_find(cl, log->topic),
 				(struct replica_name){ log->topic, log->partition, id });
 	}

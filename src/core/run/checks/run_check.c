@@ -18,13 +18,12 @@ static bool is_before_2_4(const struct broker *br)
 
 void part_check_cluster(struct plan *out, const struct cluster *cl)
 {
-	if (cluster_is_stale(cl) || !cluster_brokers_are_known(cl))
-		plan_report(out, NULL, SEVERITY_ERROR, cluster_phrase(cl, "no-zookeeper", "stale"),
-			"%s",
-			cluster_phrase(cl,
-				"kafops follows moves and throttles in ZooKeeper, and has no "
-				"current data from it. Check the connection to ZooKeeper.",
-				why_text(cluster_stale_advice(cl))));
+	if (cluster_cache_doubt(cl))
+		plan_report(out, NULL, SEVERITY_ERROR, "stale", "%s", cluster_stale_advice(cl));
+	else if (cluster_is_stale(cl) || !cluster_brokers_are_known(cl))
+		plan_report(out, NULL, SEVERITY_ERROR, "no-zookeeper",
+			"kafops follows moves and throttles in ZooKeeper, and has no "
+			"current data from it. Check the connection to ZooKeeper.");
 	else if (cluster_moves_failure(cl))
 		plan_report(out, NULL, SEVERITY_ERROR, "moves-unknown",
 			"Can't tell which partitions are moving: %s.", cluster_moves_failure(cl));

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The traits of each mode. A new mode needs a row. */
+#include "core/cluster/cluster.h"
+
+static const struct traits by_mode[] = {
+	[MODE_ZOOKEEPER] = { .has_markers = true,
+		.knows_times = true,
+		.knows_registrations = true,
+		.origin = "ZooKeeper",
+		.moves_unread = "some topics or /admin/reassign_partitions can't be read, so a "
+				"move may be running",
+		.id_advice = "Check that kafops can read /cluster/id in ZooKeeper",
+		.timeout_advice = ", or leave the brokers out with --from zookeeper" },
+	[MODE_BROKERS] = { .hides_topics = true,
+		.hides_queues = true,
+		.polls_configs = true,
+		.origin = "Kafka",
+		.gap = "without ZooKeeper",
+		.unchecked = "most checks need ZooKeeper",
+		.znode_refusal = "it needs --zookeeper",
+		.moves_unread =
+			"the controller hasn't listed its reassignments, so a move may be running",
+		.id_advice = "Check that a broker answers",
+		.timeout_advice = "" },
+};
+
+const struct traits *cluster_traits(const struct cluster *cl)
+{
+	return &by_mode[cl->mode];
+}
