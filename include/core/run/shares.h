@@ -18,11 +18,13 @@ struct shares {
 		size_t leader, target;
 		int64_t writes; /* of producers to the partition; -1: unknown */
 		int64_t fetch;  /* bytes that arrive at once, however low the rate */
+		bool may_end_unseen;
 	} * copies;
 	size_t n, cap;
 	struct broker_share {
 		int64_t rate; /* to set on the broker; 0: it receives no copy */
 		size_t n_in, n_out;
+		size_t n_in_seen; /* copies whose end changes the rates at once */
 		double writes_in, writes_out, fetch_in, fetch_out;
 		double demand; /* what it would send, if each target had the rate 1 */
 	} * brokers;

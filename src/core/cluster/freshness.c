@@ -120,6 +120,8 @@ mono_ms partition_as_of(const struct cluster *cl, const struct partition *pt, mo
 {
 	if (cl->mode == MODE_ZOOKEEPER)
 		return now;
+	if (pt->held_since.ms) /* the replicas are older than the state */
+		return (mono_ms){ 0 };
 	mono_ms cached = { fact_as_of(cl, &pt->state, now).ms - CACHE_LAG_MS };
 
 	return cached.ms < cl->reassigning_asked.ms ? cached : cl->reassigning_asked;

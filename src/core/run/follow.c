@@ -244,11 +244,19 @@ static bool is_on_all(const struct cluster *cl, const struct plan_entry *entry)
 	return n_found > 0;
 }
 
+/* Otherwise a log on the target is an orphan, for example of a cancelled move. */
+static bool may_have_moved(const struct run_part *part)
+{
+	return part->state != PART_WAITING &&
+		(part->state < PART_DONE || part->sent_at.ms || part->has_arrived);
+}
+
 bool follow_is_unlisted(const struct driver *dr, const struct run_part *part)
 {
 	return unlisted_topic_remains(dr->cl, part->target.topic) &&
 		(cluster_listed_move(dr->cl, part->target.topic, part->target.partition) ||
-			is_on_all(dr->cl, &part->original) || is_on_all(dr->cl, &part->target));
+			is_on_all(dr->cl, &part->original) ||
+			(may_have_moved(part) && is_on_all(dr->cl, &part->target)));
 }
 
 static const char *unread_text(struct driver *dr, const struct topic *tp)

@@ -162,12 +162,13 @@ static void add_partition(struct driver *dr, struct command *cm, struct task *ta
 	}
 }
 
-/* The facts are from the partition's turn. A leader that reports no marks only delays it. */
+/* The facts are recent, and from the partition's turn. A leader without marks only delays it. */
 bool task_is_checked(const struct driver *dr, const struct task *task)
 {
 	const struct topic *tp = task->tp;
 
-	if (tp->is_replaced || !task_shows(dr, task, task->added_at, -LAG_MS))
+	if (tp->is_replaced || !task_shows(dr, task, task->added_at, -LAG_MS) ||
+		!task_shows(dr, task, dr->now, -SETTLE_MS))
 		return false;
 	/* gates_of_task needs min.insync.replicas. */
 	if (cluster_traits(dr->cl)->polls_configs && tp->config_fact.know == KNOW_UNKNOWN &&

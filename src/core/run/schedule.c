@@ -88,10 +88,21 @@ static int64_t writes_of(const struct driver *dr, const struct task *task)
 	return writes;
 }
 
+/* The last copy of a partition ends the move. The others only change the ISR. */
+static bool copies_may_end_unseen(const struct driver *dr, const struct task *task)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < task->part->target.n_replicas; i++)
+		n += task_copies_to(task, task->part->target.replicas[i]);
+	return n > 1 && cluster_isr_delay(dr->cl) > 0;
+}
+
 /* Copies without a known leader share the index after the last broker. */
 static void add_shares(const struct driver *dr, struct shares *sh, const struct task *task)
 {
 	const struct cluster *cl = dr->cl;
+	bool may_end_unseen = copies_may_end_unseen(dr, task);
 
 	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
 		int32_t id = task->part->target.replicas[i];
@@ -107,7 +118,7 @@ static void add_shares(const struct driver *dr, struct shares *sh, const struct 
 					? cluster_broker_place(cl, task->pt->leader)
 					: cl->n_brokers,
 				cluster_broker_place(cl, id), task->pt ? writes_of(dr, task) : 0,
-				fetch });
+				fetch, may_end_unseen });
 	}
 }
 

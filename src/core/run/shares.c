@@ -27,18 +27,33 @@ void shares_add(struct shares *sh, struct share_copy copy)
 	*array_push(sh->copies, sh->n, sh->cap) = copy;
 }
 
-/* In the end, each target may spend its whole rate on one leader. */
-static void count_targets(struct shares *sh)
+static bool may_end_unseen(const struct shares *sh, const struct share_copy *copy)
 {
-	bool *feeds = mem_array(sh->n_brokers, sh->n_brokers * sizeof(*feeds));
+	return sh->is_final || copy->may_end_unseen;
+}
+
+/* A leader sends the most when those copies of other leaders have ended that may end unseen. */
+static void add_demands(struct shares *sh)
+{
+	uint32_t *n_unseen = NULL; /* by leader, then by target */
 
 	for (size_t i = 0; i < sh->n; i++) {
-		bool *pair = &feeds[sh->copies[i].leader * sh->n_brokers + sh->copies[i].target];
+		const struct share_copy *copy = &sh->copies[i];
 
-		sh->brokers[sh->copies[i].leader].demand += !*pair;
-		*pair = true;
+		if (!may_end_unseen(sh, copy))
+			continue;
+		if (!n_unseen)
+			n_unseen = mem_array(sh->n_brokers, sh->n_brokers * sizeof(*n_unseen));
+		n_unseen[copy->leader * sh->n_brokers + copy->target]++;
 	}
-	mem_free(&feeds);
+	for (size_t i = 0; i < sh->n; i++) {
+		const struct share_copy *copy = &sh->copies[i];
+		size_t n_sharing = sh->brokers[copy->target].n_in_seen +
+			(n_unseen ? n_unseen[copy->leader * sh->n_brokers + copy->target] : 0);
+
+		sh->brokers[copy->leader].demand += 1.0 / (double)n_sharing;
+	}
+	mem_free(&n_unseen);
 }
 
 void shares_divide(struct shares *sh)
@@ -52,17 +67,14 @@ void shares_divide(struct shares *sh)
 
 		brokers[copy->target].rate = sh->throttle;
 		brokers[copy->target].n_in++;
+		brokers[copy->target].n_in_seen += !may_end_unseen(sh, copy);
 		brokers[copy->target].writes_in += writes;
 		brokers[copy->target].fetch_in += (double)copy->fetch;
 		brokers[copy->leader].n_out++;
 		brokers[copy->leader].fetch_out += (double)copy->fetch;
 		brokers[copy->leader].writes_out += writes;
 	}
-	if (sh->is_final)
-		count_targets(sh);
-	for (size_t i = 0; !sh->is_final && i < sh->n; i++)
-		brokers[sh->copies[i].leader].demand +=
-			1.0 / (double)brokers[sh->copies[i].target].n_in;
+	add_demands(sh);
 	for (size_t i = 0; i < sh->n; i++) {
 		struct broker_share *target = &brokers[sh->copies[i].target];
 		double demand = brokers[sh->copies[i].leader].demand;

@@ -156,6 +156,19 @@ static void many_leaders_allow_the_whole_rate_unless_it_is_final(void **state)
 	assert_int_equal(sh.brokers[5].rate, 400);
 }
 
+static void a_copy_that_may_end_unseen_leaves_its_share_to_the_other_leaders(void **state)
+{
+	copy(0, 5);
+	copy(0, 6);
+	copy(1, 5);
+	copy(2, 6);
+	assert_int_equal(sh.brokers[5].rate, 1200);
+	sh.copies[2].may_end_unseen = true;
+	shares_divide(&sh);
+	assert_int_equal(sh.brokers[5].rate, 800);
+	assert_int_equal(sh.brokers[6].rate, 800);
+}
+
 static enum share_limit limit_for(size_t leader, size_t target, int64_t fetch)
 {
 	shares_add(&sh, (struct share_copy){ leader, target, .fetch = fetch });
@@ -622,6 +635,7 @@ UNIT_MAIN()
 		TEST(damage_is_named),
 		TEST(only_targets_of_one_leader_share_its_rate),
 		TEST(many_leaders_allow_the_whole_rate_unless_it_is_final),
+		TEST(a_copy_that_may_end_unseen_leaves_its_share_to_the_other_leaders),
 		TEST(a_rate_allows_the_fetches_of_two_seconds_but_always_one_copy),
 		TEST(writes_use_at_most_a_quarter_of_a_rate),
 		TEST(a_run_has_what_changes_and_undoes_what_moved),

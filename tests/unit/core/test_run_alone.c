@@ -232,7 +232,17 @@ CLAIM(an_unlisted_topic_is_not_called_deleted_while_a_broker_has_it)
 	assert_int_equal(run->parts[0].state, PART_FAILED);
 }
 
-CLAIM(metadata_from_before_a_request_shows_no_cancel)
+CLAIM(an_orphan_on_the_target_does_not_keep_a_deleted_topic_waiting)
+{
+	drain(0);
+	report_dirs(1, "");
+	report_dirs(2, "holds t 0 size=10");
+	assert_false(sends(NULL));
+	assert_int_equal(run->parts[0].state, PART_FAILED);
+}
+
+/* The controller accepts the move of t:0 from broker 1 to broker 2. */
+static void submit(void)
 {
 	drain(0);
 	assert_true(sends("leader=1 epoch=0 replicas=1 isr=1"));
@@ -243,11 +253,56 @@ CLAIM(metadata_from_before_a_request_shows_no_cancel)
 	cm->items[0].state = ITEM_DONE;
 	driver_sent(driver, &fa, cm, 1, NULL);
 	command_free(&cm);
+}
+
+/* Steps once. True: the driver has sent something. */
+static bool sends_after(const char *answers)
+{
+	fixture_said(fx, answers);
+	driver = driver ? driver : driver_new(run);
+	struct run_facts fa = facts();
+	struct command *cm = driver_step(driver, &fa);
+	bool has_sent = cm != NULL;
+
+	command_free(&cm);
+	return has_sent;
+}
+
+#define METADATA(partition) "lives 1 2\nsays t 0 " partition "\nmetadata 1 all controller=1 cluster=c"
+
+CLAIM(metadata_from_before_a_request_shows_no_cancel)
+{
+	submit();
 	fx->at += 600000;
-	fixture_said(fx, "reassigning 1");
-	fa = facts();
-	assert_null(driver_step(driver, &fa));
+	assert_false(sends_after("reassigning 1"));
 	assert_false(run->is_cancelled_elsewhere);
+}
+
+CLAIM(a_longer_list_of_replicas_is_no_cancel_before_the_controller_explains_it)
+{
+	submit();
+	fx->at += 600000;
+	assert_false(sends_after("reassigning 1\n" METADATA("leader=1 epoch=1 replicas=2,1 isr=1")));
+	assert_false(run->is_cancelled_elsewhere);
+}
+
+CLAIM(a_partition_that_another_tool_has_given_more_replicas_is_not_sent)
+{
+	poll("leader=1 epoch=0 replicas=1 isr=1 id=1");
+	drain(0);
+	assert_false(sends_after(METADATA("leader=1 epoch=2 replicas=1,2 isr=1,2 id=1")));
+	assert_false(sends("leader=1 epoch=2 replicas=1,2 isr=1,2 id=1"));
+	assert_contains(run->parts[0].error, "outside this run");
+}
+
+CLAIM(a_partition_is_not_sent_on_old_metadata)
+{
+	drain(0);
+	/* It waits for the leader's offsets. */
+	assert_false(sends_after(METADATA("leader=1 epoch=0 replicas=1 isr=1") "\nreassigning 1"));
+	fx->at += 600000;
+	assert_false(sends_after("reassigning 1"));
+	assert_true(sends("leader=1 epoch=0 replicas=1 isr=1"));
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -267,7 +322,11 @@ UNIT_MAIN()
 		TEST(a_resumed_run_leaves_a_topic_with_another_id_alone),
 		TEST(an_undo_warns_of_topics_that_it_cannot_identify),
 		TEST(an_unlisted_topic_is_not_called_deleted_while_a_broker_has_it),
+		TEST(an_orphan_on_the_target_does_not_keep_a_deleted_topic_waiting),
 		TEST(metadata_from_before_a_request_shows_no_cancel),
+		TEST(a_longer_list_of_replicas_is_no_cancel_before_the_controller_explains_it),
+		TEST(a_partition_that_another_tool_has_given_more_replicas_is_not_sent),
+		TEST(a_partition_is_not_sent_on_old_metadata),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
