@@ -88,14 +88,14 @@ static int64_t writes_of(const struct driver *dr, const struct task *task)
 	return writes;
 }
 
-/* The last copy of a partition ends the move. The others only change the ISR. */
+/* The last copy of a listed partition ends the move. The others only change the ISR. */
 static bool copies_may_end_unseen(const struct driver *dr, const struct task *task)
 {
 	size_t n = 0;
 
 	for (size_t i = 0; i < task->part->target.n_replicas; i++)
 		n += task_copies_to(task, task->part->target.replicas[i]);
-	return n > 1 && cluster_isr_delay(dr->cl) > 0;
+	return !task->tp || (n > 1 && cluster_isr_delay(dr->cl) > 0);
 }
 
 /* Copies without a known leader share the index after the last broker. */

@@ -31,7 +31,9 @@ void setting_memo_free(void *memo)
 bool setting_is_current(
 	const struct driver *dr, const struct setting_memo *memo, const struct fact *fact)
 {
-	mono_ms written = mono_latest(dr->not_before, dr->others_sent_at);
+	/* A run that has ended before this one began is not among the others. */
+	mono_ms written =
+		mono_latest(mono_latest(dr->not_before, dr->began_at), dr->others_sent_at);
 
 	return fact_is_current(dr->cl, fact, mono_latest(written, memo->answered_at), dr->now);
 }
@@ -77,7 +79,8 @@ bool setting_stays_clean(
 	else if (!memo->clean_since.ms)
 		memo->clean_since = dr->now;
 	/* The last write of the previous process may still arrive. */
-	return is_clean && is_past_at(as_of, dr->not_before, SETTLE_MS - LAG_MS) &&
+	return is_clean && is_past_at(as_of, dr->began_at, 0) &&
+		is_past_at(as_of, dr->not_before, SETTLE_MS - LAG_MS) &&
 		(drive_is_past(dr, dr->others_seen_at, SETTLE_MS) ||
 			is_past_at(as_of, memo->clean_since, LAG_MS));
 }

@@ -305,6 +305,16 @@ CLAIM(a_partition_is_not_sent_on_old_metadata)
 	assert_true(sends("leader=1 epoch=0 replicas=1 isr=1"));
 }
 
+/* Another run may have restored the rate, and ended, since that answer. */
+CLAIM(a_rate_from_before_the_start_is_not_saved_as_the_original)
+{
+	drain(1000000);
+	assert_false(sends_after("settings 2 follower.replication.throttled.rate=5\nreassigning 1"));
+	assert_int_equal(run->n_rates, 0);
+	assert_true(sends_after("settings 2"));
+	assert_null(run->rates[0].before);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -327,6 +337,7 @@ UNIT_MAIN()
 		TEST(a_longer_list_of_replicas_is_no_cancel_before_the_controller_explains_it),
 		TEST(a_partition_that_another_tool_has_given_more_replicas_is_not_sent),
 		TEST(a_partition_is_not_sent_on_old_metadata),
+		TEST(a_rate_from_before_the_start_is_not_saved_as_the_original),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
