@@ -23,8 +23,8 @@ sim: tests/sim/simmain tests/sim/runs/simruns
 sim-runs:
 	$(MAKE) $(AM_MAKEFLAGS) sim SIM_PARTS=runs
 
-sim-polled: tests/sim/runs/simruns
-	$(LONG_SUITE) sim-polled 'SIM_RUNS SIM_SEED' env SIM_PARTS=polled bash $(srcdir)/tests/sim/long
+sim-polled:
+	$(MAKE) $(AM_MAKEFLAGS) sim SIM_PARTS=polled
 
 kill: all kill-runs tests/peer/controller tests/tools/killat tests/tools/slowdisk.so
 	$(LONG_SUITE) kill 'KILL_RUNS KILL_REAL KILL_VERSION' bash $(srcdir)/tests/e2e/kill.sh

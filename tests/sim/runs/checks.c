@@ -127,7 +127,8 @@ void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t 
 			broker_rate(w, id, THROTTLE_FOLLOWER_RATE) == INT64_MAX))
 		fail(w, "unthrottled: broker %d copies %s", id, pt->name);
 	count(pt->owner, id, RECEIVED, bytes);
-	count(pt->owner, pt->leader, SENT, bytes);
+	if (!w->is_polled || !pt->topic->is_deleting) /* a known limit, see ../README */
+		count(pt->owner, pt->leader, SENT, bytes);
 	check_room(w, pt, id, pt->logs[id].dir);
 }
 
@@ -163,8 +164,7 @@ static void check_rate(struct process *pr, int32_t id, enum direction direction)
 	if (!must_throttle(pr, direction) ||
 		(direction == SENT && pr->w->now < pr->impaired_at + REACTION_MS))
 		tr->excess = 0;
-	/* A known limit, see ../README. */
-	if (tr->excess > BURST_SECONDS * rate * (direction == SENT && pr->w->is_polled ? 2 : 1))
+	if (tr->excess > BURST_SECONDS * rate)
 		fail(pr->w, "rate: broker %d %s more than the throttle of run %d", id,
 			verbs[direction], pr->number);
 }

@@ -218,7 +218,9 @@ static bool poll_broker(struct process *pr, int32_t id)
 		set_link(pr, id, link);
 		return true;
 	}
-	if (link != LINK_UP || w->now < poll->at)
+	/* Without ZooKeeper, only Metadata names the brokers. */
+	if (link != LINK_UP || w->now < poll->at ||
+		(w->is_polled && !cluster_brokers_are_known(model_cluster(pr->md))))
 		return false;
 	if (!poll->answer) {
 		poll->answer = describe_dirs(w, id);

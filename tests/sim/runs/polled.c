@@ -142,6 +142,28 @@ void polled_list_moves(struct world *w, struct reassigning_list *list)
 	qsort(list->v, list->n, sizeof(*list->v), move_cmp);
 }
 
+void polled_hasten_configs(struct process *pr)
+{
+	pr->cluster_polls[POLLS_CONFIGS].next_at = pr->w->now;
+}
+
+/* Each leader answers for its own partitions. */
+static void apply_offsets(struct process *pr, struct event *ev)
+{
+	EACH_BROKER (pr->w, id) {
+		struct event *copy = describe_ends(pr->w);
+
+		copy->kind = ev->kind;
+		copy->id = id;
+		copy->round_trip = ev->round_trip;
+		if (pr->polls[id].link == LINK_UP)
+			model_apply(pr->md, copy);
+		else
+			event_free(&copy);
+	}
+	event_free(&ev);
+}
+
 bool polled_deliver(struct process *pr)
 {
 	static struct event *(*const describe[CLUSTER_POLLS])(struct world *
@@ -154,17 +176,24 @@ bool polled_deliver(struct process *pr)
 
 		if (!pr->is_connected)
 			event_free(&poll->answer);
-		else if (!poll->answer && w->now >= poll->at && w->controller &&
+		else if (!poll->answer && w->now >= poll->next_at && w->controller &&
 			w->brokers[w->controller].is_running) {
 			poll->answer = describe[i](w);
 			poll->at = w->now + facts_draw_lag(pr);
+			/* kafops requests offsets as soon as a partition needs them. */
+			poll->next_at = w->now +
+				(i < POLLS_ENDS ? EVERY_MS + draw(w, -1, 1) * TICK
+						: draw(w, TICK, EVERY_MS));
 		}
 		if (!poll->answer || w->now < poll->at)
 			continue;
 		poll->answer->round_trip = (uint16_t)(w->now - poll->answer->seen.ms);
 		poll->answer->seen.ms = w->now;
-		model_apply(pr->md, poll->answer);
-		*poll = (struct poll){ .at = w->now + draw(w, TICK, EVERY_MS) };
+		if (i < POLLS_ENDS)
+			model_apply(pr->md, poll->answer);
+		else
+			apply_offsets(pr, poll->answer);
+		poll->answer = NULL;
 		has_news = true;
 	}
 	return has_news;

@@ -9,7 +9,7 @@
 #include "core/reassign/plan_check.h"
 #include "tests/sim/runs/world.h"
 
-enum { RESUME_MS = 10000 };
+enum { RESUME_MS = 10000, CLOSE_MS = 1800000 };
 
 static struct process *other_of(const struct process *pr)
 {
@@ -94,7 +94,7 @@ void process_kill(struct process *pr, int64_t downtime)
 	}
 	for (int i = 0; i < CLUSTER_POLLS; i++)
 		event_free(&pr->cluster_polls[i].answer);
-	pr->is_sending = pr->is_connected = false;
+	pr->is_sending = pr->is_connected = pr->has_begun = false;
 	pr->session = 0;
 	pr->list_asked_at = 0;
 	pr->starts_at = pr->w->now + downtime;
@@ -241,6 +241,16 @@ static void await_outcome(struct process *pr)
 	gate_drop(pr->gate);
 }
 
+/* Brokers have logs of a deleted topic of the run. A known limit, see ../README. */
+static bool has_orphans(const struct process *pr)
+{
+	EACH_PART (pr->w, pt)
+		EACH_BROKER (pr->w, id)
+			if (pt->owner == pr && !pt->replicas.n && pt->logs[id].dir)
+				return true;
+	return false;
+}
+
 /* The operator cancels copies into a full disk, ends a pause, and resumes a run that is open. */
 static void attend(struct process *pr)
 {
@@ -248,7 +258,10 @@ static void attend(struct process *pr)
 
 	if (status->blocker)
 		trace(pr->w, "run %d: blocked: %s", pr->number, status->blocker);
-	if (status->phase >= DRIVER_SUBMITTED) {
+	if (pr->w->is_polled && pr->w->now > pr->w->last_fault_at + CLOSE_MS && status->blocker &&
+		has_orphans(pr)) {
+		process_order(pr, (struct run_order){ .verb = ORDER_CLOSE });
+	} else if (status->phase >= DRIVER_SUBMITTED) {
 		trace(pr->w, "run %d: kafops exits", pr->number);
 		pr->is_finished = pr->run->ended_at.ms != 0;
 		process_kill(pr, RESUME_MS);
@@ -266,9 +279,12 @@ static void step(struct process *pr)
 	struct command *cm = driver_step(pr->driver, &fa);
 
 	/* The driver begins with the first data that isn't stale. */
-	EACH_BROKER (pr->w, id)
-		pr->w->may_fail |=
-			pr->w->is_polled && pr->run->n_notes == 0 && !pr->w->brokers[id].is_running;
+	if (pr->w->is_polled && !pr->has_begun && !cluster_is_stale(fa.cl)) {
+		pr->has_begun = true;
+		EACH_BROKER (pr->w, id)
+			pr->w->may_fail |= !pr->w->brokers[id].is_running ||
+				cluster_broker_alive(fa.cl, id) != KNOW_PRESENT;
+	}
 	if (!save(pr)) {
 		if (cm)
 			driver_sent(pr->driver, &fa, cm, 0, "can't save the run file");

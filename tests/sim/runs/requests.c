@@ -17,6 +17,7 @@ struct flight {
 	int32_t broker; /* 0: no connection, so nothing was sent */
 	enum fate fate;
 	int64_t due_at;
+	int64_t skew; /* of the wall clock, when it was sent */
 	bool has_arrived;
 	int32_t queued_epoch; /* of the controller in whose queue it waits; 0: none */
 	bool is_abandoned;    /* by a killed process; the broker still executes it */
@@ -156,11 +157,19 @@ static void work_off_queue(struct world *w)
 	}
 }
 
+/* A known limit, see ../README. */
+static bool is_late_across_clock_jump(const struct world *w, const struct flight *fl)
+{
+	return fl->rq.api == REQUEST_ALTER_CONFIGS && fl->fate == REQUEST_LATE &&
+		fl->is_abandoned && w->skew > fl->skew;
+}
+
 static void arrive(struct world *w, struct flight *fl)
 {
 	fl->has_arrived = true;
 	fl->due_at = w->now + (fl->rq.api == REQUEST_ALTER_CONFIGS ? 0 : draw(w, 1, 2) * TICK);
-	if (fl->fate == REQUEST_LOST || !w->brokers[fl->broker].is_running)
+	if (fl->fate == REQUEST_LOST || !w->brokers[fl->broker].is_running ||
+		is_late_across_clock_jump(w, fl))
 		return;
 	fl->results.v = arena_alloc(w->ar, fl->rq.n * sizeof(*fl->results.v));
 	for (size_t i = 0; i < fl->rq.n; i++) {
@@ -196,6 +205,8 @@ static void answer(struct world *w, const struct flight *fl)
 	if (fl->rq.api == REQUEST_ALTER_CONFIGS) {
 		fl->pr->polls[fl->broker].changed_at = w->now;
 		fl->pr->polls[fl->broker].settings_at = w->now + TICK;
+		if (*fl->rq.items->topic)
+			polled_hasten_configs(fl->pr);
 	}
 	outcome_free(&oc);
 }
@@ -294,6 +305,7 @@ bool request_send(void *process, const struct request *rq, struct err *err)
 		world_reach(w, pr, moment_of(rq, &items[i]));
 	}
 	fl.rq.items = items;
+	fl.skew = w->skew;
 	*array_push(w->flights, w->n_flights, w->cap_flights) = fl;
 	pr->next_fate = ON_TIME;
 	w->n_requests++;

@@ -25,8 +25,7 @@ static void uses_throttle(struct world *w)
 		most = MAX(most, MAX(pr->traffic[id][RECEIVED].total, pr->traffic[id][SENT].total));
 	percent = (int)(100 * most / allowed);
 	trace(w, "the busiest broker has used %d %% of the throttle", percent);
-	/* Each wave waits for some polls. */
-	if (percent < USE_PERCENT - (w->is_polled ? 10 : 0))
+	if (percent < USE_PERCENT)
 		fail(w, "speed: the busiest broker has used %d %% of the throttle", percent);
 }
 

@@ -10,7 +10,7 @@
 
 /* Brokers and log dirs are numbered from 1, and 0 means none. Times are ms since the start. */
 enum { BROKERS = 8, DIRS = 2, TOPICS = 4, PARTS = 80, PROCESSES = 2, ACTIONS = 64 };
-enum { CLUSTER_POLLS = 4 };
+enum { POLLS_METADATA, POLLS_CONFIGS, POLLS_ENDS, POLLS_FIRSTS, CLUSTER_POLLS };
 enum { TICK = 100, SECOND = 1000, MB = 1000000 };
 enum { FLOOR_RATE = (1 << 20) / 11 }; /* a copy gets one fetch in each quota window */
 
@@ -117,12 +117,12 @@ struct process {
 	struct port_write port;
 	uint64_t saved_gen, intent_id;
 	int64_t step_at;
-	bool is_sending, has_save_failed;
+	bool is_sending, has_save_failed, has_begun;
 	uint32_t session;
 	bool is_connected;
 	size_t n_seen; /* of world.writes */
 	struct poll {
-		int64_t at;
+		int64_t at, next_at;
 		struct event *answer; /* on its way */
 		uint8_t link;
 		int64_t settings_at, changed_at; /* the next poll, and our last write */
@@ -297,6 +297,8 @@ int64_t facts_draw_lag(struct process *pr);
 
 /* polled.c */
 bool polled_deliver(struct process *pr);
+/* The process has written the config of a topic. */
+void polled_hasten_configs(struct process *pr);
 void polled_list_moves(struct world *w, struct reassigning_list *list);
 
 /* requests.c */
