@@ -47,6 +47,8 @@ mono_ms partition_as_of(const struct cluster *cl, const struct partition *pt, mo
 bool fact_is_current(const struct cluster *cl, const struct fact *fact, mono_ms since, mono_ms now);
 /* A change of an ISR can show this much later than other changes. */
 dur_ms cluster_isr_delay(const struct cluster *cl);
+/* How long an overloaded broker may still show a state that the controller has left. */
+dur_ms cluster_cache_delay(const struct cluster *cl);
 /* The broker's rates are known only as it has applied them, which can be long after a write. */
 bool broker_rates_are_late(const struct broker *br);
 /* A move that a tool has requested is known, also if the controller hasn't started it yet. */

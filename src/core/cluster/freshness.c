@@ -3,7 +3,8 @@
 #include "core/cluster/kafka_version.h"
 
 enum {
-	CACHE_LAG_MS = 500, /* from the controller to a broker's Metadata */
+	CACHE_LAG_MS = 500,        /* from the controller to a broker's Metadata, usually */
+	LONG_CACHE_LAG_MS = 60000, /* if the controller's queue for that broker is long */
 	CURRENT_MS = 1000,
 	ISR_DELAY_MS = 62500 /* a leader reports after at most 60 s, and checks every 2.5 s */
 };
@@ -141,6 +142,11 @@ dur_ms cluster_isr_delay(const struct cluster *cl)
 			broker_protocol_version(cl->brokers[i]) < KAFKA_VERSION(2, 7))
 			return ISR_DELAY_MS;
 	return 0;
+}
+
+dur_ms cluster_cache_delay(const struct cluster *cl)
+{
+	return cl->mode == MODE_ZOOKEEPER ? 0 : LONG_CACHE_LAG_MS;
 }
 
 bool broker_rates_are_late(const struct broker *br)

@@ -24,6 +24,22 @@ static bool may_be_moving(const struct partition *pt, const struct md_partition 
 		(pt->n_removing > 0 && mp->n_replicas == pt->n_replicas);
 }
 
+/* The end of a move removes the old replicas, and leaves the new ones in sync. */
+static bool looks_unfinished(const struct partition *pt, const struct md_partition *mp)
+{
+	if (pt->n_removing > 0 && ids_same(pt->ids, pt->n_replicas, mp->replicas, mp->n_replicas))
+		return true;
+	for (uint32_t i = 0; i < mp->n_replicas; i++) {
+		int32_t id = mp->replicas[i];
+		bool is_new = !ids_has(pt->ids, pt->n_replicas, id) ||
+			ids_has(partition_adding(pt), pt->n_adding, id);
+
+		if (is_new && !ids_has(mp->isr, mp->n_isr, id))
+			return true;
+	}
+	return false;
+}
+
 /* The result borrows its lists. */
 static struct assignment assignment_of(const struct partition *pt)
 {
@@ -47,10 +63,14 @@ static struct assignment merged(const struct cluster *cl, const char *topic, str
 {
 	const struct assignment *move = cluster_listed_move(cl, topic, mp->partition);
 
+	if (cl->mode == MODE_BROKERS && model_is_behind(pt, mp))
+		return assignment_of(pt);
 	if (pt && !move && cl->reassigning_fact.know == KNOW_PRESENT && may_be_moving(pt, mp)) {
+		dur_ms patience = looks_unfinished(pt, mp) ? cluster_cache_delay(cl) : 0;
+
 		if (!pt->held_since.ms)
 			pt->held_since = now;
-		if (cl->reassigning_asked.ms < pt->held_since.ms)
+		if (cl->reassigning_asked.ms < pt->held_since.ms + patience)
 			return assignment_of(pt);
 	}
 	if (pt)
