@@ -11,7 +11,7 @@
 #include "core/reassign/plan_facts.h"
 #include "core/throttles/throttle.h"
 
-enum { RUN_PARALLEL = 50, RUN_PAUSE_RATE = 1000, RUN_RATE_VALUES = 8, RUN_NOTES_MAX = 500 };
+enum { RUN_PAUSE_RATE = 1000, RUN_RATE_VALUES = 8, RUN_NOTES_MAX = 500 };
 
 #define RUN_UNCONFIRMED \
 	"Can't tell whether the run's topics were deleted and recreated since it started, " \

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/reassign/forecast.h"
 #include "core/run/run_counts.h"
 #include "moves_parts.h"
 
@@ -139,6 +140,18 @@ static int64_t add_part(
 	return most;
 }
 
+static void add_rounds(struct tally *ta, const struct run *run)
+{
+	struct rounds_time left =
+		forecast_rounds(ta->cl, run->by_state[PART_WAITING], run->settings.parallel);
+	int64_t now = ta->now.ms;
+
+	if (left.most > 0)
+		ta->pr.sum.eta = eta_later(ta->pr.sum.eta,
+			(struct eta){
+				{ now + left.least }, { now + left.likely }, { now + left.most } });
+}
+
 static void add_run(struct tally *ta, const struct run_entry *entry)
 {
 	const struct run *run = entry->run;
@@ -156,6 +169,8 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 		run->settings.plan.dir_throttle == 0)
 		ta->pr.sum.eta = eta_later(ta->pr.sum.eta,
 			pace_eta(pace_at(throttle), ta->now, serial / run->settings.parallel, 0));
+	if (has_waiting && throttle > 0)
+		add_rounds(ta, run);
 	for (size_t i = 0; i < run->n_rates; i++)
 		if (run->rates[i].setting == THROTTLE_FOLLOWER_RATE)
 			lane_of(ta, run->rates[i].broker, COPY_BETWEEN_BROKERS)->wanted =

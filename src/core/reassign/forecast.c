@@ -16,6 +16,8 @@ enum {
 	SLACK_PERCENT = 10,                   /* an estimate: no lane is busy all the time */
 	WRITES_SHARE = 4, /* a run limits its copies, so that writes use 1/4 of the rate */
 };
+/* A round of a run. The longest is from Kafka 2.8.2 on an overloaded machine. */
+enum { ROUND_LEAST_MS = 1000, ROUND_LIKELY_MS = 5000, ROUND_MOST_MS = 30000 };
 #define RATE_MAX (INT64_C(1) << 50)
 
 /* A copy also passes a listed lane if its topic's present throttle list names the replica. */
@@ -395,6 +397,28 @@ static void set_times(struct forecast *fc, const struct timing *tm)
 		fc->seconds_max = whole(with_slack(tm->copies.max + tm->dir_moves.max));
 }
 
+struct rounds_time forecast_rounds(const struct cluster *cl, size_t n, uint32_t parallel)
+{
+	size_t at_once = parallel ? parallel : RUN_PARALLEL;
+	dur_ms rounds =
+		cluster_traits(cl)->polls_configs ? (dur_ms)((n + at_once - 1) / at_once) : 0;
+
+	return (struct rounds_time){ rounds * ROUND_LEAST_MS, rounds * ROUND_LIKELY_MS,
+		rounds * ROUND_MOST_MS };
+}
+
+/* The next round is prepared while partitions copy, so the longer of both times counts. */
+static void allow_for_rounds(struct forecast *fc, const struct plan_check *ck)
+{
+	struct rounds_time rounds = forecast_rounds(ck->fa->cl, ck->by_mark[MARK_ADDS], 0);
+
+	if (fc->throttle <= 0 || fc->seconds_max < 0)
+		return;
+	fc->seconds_min = whole(larger((double)fc->seconds_min, (double)rounds.least / 1000));
+	fc->seconds_max =
+		whole(larger((double)fc->seconds_max, with_slack((double)rounds.most / 1000)));
+}
+
 /* If errors leave nothing to count, 0 would read as "nothing to copy". */
 static int64_t total_bytes(const struct plan_check *ck)
 {
@@ -437,6 +461,7 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 	choose_throttle(&wk);
 	timing = timing_at(&wk, wk.fc.throttle);
 	set_times(&wk.fc, &timing);
+	allow_for_rounds(&wk.fc, ck);
 	mem_free(&wk.traffic);
 	return wk.fc;
 }

@@ -383,6 +383,10 @@ static void act(struct kafka_write *kw)
 			oc->items[i].configured_topic = mem_strdup_or_null(kw->rq->what.items[i].topic[0] ? kw->rq->what.items[i].topic : NULL);
 		if (kw->rq->what.api == REQUEST_ALTER_CONFIGS)
 			schedule_changed(kw->kc->polls, POLL_SETTINGS, kw->rq->what.broker, kw->kc->now);
+		if (kw->rq->what.api == REQUEST_ALTER_REASSIGNMENTS || kw->rq->what.api == REQUEST_ELECT_LEADERS) {
+			schedule_changed(kw->kc->polls, POLL_METADATA, BROKER_NONE, kw->kc->now);
+			schedule_changed(kw->kc->polls, POLL_TOPICS, BROKER_NONE, kw->kc->now);
+		}
 		/* A run measures the effect of a rate. */
 		if (kw->rq->what.to == TO_BROKER)
 			schedule_changed(kw->kc->polls, POLL_DISKS, kw->rq->what.broker, kw->kc->now);

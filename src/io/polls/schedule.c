@@ -671,7 +671,7 @@ void schedule_changed(struct schedule *sched, enum poll_kind kind, int32_t id, m
 {
 	struct slot *slot = find_slot(sched, kind, id);
 
-	if (slot)
+	if (slot && slot->timer.pace->after_change)
 		timer_note_change(&slot->timer, now);
 }
 

@@ -88,6 +88,19 @@ CLAIM(a_leader_that_feeds_two_copies_takes_twice_as_long)
 	assert_int_equal(forecast().seconds_max, 231);
 }
 
+CLAIM(without_zookeeper_many_small_partitions_take_several_rounds)
+{
+	for (int i = 0; i < 110; i++)
+		fixture_plan_topic(fp, arena_printf(ar, "small%d", i), "1", 1000);
+	apply();
+	for (int i = 0; i < 110; i++)
+		set(arena_printf(ar, "small%d", i), 0, "4");
+	assert_int_equal(forecast().seconds_max, 11);
+	model_set_mode(fp->fx->md, MODE_BROKERS);
+	assert_int_equal(forecast().seconds_min, 3);
+	assert_int_equal(forecast().seconds_max, 110);
+}
+
 CLAIM(what_is_not_measured_is_unknown)
 {
 	facts.settings.throttle = 0;
@@ -269,6 +282,7 @@ UNIT_MAIN()
 		WORLD_TEST(findings_of_one_kind_are_counted_and_wrapped),
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
+		WORLD_TEST(without_zookeeper_many_small_partitions_take_several_rounds),
 		WORLD_TEST(what_is_not_measured_is_unknown),
 		WORLD_TEST(a_produce_rate_needs_11_seconds_and_ignores_retention),
 		WORLD_TEST(a_copy_slower_than_the_producers_never_ends),

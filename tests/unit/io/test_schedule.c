@@ -1001,6 +1001,32 @@ static void alone_metadata_comes_each_second_with_the_reassignments(void **unuse
 	schedule_free(&wo.kp);
 }
 
+static void alone_metadata_follows_a_change_unless_its_answer_is_slow(void **unused)
+{
+	struct world wo;
+
+	begin_alone(&wo, MD, false);
+	serve(&wo);
+	schedule_changed(wo.kp, POLL_METADATA, BROKER_NONE, wo.now);
+	assert_int_equal(schedule_deadline(wo.kp, wo.now).ms, wo.now.ms + 100);
+	wo.took = 100;
+	run(&wo, 200);
+	schedule_changed(wo.kp, POLL_METADATA, BROKER_NONE, wo.now);
+	assert_true(schedule_deadline(wo.kp, wo.now).ms > wo.now.ms + 1500);
+	schedule_free(&wo.kp);
+}
+
+static void with_zookeeper_metadata_does_not_follow_a_change(void **unused)
+{
+	struct world wo;
+
+	begin(&wo, MD, false, 1);
+	serve(&wo);
+	schedule_changed(wo.kp, POLL_METADATA, BROKER_NONE, wo.now);
+	assert_true(schedule_deadline(wo.kp, wo.now).ms > wo.now.ms + 4000);
+	schedule_free(&wo.kp);
+}
+
 static void alone_full_metadata_waits_twenty_times_its_answer(void **unused)
 {
 	struct world wo;
@@ -1072,6 +1098,8 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(alone_metadata_comes_each_second_with_the_reassignments),
+		cmocka_unit_test(alone_metadata_follows_a_change_unless_its_answer_is_slow),
+		cmocka_unit_test(with_zookeeper_metadata_does_not_follow_a_change),
 		cmocka_unit_test(alone_full_metadata_waits_twenty_times_its_answer),
 		cmocka_unit_test(alone_one_slow_answer_does_not_freeze_the_view),
 		cmocka_unit_test(alone_metadata_stays_with_one_broker_while_the_controller_is_away),

@@ -621,6 +621,21 @@ static void the_time_of_a_run_includes_waiting_partitions(void **state)
 	assert_shows(&progress_page, "45-59s left");
 }
 
+static void without_zookeeper_the_time_of_a_run_includes_its_rounds(void **state)
+{
+	start_run();
+	run->settings.parallel = 1;
+	for (int i = 0; i < 2; i++) {
+		set_part(i, PART_WAITING);
+		run->parts[i].bytes = 1000;
+	}
+	update();
+	assert_in_range(
+		progress_of(all, NULL, &entry, now()).sum.eta.latest.ms - now().ms, 1, 11000);
+	model_set_mode(fx->md, MODE_BROKERS);
+	assert_int_equal(progress_of(all, NULL, &entry, now()).sum.eta.latest.ms - now().ms, 60000);
+}
+
 static void a_growing_partition_counts_its_planned_bytes(void **state)
 {
 	start_run();
@@ -893,6 +908,7 @@ UNIT_MAIN()
 		TEST(a_move_names_its_run),
 		TEST(a_move_that_the_run_has_not_sent_has_no_owner),
 		TEST(the_time_of_a_run_includes_waiting_partitions),
+		TEST(without_zookeeper_the_time_of_a_run_includes_its_rounds),
 		TEST(a_growing_partition_counts_its_planned_bytes),
 		TEST(a_replica_that_stays_is_not_called_a_target),
 		TEST(a_replica_without_bytes_is_not_copying),
