@@ -225,7 +225,7 @@ static void note_end_of_blocker(struct driver *dr)
 	const char *rest = strstr(dr->noted.s, ". ");
 
 	if (dr->noted.len > 0 && !dr->run->is_closed)
-		run_note(dr->run, dr->wall, SEVERITY_INFO, "No longer blocks the run: %.*s",
+		run_note(dr->run, dr->wall, SEVERITY_INFO, "Warning resolved: \"%.*s\"",
 			rest ? (int)(rest - dr->noted.s) + 1 : (int)dr->noted.len, dr->noted.s)
 			->kind = NOTE_UNBLOCKED;
 	strbuf_clear(&dr->noted);

@@ -332,7 +332,8 @@ static bool leaves_enough_rate(struct round *rd, const struct candidate *ca)
 	if (limit == SHARE_ADMITTED || rd->dr->pace)
 		return limit == SHARE_ADMITTED;
 	if (limit == SHARE_FETCHES)
-		rd->dr->pace = "With more partitions at once, Kafka would exceed the throttle.";
+		rd->dr->pace = "kafops starts more partitions when these are done. More at once "
+			       "would exceed the throttle.";
 	else if (rd->is_measuring)
 		rd->dr->pace =
 			"kafops measures the producers' writes before it sends more partitions.";

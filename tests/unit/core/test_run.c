@@ -447,7 +447,7 @@ static void the_transcript_says_how_a_blocker_of_an_earlier_process_has_ended(vo
 	driver_free(&driver);
 	driver = driver_new(run);
 	step_to_the_end();
-	assert_string_equal(run->notes[2].text, "No longer blocks the run: Broker 3 is down.");
+	assert_string_equal(run->notes[2].text, "Warning resolved: \"Broker 3 is down.\"");
 }
 
 static void the_comparison_sees_order_dirs_and_moves(void **state)
