@@ -107,6 +107,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/transitions.h src/core/cluster/transitions.c \
 	src/core/model/model_transitions.h src/core/model/model_transitions.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
+	include/core/cluster/quorum.h src/core/cluster/quorum.c src/core/model/model_kraft.c \
 	include/core/cluster/offsets.h src/core/cluster/offsets.c \
 	src/core/cluster/traits.c \
 	include/core/cluster/unlisted.h src/core/cluster/unlisted.c \
@@ -191,6 +192,7 @@ libwire_a_SOURCES = \
 	include/wire/logdirs.h src/wire/logdirs.c \
 	include/wire/metadata.h src/wire/metadata.c \
 	src/wire/pass.h src/wire/pass.c \
+	include/wire/quorum.h src/wire/quorum.c \
 	include/wire/offsets.h src/wire/offsets.c \
 	include/wire/reassign.h src/wire/reassign.c \
 	include/wire/sasl.h src/wire/sasl.c \
@@ -236,6 +238,7 @@ libview_a_SOURCES = \
 	src/view/overview/problem_page.c \
 	include/view/text/broker_facts.h src/view/text/broker_facts.c \
 	include/view/text/disk_text.h src/view/text/disk_text.c \
+	include/view/polled/quorum_text.h src/view/polled/quorum_text.c \
 	include/view/polled/polled_text.h src/view/polled/polled_text.c \
 	include/view/text/topic_facts.h src/view/text/topic_facts.c \
 	include/view/text/under_text.h src/view/text/under_text.c \
@@ -280,6 +283,7 @@ libio_a_SOURCES = \
 	include/io/kafka/kclient.h src/io/kafka/kclient_parts.h src/io/kafka/kclient.c src/io/kafka/kclient_asks.c src/io/kafka/kclient_links.c src/io/kafka/kclient_login.c \
 	src/io/kafka/kconn.h src/io/kafka/kconn.c \
 	src/io/kafka/kconn_parts.h src/io/kafka/kconn_flights.c src/io/kafka/kconn_login.c src/io/kafka/kconn_who.c \
+	src/io/kafka/forwarded.h src/io/kafka/forwarded.c \
 	src/io/kafka/guarded.h src/io/kafka/guarded.c \
 	src/io/kafka/request.h src/io/kafka/request.c \
 	include/io/files/unanswered.h src/io/files/unanswered.c \
@@ -289,6 +293,7 @@ libio_a_SOURCES = \
 	include/io/polls/schedule.h src/io/polls/schedule.c \
 	src/io/polls/poll_deletion_queue.c \
 	src/io/polls/poll_disks.c \
+	include/io/polls/hint.h src/io/polls/hint.c src/io/polls/poll_kraft.c \
 	src/io/polls/poll_metadata.c \
 	src/io/polls/poll_offsets.c \
 	src/io/polls/poll_reassigning.c \
@@ -480,8 +485,8 @@ completion/kafops.fish: man/completion$(EXEEXT)
 
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
-dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/reassignment.md doc/runs.md \
-	doc/without-zookeeper.md
+dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
+	doc/runs.md doc/without-zookeeper.md
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a $(APP_LIBS) $(NCURSES_LIBS)

@@ -38,6 +38,7 @@ struct batch_job {
 	const struct session_stats *stats; /* NULL when there are none */
 	struct pattern *pattern;           /* NULL: all topics */
 	json_t *items;                     /* array of objects */
+	json_t *controllers;               /* for the envelope; may be NULL */
 	struct item_stream stream;         /* replaces `items` if it is set */
 	struct { struct partition_item *v; size_t n, cap; } partitions; /* the stream of describe */
 	struct plan_request *plan;

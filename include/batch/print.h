@@ -54,6 +54,7 @@ struct envelope {
 	const char *brokers;
 	bool complete;
 	json_t *warnings;            /* array of strings */
+	json_t *controllers;         /* NULL: the envelope has no such field */
 	json_t *items;               /* array of objects, all with the same fields */
 	const char *const *fields;   /* their names, NULL-terminated: the header of a tsv */
 	struct item_stream stream;   /* replaces `items` if it is set */

@@ -87,6 +87,8 @@ const char *wire_get_text_or_null(struct wire_reader *rd, struct arena *ar, cons
 uint32_t wire_get_count(struct wire_reader *rd, size_t least_classic, size_t least_compact, const char *what);
 /* The tagged fields at the end of a struct, skipped by their sizes. Nothing in the classic form. */
 void wire_skip_tags(struct wire_reader *rd);
+/* The same, but returns the INT64 with this tag, or -1. */
+int64_t wire_get_tagged_i64(struct wire_reader *rd, int64_t tag);
 
 /* ---- writer ---------------------------------------------------------------- */
 

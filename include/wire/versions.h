@@ -7,7 +7,7 @@
  * Before SASL authentication only one answer without an error is allowed, a second request
  * closes the connection (SaslServerAuthenticator.handleApiVersionsRequest).
  * Source: ApiVersionsRequest.json, ApiVersionsResponse.json, 2.5 to 3.9;
- * ApiVersionsResponse.parse. The tagged fields of v3 (features) are skipped.
+ * ApiVersionsResponse.parse. Of the tagged fields of v3, only the epoch is read.
  * Thread: any (pure).
  */
 #ifndef WIRE_VERSIONS_H
@@ -23,6 +23,7 @@ struct wire_versions {
 	int32_t throttle_ms;      /* v1+, else 0 */
 	struct wire_range *v;     /* [n], in the broker's order; from the arena */
 	uint32_t n;
+	int64_t features_epoch;   /* in KRaft mode, the broker's applied offset; -1: none */
 };
 
 /* From v3 on a broker refuses (42) a name or version that isn't [a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?. */

@@ -98,8 +98,6 @@ static void warn_lists(struct batch_job *job)
 		batch_warn(job, "can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
 	if (cl->zk.config_topics_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "can't read /config/topics: %s", why_text(cl->zk.config_topics_why));
-	if (cluster_is_kraft(cl))
-		batch_warn(job, "%s", kraft_warning);
 	if (cluster_lacks_quorum(cl))
 		batch_warn(job, "the ZooKeeper server has lost its quorum, so its data may be old");
 }
@@ -235,6 +233,7 @@ static void answer_end(struct answer *an)
 	an->env.brokers = an->asking.brokers.text;
 	an->env.warnings = an->job.warnings;
 	an->env.items = an->job.items;
+	an->env.controllers = an->job.controllers;
 	an->env.stream = an->job.stream;
 	an->env.fields = is_detailed(an) ? an->command->detail_fields : an->command->fields;
 }

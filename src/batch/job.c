@@ -75,6 +75,7 @@ void batch_job_fini(struct batch_job *job)
 	pattern_free(&job->pattern);
 	arena_free(&job->ar);
 	json_decref(job->items);
+	json_decref(job->controllers);
 	json_decref(job->warnings);
 	json_decref(job->notes);
 	memset(job, 0, sizeof(*job));

@@ -110,6 +110,8 @@ static json_t *head_json(const struct envelope *env)
 	json_put(top, "sources", sources);
 	json_put(top, "complete", json_boolean(env->complete));
 	json_put(top, "warnings", json_incref(env->warnings));
+	if (env->controllers)
+		json_put(top, "controllers", json_incref(env->controllers));
 	return top;
 }
 

@@ -271,17 +271,25 @@ uint32_t wire_get_count(struct wire_reader *rd, size_t least_classic, size_t lea
 	return 0;
 }
 
+int64_t wire_get_tagged_i64(struct wire_reader *rd, int64_t tag)
+{
+	int64_t value = -1;
+
+	for (uint32_t n = rd->is_flexible ? wire_get_uvarint(rd, "tagged fields") : 0; n > 0 && wire_reader_ok(rd); n--) {
+		bool is_wanted = wire_get_uvarint(rd, "tag") == tag;
+		uint32_t size = wire_get_uvarint(rd, "tag size");
+
+		if (is_wanted && size == sizeof(value))
+			value = wire_get_i64(rd, "tagged field");
+		else
+			take(rd, size, "tagged field");
+	}
+	return value;
+}
+
 void wire_skip_tags(struct wire_reader *rd)
 {
-	uint32_t n;
-
-	if (!rd->is_flexible)
-		return;
-	n = wire_get_uvarint(rd, "tagged fields");
-	for (; n > 0 && wire_reader_ok(rd); n--) {
-		wire_get_uvarint(rd, "tag");
-		take(rd, wire_get_uvarint(rd, "tag size"), "tagged field");
-	}
+	wire_get_tagged_i64(rd, -1);
 }
 
 /* ---- writer ---------------------------------------------------------------- */

@@ -6,6 +6,7 @@
 #include "core/cluster/kafka_version.h"
 
 enum { RANGES };
+enum { FEATURES_EPOCH_TAG = 1 };
 
 void wire_versions_encode(struct wire_writer *wr, int16_t version, const char *software, const char *software_version)
 {
@@ -39,7 +40,7 @@ static void read_answer(struct wire_pass *ps, void *out)
 	}
 	if (version >= 1)
 		vs->throttle_ms = wire_get_i32(rd, "throttle time");
-	wire_skip_tags(rd);
+	vs->features_epoch = wire_get_tagged_i64(rd, FEATURES_EPOCH_TAG);
 }
 
 bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_versions *out, struct err *err)

@@ -19,6 +19,7 @@
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
 #include "wire/offsets.h"
+#include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
@@ -86,6 +87,11 @@ static void check_offsets(const struct wire_offsets *offsets)
 {
 	for (uint32_t i = 0; i < offsets->n; i++)
 		check_partition(offsets->v[i].partition);
+}
+
+static void check_quorum(const struct wire_quorum *quorum)
+{
+	assert(quorum->n_voters == 0 || quorum->voters);
 }
 
 static void check_logdirs(const struct wire_logdirs *ld)
@@ -240,6 +246,9 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		break;
 	case WIRE_SASL_AUTHENTICATE:
 		FUZZ(wire_authenticate, wire_sasl_decode_token, check_authenticate);
+		break;
+	case WIRE_DESCRIBE_QUORUM:
+		FUZZ(wire_quorum, wire_quorum_decode, check_quorum);
 		break;
 	case WIRE_LIST_OFFSETS:
 		FUZZ(wire_offsets, wire_offsets_decode, check_offsets);

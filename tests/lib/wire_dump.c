@@ -8,6 +8,7 @@
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
 #include "wire/offsets.h"
+#include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
@@ -141,6 +142,31 @@ static void dump_logdirs(struct strbuf *sb, const struct wire_logdirs *ld)
 			dump_logdir_topic(sb, (unsigned)i, (unsigned)k, &ld->dirs[i].topics[k]);
 		put_number(sb, path, "totalBytes", ld->dirs[i].total_bytes);
 		put_number(sb, path, "usableBytes", ld->dirs[i].usable_bytes);
+	}
+}
+
+static void dump_quorum(struct strbuf *sb, const struct wire_quorum *quorum)
+{
+	const char *log = "topics[0].partitions[0].";
+	char path[128];
+
+	put_number(sb, "", "errorCode", quorum->error);
+	put_text(sb, "", "errorMessage", "");
+	put_number(sb, "", "topics.size", 1);
+	put_text(sb, "topics[0].", "topicName", "__cluster_metadata");
+	put_number(sb, "topics[0].", "partitions.size", 1);
+	put_number(sb, log, "partitionIndex", 0);
+	put_number(sb, log, "errorCode", quorum->error);
+	put_text(sb, log, "errorMessage", "");
+	put_number(sb, log, "leaderId", quorum->leader);
+	put_number(sb, log, "leaderEpoch", quorum->epoch);
+	put_number(sb, log, "highWatermark", quorum->high_watermark);
+	put_number(sb, log, "currentVoters.size", quorum->n_voters);
+	for (uint32_t i = 0; i < quorum->n_voters; i++) {
+		str_printf(path, sizeof(path), "%scurrentVoters[%u].", log, (unsigned)i);
+		put_number(sb, path, "replicaId", quorum->voters[i].id);
+		put_number(sb, path, "logEndOffset", quorum->voters[i].end_offset);
+		put_number(sb, path, "lastFetchTimestamp", quorum->voters[i].last_fetch);
 	}
 }
 
@@ -392,6 +418,9 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		break;
 	case WIRE_SASL_AUTHENTICATE:
 		DECODE(wire_authenticate, wire_sasl_decode_token, dump_authenticate(sb, &out));
+		break;
+	case WIRE_DESCRIBE_QUORUM:
+		DECODE(wire_quorum, wire_quorum_decode, dump_quorum(sb, &out));
 		break;
 	case WIRE_LIST_OFFSETS:
 		DECODE(wire_offsets, wire_offsets_decode, dump_offsets(sb, &out));

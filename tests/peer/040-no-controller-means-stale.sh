@@ -14,4 +14,14 @@ for fault in no-controller deposed; do
     state healthy
     ok '... until a controller works' poll screen_lacks 'no working controller'
 done
+
+# The request at the paused broker would only end after 10 minutes.
+echo request.timeout.ms=600000 >"$scratch/client.properties"
+console_start --bootstrap-server "$address" --command-config "$scratch/client.properties"
+wait_text '3 topics, 3 partitions: all in sync'
+forget_requests
+poll has_requests reassignments 2
+state paused-1 controller-2 shrunk
+ok 'a paused controller does not hide its successor' wait_text 'ctrl 2'
+ok '... or what the successor reports' wait_text '1 under-replicated'
 done_testing

@@ -3,8 +3,8 @@
 """cluster.py FOLDER TOPICS: brokers 1 and 2 on 127.0.0.1, which only answer polls.
 
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
-FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings or
-configs. The topics are t0, t1, ..., each with one partition on both brokers.
+FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings,
+configs or quorum. The topics are t0, t1, ..., each with one partition on both brokers.
 
 The words in FOLDER/state take effect with the next request:
   healthy           no effect
@@ -12,9 +12,17 @@ The words in FOLDER/state take effect with the next request:
   lack-API          the broker doesn't offer it: dirs, reassignments or configs
   zookeeper-down    configs get no answer until the word is removed
   no-controller     Metadata names no controller
+  controller-2      broker 2 is the controller
   deposed           broker 1 denies that it is the controller
   shrunk            broker 2 isn't in the ISR of t1
   rate, hidden-rate broker 1 and the default have a follower rate, shown or hidden
+  kraft             KRaft mode, with the controllers 101 (the leader), 102 and 103
+  no-ticks          the controller writes no record when nothing changes
+  voter-lost        controller 103 has stopped fetching
+  minority          102 too, so the applied offset stands
+  frozen            the applied offset stands, and forwarded requests get no answer
+  paused-1          broker 1 answers nothing
+  behind-2          broker 2 has applied only the first record, and knows no shrunk ISR
   retention         t0 has another override
 """
 import io
@@ -30,6 +38,7 @@ TOPIC, BROKER = 2, 4
 FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_DEFAULT = 1, 2, 3, 5
 RATE = "follower.replication.throttled.rate"
 
+applied = 100
 folder = sys.argv[1]
 topics = [f"t{i}" for i in range(int(sys.argv[2]))]
 listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2)}
@@ -38,6 +47,29 @@ listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2)
 def has(word):
     with open(f"{folder}/state") as file:
         return word in file.read().split()
+
+
+def write_records():
+    """Follows the state as the metadata log would."""
+    global applied
+    was_shrunk, ticked = False, time.monotonic()
+    while True:
+        time.sleep(0.02)
+        if has("frozen") or has("minority"):
+            continue
+        if was_shrunk != has("shrunk"):
+            was_shrunk, applied = not was_shrunk, applied + 1
+        if time.monotonic() - ticked >= 0.5 and not has("no-ticks"):
+            ticked, applied = time.monotonic(), applied + 1
+
+
+def wait_while(word):
+    while has(word):
+        time.sleep(0.02)
+
+
+def controller():
+    return 2 if has("controller-2") else 1
 
 
 def log(*words):
@@ -72,7 +104,23 @@ def take_text(body):
 def api_versions(broker, body):
     offered = [pack("hhhb", key, 0, last, 0)
                for name, (key, last) in VERSIONS.items() if not has(f"lack-{name}")]
-    return pack("hb", 0, len(offered) + 1) + b"".join(offered) + pack("ib", 0, 0)
+    tags = b"\0"
+    if has("kraft"):
+        offered += [pack("hhhb", 18, 0, 3, 0), pack("hhhb", 55, 0, 1, 0)]
+        tags = pack("bbbq", 1, 1, 8, 1 if broker == 2 and has("behind-2") else applied)
+    return pack("hb", 0, len(offered) + 1) + b"".join(offered) + pack("i", 0) + tags
+
+
+def quorum(broker, body):
+    log(broker, "quorum")
+    if has("forbid-quorum"):
+        return pack("bhbb", 0, 31, 1, 0)
+    wait_while("frozen")
+    lost = (102, 103) if has("minority") else (103,) if has("voter-lost") else ()
+    voters = [pack("iqqqb", number, applied + 1 - 40 * (number in lost), 90000 - 20000 * (number in lost), 0, 0)
+              for number in (103, 101, 102)]
+    return (pack("bhbb", 0, 0, 2, 19) + b"__cluster_metadata" + pack("bihiiqb", 2, 0, 0, 101, 7, applied + 1, 4)
+            + b"".join(voters) + pack("bbbb", 1, 0, 0, 0))
 
 
 def metadata(broker, body):
@@ -81,12 +129,12 @@ def metadata(broker, body):
     log(broker, "metadata")
 
     def topic(name):
-        isr = ids(1) if name == "t1" and has("shrunk") else ids(1, 2)
+        isr = ids(1) if name == "t1" and has("shrunk") and not (broker == 2 and has("behind-2")) else ids(1, 2)
         return pack("h", 0) + text(name) + b"\0" + array([pack("hiii", 0, 0, 1, 0) + ids(1, 2) + isr + ids()])
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
                for number, listener in listeners.items()]
-    return (pack("i", 0) + array(brokers) + text("scripted") + pack("i", -1 if has("no-controller") else 1)
+    return (pack("i", 0) + array(brokers) + text("scripted") + pack("i", -1 if has("no-controller") else controller())
             + array([] if has("forbid-metadata") else [topic(name) for name in names]))
 
 
@@ -98,7 +146,10 @@ def dirs(broker, body):
 
 def reassignments(broker, body):
     log(broker, "reassignments")
-    error = 31 if has("forbid-reassignments") else 41 if broker != 1 or has("deposed") else 0
+    if not has("forbid-reassignments"):
+        wait_while("frozen")
+    is_controller = has("kraft") or (broker == controller() and not has("deposed"))
+    error = 31 if has("forbid-reassignments") else 0 if is_controller else 41
     return pack("bihbbb", 0, 0, error, 0, 1, 0)
 
 
@@ -124,8 +175,8 @@ def configs(broker, body):
     error = 0 if not has(f"forbid-{request}") else 29 if request == "configs" else 31
     is_blocked = request == "configs" and not error and has("zookeeper-down")
     log(broker, request, *(name for kind, name in wanted if kind == TOPIC))
-    while is_blocked and has("zookeeper-down"):
-        time.sleep(0.02)
+    if is_blocked:
+        wait_while("zookeeper-down")
 
     def resource(kind, name):
         entries = [text(key) + text(value) + pack("?b?", False, source, value is None) + array([])
@@ -136,12 +187,13 @@ def configs(broker, body):
 
 
 def serve(broker, connection):
-    handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs}
+    handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum}
     try:
         with connection, connection.makefile("rb") as stream:
             while True:
                 body = io.BytesIO(stream.read(take(stream, "i")))
                 key, _, correlation, _ = take(body, "h"), take(body, "h"), take(body, "i"), take_text(body)
+                wait_while(f"paused-{broker}")
                 answer = pack("i", correlation) + handlers[key](broker, body)
                 connection.sendall(pack("i", len(answer)) + answer)
     except (OSError, struct.error):
@@ -153,6 +205,7 @@ def listen(broker):
         threading.Thread(target=serve, args=(broker, listeners[broker].accept()[0]), daemon=True).start()
 
 
+threading.Thread(target=write_records, daemon=True).start()
 threading.Thread(target=listen, args=(2,), daemon=True).start()
 with open(f"{folder}/address.new", "w") as out:
     out.write(f"127.0.0.1:{listeners[1].getsockname()[1]}\n")

@@ -114,6 +114,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_journal.c \
 	tests/unit/io/test_kafka_outcome.c \
 	tests/unit/io/test_kafka_write.c \
+	tests/unit/io/test_hint.c \
 	tests/unit/io/test_polls.c \
 	tests/unit/io/test_kclient.c \
 	tests/unit/io/test_kclient_mock.c \

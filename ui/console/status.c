@@ -48,7 +48,7 @@ static bool status_is_expected(const struct cluster *cl, const struct policy *po
 
 bool status_operates(const struct cluster *cl, const struct policy *po)
 {
-	return po->operate && status_is_expected(cl, po) && !cluster_is_kraft(cl);
+	return po->operate && status_is_expected(cl, po) && !cluster_traits(cl)->change_refusal;
 }
 
 const char *status_mode(const struct cluster *cl, const struct policy *po)
@@ -87,8 +87,8 @@ enum cell_style status_controller(const struct cluster *cl, char out[STATUS_WORD
 	else if (absent)
 		str_printf(id, sizeof(id), "-");
 	str_printf(brief, STATUS_WORD_MAX, "ctrl %s", id);
-	if (cl->zk.controller_epoch_fact.know == KNOW_PRESENT)
-		str_printf(out, STATUS_WORD_MAX, "ctrl %s e%d", id, cl->zk.controller_epoch);
+	if (cluster_controller_epoch(cl) >= 0)
+		str_printf(out, STATUS_WORD_MAX, "ctrl %s e%d", id, cluster_controller_epoch(cl));
 	else
 		str_printf(out, STATUS_WORD_MAX, "ctrl %s%s", id, cluster_traits(cl)->knows_registrations ? " e?" : "");
 	return absent && !cluster_is_stale(cl) ? CELL_WRONG : CELL_NORMAL;
@@ -173,8 +173,6 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 			   cl->cluster_id ? cl->cluster_id : "?");
 		return true;
 	}
-	if (cluster_is_kraft(cl))
-		return str_printf(out, STATUS_TEXT_MAX, "%s", kraft_warning);
 	if (cl->asked_fact.know == KNOW_UNKNOWN || cl->n_links_up > 0)
 		return false;
 	if (cluster_cache_doubt(cl) && cl->topics_fact.know == KNOW_UNKNOWN)

@@ -242,6 +242,7 @@ struct cluster {
 	uint64_t structure_gen;      /* rises when topics, brokers, assignments, markers or configs may have changed */
 	mono_ms last_activity;       /* a znode changed after the first reading, or metadata lacked a topic; {0}: never */
 	struct zookeeper_facts zk;
+	struct kraft_facts kraft;
 
 	struct fact cluster_id_fact; char *cluster_id; char *cluster_id_why;
 	char *cluster_id_before;     /* another cluster was read before this one, by the same connect string; NULL: none */
@@ -351,6 +352,8 @@ struct traits {
 	bool knows_times;           /* the time of a change is known without having seen the change */
 	bool knows_registrations;   /* of brokers and the controller: all listeners, and epochs */
 	bool polls_configs;         /* configs arrive only on request, and only from brokers that are up */
+	const char *mode;           /* as `info` prints it */
+	const char *change_refusal; /* why kafops changes nothing here, or NULL */
 	const char *origin;         /* after "the data from" */
 	const char *gap;            /* after "times unknown"; NULL: they are known */
 	const char *unchecked;      /* why some problems are never found, or NULL */

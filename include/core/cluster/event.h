@@ -23,6 +23,7 @@
 #include "core/cluster/config_answers.h"
 #include "core/cluster/offsets.h"
 #include "core/cluster/polls.h"
+#include "core/cluster/quorum.h"
 #include "core/cluster/types/ids.h"
 #include "core/zookeeper/zkdata.h"
 
@@ -153,7 +154,7 @@ enum znode_rc { ZNODE_OK = 0, ZNODE_ABSENT, ZNODE_NO_PERMISSION, ZNODE_FAILED };
 enum doubt {
 	DOUBT_NONE,
 	DOUBT_ZOOKEEPER,  /* a request that needs ZooKeeper on the broker is overdue */
-	DOUBT_CONTROLLER, /* no broker works as the controller */
+	DOUBT_CONTROLLER, /* no controller answers */
 	DOUBT_NOT_SENT    /* nothing, because kafops can't record such a request and didn't send it */
 };
 
@@ -194,6 +195,7 @@ struct event {
 		struct reassigning_list reassigning; /* absent: the controller is too old to say */
 		struct queue_answer queue;
 		struct offset_list offsets;
+		struct quorum quorum;
 		struct outcome *outcome;
 		struct { uint64_t id; struct appraisal *ap; } appraised; /* id of the inquiry */
 	} u;

@@ -15,10 +15,6 @@ struct topic;
 int broker_protocol_version(const struct broker *br);
 /* The broker runs this version or a later one; 0 if nothing is known. */
 int broker_least_version(const struct broker *br);
-/* kafops has no ZooKeeper, and a connected broker runs in KRaft mode. kafops then changes nothing.
- */
-bool cluster_is_kraft(const struct cluster *cl);
-extern const char kraft_refusal[];
 /* After a cancel, the partial copy stays on its disk (Kafka 2.6.0 to 3.4.0). */
 bool broker_keeps_cancelled_copies(const struct broker *br);
 

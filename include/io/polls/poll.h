@@ -25,6 +25,8 @@ enum poll_when {
 	POLL_ON_DEMAND,        /* when the schedule looks for the controller */
 };
 
+enum poll_on_kraft { POLL_ALSO_ON_KRAFT, POLL_ONLY_ON_KRAFT, POLL_NOT_ON_KRAFT };
+
 struct poll_request {
 	int16_t version;
 	int32_t broker;
@@ -51,7 +53,10 @@ struct poll_type {
 	enum poll_target target;
 	enum poll_when when;
 	struct poll_pace pace;
-	struct poll_pace pace_alone; /* without ZooKeeper; short, because screens show it in a row */
+	struct poll_pace pace_alone; /* without ZooKeeper, if it differs */
+	struct poll_pace pace_kraft; /* on KRaft, if it differs from that */
+	enum poll_on_kraft on_kraft;
+	bool is_forwarded;           /* by a KRaft broker (io/kafka/forwarded.h) */
 	bool is_only_alone;          /* never sent when kafops has ZooKeeper */
 	bool needs_operate;          /* it validates a change */
 	bool needs_zookeeper;        /* on the broker (io/kafka/guarded.h); not with POLL_TO_EACH */

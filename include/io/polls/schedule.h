@@ -51,6 +51,10 @@ void schedule_brokers(struct schedule *sched, const int32_t *ids, size_t n, mono
 void schedule_follow(struct schedule *sched, const struct needs *needs);
 /* Starts a sweep for each subject that `old` lacks. Call it after schedule_follow. */
 void schedule_compare(struct schedule *sched, const struct needs *old, const struct needs *needs);
+/* The cluster runs in KRaft mode. Call it before the first request. */
+void schedule_kraft(struct schedule *sched);
+/* Takes the applied offset of a broker. False: the model doesn't need this answer. */
+bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
 /* The controller that Metadata names, or BROKER_NONE. */
 void schedule_controller(struct schedule *sched, int32_t id);
 /* kafops has changed what this poll reports at this broker. */
@@ -59,17 +63,21 @@ void schedule_changed(struct schedule *sched, enum poll_kind kind, int32_t id, m
 bool schedule_read(struct schedule *sched, bool has_unread, uint64_t takes, mono_ms now);
 /* Returns ASK_* of the broker's own polls that a failure gives up in the first round. */
 unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link, mono_ms now);
+/* Without ZooKeeper, other brokers take over the requests that are open at a silent broker. */
+void schedule_silent(struct schedule *sched, int32_t id, bool is_silent, mono_ms now);
+bool schedule_is_open(struct schedule *sched, enum poll_kind kind, int32_t id);
 /* Something is due there, so the broker needs a connection. */
 bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now);
 
 /* The next request for a broker that is connected. It counts as open from now on.
- * Of the polls that need ZooKeeper only one is open, and the caller chooses its broker. */
+ * Of the polls that need ZooKeeper only one is open. For these and for forwarded polls, the
+ * caller chooses the broker, and *id is BROKER_NONE. */
 bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id);
 void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
 	bool is_refused, mono_ms now);
 /* The answer was unusable. In the first round, kafops requests Metadata from another broker. */
 void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
-/* A poll that needs ZooKeeper wasn't sent, or lost its connection. */
+/* A poll on a connection of its own wasn't sent, or lost its connection. */
 void schedule_failed(struct schedule *sched, enum poll_kind kind, mono_ms now);
 /* A poll that needs ZooKeeper stays open. Returns ASK_* of it and of the polls that it holds up. */
 unsigned schedule_overdue(struct schedule *sched);

@@ -28,7 +28,6 @@ void polled_legend(struct view *view, const char *what);
 bool view_has_times(const struct view *view);
 bool view_has_registrations(const struct view *view);
 
-extern const char kraft_warning[];
 extern const char unlisted_legend[];
 
 #endif

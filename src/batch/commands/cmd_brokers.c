@@ -2,6 +2,7 @@
 /* kafops brokers: one item per broker that is registered or has replicas. */
 #include "batch/job.h"
 #include "batch/reported.h"
+#include "view/polled/quorum_text.h"
 
 static const char *const fields[] = { "broker", "state", "host", "port", "endpoints", "rack",
 	"since", "controller", "leaders", "replicas", "under_replicated_followers", "size_bytes",
@@ -10,6 +11,22 @@ static const char *const fields[] = { "broker", "state", "host", "port", "endpoi
 static const char *const table_fields[] = { "broker", "state", "host", "port", "rack", "since",
 	"controller", "leaders", "replicas", "under_replicated_followers=UNDER", "size_bytes=SIZE",
 	"log_dirs=DIRS", "log_dirs_offline=OFFL DIRS", NULL };
+
+static void add_controllers(struct batch_job *job)
+{
+	struct strbuf lost;
+
+	job->controllers = quorum_json(job->cl);
+	if (job->cl->kraft.quorum_fact.know == KNOW_UNREADABLE) {
+		batch_warn(
+			job, "can't read the controllers: %s", why_text(job->cl->kraft.quorum_why));
+		job->is_undecided = true;
+	}
+	strbuf_init(&lost);
+	if (quorum_put_lost(&lost, job->cl))
+		batch_note(job, lost.s);
+	strbuf_fini(&lost);
+}
 
 static void run(struct batch_job *job)
 {
@@ -34,6 +51,8 @@ static void run(struct batch_job *job)
 			"under-replicated followers are left out");
 	if (cl->controller_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "can't read /controller: %s", why_text(cl->controller_why));
+	if (cl->kraft.is_on)
+		add_controllers(job);
 }
 
 const struct batch_command cmd_brokers = { .list = BATCH_BROKERS,

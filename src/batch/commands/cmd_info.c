@@ -104,11 +104,11 @@ static void put_cluster(struct batch_job *job)
 	const struct cluster *cl = job->cl;
 	bool has_topics = cl->topics_fact.know == KNOW_PRESENT, has_brokers = cluster_brokers_are_known(cl);
 
-	put_text(job, "mode", cl->mode == MODE_ZOOKEEPER ? "zookeeper" : cluster_is_kraft(cl) ? "kraft" : "brokers");
+	put_text(job, "mode", cluster_traits(cl)->mode);
 	put_text(job, "cluster_id", cl->cluster_id);
-	put_count(job, "controller", cl->controller_fact.know == KNOW_PRESENT && !cluster_is_kraft(cl), cl->controller.broker);
+	put_count(job, "controller", cl->controller_fact.know == KNOW_PRESENT, cl->controller.broker);
 	put_json(job, "controller_since", batch_time(cl->controller_fact.know == KNOW_PRESENT ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
-	put_count(job, "controller_epoch", cl->zk.controller_epoch_fact.know == KNOW_PRESENT, cl->zk.controller_epoch);
+	put_count(job, "controller_epoch", cluster_controller_epoch(cl) >= 0, cluster_controller_epoch(cl));
 	put_text(job, "migration", migration_text(cl));
 	put_text(job, "feature_versioning", feature_text(cl));
 	put_count(job, "brokers_up", has_brokers, (int64_t)cluster_brokers_up(cl));
@@ -118,6 +118,7 @@ static void put_cluster(struct batch_job *job)
 	put_count(job, "replicas", has_topics, (int64_t)cl->n_replicas);
 	warn_unreadable(job, &cl->cluster_id_fact, "/cluster/id", cl->cluster_id_why);
 	warn_unreadable(job, &cl->controller_fact, "/controller", cl->controller_why);
+	warn_unreadable(job, &cl->kraft.quorum_fact, "the controllers", cl->kraft.quorum_why);
 	warn_unreadable(job, &cl->zk.controller_epoch_fact, "/controller_epoch", cl->zk.controller_epoch_why);
 	warn_unreadable(job, &cl->zk.feature_fact, "/feature", cl->zk.feature_why);
 	warn_unreadable(job, &cl->zk.migration_fact, "/migration", cl->zk.migration_why);

@@ -114,8 +114,8 @@ static void check_freshness(struct check *ck)
 
 static void check_migration(struct check *ck)
 {
-	if (cluster_is_kraft(ck->cl))
-		check_error(ck, "kraft", "%s", kraft_refusal);
+	if (cluster_traits(ck->cl)->change_refusal)
+		check_error(ck, "kraft", "%s", cluster_traits(ck->cl)->change_refusal);
 	if (!cluster_in_migration(ck->cl))
 		return;
 	if (ck->cm->ops->to_zookeeper)

@@ -130,6 +130,8 @@ bool cluster_lists_all_topics(const struct cluster *cl)
 
 int32_t cluster_controller_epoch(const struct cluster *cl)
 {
+	if (cl->kraft.quorum_fact.know == KNOW_PRESENT)
+		return cl->kraft.quorum.epoch;
 	return cl->zk.controller_epoch_fact.know == KNOW_PRESENT ? cl->zk.controller_epoch : -1;
 }
 

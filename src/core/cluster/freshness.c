@@ -14,16 +14,32 @@ struct staleness {
 	const char *reason, *advice;
 };
 
+static const struct staleness standstills[] = {
+	[STANDSTILL_QUORUM] = { "the controllers don't answer",
+		"The controllers don't answer, so the brokers report old data. "
+		"Try again when more than half of the controllers work." },
+	[STANDSTILL_BROKER] = { "the brokers lag behind the controllers",
+		"The brokers haven't applied the controllers' latest changes, so they report old "
+		"data. Try again in a moment." },
+	[STANDSTILL_UNEXPLAINED] = { "the brokers get no updates from the controllers",
+		"The brokers get no updates from the controllers, so they may report old data. "
+		"Check the controllers. With DESCRIBE on the cluster, kafops can query them." },
+};
+
 static struct staleness staleness_of_brokers(const struct cluster *cl)
 {
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
+	const struct broker *source = cluster_broker_find(cl, cl->kraft.broker);
 
 	if (!cluster_was_read(cl))
 		return (struct staleness){ "no metadata from the brokers yet",
 			"kafops has no metadata from the brokers yet. Try again in a moment." };
-	if (cl->n_links_up == 0 || cl->metadata_fact.know != KNOW_PRESENT)
+	if (cl->n_links_up == 0 || cl->metadata_fact.know != KNOW_PRESENT ||
+		(cl->kraft.advanced.ms && source && source->link.error[0]))
 		return (struct staleness){ "no answer from the brokers",
 			"No broker answers, so the data may be old. Try again when one answers." };
+	if (cl->kraft.is_on)
+		return standstills[cl->kraft.standstill];
 	if (cl->controller_fact.know != KNOW_PRESENT || !controller || cl->lacks_controller ||
 		cluster_broker_is_silent(cl, controller))
 		return (struct staleness){ "no working controller",
@@ -71,7 +87,7 @@ bool cluster_was_read(const struct cluster *cl)
 {
 	if (cl->mode == MODE_BROKERS)
 		return cl->topics_fact.know == KNOW_PRESENT &&
-			(cl->reassigning_fact.know != KNOW_UNKNOWN ||
+			(cl->reassigning_fact.know != KNOW_UNKNOWN || cl->kraft.standstill ||
 				cl->asked_fact.know != KNOW_UNKNOWN);
 	return cl->zk.loaded_once;
 }

@@ -47,14 +47,3 @@ bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp)
 {
 	return tp->json_version >= 2 || cl->reassigning_fact.know == KNOW_PRESENT;
 }
-
-const char kraft_refusal[] = "This cluster runs in KRaft mode, which kafops doesn't support. Use "
-			     "Kafka's own tools to change it.";
-
-bool cluster_is_kraft(const struct cluster *cl)
-{
-	for (size_t i = 0; cl->mode != MODE_ZOOKEEPER && i < cl->n_brokers; i++)
-		if (cl->brokers[i]->link.is_kraft)
-			return true;
-	return false;
-}

@@ -6,6 +6,7 @@ static const struct traits by_mode[] = {
 	[MODE_ZOOKEEPER] = { .has_markers = true,
 		.knows_times = true,
 		.knows_registrations = true,
+		.mode = "zookeeper",
 		.origin = "ZooKeeper",
 		.moves_unread = "some topics or /admin/reassign_partitions can't be read, so a "
 				"move may be running",
@@ -14,6 +15,7 @@ static const struct traits by_mode[] = {
 	[MODE_BROKERS] = { .hides_topics = true,
 		.hides_queues = true,
 		.polls_configs = true,
+		.mode = "brokers",
 		.origin = "Kafka",
 		.gap = "without ZooKeeper",
 		.unchecked = "most checks need ZooKeeper",
@@ -24,7 +26,20 @@ static const struct traits by_mode[] = {
 		.timeout_advice = "" },
 };
 
+static const struct traits kraft = { .hides_topics = true,
+	.polls_configs = true,
+	.mode = "kraft",
+	.change_refusal =
+		"This cluster runs in KRaft mode, where kafops only reads. Use Kafka's own "
+		"tools to change it.",
+	.origin = "Kafka",
+	.gap = "in KRaft mode",
+	.znode_refusal = "it doesn't work in KRaft mode",
+	.moves_unread = "the controller hasn't listed its reassignments, so a move may be running",
+	.id_advice = "Check that a broker answers",
+	.timeout_advice = "" };
+
 const struct traits *cluster_traits(const struct cluster *cl)
 {
-	return &by_mode[cl->mode];
+	return cl->kraft.is_on ? &kraft : &by_mode[cl->mode];
 }

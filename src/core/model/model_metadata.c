@@ -506,10 +506,11 @@ static bool take_cluster_id(const struct telling *te)
 static bool take_head(const struct telling *te)
 {
 	te->md->cl.brokers_seen = te->ev->seen;
-	if (!take_cluster_id(te))
+	if (model_is_older_view(te->md, te->ev) || !take_cluster_id(te))
 		return false;
 	take_brokers(te);
-	take_controller(te);
+	if (!te->md->cl.kraft.is_on) /* else Metadata names a random broker */
+		take_controller(te);
 	return true;
 }
 
@@ -559,6 +560,7 @@ void model_link(struct model *md, struct event *ev)
 	struct broker *br;
 
 	md->bits |= CHG_LINKS;
+	md->cl.kraft.is_on |= ev->u.link->is_kraft && md->cl.mode != MODE_ZOOKEEPER;
 	if (ev->id == BROKER_NONE)
 		return;
 	br = model_broker_need(md, ev->id);

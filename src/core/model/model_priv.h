@@ -96,6 +96,12 @@ void model_identify(struct model *md, struct topic *tp, const struct md_topic *m
 /* The answer is older than what the model has. */
 bool model_is_behind(const struct partition *pt, const struct md_partition *mp);
 
+/* model_kraft.c */
+void model_applied(struct model *md, struct event *ev);
+void model_quorum(struct model *md, struct event *ev);
+/* The Metadata of `ev` is from a broker that hasn't applied all that the model shows. */
+bool model_is_older_view(struct model *md, const struct event *ev);
+
 /* model_forget.c */
 /* The brokers turned out to be of another cluster, or this one another, as `ev` tells: nothing they said is kept. */
 void model_forget_reported(struct model *md, const struct event *ev);

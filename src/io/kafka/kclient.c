@@ -14,6 +14,7 @@
 #include "base/thread.h"
 #include "core/cluster/event.h"
 #include "core/settings/client_config.h"
+#include "forwarded.h"
 #include "guarded.h"
 #include "io/clock.h"
 #include "io/evq.h"
@@ -48,6 +49,17 @@ dur_ms kclient_patience(const struct kclient *kc)
 	dur_ms most = kc->opt.config->request_timeout_ms, patience = kc->opt.patience_ms;
 
 	return patience > 0 && patience < most ? patience : most;
+}
+
+struct kconn_where kclient_where(
+	const struct kclient *kc, int32_t broker, const char *host, int port)
+{
+	const struct client_config *config = kc->opt.config;
+
+	return (struct kconn_where){ broker, host, port, kc->opt.tls,
+		.login = client_protocol_has_sasl(config->protocol) ? &config->login : NULL,
+		.client_id = kc->client_id, .ready_timeout_ms = kclient_patience(kc),
+		.was_answered = kc->was_answered };
 }
 
 void kclient_wake(struct kclient *kc)
@@ -107,6 +119,7 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 		n += kafka_write_poll(kc->write, &kc->fds[n], &write_due);
 	until = mono_earliest(until, write_due);
 	n += guarded_poll(kc->guard, &kc->fds[n], &until);
+	n += forwarded_poll(kc->forwarded, &kc->fds[n], &until);
 	if (is_held)
 		until = mono_earliest(until, (mono_ms){ kc->now.ms + FULL_WAIT_MS });
 	else
@@ -128,6 +141,7 @@ static void thread_main(void *arg)
 	struct kclient *kc = arg;
 
 	kc->guard = guarded_new(kc);
+	kc->forwarded = forwarded_new(kc);
 	kc->is_list_new = kc->bootstrap.n > 0;
 	while (!atomic_load(&kc->stop)) {
 		bool is_held;
@@ -146,6 +160,7 @@ static void thread_main(void *arg)
 		if (kc->is_list_new)
 			continue;
 		guarded_turn(kc->guard);
+		forwarded_turn(kc->forwarded);
 		if (!is_held)
 			kasks_send(kc);
 		kasks_settle(kc);
@@ -154,6 +169,7 @@ static void thread_main(void *arg)
 	if (kc->write)
 		kafka_write_end(kc->write);
 	guarded_free(&kc->guard);
+	forwarded_free(&kc->forwarded);
 	klinks_free(kc);
 }
 

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/client_config.h"
+#include "forwarded.h"
 #include "guarded.h"
 #include "io/clock.h"
 #include "kclient_parts.h"
@@ -85,7 +86,7 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds)
 			continue;
 		if (ln)
 			tell_unreadable(kc, k, ln->id, klink_why(ln, &ln->err));
-		else if (poll_types[k]->target == POLL_TO_ANY)
+		else if (poll_types[k]->target == POLL_TO_ANY || kc->is_kraft)
 			tell_unreadable(kc, k, BROKER_NONE, best_why(kc, why));
 		else
 			tell_no_controller(kc, k);
@@ -123,7 +124,7 @@ static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 	if (!ma->is_all)
 		return;
 	kc->has_metadata = true;
-	if (kc->opt.is_alone)
+	if (kc->opt.is_alone && !kc->is_kraft)
 		guarded_take_metadata(kc->guard, md);
 	if (kc->needs.brokers.n > 0 || md->n_brokers == 0)
 		return;
@@ -168,9 +169,15 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ev->why);
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata);
+	/* Every KRaft broker forwards changes, but the one that Metadata names may hang. */
+	if (ev->kind == EV_METADATA && kc->is_kraft && ln->id >= 0)
+		kc->controller = ln->id;
 	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
 	if (ev->kind == EV_METADATA && !(kc->opt.asks & ASK_METADATA))
 		event_free(&ev); /* it only served to find the controller */
+	else if (ev->kind == EV_APPLIED && !is_refused &&
+		!schedule_applied(kc->polls, ln->id, ev->u.number, kc->now))
+		event_free(&ev);
 	else
 		kclient_emit(kc, ev);
 }
@@ -196,9 +203,8 @@ static dur_ms expected(const struct klink *ln, const struct kask *as)
 
 static dur_ms silence_limit(const struct klink *ln, const struct kask *as)
 {
-	dur_ms by_last = expected(ln, as) * SILENT_TIMES_LAST;
-
-	return by_last > ln->kc->times.silent ? by_last : ln->kc->times.silent;
+	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST,
+		as->kind == POLL_APPLIED ? STANDSTILL_MS : ln->kc->times.silent);
 }
 
 mono_ms kasks_silent_at(const struct klink *ln)
@@ -233,6 +239,7 @@ void kasks_note_silence(struct klink *ln)
 					     : units_dur(within, silence_limit(ln, as)));
 	log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ln->err.text);
 	ln->is_silent = true;
+	schedule_silent(ln->kc->polls, ln->id, true, now);
 	klink_tell(ln);
 }
 
@@ -246,6 +253,7 @@ static void note_answer(struct kask *as)
 	if (was_silent) {
 		log_put(LOG_INFO, "kclient", "%s: answers again", kconn_name(ln->conn));
 		err_init(&ln->err);
+		schedule_silent(ln->kc->polls, ln->id, false, ln->kc->now);
 	}
 	ln->kc->was_answered = true;
 	ln->latency = mono_since(ln->kc->now, as->asked);
@@ -267,7 +275,9 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 	}
 	ev = request_decode(as->ln->kc, as->kind, as->ln->id, as->asked, an, &err);
 	note_answer(as);
-	if (ev)
+	if (as->ln->kc->opt.is_alone && !schedule_is_open(as->ln->kc->polls, as->kind, as->ln->id))
+		event_free(&ev); /* another broker has taken over, and may have a newer answer */
+	else if (ev)
 		on_event(as, ev, an->n);
 	else
 		on_no_event(as, &err);
@@ -328,9 +338,11 @@ void kasks_send(struct kclient *kc)
 	int32_t id;
 
 	while (schedule_next(kc->polls, kc->now, &kind, &id)) {
-		if (poll_types[kind]->needs_zookeeper)
-			guarded_begin(kc->guard, kind);
-		else
+		if (id != BROKER_NONE)
 			ask(klink_find(kc, id), kind);
+		else if (kc->is_kraft)
+			forwarded_begin(kc->forwarded, kind);
+		else
+			guarded_begin(kc->guard, kind);
 	}
 }

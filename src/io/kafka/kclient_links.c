@@ -92,6 +92,10 @@ static void on_up(struct klink *ln)
 	ln->wants_back = false;
 	ln->up_at = ln->kc->now;
 	err_init(&ln->err);
+	if (ln->kc->opt.is_alone && kconn_is_kraft(ln->conn)) {
+		ln->kc->is_kraft = true;
+		schedule_kraft(ln->kc->polls);
+	}
 	schedule_link(ln->kc->polls, ln->id, LINK_UP, ln->kc->now);
 	set_state(ln, LINK_UP);
 }
@@ -264,7 +268,7 @@ size_t klinks_poll(struct kclient *kc, size_t at, mono_ms *until)
 	size_t n = at;
 
 	*until = (mono_ms){ 0 };
-	array_reserve(kc->fds, kc->cap_fds, at + (kc->n_links + 2) * NET_FDS_MAX); /* also for kafka_write and guarded */
+	array_reserve(kc->fds, kc->cap_fds, at + (kc->n_links + 3) * NET_FDS_MAX); /* also for kafka_write, guarded and forwarded */
 	for (size_t i = 0; i < kc->n_links; i++) {
 		const struct klink *ln = kc->links[i];
 		mono_ms due = { 0 };

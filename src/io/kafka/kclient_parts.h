@@ -15,10 +15,10 @@
 #include "base/units.h"
 #include "io/kafka/kclient.h"
 #include "io/polls/schedule.h"
+#include "kconn.h"
 
 struct event;
 struct kafka_write;
-struct kconn;
 struct pollfd;
 
 enum { KCLIENT_MAGIC = 0x6b636c31 };
@@ -81,6 +81,8 @@ struct kclient {
 	mono_ms now;
 	struct schedule *polls;
 	struct guarded *guard;
+	struct forwarded *forwarded;
+	bool is_kraft;            /* without ZooKeeper, a broker has reported that mode */
 	struct klink **links;
 	size_t n_links;
 	struct needs needs;       /* without brokers in it, `told` and the bootstrap servers count */
@@ -108,6 +110,8 @@ struct kclient {
 void kclient_emit(struct kclient *kc, struct event *ev);
 /* How long a broker may take to connect, or to answer. */
 dur_ms kclient_patience(const struct kclient *kc);
+/* For a new connection with the client's settings. */
+struct kconn_where kclient_where(const struct kclient *kc, int32_t broker, const char *host, int port);
 /* Ends the wait of the kafka thread. Thread: any. */
 void kclient_wake(struct kclient *kc);
 

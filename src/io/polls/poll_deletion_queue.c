@@ -60,6 +60,7 @@ const struct poll_type poll_deletion_queue = {
 	.target = POLL_TO_CONTROLLER,
 	.when = POLL_SWEEP,
 	.pace = { .every = 5000, .hot = 500 },
+	.on_kraft = POLL_NOT_ON_KRAFT,
 	.is_only_alone = true,
 	.needs_operate = true,
 	.needs_zookeeper = true,

@@ -5,8 +5,11 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "io/polls/hint.h"
 
 enum { HICCUP_MS = 250, HICCUP_TIMES = 4 };
+/* On KRaft. A broker whose applied offset stands for LEAVE_MS may be busy. */
+enum { LEAVE_MS = 1500, FULL_SOON_MS = 100, STANDSTILL_REPORT_MS = 200 };
 
 /* One poll, at one broker or for the cluster. */
 struct slot {
@@ -25,13 +28,14 @@ struct polled_broker {
 	enum link_state link;
 	bool has_failed; /* since it was listed or last up */
 	bool is_useless; /* its Metadata was */
+	bool is_silent;  /* it gets no more requests until it answers */
 	mono_ms throttled_until;
 	struct slot slots[POLL_KINDS];
 };
 
 struct schedule {
 	struct poll_times times;
-	unsigned polls;
+	unsigned asks, polls; /* all that are wanted, and those that fit the cluster */
 	bool once, has_brokers, is_idle, is_unread;
 	uint64_t seed, takes;
 	mono_ms taken; /* when `takes` last rose */
@@ -40,6 +44,15 @@ struct schedule {
 	size_t bytes[POLL_KINDS]; /* of the last answers of all brokers */
 	int32_t controller, named_controller;
 	bool seeks_controller;
+	struct {
+		bool is_on;
+		int32_t source; /* the broker whose applied offset is followed, and which gives
+				   Metadata */
+		int32_t preferred;
+		struct hint hint;
+		mono_ms chosen;   /* when `preferred` last changed */
+		mono_ms reported; /* when the model last got an offset */
+	} kraft;
 	struct slot cluster[POLL_KINDS];
 	struct polled_broker **brokers;
 	size_t n_brokers;
@@ -80,9 +93,19 @@ struct poll_times poll_times_alone(void)
 	return times;
 }
 
-static bool is_guarded(const struct slot *slot)
+static bool is_guarded(const struct schedule *sched, const struct slot *slot)
 {
-	return poll_types[slot->kind]->needs_zookeeper;
+	return poll_types[slot->kind]->needs_zookeeper && !sched->kraft.is_on;
+}
+
+static bool is_forwarded(const struct schedule *sched, const struct slot *slot)
+{
+	return poll_types[slot->kind]->is_forwarded && sched->kraft.is_on;
+}
+
+static bool goes_to_any(const struct schedule *sched, const struct slot *slot)
+{
+	return poll_types[slot->kind]->target == POLL_TO_ANY || is_forwarded(sched, slot);
 }
 
 static bool is_bootstrap(const struct polled_broker *br)
@@ -134,6 +157,17 @@ static bool is_guard_busy(const struct schedule *sched)
 	return false;
 }
 
+/* A login that may not query the quorum knows only by a tick that the controllers work. */
+static bool awaits_tick(const struct schedule *sched)
+{
+	const struct hint *hint = &sched->kraft.hint;
+	const struct slot *slot = &sched->cluster[POLL_APPLIED];
+
+	return sched->cluster[POLL_QUORUM].is_refused && !hint->has_stepped && !slot->is_refused &&
+		!slot->is_given_up &&
+		mono_since(sched->kraft.reported, hint->stepped) < FIRST_TICK_MS;
+}
+
 static bool is_due(const struct schedule *sched, const struct slot *slot, mono_ms now)
 {
 	enum poll_when when = poll_types[slot->kind]->when;
@@ -142,6 +176,8 @@ static bool is_due(const struct schedule *sched, const struct slot *slot, mono_m
 
 	if (when == POLL_ON_DEMAND)
 		return sched->seeks_controller && is_watched && !slot->is_open;
+	if (slot->kind == POLL_APPLIED && sched->once)
+		return !slot->is_open && awaits_tick(sched) && now.ms >= due_at(sched, slot).ms;
 	if (slot->is_open || !(sched->polls >> slot->kind & 1) ||
 		(slot->is_first_over && slot->n_left == 0 && (sched->once || !is_watched)))
 		return false;
@@ -149,11 +185,11 @@ static bool is_due(const struct schedule *sched, const struct slot *slot, mono_m
 	if (when != POLL_ALWAYS && !slot->timer.has_subjects &&
 		!(when == POLL_BETWEEN_METADATA && sched->times.is_alone && !sched->once))
 		return false;
-	if (is_guarded(slot) && (!has_metadata(sched) || is_guard_busy(sched)))
+	if (is_guarded(sched, slot) && (!has_metadata(sched) || is_guard_busy(sched)))
 		return false;
 	if (when == POLL_BETWEEN_METADATA &&
 		(!is_watched || !has_metadata(sched) ||
-			metadata_interval <= slot->timer.pace->every))
+			(metadata_interval <= slot->timer.pace->every && !sched->kraft.is_on)))
 		return false;
 	return now.ms >= due_at(sched, slot).ms;
 }
@@ -162,7 +198,7 @@ static bool is_due(const struct schedule *sched, const struct slot *slot, mono_m
 
 static bool takes_requests(const struct polled_broker *br, mono_ms now)
 {
-	return br->link == LINK_UP && now.ms >= br->throttled_until.ms;
+	return br->link == LINK_UP && !br->is_silent && now.ms >= br->throttled_until.ms;
 }
 
 static bool is_usable(const struct polled_broker *br)
@@ -189,6 +225,8 @@ static int preference(const struct schedule *sched, const struct polled_broker *
 	/* Brokers' caches differ, so the model would jump back and forth between them. */
 	bool was_last = sched->times.is_alone && br->id == sched->cluster[POLL_METADATA].at;
 
+	if (sched->kraft.is_on)
+		return is_bootstrap(br) ? 0 : br->id == sched->kraft.preferred ? 3 : 1;
 	return is_bootstrap(br) ? 0 : br->id == latest_controller(sched) ? 3 : was_last ? 2 : 1;
 }
 
@@ -231,6 +269,8 @@ static struct polled_broker *target_of(const struct schedule *sched, const struc
 {
 	if (slot->owner)
 		return slot->owner;
+	if (sched->kraft.is_on)
+		return find(sched, sched->kraft.preferred);
 	if (poll_types[slot->kind]->target == POLL_TO_CONTROLLER)
 		return has_metadata(sched) ? find(sched, sched->controller) : NULL;
 	return find(sched, latest_controller(sched));
@@ -245,11 +285,11 @@ bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now)
 		const struct slot *slot =
 			target == POLL_TO_EACH ? &br->slots[k] : &sched->cluster[k];
 
-		if (poll_types[k]->needs_zookeeper || !is_due(sched, slot, now))
+		if (is_guarded(sched, slot) || !is_due(sched, slot, now))
 			continue;
 		if (!is_bootstrap(br) && target_of(sched, slot) == br)
 			return true;
-		if (target == POLL_TO_ANY && !best_connected(sched, now) &&
+		if (goes_to_any(sched, slot) && !best_connected(sched, now) &&
 			is_candidate(sched, br, now))
 			return true;
 	}
@@ -279,6 +319,32 @@ static void open_slot(struct schedule *sched, struct slot *slot, int32_t id, mon
 	}
 }
 
+/* The next connected broker gets the polls for any broker. */
+static void prefer_next(struct schedule *sched, int32_t id, mono_ms now)
+{
+	size_t at = 0;
+
+	while (at < sched->n_brokers && sched->brokers[at]->id != id)
+		at++;
+	sched->kraft.chosen = now;
+	for (size_t i = 1; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[(at + i) % sched->n_brokers];
+
+		if (takes_requests(br, now) && !is_bootstrap(br)) {
+			sched->kraft.preferred = br->id;
+			return;
+		}
+	}
+}
+
+/* The model must know how new a broker's Metadata is. A batch command reads it only once. */
+static bool lacks_offset(
+	const struct schedule *sched, const struct slot *slot, const struct polled_broker *br)
+{
+	return sched->kraft.hint.stepped.ms && has_metadata(sched) &&
+		poll_whole(slot->kind) == POLL_METADATA && br->id != sched->kraft.source;
+}
+
 bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id)
 {
 	for (size_t i = 0; i < sched->n_slots; i++) {
@@ -287,13 +353,13 @@ bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, in
 
 		if (!is_due(sched, slot, now))
 			continue;
-		br = poll_types[slot->kind]->target == POLL_TO_ANY ? best_connected(sched, now)
-								   : target_of(sched, slot);
-		if (is_guarded(slot) ? br && now.ms < br->throttled_until.ms
-				     : !br || !takes_requests(br, now))
+		br = goes_to_any(sched, slot) ? best_connected(sched, now) : target_of(sched, slot);
+		if (is_guarded(sched, slot)
+				? br && now.ms < br->throttled_until.ms
+				: !br || !takes_requests(br, now) || lacks_offset(sched, slot, br))
 			continue;
 		*kind = slot->kind;
-		*id = is_guarded(slot) ? BROKER_NONE : br->id;
+		*id = is_guarded(sched, slot) || is_forwarded(sched, slot) ? BROKER_NONE : br->id;
 		open_slot(sched, slot, *id, now);
 		if (sched->times.is_alone && poll_whole(*kind) == POLL_METADATA)
 			hasten_followers(sched, now);
@@ -329,8 +395,8 @@ mono_ms schedule_deadline(const struct schedule *sched, mono_ms now)
 /* The least time between two requests, by how long the answer took. */
 static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, dur_ms took)
 {
-	/* The answer may have waited for another process, or for ZooKeeper's return. */
-	if (is_guarded(slot))
+	/* The answer may have waited for another request, for ZooKeeper or for a controller. */
+	if (is_guarded(sched, slot) || is_forwarded(sched, slot) || slot->kind == POLL_APPLIED)
 		return 0;
 	if (!slot->timer.pace->slow)
 		return took * sched->times.slow;
@@ -347,7 +413,7 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	int64_t rate = sched->times.pace[kind].bytes_per_s;
 	struct timer *timer;
 
-	if (!slot || !slot->is_open || (slot->at != id && !is_guarded(slot)))
+	if (!slot || !slot->is_open || (slot->at != id && !is_guarded(sched, slot)))
 		return;
 	timer = &slot->timer;
 	sched->bytes[kind] -= timer->bytes;
@@ -369,6 +435,34 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 		sched->begun = (mono_ms){ 0 };
 	if (kind == POLL_METADATA || kind == POLL_CONTROLLER)
 		sched->seeks_controller = false;
+}
+
+bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now)
+{
+	struct polled_broker *br = find(sched, id);
+	struct timer *metadata = &sched->cluster[POLL_METADATA].timer;
+	struct hint *hint = &sched->kraft.hint;
+	bool is_news = id != sched->kraft.source || offset != hint->offset || !hint->has_stepped;
+
+	if (id != sched->kraft.source)
+		sched->kraft.chosen = now;
+	sched->kraft.source = id;
+	if (id != sched->kraft.preferred && best_connected(sched, now) == br)
+		sched->kraft.preferred = id;
+	if (hint_take(hint, offset, now)) {
+		timer_note_change(metadata, now);
+		if (mono_since(timer_due(metadata, 0), now) > FULL_SOON_MS)
+			timer_note_change(&sched->cluster[POLL_TOPICS].timer, now);
+	}
+	if (mono_since(now, hint->stepped) > STANDSTILL_CHECK_MS) {
+		timer_note_change(&sched->cluster[POLL_QUORUM].timer, now);
+		is_news |= mono_since(now, sched->kraft.reported) >= STANDSTILL_REPORT_MS;
+	}
+	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > LEAVE_MS)
+		prefer_next(sched, id, now);
+	if (is_news)
+		sched->kraft.reported = now;
+	return is_news;
 }
 
 void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now)
@@ -397,7 +491,7 @@ unsigned schedule_overdue(struct schedule *sched)
 	for (int k = 0; k < POLL_KINDS; k++) {
 		struct slot *slot = &sched->cluster[k];
 
-		slot->is_overdue = is_guarded(slot) &&
+		slot->is_overdue = is_guarded(sched, slot) &&
 			(slot->is_open || (slot->timer.has_subjects && (sched->polls >> k & 1)));
 		held |= (unsigned)slot->is_overdue << k;
 	}
@@ -437,14 +531,14 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 	return times == 1 || !sched->times.is_alone;
 }
 
-/* The requests that are open at this broker will get no answer, so they are due again. */
-static void recall(struct schedule *sched, int32_t id, mono_ms now)
+/* The requests that are open at this broker are due again. With a link, its own stay open. */
+static void recall(struct schedule *sched, int32_t id, bool has_link, mono_ms now)
 {
 	for (size_t i = 0; i < sched->n_slots; i++) {
 		struct slot *slot = sched->slots[i];
 		dur_ms wait = mono_since(now, slot->timer.sent) * sched->times.slow;
 
-		if (!slot->is_open || slot->at != id)
+		if (!slot->is_open || slot->at != id || (has_link && slot->owner))
 			continue;
 		slot->is_open = false;
 		if (poll_types[slot->kind]->when == POLL_SWEEP)
@@ -456,11 +550,31 @@ static void recall(struct schedule *sched, int32_t id, mono_ms now)
 	}
 }
 
+void schedule_silent(struct schedule *sched, int32_t id, bool is_silent, mono_ms now)
+{
+	struct polled_broker *br = find(sched, id);
+
+	if (!br || !sched->times.is_alone)
+		return;
+	br->is_silent = is_silent;
+	if (is_silent && best_connected(sched, now))
+		recall(sched, id, true, now);
+}
+
+bool schedule_is_open(struct schedule *sched, enum poll_kind kind, int32_t id)
+{
+	const struct slot *slot = find_slot(sched, kind, id);
+
+	return slot && slot->is_open && slot->at == id;
+}
+
 /* The first round waits for it. A console doesn't wait for polls that need subjects. */
 static bool is_awaited(const struct schedule *sched, const struct slot *slot)
 {
 	enum poll_when when = poll_types[slot->kind]->when;
 
+	if (slot->kind == POLL_APPLIED)
+		return awaits_tick(sched);
 	if (when == POLL_SWEEP)
 		return sched->once && (sched->polls >> slot->kind & 1) && !slot->is_overdue &&
 			!slot->is_refused &&
@@ -479,7 +593,7 @@ unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link,
 	if (!br)
 		return 0;
 	if (link != LINK_UP)
-		recall(sched, id, now);
+		recall(sched, id, false, now);
 	for (int k = 0; k < POLL_KINDS && !is_bootstrap(br); k++) {
 		struct slot *slot = &br->slots[k];
 
@@ -492,6 +606,7 @@ unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link,
 		}
 	}
 	br->link = link;
+	br->is_silent = false;
 	br->has_failed = link == LINK_FAILED || (br->has_failed && link != LINK_UP);
 	return given_up;
 }
@@ -504,12 +619,12 @@ unsigned schedule_give_up(struct schedule *sched)
 		struct slot *slot = sched->slots[i];
 		const struct polled_broker *br;
 
-		if (slot->owner || slot->is_open || is_guarded(slot) || !is_awaited(sched, slot))
+		if (slot->owner || slot->is_open || is_guarded(sched, slot) ||
+			!is_awaited(sched, slot))
 			continue;
 		br = target_of(sched, slot);
-		if (poll_types[slot->kind]->target == POLL_TO_ANY
-				? is_any_usable(sched)
-				: !has_metadata(sched) || (br && !br->has_failed))
+		if (goes_to_any(sched, slot) ? is_any_usable(sched)
+					     : !has_metadata(sched) || (br && !br->has_failed))
 			continue;
 		slot->is_first_over = slot->is_given_up = true;
 		slot->n_left = 0;
@@ -594,7 +709,7 @@ void schedule_brokers(struct schedule *sched, const int32_t *ids, size_t n, mono
 		brokers[i] = take_broker(sched, ids[i]);
 	for (size_t i = 0; i < sched->n_brokers; i++)
 		if (sched->brokers[i])
-			recall(sched, sched->brokers[i]->id, now);
+			recall(sched, sched->brokers[i]->id, false, now);
 	free_brokers(sched);
 	sched->brokers = brokers;
 	sched->n_brokers = n;
@@ -662,6 +777,23 @@ void schedule_compare(struct schedule *sched, const struct needs *old, const str
 	}
 }
 
+static void choose_polls(struct schedule *sched, enum poll_on_kraft unfit)
+{
+	sched->polls = sched->asks;
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (poll_types[k]->on_kraft == unfit)
+			sched->polls &= ~(1u << k);
+}
+
+void schedule_kraft(struct schedule *sched)
+{
+	sched->kraft.is_on = true;
+	choose_polls(sched, POLL_NOT_ON_KRAFT);
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (poll_types[k]->pace_kraft.every)
+			sched->times.pace[k] = poll_types[k]->pace_kraft;
+}
+
 void schedule_controller(struct schedule *sched, int32_t id)
 {
 	sched->controller = id;
@@ -690,8 +822,10 @@ struct schedule *schedule_new(
 {
 	struct schedule *sched = mem_zalloc(sizeof(*sched));
 
-	*sched = (struct schedule){ .times = *times, .polls = polls, .once = once, .seed = seed };
+	*sched = (struct schedule){ .times = *times, .asks = polls, .once = once, .seed = seed };
 	sched->controller = sched->named_controller = BROKER_NONE;
+	sched->kraft.source = sched->kraft.preferred = BROKER_NONE;
+	choose_polls(sched, POLL_ONLY_ON_KRAFT);
 	list_slots(sched, NULL);
 	return sched;
 }

@@ -2,6 +2,7 @@
 /* The list of brokers, and the fields of `kafops brokers`. A row's key is the broker's id. */
 #include "view/list/view.h"
 #include "view/polled/polled_text.h"
+#include "view/polled/quorum_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 
@@ -260,6 +261,7 @@ static void describe(struct view *view)
 	} else if (cl->controller_fact.know == KNOW_UNREADABLE) {
 		view_title(view, "; controller unreadable: %s", why_text(cl->controller_why));
 	}
+	quorum_describe(view);
 	polled_explain(view, POLL_DISKS, "Sizes and log dirs");
 	polled_legend(view, "start times, listeners and epochs");
 

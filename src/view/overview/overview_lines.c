@@ -17,6 +17,7 @@
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 #include "view/overview/overview_views.h"
+#include "view/polled/quorum_text.h"
 #include "view/zookeeper/session_text.h"
 
 enum {
@@ -137,7 +138,7 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 		set_unreadable(lo, li, "/controller", cl->controller_why);
 		return;
 	case KNOW_UNKNOWN:
-		set_unknown(li, "not read yet");
+		set_unknown(li, cl->kraft.quorum_why ? arena_strdup(lo->text, cl->kraft.quorum_why) : "not read yet");
 		return;
 	case KNOW_ABSENT:
 		li->count = "-";
@@ -148,8 +149,11 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 		break;
 	}
 	li->count = arena_printf(lo->text, "%d", cl->controller.broker);
-	if (!cluster_traits(cl)->knows_times) {
-		li->text = arena_printf(lo->text, "elections unknown %s", cluster_traits(cl)->gap);
+	if (cl->kraft.is_on) {
+		if (quorum_put_voters(sb, cl))
+			li->count_style = li->text_style = CELL_WRONG;
+	} else if (!cluster_traits(cl)->knows_times) {
+		li->text = arena_printf(lo->text, "time of its election unknown %s", cluster_traits(cl)->gap);
 		li->text_style = CELL_DIM;
 	} else {
 		zktext_put_elections(sb, cl, lo->now);

@@ -215,6 +215,8 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 
 	if (str_starts(key, "problem:"))
 		return view_target_set(to, &problem_page, key + strlen("problem:"));
+	if (str_same(key, "controller") && cl->kraft.is_on)
+		return view_target_set(to, view_named("brokers"), "");
 	if (str_same(key, "controller") && cl->controller_fact.know == KNOW_PRESENT) {
 		to->type = &broker_replica_list;
 		return str_printf(to->arg, sizeof(to->arg), "%d", cl->controller.broker);

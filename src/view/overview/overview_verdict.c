@@ -6,6 +6,7 @@
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
 #include "view/overview/overview_facts.h"
+#include "view/polled/quorum_text.h"
 #include "overview_lines.h"
 
 static void put_piece(struct strbuf *sb, const char *text)
@@ -71,6 +72,7 @@ static void put_wrong(struct strbuf *sb, const struct overview_look *lo)
 	put_internal(sb, lo);
 	if (cl->controller_fact.know == KNOW_ABSENT && cl->n_brokers > 0 && !has_critical(tr, PROBLEM_NO_CONTROLLER))
 		put_piece(sb, "no controller");
+	quorum_put_lost(sb, cl);
 	if (cluster_brokers_are_known(cl))
 		put_count(sb, cl->n_brokers - cluster_brokers_up(cl), "broker", "brokers", " down");
 	put_count(sb, n_silent, "broker doesn't", "brokers don't", " answer");
@@ -132,6 +134,8 @@ static void put_limits(struct strbuf *sb, const struct overview_look *lo)
 	const struct cluster *cl = lo->cl;
 
 	put_piece(sb, lo->n_unlisted > 0 ? "listed topics only" : "as the brokers report it");
+	if (cl->kraft.quorum_fact.know == KNOW_UNREADABLE)
+		put_piece(sb, "controllers unknown");
 	if (topic_count(&cl->totals, PT_MIN_UNKNOWN) > 0)
 		put_piece(sb, "min ISR unknown");
 	if (lo->dirs->n_brokers < cl->n_brokers)

@@ -5,9 +5,6 @@
 
 enum { LATE_MS = 10000 };
 
-/* In KRaft mode, Metadata names a random broker as the controller. */
-const char kraft_warning[] =
-	"KRaft is not supported: changes are disabled, and the controller is wrong";
 const char unlisted_legend[] =
 	"not listed: the topic is deleted, being deleted, or hidden from this login";
 
@@ -20,19 +17,26 @@ static const char *connect_error(const struct cluster *cl)
 
 enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, size_t size)
 {
-	dur_ms age = mono_since(now, cl->topics_fact.seen);
+	/* In KRaft mode, the applied offset shows each change at once. */
+	bool is_live = cl->kraft.advanced.ms;
+	dur_ms age = mono_since(now, is_live ? cl->kraft.advanced : cl->topics_fact.seen);
 	long long seconds = age > 0 ? age / 1000 : 0;
 
 	if (!cluster_was_read(cl)) {
 		str_printf(out, size, "connecting");
 		return connect_error(cl) ? CELL_WRONG : CELL_BUSY;
 	}
+	if (!cluster_is_stale(cl) && is_live) {
+		str_printf(out, size, "live");
+		return CELL_NORMAL;
+	}
 	if (!cluster_is_stale(cl)) {
 		str_printf(out, size, "polled %lld s", seconds);
 		return age >= LATE_MS ? CELL_BUSY : CELL_NORMAL;
 	}
 	/* Brokers that still answer repeat their caches, whose age is unknown. */
-	if (cl->n_links_up > 0 && cl->metadata_fact.know == KNOW_PRESENT && age < LATE_MS)
+	if (cl->n_links_up > 0 && cl->metadata_fact.know == KNOW_PRESENT && age < LATE_MS &&
+		!cl->kraft.has_advanced)
 		str_printf(out, size, "STALE");
 	else
 		str_printf(out, size, "STALE %lld s", seconds);

@@ -45,6 +45,7 @@ static const struct chosen {
 	{ WIRE_ALTER_LOG_DIRS, 0, 1, 2, 2 },
 	{ WIRE_ALTER_REASSIGNMENTS, -1, 0, 0, 0 },
 	{ WIRE_LIST_REASSIGNMENTS, -1, 0, 0, 0 },
+	{ WIRE_DESCRIBE_QUORUM, -1, -1, -1, -1 },
 };
 
 static int choose(enum wire_api api, const struct wire_range *offered, size_t n)

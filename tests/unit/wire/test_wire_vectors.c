@@ -27,6 +27,7 @@
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
 #include "wire/offsets.h"
+#include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
 #include "wire/change.h"
@@ -226,6 +227,9 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 	case WIRE_SASL_AUTHENTICATE:
 		wire_sasl_encode_token(wr, v->version, "\0u\0p", 4);
 		break;
+	case WIRE_DESCRIBE_QUORUM:
+		wire_quorum_encode(wr);
+		break;
 	case WIRE_LIST_OFFSETS:
 		wire_offsets_encode(wr, two_topics, 2, WIRE_OFFSET_END);
 		break;
@@ -310,7 +314,8 @@ static bool is_left_out(const char *line, size_t n)
 {
 	static const char *const fields[] = {
 		"AuthorizedOperations ", ".documentation ", "supportedFeatures.size ", "finalizedFeaturesEpoch ",
-		"finalizedFeatures.size ", "zkMigrationReady ",
+		"finalizedFeatures.size ", "zkMigrationReady ", ".lastCaughtUpTimestamp ", ".observers", ".replicaDirectoryId ",
+		"nodes.size ",
 	};
 	char copy[256];
 

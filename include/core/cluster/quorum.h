@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What only a KRaft cluster has: the quorum of controllers, and the brokers' applied offset. */
+#ifndef CORE_CLUSTER_QUORUM_H
+#define CORE_CLUSTER_QUORUM_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/units.h"
+#include "core/cluster/types/ids.h"
+
+/* A quiet controller writes a record, the tick, every 500 ms. Voters fetch at least as often. */
+enum {
+	STANDSTILL_CHECK_MS = 1000, /* without a tick for so long, kafops queries the quorum */
+	FIRST_TICK_MS = 1500,       /* a login that may not query it waits so long for a tick */
+	STANDSTILL_MS = 2000,
+	VOTER_LOST_MS = 5000
+};
+
+/* A controller. -1: it hasn't fetched from the current leader. */
+struct voter {
+	int32_t id;
+	int64_t lag;    /* in records */
+	dur_ms silence; /* since its last fetch, at the time of the answer */
+};
+
+/* One answer to DescribeQuorum. */
+struct quorum {
+	int32_t leader, epoch;
+	int64_t high_watermark;
+	bool has_uncommitted;
+	struct voter *voters; /* sorted by id */
+	size_t n_voters;
+};
+
+/* Why the brokers' answers may be old. */
+enum standstill {
+	STANDSTILL_NONE,
+	STANDSTILL_QUORUM, /* the controllers don't answer, or have no majority */
+	STANDSTILL_BROKER, /* the controllers work, but the broker doesn't apply their changes */
+	STANDSTILL_UNEXPLAINED
+};
+
+/* All zero unless the cluster runs in KRaft mode. */
+struct kraft_facts {
+	bool is_on;
+	struct fact quorum_fact;
+	char *quorum_why;
+	struct quorum quorum; /* the last one that was read */
+	wall_ms quorum_seen;  /* its time */
+	bool is_quorum_silent;
+	int32_t broker;          /* the broker that gives Metadata */
+	int64_t applied, newest; /* its applied offset, and the highest of any broker so far */
+	mono_ms advanced;        /* when `newest` was first seen; {0}: no offset is known */
+	bool has_advanced; /* `newest` has risen at least once */
+	enum standstill standstill;
+};
+
+void quorum_fini(struct quorum *quorum);
+bool voter_is_lost(const struct voter *voter);
+/* More than half of the voters have fetched within this time. */
+bool quorum_has_majority(const struct quorum *quorum, dur_ms within);
+
+#endif

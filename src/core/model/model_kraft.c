@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Applies the quorum and the applied offset of a KRaft cluster. Without a majority of controllers,
+ * brokers repeat their last view without any error, so only these two facts show that it is old.
+ */
+#include "base/str.h"
+#include "core/cluster/metadata.h"
+#include "model_priv.h"
+
+enum { QUORUM_CURRENT_MS = 3000, VOTER_CURRENT_MS = 1500 };
+
+/* A controller can be set to write no ticks. Then only the quorum shows that nothing is missing. */
+static enum standstill explain_standstill(const struct kraft_facts *kraft, mono_ms now)
+{
+	const struct fact *fact = &kraft->quorum_fact;
+	const struct quorum *quorum = &kraft->quorum;
+
+	if (fact->know == KNOW_UNREADABLE)
+		return STANDSTILL_UNEXPLAINED;
+	if (fact->know != KNOW_PRESENT || mono_since(now, fact->seen) > QUORUM_CURRENT_MS ||
+		mono_since(fact->seen, kraft->advanced) - fact->round_trip < STANDSTILL_CHECK_MS ||
+		!quorum_has_majority(quorum, VOTER_CURRENT_MS))
+		return STANDSTILL_QUORUM;
+	/* The high watermark is the offset after the last committed record. */
+	if (kraft->applied < quorum->high_watermark - 1)
+		return STANDSTILL_BROKER;
+	return quorum->has_uncommitted ? STANDSTILL_QUORUM : STANDSTILL_NONE;
+}
+
+static enum standstill standstill_of(const struct kraft_facts *kraft, mono_ms now)
+{
+	enum know know = kraft->quorum_fact.know;
+	dur_ms stood = kraft->advanced.ms ? mono_since(now, kraft->advanced) : 0;
+
+	if (kraft->has_advanced && stood < STANDSTILL_MS)
+		return STANDSTILL_NONE;
+	if (kraft->is_quorum_silent ||
+		(know == KNOW_PRESENT && !quorum_has_majority(&kraft->quorum, VOTER_LOST_MS)))
+		return STANDSTILL_QUORUM;
+	if (stood < (know == KNOW_UNREADABLE ? FIRST_TICK_MS : STANDSTILL_MS))
+		return STANDSTILL_NONE;
+	return explain_standstill(kraft, now);
+}
+
+static void judge(struct model *md, mono_ms now)
+{
+	enum standstill standstill = standstill_of(&md->cl.kraft, now);
+
+	if (standstill != md->cl.kraft.standstill)
+		md->bits |= CHG_CONN | CHG_CLUSTER;
+	md->cl.kraft.standstill = standstill;
+}
+
+void model_applied(struct model *md, struct event *ev)
+{
+	struct kraft_facts *kraft = &md->cl.kraft;
+
+	if (ev->know != KNOW_PRESENT)
+		return;
+	kraft->broker = ev->id;
+	kraft->applied = ev->u.number;
+	if (!kraft->advanced.ms || kraft->applied > kraft->newest) {
+		kraft->has_advanced = kraft->advanced.ms != 0;
+		kraft->newest = kraft->applied;
+		kraft->advanced = ev->seen;
+	}
+	judge(md, ev->seen);
+}
+
+bool model_is_older_view(struct model *md, const struct event *ev)
+{
+	struct kraft_facts *kraft = &md->cl.kraft;
+
+	if (!kraft->advanced.ms || md->cl.metadata_fact.know == KNOW_UNKNOWN)
+		return false;
+	if (str_same(md->cl.cluster_id, ev->u.metadata->md.cluster_id))
+		return ev->id != kraft->broker || kraft->applied < kraft->newest;
+	kraft->newest = kraft->applied; /* another cluster has another log */
+	return false;
+}
+
+static void take_quorum(struct model *md, struct event *ev)
+{
+	struct cluster *cl = &md->cl;
+	struct quorum *quorum = &cl->kraft.quorum;
+
+	md->bits |= quorum->epoch != ev->u.quorum.epoch ? CHG_CLUSTER : CHG_LINKS;
+	if (cl->controller_fact.know == KNOW_PRESENT) {
+		model_note_controller(md, ev->u.quorum.leader, 0);
+		model_note_number(md, (struct transition){ .kind = TRANSITION_CONTROLLER_EPOCH },
+			quorum->epoch, ev->u.quorum.epoch);
+	}
+	quorum_fini(quorum);
+	*quorum = ev->u.quorum;
+	ev->u.quorum = (struct quorum){ 0 };
+	cl->kraft.quorum_seen = ev->seen_wall;
+	cl->controller = (struct zk_controller){ .broker = quorum->leader, .kraft_epoch = -1 };
+}
+
+void model_quorum(struct model *md, struct event *ev)
+{
+	struct cluster *cl = &md->cl;
+	struct kraft_facts *kraft = &cl->kraft;
+
+	if (ev->know != kraft->quorum_fact.know)
+		md->bits |= CHG_CLUSTER;
+	if (ev->know == KNOW_PRESENT)
+		take_quorum(md, ev);
+	kraft->quorum_fact = model_fact(ev);
+	model_text_take(&kraft->quorum_why, &ev->why);
+	kraft->is_quorum_silent = ev->doubt == DOUBT_CONTROLLER;
+	cl->controller_fact = ev->know == KNOW_PRESENT ? model_fact(ev) : (struct fact){ 0 };
+	judge(md, ev->seen);
+}

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The polls of a KRaft cluster: a broker's applied offset, and the quorum of controllers. */
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "io/polls/poll.h"
+#include "wire/code.h"
+#include "wire/quorum.h"
+#include "wire/versions.h"
+
+static void encode_applied(struct wire_writer *wr, const struct poll_request *request)
+{
+	wire_versions_encode(wr, request->version, "kafops", PACKAGE_VERSION);
+}
+
+static struct event *decode_applied(
+	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct wire_versions body;
+	struct event *ev;
+
+	if (!wire_versions_decode(answer->rd, answer->version, scratch, &body, err))
+		return NULL;
+	if (body.error != WIRE_NO_ERROR)
+		return poll_error(answer, body.error, NULL, err);
+	if (body.features_epoch < 0)
+		return poll_event(answer, "the broker reports no applied offset");
+	ev = poll_event(answer, NULL);
+	ev->u.number = body.features_epoch;
+	return ev;
+}
+
+/* It needs no right. A slower poll couldn't tell changes from ticks (hint.h). */
+const struct poll_type poll_applied = {
+	.api = WIRE_API_VERSIONS,
+	.target = POLL_TO_ANY,
+	.pace = { .every = 100 },
+	.on_kraft = POLL_ONLY_ON_KRAFT,
+	.is_only_alone = true,
+	.asked_with = ASK_METADATA,
+	.throttles_since = INT16_MAX,
+	.forbidden = "the broker refuses ApiVersions",
+	.encode = encode_applied,
+	.decode = decode_applied,
+};
+
+static void encode_quorum(struct wire_writer *wr, const struct poll_request *request)
+{
+	wire_quorum_encode(wr);
+}
+
+static int voter_cmp(const void *a, const void *b)
+{
+	return ids_cmp(&((const struct voter *)a)->id, &((const struct voter *)b)->id);
+}
+
+/* The leader reports the time of its answer as its own last fetch. */
+static struct quorum quorum_of(const struct wire_quorum *body)
+{
+	struct quorum quorum = { body->leader, body->epoch, body->high_watermark,
+		.voters = mem_array(body->n_voters + 1, sizeof(*quorum.voters)) };
+	int64_t now = 0, end = 0;
+
+	quorum.n_voters = body->n_voters;
+	for (size_t i = 0; i < quorum.n_voters; i++) {
+		const struct wire_voter *from = &body->voters[i];
+
+		now = from->last_fetch > now ? from->last_fetch : now;
+		end = from->end_offset > end ? from->end_offset : end;
+	}
+	for (size_t i = 0; i < quorum.n_voters; i++) {
+		const struct wire_voter *from = &body->voters[i];
+		dur_ms silence = from->last_fetch < 0 ? -1 : now - from->last_fetch;
+
+		quorum.voters[i] = (struct voter){ from->id,
+			from->end_offset < 0 ? -1 : end - from->end_offset,
+			from->id == body->leader ? 0 : silence };
+	}
+	quorum.has_uncommitted = end > body->high_watermark;
+	quorum.high_watermark = body->high_watermark < 0 ? 0 : body->high_watermark;
+	qsort(quorum.voters, quorum.n_voters, sizeof(*quorum.voters), voter_cmp);
+	return quorum;
+}
+
+static struct event *decode_quorum(
+	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct wire_quorum body;
+	struct event *ev;
+
+	if (!wire_quorum_decode(answer->rd, answer->version, scratch, &body, err))
+		return NULL;
+	if (wire_code_act(body.error) == WIRE_ACT_FORBIDDEN)
+		return poll_error(answer, body.error, NULL, err);
+	if (body.error != WIRE_NO_ERROR || body.leader < 0) {
+		ev = poll_event(answer, "the controllers have no leader");
+		ev->doubt = DOUBT_CONTROLLER;
+		return ev;
+	}
+	ev = poll_event(answer, NULL);
+	ev->u.quorum = quorum_of(&body);
+	return ev;
+}
+
+const struct poll_type poll_quorum = {
+	.api = WIRE_DESCRIBE_QUORUM,
+	.target = POLL_TO_ANY,
+	/* During a standstill, the schedule notes a change again and again. */
+	.pace = { .every = 3000, .after_change = 1, .apart = 800 },
+	.on_kraft = POLL_ONLY_ON_KRAFT,
+	.is_only_alone = true,
+	.is_forwarded = true,
+	.asked_with = ASK_METADATA,
+	.throttles_since = INT16_MAX,
+	.forbidden = "this login needs DESCRIBE on the cluster",
+	.encode = encode_quorum,
+	.decode = decode_quorum,
+};

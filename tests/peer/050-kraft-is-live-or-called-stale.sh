@@ -1,0 +1,23 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+brokers_up 3
+state kraft
+is "the controller is the quorum's leader" \
+    "$(answer_of '[.items[] | select(.name | test("^(mode|controller|controller_epoch)$")).value]' info)" \
+    '0 ["kraft",101,7]'
+state kraft voter-lost
+is 'two of three controllers give a complete answer' "$(answer_of .complete topics)" '0 true'
+is '... and brokers lists all three' \
+    "$(answer_of '[.controllers[] | .id, .role, .lag]' brokers)" '0 [101,"leader",0,102,"follower",0,103,"lost",40]'
+state kraft minority
+is 'one of three does not' "$(answer_of .complete topics)" '5 false'
+state kraft frozen
+is 'neither do silent controllers' "$(answer_of '[.complete, (.items | length)]' topics)" '5 [false,3]'
+ok '... and the answer says why' warns "the controllers don't answer"
+state kraft forbid-quorum frozen forbid-reassignments
+is 'without the right to query the quorum, a standstill is incomplete' "$(answer_of .complete topics)" '5 false'
+ok '... and the answer says why' warns 'no updates from the controllers'
+done_testing

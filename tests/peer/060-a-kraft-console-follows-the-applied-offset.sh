@@ -1,0 +1,38 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+brokers_up 3
+state kraft
+console_start --bootstrap-server "$address" --record "$scratch/trace"
+ok "line 1 names the quorum's leader" wait_text 'ctrl 101 e7'
+for fault in frozen minority; do
+    state kraft "$fault"
+    ok "$fault: the console is stale" wait_text "STALE: the controllers don't answer"
+    state kraft
+    ok '... until the controllers work' poll screen_lacks STALE
+done
+
+state kraft no-ticks
+forget_requests
+poll has_requests quorum 5
+ok 'a controller without ticks is no standstill' poll screen_lacks STALE
+
+state kraft voter-lost
+keys 1
+ok 'a lost controller is unhealthy' wait_text -E 'UNHEALTHY.*controller 103'
+keys 3
+ok '... and the brokers view shows its lag and last contact' wait_text -E '103 +lost +lag 40 +last contact 2[0-9]s ago'
+keys 2
+
+state kraft shrunk
+wait_text '1 under-replicated'
+state kraft shrunk behind-2 paused-1
+ok 'a broker that is behind makes the console stale' wait_text 'STALE: the brokers lag behind'
+forget_requests
+poll has_requests metadata 2
+ok '... and its older view is not shown' screen_has under-min
+state kraft paused-1
+ok 'the console goes on with that broker once it has caught up' wait_text 'all in sync'
+done_testing
