@@ -96,6 +96,7 @@ ok '... which ZooKeeper confirms' is_gone waits
 PAUSE=0.5 poll prints '0 would-elect would-elect' '.items[].action' elect --topic 'lead\..*'
 is 'elect --from brokers elects' \
     "$(run '.items[].action' elect --topic lead.batch --from brokers --operate --execute)" '0 elected'
+keys 2 && wait_text 'all in sync' # the console polls, so it may know less than the command
 selects lead.keys && keys E && wait_text 'Elect 1 preferred leader' && keys Enter
 ok 'E elects' wait_text '1 leader is elected'
 ok '... and both partitions have their preferred leader' \
