@@ -307,14 +307,33 @@ bool follow_look_up(struct driver *dr, struct task *task)
 	return part->state < PART_DONE;
 }
 
+/* While Kafka moves a partition, it lists the target, and then the replicas to remove. */
+static bool is_as_in_move(const struct run_part *part, const struct partition *pt)
+{
+	const struct plan_entry *target = &part->target, *original = &part->original;
+	size_t n = target->n_replicas;
+
+	if (partition_is_moving(pt) || pt->n_replicas < n ||
+		!ids_same(pt->ids, n, target->replicas, n))
+		return false;
+	for (size_t i = 0; i < original->n_replicas; i++)
+		if (!ids_has(target->replicas, target->n_replicas, original->replicas[i]) &&
+			(n == pt->n_replicas || pt->ids[n++] != original->replicas[i]))
+			return false;
+	return n == pt->n_replicas;
+}
+
 /* Polls from different moments can disagree. So a surprise counts when later polls show it too. */
 static void follow_surprise(
 	struct driver *dr, struct task *task, mono_ms odd_since, bool is_original)
 {
 	const struct run_part *part = task->part;
+	/* A late cache shows the move, or the time before it. A cancel raises the epoch. */
+	bool may_be_late =
+		is_original ? task->pt->leader_epoch <= part->epoch : is_as_in_move(part, task->pt);
 
 	task->odd_since = odd_since.ms ? odd_since : dr->now;
-	if (!task_shows(dr, task, task->odd_since, 0))
+	if (!task_shows(dr, task, task->odd_since, may_be_late ? cluster_cache_delay(dr->cl) : 0))
 		return;
 	if (is_original ||
 		(!part->has_arrived && part->state != PART_WAITING &&

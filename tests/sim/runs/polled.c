@@ -48,8 +48,19 @@ static struct md_partition partition_of(struct world *w, struct sim_part *pt, st
 		.replicas = replicas.v, .n_replicas = replicas.n, .isr = isr.v, .n_isr = isr.n };
 }
 
+/* The broker answers from a cache that the controller doesn't reach for a while. */
+void cache_stalls(struct world *w, const struct action *ac)
+{
+	if (!w->is_polled || w->now < w->stalled_until)
+		return;
+	trace(w, "FAULT cache_stalls, %d s", (int)(ac->duration / SECOND));
+	w->stalled_parts = memcpy(arena_alloc(w->ar, sizeof(w->parts)), w->parts, sizeof(w->parts));
+	w->stalled_until = w->now + ac->duration;
+}
+
 static struct event *describe_cluster(struct world *w)
 {
+	struct sim_part *parts = w->now < w->stalled_until ? w->stalled_parts : w->parts;
 	struct event *ev = event_of(w, EV_METADATA);
 	struct arena *ar = arena_new(0);
 	struct metadata md = { .controller = w->controller,
@@ -69,7 +80,7 @@ static struct event *describe_cluster(struct world *w)
 		*mt = (struct md_topic){ w->topics[t].name,
 			.id = { (uint8_t)(lacks_ids(w) ? 0 : t + 1) },
 			.partitions = md.partitions + md.n_partitions };
-		EACH_PART (w, pt)
+		for (struct sim_part *pt = parts; pt < parts + w->n_parts; pt++)
 			if (pt->topic == &w->topics[t] && pt->replicas.n)
 				mt->partitions[mt->n_partitions++] = partition_of(w, pt, ar);
 		md.n_partitions += mt->n_partitions;

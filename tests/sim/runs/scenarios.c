@@ -302,5 +302,6 @@ const struct scenario scenarios[] = {
 	FINDS("a leftover throttle", small_drain, LEAVES_RATE, "restored"),
 	DRAIN("self-test: a wrong order is found", swaps_followers, .moments = BIT(AT_RESTORE),
 		.failure = "result"),
+	DRAIN("the run finishes although a broker's cache is late", cache_stalls),
 };
 const size_t n_scenarios = COUNT(scenarios);

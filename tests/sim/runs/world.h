@@ -202,6 +202,8 @@ struct world {
 	int64_t election_at;
 	int64_t held_until;  /* the controller's event thread */
 	bool is_working_off; /* requests that have waited for it */
+	struct sim_part *stalled_parts; /* Metadata shows these until stalled_until */
+	int64_t stalled_until;
 	int64_t skew;        /* of the processes' wall clock */
 	bool hides_rates;    /* as up to Kafka 2.5.0 */
 	bool locks_broker_configs, ignores_rates;
@@ -298,6 +300,7 @@ int64_t facts_draw_lag(struct process *pr);
 /* polled.c */
 bool polled_deliver(struct process *pr);
 /* The process has written the config of a topic. */
+fault_fn cache_stalls;
 void polled_hasten_configs(struct process *pr);
 void polled_list_moves(struct world *w, struct reassigning_list *list);
 

@@ -286,6 +286,40 @@ CLAIM(a_longer_list_of_replicas_is_no_cancel_before_the_controller_explains_it)
 	assert_false(run->is_cancelled_elsewhere);
 }
 
+CLAIM(a_late_cache_that_shows_the_move_is_no_change_by_another_tool)
+{
+	submit();
+	assert_false(sends("leader=1 epoch=1 replicas=2,1 isr=1,2"));
+	assert_false(sends("leader=2 epoch=3 replicas=2 isr=2"));
+	assert_int_equal(run->parts[0].state, PART_DONE);
+}
+
+CLAIM(a_late_cache_from_before_a_listed_move_shows_no_cancel)
+{
+	submit();
+	assert_false(sends_after("reassigns t 0 replicas=2,1 adding=2 removing=1\nreassigning 1"));
+	assert_false(sends("leader=1 epoch=0 replicas=1 isr=1"));
+	assert_false(sends("leader=2 epoch=3 replicas=2 isr=2"));
+	assert_int_equal(run->parts[0].state, PART_DONE);
+}
+
+CLAIM(a_cancel_by_another_tool_counts_at_once)
+{
+	submit();
+	assert_false(sends_after("reassigns t 0 replicas=2,1 adding=2 removing=1\nreassigning 1"));
+	assert_false(sends("leader=1 epoch=2 replicas=1 isr=1"));
+	assert_int_equal(run->parts[0].state, PART_CANCELLED);
+}
+
+CLAIM(old_and_new_replicas_that_stay_are_a_change_by_another_tool)
+{
+	submit();
+	assert_false(sends("leader=1 epoch=3 replicas=2,1 isr=1,2"));
+	fx->at += 60000;
+	assert_false(sends("leader=1 epoch=3 replicas=2,1 isr=1,2"));
+	assert_contains(run->parts[0].error, "reassigned to 2,1 outside this run");
+}
+
 CLAIM(a_partition_that_another_tool_has_given_more_replicas_is_not_sent)
 {
 	poll("leader=1 epoch=0 replicas=1 isr=1 id=1");
@@ -335,6 +369,10 @@ UNIT_MAIN()
 		TEST(an_orphan_on_the_target_does_not_keep_a_deleted_topic_waiting),
 		TEST(metadata_from_before_a_request_shows_no_cancel),
 		TEST(a_longer_list_of_replicas_is_no_cancel_before_the_controller_explains_it),
+		TEST(a_late_cache_that_shows_the_move_is_no_change_by_another_tool),
+		TEST(a_late_cache_from_before_a_listed_move_shows_no_cancel),
+		TEST(a_cancel_by_another_tool_counts_at_once),
+		TEST(old_and_new_replicas_that_stay_are_a_change_by_another_tool),
 		TEST(a_partition_that_another_tool_has_given_more_replicas_is_not_sent),
 		TEST(a_partition_is_not_sent_on_old_metadata),
 		TEST(a_rate_from_before_the_start_is_not_saved_as_the_original),
