@@ -163,11 +163,11 @@ brokers_list()
 # A new leader reports -1 until it has committed a record.
 high_watermark() { quorum | cut -d' ' -f3 | grep -x '[0-9]*[0-9]'; }
 
-# has_applied BROKER HIGH_WATERMARK
+# has_applied BROKER OFFSET
 has_applied()
 {
     local offset
-    offset=$(query applied "$(cat "$dir/broker-$1/port")") && [ "$offset" -ge $(($2 - 1)) ]
+    offset=$(query applied "$(cat "$dir/broker-$1/port")") && [ "$offset" -ge "$2" ]
 }
 
 # ---- verbs ----
@@ -178,11 +178,14 @@ verb_pause_controller() { need_controller "${1:-}"; hold "$(node_of "$1")"; }
 verb_resume_controller() { need_controller "${1:-}"; signal "$(node_of "$1")" CONT; }
 verb_start_controller() { need_controller "${1:-}"; node_start "$@"; }
 
+# A broker reports an offset before it has created the folders and applied the configs. So this
+# waits for the record after the committed ones: an idle controller writes one every 500 ms.
 verb_sync()
 {
     local n offset
     has_majority || die "can't sync: most controllers are stopped or paused"
     offset=$(poll "$start_deadline" high_watermark) || die "no controller is active after $start_deadline s"
+    ! grep -qx metadata.max.idle.interval.ms=0 "$dir"/*/server.properties || offset=$((offset - 1))
     for n in $(numbers_of broker); do
         is_awake "broker-$n" || continue
         poll "$start_deadline" has_applied "$n" "$offset" ||
