@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "core/cluster/health.h"
 #include "core/run/run_check.h"
 
 enum { SCAN_MS = 1000, ORDER_POLL_MS = 100 };
@@ -101,10 +100,13 @@ static void settle_journal(struct runner *rn, struct run_slot *slot)
 /* A new move may belong to a run that another process has just saved. */
 static bool has_new_moves(struct runner *rn)
 {
-	size_t before = rn->n_moving;
+	const struct transition *tr;
+	bool has_new = false;
 
-	rn->n_moving = topic_count(&session_cluster(rn->op->ss)->totals, PT_MOVING);
-	return rn->n_moving > before;
+	while ((tr = transitions_next(&session_cluster(rn->op->ss)->transitions, &rn->position)))
+		has_new |= tr->kind == TRANSITION_GAP ||
+			(tr->kind == TRANSITION_ASSIGNMENT && tr->after.number);
+	return has_new;
 }
 
 static void pass_needs(struct runner *rn)

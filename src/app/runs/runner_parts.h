@@ -70,7 +70,7 @@ struct runner {
 	const struct run **others;
 	struct run_turn turn;
 	uint64_t facts_gen;
-	size_t n_moving;    /* partitions in the cluster, at the last update */
+	uint64_t position;  /* in the transitions */
 	int64_t last_order; /* the time in its name */
 	mono_ms next_scan, next_poll;
 	uint64_t open_runs; /* a hash of what the model knows about them */

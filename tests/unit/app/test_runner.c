@@ -663,6 +663,18 @@ static void a_cancel_is_saved_first_and_other_moves_get_a_run(void **state)
 	assert_true(bob.saved->parts[0].is_cancelling);
 }
 
+static void a_new_move_has_its_owner_at_once_although_another_move_ends(void **state)
+{
+	show_moving("two");
+	pass(&bob, 0);
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	fixture_plan_topic(fp, "two", "3,4 1,2", 1 << 30);
+	show_moving("one");
+	pass(&bob, 0);
+	assert_non_null(run_list_owner(runner_list(bob.rn), "one", 0));
+}
+
 static struct plan *check_cancel_of_all(struct user *user)
 {
 	struct run_facts fa = runner_facts(user->rn);
@@ -740,6 +752,7 @@ UNIT_MAIN()
 		TEST(an_order_is_pending_while_a_resumed_run_waits_for_facts),
 		TEST(an_order_for_an_undriven_run_fails_if_it_cannot_be_saved),
 		TEST(a_cancel_is_saved_first_and_other_moves_get_a_run),
+		TEST(a_new_move_has_its_owner_at_once_although_another_move_ends),
 		TEST(a_new_kind_of_finding_needs_another_confirmation_of_the_cancel),
 		TEST(a_confirmed_cancel_of_a_run_includes_its_waiting_partitions),
 	};
