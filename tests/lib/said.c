@@ -217,11 +217,9 @@ static int setting_cmp(const void *a, const void *b)
 	return strcmp(((const struct kafka_setting *)a)->key, ((const struct kafka_setting *)b)->key);
 }
 
-static struct event *do_settings(struct said *sd, mono_ms seen, wall_ms wall)
+/* The words KEY=VALUE after the subject. */
+static void take_settings(struct said *sd, struct kafka_config *cf)
 {
-	struct event *ev = event_of_broker(EV_BROKER_SETTINGS, (int32_t)to_number(sd, word(sd, 1)), NULL, seen, wall);
-	struct kafka_config *cf = &ev->u.config;
-
 	cf->v = mem_array(sd->n, sizeof(*cf->v));
 	for (size_t i = 2; i < sd->n; i++) {
 		size_t len = strcspn(sd->words[i], "=");
@@ -231,6 +229,27 @@ static struct event *do_settings(struct said *sd, mono_ms seen, wall_ms wall)
 	}
 	if (cf->n > 1)
 		qsort(cf->v, cf->n, sizeof(*cf->v), setting_cmp);
+}
+
+static struct event *do_settings(struct said *sd, mono_ms seen, wall_ms wall)
+{
+	struct event *ev = event_of_broker(EV_BROKER_SETTINGS, (int32_t)to_number(sd, word(sd, 1)), NULL, seen, wall);
+	struct broker_settings *settings = &ev->u.settings;
+
+	take_settings(sd, &settings->in_force);
+	settings->has_defaults = !str_same(word(sd, 0), "settings");
+	if (settings->has_defaults)
+		take_settings(sd, str_same(word(sd, 0), "defaults") ? &settings->defaults : &settings->overrides);
+	return ev;
+}
+
+static struct event *do_topic_config(struct said *sd, mono_ms seen, wall_ms wall)
+{
+	struct event *ev = event_of_broker(EV_TOPIC_CONFIGS, BROKER_NONE, NULL, seen, wall);
+	struct topic_config one = { .topic = mem_strdup(word(sd, 1)), .is_read = true };
+
+	take_settings(sd, &one.overrides);
+	ev->u.topic_configs = (struct topic_configs){ mem_dup(&one, sizeof(one)), 1, 0 };
 	return ev;
 }
 
@@ -269,7 +288,9 @@ static struct event *do_event(struct said *sd, mono_ms seen, wall_ms wall)
 		return do_reassigning(sd, seen, wall);
 	if (strcmp(verb, "refuses-reassigning") == 0)
 		return event_of_broker(EV_REASSIGNING, (int32_t)to_number(sd, word(sd, 1)), "no answer", seen, wall);
-	if (strcmp(verb, "settings") == 0)
+	if (strcmp(verb, "topic-config") == 0)
+		return do_topic_config(sd, seen, wall);
+	if (strcmp(verb, "settings") == 0 || strcmp(verb, "overrides") == 0 || strcmp(verb, "defaults") == 0)
 		return do_settings(sd, seen, wall);
 	if (strcmp(verb, "end-offset") == 0)
 		return do_offset(sd, EV_END_OFFSETS, seen, wall);

@@ -199,13 +199,15 @@ void model_broker_configs_clear(struct model *md)
 	kafka_config_fini(&cl->default_config);
 }
 
-/* Moves `from` into `to`. True: they differed. */
-static bool replace_config(struct kafka_config *to, struct kafka_config *from)
+/* Moves `from` into `to`. True: they differed. Only a change of a known config is a transition. */
+static bool replace_config(struct model *md, const char *topic, int32_t broker, bool is_known, struct kafka_config *to, struct kafka_config *from)
 {
 	bool differs = to->n != from->n;
 
 	for (size_t i = 0; !differs && i < to->n; i++)
 		differs = !str_same(to->v[i].key, from->v[i].key) || !str_same(to->v[i].value, from->v[i].value);
+	if (differs && is_known)
+		model_note_config(md, topic, broker, to, from);
 	/* Views may point into a config until a change bit is set. */
 	if (differs) {
 		kafka_config_fini(to);
@@ -239,8 +241,8 @@ void model_reported_configs(struct model *md, struct broker *br, struct event *e
 	}
 	if (ev->know == KNOW_PRESENT) {
 		note_dir_rate(br, &settings->overrides, ev);
-		has_changed = replace_config(&br->config, &settings->overrides);
-		md->cl.structure_gen += replace_config(&md->cl.default_config, &settings->defaults);
+		has_changed = replace_config(md, NULL, br->id, old.know == KNOW_PRESENT && !why, &br->config, &settings->overrides);
+		md->cl.structure_gen += replace_config(md, NULL, BROKER_NONE, br->settings.n > 0, &md->cl.default_config, &settings->defaults);
 	}
 	br->config_fact = model_fact(ev);
 	br->config_fact.know = why ? KNOW_UNREADABLE : KNOW_PRESENT;
@@ -255,7 +257,7 @@ static void take_topic_config(struct model *md, struct topic *tp, struct topic_c
 {
 	enum know old = tp->config_fact.know;
 	struct turn turn = { old == KNOW_PRESENT, ev->seen_wall, ev->seen_wall };
-	bool has_changed = replace_config(&tp->config, &config->overrides);
+	bool has_changed = replace_config(md, tp->name, BROKER_NONE, old == KNOW_PRESENT && config->is_read, &tp->config, &config->overrides);
 
 	tp->config_fact = model_fact(ev);
 	tp->config_fact.know = config->is_read ? KNOW_PRESENT : KNOW_UNREADABLE;

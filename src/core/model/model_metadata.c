@@ -610,8 +610,6 @@ void model_broker_settings(struct model *md, struct event *ev)
 	md->bits |= CHG_BROKERS | CHG_METADATA;
 	if (ev->know != KNOW_PRESENT)
 		return;
-	if (br->settings.n > 0 && md->cl.mode == MODE_BROKERS) /* else the znode shows the change */
-		model_note_config(md, NULL, br->id, &br->settings, &ev->u.config);
 	kafka_config_fini(&br->settings);
 	br->settings = ev->u.config;
 	memset(&ev->u.config, 0, sizeof(ev->u.config));

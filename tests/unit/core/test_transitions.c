@@ -210,14 +210,25 @@ static void metadata_gives_the_same_transitions(void **state)
 {
 	model_set_mode(fx->md, MODE_BROKERS);
 	metadata("1 2", "says a 0 leader=1 replicas=1,2 isr=1,2\nsays b 0 leader=1 replicas=1", 1);
-	fixture_said(fx, "settings 1 min.insync.replicas=1\nreassigning 1\n");
+	fixture_said(fx, "reassigning 1\n");
 	assert_string_equal(news(), "");
 	metadata("2 3", "says a 0 leader=2 replicas=2,1 isr=2\nsays c 0 leader=2 replicas=2", 2);
 	assert_string_equal(news(),
 		"up 3; down 1; controller 1>2; assignment a [1,2]>[2,1]; leader a 1>2; "
 		"isr a [1,2]>[2]; created c; deleted b; ");
-	fixture_said(fx, "settings 1 min.insync.replicas=2\n");
-	assert_string_equal(news(), "config 1 min.insync.replicas '1'>'2'; ");
+}
+
+static void configs_from_brokers_give_the_same_transitions(void **state)
+{
+	model_set_mode(fx->md, MODE_BROKERS);
+	metadata("1 2", "says a 0 leader=1 replicas=1,2 isr=1,2", 1);
+	fixture_said(fx, "reassigning 1\ntopic-config a x=1 y=1\noverrides 1 num.io.threads=4");
+	assert_string_equal(news(), "");
+	fixture_said(fx, "topic-config a y=2\noverrides 1 num.io.threads=5");
+	assert_string_equal(
+		news(), "config a x '1'>0; config a y '1'>'2'; config 1 num.io.threads '4'>'5'; ");
+	fixture_said(fx, "defaults 1 z=1\ndefaults 2 z=1");
+	assert_string_equal(news(), "config 1 num.io.threads '5'>0; config z 0>'1'; ");
 }
 
 static void a_move_that_was_running_at_the_start_is_no_change(void **state)
@@ -296,6 +307,7 @@ UNIT_MAIN()
 		CLAIM(each_changed_setting_is_a_transition),
 		CLAIM(a_log_dir_fails_and_returns),
 		CLAIM(metadata_gives_the_same_transitions),
+		CLAIM(configs_from_brokers_give_the_same_transitions),
 		CLAIM(a_move_that_was_running_at_the_start_is_no_change),
 		CLAIM(metadata_shows_a_recreated_topic_as_one_transition),
 		CLAIM(only_the_reader_that_fell_behind_gets_a_gap),
