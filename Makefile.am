@@ -15,6 +15,7 @@ libbase_a_SOURCES = \
 	include/base/array.h src/base/array.c \
 	include/base/ascii.h \
 	include/base/banned.h \
+	include/base/base64.h src/base/base64.c \
 	include/base/hash.h \
 	include/base/err.h src/base/err.c \
 	include/base/fd.h src/base/fd.c \
@@ -273,7 +274,6 @@ libio_a_SOURCES = \
 	src/io/zookeeper/zk_lists.h src/io/zookeeper/zk_lists.c \
 	src/io/zookeeper/zk_parts.h src/io/zookeeper/zk_lanes.c src/io/zookeeper/zk_log.c src/io/zookeeper/zk_near.c src/io/zookeeper/zk_reads.c src/io/zookeeper/zk_rounds.c src/io/zookeeper/zk_session.c src/io/zookeeper/zk_tell.c \
 	src/io/zookeeper/zk_tree.h src/io/zookeeper/zk_tree.c \
-	src/io/files/base64.h src/io/files/base64.c \
 	include/io/clock.h src/io/clock.c \
 	include/io/files/config.h src/io/files/config.c src/io/files/config_policy.c \
 	include/io/evq.h src/io/evq.c \

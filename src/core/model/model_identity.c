@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "base/base64.h"
 #include "base/map.h"
 #include "base/mem.h"
 #include "core/cluster/metadata.h"
@@ -14,19 +15,11 @@
 /* Kafka prints an id in base64 for URLs, without padding. Zero means unknown, and gives "". */
 static struct identity identity_of(const struct md_topic *mt)
 {
-	static const char digits[] =
-		"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 	static const uint8_t zero[MD_UUID_BYTES];
 	struct identity id = { 0 };
 
-	if (memcmp(mt->id, zero, sizeof(zero)) == 0)
-		return id;
-	for (int i = 0; i < TOPIC_ID_LENGTH; i++) {
-		int at = i * 6 / 8;
-		int pair = mt->id[at] << 8 | (at + 1 < MD_UUID_BYTES ? mt->id[at + 1] : 0);
-
-		id.topic_id[i] = digits[pair >> (10 - i * 6 % 8) & 63];
-	}
+	if (memcmp(mt->id, zero, sizeof(zero)) != 0)
+		base64_url(id.topic_id, mt->id, MD_UUID_BYTES);
 	return id;
 }
 

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/base64.h"
 #include "base/err.h"
 #include "base/json.h"
 #include "base/mem.h"
@@ -11,7 +12,6 @@
 #include "core/change/record.h"
 #include "core/cluster/event.h"
 #include "core/cluster/history.h"
-#include "base64.h"
 
 /* Version 2 adds `request`. A file without one is written as version 1. */
 enum { MEMORY_VERSION = 2, WORDS = 5 };

@@ -15,12 +15,12 @@
 #include <unistd.h>
 
 #include "base/array.h"
+#include "base/base64.h"
 #include "base/err.h"
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/zookeeper/zkpath.h"
-#include "base64.h"
 #include "trace_parts.h"
 #include "trace_words.h"
 

@@ -3,12 +3,12 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/base64.h"
 #include "base/err.h"
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/event.h"
-#include "base64.h"
 #include "io/polls/poll.h"
 #include "io/files/trace.h"
 #include "trace_parts.h"

@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/base64.h"
 #include "base/err.h"
 #include "base/json.h"
 #include "base/mem.h"
@@ -117,20 +118,12 @@ static bool run_command(const struct secret *command, struct secret *out, struct
 
 /* ---- a token that nobody signs ---------------------------------------------------------------- */
 
-/* Base64 for URLs, without padding (RFC 4648 section 5). */
 static void put_base64(struct secret *out, const char *s, size_t n)
 {
-	static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+	char *text = base64_url(mem_alloc(BASE64_SIZE(n)), s, n);
 
-	for (size_t i = 0; i < n; i += 3) {
-		uint32_t v = (uint32_t)(unsigned char)s[i] << 16;
-		size_t left = n - i;
-
-		v |= left > 1 ? (uint32_t)(unsigned char)s[i + 1] << 8 : 0;
-		v |= left > 2 ? (uint32_t)(unsigned char)s[i + 2] : 0;
-		for (size_t k = 0; k <= (left > 2 ? 3 : left); k++)
-			secret_putc(out, letters[v >> (18 - 6 * k) & 63]);
-	}
+	secret_putn(out, text, strlen(text));
+	mem_free(&text);
 }
 
 /* As OAuthBearerUnsecuredLoginCallbackHandler makes it: {"alg":"none"}, no signature. */

@@ -1,31 +1,43 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "base64.h"
+#include "base/base64.h"
 
 #include <string.h>
 
 #include "base/err.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
 
 static const char digits_of[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+static const char url_digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+
+static char *encode(char *out, const char *digits, const unsigned char *bytes, size_t n)
+{
+	size_t n_digits = BASE64_SIZE(n) - 1;
+
+	for (size_t i = 0; i < n_digits; i++) {
+		size_t at = i * 6 / 8;
+		int pair = bytes[at] << 8 | (at + 1 < n ? bytes[at + 1] : 0);
+
+		out[i] = digits[pair >> (10 - i * 6 % 8) & 63];
+	}
+	out[n_digits] = '\0';
+	return out;
+}
+
+char *base64_url(char *out, const void *bytes, size_t n)
+{
+	return encode(out, url_digits, bytes, n);
+}
 
 void base64_write(struct strbuf *out, const void *bytes, size_t n)
 {
-	const unsigned char *p = bytes;
+	static const char *const padding[] = { "", "==", "=" };
+	char *text = encode(mem_alloc(BASE64_SIZE(n)), digits_of, bytes, n);
 
-	for (size_t i = 0; i < n; i += 3) {
-		size_t have = n - i < 3 ? n - i : 3;
-		unsigned v = (unsigned)p[i] << 16;
-
-		if (have > 1)
-			v |= (unsigned)p[i + 1] << 8;
-		if (have > 2)
-			v |= p[i + 2];
-		strbuf_putc(out, digits_of[v >> 18]);
-		strbuf_putc(out, digits_of[v >> 12 & 63]);
-		strbuf_putc(out, have > 1 ? digits_of[v >> 6 & 63] : '=');
-		strbuf_putc(out, have > 2 ? digits_of[v & 63] : '=');
-	}
+	strbuf_put(out, text);
+	strbuf_put(out, padding[n % 3]);
+	mem_free(&text);
 }
 
 bool base64_read(struct strbuf *out, const char *s)
@@ -71,14 +83,15 @@ void base64_put_field(json_t *obj, const char *key, const char *data, size_t len
 	strbuf_fini(&b64);
 }
 
-bool base64_get_field(const json_t *obj, const char *key, struct strbuf *out, bool *found, struct err *err)
+bool base64_get_field(
+	const json_t *obj, const char *key, struct strbuf *out, bool *found, struct err *err)
 {
 	char key64[32];
 	const char *s = NULL, *s64 = NULL;
 
 	*found = false;
-	if (!str_printf(key64, sizeof(key64), "%s64", key) ||
-	    !json_opt_str(obj, key, &s, err) || !json_opt_str(obj, key64, &s64, err))
+	if (!str_printf(key64, sizeof(key64), "%s64", key) || !json_opt_str(obj, key, &s, err) ||
+		!json_opt_str(obj, key64, &s64, err))
 		return false;
 	if (s == NULL && s64 == NULL)
 		return true;
