@@ -7,7 +7,6 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/settings/client_config.h"
 #include "io/clock.h"
 #include "io/files/unanswered.h"
 #include "io/net/net.h"
@@ -150,16 +149,8 @@ static void send_request(struct guarded *guard, int16_t version)
 static void connect_broker(struct guarded *guard)
 {
 	struct kclient *kc = guard->kc;
-	const struct client_config *config = kc->opt.config;
 	const struct klink *link = klink_find(kc, guard->request.broker);
-	struct kconn_where where = { .broker = link->id,
-		.host = link->host,
-		.port = link->port,
-		.tls = kc->opt.tls,
-		.login = client_protocol_has_sasl(config->protocol) ? &config->login : NULL,
-		.client_id = kc->client_id,
-		.ready_timeout_ms = kclient_patience(kc),
-		.was_answered = kc->was_answered };
+	struct kconn_where where = kclient_where(kc, link->id, link->host, link->port);
 	struct err err = { 0 };
 
 	kconn_free(&guard->conn);

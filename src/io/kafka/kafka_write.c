@@ -14,7 +14,6 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/settings/client_config.h"
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "core/cluster/outcome.h"
@@ -206,13 +205,9 @@ static bool may_log_in(struct kafka_write *kw)
 static void connect_to(struct kafka_write *kw, const struct broker_address *ad, bool asks_who)
 {
 	struct kclient *kc = kw->kc;
-	const struct client_config *cc = kc->opt.config;
-	struct kconn_where where = {
-		.broker = ad->id >= 0 ? ad->id : BROKER_NONE, .host = ad->host, .port = ad->port, .tls = kc->opt.tls,
-		.login = client_protocol_has_sasl(cc->protocol) ? &cc->login : NULL, .waits_for_turn = true,
-		.client_id = kc->client_id, .ready_timeout_ms = kclient_patience(kc), .may_write = true, .was_answered = kc->was_answered,
-	};
+	struct kconn_where where = kclient_where(kc, ad->id >= 0 ? ad->id : BROKER_NONE, ad->host, ad->port);
 
+	where.waits_for_turn = where.may_write = true;
 	kconn_free(&kw->conn);
 	kw->broker = where.broker;
 	kw->asks_who = asks_who;

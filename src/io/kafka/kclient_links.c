@@ -9,7 +9,6 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/settings/client_config.h"
 #include "core/cluster/event.h"
 #include "core/settings/servers.h"
 #include "io/clock.h"
@@ -63,13 +62,10 @@ static bool is_at(const struct klink *ln, const struct broker_address *ad)
 static void connect_link(struct klink *ln)
 {
 	const struct kclient *kc = ln->kc;
-	const struct client_config *cc = kc->opt.config;
-	struct kconn_where where = {
-		.broker = klink_broker(ln), .host = ln->host, .port = ln->port, .tls = kc->opt.tls,
-		.login = client_protocol_has_sasl(cc->protocol) ? &cc->login : NULL, .waits_for_turn = true,
-		.client_id = kc->client_id, .ready_timeout_ms = kclient_patience(kc),
-	};
+	struct kconn_where where = kclient_where(kc, klink_broker(ln), ln->host, ln->port);
 
+	where.waits_for_turn = true;
+	where.was_answered = false;
 	ln->conn = kconn_new(&where, kc->now);
 	ln->is_ready = true;
 	ln->unsupported = 0;
