@@ -70,7 +70,7 @@ struct history_request {
 	uint64_t id;             /* of the last request in the journal; 0: this history began with a marker */
 	struct identity topic;
 	wall_ms answered;        /* when the outcome of the last request arrived, even an unknown one; {0} not yet */
-	bool is_accepted;
+	bool is_accepted, is_refused;
 	bool was_unlisted;       /* the topic has left Metadata */
 	int16_t refusal;         /* Kafka's error; 0 none */
 	uint8_t queue;           /* enum queue_state; never stored */

@@ -232,8 +232,6 @@ static void describe_recreated(struct deletion_analysis *an)
 static void describe_not_deleted(struct deletion_analysis *an)
 {
 	const struct history_request *rq = &an->hist->request;
-	/* A refusal ends the deletion with its answer. */
-	bool is_refused = rq->answered.ms == an->hist->ended.ms;
 	struct deletion *de = an->de;
 
 	if (rq->was_unlisted) {
@@ -242,7 +240,7 @@ static void describe_not_deleted(struct deletion_analysis *an)
 		say(an, &de->end_reason,
 			"The controller has dropped the deletion, and the same topic is listed "
 			"again. It may have lost its records.");
-	} else if (is_refused) {
+	} else if (rq->is_refused) {
 		deletion_set(an, DELETION_REFUSED, CERTAINTY_CERTAIN, "B8");
 		de->why = rq->refusal ? arena_printf(an->ar, "Kafka's error %d", rq->refusal)
 				      : arena_strdup(an->ar, "not sent");

@@ -89,6 +89,7 @@ void model_request_outcome(struct model *md, struct event *ev)
 		model_history_touch(md, hist);
 		/* An earlier request with an unknown outcome may still be executed. */
 		if (it->code == OUTCOME_REFUSED && is_first_request(hist)) {
+			hist->request.is_refused = true;
 			hist->request.refusal = it->kafka_error;
 			hist->request.was_unlisted = false;
 			model_history_end(md, hist, HISTORY_NOT_DELETED);
