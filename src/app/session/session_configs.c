@@ -29,6 +29,8 @@ static const struct config_refresh {
 	dur_ms least, per_topic;
 } refresh_of_run = { 1000, 10 }, refresh_of_view = { 5000, 50 }, refresh_of_rest = { 300000, 100 };
 
+enum fill_rank { RANK_MOVING, RANK_UNDER, RANK_REST };
+
 struct config_batch {
 	struct poll_subject v[POLL_SUBJECTS_MAX];
 	size_t n;
@@ -86,19 +88,26 @@ static void add_needed(
 }
 
 /* Moves and missing replicas come first, because their throttle and min ISR are of interest. */
+static enum fill_rank rank_of(const struct topic *tp)
+{
+	if (topic_count(&tp->counts, PT_MOVING) > 0)
+		return RANK_MOVING;
+	return topic_count(&tp->counts, PT_UNDER) > 0 ? RANK_UNDER : RANK_REST;
+}
+
 static void choose_fill(struct config_needs *configs, const struct cluster *cl, mono_ms now)
 {
-	static const unsigned ranks[] = { PT_MOVING, PT_UNDER, 0 };
+	enum fill_rank last = configs->fills ? RANK_REST : RANK_MOVING;
 	dur_ms refresh = refresh_time(&refresh_of_rest, cl->n_topics);
 	struct poll_subject chosen[FILL_TOPICS];
 	size_t n = 0;
 
-	for (size_t rank = 0; rank < (configs->fills ? 3 : 1); rank++)
+	for (enum fill_rank rank = 0; rank <= last; rank++)
 		for (size_t i = 0; i < cl->n_topics && n < FILL_TOPICS; i++) {
 			const struct topic *tp = cl->topics[i];
 
-			if ((!ranks[rank] || topic_count(&tp->counts, ranks[rank]) > 0) &&
-				is_due(tp, ranks[rank] ? TROUBLED_MS : refresh, now))
+			if (rank_of(tp) == rank &&
+				is_due(tp, rank == RANK_REST ? refresh : TROUBLED_MS, now))
 				chosen[n++] = (struct poll_subject){ .topic = tp->name,
 					.version = tp->config_asked.ms };
 		}
