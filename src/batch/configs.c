@@ -5,7 +5,8 @@
 #include "batch/plan_request.h"
 
 /* The first round waits for early configs, so they must arrive or be overdue before it ends. */
-enum { EARLY_TOPICS_MAX = 200 /* one request */, EARLY_TIMEOUT_MIN_MS = 30000 };
+enum { EARLY_TIMEOUT_MIN_MS = 30000 };
+enum { REQUEST_TOPICS = 200 };
 
 /* One warning for all topics, because the reason is nearly always the same missing right. */
 static void warn_refused(struct batch_job *job)
@@ -21,7 +22,8 @@ static void warn_refused(struct batch_job *job)
 		why_text(first->config_why));
 }
 
-static void read_configs(struct batch_job *job, const char *const *topics, size_t n, bool is_probe)
+/* True: the broker has answered for each topic, if only with a refusal. */
+static bool read_configs(struct batch_job *job, const char *const *topics, size_t n, bool is_probe)
 {
 	struct session *ss = job->world.ss;
 	mono_ms begun = session_mono(ss);
@@ -44,7 +46,7 @@ static void read_configs(struct batch_job *job, const char *const *topics, size_
 	job->mono = session_mono(ss);
 	job->now = session_now(ss);
 	if (n_unread == 0 || job->lacks_configs || (is_probe && why && !cluster_is_stale(job->cl)))
-		return;
+		return n_unread == 0;
 	job->lacks_configs = true;
 	if (why)
 		batch_warn(job, "can't read topic configs: %s", why);
@@ -53,6 +55,30 @@ static void read_configs(struct batch_job *job, const char *const *topics, size_
 			"the configs of %zu topic%s were not read within %s. Allow more time with "
 			"--timeout, or select fewer topics",
 			n_unread, n_unread == 1 ? "" : "s", units_limit(limit, job->opt->timeout));
+	return false;
+}
+
+/*
+ * Shows whether ZooKeeper works. A broker refuses a topic without reading ZooKeeper, so this
+ * continues until one config is read, or no topic is left.
+ */
+static void probe_zookeeper(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+	const char *topics[REQUEST_TOPICS];
+
+	for (size_t most = 1;; most = REQUEST_TOPICS) {
+		size_t n = 0;
+
+		for (size_t i = 0; i < cl->n_topics; i++) {
+			if (cl->topics[i]->config_fact.know == KNOW_PRESENT)
+				return;
+			if (n < most && !cl->topics[i]->config_asked.ms)
+				topics[n++] = cl->topics[i]->name;
+		}
+		if (n == 0 || !read_configs(job, topics, n, true))
+			return;
+	}
 }
 
 /* The caller frees the array. `is_needed` may be NULL. */
@@ -94,28 +120,22 @@ void batch_request_configs_early(struct batch_job *job)
 		return;
 	const char **topics = select_topics(job, drains_all ? is_drained : batch_prints_topic, &n);
 
-	if (n <= EARLY_TOPICS_MAX && opt->timeout >= EARLY_TIMEOUT_MIN_MS)
+	if (n <= REQUEST_TOPICS && opt->timeout >= EARLY_TIMEOUT_MIN_MS)
 		session_need_configs(job->world.ss, CONFIGS_FOR_BATCH, topics, n);
 	mem_free(&topics);
 }
 
 void batch_read_command_configs(struct batch_job *job)
 {
-	const struct cluster *cl = job->cl;
 	size_t n;
 
 	if (!session_polls_configs(job->world.ss))
 		return;
 	const char **topics = select_topics(job, job->command->reads_config, &n);
 
-	/* Only such a request shows whether ZooKeeper works. A change depends on that. */
-	if (n == 0 && cl->n_topics > 0 &&
-		(job->opt->execute || session_has_overdue_request(job->world.ss))) {
-		topics[0] = cl->topics[0]->name;
-		read_configs(job, topics, 1, true);
-	} else {
-		read_configs(job, topics, n, false);
-	}
+	if (read_configs(job, topics, n, false) &&
+		(job->opt->execute || session_has_overdue_request(job->world.ss)))
+		probe_zookeeper(job);
 	mem_free(&topics);
 	if (job->plan)
 		batch_read_plan_configs(job, job->plan->plan);

@@ -1,14 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""cluster.py FOLDER TOPICS: brokers 1 and 2 on 127.0.0.1, which only answer polls.
+"""cluster.py FOLDER TOPICS: brokers 1 and 2 on 127.0.0.1.
 
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
 FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings,
-configs or quorum. The topics are t0, t1, ..., each with one partition on both brokers.
+configs, quorum, delete or validate. The topics are t0, t1, ..., each with one partition on both brokers.
+A deleted topic leaves Metadata, but stays queued and on disk.
 
 The words in FOLDER/state take effect with the next request:
   healthy           no effect
   forbid-REQUEST    the login lacks the right
+  forbid-TOPIC      the login may not read the config of this topic
   lack-API          the broker doesn't offer it: dirs, reassignments or configs
   zookeeper-down    configs get no answer until the word is removed
   no-controller     Metadata names no controller
@@ -24,6 +26,7 @@ The words in FOLDER/state take effect with the next request:
   paused-1          broker 1 answers nothing
   behind-2          broker 2 has applied only the first record, and knows no shrunk ISR
   retention         t0 has another override
+  other-cluster     Metadata has another cluster id
 """
 import io
 import os
@@ -33,7 +36,8 @@ import sys
 import threading
 import time
 
-VERSIONS = {"metadata": (3, 7), "dirs": (35, 1), "reassignments": (46, 0), "configs": (32, 1)}
+VERSIONS = {"metadata": (3, 7), "dirs": (35, 1), "reassignments": (46, 0), "configs": (32, 1),
+            "delete": (20, 1), "validate": (37, 0)}
 TOPIC, BROKER = 2, 4
 FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_DEFAULT = 1, 2, 3, 5
 RATE = "follower.replication.throttled.rate"
@@ -41,6 +45,7 @@ RATE = "follower.replication.throttled.rate"
 applied = 100
 folder = sys.argv[1]
 topics = [f"t{i}" for i in range(int(sys.argv[2]))]
+queued = set()
 listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2)}
 
 
@@ -134,8 +139,9 @@ def metadata(broker, body):
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
                for number, listener in listeners.items()]
-    return (pack("i", 0) + array(brokers) + text("scripted") + pack("i", -1 if has("no-controller") else controller())
-            + array([] if has("forbid-metadata") else [topic(name) for name in names]))
+    return (pack("i", 0) + array(brokers) + text("other" if has("other-cluster") else "scripted")
+            + pack("i", -1 if has("no-controller") else controller())
+            + array([] if has("forbid-metadata") else [topic(name) for name in names if name not in queued]))
 
 
 def dirs(broker, body):
@@ -173,21 +179,41 @@ def configs(broker, body):
             take_text(body)
     request = "configs" if wanted[0][0] == TOPIC else "settings"
     error = 0 if not has(f"forbid-{request}") else 29 if request == "configs" else 31
-    is_blocked = request == "configs" and not error and has("zookeeper-down")
+    errors = {name: 29 if has(f"forbid-{name}") else error for _, name in wanted}
+    is_blocked = request == "configs" and 0 in errors.values() and has("zookeeper-down")
     log(broker, request, *(name for kind, name in wanted if kind == TOPIC))
     if is_blocked:
         wait_while("zookeeper-down")
 
     def resource(kind, name):
         entries = [text(key) + text(value) + pack("?b?", False, source, value is None) + array([])
-                   for key, value, source in ([] if error else settings_of(kind, name))]
-        return pack("h", error) + text(None) + pack("b", kind) + text(name) + array(entries)
+                   for key, value, source in ([] if errors[name] else settings_of(kind, name))]
+        return pack("h", errors[name]) + text(None) + pack("b", kind) + text(name) + array(entries)
 
     return pack("i", 0) + array([resource(kind, name) for kind, name in wanted])
 
 
+def delete(broker, body):
+    names = [take_text(body) for _ in range(take(body, "i"))]
+    log(broker, "delete", *names)
+    queued.update(names)
+    return pack("i", 0) + array([text(name) + pack("h", 0) for name in names])
+
+
+def validate(broker, body):
+    """CreatePartitions with a count of 1."""
+    names = []
+    for _ in range(take(body, "i")):
+        names.append(take_text(body))
+        body.read(8)
+    log(broker, "validate", *names)
+    return pack("i", 0) + array([text(name) + pack("h", 17 if name in queued else 37) + text(None)
+                                 for name in names])
+
+
 def serve(broker, connection):
-    handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum}
+    handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum,
+                20: delete, 37: validate}
     try:
         with connection, connection.makefile("rb") as stream:
             while True:

@@ -33,6 +33,9 @@ answer_of()
     echo "$? $(grep -v '^kafops: ' "$scratch/answer.log" | jq -c "$1")"
 }
 
+# delete TOPIC ARG...: prints the exit status and the action.
+delete() { answer_of '.items[].action' delete --operate --execute --expect-count 1 --topic "$@"; }
+
 warns() { grep -qE -- "$1" "$scratch/answer.log"; }
 forget_requests() { : >"$scratch/requests"; }
 # topics_read: prints the topics whose configs were requested, with repetitions.
