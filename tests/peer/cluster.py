@@ -5,7 +5,7 @@
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
 FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings,
 configs, quorum, delete or validate. The topics are t0, t1, ..., each with one partition on both brokers.
-A deleted topic leaves Metadata, but stays queued and on disk.
+A deleted topic leaves Metadata, but stays queued and on disk until the state has "deleted".
 
 The words in FOLDER/state take effect with the next request:
   healthy           no effect
@@ -77,6 +77,10 @@ def controller():
     return 2 if has("controller-2") else 1
 
 
+def is_deleted(name):
+    return name in queued and has("deleted")
+
+
 def log(*words):
     with open(f"{folder}/requests", "a") as file:
         file.write(" ".join(map(str, words)) + "\n")
@@ -146,7 +150,8 @@ def metadata(broker, body):
 
 def dirs(broker, body):
     log(broker, "dirs")
-    replicas = [text(name) + array([pack("iqq?", 0, 1000, 0, False)]) for name in topics]
+    replicas = [text(name) + array([pack("iqq?", 0, 1000, 0, False)]) for name in topics
+                if not is_deleted(name)]
     return pack("i", 0) + array([] if has("forbid-dirs") else [pack("h", 0) + text("/d") + array(replicas)])
 
 
@@ -207,8 +212,8 @@ def validate(broker, body):
         names.append(take_text(body))
         body.read(8)
     log(broker, "validate", *names)
-    return pack("i", 0) + array([text(name) + pack("h", 17 if name in queued else 37) + text(None)
-                                 for name in names])
+    errors = {name: 3 if is_deleted(name) else 17 if name in queued else 37 for name in names}
+    return pack("i", 0) + array([text(name) + pack("h", errors[name]) + text(None) for name in names])
 
 
 def serve(broker, connection):

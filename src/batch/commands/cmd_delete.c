@@ -67,8 +67,11 @@ static void add_unlisted(struct batch_change *bc)
 
 	for (size_t i = 0; i < deletions_count(ds); i++) {
 		const struct deletion *de = deletions_at(ds, i);
+		/* --wait also reports a deletion that has ended since the last command. */
+		bool is_awaited = bc->job->opt->wait && de->state == DELETION_DONE &&
+			de == deletions_find(ds, de->topic);
 
-		if (de->request_id == 0 || deletion_state_is_end(de->state) ||
+		if (de->request_id == 0 || (deletion_state_is_end(de->state) && !is_awaited) ||
 			cluster_topic_find(bc->job->cl, de->topic) != NULL ||
 			!batch_wants_text(bc->job, de->topic, topic_is_internal(de->topic)))
 			continue;
@@ -345,6 +348,17 @@ static void say_unconfirmed(struct batch_change *bc, const struct delete_progres
 	bc->has_failed = true;
 }
 
+/* A topic that isn't listed may be queued, and only a request of kafops names its brokers. */
+static void say_unknown(struct batch_change *bc)
+{
+	batch_warn(bc->job,
+		"Can't confirm that %s is deleted: no listed topic matches, and kafops doesn't "
+		"know its brokers. The brokers don't list topics that are being deleted, or that "
+		"this login may not describe. See kafops dirs --replicas.",
+		bc->job->opt->topic_pattern);
+	bc->job->is_undecided = bc->has_failed = true;
+}
+
 static void wait_for_clients(struct batch_change *bc, dur_ms most)
 {
 	mono_ms begun = session_mono(bc->op->ss);
@@ -373,6 +387,8 @@ static bool follow(struct batch_change *bc)
 		wait_for_clients(bc, left);
 		pr = progress_of(bc, ar);
 	}
+	if (!bc->job->has_match && !bc->job->is_undecided && is_unconfirmed(bc, NULL))
+		say_unknown(bc);
 	if (pr.n_recreated > 0)
 		say_recreated(bc, &pr);
 	if (pr.n_unconfirmed > 0)
