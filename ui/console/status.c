@@ -168,6 +168,8 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 	const char *why = status_link_error(cl);
 	char clock[UNITS_TEXT_MAX];
 
+	if (cl->foreign_id && polled_banner(cl, out, STATUS_TEXT_MAX))
+		return str_printf(out, STATUS_TEXT_MAX, "kafops ignores the brokers of the other cluster, and changes are disabled");
 	if (cl->foreign_id) {
 		str_printf(out, STATUS_TEXT_MAX, "BROKERS OF ANOTHER CLUSTER: id %s, in ZooKeeper %s. Their data is ignored", cl->foreign_id,
 			   cl->cluster_id ? cl->cluster_id : "?");

@@ -34,6 +34,10 @@ static struct staleness staleness_of_brokers(const struct cluster *cl)
 	if (!cluster_was_read(cl))
 		return (struct staleness){ "no metadata from the brokers yet",
 			"kafops has no metadata from the brokers yet. Try again in a moment." };
+	if (cl->foreign_id)
+		return (struct staleness){ "the brokers belong to another cluster",
+			"kafops ignores the brokers of the other cluster, so the data may be old. "
+			"Check where the addresses lead, and restart kafops." };
 	if (cl->n_links_up == 0 || cl->metadata_fact.know != KNOW_PRESENT ||
 		(cl->kraft.advanced.ms && source && source->link.error[0]))
 		return (struct staleness){ "no answer from the brokers",

@@ -482,7 +482,7 @@ static bool take_cluster_id(const struct telling *te)
 
 	if (says == NULL)
 		return true;
-	if (may_fill(&cl->cluster_id_fact)) {
+	if (may_fill(&cl->cluster_id_fact) && (cl->mode == MODE_ZOOKEEPER || cl->cluster_id == NULL)) {
 		char *copy = mem_strdup(says);
 
 		te->md->bits |= str_same(cl->cluster_id, says) ? 0 : CHG_CLUSTER;
@@ -492,7 +492,8 @@ static bool take_cluster_id(const struct telling *te)
 	if (cl->cluster_id != NULL && strcmp(cl->cluster_id, says) != 0) {
 		char *copy = mem_strdup(says);
 
-		model_forget_reported(te->md, te->ev);
+		if (cl->cluster_id_fact.source != SOURCE_BROKERS) /* else all facts are from the right brokers */
+			model_forget_reported(te->md, te->ev);
 		model_text_take(&cl->foreign_id, &copy);
 		te->md->bits |= CHG_CLUSTER;
 		return false;

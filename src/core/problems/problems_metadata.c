@@ -14,7 +14,7 @@ static void scan_foreign(const struct problem_scan *scan)
 	const struct cluster *cl = scan->cl;
 	struct sighting si = SIGHTING(PROBLEM_FOREIGN_BROKERS);
 
-	if (cl->foreign_id == NULL || cl->cluster_id == NULL)
+	if (cl->foreign_id == NULL || cl->cluster_id == NULL || cl->cluster_id_fact.source == SOURCE_BROKERS)
 		return;
 	si.place = "/cluster/id";
 	problems_see(scan->tr, &si, "ZooKeeper has cluster %s, but the brokers that answer belong to cluster %s.", cl->cluster_id, cl->foreign_id);

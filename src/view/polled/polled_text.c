@@ -47,7 +47,11 @@ bool polled_banner(const struct cluster *cl, char *out, size_t size)
 {
 	if (!cluster_was_read(cl) || !cluster_cache_doubt(cl))
 		return false;
-	str_printf(out, size, "STALE: %s. The data may be old.", cluster_stale_reason(cl));
+	if (cl->foreign_id)
+		str_printf(out, size, "ANOTHER CLUSTER: the brokers have id %s, not %s",
+			cl->foreign_id, cl->cluster_id);
+	else
+		str_printf(out, size, "STALE: %s. The data may be old.", cluster_stale_reason(cl));
 	return true;
 }
 

@@ -1,0 +1,17 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+brokers_up 30
+console_start --bootstrap-server "$address" --operate
+wait_text '30 topics'
+state other-cluster
+ok 'another cluster id gives a banner' wait_text 'ANOTHER CLUSTER: the brokers have id other, not scripted'
+ok '... which does not mention ZooKeeper' screen_lacks ZooKeeper
+keys E
+ok '... and a change is refused' wait_text 'The brokers that answer belong to another cluster'
+keys Escape
+state healthy
+ok '... until the right brokers answer' wait_gone 'ANOTHER CLUSTER'
+done_testing
