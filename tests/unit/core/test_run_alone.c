@@ -349,6 +349,49 @@ CLAIM(a_rate_from_before_the_start_is_not_saved_as_the_original)
 	assert_null(run->rates[0].before);
 }
 
+/* Steps once after these answers, and accepts the request. True: it was about topic t. */
+static bool touches_topic(const char *offsets)
+{
+	bool touches = false;
+
+	driver = driver ? driver : driver_new(run);
+	poll("leader=1 epoch=0 replicas=1 isr=1");
+	fixture_said(fx, offsets);
+	fixture_said(fx, "overrides 2\ntopic-config t");
+	struct run_facts fa = facts();
+	struct command *cm = driver_step(driver, &fa);
+
+	for (size_t i = 0; cm && i < cm->n_items; i++) {
+		touches |= str_same(cm->items[i].topic, "t");
+		cm->items[i].state = ITEM_DONE;
+	}
+	if (cm)
+		driver_sent(driver, &fa, cm, 1, NULL);
+	command_free(&cm);
+	return touches;
+}
+
+#define OFFSETS(end) "end-offset 1 t 0 offset=" #end "\nfirst-record 1 t 0 offset=0 time=1"
+
+CLAIM(a_throttle_entry_waits_until_the_offsets_show_the_same_topic)
+{
+	fixture_said(fx, OFFSETS(100));
+	drain(1000000);
+	assert_false(touches_topic(""));
+	assert_true(touches_topic(OFFSETS(100)));
+}
+
+CLAIM(a_recreated_topic_gets_no_throttle_entry)
+{
+	fixture_said(fx, OFFSETS(100));
+	drain(1000000);
+	assert_false(touches_topic(""));
+	assert_false(touches_topic(OFFSETS(5)));
+	assert_false(touches_topic("")); /* the next Metadata replaces the topic */
+	assert_int_equal(run->parts[0].state, PART_FAILED);
+	assert_contains(run->parts[0].error, "recreated");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -376,6 +419,8 @@ UNIT_MAIN()
 		TEST(a_partition_that_another_tool_has_given_more_replicas_is_not_sent),
 		TEST(a_partition_is_not_sent_on_old_metadata),
 		TEST(a_rate_from_before_the_start_is_not_saved_as_the_original),
+		TEST(a_throttle_entry_waits_until_the_offsets_show_the_same_topic),
+		TEST(a_recreated_topic_gets_no_throttle_entry),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
