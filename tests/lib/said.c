@@ -212,11 +212,6 @@ static struct event *do_reassigning(struct said *sd, mono_ms seen, wall_ms wall)
 	return ev;
 }
 
-static int setting_cmp(const void *a, const void *b)
-{
-	return strcmp(((const struct kafka_setting *)a)->key, ((const struct kafka_setting *)b)->key);
-}
-
 /* The words KEY=VALUE after the subject. */
 static void take_settings(struct said *sd, struct kafka_config *cf)
 {
@@ -228,7 +223,7 @@ static void take_settings(struct said *sd, struct kafka_config *cf)
 		cf->v[cf->n++].value = mem_strdup(sd->words[i] + len + (sd->words[i][len] == '='));
 	}
 	if (cf->n > 1)
-		qsort(cf->v, cf->n, sizeof(*cf->v), setting_cmp);
+		qsort(cf->v, cf->n, sizeof(*cf->v), kafka_setting_cmp);
 }
 
 static struct event *do_settings(struct said *sd, mono_ms seen, wall_ms wall)

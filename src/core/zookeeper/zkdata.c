@@ -349,11 +349,6 @@ bool zk_cluster_id_decode(const char *data, size_t n, char **out, struct err *er
 
 /* ---- /config/topics/T, /config/brokers/N ---------------------------------- */
 
-static int setting_cmp(const void *a, const void *b)
-{
-	return strcmp(((const struct kafka_setting *)a)->key, ((const struct kafka_setting *)b)->key);
-}
-
 /* Returns false if the value has no evident form as a string. */
 static bool put_as_string(struct strbuf *out, const json_t *value)
 {
@@ -432,7 +427,7 @@ static bool decode_config(enum zk_entity entity, const char *data, size_t n, str
 		cfg.v = mem_array(json_object_size(config), sizeof(*cfg.v));
 		json_object_foreach(config, key, value)
 			take_setting(&cfg, entity, key, value);
-		qsort(cfg.v, cfg.n, sizeof(*cfg.v), setting_cmp);
+		qsort(cfg.v, cfg.n, sizeof(*cfg.v), kafka_setting_cmp);
 	}
 	if (cfg.n_bad > 0) {
 		cfg.intended = cfg.v;

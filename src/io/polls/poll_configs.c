@@ -46,12 +46,6 @@ static void encode_settings(struct wire_writer *wr, const struct poll_request *r
 	wire_configs_encode(wr, request->version, queries, request->is_alone ? 2 : 1, false);
 }
 
-static int setting_cmp(const void *a, const void *b)
-{
-	return strcmp(
-		((const struct kafka_setting *)a)->key, ((const struct kafka_setting *)b)->key);
-}
-
 /* Version 0 has no sources, and marks only the values that aren't overrides. */
 static struct kafka_config settings_from(
 	const struct wire_config_resource *resource, enum wire_source source)
@@ -69,7 +63,7 @@ static struct kafka_config settings_from(
 		out.v[out.n++].value = mem_strdup(
 			config->is_sensitive || !config->value ? SETTING_HIDDEN : config->value);
 	}
-	qsort(out.v, out.n, sizeof(*out.v), setting_cmp);
+	qsort(out.v, out.n, sizeof(*out.v), kafka_setting_cmp);
 	out.v = mem_realloc_array(out.v, out.n + 1, sizeof(*out.v));
 	return out;
 }

@@ -19,6 +19,7 @@ struct kafka_config {
 	size_t n_intended;
 };
 
+int kafka_setting_cmp(const void *a, const void *b); /* by key, for qsort */
 void kafka_config_fini(struct kafka_config *c);
 const char *kafka_config_find(const struct kafka_config *c, const char *key); /* NULL: not set */
 

@@ -16,6 +16,13 @@ static void settings_free(struct kafka_setting **settings, size_t *n)
 	*n = 0;
 }
 
+int kafka_setting_cmp(const void *a, const void *b)
+{
+	const struct kafka_setting *x = a, *y = b;
+
+	return strcmp(x->key, y->key);
+}
+
 void kafka_config_fini(struct kafka_config *c)
 {
 	settings_free(&c->v, &c->n);
