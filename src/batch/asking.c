@@ -122,7 +122,9 @@ static void look(struct asking *as, const struct session *ss)
 	}
 	if (is_settled(&as->brokers))
 		return;
-	if (cl->asked_fact.know == KNOW_UNREADABLE) {
+	if (cluster_has_left_zookeeper(cl)) {
+		settle(&as->brokers, "not asked");
+	} else if (cl->asked_fact.know == KNOW_UNREADABLE) {
 		err_set(&err, ERR_NET, "%s", why_text(cl->asked_why));
 		asked_fail(&as->brokers, &err);
 	} else if (cl->asked_fact.know == KNOW_PRESENT) {
@@ -184,6 +186,10 @@ void asking_nobody(struct asking *as)
 void asking_wait(struct asking *as, struct batch_job *job)
 {
 	wait_for_all(as, job, job->opt->timeout);
+	if (cluster_has_left_zookeeper(job->cl)) { /* the old tree hides what the brokers report */
+		as->brokers = (struct asked){ 0 };
+		as->ask.brokers = 0;
+	}
 	if (!as->zookeeper.is_asked)
 		settle(&as->zookeeper, "not asked");
 	if (!as->brokers.is_asked)

@@ -33,7 +33,7 @@ ok '... shows a new topic' wait_text '2 topics, 5 partitions'
 must sandbox kafka topics --delete --topic audit
 ok '... and its deletion' wait_text '1 topic, 4 partitions'
 must sandbox kill-broker 2
-ok '... a killed broker' wait_text '4 under-replicated'
+ok '... a killed broker' wait_text '4 partitions under-replicated'
 ok '... as kafka-topics does' poll partitions_agree
 must sandbox start-broker 2
 ok '... and its return' wait_text 'all in sync'

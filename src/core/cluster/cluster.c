@@ -405,6 +405,12 @@ mono_ms cluster_quiet_from(const struct cluster *cl)
 	return (mono_ms){ changed == 0 ? 1 : (changed / step + 2) * step };
 }
 
+bool cluster_has_left_zookeeper(const struct cluster *cl)
+{
+	return cl->zk.loaded_once && cl->zk.migration_fact.know == KNOW_PRESENT &&
+		cluster_brokers_are_known(cl) && cluster_brokers_up(cl) == 0;
+}
+
 bool cluster_in_migration(const struct cluster *cl)
 {
 	if (cl->zk.migration_fact.know == KNOW_PRESENT || cl->zk.migration_fact.know == KNOW_UNREADABLE)

@@ -11,6 +11,8 @@
 enum { SILENT_MS = 5000, OTHER_CLUSTER_MS = 600000, HOUR_MS = 3600000 };
 
 /* Since the last answer, or since the state began if there was none. */
+#define OPEN_BROKERS "Open the cluster with --bootstrap-server, and without --zookeeper"
+
 static dur_ms silence(const struct zookeeper_facts *zk, mono_ms now)
 {
 	mono_ms from = zk->conn.last_answer.ms ? zk->conn.last_answer : zk->conn_seen;
@@ -105,6 +107,8 @@ static void put_warning(struct strbuf *sb, const struct cluster *cl, wall_ms wal
 			zk->reassign.shape == ZK_REASSIGN_QUOTED_IDS))
 		strbuf_put(sb,
 			"The next controller election will fail. See Other problems in view 1.");
+	else if (cluster_has_left_zookeeper(cl))
+		strbuf_put(sb, "MOVED TO KRAFT: ZooKeeper only has an old copy of this cluster");
 	else if (cluster_in_migration(cl))
 		strbuf_put(
 			sb, "KRaft migration: a KRaft controller is active, ZooKeeper has a copy");
@@ -131,6 +135,8 @@ void zktext_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 	const struct conn_info *co = &cl->zk.conn;
 	const char *advice = zkconnect_advice(co->error);
 
+	if (cluster_has_left_zookeeper(cl))
+		strbuf_put(sb, "No broker is registered in ZooKeeper any more.\n" OPEN_BROKERS ".");
 	if (cl->zk.loaded_once || co->state == CONN_UP || cl->topics_fact.know != KNOW_UNKNOWN)
 		return;
 	strbuf_printf(sb, "Connecting to ZooKeeper %s\n", servers);
@@ -223,6 +229,11 @@ static bool check_root(const struct cluster *cl, const char *servers, struct err
 			"%s: ZooKeeper has no node %s. Write the chroot once, after the last "
 			"server: zk1:2181,zk2:2181/kafka",
 			servers, cl->zk.root_missing ? cl->zk.root_missing : "/");
+	if (cluster_has_left_zookeeper(cl))
+		return err_set(err, ERR_NOT_FOUND,
+			"%s: the cluster has moved to KRaft, and ZooKeeper only has an old "
+			"copy. " OPEN_BROKERS,
+			servers);
 	if (cluster_was_read(cl) && no_kafka)
 		return err_set(err, ERR_NOT_FOUND,
 			"%s: no Kafka cluster here (there is no /brokers). If Kafka uses a chroot, "
