@@ -8,6 +8,7 @@
  *
  * The file is unanswered/<cluster id> in the state folder. It is empty, or has the line
  * "kafops-unanswered 1", a line "BROKER SENT_MS FINGERPRINT IS_EXCUSED" per request, and "end".
+ * A damaged file counts as one request at an unknown broker (2147483647), and is written again.
  * Thread: any. No function waits for the file's lock.
  */
 #ifndef IO_FILES_UNANSWERED_H

@@ -8,12 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/str.h"
 #include "io/files/state_dir.h"
 
-enum { LINE_MAX_BYTES = 64 };
+enum { LINE_MAX_BYTES = 64, UNKNOWN_BROKER = INT32_MAX };
 
 static const char header[] = "kafops-unanswered 1\n", footer[] = "end\n";
 
@@ -64,6 +65,25 @@ static bool find_path(struct unanswered_note *note, const char *cluster_id, stru
 	return is_ok;
 }
 
+static bool is_newer(const char *text)
+{
+	static const char name[] = "kafops-unanswered ";
+
+	return str_starts(text, name) && strtol(text + strlen(name), NULL, 10) > 1;
+}
+
+/* The damaged text may have held a request, which was sent no later than the last write. */
+static bool replace_damaged(struct unanswered_note *note, struct err *err)
+{
+	struct stat file;
+
+	if (fstat(note->fd, &file) != 0)
+		return err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+	note->v[note->n++] = (struct unanswered_entry){ .broker = UNKNOWN_BROKER,
+		.sent = { file.st_mtime > 0 ? (int64_t)file.st_mtime * 1000 : 0 } };
+	return true;
+}
+
 /* Opens, locks and reads the note. ERR_REFUSED: it is locked. Close note->fd in any case. */
 static bool load(
 	struct unanswered_note *note, const char *cluster_id, bool creates, struct err *err)
@@ -91,10 +111,15 @@ static bool load(
 	if (n < 0)
 		return err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
 	text[n] = '\0';
-	return unanswered_parse(note, text) ||
-		err_set(err, ERR_FORMAT,
-			"%s is damaged or from a newer kafops. Remove it while ZooKeeper works",
-			note->path);
+	if (unanswered_parse(note, text))
+		return true;
+	note->n = 0;
+	if (!is_newer(text))
+		return replace_damaged(note, err);
+	return err_set(err, ERR_FORMAT,
+		"%s is from a newer kafops. Use that version, or remove the file while ZooKeeper "
+		"works",
+		note->path);
 }
 
 static bool store(const struct unanswered_note *note, struct err *err)
@@ -127,7 +152,7 @@ static size_t count_at(const struct unanswered_note *note, int32_t broker)
 	size_t n = 0;
 
 	for (size_t i = 0; i < note->n; i++)
-		n += note->v[i].broker == broker;
+		n += note->v[i].broker == broker || note->v[i].broker == UNKNOWN_BROKER;
 	return n;
 }
 
@@ -162,10 +187,10 @@ static enum unanswered_verdict judge(const struct unanswered_note *note,
 	char since[UNITS_TEXT_MAX];
 
 	for (const struct unanswered_entry *entry = note->v; entry < note->v + note->n; entry++) {
-		oldest = age(entry, request->sent) > oldest ? age(entry, request->sent) : oldest;
 		if (entry->is_excused)
 			continue;
 		n_open++;
+		oldest = age(entry, request->sent) > oldest ? age(entry, request->sent) : oldest;
 		newest = dur_sooner(newest, age(entry, request->sent));
 		has_changed &= entry->fingerprint != (request->fingerprint & INT64_MAX);
 	}

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -144,6 +145,36 @@ static void a_locked_or_unknown_note_allows_nothing(void **unused)
 	assert_non_null(strstr(why.text, "newer kafops"));
 }
 
+static void a_damaged_note_counts_as_one_request_at_each_broker(void **unused)
+{
+	const struct timespec written[2] = { { START / SECOND, 0 }, { START / SECOND, 0 } };
+	int fd, sent = 0;
+
+	claim(0, 1, 0);
+	fd = open(path, O_WRONLY | O_TRUNC);
+	assert_int_equal(write(fd, "junk\n", 5), 5);
+	assert_int_equal(futimens(fd, written), 0);
+	close(fd);
+	assert_int_equal(claim(SECOND, 1, 0), UNANSWERED_WAIT);
+	assert_true(unanswered_is_overdue("c", (wall_ms){ START + MINUTE }));
+	for (int64_t at = MINUTE; at < DAY; at += MINUTE)
+		sent += claim(at, 1, 0) == UNANSWERED_SEND;
+	assert_int_equal(sent, UNANSWERED_BUDGET - 1);
+	unanswered_clear(&last, true);
+	assert_false(unanswered_is_overdue("c", (wall_ms){ START + DAY }));
+}
+
+static void an_outage_is_as_old_as_its_first_open_request(void **unused)
+{
+	claim(0, 2, 0);
+	claim(MINUTE, 2, 0);
+	unanswered_clear(&last, true);
+	claim(10 * MINUTE, 2, 0);
+	claim(10 * MINUTE + 5 * SECOND, 2, 0);
+	assert_int_equal(claim(10 * MINUTE + 18 * SECOND, 2, 0), UNANSWERED_OVERDUE);
+	assert_non_null(strstr(why.text, "no answer for 18s"));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, make_folder, remove_folder)
 
 UNIT_MAIN()
@@ -157,6 +188,8 @@ UNIT_MAIN()
 		TEST(a_broker_that_alone_lacks_zookeeper_is_avoided),
 		TEST(a_refusal_does_not_clear_the_requests_of_others),
 		TEST(a_locked_or_unknown_note_allows_nothing),
+		TEST(a_damaged_note_counts_as_one_request_at_each_broker),
+		TEST(an_outage_is_as_old_as_its_first_open_request),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
