@@ -17,6 +17,7 @@ struct watch {
 	const struct watch_ops *ops;
 	void *self;
 	int error; /* errno of a line that could not be written */
+	bool was_stale;
 };
 
 static bool put_line(void *ctx, json_t *line)
@@ -44,6 +45,24 @@ static void put_snapshot(struct watch *wa, const struct envelope *env)
 	(void)put_line(wa, line);
 }
 
+/* Otherwise dead brokers would look like a cluster without changes. */
+static void report_freshness(struct watch *wa)
+{
+	const char *doubt = cluster_cache_doubt(wa->job->cl);
+	char at[UNITS_TEXT_MAX], text[ERR_TEXT_MAX];
+
+	if ((doubt != NULL) == wa->was_stale)
+		return;
+	wa->was_stale = !wa->was_stale;
+	units_rfc3339(at, wa->job->now);
+	if (wa->was_stale)
+		str_printf(text, sizeof(text), "%s: the data may be old: %s. kafops keeps trying",
+			at, doubt);
+	else
+		str_printf(text, sizeof(text), "%s: the data is up to date again", at);
+	batch_say(text);
+}
+
 static void look(void *ctx, const struct changes *ch)
 {
 	struct watch *wa = ctx;
@@ -54,6 +73,7 @@ static void look(void *ctx, const struct changes *ch)
 		return;
 	job->mono = session_mono(job->world.ss);
 	job->now = session_now(job->world.ss);
+	report_freshness(wa);
 	wa->ops->look(wa->self, job, ch, put_line, wa);
 	session_want(job->world.ss, names,
 		wa->ops->topics ? wa->ops->topics(job, names, TOPICS_MAX) : 0, wa->ops->asks);

@@ -44,15 +44,15 @@ is 'read-only mode deletes nothing' "$(run '.items[].action' delete --topic quic
 is '--wait follows a deletion to its end' \
     "$(run '.items[] | .action, .state' delete --topic quick "${execute[@]}" --wait --for 40)" '0 requested done'
 ok '... which ZooKeeper confirms' is_gone quick
-limits=no-zookeeper
-[ "$version" != 2.5.1 ] || limits='no-topic-id no-zookeeper'
+limits=
+[ "$version" != 2.5.1 ] || limits=no-topic-id
 is '... and the check names its limits' \
-    "$(jq -r '[.items[].findings[].kind | select(test("no-zookeeper|no-topic-id"))] | join(" ")' "$scratch/out")" "$limits"
+    "$(jq -r '[.items[].findings[].kind | select(. == "no-topic-id")] | join(" ")' "$scratch/out")" "$limits"
 is 'deletions says that other deletions are unknown' \
     "$(run '.complete, (.warnings[] | test("Other deletions are unknown"))' deletions)" '5 false true'
 
 selects keys && keys D
-ok 'the console names what it cannot check' wait_text 'Not checked without ZooKeeper'
+wait_text 'Delete 1 topic'
 confirms keys
 ok 'D deletes a topic' wait_text -E 'keys +done'
 ok '... which ZooKeeper confirms' is_gone keys

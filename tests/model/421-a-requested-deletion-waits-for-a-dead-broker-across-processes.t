@@ -14,6 +14,9 @@ expect deletion a waiting likely B3 broker-down 2 likely
 expect deletion a act Start broker 2.
 queue a queued
 expect deletion a waiting certain B3 broker-down 2 likely
+at 69000
+lives 1
+metadata 1 all controller=1
 at 70000
 lives 1 2
 metadata 1 all controller=1
@@ -25,3 +28,4 @@ disks 2
 expect deletion a finishing certain B2
 queue a gone
 expect deletion a done certain B5
+expect deletion a attempt 0 requested = 1 deleted, 1 left: broker 2 down

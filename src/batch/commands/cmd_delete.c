@@ -85,7 +85,7 @@ static void add_unlisted(struct batch_change *bc)
 /* What the check can't know without ZooKeeper. */
 static bool is_limit(const struct finding *fi)
 {
-	return str_same(fi->kind, "no-zookeeper") || str_same(fi->kind, "no-topic-id");
+	return str_same(fi->kind, "no-topic-id");
 }
 
 static void note_limits(struct batch_change *bc)

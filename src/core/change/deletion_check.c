@@ -445,10 +445,6 @@ static void check_limits(struct check *ck)
 
 		has_ids &= tp == NULL || !identity_is_guessed(&tp->identity);
 	}
-	if (cluster_traits(ck->cl)->hides_queues)
-		check_info(ck, "no-zookeeper",
-			"Not checked without ZooKeeper: leftover entries in "
-			"/admin/reassign_partitions, and a migration to KRaft.");
 	if (!has_ids)
 		check_info(ck, "no-topic-id",
 			"The brokers report no topic ids (they need Kafka 2.8). If a topic was "

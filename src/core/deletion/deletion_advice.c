@@ -453,10 +453,11 @@ static char *trigger_text(struct deletion_analysis *an, const struct history_att
 	return say_take(&sy, an->ar);
 }
 
-/* Replicas on a broker that is down, or in an offline log dir. After an election, the remaining replicas may only have been reset. */
+/* Replicas on a broker that is down, or in an offline log dir. After an election, the remaining replicas may only have been reset.
+ * Without ZooKeeper, the controller's replica states are unknown. */
 static bool has_left_ineligible(const struct deletion_analysis *an, const struct history_attempt *ha, bool is_current)
 {
-	if (ha->left == 0 || ha->trigger == HISTORY_CONTROLLER)
+	if (ha->left == 0 || ha->trigger == HISTORY_CONTROLLER || an->hist->request.id != 0)
 		return false;
 	return is_current ? an->de->is_ineligible : str_starts(ha->why, "broker");
 }

@@ -65,7 +65,7 @@ static void connect_link(struct klink *ln)
 	struct kconn_where where = kclient_where(kc, klink_broker(ln), ln->host, ln->port);
 
 	where.waits_for_turn = true;
-	where.was_answered = false;
+	where.was_answered &= kc->opt.is_alone;
 	ln->conn = kconn_new(&where, kc->now);
 	ln->is_ready = true;
 	ln->unsupported = 0;

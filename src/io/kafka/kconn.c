@@ -55,7 +55,7 @@ static void failed(struct kconn *kc)
 
 static const char *why_closed(const struct kconn *kc)
 {
-	if (kc->phase == KCONN_TO_HEAR_VERSIONS && !kc->has_tls)
+	if (kc->phase == KCONN_TO_HEAR_VERSIONS && !kc->has_tls && !kc->was_answered)
 		return "the server closed the connection without an answer. Does this port use TLS? Check security.protocol";
 	if (kc->phase == KCONN_TO_SHAKE_HANDS || kc->phase == KCONN_TO_LOG_IN)
 		return "the broker closed the connection during the login";

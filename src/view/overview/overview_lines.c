@@ -118,6 +118,11 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		set_unknown(li, "not read yet");
 		return;
 	}
+	if (cluster_cache_doubt(cl) && cluster_was_read(cl) && cl->n_links_up == 0) {
+		li->count = arena_printf(lo->text, "?/%zu", cl->n_brokers);
+		strbuf_put(sb, "no broker answers");
+		return;
+	}
 	li->count = arena_printf(lo->text, "%zu/%zu", up, cl->n_brokers);
 	if (brokers_put_down(sb, cl, lo->now, lo->width >= OVERVIEW_NARROW, lo->width - TEXT_INDENT))
 		put_returned(sb, lo, down);
