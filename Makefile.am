@@ -67,7 +67,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/metadata.h src/core/cluster/metadata.c \
 	include/core/model/model.h src/core/model/model.c \
 	src/core/model/model_priv.h src/core/model/model_topics.c src/core/model/model_verdicts.c \
-	src/core/model/model_assignments.c src/core/model/model_identity.c src/core/model/model_requests.c src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
+	src/core/model/model_assignments.c src/core/model/model_cold_start.c src/core/model/model_identity.c src/core/model/model_requests.c src/core/model/model_configs.c src/core/model/model_forget.c src/core/model/model_metadata.c src/core/model/model_disks.c \
 	include/core/cluster/outcome.h src/core/cluster/outcome.c \
 	include/core/cluster/config_answers.h src/core/cluster/config_answers.c \
 	include/core/cluster/polls.def include/core/cluster/polls.h src/core/cluster/polls.c \

@@ -13,6 +13,7 @@
 #include "app/reach.h"
 #include "app/session/session.h"
 #include "core/cluster/kafka_version.h"
+#include "core/cluster/unlisted.h"
 #include "base/err.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -102,6 +103,20 @@ static void warn_lists(struct batch_job *job)
 		batch_warn(job, "the ZooKeeper server has lost its quorum, so its data may be old");
 }
 
+/* For a moment after a cold start, Metadata names a controller and no topic. */
+static void warn_no_topics(struct answer *an)
+{
+	const struct cluster *cl = an->job.cl;
+	size_t n;
+
+	if (!cluster_traits(cl)->hides_topics || cl->n_topics > 0 || cl->topics_fact.know != KNOW_PRESENT || an->command->list != BATCH_TOPICS)
+		return;
+	n = unlisted_total(cl);
+	if (n > 0 || cl->n_disks == 0)
+		batch_warn(&an->job, "the brokers list no topics%s%s. They may have just started, or this login may not describe any topic",
+			   n > 0 ? ", but their log dirs hold " : "", n > 0 ? str_counted(an->job.ar, n, "replica") : "");
+}
+
 /* Warns if the profile's cluster-id is another cluster's. `info` then also counts as incomplete, so its exit status shows the mistake. */
 static bool is_expected_cluster(struct answer *an)
 {
@@ -160,6 +175,7 @@ static void answer_make(struct answer *an, struct session *ss)
 	}
 	an->is_made = true;
 	warn_lists(&an->job);
+	warn_no_topics(an);
 	batch_read_command_configs(&an->job);
 	if (an->job.loop.signal != 0)
 		return;
@@ -195,6 +211,15 @@ static void say_failed(const struct answer *an)
 		batch_say(text);
 }
 
+static const char *why_no_items(const struct answer *an)
+{
+	if (an->command->nothing && an->env.complete)
+		return an->command->nothing;
+	if (an->command == &cmd_deletions && cluster_traits(an->job.cl)->hides_queues && !an->job.pattern)
+		return "no deletion that kafops knows of is in progress";
+	return json_array_size(an->job.warnings) > 0 ? "no certain match; see the warnings" : "nothing matches";
+}
+
 /* Messages of the forms for people; JSON has them within. */
 static void say_warnings(const struct answer *an)
 {
@@ -214,7 +239,7 @@ static void say_warnings(const struct answer *an)
 	if (an->no_topic.code != ERR_NONE || !an->is_made || an->job.stream.put_rest || ((an->command->parts & WORLD_DELETIONS) && an->asking.zookeeper.has_failed))
 		return;
 	if (opt->output == OUTPUT_TABLE && json_array_size(an->job.items) + an->job.stream.n_items == 0 && an->command != &cmd_info && !an->job.has_failed && !an->job.has_given_up)
-		batch_say(an->command->nothing && an->env.complete ? an->command->nothing : n > 0 ? "no certain match; see the warnings" : "nothing matches");
+		batch_say(why_no_items(an));
 }
 
 static bool is_detailed(const struct answer *an)

@@ -19,6 +19,9 @@ echo "kafops-unanswered 1
 end" >"$note"
 is 'the request of a killed process is retried' "$(answer_of .complete topics --unavailable-partitions)" '0 true'
 
+echo junk >"$note" && touch -d '1 minute ago' "$note"
+is 'a damaged note costs no configs' "$(answer_of '.items[0].overrides' topics)" '0 {}'
+
 : >"$note"
 console_start --bootstrap-server "$address" --record "$scratch/trace"
 poll grep -q 'configs.* t2' "$scratch/requests"
@@ -58,4 +61,8 @@ console_start --bootstrap-server "$address"
 wait_text '3 topics'
 typed ':topic t1' && keys Enter
 ok "... and a topic's page gives the reason too" wait_text "overrides unknown: not queried"
+keys 1
+ok '... and the overview says what it lacks' wait_text -E 'HEALTHY .*ZooKeeper not checked'
+answer_of . delete --topic t0 --operate --execute --expect-count 2 >/dev/null
+ok '... and so does the check of a change' warns "Can't check whether ZooKeeper works.*state folder"
 done_testing

@@ -15,6 +15,8 @@ The words in FOLDER/state take effect with the next request:
   zookeeper-down    configs get no answer until the word is removed
   no-controller     Metadata names no controller
   controller-2      broker 2 is the controller
+  empty-cache       Metadata has no broker, no controller and no topic, as after a start
+  dead              the brokers close each connection at its next request
   deposed           broker 1 denies that it is the controller
   shrunk            broker 2 isn't in the ISR of t1
   rate, hidden-rate broker 1 and the default have a follower rate, shown or hidden
@@ -136,6 +138,8 @@ def metadata(broker, body):
     count = take(body, "i")
     names = topics if count < 0 else [take_text(body) for _ in range(count)]
     log(broker, "metadata")
+    if has("empty-cache"):
+        return pack("i", 0) + array([]) + text("scripted") + pack("i", -1) + array([])
 
     def topic(name):
         isr = ids(1) if name == "t1" and has("shrunk") and not (broker == 2 and has("behind-2")) else ids(1, 2)
@@ -225,6 +229,8 @@ def serve(broker, connection):
                 body = io.BytesIO(stream.read(take(stream, "i")))
                 key, _, correlation, _ = take(body, "h"), take(body, "h"), take(body, "i"), take_text(body)
                 wait_while(f"paused-{broker}")
+                if has("dead"):
+                    return
                 answer = pack("i", correlation) + handlers[key](broker, body)
                 connection.sendall(pack("i", len(answer)) + answer)
     except (OSError, struct.error):

@@ -292,6 +292,7 @@ struct cluster {
 	uint64_t n_config_answers;
 	bool lacks_controller;       /* DOUBT_CONTROLLER, until a controller answers */
 	bool is_overdue;             /* DOUBT_ZOOKEEPER, until that poll gets an answer */
+	bool is_cache_partial;       /* the last Metadata came from a cache that may not be filled yet, and its topics were ignored */
 	size_t n_disks;              /* brokers whose log dirs are known */
 	size_t n_links_up;           /* connections to brokers that are up */
 

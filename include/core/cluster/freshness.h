@@ -20,6 +20,10 @@ const char *cluster_stale_reason(const struct cluster *cl);
 const char *cluster_stale_advice(const struct cluster *cl);
 /* Why the data is stale if it comes from the brokers' caches, or NULL. */
 const char *cluster_cache_doubt(const struct cluster *cl);
+/* Why kafops can't notice that the brokers have lost ZooKeeper, or NULL. NULL while it is stale. */
+const char *cluster_probe_failure(const struct cluster *cl);
+#define PROBE_WARNING \
+	"Can't check whether ZooKeeper works, so the data may be old. Topic configs: %s."
 /* The whole cluster was read once. It may be stale by now. */
 bool cluster_was_read(const struct cluster *cl);
 /* A reading is in progress, and `done` of `total` nodes have arrived. */

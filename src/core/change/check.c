@@ -106,6 +106,8 @@ static void check_freshness(struct check *ck)
 
 	if (cluster_is_stale(cl))
 		check_error(ck, "stale", "%s", cluster_stale_advice(cl));
+	if (cluster_probe_failure(cl))
+		check_warn(ck, "freshness-unknown", PROBE_WARNING, cluster_probe_failure(cl));
 	if (cluster_lacks_quorum(cl))
 		check_error(ck, "zookeeper-read-only",
 			"The ZooKeeper server has lost its quorum, so its data may be old. Try "

@@ -31,6 +31,10 @@ static struct staleness staleness_of_brokers(const struct cluster *cl)
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
 	const struct broker *source = cluster_broker_find(cl, cl->kraft.broker);
 
+	if (cl->is_cache_partial && (cl->n_links_up > 0 || !cluster_was_read(cl)))
+		return (struct staleness){ "the brokers are still loading their metadata",
+			"The brokers have just started, and may not list all topics yet. "
+			"Try again in a moment." };
 	if (!cluster_was_read(cl))
 		return (struct staleness){ "no metadata from the brokers yet",
 			"kafops has no metadata from the brokers yet. Try again in a moment." };
@@ -85,6 +89,24 @@ const char *cluster_stale_advice(const struct cluster *cl)
 const char *cluster_cache_doubt(const struct cluster *cl)
 {
 	return cluster_is_polled(cl) ? cluster_stale_reason(cl) : NULL;
+}
+
+/* Only a successful request for a topic's config makes a broker read ZooKeeper. */
+const char *cluster_probe_failure(const struct cluster *cl)
+{
+	const char *refusal = NULL;
+
+	if (cl->mode != MODE_BROKERS || cl->kraft.is_on || cluster_is_stale(cl))
+		return NULL;
+	if (cl->topic_configs_fact.know == KNOW_UNREADABLE)
+		return why_text(cl->topic_configs_why);
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		if (cl->topics[i]->config_fact.know == KNOW_PRESENT)
+			return NULL;
+		if (cl->topics[i]->config_fact.know == KNOW_UNREADABLE)
+			refusal = why_text(cl->topics[i]->config_why);
+	}
+	return refusal;
 }
 
 bool cluster_was_read(const struct cluster *cl)

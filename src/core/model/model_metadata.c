@@ -515,6 +515,19 @@ static bool take_head(const struct telling *te)
 	return true;
 }
 
+/* The brokers and the controller arrive in a cache before the topics. */
+static void take_partial(const struct telling *te)
+{
+	struct cluster *cl = &te->md->cl;
+	char *why = mem_strdup("the broker has just started, and its metadata is incomplete");
+
+	if (te->says->n_brokers > 0)
+		(void)take_head(te);
+	cl->metadata_fact = model_fact(te->ev);
+	cl->metadata_fact.know = KNOW_UNREADABLE;
+	model_text_take(&cl->metadata_why, &why);
+}
+
 /* Comparisons with ZooKeeper and deletions count answers. Otherwise an unchanged answer sets no bit. */
 static bool counts_answers(const struct cluster *cl)
 {
@@ -533,6 +546,12 @@ bool model_metadata_part(struct model *md, struct event *ev)
 		return true;
 	}
 	te.says = &ma->md;
+	if (!ma->is_begun)
+		model_judge_cache(md, ev);
+	if (md->cl.is_cache_partial) {
+		take_partial(&te);
+		return true;
+	}
 	if (!ma->is_begun && !take_head(&te))
 		return true;
 	ma->is_begun = true;
@@ -565,6 +584,8 @@ void model_link(struct model *md, struct event *ev)
 	if (ev->id == BROKER_NONE)
 		return;
 	br = model_broker_need(md, ev->id);
+	if (md->cl.n_links_up == 1 && br->link.state == LINK_UP && ev->u.link->state != LINK_UP && cluster_was_read(&md->cl))
+		model_suspect_start(md);
 	md->cl.n_links_up -= br->link.state == LINK_UP;
 	if (ev->u.link->state != LINK_UP)
 		ev->u.link->least_version = br->link.least_version;

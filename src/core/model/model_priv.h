@@ -27,6 +27,8 @@ struct model {
 	wall_ms first_topic_id;  /* the earliest mtime of a topic node with an id; {0} none */
 	uint32_t serial;         /* of the newest identity */
 	uint8_t overdue_kind;    /* of the event that set cl.is_overdue */
+	bool may_be_starting;    /* all brokers may have restarted, and no answer has shown a filled cache since */
+	mono_ms controlled_since; /* the first answer with a working controller after that; {0}: none */
 	uint32_t bits;            /* CHG_* */
 	struct topic **changed;   /* topics with `dirty` */
 	size_t n_changed, cap_changed;
@@ -40,6 +42,11 @@ struct model {
 	wall_ms creating_due;     /* the first topic.creating_until; {0}: none */
 	wall_ms history_due;      /* when time alone changes a history; {0}: none */
 };
+
+/* model_cold_start.c */
+void model_suspect_start(struct model *md);
+/* Sets cl.is_cache_partial for this answer. Call it before the answer is applied. */
+void model_judge_cache(struct model *md, const struct event *ev);
 
 /* model.c */
 struct fact model_fact(const struct event *ev);

@@ -302,9 +302,9 @@ static void put_replica(struct view *view, const struct deletion_replica *re)
 				  deletion_certainty_text(re->phase_certainty)),
 		deletion_replica_style(re));
 	page_text(&view->page, "STATE",
-		!has_states ? "unknown without ZooKeeper"
-			  : arena_printf(ar, "%s (%s)", rsm_state_name((enum rsm_state)re->state),
-				    deletion_certainty_text(re->certainty)),
+		!has_states ? arena_printf(ar, "unknown %s", cluster_traits(view->cl)->gap)
+			    : arena_printf(ar, "%s (%s)", rsm_state_name((enum rsm_state)re->state),
+				      deletion_certainty_text(re->certainty)),
 		CELL_NORMAL);
 	page_text(&view->page, "SEEN", re->evidence, CELL_NORMAL);
 	if (re->phase == PHASE_DONE)

@@ -142,6 +142,8 @@ static void put_limits(struct strbuf *sb, const struct overview_look *lo)
 		put_piece(sb, "log dirs unknown");
 	if (!overview_is_whole(cl, PT_MOVING))
 		put_piece(sb, "moves unknown");
+	if (cluster_probe_failure(cl))
+		put_piece(sb, "ZooKeeper not checked");
 }
 
 /* What a person should look at when there is time. Leftover throttles are counted from the configs, not among the problems. */

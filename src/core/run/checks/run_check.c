@@ -86,6 +86,9 @@ void run_check_start(
 					   : "Wait for the end, or use --additional.";
 
 	part_check_cluster(out, fa->cl);
+	if (cluster_probe_failure(fa->cl))
+		plan_report(out, NULL, SEVERITY_WARNING, "freshness-unknown", PROBE_WARNING,
+			cluster_probe_failure(fa->cl));
 	for (size_t i = 0; i < fa->n_others; i++)
 		check_other_run(out, run, fa->others[i]);
 	if (moving->n > 0)
