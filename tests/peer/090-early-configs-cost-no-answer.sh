@@ -4,8 +4,8 @@
 . "$(dirname "$0")/lib.sh"
 
 brokers_up 3
-is 'a drain is planned' "$(answer_of .complete plan --drain 3 | cut -d' ' -f2)" true
-is '... and reads no config twice' "$(topics_read | xargs -n 1 | sort | uniq -d)" ''
+is 'a drain is planned' "$(answer_of .complete plan --drain 2 | cut -d' ' -f2)" true
+is '... and reads each config once' "$(topics_read)" 't0 t1 t2'
 
 state zookeeper-down
 # The limit ends before the request is overdue, after 5 s.

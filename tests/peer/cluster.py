@@ -128,9 +128,10 @@ def quorum(broker, body):
         return pack("bhbb", 0, 31, 1, 0)
     wait_while("frozen")
     lost = (102, 103) if has("minority") else (103,) if has("voter-lost") else ()
-    voters = [pack("iqqqb", number, applied + 1 - 40 * (number in lost), 90000 - 20000 * (number in lost), 0, 0)
+    end = applied + 1
+    voters = [pack("iqqqb", number, end - 40 * (number in lost), 90000 - 20000 * (number in lost), 0, 0)
               for number in (103, 101, 102)]
-    return (pack("bhbb", 0, 0, 2, 19) + b"__cluster_metadata" + pack("bihiiqb", 2, 0, 0, 101, 7, applied + 1, 4)
+    return (pack("bhbb", 0, 0, 2, 19) + b"__cluster_metadata" + pack("bihiiqb", 2, 0, 0, 101, 7, end, 4)
             + b"".join(voters) + pack("bbbb", 1, 0, 0, 0))
 
 
@@ -142,7 +143,8 @@ def metadata(broker, body):
         return pack("i", 0) + array([]) + text("scripted") + pack("i", -1) + array([])
 
     def topic(name):
-        isr = ids(1) if name == "t1" and has("shrunk") and not (broker == 2 and has("behind-2")) else ids(1, 2)
+        is_behind = broker == 2 and has("behind-2")
+        isr = ids(1) if name == "t1" and has("shrunk") and not is_behind else ids(1, 2)
         return pack("h", 0) + text(name) + b"\0" + array([pack("hiii", 0, 0, 1, 0) + ids(1, 2) + isr + ids()])
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)

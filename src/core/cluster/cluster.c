@@ -139,7 +139,7 @@ enum know cluster_deletion_queue(const struct cluster *cl, const char **why)
 {
 	if (why != NULL)
 		*why = why_text(cl->zk.markers_why);
-	return (enum know)cl->zk.markers_fact.know;
+	return cl->kraft.is_on ? KNOW_ABSENT : (enum know)cl->zk.markers_fact.know;
 }
 
 bool cluster_brokers_are_known(const struct cluster *cl)

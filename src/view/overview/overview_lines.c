@@ -375,7 +375,7 @@ static void line_deletions(const struct overview_look *lo, struct overview_line 
 		set_unreadable(lo, li, "/admin/delete_topics", cl->zk.markers_why);
 		return;
 	}
-	set_count(lo, li, (int64_t)n, cl->zk.markers_fact.know != KNOW_UNKNOWN, CELL_BUSY);
+	set_count(lo, li, (int64_t)n, cluster_deletion_queue(cl, NULL) != KNOW_UNKNOWN, CELL_BUSY);
 	if (n == 0 || put_deletions(lo, li, sb))
 		return;
 	for (size_t i = 0; i < n && i < NAMED; i++)

@@ -161,7 +161,10 @@ static struct value is_mixed(const struct item *it)
 
 static struct value is_deleting(const struct item *it)
 {
-	return value_if(fact_is_known(&it->cl->zk.markers_fact), VALUE_BOOL, it->tp->deleting);
+	enum know queue = cluster_deletion_queue(it->cl, NULL);
+
+	return value_if(
+		queue == KNOW_PRESENT || queue == KNOW_ABSENT, VALUE_BOOL, it->tp->deleting);
 }
 
 static struct value is_moving(const struct item *it)

@@ -156,7 +156,9 @@ enum cell_style zktext_put_session(struct strbuf *sb, const struct cluster *cl, 
 	char text[UNITS_TEXT_MAX];
 
 	if (cluster_is_polled(cl)) {
-		strbuf_put(sb, "not used: kafops polls the brokers");
+		strbuf_printf(sb, "not used: %s",
+			cl->kraft.is_on ? "the cluster runs in KRaft mode"
+					: "kafops polls the brokers");
 		return CELL_DIM;
 	}
 	strbuf_printf(sb, "%-*s%s", columns, is_up ? "connected" : "no session",

@@ -22,6 +22,7 @@ ok 'a controller without ticks is no standstill' poll screen_lacks STALE
 state kraft voter-lost
 keys 1
 ok 'a lost controller is unhealthy' wait_text -E 'UNHEALTHY.*controller 103'
+ok '... and no deletion can be queued' screen_has -E 'Deletions +0'
 keys 3
 ok '... and the brokers view shows its lag and last contact' wait_text -E '103 +lost +lag 40 +last contact 2[0-9]s ago'
 keys 2
