@@ -24,6 +24,7 @@ struct overview_state {
 	struct overview_look look;
 	struct overview_line *lines;
 	size_t n_lines;
+	size_t n_unlisted; /* kept, because counting looks up each topic of each broker */
 };
 
 static const struct overview_line *line_of(const struct item *it)
@@ -122,6 +123,8 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 			view->world->problems ? problems_throttles(view->world->problems)
 					      : &ov->memo,
 			view->cl);
+	if (view->reasons & (CHG_DISKS | CHG_TOPICS | CHG_BROKERS | CHG_CLUSTER))
+		ov->n_unlisted = unlisted_total(view->cl);
 	overview_sums_update(&ov->sums, view->cl, ch);
 	return view->reasons & VIEW_ANY_CHANGE;
 }
@@ -134,7 +137,7 @@ static size_t count(struct view *view)
 	ov->dirs = overview_dirs(view->cl);
 	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
 		view->world->problems, view->world->deletions, view->now, view->page.width,
-		view->kept, view->world->moves, view->world->runs, unlisted_total(view->cl) };
+		view->kept, view->world->moves, view->world->runs, ov->n_unlisted };
 	ov->lines = arena_alloc(view->kept, (OVERVIEW_LINES_MAX + n_problems) * sizeof(*ov->lines));
 	n = overview_lines(&ov->look, ov->lines);
 	for (size_t i = 0; i < n_problems; i++)

@@ -751,6 +751,22 @@ static void while_reading_what_is_wrong_so_far_is_said_without_a_verdict(void **
 	over_free(&ov);
 }
 
+static void the_count_of_unlisted_replicas_follows_disks_and_topics(void **state)
+{
+	struct over ov = over_new();
+
+	model_set_mode(ov.fx->md, MODE_BROKERS);
+	fixture_said(ov.fx, "lives 1\nsays a 0 leader=1 replicas=1 isr=1\nmetadata 1 all controller=1\nlink 1 up\n");
+	look(&ov, "");
+	fixture_said(ov.fx, "dir /d1\nholds a 0 size=1\nholds b 0 size=1\ndisks 1\n");
+	look(&ov, "");
+	assert_line(&ov, "dirs", "1", "1 replica not listed");
+	fixture_said(ov.fx, "lives 1\nmetadata 1 all controller=1\n");
+	look(&ov, "");
+	assert_line(&ov, "dirs", "1", "2 replicas not listed");
+	over_free(&ov);
+}
+
 static void an_empty_cluster_is_well(void **state)
 {
 	struct over ov = over_new();
@@ -908,6 +924,7 @@ UNIT_MAIN()
 		cmocka_unit_test(without_a_session_nothing_is_known_and_what_was_is_dim),
 		cmocka_unit_test(before_anything_is_read_every_line_is_there_and_not_known),
 		cmocka_unit_test(while_reading_what_is_wrong_so_far_is_said_without_a_verdict),
+		cmocka_unit_test(the_count_of_unlisted_replicas_follows_disks_and_topics),
 		cmocka_unit_test(an_empty_cluster_is_well),
 		cmocka_unit_test(where_there_is_no_kafka_nothing_is_well),
 		cmocka_unit_test(without_a_controller_it_is_not_well),
