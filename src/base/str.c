@@ -260,7 +260,8 @@ void strbuf_putn(struct strbuf *sb, const char *s, size_t n)
 {
 	if (n == 0)
 		return;
-	strbuf_grow(sb, n);
+	if (n >= sb->cap - sb->len)
+		strbuf_grow(sb, n);
 	memcpy(sb->s + sb->len, s, n);
 	sb->len += n;
 	sb->s[sb->len] = '\0';
@@ -280,13 +281,20 @@ void strbuf_put_number(struct strbuf *sb, int64_t n)
 	size_t at = sizeof(digits);
 	uint64_t rest = n < 0 ? 0 - (uint64_t)n : (uint64_t)n;
 
+	if (n >= 0 && n <= 9) {
+		strbuf_putc(sb, (char)('0' + n));
+		return;
+	}
 	do
 		digits[--at] = (char)('0' + rest % 10);
 	while ((rest /= 10) > 0);
 	if (n < 0)
-		strbuf_putc(sb, '-');
-	while (at < sizeof(digits))
-		strbuf_putc(sb, digits[at++]);
+		digits[--at] = '-';
+	if (sb->len + sizeof(digits) >= sb->cap)
+		strbuf_grow(sb, sizeof(digits));
+	for (char *to = sb->s + sb->len; at < sizeof(digits); sb->len++)
+		*to++ = digits[at++];
+	sb->s[sb->len] = '\0';
 }
 
 void strbuf_put_numbers(struct strbuf *sb, const int32_t *v, size_t n)

@@ -17,7 +17,7 @@
 #include "view/list/field.h"
 #include "view/list/table.h"
 
-enum { PIECE_BYTES = 64 * 1024, GAP = 2 };
+enum { PIECE_BYTES = 30 * 1024 /* with one more row, it fits 32 KiB */, GAP = 2 };
 
 static void write_if_above(struct printer *pr, size_t bytes)
 {
@@ -49,15 +49,14 @@ static bool is_plain(const char *s)
 	return *s == '\0';
 }
 
-static struct value simplified(struct value value)
+static void simplify(struct value *value)
 {
-	bool is_number = value.type >= VALUE_NUMBER && value.type <= VALUE_BYTES_SHORT;
+	bool is_number = value->type >= VALUE_NUMBER && value->type <= VALUE_BYTES_SHORT;
 
-	if (!value.is_bound && is_number)
-		return value_of(VALUE_NUMBER, value.n);
-	if (!value.is_bound && (value.type == VALUE_IDS || (value.type == VALUE_TEXT && value.text && is_plain(value.text))))
-		return value;
-	return value_json(value_to_json(value));
+	if (!value->is_bound && is_number)
+		value->type = VALUE_NUMBER;
+	else if (value->is_bound || !(value->type == VALUE_IDS || (value->type == VALUE_TEXT && value->text && is_plain(value->text))))
+		*value = value_json(value_to_json(*value));
 }
 
 static void row_init(struct print_row *row, const struct envelope *env, size_t at)
@@ -72,7 +71,7 @@ static void row_init(struct print_row *row, const struct envelope *env, size_t a
 	else
 		row->object = stream->item ? stream->item(stream->ctx, at) : json_incref(json_array_get(env->items, at));
 	for (size_t i = 0; i < row->n; i++)
-		row->values[i] = simplified(row->values[i]);
+		simplify(&row->values[i]);
 }
 
 static void row_fini(struct print_row *row)

@@ -114,7 +114,7 @@ bool wire_get_bool(struct wire_reader *rd, const char *what)
 	return wire_get_i8(rd, what) != 0;
 }
 
-uint32_t wire_get_uvarint(struct wire_reader *rd, const char *what)
+static uint32_t long_uvarint(struct wire_reader *rd, const char *what)
 {
 	size_t at = rd->at;
 	uint64_t v = 0;
@@ -130,6 +130,17 @@ uint32_t wire_get_uvarint(struct wire_reader *rd, const char *what)
 	}
 	wire_reader_fail(rd, ERR_FORMAT, what, at, "a varint of more than 32 bits");
 	return 0;
+}
+
+/* Nearly all have one byte. */
+static inline uint32_t uvarint(struct wire_reader *rd, const char *what)
+{
+	return rd->at < rd->n && rd->data[rd->at] < 0x80 ? rd->data[rd->at++] : long_uvarint(rd, what);
+}
+
+uint32_t wire_get_uvarint(struct wire_reader *rd, const char *what)
+{
+	return uvarint(rd, what);
 }
 
 void wire_get_uuid(struct wire_reader *rd, uint8_t out[WIRE_UUID_BYTES], const char *what)
@@ -151,11 +162,11 @@ int32_t wire_get_partition(struct wire_reader *rd, const char *what)
 /* A length in the compact form, one more than it means, 0 being null. */
 static int64_t compact_length(struct wire_reader *rd, const char *what)
 {
-	return (int64_t)wire_get_uvarint(rd, what) - 1;
+	return (int64_t)uvarint(rd, what) - 1;
 }
 
 /* The bytes after a length, which stood at `at`; -1 is null. */
-static struct wire_span span_of(struct wire_reader *rd, int64_t len, size_t at, const char *what)
+static inline struct wire_span span_of(struct wire_reader *rd, int64_t len, size_t at, const char *what)
 {
 	struct wire_span span = { NULL, 0 };
 
@@ -241,6 +252,8 @@ const char *wire_get_text_or_null(struct wire_reader *rd, struct arena *ar, cons
 
 	if (!span.s || !ar)
 		return NULL;
+	if (!memchr(span.s, '\0', span.n))
+		return arena_strndup(ar, span.s, span.n);
 	to = text = arena_alloc(ar, span.n + count_nuls(span) * (sizeof(replacement) - 2) + 1);
 	for (size_t i = 0; i < span.n; i++) {
 		if (span.s[i] != '\0') {
@@ -261,7 +274,7 @@ uint32_t wire_get_count(struct wire_reader *rd, size_t least_classic, size_t lea
 	assert(least > 0);
 	if (!wire_reader_ok(rd))
 		return 0;
-	if (n >= 0 && (uint64_t)n <= wire_reader_left(rd) / least)
+	if (n >= 0 && (uint64_t)n * least <= wire_reader_left(rd))
 		return (uint32_t)n;
 	if (n < 0)
 		wire_reader_fail(rd, ERR_FORMAT, what, at, n == -1 ? "null where an array must be" : "a count of %lld", (long long)n);
@@ -275,7 +288,7 @@ int64_t wire_get_tagged_i64(struct wire_reader *rd, int64_t tag)
 {
 	int64_t value = -1;
 
-	for (uint32_t n = rd->is_flexible ? wire_get_uvarint(rd, "tagged fields") : 0; n > 0 && wire_reader_ok(rd); n--) {
+	for (uint32_t n = rd->is_flexible ? uvarint(rd, "tagged fields") : 0; n > 0 && wire_reader_ok(rd); n--) {
 		bool is_wanted = wire_get_uvarint(rd, "tag") == tag;
 		uint32_t size = wire_get_uvarint(rd, "tag size");
 

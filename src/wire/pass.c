@@ -24,10 +24,14 @@ void *wire_pass_here(struct wire_pass *ps, int kind)
 uint32_t wire_pass_ids(struct wire_pass *ps, int kind, const int32_t **v, const char *what)
 {
 	uint32_t n = wire_get_count(ps->rd, 4, 4, what);
+	int32_t *ids = n > 0 ? wire_pass_here(ps, kind) : NULL;
 
-	*v = n > 0 ? wire_pass_here(ps, kind) : NULL;
-	for (uint32_t i = 0; i < n; i++)
-		*(int32_t *)wire_pass_next(ps, kind) = wire_get_i32(ps->rd, what);
+	*v = ids;
+	for (uint32_t i = 0; ids && i < n; i++)
+		ids[i] = wire_get_i32(ps->rd, what);
+	if (!ids)
+		ps->rd->at += (size_t)n * 4; /* wire_get_count has checked that they are there */
+	ps->kinds[kind].n += n;
 	return n;
 }
 

@@ -353,8 +353,9 @@ enum { STARTING_MS = 20000 }; /* until the controller has given a new broker its
 
 bool cluster_replica_is_refused(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition)
 {
-	const struct disk_replica *dr = cluster_disk_replica(cl, broker, topic, partition, false, NULL);
 	const struct broker *br = cluster_broker_find(cl, broker);
+	bool has_unused = br != NULL && br->disks != NULL && br->disks->n_unused > 0;
+	const struct disk_replica *dr = has_unused ? disks_replica(br->disks, topic, partition, false) : NULL;
 
 	if (dr == NULL || dr->lag != -1 || cluster_broker_alive(cl, broker) != KNOW_PRESENT)
 		return false;

@@ -18,7 +18,7 @@ static bool is_adding(const struct partition *pt, int32_t id)
 
 bool health_misses(const struct partition *pt, int32_t broker)
 {
-	return ids_has(pt->ids, pt->n_replicas, broker) && !is_adding(pt, broker) && !isr_has(pt, broker);
+	return !isr_has(pt, broker) && ids_has(pt->ids, pt->n_replicas, broker) && !is_adding(pt, broker);
 }
 
 /* Better than |R| - |ISR|: an adding member that has joined would hide one that is missing. */

@@ -92,6 +92,14 @@ static void partition_fini(struct partition *pt)
 	model_reported_free(&pt->reported);
 }
 
+static void free_partitions(struct topic *tp)
+{
+	for (size_t i = 0; i < tp->n_parts; i++)
+		partition_fini(&tp->parts[i]);
+	mem_free(&tp->parts);
+	tp->n_parts = 0;
+}
+
 /* The topic's config node may outlive it, and serve the next of its name. */
 static void keep_config(struct model *md, struct topic *tp)
 {
@@ -114,9 +122,7 @@ static void topic_drop(struct model *md, struct topic *tp)
 	model_topic_unmark(md, tp);
 	keep_config(md, tp);
 	map_remove(md->cl.topic_by_name, tp->name);
-	for (size_t i = 0; i < tp->n_parts; i++)
-		partition_fini(&tp->parts[i]);
-	mem_free(&tp->parts);
+	free_partitions(tp);
 	kafka_config_fini(&tp->config);
 	mem_free(&tp->config_why);
 	mem_free(&tp->topic_id);
@@ -135,8 +141,10 @@ static void topic_drop(struct model *md, struct topic *tp)
 
 void model_topics_clear(struct model *md)
 {
-	for (size_t i = 0; i < md->cl.n_topics; i++)
+	for (size_t i = 0; i < md->cl.n_topics; i++) {
+		free_partitions(md->cl.topics[i]); /* the model ends, so their counts don't matter */
 		topic_drop(md, md->cl.topics[i]);
+	}
 	md->cl.n_topics = 0;
 }
 

@@ -26,14 +26,19 @@ static void tally_brokers(struct model *md, const struct partition *pt, int sign
 		model_broker_need(md, pt->leader)->leaders += (uint32_t)sign;
 }
 
-void model_tally(struct model *md, struct topic *tp, const struct partition *pt, int sign)
+static void tally_verdicts(struct model *md, struct topic *tp, const struct partition *pt, int sign)
 {
 	tally_flags(&tp->counts, pt->flags, sign);
 	tally_flags(&md->cl.totals, pt->flags, sign);
+	md->bits |= CHG_COUNTS;
+}
+
+void model_tally(struct model *md, struct topic *tp, const struct partition *pt, int sign)
+{
+	tally_verdicts(md, tp, pt, sign);
 	tally_brokers(md, pt, sign);
 	md->cl.n_partitions += (size_t)sign;
 	md->cl.n_replicas += (size_t)sign * pt->n_replicas;
-	md->bits |= CHG_COUNTS;
 }
 
 void model_tally_topic(struct model *md, struct topic *tp, int sign)
@@ -122,27 +127,39 @@ static void since_keep(struct since *si, const struct judgement *ju, unsigned fl
 	si->at = si->exact ? ju->tu->at : found.ms != 0 ? found : ju->tu->seen;
 }
 
-void model_judge(struct model *md, struct topic *tp, struct partition *pt, const struct turn *tu)
+static void set_flags(const struct cluster *cl, const struct topic *tp, struct partition *pt, uint16_t flags, const struct turn *tu)
 {
-	const struct cluster *cl = &md->cl;
 	struct judgement ju = { pt, pt->flags, tu, tu->was_sure && tp->node.epoch == cl->zk.epoch && pt->state.epoch == cl->zk.epoch };
 
-	pt->flags = health_partition(cl, tp, pt);
+	pt->flags = flags;
+	/* Nearly all partitions are healthy, and need none of the times. */
+	if (!(flags & (PT_OFFLINE | PT_UNDER | PT_UNDER_MIN))) {
+		pt->offline_since = pt->under_since = pt->under_min_since = (struct since){ { 0 }, false };
+		return;
+	}
 	since_keep(&pt->offline_since, &ju, PT_OFFLINE, leaderless_from(cl, tp, pt));
 	since_keep(&pt->under_since, &ju, PT_UNDER, wall_latest(tp->changed, pt->changed));
 	since_keep(&pt->under_min_since, &ju, PT_UNDER_MIN, under_min_from(tp, pt));
+}
+
+void model_judge(struct model *md, struct topic *tp, struct partition *pt, const struct turn *tu)
+{
+	set_flags(&md->cl, tp, pt, health_partition(&md->cl, tp, pt), tu);
 }
 
 /* Judges a partition again where only its surroundings changed; true when the verdict did. */
 static bool rejudge(struct model *md, struct topic *tp, struct partition *pt, const struct turn *tu)
 {
 	uint16_t fresh = health_partition(&md->cl, tp, pt);
+	/* The brokers' counts depend on no other flag. */
+	void (*tally)(struct model *, struct topic *, const struct partition *, int) =
+		(fresh ^ pt->flags) & (PT_UNDER | PT_KNOWN) ? model_tally : tally_verdicts;
 
 	if (fresh == pt->flags)
 		return false;
-	model_tally(md, tp, pt, -1);
-	model_judge(md, tp, pt, tu);
-	model_tally(md, tp, pt, 1);
+	tally(md, tp, pt, -1);
+	set_flags(&md->cl, tp, pt, fresh, tu);
+	tally(md, tp, pt, 1);
 	return true;
 }
 

@@ -19,8 +19,14 @@ static void put_entry(struct strbuf *out, const struct plan_entry *entry, bool w
 	}
 	strbuf_put(out, "],\"log_dirs\":[");
 	for (size_t i = 0; i < entry->n_replicas; i++) {
-		strbuf_put(out, i ? "," : "");
-		json_write_text(out, plan_dir(entry, i) ? plan_dir(entry, i) : "any");
+		const char *dir = plan_dir(entry, i);
+
+		if (i > 0)
+			strbuf_putc(out, ',');
+		if (dir)
+			json_write_text(out, dir);
+		else
+			strbuf_put(out, "\"any\"");
 	}
 	strbuf_put(out, "]}");
 }

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "io/net/net.h"
 
-enum { IN_FIRST_BYTES = 16 * 1024, IN_KEPT_BYTES = 1024 * 1024 };
+enum { IN_FIRST_BYTES = 16 * 1024, IN_GROWTH = 8, IN_KEPT_BYTES = 1024 * 1024 };
 
 /* ---- lists ---------------------------------------------------------------------------- */
 
@@ -216,7 +216,7 @@ static size_t make_room(struct kconn *kc)
 	size_t want = WIRE_PREFIX_BYTES + kc->frame_bytes, cap = kc->cap_in;
 
 	if (kc->n_in == cap && cap < want) {
-		cap = cap == 0 ? IN_FIRST_BYTES : cap * 2;
+		cap = cap == 0 ? IN_FIRST_BYTES : want < cap * IN_GROWTH ? want : cap * IN_GROWTH;
 		kc->in = mem_realloc_array(kc->in, cap, 1);
 		kc->cap_in = cap;
 	}

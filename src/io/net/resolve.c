@@ -171,22 +171,21 @@ static const char *why_text(const struct question *qu)
 
 static void add_addr(struct resolve_result *res, size_t server, const struct addrinfo *ai)
 {
-	struct resolve_addr *ad = &res->v[res->n];
+	struct resolve_addr ad = { .server = server };
 
-	if (res->n == RESOLVE_ADDRS_MAX || ai->ai_addrlen > sizeof(ad->sa) || !resolve_text(ai->ai_addr, ad->text))
+	if (res->n == RESOLVE_ADDRS_MAX || ai->ai_addrlen > sizeof(ad.sa) || !resolve_text(ai->ai_addr, ad.text))
 		return;
-	if (resolve_find(res, ad->text) != NULL)
+	if (resolve_find(res, ad.text) != NULL)
 		return;
-	memcpy(&ad->sa, ai->ai_addr, ai->ai_addrlen);
-	ad->server = server;
-	res->n++;
+	memcpy(&ad.sa, ai->ai_addr, ai->ai_addrlen);
+	res->v = mem_realloc_array(res->v, res->n + 1, sizeof(ad));
+	res->v[res->n++] = ad;
 }
 
 /* What there is by now. */
 static void collect(struct resolve_lookup *lu, struct resolve_result *out)
 {
 	memset(out, 0, sizeof(*out));
-	out->v = mem_array(RESOLVE_ADDRS_MAX + 1, sizeof(*out->v));
 	pthread_mutex_lock(&lu->lock);
 	for (size_t i = 0; i < lu->n; i++) {
 		const struct question *qu = &lu->v[i];
