@@ -361,6 +361,8 @@ static int run_with_session(struct answer *an, struct session *ss)
 	warn_settings(an);
 	if (session_take_message(ss, message, sizeof(message)))
 		batch_say(message);
+	if (!an->asking.ask.watch)
+		session_stop_polls(ss); /* the connections close while the answer is printed */
 	return an->job.opt->watch && an->is_made && !an->job.has_given_up ? answer_watch(an) : answer_print(an);
 }
 
@@ -404,6 +406,7 @@ static int run_command(struct answer *an, const struct options *opt)
 	}
 	if (an->command->prepare && (status = prepare(an)) != EXIT_DONE)
 		return status;
+	an->asking.ask.expects_configs = batch_expects_configs(&an->job);
 	ss = session_new(opt, an->reach, an->asking.ask, &err);
 	if (!ss) {
 		batch_say(err.text);

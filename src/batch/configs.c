@@ -4,8 +4,6 @@
 #include "base/mem.h"
 #include "batch/plan_request.h"
 
-/* The first round waits for early configs, so they must arrive or be overdue before it ends. */
-enum { EARLY_TIMEOUT_MIN_MS = 30000 };
 enum { REQUEST_TOPICS = 200 };
 
 /* One warning for all topics, because the reason is nearly always the same missing right. */
@@ -106,22 +104,34 @@ static bool is_drained(struct batch_job *job, const struct topic *tp)
 	return false;
 }
 
-void batch_request_configs_early(struct batch_job *job)
+static bool drains_all(const struct batch_job *job)
+{
+	return job->plan && job->plan->has_goal && job->plan->goal.kind == GOAL_DRAIN &&
+		!job->pattern && !job->opt->topics_file;
+}
+
+bool batch_expects_configs(const struct batch_job *job)
 {
 	const struct options *opt = job->opt;
-	bool drains_all = job->plan && job->plan->has_goal && job->plan->goal.kind == GOAL_DRAIN &&
-		!job->pattern && !opt->topics_file;
-	bool prints_by_name = job->command->reads_config == batch_prints_topic &&
-		!opt->under_replicated && !opt->unavailable && !opt->under_min_isr &&
-		!opt->at_min_isr;
+
+	return drains_all(job) ||
+		(job->command->reads_config == batch_prints_topic && !opt->under_replicated &&
+			!opt->unavailable && !opt->under_min_isr && !opt->at_min_isr);
+}
+
+void batch_request_configs_early(struct batch_job *job)
+{
 	size_t n;
 
-	if (!session_polls_configs(job->world.ss) || (!drains_all && !prints_by_name))
+	if (!session_polls_configs(job->world.ss) || !batch_expects_configs(job))
 		return;
-	const char **topics = select_topics(job, drains_all ? is_drained : batch_prints_topic, &n);
+	const char **topics =
+		select_topics(job, drains_all(job) ? is_drained : batch_prints_topic, &n);
 
-	if (n <= REQUEST_TOPICS && opt->timeout >= EARLY_TIMEOUT_MIN_MS)
+	if (n <= REQUEST_TOPICS) {
 		session_need_configs(job->world.ss, CONFIGS_FOR_BATCH, topics, n);
+		job->has_early_configs = n > 0 && drains_all(job) && !job->command->act;
+	}
 	mem_free(&topics);
 }
 
@@ -129,7 +139,7 @@ void batch_read_command_configs(struct batch_job *job)
 {
 	size_t n;
 
-	if (!session_polls_configs(job->world.ss))
+	if (!session_polls_configs(job->world.ss) || job->has_early_configs)
 		return;
 	const char **topics = select_topics(job, job->command->reads_config, &n);
 
@@ -148,8 +158,11 @@ void batch_read_plan_configs(struct batch_job *job, const struct plan *plan)
 
 	if (!job->world.ss || !session_polls_configs(job->world.ss))
 		return;
-	topics = plan_topic_names(plan, &n);
-	read_configs(job, topics, n, false);
+	/* An empty plan waits too, or the exit could leave its request in the note. */
+	bool is_probe = job->has_early_configs && plan->n == 0;
+
+	topics = is_probe ? select_topics(job, is_drained, &n) : plan_topic_names(plan, &n);
+	read_configs(job, topics, n, is_probe);
 	mem_free(&topics);
 }
 

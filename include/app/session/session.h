@@ -32,6 +32,7 @@ struct session_ask {
 	bool memory;             /* what was seen of deletions is read from the state folder and kept there (io/files/memory) */
 	bool watch;              /* of a command: go on looking after the first answer */
 	bool operate;            /* changes are allowed (policy.operate): the write port is made. Never in a replay */
+	bool expects_configs;    /* without ZooKeeper, the command is going to read topic configs */
 	unsigned brokers;        /* ASK_* (core/cluster/event.h), 0: not at all */
 	dur_ms patience_ms;      /* a broker that is silent for so long is given up; 0: request.timeout.ms */
 };
@@ -41,6 +42,8 @@ extern const struct session_ask session_ask_all;
 struct session *session_new(const struct options *opt, struct reach *reach, struct session_ask ask, struct err *err)
 	__attribute__((warn_unused_result));
 void session_free(struct session **pp);
+/* Begins to close the connections to the brokers, for good. The cluster stays readable. */
+void session_stop_polls(struct session *ss);
 
 /* Poll for reading; -1 in a replay. A command that answers once isn't woken for each event (evq_gather), so it must also look once a second. */
 int session_fd(const struct session *ss);

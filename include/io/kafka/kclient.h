@@ -39,6 +39,7 @@ struct kclient_options {
 	dur_ms patience_ms;             /* for connecting or an answer; 0: request.timeout.ms */
 	bool awaits_brokers;            /* the first round waits for needs.has_brokers */
 	bool awaits_subjects;           /* with `once`, also for needs.has_subjects */
+	bool expects_configs;           /* topic configs will be needed, so connect for them early */
 	bool may_validate; /* polls that validate a change are sent, also without may_write */
 	bool may_write;                 /* without it, io/kafka/kafka_write doesn't exist */
 	bool keep_raw;                  /* answers keep their bytes, for a trace */
@@ -47,6 +48,8 @@ struct kclient_options {
 
 struct kclient *kclient_new(const struct kclient_options *opt, struct evq *q, struct err *err)
 	__attribute__((warn_unused_result));
+/* The thread closes its connections and ends. Doesn't wait for that. */
+void kclient_stop(struct kclient *kc);
 /* False: the thread is still in a login and ends later, so `config` and `tls` must stay. */
 bool kclient_free(struct kclient **pp);
 

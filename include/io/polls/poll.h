@@ -60,6 +60,7 @@ struct poll_type {
 	bool is_only_alone;          /* never sent when kafops has ZooKeeper */
 	bool needs_operate;          /* it validates a change */
 	bool needs_zookeeper;        /* on the broker (io/kafka/guarded.h); not with POLL_TO_EACH */
+	bool is_second_round;        /* a batch command waits for it itself, after the first round */
 	bool follows_metadata;       /* without ZooKeeper, it goes out with each Metadata request */
 	unsigned asked_with;         /* ASK_* that turn it on, besides its own bit */
 	unsigned often_with;         /* with ZooKeeper, other ASK_* that make it frequent */

@@ -49,6 +49,12 @@ void session_free(struct session **pp)
 	mem_free(pp);
 }
 
+void session_stop_polls(struct session *ss)
+{
+	if (ss->live.kafka != NULL)
+		kclient_stop(ss->live.kafka);
+}
+
 int session_fd(const struct session *ss)
 {
 	return ss->live.queue != NULL ? evq_fd(ss->live.queue) : -1;

@@ -37,6 +37,7 @@ struct guarded {
 	mono_ms due;        /* of the next step; {0}: it comes with the connection */
 	bool must_clear;    /* the answer has come, but the note was locked */
 	bool has_read_zookeeper;
+	bool connects_early; /* with the first Metadata, before a poll is due */
 };
 
 struct guarded *guarded_new(struct kclient *kc)
@@ -45,6 +46,7 @@ struct guarded *guarded_new(struct kclient *kc)
 
 	guard->kc = kc;
 	guard->request.broker = BROKER_NONE;
+	guard->connects_early = kc->opt.expects_configs;
 	return guard;
 }
 
@@ -146,20 +148,29 @@ static void send_request(struct guarded *guard, int16_t version)
 	clear_note(guard);
 }
 
-static void connect_broker(struct guarded *guard)
+static bool open_connection(struct guarded *guard, struct err *err)
 {
 	struct kclient *kc = guard->kc;
 	const struct klink *link = klink_find(kc, guard->request.broker);
 	struct kconn_where where = kclient_where(kc, link->id, link->host, link->port);
-	struct err err = { 0 };
 
 	kconn_free(&guard->conn);
-	if (!klogin_may_try(kc, link->id, &err)) {
-		fail(guard, DOUBT_NONE, err.text);
+	if (klogin_may_try(kc, link->id, err))
+		guard->conn = kconn_new(&where, kc->now);
+	return guard->conn != NULL;
+}
+
+/* Connects while the UI thread chooses the topics. The poll repeats a failure, and reports it. */
+static void connect_early(struct guarded *guard)
+{
+	const struct klink *link = klink_find(guard->kc, guard->kc->controller);
+	struct err err = { 0 };
+
+	guard->connects_early = false;
+	if (guard->step != GUARDED_IDLE || !link || guard->kc->is_kraft)
 		return;
-	}
-	guard->conn = kconn_new(&where, kc->now);
-	enter(guard, GUARDED_CLAIMING, 0);
+	guard->request.broker = link->id;
+	open_connection(guard, &err);
 }
 
 /* The brokers that can answer: the connected one, the controller, the others. They may repeat. */
@@ -206,7 +217,10 @@ static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 		break;
 	case UNANSWERED_ELSEWHERE:
 		guard->request = request;
-		connect_broker(guard);
+		if (open_connection(guard, &err))
+			enter(guard, GUARDED_CLAIMING, 0);
+		else
+			fail(guard, DOUBT_NONE, err.text);
 		break;
 	case UNANSWERED_WAIT:
 		guard->since = kc->now;
@@ -280,11 +294,11 @@ static void check_overdue(struct guarded *guard)
 
 static void turn_connection(struct guarded *guard)
 {
-	bool was_ready = kconn_state(guard->conn) == KCONN_READY;
+	bool is_awaited = guard->step != GUARDED_IDLE && kconn_state(guard->conn) != KCONN_READY;
 	struct err err = { 0 };
 
 	if (kconn_on_ready(guard->conn, guard->kc->now, &err)) {
-		if (!was_ready && kconn_state(guard->conn) == KCONN_READY) {
+		if (is_awaited && kconn_state(guard->conn) == KCONN_READY) {
 			guard->since = guard->kc->now;
 			enter(guard, GUARDED_CLAIMING, 0);
 		}
@@ -298,7 +312,7 @@ static void turn_connection(struct guarded *guard)
 	/* A request stays in the note, because its thread on the broker may still be blocked. */
 	if (guard->step == GUARDED_OVERDUE)
 		fail(guard, DOUBT_ZOOKEEPER, err.text);
-	else if (guard->step == GUARDED_SENT || !was_ready)
+	else if (guard->step == GUARDED_SENT || is_awaited)
 		fail(guard, DOUBT_NONE, err.text);
 }
 
@@ -311,6 +325,8 @@ void guarded_begin(struct guarded *guard, enum poll_kind kind)
 
 void guarded_turn(struct guarded *guard)
 {
+	if (guard->connects_early && guard->kc->has_metadata)
+		connect_early(guard);
 	if (guard->conn)
 		turn_connection(guard);
 	if (guard->must_clear)

@@ -267,6 +267,13 @@ struct kclient *kclient_new(const struct kclient_options *opt, struct evq *q, st
 	return NULL;
 }
 
+void kclient_stop(struct kclient *kc)
+{
+	assert(kc->magic == KCLIENT_MAGIC);
+	atomic_store(&kc->stop, true);
+	kclient_wake(kc);
+}
+
 bool kclient_free(struct kclient **pp)
 {
 	struct kclient *kc = *pp;
@@ -275,10 +282,8 @@ bool kclient_free(struct kclient **pp)
 
 	if (!kc)
 		return true;
-	assert(kc->magic == KCLIENT_MAGIC);
 	*pp = NULL;
-	atomic_store(&kc->stop, true);
-	kclient_wake(kc);
+	kclient_stop(kc);
 	thread = kc->thread;
 	is_done = thread_wait(thread, (mono_ms){ clock_mono().ms + KCLIENT_FREE_WAIT_MS });
 	pthread_mutex_lock(&kc->out_lock);

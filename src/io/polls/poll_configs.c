@@ -220,6 +220,7 @@ const struct poll_type poll_topic_configs = {
 	.pace = { .every = 5000 },
 	.is_only_alone = true,
 	.needs_zookeeper = true,
+	.is_second_round = true,
 	.asked_with = ASK_METADATA,
 	.throttles_since = 2,
 	.forbidden = "this login needs DESCRIBE_CONFIGS on the topic",

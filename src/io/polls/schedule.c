@@ -636,7 +636,8 @@ unsigned schedule_give_up(struct schedule *sched)
 bool schedule_is_first_over(const struct schedule *sched)
 {
 	for (size_t i = 0; i < sched->n_slots; i++)
-		if (is_awaited(sched, sched->slots[i]))
+		if (is_awaited(sched, sched->slots[i]) &&
+			!poll_types[sched->slots[i]->kind]->is_second_round)
 			return false;
 	return sched->has_brokers;
 }

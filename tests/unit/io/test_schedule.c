@@ -1084,12 +1084,11 @@ static void a_sweep_sends_all_subjects_in_a_row_and_one_request_at_a_time(void *
 	schedule_follow(wo.kp, &wo.needs);
 	schedule_compare(wo.kp, &none, &wo.needs);
 	for (int i = 0; i < 3; i++) {
-		assert_false(schedule_is_first_over(wo.kp));
 		assert_true(schedule_next(wo.kp, wo.now, &kind, &id));
 		assert_false(schedule_next(wo.kp, wo.now, &kind, &id));
+		assert_true(schedule_is_first_over(wo.kp)); /* configs are the second round */
 		schedule_answered(wo.kp, kind, 1, 100, false, wo.now);
 	}
-	assert_true(schedule_is_first_over(wo.kp));
 	assert_false(schedule_next(wo.kp, wo.now, &kind, &id));
 	schedule_free(&wo.kp);
 }
