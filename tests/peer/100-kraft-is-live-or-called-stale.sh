@@ -17,7 +17,9 @@ is 'one of three does not' "$(answer_of .complete topics)" '5 false'
 state kraft frozen
 is 'neither do silent controllers' "$(answer_of '[.complete, (.items | length)]' topics)" '5 [false,3]'
 ok '... and the answer says why' warns "the controllers don't answer"
+state kraft forbid-quorum
+is 'without the right to query the quorum, a tick makes the answer complete' "$(answer_of .complete topics)" '0 true'
 state kraft forbid-quorum frozen forbid-reassignments
-is 'without the right to query the quorum, a standstill is incomplete' "$(answer_of .complete topics)" '5 false'
+is '... and a standstill incomplete' "$(answer_of .complete topics)" '5 false'
 ok '... and the answer says why' warns 'no updates from the controllers'
 done_testing

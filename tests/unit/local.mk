@@ -53,6 +53,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_run_alone.c \
 	tests/unit/core/test_servers.c \
 	tests/unit/core/test_throttle.c \
+	tests/unit/core/test_kraft.c \
 	tests/unit/core/test_transitions.c \
 	tests/unit/core/test_under_cause.c \
 	tests/unit/core/test_zkconnect.c \

@@ -436,7 +436,7 @@ mono_ms cluster_quiet_from(const struct cluster *cl);
 
 /* A KRaft controller owns the cluster: /controller persistent or kraftControllerEpoch > 0, or /migration there. */
 bool cluster_in_migration(const struct cluster *cl);
-/* A migration has begun, and no broker is registered in ZooKeeper any more. */
+/* A KRaft controller has taken over, and no broker is registered in ZooKeeper any more. */
 bool cluster_has_left_zookeeper(const struct cluster *cl);
 
 #endif

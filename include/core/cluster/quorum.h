@@ -49,6 +49,7 @@ struct kraft_facts {
 	struct quorum quorum; /* the last one that was read */
 	wall_ms quorum_seen;  /* its time */
 	bool is_quorum_silent;
+	bool lags; /* the broker hasn't reached the high watermark of the answer before the last */
 	int32_t broker;          /* the broker that gives Metadata */
 	int64_t applied, newest; /* its applied offset, and the highest of any broker so far */
 	mono_ms advanced;        /* when `newest` was first seen; {0}: no offset is known */

@@ -17,9 +17,9 @@ struct dir_size {
 	int64_t bytes;
 };
 
-/* From the options and the profile. A cleared struct has the defaults. */
 enum { RUN_PARALLEL = 50 }; /* partitions that a run moves at once, by default */
 
+/* From the options and the profile. A cleared struct has the defaults. */
 struct plan_settings {
 	const struct dir_size *sizes; /* the most specific match counts, then the last */
 	size_t n_sizes;

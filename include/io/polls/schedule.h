@@ -77,7 +77,7 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	bool is_refused, mono_ms now);
 /* The answer was unusable. In the first round, kafops requests Metadata from another broker. */
 void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
-/* A poll on a connection of its own wasn't sent, or lost its connection. */
+/* A poll that needs ZooKeeper wasn't sent, or lost its connection. */
 void schedule_failed(struct schedule *sched, enum poll_kind kind, mono_ms now);
 /* A poll that needs ZooKeeper stays open. Returns ASK_* of it and of the polls that it holds up. */
 unsigned schedule_overdue(struct schedule *sched);

@@ -408,7 +408,7 @@ mono_ms cluster_quiet_from(const struct cluster *cl)
 
 bool cluster_has_left_zookeeper(const struct cluster *cl)
 {
-	return cl->zk.loaded_once && cl->zk.migration_fact.know == KNOW_PRESENT &&
+	return cl->zk.loaded_once && cl->controller_fact.know == KNOW_PRESENT && cl->controller.kraft_epoch > 0 &&
 		cluster_brokers_are_known(cl) && cluster_brokers_up(cl) == 0;
 }
 

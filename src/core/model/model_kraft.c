@@ -22,7 +22,7 @@ static enum standstill explain_standstill(const struct kraft_facts *kraft, mono_
 		!quorum_has_majority(quorum, VOTER_CURRENT_MS))
 		return STANDSTILL_QUORUM;
 	/* The high watermark is the offset after the last committed record. */
-	if (kraft->applied < quorum->high_watermark - 1)
+	if (kraft->applied < quorum->high_watermark - 1 || kraft->applied < kraft->newest)
 		return STANDSTILL_BROKER;
 	return quorum->has_uncommitted ? STANDSTILL_QUORUM : STANDSTILL_NONE;
 }
@@ -33,7 +33,7 @@ static enum standstill standstill_of(const struct kraft_facts *kraft, mono_ms no
 	dur_ms stood = kraft->advanced.ms ? mono_since(now, kraft->advanced) : 0;
 
 	if (kraft->has_advanced && stood < STANDSTILL_MS)
-		return STANDSTILL_NONE;
+		return kraft->lags ? STANDSTILL_BROKER : STANDSTILL_NONE;
 	if (kraft->is_quorum_silent ||
 		(know == KNOW_PRESENT && !quorum_has_majority(&kraft->quorum, VOTER_LOST_MS)))
 		return STANDSTILL_QUORUM;
@@ -59,6 +59,7 @@ void model_applied(struct model *md, struct event *ev)
 		return;
 	kraft->broker = ev->id;
 	kraft->applied = ev->u.number;
+	kraft->lags &= kraft->applied < kraft->quorum.high_watermark - 1;
 	if (!kraft->advanced.ms || kraft->applied > kraft->newest) {
 		kraft->has_advanced = kraft->advanced.ms != 0;
 		kraft->newest = kraft->applied;
@@ -71,12 +72,24 @@ bool model_is_older_view(struct model *md, const struct event *ev)
 {
 	struct kraft_facts *kraft = &md->cl.kraft;
 
-	if (!kraft->advanced.ms || md->cl.metadata_fact.know == KNOW_UNKNOWN)
+	if (md->cl.metadata_fact.know == KNOW_UNKNOWN)
 		return false;
-	if (str_same(md->cl.cluster_id, ev->u.metadata->md.cluster_id))
-		return ev->id != kraft->broker || kraft->applied < kraft->newest;
-	kraft->newest = kraft->applied; /* another cluster has another log */
-	return false;
+	/* Another cluster has another log. */
+	if (md->cl.foreign_id || !str_same(md->cl.cluster_id, ev->u.metadata->md.cluster_id))
+		kraft->advanced = (mono_ms){ 0 };
+	return kraft->advanced.ms && (ev->id != kraft->broker || kraft->applied < kraft->newest);
+}
+
+static void compare_offsets(struct kraft_facts *kraft, const struct event *ev)
+{
+	bool is_later = mono_since(ev->seen, kraft->advanced) > ev->round_trip;
+
+	/* The cluster was set up again with the same id. */
+	if (is_later && ev->u.quorum.high_watermark > 0 &&
+		ev->u.quorum.high_watermark < kraft->newest)
+		kraft->newest = kraft->applied;
+	kraft->lags = kraft->applied < ev->u.quorum.high_watermark - 1 &&
+		kraft->applied < kraft->quorum.high_watermark - 1;
 }
 
 static void take_quorum(struct model *md, struct event *ev)
@@ -90,6 +103,7 @@ static void take_quorum(struct model *md, struct event *ev)
 		model_note_number(md, (struct transition){ .kind = TRANSITION_CONTROLLER_EPOCH },
 			quorum->epoch, ev->u.quorum.epoch);
 	}
+	compare_offsets(&cl->kraft, ev);
 	quorum_fini(quorum);
 	*quorum = ev->u.quorum;
 	ev->u.quorum = (struct quorum){ 0 };

@@ -50,7 +50,7 @@ static void fail(struct forwarded *fw, unsigned polls, enum doubt doubt, const c
 		log_put(LOG_WARN, "kclient", "%s: %s", poll_name(kind), why);
 		ev->doubt = (uint8_t)doubt;
 		kclient_emit(kc, ev);
-		schedule_failed(kc->polls, kind, kc->now);
+		schedule_answered(kc->polls, kind, BROKER_NONE, 0, doubt == DOUBT_NONE, kc->now);
 	}
 	fw->due &= ~polls;
 	fw->sent &= ~polls;

@@ -17,7 +17,7 @@ void forwarded_free(struct forwarded **pp);
 /* The schedule has opened this poll. */
 void forwarded_begin(struct forwarded *fw, enum poll_kind kind);
 void forwarded_turn(struct forwarded *fw);
-/* Fills at most NET_FDS_MAX of `fds`, and returns how many. May move *until forward. */
+/* Fills at most NET_FDS_MAX of `fds`, and returns how many. May make *until earlier. */
 size_t forwarded_poll(const struct forwarded *fw, struct pollfd *fds, mono_ms *until);
 
 #endif

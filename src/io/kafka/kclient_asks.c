@@ -169,9 +169,6 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ev->why);
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata);
-	/* Every KRaft broker forwards changes, but the one that Metadata names may hang. */
-	if (ev->kind == EV_METADATA && kc->is_kraft && ln->id >= 0)
-		kc->controller = ln->id;
 	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
 	if (ev->kind == EV_METADATA && !(kc->opt.asks & ASK_METADATA))
 		event_free(&ev); /* it only served to find the controller */

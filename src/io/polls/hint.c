@@ -15,7 +15,7 @@ bool hint_take(struct hint *hint, int64_t offset, mono_ms now)
 		hint->awaits_tick &= !is_missed;
 		return is_missed;
 	}
-	/* The model drops Metadata while a broker is behind the last one. */
+	/* Each step of a broker that is behind is a hint, because the model drops its Metadata. */
 	hint->awaits_tick = hint->stepped.ms && offset - 1 == hint->newest &&
 		hint->offset == hint->newest && gap >= TICK_LEAST_MS && gap <= TICK_MOST_MS;
 	hint->has_stepped |= hint->stepped.ms && offset > hint->newest;

@@ -8,6 +8,8 @@
 #include "wire/quorum.h"
 #include "wire/versions.h"
 
+enum { NOT_LEADER = 6 };
+
 static void encode_applied(struct wire_writer *wr, const struct poll_request *request)
 {
 	wire_versions_encode(wr, request->version, "kafops", PACKAGE_VERSION);
@@ -90,15 +92,16 @@ static struct event *decode_quorum(
 
 	if (!wire_quorum_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
-	if (wire_code_act(body.error) == WIRE_ACT_FORBIDDEN)
-		return poll_error(answer, body.error, NULL, err);
-	if (body.error != WIRE_NO_ERROR || body.leader < 0) {
+	if (body.error == NOT_LEADER || (body.error == WIRE_NO_ERROR && body.leader < 0))
 		ev = poll_event(answer, "the controllers have no leader");
+	else if (body.error != WIRE_NO_ERROR)
+		ev = poll_error(answer, body.error, NULL, err);
+	else
+		ev = poll_event(answer, NULL);
+	if (ev->know == KNOW_PRESENT)
+		ev->u.quorum = quorum_of(&body);
+	else if (wire_code_act(body.error) != WIRE_ACT_FORBIDDEN)
 		ev->doubt = DOUBT_CONTROLLER;
-		return ev;
-	}
-	ev = poll_event(answer, NULL);
-	ev->u.quorum = quorum_of(&body);
 	return ev;
 }
 

@@ -451,6 +451,7 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 		sched->kraft.preferred = id;
 	if (hint_take(hint, offset, now)) {
 		timer_note_change(metadata, now);
+		timer_note_change(&sched->cluster[POLL_REASSIGNING].timer, now);
 		if (mono_since(timer_due(metadata, 0), now) > FULL_SOON_MS)
 			timer_note_change(&sched->cluster[POLL_TOPICS].timer, now);
 	}

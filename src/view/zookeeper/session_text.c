@@ -10,9 +10,9 @@
 /* A probe goes out every 2 s, so silence means that two have had no answer. */
 enum { SILENT_MS = 5000, OTHER_CLUSTER_MS = 600000, HOUR_MS = 3600000 };
 
-/* Since the last answer, or since the state began if there was none. */
 #define OPEN_BROKERS "Open the cluster with --bootstrap-server, and without --zookeeper"
 
+/* Since the last answer, or since the state began if there was none. */
 static dur_ms silence(const struct zookeeper_facts *zk, mono_ms now)
 {
 	mono_ms from = zk->conn.last_answer.ms ? zk->conn.last_answer : zk->conn_seen;

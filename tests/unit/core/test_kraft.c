@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* When the view of a KRaft cluster counts as old. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#include "base/mem.h"
+#include "core/cluster/cluster.h"
+#include "core/model/model.h"
+#include "tests/lib/unit.h"
+
+static struct model *model;
+
+static struct event *event_at(enum event_kind kind, const char *why, dur_ms at)
+{
+	return event_of_broker(kind, 1, why, (mono_ms){ at }, (wall_ms){ at });
+}
+
+static enum standstill apply(struct event *ev)
+{
+	model_apply(model, ev);
+	return model_cluster(model)->kraft.standstill;
+}
+
+static enum standstill applied(dur_ms at, int64_t offset)
+{
+	struct event *ev = event_at(EV_APPLIED, NULL, at);
+
+	ev->u.number = offset;
+	return apply(ev);
+}
+
+/* Both followers have been silent for so long. */
+static enum standstill quorum(dur_ms at, int64_t committed, dur_ms silence)
+{
+	struct voter voters[] = { { 1, 0, 0 }, { 2, 0, silence }, { 3, 0, silence } };
+	struct event *ev = event_at(EV_QUORUM, NULL, at);
+
+	ev->u.quorum =
+		(struct quorum){ 1, 1, committed + 1, false, mem_dup(voters, sizeof(voters)), 3 };
+	return apply(ev);
+}
+
+/* The last tick, offset 101, comes at 1,500 ms. */
+static int start(void **unused)
+{
+	model = model_new();
+	model_set_mode(model, MODE_BROKERS);
+	applied(1000, 100);
+	applied(1500, 101);
+	return 0;
+}
+
+static int stop(void **unused)
+{
+	model_free(&model);
+	return 0;
+}
+
+static void an_answer_from_before_a_standstill_does_not_excuse_it(void **unused)
+{
+	quorum(1600, 101, 0);
+	assert_int_equal(applied(3499, 101), STANDSTILL_NONE);
+	assert_int_equal(applied(3500, 101), STANDSTILL_QUORUM);
+	assert_int_equal(applied(9000, 102), STANDSTILL_NONE);
+}
+
+static void without_ticks_the_view_is_live_while_the_quorum_confirms_it(void **unused)
+{
+	for (dur_ms at = 2700; at < 20000; at += 900) {
+		assert_int_equal(quorum(at, 101, 400), STANDSTILL_NONE);
+		assert_int_equal(applied(at + 850, 101), STANDSTILL_NONE);
+	}
+	assert_int_equal(applied(23000, 101), STANDSTILL_QUORUM);
+}
+
+static void a_leader_without_followers_confirms_nothing(void **unused)
+{
+	assert_int_equal(quorum(3500, 101, 2000), STANDSTILL_QUORUM);
+}
+
+static void a_standstill_without_the_quorum_is_unexplained(void **unused)
+{
+	apply(event_at(EV_QUORUM, "forbidden", 1600));
+	assert_int_equal(applied(3500, 101), STANDSTILL_UNEXPLAINED);
+}
+
+static void a_broker_that_advances_too_slowly_lags(void **unused)
+{
+	assert_int_equal(quorum(1600, 5000, 0), STANDSTILL_NONE);
+	applied(4500, 200);
+	assert_int_equal(quorum(4600, 5006, 0), STANDSTILL_BROKER);
+	assert_int_equal(applied(5000, 300), STANDSTILL_BROKER);
+	assert_int_equal(applied(5500, 5007), STANDSTILL_NONE);
+}
+
+static void a_new_log_with_lower_offsets_is_followed(void **unused)
+{
+	assert_int_equal(applied(30000, 7), STANDSTILL_QUORUM);
+	assert_int_equal(quorum(30100, 7, 0), STANDSTILL_NONE);
+	assert_int_equal(model_cluster(model)->kraft.newest, 7);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, start, stop)
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		TEST(an_answer_from_before_a_standstill_does_not_excuse_it),
+		TEST(without_ticks_the_view_is_live_while_the_quorum_confirms_it),
+		TEST(a_leader_without_followers_confirms_nothing),
+		TEST(a_standstill_without_the_quorum_is_unexplained),
+		TEST(a_broker_that_advances_too_slowly_lags),
+		TEST(a_new_log_with_lower_offsets_is_followed),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
