@@ -82,7 +82,7 @@ isolated "$KAFOPS" deletions "${alone[@]}" --watch --for 100 >"$scratch/watch" 2
 watcher=$!
 at_exit "kill $watcher 2>/dev/null"
 poll test -s "$scratch/watch"
-isolated "$KAFOPS" delete --topic watched "${alone[@]}" "${execute[@]}" --wait --for 100 >"$scratch/waited" 2>&1 &
+isolated "$KAFOPS" delete --topic watched "${alone[@]}" "${execute[@]}" --wait --for 100 >"$scratch/waited.log" 2>&1 &
 waiter=$!
 poll grep -q '"event":"blocked","topic":"watched"' "$scratch/watch"
 

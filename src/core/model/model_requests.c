@@ -130,17 +130,19 @@ static bool is_down(const struct cluster *cl, int32_t broker)
 }
 
 /* The broker can report its log dirs, and no answer is to a request sent after `since`. */
-static bool will_report(const struct cluster *cl, int32_t broker, wall_ms since)
+static bool will_report(const struct model *md, int32_t broker, wall_ms since)
 {
-	const struct broker *br = cluster_broker_find(cl, broker);
+	const struct broker *br = cluster_broker_find(&md->cl, broker);
 
-	if (br == NULL || !br->up || br->disks_fact.know == KNOW_UNREADABLE ||
-		cluster_broker_is_silent(cl, br))
+	/* A broker's return can end the deletion before Metadata shows that broker. */
+	if (br == NULL || !br->up || cluster_broker_is_silent(&md->cl, br))
+		return md->seen.ms - since.ms < METADATA_LAG_MS;
+	if (br->disks_fact.know == KNOW_UNREADABLE)
 		return false;
 	return br->disks == NULL || br->disks_seen.ms - br->disks->round_trip < since.ms;
 }
 
-static bool is_deleted(const struct cluster *cl, const struct deletion_history *hist)
+static bool is_deleted(const struct model *md, const struct deletion_history *hist)
 {
 	const struct history_request *rq = &hist->request;
 
@@ -149,7 +151,7 @@ static bool is_deleted(const struct cluster *cl, const struct deletion_history *
 	for (size_t i = 0; i < hist->n_replicas; i++)
 		if (hist->replicas[i].gone.ms == 0 &&
 			(rq->queue != QUEUE_GONE ||
-				will_report(cl, hist->replicas[i].broker, rq->queue_since)))
+				will_report(md, hist->replicas[i].broker, rq->queue_since)))
 			return false;
 	return hist->n_replicas > 0 || rq->queue == QUEUE_GONE;
 }
@@ -206,7 +208,7 @@ static void settle(struct model *md, struct deletion_history *hist)
 	}
 	if (tp != NULL)
 		end = end_while_listed(md, hist, tp);
-	else if (is_deleted(&md->cl, hist))
+	else if (is_deleted(md, hist))
 		end = HISTORY_GONE;
 	if (end != HISTORY_OPEN)
 		model_history_end(md, hist, end);
