@@ -304,10 +304,7 @@ static void turn_connection(struct guarded *guard)
 		}
 		return;
 	}
-	if (kconn_is_login_refused(guard->conn)) {
-		klogin_hold(guard->kc, &err);
-		klinks_hold(guard->kc, NULL, &err);
-	}
+	klinks_hold_if_refused(guard->kc, guard->conn, &err);
 	kconn_free(&guard->conn);
 	/* A request stays in the note, because its thread on the broker may still be blocked. */
 	if (guard->step == GUARDED_OVERDUE)

@@ -348,10 +348,7 @@ static void conn_turn(struct kafka_write *kw)
 	kw->is_ready = false;
 	err_init(&err);
 	if (!kconn_on_ready(kw->conn, kw->kc->now, &err)) {
-		if (kconn_is_login_refused(kw->conn)) {
-			klogin_hold(kw->kc, &err);
-			klinks_hold(kw->kc, NULL, &err);
-		}
+		klinks_hold_if_refused(kw->kc, kw->conn, &err);
 		if (kw->step != KWRITE_OVER && kw->step != KWRITE_MOVES)
 			give_up(kw, err.text);
 		return;

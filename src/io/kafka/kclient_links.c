@@ -146,7 +146,7 @@ static void tell_failed(struct klink *ln)
 }
 
 /* They would be refused, too, and each refusal counts. */
-void klinks_hold(struct kclient *kc, const struct klink *except, const struct err *why)
+static void hold_links(struct kclient *kc, const struct klink *except, const struct err *why)
 {
 	for (size_t i = 0; i < kc->n_links; i++) {
 		struct klink *other = kc->links[i];
@@ -157,6 +157,14 @@ void klinks_hold(struct kclient *kc, const struct klink *except, const struct er
 		other->err = *why;
 		tell_failed(other);
 	}
+}
+
+void klinks_hold_if_refused(struct kclient *kc, const struct kconn *conn, const struct err *why)
+{
+	if (!kconn_is_login_refused(conn))
+		return;
+	klogin_hold(kc, why);
+	hold_links(kc, NULL, why);
 }
 
 static void on_failure(struct klink *ln, const struct err *err)
@@ -184,7 +192,7 @@ static void on_failure(struct klink *ln, const struct err *err)
 	kasks_note(kc, err);
 	plan_retry(ln);
 	if (is_login && klogin_refused(ln))
-		klinks_hold(kc, ln, &ln->err);
+		hold_links(kc, ln, &ln->err);
 	tell_failed(ln);
 }
 

@@ -122,8 +122,8 @@ void klinks_free(struct kclient *kc);
 struct klink *klink_find(const struct kclient *kc, int32_t id);
 /* Those that are ready go as far as they can; those that are wanted begin. */
 void klinks_turn(struct kclient *kc);
-/* Ends the connections that are not up, because a login was refused. */
-void klinks_hold(struct kclient *kc, const struct klink *except, const struct err *why);
+/* `conn` is not a link, and has failed. If its login was refused, all logins pause, and links that are not up end. */
+void klinks_hold_if_refused(struct kclient *kc, const struct kconn *conn, const struct err *why);
 /* How many descriptors kc->fds holds from `at` on, and until when to wait for them ({0}: for ever). */
 size_t klinks_poll(struct kclient *kc, size_t at, mono_ms *until);
 void klinks_polled(struct kclient *kc, size_t at);
