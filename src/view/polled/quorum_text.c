@@ -92,7 +92,7 @@ json_t *quorum_json(const struct cluster *cl)
 		json_put(item, "lag", voter->lag < 0 ? json_null() : json_integer(voter->lag));
 		json_put(item, "last_contact",
 			json_text(voter->silence < 0 ? NULL : units_rfc3339(time, contact)));
-		json_array_append_new(list, item);
+		json_push(list, item);
 	}
 	return list;
 }
