@@ -1,10 +1,5 @@
 # Metadata is ahead of the controller's list at the start of a move, and behind it at the end.
-alone
-at 1000
-link 1 up
-lives 1 2 3
-says a 0 leader=1 epoch=4 replicas=1,2 isr=1,2
-metadata 1 all controller=1
+scene a-on-two-of-three-alone
 reassigning 1
 at 2000
 lives 1 2 3

@@ -1,10 +1,5 @@
 # Another broker may only be behind. Fewer partitions are a sign too.
-alone
-at 1000
-link 1 up
-lives 1 2 3
-says a 0 leader=1 epoch=4 replicas=1,2 isr=1,2
-metadata 1 all controller=1
+scene a-on-two-of-three-alone
 lives 1 2 3
 says a 0 leader=2 epoch=0 replicas=1,2 isr=1,2
 metadata 2 all controller=1

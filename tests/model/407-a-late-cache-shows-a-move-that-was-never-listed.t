@@ -1,10 +1,5 @@
 # The move began and ended between two lists, and the broker's cache is 20 s late.
-alone
-at 1000
-link 1 up
-lives 1 2 3
-says a 0 leader=1 epoch=4 replicas=1,2 isr=1,2
-metadata 1 all controller=1
+scene a-on-two-of-three-alone
 reassigning 1
 at 2000
 lives 1 2 3

@@ -1,10 +1,5 @@
 # The replication factor rose between two polls, and the new replica fell out of sync.
-alone
-at 1000
-link 1 up
-lives 1 2 3
-says a 0 leader=1 epoch=4 replicas=1,2 isr=1,2
-metadata 1 all controller=1
+scene a-on-two-of-three-alone
 reassigning 1
 at 2000
 lives 1 2 3
