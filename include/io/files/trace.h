@@ -20,8 +20,8 @@
  * "least_version" of a link line is link_info's, and is missing if unknown. "kraft" is true for a broker in KRaft mode, and else missing.
  * Data or names that are not UTF-8 stand base64 as "data64" / "children64" (and "path64"). What is recorded is what was read, not what was made
  * of it: an old trace is decoded by today's decoders. Lines with an unknown "ev" are skipped.
- * Of the brokers: "answer" is a broker's answer (key and version of the API, its body behind the header; "all" says that Metadata was
- * asked for all topics), "link" the state of a connection, "unanswered" a request that failed ("what" is a name from
+ * Of the brokers: "answer" is a broker's answer (key and version of the API, its body behind the header; "all" marks Metadata
+ * of all topics), "link" the state of a connection, "unanswered" a request that failed ("what" is a name from
  * core/cluster/polls.def; an answer has it unless its poll is the first with that API), "asked" the end of the first round. "broker" is missing for a
  * bootstrap server. A trace holds only polls, never a login. Unknown polls are skipped. An answer over TRACE_BODY_MAX_BYTES is an "unanswered" that says so.
  * Without ZooKeeper, an answer has "alone":true, and an "unanswered" may have "doubt": zookeeper or controller (enum doubt).
