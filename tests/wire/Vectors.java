@@ -3,7 +3,8 @@
 // Messages of the Kafka protocol as Kafka's own classes write them, for the
 // unit test of the wire layer.
 //
-//   Vectors write MESSAGES.json DIR   one file a message and version: DIR/<api>-v<N>-<kind>-<what>.hex
+//   Vectors write MESSAGES.json DIR   one file a message and version: DIR/<api>-v<N>-<kind>-<what>.hex.
+//                                     A file that exists stays as it is
 //   Vectors check MESSAGES.json DIR   fails unless this Kafka writes the same bytes, of those versions
 //                                     that it has
 //   Vectors errors                    error codes: value TAB name, a line each
@@ -43,11 +44,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.apache.kafka.common.utils.AppInfoParser;
 
 public class Vectors {
     private static final String PACKAGE = "org.apache.kafka.common.message.";
     private static final int FIRST_FREE_TAG = 1000;
+    private static final String KAFKA = System.getProperty("kafka.version");
 
     public static void main(String[] args) throws Exception {
         if (args[0].equals("errors")) {
@@ -59,7 +60,7 @@ public class Vectors {
         for (JsonNode message : new ObjectMapper().readTree(new File(args[1])).get("messages"))
             for (short version : versions(message.get("versions").asText()))
                 one(args[0].equals("check"), message, version, Path.of(args[2]), counts);
-        System.out.println("Kafka " + AppInfoParser.getVersion() + ": " + counts[0] + " messages, "
+        System.out.println("Kafka " + KAFKA + ": " + counts[0] + " messages, "
             + counts[1] + " of versions it has not");
     }
 
@@ -81,7 +82,7 @@ public class Vectors {
             return;
         }
         Message data = (Message) Class.forName(PACKAGE + api + kind + "Data").getConstructor().newInstance();
-        if (version > data.highestSupportedVersion()) {
+        if (version < data.lowestSupportedVersion() || version > data.highestSupportedVersion()) {
             counts[1]++;
             return;
         }
@@ -94,10 +95,12 @@ public class Vectors {
         counts[0]++;
         if (check) {
             if (!Files.readString(file).split("\n")[1].equals(hex))
-                throw new IOException(file + ": Kafka " + AppInfoParser.getVersion() + " writes " + hex);
+                throw new IOException(file + ": Kafka " + KAFKA + " writes " + hex);
             return;
         }
-        StringBuilder text = new StringBuilder("# " + api + kind + "Data v" + version + ", Kafka " + AppInfoParser.getVersion() + "\n" + hex + "\n---\n");
+        if (Files.exists(file))
+            return;
+        StringBuilder text = new StringBuilder("# " + api + kind + "Data v" + version + ", Kafka " + KAFKA + "\n" + hex + "\n---\n");
         Message again = (Message) data.getClass().getConstructor().newInstance();
         again.read(new ByteBufferAccessor(ByteBuffer.wrap(body)), version);
         print(again, "", text);
