@@ -94,7 +94,8 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 	if (re->phase != RECORD_INTENT)
 		return;
 	re->request = words.request;
-	if (!cm->ops->to_zookeeper && fa->cl->controller_fact.know == KNOW_PRESENT)
+	if (!cm->ops->to_zookeeper && fa->cl->controller_fact.know == KNOW_PRESENT &&
+		!cluster_traits(fa->cl)->forwards_ms)
 		re->broker = fa->cl->controller.broker;
 	re->controller_epoch = cluster_controller_epoch(fa->cl);
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# kafops shows a KRaft cluster as Kafka's tools do, and changes nothing there. $1 is the version.
+# kafops shows a KRaft cluster as Kafka's tools do. $1 is the version.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -12,7 +12,6 @@ kraft_up "${1:-4.4.0}" 2 --separate-controllers
 servers=127.0.0.1:$BROKER1_PORT,127.0.0.1:$BROKER2_PORT
 
 batch() { isolated timeout 60 "$KAFOPS" "$@" --bootstrap-server "$servers" </dev/null; }
-is_refused() { exits_with 3 "$@" --operate --execute && grep -q 'runs in KRaft mode' "$scratch/batch.log"; }
 roles() { batch brokers --json | jq -r '[.controllers[].role] | sort | join(" ")'; }
 names_leader() { prints "$(sandbox controller)" items 'select(.name == "controller").value' info; }
 
@@ -27,7 +26,6 @@ ok 'a topic has its overrides' prints 7200000 items '.overrides."retention.ms"' 
 
 console_start --bootstrap-server "$servers" --operate
 ok 'the console is live' wait_text -E "ctrl 10[123] e[0-9]+ +live"
-ok '... and read-only in spite of --operate' screen_has READ-ONLY
 must sandbox make audit 1 @1
 ok '... shows a new topic' wait_text '2 topics, 5 partitions'
 must sandbox kafka topics --delete --topic audit
@@ -37,11 +35,6 @@ ok '... a killed broker' wait_text '4 partitions under-replicated'
 ok '... as kafka-topics does' poll partitions_agree
 must sandbox start-broker 2
 ok '... and its return' wait_text 'all in sync'
-
-ok 'a deletion is refused' poll is_refused delete --topic orders --expect-count 1
-echo '{"partitions":[{"topic":"orders","partition":0,"replicas":[1]}]}' >"$scratch/plan"
-ok 'a run is refused' poll is_refused reassign --reassignment-json-file "$scratch/plan" --expect-partitions 1
-is 'no change has reached the journal' "$(journal 'map(select(.phase == "intent")) | length')" 0
 
 # Kafka 3.3 keeps a leader without a majority, so the followers go.
 read -r first second < <(printf '%s\n' 101 102 103 | grep -vx "$(sandbox controller)" | xargs)

@@ -48,7 +48,7 @@ static bool status_is_expected(const struct cluster *cl, const struct policy *po
 
 bool status_operates(const struct cluster *cl, const struct policy *po)
 {
-	return po->operate && status_is_expected(cl, po) && !cluster_traits(cl)->change_refusal;
+	return po->operate && status_is_expected(cl, po);
 }
 
 const char *status_mode(const struct cluster *cl, const struct policy *po)

@@ -353,8 +353,8 @@ struct traits {
 	bool knows_times;           /* the time of a change is known without having seen the change */
 	bool knows_registrations;   /* of brokers and the controller: all listeners, and epochs */
 	bool polls_configs;         /* configs arrive only on request, and only from brokers that are up */
+	dur_ms forwards_ms;         /* any broker takes a change, and tries so long to forward it; 0: only the controller does */
 	const char *mode;           /* as `info` prints it */
-	const char *change_refusal; /* why kafops changes nothing here, or NULL */
 	const char *origin;         /* after "the data from" */
 	const char *gap;            /* after "times unknown"; NULL: they are known */
 	const char *unchecked;      /* why some problems are never found, or NULL */

@@ -14,7 +14,8 @@ enum {
 	STANDSTILL_CHECK_MS = 1000, /* without a tick for so long, kafops queries the quorum */
 	FIRST_TICK_MS = 1500,       /* a login that may not query it waits so long for a tick */
 	STANDSTILL_MS = 2000,
-	VOTER_LOST_MS = 5000
+	VOTER_LOST_MS = 5000,
+	FORWARDED_DEADLINE_MS = 5000 /* a new controller takes over within 2 to 4 s */
 };
 
 /* A controller. -1: it hasn't fetched from the current leader. */

@@ -126,6 +126,7 @@ struct run {
 	bool is_throttle_broken;     /* exceeded twice; the run waits for ORDER_CONTINUE */
 	bool is_unconfirmed; /* its topics can't be identified; it waits for ORDER_SAME_TOPICS */
 	wall_ms sent_at;             /* of its last request */
+	wall_ms unanswered_at;       /* of the last one that a broker may still forward; 0: none */
 	struct run_part *parts; /* sorted by topic and partition; only partitions that change */
 	struct run_rate *rates;
 	struct run_topic *topics; /* sorted */

@@ -112,6 +112,9 @@ void live_need_topics(struct live *li)
 		names[i] = i < li->viewed.n ? li->viewed.v[i].topic
 					    : li->moved.v[i - li->viewed.n].topic;
 	poll_subjects_fill_topics(&li->needs.subjects[POLL_TOPICS], names, n);
+	/* A run also needs to know that nothing has changed. */
+	if (li->moved.n > 0 && li->needs.subjects[POLL_TOPICS].n > 0)
+		li->needs.subjects[POLL_TOPICS].v[0].hot_until.ms = INT64_MAX;
 	mem_free(&names);
 }
 

@@ -370,6 +370,9 @@ static void check_enabled(struct check *ck)
 	int8_t may_delete = broker_may_delete(cluster_broker_find(cl, controller));
 	struct ids others = { NULL, 0 };
 
+	/* Only the value on a KRaft controller counts, and no broker reports that. */
+	if (cluster_traits(cl)->forwards_ms)
+		return;
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->id != controller && cl->brokers[i]->up &&
 			broker_may_delete(cl->brokers[i]) == 0)

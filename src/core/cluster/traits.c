@@ -28,10 +28,8 @@ static const struct traits by_mode[] = {
 
 static const struct traits kraft = { .hides_topics = true,
 	.polls_configs = true,
+	.forwards_ms = 60000, /* fixed in BrokerServer.scala */
 	.mode = "kraft",
-	.change_refusal =
-		"This cluster runs in KRaft mode, where kafops only reads. Use Kafka's own "
-		"tools to change it.",
 	.origin = "Kafka",
 	.gap = "in KRaft mode",
 	.unchecked = "not checked in KRaft mode",

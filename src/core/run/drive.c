@@ -145,6 +145,8 @@ bool attempt_record(struct driver *dr, struct retry *at, const struct command_it
 	at->answered_at = dr->now;
 	at->is_in_doubt = is_in_doubt && weight_of_failure(it) == 0;
 	at->not_before.ms = dr->now.ms + (is_in_doubt ? SETTLE_MS : RETRY_MS);
+	if (at->is_in_doubt)
+		at->not_before = mono_latest(at->not_before, dr->forwarded_until);
 	at->n_failures += weight_of_failure(it);
 	at->has_server_error = is_in_doubt && !at->is_in_doubt;
 	if (at->n_failures >= TRIES_MAX) {

@@ -145,6 +145,7 @@ struct driver {
 	uint64_t others_hash;   /* of the times of their last requests */
 	mono_ms unanswered_at; /* the controller's queue may hold a request; {0}: it holds none */
 	mono_ms flushed_at;    /* when that was ruled out */
+	mono_ms forwarded_until; /* a KRaft broker may still forward a request without an answer */
 
 	struct task **tasks; /* sorted like the run's partitions */
 	size_t n_tasks, cap_tasks;
@@ -306,5 +307,8 @@ void requests_follow_queue(struct driver *dr);
 /* The polls show that the topic is still the same. Before that, nothing is sent for it. */
 bool task_is_checked(const struct driver *dr, const struct task *task);
 struct command *requests_next(struct driver *dr);
+/* BROKER_NONE: any broker. */
+int32_t request_receiver(const struct driver *dr, const struct command_item *it);
+bool request_is_forwarded(const struct driver *dr, const struct command *cm);
 
 #endif

@@ -59,10 +59,10 @@ const struct driver_status *driver_status(const struct driver *dr)
 }
 
 /* When a request of the previous process has taken effect. Its host's clock may be ahead. */
-static mono_ms after_lag(const struct driver *dr, wall_ms sent_at)
+static mono_ms after_lag(const struct driver *dr, wall_ms sent_at, dur_ms lag)
 {
 	dur_ms age = dr->wall.ms - sent_at.ms;
-	dur_ms left = age > 0 ? LAG_MS - age : LAG_MS;
+	dur_ms left = age > 0 ? lag - age : lag;
 
 	return (mono_ms){ sent_at.ms && dr->now.ms + left > 0 ? dr->now.ms + left : 0 };
 }
@@ -81,7 +81,9 @@ static void begin(struct driver *dr)
 	struct run *run = dr->run;
 
 	dr->began_at = dr->now;
-	dr->not_before = after_lag(dr, run->sent_at);
+	dr->not_before = after_lag(dr, run->sent_at, LAG_MS);
+	dr->forwarded_until =
+		after_lag(dr, run->unanswered_at, LAG_MS + cluster_traits(dr->cl)->forwards_ms);
 	gates_set(dr);
 	for (size_t i = 0; i < run->n_parts; i++)
 		if (run->parts[i].state == PART_WAITING &&
@@ -91,12 +93,12 @@ static void begin(struct driver *dr)
 	for (size_t t = 0; t < dr->n_tasks; t++) {
 		struct task *task = dr->tasks[t];
 
-		task->answered_at = after_lag(dr, task->part->sent_at);
+		task->answered_at = after_lag(dr, task->part->sent_at, LAG_MS);
 		if (task->part->state < PART_COPYING && task->part->sent_at.ms &&
 			!task->part->is_accepted && !part_keeps_replicas(task->part))
 			dr->unanswered_at = mono_latest(dr->not_before, (mono_ms){ 1 });
 		for (size_t i = 0; i < task->part->target.n_replicas; i++)
-			task->dirs[i].answered_at = after_lag(dr, task->part->dirs_sent_at);
+			task->dirs[i].answered_at = after_lag(dr, task->part->dirs_sent_at, LAG_MS);
 	}
 	run_note(run, dr->wall, SEVERITY_INFO, "%s with %s to %s.%s%s",
 		run->sent_at.ms ? "Resumed" : "Started",
@@ -330,6 +332,8 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	measure_add_copies(dr);
 	if (cm) {
 		dr->run->sent_at = dr->wall;
+		if (request_is_forwarded(dr, cm))
+			dr->run->unanswered_at = dr->wall;
 		dr->run->gen++;
 	}
 	report(dr, cm != NULL);

@@ -54,20 +54,32 @@ static void follow_moving(struct driver *dr, struct task *task)
 		drive_note_part(dr, part, SEVERITY_ERROR, why);
 }
 
-/* Kafka's cancel leaves the originals that the target keeps, in its order, and then the others. */
-static bool is_as_cancelled(const struct run_part *part, const struct partition *pt)
+/* From index `at` on, the replicas are those that the move removes. KRaft sorts them by id. */
+static bool ends_with_removed(const struct driver *dr, const struct task *task, size_t at)
 {
-	const struct plan_entry *target = &part->target, *original = &part->original;
+	const struct plan_entry *target = &task->part->target, *original = &task->part->original;
 	int32_t ids[REPLICAS_MAX];
+	struct ids removed = { ids, 0 };
+
+	for (size_t i = 0; i < original->n_replicas; i++)
+		if (!ids_has(target->replicas, target->n_replicas, original->replicas[i]))
+			ids[removed.n++] = original->replicas[i];
+	if (dr->cl->kraft.is_on)
+		ids_sort(&removed);
+	return ids_same(ids, removed.n, task->pt->ids + at, task->pt->n_replicas - at);
+}
+
+/* Kafka's cancel leaves the originals that the target keeps, in its order, and then the others. */
+static bool is_as_cancelled(const struct driver *dr, const struct task *task)
+{
+	const struct plan_entry *target = &task->part->target;
 	size_t n = 0;
 
 	for (size_t i = 0; i < target->n_replicas; i++)
-		if (!part_adds(part, target->replicas[i]))
-			ids[n++] = target->replicas[i];
-	for (size_t i = 0; i < original->n_replicas; i++)
-		if (!ids_has(target->replicas, target->n_replicas, original->replicas[i]))
-			ids[n++] = original->replicas[i];
-	return ids_same(ids, n, pt->ids, pt->n_replicas);
+		if (!part_adds(task->part, target->replicas[i]) &&
+			(n == task->pt->n_replicas || task->pt->ids[n++] != target->replicas[i]))
+			return false;
+	return ends_with_removed(dr, task, n);
 }
 
 static void note_leftovers(struct driver *dr, const struct run_part *part)
@@ -111,7 +123,8 @@ static void follow_unseen(struct driver *dr, struct task *task)
 	mono_ms since = mono_latest(task->answered_at, dr->flushed_at);
 
 	if (!part->is_accepted &&
-		(dr->unanswered_at.ms || !task_shows(dr, task, since, SETTLE_MS))) {
+		(dr->unanswered_at.ms || !task_shows(dr, task, since, SETTLE_MS) ||
+			!task_shows(dr, task, dr->forwarded_until, 0))) {
 		drive_set_state(dr, part, PART_UNKNOWN);
 		return;
 	}
@@ -308,19 +321,14 @@ bool follow_look_up(struct driver *dr, struct task *task)
 }
 
 /* While Kafka moves a partition, it lists the target, and then the replicas to remove. */
-static bool is_as_in_move(const struct run_part *part, const struct partition *pt)
+static bool is_as_in_move(const struct driver *dr, const struct task *task)
 {
-	const struct plan_entry *target = &part->target, *original = &part->original;
-	size_t n = target->n_replicas;
+	const struct partition *pt = task->pt;
+	size_t n = task->part->target.n_replicas;
 
-	if (partition_is_moving(pt) || pt->n_replicas < n ||
-		!ids_same(pt->ids, n, target->replicas, n))
-		return false;
-	for (size_t i = 0; i < original->n_replicas; i++)
-		if (!ids_has(target->replicas, target->n_replicas, original->replicas[i]) &&
-			(n == pt->n_replicas || pt->ids[n++] != original->replicas[i]))
-			return false;
-	return n == pt->n_replicas;
+	return !partition_is_moving(pt) && pt->n_replicas >= n &&
+		ids_same(pt->ids, n, task->part->target.replicas, n) &&
+		ends_with_removed(dr, task, n);
 }
 
 /* Polls from different moments can disagree. So a surprise counts when later polls show it too. */
@@ -330,14 +338,14 @@ static void follow_surprise(
 	const struct run_part *part = task->part;
 	/* A late cache shows the move, or the time before it. A cancel raises the epoch. */
 	bool may_be_late =
-		is_original ? task->pt->leader_epoch <= part->epoch : is_as_in_move(part, task->pt);
+		is_original ? task->pt->leader_epoch <= part->epoch : is_as_in_move(dr, task);
 
 	task->odd_since = odd_since.ms ? odd_since : dr->now;
 	if (!task_shows(dr, task, task->odd_since, may_be_late ? cluster_cache_delay(dr->cl) : 0))
 		return;
 	if (is_original ||
 		(!part->has_arrived && part->state != PART_WAITING &&
-			!partition_is_moving(task->pt) && is_as_cancelled(part, task->pt)))
+			!partition_is_moving(task->pt) && is_as_cancelled(dr, task)))
 		follow_cancelled(dr, task);
 	else
 		fail_as_changed(dr, task);

@@ -78,13 +78,19 @@ static void take_left_out(struct driver *dr, const struct command *cm)
 		take_item(dr, cm, &cm->left_out[i], 0);
 }
 
+int32_t request_receiver(const struct driver *dr, const struct command_item *it)
+{
+	return it->broker != BROKER_NONE || cluster_traits(dr->cl)->forwards_ms
+		? it->broker
+		: dr->cl->controller.broker;
+}
+
 bool driver_await(struct driver *dr, const struct run_facts *fa, const struct command *cm)
 {
 	drive_enter(dr, fa);
 	for (size_t i = 0; !dr->status.blocker && i < cm->n_items; i++) {
-		int32_t id = cm->items[i].broker;
-		const struct broker *br = cluster_broker_find(
-			dr->cl, id != BROKER_NONE ? id : dr->cl->controller.broker);
+		const struct broker *br =
+			cluster_broker_find(dr->cl, request_receiver(dr, &cm->items[i]));
 
 		if (cm->items[i].state != ITEM_SENT || !br || !cluster_broker_is_silent(dr->cl, br))
 			continue;
@@ -97,10 +103,29 @@ bool driver_await(struct driver *dr, const struct run_facts *fa, const struct co
 	return false;
 }
 
+bool request_is_forwarded(const struct driver *dr, const struct command *cm)
+{
+	return cluster_traits(dr->cl)->forwards_ms && cm->ops != &command_move_log_dirs;
+}
+
+static void take_forwarded(struct driver *dr, const struct command *cm)
+{
+	struct command_totals sum = command_totals(cm);
+
+	if (sum.n_unanswered + sum.n[ITEM_UNKNOWN] > 0) {
+		dr->forwarded_until.ms = dr->now.ms + cluster_traits(dr->cl)->forwards_ms;
+		dr->run->unanswered_at = dr->wall;
+	} else if (drive_is_past(dr, dr->forwarded_until, 0)) {
+		dr->run->unanswered_at.ms = 0;
+	}
+}
+
 void driver_sent(struct driver *dr, const struct run_facts *fa, const struct command *cm,
 	uint64_t journal_id, const char *refusal)
 {
 	drive_enter(dr, fa);
+	if (request_is_forwarded(dr, cm))
+		take_forwarded(dr, cm);
 	take_left_out(dr, cm);
 	for (size_t i = 0; i < cm->n_items; i++)
 		take_item(dr, cm, &cm->items[i], journal_id);
@@ -121,12 +146,17 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
  */
 void requests_follow_queue(struct driver *dr)
 {
+	if (!drive_is_past(dr, dr->forwarded_until, 0) && dr->run->by_state[PART_COPYING] == 0)
+		drive_block(dr,
+			"A request has no answer. The controllers may still execute it within a "
+			"minute, so kafops waits.");
 	if (!dr->unanswered_at.ms)
 		return;
 	if (dr->cl->reassigning_asked.ms > dr->unanswered_at.ms) {
 		dr->unanswered_at.ms = 0;
 		dr->flushed_at = dr->now;
-	} else if (dr->n_tasks > 0 && drive_is_past(dr, dr->unanswered_at, 2 * POLL_MS)) {
+	} else if (dr->n_tasks > 0 && !cluster_traits(dr->cl)->forwards_ms &&
+		drive_is_past(dr, dr->unanswered_at, 2 * POLL_MS)) {
 		drive_block(dr,
 			drive_text(dr,
 				"The controller (broker %d) doesn't answer. It may still execute "
@@ -254,7 +284,8 @@ struct command *requests_next(struct driver *dr)
 {
 	struct command *throttles = command_new(&command_set_throttles), *cm;
 
-	dr->n_restoring = dr->n_unrestorable = 0;
+	dr->n_restoring = drive_is_closing(dr) && !drive_is_past(dr, dr->forwarded_until, 0);
+	dr->n_unrestorable = 0;
 	dr->status.lacks_throttle = false;
 	lists_reconcile(dr, throttles);
 	rates_reconcile(dr, throttles);

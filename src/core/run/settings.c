@@ -80,6 +80,7 @@ bool setting_stays_clean(
 		memo->clean_since = dr->now;
 	/* The last write of the previous process may still arrive. */
 	return is_clean && is_past_at(as_of, dr->began_at, 0) &&
+		is_past_at(as_of, dr->forwarded_until, 0) &&
 		is_past_at(as_of, dr->not_before, SETTLE_MS - LAG_MS) &&
 		(drive_is_past(dr, dr->others_seen_at, SETTLE_MS) ||
 			is_past_at(as_of, memo->clean_since, LAG_MS));
@@ -93,7 +94,7 @@ void setting_sent(struct driver *dr, const struct command_item *it)
 	memo->is_accepted = it->state == ITEM_DONE;
 	memo->is_unseen |= memo->is_awaited;
 	memo->answered_at = dr->now;
-	memo->broker = it->broker != BROKER_NONE ? it->broker : dr->cl->controller.broker;
+	memo->broker = request_receiver(dr, it);
 	if (it->state == ITEM_DONE)
 		memo->n_repairs = dr->n_repairs + 1;
 	mem_free(&memo->before);

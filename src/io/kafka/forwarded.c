@@ -4,10 +4,9 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/quorum.h"
 #include "io/clock.h"
 #include "request.h"
-
-enum { DEADLINE_MS = 5000 }; /* a new controller takes over within 2 to 4 s */
 
 struct forwarded {
 	struct kclient *kc;
@@ -80,7 +79,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 
 static dur_ms deadline(const struct forwarded *fw)
 {
-	return dur_sooner(DEADLINE_MS, kclient_patience(fw->kc));
+	return dur_sooner(FORWARDED_DEADLINE_MS, kclient_patience(fw->kc));
 }
 
 static void send_request(struct forwarded *fw, enum poll_kind kind)

@@ -10,7 +10,7 @@
 #include "base/utf8.h"
 #include "wire/code.h"
 
-enum { MESSAGE_MAX_BYTES = 300, NOT_CONTROLLER = 41, QUOTA_EXCEEDED = 89 };
+enum { MESSAGE_MAX_BYTES = 300, REQUEST_TIMED_OUT = 7, NOT_CONTROLLER = 41, QUOTA_EXCEEDED = 89 };
 
 struct outcome *kafka_outcome_of_all(
 	const struct request *rq, enum outcome_code code, const char *text)
@@ -32,6 +32,15 @@ bool kafka_outcome_is_elsewhere(const struct wire_results *results)
 		if (results->v[i].error != NOT_CONTROLLER)
 			return false;
 	return results->n > 0 || results->error == NOT_CONTROLLER;
+}
+
+bool kafka_outcome_lost_controller(const struct wire_results *results)
+{
+	for (uint32_t i = 0; i < results->n; i++)
+		if (results->v[i].error == REQUEST_TIMED_OUT ||
+			results->v[i].error == NOT_CONTROLLER)
+			return true;
+	return results->error == REQUEST_TIMED_OUT || results->error == NOT_CONTROLLER;
 }
 
 static enum outcome_code explain(const struct wire_change *codec, int16_t version, int16_t error,

@@ -15,5 +15,7 @@ struct outcome *kafka_outcome_of_all(
 	const struct request *rq, enum outcome_code code, const char *text);
 /* Nothing was done, because this broker is not the controller. */
 bool kafka_outcome_is_elsewhere(const struct wire_results *results);
+/* On KRaft, the next controller may still commit what such a request has written. */
+bool kafka_outcome_lost_controller(const struct wire_results *results);
 
 #endif

@@ -17,6 +17,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "core/cluster/outcome.h"
+#include "core/cluster/quorum.h"
 #include "core/change/record.h"
 #include "io/clock.h"
 #include "kafka_outcome.h"
@@ -151,12 +152,19 @@ static void over(struct kafka_write *kw, struct outcome *oc)
 	kw->step = KWRITE_OVER;
 }
 
+/* A KRaft broker passes it to the controllers, and retries for a minute after we have hung up. */
+static bool is_forwarded(const struct kafka_write *kw)
+{
+	return kw->kc->is_kraft && kw->rq->what.api != REQUEST_ALTER_LOG_DIRS;
+}
+
 /* Ends the request without an answer. */
 static void give_up(struct kafka_write *kw, const char *why)
 {
 	const struct kwrite_request *rq = kw->rq;
 	bool is_sent = kw->step == KWRITE_SENT;
-	const char *text = is_sent ? arena_printf(rq->ar, "sent, no answer: %s; %s", why, rq->codec->find_out)
+	const char *text = is_sent ? arena_printf(rq->ar, "sent, no answer: %s; %s", why,
+				   is_forwarded(kw) ? "the controllers may still execute the request within a minute" : rq->codec->find_out)
 				   : arena_printf(rq->ar, "nothing was %s: %s", kw->moves > 0 ? "done" : "sent", why);
 
 	over(kw, kafka_outcome_of_all(&rq->what, is_sent ? OUTCOME_UNKNOWN : OUTCOME_REFUSED, text));
@@ -185,7 +193,7 @@ static const struct broker_address *anybody(const struct kclient *kc)
 	for (size_t i = 0; i < l->n; i++) {
 		const struct klink *ln = klink_find(kc, l->v[i].id);
 
-		if (ln && ln->state == LINK_UP)
+		if (ln && ln->state == LINK_UP && !(kc->is_kraft && ln->is_silent))
 			return &l->v[i];
 	}
 	return l->n > 0 ? &l->v[0] : NULL;
@@ -223,17 +231,17 @@ static void begin(struct kafka_write *kw, struct kwrite_request *rq)
 	const struct kclient *kc = kw->kc;
 	int32_t controller = kc->needs.has_controller ? kc->needs.controller : kc->controller;
 	const struct broker_address *ad = address_of(kc, rq->what.to == TO_BROKER ? rq->what.broker : controller);
-	bool asks_who = ad == NULL && rq->what.to == TO_CONTROLLER;
+	bool is_for_any = rq->what.to == TO_CONTROLLER && (ad == NULL || kc->is_kraft);
 
 	kw->rq = rq;
 	kw->moves = 0;
 	kw->step = KWRITE_CONNECTING;
-	if (asks_who)
+	if (is_for_any)
 		ad = anybody(kc);
 	if (ad)
-		connect_to(kw, ad, asks_who);
+		connect_to(kw, ad, is_for_any && !kc->is_kraft);
 	else
-		give_up(kw, asks_who ? "kafops knows no broker's address" : "the broker's address is unknown");
+		give_up(kw, is_for_any ? "kafops knows no broker's address" : "the broker's address is unknown");
 }
 
 /* ---- who is the controller? -------------------------------------------------------------------- */
@@ -293,6 +301,8 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 	err_init(&err);
 	if (!wire_change_decode(rq->codec, an->rd, an->version, rq->ar, &ds, &err)) {
 		give_up(kw, err.text);
+	} else if (is_forwarded(kw) && kafka_outcome_lost_controller(&ds)) {
+		give_up(kw, "the broker has lost the controller");
 	} else if (rq->what.to == TO_CONTROLLER && kafka_outcome_is_elsewhere(&ds) && kw->moves < KAFKA_WRITE_MOVES) {
 		kw->moves++;
 		kw->asks_who = true;
@@ -319,6 +329,7 @@ static bool send_request(struct kafka_write *kw, struct err *err)
 {
 	struct kclient *kc = kw->kc;
 	const struct kwrite_request *rq = kw->rq;
+	dur_ms deadline = is_forwarded(kw) ? FORWARDED_DEADLINE_MS : rq->what.timeout_ms + kclient_patience(kc);
 	int16_t version;
 
 	if (!kconn_choose(kw->conn, rq->codec->api, &version, err)) {
@@ -331,7 +342,7 @@ static bool send_request(struct kafka_write *kw, struct err *err)
 		return true;
 	}
 	rq->codec->encode(kconn_begin(kw->conn, rq->codec->api, version), &rq->what);
-	if (!kconn_send(kw->conn, kc->now, rq->what.timeout_ms + kclient_patience(kc), on_answer, kw, err))
+	if (!kconn_send(kw->conn, kc->now, deadline, on_answer, kw, err))
 		return false;
 	kw->step = KWRITE_SENT;
 	log_put(LOG_INFO, "kafka_write", "request %llu: %s v%d of %zu %ss, to %s", (unsigned long long)rq->what.id,
@@ -349,7 +360,9 @@ static void conn_turn(struct kafka_write *kw)
 	err_init(&err);
 	if (!kconn_on_ready(kw->conn, kw->kc->now, &err)) {
 		klinks_hold_if_refused(kw->kc, kw->conn, &err);
-		if (kw->step != KWRITE_OVER && kw->step != KWRITE_MOVES)
+		if (kw->step == KWRITE_SENT && is_forwarded(kw) && err.code == ERR_TIMEOUT)
+			give_up(kw, arena_printf(kw->rq->ar, "kafops has waited %d s", FORWARDED_DEADLINE_MS / 1000));
+		else if (kw->step != KWRITE_OVER && kw->step != KWRITE_MOVES)
 			give_up(kw, err.text);
 		return;
 	}

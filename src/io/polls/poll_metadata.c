@@ -53,7 +53,7 @@ const struct poll_type poll_topics = {
 	.when = POLL_BETWEEN_METADATA,
 	.pace = { .every = 5000, .bytes_per_s = BYTES_PER_S },
 	.pace_alone = { .every = 1000, .bytes_per_s = ALONE_BYTES_PER_S, .after_change = 100 },
-	.pace_kraft = { .every = 60000, .after_change = 1, .apart = 200 },
+	.pace_kraft = { .every = 60000, .hot = 1000, .after_change = 1, .apart = 200 },
 	.asked_with = ASK_METADATA,
 	.encode = encode_named,
 	.decode = decode,

@@ -39,9 +39,6 @@ void part_check_cluster(struct plan *out, const struct cluster *cl)
 			->broker = br->id;
 		break;
 	}
-	if (cluster_traits(cl)->change_refusal)
-		plan_report(out, NULL, SEVERITY_ERROR, "kraft", "%s",
-			cluster_traits(cl)->change_refusal);
 }
 
 static void check_other_run(struct plan *out, const struct run *run, const struct run *other)

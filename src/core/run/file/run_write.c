@@ -129,6 +129,7 @@ const struct run_field run_fields[] = {
 	{ "host", FIELD_TEXT, MAY(run, host) },
 	{ "started_at", FIELD_TIME, MUST(run, started_at) },
 	{ "sent_at", FIELD_TIME, MAY(run, sent_at) },
+	{ "unanswered_at", FIELD_TIME, MAY(run, unanswered_at) },
 	{ "mode", FIELD_ENUM, MUST(run, mode), .max = RUN_CANCELLING, .word = mode_word },
 	{ "only_cancels", FIELD_BOOL, MAY(run, only_cancels) },
 	{ "cancelled_elsewhere", FIELD_BOOL, MAY(run, is_cancelled_elsewhere) },
