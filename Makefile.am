@@ -192,18 +192,18 @@ libwire_a_SOURCES = \
 	include/wire/header.h src/wire/header.c \
 	include/wire/logdirs.h src/wire/logdirs.c \
 	include/wire/metadata.h src/wire/metadata.c \
-	src/wire/pass.h src/wire/pass.c \
+	include/wire/pass.h src/wire/pass.c \
 	include/wire/quorum.h src/wire/quorum.c \
 	include/wire/offsets.h src/wire/offsets.c \
 	include/wire/reassign.h src/wire/reassign.c \
 	include/wire/sasl.h src/wire/sasl.c \
 	include/wire/change.h src/wire/change.c \
-	src/wire/delete_topics.c \
-	src/wire/elect_leaders.c \
-	src/wire/alter_configs.c \
+	src/wire/changes/delete_topics.c \
+	src/wire/changes/elect_leaders.c \
+	src/wire/changes/alter_configs.c \
 	include/wire/versions.h src/wire/versions.c \
-	src/wire/alter_log_dirs.c \
-	src/wire/alter_reassignments.c
+	src/wire/changes/alter_log_dirs.c \
+	src/wire/changes/alter_reassignments.c
 
 libview_a_SOURCES = \
 	src/view/brokers/broker_list.c \

@@ -3,7 +3,7 @@
  * The codecs of the APIs that change a cluster. Only io/kafka/kafka_write may use them, which
  * tests/layers.sh checks. Thread: any (pure).
  *
- * A new codec is one file like src/wire/elect_leaders.c. It needs a row here, in apis.def,
+ * A new codec is one file like src/wire/changes/elect_leaders.c. It needs a row here, in apis.def,
  * in enum request_api and in the table of kafka_write.c, and vectors in tests/wire/messages.json.
  */
 #ifndef WIRE_CHANGE_H

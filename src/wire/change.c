@@ -3,7 +3,7 @@
 #include "wire/change.h"
 
 #include "base/str.h"
-#include "pass.h"
+#include "wire/pass.h"
 
 size_t wire_topic_end(const struct request *rq, size_t from)
 {

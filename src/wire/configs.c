@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "pass.h"
+#include "wire/pass.h"
 
 enum { RESOURCES, CONFIGS, SYNONYMS };
 

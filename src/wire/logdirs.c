@@ -4,7 +4,7 @@
 #include <assert.h>
 
 #include "wire/code.h"
-#include "pass.h"
+#include "wire/pass.h"
 
 enum { DIRS, TOPICS, REPLICAS };
 

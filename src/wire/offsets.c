@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wire/offsets.h"
 
-#include "pass.h"
+#include "wire/pass.h"
 
 enum { CONSUMER = -1, READ_UNCOMMITTED = 0, ANY_EPOCH = -1 };
 enum { TOPIC_BYTES = 2 + 4, PARTITION_BYTES = 4 + 2 + 8 + 8 + 4 }; /* at least */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "pass.h"
+#include "wire/pass.h"
 
 #include <assert.h>
 #include <string.h>

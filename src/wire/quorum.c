@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wire/quorum.h"
 
-#include "pass.h"
+#include "wire/pass.h"
 #include "wire/code.h"
 
 enum { TOPIC_BYTES = 3, PARTITION_BYTES = 4 + 2 + 4 + 4 + 8 + 3, REPLICA_BYTES = 4 + 3 * 8 + 1 };

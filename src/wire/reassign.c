@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wire/reassign.h"
 
-#include "pass.h"
+#include "wire/pass.h"
 
 enum { TOPICS, PARTITIONS, IDS };
 

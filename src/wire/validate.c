@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wire/validate.h"
 
-#include "pass.h"
+#include "wire/pass.h"
 
 void wire_validate_encode(
 	struct wire_writer *wr, const char *const *topics, size_t n, int32_t timeout_ms)

@@ -2,7 +2,7 @@
 #include "wire/versions.h"
 
 #include "wire/code.h"
-#include "pass.h"
+#include "wire/pass.h"
 #include "core/cluster/kafka_version.h"
 
 enum { RANGES };

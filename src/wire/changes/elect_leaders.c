@@ -4,7 +4,7 @@
  * never null, which would mean all partitions.
  * Source: ElectLeadersRequest.json, ElectLeadersResponse.json, KafkaController, 2.5 to 3.9.
  */
-#include "pass.h"
+#include "wire/pass.h"
 #include "wire/change.h"
 
 enum { ELECTION_PREFERRED = 0 };

@@ -3,7 +3,7 @@
  * AlterPartitionReassignments (45), version 0. An item without a target cancels the move.
  * Source: AlterPartitionReassignmentsRequest.json and its response, KafkaController, 2.5 to 3.9.
  */
-#include "pass.h"
+#include "wire/pass.h"
 #include "wire/change.h"
 
 static void put_target(struct wire_writer *wr, const struct command_item *it)

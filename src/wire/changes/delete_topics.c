@@ -4,7 +4,7 @@
  * cache, which is the beginning of a deletion. Version 6 names topics by id.
  * Source: DeleteTopicsRequest.json, DeleteTopicsResponse.json, KafkaApis, 2.5 to 3.9.
  */
-#include "pass.h"
+#include "wire/pass.h"
 #include "wire/change.h"
 
 static void encode(struct wire_writer *wr, const struct request *rq)

@@ -5,7 +5,7 @@
  * IncrementalAlterConfigsRequest.json, IncrementalAlterConfigsResponse.json, 2.5 to 3.9.
  */
 #include "base/str.h"
-#include "pass.h"
+#include "wire/pass.h"
 #include "wire/change.h"
 #include "wire/configs.h"
 

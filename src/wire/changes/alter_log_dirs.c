@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "pass.h"
+#include "wire/pass.h"
 #include "wire/change.h"
 
 static int by_dir(const void *a, const void *b)
