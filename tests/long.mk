@@ -11,7 +11,7 @@ truth: all truth-plans truth-runs truth-rates
 truth-plans: all
 	$(LONG_SUITE) truth-plans 'TRUTH_VERSIONS TRUTH_PARTS' bash $(srcdir)/tests/plans/run.sh
 
-truth-runs: all
+truth-runs: all tests/tools/slowdisk.so
 	$(LONG_SUITE) truth-runs TRUTH_VERSIONS bash $(srcdir)/tests/runs/table.sh all
 
 truth-rates: all

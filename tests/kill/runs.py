@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Kills and resumes runs until they end. ZooKeeper, the disks and the brokers' logs judge them.
+"""Kills and resumes runs until they end. Kafka's metadata, disks and logs judge them.
 
 A resumed run often waits for a request that may still be on its way. So each round after the first
 has several runs at once, which share the brokers' rates.
@@ -17,7 +17,8 @@ import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
-from cluster import HOME, Cluster, disks, entry, log_dir, plan_text
+from cluster import HOME, disks, entry, log_dir, plan_text
+from kraft import cluster_of
 from tap import claim, equal, figure, results
 
 KILLAT = os.environ["top_builddir"] + "/tests/tools/killat"
@@ -70,7 +71,7 @@ class Run:
                  "--expect-partitions", len(self.plan), "--parallel", 2,
                  "--throttle", self.random.randrange(800_000, 1_200_000),
                  "--replica-alter-log-dirs-throttle", self.random.randrange(800_000, 1_200_000)]
-        return [os.environ["KAFOPS"], "reassign", "--zookeeper", self.cluster.zookeeper,
+        return [os.environ["KAFOPS"], "reassign", *self.cluster.source(),
                 "--operate", "--execute", "--runs-dir", RUNS,
                 *(["--resume", saved["id"]] if saved else start)]
 
@@ -180,7 +181,7 @@ def keep_files(folder):
 def main(version, seed, count):
     random.seed(seed)
     started, runs, number = time.monotonic(), [], 0
-    with Cluster(version, "-" * len(BROKERS)) as cluster:
+    with cluster_of(version, "-" * len(BROKERS)) as cluster:
         for broker in BROKERS:
             cluster.configure("broker-loggers", broker, "kafka.request.logger=DEBUG")
         cluster.configure("brokers", 1, "follower.replication.throttled.rate=77000000")

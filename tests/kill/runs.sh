@@ -3,7 +3,7 @@
 #
 # make kill-runs: kills `kafops reassign` at random moments on real brokers, and resumes it.
 #
-# From outside: KILL_COUNT (200), SEED, KILL_VERSION (2.8.2 or 3.9.1), KILL_KEEP (a folder that
+# From outside: KILL_COUNT (200), SEED, KILL_VERSION (2.8.2, 3.9.1 or 4.4.0), KILL_KEEP (a folder that
 # gets the files of a round that fails).
 
 # shellcheck source=../lib/harness.sh

@@ -2,7 +2,7 @@
 //
 // Runs Kafka's tools many times in one JVM, because starting a JVM takes most of a tool's time.
 //
-//   ToolLoop ZOOKEEPER BOOTSTRAP-SERVERS
+//   ToolLoop ZOOKEEPER BOOTSTRAP-SERVERS     (ZOOKEEPER is empty for Kafka 4.4)
 //
 // Each input line is a command with tabs between its words. Its output ends with "#exit STATUS".
 //   CLASS ARGUMENT...                calls the main method of a tool
@@ -15,8 +15,11 @@
 //   reassign TOPIC PARTITION ID...   starts or changes a reassignment, which 2.5.1's tool can't do
 //   cancel                           cancels all reassignments, which 2.5.1's tool can't do
 
+import java.beans.Expression;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,28 +36,40 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.utils.Exit;
-import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
 
+// Kafka 4 has no ZooKeeper client and has moved its class Exit, so both are used by reflection.
 public class ToolLoop {
-    private static ZooKeeper zk;
+    private static final String ZK = "org.apache.zookeeper.";
+    private static Object zk;
     private static String servers;
     private static Integer exitStatus;
 
     public static void main(String[] args) throws Exception {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        zk = new ZooKeeper(args[0], 20000, event -> {});
+        if (!args[0].isEmpty())
+            zk = call(Class.forName(ZK + "ZooKeeper"), "new", args[0], 20000,
+                callback(ZK + "Watcher", (self, method, event) -> null));
         servers = args[1];
-        Exit.setExitProcedure((status, message) -> {
+        String exit = "org.apache.kafka.common.utils." + (zk == null ? "internals.Exit" : "Exit");
+        call(Class.forName(exit), "setExitProcedure", callback(exit + "$Procedure", (self, method, status) -> {
             if (exitStatus == null) // some tools catch the Error and exit again
-                exitStatus = status;
+                exitStatus = (Integer) status[0];
             throw new Error("exit");
-        });
+        }));
         for (String line; (line = in.readLine()) != null; )
             System.out.println("\n#exit " + statusOf(line.split("\t")));
         System.exit(0);
+    }
+
+    private static Object call(Object target, String method, Object... args) throws Exception {
+        return new Expression(target, method, args).getValue();
+    }
+
+    private static Object callback(String type, InvocationHandler body) throws Exception {
+        Object identity = new Object();
+        return Proxy.newProxyInstance(ToolLoop.class.getClassLoader(), new Class<?>[] {Class.forName(type)},
+            (self, method, args) -> method.getDeclaringClass() == Object.class
+                ? method.invoke(identity, args) : body.invoke(self, method, args));
     }
 
     private static int statusOf(String[] words) {
@@ -72,11 +87,11 @@ public class ToolLoop {
 
     private static void run(String command, String[] args) throws Exception {
         if (command.equals("get"))
-            System.out.write(zk.getData(args[0], false, null));
+            System.out.write((byte[]) call(zk, "getData", args[0], false, null));
         else if (command.equals("put"))
             put(args[0], args[1].getBytes(StandardCharsets.UTF_8));
         else if (command.equals("delete"))
-            zk.delete(args[0], -1);
+            call(zk, "delete", args[0], -1);
         else if (command.equals("produce"))
             produce(args[0], number(args[1]), number(args[1]) + 1, number(args[2]));
         else if (command.equals("fill"))
@@ -98,9 +113,10 @@ public class ToolLoop {
 
     private static void put(String path, byte[] data) throws Exception {
         String parent = path.substring(0, path.lastIndexOf('/'));
-        if (!parent.isEmpty() && zk.exists(parent, false) == null)
+        if (!parent.isEmpty() && call(zk, "exists", parent, false) == null)
             put(parent, null);
-        zk.create(path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        call(zk, "create", path, data, Class.forName(ZK + "ZooDefs$Ids").getField("OPEN_ACL_UNSAFE").get(null),
+            Class.forName(ZK + "CreateMode").getField("PERSISTENT").get(null));
     }
 
     private static void cancel() throws Exception {

@@ -60,6 +60,8 @@ def note_failed_dirs():
 class Cluster:
     """Has a broker for each letter of `racks` ("-": no rack), or ZooKeeper alone."""
 
+    is_kraft = False
+
     def __init__(self, version, racks, *options):
         self.version = version
         self.racks = dict(enumerate(racks, 1))
@@ -70,7 +72,7 @@ class Cluster:
         env = sandbox("up", "--kafka", version, *size,
                       *(word for setting in sets for word in ("--set", setting)), *options)
         env = dict(word.split("=", 1) for word in shlex.split(env))
-        self.zookeeper = env["KAFOPS_ZK"]
+        self.zookeeper = env.get("KAFOPS_ZK", "")
         self.servers = env.get("KAFOPS_BOOTSTRAP", "")
         self.jvm = subprocess.Popen(
             [SANDBOX, "kafka", HERE / "ToolLoop.java", self.zookeeper, self.servers], text=True,
@@ -113,8 +115,9 @@ class Cluster:
         """Retries, because the tool may ask a broker that doesn't know a new topic yet."""
         source = (("--zookeeper", self.zookeeper) if self.version < "2.5"
                   else ("--bootstrap-server", self.servers))
+        package = "org.apache.kafka.tools" if self.is_kraft else "kafka.admin"
         wait(f"{action} {setting} on {name}", lambda: self.run(
-            "kafka.admin.ConfigCommand", *source, "--alter",
+            f"{package}.ConfigCommand", *source, "--alter",
             "--entity-type", kind, "--entity-name", name, action, setting)[0] == 0)
 
     def config(self, kind, name):
@@ -150,6 +153,15 @@ class Cluster:
         self.topics_tool("--create", "--topic", topic, *args, "--replica-assignment",
                          commas(":".join(map(str, replicas)) for replicas in lists))
         self.topics.append(topic)
+
+    def delete(self, topic):
+        self.run("put", f"/admin/delete_topics/{topic}", "-")
+        wait("the deletion", lambda: not self.znode(f"/brokers/topics/{topic}"))
+
+    def source(self):
+        """The options that lead kafops to this cluster."""
+        return (("--zookeeper", self.zookeeper) if self.zookeeper
+                else ("--bootstrap-server", self.servers))
 
     def replicas(self, topic, partition=0):
         return self.znode(f"/brokers/topics/{topic}")["partitions"][str(partition)]

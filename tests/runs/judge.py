@@ -55,6 +55,12 @@ class Logs:
         for changes in self.changes.values():
             changes.sort(key=lambda change: change[0])
 
+    def add(self, changes, since):
+        for key, values in changes.items():
+            for change in values:
+                if change[0] >= since:
+                    self.changes.setdefault(key, []).append(change)
+
     def read(self, line, broker):
         def add(key, value):
             self.changes.setdefault(key, []).append((seconds(line), value))

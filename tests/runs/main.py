@@ -7,24 +7,30 @@ import sys
 import time
 
 import debugger
+import kraft_scenarios
 import rates
 import scenarios
-from cluster import Cluster
-from tap import claim, note, results
+from kraft import cluster_of
+from tap import claim, note, results, skip
 from trial import Trial, delays
 
 # Each fetch takes 0.2 s. So even an unthrottled copy takes seconds, as over a network.
 NETWORK = ("--set", "*:replica.fetch.min.bytes=9000000", "--set", "*:replica.fetch.wait.max.ms=200")
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
-SCENARIOS = {**scenarios.SCENARIOS, **rates.SCENARIOS, "hidden-rate": scenarios.hidden_rate}
-GROUPS = {"all": scenarios.SCENARIOS, "rates": rates.SCENARIOS}
+ALL = {**scenarios.SCENARIOS, **kraft_scenarios.SCENARIOS}
+SCENARIOS = {**ALL, **rates.SCENARIOS, "hidden-rate": scenarios.hidden_rate}
+GROUPS = {"all": ALL, "rates": rates.SCENARIOS}
 version, names = sys.argv[1], [name for word in sys.argv[2:] for name in GROUPS.get(word, [word])]
 # Rates are measured with Kafka's own pause after a throttled fetch.
 options = ("--set", "*:replica.fetch.backoff.ms=1000") if names[0] in rates.SCENARIOS else NETWORK
 print(f"1..{len(names)}")
-with Cluster(version, "----", *options, *debugger.OPTIONS) as cluster:
+with cluster_of(version, "----", *options, *debugger.OPTIONS) as cluster:
     for name in names:
+        if name in (kraft_scenarios.NEED_ZOOKEEPER if cluster.is_kraft
+                    else kraft_scenarios.SCENARIOS):
+            skip(name, "n/a")
+            continue
         begun, trial = time.monotonic(), Trial(cluster, name)
         with claim(name):
             SCENARIOS[name](trial)

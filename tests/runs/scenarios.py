@@ -224,8 +224,14 @@ def controller_moves(t):
 def controller_dies(t):
     t.create([t.a])
     run = copying(t, [t.b])
-    t.kill(t.controller)
-    run.finish()
+    if t.cluster.is_kraft:
+        leader = int(sandbox("controller"))
+        sandbox("kill-controller", leader)
+        run.finish()
+        sandbox("start-controller", leader)
+    else:
+        t.kill(t.controller)
+        run.finish()
 
 
 @scenario
@@ -245,8 +251,7 @@ def answer_is_lost(t):
     finally:
         sandbox("resume-broker", t.controller)
     run.ends(0, "done", "done")
-    records = map(json.loads, (t.folder / "kafops/journal").read_text().splitlines())
-    outcomes = [record["items"][0]["outcome"] for record in records
+    outcomes = [record["items"][0]["outcome"] for record in t.journal()
                 if (record["command"], record["phase"]) == ("reassign-partitions", "outcome")]
     assert set(outcomes) != {"taken"}, "the request was answered"
     equal(t.logs().count_starts((f"{t.topic}-1", None)), 1)
@@ -398,7 +403,8 @@ def stays_throttled(t, run):
 @scenario
 def configs_are_held(t):
     t.create([t.a])
-    with debugger.held(t.b, "/config/changes-event-process-thread"):
+    with debugger.held(t.b, f"kafka-{t.b}-metadata-loader-event-handler" if t.cluster.is_kraft
+                       else "/config/changes-event-process-thread"):
         run = t.start([t.b])
         run.says(f"Broker {t.b} hasn't applied the throttle yet")
         equal(t.cluster.replicas(t.topic), [t.a])
@@ -519,9 +525,13 @@ def other_removes_throttles(t):
 def topic_is_deleted(t):
     t.create([t.a], [t.a])
     run = copying(t, [t.b], [t.c], options=ONE_BY_ONE)
-    t.cluster.must("put", f"/admin/delete_topics/{t.topic}", "-")
+    if t.cluster.is_kraft:
+        t.cluster.delete(t.topic)
+    else:
+        t.cluster.must("put", f"/admin/delete_topics/{t.topic}", "-")
     run.ends(5, "failed", "failed")
-    wait("the deletion", lambda: not t.cluster.znode(f"/brokers/topics/{t.topic}"))
+    if not t.cluster.is_kraft:
+        t.cluster.delete(t.topic)
     t.expected.clear()
     t.cluster.topics.clear()
     del t.configs["topics", t.topic]
@@ -535,8 +545,7 @@ def topic_is_recreated(t):
     t.create([t.a], records=10, topic=again)
     run = copying(t, [t.b], entry(again, [t.b]), options=ONE_BY_ONE)
     run.process.send_signal(signal.SIGSTOP)
-    t.cluster.topics_tool("--delete", "--topic", again)
-    wait("the deletion", lambda: not t.cluster.znode(f"/brokers/topics/{again}"))
+    t.cluster.delete(again)
     t.cluster.topics.remove(again)
     t.create([t.a], records=20, topic=again)
     run.process.send_signal(signal.SIGCONT)

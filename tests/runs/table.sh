@@ -3,11 +3,11 @@
 #
 # table.sh all|rates: runs these scenarios on all versions at the same time, and prints the table.
 #
-# From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_LOGS (a folder that keeps the logs).
+# From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1 4.4.0), TRUTH_LOGS (a folder that keeps the logs).
 
 set -u
 here=$(dirname "$0")
-read -ra versions <<<"${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1}"
+read -ra versions <<<"${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1 4.4.0}"
 logs=${TRUTH_LOGS:-$(mktemp -d "${TMPDIR:-/tmp}/kafops-truth.XXXXXX")}
 mkdir -p "$logs"
 
@@ -24,9 +24,10 @@ done
 awk -v versions="${versions[*]}" '
     FNR == 1 { column++ }
     /^(not )?ok / {
+        is_skipped = sub(/ # SKIP .*/, "")
         if (!($NF in seen))
             names[seen[$NF] = ++rows] = $NF
-        cell[$NF, column] = $1 == "ok" ? "ok" : "FAILED"
+        cell[$NF, column] = is_skipped ? "n/a" : $1 == "ok" ? "ok" : "FAILED"
     }
     /^# [0-9]+\.[0-9]+\.[0-9]+: / { notes = notes substr($0, 3) "\n" }
     /^[0-9]+\.[0-9]+\.[0-9]+ / { notes = notes $0 "\n" }

@@ -79,20 +79,20 @@ class Run:
 
 
 class Trial:
-    """Brokers a, b and c aren't the controller when the trial begins."""
+    """Brokers a, b and c aren't the controller when the trial begins. On KRaft they aren't 1."""
 
     def __init__(self, cluster, name):
         self.cluster, self.topic = cluster, name
         self.is_alone = bool(os.environ.get("ALONE"))  # kafops doesn't get ZooKeeper's address
         self.folder = HOME.parent / name
         self.folder.mkdir()
-        self.controller = cluster.znode("/controller")["brokerid"]
+        self.controller = 1 if cluster.is_kraft else cluster.znode("/controller")["brokerid"]
         self.a, self.b, self.c = (b for b in cluster.racks if b != self.controller)
-        self.processes, self.expected = [], {}
+        self.processes, self.expected, self.env = [], {}, {}
         self.down, self.failed_dirs, self.suspects = set(), set(), set()
         for broker in cluster.racks:
             self.set_rates(broker, OWN_RATES if broker % 2 else {})
-        self.configs, self.sizes = cluster.configs(), log_sizes()
+        self.configs, self.sizes, self.began = cluster.configs(), log_sizes(), time.time()
         self.watch = self.folder / "watch"
         with self.watch.open("w") as out:
             self.spawn("moves", "--watch", stdout=out)
@@ -101,12 +101,11 @@ class Trial:
     # kafops
 
     def spawn(self, *args, **files):
-        source = (("--bootstrap-server", self.cluster.servers) if self.is_alone
-                  else ("--zookeeper", self.cluster.zookeeper))
+        source = ("--bootstrap-server", self.cluster.servers) if self.is_alone else self.cluster.source()
         self.processes.append(subprocess.Popen(
             [os.environ["KAFOPS"], *map(str, args), *source],
             text=True, stdin=subprocess.DEVNULL,
-            env={**os.environ, "XDG_STATE_HOME": str(self.folder)}, **files))
+            env={**os.environ, **self.env, "XDG_STATE_HOME": str(self.folder)}, **files))
         atexit.register(self.processes[-1].kill)  # if the test is interrupted
         return self.processes[-1]
 
@@ -183,6 +182,10 @@ class Trial:
         """Deletes the broker's ephemeral nodes, as the end of its session would 20 s later."""
         self.down.add(broker)
         sandbox("kill-broker", broker)
+        if self.cluster.is_kraft:
+            self.suspects.add(broker)  # kafops notices its end before the controller does
+            self.cluster.wait_fenced(broker)
+            return
         self.cluster.must("delete", f"/brokers/ids/{broker}")
         if self.cluster.znode("/controller")["brokerid"] == broker:
             self.elect_controller()
@@ -192,6 +195,9 @@ class Trial:
         self.down.remove(broker)
 
     def elect_controller(self):
+        if self.cluster.is_kraft:
+            sandbox("move-controller")
+            return
         self.cluster.must("delete", "/controller")
         wait("a controller", lambda: self.cluster.znode("/controller"))
 
@@ -211,7 +217,15 @@ class Trial:
     # The end
 
     def logs(self):
-        return Logs(self.sizes, self.cluster.racks)
+        logs = Logs(self.sizes, self.cluster.racks)
+        if self.cluster.is_kraft:
+            logs.add(self.cluster.log.current().changes, self.began)
+        return logs
+
+    def journal(self):
+        path = self.folder / "kafops/journal"
+        lines = path.read_text().splitlines() if path.exists() else []
+        return [json.loads(line) for line in lines if line.endswith("}")]
 
     def check(self):
         def futures():
@@ -245,7 +259,5 @@ class Trial:
         self.repair()
         self.cluster.run("cancel")
         for topic in self.cluster.topics:
-            self.cluster.run("put", f"/admin/delete_topics/{topic}", "-")
-        for topic in self.cluster.topics:
-            wait("the deletion", lambda: not self.cluster.znode(f"/brokers/topics/{topic}"))
+            self.cluster.delete(topic)
         self.cluster.topics.clear()
