@@ -24,7 +24,7 @@
 
 static const char cluster_help[] =
 	"CLUSTER is one of\n"
-	"  --bootstrap-server HOST:PORT  poll the brokers; what only ZooKeeper knows is unknown\n"
+	"  --bootstrap-server HOST:PORT  poll the brokers: for KRaft, or without access to ZooKeeper\n"
 	"  --zookeeper HOSTS[/chroot]    watch ZooKeeper, and query the brokers too\n"
 	"  --cluster NAME                use a profile\n\n";
 
@@ -44,7 +44,7 @@ static void print_help(const char *command)
 		print_command_help(command);
 		return;
 	}
-	puts("kafops: operations console for Apache Kafka clusters in ZooKeeper mode. Read-only without --operate.\n");
+	puts("kafops: operations console for Apache Kafka, in KRaft or ZooKeeper mode. Read-only without --operate.\n");
 	printf("usage: kafops CLUSTER [OPTION...]          open the console\n"
 	       "       kafops COMMAND CLUSTER [OPTION...]  run one command\n"
 	       "       kafops replay FILE [OPTION...]      play back a recording\n\n"

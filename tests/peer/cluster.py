@@ -25,6 +25,8 @@ The words in FOLDER/state take effect with the next request:
   voter-lost        controller 103 has stopped fetching
   minority          102 too, so the applied offset stands
   frozen            the applied offset stands, and forwarded requests get no answer
+  delete-hangs      a deletion gets no answer, and is executed when the word is removed
+  delete-times-out  a deletion gets error 7, and isn't executed
   paused-1          broker 1 answers nothing
   behind-2          broker 2 has applied only the first record, and knows no shrunk ISR
   retention         t0 has another override
@@ -207,6 +209,9 @@ def configs(broker, body):
 def delete(broker, body):
     names = [take_text(body) for _ in range(take(body, "i"))]
     log(broker, "delete", *names)
+    wait_while("delete-hangs")
+    if has("delete-times-out"):
+        return pack("i", 0) + array([text(name) + pack("h", 7) for name in names])
     queued.update(names)
     return pack("i", 0) + array([text(name) + pack("h", 0) for name in names])
 

@@ -26,6 +26,16 @@ static const struct staleness standstills[] = {
 		"Check the controllers. With DESCRIBE on the cluster, kafops can query them." },
 };
 
+/* On KRaft, a bootstrap server can answer all that a batch command needs. */
+static bool has_lost_brokers(const struct cluster *cl)
+{
+	bool has_tried = !cl->kraft.is_on;
+
+	for (size_t i = 0; cl->n_links_up == 0 && i < cl->n_brokers; i++)
+		has_tried |= cl->brokers[i]->link.address[0] != '\0';
+	return cl->n_links_up == 0 && has_tried;
+}
+
 static struct staleness staleness_of_brokers(const struct cluster *cl)
 {
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
@@ -42,7 +52,7 @@ static struct staleness staleness_of_brokers(const struct cluster *cl)
 		return (struct staleness){ "the brokers belong to another cluster",
 			"kafops ignores the brokers of the other cluster, so the data may be old. "
 			"Check where the addresses lead, and restart kafops." };
-	if (cl->n_links_up == 0 || cl->metadata_fact.know != KNOW_PRESENT ||
+	if (has_lost_brokers(cl) || cl->metadata_fact.know != KNOW_PRESENT ||
 		(cl->kraft.advanced.ms && source && source->link.error[0]))
 		return (struct staleness){ "no answer from the brokers",
 			"No broker answers, so the data may be old. Try again when one answers." };

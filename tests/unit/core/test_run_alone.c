@@ -392,11 +392,103 @@ CLAIM(a_recreated_topic_gets_no_throttle_entry)
 	assert_contains(run->parts[0].error, "recreated");
 }
 
+/* ---- KRaft ---- */
+
+#define ORIGINAL "leader=1 epoch=0 replicas=1 isr=1 id=1"
+
+static void use_kraft(const char *partition)
+{
+	struct link_info link = { .state = LINK_UP, .latency = -1, .is_kraft = true };
+
+	model_apply(fx->md, event_link(1, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+	poll(partition);
+	drain(0);
+}
+
+/* Polls and steps until the driver sends something, which ends in this state. */
+static void send_with_outcome(const char *partition, enum item_state state)
+{
+	struct command *cm = NULL;
+	struct run_facts fa;
+
+	driver = driver_new(run);
+	for (int i = 0; i < 10 && !cm; i++) {
+		poll(partition);
+		fa = facts();
+		cm = driver_step(driver, &fa);
+	}
+	assert_non_null(cm);
+	cm->items[0].state = state;
+	driver_sent(driver, &fa, cm, 1, NULL);
+	command_free(&cm);
+}
+
+/* The seconds until the driver sends something or ends, with a poll in each second. */
+static int seconds_until_it_acts(const char *partition)
+{
+	int64_t began = fx->at;
+
+	for (; fx->at < began + 200000; fx->at += 1000) {
+		poll(partition);
+		if (sends_after("") || run->ended_at.ms)
+			break;
+	}
+	return (int)((fx->at - began) / 1000);
+}
+
+CLAIM(a_forwarded_request_without_an_answer_is_not_repeated_for_a_minute)
+{
+	use_kraft(ORIGINAL);
+	send_with_outcome(ORIGINAL, ITEM_UNKNOWN);
+	assert_in_range(seconds_until_it_acts(ORIGINAL), 60, 70);
+	assert_int_equal(run->parts[0].state, PART_SUBMITTED);
+}
+
+CLAIM(the_next_process_waits_for_that_minute_too)
+{
+	use_kraft(ORIGINAL);
+	send_with_outcome(ORIGINAL, ITEM_UNKNOWN);
+	driver_free(&driver);
+	save_and_read();
+	run->mode = RUN_CANCELLING;
+	assert_in_range(seconds_until_it_acts(ORIGINAL), 60, 70);
+	assert_int_equal(run->parts[0].state, PART_CANCELLED);
+}
+
+CLAIM(the_next_process_does_not_wait_after_an_answer)
+{
+	use_kraft(ORIGINAL);
+	send_with_outcome(ORIGINAL, ITEM_DONE);
+	driver_free(&driver);
+	save_and_read();
+	assert_in_range(seconds_until_it_acts("leader=2 epoch=1 replicas=2 isr=2 id=1"), 0, 10);
+	assert_int_equal(run->parts[0].state, PART_DONE);
+}
+
+CLAIM(kraft_sorts_the_replicas_that_a_cancel_puts_back)
+{
+	const char *original = "leader=1 epoch=0 replicas=3,1 isr=3,1 id=1";
+
+	poll(original);
+	use_kraft(original);
+	fixture_said(fx, "topic-config t");
+	run->parts[0].target.replicas = (const int32_t[]){ 2 };
+	run->parts[0].target.n_replicas = 1;
+	run->parts[0].target.dirs = NULL;
+	send_with_outcome(original, ITEM_DONE);
+	assert_true(sends("leader=1 epoch=1 replicas=1,3 isr=3,1 id=1"));
+	assert_true(run->is_cancelled_elsewhere);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		TEST(a_forwarded_request_without_an_answer_is_not_repeated_for_a_minute),
+		TEST(the_next_process_waits_for_that_minute_too),
+		TEST(the_next_process_does_not_wait_after_an_answer),
+		TEST(kraft_sorts_the_replicas_that_a_cancel_puts_back),
 		TEST(a_drain_names_the_replicas_of_unlisted_topics),
 		TEST(a_broker_with_only_unlisted_topics_has_not_met_the_goal),
 		TEST(a_broker_with_unknown_log_dirs_is_not_called_empty),
