@@ -48,7 +48,7 @@ libcore_a_SOURCES = \
 	src/core/change/delete_topics.c \
 	src/core/change/mark_topics.c \
 	src/core/change/move_controller.c \
-	src/core/change/elect_leaders.c \
+	src/core/change/elect_leaders.c src/core/change/unregister_broker.c \
 	src/core/change/clear_throttles.c \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
@@ -186,6 +186,7 @@ libcore_a_SOURCES = \
 libwire_a_SOURCES = \
 	include/wire/api.h include/wire/apis.def src/wire/api.c \
 	include/wire/buf.h src/wire/buf.c \
+	include/wire/cluster.h src/wire/cluster.c \
 	include/wire/code.h src/wire/codes.def src/wire/code.c \
 	include/wire/configs.h src/wire/configs.c \
 	include/wire/validate.h src/wire/validate.c \
@@ -199,7 +200,7 @@ libwire_a_SOURCES = \
 	include/wire/sasl.h src/wire/sasl.c \
 	include/wire/change.h src/wire/change.c \
 	src/wire/changes/delete_topics.c \
-	src/wire/changes/elect_leaders.c \
+	src/wire/changes/elect_leaders.c src/wire/changes/unregister_broker.c \
 	src/wire/changes/alter_configs.c \
 	include/wire/versions.h src/wire/versions.c \
 	src/wire/changes/alter_log_dirs.c \

@@ -156,6 +156,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_ELECT_PARTITION:
 	case ACTION_ELECT_ALL: console_elect(co, a); break;
 	case ACTION_CLEAR_LEFTOVER: console_change_cluster(co, &command_clear_throttles); break;
+	case ACTION_UNREGISTER: console_unregister(co); break;
 	case ACTION_ACTS: console_acts(co); break;
 	case ACTION_MOVE_CONTROLLER: console_move_controller(co); break;
 	case ACTION_GO_ON: console_change_go_on(co); break;

@@ -56,6 +56,9 @@ extern const struct wire_change wire_elect_leaders;
 extern const struct wire_change wire_alter_configs;
 extern const struct wire_change wire_alter_reassignments;
 extern const struct wire_change wire_alter_log_dirs;
+extern const struct wire_change wire_unregister_broker;
+
+enum { WIRE_NOT_REGISTERED = 102 }; /* an error of UnregisterBroker */
 
 /* All pointers of `out` lead into the arena. */
 bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,

@@ -20,8 +20,8 @@ struct wire_quorum {
 	int16_t error; /* of the request, or else of the metadata log */
 	int32_t leader, epoch;
 	int64_t high_watermark;
-	struct wire_voter *voters;
-	uint32_t n_voters;
+	struct wire_voter *voters, *observers;
+	uint32_t n_voters, n_observers;
 };
 
 void wire_quorum_encode(struct wire_writer *wr);

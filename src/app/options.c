@@ -522,6 +522,16 @@ static bool take_option(struct options *opt, int argc, char **argv, int *i, stru
 	return options_set(opt, id, value, rows[id].name, BY_OPTION, err);
 }
 
+static bool take_broker(struct options *opt, const char *word, struct err *err)
+{
+	int64_t id;
+
+	if (!str_to_i64(word, 0, INT32_MAX, &id))
+		return err_set(err, ERR_USAGE, "'%s' is not a broker id. Write one id, such as: kafops unregister 4", word);
+	opt->broker = (int32_t)id;
+	return true;
+}
+
 static bool take_word(struct options *opt, const char *word, bool only_words, struct err *err)
 {
 	const char *why = only_words && word[0] == '-' ? " (after -- there are no options)" : "";
@@ -534,6 +544,8 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 		opt->command = word;
 	else if (strcmp(opt->command, "replay") == 0 && opt->replay_file == NULL)
 		opt->replay_file = word;
+	else if (strcmp(opt->command, "unregister") == 0 && opt->broker < 0)
+		return take_broker(opt, word, err);
 	else
 		return err_set(err, ERR_USAGE, "'%s' is an unexpected argument%s; see kafops %s --help", word, why, opt->command);
 	return true;
@@ -575,6 +587,8 @@ static bool check(const struct options *opt, struct err *err)
 				opt->command != NULL ? "kafops " : "the console", opt->command != NULL ? command : "");
 	if (opt->command != NULL && strcmp(opt->command, "replay") == 0 && (opt->replay_file == NULL || opt->replay_file[0] == '\0'))
 		return err_set(err, ERR_USAGE, "replay needs a file: kafops replay FILE");
+	if (str_same(command, "unregister") && opt->broker < 0)
+		return err_set(err, ERR_USAGE, "which broker? Write its id: kafops unregister BROKER");
 	if (opt->output == OUTPUT_PLAN && !word_in("plan reassign", command))
 		return err_set(err, ERR_USAGE, "--output plan works only with kafops plan and kafops reassign");
 	if (opt->plan.throttle != 0 && opt->plan.within != 0)
@@ -589,6 +603,7 @@ static void defaults(struct options *opt)
 	opt->delay = 1000;
 	opt->timeout = 30000;
 	opt->speed = 1;
+	opt->broker = -1;
 	opt->at = opt->start = opt->shift = opt->expect_partitions = -1;
 	policy_init(&opt->policy);
 }

@@ -27,6 +27,16 @@ static struct wire_voter read_replica(struct wire_reader *rd)
 	return voter;
 }
 
+static uint32_t read_replicas(struct wire_pass *ps, struct wire_voter **list, const char *what)
+{
+	uint32_t n = wire_get_count(ps->rd, REPLICA_BYTES, REPLICA_BYTES, what);
+
+	*list = wire_pass_here(ps, 0);
+	for (uint32_t i = 0; i < n && wire_reader_ok(ps->rd); i++)
+		*(struct wire_voter *)wire_pass_next(ps, 0) = read_replica(ps->rd);
+	return n;
+}
+
 static void read_log(struct wire_pass *ps, struct wire_quorum *quorum)
 {
 	struct wire_reader *rd = ps->rd;
@@ -36,13 +46,8 @@ static void read_log(struct wire_pass *ps, struct wire_quorum *quorum)
 	quorum->leader = wire_get_i32(rd, "leader");
 	quorum->epoch = wire_get_i32(rd, "leader epoch");
 	quorum->high_watermark = wire_get_i64(rd, "high watermark");
-	quorum->voters = wire_pass_here(ps, 0);
-	quorum->n_voters = wire_get_count(rd, REPLICA_BYTES, REPLICA_BYTES, "voters");
-	for (uint32_t i = 0; i < quorum->n_voters && wire_reader_ok(rd); i++)
-		*(struct wire_voter *)wire_pass_next(ps, 0) = read_replica(rd);
-	for (uint32_t n = wire_get_count(rd, REPLICA_BYTES, REPLICA_BYTES, "observers");
-		n > 0 && wire_reader_ok(rd); n--)
-		read_replica(rd);
+	quorum->n_voters = read_replicas(ps, &quorum->voters, "voters");
+	quorum->n_observers = read_replicas(ps, &quorum->observers, "observers");
 	wire_skip_tags(rd);
 }
 

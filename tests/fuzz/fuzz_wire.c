@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "core/cluster/types/ids.h"
 #include "fuzz_answer.h"
+#include "wire/cluster.h"
 #include "wire/configs.h"
 #include "wire/header.h"
 #include "wire/logdirs.h"
@@ -87,6 +88,12 @@ static void check_offsets(const struct wire_offsets *offsets)
 {
 	for (uint32_t i = 0; i < offsets->n; i++)
 		check_partition(offsets->v[i].partition);
+}
+
+static void check_cluster(const struct wire_cluster *cluster)
+{
+	for (uint32_t i = 0; i < cluster->md.n_brokers; i++)
+		assert(strlen(cluster->md.brokers[i].host) <= WIRE_STRING_MAX);
 }
 
 static void check_quorum(const struct wire_quorum *quorum)
@@ -197,6 +204,7 @@ static void check_versions(const struct wire_versions *vs)
 #define decode_reassigned(...) wire_change_decode(&wire_alter_reassignments, __VA_ARGS__)
 #define decode_dirs_set(...) wire_change_decode(&wire_alter_log_dirs, __VA_ARGS__)
 #define decode_altered(...) wire_change_decode(&wire_alter_configs, __VA_ARGS__)
+#define decode_unregistered(...) wire_change_decode(&wire_unregister_broker, __VA_ARGS__)
 #define decode_deletes(...) wire_change_decode(&wire_delete_topics, __VA_ARGS__)
 
 #define FUZZ(type, decode, check) \
@@ -249,6 +257,12 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		break;
 	case WIRE_DESCRIBE_QUORUM:
 		FUZZ(wire_quorum, wire_quorum_decode, check_quorum);
+		break;
+	case WIRE_DESCRIBE_CLUSTER:
+		FUZZ(wire_cluster, wire_cluster_decode, check_cluster);
+		break;
+	case WIRE_UNREGISTER_BROKER:
+		FUZZ(wire_results, decode_unregistered, check_results);
 		break;
 	case WIRE_LIST_OFFSETS:
 		FUZZ(wire_offsets, wire_offsets_decode, check_offsets);

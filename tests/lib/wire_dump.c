@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "base/str.h"
+#include "wire/cluster.h"
 #include "wire/configs.h"
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
@@ -142,6 +143,32 @@ static void dump_logdirs(struct strbuf *sb, const struct wire_logdirs *ld)
 			dump_logdir_topic(sb, (unsigned)i, (unsigned)k, &ld->dirs[i].topics[k]);
 		put_number(sb, path, "totalBytes", ld->dirs[i].total_bytes);
 		put_number(sb, path, "usableBytes", ld->dirs[i].usable_bytes);
+	}
+}
+
+static void dump_head(struct strbuf *sb, int32_t throttle_ms, int16_t error, const char *message)
+{
+	put_number(sb, "", "throttleTimeMs", throttle_ms);
+	put_number(sb, "", "errorCode", error);
+	put_text(sb, "", "errorMessage", message);
+}
+
+static void dump_cluster(struct strbuf *sb, const struct wire_cluster *cluster)
+{
+	const struct metadata *md = &cluster->md;
+	char path[64];
+
+	dump_head(sb, md->throttle_ms, cluster->error, cluster->message);
+	put_text(sb, "", "clusterId", md->cluster_id);
+	put_number(sb, "", "controllerId", md->controller);
+	put_number(sb, "", "brokers.size", md->n_brokers);
+	for (uint32_t i = 0; i < md->n_brokers; i++) {
+		str_printf(path, sizeof(path), "brokers[%u].", (unsigned)i);
+		put_number(sb, path, "brokerId", md->brokers[i].id);
+		put_text(sb, path, "host", md->brokers[i].host);
+		put_number(sb, path, "port", md->brokers[i].port);
+		put_text(sb, path, "rack", md->brokers[i].rack);
+		strbuf_printf(sb, "%sisFenced %s\n", path, md->brokers[i].is_fenced ? "true" : "false");
 	}
 }
 
@@ -371,6 +398,7 @@ static void dump_altered(struct strbuf *sb, const struct wire_results *rs)
 #define decode_reassigned(...) wire_change_decode(&wire_alter_reassignments, __VA_ARGS__)
 #define decode_dirs_set(...) wire_change_decode(&wire_alter_log_dirs, __VA_ARGS__)
 #define decode_altered(...) wire_change_decode(&wire_alter_configs, __VA_ARGS__)
+#define decode_unregistered(...) wire_change_decode(&wire_unregister_broker, __VA_ARGS__)
 #define decode_deletes(...) wire_change_decode(&wire_delete_topics, __VA_ARGS__)
 
 #define DECODE(type, decode, dump) \
@@ -421,6 +449,12 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		break;
 	case WIRE_DESCRIBE_QUORUM:
 		DECODE(wire_quorum, wire_quorum_decode, dump_quorum(sb, &out));
+		break;
+	case WIRE_DESCRIBE_CLUSTER:
+		DECODE(wire_cluster, wire_cluster_decode, dump_cluster(sb, &out));
+		break;
+	case WIRE_UNREGISTER_BROKER:
+		DECODE(wire_results, decode_unregistered, dump_head(sb, out.throttle_ms, out.error, out.message));
 		break;
 	case WIRE_LIST_OFFSETS:
 		DECODE(wire_offsets, wire_offsets_decode, dump_offsets(sb, &out));

@@ -4,14 +4,15 @@
 
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
 FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings,
-configs, quorum, delete or validate. The topics are t0, t1, ..., each with one partition on both brokers.
+configs, quorum, cluster, unregister, delete or validate.
+The topics are t0, t1, ..., each with one partition on both brokers.
 A deleted topic leaves Metadata, but stays queued and on disk until the state has "deleted".
 
 The words in FOLDER/state take effect with the next request:
   healthy           no effect
   forbid-REQUEST    the login lacks the right
   forbid-TOPIC      the login may not read the config of this topic
-  lack-API          the broker doesn't offer it: dirs, reassignments or configs
+  lack-API          the broker doesn't offer it: dirs, reassignments, configs or cluster
   zookeeper-down    configs get no answer until the word is removed
   no-controller     Metadata names no controller
   controller-2      broker 2 is the controller
@@ -29,6 +30,12 @@ The words in FOLDER/state take effect with the next request:
   delete-times-out  a deletion gets error 7, and isn't executed
   paused-1          broker 1 answers nothing
   behind-2          broker 2 has applied only the first record, and knows no shrunk ISR
+  fenced            broker 4 is registered and fenced, without replicas
+  fenced-answers    ... and still answers at its address
+  fenced-fetches    ... and still fetches the metadata log
+  fenced-replica    ... and has a replica of t0
+  fenced-target     ... and is the target of a move of a topic that Metadata omits
+  unregister-lost   the answer to UnregisterBroker is lost
   retention         t0 has another override
   other-cluster     Metadata has another cluster id
 """
@@ -50,6 +57,7 @@ applied = 100
 folder = sys.argv[1]
 topics = [f"t{i}" for i in range(int(sys.argv[2]))]
 queued = set()
+fenced_listener = socket.create_server(("127.0.0.1", 0))
 listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2)}
 
 
@@ -120,6 +128,7 @@ def api_versions(broker, body):
     tags = b"\0"
     if has("kraft"):
         offered += [pack("hhhb", 18, 0, 3, 0), pack("hhhb", 55, 0, 1, 0)]
+        offered += [pack("hhhb", 60, 0, 1 if has("lack-cluster") else 2, 0), pack("hhhb", 64, 0, 0, 0)]
         tags = pack("bbbq", 1, 1, 8, 1 if broker == 2 and has("behind-2") else applied)
     return pack("hb", 0, len(offered) + 1) + b"".join(offered) + pack("i", 0) + tags
 
@@ -133,8 +142,39 @@ def quorum(broker, body):
     end = applied + 1
     voters = [pack("iqqqb", number, end - 40 * (number in lost), 90000 - 20000 * (number in lost), 0, 0)
               for number in (103, 101, 102)]
+    observer = pack("iqqqb", 4, end, 90000 if has("fenced-fetches") else 70000, 0, 0)
     return (pack("bhbb", 0, 0, 2, 19) + b"__cluster_metadata" + pack("bihiiqb", 2, 0, 0, 101, 7, end, 4)
-            + b"".join(voters) + pack("bbbb", 1, 0, 0, 0))
+            + b"".join(voters) + b"\2" + observer + pack("bbb", 0, 0, 0))
+
+
+def compact(value):
+    return pack("b", len(value) + 1) + value.encode()
+
+
+def is_fenced():
+    return has("fenced") and not os.path.exists(f"{folder}/unregistered")
+
+
+def cluster(broker, body):
+    log(broker, "cluster")
+    registered = {**listeners, 4: fenced_listener} if is_fenced() else listeners
+    brokers = [pack("i", number) + compact("127.0.0.1") + pack("i", listener.getsockname()[1])
+               + (compact("old") if number == 4 else b"\0") + pack("?b", number == 4, 0)
+               for number, listener in registered.items()]
+    return (pack("bihbb", 0, 0, 0, 0, 1) + compact("scripted") + pack("ib", 1, len(brokers) + 1)
+            + b"".join(brokers) + pack("ib", 0, 0))
+
+
+def unregister(broker, body):
+    """Creates FOLDER/unregistered, which hides broker 4."""
+    number = take(io.BytesIO(body.read()[1:]), "i")
+    log(broker, "unregister", number)
+    error = 31 if has("forbid-unregister") else 0 if number == 4 and is_fenced() else 102
+    if error == 0:
+        open(f"{folder}/unregistered", "w").close()
+    if has("unregister-lost"):
+        raise OSError
+    return pack("bihbb", 0, 0, error, 0, 0)
 
 
 def metadata(broker, body):
@@ -147,7 +187,8 @@ def metadata(broker, body):
     def topic(name):
         is_behind = broker == 2 and has("behind-2")
         isr = ids(1) if name == "t1" and has("shrunk") and not is_behind else ids(1, 2)
-        return pack("h", 0) + text(name) + b"\0" + array([pack("hiii", 0, 0, 1, 0) + ids(1, 2) + isr + ids()])
+        replicas = ids(1, 2, 4) if name == "t0" and has("fenced-replica") else ids(1, 2)
+        return pack("h", 0) + text(name) + b"\0" + array([pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()])
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
                for number, listener in listeners.items()]
@@ -169,6 +210,9 @@ def reassignments(broker, body):
         wait_while("frozen")
     is_controller = has("kraft") or (broker == controller() and not has("deposed"))
     error = 31 if has("forbid-reassignments") else 0 if is_controller else 41
+    if has("fenced-target"):
+        move = pack("ibiibibb", 0, 3, 4, 1, 2, 4, 1, 0)
+        return pack("bihbb", 0, 0, 0, 0, 2) + compact("hidden") + b"\2" + move + b"\0\0"
     return pack("bihbbb", 0, 0, error, 0, 1, 0)
 
 
@@ -229,14 +273,14 @@ def validate(broker, body):
 
 def serve(broker, connection):
     handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum,
-                20: delete, 37: validate}
+                20: delete, 37: validate, 60: cluster, 64: unregister}
     try:
         with connection, connection.makefile("rb") as stream:
             while True:
                 body = io.BytesIO(stream.read(take(stream, "i")))
                 key, _, correlation, _ = take(body, "h"), take(body, "h"), take(body, "i"), take_text(body)
                 wait_while(f"paused-{broker}")
-                if has("dead"):
+                if has("dead") or (broker == 4 and not has("fenced-answers")):
                     return
                 answer = pack("i", correlation) + handlers[key](broker, body)
                 connection.sendall(pack("i", len(answer)) + answer)
@@ -245,12 +289,14 @@ def serve(broker, connection):
 
 
 def listen(broker):
+    listener = listeners.get(broker, fenced_listener)
     while True:
-        threading.Thread(target=serve, args=(broker, listeners[broker].accept()[0]), daemon=True).start()
+        threading.Thread(target=serve, args=(broker, listener.accept()[0]), daemon=True).start()
 
 
 threading.Thread(target=write_records, daemon=True).start()
 threading.Thread(target=listen, args=(2,), daemon=True).start()
+threading.Thread(target=listen, args=(4,), daemon=True).start()
 with open(f"{folder}/address.new", "w") as out:
     out.write(f"127.0.0.1:{listeners[1].getsockname()[1]}\n")
 os.rename(f"{folder}/address.new", f"{folder}/address")

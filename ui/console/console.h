@@ -158,6 +158,7 @@ void console_delete(struct console *co);        /* the marked topics, else the o
 void console_elect(struct console *co, enum action a);
 void console_change_cluster(struct console *co, const struct command_ops *ops); /* a command that selects its items itself */
 void console_move_controller(struct console *co);
+void console_unregister(struct console *co); /* the broker under the cursor */
 void console_acts(struct console *co);          /* what would help a deletion */
 bool console_acts_enter(struct console *co);    /* false: that is not on view */
 void console_change_go_on(struct console *co);

@@ -195,6 +195,16 @@ static bool offers_election(const struct console *co, enum action a)
 	return tp != NULL && topic_count(&tp->counts, PT_NOT_PREFERRED) > 0;
 }
 
+/* NULL: the list is empty. */
+static const struct broker *cursor_broker(const struct console *co)
+{
+	int64_t id;
+
+	return cursor_key(co) != NULL && str_to_i64(cursor_key(co), 0, INT32_MAX, &id)
+		? cluster_broker_find(session_cluster(co->ss), (int32_t)id)
+		: NULL;
+}
+
 bool console_key_works(const struct console *co, enum action a)
 {
 	const struct screen *sc = screens_top(&co->st);
@@ -210,6 +220,9 @@ bool console_key_works(const struct console *co, enum action a)
 		return sc->type == &problem_page && problem_page_has_command(sc->view);
 	if (a == ACTION_ELECT || a == ACTION_ELECT_PARTITION || a == ACTION_ELECT_ALL)
 		return offers_election(co, a);
+	if (a == ACTION_UNREGISTER)
+		return session_cluster(co->ss)->kraft.is_on && cursor_broker(co) != NULL &&
+			!cursor_broker(co)->up;
 	if (a == ACTION_TOGGLE_ITEM)
 		return change_can_deselect(cg);
 	if (a == ACTION_GO_ON)
@@ -332,6 +345,14 @@ void console_move_controller(struct console *co)
 		console_change_begin(co, draft(co, &command_move_controller, NULL));
 	else
 		console_say(co, false, "moving the controller doesn't solve this problem");
+}
+
+void console_unregister(struct console *co)
+{
+	const struct broker *br = cursor_broker(co);
+
+	if (!console_is_frozen(co) && br != NULL)
+		console_change_begin(co, command_unregister(session_cluster(co->ss), br->id));
 }
 
 void console_acts(struct console *co)

@@ -107,6 +107,8 @@ struct command_item *command_add(struct command *cm, const char *topic, int32_t 
 /* The same for a whole topic. NULL: the cluster has no topic with this name. */
 struct command_item *command_add_topic(
 	struct command *cm, const struct cluster *cl, const char *name, bool by_hand);
+/* A command_unregister_broker for this id, which the cluster may not have. */
+struct command *command_unregister(const struct cluster *cl, int32_t broker);
 /* The item about the same thing as `like`, or NULL. */
 const struct command_item *command_item_find(
 	const struct command *cm, const struct command_item *like);

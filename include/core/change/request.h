@@ -15,6 +15,7 @@ enum request_api {
 	REQUEST_ALTER_CONFIGS,
 	REQUEST_ALTER_REASSIGNMENTS,
 	REQUEST_ALTER_LOG_DIRS,
+	REQUEST_UNREGISTER_BROKER,
 };
 
 enum request_target { TO_CONTROLLER, TO_BROKER, TO_ZOOKEEPER };
@@ -45,6 +46,12 @@ struct earlier_request {
 	wall_ms refused_at;
 };
 
+/* A broker to unregister. The request isn't sent if a broker answers at this address. */
+struct retired_broker {
+	int32_t id, port;
+	const char *host; /* NULL: unknown, or another broker has the address now */
+};
+
 enum { PARTITION_NONE = -1 };
 
 /* One thing that a command changes, as it was when selected. The command owns the strings. */
@@ -58,6 +65,7 @@ struct command_item {
 	const char *before, *after; /* the values, for the journal; NULL: none */
 	const char *detail;         /* the same for the screen; NULL for a whole topic */
 	struct ids target;          /* the replicas of a reassignment; none: cancel it */
+	const struct retired_broker *retired; /* only for REQUEST_UNREGISTER_BROKER */
 
 	/* Only for a whole topic. */
 	uint32_t n_partitions, n_replicas;

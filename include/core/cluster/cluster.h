@@ -150,6 +150,7 @@ struct broker {
 	bool up;                  /* registered (readable or not) */
 	struct broker_info info;    /* of the last registration read, kept while it is down */
 	bool has_info;
+	enum registration registration; /* see kraft.fenced_fact */
 	struct identity identity; /* of its last registration; the czxid is the broker epoch */
 	wall_ms since;            /* up: ctime of the registration; down: when that was seen; {0} unknown */
 	bool since_exact;         /* false: at least since then */
@@ -383,6 +384,10 @@ bool cluster_controller_is_denied(const struct cluster *cl);
 
 /* Registered, and its connection fails or a request has had no answer for too long, while other brokers answer. */
 bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br);
+
+bool brokers_share_address(const struct broker *a, const struct broker *b);
+/* On KRaft, a broker that is down stays registered. Unknown before Kafka 4.0. */
+enum know cluster_broker_registered(const struct cluster *cl, int32_t id);
 
 /* Replicas on the disks of `br` that are assigned to `other` and not to it. */
 uint32_t cluster_replicas_held_for(const struct cluster *cl, const struct broker *br, int32_t other);

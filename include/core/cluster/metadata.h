@@ -18,6 +18,7 @@ enum { MD_UUID_BYTES = 16 };
 struct md_broker {
 	int32_t id, port;
 	const char *host, *rack; /* rack NULL when it has none */
+	bool is_fenced;          /* only DescribeCluster lists such brokers */
 };
 
 struct md_partition {

@@ -39,6 +39,8 @@ struct outcome {
 	struct outcome_item *items;
 	size_t n;
 	int32_t broker;     /* who answered; BROKER_NONE: ZooKeeper, or nobody */
+	bool has_unregistered; /* by the answer, the broker `unregistered` is no longer registered */
+	int32_t unregistered;
 };
 
 /* The part of an item's text that says why, for after words like "refused or not sent". Points into `text`. */

@@ -32,6 +32,7 @@ struct quorum {
 	bool has_uncommitted;
 	struct voter *voters; /* sorted by id */
 	size_t n_voters;
+	struct ids observers; /* brokers that have fetched within VOTER_LOST_MS, so they run */
 };
 
 /* Why the brokers' answers may be old. */
@@ -41,6 +42,9 @@ enum standstill {
 	STANDSTILL_BROKER, /* the controllers work, but the broker doesn't apply their changes */
 	STANDSTILL_UNEXPLAINED
 };
+
+/* How the last answer to DescribeCluster lists a broker. */
+enum registration { REGISTRATION_NONE, REGISTRATION_FENCED, REGISTRATION_ACTIVE };
 
 /* All zero unless the cluster runs in KRaft mode. */
 struct kraft_facts {
@@ -56,6 +60,8 @@ struct kraft_facts {
 	mono_ms advanced;        /* when `newest` was first seen; {0}: no offset is known */
 	bool has_advanced; /* `newest` has risen at least once */
 	enum standstill standstill;
+	struct fact fenced_fact; /* of broker.registration; absent before Kafka 4.0 */
+	char *fenced_why;
 };
 
 void quorum_fini(struct quorum *quorum);

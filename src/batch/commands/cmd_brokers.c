@@ -61,4 +61,5 @@ const struct batch_command cmd_brokers = { .list = BATCH_BROKERS,
 	.fields = fields,
 	.table_fields = table_fields,
 	.asks = ASK_DISKS | ASK_SETTINGS,
+	.asks_alone = ASK_FENCED,
 	.run = run };

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The batch commands that only run a change: kafops elect, kafops throttles --clear-leftover. */
+/* The batch commands that only run a change: elect, throttles --clear-leftover, unregister. */
 #include "change.h"
 #include "core/throttles/throttle.h"
 
-enum { ELECTION_NOT_NEEDED = 84 };
+enum { ELECTION_NOT_NEEDED = 84, UNREGISTER_WAIT_MS = 10000 };
 
 static json_t *broker_of(const char *text)
 {
@@ -87,4 +87,67 @@ const struct batch_command cmd_clear_leftover = {
 	.parts = WORLD_DELETIONS | WORLD_RUNS,
 	.reads_config = batch_any_topic,
 	.act = clear_leftover,
+};
+
+static bool fill_broker(const struct batch_change *bc, const struct command_item *it, json_t *out)
+{
+	enum know registered = cluster_broker_registered(bc->job->cl, it->retired->id);
+	const struct findings *fs = &bc->op->change->findings;
+
+	if (it->state == ITEM_PENDING && fs->n_errors > 0) {
+		json_put(out, "action", json_text("refused"));
+		json_put(out, "error", json_text(fs->v[0].kind));
+	}
+	json_put(out, "broker", json_integer(it->retired->id));
+	json_put(out, "registered",
+		batch_bool(registered != KNOW_UNKNOWN, registered == KNOW_PRESENT));
+	return true;
+}
+
+/* The controller answers before the brokers have applied the change. */
+static void confirm_unregistered(struct batch_change *bc)
+{
+	struct batch_job *job = bc->job;
+	int32_t id = job->opt->broker;
+	mono_ms begun = session_mono(bc->op->ss);
+
+	while (cluster_broker_registered(job->cl, id) == KNOW_PRESENT && job->loop.signal == 0 &&
+		mono_since(session_mono(bc->op->ss), begun) < UNREGISTER_WAIT_MS)
+		batch_change_turn(bc, UNREGISTER_WAIT_MS);
+	if (cluster_broker_registered(job->cl, id) == KNOW_ABSENT) {
+		batch_note(job, arena_printf(job->ar, "Kafka no longer lists broker %d.", id));
+	} else if (cluster_broker_registered(job->cl, id) == KNOW_UNKNOWN) {
+		batch_note(job,
+			"The controller accepted the request. kafops can't confirm it, because it "
+			"can't list the fenced brokers.");
+	} else {
+		batch_warn(job,
+			"The controller accepted the request, but the brokers still list broker "
+			"%d. Check it with kafops brokers.",
+			id);
+		bc->has_failed = true;
+	}
+}
+
+static int unregister(struct batch_job *job)
+{
+	static const struct batch_change_form form = { "would-unregister", "unregistered", NULL,
+		fill_broker };
+	struct batch_change bc = { job, &job->world.op,
+		.cm = command_unregister(job->cl, job->opt->broker) };
+
+	batch_change_run(&bc);
+	if (bc.cm->items[0].state == ITEM_DONE)
+		confirm_unregistered(&bc);
+	return batch_change_end(&bc, &form);
+}
+
+const struct batch_command cmd_unregister = {
+	.list = BATCH_TOPICS,
+	.fields = (const char *const[]){ "broker", "action", "registered", "error", "journal_id",
+		NULL },
+	.table_fields = (const char *const[]){ "broker", "action", "registered", "error", NULL },
+	.asks_alone = ASK_FENCED | ASK_DISKS, /* log dirs show the topics that are not listed */
+	.parts = WORLD_DELETIONS | WORLD_GATE,
+	.act = unregister,
 };

@@ -172,4 +172,4 @@ static void run(struct batch_job *job)
 		put_link(job, job->links->brokers[i]);
 }
 
-const struct batch_command cmd_info = { .list = BATCH_NO_LIST, .fields = fields, .table_fields = fields, .asks = ASK_SETTINGS, .run = run };
+const struct batch_command cmd_info = { .list = BATCH_NO_LIST, .fields = fields, .table_fields = fields, .asks = ASK_SETTINGS, .asks_alone = ASK_FENCED, .run = run };

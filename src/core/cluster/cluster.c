@@ -175,7 +175,7 @@ bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br)
 	return has_failed && cl->n_links_up > 0 && !cl->foreign_id && cluster_broker_alive(cl, br->id) == KNOW_PRESENT;
 }
 
-static bool has_same_address(const struct broker *a, const struct broker *b)
+bool brokers_share_address(const struct broker *a, const struct broker *b)
 {
 	if (!a->has_info || !b->has_info)
 		return false;
@@ -216,7 +216,7 @@ const struct broker *cluster_broker_returned_as(const struct cluster *cl, const 
 
 		if (!br->up)
 			continue;
-		if (has_same_address(br, down))
+		if (brokers_share_address(br, down))
 			return br;
 		/* Moves leave a few replicas behind: not most of what both have. */
 		n = cluster_replicas_held_for(cl, br, down->id);

@@ -2,11 +2,13 @@
 #include "core/cluster/quorum.h"
 
 #include "base/mem.h"
+#include "core/cluster/cluster.h"
 
 void quorum_fini(struct quorum *quorum)
 {
 	mem_free(&quorum->voters);
 	quorum->n_voters = 0;
+	ids_fini(&quorum->observers);
 }
 
 static bool has_fetched(const struct voter *voter, dur_ms within)
@@ -26,4 +28,13 @@ bool quorum_has_majority(const struct quorum *quorum, dur_ms within)
 	for (size_t i = 0; i < quorum->n_voters; i++)
 		n += has_fetched(&quorum->voters[i], within);
 	return n * 2 > quorum->n_voters;
+}
+
+enum know cluster_broker_registered(const struct cluster *cl, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+
+	if (cl->kraft.fenced_fact.know != KNOW_PRESENT)
+		return KNOW_UNKNOWN;
+	return br && br->registration != REGISTRATION_NONE ? KNOW_PRESENT : KNOW_ABSENT;
 }

@@ -531,6 +531,7 @@ static void model_fini(struct model *md)
 	mem_free(&cl->zk.root_why);
 	mem_free(&cl->controller_why);
 	mem_free(&cl->kraft.quorum_why);
+	mem_free(&cl->kraft.fenced_why);
 	quorum_fini(&cl->kraft.quorum);
 	mem_free(&cl->metadata_why);
 	mem_free(&cl->zk.controller_epoch_why);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Applies the quorum and the applied offset of a KRaft cluster. Without a majority of controllers,
- * brokers repeat their last view without any error, so only these two facts show that it is old.
+ * Applies the quorum, the applied offset and the fenced brokers of a KRaft cluster. Without a
+ * majority of controllers, brokers repeat their last view without any error, so only the quorum and
+ * the offset show that it is old.
  */
 #include "base/str.h"
 #include "core/cluster/metadata.h"
@@ -125,4 +126,69 @@ void model_quorum(struct model *md, struct event *ev)
 	kraft->is_quorum_silent = ev->doubt == DOUBT_CONTROLLER;
 	cl->controller_fact = ev->know == KNOW_PRESENT ? model_fact(ev) : (struct fact){ 0 };
 	judge(md, ev->seen);
+}
+
+/* model_brokers_prune then drops it. */
+static void forget_if_retired(struct broker *br)
+{
+	if (!br->up && br->replicas == 0)
+		model_broker_forget_info(br);
+}
+
+static enum registration registration_of(const struct metadata *list, int32_t id)
+{
+	for (uint32_t i = 0; i < list->n_brokers; i++)
+		if (list->brokers[i].id == id)
+			return list->brokers[i].is_fenced ? REGISTRATION_FENCED
+							  : REGISTRATION_ACTIVE;
+	return REGISTRATION_NONE;
+}
+
+/* Only Metadata decides who is up, because it also has the partitions of that moment. */
+static void take_registrations(struct model *md, const struct metadata *list)
+{
+	for (uint32_t i = 0; i < list->n_brokers; i++) {
+		const struct md_broker *from = &list->brokers[i];
+
+		if (from->is_fenced && from->id >= 0 && !model_broker_need(md, from->id)->up)
+			model_broker_set_address(model_broker_find(md, from->id), from);
+	}
+	for (size_t i = 0; i < md->cl.n_brokers; i++) {
+		struct broker *br = md->cl.brokers[i];
+		enum registration registration = registration_of(list, br->id);
+
+		md->bits |= registration != br->registration ? CHG_BROKERS : 0;
+		br->registration = registration;
+		if (registration == REGISTRATION_NONE)
+			forget_if_retired(br);
+	}
+	model_brokers_prune(md);
+}
+
+void model_fenced(struct model *md, struct event *ev)
+{
+	struct kraft_facts *kraft = &md->cl.kraft;
+
+	if (ev->know == KNOW_PRESENT) {
+		if (md->cl.cluster_id &&
+			!str_same(md->cl.cluster_id, ev->u.metadata->md.cluster_id))
+			return;
+		if (kraft->fenced_fact.know == KNOW_PRESENT && model_is_older_view(md, ev))
+			return;
+		take_registrations(md, &ev->u.metadata->md);
+	}
+	md->bits |= ev->know != kraft->fenced_fact.know ? CHG_BROKERS : 0;
+	kraft->fenced_fact = model_fact(ev);
+	model_text_take(&kraft->fenced_why, &ev->why);
+}
+
+/* Before Kafka 4.0, no later answer shows it. */
+void model_unregistered(struct model *md, int32_t id)
+{
+	struct broker *br = model_broker_find(md, id);
+
+	if (!br || md->cl.kraft.fenced_fact.know == KNOW_PRESENT)
+		return;
+	forget_if_retired(br);
+	model_brokers_prune(md);
 }

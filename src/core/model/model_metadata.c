@@ -360,6 +360,18 @@ static bool is_same_info(const struct broker *br, const struct md_broker *mb)
 		str_same(ep->host, mb->host) && str_same(br->info.rack, mb->rack);
 }
 
+void model_broker_set_address(struct broker *br, const struct md_broker *mb)
+{
+	if (br->has_info)
+		broker_info_fini(&br->info);
+	br->info = (struct broker_info){ .endpoints = mem_zalloc(sizeof(*br->info.endpoints)), .n_endpoints = 1, .jmx_port = -1 };
+	br->info.endpoints[0] = (struct endpoint){
+		.listener = mem_strdup(""), .protocol = mem_strdup(""), .host = mem_strdup(mb->host), .port = mb->port,
+	};
+	br->info.rack = mem_strdup_or_null(mb->rack);
+	br->has_info = true;
+}
+
 /* True when it was not up before. */
 static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 {
@@ -376,14 +388,7 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 	model_note_broker(te->md, br, true);
 	br->up = true;
 	br->reg = model_fact(te->ev);
-	if (br->has_info)
-		broker_info_fini(&br->info);
-	br->info = (struct broker_info){ .endpoints = mem_zalloc(sizeof(*br->info.endpoints)), .n_endpoints = 1, .jmx_port = -1 };
-	br->info.endpoints[0] = (struct endpoint){
-		.listener = mem_strdup(""), .protocol = mem_strdup(""), .host = mem_strdup(mb->host), .port = mb->port,
-	};
-	br->info.rack = mem_strdup_or_null(mb->rack);
-	br->has_info = true;
+	model_broker_set_address(br, mb);
 	if (!was_up)
 		model_history_broker(te->md, br);
 	return !was_up;

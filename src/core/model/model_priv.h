@@ -78,6 +78,8 @@ void model_topic_set_min_isr(struct topic *tp);
 void waiting_config_free(void *p);
 
 /* model_metadata.c: the brokers' word on the cluster */
+struct md_broker;
+void model_broker_set_address(struct broker *br, const struct md_broker *mb); /* and its rack */
 void model_link(struct model *md, struct event *ev);
 void model_metadata(struct model *md, struct event *ev);
 enum { MODEL_PART = 2000 }; /* partitions */
@@ -106,6 +108,9 @@ bool model_is_behind(const struct partition *pt, const struct md_partition *mp);
 /* model_kraft.c */
 void model_applied(struct model *md, struct event *ev);
 void model_quorum(struct model *md, struct event *ev);
+void model_fenced(struct model *md, struct event *ev);
+/* The controller has answered that this broker isn't registered any more. */
+void model_unregistered(struct model *md, int32_t id);
 /* The Metadata of `ev` is from a broker that hasn't applied all that the model shows. */
 bool model_is_older_view(struct model *md, const struct event *ev);
 

@@ -77,6 +77,8 @@ void model_request_outcome(struct model *md, struct event *ev)
 {
 	const struct outcome *oc = ev->u.outcome;
 
+	if (oc->has_unregistered)
+		model_unregistered(md, oc->unregistered);
 	for (const struct outcome_item *it = oc->items; it < oc->items + oc->n; it++) {
 		struct deletion_history *hist = it->name ? model_history_live(md, it->name) : NULL;
 

@@ -33,6 +33,7 @@ static const struct wire_change *const codecs[] = {
 	[REQUEST_ALTER_CONFIGS] = &wire_alter_configs,
 	[REQUEST_ALTER_REASSIGNMENTS] = &wire_alter_reassignments,
 	[REQUEST_ALTER_LOG_DIRS] = &wire_alter_log_dirs,
+	[REQUEST_UNREGISTER_BROKER] = &wire_unregister_broker,
 };
 
 enum { LOGGED_ITEMS_MAX = 100 }; /* of a request; the journal has all */
@@ -44,7 +45,10 @@ struct kwrite_request {
 	struct arena *ar; /* for the items and the answers */
 };
 
+enum { PROBE_MS = 2000 }; /* short, because the check of the change gets older meanwhile */
+
 enum kwrite_step {
+	KWRITE_PROBING,    /* the broker that is to be unregistered */
 	KWRITE_CONNECTING, /* to ask who is the controller (`asks_who`), or to send */
 	KWRITE_ASKED_WHO,
 	KWRITE_SENT,
@@ -84,6 +88,13 @@ static struct command_item copy_item(struct arena *ar, const struct command_item
 		size_t size = it->target.n * sizeof(*it->target.v);
 
 		copy.target = (struct ids){ memcpy(arena_alloc(ar, size), it->target.v, size), it->target.n };
+	}
+	if (it->retired) {
+		struct retired_broker *retired = arena_alloc(ar, sizeof(*retired));
+
+		*retired = *it->retired;
+		retired->host = retired->host ? arena_strdup(ar, retired->host) : NULL;
+		copy.retired = retired;
 	}
 	return copy;
 }
@@ -226,15 +237,15 @@ static void connect_to(struct kafka_write *kw, const struct broker_address *ad, 
 	kw->is_ready = true;
 }
 
-static void begin(struct kafka_write *kw, struct kwrite_request *rq)
+static void connect_to_target(struct kafka_write *kw)
 {
+	const struct kwrite_request *rq = kw->rq;
 	const struct kclient *kc = kw->kc;
 	int32_t controller = kc->needs.has_controller ? kc->needs.controller : kc->controller;
 	const struct broker_address *ad = address_of(kc, rq->what.to == TO_BROKER ? rq->what.broker : controller);
 	bool is_for_any = rq->what.to == TO_CONTROLLER && (ad == NULL || kc->is_kraft);
 
-	kw->rq = rq;
-	kw->moves = 0;
+	kconn_free(&kw->conn);
 	kw->step = KWRITE_CONNECTING;
 	if (is_for_any)
 		ad = anybody(kc);
@@ -242,6 +253,42 @@ static void begin(struct kafka_write *kw, struct kwrite_request *rq)
 		connect_to(kw, ad, is_for_any && !kc->is_kraft);
 	else
 		give_up(kw, is_for_any ? "kafops knows no broker's address" : "the broker's address is unknown");
+}
+
+/* A broker that can't reach the controllers is fenced, but still answers. No login: another host may have the address by now. */
+static void probe(struct kafka_write *kw, const struct retired_broker *retired)
+{
+	struct kconn_where where = kclient_where(kw->kc, retired->id, retired->host, retired->port);
+
+	where.login = NULL;
+	where.ready_timeout_ms = PROBE_MS;
+	kw->step = KWRITE_PROBING;
+	kw->conn = kconn_new(&where, kw->kc->now);
+	kw->is_ready = true;
+}
+
+static void probe_turn(struct kafka_write *kw)
+{
+	const struct retired_broker *retired = kw->rq->what.items[0].retired;
+	struct err err = { 0 };
+
+	kw->is_ready = false;
+	if (!kconn_on_ready(kw->conn, kw->kc->now, &err))
+		connect_to_target(kw);
+	else if (kconn_state(kw->conn) == KCONN_READY)
+		give_up(kw, arena_printf(kw->rq->ar, "a broker still answers at %s:%d. Stop it first", retired->host, (int)retired->port));
+}
+
+static void begin(struct kafka_write *kw, struct kwrite_request *rq)
+{
+	const struct retired_broker *retired = rq->what.items[0].retired;
+
+	kw->rq = rq;
+	kw->moves = 0;
+	if (retired && retired->host)
+		probe(kw, retired);
+	else
+		connect_to_target(kw);
 }
 
 /* ---- who is the controller? -------------------------------------------------------------------- */
@@ -392,6 +439,11 @@ static void act(struct kafka_write *kw)
 			schedule_changed(kw->kc->polls, POLL_METADATA, BROKER_NONE, kw->kc->now);
 			schedule_changed(kw->kc->polls, POLL_TOPICS, BROKER_NONE, kw->kc->now);
 		}
+		if (kw->rq->what.api == REQUEST_UNREGISTER_BROKER) {
+			oc->has_unregistered = oc->items[0].code == OUTCOME_DONE || oc->items[0].kafka_error == WIRE_NOT_REGISTERED;
+			oc->unregistered = kw->rq->what.items[0].retired->id;
+			schedule_changed(kw->kc->polls, POLL_FENCED, BROKER_NONE, kw->kc->now);
+		}
 		/* A run measures the effect of a rate. */
 		if (kw->rq->what.to == TO_BROKER)
 			schedule_changed(kw->kc->polls, POLL_DISKS, kw->rq->what.broker, kw->kc->now);
@@ -412,7 +464,7 @@ void kafka_write_turn(struct kafka_write *kw)
 
 	for (;;) {
 		if (kw->conn && is_due(kw))
-			conn_turn(kw);
+			(kw->step == KWRITE_PROBING ? probe_turn : conn_turn)(kw);
 		if (kw->conn && kconn_awaits_turn(kw->conn))
 			may_log_in(kw);
 		if (kw->rq)

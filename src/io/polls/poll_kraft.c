@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The polls of a KRaft cluster: a broker's applied offset, and the quorum of controllers. */
+/* The polls of a KRaft cluster: a broker's applied offset, the quorum, and the fenced brokers. */
 #include <stdlib.h>
 
 #include "base/mem.h"
 #include "io/polls/poll.h"
+#include "wire/cluster.h"
 #include "wire/code.h"
 #include "wire/quorum.h"
 #include "wire/versions.h"
@@ -78,6 +79,9 @@ static struct quorum quorum_of(const struct wire_quorum *body)
 			from->end_offset < 0 ? -1 : end - from->end_offset,
 			from->id == body->leader ? 0 : silence };
 	}
+	for (size_t i = 0; i < body->n_observers; i++)
+		if (body->observers[i].last_fetch >= now - VOTER_LOST_MS)
+			ids_push(&quorum.observers, body->observers[i].id);
 	quorum.has_uncommitted = end > body->high_watermark;
 	quorum.high_watermark = body->high_watermark < 0 ? 0 : body->high_watermark;
 	qsort(quorum.voters, quorum.n_voters, sizeof(*quorum.voters), voter_cmp);
@@ -118,4 +122,41 @@ const struct poll_type poll_quorum = {
 	.forbidden = "this login needs DESCRIBE on the cluster",
 	.encode = encode_quorum,
 	.decode = decode_quorum,
+};
+
+static void encode_fenced(struct wire_writer *wr, const struct poll_request *request)
+{
+	wire_cluster_encode(wr);
+}
+
+static struct event *decode_fenced(
+	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct metadata_answer payload = { .arena = arena_new(0) };
+	struct wire_cluster body;
+	struct event *ev = NULL;
+
+	if (wire_cluster_decode(answer->rd, answer->version, payload.arena, &body, err))
+		ev = body.error == WIRE_NO_ERROR
+			? poll_event(answer, NULL)
+			: poll_error(answer, body.error, body.message, err);
+	payload.md = body.md;
+	if (ev && ev->know == KNOW_PRESENT)
+		ev->u.metadata = mem_dup(&payload, sizeof(payload));
+	else
+		arena_free(&payload.arena);
+	return ev;
+}
+
+/* It needs no right. */
+const struct poll_type poll_fenced = {
+	.api = WIRE_DESCRIBE_CLUSTER,
+	.target = POLL_TO_ANY,
+	.pace = { .every = 5000, .after_change = 1, .apart = 500 },
+	.on_kraft = POLL_ONLY_ON_KRAFT,
+	.is_only_alone = true,
+	.is_optional = true, /* before Kafka 4.0 */
+	.forbidden = "the broker refuses DescribeCluster",
+	.encode = encode_fenced,
+	.decode = decode_fenced,
 };

@@ -342,7 +342,8 @@ static bool lacks_offset(
 	const struct schedule *sched, const struct slot *slot, const struct polled_broker *br)
 {
 	return sched->kraft.hint.stepped.ms && has_metadata(sched) &&
-		poll_whole(slot->kind) == POLL_METADATA && br->id != sched->kraft.source;
+		(poll_whole(slot->kind) == POLL_METADATA || slot->kind == POLL_FENCED) &&
+		br->id != sched->kraft.source;
 }
 
 bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id)
@@ -452,6 +453,7 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	if (hint_take(hint, offset, now)) {
 		timer_note_change(metadata, now);
 		timer_note_change(&sched->cluster[POLL_REASSIGNING].timer, now);
+		timer_note_change(&sched->cluster[POLL_FENCED].timer, now);
 		if (mono_since(timer_due(metadata, 0), now) > FULL_SOON_MS)
 			timer_note_change(&sched->cluster[POLL_TOPICS].timer, now);
 	}

@@ -11,11 +11,12 @@ static enum know alive(const struct item *it)
 	return cluster_broker_alive(it->cl, it->br->id);
 }
 
-/* The screen keeps the last registration of a broker that is down. Batch output doesn't. */
+/* The screen keeps the last registration of a broker that is down. Batch needs a current one. */
 static bool has_info(const struct item *it)
 {
 	return it->br->has_info &&
-		(!item_is_batch(it) || (it->br->up && it->br->reg.know == KNOW_PRESENT));
+		(!item_is_batch(it) || it->br->registration == REGISTRATION_FENCED ||
+			(it->br->up && it->br->reg.know == KNOW_PRESENT));
 }
 
 static struct value get_address(const struct item *it)

@@ -71,7 +71,8 @@ static struct event *describe_cluster(struct world *w)
 
 	EACH_BROKER (w, id)
 		if (w->brokers[id].is_registered)
-			md.brokers[md.n_brokers++] = (struct md_broker){ id, 9092, "kafka", NULL };
+			md.brokers[md.n_brokers++] =
+				(struct md_broker){ id, 9092, .host = "kafka" };
 	for (int t = 0; t < TOPICS; t++) {
 		if (!is_listed(&w->topics[t]))
 			continue;

@@ -38,8 +38,8 @@ static enum standstill quorum(dur_ms at, int64_t committed, dur_ms silence)
 	struct voter voters[] = { { 1, 0, 0 }, { 2, 0, silence }, { 3, 0, silence } };
 	struct event *ev = event_at(EV_QUORUM, NULL, at);
 
-	ev->u.quorum =
-		(struct quorum){ 1, 1, committed + 1, false, mem_dup(voters, sizeof(voters)), 3 };
+	ev->u.quorum = (struct quorum){ 1, 1, committed + 1,
+		.voters = mem_dup(voters, sizeof(voters)), .n_voters = 3 };
 	return apply(ev);
 }
 

@@ -46,6 +46,8 @@ static const struct chosen {
 	{ WIRE_ALTER_REASSIGNMENTS, -1, 0, 0, 0 },
 	{ WIRE_LIST_REASSIGNMENTS, -1, 0, 0, 0 },
 	{ WIRE_DESCRIBE_QUORUM, -1, -1, -1, -1 },
+	{ WIRE_DESCRIBE_CLUSTER, -1, -1, -1, -1 },
+	{ WIRE_UNREGISTER_BROKER, -1, -1, -1, -1 },
 };
 
 static int choose(enum wire_api api, const struct wire_range *offered, size_t n)
@@ -127,7 +129,7 @@ static void deleting_topics_is_all_that_changes_a_cluster(void **unused)
 {
 	for (int api = 0; api < WIRE_APIS; api++)
 		assert_int_equal(wire_api_get((enum wire_api)api)->effect, api == WIRE_DELETE_TOPICS || api == WIRE_ELECT_LEADERS || api == WIRE_ALTER_CONFIGS ||
-			api == WIRE_ALTER_LOG_DIRS || api == WIRE_ALTER_REASSIGNMENTS ? WIRE_WRITES : api == WIRE_CREATE_PARTITIONS ? WIRE_VALIDATES : WIRE_READS);
+			api == WIRE_ALTER_LOG_DIRS || api == WIRE_ALTER_REASSIGNMENTS || api == WIRE_UNREGISTER_BROKER ? WIRE_WRITES : api == WIRE_CREATE_PARTITIONS ? WIRE_VALIDATES : WIRE_READS);
 }
 
 UNIT_MAIN()

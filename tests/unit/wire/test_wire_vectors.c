@@ -22,6 +22,7 @@
 #include "tests/lib/seed.h"
 #include "tests/lib/wire_dump.h"
 #include "wire/code.h"
+#include "wire/cluster.h"
 #include "wire/configs.h"
 #include "wire/header.h"
 #include "wire/logdirs.h"
@@ -230,6 +231,12 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 	case WIRE_DESCRIBE_QUORUM:
 		wire_quorum_encode(wr);
 		break;
+	case WIRE_DESCRIBE_CLUSTER:
+		wire_cluster_encode(wr);
+		break;
+	case WIRE_UNREGISTER_BROKER:
+		wire_unregister_broker.encode(wr, &(struct request){ .items = &(struct command_item){ .retired = &(struct retired_broker){ .id = 4 } }, .n = 1 });
+		break;
 	case WIRE_LIST_OFFSETS:
 		wire_offsets_encode(wr, two_topics, 2, WIRE_OFFSET_END);
 		break;
@@ -315,7 +322,7 @@ static bool is_left_out(const char *line, size_t n)
 	static const char *const fields[] = {
 		"AuthorizedOperations ", ".documentation ", "supportedFeatures.size ", "finalizedFeaturesEpoch ",
 		"finalizedFeatures.size ", "zkMigrationReady ", ".lastCaughtUpTimestamp ", ".observers", ".replicaDirectoryId ",
-		"nodes.size ",
+		"nodes.size ", "endpointType ",
 	};
 	char copy[256];
 

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Removes the registration of a retired broker from a KRaft cluster. Kafka checks nothing: it also
+ * throws out a running broker, which then doesn't register again.
+ */
+#include "check.h"
+#include "core/cluster/unlisted.h"
+
+/* NULL: unknown, or the broker that replaced it would answer there. */
+static const struct endpoint *own_address(const struct cluster *cl, const struct broker *br)
+{
+	const struct endpoint *own = br && br->has_info ? broker_main_endpoint(&br->info) : NULL;
+
+	for (size_t i = 0; own && i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up && cl->brokers[i] != br &&
+			brokers_share_address(cl->brokers[i], br))
+			return NULL;
+	return own;
+}
+
+struct command *command_unregister(const struct cluster *cl, int32_t broker)
+{
+	struct command *cm = command_new(&command_unregister_broker);
+	struct command_item *it = command_add(cm, "", PARTITION_NONE, BROKER_NONE, NULL);
+	struct retired_broker *retired = arena_alloc(cm->text, sizeof(*retired));
+	const struct endpoint *address = own_address(cl, cluster_broker_find(cl, broker));
+
+	*retired = (struct retired_broker){ .id = broker };
+	if (address) {
+		retired->host = arena_strdup(cm->text, address->host);
+		retired->port = address->port;
+		it->before = arena_printf(cm->text, "%s:%d", address->host, (int)address->port);
+	}
+	it->retired = retired;
+	it->name = arena_printf(cm->text, "broker %d", broker);
+	it->detail = address ? it->before : "";
+	return cm;
+}
+
+static bool is_voter(const struct quorum *quorum, int32_t id)
+{
+	for (size_t i = 0; i < quorum->n_voters; i++)
+		if (quorum->voters[i].id == id)
+			return true;
+	return false;
+}
+
+static void check_data(struct check *ck)
+{
+	const struct cluster *cl = ck->cl;
+	const struct kraft_facts *kraft = &cl->kraft;
+
+	if (kraft->quorum_fact.know != KNOW_PRESENT)
+		check_error(ck, "unread",
+			"kafops can't tell whether the broker still runs. The quorum %s.",
+			check_missing(ck, &kraft->quorum_fact, kraft->quorum_why));
+	if (!fact_is_known(&kraft->fenced_fact))
+		check_error(ck, "unread", "The list of fenced brokers %s.",
+			check_missing(ck, &kraft->fenced_fact, kraft->fenced_why));
+	if (!cluster_shows_moves(cl))
+		check_error(ck, "unread",
+			"A partition may be moving to the broker. The list of reassignments %s.",
+			check_missing(ck, &cl->reassigning_fact, cl->reassigning_why));
+	if (!cluster_assignments_are_whole(cl))
+		check_error(ck, "unread", "The replicas of some topics are unknown.");
+}
+
+/* `br` may be NULL. */
+static void check_down(struct check *ck, int32_t id, const struct broker *br)
+{
+	const struct kraft_facts *kraft = &ck->cl->kraft;
+	enum registration registration = br ? br->registration : REGISTRATION_NONE;
+	bool lists_fenced = kraft->fenced_fact.know == KNOW_PRESENT;
+	bool is_broker = lists_fenced ? registration != REGISTRATION_NONE : br != NULL;
+
+	if (br && (br->up || (lists_fenced && registration == REGISTRATION_ACTIVE)))
+		check_error(ck, "broker-alive",
+			"Broker %d is up. Only a stopped broker can be unregistered.", id);
+	else if (ids_has(kraft->quorum.observers.v, kraft->quorum.observers.n, id))
+		check_error(ck, "broker-alive",
+			"Node %d fetched from the controllers in the last %d s, so it may be "
+			"running. Stop it, then try again.",
+			id, VOTER_LOST_MS / 1000);
+	else if (!is_broker && is_voter(&kraft->quorum, id))
+		check_error(ck, "controller",
+			"Node %d is a controller, and kafops knows no broker with this id. "
+			"Unregistering doesn't remove a controller from the quorum.",
+			id);
+	else if (!is_broker && lists_fenced)
+		check_error(ck, "not-registered", "Broker %d is not registered.", id);
+}
+
+/* The controller also lists the moves of topics that the login may not describe. */
+static void check_replicas(struct check *ck, int32_t id, const struct broker *br)
+{
+	const struct reassigning_list *moves = &ck->cl->reassigning;
+	size_t n_moves = 0;
+
+	for (size_t i = 0; i < moves->n; i++)
+		n_moves += ids_has(moves->v[i].as.replicas.v, moves->v[i].as.replicas.n, id);
+	if (n_moves > 0)
+		check_error(ck, "has-replicas",
+			"Broker %d is part of %s. Wait for the moves off this broker, and cancel "
+			"the moves to it.",
+			id, str_counted(ck->out.text, n_moves, "reassignment"));
+	else if (br && br->replicas > 0)
+		check_error(ck, "has-replicas",
+			"Broker %d has %s. Move all replicas to other brokers first: kafops plan "
+			"--drain %d",
+			id, str_counted(ck->out.text, br->replicas, "replica"), id);
+}
+
+static void warn_of_limits(struct check *ck, int32_t id)
+{
+	const struct kraft_facts *kraft = &ck->cl->kraft;
+
+	check_warn(ck, "unlisted-topics",
+		"kafops sees only the topics that this login may describe.%s If broker %d has "
+		"replicas of other topics, they stay offline.",
+		unlisted_total(ck->cl) > 0 ? " The brokers' log dirs hold other topics, too." : "",
+		id);
+	if (kraft->fenced_fact.know == KNOW_ABSENT)
+		check_warn(ck, "registration-unknown",
+			"Before Kafka 4.0, kafops can't see whether broker %d is registered. Only "
+			"the answer to the request shows that.",
+			id);
+	if (is_voter(&kraft->quorum, id))
+		check_warn(ck, "controller",
+			"Node %d is also a controller, and stays in the quorum.", id);
+}
+
+static void check(struct check *ck)
+{
+	int32_t id = ck->cm->items[0].retired->id;
+	const struct broker *br = cluster_broker_find(ck->cl, id);
+
+	if (!ck->cl->kraft.is_on) {
+		check_error(ck, "needs-kraft",
+			"Only a KRaft cluster keeps the registration of a stopped broker. This "
+			"cluster uses ZooKeeper, so there is nothing to unregister.");
+		return;
+	}
+	check_data(ck);
+	check_down(ck, id, br);
+	check_replicas(ck, id, br);
+	if (ck->out.n_errors == 0)
+		warn_of_limits(ck, id);
+}
+
+static const char *evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
+{
+	return cluster_broker_registered(cl, it->retired->id) == KNOW_ABSENT
+		? "unregistered: no answer, but Kafka no longer lists the broker"
+		: NULL;
+}
+
+static struct command_words words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	const struct retired_broker *retired = cm->items[0].retired;
+
+	return (struct command_words){
+		.title = arena_printf(ar, "Unregister broker %d", retired->id),
+		.effect = arena_printf(ar, "unregister broker %d", retired->id),
+		.request = "UnregisterBroker to the controller",
+		.how = arena_printf(ar,
+			"The controllers forget the broker, so it no longer counts as down. Its "
+			"disks stay as they are, and it registers again if you start it later.%s",
+			retired->host ? " kafops first connects to the broker, and sends nothing "
+					"if it answers."
+				      : ""),
+	};
+}
+
+const struct command_ops command_unregister_broker = {
+	.name = "unregister-broker",
+	.danger = DANGER_DISRUPTIVE,
+	.api = REQUEST_UNREGISTER_BROKER,
+	.group = 1,
+	.key = "U",
+	.view = "brokers",
+	.noun = "broker",
+	.done = "unregistered",
+	.done_long = "unregistered",
+	.check = check,
+	.words = words,
+	.evidence = evidence,
+};
