@@ -29,6 +29,7 @@ The words in FOLDER/state take effect with the next request:
   delete-hangs      a deletion gets no answer, and is executed when the word is removed
   delete-times-out  a deletion gets error 7, and isn't executed
   paused-1          broker 1 answers nothing
+  dead-2            broker 2 is listed, but closes each connection
   behind-2          broker 2 has applied only the first record, and knows no shrunk ISR
   fenced            broker 4 is registered and fenced, without replicas
   fenced-answers    ... and still answers at its address
@@ -69,13 +70,14 @@ def has(word):
 def write_records():
     """Follows the state as the metadata log would."""
     global applied
-    was_shrunk, ticked = False, time.monotonic()
+    written, ticked = [False] * 3, time.monotonic()
     while True:
         time.sleep(0.02)
         if has("frozen") or has("minority"):
             continue
-        if was_shrunk != has("shrunk"):
-            was_shrunk, applied = not was_shrunk, applied + 1
+        facts = [has("shrunk"), has("retention"), has("rate")]
+        if written != facts:
+            written, applied = facts, applied + 1
         if time.monotonic() - ticked >= 0.5 and not has("no-ticks"):
             ticked, applied = time.monotonic(), applied + 1
 
@@ -280,7 +282,7 @@ def serve(broker, connection):
                 body = io.BytesIO(stream.read(take(stream, "i")))
                 key, _, correlation, _ = take(body, "h"), take(body, "h"), take(body, "i"), take_text(body)
                 wait_while(f"paused-{broker}")
-                if has("dead") or (broker == 4 and not has("fenced-answers")):
+                if has("dead") or has(f"dead-{broker}") or (broker == 4 and not has("fenced-answers")):
                     return
                 answer = pack("i", correlation) + handlers[key](broker, body)
                 connection.sendall(pack("i", len(answer)) + answer)

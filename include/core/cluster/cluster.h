@@ -355,6 +355,7 @@ struct traits {
 	bool knows_registrations;   /* of brokers and the controller: all listeners, and epochs */
 	bool polls_configs;         /* configs arrive only on request, and only from brokers that are up */
 	dur_ms forwards_ms;         /* any broker takes a change, and tries so long to forward it; 0: only the controller does */
+	bool caches_configs;        /* each broker has the topic configs in memory, and reads no ZooKeeper for them */
 	const char *mode;           /* as `info` prints it */
 	const char *origin;         /* after "the data from" */
 	const char *gap;            /* after "times unknown"; NULL: they are known */

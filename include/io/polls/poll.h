@@ -56,6 +56,7 @@ struct poll_type {
 	struct poll_pace pace_alone; /* without ZooKeeper, if it differs */
 	struct poll_pace pace_kraft; /* on KRaft, if it differs from that */
 	enum poll_on_kraft on_kraft;
+	dur_ms hint_apart; /* not 0: due after a change hint, but this long after the last poll */
 	bool is_forwarded;           /* by a KRaft broker (io/kafka/forwarded.h) */
 	bool is_only_alone;          /* never sent when kafops has ZooKeeper */
 	bool needs_operate;          /* it validates a change */

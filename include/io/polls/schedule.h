@@ -55,6 +55,8 @@ void schedule_compare(struct schedule *sched, const struct needs *old, const str
 void schedule_kraft(struct schedule *sched);
 /* Takes the applied offset of a broker. False: the model doesn't need this answer. */
 bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
+/* True: the offset is late, as behind a slow request, and the model must check for a standstill. */
+bool schedule_report_late_offset(struct schedule *sched, mono_ms now);
 /* The controller that Metadata names, or BROKER_NONE. */
 void schedule_controller(struct schedule *sched, int32_t id);
 /* kafops has changed what this poll reports at this broker. */

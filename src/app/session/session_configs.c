@@ -5,6 +5,9 @@
  * Each topic costs the broker one read in ZooKeeper. So kafops reads the needed topics first, and
  * repeats them at a limited rate. A console fills in the others slowly. When nothing is due, one
  * topic stays in the snapshot, because its answers show that ZooKeeper works.
+ *
+ * A KRaft broker reads no ZooKeeper, but a topic costs it up to 2 ms. There, a change hint makes
+ * the configs due, and a batch command that changes nothing shares its topics among the brokers.
  */
 #include "base/hash.h"
 #include "base/mem.h"
@@ -21,13 +24,20 @@ enum {
 	FILL_EVERY_MS = 1000,
 	UNKNOWN_TOPIC_MS = 1000, /* a new topic reaches the brokers' caches at different times */
 	REFUSED_MS = 30000,
-	TROUBLED_MS = 30000
+	UNHINTED_MS = 300000 /* in case a hint was missed */
 };
 
 /* A config is read again after `least`, or after `per_topic` times the number of topics. */
-static const struct config_refresh {
+struct config_refresh {
 	dur_ms least, per_topic;
-} refresh_of_run = { 1000, 10 }, refresh_of_view = { 5000, 50 }, refresh_of_rest = { 300000, 100 };
+	bool needs_hint;
+};
+
+static const struct config_refresh refresh_of_run = { 1000, 10, false };
+static const struct config_pace {
+	struct config_refresh view, troubled, rest;
+} pace_by_clock = { { 5000, 50, false }, { 30000, 0, false }, { 300000, 100, false } },
+  pace_by_hint = { { 500, 100, true }, { 30000, 400, true }, { 300000, 400, true } };
 
 enum fill_rank { RANK_MOVING, RANK_UNDER, RANK_REST };
 
@@ -36,13 +46,18 @@ struct config_batch {
 	size_t n;
 };
 
-static dur_ms refresh_time(const struct config_refresh *refresh, size_t n_topics)
+static const struct config_pace *pace_of(const struct config_needs *configs)
 {
-	return dur_longer(refresh->least, refresh->per_topic * (dur_ms)n_topics);
+	return configs->hinted.ms ? &pace_by_hint : &pace_by_clock;
 }
 
-static bool is_due(const struct topic *tp, dur_ms refresh, mono_ms now)
+static bool is_due(const struct config_needs *configs, const struct topic *tp,
+	const struct config_refresh *rule, size_t n_topics, mono_ms now)
 {
+	dur_ms refresh = dur_longer(rule->least, rule->per_topic * (dur_ms)n_topics);
+
+	if (rule->needs_hint && tp->config_asked.ms > configs->hinted.ms)
+		refresh = dur_longer(refresh, UNHINTED_MS);
 	if (tp->config_fact.know == KNOW_UNKNOWN)
 		refresh = dur_sooner(refresh, UNKNOWN_TOPIC_MS);
 	if (tp->config_fact.know == KNOW_UNREADABLE)
@@ -75,14 +90,16 @@ static void add_needed(
 {
 	const struct config_needs *configs = &ss->live.configs;
 	const struct poll_subjects *subjects = &configs->of[user];
-	dur_ms refresh = refresh_time(
-		user == CONFIGS_FOR_RUNS ? &refresh_of_run : &refresh_of_view, subjects->n);
+	const struct config_refresh *rule =
+		user == CONFIGS_FOR_RUNS ? &refresh_of_run : &pace_of(configs)->view;
 
 	for (size_t i = 0; i < subjects->n && batch->n < POLL_SUBJECTS_MAX; i++) {
 		const struct topic *tp =
 			cluster_topic_find(session_cluster(ss), subjects->v[i].topic);
 
-		if (tp && (configs->repeats ? is_due(tp, refresh, now) : !tp->config_asked.ms))
+		if (tp &&
+			(configs->repeats ? is_due(configs, tp, rule, subjects->n, now)
+					  : !tp->config_asked.ms))
 			add(batch, tp, 0);
 	}
 }
@@ -98,7 +115,7 @@ static enum fill_rank rank_of(const struct topic *tp)
 static void choose_fill(struct config_needs *configs, const struct cluster *cl, mono_ms now)
 {
 	enum fill_rank last = configs->fills ? RANK_REST : RANK_MOVING;
-	dur_ms refresh = refresh_time(&refresh_of_rest, cl->n_topics);
+	const struct config_pace *pace = pace_of(configs);
 	struct poll_subject chosen[FILL_TOPICS];
 	size_t n = 0;
 
@@ -107,7 +124,9 @@ static void choose_fill(struct config_needs *configs, const struct cluster *cl, 
 			const struct topic *tp = cl->topics[i];
 
 			if (rank_of(tp) == rank &&
-				is_due(tp, rank == RANK_REST ? refresh : TROUBLED_MS, now))
+				is_due(configs, tp,
+					rank == RANK_REST ? &pace->rest : &pace->troubled,
+					cl->n_topics, now))
 				chosen[n++] = (struct poll_subject){ .topic = tp->name,
 					.version = tp->config_asked.ms };
 		}
@@ -142,30 +161,82 @@ static void add_probe(
 			add(batch, cl->topics[i], 0);
 }
 
+/* The list stays the same until a broker answers or fails, so no topic is requested twice. */
+static void fill_shares(struct poll_subjects *shares, const struct cluster *cl,
+	const struct poll_subjects *topics, const int32_t *brokers, size_t n_brokers)
+{
+	struct poll_subject *all = mem_array(topics->n + 1, sizeof(*all));
+	size_t n = 0;
+
+	for (size_t at = 0; at < n_brokers; at++) {
+		size_t end = n + POLL_SUBJECTS_MAX;
+
+		for (size_t i = at; i < topics->n && n < end; i += n_brokers) {
+			const struct topic *tp = cluster_topic_find(cl, topics->v[i].topic);
+
+			if (tp && !tp->config_asked.ms)
+				all[n++] = (struct poll_subject){ .topic = tp->name,
+					.broker = brokers[at] };
+		}
+	}
+	poll_subjects_fill(shares, all, n);
+	mem_free(&all);
+}
+
+/* False: one broker must answer for all topics. A change needs that, because brokers can lag. */
+static bool share_batch(struct session *ss)
+{
+	const struct cluster *cl = session_cluster(ss);
+	struct live *li = &ss->live;
+	size_t n = 0;
+
+	if (!cluster_traits(cl)->caches_configs || li->configs.repeats || li->may_write)
+		return false;
+	int32_t *brokers = mem_array(cl->n_brokers + 1, sizeof(*brokers));
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up && !cl->brokers[i]->link.error[0])
+			brokers[n++] = cl->brokers[i]->id;
+	fill_shares(&li->needs.subjects[POLL_SHARED_CONFIGS], cl,
+		&li->configs.of[CONFIGS_FOR_BATCH], brokers, n);
+	mem_free(&brokers);
+	return n > 0;
+}
+
 void configs_choose(struct session *ss)
 {
 	const struct cluster *cl = session_cluster(ss);
 	struct config_needs *configs = &ss->live.configs;
 	struct poll_subjects *subjects = &ss->live.needs.subjects[POLL_TOPIC_CONFIGS];
+	bool is_shared = share_batch(ss);
 	mono_ms now = clock_mono();
 	struct config_batch batch;
 
 	if (!configs->is_on ||
 		(now.ms < configs->next_choice.ms && cl->n_config_answers == configs->n_answers))
 		return;
-	configs->next_choice = (mono_ms){ now.ms + CHOOSE_EVERY_MS };
+	configs->next_choice = (mono_ms){ is_shared ? 0 : now.ms + CHOOSE_EVERY_MS };
 	configs->n_answers = cl->n_config_answers;
 	batch.n = 0;
 	add_unread(&batch, cl, &configs->changed);
 	if (batch.n == 0)
 		poll_subjects_fini(&configs->changed);
 	for (enum config_user user = 0; user < CONFIG_USERS; user++)
-		add_needed(&batch, ss, user, now);
+		if (user != CONFIGS_FOR_BATCH || !is_shared)
+			add_needed(&batch, ss, user, now);
 	if (configs->repeats && !ss->live.needs.is_idle)
 		add_fill(&batch, configs, cl, now);
-	if (configs->repeats)
+	if (configs->repeats && !cluster_traits(cl)->caches_configs)
 		add_probe(&batch, cl, subjects);
 	poll_subjects_fill(subjects, batch.v, batch.n);
+}
+
+void configs_take_applied(struct config_needs *configs, const struct event *ev)
+{
+	if (ev->know != KNOW_PRESENT || !hint_take(&configs->hint, ev->u.number, ev->seen))
+		return;
+	configs->hinted = ev->seen;
+	configs->next_choice = (mono_ms){ 0 };
 }
 
 void configs_take_outcome(struct config_needs *configs, const struct event *ev)

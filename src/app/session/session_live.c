@@ -162,6 +162,8 @@ static bool take_next(struct session *ss, bool *is_list)
 	*is_list = is_of_list(li->taken);
 	if (li->taken->kind == EV_APPRAISAL)
 		inquiry_take(ss, li->taken);
+	if (li->taken->kind == EV_APPLIED)
+		configs_take_applied(&li->configs, li->taken);
 	if (li->taken->kind == EV_OUTCOME)
 		configs_take_outcome(&li->configs, li->taken);
 	if (li->taken->kind == EV_OUTCOME && ss->on_outcome != NULL)

@@ -5,6 +5,7 @@
 
 #include "app/session/session.h"
 #include "base/err.h"
+#include "io/polls/hint.h"
 #include "io/polls/needs.h"
 
 struct appraisal;
@@ -47,6 +48,8 @@ struct config_needs {
 	uint64_t hashes[CONFIG_USERS];
 	struct poll_subjects changed; /* by kafops, and not read since */
 	struct poll_subjects fill;
+	struct hint hint;
+	mono_ms hinted;          /* the last change hint; {0}: the cluster gives none */
 	mono_ms next_choice, next_fill;
 	uint64_t n_answers;      /* at the last choice */
 };
@@ -121,6 +124,7 @@ void keeper_end(struct session *ss);
 
 /* session_configs.c */
 void configs_choose(struct session *ss); /* puts the due topics into the snapshot */
+void configs_take_applied(struct config_needs *configs, const struct event *ev);
 void configs_take_outcome(struct config_needs *configs, const struct event *ev);
 void configs_fini(struct config_needs *configs);
 

@@ -29,6 +29,7 @@ static const struct traits by_mode[] = {
 static const struct traits kraft = { .hides_topics = true,
 	.polls_configs = true,
 	.forwards_ms = 60000, /* fixed in BrokerServer.scala */
+	.caches_configs = true,
 	.mode = "kraft",
 	.origin = "Kafka",
 	.gap = "in KRaft mode",

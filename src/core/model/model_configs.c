@@ -287,6 +287,9 @@ void model_topic_configs(struct model *md, struct event *ev)
 		if (!tp)
 			continue;
 		tp->config_asked = (mono_ms){ ev->seen.ms - configs->round_trip };
+		/* A KRaft broker that is behind would bring back an older config. */
+		if (cl->kraft.applied < cl->kraft.newest && tp->config_fact.know == KNOW_PRESENT)
+			continue;
 		if (configs->v[i].is_read || configs->v[i].why)
 			take_topic_config(md, tp, &configs->v[i], ev);
 	}

@@ -56,8 +56,10 @@ void model_applied(struct model *md, struct event *ev)
 {
 	struct kraft_facts *kraft = &md->cl.kraft;
 
-	if (ev->know != KNOW_PRESENT)
+	if (ev->know != KNOW_PRESENT) {
+		judge(md, ev->seen);
 		return;
+	}
 	kraft->broker = ev->id;
 	kraft->applied = ev->u.number;
 	kraft->lags &= kraft->applied < kraft->quorum.high_watermark - 1;

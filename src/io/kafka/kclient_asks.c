@@ -155,7 +155,8 @@ static void on_no_event(struct kask *as, const struct err *err)
 	kasks_note(kc, &named);
 	schedule_useless(kc->polls, as->kind, ln->id, kc->now);
 	/* In the first round, another broker may give usable Metadata. */
-	if ((as->kind != POLL_METADATA || kc->has_metadata) && poll_whole(as->kind) == as->kind)
+	if (poll_whole(as->kind) != POLL_METADATA ||
+		(as->kind == POLL_METADATA && kc->has_metadata))
 		tell_unreadable(kc, as->kind, klink_broker(ln), err->text);
 }
 
@@ -334,6 +335,8 @@ void kasks_send(struct kclient *kc)
 	enum poll_kind kind;
 	int32_t id;
 
+	if (schedule_report_late_offset(kc->polls, kc->now))
+		tell_unreadable(kc, POLL_APPLIED, BROKER_NONE, "no answer yet");
 	while (schedule_next(kc->polls, kc->now, &kind, &id)) {
 		if (id != BROKER_NONE)
 			ask(klink_find(kc, id), kind);

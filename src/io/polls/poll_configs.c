@@ -145,6 +145,7 @@ const struct poll_type poll_settings = {
 	/* A broker applies a change some time after its answer. */
 	.pace = { .every = 60000, .after_change = 20, .repeat_often = 5000 },
 	.pace_alone = { .every = 30000, .often = 2000, .after_change = 20 },
+	.hint_apart = 2000,
 	.often_with = ASK_DISKS,
 	.follows_reconnect = true,
 	.throttles_since = 2,
@@ -212,6 +213,8 @@ static bool has_read_zookeeper(const struct event *ev)
 	return false;
 }
 
+static const char topics_forbidden[] = "this login needs DESCRIBE_CONFIGS on the topic";
+
 /* src/app/session/session_configs.c chooses the topics. */
 const struct poll_type poll_topic_configs = {
 	.api = WIRE_DESCRIBE_CONFIGS,
@@ -223,8 +226,23 @@ const struct poll_type poll_topic_configs = {
 	.is_second_round = true,
 	.asked_with = ASK_METADATA,
 	.throttles_since = 2,
-	.forbidden = "this login needs DESCRIBE_CONFIGS on the topic",
+	.forbidden = topics_forbidden,
 	.has_read_zookeeper = has_read_zookeeper,
+	.encode = encode_topics,
+	.decode = decode_topics,
+};
+
+/* One broker's share of the topics of a batch command. */
+const struct poll_type poll_shared_configs = {
+	.api = WIRE_DESCRIBE_CONFIGS,
+	.target = POLL_TO_EACH,
+	.when = POLL_SWEEP,
+	.pace = { .every = 5000 },
+	.on_kraft = POLL_ONLY_ON_KRAFT,
+	.is_only_alone = true,
+	.is_second_round = true,
+	.asked_with = ASK_METADATA,
+	.forbidden = topics_forbidden,
 	.encode = encode_topics,
 	.decode = decode_topics,
 };

@@ -41,7 +41,7 @@ const struct poll_type poll_metadata = {
 		.bytes_per_s = ALONE_BYTES_PER_S,
 		.after_change = 100 },
 	/* Changes come as hints, so the regular request only covers a missed one. */
-	.pace_kraft = { .every = 5000, .slow = 30, .after_change = 1, .apart = 50 },
+	.pace_kraft = { .every = 5000, .slow = 50, .after_change = 1, .apart = 50 },
 	.throttles_since = 6,
 	.encode = encode_all,
 	.decode = decode,
@@ -53,7 +53,7 @@ const struct poll_type poll_topics = {
 	.when = POLL_BETWEEN_METADATA,
 	.pace = { .every = 5000, .bytes_per_s = BYTES_PER_S },
 	.pace_alone = { .every = 1000, .bytes_per_s = ALONE_BYTES_PER_S, .after_change = 100 },
-	.pace_kraft = { .every = 60000, .hot = 1000, .after_change = 1, .apart = 200 },
+	.pace_kraft = { .every = 60000, .hot = 1000, .after_change = 1, .apart = 300 },
 	.asked_with = ASK_METADATA,
 	.encode = encode_named,
 	.decode = decode,

@@ -10,6 +10,8 @@
 enum { HICCUP_MS = 250, HICCUP_TIMES = 4 };
 /* On KRaft. A broker whose applied offset stands for LEAVE_MS may be busy. */
 enum { LEAVE_MS = 1500, FULL_SOON_MS = 100, STANDSTILL_REPORT_MS = 200 };
+/* Other brokers may apply a change HINT_SPREAD_MS later. The rate is for all brokers together. */
+enum { HINT_SPREAD_MS = 500, HINT_BYTES_PER_S = 100 * 1000 };
 
 /* One poll, at one broker or for the cluster. */
 struct slot {
@@ -51,6 +53,7 @@ struct schedule {
 		int32_t preferred;
 		struct hint hint;
 		mono_ms chosen;   /* when `preferred` last changed */
+		mono_ms hinted;   /* the last change hint */
 		mono_ms reported; /* when the model last got an offset */
 	} kraft;
 	struct slot cluster[POLL_KINDS];
@@ -137,6 +140,31 @@ static bool has_metadata(const struct schedule *sched)
 
 /* ---- when ---- */
 
+/* {0}: the last poll has shown the last change. */
+static mono_ms due_after_hint(const struct schedule *sched, const struct slot *slot)
+{
+	dur_ms apart = poll_types[slot->kind]->hint_apart;
+	dur_ms rest = dur_longer(
+		slot->timer.wait, (dur_ms)sched->bytes[slot->kind] * 1000 / HINT_BYTES_PER_S);
+
+	if (!apart || !sched->kraft.hinted.ms ||
+		slot->timer.sent.ms >= sched->kraft.hinted.ms + HINT_SPREAD_MS)
+		return (mono_ms){ 0 };
+	return (mono_ms){ slot->timer.sent.ms + dur_longer(apart, rest) };
+}
+
+/* {0}: no request for the applied offset is open. */
+static mono_ms offset_late_at(const struct schedule *sched)
+{
+	const struct slot *slot = &sched->cluster[POLL_APPLIED];
+	mono_ms last = mono_latest(slot->timer.sent, sched->kraft.reported);
+
+	if (!slot->is_open || !sched->kraft.hint.stepped.ms)
+		return (mono_ms){ 0 };
+	return (mono_ms){ dur_longer(sched->kraft.hint.stepped.ms + STANDSTILL_CHECK_MS,
+		last.ms + STANDSTILL_REPORT_MS) };
+}
+
 static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 {
 	const struct timer *timer = &slot->timer;
@@ -146,7 +174,9 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 
 	if (slot->n_left > 0 && !slot->is_refused)
 		return (mono_ms){ 0 };
-	return timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
+	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
+
+	return due.ms ? mono_earliest(due, due_after_hint(sched, slot)) : due;
 }
 
 static bool is_guard_busy(const struct schedule *sched)
@@ -373,7 +403,7 @@ mono_ms schedule_deadline(const struct schedule *sched, mono_ms now)
 {
 	dur_ms step = dur_longer(sched->times.next_candidate, 1);
 	dur_ms steps = mono_since(now, sched->begun) / step + 1;
-	mono_ms first = { 0 };
+	mono_ms first = offset_late_at(sched);
 
 	/* A poll that is due now waits for a connection. */
 	for (size_t i = 0; i < sched->n_slots; i++) {
@@ -451,6 +481,7 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	if (id != sched->kraft.preferred && best_connected(sched, now) == br)
 		sched->kraft.preferred = id;
 	if (hint_take(hint, offset, now)) {
+		sched->kraft.hinted = now;
 		timer_note_change(metadata, now);
 		timer_note_change(&sched->cluster[POLL_REASSIGNING].timer, now);
 		timer_note_change(&sched->cluster[POLL_FENCED].timer, now);
@@ -466,6 +497,17 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	if (is_news)
 		sched->kraft.reported = now;
 	return is_news;
+}
+
+bool schedule_report_late_offset(struct schedule *sched, mono_ms now)
+{
+	mono_ms at = offset_late_at(sched);
+
+	if (!at.ms || now.ms < at.ms)
+		return false;
+	timer_note_change(&sched->cluster[POLL_QUORUM].timer, now);
+	sched->kraft.reported = now;
+	return true;
 }
 
 void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now)
