@@ -108,6 +108,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/transitions.h src/core/cluster/transitions.c \
 	src/core/model/model_transitions.h src/core/model/model_transitions.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
+	include/core/cluster/eligible.h \
 	include/core/cluster/quorum.h src/core/cluster/quorum.c src/core/model/model_kraft.c \
 	include/core/cluster/offsets.h src/core/cluster/offsets.c \
 	src/core/cluster/traits.c \
@@ -194,6 +195,7 @@ libwire_a_SOURCES = \
 	include/wire/logdirs.h src/wire/logdirs.c \
 	include/wire/metadata.h src/wire/metadata.c \
 	include/wire/pass.h src/wire/pass.c \
+	include/wire/eligible.h src/wire/eligible.c \
 	include/wire/quorum.h src/wire/quorum.c \
 	include/wire/offsets.h src/wire/offsets.c \
 	include/wire/reassign.h src/wire/reassign.c \
@@ -240,6 +242,7 @@ libview_a_SOURCES = \
 	src/view/overview/problem_page.c \
 	include/view/text/broker_facts.h src/view/text/broker_facts.c \
 	include/view/text/disk_text.h src/view/text/disk_text.c \
+	include/view/polled/eligible_text.h src/view/polled/eligible_text.c \
 	include/view/polled/quorum_text.h src/view/polled/quorum_text.c \
 	include/view/polled/polled_text.h src/view/polled/polled_text.c \
 	include/view/text/topic_facts.h src/view/text/topic_facts.c \
@@ -293,7 +296,7 @@ libio_a_SOURCES = \
 	include/io/polls/poll.h src/io/polls/poll.c \
 	include/io/polls/schedule.h src/io/polls/schedule.c \
 	src/io/polls/poll_deletion_queue.c \
-	src/io/polls/poll_disks.c \
+	src/io/polls/poll_disks.c src/io/polls/poll_eligible.c \
 	include/io/polls/hint.h src/io/polls/hint.c src/io/polls/poll_kraft.c \
 	src/io/polls/poll_metadata.c \
 	src/io/polls/poll_offsets.c \

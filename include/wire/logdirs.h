@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * DescribeLogDirs (35), versions 0 to 4: what lies in the log directories of
- * the broker that is asked (KIP-113; disk totals KIP-827).
+ * DescribeLogDirs (35), versions 0 to 5: what lies in the log directories of
+ * the broker that is asked (KIP-113; disk totals KIP-827; cordons KIP-1066).
  *
  * Things to know (ReplicaManager.describeLogDirs):
  *  - an offline directory has error 56 and no topics;
@@ -12,7 +12,7 @@
  *    follower is behind. Of a future log it is how many offsets are left to copy;
  *  - without DESCRIBE on the cluster v0 to v2 answer no directory at all, v3 and
  *    above error 31 (wire_logdirs_is_refused).
- * Source: DescribeLogDirsRequest.json, DescribeLogDirsResponse.json, 2.5 to 3.9.
+ * Source: DescribeLogDirsRequest.json, DescribeLogDirsResponse.json, 2.5 to 4.4.
  * Thread: any (pure).
  */
 #ifndef WIRE_LOGDIRS_H
@@ -39,6 +39,7 @@ struct wire_logdir_topic {
 struct wire_logdir {
 	const char *path;
 	int16_t error;
+	bool is_cordoned;                  /* v5, else false */
 	int64_t total_bytes, usable_bytes; /* of the volume; v4, else and when not known -1 */
 	struct wire_logdir_topic *topics;  /* [n_topics], within the answer's array */
 	uint32_t n_topics;

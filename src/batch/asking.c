@@ -128,7 +128,8 @@ static void look(struct asking *as, const struct session *ss)
 		err_set(&err, ERR_NET, "%s", why_text(cl->asked_why));
 		asked_fail(&as->brokers, &err);
 	} else if (cl->asked_fact.know == KNOW_PRESENT) {
-		settle(&as->brokers, "live");
+		if (!(as->ask.brokers & ASK_ELIGIBLE) || !session_awaits_eligible(ss))
+			settle(&as->brokers, "live");
 	} else if (as->zookeeper.has_failed && !session_has_bootstrap(ss)) {
 		err_set(&err, ERR_NET, "not queried, because kafops reads their addresses from ZooKeeper. To query only the brokers, use --bootstrap-server");
 		asked_fail(&as->brokers, &err);

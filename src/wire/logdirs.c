@@ -65,6 +65,8 @@ static void read_dir(struct wire_pass *ps)
 		dir.total_bytes = wire_get_i64(ps->rd, "total bytes");
 		dir.usable_bytes = wire_get_i64(ps->rd, "usable bytes");
 	}
+	if (ps->version >= 5)
+		dir.is_cordoned = wire_get_bool(ps->rd, "is cordoned");
 	wire_skip_tags(ps->rd);
 	*(struct wire_logdir *)wire_pass_next(ps, DIRS) = dir;
 }

@@ -58,7 +58,9 @@ int wire_versions_least_kafka(const struct wire_versions *vs)
 		int kafka;
 	} firsts[] = {
 		{ 18, 4, KAFKA_VERSION(3, 9) }, /* ApiVersions, KAFKA-17011 */
+		{ 1, 16, KAFKA_VERSION(3, 7) }, /* Fetch, KIP-951 */
 		{ 1, 14, KAFKA_VERSION(3, 5) }, /* Fetch, KIP-405 */
+		{ 55, 1, KAFKA_VERSION(3, 3) }, /* DescribeQuorum, KIP-836 */
 		{ 50, 0, KAFKA_VERSION(2, 7) }, /* DescribeUserScramCredentials, KIP-554 */
 		{ 48, 0, KAFKA_VERSION(2, 6) }, /* DescribeClientQuotas, KIP-546 */
 		{ 45, 0, KAFKA_VERSION(2, 4) }, /* AlterPartitionReassignments, KIP-455 */

@@ -20,6 +20,7 @@
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
 #include "wire/offsets.h"
+#include "wire/eligible.h"
 #include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
@@ -94,6 +95,15 @@ static void check_cluster(const struct wire_cluster *cluster)
 {
 	for (uint32_t i = 0; i < cluster->md.n_brokers; i++)
 		assert(strlen(cluster->md.brokers[i].host) <= WIRE_STRING_MAX);
+}
+
+static void check_eligible(const struct wire_eligible *page)
+{
+	uint32_t n_parts = 0;
+
+	for (uint32_t i = 0; i < page->n_topics; i++)
+		n_parts += page->topics[i].n_parts;
+	assert(n_parts == page->n_parts);
 }
 
 static void check_quorum(const struct wire_quorum *quorum)
@@ -254,6 +264,9 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		break;
 	case WIRE_SASL_AUTHENTICATE:
 		FUZZ(wire_authenticate, wire_sasl_decode_token, check_authenticate);
+		break;
+	case WIRE_DESCRIBE_PARTITIONS:
+		FUZZ(wire_eligible, wire_eligible_decode, check_eligible);
 		break;
 	case WIRE_DESCRIBE_QUORUM:
 		FUZZ(wire_quorum, wire_quorum_decode, check_quorum);

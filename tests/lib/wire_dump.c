@@ -9,6 +9,7 @@
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
 #include "wire/offsets.h"
+#include "wire/eligible.h"
 #include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
@@ -127,7 +128,7 @@ static void dump_logdir_topic(struct strbuf *sb, unsigned d, unsigned t, const s
 	}
 }
 
-static void dump_logdirs(struct strbuf *sb, const struct wire_logdirs *ld)
+static void dump_logdirs(struct strbuf *sb, const struct wire_logdirs *ld, int16_t version)
 {
 	char path[64];
 
@@ -143,6 +144,42 @@ static void dump_logdirs(struct strbuf *sb, const struct wire_logdirs *ld)
 			dump_logdir_topic(sb, (unsigned)i, (unsigned)k, &ld->dirs[i].topics[k]);
 		put_number(sb, path, "totalBytes", ld->dirs[i].total_bytes);
 		put_number(sb, path, "usableBytes", ld->dirs[i].usable_bytes);
+		if (version >= 5)
+			put_bool(sb, path, "isCordoned", ld->dirs[i].is_cordoned);
+	}
+}
+
+static void put_ids_or_null(struct strbuf *sb, const char *path, const char *field, const int32_t *v, uint32_t n)
+{
+	if (n > 0)
+		put_ids(sb, path, field, v, n);
+	else
+		put_text(sb, path, field, NULL);
+}
+
+static void dump_eligible(struct strbuf *sb, const struct wire_eligible *page)
+{
+	char path[64];
+
+	put_number(sb, "", "topics.size", page->n_topics);
+	for (uint32_t t = 0; t < page->n_topics; t++) {
+		const struct wire_eligible_topic *topic = &page->topics[t];
+
+		str_printf(path, sizeof(path), "topics[%u].", (unsigned)t);
+		put_number(sb, path, "errorCode", topic->error);
+		put_text(sb, path, "name", topic->name);
+		put_number(sb, path, "partitions.size", topic->n_parts);
+		for (uint32_t p = 0; p < topic->n_parts; p++) {
+			const struct wire_eligible_part *part = &topic->parts[p];
+
+			str_printf(path, sizeof(path), "topics[%u].partitions[%u].", (unsigned)t, (unsigned)p);
+			put_number(sb, path, "errorCode", 0);
+			put_number(sb, path, "partitionIndex", part->partition);
+			put_number(sb, path, "leaderId", part->leader);
+			put_number(sb, path, "leaderEpoch", part->leader_epoch);
+			put_ids_or_null(sb, path, "eligibleLeaderReplicas", part->eligible, part->n_eligible);
+			put_ids_or_null(sb, path, "lastKnownElr", part->last_known, part->n_last_known);
+		}
 	}
 }
 
@@ -442,10 +479,13 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		DECODE(wire_configs, wire_configs_decode, dump_configs(sb, version, &out));
 		break;
 	case WIRE_DESCRIBE_LOG_DIRS:
-		DECODE(wire_logdirs, wire_logdirs_decode, dump_logdirs(sb, &out));
+		DECODE(wire_logdirs, wire_logdirs_decode, dump_logdirs(sb, &out, version));
 		break;
 	case WIRE_SASL_AUTHENTICATE:
 		DECODE(wire_authenticate, wire_sasl_decode_token, dump_authenticate(sb, &out));
+		break;
+	case WIRE_DESCRIBE_PARTITIONS:
+		DECODE(wire_eligible, wire_eligible_decode, dump_eligible(sb, &out));
 		break;
 	case WIRE_DESCRIBE_QUORUM:
 		DECODE(wire_quorum, wire_quorum_decode, dump_quorum(sb, &out));

@@ -38,6 +38,8 @@ The words in FOLDER/state take effect with the next request:
   fenced-target     ... and is the target of a move of a topic that Metadata omits
   unregister-lost   the answer to UnregisterBroker is lost
   retention         t0 has another override
+  leaderless        all topics but t0 also have the partitions of LEADERLESS, on the dead brokers 3 and 4
+  no-eligible       ... and no replica of them is eligible
   other-cluster     Metadata has another cluster id
 """
 import io
@@ -53,6 +55,8 @@ VERSIONS = {"metadata": (3, 7), "dirs": (35, 1), "reassignments": (46, 0), "conf
 TOPIC, BROKER = 2, 4
 FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_DEFAULT = 1, 2, 3, 5
 RATE = "follower.replication.throttled.rate"
+LEADERLESS = {1: [3], 2: [3], 3: []}  # the eligible replicas; broker 4 was the last leader
+PAGE = 2
 
 applied = 100
 folder = sys.argv[1]
@@ -131,6 +135,7 @@ def api_versions(broker, body):
     if has("kraft"):
         offered += [pack("hhhb", 18, 0, 3, 0), pack("hhhb", 55, 0, 1, 0)]
         offered += [pack("hhhb", 60, 0, 1 if has("lack-cluster") else 2, 0), pack("hhhb", 64, 0, 0, 0)]
+        offered += [] if has("lack-eligible") else [pack("hhhb", 75, 0, 0, 0)]
         tags = pack("bbbq", 1, 1, 8, 1 if broker == 2 and has("behind-2") else applied)
     return pack("hb", 0, len(offered) + 1) + b"".join(offered) + pack("i", 0) + tags
 
@@ -190,13 +195,39 @@ def metadata(broker, body):
         is_behind = broker == 2 and has("behind-2")
         isr = ids(1) if name == "t1" and has("shrunk") and not is_behind else ids(1, 2)
         replicas = ids(1, 2, 4) if name == "t0" and has("fenced-replica") else ids(1, 2)
-        return pack("h", 0) + text(name) + b"\0" + array([pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()])
+        offline = [pack("hiii", 5, number, -1, 7) + ids(3, 4) + (ids(4) if has("lack-eligible") else ids()) + ids(3, 4)
+                   for number in LEADERLESS if has("leaderless") and name != "t0"]
+        return pack("h", 0) + text(name) + b"\0" + array([pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()] + offline)
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
                for number, listener in listeners.items()]
     return (pack("i", 0) + array(brokers) + text("other" if has("other-cluster") else "scripted")
             + pack("i", -1 if has("no-controller") else controller())
             + array([] if has("forbid-metadata") else [topic(name) for name in names if name not in queued]))
+
+
+def eligible(broker, body):
+    """DescribeTopicPartitions, in pages of PAGE partitions."""
+    def take_name():
+        return body.read(take(body, "b") - 1).decode()
+
+    def compact(items):
+        return pack("b", len(items) + 1) + b"".join(items)
+
+    def partition(number):
+        lists = ([3, 4], [], [] if has("no-eligible") else LEADERLESS[number], [4], [3, 4])
+        return pack("hiii", 0, number, -1, 7) + b"".join(compact([pack("i", n) for n in v]) for v in lists) + b"\0"
+
+    body.read(1)
+    names = [(take_name(), body.read(1))[0] for _ in range(take(body, "b") - 1)]
+    body.read(5)
+    cursor = (take_name(), take(body, "i"))
+    log(broker, "eligible", *names)
+    page = [(name, number) for name in names for number in LEADERLESS if (name, number) >= cursor][:PAGE]
+    described = [pack("hb", 29 if has(f"forbid-{name}") else 0, len(name) + 1) + name.encode() + bytes(17)
+                 + compact([partition(n) for of, n in page if of == name and not has(f"forbid-{name}")]) + bytes(5)
+                 for name in sorted({name for name, _ in page})]
+    return pack("bi", 0, 0) + compact(described) + pack("bb", -1, 0)
 
 
 def dirs(broker, body):
@@ -275,7 +306,7 @@ def validate(broker, body):
 
 def serve(broker, connection):
     handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum,
-                20: delete, 37: validate, 60: cluster, 64: unregister}
+                20: delete, 37: validate, 60: cluster, 64: unregister, 75: eligible}
     try:
         with connection, connection.makefile("rb") as stream:
             while True:

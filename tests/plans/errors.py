@@ -308,4 +308,5 @@ def run(version):
         kinds = set(re.findall(r'"(.+)", ERROR', table))
         kinds.remove("new-replica-blocked")  # only up to Kafka 2.6
         kinds.remove("throttle-unreadable")  # a limit of kafops, not of Kafka
+        kinds -= {"dir-cordoned", "broker-cordoned"}  # only on KRaft, see e2e/850
         equal(kinds - tested_kinds, set())

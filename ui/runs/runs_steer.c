@@ -113,11 +113,12 @@ void runs_steer(struct console *co, enum run_verb verb)
 			run_left_text(entry->run, session_cluster(co->ss), co->ar));
 	if (verb == ORDER_CANCEL_FULL)
 		help = arena_printf(co->key_ar,
-			"Partitions that copy into a full disk keep their original replicas. On "
-			"Kafka 2.6.0 to 3.4.0 this frees no space. After a cancelled move between "
-			"log dirs, retention and compaction stay off for that replica until its "
-			"broker "
-			"restarts. %s",
+			"Partitions that copy into a full disk keep their original replicas. %s"
+			"After a cancelled move between log dirs, retention and compaction stay "
+			"off for that replica until its broker restarts. %s",
+			cluster_traits(session_cluster(co->ss))->lacks_zookeeper_bugs
+				? ""
+				: "On Kafka 2.6.0 to 3.4.0 this frees no space. ",
 			help);
 	if (verb == ORDER_CONTINUE && entry->run->mode == RUN_ACTIVE &&
 		(entry->held != HELD_BY_NONE || run_needs_continue(entry->run))) {

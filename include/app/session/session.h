@@ -71,6 +71,8 @@ struct changes session_changes(const struct session *ss);
 
 /* The topics on view, to be read first; and what of the brokers' word is (ASK_*), to be asked more often. Repeating a call is cheap. */
 void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks);
+/* An answer about the eligible leader replicas is still to come, if ASK_ELIGIBLE is on. */
+bool session_awaits_eligible(const struct session *ss);
 /* Without ZooKeeper, brokers are asked only for the topic configs that are needed. The first user is served first. */
 enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIG_USERS };
 bool session_polls_configs(const struct session *ss);

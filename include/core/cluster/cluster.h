@@ -90,6 +90,7 @@ struct partition {
 	struct since offline_since, under_since, under_min_since; /* of PT_OFFLINE, PT_UNDER, PT_UNDER_MIN */
 	mono_ms held_since; /* Metadata has shown other replicas since then (model_assignments.c); {0}: no */
 	struct reported_state *reported; /* NULL: nothing beyond */
+	struct eligible *eligible; /* only without a leader; NULL: no answer since the last change of the state */
 };
 
 static inline const int32_t *partition_adding(const struct partition *pt) { return pt->ids + pt->n_replicas; }
@@ -288,6 +289,7 @@ struct cluster {
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
 	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
+	struct fact eligible_fact; char *eligible_why; /* of the last request; absent: the broker is too old */
 	struct fact topic_configs_fact; char *topic_configs_why; /* of the last request; unreadable: why configs stay unknown or old */
 	bool skips_topic_configs;    /* DOUBT_NOT_SENT: no source has failed */
 	uint64_t n_config_answers;
@@ -350,6 +352,8 @@ bool cluster_lists_all_topics(const struct cluster *cl);
 struct traits {
 	bool hides_topics;          /* a topic that isn't listed may still exist */
 	bool hides_queues;          /* the controller has queues, as of deletions, that kafops can't read */
+	bool has_eligible_leaders;  /* a partition without a leader can have an empty ISR (eligible.h) */
+	bool lacks_zookeeper_bugs;  /* brokers never continue or refuse an old log, and a cancel frees the space */
 	bool has_markers;           /* markers show every deletion; without them, kafops follows its own requests */
 	bool knows_times;           /* the time of a change is known without having seen the change */
 	bool knows_registrations;   /* of brokers and the controller: all listeners, and epochs */

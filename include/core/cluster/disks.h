@@ -17,6 +17,7 @@
 struct disk_dir {
 	char *path;                  /* as the broker says it */
 	int16_t error;               /* Kafka's code; 56 (KAFKA_STORAGE_ERROR): offline; 0 none */
+	bool is_cordoned;            /* it gets no new replicas (cordoned.log.dirs) */
 	int64_t total_bytes, usable_bytes; /* of the volume; -1 unknown (before KIP-827, API version 4) */
 	int64_t size_bytes;          /* sum over its replicas, future ones too */
 	uint32_t n_replicas;         /* current ones, orphans too */
@@ -84,6 +85,8 @@ bool disks_is_twice(const struct disks *ds, size_t i);
 bool disk_dir_is_offline(const struct disk_dir *dir);
 size_t disks_offline(const struct disks *ds);     /* dirs that are */
 size_t disks_unread(const struct disks *ds);      /* these, and dirs with another error: what lies in them isn't told */
+/* All working dirs are cordoned, so the controller refuses each new replica list with this broker. `ds` may be NULL. */
+bool disks_are_cordoned(const struct disks *ds);
 bool disks_have_orphans(const struct disks *ds);
 bool disks_have_futures(const struct disks *ds);  /* `ds` may be NULL */
 /* The sum; b below 0 counts as 0. Sizes come from outside: a sum that does not fit stays at the most. */

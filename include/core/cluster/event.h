@@ -21,6 +21,7 @@
 
 #include "base/strset.h"
 #include "core/cluster/config_answers.h"
+#include "core/cluster/eligible.h"
 #include "core/cluster/offsets.h"
 #include "core/cluster/polls.h"
 #include "core/cluster/quorum.h"
@@ -194,6 +195,7 @@ struct event {
 		struct topic_configs topic_configs;
 		struct reassigning_list reassigning; /* absent: the controller is too old to say */
 		struct queue_answer queue;
+		struct eligible_list eligible;
 		struct offset_list offsets;
 		struct quorum quorum;
 		struct outcome *outcome;

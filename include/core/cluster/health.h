@@ -38,7 +38,9 @@ bool health_count_is_open(const struct topic_counts *counts, unsigned flag);
 /* Whether the broker holds a replica that should be in the ISR and isn't: what makes a partition under-replicated. */
 bool health_misses(const struct partition *pt, int32_t broker);
 
-/* Whether an offline partition can get a leader when this broker starts: the broker is down and in the ISR. */
+/* The brokers that can become the leader: the eligible replicas, else the last known ones, else the ISR. Borrowed. */
+struct ids health_candidates(const struct partition *pt);
+/* Whether an offline partition can get a leader when this broker starts: the broker is down and a candidate. */
 bool health_waits_for(const struct cluster *cl, const struct partition *pt, int32_t broker);
 
 /* The state word of a topic, worst first. The same word on the screen, in the filter language, in the manual. */

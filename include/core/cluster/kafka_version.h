@@ -17,6 +17,8 @@ int broker_protocol_version(const struct broker *br);
 int broker_least_version(const struct broker *br);
 /* After a cancel, the partial copy stays on its disk (Kafka 2.6.0 to 3.4.0). */
 bool broker_keeps_cancelled_copies(const struct broker *br);
+/* It has several log dirs, and doesn't report a failed one to the controller (KRaft before 3.7). */
+bool broker_hides_failed_dirs(const struct broker *br);
 
 /* The topic's node shows which replicas are being added and removed. Before Kafka 2.4, only
  * /admin/reassign_partitions shows a move. */

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Keeps the snapshot of what the session needs from the brokers, and passes it on. */
 #include "base/mem.h"
+#include "core/cluster/health.h"
 #include "core/run/driver.h"
 #include "io/clock.h"
 #include "io/kafka/kclient.h"
+#include "io/polls/poll.h"
 #include "session_parts.h"
 
 /* Polls are more frequent for HOT_MS: of topics after a new marker, of log dirs after a change. */
@@ -80,6 +82,46 @@ static bool knows_deletions(const struct session *ss)
 	return cl->metadata_fact.know != KNOW_UNKNOWN || cl->asked_fact.know != KNOW_UNKNOWN;
 }
 
+/*
+ * The topics with a leaderless partition whose eligible replicas are unknown or old. An answer has
+ * only one page. The version falls with each page, so the next page is requested at once.
+ */
+static void need_eligible(struct needs *needs, const struct cluster *cl)
+{
+	uint32_t n_offline = topic_count(&cl->totals, PT_OFFLINE);
+	dur_ms refresh = ELIGIBLE_REFRESH_MS + (dur_ms)cl->n_partitions / 4;
+	struct poll_subject topics[POLL_SUBJECTS_MAX];
+	mono_ms now = clock_mono();
+	size_t n = 0, n_due = 0;
+
+	for (size_t t = 0; n_offline > 0 && t < cl->n_topics && n < POLL_SUBJECTS_MAX; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		for (size_t p = 0; topic_count(&tp->counts, PT_OFFLINE) && p < tp->n_parts; p++) {
+			const struct partition *pt = &tp->parts[p];
+
+			if (pt->leader >= 0 ||
+				(pt->eligible && mono_since(now, pt->eligible->seen) < refresh))
+				continue;
+			n_due++;
+			if (n == 0 || topics[n - 1].topic != tp->name)
+				topics[n++] =
+					(struct poll_subject){ tp->name, .partition = pt->id };
+		}
+	}
+	for (size_t i = 0; i < n; i++)
+		topics[i].version = (int64_t)n_due;
+	poll_subjects_fill(&needs->subjects[POLL_ELIGIBLE], topics, n);
+}
+
+bool session_awaits_eligible(const struct session *ss)
+{
+	enum know know = session_cluster(ss)->eligible_fact.know;
+
+	return ss->live.needs.subjects[POLL_ELIGIBLE].n > 0 &&
+		(know == KNOW_UNKNOWN || know == KNOW_PRESENT);
+}
+
 void live_pass_needs(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
@@ -98,6 +140,8 @@ void live_pass_needs(struct session *ss)
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
 	if (knows_deletions(ss) && (!needs->has_subjects || has_changed))
 		need_deletions(needs, cl, li->may_validate);
+	if (cluster_traits(cl)->has_eligible_leaders)
+		need_eligible(needs, cl);
 	configs_choose(ss);
 	kclient_need(li->kafka, needs);
 }

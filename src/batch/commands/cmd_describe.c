@@ -3,6 +3,7 @@
 #include "base/array.h"
 #include "batch/job.h"
 #include "batch/reported.h"
+#include "view/polled/eligible_text.h"
 #include "view/text/topic_facts.h"
 
 static const char *const fields[] = { "topic", "partition", "leader", "leader_epoch", "replicas",
@@ -15,7 +16,8 @@ static const char *const table_fields[] = { "topic", "partition=PART", "leader",
 
 static const char *const detail_fields[] = { "topic", "partition", "leader", "leader_epoch",
 	"replicas", "isr", "adding_replicas", "removing_replicas", "offline_replicas",
-	"under_replicated", "moving", "from", "replica_states", "state", "waiting_for", NULL };
+	"under_replicated", "moving", "from", "replica_states", "state", "waiting_for",
+	"eligible_leader_replicas", "last_known_elr", NULL };
 
 static const char *const detail_table_fields[] = { "topic", "partition=PART", "leader", "replicas",
 	"isr", "adding_replicas=ADDING", "removing_replicas=REMOVING", "state",
@@ -75,6 +77,20 @@ static void describe_partitions(struct batch_job *job, const struct topic *tp)
 		batch_undecided(job, tp, undecided);
 }
 
+static void note_first_broker(struct batch_job *job)
+{
+	struct start_order order = { 0 };
+	const char *text;
+
+	for (size_t i = 0; i < job->partitions.n; i++)
+		if (job->partitions.v[i].pt)
+			start_order_add(&order, job->cl, job->partitions.v[i].pt);
+	text = start_order_text(&order, job->ar);
+	if (text)
+		batch_note(job, text);
+	start_order_fini(&order);
+}
+
 static void run(struct batch_job *job)
 {
 	job->stream = (struct item_stream){ .ctx = job, .load = load, .fields = batch_fields(job) };
@@ -91,6 +107,8 @@ static void run(struct batch_job *job)
 			batch_undecided(job, tp, 0);
 		batch_warn_unreadable(job, tp);
 	}
+	if (topic_count(&job->cl->totals, PT_OFFLINE) > 0)
+		note_first_broker(job);
 	for (size_t i = 0; job->opt->with_replicas && i < job->cl->n_brokers; i++)
 		batch_warn_disks(job, job->cl->brokers[i]);
 }
@@ -104,6 +122,7 @@ const struct batch_command cmd_describe = {
 	.detail_table_fields = detail_table_fields,
 	.asks = ASK_METADATA | ASK_SETTINGS,
 	.detail_asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
+	.asks_alone = ASK_ELIGIBLE,
 	.reads_config = batch_prints_topic,
 	.run = run,
 	.release = release,

@@ -11,7 +11,7 @@
 #include "view/polled/polled_text.h"
 
 static const char *const fields[] = { "broker", "log_dir", "state", "error", "size_bytes",
-	"replicas", "future_replicas", "orphans", "total_bytes", "usable_bytes", NULL };
+	"replicas", "future_replicas", "orphans", "total_bytes", "usable_bytes", "cordoned", NULL };
 
 static const char *const table_fields[] = { "broker", "log_dir", "state", "size_bytes=SIZE",
 	"replicas", "future_replicas=FUTURE", "orphans", "total_bytes=TOTAL", "usable_bytes=FREE",

@@ -291,6 +291,15 @@ bool disks_have_futures(const struct disks *ds)
 	return false;
 }
 
+bool disks_are_cordoned(const struct disks *ds)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; ds != NULL && i < ds->n_dirs; i++)
+		n += ds->dirs[i].is_cordoned && ds->dirs[i].error == 0;
+	return n > 0 && n + disks_unread(ds) == ds->n_dirs;
+}
+
 bool disks_have_orphans(const struct disks *ds)
 {
 	for (size_t i = 0; i < ds->n_dirs; i++)

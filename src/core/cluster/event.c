@@ -27,6 +27,28 @@ void queue_answer_fini(struct queue_answer *answer)
 	mem_free(&answer->v);
 }
 
+static void eligible_fini(struct eligible *eligible)
+{
+	ids_fini(&eligible->replicas);
+	ids_fini(&eligible->last_known);
+}
+
+void eligible_free(struct eligible **pp)
+{
+	if (*pp)
+		eligible_fini(*pp);
+	mem_free(pp);
+}
+
+void eligible_list_fini(struct eligible_list *list)
+{
+	for (; list->n > 0; list->n--) {
+		mem_free(&list->v[list->n - 1].topic);
+		eligible_fini(&list->v[list->n - 1].eligible);
+	}
+	mem_free(&list->v);
+}
+
 void reassigning_list_fini(struct reassigning_list *l)
 {
 	for (size_t i = 0; i < l->n; i++) {

@@ -190,7 +190,7 @@ bool fact_is_current(const struct cluster *cl, const struct fact *fact, mono_ms 
 dur_ms cluster_isr_delay(const struct cluster *cl)
 {
 	for (size_t i = 0; cl->mode == MODE_BROKERS && i < cl->n_brokers; i++)
-		if (cl->brokers[i]->up &&
+		if (cl->brokers[i]->up && !cl->kraft.is_on &&
 			broker_protocol_version(cl->brokers[i]) < KAFKA_VERSION(2, 7))
 			return ISR_DELAY_MS;
 	return 0;

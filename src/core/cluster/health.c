@@ -145,9 +145,20 @@ enum topic_state health_topic(const struct topic *tp)
 	return TOPIC_OK;
 }
 
+struct ids health_candidates(const struct partition *pt)
+{
+	if (pt->eligible != NULL && pt->eligible->replicas.n > 0)
+		return pt->eligible->replicas;
+	if (pt->eligible != NULL && pt->eligible->last_known.n > 0)
+		return pt->eligible->last_known;
+	return (struct ids){ pt->isr, pt->n_isr };
+}
+
 bool health_waits_for(const struct cluster *cl, const struct partition *pt, int32_t broker)
 {
-	return pt->flags & PT_OFFLINE && ids_has(pt->isr, pt->n_isr, broker) && cluster_broker_alive(cl, broker) == KNOW_ABSENT;
+	struct ids candidates = health_candidates(pt);
+
+	return pt->flags & PT_OFFLINE && ids_has(candidates.v, candidates.n, broker) && cluster_broker_alive(cl, broker) == KNOW_ABSENT;
 }
 
 const char *health_topic_word(enum topic_state st)

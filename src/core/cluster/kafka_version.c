@@ -39,8 +39,14 @@ int broker_least_version(const struct broker *br)
 /* KAFKA-13972. It needs the protocol of 2.6, and brokers don't report their patch version. */
 bool broker_keeps_cancelled_copies(const struct broker *br)
 {
-	return broker_protocol_version(br) >= KAFKA_VERSION(2, 6) &&
+	return !br->link.is_kraft && broker_protocol_version(br) >= KAFKA_VERSION(2, 6) &&
 		broker_least_version(br) <= KAFKA_VERSION(3, 4);
+}
+
+bool broker_hides_failed_dirs(const struct broker *br)
+{
+	return br->link.is_kraft && br->disks && br->disks->n_dirs > 1 &&
+		broker_least_version(br) < KAFKA_VERSION(3, 7);
 }
 
 bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp)

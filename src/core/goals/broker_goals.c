@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "context.h"
+#include "core/cluster/health.h"
 #include "optimise.h"
 
 static int32_t id_of(const struct goal_context *gc, int node)
@@ -23,6 +24,14 @@ static bool can_receive(struct goal_context *gc, const struct ids *brokers)
 		if (node->is_open)
 			continue;
 		ok = false;
+		if (node->is_cordoned) {
+			plan_report(gc->plan, NULL, SEVERITY_ERROR, "broker-cordoned",
+				"All log dirs of broker %d are cordoned, so it can't receive "
+				"replicas. Change its cordoned.log.dirs or choose another broker.",
+				node->id)
+				->broker = node->id;
+			continue;
+		}
 		plan_report(gc->plan, NULL, SEVERITY_ERROR,
 			node->is_up ? "new-replica-blocked" : "broker-down",
 			"Broker %d %s, so it can't receive replicas. Repair it or choose another "
@@ -102,7 +111,8 @@ void goal_drain(struct goal_context *gc)
  */
 static struct replica *most_dispensable(const struct goal_context *gc, struct part *part, int mates)
 {
-	enum { CRITERIA = 7 };
+	enum { CRITERIA = 8 };
+	struct ids in_sync = health_candidates(part->pt);
 	struct replica *best = NULL;
 	int64_t best_rank[CRITERIA] = { INT64_MAX };
 
@@ -111,8 +121,9 @@ static struct replica *most_dispensable(const struct goal_context *gc, struct pa
 			continue;
 		const struct node *node = &gc->pm.nodes[re->node];
 		int64_t rank[CRITERIA] = {
-			ids_has(part->pt->isr, part->pt->n_isr, id_of(gc, re->node)),
+			ids_has(in_sync.v, in_sync.n, id_of(gc, re->node)),
 			node->is_up,
+			!node->is_cordoned,
 			replica_leads(re),
 			-placement_rack_mates(&gc->pm, re, re->node),
 			id_of(gc, re->node) == part->pt->leader,
@@ -183,10 +194,18 @@ static bool has_dead_replica(const struct placement *pm, const struct part *part
 	return part->pt->reported && part->pt->reported->n_offline > 0;
 }
 
+static bool has_cordoned_replica(const struct placement *pm, const struct part *part)
+{
+	for (int i = 0; i < part->n; i++)
+		if (pm->nodes[part->replicas[i].home].is_cordoned)
+			return true;
+	return false;
+}
+
 /* For goals that need no particular partition: leaves alone those that can't move now. */
 static void exclude_busy_partitions(struct goal_context *gc)
 {
-	size_t n = 0, n_dead = 0;
+	size_t n = 0, n_dead = 0, n_cordoned = 0;
 
 	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++)
 		if (!part->is_fixed &&
@@ -196,7 +215,16 @@ static void exclude_busy_partitions(struct goal_context *gc)
 		} else if (!part->is_fixed && has_dead_replica(&gc->pm, part)) {
 			part->is_fixed = true;
 			n_dead++;
+		} else if (!part->is_fixed && has_cordoned_replica(&gc->pm, part)) {
+			part->is_fixed = true;
+			n_cordoned++;
 		}
+	if (n_cordoned > 0)
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
+			"The plan leaves out %s with a replica on a broker whose log dirs are all "
+			"cordoned. Kafka refuses a new list that keeps this replica. Drain the "
+			"broker, then plan again.",
+			str_counted(gc->plan->ar, n_cordoned, "partition"));
 	if (n_dead > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"The plan leaves out %s with a replica on a broker that is "
@@ -289,8 +317,9 @@ static void prepare_balance(struct goal_context *gc)
 				"and doesn't count for the mean.",
 				id_of(gc, i))
 				->broker = id_of(gc, i);
-	/* An empty broker may be retired. */
+	/* An empty or cordoned broker may be retired. */
 	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++) {
+		node->is_up &= !node->is_cordoned;
 		if (!node->is_up || node->n_replicas > 0 ||
 			ids_has(gc->goal->brokers.v, gc->goal->brokers.n, node->id))
 			continue;

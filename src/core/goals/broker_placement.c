@@ -22,7 +22,9 @@ static void read_broker(struct goal_context *gc, int at)
 
 	node->id = br->id;
 	node->is_up = cluster_broker_alive(gc->cl, br->id) == KNOW_PRESENT;
-	node->is_open = node->is_up && !(br->disks && disks_offline(br->disks));
+	node->is_cordoned = node->is_up && disks_are_cordoned(br->disks);
+	node->is_open =
+		node->is_up && !node->is_cordoned && !(br->disks && disks_offline(br->disks));
 	node->is_silent =
 		gc->cl->n_disks > 0 && (!br->disks || cluster_broker_is_silent(gc->cl, br));
 	for (int i = 0; rack && i < node->rack; i++)
@@ -34,7 +36,9 @@ static void read_broker(struct goal_context *gc, int at)
 		const struct disk_dir *dirs = br->disks->dirs;
 
 		node->disks[i] = goal_disk(gc, br->id, &dirs[i]);
-		if (dirs[i].n_replicas < dirs[node->default_disk].n_replicas)
+		if (!dirs[i].is_cordoned &&
+			(dirs[node->default_disk].is_cordoned ||
+				dirs[i].n_replicas < dirs[node->default_disk].n_replicas))
 			node->default_disk = i;
 	}
 	if (n_dirs == 1)
@@ -197,6 +201,14 @@ void broker_placement_read(struct goal_context *gc)
 	}
 }
 
+static bool has_cordoned_broker(const struct placement *pm)
+{
+	for (int i = 0; i < pm->n_nodes; i++)
+		if (pm->nodes[i].is_cordoned)
+			return true;
+	return false;
+}
+
 static void report_unplaced(
 	struct goal_context *gc, const struct plan_entry *entry, const struct replica *re)
 {
@@ -226,9 +238,9 @@ static void report_unplaced(
 		}
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"Can't place %s: the partition needs %d brokers. Every remaining broker already "
-		"has a replica, is down or has an offline log dir. Add or repair a broker, then "
+		"has a replica, is down%s or has an offline log dir. Add or repair a broker, then "
 		"plan again.",
-		what, re->part->n)
+		what, re->part->n, has_cordoned_broker(&gc->pm) ? ", is cordoned" : "")
 		->brief = "no broker left";
 }
 

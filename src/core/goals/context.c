@@ -33,6 +33,8 @@ struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struc
 	if (dir->error || dir->size_bytes > PLACEMENT_BYTES_MAX)
 		return disk;
 	disk.bytes = dir->size_bytes;
+	if (dir->is_cordoned)
+		return disk;
 	disk.has_limit = vo.limit >= 0;
 	disk.room = disk.has_limit ? larger(vo.limit - larger(vo.used, 0), -1) : 0;
 	return disk;

@@ -37,6 +37,14 @@ static void report_unknown_dir(struct goal_context *gc, const struct broker *br)
 	strbuf_fini(&paths);
 }
 
+static bool has_target_dir(const struct disks *ds, const char *drained)
+{
+	for (size_t i = 0; i < ds->n_dirs; i++)
+		if (!ds->dirs[i].is_cordoned && !str_same(ds->dirs[i].path, drained))
+			return true;
+	return false;
+}
+
 static bool can_move_dirs(struct goal_context *gc, const struct broker *br)
 {
 	struct plan *plan = gc->plan;
@@ -61,6 +69,11 @@ static bool can_move_dirs(struct goal_context *gc, const struct broker *br)
 	else if (gc->goal->dir && br->disks->n_dirs == 1)
 		plan_report(plan, NULL, SEVERITY_ERROR, "cannot-place",
 			"Broker %d has no other log dir. Add a log dir or drain the broker.",
+			br->id);
+	else if (!has_target_dir(br->disks, gc->goal->dir))
+		plan_report(plan, NULL, SEVERITY_ERROR, "dir-cordoned",
+			"All target log dirs of broker %d are cordoned. Change its "
+			"cordoned.log.dirs or drain the broker.",
 			br->id);
 	else if (disks_size(br->disks) > PLACEMENT_BYTES_MAX / 2)
 		plan_report(plan, NULL, SEVERITY_ERROR, "dirs-unknown",
@@ -118,7 +131,7 @@ static void read_broker(struct dir_context *dc)
 	for (int i = 0; i < dc->pm->n_nodes; i++) {
 		struct node *node = &dc->pm->nodes[i];
 
-		node->is_up = node->is_open = i != dc->drained;
+		node->is_up = node->is_open = i != dc->drained && !ds->dirs[i].is_cordoned;
 		node->n_disks = 1;
 		node->default_disk = NOWHERE;
 		node->disks = placement_array(dc->pm, 1, struct disk);

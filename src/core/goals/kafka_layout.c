@@ -110,6 +110,11 @@ static size_t live_brokers(struct plan *plan, const struct goal *goal, const str
 		else if (!br->up)
 			fi = plan_report(plan, NULL, SEVERITY_WARNING, "broker-left-out",
 				"Broker %d is down, so the plan places no replica on it.", id);
+		else if (disks_are_cordoned(br->disks))
+			fi = plan_report(plan, NULL, SEVERITY_WARNING, "broker-left-out",
+				"All log dirs of broker %d are cordoned, so the plan places no "
+				"replica on it.",
+				id);
 		else
 			out[n++] = (struct layout_broker){ id,
 				.rack = goal->ignores_racks ? NULL : br->info.rack };

@@ -29,6 +29,7 @@ struct node {
 	int rack;       /* the first node of its rack; a node without a rack is alone in one */
 	bool is_up;     /* counts for the mean */
 	bool is_open;   /* may receive replicas */
+	bool is_cordoned; /* the controller refuses each new replica list with this broker */
 	bool is_silent; /* its disks are unknown, so it is the last choice */
 	int n_leaving;  /* replicas that moves in progress remove */
 	struct disk *disks;

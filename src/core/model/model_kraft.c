@@ -2,8 +2,10 @@
 /*
  * Applies the quorum, the applied offset and the fenced brokers of a KRaft cluster. Without a
  * majority of controllers, brokers repeat their last view without any error, so only the quorum and
- * the offset show that it is old.
+ * the offset show that it is old. Also applies the eligible leader replicas.
  */
+#include "base/map.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
@@ -193,4 +195,35 @@ void model_unregistered(struct model *md, int32_t id)
 		return;
 	forget_if_retired(br);
 	model_brokers_prune(md);
+}
+
+static void take_eligible(struct model *md, struct topic *tp, struct partition *pt,
+	struct eligible_entry *entry, mono_ms seen)
+{
+	if (pt->leader >= 0)
+		return;
+	eligible_free(&pt->eligible);
+	pt->eligible = mem_zalloc(sizeof(*pt->eligible));
+	if (entry->eligible.is_known && entry->leader_epoch == pt->leader_epoch) {
+		*pt->eligible = entry->eligible;
+		entry->eligible = (struct eligible){ 0 };
+	}
+	pt->eligible->seen = seen;
+	model_topic_mark(md, tp);
+}
+
+void model_eligible(struct model *md, struct event *ev)
+{
+	md->cl.eligible_fact = model_fact(ev);
+	model_text_take(&md->cl.eligible_why, &ev->why);
+	for (size_t i = 0; ev->know == KNOW_PRESENT && i < ev->u.eligible.n; i++) {
+		struct eligible_entry *entry = &ev->u.eligible.v[i];
+		struct topic *tp = map_find(md->cl.topic_by_name, entry->topic);
+		const struct partition *pt = topic_partition_find(tp, entry->partition);
+
+		if (pt)
+			take_eligible(md, tp, &tp->parts[pt - tp->parts], entry, ev->seen);
+		for (size_t p = 0; tp && entry->partition < 0 && p < tp->n_parts; p++)
+			take_eligible(md, tp, &tp->parts[p], entry, ev->seen);
+	}
 }

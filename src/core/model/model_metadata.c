@@ -130,8 +130,10 @@ static bool fill_state(const struct telling *te, const struct topic *tp, struct 
 	pt->leader_epoch = mp->leader_epoch;
 	pt->controller_epoch = -1;
 	pt->recovering = false;
-	if (changed)
+	if (changed) {
 		model_ids_set(&pt->isr, &pt->n_isr, mp->isr, mp->n_isr);
+		eligible_free(&pt->eligible);
+	}
 	pt->state = model_fact(te->ev);
 	return changed;
 }
@@ -592,8 +594,10 @@ void model_link(struct model *md, struct event *ev)
 	if (md->cl.n_links_up == 1 && br->link.state == LINK_UP && ev->u.link->state != LINK_UP && cluster_was_read(&md->cl))
 		model_suspect_start(md);
 	md->cl.n_links_up -= br->link.state == LINK_UP;
-	if (ev->u.link->state != LINK_UP)
+	if (ev->u.link->state != LINK_UP) {
 		ev->u.link->least_version = br->link.least_version;
+		ev->u.link->is_kraft = br->link.is_kraft;
+	}
 	br->link = *ev->u.link;
 	md->cl.n_links_up += br->link.state == LINK_UP;
 }

@@ -107,6 +107,7 @@ bool model_is_behind(const struct partition *pt, const struct md_partition *mp);
 
 /* model_kraft.c */
 void model_applied(struct model *md, struct event *ev);
+void model_eligible(struct model *md, struct event *ev);
 void model_quorum(struct model *md, struct event *ev);
 void model_fenced(struct model *md, struct event *ev);
 /* The controller has answered that this broker isn't registered any more. */

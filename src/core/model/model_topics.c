@@ -90,6 +90,7 @@ static void partition_fini(struct partition *pt)
 	mem_free(&pt->isr);
 	mem_free(&pt->why);
 	model_reported_free(&pt->reported);
+	eligible_free(&pt->eligible);
 }
 
 static void free_partitions(struct topic *tp)

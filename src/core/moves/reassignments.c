@@ -66,13 +66,14 @@ static bool lacks_leader(const struct partition *pt)
 /* A broker's registration ends just before the controller replaces it as the leader. */
 static void block_without_leader(struct moves *all, struct move *mv, const struct partition *pt)
 {
+	struct ids candidates = health_candidates(pt);
 	bool has_successor = false;
 
 	for (size_t i = 0; pt->leader >= 0 && i < pt->n_isr; i++)
 		has_successor |= cluster_broker_alive(all->cl, pt->isr[i]) == KNOW_PRESENT;
 	if (!has_successor)
-		move_block(
-			mv, MOVE_NO_LEADER, pt->n_isr ? pt->isr[0] : pt->leader, pt->offline_since);
+		move_block(mv, MOVE_NO_LEADER, candidates.n ? candidates.v[0] : pt->leader,
+			pt->offline_since);
 	else if (moves_has_passed(
 			 all, anchor_at(all, &mv->pickup, pt->offline_since.at), PICKUP_MS))
 		move_block(mv, MOVE_NO_ELECTION, pt->leader,
@@ -112,7 +113,8 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 				all->cl, broker, THROTTLE_FOLLOWER_RATE, &copy->broker_throttle);
 		copy->patience = why.sides ? THROTTLED_STALL_MS : STALL_MS;
 		copy_sample(all, mv, copy);
-		copy->has_old_log |= copy->size > 0 && is_report_older(all, mv, tp, broker);
+		copy->has_old_log |= copy->size > 0 && is_report_older(all, mv, tp, broker) &&
+			!cluster_traits(all->cl)->lacks_zookeeper_bugs;
 		mv->n_synced += is_synced;
 	} else if (!is_synced && pt->state.know == KNOW_PRESENT) {
 		move_block(mv, MOVE_KEPT_REPLICA, broker, (struct since){ 0 });

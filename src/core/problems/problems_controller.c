@@ -31,6 +31,13 @@ static const struct problem_advice no_election_advice = {
 	NULL, false,
 };
 
+static const struct problem_advice quorum_advice = {
+	"Clients can't read or write these partitions until the controller elects a leader.",
+	"Look in the log of the active controller for an error at this time, and correct its cause. Check whether the brokers of the in-sync replicas are "
+	"shutting down: the controller doesn't elect them then.",
+	NULL, false,
+};
+
 /* ---- partitions that could have a leader --------------------------------------------------------------- */
 
 /* Whether all log dirs of the broker work, as far as anything reports them: a replica in a dir that is offline can't lead. */
@@ -139,12 +146,12 @@ static void see_no_election(const struct problem_scan *scan, const struct stuck 
 	struct strbuf sb;
 
 	si.place = cluster_is_polled(scan->cl) ? "controller" : "/controller"; /* one finding, whatever partitions there are */
-	si.advice = cluster_is_polled(scan->cl) ? &no_election_advice : NULL;
+	si.advice = scan->cl->kraft.is_on ? &quorum_advice : cluster_is_polled(scan->cl) ? &no_election_advice : NULL;
 	si.since = st->partition->offline_since.at;
 	si.since_exact = st->partition->offline_since.exact;
 	strbuf_init(&sb);
 	put_stuck(&sb, st);
-	problems_see(scan->tr, &si, "%s The controller, broker %d, doesn't elect one.", sb.s, scan->cl->controller.broker);
+	problems_see(scan->tr, &si, "%s The controller, %s %d, doesn't elect one.", sb.s, scan->cl->kraft.is_on ? "node" : "broker", scan->cl->controller.broker);
 	strbuf_fini(&sb);
 }
 

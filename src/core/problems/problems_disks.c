@@ -282,6 +282,14 @@ static bool is_dirs_word(const struct problem_scan *scan, const struct broker *b
 	return br->up && br->reg.know != KNOW_UNKNOWN && (br->disks_seen.ms >= br->since.ms || br->since.ms > scan->now.ms);
 }
 
+static const struct problem_advice unreported_dir_advice = {
+	"Before Kafka 3.7, a KRaft broker doesn't report this to the controller. The partitions that it leads from this dir keep their leader, and "
+	"clients can't use them.",
+	"Stop the broker, so that its partitions get new leaders. Save the dir if it has the only copy of a partition. Then repair the disk, and start "
+	"the broker. Use one log dir per broker until you have upgraded.",
+	NULL, false,
+};
+
 static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
 {
 	struct sighting si = SIGHTING(PROBLEM_DIR_OFFLINE);
@@ -289,6 +297,7 @@ static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
 
 	count_missed(scan->cl, br, &n_assigned, &n_missed);
 	si.broker = br->id;
+	si.advice = broker_hides_failed_dirs(br) ? &unreported_dir_advice : NULL;
 	for (size_t i = 0; i < br->disks->n_dirs; i++) {
 		const struct disk_dir *dir = &br->disks->dirs[i];
 
@@ -348,7 +357,7 @@ void scan_disks(const struct problem_scan *scan)
 
 			if (dr->is_orphan && dr->orphan_polls > 0)
 				see_orphan(scan, br, dr);
-			if (dr->lag == -1 && !dr->is_future)
+			if (dr->lag == -1 && !dr->is_future && !cluster_traits(cl)->lacks_zookeeper_bugs)
 				scan_refused(scan, br, dr);
 			if (disks_is_twice(ds, j))
 				see_twice(scan, br, dr, dr - 1);

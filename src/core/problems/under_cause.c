@@ -211,17 +211,23 @@ static void see(struct under_causes *uc, const struct under_item *it, bool seen[
 /* The leader can only be one that was in sync last: where these are down, they are the cause. */
 static void see_no_leader(struct under_causes *uc, const struct cluster *cl, const struct partition *pt, bool seen[UNDER_CAUSES])
 {
-	struct under_item it = { .cause = UNDER_BROKER_DOWN, .n_partitions = 1, .rate = INT64_MAX };
+	struct under_item it = { .n_partitions = 1, .rate = INT64_MAX };
+	struct ids candidates = health_candidates(pt);
+	bool has_left_isr = pt->n_isr == 0 && cluster_traits(cl)->has_eligible_leaders;
 	size_t n = 0;
 
-	for (size_t i = 0; i < pt->n_isr; i++) {
-		it.broker = pt->isr[i];
-		if (cluster_broker_alive(cl, it.broker) != KNOW_ABSENT)
+	for (size_t i = 0; i < candidates.n; i++) {
+		it.broker = candidates.v[i];
+		if (cluster_broker_alive(cl, it.broker) == KNOW_ABSENT)
+			it.cause = UNDER_BROKER_DOWN;
+		else if (has_left_isr && partition_is_offline_on(pt, it.broker))
+			it.cause = UNDER_DIR_OFFLINE;
+		else
 			continue;
 		see(uc, &it, seen);
 		n++;
 	}
-	if (n == 0)
+	if (n == 0 && !has_left_isr)
 		see(uc, &(struct under_item){ .cause = UNDER_NO_LEADER, .broker = BROKER_NONE, .n_partitions = 1, .rate = INT64_MAX }, seen);
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/health.h"
 #include "plan_check_impl.h"
 
 /* The search for a similar name reads all topics, so only the first findings get it. */
@@ -146,6 +147,40 @@ static void check_in_sync(struct report *rp, const struct entry_diff *df, size_t
 			id);
 }
 
+/* The broker refuses a request for a cordoned log dir, even if the replica is there already. */
+static void check_cordoned_dir(struct report *rp, const struct entry_diff *df, size_t i)
+{
+	int32_t id = df->entry->replicas[i];
+
+	if (diff_adds(df, i) || diff_changes_dir(df, i)) {
+		if (report_found(rp, KIND_DIR_CORDONED))
+			report_text(rp, id, BRIEF("dir cordoned on %d", id),
+				"Log dir %s of broker %d is cordoned, so it gets no new replica. "
+				"Choose another log dir, or change cordoned.log.dirs.",
+				plan_dir(df->entry, i), id);
+	} else if (!df->ck->fa->is_for_run && report_found(rp, KIND_STAYS_IN_CORDONED_DIR)) {
+		report_text(rp, id, BRIEF("dir cordoned on %d", id),
+			"The replica stays in log dir %s of broker %d, which is cordoned. "
+			"kafka-reassign-partitions fails on that name. For that tool, write "
+			"\"any\".",
+			plan_dir(df->entry, i), id);
+	}
+}
+
+/* The controller tests the whole list, not only the added replicas. Seen on 4.4.0. */
+static void check_cordoned_broker(struct report *rp, const struct entry_diff *df, size_t i)
+{
+	int32_t id = df->entry->replicas[i];
+
+	if (report_found(rp, KIND_BROKER_CORDONED))
+		report_text(rp, id, BRIEF("broker %d is cordoned", id),
+			"All log dirs of broker %d are cordoned, so Kafka refuses %s, or change "
+			"its cordoned.log.dirs.",
+			id,
+			diff_adds(df, i) ? "a new replica there. Choose another broker"
+					 : "a list that keeps its replica. Move that replica too");
+}
+
 static void check_dir(
 	struct report *rp, const struct entry_diff *df, size_t i, const struct disks *ds)
 {
@@ -171,6 +206,8 @@ static void check_dir(
 			report_text(rp, id, BRIEF("dir offline on %d", id),
 				"Log dir %s of broker %d is offline. Online log dirs: %s.", path,
 				id, online_dirs(rp, ds));
+	} else if (dir->is_cordoned) {
+		check_cordoned_dir(rp, df, i);
 	} else if (disks_offline(ds) && diff_changes_dir(df, i)) {
 		if (report_found(rp, KIND_DIR_MOVE_BLOCKED))
 			report_text(rp, id, BRIEF("%d has an offline dir", id),
@@ -229,6 +266,9 @@ static void check_replica(struct report *rp, const struct entry_diff *df, size_t
 		return;
 	check_duplicate(rp, df->entry, id);
 	check_alive(rp, df, i, br);
+	if (br && disks_are_cordoned(br->disks) && df->is_valid &&
+		!ids_same(df->entry->replicas, df->entry->n_replicas, df->present, df->n_present))
+		check_cordoned_broker(rp, df, i);
 	if (diff_adds(df, i))
 		check_old_copy(rp, df, id);
 	if (br && br->up && diff_adds(df, i))
@@ -424,9 +464,13 @@ static bool elects_uncleanly(const struct entry_diff *df)
 {
 	static const char key[] = "unclean.leader.election.enable";
 	const char *value = kafka_config_find(&df->tp->config, key);
+	const struct broker *br = cluster_broker_find(df->cl, df->cl->controller.broker);
 
+	/* A separate controller isn't queried, but usually shares the brokers' default. */
+	if (!br && cluster_traits(df->cl)->has_eligible_leaders)
+		br = cluster_broker_find(df->cl, df->pt->leader);
 	if (!value)
-		value = broker_setting(cluster_broker_find(df->cl, df->cl->controller.broker), key);
+		value = broker_setting(br, key);
 	return value && strcasecmp(value, "true") == 0;
 }
 
@@ -477,20 +521,20 @@ static void check_constraint(struct report *rp, const struct entry_diff *df)
 
 static void check_isr_kept(struct report *rp, const struct entry_diff *df)
 {
-	const struct partition *pt = df->pt;
+	struct ids isr = health_candidates(df->pt);
 
-	if ((df->n_added > 0 && !(pt->flags & PT_OFFLINE)) || pt->n_isr == 0)
+	if ((df->n_added > 0 && !(df->pt->flags & PT_OFFLINE)) || isr.n == 0)
 		return;
-	for (size_t i = 0; i < pt->n_isr; i++)
-		if (ids_has(df->entry->replicas, df->entry->n_replicas, pt->isr[i]))
+	for (size_t i = 0; i < isr.n; i++)
+		if (ids_has(df->entry->replicas, df->entry->n_replicas, isr.v[i]))
 			return;
 	if (report_found(rp, KIND_ISR_DROPPED))
-		report_text(rp, pt->isr[0], "drops the ISR",
+		report_text(rp, isr.v[0], "drops the ISR",
 			"The list drops %s %s. The other replicas may lack records, so the plan "
 			"can lose data. Keep an in-sync replica.",
-			pt->n_isr == 1 ? "the only in-sync replica, on broker"
-				       : "all in-sync replicas, on brokers",
-			ids_text(pt->isr, pt->n_isr, rp->ar));
+			isr.n == 1 ? "the only in-sync replica, on broker"
+				   : "all in-sync replicas, on brokers",
+			ids_text(isr.v, isr.n, rp->ar));
 }
 
 static void note_order(struct report *rp, const struct entry_diff *df)

@@ -221,14 +221,14 @@ size_t loads_final_replicas(struct plan_loads *loads, const struct broker *br)
 }
 
 /*
- * Kafka creates a log in the online dir with the fewest logs (LogManager.nextLogDirs). The order
- * of the new logs is assumed to be largest first.
+ * Kafka creates a log in the online dir with the fewest logs (LogManager.nextLogDirs), but not in
+ * a cordoned one. The order of the new logs is assumed to be largest first.
  */
 static void place_any(const struct sizes *any, const struct disks *ds, struct dir_load *dirs)
 {
 	size_t next = 0;
 
-	if (disks_unread(ds) == ds->n_dirs)
+	if (disks_unread(ds) == ds->n_dirs || disks_are_cordoned(ds))
 		return;
 	for (size_t level = 0; next < any->n;) {
 		size_t fewest = SIZE_MAX;
@@ -237,7 +237,7 @@ static void place_any(const struct sizes *any, const struct disks *ds, struct di
 			size_t n_logs =
 				dirs[d].n_in + ds->dirs[d].n_replicas + ds->dirs[d].n_future;
 
-			if (ds->dirs[d].error)
+			if (ds->dirs[d].error || ds->dirs[d].is_cordoned)
 				continue;
 			if (n_logs == level) {
 				int64_t bytes = any->v[next++];

@@ -245,6 +245,7 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 {
 	const struct cluster *cl = ck->fa->cl;
 	struct ids no_dirs = { 0 }, no_volume = { 0 }, offline = { 0 }, keeping = { 0 };
+	struct ids unsupported = { 0 };
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
@@ -263,15 +264,24 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 			ids_push(&offline, br->id);
 		if (gains && broker_keeps_cancelled_copies(br))
 			ids_push(&keeping, br->id);
+		if (broker_hides_failed_dirs(br))
+			ids_push(&unsupported, br->id);
 	}
 	report_brokers(rp, KIND_DIRS_UNKNOWN, &no_dirs, "The log dirs are unknown or stale on",
-		"Not checked: whether the log dirs exist, are online and have room now, and "
-		"whether they have old copies, which can expose data.");
+		cluster_traits(cl)->lacks_zookeeper_bugs
+			? "Not checked: whether the log dirs exist, are online, aren't cordoned "
+			  "and "
+			  "have room now."
+			: "Not checked: whether the log dirs exist, are online and have room now, "
+			  "and whether they have old copies, which can expose data.");
 	report_brokers(rp, KIND_VOLUME_UNKNOWN, &no_volume, "The disk size is unknown on",
 		"Not checked: whether the copies fit. Before Kafka 3.3, give the size with "
 		"--log-dir-size.");
 	report_brokers(rp, KIND_TARGET_HAS_OFFLINE_DIR, &offline, "A log dir is offline on",
 		"New replicas go to the other log dirs and can't be moved between them.");
+	report_brokers(rp, KIND_DIRS_UNSUPPORTED, &unsupported,
+		"Before Kafka 3.7, KRaft doesn't support the several log dirs of",
+		"If a log dir fails, its partitions get no new leader until the broker stops.");
 	report_brokers(rp, KIND_CANCEL_LEAVES_DATA, &keeping,
 		"If you cancel a move, its data may stay on",
 		"Kafka 2.6.0 to 3.4.0 doesn't delete a cancelled copy.");
@@ -286,7 +296,7 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 {
 	struct ids old = { 0 };
 
-	if (ck->fa->is_for_run)
+	if (ck->fa->is_for_run || cluster_traits(ck->fa->cl)->lacks_zookeeper_bugs)
 		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];
@@ -311,7 +321,7 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck)
 {
 	struct ids unsafe = { 0 };
 
-	if (ck->fa->is_for_run)
+	if (ck->fa->is_for_run || cluster_traits(ck->fa->cl)->lacks_zookeeper_bugs)
 		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];

@@ -14,6 +14,8 @@ static void add_dir(struct disks *disks, const struct wire_logdir *dir)
 {
 	int at = disks_add_dir(disks, dir->path, dir->error, dir->total_bytes, dir->usable_bytes);
 
+	if (at >= 0)
+		disks->dirs[at].is_cordoned = dir->is_cordoned;
 	for (uint32_t i = 0; at >= 0 && i < dir->n_topics; i++) {
 		const struct wire_logdir_topic *tp = &dir->topics[i];
 

@@ -17,7 +17,7 @@ enum { FULL = 900 /* thousandths of a volume */, BAR_COLUMNS = 10 };
 struct dir_totals {
 	size_t *ends;                /* by broker: the index after its last row */
 	size_t n_brokers, n_unknown; /* brokers */
-	size_t n_dirs, n_offline, n_errors, n_orphans;
+	size_t n_dirs, n_offline, n_errors, n_cordoned, n_orphans;
 	bool has_volumes;   /* Kafka reports them since 3.3 */
 };
 
@@ -60,8 +60,22 @@ static struct value get_state(const struct item *it)
 		return value_ranked(0, CELL_WRONG, "offline");
 	if (it->dir->error)
 		return value_ranked(1, CELL_WRONG, item_is_batch(it) ? "unknown" : "error");
-	return is_down(it).n ? value_ranked(2, CELL_WRONG, "down")
-			     : value_ranked(4, CELL_NORMAL, "online");
+	if (is_down(it).n)
+		return value_ranked(2, CELL_WRONG, "down");
+	/* For scripts, a cordoned log dir stays online. */
+	if (it->dir->is_cordoned && it->form != FORM_DATA)
+		return value_ranked(4, CELL_DEGRADED, "cordoned");
+	return value_ranked(5, CELL_NORMAL, "online");
+}
+
+static struct value is_online(const struct item *it)
+{
+	return value_if(it->dir, VALUE_BOOL, is_read(it) && !is_down(it).n);
+}
+
+static struct value is_cordoned(const struct item *it)
+{
+	return value_if(is_read(it), VALUE_BOOL, it->dir && it->dir->is_cordoned);
 }
 
 static struct value get_error(const struct item *it)
@@ -212,8 +226,9 @@ static const struct field fields[] = {
 	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 20, .fit = 44,
 		.max = 240, .need = 1 },
 	{ get_error, .json = "error" },
+	{ is_cordoned, .json = "cordoned" },
 	{ has_error, .word = "offline", "is offline, or has another error" },
-	{ get_state, .word = "online", "is in use" },
+	{ is_online, .word = "online", "is in use" },
 	{ is_down, .word = "down", "is on a broker that is down" },
 	{ is_old, .word = "old", "shows last known data: the broker doesn't answer" },
 	{ is_unknown, .word = "unknown", "is unknown: the broker hasn't reported its log dirs" },
@@ -240,6 +255,7 @@ static size_t count(struct view *view)
 			all->n_dirs++;
 			all->n_errors += ds->dirs[j].error != 0;
 			all->n_offline += disk_dir_is_offline(&ds->dirs[j]);
+			all->n_cordoned += ds->dirs[j].is_cordoned;
 			all->n_orphans += ds->dirs[j].n_orphans;
 			all->has_volumes |= ds->dirs[j].total_bytes > 0;
 		}
@@ -331,6 +347,8 @@ static void describe(struct view *view)
 	if (all->n_errors > all->n_offline)
 		view_title(view, ", %s with an error",
 			view_count(view, all->n_errors - all->n_offline));
+	if (all->n_cordoned > 0)
+		view_title(view, ", %s cordoned", view_count(view, all->n_cordoned));
 	if (all->n_unknown > 0)
 		view_title(view, "; %s unknown", view_counted(view, all->n_unknown, "broker"));
 	title_old(view);

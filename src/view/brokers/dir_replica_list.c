@@ -288,6 +288,8 @@ static void describe(struct view *view)
 	view_title(view, "broker %d   %s", id, opened->path[0] ? opened->path : "log dirs unknown");
 	if (dir || opened->path[0])
 		view_title(view, "   %s", dir ? disk_dir_word(dir) : "doesn't exist");
+	if (dir && dir->is_cordoned)
+		view_title(view, ", cordoned");
 	if (dir && dir->error && !disk_dir_is_offline(dir))
 		view_title(view, " (Kafka error %d)", dir->error);
 	if (address)

@@ -99,6 +99,10 @@ static const struct move_advice dirs_down = { "broker @ is down", "Broker @ is d
 static const struct move_advice no_controller = { "no controller",
 	"All target replicas are in sync, but no controller is known.",
 	"The next controller ends the move.", "Press 1 to check the controller." };
+static const struct move_advice idle_quorum = { "controller @ is idle",
+	"All target replicas are in sync, but the controller (node @) hasn't ended the move.",
+	"A change of the partition's state ends the move.",
+	"Press 1 to check the controllers, and read the log of node @." };
 static const struct move_advice no_isr = { "no leader",
 	"The partition has no leader and no in-sync replica.",
 	"The copy starts when the partition has a leader.",
@@ -131,6 +135,8 @@ static struct move_advice blocker_advice(
 
 	if (id == BROKER_NONE && mv->blocker != MOVE_DELETING)
 		return mv->blocker == MOVE_CONTROLLER ? no_controller : no_isr;
+	if (mv->blocker == MOVE_CONTROLLER && cl->kraft.is_on)
+		ad = idle_quorum;
 	if (mv->blocker == MOVE_SHARED_RATE)
 		ad.why = sharers_text(cl, id, ar);
 	if (mv->blocker == MOVE_BROKER_DOWN && !ids_has(mv->adding.v, mv->adding.n, id))
@@ -163,7 +169,8 @@ static struct move_advice leftover_advice(const struct cluster *cl, const struct
 	return ad;
 }
 
-static struct move_advice cancel_advice(const struct move *mv, struct arena *ar)
+static struct move_advice cancel_advice(
+	const struct cluster *cl, const struct move *mv, struct arena *ar)
 {
 	const char *result = ids_text(mv->result.v, mv->result.n, ar);
 
@@ -176,7 +183,9 @@ static struct move_advice cancel_advice(const struct move *mv, struct arena *ar)
 	return (struct move_advice){ arena_printf(ar, "now %s", result),
 		arena_printf(
 			ar, "The move was cancelled or replaced. The replicas are now %s.", result),
-		"Kafka 2.6 to 3.4.0 leaves the partial copy on the target's disk.",
+		cluster_traits(cl)->lacks_zookeeper_bugs
+			? NULL
+			: "Kafka 2.6 to 3.4.0 leaves the partial copy on the target's disk.",
 		"Check the order of the replicas. A cancel can change it, and with it the "
 		"preferred leader." };
 }
@@ -189,7 +198,7 @@ struct move_advice move_advice(const struct cluster *cl, const struct move *mv, 
 	case MOVE_LEFTOVER:
 		return leftover_advice(cl, mv);
 	case MOVE_CANCELLED:
-		return cancel_advice(mv, ar);
+		return cancel_advice(cl, mv, ar);
 	case MOVE_REMOVED:
 		return (struct move_advice){ .why = mv->copies
 				? "The topic or the replica was deleted during the move."

@@ -17,6 +17,7 @@
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 #include "view/overview/overview_views.h"
+#include "view/polled/eligible_text.h"
 #include "view/polled/quorum_text.h"
 #include "view/zookeeper/session_text.h"
 
@@ -253,6 +254,17 @@ static bool set_verdict(const struct overview_look *lo, struct overview_line *li
 	return false;
 }
 
+static void put_first_broker(struct strbuf *sb, const struct cluster *cl)
+{
+	struct start_order order = { 0 };
+
+	for (size_t i = 0; i < cl->n_topics; i++)
+		start_order_add_topic(&order, cl, cl->topics[i]);
+	if (order.most > 0)
+		strbuf_printf(sb, "start broker %d first; ", order.first);
+	start_order_fini(&order);
+}
+
 static void line_offline(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct overview_sum *su = &lo->sums->of[OVERVIEW_OFFLINE];
@@ -260,6 +272,7 @@ static void line_offline(const struct overview_look *lo, struct overview_line *l
 	if (!set_verdict(lo, li, PT_OFFLINE, CELL_WRONG, sb) || su->n_topics == 0)
 		return;
 	put_since(sb, lo, su->since);
+	put_first_broker(sb, lo->cl);
 	put_partitions(sb, lo, su, PT_OFFLINE);
 }
 

@@ -406,9 +406,13 @@ static void put_commands(struct run_reporter *rp)
 		put_tool(rp, "leader-election",
 			"--election-type preferred --path-to-json-file plan.json");
 	put(rp, "",
-		"Unlike kafops, Kafka's tool starts all moves at once, and removes the throttle "
-		"rates of all brokers at the end. On Kafka 2.6 to 3.8, keep --any-log-dir, or the "
-		"tool can take a log dir offline.");
+		"Unlike kafops, Kafka's tool starts all moves at once, and removes the "
+		"throttle rates of all brokers at the end.%s",
+		rp->cl && cluster_traits(rp->cl)->lacks_zookeeper_bugs
+			? ""
+			: " On Kafka 2.6 to 3.8, keep --any-log-dir, or the tool can take "
+			  "a "
+			  "log dir offline.");
 }
 
 static void put_next_step(struct run_reporter *rp)

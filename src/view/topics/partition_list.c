@@ -180,8 +180,25 @@ static bool is_awaited(const struct item *it, int32_t id)
 		!ids_has(partition_removing(pt), pt->n_removing, id);
 }
 
+static struct value get_eligible(const struct item *it)
+{
+	const struct eligible *el = it->pt->eligible;
+
+	return el && el->is_known ? value_ids(el->replicas.v, el->replicas.n) : value_unknown();
+}
+
+static struct value get_last_known(const struct item *it)
+{
+	const struct eligible *el = it->pt->eligible;
+
+	return el && el->is_known ? value_ids(el->last_known.v, el->last_known.n) : value_unknown();
+}
+
 static struct value get_waiting_for(const struct item *it)
 {
+	if (it->pt->n_isr == 0 && cluster_traits(it->cl)->has_eligible_leaders &&
+		health_candidates(it->pt).n == 0)
+		return value_unknown();
 	return it->pt->flags & PT_KNOWN ? replicas_where(it, is_awaited) : value_unknown();
 }
 
@@ -267,6 +284,8 @@ static const struct field fields[] = {
 	{ get_removing, .json = "removing_replicas" },
 	{ get_offline, .json = "offline_replicas" },
 	{ get_waiting_for, .json = "waiting_for" },
+	{ get_eligible, .json = "eligible_leader_replicas" },
+	{ get_last_known, .json = "last_known_elr" },
 	{ partition_get_replica_states, .json = "replica_states" },
 	{ is_under, .json = "under_replicated" },
 	{ is_moving, .json = "moving" },

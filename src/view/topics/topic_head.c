@@ -9,6 +9,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/types/ids.h"
 #include "view/text/broker_facts.h"
+#include "view/polled/eligible_text.h"
 #include "view/polled/polled_text.h"
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
@@ -260,7 +261,10 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	set_title(view, tp, &sb);
 	under_causes_add_topic(&causes, view->cl, tp);
 	head_health(view, tp, &causes, &sb);
-	head_waiting(view, tp, &sb);
+	if (cluster_traits(view->cl)->has_eligible_leaders)
+		eligible_describe(view, tp);
+	else
+		head_waiting(view, tp, &sb);
 	head_advice(view, tp, &causes, &sb);
 	head_warnings(view, tp, recreated, &sb);
 	head_unreadable(view, tp);

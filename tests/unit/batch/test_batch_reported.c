@@ -141,15 +141,15 @@ static void a_log_dir_item_has_the_fields_of_design_in_their_order(void **state)
 		"dir /data/d1 error=56\ndir /data/d2 error=-1\ndisks 2\nlink 3 failed refused\n");
 	assert_answer(fx, &cmd_dirs, &opt, true,
 		"{\"broker\":1,\"log_dir\":\"/data/d1\",\"state\":\"online\",\"error\":null,\"size_bytes\":12,\"replicas\":2,\"future_replicas\":0,"
-		"\"orphans\":1,\"total_bytes\":2000,\"usable_bytes\":1500}\n"
+		"\"orphans\":1,\"total_bytes\":2000,\"usable_bytes\":1500,\"cordoned\":false}\n"
 		"{\"broker\":1,\"log_dir\":\"/data/d2\",\"state\":\"online\",\"error\":null,\"size_bytes\":7,\"replicas\":0,\"future_replicas\":1,"
-		"\"orphans\":0,\"total_bytes\":1000,\"usable_bytes\":400}\n"
+		"\"orphans\":0,\"total_bytes\":1000,\"usable_bytes\":400,\"cordoned\":false}\n"
 		"{\"broker\":2,\"log_dir\":\"/data/d1\",\"state\":\"offline\",\"error\":\"KAFKA_STORAGE_ERROR\",\"size_bytes\":null,\"replicas\":null,"
-		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null}\n"
+		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null}\n"
 		"{\"broker\":2,\"log_dir\":\"/data/d2\",\"state\":\"unknown\",\"error\":\"error -1\",\"size_bytes\":null,\"replicas\":null,"
-		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null}\n"
+		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null}\n"
 		"{\"broker\":3,\"log_dir\":null,\"state\":\"unknown\",\"error\":\"no connection: refused\",\"size_bytes\":null,\"replicas\":null,"
-		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null}\n"
+		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null}\n"
 		"! can't read the log dirs of broker 3: no connection: refused\n");
 	fixture_free(&fx);
 }

@@ -122,6 +122,36 @@ static void a_goal_that_does_not_fit_the_cluster_is_an_error(void **state)
 	expect(GOAL_DRAIN_DIR, "1:/d1", "error:cannot-place");
 }
 
+static void no_goal_chooses_a_cordoned_log_dir(void **state)
+{
+	(void)state;
+	given("--", "1 1 1", 10);
+	fixture_plan_dirs(fp, 3, 1000);
+	fixture_plan_broker(fp, 1)->cordoned_dirs = 1 << 1;
+	fixture_plan_broker(fp, 2)->cordoned_dirs = 1 << 0 | 1 << 2;
+	expect(GOAL_DRAIN, "1", "t0=2/d2 t1=2/d2 t2=2/d2");
+	expect(GOAL_DRAIN_DIR, "1:/d1", "t0=1/d3 t1=1/d3 t2=1/d3");
+	make(GOAL_BALANCE_DIRS, "1");
+	assert_int_equal(plan->n, 1);
+	assert_string_equal(plan_dir(&plan->v[0], 0), "/d3");
+	fixture_plan_broker(fp, 1)->cordoned_dirs = 1 << 1 | 1 << 2;
+	expect(GOAL_DRAIN_DIR, "1:/d1", "error:dir-cordoned");
+}
+
+static void a_cordoned_broker_only_loses_replicas(void **state)
+{
+	(void)state;
+	given("----", "1,2 2,3", 10);
+	fixture_plan_broker(fp, 3)->cordoned_dirs = 1;
+	expect(GOAL_DRAIN, "1", "t0=4,2");
+	expect(GOAL_REPLACE, "1=3", "error:broker-cordoned");
+	expect(GOAL_ADD, "3", "error:broker-cordoned");
+	expect(GOAL_FACTOR, "1", "t0=1 t1=2");
+	expect(GOAL_SPREAD_LEADERS, NULL, "warning:left-out info:nothing-to-do");
+	fixture_plan_broker(fp, 4)->cordoned_dirs = 1;
+	expect(GOAL_DRAIN, "1", "t0=1,2 error:cannot-place");
+}
+
 static void a_goal_that_is_met_is_no_error(void **state)
 {
 	(void)state;
@@ -441,6 +471,8 @@ UNIT_MAIN()
 		TEST(balancing_leaves_an_unnamed_empty_broker_empty),
 		TEST(a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion),
 		TEST(a_goal_that_does_not_fit_the_cluster_is_an_error),
+		TEST(no_goal_chooses_a_cordoned_log_dir),
+		TEST(a_cordoned_broker_only_loses_replicas),
 		TEST(a_goal_that_is_met_is_no_error),
 		TEST(brokers_that_are_down_or_have_an_offline_dir_receive_nothing),
 		TEST(a_dead_broker_is_drained_with_its_leaderless_partitions),

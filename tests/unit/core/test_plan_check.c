@@ -104,6 +104,45 @@ CLAIM(a_replica_that_stays_out_of_sync_is_a_warning)
 	assert_list("1,4", "", "");
 }
 
+CLAIM(a_cordoned_log_dir_gets_no_replica)
+{
+	fixture_plan_broker(fp, 1)->cordoned_dirs = 1 << 1;
+	fixture_plan_broker(fp, 2)->cordoned_dirs = 1 << 0;
+	fixture_plan_broker(fp, 4)->cordoned_dirs = 1 << 0;
+	fixture_plan_broker(fp, 4)->volume[0] = MB;
+	apply();
+	assert_list("1,4/d1", "E:dir-full E:dir-cordoned", "Log dir /d1 of broker 4 is cordoned");
+	assert_list("1/d2,2", "E:dir-cordoned", "Log dir /d2 of broker 1 is cordoned");
+	assert_list("4,2/d1", "W:dir-cordoned", "The replica stays in log dir /d1");
+	assert_list("1,2/d2", "", "");
+	assert_list("1,4", "", ""); /* the copy would overfill /d1 */
+}
+
+CLAIM(no_new_list_may_have_a_cordoned_broker)
+{
+	fixture_plan_broker(fp, 2)->cordoned_dirs = fixture_plan_broker(fp, 3)->cordoned_dirs = 3;
+	apply();
+	assert_list("1,3", "E:broker-cordoned", "refuses a new replica there");
+	assert_list("4,2", "E:broker-cordoned", "refuses a list that keeps its replica");
+	assert_list("2,1", "E:broker-cordoned I:order-only", "keeps its replica");
+	assert_list("1,2", "I:no-change", "");
+	assert_list("1,4", "", "");
+}
+
+CLAIM(kraft_3_3_has_no_bugs_of_zookeeper_mode_but_supports_only_one_log_dir)
+{
+	struct link_info link = { LINK_UP, .least_version = KAFKA_VERSION(3, 3), .is_kraft = true };
+
+	fixture_plan_broker(fp, 4)->version = "3.3-IV3";
+	fixture_plan_partition(fp, "t", 0)->orphan_on = 4;
+	apply();
+	assert_list("1,4/d2", "E:old-copy W:named-dir-unsafe W:cancel-leaves-data", "");
+	model_set_mode(fp->fx->md, MODE_BROKERS);
+	model_apply(fp->fx->md, event_link(4, &link, (mono_ms){ fp->fx->at }, fixture_now(fp->fx)));
+	assert_found("W:dirs-unsupported W:stale W:not-checked",
+		/* the data is ZooKeeper's */ "Before Kafka 3.7, KRaft doesn't support");
+}
+
 CLAIM(a_log_dir_must_match_exactly)
 {
 	assert_list("1d2,2", "E:relative-dir", "\"d2\"");
@@ -655,6 +694,9 @@ UNIT_MAIN()
 		WORLD_TEST(topic_and_partition_must_exist),
 		WORLD_TEST(a_broker_that_is_down_may_stay_but_not_be_added),
 		WORLD_TEST(a_replica_that_stays_out_of_sync_is_a_warning),
+		WORLD_TEST(a_cordoned_log_dir_gets_no_replica),
+		WORLD_TEST(no_new_list_may_have_a_cordoned_broker),
+		WORLD_TEST(kraft_3_3_has_no_bugs_of_zookeeper_mode_but_supports_only_one_log_dir),
 		WORLD_TEST(a_log_dir_must_match_exactly),
 		WORLD_TEST(an_offline_dir_blocks_all_dir_moves_of_its_broker),
 		WORLD_TEST(the_version_of_a_target_decides),

@@ -45,6 +45,7 @@ static const struct chosen {
 	{ WIRE_ALTER_LOG_DIRS, 0, 1, 2, 2 },
 	{ WIRE_ALTER_REASSIGNMENTS, -1, 0, 0, 0 },
 	{ WIRE_LIST_REASSIGNMENTS, -1, 0, 0, 0 },
+	{ WIRE_DESCRIBE_PARTITIONS, -1, -1, -1, -1 },
 	{ WIRE_DESCRIBE_QUORUM, -1, -1, -1, -1 },
 	{ WIRE_DESCRIBE_CLUSTER, -1, -1, -1, -1 },
 	{ WIRE_UNREGISTER_BROKER, -1, -1, -1, -1 },
@@ -84,11 +85,11 @@ static void assert_none(enum wire_api api, const struct wire_range *offered, siz
 
 static void without_a_common_version_a_sentence_says_why(void **unused)
 {
-	static const struct wire_range future[] = { { 3, 13, 15 }, { 35, 5, 6 } };
+	static const struct wire_range future[] = { { 3, 13, 15 }, { 35, 6, 7 } };
 	static const struct wire_range old[] = { { 3, 0, 3 }, { 46, 0, -1 } };
 
 	assert_none(WIRE_METADATA, future, 2, "Metadata: the broker supports versions 13 to 15, kafops supports 4 to 12");
-	assert_none(WIRE_DESCRIBE_LOG_DIRS, future, 2, "DescribeLogDirs: the broker supports versions 5 to 6, kafops supports 0 to 4");
+	assert_none(WIRE_DESCRIBE_LOG_DIRS, future, 2, "DescribeLogDirs: the broker supports versions 6 to 7, kafops supports 0 to 5");
 	assert_none(WIRE_LIST_REASSIGNMENTS, old, 2, "ListPartitionReassignments: the broker supports versions 0 to -1, kafops supports 0");
 	assert_none(WIRE_LIST_REASSIGNMENTS, kafka_1_1, COUNT(kafka_1_1),
 		    "ListPartitionReassignments: the broker doesn't support it. It needs Kafka 2.4 or later");

@@ -28,6 +28,7 @@
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
 #include "wire/offsets.h"
+#include "wire/eligible.h"
 #include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
@@ -228,6 +229,9 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 	case WIRE_SASL_AUTHENTICATE:
 		wire_sasl_encode_token(wr, v->version, "\0u\0p", 4);
 		break;
+	case WIRE_DESCRIBE_PARTITIONS:
+		wire_eligible_encode(wr, (const char *const[]){ "orders", "t" }, 2, 7);
+		break;
 	case WIRE_DESCRIBE_QUORUM:
 		wire_quorum_encode(wr);
 		break;
@@ -334,7 +338,18 @@ static bool is_left_out(const char *line, size_t n)
 	return false;
 }
 
-static char *kept_lines(const char *text)
+/* Of DescribeTopicPartitions, the codec also drops what Metadata has. */
+static bool is_in_metadata(const char *line, size_t n)
+{
+	static const char *const fields[] = { "throttleTimeMs", "topicId", "isInternal", "replicaNodes", "isrNodes", "offlineReplicas", "nextCursor" };
+
+	for (size_t i = 0; i < COUNT(fields); i++)
+		if (strstr(line, fields[i]) && strstr(line, fields[i]) < line + n)
+			return true;
+	return false;
+}
+
+static char *kept_lines(enum wire_api api, const char *text)
 {
 	struct strbuf sb;
 
@@ -342,7 +357,7 @@ static char *kept_lines(const char *text)
 	while (*text != '\0') {
 		size_t n = strcspn(text, "\n") + 1;
 
-		if (!is_left_out(text, n))
+		if (!is_left_out(text, n) && !(api == WIRE_DESCRIBE_PARTITIONS && is_in_metadata(text, n)))
 			strbuf_putn(&sb, text, n);
 		text += n;
 	}
@@ -365,7 +380,7 @@ static void kafkas_answers_are_read_as_kafka_reads_them(void **unused)
 		assert_int_equal(size, v->n - WIRE_PREFIX_BYTES);
 		if (!read_frame(v, v->bytes + WIRE_PREFIX_BYTES, size, &sb, &err))
 			fail_msg("%s: %s", v->name, err.text);
-		expected = kept_lines(v->text);
+		expected = kept_lines(v->api, v->text);
 		if (strcmp(sb.s, expected) != 0)
 			print_message("# %s\n", v->name);
 		assert_string_equal(sb.s, expected);

@@ -1,0 +1,38 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+waiting() { answer_of '[.items[].waiting_for]' describe --unavailable-partitions; }
+
+brokers_up 3
+state kraft
+alone describe >"$scratch/answer.log" 2>&1
+is 'partitions with a leader cost no request' "$(requests eligible)" 0
+
+state kraft leaderless
+is 'a partition waits for its eligible replicas, else for its last leader, on all pages' "$(waiting)" \
+    '0 [[3],[3],[4],[3],[3],[4]]'
+is '... and each page leaves out what is known' "$(sed -n 's/^. eligible //p' "$scratch/requests" | paste -sd,)" 't1 t2,t1 t2,t2'
+is '--replicas shows both lists' \
+    "$(answer_of '[.items[] | [.eligible_leader_replicas, .last_known_elr]]' describe --replicas --topic t1 | cut -d' ' -f2)" \
+    '[[null,null],[[3],[4]],[[3],[4]],[[],[4]]]'
+alone describe >"$scratch/answer.log" 2>&1
+ok 'the table names the broker that most partitions need' warns 'Start broker 3 first: 4 offline partitions are waiting'
+state kraft leaderless forbid-t1
+is 'a refused topic stays unknown, and blocks no other' "$(waiting | cut -d' ' -f2)" '[null,null,null,[3],[3],[4]]'
+state kraft leaderless lack-eligible
+is 'before Kafka 3.9, the last ISR counts' "$(waiting)" '0 [[4],[4],[4],[4],[4],[4]]'
+
+state kraft leaderless
+console_start --bootstrap-server "$address"
+keys 1
+ok 'the overview names the broker' wait_text -E 'Offline +6 .*start broker 3 first'
+keys 2
+ok '... the topics are listed' wait_text t2
+keys Enter
+ok '... and so does the topic' wait_text 'Start broker 3 first: 2 offline partitions are waiting for it.'
+ok '... which warns where no replica is eligible' wait_text '1 partition has only the last leader, broker 4. Records may be lost.'
+state kraft leaderless no-eligible
+ok 'the console notices that a replica is no longer eligible' wait_text 'Start broker 4 first: 3 offline'
+done_testing
