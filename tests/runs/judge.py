@@ -46,7 +46,7 @@ class Logs:
     """What Kafka has logged since `sizes` were taken, when all brokers were alive."""
 
     def __init__(self, sizes, brokers):
-        self.changes = {"live": [(0, set(brokers))]}
+        self.changes, self.is_kraft = {"live": [(0, set(brokers))]}, False
         for log, size in sizes.items():
             with log.open() as lines:
                 lines.seek(size)
@@ -55,7 +55,8 @@ class Logs:
         for changes in self.changes.values():
             changes.sort(key=lambda change: change[0])
 
-    def add(self, changes, since):
+    def add_metadata_log(self, changes, since):
+        self.is_kraft = True
         for key, values in changes.items():
             for change in values:
                 if change[0] >= since:
@@ -96,7 +97,8 @@ def reassignment_agrees(item, logs, move, time, suspects):
     target = [broker for broker in replicas if broker not in removing]
     origin = [broker for broker in replicas if broker not in adding]
     live = logs.at("live", time)
-    down = [b for b in target if b not in live] if live.intersection(origin) else origin
+    needed = adding if logs.is_kraft else target
+    down = [b for b in needed if b not in live] if live.intersection(origin) else origin
     phase, waits_for = item["phase"], item["waiting_for"]
     if (item["target_replicas"], set(item["adding_replicas"])) != (target, set(adding)):
         return False

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The rows of the table that only KRaft has: requests that a broker forwards."""
+"""The rows of the table that only KRaft has."""
 
 import contextlib
 import os
@@ -84,5 +84,14 @@ def killed_without_answer(t):
     equal(intents(t, "reassign-partitions"), [])
 
 
-SCENARIOS = {"start-has-no-answer": start_has_no_answer,
+def kept_replica_is_dead(t):
+    t.create([t.a, t.b])
+    t.kill(t.b)
+    run = t.start([t.c, t.b])
+    t.shows("copying")
+    run.finish()
+
+
+SCENARIOS = {"kept-replica-is-dead": kept_replica_is_dead,
+             "start-has-no-answer": start_has_no_answer,
              "killed-without-answer": killed_without_answer}

@@ -194,11 +194,12 @@ def only_source_dies(t):
 
 @scenario
 def kept_replica_lags(t):
-    t.create([t.a, t.b], records=1)
+    """KRaft waits for a kept replica only if the move leaves fewer replicas."""
+    t.create([t.a, t.b, *[t.controller] * t.cluster.is_kraft], records=1)
     release = hold_copies(t, t.b)
     t.suspects.add(t.b)
     t.kill(t.b)
-    wait("a smaller ISR", lambda: t.cluster.state(t.topic)["isr"] == [t.a])
+    wait("a smaller ISR", lambda: t.b not in t.cluster.state(t.topic)["isr"])
     t.cluster.must("fill", t.topic, 1, 1200)
     run = t.start([t.b, t.c], options=())
     t.shows("stuck", t.b)

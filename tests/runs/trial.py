@@ -219,7 +219,7 @@ class Trial:
     def logs(self):
         logs = Logs(self.sizes, self.cluster.racks)
         if self.cluster.is_kraft:
-            logs.add(self.cluster.log.current().changes, self.began)
+            logs.add_metadata_log(self.cluster.log.current().changes, self.began)
         return logs
 
     def journal(self):

@@ -122,11 +122,20 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 	return is_synced;
 }
 
+/* Most KRaft versions end a move without its kept replicas, unless the move leaves fewer. */
+static bool may_end_without_kept(const struct cluster *cl, const struct partition *pt)
+{
+	for (size_t i = 0; cl->kraft.is_on && i < pt->n_adding; i++)
+		if (!ids_has(pt->isr, pt->n_isr, partition_adding(pt)[i]))
+			return true;
+	return false;
+}
+
 static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 	const struct partition *pt, const struct under_lists *lists)
 {
 	const struct cluster *cl = all->cl;
-	bool is_synced = true;
+	bool is_synced = true, ignores_kept = may_end_without_kept(cl, pt);
 	bool is_overdue = mv->blocker == MOVE_CONTROLLER ||
 		(mv->phase == MOVE_FINISHING && !cluster_is_stale(cl) &&
 			moves_has_passed(all, move_phase_since(mv), FINISH_MS));
@@ -140,7 +149,8 @@ static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 		block_without_leader(all, mv, pt);
 	mv->n_synced = 0;
 	for (size_t i = 0; i < mv->target.n; i++)
-		is_synced &= follow_replica(all, mv, tp, pt, lists, mv->target.v[i]);
+		if (!ignores_kept || copy_on(mv, mv->target.v[i]))
+			is_synced &= follow_replica(all, mv, tp, pt, lists, mv->target.v[i]);
 	if (mv->phase == MOVE_STUCK || mv->n_synced < mv->adding.n)
 		return;
 	mv->phase = is_synced ? MOVE_FINISHING : MOVE_WAITING;

@@ -124,9 +124,11 @@ static void check_alive(
 			"Broker %d is down and stays in the list. %skafka-reassign-partitions "
 			"refuses a plan that names this broker. Start it or replace it.",
 			id,
-			df->change == PLAN_MOVE ? "Kafka completes the move only when the replica "
-						  "is back in sync, and "
-						: "");
+			df->change != PLAN_MOVE ? ""
+				: df->cl->kraft.is_on
+				? "The move may wait until the replica is back in sync, and "
+				: "Kafka completes the move only when the replica is back in sync, "
+				  "and ");
 	}
 }
 
