@@ -44,6 +44,8 @@ plan moved 2 "\"$BROKER2_DIR/d1\""
 ok 'the check refuses a cordoned log dir' finds dir-cordoned
 plan moved 3
 ok 'the check refuses a broker whose log dirs are all cordoned' finds broker-cordoned
+plan kept 3 # changes nothing, until a heartbeat has told the controller about the cordon
+poll kafka_refuses 'are cordoned'
 plan kept 3,1
 ok '... also if it only keeps its replica' finds broker-cordoned
 ok '... as Kafka does' kafka_refuses 'all its log directories are cordoned'

@@ -195,9 +195,11 @@ def metadata(broker, body):
         is_behind = broker == 2 and has("behind-2")
         isr = ids(1) if name == "t1" and has("shrunk") and not is_behind else ids(1, 2)
         replicas = ids(1, 2, 4) if name == "t0" and has("fenced-replica") else ids(1, 2)
-        offline = [pack("hiii", 5, number, -1, 7) + ids(3, 4) + (ids(4) if has("lack-eligible") else ids()) + ids(3, 4)
+        offline = [pack("hiii", 5, number, -1, 7) + ids(3, 4)
+                   + (ids(4) if has("lack-eligible") else ids()) + ids(3, 4)
                    for number in LEADERLESS if has("leaderless") and name != "t0"]
-        return pack("h", 0) + text(name) + b"\0" + array([pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()] + offline)
+        led = pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()
+        return pack("h", 0) + text(name) + b"\0" + array([led] + offline)
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
                for number, listener in listeners.items()]
@@ -216,7 +218,8 @@ def eligible(broker, body):
 
     def partition(number):
         lists = ([3, 4], [], [] if has("no-eligible") else LEADERLESS[number], [4], [3, 4])
-        return pack("hiii", 0, number, -1, 7) + b"".join(compact([pack("i", n) for n in v]) for v in lists) + b"\0"
+        packed = [compact([pack("i", n) for n in v]) for v in lists]
+        return pack("hiii", 0, number, -1, 7) + b"".join(packed) + b"\0"
 
     body.read(1)
     names = [(take_name(), body.read(1))[0] for _ in range(take(body, "b") - 1)]
@@ -225,8 +228,8 @@ def eligible(broker, body):
     log(broker, "eligible", *names)
     page = [(name, number) for name in names for number in LEADERLESS if (name, number) >= cursor][:PAGE]
     described = [pack("hb", 29 if has(f"forbid-{name}") else 0, len(name) + 1) + name.encode() + bytes(17)
-                 + compact([partition(n) for of, n in page if of == name and not has(f"forbid-{name}")]) + bytes(5)
-                 for name in sorted({name for name, _ in page})]
+                 + compact([partition(n) for of, n in page if of == name and not has(f"forbid-{name}")])
+                 + bytes(5) for name in sorted({name for name, _ in page})]
     return pack("bi", 0, 0) + compact(described) + pack("bb", -1, 0)
 
 
