@@ -4,15 +4,20 @@
 # The parts of bench.sh that measure kafops without ZooKeeper. bench.sh sources this file.
 # shellcheck disable=SC2154
 
+# first_screen CLUSTER LIMIT
+first_screen()
+{
+    for _ in $(seq 15); do
+        console first "$KAFOPS" --bootstrap-server "$bootstrap"
+    done >"$scratch/first"
+    figure "$1: first screen (median of 15)" "$(of first)" ms '<' "$2"
+}
+
 alone_small()
 {
     local median slowest cpu view
     start_brokers answering --topics 80 --partitions 25
-    for _ in $(seq 15); do
-        console first "$KAFOPS" --bootstrap-server "$bootstrap"
-    done >"$scratch/first"
-    figure 'brokers alone, 2,000 partitions: first screen (median of 15)' \
-        "$(median <"$scratch/first")" ms '<' 100
+    first_screen 'brokers alone, 2,000 partitions' 100
     read -r median _ slowest < <(console polled "$served" bench-00000 20 \
         "$KAFOPS" --bootstrap-server "$bootstrap")
     note "20 changes of an ISR: median $median ms"

@@ -7,15 +7,17 @@
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
 #   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs
-#                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real. All without a name
+#                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, and kraft (kraft-small
+#                           and kraft-large). All without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/alone.sh"
+. "$(dirname "$0")/kraft.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs alone alone-real}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs alone alone-real kraft}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -29,6 +31,7 @@ note() { printf '%s\n' "  ($*)"; }
 wanted() { [[ " $names " = *" $1 "* ]]; }
 best() { sort -n | head -1; }
 median() { sort -n | awk '{ v[NR] = $1 } END { print v[int((NR + 1) / 2)] }'; }
+of() { median <"$scratch/$1"; }
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / b }'; }
 console() { KAFOPS_VIEW=topics "$bench/ptybench" "$@"; }
 overview() { KAFOPS_VIEW='' "$bench/ptybench" overview "$@"; }
@@ -216,7 +219,6 @@ if wanted real || wanted plan || wanted alone-real; then
         done
     }
     poll all_told || bail_out 'a broker does not know all topics'
-    of() { median <"$scratch/$1"; }
 fi
 
 if wanted real; then
@@ -312,6 +314,14 @@ if wanted runs; then
     figure 'a drain uses the throttle of the busiest broker' "$(measured drain_use)" % '>=' 80
     figure "2,000 small partitions: kafops / Kafka's tool" "$(measured small_ratio)" x '<=' 1.2
     figure 'copy rate under writes: after / before 40 partitions ended' "$(measured writes_ratio)" x '>=' 0.9
+fi
+
+if wanted kraft || wanted kraft-small; then
+    kraft_small
+fi
+
+if wanted kraft || wanted kraft-large; then
+    kraft_large
 fi
 
 if wanted view; then

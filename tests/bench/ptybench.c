@@ -19,6 +19,9 @@
  *                                           the first by name, and the rows are sorted so: always on view
  *   ptybench polled PID TOPIC N PROGRAM ARGS...
  *                                           the same, from a SIGUSR2 to the mdserve with this PID
+ *   ptybench shown PID TOPIC N PROGRAM ARGS...
+ *                                           the same on the page of TOPIC, from the time that `kraft.py timed` with this PID
+ *                                           prints. Standard input must be its output
  *   ptybench idle SECONDS PROGRAM ARGS...   after loading: "cpu% rss_kib bytes_to_terminal" over SECONDS. SIGUSR1 goes to the process that
  *                                           PTYBENCH_TELL names when they begin and when they end
  *   ptybench rss PROGRAM ARGS...            resident KiB when loaded
@@ -140,17 +143,20 @@ static void line_text(const struct console *co, int row, char out[COLS + 1])
 static bool is_page(const struct console *co, bool with_sizes)
 {
 	char line[COLS + 1];
-	const char *size;
+	const char *size, *age;
 	ptrdiff_t at = -1;
 
 	line_text(co, FIRST_ROW - 1, line);
 	size = strstr(line, " SIZE ");
+	age = strstr(line, " FOR ");
 	if (!with_sizes && size != NULL)
 		at = size - line + (ptrdiff_t)strlen(" SIZE") - 1;
 	for (int row = FIRST_ROW; row < LAST_ROW; row++) {
 		line_text(co, row, line);
 		if (at >= 0)
 			line[at] = '-';
+		if (age != NULL && strstr(line, " offline ") != NULL) /* brokers never report since when */
+			line[age - line + (ptrdiff_t)strlen(" FOR") - 1] = '-';
 		if (strspn(line, " ") == COLS || strchr(line, '?') != NULL)
 			return false;
 	}
@@ -469,6 +475,49 @@ static int mode_polled(pid_t brokers, const char *topic, int n, char **argv)
 	return 0;
 }
 
+static bool has_first_row(const struct console *co, const char *text)
+{
+	char line[COLS + 1];
+
+	for (int row = FIRST_ROW; row < LAST_ROW; row++) {
+		line_text(co, row, line);
+		if (line[0] == '>')
+			return strstr(line, text) != NULL;
+	}
+	return false;
+}
+
+/* The pauses spread the changes over the controller's tick of 500 ms. */
+static int mode_shown(pid_t changer, const char *topic, int n, char **argv)
+{
+	double *took = calloc((size_t)n, sizeof(*took));
+	struct console co;
+	char line[300];
+
+	console_start(&co, argv);
+	wait_for(&co, is_useful, "no useful screen");
+	snprintf(line, sizeof(line), ":topic %s\r", topic);
+	type_keys(&co, line);
+	for (int i = 0; i < n; i++) {
+		double begun = now_ms() + 100 + rand() % 500;
+
+		while (now_ms() < begun)
+			console_read(&co, 5);
+		kill(changer, SIGUSR2);
+		while (!has_first_row(&co, i % 2 ? " 1 2 3 " : " 2 1 3 "))
+			if (!console_read(&co, 5) || now_ms() - begun > 60000)
+				die("a change never showed");
+		took[i] = now_ms();
+		if (!fgets(line, sizeof(line), stdin))
+			die("the time of a change is missing");
+		took[i] -= strtod(line, NULL);
+	}
+	print_spread(took, (size_t)n);
+	console_end(&co);
+	free(took);
+	return 0;
+}
+
 static long status_kib(pid_t pid, const char *key)
 {
 	char path[64], line[256];
@@ -658,6 +707,8 @@ int main(int argc, char **argv)
 		return mode_latency(argv[2], argv[3], (int)strtol(argv[4], NULL, 10), argv + 5);
 	if (argc >= 6 && strcmp(argv[1], "polled") == 0)
 		return mode_polled((pid_t)strtol(argv[2], NULL, 10), argv[3], (int)strtol(argv[4], NULL, 10), argv + 5);
+	if (argc >= 6 && strcmp(argv[1], "shown") == 0)
+		return mode_shown((pid_t)strtol(argv[2], NULL, 10), argv[3], (int)strtol(argv[4], NULL, 10), argv + 5);
 	if (argc >= 4 && strcmp(argv[1], "idle") == 0)
 		return mode_idle((int)strtol(argv[2], NULL, 10), argv + 3);
 	if (argc >= 3 && strcmp(argv[1], "rss") == 0)
