@@ -6,7 +6,7 @@
 
 changer=$top_srcdir/tests/bench/kraft.py
 window=${IDLE_SECONDS:-20}
-# The console has read all topic configs by then.
+# A console has read the configs of 500 topics after so many seconds.
 lead=12
 
 # kraft_cluster BROKERS OPTION...: the controller is separate, so that its work doesn't count as a

@@ -30,4 +30,9 @@ poll has_requests metadata 2
 is '... and not again while nothing changes' "$(topics_read | grep -cw t0)" 0
 state kraft no-ticks retention
 ok '... but after a change' wait_text 'retention.ms 7200000'
+forget_requests
+state kraft no-ticks retention behind-2 paused-1
+poll grep -q '^2 configs t0' "$scratch/requests"
+wait_text 'STALE: the brokers lag behind'
+ok 'a broker that is behind does not bring back the older config' screen_has 'retention.ms 7200000'
 done_testing

@@ -30,7 +30,7 @@ The words in FOLDER/state take effect with the next request:
   delete-times-out  a deletion gets error 7, and isn't executed
   paused-1          broker 1 answers nothing
   dead-2            broker 2 is listed, but closes each connection
-  behind-2          broker 2 has applied only the first record, and knows no shrunk ISR
+  behind-2          broker 2 has applied only the first record, and knows no shrunk ISR or retention
   fenced            broker 4 is registered and fenced, without replicas
   fenced-answers    ... and still answers at its address
   fenced-fetches    ... and still fetches the metadata log
@@ -252,10 +252,11 @@ def reassignments(broker, body):
     return pack("bihbbb", 0, 0, error, 0, 1, 0)
 
 
-def settings_of(kind, name):
+def settings_of(broker, kind, name):
     if kind == TOPIC:
         own = [("min.insync.replicas", "2", FROM_TOPIC)] if name == "t1" else []
-        own += [("retention.ms", "7200000", FROM_TOPIC)] if name == "t0" and has("retention") else []
+        if name == "t0" and has("retention") and not (broker == 2 and has("behind-2")):
+            own += [("retention.ms", "7200000", FROM_TOPIC)]
         return [("segment.ms", "1", FROM_DEFAULT)] + own
     any_rate = has("rate") or has("hidden-rate")
     if name == "":
@@ -280,7 +281,7 @@ def configs(broker, body):
 
     def resource(kind, name):
         entries = [text(key) + text(value) + pack("?b?", False, source, value is None) + array([])
-                   for key, value, source in ([] if errors[name] else settings_of(kind, name))]
+                   for key, value, source in ([] if errors[name] else settings_of(broker, kind, name))]
         return pack("h", errors[name]) + text(None) + pack("b", kind) + text(name) + array(entries)
 
     return pack("i", 0) + array([resource(kind, name) for kind, name in wanted])

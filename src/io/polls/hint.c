@@ -2,7 +2,7 @@
 #include "io/polls/hint.h"
 
 /* The tick interval, give or take a poll's interval and jitter. */
-enum { TICK_LEAST_MS = 350, TICK_MOST_MS = 700 };
+enum { TICK_LEAST_MS = 320, TICK_MOST_MS = 700 };
 
 bool hint_take(struct hint *hint, int64_t offset, mono_ms now)
 {

@@ -37,7 +37,7 @@ static struct event *decode_applied(
 const struct poll_type poll_applied = {
 	.api = WIRE_API_VERSIONS,
 	.target = POLL_TO_ANY,
-	.pace = { .every = 100 },
+	.pace = { .every = 125 },
 	.on_kraft = POLL_ONLY_ON_KRAFT,
 	.is_only_alone = true,
 	.asked_with = ASK_METADATA,

@@ -9,7 +9,7 @@
 
 #include "tests/lib/unit.h"
 
-enum { POLL_MS = 100, TICK_MS = 500, START_MS = 1000, QUIET_FROM_MS = 3000, END_MS = 8000 };
+enum { POLL_MS = 125, TICK_MS = 500, START_MS = 1000, QUIET_FROM_MS = 3000, END_MS = 8000 };
 
 /* The time of the first hint after QUIET_FROM_MS, or 0. A `tick` of 0 means no ticks. */
 static dur_ms first_hint(dur_ms tick, dur_ms change)
