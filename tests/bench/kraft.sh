@@ -5,7 +5,7 @@
 # shellcheck disable=SC2154
 
 changer=$top_srcdir/tests/bench/kraft.py
-window=${IDLE_SECONDS:-20}
+window=${IDLE_SECONDS:-30} # the interval of the rarest poll
 # A console has read the configs of 500 topics after so many seconds.
 lead=12
 
@@ -45,30 +45,32 @@ processor_times()
     done
 }
 
-# loads NAME PID...: writes each JVM's percentage of a core during the window to the file NAME.
+# loads NAME SECONDS PID...: writes each JVM's percentage of a core to the file NAME.
 loads()
 {
-    processor_times "${@:2}" >"$scratch/before"
-    sleep "$window"
-    processor_times "${@:2}" | paste "$scratch/before" - |
-        awk -v s="$window" '{ printf "%.2f\n", ($2 - $1) / s / 1e7 }' >"$scratch/$1"
+    processor_times "${@:3}" >"$scratch/begun"
+    sleep "$2"
+    processor_times "${@:3}" | paste "$scratch/begun" - |
+        awk -v s="$2" '{ printf "%.2f\n", ($2 - $1) / s / 1e7 }' >"$scratch/$1"
 }
 
-# broker_cost NAME LIMIT LEAD PID...: the most that a console on the topics adds to a broker's load.
-# Sets `own` to the console's load.
+# broker_cost NAME LIMIT LEAD PID...: the most that a console on the topics adds to a broker's load,
+# from LEAD seconds on. The baseline is the lower load before or after. Sets `own` to the console's.
 broker_cost()
 {
     local name=$1 limit=$2 lead=$3
     shift 3
-    loads without "$@"
+    loads before $((window / 2)) "$@"
     console idle $((lead + window)) "$KAFOPS" --bootstrap-server "$bootstrap" >"$scratch/idle" &
     sleep $((lead + 2))
-    loads with "$@"
+    loads with "$window" "$@"
     wait $! || bail_out "the console didn't stay live"
     read -r own _ <"$scratch/idle"
-    figure "$name" "$(paste "$scratch/without" "$scratch/with" |
-        awk '$2 - $1 > most { most = $2 - $1 } END { printf "%.2f", most }')" '%core' '<' "$limit"
-    note "$window s each: $(xargs <"$scratch/without") % without kafops, $(xargs <"$scratch/with") % with it"
+    loads after $((window / 2)) "$@"
+    figure "$name" "$(paste "$scratch"/{before,with,after} | awk '
+        { cost = $2 - ($1 < $3 ? $1 : $3); if (NR == 1 || cost > most) most = cost }
+        END { printf "%.2f", (most > 0 ? most : 0) }')" '%core' '<' "$limit"
+    note "before, with kafops for $window s, and after: $(paste -d/ "$scratch"/{before,with,after} | xargs) %"
 }
 
 change_latency()
