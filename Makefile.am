@@ -52,7 +52,7 @@ libcore_a_SOURCES = \
 	src/core/change/clear_throttles.c \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
-	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_request.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
+	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_request.c src/core/deletion/deletion_immediate.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
 	src/core/deletion/deletion_ineligible.c \
 	include/core/cluster/disks.h src/core/cluster/disks.c \
 	include/core/cluster/event.h src/core/cluster/event.c \
@@ -113,6 +113,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/offsets.h src/core/cluster/offsets.c \
 	src/core/cluster/traits.c \
 	include/core/cluster/unlisted.h src/core/cluster/unlisted.c \
+	include/core/strays/strays.h src/core/strays/strays.c src/core/strays/strays_text.c \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
 	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
@@ -220,7 +221,7 @@ libview_a_SOURCES = \
 	include/view/changes/vm_confirm.h src/view/changes/vm_confirm.c \
 	src/view/changes/vm_record.c \
 	src/view/deletions/deletion_list.c \
-	src/view/deletions/deletion_page.c \
+	src/view/deletions/deletion_page.c src/view/deletions/stray_page.c \
 	include/view/deletions/deletion_text.h src/view/deletions/deletion_text.c \
 	include/view/deletions/deletion_views.h \
 	include/view/list/field.h src/view/list/field.c \

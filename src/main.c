@@ -67,7 +67,8 @@ static void print_version(void)
 /* A reader that has seen enough (head) is no failure. */
 static int end_of_text(void)
 {
-	errno = 0;
+	if (!ferror(stdout)) /* else errno has the reason of an earlier write */
+		errno = 0;
 	if ((fflush(stdout) == 0 && !ferror(stdout)) || errno == EPIPE)
 		return EXIT_DONE;
 	fprintf(stderr, "kafops: write to standard output: %s\n", errno ? strerror(errno) : "only a part was written");

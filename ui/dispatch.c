@@ -158,6 +158,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_CLEAR_LEFTOVER: console_change_cluster(co, &command_clear_throttles); break;
 	case ACTION_UNREGISTER: console_unregister(co); break;
 	case ACTION_ACTS: console_acts(co); break;
+	case ACTION_STRAYS_DISMISS: console_dismiss(co); break;
 	case ACTION_MOVE_CONTROLLER: console_move_controller(co); break;
 	case ACTION_GO_ON: console_change_go_on(co); break;
 	case ACTION_BY_ZNODE: console_change_znode(co); break;
@@ -207,6 +208,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_TOPIC: console_open_topic(co, arg); break;
 	case ACTION_PAUSE: console_freeze(co); break;
 	case ACTION_COPY:
+	case ACTION_STRAYS_COPY:
 	case ACTION_COPY_COMMAND: console_copy(co); break;
 	case ACTION_WRITE:
 		if (*arg)

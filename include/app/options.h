@@ -70,7 +70,7 @@ struct options {
 	enum from from;
 	dur_ms timeout;
 	bool watch;
-	bool execute, wait, clear_leftover;
+	bool execute, wait, clear_leftover, dismiss;
 	const char *expect_count, *expect_cluster; /* NULL: not given */
 	dur_ms watch_for;          /* 0: without end */
 	const char *topic_pattern;    /* NULL: all */

@@ -49,7 +49,8 @@ static void say_end(struct gate *g)
 		strbuf_put(message(g, false), summary);
 	else if (done > 0)
 		strbuf_printf(message(g, false), "%zu %s%s %s", done, ops->noun,
-			done == 1 ? " is" : "s are", ops->done_long);
+			done == 1 ? " is" : "s are",
+			command_done(ops, g->opt.facts(g->opt.ctx).cl, true));
 	if (sum.n_refused > 0)
 		strbuf_printf(message(g, true), "%zu refused or not sent: %.200s", sum.n_refused,
 			first_refusal(cm));
@@ -240,7 +241,9 @@ static void take_outcome(
 	if (answer->code != OUTCOME_UNKNOWN)
 		it->state = answer->code == OUTCOME_DONE ? ITEM_DONE : ITEM_FAILED;
 	it->kafka_error = answer->kafka_error;
-	it->text = answer->text != NULL ? arena_strdup(g->change.cm->text, answer->text) : NULL;
+	it->text = command_answer_text(ops, g->opt.facts(g->opt.ctx).cl, it);
+	if (it->text == NULL && answer->text != NULL)
+		it->text = arena_strdup(g->change.cm->text, answer->text);
 	if (it->state == ITEM_FAILED && !ops->is_per_broker &&
 		(answer->is_for_all || ops->needs_order))
 		stop(g,

@@ -195,7 +195,8 @@ static void answer_make(struct answer *an, struct session *ss)
 		batch_warn(&an->job, "%s", an->no_topic.text);
 		batch_hint_part(&an->job);
 		if (cluster_traits(an->job.cl)->hides_topics)
-			batch_note(&an->job, "The brokers don't list topics that are being deleted, or that this login may not describe.");
+			batch_note(&an->job, cluster_traits(an->job.cl)->deletes_at_once ? "The brokers don't list topics that this login may not describe." :
+				   "The brokers don't list topics that are being deleted, or that this login may not describe.");
 	}
 }
 
@@ -213,6 +214,8 @@ static void say_failed(const struct answer *an)
 
 static const char *why_no_items(const struct answer *an)
 {
+	if (an->command == &cmd_deletions && cluster_traits(an->job.cl)->deletes_at_once && an->env.complete)
+		return "no deletion is pending, and kafops expects no stray folders";
 	if (an->command->nothing && an->env.complete)
 		return an->command->nothing;
 	if (an->command == &cmd_deletions && cluster_traits(an->job.cl)->hides_queues && !an->job.pattern)

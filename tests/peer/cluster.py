@@ -37,6 +37,9 @@ The words in FOLDER/state take effect with the next request:
   fenced-replica    ... and has a replica of t0
   fenced-target     ... and is the target of a move of a topic that Metadata omits
   unregister-lost   the answer to UnregisterBroker is lost
+  kafka-3.7         the brokers offer the Fetch of Kafka 3.7
+  down-2            Metadata omits broker 2
+  deletion-disabled the controller refuses deletions
   retention         t0 has another override
   leaderless        all topics but t0 also have the partitions of LEADERLESS, on the dead brokers 3 and 4
   no-eligible       ... and no replica of them is eligible
@@ -96,7 +99,7 @@ def controller():
 
 
 def is_deleted(name):
-    return name in queued and has("deleted")
+    return name in queued and (has("deleted") or has("kraft"))
 
 
 def log(*words):
@@ -136,6 +139,7 @@ def api_versions(broker, body):
         offered += [pack("hhhb", 18, 0, 3, 0), pack("hhhb", 55, 0, 1, 0)]
         offered += [pack("hhhb", 60, 0, 1 if has("lack-cluster") else 2, 0), pack("hhhb", 64, 0, 0, 0)]
         offered += [] if has("lack-eligible") else [pack("hhhb", 75, 0, 0, 0)]
+        offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
         tags = pack("bbbq", 1, 1, 8, 1 if broker == 2 and has("behind-2") else applied)
     return pack("hb", 0, len(offered) + 1) + b"".join(offered) + pack("i", 0) + tags
 
@@ -202,7 +206,7 @@ def metadata(broker, body):
         return pack("h", 0) + text(name) + b"\0" + array([led] + offline)
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
-               for number, listener in listeners.items()]
+               for number, listener in listeners.items() if not has(f"down-{number}")]
     return (pack("i", 0) + array(brokers) + text("other" if has("other-cluster") else "scripted")
             + pack("i", -1 if has("no-controller") else controller())
             + array([] if has("forbid-metadata") else [topic(name) for name in names if name not in queued]))
@@ -293,8 +297,9 @@ def delete(broker, body):
     wait_while("delete-hangs")
     if has("delete-times-out"):
         return pack("i", 0) + array([text(name) + pack("h", 7) for name in names])
-    queued.update(names)
-    return pack("i", 0) + array([text(name) + pack("h", 0) for name in names])
+    error = 73 if has("deletion-disabled") else 0
+    queued.update([] if error else names)
+    return pack("i", 0) + array([text(name) + pack("h", error) for name in names])
 
 
 def validate(broker, body):

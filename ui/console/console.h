@@ -160,6 +160,7 @@ void console_change_cluster(struct console *co, const struct command_ops *ops); 
 void console_move_controller(struct console *co);
 void console_unregister(struct console *co); /* the broker under the cursor */
 void console_acts(struct console *co);          /* what would help a deletion */
+void console_dismiss(struct console *co);       /* the stray folders of the opened deletion */
 bool console_acts_enter(struct console *co);    /* false: that is not on view */
 void console_change_go_on(struct console *co);
 void console_change_znode(struct console *co);

@@ -205,6 +205,32 @@ static const struct broker *cursor_broker(const struct console *co)
 		: NULL;
 }
 
+/* The opened deletion, if it has stray folders. */
+static const struct deletion *opened_strays(const struct console *co)
+{
+	const struct deletion *de =
+		deletion_by_key(co->world.deletions, screens_top(&co->st)->view->arg);
+
+	return de != NULL && de->strays.n > 0 ? de : NULL;
+}
+
+void console_dismiss(struct console *co)
+{
+	const struct deletion *de = opened_strays(co);
+	struct err err = { 0 };
+
+	if (de == NULL) {
+		console_say(co, false, "This deletion has no stray folders to dismiss.");
+		return;
+	}
+	session_dismiss_strays(co->ss, de->topic, de->request_id);
+	screens_pop(&co->st, session_now(co->ss));
+	if (session_save_deletions(co->ss, &err))
+		console_say(co, false, "Dismissed. kafops removed no folder.");
+	else
+		console_say(co, true, "Dismissed only in this console: %s", err.text);
+}
+
 bool console_key_works(const struct console *co, enum action a)
 {
 	const struct screen *sc = screens_top(&co->st);
@@ -223,6 +249,8 @@ bool console_key_works(const struct console *co, enum action a)
 	if (a == ACTION_UNREGISTER)
 		return session_cluster(co->ss)->kraft.is_on && cursor_broker(co) != NULL &&
 			!cursor_broker(co)->up;
+	if (a == ACTION_STRAYS_COPY || a == ACTION_STRAYS_DISMISS)
+		return sc->type == &stray_page && opened_strays(co) != NULL;
 	if (a == ACTION_TOGGLE_ITEM)
 		return change_can_deselect(cg);
 	if (a == ACTION_GO_ON)

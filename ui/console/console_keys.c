@@ -24,10 +24,11 @@ static const struct console_view *view_with_key(int32_t key)
 void console_say_elsewhere(struct console *co, int32_t key)
 {
 	const struct console_view *v = view_with_key(key);
+	uint64_t opened = cluster_traits(session_cluster(co->ss))->deletes_at_once ? IN_STRAYS : IN_DELETION;
 	char text[KEYMAP_KEY_MAX];
 
 	keymap_key_text(key, text);
-	if ((console_where(co) & IN_DELETIONS) && keymap_find(IN_DELETION, key) != ACTION_NONE)
+	if ((console_where(co) & IN_DELETIONS) && keymap_find(opened, key) != ACTION_NONE)
 		console_say(co, false, "%s works in an opened deletion. Press Enter to open one.", text);
 	else if (v && v->type->where != IN_HELP)
 		console_say(co, false, "%s does nothing here. It works in %s: press %s.", text, v->name, v->key);

@@ -56,6 +56,10 @@ const struct port_write *session_port(const struct session *ss);
 void session_on_outcome(struct session *ss, void (*fn)(void *ctx, const struct outcome *oc), void *ctx);
 /* Call it before DeleteTopics is sent. Without ZooKeeper, it saves the replicas of the topics, which no broker shows afterwards. */
 void session_note_deletion(struct session *ss, const struct request *rq);
+/* Forgets the stray folders of the deletion with this request id. */
+void session_dismiss_strays(struct session *ss, const char *topic, uint64_t request_id);
+/* Saves the deletions now, and waits for the disk. */
+bool session_save_deletions(struct session *ss, struct err *err) __attribute__((warn_unused_result));
 
 /* Brokers can be asked what io/kafka/rdk asks: not in a replay, not without them. */
 bool session_can_inquire(const struct session *ss);

@@ -89,6 +89,13 @@ struct command_ops {
 /* NULL: `name` is NULL, or no command of this version. */
 const struct command_ops *command_ops_find(const char *name);
 
+/* `done` or `done_long`, or TEXT_DELETED where a deletion isn't queued. */
+const char *command_done(const struct command_ops *ops, const struct cluster *cl, bool is_long);
+/* Says what Kafka's answer means in this kind of cluster. NULL: the codec's text fits. */
+const char *command_answer_text(
+	const struct command_ops *ops, const struct cluster *cl, const struct command_item *it);
+#define TEXT_DELETED "deleted"
+
 struct command {
 	const struct command_ops *ops;
 	struct command_item *items, *left_out; /* `items` is sorted by command_item_cmp */

@@ -107,6 +107,8 @@ bool record_read(const char *line, size_t n, struct record **out, struct err *er
 
 /* The command of a record, for its words. One that this version doesn't know gets neutral words. */
 const struct command_ops *record_ops(const struct record *re);
+/* The word for the items that are done: "elected", "queued", or in KRaft mode "deleted". */
+const char *record_done(const struct record *re);
 
 /* What goes between the text of a refusal and its effect, in one line. */
 const char *record_separator(const struct record *re);

@@ -355,6 +355,7 @@ struct traits {
 	bool has_eligible_leaders;  /* a partition without a leader can have an empty ISR (eligible.h) */
 	bool lacks_zookeeper_bugs;  /* brokers never continue or refuse an old log, and a cancel frees the space */
 	bool has_markers;           /* markers show every deletion; without them, kafops follows its own requests */
+	bool deletes_at_once;       /* a deletion waits for no broker, so none is ever pending */
 	bool knows_times;           /* the time of a change is known without having seen the change */
 	bool knows_registrations;   /* of brokers and the controller: all listeners, and epochs */
 	bool polls_configs;         /* configs arrive only on request, and only from brokers that are up */

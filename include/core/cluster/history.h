@@ -33,6 +33,7 @@ struct history_replica {
 	wall_ms dir_failed;      /* its dir was seen to be offline, or with another error; {0} no, or it was listed again since */
 	int32_t dir_failed_epoch;
 	int64_t broker_czxid;    /* registration of the broker when it last answered; 0 unknown */
+	uint8_t stray;           /* enum stray_cause, when kafops requested the deletion */
 	bool refilled;           /* gone, and listed again with size 0 (a failover re-creates the log) */
 };
 
@@ -70,6 +71,7 @@ struct history_request {
 	uint64_t id;             /* of the last request in the journal; 0: this history began with a marker */
 	struct identity topic;
 	wall_ms answered;        /* when the outcome of the last request arrived, even an unknown one; {0} not yet */
+	wall_ms dismissed;       /* when the operator dismissed its stray folders; {0} not yet */
 	bool is_accepted, is_refused;
 	bool was_unlisted;       /* the topic has left Metadata */
 	int16_t refusal;         /* Kafka's error; 0 none */
@@ -123,6 +125,8 @@ void history_free(struct deletion_history **pp);
 static inline int64_t history_key(const struct deletion_history *wi) { return wi->request.id != 0 ? wi->marked.ms : wi->czxid; }
 /* Not ended, as far as this one tells: marker or topic node may go on. */
 bool history_is_live(const struct deletion_history *wi);
+/* The topic is deleted, and it left stray folders that the operator hasn't dismissed. */
+bool history_has_strays(const struct deletion_history *wi);
 /* Takes over what another one of the same deletion has seen and this one has not (or later, or earlier where the first time counts).
  * True when that was anything. */
 bool history_merge(struct deletion_history *wi, const struct deletion_history *other);

@@ -20,6 +20,7 @@
 #include "base/units.h"
 #include "core/cluster/identity.h"
 #include "core/model/model.h"
+#include "core/strays/strays.h"
 
 enum certainty { CERTAINTY_NONE = 0, CERTAINTY_GUESS, CERTAINTY_LIKELY, CERTAINTY_CERTAIN };
 
@@ -49,6 +50,7 @@ enum deletion_state {
 	DELETION_RUNNING,         /* T3 */
 	DELETION_WAITING,         /* halted until something happens (T4 to T7b, T10a, T14) */
 	DELETION_FINISHING,       /* its znodes are going (T8, T9) */
+	DELETION_REQUESTED,       /* in KRaft mode: the request has no answer (K1) */
 	/* At the end. */
 	DELETION_DONE,            /* topic node and marker are gone (T11) */
 	DELETION_RECREATED,       /* done, and the name is there again with another czxid (T12) */
@@ -142,10 +144,16 @@ struct deletion {
 	wall_ms space_free_at;           /* DELETION_DONE: when the last broker removes its directories; {0} unknown */
 	int32_t orphans;                 /* replicas left on brokers that were not up; -1 unknown */
 	int64_t new_czxid;               /* DELETION_RECREATED */
+	bool is_immediate;               /* in KRaft mode: it has no blockers and no replica states */
+	struct strays strays;            /* that it left, until they are dismissed */
 };
 
 /* For every list of deletions without ZooKeeper. */
 #define DELETIONS_UNKNOWN "Without ZooKeeper, kafops knows only the deletions that it requested on this host. Other deletions are unknown."
+
+/* For Kafka's error 73 in KRaft mode. */
+enum { KAFKA_DELETION_DISABLED = 73 };
+#define ENABLE_ON_CONTROLLERS "Set it to true on every controller, and restart them one at a time. The brokers' value doesn't count"
 
 struct deletions;
 

@@ -71,6 +71,8 @@ void model_changes_clear(struct model *md);
 void model_remember(struct model *md, struct deletion_history *wi);
 /* Without ZooKeeper, kafops is about to request the deletion of this topic. `id` is that of the request, and of its EV_OUTCOME. */
 void model_request_deletion(struct model *md, const char *topic, uint64_t id, wall_ms now);
+/* Forgets the stray folders of the deletion that this request began. */
+void model_dismiss_strays(struct model *md, const char *topic, uint64_t id, wall_ms now);
 /* After the last model_remember: ends the requested deletions that the cluster shows as ended. */
 void model_requests_settle(struct model *md);
 /* What the histories hold now is kept (io/files/memory): none is dirty any more. */

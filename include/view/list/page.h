@@ -44,6 +44,9 @@ void page_text(struct page *pg, const char *label, const char *text, enum cell_s
 void page_text_keyed(struct page *pg, const char *key, const char *label, const char *text, enum cell_style style);
 /* page_text with a format. */
 void page_printf(struct page *pg, const char *label, enum cell_style style, const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+/* A shell command, in rows that still work when they are copied together. The first row has the key.
+ * A row can begin with an argument whose first character is in `starts`. */
+void page_command(struct page *pg, const char *key, const char *command, const char *starts);
 void page_gap(struct page *pg);
 /* Tells the table how many rows there are. */
 void page_end(struct page *pg);

@@ -29,7 +29,7 @@ enum cell_style {
 	CELL_DEGRADED /* works, with less than it should have: bold (and yellow); CELL_WRONG is for what doesn't work */
 };
 
-enum { TABLE_COLUMNS_MAX = 24, TABLE_TITLE_MAX = 256 };
+enum { TABLE_COLUMNS_MAX = 24, TABLE_TITLE_MAX = 256, NEED_NEVER = UINT8_MAX };
 
 struct column {
 	const char *title;      /* "TOPIC", static; in columns of the screen, ASCII */

@@ -139,6 +139,25 @@ void session_note_deletion(struct session *ss, const struct request *rq)
 	memory_wait(ke->memory);
 }
 
+void session_dismiss_strays(struct session *ss, const char *topic, uint64_t request_id)
+{
+	model_dismiss_strays(ss->model, topic, request_id, clock_wall());
+}
+
+bool session_save_deletions(struct session *ss, struct err *err)
+{
+	struct keeper *ke = &ss->live.keeper;
+
+	if (ke->memory == NULL)
+		return err_set(err, ERR_IO, "kafops can't use its file of deletions");
+	memory_wait(ke->memory);
+	write_now(ss);
+	memory_wait(ke->memory);
+	ke->is_writing = false;
+	ke->is_due = !memory_written(ke->memory, err);
+	return !ke->is_due;
+}
+
 dur_ms keeper_wait(const struct session *ss)
 {
 	const struct keeper *ke = &ss->live.keeper;

@@ -65,7 +65,7 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 		batch_warn(bc->job, "Nothing was sent: --expect-count is %s, but %s would be %s.",
 			opt->expect_count,
 			str_counted(bc->cm->text, bc->cm->n_items, bc->cm->ops->noun),
-			bc->cm->ops->done_long);
+			command_done(bc->cm->ops, bc->job->cl, true));
 		bc->unfit = "--expect-count";
 	} else if (words->cluster != NULL && !str_same(opt->expect_cluster, words->cluster)) {
 		batch_warn(bc->job,

@@ -65,7 +65,8 @@ static void add_unlisted(struct batch_change *bc)
 {
 	const struct deletions *ds = bc->job->world.deletions;
 
-	for (size_t i = 0; i < deletions_count(ds); i++) {
+	for (size_t i = 0; cluster_traits(bc->job->cl)->hides_queues && i < deletions_count(ds);
+		i++) {
 		const struct deletion *de = deletions_at(ds, i);
 		/* --wait also reports a deletion that has ended since the last command. */
 		bool is_awaited = bc->job->opt->wait && de->state == DELETION_DONE &&
@@ -124,9 +125,13 @@ static enum deletion_state state_of(const struct batch_change *bc, const struct 
 	const struct deletion *de = deletion_of(bc, it);
 	bool is_other = topic_replaces(tp, &it->identity);
 
+	/* The controller answers before the brokers have applied the deletion. */
+	if (de != NULL && de->is_immediate && de->state == DELETION_DONE &&
+		topic_is(tp, &it->identity))
+		return DELETION_FINISHING;
 	if (de != NULL)
 		return de->state == DELETION_DONE && is_other ? DELETION_RECREATED : de->state;
-	if (!cluster_traits(bc->job->cl)->has_markers)
+	if (cluster_traits(bc->job->cl)->hides_queues)
 		return DELETION_QUEUED;
 	return tp == NULL ? DELETION_DONE : is_other ? DELETION_RECREATED : DELETION_QUEUED;
 }
@@ -134,6 +139,20 @@ static enum deletion_state state_of(const struct batch_change *bc, const struct 
 static bool is_queued(const struct command_item *it)
 {
 	return it->state == ITEM_DONE || it->state == ITEM_NOT_NEEDED;
+}
+
+/* The deletion remembers the strays of a topic that is no longer listed. */
+static json_t *strays_of(const struct batch_change *bc, const struct command_item *it)
+{
+	const struct deletion *de = deletion_of(bc, it);
+	struct strays strays = { 0 };
+
+	if (it->state == ITEM_DONE && de != NULL)
+		return strays_json(&de->strays);
+	if (it->state == ITEM_PENDING)
+		strays_add_topic(&strays, bc->cm->text, bc->job->cl,
+			cluster_topic_find(bc->job->cl, it->topic));
+	return it->state == ITEM_UNKNOWN ? json_null() : strays_json(&strays);
 }
 
 static bool fill(const struct batch_change *bc, const struct command_item *it, json_t *out)
@@ -173,6 +192,8 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 		json_put(out, "size_bytes",
 			json_text(units_bytes_so_far(size, it->size_bytes, false)));
 	json_put(out, "findings", list);
+	if (cluster_traits(bc->job->cl)->deletes_at_once)
+		json_put(out, "strays", strays_of(bc, it));
 	if (bc->job->opt->wait && is_queued(it))
 		json_put(out, "state", json_text(deletion_state_name(state_of(bc, it))));
 	return true;
@@ -274,7 +295,7 @@ struct delete_progress {
 /* Without ZooKeeper, a topic counts as deleted only if each of its brokers has reported that. */
 static bool is_unconfirmed(const struct batch_change *bc, const struct deletion *de)
 {
-	return !cluster_traits(bc->job->cl)->has_markers &&
+	return cluster_traits(bc->job->cl)->hides_queues &&
 		(de == NULL || de->is_untraceable ||
 			(de->state == DELETION_DONE && de->orphans != 0));
 }
@@ -306,10 +327,12 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 			pr.n_gone++;
 			continue;
 		}
-		if (de != NULL)
+		if (cluster_traits(bc->job->cl)->deletes_at_once)
+			why = "a broker still lists it";
+		else if (de != NULL)
 			why = arena_printf(ar, "%s%s%s", deletion_state_name(de->state),
 				*de->why != '\0' ? ": " : "", de->why);
-		has_ended = de != NULL && deletion_state_is_end(de->state);
+		has_ended = deletion_state_is_end(state);
 		pr.left[pr.n_open + pr.n_bad] = (struct delete_left){ it->topic, why, has_ended };
 		if (has_ended)
 			pr.n_bad++;

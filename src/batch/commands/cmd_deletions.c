@@ -2,6 +2,7 @@
 /* kafops deletions: an item a deletion that is queued, or that ended lately as far as a kafops on this host watched. What is said of them: core/deletion/deletion.h. */
 #include "core/deletion/deletion.h"
 
+#include "app/session/session.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "deletion_item.h"
@@ -11,11 +12,40 @@
 static const char *const table_fields[] = { "topic", "state", "ineligible", "marked_at=REQUESTED", "attempts=TRY", "replicas_by_phase=REPLICAS",
 	"bytes_left=LEFT", "blockers=WHY", NULL };
 
+static const char *const immediate_fields[] = { "topic", "state", "marked_at=REQUESTED", "bytes_left=LEFT", "blockers=WHY", NULL };
+
+static void note_strays(struct batch_job *job, const struct deletion *dl)
+{
+	for (size_t i = 0; i < dl->strays.n; i++) {
+		const struct stray_place *place = &dl->strays.v[i];
+		bool is_as_next = i + 1 < dl->strays.n && str_same(place->advice, place[1].advice);
+
+		batch_note(job, arena_printf(job->ar, "%s: %s.%s%s", dl->topic, stray_place_text(job->ar, place), is_as_next ? "" : " ", is_as_next ? "" : place->advice));
+		if (place->command != NULL && !is_as_next)
+			batch_note(job, place->command);
+	}
+}
+
+/* `n` deletions of the answer have strays. */
+static void end_strays(struct batch_job *job, size_t n)
+{
+	struct err err = { 0 };
+
+	if (!job->opt->dismiss && n > 0)
+		batch_note(job, STRAYS_UNSEEN " When you are done, dismiss them: kafops deletions --dismiss --topic PATTERN");
+	else if (n > 0 && !session_save_deletions(job->world.ss, &err))
+		batch_fail(job, arena_printf(job->ar, "Can't dismiss the stray folders: %s", err.text));
+	else if (job->opt->dismiss)
+		batch_note(job, arena_printf(job->ar, "Dismissed the stray folders of %s. kafops removed no folder.", str_counted(job->ar, n, "deletion")));
+}
+
 static void run(struct batch_job *job)
 {
 	const struct deletions *ds = job->world.deletions;
-	size_t more = cluster_unfollowed(job->cl);
+	size_t more = cluster_unfollowed(job->cl), n_strays = 0;
 
+	if (cluster_traits(job->cl)->deletes_at_once)
+		job->table_fields = immediate_fields;
 	if (cluster_traits(job->cl)->hides_queues) {
 		batch_warn(job, DELETIONS_UNKNOWN);
 		job->is_undecided = true;
@@ -31,7 +61,13 @@ static void run(struct batch_job *job)
 			json_push(job->items, batch_deletion_item(dl));
 		else
 			batch_add(job, (struct item){ .of = dl });
+		n_strays += dl->strays.n > 0;
+		if (!job->opt->dismiss)
+			note_strays(job, dl);
+		else if (dl->strays.n > 0)
+			session_dismiss_strays(job->world.ss, dl->topic, dl->request_id);
 	}
+	end_strays(job, n_strays);
 }
 
 /* ---- --watch ------------------------------------------------------------------------------------ */

@@ -12,7 +12,7 @@ static const char *const table_fields[] = { "at", "id", "who=USER", "phase", "co
 /* The console's words (view/changes/journal_list): a topic that was taken is queued; of /controller there is nothing to queue. */
 static const char *word_of(const struct record *re, int code)
 {
-	return code == OUTCOME_DONE && re->n_items > 0 && *record_item_name(re->items) != '\0' ? record_ops(re)->done : record_outcome_name(code);
+	return code == OUTCOME_DONE && re->n_items > 0 && *record_item_name(re->items) != '\0' ? record_done(re) : record_outcome_name(code);
 }
 
 /* "18 queued, 2 refused: orders: no permission" */

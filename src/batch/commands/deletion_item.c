@@ -26,6 +26,8 @@ json_t *batch_deletion_item(const struct deletion *dl)
 
 	field_set_init(&set, deletion_list.fields, names);
 	item = field_set_json(&set, &it);
+	if (dl->is_immediate)
+		json_put(item, "strays", strays_json(&dl->strays));
 	arena_free(&it.ar);
 	return item;
 }
@@ -228,7 +230,7 @@ static void look_one(struct looking *lk, const struct cluster *cl, const struct 
 		to->state = dl->state;
 		map_set(lk->dw->told, key, to);
 		if (!dl->is_unmarked)
-			tell_state(lk, dl, "queued", NULL);
+			tell_state(lk, dl, dl->is_immediate ? "requested" : "queued", NULL);
 	} else if (!is_end && deletion_state_is_end(to->state)) { /* its marker was put again */
 		tell_state(lk, dl, "queued", deletion_state_name(to->state));
 	}

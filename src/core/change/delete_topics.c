@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Deletes topics by a request to the controller. */
+#include "core/deletion/deletion.h"
 #include "core/select/choice.h"
 #include "deletion_check.h"
 
@@ -53,6 +54,31 @@ static struct command_words words(
 			fa->po->group_topics);
 	out.warning = "This can't be undone. All records are lost.";
 	return out;
+}
+
+static bool is_immediate(const struct command_ops *ops, const struct cluster *cl)
+{
+	return ops == &command_delete_topics && cluster_traits(cl)->deletes_at_once;
+}
+
+const char *command_done(const struct command_ops *ops, const struct cluster *cl, bool is_long)
+{
+	return is_immediate(ops, cl) ? TEXT_DELETED : is_long ? ops->done_long : ops->done;
+}
+
+const char *command_answer_text(
+	const struct command_ops *ops, const struct cluster *cl, const struct command_item *it)
+{
+	enum { UNKNOWN_TOPIC = 3 };
+
+	if (!is_immediate(ops, cl))
+		return NULL;
+	if (it->state == ITEM_DONE)
+		return TEXT_DELETED;
+	if (it->kafka_error == KAFKA_DELETION_DISABLED)
+		return "deletion is disabled: delete.topic.enable is false on the active "
+		       "controller. " ENABLE_ON_CONTROLLERS;
+	return it->kafka_error == UNKNOWN_TOPIC ? "the topic no longer exists" : NULL;
 }
 
 const struct command_ops command_delete_topics = {

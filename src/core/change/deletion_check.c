@@ -152,7 +152,13 @@ static void check_moving(struct check *ck, const struct topic *tp)
 		ids_add(&entries, own->entries[at].partition);
 	strbuf_init(&server);
 	tool_put_server(&server, ck->cl, BROKER_NONE);
-	if (moving.n > 0)
+	if (moving.n > 0 && cluster_traits(ck->cl)->deletes_at_once)
+		check_warn(ck, "under-reassignment",
+			"%s %s being reassigned. The deletion ends the reassignment, but doesn't "
+			"remove its throttle.",
+			check_ids(ck->out.text, "Partition", &moving), moving.n == 1 ? "is" : "are")
+			->is_volatile = true;
+	else if (moving.n > 0)
 		check_error(ck, "under-reassignment",
 			"%s %s being reassigned. Deleting the topic now would leave parts of the "
 			"reassignment behind. Wait until it is done, or cancel it first. PLAN.json "
@@ -351,11 +357,13 @@ static void check_topic(struct check *ck, const struct topic *tp)
 	}
 	check_asked(ck);
 	check_moving(ck, tp);
-	check_blocked(ck, tp, false);
-	check_blocked(ck, tp, true);
-	check_standing(ck, tp, de);
-	check_length(ck, tp);
-	check_orphans(ck, tp);
+	if (!cluster_traits(ck->cl)->deletes_at_once) {
+		check_blocked(ck, tp, false);
+		check_blocked(ck, tp, true);
+		check_standing(ck, tp, de);
+		check_length(ck, tp);
+		check_orphans(ck, tp);
+	}
 	check_writers(ck, tp);
 }
 
@@ -394,6 +402,20 @@ static void check_enabled(struct check *ck)
 			check_ids(ck->out.text, "broker", &others),
 			others.n == 1 ? "it" : "one of them");
 	ids_fini(&others);
+}
+
+/* One warning for each broker or log dir, however many topics it has. */
+static void check_strays(struct check *ck)
+{
+	struct strays strays = { 0 };
+
+	for (size_t i = 0; i < ck->cm->n_items; i++)
+		strays_add_topic(&strays, ck->out.text, ck->cl,
+			cluster_topic_find(ck->cl, ck->cm->items[i].topic));
+	for (size_t i = 0; i < strays.n; i++)
+		check_warn(ck, "stray-folders",
+			"%s Afterwards, view 4 and `kafops deletions` show what to do.",
+			stray_warning(ck->out.text, &strays.v[i]));
 }
 
 /* A question that is still open, or was never asked, is no warning. */
@@ -474,7 +496,10 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 		return;
 	}
 	check_enabled(ck);
-	check_limits(ck);
+	if (cluster_traits(ck->cl)->deletes_at_once)
+		check_strays(ck);
+	else
+		check_limits(ck);
 	if (cluster_auto_creates(ck->cl) == KNOW_PRESENT)
 		check_warn(ck, "auto-create-enabled",
 			"auto.create.topics.enable is on: a client that asks for a deleted topic "
@@ -524,7 +549,8 @@ const char *deletion_shown(
 	const struct topic *tp = cluster_topic_find(cl, it->topic);
 
 	if (cluster_traits(cl)->hides_topics && !topic_is(tp, &it->identity))
-		return "queued for deletion: no answer, but the brokers no longer list the topic";
+		return arena_printf(ar, "%s: no answer, but the brokers no longer list the topic",
+			command_done(&command_delete_topics, cl, true));
 	if (!cluster_lists_all_topics(cl))
 		return NULL;
 	if (tp == NULL || topic_replaces(tp, &it->identity))

@@ -182,6 +182,16 @@ const struct command_ops *record_ops(const struct record *re)
 	return ops != NULL ? ops : &other;
 }
 
+/* A record doesn't name the kind of cluster. */
+const char *record_done(const struct record *re)
+{
+	for (size_t i = 0; i < re->n_items; i++)
+		if (re->items[i].outcome == OUTCOME_DONE && re->items[i].text != NULL &&
+			str_starts(re->items[i].text, TEXT_DELETED))
+			return TEXT_DELETED;
+	return record_ops(re)->done;
+}
+
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id)
 {
 	str_printf(out, RECORD_ID_MAX, "%016llx", (unsigned long long)id);

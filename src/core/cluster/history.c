@@ -54,6 +54,16 @@ bool history_is_live(const struct deletion_history *wi)
 	return wi->end == HISTORY_OPEN || wi->end == HISTORY_MARKER_GONE;
 }
 
+bool history_has_strays(const struct deletion_history *wi)
+{
+	if ((wi->end != HISTORY_GONE && wi->end != HISTORY_RECREATED) || wi->request.id == 0 || wi->request.dismissed.ms != 0)
+		return false;
+	for (size_t i = 0; i < wi->n_replicas; i++)
+		if (wi->replicas[i].stray)
+			return true;
+	return false;
+}
+
 /* Where the replicas of a partition begin, or would. */
 static size_t partition_place(const struct deletion_history *wi, int32_t partition)
 {
@@ -312,10 +322,11 @@ static bool head_merge(struct deletion_history *wi, const struct deletion_histor
 static bool request_merge(struct history_request *ours, const struct history_request *other)
 {
 	bool changed = (other->is_accepted && !ours->is_accepted) || (other->was_unlisted && !ours->was_unlisted) ||
-		other->answered.ms > ours->answered.ms;
+		other->answered.ms > ours->answered.ms || other->dismissed.ms > ours->dismissed.ms;
 
 	ours->is_accepted |= other->is_accepted;
 	ours->was_unlisted |= other->was_unlisted;
+	ours->dismissed = wall_latest(ours->dismissed, other->dismissed);
 	ours->answered = wall_latest(ours->answered, other->answered);
 	return changed;
 }

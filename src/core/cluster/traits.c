@@ -27,6 +27,7 @@ static const struct traits by_mode[] = {
 };
 
 static const struct traits kraft = { .hides_topics = true,
+	.deletes_at_once = true,
 	.polls_configs = true,
 	.forwards_ms = 60000, /* fixed in BrokerServer.scala */
 	.caches_configs = true,

@@ -440,7 +440,7 @@ static bool same_deletion(const struct deletion *a, const struct deletion *b)
 		a->is_accepted == b->is_accepted && a->is_untraceable == b->is_untraceable && a->is_followed == b->is_followed && a->tries == b->tries && a->is_unmarked == b->is_unmarked && a->bytes_left == b->bytes_left && a->bytes_as_of.ms == b->bytes_as_of.ms && a->acts == b->acts &&
 		a->space_free_at.ms == b->space_free_at.ms && a->orphans == b->orphans && a->new_czxid == b->new_czxid && str_same(a->rule, b->rule) &&
 		str_same(a->why, b->why) && str_same(a->next, b->next) && str_same(a->act, b->act) &&
-		str_same(a->meantime, b->meantime) && str_same(a->end_reason, b->end_reason) && same_lists(a, b);
+		str_same(a->meantime, b->meantime) && str_same(a->end_reason, b->end_reason) && strays_same(&a->strays, &b->strays) && same_lists(a, b);
 }
 
 /* ---- the update ------------------------------------------------------------------------------------------------- */

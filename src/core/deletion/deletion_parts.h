@@ -181,6 +181,7 @@ const char *deletion_bad_dir(const struct broker_status *bs, const struct histor
 /* Fills an->de (zeroed but for topic and czxid). */
 void deletion_analyse(struct deletion_analysis *an);
 void deletion_of_request(struct deletion_analysis *an); /* in place of it and of deletion_advise, without ZooKeeper */
+void deletion_immediate(struct deletion_analysis *an);  /* the part of deletion_of_request for KRaft mode */
 void deletion_ineligible(struct deletion_analysis *an); /* after deletion_analyse */
 void deletion_end(struct deletion_analysis *an);       /* the marker is gone */
 void deletion_after_pass(struct deletion_analysis *an); /* T3 to T7b, after deletion_replicas */

@@ -99,7 +99,7 @@ static size_t ended_first(const struct cluster *cl, bool unmarked, size_t *n)
 	for (size_t i = 0; i < cl->n_histories; i++) {
 		const struct deletion_history *wi = cl->histories[i];
 
-		if (history_is_live(wi) || (unmarked && !wi->is_unmarked))
+		if (history_is_live(wi) || history_has_strays(wi) || (unmarked && !wi->is_unmarked))
 			continue;
 		(*n)++;
 		if (first == cl->n_histories || wi->ended.ms < cl->histories[first]->ended.ms)
@@ -564,10 +564,14 @@ static void remember_request(struct model *md, struct deletion_history *wi)
 	size_t at = place(cl, wi->topic, history_key(wi));
 
 	if (is_of(cl, at, wi->topic) && history_key(cl->histories[at]) == history_key(wi)) {
-		if (history_is_live(cl->histories[at]))
+		if (history_is_live(cl->histories[at]) || history_has_strays(cl->histories[at]))
 			join(md, at, wi);
 		else
 			history_free(&wi);
+		return;
+	}
+	if (wi->request.dismissed.ms != 0) {
+		history_free(&wi);
 		return;
 	}
 	wi->is_remembered = true;
@@ -616,7 +620,7 @@ void model_histories_kept(struct model *md)
 static bool is_kept(const struct deletion_history *wi, wall_ms now)
 {
 	return wi->end == HISTORY_OPEN || (wi->end == HISTORY_MARKER_GONE && wi->ctrl_lists == KNOW_ABSENT) ||
-		now.ms < wi->ended.ms + HISTORY_KEPT_MS;
+		history_has_strays(wi) || now.ms < wall_latest(wi->ended, wi->request.dismissed).ms + HISTORY_KEPT_MS;
 }
 
 static void rest(struct model *md, struct deletion_history *wi)

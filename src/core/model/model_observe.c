@@ -177,7 +177,7 @@ void model_observe_host(struct model *md, struct deletion_history *wi, const str
 		struct history_replica *wr = &wi->replicas[i];
 		enum listing was = listing_of(wr);
 
-		if (wr->broker != br->id)
+		if (wr->broker != br->id || wr->stray) /* no answer lists a stray */
 			continue;
 		has_any = true;
 		has_news |= observe_replica(md, wi->topic, wr, br);
@@ -304,6 +304,8 @@ void model_observe_forget(struct model *md)
 		for (size_t k = 0; k < wi->n_replicas; k++) {
 			struct history_replica *wr = &wi->replicas[k];
 
+			if (wr->stray)
+				continue;
 			mem_free(&wr->dir);
 			*wr = (struct history_replica){ .partition = wr->partition, .broker = wr->broker, .size_bytes = -1,
 				.gone_epoch = -1, .dir_failed_epoch = -1 };

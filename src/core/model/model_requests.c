@@ -3,10 +3,12 @@
  * Follows the deletions that kafops requested without ZooKeeper. A deletion that waits for a dead
  * broker has left Metadata and the log dirs of the other brokers, like one that is done. So it ends
  * only when each broker that had a replica reports it as deleted, or the controller reports
- * that the deletion is done.
+ * that the deletion is done. In KRaft mode, it ends with the controller's answer.
  */
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/outcome.h"
+#include "core/strays/strays.h"
 #include "model_priv.h"
 
 /* Another broker than the controller may list a queued topic for this long. */
@@ -41,6 +43,21 @@ static struct deletion_history *begin(struct model *md, const struct topic *tp, 
 	return hist;
 }
 
+static void note_strays(
+	const struct cluster *cl, struct deletion_history *hist, const struct topic *tp)
+{
+	for (size_t i = 0; i < hist->n_replicas; i++) {
+		struct history_replica *replica = &hist->replicas[i];
+		const struct partition *pt = topic_partition_find(tp, replica->partition);
+		struct stray stray =
+			pt ? stray_of(cl, tp, pt, replica->broker) : (struct stray){ 0 };
+
+		replica->stray = (uint8_t)stray.cause;
+		if (replica->dir == NULL)
+			replica->dir = mem_strdup_or_null(stray.dir);
+	}
+}
+
 void model_request_deletion(struct model *md, const char *topic, uint64_t id, wall_ms now)
 {
 	const struct topic *tp = cluster_topic_find(&md->cl, topic);
@@ -61,7 +78,20 @@ void model_request_deletion(struct model *md, const char *topic, uint64_t id, wa
 	hist->request.topic = tp->identity;
 	hist->request.answered = (wall_ms){ 0 };
 	model_observe_assignment(md, hist, tp);
+	note_strays(&md->cl, hist, tp);
 	model_history_attempt(md, hist, HISTORY_MARKED, BROKER_NONE, now);
+}
+
+void model_dismiss_strays(struct model *md, const char *topic, uint64_t id, wall_ms now)
+{
+	for (size_t i = 0; i < md->cl.n_histories; i++) {
+		struct deletion_history *hist = md->cl.histories[i];
+
+		if (hist->request.id != id || !str_same(hist->topic, topic))
+			continue;
+		hist->request.dismissed = now;
+		model_history_touch(md, hist);
+	}
 }
 
 static bool is_first_request(const struct deletion_history *hist)
@@ -208,7 +238,9 @@ static void settle(struct model *md, struct deletion_history *hist)
 		hist->request.was_unlisted = true;
 		model_history_moved(md, hist);
 	}
-	if (tp != NULL)
+	if (cluster_traits(&md->cl)->deletes_at_once && hist->request.was_unlisted)
+		end = tp != NULL && has_other_id(hist, tp) ? HISTORY_RECREATED : HISTORY_GONE;
+	else if (tp != NULL)
 		end = end_while_listed(md, hist, tp);
 	else if (is_deleted(md, hist))
 		end = HISTORY_GONE;

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
+#include "core/strays/strays.h"
 #include "plan_check_impl.h"
 
 static const char *partitions_text(struct report *rp, size_t n)
@@ -339,6 +340,35 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck)
 		"kafops avoids the bug.");
 }
 
+static void add_strays(struct strays *strays, struct arena *ar, const struct cluster *cl,
+	const struct plan_entry *entry)
+{
+	const struct topic *tp = cluster_topic_find(cl, entry->topic);
+	const struct partition *pt = topic_partition_find(tp, entry->partition);
+
+	for (size_t i = 0; pt && i < pt->n_replicas; i++)
+		if (!ids_has(entry->replicas, entry->n_replicas, pt->ids[i]))
+			strays_add(strays, ar, stray_of(cl, tp, pt, pt->ids[i]));
+}
+
+static void check_strays(struct report *rp, const struct plan_check *ck)
+{
+	struct strays strays = { 0 };
+	struct arena *ar;
+
+	if (!strays_are_possible(ck->fa->cl))
+		return;
+	ar = arena_new(0);
+	for (size_t i = 0; i < ck->plan->n; i++)
+		add_strays(&strays, ar, ck->fa->cl, &ck->plan->v[i]);
+	for (size_t i = 0; i < strays.n; i++)
+		if (report_found(rp, KIND_STRAY_FOLDERS))
+			report_text(rp, strays.v[i].broker, NULL,
+				"%s Remove such folders by hand after the broker's next start.",
+				stray_warning(ar, &strays.v[i]));
+	arena_free(&ar);
+}
+
 void check_whole_rules(struct report *rp, const struct plan_check *ck)
 {
 	check_sizes_apply(rp, ck->fa);
@@ -350,6 +380,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_leader_spread(rp, ck);
 	check_targets(rp, ck);
 	check_dir_moves(rp, ck);
+	check_strays(rp, ck);
 	check_freshness(rp, ck->fa->cl);
 	check_unread(rp, ck->fa->cl);
 	check_known(rp, ck);

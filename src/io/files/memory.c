@@ -23,6 +23,9 @@
 
 enum { MEMORY_MAGIC = 0x6d656d6f, ID_MAX = 100, LOCK_EVERY_MS = 20, READ_MAX_BYTES = 15 * 1024 * 1024 };
 
+/* A dismissal stays in the file for 30 days, so that a running console doesn't write the strays back. */
+static const dur_ms DISMISSAL_KEPT_MS = 30LL * 86400000;
+
 struct memory {
 	uint32_t magic;
 	char *cluster_id;
@@ -223,7 +226,9 @@ static struct deletion_history *same_of(const struct history_list *l, const stru
 /* A deletion goes by its topic's identity: without one (the node was not read yet, or there is none) nobody could join it later. */
 static bool is_to_keep(const struct deletion_history *wi)
 {
-	return history_is_live(wi) && history_key(wi) != 0;
+	if (wi->request.dismissed.ms != 0)
+		return clock_wall().ms - wi->request.dismissed.ms < DISMISSAL_KEPT_MS;
+	return (history_is_live(wi) || history_has_strays(wi)) && history_key(wi) != 0;
 }
 
 /* What others saw comes to ours, and their own ones; what ended goes. */

@@ -12,9 +12,10 @@
 #include "core/change/record.h"
 #include "core/cluster/event.h"
 #include "core/cluster/history.h"
+#include "core/strays/strays.h"
 
-/* Version 2 adds `request`. A file without one is written as version 1. */
-enum { MEMORY_VERSION = 2, WORDS = 5 };
+/* Version 2 adds `request`, and version 3 `stray`, `deleted` and `dismissed`. A file gets the lowest version that fits. */
+enum { MEMORY_VERSION = 3, WORDS = 5 };
 
 static const char *const trigger_words[WORDS] = {
 	[HISTORY_MARKED] = "marked", [HISTORY_BROKER_STARTED] = "broker started", [HISTORY_CONTROLLER] = "controller elected",
@@ -60,6 +61,8 @@ static json_t *replica_object(const struct history_replica *wr)
 	put_number(obj, "failed_epoch", wr->dir_failed_epoch, -1);
 	put_number(obj, "registration", wr->broker_czxid, 0);
 	put_true(obj, "refilled", wr->refilled);
+	if (wr->stray)
+		json_put(obj, "stray", json_text(stray_cause_name(wr->stray)));
 	return obj;
 }
 
@@ -106,6 +109,7 @@ static void put_request(json_t *obj, const struct history_request *rq)
 	if (rq->topic.topic_id[0] != '\0')
 		json_put(request, "topic_id", json_text(rq->topic.topic_id));
 	put_number(request, "answered", rq->answered.ms, 0);
+	put_number(request, "dismissed", rq->dismissed.ms, 0);
 	put_true(request, "accepted", rq->is_accepted);
 	put_true(request, "unlisted", rq->was_unlisted);
 	json_put(obj, "request", request);
@@ -128,6 +132,7 @@ static json_t *history_object(const struct deletion_history *wi)
 	put_number(obj, "pass_seen", wi->pass_seen.ms, 0);
 	put_true(obj, "was_alive", wi->was_alive);
 	put_true(obj, "marker_gone", wi->end == HISTORY_MARKER_GONE);
+	put_true(obj, "deleted", wi->end == HISTORY_GONE || wi->end == HISTORY_RECREATED);
 	put_number(obj, "end_controller", wi->end_controller, BROKER_NONE);
 	put_number(obj, "end_enabled", wi->end_enabled, -1);
 	put_true(obj, "end_is_open", wi->end_is_open);
@@ -150,6 +155,14 @@ static int newest_first(const void *a, const void *b)
 	return wa->changed.ms > wb->changed.ms ? -1 : wa->changed.ms < wb->changed.ms;
 }
 
+static int version_of(const struct deletion_history *wi)
+{
+	for (size_t i = 0; i < wi->n_replicas; i++)
+		if (wi->replicas[i].stray)
+			return 3;
+	return wi->request.id != 0 ? 2 : 1;
+}
+
 void memory_text(struct strbuf *out, const char *cluster_id, const struct history_list *l, size_t max_bytes)
 {
 	const struct deletion_history **order = mem_array(l->n + 1, sizeof(*order));
@@ -159,7 +172,7 @@ void memory_text(struct strbuf *out, const char *cluster_id, const struct histor
 
 	for (size_t i = 0; i < l->n; i++) {
 		order[i] = l->v[i];
-		version = l->v[i]->request.id != 0 ? MEMORY_VERSION : version;
+		version = version_of(l->v[i]) > version ? version_of(l->v[i]) : version;
 	}
 	if (l->n > 1)
 		qsort(order, l->n, sizeof(*order), newest_first);
@@ -250,6 +263,9 @@ static bool read_replica(const json_t *obj, struct history_replica *wr, struct e
 	wr->partition = (int32_t)partition;
 	wr->broker = (int32_t)broker;
 	wr->refilled = is_true(obj, "refilled");
+	for (uint8_t cause = STRAY_NONE + 1; cause < STRAY_CAUSES; cause++)
+		if (str_same(json_string_value(json_object_get(obj, "stray")), stray_cause_name(cause)))
+			wr->stray = cause;
 	return get_name(obj, "dir", 4096, &wr->dir, err);
 }
 
@@ -340,13 +356,13 @@ static bool read_request(const json_t *obj, struct deletion_history *wi, struct 
 	if (request == NULL)
 		return true;
 	if (!json_need_str(request, "journal_id", &id, err) || !get_time(request, "answered", &rq->answered, err) ||
-	    !get_name(request, "topic_id", TOPIC_ID_LENGTH, &topic_id, err))
+	    !get_time(request, "dismissed", &rq->dismissed, err) || !get_name(request, "topic_id", TOPIC_ID_LENGTH, &topic_id, err))
 		return err_wrap(err, "request");
 	str_printf(rq->topic.topic_id, sizeof(rq->topic.topic_id), "%s", topic_id != NULL ? topic_id : "");
 	mem_free(&topic_id);
 	rq->is_accepted = is_true(request, "accepted");
 	rq->was_unlisted = is_true(request, "unlisted");
-	if (!record_id_parse(id, &rq->id) || rq->id == 0 || wi->marked.ms == 0 || wi->czxid != 0 || wi->end != HISTORY_OPEN)
+	if (!record_id_parse(id, &rq->id) || rq->id == 0 || wi->marked.ms == 0 || wi->czxid != 0 || wi->end == HISTORY_MARKER_GONE)
 		return err_set(err, ERR_FORMAT, "request: needs journal_id and marked, and no czxid or marker_gone");
 	return true;
 }
@@ -370,6 +386,8 @@ static bool read_fields(const json_t *obj, struct deletion_history *wi, struct e
 	wi->came = is_true(obj, "came");
 	wi->was_alive = is_true(obj, "was_alive");
 	wi->end = is_true(obj, "marker_gone") ? HISTORY_MARKER_GONE : HISTORY_OPEN;
+	if (is_true(obj, "deleted") && json_object_get(obj, "request") != NULL)
+		wi->end = HISTORY_GONE;
 	if ((wi->end == HISTORY_OPEN) != (wi->ended.ms == 0))
 		return err_set(err, ERR_FORMAT, "ended: does not go with marker_gone");
 	return read_request(obj, wi, err) && (replicas == NULL || read_replicas(replicas, wi, err)) && (attempts == NULL || read_attempts(attempts, wi, err));

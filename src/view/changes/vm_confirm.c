@@ -265,7 +265,7 @@ static void put_outcome(struct confirm_page *cp, const struct command_item *it, 
 		[ITEM_NOT_SENT] = { "refused or not sent", CELL_WRONG },
 		[ITEM_SENT] = { "sent, no answer yet", CELL_BUSY },
 		[ITEM_LOST] = { "sent, checking the outcome", CELL_BUSY },
-		[ITEM_DONE] = { cp->cm->ops->done_long, CELL_NORMAL },
+		[ITEM_DONE] = { command_done(cp->cm->ops, cp->fa->cl, true), CELL_NORMAL },
 		[ITEM_PENDING] = { "not sent yet", CELL_DIM },
 	};
 	const char *text = states[it->state].word;
@@ -302,7 +302,8 @@ static void put_progress(struct confirm_page *cp)
 		put(cp, CELL_NORMAL,
 			"Finished: %zu %s, %zu refused or not sent, %zu with unknown outcome. "
 			"Press Enter %s.",
-			sum.n[ITEM_DONE], cm->ops->done, sum.n_refused, sum.n[ITEM_UNKNOWN],
+			sum.n[ITEM_DONE], command_done(cm->ops, cp->fa->cl, false), sum.n_refused,
+			sum.n[ITEM_UNKNOWN],
 			cm->ops->opens_view ? arena_printf(cp->ar, "for the %s", cm->ops->view)
 					    : "to go back");
 	if (cp->cg->stopped != NULL)

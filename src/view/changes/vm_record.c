@@ -123,6 +123,8 @@ static const char *now_by_brokers(const struct view *vm, const struct deletion *
 		return "now: a topic with this name is listed";
 	if (de != NULL && !deletion_state_is_end(de->state))
 		return arena_printf(vm->page.text, "now: not deleted yet%s%s", *de->why ? ", " : "", de->why);
+	if (cluster_traits(vm->cl)->deletes_at_once)
+		return "now: not listed, so deleted or hidden from this login";
 	return "now: not listed, so deleted, still queued or hidden from this login";
 }
 
@@ -161,7 +163,7 @@ static const char *gone_of(const struct view *vm, const struct record *re, const
 static void push_item(struct view *vm, const struct record *re, const struct record_item *it, const char *label)
 {
 	bool is_unknown = it->outcome == RECORD_NO_OUTCOME || it->outcome == OUTCOME_UNKNOWN;
-	const char *word = is_unknown ? "OUTCOME UNKNOWN" : it->outcome == OUTCOME_DONE ? record_ops(re)->done : "refused";
+	const char *word = is_unknown ? "OUTCOME UNKNOWN" : it->outcome == OUTCOME_DONE ? record_done(re) : "refused";
 	const char *now = is_unknown ? now_of(vm, re, it) : it->outcome == OUTCOME_DONE ? gone_of(vm, re, it) : NULL;
 	struct strbuf out;
 
@@ -201,7 +203,9 @@ static void push_refused_topics(struct view *vm, const struct record *re)
 /* How to find out an unknown outcome. */
 static void push_advice(struct view *vm, const struct record *in, const char *label)
 {
-	push_text(vm, label, !record_ops(in)->deletes_topics ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
+	bool is_immediate = cluster_traits(vm->cl)->deletes_at_once && str_same(in->cluster_id, vm->cl->cluster_id);
+
+	push_text(vm, label, !record_ops(in)->deletes_topics || is_immediate ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
 		  "If a topic is deleted or queued for deletion now, the request was executed. If it is still there, a broker may execute the request until "
 		  "ten minutes after it was sent, or until another broker becomes the controller, whichever is first. Wait that long, then delete the topic again if you still want to. "
 		  "kafops never repeats a request by itself.");

@@ -20,6 +20,7 @@ struct deletion_place {
 static const uint8_t state_ranks[DELETION_STATES] = {
 	[DELETION_WAITING] = 0,
 	[DELETION_QUEUED] = 1,
+	[DELETION_REQUESTED] = 1,
 	[DELETION_RUNNING] = 2,
 	[DELETION_FINISHING] = 3,
 	[DELETION_RESURRECTED] = 4,
@@ -264,30 +265,37 @@ static struct value is_blocked(const struct item *it)
 	return value_of(VALUE_BOOL, kinds & it->arg);
 }
 
+static bool can_wait(const struct view *view)
+{
+	return !cluster_traits(view->cl)->deletes_at_once;
+}
+
 static const struct field fields[] = {
 	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT, .min = 12, .fit = 24,
 		.max = 260, .json = "topic", .arg = offsetof(struct deletion, topic) },
 	{ get_state, "STATE", "state", .min = 9, .fit = 24, .json = "state" },
-	{ get_in_phase, "DONE", "done", FIELD_AMOUNT, PHASE_DONE, .min = 4, .fit = 16, .need = 2,
-		.width = phase_width },
-	{ get_in_phase, "WAIT", "waiting", FIELD_AMOUNT, PHASE_WAITING, .min = 4, .fit = 16,
-		.need = 1, .width = phase_width },
+	{ get_in_phase, "DONE", "done", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_DONE, .min = 4,
+		.fit = 16, .need = 2, .width = phase_width, .has_data = can_wait },
+	{ get_in_phase, "WAIT", "waiting", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_WAITING, .min = 4,
+		.fit = 16, .need = 1, .width = phase_width, .has_data = can_wait },
 	{ get_left, "ON DISK", "bytes_left", FIELD_AMOUNT, .min = 8, .need = 3,
 		.json = "bytes_left" },
 	{ get_age, "AGE", "age", FIELD_AMOUNT, .min = 4 },
-	{ get_attempts, "TRY", "attempts", FIELD_AMOUNT, .min = 3, .fit = 16, .need = 4,
-		.json = "attempts" },
+	{ get_attempts, "TRY", "attempts", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 3, .fit = 16,
+		.need = 4, .has_data = can_wait, .json = "attempts" },
 	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT, .min = 14, .fit = 30, .max = 120,
 		.json = "blockers" },
 	{ get_replicas, "REPL", "replicas", FIELD_AMOUNT, .min = 4, .fit = 16, .need = 7,
 		.json = "replicas_total" },
-	{ get_in_phase, "RUN", "running", FIELD_AMOUNT, PHASE_RUNNING, .min = 3, .need = 8 },
-	{ get_in_phase, "UNKN", "unknown", FIELD_AMOUNT, PHASE_UNKNOWN, .min = 4, .fit = 16,
-		.need = 9, .width = phase_width },
+	{ get_in_phase, "RUN", "running", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_RUNNING, .min = 3,
+		.need = 8, .has_data = can_wait },
+	{ get_in_phase, "UNKN", "unknown", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_UNKNOWN, .min = 4,
+		.fit = 16, .need = 9, .width = phase_width, .has_data = can_wait },
 	{ get_requested, "REQUESTED", "marked", .min = 10, .need = 10, .json = "marked_at" },
-	{ get_next, "NEXT", "next", FIELD_GROWS | FIELD_BY_TEXT, .min = 20, .fit = 20, .max = 160,
-		.need = 6, .json = "next_trigger" },
-	{ get_ineligible, "INELIGIBLE", "ineligible", .min = 10, .need = 5, .json = "ineligible" },
+	{ get_next, "NEXT", "next", FIELD_GROWS | FIELD_BY_TEXT | FIELD_NEEDS_DATA, .min = 20,
+		.fit = 20, .max = 160, .need = 6, .has_data = can_wait, .json = "next_trigger" },
+	{ get_ineligible, "INELIGIBLE", "ineligible", FIELD_NEEDS_DATA, .min = 10, .need = 5,
+		.has_data = can_wait, .json = "ineligible" },
 	{ get_czxid, .json = "czxid" },
 	{ get_phases, .json = "replicas_by_phase" },
 	{ get_left_as_of, .json = "bytes_left_as_of" },
@@ -387,7 +395,7 @@ static void style(const struct item *it, struct row *row)
 {
 	if (cluster_is_stale(it->cl))
 		row_set_old(row);
-	else if (deletion(it)->state == DELETION_DONE)
+	else if (deletion(it)->state == DELETION_DONE && deletion(it)->strays.n == 0)
 		row->style = CELL_DIM;
 }
 
@@ -432,11 +440,29 @@ static void title(struct view *view)
 		view_title_style(view, CELL_WRONG);
 }
 
+static void describe_immediate(struct view *view)
+{
+	size_t n = deletions_with_strays(view->world->deletions);
+
+	if (view->qu.n_words > 0)
+		view_title(view, "%s shown; ", view_shown(view));
+	view_title(view, "%s by kafops on this host", view_counted(view, view->n_all, "deletion"));
+	if (n > 0)
+		view_title(view, ", %s with stray folders", view_count(view, n));
+	view_line(view, CELL_DIM,
+		n > 0 ? STRAYS_UNSEEN : "In KRaft mode, Kafka deletes a topic at once.");
+	view_empty(view, "No deletion is pending, and kafops expects no stray folders");
+}
+
 static void describe(struct view *view)
 {
 	const char *why;
 	enum know queue = cluster_deletion_queue(view->cl, &why);
 
+	if (!can_wait(view)) {
+		describe_immediate(view);
+		return;
+	}
 	title(view);
 	if (cluster_traits(view->cl)->hides_queues) {
 		view_line(view, CELL_DIM,
@@ -449,6 +475,12 @@ static void describe(struct view *view)
 		view_empty(view, "Reading the queued deletions");
 	else
 		view_empty(view, "No topic is queued for deletion");
+}
+
+static bool enter(const struct view *view, const char *key, struct view_target *to)
+{
+	to->type = can_wait(view) ? &deletion_page : &stray_page;
+	return str_copy(to->arg, sizeof(to->arg), key);
 }
 
 static void copy(const struct view *view, const char *key, struct strbuf *out)
@@ -464,7 +496,7 @@ const struct view_type deletion_list = {
 	.state_size = sizeof(struct deletion_place *),
 	.rebuild_on = VIEW_ANY_CHANGE & ~(CHG_PROGRESS | CHG_COUNTS | VIEW_PROBLEMS),
 	.describe = describe,
-	.opens = &deletion_page,
+	.enter = enter,
 	.copy = copy,
 	.fields = fields,
 	.noun = "deletion",

@@ -342,11 +342,15 @@ static void title_state(struct view *view, const struct deletion *dl)
 	view_title_style(view, deletion_state_style(dl));
 }
 
-static const struct deletion *find(
-	const struct deletions *all, const char *topic, const struct identity *id)
+const struct deletion *deletion_by_key(const struct deletions *all, const char *key)
 {
+	char topic[DELETION_TOPIC_MAX];
+	struct identity id;
+
+	if (!deletion_key_parse(key, topic, &id))
+		return NULL;
 	for (size_t i = 0; all && i < deletions_count(all); i++)
-		if (identity_hash(&deletions_at(all, i)->identity) == identity_hash(id) &&
+		if (identity_hash(&deletions_at(all, i)->identity) == identity_hash(&id) &&
 			str_same(deletions_at(all, i)->topic, topic))
 			return deletions_at(all, i);
 	return NULL;
@@ -364,7 +368,7 @@ static void describe(struct view *view)
 		return;
 	partition = strchr(view->arg + strlen(topic), '#');
 	view_title(view, "%s%s%s", topic, partition ? " " : "", partition ? partition + 1 : "");
-	dl = find(view->world->deletions, topic, &which);
+	dl = deletion_by_key(view->world->deletions, view->arg);
 	if (!dl)
 		return;
 	title_state(view, dl);

@@ -28,6 +28,15 @@ void deletion_put_counts(struct strbuf *sb, const char *lead, const struct delet
 		strbuf_printf(sb, " (%s ineligible%s)", units_count(count, (int64_t)ineligible), unsure > 0 ? "?" : "");
 }
 
+size_t deletions_with_strays(const struct deletions *all)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; all && i < deletions_count(all); i++)
+		n += deletions_at(all, i)->strays.n > 0;
+	return n;
+}
+
 enum cell_style deletion_state_style(const struct deletion *dl)
 {
 	switch (dl->state) {

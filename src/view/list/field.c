@@ -311,7 +311,9 @@ void field_fit(
 
 	col->min = clamp(widest, field->min, field->fit);
 	col->max = clamp(field->fit ? widest : field->max, col->min, field->max);
-	col->need = is_empty ? NEED_LAST : field->need;
+	col->need = !is_empty                     ? field->need
+		: field->flags & FIELD_NEEDS_DATA ? NEED_NEVER
+						  : NEED_LAST;
 }
 
 void field_set_init(struct field_set *set, const struct field *fields, const char *const *names)

@@ -11,7 +11,7 @@ enum { PAGE_MAGIC = 0x70616765 };
 
 enum { COL_LABEL, COL_TEXT, COLS };
 
-enum { TEXT_MIN = 20, TEXT_MAX = 100 /* a line longer than that is hard to read */, MARGIN = 2 + 1 + 1 };
+enum { COMMAND_MIN = 40, TEXT_MIN = 20, TEXT_MAX = 100 /* a line longer than that is hard to read */, MARGIN = 2 + 1 + 1 };
 
 static const struct page *page_of(const struct table *tb)
 {
@@ -116,4 +116,47 @@ void page_gap(struct page *pg)
 void page_end(struct page *pg)
 {
 	pg->tb.n_rows = pg->n_rows;
+}
+
+/* The bytes of a command that fit in a line, so that the lines together can be copied into a shell:
+ * it is split before an argument, with a backslash, or within quotes after a comma, where a line
+ * end means nothing to JSON. What has no such place is not split. */
+static size_t command_fit(const char *s, size_t width, const char *starts, bool *in_quotes, bool *is_argument)
+{
+	size_t at = 0;
+	bool quoted = *in_quotes, at_quoted = false;
+
+	for (size_t i = 0; s[i] != '\0'; i++) {
+		if (i >= width && at > 0) {
+			*is_argument = !at_quoted;
+			*in_quotes = at_quoted;
+			return at;
+		}
+		if (s[i] == '\'')
+			quoted = !quoted;
+		if ((quoted && s[i] == ',') || (!quoted && s[i] == ' ' && s[i + 1] && strchr(starts, s[i + 1]))) {
+			at = i + 1;
+			at_quoted = quoted;
+		}
+	}
+	*is_argument = false;
+	return strlen(s);
+}
+
+void page_command(struct page *pg, const char *key, const char *s, const char *starts)
+{
+	int room = pg->width - pg->cols[COL_LABEL].min - 8;
+	bool in_quotes = false;
+
+	while (*s) {
+		bool is_argument;
+		size_t n = command_fit(s, room < COMMAND_MIN ? COMMAND_MIN : (size_t)room, starts,
+			&in_quotes, &is_argument);
+
+		page_row(pg, key, "",
+			arena_printf(pg->text, "%.*s%s", (int)n, s, is_argument ? "\\" : ""),
+			CELL_NORMAL);
+		s += n;
+		key = "";
+	}
 }

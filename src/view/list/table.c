@@ -98,7 +98,7 @@ static size_t table_next_needed(const struct table *tb, const uint16_t *widths)
 	size_t best = tb->n_cols;
 
 	for (size_t i = 0; i < tb->n_cols; i++)
-		if (widths[i] == 0 && tb->cols[i].need > 0 &&
+		if (widths[i] == 0 && tb->cols[i].need > 0 && tb->cols[i].need != NEED_NEVER &&
 		    (best == tb->n_cols || tb->cols[i].need < tb->cols[best].need))
 			best = i;
 	return best;

@@ -378,7 +378,7 @@ static void line_followed_deletions(const struct overview_look *lo, struct overv
 static void line_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct cluster *cl = lo->cl;
-	size_t n = cl->zk.markers.n;
+	size_t n = cl->zk.markers.n, n_strays = deletions_with_strays(lo->deletions);
 
 	if (cluster_traits(cl)->hides_queues) {
 		line_followed_deletions(lo, li, sb);
@@ -389,6 +389,8 @@ static void line_deletions(const struct overview_look *lo, struct overview_line 
 		return;
 	}
 	set_count(lo, li, (int64_t)n, cluster_deletion_queue(cl, NULL) != KNOW_UNKNOWN, CELL_BUSY);
+	if (n_strays > 0)
+		strbuf_printf(sb, "stray folders expected from %zu deleted topic%s", n_strays, n_strays == 1 ? "" : "s");
 	if (n == 0 || put_deletions(lo, li, sb))
 		return;
 	for (size_t i = 0; i < n && i < NAMED; i++)

@@ -9,7 +9,7 @@
 #include "core/problems/problems.h"
 #include "view/overview/overview_views.h"
 
-enum { LABEL_COLUMNS = 6, COMMAND_MIN = 40 };
+enum { LABEL_COLUMNS = 6 };
 
 /* A copy of the problem, so that the page stays when the problem is solved. */
 struct last_seen {
@@ -85,50 +85,6 @@ static void push_since(struct view *view, const struct last_seen *last)
 	push_text(view, "Since", text, CELL_NORMAL);
 }
 
-/* The bytes of a command that fit in a line, so that the lines together can be copied into a shell:
- * it is split before an argument, with a backslash, or within quotes after a comma, where a line
- * end means nothing to JSON. What has no such place is not split. */
-static size_t command_fit(const char *s, size_t width, bool *in_quotes, bool *is_argument)
-{
-	size_t at = 0;
-	bool quoted = *in_quotes, at_quoted = false;
-
-	for (size_t i = 0; s[i] != '\0'; i++) {
-		if (i >= width && at > 0) {
-			*is_argument = !at_quoted;
-			*in_quotes = at_quoted;
-			return at;
-		}
-		if (s[i] == '\'')
-			quoted = !quoted;
-		if ((quoted && s[i] == ',') || (!quoted && s[i] == ' ' && s[i + 1] == '-')) {
-			at = i + 1;
-			at_quoted = quoted;
-		}
-	}
-	*is_argument = false;
-	return strlen(s);
-}
-
-static void push_command(struct view *view, size_t at, const char *s)
-{
-	int room = view->page.width - LABEL_COLUMNS - 8;
-	const char *key = arena_printf(view->page.text, "%zu/command:", at);
-	bool in_quotes = false;
-
-	while (*s) {
-		bool is_argument;
-		size_t n = command_fit(s, room < COMMAND_MIN ? COMMAND_MIN : (size_t)room,
-			&in_quotes, &is_argument);
-
-		page_row(&view->page, key, "",
-			arena_printf(view->page.text, "%.*s%s", (int)n, s, is_argument ? "\\" : ""),
-			CELL_NORMAL);
-		s += n;
-		key = "";
-	}
-}
-
 static void push_commands(struct view *view, const struct last_seen *last)
 {
 	const char *s = last->problem.command;
@@ -136,7 +92,8 @@ static void push_commands(struct view *view, const struct last_seen *last)
 	for (size_t i = 0; *s; i++) {
 		size_t n = strcspn(s, "\n");
 
-		push_command(view, i, arena_strndup(view->page.text, s, n));
+		page_command(&view->page, arena_printf(view->page.text, "%zu/command:", i),
+			arena_strndup(view->page.text, s, n), "-");
 		s += n + (s[n] != '\0');
 	}
 	if (*last->problem.command)

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Describes a deletion that kafops requested in KRaft mode (doc/deletion-rules.md#in-kraft-mode).
+ * The controller deletes a topic in one step, so only the answer and the stray folders matter.
+ */
+#include "base/str.h"
+#include "deletion_parts.h"
+
+static void say(const struct deletion_analysis *an, char **field, const char *text)
+{
+	*field = arena_strdup(an->ar, text);
+}
+
+static void put_replica(struct deletion_analysis *an, const struct history_replica *from,
+	struct deletion_replica *to)
+{
+	bool is_deleted = an->de->state == DELETION_DONE || an->de->state == DELETION_RECREATED;
+
+	*to = (struct deletion_replica){ .partition = from->partition,
+		.broker = from->broker,
+		.rule = "K",
+		.size_bytes = from->size_bytes,
+		.size_seen = from->listed };
+	if (is_deleted && from->stray) {
+		say(an, &to->evidence,
+			"Its broker or log dir was away, so a stray folder is expected.");
+		return;
+	}
+	to->phase = is_deleted ? PHASE_DONE : PHASE_NOT_BEGUN;
+	to->phase_certainty = CERTAINTY_LIKELY;
+	say(an, &to->evidence,
+		is_deleted ? "The broker removes the replica when it applies the deletion."
+			   : "Metadata listed the topic.");
+}
+
+static void put_strays(struct deletion_analysis *an)
+{
+	struct deletion *de = an->de;
+	size_t n = 0;
+
+	for (size_t i = 0; i < an->hist->n_replicas; i++) {
+		const struct history_replica *replica = &an->hist->replicas[i];
+
+		strays_add(&de->strays, an->ar,
+			(struct stray){ replica->stray, replica->partition, replica->broker,
+				replica->dir, replica->size_bytes });
+		n += replica->stray != STRAY_NONE;
+	}
+	strays_advise(&de->strays, an->ar, an->snap->cl, de->topic, de->identity.topic_id);
+	de->why = arena_printf(an->ar, "%s expected on broker %d%s",
+		str_counted(an->ar, n, "stray"), de->strays.v[0].broker,
+		de->strays.v[0].broker != de->strays.v[de->strays.n - 1].broker ? " and others"
+										: "");
+}
+
+static void describe_deleted(struct deletion_analysis *an)
+{
+	bool is_recreated = an->hist->end == HISTORY_RECREATED;
+
+	deletion_set(
+		an, is_recreated ? DELETION_RECREATED : DELETION_DONE, CERTAINTY_CERTAIN, "K2");
+	say(an, &an->de->end_reason,
+		is_recreated ? "The topic was deleted. Then a topic with the same name was created."
+			     : "The topic was deleted.");
+	if (history_has_strays(an->hist))
+		put_strays(an);
+}
+
+static void describe_not_deleted(struct deletion_analysis *an)
+{
+	const struct history_request *rq = &an->hist->request;
+	struct deletion *de = an->de;
+
+	deletion_set(
+		an, DELETION_REFUSED, rq->is_refused ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "K3");
+	say(an, &de->act, "If you want to delete the topic, request it again.");
+	if (!rq->is_refused) {
+		say(an, &de->why, "not executed");
+		say(an, &de->end_reason, "The brokers still list the topic.");
+	} else if (rq->refusal == KAFKA_DELETION_DISABLED) {
+		say(an, &de->why, "deletion disabled");
+		say(an, &de->end_reason, "delete.topic.enable is false on the active controller.");
+		say(an, &de->act, ENABLE_ON_CONTROLLERS ". Then delete the topic again.");
+	} else {
+		de->why = rq->refusal ? arena_printf(an->ar, "Kafka's error %d", rq->refusal)
+				      : arena_strdup(an->ar, "not sent");
+		de->end_reason = arena_printf(an->ar,
+			"The request was refused or not sent. Record %016llx in the journal has "
+			"the reason.",
+			(unsigned long long)rq->id);
+	}
+}
+
+void deletion_immediate(struct deletion_analysis *an)
+{
+	struct deletion *de = an->de;
+
+	de->is_immediate = true;
+	an->cap = CERTAINTY_CERTAIN;
+	if (an->hist->end == HISTORY_OPEN) {
+		deletion_set(an, DELETION_REQUESTED, CERTAINTY_CERTAIN, "K1");
+		say(an, &de->why,
+			an->hist->request.answered.ms ? "outcome unknown" : "no answer yet");
+		say(an, &de->next,
+			"The controller has not confirmed the request. It may still execute it.");
+	} else if (an->hist->end == HISTORY_NOT_DELETED) {
+		describe_not_deleted(an);
+	} else {
+		describe_deleted(an);
+	}
+	de->n_replicas = an->hist->n_replicas;
+	de->replicas = arena_alloc(an->ar, (de->n_replicas + 1) * sizeof(*de->replicas));
+	for (size_t i = 0; i < de->n_replicas; i++)
+		put_replica(an, &an->hist->replicas[i], &de->replicas[i]);
+	deletion_sum_up(de);
+}
