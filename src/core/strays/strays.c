@@ -68,7 +68,7 @@ struct stray stray_of(const struct cluster *cl, const struct topic *tp, const st
 		stray.dir = only_offline_dir(br->disks);
 	}
 	if (stray.cause == STRAY_NONE || !keeps_strays(cl))
-		return (struct stray){ STRAY_NONE };
+		return (struct stray){ .cause = STRAY_NONE };
 	find_log(&stray, br->lost, tp->name);
 	find_log(&stray, br->disks, tp->name);
 	return stray;

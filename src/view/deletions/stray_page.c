@@ -5,6 +5,7 @@
  * the screen without the cursor.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "view/deletions/deletion_text.h"
 #include "view/deletions/deletion_views.h"
