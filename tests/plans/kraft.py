@@ -61,7 +61,7 @@ class MetadataLog:
         elif kind in ("PARTITION_RECORD", "PARTITION_CHANGE_RECORD"):
             state = self.partitions.setdefault((topic, data["partitionId"]), {})
             state.update(data)
-            if kind == "PARTITION_CHANGE_RECORD" and "replicas" in data:
+            if kind == "PARTITION_CHANGE_RECORD" and {"replicas", "addingReplicas"} & data.keys():
                 add((f"{topic}-{data['partitionId']}", None),
                     [state[key] for key in ("replicas", "addingReplicas", "removingReplicas")])
         elif kind == "CONFIG_RECORD":

@@ -91,6 +91,7 @@ struct move {
 	/* Private. */
 	struct copy *copies;
 	size_t n_copies;
+	int32_t last_leader; /* that kafops saw; BROKER_NONE: none */
 	uint64_t round; /* the last one that found the move */
 	struct anchor {
 		wall_ms given,

@@ -72,7 +72,7 @@ static void block_without_leader(struct moves *all, struct move *mv, const struc
 	for (size_t i = 0; pt->leader >= 0 && i < pt->n_isr; i++)
 		has_successor |= cluster_broker_alive(all->cl, pt->isr[i]) == KNOW_PRESENT;
 	if (!has_successor)
-		move_block(mv, MOVE_NO_LEADER, candidates.n ? candidates.v[0] : pt->leader,
+		move_block(mv, MOVE_NO_LEADER, candidates.n ? candidates.v[0] : mv->last_leader,
 			pt->offline_since);
 	else if (moves_has_passed(
 			 all, anchor_at(all, &mv->pickup, pt->offline_since.at), PICKUP_MS))
@@ -142,6 +142,9 @@ static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 
 	if (!mv->copies)
 		start_copies(mv, pt);
+	/* KRaft empties the ISR, and the eligible replicas come with a later answer. */
+	if (pt->leader >= 0 || mv->n_steps == 0 || !cluster_traits(cl)->has_eligible_leaders)
+		mv->last_leader = pt->leader;
 	move_found(all, mv, MOVE_COPYING);
 	if (tp->deleting && pt->leader < 0)
 		move_block(mv, MOVE_DELETING, BROKER_NONE, (struct since){ 0 });
