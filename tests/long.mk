@@ -11,8 +11,12 @@ truth: all truth-plans truth-runs truth-rates
 truth-plans: all
 	$(LONG_SUITE) truth-plans 'TRUTH_VERSIONS TRUTH_PARTS' bash $(srcdir)/tests/plans/run.sh
 
-truth-runs: all tests/tools/slowdisk.so
+truth-runs: all
 	$(LONG_SUITE) truth-runs TRUTH_VERSIONS bash $(srcdir)/tests/runs/table.sh all
+
+.PHONY: truth-runs-kraft kill-runs-kraft
+truth-runs-kraft: all tests/tools/slowdisk.so
+	$(LONG_SUITE) truth-runs-kraft '' env TRUTH_VERSIONS=4.4.0 bash $(srcdir)/tests/runs/table.sh all
 
 truth-rates: all
 	$(LONG_SUITE) truth-rates TRUTH_VERSIONS bash $(srcdir)/tests/runs/table.sh rates
@@ -26,11 +30,14 @@ sim-runs:
 sim-polled:
 	$(MAKE) $(AM_MAKEFLAGS) sim SIM_PARTS=polled
 
-kill: all kill-runs tests/peer/controller tests/tools/killat tests/tools/slowdisk.so
+kill: all kill-runs kill-runs-kraft tests/peer/controller tests/tools/killat tests/tools/slowdisk.so
 	$(LONG_SUITE) kill 'KILL_RUNS KILL_REAL KILL_VERSION' bash $(srcdir)/tests/e2e/kill.sh
 
 kill-runs: all tests/tools/killat
 	$(LONG_SUITE) kill-runs 'KILL_COUNT KILL_VERSION' bash $(srcdir)/tests/kill/runs.sh
+
+kill-runs-kraft: all tests/tools/killat
+	$(LONG_SUITE) kill-runs-kraft KILL_COUNT env KILL_VERSION=4.4.0 bash $(srcdir)/tests/kill/runs.sh
 
 soak: all tests/tools/truthreplay
 	$(LONG_SUITE) soak 'SOAK_VERSIONS SOAK_SECONDS' bash $(srcdir)/tests/e2e/soak.sh

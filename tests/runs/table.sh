@@ -3,11 +3,11 @@
 #
 # table.sh all|rates: runs these scenarios on all versions at the same time, and prints the table.
 #
-# From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1 4.4.0), TRUTH_LOGS (a folder that keeps the logs).
+# From outside: TRUTH_VERSIONS (2.5.1 2.8.2 3.9.1), TRUTH_LOGS (a folder that keeps the logs).
 
 set -u
 here=$(dirname "$0")
-read -ra versions <<<"${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1 4.4.0}"
+read -ra versions <<<"${TRUTH_VERSIONS:-2.5.1 2.8.2 3.9.1}"
 logs=${TRUTH_LOGS:-$(mktemp -d "${TMPDIR:-/tmp}/kafops-truth.XXXXXX")}
 mkdir -p "$logs"
 
