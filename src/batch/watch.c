@@ -96,8 +96,11 @@ int watch_run(struct batch_job *job, const struct envelope *env, struct err *err
 		wa.ops->end(&wa.self);
 	if (job->loop.signal)
 		return exit_status_of_signal(job->loop.signal);
-	if (wa.error == 0 || wa.error == EPIPE)
+	if (wa.error == EPIPE || (wa.error == 0 && job->loop.has_lost_reader))
 		return EXIT_DONE;
+	/* With ZooKeeper, scripts rely on 0. */
+	if (wa.error == 0)
+		return wa.was_stale && job->cl->kraft.is_on ? EXIT_SOME_FAILED : EXIT_DONE;
 	err_set(err, ERR_IO, "standard output: %s", strerror(wa.error));
 	return EXIT_FAILED;
 }

@@ -12,8 +12,10 @@ state kraft voter-lost
 is 'two of three controllers give a complete answer' "$(answer_of .complete topics)" '0 true'
 is '... and brokers lists all three' \
     "$(answer_of '[.controllers[] | .id, .role, .lag]' brokers)" '0 [101,"leader",0,102,"follower",0,103,"lost",40]'
+is '... and --watch ends with 0' "$(answer_of .snapshot.complete moves --watch --for 0.2s)" '0 true'
 state kraft minority
 is 'one of three does not' "$(answer_of .complete topics)" '5 false'
+is '... nor does --watch end with 0' "$(answer_of .snapshot.complete moves --watch --for 0.2s)" '5 false'
 state kraft frozen
 is 'neither do silent controllers' "$(answer_of '[.complete, (.items | length)]' topics)" '5 [false,3]'
 ok '... and the answer says why' warns "the controllers don't answer"
