@@ -3,9 +3,9 @@
 # After the file's name come the variables that make a run partial; the suite's script explains them.
 LONG_SUITE = KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_builddir=$(abs_builddir) \
 	bash $(srcdir)/tests/lib/result.sh
-.PHONY: truth truth-plans truth-runs truth-rates sim sim-runs sim-polled kill kill-runs soak fuzz bench
+.PHONY: truth truth-plans truth-runs truth-rates truth-kraft sim sim-runs sim-polled kill kill-runs soak fuzz bench
 
-truth: all truth-plans truth-runs truth-rates
+truth: all truth-plans truth-runs truth-rates truth-kraft
 	$(LONG_SUITE) truth 'TRUTH_VERSIONS TRUTH_SCENARIOS' bash $(srcdir)/tests/e2e/truth-table.sh
 
 truth-plans: all
@@ -20,6 +20,9 @@ truth-runs-kraft: all tests/tools/slowdisk.so
 
 truth-rates: all
 	$(LONG_SUITE) truth-rates TRUTH_VERSIONS bash $(srcdir)/tests/runs/table.sh rates
+
+truth-kraft: all
+	$(LONG_SUITE) truth-kraft 'KRAFT_VERSIONS KRAFT_SCENARIOS' bash $(srcdir)/tests/e2e/truth-kraft.sh
 
 sim: tests/sim/simmain tests/sim/runs/simruns
 	$(LONG_SUITE) sim 'SIM_PARTS SIM_RUNS SIM_SEED SIM_STEPS' bash $(srcdir)/tests/sim/long

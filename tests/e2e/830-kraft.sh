@@ -1,50 +1,99 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# kafops shows a KRaft cluster as Kafka's tools do. $1 is the version.
+# Without a majority of the KRaft controllers, kafops never calls the frozen cluster healthy, and changes
+# nothing. $1 is the version.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 # shellcheck source=tour-lib.sh
 . "$(dirname "$0")/tour-lib.sh"
 
+cd "$scratch" || exit
+# Each of these exits with 0 on the healthy cluster.
+queries=(topics describe brokers deletions moves dirs throttles info
+    'delete --topic orders' 'elect --topic orders' 'plan --drain 1' 'throttles --clear-leftover'
+    'reassign --reassignment-json-file plan' 'reassign --verify --reassignment-json-file unchanged' 'reassign --list'
+    'moves --watch --for 1s' 'deletions --watch --for 1s')
+changes=('delete --topic orders --expect-count 1' 'elect --topic orders' 'throttles --clear-leftover' 'unregister 7'
+    'reassign --reassignment-json-file plan --expect-partitions 1' 'reassign --cancel --expect-partitions 1')
+changes=("${changes[@]/%/ --operate --execute}")
+
+# untried_commands: those in --help that neither list has. `journal` reads only a local file.
+untried_commands()
+{
+    "$KAFOPS" --help | sed -n '/^commands/,/^$/s/^  \([a-z-]*\) .*/\1/p' |
+        grep -vxF -f <(printf '%s\n' journal "${queries[@]%% *}" "${changes[@]%% *}")
+}
+
+# all_exit_with REGEX COMMAND...: runs the commands in parallel, because each waits for the controllers.
+all_exit_with()
+{
+    local commands=("${@:2}") pids=() i status=0
+    for i in "${!commands[@]}"; do
+        # shellcheck disable=SC2086  # a command with its options
+        batch ${commands[i]} >"output.$i" 2>&1 &
+        pids+=($!)
+    done
+    for i in "${!commands[@]}"; do
+        wait "${pids[i]}"
+        [[ $? =~ ^($1)$ ]] || { diag "kafops ${commands[i]}: the exit status isn't $1"; diag <"output.$i"; status=1; }
+    done
+    return "$status"
+}
+
+# all_blame_controllers COMMAND...: in their output of all_exit_with.
+all_blame_controllers()
+{
+    local i=0 command
+    for command; do
+        grep -qi "the controllers don't answer" "output.$i" || { diag "kafops $command:"; diag <"output.$i"; return 1; }
+        i=$((i + 1))
+    done
+}
+
+plan_for() { echo "{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[$1]}]}"; }
+
 kraft_up "${1:-4.4.0}" 2 --separate-controllers
-servers=127.0.0.1:$BROKER1_PORT,127.0.0.1:$BROKER2_PORT
-
-batch() { isolated timeout 60 "$KAFOPS" "$@" --bootstrap-server "$servers" </dev/null; }
-roles() { batch brokers --json | jq -r '[.controllers[].role] | sort | join(" ")'; }
-names_leader() { prints "$(sandbox controller)" items 'select(.name == "controller").value' info; }
-
-must sandbox make orders 4 2 retention.ms=7200000
+# With so many other partitions, a deletion of orders doesn't need the cluster's name.
+printf '%s\n' 'orders 1 @1' 'users 20 @2' | must sandbox make
 must sandbox sync
-ok 'info has the mode' prints kraft items 'select(.name == "mode").value' info
-ok "... and the quorum's leader" poll names_leader
-ok 'brokers has all controllers' poll prints 'follower follower leader' roles
-ok 'the partitions are those of kafka-topics' poll partitions_agree
-ok 'the replicas are those of kafka-log-dirs' poll replicas_agree
-ok 'a topic has its overrides' prints 7200000 items '.overrides."retention.ms"' topics
+plan_for 2 >plan
+plan_for 1 >unchanged
+is 'this test tries every command' "$(untried_commands)" ''
 
-console_start --bootstrap-server "$servers" --operate
-ok 'the console is live' wait_text -E "ctrl 10[123] e[0-9]+ +live"
-must sandbox make audit 1 @1
-ok '... shows a new topic' wait_text '2 topics, 5 partitions'
-must sandbox kafka topics --delete --topic audit
-ok '... and its deletion' wait_text '1 topic, 4 partitions'
-must sandbox kill-broker 2
-ok '... a killed broker' wait_text '4 partitions under-replicated'
-ok '... as kafka-topics does' poll partitions_agree
-must sandbox start-broker 2
-ok '... and its return' wait_text 'all in sync'
+console_start --bootstrap-server "$KAFOPS_BOOTSTRAP" --operate
+wait_cursor orders
+keys Space 1
 
-# Kafka 3.3 keeps a leader without a majority, so the followers go.
-read -r first second < <(printf '%s\n' 101 102 103 | grep -vx "$(sandbox controller)" | xargs)
+# Kafka 3.3 keeps a leader without a majority. That is the harder case, so the followers go.
+read -r first second < <(printf '%s\n' 101 102 103 | grep -vx "$(poll sandbox controller)" | xargs)
 must sandbox kill-controller "$first"
-keys 1
 ok 'a lost controller is unhealthy' wait_text -E "UNHEALTHY +controller $first lost"
-must sandbox kill-controller "$second"
-ok 'without a majority, the console is stale' wait_text "STALE: the controllers don't answer"
-ok '... and a batch answer is incomplete' poll exits_with 5 topics
+ok '... but two of three controllers give complete answers' all_exit_with 0 "${queries[@]}"
+wait_text -E 'ctrl 10[123] e[0-9]+ +live'
+
+pid=CONTROLLER${second}_PID
+kill -KILL "${!pid}"
+killed_at=$(now_ms)
+PAUSE=0.05 ok 'without a majority, the console is stale' wait_text 'STALE: '
+ok '... within 3 s' in_time 'from the loss of the majority to the frame' $(($(now_ms) - killed_at)) 3000
+ok '... and says why' wait_text "STALE: the controllers don't answer"
+ok '... and does not say HEALTHY' screen_lacks -E '\bHEALTHY'
+keys 2 D
+ok '... and refuses a deletion' wait_text 'Nothing can be sent until the errors are resolved'
+
+# By the leader's clock, a controller is lost after 5 s.
+poll prints false eval 'batch topics --json 2>/dev/null | jq .complete'
+ok 'every query is incomplete or refused' all_exit_with '3|5' "${queries[@]}"
+ok '... and says why' all_blame_controllers "${queries[@]}"
+ok 'every change is refused' all_exit_with 3 "${changes[@]}"
+ok '... and says why' all_blame_controllers "${changes[@]}"
+is 'no change has reached the journal' "$(journal 'map(select(.phase == "intent")) | length')" 0
+
 must sandbox start-controller "$first"
-ok 'the console is live again with the majority' wait_text -E "ctrl 10[123] e[0-9]+ +live"
+ok 'the console is live again with the majority' wait_text -E 'ctrl 10[123] e[0-9]+ +live'
+must sandbox sync
+ok '... and the cluster is unchanged' poll partitions_are "$(printf '%s\n' 'orders-0 1 1' users-{0..19}' 2 2')"
 ok '... and a batch answer is complete' poll exits_with 0 topics
 done_testing

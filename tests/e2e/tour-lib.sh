@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2154  # harness.sh sets the variables
 #
-# How tour.sh asks kafops, Kafka's tools, the disks and the logs, in forms that it can compare.
+# How the tours and other tests query kafops, Kafka's tools, the disks and the logs, in forms that they can compare.
 
 command -v jq >/dev/null || skip_all "jq is not installed"
 # shellcheck disable=SC2034  # for the library
@@ -19,15 +19,40 @@ prints()
     got=$("${@:2}") && diff <(echo "$1") <(echo "$got") >"$scratch/difference.log"
 }
 
+# run_chapters FUNCTION...
+run_chapters()
+{
+    local chapter
+    for chapter; do
+        diag "${chapter//_/ } (at $SECONDS s)"
+        "$chapter"
+    done
+}
+
 # ---- kafops ----
 
 # batch ARG...: a command of kafops, with the journal and the runs of the consoles.
-batch() { isolated timeout 180 "$KAFOPS" "$@" --zookeeper "$KAFOPS_ZK" --timeout 60s </dev/null; }
+batch()
+{
+    local cluster=(--bootstrap-server "${KAFOPS_BOOTSTRAP:-}")
+    [ -z "${KAFOPS_ZK:-}" ] || cluster=(--zookeeper "$KAFOPS_ZK")
+    isolated timeout 180 "$KAFOPS" "$@" "${cluster[@]}" --timeout 60s </dev/null
+}
 
 # items JQ ARG...: applies JQ to each item of the command's answer.
 items() { batch "${@:2}" --json 2>"$scratch/batch.log" | jq -r ".items[] | $1"; }
 
 journal() { isolated "$KAFOPS" journal --json | jq -r ".items | $1"; }
+
+# kraft_cluster_name: the name that confirms the deletion of a large share of the partitions.
+kraft_cluster_name() { sed -n 's/^cluster\.id=//p' "$BROKER1_DIR/d1/meta.properties" | cut -c 1-6; }
+
+# finished_commands: the kinds of changes that the journal has with intent and outcome.
+finished_commands()
+{
+    journal '[group_by(.id)[] | select(.[0].phase == "intent" and any(.phase == "outcome")) | .[0].command]
+        | unique | join(" ")'
+}
 
 # exits_with STATUS ARG...
 exits_with()
@@ -51,37 +76,59 @@ select_topics()
     wait_text -E '^. tmp\.b '
     keys '*'
     enter "$1"
-    wait_text "$2 topics selected"
+    wait_text -E "$2 topics? selected"
+}
+
+# confirm_deletion TOPIC: a warning makes the check wait for Enter, and a late one would discard the answer.
+confirm_deletion()
+{
+    wait_text -E "Checking for writes, [0-9]+ s left|No writes to|Can't tell whether"
+    wait_gone 'Checking consumer groups'
+    screen_has "Type the topic's name" || keys Enter
+    answer "$1"
+}
+
+# start_shown_plan RATE COUNT: runs the plan on the screen, which moves COUNT partitions.
+start_shown_plan()
+{
+    keys c t
+    enter "$1"
+    keys Enter
+    wait_text 'Nothing has been sent yet'
+    keys Enter
+    wait_text 'Type how many partitions to move'
+    answer "$2"
 }
 
 # ---- partitions, as lines of "TOPIC-PARTITION LEADER REPLICAS ISR". The ISR is sorted. ----
 
+# kafops_partitions [FILTER], kafka_partitions [FILTER]: FILTER is an option such as --unavailable-partitions.
 kafops_partitions()
 {
-    items '"\(.topic)-\(.partition) \(.leader) \(.replicas | join(",")) \(.isr | sort | join(","))"' describe | sort
+    items '"\(.topic)-\(.partition) \(.leader) \(.replicas | join(",")) \(.isr | sort | join(","))"' describe "$@" | sort
 }
 
 kafka_partitions()
 {
-    sandbox kafka topics --describe 2>"$scratch/tool.log" | jq -Rr '
+    sandbox kafka topics --describe "$@" 2>"$scratch/tool.log" | jq -Rr '
         capture("Topic: (?<t>\\S+)\tPartition: (?<p>\\d+)\tLeader: (?<l>\\S+)\tReplicas: (?<r>\\S+)\tIsr: (?<i>\\S*)")
-        | "\(.t)-\(.p) \(.l) \(.r) \(.i | split(",") | sort | join(","))"' | sort
+        | "\(.t)-\(.p) \(.l | sub("none"; "-1")) \(.r) \(.i | split(",") | sort | join(","))"' | sort
 }
 
-# agree COMMAND COMMAND: both print the same text, which is not empty.
+# agree COMMAND COMMAND [ARG...]: both print the same text, which is not empty.
 agree()
 {
     local first
-    first=$("$1") && [ -n "$first" ] && prints "$first" "$2"
+    first=$("$1" "${@:3}") && [ -n "$first" ] && prints "$first" "${@:2}"
 }
 
-partitions_agree() { agree kafops_partitions kafka_partitions; }
+partitions_agree() { agree kafops_partitions kafka_partitions "$@"; }
 
-# partitions_are LINES: kafops and kafka-topics show these lines, each with all replicas in the ISR.
+# partitions_are LINES: kafops and kafka-topics show these lines. A line without an ISR has all replicas in it.
 partitions_are()
 {
     local wanted
-    wanted=$(jq -Rr '"\(.) \(split(" ")[2] | split(",") | sort | join(","))"' <<<"$1" | sort)
+    wanted=$(jq -Rr 'split(" ") | .[3] //= (.[2] | split(",") | sort | join(",")) | join(" ")' <<<"$1" | sort)
     prints "$wanted" kafops_partitions && prints "$wanted" kafka_partitions
 }
 
@@ -89,10 +136,14 @@ partitions_are()
 
 kafops_replicas() { items '"\(.topic)-\(.partition) \(.broker) \(.log_dir) \(.size_bytes)"' dirs --replicas | sort; }
 
+# kafka_log_dirs JQ: applies JQ to each broker in the output of kafka-log-dirs.
+kafka_log_dirs() { sandbox kafka log-dirs --describe 2>"$scratch/tool.log" | grep '^{' | jq -r ".brokers[] | $1" | sort; }
+
+# shellcheck disable=SC2016  # variables of jq
 kafka_replicas()
 {
-    sandbox kafka log-dirs --describe 2>"$scratch/tool.log" | grep '^{' | jq -r '.brokers[] | .broker as $broker
-        | .logDirs[] | .logDir as $dir | .partitions[] | "\(.partition) \($broker) \($dir) \(.size)"' | sort
+    kafka_log_dirs '.broker as $broker | .logDirs[] | .logDir as $dir | .partitions[]
+        | "\(.partition) \($broker) \($dir) \(.size)"'
 }
 
 replicas_agree() { agree kafops_replicas kafka_replicas; }

@@ -152,13 +152,7 @@ drain_broker()
     keys 7 Enter
     enter "$drained"
     ok 'the console makes the same plan' wait_text -E '3 partitions change, 7\.[0-9] MiB to copy; 0 errors'
-    keys c t
-    enter 10KiB/s
-    keys Enter
-    wait_text 'Nothing has been sent yet'
-    keys Enter
-    wait_text 'Type how many partitions to move'
-    answer 3
+    start_shown_plan 10KiB/s 3
     ok 'the run moves the empty partitions, and the throttle holds the full one' \
         wait_text -E "RUNNING +drain-$drained: 2 of 3 done, 1 moving"
     ok 'kafka-configs shows the throttle' poll has_throttle "broker $stopped $follower_rate=10240"
@@ -255,9 +249,7 @@ check_the_records()
         "$(journal 'map(select(.command == "delete-topics" and (.phase | IN("intent", "outcome"))))[]
             | .phase as $phase | .items[] | "\($phase) \(.topic) \(.outcome)"' | xargs)" \
         'intent tmp.a null intent tmp.b null outcome tmp.a taken outcome tmp.b taken'
-    is '... and of every other kind of change' \
-        "$(journal '[group_by(.id)[] | select(.[0].phase == "intent" and any(.phase == "outcome")) | .[0].command]
-            | unique | join(" ")')" \
+    is '... and of every other kind of change' "$(finished_commands)" \
         'delete-topics elect-leaders move-log-dirs reassign-partitions set-throttles'
     is '... and no intent from read-only mode' "$(journal 'map(select(.phase == "intent").mode) | unique[]')" operate
 }
@@ -270,10 +262,7 @@ initial_partitions()
 }
 
 start_cluster "${1:-2.8.2}"
-for chapter in follow_changes_by_others show_dead_broker delete_by_pattern explain_the_wait \
+run_chapters follow_changes_by_others show_dead_broker delete_by_pattern explain_the_wait \
     finish_when_broker_returns drain_broker lose_terminal_and_resume undo_drain drain_log_dir \
-    elect_leaders check_the_records; do
-    diag "${chapter//_/ } (at $SECONDS s)"
-    "$chapter"
-done
+    elect_leaders check_the_records
 done_testing
