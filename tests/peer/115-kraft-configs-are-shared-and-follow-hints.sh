@@ -26,10 +26,14 @@ ok 'a console reads the topics on view first' grep -qE '^. configs t0 ' <(grep -
 typed ':topic t0' && keys Enter
 poll grep -qE '^. configs .*t449\b' "$scratch/requests"
 forget_requests
-poll has_requests metadata 2
-is '... and not again while nothing changes' "$(topics_read | grep -cw t0)" 0
+ok '... and again without a hint, because it can miss one' poll grep -qE '^. configs t0\b' "$scratch/requests"
+forget_requests
+poll has_requests metadata 1
+is '... but more rarely than all metadata' "$(topics_read | grep -cw t0)" 0
 state kraft no-ticks retention
-ok '... but after a change' wait_text 'retention.ms 7200000'
+changed_at=$(now_ms)
+wait_text 'retention.ms 7200000'
+ok '... and at once after a change' in_time 'a config change' $(($(now_ms) - changed_at)) 1000
 forget_requests
 state kraft no-ticks retention behind-2 paused-1
 poll grep -q '^2 configs t0' "$scratch/requests"

@@ -24,7 +24,9 @@ enum {
 	FILL_EVERY_MS = 1000,
 	UNKNOWN_TOPIC_MS = 1000, /* a new topic reaches the brokers' caches at different times */
 	REFUSED_MS = 30000,
-	UNHINTED_MS = 300000 /* in case a hint was missed */
+	/* On a loaded machine, a change can look like a tick. */
+	UNHINTED_TIMES = 20,
+	UNHINTED_MOST_MS = 300000
 };
 
 /* A config is read again after `least`, or after `per_topic` times the number of topics. */
@@ -57,7 +59,8 @@ static bool is_due(const struct config_needs *configs, const struct topic *tp,
 	dur_ms refresh = dur_longer(rule->least, rule->per_topic * (dur_ms)n_topics);
 
 	if (rule->needs_hint && tp->config_asked.ms > configs->hinted.ms)
-		refresh = dur_longer(refresh, UNHINTED_MS);
+		refresh =
+			dur_longer(refresh, dur_sooner(UNHINTED_TIMES * refresh, UNHINTED_MOST_MS));
 	if (tp->config_fact.know == KNOW_UNKNOWN)
 		refresh = dur_sooner(refresh, UNKNOWN_TOPIC_MS);
 	if (tp->config_fact.know == KNOW_UNREADABLE)
