@@ -16,4 +16,7 @@ forget_requests
 state kraft delete-hangs
 is 'so does no answer, and the request is not repeated' "$(delete t3) $(requests delete)" '5 "unknown" 1'
 ok '... and the answer says for how long' warns 'waited 5 s; the controllers may still execute the request within a minute'
+state kraft delete-hangs new-epoch
+is 'the broker also retries at a new controller, so a second command sends nothing' \
+    "$(delete t3) $(requests delete)" '3 "refused" 1'
 done_testing

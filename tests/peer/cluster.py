@@ -12,7 +12,7 @@ The words in FOLDER/state take effect with the next request:
   healthy           no effect
   forbid-REQUEST    the login lacks the right
   forbid-TOPIC      the login may not read the config of this topic
-  lack-API          the broker doesn't offer it: dirs, reassignments, configs or cluster
+  lack-API          the broker doesn't offer it: metadata, dirs, reassignments, configs or cluster
   zookeeper-down    configs get no answer until the word is removed
   no-controller     Metadata names no controller
   controller-2      broker 2 is the controller
@@ -23,6 +23,7 @@ The words in FOLDER/state take effect with the next request:
   rate, hidden-rate broker 1 and the default have a follower rate, shown or hidden
   kraft             KRaft mode, with the controllers 101 (the leader), 102 and 103
   no-ticks          the controller writes no record when nothing changes
+  new-epoch         the controllers have held another election
   voter-lost        controller 103 has stopped fetching
   minority          102 too, so the applied offset stands
   frozen            the applied offset stands, and forwarded requests get no answer
@@ -150,11 +151,11 @@ def quorum(broker, body):
         return pack("bhbb", 0, 31, 1, 0)
     wait_while("frozen")
     lost = (102, 103) if has("minority") else (103,) if has("voter-lost") else ()
-    end = applied + 1
+    end, epoch = applied + 1, 8 if has("new-epoch") else 7
     voters = [pack("iqqqb", number, end - 40 * (number in lost), 90000 - 20000 * (number in lost), 0, 0)
               for number in (103, 101, 102)]
     observer = pack("iqqqb", 4, end, 90000 if has("fenced-fetches") else 70000, 0, 0)
-    return (pack("bhbb", 0, 0, 2, 19) + b"__cluster_metadata" + pack("bihiiqb", 2, 0, 0, 101, 7, end, 4)
+    return (pack("bhbb", 0, 0, 2, 19) + b"__cluster_metadata" + pack("bihiiqb", 2, 0, 0, 101, epoch, end, 4)
             + b"".join(voters) + b"\2" + observer + pack("bbb", 0, 0, 0))
 
 

@@ -38,7 +38,9 @@ static void leave_out_repeats(struct batch_change *bc)
 		struct command_item *it = &bc->cm->items[i];
 		const struct earlier_request *er = &it->earlier;
 		int32_t epoch = cluster_controller_epoch(fa.cl);
-		bool is_new_controller = epoch >= 0 && er->epoch >= 0 && er->epoch != epoch;
+		/* A KRaft broker sends the request to the next controller, too. */
+		bool is_new_controller = !cluster_traits(fa.cl)->forwards_ms && epoch >= 0 &&
+			er->epoch >= 0 && er->epoch != epoch;
 
 		if (cluster_topic_find(fa.cl, it->topic)->deleting)
 			command_leave_out(it, ITEM_NOT_NEEDED, "already-queued",
