@@ -24,4 +24,7 @@ is 'without the right to query the quorum, a tick makes the answer complete' "$(
 state kraft forbid-quorum frozen forbid-reassignments
 is '... and a standstill incomplete' "$(answer_of .complete topics)" '5 false'
 ok '... and the answer says why' warns 'no updates from the controllers'
+state kraft lack-metadata
+is "a controller's port gives no answer" "$(answer_of .complete topics)" '5 false'
+ok '... and the answer names the mistake' warns "$address.* a KRaft controller, not of a broker"
 done_testing

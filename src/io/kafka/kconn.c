@@ -111,6 +111,15 @@ static bool is_unsupported(const struct wire_reader *rd)
 	return wire_get_i16(&first, "error code") == WIRE_UNSUPPORTED_VERSION;
 }
 
+/* A controller's listener has no Metadata. */
+static bool is_controller(const struct wire_versions *vs)
+{
+	struct err err = { 0 };
+	int16_t version;
+
+	return wire_versions_are_kraft(vs) && !wire_api_choose(WIRE_METADATA, vs->v, vs->n, &version, &err);
+}
+
 static bool on_versions(struct kconn *kc, int16_t version, struct wire_reader *rd)
 {
 	struct wire_versions *vs = arena_alloc(kc->memory, sizeof(*vs));
@@ -124,6 +133,8 @@ static bool on_versions(struct kconn *kc, int16_t version, struct wire_reader *r
 		return err_wrap(&kc->err, "%s", wire_api_get(WIRE_API_VERSIONS)->name);
 	}
 	kc->versions = vs;
+	if (is_controller(vs))
+		return err_set(&kc->err, ERR_UNSUPPORTED, "this is the port of a KRaft controller, not of a broker. Use a broker's address");
 	if (kc->login && !kc->waits_for_turn)
 		return kconn_login_begin(kc);
 	if (kc->login)
