@@ -161,6 +161,20 @@ static void open_parts(struct batch_job *job, struct session *ss)
 		batch_warn(job, "%s", job->world.facts.runs->error);
 }
 
+static void explain_no_topic(struct answer *an)
+{
+	const struct traits *traits = cluster_traits(an->job.cl);
+
+	if (an->command == &cmd_deletions && traits->deletes_at_once) {
+		batch_note(&an->job, "In KRaft mode, this command lists only deletions with an unknown outcome or with stray folders.");
+		return;
+	}
+	batch_hint_part(&an->job);
+	if (traits->hides_topics)
+		batch_note(&an->job, traits->deletes_at_once ? "The brokers don't list topics that this login may not describe." :
+			   "The brokers don't list topics that are being deleted, or that this login may not describe.");
+}
+
 static void answer_make(struct answer *an, struct session *ss)
 {
 	struct err err;
@@ -193,10 +207,7 @@ static void answer_make(struct answer *an, struct session *ss)
 	batch_hint_star(&an->job);
 	if (batch_job_found_no_topic(&an->job, &an->no_topic)) {
 		batch_warn(&an->job, "%s", an->no_topic.text);
-		batch_hint_part(&an->job);
-		if (cluster_traits(an->job.cl)->hides_topics)
-			batch_note(&an->job, cluster_traits(an->job.cl)->deletes_at_once ? "The brokers don't list topics that this login may not describe." :
-				   "The brokers don't list topics that are being deleted, or that this login may not describe.");
+		explain_no_topic(an);
 	}
 }
 

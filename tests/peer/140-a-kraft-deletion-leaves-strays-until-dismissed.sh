@@ -58,6 +58,9 @@ ok '... and lists its own strays and those of the command' wait_text '2 with str
 wait_text -E '^> t(1|29) '
 
 is '--dismiss needs a pattern' "$(answer_of . deletions --dismiss)" '2 '
+alone deletions --dismiss --topic t2 >"$scratch/answer.log" 2>&1
+ok '--dismiss says why it ignores a topic that exists' warns 'lists only deletions'
+ok '... and gives no other hint' lacks 'whole name|may not describe|dismissed the'
 is '--dismiss prints what it dismisses' "$(answer_of '[.items[].topic]' deletions --dismiss --topic t1)" '0 ["t1"]'
 is '... and keeps the rest' "$(answer_of "$strays" deletions)" '0 ["t29",2,"broker-down",[0],1000]'
 keys /
