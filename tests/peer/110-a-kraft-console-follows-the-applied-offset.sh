@@ -4,7 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 
 brokers_up 3
-state kraft
+state kraft lack-cluster
 console_start --bootstrap-server "$address" --record "$scratch/trace"
 ok "line 1 names the quorum's leader" wait_text 'ctrl 101 e7'
 for fault in frozen minority; do
@@ -36,4 +36,9 @@ poll has_requests metadata 2
 ok '... and its older view is not shown' screen_has under-min
 state kraft paused-1
 ok 'the console goes on with that broker once it has caught up' wait_text 'all in sync'
+keys :
+answer quit
+ended_with 0
+console_start replay "$scratch/trace" --speed 0
+ok 'the recording plays, also of brokers before Kafka 4.0' wait_text 'ctrl 101 e7'
 done_testing

@@ -298,7 +298,7 @@ static void on_unsupported(struct klink *ln, enum poll_kind kind, const struct e
 	schedule_answered(kc->polls, kind, ln->id, 0, true, kc->now);
 	if (is_told)
 		return;
-	ev = event_of_broker(poll_event_kind(kind), ln->id,
+	ev = event_of_broker(poll_event_kind(kind), klink_broker(ln),
 		poll_types[kind]->is_optional ? NULL : klink_why(ln, err), kc->now, clock_wall());
 	if (poll_types[kind]->is_optional)
 		ev->know = KNOW_ABSENT;
