@@ -79,4 +79,8 @@ is '... and no strays yet' "$(answer_of '.items[] | [.state, .strays]' deletions
 state kraft kafka-3.7 down-2
 has_strays() { [ "$(answer_of "$strays" deletions)" = '0 ["t5",2,"broker-down",[0],null]' ]; }
 ok '... until the controller executes it' poll has_strays
+echo '{"kafops_memory":9}' >"$memory"
+is 'a newer file of deletions makes the list incomplete' "$(answer_of .complete deletions)" '5 false'
+echo '{' >"$memory"
+is '... and so does a damaged one' "$(answer_of .complete deletions)" '5 false'
 done_testing

@@ -58,6 +58,8 @@ void session_on_outcome(struct session *ss, void (*fn)(void *ctx, const struct o
 void session_note_deletion(struct session *ss, const struct request *rq);
 /* Forgets the stray folders of the deletion with this request id. */
 void session_dismiss_strays(struct session *ss, const char *topic, uint64_t request_id);
+/* The saved deletions can't be read, so some may be missing. */
+bool session_lacks_deletions(const struct session *ss);
 /* Saves the deletions now, and waits for the disk. */
 bool session_save_deletions(struct session *ss, struct err *err) __attribute__((warn_unused_result));
 

@@ -36,7 +36,10 @@ static void read_now(struct session *ss)
 	ke->topics_gen = model_cluster(ss->model)->topics_gen;
 	if (memory_read(ke->memory, remember, ss, &err)) {
 		model_requests_settle(ss->model);
-	} else if (err.code == ERR_FORMAT) {
+		return;
+	}
+	ke->is_unread = true;
+	if (err.code == ERR_FORMAT) {
 		say(ss, "The saved history of deletions is damaged", &err);
 	} else {
 		say(ss, "Can't save the history of deletions", &err);
@@ -54,7 +57,7 @@ static void begin(struct session *ss, const char *cluster_id)
 	memory_close(&ke->memory);
 	mem_free(&ke->cluster_id);
 	ke->cluster_id = mem_strdup(cluster_id);
-	ke->is_due = ke->is_writing = ke->has_failed = false;
+	ke->is_due = ke->is_writing = ke->has_failed = ke->is_unread = false;
 	ke->memory = (cluster_traits(model_cluster(ss->model))->has_markers ? memory_open : memory_open_requests)(cluster_id, &err);
 	if (ke->memory == NULL)
 		say(ss, "Can't save the history of deletions", &err);
@@ -142,6 +145,11 @@ void session_note_deletion(struct session *ss, const struct request *rq)
 void session_dismiss_strays(struct session *ss, const char *topic, uint64_t request_id)
 {
 	model_dismiss_strays(ss->model, topic, request_id, clock_wall());
+}
+
+bool session_lacks_deletions(const struct session *ss)
+{
+	return ss->live.keeper.is_unread;
 }
 
 bool session_save_deletions(struct session *ss, struct err *err)

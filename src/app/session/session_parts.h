@@ -27,6 +27,7 @@ struct keeper {
 	bool is_due;             /* something is to be written */
 	bool is_writing;
 	bool has_failed;         /* that was said */
+	bool is_unread;          /* the file was damaged or can't be read */
 	uint64_t topics_gen;     /* of the cluster at the last reading */
 	mono_ms next;            /* not before */
 };

@@ -50,6 +50,10 @@ static void run(struct batch_job *job)
 		batch_warn(job, DELETIONS_UNKNOWN);
 		job->is_undecided = true;
 	}
+	if (cluster_traits(job->cl)->deletes_at_once && session_lacks_deletions(job->world.ss)) {
+		batch_warn(job, "kafops can't read its file of deletions, so the list may lack stray folders");
+		job->is_undecided = true;
+	}
 	if (more > 0)
 		batch_warn(job, "%zu more topics are queued for deletion. kafops can't follow so many: see kafops topics", more);
 	for (size_t i = 0; i < deletions_count(ds); i++) {
