@@ -5,7 +5,7 @@ LONG_SUITE = KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_buil
 	bash $(srcdir)/tests/lib/result.sh
 .PHONY: truth truth-plans truth-runs truth-rates truth-kraft sim sim-runs sim-polled kill kill-runs soak fuzz bench
 
-truth: all truth-plans truth-runs truth-rates truth-kraft
+truth: all truth-plans truth-runs truth-rates truth-kraft truth-runs-kraft
 	$(LONG_SUITE) truth 'TRUTH_VERSIONS TRUTH_SCENARIOS' bash $(srcdir)/tests/e2e/truth-table.sh
 
 truth-plans: all

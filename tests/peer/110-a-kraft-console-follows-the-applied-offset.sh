@@ -14,6 +14,12 @@ for fault in frozen minority; do
     ok '... until the controllers work' poll screen_lacks STALE
 done
 
+state kraft frozen
+keys 1
+ok 'the overview names the controllers that the quorum needs' wait_text 'needs 2 of nodes 101, 102, 103'
+state kraft
+ok '... and then their roles' wait_text -E 'leader; followers 102, 103 .lag 0, 0s ago'
+
 state kraft no-ticks
 forget_requests
 poll has_requests quorum 5
@@ -36,6 +42,8 @@ poll has_requests metadata 2
 ok '... and its older view is not shown' screen_has under-min
 state kraft paused-1
 ok 'the console goes on with that broker once it has caught up' wait_text 'all in sync'
+keys 3
+ok '... and the brokers view names the silent one' wait_text 'still listed as up: broker 1'
 keys :
 answer quit
 ended_with 0

@@ -7,13 +7,16 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 
+struct arena;
 struct view;
 
-/* "leader; 103 lost, lag 40, 20s ago; 102 follower, lag 0, 0s ago". True if any is lost. */
-bool quorum_put_voters(struct strbuf *sb, const struct cluster *cl);
+/* "leader; node 103 lost (lag 40, 20s ago); follower 102 (lag 0, 0s ago)". True if any is lost. */
+bool quorum_put_voters(struct strbuf *sb, const struct cluster *cl, struct arena *ar);
+/* Why the quorum is unreadable. If the controllers are silent, it names those that it needs. */
+const char *quorum_unknown_text(const struct cluster *cl, struct arena *ar);
 /* "controller 103 lost", after a separator if `sb` has text. True if any is lost. */
 bool quorum_put_lost(struct strbuf *sb, const struct cluster *cl);
-/* One head line for each controller, or why they are unknown. */
+/* Head lines: unreachable brokers, and each controller or why they are unknown. */
 void quorum_describe(struct view *view);
 /* The field `controllers` of batch commands, which is JSON's null if they are unknown. */
 json_t *quorum_json(const struct cluster *cl);

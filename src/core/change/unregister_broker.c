@@ -73,7 +73,10 @@ static void check_down(struct check *ck, int32_t id, const struct broker *br)
 	bool lists_fenced = kraft->fenced_fact.know == KNOW_PRESENT;
 	bool is_broker = lists_fenced ? registration != REGISTRATION_NONE : br != NULL;
 
-	if (br && (br->up || (lists_fenced && registration == REGISTRATION_ACTIVE)))
+	if (br && cluster_broker_is_silent(ck->cl, br))
+		check_error(ck, "broker-alive",
+			"Broker %d is unreachable, but the controllers haven't fenced it yet.", id);
+	else if (br && (br->up || (lists_fenced && registration == REGISTRATION_ACTIVE)))
 		check_error(ck, "broker-alive",
 			"Broker %d is up. Only a stopped broker can be unregistered.", id);
 	else if (ids_has(kraft->quorum.observers.v, kraft->quorum.observers.n, id))

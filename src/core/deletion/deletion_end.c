@@ -145,6 +145,9 @@ static void ended_replicas(struct deletion_analysis *an)
 	de->replicas = arena_alloc(an->ar, n * sizeof(*de->replicas));
 	for (size_t i = 0; i < n; i++)
 		put_ended(an, &de->replicas[i], &an->hist->replicas[i]);
+	/* The operator may have removed the stray folders, and no broker reports them. */
+	if (an->hist->request.dismissed.ms != 0 && de->bytes_left > 0)
+		de->bytes_left = -1;
 }
 
 /* ---- why it ended, and what to do then ----------------------------------------------------------------------- */

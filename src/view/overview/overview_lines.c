@@ -144,7 +144,7 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 		set_unreadable(lo, li, "/controller", cl->controller_why);
 		return;
 	case KNOW_UNKNOWN:
-		set_unknown(li, cl->kraft.quorum_why ? arena_strdup(lo->text, cl->kraft.quorum_why) : "not read yet");
+		set_unknown(li, cl->kraft.quorum_why ? quorum_unknown_text(cl, lo->text) : "not read yet");
 		return;
 	case KNOW_ABSENT:
 		li->count = "-";
@@ -156,7 +156,7 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 	}
 	li->count = arena_printf(lo->text, "%d", cl->controller.broker);
 	if (cl->kraft.is_on) {
-		if (quorum_put_voters(sb, cl))
+		if (quorum_put_voters(sb, cl, lo->text))
 			li->count_style = li->text_style = CELL_WRONG;
 	} else if (!cluster_traits(cl)->knows_times) {
 		li->text = arena_printf(lo->text, "time of its election unknown %s", cluster_traits(cl)->gap);

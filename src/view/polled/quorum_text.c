@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/polled/quorum_text.h"
 
+#include "base/mem.h"
 #include "view/list/view.h"
 
 struct voter_text {
@@ -29,24 +30,53 @@ static struct voter_text text_of(const struct quorum *quorum, const struct voter
 	return text;
 }
 
-bool quorum_put_voters(struct strbuf *sb, const struct cluster *cl)
+/* The followers that work share one entry, with the worst of their values. */
+bool quorum_put_voters(struct strbuf *sb, const struct cluster *cl, struct arena *ar)
 {
 	const struct quorum *quorum = &cl->kraft.quorum;
+	struct voter worst = { BROKER_NONE, 0, 0 };
+	struct ids followers = { 0 };
+	struct voter_text text;
 	bool has_lost = false;
 
 	strbuf_put(sb, "leader");
-	for (int lost = 1; lost >= 0; lost--)
-		for (size_t i = 0; i < count_voters(cl); i++) {
-			const struct voter *voter = &quorum->voters[i];
-			struct voter_text text = text_of(quorum, voter);
+	for (size_t i = 0; i < count_voters(cl); i++) {
+		const struct voter *voter = &quorum->voters[i];
 
-			if (voter->id == quorum->leader || voter_is_lost(voter) != lost)
-				continue;
-			strbuf_printf(sb, "; %d %s, lag %s, %s", voter->id, text.role, text.lag,
+		text = text_of(quorum, voter);
+		if (voter_is_lost(voter)) {
+			strbuf_printf(sb, "; node %d lost (lag %s, %s)", voter->id, text.lag,
 				voter->silence < 0 ? "no contact" : text.contact);
-			has_lost |= lost;
+			has_lost = true;
+		} else if (voter->id != quorum->leader) {
+			ids_push(&followers, voter->id);
+			worst.lag = voter->lag > worst.lag ? voter->lag : worst.lag;
+			worst.silence =
+				voter->silence > worst.silence ? voter->silence : worst.silence;
 		}
+	}
+	text = text_of(quorum, &worst);
+	if (followers.n > 0)
+		strbuf_printf(sb, "; follower%s %s (lag %s, %s)", followers.n == 1 ? "" : "s",
+			ids_listed(&followers, 8, ar), text.lag, text.contact);
+	ids_fini(&followers);
 	return has_lost;
+}
+
+const char *quorum_unknown_text(const struct cluster *cl, struct arena *ar)
+{
+	const struct quorum *last = &cl->kraft.quorum;
+	struct ids voters = { 0 };
+	const char *text;
+
+	if (!cl->kraft.is_quorum_silent || last->n_voters == 0)
+		return arena_strdup(ar, why_text(cl->kraft.quorum_why));
+	for (size_t i = 0; i < last->n_voters; i++)
+		ids_push(&voters, last->voters[i].id);
+	text = arena_printf(ar, "no answer; the quorum needs %zu of node%s %s",
+		last->n_voters / 2 + 1, voters.n == 1 ? "" : "s", ids_listed(&voters, 8, ar));
+	ids_fini(&voters);
+	return text;
 }
 
 bool quorum_put_lost(struct strbuf *sb, const struct cluster *cl)
@@ -63,10 +93,21 @@ bool quorum_put_lost(struct strbuf *sb, const struct cluster *cl)
 void quorum_describe(struct view *view)
 {
 	const struct kraft_facts *kraft = &view->cl->kraft;
+	struct arena *ar = arena_new(0);
+	struct ids silent = { 0 };
 
+	/* A killed broker stays listed until a controller fences it. */
+	for (size_t i = 0; kraft->is_on && i < view->cl->n_brokers; i++)
+		if (cluster_broker_is_silent(view->cl, view->cl->brokers[i]))
+			ids_push(&silent, view->cl->brokers[i]->id);
+	if (silent.n > 0)
+		view_line(view, CELL_WRONG, "Unreachable, but still listed as up: broker%s %s",
+			silent.n == 1 ? "" : "s", ids_listed(&silent, 8, ar));
 	if (kraft->quorum_fact.know == KNOW_UNREADABLE)
 		view_line(view, kraft->is_quorum_silent ? CELL_WRONG : CELL_DIM,
-			"Controllers unknown: %s", why_text(kraft->quorum_why));
+			"Controllers unknown: %s", quorum_unknown_text(view->cl, ar));
+	ids_fini(&silent);
+	arena_free(&ar);
 	for (size_t i = 0; i < count_voters(view->cl); i++) {
 		const struct voter *voter = &kraft->quorum.voters[i];
 		struct voter_text text = text_of(&kraft->quorum, voter);
