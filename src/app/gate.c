@@ -95,7 +95,7 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 		return;
 	re->request = words.request;
 	if (!cm->ops->to_zookeeper && fa->cl->controller_fact.know == KNOW_PRESENT &&
-		!cluster_traits(fa->cl)->forwards_ms)
+		!fa->cl->kraft.is_on)
 		re->broker = fa->cl->controller.broker;
 	re->controller_epoch = cluster_controller_epoch(fa->cl);
 }

@@ -165,13 +165,13 @@ static void explain_no_topic(struct answer *an)
 {
 	const struct traits *traits = cluster_traits(an->job.cl);
 
-	if (an->command == &cmd_deletions && traits->deletes_at_once) {
+	if (an->command == &cmd_deletions && an->job.cl->kraft.is_on) {
 		batch_note(&an->job, "In KRaft mode, this command lists only deletions with an unknown outcome or with stray folders.");
 		return;
 	}
 	batch_hint_part(&an->job);
 	if (traits->hides_topics)
-		batch_note(&an->job, traits->deletes_at_once ? "The brokers don't list topics that this login may not describe." :
+		batch_note(&an->job, an->job.cl->kraft.is_on ? "The brokers don't list topics that this login may not describe." :
 			   "The brokers don't list topics that are being deleted, or that this login may not describe.");
 }
 
@@ -225,7 +225,7 @@ static void say_failed(const struct answer *an)
 
 static const char *why_no_items(const struct answer *an)
 {
-	if (an->command == &cmd_deletions && cluster_traits(an->job.cl)->deletes_at_once && an->env.complete)
+	if (an->command == &cmd_deletions && an->job.cl->kraft.is_on && an->env.complete)
 		return "no deletion is pending, and kafops expects no stray folders";
 	if (an->command->nothing && an->env.complete)
 		return an->command->nothing;

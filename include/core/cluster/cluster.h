@@ -348,19 +348,15 @@ const struct partition *cluster_partition_find(const struct cluster *cl, const c
 /* A topic that isn't in `topics` doesn't exist. Metadata omits forbidden and queued topics, so only ZooKeeper shows this. */
 bool cluster_lists_all_topics(const struct cluster *cl);
 
-/* What kafops can know of this kind of cluster, and the words for it. Prefer a fact if one fits. */
+/* What kafops can know of this kind of cluster, and the words for it. Prefer a fact if one fits.
+ * Where Kafka itself behaves differently in KRaft mode, read `kraft.is_on`. */
 struct traits {
 	bool hides_topics;          /* a topic that isn't listed may still exist */
 	bool hides_queues;          /* the controller has queues, as of deletions, that kafops can't read */
-	bool has_eligible_leaders;  /* a partition without a leader can have an empty ISR (eligible.h) */
-	bool lacks_zookeeper_bugs;  /* brokers never continue or refuse an old log, and a cancel frees the space */
 	bool has_markers;           /* markers show every deletion; without them, kafops follows its own requests */
-	bool deletes_at_once;       /* a deletion waits for no broker, so none is ever pending */
 	bool knows_times;           /* the time of a change is known without having seen the change */
 	bool knows_registrations;   /* of brokers and the controller: all listeners, and epochs */
 	bool polls_configs;         /* configs arrive only on request, and only from brokers that are up */
-	dur_ms forwards_ms;         /* any broker takes a change, and tries so long to forward it; 0: only the controller does */
-	bool caches_configs;        /* each broker has the topic configs in memory, and reads no ZooKeeper for them */
 	const char *mode;           /* as `info` prints it */
 	const char *origin;         /* after "the data from" */
 	const char *gap;            /* after "times unknown"; NULL: they are known */

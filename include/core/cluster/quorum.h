@@ -15,7 +15,8 @@ enum {
 	FIRST_TICK_MS = 1500,       /* a login that may not query it waits so long for a tick */
 	STANDSTILL_MS = 2000,
 	VOTER_LOST_MS = 5000,
-	FORWARDED_DEADLINE_MS = 5000 /* a new controller takes over within 2 to 4 s */
+	FORWARDED_DEADLINE_MS = 5000, /* a new controller takes over within 2 to 4 s */
+	FORWARDED_RETRY_MS = 60000 /* a broker retries a forwarded request (BrokerServer.scala) */
 };
 
 /* A controller. -1: it hasn't fetched from the current leader. */

@@ -140,7 +140,7 @@ void live_pass_needs(struct session *ss)
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
 	if (knows_deletions(ss) && (!needs->has_subjects || has_changed))
 		need_deletions(needs, cl, li->may_validate);
-	if (cluster_traits(cl)->has_eligible_leaders)
+	if (cl->kraft.is_on)
 		need_eligible(needs, cl);
 	configs_choose(ss);
 	kclient_need(li->kafka, needs);

@@ -39,8 +39,8 @@ static void leave_out_repeats(struct batch_change *bc)
 		const struct earlier_request *er = &it->earlier;
 		int32_t epoch = cluster_controller_epoch(fa.cl);
 		/* A KRaft broker sends the request to the next controller, too. */
-		bool is_new_controller = !cluster_traits(fa.cl)->forwards_ms && epoch >= 0 &&
-			er->epoch >= 0 && er->epoch != epoch;
+		bool is_new_controller =
+			!fa.cl->kraft.is_on && epoch >= 0 && er->epoch >= 0 && er->epoch != epoch;
 
 		if (cluster_topic_find(fa.cl, it->topic)->deleting)
 			command_leave_out(it, ITEM_NOT_NEEDED, "already-queued",
@@ -194,7 +194,7 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 		json_put(out, "size_bytes",
 			json_text(units_bytes_so_far(size, it->size_bytes, false)));
 	json_put(out, "findings", list);
-	if (cluster_traits(bc->job->cl)->deletes_at_once)
+	if (bc->job->cl->kraft.is_on)
 		json_put(out, "strays", strays_of(bc, it));
 	if (bc->job->opt->wait && is_queued(it))
 		json_put(out, "state", json_text(deletion_state_name(state_of(bc, it))));
@@ -329,7 +329,7 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 			pr.n_gone++;
 			continue;
 		}
-		if (cluster_traits(bc->job->cl)->deletes_at_once)
+		if (bc->job->cl->kraft.is_on)
 			why = "a broker still lists it";
 		else if (de != NULL)
 			why = arena_printf(ar, "%s%s%s", deletion_state_name(de->state),

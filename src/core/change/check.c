@@ -66,8 +66,8 @@ bool check_controller(struct check *ck, const char *task)
 	const struct cluster *cl = ck->cl;
 	const struct broker *br = cluster_broker_find(cl, cl->controller.broker);
 
-	/* Without a controller the data is stale, and the login may not see the quorum. */
-	if (cluster_traits(cl)->forwards_ms)
+	/* Any KRaft broker takes the request. Without a controller, the data is stale. */
+	if (cl->kraft.is_on)
 		return true;
 	if (cl->controller_fact.know == KNOW_UNREADABLE)
 		check_error(ck, "no-controller",

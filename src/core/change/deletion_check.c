@@ -152,7 +152,7 @@ static void check_moving(struct check *ck, const struct topic *tp)
 		ids_add(&entries, own->entries[at].partition);
 	strbuf_init(&server);
 	tool_put_server(&server, ck->cl, BROKER_NONE);
-	if (moving.n > 0 && cluster_traits(ck->cl)->deletes_at_once)
+	if (moving.n > 0 && ck->cl->kraft.is_on)
 		check_warn(ck, "under-reassignment",
 			"%s %s being reassigned. The deletion ends the reassignment, but doesn't "
 			"remove its throttle.",
@@ -357,7 +357,7 @@ static void check_topic(struct check *ck, const struct topic *tp)
 	}
 	check_asked(ck);
 	check_moving(ck, tp);
-	if (!cluster_traits(ck->cl)->deletes_at_once) {
+	if (!ck->cl->kraft.is_on) { /* in KRaft mode, nothing blocks a deletion */
 		check_blocked(ck, tp, false);
 		check_blocked(ck, tp, true);
 		check_standing(ck, tp, de);
@@ -379,7 +379,7 @@ static void check_enabled(struct check *ck)
 	struct ids others = { NULL, 0 };
 
 	/* Only the value on a KRaft controller counts, and no broker reports that. */
-	if (cluster_traits(cl)->forwards_ms)
+	if (cl->kraft.is_on)
 		return;
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->id != controller && cl->brokers[i]->up &&
@@ -496,7 +496,7 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 		return;
 	}
 	check_enabled(ck);
-	if (cluster_traits(ck->cl)->deletes_at_once)
+	if (ck->cl->kraft.is_on)
 		check_strays(ck);
 	else
 		check_limits(ck);

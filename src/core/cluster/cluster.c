@@ -357,7 +357,8 @@ bool cluster_replica_is_refused(const struct cluster *cl, int32_t broker, const 
 	bool has_unused = br != NULL && br->disks != NULL && br->disks->n_unused > 0;
 	const struct disk_replica *dr = has_unused ? disks_replica(br->disks, topic, partition, false) : NULL;
 
-	if (dr == NULL || dr->lag != -1 || cluster_traits(cl)->lacks_zookeeper_bugs || cluster_broker_alive(cl, broker) != KNOW_PRESENT)
+	/* Only a broker in ZooKeeper mode refuses a log for its topic id. */
+	if (dr == NULL || dr->lag != -1 || cl->kraft.is_on || cluster_broker_alive(cl, broker) != KNOW_PRESENT)
 		return false;
 	dur_ms uptime = br->disks_seen.ms - br->since.ms; /* by two clocks */
 

@@ -27,12 +27,7 @@ static const struct traits by_mode[] = {
 };
 
 static const struct traits kraft = { .hides_topics = true,
-	.deletes_at_once = true,
 	.polls_configs = true,
-	.forwards_ms = 60000, /* fixed in BrokerServer.scala */
-	.caches_configs = true,
-	.has_eligible_leaders = true,
-	.lacks_zookeeper_bugs = true,
 	.mode = "kraft",
 	.origin = "Kafka",
 	.gap = "in KRaft mode",

@@ -238,7 +238,7 @@ static void settle(struct model *md, struct deletion_history *hist)
 		hist->request.was_unlisted = true;
 		model_history_moved(md, hist);
 	}
-	if (cluster_traits(&md->cl)->deletes_at_once && hist->request.was_unlisted)
+	if (md->cl.kraft.is_on && hist->request.was_unlisted)
 		end = tp != NULL && has_other_id(hist, tp) ? HISTORY_RECREATED : HISTORY_GONE;
 	else if (tp != NULL)
 		end = end_while_listed(md, hist, tp);

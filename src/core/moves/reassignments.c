@@ -114,7 +114,7 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 		copy->patience = why.sides ? THROTTLED_STALL_MS : STALL_MS;
 		copy_sample(all, mv, copy);
 		copy->has_old_log |= copy->size > 0 && is_report_older(all, mv, tp, broker) &&
-			!cluster_traits(all->cl)->lacks_zookeeper_bugs;
+			!all->cl->kraft.is_on;
 		mv->n_synced += is_synced;
 	} else if (!is_synced && pt->state.know == KNOW_PRESENT) {
 		move_block(mv, MOVE_KEPT_REPLICA, broker, (struct since){ 0 });
@@ -143,7 +143,7 @@ static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 	if (!mv->copies)
 		start_copies(mv, pt);
 	/* KRaft empties the ISR, and the eligible replicas come with a later answer. */
-	if (pt->leader >= 0 || mv->n_steps == 0 || !cluster_traits(cl)->has_eligible_leaders)
+	if (pt->leader >= 0 || mv->n_steps == 0 || !cl->kraft.is_on)
 		mv->last_leader = pt->leader;
 	move_found(all, mv, MOVE_COPYING);
 	if (tp->deleting && pt->leader < 0)

@@ -357,7 +357,7 @@ void scan_disks(const struct problem_scan *scan)
 
 			if (dr->is_orphan && dr->orphan_polls > 0)
 				see_orphan(scan, br, dr);
-			if (dr->lag == -1 && !dr->is_future && !cluster_traits(cl)->lacks_zookeeper_bugs)
+			if (dr->lag == -1 && !dr->is_future && !cl->kraft.is_on)
 				scan_refused(scan, br, dr);
 			if (disks_is_twice(ds, j))
 				see_twice(scan, br, dr, dr - 1);

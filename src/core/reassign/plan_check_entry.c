@@ -469,7 +469,7 @@ static bool elects_uncleanly(const struct entry_diff *df)
 	const struct broker *br = cluster_broker_find(df->cl, df->cl->controller.broker);
 
 	/* A separate controller isn't queried, but usually shares the brokers' default. */
-	if (!br && cluster_traits(df->cl)->has_eligible_leaders)
+	if (!br && df->cl->kraft.is_on)
 		br = cluster_broker_find(df->cl, df->pt->leader);
 	if (!value)
 		value = broker_setting(br, key);

@@ -269,7 +269,7 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 			ids_push(&unsupported, br->id);
 	}
 	report_brokers(rp, KIND_DIRS_UNKNOWN, &no_dirs, "The log dirs are unknown or stale on",
-		cluster_traits(cl)->lacks_zookeeper_bugs
+		cl->kraft.is_on
 			? "Not checked: whether the log dirs exist, are online, aren't cordoned "
 			  "and "
 			  "have room now."
@@ -297,7 +297,7 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 {
 	struct ids old = { 0 };
 
-	if (ck->fa->is_for_run || cluster_traits(ck->fa->cl)->lacks_zookeeper_bugs)
+	if (ck->fa->is_for_run || ck->fa->cl->kraft.is_on)
 		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];
@@ -322,7 +322,7 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck)
 {
 	struct ids unsafe = { 0 };
 
-	if (ck->fa->is_for_run || cluster_traits(ck->fa->cl)->lacks_zookeeper_bugs)
+	if (ck->fa->is_for_run || ck->fa->cl->kraft.is_on)
 		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];

@@ -32,7 +32,8 @@ enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
 {
 	const struct disk_replica *log;
 
-	if (ids_has(pt->ids, pt->n_replicas, broker) || cluster_traits(cl)->lacks_zookeeper_bugs)
+	/* A KRaft broker sets an old copy aside when it starts. */
+	if (ids_has(pt->ids, pt->n_replicas, broker) || cl->kraft.is_on)
 		return OLD_COPY_NONE;
 	log = cluster_disk_replica(cl, broker, tp->name, pt->id, false, NULL);
 	if (!log)

@@ -80,9 +80,8 @@ static void take_left_out(struct driver *dr, const struct command *cm)
 
 int32_t request_receiver(const struct driver *dr, const struct command_item *it)
 {
-	return it->broker != BROKER_NONE || cluster_traits(dr->cl)->forwards_ms
-		? it->broker
-		: dr->cl->controller.broker;
+	return it->broker != BROKER_NONE || dr->cl->kraft.is_on ? it->broker
+								: dr->cl->controller.broker;
 }
 
 bool driver_await(struct driver *dr, const struct run_facts *fa, const struct command *cm)
@@ -105,7 +104,7 @@ bool driver_await(struct driver *dr, const struct run_facts *fa, const struct co
 
 bool request_is_forwarded(const struct driver *dr, const struct command *cm)
 {
-	return cluster_traits(dr->cl)->forwards_ms && cm->ops != &command_move_log_dirs;
+	return dr->cl->kraft.is_on && cm->ops != &command_move_log_dirs;
 }
 
 static void take_forwarded(struct driver *dr, const struct command *cm)
@@ -113,7 +112,7 @@ static void take_forwarded(struct driver *dr, const struct command *cm)
 	struct command_totals sum = command_totals(cm);
 
 	if (sum.n_unanswered + sum.n[ITEM_UNKNOWN] > 0) {
-		dr->forwarded_until.ms = dr->now.ms + cluster_traits(dr->cl)->forwards_ms;
+		dr->forwarded_until.ms = dr->now.ms + FORWARDED_RETRY_MS;
 		dr->run->unanswered_at = dr->wall;
 	} else if (drive_is_past(dr, dr->forwarded_until, 0)) {
 		dr->run->unanswered_at.ms = 0;
@@ -155,7 +154,7 @@ void requests_follow_queue(struct driver *dr)
 	if (dr->cl->reassigning_asked.ms > dr->unanswered_at.ms) {
 		dr->unanswered_at.ms = 0;
 		dr->flushed_at = dr->now;
-	} else if (dr->n_tasks > 0 && !cluster_traits(dr->cl)->forwards_ms &&
+	} else if (dr->n_tasks > 0 && !dr->cl->kraft.is_on &&
 		drive_is_past(dr, dr->unanswered_at, 2 * POLL_MS)) {
 		drive_block(dr,
 			drive_text(dr,

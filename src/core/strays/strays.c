@@ -14,7 +14,7 @@
 /* The version of a broker that is down is unknown, so the newest broker counts. */
 static bool keeps_strays(const struct cluster *cl)
 {
-	for (size_t i = 0; cluster_traits(cl)->deletes_at_once && i < cl->n_brokers; i++)
+	for (size_t i = 0; cl->kraft.is_on && i < cl->n_brokers; i++)
 		if (cl->brokers[i]->link.least_version >= KAFKA_VERSION(3, 7))
 			return true;
 	return false;
@@ -121,7 +121,7 @@ void strays_add(struct strays *strays, struct arena *ar, struct stray stray)
 void strays_add_topic(
 	struct strays *strays, struct arena *ar, const struct cluster *cl, const struct topic *tp)
 {
-	for (size_t i = 0; tp && cluster_traits(cl)->deletes_at_once && i < tp->n_parts; i++)
+	for (size_t i = 0; tp && cl->kraft.is_on && i < tp->n_parts; i++)
 		for (size_t j = 0; j < tp->parts[i].n_replicas; j++)
 			strays_add(
 				strays, ar, stray_of(cl, tp, &tp->parts[i], tp->parts[i].ids[j]));

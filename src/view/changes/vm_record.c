@@ -123,7 +123,7 @@ static const char *now_by_brokers(const struct view *vm, const struct deletion *
 		return "now: a topic with this name is listed";
 	if (de != NULL && !deletion_state_is_end(de->state))
 		return arena_printf(vm->page.text, "now: not deleted yet%s%s", *de->why ? ", " : "", de->why);
-	if (cluster_traits(vm->cl)->deletes_at_once)
+	if (vm->cl->kraft.is_on)
 		return "now: not listed, so deleted or hidden from this login";
 	return "now: not listed, so deleted, still queued or hidden from this login";
 }
@@ -203,7 +203,7 @@ static void push_refused_topics(struct view *vm, const struct record *re)
 /* How to find out an unknown outcome. */
 static void push_advice(struct view *vm, const struct record *in, const char *label)
 {
-	bool is_immediate = cluster_traits(vm->cl)->deletes_at_once && str_same(in->cluster_id, vm->cl->cluster_id);
+	bool is_immediate = vm->cl->kraft.is_on && str_same(in->cluster_id, vm->cl->cluster_id);
 
 	push_text(vm, label, !record_ops(in)->deletes_topics || is_immediate ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
 		  "If a topic is deleted or queued for deletion now, the request was executed. If it is still there, a broker may execute the request until "

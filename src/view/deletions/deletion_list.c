@@ -267,7 +267,7 @@ static struct value is_blocked(const struct item *it)
 
 static bool can_wait(const struct view *view)
 {
-	return !cluster_traits(view->cl)->deletes_at_once;
+	return !view->cl->kraft.is_on;
 }
 
 static const struct field fields[] = {

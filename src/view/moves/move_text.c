@@ -183,7 +183,7 @@ static struct move_advice cancel_advice(
 	return (struct move_advice){ arena_printf(ar, "now %s", result),
 		arena_printf(
 			ar, "The move was cancelled or replaced. The replicas are now %s.", result),
-		cluster_traits(cl)->lacks_zookeeper_bugs
+		cl->kraft.is_on
 			? NULL
 			: "Kafka 2.6 to 3.4.0 leaves the partial copy on the target's disk.",
 		"Check the order of the replicas. A cancel can change it, and with it the "

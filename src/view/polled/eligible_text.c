@@ -14,7 +14,7 @@ void start_order_add(
 {
 	struct ids candidates = health_candidates(pt);
 
-	if (!(pt->flags & PT_OFFLINE) || !cluster_traits(cl)->has_eligible_leaders)
+	if (!(pt->flags & PT_OFFLINE) || !cl->kraft.is_on)
 		return;
 	if (!order->n_waiting)
 		order->n_waiting = mem_array(cl->n_brokers + 1, sizeof(*order->n_waiting));
@@ -35,7 +35,7 @@ void start_order_add(
 void start_order_add_topic(
 	struct start_order *order, const struct cluster *cl, const struct topic *tp)
 {
-	if (topic_count(&tp->counts, PT_OFFLINE) == 0 || !cluster_traits(cl)->has_eligible_leaders)
+	if (topic_count(&tp->counts, PT_OFFLINE) == 0 || !cl->kraft.is_on)
 		return;
 	for (size_t i = 0; i < tp->n_parts; i++)
 		start_order_add(order, cl, &tp->parts[i]);

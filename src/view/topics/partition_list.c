@@ -196,8 +196,7 @@ static struct value get_last_known(const struct item *it)
 
 static struct value get_waiting_for(const struct item *it)
 {
-	if (it->pt->n_isr == 0 && cluster_traits(it->cl)->has_eligible_leaders &&
-		health_candidates(it->pt).n == 0)
+	if (it->pt->n_isr == 0 && it->cl->kraft.is_on && health_candidates(it->pt).n == 0)
 		return value_unknown();
 	return it->pt->flags & PT_KNOWN ? replicas_where(it, is_awaited) : value_unknown();
 }

@@ -261,7 +261,7 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	set_title(view, tp, &sb);
 	under_causes_add_topic(&causes, view->cl, tp);
 	head_health(view, tp, &causes, &sb);
-	if (cluster_traits(view->cl)->has_eligible_leaders)
+	if (view->cl->kraft.is_on)
 		eligible_describe(view, tp);
 	else
 		head_waiting(view, tp, &sb);
