@@ -132,6 +132,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		.who = *g->opt.who,
 		.cluster_id = fa.cl->cluster_id,
 		.zookeeper = g->opt.zookeeper,
+		.cluster_mode = fa.cl->kraft.is_on ? cluster_traits(fa.cl)->mode : NULL,
 		.mode = g->opt.port != NULL ? "operate" : "read-only",
 		.command = cm->ops->name,
 		.danger = (int)cm->ops->danger,

@@ -76,6 +76,7 @@ struct record {
 	struct record_who who;
 	const char *cluster_id;      /* NULL unknown */
 	const char *zookeeper;       /* servers and chroot as given; NULL: none */
+	const char *cluster_mode;    /* "kraft"; NULL: the cluster uses ZooKeeper */
 	const char *mode;            /* "operate" or "read-only" */
 	const char *command;         /* "delete-topics" */
 	int danger;            /* enum danger */
@@ -107,6 +108,8 @@ bool record_read(const char *line, size_t n, struct record **out, struct err *er
 
 /* The command of a record, for its words. One that this version doesn't know gets neutral words. */
 const struct command_ops *record_ops(const struct record *re);
+/* The command deletes topics, and the cluster queues such deletions. */
+bool record_queues_topics(const struct record *re);
 /* The word for the items that are done: "elected", "queued", or in KRaft mode "deleted". */
 const char *record_done(const struct record *re);
 

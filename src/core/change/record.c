@@ -76,6 +76,7 @@ static const struct record_member top_members[] = {
 	{ "way", TEXT, .offset = offsetof(struct record, way) },
 	{ "text", TEXT, .offset = offsetof(struct record, text) },
 	{ "run", EXTRA, .offset = offsetof(struct record, run) },
+	{ "cluster_mode", EXTRA, .offset = offsetof(struct record, cluster_mode) },
 	{ "danger", INT32, .offset = offsetof(struct record, danger), -1, 0, 3 },
 	{ "broker", INT32, .offset = offsetof(struct record, broker), BROKER_NONE, 0, INT32_MAX },
 	{ "controller_epoch", INT32, .offset = offsetof(struct record, controller_epoch), -1, 0,
@@ -182,14 +183,16 @@ const struct command_ops *record_ops(const struct record *re)
 	return ops != NULL ? ops : &other;
 }
 
-/* A record doesn't name the kind of cluster. */
+bool record_queues_topics(const struct record *re)
+{
+	return record_ops(re)->deletes_topics && !str_same(re->cluster_mode, "kraft");
+}
+
 const char *record_done(const struct record *re)
 {
-	for (size_t i = 0; i < re->n_items; i++)
-		if (re->items[i].outcome == OUTCOME_DONE && re->items[i].text != NULL &&
-			str_starts(re->items[i].text, TEXT_DELETED))
-			return TEXT_DELETED;
-	return record_ops(re)->done;
+	const struct command_ops *ops = record_ops(re);
+
+	return ops->deletes_topics && !record_queues_topics(re) ? TEXT_DELETED : ops->done;
 }
 
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id)

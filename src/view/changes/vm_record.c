@@ -203,9 +203,7 @@ static void push_refused_topics(struct view *vm, const struct record *re)
 /* How to find out an unknown outcome. */
 static void push_advice(struct view *vm, const struct record *in, const char *label)
 {
-	bool is_immediate = vm->cl->kraft.is_on && str_same(in->cluster_id, vm->cl->cluster_id);
-
-	push_text(vm, label, !record_ops(in)->deletes_topics || is_immediate ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
+	push_text(vm, label, !record_queues_topics(in) ? "The current state shows whether the request was executed. kafops never repeats a request by itself." :
 		  "If a topic is deleted or queued for deletion now, the request was executed. If it is still there, a broker may execute the request until "
 		  "ten minutes after it was sent, or until another broker becomes the controller, whichever is first. Wait that long, then delete the topic again if you still want to. "
 		  "kafops never repeats a request by itself.");
