@@ -89,7 +89,7 @@ struct command_ops {
 /* NULL: `name` is NULL, or no command of this version. */
 const struct command_ops *command_ops_find(const char *name);
 
-/* `done` or `done_long`, or TEXT_DELETED where a deletion isn't queued. */
+/* `done` or `done_long`, or TEXT_DELETED for a deletion in KRaft mode. */
 const char *command_done(const struct command_ops *ops, const struct cluster *cl, bool is_long);
 /* Says what Kafka's answer means in this kind of cluster. NULL: the codec's text fits. */
 const char *command_answer_text(

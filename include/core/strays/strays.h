@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Predicts stray folders. In KRaft mode, a broker or log dir that is away misses the removal of its
+ * Predicts stray folders. In KRaft mode, a broker or log dir that is down misses the removal of its
  * replicas. From Kafka 3.7 on, the broker later renames their folders to NAME-stray and never
  * deletes them. No API lists these folders, so kafops can only expect them. Pure.
  */
@@ -51,7 +51,7 @@ const char *stray_cause_name(enum stray_cause cause);
 /* What a removal of this replica would leave now. STRAY_NONE: nothing. Borrows from `cl`. */
 struct stray stray_of(const struct cluster *cl, const struct topic *tp, const struct partition *pt,
 	int32_t broker);
-/* Some broker or log dir is away, and would keep strays. */
+/* Some broker or log dir is down, and would keep strays. */
 bool strays_are_possible(const struct cluster *cl);
 
 /* `ar` owns all that these add. STRAY_NONE adds nothing, and `tp` may be NULL. */

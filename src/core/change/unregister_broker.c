@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Removes the registration of a retired broker from a KRaft cluster. Kafka checks nothing: it also
- * throws out a running broker, which then doesn't register again.
+ * removes a running broker, which then doesn't register again.
  */
 #include "check.h"
 #include "core/cluster/unlisted.h"

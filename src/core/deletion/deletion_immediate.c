@@ -23,7 +23,7 @@ static void put_replica(struct deletion_analysis *an, const struct history_repli
 		.size_seen = from->listed };
 	if (is_deleted && from->stray) {
 		say(an, &to->evidence,
-			"Its broker or log dir was away, so a stray folder is expected.");
+			"Its broker or log dir was down, so kafops expects a stray folder.");
 		return;
 	}
 	to->phase = is_deleted ? PHASE_DONE : PHASE_NOT_BEGUN;

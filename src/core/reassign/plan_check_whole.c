@@ -271,8 +271,7 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 	report_brokers(rp, KIND_DIRS_UNKNOWN, &no_dirs, "The log dirs are unknown or stale on",
 		cl->kraft.is_on
 			? "Not checked: whether the log dirs exist, are online, aren't cordoned "
-			  "and "
-			  "have room now."
+			  "and have room now."
 			: "Not checked: whether the log dirs exist, are online and have room now, "
 			  "and whether they have old copies, which can expose data.");
 	report_brokers(rp, KIND_VOLUME_UNKNOWN, &no_volume, "The disk size is unknown on",

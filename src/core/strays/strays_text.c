@@ -50,8 +50,8 @@ const char *stray_warning(struct arena *ar, const struct stray_place *place)
 /* ---- removal ---- */
 
 /*
- * The name of a folder doesn't tell a topic from a recreated one, or "orders" from "orders-2". The
- * topic id in partition.metadata does. Without known log dirs, the command searches ".".
+ * The name pattern also matches a recreated topic, and "orders-2" for "orders". So the command
+ * checks the topic id in partition.metadata. Without known log dirs, it searches ".".
  */
 static const char *removal_command(
 	struct arena *ar, const struct disks *disks, const char *topic, const char *topic_id)
@@ -109,14 +109,12 @@ static void advise(struct stray_place *place, struct arena *ar, const struct clu
 	} else if (!*topic_id) {
 		place->advice = arena_printf(ar,
 			"Remove this topic's folders that end in -stray from the log dirs of "
-			"broker "
-			"%d.",
+			"broker %d.",
 			place->broker);
 	} else {
 		place->advice = arena_printf(ar,
 			"Run this %s broker %d, as Kafka's user. It removes only this topic's "
-			"-stray "
-			"folders, and the broker can keep running.",
+			"-stray folders, and the broker can keep running.",
 			br->disks ? "on" : "in each log dir of", place->broker);
 		place->command = removal_command(ar, br->disks, topic, topic_id);
 	}

@@ -163,7 +163,7 @@ static void over(struct kafka_write *kw, struct outcome *oc)
 	kw->step = KWRITE_OVER;
 }
 
-/* A KRaft broker passes it to the controllers, and retries for a minute after we have hung up. */
+/* A KRaft broker passes it to the controllers, and retries for a minute after kafops has disconnected. */
 static bool is_forwarded(const struct kafka_write *kw)
 {
 	return kw->kc->is_kraft && kw->rq->what.api != REQUEST_ALTER_LOG_DIRS;

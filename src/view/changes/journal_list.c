@@ -68,7 +68,7 @@ static const struct field fields[] = {
 	{ has_outcome, .arg = HAS_UNKNOWN, .word = "unknown", "the outcome is unknown" },
 	{ has_outcome, .arg = HAS_REFUSED, .word = "refused", "all or some topics were refused" },
 	{ has_outcome, .arg = HAS_QUEUED, .word = "queued",
-		"all or some topics were queued for deletion" },
+		"all or some topics were deleted or queued for deletion" },
 	{ 0 },
 };
 

@@ -411,8 +411,7 @@ static void put_commands(struct run_reporter *rp)
 		rp->cl && rp->cl->kraft.is_on
 			? ""
 			: " On Kafka 2.6 to 3.8, keep --any-log-dir, or the tool can take "
-			  "a "
-			  "log dir offline.");
+			  "a log dir offline.");
 }
 
 static void put_next_step(struct run_reporter *rp)
