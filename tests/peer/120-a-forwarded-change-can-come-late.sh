@@ -19,4 +19,5 @@ ok '... and the answer says for how long' warns 'waited 5 s; the controllers may
 state kraft delete-hangs new-epoch
 is 'the broker also retries at a new controller, so a second command sends nothing' \
     "$(delete t3) $(requests delete)" '3 "refused" 1'
+ok "the journal's warning mentions no queue" grep -q 'whether they still exist (kafops topics)' <(isolated "$KAFOPS" journal 2>&1)
 done_testing
