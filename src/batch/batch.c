@@ -163,14 +163,12 @@ static void open_parts(struct batch_job *job, struct session *ss)
 
 static void explain_no_topic(struct answer *an)
 {
-	const struct traits *traits = cluster_traits(an->job.cl);
-
 	if (an->command == &cmd_deletions && an->job.cl->kraft.is_on) {
 		batch_note(&an->job, "In KRaft mode, this command lists only deletions with an unknown outcome or with stray folders.");
 		return;
 	}
 	batch_hint_part(&an->job);
-	if (traits->hides_topics)
+	if (cluster_traits(an->job.cl)->hides_topics)
 		batch_note(&an->job, an->job.cl->kraft.is_on ? "The brokers don't list topics that this login may not describe." :
 			   "The brokers don't list topics that are being deleted, or that this login may not describe.");
 }
