@@ -367,12 +367,14 @@ static void prefer_next(struct schedule *sched, int32_t id, mono_ms now)
 	}
 }
 
-/* The model must know how new a broker's Metadata is. A batch command reads it only once. */
+/* The model must know how new a broker's view is. A batch command reads it only once. */
 static bool lacks_offset(
 	const struct schedule *sched, const struct slot *slot, const struct polled_broker *br)
 {
-	return sched->kraft.hint.stepped.ms && has_metadata(sched) &&
-		(poll_whole(slot->kind) == POLL_METADATA || slot->kind == POLL_FENCED) &&
+	bool needs_offset = poll_whole(slot->kind) == POLL_METADATA || slot->kind == POLL_FENCED ||
+		(slot->kind == POLL_TOPIC_CONFIGS && !sched->once);
+
+	return needs_offset && sched->kraft.hint.stepped.ms && has_metadata(sched) &&
 		br->id != sched->kraft.source;
 }
 
