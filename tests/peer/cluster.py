@@ -42,6 +42,7 @@ The words in FOLDER/state take effect with the next request:
   down-2            Metadata omits broker 2
   deletion-disabled the controller refuses deletions
   retention         t0 has another override
+  throttled         t2 has throttled replicas
   leaderless        all topics but t0 also have the partitions of LEADERLESS, on the dead brokers 3 and 4
   no-eligible       ... and no replica of them is eligible
   other-cluster     Metadata has another cluster id
@@ -78,12 +79,12 @@ def has(word):
 def write_records():
     """Follows the state as the metadata log would."""
     global applied
-    written, ticked = [False] * 3, time.monotonic()
+    written, ticked = [False] * 4, time.monotonic()
     while True:
         time.sleep(0.02)
         if has("frozen") or has("minority"):
             continue
-        facts = [has("shrunk"), has("retention"), has("rate")]
+        facts = [has("shrunk"), has("retention"), has("rate"), has("throttled")]
         if written != facts:
             written, applied = facts, applied + 1
         if time.monotonic() - ticked >= 0.5 and not has("no-ticks"):
@@ -262,6 +263,8 @@ def settings_of(broker, kind, name):
         own = [("min.insync.replicas", "2", FROM_TOPIC)] if name == "t1" else []
         if name == "t0" and has("retention") and not (broker == 2 and has("behind-2")):
             own += [("retention.ms", "7200000", FROM_TOPIC)]
+        if name == "t2" and has("throttled"):
+            own += [("leader.replication.throttled.replicas", "0:1", FROM_TOPIC)]
         return [("segment.ms", "1", FROM_DEFAULT)] + own
     any_rate = has("rate") or has("hidden-rate")
     if name == "":

@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "core/cluster/health.h"
 #include "core/cluster/outcome.h"
+#include "core/throttles/throttle.h"
 #include "io/clock.h"
 #include "io/files/unanswered.h"
 #include "io/polls/poll.h"
@@ -115,10 +116,23 @@ static enum fill_rank rank_of(const struct topic *tp)
 	return topic_count(&tp->counts, PT_UNDER) > 0 ? RANK_UNDER : RANK_REST;
 }
 
+/* A removed throttle must not stay on the screen as a leftover. */
+static const struct config_refresh *fill_refresh(
+	const struct config_needs *configs, const struct topic *tp, enum fill_rank rank)
+{
+	const struct config_pace *pace = pace_of(configs);
+
+	if (configs->hinted.ms &&
+		(kafka_config_find(&tp->config, throttle_setting_name(THROTTLE_LEADER_LIST)) ||
+			kafka_config_find(
+				&tp->config, throttle_setting_name(THROTTLE_FOLLOWER_LIST))))
+		return &pace->view;
+	return rank == RANK_REST ? &pace->rest : &pace->troubled;
+}
+
 static void choose_fill(struct config_needs *configs, const struct cluster *cl, mono_ms now)
 {
 	enum fill_rank last = configs->fills ? RANK_REST : RANK_MOVING;
-	const struct config_pace *pace = pace_of(configs);
 	struct poll_subject chosen[FILL_TOPICS];
 	size_t n = 0;
 
@@ -127,9 +141,8 @@ static void choose_fill(struct config_needs *configs, const struct cluster *cl, 
 			const struct topic *tp = cl->topics[i];
 
 			if (rank_of(tp) == rank &&
-				is_due(configs, tp,
-					rank == RANK_REST ? &pace->rest : &pace->troubled,
-					cl->n_topics, now))
+				is_due(configs, tp, fill_refresh(configs, tp, rank), cl->n_topics,
+					now))
 				chosen[n++] = (struct poll_subject){ .topic = tp->name,
 					.version = tp->config_asked.ms };
 		}

@@ -68,6 +68,7 @@ static const struct wire_meaning meanings[] = {
 	{ 9, OUTCOME_DONE, remembered, 0 },
 	{ 17, OUTCOME_REFUSED, "the topic's name is too long for a log-dir move", 0 },
 	{ 31, OUTCOME_REFUSED, "no permission: the ACL for ALTER on the cluster is missing", 0 },
+	{ 39, OUTCOME_REFUSED, "the log dir is cordoned (cordoned.log.dirs)", 0 },
 	{ 56, OUTCOME_REFUSED, "no log-dir move can start while a log dir of the broker is offline",
 		0 },
 	{ 57, OUTCOME_REFUSED, "the broker has no log dir with this path", 0 },

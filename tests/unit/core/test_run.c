@@ -373,6 +373,16 @@ static void a_cancelled_move_between_log_dirs_leaves_retention_off(void **state)
 	assert_finds(run_unmet(run, facts.cl), "cleaning-off", "until broker 2 restarts");
 }
 
+static void a_move_out_of_a_cordoned_log_dir_cannot_be_cancelled(void **state)
+{
+	fixture_plan_partition(fp, "t", 2)->future = 2;
+	fixture_plan_broker(fp, 2)->cordoned_dirs = 3;
+	fixture_plan_apply(fp);
+	assert_string_equal(kinds(run_check_cancel(NULL, &facts)), "dir-cordoned!");
+	run = run_new_cancel(NULL, facts.cl, facts.now);
+	assert_false(run_may_close(run, facts.cl, NULL));
+}
+
 /* Drains t:0 from broker 1, and leaves t:1 and t:2 there. */
 static void drain_one_partition(void)
 {
@@ -645,6 +655,7 @@ UNIT_MAIN()
 		TEST(a_cancel_says_when_it_stops_producers_or_risks_data),
 		TEST(a_cancel_is_refused_while_the_topic_is_queued_for_deletion),
 		TEST(a_cancelled_move_between_log_dirs_leaves_retention_off),
+		TEST(a_move_out_of_a_cordoned_log_dir_cannot_be_cancelled),
 		TEST(a_drain_of_some_partitions_meets_its_goal),
 		TEST(a_partition_that_the_check_has_not_announced_misses_the_goal),
 		TEST(a_cancel_names_the_partial_copy_on_a_broker_that_is_down),

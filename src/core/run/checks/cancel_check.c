@@ -6,6 +6,21 @@
 #include "core/run/part.h"
 #include "core/run/run_check.h"
 
+/* A cancel between log dirs is a request for the replica's current log dir. */
+static bool leaves_cordoned_dir(
+	const struct cluster *cl, const struct plan_entry *entry, const struct partition *pt)
+{
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		struct replica_logs logs = part_logs(cl, entry, pt->ids[i]);
+
+		if (logs.future && logs.current && logs.br->up &&
+			logs.br->disks->dirs[logs.current->dir].is_cordoned &&
+			!ids_has(partition_adding(pt), pt->n_adding, pt->ids[i]))
+			return true;
+	}
+	return false;
+}
+
 const char *part_cancel_refusal(
 	const struct cluster *cl, const struct plan_entry *entry, const char **kind)
 {
@@ -16,6 +31,12 @@ const char *part_cancel_refusal(
 		*kind = "unlisted";
 		return "Brokers don't list the topic. Either it is being deleted, or the login "
 		       "needs DESCRIBE on the topic.";
+	}
+	if (pt && leaves_cordoned_dir(cl, entry, pt)) {
+		*kind = "dir-cordoned";
+		return "A replica is leaving a cordoned log dir, and Kafka refuses to keep it "
+		       "there. Change the broker's cordoned.log.dirs first, or let the move "
+		       "finish.";
 	}
 	if (!tp || !pt || !partition_is_moving(pt))
 		return NULL;

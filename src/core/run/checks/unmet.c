@@ -217,7 +217,8 @@ bool run_may_close(const struct run *run, const struct cluster *cl, struct err *
 		if (part->state != PART_WAITING && part->state < PART_DONE &&
 			!(part->has_arrived && !part->dirs_sent_at.ms &&
 				!part_keeps_replicas(part)) &&
-			!part_cancel_refusal(cl, &part->target, &kind))
+			(!part_cancel_refusal(cl, &part->target, &kind) ||
+				str_same(kind, "dir-cordoned"))) /* such a move ends by itself */
 			return err_set(err, ERR_REFUSED,
 				"Can't close the run while %s:%d is moving. Cancel the move, or "
 				"let it finish.",
