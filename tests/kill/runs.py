@@ -182,8 +182,7 @@ def main(version, seed, count):
     random.seed(seed)
     started, runs, number = time.monotonic(), [], 0
     with cluster_of(version, "-" * len(BROKERS)) as cluster:
-        for broker in BROKERS:
-            cluster.configure("broker-loggers", broker, "kafka.request.logger=DEBUG")
+        cluster.log_requests()
         cluster.configure("brokers", 1, "follower.replication.throttled.rate=77000000")
         cluster.configure("brokers", 2, "leader.replication.throttled.rate=88000000")
         while all(results) and sum(len(run.kills) for run in runs) < count:

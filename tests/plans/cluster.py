@@ -120,6 +120,10 @@ class Cluster:
             f"{package}.ConfigCommand", *source, "--alter",
             "--entity-type", kind, "--entity-name", name, action, setting)[0] == 0)
 
+    def log_requests(self):
+        for broker in self.racks:
+            self.configure("broker-loggers", broker, "kafka.request.logger=DEBUG")
+
     def config(self, kind, name):
         return (self.znode(f"/config/{kind}/{name}") or {"config": {}})["config"]
 

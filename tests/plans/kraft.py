@@ -87,6 +87,14 @@ class KraftCluster(Cluster):
         super().configure(*args)
         sandbox("sync")
 
+    def log_requests(self):
+        """Kafka 4 changes a logger at run time only with Log4j 2, which the sandbox lacks."""
+        with (HOME / "log4j.properties").open("a") as config:
+            config.write("log4j.logger.kafka.request.logger=DEBUG\n")
+        for broker in self.racks:
+            sandbox("stop-broker", broker)
+            sandbox("start-broker", broker)
+
     def create(self, *args):
         super().create(*args)
         sandbox("sync")
