@@ -101,6 +101,7 @@ start_drain()
     ok 'the empty partitions move, and the throttle holds the full one' \
         poll partitions_differ "${drained_clicks[@]}" 'orders-0 1 3,2,1 1,2'
     run=$(open_run)
+    poll prints 2 items "select(.run == \"$run\").done" reassign --runs
 }
 
 orders_move() { tool_prints '^orders-0: replicas: 3,2,1\. adding: 3\. removing: 1\.' reassign-partitions --list; }
