@@ -14,7 +14,7 @@ version=${1:-4.4.0}
 kraft_up "$version" 2 --controllers 1 --set 2:delete.topic.enable=false
 
 batch() { isolated timeout 60 "$KAFOPS" "$@" --bootstrap-server "127.0.0.1:$BROKER1_PORT" </dev/null; }
-deletes() { exits_with 0 delete --topic "$1" --operate --execute --expect-count 1 --expect-cluster "$cluster" --wait; }
+deletes() { exits_with 0 delete --topic "$1" --operate --execute --expect-count 1 --expect-cluster "$id" --wait; }
 said() { grep -qE -- "$1" "$scratch/batch.log"; }
 # The folders of broker 2, with a stray's random digits left out.
 folders()
@@ -27,7 +27,7 @@ has_command() { items '.strays[].command // empty' deletions --topic "$1" >"$scr
 must sandbox make <<<$'orders 2 @1,2\norders-1 1 @1,2\norders-moved 1 @1,2'
 must sandbox sync
 poll prints 'orders-0 orders-1 orders-1-0 orders-moved-0' folders
-cluster=$(batch info --json | jq -r '.cluster_id[:6]')
+id=$(batch info --json | jq -r '.cluster_id[:6]')
 must sandbox stop-broker 2
 poll prints $'up\ndown' items .state brokers
 
