@@ -75,6 +75,7 @@ libcore_a_SOURCES = \
 	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c src/core/pattern/pattern_typo.c \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
 	include/core/world/world_facts.h \
+	include/core/timeline/timeline.h \
 	include/core/select/preview.h src/core/select/preview.c \
 	include/core/settings/properties.h src/core/settings/properties.c \
 	include/core/change/record.h src/core/change/record.c \
@@ -248,6 +249,7 @@ libview_a_SOURCES = \
 	include/view/polled/polled_text.h src/view/polled/polled_text.c \
 	include/view/text/topic_facts.h src/view/text/topic_facts.c \
 	include/view/text/under_text.h src/view/text/under_text.c \
+	include/view/text/event_text.h \
 	include/view/topics/partition_fields.h src/view/topics/partition_fields.c \
 	src/view/topics/partition_list.c \
 	include/view/zookeeper/session_text.h src/view/zookeeper/session_text.c \

@@ -14,7 +14,8 @@ enum {
 	WORLD_GATE = 1 << 3,
 	WORLD_RUNS = 1 << 4,   /* opens the gate too, and measures growth while it drives a run */
 	WORLD_GROWTH = 1 << 5, /* with WORLD_RUNS: always measures growth */
-	WORLD_CLOCK = 1 << 6   /* only in `changed`: a replay has reached another second */
+	WORLD_EVENTS = 1 << 6, /* the timeline */
+	WORLD_CLOCK = 1 << 7   /* only in `changed`: a replay has reached another second */
 };
 
 struct world {

@@ -13,10 +13,11 @@ struct world_facts {
 	const struct deletions *deletions;
 	const struct moves *moves;
 	const struct run_list *runs;
+	const struct timeline *timeline;
 	const struct operate *operate; /* only code in ui can look into it */
 	/* Each grows when its part changes. */
 	struct world_versions {
-		uint64_t problems, deletions, moves, runs;
+		uint64_t problems, deletions, moves, runs, timeline;
 	} versions;
 
 	/* The console adds what the operator is preparing. */

@@ -21,6 +21,7 @@ static void note_change(struct world *world, unsigned parts)
 	versions->deletions += (parts & WORLD_DELETIONS) != 0;
 	versions->moves += (parts & WORLD_MOVES) != 0;
 	versions->runs += (parts & WORLD_RUNS) != 0;
+	versions->timeline += (parts & WORLD_EVENTS) != 0;
 }
 
 static void forget(struct world *world)
