@@ -118,6 +118,7 @@ libcore_a_SOURCES = \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
 	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
+	include/core/health/report.h src/core/health/report.c \
 	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
 	src/core/problems/topic_config.h src/core/problems/topic_config.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
@@ -239,7 +240,6 @@ libview_a_SOURCES = \
 	include/view/overview/overview_facts.h src/view/overview/overview_facts.c \
 	src/view/overview/overview_lines.h src/view/overview/overview_lines.c \
 	src/view/overview/overview_page.c \
-	src/view/overview/overview_verdict.h src/view/overview/overview_verdict.c \
 	include/view/overview/overview_views.h \
 	src/view/overview/problem_page.c \
 	include/view/text/broker_facts.h src/view/text/broker_facts.c \

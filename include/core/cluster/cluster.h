@@ -384,6 +384,9 @@ enum know cluster_broker_alive(const struct cluster *cl, int32_t id);
  * row, as a controller updates its own metadata a moment after its election. */
 bool cluster_controller_is_denied(const struct cluster *cl);
 
+/* Whether the broker accepts connections and answers. KNOW_ABSENT: the connection fails, or a request has had no answer for too long.
+ * KNOW_UNKNOWN: kafops hasn't connected yet. Only a poll to each broker, such as ASK_DISKS or ASK_SETTINGS, connects to all. */
+enum know cluster_broker_accepts(const struct broker *br);
 /* Registered, and its connection fails or a request has had no answer for too long, while other brokers answer. */
 bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br);
 

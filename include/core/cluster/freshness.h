@@ -18,6 +18,8 @@ bool cluster_is_stale(const struct cluster *cl);
 const char *cluster_stale_reason(const struct cluster *cl);
 /* Why, as sentences for an operator whose change is refused. */
 const char *cluster_stale_advice(const struct cluster *cl);
+/* The brokers answer, but their data is stale because no controller works. */
+bool cluster_awaits_controller(const struct cluster *cl);
 /* Why the data is stale if it comes from the brokers' caches, or NULL. */
 const char *cluster_cache_doubt(const struct cluster *cl);
 /* Why kafops can't notice that the brokers have lost ZooKeeper, or NULL. NULL while it is stale. */

@@ -9,6 +9,9 @@
 #include "base/units.h"
 #include "core/cluster/types/ids.h"
 
+struct cluster;
+struct strbuf;
+
 /* A quiet controller writes a record, the tick, every 500 ms. Voters fetch at least as often. */
 enum {
 	STANDSTILL_CHECK_MS = 1000, /* without a tick for so long, kafops queries the quorum */
@@ -69,5 +72,7 @@ void quorum_fini(struct quorum *quorum);
 bool voter_is_lost(const struct voter *voter);
 /* More than half of the voters have fetched within this time. */
 bool quorum_has_majority(const struct quorum *quorum, dur_ms within);
+/* Appends "controller 103 lost" for each. Returns how many are lost. */
+size_t quorum_put_lost(struct strbuf *sb, const struct cluster *cl);
 
 #endif

@@ -14,8 +14,6 @@ struct view;
 bool quorum_put_voters(struct strbuf *sb, const struct cluster *cl, struct arena *ar);
 /* Why the quorum is unreadable. If the controllers are silent, it names those that it needs. */
 const char *quorum_unknown_text(const struct cluster *cl, struct arena *ar);
-/* "controller 103 lost", after a separator if `sb` has text. True if any is lost. */
-bool quorum_put_lost(struct strbuf *sb, const struct cluster *cl);
 /* Head lines: unreachable brokers, and each controller or why they are unknown. */
 void quorum_describe(struct view *view);
 /* The field `controllers` of batch commands, which is JSON's null if they are unknown. */

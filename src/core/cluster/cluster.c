@@ -168,11 +168,16 @@ bool cluster_controller_is_denied(const struct cluster *cl)
 	return cl->controller_denials >= 2 && cl->metadata_fact.know == KNOW_PRESENT;
 }
 
+enum know cluster_broker_accepts(const struct broker *br)
+{
+	if (br->link.state == LINK_FAILED || (br->link.state != LINK_NONE && br->link.error[0]))
+		return KNOW_ABSENT;
+	return br->link.state == LINK_UP ? KNOW_PRESENT : KNOW_UNKNOWN;
+}
+
 bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br)
 {
-	bool has_failed = br->link.state == LINK_FAILED || (br->link.state != LINK_NONE && br->link.error[0]);
-
-	return has_failed && cl->n_links_up > 0 && !cl->foreign_id && cluster_broker_alive(cl, br->id) == KNOW_PRESENT;
+	return cluster_broker_accepts(br) == KNOW_ABSENT && cl->n_links_up > 0 && !cl->foreign_id && cluster_broker_alive(cl, br->id) == KNOW_PRESENT;
 }
 
 bool brokers_share_address(const struct broker *a, const struct broker *b)

@@ -26,6 +26,10 @@ static const struct staleness standstills[] = {
 		"Check the controllers. With DESCRIBE on the cluster, kafops can query them." },
 };
 
+static const struct staleness no_controller = { "no working controller",
+	"No controller answers, so the data may be old. "
+	"Try again when the cluster has a working controller." };
+
 /* On KRaft, a bootstrap server can answer all that a batch command needs. */
 static bool has_lost_brokers(const struct cluster *cl)
 {
@@ -60,9 +64,7 @@ static struct staleness staleness_of_brokers(const struct cluster *cl)
 		return standstills[cl->kraft.standstill];
 	if (cl->controller_fact.know != KNOW_PRESENT || !controller || cl->lacks_controller ||
 		cluster_broker_is_silent(cl, controller))
-		return (struct staleness){ "no working controller",
-			"No controller answers, so the data may be old. "
-			"Try again when the cluster has a working controller." };
+		return no_controller;
 	if (cl->is_overdue)
 		return (struct staleness){ "ZooKeeper may be down",
 			"A request that needs ZooKeeper on the broker has no answer. Without "
@@ -94,6 +96,13 @@ const char *cluster_stale_advice(const struct cluster *cl)
 		return "kafops is still reading ZooKeeper. Try again in a moment.";
 	return "No ZooKeeper session, so the data may be old. Try again when the connection is "
 	       "live.";
+}
+
+bool cluster_awaits_controller(const struct cluster *cl)
+{
+	const char *reason = cluster_cache_doubt(cl);
+
+	return reason == no_controller.reason || reason == standstills[STANDSTILL_QUORUM].reason;
 }
 
 const char *cluster_cache_doubt(const struct cluster *cl)

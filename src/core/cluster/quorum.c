@@ -2,6 +2,7 @@
 #include "core/cluster/quorum.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "core/cluster/cluster.h"
 
 void quorum_fini(struct quorum *quorum)
@@ -28,6 +29,18 @@ bool quorum_has_majority(const struct quorum *quorum, dur_ms within)
 	for (size_t i = 0; i < quorum->n_voters; i++)
 		n += has_fetched(&quorum->voters[i], within);
 	return n * 2 > quorum->n_voters;
+}
+
+size_t quorum_put_lost(struct strbuf *sb, const struct cluster *cl)
+{
+	const struct quorum *quorum = &cl->kraft.quorum;
+	size_t n = 0;
+
+	for (size_t i = 0; cl->kraft.quorum_fact.know == KNOW_PRESENT && i < quorum->n_voters; i++)
+		if (voter_is_lost(&quorum->voters[i]))
+			strbuf_printf(sb, "%scontroller %d lost", n++ > 0 ? "; " : "",
+				quorum->voters[i].id);
+	return n;
 }
 
 enum know cluster_broker_registered(const struct cluster *cl, int32_t id)

@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/health/report.h"
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
 #include "overview_lines.h"
-#include "overview_verdict.h"
 #include "view/overview/overview_facts.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/polled_text.h"
@@ -172,15 +172,30 @@ static void style(const struct item *it, struct row *row)
 		row_set_old(row);
 }
 
-static void describe(struct view *view)
+static void set_headline(struct view *view)
 {
-	static const uint8_t styles[] = { [OVERVIEW_HEALTHY] = CELL_NORMAL,
-		[OVERVIEW_UNHEALTHY] = CELL_WRONG,
-		[OVERVIEW_UNKNOWN] = CELL_DEGRADED };
+	static const uint8_t styles[] = { [HEADLINE_HEALTHY] = CELL_NORMAL,
+		[HEADLINE_UNHEALTHY] = CELL_WRONG,
+		[HEADLINE_UNKNOWN] = CELL_DEGRADED };
 	const struct overview_state *ov = view->state;
+	const struct world_facts *world = view->world;
+	struct health_input in = { view->cl, world->policy, world->problems, world->deletions,
+		world->moves, ov->throttles.n_left, ov->n_unlisted };
+	struct arena *ar = arena_new(0);
+	struct health_report report = health_report_of(&in, ar);
 	struct table *tb = &view->page.tb;
 
-	tb->title_style = styles[overview_verdict(&ov->look, tb->title, sizeof(tb->title))];
+	tb->title_style = styles[report.headline];
+	str_printf(tb->title, sizeof(tb->title), "%s%s%s", headline_word(report.headline),
+		*report.summary ? "   " : "", report.summary);
+	arena_free(&ar);
+}
+
+static void describe(struct view *view)
+{
+	const struct overview_state *ov = view->state;
+
+	set_headline(view);
 	view_empty(view, "no line matches /%s/", view->qu.text);
 	for (size_t i = 0; i < ov->n_lines; i++) {
 		const struct overview_line *line = &ov->lines[i];

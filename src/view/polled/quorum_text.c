@@ -79,17 +79,6 @@ const char *quorum_unknown_text(const struct cluster *cl, struct arena *ar)
 	return text;
 }
 
-bool quorum_put_lost(struct strbuf *sb, const struct cluster *cl)
-{
-	size_t before = sb->len;
-
-	for (size_t i = 0; i < count_voters(cl); i++)
-		if (voter_is_lost(&cl->kraft.quorum.voters[i]))
-			strbuf_printf(sb, "%scontroller %d lost", sb->len ? "; " : "",
-				cl->kraft.quorum.voters[i].id);
-	return sb->len > before;
-}
-
 void quorum_describe(struct view *view)
 {
 	const struct kraft_facts *kraft = &view->cl->kraft;

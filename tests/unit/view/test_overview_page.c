@@ -467,6 +467,7 @@ static void a_registered_broker_that_does_not_answer_is_named(void **state)
 	fixture_said(ov.fx, "link 1 failed refused\n");
 	look(&ov, "");
 	assert_line(&ov, "brokers", "3/3", "all up");
+	assert_string_equal(ov.tb->title, "UNKNOWN   no broker can be reached");
 	over_free(&ov);
 }
 

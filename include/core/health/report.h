@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The one answer to "is the cluster healthy?", for the overview, `status` and `wait`. Pure. */
+#ifndef CORE_HEALTH_REPORT_H
+#define CORE_HEALTH_REPORT_H
+
+#include "base/mem.h"
+#include "core/cluster/cluster.h"
+
+enum headline { HEADLINE_HEALTHY, HEADLINE_UNHEALTHY, HEADLINE_UNKNOWN };
+
+/* The values are the exit statuses of a monitoring plugin. */
+enum health_level { HEALTH_OK, HEALTH_WARNING, HEALTH_CRITICAL, HEALTH_UNKNOWN };
+
+/* In the order of the headline. doc/monitoring.md describes each kind. */
+enum health_kind {
+	HEALTH_STALE,
+	HEALTH_NO_BROKERS,
+	HEALTH_CRITICAL_PROBLEM,
+	HEALTH_INTERNAL_DELETING,
+	HEALTH_NO_CONTROLLER,
+	HEALTH_CONTROLLER_DOWN,
+	HEALTH_BROKER_DOWN,
+	HEALTH_BROKER_SILENT,
+	HEALTH_OFFLINE,
+	HEALTH_DIR_OFFLINE,
+	HEALTH_UNDER_MIN_ISR,
+	HEALTH_UNDER_REPLICATED,
+	HEALTH_INCOMPLETE,
+	HEALTH_UNCHECKED,
+	HEALTH_INTERNAL_DELETED,
+	HEALTH_DELETION_WAITING,
+	HEALTH_MOVE_STUCK,
+	HEALTH_LEFTOVER_THROTTLE,
+	HEALTH_PROBLEM,
+	HEALTH_NOT_PREFERRED,
+	HEALTH_KINDS
+};
+
+struct health_finding {
+	size_t count;     /* 0: not found */
+	const char *text; /* "2 partitions offline"; NULL if not found. May be hostile */
+};
+
+struct health_report {
+	enum headline headline;
+	/* "2 partitions offline; 18 under min ISR". The last findings matter least. May be "". */
+	const char *summary;
+	struct health_finding of[HEALTH_KINDS];
+};
+
+struct health_input {
+	const struct cluster *cl;
+	/* Each may be NULL. */
+	const struct policy *policy;
+	const struct problems *problems;
+	const struct deletions *deletions;
+	const struct moves *moves;
+	/* Each costs a pass over the topics, so the caller keeps them. */
+	size_t n_leftover; /* throttles.n_leftover */
+	size_t n_unlisted; /* unlisted_total */
+};
+
+/* The texts are in `ar`. */
+struct health_report health_report_of(const struct health_input *in, struct arena *ar);
+
+const char *headline_word(enum headline headline);   /* "HEALTHY" */
+const char *health_kind_name(enum health_kind kind); /* "under-replicated" */
+/* The level of a finding if no threshold is set. HEALTH_OK doesn't count for the headline. */
+enum health_level health_kind_level(enum health_kind kind);
+
+#endif

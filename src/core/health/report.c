@@ -1,0 +1,343 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "core/health/report.h"
+
+#include "base/str.h"
+#include "core/cluster/health.h"
+#include "core/deletion/deletion.h"
+#include "core/moves/moves.h"
+#include "core/pattern/policy.h"
+#include "core/problems/problems.h"
+
+static const struct {
+	const char *name;
+	enum health_level level;
+} kinds[HEALTH_KINDS] = {
+	[HEALTH_STALE] = { "stale", HEALTH_UNKNOWN },
+	[HEALTH_NO_BROKERS] = { "no-brokers", HEALTH_CRITICAL },
+	[HEALTH_CRITICAL_PROBLEM] = { "critical-problem", HEALTH_CRITICAL },
+	[HEALTH_INTERNAL_DELETING] = { "internal-topic-deleting", HEALTH_CRITICAL },
+	[HEALTH_NO_CONTROLLER] = { "no-controller", HEALTH_CRITICAL },
+	[HEALTH_CONTROLLER_DOWN] = { "controller-down", HEALTH_WARNING },
+	[HEALTH_BROKER_DOWN] = { "broker-down", HEALTH_CRITICAL },
+	[HEALTH_BROKER_SILENT] = { "broker-silent", HEALTH_CRITICAL },
+	[HEALTH_OFFLINE] = { "offline", HEALTH_CRITICAL },
+	[HEALTH_DIR_OFFLINE] = { "log-dir-offline", HEALTH_CRITICAL },
+	[HEALTH_UNDER_MIN_ISR] = { "under-min-isr", HEALTH_CRITICAL },
+	[HEALTH_UNDER_REPLICATED] = { "under-replicated", HEALTH_WARNING },
+	[HEALTH_INCOMPLETE] = { "incomplete", HEALTH_UNKNOWN },
+	[HEALTH_UNCHECKED] = { "unchecked", HEALTH_OK },
+	[HEALTH_INTERNAL_DELETED] = { "internal-topic-deleted", HEALTH_OK },
+	[HEALTH_DELETION_WAITING] = { "deletion-waiting", HEALTH_OK },
+	[HEALTH_MOVE_STUCK] = { "move-stuck", HEALTH_OK },
+	[HEALTH_LEFTOVER_THROTTLE] = { "leftover-throttle", HEALTH_OK },
+	[HEALTH_PROBLEM] = { "problem", HEALTH_OK },
+	[HEALTH_NOT_PREFERRED] = { "not-preferred", HEALTH_OK },
+};
+
+struct survey {
+	const struct health_input *in;
+	const struct cluster *cl;
+	struct health_finding *of;
+	struct arena *ar;
+};
+
+static const char *joined(struct arena *ar, const char *first, const char *second)
+{
+	return first && *first ? arena_printf(ar, "%s; %s", first, second) : second;
+}
+
+static void add(struct survey *su, enum health_kind kind, size_t count, const char *text)
+{
+	if (count == 0)
+		return;
+	su->of[kind].count += count;
+	su->of[kind].text = joined(su->ar, su->of[kind].text, text);
+}
+
+static void add_counted(
+	struct survey *su, enum health_kind kind, size_t count, const char *one, const char *many)
+{
+	char number[UNITS_TEXT_MAX];
+
+	if (count > 0)
+		add(su, kind, count,
+			arena_printf(su->ar, "%s %s", units_count(number, (int64_t)count),
+				count == 1 ? one : many));
+}
+
+static size_t partitions(const struct survey *su, unsigned flag)
+{
+	return topic_count(&su->cl->totals, flag);
+}
+
+static void find_problems(struct survey *su)
+{
+	const struct problems *problems = su->in->problems;
+	size_t n = problems ? problems_poison(problems) : 0, n_others = 0;
+	const char *first = n > 0 ? problem_kind_name(problems_at(problems, 0)->kind) : "";
+
+	if (n > 1)
+		first = arena_printf(su->ar, "%s and %zu more critical problem%s", first, n - 1,
+			n == 2 ? "" : "s");
+	add(su, HEALTH_CRITICAL_PROBLEM, n, first);
+	/* Leftover throttles are counted from the configs, where no hold time delays them. */
+	for (size_t i = n; problems && i < problems_count(problems); i++)
+		n_others += problems_at(problems, i)->kind != PROBLEM_THROTTLE_LEFT;
+	add_counted(su, HEALTH_PROBLEM, n_others, "problem", "problems");
+	add_counted(su, HEALTH_LEFTOVER_THROTTLE, su->in->n_leftover, "leftover throttle",
+		"leftover throttles");
+}
+
+static void find_deletions(struct survey *su)
+{
+	static const char *const internal[] = { "__consumer_offsets", "__transaction_state" };
+	const struct deletions *deletions = su->in->deletions;
+	size_t n_waiting = 0;
+
+	for (size_t i = 0; i < sizeof(internal) / sizeof(internal[0]); i++) {
+		const struct topic *tp = cluster_topic_find(su->cl, internal[i]);
+		const struct deletion *dl =
+			deletions ? deletions_find(deletions, internal[i]) : NULL;
+
+		/* A deletion also continues without its marker. */
+		if (tp && (tp->deleting || (dl && !deletion_state_is_end(dl->state))))
+			add(su, HEALTH_INTERNAL_DELETING, 1,
+				arena_printf(
+					su->ar, "internal topic %s is being deleted", tp->name));
+	}
+	for (size_t i = 0; deletions && i < deletions_count(deletions); i++) {
+		const struct deletion *dl = deletions_at(deletions, i);
+
+		n_waiting += dl->state == DELETION_WAITING;
+		if (identity_is_known(&dl->identity) && topic_is_internal(dl->topic) &&
+			(dl->state == DELETION_DONE || dl->state == DELETION_RECREATED))
+			add(su, HEALTH_INTERNAL_DELETED, 1,
+				arena_printf(su->ar, "internal topic %s was deleted", dl->topic));
+	}
+	add_counted(
+		su, HEALTH_DELETION_WAITING, n_waiting, "deletion waiting", "deletions waiting");
+}
+
+static void find_controllers(struct survey *su)
+{
+	const struct problems *problems = su->in->problems;
+	const struct cluster *cl = su->cl;
+	bool is_problem = problems && problems_poison(problems) > 0 &&
+		problems_at(problems, 0)->kind == PROBLEM_NO_CONTROLLER;
+	struct strbuf lost;
+	size_t n_lost;
+
+	if (cluster_awaits_controller(cl))
+		add(su, HEALTH_NO_CONTROLLER, 1, cluster_stale_reason(cl));
+	else if (cl->controller_fact.know == KNOW_ABSENT && cl->n_brokers > 0 && !is_problem)
+		add(su, HEALTH_NO_CONTROLLER, 1, "no controller");
+	strbuf_init(&lost);
+	n_lost = quorum_put_lost(&lost, cl);
+	add(su, HEALTH_CONTROLLER_DOWN, n_lost, strbuf_to_arena(&lost, su->ar));
+}
+
+static void find_brokers(struct survey *su)
+{
+	const struct cluster *cl = su->cl;
+	size_t n_silent = 0, n_dirs = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		n_silent += cluster_broker_is_silent(cl, cl->brokers[i]);
+		n_dirs += cl->brokers[i]->disks ? disks_offline(cl->brokers[i]->disks) : 0;
+	}
+	if (cl->broker_ids_fact.know == KNOW_PRESENT && cl->n_brokers == 0)
+		add(su, HEALTH_NO_BROKERS, 1, "no broker is registered");
+	if (cluster_brokers_are_known(cl))
+		add_counted(su, HEALTH_BROKER_DOWN, cl->n_brokers - cluster_brokers_up(cl),
+			"broker down", "brokers down");
+	add_counted(su, HEALTH_BROKER_SILENT, n_silent, "broker doesn't answer",
+		"brokers don't answer");
+	add_counted(su, HEALTH_DIR_OFFLINE, n_dirs, "log dir offline", "log dirs offline");
+}
+
+static void find_partitions(struct survey *su)
+{
+	add_counted(su, HEALTH_OFFLINE, partitions(su, PT_OFFLINE), "partition offline",
+		"partitions offline");
+	add_counted(su, HEALTH_UNDER_MIN_ISR, partitions(su, PT_UNDER_MIN), "under min ISR",
+		"under min ISR");
+	add_counted(su, HEALTH_UNDER_REPLICATED, partitions(su, PT_UNDER), "under-replicated",
+		"under-replicated");
+	add_counted(su, HEALTH_NOT_PREFERRED, partitions(su, PT_NOT_PREFERRED),
+		"leader not preferred", "leaders not preferred");
+	if (su->in->moves)
+		add_counted(su, HEALTH_MOVE_STUCK,
+			moves_totals(su->in->moves)->by_phase[MOVE_STUCK], "move stuck",
+			"moves stuck");
+}
+
+/* Killed brokers stay registered for a while, and look the same as a broken network. */
+static bool reaches_no_broker(const struct cluster *cl)
+{
+	bool has_failed = cl->n_disks == 0 && cl->asked_fact.know == KNOW_UNREADABLE;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		has_failed |=
+			cluster_broker_accepts(cl->brokers[i]) == KNOW_ABSENT && cl->brokers[i]->up;
+	return has_failed && cl->n_links_up == 0 && cluster_brokers_up(cl) > 0;
+}
+
+static void find_wrong_source(struct survey *su)
+{
+	const char *expected = su->in->policy ? su->in->policy->expected_cluster_id : NULL;
+	const struct cluster *cl = su->cl;
+
+	if (expected && cl->cluster_id && !str_same(expected, cl->cluster_id))
+		add(su, HEALTH_INCOMPLETE, 1, "the profile expects another cluster");
+	if (cluster_lacks_quorum(cl))
+		add(su, HEALTH_INCOMPLETE, 1, "the ZooKeeper server has lost its quorum");
+	if (cl->foreign_id)
+		add(su, HEALTH_INCOMPLETE, 1, "the brokers belong to another cluster");
+	else if (reaches_no_broker(cl))
+		add(su, HEALTH_INCOMPLETE, 1, "no broker can be reached");
+}
+
+/* Unknown facts that could hide something unhealthy. */
+static void find_missing(struct survey *su)
+{
+	const enum health_kind kind = HEALTH_INCOMPLETE;
+	const struct cluster *cl = su->cl;
+
+	if (cl->broker_ids_fact.know == KNOW_ABSENT && cl->topics_fact.know != KNOW_PRESENT)
+		add(su, kind, 1, "no Kafka cluster found here");
+	else if (!cluster_brokers_are_known(cl))
+		add(su, kind, 1, "the list of brokers can't be read");
+	if (cl->topics_fact.know == KNOW_UNREADABLE)
+		add(su, kind, 1, "the list of topics can't be read");
+	else
+		add_counted(su, kind, cl->n_topics - cl->n_topics_read, "topic can't be read",
+			"topics can't be read");
+	add_counted(su, kind, cl->n_partitions - partitions(su, PT_KNOWN),
+		"partition's state can't be read", "partitions' states can't be read");
+	if (cl->controller_fact.know == KNOW_UNREADABLE)
+		add(su, kind, 1, "the controller's node can't be read");
+	if (cluster_brokers_are_known(cl))
+		add_counted(su, kind, partitions(su, PT_ALIVE_UNKNOWN),
+			"partition is being created", "partitions are being created");
+	if (su->of[kind].count == 0 && !cluster_counts_are_whole(cl))
+		add(su, kind, 1, "offline partitions unknown");
+}
+
+/* An offline log dir or a partition under min ISR also shows as under-replicated or offline. */
+static void find_unqueried(struct survey *su)
+{
+	const struct cluster *cl = su->cl;
+	bool lacks_settings = false, lacks_disks = false;
+
+	if (cl->n_disks == 0 && cl->asked_fact.know == KNOW_UNKNOWN) {
+		add(su, HEALTH_UNCHECKED, 1, "brokers not queried: min ISR and log dirs unknown");
+		return;
+	}
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		lacks_settings |= cl->brokers[i]->settings_fact.know == KNOW_UNREADABLE;
+		lacks_disks |= cl->brokers[i]->disks_fact.know == KNOW_UNREADABLE;
+	}
+	if (lacks_settings && partitions(su, PT_MIN_UNKNOWN) > 0)
+		add(su, HEALTH_UNCHECKED, 1,
+			arena_printf(su->ar, "%s with unknown min ISR",
+				str_counted(su->ar, partitions(su, PT_MIN_UNKNOWN), "partition")));
+	add(su, HEALTH_UNCHECKED, lacks_disks, "log dirs unknown");
+}
+
+/* A refused poll hides more than the topics that Metadata omits. */
+static void find_refused(struct survey *su)
+{
+	const enum health_kind kind = HEALTH_UNCHECKED;
+	const struct cluster *cl = su->cl;
+	bool lacks_disks = false;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		lacks_disks |= !cl->brokers[i]->disks;
+	add(su, kind, su->in->n_unlisted > 0, "listed topics only");
+	add(su, kind, cl->kraft.quorum_fact.know == KNOW_UNREADABLE, "controllers unknown");
+	add(su, kind, partitions(su, PT_MIN_UNKNOWN) > 0, "min ISR unknown");
+	add(su, kind, lacks_disks, "log dirs unknown");
+	add(su, kind, !cluster_shows_moves(cl), "moves unknown");
+	add(su, kind, cluster_probe_failure(cl) != NULL, "ZooKeeper not checked");
+}
+
+/* The texts of the kinds from `first` to `last`, after `text`. */
+static const char *listed(
+	const struct survey *su, const char *text, enum health_kind first, enum health_kind last)
+{
+	for (enum health_kind kind = first; kind <= last; kind++)
+		if (su->of[kind].count > 0)
+			text = joined(su->ar, text, su->of[kind].text);
+	return text;
+}
+
+/* Old data proves nothing, unless the missing controller is the reason why it is old. */
+static void judge_stale(struct survey *su, struct health_report *report)
+{
+	const struct cluster *cl = su->cl;
+	bool is_unhealthy = cluster_awaits_controller(cl);
+	const char *old = listed(su, "", is_unhealthy ? HEALTH_CONTROLLER_DOWN : HEALTH_NO_BROKERS,
+		HEALTH_UNDER_REPLICATED);
+
+	add(su, HEALTH_STALE, 1, is_unhealthy ? "the data may be old" : cluster_stale_reason(cl));
+	report->headline = is_unhealthy ? HEADLINE_UNHEALTHY : HEADLINE_UNKNOWN;
+	report->summary = cluster_stale_reason(cl);
+	if (*old)
+		report->summary = arena_printf(su->ar, "%s; %s: %s", report->summary,
+			cluster_was_read(cl) ? "before" : "so far", old);
+}
+
+static void judge(struct survey *su, struct health_report *report)
+{
+	bool is_polled = cluster_traits(su->cl)->hides_topics;
+
+	find_missing(su);
+	find_wrong_source(su);
+	if (is_polled)
+		find_refused(su);
+	else
+		find_unqueried(su);
+	report->summary = listed(su, "", HEALTH_NO_BROKERS, HEALTH_UNDER_REPLICATED);
+	report->headline = *report->summary ? HEADLINE_UNHEALTHY : HEADLINE_UNKNOWN;
+	report->summary = listed(su, report->summary, HEALTH_INCOMPLETE, HEALTH_INCOMPLETE);
+	if (*report->summary)
+		return;
+	report->headline = HEADLINE_HEALTHY;
+	report->summary =
+		listed(su, is_polled && su->in->n_unlisted == 0 ? "as the brokers report it" : "",
+			HEALTH_UNCHECKED, HEALTH_PROBLEM);
+}
+
+struct health_report health_report_of(const struct health_input *in, struct arena *ar)
+{
+	struct health_report report = { 0 };
+	struct survey su = { in, in->cl, report.of, ar };
+
+	find_problems(&su);
+	find_deletions(&su);
+	find_controllers(&su);
+	find_brokers(&su);
+	find_partitions(&su);
+	if (cluster_is_stale(in->cl))
+		judge_stale(&su, &report);
+	else
+		judge(&su, &report);
+	return report;
+}
+
+const char *headline_word(enum headline headline)
+{
+	static const char *const words[] = { "HEALTHY", "UNHEALTHY", "UNKNOWN" };
+
+	return words[headline];
+}
+
+const char *health_kind_name(enum health_kind kind)
+{
+	return kinds[kind].name;
+}
+
+enum health_level health_kind_level(enum health_kind kind)
+{
+	return kinds[kind].level;
+}
