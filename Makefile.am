@@ -119,6 +119,7 @@ libcore_a_SOURCES = \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
 	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
 	include/core/health/report.h src/core/health/report.c \
+	include/core/health/thresholds.h src/core/health/thresholds.c \
 	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
 	src/core/problems/topic_config.h src/core/problems/topic_config.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
@@ -365,6 +366,8 @@ libbatch_a_SOURCES = \
 	src/batch/commands/cmd_brokers.c src/batch/commands/cmd_delete.c \
 	src/batch/commands/cmd_delete.h src/batch/commands/change.h src/batch/commands/change.c \
 	src/batch/commands/cmd_change.c src/batch/commands/cmd_deletions.c src/batch/commands/cmd_describe.c src/batch/commands/cmd_dirs.c src/batch/commands/cmd_info.c src/batch/commands/cmd_journal.c \
+	include/batch/status_formats.h src/batch/status_formats.c \
+	src/batch/commands/cmd_status.c src/batch/commands/cmd_wait.c \
 	src/batch/commands/cmd_moves.c src/batch/commands/cmd_topics.c \
 	src/batch/commands/cmd_plan.c \
 	include/batch/plan_request.h src/batch/plan_request.c \
@@ -494,7 +497,7 @@ completion/kafops.fish: man/completion$(EXEEXT)
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
 dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
-	doc/runs.md doc/without-zookeeper.md
+	doc/monitoring.md doc/runs.md doc/without-zookeeper.md
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a $(APP_LIBS) $(NCURSES_LIBS)

@@ -48,7 +48,8 @@ static const char *values(const struct option *op)
 {
 	static const struct { const char *option, *words; } known[] = {
 		{ "--color", "auto always never" },
-		{ "--output", "table tsv json plan" },
+		{ "--output", "table tsv json plan nagios prometheus" },
+		{ "--until", "healthy deleted moved" },
 		{ "--use", "current proposed" },
 		{ "--from", "both zookeeper brokers" },
 	};

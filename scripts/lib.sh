@@ -20,7 +20,8 @@ packages_build="gcc make autoconf automake pkg-config libncurses-dev
     libzookeeper-mt-dev libjansson-dev libpcre2-dev libssl-dev libsasl2-dev libkrb5-dev librdkafka-dev
     libsasl2-modules libsasl2-modules-gssapi-mit"
 packages_sandbox="procps"
-packages_check="libcmocka-dev binutils fish zsh git groff-base jq man-db openssl python3 tmux"
+packages_check="libcmocka-dev binutils fish zsh git groff-base jq man-db openssl python3 tmux
+    libmonitoring-plugin-perl python3-prometheus-client"
 # For `scripts/check builds` and `scripts/check matrix`.
 packages_builds="build-essential debhelper liblz4-dev libzstd-dev zlib1g-dev clang libclang-rt-dev
     clang-tidy shellcheck flake8 mypy krb5-kdc krb5-admin-server"

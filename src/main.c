@@ -143,8 +143,7 @@ static int run_live(const struct options *opt)
 		status = exit_status_of_signal(exit_signal());
 	} else if (why != NULL && (opt->command == NULL || !batch_does_without_reach(opt->command))) {
 		log_put(LOG_ERROR, "reach", "%s", why->text);
-		fprintf(stderr, "kafops: %s\n", why->text);
-		status = why->code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED;
+		status = batch_give_up(opt, why->text, why->code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED);
 	} else if (opt->command != NULL) {
 		status = batch_run(opt, reach);
 	} else {
@@ -179,10 +178,8 @@ int main(int argc, char **argv)
 		perror("kafops: no pipe for signals");
 		return EXIT_FAILED;
 	}
-	if (!options_parse(argc, argv, &opt, &err) || (!opt.help && !opt.version && !check_console(&opt, NULL, &err))) {
-		fprintf(stderr, "kafops: %s\n", err.text);
-		return EXIT_USAGE;
-	}
+	if (!options_parse(argc, argv, &opt, &err) || (!opt.help && !opt.version && !check_console(&opt, NULL, &err)))
+		return batch_give_up(&opt, err.text, EXIT_USAGE);
 	if (opt.version || opt.help) {
 		if (opt.version)
 			print_version();
@@ -190,10 +187,8 @@ int main(int argc, char **argv)
 			print_help(opt.command);
 		return end_of_text();
 	}
-	if (opt.log_file != NULL && !log_open(opt.log_file, opt.verbose ? LOG_DEBUG : LOG_INFO, &err)) {
-		fprintf(stderr, "kafops: %s\n", err.text);
-		return EXIT_FAILED;
-	}
+	if (opt.log_file != NULL && !log_open(opt.log_file, opt.verbose ? LOG_DEBUG : LOG_INFO, &err))
+		return batch_give_up(&opt, err.text, EXIT_FAILED);
 	status = opt.replay_file != NULL ? run_console(&opt, NULL) : run_live(&opt);
 	log_close();
 	/* What the options hold stays: a thread that could not be ended may still read it. */

@@ -14,6 +14,7 @@
 #include <stdio.h>
 
 #include "base/units.h"
+#include "core/health/thresholds.h"
 #include "core/pattern/policy.h"
 #include "core/reassign/plan_facts.h"
 #include "core/reassign/plan_json.h"
@@ -30,7 +31,8 @@ enum option_id {
 };
 
 enum from { FROM_BOTH, FROM_ZOOKEEPER, FROM_BROKERS };
-enum output { OUTPUT_TABLE, OUTPUT_TSV, OUTPUT_JSON, OUTPUT_PLAN };
+enum output { OUTPUT_TABLE, OUTPUT_TSV, OUTPUT_JSON, OUTPUT_PLAN, OUTPUT_NAGIOS, OUTPUT_PROMETHEUS };
+enum until { UNTIL_HEALTHY, UNTIL_DELETED, UNTIL_MOVED };
 enum color_mode { COLOR_AUTO, COLOR_ALWAYS, COLOR_NEVER };
 
 struct options {
@@ -76,6 +78,8 @@ struct options {
 	const char *topic_pattern;    /* NULL: all */
 	bool under_replicated, unavailable, under_min_isr, at_min_isr, with_overrides;
 	bool exclude_internal, with_replicas;
+	struct thresholds thresholds; /* of status */
+	enum until until;
 	/* plans */
 	struct plan_settings plan;
 	struct dir_size *dir_sizes;   /* owns plan.sizes */
@@ -102,7 +106,7 @@ enum options_origin { BY_OPTION = 0, BY_VARIABLE, BY_FILE };
 
 /* False with a sentence that says what to do: the name nearest to one that is none, among those that have a meaning there.
  * Pointers are borrowed from argv and the environment. Options may stand before or after the command. Reads the profile; may wait for a disk.
- * On failure there is nothing to release. */
+ * On failure there is nothing to release, and `command` and `output` are a guess for the error message. */
 bool options_parse(int argc, char **argv, struct options *out, struct err *err) __attribute__((warn_unused_result));
 void options_fini(struct options *opt);
 /* "; or --cluster NAME: there is prod-eu and test" for who named no cluster; "" when there is no file of profiles. */

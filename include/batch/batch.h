@@ -20,5 +20,7 @@ int batch_run(const struct options *opt, struct reach *reach);
 void batch_usage(FILE *out);
 /* What `command` does, for its own --help; "" for an unknown one. */
 const char *batch_words(const char *command);
+/* Says why the program ends without an answer. Returns `status`, or for `kafops status` a monitoring plugin's "unknown". */
+int batch_give_up(const struct options *opt, const char *why, int status);
 
 #endif

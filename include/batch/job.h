@@ -30,7 +30,7 @@ struct watch_ops;
 struct batch_job {
 	const struct batch_command *command;
 	const struct options *opt;
-	mono_ms mono;                      /* when the answer was made */
+	mono_ms begun, mono;               /* when the queries began, and when the answer was made */
 	wall_ms now;
 	const struct reach *reach;         /* how the cluster is reached, for info; may be NULL */
 	const struct cluster *cl;          /* NULL: nothing was asked (info without a cluster) */
@@ -58,6 +58,8 @@ struct batch_job {
 	bool lacks_configs;                /* a warning says that needed topic configs are unknown */
 	bool has_given_up;                 /* the pattern can't be decided for a name: nothing is selected, whatever else matches */
 	bool is_refused;                   /* the check found an error: exit status 3 */
+	const char *failure;               /* why a whole source has failed; NULL: none has */
+	int plugin_status;                 /* the exit status of a command that is_plugin */
 	bool has_failed;                   /* what the items come from can't be read (batch_fail) */
 	/* Left out for want of an effective min.insync.replicas, and of the list of brokers: one warning each for all. */
 	struct { size_t topics, partitions; } no_min, no_brokers;
@@ -80,6 +82,8 @@ struct batch_command {
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
 	unsigned parts;                    /* WORLD_*: what it reads of the world */
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */
+	bool is_plugin;                    /* it also runs without an answer, and exits like a monitoring plugin */
+	bool outlasts_failures;            /* `act` also runs while no source answers, and the envelope describes its end */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
 	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
 	bool (*prepare)(struct batch_job *job, struct err *err);
@@ -94,6 +98,7 @@ struct batch_command {
 
 extern const struct batch_command cmd_topics, cmd_describe, cmd_brokers, cmd_deletions, cmd_delete, cmd_dirs, cmd_throttles, cmd_info, cmd_journal;
 extern const struct batch_command cmd_elect, cmd_clear_leftover, cmd_plan, cmd_moves, cmd_reassign, cmd_runs, cmd_unregister;
+extern const struct batch_command cmd_status, cmd_wait;
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));

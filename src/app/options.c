@@ -166,13 +166,27 @@ static bool set_color(struct options *opt, enum option_id id, const char *value,
 
 static bool set_output(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
-	static const char *const words[] = { "table", "tsv", "json", "plan", NULL };
+	static const char *const words[] = { "table", "tsv", "json", "plan", "nagios", "prometheus", NULL };
 	int i = id == OPT_JSON ? OUTPUT_JSON : pick(value, words, err);
 
 	if (i < 0)
 		return false;
 	opt->output = (enum output)i;
 	return true;
+}
+
+static bool set_until(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	static const char *const words[] = { "healthy", "deleted", "moved", NULL };
+	int i = pick(value, words, err);
+
+	opt->until = i < 0 ? UNTIL_HEALTHY : (enum until)i;
+	return i >= 0;
+}
+
+static bool set_thresholds(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	return thresholds_parse(id == OPT_WARNING ? opt->thresholds.warning : opt->thresholds.critical, value, err);
 }
 
 static bool set_from(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -591,6 +605,14 @@ static bool check(const struct options *opt, struct err *err)
 		return err_set(err, ERR_USAGE, "which broker? Write its id: kafops unregister BROKER");
 	if (opt->output == OUTPUT_PLAN && !word_in("plan reassign", command))
 		return err_set(err, ERR_USAGE, "--output plan works only with kafops plan and kafops reassign");
+	if ((opt->output == OUTPUT_NAGIOS || opt->output == OUTPUT_PROMETHEUS) && !str_same(command, "status"))
+		return err_set(err, ERR_USAGE, "--output %s works only with kafops status", opt->value[OPT_OUTPUT]);
+	if (str_same(command, "wait") && opt->value[OPT_UNTIL] == NULL)
+		return err_set(err, ERR_USAGE, "wait for what? Write --until healthy, --until deleted or --until moved");
+	if (str_same(command, "wait") && opt->until == UNTIL_HEALTHY && opt->topic_pattern != NULL)
+		return err_set(err, ERR_USAGE, "--until healthy is about the whole cluster, so it doesn't work with --topic");
+	if (str_same(command, "wait") && opt->until == UNTIL_HEALTHY && opt->from == FROM_ZOOKEEPER)
+		return err_set(err, ERR_USAGE, "--until healthy connects to every broker, so it doesn't work with --from zookeeper");
 	if (opt->plan.throttle != 0 && opt->plan.within != 0)
 		return err_set(err, ERR_USAGE, "--within chooses the throttle, so it doesn't work with --throttle");
 	return true;
@@ -632,6 +654,8 @@ bool options_parse_words(int argc, char **argv, struct options *out, struct err 
 			return oddchar_explain(argv[i], err);
 		}
 	}
+	if (str_same(out->command, "status") && out->value[OPT_TIMEOUT] == NULL)
+		out->timeout = 10000; /* a monitoring system expects a quick answer */
 	return out->help || out->version || check(out, err);
 }
 
@@ -646,12 +670,23 @@ static bool take_others(struct options *opt, struct err *err)
 	return true;
 }
 
+/* The error may have come before these words. */
+static void guess_command_and_output(struct options *opt, int argc, char **argv)
+{
+	opt->command = command_ahead(opt, argc, argv, 0);
+	for (int i = 1; i < argc; i++)
+		if (str_same(argv[i], "--output=nagios") || (str_same(argv[i - 1], "--output") && str_same(argv[i], "nagios")))
+			opt->output = OUTPUT_NAGIOS;
+}
+
 bool options_parse(int argc, char **argv, struct options *out, struct err *err)
 {
 	bool is_ok = options_parse_words(argc, argv, out, err);
 
-	if (!is_ok)
+	if (!is_ok) {
 		options_offer(argc, argv, err);
+		guess_command_and_output(out, argc, argv);
+	}
 	is_ok = is_ok && take_others(out, err);
 	if (!is_ok)
 		options_fini(out);

@@ -44,7 +44,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	/* Only the controller's list shows moves, and that a controller works. */
 	if (opt->from == FROM_BROKERS || !opt->has_zookeeper)
 		as->ask.brokers |= ASK_REASSIGNING | command->asks_alone | (command->reads_config ? ASK_SETTINGS : 0);
-	as->ask.patience_ms = opt->value[OPT_TIMEOUT] != NULL ? opt->timeout * 3 / 4 : ASKING_PATIENCE_MS;
+	as->ask.patience_ms = opt->value[OPT_TIMEOUT] != NULL ? opt->timeout * 3 / 4 : dur_sooner(ASKING_PATIENCE_MS, opt->timeout * 3 / 4);
 	as->zookeeper.is_asked = as->ask.zookeeper;
 	as->brokers.is_asked = as->ask.brokers != 0;
 	if (opt->from == FROM_ZOOKEEPER && command->needs_brokers)
@@ -186,7 +186,9 @@ void asking_nobody(struct asking *as)
 
 void asking_wait(struct asking *as, struct batch_job *job)
 {
-	wait_for_all(as, job, job->opt->timeout);
+	bool ends_early = job->command->outlasts_failures && job->opt->watch_for > 0;
+
+	wait_for_all(as, job, ends_early ? dur_sooner(job->opt->timeout, job->opt->watch_for) : job->opt->timeout);
 	if (cluster_has_left_zookeeper(job->cl)) { /* the old tree hides what the brokers report */
 		as->brokers = (struct asked){ 0 };
 		as->ask.brokers = 0;
@@ -195,6 +197,22 @@ void asking_wait(struct asking *as, struct batch_job *job)
 		settle(&as->zookeeper, "not asked");
 	if (!as->brokers.is_asked)
 		settle(&as->brokers, "not asked");
+}
+
+static void renew(struct asked *sd, const char *failure)
+{
+	if (!sd->is_asked)
+		return;
+	sd->has_failed = failure != NULL;
+	str_printf(sd->text, sizeof(sd->text), "%s%s", failure ? failed_word : "", failure ? failure : "live");
+}
+
+void asking_renew(struct asking *as, const struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+
+	renew(&as->zookeeper, cluster_is_stale(cl) && !cluster_cache_doubt(cl) ? cluster_stale_reason(cl) : NULL);
+	renew(&as->brokers, cl->n_links_up == 0 ? "no broker answers" : cluster_cache_doubt(cl));
 }
 
 bool asking_has_answer(const struct asking *as)

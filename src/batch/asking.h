@@ -42,6 +42,8 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 void asking_nobody(struct asking *as);
 /* Waits until every source has said all or has failed, at most --timeout. */
 void asking_wait(struct asking *as, struct batch_job *job);
+/* Replaces what came of the sources with their present state. */
+void asking_renew(struct asking *as, const struct batch_job *job);
 /* Something can be answered from what came. */
 bool asking_has_answer(const struct asking *as);
 /* Whoever failed, in part too: warnings, one a reason. False when nothing did. */

@@ -20,6 +20,7 @@
 #include "asking.h"
 #include "batch/job.h"
 #include "batch/print.h"
+#include "batch/status_formats.h"
 #include "batch/watch.h"
 #include "configs.h"
 #include "core/change/record.h"
@@ -52,6 +53,24 @@ void batch_usage(FILE *out)
 {
 	for (size_t i = 0; i < COMMANDS; i++)
 		fprintf(out, "  %-10s %s\n", commands[i].name, commands[i].words);
+}
+
+int batch_give_up(const struct options *opt, const char *why, int status)
+{
+	struct status_answer answer = { .thresholds = &opt->thresholds, .level = HEALTH_UNKNOWN,
+		.report = { .headline = HEADLINE_UNKNOWN, .summary = why, .of[HEALTH_STALE].count = 1 } };
+	struct strbuf line;
+
+	batch_say(why);
+	if (!str_same(opt->command, "status"))
+		return status;
+	strbuf_init(&line);
+	if (opt->output == OUTPUT_NAGIOS) /* a monitoring system shows only standard output */
+		status_put_nagios(&line, &answer);
+	fputs(line.s, stdout);
+	fflush(stdout);
+	strbuf_fini(&line);
+	return HEALTH_UNKNOWN;
 }
 
 /* ---- answering ------------------------------------------------------------------- */
@@ -171,6 +190,26 @@ static void explain_no_topic(struct answer *an)
 	if (cluster_traits(an->job.cl)->hides_topics)
 		batch_note(&an->job, an->job.cl->kraft.is_on ? "The brokers don't list topics that this login may not describe." :
 			   "The brokers don't list topics that are being deleted, or that this login may not describe.");
+}
+
+static void note_failure(struct answer *an)
+{
+	const struct asking *as = &an->asking;
+
+	if (as->zookeeper.has_failed || as->brokers.has_failed)
+		an->job.failure = asked_reason(as->zookeeper.has_failed ? &as->zookeeper : &as->brokers);
+}
+
+/* The cluster may be starting, so a source that has failed so far ends nothing. */
+static void answer_after_waiting(struct answer *an, struct session *ss)
+{
+	if (!asking_has_answer(&an->asking) && an->job.opt->output == OUTPUT_TABLE)
+		batch_say(an->job.failure);
+	open_parts(&an->job, ss);
+	an->acted = an->command->act(&an->job);
+	asking_renew(&an->asking, &an->job);
+	an->env.cluster_id = an->job.cl->cluster_id;
+	an->env.complete = an->acted != EXIT_SOME_FAILED && !cluster_is_stale(an->job.cl);
 }
 
 static void answer_make(struct answer *an, struct session *ss)
@@ -298,9 +337,11 @@ static int answer_print(struct answer *an)
 			    is_detailed(an) ? an->command->detail_table_fields : an->command->table_fields, &err)) {
 		batch_say(err.text);
 		say_sent(an);
-		return an->job.sent_id != 0 ? EXIT_SOME_FAILED : EXIT_FAILED;
+		return an->command->is_plugin ? HEALTH_UNKNOWN : an->job.sent_id != 0 ? EXIT_SOME_FAILED : EXIT_FAILED;
 	}
 	say_warnings(an);
+	if (an->command->is_plugin)
+		return an->job.plugin_status;
 	if (an->job.is_refused)
 		return EXIT_REFUSED;
 	if (an->no_topic.code != ERR_NONE || an->job.has_failed)
@@ -347,6 +388,8 @@ static int run_with_session(struct answer *an, struct session *ss)
 	struct session_stats stats;
 	char message[ERR_TEXT_MAX];
 
+	session_tick(ss);
+	an->job.begun = session_mono(ss);
 	asking_wait(&an->asking, &an->job);
 	if (an->job.loop.signal != 0 && an->job.opt->execute)
 		batch_say("Interrupted. Nothing was sent.");
@@ -356,7 +399,10 @@ static int run_with_session(struct answer *an, struct session *ss)
 	an->job.mono = session_mono(ss);
 	an->job.now = session_now(ss);
 	an->job.links = an->asking.brokers.is_asked ? cl : NULL;
-	if (asking_has_answer(&an->asking)) {
+	note_failure(an);
+	if (an->command->outlasts_failures) {
+		answer_after_waiting(an, ss);
+	} else if (asking_has_answer(&an->asking)) {
 		an->job.stats = session_stats(ss, &stats) ? &stats : NULL;
 		answer_make(an, ss);
 		if (an->job.loop.signal != 0 && an->acted < 0)
@@ -366,7 +412,7 @@ static int run_with_session(struct answer *an, struct session *ss)
 		an->env.complete = !asking_warn(&an->asking, &an->job);
 		/* What was set can be said all the same. */
 		an->job.cl = NULL;
-		if (an->command == &cmd_info)
+		if (an->command == &cmd_info || an->command->is_plugin)
 			an->command->run(&an->job);
 	}
 	an->env.taken_at = an->job.now;
@@ -412,18 +458,14 @@ static int run_command(struct answer *an, const struct options *opt)
 		return run_without_cluster(an, (wall_ms){ (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000 });
 	}
 	err_init(&err);
-	if (!asking_init(&an->asking, opt, an->reach, an->command, &err)) {
-		batch_say(err.text);
-		return EXIT_USAGE;
-	}
+	if (!asking_init(&an->asking, opt, an->reach, an->command, &err))
+		return batch_give_up(opt, err.text, EXIT_USAGE);
 	if (an->command->prepare && (status = prepare(an)) != EXIT_DONE)
 		return status;
 	an->asking.ask.expects_configs = batch_expects_configs(&an->job);
 	ss = session_new(opt, an->reach, an->asking.ask, &err);
-	if (!ss) {
-		batch_say(err.text);
-		return err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED;
-	}
+	if (!ss)
+		return batch_give_up(opt, err.text, err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED);
 	an->job.cl = session_cluster(ss);
 	world_open(&an->job.world, opt, ss, 0);
 	an->job.loop.world = &an->job.world;
@@ -456,19 +498,15 @@ int batch_run(const struct options *opt, struct reach *reach)
 		return EXIT_USAGE;
 	}
 	/* Before any descriptor is opened that would take its number. */
-	if (fcntl(STDOUT_FILENO, F_GETFD) < 0) {
-		batch_say("standard output is closed, so there is no place for the answer");
-		return EXIT_FAILED;
-	}
+	if (fcntl(STDOUT_FILENO, F_GETFD) < 0)
+		return batch_give_up(opt, "standard output is closed, so there is no place for the answer", EXIT_FAILED);
 	if (opt->execute && !print_can(STDOUT_FILENO, &err)) {
 		err_wrap(&err, "nothing was sent");
 		batch_say(err.text);
 		return EXIT_FAILED;
 	}
-	if (!batch_job_init(&an.job, opt, NULL, &err)) {
-		batch_say(err.text);
-		return EXIT_USAGE;
-	}
+	if (!batch_job_init(&an.job, opt, NULL, &err))
+		return batch_give_up(opt, err.text, EXIT_USAGE);
 	an.job.command = an.command;
 	an.job.reach = an.reach = reach;
 	warn_settings(&an);

@@ -46,6 +46,7 @@ The words in FOLDER/state take effect with the next request:
   leaderless        all topics but t0 also have the partitions of LEADERLESS, on the dead brokers 3 and 4
   no-eligible       ... and no replica of them is eligible
   other-cluster     Metadata has another cluster id
+  odd-id            the cluster id has quotes, a bar, a backslash and a newline
 """
 import io
 import os
@@ -209,7 +210,8 @@ def metadata(broker, body):
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
                for number, listener in listeners.items() if not has(f"down-{number}")]
-    return (pack("i", 0) + array(brokers) + text("other" if has("other-cluster") else "scripted")
+    cluster = "other" if has("other-cluster") else 'a"b|c\\d\ne' if has("odd-id") else "scripted"
+    return (pack("i", 0) + array(brokers) + text(cluster)
             + pack("i", -1 if has("no-controller") else controller())
             + array([] if has("forbid-metadata") else [topic(name) for name in names if name not in queued]))
 

@@ -170,6 +170,12 @@ const struct deletion *deletions_at(const struct deletions *ds, size_t i);
 /* The one that is not ended, or the last that is; NULL when there is none. */
 const struct deletion *deletions_find(const struct deletions *ds, const char *topic);
 
+/* Without ZooKeeper, a topic counts as deleted only if each of its brokers has reported that. `de` NULL: its brokers are unknown. */
+static inline bool deletion_is_unconfirmed(const struct cluster *cl, const struct deletion *de)
+{
+	return cluster_traits(cl)->hides_queues && (de == NULL || de->is_untraceable || (de->state == DELETION_DONE && de->orphans != 0));
+}
+
 /* Names, static: of kafops-output(5) ("broker-down", "waiting", "not-begun", "certain"), and Kafka's ("ReplicaDeletionStarted") with a short form ("Started"). */
 const char *deletion_state_name(enum deletion_state st);
 bool deletion_state_is_end(enum deletion_state st);

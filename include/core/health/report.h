@@ -11,7 +11,7 @@ enum headline { HEADLINE_HEALTHY, HEADLINE_UNHEALTHY, HEADLINE_UNKNOWN };
 /* The values are the exit statuses of a monitoring plugin. */
 enum health_level { HEALTH_OK, HEALTH_WARNING, HEALTH_CRITICAL, HEALTH_UNKNOWN };
 
-/* In the order of the headline. doc/monitoring.md describes each kind. */
+/* In the order of the headline. kafops-output(5) describes each kind. */
 enum health_kind {
 	HEALTH_STALE,
 	HEALTH_NO_BROKERS,
@@ -25,6 +25,7 @@ enum health_kind {
 	HEALTH_DIR_OFFLINE,
 	HEALTH_UNDER_MIN_ISR,
 	HEALTH_UNDER_REPLICATED,
+	HEALTH_SUSPECTED_PROBLEM,
 	HEALTH_INCOMPLETE,
 	HEALTH_UNCHECKED,
 	HEALTH_INTERNAL_DELETED,
@@ -37,8 +38,9 @@ enum health_kind {
 };
 
 struct health_finding {
-	size_t count;     /* 0: not found */
-	const char *text; /* "2 partitions offline"; NULL if not found. May be hostile */
+	size_t count;      /* 0: not found */
+	const char *text;  /* "2 partitions offline"; NULL if not found. May be hostile */
+	bool is_undecided; /* kafops can't check all of it, so the count may be too low */
 };
 
 struct health_report {
@@ -62,6 +64,9 @@ struct health_input {
 
 /* The texts are in `ar`. */
 struct health_report health_report_of(const struct health_input *in, struct arena *ar);
+
+/* False: the data is stale, so the count of this kind is an old one. */
+bool health_is_current(const struct health_report *report, enum health_kind kind);
 
 const char *headline_word(enum headline headline);   /* "HEALTHY" */
 const char *health_kind_name(enum health_kind kind); /* "under-replicated" */

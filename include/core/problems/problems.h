@@ -109,6 +109,8 @@ dur_ms problems_wait(const struct problems *tr, mono_ms mono);
 /* Sorted: critical ones first, then by kind, then subject. Borrowed until the next update. */
 size_t problems_count(const struct problems *tr);
 size_t problems_poison(const struct problems *tr); /* how many of them are critical: the first */
+/* The name of a critical problem that is held back although it may be old, because the first look already found it. NULL: none. */
+const char *problems_suspected(const struct problems *tr);
 const struct problem *problems_at(const struct problems *tr, size_t i);
 /* By its key, also after it turned out to be a part of another problem; NULL: over. */
 const struct problem *problems_find(const struct problems *tr, const char *key);

@@ -294,14 +294,6 @@ struct delete_progress {
 	const char *recreated; /* the first of these */
 };
 
-/* Without ZooKeeper, a topic counts as deleted only if each of its brokers has reported that. */
-static bool is_unconfirmed(const struct batch_change *bc, const struct deletion *de)
-{
-	return cluster_traits(bc->job->cl)->hides_queues &&
-		(de == NULL || de->is_untraceable ||
-			(de->state == DELETION_DONE && de->orphans != 0));
-}
-
 static struct delete_progress progress_of(struct batch_change *bc, struct arena *ar)
 {
 	const struct command *cm = bc->cm;
@@ -319,7 +311,7 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 
 		if (!is_queued(it))
 			continue;
-		if (is_unconfirmed(bc, de)) {
+		if (deletion_is_unconfirmed(bc->job->cl, de)) {
 			pr.unconfirmed = pr.n_unconfirmed++ == 0 ? it->topic : pr.unconfirmed;
 			continue;
 		}
@@ -412,7 +404,8 @@ static bool follow(struct batch_change *bc)
 		wait_for_clients(bc, left);
 		pr = progress_of(bc, ar);
 	}
-	if (!bc->job->has_match && !bc->job->is_undecided && is_unconfirmed(bc, NULL))
+	if (!bc->job->has_match && !bc->job->is_undecided &&
+		deletion_is_unconfirmed(bc->job->cl, NULL))
 		say_unknown(bc);
 	if (pr.n_recreated > 0)
 		say_recreated(bc, &pr);

@@ -24,6 +24,7 @@ static const struct {
 	[HEALTH_DIR_OFFLINE] = { "log-dir-offline", HEALTH_CRITICAL },
 	[HEALTH_UNDER_MIN_ISR] = { "under-min-isr", HEALTH_CRITICAL },
 	[HEALTH_UNDER_REPLICATED] = { "under-replicated", HEALTH_WARNING },
+	[HEALTH_SUSPECTED_PROBLEM] = { "suspected-problem", HEALTH_UNKNOWN },
 	[HEALTH_INCOMPLETE] = { "incomplete", HEALTH_UNKNOWN },
 	[HEALTH_UNCHECKED] = { "unchecked", HEALTH_OK },
 	[HEALTH_INTERNAL_DELETED] = { "internal-topic-deleted", HEALTH_OK },
@@ -261,6 +262,31 @@ static void find_refused(struct survey *su)
 	add(su, kind, cluster_probe_failure(cl) != NULL, "ZooKeeper not checked");
 }
 
+static void mark_undecided(struct survey *su)
+{
+	const struct cluster *cl = su->cl;
+	struct health_finding *of = su->of;
+	bool lacks_states = !cluster_counts_are_whole(cl) || !cluster_brokers_are_known(cl);
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		of[HEALTH_DIR_OFFLINE].is_undecided |= br->up && !br->disks;
+		of[HEALTH_BROKER_SILENT].is_undecided |= br->up &&
+			(cl->n_links_up == 0 || cluster_broker_accepts(br) == KNOW_UNKNOWN);
+	}
+	of[HEALTH_CONTROLLER_DOWN].is_undecided =
+		cl->kraft.is_on && cl->kraft.quorum_fact.know != KNOW_PRESENT;
+	of[HEALTH_BROKER_DOWN].is_undecided = !cluster_brokers_are_known(cl);
+	of[HEALTH_OFFLINE].is_undecided = lacks_states;
+	of[HEALTH_UNDER_MIN_ISR].is_undecided = lacks_states || partitions(su, PT_MIN_UNKNOWN) > 0;
+	of[HEALTH_UNDER_REPLICATED].is_undecided = lacks_states;
+	of[HEALTH_NOT_PREFERRED].is_undecided = lacks_states;
+	of[HEALTH_DELETION_WAITING].is_undecided = cluster_traits(cl)->hides_queues;
+	of[HEALTH_INTERNAL_DELETING].is_undecided = cluster_traits(cl)->hides_queues;
+	of[HEALTH_MOVE_STUCK].is_undecided = !cluster_shows_moves(cl);
+}
+
 /* The texts of the kinds from `first` to `last`, after `text`. */
 static const char *listed(
 	const struct survey *su, const char *text, enum health_kind first, enum health_kind last)
@@ -290,7 +316,9 @@ static void judge_stale(struct survey *su, struct health_report *report)
 static void judge(struct survey *su, struct health_report *report)
 {
 	bool is_polled = cluster_traits(su->cl)->hides_topics;
+	const char *suspected = su->in->problems ? problems_suspected(su->in->problems) : NULL;
 
+	mark_undecided(su);
 	find_missing(su);
 	find_wrong_source(su);
 	if (is_polled)
@@ -299,7 +327,10 @@ static void judge(struct survey *su, struct health_report *report)
 		find_unqueried(su);
 	report->summary = listed(su, "", HEALTH_NO_BROKERS, HEALTH_UNDER_REPLICATED);
 	report->headline = *report->summary ? HEADLINE_UNHEALTHY : HEADLINE_UNKNOWN;
-	report->summary = listed(su, report->summary, HEALTH_INCOMPLETE, HEALTH_INCOMPLETE);
+	if (report->headline == HEADLINE_UNKNOWN && suspected)
+		add(su, HEALTH_SUSPECTED_PROBLEM, 1,
+			arena_printf(su->ar, "suspected: %s", suspected));
+	report->summary = listed(su, report->summary, HEALTH_SUSPECTED_PROBLEM, HEALTH_INCOMPLETE);
 	if (*report->summary)
 		return;
 	report->headline = HEADLINE_HEALTHY;
@@ -323,6 +354,12 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 	else
 		judge(&su, &report);
 	return report;
+}
+
+bool health_is_current(const struct health_report *report, enum health_kind kind)
+{
+	return report->of[HEALTH_STALE].count == 0 || kind == HEALTH_STALE ||
+		(kind == HEALTH_NO_CONTROLLER && report->headline == HEADLINE_UNHEALTHY);
 }
 
 const char *headline_word(enum headline headline)

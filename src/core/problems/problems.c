@@ -75,6 +75,7 @@ static struct found *found_new(struct problems *tr, const struct sighting *si, c
 	};
 	fo->group = problem_rules[si->kind].group;
 	fo->first = tr->mono;
+	fo->may_be_old = tr->is_frozen;
 	tr->is_changed |= problem_rules[si->kind].causes != 0; /* what it may cause is held back */
 	map_set(tr->by_key, key, fo);
 	return fo;
@@ -280,7 +281,6 @@ static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t b
 		restart_all(tr, false);
 		tr->position = cl->transitions.end; /* the times of these changes are unknown */
 	}
-	tr->is_frozen = false;
 	if (tr->structure_gen != cl->structure_gen)
 		bits |= CHG_STRUCTURE;
 	tr->structure_gen = cl->structure_gen;
@@ -289,6 +289,7 @@ static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t b
 	for (int g = 0; g < PROBLEM_GROUPS; g++)
 		if (bits & groups[g].bits)
 			scan_group(&scan, (enum problem_group)g);
+	tr->is_frozen = false;
 	ripen(tr);
 }
 
@@ -356,6 +357,21 @@ size_t problems_poison(const struct problems *tr)
 	while (n < tr->list.n && tr->list.v[n].is_poison)
 		n++;
 	return n;
+}
+
+const char *problems_suspected(const struct problems *tr)
+{
+	struct map_iter it = map_iter(tr->by_key);
+	enum problem_kind first = PROBLEM_KINDS;
+	void *p;
+
+	while (map_next(&it, NULL, &p)) {
+		const struct found *fo = p;
+
+		if (fo->is_poison && fo->may_be_old && !fo->is_ripe && fo->kind < first)
+			first = fo->kind;
+	}
+	return first < PROBLEM_KINDS ? problem_kind_name(first) : NULL;
 }
 
 const struct problem *problems_at(const struct problems *tr, size_t i)

@@ -99,6 +99,7 @@ struct found {
 	int32_t answers;
 	dur_ms hold;
 	bool is_ripe;
+	bool may_be_old;       /* found by the first look at fresh data */
 	bool is_listed;        /* was in a problem */
 	bool is_seen;          /* in the look that goes on */
 };

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The answer of `kafops status` for monitoring systems, and as an item. */
+#ifndef BATCH_STATUS_FORMATS_H
+#define BATCH_STATUS_FORMATS_H
+
+#include "base/json.h"
+#include "base/str.h"
+#include "core/health/thresholds.h"
+
+struct status_answer {
+	const char *name;         /* of the cluster */
+	const struct cluster *cl; /* NULL: no source has answered */
+	const struct thresholds *thresholds;
+	struct health_report report;
+	enum health_level level;
+	wall_ms taken_at;
+};
+
+const char *status_level_name(enum health_level level); /* "ok" */
+json_t *status_item(const struct status_answer *answer);
+void status_put_nagios(struct strbuf *out, const struct status_answer *answer);
+void status_put_prometheus(struct strbuf *out, const struct status_answer *answer);
+
+#endif

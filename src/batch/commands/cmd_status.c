@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* kafops status: one item, the health of the cluster. Its table form is the overview. */
+#include <string.h>
+
+#include "base/utf8.h"
+#include "batch/job.h"
+#include "batch/status_formats.h"
+#include "core/cluster/unlisted.h"
+#include "core/problems/problems.h"
+#include "core/throttles/throttle.h"
+#include "view/overview/overview_views.h"
+
+/* The overview words its lines for TEXT_WIDTH, and no line is cut before PRINT_WIDTH. */
+enum { TEXT_WIDTH = 100, PRINT_WIDTH = 1000 };
+
+static const char *const fields[] = { "status", "findings", NULL };
+static const char *const no_fields[] = { NULL };
+
+static const char *cluster_name(const struct options *opt, const struct cluster *cl)
+{
+	if (opt->cluster)
+		return opt->cluster;
+	if (cl && cl->cluster_id)
+		return cl->cluster_id;
+	if (opt->has_zookeeper)
+		return opt->zookeeper;
+	return opt->bootstrap_server ? opt->bootstrap_server : "unknown";
+}
+
+/* The cluster doesn't know that the command has given up a source. */
+static void add_failure(struct health_report *report, const char *why)
+{
+	bool is_stale = report->of[HEALTH_STALE].count > 0;
+
+	if (report->headline == HEADLINE_UNHEALTHY)
+		return;
+	report->headline = HEADLINE_UNKNOWN;
+	report->summary = why;
+	report->of[is_stale ? HEALTH_STALE : HEALTH_INCOMPLETE] =
+		(struct health_finding){ .count = 1, .text = why };
+}
+
+static struct health_report report_of(const struct batch_job *job)
+{
+	const struct world_facts *world = &job->world.facts;
+	struct health_report report = { .headline = HEADLINE_UNKNOWN, .of[HEALTH_STALE].count = 1 };
+
+	if (job->cl) {
+		struct health_input in = { job->cl, world->policy, world->problems,
+			world->deletions, world->moves,
+			problems_throttles_of(world->problems, job->cl)->n_leftover,
+			unlisted_total(job->cl) };
+
+		report = health_report_of(&in, job->ar);
+	}
+	if (job->failure)
+		add_failure(&report, job->failure);
+	return report;
+}
+
+static struct status_answer answer_of(const struct batch_job *job)
+{
+	struct status_answer answer = { .name = cluster_name(job->opt, job->cl),
+		.cl = job->cl,
+		.thresholds = &job->opt->thresholds,
+		.report = report_of(job),
+		.taken_at = job->now };
+
+	answer.level = thresholds_status(answer.thresholds, &answer.report);
+	return answer;
+}
+
+static void put_line(struct strbuf *out, const char *text)
+{
+	utf8_printable(out, text, strlen(text), false);
+	strbuf_putc(out, '\n');
+}
+
+static void put_text(struct strbuf *out, struct batch_job *job, const struct status_answer *answer)
+{
+	const struct health_report *report = &answer->report;
+	struct query all = { 0 };
+	char at[UNITS_TEXT_MAX];
+	struct view *view;
+
+	put_line(out,
+		arena_printf(job->ar, "%s at %s: %s", answer->name, units_rfc3339(at, job->now),
+			status_level_name(answer->level)));
+	view = job->cl ? view_new(&overview_page, &job->world.facts, NULL) : NULL;
+	if (view) {
+		view_resize(view, TEXT_WIDTH);
+		view_update(view, NULL, &all, job->now);
+	}
+	/* The page adds the last outage to HEALTHY. It doesn't know that a source has failed. */
+	put_line(out,
+		view && report->headline == HEADLINE_HEALTHY
+			? view_table(view)->title
+			: arena_printf(job->ar, "%s   %s", headline_word(report->headline),
+				  report->summary));
+	if (view)
+		table_print(view_table(view), PRINT_WIDTH, 0, view_table(view)->n_rows, false, out);
+	if (view && view->legend)
+		put_line(out, view->legend);
+	view_free(&view);
+}
+
+static void put_rest(void *ctx, struct printer *pr)
+{
+	struct batch_job *job = ctx;
+	struct status_answer answer = answer_of(job);
+
+	if (job->opt->output == OUTPUT_TABLE)
+		put_text(&pr->text, job, &answer);
+	else if (job->opt->output == OUTPUT_NAGIOS)
+		status_put_nagios(&pr->text, &answer);
+	else if (job->opt->output == OUTPUT_PROMETHEUS)
+		status_put_prometheus(&pr->text, &answer);
+}
+
+static void run(struct batch_job *job)
+{
+	struct status_answer answer = answer_of(job);
+
+	json_push(job->items, status_item(&answer));
+	job->plugin_status = (int)answer.level;
+	job->is_undecided |= answer.report.of[HEALTH_STALE].count > 0 ||
+		answer.report.of[HEALTH_INCOMPLETE].count > 0;
+	job->stream = (struct item_stream){ .put_rest = put_rest, .ctx = job };
+}
+
+const struct batch_command cmd_status = {
+	.list = BATCH_NO_LIST,
+	.fields = fields,
+	.table_fields = no_fields,
+	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING,
+	.asks_alone = ASK_FENCED | ASK_ELIGIBLE,
+	.remembers = true,
+	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS,
+	.is_plugin = true,
+	.reads_config = batch_prints_topic,
+	.run = run,
+};

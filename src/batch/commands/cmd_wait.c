@@ -1,0 +1,316 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* kafops wait: follows the cluster until it is healthy, or until deletions or moves have ended. */
+#include "app/exit.h"
+#include "batch/job.h"
+#include "core/cluster/unlisted.h"
+#include "core/deletion/deletion.h"
+#include "core/health/report.h"
+#include "core/run/run_list.h"
+#include "view/moves/move_text.h"
+#include "view/text/disk_text.h"
+
+enum {
+	HEALTHY_FOR_MS = 5000,
+	SAY_EVERY_MS = 5000, /* the reason can change with each partition */
+	LOOK_EVERY_MS = 250,
+	WANTED_MAX = 200
+};
+
+static const char *const fields[] = { "until", "reached", "waited_ms", "why", NULL };
+static const char *const no_fields[] = { NULL };
+
+struct waiting {
+	struct batch_job *job;
+	wall_ms begun;
+	mono_ms healthy_since; /* {0}: the cluster isn't healthy */
+	/* The result of the last look. The texts are about the first of each. */
+	size_t n_pending, n_failed; /* waiting doesn't help a failed one */
+	const char *pending, *failed;
+	const char *wanted[WANTED_MAX]; /* the topics to poll often */
+	size_t n_wanted;
+};
+
+static void add_pending(struct waiting *wa, const char *topic, const char *why)
+{
+	if (wa->n_pending++ == 0)
+		wa->pending = topic ? arena_printf(wa->job->ar, "%s: %s", topic, why) : why;
+	if (topic && wa->n_wanted < WANTED_MAX &&
+		(wa->n_wanted == 0 || !str_same(wa->wanted[wa->n_wanted - 1], topic)))
+		wa->wanted[wa->n_wanted++] = topic;
+}
+
+static void add_failed(struct waiting *wa, const char *topic, const char *why)
+{
+	if (wa->n_failed++ == 0)
+		wa->failed = topic ? arena_printf(wa->job->ar, "%s: %s", topic, why) : why;
+}
+
+static bool wants(struct waiting *wa, const char *topic)
+{
+	return batch_wants_text(wa->job, topic, topic_is_internal(topic));
+}
+
+static void look_at_health(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+	const struct world_facts *world = &job->world.facts;
+	struct health_input in = { job->cl, world->policy, world->problems, world->deletions,
+		world->moves, 0, 0 };
+	struct health_report report = health_report_of(&in, job->ar);
+
+	/* Without ZooKeeper, a topic's min ISR is unknown until its config is requested. */
+	for (size_t i = 0; i < job->cl->n_topics && wa->n_wanted < WANTED_MAX; i++)
+		if (job->cl->topics[i]->config_fact.know == KNOW_UNKNOWN)
+			wa->wanted[wa->n_wanted++] = job->cl->topics[i]->name;
+	if (report.headline != HEADLINE_HEALTHY) {
+		wa->healthy_since = (mono_ms){ 0 };
+		add_pending(wa, NULL, report.summary);
+		return;
+	}
+	wa->healthy_since = mono_earliest(wa->healthy_since, job->mono);
+	if (mono_since(job->mono, wa->healthy_since) < HEALTHY_FOR_MS) {
+		add_pending(wa, NULL, "the cluster has been healthy for less than 5 s");
+		return;
+	}
+	for (size_t i = 0; i < job->cl->n_brokers; i++)
+		if (cluster_broker_accepts(job->cl->brokers[i]) != KNOW_PRESENT)
+			add_pending(wa, NULL,
+				arena_printf(job->ar, "broker %d hasn't accepted a connection yet",
+					job->cl->brokers[i]->id));
+}
+
+/* An end from before this command says nothing about a topic that exists now. */
+static bool counts(const struct waiting *wa, const struct deletion *de)
+{
+	return de &&
+		(!deletion_state_is_end(de->state) || de->ended_at.ms >= wa->begun.ms ||
+			!cluster_topic_find(wa->job->cl, de->topic));
+}
+
+static void look_at_deletion(struct waiting *wa, const struct deletion *de)
+{
+	const struct cluster *cl = wa->job->cl;
+	const struct topic *tp = cluster_topic_find(cl, de->topic);
+	const char *state = deletion_state_name(de->state);
+
+	/* Without ZooKeeper, the last step is the controller's, which no broker reports. */
+	if (cluster_traits(cl)->hides_queues && de->state == DELETION_FINISHING)
+		return;
+	if (deletion_is_unconfirmed(cl, de))
+		add_failed(wa, de->topic,
+			"not every broker has reported that its replicas are deleted. "
+			"See kafops dirs --replicas");
+	else if (!deletion_state_is_end(de->state))
+		add_pending(wa, de->topic,
+			*de->why ? arena_printf(wa->job->ar, "%s, %s", state, de->why) : state);
+	else if (de->state == DELETION_DONE && topic_is(tp, &de->identity))
+		add_pending(wa, de->topic, "a broker still lists it");
+	else if (tp)
+		add_failed(wa, de->topic,
+			de->state == DELETION_DONE ? "deleted and then created again"
+						   : de->end_reason);
+}
+
+static void look_at_deletions(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+	const struct deletions *all = job->world.deletions;
+	const struct cluster *cl = job->cl;
+	bool is_followed = false;
+
+	for (size_t i = 0; i < deletions_count(all); i++) {
+		const struct deletion *de = deletions_at(all, i);
+
+		if (de != deletions_find(all, de->topic) || !counts(wa, de) ||
+			!wants(wa, de->topic))
+			continue;
+		is_followed = true;
+		look_at_deletion(wa, de);
+	}
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+
+		if ((job->pattern || tp->deleting) && wants(wa, tp->name) &&
+			!counts(wa, deletions_find(all, tp->name)))
+			add_pending(wa, tp->name,
+				tp->deleting ? "queued"
+					     : "the topic exists, and isn't being deleted");
+	}
+	if (cluster_traits(cl)->hides_queues && (!is_followed || !job->pattern))
+		add_failed(wa, NULL, DELETIONS_UNKNOWN);
+	else if (!job->pattern && cluster_deletion_queue(cl, NULL) == KNOW_UNREADABLE)
+		add_failed(wa, NULL, "can't read the queue of deletions");
+}
+
+/* Between two batches of a run, nothing moves. */
+static void look_at_runs(struct waiting *wa)
+{
+	const struct run_list *runs = wa->job->world.facts.runs;
+
+	for (size_t i = 0; i < wa->job->cl->n_topics && runs->n > 0; i++) {
+		const struct topic *tp = wa->job->cl->topics[i];
+
+		for (size_t j = 0; j < tp->n_parts; j++) {
+			const struct run_entry *entry =
+				run_list_owner(runs, tp->name, tp->parts[j].id);
+
+			if (entry && entry->held != HELD_BY_NONE && wants(wa, tp->name)) {
+				add_pending(wa, tp->name,
+					arena_printf(
+						wa->job->ar, "run %s is in progress", entry->id));
+				return;
+			}
+		}
+	}
+}
+
+/* Only a broker's log dirs show a move between them. */
+static void look_at_dirs(struct waiting *wa)
+{
+	const struct cluster *cl = wa->job->cl;
+
+	for (size_t i = 0; wa->job->opt->from != FROM_ZOOKEEPER && i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+		const char *why;
+
+		if (!br->up || (br->disks && !broker_disks_are_old(cl, br)))
+			continue;
+		why = arena_printf(wa->job->ar, "the log dirs of broker %d are unknown: %s", br->id,
+			broker_disks_why(cl, br, wa->job->ar));
+		if (br->disks_fact.know == KNOW_UNREADABLE &&
+			cluster_broker_accepts(br) == KNOW_PRESENT)
+			add_failed(wa, NULL, why);
+		else
+			add_pending(wa, NULL, why);
+	}
+}
+
+static void look_at_moves(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+	const struct move *mv;
+
+	for (size_t i = 0; (mv = moves_at(job->world.moves, i)); i++)
+		if (mv->phase < MOVE_CANCELLED && wants(wa, mv->topic))
+			add_pending(wa, mv->topic,
+				wa->n_pending > 0
+					? ""
+					: arena_printf(job->ar, "the move of partition %d is %s",
+						  mv->partition, move_phase_name(mv->phase)));
+	if (cluster_moves_failure(job->cl))
+		add_failed(wa, NULL, moves_gap_text(job->cl, job->ar));
+	else if (!cluster_knows_requested_moves(job->cl) || !cluster_assignments_are_whole(job->cl))
+		add_pending(wa, NULL, "not all reassignments are known");
+	else if (!job->pattern && unlisted_moves(job->cl, BROKER_NONE) > 0)
+		add_pending(wa, NULL, "the controller moves topics that " UNLISTED_WHY);
+	if (wa->n_pending == 0)
+		look_at_runs(wa);
+	if (wa->n_pending == 0)
+		look_at_dirs(wa);
+}
+
+static void look(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+
+	arena_clear(job->ar);
+	wa->n_pending = wa->n_failed = wa->n_wanted = 0;
+	if (job->opt->until == UNTIL_HEALTHY)
+		look_at_health(wa);
+	else if (cluster_is_stale(job->cl))
+		add_pending(wa, NULL, cluster_stale_reason(job->cl));
+	else if (job->cl->topics_fact.know != KNOW_PRESENT || cluster_lacks_quorum(job->cl))
+		add_pending(wa, NULL, "no current list of topics can be read");
+	else if (job->opt->until == UNTIL_DELETED)
+		look_at_deletions(wa);
+	else
+		look_at_moves(wa);
+	session_want(job->world.ss, wa->wanted, wa->n_wanted,
+		job->opt->until == UNTIL_HEALTHY ? ASK_METADATA : ASK_METADATA | ASK_DISKS);
+}
+
+static const char *with_others(struct waiting *wa, const char *first, size_t n)
+{
+	return n > 1 ? arena_printf(wa->job->ar, "%s (and %zu more)", first, n - 1) : first;
+}
+
+static bool is_other_cluster(const struct batch_job *job)
+{
+	const char *expected = job->opt->policy.expected_cluster_id;
+
+	return expected && job->cl->cluster_id && !str_same(expected, job->cl->cluster_id);
+}
+
+static void follow(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+	mono_ms end = { job->opt->watch_for > 0 ? job->begun.ms + job->opt->watch_for : INT64_MAX };
+	mono_ms next_say = job->mono;
+	char said[ERR_TEXT_MAX] = "";
+
+	for (look(wa); wa->n_pending > 0 && job->mono.ms < end.ms && !job->loop.signal &&
+		!job->has_given_up && !is_other_cluster(job);
+		look(wa)) {
+		const char *why = with_others(wa, wa->pending, wa->n_pending);
+
+		if (job->opt->output == OUTPUT_TABLE && job->mono.ms >= next_say.ms &&
+			!str_same(said, why)) {
+			batch_say(arena_printf(job->ar, "waiting: %s", why));
+			str_printf(said, sizeof(said), "%s", why);
+			next_say.ms = job->mono.ms + SAY_EVERY_MS;
+		}
+		loop_turn(&job->loop, dur_sooner(LOOK_EVERY_MS, mono_since(end, job->mono)));
+		job->mono = session_mono(job->world.ss);
+	}
+	job->now = session_now(job->world.ss);
+}
+
+static int act(struct batch_job *job)
+{
+	const char *until = job->opt->value[OPT_UNTIL], *why = NULL;
+	struct waiting wa = { .job = job,
+		.begun = { job->now.ms - mono_since(job->mono, job->begun) } };
+	char waited[UNITS_TEXT_MAX];
+	json_t *item = json_object();
+	int status = EXIT_DONE;
+
+	follow(&wa);
+	job->has_match = true; /* no match counts as done */
+	job->is_refused = is_other_cluster(job);
+	if (job->is_refused)
+		why = "the profile expects another cluster";
+	else if (job->has_given_up)
+		why = "the pattern can't be decided";
+	else if (wa.n_pending > 0)
+		why = with_others(&wa, wa.pending, wa.n_pending);
+	else if (wa.n_failed > 0)
+		why = with_others(&wa, wa.failed, wa.n_failed);
+	if (why)
+		status = wa.n_pending > 0 && !job->has_given_up ? EXIT_IN_PROGRESS
+								: EXIT_SOME_FAILED;
+	units_dur(waited, mono_since(job->mono, job->begun));
+	if (status == EXIT_DONE)
+		batch_note(job, arena_printf(job->ar, "%s after %s", until, waited));
+	else if (status == EXIT_IN_PROGRESS)
+		batch_warn(job, "not %s after %s: %s", until, waited, why);
+	else
+		batch_warn(job, "can't confirm \"%s\": %s", until, why);
+	json_put(item, "until", json_text(until));
+	json_put(item, "reached", json_boolean(status == EXIT_DONE));
+	json_put(item, "waited_ms", json_integer(mono_since(job->mono, job->begun)));
+	json_put(item, "why", json_text(why));
+	json_push(job->items, item);
+	return job->loop.signal ? exit_status_of_signal(job->loop.signal) : status;
+}
+
+const struct batch_command cmd_wait = {
+	.list = BATCH_NO_LIST,
+	.fields = fields,
+	.table_fields = no_fields,
+	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING,
+	.asks_alone = ASK_FENCED,
+	.remembers = true,
+	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS,
+	.outlasts_failures = true,
+	.act = act,
+};

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "batch/status_formats.h"
+
+#include <string.h>
+
+#include "base/utf8.h"
+
+const char *status_level_name(enum health_level level)
+{
+	static const char *const names[] = { "ok", "warning", "critical", "unknown" };
+
+	return names[level];
+}
+
+json_t *status_item(const struct status_answer *answer)
+{
+	json_t *item = json_object(), *findings = json_array();
+
+	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
+		const struct health_finding *found = &answer->report.of[kind];
+		enum health_level level = thresholds_level(answer->thresholds, kind, found->count);
+		json_t *finding;
+
+		if (found->count == 0)
+			continue;
+		finding = json_object();
+		json_put(finding, "severity",
+			json_text(level == HEALTH_OK ? "info" : status_level_name(level)));
+		json_put(finding, "kind", json_text(health_kind_name(kind)));
+		json_put(finding, "count", json_integer((json_int_t)found->count));
+		json_put(finding, "text", json_text(found->text));
+		json_push(findings, finding);
+	}
+	json_put(item, "status", json_text(status_level_name(answer->level)));
+	json_put(item, "findings", findings);
+	return item;
+}
+
+static bool is_fresh(const struct status_answer *answer)
+{
+	return answer->report.of[HEALTH_STALE].count == 0;
+}
+
+/* A graph shows a missing value as a gap, where an old value or 0 would mislead. */
+static bool has_value(const struct status_answer *answer, enum health_kind kind)
+{
+	const struct health_finding *found = &answer->report.of[kind];
+
+	return health_is_current(&answer->report, kind) &&
+		(found->count > 0 || !found->is_undecided);
+}
+
+/* Nagios reads performance data after a bar, and shows a semicolon as a colon. */
+static void put_plugin_text(struct strbuf *out, const char *text)
+{
+	struct strbuf safe;
+
+	strbuf_init(&safe);
+	utf8_printable(&safe, text, strlen(text), true);
+	for (const char *at = safe.s; *at; at++)
+		if (*at == '|')
+			strbuf_put(out, "\\x7c");
+		else
+			strbuf_putn(out, *at == ';' ? "," : at, 1);
+	strbuf_fini(&safe);
+}
+
+static void put_performance(
+	struct strbuf *out, const struct status_answer *answer, enum health_kind kind)
+{
+	if (!has_value(answer, kind))
+		return;
+	strbuf_putc(out, ' ');
+	for (const char *at = health_kind_name(kind); *at; at++)
+		strbuf_putn(out, *at == '-' ? "_" : at, 1);
+	strbuf_printf(out, "=%zu", answer->report.of[kind].count);
+}
+
+/* A healthy summary has only remarks, so the line names just those that a threshold raises. */
+static void put_reasons(struct strbuf *out, const struct status_answer *answer)
+{
+	bool is_healthy = answer->report.headline == HEADLINE_HEALTHY;
+	const char *separator = is_healthy ? "" : ", ";
+
+	put_plugin_text(out, is_healthy ? "" : answer->report.summary);
+	for (enum health_kind kind = 0; is_fresh(answer) && kind < HEALTH_KINDS; kind++) {
+		const struct health_finding *found = &answer->report.of[kind];
+
+		if (health_kind_level(kind) != HEALTH_OK ||
+			thresholds_level(answer->thresholds, kind, found->count) == HEALTH_OK)
+			continue;
+		strbuf_put(out, separator);
+		put_plugin_text(out, found->text);
+		separator = ", ";
+	}
+	if (is_fresh(answer) && cluster_brokers_are_known(answer->cl) &&
+		cluster_assignments_are_whole(answer->cl))
+		strbuf_printf(out, "%s%zu broker%s, %zu partition%s", separator,
+			answer->cl->n_brokers, answer->cl->n_brokers == 1 ? "" : "s",
+			answer->cl->n_partitions, answer->cl->n_partitions == 1 ? "" : "s");
+}
+
+void status_put_nagios(struct strbuf *out, const struct status_answer *answer)
+{
+	static const char *const words[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
+
+	strbuf_printf(out, "KAFOPS %s - ", words[answer->level]);
+	put_reasons(out, answer);
+	strbuf_put(out, " |");
+	put_performance(out, answer, HEALTH_UNDER_REPLICATED);
+	put_performance(out, answer, HEALTH_OFFLINE);
+	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++)
+		if (kind != HEALTH_UNDER_REPLICATED && kind != HEALTH_OFFLINE)
+			put_performance(out, answer, kind);
+	strbuf_putc(out, '\n');
+}
+
+struct gauges {
+	struct strbuf *out;
+	struct strbuf cluster; /* the value of the label, escaped */
+	const char *name;      /* of the present gauge */
+};
+
+static void begin_gauge(struct gauges *ga, const char *name, const char *help)
+{
+	ga->name = name;
+	strbuf_printf(ga->out, "# HELP %s %s\n# TYPE %s gauge\n", name, help, name);
+}
+
+/* `label` may be NULL. */
+static void put_sample(struct gauges *ga, const char *label, const char *value, size_t number)
+{
+	strbuf_printf(ga->out, "%s{cluster=\"%s\"", ga->name, ga->cluster.s);
+	if (label)
+		strbuf_printf(ga->out, ",%s=\"%s\"", label, value);
+	strbuf_printf(ga->out, "} %zu\n", number);
+}
+
+static void put_label_value(struct strbuf *out, const char *text)
+{
+	struct strbuf safe;
+
+	strbuf_init(&safe);
+	utf8_printable(&safe, text, strlen(text), false);
+	for (const char *at = safe.s; *at; at++) {
+		strbuf_put(out, *at == '"' || *at == '\\' ? "\\" : "");
+		strbuf_putc(out, *at);
+	}
+	strbuf_fini(&safe);
+}
+
+static void put_sizes(struct gauges *ga, const struct cluster *cl)
+{
+	if (cluster_brokers_are_known(cl)) {
+		begin_gauge(ga, "kafops_brokers", "Brokers that are registered or have replicas.");
+		put_sample(ga, "state", "up", cluster_brokers_up(cl));
+		put_sample(ga, "state", "down", cl->n_brokers - cluster_brokers_up(cl));
+	}
+	if (cl->topics_fact.know == KNOW_PRESENT) {
+		begin_gauge(ga, "kafops_topics", "Topics that kafops can see.");
+		put_sample(ga, NULL, NULL, cl->n_topics);
+	}
+	if (cluster_assignments_are_whole(cl)) {
+		begin_gauge(ga, "kafops_partitions", "Partitions of these topics.");
+		put_sample(ga, NULL, NULL, cl->n_partitions);
+	}
+}
+
+void status_put_prometheus(struct strbuf *out, const struct status_answer *answer)
+{
+	struct gauges ga = { .out = out };
+
+	strbuf_init(&ga.cluster);
+	put_label_value(&ga.cluster, answer->name);
+	begin_gauge(&ga, "kafops_status", "Exit status: 0 ok, 1 warning, 2 critical, 3 unknown.");
+	put_sample(&ga, NULL, NULL, answer->level);
+	begin_gauge(&ga, "kafops_findings", "Count of each kind of finding, where it is known.");
+	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++)
+		if (has_value(answer, kind))
+			put_sample(
+				&ga, "kind", health_kind_name(kind), answer->report.of[kind].count);
+	if (is_fresh(answer))
+		put_sizes(&ga, answer->cl);
+	begin_gauge(&ga, "kafops_taken_at_seconds", "Unix time of this answer.");
+	put_sample(&ga, NULL, NULL, (size_t)(answer->taken_at.ms / 1000));
+	strbuf_fini(&ga.cluster);
+}

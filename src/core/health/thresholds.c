@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "core/health/thresholds.h"
+
+#include <string.h>
+
+#include "base/err.h"
+#include "base/str.h"
+
+static bool parse_one(struct threshold *of, const char *text, size_t len, struct err *err)
+{
+	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
+		const char *name = health_kind_name(kind);
+		size_t at = strlen(name) + 1;
+
+		if (!str_starts(text, name) || text[at - 1] != '=')
+			continue;
+		of[kind] = (struct threshold){ true, str_number(text + at, len - at) };
+		if (of[kind].from < 0)
+			return err_set(err, ERR_USAGE, "write a number, such as %s=1", name);
+		if (of[kind].from == 0 && health_kind_level(kind) == HEALTH_UNKNOWN)
+			return err_set(err, ERR_USAGE,
+				"%s can't be ignored, because an unknown state is never ok", name);
+		return true;
+	}
+	return err_set(err, ERR_USAGE,
+		"write KIND=N, such as under-replicated=10. man kafops-output lists the kinds");
+}
+
+bool thresholds_parse(struct threshold *of, const char *text, struct err *err)
+{
+	for (;; text++) {
+		size_t len = strcspn(text, ",");
+
+		if (!parse_one(of, text, len, err))
+			return false;
+		text += len;
+		if (*text == '\0')
+			return true;
+	}
+}
+
+static bool is_reached(struct threshold threshold, size_t count)
+{
+	return threshold.from > 0 && (int64_t)count >= threshold.from;
+}
+
+enum health_level thresholds_level(const struct thresholds *th, enum health_kind kind, size_t count)
+{
+	struct threshold warning = th->warning[kind], critical = th->critical[kind];
+	enum health_level usual = count > 0 ? health_kind_level(kind) : HEALTH_OK;
+
+	if (is_reached(critical, count))
+		return HEALTH_CRITICAL;
+	if (is_reached(warning, count))
+		return HEALTH_WARNING;
+	if (usual == HEALTH_OK || usual == HEALTH_UNKNOWN || (!warning.is_set && !critical.is_set))
+		return usual;
+	/* An unhealthy finding below --critical stays visible. */
+	return !warning.is_set && critical.from > 0 ? HEALTH_WARNING : HEALTH_OK;
+}
+
+enum health_level thresholds_status(const struct thresholds *th, const struct health_report *report)
+{
+	static const int ranks[] = {
+		[HEALTH_UNKNOWN] = 1, [HEALTH_WARNING] = 2, [HEALTH_CRITICAL] = 3
+	};
+	enum health_level worst = HEALTH_OK;
+
+	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
+		enum health_level level = thresholds_level(th, kind, report->of[kind].count);
+
+		if (health_is_current(report, kind) && ranks[level] > ranks[worst])
+			worst = level;
+	}
+	return worst;
+}
