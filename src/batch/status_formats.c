@@ -76,7 +76,7 @@ static void put_performance(
 	strbuf_printf(out, "=%zu", answer->report.of[kind].count);
 }
 
-/* A healthy summary has only remarks, so the line names just those that a threshold raises. */
+/* Of the smaller findings, the line names what is unchecked, and what a threshold raises. */
 static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 {
 	bool is_healthy = answer->report.headline == HEADLINE_HEALTHY;
@@ -85,9 +85,11 @@ static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 	put_plugin_text(out, is_healthy ? "" : answer->report.summary);
 	for (enum health_kind kind = 0; is_fresh(answer) && kind < HEALTH_KINDS; kind++) {
 		const struct health_finding *found = &answer->report.of[kind];
+		bool is_raised =
+			thresholds_level(answer->thresholds, kind, found->count) != HEALTH_OK;
 
-		if (health_kind_level(kind) != HEALTH_OK ||
-			thresholds_level(answer->thresholds, kind, found->count) == HEALTH_OK)
+		if (found->count == 0 || health_kind_level(kind) != HEALTH_OK ||
+			(!is_raised && kind != HEALTH_UNCHECKED))
 			continue;
 		strbuf_put(out, separator);
 		put_plugin_text(out, found->text);

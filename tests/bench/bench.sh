@@ -6,7 +6,7 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs
+#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status
 #                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, and kraft (kraft-small
 #                           and kraft-large). All without a name
 #
@@ -17,7 +17,7 @@
 . "$(dirname "$0")/kraft.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs alone alone-real kraft}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status alone alone-real kraft}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -200,6 +200,28 @@ fi
 if wanted alone; then
     alone_small
     alone_large
+fi
+
+# status_against_topics CLUSTER OPTIONS...: the two commands take turns.
+status_against_topics()
+{
+    rm -f "$scratch"/{topics,status,nagios}
+    for _ in $(seq 21); do
+        took topics 80 "$KAFOPS" topics "${@:2}"
+        took status 10 "$KAFOPS" status "${@:2}"
+        took nagios 1 "$KAFOPS" status --output nagios "${@:2}"
+    done
+    note "$1, medians of 21, ms: topics $(of topics), status $(of status), as a plugin $(of nagios)"
+    figure "status / topics, $1" "$(ratio "$(of status)" "$(of topics)")" x '<=' 1
+}
+
+if wanted status; then
+    [ ! -f "$KAFOPS_SANDBOX_DIR/state" ] || sandbox down >/dev/null 2>&1
+    bench_zookeeper
+    serve status answering --topics 2000 --partitions 25
+    status_against_topics '50,000 partitions' --zookeeper "$servers/status"
+    status_against_topics 'the same, brokers alone' --bootstrap-server "$bootstrap"
+    kill "$served"
 fi
 
 if wanted real || wanted plan || wanted alone-real; then

@@ -19,11 +19,12 @@ changes=('delete --topic orders --expect-count 1' 'elect --topic orders' 'thrott
     'reassign --reassignment-json-file plan --expect-partitions 1' 'reassign --cancel --expect-partitions 1')
 changes=("${changes[@]/%/ --operate --execute}")
 
-# untried_commands: those in --help that neither list has. `journal` reads only a local file.
+# untried_commands: those in --help that neither list has. `journal` reads only a local file,
+# and `status` and `wait` have exit statuses of their own.
 untried_commands()
 {
     "$KAFOPS" --help | sed -n '/^commands/,/^$/s/^  \([a-z-]*\) .*/\1/p' |
-        grep -vxF -f <(printf '%s\n' journal "${queries[@]%% *}" "${changes[@]%% *}")
+        grep -vxF -f <(printf '%s\n' journal status wait "${queries[@]%% *}" "${changes[@]%% *}")
 }
 
 # all_exit_with REGEX COMMAND...: runs the commands in parallel, because each waits for the controllers.
@@ -71,6 +72,7 @@ read -r first second < <(printf '%s\n' 101 102 103 | grep -vx "$(poll sandbox co
 must sandbox kill-controller "$first"
 ok 'a lost controller is unhealthy' wait_text -E "UNHEALTHY +controller $first lost"
 ok '... but two of three controllers give complete answers' all_exit_with 0 "${queries[@]}"
+ok '... and status is a warning' exits_with 1 status
 wait_text -E 'ctrl 10[123] e[0-9]+ +live'
 
 pid=CONTROLLER${second}_PID
@@ -87,6 +89,8 @@ ok '... and refuses a deletion' wait_text 'Nothing can be sent until the errors 
 poll prints false eval 'batch topics --json 2>/dev/null | jq .complete'
 ok 'every query is incomplete or refused' all_exit_with '3|5' "${queries[@]}"
 ok '... and says why' all_blame_controllers "${queries[@]}"
+ok 'status is critical' exits_with 2 status
+ok 'wait reaches no state' all_exit_with 4 'wait --until '{healthy,deleted,moved}' --for 8s'
 ok 'every change is refused' all_exit_with 3 "${changes[@]}"
 ok '... and says why' all_blame_controllers "${changes[@]}"
 is 'no change has reached the journal' "$(journal 'map(select(.phase == "intent")) | length')" 0

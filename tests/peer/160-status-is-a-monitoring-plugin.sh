@@ -23,6 +23,7 @@ state shrunk
 is 'a partition under min ISR is critical' "$(status)" '2 ["critical","under-min-isr","under-replicated"]'
 state shrunk forbid-t1
 is 'an under-replicated partition is a warning' "$(status)" '1 ["warning","under-replicated"]'
+ok '... whose line names what is unchecked' grep -q '^KAFOPS WARNING - 1 under-replicated, min ISR unknown, ' <(plugin)
 is '... with its count in the performance data' "$(plugin | plugin_values | value_of under_replicated)" 1
 is '... that a threshold raises' "$(status --critical under-replicated=1)" '2 ["critical","under-replicated"]'
 is '... or ignores' "$(status --warning under-replicated=0)" '0 ["ok"]'
@@ -37,6 +38,8 @@ is 'a lost minority of the controllers is a warning' "$(status)" '1 ["warning","
 state kraft minority
 is 'a lost majority is critical' "$(status | cut -c1-13)" '2 ["critical"'
 
+state forbid-metadata
+is 'a login that sees no topic gets no ok' "$(status)" '3 ["unknown","incomplete"]'
 state dead
 is 'without a connection, the status is unknown' "$(status)" '3 ["unknown","stale"]'
 is '... and no gauge claims 0 offline partitions' "$(gauges | cut -d' ' -f1 | xargs)" \

@@ -79,12 +79,14 @@ static void look_at_health(struct waiting *wa)
 					job->cl->brokers[i]->id));
 }
 
-/* An end from before this command says nothing about a topic that exists now. */
+/* An end from before this command says nothing about a topic that has outlasted it. */
 static bool counts(const struct waiting *wa, const struct deletion *de)
 {
+	const struct topic *tp = de ? cluster_topic_find(wa->job->cl, de->topic) : NULL;
+
 	return de &&
-		(!deletion_state_is_end(de->state) || de->ended_at.ms >= wa->begun.ms ||
-			!cluster_topic_find(wa->job->cl, de->topic));
+		(!tp || !deletion_state_is_end(de->state) || de->ended_at.ms >= wa->begun.ms ||
+			(de->state == DELETION_DONE && topic_is(tp, &de->identity)));
 }
 
 static void look_at_deletion(struct waiting *wa, const struct deletion *de)

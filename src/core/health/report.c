@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"
 #include "core/moves/moves.h"
 #include "core/pattern/policy.h"
@@ -215,6 +216,8 @@ static void find_missing(struct survey *su)
 			"topics can't be read");
 	add_counted(su, kind, cl->n_partitions - partitions(su, PT_KNOWN),
 		"partition's state can't be read", "partitions' states can't be read");
+	if (cl->n_topics == 0 && unlisted_total(cl) > 0)
+		add(su, kind, 1, "the brokers have replicas, but list no topic");
 	if (cl->controller_fact.know == KNOW_UNREADABLE)
 		add(su, kind, 1, "the controller's node can't be read");
 	if (cluster_brokers_are_known(cl))
@@ -253,7 +256,7 @@ static void find_refused(struct survey *su)
 	bool lacks_disks = false;
 
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		lacks_disks |= !cl->brokers[i]->disks;
+		lacks_disks |= cl->brokers[i]->up && !cl->brokers[i]->disks;
 	add(su, kind, su->in->n_unlisted > 0, "listed topics only");
 	add(su, kind, cl->kraft.quorum_fact.know == KNOW_UNREADABLE, "controllers unknown");
 	add(su, kind, partitions(su, PT_MIN_UNKNOWN) > 0, "min ISR unknown");

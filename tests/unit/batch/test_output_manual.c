@@ -68,6 +68,8 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("delete", cmd_delete.fields);
 	assert_documented("elect", cmd_elect.fields);
 	assert_documented("unregister", cmd_unregister.fields);
+	assert_documented("status", cmd_status.fields);
+	assert_documented("wait", cmd_wait.fields);
 	assert_documented("plan", cmd_plan.fields);
 	assert_documented("reassign", cmd_reassign.fields);
 	assert_documented("reassign \\-\\-runs", cmd_runs.fields);
