@@ -113,6 +113,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/quorum.h src/core/cluster/quorum.c src/core/model/model_kraft.c \
 	include/core/cluster/offsets.h src/core/cluster/offsets.c \
 	src/core/cluster/traits.c \
+	include/core/health/whatif.h src/core/health/whatif.c \
 	include/core/cluster/unlisted.h src/core/cluster/unlisted.c \
 	include/core/strays/strays.h src/core/strays/strays.c src/core/strays/strays_text.c \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
@@ -214,6 +215,7 @@ libwire_a_SOURCES = \
 
 libview_a_SOURCES = \
 	src/view/brokers/broker_list.c \
+	include/view/brokers/whatif_text.h src/view/brokers/whatif_text.c src/view/brokers/whatif_list.c \
 	src/view/brokers/broker_replica_list.c \
 	src/view/brokers/dir_list.c \
 	src/view/brokers/dir_replica_list.c \
@@ -363,6 +365,7 @@ libbatch_a_SOURCES = \
 	include/batch/print.h src/batch/print.c \
 	include/batch/watch.h src/batch/watch.c \
 	include/batch/reported.h src/batch/reported.c \
+	src/batch/commands/cmd_safe_to_stop.c \
 	src/batch/commands/cmd_brokers.c src/batch/commands/cmd_delete.c \
 	src/batch/commands/cmd_delete.h src/batch/commands/change.h src/batch/commands/change.c \
 	src/batch/commands/cmd_change.c src/batch/commands/cmd_deletions.c src/batch/commands/cmd_describe.c src/batch/commands/cmd_dirs.c src/batch/commands/cmd_info.c src/batch/commands/cmd_journal.c \

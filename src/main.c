@@ -33,7 +33,7 @@ static void print_command_help(const char *command)
 	bool is_replay = strcmp(command, "replay") == 0, needs_cluster = !is_replay && !batch_does_without_reach(command);
 
 	printf("kafops %s: %s\n\n", command, is_replay ? "play back a recording" : batch_words(command));
-	printf("usage: kafops %s%s [OPTION...]%s\n\n%soptions\n", command, needs_cluster ? " CLUSTER" : "", is_replay ? " FILE" : strcmp(command, "unregister") == 0 ? " BROKER" : "",
+	printf("usage: kafops %s%s [OPTION...]%s\n\n%soptions\n", command, needs_cluster ? " CLUSTER" : "", is_replay ? " FILE" : strcmp(command, "unregister") == 0 ? " BROKER" : strcmp(command, "safe-to-stop") == 0 ? " BROKERS" : "",
 	       needs_cluster ? cluster_help : "");
 	options_usage(stdout, command);
 }

@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
+#include "core/health/whatif.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
@@ -79,6 +80,20 @@ static void console_open_topic(struct console *co, const char *name)
 		console_say(co, true, cluster_traits(session_cluster(co->ss))->hides_topics ? "The brokers list no topic named %s." : "No topic is named %s.", name);
 	else
 		console_open(co, &partition_list, name);
+}
+
+/* Without typed ids, for the row under the cursor. */
+static void console_open_whatif(struct console *co, const char *typed)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const char *text = *typed ? typed : tablewin_key(&sc->tw, screen_table(sc));
+	struct ids nodes = { 0 };
+
+	if (text && whatif_parse_nodes(text, &nodes))
+		console_open(co, &whatif_list, text);
+	else
+		console_say(co, true, "Name brokers by their ids, for example :safe-to-stop 3,4");
+	ids_fini(&nodes);
 }
 
 void console_update(struct console *co, const struct changes *ch)
@@ -156,6 +171,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_ELECT_PARTITION:
 	case ACTION_ELECT_ALL: console_elect(co, a); break;
 	case ACTION_CLEAR_LEFTOVER: console_change_cluster(co, &command_clear_throttles); break;
+	case ACTION_SAFE_TO_STOP: console_open_whatif(co, arg); break;
 	case ACTION_UNREGISTER: console_unregister(co); break;
 	case ACTION_ACTS: console_acts(co); break;
 	case ACTION_STRAYS_DISMISS: console_dismiss(co); break;

@@ -560,6 +560,8 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 		opt->replay_file = word;
 	else if (strcmp(opt->command, "unregister") == 0 && opt->broker < 0)
 		return take_broker(opt, word, err);
+	else if (strcmp(opt->command, "safe-to-stop") == 0 && opt->nodes == NULL)
+		opt->nodes = word;
 	else
 		return err_set(err, ERR_USAGE, "'%s' is an unexpected argument%s; see kafops %s --help", word, why, opt->command);
 	return true;

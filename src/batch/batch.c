@@ -52,7 +52,7 @@ const char *batch_words(const char *command)
 void batch_usage(FILE *out)
 {
 	for (size_t i = 0; i < COMMANDS; i++)
-		fprintf(out, "  %-10s %s\n", commands[i].name, commands[i].words);
+		fprintf(out, "  %-12s %s\n", commands[i].name, commands[i].words);
 }
 
 int batch_give_up(const struct options *opt, const char *why, int status)

@@ -21,6 +21,7 @@ The words in FOLDER/state take effect with the next request:
   deposed           broker 1 denies that it is the controller
   shrunk            broker 2 isn't in the ISR of t1
   rate, hidden-rate broker 1 and the default have a follower rate, shown or hidden
+  protocol-2.6, protocol-2.8  the brokers report this inter.broker.protocol.version
   kraft             KRaft mode, with the controllers 101 (the leader), 102 and 103
   no-ticks          the controller writes no record when nothing changes
   new-epoch         the controllers have held another election
@@ -272,7 +273,9 @@ def settings_of(broker, kind, name):
     if name == "":
         return [(RATE, "777" if has("rate") else None, FROM_CLUSTER)] if any_rate else []
     rates = [(RATE, "5000" if has("rate") else None, FROM_BROKER)] if name == "1" and any_rate else []
-    return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates
+    protocol = [("inter.broker.protocol.version", version, FROM_DEFAULT)
+                for version in ("2.6", "2.8") if has(f"protocol-{version}")]
+    return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates + protocol
 
 
 def configs(broker, body):

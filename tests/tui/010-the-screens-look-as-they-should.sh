@@ -53,6 +53,7 @@ for size in "80 24" "160 50"; do
 	look topics-sizes "$1" "$2" 3 disks 2
 	look topic-where "$1" "$2" 13 disks 2 / o r d e r s . e Enter Enter
 	look brokers-sizes "$1" "$2" 13 disks 3
+	look whatif "$1" "$2" 21 disks 3 j '!'
 	look broker-sizes "$1" "$2" 13 disks 3 Down Enter
 	look dirs-first "$1" "$2" 3 disks 6
 	look dirs "$1" "$2" 13 disks 6

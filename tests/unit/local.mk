@@ -57,6 +57,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_transitions.c \
 	tests/unit/core/test_health_report.c \
 	tests/unit/core/test_under_cause.c \
+	tests/unit/core/test_whatif.c \
 	tests/unit/core/test_zkconnect.c \
 	tests/unit/core/test_zkdata.c \
 	tests/unit/core/test_zkdata_nodes.c \

@@ -3,6 +3,7 @@
 #include "ui/console/console.h"
 
 #include "base/mem.h"
+#include "core/health/whatif.h"
 #include "core/moves/moves.h"
 #include "view/plans/plan_form.h"
 
@@ -18,6 +19,20 @@ static void need_plan_configs(struct console *co)
 	mem_free(&topics);
 }
 
+/* The verdict needs the min ISR of each topic on these brokers, not only of those on view. */
+static void need_whatif_configs(struct console *co, const struct screen *sc)
+{
+	struct ids nodes = { 0 };
+	const char **topics = NULL;
+	size_t n = 0;
+
+	if (sc->type == &whatif_list && whatif_parse_nodes(sc->view->arg, &nodes))
+		topics = whatif_topics(session_cluster(co->ss), &nodes, &n);
+	session_need_configs(co->ss, CONFIGS_FOR_WHATIF, topics, n);
+	mem_free(&topics);
+	ids_fini(&nodes);
+}
+
 void console_want(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
@@ -29,7 +44,9 @@ void console_want(struct console *co)
 		names[n++] = sc->view->arg;
 	for (size_t i = 0; sc->type == &topic_list && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
 		names[n++] = tb->key(tb, sc->tw.top + i);
-	if (session_polls_configs(co->ss))
+	if (session_polls_configs(co->ss)) {
 		need_plan_configs(co);
+		need_whatif_configs(co, sc);
+	}
 	session_want(co->ss, names, n, sc->type->asks | (moves_totals(co->world.moves)->n_active > 0 ? ASK_DISKS : 0));
 }

@@ -80,7 +80,7 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 /* An answer about the eligible leader replicas is still to come, if ASK_ELIGIBLE is on. */
 bool session_awaits_eligible(const struct session *ss);
 /* Without ZooKeeper, brokers are asked only for the topic configs that are needed. The first user is served first. */
-enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIG_USERS };
+enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIGS_FOR_WHATIF, CONFIG_USERS };
 bool session_polls_configs(const struct session *ss);
 /* Replaces the topics of this user. Repeating a call is cheap. */
 void session_need_configs(struct session *ss, enum config_user user, const char *const *topics, size_t n);

@@ -405,6 +405,8 @@ size_t cluster_brokers_up(const struct cluster *cl);
 
 /* min.insync.replicas in force: the override, else what the leader's broker says. -1 unknown. */
 int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
+/* unclean.leader.election.enable is known to be on for this partition. */
+bool cluster_elects_uncleanly(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
 /* The broker's log dirs are known (now or before), and if the replica isn't in them, it can't lie in one that is offline: nothing is listed of those. */
 bool cluster_replica_is_sized(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition);
 /* So of every replica that the topic is assigned: its size is the sum of them all. */

@@ -69,6 +69,8 @@ struct kraft_facts {
 };
 
 void quorum_fini(struct quorum *quorum);
+/* NULL: this node is no controller. */
+const struct voter *quorum_voter_find(const struct quorum *quorum, int32_t id);
 bool voter_is_lost(const struct voter *voter);
 /* More than half of the voters have fetched within this time. */
 bool quorum_has_majority(const struct quorum *quorum, dur_ms within);

@@ -3,6 +3,7 @@
 #include "core/cluster/cluster.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "base/array.h"
 #include "base/map.h"
@@ -254,6 +255,20 @@ int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const 
 		return tp->min_isr;
 	br = cluster_broker_find(cl, pt->leader);
 	return br != NULL ? br->min_isr : -1;
+}
+
+bool cluster_elects_uncleanly(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	static const char key[] = "unclean.leader.election.enable";
+	const char *value = kafka_config_find(&tp->config, key);
+	const struct broker *br = cluster_broker_find(cl, cl->controller.broker);
+
+	/* A separate controller isn't queried, but usually shares the brokers' default. */
+	if (!br && cl->kraft.is_on)
+		br = cluster_broker_find(cl, pt->leader);
+	if (!value)
+		value = broker_setting(br, key);
+	return value && strcasecmp(value, "true") == 0;
 }
 
 bool cluster_replica_is_sized(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition)

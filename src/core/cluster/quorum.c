@@ -12,6 +12,14 @@ void quorum_fini(struct quorum *quorum)
 	ids_fini(&quorum->observers);
 }
 
+const struct voter *quorum_voter_find(const struct quorum *quorum, int32_t id)
+{
+	for (size_t i = 0; i < quorum->n_voters; i++)
+		if (quorum->voters[i].id == id)
+			return &quorum->voters[i];
+	return NULL;
+}
+
 static bool has_fetched(const struct voter *voter, dur_ms within)
 {
 	return voter->silence >= 0 && voter->silence <= within;

@@ -462,23 +462,10 @@ static void check_source(struct report *rp, const struct entry_diff *df)
 			ids_text(df->present, df->n_present, rp->ar));
 }
 
-static bool elects_uncleanly(const struct entry_diff *df)
-{
-	static const char key[] = "unclean.leader.election.enable";
-	const char *value = kafka_config_find(&df->tp->config, key);
-	const struct broker *br = cluster_broker_find(df->cl, df->cl->controller.broker);
-
-	/* A separate controller isn't queried, but usually shares the brokers' default. */
-	if (!br && df->cl->kraft.is_on)
-		br = cluster_broker_find(df->cl, df->pt->leader);
-	if (!value)
-		value = broker_setting(br, key);
-	return value && strcasecmp(value, "true") == 0;
-}
-
 static void check_unclean_election(struct report *rp, const struct entry_diff *df)
 {
-	if (df->n_added > 0 && df->pt->n_isr == 1 && elects_uncleanly(df) &&
+	if (df->n_added > 0 && df->pt->n_isr == 1 &&
+		cluster_elects_uncleanly(df->cl, df->tp, df->pt) &&
 		report_found(rp, KIND_UNCLEAN_ELECTION))
 		report_text(rp, df->pt->isr[0], "unclean election",
 			"The move can lose data. Only broker %d is in sync, and "

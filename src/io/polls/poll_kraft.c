@@ -113,7 +113,7 @@ const struct poll_type poll_quorum = {
 	.api = WIRE_DESCRIBE_QUORUM,
 	.target = POLL_TO_ANY,
 	/* During a standstill, the schedule notes a change again and again. */
-	.pace = { .every = 3000, .after_change = 1, .apart = 800 },
+	.pace = { .every = 3000, .often = 700, .after_change = 1, .apart = 800 },
 	.on_kraft = POLL_ONLY_ON_KRAFT,
 	.is_only_alone = true,
 	.is_forwarded = true,

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The list of brokers, and the fields of `kafops brokers`. A row's key is the broker's id. */
+/*
+ * The list of brokers, and the fields of `kafops brokers`. A row's key is the broker's id.
+ * A KRaft controller that is no broker has a row too, with its struct voter in it->of.
+ */
 #include "view/list/view.h"
 #include "view/polled/polled_text.h"
 #include "view/polled/quorum_text.h"
@@ -8,6 +11,8 @@
 
 static enum know alive(const struct item *it)
 {
+	if (it->of)
+		return voter_is_lost(it->of) ? KNOW_ABSENT : KNOW_PRESENT;
 	return cluster_broker_alive(it->cl, it->br->id);
 }
 
@@ -21,6 +26,8 @@ static bool has_info(const struct item *it)
 
 static struct value get_address(const struct item *it)
 {
+	if (it->of)
+		return value_ranked(0, CELL_DIM, "controller only");
 	return value_ranked(0, broker_is_unreadable(it->br) ? CELL_WRONG : CELL_NORMAL,
 		broker_address_text(it->br, it->ar));
 }
@@ -44,6 +51,11 @@ static struct value get_state(const struct item *it)
 	if (alive(it) == KNOW_ABSENT)
 		return value_ranked(0, CELL_WRONG, "down");
 	return value_ranked(1, CELL_NORMAL, alive(it) == KNOW_PRESENT ? "up" : NULL);
+}
+
+static struct value get_order(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, it->of ? 2 : alive(it) != KNOW_ABSENT);
 }
 
 static struct value is_controller(const struct item *it)
@@ -219,10 +231,42 @@ static const struct field fields[] = {
 	{ 0 },
 };
 
+static bool load_controller(struct item *it, size_t at)
+{
+	const struct kraft_facts *kraft = &it->cl->kraft;
+
+	for (size_t i = 0; kraft->quorum_fact.know == KNOW_PRESENT && i < kraft->quorum.n_voters;
+		i++) {
+		const struct voter *voter = &kraft->quorum.voters[i];
+
+		if (cluster_broker_find(it->cl, voter->id) || at-- > 0)
+			continue;
+		struct broker *empty = arena_alloc(it->ar, sizeof(*empty));
+
+		empty->id = voter->id;
+		it->br = empty;
+		it->of = voter;
+		return true;
+	}
+	return false;
+}
+
 static bool load(struct item *it)
 {
-	it->br = it->at < it->cl->n_brokers ? it->cl->brokers[it->at] : NULL;
-	return it->br != NULL;
+	if (it->at >= it->cl->n_brokers)
+		return load_controller(it, it->at - it->cl->n_brokers);
+	it->br = it->cl->brokers[it->at];
+	it->of = NULL;
+	return true;
+}
+
+/* A controller has no replicas to list. */
+static bool enter(const struct view *view, const char *key, struct view_target *to)
+{
+	struct item it;
+
+	return view_target_set(
+		to, view_item(view, key, &it) && it.of ? &whatif_list : &broker_replica_list, key);
 }
 
 static const char *key_of(const struct item *it, int32_t *partition)
@@ -232,6 +276,8 @@ static const char *key_of(const struct item *it, int32_t *partition)
 
 static void style(const struct item *it, struct row *row)
 {
+	for (int i = view_column(&broker_list, "since"); it->of && fields[i].title; i++)
+		row->cells[i] = (struct cell){ "", CELL_NORMAL };
 	if (fact_is_old(it->cl, &it->br->reg))
 		row_set_old(row);
 	else if (alive(it) == KNOW_ABSENT)
@@ -246,7 +292,9 @@ static void describe(struct view *view)
 
 	if (view->qu.n_words > 0)
 		view_title(view, "%s of ", view_shown(view));
-	view_title(view, "%s", view_all(view));
+	view_title(view, "%s",
+		view->n_all > cl->n_brokers ? view_counted(view, cl->n_brokers, "broker")
+					    : view_all(view));
 	if (cluster_brokers_are_known(cl)) {
 		view_title(view, ": %zu up, %zu down", up, cl->n_brokers - up);
 		view_title_style(view, up < cl->n_brokers ? CELL_WRONG : CELL_NORMAL);
@@ -283,12 +331,12 @@ const struct view_type broker_list = {
 	.where = IN_BROKERS,
 	.rebuild_on = CHG_BROKERS | CHG_COUNTS | CHG_CLUSTER | CHG_CONN | CHG_DISKS | CHG_LINKS,
 	.describe = describe,
-	.opens = &broker_replica_list,
+	.enter = enter,
 	.fields = fields,
 	.noun = "broker",
 	.load = load,
 	.key = key_of,
-	.order = get_state,
+	.order = get_order,
 	.order_text = "by state, then id",
 	.tie_text = "broker",
 	.style = style,

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What happens if some brokers or KRaft controllers stop now (doc/monitoring.md). Pure. */
+#ifndef CORE_HEALTH_WHATIF_H
+#define CORE_HEALTH_WHATIF_H
+
+#include "core/cluster/cluster.h"
+
+struct pattern;
+struct policy;
+struct problems;
+
+/* Kafka's name for the log of the controllers. The effects on the quorum have it as their topic. */
+#define QUORUM_TOPIC "__cluster_metadata"
+
+enum stop_verdict { STOP_SAFE, STOP_WAIT, STOP_NEVER, STOP_UNKNOWN };
+
+/* The worst comes first. */
+enum effect_kind {
+	EFFECT_QUORUM_LOST,
+	EFFECT_UNCLEAN_LEADER,
+	EFFECT_OFFLINE,
+	EFFECT_UNDER_MIN_ISR,
+	EFFECT_AT_MIN_ISR, /* this and the following are harmless */
+	EFFECT_MOVE_STALLS,
+	EFFECT_DELETION_STALLS,
+	EFFECT_LEADER_MOVES,
+	EFFECT_KINDS
+};
+
+/* Why the verdict is unknown. Only the first that applies is reported. */
+enum stop_doubt {
+	STOP_OTHER_CLUSTER, /* than the profile expects */
+	STOP_STALE,
+	STOP_LAGGING,    /* the KRaft broker that gives Metadata is behind the controllers */
+	STOP_UNREACHED,  /* no broker answers */
+	STOP_NO_QUORUM,  /* the controllers are unknown */
+	STOP_UNKNOWN_ID, /* of no broker and no controller */
+	STOP_UNREAD,     /* a topic or a state */
+	STOP_LATE_ISR,
+	STOP_NO_MIN_ISR,
+	STOP_UNPROBED, /* the brokers may have lost ZooKeeper */
+	STOP_NO_DIRS,  /* so unlisted topics can't be ruled out */
+	STOP_UNLISTED,
+	/* From here on, a harmful effect still makes the verdict "wait" or "never". */
+	STOP_NO_CONTROLLER,
+	STOP_CRITICAL_PROBLEM,
+	STOP_PENDING, /* an answer is still to come */
+	STOP_NO_DOUBT
+};
+
+/* One effect on one partition. A partition can have several. */
+struct effect {
+	enum effect_kind kind;
+	const char *topic;
+	int32_t partition;
+	int32_t leader, next_leader; /* BROKER_NONE: none; the quorum's next leader is unknown */
+	struct ids isr_after;        /* the in-sync replicas that keep running */
+	int32_t n_replicas;          /* when a move has ended */
+	int32_t min_isr;             /* or the quorum's majority; -1: unknown */
+	bool is_lasting;             /* waiting doesn't help */
+	bool is_accepted;
+};
+
+struct stop_question {
+	const struct cluster *cl;
+	const struct problems *problems; /* may be NULL */
+	const struct policy *policy;     /* may be NULL */
+	struct ids nodes;
+	struct pattern *accepted; /* topics; may be NULL */
+	mono_ms since; /* "safe" needs Metadata and fetches of voters from this time on */
+};
+
+/* Has no pointer into the cluster. */
+struct whatif {
+	enum stop_verdict verdict;
+	struct effect *effects; /* by topic, partition and kind */
+	size_t n, cap;
+
+	enum stop_doubt doubt;
+	int32_t doubt_node;      /* BROKER_NONE: none in particular */
+	const char *doubt_topic; /* may be NULL */
+	const char *doubt_why;   /* a source's own words; may be NULL */
+	bool is_doubt_lasting;
+
+	/* What the harmful effects that don't last are waiting for. */
+	struct ids to_start, to_sync;
+	bool awaits_moves;
+
+	struct arena *ar;
+};
+
+/* "3,4". False: it is no list of ids, and `nodes` is empty. */
+bool whatif_parse_nodes(const char *text, struct ids *nodes);
+/* Replaces `wi`, which is zero at first. Advances question->since while Metadata can be wrong. */
+void whatif_update(struct whatif *wi, struct stop_question *question);
+void whatif_fini(struct whatif *wi);
+/* The topics whose configs the verdict needs. The caller frees the array, but not the names. */
+const char **whatif_topics(const struct cluster *cl, const struct ids *nodes, size_t *n);
+
+static inline bool effect_blocks(const struct effect *effect)
+{
+	return effect->kind < EFFECT_AT_MIN_ISR && !effect->is_accepted;
+}
+
+const char *effect_name(enum effect_kind kind);           /* "under-min-isr" */
+const char *stop_verdict_name(enum stop_verdict verdict); /* "never" */
+
+#endif

@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* kafops safe-to-stop: one item per effect of stopping some nodes, and the verdict. */
+#include <string.h>
+
+#include "app/exit.h"
+#include "base/err.h"
+#include "base/utf8.h"
+#include "batch/job.h"
+#include "core/pattern/pattern.h"
+#include "view/brokers/whatif_text.h"
+
+static const char *const fields[] = { "topic", "partition", "effect", "leader", "next_leader",
+	"isr_after", "lasting", "accepted", "min_isr", NULL };
+static const char *const table_fields[] = { "topic", "partition=PART", "effect", "leader",
+	"next_leader=NEXT", "isr_after", "min_isr=MIN", "lasting", "accepted", NULL };
+
+struct stop_job {
+	struct stop_question question;
+	struct whatif wi;
+	struct whatif_text text; /* in wi.ar */
+};
+
+static void load(void *ctx, size_t at, struct value *values)
+{
+	struct batch_job *job = ctx;
+
+	batch_load(job, (struct item){ .of = &job->stop->wi.effects[at] }, values);
+}
+
+static void put_line(struct strbuf *out, const char *text)
+{
+	if (!*text)
+		return;
+	utf8_printable(out, text, strlen(text), false);
+	strbuf_putc(out, '\n');
+}
+
+/* The verdict follows the table, where a long one can't scroll it away. */
+static void put_verdict(void *ctx, struct printer *pr)
+{
+	const struct batch_job *job = ctx;
+	const struct stop_job *stop = job->stop;
+	enum stop_verdict verdict = stop->wi.verdict;
+	struct strbuf *out = job->opt->output == OUTPUT_TABLE ? &pr->text : &pr->messages;
+
+	if (job->opt->output == OUTPUT_JSON) {
+		print_json(pr,
+			",\"safe\":", batch_bool(verdict != STOP_UNKNOWN, verdict == STOP_SAFE));
+		print_json(pr, ",\"verdict\":", json_text(stop_verdict_name(verdict)));
+		return;
+	}
+	if (job->opt->output == OUTPUT_TABLE && stop->wi.n > 0)
+		strbuf_putc(out, '\n');
+	put_line(out, stop->text.headline);
+	put_line(out, stop->text.doubt);
+	put_line(out, stop->text.harm);
+	put_line(out, stop->text.advice);
+	put_line(out, stop->text.down);
+	put_line(out, stop->text.rest);
+}
+
+static bool prepare(struct batch_job *job, struct err *err)
+{
+	const struct options *opt = job->opt;
+	struct stop_job *stop = job->stop = mem_zalloc(sizeof(*stop));
+
+	stop->question.policy = &opt->policy;
+	job->stream = (struct item_stream){
+		.ctx = job, .load = load, .put_rest = put_verdict, .fields = batch_fields(job)
+	};
+	if (!opt->nodes)
+		return err_set(
+			err, ERR_USAGE, "which brokers? Write their ids: kafops safe-to-stop 3,4");
+	if (!whatif_parse_nodes(opt->nodes, &stop->question.nodes))
+		return err_set(
+			err, ERR_USAGE, "'%.80s' is not a list of ids, such as 3,4", opt->nodes);
+	if (opt->watch_for > 0 && !opt->wait)
+		return err_set(err, ERR_USAGE, "--for needs --wait");
+	if (opt->accept && !(stop->question.accepted = pattern_new(opt->accept, err)))
+		return err_wrap(err, "--accept");
+	return true;
+}
+
+static void release(struct batch_job *job)
+{
+	if (!job->stop)
+		return;
+	ids_fini(&job->stop->question.nodes);
+	pattern_free(&job->stop->question.accepted);
+	whatif_fini(&job->stop->wi);
+	mem_free(&job->stop);
+}
+
+static void ask_again(struct batch_job *job)
+{
+	struct stop_job *stop = job->stop;
+	size_t n;
+	const char **topics = whatif_topics(job->cl, &stop->question.nodes, &n);
+
+	session_need_configs(job->world.ss, CONFIGS_FOR_WHATIF, topics, n);
+	session_want(job->world.ss, NULL, 0, whatif_list.asks);
+	mem_free(&topics);
+	job->mono = session_mono(job->world.ss);
+	job->now = session_now(job->world.ss);
+	whatif_update(&stop->wi, &stop->question);
+}
+
+/* Answers that can change the verdict are on their way. */
+static bool is_reading(const struct batch_job *job)
+{
+	const struct whatif *wi = &job->stop->wi;
+
+	if (wi->doubt == STOP_STALE || wi->doubt == STOP_UNREACHED)
+		return false;
+	if (session_unread_configs(job->world.ss, CONFIGS_FOR_WHATIF) > 0 &&
+		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
+		return true;
+	return wi->verdict == STOP_UNKNOWN &&
+		(wi->doubt == STOP_PENDING || wi->doubt == STOP_LAGGING);
+}
+
+static bool may_become_safe(const struct whatif *wi)
+{
+	return wi->verdict == STOP_WAIT || (wi->verdict == STOP_UNKNOWN && !wi->is_doubt_lasting);
+}
+
+static void say_waiting(struct batch_job *job)
+{
+	struct whatif_text text = whatif_text_of(&job->stop->question, &job->stop->wi, job->ar);
+
+	batch_say(arena_printf(
+		job->ar, "waiting. %s %s", *text.doubt ? text.doubt : text.harm, text.advice));
+	arena_clear(job->ar);
+}
+
+static void await_verdict(struct batch_job *job)
+{
+	const struct options *opt = job->opt;
+	const struct whatif *wi = &job->stop->wi;
+	dur_ms limit = !opt->wait ? opt->timeout : opt->watch_for > 0 ? opt->watch_for : INT64_MAX;
+	bool has_said = opt->output == OUTPUT_JSON;
+
+	for (ask_again(job); is_reading(job) || (opt->wait && may_become_safe(wi));
+		ask_again(job)) {
+		dur_ms left = limit - mono_since(job->mono, job->begun);
+
+		if (!has_said && !is_reading(job)) {
+			say_waiting(job);
+			has_said = true;
+		}
+		if (left <= 0 || !loop_turn(&job->loop, left))
+			return;
+	}
+}
+
+static int safe_to_stop(struct batch_job *job)
+{
+	struct stop_job *stop = job->stop;
+
+	stop->question.cl = job->cl;
+	stop->question.since = job->begun;
+	stop->question.problems = job->world.problems;
+	await_verdict(job);
+	job->stream.n_items = stop->wi.n;
+	stop->text = whatif_text_of(&stop->question, &stop->wi, stop->wi.ar);
+	if (job->loop.signal)
+		return exit_status_of_signal(job->loop.signal);
+	if (stop->wi.verdict == STOP_SAFE)
+		return EXIT_DONE;
+	if (stop->wi.verdict != STOP_UNKNOWN)
+		return stop->wi.verdict == STOP_WAIT && job->opt->wait ? EXIT_IN_PROGRESS
+								       : EXIT_REFUSED;
+	if (job->opt->output == OUTPUT_JSON && job->failure && stop->wi.doubt <= STOP_UNREACHED)
+		batch_warn(job, "%s", job->failure);
+	if (job->opt->output == OUTPUT_JSON)
+		batch_warn(job, "%s %s", stop->text.doubt, stop->text.advice);
+	return stop->wi.doubt == STOP_UNKNOWN_ID ? EXIT_FAILED : EXIT_SOME_FAILED;
+}
+
+const struct batch_command cmd_safe_to_stop = { .entity = &whatif_list,
+	.fields = fields,
+	.table_fields = table_fields,
+	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS,
+	.asks_alone = ASK_FENCED,
+	.needs_brokers = true,
+	.outlasts_failures = true,
+	.parts = WORLD_PROBLEMS,
+	.prepare = prepare,
+	.release = release,
+	.act = safe_to_stop };

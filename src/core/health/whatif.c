@@ -1,0 +1,539 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "core/health/whatif.h"
+
+#include <string.h>
+
+#include "base/array.h"
+#include "base/err.h"
+#include "base/str.h"
+#include "core/cluster/health.h"
+#include "core/cluster/kafka_version.h"
+#include "core/cluster/unlisted.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
+#include "core/problems/problems.h"
+
+enum {
+	VOTER_FETCH_MS = 1500,   /* a voter fetches at least every 500 ms */
+	VOTER_LAG_RECORDS = 100, /* fits into one fetch */
+	BROKER_LAG_RECORDS = 2   /* the ticks between two polls */
+};
+
+struct stop_survey {
+	const struct stop_question *question;
+	const struct cluster *cl;
+	struct whatif *wi;
+};
+
+/* True: it is the first doubt so far, and the caller may add details. */
+static bool doubt(struct stop_survey *su, enum stop_doubt kind, int32_t node, const char *why)
+{
+	struct whatif *wi = su->wi;
+
+	if (kind >= wi->doubt)
+		return false;
+	wi->doubt = kind;
+	wi->doubt_node = node;
+	wi->doubt_topic = NULL;
+	wi->doubt_why = why ? arena_strdup(wi->ar, why) : NULL;
+	wi->is_doubt_lasting = false;
+	return true;
+}
+
+static bool stops(const struct stop_survey *su, int32_t id)
+{
+	return ids_has(su->question->nodes.v, su->question->nodes.n, id);
+}
+
+/* A killed broker stays registered and in the ISR until its session expires. */
+static bool runs(const struct stop_survey *su, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(su->cl, id);
+
+	return br && br->up && cluster_broker_accepts(br) != KNOW_ABSENT;
+}
+
+static struct ids copy_of(struct stop_survey *su, const int32_t *v, size_t n)
+{
+	struct ids copy = { arena_alloc(su->wi->ar, (n + 1) * sizeof(*v)), (uint32_t)n };
+
+	for (size_t i = 0; i < n; i++)
+		copy.v[i] = v[i];
+	return copy;
+}
+
+static struct effect *add(struct stop_survey *su, const struct effect *base, enum effect_kind kind)
+{
+	struct effect *effect = array_push(su->wi->effects, su->wi->n, su->wi->cap);
+
+	*effect = *base;
+	effect->kind = kind;
+	return effect;
+}
+
+/* ---- partitions ---- */
+
+static bool has_any(const struct ids *nodes, const int32_t *v, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (ids_has(nodes->v, nodes->n, v[i]))
+			return true;
+	return false;
+}
+
+/* A broker can report a failed log dir long before the controller shrinks the ISR. */
+static bool survives(const struct stop_survey *su, const struct topic *tp,
+	const struct partition *pt, int32_t id)
+{
+	if (stops(su, id) || !runs(su, id) || health_replica(su->cl, pt, id) == REPLICA_DIR_OFFLINE)
+		return false;
+	return !cluster_broker_find(su->cl, id)->disks ||
+		cluster_replica_is_sized(su->cl, id, tp->name, pt->id);
+}
+
+static bool is_target(const struct partition *pt, int32_t id)
+{
+	return !ids_has(partition_removing(pt), pt->n_removing, id);
+}
+
+/* The controller elects the first of the replicas that is in the ISR. */
+static void elect(struct stop_survey *su, const struct topic *tp, const struct partition *pt,
+	struct effect *effect)
+{
+	struct ids *isr = &effect->isr_after;
+
+	*isr = copy_of(su, pt->isr, pt->n_isr);
+	isr->n = 0;
+	for (size_t i = 0; i < pt->n_isr; i++)
+		if (survives(su, tp, pt, pt->isr[i]))
+			isr->v[isr->n++] = pt->isr[i];
+	effect->next_leader = ids_has(isr->v, isr->n, pt->leader) ? pt->leader : BROKER_NONE;
+	for (size_t i = 0; i < pt->n_replicas && effect->next_leader == BROKER_NONE; i++)
+		if (ids_has(isr->v, isr->n, pt->ids[i]))
+			effect->next_leader = pt->ids[i];
+}
+
+/* Each broker has its own default, and the leader's counts. */
+static int32_t min_isr_after(const struct stop_survey *su, const struct topic *tp,
+	const struct partition *pt, int32_t next_leader)
+{
+	struct partition after = *pt;
+
+	if (next_leader != BROKER_NONE)
+		after.leader = next_leader;
+	return cluster_min_isr(su->cl, tp, &after);
+}
+
+static void doubt_min_isr(struct stop_survey *su, const struct topic *tp, int32_t leader)
+{
+	bool has_config = fact_is_known(&tp->config_fact);
+	const struct broker *br = cluster_broker_find(su->cl, leader);
+	const char *why = has_config ? poll_failure(su->cl, br, POLL_SETTINGS) : tp->config_why;
+
+	if (!doubt(su, STOP_NO_MIN_ISR, has_config ? leader : BROKER_NONE,
+		    why ? why : poll_failure(su->cl, NULL, POLL_TOPIC_CONFIGS)))
+		return;
+	su->wi->doubt_topic = arena_strdup(su->wi->ar, tp->name);
+	su->wi->is_doubt_lasting = tp->config_fact.know == KNOW_UNREADABLE;
+}
+
+/* The replicas that the partition has when its move has ended. */
+struct targets {
+	int32_t n, n_stopping, n_surviving;
+};
+
+static struct targets targets_of(
+	const struct stop_survey *su, const struct topic *tp, const struct partition *pt)
+{
+	struct targets targets = { 0 };
+
+	for (const int32_t *id = pt->ids; id < pt->ids + pt->n_replicas; id++) {
+		if (!is_target(pt, *id))
+			continue;
+		targets.n++;
+		targets.n_stopping += stops(su, *id);
+		targets.n_surviving += survives(su, tp, pt, *id) &&
+			(ids_has(pt->isr, pt->n_isr, *id) ||
+				ids_has(partition_adding(pt), pt->n_adding, *id));
+	}
+	return targets;
+}
+
+/* With ZooKeeper, a move needs all its targets in sync. KRaft may need only the added ones. */
+static bool stalls_move(
+	const struct stop_survey *su, const struct partition *pt, struct targets targets)
+{
+	if (!(pt->flags & PT_MOVING) || targets.n_stopping == 0)
+		return false;
+	return !su->cl->kraft.is_on || pt->n_adding == 0 ||
+		has_any(&su->question->nodes, partition_adding(pt), pt->n_adding);
+}
+
+static bool stalls_dir_move(const struct stop_survey *su, const struct topic *tp, int32_t partition)
+{
+	const struct ids *nodes = &su->question->nodes;
+
+	for (size_t i = 0; i < nodes->n; i++)
+		if (runs(su, nodes->v[i]) &&
+			cluster_disk_replica(su->cl, nodes->v[i], tp->name, partition, true, NULL))
+			return true;
+	return false;
+}
+
+static void note_awaited(struct stop_survey *su, const struct topic *tp, const struct partition *pt)
+{
+	su->wi->awaits_moves |= (pt->flags & PT_MOVING) != 0;
+	for (const int32_t *id = pt->ids; id < pt->ids + pt->n_replicas; id++) {
+		if (stops(su, *id))
+			continue;
+		if (!survives(su, tp, pt, *id))
+			ids_add(&su->wi->to_start, *id);
+		else if (!ids_has(pt->isr, pt->n_isr, *id))
+			ids_add(&su->wi->to_sync, *id);
+	}
+}
+
+/*
+ * Eligible leader replicas exist only under min ISR, where no stop is safe. One of them may take
+ * over, so "offline" is the worst case there.
+ */
+static struct effect *add_leaderless(struct stop_survey *su, const struct topic *tp,
+	const struct partition *pt, const struct effect *base)
+{
+	for (const int32_t *id = pt->ids; id < pt->ids + pt->n_replicas; id++) {
+		if (!survives(su, tp, pt, *id) || !cluster_elects_uncleanly(su->cl, tp, pt))
+			continue;
+		struct effect *effect = add(su, base, EFFECT_UNCLEAN_LEADER);
+
+		effect->next_leader = *id;
+		effect->isr_after = copy_of(su, id, 1);
+		return effect;
+	}
+	return add(su, base, EFFECT_OFFLINE);
+}
+
+static void survey_partition(struct stop_survey *su, const struct topic *tp,
+	const struct partition *pt, struct effect base)
+{
+	struct targets targets = targets_of(su, tp, pt);
+	bool stalls = stalls_move(su, pt, targets);
+	struct effect *harm = NULL;
+
+	elect(su, tp, pt, &base);
+	base.n_replicas = targets.n;
+	base.min_isr = min_isr_after(su, tp, pt, base.next_leader);
+	int32_t n_after = (int32_t)base.isr_after.n, needed = base.min_isr > 1 ? base.min_isr : 1;
+	/* The move can end without the stopped replica, and then removes others from the ISR. */
+	bool ends_short = targets.n_stopping > 0 && !stalls && targets.n_surviving < needed;
+
+	if (n_after == 0)
+		harm = add_leaderless(su, tp, pt, &base);
+	else if (n_after < needed || ends_short)
+		harm = add(su, &base, EFFECT_UNDER_MIN_ISR);
+	else if (n_after == base.min_isr && has_any(&su->question->nodes, pt->isr, pt->n_isr))
+		add(su, &base, EFFECT_AT_MIN_ISR);
+	if (harm)
+		harm->is_lasting =
+			targets.n_stopping > 0 && targets.n - targets.n_stopping < needed;
+	if (harm && !harm->is_lasting && !base.is_accepted)
+		note_awaited(su, tp, pt);
+	if (n_after > 0 && base.min_isr < 0 && !base.is_accepted)
+		doubt_min_isr(su, tp, base.next_leader);
+	if (stalls || (n_after == 0 && (pt->flags & PT_MOVING)) || stalls_dir_move(su, tp, pt->id))
+		add(su, &base, EFFECT_MOVE_STALLS);
+	if (n_after > 0 && stops(su, pt->leader))
+		add(su, &base, EFFECT_LEADER_MOVES);
+}
+
+static void doubt_unread(struct stop_survey *su, const struct topic *tp, const char *why)
+{
+	if (doubt(su, STOP_UNREAD, BROKER_NONE, why))
+		su->wi->doubt_topic = arena_strdup(su->wi->ar, tp->name);
+}
+
+static void survey_topic(struct stop_survey *su, const struct topic *tp)
+{
+	const struct stop_question *question = su->question;
+	struct effect base = { .next_leader = BROKER_NONE, .min_isr = -1 };
+	struct err ignored = { 0 };
+
+	base.is_accepted = question->accepted &&
+		pattern_test(question->accepted, tp->name, &ignored) == PATTERN_YES;
+	if (tp->node.know != KNOW_PRESENT && !base.is_accepted)
+		doubt_unread(su, tp, tp->why);
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+		if (!has_any(&question->nodes, pt->ids, pt->n_replicas))
+			continue;
+		if (!base.topic)
+			base.topic = arena_strdup(su->wi->ar, tp->name);
+		base.partition = pt->id;
+		base.leader = pt->leader;
+		if (tp->deleting)
+			add(su, &base, EFFECT_DELETION_STALLS);
+		else if (pt->flags & PT_KNOWN)
+			survey_partition(su, tp, pt, base);
+		else if (!base.is_accepted)
+			doubt_unread(su, tp, pt->why);
+	}
+}
+
+/* ---- the quorum ---- */
+
+static bool is_caught_up(const struct voter *voter)
+{
+	return voter->silence >= 0 && voter->silence <= VOTER_FETCH_MS && voter->lag >= 0 &&
+		voter->lag <= VOTER_LAG_RECORDS;
+}
+
+/* A combined node that was just killed refuses connections before its fetches are missed. */
+static bool is_voter_down(const struct stop_survey *su, const struct voter *voter)
+{
+	const struct broker *br = cluster_broker_find(su->cl, voter->id);
+
+	return voter_is_lost(voter) || (br && br->up && !runs(su, voter->id));
+}
+
+static void survey_quorum(struct stop_survey *su)
+{
+	const struct kraft_facts *kraft = &su->cl->kraft;
+	const struct quorum *quorum = &kraft->quorum;
+	const struct voter *end = quorum->voters + quorum->n_voters;
+	mono_ms asked = fact_as_of(su->cl, &kraft->quorum_fact, kraft->quorum_fact.seen);
+	struct effect base = { .topic = QUORUM_TOPIC,
+		.leader = quorum->leader,
+		.next_leader = stops(su, quorum->leader) ? BROKER_NONE : quorum->leader,
+		.isr_after.v = arena_alloc(su->wi->ar, (quorum->n_voters + 1) * sizeof(int32_t)),
+		.n_replicas = (int32_t)quorum->n_voters,
+		.min_isr = (int32_t)quorum->n_voters / 2 + 1 };
+	int32_t n_kept = 0, n_confirmed = 0;
+
+	for (const struct voter *voter = quorum->voters; voter < end; voter++) {
+		n_kept += !stops(su, voter->id);
+		if (stops(su, voter->id) || is_voter_down(su, voter) || !is_caught_up(voter))
+			continue;
+		base.isr_after.v[base.isr_after.n++] = voter->id;
+		n_confirmed += asked.ms - voter->silence >= su->question->since.ms;
+	}
+	if (n_confirmed < base.min_isr)
+		doubt(su, STOP_PENDING, BROKER_NONE, NULL);
+	if ((int32_t)base.isr_after.n >= base.min_isr) {
+		if (stops(su, quorum->leader))
+			add(su, &base, EFFECT_LEADER_MOVES);
+		return;
+	}
+	base.next_leader = BROKER_NONE;
+	add(su, &base, EFFECT_QUORUM_LOST)->is_lasting = n_kept < base.min_isr;
+	for (const struct voter *voter = quorum->voters; voter < end; voter++)
+		if (!stops(su, voter->id) &&
+			!ids_has(base.isr_after.v, base.isr_after.n, voter->id))
+			ids_add(is_voter_down(su, voter) ? &su->wi->to_start : &su->wi->to_sync,
+				voter->id);
+}
+
+/* ---- doubts about the whole cluster ---- */
+
+static void check_freshness(struct stop_survey *su)
+{
+	const struct cluster *cl = su->cl;
+	const struct policy *policy = su->question->policy;
+	mono_ms since = su->question->since;
+
+	if (policy && policy->expected_cluster_id && cl->cluster_id &&
+		!str_same(policy->expected_cluster_id, cl->cluster_id) &&
+		doubt(su, STOP_OTHER_CLUSTER, BROKER_NONE, policy->expected_cluster_id))
+		su->wi->is_doubt_lasting = true;
+	if (cluster_is_stale(cl))
+		doubt(su, STOP_STALE, BROKER_NONE, cluster_stale_reason(cl));
+	if (cluster_lacks_quorum(cl))
+		doubt(su, STOP_STALE, BROKER_NONE, "the ZooKeeper server has lost its quorum");
+	if (cl->foreign_id)
+		doubt(su, STOP_STALE, BROKER_NONE, "the brokers belong to another cluster");
+	if (!cluster_brokers_are_known(cl) || cl->topics_fact.know != KNOW_PRESENT)
+		doubt(su, STOP_STALE, BROKER_NONE, "the list of brokers or topics can't be read");
+	if (cl->n_links_up == 0 && cluster_brokers_up(cl) > 0)
+		doubt(su, STOP_UNREACHED, BROKER_NONE, NULL);
+	if (cluster_probe_failure(cl))
+		doubt(su, STOP_UNPROBED, BROKER_NONE, cluster_probe_failure(cl));
+	if (fact_as_of(cl, &cl->metadata_fact, since).ms < since.ms)
+		doubt(su, STOP_PENDING, BROKER_NONE, NULL);
+}
+
+static void check_kraft(struct stop_survey *su)
+{
+	const struct kraft_facts *kraft = &su->cl->kraft;
+
+	if (kraft->quorum_fact.know != KNOW_PRESENT &&
+		doubt(su, STOP_NO_QUORUM, BROKER_NONE, kraft->quorum_why))
+		su->wi->is_doubt_lasting =
+			kraft->quorum_fact.know == KNOW_UNREADABLE && !kraft->is_quorum_silent;
+	if (kraft->applied < kraft->quorum.high_watermark - 1 - BROKER_LAG_RECORDS)
+		doubt(su, STOP_LAGGING, BROKER_NONE, NULL);
+}
+
+/* Without a controller, the partitions of a stopped leader get no new one. */
+static void check_controller(struct stop_survey *su)
+{
+	const struct problems *problems = su->question->problems;
+	const struct cluster *cl = su->cl;
+
+	if (!cl->kraft.is_on && !cluster_in_migration(cl) &&
+		(cl->controller_fact.know != KNOW_PRESENT || cluster_controller_is_denied(cl) ||
+			!runs(su, cl->controller.broker)))
+		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, NULL);
+	if (problems && problems_poison(problems) > 0)
+		doubt(su, STOP_CRITICAL_PROBLEM, BROKER_NONE,
+			problem_kind_name(problems_at(problems, 0)->kind));
+}
+
+static void check_broker(struct stop_survey *su, const struct broker *br)
+{
+	const struct cluster *cl = su->cl;
+	int version = broker_protocol_version(br);
+
+	if (cluster_broker_accepts(br) == KNOW_UNKNOWN)
+		doubt(su, STOP_PENDING, br->id, NULL);
+	if (cluster_broker_accepts(br) == KNOW_PRESENT && version < KAFKA_VERSION(2, 7) &&
+		cluster_isr_delay(cl) > 0 &&
+		doubt(su, STOP_LATE_ISR, br->id, poll_failure(cl, br, POLL_SETTINGS)))
+		su->wi->is_doubt_lasting = version > 0;
+	if (!stops(su, br->id))
+		return;
+	int64_t n_unlisted = unlisted_replicas(cl, br, NULL);
+
+	if (n_unlisted < 0)
+		doubt(su, STOP_NO_DIRS, br->id, poll_failure(cl, br, POLL_DISKS));
+	else if (n_unlisted > 0)
+		doubt(su, STOP_UNLISTED, br->id, NULL);
+}
+
+static void check_ids(struct stop_survey *su)
+{
+	const struct quorum *quorum = &su->cl->kraft.quorum;
+	const struct ids *nodes = &su->question->nodes;
+
+	for (const int32_t *id = nodes->v; id < nodes->v + nodes->n; id++)
+		if (!cluster_broker_find(su->cl, *id) && !quorum_voter_find(quorum, *id) &&
+			!ids_has(quorum->observers.v, quorum->observers.n, *id) &&
+			doubt(su, STOP_UNKNOWN_ID, *id, NULL))
+			su->wi->is_doubt_lasting = true;
+}
+
+/* ---- the verdict ---- */
+
+static enum stop_verdict verdict_of(const struct whatif *wi)
+{
+	enum stop_verdict verdict = STOP_SAFE;
+
+	if (wi->doubt < STOP_NO_CONTROLLER)
+		return STOP_UNKNOWN;
+	for (size_t i = 0; i < wi->n && verdict != STOP_NEVER; i++)
+		if (effect_blocks(&wi->effects[i]))
+			verdict = wi->effects[i].is_lasting ? STOP_NEVER : STOP_WAIT;
+	return verdict == STOP_SAFE && wi->doubt != STOP_NO_DOUBT ? STOP_UNKNOWN : verdict;
+}
+
+static struct whatif whatif_of(const struct stop_question *question)
+{
+	struct whatif wi = { .doubt = STOP_NO_DOUBT, .ar = arena_new(0) };
+	struct stop_survey su = { question, question->cl, &wi };
+	const struct cluster *cl = question->cl;
+	size_t quorum_at = cluster_topic_place(cl, QUORUM_TOPIC, NULL);
+
+	check_freshness(&su);
+	check_ids(&su);
+	check_controller(&su);
+	if (cl->kraft.is_on)
+		check_kraft(&su);
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up)
+			check_broker(&su, cl->brokers[i]);
+	for (size_t i = 0; i < quorum_at; i++)
+		survey_topic(&su, cl->topics[i]);
+	if (cl->kraft.quorum_fact.know == KNOW_PRESENT)
+		survey_quorum(&su);
+	for (size_t i = quorum_at; i < cl->n_topics; i++)
+		survey_topic(&su, cl->topics[i]);
+	ids_sort(&wi.to_start);
+	ids_sort(&wi.to_sync);
+	wi.verdict = verdict_of(&wi);
+	return wi;
+}
+
+void whatif_update(struct whatif *wi, struct stop_question *question)
+{
+	whatif_fini(wi);
+	*wi = whatif_of(question);
+	/* A broker can catch up or restart before kafops reads the ISRs again. */
+	if (wi->doubt <= STOP_UNREACHED || wi->to_start.n > 0)
+		question->since = mono_latest(question->since, question->cl->brokers_seen);
+}
+
+void whatif_fini(struct whatif *wi)
+{
+	mem_free(&wi->effects);
+	wi->n = wi->cap = 0;
+	ids_fini(&wi->to_start);
+	ids_fini(&wi->to_sync);
+	arena_free(&wi->ar);
+}
+
+bool whatif_parse_nodes(const char *text, struct ids *nodes)
+{
+	*nodes = (struct ids){ 0 };
+	do {
+		size_t len = strcspn(text, ",");
+		int32_t id = str_number(text, len);
+
+		if (id < 0) {
+			ids_fini(nodes);
+			return false;
+		}
+		ids_add(nodes, id);
+		text += len;
+	} while (*text++ == ',');
+	ids_sort(nodes);
+	return true;
+}
+
+static bool touches(const struct ids *nodes, const struct topic *tp)
+{
+	for (size_t i = 0; i < tp->n_parts; i++)
+		if (has_any(nodes, tp->parts[i].ids, tp->parts[i].n_replicas))
+			return true;
+	return false;
+}
+
+const char **whatif_topics(const struct cluster *cl, const struct ids *nodes, size_t *n)
+{
+	const char **names = mem_array(cl->n_topics + 1, sizeof(*names));
+
+	*n = 0;
+	for (size_t i = 0; i < cl->n_topics; i++)
+		if (touches(nodes, cl->topics[i]))
+			names[(*n)++] = cl->topics[i]->name;
+	return names;
+}
+
+const char *effect_name(enum effect_kind kind)
+{
+	static const char *const names[] = { [EFFECT_QUORUM_LOST] = "quorum-lost",
+		[EFFECT_UNCLEAN_LEADER] = "unclean-leader",
+		[EFFECT_OFFLINE] = "offline",
+		[EFFECT_UNDER_MIN_ISR] = "under-min-isr",
+		[EFFECT_AT_MIN_ISR] = "at-min-isr",
+		[EFFECT_MOVE_STALLS] = "move-stalls",
+		[EFFECT_DELETION_STALLS] = "deletion-stalls",
+		[EFFECT_LEADER_MOVES] = "leader-moves" };
+
+	return names[kind];
+}
+
+const char *stop_verdict_name(enum stop_verdict verdict)
+{
+	static const char *const names[] = { [STOP_SAFE] = "safe",
+		[STOP_WAIT] = "wait",
+		[STOP_NEVER] = "never",
+		[STOP_UNKNOWN] = "unknown" };
+
+	return names[verdict];
+}

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "view/brokers/whatif_text.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/cluster/unlisted.h"
+
+enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2 };
+
+static const struct {
+	const char *noun, *text;
+} effect_texts[EFFECT_KINDS] = {
+	[EFFECT_UNCLEAN_LEADER] = { "partition",
+		"would get an out-of-sync leader and lose records" },
+	[EFFECT_OFFLINE] = { "partition", "would be offline" },
+	[EFFECT_UNDER_MIN_ISR] = { "partition", "would be under min ISR" },
+	[EFFECT_AT_MIN_ISR] = { "partition", "would be at min ISR" },
+	[EFFECT_MOVE_STALLS] = { "move", "would stall" },
+	[EFFECT_DELETION_STALLS] = { "partition", "would stall a deletion" },
+	[EFFECT_LEADER_MOVES] = { "leader", "would move" },
+};
+
+/* "brokers 3, 4", "controller 101" or "nodes 3, 101" */
+static const char *nodes_text(const struct cluster *cl, const struct ids *nodes, struct arena *ar)
+{
+	size_t n_controllers = 0;
+	const char *noun;
+
+	for (size_t i = 0; i < nodes->n; i++)
+		n_controllers += !cluster_broker_find(cl, nodes->v[i]) &&
+			quorum_voter_find(&cl->kraft.quorum, nodes->v[i]);
+	noun = n_controllers == 0 ? "broker" : n_controllers == nodes->n ? "controller" : "node";
+	return arena_printf(
+		ar, "%s%s %s", noun, nodes->n == 1 ? "" : "s", ids_listed(nodes, NODES_SHOWN, ar));
+}
+
+static void begin_sentence(struct strbuf *sb)
+{
+	strbuf_put(sb, sb->len > 0 ? " " : "");
+}
+
+/* ---- effects ---- */
+
+/* "2 partitions would be offline: solo, tmp." */
+static void put_harm(
+	struct strbuf *sb, const struct whatif *wi, enum effect_kind kind, struct arena *ar)
+{
+	const char *topics = "", *last = NULL;
+	size_t n = 0, n_topics = 0;
+
+	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++) {
+		if (effect->kind != kind || !effect_blocks(effect))
+			continue;
+		n++;
+		if (effect->topic != last && n_topics++ < TOPICS_SHOWN)
+			topics =
+				arena_printf(ar, "%s%s%s", topics, last ? ", " : "", effect->topic);
+		last = effect->topic;
+	}
+	if (n == 0)
+		return;
+	begin_sentence(sb);
+	strbuf_printf(sb, "%s %s: %s", str_counted(ar, n, effect_texts[kind].noun),
+		effect_texts[kind].text, topics);
+	if (n_topics > TOPICS_SHOWN)
+		strbuf_printf(
+			sb, " and %s", str_counted(ar, n_topics - TOPICS_SHOWN, "more topic"));
+	strbuf_putc(sb, '.');
+}
+
+static const struct effect *find_blocker(const struct whatif *wi, const char *topic)
+{
+	for (size_t i = 0; i < wi->n; i++)
+		if (effect_blocks(&wi->effects[i]) && str_same(wi->effects[i].topic, topic))
+			return &wi->effects[i];
+	return NULL;
+}
+
+static const char *harm_text(const struct whatif *wi, struct arena *ar)
+{
+	const struct effect *quorum = find_blocker(wi, QUORUM_TOPIC);
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	if (quorum)
+		strbuf_printf(&sb, "The quorum needs %d of %s, and would have %u.", quorum->min_isr,
+			str_counted(ar, (uint64_t)quorum->n_replicas, "controller"),
+			quorum->isr_after.n);
+	for (enum effect_kind kind = EFFECT_UNCLEAN_LEADER; kind < EFFECT_AT_MIN_ISR; kind++)
+		put_harm(&sb, wi, kind, ar);
+	if (find_blocker(wi, "__consumer_offsets"))
+		strbuf_put(&sb, " Consumer groups would fail.");
+	if (find_blocker(wi, "__transaction_state"))
+		strbuf_put(&sb, " Transactions would fail.");
+	return strbuf_to_arena(&sb, ar);
+}
+
+static const char *rest_text(const struct whatif *wi, struct arena *ar)
+{
+	size_t counts[EFFECT_KINDS] = { 0 }, n_accepted = 0;
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++) {
+		n_accepted += effect->kind < EFFECT_AT_MIN_ISR && effect->is_accepted;
+		if (effect->kind == EFFECT_LEADER_MOVES && effect->next_leader == BROKER_NONE)
+			strbuf_put(&sb, "The controllers would elect a new leader.");
+		else
+			counts[effect->kind]++;
+	}
+	for (enum effect_kind kind = EFFECT_AT_MIN_ISR; kind < EFFECT_KINDS; kind++) {
+		if (counts[kind] == 0)
+			continue;
+		begin_sentence(&sb);
+		strbuf_printf(&sb, "%s %s.", str_counted(ar, counts[kind], effect_texts[kind].noun),
+			effect_texts[kind].text);
+	}
+	if (n_accepted > 0) {
+		begin_sentence(&sb);
+		strbuf_printf(&sb, "You accept the harm to %s.",
+			str_counted(ar, n_accepted, "partition"));
+	}
+	return strbuf_to_arena(&sb, ar);
+}
+
+/* ---- advice ---- */
+
+static const char *lasting_advice(const struct whatif *wi, size_t n_nodes, struct arena *ar)
+{
+	const struct effect *worst = NULL;
+
+	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++)
+		if (effect_blocks(effect) && effect->is_lasting &&
+			(!worst || effect->kind < worst->kind))
+			worst = effect;
+	if (!worst || worst->kind == EFFECT_QUORUM_LOST)
+		return n_nodes > 1 ? "Stop fewer controllers at a time, or add controllers."
+				   : "Add controllers, or plan for an outage.";
+	return arena_printf(ar, "Topic %s has %s%s. %s%s, or accept the outage with --accept.",
+		worst->topic, str_counted(ar, (uint64_t)worst->n_replicas, "replica"),
+		worst->min_isr > 1 ? arena_printf(ar, " and min ISR %d", worst->min_isr) : "",
+		n_nodes > 1 ? "Stop fewer brokers at a time, add replicas" : "Add replicas",
+		worst->min_isr > 1 && worst->n_replicas > 1 ? ", lower min.insync.replicas" : "");
+}
+
+static const char *wait_advice(const struct cluster *cl, const struct whatif *wi, struct arena *ar)
+{
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	if (wi->to_start.n > 0)
+		strbuf_printf(&sb, "Start or repair %s first.", nodes_text(cl, &wi->to_start, ar));
+	if (wi->to_sync.n > 0) {
+		begin_sentence(&sb);
+		strbuf_printf(&sb, "Wait until %s %s caught up.", nodes_text(cl, &wi->to_sync, ar),
+			wi->to_sync.n == 1 ? "has" : "have");
+	}
+	if (wi->awaits_moves) {
+		begin_sentence(&sb);
+		strbuf_put(&sb, "Wait for the moves of these partitions.");
+	}
+	return strbuf_to_arena(&sb, ar);
+}
+
+/* ---- doubts ---- */
+
+struct doubt_text {
+	const char *what, *advice;
+};
+
+static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
+{
+	static const char again[] = "Try again in a moment.";
+	static const char rights[] = "Try again, or use a login that has the right.";
+	int32_t node = wi->doubt_node;
+
+	switch (wi->doubt) {
+	case STOP_OTHER_CLUSTER:
+		return (struct doubt_text){ "The profile expects another cluster",
+			"Check the profile's servers and its cluster-id." };
+	case STOP_STALE:
+		return (struct doubt_text){ "The data may be old", "Try again when it is live." };
+	case STOP_LAGGING:
+		return (struct doubt_text){ "The brokers lag behind the controllers", again };
+	case STOP_UNREACHED:
+		return (struct doubt_text){
+			"No broker answers, so a dead broker may still look in sync",
+			"Check the connection with kafops info."
+		};
+	case STOP_NO_QUORUM:
+		return (struct doubt_text){ "The controllers are unknown", rights };
+	case STOP_UNKNOWN_ID:
+		return (struct doubt_text){ arena_printf(ar,
+						    "No broker or controller has the id %d", node),
+			"See the ids with kafops brokers." };
+	case STOP_UNREAD:
+		return (struct doubt_text){
+			arena_printf(ar, "The state of topic %s is unknown", wi->doubt_topic), again
+		};
+	case STOP_LATE_ISR:
+		return (struct doubt_text){
+			arena_printf(ar,
+				"Before Kafka 2.7, brokers report an ISR up to a minute late. The "
+				"protocol version of broker %d is %s",
+				node, wi->is_doubt_lasting ? "older" : "unknown"),
+			"Use --zookeeper."
+		};
+	case STOP_NO_MIN_ISR:
+		return (struct doubt_text){ arena_printf(ar, "The min ISR of topic %s is unknown",
+						    wi->doubt_topic),
+			wi->doubt_why ? rights : again };
+	case STOP_UNPROBED:
+		return (struct doubt_text){ "Can't check whether ZooKeeper works", rights };
+	case STOP_NO_DIRS:
+		return (struct doubt_text){
+			arena_printf(ar,
+				"Broker %d may have topics that aren't listed, and its log dirs "
+				"are unknown",
+				node),
+			wi->doubt_why ? rights : again
+		};
+	case STOP_UNLISTED:
+		return (struct doubt_text){
+			arena_printf(
+				ar, "Broker %d has replicas of topics that " UNLISTED_WHY, node),
+			"Use a login that may describe all topics, or wait for the deletions."
+		};
+	case STOP_NO_CONTROLLER:
+		return (struct doubt_text){ "No controller works, so no leader would move", again };
+	case STOP_CRITICAL_PROBLEM:
+		return (struct doubt_text){ "The cluster has a critical problem",
+			"Read the problem in the overview first. A restart can make it worse." };
+	case STOP_PENDING:
+	case STOP_NO_DOUBT:
+		break;
+	}
+	return (struct doubt_text){ node == BROKER_NONE
+			? "kafops is waiting for newer data"
+			: arena_printf(ar, "Broker %d hasn't answered yet", node),
+		again };
+}
+
+static const char *down_text(const struct stop_question *question, struct arena *ar)
+{
+	const struct cluster *cl = question->cl;
+	struct ids down = { 0 }, silent = { 0 };
+	struct strbuf sb;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		int32_t id = cl->brokers[i]->id;
+
+		if (cluster_broker_is_silent(cl, cl->brokers[i]))
+			ids_push(&silent, id);
+		else if (cluster_broker_alive(cl, id) == KNOW_ABSENT)
+			ids_push(&down, id);
+	}
+	for (size_t i = 0; i < cl->kraft.quorum.n_voters; i++)
+		if (voter_is_lost(&cl->kraft.quorum.voters[i]) &&
+			!cluster_broker_find(cl, cl->kraft.quorum.voters[i].id))
+			ids_push(&down, cl->kraft.quorum.voters[i].id);
+	strbuf_init(&sb);
+	if (down.n > 0)
+		strbuf_printf(&sb, "Down already: %s.", nodes_text(cl, &down, ar));
+	if (silent.n > 0) {
+		begin_sentence(&sb);
+		strbuf_printf(&sb, "Unreachable, so counted as stopped: %s.",
+			nodes_text(cl, &silent, ar));
+	}
+	ids_fini(&down);
+	ids_fini(&silent);
+	return strbuf_to_arena(&sb, ar);
+}
+
+struct whatif_text whatif_text_of(
+	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
+{
+	static const char *const headlines[] = { [STOP_SAFE] = "SAFE   You can stop",
+		[STOP_WAIT] = "WAIT   It isn't safe yet to stop",
+		[STOP_NEVER] = "NEVER SAFE   Waiting won't make it safe to stop",
+		[STOP_UNKNOWN] = "UNKNOWN   kafops can't tell whether it is safe to stop" };
+	struct whatif_text text = { .doubt = "",
+		.harm = harm_text(wi, ar),
+		.advice = "",
+		.rest = rest_text(wi, ar),
+		.down = down_text(question, ar) };
+
+	text.headline = arena_printf(ar, "%s %s.", headlines[wi->verdict],
+		nodes_text(question->cl, &question->nodes, ar));
+	if (wi->verdict == STOP_WAIT)
+		text.advice = wait_advice(question->cl, wi, ar);
+	if (wi->verdict == STOP_NEVER)
+		text.advice = lasting_advice(wi, question->nodes.n, ar);
+	if (wi->verdict == STOP_UNKNOWN) {
+		struct doubt_text doubt = doubt_text(wi, ar);
+
+		text.doubt = arena_printf(ar, "%s%s%s.", doubt.what, wi->doubt_why ? ": " : "",
+			wi->doubt_why ? wi->doubt_why : "");
+		text.advice = doubt.advice;
+	}
+	return text;
+}

@@ -1,0 +1,402 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What happens if some brokers or controllers stop now. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#include "base/err.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/health/whatif.h"
+#include "core/pattern/pattern.h"
+#include "core/pattern/policy.h"
+#include "core/problems/problems.h"
+#include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
+
+#define BROKER(id) \
+	"/brokers/ids/" id "\t{\"host\":\"b" id "\",\"port\":9092,\"jmx_port\":-1,\"version\":1}" \
+	"\n"
+#define TOPIC(name, replicas) \
+	"/brokers/topics/" name "\t{\"version\":1,\"partitions\":{\"0\":[" replicas "]}}\n"
+#define MOVING(name, replicas, adding, removing) \
+	"/brokers/topics/" name "\t{\"version\":2,\"partitions\":{\"0\":[" replicas \
+	"]},\"adding_replicas\":{\"0\":[" adding "]},\"removing_replicas\":{\"0\":[" removing \
+	"]}}\n"
+#define STATE(name, leader, isr) \
+	"/brokers/topics/" name "/partitions/0/state\t{\"controller_epoch\":1,\"leader\":" leader \
+	",\"version\":1,\"leader_epoch\":0,\"isr\":[" isr "]}\n"
+#define CONFIG(name, key, value) \
+	"/config/topics/" name "\t{\"version\":1,\"config\":{\"" key "\":\"" value "\"}}\n"
+#define MIN_ISR(name, n) CONFIG(name, "min.insync.replicas", n)
+#define ORDERS(isr) TOPIC("a", "1,2,3") STATE("a", "1", isr) MIN_ISR("a", "2")
+
+static struct fixture *fx;
+static struct stop_question question;
+static struct whatif wi;
+static struct arena *ar;
+
+static void connect_brokers(const char *protocol)
+{
+	for (int id = 1; id <= 4; id++)
+		fixture_said(fx,
+			arena_printf(ar,
+				"link %d up\nsettings %d inter.broker.protocol.version=%s "
+				"min.insync.replicas=1",
+				id, id, protocol));
+}
+
+/* Brokers 1 to 4 run, and 4 is the controller. */
+static void with_zookeeper(const char *nodes)
+{
+	fixture_load_text(fx,
+		arena_printf(ar, "%s%s",
+			BROKER("1") BROKER("2") BROKER("3")
+				BROKER("4") "/cluster/id\t{\"version\":"
+					    "\"1\",\"id\":\"here\"}\n/"
+					    "controller\t{\"version\":1,\"brokerid\":4}\n",
+			nodes));
+	connect_brokers("2.8");
+}
+
+/* The same through the brokers alone. `lines` describe topic a, which has min ISR 2. */
+static void alone(const char *protocol, const char *lines)
+{
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx,
+		arena_printf(ar,
+			"lives 1 2 3 4\n%s\nmetadata 4 all controller=4\nreassigning 4\n"
+			"topic-config a min.insync.replicas=2\n"
+			"dir /d\ndisks 1\ndir /d\ndisks 2\ndir /d\ndisks 3\ndir /d\ndisks 4",
+			lines));
+	connect_brokers(protocol);
+}
+
+static struct event *event_now(enum event_kind kind)
+{
+	return event_of_broker(kind, 4, NULL, (mono_ms){ fx->at }, fixture_now(fx));
+}
+
+/* Controllers 1, 2 and `third`; 1 leads. The broker is `behind` records behind them. */
+static void quorum(struct voter third, int64_t behind)
+{
+	struct voter voters[] = { { 1, 0, 0 }, { 2, 0, 400 }, third };
+	struct link_info link = { .state = LINK_UP, .is_kraft = true };
+	struct event *ev = event_now(EV_APPLIED);
+
+	model_apply(fx->md, event_link(4, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+	ev->u.number = 1000 - behind;
+	model_apply(fx->md, ev);
+	ev = event_now(EV_QUORUM);
+	ev->u.quorum = (struct quorum){ 1, 1, 1001, .voters = mem_dup(voters, sizeof(voters)),
+		.n_voters = 3 };
+	model_apply(fx->md, ev);
+}
+
+static void with_kraft(struct voter third)
+{
+	alone("", "says a 0 leader=4 replicas=4,3,2 isr=4,3,2");
+	quorum(third, 0);
+}
+
+/* "wait: a under-min-isr 1>3 [3]". A "!" marks a lasting effect. */
+static const char *stopping(const char *nodes)
+{
+	struct strbuf sb;
+
+	ids_fini(&question.nodes);
+	assert_true(whatif_parse_nodes(nodes, &question.nodes));
+	whatif_update(&wi, &question);
+	strbuf_init(&sb);
+	strbuf_put(&sb, stop_verdict_name(wi.verdict));
+	for (const struct effect *effect = wi.effects; effect < wi.effects + wi.n; effect++)
+		strbuf_printf(&sb, "%s %s %s%s %d>%d [%s]", effect == wi.effects ? ":" : ",",
+			effect->topic, effect_name(effect->kind), effect->is_lasting ? "!" : "",
+			effect->leader, effect->next_leader,
+			ids_text(effect->isr_after.v, effect->isr_after.n, ar));
+	return strbuf_to_arena(&sb, ar);
+}
+
+static void assert_unknown(const char *nodes, enum stop_doubt doubt)
+{
+	stopping(nodes);
+	assert_int_equal(wi.doubt, doubt);
+	assert_int_equal(wi.verdict, STOP_UNKNOWN);
+}
+
+static int start(void **unused)
+{
+	fx = fixture_new();
+	ar = arena_new(0);
+	question = (struct stop_question){ .cl = fixture_cluster(fx) };
+	return 0;
+}
+
+static int stop(void **unused)
+{
+	whatif_fini(&wi);
+	ids_fini(&question.nodes);
+	pattern_free(&question.accepted);
+	arena_free(&ar);
+	fixture_free(&fx);
+	return 0;
+}
+
+static void one_of_three_replicas_can_stop_and_two_never(void **unused)
+{
+	with_zookeeper(ORDERS("3,2,1"));
+	assert_string_equal(stopping("4"), "safe");
+	assert_string_equal(stopping("3"), "safe: a at-min-isr 1>1 [2,1]");
+	assert_string_equal(
+		stopping("1"), "safe: a at-min-isr 1>2 [3,2], a leader-moves 1>2 [3,2]");
+	assert_string_equal(stopping("2,3"), "never: a under-min-isr! 1>1 [1]");
+	assert_string_equal(stopping("1,2,3"), "never: a offline! 1>-1 []");
+}
+
+static void a_replica_that_is_out_of_sync_is_worth_waiting_for(void **unused)
+{
+	with_zookeeper(ORDERS("1,2"));
+	assert_string_equal(stopping("3"), "safe");
+	assert_string_equal(stopping("2"), "wait: a under-min-isr 1>1 [1]");
+	assert_string_equal(ids_text(wi.to_sync.v, wi.to_sync.n, ar), "3");
+}
+
+static void a_replica_of_a_partition_under_min_isr_must_keep_running(void **unused)
+{
+	with_zookeeper(ORDERS("1"));
+	assert_string_equal(stopping("3"), "wait: a under-min-isr 1>1 [1]");
+	assert_string_equal(stopping("1"), "wait: a offline 1>-1 []");
+}
+
+static void a_killed_broker_in_the_isr_counts_as_stopped(void **unused)
+{
+	with_zookeeper(ORDERS("1,2,3"));
+	fixture_said(fx, "link 1 failed connection refused");
+	assert_string_equal(stopping("2"), "wait: a under-min-isr 1>3 [3]");
+	assert_string_equal(ids_text(wi.to_start.v, wi.to_start.n, ar), "1");
+}
+
+static void an_unreachable_broker_may_still_serve_its_only_replica(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1") STATE("a", "1", "1"));
+	fixture_said(fx, "link 1 failed connection refused");
+	assert_string_equal(stopping("1"), "never: a offline! 1>-1 []");
+}
+
+static void a_broker_that_is_down_changes_nothing_but_blocks_others(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1,2,5") STATE("a", "1", "1,2") MIN_ISR("a", "2"));
+	assert_string_equal(stopping("5"), "safe");
+	assert_string_equal(stopping("2"), "wait: a under-min-isr 1>1 [1]");
+}
+
+static void a_replica_in_a_failed_log_dir_is_not_in_sync(void **unused)
+{
+	with_zookeeper(ORDERS("1,2,3"));
+	fixture_said(fx, "dir /d error=56\ndisks 3");
+	assert_string_equal(stopping("2"), "wait: a under-min-isr 1>1 [1]");
+}
+
+static void min_isr_above_the_replication_factor_is_never_safe(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1,2") STATE("a", "1", "1,2") MIN_ISR("a", "3"));
+	assert_string_equal(stopping("2"), "never: a under-min-isr! 1>1 [1]");
+}
+
+static void the_default_min_isr_is_that_of_the_next_leader(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1,2") STATE("a", "1", "1,2"));
+	fixture_said(fx, "settings 2 min.insync.replicas=2");
+	assert_string_equal(stopping("2"), "safe: a at-min-isr 1>1 [1]");
+	assert_string_equal(
+		stopping("1"), "never: a under-min-isr! 1>2 [2], a leader-moves 1>2 [2]");
+	fixture_said(fx, "settings 2 num.partitions=1");
+	assert_unknown("1", STOP_NO_MIN_ISR);
+}
+
+static void an_unclean_election_is_not_safe(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1,2,3") STATE("a", "1", "1")
+			CONFIG("a", "unclean.leader.election.enable", "true"));
+	assert_string_equal(stopping("1"), "wait: a unclean-leader 1>2 [2]");
+	assert_string_equal(stopping("1,2,3"), "never: a offline! 1>-1 []");
+}
+
+static void only_the_accepted_topics_may_suffer(void **unused)
+{
+	struct err err = { 0 };
+
+	with_zookeeper(TOPIC("__consumer_offsets", "2") STATE("__consumer_offsets", "2", "2")
+			TOPIC("tmp", "1") STATE("tmp", "1", "1"));
+	question.accepted = pattern_new("tmp", &err);
+	assert_string_equal(stopping("1"), "safe: tmp offline! 1>-1 []");
+	assert_string_equal(stopping("2"), "never: __consumer_offsets offline! 2>-1 []");
+}
+
+static void a_move_stalls_without_its_target_and_frees_its_source(void **unused)
+{
+	with_zookeeper(MOVING("a", "2,1", "2", "1") STATE("a", "1", "1"));
+	assert_string_equal(stopping("2"), "safe: a move-stalls 1>1 [1]");
+	assert_string_equal(stopping("1"), "wait: a offline 1>-1 [], a move-stalls 1>-1 []");
+	assert_true(wi.awaits_moves);
+}
+
+static void a_topic_that_is_being_deleted_only_stalls(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1") STATE("a", "1", "1") "/admin/delete_topics/a\t\n");
+	assert_string_equal(stopping("1"), "safe: a deletion-stalls 1>-1 []");
+}
+
+static void nothing_is_safe_without_complete_and_fresh_data(void **unused)
+{
+	struct policy policy = { .expected_cluster_id = arena_strdup(ar, "elsewhere") };
+
+	with_zookeeper(ORDERS("1,2,3"));
+	fixture_said(fx, "link 2 connecting");
+	assert_unknown("3", STOP_PENDING);
+	fixture_said(fx, "link 2 up\nlink 4 failed connection refused");
+	assert_unknown("3", STOP_NO_CONTROLLER);
+	fixture_unreadable(fx, "/brokers/topics/a/partitions/0/state", "no permission");
+	assert_unknown("3", STOP_UNREAD);
+	assert_unknown("3,9", STOP_UNKNOWN_ID);
+	fixture_said(fx, "link 1 failed no route\nlink 2 failed no route\nlink 3 failed no route");
+	assert_unknown("3", STOP_UNREACHED);
+	fixture_new_epoch(fx);
+	assert_unknown("3", STOP_STALE);
+	question.policy = &policy;
+	assert_unknown("3", STOP_OTHER_CLUSTER);
+}
+
+static void nothing_is_safe_if_no_other_controller_could_start(void **unused)
+{
+	struct problems *problems = problems_new();
+
+	with_zookeeper(ORDERS("1,2,3") "/controller_epoch\tx\n");
+	problems_update(problems, question.cl, NULL, (mono_ms){ fx->at }, fixture_now(fx));
+	question.problems = problems;
+	assert_unknown("4", STOP_CRITICAL_PROBLEM);
+	problems_free(&problems);
+}
+
+static void brokers_alone_must_list_their_topics_and_report_isrs_at_once(void **unused)
+{
+	alone("2.7", "says a 0 leader=1 replicas=1,2,3 isr=1,2,3");
+	assert_string_equal(stopping("3"), "safe: a at-min-isr 1>1 [1,2]");
+	fixture_said(fx, "dir /d\nholds hidden 0 size=1\ndisks 3");
+	assert_unknown("3", STOP_UNLISTED);
+	fixture_said(fx, "refuses-disks 3");
+	assert_unknown("3", STOP_NO_DIRS);
+	connect_brokers("2.6");
+	assert_unknown("3", STOP_LATE_ISR);
+	assert_true(wi.is_doubt_lasting);
+}
+
+static void a_restarted_broker_is_not_in_sync_by_old_metadata(void **unused)
+{
+	alone("2.8", "says a 0 leader=1 replicas=1,2,3 isr=1,2,3");
+	fixture_said(fx, "link 2 failed connection refused");
+	assert_string_equal(stopping("3"), "wait: a under-min-isr 1>1 [1]");
+	fixture_said(fx, "link 2 up");
+	assert_unknown("3", STOP_PENDING);
+	fixture_said(fx,
+		"lives 1 2 3 4\nsays a 0 leader=1 replicas=1,2,3 isr=1,2,3\nmetadata 4 all "
+		"controller=4");
+	assert_string_equal(stopping("3"), "safe: a at-min-isr 1>1 [1,2]");
+}
+
+static void the_quorum_keeps_a_majority_of_caught_up_controllers(void **unused)
+{
+	struct err err = { 0 };
+
+	with_kraft((struct voter){ 103, 0, 400 });
+	question.accepted = pattern_new(".*", &err);
+	assert_string_equal(stopping("103"), "safe");
+	assert_string_equal(stopping("1"), "safe: __cluster_metadata leader-moves 1>-1 [2,103]");
+	assert_string_equal(stopping("1,103"), "never: __cluster_metadata quorum-lost! 1>-1 [2]");
+	quorum((struct voter){ 103, 5000, 0 }, 0);
+	assert_string_equal(stopping("1"), "wait: __cluster_metadata quorum-lost 1>-1 [2]");
+	quorum((struct voter){ 103, 0, 2000 }, 0);
+	assert_string_equal(stopping("1"), "wait: __cluster_metadata quorum-lost 1>-1 [2]");
+	assert_string_equal(stopping("103"), "safe");
+}
+
+static void a_killed_combined_node_has_no_vote(void **unused)
+{
+	with_kraft((struct voter){ 3, 0, 400 });
+	fixture_said(fx, "link 3 failed connection refused");
+	assert_string_equal(stopping("1"), "wait: __cluster_metadata quorum-lost 1>-1 [2]");
+}
+
+static void a_voter_must_have_fetched_since_the_question(void **unused)
+{
+	with_kraft((struct voter){ 103, 0, 900 });
+	fixture_said(fx, "lives 1 2 3 4\nmetadata 4 all");
+	question.since.ms = fx->at - 500;
+	quorum((struct voter){ 103, 0, 900 }, 0);
+	assert_unknown("2", STOP_PENDING);
+	quorum((struct voter){ 103, 0, 100 }, 0);
+	assert_string_equal(stopping("2"), "safe");
+}
+
+static void a_broker_that_lags_behind_the_controllers_proves_nothing(void **unused)
+{
+	alone("", "says a 0 leader=4 replicas=4,3,2 isr=4,3,2");
+	quorum((struct voter){ 103, 0, 400 }, 50);
+	assert_unknown("3", STOP_LAGGING);
+}
+
+static void a_kraft_move_can_end_without_a_kept_replica(void **unused)
+{
+	alone("", "says a 0 leader=2 replicas=3,4,2,1 isr=3,2,1");
+	fixture_said(fx,
+		"reassigns a 0 replicas=3,4,2,1 adding=4 removing=2,1\nreassigning 4\n"
+		"lives 1 2 3 4\nsays a 0 leader=2 replicas=3,4,2,1 isr=3,2,1\nmetadata 4 all");
+	quorum((struct voter){ 103, 0, 400 }, 0);
+	assert_string_equal(stopping("3"), "never: a under-min-isr! 2>2 [2,1]");
+	assert_string_equal(stopping("4"), "safe: a move-stalls 2>2 [3,2,1]");
+}
+
+static void only_ids_with_commas_are_a_list(void **unused)
+{
+	static const char *const bad[] = { "", "3,", ",3", "-1", "3 4", "x", "99999999999" };
+
+	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)
+		assert_false(whatif_parse_nodes(bad[i], &question.nodes));
+	assert_true(whatif_parse_nodes("4,0,4", &question.nodes));
+	assert_string_equal(ids_text(question.nodes.v, question.nodes.n, ar), "0,4");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, start, stop)
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		TEST(one_of_three_replicas_can_stop_and_two_never),
+		TEST(a_replica_that_is_out_of_sync_is_worth_waiting_for),
+		TEST(a_replica_of_a_partition_under_min_isr_must_keep_running),
+		TEST(a_killed_broker_in_the_isr_counts_as_stopped),
+		TEST(an_unreachable_broker_may_still_serve_its_only_replica),
+		TEST(a_broker_that_is_down_changes_nothing_but_blocks_others),
+		TEST(a_replica_in_a_failed_log_dir_is_not_in_sync),
+		TEST(min_isr_above_the_replication_factor_is_never_safe),
+		TEST(the_default_min_isr_is_that_of_the_next_leader),
+		TEST(an_unclean_election_is_not_safe),
+		TEST(only_the_accepted_topics_may_suffer),
+		TEST(a_move_stalls_without_its_target_and_frees_its_source),
+		TEST(a_topic_that_is_being_deleted_only_stalls),
+		TEST(nothing_is_safe_without_complete_and_fresh_data),
+		TEST(nothing_is_safe_if_no_other_controller_could_start),
+		TEST(brokers_alone_must_list_their_topics_and_report_isrs_at_once),
+		TEST(a_restarted_broker_is_not_in_sync_by_old_metadata),
+		TEST(the_quorum_keeps_a_majority_of_caught_up_controllers),
+		TEST(a_killed_combined_node_has_no_vote),
+		TEST(a_voter_must_have_fetched_since_the_question),
+		TEST(a_broker_that_lags_behind_the_controllers_proves_nothing),
+		TEST(a_kraft_move_can_end_without_a_kept_replica),
+		TEST(only_ids_with_commas_are_a_list),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
