@@ -75,7 +75,13 @@ libcore_a_SOURCES = \
 	src/core/pattern/pattern_read.h src/core/pattern/pattern_read.c src/core/pattern/pattern_typo.c \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
 	include/core/world/world_facts.h \
-	include/core/timeline/timeline.h \
+	include/core/timeline/timeline.h include/core/timeline/store.h src/core/timeline/timeline.c src/core/timeline/samples.c \
+	include/core/timeline/causes.h src/core/timeline/causes.c \
+	include/core/timeline/own_changes.h src/core/timeline/own_changes.c \
+	include/core/timeline/reconstruct.h src/core/timeline/reconstruct.c src/core/timeline/clues.h src/core/timeline/clues.c \
+	include/core/timeline/saved_state.h src/core/timeline/saved_state.c \
+	include/core/timeline/timeline_text.h src/core/timeline/timeline_text.c \
+	src/core/timeline/lines.h src/core/timeline/lines.c src/core/timeline/subjects.h src/core/timeline/subjects.c \
 	include/core/select/preview.h src/core/select/preview.c \
 	include/core/settings/properties.h src/core/settings/properties.c \
 	include/core/change/record.h src/core/change/record.c \
@@ -252,7 +258,7 @@ libview_a_SOURCES = \
 	include/view/polled/polled_text.h src/view/polled/polled_text.c \
 	include/view/text/topic_facts.h src/view/text/topic_facts.c \
 	include/view/text/under_text.h src/view/text/under_text.c \
-	include/view/text/event_text.h \
+	include/view/text/event_text.h src/view/text/event_text.c \
 	include/view/topics/partition_fields.h src/view/topics/partition_fields.c \
 	src/view/topics/partition_list.c \
 	include/view/zookeeper/session_text.h src/view/zookeeper/session_text.c \
@@ -308,6 +314,7 @@ libio_a_SOURCES = \
 	src/io/polls/poll_offsets.c \
 	src/io/polls/poll_reassigning.c \
 	src/io/polls/poll_configs.c \
+	include/io/files/events_file.h src/io/files/events_file.c \
 	include/io/files/memory.h src/io/files/memory.c \
 	src/io/files/memory_parts.h src/io/files/memory_text.c \
 	include/io/net/net.h src/io/net/net.c \
@@ -338,6 +345,7 @@ libapp_a_SOURCES = \
 	include/app/session/operate.h src/app/session/operate.c \
 	include/app/libraries.h src/app/libraries.c \
 	include/app/world/loop.h src/app/world/loop.c \
+	include/app/world/recorder.h src/app/world/recorder.c src/app/world/archive.h src/app/world/archive.c \
 	include/app/world/world.h src/app/world/world.c \
 	include/app/markfile.h src/app/markfile.c \
 	include/app/options.def include/app/options.h src/app/options.c \
@@ -368,6 +376,7 @@ libbatch_a_SOURCES = \
 	src/batch/commands/cmd_safe_to_stop.c \
 	src/batch/commands/cmd_brokers.c src/batch/commands/cmd_delete.c \
 	src/batch/commands/cmd_delete.h src/batch/commands/change.h src/batch/commands/change.c \
+	src/batch/commands/cmd_events.c \
 	src/batch/commands/cmd_change.c src/batch/commands/cmd_deletions.c src/batch/commands/cmd_describe.c src/batch/commands/cmd_dirs.c src/batch/commands/cmd_info.c src/batch/commands/cmd_journal.c \
 	include/batch/status_formats.h src/batch/status_formats.c \
 	src/batch/commands/cmd_status.c src/batch/commands/cmd_wait.c \

@@ -502,7 +502,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	co->ar = arena_new(0);
 	co->key_ar = arena_new(0);
 	prompt_init(&co->pr);
-	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS);
+	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS);
 	screens_init(&co->st, &co->world.facts);
 	co->world.facts.marks = co->marks = choice_new();
 	planner_init(co);

@@ -72,6 +72,8 @@ struct options {
 	enum from from;
 	dur_ms timeout;
 	bool watch;
+	wall_ms since;             /* {0}: all events */
+	bool with_partitions;
 	bool execute, wait, clear_leftover, dismiss;
 	const char *expect_count, *expect_cluster; /* NULL: not given */
 	dur_ms watch_for;          /* 0: without end */

@@ -23,6 +23,7 @@ static inline mono_ms mono_latest(mono_ms a, mono_ms b) { return a.ms > b.ms ? a
 static inline wall_ms wall_latest(wall_ms a, wall_ms b) { return a.ms > b.ms ? a : b; }
 /* The shorter of two waits; below 0 is "for ever". */
 static inline dur_ms dur_sooner(dur_ms a, dur_ms b) { return a < 0 || (b >= 0 && b < a) ? b : a; }
+static inline dur_ms dur_longer(dur_ms a, dur_ms b) { return a > b ? a : b; }
 
 /* The wait after one of `d`, each twice the last; 0: none yet. */
 static inline dur_ms dur_doubled(dur_ms d, dur_ms first, dur_ms most)
@@ -66,6 +67,8 @@ char *units_since(char out[UNITS_TEXT_MAX], wall_ms at, bool is_exact, wall_ms n
 /* "500ms", "10s", "90 min", "2H", "1h30m", "1d", a bare number is seconds (a fraction allowed: "0.5";
  * what is finer than a millisecond is cut off, unless nothing would be left). */
 bool units_parse_dur(const char *s, dur_ms *out) __attribute__((warn_unused_result));
+/* A moment in the past: "10m" ago, the last "02:10" or "02:10:30", "2026-01-02", or RFC 3339. Without a zone, it is local time. */
+bool units_parse_moment(const char *s, wall_ms now, wall_ms *out) __attribute__((warn_unused_result));
 /* A size or a rate: "1000", "50MB", "1.5 TiB", "12MiB/s". kB, MB, ... are powers of 1000.
  * KiB, MiB, ... and K, M, ... are powers of 1024. "Mb" may mean bits, and is refused. */
 bool units_parse_bytes(const char *s, int64_t *out) __attribute__((warn_unused_result));

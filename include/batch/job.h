@@ -99,7 +99,7 @@ struct batch_command {
 
 extern const struct batch_command cmd_topics, cmd_describe, cmd_brokers, cmd_deletions, cmd_delete, cmd_dirs, cmd_throttles, cmd_info, cmd_journal;
 extern const struct batch_command cmd_elect, cmd_clear_leftover, cmd_plan, cmd_moves, cmd_reassign, cmd_runs, cmd_unregister;
-extern const struct batch_command cmd_status, cmd_wait, cmd_safe_to_stop;
+extern const struct batch_command cmd_events, cmd_status, cmd_wait, cmd_safe_to_stop;
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));

@@ -22,6 +22,7 @@ struct watch_ops {
 	/* The topics that matter most, at most `max`, borrowed until the next look. */
 	size_t (*topics)(const struct batch_job *job, const char **names, size_t max);
 	unsigned asks;               /* ASK_*: asked for often */
+	unsigned also_asks;          /* ASK_*: what the command needs only with --watch */
 };
 extern const struct watch_ops watch_deletions;
 

@@ -13,6 +13,7 @@
 #include "base/oddchar.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "io/clock.h"
 #include "io/zookeeper/zk.h"
 
 enum kind { FLAG, TEXT, CUSTOM };
@@ -106,6 +107,12 @@ static bool set_zk_session_timeout(struct options *opt, enum option_id id, const
 static bool set_delay(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
 	return need_duration(value, 100, 60000, &opt->delay, err);
+}
+
+static bool set_since(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	return units_parse_moment(value, clock_wall(), &opt->since) ||
+		err_set(err, ERR_USAGE, "\"%.40s\" is not a time. Write 10m, 02:10 or 2026-01-02T02:10:00Z", value);
 }
 
 static bool set_watch_for(struct options *opt, enum option_id id, const char *value, struct err *err)

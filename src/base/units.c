@@ -393,3 +393,47 @@ bool units_parse_bytes(const char *s, int64_t *out)
 	*out = bytes;
 	return true;
 }
+
+/* "", "Z" or "+02:00", after an optional fraction of a second. */
+static bool parse_zone(const char *s, struct tm *tm, wall_ms *out)
+{
+	struct tm zone = { 0 };
+	int64_t ms = 0;
+
+	if (*s == '.')
+		for (int unit = 100; *++s >= '0' && *s <= '9'; unit /= 10)
+			ms += (int64_t)(*s - '0') * unit;
+	if (*s == '\0') {
+		out->ms = (int64_t)mktime(tm) * 1000 + ms;
+		return true;
+	}
+	s = strptime(s, "%z", &zone);
+	out->ms = ((int64_t)timegm(tm) - zone.tm_gmtoff) * 1000 + ms;
+	return s != NULL && *s == '\0';
+}
+
+bool units_parse_moment(const char *s, wall_ms now, wall_ms *out)
+{
+	static const char *const forms[] = { "%Y-%m-%dT%H:%M:%S", "%Y-%m-%d %H:%M:%S", "%Y-%m-%dT%H:%M", "%Y-%m-%d %H:%M", "%Y-%m-%d",
+		"%H:%M:%S", "%H:%M" };
+	time_t seconds = (time_t)(now.ms / 1000);
+	struct tm today;
+	dur_ms ago;
+
+	if (units_parse_dur(s, &ago)) {
+		out->ms = now.ms - ago;
+		return true;
+	}
+	localtime_r(&seconds, &today);
+	for (size_t i = 0; i < sizeof(forms) / sizeof(*forms); i++) {
+		struct tm tm = { .tm_year = today.tm_year, .tm_mon = today.tm_mon, .tm_mday = today.tm_mday, .tm_isdst = -1 };
+		const char *rest = strptime(s, forms[i], &tm);
+		struct tm yesterday = tm;
+
+		if (rest == NULL)
+			continue;
+		yesterday.tm_mday--;
+		return parse_zone(rest, &tm, out) && (forms[i][1] == 'Y' || out->ms <= now.ms || parse_zone(rest, &yesterday, out));
+	}
+	return false;
+}

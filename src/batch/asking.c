@@ -6,6 +6,7 @@
 #include "app/reach.h"
 #include "base/str.h"
 #include "batch/job.h"
+#include "batch/watch.h"
 #include "configs.h"
 #include "core/settings/servers.h"
 #include "view/zookeeper/session_text.h"
@@ -24,6 +25,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	unsigned of_brokers = is_detailed ? command->detail_asks : command->asks;
 	char profiles[ERR_TEXT_MAX];
 
+	of_brokers |= opt->watch && command->watch ? command->watch->also_asks : 0;
 	memset(as, 0, sizeof(*as));
 	if (opt->from == FROM_ZOOKEEPER && !opt->has_zookeeper)
 		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka");
@@ -37,6 +39,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	as->ask.no_states = command->no_states;
 	as->ask.watch = opt->watch || command->act != NULL;
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;
+	as->ask.fills_configs = opt->watch && (command->parts & WORLD_EVENTS);
 	as->ask.memory = command->remembers;
 	/* Metadata for want of ZooKeeper; and where they may be of another cluster, for that stands there. */
 	if (opt->from != FROM_ZOOKEEPER)

@@ -117,8 +117,11 @@ static json_t *head_json(const struct envelope *env)
 json_t *envelope_json(const struct envelope *env)
 {
 	json_t *top = head_json(env);
+	json_t *items = env->stream.item ? json_array() : json_incref(env->items);
 
-	json_put(top, "items", json_incref(env->items));
+	for (size_t i = 0; env->stream.item && i < env->stream.n_items; i++)
+		json_push(items, env->stream.item(env->stream.ctx, i));
+	json_put(top, "items", items);
 	return top;
 }
 

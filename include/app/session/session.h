@@ -33,6 +33,7 @@ struct session_ask {
 	bool watch;              /* of a command: go on looking after the first answer */
 	bool operate;            /* changes are allowed (policy.operate): the write port is made. Never in a replay */
 	bool expects_configs;    /* without ZooKeeper, the command is going to read topic configs */
+	bool fills_configs;      /* and those of all other topics, slowly, as a console does */
 	unsigned brokers;        /* ASK_* (core/cluster/event.h), 0: not at all */
 	dur_ms patience_ms;      /* a broker that is silent for so long is given up; 0: request.timeout.ms */
 };
@@ -92,6 +93,8 @@ size_t session_refused_configs(const struct session *ss, enum config_user user, 
 bool session_has_overdue_request(const struct session *ss);
 /* Nobody looks until the next session_want: brokers are asked nothing. */
 void session_look_away(struct session *ss);
+/* So it is, and without ZooKeeper nothing else shows a change. */
+bool session_is_looking_away(const struct session *ss);
 /* While a run is driven, brokers are queried for their log dirs, whatever is on view. */
 void session_follow_moves(struct session *ss, bool follows);
 /* Polls what the runs of this process need. Replaces their earlier needs. */

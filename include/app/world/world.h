@@ -27,6 +27,7 @@ struct world {
 	struct moves *moves;
 	struct growth *growth;
 	struct runner *runner;
+	struct recorder *recorder;
 	struct operate op;
 
 	unsigned changed;          /* WORLD_*, since world_clear_changes */
@@ -38,11 +39,13 @@ struct world {
 void world_open(struct world *world, const struct options *opt, struct session *ss, unsigned parts);
 /* Also accepts a world that is cleared or closed. */
 void world_close(struct world *world);
-/* Forgets problems, deletions and moves, after a replay has gone back in time. */
+/* Forgets problems, deletions, moves and events, after a replay has gone back in time. */
 void world_restart(struct world *world);
 
 /* Lets the runs take their next step. */
 void world_drive(struct world *world);
+/* Turns transitions into events. Unlike world_update, it can't wait for the end of a burst. */
+void world_record(struct world *world);
 /* Updates the other parts with the session's changes and time. */
 void world_update(struct world *world);
 /* Clears `changed` and the session's changes, after all readers have seen them. */

@@ -24,6 +24,7 @@ enum transition_kind {
 	TRANSITION_TOPIC_RECREATED,  /* topic, whose deletion the model didn't see */
 	TRANSITION_CONFIG,           /* topic, broker or neither (the default), and name; text */
 	TRANSITION_LOG_DIR,          /* broker, name; number: Kafka's error code, 0 if online */
+	TRANSITION_DELETION,         /* topic; number: 1 while it has a deletion marker */
 };
 
 struct transition_value {
@@ -38,7 +39,9 @@ struct transition {
 	int32_t partition, broker; /* broker is BROKER_NONE in a config of no single broker */
 	const char *topic, *name;  /* may be NULL */
 	struct transition_value before, after;
-	wall_ms at; /* when kafops received the change */
+	wall_ms at;      /* when kafops received the change */
+	dur_ms unseen;   /* of a polled topic config: how long before `at` it was last read */
+	size_t n_partitions; /* that a deleted topic had */
 };
 
 enum { TRANSITIONS_MAX = 32768, TRANSITIONS_MAX_BYTES = 8 << 20 };

@@ -21,8 +21,9 @@ enum timeline_kind {
 	TIMELINE_ISR_SHRUNK,        /* broker: the one that left */
 	TIMELINE_ISR_EXPANDED,      /* broker: the one that joined */
 	TIMELINE_PARTITION_CHANGED, /* reconstructed: the leader or the ISR */
+	TIMELINE_PARTITIONS_ADDED,
 	TIMELINE_TOPIC_CREATED,
-	TIMELINE_TOPIC_DELETED,
+	TIMELINE_TOPIC_DELETED, /* name: why it may still be queued for deletion */
 	TIMELINE_TOPIC_RECREATED,
 	TIMELINE_CONFIG_CHANGED, /* topic, broker or neither (the default); name; before, after */
 	TIMELINE_MOVE_STARTED,   /* run and user, if a run moves the partitions */
@@ -32,7 +33,7 @@ enum timeline_kind {
 	TIMELINE_DIR_OFFLINE,    /* broker; name: the log dir */
 	TIMELINE_DIR_ONLINE,
 	TIMELINE_KAFOPS_CHANGE, /* name: the command; user; after: its effect */
-	TIMELINE_GAP,           /* nothing was recorded between `from` and `at`; name: why */
+	TIMELINE_GAP, /* nothing was recorded from `from` ({0}: ever) to `at`; name: why */
 	TIMELINE_KINDS
 };
 
@@ -45,7 +46,7 @@ struct timeline_row {
 	int32_t leader_before, leader_after; /* a broker, BROKER_NONE or LEADER_UNKNOWN */
 	wall_ms at;
 	const char *topic;
-	const char *before, *after; /* the ISR, as "4,5,9"; of a move, the replicas */
+	const char *before, *after; /* the ISR, as "4,5,9"; the replicas of a move; a setting */
 };
 
 struct timeline_event {

@@ -50,6 +50,9 @@ struct journal_place {
 	bool is_torn;          /* what follows `offset` is no whole line: somebody writes, or died writing */
 };
 
+/* A place at most `bytes` before the end. The first line from there may be a bad one. */
+struct journal_place journal_tail(const char *path, uint64_t bytes);
+
 /*
  * Reads what came since *place (zeroed: all), and moves it on. *is_new: it is another file, or shorter than before: it was read from the start, and what
  * was read before no longer counts (may be NULL). A file that is not there has no lines. False: it can't be read.

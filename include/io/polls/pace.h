@@ -47,9 +47,4 @@ dur_ms pace_jitter(dur_ms wait, uint64_t *seed);
 /* Moves the end of `wait` towards `usual`, onto a grid, so that brokers share wake-ups. */
 dur_ms pace_align(mono_ms from, dur_ms wait, dur_ms usual);
 
-static inline dur_ms dur_longer(dur_ms a, dur_ms b)
-{
-	return a > b ? a : b;
-}
-
 #endif

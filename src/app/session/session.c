@@ -132,6 +132,11 @@ void session_look_away(struct session *ss)
 	live_pass_needs(ss);
 }
 
+bool session_is_looking_away(const struct session *ss)
+{
+	return ss->live.needs.is_idle && ss->live.configs.is_on;
+}
+
 void session_reconnect(struct session *ss)
 {
 	if (ss->live.kafka != NULL)

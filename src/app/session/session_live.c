@@ -71,7 +71,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 	for (size_t i = 0; i < bs->n; i++)
 		addresses[i] = (struct broker_address){ BROKER_NONE, bs->servers[i].host, bs->servers[i].port };
 	ss->live.by_bootstrap = bs->n > 0;
-	ss->live.configs = (struct config_needs){ .is_on = ko.is_alone, .repeats = !ko.once, .fills = opt->command == NULL };
+	ss->live.configs = (struct config_needs){ .is_on = ko.is_alone, .repeats = !ko.once, .fills = opt->command == NULL || ask.fills_configs };
 	ss->live.kafka = kclient_new(&ko, ss->live.queue, err);
 	return ss->live.kafka != NULL;
 }

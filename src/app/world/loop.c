@@ -68,12 +68,14 @@ bool loop_turn(struct loop *loop, dur_ms wait)
 	if (loop->read_keys && (loop->signal || !loop->read_keys(loop->ctx)))
 		return false;
 	session_tick(world->ss); /* a key may take a while, or move a replay */
-	do
+	do {
+		world_record(world);
 		loop->has_more = session_drain(world->ss);
-	while (loop->has_more && !loop->read_keys && !(loop->signal = exit_signal()));
+	} while (loop->has_more && !loop->read_keys && !(loop->signal = exit_signal()));
 	if (loop->signal && world->runner)
 		runner_stop(world->runner);
 	world_drive(world);
+	world_record(world); /* after the runs, which may explain new moves */
 	is_held = hold_time(loop) > 0;
 	if (!is_held)
 		world_update(world);

@@ -3,6 +3,7 @@
 #include "app/world/world.h"
 
 #include "app/session/session.h"
+#include "app/world/recorder.h"
 #include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -41,7 +42,15 @@ void world_restart(struct world *world)
 		world->facts.deletions = world->op.ds = world->deletions = deletions_new();
 	if (world->parts & WORLD_MOVES)
 		world->facts.moves = world->moves = moves_new();
+	if (world->recorder)
+		recorder_restart(world->recorder);
 	note_change(world, world->parts);
+}
+
+void world_record(struct world *world)
+{
+	if (world->recorder && recorder_update(world->recorder))
+		note_change(world, WORLD_EVENTS);
 }
 
 static void infer(struct world *world)
@@ -58,6 +67,7 @@ static void infer(struct world *world)
 		note_change(world, WORLD_DELETIONS);
 	if (world->moves && moves_update(world->moves, cl, ch, mono, now))
 		note_change(world, WORLD_MOVES);
+	world_record(world);
 	world->has_begun = true;
 }
 
@@ -82,6 +92,10 @@ void world_open(struct world *world, const struct options *opt, struct session *
 		world->facts.runs = runner_list(world->runner);
 	}
 	world_restart(world);
+	if (parts & WORLD_EVENTS) {
+		world->recorder = recorder_new(opt, ss, &world->facts);
+		world->facts.timeline = recorder_timeline(world->recorder);
+	}
 	session_on_replay_step(ss, on_replay_step, world);
 }
 
@@ -89,6 +103,7 @@ void world_close(struct world *world)
 {
 	if (world->ss)
 		session_on_replay_step(world->ss, NULL, NULL);
+	recorder_free(&world->recorder);
 	runner_free(&world->runner);
 	growth_free(&world->growth);
 	if (world->facts.operate)
@@ -169,6 +184,8 @@ dur_ms world_wait(const struct world *world)
 		wait = dur_sooner(wait, deletions_wait(world->deletions, mono));
 	if (world->moves)
 		wait = dur_sooner(wait, moves_wait(world->moves, mono));
+	if (world->recorder)
+		wait = dur_sooner(wait, recorder_wait(world->recorder));
 	if (wait <= 0 || !replay.is_replay)
 		return wait;
 	return replay.paused || replay.speed <= 0 ? -1 : (dur_ms)((double)wait / replay.speed) + 1;

@@ -439,6 +439,7 @@ static bool is_foreign(const struct model *md, const struct event *ev)
 static void begin_event(struct model *md, const struct event *ev)
 {
 	md->seen = ev->seen_wall;
+	md->seen_mono = ev->seen;
 	md->source = ev->source;
 	md->was_read = cluster_was_read(&md->cl);
 }

@@ -35,6 +35,7 @@ struct model {
 	struct map *waiting;      /* name -> struct waiting_config */
 	struct strset configs; /* children of /config/topics, sorted */
 	wall_ms seen;             /* of the event being applied */
+	mono_ms seen_mono;
 	uint8_t source;           /* of that event */
 	bool was_read;            /* the first reading was complete before that event */
 	wall_ms epoch_written;    /* mtime of /controller_epoch; {0} unknown */

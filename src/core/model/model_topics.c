@@ -555,8 +555,10 @@ static void set_deleting(struct model *md, const char *name, bool deleting, cons
 {
 	struct topic *tp = map_find(md->cl.topic_by_name, name);
 
-	if (tp != NULL)
+	if (tp != NULL) {
+		model_note_number(md, (struct transition){ TRANSITION_DELETION, .topic = name }, tp->deleting, deleting);
 		tp->deleting = deleting;
+	}
 	model_disks_reflag(md, name);
 	if (tp == NULL)
 		return;

@@ -21,7 +21,7 @@ void model_note_number(struct model *md, struct transition tr, int32_t before, i
 
 void model_note_topic(struct model *md, enum transition_kind kind, const struct topic *tp)
 {
-	append(md, (struct transition){ kind, .topic = tp->name });
+	append(md, (struct transition){ kind, .topic = tp->name, .n_partitions = tp->n_parts });
 }
 
 void model_note_broker(struct model *md, const struct broker *br, bool is_up)
@@ -77,7 +77,10 @@ void model_note_config(struct model *md, const char *topic, int32_t broker,
 	const struct kafka_config *before, const struct kafka_config *after)
 {
 	struct transition tr = { TRANSITION_CONFIG, .broker = broker, .topic = topic };
+	const struct topic *tp = topic ? cluster_topic_find(&md->cl, topic) : NULL;
 
+	if (tp && cluster_is_polled(&md->cl))
+		tr.unseen = mono_since(md->seen_mono, tp->config_fact.seen);
 	if (before->bad_key || (after && after->bad_key)) /* its settings are unknown */
 		return;
 	for (size_t i = 0; i < before->n + (after ? after->n : 0); i++) {

@@ -126,6 +126,15 @@ static bool is_another(const struct journal_place *pl, const struct stat *st)
 	return pl->device != (uint64_t)st->st_dev || pl->inode != (uint64_t)st->st_ino || pl->offset > (uint64_t)st->st_size;
 }
 
+struct journal_place journal_tail(const char *path, uint64_t bytes)
+{
+	struct stat st;
+
+	if (stat(path, &st) != 0 || (uint64_t)st.st_size <= bytes)
+		return (struct journal_place){ 0 };
+	return (struct journal_place){ (uint64_t)st.st_size - bytes, (uint64_t)st.st_dev, (uint64_t)st.st_ino, false };
+}
+
 bool journal_read(const char *path, struct journal_place *place, const struct journal_reader *rd, bool *is_new, struct err *err)
 {
 	struct reading re = { .rd = rd };

@@ -74,7 +74,7 @@ static void put_value(struct strbuf *out, const struct transition_value *value)
 static const char *news(void)
 {
 	static const char *const kinds[] = { "gap", "leader", "isr", "assignment", "up", "down",
-		"controller", "epoch", "created", "deleted", "recreated", "config", "dir" };
+		"controller", "epoch", "created", "deleted", "recreated", "config", "dir", "deletion" };
 	static char text[1024];
 	const struct transition *tr;
 	struct strbuf out;

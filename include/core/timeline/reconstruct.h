@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds what happened in a gap, from ZooKeeper's times and from the last saved state. */
+#ifndef CORE_TIMELINE_RECONSTRUCT_H
+#define CORE_TIMELINE_RECONSTRUCT_H
+
+#include "core/timeline/saved_state.h"
+#include "core/timeline/store.h"
+#include "core/world/world_facts.h"
+
+struct timeline_gap {
+	wall_ms from, to; /* from {0}: nothing was ever recorded */
+	const char *why;
+	struct saved_state before; /* may be empty */
+};
+
+/* Adds the gap and its events. Of the facts, it reads the cluster and the runs. */
+void reconstruct_gap(
+	struct timeline *tl, const struct world_facts *facts, struct timeline_gap *gap);
+/* Afterwards, compares the configs and log dirs that have been read since. False: none remain. */
+bool reconstruct_more(struct timeline *tl, const struct world_facts *facts,
+	struct timeline_gap *gap, wall_ms now);
+
+#endif

@@ -1,0 +1,304 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Follows the times in which this process doesn't see the cluster. After each of them, the history
+ * file fills in what another process saw, and the rest becomes a gap with reconstructed events.
+ */
+#include "app/world/recorder.h"
+
+#include "app/session/session.h"
+#include "archive.h"
+#include "base/mem.h"
+#include "core/change/record.h"
+#include "core/timeline/causes.h"
+#include "core/timeline/own_changes.h"
+#include "core/timeline/reconstruct.h"
+#include "io/files/journal.h"
+
+enum {
+	TICK_MS = 900, /* a console wakes each second anyway */
+	LONGEST_SLEEP_MS = 1500,
+	SUSPENDED_MS = 15000, /* between two updates */
+	WAKE_MS = 3000,       /* until the connections show what a suspension did to them */
+	SHORTEST_GAP_MS = 5000,
+	FOLLOW_MS = TIMELINE_SKEW_MS + CAUSE_LONGEST_MS + ARCHIVE_HEARTBEAT_MS,
+	COMPARE_MS = 600000, /* after a gap, for configs that are still unknown */
+	JOURNAL_TAIL_BYTES = 1 << 20
+};
+
+enum recorder_phase {
+	RECORDER_STARTING,  /* the cluster hasn't been read yet */
+	RECORDER_FOLLOWING, /* it sees the cluster, and another process may cover the last gap */
+	RECORDER_RECORDING,
+	RECORDER_INTERRUPTED, /* for a moment; the transitions wait in their ring */
+	RECORDER_BLIND
+};
+
+struct recorder {
+	const struct options *opt;
+	struct session *ss;
+	const struct world_facts *facts;
+	struct timeline tl;
+	struct causes causes;
+	struct archive archive;
+	char *cluster_id;
+	enum recorder_phase phase;
+	mono_ms since; /* of the phase */
+	struct timeline_gap gap;
+	struct strbuf state; /* of the cluster, when the gap began */
+	struct journal_place journal;
+	uint64_t runs_version, reported;
+	wall_ms now; /* of the last update, like `mono` */
+	mono_ms mono, next_tick, awake;
+};
+
+static bool is_replay(const struct recorder *rc)
+{
+	return session_replay(rc->ss).is_replay;
+}
+
+static void enter(struct recorder *rc, enum recorder_phase phase)
+{
+	rc->phase = phase;
+	rc->since = rc->mono;
+}
+
+static bool sees_cluster(const struct recorder *rc)
+{
+	return rc->phase == RECORDER_FOLLOWING || rc->phase == RECORDER_RECORDING;
+}
+
+/* The saved state must be that of the recorded cluster, and whole. */
+static void stop(struct recorder *rc, bool is_same_cluster)
+{
+	if (sees_cluster(rc) && is_same_cluster)
+		causes_read(&rc->causes, rc->now);
+	causes_end(&rc->causes);
+	archive_leave(&rc->archive, sees_cluster(rc) ? rc->now : rc->gap.from,
+		sees_cluster(rc) && is_same_cluster);
+	archive_close(&rc->archive);
+	timeline_fini(&rc->tl);
+	saved_state_fini(&rc->gap.before);
+	strbuf_fini(&rc->state);
+	mem_free(&rc->cluster_id);
+}
+
+static void start(struct recorder *rc)
+{
+	*rc = (struct recorder){ rc->opt, rc->ss, rc->facts, rc->tl,
+		.causes = { &rc->tl, rc->facts, rc->facts->cl->transitions.first },
+		.archive = { &rc->tl, rc->facts->cl, .reader.to = { INT64_MAX } },
+		.runs_version = UINT64_MAX };
+	strbuf_init(&rc->state);
+}
+
+struct recorder *recorder_new(
+	const struct options *opt, struct session *ss, const struct world_facts *facts)
+{
+	struct recorder *rc = mem_dup(&(struct recorder){ opt, ss, .facts = facts }, sizeof(*rc));
+
+	start(rc);
+	return rc;
+}
+
+void recorder_free(struct recorder **pp)
+{
+	if (*pp)
+		stop(*pp, true);
+	mem_free(pp);
+}
+
+void recorder_restart(struct recorder *rc)
+{
+	stop(rc, false);
+	start(rc);
+}
+
+const struct timeline *recorder_timeline(const struct recorder *rc)
+{
+	return &rc->tl;
+}
+
+/* ---- gaps ---- */
+
+static void fill_gap(struct recorder *rc)
+{
+	struct timeline_gap *gap = &rc->gap;
+	wall_ms until = rc->archive.reader.until;
+	/* A time far ahead is from before the clock stepped back. */
+	bool is_covered = until.ms >= gap->to.ms && until.ms <= rc->now.ms + TIMELINE_SKEW_MS;
+
+	archive_unfollow(&rc->archive);
+	if (!is_covered) {
+		if (until.ms > gap->from.ms || rc->state.len == 0)
+			archive_read_state(&rc->archive, &gap->before);
+		else
+			saved_state_read(&gap->before, &rc->state, NULL);
+		gap->from = wall_latest(wall_latest(gap->from, until), gap->before.at);
+		gap->from = gap->from.ms < gap->to.ms ? gap->from : (wall_ms){ gap->to.ms - 1 };
+		reconstruct_gap(&rc->tl, rc->facts, gap);
+	}
+	strbuf_fini(&rc->state);
+	strbuf_init(&rc->state);
+	enter(rc, RECORDER_RECORDING);
+}
+
+static void begin_gap(struct recorder *rc, wall_ms from, const char *why)
+{
+	if (rc->phase == RECORDER_FOLLOWING)
+		fill_gap(rc);
+	causes_read(&rc->causes, from);
+	saved_state_fini(&rc->gap.before);
+	rc->gap = (struct timeline_gap){ from, .why = why };
+	saved_state_write(rc->facts->cl, from, &rc->state);
+	enter(rc, RECORDER_INTERRUPTED);
+}
+
+static void confirm_gap(struct recorder *rc)
+{
+	causes_end(&rc->causes);
+	timeline_put_unknown(&rc->tl, rc->gap.from);
+	archive_leave(&rc->archive, rc->gap.from, false);
+	rc->archive.reader = (struct timeline_reader){ rc->archive.reader.file, rc->gap.from,
+		.to = { INT64_MAX } };
+	enter(rc, RECORDER_BLIND);
+}
+
+static void end_gap(struct recorder *rc)
+{
+	if (rc->phase == RECORDER_BLIND)
+		rc->causes.position = rc->facts->cl->transitions.end;
+	rc->gap.to = rc->now;
+	rc->archive.reader.to = (wall_ms){ rc->now.ms + TIMELINE_SKEW_MS };
+	rc->next_tick = rc->mono;
+	timeline_put_unknown(&rc->tl, rc->now);
+	enter(rc, RECORDER_FOLLOWING);
+}
+
+static void notice_suspension(struct recorder *rc, wall_ms before)
+{
+	bool was_suspended = before.ms && rc->now.ms - before.ms > SUSPENDED_MS && !is_replay(rc);
+
+	if (!was_suspended && !session_is_looking_away(rc->ss))
+		return;
+	rc->awake = (mono_ms){ rc->mono.ms + WAKE_MS };
+	if (sees_cluster(rc))
+		begin_gap(rc, before, "kafops was suspended");
+	if (rc->phase == RECORDER_INTERRUPTED)
+		confirm_gap(rc);
+}
+
+static void follow_sight(struct recorder *rc)
+{
+	const struct cluster *cl = rc->facts->cl;
+	bool is_observed = cluster_is_observed(cl) && rc->mono.ms >= rc->awake.ms;
+
+	if (rc->phase == RECORDER_STARTING ? cluster_was_read(cl)
+					   : rc->phase == RECORDER_BLIND && is_observed) {
+		end_gap(rc);
+	} else if (sees_cluster(rc) && !is_observed) {
+		begin_gap(rc, rc->now, cluster_stale_reason(cl));
+	} else if (rc->phase == RECORDER_INTERRUPTED &&
+		mono_since(rc->mono, rc->since) >= SHORTEST_GAP_MS) {
+		confirm_gap(rc);
+		follow_sight(rc);
+	} else if (rc->phase == RECORDER_INTERRUPTED && is_observed) {
+		strbuf_fini(&rc->state);
+		strbuf_init(&rc->state);
+		enter(rc, RECORDER_RECORDING);
+	}
+}
+
+/* ---- files ---- */
+
+/* A profile names the cluster even if it can't be reached. */
+static void follow_cluster_id(struct recorder *rc)
+{
+	const char *id = rc->facts->cl->cluster_id;
+
+	id = id ? id : rc->opt->policy.expected_cluster_id;
+	if (!id || is_replay(rc) || str_same(id, rc->cluster_id))
+		return;
+	if (rc->cluster_id || rc->phase != RECORDER_STARTING)
+		recorder_restart(rc);
+	rc->cluster_id = mem_strdup(id);
+	archive_open(&rc->archive, id);
+}
+
+static void take_record(void *ctx, struct record *re, uint64_t offset)
+{
+	struct recorder *rc = ctx;
+
+	if (str_same(re->cluster_id, rc->cluster_id))
+		own_changes_add_record(&rc->tl, re);
+	record_free(&re);
+}
+
+static void skip_line(void *ctx, uint64_t offset, const char *why)
+{
+}
+
+/* Every kafops of this account appends to the journal, also one that records no events. */
+static void read_own_changes(struct recorder *rc)
+{
+	struct journal_reader reader = { rc, take_record, skip_line };
+	char path[JOURNAL_PATH_MAX];
+
+	if (rc->runs_version != rc->facts->versions.runs)
+		own_changes_add_runs(&rc->tl, rc->facts->runs);
+	rc->runs_version = rc->facts->versions.runs;
+	if (!rc->cluster_id || !journal_default_path(path, NULL))
+		return;
+	if (!rc->journal.inode)
+		rc->journal = journal_tail(path, JOURNAL_TAIL_BYTES);
+	(void)!journal_read(path, &rc->journal, &reader, NULL, NULL);
+}
+
+static void tick(struct recorder *rc)
+{
+	struct timeline_gap *gap = &rc->gap;
+	dur_ms age = mono_since(rc->mono, rc->since);
+	/* A writer that ends after this test has written its last events before the next one. */
+	bool has_writer = rc->phase == RECORDER_FOLLOWING && archive_has_writer(&rc->archive);
+
+	rc->next_tick = (mono_ms){ rc->mono.ms + TICK_MS };
+	if (rc->phase != RECORDER_RECORDING && rc->phase != RECORDER_INTERRUPTED)
+		archive_follow(&rc->archive);
+	if (rc->phase == RECORDER_FOLLOWING && (!has_writer || age > FOLLOW_MS))
+		fill_gap(rc);
+	if (rc->phase == RECORDER_RECORDING && gap->before.at.ms &&
+		(age > COMPARE_MS || !reconstruct_more(&rc->tl, rc->facts, gap, rc->now)))
+		saved_state_fini(&gap->before);
+	read_own_changes(rc);
+}
+
+bool recorder_update(struct recorder *rc)
+{
+	follow_cluster_id(rc);
+	wall_ms before = rc->now;
+	uint64_t reported = rc->reported;
+
+	rc->now = session_now(rc->ss);
+	rc->mono = session_mono(rc->ss);
+	notice_suspension(rc, before);
+	follow_sight(rc);
+	if (sees_cluster(rc)) {
+		causes_read(&rc->causes, rc->now);
+		timeline_sample_cluster(&rc->tl, rc->facts->cl, rc->now);
+	}
+	if (rc->mono.ms >= rc->next_tick.ms)
+		tick(rc);
+	if (rc->phase == RECORDER_RECORDING && (!rc->opt->command || rc->opt->watch))
+		archive_save(&rc->archive, rc->now, rc->mono);
+	rc->reported = rc->tl.version;
+	return rc->reported != reported;
+}
+
+dur_ms recorder_wait(const struct recorder *rc)
+{
+	dur_ms wait = is_replay(rc) ? -1 : LONGEST_SLEEP_MS;
+
+	if (!sees_cluster(rc))
+		return wait;
+	wait = dur_sooner(wait, causes_wait(&rc->causes, session_now(rc->ss)));
+	return dur_sooner(wait, archive_wait(&rc->archive, session_mono(rc->ss)));
+}

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads run files and journal records, whose times are the same for every process. */
+#include "core/timeline/own_changes.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/change/record.h"
+#include "core/run/run_list.h"
+
+enum { LAG_MS = 10000 }; /* another process can see the last changes of a run so much later */
+
+/* NULL: the timeline has the event, or has dropped it. */
+static struct timeline_entry *open_once(struct timeline *tl, const struct timeline_event *ev)
+{
+	if (tl->n >= TIMELINE_EVENTS_MAX && ev->at.ms <= tl->v[0]->ev.at.ms)
+		return NULL;
+	for (size_t i = tl->n; i-- > 0;) {
+		const struct timeline_event *old = &tl->v[i]->ev;
+
+		if (old->at.ms == ev->at.ms && old->kind == ev->kind && str_same(old->run, ev->run))
+			return NULL;
+	}
+	return timeline_open(tl, ev);
+}
+
+static const char *result_of(const struct run *run, struct arena *ar)
+{
+	struct strbuf out;
+
+	strbuf_init(&out);
+	for (enum part_state state = PART_STATES; state-- > 0;)
+		if (run->by_state[state] > 0)
+			strbuf_printf(&out, "%s%zu %s", out.len ? ", " : "", run->by_state[state],
+				part_state_name(state));
+	return strbuf_to_arena(&out, ar);
+}
+
+static void add_move(
+	struct timeline *tl, const struct run *run, enum timeline_kind kind, struct arena *ar)
+{
+	bool is_end = kind == TIMELINE_MOVE_ENDED;
+	struct timeline_event ev =
+		timeline_event_of(kind, is_end ? run->ended_at : run->started_at);
+
+	ev.run = run->id;
+	ev.user = run->user;
+	ev.after = is_end ? result_of(run, ar) : NULL;
+	struct timeline_entry *en = ev.at.ms ? open_once(tl, &ev) : NULL;
+
+	for (size_t i = 0; en && i < run->n_parts; i++) {
+		const struct run_part *part = &run->parts[i];
+		const struct plan_entry *before = &part->original, *after = &part->target;
+		bool is_undone = is_end && part->state != PART_DONE;
+
+		timeline_add_row(tl, en,
+			(struct timeline_row){ kind, part->target.partition, LEADER_UNKNOWN,
+				LEADER_UNKNOWN,
+				is_end && part->ended_at.ms ? part->ended_at : ev.at,
+				part->target.topic,
+				ids_text(before->replicas, before->n_replicas, ar),
+				is_undone ? NULL
+					  : ids_text(after->replicas, after->n_replicas, ar) });
+		arena_clear(ar);
+	}
+	if (en)
+		timeline_close(tl, en);
+}
+
+static void add_throttle_changes(struct timeline *tl, const struct run *run)
+{
+	for (size_t i = 0; i < run->n_notes; i++) {
+		struct timeline_event ev =
+			timeline_event_of(TIMELINE_KAFOPS_CHANGE, run->notes[i].at);
+
+		ev.run = run->id;
+		ev.after = run->notes[i].text;
+		struct timeline_entry *en =
+			run->notes[i].kind == NOTE_THROTTLE ? open_once(tl, &ev) : NULL;
+
+		if (en)
+			timeline_close(tl, en);
+	}
+}
+
+void own_changes_add_runs(struct timeline *tl, const struct run_list *runs)
+{
+	struct arena *ar = arena_new(0);
+
+	for (size_t i = 0; runs && i < runs->n; i++) {
+		if (!runs->v[i].run)
+			continue;
+		add_move(tl, runs->v[i].run, TIMELINE_MOVE_STARTED, ar);
+		add_throttle_changes(tl, runs->v[i].run);
+		add_move(tl, runs->v[i].run, TIMELINE_MOVE_ENDED, ar);
+	}
+	arena_free(&ar);
+}
+
+void own_changes_add_record(struct timeline *tl, const struct record *re)
+{
+	struct timeline_event ev = timeline_event_of(TIMELINE_KAFOPS_CHANGE, re->at);
+
+	ev.name = re->command;
+	ev.user = re->who.login;
+	ev.after = re->effect;
+	if (re->n_items == 1 && re->items[0].topic && re->items[0].topic[0])
+		ev.topic = re->items[0].topic;
+	struct timeline_entry *en =
+		re->phase == RECORD_INTENT && !re->run ? open_once(tl, &ev) : NULL;
+
+	if (en)
+		timeline_close(tl, en);
+}
+
+static bool is_active(const struct run *run, wall_ms from, wall_ms to)
+{
+	return run && run->started_at.ms <= to.ms + LAG_MS &&
+		(!run->ended_at.ms || run->ended_at.ms + LAG_MS >= from.ms);
+}
+
+bool own_changes_move(
+	const struct run_list *runs, const char *topic, int32_t partition, wall_ms from, wall_ms to)
+{
+	for (size_t i = 0; runs && i < runs->n; i++)
+		if (is_active(runs->v[i].run, from, to) &&
+			run_find(runs->v[i].run, topic, partition))
+			return true;
+	return false;
+}
+
+bool own_changes_throttle(
+	const struct run_list *runs, const char *topic, int32_t broker, wall_ms from, wall_ms to)
+{
+	for (size_t r = 0; runs && r < runs->n; r++) {
+		const struct run *run = runs->v[r].run;
+
+		if (!is_active(run, from, to))
+			continue;
+		for (size_t i = 0; topic && i < run->n_topics; i++)
+			if (str_same(run->topics[i].name, topic))
+				return true;
+		for (size_t i = 0; !topic && i < run->n_rates; i++)
+			if (run->rates[i].broker == broker)
+				return true;
+	}
+	return false;
+}

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The numbers of offline, under-min-ISR and under-replicated partitions over time. */
+#include <string.h>
+
+#include "base/array.h"
+#include "core/cluster/health.h"
+#include "core/timeline/store.h"
+
+/* Between a broker's death and the elections, all of its partitions look offline. */
+enum { SHORTEST_MS = 2000 };
+
+void timeline_put_sample(struct timeline *tl, struct timeline_sample sample)
+{
+	size_t at = lower_bound(i, tl->n_samples, tl->samples[i].at.ms < sample.at.ms);
+
+	if (at == tl->n_samples || tl->samples[at].at.ms != sample.at.ms) {
+		array_push(tl->samples, tl->n_samples, tl->cap_samples);
+		memmove(tl->samples + at + 1, tl->samples + at,
+			(tl->n_samples - 1 - at) * sizeof(sample));
+	}
+	sample.version = ++tl->version;
+	tl->samples[at] = sample;
+	if (tl->n_samples > TIMELINE_SAMPLES_MAX)
+		array_remove(tl->samples, tl->n_samples, 0);
+}
+
+void timeline_put_unknown(struct timeline *tl, wall_ms from)
+{
+	timeline_put_sample(tl, (struct timeline_sample){ from, .counts = { -1, -1, -1 } });
+}
+
+/* Stale or incomplete data can show a problem, but never that there is none. */
+static int32_t count_of(const struct cluster *cl, unsigned flag)
+{
+	uint32_t n = topic_count(&cl->totals, flag);
+
+	if (n == 0 &&
+		(cluster_is_stale(cl) || !cluster_counts_are_whole(cl) ||
+			health_count_is_open(&cl->totals, flag)))
+		return -1;
+	return (int32_t)n;
+}
+
+void timeline_sample_cluster(struct timeline *tl, const struct cluster *cl, wall_ms now)
+{
+	struct timeline_sample sample = { now,
+		.counts = { count_of(cl, PT_OFFLINE), count_of(cl, PT_UNDER_MIN),
+			count_of(cl, PT_UNDER) } };
+
+	while (tl->n_samples > 0 && tl->samples[tl->n_samples - 1].at.ms > now.ms + SHORTEST_MS)
+		tl->n_samples--; /* the clock has stepped back */
+	const struct timeline_sample *last = tl->n_samples ? &tl->samples[tl->n_samples - 1] : NULL;
+
+	if (last && memcmp(last->counts, sample.counts, sizeof(sample.counts)) == 0)
+		return;
+	if (last && now.ms - last->at.ms < SHORTEST_MS)
+		sample.at = last->at;
+	timeline_put_sample(tl, sample);
+}
+
+int32_t timeline_peak(
+	const struct timeline *tl, enum timeline_measure measure, wall_ms from, wall_ms to)
+{
+	size_t first = lower_bound(i, tl->n_samples, tl->samples[i].at.ms <= from.ms);
+	int32_t peak = first > 0 ? tl->samples[first - 1].counts[measure] : -1;
+
+	for (size_t i = first; i < tl->n_samples && tl->samples[i].at.ms < to.ms; i++)
+		if (tl->samples[i].counts[measure] > peak)
+			peak = tl->samples[i].counts[measure];
+	return peak;
+}
+
+bool timeline_last_outage(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
+	struct timeline_outage *out)
+{
+	const struct timeline_sample *v = tl->samples;
+	size_t end = tl->n_samples, begin, known;
+
+	while (end > 0 && v[end - 1].counts[measure] <= 0)
+		end--;
+	if (end == 0)
+		return false;
+	/* A reconstructed sample is the last moment of an outage. */
+	known = end;
+	while (known < tl->n_samples && v[known].counts[measure] < 0 &&
+		!v[end - 1].is_reconstructed)
+		known++;
+	*out = (struct timeline_outage){ .to = known < tl->n_samples ? v[known].at : (wall_ms){ 0 },
+		.is_end_exact =
+			known == end && (end == tl->n_samples || !v[end].is_reconstructed) };
+	for (begin = end; begin > 0 && v[begin - 1].counts[measure] > 0; begin--) {
+		if (v[begin - 1].counts[measure] > out->peak)
+			out->peak = v[begin - 1].counts[measure];
+		out->is_reconstructed |= v[begin - 1].is_reconstructed;
+	}
+	if (begin > 0 && v[begin - 1].counts[measure] == 0)
+		out->from = v[begin].at;
+	return out->to.ms == 0 || out->to.ms > since.ms;
+}

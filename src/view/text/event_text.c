@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* An event's text is its subject, what it did, and then what kafops doesn't know about it. */
+#include "view/text/event_text.h"
+
+#include <string.h>
+#include <time.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+
+enum { DAY_MS = 86400000, MINUTES_FROM_MS = 600000 };
+
+static void put_clause(struct strbuf *out, const char *text)
+{
+	strbuf_printf(out, "%s%s", out->len > 0 ? ", " : "", text);
+}
+
+static const char *leader_text(int32_t leader, struct arena *ar)
+{
+	return leader == BROKER_NONE ? "none" : arena_printf(ar, "%d", leader);
+}
+
+static const char *value_text(const char *value)
+{
+	return !value ? "not set" : *value ? value : "empty";
+}
+
+const char *event_row_text(const struct timeline_row *row, struct arena *ar)
+{
+	bool is_move = row->kind == TIMELINE_MOVE_STARTED || row->kind == TIMELINE_MOVE_ENDED ||
+		row->kind == TIMELINE_PARTITIONS_ADDED;
+	const char *list = is_move ? "replicas" : "ISR";
+	struct strbuf out;
+
+	if (row->kind == TIMELINE_CONFIG_CHANGED && (row->before || row->after))
+		return arena_printf(
+			ar, "%s to %s", value_text(row->before), value_text(row->after));
+	strbuf_init(&out);
+	if (row->leader_before != LEADER_UNKNOWN && row->leader_before != row->leader_after)
+		strbuf_printf(&out, "leader %s to %s", leader_text(row->leader_before, ar),
+			leader_text(row->leader_after, ar));
+	else if (row->leader_after != LEADER_UNKNOWN)
+		strbuf_printf(&out, "leader %s", leader_text(row->leader_after, ar));
+	if (row->before && row->after && !str_same(row->before, row->after))
+		put_clause(&out,
+			arena_printf(ar, "%s %s to %s", list, value_text(row->before),
+				value_text(row->after)));
+	else if (row->after)
+		put_clause(&out, arena_printf(ar, "%s %s", list, value_text(row->after)));
+	else if (row->before)
+		put_clause(&out, "not moved");
+	return strbuf_to_arena(&out, ar);
+}
+
+static const char *topics_text(const struct timeline_event *ev, struct arena *ar)
+{
+	if (ev->topic)
+		return ev->topic;
+	if (ev->n_rows == 0)
+		return str_counted(ar, ev->n_topics, "topic");
+	return arena_printf(ar, "%s and %s", ev->rows[0].topic,
+		str_counted(ar, ev->n_topics - 1, "more topic"));
+}
+
+/* "orders 14", "8 partitions of orders", "212 partitions of 41 topics" */
+static const char *partitions_text(const struct timeline_event *ev, struct arena *ar)
+{
+	if (ev->topic && ev->partition >= 0)
+		return arena_printf(ar, "%s %d", ev->topic, ev->partition);
+	return arena_printf(ar, "%s of %s", str_counted(ar, ev->n_partitions, "partition"),
+		ev->topic ? ev->topic : str_counted(ar, ev->n_topics, "topic"));
+}
+
+/* ": 2 partitions offline, 70 new leaders" */
+static const char *effects_text(const struct timeline_event *ev, bool has_total, struct arena *ar)
+{
+	char total[UNITS_TEXT_MAX];
+	struct strbuf out;
+
+	strbuf_init(&out);
+	if (ev->n_offline > 0)
+		strbuf_printf(&out, "%s offline", str_counted(ar, ev->n_offline, "partition"));
+	if (ev->n_online > 0)
+		put_clause(&out,
+			arena_printf(
+				ar, "%s online again", str_counted(ar, ev->n_online, "partition")));
+	if (has_total && ev->n_partitions > ev->n_offline + ev->n_online)
+		put_clause(&out,
+			arena_printf(ar, "%s changed",
+				out.len ? units_count(total, ev->n_partitions)
+					: str_counted(ar, ev->n_partitions, "partition")));
+	if (ev->n_leaders > 0)
+		put_clause(&out, str_counted(ar, ev->n_leaders, "new leader"));
+	const char *text = strbuf_to_arena(&out, ar);
+
+	return *text ? arena_printf(ar, ": %s", text) : "";
+}
+
+static const char *states_text(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *what = partitions_text(ev, ar), *effects = effects_text(ev, false, ar);
+
+	if (ev->n_rows == 1 && ev->n_partitions == 1) {
+		const char *change = event_row_text(ev->rows, ar);
+
+		return arena_printf(ar, "%s%s%s", what, *change ? ": " : "", change);
+	}
+	if (ev->broker == BROKER_NONE)
+		return arena_printf(
+			ar, "%s%s", what, ev->n_leaders < ev->n_partitions ? effects : "");
+	if (ev->kind == TIMELINE_PARTITION_CHANGED)
+		return arena_printf(ar, "%s, after the start of broker %d", what, ev->broker);
+	return arena_printf(ar, "broker %d %s %s%s", ev->broker,
+		ev->kind == TIMELINE_ISR_EXPANDED         ? "joined the ISR of"
+			: ev->kind == TIMELINE_ISR_SHRUNK ? "left the ISR of"
+							  : "stopped leading",
+		what, effects);
+}
+
+static const char *controller_text(const struct timeline_event *ev, struct arena *ar)
+{
+	if (!ev->after)
+		return arena_printf(ar, "%s to none", ev->before ? ev->before : "unknown");
+	if (!ev->before || str_same(ev->before, ev->after))
+		return arena_printf(ar, "%s was elected%s", ev->after, ev->before ? " again" : "");
+	return arena_printf(ar, "%s to %s", ev->before, ev->after);
+}
+
+static const char *config_text(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *owner = ev->n_topics > 0 ? topics_text(ev, ar)
+		: ev->broker == BROKER_NONE  ? "all brokers"
+					     : arena_printf(ar, "broker %d", ev->broker);
+
+	if (!ev->name)
+		return arena_printf(ar, "%s, values unknown", owner);
+	if (ev->before && ev->after)
+		return arena_printf(ar, "%s %s: %s to %s", owner, ev->name, value_text(ev->before),
+			value_text(ev->after));
+	if (ev->after)
+		return arena_printf(ar, "%s %s: set to %s", owner, ev->name, value_text(ev->after));
+	return arena_printf(ar, "%s %s: removed%s%s", owner, ev->name, ev->before ? ", was " : "",
+		ev->before ? value_text(ev->before) : "");
+}
+
+static const char *by_text(const struct timeline_event *ev, struct arena *ar)
+{
+	return ev->user ? arena_printf(ar, ", by %s", ev->user) : "";
+}
+
+static const char *run_text(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *n = str_counted(ar, ev->n_partitions, "partition");
+
+	if (ev->kind == TIMELINE_MOVE_STARTED)
+		return arena_printf(ar, "run %s: %s%s", ev->run, n, by_text(ev, ar));
+	return arena_printf(ar, "run %s: %s", ev->run, ev->after ? ev->after : n);
+}
+
+/* Seconds matter only in a short time, and the date only in a long one. */
+static const char *time_text(wall_ms at, dur_ms length, struct arena *ar)
+{
+	time_t seconds = (time_t)(at.ms / 1000);
+	char text[UNITS_TEXT_MAX];
+	struct tm tm;
+
+	if (length >= DAY_MS / 2 && localtime_r(&seconds, &tm) &&
+		strftime(text, sizeof(text), "%Y-%m-%d %H:%M", &tm))
+		return arena_strdup(ar, text);
+	return arena_strndup(ar, units_clock(text, at), length < MINUTES_FROM_MS ? 8 : 5);
+}
+
+static const char *range_text(const struct timeline_event *ev, const char *word, struct arena *ar)
+{
+	dur_ms length = ev->at.ms - ev->from.ms;
+
+	return arena_printf(ar, "%s %s %s", time_text(ev->from, length, ar), word,
+		time_text(ev->at, length, ar));
+}
+
+static const char *gap_text(const struct timeline_event *ev, struct arena *ar)
+{
+	if (!ev->from.ms)
+		return arena_printf(ar, "not recorded before %s", time_text(ev->at, 0, ar));
+	return arena_printf(ar, "not recorded from %s%s%s", range_text(ev, "to", ar),
+		ev->name ? ": " : "", ev->name ? ev->name : "");
+}
+
+static const char *what_text(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *name = ev->name ? arena_printf(ar, " (%s)", ev->name) : "";
+
+	switch (ev->kind) {
+	case TIMELINE_BROKER_UP:
+	case TIMELINE_BROKER_DOWN:
+		return arena_printf(ar, "%d%s%s", ev->broker, name, effects_text(ev, true, ar));
+	case TIMELINE_DIR_OFFLINE:
+	case TIMELINE_DIR_ONLINE:
+		return arena_printf(ar, "broker %d %s%s", ev->broker, ev->name ? ev->name : "?",
+			effects_text(ev, true, ar));
+	case TIMELINE_CONTROLLER_CHANGED:
+		return controller_text(ev, ar);
+	case TIMELINE_TOPIC_CREATED:
+	case TIMELINE_TOPIC_DELETED:
+	case TIMELINE_TOPIC_RECREATED:
+	case TIMELINE_DELETION_STARTED:
+		return arena_printf(ar, "%s%s%s%s", topics_text(ev, ar),
+			ev->n_partitions ? ", " : "",
+			ev->n_partitions ? str_counted(ar, ev->n_partitions, "partition") : "",
+			name);
+	case TIMELINE_DELETION_ENDED:
+		return arena_printf(
+			ar, "%s: not deleted, and no longer queued", topics_text(ev, ar));
+	case TIMELINE_CONFIG_CHANGED:
+		return config_text(ev, ar);
+	case TIMELINE_KAFOPS_CHANGE:
+		return ev->run ? run_text(ev, ar)
+			       : arena_printf(ar, "%s%s",
+					 ev->after          ? ev->after
+						 : ev->name ? ev->name
+							    : "?",
+					 by_text(ev, ar));
+	case TIMELINE_GAP:
+		return gap_text(ev, ar);
+	default:
+		return ev->run ? run_text(ev, ar) : states_text(ev, ar);
+	}
+}
+
+const char *event_text(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *what = what_text(ev, ar);
+
+	if (ev->from.ms && ev->kind != TIMELINE_GAP)
+		return arena_printf(ar, "%s (%sbetween %s)", what,
+			ev->is_reconstructed ? "reconstructed, " : "", range_text(ev, "and", ar));
+	return ev->is_reconstructed ? arena_printf(ar, "%s (reconstructed)", what) : what;
+}
