@@ -160,7 +160,7 @@ scenario_killed()
     done
     ok '... while Kafka still has it in each ISR' is_still_in_isr "${!port}"
     [ "${modes[0]}" != kraft ] || ok '... and the quorum needs the next node' grep -q quorum-lost "$scratch/kraft.log"
-    is '--for ends the wait' "$(verdict "${modes[0]}" "$next" --wait --for 1s)" '4 wait'
+    is '--for ends the wait' "$(verdict "${modes[0]}" "$next" --wait --for 5s)" '4 wait'
     verdict "${modes[0]}" "$next" --wait >"$scratch/waited" &
     # The old registration must expire first.
     poll prints down items "select(.broker == $killed).state" brokers

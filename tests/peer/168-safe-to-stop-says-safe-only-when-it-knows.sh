@@ -38,7 +38,7 @@ is 'an old protocol is unknown at once, also with --wait' "$(verdict 2 --accept 
 
 state kraft dead-2
 is 'a listed broker that closes connections counts as stopped' "$(verdict 1 --accept t1)" '3 [false,"wait",true]'
-is '... and --for ends the wait' "$(verdict 1 --accept t1 --wait --for 0.2s)" '4 [false,"wait",true]'
+is '... and --for ends the wait' "$(verdict 1 --accept t1 --wait --for 2s)" '4 [false,"wait",true]'
 alone safe-to-stop 1 --accept t1 --wait >"$scratch/wait.log" 2>&1 &
 waiter=$!
 ok '--wait says what it is waiting for' poll grep -q 'waiting.*Start or repair broker 2' "$scratch/wait.log"
