@@ -249,6 +249,10 @@ libview_a_SOURCES = \
 	include/view/overview/overview_facts.h src/view/overview/overview_facts.c \
 	src/view/overview/overview_lines.h src/view/overview/overview_lines.c \
 	src/view/overview/overview_page.c \
+	src/view/overview/recent.h src/view/overview/recent.c \
+	src/view/overview/wall.h src/view/overview/wall.c \
+	include/view/events/event_views.h src/view/events/event_list.c \
+	src/view/events/event_row_list.c \
 	include/view/overview/overview_views.h \
 	src/view/overview/problem_page.c \
 	include/view/text/broker_facts.h src/view/text/broker_facts.c \
@@ -394,6 +398,7 @@ libbatch_a_SOURCES = \
 libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
 	ui/dispatch.h ui/dispatch.c \
+	ui/console/console_replay.c \
 	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
 	ui/console/console_message.c ui/console/console_question.c ui/console/console_screens.c \
 	ui/console/export.h ui/console/export.c \

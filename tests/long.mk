@@ -55,7 +55,7 @@ fuzz:
 bench: tests/bench/goalbench tests/bench/formbench tests/bench/record.so tests/bench/replay
 bench: all tests/bench/zkseed tests/bench/zkread tests/bench/deletionbench tests/bench/markbench tests/bench/viewbench tests/bench/wirebench tests/bench/wordbench tests/bench/mdserve
 if HAVE_VTERM
-	$(MAKE) $(AM_MAKEFLAGS) tests/bench/ptybench
+	$(MAKE) $(AM_MAKEFLAGS) tests/bench/ptybench tests/bench/ptybench-wall
 	if [ -n "$(AGAINST)" ]; then \
 		RESULT_COMMAND="make bench AGAINST=$(AGAINST)" \
 		$(LONG_SUITE) bench-against 'ROUNDS IDLE_SECONDS' bash $(srcdir)/tests/bench/against.sh "$(AGAINST)"; \

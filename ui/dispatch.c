@@ -17,6 +17,7 @@
 #include "ui/views/help.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
+#include "view/events/event_views.h"
 #include "view/overview/overview_views.h"
 
 enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
@@ -32,16 +33,19 @@ static void console_view_by_key(struct console *co, const struct view_type *type
 }
 
 /* A view that is opened from a row shows what the row is about: its filter is that, whatever it was. */
-static void console_enter_to(struct console *co, const struct screen *sc, const char *key)
+static void console_enter_to(struct console *co, bool (*enter)(const struct view *, const char *, struct view_target *), const char *failure)
 {
+	const struct screen *sc = screens_top(&co->st);
 	struct view_target to = { .type = NULL };
 
-	if (!sc->type->enter(sc->view, key, &to)) {
-		console_say(co, false, "This line has no details to open.");
+	if (!enter(sc->view, screen_key(sc), &to)) {
+		console_say(co, false, "%s", failure);
 		return;
 	}
 	if (to.arg[0]) {
 		console_open(co, to.type, to.arg);
+		if (to.key[0])
+			console_move_to(co, to.key);
 		return;
 	}
 	console_view(co, to.type);
@@ -57,7 +61,7 @@ static void console_enter(struct console *co)
 	const char *key = tablewin_key(&sc->tw, screen_table(sc));
 
 	if (key && sc->type->enter)
-		console_enter_to(co, sc, key);
+		console_enter_to(co, sc->type->enter, "This line has no details to open.");
 	else if (key && sc->type->opens)
 		console_open(co, sc->type->opens, key);
 }
@@ -166,6 +170,8 @@ static void console_act(struct console *co, enum action a, const char *arg)
 		if (!console_acts_enter(co))
 			console_enter(co);
 		break;
+	case ACTION_EVENT_TOPIC: console_enter_to(co, event_topic_target, "This event is not about a single topic. Enter lists its partitions."); break;
+	case ACTION_EVENT_BROKER: console_enter_to(co, event_broker_target, "This event is not about a single broker."); break;
 	case ACTION_DELETE: console_delete(co); break;
 	case ACTION_ELECT:
 	case ACTION_ELECT_PARTITION:
@@ -238,6 +244,8 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_QUIT: console_quit(co); break;
 	case ACTION_REPLAY_BACK: console_replay_seek(co, -CONSOLE_REPLAY_STEP_MS); break;
 	case ACTION_REPLAY_ON: console_replay_seek(co, CONSOLE_REPLAY_STEP_MS); break;
+	case ACTION_REPLAY_PREVIOUS:
+	case ACTION_REPLAY_NEXT: console_replay_to_event(co, a == ACTION_REPLAY_NEXT); break;
 	case ACTION_REPLAY_PAUSE: session_replay_pause(co->ss, !session_replay(co->ss).paused); break;
 	default: console_move(co, a); break;
 	}
@@ -384,7 +392,7 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 
 /* ---- keys and mouse ---------------------------------------------------------------------- */
 
-static bool console_needs_look(const struct console *co, const char *view)
+bool console_needs_look(const struct console *co, const char *view)
 {
 	if (!strcmp(view, "journal"))
 		return co->unknown_at.ms != 0 && session_now(co->ss).ms - co->unknown_at.ms < AUDIT_UNKNOWN_MS;
@@ -395,29 +403,15 @@ static bool console_needs_look(const struct console *co, const char *view)
 	return status_needs_look(session_cluster(co->ss), co->world.deletions, view);
 }
 
-void console_view_text(const struct console *co, const struct console_view *cv, char out[CONSOLE_VIEW_MAX])
-{
-	str_printf(out, CONSOLE_VIEW_MAX, "%s%s%s", cv->key, cv->name, console_needs_look(co, cv->name) ? "!" : "");
-}
-
 static void console_click_view(struct console *co, int x)
 {
-	size_t n;
+	size_t n, i = 0;
 	const struct console_view *views = console_views(&n);
-	int at = 0;
 
-	for (size_t i = 0; i < n; i++) {
-		char text[CONSOLE_VIEW_MAX];
-		int w;
-
-		console_view_text(co, &views[i], text);
-		w = canvas_columns(text);
-		if (x >= at && x < at + w) {
-			console_act(co, views[i].action, "");
-			return;
-		}
-		at += w + 1;
-	}
+	while (i < n && x > co->view_ends[i])
+		i++;
+	if (i < n && x < co->view_ends[i])
+		console_act(co, views[i].action, "");
 }
 
 static void console_click(struct console *co, int x, int y)

@@ -12,8 +12,7 @@ void console_fini(struct console *co);
 void console_key(struct console *co, const struct term_event *ev);
 /* Brings the screen up to date, after an update of the world. */
 void console_update(struct console *co, const struct changes *ch);
-/* "2topics", "2topics!": a view in line 2, with a mark if it needs attention. */
-void console_view_text(
-	const struct console *co, const struct console_view *cv, char out[CONSOLE_VIEW_MAX]);
+/* The view of this name gets a "!" in line 2. */
+bool console_needs_look(const struct console *co, const char *view);
 
 #endif

@@ -115,20 +115,40 @@ static void frame_status(const struct console *co, const struct layout *lo)
 
 /* ---- lines 2 and 3 ------------------------------------------------------------- */
 
-static void frame_views(const struct console *co, const struct layout *lo)
+struct frame_tab {
+	bool has_name, is_here, needs_look;
+};
+
+/* Drops names until the views fit into `room`: first the help, which the line of keys names too, then views without
+ * a mark, then the others. A view keeps its digit and its mark. */
+static void frame_fit_tabs(struct frame_tab tabs[CONSOLE_VIEWS], int room)
+{
+	static const char order[] = "?876549321";
+	size_t n;
+	const struct console_view *v = console_views(&n);
+	int used = 0;
+
+	for (size_t i = 0; i < n; i++)
+		used += (i > 0) + 1 + (int)strlen(v[i].name) + tabs[i].needs_look;
+	for (size_t step = 0; step < 2 * strlen(order); step++) {
+		for (size_t i = 0; i < n && used > room; i++) {
+			if (*v[i].key != order[step % strlen(order)] || tabs[i].is_here || tabs[i].needs_look != (step >= strlen(order)))
+				continue;
+			tabs[i].has_name = false;
+			used -= (int)strlen(v[i].name) + (v[i].action == ACTION_HELP ? 2 : 0);
+		}
+	}
+}
+
+static void frame_views(struct console *co, const struct layout *lo)
 {
 	const struct screen *sc = screens_top(&co->st);
-	char note[STATUS_TEXT_MAX], brief[STATUS_WORD_MAX], clock[UNITS_TEXT_MAX], text[CONSOLE_VIEW_MAX];
+	char note[STATUS_TEXT_MAX], brief[STATUS_WORD_MAX], clock[UNITS_TEXT_MAX];
+	struct frame_tab tabs[CONSOLE_VIEWS];
 	size_t n;
 	const struct console_view *v = console_views(&n);
 	int x = 0, w;
 
-	for (size_t i = 0; i < n; i++) {
-		unsigned style = strcmp(v[i].name, sc->type->tab) ? STYLE_NORMAL : STYLE_PLACE;
-
-		console_view_text(co, &v[i], text);
-		x += canvas_put(x, lo->views, canvas_columns(text), style, text) + 1;
-	}
 	status_replay_state(co->ss, session_cluster(co->ss), session_mono(co->ss), note, brief);
 	if (!session_replay(co->ss).is_replay)
 		status_dirs_age(session_cluster(co->ss), session_mono(co->ss), note, brief);
@@ -136,9 +156,15 @@ static void frame_views(const struct console *co, const struct layout *lo)
 		str_printf(note, sizeof(note), "PAUSED at %s, P resumes", units_clock(clock, sc->frozen_at));
 		str_printf(brief, sizeof(brief), "PAUSED");
 	}
-	if (canvas_columns(brief) > lo->width - x && x <= lo->width) { /* the line of keys names the help, too */
-		x -= canvas_columns(text) + 1;
-		canvas_put(x, lo->views, lo->width - x, STYLE_NORMAL, "");
+	for (size_t i = 0; i < n; i++)
+		tabs[i] = (struct frame_tab){ true, str_same(v[i].name, sc->type->tab), console_needs_look(co, v[i].name) };
+	frame_fit_tabs(tabs, lo->width - (*brief ? canvas_columns(brief) + 1 : 0));
+	for (size_t i = 0; i < n; i++) {
+		const char *text = arena_printf(co->ar, "%s%s%s", v[i].key, tabs[i].has_name ? v[i].name : "", tabs[i].needs_look ? "!" : "");
+
+		if (tabs[i].has_name || v[i].action != ACTION_HELP)
+			x += canvas_put(x, lo->views, canvas_columns(text), tabs[i].is_here ? STYLE_PLACE : STYLE_NORMAL, text) + 1;
+		co->view_ends[i] = x - 1;
 	}
 	w = canvas_columns(note) <= lo->width - x ? canvas_columns(note) : canvas_columns(brief);
 	if (w > 0 && w <= lo->width - x)
@@ -506,13 +532,14 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 		bool clears = a == ACTION_ESCAPE && screens_top(&co->st)->qu.text[0];
 		bool cancels = a == ACTION_ESCAPE && frame_is_text(co, ACTION_BACK);
 		bool is_next = (a == ACTION_DELETE || a == ACTION_REASSIGN || a == ACTION_ELECT) && co->marked.topics > 0;
-		bool keep = a == ACTION_HELP || a == ACTION_BACK || clears || cancels || is_next || where == IN_PROMPT;
+		bool writes = a == ACTION_WRITE && (where & IN_EVENTS);
+		bool keep = a == ACTION_HELP || a == ACTION_BACK || writes || clears || cancels || is_next || where == IN_PROMPT;
 
-		if (!(ar->where & where) || !(*ar->label || clears || cancels) || !console_key_works(co, a) || !planner_key_works(co, a) || !runs_key_works(co, a) || frame_is_text(co, a))
+		if (!(ar->where & where) || !(*ar->label || clears || cancels || writes) || !console_key_works(co, a) || !planner_key_works(co, a) || !runs_key_works(co, a) || frame_is_text(co, a))
 			continue;
 		if (co->pr.kind == PROMPT_CONFIRM && (a == ACTION_LINE_COMPLETE || a == ACTION_LINE_OLDER))
 			continue;
-		fk[n].label = a == ACTION_BACK && co->st.n == 1 ? "quit" : clears ? "show all" : cancels ? "cancel" : ar->label;
+		fk[n].label = a == ACTION_BACK && co->st.n == 1 ? "quit" : clears ? "show all" : cancels ? "cancel" : writes ? "write" : ar->label;
 		str_printf(fk[n].key, sizeof(fk[n].key), "%.*s", (int)strcspn(ar->keys, " "), ar->keys);
 		lp[n].full = canvas_columns(fk[n].key) + 1 + canvas_columns(fk[n].label);
 		lp[n].drop_at = keep ? 0 : step--;

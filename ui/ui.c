@@ -22,6 +22,7 @@
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/keymap.h"
+#include "ui/terminal/layout.h"
 #include "ui/terminal/term.h"
 
 enum { UI_FRAME_MS = 60, UI_FRAMES_AHEAD = 3, UI_GAP_MS = 15, UI_DELAY_MIN_MS = 100, UI_AWAY_MS = 200 };
@@ -94,6 +95,7 @@ static void ui_frame(struct console *co, const struct changes *ch, bool is_seen)
 	/* The help wraps by the width, which only the last frame knows; a resize is followed by a second update. */
 	term_size(&co->width, &co->height);
 	view_resize(screens_top(&co->st)->view, co->width);
+	view_set_terminal(screens_top(&co->st)->view, layout_frame(co->width, co->height).content_height - 1, term_is_ascii());
 	co->st.width = co->width;
 	console_update(co, ch);
 	co->dirty = true;

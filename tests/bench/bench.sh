@@ -131,6 +131,8 @@ if wanted idle; then
     read -r cpu full bytes < <(KAFOPS_VIEW='' "$bench/ptybench" idle 30 "$KAFOPS" --zookeeper "$servers/big")
     note "resident: empty $empty KiB, 50,000 partitions x 3 $full KiB; $bytes bytes to the terminal in 30 s"
     figure 'idle with 50,000 partitions' "$cpu" '%core' '<' 0.2
+    read -r cpu _ < <(KAFOPS_VIEW='' "$bench/ptybench-wall" idle 30 "$KAFOPS" --zookeeper "$servers/big")
+    figure '... as a wall screen of 160x50' "$cpu" '%core' '<' 0.2
     figure 'memory per replica' "$(awk -v a="$full" -v b="$empty" 'BEGIN { printf "%.0f", (a - b) * 1024 / 150000 }')" B '<' 250
 fi
 
@@ -349,6 +351,9 @@ fi
 if wanted view; then
     "$bench/viewbench" >"$scratch/view" || bail_out 'viewbench fails'
     diag <"$scratch/view"
+    storm() { awk -v name="view.storm.$1" '$1 == name { print $2 }' "$scratch/view"; }
+    figure '50,000 partition changes: model, events and frame' "$(storm all)" ms '<' 100
+    figure '... the frame of the wall screen alone' "$(storm frame)" ms '<' 16
 fi
 
 if wanted mark; then

@@ -13,6 +13,7 @@ EXTRA_PROGRAMS += \
 	tests/bench/markbench \
 	tests/bench/mdserve \
 	tests/bench/ptybench \
+	tests/bench/ptybench-wall \
 	tests/bench/record.so \
 	tests/bench/replay \
 	tests/bench/viewbench \
@@ -22,6 +23,9 @@ tests_bench_formbench_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
 tests_bench_mdserve_SOURCES = tests/bench/mdserve.c tests/bench/answers.c tests/bench/answers_configs.c
 tests_bench_ptybench_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS) $(VTERM_CFLAGS)
 tests_bench_ptybench_LDADD = $(VTERM_LIBS) -lutil $(ZOOKEEPER_LIBS)
+tests_bench_ptybench_wall_SOURCES = tests/bench/ptybench.c
+tests_bench_ptybench_wall_CPPFLAGS = $(tests_bench_ptybench_CPPFLAGS) -DWALL_SCREEN
+tests_bench_ptybench_wall_LDADD = $(tests_bench_ptybench_LDADD)
 tests_bench_record_so_SOURCES = tests/bench/record.c tests/bench/record.h
 tests_bench_record_so_CFLAGS = $(PRELOAD_CFLAGS) -U_FORTIFY_SOURCE
 tests_bench_record_so_LDFLAGS = -shared

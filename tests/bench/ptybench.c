@@ -53,7 +53,12 @@
 #include <vterm.h>
 #include <zookeeper/zookeeper.h>
 
-enum { ROWS = 24, COLS = 80, WAIT_MS = 300000, SETTLE_MS = 3000, FIRST_ROW = 4, LAST_ROW = ROWS - 3 };
+#ifdef WALL_SCREEN
+enum { ROWS = 50, COLS = 160 };
+#else
+enum { ROWS = 24, COLS = 80 };
+#endif
+enum { WAIT_MS = 300000, SETTLE_MS = 3000, FIRST_ROW = 4, LAST_ROW = ROWS - 3 };
 
 struct console {
 	pid_t pid;

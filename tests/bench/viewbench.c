@@ -16,6 +16,7 @@
 #include "core/cluster/disks.h"
 #include "core/model/model.h"
 #include "core/problems/problems.h"
+#include "core/timeline/causes.h"
 #include "view/list/view.h"
 #include "view/overview/overview_views.h"
 
@@ -31,23 +32,33 @@ static double now_ms(void)
 	return (double)ts.tv_sec * 1e3 + (double)ts.tv_nsec / 1e6;
 }
 
-static void put_znode(struct model *md, const char *path, const char *data)
+static struct event *znode_event(const char *path, const char *data)
 {
 	struct znode_stat stat;
 
 	memset(&stat, 0, sizeof(stat));
 	stat.czxid = 1;
 	stat.ctime = stat.mtime = bench_now;
-	model_apply(md, event_from_znode(path, ZNODE_OK, NULL, data, strlen(data), &stat, 1, (mono_ms){ 1 }, bench_now));
+	return event_from_znode(path, ZNODE_OK, NULL, data, strlen(data), &stat, 1, (mono_ms){ 1 }, bench_now);
 }
 
-static void set_state(struct model *md, size_t topic, size_t partition, bool is_well)
+static void put_znode(struct model *md, const char *path, const char *data)
+{
+	model_apply(md, znode_event(path, data));
+}
+
+static struct event *state_event(size_t topic, size_t partition, bool is_well)
 {
 	char path[256], data[256];
 
 	str_printf(path, sizeof(path), "/brokers/topics/team%02zu.stream-of-things.v%zu/partitions/%zu/state", topic % 97, topic, partition);
 	str_printf(data, sizeof(data), "{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[%s]}", is_well ? "1,2,3" : "1,2");
-	put_znode(md, path, data);
+	return znode_event(path, data);
+}
+
+static void set_state(struct model *md, size_t topic, size_t partition, bool is_well)
+{
+	model_apply(md, state_event(topic, partition, is_well));
 }
 
 static void add_topic(struct model *md, size_t topic, size_t partitions)
@@ -393,6 +404,61 @@ static void bench_partitions(const struct query *qu)
 	model_free(&md);
 }
 
+/* The UI thread's work when 50,000 partitions change between two frames. Other threads decode the znodes. */
+static void bench_storm(const struct query *qu)
+{
+	enum { TOPICS = 2000, PARTITIONS = 25, CHANGES = TOPICS * PARTITIONS, DRAINED = 5000 };
+	static struct event *events[CHANGES];
+	struct model *md = model_new();
+	struct timeline tl = { 0 };
+	struct world_facts world = { .cl = model_cluster(md), .timeline = &tl };
+	struct causes causes = { &tl, .facts = &world };
+	struct view *vm = view_new(&overview_page, &world, NULL);
+	double all[ROUNDS], frame[ROUNDS];
+
+	list_topics(md, TOPICS);
+	for (size_t i = 0; i < TOPICS; i++)
+		add_topic(md, i, PARTITIONS);
+	for (size_t i = 0; i < CHANGES; i++)
+		set_state(md, i / PARTITIONS, i % PARTITIONS, true);
+	causes.position = world.cl->transitions.end;
+	view_resize(vm, 160);
+	view_set_terminal(vm, 44, false);
+	for (size_t round = 0; round < ROUNDS; round++) {
+		struct changes ch;
+		struct strbuf out;
+		double begun;
+
+		model_changes_clear(md);
+		for (size_t i = 0; i < CHANGES; i++)
+			events[i] = state_event(i / PARTITIONS, i % PARTITIONS, round % 2);
+		begun = now_ms();
+		for (size_t i = 0; i < CHANGES; i++) {
+			model_apply(md, events[i]);
+			if ((i + 1) % DRAINED == 0)
+				causes_read(&causes, bench_now);
+		}
+		causes_end(&causes);
+		frame[round] = now_ms();
+		ch = model_changes(md);
+		view_update(vm, &ch, qu, bench_now);
+		strbuf_init(&out);
+		table_print(view_table(vm), 160, 0, SCREEN, false, &out);
+		strbuf_fini(&out);
+		frame[round] = now_ms() - frame[round];
+		all[round] = now_ms() - begun;
+		if (timeline_count(&tl) != round + 1 || timeline_at(&tl, round)->n_partitions != CHANGES) {
+			fputs("viewbench: 50,000 changes are not one event\n", stderr);
+			exit(1);
+		}
+	}
+	report("view.storm.all", all);
+	report("view.storm.frame", frame);
+	view_free(&vm);
+	timeline_fini(&tl);
+	model_free(&md);
+}
+
 int main(int argc, char **argv)
 {
 	size_t topics = argument(argc, argv, 1, 30000), partitions = argument(argc, argv, 2, 6);
@@ -421,6 +487,7 @@ int main(int argc, char **argv)
 	bench_problems(md, topics);
 	bench_partitions(&worst);
 	bench_dirs(&worst);
+	bench_storm(&worst);
 	bench_overview(md, &worst, topics, partitions);
 	view_free(&vm);
 	model_free(&md);

@@ -46,11 +46,14 @@ expect_truths()
     return 1
 }
 
+# to_last_problem: moves the cursor there. Events may follow the problems.
+to_last_problem() { keys G && poll eval "screen_has -E '^>   .* ! ' || { keys Up && false; }"; }
+
 # opens TEXT...: Enter on the only row says what it is, what happens next, what to do, and each TEXT.
 opens()
 {
     local text status=0
-    keys G Enter
+    to_last_problem && keys Enter
     for text in '^. What ' '^. Effect ' '^. Do ' "$@"; do wait_text -E "$text" || { status=1; break; }; done
     keys Escape
     wait_text -E '^. *Other problems ' && return "$status"
@@ -60,7 +63,7 @@ opens()
 opens_each()
 {
     local name text
-    keys G
+    to_last_problem
     : >"$scratch/opened"
     for name; do
         keys Enter

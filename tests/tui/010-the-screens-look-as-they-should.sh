@@ -26,7 +26,7 @@ for size in "80 24" "160 50"; do
 	look overview-unreadable "$1" "$2" 15 unwell
 	look overview-migration "$1" "$2" 25 unwell
 	look overview-truths "$1" "$2" 5 unwell G
-	look overview-truth "$1" "$2" 5 unwell G Enter
+	look overview-truth "$1" "$2" 5 unwell / c.empty Enter Enter
 	look overview-filter "$1" "$2" 13 cluster / p a r t Enter
 	look topics-well "$1" "$2" 5 cluster
 	look topics-unwell "$1" "$2" 13 cluster

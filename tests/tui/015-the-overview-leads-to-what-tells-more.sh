@@ -67,12 +67,13 @@ ok "--view names the first one" console_start KAFOPS_VIEW= replay --view brokers
 ok "which it is" wait_text "3 brokers: 2 up"
 keys q
 ok "and q ends from there" ended_with 0
-ok "a view that is none is a sentence" says_once "--view: no view is named nosuch. Views: overview, topics, brokers, deletions, moves, dirs, plan, journal, help" 2 \
+ok "a view that is none is a sentence" says_once "--view: no view is named nosuch. Views: overview, topics, brokers, deletions, moves, dirs, plan, journal, events, help" 2 \
 	"$KAFOPS" replay --view nosuch "$TRACES/cluster.trace"
 
 ok "a critical problem is on the list" console_start KAFOPS_VIEW= replay "$TRACES/unwell.trace" --at 5
 ok "as a count" wait_text "Other problems        3 ! 1 reassignment node without a list"
-keys G Up Up
+keys G
+poll eval "screen_has -E '^> .* reassignment node' || { keys Up && false; }"
 ok "and as a row" wait_text "! reassignment node without a list: "
 keys Enter
 ok "Enter says what mends it" wait_text "Delete the node before the next election"

@@ -129,8 +129,9 @@ ok '2 shows all of them' wait_text 'web.sessions'
 keys 1 Enter; keys 1 Home Down Down Down Enter; wait_text '/offline/'
 keys Escape
 ok 'Esc goes back to the line at once' wait_text Under-replicated
-keys End Enter
+keys / Other Enter Enter
 ok 'Enter says when it has nothing to open' wait_message 'This line has no details to open.'
+keys Escape
 keys 2 /; typed web; keys Enter; wait_text '/web/'
 keys Enter; wait_text 'PART LEADER'
 keys Escape

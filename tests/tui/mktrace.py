@@ -233,12 +233,12 @@ def healthy():
     return {name: [state(r[0], r) for r in assignment(name, n, rf)] for name, (n, rf, _) in TOPICS.items()}
 
 
-def broker_dies(tr, states, dead):
-    """The broker goes; two seconds later the controller has moved leaders and the ISRs have shrunk."""
+def broker_dies(tr, states, dead, seconds=2):
+    """The broker goes; so many seconds later the controller has moved leaders and the ISRs have shrunk."""
     alive = [b for b in HOSTS if b != dead]
     tr.children("/brokers/ids", [str(b) for b in alive])
     tr.absent("/brokers/ids/%d" % dead)
-    tr.at(tr.t / 1000 + 2)
+    tr.at(tr.t / 1000 + seconds)
     for name, parts in states.items():
         for p, st in enumerate(parts):
             if dead not in st["isr"]:

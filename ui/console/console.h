@@ -25,7 +25,7 @@
 struct console;
 struct term_event;
 
-enum { CONSOLE_MESSAGE_MAX = 640, CONSOLE_VIEW_MAX = 32 };
+enum { CONSOLE_MESSAGE_MAX = 640, CONSOLE_VIEWS = 10 };
 
 struct ui_question {
 	const char *label, *help;
@@ -69,6 +69,7 @@ struct console {
 	uint64_t quit_told;              /* the request that has no answer yet, of which was said that another q leaves it alone; 0 none */
 	int width, height;               /* of the terminal, as last painted */
 	int table_y;                     /* line of the table's header, as last painted */
+	int view_ends[CONSOLE_VIEWS];    /* the column after each entry of line 2, as last painted */
 	struct arena *ar;                /* scratch */
 	struct arena *key_ar;            /* cleared before each action, so it lasts as long as a question */
 };
@@ -114,6 +115,9 @@ void console_view(struct console *co, const struct view_type *type); /* returns 
 struct screen *console_show(struct console *co, const struct view_type *type); /* the same, with its rows up to date */
 void console_move(struct console *co, enum action a);
 bool console_move_to(struct console *co, const char *key); /* false: no row has this key */
+
+/* console_replay.c */
+void console_replay_to_event(struct console *co, bool is_next);
 
 /* console_question.c */
 void console_ask(struct console *co, struct ui_question question, const char *text);

@@ -18,8 +18,11 @@ static const struct console_view views[] = {
 	{ "6", "dirs", ACTION_VIEW_DIRS, &dir_list },
 	{ "7", "plan", ACTION_VIEW_PLAN, &goal_page },
 	{ "8", "journal", ACTION_VIEW_JOURNAL, &journal_list },
+	{ "9", "events", ACTION_VIEW_EVENTS, &event_list },
 	{ "?", "help", ACTION_HELP, &help_page },
 };
+
+_Static_assert(sizeof(views) / sizeof(views[0]) == CONSOLE_VIEWS, "line 2 has room for each");
 
 const struct console_view *console_views(size_t *n)
 {

@@ -13,6 +13,7 @@ struct frozen_row {
 	const char *key;
 	uint8_t style;
 	char mark;
+	bool is_wide;
 };
 
 struct frozen {
@@ -39,7 +40,7 @@ static void frozen_fill(const struct table *tb, size_t i, struct row *out, struc
 
 	(void)ar;
 	assert(i < tb->n_rows);
-	*out = (struct row){ .style = fz->rows[i].style, .mark = fz->rows[i].mark };
+	*out = (struct row){ .style = fz->rows[i].style, .mark = fz->rows[i].mark, .is_wide = fz->rows[i].is_wide };
 	memcpy(out->cells, fz->cells + i * tb->n_cols, tb->n_cols * sizeof(out->cells[0]));
 }
 
@@ -69,6 +70,7 @@ static void frozen_copy_row(struct frozen *fz, const struct table *tb, size_t i,
 	fz->rows[i].key = arena_strdup(fz->ar, tb->key(tb, i));
 	fz->rows[i].style = row.style;
 	fz->rows[i].mark = row.mark;
+	fz->rows[i].is_wide = row.is_wide;
 	for (size_t c = 0; c < tb->n_cols; c++) {
 		cells[c] = row.cells[c];
 		if (cells[c].text)

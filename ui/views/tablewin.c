@@ -236,7 +236,7 @@ void tablewin_shift(struct tablewin *tw, const struct table *tb, size_t width, i
 
 static unsigned tablewin_style(unsigned cell, unsigned row, bool cursor)
 {
-	static const unsigned styles[] = { STYLE_NORMAL, STYLE_WRONG, STYLE_BUSY, STYLE_DIM, STYLE_DIM, STYLE_DEGRADED };
+	static const unsigned styles[] = { STYLE_NORMAL, STYLE_WRONG, STYLE_BUSY, STYLE_DIM, STYLE_DIM, STYLE_DEGRADED, STYLE_STRONG };
 	unsigned s = cell ? cell : row;
 
 	return (s < sizeof(styles) / sizeof(styles[0]) ? styles[s] : STYLE_NORMAL) | (cursor ? STYLE_CURSOR : 0);
@@ -330,6 +330,10 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct tablewin_
 	if (cursor && mark[0] == ' ')
 		mark[0] = '>';
 	canvas_put(x, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
+	if (row->is_wide) {
+		canvas_put(at, y, width - TABLEWIN_MARK, tablewin_style(row->cells[0].style, row->style, cursor), row->cells[0].text);
+		return;
+	}
 	for (size_t i = 0; i < tc->tb.n_cols; i++) {
 		const struct cell *ce = &row->cells[tc->map[i]];
 		unsigned style = tablewin_style(ce->style, row->style, cursor);

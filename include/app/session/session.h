@@ -113,6 +113,7 @@ dur_ms session_wait(const struct session *ss);
 struct replay_info {
 	bool is_replay, paused, at_end;
 	dur_ms at, length;
+	dur_ms next; /* the time of the next line of the trace; `length` after the last */
 	double speed;
 };
 struct replay_info session_replay(const struct session *ss);

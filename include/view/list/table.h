@@ -26,7 +26,8 @@ enum cell_style {
 	CELL_BUSY,    /* moving, deleting: will end by itself */
 	CELL_DIM,     /* zero of a count, old, or on a lesser word */
 	CELL_OLD,     /* read in an earlier epoch and not again yet: dim */
-	CELL_DEGRADED /* works, with less than it should have: bold (and yellow); CELL_WRONG is for what doesn't work */
+	CELL_DEGRADED, /* works, with less than it should have: bold (and yellow); CELL_WRONG is for what doesn't work */
+	CELL_HEADING  /* bold */
 };
 
 enum { TABLE_COLUMNS_MAX = 24, TABLE_TITLE_MAX = 256, NEED_NEVER = UINT8_MAX };
@@ -52,6 +53,7 @@ struct row {
 	struct cell cells[TABLE_COLUMNS_MAX];
 	uint8_t style;          /* of the whole row where a cell says CELL_NORMAL */
 	char mark;              /* first column: ' ', '*' selected, 'E' error */
+	bool is_wide;           /* the first cell takes the whole width, and the others are empty */
 };
 
 struct table {
@@ -82,6 +84,8 @@ void row_set_old(struct row *ro);
 /* The order and its words, from the query: `own` where no column of the table is sorted by ("worst, then name"), else "by URP,
  * then TIE", without the tie for column `tie_col`, which has none (-1: all have). */
 void table_set_sort(struct table *tb, const struct query *qu, const char *own, int tie_col, const char *tie);
+/* "[######----]" with `columns` signs between the brackets. It is full only if `part` has reached `whole`. */
+const char *table_bar(struct arena *ar, int64_t part, int64_t whole, int columns);
 /* Columns that units_count takes for n. */
 uint16_t table_count_columns(uint64_t n);
 /* The same without commas. */

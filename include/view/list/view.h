@@ -25,6 +25,7 @@ enum { VIEW_HEAD_MAX = 12, VIEW_FOOT_MAX = 2, VIEW_ARG_MAX = 1100 };
 
 /* Reasons for an update, next to the model's CHG_* bits. */
 enum {
+	VIEW_EVENTS = 1 << 22,
 	VIEW_RUNS = 1 << 23,
 	VIEW_TICK = 1 << 24, /* another second has begun */
 	VIEW_QUERY = 1 << 25,
@@ -51,6 +52,8 @@ struct view {
 	/* The current update. */
 	struct query qu;
 	wall_ms now;
+	int height;       /* the rows that fit on the screen; 0 if unknown */
+	bool is_ascii;    /* the terminal has no other characters */
 	uint32_t reasons; /* CHG_* and VIEW_* */
 	bool is_built;
 
@@ -71,6 +74,7 @@ struct view_target {
 	const struct view_type *type;
 	char arg[VIEW_ARG_MAX]; /* "" for a whole list */
 	const char *filter;     /* static; NULL keeps the list's filter */
+	char key[VIEW_ARG_MAX]; /* the row for the cursor; "" for the first */
 };
 
 /* Every view needs `tab`, `where` and `describe`. Other members may be left out. */
@@ -140,6 +144,7 @@ struct view *view_new(
 void view_free(struct view **pp);
 /* Takes effect in the next update. */
 void view_resize(struct view *view, int width);
+void view_set_terminal(struct view *view, int height, bool is_ascii);
 /* `ch` has all changes since the view's last update, or is NULL if they are unknown. A NULL `qu`
  * keeps the query. Returns true if the view may look different. */
 bool view_update(struct view *view, const struct changes *ch, const struct query *qu, wall_ms now);

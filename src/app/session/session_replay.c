@@ -114,6 +114,7 @@ struct replay_info session_replay(const struct session *ss)
 		.at_end = pl->at >= trace_length(pl->trace),
 		.at = pl->at,
 		.length = trace_length(pl->trace),
+		.next = pl->next < trace_count(pl->trace) ? trace_time(pl->trace, pl->next) : trace_length(pl->trace),
 		.speed = pl->speed,
 	};
 }

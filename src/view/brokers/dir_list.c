@@ -93,12 +93,12 @@ static int used_of(const struct item *it)
 /* "[#########-]  91%" */
 static struct value get_used(const struct item *it)
 {
-	int used = used_of(it), filled = (used * BAR_COLUMNS + 500) / 1000;
+	int used = used_of(it);
 
 	if (used < 0)
 		return value_unknown();
-	return value_printf(it, used, used >= FULL ? CELL_WRONG : CELL_NORMAL, "[%.*s%.*s] %3d%%",
-		filled, "##########", BAR_COLUMNS - filled, "----------", used / 10);
+	return value_printf(it, used, used >= FULL ? CELL_WRONG : CELL_NORMAL, "%s %3d%%",
+		table_bar(it->ar, used + 500 / BAR_COLUMNS, 1000, BAR_COLUMNS), used / 10);
 }
 
 static struct value is_full(const struct item *it)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The journal, with one row per command. A row's key is the command's id.
- * it->of is a struct journal_row.
+ * The journal, with one row per command or run, and the list of the commands of one run.
+ * A row's key is the id of the command or the run. it->of is a struct journal_row.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -13,15 +13,15 @@
 
 enum { CLUSTER_COLUMNS = 7, NAME_COLUMNS = 40 };
 enum { TEXT_USER, TEXT_HOST, TEXT_COMMAND, TEXT_OUTCOME, TEXT_CLUSTER, TEXT_WHAT, TEXTS };
-enum { HAS_UNKNOWN = 1, HAS_REFUSED = 2, HAS_QUEUED = 4 };
+enum { HAS_UNKNOWN = 1, HAS_REFUSED = 2, HAS_QUEUED = 4, IS_SENDING = 8 };
 
-/* All records of one command. The texts are copies, because the journal drops old records. */
+/* A command or a run. The texts are copies, because the journal drops old records. */
 struct journal_row {
-	char id[RECORD_ID_MAX];
+	const char *id;
 	wall_ms at;
 	const char *texts[TEXTS];
 	unsigned outcomes; /* HAS_* */
-	uint8_t style;
+	struct journal_row *commands, *next; /* a run has a linked list of its commands */
 
 	/* Valid only while the rows are made. */
 	const struct record *first;
@@ -32,7 +32,7 @@ struct journal_row {
 struct journal_rows {
 	uint64_t version, running; /* of the facts that the rows are made from */
 	struct journal_row **v;    /* newest first */
-	size_t n_unknown;
+	size_t n_commands, n_runs, n_unknown;
 };
 
 static const struct journal_row *row_of(const struct item *it)
@@ -47,8 +47,10 @@ static struct value get_when(const struct item *it)
 
 static struct value get_text(const struct item *it)
 {
-	return value_ranked(0, it->arg == TEXT_OUTCOME ? row_of(it)->style : CELL_NORMAL,
-		row_of(it)->texts[it->arg]);
+	unsigned has = it->arg == TEXT_OUTCOME ? row_of(it)->outcomes : 0;
+	enum cell_style style = has & IS_SENDING ? CELL_BUSY : CELL_NORMAL;
+
+	return value_ranked(0, has & HAS_UNKNOWN ? CELL_WRONG : style, row_of(it)->texts[it->arg]);
 }
 
 static struct value has_outcome(const struct item *it)
@@ -111,7 +113,7 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 	}
 	row->outcomes |= (row->unknown ? HAS_UNKNOWN : 0) | (row->refused ? HAS_REFUSED : 0) |
 		(row->done && record_ops(re)->deletes_topics ? HAS_QUEUED : 0);
-	row->style = row->outcomes & HAS_UNKNOWN ? CELL_WRONG : is_open ? CELL_BUSY : CELL_NORMAL;
+	row->outcomes |= is_open && !(row->outcomes & HAS_UNKNOWN) ? IS_SENDING : 0;
 	if (str_same(re->command, "move-controller")) {
 		strbuf_put(out,
 			row->done              ? "moved"
@@ -174,6 +176,62 @@ static void set_texts(struct view *view, struct journal_row *row)
 	row->texts[TEXT_WHAT] = strbuf_to_arena(&sb, ar);
 }
 
+/* A run counts its commands by their worst outcome. */
+static void set_run_texts(struct view *view, struct journal_row *run)
+{
+	size_t n = 0, unknown = 0, sending = 0, refused = 0;
+	struct strbuf sb;
+
+	for (const struct journal_row *row = run->commands; row; row = row->next, n++) {
+		run->outcomes |= row->outcomes;
+		if (row->outcomes & HAS_UNKNOWN)
+			unknown++;
+		else if (row->outcomes & IS_SENDING)
+			sending++;
+		else if (row->outcomes & HAS_REFUSED)
+			refused++;
+	}
+	strbuf_init(&sb);
+	put_count(&sb, unknown, "unknown");
+	put_count(&sb, refused, "refused");
+	put_count(&sb, sending, "sending");
+	put_count(&sb, n - unknown - refused - sending, "accepted");
+	run->texts[TEXT_OUTCOME] = strbuf_to_arena(&sb, view->kept);
+	run->texts[TEXT_COMMAND] = "run";
+	run->texts[TEXT_WHAT] = arena_printf(view->kept, "run %s: %s", run->id,
+		str_counted_so_far(view->kept, n, true, "command"));
+}
+
+/* Replaces the commands of each run with one row. Returns the new number of rows. */
+static size_t group_runs(struct view *view, struct journal_rows *rows)
+{
+	struct map *runs = map_new();
+	size_t n = 0;
+
+	for (size_t i = 0; i < rows->n_commands; i++) {
+		struct journal_row *row = rows->v[i], *run;
+
+		if (!row->first->run) {
+			rows->v[n++] = row;
+			continue;
+		}
+		if (!(run = map_find(runs, row->first->run))) {
+			run = rows->v[n++] = arena_alloc(view->kept, sizeof(*run));
+			*run = *row; /* its first command gives the time and the user */
+			run->id = arena_strdup(view->kept, row->first->run);
+			map_set(runs, run->id, run);
+			rows->n_runs++;
+		}
+		row->next = run->commands;
+		run->commands = row;
+	}
+	map_free(&runs, NULL);
+	for (size_t i = 0; i < n; i++)
+		if (rows->v[i]->commands)
+			set_run_texts(view, rows->v[i]);
+	return n;
+}
+
 /* Ids grow with time, so they order commands of the same millisecond. */
 static int newest_first(const void *a, const void *b)
 {
@@ -201,22 +259,28 @@ static size_t count(struct view *view)
 	*rows = (struct journal_rows){ jf->version, jf->running,
 		.v = arena_alloc(view->kept, (jf->n + 1) * sizeof(*rows->v)) };
 	for (size_t i = 0; i < jf->n; i++) {
-		struct journal_row fresh = { .first = jf->records[i], .at = jf->records[i]->at };
-		struct journal_row *row =
-			map_find(by_id, record_id_text(fresh.id, fresh.first->id));
+		const struct record *re = jf->records[i];
+		char id[RECORD_ID_MAX];
+		struct journal_row *row = map_find(by_id, record_id_text(id, re->id));
 
+		if (!row && view->arg && !str_same(re->run, view->arg))
+			continue;
 		if (!row) {
 			row = rows->v[n++] = arena_alloc(view->kept, sizeof(*row));
-			*row = fresh;
+			*row = (struct journal_row){ arena_strdup(view->kept, id), re->at,
+				.first = re };
 			map_set(by_id, row->id, row);
 		}
-		add_record(row, jf->records[i]);
+		add_record(row, re);
 	}
 	map_free(&by_id, NULL);
 	for (size_t i = 0; i < n; i++) {
 		set_texts(view, rows->v[i]);
 		rows->n_unknown += (rows->v[i]->outcomes & HAS_UNKNOWN) != 0;
 	}
+	rows->n_commands = n;
+	if (!view->arg)
+		n = group_runs(view, rows);
 	qsort(rows->v, n, sizeof(*rows->v), newest_first);
 	return n;
 }
@@ -232,16 +296,22 @@ static const char *key_of(const struct item *it, int32_t *partition)
 	return row_of(it)->id;
 }
 
+static void put_texts(struct strbuf *out, const struct journal_row *row)
+{
+	strbuf_put(out, row->id);
+	for (size_t i = 0; i < TEXTS; i++)
+		strbuf_printf(out, " %s ", row->texts[i]);
+}
+
+/* The name of a topic also finds the run that moved it. */
 static const char *search_text(const struct item *it)
 {
 	struct strbuf sb;
 
 	strbuf_init(&sb);
-	strbuf_put(&sb, row_of(it)->id);
-	for (size_t i = 0; i < TEXTS; i++) {
-		strbuf_putc(&sb, ' ');
-		strbuf_put(&sb, row_of(it)->texts[i]);
-	}
+	put_texts(&sb, row_of(it));
+	for (const struct journal_row *row = row_of(it)->commands; row; row = row->next)
+		put_texts(&sb, row);
 	return item_take(it, &sb);
 }
 
@@ -249,6 +319,7 @@ static void describe(struct view *view)
 {
 	const struct journal_facts *jf = view->journal;
 	const struct journal_rows *rows = view->state;
+	const char *all = view_counted(view, rows->n_commands, "command");
 
 	if (jf->error || rows->n_unknown > 0 || jf->n_bad > 0)
 		view_title_style(view, CELL_WRONG);
@@ -257,7 +328,13 @@ static void describe(struct view *view)
 		view_empty(view, "%s", jf->error);
 		return;
 	}
-	view_title(view, "%s in the journal", view_all(view));
+	if (view->arg)
+		view_title(view, "Run %s: ", view->arg);
+	view_title(view, "%s in the journal", all);
+	if (rows->n_runs > 0)
+		view_title(view, ", %s of them in %s",
+			view_count(view, rows->n_commands - (view->n_all - rows->n_runs)),
+			view_counted(view, rows->n_runs, "run"));
 	if (rows->n_unknown > 0)
 		view_title(view, ", %s with unknown outcome", view_count(view, rows->n_unknown));
 	if (jf->n_bad > 0)
@@ -266,24 +343,26 @@ static void describe(struct view *view)
 	if (jf->n_left_out > 0)
 		view_title(view, ", %s older records not shown", view_count(view, jf->n_left_out));
 	view_empty(view, "No change was requested from this account on this host");
+	if (view->n_all > 0)
+		view_no_match(view, all);
 }
 
-const struct view_type journal_list = {
-	.name = "journal",
-	.tab = "journal",
-	.where = IN_JOURNAL,
-	.reads_journal = true,
-	.state_size = sizeof(struct journal_rows),
-	.is_outdated = is_outdated,
-	.describe = describe,
-	.opens = &record_page,
-	.fields = fields,
-	.noun = "command",
-	.count = count,
-	.load = load,
-	.key = key_of,
-	.search_text = search_text,
-	.order_text = "newest first",
-	.tie_text = "newest",
-	.fits_shown = true,
-};
+#define JOURNAL_LIST \
+	.tab = "journal", .where = IN_JOURNAL, .reads_journal = true, \
+	.state_size = sizeof(struct journal_rows), .is_outdated = is_outdated, \
+	.describe = describe, .fields = fields, .count = count, .load = load, .key = key_of, \
+	.search_text = search_text, .order_text = "newest first", .tie_text = "newest", \
+	.fits_shown = true
+
+/* The argument is a run's id. */
+static const struct view_type command_list = { JOURNAL_LIST, .opens = &record_page };
+
+static bool enter(const struct view *view, const char *key, struct view_target *to)
+{
+	struct item it;
+
+	return view_item(view, key, &it) &&
+		view_target_set(to, row_of(&it)->commands ? &command_list : &record_page, key);
+}
+
+const struct view_type journal_list = { JOURNAL_LIST, .name = "journal", .enter = enter };

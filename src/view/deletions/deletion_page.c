@@ -241,14 +241,13 @@ static size_t put_last_attempts(struct view *view, const struct deletion *dl)
 static void put_bar(struct view *view, const struct deletion *dl)
 {
 	size_t done = dl->n_by_phase[PHASE_DONE];
-	size_t room = view->page.width < 80 ? 10 : view->page.width < 100 ? 24 : BAR_COLUMNS;
-	char bar[BAR_COLUMNS + 1] = "", n[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
+	int room = view->page.width < 80 ? 10 : view->page.width < 100 ? 24 : BAR_COLUMNS;
+	char n[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
 
 	if (dl->n_replicas == 0 || deletion_state_is_end(dl->state))
 		return;
-	for (size_t i = 0; i < room; i++)
-		bar[i] = i < done * room / dl->n_replicas ? '#' : '-';
-	view_line(view, CELL_NORMAL, "[%s]  %s of %s replica%s deleted", bar,
+	view_line(view, CELL_NORMAL, "%s  %s of %s replica%s deleted",
+		table_bar(view->page.text, (int64_t)done, (int64_t)dl->n_replicas, room),
 		units_count(n, (int64_t)done), units_count(all, (int64_t)dl->n_replicas),
 		dl->n_replicas == 1 ? "" : "s");
 	if (dl->bytes_left >= 0)

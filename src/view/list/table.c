@@ -51,6 +51,16 @@ uint16_t table_number_columns(int64_t n)
 	return columns;
 }
 
+const char *table_bar(struct arena *ar, int64_t part, int64_t whole, int columns)
+{
+	double filled = whole > 0 ? (double)part * columns / (double)whole : 0;
+	char *bar = arena_printf(ar, "[%*s]", columns, "");
+
+	for (int i = 1; i <= columns; i++)
+		bar[i] = i <= filled ? '#' : '-';
+	return bar;
+}
+
 uint16_t table_count_columns(uint64_t n)
 {
 	uint16_t columns = 0;
@@ -208,14 +218,16 @@ static void table_end_line(struct strbuf *out, size_t from)
 	strbuf_putc(out, '\n');
 }
 
-static void table_put_line(const struct table *tb, const uint16_t *widths, const struct row *ro, bool ascii, struct strbuf *out)
+static void table_put_line(const struct table *tb, size_t width, const uint16_t *widths, const struct row *ro, bool ascii, struct strbuf *out)
 {
 	size_t from = out->len;
 	bool is_first = true;
 
 	strbuf_putc(out, ro && ro->mark ? ro->mark : ' ');
 	strbuf_putc(out, ' ');
-	for (size_t i = 0; i < tb->n_cols; i++) {
+	if (ro && ro->is_wide)
+		table_put_cell(out, ro->cells[0].text, width - 2, false, ascii);
+	for (size_t i = 0; i < tb->n_cols && !(ro && ro->is_wide); i++) {
 		const char *text = ro ? ro->cells[i].text : tb->cols[i].title;
 		char cut[TABLE_CUT_MAX];
 
@@ -236,14 +248,14 @@ void table_print(const struct table *tb, size_t width, size_t first, size_t coun
 
 	assert(tb->n_cols <= TABLE_COLUMNS_MAX);
 	table_layout(tb, width, widths);
-	table_put_line(tb, widths, NULL, ascii, out);
+	table_put_line(tb, width, widths, NULL, ascii, out);
 	for (size_t i = first; i < tb->n_rows && i - first < count; i++) {
 		struct row ro;
 
 		memset(&ro, 0, sizeof(ro));
 		arena_clear(ar);
 		tb->fill(tb, i, &ro, ar);
-		table_put_line(tb, widths, &ro, ascii, out);
+		table_put_line(tb, width, widths, &ro, ascii, out);
 	}
 	arena_free(&ar);
 }

@@ -51,6 +51,13 @@ void view_resize(struct view *view, int width)
 	view->page.width = width;
 }
 
+void view_set_terminal(struct view *view, int height, bool is_ascii)
+{
+	view->reasons |= height != view->height ? VIEW_WIDTH : 0;
+	view->height = height;
+	view->is_ascii = is_ascii;
+}
+
 static void follow_world(struct view *view)
 {
 	const struct world_versions *now = &view->world->versions;
@@ -59,6 +66,7 @@ static void follow_world(struct view *view)
 	view->reasons |= now->deletions != view->seen.deletions ? VIEW_DELETIONS : 0;
 	view->reasons |= now->moves != view->seen.moves ? VIEW_MOVES : 0;
 	view->reasons |= now->runs != view->seen.runs ? VIEW_RUNS : 0;
+	view->reasons |= now->timeline != view->seen.timeline ? VIEW_EVENTS : 0;
 	view->seen = *now;
 }
 

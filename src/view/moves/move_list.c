@@ -92,8 +92,7 @@ static struct value get_bar(const struct item *it)
 
 	if (percent < 0)
 		return get_percent(it);
-	return value_printf(
-		it, percent, CELL_NORMAL, "[%.10s]", &"##########----------"[10 - percent / 10]);
+	return value_ranked(percent, CELL_NORMAL, table_bar(it->ar, percent, 100, 10));
 }
 
 static struct value get_rate(const struct item *it)

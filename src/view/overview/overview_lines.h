@@ -30,6 +30,7 @@ struct overview_line {
 	const char *text;     /* may be hostile */
 	uint8_t count_style, text_style; /* enum cell_style */
 	bool is_live;         /* never old: it is about the connection itself */
+	bool is_wide;         /* the label takes the whole width, in `text_style` */
 };
 
 struct overview_look {

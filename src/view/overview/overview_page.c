@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The overview: the verdict as its title, fixed lines, and one line per problem.
+ * The overview: the verdict as its title, fixed lines, one line per problem, and the wall.
  * It uses the list engine for its columns, but isn't sorted. it->of is a struct overview_line.
  */
 #include <string.h>
@@ -10,9 +10,12 @@
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
 #include "overview_lines.h"
+#include "recent.h"
 #include "view/overview/overview_facts.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/polled_text.h"
+#include "view/runs/run_views.h"
+#include "wall.h"
 
 enum { PROBLEM_COLUMNS = 52 }; /* for a problem's kind and subject, before its details */
 
@@ -24,6 +27,7 @@ struct overview_state {
 	struct overview_look look;
 	struct overview_line *lines;
 	size_t n_lines;
+	const char *recent; /* for the headline */
 	size_t n_unlisted; /* kept, because counting looks up each topic of each broker */
 };
 
@@ -129,6 +133,28 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	return view->reasons & VIEW_ANY_CHANGE;
 }
 
+/* Problems take rows from the events. On a wall screen, those that don't fit follow at the end. */
+static size_t put_below(struct view *view, struct overview_line *out, int room, size_t n_problems)
+{
+	struct wall_layout layout = wall_layout_of(room, view->cl->n_brokers);
+	size_t first = n_problems, n = 0;
+	size_t spare = layout.has_headings ? (size_t)layout.events - WALL_EVENTS_MIN : SIZE_MAX;
+
+	if (n_problems > spare)
+		first = spare - 1;
+	for (; n < first; n++)
+		out[n] = problem_line(view, problems_at(view->world->problems, n));
+	if (first < n_problems)
+		out[n++] = (struct overview_line){ "", "", "",
+			.text = arena_printf(view->kept, "%zu more below; press G", n_problems - first) };
+	layout.events -= (int)n;
+	if (view->world->timeline)
+		n += wall_rows(view, layout, out + n);
+	for (size_t i = first; i < n_problems; i++)
+		out[n++] = problem_line(view, problems_at(view->world->problems, i));
+	return n;
+}
+
 static size_t count(struct view *view)
 {
 	size_t n_problems = view->world->problems ? problems_count(view->world->problems) : 0, n;
@@ -138,12 +164,12 @@ static size_t count(struct view *view)
 	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
 		view->world->problems, view->world->deletions, view->now, view->page.width,
 		view->kept, view->world->moves, view->world->runs, ov->n_unlisted };
-	ov->lines = arena_alloc(view->kept, (OVERVIEW_LINES_MAX + n_problems) * sizeof(*ov->lines));
+	n = OVERVIEW_LINES_MAX + n_problems + (size_t)(view->height > 0 ? view->height : 0);
+	ov->lines = arena_alloc(view->kept, n * sizeof(*ov->lines));
 	n = overview_lines(&ov->look, ov->lines);
-	for (size_t i = 0; i < n_problems; i++)
-		ov->lines[n++] = problem_line(view, problems_at(view->world->problems, i));
-	ov->n_lines = n;
-	return n;
+	ov->recent = recent_describe(view, ov->lines, n);
+	ov->n_lines = n + put_below(view, ov->lines + n, view->height - (int)n, n_problems);
+	return ov->n_lines;
 }
 
 /* The filter is plain text here, because the lines contain the filter words. */
@@ -168,6 +194,9 @@ static const char *key_of(const struct item *it, int32_t *partition)
 
 static void style(const struct item *it, struct row *row)
 {
+	row->is_wide = line_of(it)->is_wide;
+	if (row->is_wide)
+		row->style = line_of(it)->text_style;
 	if (cluster_is_stale(it->cl) && cluster_was_read(it->cl) && !line_of(it)->is_live)
 		row_set_old(row);
 }
@@ -183,11 +212,14 @@ static void set_headline(struct view *view)
 		world->moves, ov->throttles.n_left, ov->n_unlisted };
 	struct arena *ar = arena_new(0);
 	struct health_report report = health_report_of(&in, ar);
-	struct table *tb = &view->page.tb;
+	const char *first, *second;
 
-	tb->title_style = styles[report.headline];
-	str_printf(tb->title, sizeof(tb->title), "%s%s%s", headline_word(report.headline),
-		*report.summary ? "   " : "", report.summary);
+	view_title_style(view, styles[report.headline]);
+	/* A narrow title loses its end, and a problem that lasts matters more than a past one. */
+	first = report.headline == HEADLINE_HEALTHY ? ov->recent : report.summary;
+	second = report.headline == HEADLINE_HEALTHY ? report.summary : ov->recent;
+	view_title(view, "%s%s%s%s%s", headline_word(report.headline),
+		*first || *second ? "   " : "", first, *first && *second ? "; " : "", second);
 	arena_free(&ar);
 }
 
@@ -204,6 +236,8 @@ static void describe(struct view *view)
 			view_legend(view, "? after a number: there might be more");
 		if (strstr(line->text, "≤") || strstr(line->label, "≤"))
 			view_legend(view, "≤ at that time or earlier");
+		if (str_starts(line->key, "event:") && strstr(line->label, " ~ "))
+			view_legend(view, "~ reconstructed");
 	}
 }
 
@@ -233,6 +267,12 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 
 	if (str_starts(key, "problem:"))
 		return view_target_set(to, &problem_page, key + strlen("problem:"));
+	if (str_starts(key, "event:"))
+		return view_target_set(to, &event_row_list, key + strlen("event:"));
+	if (str_starts(key, "run:"))
+		return view_target_set(to, &progress_page, key + strlen("run:"));
+	if (str_starts(key, "broker:"))
+		return view_enter_named(view, key, to);
 	if (str_same(key, "controller") && cl->kraft.is_on)
 		return view_target_set(to, view_named("brokers"), "");
 	if (str_same(key, "controller") && cl->controller_fact.know == KNOW_PRESENT) {

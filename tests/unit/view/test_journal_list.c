@@ -93,6 +93,42 @@ static void assert_has(const char *text, const char *part)
 		fail_msg("\"%s\" is not in:\n%s", part, text);
 }
 
+static void add_to_run(struct world *w, uint64_t id, const char *topic, int outcome)
+{
+	struct record *re = add(w, id, RECORD_INTENT, topic, RECORD_NO_OUTCOME);
+
+	re->run = mem_strdup("drain-8");
+	mem_free(&re->effect);
+	re->effect = mem_strdup(topic);
+	add(w, id, RECORD_OUTCOME, topic, outcome)->run = mem_strdup("drain-8");
+}
+
+static void a_run_is_one_row_that_opens_into_its_commands(void **state)
+{
+	struct world *w = *state;
+	struct view_target to;
+
+	add_to_run(w, 1, "orders", OUTCOME_DONE);
+	add(w, 2, RECORD_REFUSED, "audit", RECORD_NO_OUTCOME);
+	add_to_run(w, 3, "payments", OUTCOME_UNKNOWN);
+	add_to_run(w, 4, "clicks", OUTCOME_DONE);
+	assert_has(shown(w, ""), "1 unknown, 2 accepted");
+	assert_has(w->text.s, "run drain-8: 3 commands");
+	assert_int_equal(view_table(w->vm)->n_rows, 2);
+	assert_string_equal(view_table(w->vm)->title,
+		"4 commands in the journal, 3 of them in 1 run, 1 with unknown outcome");
+	assert_has(shown(w, "unknown"), "run drain-8");
+	assert_has(shown(w, "payments"), "run drain-8");
+
+	assert_true(journal_list.enter(w->vm, "drain-8", &to));
+	view_free(&w->vm);
+	w->vm = view_new(to.type, w->fx->world, to.arg);
+	w->vm->journal = &w->jf;
+	assert_has(shown(w, ""), "payments");
+	assert_int_equal(view_table(w->vm)->n_rows, 3);
+	assert_ptr_equal(to.type->opens, &record_page);
+}
+
 static void a_command_is_one_row_with_what_came_of_it(void **state)
 {
 	struct world *w = *state;
@@ -314,6 +350,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_lost_answer_says_how_to_find_the_outcome, begin, end),
+		cmocka_unit_test_setup_teardown(a_run_is_one_row_that_opens_into_its_commands, begin, end),
 		cmocka_unit_test_setup_teardown(a_command_is_one_row_with_what_came_of_it, begin, end),
 		cmocka_unit_test_setup_teardown(an_intent_without_outcome_is_unknown_unless_it_is_ours_and_under_way, begin, end),
 		cmocka_unit_test_setup_teardown(an_intent_that_another_program_carries_out_is_under_way, begin, end),

@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The partitions that one event changed, and the jumps to their topics and brokers.
+ * The argument is the event's id. it->of is a struct timeline_row, and its index is the key.
+ */
+#include "view/events/event_views.h"
+
+static const struct timeline_row *row_of(const struct item *it)
+{
+	return it->of;
+}
+
+static struct value get_topic(const struct item *it)
+{
+	return value_text(row_of(it)->topic);
+}
+
+static struct value get_partition(const struct item *it)
+{
+	return row_of(it)->partition < 0 ? value_none(true)
+					 : value_of(VALUE_NUMBER, row_of(it)->partition);
+}
+
+static struct value get_time(const struct item *it)
+{
+	return value_time(VALUE_TIME, row_of(it)->at);
+}
+
+static struct value get_text(const struct item *it)
+{
+	const char *text = event_row_text(it->of, it->ar);
+
+	return value_text(*text ? text : timeline_kind_name(row_of(it)->kind));
+}
+
+static bool went_offline(const struct timeline_row *row)
+{
+	return row->partition >= 0 && row->leader_after == BROKER_NONE &&
+		row->leader_before != BROKER_NONE;
+}
+
+static struct value is_offline(const struct item *it)
+{
+	return value_of(VALUE_BOOL, went_offline(it->of));
+}
+
+static struct value get_order(const struct item *it)
+{
+	return value_of(VALUE_NUMBER, !went_offline(it->of));
+}
+
+static const struct field fields[] = {
+	{ get_topic, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH, .min = 12,
+		.fit = 24, .max = TOPIC_NAME_MAX },
+	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4, .fit = 7 },
+	{ get_time, "TIME", "time", .min = 10, .need = 1 },
+	{ get_text, "CHANGE", "text", FIELD_BY_TEXT | FIELD_GROWS | FIELD_SEARCH, .min = 36,
+		.max = 400 },
+	{ is_offline, .word = "offline", "the partition lost its leader" },
+	{ 0 },
+};
+
+static size_t count(struct view *view)
+{
+	const struct timeline_event *ev = event_named(view, view->arg);
+
+	return ev ? ev->n_rows : 0;
+}
+
+static bool load(struct item *it)
+{
+	const struct timeline_event *ev = event_named(it->view, it->view->arg);
+
+	it->of = ev && it->at < ev->n_rows ? &ev->rows[it->at] : NULL;
+	return it->of != NULL;
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	*partition = (int32_t)it->at;
+	return "row";
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	if (went_offline(it->of))
+		row->style = CELL_WRONG;
+}
+
+static void copy(const struct view *view, const char *key, struct strbuf *out)
+{
+	struct item it;
+
+	if (view_item(view, key, &it))
+		strbuf_put(out, row_of(&it)->topic);
+}
+
+static const struct timeline_event *event_under_cursor(const struct view *view, const char *key)
+{
+	return event_named(view, view->type == &event_list ? key : view->arg);
+}
+
+bool event_topic_target(const struct view *view, const char *key, struct view_target *to)
+{
+	const struct timeline_event *ev = event_under_cursor(view, key);
+	struct item it;
+	bool has_row = view->type == &event_row_list && view_item(view, key, &it);
+	const char *topic;
+
+	if (!ev)
+		return false;
+	topic = has_row ? row_of(&it)->topic : ev->topic;
+	str_printf(
+		to->key, sizeof(to->key), "%d", has_row ? row_of(&it)->partition : ev->partition);
+	return topic && view_target_set(to, &partition_list, topic);
+}
+
+bool event_broker_target(const struct view *view, const char *key, struct view_target *to)
+{
+	const struct timeline_event *ev = event_under_cursor(view, key);
+
+	to->type = &broker_replica_list;
+	return ev && ev->broker != BROKER_NONE &&
+		str_printf(to->arg, sizeof(to->arg), "%d", ev->broker);
+}
+
+static void describe(struct view *view)
+{
+	const struct timeline_event *ev = event_named(view, view->arg);
+	struct arena *ar = view->page.text;
+	char utc[UNITS_TEXT_MAX];
+
+	if (!ev) {
+		view_title(view, "Event");
+		view_empty(view, "The history no longer has this event.");
+		return;
+	}
+	view_title(view, "%s   %s (%s)", timeline_kind_name(ev->kind),
+		event_time_text(ev, view->now, ar), units_rfc3339(utc, ev->at));
+	view_title_style(view, event_sign(ev).style);
+	view_line(view, CELL_NORMAL, "%s", event_text(ev, ar));
+	if (ev->is_reconstructed)
+		view_line(view, CELL_DIM,
+			"No kafops saw this happen. Earlier changes may be missing.");
+	if (ev->n_partitions > 0 && ev->n_rows == 0)
+		view_empty(view, "The history no longer lists the %s of this event.",
+			view_counted(view, ev->n_partitions, "partition"));
+	else if (ev->topic || ev->broker != BROKER_NONE)
+		view_empty(view, "This event lists no partitions. Press %s.",
+			ev->topic ? "t to open the topic" : "b to open the broker");
+	else
+		view_empty(view, "This event lists no partitions.");
+}
+
+const struct view_type event_row_list = {
+	.tab = "events",
+	.where = IN_EVENT,
+	.rebuild_on = VIEW_EVENTS,
+	.describe = describe,
+	.enter = event_topic_target,
+	.copy = copy,
+	.fields = fields,
+	.noun = "change",
+	.count = count,
+	.load = load,
+	.key = key_of,
+	.order = get_order,
+	.order_text = "offline first",
+	.tie_text = "time",
+	.style = style,
+};

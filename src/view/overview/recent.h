@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the overview remembers of the last hour, after the cluster has recovered. */
+#ifndef VIEW_OVERVIEW_RECENT_H
+#define VIEW_OVERVIEW_RECENT_H
+
+#include "overview_lines.h"
+#include "view/list/view.h"
+
+enum { RECENT_MS = 3600000 };
+
+/* Adds the recent past to the fixed lines that show no problem now. Returns the same for the
+ * headline: "12 partitions were offline from 03:09 to 03:11", or "". Texts are in view->kept. */
+const char *recent_describe(const struct view *view, struct overview_line *lines, size_t n);
+
+#endif

@@ -1,0 +1,53 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# After a broker has died and returned, the wall screen alone says what happened, and view 9 leads
+# to the partitions. $1 is the version; Kafka 4 runs in KRaft mode.
+
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=tour-lib.sh
+. "$(dirname "$0")/tour-lib.sh"
+
+version=${1:-3.9.1}
+clock='[0-9]{2}:[0-9]{2}:[0-9]{2}'
+
+if [[ $version == 4* ]]; then
+    kraft_up "$version" 2 --separate-controllers
+    cluster=(--bootstrap-server "$KAFOPS_BOOTSTRAP") victim=2
+else
+    kafka_up "$version" 2
+    cluster=(--zookeeper "$KAFOPS_ZK") victim=$((3 - $(sandbox controller)))
+fi
+printf '%s\n' "lonely 3 @$victim" 'orders 4 @1,2' | must sandbox make
+
+console_start 160x50 KAFOPS_VIEW=overview "${cluster[@]}"
+must wait_text -E 'Topics +2 +7 partitions'
+must wait_text -E '^ HEALTHY'
+must sandbox kill-broker "$victim"
+ok 'the headline shows the incident' wait_text -E '^ UNHEALTHY .*3 partitions offline'
+ok '... and so does the table of brokers' wait_text -E "^ +$victim down"
+must sandbox start-broker "$victim"
+
+ok 'after the recovery, the headline remembers' \
+    wait_text -E "^ HEALTHY +3 partitions were offline (from|for) .*; broker $victim was down"
+ok 'a line says when, and for how long' screen_has -E "Offline +0 +was 3 from $clock to $clock \("
+ok 'an event names the cause' screen_has -E "$clock +! broker-down +$victim .*3 partitions offline"
+ok '... and another the return' screen_has -E "$clock +broker-up +$victim"
+ok 'the sparkline shows the peak' screen_has -E '^ +max 3 +█'
+show_screen
+
+keys 9 /
+typed 'broker-down lonely'
+keys Enter Enter
+ok 'the event opens into its partitions, the offline ones first' screen_has -E '^> lonely +[0-2] '
+keys Enter
+ok 'Enter opens the topic' screen_has -E '^ lonely +3 partitions'
+keys Escape b
+ok 'b opens the broker' screen_has -E "^ broker $victim "
+
+console_start KAFOPS_VIEW=overview "${cluster[@]}"
+ok 'a console that opens later remembers too, also at 80x24' \
+    wait_text -E '^ HEALTHY +3 partitions were offline'
+show_screen
+done_testing

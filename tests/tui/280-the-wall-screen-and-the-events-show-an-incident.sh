@@ -1,0 +1,76 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# long_trace.py says what happens in the trace.
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+trace=$scratch/incident.trace
+python3 -B "$top_srcdir/tests/tui/long_trace.py" incident "$trace" || bail_out "no trace was made"
+
+# overview_at SIZE TIME OPTION...
+overview_at()
+{
+    console_start "$1" KAFOPS_VIEW=overview replay "$trace" --at "${@:2}" &&
+        poll first_line_has "03:${2%m}:00"
+}
+
+# ---- five minutes after the incident ----
+overview_at 200x60 40m || bail_out "the replay did not get there"
+for size in 200x60 160x50 120x40 80x24; do
+    resize "${size%x*}" "${size#*x}"
+    ok "the wall screen at $size" golden "wall-$size"
+done
+ok 'the headline remembers' screen_has 'HEALTHY   1 partition was offline from 03:30 to 03:33; broker 3 was down'
+keys G Enter
+ok 'Enter opens an event of the overview' screen_has -E '^ broker-up +03:33:00'
+
+overview_at 120x40 32m --ascii --no-color || bail_out "the replay did not get there"
+ok 'the incident, in ASCII and without colour' golden wall-ascii-120x40
+keys G Enter
+ok 'Enter opens a broker of the table' screen_has -E '^ broker 3 '
+
+# ---- view 9 ----
+overview_at 80x24 40m || bail_out "the replay did not get there"
+typed :events
+keys Enter
+ok 'the list of events' golden events-80x24
+keys /
+typed 'offline load-test'
+keys Enter
+ok 'the filter finds an event by a topic that it changed' screen_has -E '^> 03:30:00 +! broker-down'
+keys Enter
+ok 'Enter lists its partitions' golden event-80x24
+keys / web.clicks Enter Down
+partition=$(screen | awk '/^> / { print $3 }')
+keys Enter
+ok 'Enter opens the topic at the partition' screen_has -E "^> +$partition +1\* 3 1 "
+keys Escape
+ok 'Esc returns to the row' screen_has -E "^> web.clicks +$partition "
+keys b
+ok 'b opens the broker' screen_has -E '^ broker 3 '
+keys Escape Escape Escape t
+ok 't needs a single topic' message_has 'not about a single topic'
+keys Escape / retention Enter t
+ok 't opens the topic of an event' screen_has -E '^ audit.log +1 partition'
+keys Escape Escape w C-u
+typed "$scratch/events.tsv"
+keys Enter
+ok 'w writes the events, with their dates' grep -q 'broker-down.*2026-03-14T03:30:00' "$scratch/events.tsv"
+
+# ---- from event to event ----
+keys '{' '{' '{'
+ok '{ goes back one event each time' first_line_has '03:30:00'
+ok '... names it' message_has '03:30:00 broker-down 3'
+ok '... and the later events are gone' screen_lacks -E '03:33:00 +broker-up'
+keys '}'
+ok '} goes to the next event' message_has '03:33:00 broker-up 3'
+keys '}' '}'
+ok '... and after the last one to the end' message_has 'no later event'
+keys 1
+ok 'after an hour, the headline has forgotten' screen_lacks 'was offline'
+
+# ---- line 2 ----
+console_start replay "$TRACES/cluster.trace" --at 13
+keys P
+ok 'marks and PAUSED fit next to nine views' screen_has -E '^1overview 2topics! 3brokers! .* 9events +PAUSED$'
+done_testing

@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "core/moves/progress.h"
+#include "core/timeline/store.h"
+#include "tests/lib/fixture.h"
+#include "tests/lib/unit.h"
+#include "view/overview/overview_views.h"
+
+enum { BROKERS = 30, MINUTE = 60000 };
+
+struct screen {
+	struct fixture *fx;
+	struct timeline tl;
+	struct view *view;
+	struct strbuf text;
+};
+
+static int begin(void **state)
+{
+	struct screen *sc = *state = mem_zalloc(sizeof(*sc));
+
+	strbuf_init(&sc->text);
+	for (int id = 1; id <= BROKERS; id++)
+		strbuf_printf(&sc->text,
+			"/brokers/ids/%d\t{\"version\":1,\"host\":\"b\",\"port\":1}\n", id);
+	strbuf_put(&sc->text, "/controller\t{\"version\":1,\"brokerid\":1}\n");
+	sc->fx = fixture_new();
+	fixture_load_text(sc->fx, sc->text.s);
+	sc->fx->world->timeline = &sc->tl;
+	sc->view = view_new(&overview_page, sc->fx->world, NULL);
+	return 0;
+}
+
+static int end(void **state)
+{
+	struct screen *sc = *state;
+
+	view_free(&sc->view);
+	timeline_fini(&sc->tl);
+	fixture_free(&sc->fx);
+	strbuf_fini(&sc->text);
+	mem_free(&sc);
+	return 0;
+}
+
+/* Minute 0 is two hours after the brokers started. */
+static wall_ms minute(int n)
+{
+	return (wall_ms){ FIXTURE_START + (int64_t)(120 + n) * MINUTE };
+}
+
+static void set_offline(struct screen *sc, int at, int32_t n)
+{
+	timeline_put_sample(&sc->tl, (struct timeline_sample){ minute(at), .counts = { n, 0, 0 } });
+}
+
+static void add_event(struct screen *sc, int at, enum timeline_kind kind, int32_t broker)
+{
+	struct timeline_event ev = timeline_event_of(kind, minute(at));
+
+	ev.broker = broker;
+	timeline_close(&sc->tl, timeline_open(&sc->tl, &ev));
+}
+
+static const struct table *show(struct screen *sc, int width, int height, int at)
+{
+	const struct table *tb = view_table(sc->view);
+
+	view_resize(sc->view, width);
+	view_set_terminal(sc->view, height, true);
+	view_update(sc->view, NULL, NULL, minute(at));
+	strbuf_clear(&sc->text);
+	strbuf_printf(&sc->text, "%s\n", tb->title);
+	table_print(tb, (size_t)width, 0, tb->n_rows, false, &sc->text);
+	return tb;
+}
+
+static void assert_shows(const struct screen *sc, const char *part)
+{
+	if (!strstr(sc->text.s, part))
+		fail_msg("\"%s\" is not in:\n%s", part, sc->text.s);
+}
+
+static void the_wall_fits_every_height_and_events_move_nothing(void **state)
+{
+	struct screen *sc = *state;
+	size_t broker_rows[100];
+
+	for (int height = 17; height < 100; height++) {
+		const struct table *tb = show(sc, 160, height, 0);
+
+		broker_rows[height] =
+			tb->find(tb, "broker:1") < tb->n_rows ? tb->find(tb, "broker:1") : 0;
+	}
+	for (int i = 0; i < 100; i++)
+		add_event(sc, 0, TIMELINE_CONTROLLER_CHANGED, 1);
+	for (int height = 17; height < 100; height++) {
+		const struct table *tb = show(sc, 160, height, 0);
+
+		assert_int_equal(tb->n_rows, height);
+		if (broker_rows[height] > 0)
+			assert_int_equal(tb->find(tb, "broker:1"), broker_rows[height]);
+	}
+}
+
+static void a_broker_that_is_down_is_shown_if_not_all_fit(void **state)
+{
+	struct screen *sc = *state;
+	const struct table *tb;
+
+	fixture_children(sc->fx, "/brokers/topics", (const char *const[]){ "t", NULL });
+	fixture_znode(sc->fx, "/brokers/topics/t", "{\"version\":1,\"partitions\":{\"0\":[77]}}");
+	tb = show(sc, 120, 34, 0);
+	assert_true(tb->find(tb, "broker:77") < tb->n_rows);
+	assert_shows(sc, "and 29 more brokers");
+}
+
+static void a_small_outage_does_not_hide_a_larger_one(void **state)
+{
+	struct screen *sc = *state;
+
+	set_offline(sc, 0, 0);
+	set_offline(sc, 10, 12);
+	set_offline(sc, 12, 0);
+	set_offline(sc, 20, 1);
+	set_offline(sc, 21, 0);
+	show(sc, 80, 18, 30);
+	assert_shows(sc, "up to 12 partitions were offline in the last hour");
+	show(sc, 80, 18, 75);
+	assert_shows(sc, "1 partition was offline from ");
+	assert_null(strstr(show(sc, 80, 18, 82)->title, "was offline"));
+}
+
+static void an_outage_between_gaps_gets_no_exact_times(void **state)
+{
+	struct screen *sc = *state;
+
+	set_offline(sc, 10, 12);
+	timeline_put_unknown(&sc->tl, minute(12));
+	set_offline(sc, 20, 0);
+	show(sc, 120, 34, 30);
+	assert_shows(sc, "12 partitions were offline before ");
+	assert_shows(sc, "was 12 until ≤");
+	assert_shows(sc, "###. unknown ..___");
+}
+
+static void a_broker_that_flaps_is_counted(void **state)
+{
+	struct screen *sc = *state;
+
+	for (int i = 0; i < 3; i++) {
+		add_event(sc, 2 * i, TIMELINE_BROKER_DOWN, 7);
+		add_event(sc, 2 * i + 1, TIMELINE_BROKER_UP, 7);
+	}
+	show(sc, 80, 18, 10);
+	assert_shows(sc, "broker 7 was down 3 times until ");
+}
+
+static void a_run_gets_a_bar_and_moves_no_broker(void **state)
+{
+	struct screen *sc = *state;
+	struct run_part parts[4] = { 0 };
+	struct run run = { .parts = parts, .n_parts = 4, .by_state[PART_DONE] = 1 };
+	struct run_entry entry = { "drain-8", .run = &run, .held = HELD_BY_OTHER };
+	const struct table *tb = show(sc, 160, 44, 0);
+	struct moves *moves = moves_new();
+	size_t row = tb->find(tb, "broker:1");
+
+	for (size_t i = 0; i < run.n_parts; i++)
+		parts[i] = (struct run_part){ .target.topic = "t",
+			.state = i ? PART_WAITING : PART_DONE };
+	sc->fx->world->moves = moves;
+	sc->fx->world->runs = &(struct run_list){ &entry, .n = 1 };
+	show(sc, 160, 44, 0);
+	assert_shows(sc, "running    [#####---------------]  25%  1 of 4 done");
+	assert_int_equal(tb->find(tb, "broker:1"), row);
+	moves_free(&moves);
+}
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			the_wall_fits_every_height_and_events_move_nothing, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_broker_that_is_down_is_shown_if_not_all_fit, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_small_outage_does_not_hide_a_larger_one, begin, end),
+		cmocka_unit_test_setup_teardown(
+			an_outage_between_gaps_gets_no_exact_times, begin, end),
+		cmocka_unit_test_setup_teardown(a_broker_that_flaps_is_counted, begin, end),
+		cmocka_unit_test_setup_teardown(a_run_gets_a_bar_and_moves_no_broker, begin, end),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
