@@ -82,6 +82,7 @@ struct batch_command {
 	bool needs_brokers;                /* without their word there is nothing to tell */
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
 	unsigned parts;                    /* WORLD_*: what it reads of the world */
+	unsigned table_parts;              /* in addition, for the table form */
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */
 	bool is_plugin;                    /* it also runs without an answer, and exits like a monitoring plugin */
 	bool outlasts_failures;            /* `act` also runs while no source answers, and the envelope describes its end */

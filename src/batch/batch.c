@@ -172,7 +172,7 @@ static void check_freshness(struct answer *an)
 static void open_parts(struct batch_job *job, struct session *ss)
 {
 	world_close(&job->world);
-	world_open(&job->world, job->opt, ss, job->command->parts);
+	world_open(&job->world, job->opt, ss, job->command->parts | (job->opt->output == OUTPUT_TABLE ? job->command->table_parts : 0));
 	world_drive(&job->world);
 	world_update(&job->world);
 	world_clear_changes(&job->world);

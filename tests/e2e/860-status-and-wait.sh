@@ -59,6 +59,9 @@ wait "$waiter"
 is 'wait returns when the broker is back' $? 0
 diag <waiter.log
 ok 'the deletion ends' exits_with 0 wait --until deleted --topic old --for 60
+batch status >text.log 2>status.log
+diag <text.log
+[ -z "${KAFOPS_ZK:-}" ] || ok 'the text shows what happened' grep -qE 'broker-up +3' text.log
 is 'status is 0 again' "$(figures batch)" '0 0 0 0 0 0 7'
 is '... also through the brokers alone' "$(figures alone)" '0 0 0 0 0 0 7'
 

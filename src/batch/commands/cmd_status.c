@@ -10,8 +10,11 @@
 #include "core/throttles/throttle.h"
 #include "view/overview/overview_views.h"
 
-/* The overview words its lines for TEXT_WIDTH, and no line is cut before PRINT_WIDTH. */
-enum { TEXT_WIDTH = 100, PRINT_WIDTH = 1000 };
+enum {
+	TEXT_WIDTH = 100, /* the overview chooses its words for this width */
+	TEXT_ROWS = 22,   /* leaves room for the last 6 events, but not for the wall screen */
+	PRINT_WIDTH = 1000
+};
 
 static const char *const fields[] = { "status", "findings", NULL };
 static const char *const no_fields[] = { NULL };
@@ -89,6 +92,7 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 	view = job->cl ? view_new(&overview_page, &job->world.facts, NULL) : NULL;
 	if (view) {
 		view_resize(view, TEXT_WIDTH);
+		view_set_terminal(view, TEXT_ROWS, false);
 		view_update(view, NULL, &all, job->now);
 	}
 	/* The page adds the last outage to HEALTHY. It doesn't know that a source has failed. */
@@ -136,6 +140,7 @@ const struct batch_command cmd_status = {
 	.asks_alone = ASK_FENCED | ASK_ELIGIBLE,
 	.remembers = true,
 	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS,
+	.table_parts = WORLD_EVENTS,
 	.is_plugin = true,
 	.reads_config = batch_prints_topic,
 	.run = run,
