@@ -416,11 +416,13 @@ static void bench_storm(const struct query *qu)
 	struct view *vm = view_new(&overview_page, &world, NULL);
 	double all[ROUNDS], frame[ROUNDS];
 
+	model_apply(md, event_conn(1, (mono_ms){ 1 }, bench_now, &(struct conn_info){ .state = CONN_UP }));
 	list_topics(md, TOPICS);
 	for (size_t i = 0; i < TOPICS; i++)
 		add_topic(md, i, PARTITIONS);
 	for (size_t i = 0; i < CHANGES; i++)
 		set_state(md, i / PARTITIONS, i % PARTITIONS, true);
+	model_apply(md, event_new(EV_LOADED, 1, (mono_ms){ 1 }, bench_now));
 	causes.position = world.cl->transitions.end;
 	view_resize(vm, 160);
 	view_set_terminal(vm, 44, false);

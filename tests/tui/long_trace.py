@@ -66,6 +66,8 @@ def week(path):
         for isr in ([1, 2, 3], [1, 2])
     ]
     tr.link(1, "up")
+    tr.at(0).answer(1, 3, 5, answers[0], all=True)
+    tr.asked()
     for i, second in enumerate(range(0, WEEK_SECONDS + 1, 12)):
         tr.at(second).answer(1, 3, 5, answers[i % 2], all=True)
     tr.save()

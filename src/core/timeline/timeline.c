@@ -221,8 +221,12 @@ void timeline_close(struct timeline *tl, struct timeline_entry *en)
 	en->ev.is_open = false;
 	map_free(&en->subjects, NULL);
 	if (en->cap_rows > en->ev.n_rows) {
+		/* A copy can reuse the rows of a dropped event. Shrinking would leave holes. */
+		struct timeline_row *rows = en->ev.rows;
+
 		en->cap_rows = en->ev.n_rows;
-		en->ev.rows = mem_realloc_array(en->ev.rows, en->cap_rows, sizeof(*en->ev.rows));
+		en->ev.rows = en->cap_rows ? mem_dup(rows, en->cap_rows * sizeof(*rows)) : NULL;
+		mem_free(&rows);
 	}
 	timeline_touch(tl, en);
 }

@@ -133,26 +133,17 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	return view->reasons & VIEW_ANY_CHANGE;
 }
 
-/* Problems take rows from the events. On a wall screen, those that don't fit follow at the end. */
+/* Problems take rows from the events first, so that the rest of the wall stays in place. */
 static size_t put_below(struct view *view, struct overview_line *out, int room, size_t n_problems)
 {
 	struct wall_layout layout = wall_layout_of(room, view->cl->n_brokers);
-	size_t first = n_problems, n = 0;
-	size_t spare = layout.has_headings ? (size_t)layout.events - WALL_EVENTS_MIN : SIZE_MAX;
 
-	if (n_problems > spare)
-		first = spare - 1;
-	for (; n < first; n++)
-		out[n] = problem_line(view, problems_at(view->world->problems, n));
-	if (first < n_problems)
-		out[n++] = (struct overview_line){ "", "", "",
-			.text = arena_printf(view->kept, "%zu more below; press G", n_problems - first) };
-	layout.events -= (int)n;
-	if (view->world->timeline)
-		n += wall_rows(view, layout, out + n);
-	for (size_t i = first; i < n_problems; i++)
-		out[n++] = problem_line(view, problems_at(view->world->problems, i));
-	return n;
+	for (size_t i = 0; i < n_problems; i++)
+		out[i] = problem_line(view, problems_at(view->world->problems, i));
+	layout.events -= (int)n_problems;
+	if (layout.events < WALL_EVENTS_MIN)
+		layout = wall_layout_of(room - (int)n_problems, view->cl->n_brokers);
+	return n_problems + (view->world->timeline ? wall_rows(view, layout, out + n_problems) : 0);
 }
 
 static size_t count(struct view *view)

@@ -63,6 +63,11 @@ static struct overview_line *line_named(struct overview_line *lines, size_t n, c
 	return &lines[i];
 }
 
+static const char *verb_text(int32_t n)
+{
+	return n == 1 ? "partition was" : "partitions were";
+}
+
 /* The peak may have been much shorter than the outage. */
 static const char *bound_text(const struct timeline *tl, enum timeline_measure measure,
 	const struct timeline_outage *outage)
@@ -82,94 +87,110 @@ static const char *recall_outage(
 	const struct timeline *tl = view->world->timeline;
 	struct timeline_outage outage;
 	const char *text, *count;
-	char number[UNITS_TEXT_MAX];
-	int32_t peak;
+	char number[UNITS_TEXT_MAX], clock[UNITS_TEXT_MAX];
+	int32_t most, earlier = 0; /* the peaks of all outages, and of those before the last */
 
 	if (!timeline_last_outage(tl, measure, since, &outage) || !outage.to.ms)
 		return NULL;
-	peak = timeline_peak(tl, measure, since, view->now);
+	if (outage.from.ms > since.ms)
+		earlier = timeline_peak(tl, measure, since, outage.from);
 	count = arena_printf(view->kept, "%s%s", bound_text(tl, measure, &outage),
 		units_count(number, outage.peak));
 	text = arena_printf(view->kept, "was %s %s", count, span_text(view, &outage));
-	if (peak > outage.peak)
-		text = arena_printf(view->kept, "%s, earlier %s", text, units_count(number, peak));
+	if (earlier > 0)
+		text = arena_printf(
+			view->kept, "%s, earlier %s", text, units_count(number, earlier));
+	most = earlier > outage.peak ? earlier : outage.peak;
 	if (*line->text)
 		append(view, &text, line->text);
 	line->text = text;
 	line->text_style = line->text_style == CELL_DIM ? CELL_NORMAL : line->text_style;
-	if (peak > outage.peak)
-		return arena_printf(view->kept, "up to %s were %s in the last hour",
-			str_counted(view->kept, (size_t)peak, "partition"),
-			measures[measure].state);
-	return arena_printf(view->kept, "%s %s %s %s", count,
-		outage.peak == 1 ? "partition was" : "partitions were", measures[measure].state,
-		brief_span_text(view, &outage));
+	if (earlier > 0)
+		return arena_printf(view->kept, "up to %s %s %s repeatedly until %.5s",
+			units_count(number, most), verb_text(most), measures[measure].state,
+			units_clock(clock, outage.to));
+	return arena_printf(view->kept, "%s %s %s %s", count, verb_text(outage.peak),
+		measures[measure].state, brief_span_text(view, &outage));
 }
 
-/* The brokers that kafops saw return, and the time that covers their absences. */
+/* The recent events of brokers that are up now. */
 struct restarts {
-	struct ids brokers;
-	size_t n;
-	struct timeline_outage span;
+	struct ids down, started;
+	size_t n_down;
+	struct timeline_outage span; /* from the first that went down, to the last that started */
 };
 
 static struct restarts find_restarts(const struct view *view)
 {
 	const struct timeline *tl = view->world->timeline;
 	struct restarts found = { 0 };
+	size_t i = timeline_count(tl);
 
-	for (size_t i = timeline_count(tl); i > 0; i--) {
-		const struct timeline_event *ev = timeline_at(tl, i - 1);
+	while (i > 0 && view->now.ms - timeline_at(tl, i - 1)->at.ms <= RECENT_MS)
+		i--;
+	for (; i < timeline_count(tl); i++) {
+		const struct timeline_event *ev = timeline_at(tl, i);
 
-		if (view->now.ms - ev->at.ms > RECENT_MS)
-			break;
-		if (ev->kind == TIMELINE_BROKER_UP &&
-			cluster_broker_alive(view->cl, ev->broker) == KNOW_PRESENT) {
-			if (found.n++ == 0)
-				found.span = (struct timeline_outage){ .to = ev->at,
-					.is_end_exact = !ev->from.ms };
-			found.span.from.ms = 0;
-			ids_add(&found.brokers, ev->broker);
-		} else if (ev->kind == TIMELINE_BROKER_DOWN && !ev->from.ms &&
-			ids_has(found.brokers.v, found.brokers.n, ev->broker)) {
+		if ((ev->kind != TIMELINE_BROKER_UP && ev->kind != TIMELINE_BROKER_DOWN) ||
+			cluster_broker_alive(view->cl, ev->broker) != KNOW_PRESENT)
+			continue;
+		ids_add(ev->kind == TIMELINE_BROKER_UP ? &found.started : &found.down, ev->broker);
+		if (ev->kind == TIMELINE_BROKER_DOWN && found.n_down++ == 0 && !ev->from.ms)
 			found.span.from = ev->at;
+		if (ev->kind == TIMELINE_BROKER_UP &&
+			(found.n_down == 0 || ids_has(found.down.v, found.down.n, ev->broker))) {
+			found.span.to = ev->at;
+			found.span.is_end_exact = !ev->from.ms;
 		}
 	}
-	ids_sort(&found.brokers);
 	return found;
+}
+
+static const char *brokers_text(const struct view *view, struct ids *ids)
+{
+	struct strbuf sb;
+
+	ids_sort(ids);
+	strbuf_init(&sb);
+	brokers_put(&sb, ids);
+	return strbuf_to_arena(&sb, view->kept);
+}
+
+static const char *downtime_text(const struct view *view, const struct restarts *found)
+{
+	const char *to = time_text(view, found->span.to, found->span.is_end_exact);
+
+	if (found->n_down == 1)
+		return span_text(view, &found->span);
+	if (found->n_down == found->down.n && found->span.from.ms)
+		return arena_printf(view->kept, "between %s and %s",
+			time_text(view, found->span.from, true), to);
+	return arena_printf(view->kept, "%zu times until %s", found->n_down, to);
 }
 
 /* Returns the sentence for the headline; NULL if no broker is known to have been down. */
 static const char *recall_brokers(const struct view *view, struct overview_line *line)
 {
 	struct restarts found = find_restarts(view);
-	const char *who, *text = NULL;
-	const char *to = time_text(view, found.span.to, found.span.is_end_exact);
-	struct strbuf sb;
+	const char *text = NULL;
 
-	if (found.n == 0)
-		return NULL;
-	strbuf_init(&sb);
-	brokers_put(&sb, &found.brokers);
-	who = strbuf_to_arena(&sb, view->kept);
-	if (found.span.from.ms)
-		text = arena_printf(
-			view->kept, "%s %s down", who, found.brokers.n == 1 ? "was" : "were");
-	if (text && found.n == 1)
-		who = arena_printf(view->kept, "%s %s", text, span_text(view, &found.span));
-	else if (text && found.n == found.brokers.n)
-		who = arena_printf(view->kept, "%s between %s and %s", text,
-			time_text(view, found.span.from, true), to);
-	else if (text)
-		who = arena_printf(view->kept, "%s %zu times until %s", text, found.n, to);
-	else
-		who = arena_printf(
-			view->kept, "%s started %s %s", who, found.n == 1 ? "at" : "by", to);
-	/* "all up" would leave no room at 80 columns. */
-	if (line->count_style == CELL_NORMAL && view->page.width < OVERVIEW_WIDE && text)
-		line->text = "";
-	append(view, &line->text, who);
-	ids_fini(&found.brokers);
+	if (found.n_down > 0 && found.span.to.ms > found.span.from.ms) {
+		text = arena_printf(view->kept, "%s %s down", brokers_text(view, &found.down),
+			found.down.n == 1 ? "was" : "were");
+		/* "all up" would leave no room at 80 columns. */
+		if (line->count_style == CELL_NORMAL && view->page.width < OVERVIEW_WIDE)
+			line->text = "";
+		append(view, &line->text,
+			arena_printf(view->kept, "%s %s", text, downtime_text(view, &found)));
+	} else if (found.span.to.ms) {
+		append(view, &line->text,
+			arena_printf(view->kept, "%s started %s %s",
+				brokers_text(view, &found.started),
+				found.started.n == 1 ? "at" : "by",
+				time_text(view, found.span.to, found.span.is_end_exact)));
+	}
+	ids_fini(&found.down);
+	ids_fini(&found.started);
 	return text;
 }
 

@@ -367,7 +367,7 @@ static enum cell_style put_disks(
 		strbuf_printf(&wall->text, " %s %3d%%%s",
 			table_bar(wall->ar, used, 1000, table->bar), used / 10,
 			used >= FULL ? " !" : "");
-	else if (ds && !table->knows_disks)
+	else if (ds && !table->knows_disks && table->most_bytes > 0)
 		strbuf_printf(&wall->text, " %s",
 			table_bar(wall->ar, disks_size(ds), table->most_bytes, table->bar));
 	else

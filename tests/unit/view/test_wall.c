@@ -131,7 +131,7 @@ static void a_small_outage_does_not_hide_a_larger_one(void **state)
 	set_offline(sc, 20, 1);
 	set_offline(sc, 21, 0);
 	show(sc, 80, 18, 30);
-	assert_shows(sc, "up to 12 partitions were offline in the last hour");
+	assert_shows(sc, "up to 12 partitions were offline repeatedly until ");
 	show(sc, 80, 18, 75);
 	assert_shows(sc, "1 partition was offline from ");
 	assert_null(strstr(show(sc, 80, 18, 82)->title, "was offline"));
@@ -160,6 +160,21 @@ static void a_broker_that_flaps_is_counted(void **state)
 	}
 	show(sc, 80, 18, 10);
 	assert_shows(sc, "broker 7 was down 3 times until ");
+}
+
+static void an_earlier_start_does_not_hide_that_a_broker_was_down(void **state)
+{
+	struct screen *sc = *state;
+
+	add_event(sc, 0, TIMELINE_BROKER_UP, 7);
+	add_event(sc, 0, TIMELINE_BROKER_UP, 8);
+	show(sc, 80, 18, 1);
+	assert_shows(sc, "all up; brokers 7, 8 started by ");
+	add_event(sc, 2, TIMELINE_BROKER_DOWN, 7);
+	add_event(sc, 5, TIMELINE_BROKER_UP, 7);
+	show(sc, 80, 18, 10);
+	assert_shows(sc, "HEALTHY   broker 7 was down;");
+	assert_shows(sc, " (3m)");
 }
 
 static void a_run_gets_a_bar_and_moves_no_broker(void **state)
@@ -195,6 +210,8 @@ UNIT_MAIN()
 		cmocka_unit_test_setup_teardown(
 			an_outage_between_gaps_gets_no_exact_times, begin, end),
 		cmocka_unit_test_setup_teardown(a_broker_that_flaps_is_counted, begin, end),
+		cmocka_unit_test_setup_teardown(
+			an_earlier_start_does_not_hide_that_a_broker_was_down, begin, end),
 		cmocka_unit_test_setup_teardown(a_run_gets_a_bar_and_moves_no_broker, begin, end),
 	};
 
