@@ -408,6 +408,11 @@ static int run_with_session(struct answer *an, struct session *ss)
 		if (an->job.loop.signal != 0 && an->acted < 0)
 			return exit_status_of_signal(an->job.loop.signal);
 		an->env.cluster_id = cl->cluster_id;
+	} else if (an->command == &cmd_events && an->job.opt->policy.expected_cluster_id && !an->job.opt->watch) {
+		/* The profile names the history of a cluster that is down. */
+		an->env.complete = !asking_warn(&an->asking, &an->job);
+		open_parts(&an->job, ss);
+		an->command->run(&an->job);
 	} else {
 		an->env.complete = !asking_warn(&an->asking, &an->job);
 		/* What was set can be said all the same. */

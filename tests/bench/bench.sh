@@ -6,7 +6,7 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status
+#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events
 #                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, and kraft (kraft-small
 #                           and kraft-large). All without a name
 #
@@ -17,7 +17,7 @@
 . "$(dirname "$0")/kraft.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status alone alone-real kraft}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -369,6 +369,28 @@ if wanted deletion; then
     figure 'why 500 deletions (30,000 replicas) wait: first' "$(deletion first)" ms '<' 20
     figure '... all of them again' "$(deletion again)" ms '<' 20
     figure '... after the answer of one broker of 60' "$(deletion one-broker)" ms '<' 20
+fi
+
+if wanted events; then
+    start_brokers answering --topics 100 --partitions 6
+    mkdir -p "$XDG_STATE_HOME/kafops/events"
+    id=$("$KAFOPS" brokers --bootstrap-server "$bootstrap" --json | jq -r .cluster_id)
+    "$bench/eventbench" "$XDG_STATE_HOME/kafops/events/$id.events" >"$scratch/events" || bail_out 'eventbench fails'
+    diag <"$scratch/events"
+    event() { awk -v name="events.$1" '$1 == name { print $2 }' "$scratch/events"; }
+    figure '50,000 partition changes become events, and text' "$(event storm)" ms '<' 100
+    figure '... how many events' "$(event storm-events)" '' '<=' 1
+    figure 'memory of a full history' "$(event memory)" MB '<' 50
+    figure '... the UI thread is held to replace its file' "$(event replace)" ms '<' 100
+    figure 'the state of 200,000 partitions is saved' "$(event state)" ms '<' 100
+    figure '... and compared after a gap' "$(event quiet-gap)" ms '<' 100
+    for _ in $(seq 5); do
+        timed since 2 "$KAFOPS" events --since 10m --bootstrap-server "$bootstrap"
+        timed all-events 20000 "$KAFOPS" events --bootstrap-server "$bootstrap"
+    done
+    figure 'kafops events --since, from a full history (median of 5)' "$(of since)" ms '<' 1000
+    figure '... all 20,000 events' "$(of all-events)" ms '<' 1000
+    kill "$served"
 fi
 
 if wanted wire; then

@@ -22,7 +22,7 @@ bench_zookeeper()
 # Sets `served` to its process and `bootstrap` to its first broker.
 start_brokers()
 {
-    rm -f "$scratch/served"
+    rm -rf "$scratch/served" "$XDG_STATE_HOME/kafops/events" # all trees have one cluster id
     "$bench/mdserve" "$@" >"$scratch/served" &
     served=$!
     poll test -s "$scratch/served" || bail_out "mdserve (process $served) didn't start"

@@ -9,6 +9,7 @@ tests_bench_zkseed_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
 # Only `make bench` builds these programs.
 EXTRA_PROGRAMS += \
 	tests/bench/deletionbench \
+	tests/bench/eventbench \
 	tests/bench/formbench \
 	tests/bench/markbench \
 	tests/bench/mdserve \
@@ -19,6 +20,7 @@ EXTRA_PROGRAMS += \
 	tests/bench/viewbench \
 	tests/bench/wirebench \
 	tests/bench/wordbench
+tests_bench_eventbench_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
 tests_bench_formbench_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
 tests_bench_mdserve_SOURCES = tests/bench/mdserve.c tests/bench/answers.c tests/bench/answers_configs.c
 tests_bench_ptybench_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS) $(VTERM_CFLAGS)

@@ -2,6 +2,7 @@
 # Each fuzz_NAME.c makes two programs: replay_NAME runs its corpus, and fuzz_NAME needs libFuzzer.
 REPLAY_MAIN = tests/fuzz/fuzz.c tests/fuzz/replay.c
 test_programs += \
+	tests/fuzz/replay_events \
 	tests/fuzz/replay_files \
 	tests/fuzz/replay_polls \
 	tests/fuzz/replay_plans \
@@ -10,6 +11,8 @@ test_programs += \
 	tests/fuzz/replay_settings \
 	tests/fuzz/replay_wire \
 	tests/fuzz/replay_zkdata
+tests_fuzz_replay_events_SOURCES = tests/fuzz/fuzz_events.c $(REPLAY_MAIN)
+tests_fuzz_replay_events_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
 tests_fuzz_replay_files_SOURCES = tests/fuzz/fuzz_files.c $(REPLAY_MAIN)
 tests_fuzz_replay_files_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
 tests_fuzz_replay_polls_SOURCES = tests/fuzz/fuzz_polls.c $(REPLAY_MAIN)
@@ -23,6 +26,7 @@ tests_fuzz_replay_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(REPLAY_MAIN)
 if FUZZ
 FUZZER_MAIN = tests/fuzz/fuzz.c tests/fuzz/libfuzzer.c
 test_programs += \
+	tests/fuzz/fuzz_events \
 	tests/fuzz/fuzz_files \
 	tests/fuzz/fuzz_polls \
 	tests/fuzz/fuzz_plans \
@@ -31,6 +35,9 @@ test_programs += \
 	tests/fuzz/fuzz_settings \
 	tests/fuzz/fuzz_wire \
 	tests/fuzz/fuzz_zkdata
+tests_fuzz_fuzz_events_SOURCES = tests/fuzz/fuzz_events.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_events_LDADD = $(tests_fuzz_replay_events_LDADD)
+tests_fuzz_fuzz_events_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_files_SOURCES = tests/fuzz/fuzz_files.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_files_LDADD = $(tests_fuzz_replay_files_LDADD)
 tests_fuzz_fuzz_files_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)

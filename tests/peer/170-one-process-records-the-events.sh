@@ -55,6 +55,11 @@ ok '... and refuses what is no time' says_once 'is not a time' 2 "$KAFOPS" event
 state healthy
 is 'a topic is deleted' "$(delete t2)" '0 "requested"'
 is "kafops's own change is an event" "$(events --topic t2)" 'gap kafops-change topic-deleted* gap'
+state dead
+printf '[profile prod]\ncluster-id = scripted\n' >"$scratch/config"
+is 'a profile finds the history of a cluster that is down' \
+    "$(answer_of '.items[1].event' events --config "$scratch/config" --cluster prod)" '5 "isr-shrunk"'
+state healthy
 
 file=$(echo "$folder"/*.events)
 sed -i '/^event.controller-changed/s/\t/ /' "$file"
@@ -72,6 +77,15 @@ is '... with a warning' "$(warnings)" \
 rm "$file"
 watch full
 poll is_writer "$pid"
+state dead
+poll eval "! is_writer $pid"
+state controller-2
+poll grep -q '^{[^{]*"event":"gap"' "$scratch/full.out"
+is 'a time without an answer is a gap, and what changed in it is reconstructed' \
+    "$(jq -r 'select(.event) | .event, .reconstructed' "$scratch/full.out" | xargs)" 'controller-changed true gap false'
+
+poll is_writer "$pid"
+poll grep -q 'no answer from the brokers' "$file"
 prlimit --pid "$pid" --fsize="$(($(stat -c %s "$file") + 30)):"
 state shrunk
 poll grep -q 'Events are not saved: .*File too large' "$scratch/full.log"

@@ -15,8 +15,8 @@ void own_changes_add_record(struct timeline *tl, const struct record *re);
 /* A run had this partition in its plan between the times. */
 bool own_changes_move(const struct run_list *runs, const char *topic, int32_t partition,
 	wall_ms from, wall_ms to);
-/* A run set or restored throttles of this topic, or else of this broker, between the times. */
-bool own_changes_throttle(
-	const struct run_list *runs, const char *topic, int32_t broker, wall_ms from, wall_ms to);
+/* A run may have changed the throttles of this topic, or with NULL of a broker, between the times.
+ */
+bool own_changes_throttle(const struct run_list *runs, const char *topic, wall_ms from, wall_ms to);
 
 #endif

@@ -25,13 +25,16 @@ struct saved_fact {
 	const char *value;            /* NULL: unknown */
 	int32_t leader, leader_epoch; /* of a partition */
 	const char *replicas;
-	bool is_explained; /* an event has shown its present value */
+	uint32_t first_part, n_parts; /* of a topic */
+	bool is_explained;            /* an event has shown its present value */
 };
 
 /* All zero: nothing is known. */
 struct saved_state {
 	wall_ms at;
 	struct map *facts[SAVED_SUBJECTS];
+	struct saved_fact *parts; /* the partitions that were read, which a map would slow down */
+	size_t n_parts, cap_parts;
 	struct arena *ar;
 	char *text;
 };

@@ -97,15 +97,15 @@ static void settle_journal(struct runner *rn, struct run_slot *slot)
 	}
 }
 
-/* A new move may belong to a run that another process has just saved. */
+/* A new move or throttle may belong to a run that another process has just saved. */
 static bool has_new_moves(struct runner *rn)
 {
 	const struct transition *tr;
 	bool has_new = false;
 
 	while ((tr = transitions_next(&session_cluster(rn->op->ss)->transitions, &rn->position)))
-		has_new |= tr->kind == TRANSITION_GAP ||
-			(tr->kind == TRANSITION_ASSIGNMENT && tr->after.number);
+		has_new |= tr->kind == TRANSITION_GAP || tr->kind == TRANSITION_CONFIG ||
+			tr->kind == TRANSITION_ASSIGNMENT;
 	return has_new;
 }
 

@@ -190,10 +190,12 @@ static void notice_suspension(struct recorder *rc, wall_ms before)
 static void follow_sight(struct recorder *rc)
 {
 	const struct cluster *cl = rc->facts->cl;
-	bool is_observed = cluster_is_observed(cl) && rc->mono.ms >= rc->awake.ms;
+	bool is_observed = cluster_is_observed(cl, (mono_ms){ 0 });
+	/* A connection returns before its first answer does. */
+	bool is_back = rc->mono.ms >= rc->awake.ms && cluster_is_observed(cl, rc->since);
 
 	if (rc->phase == RECORDER_STARTING ? cluster_was_read(cl)
-					   : rc->phase == RECORDER_BLIND && is_observed) {
+					   : rc->phase == RECORDER_BLIND && is_back) {
 		end_gap(rc);
 	} else if (sees_cluster(rc) && !is_observed) {
 		begin_gap(rc, rc->now, cluster_stale_reason(cl));
@@ -273,6 +275,8 @@ static void tick(struct recorder *rc)
 
 bool recorder_update(struct recorder *rc)
 {
+	if (is_replay(rc) && session_now(rc->ss).ms < rc->now.ms)
+		recorder_restart(rc);
 	follow_cluster_id(rc);
 	wall_ms before = rc->now;
 	uint64_t reported = rc->reported;

@@ -176,7 +176,7 @@ static void list_events(struct batch_job *job)
 		batch_wants_name(job, job->cl->topics[i]); /* a topic without events is no error */
 	if (timeline_warning(tl))
 		batch_warn(job, "%s", timeline_warning(tl));
-	if (!job->cl->cluster_id)
+	if (!job->cl->cluster_id && !job->opt->policy.expected_cluster_id)
 		batch_warn(job, "the history is stored by cluster id, and the id is unknown. %s",
 			cluster_traits(job->cl)->id_advice);
 }

@@ -79,12 +79,12 @@ bool cluster_is_stale(const struct cluster *cl)
 	return cl->zk.conn.state != CONN_UP || !cl->zk.loaded;
 }
 
-bool cluster_is_observed(const struct cluster *cl)
+bool cluster_is_observed(const struct cluster *cl, mono_ms since)
 {
 	if (cl->mode != MODE_BROKERS)
 		return !cluster_is_stale(cl);
 	return cluster_was_read(cl) && !cl->foreign_id && !has_lost_brokers(cl) &&
-		cl->metadata_fact.know == KNOW_PRESENT;
+		cl->metadata_fact.know == KNOW_PRESENT && cl->metadata_fact.seen.ms >= since.ms;
 }
 
 const char *cluster_stale_reason(const struct cluster *cl)

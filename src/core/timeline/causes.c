@@ -291,7 +291,7 @@ static void take_config(struct causes *cs, const struct transition *tr)
 
 	if ((tr->topic && is_being_deleted(cs->facts->cl, tr->topic)) ||
 		(subject_is_throttle(tr->name) &&
-			own_changes_throttle(cs->facts->runs, tr->topic, tr->broker, from, tr->at)))
+			own_changes_throttle(cs->facts->runs, tr->topic, from, tr->at)))
 		return;
 	if (!cause) {
 		cause = begin(cs, TIMELINE_CONFIG_CHANGED, tr->broker, tr->at);

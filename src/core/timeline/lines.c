@@ -51,6 +51,8 @@ bool line_next(char **text, const char *end, struct saved_line *line)
 	if (!newline)
 		return false;
 	*newline = '\0';
+	bool has_escapes = strchr(field, '\\');
+
 	*line = (struct saved_line){ .is_damaged = field + strlen(field) != newline };
 	*text = newline + 1;
 	for (int i = 0; field && i < LINE_FIELDS_MAX; i++) {
@@ -59,7 +61,7 @@ bool line_next(char **text, const char *end, struct saved_line *line)
 		if (tab)
 			*tab++ = '\0';
 		line->fields[i] = *field ? field : NULL;
-		line->is_damaged |= !unescape(field);
+		line->is_damaged |= has_escapes && !unescape(field);
 		field = tab;
 	}
 	line->is_damaged |= !line->fields[0];

@@ -2,7 +2,7 @@
 /* Reads run files and journal records, whose times are the same for every process. */
 #include "core/timeline/own_changes.h"
 
-#include "base/mem.h"
+#include "base/array.h"
 #include "base/str.h"
 #include "core/change/record.h"
 #include "core/run/run_list.h"
@@ -128,20 +128,20 @@ bool own_changes_move(
 	return false;
 }
 
-bool own_changes_throttle(
-	const struct run_list *runs, const char *topic, int32_t broker, wall_ms from, wall_ms to)
+static bool has_topic(const struct run *run, const char *topic)
 {
-	for (size_t r = 0; runs && r < runs->n; r++) {
-		const struct run *run = runs->v[r].run;
+	size_t at =
+		lower_bound(i, run->n_parts, topic_name_cmp(run->parts[i].target.topic, topic) < 0);
 
-		if (!is_active(run, from, to))
-			continue;
-		for (size_t i = 0; topic && i < run->n_topics; i++)
-			if (str_same(run->topics[i].name, topic))
-				return true;
-		for (size_t i = 0; !topic && i < run->n_rates; i++)
-			if (run->rates[i].broker == broker)
-				return true;
-	}
+	return at < run->n_parts && str_same(run->parts[at].target.topic, topic);
+}
+
+/* The plan decides, because this process may not have read the run's latest throttles yet. */
+bool own_changes_throttle(const struct run_list *runs, const char *topic, wall_ms from, wall_ms to)
+{
+	for (size_t i = 0; runs && i < runs->n; i++)
+		if (is_active(runs->v[i].run, from, to) &&
+			(!topic || has_topic(runs->v[i].run, topic)))
+			return true;
 	return false;
 }

@@ -162,8 +162,8 @@ static bool next_setting(struct gap_search *gs, const char **text, struct kafka_
 static bool is_by_run(const struct gap_search *gs, const struct clue *clue)
 {
 	return (!clue->name || subject_is_throttle(clue->name)) &&
-		own_changes_throttle(gs->runs, clue->row.topic, clue->broker,
-			clue->from.ms ? clue->from : clue->at, clue->at);
+		own_changes_throttle(
+			gs->runs, clue->row.topic, clue->from.ms ? clue->from : clue->at, clue->at);
 }
 
 /* Both texts are sorted by key. */
@@ -431,7 +431,7 @@ static void compare_partition(struct gap_search *gs, const struct topic *tp,
 
 static void compare_partitions(struct gap_search *gs, const struct topic *tp, bool is_new)
 {
-	bool was_saved = !is_new && saved(gs, SAVED_PARTITION, tp->name, 0)->replicas;
+	bool was_saved = !is_new && saved(gs, SAVED_TOPIC, tp->name, -1)->n_parts > 0;
 
 	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
 		const struct saved_fact *old = saved(gs, SAVED_PARTITION, tp->name, pt->id);
@@ -501,9 +501,7 @@ static void find_missing(struct gap_search *gs, enum saved_subject subject)
 			continue;
 		clue.name = subject_deletion_doubt(gs->cl);
 		clue.row.topic = old->name;
-		while (saved_state_find(
-			&gs->gap->before, SAVED_PARTITION, old->name, (int32_t)clue.n_partitions))
-			clue.n_partitions++;
+		clue.n_partitions = old->n_parts;
 		add(gs, clue);
 		take_saved(gs, SAVED_CONFIG, old->name, -1);
 	}
@@ -545,7 +543,7 @@ void reconstruct_gap(struct timeline *tl, const struct world_facts *facts, struc
 		add_broker(&gs, tl, &gs.brokers[i]);
 	clues_to_events(&gs.clues, tl);
 	add_gap(tl, gap);
-	map_free(&gap->before.facts[SAVED_PARTITION], NULL);
+	mem_free(&gap->before.parts);
 	mem_free(&gs.brokers);
 	arena_free(&gs.ar);
 }

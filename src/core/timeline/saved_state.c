@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
-#include "base/mem.h"
 #include "lines.h"
 #include "subjects.h"
 
@@ -124,8 +124,18 @@ void saved_state_write(const struct cluster *cl, wall_ms now, struct strbuf *out
 struct saved_fact *saved_state_find(const struct saved_state *state, enum saved_subject subject,
 	const char *name, int32_t number)
 {
+	const struct saved_fact *topic = subject == SAVED_PARTITION && state->parts
+		? saved_state_find(state, SAVED_TOPIC, name, -1)
+		: NULL;
 	char key[KEY_MAX];
 
+	if (topic) {
+		struct saved_fact *parts = state->parts + topic->first_part;
+		size_t at = lower_bound(i, topic->n_parts, parts[i].number < number);
+
+		if (at < topic->n_parts && parts[at].number == number)
+			return &parts[at];
+	}
 	return state->facts[subject]
 		? map_find(state->facts[subject], subject_key(key, name, number))
 		: NULL;
@@ -150,7 +160,7 @@ struct saved_fact *saved_state_need(
 	return fact;
 }
 
-static void take_fact(struct saved_state *state, struct saved_line *line, const char **topic)
+static void take_fact(struct saved_state *state, struct saved_line *line, struct saved_fact **topic)
 {
 	struct saved_fact fact = { line->fields[2] ? line->fields[2] : "", line_number(line, 1, -1),
 		.value = line->fields[4], .replicas = line->fields[7] };
@@ -159,17 +169,22 @@ static void take_fact(struct saved_state *state, struct saved_line *line, const 
 	while (subject < SAVED_SUBJECTS && !str_same(words[subject], line->fields[0]))
 		subject++;
 	fact.stamp = line_time(line, 3);
-	if (subject == SAVED_TOPIC)
-		*topic = fact.name;
-	if (subject == SAVED_CONFIG || subject == SAVED_PARTITION)
-		fact.name = *topic;
+	fact.first_part = (uint32_t)state->n_parts;
+	line->is_damaged |= subject == SAVED_SUBJECTS || (subject > SAVED_TOPIC && !*topic);
+	if (line->is_damaged)
+		return;
+	fact.name = subject > SAVED_TOPIC ? (*topic)->name : fact.name;
 	if (subject == SAVED_PARTITION) {
 		fact.leader = line_number(line, 5, BROKER_NONE);
 		fact.leader_epoch = line_number(line, 6, -1);
+		*array_push(state->parts, state->n_parts, state->cap_parts) = fact;
+		(*topic)->n_parts++;
+		return;
 	}
-	line->is_damaged |= subject == SAVED_SUBJECTS;
-	if (!line->is_damaged)
-		*saved_state_need(state, subject, fact.name, fact.number) = fact;
+	struct saved_fact *stored = saved_state_need(state, subject, fact.name, fact.number);
+
+	*stored = fact;
+	*topic = subject == SAVED_TOPIC ? stored : *topic;
 }
 
 bool saved_state_read(struct saved_state *state, struct strbuf *text, struct err *err)
@@ -177,7 +192,7 @@ bool saved_state_read(struct saved_state *state, struct strbuf *text, struct err
 	size_t len = text->len;
 	char *next = state->text = strbuf_take(text);
 	struct saved_line line = { 0 };
-	const char *topic = "";
+	struct saved_fact *topic = NULL;
 	bool is_ok = line_header(&next, state->text + len, NAME, err);
 
 	while (is_ok && !line.is_damaged && line_next(&next, state->text + len, &line)) {
@@ -196,6 +211,7 @@ void saved_state_fini(struct saved_state *state)
 {
 	for (int subject = 0; subject < SAVED_SUBJECTS; subject++)
 		map_free(&state->facts[subject], NULL);
+	mem_free(&state->parts);
 	arena_free(&state->ar);
 	mem_free(&state->text);
 	*state = (struct saved_state){ 0 };

@@ -22,7 +22,16 @@ static const char *leader_text(int32_t leader, struct arena *ar)
 
 static const char *value_text(const char *value)
 {
-	return !value ? "not set" : *value ? value : "empty";
+	return *value ? value : "empty";
+}
+
+static const char *setting_text(const char *before, const char *after, struct arena *ar)
+{
+	if (before && after)
+		return arena_printf(ar, "%s to %s", value_text(before), value_text(after));
+	if (after)
+		return arena_printf(ar, "set to %s", value_text(after));
+	return before ? arena_printf(ar, "removed, was %s", value_text(before)) : "removed";
 }
 
 const char *event_row_text(const struct timeline_row *row, struct arena *ar)
@@ -33,8 +42,7 @@ const char *event_row_text(const struct timeline_row *row, struct arena *ar)
 	struct strbuf out;
 
 	if (row->kind == TIMELINE_CONFIG_CHANGED && (row->before || row->after))
-		return arena_printf(
-			ar, "%s to %s", value_text(row->before), value_text(row->after));
+		return setting_text(row->before, row->after, ar);
 	strbuf_init(&out);
 	if (row->leader_before != LEADER_UNKNOWN && row->leader_before != row->leader_after)
 		strbuf_printf(&out, "leader %s to %s", leader_text(row->leader_before, ar),
@@ -134,13 +142,8 @@ static const char *config_text(const struct timeline_event *ev, struct arena *ar
 
 	if (!ev->name)
 		return arena_printf(ar, "%s, values unknown", owner);
-	if (ev->before && ev->after)
-		return arena_printf(ar, "%s %s: %s to %s", owner, ev->name, value_text(ev->before),
-			value_text(ev->after));
-	if (ev->after)
-		return arena_printf(ar, "%s %s: set to %s", owner, ev->name, value_text(ev->after));
-	return arena_printf(ar, "%s %s: removed%s%s", owner, ev->name, ev->before ? ", was " : "",
-		ev->before ? value_text(ev->before) : "");
+	return arena_printf(
+		ar, "%s %s: %s", owner, ev->name, setting_text(ev->before, ev->after, ar));
 }
 
 static const char *by_text(const struct timeline_event *ev, struct arena *ar)

@@ -9,6 +9,7 @@
 
 #include "app/session/session.h"
 #include "core/deletion/deletion.h"
+#include "core/timeline/timeline.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
 
@@ -100,10 +101,25 @@ static void a_restart_forgets_the_deletions_and_tells_the_views(void **state)
 
 #define PLAYED_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void a_replay_that_starts_again_has_each_event_once(void **state)
+{
+	world_close(&world);
+	world_open(&world, &opt, ss, WORLD_EVENTS);
+	assert_true(loop_turn(&loop, 0));
+	size_t n = timeline_count(world.facts.timeline);
+
+	session_replay_seek(ss, 0);
+	session_replay_seek(ss, session_replay(ss).length);
+	assert_true(loop_turn(&loop, 0));
+	assert_true(n > 3);
+	assert_int_equal(timeline_count(world.facts.timeline), n);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		PLAYED_TEST(the_loop_updates_the_world_without_a_screen),
+		PLAYED_TEST(a_replay_that_starts_again_has_each_event_once),
 		PLAYED_TEST(a_part_that_is_not_open_does_not_exist),
 		PLAYED_TEST(a_world_without_changes_needs_no_turn),
 		PLAYED_TEST(a_held_update_loses_no_change),

@@ -250,6 +250,28 @@ static void sizes_and_rates_are_read_as_people_type_them(void **state)
 			fail_msg("\"%s\" was read", bad[i]);
 }
 
+static void a_moment_is_a_duration_a_clock_or_a_date(void **state)
+{
+	static const struct { const char *s, *is; } cases[] = {
+		{ "10m", "2023-11-14T22:03:20.000Z" }, { "22:10", "2023-11-14T20:10:00.000Z" }, { "00:10:30", "2023-11-14T22:10:30.000Z" },
+		{ "2023-11-01", "2023-10-31T22:00:00.000Z" }, { "2023-11-01T02:10:00.25Z", "2023-11-01T02:10:00.250Z" },
+		{ "2023-11-01T02:10:00-01:30", "2023-11-01T03:40:00.000Z" },
+	};
+	static const char *const bad[] = { "", "noon", "25:00", "02:10 pm", "2023-13-01" };
+	const wall_ms now = { INT64_C(1700000000000) }; /* 00:13:20 in this zone */
+	char text[UNITS_TEXT_MAX];
+	wall_ms at;
+
+	setenv("TZ", "EET-2", 1);
+	tzset();
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		assert_true(units_parse_moment(cases[i].s, now, &at));
+		assert_string_equal(units_rfc3339(text, at), cases[i].is);
+	}
+	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)
+		assert_false(units_parse_moment(bad[i], now, &at));
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -269,6 +291,7 @@ UNIT_MAIN()
 		cmocka_unit_test(since_is_the_difference),
 		cmocka_unit_test(a_size_that_may_still_grow_has_a_question_mark),
 		cmocka_unit_test(sizes_and_rates_are_read_as_people_type_them),
+		cmocka_unit_test(a_moment_is_a_duration_a_clock_or_a_date),
 	};
 
 	return cmocka_run_group_tests_name("units", tests, group_setup, NULL);

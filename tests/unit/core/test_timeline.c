@@ -5,6 +5,7 @@
 #include <stddef.h>
 
 #include <cmocka.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -259,8 +260,7 @@ static void a_run_is_a_few_events_without_its_moves_and_throttles(void **unused)
 	struct run_part part = { .target = { "b", (int32_t[]){ 1 }, .n_replicas = 1 },
 		.original = { "b", (int32_t[]){ 2 }, .n_replicas = 1 } };
 	struct run run = { "drain-2", .user = "oncall", .started_at = fixture_now(fx),
-		.parts = &part, .n_parts = 1, .topics = &(struct run_topic){ .name = "b" },
-		.n_topics = 1, .by_state[PART_DONE] = 1 };
+		.parts = &part, .n_parts = 1, .by_state[PART_DONE] = 1 };
 	struct run_list runs = { &(struct run_entry){ .run = &run }, .n = 1 };
 	struct record re = {
 		.at = { run.started_at.ms + 1 }, .effect = "Elect 2 leaders", .who.login = "oncall"
@@ -438,6 +438,49 @@ static void a_damaged_line_costs_only_its_event(void **unused)
 	assert_int_equal(read_text(&tl, &other, "{}\n"), ERR_FORMAT);
 }
 
+static void read_sample(const char *name, struct strbuf *text)
+{
+	FILE *file = fopen(fixture_case(arena_printf(ar, "../released/events-1/%s", name)), "r");
+
+	assert_non_null(file);
+	strbuf_init(text);
+	for (int c = getc(file); c != EOF; c = getc(file))
+		strbuf_putc(text, (char)c);
+	fclose(file);
+}
+
+static void files_of_format_1_open_whole(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+	struct saved_state saved = { 0 };
+	struct timeline_outage outage;
+	struct strbuf text;
+
+	read_sample("incident.events", &text);
+	assert_int_equal(read_text(&tl, &rd, text.s), ERR_NONE);
+	strbuf_fini(&text);
+	assert_int_equal(rd.n_damaged, 0);
+	assert_string_equal(lines_of(&tl, tl.n - 13),
+		"gap not recorded before 06:08:19\n"
+		"broker-down 3 (kafka3.example): 2 partitions offline, 9 changed, 2 new leaders\n"
+		"broker-up 3 (kafka3.example): 2 partitions online again\n"
+		"isr-expanded broker 3 joined the ISR of 7 partitions of 2 topics\n"
+		"controller-changed 1 to 2\nisr-shrunk busy 0: ISR 2,3 to 2\n"
+		"isr-expanded busy 0: ISR 2 to 2,3\ntopic-created short, 2 partitions\n"
+		"move-started run plan-20261227-060916: 2 partitions, by oncall\n"
+		"move-ended run plan-20261227-060916: 2 done\n"
+		"config-changed orders retention.ms: set to 86400000\n"
+		"deletion-started short\ntopic-deleted short, 2 partitions\n");
+	assert_true(timeline_last_outage(&tl, MEASURE_OFFLINE, (wall_ms){ 1 }, &outage));
+	assert_int_equal(outage.peak, 2);
+	read_sample("incident.state", &text);
+	assert_true(saved_state_read(&saved, &text, NULL));
+	assert_string_equal(saved_state_find(&saved, SAVED_PARTITION, "busy", 0)->value, "2,3");
+	assert_string_equal(saved_state_find(&saved, SAVED_CONFIG, "orders", -1)->value,
+		"retention.ms=86400000\n");
+	saved_state_fini(&saved);
+}
+
 /* ---- gaps ---- */
 
 static struct timeline_gap gap;
@@ -575,6 +618,7 @@ UNIT_MAIN()
 		TEST(a_reader_that_follows_the_file_gets_each_event_once),
 		TEST(what_two_processes_saw_appears_once_in_either_order),
 		TEST(a_damaged_line_costs_only_its_event),
+		TEST(files_of_format_1_open_whole),
 		TEST(zookeeper_remembers_a_restart_and_what_was_offline_until_then),
 		TEST(the_partitions_of_a_dead_broker_show_when_it_died),
 		TEST(the_saved_state_adds_old_values_and_deleted_topics),
