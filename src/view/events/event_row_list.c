@@ -5,6 +5,12 @@
  */
 #include "view/events/event_views.h"
 
+/* A search for the event can pass 20,000 others, which is too slow for each row. */
+struct opened_event {
+	const struct timeline_event *ev;
+	uint64_t version; /* of the timeline, while `ev` is valid */
+};
+
 static const struct timeline_row *row_of(const struct item *it)
 {
 	return it->of;
@@ -62,14 +68,19 @@ static const struct field fields[] = {
 
 static size_t count(struct view *view)
 {
-	const struct timeline_event *ev = event_named(view, view->arg);
+	struct opened_event *opened = view->state;
 
-	return ev ? ev->n_rows : 0;
+	opened->ev = event_named(view, view->arg);
+	opened->version = view->world->versions.timeline;
+	return opened->ev ? opened->ev->n_rows : 0;
 }
 
 static bool load(struct item *it)
 {
-	const struct timeline_event *ev = event_named(it->view, it->view->arg);
+	const struct opened_event *opened = it->view->state;
+	const struct timeline_event *ev = opened->version == it->view->world->versions.timeline
+		? opened->ev
+		: event_named(it->view, it->view->arg);
 
 	it->of = ev && it->at < ev->n_rows ? &ev->rows[it->at] : NULL;
 	return it->of != NULL;
@@ -155,6 +166,7 @@ static void describe(struct view *view)
 const struct view_type event_row_list = {
 	.tab = "events",
 	.where = IN_EVENT,
+	.state_size = sizeof(struct opened_event),
 	.rebuild_on = VIEW_EVENTS,
 	.describe = describe,
 	.enter = event_topic_target,

@@ -177,6 +177,31 @@ static void an_earlier_start_does_not_hide_that_a_broker_was_down(void **state)
 	assert_shows(sc, " (3m)");
 }
 
+static void an_old_event_lists_its_partitions_until_it_is_dropped(void **state)
+{
+	struct screen *sc = *state;
+	struct timeline_event ev = timeline_event_of(TIMELINE_BROKER_DOWN, minute(0));
+	struct timeline_entry *en = timeline_open(&sc->tl, &ev);
+	struct item it;
+
+	for (int32_t i = 0; i < 50000; i++)
+		timeline_add_row(
+			&sc->tl, en, (struct timeline_row){ .partition = i, .topic = "a" });
+	timeline_close(&sc->tl, en);
+	while (sc->tl.n < TIMELINE_EVENTS_MAX)
+		add_event(sc, 1, TIMELINE_CONTROLLER_CHANGED, 1);
+	view_free(&sc->view);
+	sc->view = view_new(&event_row_list, sc->fx->world, "1");
+	view_update(sc->view, NULL, NULL, minute(2));
+	assert_int_equal(view_table(sc->view)->n_rows, 50000);
+
+	/* A key can arrive between an update of the world and the next frame. */
+	add_event(sc, 2, TIMELINE_CONTROLLER_CHANGED, 1);
+	sc->fx->world->versions.timeline++;
+	it = (struct item){ .view = sc->view };
+	assert_false(event_row_list.load(&it));
+}
+
 static void a_run_gets_a_bar_and_moves_no_broker(void **state)
 {
 	struct screen *sc = *state;
@@ -212,6 +237,8 @@ UNIT_MAIN()
 		cmocka_unit_test_setup_teardown(a_broker_that_flaps_is_counted, begin, end),
 		cmocka_unit_test_setup_teardown(
 			an_earlier_start_does_not_hide_that_a_broker_was_down, begin, end),
+		cmocka_unit_test_setup_teardown(
+			an_old_event_lists_its_partitions_until_it_is_dropped, begin, end),
 		cmocka_unit_test_setup_teardown(a_run_gets_a_bar_and_moves_no_broker, begin, end),
 	};
 
