@@ -81,8 +81,14 @@ static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 {
 	bool is_healthy = answer->report.headline == HEADLINE_HEALTHY;
 	const char *separator = is_healthy ? "" : ", ";
+	const char *suspected = answer->report.of[HEALTH_SUSPECTED_PROBLEM].text;
 
 	put_plugin_text(out, is_healthy ? "" : answer->report.summary);
+	if (suspected && answer->level == HEALTH_UNKNOWN &&
+		answer->report.headline == HEADLINE_UNHEALTHY) {
+		strbuf_put(out, separator);
+		put_plugin_text(out, suspected);
+	}
 	for (enum health_kind kind = 0; is_fresh(answer) && kind < HEALTH_KINDS; kind++) {
 		const struct health_finding *found = &answer->report.of[kind];
 		bool is_raised =

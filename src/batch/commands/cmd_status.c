@@ -31,16 +31,20 @@ static const char *cluster_name(const struct options *opt, const struct cluster 
 }
 
 /* The cluster doesn't know that the command has given up a source. */
-static void add_failure(struct health_report *report, const char *why)
+static void add_failure(struct health_report *report, const char *why, struct arena *ar)
 {
 	bool is_stale = report->of[HEALTH_STALE].count > 0;
+	struct health_finding *finding = &report->of[is_stale ? HEALTH_STALE : HEALTH_INCOMPLETE];
 
-	if (report->headline == HEADLINE_UNHEALTHY)
+	if (report->headline != HEADLINE_UNHEALTHY) {
+		report->headline = HEADLINE_UNKNOWN;
+		report->summary = why;
+	} else if (finding->count == 0) { /* a threshold can ignore all other findings */
+		report->summary = arena_printf(ar, "%s; %s", report->summary, why);
+	} else {
 		return;
-	report->headline = HEADLINE_UNKNOWN;
-	report->summary = why;
-	report->of[is_stale ? HEALTH_STALE : HEALTH_INCOMPLETE] =
-		(struct health_finding){ .count = 1, .text = why };
+	}
+	*finding = (struct health_finding){ .count = 1, .text = why };
 }
 
 static struct health_report report_of(const struct batch_job *job)
@@ -57,7 +61,7 @@ static struct health_report report_of(const struct batch_job *job)
 		report = health_report_of(&in, job->ar);
 	}
 	if (job->failure)
-		add_failure(&report, job->failure);
+		add_failure(&report, job->failure, job->ar);
 	return report;
 }
 

@@ -278,6 +278,7 @@ static void mark_undecided(struct survey *su)
 		of[HEALTH_BROKER_SILENT].is_undecided |= br->up &&
 			(cl->n_links_up == 0 || cluster_broker_accepts(br) == KNOW_UNKNOWN);
 	}
+	of[HEALTH_NO_CONTROLLER].is_undecided = !fact_is_known(&cl->controller_fact);
 	of[HEALTH_CONTROLLER_DOWN].is_undecided =
 		cl->kraft.is_on && cl->kraft.quorum_fact.know != KNOW_PRESENT;
 	of[HEALTH_BROKER_DOWN].is_undecided = !cluster_brokers_are_known(cl);
@@ -330,10 +331,12 @@ static void judge(struct survey *su, struct health_report *report)
 		find_unqueried(su);
 	report->summary = listed(su, "", HEALTH_NO_BROKERS, HEALTH_UNDER_REPLICATED);
 	report->headline = *report->summary ? HEADLINE_UNHEALTHY : HEADLINE_UNKNOWN;
-	if (report->headline == HEADLINE_UNKNOWN && suspected)
+	if (suspected)
 		add(su, HEALTH_SUSPECTED_PROBLEM, 1,
 			arena_printf(su->ar, "suspected: %s", suspected));
-	report->summary = listed(su, report->summary, HEALTH_SUSPECTED_PROBLEM, HEALTH_INCOMPLETE);
+	/* After UNHEALTHY, a suspected problem often repeats one of the findings. */
+	report->summary = listed(su, report->summary,
+		*report->summary ? HEALTH_INCOMPLETE : HEALTH_SUSPECTED_PROBLEM, HEALTH_INCOMPLETE);
 	if (*report->summary)
 		return;
 	report->headline = HEADLINE_HEALTHY;

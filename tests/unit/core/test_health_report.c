@@ -70,6 +70,27 @@ static void a_critical_problem_of_unknown_age_is_not_healthy(void **state)
 	assert_int_equal(status_after(30000), HEALTH_CRITICAL);
 }
 
+static void an_ignored_finding_does_not_hide_a_suspected_problem(void **state)
+{
+	struct thresholds th = { .warning[HEALTH_UNDER_REPLICATED] = { true, 10 } };
+
+	fixture_znode(fx, REASSIGN, ENTRY);
+	fixture_znode(fx, "/brokers/topics/a/partitions/0/state",
+		"{\"controller_epoch\":5,\"leader\":2,\"version\":1,\"leader_epoch\":1,\"isr\":[2]"
+		"}");
+	struct health_report report = report_after(0);
+
+	assert_int_equal(report.headline, HEADLINE_UNHEALTHY);
+	assert_int_equal(thresholds_status(&th, &report), HEALTH_UNKNOWN);
+}
+
+static void an_unreadable_controller_is_not_counted_as_working(void **state)
+{
+	assert_false(report_after(0).of[HEALTH_NO_CONTROLLER].is_undecided);
+	fixture_znode(fx, "/controller", "rubbish");
+	assert_true(report_after(0).of[HEALTH_NO_CONTROLLER].is_undecided);
+}
+
 static void a_new_critical_problem_may_still_pass(void **state)
 {
 	assert_int_equal(status_after(0), HEALTH_OK);
@@ -148,6 +169,8 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		CLAIM(a_critical_problem_of_unknown_age_is_not_healthy),
+		CLAIM(an_ignored_finding_does_not_hide_a_suspected_problem),
+		CLAIM(an_unreadable_controller_is_not_counted_as_working),
 		CLAIM(a_new_critical_problem_may_still_pass),
 		CLAIM(registered_brokers_that_all_refuse_are_not_healthy),
 		CLAIM(old_findings_decide_nothing),
