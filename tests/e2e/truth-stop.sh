@@ -148,7 +148,7 @@ is_still_in_isr() { kcat -L -J -b "127.0.0.1:$1" | jq -e '[.topics[] | select(.t
 
 scenario_killed()
 {
-    local controller killed next port mode
+    local controller killed next port mode waiter
     controller=$(sandbox controller)
     killed=$((controller % 3 + 1)) next=$((killed % 3 + 1)) port=BROKER${next}_PORT
     poll prints '0 safe' verdict "${modes[0]}" "$next"
@@ -162,10 +162,11 @@ scenario_killed()
     [ "${modes[0]}" != kraft ] || ok '... and the quorum needs the next node' grep -q quorum-lost "$scratch/kraft.log"
     is '--for ends the wait' "$(verdict "${modes[0]}" "$next" --wait --for 5s)" '4 wait'
     verdict "${modes[0]}" "$next" --wait >"$scratch/waited" &
+    waiter=$!
     # The old registration must expire first.
     poll prints down items "select(.broker == $killed).state" brokers
     must sandbox start-broker "$killed"
-    wait $!
+    wait "$waiter"
     is '--wait returns when the broker is back in sync' "$(cat "$scratch/waited")" '0 safe'
     env_again
     report "${modes[0]}" killed "not safe while broker $killed was dead and in the ISR"
