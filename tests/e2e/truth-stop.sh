@@ -144,7 +144,7 @@ scenario_careless_restart()
 
 # ---- a broker that is dead, but still in the ISR ----
 
-is_still_in_isr() { kcat -L -J -b "127.0.0.1:$1" | jq -e '[.topics[] | select(.topic == "orders").partitions[].isrs | length] | min == 3'; }
+is_still_in_isr() { kcat -L -J -b "127.0.0.1:$1" | jq -e '[.topics[] | select(.topic == "orders").partitions[].isrs | length] | min == 3' >/dev/null; }
 
 scenario_killed()
 {
