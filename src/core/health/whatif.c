@@ -14,7 +14,9 @@
 #include "core/problems/problems.h"
 
 enum {
-	VOTER_FETCH_MS = 1500,   /* a voter fetches at least every 500 ms */
+	VOTER_FETCH_MS = 1500, /* a voter fetches at least every 500 ms */
+	/* The leader holds a fetch for 500 ms, and then records it again, also for a dead voter. */
+	VOTER_HELD_MS = 750,
 	VOTER_LAG_RECORDS = 100, /* fits into one fetch */
 	BROKER_LAG_RECORDS = 2   /* the ticks between two polls */
 };
@@ -281,8 +283,7 @@ static void survey_topic(struct stop_survey *su, const struct topic *tp)
 
 static bool is_caught_up(const struct voter *voter)
 {
-	return voter->silence >= 0 && voter->silence <= VOTER_FETCH_MS && voter->lag >= 0 &&
-		voter->lag <= VOTER_LAG_RECORDS;
+	return voter->lag >= 0 && voter->lag <= VOTER_LAG_RECORDS;
 }
 
 /* A combined node that was just killed refuses connections before its fetches are missed. */
@@ -290,7 +291,8 @@ static bool is_voter_down(const struct stop_survey *su, const struct voter *vote
 {
 	const struct broker *br = cluster_broker_find(su->cl, voter->id);
 
-	return voter_is_lost(voter) || (br && br->up && !runs(su, voter->id));
+	return voter->silence < 0 || voter->silence > VOTER_FETCH_MS ||
+		(br && br->up && !runs(su, voter->id));
 }
 
 static void survey_quorum(struct stop_survey *su)
@@ -312,7 +314,7 @@ static void survey_quorum(struct stop_survey *su)
 		if (stops(su, voter->id) || is_voter_down(su, voter) || !is_caught_up(voter))
 			continue;
 		base.isr_after.v[base.isr_after.n++] = voter->id;
-		n_confirmed += asked.ms - voter->silence >= su->question->since.ms;
+		n_confirmed += asked.ms - voter->silence - VOTER_HELD_MS >= su->question->since.ms;
 	}
 	if (n_confirmed < base.min_isr)
 		doubt(su, STOP_PENDING, BROKER_NONE, NULL);

@@ -319,6 +319,7 @@ static void the_quorum_keeps_a_majority_of_caught_up_controllers(void **unused)
 	assert_string_equal(stopping("1"), "wait: __cluster_metadata quorum-lost 1>-1 [2]");
 	quorum((struct voter){ 103, 0, 2000 }, 0);
 	assert_string_equal(stopping("1"), "wait: __cluster_metadata quorum-lost 1>-1 [2]");
+	question.since = (mono_ms){ 0 };
 	assert_string_equal(stopping("103"), "safe");
 }
 
@@ -329,11 +330,12 @@ static void a_killed_combined_node_has_no_vote(void **unused)
 	assert_string_equal(stopping("1"), "wait: __cluster_metadata quorum-lost 1>-1 [2]");
 }
 
+/* The fetch of 900 ms ago may have been waiting at the leader since before the question. */
 static void a_voter_must_have_fetched_since_the_question(void **unused)
 {
 	with_kraft((struct voter){ 103, 0, 900 });
 	fixture_said(fx, "lives 1 2 3 4\nmetadata 4 all");
-	question.since.ms = fx->at - 500;
+	question.since.ms = fx->at - 1000;
 	quorum((struct voter){ 103, 0, 900 }, 0);
 	assert_unknown("2", STOP_PENDING);
 	quorum((struct voter){ 103, 0, 100 }, 0);
