@@ -85,7 +85,7 @@ struct batch_command {
 	unsigned table_parts;              /* in addition, for the table form */
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */
 	bool is_plugin;                    /* it also runs without an answer, and exits like a monitoring plugin */
-	bool outlasts_failures;            /* `act` also runs while no source answers, and the envelope describes its end */
+	bool outlasts_failures;            /* `act` also runs while no source answers; the envelope describes the sources after it */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
 	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
 	bool (*prepare)(struct batch_job *job, struct err *err);

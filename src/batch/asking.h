@@ -42,7 +42,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 void asking_nobody(struct asking *as);
 /* Waits until every source has said all or has failed, at most --timeout. */
 void asking_wait(struct asking *as, struct batch_job *job);
-/* Replaces what came of the sources with their present state. */
+/* Replaces the result of each source with its present state. */
 void asking_renew(struct asking *as, const struct batch_job *job);
 /* Something can be answered from what came. */
 bool asking_has_answer(const struct asking *as);

@@ -93,7 +93,7 @@ size_t session_refused_configs(const struct session *ss, enum config_user user, 
 bool session_has_overdue_request(const struct session *ss);
 /* Nobody looks until the next session_want: brokers are asked nothing. */
 void session_look_away(struct session *ss);
-/* So it is, and without ZooKeeper nothing else shows a change. */
+/* After session_look_away, and only without ZooKeeper: kafops sees no changes. */
 bool session_is_looking_away(const struct session *ss);
 /* While a run is driven, brokers are queried for their log dirs, whatever is on view. */
 void session_follow_moves(struct session *ss, bool follows);

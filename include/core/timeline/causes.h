@@ -9,7 +9,11 @@
 #include "core/timeline/store.h"
 #include "core/world/world_facts.h"
 
-enum { CAUSE_QUIET_MS = 3000, CAUSE_LONGEST_MS = 30000 };
+enum {
+	CAUSE_QUIET_MS = 3000,
+	CAUSE_FAILOVER_MS = 5000, /* a dead controller's partitions change only after an election */
+	CAUSE_LONGEST_MS = 30000
+};
 
 /* Only `tl` and `facts` must be set. Of the facts, it reads the cluster and the runs. */
 struct causes {

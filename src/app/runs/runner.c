@@ -98,7 +98,7 @@ static void settle_journal(struct runner *rn, struct run_slot *slot)
 }
 
 /* A new move or throttle may belong to a run that another process has just saved. */
-static bool has_new_moves(struct runner *rn)
+static bool may_have_new_run(struct runner *rn)
 {
 	const struct transition *tr;
 	bool has_new = false;
@@ -127,7 +127,7 @@ static void pass_needs(struct runner *rn)
 bool runner_update(struct runner *rn, const struct changes *ch)
 {
 	if (has_folder(rn, NULL)) {
-		if (has_new_moves(rn) || runner_until(rn, rn->next_scan) == 0) {
+		if (may_have_new_run(rn) || runner_until(rn, rn->next_scan) == 0) {
 			rn->next_scan = runner_after(rn, SCAN_MS);
 			folder_scan(rn, false);
 			for (size_t i = 0; i < rn->n_slots; i++)

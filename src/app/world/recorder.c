@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Follows the times in which this process doesn't see the cluster. After each of them, the history
- * file fills in what another process saw, and the rest becomes a gap with reconstructed events.
+ * Notices when this process loses and regains the cluster. The history file then supplies what
+ * another process saw meanwhile, and the rest becomes a gap with reconstructed events.
  */
 #include "app/world/recorder.h"
 
@@ -187,7 +187,7 @@ static void notice_suspension(struct recorder *rc, wall_ms before)
 		confirm_gap(rc);
 }
 
-static void follow_sight(struct recorder *rc)
+static void update_phase(struct recorder *rc)
 {
 	const struct cluster *cl = rc->facts->cl;
 	bool is_observed = cluster_is_observed(cl, (mono_ms){ 0 });
@@ -202,7 +202,7 @@ static void follow_sight(struct recorder *rc)
 	} else if (rc->phase == RECORDER_INTERRUPTED &&
 		mono_since(rc->mono, rc->since) >= SHORTEST_GAP_MS) {
 		confirm_gap(rc);
-		follow_sight(rc);
+		update_phase(rc);
 	} else if (rc->phase == RECORDER_INTERRUPTED && is_observed) {
 		strbuf_fini(&rc->state);
 		strbuf_init(&rc->state);
@@ -284,7 +284,7 @@ bool recorder_update(struct recorder *rc)
 	rc->now = session_now(rc->ss);
 	rc->mono = session_mono(rc->ss);
 	notice_suspension(rc, before);
-	follow_sight(rc);
+	update_phase(rc);
 	if (sees_cluster(rc)) {
 		causes_read(&rc->causes, rc->now);
 		timeline_sample_cluster(&rc->tl, rc->facts->cl, rc->now);

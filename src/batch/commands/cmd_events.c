@@ -30,11 +30,6 @@ struct event_watch {
 	char warning[2 * ERR_TEXT_MAX];
 };
 
-static json_t *text_or_null(const char *text)
-{
-	return text ? json_text(text) : json_null();
-}
-
 /* The table has local times, like the texts and --since. */
 static json_t *local_time(wall_ms at)
 {
@@ -58,12 +53,12 @@ static void put_values(json_t *item, const struct timeline_row *row, struct aren
 		row->kind == TIMELINE_LEADER_CHANGED || row->kind == TIMELINE_PARTITION_CHANGED;
 
 	json_put(item, "before",
-		text_or_null(is_leader ? leader_text(row->leader_before, ar) : row->before));
+		json_text(is_leader ? leader_text(row->leader_before, ar) : row->before));
 	json_put(item, "after",
-		text_or_null(is_leader ? leader_text(row->leader_after, ar) : row->after));
+		json_text(is_leader ? leader_text(row->leader_after, ar) : row->after));
 	if (is_leader || row->kind == TIMELINE_ISR_SHRUNK || row->kind == TIMELINE_ISR_EXPANDED) {
-		json_put(item, "isr_before", text_or_null(row->before));
-		json_put(item, "isr_after", text_or_null(row->after));
+		json_put(item, "isr_before", json_text(row->before));
+		json_put(item, "isr_after", json_text(row->after));
 	}
 }
 
@@ -101,17 +96,17 @@ static json_t *item_of(struct event_item it, bool is_table)
 	json_put(item, "broker", batch_count(ev->broker != BROKER_NONE, ev->broker));
 	json_put(item, "reconstructed", json_boolean(ev->is_reconstructed));
 	json_put(item, "from", batch_time(ev->from));
-	json_put(item, "name", text_or_null(ev->name));
-	json_put(item, "run", text_or_null(ev->run));
-	json_put(item, "user", text_or_null(ev->user));
+	json_put(item, "name", json_text(ev->name));
+	json_put(item, "run", json_text(ev->run));
+	json_put(item, "user", json_text(ev->user));
 	if (it.row) {
 		put_row(item, it, is_table, ar);
 	} else {
 		json_put(item, "event", json_text(timeline_kind_name(ev->kind)));
-		json_put(item, "topic", text_or_null(ev->topic));
+		json_put(item, "topic", json_text(ev->topic));
 		json_put(item, "partition", batch_count(ev->partition >= 0, ev->partition));
-		json_put(item, "before", text_or_null(ev->before));
-		json_put(item, "after", text_or_null(ev->after));
+		json_put(item, "before", json_text(ev->before));
+		json_put(item, "after", json_text(ev->after));
 		json_put(item, "partitions",
 			batch_count(ev->kind != TIMELINE_GAP, ev->n_partitions));
 		json_put(item, "offline", batch_count(ev->kind != TIMELINE_GAP, ev->n_offline));
@@ -225,7 +220,7 @@ static void watch_look(void *self, struct batch_job *job, const struct changes *
 	watch->printed = tl->version;
 }
 
-/* Without ZooKeeper, a config changes only for a kafops that asks for it. */
+/* Without ZooKeeper, kafops notices a changed config only if it requests the config. */
 static bool reads_config(struct batch_job *job, const struct topic *tp)
 {
 	return job->cl->n_topics <= CONFIG_TOPICS_MAX && batch_wants_name(job, tp);

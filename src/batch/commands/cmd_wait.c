@@ -12,7 +12,7 @@
 enum {
 	HEALTHY_FOR_MS = 5000,
 	SAY_EVERY_MS = 5000, /* the reason can change with each partition */
-	LOOK_EVERY_MS = 250,
+	CHECK_EVERY_MS = 250,
 	WANTED_MAX = 200
 };
 
@@ -23,7 +23,7 @@ struct waiting {
 	struct batch_job *job;
 	wall_ms begun;
 	mono_ms healthy_since; /* {0}: the cluster isn't healthy */
-	/* The result of the last look. The texts are about the first of each. */
+	/* The result of the last check. Each text is about the first such item. */
 	size_t n_pending, n_failed; /* waiting doesn't help a failed one */
 	const char *pending, *failed;
 	const char *wanted[WANTED_MAX]; /* the topics to poll often */
@@ -50,7 +50,7 @@ static bool wants(struct waiting *wa, const char *topic)
 	return batch_wants_text(wa->job, topic, topic_is_internal(topic));
 }
 
-static void look_at_health(struct waiting *wa)
+static void check_health(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
 	const struct world_facts *world = &job->world.facts;
@@ -79,8 +79,8 @@ static void look_at_health(struct waiting *wa)
 					job->cl->brokers[i]->id));
 }
 
-/* An end from before this command says nothing about a topic that has outlasted it. */
-static bool counts(const struct waiting *wa, const struct deletion *de)
+/* A deletion that ended before this command says nothing about a topic that still exists. */
+static bool is_relevant(const struct waiting *wa, const struct deletion *de)
 {
 	const struct topic *tp = de ? cluster_topic_find(wa->job->cl, de->topic) : NULL;
 
@@ -89,7 +89,7 @@ static bool counts(const struct waiting *wa, const struct deletion *de)
 			(de->state == DELETION_DONE && topic_is(tp, &de->identity)));
 }
 
-static void look_at_deletion(struct waiting *wa, const struct deletion *de)
+static void check_deletion(struct waiting *wa, const struct deletion *de)
 {
 	const struct cluster *cl = wa->job->cl;
 	const struct topic *tp = cluster_topic_find(cl, de->topic);
@@ -113,7 +113,7 @@ static void look_at_deletion(struct waiting *wa, const struct deletion *de)
 						   : de->end_reason);
 }
 
-static void look_at_deletions(struct waiting *wa)
+static void check_deletions(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
 	const struct deletions *all = job->world.deletions;
@@ -123,17 +123,17 @@ static void look_at_deletions(struct waiting *wa)
 	for (size_t i = 0; i < deletions_count(all); i++) {
 		const struct deletion *de = deletions_at(all, i);
 
-		if (de != deletions_find(all, de->topic) || !counts(wa, de) ||
+		if (de != deletions_find(all, de->topic) || !is_relevant(wa, de) ||
 			!wants(wa, de->topic))
 			continue;
 		is_followed = true;
-		look_at_deletion(wa, de);
+		check_deletion(wa, de);
 	}
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		const struct topic *tp = cl->topics[i];
 
 		if ((job->pattern || tp->deleting) && wants(wa, tp->name) &&
-			!counts(wa, deletions_find(all, tp->name)))
+			!is_relevant(wa, deletions_find(all, tp->name)))
 			add_pending(wa, tp->name,
 				tp->deleting ? "queued"
 					     : "the topic exists, and isn't being deleted");
@@ -145,7 +145,7 @@ static void look_at_deletions(struct waiting *wa)
 }
 
 /* Between two batches of a run, nothing moves. */
-static void look_at_runs(struct waiting *wa)
+static void check_runs(struct waiting *wa)
 {
 	const struct run_list *runs = wa->job->world.facts.runs;
 
@@ -167,7 +167,7 @@ static void look_at_runs(struct waiting *wa)
 }
 
 /* Only a broker's log dirs show a move between them. */
-static void look_at_dirs(struct waiting *wa)
+static void check_dirs(struct waiting *wa)
 {
 	const struct cluster *cl = wa->job->cl;
 
@@ -187,7 +187,7 @@ static void look_at_dirs(struct waiting *wa)
 	}
 }
 
-static void look_at_moves(struct waiting *wa)
+static void check_moves(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
 	const struct move *mv;
@@ -206,27 +206,27 @@ static void look_at_moves(struct waiting *wa)
 	else if (!job->pattern && unlisted_moves(job->cl, BROKER_NONE) > 0)
 		add_pending(wa, NULL, "the controller moves topics that " UNLISTED_WHY);
 	if (wa->n_pending == 0)
-		look_at_runs(wa);
+		check_runs(wa);
 	if (wa->n_pending == 0)
-		look_at_dirs(wa);
+		check_dirs(wa);
 }
 
-static void look(struct waiting *wa)
+static void check(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
 
 	arena_clear(job->ar);
 	wa->n_pending = wa->n_failed = wa->n_wanted = 0;
 	if (job->opt->until == UNTIL_HEALTHY)
-		look_at_health(wa);
+		check_health(wa);
 	else if (cluster_is_stale(job->cl))
 		add_pending(wa, NULL, cluster_stale_reason(job->cl));
 	else if (job->cl->topics_fact.know != KNOW_PRESENT || cluster_lacks_quorum(job->cl))
-		add_pending(wa, NULL, "no current list of topics can be read");
+		add_pending(wa, NULL, "can't read a current list of topics");
 	else if (job->opt->until == UNTIL_DELETED)
-		look_at_deletions(wa);
+		check_deletions(wa);
 	else
-		look_at_moves(wa);
+		check_moves(wa);
 	session_want(job->world.ss, wa->wanted, wa->n_wanted,
 		job->opt->until == UNTIL_HEALTHY ? ASK_METADATA : ASK_METADATA | ASK_DISKS);
 }
@@ -250,9 +250,9 @@ static void follow(struct waiting *wa)
 	mono_ms next_say = job->mono;
 	char said[ERR_TEXT_MAX] = "";
 
-	for (look(wa); wa->n_pending > 0 && job->mono.ms < end.ms && !job->loop.signal &&
+	for (check(wa); wa->n_pending > 0 && job->mono.ms < end.ms && !job->loop.signal &&
 		!job->has_given_up && !is_other_cluster(job);
-		look(wa)) {
+		check(wa)) {
 		const char *why = with_others(wa, wa->pending, wa->n_pending);
 
 		if (job->opt->output == OUTPUT_TABLE && job->mono.ms >= next_say.ms &&
@@ -261,7 +261,7 @@ static void follow(struct waiting *wa)
 			str_printf(said, sizeof(said), "%s", why);
 			next_say.ms = job->mono.ms + SAY_EVERY_MS;
 		}
-		loop_turn(&job->loop, dur_sooner(LOOK_EVERY_MS, mono_since(end, job->mono)));
+		loop_turn(&job->loop, dur_sooner(CHECK_EVERY_MS, mono_since(end, job->mono)));
 		job->mono = session_mono(job->world.ss);
 	}
 	job->now = session_now(job->world.ss);

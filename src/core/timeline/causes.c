@@ -14,8 +14,7 @@
 
 enum {
 	OPEN_MAX = 256,
-	FAILOVER_MS = 5000, /* if the dead broker was the controller, its partitions change later */
-	EXACT_MS = 10000,   /* a config that was last read longer ago gets a range of times */
+	EXACT_MS = 10000, /* a config that was last read longer ago gets a range of times */
 };
 
 /*
@@ -143,7 +142,7 @@ static void seal_if_has(struct open_cause *cause, const char *topic, int32_t par
 static dur_ms time_left(const struct open_cause *cause, wall_ms now)
 {
 	const struct timeline_event *ev = &cause->en->ev;
-	dur_ms quiet = ev->kind == TIMELINE_BROKER_DOWN ? FAILOVER_MS : CAUSE_QUIET_MS;
+	dur_ms quiet = ev->kind == TIMELINE_BROKER_DOWN ? CAUSE_FAILOVER_MS : CAUSE_QUIET_MS;
 	dur_ms left = cause->last.ms + quiet - now.ms, most = ev->at.ms + CAUSE_LONGEST_MS - now.ms;
 	bool has_stepped_back = left > 2 * quiet;
 

@@ -11,13 +11,14 @@
 #include "base/array.h"
 #include "base/map.h"
 #include "clues.h"
+#include "core/timeline/causes.h"
 #include "core/timeline/own_changes.h"
 #include "subjects.h"
 
-enum { FIRST_ELECTION_MS = 10000, FAILOVER_MS = 5000 };
+enum { FIRST_ELECTION_MS = 10000 };
 
 /* What the partitions show about a broker. */
-struct broker_story {
+struct broker_summary {
 	struct clue clue;           /* its start or its end; at {0}: neither is known */
 	int32_t n_offline, n_under; /* until it started */
 	wall_ms *writes;            /* of the partitions that lack it, while it is down */
@@ -29,7 +30,7 @@ struct gap_search {
 	const struct run_list *runs;
 	struct timeline_gap *gap;
 	struct clues clues;
-	struct broker_story *brokers; /* as in the cluster */
+	struct broker_summary *brokers; /* as in the cluster */
 	struct arena *ar;
 	bool is_late; /* only the facts that are left in the saved state count */
 };
@@ -242,7 +243,7 @@ static void compare_configs_and_dirs(struct gap_search *gs)
 
 /* ---- brokers and the controller ---- */
 
-static struct broker_story *story_of(const struct gap_search *gs, int32_t broker)
+static struct broker_summary *summary_of(const struct gap_search *gs, int32_t broker)
 {
 	return &gs->brokers[cluster_broker_place(gs->cl, broker)];
 }
@@ -262,11 +263,11 @@ static void collect_writes(struct gap_search *gs, const struct topic *tp)
 	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
 		for (size_t i = 0; (pt->flags & (PT_UNDER | PT_OFFLINE)) && i < pt->n_replicas;
 			i++) {
-			struct broker_story *story = story_of(gs, pt->ids[i]);
+			struct broker_summary *summary = summary_of(gs, pt->ids[i]);
 
 			if (cluster_broker_alive(gs->cl, pt->ids[i]) == KNOW_ABSENT)
-				*array_push(story->writes, story->n_writes, story->cap_writes) =
-					pt->changed;
+				*array_push(summary->writes, summary->n_writes,
+					summary->cap_writes) = pt->changed;
 		}
 	}
 }
@@ -279,24 +280,24 @@ static int by_time(const void *a, const void *b)
 }
 
 /* A dead broker leaves no node. Most of its partitions were last written when it died. */
-static wall_ms time_of_death(struct broker_story *story)
+static wall_ms time_of_death(struct broker_summary *summary)
 {
-	if (story->n_writes == 0)
+	if (summary->n_writes == 0)
 		return (wall_ms){ 0 };
-	qsort(story->writes, story->n_writes, sizeof(*story->writes), by_time);
-	return story->writes[(story->n_writes - 1) / 2];
+	qsort(summary->writes, summary->n_writes, sizeof(*summary->writes), by_time);
+	return summary->writes[(summary->n_writes - 1) / 2];
 }
 
 static void compare_broker(struct gap_search *gs, const struct broker *br)
 {
 	const struct saved_fact *old = saved(gs, SAVED_BROKER, "", br->id);
-	struct broker_story *story = story_of(gs, br->id);
-	wall_ms stamp = br->up ? br->since : time_of_death(story);
+	struct broker_summary *summary = summary_of(gs, br->id);
+	wall_ms stamp = br->up ? br->since : time_of_death(summary);
 	bool differs = !str_same(old->value, br->up ? "up" : "down");
 
-	mem_free(&story->writes);
+	mem_free(&summary->writes);
 	if ((br->up || differs) && has_changed(gs, old, stamp, differs))
-		story->clue = broker_clue(
+		summary->clue = broker_clue(
 			gs, br->up ? TIMELINE_BROKER_UP : TIMELINE_BROKER_DOWN, br->id, stamp);
 }
 
@@ -315,19 +316,20 @@ static void compare_controller(struct gap_search *gs)
 }
 
 /* A sample shows the last moment of the outage, because its beginning is unknown. */
-static void add_broker(struct gap_search *gs, struct timeline *tl, const struct broker_story *story)
+static void add_broker(
+	struct gap_search *gs, struct timeline *tl, const struct broker_summary *summary)
 {
-	int32_t n_offline = story->n_offline ? story->n_offline : -1;
-	bool is_range = story->clue.from.ms != 0;
-	wall_ms end = { story->clue.at.ms - (story->clue.at.ms == gs->gap->to.ms) };
+	int32_t n_offline = summary->n_offline ? summary->n_offline : -1;
+	bool is_range = summary->clue.from.ms != 0;
+	wall_ms end = { summary->clue.at.ms - (summary->clue.at.ms == gs->gap->to.ms) };
 
-	if (story->clue.at.ms)
-		add(gs, story->clue);
-	if (story->n_offline + story->n_under == 0)
+	if (summary->clue.at.ms)
+		add(gs, summary->clue);
+	if (summary->n_offline + summary->n_under == 0)
 		return;
 	timeline_put_sample(tl,
 		(struct timeline_sample){ { end.ms - 1 },
-			{ n_offline, n_offline, story->n_under ? story->n_under : -1 },
+			{ n_offline, n_offline, summary->n_under ? summary->n_under : -1 },
 			.is_reconstructed = true });
 	timeline_put_sample(
 		tl, (struct timeline_sample){ end, { -1, -1, -1 }, .is_reconstructed = is_range });
@@ -339,7 +341,7 @@ static void add_broker(struct gap_search *gs, struct timeline *tl, const struct 
 static bool has_restarted(const struct gap_search *gs, const struct topic *tp,
 	const struct partition *pt, int32_t broker)
 {
-	const struct clue *start = &story_of(gs, broker)->clue;
+	const struct clue *start = &summary_of(gs, broker)->clue;
 
 	return start->at.ms && start->kind == TIMELINE_BROKER_UP && !start->from.ms &&
 		time_of(gs, tp->changed).ms < start->at.ms &&
@@ -353,7 +355,7 @@ static bool was_offline(const struct gap_search *gs, const struct topic *tp,
 	if (pt->leader == BROKER_NONE || !ids_has(pt->ids, pt->n_replicas, pt->leader))
 		return false;
 	if (old->value && old->leader == BROKER_NONE)
-		return story_of(gs, pt->leader)->clue.at.ms != 0;
+		return summary_of(gs, pt->leader)->clue.at.ms != 0;
 	if (pt->n_replicas > 1)
 		return false;
 	if (cluster_traits(gs->cl)->knows_times)
@@ -368,26 +370,26 @@ static struct clue find_cause(struct gap_search *gs, const struct topic *tp,
 	struct timeline_row row = clue.row;
 
 	if (was_offline(gs, tp, pt, old)) {
-		struct broker_story *story = story_of(gs, pt->leader);
+		struct broker_summary *summary = summary_of(gs, pt->leader);
 
-		if (!story->clue.at.ms)
-			story->clue =
+		if (!summary->clue.at.ms)
+			summary->clue =
 				broker_clue(gs, TIMELINE_BROKER_UP, pt->leader, (wall_ms){ 0 });
-		story->n_offline++;
-		clue = story->clue;
+		summary->n_offline++;
+		clue = summary->clue;
 		row.kind = TIMELINE_LEADER_CHANGED;
 		row.leader_before = BROKER_NONE;
 	}
 	for (size_t i = 0; clue.kind == TIMELINE_PARTITION_CHANGED && i < pt->n_replicas; i++) {
-		struct broker_story *story = story_of(gs, pt->ids[i]);
+		struct broker_summary *summary = summary_of(gs, pt->ids[i]);
 
-		if (story->clue.kind == TIMELINE_BROKER_DOWN &&
-			llabs(story->clue.at.ms - clue.at.ms) <= FAILOVER_MS) {
-			clue = story->clue;
+		if (summary->clue.kind == TIMELINE_BROKER_DOWN &&
+			llabs(summary->clue.at.ms - clue.at.ms) <= CAUSE_FAILOVER_MS) {
+			clue = summary->clue;
 			if (pt->leader == BROKER_NONE && row.leader_before == LEADER_UNKNOWN)
 				row.leader_before = clue.broker;
 		} else if (has_restarted(gs, tp, pt, pt->ids[i])) {
-			story->n_under++;
+			summary->n_under++;
 			clue.broker = pt->ids[i];
 		}
 	}

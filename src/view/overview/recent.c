@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads the outages of the last hour from the timeline, and words them. */
+/* Reads the outages of the last hour from the timeline, and describes them. */
 #include "recent.h"
 
 #include "core/timeline/timeline.h"

@@ -73,7 +73,7 @@ static void end_row(struct wall *wall, const char *key, enum cell_style style)
 	strbuf_clear(&wall->text);
 }
 
-static void end_gap(struct wall *wall)
+static void add_blank_row(struct wall *wall)
 {
 	end_row(wall, "", CELL_NORMAL);
 }
@@ -145,14 +145,14 @@ static void put_events_and_runs(struct wall *wall, int rows)
 		run_entry_open_at(world->runs, (size_t)n_runs))
 		n_runs++;
 	rows -= n_runs + (n_runs > 0);
-	end_gap(wall);
+	add_blank_row(wall);
 	put_cell(wall, "LAST EVENTS", INDENT - 1, false);
 	strbuf_put(&wall->text, warning ? warning : timeline_count(world->timeline) ? "" : "none");
 	end_row(wall, "", warning ? CELL_WRONG : CELL_HEADING);
 	end = wall->n + (size_t)rows + (n_runs > 0);
 	put_events(wall, rows);
 	while (wall->n < end)
-		end_gap(wall);
+		add_blank_row(wall);
 	for (int i = 0; i < n_runs; i++)
 		put_run(wall, run_entry_open_at(world->runs, (size_t)i));
 }
@@ -264,7 +264,7 @@ static void put_last_hour(struct wall *wall, int height)
 
 	axis.step = RECENT_MS / axis.cells;
 	axis.start = (wall->view->now.ms / axis.step - axis.cells + 1) * axis.step;
-	end_gap(wall);
+	add_blank_row(wall);
 	put_axis(wall, axis);
 	put_sparkline(wall, axis, MEASURE_OFFLINE, height);
 	put_sparkline(wall, axis, MEASURE_UNDER, height);
@@ -412,7 +412,7 @@ static void put_brokers(struct wall *wall, int rows)
 	int shown = (size_t)rows < cl->n_brokers ? rows - 1 : rows;
 	int *ranks = arena_alloc(wall->ar, cl->n_brokers * sizeof(*ranks));
 
-	end_gap(wall);
+	add_blank_row(wall);
 	for (size_t i = 0; i < COLUMNS; i++)
 		if (table.widths[i] > 0)
 			put_cell(wall, table.fields[i]->title, table.widths[i],
