@@ -171,7 +171,7 @@ struct doubt_text {
 static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
 {
 	static const char again[] = "Try again in a moment.";
-	static const char rights[] = "Try again, or use a login that has the right.";
+	static const char rights[] = "Try again, or check the rights of this login.";
 	int32_t node = wi->doubt_node;
 
 	switch (wi->doubt) {

@@ -95,7 +95,7 @@ static const struct field fields[] = {
 		"partitions or a log dir went offline" },
 	{ has_severity, .arg = SEVERITY_WARNING, .word = "problem",
 		"something went down, offline or out of sync" },
-	{ is_reconstructed, .word = "reconstructed", "no kafops was running when it happened" },
+	{ is_reconstructed, .word = "reconstructed", "kafops didn't see it happen" },
 	{ 0 },
 };
 

@@ -152,7 +152,7 @@ static void describe(struct view *view)
 	view_line(view, CELL_NORMAL, "%s", event_text(ev, ar));
 	if (ev->is_reconstructed)
 		view_line(view, CELL_DIM,
-			"No kafops saw this happen. Earlier changes may be missing.");
+			"kafops didn't see this happen. Earlier changes may be missing.");
 	if (ev->n_partitions > 0 && ev->n_rows == 0)
 		view_empty(view, "The history no longer lists the %s of this event.",
 			view_counted(view, ev->n_partitions, "partition"));
