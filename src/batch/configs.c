@@ -46,6 +46,9 @@ static bool read_configs(struct batch_job *job, const char *const *topics, size_
 	if (n_unread == 0 || job->lacks_configs || (is_probe && why && !cluster_is_stale(job->cl)))
 		return n_unread == 0;
 	job->lacks_configs = true;
+	/* The timeout can end before the request counts as overdue. */
+	if (!why && n_unread == n && !job->failure && !cluster_is_stale(job->cl))
+		job->failure = "no topic config was read before the timeout";
 	if (why)
 		batch_warn(job, "can't read topic configs: %s", why);
 	else

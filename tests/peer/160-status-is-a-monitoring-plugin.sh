@@ -60,4 +60,6 @@ printf '[profile prod]\ncluster-id = other\n' >"$scratch/config"
 is 'the wrong cluster is unknown' "$(gauges --config "$scratch/config" --cluster prod | sed -n 1p)" 'kafops_status 3 prod'
 state odd-id
 is 'a cluster id stays text in a label' "$(gauges | sed -n 1p)" 'kafops_status 0 a"b|c\d^Je'
+state zookeeper-down
+is 'a short --timeout does not hide that ZooKeeper is down' "$(status --timeout 1 | cut -c1-12)" '3 ["unknown"'
 done_testing
