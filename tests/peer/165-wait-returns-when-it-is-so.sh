@@ -41,8 +41,11 @@ is '... until the brokers no longer have the replicas' $? 0
 
 state kraft
 is 'on KRaft, no match counts as done' "$(result --until deleted --topic x)" '0 true'
+state kraft forbid-metadata
+is '... but not a topic that the login may not describe' "$(result --until deleted --topic t0 --for 1)" '4 false'
+state kraft
 printf '[profile prod]\ncluster-id = other\n' >"$scratch/config"
-is '... but not in the wrong cluster' \
+is '... and nothing in the wrong cluster' \
     "$(result --until deleted --topic x --config "$scratch/config" --cluster prod)" '3 false'
 ok 'wait needs --until' says_once 'Write --until healthy' 2 "$KAFOPS" wait --bootstrap-server "$address"
 done_testing

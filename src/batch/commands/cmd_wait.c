@@ -113,6 +113,19 @@ static void check_deletion(struct waiting *wa, const struct deletion *de)
 						   : de->end_reason);
 }
 
+/* Metadata omits a topic that the login may not describe. The log dirs still have it. */
+static void check_unlisted(struct waiting *wa, const struct disks *disks)
+{
+	for (size_t i = 0; disks && i < disks->n_replicas && wa->n_pending == 0; i++) {
+		const char *topic = disks->replicas[i].topic;
+
+		if (unlisted_topic_remains(wa->job->cl, topic) && wants(wa, topic))
+			add_pending(wa, topic,
+				"a broker still has a replica. The login may not describe the "
+				"topic, or it is being deleted");
+	}
+}
+
 static void check_deletions(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
@@ -138,6 +151,9 @@ static void check_deletions(struct waiting *wa)
 				tp->deleting ? "queued"
 					     : "the topic exists, and isn't being deleted");
 	}
+	for (size_t i = 0; job->pattern && !cluster_traits(cl)->hides_queues && i < cl->n_brokers;
+		i++)
+		check_unlisted(wa, cl->brokers[i]->disks);
 	if (cluster_traits(cl)->hides_queues && (!is_followed || !job->pattern))
 		add_failed(wa, NULL, DELETIONS_UNKNOWN);
 	else if (!job->pattern && cluster_deletion_queue(cl, NULL) == KNOW_UNREADABLE)
