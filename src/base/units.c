@@ -428,9 +428,10 @@ bool units_parse_moment(const char *s, wall_ms now, wall_ms *out)
 	for (size_t i = 0; i < sizeof(forms) / sizeof(*forms); i++) {
 		struct tm tm = { .tm_year = today.tm_year, .tm_mon = today.tm_mon, .tm_mday = today.tm_mday, .tm_isdst = -1 };
 		const char *rest = strptime(s, forms[i], &tm);
-		struct tm yesterday = tm;
+		struct tm yesterday = tm, day = { .tm_year = tm.tm_year, .tm_mon = tm.tm_mon, .tm_mday = tm.tm_mday };
 
-		if (rest == NULL)
+		timegm(&day); /* turns February 30 into a day of March */
+		if (rest == NULL || day.tm_mday != tm.tm_mday)
 			continue;
 		yesterday.tm_mday--;
 		return parse_zone(rest, &tm, out) && (forms[i][1] == 'Y' || out->ms <= now.ms || parse_zone(rest, &yesterday, out));

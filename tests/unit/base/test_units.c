@@ -257,7 +257,7 @@ static void a_moment_is_a_duration_a_clock_or_a_date(void **state)
 		{ "2023-11-01", "2023-10-31T22:00:00.000Z" }, { "2023-11-01T02:10:00.25Z", "2023-11-01T02:10:00.250Z" },
 		{ "2023-11-01T02:10:00-01:30", "2023-11-01T03:40:00.000Z" },
 	};
-	static const char *const bad[] = { "", "noon", "25:00", "02:10 pm", "2023-13-01" };
+	static const char *const bad[] = { "", "noon", "25:00", "02:10 pm", "2023-13-01", "2023-02-30", "2023-04-31T00:00:00Z" };
 	const wall_ms now = { INT64_C(1700000000000) }; /* 00:13:20 in this zone */
 	char text[UNITS_TEXT_MAX];
 	wall_ms at;
