@@ -146,7 +146,7 @@ static void measure_gap(const char *name, int n_changed_topics)
 	struct strbuf text;
 
 	strbuf_init(&text);
-	saved_state_write(fixture_cluster(fx), gap.from, &text);
+	saved_state_write(fixture_cluster(fx), NULL, gap.from, &text);
 	if (n_changed_topics == 0)
 		report("state", begun);
 	fx->at += 60000;

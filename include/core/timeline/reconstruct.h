@@ -11,6 +11,8 @@ struct timeline_gap {
 	wall_ms from, to; /* from {0}: nothing was ever recorded */
 	const char *why;
 	struct saved_state before; /* may be empty */
+	dur_ms lost;       /* before `from`: the history file ends earlier than the saved state */
+	const char *login; /* of this process, as in a saved state */
 };
 
 /* Adds the gap and its events. Of the facts, it reads the cluster and the runs. */

@@ -32,6 +32,7 @@ struct saved_fact {
 /* All zero: nothing is known. */
 struct saved_state {
 	wall_ms at;
+	const char *login; /* the file of a login that may not see all topics; NULL: none */
 	struct map *facts[SAVED_SUBJECTS];
 	struct saved_fact *parts; /* the partitions that were read, which a map would slow down */
 	size_t n_parts, cap_parts;
@@ -39,7 +40,8 @@ struct saved_state {
 	char *text;
 };
 
-void saved_state_write(const struct cluster *cl, wall_ms now, struct strbuf *out);
+void saved_state_write(
+	const struct cluster *cl, const char *login, wall_ms now, struct strbuf *out);
 /* Takes the text. A damaged text gives an empty state. */
 bool saved_state_read(struct saved_state *state, struct strbuf *text, struct err *err);
 void saved_state_fini(struct saved_state *state);

@@ -40,7 +40,7 @@ void archive_open(struct archive *ar, const char *cluster_id)
 void archive_close(struct archive *ar)
 {
 	events_file_close(&ar->file);
-	*ar = (struct archive){ .tl = ar->tl, .cl = ar->cl };
+	*ar = (struct archive){ ar->tl, ar->cl, .command_config = ar->command_config };
 }
 
 /* ---- reading ---- */
@@ -109,6 +109,16 @@ void archive_read_state(const struct archive *ar, struct saved_state *state)
 
 /* ---- writing ---- */
 
+const char *archive_login(const struct archive *ar)
+{
+	return cluster_traits(ar->cl)->hides_topics ? ar->command_config : NULL;
+}
+
+void archive_write_state(const struct archive *ar, wall_ms now, struct strbuf *out)
+{
+	saved_state_write(ar->cl, archive_login(ar), now, out);
+}
+
 static void fail(struct archive *ar, const struct err *err, mono_ms mono)
 {
 	events_file_unlock(ar->file);
@@ -174,7 +184,7 @@ static void start_write(struct archive *ar, wall_ms until, bool saves_state, mon
 	ar->until = until;
 	ar->last_write = mono;
 	if (saves_state) {
-		saved_state_write(ar->cl, until, &write.state);
+		archive_write_state(ar, until, &write.state);
 		ar->saved = state_version(ar);
 		ar->next_state.ms =
 			mono.ms + STATE_EVERY_MS + (dur_ms)write.state.len / STATE_BYTES_PER_MS;

@@ -13,6 +13,7 @@ enum { ARCHIVE_HEARTBEAT_MS = 10000 };
 struct archive {
 	struct timeline *tl;
 	const struct cluster *cl;
+	const char *command_config; /* may be NULL */
 	struct events_file *file;
 	struct timeline_reader reader;
 	uint64_t written;        /* the timeline's version in the file; 0: replace the file */
@@ -33,6 +34,10 @@ void archive_unfollow(struct archive *ar);
 bool archive_has_writer(const struct archive *ar);
 /* Leaves `state` empty if there is no usable state. */
 void archive_read_state(const struct archive *ar, struct saved_state *state);
+
+/* As in a saved state. */
+const char *archive_login(const struct archive *ar);
+void archive_write_state(const struct archive *ar, wall_ms now, struct strbuf *out);
 
 /* Takes the file over if it is free, and starts a write if one is due. */
 void archive_save(struct archive *ar, wall_ms now, mono_ms mono);

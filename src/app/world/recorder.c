@@ -86,7 +86,8 @@ static void start(struct recorder *rc)
 {
 	*rc = (struct recorder){ rc->opt, rc->ss, rc->facts, rc->tl,
 		.causes = { &rc->tl, rc->facts, rc->facts->cl->transitions.first },
-		.archive = { &rc->tl, rc->facts->cl, .reader.to = { INT64_MAX } },
+		.archive = { &rc->tl, rc->facts->cl, rc->opt->command_config,
+			.reader.to = { INT64_MAX } },
 		.runs_version = UINT64_MAX };
 	strbuf_init(&rc->state);
 }
@@ -133,8 +134,12 @@ static void fill_gap(struct recorder *rc)
 			archive_read_state(&rc->archive, &gap->before);
 		else
 			saved_state_read(&gap->before, &rc->state, NULL);
-		gap->from = wall_latest(wall_latest(gap->from, until), gap->before.at);
+		wall_ms recorded = wall_latest(gap->from, until);
+
+		gap->from = wall_latest(recorded, gap->before.at);
 		gap->from = gap->from.ms < gap->to.ms ? gap->from : (wall_ms){ gap->to.ms - 1 };
+		gap->lost = dur_longer(gap->from.ms - recorded.ms, 0);
+		gap->login = archive_login(&rc->archive);
 		reconstruct_gap(&rc->tl, rc->facts, gap);
 	}
 	strbuf_fini(&rc->state);
@@ -149,7 +154,7 @@ static void begin_gap(struct recorder *rc, wall_ms from, const char *why)
 	causes_read(&rc->causes, from);
 	saved_state_fini(&rc->gap.before);
 	rc->gap = (struct timeline_gap){ from, .why = why };
-	saved_state_write(rc->facts->cl, from, &rc->state);
+	archive_write_state(&rc->archive, from, &rc->state);
 	enter(rc, RECORDER_INTERRUPTED);
 }
 

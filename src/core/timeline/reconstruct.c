@@ -457,6 +457,12 @@ static void compare_partitions(struct gap_search *gs, const struct topic *tp, bo
 
 /* ---- topics ---- */
 
+/* With another login, a topic can be missing only because it may not be described. */
+static bool sees_as_much(const char *login, const char *other)
+{
+	return !login || str_same(login, other);
+}
+
 static void compare_topic(struct gap_search *gs, const struct topic *tp)
 {
 	const struct saved_fact *old = saved(gs, SAVED_TOPIC, tp->name, -1);
@@ -466,7 +472,8 @@ static void compare_topic(struct gap_search *gs, const struct topic *tp)
 	/* With ZooKeeper, the id of a topic can change. */
 	bool has_other_id = old->value && *old->value && *id && !str_same(old->value, id) &&
 		!(old->stamp.ms && tp->created.ms);
-	bool is_new = (gs->gap->before.at.ms && old == &unknown_fact) ||
+	bool is_new = (gs->gap->before.at.ms && old == &unknown_fact &&
+			      sees_as_much(gs->gap->before.login, gs->gap->login)) ||
 		has_changed(gs, old, tp->created, has_other_id);
 	struct clue clue = clue_of(
 		gs, old->value ? TIMELINE_TOPIC_RECREATED : TIMELINE_TOPIC_CREATED, tp->created);
@@ -515,8 +522,10 @@ static void add_gap(struct timeline *tl, const struct timeline_gap *gap)
 {
 	struct timeline_event ev = timeline_event_of(TIMELINE_GAP, gap->to);
 
-	ev.from = gap->from;
+	ev.from.ms = gap->from.ms - gap->lost;
 	ev.name = gap->why;
+	if (ev.from.ms && ev.from.ms < gap->to.ms)
+		timeline_put_unknown(tl, ev.from);
 	timeline_close(tl, timeline_open(tl, &ev));
 }
 
@@ -526,8 +535,6 @@ void reconstruct_gap(struct timeline *tl, const struct world_facts *facts, struc
 	struct gap_search gs = { cl, facts->runs, gap, .ar = arena_new(0),
 		.brokers = mem_array(cl->n_brokers + 1, sizeof(*gs.brokers)) };
 
-	if (gap->from.ms && gap->from.ms < gap->to.ms)
-		timeline_put_unknown(tl, gap->from);
 	supersede_all(tl, gap);
 	for (size_t i = 0; i < cl->n_topics; i++)
 		collect_writes(&gs, cl->topics[i]);
@@ -536,7 +543,7 @@ void reconstruct_gap(struct timeline *tl, const struct world_facts *facts, struc
 	compare_controller(&gs);
 	for (size_t i = 0; i < cl->n_topics; i++)
 		compare_topic(&gs, cl->topics[i]);
-	if (cl->topics_fact.know == KNOW_PRESENT)
+	if (cl->topics_fact.know == KNOW_PRESENT && sees_as_much(gap->login, gap->before.login))
 		find_missing(&gs, SAVED_TOPIC);
 	if (cluster_brokers_are_known(cl))
 		find_missing(&gs, SAVED_BROKER);

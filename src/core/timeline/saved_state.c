@@ -101,7 +101,7 @@ static void put_topic(
 				.replicas = subject_ids(replicas, pt->ids, pt->n_replicas) });
 }
 
-void saved_state_write(const struct cluster *cl, wall_ms now, struct strbuf *out)
+void saved_state_write(const struct cluster *cl, const char *login, wall_ms now, struct strbuf *out)
 {
 	struct arena *ar = arena_new(0);
 	char controller[IDS_MAX];
@@ -117,6 +117,7 @@ void saved_state_write(const struct cluster *cl, wall_ms now, struct strbuf *out
 		put_topic(out, cl, cl->topics[i], ar);
 	strbuf_put(out, "at");
 	line_put_number(out, now.ms);
+	line_put_text(out, login);
 	strbuf_putc(out, '\n');
 	arena_free(&ar);
 }
@@ -196,10 +197,12 @@ bool saved_state_read(struct saved_state *state, struct strbuf *text, struct err
 	bool is_ok = line_header(&next, state->text + len, NAME, err);
 
 	while (is_ok && !line.is_damaged && line_next(&next, state->text + len, &line)) {
-		if (str_same(line.fields[0], "at"))
+		if (str_same(line.fields[0], "at")) {
 			state->at = line_time(&line, 1);
-		else
+			state->login = line.fields[2];
+		} else {
 			take_fact(state, &line, &topic);
+		}
 	}
 	if (is_ok && !line.is_damaged && state->at.ms)
 		return true;

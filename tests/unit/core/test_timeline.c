@@ -232,7 +232,7 @@ static void a_secret_reaches_neither_an_event_nor_a_file(void **unused)
 		"config-changed broker 1 ssl.key.password: set to ***\n");
 	strbuf_init(&text);
 	timeline_write(&tl, 0, fixture_now(fx), &text);
-	saved_state_write(fixture_cluster(fx), fixture_now(fx), &text);
+	saved_state_write(fixture_cluster(fx), NULL, fixture_now(fx), &text);
 	assert_null(strstr(text.s, "hunter2"));
 	strbuf_fini(&text);
 }
@@ -491,7 +491,7 @@ static void begin_gap(bool has_state)
 
 	gap = (struct timeline_gap){ .from = fixture_now(fx) };
 	strbuf_init(&text);
-	saved_state_write(fixture_cluster(fx), gap.from, &text);
+	saved_state_write(fixture_cluster(fx), NULL, gap.from, &text);
 	assert_true(!has_state || saved_state_read(&gap.before, &text, NULL));
 	strbuf_fini(&text);
 	fx->at += 60000;

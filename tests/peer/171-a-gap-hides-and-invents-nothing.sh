@@ -1,0 +1,29 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+file=$XDG_STATE_HOME/kafops/events/scripted.events
+
+# record ARG...: starts a new history.
+record() { rm -rf "${file%/*}" && alone events --watch --for 0.3 "$@" >/dev/null 2>&1; }
+changes() { answer_of '[.items[].event] - ["gap"]' events "$@"; }
+
+brokers_up 3
+record
+sed -i 's/^until.*/until\t1000/' "$file"
+is 'the gap begins where a cut history ends' "$(answer_of '.items[-1].from' events)" '0 "1970-01-01T00:00:01.000Z"'
+rm "$file"
+is '... and has no beginning if only the saved state is left' "$(answer_of '.items[-1].from' events)" '0 null'
+
+limited=(--command-config "$scratch/limited.properties")
+echo client.id=limited >"$scratch/limited.properties"
+state kraft
+record
+state kraft forbid-metadata
+is 'a topic that another login may not describe was not deleted' "$(changes "${limited[@]}")" '0 []'
+record "${limited[@]}"
+state kraft
+is '... and not created' "$(changes)" '0 []'
+is 'the same login finds a new topic' "$(changes "${limited[@]}")" '0 ["topic-created"]'
+done_testing
