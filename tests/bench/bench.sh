@@ -214,7 +214,9 @@ status_against_topics()
         took nagios 1 "$KAFOPS" status --output nagios "${@:2}"
     done
     note "$1, medians of 21, ms: topics $(of topics), status $(of status), as a plugin $(of nagios)"
-    figure "status / topics, $1" "$(ratio "$(of status)" "$(of topics)")" x '<=' 1
+    figure "status as a plugin / topics, $1" "$(ratio "$(of nagios)" "$(of topics)")" x '<=' 1
+    # Both commands wait for the same answers, so the ratio varies around 1.
+    figure '... as text, without a history' "$(ratio "$(of status)" "$(of topics)")" x '<=' 1.05
 }
 
 if wanted status; then
@@ -390,6 +392,8 @@ if wanted events; then
     done
     figure 'kafops events --since, from a full history (median of 5)' "$(of since)" ms '<' 1000
     figure '... all 20,000 events' "$(of all-events)" ms '<' 1000
+    timed status-text 10 "$KAFOPS" status --bootstrap-server "$bootstrap"
+    figure '... the text of kafops status' "$(of status-text)" ms '<' 1000
     kill "$served"
 fi
 

@@ -11,7 +11,7 @@
 
 cd "$scratch" || exit
 # Each of these exits with 0 on the healthy cluster.
-queries=(topics describe brokers deletions moves dirs throttles info
+queries=(topics describe brokers deletions moves dirs throttles events info
     'delete --topic orders' 'elect --topic orders' 'plan --drain 1' 'throttles --clear-leftover'
     'reassign --reassignment-json-file plan' 'reassign --verify --reassignment-json-file unchanged' 'reassign --list'
     'moves --watch --for 1s' 'deletions --watch --for 1s')
@@ -20,11 +20,11 @@ changes=('delete --topic orders --expect-count 1' 'elect --topic orders' 'thrott
 changes=("${changes[@]/%/ --operate --execute}")
 
 # untried_commands: those in --help that neither list has. `journal` reads only a local file,
-# and `status` and `wait` have exit statuses of their own.
+# and `status`, `wait` and `safe-to-stop` have exit statuses of their own.
 untried_commands()
 {
     "$KAFOPS" --help | sed -n '/^commands/,/^$/s/^  \([a-z-]*\) .*/\1/p' |
-        grep -vxF -f <(printf '%s\n' journal status wait "${queries[@]%% *}" "${changes[@]%% *}")
+        grep -vxF -f <(printf '%s\n' journal status wait safe-to-stop "${queries[@]%% *}" "${changes[@]%% *}")
 }
 
 # all_exit_with REGEX COMMAND...: runs the commands in parallel, because each waits for the controllers.
@@ -89,6 +89,7 @@ ok '... and refuses a deletion' wait_text 'Nothing can be sent until the errors 
 poll prints false eval 'batch topics --json 2>/dev/null | jq .complete'
 ok 'every query is incomplete or refused' all_exit_with '3|5' "${queries[@]}"
 ok '... and says why' all_blame_controllers "${queries[@]}"
+ok 'no broker is safe to stop' all_exit_with '3|5' 'safe-to-stop 1'
 ok 'status is critical' exits_with 2 status
 ok 'wait reaches no state' all_exit_with 4 'wait --until '{healthy,deleted,moved}' --for 8s'
 ok 'every change is refused' all_exit_with 3 "${changes[@]}"
