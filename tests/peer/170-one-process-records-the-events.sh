@@ -91,4 +91,15 @@ state shrunk
 poll grep -q 'Events are not saved: .*File too large' "$scratch/full.log"
 poll grep -q isr-shrunk "$scratch/full.out"
 is 'a full disk stops only the saving, and what was saved stays whole' "$(warnings)" '0 '
+kill "$pid"
+wait "$pid"
+
+rm -r "$folder"
+state kraft
+watch permitted
+poll is_writer "$pid"
+state kraft forbid-metadata
+poll grep -q topic-deleted "$scratch/permitted.out"
+ok 'a topic that a lost right hides is not reported as surely deleted' \
+    grep -q 'topic-deleted.*the brokers no longer list it' "$scratch/permitted.out"
 done_testing

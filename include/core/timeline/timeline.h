@@ -23,7 +23,7 @@ enum timeline_kind {
 	TIMELINE_PARTITION_CHANGED, /* reconstructed: the leader or the ISR */
 	TIMELINE_PARTITIONS_ADDED,
 	TIMELINE_TOPIC_CREATED,
-	TIMELINE_TOPIC_DELETED, /* name: why it may still be queued for deletion */
+	TIMELINE_TOPIC_DELETED, /* name: why it may still exist */
 	TIMELINE_TOPIC_RECREATED,
 	TIMELINE_CONFIG_CHANGED, /* topic, broker or neither (the default); name; before, after */
 	TIMELINE_MOVE_STARTED,   /* run and user, if a run moves the partitions */
