@@ -16,6 +16,15 @@ is 'the gap begins where a cut history ends' "$(answer_of '.items[-1].from' even
 rm "$file"
 is '... and has no beginning if only the saved state is left' "$(answer_of '.items[-1].from' events)" '0 null'
 
+env -i "${harness_env[@]}" "$KAFOPS" events --watch --bootstrap-server "$address" >/dev/null 2>&1 &
+writer=$!
+at_exit "kill $writer 2>/dev/null"
+poll test -s "$file"
+printf 'kafops-events\t2' 1<>"$file"
+is 'a history that only its writer can read is a gap' "$(answer_of '[.items[].event]' events)" '0 ["gap"]'
+kill "$writer"
+wait "$writer"
+
 limited=(--command-config "$scratch/limited.properties")
 echo client.id=limited >"$scratch/limited.properties"
 state kraft

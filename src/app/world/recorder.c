@@ -270,7 +270,8 @@ static void tick(struct recorder *rc)
 	rc->next_tick = (mono_ms){ rc->mono.ms + TICK_MS };
 	if (rc->phase != RECORDER_RECORDING && rc->phase != RECORDER_INTERRUPTED)
 		archive_follow(&rc->archive);
-	if (rc->phase == RECORDER_FOLLOWING && (!has_writer || age > FOLLOW_MS))
+	if (rc->phase == RECORDER_FOLLOWING &&
+		(!has_writer || !rc->archive.file || age > FOLLOW_MS))
 		fill_gap(rc);
 	if (rc->phase == RECORDER_RECORDING && gap->before.at.ms &&
 		(age > COMPARE_MS || !reconstruct_more(&rc->tl, rc->facts, gap, rc->now)))
