@@ -46,7 +46,7 @@ ok 'Enter opens the topic' screen_has -E '^ lonely +3 partitions'
 keys Escape b
 ok 'b opens the broker' screen_has -E "^ broker $victim "
 
-console_start KAFOPS_VIEW=overview "${cluster[@]}"
+console_start 80x24 KAFOPS_VIEW=overview "${cluster[@]}"
 ok 'a console that opens later remembers too, also at 80x24' \
     wait_text -E '^ HEALTHY +3 partitions were offline'
 show_screen

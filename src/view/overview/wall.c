@@ -81,10 +81,14 @@ static void add_blank_row(struct wall *wall)
 /* Appends `text` in exactly `width` columns, and a blank. */
 static void put_cell(struct wall *wall, const char *text, int width, bool is_right)
 {
-	int pad = width - least(width, (int)utf8_columns(text));
+	int more = wall->view->is_ascii && str_starts(text, "≤"); /* it becomes "<=" */
+	int pad = width - least(width, (int)utf8_columns(text) + more);
 
 	strbuf_printf(&wall->text, "%*s", is_right ? pad : 0, "");
-	strbuf_putn(&wall->text, text, utf8_fit(text, (size_t)width));
+	if ((int)utf8_columns(text) > width)
+		utf8_shorten(&wall->text, text, (size_t)width, 0, wall->view->is_ascii);
+	else
+		strbuf_put(&wall->text, text);
 	strbuf_printf(&wall->text, "%*s ", is_right ? 0 : pad, "");
 }
 
@@ -95,8 +99,7 @@ static void put_event(struct wall *wall, const struct timeline_event *ev)
 	const char *time = event_time_text(ev, wall->view->now, wall->ar);
 	struct cell sign = event_sign(ev);
 
-	/* In ASCII, the sign for "at most" takes two columns. */
-	put_cell(wall, time, TIME_COLUMNS - (wall->view->is_ascii && str_starts(time, "≤")), false);
+	put_cell(wall, time, TIME_COLUMNS, false);
 	strbuf_printf(&wall->text, "%1s %-*s %s", sign.text, EVENT_KIND_COLUMNS,
 		timeline_kind_name(ev->kind), event_text(ev, wall->ar));
 	end_row(wall, arena_printf(wall->ar, "event:%llu", (unsigned long long)ev->id), sign.style);
