@@ -404,11 +404,17 @@ static void bench_partitions(const struct query *qu)
 	model_free(&md);
 }
 
-/* The UI thread's work when 50,000 partitions change between two frames. Other threads decode the znodes. */
+static double processor_ms(void)
+{
+	return (double)clock() * 1e3 / CLOCKS_PER_SEC;
+}
+
+/* The UI thread's work when 50,000 partitions change in a second. Other threads decode the znodes,
+ * and the loop takes them in 20 turns. */
 static void bench_storm(const struct query *qu)
 {
-	enum { TOPICS = 2000, PARTITIONS = 25, CHANGES = TOPICS * PARTITIONS, DRAINED = 5000 };
-	static struct event *events[CHANGES];
+	enum { TOPICS = 2000, PARTITIONS = 25, CHANGES = TOPICS * PARTITIONS, DRAINED = 2500 };
+	static struct event *events[DRAINED];
 	struct model *md = model_new();
 	struct timeline tl = { 0 };
 	struct world_facts world = { .cl = model_cluster(md), .timeline = &tl };
@@ -432,23 +438,26 @@ static void bench_storm(const struct query *qu)
 		double begun;
 
 		model_changes_clear(md);
-		for (size_t i = 0; i < CHANGES; i++)
-			events[i] = state_event(i / PARTITIONS, i % PARTITIONS, round % 2);
-		begun = now_ms();
-		for (size_t i = 0; i < CHANGES; i++) {
-			model_apply(md, events[i]);
-			if ((i + 1) % DRAINED == 0)
-				causes_read(&causes, bench_now);
+		all[round] = 0;
+		for (size_t first = 0; first < CHANGES; first += DRAINED) {
+			for (size_t i = 0; i < DRAINED; i++)
+				events[i] = state_event((first + i) / PARTITIONS, (first + i) % PARTITIONS, round % 2);
+			begun = processor_ms();
+			for (size_t i = 0; i < DRAINED; i++)
+				model_apply(md, events[i]);
+			causes_read(&causes, bench_now);
+			all[round] += processor_ms() - begun;
 		}
+		begun = processor_ms();
 		causes_end(&causes);
-		frame[round] = now_ms();
+		frame[round] = processor_ms();
 		ch = model_changes(md);
 		view_update(vm, &ch, qu, bench_now);
 		strbuf_init(&out);
 		table_print(view_table(vm), 160, 0, SCREEN, false, &out);
 		strbuf_fini(&out);
-		frame[round] = now_ms() - frame[round];
-		all[round] = now_ms() - begun;
+		frame[round] = processor_ms() - frame[round];
+		all[round] += processor_ms() - begun;
 		if (timeline_count(&tl) != round + 1 || timeline_at(&tl, round)->n_partitions != CHANGES) {
 			fputs("viewbench: 50,000 changes are not one event\n", stderr);
 			exit(1);
