@@ -23,7 +23,7 @@ struct timeline_entry {
 	uint64_t version; /* of the timeline, when the entry last changed */
 	/* The history file that it is from, and its id there. 0: this process made it. */
 	uint64_t file, file_id;
-	struct map *subjects; /* the topics and partitions of its rows, until it is closed */
+	struct map *subjects; /* the partitions of its rows by topic, until it is closed */
 	size_t cap_rows;
 	bool has_lost_rows;
 };

@@ -8,10 +8,30 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/timeline/store.h"
-#include "subjects.h"
 
 /* In bytes. A list of throttled replicas can have megabytes. */
 enum { TEXT_MAX = 256, ROW_VALUE_MAX = 64 };
+
+/* The partitions of one topic that an open event has rows for. */
+struct subject {
+	int32_t *partitions; /* sorted */
+	size_t n, cap;
+};
+
+static void free_subject(void *value)
+{
+	struct subject *su = value;
+
+	mem_free(&su->partitions);
+	mem_free(&su);
+}
+
+/* Sets *at to where the partition is or belongs. */
+static bool find_partition(const struct subject *su, int32_t partition, size_t *at)
+{
+	*at = lower_bound(i, su->n, su->partitions[i] < partition);
+	return *at < su->n && su->partitions[*at] == partition;
+}
 
 static const char *const kind_names[TIMELINE_KINDS] = { "broker-up", "broker-down",
 	"controller-changed", "leader-changed", "isr-shrunk", "isr-expanded", "partition-changed",
@@ -112,7 +132,7 @@ static void remove_at(struct timeline *tl, size_t at)
 	struct timeline_entry *en = tl->v[at];
 
 	drop_rows(tl, en);
-	map_free(&en->subjects, NULL);
+	map_free(&en->subjects, free_subject);
 	mem_free(&en->ev.topic);
 	mem_free(&en->ev.name);
 	mem_free(&en->ev.before);
@@ -219,7 +239,7 @@ void timeline_touch(struct timeline *tl, struct timeline_entry *en)
 void timeline_close(struct timeline *tl, struct timeline_entry *en)
 {
 	en->ev.is_open = false;
-	map_free(&en->subjects, NULL);
+	map_free(&en->subjects, free_subject);
 	if (en->cap_rows > en->ev.n_rows) {
 		/* A copy can reuse the rows of a dropped event. Shrinking would leave holes. */
 		struct timeline_row *rows = en->ev.rows;
@@ -267,21 +287,31 @@ struct timeline_entry *timeline_find_same(
 
 bool timeline_has_row(const struct timeline_entry *en, const char *topic, int32_t partition)
 {
-	char key[KEY_MAX];
+	const struct subject *su = map_find(en->subjects, topic);
+	size_t at;
 
-	return map_find(en->subjects, partition < 0 ? topic : subject_key(key, topic, partition));
+	return su && (partition < 0 || find_partition(su, partition, &at));
 }
 
 static void count_row(struct timeline_entry *en, const struct timeline_row *row)
 {
 	struct timeline_event *ev = &en->ev;
 	bool is_first = ev->n_topics == 0;
-	char key[KEY_MAX];
+	struct subject *su = map_find(en->subjects, row->topic);
+	size_t at;
 
-	ev->n_topics += !map_set(en->subjects, row->topic, en);
-	if (row->partition >= 0)
-		ev->n_partitions +=
-			!map_set(en->subjects, subject_key(key, row->topic, row->partition), en);
+	if (!su) {
+		su = mem_zalloc(sizeof(*su));
+		map_set(en->subjects, row->topic, su);
+		ev->n_topics++;
+	}
+	if (row->partition >= 0 && !find_partition(su, row->partition, &at)) {
+		array_reserve(su->partitions, su->cap, su->n + 1);
+		memmove(su->partitions + at + 1, su->partitions + at,
+			(su->n++ - at) * sizeof(*su->partitions));
+		su->partitions[at] = row->partition;
+		ev->n_partitions++;
+	}
 	if (is_first || (ev->n_topics > 1 && ev->topic)) {
 		mem_free(&ev->topic);
 		ev->topic = is_first ? copy_text(row->topic, ZNODE_NAME_MAX) : NULL;
