@@ -48,4 +48,9 @@ printf '[profile prod]\ncluster-id = other\n' >"$scratch/config"
 is '... and nothing in the wrong cluster' \
     "$(result --until deleted --topic x --config "$scratch/config" --cluster prod)" '3 false'
 ok 'wait needs --until' says_once 'Write --until healthy' 2 "$KAFOPS" wait --bootstrap-server "$address"
+
+state zookeeper-down
+alone status --timeout 0.5 >/dev/null 2>&1
+is 'the unanswered request of another kafops does not hide that ZooKeeper is down' \
+    "$(result --until healthy --for 5.5)" '4 false'
 done_testing

@@ -50,6 +50,16 @@ static bool wants(struct waiting *wa, const char *topic)
 	return batch_wants_text(wa->job, topic, topic_is_internal(topic));
 }
 
+/* Only a topic's config shows that the brokers reach ZooKeeper. */
+static bool awaits_first_config(const struct batch_job *job)
+{
+	for (size_t i = 0; i < job->cl->n_topics; i++)
+		if (job->cl->topics[i]->config_fact.know != KNOW_UNKNOWN)
+			return false;
+	return job->cl->n_topics > 0 && session_polls_configs(job->world.ss) &&
+		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
+}
+
 static void check_health(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
@@ -72,6 +82,8 @@ static void check_health(struct waiting *wa)
 		add_pending(wa, NULL, "the cluster has been healthy for less than 5 s");
 		return;
 	}
+	if (awaits_first_config(job))
+		add_pending(wa, NULL, "no broker has reported a topic's config yet");
 	for (size_t i = 0; i < job->cl->n_brokers; i++)
 		if (cluster_broker_accepts(job->cl->brokers[i]) != KNOW_PRESENT)
 			add_pending(wa, NULL,
