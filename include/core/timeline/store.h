@@ -49,6 +49,9 @@ struct timeline_entry *timeline_open_saved(
 	struct timeline *tl, const struct timeline_event *ev, uint64_t file);
 /* Copies the row, and counts it. */
 void timeline_add_row(struct timeline *tl, struct timeline_entry *en, struct timeline_row row);
+/* Gives the leader of `later` to the row in which its partition went offline, if there is one. */
+bool timeline_amend_leader(
+	struct timeline *tl, struct timeline_entry *en, const struct timeline_row *later);
 /* `partition` -1 asks for any row of the topic. */
 bool timeline_has_row(const struct timeline_entry *en, const char *topic, int32_t partition);
 /* Replaces a text of an event. Long texts are cut. */

@@ -457,6 +457,20 @@ static void add_gain(
 	timeline_add_row(cs->tl, join(cs, role, broker, row->at), *row);
 }
 
+/* A new controller removes a dead leader, and elects another one in a second write. */
+static bool complete_failover(struct causes *cs, const struct timeline_row *row)
+{
+	for (size_t i = cs->n; !row->after && i-- > 0;) {
+		struct timeline_entry *en = cs->v[i].en;
+
+		if (!cs->v[i].is_sealed && en->ev.kind == TIMELINE_BROKER_DOWN &&
+			row->at.ms - en->ev.at.ms < CAUSE_QUIET_MS &&
+			timeline_amend_leader(cs->tl, en, row))
+			return true;
+	}
+	return false;
+}
+
 static void take_state(struct causes *cs, const struct transition *tr)
 {
 	struct state_change ch;
@@ -466,7 +480,8 @@ static void take_state(struct causes *cs, const struct transition *tr)
 	bool was_offline = row->leader_before == BROKER_NONE;
 
 	if (is_being_deleted(cs->facts->cl, row->topic) || is_part_of_move(cs, &ch) ||
-		(was_offline && is_new_partition(cs, row->topic, row->partition)))
+		(was_offline && is_new_partition(cs, row->topic, row->partition)) ||
+		(was_offline && complete_failover(cs, row)))
 		return;
 	if (was_offline && find(cs, TIMELINE_BROKER_UP, row->leader_after))
 		add_gain(cs, TIMELINE_BROKER_UP, row->leader_after, row);

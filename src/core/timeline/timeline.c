@@ -14,7 +14,10 @@ enum { TEXT_MAX = 256, ROW_VALUE_MAX = 64 };
 
 /* The partitions of one topic that an open event has rows for. */
 struct subject {
-	int32_t *partitions; /* sorted */
+	struct subject_partition {
+		int32_t number;
+		uint32_t last_row;
+	} * partitions; /* sorted */
 	size_t n, cap;
 };
 
@@ -29,8 +32,8 @@ static void free_subject(void *value)
 /* Sets *at to where the partition is or belongs. */
 static bool find_partition(const struct subject *su, int32_t partition, size_t *at)
 {
-	*at = lower_bound(i, su->n, su->partitions[i] < partition);
-	return *at < su->n && su->partitions[*at] == partition;
+	*at = lower_bound(i, su->n, su->partitions[i].number < partition);
+	return *at < su->n && su->partitions[*at].number == partition;
 }
 
 static const char *const kind_names[TIMELINE_KINDS] = { "broker-up", "broker-down",
@@ -309,9 +312,11 @@ static void count_row(struct timeline_entry *en, const struct timeline_row *row)
 		array_reserve(su->partitions, su->cap, su->n + 1);
 		memmove(su->partitions + at + 1, su->partitions + at,
 			(su->n++ - at) * sizeof(*su->partitions));
-		su->partitions[at] = row->partition;
 		ev->n_partitions++;
 	}
+	if (row->partition >= 0)
+		su->partitions[at] =
+			(struct subject_partition){ row->partition, (uint32_t)ev->n_rows };
 	if (is_first || (ev->n_topics > 1 && ev->topic)) {
 		mem_free(&ev->topic);
 		ev->topic = is_first ? copy_text(row->topic, ZNODE_NAME_MAX) : NULL;
@@ -325,6 +330,26 @@ static void count_row(struct timeline_entry *en, const struct timeline_row *row)
 		ev->n_online += ev->n_online < ev->n_partitions;
 	else
 		ev->n_leaders += ev->n_leaders < ev->n_partitions;
+}
+
+bool timeline_amend_leader(
+	struct timeline *tl, struct timeline_entry *en, const struct timeline_row *later)
+{
+	const struct subject *su = map_find(en->subjects, later->topic);
+	size_t at;
+
+	if (!su || !find_partition(su, later->partition, &at) ||
+		su->partitions[at].last_row >= en->ev.n_rows)
+		return false;
+	struct timeline_row *row = &en->ev.rows[su->partitions[at].last_row];
+
+	if (row->leader_after != BROKER_NONE)
+		return false;
+	row->leader_after = later->leader_after;
+	en->ev.n_offline -= en->ev.n_offline > 0;
+	en->ev.n_leaders += en->ev.n_leaders < en->ev.n_partitions;
+	timeline_touch(tl, en);
+	return true;
 }
 
 void timeline_add_row(struct timeline *tl, struct timeline_entry *en, struct timeline_row row)

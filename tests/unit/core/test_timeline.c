@@ -162,6 +162,29 @@ static void a_broker_that_dies_is_one_event_with_its_partitions(void **unused)
 		"isr-expanded broker 2 joined the ISR of 2 partitions of a\n");
 }
 
+/* A new controller first removes the dead leader, and elects another in a second write. */
+static void a_dead_controller_counts_only_the_partitions_that_stay_offline(void **unused)
+{
+	children("/brokers/ids", NAMES("1"));
+	state("a", 1, -1, "1");
+	state("b", 0, -1, "2");
+	pass(300);
+	state("a", 1, 1, "1");
+	assert_string_equal(
+		news(), "broker-down 2 (kafka): 1 partition offline, 2 changed, 1 new leader\n");
+	assert_string_equal(
+		event_row_text(&timeline_at(&tl, 0)->rows[0], ar), "leader 2 to 1, ISR 2,1 to 1");
+}
+
+static void a_partition_that_was_offline_for_seconds_returns_in_its_own_event(void **unused)
+{
+	children("/brokers/ids", NAMES("1"));
+	state("a", 1, -1, "1");
+	pass(3000);
+	state("a", 1, 1, "1");
+	assert_non_null(strstr(news(), "\nleader-changed a 1: "));
+}
+
 static void a_clean_shutdown_gives_up_its_partitions_in_the_same_event(void **unused)
 {
 	state("a", 0, 1, "1");
@@ -602,6 +625,8 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_broker_that_dies_is_one_event_with_its_partitions),
+		TEST(a_dead_controller_counts_only_the_partitions_that_stay_offline),
+		TEST(a_partition_that_was_offline_for_seconds_returns_in_its_own_event),
 		TEST(a_clean_shutdown_gives_up_its_partitions_in_the_same_event),
 		TEST(an_isr_that_flaps_stays_in_order),
 		TEST(an_election_of_the_controller_is_one_event),
