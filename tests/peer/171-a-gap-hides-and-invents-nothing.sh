@@ -13,8 +13,10 @@ brokers_up 3
 record
 sed -i 's/^until.*/until\t1000/' "$file"
 is 'the gap begins where a cut history ends' "$(answer_of '.items[-1].from' events)" '0 "1970-01-01T00:00:01.000Z"'
+sed -i '/^event/s/\tgap\t[0-9]*/\tbroker-up\t32000000000000/' "$file"
+is 'an event remains when the clock has stepped back' "$(changes)" '0 ["broker-up"]'
 rm "$file"
-is '... and has no beginning if only the saved state is left' "$(answer_of '.items[-1].from' events)" '0 null'
+is 'a gap has no beginning if only the saved state is left' "$(answer_of '.items[-1].from' events)" '0 null'
 
 env -i "${harness_env[@]}" "$KAFOPS" events --watch --bootstrap-server "$address" >/dev/null 2>&1 &
 writer=$!

@@ -24,6 +24,7 @@ struct timeline_entry {
 	/* The history file that it is from, and its id there. 0: this process made it. */
 	uint64_t file, file_id;
 	struct map *subjects; /* the partitions of its rows by topic, until it is closed */
+	wall_ms latest; /* no entry up to this one is later, even if the clock has stepped back */
 	size_t cap_rows;
 	bool has_lost_rows;
 };

@@ -172,6 +172,9 @@ static void end_gap(struct recorder *rc)
 {
 	if (rc->phase == RECORDER_BLIND)
 		rc->causes.position = rc->facts->cl->transitions.end;
+	/* If the clock has stepped back, the file has old events with later times. */
+	if (rc->phase == RECORDER_STARTING)
+		archive_follow(&rc->archive);
 	rc->gap.to = rc->now;
 	rc->archive.reader.to = (wall_ms){ rc->now.ms + TIMELINE_SKEW_MS };
 	rc->next_tick = rc->mono;

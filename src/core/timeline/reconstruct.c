@@ -118,7 +118,11 @@ static void supersede_all(const struct timeline *tl, struct timeline_gap *gap)
 		wall_ms last =
 			ev->n_rows ? wall_latest(ev->at, ev->rows[ev->n_rows - 1].at) : ev->at;
 
-		if (last.ms <= since.ms || ev->run)
+		/* A time long after the gap is from before the clock stepped back. */
+		bool is_old =
+			since.ms <= gap->to.ms && ev->at.ms > gap->to.ms + 2 * CAUSE_LONGEST_MS;
+
+		if (last.ms <= since.ms || is_old || ev->run)
 			continue;
 		supersede_rows(gap, ev);
 		if (ev->kind == TIMELINE_BROKER_UP || ev->kind == TIMELINE_BROKER_DOWN)

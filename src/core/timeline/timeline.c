@@ -222,6 +222,7 @@ struct timeline_entry *timeline_open_saved(
 	array_push(tl->v, tl->n, tl->cap);
 	memmove(tl->v + at + 1, tl->v + at, (tl->n - 1 - at) * sizeof(*tl->v));
 	tl->v[at] = en;
+	en->latest = at > 0 ? wall_latest(tl->v[at - 1]->latest, ev->at) : ev->at;
 	tl->n_bare = at < tl->n_bare ? at : tl->n_bare;
 	return en;
 }
@@ -275,7 +276,7 @@ static bool is_same_change(const struct timeline_event *a, const struct timeline
 struct timeline_entry *timeline_find_same(
 	const struct timeline *tl, const struct timeline_event *ev, uint64_t file)
 {
-	for (size_t i = tl->n; i-- > 0 && tl->v[i]->ev.at.ms >= ev->at.ms - TIMELINE_SKEW_MS;) {
+	for (size_t i = tl->n; i-- > 0 && tl->v[i]->latest.ms >= ev->at.ms - TIMELINE_SKEW_MS;) {
 		struct timeline_entry *en = tl->v[i];
 		dur_ms skew = en->file == file ? 0 : TIMELINE_SKEW_MS;
 

@@ -88,7 +88,7 @@ static bool is_wanted(const struct timeline_reader *rd, wall_ms at)
 static void remove_earlier_version(
 	struct timeline *tl, const struct timeline_event *ev, uint64_t file)
 {
-	for (size_t i = tl->n; i-- > 0 && tl->v[i]->ev.at.ms >= ev->at.ms - TIMELINE_SKEW_MS;) {
+	for (size_t i = tl->n; i-- > 0 && tl->v[i]->latest.ms >= ev->at.ms - TIMELINE_SKEW_MS;) {
 		struct timeline_entry *en = tl->v[i];
 
 		if (en->ev.is_open && en->file == file && en->file_id == ev->id) {

@@ -446,6 +446,24 @@ static void what_two_processes_saw_appears_once_in_either_order(void **unused)
 	}
 }
 
+static void no_event_is_read_twice_after_the_clock_has_stepped_back(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+	struct strbuf file;
+
+	kill_broker_2();
+	pass(-300000);
+	start_broker_2();
+	news();
+	size_t n = timeline_count(&tl);
+
+	strbuf_init(&file);
+	timeline_write(&tl, 0, fixture_now(fx), &file);
+	read_text(&tl, &rd, file.s);
+	strbuf_fini(&file);
+	assert_int_equal(timeline_count(&tl), n);
+}
+
 static void a_damaged_line_costs_only_its_event(void **unused)
 {
 	struct timeline_reader rd = { 1, .to = { INT64_MAX } }, other = rd;
@@ -531,6 +549,17 @@ static const char *end_gap(void)
 
 #define GAP "gap not recorded from 22:20 to 22:30\n"
 #define BETWEEN " (reconstructed, between 22:20 and 22:30)\n"
+
+static void an_event_with_a_later_time_hides_no_change_in_a_gap(void **unused)
+{
+	struct timeline_event ev = timeline_event_of(
+		TIMELINE_CONTROLLER_CHANGED, (wall_ms){ fixture_now(fx).ms + 3600000 });
+
+	timeline_close(&tl, timeline_open(&tl, &ev));
+	begin_gap(true);
+	znode("/controller", CONTROLLER("2"));
+	assert_non_null(strstr(end_gap(), "controller-changed 1 to 2"));
+}
 
 static void zookeeper_remembers_a_restart_and_what_was_offline_until_then(void **unused)
 {
@@ -642,8 +671,10 @@ UNIT_MAIN()
 		TEST(ten_thousand_leaders_at_once_are_one_event),
 		TEST(a_reader_that_follows_the_file_gets_each_event_once),
 		TEST(what_two_processes_saw_appears_once_in_either_order),
+		TEST(no_event_is_read_twice_after_the_clock_has_stepped_back),
 		TEST(a_damaged_line_costs_only_its_event),
 		TEST(files_of_format_1_open_whole),
+		TEST(an_event_with_a_later_time_hides_no_change_in_a_gap),
 		TEST(zookeeper_remembers_a_restart_and_what_was_offline_until_then),
 		TEST(the_partitions_of_a_dead_broker_show_when_it_died),
 		TEST(the_saved_state_adds_old_values_and_deleted_topics),
