@@ -27,6 +27,13 @@ is 'a history that only its writer can read is a gap' "$(answer_of '[.items[].ev
 kill "$writer"
 wait "$writer"
 
+record
+# The saved state is older than this event, which is still open.
+now=$(now_ms)
+printf 'event\tisr-shrunk\t%s\t0\t99\t2\t2\t0\t1\t1\t0\t0\t0\tt1\nuntil\t%s\n' "$now" "$now" >>"$file"
+state shrunk
+is "a killed writer's last event is not reconstructed again" "$(changes)" '0 ["isr-shrunk"]'
+
 limited=(--command-config "$scratch/limited.properties")
 echo client.id=limited >"$scratch/limited.properties"
 state kraft

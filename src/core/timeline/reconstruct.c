@@ -95,17 +95,25 @@ static void supersede(struct timeline_gap *gap, const struct timeline_event *ev,
 	fact->is_explained |= ev->at.ms > gap->from.ms;
 }
 
+static void supersede_row(struct timeline_gap *gap, const struct timeline_event *ev,
+	enum timeline_kind kind, const char *topic, int32_t partition)
+{
+	if (partition >= 0)
+		supersede(gap, ev, SAVED_PARTITION, topic, partition);
+	else if (kind == TIMELINE_CONFIG_CHANGED)
+		supersede(gap, ev, SAVED_CONFIG, topic, -1);
+	else if (kind == TIMELINE_TOPIC_CREATED || kind == TIMELINE_TOPIC_DELETED ||
+		kind == TIMELINE_TOPIC_RECREATED)
+		supersede(gap, ev, SAVED_TOPIC, topic, -1);
+}
+
+/* An event that was still open has no rows in the file. */
 static void supersede_rows(struct timeline_gap *gap, const struct timeline_event *ev)
 {
-	for (const struct timeline_row *row = ev->rows; row && row < ev->rows + ev->n_rows; row++) {
-		if (row->partition >= 0)
-			supersede(gap, ev, SAVED_PARTITION, row->topic, row->partition);
-		else if (row->kind == TIMELINE_CONFIG_CHANGED)
-			supersede(gap, ev, SAVED_CONFIG, row->topic, -1);
-		else if (row->kind != TIMELINE_DELETION_STARTED &&
-			row->kind != TIMELINE_DELETION_ENDED)
-			supersede(gap, ev, SAVED_TOPIC, row->topic, -1);
-	}
+	if (ev->n_rows == 0 && ev->topic)
+		supersede_row(gap, ev, ev->kind, ev->topic, ev->partition);
+	for (const struct timeline_row *row = ev->rows; row && row < ev->rows + ev->n_rows; row++)
+		supersede_row(gap, ev, row->kind, row->topic, row->partition);
 }
 
 /* A writer that was killed has recorded more than its last saved state has. */
