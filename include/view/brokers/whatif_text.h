@@ -11,6 +11,7 @@ struct whatif_text {
 	const char *doubt;    /* why the verdict is unknown */
 	const char *harm;     /* the effects that block the stop */
 	const char *advice;
+	const char *accept; /* more advice, only for the command */
 	const char *rest; /* the harmless and the accepted effects */
 	const char *down; /* the brokers that count as stopped */
 };

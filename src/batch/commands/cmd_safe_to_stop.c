@@ -55,6 +55,7 @@ static void put_verdict(void *ctx, struct printer *pr)
 	put_line(out, stop->text.doubt);
 	put_line(out, stop->text.harm);
 	put_line(out, stop->text.advice);
+	put_line(out, stop->text.accept);
 	put_line(out, stop->text.down);
 	put_line(out, stop->text.rest);
 }

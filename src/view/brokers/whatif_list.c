@@ -39,8 +39,8 @@ static struct value get_effect(const struct item *it)
 
 static struct value leader_value(const struct item *it, int32_t id)
 {
-	return id == BROKER_NONE && !item_is_batch(it) ? value_none(true)
-						       : value_of(VALUE_NUMBER, id);
+	return id == BROKER_NONE && it->form != FORM_DATA ? value_none(true)
+							  : value_of(VALUE_NUMBER, id);
 }
 
 static struct value get_leader(const struct item *it)

@@ -4,8 +4,9 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/unlisted.h"
+#include "core/pattern/pattern.h"
 
-enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2 };
+enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2, PATTERN_TOPICS_MAX = 8 };
 
 static const struct {
 	const char *noun, *text;
@@ -13,7 +14,8 @@ static const struct {
 	[EFFECT_UNCLEAN_LEADER] = { "partition",
 		"would get an out-of-sync leader and lose records" },
 	[EFFECT_OFFLINE] = { "partition", "would be offline" },
-	[EFFECT_UNDER_MIN_ISR] = { "partition", "would be under min ISR" },
+	/* The overview also counts the offline partitions as under min ISR. */
+	[EFFECT_UNDER_MIN_ISR] = { "partition", "would be online but under min ISR" },
 	[EFFECT_AT_MIN_ISR] = { "partition", "would be at min ISR" },
 	[EFFECT_MOVE_STALLS] = { "move", "would stall" },
 	[EFFECT_DELETION_STALLS] = { "partition", "would stall a deletion" },
@@ -42,14 +44,14 @@ static void begin_sentence(struct strbuf *sb)
 /* ---- effects ---- */
 
 /* "2 partitions would be offline: solo, tmp." */
-static void put_harm(
-	struct strbuf *sb, const struct whatif *wi, enum effect_kind kind, struct arena *ar)
+static void put_harm(struct strbuf *sb, const struct whatif *wi, enum effect_kind kind,
+	bool is_accepted, struct arena *ar)
 {
 	const char *topics = "", *last = NULL;
 	size_t n = 0, n_topics = 0;
 
 	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++) {
-		if (effect->kind != kind || !effect_blocks(effect))
+		if (effect->kind != kind || effect->is_accepted != is_accepted)
 			continue;
 		n++;
 		if (effect->topic != last && n_topics++ < TOPICS_SHOWN)
@@ -60,6 +62,7 @@ static void put_harm(
 	if (n == 0)
 		return;
 	begin_sentence(sb);
+	strbuf_put(sb, is_accepted ? "You accept that " : "");
 	strbuf_printf(sb, "%s %s: %s", str_counted(ar, n, effect_texts[kind].noun),
 		effect_texts[kind].text, topics);
 	if (n_topics > TOPICS_SHOWN)
@@ -87,7 +90,7 @@ static const char *harm_text(const struct whatif *wi, struct arena *ar)
 			str_counted(ar, (uint64_t)quorum->n_replicas, "controller"),
 			quorum->isr_after.n);
 	for (enum effect_kind kind = EFFECT_UNCLEAN_LEADER; kind < EFFECT_AT_MIN_ISR; kind++)
-		put_harm(&sb, wi, kind, ar);
+		put_harm(&sb, wi, kind, false, ar);
 	if (find_blocker(wi, "__consumer_offsets"))
 		strbuf_put(&sb, " Consumer groups would fail.");
 	if (find_blocker(wi, "__transaction_state"))
@@ -97,12 +100,11 @@ static const char *harm_text(const struct whatif *wi, struct arena *ar)
 
 static const char *rest_text(const struct whatif *wi, struct arena *ar)
 {
-	size_t counts[EFFECT_KINDS] = { 0 }, n_accepted = 0;
+	size_t counts[EFFECT_KINDS] = { 0 };
 	struct strbuf sb;
 
 	strbuf_init(&sb);
 	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++) {
-		n_accepted += effect->kind < EFFECT_AT_MIN_ISR && effect->is_accepted;
 		if (effect->kind == EFFECT_LEADER_MOVES && effect->next_leader == BROKER_NONE)
 			strbuf_put(&sb, "The controllers would elect a new leader.");
 		else
@@ -115,11 +117,8 @@ static const char *rest_text(const struct whatif *wi, struct arena *ar)
 		strbuf_printf(&sb, "%s %s.", str_counted(ar, counts[kind], effect_texts[kind].noun),
 			effect_texts[kind].text);
 	}
-	if (n_accepted > 0) {
-		begin_sentence(&sb);
-		strbuf_printf(&sb, "You accept the harm to %s.",
-			str_counted(ar, n_accepted, "partition"));
-	}
+	for (enum effect_kind kind = EFFECT_UNCLEAN_LEADER; kind < EFFECT_AT_MIN_ISR; kind++)
+		put_harm(&sb, wi, kind, true, ar);
 	return strbuf_to_arena(&sb, ar);
 }
 
@@ -136,11 +135,43 @@ static const char *lasting_advice(const struct whatif *wi, size_t n_nodes, struc
 	if (!worst || worst->kind == EFFECT_QUORUM_LOST)
 		return n_nodes > 1 ? "Stop fewer controllers at a time, or add controllers."
 				   : "Add controllers, or plan for an outage.";
-	return arena_printf(ar, "Topic %s has %s%s. %s%s, or accept the outage with --accept.",
-		worst->topic, str_counted(ar, (uint64_t)worst->n_replicas, "replica"),
+	return arena_printf(ar, "Topic %s has %s%s. %s%s, or plan for an outage.", worst->topic,
+		str_counted(ar, (uint64_t)worst->n_replicas, "replica"),
 		worst->min_isr > 1 ? arena_printf(ar, " and min ISR %d", worst->min_isr) : "",
 		n_nodes > 1 ? "Stop fewer brokers at a time, add replicas" : "Add replicas",
 		worst->min_isr > 1 && worst->n_replicas > 1 ? ", lower min.insync.replicas" : "");
+}
+
+/* The pattern replaces the one in use, so it includes that one. */
+static const char *accept_advice(
+	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
+{
+	const char *last = NULL;
+	struct strbuf pattern, sb;
+	size_t n = 0;
+
+	if (find_blocker(wi, QUORUM_TOPIC))
+		return "";
+	strbuf_init(&pattern);
+	strbuf_put(&pattern, question->accepted ? pattern_prepared(question->accepted) : "");
+	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++) {
+		if (!effect_blocks(effect) || !effect->is_lasting || effect->topic == last)
+			continue;
+		last = effect->topic;
+		n++;
+		strbuf_put(&pattern, pattern.len > 0 ? "|" : "");
+		for (const char *ch = last; *ch; ch++)
+			strbuf_printf(&pattern, "%s%c", *ch == '.' ? "\\" : "", *ch);
+	}
+	strbuf_init(&sb);
+	strbuf_put(&sb, "To accept the outage, use --accept ");
+	if (n <= PATTERN_TOPICS_MAX)
+		strbuf_put_shell(&sb, pattern.s);
+	else
+		strbuf_printf(
+			&sb, "with a pattern that matches all %zu topics with lasting harm.", n);
+	strbuf_fini(&pattern);
+	return strbuf_to_arena(&sb, ar);
 }
 
 static const char *wait_advice(const struct cluster *cl, const struct whatif *wi, struct arena *ar)
@@ -281,6 +312,7 @@ struct whatif_text whatif_text_of(
 	struct whatif_text text = { .doubt = "",
 		.harm = harm_text(wi, ar),
 		.advice = "",
+		.accept = wi->verdict == STOP_NEVER ? accept_advice(question, wi, ar) : "",
 		.rest = rest_text(wi, ar),
 		.down = down_text(question, ar) };
 

@@ -3,6 +3,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -15,6 +16,7 @@
 #include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
+#include "view/brokers/whatif_text.h"
 
 #define BROKER(id) \
 	"/brokers/ids/" id "\t{\"host\":\"b" id "\",\"port\":9092,\"jmx_port\":-1,\"version\":1}" \
@@ -360,6 +362,46 @@ static void a_kraft_move_can_end_without_a_kept_replica(void **unused)
 	assert_string_equal(stopping("4"), "safe: a move-stalls 2>2 [3,2,1]");
 }
 
+static struct whatif_text text_accepting(const char *pattern)
+{
+	struct err err = { 0 };
+
+	pattern_free(&question.accepted);
+	question.accepted = pattern ? pattern_new(pattern, &err) : NULL;
+	stopping("1");
+	return whatif_text_of(&question, &wi, ar);
+}
+
+static void the_advised_pattern_accepts_all_lasting_harm(void **unused)
+{
+	struct whatif_text text;
+
+	with_zookeeper(TOPIC("a.b", "1") STATE("a.b", "1", "1") TOPIC("c", "1,2")
+			STATE("c", "1", "1,2") MIN_ISR("c", "2"));
+	text = text_accepting(NULL);
+	assert_string_equal(text.harm,
+		"1 partition would be offline: a.b. "
+		"1 partition would be online but under min ISR: c.");
+	assert_null(strstr(text.advice, "--accept"));
+	assert_string_equal(text.accept, "To accept the outage, use --accept 'a\\.b|c'");
+	assert_string_equal(
+		text_accepting("a.*").accept, "To accept the outage, use --accept 'a.*|c'");
+	text = text_accepting("a\\.b|c");
+	assert_int_equal(wi.verdict, STOP_SAFE);
+	assert_non_null(strstr(text.rest, "You accept that 1 partition would be offline: a.b."));
+}
+
+static void many_topics_get_no_pattern(void **unused)
+{
+	const char *topics = "";
+
+	for (int i = 0; i < 20; i++)
+		topics = arena_printf(
+			ar, "%s" TOPIC("t%d", "1") STATE("t%d", "1", "1"), topics, i, i);
+	with_zookeeper(topics);
+	assert_non_null(strstr(text_accepting(NULL).accept, "matches all 20 topics"));
+}
+
 static void only_ids_with_commas_are_a_list(void **unused)
 {
 	static const char *const bad[] = { "", "3,", ",3", "-1", "3 4", "x", "99999999999" };
@@ -397,6 +439,8 @@ UNIT_MAIN()
 		TEST(a_voter_must_have_fetched_since_the_question),
 		TEST(a_broker_that_lags_behind_the_controllers_proves_nothing),
 		TEST(a_kraft_move_can_end_without_a_kept_replica),
+		TEST(the_advised_pattern_accepts_all_lasting_harm),
+		TEST(many_topics_get_no_pattern),
 		TEST(only_ids_with_commas_are_a_list),
 	};
 
