@@ -55,6 +55,8 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return err_set(err, ERR_USAGE, "which topics? Write --topic PATTERN, or --topic '.*' for all");
 	if (str_same(opt->command, "throttles") && opt->execute && !opt->clear_leftover)
 		return err_set(err, ERR_USAGE, "throttles --execute needs --clear-leftover");
+	if (str_same(opt->command, "events") && opt->watch_for > 0 && !opt->watch)
+		return err_set(err, ERR_USAGE, "--for needs --watch. To list the events of the last TIME, use --since TIME");
 	if (opt->dismiss && (!opt->topic_pattern || opt->watch))
 		return err_set(err, ERR_USAGE, "--dismiss needs --topic PATTERN, and doesn't work with --watch. Write --topic '.*' for all");
 	if (opt->clear_leftover && opt->value[OPT_FROM])

@@ -52,6 +52,7 @@ is '... with a range of times' "$(answer_of '.items[-2] | [.from < .at, .topic, 
 is '--topic leaves the gaps' "$(events --topic t0)" 'gap config-changed* gap'
 is '--since leaves out older events' "$(events --since 2999-01-01T00:00:00Z)" ''
 ok '... and refuses what is no time' says_once 'is not a time' 2 "$KAFOPS" events --since noon --bootstrap-server "$address"
+ok '--for needs --watch' says_once 'needs --watch' 2 "$KAFOPS" events --for 1s --bootstrap-server "$address"
 state healthy
 is 'a topic is deleted' "$(delete t2)" '0 "requested"'
 is "kafops's own change is an event" "$(events --topic t2)" 'gap kafops-change topic-deleted* gap'
