@@ -88,7 +88,8 @@ void console_write(struct console *co, const char *path, bool overwrite)
 	if (sc->type->write && console_write_text(sc->view, path, overwrite, &err)) {
 		console_say(co, false, "Saved to %s.", path);
 	} else if (!sc->type->write && export_write(path, overwrite, about, screen_table(sc), head, n, term_is_ascii(), &err)) {
-		console_say(co, false, "%zu rows written to %s", screen_table(sc)->n_rows, path);
+		console_say(co, false, "%zu row%s written to %s", screen_table(sc)->n_rows,
+			screen_table(sc)->n_rows == 1 ? "" : "s", path);
 	} else if (err.code == ERR_REFUSED) {
 		str_printf(co->file, sizeof(co->file), "%s", path);
 		co->file_is_marks = false;
