@@ -22,7 +22,7 @@ for size in 200x60 160x50 120x40 80x24; do
 done
 ok 'the headline remembers' screen_has 'HEALTHY   1 partition was offline from 03:30 to 03:33; broker 3 was down'
 keys G Enter
-ok 'Enter opens an event of the overview' screen_has -E '^ broker-up +03:33:00'
+ok 'Enter opens an event of the overview' screen_has -E '^ broker-down +03:30:00'
 
 overview_at 120x40 32m --ascii --no-color || bail_out "the replay did not get there"
 ok 'the incident, in ASCII and without colour' golden wall-ascii-120x40
@@ -56,6 +56,12 @@ keys Escape Escape w C-u
 typed "$scratch/events.tsv"
 keys Enter
 ok 'w writes the events, with their dates' grep -q 'broker-down.*2026-03-14T03:30:00' "$scratch/events.tsv"
+keys / retention Enter w C-u
+typed "$scratch/events.txt"
+keys Enter
+ok 'w counts one row' message_has '1 row written'
+ok '... and pads no text beyond the longest' grep -Eq '86400000 {1,9}[-0] 2026-' "$scratch/events.txt"
+keys Escape
 
 # ---- from event to event ----
 keys '{' '{' '{'

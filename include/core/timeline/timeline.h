@@ -94,6 +94,9 @@ int32_t timeline_peak(
 /* The last outage that lasted beyond `since`. False: none is known. */
 bool timeline_last_outage(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
 	struct timeline_outage *out);
+/* Of those outages, the one with the most partitions times length. Returns how many there were. */
+size_t timeline_worst_outage(const struct timeline *tl, enum timeline_measure measure,
+	wall_ms since, struct timeline_outage *out);
 
 /* Why events are not being saved or could not be loaded, as sentences. NULL: no problem. */
 const char *timeline_warning(const struct timeline *tl);

@@ -70,11 +70,12 @@ int32_t timeline_peak(
 	return peak;
 }
 
-bool timeline_last_outage(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
-	struct timeline_outage *out)
+/* Finds the last outage in the first *n samples, and leaves in *n the samples before it. */
+static bool outage_before(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
+	size_t *n, struct timeline_outage *out)
 {
 	const struct timeline_sample *v = tl->samples;
-	size_t end = tl->n_samples, begin, known;
+	size_t end = *n, begin, known;
 
 	while (end > 0 && v[end - 1].counts[measure] <= 0)
 		end--;
@@ -95,5 +96,34 @@ bool timeline_last_outage(const struct timeline *tl, enum timeline_measure measu
 	}
 	if (begin > 0 && v[begin - 1].counts[measure] == 0)
 		out->from = v[begin].at;
+	*n = begin;
 	return out->to.ms == 0 || out->to.ms > since.ms;
+}
+
+bool timeline_last_outage(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
+	struct timeline_outage *out)
+{
+	size_t n = tl->n_samples;
+
+	return outage_before(tl, measure, since, &n, out);
+}
+
+size_t timeline_worst_outage(const struct timeline *tl, enum timeline_measure measure,
+	wall_ms since, struct timeline_outage *out)
+{
+	struct timeline_outage outage;
+	size_t n = tl->n_samples, n_outages = 0;
+	double most = 0;
+
+	while (outage_before(tl, measure, since, &n, &outage)) {
+		/* An unknown start counts as the earliest possible one. */
+		wall_ms from = outage.from.ms ? outage.from : since;
+		double harm = (double)outage.peak * (double)(outage.to.ms - from.ms);
+
+		if (n_outages++ == 0 || harm > most) {
+			most = harm;
+			*out = outage;
+		}
+	}
+	return n_outages;
 }

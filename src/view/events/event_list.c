@@ -76,7 +76,11 @@ static struct value get_partitions(const struct item *it)
 
 static struct value has_severity(const struct item *it)
 {
-	return value_of(VALUE_BOOL, timeline_severity(it->of) >= it->arg);
+	const struct timeline_event *ev = it->of;
+
+	/* Of an outage in a gap, kafops may know only the end. */
+	return value_of(VALUE_BOOL,
+		timeline_severity(ev) >= it->arg || (ev->is_reconstructed && ev->n_online > 0));
 }
 
 static struct value is_reconstructed(const struct item *it)

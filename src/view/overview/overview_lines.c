@@ -279,11 +279,15 @@ static void line_offline(const struct overview_look *lo, struct overview_line *l
 static void line_under_min(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct overview_sum *su = &lo->sums->of[OVERVIEW_UNDER_MIN];
+	uint32_t n_offline = topic_count(&lo->cl->totals, PT_OFFLINE);
+	char count[UNITS_TEXT_MAX];
 
 	if (!set_verdict(lo, li, PT_UNDER_MIN, CELL_DEGRADED, sb) || su->n_topics == 0)
 		return;
 	put_since(sb, lo, su->since);
 	put_topics(sb, lo, su);
+	if (n_offline > 0 && lo->width >= OVERVIEW_NARROW)
+		strbuf_printf(sb, "; includes %s offline", units_count(count, n_offline));
 }
 
 static void line_under(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)

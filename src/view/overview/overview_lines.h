@@ -31,6 +31,7 @@ struct overview_line {
 	uint8_t count_style, text_style; /* enum cell_style */
 	bool is_live;         /* never old: it is about the connection itself */
 	bool is_wide;         /* the label takes the whole width, in `text_style` */
+	bool is_past;         /* the text is about an outage that has ended */
 };
 
 struct overview_look {

@@ -246,7 +246,15 @@ const struct view_type *view_named(const char *name)
 	return NULL;
 }
 
-/* A line opens the topics that it counts, or else the list that has its name. */
+static bool is_past(const struct overview_state *ov, const char *key)
+{
+	for (size_t i = 0; i < ov->n_lines; i++)
+		if (str_same(ov->lines[i].key, key))
+			return ov->lines[i].is_past;
+	return false;
+}
+
+/* A line opens the topics that it counts, the events that it recalls, or the list of its name. */
 static bool enter(const struct view *view, const char *key, struct view_target *to)
 {
 	static const struct {
@@ -269,6 +277,11 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 	if (str_same(key, "controller") && cl->controller_fact.know == KNOW_PRESENT) {
 		to->type = &broker_replica_list;
 		return str_printf(to->arg, sizeof(to->arg), "%d", cl->controller.broker);
+	}
+	if (is_past(view->state, key)) {
+		*to = (struct view_target){ &event_list,
+			.filter = str_same(key, "offline") ? "offline" : "" };
+		return true;
 	}
 	to->type = view_named(key);
 	for (size_t i = 0; i < sizeof(topics) / sizeof(topics[0]); i++)

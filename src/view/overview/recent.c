@@ -87,30 +87,24 @@ static const char *recall_outage(
 	const struct timeline *tl = view->world->timeline;
 	struct timeline_outage outage;
 	const char *text, *count;
-	char number[UNITS_TEXT_MAX], clock[UNITS_TEXT_MAX];
-	int32_t most, earlier = 0; /* the peaks of all outages, and of those before the last */
+	char number[UNITS_TEXT_MAX];
+	size_t n;
 
 	if (!timeline_last_outage(tl, measure, since, &outage) || !outage.to.ms)
 		return NULL;
-	if (outage.from.ms > since.ms)
-		earlier = timeline_peak(tl, measure, since, outage.from);
+	n = timeline_worst_outage(tl, measure, since, &outage);
 	count = arena_printf(view->kept, "%s%s", bound_text(tl, measure, &outage),
 		units_count(number, outage.peak));
-	text = arena_printf(view->kept, "was %s %s", count, span_text(view, &outage));
-	if (earlier > 0)
-		text = arena_printf(
-			view->kept, "%s, earlier %s", text, units_count(number, earlier));
-	most = earlier > outage.peak ? earlier : outage.peak;
+	text = arena_printf(view->kept, "was %s %s%s", count, span_text(view, &outage),
+		n > 1 ? arena_printf(view->kept, ", worst of %zu", n) : "");
 	if (*line->text)
 		append(view, &text, line->text);
 	line->text = text;
 	line->text_style = line->text_style == CELL_DIM ? CELL_NORMAL : line->text_style;
-	if (earlier > 0)
-		return arena_printf(view->kept, "up to %s %s %s repeatedly until %.5s",
-			units_count(number, most), verb_text(most), measures[measure].state,
-			units_clock(clock, outage.to));
-	return arena_printf(view->kept, "%s %s %s %s", count, verb_text(outage.peak),
-		measures[measure].state, brief_span_text(view, &outage));
+	line->is_past = true;
+	return arena_printf(view->kept, "%s %s %s %s%s", count, verb_text(outage.peak),
+		measures[measure].state, brief_span_text(view, &outage),
+		n > 1 ? arena_printf(view->kept, " (worst of %zu)", n) : "");
 }
 
 /* The recent events of brokers that are up now. */

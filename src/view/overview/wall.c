@@ -105,12 +105,36 @@ static void put_event(struct wall *wall, const struct timeline_event *ev)
 	end_row(wall, arena_printf(wall->ar, "event:%llu", (unsigned long long)ev->id), sign.style);
 }
 
+/* The newest of the worst events of the last hour. NULL: none was a problem. */
+static const struct timeline_event *recent_problem(const struct view *view)
+{
+	const struct timeline *tl = view->world->timeline;
+	const struct timeline_event *worst = NULL;
+
+	for (size_t i = timeline_count(tl); i-- > 0;) {
+		const struct timeline_event *ev = timeline_at(tl, i);
+
+		if (view->now.ms - ev->at.ms > RECENT_MS)
+			break;
+		if (timeline_severity(ev) > (worst ? timeline_severity(worst) : SEVERITY_INFO))
+			worst = ev;
+	}
+	return worst;
+}
+
+/* A recent problem keeps the last row, so that its recovery doesn't push it out. */
 static void put_events(struct wall *wall, int rows)
 {
 	const struct timeline *tl = wall->view->world->timeline;
+	const struct timeline_event *problem = recent_problem(wall->view);
 
-	for (size_t i = timeline_count(tl); i > 0 && rows > 0; rows--)
-		put_event(wall, timeline_at(tl, --i));
+	for (size_t i = timeline_count(tl); i > 0 && rows > 0; rows--) {
+		const struct timeline_event *ev = timeline_at(tl, --i);
+
+		if (ev == problem)
+			problem = NULL;
+		put_event(wall, rows == 1 && problem ? problem : ev);
+	}
 }
 
 static void put_run(struct wall *wall, const struct run_entry *entry)

@@ -235,7 +235,7 @@ static void a_broker_down_is_not_well_and_says_what_of_it(void **state)
 		"  Topics                2   3 partitions, 8 replicas\n"
 		"\n"
 		"  Offline               1 ! since 22:13:45  b 0\n"
-		"  Under min ISR         1 ! since 22:13:45  b\n"
+		"  Under min ISR         1 ! since 22:13:45  b; includes 1 offline\n"
 		"  Under-replicated      3 ! since 22:13:46  2 topics, all missing broker 3\n"
 		"    by reassignment     0\n"
 		"  At min ISR            2\n"

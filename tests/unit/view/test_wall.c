@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "base/err.h"
 #include "core/moves/progress.h"
 #include "core/timeline/store.h"
 #include "tests/lib/fixture.h"
@@ -131,10 +132,63 @@ static void a_small_outage_does_not_hide_a_larger_one(void **state)
 	set_offline(sc, 20, 1);
 	set_offline(sc, 21, 0);
 	show(sc, 80, 18, 30);
-	assert_shows(sc, "up to 12 partitions were offline repeatedly until ");
+	assert_shows(sc, "12 partitions were offline from ");
+	assert_shows(sc, " (2m), worst of 2");
 	show(sc, 80, 18, 75);
 	assert_shows(sc, "1 partition was offline from ");
 	assert_null(strstr(show(sc, 80, 18, 82)->title, "was offline"));
+}
+
+static void a_short_outage_does_not_hide_a_longer_one(void **state)
+{
+	struct screen *sc = *state;
+
+	set_offline(sc, 0, 0);
+	for (int i = 1; i <= 3; i++) {
+		set_offline(sc, 10 * i, 3);
+		set_offline(sc, 10 * i + (i == 2 ? 5 : 1), 0);
+	}
+	assert_non_null(strstr(show(sc, 80, 18, 40)->title, " (worst of 3)"));
+	assert_shows(sc, " (5m), worst of 3");
+}
+
+static void few_rows_keep_the_problem_of_the_last_hour(void **state)
+{
+	struct screen *sc = *state;
+
+	add_event(sc, 0, TIMELINE_BROKER_DOWN, 7);
+	add_event(sc, 1, TIMELINE_BROKER_UP, 7);
+	for (int i = 0; i < 3; i++)
+		add_event(sc, 2, TIMELINE_ISR_EXPANDED, 7);
+	assert_int_equal(show(sc, 80, 18, 10)->n_rows, 18);
+	assert_shows(sc, "! broker-down");
+	assert_shows(sc, "isr-expanded");
+	show(sc, 80, 18, 61);
+	assert_null(strstr(sc->text.s, "broker-down"));
+}
+
+static void a_past_outage_leads_to_its_event_also_if_reconstructed(void **state)
+{
+	struct screen *sc = *state;
+	struct timeline_event ev = timeline_event_of(TIMELINE_BROKER_UP, minute(2));
+	struct view_target to = { 0 };
+	struct query qu;
+
+	ev.is_reconstructed = true;
+	ev.n_partitions = ev.n_online = 3;
+	timeline_close(&sc->tl, timeline_open(&sc->tl, &ev));
+	add_event(sc, 3, TIMELINE_BROKER_UP, 8);
+	set_offline(sc, 1, 3);
+	set_offline(sc, 2, 0);
+	show(sc, 80, 18, 10);
+	assert_true(overview_page.enter(sc->view, "offline", &to));
+	assert_ptr_equal(to.type, &event_list);
+	view_free(&sc->view);
+	sc->view = view_new(to.type, sc->fx->world, NULL);
+	query_init(&qu);
+	assert_true(query_set_text(&qu, to.filter, &(struct err){ 0 }));
+	view_update(sc->view, NULL, &qu, minute(10));
+	assert_int_equal(view_table(sc->view)->n_rows, 1);
 }
 
 static void an_outage_between_gaps_gets_no_exact_times(void **state)
@@ -234,6 +288,12 @@ UNIT_MAIN()
 			a_small_outage_does_not_hide_a_larger_one, begin, end),
 		cmocka_unit_test_setup_teardown(
 			an_outage_between_gaps_gets_no_exact_times, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_short_outage_does_not_hide_a_longer_one, begin, end),
+		cmocka_unit_test_setup_teardown(
+			few_rows_keep_the_problem_of_the_last_hour, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_past_outage_leads_to_its_event_also_if_reconstructed, begin, end),
 		cmocka_unit_test_setup_teardown(a_broker_that_flaps_is_counted, begin, end),
 		cmocka_unit_test_setup_teardown(
 			an_earlier_start_does_not_hide_that_a_broker_was_down, begin, end),
