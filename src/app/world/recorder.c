@@ -85,7 +85,7 @@ static void stop(struct recorder *rc, bool is_same_cluster)
 static void start(struct recorder *rc)
 {
 	*rc = (struct recorder){ rc->opt, rc->ss, rc->facts, rc->tl,
-		.causes = { &rc->tl, rc->facts, rc->facts->cl->transitions.first },
+		.causes = { &rc->tl, rc->facts, .position = rc->facts->cl->transitions.first },
 		.archive = { &rc->tl, rc->facts->cl, rc->opt->command_config,
 			.reader.to = { INT64_MAX } },
 		.runs_version = UINT64_MAX };

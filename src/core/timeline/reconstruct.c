@@ -63,7 +63,7 @@ static struct clue clue_of(const struct gap_search *gs, enum timeline_kind kind,
 
 	at = is_exact ? at : gs->gap->to;
 	return (struct clue){ kind, BROKER_NONE, at, is_exact ? (wall_ms){ 0 } : gs->gap->from,
-		.row = { kind, -1, LEADER_UNKNOWN, LEADER_UNKNOWN, at } };
+		.row = { kind, -1, LEADER_UNKNOWN, LEADER_UNKNOWN, .at = at } };
 }
 
 static bool has_changed(
