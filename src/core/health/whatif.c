@@ -149,7 +149,7 @@ static struct targets targets_of(
 {
 	struct targets targets = { 0 };
 
-	for (const int32_t *id = pt->ids; id < pt->ids + pt->n_replicas; id++) {
+	for (const int32_t *id = pt->ids; id && id < pt->ids + pt->n_replicas; id++) {
 		if (!is_target(pt, *id))
 			continue;
 		targets.n++;
@@ -185,7 +185,7 @@ static bool stalls_dir_move(const struct stop_survey *su, const struct topic *tp
 static void note_awaited(struct stop_survey *su, const struct topic *tp, const struct partition *pt)
 {
 	su->wi->awaits_moves |= (pt->flags & PT_MOVING) != 0;
-	for (const int32_t *id = pt->ids; id < pt->ids + pt->n_replicas; id++) {
+	for (const int32_t *id = pt->ids; id && id < pt->ids + pt->n_replicas; id++) {
 		if (stops(su, *id))
 			continue;
 		if (!survives(su, tp, pt, *id))
@@ -202,7 +202,7 @@ static void note_awaited(struct stop_survey *su, const struct topic *tp, const s
 static struct effect *add_leaderless(struct stop_survey *su, const struct topic *tp,
 	const struct partition *pt, const struct effect *base)
 {
-	for (const int32_t *id = pt->ids; id < pt->ids + pt->n_replicas; id++) {
+	for (const int32_t *id = pt->ids; id && id < pt->ids + pt->n_replicas; id++) {
 		if (!survives(su, tp, pt, *id) || !cluster_elects_uncleanly(su->cl, tp, pt))
 			continue;
 		struct effect *effect = add(su, base, EFFECT_UNCLEAN_LEADER);
@@ -263,7 +263,7 @@ static void survey_topic(struct stop_survey *su, const struct topic *tp)
 		pattern_test(question->accepted, tp->name, &ignored) == PATTERN_YES;
 	if (tp->node.know != KNOW_PRESENT && !base.is_accepted)
 		doubt_unread(su, tp, tp->why);
-	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
 		if (!has_any(&question->nodes, pt->ids, pt->n_replicas))
 			continue;
 		if (!base.topic)
@@ -299,7 +299,7 @@ static void survey_quorum(struct stop_survey *su)
 {
 	const struct kraft_facts *kraft = &su->cl->kraft;
 	const struct quorum *quorum = &kraft->quorum;
-	const struct voter *end = quorum->voters + quorum->n_voters;
+	const struct voter *end = quorum->voters ? quorum->voters + quorum->n_voters : NULL;
 	mono_ms asked = fact_as_of(su->cl, &kraft->quorum_fact, kraft->quorum_fact.seen);
 	struct effect base = { .topic = QUORUM_TOPIC,
 		.leader = quorum->leader,
@@ -309,7 +309,7 @@ static void survey_quorum(struct stop_survey *su)
 		.min_isr = (int32_t)quorum->n_voters / 2 + 1 };
 	int32_t n_kept = 0, n_confirmed = 0;
 
-	for (const struct voter *voter = quorum->voters; voter < end; voter++) {
+	for (const struct voter *voter = quorum->voters; voter != end; voter++) {
 		n_kept += !stops(su, voter->id);
 		if (stops(su, voter->id) || is_voter_down(su, voter) || !is_caught_up(voter))
 			continue;
@@ -325,7 +325,7 @@ static void survey_quorum(struct stop_survey *su)
 	}
 	base.next_leader = BROKER_NONE;
 	add(su, &base, EFFECT_QUORUM_LOST)->is_lasting = n_kept < base.min_isr;
-	for (const struct voter *voter = quorum->voters; voter < end; voter++)
+	for (const struct voter *voter = quorum->voters; voter != end; voter++)
 		if (!stops(su, voter->id) &&
 			!ids_has(base.isr_after.v, base.isr_after.n, voter->id))
 			ids_add(is_voter_down(su, voter) ? &su->wi->to_start : &su->wi->to_sync,
@@ -413,7 +413,7 @@ static void check_ids(struct stop_survey *su)
 	const struct quorum *quorum = &su->cl->kraft.quorum;
 	const struct ids *nodes = &su->question->nodes;
 
-	for (const int32_t *id = nodes->v; id < nodes->v + nodes->n; id++)
+	for (const int32_t *id = nodes->v; id && id < nodes->v + nodes->n; id++)
 		if (!cluster_broker_find(su->cl, *id) && !quorum_voter_find(quorum, *id) &&
 			!ids_has(quorum->observers.v, quorum->observers.n, *id) &&
 			doubt(su, STOP_UNKNOWN_ID, *id, NULL))

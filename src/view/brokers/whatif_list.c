@@ -182,7 +182,8 @@ static void head_lines(
 	page_init(&wrapped, LABEL_COLUMNS);
 	wrapped.width = view->page.width;
 	page_text(&wrapped, label, text, style);
-	for (const struct page_row *row = wrapped.rows; row < wrapped.rows + wrapped.n_rows; row++)
+	for (const struct page_row *row = wrapped.rows; row && row < wrapped.rows + wrapped.n_rows;
+		row++)
 		view_line(view, style, "%-*s %s", LABEL_COLUMNS, row->label, row->text);
 	page_fini(&wrapped);
 }

@@ -50,7 +50,8 @@ static void put_harm(struct strbuf *sb, const struct whatif *wi, enum effect_kin
 	const char *topics = "", *last = NULL;
 	size_t n = 0, n_topics = 0;
 
-	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++) {
+	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
+		effect++) {
 		if (effect->kind != kind || effect->is_accepted != is_accepted)
 			continue;
 		n++;
@@ -104,7 +105,8 @@ static const char *rest_text(const struct whatif *wi, struct arena *ar)
 	struct strbuf sb;
 
 	strbuf_init(&sb);
-	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++) {
+	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
+		effect++) {
 		if (effect->kind == EFFECT_LEADER_MOVES && effect->next_leader == BROKER_NONE)
 			strbuf_put(&sb, "The controllers would elect a new leader.");
 		else
@@ -128,7 +130,8 @@ static const char *lasting_advice(const struct whatif *wi, size_t n_nodes, struc
 {
 	const struct effect *worst = NULL;
 
-	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++)
+	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
+		effect++)
 		if (effect_blocks(effect) && effect->is_lasting &&
 			(!worst || effect->kind < worst->kind))
 			worst = effect;
@@ -154,7 +157,8 @@ static const char *accept_advice(
 		return "";
 	strbuf_init(&pattern);
 	strbuf_put(&pattern, question->accepted ? pattern_prepared(question->accepted) : "");
-	for (const struct effect *effect = wi->effects; effect < wi->effects + wi->n; effect++) {
+	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
+		effect++) {
 		if (!effect_blocks(effect) || !effect->is_lasting || effect->topic == last)
 			continue;
 		last = effect->topic;

@@ -113,7 +113,8 @@ static const char *stopping(const char *nodes)
 	whatif_update(&wi, &question);
 	strbuf_init(&sb);
 	strbuf_put(&sb, stop_verdict_name(wi.verdict));
-	for (const struct effect *effect = wi.effects; effect < wi.effects + wi.n; effect++)
+	for (const struct effect *effect = wi.effects; effect && effect < wi.effects + wi.n;
+		effect++)
 		strbuf_printf(&sb, "%s %s %s%s %d>%d [%s]", effect == wi.effects ? ":" : ",",
 			effect->topic, effect_name(effect->kind), effect->is_lasting ? "!" : "",
 			effect->leader, effect->next_leader,
