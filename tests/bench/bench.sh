@@ -215,8 +215,7 @@ status_against_topics()
     done
     note "$1, medians of 21, ms: topics $(of topics), status $(of status), as a plugin $(of nagios)"
     figure "status as a plugin / topics, $1" "$(ratio "$(of nagios)" "$(of topics)")" x '<=' 1
-    # Both commands wait for the same answers, so the ratio varies around 1.
-    figure '... as text, without a history' "$(ratio "$(of status)" "$(of topics)")" x '<=' 1.05
+    figure '... as text, without a history' "$(ratio "$(of status)" "$(of topics)")" x '<=' 1
 }
 
 if wanted status; then
