@@ -46,8 +46,19 @@ expect_truths()
     return 1
 }
 
-# to_last_problem: moves the cursor there. Events may follow the problems.
-to_last_problem() { keys G && poll eval "screen_has -E '^>   .* ! ' || { keys Up && false; }"; }
+cursor_line() { screen | grep -n -m1 '^>' | cut -d: -f1; }
+cursor_has_left() { [ "$(cursor_line)" != "$1" ]; }
+
+# to_last_problem: moves the cursor there from the top, because the events below can change.
+to_last_problem()
+{
+    local line last
+    keys g && wait_text -E '^> Brokers' || return
+    last=$(screen | awk '/^. *Other problems / { on = 1 } on && !NF { print NR - 1; exit }')
+    while line=$(cursor_line) && [ "${line:-0}" -lt "$last" ]; do
+        [ -z "$line" ] || { keys Down && poll cursor_has_left "$line"; } || return
+    done
+}
 
 # opens TEXT...: Enter on the only row says what it is, what happens next, what to do, and each TEXT.
 opens()
