@@ -14,6 +14,7 @@
 
 enum {
 	OPEN_MAX = 256,
+	STORM_MS = 1000,  /* between elections that are one event */
 	EXACT_MS = 10000, /* a config that was last read longer ago gets a range of times */
 };
 
@@ -200,12 +201,19 @@ static void set_broker_text(const char **text, int32_t broker)
 /* An election in ZooKeeper begins with a moment without a controller. */
 static void take_controller(struct causes *cs, const struct transition *tr)
 {
-	struct open_cause *cause = find(cs, TIMELINE_CONTROLLER_CHANGED, BROKER_NONE);
+	struct open_cause *cause = find(cs, TIMELINE_CONTROLLER_CHANGED, tr->before.number);
 
-	if (!cause) {
+	if (cause && tr->before.number != BROKER_NONE && tr->at.ms - cause->last.ms >= STORM_MS) {
+		seal(cause);
+		cause = NULL;
+	}
+	if (cause) {
+		cause->en->ev.n_leaders += tr->before.number != BROKER_NONE;
+	} else {
 		cause = begin(cs, TIMELINE_CONTROLLER_CHANGED, BROKER_NONE, tr->at);
 		set_broker_text(&cause->en->ev.before, tr->before.number);
 	}
+	cause->last = tr->at;
 	cause->en->ev.broker = tr->after.number;
 	set_broker_text(&cause->en->ev.after, tr->after.number);
 	timeline_touch(cs->tl, cause->en);

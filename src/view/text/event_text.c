@@ -202,7 +202,10 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 		return arena_printf(ar, "broker %d %s%s", ev->broker, ev->name ? ev->name : "?",
 			effects_text(ev, true, ar));
 	case TIMELINE_CONTROLLER_CHANGED:
-		return controller_text(ev, ar);
+		if (ev->n_leaders == 0)
+			return controller_text(ev, ar);
+		return arena_printf(ar, "%s, after %s", controller_text(ev, ar),
+			str_counted(ar, ev->n_leaders, "other election"));
 	case TIMELINE_TOPIC_CREATED:
 	case TIMELINE_TOPIC_DELETED:
 	case TIMELINE_TOPIC_RECREATED:

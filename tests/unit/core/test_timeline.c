@@ -213,6 +213,16 @@ static void an_election_of_the_controller_is_one_event(void **unused)
 	assert_string_equal(news(), "controller-changed 2 to none\n");
 }
 
+static void a_storm_of_elections_is_one_event(void **unused)
+{
+	for (int i = 0; i < 99; i++) {
+		znode("/controller", NULL);
+		znode("/controller", i % 2 ? CONTROLLER("1") : CONTROLLER("2"));
+		pass(100);
+	}
+	assert_string_equal(news(), "controller-changed 1 to 2, after 98 other elections\n");
+}
+
 static void the_partitions_of_a_new_or_deleted_topic_are_no_events(void **unused)
 {
 	children("/brokers/topics", NAMES("a", "b", "c"));
@@ -659,6 +669,7 @@ UNIT_MAIN()
 		TEST(a_clean_shutdown_gives_up_its_partitions_in_the_same_event),
 		TEST(an_isr_that_flaps_stays_in_order),
 		TEST(an_election_of_the_controller_is_one_event),
+		TEST(a_storm_of_elections_is_one_event),
 		TEST(the_partitions_of_a_new_or_deleted_topic_are_no_events),
 		TEST(one_value_on_many_topics_is_one_event),
 		TEST(a_secret_reaches_neither_an_event_nor_a_file),
