@@ -27,6 +27,8 @@ must wait_text -E '^ HEALTHY'
 must sandbox kill-broker "$victim"
 ok 'the headline shows the incident' wait_text -E '^ UNHEALTHY .*3 partitions offline'
 ok '... and so does the table of brokers' wait_text -E "^ +$victim down"
+# The headline forgets an outage of under 2 s. The history lists the partitions after 5 s.
+poll grep -rqs --include='*.events' '^row.leader-changed.*lonely' "$scratch"
 must sandbox start-broker "$victim"
 
 ok 'after the recovery, the headline remembers' \
