@@ -141,7 +141,7 @@ static bool is_expected_cluster(struct answer *an)
 {
 	const char *expected = an->job.opt->policy.expected_cluster_id, *is = an->job.cl->cluster_id;
 
-	if (expected == NULL || is == NULL || strcmp(expected, is) == 0)
+	if (!policy_expects_other_cluster(&an->job.opt->policy, is))
 		return true;
 	batch_warn(&an->job, "this is cluster %s, but the profile \"%s\" expects %s. Check the profile's servers and its cluster-id", is,
 		   an->job.opt->cluster != NULL ? an->job.opt->cluster : "", expected);

@@ -149,7 +149,7 @@ static void check_cluster_id(struct plan *plan, const struct batch_job *job)
 {
 	const char *expected = job->opt->policy.expected_cluster_id, *id = job->cl->cluster_id;
 
-	if (expected && id && !str_same(expected, id))
+	if (policy_expects_other_cluster(&job->opt->policy, id))
 		plan_report(plan, NULL, SEVERITY_ERROR, "wrong-cluster",
 			"This is cluster %s, but the profile expects %s. Check the profile.", id,
 			expected);

@@ -41,6 +41,8 @@ struct policy {
 
 void policy_init(struct policy *po);   /* the defaults above: read only */
 void policy_fini(struct policy *po);
+/* False if `po` or `cluster_id` is NULL, so it is too weak a test before a change. */
+bool policy_expects_other_cluster(const struct policy *po, const char *cluster_id);
 /* *rule (may be NULL): the pattern that matches the name; borrowed from the policy. A name counts as protected, too, where a pattern can't be decided. */
 enum protection policy_protection(const struct policy *po, const char *topic, const char **rule);
 /* Why the topic is protected, without a final full stop. */

@@ -266,9 +266,7 @@ static const char *with_others(struct waiting *wa, const char *first, size_t n)
 
 static bool is_other_cluster(const struct batch_job *job)
 {
-	const char *expected = job->opt->policy.expected_cluster_id;
-
-	return expected && job->cl->cluster_id && !str_same(expected, job->cl->cluster_id);
+	return policy_expects_other_cluster(&job->opt->policy, job->cl->cluster_id);
 }
 
 static void follow(struct waiting *wa)

@@ -186,10 +186,9 @@ static bool reaches_no_broker(const struct cluster *cl)
 
 static void find_wrong_source(struct survey *su)
 {
-	const char *expected = su->in->policy ? su->in->policy->expected_cluster_id : NULL;
 	const struct cluster *cl = su->cl;
 
-	if (expected && cl->cluster_id && !str_same(expected, cl->cluster_id))
+	if (policy_expects_other_cluster(su->in->policy, cl->cluster_id))
 		add(su, HEALTH_INCOMPLETE, 1, "the profile expects another cluster");
 	if (cluster_lacks_quorum(cl))
 		add(su, HEALTH_INCOMPLETE, 1, "the ZooKeeper server has lost its quorum");

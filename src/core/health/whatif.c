@@ -340,8 +340,7 @@ static void check_freshness(struct stop_survey *su)
 	const struct policy *policy = su->question->policy;
 	mono_ms since = su->question->since;
 
-	if (policy && policy->expected_cluster_id && cl->cluster_id &&
-		!str_same(policy->expected_cluster_id, cl->cluster_id) &&
+	if (policy_expects_other_cluster(policy, cl->cluster_id) &&
 		doubt(su, STOP_OTHER_CLUSTER, BROKER_NONE, policy->expected_cluster_id))
 		su->wi->is_doubt_lasting = true;
 	if (cluster_is_stale(cl))

@@ -53,6 +53,11 @@ static bool is_default(size_t i, const char *topic)
 	return defaults[i].end == NULL || (*defaults[i].end == '\0' ? *topic == '\0' : str_ends(topic, defaults[i].end));
 }
 
+bool policy_expects_other_cluster(const struct policy *po, const char *cluster_id)
+{
+	return po && po->expected_cluster_id && cluster_id && !str_same(po->expected_cluster_id, cluster_id);
+}
+
 enum protection policy_protection(const struct policy *po, const char *topic, const char **rule)
 {
 	const char *unused;
