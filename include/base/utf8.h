@@ -44,6 +44,8 @@ size_t utf8_begin(const char *s, size_t at);
  * escaped too, as \u{NNNN}. A combining character at the very start is
  * given a dotted circle (or escaped in ascii) so that it can't join what is before it. */
 void utf8_printable(struct strbuf *out, const char *s, size_t n, bool ascii);
+/* Appends the printable form of `s`, and a newline. */
+void utf8_put_line(struct strbuf *out, const char *s, bool ascii);
 
 /* Appends the printable form of `s`, cut to at most `columns`; when it is cut, the last
  * column is "…" ("~" in ascii). A wide character or a mark is never torn, so fewer columns may be used.

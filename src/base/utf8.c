@@ -260,6 +260,12 @@ void utf8_printable(struct strbuf *out, const char *s, size_t n, bool ascii)
 	}
 }
 
+void utf8_put_line(struct strbuf *out, const char *s, bool ascii)
+{
+	utf8_printable(out, s, strlen(s), ascii);
+	strbuf_putc(out, '\n');
+}
+
 size_t utf8_clip(struct strbuf *out, const char *s, size_t columns, bool ascii)
 {
 	size_t n = strlen(s), used, len;

@@ -12,12 +12,6 @@
 
 enum { EXPORT_WIDTH = 1000 };
 
-static void export_line(struct strbuf *out, const char *text, bool ascii)
-{
-	utf8_printable(out, text, strlen(text), ascii);
-	strbuf_putc(out, '\n');
-}
-
 /* A column that grows gets only the width of its longest text. */
 static void export_table(struct strbuf *out, const struct table *tb, bool ascii)
 {
@@ -63,15 +57,15 @@ static void export_table(struct strbuf *out, const struct table *tb, bool ascii)
 static void export_text(struct strbuf *out, const char *about, const struct table *tb, const struct cell *head, size_t n_head,
 	bool ascii)
 {
-	export_line(out, about, ascii);
+	utf8_put_line(out, about, ascii);
 	if (tb->title[0])
-		export_line(out, tb->title, ascii);
+		utf8_put_line(out, tb->title, ascii);
 	for (size_t i = 0; i < n_head; i++)
-		export_line(out, head[i].text ? head[i].text : "", ascii);
+		utf8_put_line(out, head[i].text ? head[i].text : "", ascii);
 	if (tb->n_rows)
 		export_table(out, tb, ascii);
 	else
-		export_line(out, tb->empty, ascii);
+		utf8_put_line(out, tb->empty, ascii);
 }
 
 bool export_write(const char *path, bool overwrite, const char *about, const struct table *tb, const struct cell *head,

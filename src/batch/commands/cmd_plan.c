@@ -115,16 +115,10 @@ static void put_envelope_fields(struct batch_job *job, struct printer *pr)
 		rq->ck ? forecast_json(forecast_of(rq->ck, job->ar)) : json_null());
 }
 
-static void put_line(struct strbuf *out, const char *text)
-{
-	utf8_printable(out, text, strlen(text), false);
-	strbuf_putc(out, '\n');
-}
-
 static void put_paragraph(struct strbuf *out, struct plan_lines lines)
 {
 	for (size_t i = 0; i < lines.n; i++)
-		put_line(out, lines.v[i].text);
+		utf8_put_line(out, lines.v[i].text, false);
 	strbuf_put(out, lines.n > 0 ? "\n" : "");
 }
 
@@ -136,7 +130,7 @@ static void put_findings(struct batch_job *job, struct strbuf *out)
 	if (rq->ck) {
 		totals = plan_check_totals(rq->ck);
 		put_paragraph(out, plan_finding_lines(rq->ck, FINDINGS_PER_KIND, COLUMNS, job->ar));
-		put_line(out, plan_summary_text(&totals, job->ar));
+		utf8_put_line(out, plan_summary_text(&totals, job->ar), false);
 		return;
 	}
 	for (size_t i = 0; i < rq->plan->n_findings; i++) {
@@ -146,11 +140,12 @@ static void put_findings(struct batch_job *job, struct strbuf *out)
 		if (fi->line > 0)
 			strbuf_printf(out, "line %u, column %u: ", fi->line, fi->column);
 		if (fi->line == 0 && fi->topic)
-			put_line(out,
+			utf8_put_line(out,
 				arena_printf(
-					job->ar, "%s %d: %s", fi->topic, fi->partition, fi->text));
+					job->ar, "%s %d: %s", fi->topic, fi->partition, fi->text),
+				false);
 		else
-			put_line(out, fi->text);
+			utf8_put_line(out, fi->text, false);
 	}
 }
 

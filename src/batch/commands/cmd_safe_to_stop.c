@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops safe-to-stop: one item per effect of stopping some nodes, and the verdict. */
-#include <string.h>
-
 #include "app/exit.h"
 #include "base/err.h"
 #include "base/utf8.h"
@@ -29,10 +27,8 @@ static void load(void *ctx, size_t at, struct value *values)
 
 static void put_line(struct strbuf *out, const char *text)
 {
-	if (!*text)
-		return;
-	utf8_printable(out, text, strlen(text), false);
-	strbuf_putc(out, '\n');
+	if (*text)
+		utf8_put_line(out, text, false);
 }
 
 /* The verdict follows the table, where a long one can't scroll it away. */

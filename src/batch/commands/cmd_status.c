@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops status: one item, the health of the cluster. Its table form is the overview. */
-#include <string.h>
-
 #include "base/utf8.h"
 #include "batch/job.h"
 #include "batch/status_formats.h"
@@ -77,12 +75,6 @@ static struct status_answer answer_of(const struct batch_job *job)
 	return answer;
 }
 
-static void put_line(struct strbuf *out, const char *text)
-{
-	utf8_printable(out, text, strlen(text), false);
-	strbuf_putc(out, '\n');
-}
-
 static void put_text(struct strbuf *out, struct batch_job *job, const struct status_answer *answer)
 {
 	const struct health_report *report = &answer->report;
@@ -90,9 +82,10 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 	char at[UNITS_TEXT_MAX];
 	struct view *view;
 
-	put_line(out,
+	utf8_put_line(out,
 		arena_printf(job->ar, "%s at %s: %s", answer->name, units_rfc3339(at, job->now),
-			status_level_name(answer->level)));
+			status_level_name(answer->level)),
+		false);
 	view = job->cl ? view_new(&overview_page, &job->world.facts, NULL) : NULL;
 	if (view) {
 		view_resize(view, TEXT_WIDTH);
@@ -100,15 +93,16 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 		view_update(view, NULL, &all, job->now);
 	}
 	/* The page adds the last outage to HEALTHY. It doesn't know that a source has failed. */
-	put_line(out,
+	utf8_put_line(out,
 		view && report->headline == HEADLINE_HEALTHY
 			? view_table(view)->title
 			: arena_printf(job->ar, "%s   %s", headline_word(report->headline),
-				  report->summary));
+				  report->summary),
+		false);
 	if (view)
 		table_print(view_table(view), PRINT_WIDTH, 0, view_table(view)->n_rows, false, out);
 	if (view && view->legend)
-		put_line(out, view->legend);
+		utf8_put_line(out, view->legend, false);
 	view_free(&view);
 }
 

@@ -33,8 +33,7 @@ static void put_line(struct run_reporter *rp, const char *text)
 	if (rp->heading)
 		strbuf_printf(rp->out, "\n%s\n", rp->heading);
 	rp->heading = NULL;
-	utf8_printable(rp->out, text, strlen(text), false);
-	strbuf_putc(rp->out, '\n');
+	utf8_put_line(rp->out, text, false);
 }
 
 /* Wraps the text to the right of its label. */
