@@ -17,6 +17,11 @@ enum {
 static const char *const fields[] = { "status", "findings", NULL };
 static const char *const no_fields[] = { NULL };
 
+struct status_job {
+	struct batch_job *job;
+	struct status_answer answer;
+};
+
 static const char *cluster_name(const struct options *opt, const struct cluster *cl)
 {
 	if (opt->cluster)
@@ -108,26 +113,28 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 
 static void put_rest(void *ctx, struct printer *pr)
 {
-	struct batch_job *job = ctx;
-	struct status_answer answer = answer_of(job);
+	const struct status_job *status = ctx;
+	struct batch_job *job = status->job;
 
 	if (job->opt->output == OUTPUT_TABLE)
-		put_text(&pr->text, job, &answer);
+		put_text(&pr->text, job, &status->answer);
 	else if (job->opt->output == OUTPUT_NAGIOS)
-		status_put_nagios(&pr->text, &answer);
+		status_put_nagios(&pr->text, &status->answer);
 	else if (job->opt->output == OUTPUT_PROMETHEUS)
-		status_put_prometheus(&pr->text, &answer);
+		status_put_prometheus(&pr->text, &status->answer);
 }
 
 static void run(struct batch_job *job)
 {
-	struct status_answer answer = answer_of(job);
+	struct status_job *status = arena_alloc(job->ar, sizeof(*status));
+	const struct status_answer *answer = &status->answer;
 
-	json_push(job->items, status_item(&answer));
-	job->plugin_status = (int)answer.level;
-	job->is_undecided |= answer.report.of[HEALTH_STALE].count > 0 ||
-		answer.report.of[HEALTH_INCOMPLETE].count > 0;
-	job->stream = (struct item_stream){ .put_rest = put_rest, .ctx = job };
+	*status = (struct status_job){ job, answer_of(job) };
+	json_push(job->items, status_item(answer));
+	job->plugin_status = (int)answer->level;
+	job->is_undecided |= answer->report.of[HEALTH_STALE].count > 0 ||
+		answer->report.of[HEALTH_INCOMPLETE].count > 0;
+	job->stream = (struct item_stream){ .put_rest = put_rest, .ctx = status };
 }
 
 const struct batch_command cmd_status = {
