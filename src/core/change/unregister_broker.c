@@ -37,14 +37,6 @@ struct command *command_unregister(const struct cluster *cl, int32_t broker)
 	return cm;
 }
 
-static bool is_voter(const struct quorum *quorum, int32_t id)
-{
-	for (size_t i = 0; i < quorum->n_voters; i++)
-		if (quorum->voters[i].id == id)
-			return true;
-	return false;
-}
-
 static void check_data(struct check *ck)
 {
 	const struct cluster *cl = ck->cl;
@@ -84,7 +76,7 @@ static void check_down(struct check *ck, int32_t id, const struct broker *br)
 			"Node %d fetched from the controllers in the last %d s, so it may be "
 			"running. Stop it, then try again.",
 			id, VOTER_LOST_MS / 1000);
-	else if (!is_broker && is_voter(&kraft->quorum, id))
+	else if (!is_broker && quorum_voter_find(&kraft->quorum, id))
 		check_error(ck, "controller",
 			"Node %d is a controller, and kafops knows no broker with this id. "
 			"Unregistering doesn't remove a controller from the quorum.",
@@ -127,7 +119,7 @@ static void warn_of_limits(struct check *ck, int32_t id)
 			"Before Kafka 4.0, kafops can't see whether broker %d is registered. Only "
 			"the answer to the request shows that.",
 			id);
-	if (is_voter(&kraft->quorum, id))
+	if (quorum_voter_find(&kraft->quorum, id))
 		check_warn(ck, "controller",
 			"Node %d is also a controller, and stays in the quorum.", id);
 }
