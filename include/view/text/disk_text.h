@@ -32,6 +32,7 @@ size_t disks_label_columns(const struct disks *ds, struct arena *ar);
 const char *disk_dir_word(const struct disk_dir *dir);
 /* Thousandths of the volume that are used, by whomever; -1 unknown. 1000 only when it is full. */
 int disk_dir_used(const struct disk_dir *dir);
+enum { DISK_FULL = 900 }; /* from this use on, a volume is marked as a problem */
 
 /* Percent of the bytes of `current` that its future replica has, 99 at most. 100 when it has caught up (lag 0), whatever its size: a copy
  * of a compacted log can be smaller than the log. -1: unknown. */

@@ -12,7 +12,7 @@
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 
-enum { FULL = 900 /* thousandths of a volume */, BAR_COLUMNS = 10 };
+enum { BAR_COLUMNS = 10 };
 
 struct dir_totals {
 	size_t *ends;                /* by broker: the index after its last row */
@@ -97,13 +97,13 @@ static struct value get_used(const struct item *it)
 
 	if (used < 0)
 		return value_unknown();
-	return value_printf(it, used, used >= FULL ? CELL_WRONG : CELL_NORMAL, "%s %3d%%",
+	return value_printf(it, used, used >= DISK_FULL ? CELL_WRONG : CELL_NORMAL, "%s %3d%%",
 		table_bar(it->ar, used + 500 / BAR_COLUMNS, 1000, BAR_COLUMNS), used / 10);
 }
 
 static struct value is_full(const struct item *it)
 {
-	return value_if(used_of(it) >= 0, VALUE_BOOL, used_of(it) >= FULL);
+	return value_if(used_of(it) >= 0, VALUE_BOOL, used_of(it) >= DISK_FULL);
 }
 
 static struct value get_size(const struct item *it)

@@ -15,7 +15,7 @@
 enum { HEADING_ROWS = 2, SPARKLINES = 2, BROKERS_MIN = 3 };
 /* MARGIN is the cursor's. The fixed lines have their texts at INDENT. */
 enum { MARGIN = 2, INDENT = 26, TIME_COLUMNS = 11 };
-enum { BAR_MIN = 5, BAR_MAX = 40, RUN_BAR = 20, FULL = 900 };
+enum { BAR_MIN = 5, BAR_MAX = 40, RUN_BAR = 20 };
 
 struct wall {
 	struct view *view;
@@ -393,13 +393,13 @@ static enum cell_style put_disks(
 	if (used >= 0)
 		strbuf_printf(&wall->text, " %s %3d%%%s",
 			table_bar(wall->ar, used, 1000, table->bar), used / 10,
-			used >= FULL ? " !" : "");
+			used >= DISK_FULL ? " !" : "");
 	else if (ds && !table->knows_disks && table->most_bytes > 0)
 		strbuf_printf(&wall->text, " %s",
 			table_bar(wall->ar, disks_size(ds), table->most_bytes, table->bar));
 	else
 		strbuf_put(&wall->text, " ?");
-	if (cluster_broker_alive(cl, br->id) == KNOW_ABSENT || used >= FULL)
+	if (cluster_broker_alive(cl, br->id) == KNOW_ABSENT || used >= DISK_FULL)
 		return CELL_WRONG;
 	return br->under_followers > 0 ? CELL_DEGRADED : CELL_NORMAL;
 }
