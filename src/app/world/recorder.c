@@ -143,7 +143,6 @@ static void fill_gap(struct recorder *rc)
 		reconstruct_gap(&rc->tl, rc->facts, gap);
 	}
 	strbuf_fini(&rc->state);
-	strbuf_init(&rc->state);
 	enter(rc, RECORDER_RECORDING);
 }
 
@@ -213,7 +212,6 @@ static void update_phase(struct recorder *rc)
 		update_phase(rc);
 	} else if (rc->phase == RECORDER_INTERRUPTED && is_observed) {
 		strbuf_fini(&rc->state);
-		strbuf_init(&rc->state);
 		enter(rc, RECORDER_RECORDING);
 	}
 }
