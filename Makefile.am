@@ -146,7 +146,7 @@ libcore_a_SOURCES = \
 	src/core/goals/dir_goals.c \
 	src/core/goals/even.c \
 	src/core/goals/goal.c \
-	src/core/goals/goal_parse.c \
+	src/core/reassign/plan_goal.c include/core/reassign/plan_goal.h \
 	src/core/goals/leaders.c \
 	src/core/goals/optimise.h \
 	src/core/goals/place.c \

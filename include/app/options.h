@@ -87,7 +87,8 @@ struct options {
 	struct plan_settings plan;
 	struct dir_size *dir_sizes;   /* owns plan.sizes */
 	const char *goal_arg;         /* of the goal's option */
-	bool fix_racks, spread_leaders, ignores_racks, any_log_dir;
+	const char *to, *exclude_brokers, *exclude_topic, *tolerance, *max_bytes;
+	bool rebalance, replace_lost, fix_racks, spread_leaders, ignores_racks, any_log_dir;
 	const char *plan_file, *topics_file, *output_file;
 	enum plan_use use;
 	int64_t start, shift;         /* -1: not given */

@@ -18,15 +18,34 @@ static const enum option_id sources[SOURCES] = {
 	[GOAL_DRAIN_DIR] = OPT_DRAIN_DIR,
 	[GOAL_BALANCE_DIRS] = OPT_BALANCE_DIRS,
 	[GOAL_KAFKA_LAYOUT] = OPT_BROKER_LIST,
+	[GOAL_REBALANCE] = OPT_REBALANCE,
+	[GOAL_TO] = OPT_TO,
+	[GOAL_DEMOTE] = OPT_DEMOTE,
+	[GOAL_REPLACE_LOST] = OPT_REPLACE_LOST,
+	[GOAL_FREE] = OPT_FREE,
 	[FROM_FILE] = OPT_PLAN_FILE,
 };
+
+static const char *limit_value(const struct options *opt, int source, enum goal_limit limit)
+{
+	const char *values[GOAL_LIMITS] = {
+		[LIMIT_TO] = source == GOAL_TO ? NULL : opt->to,
+		[LIMIT_EXCLUDE_BROKERS] = opt->exclude_brokers,
+		[LIMIT_TOLERANCE] = opt->tolerance,
+		[LIMIT_MAX_BYTES] = opt->max_bytes,
+		[LIMIT_EXCLUDE_TOPIC] = opt->exclude_topic,
+	};
+
+	return values[limit];
+}
 
 static bool find_source(const struct options *opt, int *source, struct err *err)
 {
 	const char *first = NULL;
 
+	*source = GOAL_TO; /* which is a limit if there is another goal */
 	for (int i = 0; i < SOURCES; i++) {
-		const char *name = options_source(opt, sources[i]);
+		const char *name = i == GOAL_TO ? NULL : options_source(opt, sources[i]);
 
 		if (name && first)
 			return err_set(err, ERR_USAGE, "a plan has one goal. Use either %s or %s",
@@ -36,11 +55,11 @@ static bool find_source(const struct options *opt, int *source, struct err *err)
 			*source = i;
 		}
 	}
-	return first ||
+	return first || opt->to ||
 		err_set(err, ERR_USAGE,
-			"which goal? Write one of --drain, --replace, --add, --replication-factor, "
-			"--fix-racks, --spread-leaders, --drain-dir, --balance-dirs, --broker-list "
-			"or --reassignment-json-file; see kafops plan --help");
+			"which goal? Write one of --rebalance, --drain, --to, --demote, --replace, "
+			"--replace-lost, --add, --replication-factor, --free or "
+			"--reassignment-json-file; kafops plan --help lists all");
 }
 
 static bool check_options(const struct options *opt, int source, struct err *err)
@@ -58,17 +77,32 @@ static bool check_options(const struct options *opt, int source, struct err *err
 		wrong = "use either --topic or --topics-to-move-json-file";
 	else if (source == GOAL_KAFKA_LAYOUT && !opt->topics_file && !opt->topic_pattern)
 		wrong = "which topics? Write --topic PATTERN or --topics-to-move-json-file FILE";
+	else if (source == GOAL_TO && !opt->topics_file && !opt->topic_pattern)
+		wrong = "--to needs --topic PATTERN for the topics to move, or a goal to limit, "
+			"such as --drain";
 	else if (str_same(opt->output_file, "-"))
 		wrong = "--output-file needs a file. To print the plan, write --output plan";
+	for (enum goal_limit limit = 0; source == FROM_FILE && limit < GOAL_LIMITS; limit++)
+		if (limit_value(opt, source, limit))
+			return err_set(err, ERR_USAGE,
+				"--%s limits a goal, so it doesn't work with "
+				"--reassignment-json-file",
+				goal_limit_name(limit));
 	return !wrong || err_set(err, ERR_USAGE, "%s", wrong);
 }
 
 static bool parse_goal(struct goal *goal, int source, const struct options *opt, struct err *err)
 {
-	const char *arg = opt->goal_arg ? opt->goal_arg : "";
+	const char *arg = source == GOAL_TO ? opt->to : opt->goal_arg;
 
 	if (!goal_parse(goal, source, arg, err))
 		return err_wrap(err, "--%s %.40s", goal_name(source), arg);
+	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++)
+		if (limit_value(opt, source, limit) &&
+			!goal_set_limit(goal, limit, limit_value(opt, source, limit), err)) {
+			goal_fini(goal);
+			return false;
+		}
 	goal->start = (int32_t)opt->start;
 	goal->shift = (int32_t)opt->shift;
 	goal->ignores_racks = opt->ignores_racks;

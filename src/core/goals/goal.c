@@ -11,43 +11,19 @@ static void use_kafka_layout(struct goal_context *gc)
 }
 
 static const struct {
-	const char *name;
 	void (*plan)(struct goal_context *gc);
 	bool needs_broker_placement;
 } kinds[GOAL_KINDS] = {
-	[GOAL_DRAIN] = { "drain", goal_drain, true },
-	[GOAL_REPLACE] = { "replace", goal_drain, true },
-	[GOAL_ADD] = { "add", goal_add, true },
-	[GOAL_FACTOR] = { "replication-factor", goal_set_factor, true },
-	[GOAL_FIX_RACKS] = { "fix-racks", goal_fix_racks, true },
-	[GOAL_SPREAD_LEADERS] = { "spread-leaders", goal_spread_leaders, true },
-	[GOAL_DRAIN_DIR] = { "drain-dir", goal_move_dirs, false },
-	[GOAL_BALANCE_DIRS] = { "balance-dirs", goal_move_dirs, false },
-	[GOAL_KAFKA_LAYOUT] = { "broker-list", use_kafka_layout, false },
+	[GOAL_DRAIN] = { goal_drain, true },
+	[GOAL_REPLACE] = { goal_drain, true },
+	[GOAL_ADD] = { goal_add, true },
+	[GOAL_FACTOR] = { goal_set_factor, true },
+	[GOAL_FIX_RACKS] = { goal_fix_racks, true },
+	[GOAL_SPREAD_LEADERS] = { goal_spread_leaders, true },
+	[GOAL_DRAIN_DIR] = { goal_move_dirs, false },
+	[GOAL_BALANCE_DIRS] = { goal_move_dirs, false },
+	[GOAL_KAFKA_LAYOUT] = { use_kafka_layout, false },
 };
-
-const char *goal_name(enum goal_kind kind)
-{
-	return kinds[kind].name;
-}
-
-static void describe(struct plan *plan, const struct goal *goal)
-{
-	struct strbuf text;
-
-	strbuf_init(&text);
-	strbuf_put(&text, goal_name(goal->kind));
-	for (uint32_t i = 0; i < goal->brokers.n; i++) {
-		strbuf_printf(&text, "%c%d", i ? ',' : ' ', goal->brokers.v[i]);
-		if (i < goal->replacements.n)
-			strbuf_printf(&text, "=%d", goal->replacements.v[i]);
-	}
-	if (goal->dir)
-		strbuf_printf(&text, ":%s", goal->dir);
-	if (goal->factor)
-		strbuf_printf(&text, " %d", goal->factor);
-	plan->goal = strbuf_to_arena(&text, plan->ar);
-}
 
 static void check_brokers(struct goal_context *gc, const struct ids *ids)
 {
@@ -117,10 +93,10 @@ void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_fac
 {
 	struct goal_context gc = { .plan = plan, .goal = goal, .fa = fa, .cl = fa->cl };
 
-	describe(plan, goal);
+	plan->goal = goal_text(goal, plan->ar);
 	if (goal->kind != GOAL_KAFKA_LAYOUT) /* which follows the rules of Kafka's tool */
 		check_goal(&gc);
-	if (plan_has_error(plan))
+	if (plan_has_error(plan) || !kinds[goal->kind].plan)
 		return;
 	if (kinds[goal->kind].needs_broker_placement) {
 		broker_placement_read(&gc);

@@ -98,7 +98,7 @@ static void describe(struct view *view)
 			CELL_NORMAL);
 	if (form->drafts.n > 0)
 		put_draft(view, &form->drafts.v[0]);
-	for (enum goal_kind kind = 0; kind < GOAL_KINDS; kind++)
+	for (enum goal_kind kind = 0; kind < GOAL_KINDS && goal_rows[kind].title; kind++)
 		page_row(pg, goal_name(kind), goal_rows[kind].title, goal_rows[kind].summary,
 			CELL_NORMAL);
 	page_row(pg, PLAN_ROW_LOAD, "Load a file or paste",

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A goal and its limits, and their text, which plans, drafts and run files store. Pure. */
+#ifndef CORE_REASSIGN_PLAN_GOAL_H
+#define CORE_REASSIGN_PLAN_GOAL_H
+
+#include "base/err.h"
+#include "base/strset.h"
+#include "core/cluster/types/ids.h"
+
+struct replica_name;
+
+enum goal_kind {
+	GOAL_DRAIN,          /* "8,9" */
+	GOAL_REPLACE,        /* "8=11" or "8=11,9=12" */
+	GOAL_ADD,            /* "11,12" */
+	GOAL_FACTOR,         /* "3" */
+	GOAL_FIX_RACKS,      /* no argument */
+	GOAL_SPREAD_LEADERS, /* no argument */
+	GOAL_DRAIN_DIR,      /* "3:/data/d2" */
+	GOAL_BALANCE_DIRS,   /* "3" or "3,4" */
+	GOAL_KAFKA_LAYOUT,   /* "1,2,3" */
+	GOAL_REBALANCE,      /* no argument */
+	GOAL_TO,             /* "2,4"; needs `topics` or `replicas` */
+	GOAL_DEMOTE,         /* "3" or "3,4" */
+	GOAL_REPLACE_LOST,   /* no argument */
+	GOAL_FREE,           /* "3:/data/d2=500GB", or "3:/data/d2=all" for all that is selected */
+	GOAL_KINDS
+};
+
+enum goal_limit {
+	LIMIT_TO,              /* "11,12" */
+	LIMIT_EXCLUDE_BROKERS, /* "3,4" */
+	LIMIT_TOLERANCE,       /* "10" or "2.5%" */
+	LIMIT_MAX_BYTES,       /* "500GB" */
+	LIMIT_EXCLUDE_TOPIC,   /* a pattern */
+	GOAL_LIMITS
+};
+
+enum { GOAL_TOLERANCE = 50, GOAL_FREE_ALL = -1 };
+
+struct goal {
+	enum goal_kind kind;
+	struct ids brokers;      /* in the order given */
+	struct ids replacements; /* one for each of `brokers` */
+	char *dir;
+	int32_t factor;
+	int64_t bytes; /* to free, or GOAL_FREE_ALL */
+
+	/* The limits. */
+	struct ids targets;    /* only these receive replicas; empty: all */
+	struct ids excluded;   /* these receive neither replicas nor leaders */
+	int tolerance;         /* of a balance, in tenths of a percent */
+	int64_t max_bytes;     /* that a balance copies; 0: no limit */
+	char *excluded_topics; /* a pattern; NULL: none */
+	bool had_selection;    /* set by goal_read: the text names selected topics or replicas */
+
+	/* The caller sets these after goal_parse. */
+	const struct strset *topics; /* only these may move; borrowed; NULL: all */
+	/*
+	 * Only these may move; borrowed, in any order; none: all. The broker BROKER_NONE selects a
+	 * whole partition. GOAL_DRAIN, GOAL_REPLACE, GOAL_REPLACE_LOST, GOAL_TO and the goals for
+	 * log dirs move single replicas. The other goals may change a selected replica's partition.
+	 */
+	const struct replica_name *replicas;
+	size_t n_replicas;
+	int32_t start, shift; /* of Kafka's layout; -1: kafops chooses */
+	bool ignores_racks;   /* in Kafka's layout */
+	bool any_log_dir;     /* Kafka chooses the log dirs of added replicas */
+};
+
+/* The option's name: "drain", "replication-factor", "broker-list". */
+const char *goal_name(enum goal_kind kind);
+const char *goal_limit_name(enum goal_limit limit);
+/* The goal brings bytes or leaders near the mean of the brokers. */
+bool goal_balances_brokers(enum goal_kind kind);
+/*
+ * Checks only the argument's form. Limits may follow the argument: "8 --to 11,12". On failure there
+ * is nothing to free.
+ */
+bool goal_parse(struct goal *goal, enum goal_kind kind, const char *arg, struct err *err);
+/* Refuses a limit that doesn't fit the goal or contradicts it. The caller still frees the goal. */
+bool goal_set_limit(struct goal *goal, enum goal_limit limit, const char *arg, struct err *err);
+void goal_fini(struct goal *goal);
+
+/* For plan->goal: "drain 8 --to 11,12", "rebalance --topic orders". */
+const char *goal_text(const struct goal *goal, struct arena *ar);
+/* The argument and the limits, as goal_parse reads them: "8 --to 11,12". */
+const char *goal_argument(const struct goal *goal, struct arena *ar);
+/* Separates the goals of a plan that was made in several steps. */
+#define GOAL_SEPARATOR " and --"
+/*
+ * Reads the next goal of a plan's text, and moves *text, which may be NULL, past it. Returns false
+ * at the end, and for texts such as "undo drain 8". Then there is nothing to free.
+ */
+bool goal_read(struct goal *goal, const char **text);
+
+#endif

@@ -1,0 +1,449 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads and writes the text of a goal and of its limits. */
+#include "core/reassign/plan_goal.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/oddchar.h"
+#include "base/str.h"
+#include "core/cluster/cluster.h"
+#include "core/pattern/pattern.h"
+
+enum { TOLERANCE_MAX = 1000, NAMED_TOPICS_MAX = 3 };
+enum {
+	TO = 1 << LIMIT_TO,
+	BROKERS = 1 << LIMIT_EXCLUDE_BROKERS,
+	TOLERANCE = 1 << LIMIT_TOLERANCE,
+	MAX_BYTES = 1 << LIMIT_MAX_BYTES,
+	TOPICS = 1 << LIMIT_EXCLUDE_TOPIC,
+};
+
+static const struct {
+	const char *name;
+	unsigned limits;
+} kinds[GOAL_KINDS] = {
+	[GOAL_DRAIN] = { "drain", TO | BROKERS | TOPICS },
+	[GOAL_REPLACE] = { "replace", TO | BROKERS | TOPICS },
+	[GOAL_ADD] = { "add", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS },
+	[GOAL_FACTOR] = { "replication-factor", TO | BROKERS | TOPICS },
+	[GOAL_FIX_RACKS] = { "fix-racks", TO | BROKERS | TOPICS },
+	[GOAL_SPREAD_LEADERS] = { "spread-leaders", BROKERS | TOLERANCE | TOPICS },
+	[GOAL_DRAIN_DIR] = { "drain-dir", TOPICS },
+	[GOAL_BALANCE_DIRS] = { "balance-dirs", TOLERANCE | TOPICS },
+	[GOAL_KAFKA_LAYOUT] = { "broker-list", TOPICS },
+	[GOAL_REBALANCE] = { "rebalance", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS },
+	[GOAL_TO] = { "to", BROKERS | TOPICS },
+	[GOAL_DEMOTE] = { "demote", BROKERS | TOPICS },
+	[GOAL_REPLACE_LOST] = { "replace-lost", TO | BROKERS | TOPICS },
+	[GOAL_FREE] = { "free", TO | BROKERS | TOPICS },
+};
+
+static const struct {
+	const char *name, *purpose;
+} limits[GOAL_LIMITS] = {
+	[LIMIT_TO] = { "to", "goals that choose brokers for replicas, such as --drain" },
+	[LIMIT_EXCLUDE_BROKERS] = { "exclude-brokers",
+		"goals that choose brokers for replicas or leaders, such as --drain" },
+	[LIMIT_TOLERANCE] = { "tolerance",
+		"--rebalance, --add, --spread-leaders and --balance-dirs" },
+	[LIMIT_MAX_BYTES] = { "max-bytes", "--rebalance and --add" },
+	[LIMIT_EXCLUDE_TOPIC] = { "exclude-topic", "every goal" },
+};
+
+const char *goal_name(enum goal_kind kind)
+{
+	return kinds[kind].name;
+}
+
+const char *goal_limit_name(enum goal_limit limit)
+{
+	return limits[limit].name;
+}
+
+bool goal_balances_brokers(enum goal_kind kind)
+{
+	return kind == GOAL_REBALANCE || kind == GOAL_ADD || kind == GOAL_SPREAD_LEADERS;
+}
+
+/* ---- reading ---- */
+
+/* The readers move *s past what they read, and past the blanks around it. */
+static bool read_number(const char **s, int32_t *out)
+{
+	const char *start = oddchar_skip_blanks(*s);
+	size_t length = strspn(start, "0123456789");
+
+	*out = str_number(start, length);
+	*s = oddchar_skip_blanks(start + length);
+	return *out >= 0;
+}
+
+static bool read_char(const char **s, char c)
+{
+	if (**s != c)
+		return false;
+	++*s;
+	return true;
+}
+
+static bool read_broker(const char **s, struct ids *list)
+{
+	int32_t id;
+
+	if (!read_number(s, &id))
+		return false;
+	ids_push(list, id);
+	return true;
+}
+
+/* With `replacements`, each item is OLD=NEW. */
+static bool read_list(const char *s, struct ids *brokers, struct ids *replacements)
+{
+	do {
+		if (!read_broker(&s, brokers) ||
+			(replacements && !(read_char(&s, '=') && read_broker(&s, replacements))))
+			return false;
+	} while (read_char(&s, ','));
+	return !*s;
+}
+
+static bool read_dir(struct goal *goal, const char *s)
+{
+	if (!read_broker(&s, &goal->brokers) || !read_char(&s, ':') ||
+		*oddchar_skip_blanks(s) != '/')
+		return false;
+	goal->dir = mem_strdup(oddchar_skip_blanks(s));
+	str_tidy_path(goal->dir);
+	return true;
+}
+
+static bool read_size(const char *s, int64_t *out)
+{
+	return !strchr(s, '/') && units_parse_bytes(oddchar_skip_blanks(s), out) && *out > 0;
+}
+
+static bool read_dir_and_size(struct goal *goal, const char *s)
+{
+	char *size = read_dir(goal, s) ? strrchr(goal->dir, '=') : NULL;
+
+	if (!size)
+		return false;
+	*size++ = '\0';
+	goal->bytes = GOAL_FREE_ALL;
+	str_tidy_path(goal->dir);
+	return str_same(oddchar_skip_blanks(size), "all") || read_size(size, &goal->bytes);
+}
+
+static bool read_tenths(const char *s, int *out)
+{
+	int32_t whole;
+
+	if (!read_number(&s, &whole) || whole > TOLERANCE_MAX)
+		return false;
+	*out = 10 * whole;
+	if (read_char(&s, '.') && *s >= '0' && *s <= '9')
+		*out += *s++ - '0';
+	s = oddchar_skip_blanks(s + strspn(s, "0"));
+	read_char(&s, '%');
+	return !*oddchar_skip_blanks(s) && *out <= TOLERANCE_MAX;
+}
+
+static const char broker_list[] = "broker ids separated by commas, such as 8,9";
+
+/* Returns what the argument should be, or NULL if it is valid. */
+static const char *read_argument(struct goal *goal, const char *s)
+{
+	switch (goal->kind) {
+	case GOAL_FIX_RACKS:
+	case GOAL_SPREAD_LEADERS:
+	case GOAL_REBALANCE:
+	case GOAL_REPLACE_LOST:
+		return *oddchar_skip_blanks(s) ? "no value" : NULL;
+	case GOAL_FACTOR:
+		if (!read_number(&s, &goal->factor) || *s || goal->factor < 1 ||
+			goal->factor > REPLICAS_MAX)
+			return "a number of replicas, such as 3";
+		return NULL;
+	case GOAL_DRAIN_DIR:
+		return read_dir(goal, s) ? NULL
+					 : "a broker id and an absolute path, such as 3:/data/d2";
+	case GOAL_FREE:
+		if (!read_dir_and_size(goal, s))
+			return "a broker id, an absolute path and a size above 0, such as "
+			       "3:/data/d2=500GB or 3:/data/d2=all";
+		return NULL;
+	case GOAL_REPLACE:
+		if (!read_list(s, &goal->brokers, &goal->replacements))
+			return "broker ids as OLD=NEW, such as 8=11 or 8=11,9=12";
+		return NULL;
+	default:
+		return read_list(s, &goal->brokers, NULL) ? NULL : broker_list;
+	}
+}
+
+/* Like read_argument. */
+static const char *read_limit(struct goal *goal, enum goal_limit limit, const char *s)
+{
+	switch (limit) {
+	case LIMIT_TO:
+		return read_list(s, &goal->targets, NULL) ? NULL : broker_list;
+	case LIMIT_EXCLUDE_BROKERS:
+		return read_list(s, &goal->excluded, NULL) ? NULL : broker_list;
+	case LIMIT_TOLERANCE:
+		if (!read_tenths(s, &goal->tolerance))
+			return "a percentage from 0 to 100, such as 10 or 2.5";
+		return NULL;
+	case LIMIT_MAX_BYTES:
+		return read_size(s, &goal->max_bytes) ? NULL : "a size above 0, such as 500GB";
+	default:
+		mem_free(&goal->excluded_topics);
+		goal->excluded_topics = mem_strdup(s);
+		return NULL;
+	}
+}
+
+static bool is_as_expected(const char *expected, const char *arg, struct err *err)
+{
+	if (!expected)
+		return true;
+	err_set(err, ERR_USAGE, "expected %s, but got '%s'", expected, arg);
+	return oddchar_explain(arg, err);
+}
+
+static bool has_no_repeat(const struct ids *list, struct err *err)
+{
+	for (uint32_t i = 0; i < list->n; i++)
+		if (ids_has(list->v, i, list->v[i]))
+			return err_set(err, ERR_USAGE, "broker %d is listed twice", list->v[i]);
+	return true;
+}
+
+/* `roles` ends the sentence "broker 8 can't be both". */
+static bool are_apart(const struct ids *a, const struct ids *b, const char *roles, struct err *err)
+{
+	for (uint32_t i = 0; i < a->n; i++)
+		if (ids_has(b->v, b->n, a->v[i]))
+			return err_set(
+				err, ERR_USAGE, "broker %d can't be both %s", a->v[i], roles);
+	return true;
+}
+
+static bool is_consistent(const struct goal *goal, struct err *err)
+{
+	const struct ids none = { 0 }, *named = &goal->brokers;
+	bool drains = goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE;
+	bool fills = goal->kind == GOAL_ADD || goal->kind == GOAL_TO;
+	const char *excluded = "a target and excluded";
+
+	return has_no_repeat(named, err) && has_no_repeat(&goal->targets, err) &&
+		has_no_repeat(&goal->excluded, err) &&
+		are_apart(named, &goal->replacements, "replaced and a replacement", err) &&
+		are_apart(drains ? named : &none, &goal->targets, "drained and a target", err) &&
+		are_apart(fills ? named : &goal->replacements, &goal->excluded, excluded, err) &&
+		are_apart(&goal->targets, &goal->excluded, excluded, err);
+}
+
+bool goal_set_limit(struct goal *goal, enum goal_limit limit, const char *arg, struct err *err)
+{
+	if (!(kinds[goal->kind].limits >> limit & 1))
+		return err_set(err, ERR_USAGE, "--%s doesn't work with --%s. It is for %s",
+			limits[limit].name, goal_name(goal->kind), limits[limit].purpose);
+	bool is_ok =
+		is_as_expected(read_limit(goal, limit, arg), arg, err) && is_consistent(goal, err);
+
+	if (is_ok && limit == LIMIT_EXCLUDE_TOPIC) {
+		struct pattern *pattern = pattern_new(arg, err);
+
+		is_ok = pattern != NULL;
+		pattern_free(&pattern);
+	}
+	return is_ok || err_wrap(err, "--%s", limits[limit].name);
+}
+
+/* Ends `s` before its first option. Returns the option without its dashes, or NULL. */
+static char *cut_at_option(char *s)
+{
+	char *at = strstr(s, " --");
+
+	if (!at)
+		return NULL;
+	*at = '\0';
+	return at + strlen(" --");
+}
+
+/* Returns what follows the word, or NULL if `s` doesn't start with it. */
+static const char *after_word(const char *s, const char *word)
+{
+	size_t n = strlen(word);
+
+	return str_starts(s, word) && (!s[n] || s[n] == ' ' || s[n] == '=') ? s + n + !!s[n] : NULL;
+}
+
+static bool parse_option(struct goal *goal, const char *option, bool is_stored, struct err *err)
+{
+	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++)
+		if (after_word(option, limits[limit].name))
+			return goal_set_limit(
+				goal, limit, after_word(option, limits[limit].name), err);
+	goal->had_selection = after_word(option, "topic") || after_word(option, "selected");
+	return (is_stored && goal->had_selection) ||
+		err_set(err, ERR_USAGE,
+			"--%.40s is no limit of a goal. Use --to, --exclude-brokers, "
+			"--exclude-topic, --tolerance or --max-bytes",
+			option);
+}
+
+static bool parse(
+	struct goal *goal, enum goal_kind kind, const char *arg, bool is_stored, struct err *err)
+{
+	struct strbuf text;
+
+	*goal = (struct goal){
+		.kind = kind, .tolerance = GOAL_TOLERANCE, .start = -1, .shift = -1
+	};
+	strbuf_init(&text);
+	strbuf_printf(&text, " %s", arg ? arg : "");
+	char *next = cut_at_option(text.s);
+	const char *value = text.s + !!*text.s;
+	bool is_ok =
+		is_as_expected(read_argument(goal, value), value, err) && is_consistent(goal, err);
+
+	while (is_ok && next) {
+		const char *option = next;
+
+		next = cut_at_option(next);
+		is_ok = parse_option(goal, option, is_stored, err);
+	}
+	strbuf_fini(&text);
+	if (!is_ok)
+		goal_fini(goal);
+	return is_ok;
+}
+
+bool goal_parse(struct goal *goal, enum goal_kind kind, const char *arg, struct err *err)
+{
+	return parse(goal, kind, arg, false, err);
+}
+
+bool goal_read(struct goal *goal, const char **text)
+{
+	if (!*text)
+		return false;
+	const char *end = strstr(*text, GOAL_SEPARATOR);
+	char *first = mem_strdup(*text);
+	bool is_ok = false;
+
+	if (end)
+		first[end - *text] = '\0';
+	*text = end ? end + strlen(GOAL_SEPARATOR) : NULL;
+	for (enum goal_kind kind = 0; kind < GOAL_KINDS && !is_ok; kind++)
+		is_ok = after_word(first, goal_name(kind)) &&
+			parse(goal, kind, after_word(first, goal_name(kind)), true, NULL);
+	mem_free(&first);
+	return is_ok;
+}
+
+void goal_fini(struct goal *goal)
+{
+	ids_fini(&goal->brokers);
+	ids_fini(&goal->replacements);
+	ids_fini(&goal->targets);
+	ids_fini(&goal->excluded);
+	mem_free(&goal->dir);
+	mem_free(&goal->excluded_topics);
+}
+
+/* ---- writing ---- */
+
+/* Exact, in the unit that gives the smallest whole number. */
+static void put_size(struct strbuf *out, int64_t bytes)
+{
+	static const char *const units[][2] = { { "B", "B" }, { "kB", "KiB" }, { "MB", "MiB" },
+		{ "GB", "GiB" }, { "TB", "TiB" } };
+	int64_t least = INT64_MAX;
+	const char *unit = NULL;
+
+	for (int is_binary = 0; is_binary < 2; is_binary++) {
+		int64_t n = bytes, base = is_binary ? 1024 : 1000;
+		size_t power = 0;
+
+		for (; n % base == 0 && power + 1 < sizeof(units) / sizeof(*units); power++)
+			n /= base;
+		if (!unit || n < least) {
+			least = n;
+			unit = units[power][is_binary];
+		}
+	}
+	strbuf_put_number(out, least);
+	strbuf_put(out, unit);
+}
+
+/* Each word begins with a blank. */
+static void put_argument(struct strbuf *out, const struct goal *goal, struct arena *ar)
+{
+	for (uint32_t i = 0; i < goal->brokers.n; i++) {
+		strbuf_printf(out, "%c%d", i ? ',' : ' ', goal->brokers.v[i]);
+		if (i < goal->replacements.n)
+			strbuf_printf(out, "=%d", goal->replacements.v[i]);
+	}
+	if (goal->dir)
+		strbuf_printf(out, ":%s", goal->dir);
+	if (goal->bytes)
+		strbuf_put(out, goal->bytes == GOAL_FREE_ALL ? "=all" : "=");
+	if (goal->bytes > 0)
+		put_size(out, goal->bytes);
+	if (goal->factor)
+		strbuf_printf(out, " %d", goal->factor);
+	if (goal->targets.n > 0)
+		strbuf_printf(out, " --to %s", ids_text(goal->targets.v, goal->targets.n, ar));
+	if (goal->excluded.n > 0)
+		strbuf_printf(out, " --exclude-brokers %s",
+			ids_text(goal->excluded.v, goal->excluded.n, ar));
+	if (kinds[goal->kind].limits & TOLERANCE && goal->tolerance != GOAL_TOLERANCE)
+		strbuf_printf(out, " --tolerance %g", goal->tolerance / 10.0);
+	if (goal->max_bytes > 0) {
+		strbuf_put(out, " --max-bytes ");
+		put_size(out, goal->max_bytes);
+	}
+	if (goal->excluded_topics)
+		strbuf_printf(out, " --exclude-topic %s", goal->excluded_topics);
+}
+
+/* Topics are named only where selecting them changes what the goal means. */
+static void put_selection(struct strbuf *out, const struct goal *goal, struct arena *ar)
+{
+	const struct strset *topics = goal->topics;
+
+	if (goal->n_replicas > 0)
+		strbuf_printf(out, " --selected %s",
+			str_counted(ar, goal->n_replicas,
+				goal->replicas->broker == BROKER_NONE ? "partition" : "replica"));
+	else if (!topics || (goal->kind < GOAL_REBALANCE && !goal_balances_brokers(goal->kind)))
+		return;
+	else if (topics->n > NAMED_TOPICS_MAX)
+		strbuf_printf(out, " --selected %s", str_counted(ar, topics->n, "topic"));
+	else
+		for (size_t i = 0; i < topics->n; i++)
+			strbuf_printf(out, "%s%s", i ? "," : " --topic ", topics->v[i]);
+}
+
+const char *goal_argument(const struct goal *goal, struct arena *ar)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	put_argument(&text, goal, ar);
+	return oddchar_skip_blanks(strbuf_to_arena(&text, ar));
+}
+
+const char *goal_text(const struct goal *goal, struct arena *ar)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	strbuf_put(&text, goal_name(goal->kind));
+	put_argument(&text, goal, ar);
+	put_selection(&text, goal, ar);
+	return strbuf_to_arena(&text, ar);
+}
