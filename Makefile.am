@@ -358,6 +358,7 @@ libapp_a_SOURCES = \
 	include/app/session/session.h src/app/session/session.c \
 	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_needs.c src/app/session/session_configs.c src/app/session/session_replay.c \
 	include/app/planfile.h src/app/planfile.c \
+	include/app/file_names.h src/app/file_names.c \
 	include/app/draftfile.h src/app/draftfile.c \
 	include/app/runs/runner.h src/app/runs/runner.c \
 	src/app/runs/runner_file.c \
@@ -400,6 +401,7 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/dispatch.h ui/dispatch.c \
 	ui/console/console_replay.c \
 	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
+	ui/console/console_file.c \
 	ui/console/console_message.c ui/console/console_question.c ui/console/console_screens.c \
 	ui/console/export.h ui/console/export.c \
 	ui/frame.h ui/frame.c \

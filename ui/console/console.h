@@ -33,6 +33,7 @@ struct ui_question {
 	/* On failure the question stays open. On success it may have asked the next question. */
 	bool (*answer)(struct console *co, const char *text, struct err *err);
 	bool must_be_typed; /* it confirms a change, so pasted text is no answer */
+	bool is_file;       /* Tab completes the name of a file */
 };
 
 struct console {
@@ -118,6 +119,9 @@ bool console_move_to(struct console *co, const char *key); /* false: no row has 
 
 /* console_replay.c */
 void console_replay_to_event(struct console *co, bool is_next);
+
+/* console_file.c */
+bool console_complete_file(struct console *co); /* false: the prompt doesn't ask for a file */
 
 /* console_question.c */
 void console_ask(struct console *co, struct ui_question question, const char *text);

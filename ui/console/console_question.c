@@ -31,8 +31,12 @@ bool console_is_count(const char *text, size_t n, struct err *err)
 
 enum prompt_result console_prompt_edit(struct console *co, const struct term_event *ev)
 {
-	if (ev->key != KEYS_PASTE)
-		return prompt_key(&co->pr, ev->key);
+	if (ev->key != KEYS_PASTE) {
+		enum prompt_result result = prompt_key(&co->pr, ev->key);
+
+		return result == PROMPT_COMPLETE && console_complete_file(co) ? PROMPT_EDITED
+									      : result;
+	}
 	if (ev->text)
 		return prompt_paste(&co->pr, ev->text, ev->n);
 	prompt_note(&co->pr, "not pasted: the text is too long or incomplete");

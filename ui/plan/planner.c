@@ -135,7 +135,8 @@ static const char *save_help(const struct plan_form *form)
 static void planner_save(struct console *co, const char *path)
 {
 	const struct plan_form *form = &co->planner->form;
-	const struct ui_question question = { "save to: ", save_help(form), .answer = save_file };
+	const struct ui_question question = { "save to: ", save_help(form), .answer = save_file,
+		.is_file = true };
 	struct err err = { 0 };
 
 	if (form->ed->plan->n == 0) {
@@ -337,7 +338,8 @@ bool planner_key_works(const struct console *co, enum action a)
 	case ACTION_LINE_OLDER:
 		return co->pr.kind != PROMPT_QUESTION;
 	case ACTION_LINE_COMPLETE:
-		return co->pr.kind != PROMPT_QUESTION || co->question.input != INPUT_OTHER;
+		return co->pr.kind != PROMPT_QUESTION || co->question.input != INPUT_OTHER ||
+			co->question.is_file;
 	default:
 		return true;
 	}

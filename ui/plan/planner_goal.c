@@ -310,9 +310,9 @@ static bool load_file(struct console *co, const char *path, struct err *err)
 
 void planner_load(struct console *co, const char *path)
 {
-	static const struct ui_question question = {
-		"file: ", "Type the name of a file, or paste its text now.", .answer = load_file
-	};
+	static const struct ui_question question = { "file: ",
+		"Type the name of a file, or paste its text now.", .answer = load_file,
+		.is_file = true };
 	struct err err = { 0 };
 
 	if (!planner_may_drop(co))
