@@ -239,6 +239,7 @@ libview_a_SOURCES = \
 	src/view/list/list.h src/view/list/list.c \
 	include/view/list/page.h src/view/list/page.c \
 	include/view/list/query.h src/view/list/query.c \
+	include/view/list/selection.h src/view/list/selection.c \
 	include/view/list/table.h src/view/list/table.c \
 	include/view/list/view.h src/view/list/view.c \
 	include/view/list/views.h include/view/list/views.def \
@@ -399,7 +400,7 @@ libbatch_a_SOURCES = \
 libui_a_SOURCES = ui/terminal/actions.def \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
 	ui/dispatch.h ui/dispatch.c \
-	ui/console/console_replay.c \
+	ui/console/console_replay.c ui/console/console_select.c \
 	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
 	ui/console/console_file.c \
 	ui/console/console_message.c ui/console/console_question.c ui/console/console_screens.c \

@@ -205,6 +205,10 @@ static void console_act(struct console *co, enum action a, const char *arg)
 			console_sort_reverse(co);
 		break;
 	case ACTION_MARK: console_mark(co); break;
+	case ACTION_SELECT_ROW:
+	case ACTION_SELECT_ALL:
+	case ACTION_SELECT_NONE:
+	case ACTION_SELECT_STUCK: console_select(co, a); break;
 	case ACTION_MARK_PATTERN: console_pattern_open(co); break;
 	case ACTION_MARK_RANGE: console_mark_range(co); break;
 	case ACTION_MARK_ALL:

@@ -26,12 +26,12 @@ look() { # NAME KEY...
 	resize 80 24
 }
 
-after 'a read-only console cancels nothing' 'Read-only' q A
+after 'a read-only console cancels nothing' 'Read-only' q K
 console_start replay --operate --view moves "$TRACES/moves.trace" --at 65
 wait_text '1 stuck'
 after 'a move without a run is not paused' 'needs an open run' p
 after 'C is for the move under the cursor' 'Cancel the move of 1 partition?' C
-look cancel q A
+look cancel q K
 after 'an Enter right behind the answer may be pasted' 'Press Enter again' Enter 3 Enter
 after 'a wrong number cancels nothing' "isn't the number" Enter
 pasted 4

@@ -19,6 +19,7 @@
 #include "ui/console/prompt.h"
 #include "ui/views/screen.h"
 #include "ui/views/tablewin.h"
+#include "view/list/selection.h"
 #include "view/list/table.h"
 #include "view/plans/plan_input.h"
 
@@ -151,6 +152,11 @@ void console_marks_count(struct console *co);
 void console_marks_say(struct console *co, const struct choice_tally *tally);
 /* What is marked, for the line of messages; "" when there is nothing to say. */
 void console_marks_text(const struct console *co, char *out, size_t size);
+
+/* console_select.c: selected replicas, partitions and moves; D never sees them */
+void console_select(struct console *co, enum action a);
+/* The selected rows, else the row under the cursor. Valid until the next action. */
+struct row_places console_selection(struct console *co);
 
 /* console_pattern.c: marking by a pattern, with what it would take */
 void console_pattern_open(struct console *co);

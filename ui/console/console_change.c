@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "core/cluster/health.h"
+#include "core/moves/moves.h"
 #include "ui/terminal/term.h"
 #include "ui/views/scr_acts.h"
 #include "ui/views/scr_confirm.h"
@@ -240,6 +241,10 @@ bool console_key_works(const struct console *co, enum action a)
 		return !(sc->type->where &
 			(IN_GOALS | IN_CHECKED | IN_COMMANDS | IN_CANCEL | IN_PROGRESS |
 				IN_REPORT));
+	if (a == ACTION_SELECT_STUCK)
+		return moves_totals(co->world.moves)->by_phase[MOVE_STUCK] > 0;
+	if (a == ACTION_SELECT_ROW)
+		return screen_table(sc)->n_rows > 0;
 	if (a == ACTION_MOVE_CONTROLLER)
 		return sc->type == &problem_page && problem_page_moves_controller(sc->view);
 	if (a == ACTION_COPY_COMMAND)

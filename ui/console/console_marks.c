@@ -179,7 +179,7 @@ void console_marks_text(const struct console *co, char *out, size_t size)
 	char topics[UNITS_TEXT_MAX], parts[UNITS_TEXT_MAX], bytes[UNITS_TEXT_MAX], hidden[UNITS_TEXT_MAX + 32] = "";
 	size_t from, to, n_hidden;
 
-	out[0] = '\0';
+	str_printf(out, size, "%s", selection_text(screens_top(&co->st)->view, co->ar));
 	if (screens_top(&co->st)->type != &topic_list)
 		return;
 	if (co->range_from && console_range(co, &from, &to))

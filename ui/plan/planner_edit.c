@@ -109,25 +109,6 @@ static bool scroll_matrix(struct console *co, bool to_right)
 	return true;
 }
 
-static void select_row(struct console *co)
-{
-	struct map *selected = co->planner->form.selected;
-	const char *key = screen_key(screens_top(&co->st));
-
-	if (*key && !map_remove(selected, key))
-		map_set(selected, key, selected);
-	console_move(co, ACTION_DOWN);
-}
-
-static void select_all(struct console *co)
-{
-	const struct table *tb = screen_table(screens_top(&co->st));
-	struct map *selected = co->planner->form.selected;
-
-	for (size_t i = 0; i < tb->n_rows; i++)
-		map_set(selected, tb->key(tb, i), selected);
-}
-
 /* ---- edits ---- */
 
 bool planner_stage_cell(struct console *co, const char *text, struct err *err)
@@ -306,15 +287,6 @@ bool planner_edit(struct console *co, enum action a)
 		break;
 	case ACTION_PLAN_MATRIX:
 		toggle_matrix(co);
-		break;
-	case ACTION_PLAN_SELECT:
-		select_row(co);
-		break;
-	case ACTION_PLAN_SELECT_ALL:
-		select_all(co);
-		break;
-	case ACTION_PLAN_SELECT_NONE:
-		map_clear(form->selected, NULL);
 		break;
 	default:
 		return (a == ACTION_LEFT || a == ACTION_RIGHT) &&

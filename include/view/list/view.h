@@ -39,6 +39,15 @@ enum {
 		CHG_METADATA | CHG_CONN | VIEW_PROBLEMS
 };
 
+/* The partition that a row is about. */
+struct row_place {
+	const char *topic;
+	int32_t partition;
+	int32_t broker;    /* BROKER_NONE: the whole partition */
+	const char *dir;   /* the replica's log dir now; NULL if unknown or without a broker */
+	struct value size; /* VALUE_BYTES if it is known */
+};
+
 struct view {
 	const struct view_type *type;
 	char *arg;   /* what was opened, such as a topic's name; NULL if nothing */
@@ -67,6 +76,15 @@ struct view {
 	struct cell foot[VIEW_FOOT_MAX]; /* the lines below the table */
 	size_t n_foot;
 	const char *legend; /* explains the signs in the table; NULL if there are none */
+
+	/* See view/list/selection.h. */
+	struct map
+		*selected; /* a set of row keys; `open` may point it to a set that lives longer */
+	struct arena *selected_rows;
+	struct selection_totals {
+		size_t n, n_hidden, n_unsized;
+		int64_t bytes;
+	} selection;
 };
 
 /* What Enter opens. */
@@ -129,6 +147,10 @@ struct view_type {
 	 * isn't filtered. */
 	const char *(*search_text)(const struct item *it);
 	enum verdict (*topic_word)(const struct item *it, const struct query_word *word);
+
+	/* Makes the rows selectable. Returns false for a row that isn't, for the reason given. */
+	bool (*place)(const struct item *it, struct row_place *out);
+	const char *unselectable;
 
 	struct value (*order)(const struct item *it); /* the default order */
 	const char *order_text, *tie_text;            /* "worst, then name" and "name" */

@@ -137,6 +137,18 @@ static enum verdict topic_word(const struct item *it, const struct query_word *w
 	return query_word_replica(word, it->tp, it->pt, id_of(it->view));
 }
 
+static bool place(const struct item *it, struct row_place *out)
+{
+	int32_t id = id_of(it->view);
+	const struct disk_replica *dr =
+		cluster_disk_replica(it->cl, id, it->tp->name, it->pt->id, false, NULL);
+
+	*out = (struct row_place){ it->tp->name, it->pt->id, id, .size = get_size(it) };
+	if (dr)
+		out->dir = cluster_broker_find(it->cl, id)->disks->dirs[dr->dir].path;
+	return true;
+}
+
 static void style(const struct item *it, struct row *row)
 {
 	if (fact_is_old(it->cl, &it->pt->state))
@@ -285,6 +297,7 @@ const struct view_type broker_replica_list = {
 	.fields = fields,
 	.has_partition = has_partition,
 	.topic_word = topic_word,
+	.place = place,
 	.order = get_state,
 	.order_text = "worst, then topic",
 	.tie_text = "topic",

@@ -239,6 +239,21 @@ static enum verdict topic_word(const struct item *it, const struct query_word *w
 	return pt ? query_word_replica(word, tp, pt, it->br->id) : VERDICT_UNDECIDED;
 }
 
+/* A future replica stands for the replica that it is copied from. */
+static bool place(const struct item *it, struct row_place *out)
+{
+	const struct disks *ds = it->br->disks;
+	const struct disk_replica *dr = replica(it);
+	const struct partition *pt =
+		topic_partition_find(cluster_topic_find(it->cl, dr->topic), dr->partition);
+
+	*out = (struct row_place){ dr->topic, dr->partition, it->br->id, .size = get_size(it) };
+	if (dr->is_future)
+		dr = disks_replica(ds, dr->topic, dr->partition, false);
+	out->dir = dr ? ds->dirs[dr->dir].path : NULL;
+	return pt && ids_has(pt->ids, pt->n_replicas, it->br->id);
+}
+
 static struct value order(const struct item *it)
 {
 	return value_of(VALUE_NUMBER, replica(it)->size_bytes > 0 ? -replica(it)->size_bytes : 0);
@@ -341,6 +356,8 @@ const struct view_type dir_replica_list = {
 	.key = key_of,
 	.search_text = search_text,
 	.topic_word = topic_word,
+	.place = place,
+	.unselectable = "A replica that is in no known assignment can't be selected.",
 	.order = order,
 	.order_text = "by size, then topic",
 	.tie_text = "topic",

@@ -13,6 +13,7 @@
 #include <strings.h>
 
 #include "base/array.h"
+#include "base/map.h"
 
 enum {
 	NO_PARTITION = -1,
@@ -58,6 +59,7 @@ struct list {
 	size_t measured[TABLE_COLUMNS_MAX], n_measured; /* the columns that have `fit` */
 	struct arena *scratch;
 	struct strbuf key;
+	struct map *selected; /* the view's, unless it has replaced it */
 };
 
 static struct item item_of(const struct list *list, struct arena *ar)
@@ -522,6 +524,52 @@ bool list_item(const struct list *list, size_t row, struct item *it)
 	return row < list->rows.n && load_row(list, &list->rows.v[row], it);
 }
 
+/* A key with a partition is valid until the next call, any other as long as `name`. */
+static const char *key_text(struct list *list, const char *name, int32_t partition)
+{
+	if (partition < 0)
+		return name;
+	strbuf_clear(&list->key);
+	strbuf_printf(&list->key, "%s-%d", name, partition);
+	return list->key.s;
+}
+
+static const char *key_of_row(const struct table *tb, size_t i)
+{
+	struct list *list = tb->vm;
+
+	return key_text(list, list->names[list->rows.v[i].at], list->rows.v[i].partition);
+}
+
+bool list_shows(const struct list *list, struct item *it)
+{
+	return filter(list, it) == VERDICT_YES;
+}
+
+void list_each(
+	struct list *list, void (*fn)(struct item *it, const char *key, void *ctx), void *ctx)
+{
+	const struct view_type *type = list->type;
+	struct item it = item_of(list, list->scratch);
+
+	for (; type->has_partition && it.at < it.cl->n_topics; it.at++) {
+		it.tp = it.cl->topics[it.at];
+		for (size_t i = 0; i < it.tp->n_parts; i++) {
+			it.pt = &it.tp->parts[i];
+			if (type->has_partition(&it))
+				fn(&it, key_text(list, it.tp->name, it.pt->id), ctx);
+		}
+	}
+	for (; type->load && it.at < list->n_entities; it.at++) {
+		int32_t partition = NO_PARTITION;
+		const char *name = type->load(&it) ? type->key(&it, &partition) : NULL;
+
+		if (name)
+			fn(&it, key_text(list, name, partition), ctx);
+		arena_clear(list->scratch);
+	}
+}
+
 static void fill_row(const struct table *tb, size_t i, struct row *out, struct arena *ar)
 {
 	const struct list *list = tb->vm;
@@ -535,19 +583,9 @@ static void fill_row(const struct table *tb, size_t i, struct row *out, struct a
 		out->cells[col] = field_cell(&list->type->fields[col], &it);
 	if (list->type->style)
 		list->type->style(&it, out);
-}
-
-/* A key with a partition is valid until the next call, any other until the next update. */
-static const char *key_of_row(const struct table *tb, size_t i)
-{
-	struct list *list = tb->vm;
-	const struct list_row *row = &list->rows.v[i];
-
-	if (row->partition < 0)
-		return list->names[row->at];
-	strbuf_clear(&list->key);
-	strbuf_printf(&list->key, "%s-%d", list->names[row->at], row->partition);
-	return list->key.s;
+	if (map_count(list->view->selected) > 0 &&
+		map_find(list->view->selected, key_of_row(tb, i)))
+		out->mark = '*';
 }
 
 /* Skips the rows before the first row of a topic, where the order allows a binary search. */
@@ -596,6 +634,8 @@ struct list *list_new(struct view *view)
 	list->scratch = arena_new(0);
 	strbuf_init(&list->texts);
 	strbuf_init(&list->key);
+	view->selected = list->selected = map_new();
+	view->selected_rows = arena_new(0);
 	for (const struct field *field = view->type->fields; field->title; field++, n++) {
 		assert(n < TABLE_COLUMNS_MAX);
 		list->cols[n] = field_column(field);
@@ -616,6 +656,8 @@ void list_free(struct list **pp)
 	mem_free(&list->topics);
 	strbuf_fini(&list->texts);
 	strbuf_fini(&list->key);
+	map_free(&list->selected, NULL);
+	arena_free(&list->view->selected_rows);
 	arena_free(&list->scratch);
 	mem_free(pp);
 }

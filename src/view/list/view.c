@@ -111,6 +111,8 @@ bool view_update(struct view *view, const struct changes *ch, const struct query
 	differs |= (view->reasons & (type->describe_on | VIEW_TICK)) != 0;
 	if (differs)
 		describe(view);
+	if (differs && view->list)
+		selection_update(view);
 	view->reasons = 0;
 	view->is_built = true;
 	return differs;

@@ -260,6 +260,15 @@ static const char *key_of(const struct item *it, int32_t *partition)
 	return move(it)->key;
 }
 
+static bool place(const struct item *it, struct row_place *out)
+{
+	const struct move *mv = it->of;
+
+	*out = (struct row_place){ mv->topic, mv->partition, mv->broker, mv->from_dir,
+		value_if(mv->progress.total >= 0, VALUE_BYTES, mv->progress.total) };
+	return move_is_active(mv);
+}
+
 static void style(const struct item *it, struct row *row)
 {
 	if (cluster_is_stale(it->cl) && cluster_was_read(it->cl))
@@ -426,6 +435,8 @@ const struct view_type move_list = {
 	.count = count,
 	.load = load,
 	.key = key_of,
+	.place = place,
+	.unselectable = "Only a move that is in progress can be selected.",
 	.order = get_phase,
 	.order_text = "stuck first",
 	.tie_text = "name",

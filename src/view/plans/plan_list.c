@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "base/array.h"
-#include "base/map.h"
 #include "view/plans/plan_fields.h"
 #include "view/plans/plan_form.h"
 
@@ -30,6 +29,7 @@ struct plan_rows {
 static void open_rows(struct view *view)
 {
 	((struct plan_rows *)view->state)->names = arena_new(0);
+	view->selected = view->world->form->selected;
 }
 
 static void close_rows(struct view *view)
@@ -191,12 +191,6 @@ static const char *search_text(const struct item *it)
 	return rows->searches_partition ? key_text(it) : row_of(it)->topic;
 }
 
-static void style(const struct item *it, struct row *row)
-{
-	if (map_find(it->view->world->form->selected, key_text(it)))
-		row->mark = '*';
-}
-
 /* ---- the columns. The engine doesn't measure them, because that would slow the filter. ---- */
 
 static size_t fit_column(struct view *view, const char *name, size_t columns, size_t most)
@@ -274,7 +268,7 @@ static void describe_matrix(struct view *view)
 	.state_size = sizeof(struct plan_rows), .open = open_rows, .close = close_rows, \
 	.describe_on = VIEW_ALWAYS, .is_outdated = is_outdated, .noun = "partition", \
 	.count = count, .load = load, .key = key_of, .search_text = search_text, \
-	.order_text = "by topic", .tie_text = "topic", .style = style
+	.order_text = "by topic", .tie_text = "topic"
 
 const struct view_type plan_list = { PLAN_ROWS, .describe = describe_list, .fields = plan_fields };
 const struct view_type plan_matrix = { PLAN_ROWS, .describe = describe_matrix,

@@ -353,6 +353,12 @@ static enum verdict topic_word(const struct item *it, const struct query_word *w
 	return query_word_partition(word, it->pt);
 }
 
+static bool place(const struct item *it, struct row_place *out)
+{
+	*out = (struct row_place){ it->tp->name, it->pt->id, BROKER_NONE, .size = get_size(it) };
+	return true;
+}
+
 static void style(const struct item *it, struct row *row)
 {
 	if (fact_is_old(it->cl, &it->pt->state))
@@ -453,6 +459,7 @@ const struct view_type partition_list = {
 	.load = load,
 	.key = key_of,
 	.topic_word = topic_word,
+	.place = place,
 	.order_text = "by partition",
 	.tie_text = "partition",
 	.style = style,

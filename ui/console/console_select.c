@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The keys that select replicas, partitions, moves, and the rows of a plan. */
+#include "base/map.h"
+#include "ui/console/console.h"
+
+static void select_row(struct console *co, struct view *view)
+{
+	const char *key = screen_key(screens_top(&co->st));
+
+	if (*key && !selection_toggle(view, key))
+		console_say(co, false, "%s",
+			view->type->unselectable ? view->type->unselectable
+						 : "This row no longer exists.");
+	console_move(co, ACTION_DOWN);
+}
+
+void console_select(struct console *co, enum action a)
+{
+	struct view *view = screens_top(&co->st)->view;
+
+	if (console_is_frozen(co))
+		return;
+	if (a == ACTION_SELECT_ROW) {
+		select_row(co, view);
+	} else if (a == ACTION_SELECT_NONE) {
+		selection_clear(view);
+	} else if (a == ACTION_SELECT_ALL) {
+		selection_add_shown(view, NULL);
+	} else {
+		selection_clear(view);
+		selection_add_shown(view, "stuck");
+	}
+	if (a != ACTION_SELECT_ROW && a != ACTION_SELECT_NONE && map_count(view->selected) == 0)
+		console_say(co, false, "Nothing was selected. %s",
+			a == ACTION_SELECT_STUCK ? "No stuck move is listed."
+				: view_table(view)->n_rows > 0 && view->type->unselectable
+				? view->type->unselectable
+				: "The list is empty.");
+}
+
+struct row_places console_selection(struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+
+	return selection_places(sc->view, screen_key(sc), co->key_ar);
+}
