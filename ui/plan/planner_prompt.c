@@ -211,7 +211,8 @@ struct plan_footer planner_footer(const struct console *co)
 		return form_footer(co);
 	case IN_GOALS:
 		footer.hint.text =
-			"Choosing a goal only makes a plan. Nothing is sent before step 4.";
+			"Choosing a goal only makes a plan. Nothing is sent before you confirm "
+			"a run.";
 		return footer;
 	case IN_COMMANDS:
 		footer.hint.text = has_more_rows(co) ? "PgDn shows more." : NULL;

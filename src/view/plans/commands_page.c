@@ -140,7 +140,7 @@ static void put_safe_ways(struct view *view)
 	}
 	page_gap(pg);
 	page_text(pg, "",
-		"For Kafka's tool, press Esc until you are at step 2, then A and D. This sets all "
+		"For Kafka's tool, press Esc until you are at Plan, then A and D. This sets all "
 		"log dirs to any, and also removes moves between log dirs from the plan. Press u "
 		"to undo it.",
 		CELL_NORMAL);

@@ -254,8 +254,7 @@ void plan_put_steps(struct view *view, int step)
 	static const char *const steps[] = { "Goal", "Plan", "Check", "Run", "Verify", NULL };
 
 	for (int i = 1; steps[i - 1]; i++)
-		view_title(view, i == step ? "%s[%d %s]" : "%s%d %s", i > 1 ? " > " : "", i,
-			steps[i - 1]);
+		view_title(view, i == step ? "%s[%s]" : "%s%s", i > 1 ? " > " : "", steps[i - 1]);
 }
 
 void plan_describe_step(struct view *view, int step)

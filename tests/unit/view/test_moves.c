@@ -836,7 +836,7 @@ static void step_5_shows_what_differs_from_the_plan(void **state)
 	set_part(1, PART_FAILED);
 	run->parts[1].error = "The topic was deleted.";
 	run->ended_at = fixture_now(fx);
-	assert_shows(&progress_page, "[5 Verify] FAILED   drain-1: 1 of 2 done, 1 failed");
+	assert_shows(&progress_page, "[Verify] FAILED   drain-1: 1 of 2 done, 1 failed");
 	assert_shows(&progress_page, "orders 1: The topic was deleted.");
 	assert_shows(&report_page, "oncall");
 }
