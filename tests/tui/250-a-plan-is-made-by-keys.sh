@@ -74,6 +74,13 @@ ok 'pasted output of --generate asks for one of its plans' wait_text 'proposed o
 after '... and loads it' '3,2,1' proposed Enter
 echo '{"version":1,"topics":[{"topic":"audit.log"}]}' >topics.json
 after 'a topics file limits the goals' 'Only for audit.log' ':plan topics.json' Enter
+cp "$top_srcdir"/tests/cases/G-02* proposals.json
+console 8
+after 'proposals of Cruise Control are named' 'proposals of Cruise Control' ':plan proposals.json' Enter
+console 8
+keys 7
+pasted "$(cat "$top_srcdir"/tests/cases/G-01*)"
+ok 'two pasted plans under other headings are refused' wait_text 'The text has 2 plans'
 
 folder=$(dirname "$(drafts drain-1 | head -n 1)")
 echo 'kafops-draft 2' | tee "$folder/later.1.draft" >"$folder/later.2.spare"

@@ -132,6 +132,8 @@ static void faulty_files_are_refused_with_the_reason(void **state)
 	check_case("PV-29-topics-file", true, "\\\"topics\\\"", "--topics-to-move-json-file");
 	check_case(
 		"PV-46-bare-list", true, "an object with the field \\\"partitions", "not a list");
+	check_case("G-01-two-headings", true, "has 2 plans", "Keep only the JSON of one plan");
+	check_case("G-02-proposals", true, "proposals of Cruise Control", "\"items\":[]");
 }
 
 static void valid_files_are_accepted(void **state)

@@ -16,6 +16,7 @@
 #define PLAN "{`partitions`:[" ENTRY "]}"
 #define CURRENT "Current partition replica assignment\n"
 #define PROPOSED "Proposed partition reassignment configuration\n"
+#define PROPOSAL "{`topicPartition`:{`topic`:`partitions`,`partition`:0},`newReplicas`:[1]}"
 /* The fields begin in line 2, column 1. */
 #define WITH(fields) "{`partitions`:[{`topic`:`a`,`partition`:0,\n" fields "}]}"
 
@@ -180,6 +181,50 @@ static void one_of_two_plans_is_read_only_by_choice(void **state)
 	assert_findings(read_with(CURRENT PLAN, PLAN_USE_PROPOSED), "1:1 missing-plan", "Proposed");
 }
 
+static void plans_under_other_headings_are_named_and_never_chosen(void **state)
+{
+	const char *half_known = "OLD:\n" PLAN "\n" PROPOSED PLAN;
+
+	finds("OLD: \r\n" PLAN "\r\n\r\n# new\r\n-----\r\n" PLAN, "6:1 several-documents",
+		"2 plans, and kafops can't tell which one you mean: line 2 under \"OLD:\", line 6 "
+		"under \"# new\". Keep only");
+	finds("`a`: " PLAN "\n`b`: " PLAN, "2:6 several-documents", "2 plans");
+	finds(PLAN "\nназад\n" PLAN, "3:1 several-documents", "line 1, line 3 under \"назад\".");
+	finds("\ufeffa\n" PLAN "\nb\n" PLAN, "1:1 byte-order-mark?, 4:1 several-documents", "");
+	finds("a\n" PLAN PLAN PLAN PLAN, "2:60 several-documents", "4 plans");
+	finds(CURRENT PLAN "\nNEW:\n" PLAN, "4:1 several-documents", "line 4 under \"NEW:\"");
+	finds(CURRENT PLAN "\n" PROPOSED PLAN "\n" CURRENT PLAN, "4:1 several-documents",
+		"3 plans");
+	finds(half_known, "4:1 several-documents", "\"OLD:\"");
+	assert_findings(read_with(half_known, PLAN_USE_CURRENT), "4:1 several-documents", "--use");
+	assert_findings(read_with(half_known, PLAN_USE_PROPOSED), "4:1 several-documents", "--use");
+}
+
+static void known_headings_count_in_either_order(void **state)
+{
+	const char *reversed = PROPOSED WITH("`replicas`:[2]") "\n" CURRENT PLAN;
+	struct plan *current = read_with(reversed, PLAN_USE_CURRENT);
+
+	assert_int_equal(current->v[0].replicas[0], 1);
+	assert_findings(current, "1:1 pasted-output?", "Current");
+	finds(reversed, "1:1 two-plans", "--use");
+	finds("$ cat out\n" PLAN "\n" PROPOSED PLAN, "1:1 two-plans", "--use");
+}
+
+static void each_form_of_cruise_control_is_named(void **state)
+{
+	finds("{`proposals`:[" PROPOSAL "]}", "1:1 wrong-file", "jq '");
+	finds("$ curl cc\r\n[" PROPOSAL "]\r\n", "1:1 wrong-file", "jq '");
+	finds("{`summary`:{`numReplicaMovements` : 1}}", "1:1 wrong-file", "verbose=true");
+	finds("{`goalSummary`:[],`proposals`:[]}", "1:1 wrong-file", "nothing to convert");
+	finds("[{web-0, oldLeader: 1, [1, 2] -> [1, 4]}]", "1:1 wrong-file", "json=true");
+	finds("\n\nOptimization has 1 inter-broker replica(3 MB) moves, 0 intra-broker replica(0 "
+	      "MB) "
+	      "moves and 0 leadership moves with a cluster model of 1 recent windows",
+		"1:1 wrong-file", "Cruise Control");
+	finds(WITH("`replicas`:[1],`oldLeader`:1"), "2:16 unknown-field?", "oldLeader");
+}
+
 static struct plan *read_repeated(const char *start, const char *piece, size_t n, const char *end)
 {
 	struct strbuf text;
@@ -241,6 +286,9 @@ UNIT_MAIN()
 		cmocka_unit_test(fields_are_checked),
 		cmocka_unit_test(pasted_output_is_read_with_a_warning),
 		cmocka_unit_test(one_of_two_plans_is_read_only_by_choice),
+		cmocka_unit_test(plans_under_other_headings_are_named_and_never_chosen),
+		cmocka_unit_test(known_headings_count_in_either_order),
+		cmocka_unit_test(each_form_of_cruise_control_is_named),
 		cmocka_unit_test(depth_lists_and_findings_are_bounded),
 		cmocka_unit_test(a_topics_file_is_read_by_the_same_rules),
 	};
