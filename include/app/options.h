@@ -94,11 +94,11 @@ struct options {
 	int64_t start, shift;         /* -1: not given */
 	/* runs */
 	const char *runs_dir;         /* NULL: the default */
-	const char *run;              /* an id or a file; NULL: not given */
+	const char *run;              /* a name, an id or a file; NULL: not given */
 	int64_t expect_partitions;    /* -1: not given */
 	int64_t parallel;             /* 0: not given */
 	bool additional, preserves_throttles, no_elect, no_wait;
-	bool verify, list, list_runs, cancel, pauses, continues, stops, closes, has_same_topics;
+	bool verify, list, list_runs, pauses, continues, stops, closes, has_same_topics;
 	bool help, version;
 	/* Per option: the text of its value (NULL: default), the option, variable or "FILE:LINE" that set it, and which of these it was. */
 	const char *value[OPTIONS_COUNT];

@@ -520,8 +520,8 @@ static bool take_option(struct options *opt, int argc, char **argv, int *i, stru
 			return err_set(err, ERR_USAGE, "%s takes no value", rows[id].name);
 		return options_set(opt, id, NULL, rows[id].name, BY_OPTION, err);
 	}
-	if (value == NULL && id == OPT_RESUME &&
-	    (*i + 1 >= argc || argv[*i + 1][0] == '-' || options_is_command(argv[*i + 1])))
+	if (value == NULL && str_same(rows[id].arg, "[RUN]") &&
+	    (*i + 1 >= argc || argv[*i + 1][0] == '-' || (str_same(argv[*i + 1], "reassign") && opt->command == NULL)))
 		return options_set(opt, id, NULL, rows[id].name, BY_OPTION, err);
 	if (value == NULL && *i + 1 >= argc)
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);

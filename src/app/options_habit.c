@@ -103,7 +103,7 @@ static int take_word(struct command_line *ln, int argc, char **argv, int i)
 		take_topic(ln, argv[++i], true);
 	} else {
 		ln->words[ln->n++] = name;
-		if (options_takes_value(name) && i + 1 < argc)
+		if (options_takes_value(name) && i + 1 < argc && !str_starts(argv[i + 1], "--"))
 			ln->words[ln->n++] = argv[++i];
 	}
 	return i;

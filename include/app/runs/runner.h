@@ -28,7 +28,7 @@ bool runner_is_sending(const struct runner *rn);
 /* Before an exit: sends nothing more, but still takes the answer to the last request. */
 void runner_stop(struct runner *rn);
 
-/* `name` is an id or the path of a run file. NULL stands for the only open run. */
+/* `name` is an id, the path of a run file, or the name of one run. NULL: the only open run. */
 const struct run_entry *runner_find(struct runner *rn, const char *name, struct err *err);
 /* Takes a run that the operator has confirmed. NULL: nothing was sent. */
 const struct run_entry *runner_start(struct runner *rn, struct run *run, struct err *err);

@@ -32,6 +32,8 @@ struct run_list {
 	struct run_options options;
 };
 
+/* A run's name is its id without date and time. Several runs can have the same name. */
+size_t run_name_length(const char *id);
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */
 const struct run_entry *run_list_owner(
 	const struct run_list *list, const char *topic, int32_t partition);

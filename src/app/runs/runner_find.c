@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the run that the operator means: by id, by path, or because it is the only open one. */
+/* Finds the run that the operator means: by id, path or name, or as the only open one. */
 #include "runner_parts.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "io/files/userfile.h"
+
+enum { MORE_TEXT_MAX = 48 }; /* of " (open), or 12 more in the runs folder" */
 
 static struct run_slot *only_open(const struct runner *rn, struct err *err)
 {
@@ -67,8 +69,8 @@ static struct run_slot *by_path(struct runner *rn, const char *name, struct err 
 			teamfile_fail("read", name, err);
 		else
 			err_set(err, ERR_NOT_FOUND,
-				"there is no run %s in %s. Check the id, or name a run file", name,
-				rn->folder);
+				"there is no run %s in %s. Check the name, or give a run file",
+				name, rn->folder);
 		return NULL;
 	}
 	run = runfile_read(real, rn->cluster_id, err);
@@ -87,6 +89,57 @@ static struct run_slot *by_path(struct runner *rn, const char *name, struct err 
 	return slot;
 }
 
+static bool has_name(const struct run_slot *slot, const char *name)
+{
+	return run_name_length(slot->id) == strlen(name) && str_starts(slot->id, name);
+}
+
+/* Open runs first, then from the latest. An error has room for only a few ids. */
+static void report_ambiguous(const struct runner *rn, const char *name, size_t n, struct err *err)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	strbuf_printf(&text, "%zu runs have this name. Use an id:", n);
+	for (int is_open = 1; is_open >= 0; is_open--) {
+		for (size_t i = rn->n_slots; i-- > 0;) {
+			const struct run_slot *slot = rn->slots[i];
+
+			if (!has_name(slot, name) || slot_is_open(slot) != is_open ||
+				text.len + strlen(slot->id) > ERR_TEXT_MAX - MORE_TEXT_MAX)
+				continue;
+			strbuf_printf(&text, " %s%s%s", slot->id, is_open ? " (open)" : "",
+				--n > 0 ? "," : "");
+		}
+	}
+	if (n > 0)
+		strbuf_printf(&text, " or %zu more in the runs folder", n);
+	err_set(err, ERR_USAGE, "%s", text.s);
+	strbuf_fini(&text);
+}
+
+/* Runs that have ended count too, so a name never changes its meaning unnoticed. */
+static struct run_slot *by_path_or_name(struct runner *rn, const char *name, struct err *err)
+{
+	struct err why = { 0 };
+	struct run_slot *found = by_path(rn, name, &why);
+	size_t n = 0;
+
+	if (found != NULL)
+		return found;
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		if (has_name(rn->slots[i], name)) {
+			found = rn->slots[i];
+			n++;
+		}
+	}
+	if (n == 0)
+		err_set(err, why.code, "%s", why.text);
+	else if (n > 1)
+		report_ambiguous(rn, name, n, err);
+	return n == 1 ? found : NULL;
+}
+
 struct run_slot *slot_named(struct runner *rn, const char *name, struct err *err)
 {
 	struct run_slot *slot = name != NULL ? folder_find(rn, name) : NULL;
@@ -101,7 +154,7 @@ struct run_slot *slot_named(struct runner *rn, const char *name, struct err *err
 		slot = name != NULL ? folder_find(rn, name) : only_open(rn, err);
 	}
 	if (slot == NULL && name != NULL)
-		slot = by_path(rn, name, err);
+		slot = by_path_or_name(rn, name, err);
 	if (slot == NULL)
 		return NULL;
 	if (slot->run == NULL) {

@@ -87,6 +87,8 @@ static const char *usage_error(const struct options *opt, enum mode_id mode)
 
 	if (!opt->plan_file && (mode == VERIFY || opt->use != PLAN_USE_NONE))
 		return "which plan? Add --reassignment-json-file FILE";
+	if (mode == CANCEL && opt->run && opt->plan_file)
+		return "use either --cancel RUN or --cancel --reassignment-json-file FILE";
 	if (n_verbs > 1)
 		return "use only one of --pause, --continue, --stop and --close";
 	if (mode == CONTROL && n_verbs == 0 && !opt->value[OPT_THROTTLE] &&
@@ -100,7 +102,7 @@ static const char *usage_error(const struct options *opt, enum mode_id mode)
 	if (mode == REPORT && opt->any_log_dir && opt->output != OUTPUT_PLAN)
 		return "with --report, --any-log-dir needs --output plan";
 	if (opt->execute && opt->expect_partitions < 0 &&
-		(mode == START || (mode == CANCEL && !opt->plan_file)))
+		(mode == START || (mode == CANCEL && !opt->plan_file && !opt->run)))
 		return "--execute needs --expect-partitions N, the number of partitions that "
 		       "change. To see the number, run the command without --execute";
 	return NULL;
@@ -285,9 +287,9 @@ const struct batch_command cmd_runs = {
 	.nothing = "the runs folder has no run of this cluster",
 	.fields = (const char *const[]){ "run", "state", "goal", "user", "started_at", "ended_at",
 		"partitions", "done", "holder", "file", "error", "moving", "bytes_done",
-		"bytes_total", "seconds_left", "unmet", NULL },
-	.table_fields = (const char *const[]){ "run", "state", "partitions=PARTS", "done", "user",
-		"holder", NULL },
+		"bytes_total", "seconds_left", "unmet", "name", NULL },
+	.table_fields = (const char *const[]){ "name", "run", "state", "partitions=PARTS", "done",
+		"user", "holder", NULL },
 	.no_states = true,
 	.parts = WORLD_MOVES | WORLD_RUNS | WORLD_GROWTH,
 	.prepare = prepare,

@@ -166,6 +166,7 @@ int reassign_list_runs(struct reassign *re)
 		json_put(item, "error", json_text(entry->error));
 		put_progress(item, re, entry);
 		json_put(item, "unmet", entry->run ? unmet_kinds(run, re->job->cl) : json_null());
+		json_put(item, "name", json_text(run_entry_name(entry, re->ar)));
 		json_push(re->job->items, item);
 		if (run_entry_is_open(entry) && entry->is_stalled)
 			batch_warn(

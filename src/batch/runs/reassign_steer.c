@@ -281,11 +281,27 @@ static void find_owners(struct reassign *re)
 	}
 }
 
+static bool cancels_all(const struct options *opt)
+{
+	return !opt->plan_file && !opt->run;
+}
+
+/* Fills the plan with the partitions that the run of --cancel RUN hasn't finished. */
+static bool plan_rest_of_run(struct reassign *re)
+{
+	const struct run_entry *entry = reassign_find(re, re->opt->run);
+
+	for (size_t i = 0; run_entry_is_open(entry) && i < entry->run->n_parts; i++)
+		if (entry->run->parts[i].state < PART_DONE)
+			plan_append(re->plan, &entry->run->parts[i].target);
+	return entry != NULL;
+}
+
 /* Replaces the plan by the partitions to cancel, and adds a row for each. */
 static void list_cancels(struct reassign *re)
 {
 	struct run_facts fa = runner_facts(re->runner);
-	struct plan *plan = run_check_cancel(re->opt->plan_file ? re->plan : NULL, &fa);
+	struct plan *plan = run_check_cancel(cancels_all(re->opt) ? NULL : re->plan, &fa);
 
 	plan_free(&re->plan);
 	re->plan = re->job->plan->plan = plan;
@@ -344,12 +360,13 @@ static int confirm_cancel(struct reassign *re)
 	}
 	if (re->n_rows == 0) {
 		batch_note(re->job,
-			opt->plan_file ? "Nothing to cancel: no partition of the plan is moving."
-				       : "Nothing to cancel: no partition is moving.");
+			cancels_all(opt)
+				? "Nothing to cancel: no partition is moving."
+				: "Nothing to cancel: no partition of the plan is moving.");
 		reassign_note_open_runs(re);
 	} else if (!opt->execute) {
 		reassign_note_dry_run(
-			re, "cancel these moves", opt->plan_file ? -1 : (int64_t)re->n_rows, "");
+			re, "cancel these moves", cancels_all(opt) ? (int64_t)re->n_rows : -1, "");
 	}
 	return EXIT_DONE;
 }
@@ -396,6 +413,8 @@ int reassign_cancel(struct reassign *re)
 	struct err err = { 0 };
 	int status, outcome;
 
+	if (re->opt->run && !plan_rest_of_run(re))
+		return EXIT_FAILED;
 	list_cancels(re);
 	status = confirm_cancel(re);
 	if (status != EXIT_DONE || !re->opt->execute || re->n_rows == 0)

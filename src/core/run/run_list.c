@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the run that is responsible for a partition. */
+/* Names a run, and finds the run that is responsible for a partition. */
 #include "core/run/run_list.h"
+
+#include <string.h>
+
+#include "base/str.h"
+
+size_t run_name_length(const char *id)
+{
+	size_t len = strlen(id), stamp = strlen("-20260102-030405");
+
+	return len > stamp && str_starts(id + len - stamp, "-2") ? len - stamp : len;
+}
 
 const struct run_entry *run_list_owner(
 	const struct run_list *list, const char *topic, int32_t partition)

@@ -96,11 +96,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 
 const char *run_entry_name(const struct run_entry *entry, struct arena *ar)
 {
-	size_t len = strlen(entry->id), stamp = strlen("-20260102-030405");
-
-	return len > stamp && str_starts(entry->id + len - stamp, "-2")
-		? arena_strndup(ar, entry->id, len - stamp)
-		: arena_strdup(ar, entry->id);
+	return arena_strndup(ar, entry->id, run_name_length(entry->id));
 }
 
 size_t run_count_started(const struct run *run)

@@ -299,6 +299,38 @@ static void a_file_in_another_runs_folder_brings_the_runs_there(void **state)
 	assert_int_equal(runner_list(bob.rn)->n, 2);
 }
 
+static void write_run_with_id(const char *id, bool has_ended)
+{
+	struct run *run = new_run("two", 0);
+	char path[PATH_MAX];
+
+	run->id = id;
+	run->ended_at.ms = has_ended ? run->started_at.ms + 1 : 0;
+	str_printf(path, sizeof(path), FOLDER "%s.json", id);
+	write_run(path, run);
+}
+
+static void a_name_finds_a_run_only_if_no_other_run_has_it(void **state)
+{
+	char id[64];
+
+	start(&ann, "one", 0);
+	write_run_with_id("drain-1-20260102-030405", false);
+	write_run_with_id("drain-1-2-20260102-030405", true);
+	scratch_write("drain-1", "a plan");
+	assert_string_equal(runner_find(bob.rn, "drain-1", &err)->id, "drain-1-20260102-030405");
+	assert_refused(&bob, "drain", "there is no run drain");
+	for (int day = 11; day < 20; day++) {
+		str_printf(id, sizeof(id), "drain-1-202601%d-030405", day);
+		write_run_with_id(id, true);
+	}
+	assert_refused(&bob, "drain-1",
+		"10 runs have this name. Use an id: drain-1-20260102-030405 (open), "
+		"drain-1-20260119-030405, ");
+	assert_refused(&bob, "drain-1", "or 4 more in the runs folder");
+	assert_non_null(runner_find(bob.rn, "drain-1-20260111-030405", &err));
+}
+
 static void a_removed_or_damaged_file_is_written_again(void **state)
 {
 	start(&ann, "one", 0);
@@ -724,6 +756,7 @@ UNIT_MAIN()
 		TEST(unusable_files_are_listed_and_refused_with_the_reason),
 		TEST(old_runs_are_read_only_when_they_are_named),
 		TEST(a_file_from_anywhere_is_locked_and_driven_in_place),
+		TEST(a_name_finds_a_run_only_if_no_other_run_has_it),
 		TEST(a_file_in_another_runs_folder_brings_the_runs_there),
 		TEST(a_removed_or_damaged_file_is_written_again),
 		TEST(a_file_over_the_limit_is_refused_by_name),

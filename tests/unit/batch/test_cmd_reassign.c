@@ -56,7 +56,7 @@ static void no_mode_ignores_an_option(void **state)
 	assert_says("reassign --verify --execute " PLAN, "--execute doesn't work with --verify");
 	assert_says("reassign --resume --parallel 3", "--parallel doesn't work with --resume");
 	assert_says("reassign --cancel --topic a", "--topic doesn't work");
-	assert_says("reassign --cancel my-run", "unexpected argument");
+	assert_says("reassign --zookeeper z:1 --cancel my-run " PLAN, "use either --cancel RUN");
 	assert_says("reassign --undo a --execute --output plan", "without --execute");
 }
 
