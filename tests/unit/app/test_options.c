@@ -89,7 +89,7 @@ static void what_other_tools_take_is_answered_by_the_line_to_write(void **state)
 static void what_is_too_far_is_not_offered(void **state)
 {
 	assert_refused("topics --frobs", "unknown option --frobs; see kafops topics --help");
-	assert_refused("topics --to", "unknown option --to; see kafops topics --help");
+	assert_refused("topics --ti", "unknown option --ti; see kafops topics --help");
 	assert_refused("topics -x", "unknown option -x; see kafops topics --help");
 	assert_refused("topics -q x", "unknown option -q; see kafops topics --help");
 	assert_refused("--frobnicate", "unknown option --frobnicate; see kafops --help");
