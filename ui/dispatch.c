@@ -485,8 +485,7 @@ void console_key(struct console *co, const struct term_event *ev)
 	bool was_pending = co->message[0] && !co->is_shown;
 
 	console_take_key(co, ev);
-	if (!was_pending && !co->is_shown && !co->is_bad)
-		co->hint_since = session_mono(co->ss);
+	co->is_hint |= !was_pending && !co->is_shown;
 }
 
 /* ---- all ------------------------------------------------------------------------------ */

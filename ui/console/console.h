@@ -62,7 +62,8 @@ struct console {
 	bool is_until_deleted;           /* the message says that topics are queued: it goes when they are deleted */
 	bool is_shown;                   /* it has been on the screen: the next key may take it away */
 	uint64_t until_answer;           /* the message is about this request, and ends with its answer; 0: it isn't */
-	mono_ms hint_since;              /* the message is a hint in reply to a key, and expires; {0}: it isn't */
+	bool is_hint;                    /* the message answers a key */
+	mono_ms shown_at;                /* when the message came onto the screen */
 	bool dirty;                      /* something typed shows */
 	bool is_busy;                    /* a plan is being checked, a slice in each frame */
 	bool is_sorting;                 /* the next key chooses the column to sort by */

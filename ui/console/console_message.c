@@ -9,7 +9,8 @@
 #include "core/change/command.h"
 #include "core/change/record.h"
 
-enum { HINT_MS = 60000 };
+/* A hint answers a key, so the operator is looking. News can come at any time. */
+enum { HINT_MS = 10000, NEWS_MS = 60000 };
 
 /* ---- the line of messages ----------------------------------------------------------------------- */
 
@@ -23,16 +24,21 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...)
 	co->is_bad = is_bad;
 	co->is_until_deleted = false;
 	co->until_answer = 0;
-	co->hint_since = (mono_ms){ 0 };
+	co->is_hint = false;
+	co->shown_at = (mono_ms){ 0 };
 	co->is_shown = false;
 	co->dirty = true;
 }
 
-/* A hint would otherwise hide the selection, or that no broker answers, until the next key. */
+/* A message hides the selection, the legend, and that no broker answers. Only a failure stays until the next key. */
 void console_expire_message(struct console *co)
 {
+	mono_ms now = session_mono(co->ss);
+
+	if (!co->is_shown || !co->shown_at.ms)
+		co->shown_at = now;
 	if ((co->until_answer && change_running(co->world.op.change) != co->until_answer) ||
-	    (co->hint_since.ms && mono_since(session_mono(co->ss), co->hint_since) >= HINT_MS))
+	    (!co->is_bad && mono_since(now, co->shown_at) >= (co->is_hint ? HINT_MS : NEWS_MS)))
 		co->message[0] = '\0';
 }
 
