@@ -151,9 +151,8 @@ struct plan_lines plan_finding_lines(
 			*array_push(wr.v, wr.n, wr.cap) = group->lines.v[i];
 		if (group->n > per_kind)
 			add_wrapped(&wr, more, "",
-				arena_printf(ar, "and %s more (%s)",
-					units_count(count, (int64_t)(group->n - per_kind)),
-					group->kind));
+				arena_printf(ar, "and %s more like this",
+					units_count(count, (int64_t)(group->n - per_kind))));
 		mem_free(&group->lines.v);
 	}
 	mem_free(&groups.v);

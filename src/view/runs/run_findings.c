@@ -40,7 +40,7 @@ static void put_kind(struct page *pg, const struct plan *plan, const char *kind)
 			plan_severity_style(finding->severity));
 	}
 	if (n > FINDINGS_PER_KIND)
-		page_printf(pg, "", CELL_DIM, "and %zu more (%s)", n - FINDINGS_PER_KIND, kind);
+		page_printf(pg, "", CELL_DIM, "and %zu more like this", n - FINDINGS_PER_KIND);
 }
 
 void run_put_findings(struct page *pg, const struct plan *plan)

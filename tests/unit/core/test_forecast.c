@@ -62,7 +62,7 @@ CLAIM(findings_of_one_kind_are_counted_and_wrapped)
 	assert_string_equal(joined(plan_finding_lines(check, 1, 60, ar)),
 		"ERROR    t 2: Partition 2 doesn't exist. The topic has 2\n"
 		"         partitions, numbered from 0.\n"
-		"         and 132 more (unknown-partition)\n");
+		"         and 132 more like this\n");
 }
 
 CLAIM(any_is_the_online_dir_with_the_fewest_partitions_each_time)
