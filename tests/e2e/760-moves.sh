@@ -102,7 +102,7 @@ ok 'the drain runs' wait_text -E "RUNNING +drain-$target: 0 of 1 done, 1 moving"
 ok '... with its throttle' poll has_rate 51200
 keys Enter
 ok 'view 5 has the run' wait_text -E "Run drain-$target, running"
-keys / && enter orders && wait_text -E "> orders +0 $target > $source" && keys t && enter 100KiB/s
+keys / && enter orders && wait_text -E "> orders +0 +$target > $source" && keys t && enter 100KiB/s
 ok 't raises the throttle in place' poll has_rate 102400
 keys r p
 ok 'p pauses the run' poll has_rate 1000

@@ -99,7 +99,7 @@ echo "{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[$stop
 plan=(reassign --reassignment-json-file "$scratch/plan" --operate --execute)
 must batch "${plan[@]}" --expect-partitions 1 --throttle 2kB --no-wait
 keys 5
-ok 'the console follows a move' wait_text -E "orders +0 $other > $stopped "
+ok 'the console follows a move' wait_text -E "orders +0 +$other > $stopped "
 keys 1
 ok '... and counts its throttles' wait_text -E '^. Throttles +[1-9]'
 compare 'a running move'

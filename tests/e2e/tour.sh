@@ -159,7 +159,7 @@ drain_broker()
     ok 'kafka-topics shows the same move as kafops describe' poll partitions_agree
     console_select 0
     keys 5
-    ok 'the read-only console follows the move' wait_text -E "orders +0 $drained > $stopped .* 10 KiB/s .* drain-$drained"
+    ok 'the read-only console follows the move' wait_text -E "orders +0 +$drained > $stopped .* 10 KiB/s .* drain-$drained"
 }
 
 lose_terminal_and_resume()

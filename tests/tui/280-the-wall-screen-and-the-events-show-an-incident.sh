@@ -43,7 +43,7 @@ ok 'Enter lists its partitions' golden event-80x24
 keys / web.clicks Enter Down
 partition=$(screen | awk '/^> / { print $3 }')
 keys Enter
-ok 'Enter opens the topic at the partition' screen_has -E "^> +$partition +1\* 3 1 "
+ok 'Enter opens the topic at the partition' screen_has -E "^> +$partition +1\* +3 1 "
 keys Escape
 ok 'Esc returns to the row' screen_has -E "^> web.clicks +$partition "
 keys b

@@ -255,12 +255,12 @@ static void tablewin_paint_header(const struct tablewin_cols *tc, int x, int y, 
 		if (!w)
 			continue;
 		if (co->right)
-			canvas_put_right(at, y, w, style, co->title);
+			canvas_put_right(at, y, w - co->is_apart, style, co->title);
 		else
 			canvas_put(at, y, w, style, co->title);
 		/* The blank between columns says which way it is sorted. */
 		if (sorted && at + w < x + width) {
-			int used = co->right ? w : canvas_columns(co->title);
+			int used = co->right ? w - co->is_apart : canvas_columns(co->title);
 
 			canvas_put(at + (used < w ? used : w), y, 1, style, tc->tb.sort_desc ? "↓" : "↑");
 		}
@@ -343,7 +343,7 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct tablewin_
 		if (!w)
 			continue;
 		if (tc->cols[i].right)
-			canvas_put_right(at, y, w, style, ce->text ? ce->text : "");
+			canvas_put_right(at, y, w - tc->cols[i].is_apart, style, ce->text ? ce->text : "");
 		else
 			canvas_put(at, y, w, style, table_cut(&tc->cols[i], ce->text ? ce->text : "", (size_t)w,
 							      ce->text ? tablewin_keep(na, i, ce->text) : 0, false, cut));

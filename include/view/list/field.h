@@ -85,6 +85,7 @@ enum {
 	FIELD_IF_ANY = 1 << 6,     /* is shown last while no row has a value; needs `fit` */
 	FIELD_SEARCH = 1 << 7,     /* the filter searches its text */
 	FIELD_NEEDS_DATA = 1 << 8, /* is hidden, not shown last, without `has_data` */
+	FIELD_APART = 1 << 9,      /* aligned right, with one more blank before the next column */
 	FIELD_AMOUNT = FIELD_RIGHT | FIELD_BIG_FIRST
 };
 

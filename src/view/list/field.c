@@ -292,7 +292,9 @@ const struct field *field_of_word(const struct field *fields, const char *word)
 
 struct column field_column(const struct field *field)
 {
-	return (struct column){ field->title, field->name, .right = field->flags & FIELD_RIGHT,
+	return (struct column){ field->title, field->name,
+		.right = field->flags & (FIELD_RIGHT | FIELD_APART),
+		.is_apart = field->flags & FIELD_APART,
 		.grows = field->flags & (FIELD_GROWS | FIELD_NAME | FIELD_PATH),
 		.is_name = field->flags & FIELD_NAME, .is_path = field->flags & FIELD_PATH,
 		.big_first = field->flags & FIELD_BIG_FIRST };
@@ -309,7 +311,7 @@ void field_fit(
 	bool is_empty = field->has_data ? !field->has_data(view)
 					: (field->flags & FIELD_IF_ANY) && widest == 0;
 
-	col->min = clamp(widest, field->min, field->fit);
+	col->min = clamp(widest, field->min, field->fit) + col->is_apart;
 	col->max = clamp(field->fit ? widest : field->max, col->min, field->max);
 	col->need = !is_empty                     ? field->need
 		: field->flags & FIELD_NEEDS_DATA ? NEED_NEVER

@@ -192,7 +192,7 @@ static struct value get_lag(const struct item *it)
 static const struct field fields[] = {
 	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_SEARCH, MEMBER(topic), .min = 10,
 		.fit = 16, .max = 249, .json = "topic" },
-	{ get_id, "PART", "partition", FIELD_RIGHT, MEMBER(partition), .min = 4, .fit = 7,
+	{ get_id, "PART", "partition", FIELD_APART, MEMBER(partition), .min = 4, .fit = 7,
 		.json = "partition" },
 	{ get_move, "MOVE", "move", FIELD_GROWS | FIELD_BY_TEXT | FIELD_SEARCH, .min = 6, .fit = 11,
 		.max = 40, .need = 1, .json = "move" },

@@ -95,10 +95,10 @@ static void a_healthy_topic_says_so(void **state)
 		"orders   3 partitions   RF 3   min.insync.replicas 2\n"
 		"all in sync\n"
 		"topic id Q2hlY2tNZUlmWW91Q2FuIQ, created 22s ago, last change 5s ago\n"
-		"   PART LEADER REPLICAS ISR   UNDER SINCE STATE       EPOCH    CHANGED\n"
-		"      0      1 1 2 3    1,2,3 -           ok              5   22:13:35\n"
-		"      1      2 2 3 4    2,3,4 -           ok              5   22:13:36\n"
-		"      2      3 3 4 1    3,4,1 -           ok              5   22:13:37\n");
+		"   PART LEADER  REPLICAS ISR   UNDER SINCE STATE       EPOCH    CHANGED\n"
+		"      0      1  1 2 3    1,2,3 -           ok              5   22:13:35\n"
+		"      1      2  2 3 4    2,3,4 -           ok              5   22:13:36\n"
+		"      2      3  3 4 1    3,4,1 -           ok              5   22:13:37\n");
 	assert_string_equal(view_table(vm)->title, "orders   3 partitions   RF 3   min.insync.replicas 2");
 	assert_string_equal(view_table(vm)->sort_text, "by partition");
 	view_free(&vm);
@@ -119,12 +119,12 @@ static void a_dead_broker_is_named_with_the_time(void **state)
 		"3 under-replicated since 22:13:33, all missing broker 7, 1 moving, 1 not preferred\n"
 		"retention.ms 86400000\n"
 		"topic id Q2hlY2tNZUlmWW91Q2FuIQ, created 10s ago, last change 0s ago\n"
-		"   PART LEADER REPLICAS     ISR      UNDER SINCE\n"
-		"      0      4 4 7! 9       4,9      22:13:33\n"
-		"      1      9 9 4 7!       9,4      22:13:34\n"
-		"      2     2* 7! 2 4       2,4      22:13:35\n"
-		"      3      2 2 4 9        2,4,9    -\n"
-		"      4      5 5 9 8- 11+   5,9,8    -\n");
+		"   PART LEADER  REPLICAS     ISR      UNDER SINCE\n"
+		"      0      4  4 7! 9       4,9      22:13:33\n"
+		"      1      9  9 4 7!       9,4      22:13:34\n"
+		"      2     2*  7! 2 4       2,4      22:13:35\n"
+		"      3      2  2 4 9        2,4,9    -\n"
+		"      4      5  5 9 8- 11+   5,9,8    -\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -141,9 +141,9 @@ static void a_time_that_is_a_bound_is_marked(void **state)
 		"legacy.audit   2 partitions   RF 2\n"
 		"2 under-replicated since 22:13:44 or earlier, all missing broker 5, 1 not preferred\n"
 		"topic id 5vJ1kqUqTfW0pJm3c9b2Aw, created 13s ago, last change 11s ago\n"
-		"   PART LEADER REPLICAS ISR UNDER SINCE\n"
-		"      0      4 4 5!     4   \xe2\x89\xa4" "22:13:44\n"
-		"      1     1* 5! 1     1   \xe2\x89\xa4" "22:13:45\n");
+		"   PART LEADER  REPLICAS ISR UNDER SINCE\n"
+		"      0      4  4 5!     4   \xe2\x89\xa4" "22:13:44\n"
+		"      1     1*  5! 1     1   \xe2\x89\xa4" "22:13:45\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -286,9 +286,9 @@ static void what_is_not_read_yet_is_a_question_mark(void **state)
 		"a   2 partitions   RF 2\n"
 		"1 not read yet\n"
 		"topic id -, created 1s ago, last change 0s ago\n"
-		"   PART LEADER REPLICAS ISR UNDER SINCE\n"
-		"      0      1 1 2      1,2 -\n"
-		"      1      ? 2? 1?    ?   ?\n");
+		"   PART LEADER  REPLICAS ISR UNDER SINCE\n"
+		"      0      1  1 2      1,2 -\n"
+		"      1      ?  2? 1?    ?   ?\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -499,22 +499,22 @@ static void a_partition_has_its_leaders_size_and_where_its_replicas_lie(void **s
 	fixture_load_text(fx, placed_tree);
 	fixture_said(fx, "link 9 up\ndir /data/d1/kafka\nholds orders 0 size=26843545600\ndir /data/d2/kafka\nholds orders 1 size=1048576\ndisks 9\n");
 	update(vm, fx, &qu);
-	assert_text(vm, 100,
+	assert_text(vm, 101,
 		"orders   2 partitions   RF 2 to 3   25 GiB?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 16s ago, last change 13s ago\n"
-		"   PART LEADER REPLICAS ISR   UNDER SINCE     SIZE WHERE                STATE       EPOCH    CHANGED\n"
-		"      0      9 9 4 7!   9,4   ≤22:13:31     25 GiB 9:d1 4:? 7:?         under           5   22:13:31\n"
-		"      1      4 4 9      4,9   -           1.0 MiB? 4:? 9:d2             ok              5   22:13:32\n");
+		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE WHERE                STATE       EPOCH    CHANGED\n"
+		"      0      9  9 4 7!   9,4   ≤22:13:31     25 GiB 9:d1 4:? 7:?         under           5   22:13:31\n"
+		"      1      4  4 9      4,9   -           1.0 MiB? 4:? 9:d2             ok              5   22:13:32\n");
 	fixture_said(fx, "link 4 up\ndir /data/d1\nholds orders 0 size=1000\nholds orders 1 size=2097152\ndir /data/d2\nholds orders 0 size=630 lag=5 future\ndisks 4\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 100,
 		"orders   2 partitions   RF 2 to 3   25 GiB?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 23s ago, last change 20s ago\n"
-		"   PART LEADER REPLICAS ISR   UNDER SINCE     SIZE WHERE                 STATE       EPOCH\n"
-		"      0      9 9 4 7!   9,4   ≤22:13:31     25 GiB 9:d1 4:d1>d2 63% 7:?  under           5\n"
-		"      1      4 4 9      4,9   -            2.0 MiB 4:d1 9:d2             ok              5\n");
+		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE WHERE                 STATE       EPOCH\n"
+		"      0      9  9 4 7!   9,4   ≤22:13:31     25 GiB 9:d1 4:d1>d2 63% 7:?  under           5\n"
+		"      1      4  4 9      4,9   -            2.0 MiB 4:d1 9:d2             ok              5\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -534,9 +534,9 @@ static void a_replica_in_an_offline_dir_has_its_mark(void **state)
 		"orders   2 partitions   RF 2 to 3   9 B?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 23s ago, last change 20s ago\n"
-		"   PART LEADER REPLICAS ISR   UNDER SINCE     SIZE WHERE                 STATE       EPOCH\n"
-		"      0      9 9 4 7!   9,4   ≤22:13:31        4 B 9:d1 4:- 7:?          under           5\n"
-		"      1      4 4 9x     4,9   -                5 B 4:d1 9:x              ok              5\n");
+		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE WHERE                 STATE       EPOCH\n"
+		"      0      9  9 4 7!   9,4   ≤22:13:31        4 B 9:d1 4:- 7:?          under           5\n"
+		"      1      4  4 9x     4,9   -                5 B 4:d1 9:x              ok              5\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
