@@ -47,8 +47,11 @@ void utf8_printable(struct strbuf *out, const char *s, size_t n, bool ascii);
 /* Appends the printable form of `s`, and a newline. */
 void utf8_put_line(struct strbuf *out, const char *s, bool ascii);
 
+/* Stands for "…" in ASCII, as in Emacs. No topic name has it, and ~ means "out of sync". */
+#define UTF8_CUT_ASCII "$"
+
 /* Appends the printable form of `s`, cut to at most `columns`; when it is cut, the last
- * column is "…" ("~" in ascii). A wide character or a mark is never torn, so fewer columns may be used.
+ * column is "…" ("$" in ascii). A wide character or a mark is never torn, so fewer columns may be used.
  * Returns the columns used (never more). */
 size_t utf8_clip(struct strbuf *out, const char *s, size_t columns, bool ascii);
 

@@ -276,7 +276,7 @@ size_t utf8_clip(struct strbuf *out, const char *s, size_t columns, bool ascii)
 	if (len < n) {
 		len = utf8_walk(s, n, columns - 1, ascii, &used);
 		utf8_printable(out, s, len, ascii);
-		strbuf_put(out, ascii ? "~" : utf8_ellipsis);
+		strbuf_put(out, ascii ? UTF8_CUT_ASCII : utf8_ellipsis);
 		return used + 1;
 	}
 	utf8_printable(out, s, n, ascii);
@@ -326,7 +326,7 @@ size_t utf8_difference(const char *s, const char *before, const char *after)
 static size_t utf8_put_part(struct strbuf *out, const char *s, size_t from, size_t to, bool ascii)
 {
 	if (from > 0)
-		strbuf_put(out, ascii ? "~" : utf8_ellipsis);
+		strbuf_put(out, ascii ? UTF8_CUT_ASCII : utf8_ellipsis);
 	utf8_printable(out, s + from, to - from, ascii);
 	return (from > 0) + utf8_columns_as(s + from, to - from, ascii);
 }

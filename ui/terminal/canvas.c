@@ -77,7 +77,7 @@ static attr_t canvas_attrs(unsigned style, short *pair)
 static const struct {
 	const char *sign, *ascii;
 } canvas_ascii[] = {
-	{ "…", "~" }, { "·", "." }, { "≤", "<=" }, { "≥", ">=" }, { "×", "x" }, { "→", "->" },
+	{ "…", UTF8_CUT_ASCII }, { "·", "." }, { "≤", "<=" }, { "≥", ">=" }, { "×", "x" }, { "→", "->" },
 	{ "←", "<-" }, { "↑", "^" }, { "↓", "v" }, { "–", "-" }, { "—", "-" }, { "▲", "^" }, { "▼", "v" },
 };
 

@@ -14,7 +14,7 @@ const struct timeline_event *event_named(const struct view *view, const char *id
 const char *event_time_text(const struct timeline_event *ev, wall_ms now, struct arena *ar);
 /* "03:09:51 broker-down 7 (kafka07.example): 2 partitions offline" */
 const char *event_line(const struct timeline_event *ev, wall_ms now, struct arena *ar);
-/* "!" for bad news, "~" if reconstructed, "?" for a gap, else "". The style is the event's. */
+/* "!" for bad news, "r" if reconstructed, "?" for a gap, else "". The style is the event's. */
 struct cell event_sign(const struct timeline_event *ev);
 
 /* The topic or broker of the row `key` in one of the two lists. False: the row names none. */

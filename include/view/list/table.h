@@ -36,6 +36,7 @@ struct column {
 	const char *title;      /* "TOPIC", static; in columns of the screen, ASCII */
 	const char *name;       /* for sort and export, "topic", static */
 	bool right;             /* numbers right, names left */
+	bool is_apart;          /* aligned right, and its last column stays blank: ids follow */
 	uint16_t min, max;      /* columns of the terminal; min <= max. The layout gives min first, then grows those with `grows`, in turn */
 	uint8_t need;           /* 0: always shown; 1, 2, ...: shown only when there is room, in this order */
 	bool grows;             /* takes what is left, up to max */
@@ -107,7 +108,7 @@ void table_print(const struct table *tb, size_t width, size_t first, size_t coun
  * A cell that a spreadsheet would run gets a ' in front. */
 void table_tsv(const struct table *tb, struct strbuf *out);
 
-/* The text of a cell of that column as it is to be put on `width` columns: itself, or shortened in `buf`: a path to "…" (`ascii`: "~") and its end,
+/* The text of a cell of that column as it is to be put on `width` columns: itself, or shortened in `buf`: a path to "…" (`ascii`: "$") and its end,
  * a name in its middle, where byte `keep` stays visible (utf8_shorten). */
 enum { TABLE_CUT_MAX = 1024 };
 const char *table_cut(const struct column *co, const char *text, size_t width, size_t keep, bool ascii, char buf[TABLE_CUT_MAX]);

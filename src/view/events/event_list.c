@@ -31,9 +31,10 @@ struct cell event_sign(const struct timeline_event *ev)
 	if (ev->kind == TIMELINE_GAP)
 		return (struct cell){ "?", CELL_DIM };
 	if (severity != SEVERITY_INFO)
-		return (struct cell){ ev->is_reconstructed ? "~" : "!",
+		return (struct cell){ ev->is_reconstructed ? "r" : "!",
 			severity == SEVERITY_ERROR ? CELL_WRONG : CELL_DEGRADED };
-	return ev->is_reconstructed ? (struct cell){ "~", CELL_DIM } : (struct cell){ "", CELL_NORMAL };
+	return ev->is_reconstructed ? (struct cell){ "r", CELL_DIM }
+				    : (struct cell){ "", CELL_NORMAL };
 }
 
 static const struct timeline_event *event_of(const struct item *it)
@@ -164,7 +165,7 @@ static void describe(struct view *view)
 	if (view->n_all > 0) {
 		view_title(view, "; oldest %s",
 			units_moment(since, timeline_at(tl, 0)->at, view->now));
-		view_legend(view, "! problem   ~ reconstructed afterwards   ? not recorded");
+		view_legend(view, "! problem   r reconstructed afterwards   ? not recorded");
 	}
 	if (tl && timeline_warning(tl))
 		view_line(view, CELL_WRONG, "%s", timeline_warning(tl));

@@ -186,7 +186,7 @@ const char *table_cut(const struct column *co, const char *text, size_t width, s
 		tail += len - TABLE_CUT_MAX / 2; /* no more is on any screen, and each look at the rest costs its length */
 	while (*tail != '\0' && (utf8_columns(tail) > width - 1 || ((unsigned char)*tail & 0xC0) == 0x80))
 		tail++;
-	return str_printf(buf, TABLE_CUT_MAX, "%s%s", ascii ? "~" : "\u2026", tail) ? buf : text;
+	return str_printf(buf, TABLE_CUT_MAX, "%s%s", ascii ? UTF8_CUT_ASCII : "\u2026", tail) ? buf : text;
 }
 
 /* Cell text in `width` columns, padded on the side it asks for. */
@@ -236,7 +236,8 @@ static void table_put_line(const struct table *tb, size_t width, const uint16_t 
 		if (!is_first)
 			table_put_blanks(out, TABLE_GAP_COLUMNS);
 		is_first = false;
-		table_put_cell(out, table_cut(&tb->cols[i], text ? text : "", widths[i], 0, ascii, cut), widths[i], tb->cols[i].right, ascii);
+		table_put_cell(out, table_cut(&tb->cols[i], text ? text : "", widths[i], 0, ascii, cut), widths[i] - tb->cols[i].is_apart, tb->cols[i].right, ascii);
+		table_put_blanks(out, tb->cols[i].is_apart);
 	}
 	table_end_line(out, from);
 }

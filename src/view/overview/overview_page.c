@@ -227,8 +227,8 @@ static void describe(struct view *view)
 			view_legend(view, "? after a number: there might be more");
 		if (strstr(line->text, "≤") || strstr(line->label, "≤"))
 			view_legend(view, "≤ at that time or earlier");
-		if (str_starts(line->key, "event:") && strstr(line->label, " ~ "))
-			view_legend(view, "~ reconstructed");
+		if (str_starts(line->key, "event:") && strstr(line->label, " r "))
+			view_legend(view, "r reconstructed");
 	}
 }
 

@@ -222,7 +222,7 @@ static void clipped_text_ends_with_an_ellipsis(void **state)
 	assert_clipped("orders", 0, "", 0);
 	strbuf_init(&out);
 	assert_int_equal(utf8_clip(&out, "orders", 5, true), 5);
-	assert_string_equal(out.s, "orde~");
+	assert_string_equal(out.s, "orde$");
 	strbuf_fini(&out);
 }
 

@@ -157,7 +157,7 @@ static void text_is_as_it_was_drawn(void **state)
 	table_print(&tb, 24, 9, 5, true, &out);
 	assert_string_equal(out.s,
 		"  NAME           COUNT N\n"
-		"  name.of.249.a~     9 j\n");
+		"  name.of.249.a$     9 j\n");
 	strbuf_fini(&out);
 }
 
@@ -231,7 +231,7 @@ static void of_a_path_that_does_not_fit_the_end_is_shown(void **state)
 
 	assert_string_equal(table_cut(&path, "/data/d1", 10, 0, false, buf), "/data/d1");
 	assert_string_equal(table_cut(&path, "/srv/kafka/broker-1/d1", 13, 0, false, buf), "\u2026/broker-1/d1");
-	assert_string_equal(table_cut(&path, "/srv/kafka/broker-1/d1", 13, 0, true, buf), "~/broker-1/d1");
+	assert_string_equal(table_cut(&path, "/srv/kafka/broker-1/d1", 13, 0, true, buf), "$/broker-1/d1");
 	assert_string_equal(table_cut(&name, "/srv/kafka/broker-1/d1", 13, 0, false, buf), "/srv/kafka/broker-1/d1");
 	assert_string_equal(table_cut(&path, "/srv/gr\u00f6\u00dfe", 4, 0, false, buf), "\u2026\u00f6\u00dfe");
 	memset(longest, 'x', sizeof(longest));
