@@ -377,6 +377,7 @@ libbatch_a_SOURCES = \
 	src/batch/commands/deletion_item.h src/batch/commands/deletion_item.c \
 	include/batch/job.h src/batch/job.c \
 	include/batch/print.h src/batch/print.c \
+	include/batch/usage.h src/batch/usage.c \
 	include/batch/watch.h src/batch/watch.c \
 	include/batch/reported.h src/batch/reported.c \
 	src/batch/commands/cmd_safe_to_stop.c \

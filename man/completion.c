@@ -10,7 +10,7 @@
 static const struct command {
 	const char *name, *help;
 } commands[] = {
-#define COMMAND(id, name, words) { name, words },
+#define COMMAND(id, name, operand, brief, words) { name, words },
 #include "batch/commands.def"
 	{ "replay", "open a recording in the console" },
 };

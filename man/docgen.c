@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Copies a manual page to standard output and fills its generated blocks from the program's tables.
- * A block is between  .\" BEGIN name  and  .\" END.  Names: commands, options, keys, filter, states, marks.
+ * A block is between  .\" BEGIN name  and  .\" END.  Names: commands, options, examples, keys, filter, states, marks.
  * Not installed; `make update-docs` and `make check-docs` run it.
  */
 #include <stdbool.h>
@@ -52,11 +52,54 @@ static void docgen_entry(const char *tag, const char *arg, const char *text)
 	putchar('\n');
 }
 
+static void docgen_heading(const char *title)
+{
+	fputs(".SS ", stdout);
+	docgen_text(title);
+	putchar('\n');
+}
+
+static void docgen_command(const char *name, const char *operand, const char *brief, const char *words)
+{
+	if (brief)
+		docgen_entry(name, *operand ? operand : NULL, words);
+}
+
 static void docgen_commands(void)
 {
-#define COMMAND(id, name, words) docgen_entry(name, NULL, words);
+#define JOB(title) docgen_heading(title);
+#define PAGE(...) docgen_command(__VA_ARGS__);
+#define COMMAND(id, ...) docgen_command(__VA_ARGS__);
 #include "batch/commands.def"
-	docgen_entry("replay", "FILE", "open a recording in the console");
+}
+
+static void docgen_example(const char *text, const char *line)
+{
+	fputs(".PP\n", stdout);
+	docgen_text(text);
+	fputs(":\n.in +4n\n.nf\n", stdout);
+	for (; *line; line++) {
+		if (*line == '\n')
+			fputs(" \\e\n    ", stdout);
+		else if (*line == '\'')
+			fputs("\\(aq", stdout);
+		else if (*line == '.')
+			putchar('.');
+		else
+			docgen_text((char[]){ *line, '\0' });
+	}
+	fputs("\n.fi\n.in\n", stdout);
+}
+
+/* The examples before the first heading are those of kafops --help, and would appear twice. */
+static void docgen_examples(void)
+{
+	bool has_heading = false;
+
+#define JOB(title) docgen_heading(title), has_heading = true;
+#define PAGE(name, operand, brief, words) if (!strcmp(name, "console")) docgen_heading("Console and connection");
+#define EXAMPLE(text, line) if (has_heading) docgen_example(text, line);
+#include "batch/commands.def"
 }
 
 /* One row of app/options.def. */
@@ -90,6 +133,7 @@ static void docgen_option(const char *id, const struct docgen_option *op)
 
 static void docgen_options(void)
 {
+#define GROUP(title, is_shared) docgen_heading(title);
 #define OPTION(id, name, arg, env, kind, field, commands, help) \
 	docgen_option(#id, &(struct docgen_option){ name, arg, env, commands, help });
 #include "app/options.def"
@@ -113,6 +157,8 @@ static bool docgen_block(const char *name)
 		docgen_commands();
 	else if (!strcmp(name, "options"))
 		docgen_options();
+	else if (!strcmp(name, "examples"))
+		docgen_examples();
 	else if (!strcmp(name, "keys")) {
 		help_each(HELP_KEYS, 0, docgen_help_line, NULL);
 		help_each(HELP_TYPING, 0, docgen_help_line, NULL);

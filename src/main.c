@@ -16,44 +16,12 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "batch/batch.h"
+#include "batch/usage.h"
 #include "commit.h"
 #include "io/clock.h"
 #include "io/kafka/rdk.h"
 #include "ui/terminal/term.h"
 #include "ui/ui.h"
-
-static const char cluster_help[] =
-	"CLUSTER is one of\n"
-	"  --bootstrap-server HOST:PORT  poll the brokers: for KRaft, or without access to ZooKeeper\n"
-	"  --zookeeper HOSTS[/chroot]    watch ZooKeeper, and query the brokers too\n"
-	"  --cluster NAME                use a profile\n\n";
-
-static void print_command_help(const char *command)
-{
-	bool is_replay = strcmp(command, "replay") == 0, needs_cluster = !is_replay && !batch_does_without_reach(command);
-
-	printf("kafops %s: %s\n\n", command, is_replay ? "play back a recording" : batch_words(command));
-	printf("usage: kafops %s%s [OPTION...]%s\n\n%soptions\n", command, needs_cluster ? " CLUSTER" : "", is_replay ? " FILE" : strcmp(command, "unregister") == 0 ? " BROKER" : strcmp(command, "safe-to-stop") == 0 ? " BROKERS" : "",
-	       needs_cluster ? cluster_help : "");
-	options_usage(stdout, command);
-}
-
-static void print_help(const char *command)
-{
-	if (command != NULL) {
-		print_command_help(command);
-		return;
-	}
-	puts("kafops: operations console for Apache Kafka, in KRaft or ZooKeeper mode. Read-only without --operate.\n");
-	printf("usage: kafops CLUSTER [OPTION...]          open the console\n"
-	       "       kafops COMMAND CLUSTER [OPTION...]  run one command\n"
-	       "       kafops replay FILE [OPTION...]      play back a recording\n\n"
-	       "%scommands\n", cluster_help);
-	batch_usage(stdout);
-	puts("\noptions");
-	options_usage(stdout, NULL);
-	puts("\nOptions can come before or after the command. In the console, press ? for the keys. Manual: man kafops");
-}
 
 static void print_version(void)
 {
@@ -184,7 +152,7 @@ int main(int argc, char **argv)
 		if (opt.version)
 			print_version();
 		else
-			print_help(opt.command);
+			usage_print(stdout, opt.command);
 		return end_of_text();
 	}
 	if (opt.log_file != NULL && !log_open(opt.log_file, opt.verbose ? LOG_DEBUG : LOG_INFO, &err))

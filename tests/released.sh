@@ -99,7 +99,12 @@ fi
 
 # ---- names ----
 # options COMMAND: as its help lists them.
-options() { if [ "$1" = console ]; then kafops --help; else kafops help "$1"; fi | grep -E '^  -' | sed 's/   .*//' | tr ', ' '\n\n' | grep '^-' | sort -u; }
+# The first release listed the options of all commands for the console.
+options() {
+	for page in $(if [ "$1" = console ]; then sed -n 's/^command \([a-z]*\) .*/\1/p' "$released/names"; else echo "$1"; fi); do
+		kafops help "$page"
+	done | grep -E '^  -' | sed 's/   .*//' | tr ', ' '\n\n' | grep '^-' | sort -u
+}
 while read -r _ command rest; do
 	ok "$command has each option that it had" same "$(comm -23 <(tr ' ' '\n' <<<"$rest" | sort -u) <(options "$command"))" ''
 done < <(grep '^command ' "$released/names")

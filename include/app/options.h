@@ -117,9 +117,8 @@ void options_fini(struct options *opt);
 void options_profiles_text(const struct options *opt, char *out, size_t size);
 /* The i-th thing about profile and environment that the operator should know, a sentence; false behind the last. */
 bool options_note(const struct options *opt, size_t i, char *out, size_t size);
-/* The options that have a meaning for `command` ("console" for none, NULL for all), two lines or so each. Those that the console doesn't
- * have come first: they are what makes the command. */
-void options_usage(FILE *out, const char *command);
+/* `command` is "console" for none. */
+bool options_applies(enum option_id id, const char *command);
 /* What set it, as the operator wrote it: "--ascii", "KAFOPS_ASCII"; NULL: nothing did. */
 const char *options_source(const struct options *opt, enum option_id id);
 /* Each option that has a meaning for the console or `info`, in order, for `info`: its name without dashes, the value in use,

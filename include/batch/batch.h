@@ -7,7 +7,6 @@
 #define BATCH_BATCH_H
 
 #include <stdbool.h>
-#include <stdio.h>
 
 struct options;
 struct reach;
@@ -16,10 +15,6 @@ struct reach;
 bool batch_does_without_reach(const char *command);
 /* Runs opt->command to its end; `reach` is borrowed. When that has an error, only a command that does without it may be run. The program's exit status. Data on standard output, messages on standard error. */
 int batch_run(const struct options *opt, struct reach *reach);
-/* "  topics      print the topics ..." a line each, for --help. */
-void batch_usage(FILE *out);
-/* What `command` does, for its own --help; "" for an unknown one. */
-const char *batch_words(const char *command);
 /* Says why the program ends without an answer. Returns `status`, or for `kafops status` a monitoring plugin's "unknown". */
 int batch_give_up(const struct options *opt, const char *why, int status);
 

@@ -12,7 +12,6 @@
 #include "base/mem.h"
 #include "base/oddchar.h"
 #include "base/str.h"
-#include "base/utf8.h"
 #include "io/clock.h"
 #include "io/zookeeper/zk.h"
 
@@ -335,6 +334,11 @@ static bool applies(const struct option_row *row, const char *command)
 	return row->commands == NULL || command == NULL || word_in(row->commands, command);
 }
 
+bool options_applies(enum option_id id, const char *command)
+{
+	return applies(&rows[id], command);
+}
+
 /* A word that some option names as a command. */
 static bool is_known(const char *command)
 {
@@ -559,6 +563,8 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 
 	if (opt->command == NULL && !opt->help && strcmp(word, "help") == 0)
 		opt->help = true;
+	else if (opt->command == NULL && opt->help && word_in("console connect", word))
+		opt->command = word;
 	else if (opt->command == NULL && !options_is_command(word))
 		return why[0] != '\0' ? err_set(err, ERR_USAGE, "unknown command %s%s; see kafops --help", word, why) : unknown_command(word, err);
 	else if (opt->command == NULL)
@@ -702,43 +708,7 @@ bool options_parse(int argc, char **argv, struct options *out, struct err *err)
 	return is_ok;
 }
 
-/* ---- help and info ------------------------------------------------------------------------ */
-
-enum { HELP_INDENT = 6, HELP_COLUMNS = 78 };
-
-static void put_wrapped(FILE *out, const char *text)
-{
-	while (*text != '\0') {
-		size_t n = utf8_fit_words(text, HELP_COLUMNS - HELP_INDENT);
-
-		fprintf(out, "%*s%.*s\n", HELP_INDENT, "", (int)n, text);
-		text += n + strspn(text + n, " ");
-	}
-}
-
-static void put_option(FILE *out, int id)
-{
-	const struct option_row *row = &rows[id];
-
-	fprintf(out, "  %s", row->name);
-	for (size_t j = 0; j < sizeof(aliases) / sizeof(*aliases); j++)
-		if ((int)aliases[j].id == id)
-			fprintf(out, ", %s", aliases[j].name);
-	fprintf(out, "%s%s%s%s\n", row->arg ? " " : "", row->arg ? row->arg : "",
-		row->env ? "   $" : "", row->env ? row->env : "");
-	put_wrapped(out, row->help);
-}
-
-void options_usage(FILE *out, const char *command)
-{
-	if (command != NULL)
-		for (int i = 0; i < OPTIONS_COUNT; i++)
-			if (applies(&rows[i], command) && !applies(&rows[i], "console"))
-				put_option(out, i);
-	for (int i = 0; i < OPTIONS_COUNT; i++)
-		if (command == NULL || (applies(&rows[i], command) && applies(&rows[i], "console")))
-			put_option(out, i);
-}
+/* ---- info --------------------------------------------------------------------------------- */
 
 static const char *default_text(const struct options *opt, enum option_id id)
 {

@@ -26,8 +26,8 @@
 #include "core/change/record.h"
 #include "view/polled/polled_text.h"
 
-static const struct { const char *name, *words; const struct batch_command *command; } commands[] = {
-#define COMMAND(id, name, words) { name, words, &cmd_##id },
+static const struct { const char *name; const struct batch_command *command; } commands[] = {
+#define COMMAND(id, name, ...) { name, &cmd_##id },
 #include "batch/commands.def"
 };
 
@@ -39,20 +39,6 @@ static const struct batch_command *command_find(const char *name)
 		if (strcmp(commands[i].name, name) == 0)
 			return commands[i].command;
 	return NULL;
-}
-
-const char *batch_words(const char *command)
-{
-	for (size_t i = 0; i < COMMANDS; i++)
-		if (strcmp(commands[i].name, command) == 0)
-			return commands[i].words;
-	return "";
-}
-
-void batch_usage(FILE *out)
-{
-	for (size_t i = 0; i < COMMANDS; i++)
-		fprintf(out, "  %-12s %s\n", commands[i].name, commands[i].words);
 }
 
 int batch_give_up(const struct options *opt, const char *why, int status)

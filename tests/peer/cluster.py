@@ -5,7 +5,7 @@
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
 FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings,
 configs, quorum, cluster, unregister, delete or validate.
-The topics are t0, t1, ..., each with one partition on both brokers.
+TOPICS is a list with commas, or the number of topics t0, t1, ... Each has one partition on both brokers.
 A deleted topic leaves Metadata, but stays queued and on disk until the state has "deleted".
 
 The words in FOLDER/state take effect with the next request:
@@ -46,6 +46,8 @@ The words in FOLDER/state take effect with the next request:
   throttled         t2 has throttled replicas
   leaderless        all topics but t0 also have the partitions of LEADERLESS, on the dead brokers 3 and 4
   no-eligible       ... and no replica of them is eligible
+  movable           a healthy cluster with topic ids and an empty broker 3. Configs can be changed, and
+                    reassignments end at once. Set it before kafops starts
   other-cluster     Metadata has another cluster id
   odd-id            the cluster id has quotes, a bar, a backslash and a newline
 """
@@ -67,10 +69,12 @@ PAGE = 2
 
 applied = 100
 folder = sys.argv[1]
-topics = [f"t{i}" for i in range(int(sys.argv[2]))]
+topics = [f"t{i}" for i in range(int(sys.argv[2]))] if sys.argv[2].isdigit() else sys.argv[2].split(",")
+assigned = dict.fromkeys(topics, (1, 2))
+overrides = {}  # by kind and name
 queued = set()
 fenced_listener = socket.create_server(("127.0.0.1", 0))
-listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2)}
+listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2, 3)}
 
 
 def has(word):
@@ -78,15 +82,19 @@ def has(word):
         return word in file.read().split()
 
 
+def live():
+    return {number: listener for number, listener in listeners.items() if number < 3 or has("movable")}
+
+
 def write_records():
     """Follows the state as the metadata log would."""
     global applied
-    written, ticked = [False] * 4, time.monotonic()
+    written, ticked = [False] * 4 + [repr((assigned, overrides))], time.monotonic()
     while True:
         time.sleep(0.02)
         if has("frozen") or has("minority"):
             continue
-        facts = [has("shrunk"), has("retention"), has("rate"), has("throttled")]
+        facts = [has("shrunk"), has("retention"), has("rate"), has("throttled"), repr((assigned, overrides))]
         if written != facts:
             written, applied = facts, applied + 1
         if time.monotonic() - ticked >= 0.5 and not has("no-ticks"):
@@ -136,8 +144,10 @@ def take_text(body):
 
 
 def api_versions(broker, body):
-    offered = [pack("hhhb", key, 0, last, 0)
+    offered = [pack("hhhb", key, 0, 10 if name == "metadata" and has("movable") else last, 0)
                for name, (key, last) in VERSIONS.items() if not has(f"lack-{name}")]
+    offered += [pack("hhhb", key, 0, 1, 0) for key in (43, 45) if has("movable")]
+    offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") else []
     tags = b"\0"
     if has("kraft"):
         offered += [pack("hhhb", 18, 0, 3, 0), pack("hhhb", 55, 0, 1, 0)]
@@ -172,7 +182,7 @@ def is_fenced():
 
 def cluster(broker, body):
     log(broker, "cluster")
-    registered = {**listeners, 4: fenced_listener} if is_fenced() else listeners
+    registered = {**live(), 4: fenced_listener} if is_fenced() else live()
     brokers = [pack("i", number) + compact("127.0.0.1") + pack("i", listener.getsockname()[1])
                + (compact("old") if number == 4 else b"\0") + pack("?b", number == 4, 0)
                for number, listener in registered.items()]
@@ -192,7 +202,34 @@ def unregister(broker, body):
     return pack("bihbb", 0, 0, error, 0, 0)
 
 
+def compact_array(items):
+    return pack("b", len(items) + 1) + b"".join(items)
+
+
+def metadata_with_ids(broker, body):
+    """Version 10."""
+    def take_name():
+        body.read(16)
+        return (body.read(take(body, "b") - 1).decode(), body.read(1))[0]
+
+    def topic(name):
+        replicas = compact_array([pack("i", number) for number in assigned[name]])
+        led = pack("hiii", 0, 0, assigned[name][0], 0) + replicas * 2 + b"\1\0"
+        return (pack("h", 0) + compact(name) + pack("qq?", 7, topics.index(name), False)
+                + compact_array([led]) + pack("ib", 0, 0))
+
+    body.read(1)
+    count = take(body, "b") - 1
+    names = topics if count < 0 else [take_name() for _ in range(count)]
+    brokers = [pack("i", number) + compact("127.0.0.1") + pack("ibb", listener.getsockname()[1], 0, 0)
+               for number, listener in live().items()]
+    return (pack("bi", 0, 0) + compact_array(brokers) + compact("scripted") + pack("i", controller())
+            + compact_array([topic(name) for name in names if name not in queued]) + pack("ib", 0, 0))
+
+
 def metadata(broker, body):
+    if has("movable"):
+        return metadata_with_ids(broker, body)
     count = take(body, "i")
     names = topics if count < 0 else [take_text(body) for _ in range(count)]
     log(broker, "metadata")
@@ -210,7 +247,7 @@ def metadata(broker, body):
         return pack("h", 0) + text(name) + b"\0" + array([led] + offline)
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
-               for number, listener in listeners.items() if not has(f"down-{number}")]
+               for number, listener in live().items() if not has(f"down-{number}")]
     cluster = "other" if has("other-cluster") else 'a"b|c\\d\ne' if has("odd-id") else "scripted"
     return (pack("i", 0) + array(brokers) + text(cluster)
             + pack("i", -1 if has("no-controller") else controller())
@@ -245,7 +282,7 @@ def eligible(broker, body):
 def dirs(broker, body):
     log(broker, "dirs")
     replicas = [text(name) + array([pack("iqq?", 0, 1000, 0, False)]) for name in topics
-                if not is_deleted(name)]
+                if not is_deleted(name) and broker in assigned[name]]
     return pack("i", 0) + array([] if has("forbid-dirs") else [pack("h", 0) + text("/d") + array(replicas)])
 
 
@@ -293,11 +330,43 @@ def configs(broker, body):
         wait_while("zookeeper-down")
 
     def resource(kind, name):
+        changed = [(key, value, FROM_TOPIC if kind == TOPIC else FROM_BROKER)
+                   for key, value in dict(overrides.get((kind, name), {})).items()]
         entries = [text(key) + text(value) + pack("?b?", False, source, value is None) + array([])
-                   for key, value, source in ([] if errors[name] else settings_of(broker, kind, name))]
+                   for key, value, source in settings_of(broker, kind, name) + changed if not errors[name]]
         return pack("h", errors[name]) + text(None) + pack("b", kind) + text(name) + array(entries)
 
     return pack("i", 0) + array([resource(kind, name) for kind, name in wanted])
+
+
+def alter_configs(broker, body):
+    """IncrementalAlterConfigs. The operations are set, delete, append and subtract."""
+    results = []
+    for _ in range(take(body, "i")):
+        kind, name = take(body, "b"), take_text(body)
+        config = dict(overrides.get((kind, name), {}))
+        for _ in range(take(body, "i")):
+            key, operation, new = take_text(body), take(body, "b"), take_text(body).split(",")
+            rest = [item for item in config.pop(key, "").split(",") if item and item not in new]
+            if operation != 1:
+                config[key] = ",".join({0: new, 2: rest + new, 3: rest}[operation])
+        overrides[kind, name] = config
+        results.append(pack("h", 0) + text(None) + pack("b", kind) + text(name))
+    return pack("i", 0) + array(results)
+
+
+def reassign(broker, body):
+    """AlterPartitionReassignments, for partition 0."""
+    body.read(5)
+    results = []
+    for _ in range(take(body, "b") - 1):
+        name = body.read(take(body, "b") - 1).decode()
+        body.read(5)
+        target = tuple(take(body, "i") for _ in range(take(body, "b") - 1))
+        body.read(2)
+        assigned[name] = target or assigned[name]
+        results.append(compact(name) + pack("bihbbb", 2, 0, 0 if target else 85, 0, 0, 0))
+    return pack("bihbb", 0, 0, 0, 0, len(results) + 1) + b"".join(results) + b"\0"
 
 
 def delete(broker, body):
@@ -324,7 +393,8 @@ def validate(broker, body):
 
 def serve(broker, connection):
     handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum,
-                20: delete, 37: validate, 60: cluster, 64: unregister, 75: eligible}
+                20: delete, 37: validate, 60: cluster, 64: unregister, 75: eligible,
+                44: alter_configs, 45: reassign}
     try:
         with connection, connection.makefile("rb") as stream:
             while True:
@@ -346,8 +416,8 @@ def listen(broker):
 
 
 threading.Thread(target=write_records, daemon=True).start()
-threading.Thread(target=listen, args=(2,), daemon=True).start()
-threading.Thread(target=listen, args=(4,), daemon=True).start()
+for other in (2, 3, 4):
+    threading.Thread(target=listen, args=(other,), daemon=True).start()
 with open(f"{folder}/address.new", "w") as out:
     out.write(f"127.0.0.1:{listeners[1].getsockname()[1]}\n")
 os.rename(f"{folder}/address.new", f"{folder}/address")

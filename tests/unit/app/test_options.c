@@ -350,22 +350,22 @@ static void info_lists_what_the_console_and_itself_go_by(void **state)
 		"command-config= (default)\n"
 		"cluster= (default)\n"
 		"config= (default)\n"
-		"operate=no (default)\n"
-		"read-only=yes (default)\n"
-		"record= (default)\n"
+		"from=both (default)\n"
+		"timeout=30s (default)\n"
 		"color=auto (default)\n"
 		"ascii=no (default)\n"
 		"no-mouse=no (default)\n"
 		"no-clipboard=no (default)\n"
 		"view=overview (default)\n"
 		"delay=1s (default)\n"
-		"runs-dir= (default)\n"
+		"record= (default)\n"
+		"operate=no (default)\n"
 		"throttle= (default)\nreplica-alter-log-dirs-throttle= (default)\nwithin= (default)\n"
 		"reuse-old-copies=no (default)\n"
 		"log-dir-size= (default)\nmax-fill=85 (default)\n"
+		"runs-dir= (default)\n"
 		"output=table (default)\n"
-		"from=both (default)\n"
-		"timeout=30s (default)\n"
+		"read-only=yes (default)\n"
 		"log-file= (default)\n"
 		"v=no (default)\n"
 		"cluster-id= (default)\n"
@@ -407,24 +407,6 @@ static void another_spelling_is_refused_by_its_own_name(void **state)
 	assert_refused("--output tsv", "--output doesn't work with the console");
 }
 
-static void the_help_of_a_command_begins_with_its_own_options(void **state)
-{
-	char *text = NULL, *own, *connect;
-	size_t size = 0;
-	FILE *out = open_memstream(&text, &size);
-
-	assert_non_null(out);
-	options_usage(out, "delete");
-	fclose(out);
-	own = strstr(text, "  --expect-count N\n");
-	connect = strstr(text, "  --zookeeper HOSTS");
-	assert_non_null(own);
-	assert_non_null(connect);
-	assert_true(own < connect);
-	assert_null(strstr(own + 1, "  --expect-count N\n"));
-	free(text);
-}
-
 static void options_of_the_first_release_still_work(void **state)
 {
 	static const char *const lines[] = {
@@ -463,7 +445,6 @@ UNIT_MAIN()
 		"KAFOPS_CONFIG", "XDG_CONFIG_HOME",
 	};
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_help_of_a_command_begins_with_its_own_options),
 		cmocka_unit_test(the_option_that_was_meant_is_offered),
 		cmocka_unit_test(what_other_tools_take_is_answered_by_the_line_to_write),
 		cmocka_unit_test(what_is_too_far_is_not_offered),
