@@ -140,6 +140,7 @@ libcore_a_SOURCES = \
 	src/core/goals/balance_bound.c src/core/goals/balance_bound.h \
 	src/core/goals/balance_exact.c \
 	src/core/goals/balance_greedy.c \
+	src/core/goals/balance_goals.c src/core/goals/free_goal.c \
 	src/core/goals/balancer.h \
 	src/core/goals/broker_goals.c \
 	src/core/goals/broker_placement.c \
@@ -181,7 +182,7 @@ libcore_a_SOURCES = \
 	src/core/run/drive.h src/core/run/drive.c \
 	src/core/run/follow.c \
 	src/core/run/gates.c \
-	src/core/run/checks/goal_result.c \
+	src/core/run/checks/goal_result.c src/core/run/checks/goal_state.c src/core/run/checks/goal_state.h \
 	src/core/run/lists.c \
 	src/core/run/measure.c \
 	src/core/run/needs.c src/core/run/orders.c \

@@ -9,7 +9,8 @@
 #include "core/reassign/plan.h"
 #include "core/reassign/plan_facts.h"
 
-enum plan_change { PLAN_NONE, PLAN_DIR, PLAN_ORDER, PLAN_MOVE };
+/* PLAN_LEADER: the list stays, but a demoted broker leads, so the run elects the first replica. */
+enum plan_change { PLAN_NONE, PLAN_LEADER, PLAN_DIR, PLAN_ORDER, PLAN_MOVE };
 
 /* What one entry does. */
 struct plan_effect {

@@ -64,6 +64,9 @@ int64_t plan_partition_bytes(
 	const struct cluster *cl, const struct topic *tp, const struct partition *pt);
 /* The present replicas are neither the entry's `from` nor its target. `pt` may be NULL. */
 bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt);
+/* A demoted broker leads the partition, and the entry's first replica can take over. */
+bool plan_entry_demotes(
+	const struct plan_entry *entry, const struct partition *pt, const struct ids *demoted);
 /* Like plan_set, but leaves the log dirs of replicas that aren't in `present` to Kafka. */
 void plan_set_with_any_dirs(
 	struct plan *plan, struct plan_entry entry, const int32_t *present, size_t n);

@@ -52,7 +52,10 @@ struct goal {
 	int tolerance;         /* of a balance, in tenths of a percent */
 	int64_t max_bytes;     /* that a balance copies; 0: no limit */
 	char *excluded_topics; /* a pattern; NULL: none */
-	bool had_selection;    /* set by goal_read: the text names selected topics or replicas */
+
+	/* Set by goal_read, because the text doesn't have the whole selection. */
+	bool had_selection; /* the text names selected topics, partitions or replicas */
+	bool had_replicas;  /* partitions or replicas */
 
 	/* The caller sets these after goal_parse. */
 	const struct strset *topics; /* only these may move; borrowed; NULL: all */
@@ -73,6 +76,7 @@ const char *goal_name(enum goal_kind kind);
 const char *goal_limit_name(enum goal_limit limit);
 /* The goal brings bytes or leaders near the mean of the brokers. */
 bool goal_balances_brokers(enum goal_kind kind);
+bool goal_empties_dir(const struct goal *goal);
 /*
  * Checks only the argument's form. Limits may follow the argument: "8 --to 11,12". On failure there
  * is nothing to free.
@@ -93,5 +97,7 @@ const char *goal_argument(const struct goal *goal, struct arena *ar);
  * at the end, and for texts such as "undo drain 8". Then there is nothing to free.
  */
 bool goal_read(struct goal *goal, const char **text);
+/* The brokers that the goals of a plan's text demote. The caller frees the list. */
+struct ids goal_demoted(const char *text);
 
 #endif

@@ -13,7 +13,12 @@ static bool has_weight(const struct replica *re)
 
 bool balance_loads(struct placement *pm)
 {
-	struct balancer ba = { .pm = pm, .band = placement_load_band(pm) };
+	return balance_into(pm, placement_load_band(pm));
+}
+
+bool balance_into(struct placement *pm, struct band band)
+{
+	struct balancer ba = { .pm = pm, .band = band };
 
 	for (int i = 0; i < pm->n_nodes; i++)
 		if (pm->nodes[i].is_up)

@@ -12,6 +12,7 @@
 #include "optimise.h"
 
 enum { SEARCH_STEPS = 20000000, TIE_STEPS = 300000, SEEN_BITS = 18 };
+enum { SHARING_MAX = 200 }; /* with more, preparing the searches takes longer than the searches */
 enum { UNEVENNESS, LEADER_DISTANCE, LEADER_CHANGES, TIE_CRITERIA };
 
 struct seen {
@@ -26,6 +27,8 @@ struct search {
 	unsigned tight; /* the nodes whose disks could fill up */
 	struct level *levels;
 	struct seen *seen;
+	int seen_bits;
+	int64_t budget; /* the most weight to copy */
 	bool breaks_ties;
 	int64_t best_tie[TIE_CRITERIA];
 	long steps;
@@ -94,7 +97,7 @@ static bool was_seen(struct search *se, const struct level *level, const struct 
 		for (int d = 0; se->tight >> i & 1 && d < node->n_disks; d++)
 			state = mix(state, node->disks[d].room);
 	}
-	struct seen *seen = &se->seen[state >> (64 - SEEN_BITS)];
+	struct seen *seen = &se->seen[state >> (64 - se->seen_bits)];
 
 	if (seen->state == state && seen->copied <= copied)
 		return true;
@@ -119,6 +122,16 @@ static bool wins_tie(struct search *se)
 		return false;
 	memcpy(se->best_tie, tie, sizeof(tie));
 	return true;
+}
+
+/* A copy brings the loads at most twice its weight nearer to the band. */
+static bool is_over_budget(const struct search *se, const struct node_loads *loads, int64_t copied)
+{
+	int64_t gap = -se->ba->best_score.distance;
+
+	for (int i = 0; i < loads->n; i++)
+		gap += band_distance(loads->band, loads->v[i]);
+	return larger(gap, 0) / 2 > se->budget - copied;
 }
 
 static bool is_hopeless(const struct search *se, const struct level *level,
@@ -158,7 +171,8 @@ static void search(struct search *se, const struct level *level, const struct no
 			next.v[__builtin_ctz(out)] -= level->part->weight;
 			cost += level->part->weight;
 		}
-		if (is_hopeless(se, level + 1, &next, outlook, cost))
+		if (is_hopeless(se, level + 1, &next, outlook, cost) ||
+			is_over_budget(se, &next, cost))
 			continue;
 		struct outlook closer = bound_distance(level + 1, &next);
 
@@ -219,7 +233,10 @@ static bool prepare(struct search *se, struct node_loads *loads, struct arena *a
 			list_options(se, &se->levels[i], loads->n);
 		bound_prepare(&se->levels[i], loads->n, ar);
 	}
-	se->seen = arena_alloc(ar, sizeof(*se->seen) << SEEN_BITS);
+	se->seen_bits = SEEN_BITS;
+	while (se->steps >> se->seen_bits < 4)
+		se->seen_bits--;
+	se->seen = arena_alloc(ar, sizeof(*se->seen) << se->seen_bits);
 	return n > 0;
 }
 
@@ -227,7 +244,7 @@ static void break_ties(
 	struct search *se, const struct node_loads *loads, const struct outlook *outlook)
 {
 	se->breaks_ties = true;
-	se->steps = TIE_STEPS;
+	se->steps = TIE_STEPS / (1 + se->pm->n_sharing / 20);
 	placement_restore(se->pm, se->ba->set, se->ba->best);
 	wins_tie(se);
 	for (const struct level *level = se->levels; level->part; level++)
@@ -237,7 +254,10 @@ static void break_ties(
 
 void balance_exactly(struct balancer *ba)
 {
+	if (ba->pm->n_sharing > SHARING_MAX)
+		return;
 	struct search se = { ba, ba->pm, .best_tie = { INT64_MAX },
+		.budget = ba->pm->counts_replicas ? INT64_MAX : ba->pm->budget,
 		.steps = SEARCH_STEPS / ba->pm->n_sharing };
 	struct node_loads loads = { .band = ba->band };
 	struct arena *ar = arena_new(0);

@@ -42,12 +42,19 @@ static int64_t load_of(const struct greedy *gr, int node)
 	return gr->pm->nodes[node].load;
 }
 
+static bool is_fuller(const struct node *a, const struct node *b)
+{
+	return a->load != b->load ? a->load > b->load : a->other_load > b->other_load;
+}
+
 static void sort_nodes(struct greedy *gr)
 {
+	const struct node *nodes = gr->pm->nodes;
+
 	for (int i = 1; i < gr->n_up; i++) {
 		int node = gr->order[i], at = i;
 
-		for (; at > 0 && load_of(gr, gr->order[at - 1]) > load_of(gr, node); at--)
+		for (; at > 0 && is_fuller(&nodes[gr->order[at - 1]], &nodes[node]); at--)
 			gr->order[at] = gr->order[at - 1];
 		gr->order[at] = node;
 	}
@@ -130,6 +137,8 @@ static bool give_one(struct greedy *gr, int node, int gain, bool spares_leaders)
 	int64_t deficit = above(gr->band.low, load_of(gr, gr->order[0]));
 	int64_t heaviest = excess + deficit - (gain == 2 ? larger(excess, deficit) : 0);
 
+	if (!gr->pm->counts_replicas && heaviest > gr->pm->budget)
+		heaviest = gr->pm->budget;
 	while (heaviest > 0 && load_of(gr, node) > gr->band.low && range->next < range->end) {
 		struct queued next = gr->queue[range->next++];
 		struct score bar = { gr->score.distance - gain * next.weight, INT64_MAX };
@@ -219,16 +228,20 @@ static size_t random_below(struct greedy *gr, size_t n)
 
 static void fill_queue(struct greedy *gr, bool shuffles)
 {
+	bool takes_smallest = gr->pm->takes_smallest;
+
 	for (int i = 0; i < gr->pm->n_nodes; i++)
 		gr->ranges[i].end = gr->ranges[i].first;
 	for (size_t i = 0; i < gr->set.n; i++) {
-		struct range *range = &gr->ranges[gr->set.v[i]->home];
+		struct replica *re = gr->set.v[takes_smallest ? gr->set.n - 1 - i : i];
+		struct range *range = &gr->ranges[re->home];
 		size_t last = range->end++;
-		size_t at = shuffles ? range->first + random_below(gr, range->end - range->first)
-				     : last;
+		size_t at = shuffles && !takes_smallest
+			? range->first + random_below(gr, range->end - range->first)
+			: last;
 
 		gr->queue[last] = gr->queue[at];
-		gr->queue[at] = (struct queued){ gr->set.v[i], gr->set.v[i]->part->weight };
+		gr->queue[at] = (struct queued){ re, re->part->weight };
 	}
 }
 
@@ -313,7 +326,8 @@ static void prepare(struct greedy *gr)
 void balance_greedily(struct balancer *ba)
 {
 	struct greedy gr = { ba->pm, ba->set, ba->band, .score = ba->best_score };
-	long steps = ALL_STEPS / ba->pm->n_sharing;
+	long steps = larger(ALL_STEPS / ba->pm->n_sharing, 1);
+	long each = (steps < ATTEMPT_STEPS ? steps : ATTEMPT_STEPS) + (long)gr.set.n;
 
 	prepare(&gr);
 	sort_nodes(&gr);
@@ -325,7 +339,7 @@ void balance_greedily(struct balancer *ba)
 			split_heaviest(&gr, i % 4 ? gr.band.high : gr.band.low, i > 4);
 		else if (i > 1)
 			repeat_best(&gr, ba->best, n, random_below(&gr, 2 * n));
-		steps -= attempt(&gr, ba, i % 3 == 0, ATTEMPT_STEPS + (long)gr.set.n);
+		steps -= attempt(&gr, ba, i % 3 == 0, each);
 	}
 	if (gr.set.n < HUGE_SET && !is_good_enough(&gr, ba->best_score)) {
 		repeat_best(&gr, ba->best, SIZE_MAX, SIZE_MAX);

@@ -12,8 +12,47 @@ static int32_t id_of(const struct goal_context *gc, int node)
 	return gc->pm.nodes[node].id;
 }
 
-/* Reports each broker that the goal names as a target but that may not receive replicas. */
-static bool can_receive(struct goal_context *gc, const struct ids *brokers)
+bool goal_may_move(const struct goal_context *gc, const struct replica *re)
+{
+	const struct part *part = re->part;
+
+	return !part->is_fixed &&
+		goal_selects_replica(gc,
+			(struct replica_name){ part->tp->name, part->pt->id, id_of(gc, re->home) });
+}
+
+static bool has_free_partition(const struct part *first, const struct part *end)
+{
+	while (first < end && first->is_fixed)
+		first++;
+	return first < end;
+}
+
+void goal_each_topic(
+	struct goal_context *gc, void (*fn)(struct placement *view, void *ctx), void *ctx)
+{
+	struct placement *pm = &gc->pm, view;
+	struct part *end = pm->parts + pm->n_parts, *next;
+	struct arena *ar = arena_new(0);
+	int n_topics = 0;
+
+	for (struct part *part = pm->parts; part < end; part = next) {
+		next = placement_next_topic(pm, part);
+		n_topics += has_free_partition(part, next);
+	}
+	for (struct part *part = pm->parts; part < end; part = next) {
+		next = placement_next_topic(pm, part);
+		if (!has_free_partition(part, next))
+			continue;
+		placement_open_view(&view, pm, part, ar);
+		view.n_sharing = n_topics;
+		fn(&view, ctx);
+		placement_close_view(&view, pm);
+	}
+	arena_free(&ar);
+}
+
+bool goal_can_receive(struct goal_context *gc, const struct ids *brokers)
 {
 	bool ok = true;
 
@@ -72,8 +111,10 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 	pm->nodes[node].is_open = false;
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
-			n_unselected += re->home == node && part->is_fixed;
-			if (re->home != node || part->is_fixed || goal_skips_deletion(gc, part->tp))
+			if (re->home != node)
+				continue;
+			n_unselected += !goal_may_move(gc, re);
+			if (!goal_may_move(gc, re) || goal_skips_deletion(gc, part->tp))
 				continue;
 			placement_move(pm, re, NOWHERE);
 			if (gc->goal->kind == GOAL_REPLACE)
@@ -88,8 +129,10 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 			->broker = id;
 	if (n_unselected > 0) {
 		struct plan_finding *fi = plan_report(gc->plan, NULL, SEVERITY_INFO, "not-selected",
-			"Broker %d keeps %s of topics that aren't selected.", id,
-			str_counted(gc->plan->ar, n_unselected, "replica"));
+			"Broker %d keeps %s %s.", id,
+			str_counted(gc->plan->ar, n_unselected, "replica"),
+			gc->goal->n_replicas > 0 ? "outside the selection"
+						 : "of topics that aren't selected");
 
 		fi->broker = id;
 		fi->n_staying = n_unselected;
@@ -98,10 +141,121 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 
 void goal_drain(struct goal_context *gc)
 {
-	if (!can_receive(gc, &gc->goal->replacements))
+	if (!goal_can_receive(gc, &gc->goal->replacements))
 		return;
 	for (uint32_t i = 0; i < gc->goal->brokers.n; i++)
 		drain_broker(gc, i);
+	place_replicas(&gc->pm);
+}
+
+static bool is_target(const struct goal_context *gc, const struct replica *re)
+{
+	return goal_names_target(gc->goal, id_of(gc, re->home));
+}
+
+/* Reports the first partition of each topic that needs more brokers than the goal names. */
+static bool has_enough_targets(struct goal_context *gc)
+{
+	const struct topic *reported = NULL;
+
+	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++) {
+		uint32_t n = 0;
+
+		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			n += is_target(gc, re) || goal_may_move(gc, re);
+		if (n <= gc->goal->brokers.n || part->tp == reported || part->tp->deleting)
+			continue;
+		reported = part->tp;
+		plan_report(gc->plan,
+			&(struct plan_entry){ .topic = reported->name, .partition = -1 },
+			SEVERITY_ERROR, "cannot-place",
+			"The topic needs %u brokers for the replicas of a partition, but the goal "
+			"names only %u. Name more brokers, or lower the replication factor first.",
+			n, gc->goal->brokers.n);
+	}
+	return !reported;
+}
+
+/* Only a partition that loses its preferred leader gets another one. */
+static void place_topic(struct placement *view, void *ctx)
+{
+	(void)ctx;
+	place_replicas(view);
+	for (struct part *part = view->parts; part < view->parts + view->n_parts; part++) {
+		part->is_fixed |= !replica_is_copy(part->replicas);
+		for (int i = 0; i < part->n; i++)
+			part->is_fixed |= part->replicas[i].node == NOWHERE;
+	}
+	for (struct node *node = view->nodes; node < view->nodes + view->n_nodes; node++)
+		node->is_up = node->is_open;
+	spread_leaders(view);
+}
+
+void goal_move_to(struct goal_context *gc)
+{
+	if (!goal_can_receive(gc, &gc->goal->brokers) || !has_enough_targets(gc))
+		return;
+	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++)
+		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			if (!is_target(gc, re) && goal_may_move(gc, re) &&
+				!goal_skips_deletion(gc, part->tp))
+				placement_move(&gc->pm, re, NOWHERE);
+	goal_each_topic(gc, place_topic, NULL);
+}
+
+static bool is_lost(const struct goal_context *gc, const struct replica *re)
+{
+	const struct reported_state *reported = re->part->pt->reported;
+
+	return !gc->pm.nodes[re->home].is_up ||
+		(reported && ids_has(reported->offline, reported->n_offline, id_of(gc, re->home)));
+}
+
+bool goal_has_lost_replica(const struct goal_context *gc, const struct part *part)
+{
+	for (int i = 0; i < part->n; i++)
+		if (is_lost(gc, &part->replicas[i]))
+			return true;
+	return false;
+}
+
+/* A new replica copies from the leader. */
+static bool can_repair(struct goal_context *gc, const struct part *part)
+{
+	struct plan_entry key = part_key(part);
+	struct ids candidates = health_candidates(part->pt);
+	int n_lost = 0;
+
+	for (int i = 0; i < part->n; i++)
+		n_lost += is_lost(gc, &part->replicas[i]);
+	if (partition_is_moving(part->pt))
+		plan_report(gc->plan, &key, SEVERITY_WARNING, "left-out",
+			"The partition has a lost replica, but is already moving. Wait for that "
+			"move or cancel it, then plan again.")
+			->brief = "already moving";
+	else if (n_lost == part->n || part->pt->flags & PT_OFFLINE)
+		plan_report(gc->plan, &key, SEVERITY_WARNING, "no-live-replica",
+			"Can't replace the lost replicas, because the partition has %s to copy "
+			"from. "
+			"Bring back the replica on broker %d first.",
+			n_lost == part->n ? "no live replica" : "no leader and no in-sync replica",
+			candidates.n > 0 ? candidates.v[0] : id_of(gc, part->replicas->home))
+			->brief = "nothing to copy from";
+	else
+		return true;
+	return false;
+}
+
+void goal_replace_lost(struct goal_context *gc)
+{
+	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++) {
+		if (part->is_fixed || !goal_has_lost_replica(gc, part) ||
+			goal_skips_deletion(gc, part->tp) || !can_repair(gc, part))
+			continue;
+		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			if (is_lost(gc, re) && goal_may_move(gc, re))
+				placement_move(&gc->pm, re, NOWHERE);
+	}
 	place_replicas(&gc->pm);
 }
 
@@ -147,6 +301,7 @@ static void remove_replica(struct placement *pm, struct replica *re)
 		placement_set_leader(pm, part, 1);
 	placement_move(pm, re, NOWHERE);
 	part->n--;
+	part->needs_entry = true;
 	memmove(re, re + 1, (size_t)(part->replicas + part->n - re) * sizeof(*re));
 	part->leader = 0;
 }
@@ -159,7 +314,9 @@ static void shrink(struct goal_context *gc, struct part *part)
 	while (part->n > gc->goal->factor)
 		remove_replica(&gc->pm, most_dispensable(gc, part, 0));
 	for (int i = 0; part->replicas[0].node != preferred && i < part->n; i++)
-		if (ids_has(part->pt->isr, part->pt->n_isr, id_of(gc, part->replicas[i].node))) {
+		if (!gc->pm.nodes[part->replicas[i].node].is_excluded &&
+			ids_has(part->pt->isr, part->pt->n_isr,
+				id_of(gc, part->replicas[i].node))) {
 			placement_set_leader(&gc->pm, part, i);
 			return;
 		}
@@ -186,14 +343,6 @@ void goal_set_factor(struct goal_context *gc)
 	place_replicas(pm);
 }
 
-static bool has_dead_replica(const struct placement *pm, const struct part *part)
-{
-	for (int i = 0; i < part->n; i++)
-		if (!pm->nodes[part->replicas[i].home].is_up)
-			return true;
-	return part->pt->reported && part->pt->reported->n_offline > 0;
-}
-
 static bool has_cordoned_replica(const struct placement *pm, const struct part *part)
 {
 	for (int i = 0; i < part->n; i++)
@@ -202,17 +351,16 @@ static bool has_cordoned_replica(const struct placement *pm, const struct part *
 	return false;
 }
 
-/* For goals that need no particular partition: leaves alone those that can't move now. */
-static void exclude_busy_partitions(struct goal_context *gc)
+void goal_leave_out_busy(struct goal_context *gc, bool copies)
 {
+	unsigned busy = copies ? PT_MOVING | PT_OFFLINE : PT_MOVING;
 	size_t n = 0, n_dead = 0, n_cordoned = 0;
 
 	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++)
-		if (!part->is_fixed &&
-			(part->tp->deleting || part->pt->flags & (PT_MOVING | PT_OFFLINE))) {
+		if (!part->is_fixed && (part->tp->deleting || part->pt->flags & busy)) {
 			part->is_fixed = true;
 			n++;
-		} else if (!part->is_fixed && has_dead_replica(&gc->pm, part)) {
+		} else if (!part->is_fixed && copies && goal_has_lost_replica(gc, part)) {
 			part->is_fixed = true;
 			n_dead++;
 		} else if (!part->is_fixed && has_cordoned_replica(&gc->pm, part)) {
@@ -280,7 +428,7 @@ void goal_fix_racks(struct goal_context *gc)
 	struct placement *pm = &gc->pm;
 	struct ids racks = { 0 }, unknown = plan_unknown_racks(gc->cl);
 
-	exclude_busy_partitions(gc);
+	goal_leave_out_busy(gc, true);
 	for (int i = 0; i < pm->n_nodes; i++) {
 		if (plan_rack(gc->cl->brokers[i]))
 			ids_add(&racks, pm->nodes[i].rack);
@@ -304,77 +452,4 @@ void goal_fix_racks(struct goal_context *gc)
 	place_replicas(pm);
 	keep_unplaced_replicas(gc);
 	even_out(pm, placement_select(pm, replica_is_copy)); /* the kept replicas count again */
-}
-
-/* A broker that is down will probably return, so a balance takes nothing from it. */
-static void prepare_balance(struct goal_context *gc)
-{
-	exclude_busy_partitions(gc);
-	for (int i = 0; i < gc->pm.n_nodes; i++)
-		if (!gc->pm.nodes[i].is_up && gc->pm.nodes[i].n_replicas > 0)
-			plan_report(gc->plan, NULL, SEVERITY_WARNING, "broker-left-out",
-				"Broker %d is down. It keeps its replicas and preferred leaders, "
-				"and doesn't count for the mean.",
-				id_of(gc, i))
-				->broker = id_of(gc, i);
-	/* An empty or cordoned broker may be retired. */
-	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++) {
-		node->is_up &= !node->is_cordoned;
-		if (!node->is_up || node->n_replicas > 0 ||
-			ids_has(gc->goal->brokers.v, gc->goal->brokers.n, node->id))
-			continue;
-		node->is_up = node->is_open = false;
-		if (gc->goal->kind == GOAL_ADD)
-			plan_report(gc->plan, NULL, SEVERITY_INFO, "broker-stays-empty",
-				"Broker %d stays empty. To use it, name it too.", node->id)
-				->broker = node->id;
-	}
-}
-
-static void balance_leaders(struct goal_context *gc)
-{
-	struct band band = placement_leader_band(&gc->pm);
-
-	if (spread_leaders(&gc->pm) > 0)
-		plan_report(gc->plan, NULL, SEVERITY_WARNING, "leaders-not-balanced",
-			"No order of the replicas gives every broker %d to %d preferred leaders, "
-			"because %sa broker can only lead where it has an in-sync replica. The "
-			"plan comes as close as possible.",
-			(int)band.low, (int)band.high,
-			gc->goal->topics ? "only the selected topics may change, and " : "");
-}
-
-void goal_spread_leaders(struct goal_context *gc)
-{
-	prepare_balance(gc);
-	balance_leaders(gc);
-}
-
-/* Empty partitions cost nothing to copy and may grow, so the new brokers get their share. */
-static void share_empty_partitions(struct goal_context *gc)
-{
-	struct placement *pm = &gc->pm;
-
-	for (int i = 0; i < pm->n_nodes; i++)
-		pm->nodes[i].is_open =
-			ids_has(gc->goal->brokers.v, gc->goal->brokers.n, id_of(gc, i));
-	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
-		placement_set_weight(pm, part, part->bytes == 0 && !part->is_fixed);
-	pm->n_sharing = 10; /* empty partitions get a tenth of the budget */
-	balance_loads(pm);
-}
-
-void goal_add(struct goal_context *gc)
-{
-	if (!can_receive(gc, &gc->goal->brokers))
-		return;
-	prepare_balance(gc);
-	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++)
-		if (node->is_silent && !ids_has(gc->goal->brokers.v, gc->goal->brokers.n, node->id))
-			node->is_open = false;
-	if (!balance_loads(&gc->pm))
-		goal_report_unbalanced(gc, "brokers", "Rack spread, large partitions, full disks");
-	if (!gc->pm.counts_replicas)
-		share_empty_partitions(gc);
-	balance_leaders(gc);
 }

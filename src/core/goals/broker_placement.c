@@ -18,13 +18,18 @@ static void read_broker(struct goal_context *gc, int at)
 	const struct broker *br = gc->cl->brokers[at];
 	const char *rack = plan_rack(br);
 	struct node *node = &gc->pm.nodes[at];
+	const struct goal *goal = gc->goal;
+	bool is_named = goal_names_target(goal, br->id);
 	int n_dirs = br->disks ? (int)br->disks->n_dirs : 0;
 
 	node->id = br->id;
 	node->is_up = cluster_broker_alive(gc->cl, br->id) == KNOW_PRESENT;
 	node->is_cordoned = node->is_up && disks_are_cordoned(br->disks);
-	node->is_open =
-		node->is_up && !node->is_cordoned && !(br->disks && disks_offline(br->disks));
+	node->is_excluded = ids_has(goal->excluded.v, goal->excluded.n, br->id) ||
+		(goal_has_relieved(gc, br->id, NULL) && !is_named);
+	node->is_open = node->is_up && !node->is_cordoned && !node->is_excluded &&
+		!(br->disks && disks_offline(br->disks)) &&
+		(is_named || (goal->targets.n == 0 && goal->kind != GOAL_TO));
 	node->is_silent =
 		gc->cl->n_disks > 0 && (!br->disks || cluster_broker_is_silent(gc->cl, br));
 	for (int i = 0; rack && i < node->rack; i++)
@@ -32,15 +37,9 @@ static void read_broker(struct goal_context *gc, int at)
 			node->rack = i;
 	node->n_disks = n_dirs ? n_dirs : 1;
 	node->disks = placement_array(&gc->pm, node->n_disks, struct disk);
-	for (int i = 0; i < n_dirs; i++) {
-		const struct disk_dir *dirs = br->disks->dirs;
-
-		node->disks[i] = goal_disk(gc, br->id, &dirs[i]);
-		if (!dirs[i].is_cordoned &&
-			(dirs[node->default_disk].is_cordoned ||
-				dirs[i].n_replicas < dirs[node->default_disk].n_replicas))
-			node->default_disk = i;
-	}
+	node->default_disk = n_dirs ? goal_default_dir(br->disks) : 0;
+	for (int i = 0; i < n_dirs; i++)
+		node->disks[i] = goal_disk(gc, br->id, &br->disks->dirs[i]);
 	if (n_dirs == 1)
 		node->disks[0].path = NULL;
 }
@@ -48,8 +47,10 @@ static void read_broker(struct goal_context *gc, int at)
 static void read_partition(struct goal_context *gc, const struct topic *tp,
 	const struct partition *pt, bool is_selected)
 {
-	int32_t ids[REPLICAS_MAX];
-	int nodes[REPLICAS_MAX], n = partition_target(pt, ids);
+	int32_t present[REPLICAS_MAX];
+	struct plan_entry origin = goal_origin(gc, tp, pt, present);
+	const int32_t *ids = origin.replicas;
+	int nodes[REPLICAS_MAX], n = origin.n_replicas;
 	bool is_valid = n > 0;
 
 	for (int i = 0; i < n; i++) {
@@ -147,6 +148,10 @@ static void read_sizes(struct goal_context *gc)
 		total += bytes * n;
 		pm->mean_bytes += bytes;
 	}
+	if (pm->counts_replicas && gc->goal->max_bytes > 0)
+		plan_report(gc->plan, NULL, SEVERITY_ERROR, "sizes-unknown",
+			"Can't keep to --max-bytes, because some brokers haven't reported their "
+			"sizes. Check that kafops can reach all brokers, or leave out the limit.");
 	pm->counts_replicas |= total == 0;
 	pm->mean_bytes = larger(pm->mean_bytes / larger((int64_t)pm->n_parts, 1), MEAN_BYTES_MIN);
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
@@ -183,17 +188,22 @@ void broker_placement_read(struct goal_context *gc)
 	const struct cluster *cl = gc->cl;
 
 	placement_init(&gc->pm, cl->n_brokers, cl->n_partitions);
+	gc->pm.tolerance = gc->goal->tolerance;
 	for (int i = 0; i < gc->pm.n_nodes; i++)
 		read_broker(gc, i);
-	plan_each_pending_log(cl, read_pending_log, gc);
+	goal_each_pending_log(gc, read_pending_log, gc);
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
 		bool is_selected = goal_selects(gc, tp);
 
 		for (size_t p = 0; p < tp->n_parts; p++)
-			read_partition(gc, tp, &tp->parts[p], is_selected);
+			read_partition(gc, tp, &tp->parts[p],
+				is_selected &&
+					goal_selects_replica(gc,
+						(struct replica_name){
+							tp->name, tp->parts[p].id, BROKER_NONE }));
 	}
-	if (gc->goal->kind != GOAL_SPREAD_LEADERS) {
+	if (gc->goal->kind != GOAL_SPREAD_LEADERS && gc->goal->kind != GOAL_DEMOTE) {
 		for (int i = 0; i < gc->pm.n_nodes && !gc->fa->settings.reuses_old_copies; i++)
 			bar_old_copies(gc, i);
 		read_sizes(gc);
@@ -236,6 +246,16 @@ static void report_unplaced(
 				->brief = "old copy";
 			return;
 		}
+	if (gc->goal->targets.n > 0 || gc->goal->excluded.n > 0 || gc->goal->kind == GOAL_TO ||
+		gc->n_earlier_goals > 0) {
+		plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
+			"Can't place %s: every broker that the plan may use already has a replica "
+			"or can't receive one. Allow more brokers (--to, --exclude-brokers), then "
+			"plan again.",
+			what)
+			->brief = "no broker left";
+		return;
+	}
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"Can't place %s: the partition needs %d brokers. Every remaining broker already "
 		"has a replica, is down%s or has an offline log dir. Add or repair a broker, then "
@@ -246,35 +266,49 @@ static void report_unplaced(
 
 static bool is_changed(const struct part *part)
 {
-	int32_t from[REPLICAS_MAX];
-
 	for (int i = 0; i < part->n; i++)
 		if (part->replicas[i].node == NOWHERE || replica_is_copy(&part->replicas[i]))
 			return true;
-	return part->leader != 0 || part->n != partition_target(part->pt, from);
+	return part->leader != 0 || part->needs_entry;
+}
+
+static const char *dir_of(
+	const struct goal_context *gc, const struct replica *re, const struct plan_entry *origin)
+{
+	int disk = replica_is_copy(re) ? re->disk : re->home_disk;
+	const struct node *node = &gc->pm.nodes[replica_is_copy(re) ? re->node : re->home];
+	bool stays_here = gc->goal->kind == GOAL_FREE && !replica_is_copy(re);
+
+	if (disk == NOWHERE)
+		return plan_dir_on(origin, node->id);
+	/* A later step may return a replica to the broker that has it now. */
+	if (!re->part->can_name_dir ||
+		(!stays_here && ids_has(origin->from, origin->n_from, node->id)))
+		return NULL;
+	return node->disks[disk].path;
 }
 
 /* A replica without a place stays where it is, so that the entry loses no data. */
 static void write_partition(struct goal_context *gc, const struct part *part)
 {
-	int32_t ids[REPLICAS_MAX], from[REPLICAS_MAX];
+	int32_t ids[REPLICAS_MAX], present[REPLICAS_MAX];
 	const char *dirs[REPLICAS_MAX];
-	struct plan_entry entry = { part->tp->name, ids, dirs, from, .partition = part->pt->id };
+	struct plan_entry origin = goal_origin(gc, part->tp, part->pt, present);
+	struct plan_entry entry = { part->tp->name, ids, dirs, origin.from, part->pt->id,
+		.n_from = origin.n_from };
 	const struct replica *unplaced = NULL;
 
-	entry.n_from = partition_target(part->pt, from);
 	for (int i = 0; i < part->n; i++) {
 		/* The leader comes first, and the others keep their order. */
 		const struct replica *re =
 			&part->replicas[i == 0 ? part->leader : i - (i <= part->leader)];
 		int node = re->node == NOWHERE ? re->home : re->node;
-		bool names_dir = replica_is_copy(re) && part->can_name_dir;
 
 		if (re->node == NOWHERE)
 			unplaced = re;
 		if (node == NOWHERE)
 			continue;
-		dirs[entry.n_replicas] = names_dir ? gc->pm.nodes[node].disks[re->disk].path : NULL;
+		dirs[entry.n_replicas] = dir_of(gc, re, &origin);
 		ids[entry.n_replicas++] = gc->pm.nodes[node].id;
 	}
 	plan_set(gc->plan, &entry);

@@ -2,9 +2,111 @@
 /* Rules and findings that the goals for brokers and for log dirs share. */
 #include "context.h"
 
+#include "base/array.h"
+#include "base/str.h"
+
 bool goal_selects(const struct goal_context *gc, const struct topic *tp)
 {
 	return !gc->goal->topics || strset_has(gc->goal->topics, tp->name);
+}
+
+int goal_partition_cmp(const void *a, const void *b)
+{
+	const struct replica_name *x = a, *y = b;
+	int order = topic_name_cmp(x->topic, y->topic);
+
+	return order ? order : ids_cmp(&x->partition, &y->partition);
+}
+
+bool goal_selects_replica(const struct goal_context *gc, struct replica_name replica)
+{
+	const struct replica_name *v = gc->replicas;
+	size_t n = gc->goal->n_replicas,
+	       at = lower_bound(i, n, goal_partition_cmp(&v[i], &replica) < 0);
+
+	for (; at < n && goal_partition_cmp(&v[at], &replica) == 0; at++)
+		if (v[at].broker == BROKER_NONE || replica.broker == BROKER_NONE ||
+			v[at].broker == replica.broker)
+			return true;
+	return n == 0;
+}
+
+struct plan_entry goal_origin(const struct goal_context *gc, const struct topic *tp,
+	const struct partition *pt, int32_t ids[REPLICAS_MAX])
+{
+	const struct plan_entry *earlier = plan_find(&gc->earlier, tp->name, pt->id);
+	uint16_t n = partition_target(pt, ids);
+	struct plan_entry entry = { tp->name, ids, NULL, ids, pt->id, n, .n_from = n };
+
+	if (!earlier || earlier->n_replicas > REPLICAS_MAX)
+		return entry;
+	entry.replicas = earlier->replicas;
+	entry.n_replicas = earlier->n_replicas;
+	entry.dirs = earlier->dirs;
+	return earlier->from ? *earlier : entry;
+}
+
+static void each_planned_log(
+	const struct cluster *cl, const struct plan_entry *entry, pending_log_fn *fn, void *ctx)
+{
+	const struct topic *tp = cluster_topic_find(cl, entry->topic);
+	const struct partition *pt = topic_partition_find(tp, entry->partition);
+
+	for (size_t i = 0; pt && i < entry->n_replicas; i++) {
+		const struct broker *br = cluster_broker_find(cl, entry->replicas[i]);
+
+		if (!br || !br->disks || br->disks->n_dirs == 0)
+			continue;
+		const struct disk_replica *log = disks_replica(br->disks, tp->name, pt->id, false);
+		const struct disk_dir *named =
+			plan_dir(entry, i) ? disks_dir(br->disks, entry->dirs[i]) : NULL;
+		int dir = named ? (int)(named - br->disks->dirs) : goal_default_dir(br->disks);
+
+		if (!log || (named && log->dir != dir))
+			fn(&(struct pending_log){ br, dir,
+				   larger(plan_partition_bytes(cl, tp, pt), 0), LOG_ARRIVES },
+				ctx);
+	}
+}
+
+void goal_each_pending_log(const struct goal_context *gc, pending_log_fn *fn, void *ctx)
+{
+	plan_each_pending_log(gc->cl, fn, ctx);
+	for (size_t i = 0; i < gc->earlier.n; i++)
+		each_planned_log(gc->cl, &gc->earlier.v[i], fn, ctx);
+}
+
+int goal_default_dir(const struct disks *ds)
+{
+	const struct disk_dir *best = ds->dirs;
+
+	for (const struct disk_dir *dir = ds->dirs; dir < ds->dirs + ds->n_dirs; dir++)
+		if (!dir->is_cordoned && (best->is_cordoned || dir->n_replicas < best->n_replicas))
+			best = dir;
+	return (int)(best - ds->dirs);
+}
+
+bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char *path)
+{
+	for (size_t i = 0; i < gc->n_earlier_goals; i++) {
+		const struct goal *goal = &gc->earlier_goals[i];
+		bool relieves = goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE ||
+			goal->kind == GOAL_DEMOTE || goal->dir;
+
+		if (relieves && str_same(goal->dir, path) &&
+			ids_has(goal->brokers.v, goal->brokers.n, broker))
+			return true;
+	}
+	return false;
+}
+
+bool goal_names_target(const struct goal *goal, int32_t broker)
+{
+	bool fills = goal->kind == GOAL_ADD || goal->kind == GOAL_TO;
+
+	return (fills && ids_has(goal->brokers.v, goal->brokers.n, broker)) ||
+		ids_has(goal->replacements.v, goal->replacements.n, broker) ||
+		ids_has(goal->targets.v, goal->targets.n, broker);
 }
 
 bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp)
@@ -33,7 +135,7 @@ struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struc
 	if (dir->error || dir->size_bytes > PLACEMENT_BYTES_MAX)
 		return disk;
 	disk.bytes = dir->size_bytes;
-	if (dir->is_cordoned)
+	if (dir->is_cordoned || goal_has_relieved(gc, broker, dir->path))
 		return disk;
 	disk.has_limit = vo.limit >= 0;
 	disk.room = disk.has_limit ? larger(vo.limit - larger(vo.used, 0), -1) : 0;
@@ -73,8 +175,9 @@ void goal_report_unbalanced(struct goal_context *gc, const char *what, const cha
 			most = larger(most, node->load);
 		}
 	plan_report(gc->plan, NULL, SEVERITY_WARNING, "not-balanced",
-		"kafops found no plan that brings all %s within 5 %% of the mean. They end with %s "
+		"kafops found no plan that brings all %s within %g %% of the mean. They end with "
+		"%s "
 		"to %s%s. %s or partitions that may not move prevent a closer balance.",
-		what, format(low, least), format(high, most),
+		what, pm->tolerance / 10.0, format(low, least), format(high, most),
 		pm->counts_replicas ? " replicas" : "", causes);
 }

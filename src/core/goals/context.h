@@ -11,6 +11,11 @@ struct goal_context {
 	const struct goal *goal;
 	const struct plan_facts *fa;
 	const struct cluster *cl;
+	struct plan earlier;        /* the entries that the plan had before */
+	struct goal *earlier_goals; /* and their goals */
+	size_t n_earlier_goals;
+	struct replica_name *replicas; /* goal->replicas, sorted */
+	bool is_by_topic;              /* the operator has selected what to move */
 	struct placement pm;
 	const struct topic *skipped; /* the last topic that goal_skips_deletion reported */
 };
@@ -23,6 +28,22 @@ static inline struct plan_entry part_key(const struct part *part)
 
 /* context.c */
 bool goal_selects(const struct goal_context *gc, const struct topic *tp);
+/* For a partition of a selected topic. The broker BROKER_NONE stands for any of its replicas. */
+bool goal_selects_replica(const struct goal_context *gc, struct replica_name replica);
+/* Orders replica names by topic and partition. */
+int goal_partition_cmp(const void *a, const void *b);
+/* The partition before this goal: its earlier entry, or else its present target, stored in `ids`.
+ */
+struct plan_entry goal_origin(const struct goal_context *gc, const struct topic *tp,
+	const struct partition *pt, int32_t ids[REPLICAS_MAX]);
+/* Like plan_each_pending_log, but also with the copies of the earlier entries. */
+void goal_each_pending_log(const struct goal_context *gc, pending_log_fn *fn, void *ctx);
+/* The index of the log dir that Kafka takes for "any". */
+int goal_default_dir(const struct disks *ds);
+/* An earlier goal moves replicas or leaders off the broker, or with a `path` out of its log dir. */
+bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char *path);
+/* The goal or its limits name the broker as a target. */
+bool goal_names_target(const struct goal *goal, int32_t broker);
 /* For a partition that the goal would change. Warns once per topic. */
 bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp);
 struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struct disk_dir *dir);
@@ -40,12 +61,30 @@ void broker_placement_write(struct goal_context *gc);
 
 /* broker_goals.c: these run between broker_placement_read and broker_placement_write. */
 void goal_drain(struct goal_context *gc); /* also replaces */
-void goal_add(struct goal_context *gc);
+void goal_move_to(struct goal_context *gc);
+void goal_replace_lost(struct goal_context *gc);
 void goal_set_factor(struct goal_context *gc);
 void goal_fix_racks(struct goal_context *gc);
+/* Reports each of the brokers that may not receive replicas. */
+bool goal_can_receive(struct goal_context *gc, const struct ids *brokers);
+/* The goal selects the replica, and its partition isn't fixed. */
+bool goal_may_move(const struct goal_context *gc, const struct replica *re);
+bool goal_has_lost_replica(const struct goal_context *gc, const struct part *part);
+/* Fixes the partitions that can't change now. With `copies`, also those with a lost replica. */
+void goal_leave_out_busy(struct goal_context *gc, bool copies);
+/* Runs `fn` on the view of each topic with a partition that isn't fixed. */
+void goal_each_topic(
+	struct goal_context *gc, void (*fn)(struct placement *view, void *ctx), void *ctx);
+
+/* balance_goals.c, free_goal.c: as those of broker_goals.c. */
+void goal_balance(struct goal_context *gc); /* also adds brokers */
 void goal_spread_leaders(struct goal_context *gc);
+void goal_demote(struct goal_context *gc);
+void goal_free(struct goal_context *gc);
 
 /* dir_goals.c: drains or balances the log dirs of one broker after the other. */
 void goal_move_dirs(struct goal_context *gc);
+/* Reports a broker that is down, or whose log dirs are unknown or lack the goal's log dir. */
+bool goal_knows_dirs(struct goal_context *gc, const struct broker *br);
 
 #endif

@@ -45,7 +45,7 @@ static bool has_target_dir(const struct disks *ds, const char *drained)
 	return false;
 }
 
-static bool can_move_dirs(struct goal_context *gc, const struct broker *br)
+bool goal_knows_dirs(struct goal_context *gc, const struct broker *br)
 {
 	struct plan *plan = gc->plan;
 
@@ -61,7 +61,19 @@ static bool can_move_dirs(struct goal_context *gc, const struct broker *br)
 			br->id);
 	else if (gc->goal->dir && !disks_dir(br->disks, gc->goal->dir))
 		report_unknown_dir(gc, br);
-	else if (disks_unread(br->disks) > 0)
+	else
+		return true;
+	plan->findings[plan->n_findings - 1].broker = br->id;
+	return false;
+}
+
+static bool can_move_dirs(struct goal_context *gc, const struct broker *br)
+{
+	struct plan *plan = gc->plan;
+
+	if (!goal_knows_dirs(gc, br))
+		return false;
+	if (disks_unread(br->disks) > 0)
 		plan_report(plan, NULL, SEVERITY_ERROR, "dir-move-blocked",
 			"Broker %d has an offline or unreadable log dir, so it can't move replicas "
 			"between its log dirs. Repair the log dir or drain the broker.",
@@ -99,15 +111,24 @@ static bool read_log(
 		dc->pm->nodes[log->dir].load += bytes;
 		return false;
 	}
+	struct plan_entry origin = goal_origin(dc->gc, tp, pt, ids);
+	const char *path = plan_dir_on(&origin, dc->br->id);
+	const struct disk_dir *planned = path ? disks_dir(dc->br->disks, path) : NULL;
+	int home = future ? future->dir : log->dir;
+
+	if (!ids_has(origin.replicas, origin.n_replicas, dc->br->id))
+		return true;
 	struct part *part = placement_add_part(dc->pm, tp, pt, 1);
 
 	part->bytes = bytes;
 	part->weight = dc->pm->counts_replicas ? 1 : bytes;
-	part->is_fixed = !goal_selects(dc->gc, tp);
+	part->is_fixed = !goal_selects(dc->gc, tp) ||
+		!goal_selects_replica(
+			dc->gc, (struct replica_name){ tp->name, pt->id, dc->br->id });
 	if (dc->drained == NOWHERE)
 		part->is_fixed |=
 			future || tp->deleting || pt->flags & PT_MOVING || !part->can_name_dir;
-	placement_add_replica(dc->pm, part, future ? future->dir : log->dir);
+	placement_add_replica(dc->pm, part, planned ? (int)(planned - dc->br->disks->dirs) : home);
 	return !future && !part->is_fixed;
 }
 
@@ -127,17 +148,19 @@ static void read_broker(struct dir_context *dc)
 	size_t n_left = 0;
 
 	placement_init(dc->pm, ds->n_dirs, ds->n_replicas);
+	dc->pm->tolerance = dc->gc->goal->tolerance;
 	dc->pm->counts_replicas = disks_size(ds) == 0;
 	for (int i = 0; i < dc->pm->n_nodes; i++) {
 		struct node *node = &dc->pm->nodes[i];
 
-		node->is_up = node->is_open = i != dc->drained && !ds->dirs[i].is_cordoned;
+		node->is_up = node->is_open = i != dc->drained && !ds->dirs[i].is_cordoned &&
+			!goal_has_relieved(dc->gc, dc->br->id, ds->dirs[i].path);
 		node->n_disks = 1;
 		node->default_disk = NOWHERE;
 		node->disks = placement_array(dc->pm, 1, struct disk);
 		node->disks[0] = goal_disk(dc->gc, dc->br->id, &ds->dirs[i]);
 	}
-	plan_each_pending_log(dc->gc->cl, read_pending_log, dc);
+	goal_each_pending_log(dc->gc, read_pending_log, dc);
 	for (const struct disk_replica *log = ds->replicas; log != end; log++) {
 		bool has_future = log + 1 != end && log[1].is_future &&
 			log[1].partition == log->partition && log[1].topic == log->topic;
@@ -146,7 +169,7 @@ static void read_broker(struct dir_context *dc)
 			n_left += log->dir == dc->drained &&
 				!topic_is_unlisted(dc->gc->cl, log->topic);
 	}
-	if (n_left > 0)
+	if (n_left > 0 && dc->gc->goal->n_replicas == 0)
 		plan_report(dc->gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"The plan leaves out %s in %s: not selected, already moving "
 			"away, or not assigned to broker %d. Check that the log dir is empty "
@@ -230,23 +253,23 @@ static int move_cmp(const void *a, const void *b)
 }
 
 /* Writes the entry of the first move's partition. Returns how many moves that took. */
-static size_t write_entry(struct plan *plan, const struct dir_move *moves, size_t n_moves)
+static size_t write_entry(struct goal_context *gc, const struct dir_move *moves, size_t n_moves)
 {
 	int32_t ids[REPLICAS_MAX];
 	const char *dirs[REPLICAS_MAX];
-	struct plan_entry entry = { moves->tp->name, ids, dirs, ids, .partition = moves->pt->id };
+	struct plan_entry entry = goal_origin(gc, moves->tp, moves->pt, ids);
 	size_t n = 1;
 
 	while (n < n_moves && move_cmp(&moves[n], moves) == 0)
 		n++;
-	entry.n_replicas = entry.n_from = partition_target(moves->pt, ids);
 	for (size_t i = 0; i < entry.n_replicas; i++) {
-		dirs[i] = NULL;
+		dirs[i] = plan_dir(&entry, i);
 		for (size_t m = 0; m < n; m++)
-			if (moves[m].broker == ids[i])
+			if (moves[m].broker == entry.replicas[i])
 				dirs[i] = moves[m].path;
 	}
-	plan_set(plan, &entry);
+	entry.dirs = dirs;
+	plan_set(gc->plan, &entry);
 	return n;
 }
 
@@ -273,6 +296,6 @@ void goal_move_dirs(struct goal_context *gc)
 	if (dc.n_moves > 0)
 		qsort(dc.moves, dc.n_moves, sizeof(*dc.moves), move_cmp);
 	for (size_t i = 0; i < dc.n_moves;)
-		i += write_entry(gc->plan, &dc.moves[i], dc.n_moves - i);
+		i += write_entry(gc, &dc.moves[i], dc.n_moves - i);
 	mem_free(&dc.moves);
 }

@@ -18,7 +18,9 @@ bool even_prefers(const struct placement *pm, const struct replica *re, int a, i
 		return x->load < y->load;
 	if (replica_leads(re) && x->n_leaders != y->n_leaders)
 		return x->n_leaders < y->n_leaders;
-	return x->n_replicas < y->n_replicas;
+	if (x->n_replicas != y->n_replicas)
+		return x->n_replicas < y->n_replicas;
+	return x->other_load < y->other_load;
 }
 
 static bool try_move(struct placement *pm, struct replica *re)
@@ -28,7 +30,7 @@ static bool try_move(struct placement *pm, struct replica *re)
 
 	placement_move(pm, re, NOWHERE);
 	for (int node = 0; node < pm->n_nodes; node++) {
-		if (even_prefers(pm, re, node, best) &&
+		if (pm->nodes[node].is_open && even_prefers(pm, re, node, best) &&
 			placement_rack_mates(pm, re, node) <= best_mates &&
 			placement_accepts(pm, re, node)) {
 			best = node;

@@ -1,13 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks that a goal fits the cluster, and hands it to the code that plans it. */
+#include <stdlib.h>
+
+#include "base/array.h"
 #include "base/str.h"
 #include "context.h"
 #include "core/cluster/unlisted.h"
+#include "core/pattern/pattern.h"
 #include "kafka_layout.h"
 
 static void use_kafka_layout(struct goal_context *gc)
 {
-	kafka_layout_plan(gc->plan, gc->goal, gc->fa);
+	struct plan *plan = gc->plan;
+	size_t n = 0;
+
+	kafka_layout_plan(plan, gc->goal, gc->fa);
+	for (size_t i = 0; i < plan->n; i++)
+		if (goal_selects_replica(gc,
+			    (struct replica_name){
+				    plan->v[i].topic, plan->v[i].partition, BROKER_NONE }))
+			plan->v[n++] = plan->v[i];
+	plan->n = n;
 }
 
 static const struct {
@@ -16,13 +29,18 @@ static const struct {
 } kinds[GOAL_KINDS] = {
 	[GOAL_DRAIN] = { goal_drain, true },
 	[GOAL_REPLACE] = { goal_drain, true },
-	[GOAL_ADD] = { goal_add, true },
+	[GOAL_ADD] = { goal_balance, true },
 	[GOAL_FACTOR] = { goal_set_factor, true },
 	[GOAL_FIX_RACKS] = { goal_fix_racks, true },
 	[GOAL_SPREAD_LEADERS] = { goal_spread_leaders, true },
 	[GOAL_DRAIN_DIR] = { goal_move_dirs, false },
 	[GOAL_BALANCE_DIRS] = { goal_move_dirs, false },
 	[GOAL_KAFKA_LAYOUT] = { use_kafka_layout, false },
+	[GOAL_REBALANCE] = { goal_balance, true },
+	[GOAL_TO] = { goal_move_to, true },
+	[GOAL_DEMOTE] = { goal_demote, true },
+	[GOAL_REPLACE_LOST] = { goal_replace_lost, true },
+	[GOAL_FREE] = { goal_free, true },
 };
 
 static void check_brokers(struct goal_context *gc, const struct ids *ids)
@@ -68,7 +86,12 @@ static void check_goal(struct goal_context *gc)
 	}
 	check_brokers(gc, &gc->goal->brokers);
 	check_brokers(gc, &gc->goal->replacements);
+	check_brokers(gc, &gc->goal->targets);
+	check_brokers(gc, &gc->goal->excluded);
 	check_topics(gc);
+	if (gc->goal->kind == GOAL_TO && !gc->is_by_topic)
+		plan_report(gc->plan, NULL, SEVERITY_ERROR, "nothing-selected",
+			"No topic is selected. Select the topics or partitions to move.");
 	if ((size_t)gc->goal->factor > gc->cl->n_brokers)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "cannot-place",
 			"Replication factor %d is larger than the number of brokers (%zu up). "
@@ -79,8 +102,8 @@ static void check_goal(struct goal_context *gc)
 /* The check names these replicas. */
 static bool may_leave_unlisted(const struct goal *goal, const struct cluster *cl)
 {
-	bool drains = goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE ||
-		goal->kind == GOAL_DRAIN_DIR;
+	bool drains =
+		goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE || goal_empties_dir(goal);
 
 	for (uint32_t i = 0; drains && i < goal->brokers.n; i++)
 		if (unlisted_replicas(cl, cluster_broker_find(cl, goal->brokers.v[i]), goal->dir) !=
@@ -89,28 +112,148 @@ static bool may_leave_unlisted(const struct goal *goal, const struct cluster *cl
 	return false;
 }
 
-void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa)
+/* The topics that the goal may change before --exclude-topic. The caller frees the array. */
+static const char **list_topics(const struct goal_context *gc, size_t *n)
 {
-	struct goal_context gc = { .plan = plan, .goal = goal, .fa = fa, .cl = fa->cl };
+	const struct goal *goal = gc->goal;
+	size_t most = goal->n_replicas ? goal->n_replicas
+		: goal->topics         ? goal->topics->n
+				       : gc->cl->n_topics;
+	const char **names = mem_array(most + 1, sizeof(*names));
 
-	plan->goal = goal_text(goal, plan->ar);
-	if (goal->kind != GOAL_KAFKA_LAYOUT) /* which follows the rules of Kafka's tool */
-		check_goal(&gc);
-	if (plan_has_error(plan) || !kinds[goal->kind].plan)
-		return;
+	*n = 0;
+	for (size_t i = 0; i < most; i++) {
+		const char *name = goal->n_replicas ? goal->replicas[i].topic
+			: goal->topics              ? goal->topics->v[i]
+						    : gc->cl->topics[i]->name;
+
+		if (!goal->topics || strset_has(goal->topics, name))
+			names[(*n)++] = name;
+	}
+	return names;
+}
+
+/* Returns how many names remain. */
+static size_t exclude_topics(struct goal_context *gc, const char **names, size_t n)
+{
+	const char *typed = gc->goal->excluded_topics;
+	struct err err = { 0 };
+	struct pattern *pattern = pattern_new(typed, &err);
+	size_t n_kept = 0;
+
+	for (size_t i = 0; i < n && !err.code; i++)
+		if (pattern_test(pattern, names[i], &err) == PATTERN_NO)
+			names[n_kept++] = names[i];
+	pattern_free(&pattern);
+	if (err.code)
+		plan_report(gc->plan, NULL, SEVERITY_ERROR, "bad-pattern",
+			"Can't use --exclude-topic: %s. Write a simpler pattern.", err.text);
+	else if (n_kept == n)
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "nothing-excluded",
+			"--exclude-topic %s matches no %stopic. The pattern is a regular "
+			"expression "
+			"for the whole name, such as logs.*",
+			typed, gc->is_by_topic ? "selected " : "");
+	else if (n_kept == 0)
+		plan_report(gc->plan, NULL, SEVERITY_ERROR, "nothing-selected",
+			"--exclude-topic %s matches every %stopic, so nothing may move. Change the "
+			"pattern.",
+			typed, gc->is_by_topic ? "selected " : "");
+	return n_kept;
+}
+
+static void select_topics(struct goal_context *gc, struct strset *topics)
+{
+	size_t n;
+	const char **names = list_topics(gc, &n);
+
+	strset_fill(topics, names, gc->goal->excluded_topics ? exclude_topics(gc, names, n) : n);
+	mem_free(&names);
+}
+
+/* The goals write into an empty plan, because only appending is cheap. */
+static void set_earlier_aside(struct goal_context *gc)
+{
+	struct plan *plan = gc->plan;
+	const char *text = plan->goal;
+	size_t cap = 0;
+
+	gc->earlier = (struct plan){ plan->v, plan->n, .goal = plan->n ? plan->goal : NULL };
+	plan->v = NULL;
+	plan->n = plan->cap = 0;
+	for (struct goal goal; gc->earlier.n > 0 && goal_read(&goal, &text);)
+		*array_push(gc->earlier_goals, gc->n_earlier_goals, cap) = goal;
+}
+
+static void merge_earlier(struct goal_context *gc)
+{
+	struct plan *plan = gc->plan;
+	size_t n_new = plan->n;
+
+	if (gc->earlier.goal)
+		plan->goal = n_new == 0 ? gc->earlier.goal
+					: arena_printf(plan->ar, "%s" GOAL_SEPARATOR "%s",
+						  gc->earlier.goal, plan->goal);
+	for (size_t i = 0; i < gc->earlier.n; i++) {
+		struct plan_entry entry = gc->earlier.v[i];
+
+		if (!plan_find(&(struct plan){ .v = plan->v, n_new }, entry.topic, entry.partition))
+			*array_push(plan->v, plan->n, plan->cap) = entry;
+	}
+	if (plan->n > n_new)
+		qsort(plan->v, plan->n, sizeof(*plan->v), plan_entry_cmp);
+	mem_free(&gc->earlier.v);
+	for (size_t i = 0; i < gc->n_earlier_goals; i++)
+		goal_fini(&gc->earlier_goals[i]);
+	mem_free(&gc->earlier_goals);
+}
+
+static void make_entries(struct goal_context *gc)
+{
+	const struct goal *goal = gc->goal;
+	struct plan *plan = gc->plan;
+
 	if (kinds[goal->kind].needs_broker_placement) {
-		broker_placement_read(&gc);
-		kinds[goal->kind].plan(&gc);
-		broker_placement_write(&gc);
-		placement_fini(&gc.pm);
+		broker_placement_read(gc);
+		if (goal_can_receive(gc, &goal->targets))
+			kinds[goal->kind].plan(gc);
+		broker_placement_write(gc);
+		placement_fini(&gc->pm);
 	} else {
-		kinds[goal->kind].plan(&gc);
+		kinds[goal->kind].plan(gc);
 	}
 	if (goal->any_log_dir)
-		plan_use_any_dirs(plan, fa->cl);
+		plan_use_any_dirs(plan, gc->cl);
 	if (plan->n == 0 && !plan_has_error(plan))
 		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "%s",
-			plan_has_finding(plan, SEVERITY_WARNING) || may_leave_unlisted(goal, fa->cl)
-				? "The plan is empty. See the warnings."
+			plan_has_finding(plan, SEVERITY_WARNING) || may_leave_unlisted(goal, gc->cl)
+				? gc->earlier.n ? "The goal adds nothing. See the warnings."
+						: "The plan is empty. See the warnings."
 				: "Nothing to do: the goal is already met.");
+}
+
+void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa)
+{
+	struct goal narrowed = *goal;
+	struct strset topics = { 0 };
+	struct goal_context gc = { plan, &narrowed, fa, fa->cl,
+		.is_by_topic = goal->topics || goal->n_replicas > 0 };
+
+	set_earlier_aside(&gc);
+	plan->goal = goal_text(goal, plan->ar);
+	gc.replicas = mem_array(goal->n_replicas + 1, sizeof(*gc.replicas));
+	for (size_t i = 0; i < goal->n_replicas; i++)
+		gc.replicas[i] = goal->replicas[i];
+	qsort(gc.replicas, goal->n_replicas, sizeof(*gc.replicas), goal_partition_cmp);
+	if (goal->n_replicas > 0 || goal->excluded_topics) {
+		select_topics(&gc, &topics);
+		narrowed.topics = &topics;
+	}
+	if (goal->kind != GOAL_KAFKA_LAYOUT) /* which follows the rules of Kafka's tool */
+		check_goal(&gc);
+	if (!plan_has_error(plan))
+		make_entries(&gc);
+	merge_earlier(&gc);
+	strset_fini(&topics);
+	mem_free(&gc.replicas);
 }

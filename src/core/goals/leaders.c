@@ -2,6 +2,7 @@
 /*
  * Spreads the preferred leaders. Objective, in this order: the smallest total distance of the
  * brokers' numbers of leaders from the band, the fewest partitions with another preferred leader.
+ * In the view of a topic, the distance of all topics' leaders from `all_leaders` comes second.
  *
  * The result is exact at any size: it is a minimum-cost flow, found by successive shortest paths.
  * An edge from broker a to broker b is a partition that a leads and b could lead. The edge costs 1
@@ -35,22 +36,12 @@ static uint32_t *stack_of(const struct flow *fl, int from, int to, int cost)
 		(size_t)(cost + 1)];
 }
 
-static bool can_lead(const struct placement *pm, const struct replica *re)
-{
-	const struct partition *pt = re->part->pt;
-	const struct node *node = &pm->nodes[re->node];
-
-	return node->is_up &&
-		(replica_is_copy(re) || pt->n_isr == 0 || ids_has(pt->isr, pt->n_isr, node->id));
-}
-
 static void add_edges(struct flow *fl, struct part *part)
 {
 	int from = part->replicas[part->leader].node, original = part->replicas[0].home;
 
 	for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
-
-		if (re->node == from || (re->node != original && !can_lead(fl->pm, re)))
+		if (re->node == from || (re->node != original && !placement_can_lead(fl->pm, re)))
 			continue;
 		uint32_t *stack =
 			stack_of(fl, from, re->node, (from == original) - (re->node == original));
@@ -77,10 +68,14 @@ static int edge_cost(struct flow *fl, int from, int to)
 /* The cost of one leader more or fewer. A step towards the band outweighs any path. */
 static int64_t node_cost(const struct flow *fl, int node, int change)
 {
-	int now = fl->pm->nodes[node].n_leaders;
+	const struct band *all = fl->pm->all_leaders;
+	int now = fl->pm->nodes[node].n_leaders, total = now + fl->pm->nodes[node].other_leaders;
+	int64_t steps = band_distance(fl->band, now + change) - band_distance(fl->band, now);
 
-	return (band_distance(fl->band, now + change) - band_distance(fl->band, now)) * 2 *
-		fl->pm->n_nodes;
+	if (all) /* the two ends of a path can't make up for one step of the topic */
+		steps = 3 * steps + band_distance(*all, total + change) -
+			band_distance(*all, total);
+	return steps * 2 * fl->pm->n_nodes;
 }
 
 /* Bellman and Ford's algorithm. False if no path improves the placement. */
@@ -95,7 +90,7 @@ static bool find_costs(struct flow *fl)
 	for (bool has_changed = true; has_changed;) {
 		has_changed = false;
 		for (int from = 0; from < n; from++)
-			for (int to = 0; to < n; to++) {
+			for (int to = 0; to < n && fl->pm->nodes[from].n_leaders > 0; to++) {
 				int cost = edge_cost(fl, from, to);
 
 				if (cost != NO_EDGE && fl->reach[from] + cost < fl->reach[to]) {
@@ -152,19 +147,30 @@ static int first_node(const struct flow *fl)
 	int best = NOWHERE;
 
 	for (int i = 0; i < fl->pm->n_nodes; i++)
-		if (!fl->is_visited[i] &&
+		if (!fl->is_visited[i] && nodes[i].n_leaders > 0 &&
 			(best == NOWHERE || nodes[i].n_leaders > nodes[best].n_leaders) &&
 			fl->reach[i] == node_cost(fl, i, -1))
 			best = i;
 	return best;
 }
 
+static int64_t distance_of(const struct flow *fl)
+{
+	int64_t distance = 0;
+
+	for (const struct node *node = fl->pm->nodes; node < fl->pm->nodes + fl->pm->n_nodes;
+		node++)
+		distance += node->is_up ? band_distance(fl->band, node->n_leaders) : 0;
+	return distance;
+}
+
 int64_t spread_leaders(struct placement *pm)
 {
 	struct flow fl = { .pm = pm, .band = placement_leader_band(pm), .n_edges = 1 };
 	size_t n = (size_t)pm->n_nodes + 1;
-	int64_t distance = 0;
 
+	if (distance_of(&fl) == 0 && !pm->all_leaders)
+		return 0;
 	fl.stacks = mem_array(n * n, COSTS * sizeof(*fl.stacks));
 	fl.reach = mem_array(n, sizeof(*fl.reach));
 	fl.is_visited = mem_array(n, sizeof(*fl.is_visited));
@@ -174,11 +180,9 @@ int64_t spread_leaders(struct placement *pm)
 	while (find_costs(&fl))
 		for (int from; (from = first_node(&fl)) != NOWHERE;)
 			pass_on(&fl, from);
-	for (int i = 0; i < pm->n_nodes; i++)
-		distance += pm->nodes[i].is_up ? band_distance(fl.band, pm->nodes[i].n_leaders) : 0;
 	mem_free(&fl.stacks);
 	mem_free(&fl.edges);
 	mem_free(&fl.reach);
 	mem_free(&fl.is_visited);
-	return distance;
+	return distance_of(&fl);
 }

@@ -12,7 +12,12 @@
 void place_replicas(struct placement *pm);
 /* Copies replicas until the loads are in their band. False if some load stays outside. */
 bool balance_loads(struct placement *pm);
-/* Chooses each partition's `leader`, which must be 0. Returns the distance left from the band. */
+/* The same for a given band. */
+bool balance_into(struct placement *pm, struct band band);
+/*
+ * Chooses each partition's `leader`, which must be 0 or an earlier call's choice. Returns the
+ * distance left from the band.
+ */
 int64_t spread_leaders(struct placement *pm);
 /* Sends copies to emptier nodes and disks. Copies no more, and makes no rack spread worse. */
 void even_out(struct placement *pm, struct replicas copies);

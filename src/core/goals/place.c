@@ -67,7 +67,8 @@ static int fewest_mates(const struct placement *pm, const struct replica *re)
 	int fewest = -1;
 
 	for (int node = 0; node < pm->n_nodes && fewest != 0; node++)
-		if ((fewest < 0 || placement_rack_mates(pm, re, node) < fewest) &&
+		if (pm->nodes[node].is_open &&
+			(fewest < 0 || placement_rack_mates(pm, re, node) < fewest) &&
 			placement_is_candidate(pm, re, node))
 			fewest = placement_rack_mates(pm, re, node);
 	return fewest;
@@ -81,7 +82,8 @@ static bool place_evenly(struct placement *pm, struct replica *re, int mates)
 	int best = NOWHERE;
 
 	for (int node = 0; node < pm->n_nodes; node++)
-		if ((best == NOWHERE || even_prefers(pm, re, node, best)) &&
+		if (pm->nodes[node].is_open &&
+			(best == NOWHERE || even_prefers(pm, re, node, best)) &&
 			placement_rack_mates(pm, re, node) <= mates &&
 			placement_accepts(pm, re, node))
 			best = node;
@@ -159,7 +161,7 @@ static void place_greedily(struct placer *pl, place_fn *place)
 {
 	struct replica **v = pl->set.v;
 
-	pl->steps = EVICT_STEPS;
+	pl->steps = EVICT_STEPS / pl->pm->n_sharing;
 	for (size_t i = 0; i < pl->set.n; i++)
 		if (v[i]->only != NOWHERE)
 			place_in_best_rack(pl, v[i], place);
@@ -214,7 +216,7 @@ static void place_exhaustively(struct placer *pl)
 	for (size_t i = 0; i < pl->set.n; i++)
 		if (ends_partition(pl->set, i))
 			crowding += placement_crowding(pl->pm, pl->set.v[i]->part);
-	pl->steps = pl->lacks_room ? 10 * SEARCH_STEPS : SEARCH_STEPS;
+	pl->steps = (pl->lacks_room ? 10 * SEARCH_STEPS : SEARCH_STEPS) / pl->pm->n_sharing;
 	search(pl, 0, 0, crowding);
 }
 
@@ -230,7 +232,7 @@ void place_replicas(struct placement *pm)
 
 	pl.best = placement_array(pm, pl.set.n, struct spot);
 	place_greedily(&pl, place_evenly);
-	if (!pl.lacks_room && pl.set.n > IMPROVE_REPLICAS_MAX)
+	if (!pl.lacks_room && pl.set.n * (size_t)pm->n_sharing > IMPROVE_REPLICAS_MAX)
 		return;
 	keep_if_best(&pl);
 	if (pl.lacks_room) {

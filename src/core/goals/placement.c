@@ -5,10 +5,15 @@
 #include <stdlib.h>
 
 #include "core/reassign/plan_facts.h"
+#include "core/reassign/plan_goal.h"
 
 void placement_init(struct placement *pm, size_t n_nodes, size_t most_parts)
 {
-	*pm = (struct placement){ .n_nodes = (int)n_nodes, .n_sharing = 1, .ar = arena_new(0) };
+	*pm = (struct placement){ .n_nodes = (int)n_nodes,
+		.budget = INT64_MAX,
+		.tolerance = GOAL_TOLERANCE,
+		.n_sharing = 1,
+		.ar = arena_new(0) };
 	pm->nodes = placement_array(pm, n_nodes, struct node);
 	pm->parts = placement_array(pm, most_parts, struct part);
 	for (int i = 0; i < pm->n_nodes; i++)
@@ -32,7 +37,7 @@ struct part *placement_add_part(
 	return part;
 }
 
-static void count(struct placement *pm, const struct replica *re, int sign)
+static void count_on_node(struct placement *pm, const struct replica *re, int sign)
 {
 	if (re->node == NOWHERE)
 		return;
@@ -41,10 +46,24 @@ static void count(struct placement *pm, const struct replica *re, int sign)
 	node->load += sign * re->part->weight;
 	node->n_replicas += sign;
 	node->n_leaders += replica_leads(re) ? sign : 0;
-	if (replica_is_copy(re)) {
-		node->disks[re->disk].n_empty += re->part->bytes == 0 ? sign : 0;
-		node->disks[re->disk].bytes += sign * re->part->bytes;
-		node->disks[re->disk].room -= sign * re->part->bytes;
+}
+
+static void count(struct placement *pm, const struct replica *re, int sign)
+{
+	const struct part *part = re->part;
+
+	count_on_node(pm, re, sign);
+	if (!replica_is_copy(re))
+		return;
+	struct disk *disk = &pm->nodes[re->node].disks[re->disk];
+
+	disk->n_empty += part->bytes == 0 ? sign : 0;
+	disk->bytes += sign * part->bytes;
+	disk->room -= sign * part->bytes;
+	pm->budget -= sign * part->bytes;
+	if (part->slack) {
+		part->slack[re->node].gain -= sign * part->share;
+		part->slack[re->home].give -= sign * part->share;
 	}
 }
 
@@ -52,7 +71,7 @@ struct replica *placement_add_replica(struct placement *pm, struct part *part, i
 {
 	struct replica *re = &part->replicas[part->n++];
 
-	*re = (struct replica){ part, home, home, NOWHERE, NOWHERE };
+	*re = (struct replica){ part, home, home, NOWHERE, NOWHERE, NOWHERE };
 	count(pm, re, 1);
 	return re;
 }
@@ -138,6 +157,63 @@ void placement_restore(struct placement *pm, struct replicas set, const struct s
 		placement_put(pm, set.v[i], spots[i]);
 }
 
+void placement_settle(struct placement *pm)
+{
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			if (replica_is_copy(re)) {
+				*re = (struct replica){ part, re->node, re->node, NOWHERE, re->disk,
+					NOWHERE };
+				part->crowding = placement_crowding(pm, part);
+				part->needs_entry = true;
+			}
+}
+
+struct part *placement_next_topic(const struct placement *pm, struct part *part)
+{
+	const struct topic *tp = part->tp;
+
+	while (part < pm->parts + pm->n_parts && part->tp == tp)
+		part++;
+	return part;
+}
+
+static void count_view(struct placement *pm, const struct placement *view, int sign)
+{
+	for (const struct part *part = view->parts; part < view->parts + view->n_parts; part++)
+		for (int i = 0; i < part->n; i++)
+			count_on_node(pm, &part->replicas[i], sign);
+}
+
+void placement_open_view(
+	struct placement *view, struct placement *pm, struct part *first, struct arena *ar)
+{
+	*view = *pm;
+	view->ar = ar;
+	view->parts = first;
+	view->n_parts = (size_t)(placement_next_topic(pm, first) - first);
+	view->nodes = placement_array(view, pm->n_nodes, struct node);
+	count_view(pm, view, -1);
+	for (int i = 0; i < pm->n_nodes; i++) {
+		struct node *node = &view->nodes[i];
+
+		*node = pm->nodes[i];
+		node->other_load = node->load;
+		node->other_leaders = node->n_leaders;
+		node->load = node->n_replicas = node->n_leaders = 0;
+	}
+	count_view(view, view, 1);
+}
+
+void placement_close_view(struct placement *view, struct placement *pm)
+{
+	for (struct part *part = view->parts; part < view->parts + view->n_parts; part++)
+		part->weight = pm->counts_replicas ? 1 : part->bytes;
+	count_view(pm, view, 1);
+	pm->budget = view->budget;
+	arena_clear(view->ar);
+}
+
 bool placement_fits(const struct placement *pm, const struct part *part, struct spot spot)
 {
 	const struct node *node = &pm->nodes[spot.node];
@@ -192,10 +268,31 @@ bool placement_is_candidate(const struct placement *pm, const struct replica *re
 	return !pm->needs_own_rack || placement_rack_mates(pm, re, node) == 0;
 }
 
+static bool is_within_limits(const struct placement *pm, const struct replica *re, int node)
+{
+	const struct part *part = re->part;
+
+	if (part->slack && part->slack[node].gain < part->share)
+		return false;
+	return replica_is_copy(re) ||
+		(part->bytes <= pm->budget &&
+			(!part->slack || part->slack[re->home].give >= part->share));
+}
+
 bool placement_accepts(const struct placement *pm, const struct replica *re, int node)
 {
-	return placement_is_candidate(pm, re, node) &&
+	return placement_is_candidate(pm, re, node) && is_within_limits(pm, re, node) &&
 		placement_best_disk(pm, re->part, node) != NOWHERE;
+}
+
+bool placement_can_lead(const struct placement *pm, const struct replica *re)
+{
+	const struct partition *pt = re->part->pt;
+	const struct node *node = &pm->nodes[re->node];
+
+	return node->is_up && !node->is_excluded &&
+		(replica_is_copy(re) || pt->n_isr == 0 || ids_has(pt->isr, pt->n_isr, node->id) ||
+			!ids_has(pt->ids, pt->n_replicas, node->id));
 }
 
 int placement_rack_mates(const struct placement *pm, const struct replica *re, int node)
@@ -254,7 +351,10 @@ static struct band band_of(const struct placement *pm, bool of_leaders)
 		}
 	if (n == 0)
 		return (struct band){ 0, 0 };
-	int64_t low = (19 * total + 20 * n - 1) / (20 * n), high = 21 * total / (20 * n);
+	int64_t unit = 1000 * n, whole = total / unit, rest = total % unit;
+	int64_t less = 1000 - pm->tolerance, more = 1000 + pm->tolerance;
+	int64_t low = whole * less + (rest * less + unit - 1) / unit;
+	int64_t high = whole * more + rest * more / unit;
 
 	return (struct band){ low < total / n ? low : total / n,
 		larger(high, (total + n - 1) / n) };

@@ -25,10 +25,13 @@ struct disk {
 struct node {
 	int64_t load; /* the sum of the weights */
 	int n_replicas, n_leaders;
+	int64_t other_load; /* in the view of a topic: of all other topics */
+	int other_leaders;
 	int32_t id;     /* of a broker */
 	int rack;       /* the first node of its rack; a node without a rack is alone in one */
 	bool is_up;     /* counts for the mean */
 	bool is_open;   /* may receive replicas */
+	bool is_excluded; /* by a limit or an earlier goal: receives neither replicas nor leaders */
 	bool is_cordoned; /* the controller refuses each new replica list with this broker */
 	bool is_silent; /* its disks are unknown, so it is the last choice */
 	int n_leaving;  /* replicas that moves in progress remove */
@@ -40,6 +43,7 @@ struct replica {
 	struct part *part;
 	int home, node; /* before and after; NOWHERE: added by the goal, or not placed */
 	int disk;       /* of a copy */
+	int home_disk;  /* where the goal has put it at home; else NOWHERE */
 	int only;       /* the only node that it may go to; NOWHERE: any */
 };
 
@@ -49,16 +53,29 @@ struct barred {
 	struct barred *next;
 };
 
+/* How much of a topic a node may still gain and give, in shares, for the topic to stay even. */
+struct slack {
+	int64_t gain, give;
+};
+
 struct part {
 	const struct topic *tp;
 	const struct partition *pt;
 	struct replica *replicas;
 	struct barred *barred;
 	int64_t bytes, weight; /* for disks, and for the balance */
+	struct slack *slack;   /* of its topic, for each node; NULL: no limit */
+	int64_t share;         /* its weight within its topic */
 	int64_t crowding;      /* placement_crowding before the plan */
 	int n, leader;         /* `leader` is the index of the preferred leader */
 	bool is_fixed;         /* the plan may not change it */
+	bool needs_entry;      /* even if no replica is a copy */
 	bool can_name_dir;
+};
+
+/* The loads that count as balanced. */
+struct band {
+	int64_t low, high;
 };
 
 struct placement {
@@ -67,9 +84,13 @@ struct placement {
 	struct part *parts; /* in the order of a plan */
 	size_t n_parts;
 	int64_t mean_bytes;   /* of a partition */
+	int64_t budget;       /* the bytes that may still be copied */
+	int tolerance;        /* of the bands, in tenths of a percent */
 	int n_sharing;        /* placements that share one budget of steps */
 	bool counts_replicas; /* each weight is 1 */
+	bool takes_smallest;  /* although the weights are equal, the bytes differ */
 	bool needs_own_rack;  /* a copy may only go to a rack that its partition isn't in */
+	const struct band *all_leaders; /* in a view: the band for the leaders of all topics */
 	struct arena *ar;
 };
 
@@ -81,11 +102,6 @@ struct replicas {
 
 struct spot {
 	int node, disk;
-};
-
-/* The loads that count as balanced. */
-struct band {
-	int64_t low, high;
 };
 
 /* Cleared, and freed with the placement. `n` may be 0. */
@@ -107,6 +123,18 @@ void placement_move(struct placement *pm, struct replica *re, int node); /* to t
 void placement_set_leader(struct placement *pm, struct part *part, int leader);
 void placement_save(struct replicas set, struct spot *spots);
 void placement_restore(struct placement *pm, struct replicas set, const struct spot *spots);
+/* Makes each copy's node its home, so that another optimiser can start from there. */
+void placement_settle(struct placement *pm);
+
+/*
+ * A view is a placement of only the topic that begins with `first`, on the same disks. It lives in
+ * `ar`. Don't use `pm` while the view is open. Closing it restores the weights and clears `ar`.
+ */
+void placement_open_view(
+	struct placement *view, struct placement *pm, struct part *first, struct arena *ar);
+void placement_close_view(struct placement *view, struct placement *pm);
+/* The first partition of the next topic, or the end. */
+struct part *placement_next_topic(const struct placement *pm, struct part *part);
 
 bool placement_fits(const struct placement *pm, const struct part *part, struct spot spot);
 /* Of the disks that fit, the one with the most room, else the fewest bytes; or NOWHERE. */
@@ -114,8 +142,10 @@ int placement_best_disk(const struct placement *pm, const struct part *part, int
 bool placement_is_barred(const struct part *part, int node);
 /* The node is open and not barred, and no replica of the partition is, was or must be there. */
 bool placement_is_candidate(const struct placement *pm, const struct replica *re, int node);
-/* The node is a candidate and has room. */
+/* The node is a candidate and has room, and the budget and the slack allow the copy. */
 bool placement_accepts(const struct placement *pm, const struct replica *re, int node);
+/* The node is up, and the replica is new or in sync. */
+bool placement_can_lead(const struct placement *pm, const struct replica *re);
 /* How many of the partition's other replicas are in the node's rack. */
 int placement_rack_mates(const struct placement *pm, const struct replica *re, int node);
 /* 0 if no two replicas share a rack. Fewer racks give more, then more pairs in one rack. */
@@ -123,7 +153,8 @@ int64_t placement_crowding(const struct placement *pm, const struct part *part);
 /* The sum of the squared loads, scaled to fit. Comparable only at equal total load. */
 int64_t placement_unevenness(const struct placement *pm);
 
-/* Within 5 % of the mean of the nodes that are up, and at least the whole numbers next to it. */
+/* The tolerance around the mean of the nodes that are up, and the whole numbers next to the mean.
+ */
 struct band placement_load_band(const struct placement *pm);
 struct band placement_leader_band(const struct placement *pm);
 

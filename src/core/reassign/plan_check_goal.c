@@ -1,49 +1,61 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules that compare a plan with its goal, which edits or new partitions can make it miss. */
-#include <string.h>
-
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/unlisted.h"
 #include "plan_check_impl.h"
 
-/* Returns -1 if `text` doesn't start with a number. */
-static int32_t number_at(const char *text)
-{
-	return str_number(text, strcspn(text, ",=: "));
-}
-
 void goal_terms_fini(struct goal_terms *terms)
 {
 	ids_fini(&terms->drained);
-	ids_fini(&terms->replacements);
+	ids_fini(&terms->demoted);
+	ids_fini(&terms->named);
+	goal_fini(&terms->only);
+	mem_free(&terms->dir);
+}
+
+static void add_all(struct ids *to, const struct ids *from)
+{
+	for (uint32_t i = 0; i < from->n; i++)
+		ids_add(to, from->v[i]);
+}
+
+static void add_terms(struct goal_terms *terms, const struct goal *goal)
+{
+	enum goal_kind kind = goal->kind;
+	bool drains = kind == GOAL_DRAIN || kind == GOAL_REPLACE;
+
+	terms->chooses_brokers |= drains || kind == GOAL_FACTOR || kind == GOAL_FIX_RACKS ||
+		kind == GOAL_REPLACE_LOST || kind == GOAL_FREE;
+	terms->balances_leaders |= goal_balances_brokers(kind) || kind == GOAL_DEMOTE;
+	add_all(&terms->named, &goal->replacements);
+	add_all(&terms->named, &goal->targets);
+	if (kind == GOAL_ADD || kind == GOAL_TO)
+		add_all(&terms->named, &goal->brokers);
+	if (drains && !goal->had_replicas)
+		add_all(&terms->drained, &goal->brokers);
+	if (goal_empties_dir(goal) && !goal->had_selection && !terms->dir) {
+		terms->dir_broker = goal->brokers.v[0];
+		terms->dir = mem_strdup(goal->dir);
+	}
 }
 
 void goal_terms_read(struct goal_terms *terms, const char *goal)
 {
-	const char *at = goal ? strchr(goal, ' ') : NULL;
+	const char *rest = goal;
+	struct goal one;
 
 	goal_terms_fini(terms);
-	*terms = (struct goal_terms){ .chooses_brokers = str_same(goal, "fix-racks"),
-		.balances_leaders =
-			str_same(goal, "spread-leaders") || (at && str_starts(goal, "add ")) };
-	if (!at)
-		return;
-	if (str_starts(goal, "drain ") || str_starts(goal, "replace ")) {
-		terms->chooses_brokers = true;
-		for (const char *to = strchr(at, '='); to; to = strchr(to + 1, '='))
-			ids_add(&terms->replacements, number_at(to + 1));
-		for (; at; at = strchr(at + 1, ','))
-			if (number_at(at + 1) >= 0)
-				ids_add(&terms->drained, number_at(at + 1));
-	} else if (str_starts(goal, "replication-factor ")) {
-		terms->chooses_brokers = true;
-		terms->factor = number_at(at + 1);
-	} else if (str_starts(goal, "drain-dir ") && strchr(at, ':')) {
-		terms->dir_broker = number_at(at + 1);
-		terms->dir = strchr(at, ':') + 1;
+	*terms = (struct goal_terms){ .demoted = goal_demoted(goal) };
+	for (bool is_first = true; goal_read(&one, &rest); is_first = false) {
+		add_terms(terms, &one);
+		if (is_first && !rest)
+			terms->only = one;
+		else
+			goal_fini(&one);
 	}
+	terms->factor = terms->only.factor;
 }
 
 /* Like report_found. An entry that the goal couldn't place has its error already. */
@@ -59,6 +71,75 @@ static bool report_missed(struct report *rp, const struct entry_diff *df)
 	return report_found(rp, KIND_GOAL_MISSED);
 }
 
+static bool has(const struct ids *list, int32_t id)
+{
+	return ids_has(list->v, list->n, id);
+}
+
+static void check_limits(struct report *rp, const struct entry_diff *df, size_t i)
+{
+	const struct goal *goal = &df->ck->terms.only;
+	int32_t id = df->entry->replicas[i];
+	bool is_unnamed = !has(&df->ck->terms.named, id);
+	bool is_barred = has(&goal->excluded, id) || (goal->targets.n > 0 && is_unnamed);
+
+	if (goal->kind == GOAL_TO)
+		is_barred = is_unnamed && (diff_adds(df, i) || !goal->had_replicas);
+	else
+		is_barred &= diff_adds(df, i);
+	if (is_barred && report_missed(rp, df))
+		report_text(rp, id, arena_printf(rp->ar, "%d is no target", id),
+			"Broker %d is in the list, but the goal doesn't allow it as a target. "
+			"Choose another broker.",
+			id);
+}
+
+static bool has_successor(const struct entry_diff *df)
+{
+	for (size_t i = 0; i < df->entry->n_replicas; i++) {
+		int32_t id = df->entry->replicas[i];
+
+		if (!has(&df->ck->terms.demoted, id) &&
+			(diff_adds(df, i) || ids_has(df->pt->isr, df->pt->n_isr, id)) &&
+			cluster_broker_alive(df->cl, id) != KNOW_ABSENT)
+			return true;
+	}
+	return false;
+}
+
+static void check_demotion(struct report *rp, const struct entry_diff *df)
+{
+	const struct ids *demoted = &df->ck->terms.demoted;
+	int32_t first = df->entry->replicas[0], leader = df->pt->leader;
+	int32_t id = has(demoted, leader) ? leader : first;
+	const char *role = id == leader ? "leader" : "preferred leader";
+
+	if (!has(demoted, id))
+		return;
+	if (!has_successor(df)) {
+		if (report_found(rp, KIND_NO_SUCCESSOR))
+			report_text(rp, id, "no other in-sync replica",
+				"Broker %d stays the %s, because the partition has no other "
+				"in-sync "
+				"replica. %s, then plan again.",
+				id, role,
+				df->entry->n_replicas == 1 ? "Add or move a replica"
+							   : "Wait for a replica or add one");
+	} else if (has(demoted, first) ||
+		!(diff_adds(df, 0) || ids_has(df->pt->isr, df->pt->n_isr, first))) {
+		if (report_missed(rp, df))
+			report_text(rp, id, arena_printf(rp->ar, "%d stays the leader", id),
+				"Broker %d stays the %s, but the goal is to move its leaders. Put "
+				"an "
+				"in-sync replica of another broker first.",
+				id, role);
+	} else if (df->change == PLAN_LEADER && report_found(rp, KIND_ELECTION_ONLY)) {
+		report_text(rp, first, arena_printf(rp->ar, "leader %d -> %d", leader, first),
+			"The list stays, and the run elects the preferred leader: %d -> %d.",
+			leader, first);
+	}
+}
+
 void check_entry_goal(struct report *rp, const struct entry_diff *df)
 {
 	const struct goal_terms *terms = &df->ck->terms;
@@ -69,9 +150,11 @@ void check_entry_goal(struct report *rp, const struct entry_diff *df)
 			arena_printf(rp->ar, "goal is factor %d", terms->factor),
 			"The list has %s, but the goal is %d.",
 			str_counted(rp->ar, entry->n_replicas, "replica"), terms->factor);
+	check_demotion(rp, df);
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		int32_t id = entry->replicas[i];
 
+		check_limits(rp, df, i);
 		if (ids_has(terms->drained.v, terms->drained.n, id) && report_missed(rp, df))
 			report_text(rp, id, arena_printf(rp->ar, "%d is drained", id),
 				"Broker %d is in the list, but the goal is to empty it. Choose "
@@ -191,7 +274,7 @@ static void check_empty_targets(struct report *rp, const struct plan_check *ck)
 
 		if (loads_count(ck->loads, br->id, STEP_ADD) > 0 &&
 			br->replicas <= loads_leaving(ck->loads, br->id) &&
-			!ids_has(ck->terms.replacements.v, ck->terms.replacements.n, br->id))
+			!has(&ck->terms.named, br->id))
 			ids_push(&empty, br->id);
 	}
 	report_brokers(rp, KIND_EMPTY_TARGET, &empty, "The plan puts replicas on empty",

@@ -8,6 +8,7 @@
 #define CORE_REASSIGN_PLAN_CHECK_IMPL_H
 
 #include "core/reassign/forecast.h"
+#include "core/reassign/plan_goal.h"
 #include "core/throttles/throttle_effect.h"
 
 enum kind {
@@ -71,8 +72,9 @@ struct inherited {
 
 /* What the text of a plan's goal demands. */
 struct goal_terms {
-	struct ids drained, replacements;
-	const char *dir; /* to drain on `dir_broker`; NULL: none */
+	struct ids drained, demoted, named; /* `named` as targets */
+	struct goal only; /* whose limits apply; cleared if the plan has several goals or none */
+	char *dir;        /* to drain on `dir_broker`; NULL: none */
 	int32_t dir_broker, factor;
 	bool chooses_brokers; /* the operator didn't name the targets */
 	bool balances_leaders;
@@ -179,7 +181,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck);
 void check_named_dirs(struct report *rp, const struct plan_check *ck);
 
 /* plan_check_goal.c */
-/* Replaces the terms. Borrows `goal`, which may be NULL. */
+/* Replaces the terms. `goal` may be NULL. */
 void goal_terms_read(struct goal_terms *terms, const char *goal);
 void goal_terms_fini(struct goal_terms *terms);
 void check_entry_goal(struct report *rp, const struct entry_diff *df);

@@ -56,7 +56,7 @@ static enum plan_change change_of(const struct entry_diff *df)
 	for (size_t i = 0; i < entry->n_replicas; i++)
 		if (diff_changes_dir(df, i))
 			return PLAN_DIR;
-	return PLAN_NONE;
+	return plan_entry_demotes(entry, df->pt, &df->ck->terms.demoted) ? PLAN_LEADER : PLAN_NONE;
 }
 
 /* Without an override the leader's setting counts, so the new preferred leader comes first. */

@@ -131,6 +131,14 @@ bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partiti
 		!partition_heads_for(pt, entry->replicas, entry->n_replicas);
 }
 
+bool plan_entry_demotes(
+	const struct plan_entry *entry, const struct partition *pt, const struct ids *demoted)
+{
+	return ids_has(demoted->v, demoted->n, pt->leader) &&
+		!ids_has(demoted->v, demoted->n, entry->replicas[0]) &&
+		ids_has(pt->isr, pt->n_isr, entry->replicas[0]);
+}
+
 void plan_set_with_any_dirs(
 	struct plan *plan, struct plan_entry entry, const int32_t *present, size_t n)
 {

@@ -66,6 +66,11 @@ bool goal_balances_brokers(enum goal_kind kind)
 	return kind == GOAL_REBALANCE || kind == GOAL_ADD || kind == GOAL_SPREAD_LEADERS;
 }
 
+bool goal_empties_dir(const struct goal *goal)
+{
+	return goal->kind == GOAL_DRAIN_DIR || goal->bytes == GOAL_FREE_ALL;
+}
+
 /* ---- reading ---- */
 
 /* The readers move *s past what they read, and past the blanks around it. */
@@ -287,6 +292,7 @@ static bool parse_option(struct goal *goal, const char *option, bool is_stored, 
 			return goal_set_limit(
 				goal, limit, after_word(option, limits[limit].name), err);
 	goal->had_selection = after_word(option, "topic") || after_word(option, "selected");
+	goal->had_replicas = after_word(option, "selected") && !str_ends(option, "topics");
 	return (is_stored && goal->had_selection) ||
 		err_set(err, ERR_USAGE,
 			"--%.40s is no limit of a goal. Use --to, --exclude-brokers, "
@@ -342,6 +348,16 @@ bool goal_read(struct goal *goal, const char **text)
 			parse(goal, kind, after_word(first, goal_name(kind)), true, NULL);
 	mem_free(&first);
 	return is_ok;
+}
+
+struct ids goal_demoted(const char *text)
+{
+	struct ids demoted = { 0 };
+
+	for (struct goal goal; goal_read(&goal, &text); goal_fini(&goal))
+		for (uint32_t i = 0; goal.kind == GOAL_DEMOTE && i < goal.brokers.n; i++)
+			ids_add(&demoted, goal.brokers.v[i]);
+	return demoted;
 }
 
 void goal_fini(struct goal *goal)

@@ -142,8 +142,9 @@ static bool wants_election(const struct driver *dr, const struct task *task)
 {
 	int32_t first = task->part->target.replicas[0];
 
-	return !dr->run->settings.no_elect && first != task->part->original.replicas[0] &&
-		first != task->pt->leader;
+	return !dr->run->settings.no_elect && first != task->pt->leader &&
+		(first != task->part->original.replicas[0] ||
+			plan_entry_demotes(&task->part->target, task->pt, &dr->demoted));
 }
 
 /* Only for the replicas that the run is responsible for: added ones, and the new leader. */

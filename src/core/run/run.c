@@ -5,6 +5,7 @@
 #include "base/array.h"
 #include "base/ascii.h"
 #include "base/str.h"
+#include "core/reassign/plan_goal.h"
 #include "core/run/part.h"
 #include "core/run/unmet.h"
 
@@ -75,7 +76,8 @@ static size_t count_copies(const struct plan_entry *target, const struct plan_en
 	return n;
 }
 
-static void add_part(struct run *run, const struct plan_entry *target, const struct cluster *cl)
+static void add_part(struct run *run, const struct plan_entry *target, const struct cluster *cl,
+	const struct ids *demoted)
 {
 	const struct topic *tp = cluster_topic_find(cl, target->topic);
 	const struct partition *pt = part_lookup(cl, target);
@@ -91,7 +93,7 @@ static void add_part(struct run *run, const struct plan_entry *target, const str
 		dirs[i] = part_logs(cl, target, ids[i]).dir;
 	size_t n_copies = count_copies(target, &original);
 
-	if (n_copies == 0 && part_is_at(pt, target))
+	if (n_copies == 0 && part_is_at(pt, target) && !plan_entry_demotes(target, pt, demoted))
 		return;
 	bool shares_topic = run->n_parts > 0 && str_same(part[-1].target.topic, tp->name);
 	const char *topic = shares_topic ? part[-1].target.topic : arena_strdup(run->ar, tp->name);
@@ -115,6 +117,7 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	const struct run_settings *settings, wall_ms now)
 {
 	struct run *run = begin(plan->goal, plan->n, cl, now);
+	struct ids demoted = goal_demoted(plan->goal);
 	struct dir_size *sizes =
 		arena_alloc(run->ar, (settings->plan.n_sizes + 1) * sizeof(*sizes));
 
@@ -125,7 +128,8 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	run->settings = *settings;
 	run->settings.plan.sizes = sizes;
 	for (size_t i = 0; i < plan->n; i++)
-		add_part(run, &plan->v[i], cl);
+		add_part(run, &plan->v[i], cl, &demoted);
+	ids_fini(&demoted);
 	goal_count_staying(run, cl);
 	return run;
 }
@@ -147,7 +151,7 @@ struct run *run_new_cancel(const struct plan *partitions, const struct cluster *
 			dirs[i] = part_logs(cl, &target, ids[i]).future_dir;
 		target.replicas = ids;
 		target.dirs = dirs;
-		add_part(run, &target, cl);
+		add_part(run, &target, cl, &(struct ids){ 0 });
 	}
 	plan_free(&moving);
 	return run;

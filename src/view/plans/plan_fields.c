@@ -145,6 +145,7 @@ static struct value get_bytes(const struct item *it)
 static struct value get_change(const struct item *it)
 {
 	static const char *const names[] = { [PLAN_NONE] = "none",
+		[PLAN_LEADER] = "leader",
 		[PLAN_DIR] = "dir",
 		[PLAN_ORDER] = "order",
 		[PLAN_MOVE] = "move" };

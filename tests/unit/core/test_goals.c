@@ -462,11 +462,55 @@ static void a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion(v
 	assert_non_null(strstr(plan->findings[0].text, "waiting for broker 2"));
 }
 
+static void select_topic(const char *name)
+{
+	strset_fill(&selection, &name, 1);
+}
+
+/* How many partitions of the topic have the broker among their first `n` replicas after the plan.
+ */
+static int ends_with(const char *topic, int32_t broker, size_t n)
+{
+	const struct topic *tp = cluster_topic_find(fixture_plan_apply(fp), topic);
+	int count = 0;
+
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+		const struct plan_entry *entry = plan_find(plan, topic, pt->id);
+
+		count += ids_has(entry ? entry->replicas : pt->ids, n, broker);
+	}
+	return count;
+}
+
+static void the_leaders_of_a_selected_topic_are_spread_although_the_totals_are_even(void **state)
+{
+	(void)state;
+	given("---", "2,1 2,1 2,1 3,1 3,1 3,1", 10);
+	fixture_plan_topic(fp, "hot", "1,2,3 1,2,3 1,2,3", 10);
+	select_topic("hot");
+	make(GOAL_SPREAD_LEADERS, "");
+	for (int32_t id = 1; id <= 3; id++)
+		assert_int_equal(ends_with("hot", id, 1), 1);
+}
+
+static void a_new_broker_gets_only_its_share_of_a_selected_topic(void **state)
+{
+	(void)state;
+	given("----", "1,2,3 1,2,3 1,2,3", 1000);
+	fixture_plan_topic(fp, "hot", "1,2 2,3 3,1 1,2 2,3 3,1", 10);
+	select_topic("hot");
+	make(GOAL_ADD, "4");
+	for (int32_t id = 1; id <= 4; id++)
+		assert_int_equal(ends_with("hot", id, 2), 3);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(malformed_arguments_are_refused),
 		TEST(a_plan_records_its_goal_and_origin),
+		TEST(the_leaders_of_a_selected_topic_are_spread_although_the_totals_are_even),
+		TEST(a_new_broker_gets_only_its_share_of_a_selected_topic),
 		TEST(a_goal_avoids_a_broker_with_an_old_copy),
 		TEST(balancing_leaves_an_unnamed_empty_broker_empty),
 		TEST(a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion),

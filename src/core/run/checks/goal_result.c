@@ -1,20 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Checks whether the brokers or the log dir that a run drained are empty. */
-#include <string.h>
-
+/* Checks a run's goals at its end. Drains are checked here, and the other goals in goal_state.c. */
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/unlisted.h"
-#include "core/goals/goal.h"
 #include "core/run/unmet.h"
-
-struct goal_check {
-	const struct run *run;
-	const struct cluster *cl;
-	struct arena *ar;
-	bool is_later; /* than the end of the run, so the operator may want what is there now */
-	bool is_missed;
-};
+#include "goal_state.h"
 
 /* The replicas on a drained broker, or in a drained log dir. */
 struct remainder {
@@ -140,60 +131,57 @@ static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t 
 		(n_unlisted == 0 || (n_unlisted < 0 && !may_hide_replicas(ck->cl, id)));
 }
 
-static bool parse(struct goal *goal, enum goal_kind kind, const char *text)
+static bool is_drain(const struct goal *goal)
 {
-	size_t n = strlen(goal_name(kind));
-
-	return text && str_starts(text, goal_name(kind)) && text[n] == ' ' &&
-		goal_parse(goal, kind, text + n + 1, NULL);
-}
-
-static bool parse_drain(struct goal *goal, const char *text)
-{
-	return parse(goal, GOAL_DRAIN, text) || parse(goal, GOAL_REPLACE, text) ||
-		parse(goal, GOAL_DRAIN_DIR, text);
+	return (goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE || goal_empties_dir(goal)) &&
+		!goal->had_replicas;
 }
 
 void goal_count_staying(struct run *run, const struct cluster *cl)
 {
 	struct identity newest = { 0 };
-	struct goal goal;
+	const char *text = run->goal;
+	size_t cap = 0;
 
-	if (!parse_drain(&goal, run->goal))
-		return;
 	for (size_t t = 0; t < cl->n_topics; t++)
 		if (!identity_is_known(&newest) ||
 			identity_is_newer(&cl->topics[t]->identity, &newest))
 			newest = cl->topics[t]->identity;
-	run->staying = mem_array(goal.brokers.n + 1, sizeof(*run->staying));
-	for (size_t i = 0; i < goal.brokers.n; i++) {
-		int32_t id = goal.brokers.v[i];
+	for (struct goal goal; goal_read(&goal, &text); goal_fini(&goal))
+		for (size_t i = 0; is_drain(&goal) && i < goal.brokers.n; i++) {
+			int32_t id = goal.brokers.v[i];
+			struct run_staying staying = { id,
+				(int32_t)remainder_of(run, cl, id, goal.dir).n_outside, newest };
 
-		run->staying[i] = (struct run_staying){ id,
-			(int32_t)remainder_of(run, cl, id, goal.dir).n_outside, newest };
-	}
-	run->n_staying = goal.brokers.n;
-	goal_fini(&goal);
+			if (!staying_on(run, id))
+				*array_push(run->staying, run->n_staying, cap) = staying;
+		}
 }
 
-static const char *describe(struct goal_check *ck)
+/* Screens ask again and again, so a balance, which reads every size, is only checked at the end. */
+static const char *describe(struct goal_check *ck, bool is_at_end)
 {
+	const char *text = ck->run->goal;
+	bool is_whole = true;
 	struct strbuf out;
-	struct goal goal;
 
-	if (!parse_drain(&goal, ck->run->goal))
-		return NULL;
 	strbuf_init(&out);
-	for (size_t i = 0; i < goal.brokers.n; i++)
-		ck->is_missed |= !put_result(&out, ck, goal.brokers.v[i], goal.dir);
-	goal_fini(&goal);
-	return strbuf_to_arena(&out, ck->ar);
+	for (struct goal goal; goal_read(&goal, &text); goal_fini(&goal)) {
+		for (size_t i = 0; is_drain(&goal) && i < goal.brokers.n; i++)
+			ck->is_missed |= !put_result(&out, ck, goal.brokers.v[i], goal.dir);
+		if (goal_balances_brokers(goal.kind) && !is_at_end)
+			is_whole = false;
+		else if (!is_drain(&goal))
+			goal_put_state(&out, ck, &goal);
+	}
+	text = strbuf_to_arena(&out, ck->ar);
+	return is_whole && *text ? text : NULL;
 }
 
 const char *goal_result(struct run *run, const struct cluster *cl)
 {
 	struct goal_check ck = { run, cl, .ar = run->ar };
-	const char *text = describe(&ck);
+	const char *text = describe(&ck, true);
 
 	run->is_goal_missed = ck.is_missed;
 	return text;
@@ -202,10 +190,11 @@ const char *goal_result(struct run *run, const struct cluster *cl)
 const char *run_goal_text(const struct run *run, const struct cluster *cl, struct arena *ar)
 {
 	struct goal_check ck = { run, cl, .ar = ar };
-	const char *now = run->goal_result ? describe(&ck) : NULL;
+	const char *now = run->goal_result ? describe(&ck, false) : NULL;
 
 	if (!now || str_same(now, run->goal_result))
 		return run->goal_result;
 	ck.is_later = true;
-	return arena_printf(ar, "Now: %s When the run ended: %s", describe(&ck), run->goal_result);
+	return arena_printf(
+		ar, "Now: %s When the run ended: %s", describe(&ck, false), run->goal_result);
 }

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Frees space in a log dir: chooses the replicas, and tries the broker's other log dirs first. */
+#include "base/str.h"
+#include "context.h"
+#include "optimise.h"
+
+enum { ROUNDS_MAX = 8 };
+
+/* A replica in the log dir that may move. */
+struct candidate {
+	struct replica *re;
+	int64_t bytes; /* of its own log */
+	bool is_chosen, was_tried;
+};
+
+struct freeing {
+	struct goal_context *gc;
+	struct placement *pm;
+	int node;
+	struct candidate *v; /* heaviest first */
+	size_t n;
+	int64_t movable, freed;
+};
+
+static bool is_anywhere(const struct replica *re)
+{
+	return re->node != NOWHERE;
+}
+
+static void list_candidates(struct freeing *fr, const struct broker *br)
+{
+	struct goal_context *gc = fr->gc;
+	struct replicas all = placement_select(fr->pm, is_anywhere);
+	size_t n_busy = 0;
+
+	fr->v = placement_array(fr->pm, br->disks->n_replicas, struct candidate);
+	for (size_t i = 0; i < all.n; i++) {
+		struct replica *re = all.v[i];
+		const struct part *part = re->part;
+		const char *topic = part->tp->name;
+
+		if (re->home != fr->node || fr->n == br->disks->n_replicas ||
+			!goal_may_move(gc, re))
+			continue;
+		const struct disk_replica *log =
+			disks_replica(br->disks, topic, part->pt->id, false);
+		const struct plan_entry *earlier = plan_find(&gc->earlier, topic, part->pt->id);
+		const char *planned = earlier ? plan_dir_on(earlier, br->id) : NULL;
+
+		if (!log ||
+			!str_same(
+				planned ? planned : br->disks->dirs[log->dir].path, gc->goal->dir))
+			continue;
+		if (part->tp->deleting || part->pt->flags & PT_MOVING ||
+			disks_replica(br->disks, topic, part->pt->id, true)) {
+			n_busy++;
+			continue;
+		}
+		fr->v[fr->n++] = (struct candidate){ re, .bytes = larger(log->size_bytes, 0) };
+		fr->movable += larger(log->size_bytes, 0);
+	}
+	if (n_busy > 0 && gc->goal->bytes == GOAL_FREE_ALL)
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
+			"The plan leaves out %s in %s: already moving, or queued for deletion.",
+			str_counted(gc->plan->ar, n_busy, "replica"), gc->goal->dir)
+			->broker = br->id;
+}
+
+/* The broker's other log dir with the most room for the replica, or NOWHERE. */
+static int other_dir(const struct freeing *fr, const struct part *part)
+{
+	return fr->pm->nodes[fr->node].is_open && part->can_name_dir
+		? placement_best_disk(fr->pm, part, fr->node)
+		: NOWHERE;
+}
+
+/* A move to another broker would wait for a lost replica. */
+static bool has_place(const struct freeing *fr, const struct replica *re)
+{
+	if (other_dir(fr, re->part) != NOWHERE)
+		return true;
+	if (goal_has_lost_replica(fr->gc, re->part) || re->part->pt->flags & PT_OFFLINE)
+		return false;
+	for (int node = 0; node < fr->pm->n_nodes; node++)
+		if (placement_accepts(fr->pm, re, node))
+			return true;
+	return false;
+}
+
+/* The fewest bytes that are enough are a balance of two nodes, of which only one is too full. */
+static void choose(struct freeing *fr, int64_t bytes)
+{
+	struct disk endless = { 0 };
+	struct placement two;
+	size_t *index = mem_array(fr->n + 1, sizeof(*index));
+
+	placement_init(&two, 2, fr->n);
+	two.n_sharing = 4;
+	for (int i = 0; i < two.n_nodes; i++)
+		two.nodes[i] = (struct node){
+			.rack = i, .is_up = true, .is_open = true, .disks = &endless, .n_disks = 1
+		};
+	two.nodes[0].load = fr->movable;
+	for (size_t i = 0; i < fr->n; i++) {
+		const struct candidate *ca = &fr->v[i];
+
+		if (ca->was_tried || !has_place(fr, ca->re))
+			continue;
+		index[two.n_parts] = i;
+		struct part *part = placement_add_part(&two, ca->re->part->tp, ca->re->part->pt, 1);
+
+		part->weight = ca->bytes;
+		placement_add_replica(&two, part, 0);
+	}
+	balance_into(&two, (struct band){ 0, larger(two.nodes[0].load - bytes, fr->movable) });
+	for (size_t i = 0; i < two.n_parts; i++)
+		fr->v[index[i]].is_chosen = replica_is_copy(two.parts[i].replicas);
+	placement_fini(&two);
+	mem_free(&index);
+}
+
+static void move_out(struct freeing *fr, struct replica *re)
+{
+	re->home_disk = other_dir(fr, re->part);
+	if (re->home_disk == NOWHERE) {
+		placement_move(fr->pm, re, NOWHERE);
+		return;
+	}
+	struct disk *disk = &fr->pm->nodes[fr->node].disks[re->home_disk];
+
+	disk->room -= re->part->bytes;
+	disk->bytes += re->part->bytes;
+	disk->n_empty += re->part->bytes == 0;
+	re->part->needs_entry = true;
+}
+
+/* Replicas that each have a place may not fit together. Returns false if none was chosen. */
+static bool free_more(struct freeing *fr)
+{
+	bool has_chosen = false;
+
+	choose(fr, fr->gc->goal->bytes - fr->freed);
+	for (struct candidate *ca = fr->v; ca < fr->v + fr->n; ca++)
+		if (ca->is_chosen)
+			move_out(fr, ca->re);
+	place_replicas(fr->pm);
+	for (struct candidate *ca = fr->v; ca < fr->v + fr->n; ca++) {
+		if (!ca->is_chosen)
+			continue;
+		ca->is_chosen = false;
+		ca->was_tried = has_chosen = true;
+		if (ca->re->node == NOWHERE)
+			placement_move(fr->pm, ca->re, fr->node);
+		else
+			fr->freed += ca->bytes;
+	}
+	return has_chosen;
+}
+
+static void free_bytes(struct freeing *fr)
+{
+	const struct goal *goal = fr->gc->goal;
+	char wanted[UNITS_TEXT_MAX], possible[UNITS_TEXT_MAX];
+
+	units_bytes(wanted, goal->bytes);
+	if (goal->bytes > fr->movable) {
+		plan_report(fr->gc->plan, NULL, SEVERITY_ERROR, "cannot-free",
+			"Can't free %s: the replicas in %s that may move have only %s. Give a "
+			"smaller size, or \"all\".",
+			wanted, goal->dir, units_bytes(possible, fr->movable))
+			->broker = goal->brokers.v[0];
+		return;
+	}
+	for (int i = 0; i < ROUNDS_MAX && fr->freed < goal->bytes && free_more(fr); i++)
+		continue;
+	if (fr->freed < goal->bytes)
+		plan_report(fr->gc->plan, NULL, SEVERITY_ERROR, "cannot-free",
+			"Can't free %s: kafops found a place for only %s. The other log dirs and "
+			"brokers would be more than %d %% full, have these partitions already, or "
+			"may not receive replicas. Give a smaller size, or add capacity.",
+			wanted, units_bytes(possible, fr->freed), plan_fill_percent(fr->gc->fa))
+			->broker = goal->brokers.v[0];
+}
+
+void goal_free(struct goal_context *gc)
+{
+	const struct broker *br = cluster_broker_find(gc->cl, gc->goal->brokers.v[0]);
+	struct freeing fr = { gc, &gc->pm, .node = (int)cluster_broker_place(gc->cl, br->id) };
+
+	if (!goal_knows_dirs(gc, br))
+		return;
+	const struct disk_dir *dir = disks_dir(br->disks, gc->goal->dir);
+
+	if (dir->error || disks_size(br->disks) > PLACEMENT_BYTES_MAX / 2) {
+		plan_report(gc->plan, NULL, SEVERITY_ERROR, "dirs-unknown",
+			"Log dir %s of broker %d is offline or reports no valid sizes. To replace "
+			"the replicas of an offline log dir, use --replace-lost.",
+			dir->path, br->id)
+			->broker = br->id;
+		return;
+	}
+	gc->pm.nodes[fr.node].disks[dir - br->disks->dirs] =
+		(struct disk){ .room = -1, .has_limit = true };
+	list_candidates(&fr, br);
+	if (gc->goal->bytes != GOAL_FREE_ALL) {
+		free_bytes(&fr);
+		return;
+	}
+	for (size_t i = 0; i < fr.n; i++)
+		move_out(&fr, fr.v[i].re);
+	place_replicas(&gc->pm);
+}

@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Describes how far the cluster meets a goal that is no drain. A goal is missed if something
+ * remains that the plan should have changed, or that a new plan could change.
+ */
+#include "goal_state.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/cluster/health.h"
+
+enum { NAMED_TOPICS_MAX = 3 };
+
+static bool has(const struct ids *list, int32_t id)
+{
+	return ids_has(list->v, list->n, id);
+}
+
+static const char *counted(const struct goal_check *ck, size_t n, const char *noun)
+{
+	return str_counted(ck->ar, n, noun);
+}
+
+static const char *advice(const struct goal_check *ck)
+{
+	return ck->is_later ? "" : " Plan again.";
+}
+
+/* The run doesn't know a selection, except by its own partitions. */
+static bool is_meant(const struct goal_check *ck, const struct goal *goal, const struct topic *tp,
+	const struct partition *pt)
+{
+	return !tp->deleting &&
+		((!goal->had_selection && !goal->excluded_topics) ||
+			run_find(ck->run, tp->name, pt->id));
+}
+
+static bool has_other_in_sync(const struct goal *goal, const struct partition *pt)
+{
+	for (size_t i = 0; i < pt->n_isr; i++)
+		if (!has(&goal->brokers, pt->isr[i]) && !has(&goal->excluded, pt->isr[i]))
+			return true;
+	return false;
+}
+
+static void put_leaders(
+	struct strbuf *out, struct goal_check *ck, const struct goal *goal, int32_t id)
+{
+	size_t n_missed = 0, n_alone = 0, n_other = 0;
+
+	for (size_t t = 0; t < ck->cl->n_topics; t++) {
+		const struct topic *tp = ck->cl->topics[t];
+
+		for (size_t p = 0; p < tp->n_parts; p++) {
+			const struct partition *pt = &tp->parts[p];
+
+			if (pt->leader != id)
+				continue;
+			if (!has_other_in_sync(goal, pt))
+				n_alone++;
+			else if (is_meant(ck, goal, tp, pt))
+				n_missed++;
+			else
+				n_other++;
+		}
+	}
+	size_t n = n_missed + n_alone + n_other;
+
+	ck->is_missed |= n_missed > 0;
+	strbuf_printf(
+		out, " Broker %d leads %s", id, n ? counted(ck, n, "partition") : "no partition");
+	if (n_alone > 0)
+		strbuf_printf(out, ", %zu without another in-sync replica", n_alone);
+	if (n_other > 0)
+		strbuf_printf(out, ", %zu that the plan didn't include", n_other);
+	strbuf_printf(out, ".%s", n_missed > 0 ? advice(ck) : "");
+}
+
+static void put_lost(struct strbuf *out, struct goal_check *ck, const struct goal *goal)
+{
+	size_t n_missed = 0, n_offline = 0, n_other = 0;
+
+	for (size_t t = 0; t < ck->cl->n_topics; t++) {
+		const struct topic *tp = ck->cl->topics[t];
+
+		for (size_t p = 0; p < tp->n_parts; p++) {
+			const struct partition *pt = &tp->parts[p];
+
+			for (size_t i = 0; i < pt->n_replicas; i++) {
+				enum replica_state state = health_replica(ck->cl, pt, pt->ids[i]);
+
+				if (state != REPLICA_BROKER_DOWN && state != REPLICA_DIR_OFFLINE)
+					continue;
+				if (pt->flags & PT_OFFLINE)
+					n_offline++;
+				else if (is_meant(ck, goal, tp, pt) && !goal->had_replicas)
+					n_missed++;
+				else
+					n_other++;
+			}
+		}
+	}
+	size_t n = n_missed + n_offline + n_other;
+
+	ck->is_missed |= n_missed > 0;
+	strbuf_printf(
+		out, " The cluster has %s", n ? counted(ck, n, "lost replica") : "no lost replica");
+	if (n_offline > 0)
+		strbuf_printf(out, ", %zu without a leader to copy from", n_offline);
+	if (n_other > 0)
+		strbuf_printf(out, ", %zu that the plan didn't include", n_other);
+	strbuf_printf(out, ".%s", n_missed > 0 ? advice(ck) : "");
+}
+
+/* The topic of the run's partition `at`, unless an earlier partition has it. May be NULL. */
+static const struct topic *topic_at(const struct goal_check *ck, size_t at)
+{
+	const struct run_part *part = &ck->run->parts[at];
+
+	if (at > 0 && str_same(part[-1].target.topic, part->target.topic))
+		return NULL;
+	return cluster_topic_find(ck->cl, part->target.topic);
+}
+
+static void put_targets(struct strbuf *out, struct goal_check *ck, const struct goal *goal)
+{
+	const char *brokers = arena_printf(ck->ar, "broker%s %s", goal->brokers.n == 1 ? "" : "s",
+		ids_listed(&goal->brokers, 10, ck->ar));
+	const struct topic *last = NULL;
+	size_t n_topics = 0, n_elsewhere = 0;
+
+	for (size_t at = 0; at < ck->run->n_parts; at++) {
+		const struct topic *tp = topic_at(ck, at);
+
+		n_topics += tp != NULL;
+		last = tp ? tp : last;
+		for (size_t p = 0; tp && p < tp->n_parts; p++)
+			for (size_t i = 0; i < tp->parts[p].n_replicas; i++)
+				n_elsewhere += !has(&goal->brokers, tp->parts[p].ids[i]);
+	}
+	if (!last)
+		return;
+	const char *topics = n_topics == 1
+		? arena_printf(ck->ar, "Topic %s has", last->name)
+		: arena_printf(ck->ar, "The %s have", counted(ck, n_topics, "topic"));
+
+	ck->is_missed |= n_elsewhere > 0;
+	if (n_elsewhere > 0)
+		strbuf_printf(out, " %s %s outside %s.%s", topics,
+			counted(ck, n_elsewhere, "replica"), brokers, advice(ck));
+	else
+		strbuf_printf(out, " %s all replicas on %s.", topics, brokers);
+}
+
+/* The sizes are the leaders' at the start, and differ a little from those that the goal saw. */
+static void put_freed(struct strbuf *out, struct goal_check *ck, const struct goal *goal)
+{
+	int32_t id = goal->brokers.v[0];
+	int64_t bytes = 0;
+	size_t n = 0;
+	char size[UNITS_TEXT_MAX];
+
+	for (size_t at = 0; at < ck->run->n_parts; at++) {
+		const struct run_part *part = &ck->run->parts[at];
+		const struct plan_entry *target = &part->target;
+		const char *dir = plan_dir_on(target, id);
+
+		if (!str_same(plan_dir_on(&part->original, id), goal->dir) ||
+			(ids_has(target->replicas, target->n_replicas, id) &&
+				(!dir || str_same(dir, goal->dir))))
+			continue;
+		ck->is_missed |= part->state != PART_DONE;
+		n += part->state == PART_DONE;
+		bytes = disk_bytes_plus(bytes, part->state == PART_DONE ? part->bytes : 0);
+	}
+	strbuf_printf(out, " The run moved %s (%s) out of log dir %s of broker %d.",
+		counted(ck, n, "replica"), units_bytes(size, bytes), goal->dir, id);
+	if (bytes < goal->bytes - goal->bytes / 10) {
+		ck->is_missed = true;
+		strbuf_printf(out, " The goal was %s.", units_bytes(size, goal->bytes));
+	}
+}
+
+/* ---- balance ---- */
+
+enum { BYTES, REPLICAS, LEADERS, MEASURES };
+
+struct tally {
+	int64_t (*brokers)[MEASURES];
+	bool has_unsized;
+};
+
+static void add_topic(struct tally *ta, const struct cluster *cl, const struct topic *tp)
+{
+	for (size_t p = 0; p < tp->n_parts; p++) {
+		const struct partition *pt = &tp->parts[p];
+		int64_t bytes = plan_partition_bytes(cl, tp, pt);
+
+		ta->has_unsized |= bytes < 0 && !(pt->flags & PT_OFFLINE);
+		for (size_t i = 0; i < pt->n_replicas; i++) {
+			int64_t *sums = ta->brokers[cluster_broker_place(cl, pt->ids[i])];
+
+			if (!cluster_broker_find(cl, pt->ids[i]))
+				continue;
+			sums[BYTES] = disk_bytes_plus(sums[BYTES], bytes);
+			sums[REPLICAS]++;
+			sums[LEADERS] += i == 0;
+		}
+	}
+}
+
+struct range {
+	int64_t least, most;
+	double mean;
+};
+
+static struct range range_of(
+	const struct goal_check *ck, const struct goal *goal, const struct tally *ta, int measure)
+{
+	struct range range = { .least = INT64_MAX };
+	size_t n = 0;
+
+	for (size_t i = 0; i < ck->cl->n_brokers; i++) {
+		const struct broker *br = ck->cl->brokers[i];
+		int64_t value = ta->brokers[i][measure];
+
+		if (!br->up || br->replicas == 0 || has(&goal->excluded, br->id) ||
+			(goal->kind == GOAL_SPREAD_LEADERS && ta->brokers[i][REPLICAS] == 0))
+			continue;
+		range.least = value < range.least ? value : range.least;
+		range.most = value > range.most ? value : range.most;
+		range.mean += ((double)value - range.mean) / (double)++n;
+	}
+	return n > 0 ? range : (struct range){ 0 };
+}
+
+static const char *range_text(const struct goal_check *ck, struct range range, const char *noun)
+{
+	const char *most = counted(ck, (size_t)range.most, noun);
+	char least[UNITS_TEXT_MAX];
+
+	return range.least == range.most
+		? most
+		: arena_printf(ck->ar, "%s to %s", units_count(least, range.least), most);
+}
+
+/* Of one topic, or of all if `tp` is NULL. Sizes keep changing, so a balance is never missed. */
+static void put_balance(struct strbuf *out, const struct goal_check *ck, const struct goal *goal,
+	const struct topic *tp)
+{
+	struct tally ta = { .brokers = mem_array(ck->cl->n_brokers + 1, sizeof(*ta.brokers)) };
+	char least[UNITS_TEXT_MAX], most[UNITS_TEXT_MAX];
+
+	for (size_t t = 0; t < (tp ? 1 : ck->cl->n_topics); t++)
+		add_topic(&ta, ck->cl, tp ? tp : ck->cl->topics[t]);
+	struct range bytes = range_of(ck, goal, &ta, BYTES);
+	double above = (double)bytes.most - bytes.mean, below = bytes.mean - (double)bytes.least;
+
+	strbuf_printf(out, " Each broker has %s",
+		range_text(ck, range_of(ck, goal, &ta, LEADERS), "preferred leader"));
+	if (goal->kind != GOAL_SPREAD_LEADERS)
+		strbuf_printf(out, " and %s",
+			range_text(ck, range_of(ck, goal, &ta, REPLICAS), "replica"));
+	if (tp)
+		strbuf_printf(out, " of topic %s", tp->name);
+	if (goal->kind != GOAL_SPREAD_LEADERS && !ta.has_unsized && bytes.most > 0)
+		strbuf_printf(out, " with %s to %s, at most %.1f %% from the mean",
+			units_bytes(least, bytes.least), units_bytes(most, bytes.most),
+			100 * (above > below ? above : below) / bytes.mean);
+	strbuf_put(out, ".");
+	mem_free(&ta.brokers);
+}
+
+static void put_balances(struct strbuf *out, const struct goal_check *ck, const struct goal *goal)
+{
+	size_t n_topics = 0;
+
+	for (size_t at = 0; goal->had_selection && at < ck->run->n_parts; at++)
+		if (topic_at(ck, at) && n_topics++ < NAMED_TOPICS_MAX)
+			put_balance(out, ck, goal, topic_at(ck, at));
+	if (n_topics == 0 || n_topics > NAMED_TOPICS_MAX)
+		put_balance(out, ck, goal, NULL);
+}
+
+void goal_put_state(struct strbuf *out, struct goal_check *ck, const struct goal *goal)
+{
+	struct strbuf text; /* each sentence begins with a blank */
+
+	strbuf_init(&text);
+	for (uint32_t i = 0; goal->kind == GOAL_DEMOTE && i < goal->brokers.n; i++)
+		put_leaders(&text, ck, goal, goal->brokers.v[i]);
+	if (goal->kind == GOAL_REPLACE_LOST)
+		put_lost(&text, ck, goal);
+	else if (goal->kind == GOAL_TO && !goal->had_replicas &&
+		!strstr(ck->run->goal, GOAL_SEPARATOR))
+		put_targets(&text, ck, goal);
+	else if (goal->kind == GOAL_FREE)
+		put_freed(&text, ck, goal);
+	else if (goal_balances_brokers(goal->kind))
+		put_balances(&text, ck, goal);
+	if (text.len > 0 && !cluster_assignments_are_whole(ck->cl))
+		strbuf_put(&text, " kafops can't read some topics.");
+	strbuf_put(out, text.s + (text.len > 0 && out->len == 0));
+	strbuf_fini(&text);
+}
