@@ -5,7 +5,7 @@
 set -u
 claim='plans move the least in small clusters, and almost the least in large ones'
 echo 1..1
-if "${top_builddir:-.}/tests/bench/goalbench" 110 11 >&2; then
+if "${top_builddir:-.}/tests/bench/goalbench" 150 15 >&2; then
     echo "ok 1 - $claim"
 else
     echo "not ok 1 - $claim"

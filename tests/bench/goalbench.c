@@ -17,7 +17,7 @@
 
 static const enum goal_kind mix[] = { GOAL_ADD, GOAL_DRAIN, GOAL_ADD, GOAL_BALANCE_DIRS,
 	GOAL_SPREAD_LEADERS, GOAL_ADD, GOAL_FIX_RACKS, GOAL_FACTOR, GOAL_ADD, GOAL_DRAIN_DIR,
-	GOAL_REPLACE };
+	GOAL_REPLACE, GOAL_REBALANCE, GOAL_TO, GOAL_REBALANCE, GOAL_REPLACE_LOST };
 
 static uint64_t seed;
 static char trial_name[128];
@@ -51,10 +51,15 @@ static void choose_shape(struct trial *tr, bool is_small)
 		tr->rack[i] = tr->n_racks ? i % tr->n_racks : i;
 	tr->factor = between(1, 3);
 
-	int n_named =
-		tr->kind == GOAL_ADD || tr->kind == GOAL_DRAIN ? between(1, is_small ? 2 : 4) : 1;
+	int n_named = tr->kind == GOAL_ADD || tr->kind == GOAL_DRAIN || tr->kind == GOAL_TO ||
+			tr->kind == GOAL_REPLACE_LOST
+		? between(1, is_small ? 2 : 4)
+		: 1;
 
 	tr->named = (1u << n_named) - 1;
+	tr->tolerance = tr->kind == GOAL_REBALANCE && between(0, 1) ? between(2, 20) : 5;
+	if (tr->kind == GOAL_REBALANCE && is_small && tr->has_sizes && between(0, 1))
+		tr->max_bytes = between(1000, 30000);
 	if (!is_small && tr->kind == GOAL_REPLACE && tr->n_racks)
 		tr->rack[tr->n_nodes - 1] = tr->rack[0];
 }
@@ -85,11 +90,13 @@ static void choose_partitions(struct trial *tr, bool is_small)
 			as->leader = as->nodes ? as->leader : node;
 			as->nodes |= 1u << node;
 		}
+		if (tr->kind == GOAL_REPLACE_LOST && !(as->nodes & ~tr->named))
+			as->nodes |= 1u << last; /* to copy from */
 		used |= as->nodes;
 	}
 	/* A balance leaves out empty brokers that aren't named, but the oracle counts all. */
 	for (int node = first; node <= last; node++)
-		if (!has(used, node) && (tr->kind == GOAL_ADD || tr->kind == GOAL_SPREAD_LEADERS))
+		if (!has(used, node) && (balances_bytes(tr) || tr->kind == GOAL_SPREAD_LEADERS))
 			tr->before[node % tr->n_parts].nodes |= 1u << node;
 }
 
@@ -123,6 +130,7 @@ static struct fixture_plan *describe(struct trial *tr, bool is_small)
 		struct fixture_broker *br = fixture_plan_broker(fp, moves_dirs(tr) ? 1 : i + 1);
 
 		br->rack = tr->n_racks ? racks[tr->rack[i]] : NULL;
+		br->is_down = tr->kind == GOAL_REPLACE_LOST && has(tr->named, i);
 		br->n_dirs = moves_dirs(tr) ? tr->n_nodes : tr->has_sizes ? tr->n_dirs : 0;
 		for (int d = 0; d < tr->n_dirs && tr->has_volumes; d++) {
 			int64_t room = total *
@@ -139,22 +147,38 @@ static struct fixture_plan *describe(struct trial *tr, bool is_small)
 	return fp;
 }
 
+static void put_argument(struct strbuf *arg, const struct trial *tr)
+{
+	bool names_brokers =
+		tr->kind == GOAL_ADD || tr->kind == GOAL_DRAIN || tr->kind == GOAL_BALANCE_DIRS;
+
+	for (int i = 0; i < tr->n_nodes; i++)
+		if (has(tr->named, i) ? names_brokers : tr->kind == GOAL_TO)
+			strbuf_printf(arg, "%s%d", arg->len ? "," : "", i + 1);
+	if (tr->kind == GOAL_FACTOR)
+		strbuf_printf(arg, "%d", tr->factor);
+	else if (tr->kind == GOAL_REPLACE)
+		strbuf_printf(arg, "1=%d", tr->n_nodes);
+	else if (tr->kind == GOAL_DRAIN_DIR)
+		strbuf_put(arg, "1:/d1");
+	else if (tr->kind == GOAL_REBALANCE)
+		strbuf_printf(arg, "--tolerance %d", tr->tolerance);
+	if (tr->max_bytes)
+		strbuf_printf(arg, " --max-bytes %" PRId64, tr->max_bytes);
+}
+
 static struct plan *make_plan(const struct trial *tr, const struct cluster *cl, struct strbuf *json)
 {
 	struct plan *plan = plan_new();
+	struct strset topic = { (char *[]){ (char[]){ "t" } }, 1 };
+	struct strbuf arg;
 	struct goal goal;
-	char arg[32] = "";
 
-	if (tr->kind == GOAL_FACTOR)
-		str_printf(arg, sizeof(arg), "%d", tr->factor);
-	else if (tr->kind == GOAL_REPLACE)
-		str_printf(arg, sizeof(arg), "1=%d", tr->n_nodes);
-	else if (tr->kind == GOAL_DRAIN_DIR)
-		str_printf(arg, sizeof(arg), "1:/d1");
-	else if (tr->kind != GOAL_FIX_RACKS && tr->kind != GOAL_SPREAD_LEADERS)
-		str_printf(
-			arg, sizeof(arg), "%.*s", 2 * __builtin_popcount(tr->named) - 1, "1,2,3,4");
-	require(goal_parse(&goal, tr->kind, arg, NULL), "the goal is valid");
+	strbuf_init(&arg);
+	put_argument(&arg, tr);
+	require(goal_parse(&goal, tr->kind, arg.s, NULL), "the goal is valid");
+	strbuf_fini(&arg);
+	goal.topics = tr->kind == GOAL_TO ? &topic : NULL;
 	goal_plan(plan, &goal, &(struct plan_facts){ .cl = cl });
 	goal_fini(&goal);
 	strbuf_init(json);
@@ -183,7 +207,7 @@ static void apply_entry(struct trial *tr, const struct plan_entry *entry)
 		require(!tr->has_sizes || tr->n_dirs == 1 || plan_dir(entry, i),
 			"a copy has a log dir");
 	}
-	if (tr->kind != GOAL_ADD && tr->kind != GOAL_SPREAD_LEADERS && !moves_dirs(tr))
+	if (!balances_bytes(tr) && tr->kind != GOAL_SPREAD_LEADERS && !moves_dirs(tr))
 		require(as->leader == was.leader || (drains(tr) && has(tr->named, was.leader)),
 			"the preferred leader stays");
 }
@@ -250,7 +274,7 @@ static double run_trial(int number, bool is_small)
 	if (!is_small && tr.kind == GOAL_SPREAD_LEADERS && oracle_leaders_are_best(&tr))
 		best = got;
 	/* Whole replicas can't come as near to an unreachable band as a liquid. */
-	int64_t slack = !is_small && tr.kind == GOAL_ADD && best.miss > 0 ? best.moved / 10000 : 0;
+	int64_t slack = !is_small && balances_bytes(&tr) && best.miss > 0 ? best.moved / 10000 : 0;
 
 	require(str_same(json.s, json_again.s), "the same input gives the same plan");
 	str_printf(claim, sizeof(claim),

@@ -18,7 +18,10 @@ struct trial {
 	int n_nodes, n_parts, n_racks, n_dirs, factor;
 	int rack[NODES_MAX];
 	int64_t room[NODES_MAX][DIRS_MAX]; /* up to 85 % */
-	uint32_t named; /* the nodes in the goal; the last node is the replacement */
+	uint32_t
+		named; /* to add, to drain, down, or no targets; the last node is the replacement */
+	int tolerance; /* in percent */
+	int64_t max_bytes; /* 0: no limit */
 	bool has_sizes, has_volumes;
 	int64_t size[PARTS_MAX];
 	struct bench_assignment before[PARTS_MAX], after[PARTS_MAX];
@@ -42,7 +45,13 @@ static inline bool moves_dirs(const struct trial *tr)
 
 static inline bool drains(const struct trial *tr)
 {
-	return tr->kind == GOAL_DRAIN || tr->kind == GOAL_REPLACE || tr->kind == GOAL_DRAIN_DIR;
+	return tr->kind == GOAL_DRAIN || tr->kind == GOAL_REPLACE || tr->kind == GOAL_DRAIN_DIR ||
+		tr->kind == GOAL_TO || tr->kind == GOAL_REPLACE_LOST;
+}
+
+static inline bool balances_bytes(const struct trial *tr)
+{
+	return tr->kind == GOAL_ADD || tr->kind == GOAL_REBALANCE;
 }
 
 /* goalbench_oracle.c */

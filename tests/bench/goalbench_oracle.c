@@ -23,7 +23,7 @@ static int64_t positive(int64_t value)
 
 static bool balances(const struct trial *tr)
 {
-	return tr->kind == GOAL_ADD || tr->kind == GOAL_BALANCE_DIRS ||
+	return balances_bytes(tr) || tr->kind == GOAL_BALANCE_DIRS ||
 		tr->kind == GOAL_SPREAD_LEADERS;
 }
 
@@ -70,7 +70,7 @@ void oracle_loads(
 		add_load(tr, p, parts[p], loads);
 }
 
-/* 5 % around the mean. If no whole numbers in there add up, the two next to the mean. */
+/* The tolerance around the mean. If no whole numbers in there add up, the two next to the mean. */
 static struct limits limits_of(const struct trial *tr)
 {
 	int64_t loads[NODES_MAX], total = 0, n = tr->n_nodes;
@@ -78,7 +78,8 @@ static struct limits limits_of(const struct trial *tr)
 	oracle_loads(tr, tr->before, loads);
 	for (int i = 0; i < n; i++)
 		total += loads[i];
-	struct limits li = { (95 * total - 1) / (100 * n) + 1, 105 * total / (100 * n) };
+	struct limits li = { ((100 - tr->tolerance) * total - 1) / (100 * n) + 1,
+		(100 + tr->tolerance) * total / (100 * n) };
 
 	if (li.low * n > total || li.high * n < total)
 		li = (struct limits){ total / n, total / n + 1 };
@@ -162,7 +163,8 @@ static void try_all(struct exhaustion *ex, int part, const struct state *st)
 
 	least.miss += ex->rest[part].miss;
 	least.moved += ex->rest[part].moved;
-	if (!is_less(least, ex->best) || (ex->memo && is_repeat(ex, st)))
+	if (!is_less(least, ex->best) || (tr->max_bytes && least.moved > tr->max_bytes) ||
+		(ex->memo && is_repeat(ex, st)))
 		return;
 	if (part == tr->n_parts) {
 		ex->best = least;
@@ -240,7 +242,7 @@ struct result oracle_bound(const struct trial *tr)
 {
 	struct result sum = { 0, 0 };
 	int racks = oracle_racks(tr, (1u << tr->n_nodes) - 1);
-	bool fills_racks = tr->kind == GOAL_ADD;
+	bool fills_racks = balances_bytes(tr);
 
 	for (int p = 0; p < tr->n_parts; p++) {
 		uint32_t nodes = tr->before[p].nodes;

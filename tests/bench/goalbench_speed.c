@@ -19,16 +19,27 @@ static const struct job {
 	const char *name;
 	enum goal_kind kind;
 	const char *arg;
+	int n_topics; /* selected; 0: no selection */
 } jobs[] = {
-	{ "drain", GOAL_DRAIN, "8,11,14" },
-	{ "replace", GOAL_REPLACE, "1=61" },
-	{ "add", GOAL_ADD, "61,62,63" },
-	{ "factor_up", GOAL_FACTOR, "4" },
-	{ "factor_down", GOAL_FACTOR, "2" },
-	{ "fix_racks", GOAL_FIX_RACKS, "" },
-	{ "spread_leaders", GOAL_SPREAD_LEADERS, "" },
-	{ "drain_dir", GOAL_DRAIN_DIR, "3:/d2" },
-	{ "balance_dirs", GOAL_BALANCE_DIRS, "1,2,3,4,5,6" },
+	{ "drain", GOAL_DRAIN, "8,11,14", 0 }, { "replace", GOAL_REPLACE, "1=61", 0 },
+	{ "add", GOAL_ADD, "61,62,63", 0 }, { "factor_up", GOAL_FACTOR, "4", 0 },
+	{ "factor_down", GOAL_FACTOR, "2", 0 }, { "fix_racks", GOAL_FIX_RACKS, "", 0 },
+	{ "spread_leaders", GOAL_SPREAD_LEADERS, "", 0 },
+	{ "drain_dir", GOAL_DRAIN_DIR, "3:/d2", 0 },
+	{ "balance_dirs", GOAL_BALANCE_DIRS, "1,2,3,4,5,6", 0 },
+	{ "rebalance", GOAL_REBALANCE, "", 0 },
+	{ "rebalance_tightly", GOAL_REBALANCE, "--tolerance 0.5", 0 },
+	{ "rebalance_a_little", GOAL_REBALANCE, "--max-bytes 1TB --exclude-topic .*00", 0 },
+	{ "rebalance_100_topics", GOAL_REBALANCE, "", 100 },
+	{ "rebalance_each_topic", GOAL_REBALANCE, "", TOPICS },
+	{ "spread_each_topic", GOAL_SPREAD_LEADERS, "", TOPICS },
+	{ "to", GOAL_TO, "1,2,3,4,5,6,7,8,9,61,62,63", TOPICS / 10 },
+	{ "to_all_topics", GOAL_TO,
+		"1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,22,23,24,25,26,27,28,29,30,"
+		"31,32,33,34,35,36,37,38,39,40,41,42,43,44,45,46,47,48,61,62,63",
+		TOPICS },
+	{ "demote", GOAL_DEMOTE, "1,2,4", 0 }, { "free", GOAL_FREE, "3:/d2=1TB", 0 },
+	{ "replace_lost", GOAL_REPLACE_LOST, "", 0 }, /* last, because it stops brokers */
 };
 
 static double now_ms(void)
@@ -75,14 +86,27 @@ static bool measure_file(struct plan head, const struct plan_facts *fa)
 	return ok;
 }
 
+static void select_topics(struct strset *topics, const struct cluster *cl, size_t n)
+{
+	const char **names = mem_array(n + 1, sizeof(*names));
+
+	for (size_t i = 0; i < n; i++)
+		names[i] = cl->topics[i]->name;
+	strset_fill(topics, names, n);
+	mem_free(&names);
+}
+
 static bool measure_job(const struct job *job, const struct plan_facts *fa)
 {
+	struct strset topics = { 0 };
 	long before = peak_mb();
 	double start = now_ms();
 	struct plan *plan = plan_new();
 	struct goal goal;
 	bool ok = goal_parse(&goal, job->kind, job->arg, NULL);
 
+	select_topics(&topics, fa->cl, (size_t)job->n_topics);
+	goal.topics = topics.n > 0 ? &topics : NULL;
 	goal_plan(plan, &goal, fa);
 	printf("goal_%s_made\t%.0f\tms\n", job->name, now_ms() - start);
 	ok &= passes_check(plan, fa);
@@ -91,6 +115,7 @@ static bool measure_job(const struct job *job, const struct plan_facts *fa)
 	if (job->kind == GOAL_DRAIN)
 		ok &= measure_file(*plan, fa);
 	goal_fini(&goal);
+	strset_fini(&topics);
 	plan_free(&plan);
 	return ok;
 }
@@ -146,8 +171,14 @@ bool measure_speed(void)
 #ifdef __GLIBC__
 	malloc_trim(0); /* or the plans would reuse what the fixture has freed */
 #endif
-	for (size_t i = 0; i < sizeof(jobs) / sizeof(*jobs); i++)
+	for (size_t i = 0; i < sizeof(jobs) / sizeof(*jobs); i++) {
+		if (jobs[i].kind == GOAL_REPLACE_LOST) {
+			fixture_plan_broker(fp, 7)->is_down = true;
+			fixture_plan_broker(fp, 10)->offline_dirs = 1;
+			fixture_plan_apply(fp);
+		}
 		ok &= measure_in_child(&jobs[i], &fa);
+	}
 	fixture_plan_free(&fp);
 	return ok;
 }

@@ -57,6 +57,8 @@ enum replica_state {
 	REPLICA_BROKER_DOWN, REPLICA_DIR_OFFLINE, REPLICA_UNKNOWN
 };
 enum replica_state health_replica(const struct cluster *cl, const struct partition *pt, int32_t broker);
+/* Also if only the broker reports it, which knows it before the controller does. */
+bool health_is_in_offline_dir(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t broker);
 const char *health_replica_word(enum replica_state st); /* "in-sync", ... */
 /* The mark after a broker id: "", "~", "+", "-", "!", "x", "?" */
 const char *health_replica_mark(enum replica_state st);

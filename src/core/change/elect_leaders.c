@@ -16,18 +16,6 @@ static bool is_preferred(const struct partition *pt)
 	return pt->n_replicas > 0 && pt->leader == pt->ids[0] && !(pt->flags & PT_OFFLINE);
 }
 
-/* The broker knows it before the controller does. */
-static bool is_in_offline_dir(
-	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
-{
-	const struct broker *br = cluster_broker_find(cl, pt->ids[0]);
-
-	return health_replica(cl, pt, pt->ids[0]) == REPLICA_DIR_OFFLINE ||
-		(br != NULL && br->disks != NULL && disks_offline(br->disks) > 0 &&
-			br->disks_seen.ms > pt->changed.ms &&
-			!disks_replica(br->disks, tp->name, pt->id, false));
-}
-
 /* Why the preferred replica can't become the leader: the kind and `text`. NULL: it can. */
 static const char *obstacle(const struct cluster *cl, const struct topic *tp,
 	const struct partition *pt, struct arena *ar, const char **text)
@@ -57,7 +45,7 @@ static const char *obstacle(const struct cluster *cl, const struct topic *tp,
 		*text = arena_printf(ar, "The preferred broker %d doesn't answer.", br->id);
 		return "preferred-silent";
 	}
-	if (is_in_offline_dir(cl, tp, pt)) {
+	if (health_is_in_offline_dir(cl, tp, pt, pt->ids[0])) {
 		*text = arena_printf(ar,
 			"The preferred replica on broker %d is in an offline log dir. Electing it "
 			"would stop producers.",

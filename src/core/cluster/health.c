@@ -187,6 +187,16 @@ enum replica_state health_replica(const struct cluster *cl, const struct partiti
 	return isr_has(pt, broker) ? REPLICA_IN_SYNC : REPLICA_OUT_OF_SYNC;
 }
 
+bool health_is_in_offline_dir(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t broker)
+{
+	const struct broker *br = cluster_broker_find(cl, broker);
+
+	return health_replica(cl, pt, broker) == REPLICA_DIR_OFFLINE ||
+		(br != NULL && br->disks != NULL && disks_offline(br->disks) > 0 &&
+			br->disks_seen.ms > pt->changed.ms &&
+			!disks_replica(br->disks, tp->name, pt->id, false));
+}
+
 const char *health_replica_word(enum replica_state st)
 {
 	static const char *const words[] = {

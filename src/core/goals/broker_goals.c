@@ -205,10 +205,14 @@ void goal_move_to(struct goal_context *gc)
 
 static bool is_lost(const struct goal_context *gc, const struct replica *re)
 {
-	const struct reported_state *reported = re->part->pt->reported;
+	const struct node *node = &gc->pm.nodes[re->home];
+	const struct part *part = re->part;
 
-	return !gc->pm.nodes[re->home].is_up ||
-		(reported && ids_has(reported->offline, reported->n_offline, id_of(gc, re->home)));
+	if (node->is_open && !part->pt->reported) /* the usual case, and cheap */
+		return false;
+	return !node->is_up ||
+		(ids_has(part->pt->ids, part->pt->n_replicas, node->id) &&
+			health_is_in_offline_dir(gc->cl, part->tp, part->pt, node->id));
 }
 
 bool goal_has_lost_replica(const struct goal_context *gc, const struct part *part)

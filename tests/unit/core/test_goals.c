@@ -14,6 +14,9 @@
 static struct fixture_plan *fp;
 static struct plan *plan;
 static struct strset selection;
+static struct replica_name replicas[2];
+static size_t n_replicas;
+static bool adds; /* to the last plan */
 
 static int clean_up(void **state)
 {
@@ -22,6 +25,8 @@ static int clean_up(void **state)
 		fixture_plan_free(&fp);
 	plan_free(&plan);
 	strset_fini(&selection);
+	n_replicas = 0;
+	adds = false;
 	return 0;
 }
 
@@ -46,9 +51,14 @@ static void make(enum goal_kind kind, const char *arg)
 {
 	struct goal goal;
 
-	plan_free(&plan);
-	plan = plan_new();
+	if (!adds) {
+		plan_free(&plan);
+		plan = plan_new();
+	}
+	plan->n_findings = 0;
 	assert_true(goal_parse(&goal, kind, arg, NULL));
+	goal.replicas = replicas;
+	goal.n_replicas = n_replicas;
 	goal.topics = selection.n ? &selection : NULL;
 	goal_plan(plan, &goal, &(struct plan_facts){ .cl = fixture_plan_apply(fp) });
 	goal_fini(&goal);
@@ -405,14 +415,15 @@ static void an_unknown_rack_is_not_called_missing(void **state)
 	assert_non_null(strstr(plan->findings[0].text, "is unknown"));
 }
 
-static void uneven_leaders_name_the_selection_as_a_limit(void **state)
+static void the_totals_of_the_leaders_come_second_to_a_selected_topic(void **state)
 {
 	(void)state;
 	given("--", "1,2 1,2 1,2", 10);
 	fixture_plan_topic(fp, "u", "1,2", 10);
 	strset_fill(&selection, (const char *[]){ "u" }, 1);
-	expect(GOAL_SPREAD_LEADERS, "", "u0=2,1 warning:leaders-not-balanced");
-	assert_non_null(strstr(plan->findings[0].text, "selected topics"));
+	expect(GOAL_SPREAD_LEADERS, "", "u0=2,1");
+	fixture_plan_topic(fp, "u", "1,2 1,2", 10);
+	expect(GOAL_SPREAD_LEADERS, "", "u1=2,1");
 }
 
 static void a_dropped_preferred_leader_is_followed_by_an_in_sync_replica(void **state)
@@ -504,6 +515,219 @@ static void a_new_broker_gets_only_its_share_of_a_selected_topic(void **state)
 		assert_int_equal(ends_with("hot", id, 2), 3);
 }
 
+static void select_replica(int32_t id, int32_t broker)
+{
+	replicas[n_replicas++] = (struct replica_name){ "t", id, broker };
+}
+
+static void set_sizes(const int64_t *bytes, int n)
+{
+	for (int i = 0; i < n; i++)
+		partition(i)->bytes = bytes[i];
+}
+
+static void the_text_of_a_goal_keeps_its_limits(void **state)
+{
+	static const char *const texts[] = { "drain 8 --to 11,12 --exclude-topic (a|b).*",
+		"rebalance --exclude-brokers 3 --tolerance 2.5 --max-bytes 500GB",
+		"free 3:/a=b=2TiB", "free 3:/a=all", "demote 3,4", "replace-lost", "to 2,4" };
+	struct goal goal;
+
+	plan = plan_new();
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++) {
+		const char *text = texts[i];
+
+		assert_true(goal_read(&goal, &text));
+		assert_string_equal(goal_text(&goal, plan->ar), texts[i]);
+		goal_fini(&goal);
+	}
+	assert_false(goal_read(&goal, &(const char *){ "undo drain 8" }));
+}
+
+static void limits_must_fit_the_cluster(void **state)
+{
+	given("---", "1,2", 10);
+	fixture_plan_broker(fp, 3)->is_down = true;
+	expect(GOAL_DRAIN, "1 --to 9", "error:unknown-broker");
+	expect(GOAL_REBALANCE, "--exclude-brokers 9", "error:unknown-broker");
+	expect(GOAL_REBALANCE, "--exclude-topic .*", "error:nothing-selected");
+	expect(GOAL_DEMOTE, "1 --exclude-topic x", "t0=2,1 warning:nothing-excluded");
+	expect(GOAL_TO, "1,2", "error:nothing-selected");
+}
+
+static void limits_choose_the_targets_and_the_topics(void **state)
+{
+	given("----", "1,2", 10);
+	fixture_plan_topic(fp, "u", "1", 10);
+	expect(GOAL_DRAIN, "1 --to 4", "t0=4,2 u0=4");
+	expect(GOAL_DRAIN, "1 --exclude-brokers 3 --exclude-topic u", "t0=4,2 info:not-selected");
+	expect(GOAL_DRAIN, "1 --to 2", "t0=1,2 u0=2 error:cannot-place");
+	assert_non_null(strstr(plan->findings[0].text, "--to"));
+	expect(GOAL_FACTOR, "2 --to 3", "u0=1,3");
+}
+
+static void a_rebalance_keeps_to_its_limits(void **state)
+{
+	given("----", "1 1 1 1 1 1 1 2 3", 10);
+	make(GOAL_REBALANCE, "");
+	assert_int_equal(plan->n, 4);
+	assert_int_equal(entries_with(4, 1), 0);
+	make(GOAL_REBALANCE, "--exclude-brokers 3");
+	assert_int_equal(entries_with(2, 1), 3);
+	assert_int_equal(plan->n, 3);
+	make(GOAL_REBALANCE, "--max-bytes 25");
+	assert_int_equal(plan->n, 2);
+	make(GOAL_REBALANCE, "--tolerance 100");
+	assert_int_equal(plan->n, 1);
+	make(GOAL_REBALANCE, "--to 4");
+	assert_int_equal(entries_with(4, 1), plan->n);
+	assert_true(plan->n > 0);
+	clean_up(state);
+	given("--", "1 1 1 2", 10);
+	fixture_plan_broker(fp, 1)->n_dirs = 0;
+	expect(GOAL_REBALANCE, "--max-bytes 25", "error:sizes-unknown warning:planned-by-count");
+}
+
+static void selected_topics_of_one_partition_even_out_the_totals(void **state)
+{
+	given("--", "1", 10);
+	fixture_plan_topic(fp, "u", "1", 10);
+	strset_fill(&selection, (const char *[]){ "t", "u" }, 2);
+	make(GOAL_ADD, "2");
+	assert_int_equal(plan->n, 1);
+}
+
+static void each_selected_topic_becomes_even_although_the_totals_are(void **state)
+{
+	given("--", "1 1 1 1", 10);
+	fixture_plan_topic(fp, "u", "2 2 2 2", 10);
+	fixture_plan_topic(fp, "v", "2 2 2 2", 0);
+	expect(GOAL_REBALANCE, "--exclude-topic v",
+		"warning:leaders-not-balanced info:nothing-to-do");
+	strset_fill(&selection, (const char *[]){ "t", "u", "v" }, 3);
+	make(GOAL_REBALANCE, "");
+	assert_int_equal(ends_with("t", 1, 1), 2);
+	assert_int_equal(ends_with("u", 1, 1), 2);
+	assert_int_equal(ends_with("v", 1, 1), 2);
+	assert_int_equal(plan->n_findings, 0);
+}
+
+static void a_topic_is_even_by_bytes_unless_its_partitions_are_alike(void **state)
+{
+	given("--", "1 1 1 2", 100);
+	select_topic("t");
+	set_sizes((int64_t[]){ 100, 100, 100, 300 }, 4);
+	expect(GOAL_REBALANCE, "", "warning:leaders-not-balanced info:nothing-to-do");
+	clean_up(state);
+	given("--", "1 1 2", 100);
+	fixture_plan_topic(fp, "u", "2", 100);
+	select_topic("t");
+	set_sizes((int64_t[]){ 103, 102, 100 }, 3);
+	expect(GOAL_REBALANCE, "", "info:nothing-to-do");
+}
+
+static void a_topic_moves_evenly_to_brokers_and_keeps_what_is_there(void **state)
+{
+	given("----", "1 1 3 2", 10);
+	fixture_plan_topic(fp, "u", "4 4 4", 1000);
+	select_topic("t");
+	make(GOAL_TO, "2,4");
+	assert_int_equal(plan->n, 3);
+	assert_int_equal(ends_with("t", 4, 1), 2);
+	fixture_plan_topic(fp, "t", "1,3 1,3 3,1 3,1", 10);
+	make(GOAL_TO, "2,4");
+	assert_int_equal(ends_with("t", 4, 1), 2);
+	expect(GOAL_TO, "2", "error:cannot-place");
+}
+
+static void a_demoted_broker_goes_last_and_in_sync_replicas_lead(void **state)
+{
+	given("---", "3,1,2 3,1,2 1,3,2 2,1,3 3,1,2 3", 10);
+	partition(0)->out_of_sync = 1 << 1;
+	partition(4)->out_of_sync = 1 << 1 | 1 << 2;
+	expect(GOAL_DEMOTE, "3", "t0=2,1,3 t1=1,2,3 t2=1,2,3 t4=3,1,2 t5=3");
+	expect(GOAL_DEMOTE, "3 --exclude-brokers 1", "t0=2,1,3 t1=2,1,3 t2=1,2,3 t4=3,1,2 t5=3");
+	partition(3)->out_of_sync = 1;
+	expect(GOAL_DEMOTE, "1", "t0=3,2,1 t1=3,2,1 t2=2,3,1 t3=3,2,1 t4=3,2,1");
+}
+
+static void lost_replicas_are_replaced_if_a_leader_remains(void **state)
+{
+	given("-----", "1,2 2,3/d2 2,3 1", 10);
+	fixture_plan_dirs(fp, 2, 0);
+	fixture_plan_broker(fp, 1)->is_down = true;
+	fixture_plan_broker(fp, 3)->offline_dirs = 1 << 1;
+	fixture_plan_apply(fp); /* the report must be newer than the state */
+	expect(GOAL_REPLACE_LOST, "--to 4",
+		"t0=4/d1,2 t1=2,4/d2 warning:planned-by-count warning:no-live-replica");
+	assert_int_equal(plan->findings[1].partition, 3);
+}
+
+static void space_is_freed_with_the_fewest_bytes(void **state)
+{
+	static const int64_t sizes[] = { 70, 51, 43, 30, 19, 8 };
+
+	given("--", "1 1 1 1 1 1", 1);
+	fixture_plan_dirs(fp, 2, 0);
+	set_sizes(sizes, 6);
+	for (int64_t wanted = 1; wanted <= 221; wanted += 5) {
+		int64_t least = INT64_MAX, moved = 0;
+		char arg[32];
+
+		for (unsigned set = 0; set < 64; set++) {
+			int64_t sum = 0;
+
+			for (int i = 0; i < 6; i++)
+				sum += set >> i & 1 ? sizes[i] : 0;
+			least = sum >= wanted && sum < least ? sum : least;
+		}
+		str_printf(arg, sizeof(arg), "1:/d1=%d", (int)wanted);
+		make(GOAL_FREE, arg);
+		for (size_t i = 0; i < plan->n; i++)
+			moved += sizes[plan->v[i].partition];
+		assert_int_equal(moved, least);
+	}
+	expect(GOAL_FREE, "1:/d1=222", "error:cannot-free");
+}
+
+static void space_is_freed_into_other_dirs_and_then_onto_other_brokers(void **state)
+{
+	given("--", "1 1 1,2", 50);
+	fixture_plan_dirs(fp, 2, 1000);
+	fixture_plan_broker(fp, 1)->volume[1] = 100;
+	expect(GOAL_FREE, "1:/d1=100", "t0=1/d2 t1=2/d2");
+	expect(GOAL_FREE, "1:/d1=100 --to 2", "t0=2/d2 t1=2/d1");
+	expect(GOAL_FREE, "1:/d9=100", "error:unknown-dir");
+}
+
+static void a_goal_moves_only_the_selected_replicas(void **state)
+{
+	given("----", "1,2 1,2 1,2", 10);
+	fixture_plan_broker(fp, 1)->n_dirs = 2;
+	select_replica(2, 1);
+	select_replica(0, 1);
+	expect(GOAL_DRAIN, "1 --to 3", "t0=3,2 t2=3,2 info:not-selected");
+	expect(GOAL_FREE, "1:/d1=all", "t0=1/d2,2 t2=1/d2,2");
+	assert_string_equal(plan->goal, "free 1:/d1=all --selected 2 replicas");
+	expect(GOAL_DRAIN_DIR, "1:/d1", "t0=1/d2,2 t2=1/d2,2");
+	expect(GOAL_TO, "4", "t0=4,2 t2=4,2");
+	n_replicas = 0;
+	select_replica(1, BROKER_NONE);
+	expect(GOAL_TO, "2,4", "t1=4,2");
+}
+
+static void a_second_goal_starts_where_the_first_ends(void **state)
+{
+	given("----", "1,2 2,3", 10);
+	fixture_plan_broker(fp, 3)->n_dirs = 2;
+	expect(GOAL_DRAIN_DIR, "3:/d1", "t1=2,3/d2");
+	adds = true;
+	expect(GOAL_DRAIN, "1 --to 3", "t0=3/d2,2 t1=2,3/d2");
+	expect(GOAL_DRAIN, "2", "t0=3/d2,4 t1=4,3/d2");
+	assert_int_equal(plan->v[0].from[0], 1);
+	assert_string_equal(plan->goal, "drain-dir 3:/d1 and --drain 1 --to 3 and --drain 2");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -542,8 +766,22 @@ UNIT_MAIN()
 		TEST(optional_moves_leave_partitions_with_a_dead_replica_alone),
 		TEST(a_broker_with_unknown_disks_is_the_last_choice),
 		TEST(an_unknown_rack_is_not_called_missing),
-		TEST(uneven_leaders_name_the_selection_as_a_limit),
+		TEST(the_totals_of_the_leaders_come_second_to_a_selected_topic),
 		TEST(a_dropped_preferred_leader_is_followed_by_an_in_sync_replica),
+		TEST(the_text_of_a_goal_keeps_its_limits),
+		TEST(limits_must_fit_the_cluster),
+		TEST(limits_choose_the_targets_and_the_topics),
+		TEST(a_rebalance_keeps_to_its_limits),
+		TEST(selected_topics_of_one_partition_even_out_the_totals),
+		TEST(each_selected_topic_becomes_even_although_the_totals_are),
+		TEST(a_topic_is_even_by_bytes_unless_its_partitions_are_alike),
+		TEST(a_topic_moves_evenly_to_brokers_and_keeps_what_is_there),
+		TEST(a_demoted_broker_goes_last_and_in_sync_replicas_lead),
+		TEST(lost_replicas_are_replaced_if_a_leader_remains),
+		TEST(space_is_freed_with_the_fewest_bytes),
+		TEST(space_is_freed_into_other_dirs_and_then_onto_other_brokers),
+		TEST(a_goal_moves_only_the_selected_replicas),
+		TEST(a_second_goal_starts_where_the_first_ends),
 	};
 
 	return cmocka_run_group_tests_name("core/goals", tests, NULL, NULL);

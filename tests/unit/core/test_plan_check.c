@@ -685,6 +685,25 @@ CLAIM(a_topic_id_that_was_replaced_can_stop_producers)
 	assert_list("1/d2,2", "", "");
 }
 
+CLAIM(a_demotion_names_the_partitions_that_keep_their_leader)
+{
+	plan->goal = "demote 1";
+	assert_list("2,1", "I:order-only", "1 -> 2");
+	assert_list("1,2", "W:goal-missed I:no-change", "Broker 1 stays the leader");
+	fixture_plan_partition(fp, "t", 0)->out_of_sync = 1 << 1;
+	fixture_plan_apply(fp);
+	assert_list("1,2", "W:no-successor I:no-change", "no other in-sync replica");
+}
+
+CLAIM(an_edit_against_a_limit_of_the_goal_is_a_warning)
+{
+	plan->goal = "rebalance --exclude-brokers 3";
+	assert_list("1,3", "W:goal-missed", "doesn't allow it as a target");
+	assert_list("1,4", "", "");
+	plan->goal = "to 2,4 --topic t";
+	assert_list("1,4", "W:goal-missed", "Broker 1 is in the list");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -749,6 +768,8 @@ UNIT_MAIN()
 		WORLD_TEST(a_replacement_names_only_one_empty_broker),
 		WORLD_TEST(keeping_a_replica_that_its_broker_refuses_can_stop_producers),
 		WORLD_TEST(a_topic_id_that_was_replaced_can_stop_producers),
+		WORLD_TEST(a_demotion_names_the_partitions_that_keep_their_leader),
+		WORLD_TEST(an_edit_against_a_limit_of_the_goal_is_a_warning),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

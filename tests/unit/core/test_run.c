@@ -636,6 +636,38 @@ static void an_undo_leaves_out_a_recreated_topic(void **state)
 	assert_string_equal(kinds(run_inverse(run, facts.cl)), "left-out");
 }
 
+static void each_goal_is_checked_at_the_end(void **state)
+{
+	static const struct {
+		const char *goal, *result;
+		bool is_missed;
+	} cases[] = {
+		{ "demote 1", "Broker 1 leads 2 partitions. Plan again.", true },
+		{ "demote 1 --topic u",
+			"Broker 1 leads 2 partitions, 2 that the plan didn't include.", false },
+		{ "to 2,3 --topic t", "Topic t has 2 replicas outside brokers 2, 3. Plan again.",
+			true },
+		{ "replace-lost", "The cluster has no lost replica.", false },
+		{ "free 1:/d1=1kB",
+			"The run moved 1 replica (1.0 KiB) out of log dir /d1 of broker 1.",
+			false },
+		{ "spread-leaders --topic t",
+			"Each broker has 0 to 2 preferred leaders of topic t.", false },
+		{ "rebalance --exclude-brokers 2 and --demote 2",
+			"Each broker has 1 to 2 preferred leaders and 1 to 2 replicas with 1.0 KiB "
+			"to 2.0 KiB, at most 33.3 % from the mean. Broker 2 leads no partition.",
+			false },
+	};
+
+	drain_one_partition();
+	step_to_the_end();
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		run->goal = cases[i].goal;
+		assert_string_equal(goal_result(run, facts.cl), cases[i].result);
+		assert_int_equal(run->is_goal_missed, cases[i].is_missed);
+	}
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -673,6 +705,7 @@ UNIT_MAIN()
 		TEST(a_cancel_that_stops_producers_says_so),
 		TEST(a_throttle_without_waiting_is_a_warning),
 		TEST(an_undo_leaves_out_a_recreated_topic),
+		TEST(each_goal_is_checked_at_the_end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -482,6 +482,30 @@ CLAIM(kraft_sorts_the_replicas_that_a_cancel_puts_back)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+CLAIM(a_demotion_elects_where_the_order_is_right_already)
+{
+	struct plan_facts fa = { .cl = cl };
+	struct goal goal;
+
+	for (int i = 0; i < 10; i++) /* until the model believes the new list */
+		poll("leader=2 epoch=1 replicas=1,2 isr=1,2 id=1");
+	assert_true(goal_parse(&goal, GOAL_DEMOTE, "2", NULL));
+	goal_plan(plan, &goal, &fa);
+	goal_fini(&goal);
+	struct plan_check *check = plan_check_new(plan, &fa);
+
+	assert_int_equal(plan_check_effect(check, 0).change, PLAN_LEADER);
+	assert_int_equal(plan_check_totals(check).n_changed, 1);
+	plan_check_free(&check);
+	run = run_new(plan, cl, &(struct run_settings){ 0 }, facts().now);
+	save_and_read();
+	assert_true(sends("leader=2 epoch=1 replicas=1,2 isr=1,2 id=1"));
+	driver_free(&driver);
+	assert_false(sends("leader=1 epoch=2 replicas=1,2 isr=1,2 id=1"));
+	assert_int_equal(run->by_state[PART_DONE], 1);
+	assert_string_equal(goal_result(run, cl), "Broker 2 leads no partition.");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -513,6 +537,7 @@ UNIT_MAIN()
 		TEST(a_rate_from_before_the_start_is_not_saved_as_the_original),
 		TEST(a_throttle_entry_waits_until_the_offsets_show_the_same_topic),
 		TEST(a_recreated_topic_gets_no_throttle_entry),
+		TEST(a_demotion_elects_where_the_order_is_right_already),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

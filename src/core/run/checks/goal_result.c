@@ -50,6 +50,15 @@ static struct remainder on_broker(const struct run *run, const struct cluster *c
 	return left;
 }
 
+/* The broker's last report may be older than the end of the move. */
+static bool has_left(const struct run *run, const struct disk_replica *log, int32_t id)
+{
+	const struct run_part *part = run_find(run, log->topic, log->partition);
+
+	return part && part->state == PART_DONE &&
+		!ids_has(part->target.replicas, part->target.n_replicas, id);
+}
+
 static struct remainder in_dir(
 	const struct run *run, const struct cluster *cl, int32_t id, const char *path)
 {
@@ -60,7 +69,8 @@ static struct remainder in_dir(
 	for (size_t i = 0; !left.is_unknown && i < br->disks->n_replicas; i++) {
 		const struct disk_replica *log = &br->disks->replicas[i];
 
-		if (&br->disks->dirs[log->dir] == dir && !topic_is_unlisted(cl, log->topic))
+		if (&br->disks->dirs[log->dir] == dir && !topic_is_unlisted(cl, log->topic) &&
+			!has_left(run, log, id))
 			count(&left, run, cluster_topic_find(cl, log->topic),
 				(struct replica_name){ log->topic, log->partition, id });
 	}

@@ -89,9 +89,8 @@ static void put_lost(struct strbuf *out, struct goal_check *ck, const struct goa
 			const struct partition *pt = &tp->parts[p];
 
 			for (size_t i = 0; i < pt->n_replicas; i++) {
-				enum replica_state state = health_replica(ck->cl, pt, pt->ids[i]);
-
-				if (state != REPLICA_BROKER_DOWN && state != REPLICA_DIR_OFFLINE)
+				if (cluster_broker_alive(ck->cl, pt->ids[i]) != KNOW_ABSENT &&
+					!health_is_in_offline_dir(ck->cl, tp, pt, pt->ids[i]))
 					continue;
 				if (pt->flags & PT_OFFLINE)
 					n_offline++;
