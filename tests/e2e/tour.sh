@@ -192,7 +192,7 @@ lose_terminal_and_resume()
 
 undo_drain()
 {
-    ok 'kafops reassign --undo runs to its end' exits_with 0 reassign --undo "$(items .run reassign --runs)" \
+    ok 'kafops reassign --undo runs to its end' exits_with 0 reassign --undo "$(items .name reassign --runs)" \
         --throttle 1GB --operate --execute --expect-partitions 3
     ok '... and restores replicas and leaders' poll partitions_are "$(initial_partitions "$controller")"
     ok '... and log dirs' poll prints "$places_before" places
