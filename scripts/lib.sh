@@ -109,7 +109,7 @@ need_packages()
 {
     local missing as_root=() install
     if ! command -v dpkg-query >/dev/null; then
-        say "This isn't Debian. If a program or library is missing, install it: README lists them."
+        say "This isn't Debian. If a program or library is missing, install it: doc/install.md lists them."
         return
     fi
     missing=$(packages_missing "$@" | sort -u | tr '\n' ' ')

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# tests/install/fresh.sh ROOT: follows the README on a fresh Debian, with the last commit.
+# tests/install/fresh.sh ROOT: follows the README and doc/install.md on a fresh Debian, with the last commit.
 # Create ROOT with `debootstrap --variant=minbase RELEASE ROOT`; this test changes only copies.
 # Needs root and about ten minutes. Kafka's jars are copied from this machine's cache.
 # Writes one file in tests/results for each Debian release.
