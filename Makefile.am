@@ -185,6 +185,7 @@ libcore_a_SOURCES = \
 	src/core/run/checks/goal_result.c src/core/run/checks/goal_state.c src/core/run/checks/goal_state.h \
 	src/core/run/lists.c \
 	src/core/run/measure.c \
+	src/core/run/watch.c \
 	src/core/run/needs.c src/core/run/orders.c \
 	include/core/run/part.h src/core/run/part.c \
 	src/core/run/rates.c \
@@ -262,6 +263,7 @@ libview_a_SOURCES = \
 	include/view/polled/eligible_text.h src/view/polled/eligible_text.c \
 	include/view/polled/quorum_text.h src/view/polled/quorum_text.c \
 	include/view/polled/polled_text.h src/view/polled/polled_text.c \
+	include/view/text/sparkline.h src/view/text/sparkline.c \
 	include/view/text/topic_facts.h src/view/text/topic_facts.c \
 	include/view/text/under_text.h src/view/text/under_text.c \
 	include/view/text/event_text.h src/view/text/event_text.c \
@@ -284,9 +286,11 @@ libview_a_SOURCES = \
 	include/view/moves/run_text.h src/view/moves/run_text.c \
 	include/view/runs/run_views.h \
 	src/view/runs/cancel_page.c \
+	src/view/runs/lane_table.c \
 	src/view/runs/progress_page.c \
 	src/view/runs/report_page.c \
 	src/view/runs/run_findings.c \
+	src/view/runs/run_ticket.c \
 	src/view/runs/runs_list.c \
 	src/view/runs/start_page.c
 
@@ -395,6 +399,7 @@ libbatch_a_SOURCES = \
 	src/batch/runs/cmd_reassign.c \
 	src/batch/runs/reassign_follow.c \
 	src/batch/runs/reassign_items.c \
+	src/batch/runs/reassign_line.c \
 	src/batch/runs/reassign_show.c \
 	src/batch/runs/reassign_start.c \
 	src/batch/runs/reassign_steer.c

@@ -234,6 +234,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_TOPIC: console_open_topic(co, arg); break;
 	case ACTION_PAUSE: console_freeze(co); break;
 	case ACTION_COPY:
+	case ACTION_RUN_COPY:
 	case ACTION_STRAYS_COPY:
 	case ACTION_COPY_COMMAND: console_copy(co); break;
 	case ACTION_WRITE:

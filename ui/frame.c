@@ -541,6 +541,8 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 			continue;
 		fk[n].label = a == ACTION_BACK && co->st.n == 1 ? "quit" : clears ? "show all" : cancels ? "cancel" : writes ? "write" : ar->label;
 		str_printf(fk[n].key, sizeof(fk[n].key), "%.*s", (int)strcspn(ar->keys, " "), ar->keys);
+		if (a == ACTION_RUN_THROTTLE && (where & IN_PROGRESS))
+			str_printf(fk[n].key, sizeof(fk[n].key), "+ - %s", ar->keys);
 		lp[n].full = canvas_columns(fk[n].key) + 1 + canvas_columns(fk[n].label);
 		lp[n].drop_at = keep ? 0 : step--;
 		n++;

@@ -337,6 +337,7 @@ if wanted runs; then
     figure '... time between two DescribeLogDirs to a broker' "$(measured follow_gap)" s '>=' 5
     figure 'a key during a run of 20,000 partitions, 99th percentile' "$(measured large_key)" ms '<' 50
     figure 'a drain uses the throttle of the busiest broker' "$(measured drain_use)" % '>=' 80
+    figure "the page of a run sends to the terminal" "$(measured page_rate)" B/s '<' 1000
     figure "2,000 small partitions: kafops / Kafka's tool" "$(measured small_ratio)" x '<=' 1.2
     figure 'copy rate under writes: after / before 40 partitions ended' "$(measured writes_ratio)" x '>=' 0.9
 fi

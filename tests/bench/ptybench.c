@@ -23,7 +23,8 @@
  *                                           the same on the page of TOPIC, from the time that `kraft.py timed` with this PID
  *                                           prints. Standard input must be its output
  *   ptybench idle SECONDS PROGRAM ARGS...   after loading: "cpu% rss_kib bytes_to_terminal" over SECONDS. SIGUSR1 goes to the process that
- *                                           PTYBENCH_TELL names when they begin and when they end
+ *                                           PTYBENCH_TELL names when they begin and when they end. If PTYBENCH_KEY is set,
+ *                                           it is pressed first, and must bring PTYBENCH_TEXT to line 4
  *   ptybench rss PROGRAM ARGS...            resident KiB when loaded
  *   ptybench key N PROGRAM ARGS...          N times: ms from a key to the bytes that answer it; "median p99 max"
  *   ptybench typing KEYS N PROGRAM ARGS...  types KEYS when loaded; then N times: ms from a key in the command line to its echo.
@@ -557,6 +558,14 @@ static void tell(void)
 		kill((pid_t)strtol(pid, NULL, 10), SIGUSR1);
 }
 
+static bool has_wanted_text(const struct console *co)
+{
+	char line[COLS + 1];
+
+	line_text(co, 3, line);
+	return strstr(line, getenv("PTYBENCH_TEXT")) != NULL;
+}
+
 static int mode_idle(int seconds, char **argv)
 {
 	struct console co;
@@ -565,6 +574,11 @@ static int mode_idle(int seconds, char **argv)
 
 	console_start(&co, argv);
 	wait_for(&co, is_live, "never live");
+	if (getenv("PTYBENCH_KEY") != NULL) {
+		settle(&co, 1000);
+		key_ms(&co, *getenv("PTYBENCH_KEY"));
+		wait_for(&co, has_wanted_text, "the key didn't lead to PTYBENCH_TEXT");
+	}
 	settle(&co, 2000);
 	cpu = cpu_ms(co.pid);
 	bytes = co.bytes;

@@ -118,6 +118,26 @@ def drain():
     print("drain_use", f"{busiest / seconds / throttle * 100:.0f}")
 
 
+def page():
+    """Two consoles watch a drain, long enough for rates, sparklines and finished partitions."""
+    random.seed(1)
+    with Cluster(KAFKA, "-----") as cluster:
+        cluster.create("t", [random.sample(list(cluster.racks), 3) for _ in range(60)])
+        cluster.must("fill", "t", 60, 900)
+        cluster.kafops("--drain", 1, "--output-file", PLAN)
+        run = start_run(cluster, "--throttle", 600_000)
+        wait("the first move", lambda: count_moving(cluster))
+        env = {**os.environ, "PTYBENCH_KEY": "7", "PTYBENCH_TEXT": "RUNNING"}
+        consoles = [subprocess.Popen([PTYBENCH + size, "idle", "90", *kafops(cluster)], text=True,
+                                     stdout=subprocess.PIPE, env=env) for size in ("", "-wall")]
+        rates = [int(console.communicate()[0].split()[2]) // 90 for console in consoles]
+        assert run.poll() is None, "the run ended early"
+        run.terminate()
+        run.wait()
+    note(f"the page of a drain to 4 brokers: {rates[0]} B/s at 80x24, {rates[1]} B/s at 160x50")
+    print("page_rate", max(rates))
+
+
 def small():
     def by_tool():
         sandbox("kafka", "reassign-partitions", "--execute", "--reassignment-json-file", PLAN)
@@ -179,6 +199,6 @@ def writes():
 
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
-for measure in follow, drain, writes, small, large:
+for measure in follow, drain, page, writes, small, large:
     if measure.__name__ in sys.argv[1:] or len(sys.argv) == 1:
         measure()

@@ -28,6 +28,9 @@ ok 'the check does not name ZooKeeper' screen_lacks ZooKeeper
 keys Enter && wait_text 'Type how many' && answer 2
 ok 'the drain runs' wait_text -E 'RUNNING +drain-1: 0 of 2 done, 1 moving'
 ok '... with its throttle' poll has_rate 102400
+ok 'the page has the rate of the target' wait_text -E '^ +2 +[0-9.]+ [KM]iB/s \[#[#-]+\] of 100 KiB/s'
+keys + Enter
+ok '+ raises the throttle by a quarter' poll has_rate 128000
 
 console_start "${alone[@]}"
 wait_text 'Run drain-1 is unfinished'
@@ -43,4 +46,6 @@ keys t && enter none
 ok 'the resumed run finishes' wait_text -E 'DONE +drain-1: 2 of 2 done'
 ok '... and checks its goal' wait_text -E 'GOAL +Broker 1 is empty'
 is '... and restores the throttles' "$(throttles)" 'kafops: no throttle is set'
+keys r
+ok 'the report admits the time between the consoles' wait_text -E 'Offline +unknown: not watched for'
 done_testing

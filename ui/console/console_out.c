@@ -18,7 +18,7 @@ void console_copy(struct console *co)
 	const char *key = tablewin_key(&sc->tw, screen_table(sc));
 	struct strbuf sb;
 
-	if (!key) {
+	if (!key && !(sc->type->is_text && sc->type->copy)) {
 		console_say(co, true, "Nothing to copy here.");
 		return;
 	}
@@ -31,8 +31,10 @@ void console_copy(struct console *co)
 		sc->type->copy(sc->view, key, &sb);
 	else
 		strbuf_put(&sb, key);
-	if (term_copy(sb.s, sb.len))
-		console_say(co, false, "Sent to the clipboard, if the terminal allows it: %s", sb.s);
+	if (!key && sb.len == 0)
+		console_say(co, true, "Nothing to copy here.");
+	else if (term_copy(sb.s, sb.len))
+		console_say(co, false, "Sent to the clipboard, if the terminal allows it: %s", key ? sb.s : "the summary");
 	else
 		console_say(co, true, "Not copied: the text is too long.");
 	strbuf_fini(&sb);

@@ -225,18 +225,24 @@ static void open_finding(struct console *co)
 static void open_view(struct console *co, const char *path)
 {
 	bool was_in_menu = console_where(co) & IN_GOALS;
+	bool may_follow = !*path && !(console_where(co) & (IN_GOALS | IN_PROGRESS));
 
-	/* Returns to the step that another view covers. */
+	/* Returns to the step that another view covers. From a run, the key leads to the goals. */
 	for (size_t i = co->st.n; !*path && i-- > 0;) {
 		uint64_t where = co->st.v[i]->type->where;
 
 		if (where == IN_GOALS)
 			break;
+		if (where == IN_PROGRESS && may_follow &&
+			runs_open_driven(co, co->st.v[i]->view->arg))
+			return;
 		if ((where & IN_PLANNED) || (where == IN_PROGRESS && i + 1 < co->st.n)) {
 			console_show(co, co->st.v[i]->type);
 			return;
 		}
 	}
+	if (may_follow && runs_open_driven(co, NULL))
+		return;
 	planner_enter(co, false);
 	if (*path)
 		planner_load(co, path);

@@ -92,6 +92,25 @@ void runs_open(struct console *co, const char *id)
 		screens_push(&co->st, &progress_page, id, now);
 }
 
+bool runs_open_driven(struct console *co, const char *id)
+{
+	const struct run_entry *entry, *best = NULL;
+
+	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
+		if (entry->held != HELD_BY_NONE &&
+			(!best || str_same(entry->id, id) ||
+				(entry->held == HELD_BY_US && !str_same(best->id, id))))
+			best = entry;
+	if (!best)
+		return false;
+	console_change_away(co);
+	if (str_same(best->id, id))
+		console_view(co, &progress_page);
+	else
+		console_open(co, &progress_page, best->id);
+	return true;
+}
+
 /* ---- news ---- */
 
 /* Changes with the state of the run. 0: our request is pending. */

@@ -41,6 +41,8 @@ bool runs_need_attention(const struct console *co);
 
 /* Opens the page of a run. */
 void runs_open(struct console *co, const char *id);
+/* Opens a run that a process drives: `id` (may be NULL), else ours, else any. False: none. */
+bool runs_open_driven(struct console *co, const char *id);
 /* Why kafops can't run a plan itself, or NULL. */
 const char *runs_refusal(const struct console *co);
 /* Call it after each change of the runner. */

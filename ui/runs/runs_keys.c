@@ -47,7 +47,9 @@ bool runs_act(struct console *co, enum action a)
 	else if (a == ACTION_RUN_CANCEL || a == ACTION_RUN_CANCEL_ALL)
 		runs_offer_cancel(co, a == ACTION_RUN_CANCEL_ALL);
 	else if (a == ACTION_RUN_THROTTLE)
-		runs_ask_throttle(co);
+		runs_ask_throttle(co, 0);
+	else if (a == ACTION_RUN_FASTER || a == ACTION_RUN_SLOWER)
+		runs_ask_throttle(co, a == ACTION_RUN_FASTER ? 1 : -1);
 	else if (a == ACTION_RUN_PAUSE)
 		runs_steer(co, ORDER_PAUSE);
 	else if (a == ACTION_RUN_CONTINUE)
@@ -94,6 +96,8 @@ bool runs_key_works(const struct console *co, enum action a)
 	const struct run_entry *entry;
 	const struct move *mv;
 
+	if (a == ACTION_RUN_COPY) /* also works during the run, where the line of keys is full */
+		return (console_where(co) & IN_REPORT) || !run_entry_is_open(runs_entry_here(co));
 	if (a < ACTION_RUN_MOVES || a > ACTION_LEFTOVER_REPLICAS)
 		return true;
 	entry = runs_entry_here(co);

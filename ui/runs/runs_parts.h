@@ -11,6 +11,7 @@ void runs_ask_cancel(struct console *co);
 
 /* runs_steer.c */
 void runs_steer(struct console *co, enum run_verb verb);
-void runs_ask_throttle(struct console *co);
+/* Proposes the present rate plus so many quarters of it. 0: proposes nothing. */
+void runs_ask_throttle(struct console *co, int quarters);
 
 #endif

@@ -175,25 +175,56 @@ static bool set_move_throttle(struct console *co, const char *text, struct err *
 	return cm != NULL;
 }
 
-static void ask_move_throttle(struct console *co, const struct move *mv)
+/* Typing replaces the proposal. It has more digits than the screen, so that it is a quarter. */
+static void propose(struct console *co, struct ui_question question, int64_t rate, int quarters)
+{
+	static const char *const units[] = { "B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB" };
+	double value = (double)rate * (4 + quarters) / 4;
+	bool has_proposal = quarters != 0 && value >= 1 && rate < INT64_MAX;
+	size_t unit = 0;
+
+	for (; value >= 1024; unit++)
+		value /= 1024;
+	console_ask(co, question,
+		has_proposal ? arena_printf(co->key_ar, unit > 0 ? "%.4g%s/s" : "%.0f%s/s", value,
+				       units[unit])
+			     : "");
+	co->pr.is_proposed = has_proposal;
+}
+
+/* Without a throttle, a quarter less refers to the fastest broker. 0: unknown. */
+static int64_t fastest_rate(struct console *co, const struct run_entry *entry, bool is_between_dirs)
+{
+	struct run_lanes lanes;
+	int64_t most = 0;
+
+	progress_by_broker(co->world.moves, entry, session_now(co->ss), &lanes, co->ar);
+	for (size_t i = 0; i < lanes.n; i++)
+		if (lanes.v[i].is_between_dirs == is_between_dirs && lanes.v[i].rate > most)
+			most = lanes.v[i].rate;
+	return most;
+}
+
+static void ask_move_throttle(struct console *co, const struct move *mv, int quarters)
 {
 	str_printf(co->runs->subject, sizeof(co->runs->subject), "%s", mv->key);
-	console_ask(co,
+	propose(co,
 		(struct ui_question){ "throttle: ",
 			"No known run has started this move. Type a rate (50MiB/s) or none. The "
 			"next page shows which settings would change.",
 			.answer = set_move_throttle },
-		"");
+		mv->throttle, quarters);
 }
 
-void runs_ask_throttle(struct console *co)
+void runs_ask_throttle(struct console *co, int quarters)
 {
 	const struct move *mv = runs_move_here(co);
 	const struct run_entry *entry;
 	bool is_between_dirs;
+	int64_t rate;
 
 	if (mv && move_is_active(mv) && !runs_entry_here(co) && runs_may_write(co)) {
-		ask_move_throttle(co, mv);
+		ask_move_throttle(co, mv, quarters);
 		return;
 	}
 	entry = choose_run(co, ORDER_THROTTLE);
@@ -202,12 +233,16 @@ void runs_ask_throttle(struct console *co)
 	is_between_dirs = (mv && move_is_active(mv) && move_is_between_dirs(mv)) ||
 		!run_copies_between_brokers(entry->run);
 	co->runs->verb = is_between_dirs ? ORDER_DIR_THROTTLE : ORDER_THROTTLE;
-	console_ask(co,
+	rate = is_between_dirs ? entry->run->settings.plan.dir_throttle
+			       : entry->run->settings.plan.throttle;
+	if (rate == 0 && quarters < 0)
+		rate = fastest_rate(co, entry, is_between_dirs);
+	propose(co,
 		(struct ui_question){
 			is_between_dirs ? "throttle between log dirs: " : "throttle: ",
 			arena_printf(co->key_ar,
 				"The run's throttle is %s. Type a rate (50MiB/s) or none. %s",
 				run_throttle_text(entry->run, co->ar), driver_text(entry, co->ar)),
 			.answer = set_run_throttle },
-		"");
+		rate, quarters);
 }

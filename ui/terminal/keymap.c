@@ -125,6 +125,7 @@ const char *keymap_place(uint64_t where)
 	case IN_CHECKED: return "Plan: the check, and before the run";
 	case IN_FOLLOWING: return "Moves and a move";
 	case IN_ANY_RUN: return "Runs and a run";
+	case IN_REPORTING: return "A run and its report";
 	case IN_ANY_EVENT: return "Events and an event";
 	case IN_STEERING: return "Moves and runs";
 	case IN_REASSIGNING: return "Topics, brokers, log dirs and their replicas";

@@ -22,8 +22,30 @@ struct progress {
 	bool has_work;      /* a partition is moving or waiting, perhaps an empty one */
 };
 
+enum { HISTORY_STEPS = 60, HISTORY_STEP_MS = 20000 };
+
+/* The copies of a run to one broker, or between its log dirs. They share a throttle. */
+struct run_lane {
+	int32_t broker;
+	bool is_between_dirs;
+	bool has_work, has_started; /* a copy remains; one of those was requested */
+	bool has_all_sizes;
+	int64_t left;
+	int64_t rate; /* of all copies under this throttle, also those of other runs and tools */
+	int64_t throttle; /* of this broker now, which may be below the run's; 0: none */
+	int64_t history[HISTORY_STEPS]; /* of the rate, as this process saw it; the last is now */
+};
+
+struct run_lanes {
+	struct run_lane *v; /* sorted by broker */
+	size_t n;
+};
+
 /* Of the run `only`. If that is NULL: of all moves, and of what `runs` (may be NULL) will move. */
 struct progress progress_of(const struct moves *all, const struct run_list *runs,
 	const struct run_entry *only, wall_ms now);
+/* The same of one run, also for each broker. The lanes are in `ar`. */
+struct progress progress_by_broker(const struct moves *all, const struct run_entry *entry,
+	wall_ms now, struct run_lanes *lanes, struct arena *ar);
 
 #endif

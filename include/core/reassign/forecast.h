@@ -10,6 +10,7 @@
 struct forecast_dir {
 	const char *path;
 	int64_t now, peak, final, total; /* bytes */
+	int64_t logs;                    /* the part of `now` that replicas take */
 };
 
 struct forecast_broker {

@@ -89,6 +89,14 @@ struct run_staying {
 	struct identity identity; /* of the newest topic at the start */
 };
 
+/* The partitions of the whole cluster that were offline, or under min ISR, during the run. */
+struct run_outage {
+	int64_t most;      /* at one time */
+	const char *first; /* "orders 3" */
+	wall_ms first_at, last_at;
+	bool is_undecided; /* at some time, kafops couldn't judge all partitions */
+};
+
 struct run_settings {
 	struct plan_settings plan; /* throttles, sizes of log dirs, fill limit */
 	uint32_t parallel;         /* 0: RUN_PARALLEL, without nearly empty partitions */
@@ -140,6 +148,10 @@ struct run {
 	size_t by_state[PART_STATES];
 	size_t n_noted;          /* notes so far, with those that the transcript has lost */
 	const char *goal_result; /* "Broker 8 is empty."; NULL: not checked */
+	struct run_outage offline, under_min;
+	wall_ms watched_until; /* the outages are recorded up to then; 0: the file has no record */
+	dur_ms unwatched;      /* before that, without a driver or with stale data */
+	bool was_polled;       /* the record has only what brokers have listed in their answers */
 	uint64_t gen;            /* rises with each change that must be saved */
 	struct arena *ar;        /* owns all texts and lists */
 };
@@ -191,9 +203,17 @@ const char *run_resume_options(const struct run *run);
 const struct run_part *run_unidentified(const struct run *run, const struct cluster *cl);
 const char *part_state_name(enum part_state state);
 const char *run_mode_name(enum run_mode mode);
+/* The blocker that the transcript reports as lasting, or NULL. */
+const char *run_noted_blocker(const struct run *run);
 /* Adds a line to the transcript. A full transcript loses a line in the middle. */
 struct run_note *run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
+
+/* The journal and the run's rates have the same facts. */
+static inline bool run_note_is_routine(const struct run_note *note)
+{
+	return note->kind == NOTE_REQUEST || note->kind == NOTE_RATE;
+}
 
 /* The run file. `err` says where the text is damaged, or that a newer kafops wrote it. */
 void run_write(const struct run *run, struct strbuf *out);

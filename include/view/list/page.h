@@ -17,6 +17,7 @@ struct arena;
 struct page_row {
 	const char *key, *label, *text;
 	uint8_t style;         /* enum cell_style, of the text */
+	bool is_wide;          /* the label is all of the row */
 };
 
 struct page {
@@ -47,6 +48,8 @@ void page_printf(struct page *pg, const char *label, enum cell_style style, cons
 /* A shell command, in rows that still work when they are copied together. The first row has the key.
  * A row can begin with an argument whose first character is in `starts`. */
 void page_command(struct page *pg, const char *key, const char *command, const char *starts);
+/* One row that also takes the room of the labels. The text is borrowed. */
+void page_wide_row(struct page *pg, const char *text, enum cell_style style);
 void page_gap(struct page *pg);
 /* Tells the table how many rows there are. */
 void page_end(struct page *pg);

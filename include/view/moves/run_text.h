@@ -24,6 +24,11 @@ bool run_copies_between_brokers(const struct run *run);
 bool run_copies_between_dirs(const struct run *run);
 /* "64 of 214 done, 42 moving, 3 to verify, 1 failed" */
 const char *run_done_text(const struct run *run, const struct cluster *cl, struct arena *ar);
+/* "[###-------]  32%": by bytes, or by partitions if there are no bytes or their sum is unknown. */
+const char *run_bar_text(
+	const struct run *run, const struct progress *pr, int columns, struct arena *ar);
+/* "ends 05:10 to 05:45", "ends after 05:10" or "end unknown", in local time. */
+const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *ar);
 /* "12 MiB/s per broker", "5.0 MiB/s between log dirs", both, or "none". */
 const char *run_throttle_text(const struct run *run, struct arena *ar);
 

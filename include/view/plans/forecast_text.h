@@ -26,7 +26,8 @@ struct plan_lines plan_finding_lines(
 const char *forecast_time_text(const struct forecast *fc, struct arena *ar);
 /* Bytes, time, and a table of the brokers that change, in 78 columns. */
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar);
-/* The same in two parts, for the console. Long paths may widen the table to `width` columns. */
+/* The same in two parts, for the console. The second has `width` columns, and begins with bars of
+ * each broker's bytes before and after. */
 struct plan_lines forecast_total_lines(const struct forecast *fc, struct arena *ar);
 struct plan_lines forecast_table_lines(const struct forecast *fc, int width, struct arena *ar);
 

@@ -5,12 +5,18 @@
 
 #include "core/run/run_list.h"
 
+enum { REPORT_LABEL_COLUMNS = 11 };
+
+/* Appends the ten printable lines with which the report begins. They aren't wrapped. */
+void run_ticket(const struct run_entry *entry, const struct cluster *cl, struct strbuf *out);
 /*
- * Appends printable lines of up to 78 columns; only commands and long names are wider. Also reports
- * an open run. Unless `is_whole`, a long list of partitions is cut short.
+ * Appends those, and the details in 78 columns; only commands and long names are wider. Also
+ * reports an open run. Unless `is_whole`, a long list of partitions is cut short.
  */
 void run_report(const struct run_entry *entry, struct run_options options, const struct cluster *cl,
 	bool is_whole, struct strbuf *out);
+/* The report lists this finding of run_unmet under "Needs attention". */
+bool run_needs_attention(const struct run *run, const struct plan_finding *unmet);
 /* "kafops reassign --cluster prod WORDS RUN", to be pasted into a shell. */
 const char *run_command(const struct run_entry *entry, struct run_options options,
 	const char *words, struct arena *ar);

@@ -25,8 +25,15 @@ void run_put_findings(struct page *pg, const struct plan *plan);
 const char *run_keys_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 /* Writes what the run leaves to the operator. */
 void run_put_unmet(struct page *pg, const struct run *run, const struct cluster *cl);
-/* The report of the run view->arg. */
+/* The report of the run view->arg, and its lines for a ticket. */
 void run_put_report(const struct view *view, struct strbuf *out);
+void run_put_ticket(const struct view *view, const char *key, struct strbuf *out);
+/*
+ * Writes the table of the brokers into about `room` rows. If they don't fit, it shows those with
+ * the most bytes left, and returns the others.
+ */
+struct run_lanes run_put_lanes(
+	struct view *view, const struct run *run, struct run_lanes lanes, int room);
 /* The number of partitions for which the cancel isn't refused. */
 size_t run_count_cancellable(const struct plan *cancel);
 

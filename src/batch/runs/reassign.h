@@ -76,6 +76,14 @@ int reassign_status(const struct run *run, enum driver_phase phase);
 /* Drives a run to its end, and makes the answer. */
 int reassign_follow(struct reassign *re, const char *id);
 
+/* reassign_line.c: the progress line on standard error. */
+/* A person watches a terminal that can redraw a line, and kafops is in its foreground. */
+bool reassign_line_works(void);
+void reassign_line_draw(struct reassign *re, const struct run_entry *entry, struct arena *ar);
+bool reassign_line_is_drawn(void);
+/* Call it before any other output. Async-signal-safe. */
+void reassign_line_erase(void);
+
 /* reassign_start.c */
 int reassign_start(struct reassign *re);
 int reassign_undo(struct reassign *re);

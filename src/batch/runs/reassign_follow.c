@@ -23,13 +23,26 @@ struct follower {
 	wall_ms since;      /* older notes are from an earlier process */
 	mono_ms line_at;
 	dur_ms line_gap;
+	bool has_bar; /* one line shows the progress, and advice is printed only once */
+	mono_ms drawn_at;
+	struct strbuf said, saying; /* the texts of the previous and of this round */
 };
 
 static void say_at(struct follower *fo, wall_ms at, const char *text)
 {
 	char clock[UNITS_TEXT_MAX];
 
+	reassign_line_erase();
 	batch_say(arena_printf(fo->ar, "%s %s", units_clock(clock, at), text));
+	strbuf_put(&fo->saying, text);
+}
+
+static void advise(struct follower *fo, const char *text)
+{
+	if (fo->has_bar && (strstr(fo->said.s, text) || strstr(fo->saying.s, text)))
+		strbuf_put(&fo->saying, text);
+	else
+		say_at(fo, fo->re->job->now, text);
 }
 
 static void say_progress(struct follower *fo, const struct run_entry *entry)
@@ -40,17 +53,18 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 	struct progress pr = progress_of(re->job->world.moves, NULL, entry, now);
 	const struct move *mv;
 
-	say_at(fo, now,
-		arena_printf(fo->ar, "%s; %s", run_done_text(run, re->job->cl, fo->ar),
-			progress_text(&pr, now, fo->ar)));
-	if (run->mode == RUN_PAUSED && pr.floor > 0)
-		say_at(fo, now, progress_floor_text(&pr, fo->ar));
-	if (entry->error || entry->status->blocker)
-		say_at(fo, now, entry->error ? entry->error : entry->status->blocker);
-	else if (entry->status->pace)
-		say_at(fo, now, entry->status->pace);
-	if (run->mode == RUN_PAUSED || entry->status->has_closed_gate)
+	if (!fo->has_bar)
 		say_at(fo, now,
+			arena_printf(fo->ar, "%s; %s", run_done_text(run, re->job->cl, fo->ar),
+				progress_text(&pr, now, fo->ar)));
+	if (run->mode == RUN_PAUSED && pr.floor > 0)
+		advise(fo, progress_floor_text(&pr, fo->ar));
+	if (entry->error || entry->status->blocker)
+		advise(fo, entry->error ? entry->error : entry->status->blocker);
+	else if (entry->status->pace && !fo->has_bar)
+		advise(fo, entry->status->pace);
+	if (run->mode == RUN_PAUSED || entry->status->has_closed_gate)
+		advise(fo,
 			arena_printf(fo->ar, "To %s: %s --continue",
 				run->mode == RUN_PAUSED ? "end the pause"
 							: "continue at your own risk",
@@ -64,7 +78,7 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 		if (!part || part->state >= PART_DONE)
 			continue;
 		advice = move_advice(re->job->cl, mv, fo->ar);
-		say_at(fo, now,
+		advise(fo,
 			arena_printf(fo->ar, "%s %d is %s. %s See: %s", mv->topic, mv->partition,
 				mv->phase == MOVE_STUCK ? "stuck" : "waiting",
 				advice.why ? advice.why : "", reassign_other_command(re, "moves")));
@@ -108,6 +122,26 @@ static void say_news(struct follower *fo)
 	if (is_due) {
 		fo->line_at = job->mono;
 		fo->line_gap = dur_doubled(fo->line_gap, FIRST_LINE_MS, LINE_MS);
+		strbuf_clear(&fo->said);
+		strbuf_put(&fo->said, fo->saying.s);
+		strbuf_clear(&fo->saying);
+	}
+}
+
+static void draw_bar(struct follower *fo)
+{
+	const struct run_entry *entry;
+	size_t i = 0;
+
+	while ((entry = run_entry_open_at(runner_list(fo->re->runner), i)) &&
+		entry->held != HELD_BY_US)
+		i++;
+	if (!entry || !fo->has_bar) {
+		reassign_line_erase();
+	} else if (!reassign_line_is_drawn() ||
+		mono_since(fo->re->job->mono, fo->drawn_at) >= TURN_MS / 2) {
+		reassign_line_draw(fo->re, entry, fo->ar);
+		fo->drawn_at = fo->re->job->mono;
 	}
 }
 
@@ -124,8 +158,10 @@ static void protect_disks(struct follower *fo)
 		if (entry->held == HELD_BY_US && entry->status && entry->status->has_full_dir &&
 			!entry->has_orders &&
 			!runner_order(fo->re->runner, entry->id, &cancel, &err) &&
-			fo->line_at.ms == fo->re->job->mono.ms)
+			fo->line_at.ms == fo->re->job->mono.ms) {
+			reassign_line_erase();
 			batch_say(err.text);
+		}
 	}
 }
 
@@ -136,8 +172,10 @@ static void turn(struct follower *fo, dur_ms wait)
 	loop_turn(&job->loop, dur_sooner(wait, TURN_MS));
 	job->mono = session_mono(job->world.ss);
 	job->now = session_now(job->world.ss);
+	fo->has_bar = reassign_line_works();
 	say_news(fo);
 	protect_disks(fo);
+	draw_bar(fo);
 	arena_clear(fo->ar);
 }
 
@@ -157,6 +195,7 @@ static int end_early(struct follower *fo)
 	runner_stop(re->runner);
 	while (runner_is_sending(re->runner) && mono_since(re->job->mono, begun) < LAST_ANSWER_MS)
 		turn(fo, TURN_MS / 4);
+	reassign_line_erase();
 	if (exit_signal() != 0) {
 		warn_aloud(re, "Interrupted.");
 		return exit_status_of_signal(exit_signal());
@@ -176,6 +215,7 @@ static void on_suspend(int sig)
 	int error = errno;
 	sigset_t set;
 
+	reassign_line_erase();
 	fd_write_all(STDERR_FILENO, text, sizeof(text) - 1);
 	sigemptyset(&set);
 	sigaddset(&set, sig);
@@ -210,6 +250,9 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 	if (runner_is_busy(re->runner))
 		warn_at_suspend();
 	re->job->loop.n_outputs = re->is_nohup ? 0 : 2;
+	strbuf_init(&fo.said);
+	strbuf_init(&fo.saying);
+	exit_on_restore(reassign_line_erase);
 	turn(&fo, 0);
 	while (status == EXIT_DONE && !is_done(re, ctx)) {
 		dur_ms left = limit - mono_since(re->job->mono, re->begun);
@@ -219,6 +262,10 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 		else
 			turn(&fo, left);
 	}
+	reassign_line_erase();
+	exit_on_restore(NULL);
+	strbuf_fini(&fo.said);
+	strbuf_fini(&fo.saying);
 	map_free(&fo.n_said, NULL);
 	arena_free(&fo.ar);
 	return status;

@@ -10,7 +10,7 @@ static int64_t larger(int64_t a, int64_t b)
 	return a > b ? a : b;
 }
 
-static bool is_reporting(const struct cluster *cl, int32_t broker)
+bool broker_reports_sizes(const struct cluster *cl, int32_t broker)
 {
 	const struct broker *br = cluster_broker_find(cl, broker);
 
@@ -84,7 +84,8 @@ static void read_sizes(struct moves *all, const struct move *mv, struct copy *co
 	if (copy->is_complete) {
 		if (copy->source_size > copy->size)
 			set_size(all, mv, copy, copy->source_size);
-	} else if (is_reporting(all->cl, copy->broker) && br->disks_fact.seen.ms != copy->seen.ms) {
+	} else if (broker_reports_sizes(all->cl, copy->broker) &&
+		br->disks_fact.seen.ms != copy->seen.ms) {
 		re = disks_replica(br->disks, mv->topic, mv->partition, move_is_between_dirs(mv));
 		copy->seen = br->disks_fact.seen;
 		if (re || (copy->size < 0 && disks_unread(br->disks) == 0))
@@ -109,7 +110,7 @@ void copy_sample(struct moves *all, const struct move *mv, struct copy *copy)
 	if (!copy->is_complete && !copy->is_blocked)
 		follow_throttle(all, copy);
 	read_sizes(all, mv, copy);
-	if (copy->is_complete || copy->is_blocked || !is_reporting(all->cl, copy->broker)) {
+	if (copy->is_complete || copy->is_blocked || !broker_reports_sizes(all->cl, copy->broker)) {
 		copy->meter.n = 0;
 		copy->grew = (mono_ms){ 0 };
 		return;
@@ -185,7 +186,7 @@ static int64_t rate_copy(
 
 	if (copy->is_blocked)
 		return 0;
-	if (!is_reporting(all->cl, copy->broker)) {
+	if (!broker_reports_sizes(all->cl, copy->broker)) {
 		move_block(mv, MOVE_UNREPORTED, copy->broker, (struct since){ 0 });
 		return -1;
 	}

@@ -7,6 +7,7 @@
 
 enum {
 	BURST_MS = 2000, /* a copy runs at full speed just after its throttle is raised */
+	HELD_STEPS = 3,
 	GAP_MS = 2 * QUOTA_WINDOW_MS /* a shorter time without copies is part of the rate */
 };
 
@@ -153,6 +154,52 @@ static void measure(const struct moves *all, struct inflow *inflow)
 	inflow->used = all->mono;
 }
 
+static int64_t step_of(mono_ms at)
+{
+	return at.ms / HISTORY_STEP_MS + 1;
+}
+
+/* A rate holds until the next update, unless copies were running and no update came for long. */
+static int64_t rate_in_step(const struct inflow *inflow, int64_t step)
+{
+	int64_t last = inflow->history[inflow->last_step % HISTORY_STEPS];
+
+	if (!inflow->first_step || step < inflow->first_step ||
+		step <= inflow->last_step - HISTORY_STEPS)
+		return -1;
+	if (step <= inflow->last_step)
+		return inflow->history[step % HISTORY_STEPS];
+	return last == 0 || step - inflow->last_step <= HELD_STEPS ? last : -1;
+}
+
+static void add_to_history(const struct moves *all, struct inflow *inflow)
+{
+	const struct inflow before = *inflow;
+	int64_t now = step_of(all->mono), *rate = &inflow->history[now % HISTORY_STEPS];
+
+	for (int64_t step = now; step > before.last_step && step > now - HISTORY_STEPS; step--)
+		inflow->history[step % HISTORY_STEPS] = rate_in_step(&before, step);
+	if (inflow->n_copies > 0)
+		*rate = meter_rate(&inflow->meter);
+	else if (!broker_reports_sizes(all->cl, inflow->broker))
+		*rate = -1;
+	else
+		*rate = 0;
+	inflow->first_step = inflow->first_step ? inflow->first_step : now;
+	inflow->last_step = now;
+}
+
+void inflow_read_history(const struct moves *all, mono_ms now, struct run_lane *lane)
+{
+	size_t at = place_of(all, lane->broker, lane->is_between_dirs);
+	bool is_known = is_at(all, at, lane->broker, lane->is_between_dirs);
+
+	for (int i = 0; i < HISTORY_STEPS; i++)
+		lane->history[i] = is_known
+			? rate_in_step(&all->inflows[at], step_of(now) - HISTORY_STEPS + 1 + i)
+			: -1;
+}
+
 void inflows_sample(struct moves *all)
 {
 	struct copy **copies = all->running;
@@ -181,5 +228,7 @@ void inflows_sample(struct moves *all)
 		add_copies(inflow, copies + first, end - first);
 		measure(all, inflow);
 	}
+	for (size_t i = 0; i < all->n_inflows; i++)
+		add_to_history(all, &all->inflows[i]);
 	all->n_running = 0;
 }

@@ -6,7 +6,7 @@
 #ifndef CORE_MOVES_MOVES_PARTS_H
 #define CORE_MOVES_MOVES_PARTS_H
 
-#include "core/moves/moves.h"
+#include "core/moves/progress.h"
 #include "core/throttles/throttle_effect.h"
 
 /* One fetch takes at most 10 MiB, so only as many copies get THROTTLE_FLOOR. */
@@ -45,6 +45,8 @@ struct inflow {
 	struct meter steady;      /* since the throttle last changed */
 	int64_t steady_throttle;
 	double excess; /* the share by which whole fetches exceed the throttle, as measured */
+	int64_t history[HISTORY_STEPS]; /* a ring of rates, by the number of the step */
+	int64_t first_step, last_step;  /* that it has had; 0: none */
 
 	/* Sums over the running copies in this update. */
 	size_t n_copies;
@@ -99,6 +101,7 @@ void dir_moves_find(struct moves *all);
 void dir_move_missing(struct moves *all, struct move *mv);
 
 /* copies.c */
+bool broker_reports_sizes(const struct cluster *cl, int32_t broker);
 void copies_init(struct move *mv, const int32_t *brokers, size_t n);
 /* NULL if the move has no copy on the broker. */
 struct copy *copy_on(const struct move *mv, int32_t broker);
@@ -113,6 +116,8 @@ struct inflow *inflow_of(struct moves *all, int32_t broker, bool is_between_dirs
 const struct inflow *inflow_find(const struct moves *all, int32_t broker, bool is_between_dirs);
 /* Adds up all->running. */
 void inflows_sample(struct moves *all);
+/* Fills in the history of the lane. */
+void inflow_read_history(const struct moves *all, mono_ms now, struct run_lane *lane);
 /* The rate to expect if the throttle allows `limit` from now on. `inflow` may be NULL. */
 struct pace inflow_pace(const struct inflow *inflow, int64_t limit);
 /* `limit` plus the share `excess`. */

@@ -18,6 +18,7 @@ struct copy_lane {
 	int64_t throttle; /* of a run that still sets rates; 0: none */
 	int64_t wanted;   /* the rate that this run has set on the broker; 0: none */
 	mono_ms seen;     /* when `left` was true */
+	bool is_planned, has_work, has_started, lacks_sizes;
 };
 
 struct tally {
@@ -97,8 +98,12 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	const struct plan_settings *settings = &entry->run->settings.plan;
 	enum copy_kind kind = part_copy_kind(part, i);
 	int64_t throttle = kind == COPY_BETWEEN_DIRS ? settings->dir_throttle : settings->throttle;
+	struct copy_lane *lane = lane_of(ta, part->target.replicas[i], (int)kind);
 
-	add_copy(lane_of(ta, part->target.replicas[i], (int)kind), copy, left, throttle);
+	lane->has_work = true;
+	lane->has_started |= part->state != PART_WAITING;
+	lane->lacks_sizes |= part->bytes < 0 && !(copy && copy_left(copy) >= 0);
+	add_copy(lane, copy, left, throttle);
 	if (kind == COPY_BETWEEN_BROKERS && throttle > 0)
 		add_copy(lane_of(ta,
 				 copy && copy->source >= 0 ? copy->source
@@ -332,7 +337,57 @@ static void add_lanes(struct tally *ta)
 	}
 }
 
-struct progress progress_of(const struct moves *all, const struct run_list *runs,
+/* ---- by broker ---- */
+
+/* The broker's own rate shows a pause, a shared leader, and the throttle of another tool. */
+static int64_t throttle_now(
+	const struct run *run, const struct copy_lane *lane, const struct inflow *inflow, int kind)
+{
+	int64_t planned = kind == COPY_BETWEEN_DIRS ? run->settings.plan.dir_throttle
+						    : run->settings.plan.throttle;
+
+	if (inflow && inflow->n_copies > 0 && inflow->throttle > inflow->floor &&
+		inflow->throttle < INT64_MAX)
+		return inflow->throttle;
+	return lane->wanted > 0 && lane->wanted < planned ? lane->wanted : planned;
+}
+
+static struct run_lane run_lane_of(struct tally *ta, const struct run *run, int32_t id, int kind)
+{
+	const struct copy_lane *lane = lane_of(ta, id, kind);
+	const struct inflow *inflow = inflow_find(ta->all, id, kind == COPY_BETWEEN_DIRS);
+	struct run_lane out = { id, kind == COPY_BETWEEN_DIRS, lane->has_work, lane->has_started,
+		!lane->lacks_sizes, lane->left, .throttle = throttle_now(run, lane, inflow, kind) };
+
+	inflow_read_history(ta->all, (mono_ms){ ta->now.ms - ta->all->clock }, &out);
+	out.rate = out.history[HISTORY_STEPS - 1];
+	if (lane->has_started && !broker_reports_sizes(ta->cl, id))
+		out.rate = -1;
+	return out;
+}
+
+static struct run_lanes list_lanes(struct tally *ta, const struct run *run, struct arena *ar)
+{
+	struct run_lanes lanes = {
+		.v = arena_alloc(ar, (ta->cl->n_brokers + 1) * COPY_NONE * sizeof(*lanes.v))
+	};
+
+	for (const struct run_part *part = run->parts; part && part < run->parts + run->n_parts;
+		part++)
+		for (size_t i = 0; i < part->target.n_replicas; i++)
+			if (part_copy_kind(part, i) != COPY_NONE)
+				lane_of(ta, part->target.replicas[i], (int)part_copy_kind(part, i))
+					->is_planned = true;
+	for (size_t at = 0; at < ta->cl->n_brokers; at++)
+		for (int kind = 0; kind < COPY_NONE; kind++)
+			if (ta->lanes[at * LANE_KINDS + (size_t)kind].is_planned)
+				lanes.v[lanes.n++] =
+					run_lane_of(ta, run, ta->cl->brokers[at]->id, kind);
+	return lanes;
+}
+
+/* The caller frees the lanes, which are NULL before the first update of the moves. */
+static struct tally tally_of(const struct moves *all, const struct run_list *runs,
 	const struct run_entry *only, wall_ms now)
 {
 	struct tally ta = { all, all->cl, now,
@@ -340,7 +395,7 @@ struct progress progress_of(const struct moves *all, const struct run_list *runs
 	const struct move *mv;
 
 	if (!ta.cl)
-		return (struct progress){ .sum = { .done = -1, .total = -1, .rate = -1 } };
+		return (struct tally){ .pr.sum = { .done = -1, .total = -1, .rate = -1 } };
 	ta.lanes = mem_array((ta.cl->n_brokers + 1) * LANE_KINDS, sizeof(*ta.lanes));
 	if (only)
 		add_run(&ta, only);
@@ -350,6 +405,24 @@ struct progress progress_of(const struct moves *all, const struct run_list *runs
 		if (move_is_active(mv) && is_of_run(mv, only->run))
 			add_state(&ta, mv, only->held == HELD_BY_OTHER && ta.cl->n_disks == 0);
 	add_lanes(&ta);
+	return ta;
+}
+
+struct progress progress_of(const struct moves *all, const struct run_list *runs,
+	const struct run_entry *only, wall_ms now)
+{
+	struct tally ta = tally_of(all, runs, only, now);
+
+	mem_free(&ta.lanes);
+	return ta.pr;
+}
+
+struct progress progress_by_broker(const struct moves *all, const struct run_entry *entry,
+	wall_ms now, struct run_lanes *lanes, struct arena *ar)
+{
+	struct tally ta = tally_of(all, NULL, entry, now);
+
+	*lanes = ta.lanes ? list_lanes(&ta, entry->run, ar) : (struct run_lanes){ 0 };
 	mem_free(&ta.lanes);
 	return ta.pr;
 }

@@ -101,6 +101,7 @@ static void add_dirs(struct forecast_broker *out, const struct plan_check *ck,
 			.peak = is_known ? uses[d].peak : -1,
 			.final = is_known ? uses[d].final : -1,
 			.total = uses[d].volume.total,
+			.logs = dir->error ? -1 : dir->size_bytes,
 		};
 	}
 	mem_free(&uses);

@@ -147,6 +147,8 @@ struct driver {
 	mono_ms unanswered_at; /* the controller's queue may hold a request; {0}: it holds none */
 	mono_ms flushed_at;    /* when that was ruled out */
 	mono_ms forwarded_until; /* a KRaft broker may still forward a request without an answer */
+	mono_ms watched_at;      /* the last step; {0}: none, or its data was stale */
+	mono_ms watch_saved_at, decided_at[2];
 
 	struct task **tasks; /* sorted like the run's partitions */
 	size_t n_tasks, cap_tasks;
@@ -302,6 +304,9 @@ bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting s
 /* Why the broker gets no copy in addition to those that are admitted, or NULL. */
 const char *measure_gate(
 	struct driver *dr, int32_t broker, enum throttle_setting setting, size_t n_admitted);
+
+/* watch.c. Call it at least once a second, also while the data is stale. */
+void watch_cluster(struct driver *dr);
 
 /* requests.c. Finds out whether the controller may still execute a request without an answer. */
 void requests_follow_queue(struct driver *dr);

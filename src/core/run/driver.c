@@ -21,12 +21,8 @@ struct driver *driver_new(struct run *run)
 	strbuf_init(&dr->gate);
 	strbuf_init(&dr->failure);
 	schedule_init(dr);
-	for (size_t i = 0; i < run->n_notes; i++) {
-		if (run->notes[i].kind >= NOTE_BLOCKED)
-			strbuf_clear(&dr->noted);
-		if (run->notes[i].kind == NOTE_BLOCKED)
-			strbuf_put(&dr->noted, run->notes[i].text);
-	}
+	if (run_noted_blocker(run))
+		strbuf_put(&dr->noted, run_noted_blocker(run));
 	for (size_t i = 0; i < run->n_parts; i++)
 		if (run->parts[i].state != PART_WAITING && run->parts[i].state < PART_DONE)
 			drive_add_task(dr, &run->parts[i]);
@@ -309,6 +305,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	arena_clear(dr->scratch);
 	if (dr->run->ended_at.ms)
 		return NULL;
+	watch_cluster(dr);
 	if (cluster_is_stale(fa->cl) || !cluster_brokers_are_known(fa->cl) ||
 		!fact_is_known(&fa->cl->topics_fact)) {
 		drive_block(dr,

@@ -87,6 +87,7 @@ int32_t request_receiver(const struct driver *dr, const struct command_item *it)
 bool driver_await(struct driver *dr, const struct run_facts *fa, const struct command *cm)
 {
 	drive_enter(dr, fa);
+	watch_cluster(dr);
 	for (size_t i = 0; !dr->status.blocker && i < cm->n_items; i++) {
 		const struct broker *br =
 			cluster_broker_find(dr->cl, request_receiver(dr, &cm->items[i]));

@@ -44,7 +44,7 @@ static struct run *begin(const char *goal, size_t n_parts, const struct cluster 
 	run->id = make_id(run->ar, goal, now);
 	run->goal = copy_text(run->ar, goal);
 	run->cluster_id = copy_text(run->ar, cl->cluster_id);
-	run->started_at = now;
+	run->started_at = run->watched_until = now;
 	run->parts = mem_array(n_parts + 1, sizeof(*run->parts));
 	run->gen = 1;
 	return run;
@@ -325,6 +325,14 @@ const char *run_mode_name(enum run_mode mode)
 	static const char *const names[] = { "active", "paused", "stopping", "cancelling" };
 
 	return names[mode];
+}
+
+const char *run_noted_blocker(const struct run *run)
+{
+	for (size_t i = run->n_notes; i-- > 0;)
+		if (run->notes[i].kind >= NOTE_BLOCKED)
+			return run->notes[i].kind == NOTE_BLOCKED ? run->notes[i].text : NULL;
+	return NULL;
 }
 
 struct run_note *run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)

@@ -26,7 +26,8 @@ static void page_fill(const struct table *tb, size_t i, struct row *out, struct 
 	const struct page_row *ro = &page_of(tb)->rows[i];
 
 	(void)ar;
-	row_put(out, COL_LABEL, ro->label, CELL_NORMAL);
+	out->is_wide = ro->is_wide;
+	row_put(out, COL_LABEL, ro->label, ro->is_wide ? ro->style : CELL_NORMAL);
 	row_put(out, COL_TEXT, ro->text, ro->style);
 }
 
@@ -69,7 +70,7 @@ void page_begin(struct page *pg)
 
 void page_row(struct page *pg, const char *key, const char *label, const char *text, enum cell_style style)
 {
-	*array_push(pg->rows, pg->n_rows, pg->cap_rows) = (struct page_row){ key, label, text, (uint8_t)style };
+	*array_push(pg->rows, pg->n_rows, pg->cap_rows) = (struct page_row){ key, label, text, .style = (uint8_t)style };
 }
 
 size_t page_columns(const struct page *pg)
@@ -106,6 +107,12 @@ void page_printf(struct page *pg, const char *label, enum cell_style style, cons
 	va_start(ap, fmt);
 	page_text(pg, label, arena_vprintf(pg->text, fmt, ap), style);
 	va_end(ap);
+}
+
+void page_wide_row(struct page *pg, const char *text, enum cell_style style)
+{
+	page_row(pg, "", text, "", style);
+	pg->rows[pg->n_rows - 1].is_wide = true;
 }
 
 void page_gap(struct page *pg)

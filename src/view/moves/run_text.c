@@ -87,7 +87,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 	if (run->mode != RUN_ACTIVE)
 		return (struct cell){ run->mode == RUN_STOPPING ? "stopping" : "cancelling",
 			CELL_BUSY };
-	if (entry->error || (entry->status && entry->status->blocker))
+	if (entry->error || (entry->status ? entry->status->blocker : run_noted_blocker(run)))
 		return (struct cell){ "waiting", CELL_DEGRADED };
 	if (entry->status && entry->status->phase == DRIVER_VERIFYING)
 		return (struct cell){ "verifying", CELL_BUSY };
@@ -152,6 +152,46 @@ const char *run_done_text(const struct run *run, const struct cluster *cl, struc
 	for (enum part_state state = PART_DONE + 1; state < PART_STATES; state++)
 		put_count(&text, run->by_state[state], part_state_name(state));
 	return strbuf_to_arena(&text, ar);
+}
+
+const char *run_bar_text(
+	const struct run *run, const struct progress *pr, int columns, struct arena *ar)
+{
+	bool has_bytes = pr->has_all_sizes && pr->sum.total > 0;
+	int64_t done = has_bytes ? pr->sum.done : (int64_t)run->by_state[PART_DONE];
+	int64_t total = has_bytes ? pr->sum.total : (int64_t)run->n_parts;
+	int percent = total > 0 ? disk_percent(done, total) : 0;
+
+	if (percent >= 100 && run->by_state[PART_DONE] < run->n_parts)
+		percent = 99;
+	return arena_printf(ar, "%s %3d%%", table_bar(ar, percent, 100, columns), percent);
+}
+
+static const char *minute_text(wall_ms at, struct arena *ar)
+{
+	char clock[UNITS_TEXT_MAX];
+
+	return arena_printf(ar, "%.5s", units_clock(clock, at));
+}
+
+/* A time of day alone is clear only within a day. */
+const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *ar)
+{
+	enum { DAY_MS = 86400000, MINUTE_MS = 60000 };
+	const struct eta *eta = &pr->sum.eta;
+	const char *first = minute_text(wall_latest(eta->earliest, now), ar);
+	const char *last = minute_text((wall_ms){ eta->latest.ms + MINUTE_MS - 1 }, ar);
+	wall_ms end = pr->has_all_times ? eta->latest : eta->earliest;
+	char time[UNITS_TEXT_MAX];
+
+	if (end.ms <= now.ms)
+		return "end unknown";
+	if (end.ms - now.ms < DAY_MS - MINUTE_MS)
+		return pr->has_all_times ? arena_printf(ar, "ends %s to %s", first, last)
+					 : arena_printf(ar, "ends after %s", first);
+	end = pr->has_all_times ? eta->likely : end;
+	return arena_printf(ar, "ends %s %s, in %s", pr->has_all_times ? "near" : "after",
+		minute_text(end, ar), units_age(time, end.ms - now.ms));
 }
 
 static const char *rate_text(int64_t rate, const char *scope, struct arena *ar)

@@ -11,6 +11,7 @@
 #include "view/overview/overview_views.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
+#include "view/text/sparkline.h"
 
 enum { HEADING_ROWS = 2, SPARKLINES = 2, BROKERS_MIN = 3 };
 /* MARGIN is the cursor's. The fixed lines have their texts at INDENT. */
@@ -142,15 +143,11 @@ static void put_run(struct wall *wall, const struct run_entry *entry)
 	const struct view *view = wall->view;
 	struct progress pr = progress_of(view->world->moves, NULL, entry, view->now);
 	struct cell state = run_entry_state(entry);
-	bool has_bytes = pr.has_all_sizes && pr.sum.total > 0;
-	int64_t done = has_bytes ? pr.sum.done : (int64_t)entry->run->by_state[PART_DONE];
-	int64_t total = has_bytes ? pr.sum.total : (int64_t)entry->run->n_parts;
 
 	put_cell(wall, arena_printf(wall->ar, "Run %s", run_entry_name(entry, wall->ar)),
 		INDENT - 1, false);
-	strbuf_printf(&wall->text, "%-10s %s %3d%%  %s", state.text,
-		table_bar(wall->ar, done, total, RUN_BAR),
-		total > 0 ? (int)(100 * done / total) : 0,
+	strbuf_printf(&wall->text, "%-10s %s  %s", state.text,
+		run_bar_text(entry->run, &pr, RUN_BAR, wall->ar),
 		run_done_text(entry->run, view->cl, wall->ar));
 	if (pr.n_stuck > 0)
 		strbuf_printf(&wall->text, ", %zu stuck", pr.n_stuck);
@@ -186,7 +183,7 @@ static void put_events_and_runs(struct wall *wall, int rows)
 
 /* ---- the last hour ---- */
 
-enum { CELLS_STEP = 15, CELLS_MAX = 180, CELL_LEVELS = 8, TICK_MS = 600000 };
+enum { CELLS_STEP = 15, CELLS_MAX = 180, TICK_MS = 600000 };
 
 /* Cells begin at multiples of `step`, so that a sparkline moves only as a whole. */
 struct axis {
@@ -212,39 +209,11 @@ static void put_axis(struct wall *wall, struct axis axis)
 	end_row(wall, "", CELL_HEADING);
 }
 
-/* A long time without data gets a word between its dots. Returns the number of cells. */
-static int put_unknown(struct wall *wall, const int32_t *values, int cells)
-{
-	static const char word[] = " unknown ";
-	int n = 0, length = (int)strlen(word);
-
-	while (n < cells && values[n] < 0)
-		n++;
-	for (int i = 0; i < n; i++) {
-		int at = i - (n - length) / 2;
-
-		strbuf_putc(&wall->text, n > length + 1 && at >= 0 && at < length ? word[at] : '.');
-	}
-	return n;
-}
-
-/* `level` is in eighths of a cell. Any value above 0 must differ from "_", which is 0. */
-static const char *level_sign(const struct wall *wall, int level, bool is_bottom)
-{
-	static const char *const blocks[] = { " ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█" };
-	static const char *const ascii[] = { " ", " ", "=", "=", "=", "#", "#", "#", "#" };
-
-	if (level <= 0)
-		return is_bottom ? "_" : " ";
-	level = is_bottom && level == 1 ? 2 : least(level, CELL_LEVELS);
-	return wall->view->is_ascii ? ascii[level] : blocks[level];
-}
-
 /* Returns the highest value, which is -1 if all are unknown. */
-static int32_t read_values(
-	const struct view *view, struct axis axis, enum timeline_measure measure, int32_t *values)
+static int64_t read_values(
+	const struct view *view, struct axis axis, enum timeline_measure measure, int64_t *values)
 {
-	int32_t peak = -1;
+	int64_t peak = -1;
 
 	for (int i = 0; i < axis.cells; i++) {
 		wall_ms from = { axis.start + i * axis.step }, to = { from.ms + axis.step - 1 };
@@ -260,8 +229,8 @@ static void put_sparkline(
 	struct wall *wall, struct axis axis, enum timeline_measure measure, int height)
 {
 	enum cell_style style = measure == MEASURE_OFFLINE ? CELL_WRONG : CELL_DEGRADED;
-	int32_t values[CELLS_MAX], peak = read_values(wall->view, axis, measure, values);
-	int64_t levels = (int64_t)height * CELL_LEVELS;
+	int64_t values[CELLS_MAX], peak = read_values(wall->view, axis, measure, values);
+	struct sparkline line = { values, axis.cells, peak, height, wall->view->is_ascii };
 	char number[UNITS_TEXT_MAX];
 	const char *most = arena_printf(wall->ar, "max %s", units_count(number, peak));
 
@@ -270,16 +239,7 @@ static void put_sparkline(
 
 		strbuf_printf(&wall->text, "%-11s %12s  ", y == 0 ? label : "",
 			y == height - 1 && peak > 0 ? most : "");
-		for (int i = 0; i < axis.cells; i++) {
-			int level =
-				values[i] > 0 ? (int)((values[i] * levels + peak - 1) / peak) : 0;
-
-			if (values[i] < 0 && y == 0)
-				i += put_unknown(wall, values + i, axis.cells - i) - 1;
-			else
-				strbuf_put(&wall->text,
-					level_sign(wall, level - y * CELL_LEVELS, y == 0));
-		}
+		sparkline_put(&wall->text, &line, y);
 		end_row(wall, "", peak > 0 ? style : CELL_DIM);
 	}
 }

@@ -7,6 +7,7 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "view/list/table.h"
 
 enum { LABEL_COLUMNS = 9, TEXT_COLUMNS_MIN = 20, FORECAST_COLUMNS = 78, DIR_COLUMNS = 17 };
 
@@ -323,6 +324,73 @@ static void add_table(struct writer *wr, const struct forecast *fc)
 	}
 }
 
+/* The bytes of a broker's replicas, before or after the plan. */
+struct broker_bytes {
+	int64_t known;
+	bool is_whole;
+};
+
+static struct broker_bytes bytes_of(const struct forecast_broker *br, bool is_after)
+{
+	struct broker_bytes bytes = { .is_whole = br->n_dirs > 0 };
+
+	for (size_t d = 0; d < br->n_dirs; d++) {
+		const struct forecast_dir *dir = &br->dirs[d];
+
+		if (dir->logs < 0 || (is_after && dir->final < 0))
+			bytes.is_whole = false;
+		else if (is_after)
+			bytes.known = disk_bytes_plus(
+				bytes.known, disk_bytes_plus(dir->final, dir->logs) - dir->now);
+		else
+			bytes.known = disk_bytes_plus(bytes.known, dir->logs);
+	}
+	return bytes;
+}
+
+/* Only an empty broker has an empty bar. */
+static const char *bar_text(struct arena *ar, struct broker_bytes bytes, int64_t most, int columns)
+{
+	char size[UNITS_TEXT_MAX];
+	int64_t signs =
+		bytes.known > 0 ? (int64_t)((double)bytes.known * columns / (double)most + 0.5) : 0;
+
+	if (!bytes.is_whole && bytes.known == 0)
+		return arena_printf(ar, "%8s  %*s", "?", columns + 2, "");
+	return arena_printf(ar, "%8s%c %s", units_bytes(size, bytes.known),
+		bytes.is_whole ? ' ' : '?',
+		table_bar(ar, signs + (bytes.known > 0 && signs == 0), columns, columns));
+}
+
+/* Also of the brokers that don't change, because the bars show how even the cluster is. */
+static void add_bars(struct writer *wr, const struct forecast *fc)
+{
+	enum { TEXT_COLUMNS = 34, BAR_MAX = 50 };
+	int columns = (wr->width - TEXT_COLUMNS) / 2;
+	bool has_change = false;
+	int64_t most = 0;
+
+	for (size_t i = 0; i < fc->n_brokers; i++) {
+		int64_t before = bytes_of(&fc->brokers[i], false).known;
+		int64_t after = bytes_of(&fc->brokers[i], true).known;
+
+		has_change |= before != after;
+		most = before > most ? before : most;
+		most = after > most ? after : most;
+	}
+	if (!has_change)
+		return;
+	columns = columns < 1 ? 1 : columns < BAR_MAX ? columns : BAR_MAX;
+	add_line(wr, plain, "");
+	add_line(wr, plain,
+		arena_printf(wr->ar, "BROKER %8s %*s  %8s", "BEFORE", columns + 3, "", "AFTER"));
+	for (size_t i = 0; i < fc->n_brokers; i++)
+		add_line(wr, plain,
+			arena_printf(wr->ar, "%6d %s  %s", fc->brokers[i].id,
+				bar_text(wr->ar, bytes_of(&fc->brokers[i], false), most, columns),
+				bar_text(wr->ar, bytes_of(&fc->brokers[i], true), most, columns)));
+}
+
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
 {
 	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
@@ -347,6 +415,7 @@ struct plan_lines forecast_table_lines(const struct forecast *fc, int width, str
 {
 	struct writer wr = { .ar = ar, .width = width };
 
+	add_bars(&wr, fc);
 	add_table(&wr, fc);
 	return take_lines(&wr);
 }

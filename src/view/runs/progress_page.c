@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The page of a run. Step 4 shows its progress and what comes next, step 5 its result. */
+/* The page of a run. The step Run shows its progress, and the step Verify its result. */
 #include <ctype.h>
+#include <limits.h>
 
+#include "base/utf8.h"
+#include "core/health/report.h"
 #include "core/run/run_counts.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_report.h"
 #include "view/runs/run_views.h"
 
-enum { ERRORS_SHOWN = 3 };
+enum { ERRORS_SHOWN = 3, LOG_ROWS_MIN = 3, BAR_MIN = 10, BAR_MAX = 100, END_COLUMNS = 24 };
 
+/* NULL while the run needs nothing. */
 static const char *next_text(
 	struct view *view, const struct run_entry *entry, const char *after_stuck)
 {
@@ -39,14 +43,7 @@ static const char *next_text(
 		       "anyway.";
 	if (entry->status && entry->status->blocker)
 		return "The run continues by itself when this is resolved.";
-	if (after_stuck)
-		return after_stuck;
-	if (entry->status && entry->status->pace)
-		return entry->status->pace;
-	if (run->by_state[PART_WAITING] > 0)
-		return "When a partition is done, kafops starts the next one.";
-	return "When all partitions are done, kafops verifies the result and restores the "
-	       "throttles.";
+	return after_stuck;
 }
 
 /* Returns what happens next. A move's own advice doesn't fit here, where C cancels the whole run.
@@ -90,9 +87,8 @@ static void put_errors(struct page *pg, const struct run *run)
 			n - ERRORS_SHOWN);
 }
 
-static void put_open(struct view *view, const struct run_entry *entry)
+static void put_advice(struct view *view, const struct run_entry *entry, const struct progress *pr)
 {
-	struct progress pr = progress_of(view->world->moves, NULL, entry, view->now);
 	const struct run *run = entry->run;
 	struct page *pg = &view->page;
 	bool is_paused = run->mode == RUN_PAUSED;
@@ -100,15 +96,15 @@ static void put_open(struct view *view, const struct run_entry *entry)
 
 	if (entry->status && (!is_paused || entry->status->has_full_dir))
 		page_text(pg, "WHY", entry->status->blocker, CELL_DEGRADED);
+	if (!entry->status && entry->held == HELD_BY_OTHER && !is_paused)
+		page_text(pg, "WHY", run_noted_blocker(run), CELL_DEGRADED);
 	if (run->is_cancelled_elsewhere && run->mode == RUN_STOPPING)
 		page_text(
 			pg, "WHY", "Another tool has cancelled a move of this run.", CELL_DEGRADED);
-	if (pr.stuck && !is_paused)
-		after_stuck = put_stuck(view, &pr);
-	if (pr.sum.total > 0 || !pr.has_all_sizes)
-		view_line(view, CELL_NORMAL, "%s", progress_text(&pr, view->now, pg->text));
+	if (pr->stuck && !is_paused)
+		after_stuck = put_stuck(view, pr);
 	if (is_paused && run_counts_of(run, view->cl).moving > 0)
-		page_text(pg, "PAUSE", progress_floor_text(&pr, pg->text), CELL_DEGRADED);
+		page_text(pg, "PAUSE", progress_floor_text(pr, pg->text), CELL_DEGRADED);
 	page_text(pg, "NEXT", next_text(view, entry, after_stuck),
 		is_paused ? CELL_DEGRADED : CELL_NORMAL);
 	put_errors(pg, run);
@@ -118,13 +114,51 @@ static void put_open(struct view *view, const struct run_entry *entry)
 			entry->holder ? entry->holder : "unknown",
 			entry->has_orders ? "Your request is pending there."
 					  : "The run continues if you quit this console.");
-	if (entry->held == HELD_BY_US && !is_paused)
-		page_text(pg, "STOP",
-			"You can quit at any time. Kafka finishes the moving partitions. The "
-			"throttles stay until you resume the run in view 7.",
-			CELL_NORMAL);
-	page_printf(pg, "THROTTLE", CELL_NORMAL, "%s%s", run_throttle_text(run, pg->text),
-		is_paused ? ", after the pause" : "");
+}
+
+/* The bar and the figures, with the end and the health in a column at their right. */
+static void put_progress(struct view *view, const struct run *run, const struct progress *pr)
+{
+	const struct world_facts *world = view->world;
+	const struct health_input in = { view->cl, world->policy, world->problems, world->deletions,
+		.moves = world->moves };
+	struct page *pg = &view->page;
+	struct health_report health = health_report_of(&in, pg->text);
+	enum cell_style style = health.headline == HEADLINE_UNHEALTHY ? CELL_WRONG : CELL_DEGRADED;
+	int room = pg->width - END_COLUMNS - (int)sizeof(" [] 100%  ");
+	const char *bar = run_bar_text(run, pr,
+		room < BAR_MIN           ? BAR_MIN
+			: room > BAR_MAX ? BAR_MAX
+					 : room,
+		pg->text);
+	bool has_data = pr->sum.total > 0 || !pr->has_all_sizes;
+	const char *figures = has_data ? progress_text(pr, view->now, pg->text) : "no data to copy";
+
+	view_line(view, run_entry_state(run_entry_named(world->runs, view->arg)).style, "%s   %s",
+		bar,
+		has_data || pr->sum.eta.latest.ms ? run_end_text(pr, view->now, pg->text) : "");
+	view_line(view, CELL_NORMAL, "%-*s   cluster %s", (int)utf8_columns(bar), figures,
+		health.headline == HEADLINE_HEALTHY ? "healthy" : headline_word(health.headline));
+	if (health.headline != HEADLINE_HEALTHY)
+		page_text(pg, "CLUSTER", health.summary, style);
+}
+
+/* Returns the brokers that have no room above the log. */
+static struct run_lanes put_open(struct view *view, const struct run_entry *entry)
+{
+	struct page *pg = &view->page;
+	struct run_lanes lanes;
+	struct progress pr =
+		progress_by_broker(view->world->moves, entry, view->now, &lanes, pg->text);
+
+	put_advice(view, entry, &pr);
+	put_progress(view, entry->run, &pr);
+	if (pg->n_rows > 0 && lanes.n > 0)
+		page_gap(pg);
+	return run_put_lanes(view, entry->run, lanes,
+		view->height > 0
+			? view->height - (int)(view->n_head + pg->n_rows) - 1 - LOG_ROWS_MIN
+			: INT_MAX);
 }
 
 static const char *restore_text(const struct run *run)
@@ -154,22 +188,32 @@ static void put_result(struct view *view, const struct run *run)
 	put_errors(pg, run);
 	run_put_unmet(pg, run, view->cl);
 	page_text(pg, "THROTTLE", restore_text(run), CELL_NORMAL);
-	page_printf(pg, "NEXT", CELL_NORMAL, "Press r to read the report, or w to save it.%s",
+	page_printf(pg, "NEXT", CELL_NORMAL,
+		"Press y to copy a summary for the ticket, r to read the report, or w to save "
+		"it.%s",
 		run_can_undo(run) ? " Press u to plan the undo." : "");
 }
 
-static void put_transcript(struct view *view, const struct run *run)
+static void put_log(struct view *view, const struct run_entry *entry)
 {
+	const struct run *run = entry->run;
 	struct page *pg = &view->page;
 
-	page_gap(pg);
-	for (size_t i = 0; i < run->n_notes; i++) {
-		const struct run_note *note = &run->notes[run->n_notes - 1 - i];
-
-		page_text(pg,
-			units_moment(arena_alloc(pg->text, UNITS_TEXT_MAX), note->at, view->now),
-			note->text, plan_severity_style(note->severity));
-	}
+	if (pg->n_rows > 0)
+		page_gap(pg);
+	for (size_t i = run->n_notes; i-- > 0;)
+		if (!run_note_is_routine(&run->notes[i]))
+			page_text(pg,
+				units_moment(arena_alloc(pg->text, UNITS_TEXT_MAX),
+					run->notes[i].at, view->now),
+				run->notes[i].text, plan_severity_style(run->notes[i].severity));
+	page_printf(pg, "", CELL_DIM, "Run %s, by %s on %s.", entry->id,
+		run->user ? run->user : "?", run->host ? run->host : "?");
+	if (run_entry_is_open(entry))
+		page_printf(pg, "", CELL_DIM, "%sPress 7 to make another plan.",
+			entry->held == HELD_BY_US && run->mode != RUN_PAUSED
+				? "You can quit at any time. "
+				: "");
 }
 
 static void put_state(struct view *view, const struct run_entry *entry)
@@ -191,7 +235,7 @@ static void describe(struct view *view)
 {
 	const struct run_entry *entry = run_entry_named(view->world->runs, view->arg);
 	const struct run *run = entry ? entry->run : NULL;
-	char at[UNITS_TEXT_MAX];
+	struct run_lanes more = { 0 };
 
 	plan_put_steps(
 		view, run && run->by_state[PART_WAITING] + run_count_started(run) == 0 ? 5 : 4);
@@ -201,14 +245,14 @@ static void describe(struct view *view)
 	if (!run)
 		return;
 	if (run_entry_is_open(entry))
-		put_open(view, entry);
+		more = put_open(view, entry);
 	else
 		put_result(view, run);
 	page_text(&view->page, "REPORT", entry->report_path, CELL_NORMAL);
-	page_printf(&view->page, "STARTED", CELL_NORMAL, "%s by %s on %s, as %s",
-		units_moment(at, run->started_at, view->now), run->user ? run->user : "?",
-		run->host ? run->host : "?", entry->id);
-	put_transcript(view, run);
+	put_log(view, entry);
+	if (more.n > 0)
+		page_gap(&view->page);
+	run_put_lanes(view, run, more, INT_MAX);
 }
 
 const struct view_type progress_page = {
@@ -219,5 +263,6 @@ const struct view_type progress_page = {
 	.describe_on = VIEW_RUNS | VIEW_MOVES | VIEW_WIDTH | CHG_BROKERS | CHG_DISKS,
 	.describe = describe,
 	.label_columns = 10,
+	.copy = run_put_ticket,
 	.write = run_put_report,
 };

@@ -28,6 +28,14 @@ void run_put_report(const struct view *view, struct strbuf *out)
 	put_report(view, true, out);
 }
 
+void run_put_ticket(const struct view *view, const char *key, struct strbuf *out)
+{
+	const struct run_entry *entry = run_entry_named(view->world->runs, view->arg);
+
+	if (entry && entry->run)
+		run_ticket(entry, view->cl, out);
+}
+
 static void open_report(struct view *view)
 {
 	page_init(&((struct report_state *)view->state)->page, 0);
@@ -63,7 +71,8 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	}
 	strbuf_fini(&text);
 	page_end(pg);
-	str_printf(pg->tb.title, sizeof(pg->tb.title), "Report as of %s. Press w to save it.",
+	str_printf(pg->tb.title, sizeof(pg->tb.title),
+		"Report as of %s. Press y to copy its first ten lines, or w to save it.",
 		units_clock(at, view->now));
 	return true;
 }
@@ -82,5 +91,6 @@ const struct view_type report_page = {
 	.close = close_report,
 	.is_outdated = is_outdated,
 	.describe = describe,
+	.copy = run_put_ticket,
 	.write = run_put_report,
 };

@@ -14,7 +14,7 @@
 #include "core/run/unmet.h"
 #include "view/moves/run_text.h"
 
-enum { COLUMNS = 78, LABEL_COLUMNS = 11, LISTED_MAX = 50, REQUESTS_MAX = 4 };
+enum { COLUMNS = 78, LISTED_MAX = 50 };
 
 struct run_reporter {
 	const struct run_entry *entry;
@@ -40,7 +40,7 @@ static void put_line(struct run_reporter *rp, const char *text)
 __attribute__((format(printf, 3, 4))) static void put(
 	struct run_reporter *rp, const char *label, const char *fmt, ...)
 {
-	int indent = *label ? LABEL_COLUMNS : 2;
+	int indent = *label ? REPORT_LABEL_COLUMNS : 2;
 	const char *text;
 	va_list ap;
 
@@ -81,11 +81,6 @@ static const char *clock_text(struct run_reporter *rp, wall_ms at)
 	char text[UNITS_TEXT_MAX] = "";
 
 	return arena_printf(rp->ar, "%.8s", units_rfc3339(text, at) + strlen("2026-01-02T"));
-}
-
-static const char *or_unknown(const char *text)
-{
-	return text ? text : "unknown";
 }
 
 const char *run_report_counts(const struct run *run, const struct cluster *cl, struct arena *ar)
@@ -160,66 +155,6 @@ const char *run_finding_text(const struct plan_finding *finding, struct arena *a
 	return arena_printf(ar, "%s %d: %s", finding->topic, finding->partition, finding->text);
 }
 
-static void put_bytes(struct run_reporter *rp)
-{
-	char text[UNITS_TEXT_MAX];
-	bool is_whole = true;
-	int64_t bytes = 0;
-
-	for (size_t i = 0; i < rp->run->n_parts; i++) {
-		const struct run_part *part = &rp->run->parts[i];
-
-		if (part->state == PART_DONE && part->bytes < 0)
-			is_whole = false;
-		else if (part->state == PART_DONE)
-			bytes = disk_bytes_plus(bytes, part->bytes);
-	}
-	if (bytes > 0)
-		put(rp, "Moved", "%s%s, by the sizes at the start", is_whole ? "" : "at least ",
-			units_bytes(text, bytes));
-	else
-		put(rp, "Moved", "%s", is_whole ? "no data" : "unknown");
-}
-
-/* The run keeps only its latest rates. The earlier ones are in the transcript. */
-static bool has_changed_throttle(const struct run *run)
-{
-	for (size_t i = 0; i < run->n_notes; i++)
-		if (run->notes[i].kind == NOTE_THROTTLE)
-			return true;
-	return false;
-}
-
-static void put_head(struct run_reporter *rp)
-{
-	const struct run *run = rp->run;
-	const char *result = run_goal_text(run, rp->cl, rp->ar);
-	char took[UNITS_TEXT_MAX];
-
-	put(rp, "Run", "%s", run->id);
-	put(rp, "Cluster", "%s", or_unknown(run->cluster_id));
-	put(rp, "Goal", "%s", run->goal ? run->goal : "not stated in the plan");
-	put(rp, "Started", "%s %s UTC by %s on %s", date_text(rp, run->started_at),
-		clock_text(rp, run->started_at), or_unknown(run->user), or_unknown(run->host));
-	if (run->ended_at.ms != 0)
-		put(rp, "Ended", "%s %s UTC, after %s", date_text(rp, run->ended_at),
-			clock_text(rp, run->ended_at),
-			run->ended_at.ms < run->started_at.ms
-				? "a change of the clock"
-				: units_dur(took, run->ended_at.ms - run->started_at.ms));
-	else
-		put(rp, "Ended", "not yet, the run is %s",
-			run->mode == RUN_PAUSED ? "paused" : "open");
-	put(rp, "Result", "%s: %s.%s%s", str_counted(rp->ar, run->n_parts, "partition"),
-		run_report_counts(run, rp->cl, rp->ar), result ? " " : "", result ? result : "");
-	if (run->by_state[PART_DONE] > 0 && !run->only_cancels)
-		put(rp, "Verified", "%s reached the planned replicas and log dirs.",
-			str_counted(rp->ar, run->by_state[PART_DONE], "partition"));
-	put_bytes(rp);
-	put(rp, "Throttle", "%s%s", run_throttle_text(run, rp->ar),
-		has_changed_throttle(run) ? ", after the last change in the timeline" : "");
-}
-
 /* "orders 3: 1,2 -> 1,4; broker 1: /d1 -> /d2" */
 static const char *change_text(struct run_reporter *rp, const struct run_part *part)
 {
@@ -257,7 +192,6 @@ static void put_partitions(
 	}
 }
 
-/* The head has the goal, and an open run is expected to have its throttles. */
 static void put_unmet(struct run_reporter *rp)
 {
 	struct plan *unmet = run_unmet(rp->run, rp->cl);
@@ -266,11 +200,8 @@ static void put_unmet(struct run_reporter *rp)
 	for (size_t i = 0; i < unmet->n_findings; i++) {
 		const struct plan_finding *fi = &unmet->findings[i];
 
-		if (str_same(fi->kind, "goal-missed") ||
-			(str_same(fi->kind, "throttle-remains") && rp->run->ended_at.ms == 0) ||
-			!has_room(rp))
-			continue;
-		put(rp, "", "%s", run_finding_text(fi, rp->ar));
+		if (run_needs_attention(rp->run, fi) && has_room(rp))
+			put(rp, "", "%s", run_finding_text(fi, rp->ar));
 	}
 	plan_free(&unmet);
 }
@@ -324,15 +255,12 @@ static void put_measured(struct run_reporter *rp)
 static void put_timeline(struct run_reporter *rp)
 {
 	const char *date = date_text(rp, rp->run->started_at);
-	size_t n_requests = 0;
 
 	begin_section(rp, "Timeline (UTC)");
 	for (size_t i = 0; i < rp->run->n_notes; i++) {
 		const struct run_note *note = &rp->run->notes[i];
 
-		if (note->kind == NOTE_RATE)
-			continue;
-		if (note->kind == NOTE_REQUEST && n_requests++ >= REQUESTS_MAX)
+		if (run_note_is_routine(note))
 			continue;
 		if (!str_same(date, date_text(rp, note->at))) {
 			date = date_text(rp, note->at);
@@ -340,8 +268,8 @@ static void put_timeline(struct run_reporter *rp)
 		}
 		put(rp, arena_printf(rp->ar, "  %s", clock_text(rp, note->at)), "%s", note->text);
 	}
-	if (n_requests > REQUESTS_MAX)
-		put(rp, "", "Only the first requests are listed. For all, see kafops journal.");
+	if (rp->run->sent_at.ms)
+		put(rp, "", "For the requests, see kafops journal.");
 }
 
 static void put_kafops(struct run_reporter *rp, const char *option, const char *rest)
@@ -435,13 +363,17 @@ void run_report(const struct run_entry *entry, struct run_options options, const
 	struct run_reporter rp = { entry, entry->run, options, is_whole, cl, out,
 		.ar = arena_new(0) };
 
-	put_head(&rp);
+	run_ticket(entry, cl, out);
 	put_unmet(&rp);
 	put_partitions(&rp, "Failed or refused", PART_REFUSED, PART_FAILED);
 	put_partitions(&rp, "Cancelled", PART_CANCELLED, PART_CANCELLED);
 	put_partitions(&rp, "In progress", PART_SUBMITTED, PART_IN_SYNC);
 	put_partitions(&rp, "Not started", PART_WAITING, PART_WAITING);
-	put_partitions(&rp, "Done", PART_DONE, PART_DONE);
+	put_partitions(&rp,
+		entry->run->only_cancels
+			? "Done"
+			: "Done, and verified: replicas and log dirs are as planned",
+		PART_DONE, PART_DONE);
 	put_measured(&rp);
 	put_throttles(&rp);
 	put_timeline(&rp);

@@ -47,6 +47,24 @@ CLAIM(the_text_shows_each_affected_broker)
 		"     4         0>1         0>1   95M     0 /d1                  0%   10%   10%\n");
 }
 
+CLAIM(the_console_shows_the_bytes_of_every_broker_before_and_after)
+{
+	struct forecast fc;
+
+	set("t", 0, "2,1");
+	fc = forecast();
+	assert_null(strstr(joined(forecast_table_lines(&fc, 54, ar)), "BEFORE"));
+	set("t", 0, "4,2");
+	fc = forecast();
+	fc.brokers[2].n_dirs = 0;
+	assert_non_null(strstr(joined(forecast_table_lines(&fc, 54, ar)),
+		"BROKER   BEFORE                   AFTER\n"
+		"     1   95 MiB  [#####-----]       0 B  [----------]\n"
+		"     2  191 MiB  [##########]   191 MiB  [##########]\n"
+		"     3        ?                       ?              \n"
+		"     4      0 B  [----------]    95 MiB  [#####-----]\n"));
+}
+
 CLAIM(disk_use_is_rounded_down_as_in_the_list_of_log_dirs)
 {
 	fixture_plan_topic(fp, "u", "4/d2", 796 * MB);
@@ -278,6 +296,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(the_text_shows_each_affected_broker),
+		WORLD_TEST(the_console_shows_the_bytes_of_every_broker_before_and_after),
 		WORLD_TEST(disk_use_is_rounded_down_as_in_the_list_of_log_dirs),
 		WORLD_TEST(findings_of_one_kind_are_counted_and_wrapped),
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),

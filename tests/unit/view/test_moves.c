@@ -156,6 +156,7 @@ static const char *text_of(const struct view_type *type)
 	fx->world->moves = all;
 	fx->world->runs = &runs;
 	fx->world->run_form = &form;
+	view_set_terminal(view, type == &progress_page ? 18 : 0, false);
 	view_update(view, NULL, NULL, now());
 	for (size_t i = 0; i < view->n_head; i++)
 		text = arena_printf(ar, "%s %s", text, view->head[i].text);
@@ -829,6 +830,129 @@ static void a_run_says_what_it_needs(void **state)
 	assert_shows(&progress_page, "DRIVER process 7 on ops2");
 }
 
+static void the_page_has_a_bar_and_the_time_of_day_of_the_end(void **state)
+{
+	char first[UNITS_TEXT_MAX], last[UNITS_TEXT_MAX];
+	struct eta eta;
+
+	start_run();
+	throttle_target(12 << 20);
+	sizes(1000, 400);
+	eta = progress_of(all, NULL, &entry, now()).sum.eta;
+	assert_shows(&progress_page,
+		arena_printf(ar,
+			"[#########------------------------------------]  20%%   ends %.5s to %.5s",
+			units_clock(first, eta.earliest),
+			units_clock(last, (wall_ms){ eta.latest.ms + 59999 })));
+	run->settings.plan.throttle = 10000;
+	run->parts[1].bytes = 20000 * MB;
+	throttle_target(10000);
+	assert_shows(&progress_page, ", in 2d");
+	run->mode = RUN_PAUSED;
+	assert_shows(&progress_page, "end unknown");
+}
+
+static void a_broker_has_its_rate_against_its_throttle_and_over_time(void **state)
+{
+	start_run();
+	throttle_target(12 << 20);
+	sizes(1000, 100);
+	assert_shows(&progress_page, "THROTTLE 12 MiB/s");
+	assert_shows(&progress_page, "4          ? [----------] of 12 MiB/s");
+	for (int i = 2; i <= 9; i++)
+		sizes(1000, 100 * i);
+	assert_shows(&progress_page, "4  9.5 MiB/s [########--] of 12 MiB/s");
+	assert_shows(&progress_page, "▆▆   1.0 GiB     ?");
+	run->mode = RUN_PAUSED;
+	assert_shows(&progress_page, "] paused");
+}
+
+static void without_a_throttle_the_bars_compare_the_brokers(void **state)
+{
+	start_run();
+	run->settings.plan.throttle = 0;
+	for (int i = 1; i <= 5; i++)
+		sizes(1000, 100 * i);
+	assert_shows(&progress_page, "NO THROTTLE");
+	assert_shows(&progress_page, "9.5 MiB/s [##########]  ");
+}
+
+static void a_run_without_sizes_or_data_counts_partitions(void **state)
+{
+	start_run();
+	run->parts[1].bytes = -1;
+	set_part(0, PART_DONE);
+	assert_shows(&progress_page, "]  50%   end unknown");
+	assert_shows(&progress_page, "        ?     ?");
+	for (int i = 0; i < 2; i++) {
+		run->parts[i].original.replicas = run->parts[i].target.replicas;
+		run->parts[i].bytes = 0;
+	}
+	assert_shows(&progress_page, "]  50%    no data to copy");
+	assert_lacks(&progress_page, "BROKER");
+}
+
+static void moves_between_log_dirs_have_their_own_throttle(void **state)
+{
+	start_run();
+	run->settings.plan.dir_throttle = 5 << 20;
+	run->parts[1].target.dirs = (const char *[]){ NULL, "/b", NULL };
+	assert_shows(&progress_page, "BROKER DIR TO DIR THROTTLE 5.0 MiB/s");
+	assert_shows(&progress_page, "2          - [----------] waiting");
+}
+
+static void brokers_without_room_follow_the_log(void **state)
+{
+	const char *ids[101] = { 0 };
+	struct run_part parts[100];
+	struct run_part *own;
+
+	start_run();
+	for (int32_t i = 0; i < 100; i++) {
+		int32_t *target = arena_alloc(ar, sizeof(*target));
+
+		ids[i] = arena_printf(ar, "%d", *target = 100 + i);
+		parts[i] = (struct run_part){ { "orders", target, .partition = 9 + i,
+						      .n_replicas = 1 },
+			run->parts[0].original, .bytes = (i + 1) * MB };
+	}
+	fixture_children(fx, "/brokers/ids", ids);
+	own = run->parts;
+	run->parts = parts;
+	run->n_parts = 100;
+	assert_shows(&progress_page, "more with fewer bytes left, below the log");
+	assert_true(strstr(text_of(&progress_page), " 199 ") <
+		strstr(text_of(&progress_page), "oncall"));
+	assert_non_null(strstr(strstr(text_of(&progress_page), "oncall"), " 100 "));
+	run->parts = own;
+	run->n_parts = 2;
+}
+
+static void the_page_has_advice_only_when_needed_and_no_routine_lines(void **state)
+{
+	start_run();
+	run_note(run, now(), SEVERITY_INFO, "Requested a step.")->kind = NOTE_REQUEST;
+	run_note(run, now(), SEVERITY_INFO, "Throttling broker 4.")->kind = NOTE_RATE;
+	assert_lacks(&progress_page, "NEXT");
+	assert_lacks(&progress_page, "Requested");
+	assert_lacks(&progress_page, "Throttling");
+	set_state(-1, "1");
+	assert_shows(&progress_page, "cluster UNHEALTHY");
+	assert_shows(&progress_page, "1 partition offline");
+}
+
+static void the_gate_of_another_process_is_shown(void **state)
+{
+	start_run();
+	entry.held = HELD_BY_OTHER;
+	entry.status = NULL;
+	run_note(run, now(), SEVERITY_WARNING, "Broker 7 is down.")->kind = NOTE_BLOCKED;
+	assert_shows(&progress_page, "WAITING");
+	assert_shows(&progress_page, "WHY Broker 7 is down.");
+	run_note(run, now(), SEVERITY_INFO, "Resolved.")->kind = NOTE_UNBLOCKED;
+	assert_shows(&progress_page, "RUNNING");
+}
+
 static void step_5_shows_what_differs_from_the_plan(void **state)
 {
 	start_run();
@@ -933,6 +1057,14 @@ UNIT_MAIN()
 		TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 		TEST(totals_with_a_stuck_move_have_no_time_left),
 		TEST(a_run_says_what_it_needs),
+		TEST(the_page_has_a_bar_and_the_time_of_day_of_the_end),
+		TEST(a_broker_has_its_rate_against_its_throttle_and_over_time),
+		TEST(without_a_throttle_the_bars_compare_the_brokers),
+		TEST(a_run_without_sizes_or_data_counts_partitions),
+		TEST(moves_between_log_dirs_have_their_own_throttle),
+		TEST(brokers_without_room_follow_the_log),
+		TEST(the_page_has_advice_only_when_needed_and_no_routine_lines),
+		TEST(the_gate_of_another_process_is_shown),
 		TEST(step_5_shows_what_differs_from_the_plan),
 		TEST(a_damaged_run_file_is_listed_with_its_error),
 		TEST(a_cancel_without_an_original_in_sync_is_refused),

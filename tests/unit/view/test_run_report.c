@@ -17,6 +17,7 @@ enum { PARTS = 60, DAY_MS = 86400000 };
 
 static struct fixture_plan *fp;
 static struct run *run;
+static dur_ms clock_ms; /* since the start of the run */
 
 static int set_up(void **state)
 {
@@ -24,6 +25,7 @@ static int set_up(void **state)
 	struct plan *plan = plan_new();
 
 	fp = fixture_plan_new(3);
+	clock_ms = 0;
 	plan->goal = "drain 1";
 	for (int32_t i = 0; i < PARTS; i++) {
 		*fixture_plan_partition(fp, "orders", i) =
@@ -86,7 +88,6 @@ static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
 	assert_true(reports("Started    1970-01-02 00:00:00 UTC by ana on ops1\n"
 			    "Ended      1970-01-02 00:01:30 UTC, after 1m30s\n"
 			    "Result     60 partitions: 60 done. Broker 1 is empty.\n"
-			    "Verified   60 partitions reached the planned replicas and log dirs.\n"
 			    "Moved      60 KiB"));
 	assert_true(reports("  orders 59: 1,2 -> 3,2\n"));
 	assert_true(reports("plan.json --execute --throttle 1048576\n"));
@@ -101,8 +102,8 @@ static void a_drained_broker_that_has_partitions_again_is_not_called_empty(void 
 	drain_all();
 	fixture_plan_topic(fp, "late", "1 1", 10);
 	fixture_plan_apply(fp);
-	assert_true(reports("60 done. Now: Broker 1 has 2 partitions. When the\n"
-			    "           run ended: Broker 1 is empty.\n"));
+	assert_true(reports("60 done. Now: Broker 1 has 2 partitions. When the run ended: Broker 1 "
+			    "is empty.\n"));
 }
 
 static void kafkas_tool_gets_a_plan_without_the_log_dirs_of_added_replicas(void **state)
@@ -160,34 +161,183 @@ static void the_timeline_shows_each_new_day(void **state)
 	assert_true(reports("(UTC)\n  00:00:00 Paused.\n  1970-01-03\n  00:00:01 Continued.\n"));
 }
 
-static void requests_do_not_flood_the_timeline(void **state)
+static void the_timeline_has_no_line_for_a_request(void **state)
 {
-	for (int i = 1; i <= 9; i++)
-		run_note(run, run->started_at, SEVERITY_INFO, "Requested step %d.", i)->kind =
-			NOTE_REQUEST;
+	run_note(run, run->started_at, SEVERITY_INFO, "Requested a step.")->kind = NOTE_REQUEST;
 	run_note(run, run->started_at, SEVERITY_INFO, "Paused.");
-	assert_true(reports("step 4.\n  00:00:00 Paused.\n  Only the first requests"));
+	assert_true(reports("(UTC)\n  00:00:00 Paused.\n"));
 }
 
-static void the_head_says_what_was_verified(void **state)
+static void the_details_say_what_was_verified(void **state)
 {
-	assert_false(reports("Verified"));
+	assert_false(reports("verified"));
 	end_parts(0, PART_DONE);
 	assert_true(
-		reports("Verified   60 partitions reached the planned replicas and log dirs.\n"));
+		reports("Done, and verified: replicas and log dirs are as planned\n  orders 0"));
+}
+
+static void the_report_begins_with_ten_lines_for_the_ticket(void **state)
+{
+	static const char lines[] =
+		"Run        drain-1-19700102-000000\n"
+		"Cluster    abc^Jdef\n"
+		"Goal       drain 1\n"
+		"Started    1970-01-02 00:00:00 UTC by ana on ops1\n"
+		"Ended      1970-01-02 00:01:30 UTC, after 1m30s\n"
+		"Result     60 partitions: 60 done. Broker 1 is empty.\n"
+		"Moved      60 KiB as sized at the start; throttle 1.0 MiB/s per broker\n"
+		"Rates      682 B/s overall; fastest broker 3: mean 1.0 KiB/s, peak 2.0 KiB/s\n"
+		"Offline    none during the run\n"
+		"Under min  none during the run\n";
+	struct strbuf ticket;
+
+	drain_all();
+	run->cluster_id = "abc\ndef";
+	*array_push(run->rates, run->n_rates, run->cap_rates) =
+		(struct run_rate){ 3, THROTTLE_FOLLOWER_RATE, .is_restored = true, .copied = 1024,
+			.copy_ms = 1000, .peak = 2048 };
+	strbuf_init(&ticket);
+	run_ticket(&(struct run_entry){ .run = run }, fixture_cluster(fp->fx), &ticket);
+	assert_string_equal(ticket.s, lines);
+	assert_true(reports(lines));
+	strbuf_fini(&ticket);
+}
+
+/* Steps the driver once a second. The brokers take no request. */
+static void drive(struct driver *dr, int seconds)
+{
+	for (int i = 0; i < seconds; i++) {
+		struct run_facts fa = { fixture_cluster(fp->fx), .now = { DAY_MS + clock_ms },
+			.mono = { clock_ms + 1 } };
+		struct command *cm = driver_step(dr, &fa);
+
+		command_free(&cm);
+		clock_ms += 1000;
+	}
+}
+
+static void set_leader(int32_t partition, const char *leader_and_isr)
+{
+	char path[64], data[128];
+
+	str_printf(path, sizeof(path), "/brokers/topics/orders/partitions/%d/state", partition);
+	str_printf(data, sizeof(data),
+		"{\"version\":1,\"controller_epoch\":1,\"leader_epoch\":%d,%s}", (int)clock_ms,
+		leader_and_isr);
+	fixture_znode(fp->fx, path, data);
+}
+
+/* The run passes through its file, as for another process. */
+static void read_again(void)
+{
+	struct strbuf text;
+
+	strbuf_init(&text);
+	run_write(run, &text);
+	run_free(&run);
+	run = run_read(text.s, text.len, NULL);
+	strbuf_fini(&text);
+}
+
+static void an_outage_that_has_passed_stays_in_the_ticket(void **state)
+{
+	struct driver *dr = driver_new(run);
+
+	drive(dr, 10);
+	set_leader(7, "\"leader\":-1,\"isr\":[1]");
+	drive(dr, 6);
+	set_leader(7, "\"leader\":1,\"isr\":[1,2]");
+	drive(dr, 10);
+	driver_free(&dr);
+	end_parts(0, PART_DONE);
+	read_again();
+	assert_true(
+		reports("Offline    1 partition (first: orders 7), from 00:00:10 to 00:00:15 UTC\n"
+			"Under min  1 partition (first: orders 7), from 00:00:10 to 00:00:15 UTC"));
+}
+
+static void an_outage_before_the_start_is_not_blamed_on_the_run(void **state)
+{
+	struct driver *dr = driver_new(run);
+
+	set_leader(7, "\"leader\":-1,\"isr\":[1]");
+	drive(dr, 3);
+	driver_free(&dr);
+	assert_true(reports("Offline    1 partition (first: orders 7), from before the start"));
+}
+
+static void the_ticket_claims_nothing_for_a_time_without_kafops(void **state)
+{
+	struct driver *dr = driver_new(run);
+
+	drive(dr, 10);
+	driver_free(&dr);
+	read_again();
+	assert_true(reports("Offline    unknown: not watched since 00:00:09 UTC"));
+	clock_ms += 2000;
+	dr = driver_new(run);
+	drive(dr, 10);
+	driver_free(&dr);
+	end_parts(0, PART_DONE);
+	assert_true(reports("Offline    unknown: not watched for 3s of the run"));
+	assert_true(reports("Rates      at least "));
+	assert_false(reports("none during"));
+}
+
+static void a_suspended_driver_and_stale_data_count_as_not_watched(void **state)
+{
+	struct driver *dr = driver_new(run);
+
+	drive(dr, 10);
+	assert_int_equal(run->unwatched, 0);
+	clock_ms += 19000;
+	drive(dr, 10);
+	assert_int_equal(run->unwatched, 20000);
+	fixture_new_epoch(fp->fx);
+	drive(dr, 2);
+	fixture_loaded(fp->fx);
+	drive(dr, 2);
+	assert_int_equal(run->unwatched, 23000);
+	driver_free(&dr);
+}
+
+static void an_unknown_min_isr_is_not_reported_as_none(void **state)
+{
+	struct driver *dr = driver_new(run);
+
+	fixture_znode(fp->fx, "/config/topics/orders", "{");
+	drive(dr, 10);
+	driver_free(&dr);
+	end_parts(0, PART_DONE);
+	assert_true(reports("Offline    none during the run\n"
+			    "Under min  unknown: some partitions couldn't be checked"));
+}
+
+static void the_ticket_of_an_older_run_file_claims_nothing(void **state)
+{
+	struct driver *dr = driver_new(run);
+
+	run->watched_until.ms = 0;
+	run->sent_at = run->started_at;
+	assert_true(reports("Offline    unknown: an older kafops wrote the run file"));
+	clock_ms = 60000;
+	drive(dr, 3);
+	driver_free(&dr);
+	end_parts(0, PART_DONE);
+	assert_true(reports("Offline    unknown: not watched for 1m of the run"));
 }
 
 static void the_head_has_only_the_throttle_that_applies(void **state)
 {
 	run->settings.plan.dir_throttle = 5;
-	assert_true(reports("Throttle   1.0 MiB/s per broker\n"));
+	assert_true(reports("; throttle 1.0 MiB/s per broker\n"));
 }
 
 static void a_changed_throttle_is_not_reported_for_the_whole_run(void **state)
 {
 	run_note(run, run->started_at, SEVERITY_INFO, "The throttle is now 1.0 MiB/s.")->kind =
 		NOTE_THROTTLE;
-	assert_true(reports("Throttle   1.0 MiB/s per broker, after the last change"));
+	assert_true(reports("; last throttle 1.0 MiB/s per broker"));
 }
 
 static void the_report_says_whether_the_throttle_held(void **state)
@@ -215,7 +365,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(
-			requests_do_not_flood_the_timeline, set_up, tear_down),
+			the_timeline_has_no_line_for_a_request, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_finished_run_says_who_moved_what_and_how_to_undo_it, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
@@ -232,7 +382,22 @@ UNIT_MAIN()
 			an_open_run_names_the_throttles_that_remain, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			an_unknown_size_is_not_counted_as_zero, set_up, tear_down),
-		cmocka_unit_test_setup_teardown(the_head_says_what_was_verified, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_details_say_what_was_verified, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_report_begins_with_ten_lines_for_the_ticket, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_outage_that_has_passed_stays_in_the_ticket, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_outage_before_the_start_is_not_blamed_on_the_run, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_ticket_claims_nothing_for_a_time_without_kafops, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_suspended_driver_and_stale_data_count_as_not_watched, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			an_unknown_min_isr_is_not_reported_as_none, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_ticket_of_an_older_run_file_claims_nothing, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			the_head_has_only_the_throttle_that_applies, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(

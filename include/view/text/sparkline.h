@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Draws values over time, one column each. Pure. */
+#ifndef VIEW_TEXT_SPARKLINE_H
+#define VIEW_TEXT_SPARKLINE_H
+
+#include "base/str.h"
+
+struct sparkline {
+	const int64_t *values; /* -1: unknown */
+	int n;
+	int64_t top; /* the value that fills the whole height */
+	int height;  /* in rows */
+	bool is_ascii;
+};
+
+/* Appends row `y`. The bottom row is 0. */
+void sparkline_put(struct strbuf *out, const struct sparkline *line, int y);
+
+#endif

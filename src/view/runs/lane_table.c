@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The table on the page of a run: what each broker copies, against its throttle and over time. */
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "view/runs/run_views.h"
+#include "view/text/disk_text.h"
+#include "view/text/sparkline.h"
+
+/* TEXT_COLUMNS: a row without its bar and its sparkline, with the margin. */
+enum { TEXT_COLUMNS = 55, BAR_MIN = 10, BAR_MAX = 40, CELLS_MIN = 15, HEIGHT_MAX = 3 };
+enum { LANES_MIN = 3 };
+
+struct lane_table {
+	struct view *view;
+	const struct run *run;
+	struct arena *ar;
+	int bar, cells;
+	int steps;       /* of the history, for each cell */
+	int height;      /* of a sparkline */
+	int64_t fastest; /* in the history of any lane */
+};
+
+static int by_bytes_left(const void *a, const void *b)
+{
+	const struct run_lane *x = a, *y = b;
+	int by = y->has_work - x->has_work;
+
+	by = by ? by : (y->left > x->left) - (y->left < x->left);
+	return by ? by : ids_cmp(&x->broker, &y->broker);
+}
+
+static int by_kind_and_broker(const void *a, const void *b)
+{
+	const struct run_lane *x = a, *y = b;
+	int by = x->is_between_dirs - y->is_between_dirs;
+
+	return by ? by : ids_cmp(&x->broker, &y->broker);
+}
+
+static const char *rate_text(const struct lane_table *table, int64_t rate)
+{
+	char text[UNITS_TEXT_MAX];
+
+	if (rate <= 0)
+		return rate < 0 ? "?" : "0";
+	return arena_printf(table->ar, "%s/s", units_bytes(text, rate));
+}
+
+static int64_t throttle_of(const struct run *run, const struct run_lane *lane)
+{
+	return lane->is_between_dirs ? run->settings.plan.dir_throttle
+				     : run->settings.plan.throttle;
+}
+
+static void put_heading(const struct lane_table *table, const struct run_lane *lane)
+{
+	int64_t throttle = throttle_of(table->run, lane);
+	const char *last = arena_printf(
+		table->ar, "LAST %d MIN", table->cells * table->steps * HISTORY_STEP_MS / 60000);
+
+	page_wide_row(&table->view->page,
+		arena_printf(table->ar, "%-6s %10s %-*s %*s %9s %5s", "BROKER",
+			lane->is_between_dirs ? "DIR TO DIR" : "RECEIVES",
+			table->bar + (int)strlen("[] of 1.0 MiB/s  "),
+			throttle > 0
+				? arena_printf(table->ar, "THROTTLE %s", rate_text(table, throttle))
+				: "NO THROTTLE",
+			table->cells, table->cells > 0 ? last : "", "LEFT", "DISK"),
+		CELL_HEADING);
+}
+
+/* Of the fullest log dir; -1: unknown. The run may know sizes that the broker doesn't report. */
+static int percent_used(const struct lane_table *table, const struct broker *br)
+{
+	const struct plan_facts fa = { .cl = table->view->cl,
+		.settings = table->run->settings.plan };
+	const struct disks *ds = broker_current_disks(fa.cl, br);
+	int most = -1;
+
+	for (size_t i = 0; ds && i < ds->n_dirs; i++) {
+		struct volume vo = plan_volume(&fa, br->id, &ds->dirs[i]);
+
+		if (!ds->dirs[i].error && vo.total > 0 && disk_percent(vo.used, vo.total) > most)
+			most = disk_percent(vo.used, vo.total);
+	}
+	return most;
+}
+
+/* The time before the run stays blank. */
+static void put_history(
+	struct strbuf *out, const struct lane_table *table, const struct run_lane *lane, int y)
+{
+	int64_t age = table->view->now.ms - table->run->started_at.ms, values[HISTORY_STEPS];
+	int64_t n = dur_longer(age, 0) / HISTORY_STEP_MS / table->steps + 1;
+	int64_t top = throttle_of(table->run, lane);
+	struct sparkline line = { values, n < table->cells ? (int)n : table->cells,
+		.height = table->height, .is_ascii = table->view->is_ascii };
+
+	for (int i = 0; i < line.n; i++)
+		values[i] = lane->history[HISTORY_STEPS - 1 - (line.n - 1 - i) * table->steps];
+	top = top > table->fastest ? top : table->fastest;
+	line.top = disk_bytes_plus(top, top / 6); /* leaves a gap to the row above */
+	strbuf_printf(out, "%*s", table->cells - line.n, "");
+	sparkline_put(out, &line, y);
+}
+
+/* The bar's scale: the broker's throttle, or the fastest rate. */
+static const char *gauge_text(const struct lane_table *table, const struct run_lane *lane)
+{
+	bool is_paused = table->run->mode == RUN_PAUSED;
+	int64_t throttle = is_paused ? throttle_of(table->run, lane) : lane->throttle;
+	int64_t scale = throttle > 0 ? throttle : table->fastest;
+	const char *remark = "";
+
+	if (!lane->has_work)
+		return "finished";
+	if (cluster_broker_alive(table->view->cl, lane->broker) == KNOW_ABSENT)
+		return "broker is down";
+	if (is_paused || !lane->has_started)
+		remark = is_paused ? "paused" : "waiting";
+	else if (throttle > 0)
+		remark = arena_printf(table->ar, "of %s", rate_text(table, throttle));
+	/* To the nearest sign, because a throttled copy stays just below its throttle. */
+	return arena_printf(table->ar, "%s %s",
+		table_bar(table->ar, disk_bytes_plus(lane->rate, scale / table->bar / 2), scale,
+			table->bar),
+		remark);
+}
+
+static enum cell_style style_of(
+	const struct lane_table *table, const struct run_lane *lane, int used)
+{
+	const struct plan_facts fa = { .settings = table->run->settings.plan };
+
+	if (!lane->has_work)
+		return CELL_DIM;
+	if (cluster_broker_alive(table->view->cl, lane->broker) == KNOW_ABSENT ||
+		used >= PLAN_FULL_PERCENT)
+		return CELL_WRONG;
+	return used >= plan_fill_percent(&fa) ? CELL_DEGRADED : CELL_NORMAL;
+}
+
+static void put_lane(const struct lane_table *table, const struct run_lane *lane)
+{
+	int used = percent_used(table, cluster_broker_find(table->view->cl, lane->broker));
+	enum cell_style style = style_of(table, lane, used);
+	bool is_idle = !lane->has_started && lane->rate <= 0;
+	const char *start = arena_printf(table->ar, "%6d %10s %-*s ", lane->broker,
+		is_idle ? "-" : rate_text(table, lane->rate),
+		table->bar + (int)strlen("[] of 1.0 MiB/s  "), gauge_text(table, lane));
+	char left[UNITS_TEXT_MAX];
+
+	for (int y = table->height - 1; y >= 0; y--) {
+		struct strbuf row;
+
+		strbuf_init(&row);
+		strbuf_printf(&row, "%*s", (int)strlen(start), y == 0 ? start : "");
+		put_history(&row, table, lane, y);
+		if (y == 0)
+			strbuf_printf(&row, " %9s %5s",
+				lane->left == 0 && !lane->has_all_sizes
+					? "?"
+					: units_bytes_so_far(left, lane->left, lane->has_all_sizes),
+				used < 0 ? "?" : arena_printf(table->ar, "%d%%", used));
+		page_wide_row(&table->view->page, strbuf_to_arena(&row, table->ar), style);
+	}
+}
+
+static struct lane_table measure(struct view *view, const struct run *run, struct run_lanes lanes)
+{
+	struct lane_table table = { view, run, view->page.text, .height = 1 };
+	int room = view->page.width - TEXT_COLUMNS;
+
+	for (int cells = CELLS_MIN; cells <= HISTORY_STEPS && cells + BAR_MIN <= room; cells *= 2)
+		table.cells = cells;
+	table.steps = table.cells == CELLS_MIN ? 2 : 1;
+	table.bar = room - table.cells < BAR_MAX ? room - table.cells : BAR_MAX;
+	table.bar = table.bar > 1 ? table.bar : 1;
+	for (size_t i = 0; i < lanes.n; i++)
+		for (int step = 0; step < HISTORY_STEPS; step++)
+			if (lanes.v[i].history[step] > table.fastest)
+				table.fastest = lanes.v[i].history[step];
+	return table;
+}
+
+struct run_lanes run_put_lanes(
+	struct view *view, const struct run *run, struct run_lanes lanes, int room)
+{
+	struct lane_table table = measure(view, run, lanes);
+	size_t most = room - 2 > LANES_MIN ? (size_t)room - 2 : LANES_MIN;
+	size_t n = lanes.n <= most + 1 ? lanes.n : most;
+
+	if (lanes.n == 0)
+		return lanes;
+	while (room < INT_MAX && table.cells > CELLS_MIN && table.height < HEIGHT_MAX &&
+		(int)n * (table.height + 1) <= room / 2)
+		table.height++;
+	qsort(lanes.v, lanes.n, sizeof(*lanes.v), by_bytes_left);
+	qsort(lanes.v, n, sizeof(*lanes.v), by_kind_and_broker);
+	for (size_t i = 0; i < n; i++) {
+		if (i == 0 || lanes.v[i].is_between_dirs != lanes.v[i - 1].is_between_dirs)
+			put_heading(&table, &lanes.v[i]);
+		put_lane(&table, &lanes.v[i]);
+	}
+	if (n < lanes.n)
+		page_wide_row(&view->page,
+			arena_printf(table.ar, "and %zu more with fewer bytes left, below the log",
+				lanes.n - n),
+			CELL_DIM);
+	return (struct run_lanes){ lanes.v + n, lanes.n - n };
+}
