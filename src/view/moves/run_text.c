@@ -174,7 +174,7 @@ static const char *minute_text(wall_ms at, struct arena *ar)
 	return arena_printf(ar, "%.5s", units_clock(clock, at));
 }
 
-/* A time of day alone is clear only within a day. */
+/* A time of day alone is clear only within a day. After three days, it says nothing. */
 const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *ar)
 {
 	enum { DAY_MS = 86400000, MINUTE_MS = 60000 };
@@ -190,6 +190,9 @@ const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *a
 		return pr->has_all_times ? arena_printf(ar, "ends %s to %s", first, last)
 					 : arena_printf(ar, "ends after %s", first);
 	end = pr->has_all_times ? eta->likely : end;
+	if (end.ms - now.ms >= 3 * (dur_ms)DAY_MS)
+		return arena_printf(ar, "ends in %s %s", pr->has_all_times ? "about" : "over",
+			units_age(time, end.ms - now.ms));
 	return arena_printf(ar, "ends %s %s, in %s", pr->has_all_times ? "near" : "after",
 		minute_text(end, ar), units_age(time, end.ms - now.ms));
 }

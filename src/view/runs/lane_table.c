@@ -10,7 +10,7 @@
 
 /* TEXT_COLUMNS: a row without its bar and its sparkline, with the margin. */
 enum { TEXT_COLUMNS = 55, BAR_MIN = 10, BAR_MAX = 40, CELLS_MIN = 15, HEIGHT_MAX = 3 };
-enum { LANES_MIN = 3 };
+enum { LANES_MIN = 3, REMARK_COLUMNS = sizeof("[] of 1.0 MiB/s") };
 
 struct lane_table {
 	struct view *view;
@@ -61,9 +61,9 @@ static void put_heading(const struct lane_table *table, const struct run_lane *l
 		table->ar, "LAST %d MIN", table->cells * table->steps * HISTORY_STEP_MS / 60000);
 
 	page_wide_row(&table->view->page,
-		arena_printf(table->ar, "%-6s %10s %-*s %*s %9s %5s", "BROKER",
+		arena_printf(table->ar, "%-6s %10s  %-*s %*s %9s %5s", "BROKER",
 			lane->is_between_dirs ? "DIR TO DIR" : "RECEIVES",
-			table->bar + (int)strlen("[] of 1.0 MiB/s  "),
+			table->bar + REMARK_COLUMNS,
 			throttle > 0
 				? arena_printf(table->ar, "THROTTLE %s", rate_text(table, throttle))
 				: "NO THROTTLE",
@@ -115,7 +115,7 @@ static const char *gauge_text(const struct lane_table *table, const struct run_l
 	const char *remark = "";
 
 	if (!lane->has_work)
-		return "finished";
+		return "no copy left";
 	if (cluster_broker_alive(table->view->cl, lane->broker) == KNOW_ABSENT)
 		return "broker is down";
 	if (is_paused || !lane->has_started)
@@ -139,7 +139,9 @@ static enum cell_style style_of(
 	if (cluster_broker_alive(table->view->cl, lane->broker) == KNOW_ABSENT ||
 		used >= PLAN_FULL_PERCENT)
 		return CELL_WRONG;
-	return used >= plan_fill_percent(&fa) ? CELL_DEGRADED : CELL_NORMAL;
+	if (used >= plan_fill_percent(&fa))
+		return CELL_DEGRADED;
+	return lane->has_started && table->run->mode != RUN_PAUSED ? CELL_BUSY : CELL_NORMAL;
 }
 
 static void put_lane(const struct lane_table *table, const struct run_lane *lane)
@@ -147,9 +149,9 @@ static void put_lane(const struct lane_table *table, const struct run_lane *lane
 	int used = percent_used(table, cluster_broker_find(table->view->cl, lane->broker));
 	enum cell_style style = style_of(table, lane, used);
 	bool is_idle = !lane->has_started && lane->rate <= 0;
-	const char *start = arena_printf(table->ar, "%6d %10s %-*s ", lane->broker,
-		is_idle ? "-" : rate_text(table, lane->rate),
-		table->bar + (int)strlen("[] of 1.0 MiB/s  "), gauge_text(table, lane));
+	const char *start = arena_printf(table->ar, "%6d %10s  %-*s ", lane->broker,
+		is_idle ? "-" : rate_text(table, lane->rate), table->bar + REMARK_COLUMNS,
+		gauge_text(table, lane));
 	char left[UNITS_TEXT_MAX];
 
 	for (int y = table->height - 1; y >= 0; y--) {

@@ -134,8 +134,7 @@ static void put_progress(struct view *view, const struct run *run, const struct 
 	bool has_data = pr->sum.total > 0 || !pr->has_all_sizes;
 	const char *figures = has_data ? progress_text(pr, view->now, pg->text) : "no data to copy";
 
-	view_line(view, run_entry_state(run_entry_named(world->runs, view->arg)).style, "%s   %s",
-		bar,
+	view_line(view, CELL_HEADING, "%s   %s", bar,
 		has_data || pr->sum.eta.latest.ms ? run_end_text(pr, view->now, pg->text) : "");
 	view_line(view, CELL_NORMAL, "%-*s   cluster %s", (int)utf8_columns(bar), figures,
 		health.headline == HEADLINE_HEALTHY ? "healthy" : headline_word(health.headline));
@@ -147,6 +146,7 @@ static void put_progress(struct view *view, const struct run *run, const struct 
 static struct run_lanes put_open(struct view *view, const struct run_entry *entry)
 {
 	struct page *pg = &view->page;
+	const char *pace = NULL; /* why a broker waits */
 	struct run_lanes lanes;
 	struct progress pr =
 		progress_by_broker(view->world->moves, entry, view->now, &lanes, pg->text);
@@ -155,10 +155,15 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 	put_progress(view, entry->run, &pr);
 	if (pg->n_rows > 0 && lanes.n > 0)
 		page_gap(pg);
-	return run_put_lanes(view, entry->run, lanes,
+	for (size_t i = 0; entry->status && i < lanes.n; i++)
+		if (lanes.v[i].has_work && !lanes.v[i].has_started)
+			pace = entry->status->pace;
+	lanes = run_put_lanes(view, entry->run, lanes,
 		view->height > 0
 			? view->height - (int)(view->n_head + pg->n_rows) - 1 - LOG_ROWS_MIN
 			: INT_MAX);
+	page_text(pg, "", pace, CELL_DIM);
+	return lanes;
 }
 
 static const char *restore_text(const struct run *run)

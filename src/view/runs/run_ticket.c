@@ -161,6 +161,22 @@ static const char *gap_text(
 	return outage->is_undecided ? "some partitions couldn't be checked" : NULL;
 }
 
+/* The partitions may have recovered between the first and the last time. */
+static const char *affected_text(
+	const struct run *run, const struct run_outage *outage, struct arena *ar)
+{
+	const char *first = outage->first_at.ms == run->started_at.ms
+		? "before the start"
+		: short_time_text(run, outage->first_at, ar);
+	const char *last = outage->last_at.ms == run->ended_at.ms
+		? "at the end"
+		: arena_printf(ar, "%s UTC", short_time_text(run, outage->last_at, ar));
+
+	return arena_printf(ar, "up to %s, e.g. %s; first %s, last %s",
+		str_counted(ar, (size_t)outage->most, "partition"), or_unknown(outage->first),
+		first, last);
+}
+
 static const char *outage_text(
 	const struct run_entry *entry, const struct run_outage *outage, struct arena *ar)
 {
@@ -170,18 +186,8 @@ static const char *outage_text(
 	if (!run->watched_until.ms)
 		return "unknown: an older kafops wrote the run file, and didn't record this";
 	if (outage->most > 0)
-		return arena_printf(ar, "%s%s (first: %s), from %s to %s%s%s",
-			outage->most > 1 ? "up to " : "",
-			str_counted(ar, (size_t)outage->most, "partition"),
-			or_unknown(outage->first),
-			outage->first_at.ms == run->started_at.ms
-				? "before the start"
-				: short_time_text(run, outage->first_at, ar),
-			outage->last_at.ms == run->ended_at.ms
-				? "the end"
-				: arena_printf(
-					  ar, "%s UTC", short_time_text(run, outage->last_at, ar)),
-			gap ? "; " : "", gap ? gap : "");
+		return arena_printf(ar, "%s%s%s", affected_text(run, outage, ar), gap ? "; " : "",
+			gap ? gap : "");
 	if (gap)
 		return arena_printf(ar, "unknown: %s; otherwise no partition", gap);
 	return arena_printf(ar, "none %s%s",

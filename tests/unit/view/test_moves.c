@@ -858,10 +858,10 @@ static void a_broker_has_its_rate_against_its_throttle_and_over_time(void **stat
 	throttle_target(12 << 20);
 	sizes(1000, 100);
 	assert_shows(&progress_page, "THROTTLE 12 MiB/s");
-	assert_shows(&progress_page, "4          ? [----------] of 12 MiB/s");
+	assert_shows(&progress_page, "4          ?  [----------] of 12 MiB/s");
 	for (int i = 2; i <= 9; i++)
 		sizes(1000, 100 * i);
-	assert_shows(&progress_page, "4  9.5 MiB/s [########--] of 12 MiB/s");
+	assert_shows(&progress_page, "4  9.5 MiB/s  [########--] of 12 MiB/s");
 	assert_shows(&progress_page, "▆▆   1.0 GiB     ?");
 	run->mode = RUN_PAUSED;
 	assert_shows(&progress_page, "] paused");
@@ -874,7 +874,7 @@ static void without_a_throttle_the_bars_compare_the_brokers(void **state)
 	for (int i = 1; i <= 5; i++)
 		sizes(1000, 100 * i);
 	assert_shows(&progress_page, "NO THROTTLE");
-	assert_shows(&progress_page, "9.5 MiB/s [##########]  ");
+	assert_shows(&progress_page, "9.5 MiB/s  [##########]  ");
 }
 
 static void a_run_without_sizes_or_data_counts_partitions(void **state)
@@ -897,8 +897,8 @@ static void moves_between_log_dirs_have_their_own_throttle(void **state)
 	start_run();
 	run->settings.plan.dir_throttle = 5 << 20;
 	run->parts[1].target.dirs = (const char *[]){ NULL, "/b", NULL };
-	assert_shows(&progress_page, "BROKER DIR TO DIR THROTTLE 5.0 MiB/s");
-	assert_shows(&progress_page, "2          - [----------] waiting");
+	assert_shows(&progress_page, "BROKER DIR TO DIR  THROTTLE 5.0 MiB/s");
+	assert_shows(&progress_page, "2          -  [----------] waiting");
 }
 
 static void brokers_without_room_follow_the_log(void **state)

@@ -251,9 +251,9 @@ static void an_outage_that_has_passed_stays_in_the_ticket(void **state)
 	driver_free(&dr);
 	end_parts(0, PART_DONE);
 	read_again();
-	assert_true(
-		reports("Offline    1 partition (first: orders 7), from 00:00:10 to 00:00:15 UTC\n"
-			"Under min  1 partition (first: orders 7), from 00:00:10 to 00:00:15 UTC"));
+	assert_true(reports(
+		"Offline    up to 1 partition, e.g. orders 7; first 00:00:10, last 00:00:15 UTC\n"
+		"Under min  up to 1 partition, e.g. orders 7; first 00:00:10, last 00:00:15 UTC"));
 }
 
 static void an_outage_before_the_start_is_not_blamed_on_the_run(void **state)
@@ -263,7 +263,7 @@ static void an_outage_before_the_start_is_not_blamed_on_the_run(void **state)
 	set_leader(7, "\"leader\":-1,\"isr\":[1]");
 	drive(dr, 3);
 	driver_free(&dr);
-	assert_true(reports("Offline    1 partition (first: orders 7), from before the start"));
+	assert_true(reports("Offline    up to 1 partition, e.g. orders 7; first before the start"));
 }
 
 static void the_ticket_claims_nothing_for_a_time_without_kafops(void **state)
