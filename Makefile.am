@@ -237,6 +237,7 @@ libview_a_SOURCES = \
 	src/view/deletions/deletion_page.c src/view/deletions/stray_page.c \
 	include/view/deletions/deletion_text.h src/view/deletions/deletion_text.c \
 	include/view/deletions/deletion_views.h \
+	include/view/list/condition.h src/view/list/condition.c \
 	include/view/list/field.h src/view/list/field.c \
 	src/view/list/list.h src/view/list/list.c \
 	include/view/list/page.h src/view/list/page.c \

@@ -476,7 +476,7 @@ int main(int argc, char **argv)
 	struct model *md = model_new();
 	struct view *vm = view_new(&topic_list, &(struct world_facts){ .cl = model_cluster(md) }, NULL);
 	struct query worst = query_of("", -1), by_leaders = query_of("", view_column(&topic_list, "leaders")), filtered = query_of("things v1", -1),
-		by_size = query_of("", view_column(&topic_list, "bytes"));
+		by_size = query_of("", view_column(&topic_list, "bytes")), conditions = query_of("!broker:9 !leader:2 size>1", -1);
 
 	list_topics(md, topics);
 	for (size_t i = 0; i < topics; i++)
@@ -495,6 +495,7 @@ int main(int argc, char **argv)
 	bench_screen(vm, "view.topics.screen_of_50_sized");
 	bench_rebuild(vm, &by_size, "view.topics.rebuild_by_size");
 	bench_update(md, vm, &by_size, topics, "view.topics.update_of_20_by_size");
+	bench_rebuild(vm, &conditions, "view.topics.rebuild_with_conditions");
 	bench_problems(md, topics);
 	bench_partitions(&worst);
 	bench_dirs(&worst);

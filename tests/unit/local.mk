@@ -88,6 +88,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_appraisal_text.c \
 	tests/unit/view/test_broker_list.c \
 	tests/unit/view/test_broker_replica_list.c \
+	tests/unit/view/test_conditions.c \
 	tests/unit/view/test_deletion_list.c \
 	tests/unit/view/test_dir_list.c \
 	tests/unit/view/test_dir_replica_list.c \
@@ -103,6 +104,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_preview_text.c \
 	tests/unit/view/test_query.c \
 	tests/unit/view/test_run_report.c \
+	tests/unit/view/test_selection.c \
 	tests/unit/view/test_table.c \
 	tests/unit/view/test_throttle_list.c \
 	tests/unit/view/test_topic_list.c \

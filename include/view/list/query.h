@@ -4,6 +4,7 @@
  *
  * Filter text: words separated by blanks, all must hold. A word is
  *   one of the state and filter words below (the same on screen, in batch, in the manual), or
+ *   a field and a value, such as broker:3 or size>1G (view/list/condition.h), or
  *   text found anywhere in the name, ASCII case ignored;
  *   !word inverts it.
  * A word that depends on what isn't known is undecided, inverted or not; so is the whole where no other word says no.
@@ -27,11 +28,15 @@ struct err;
 
 enum { QUERY_TEXT_MAX = 256, QUERY_WORDS_MAX = 16 };
 
+#define QUERY_SIGNS ":=<>"
+enum query_field { QUERY_PLAIN, QUERY_LEADER, QUERY_BROKER, QUERY_RACK, QUERY_SIZE };
+
 struct query_word {
 	bool negated;
 	bool quoted;        /* plain text, whatever it says */
 	uint8_t what;       /* 0: text, else a word of the table in query.c */
-	int32_t leader;     /* the broker in "leader 2" or "leader:2", else BROKER_NONE */
+	enum query_field field;
+	char sign[4], value[QUERY_TEXT_MAX / 2]; /* after a field's name: ">=" and "1G"; "" if too long */
 	char text[QUERY_TEXT_MAX];
 };
 
@@ -49,7 +54,7 @@ bool query_set_text(struct query *qu, const char *text, struct err *err) __attri
 /* Next column in turn (of n), direction back to the column's natural one; the view says which columns sort. */
 void query_sort_by(struct query *qu, int col, bool desc);
 
-/* These decide one word. query_and applies its "!". */
+/* These decide one plain word. query_and applies its "!". */
 enum verdict query_word_topic(const struct query_word *qw, const struct topic *tp);
 /* For the partitions of one topic: state words are held against the partition's own verdicts, text against its number;
  * the words about whole topics (deleting, internal, overrides) hold for each. */

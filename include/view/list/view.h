@@ -16,6 +16,7 @@
 
 #include "core/model/model.h"
 #include "core/world/world_facts.h"
+#include "view/list/condition.h"
 #include "view/list/field.h"
 #include "view/list/page.h"
 #include "view/list/query.h"
@@ -209,6 +210,8 @@ const char *view_undecided(const struct view *view); /* ", 3 unknown" or "" */
 bool view_target_set(struct view_target *to, const struct view_type *type, const char *arg);
 /* An `enter` for the keys "topic:NAME" and "broker:ID", which may continue after a slash. */
 bool view_enter_named(const struct view *view, const char *key, struct view_target *to);
+/* An `is_outdated`: the filter has a word with a value, and brokers or sizes have changed. */
+bool view_conditions_changed(struct view *view, const struct changes *ch);
 /* For a field's `has_data`: some broker has reported its log dirs. */
 bool view_has_disks(const struct view *view);
 /* The index of a column that the list must have. */

@@ -16,6 +16,8 @@ struct value topic_get_source(const struct item *it);
 
 struct value partition_get_number(const struct item *it);
 struct value partition_get_under_since(const struct item *it);
+/* The size of the leader's replica. While that is unknown, the largest known size. */
+struct value partition_get_size(const struct item *it);
 /* "4 7! 9": each replica with the sign of its state. */
 const char *partition_replicas_text(const struct item *it);
 /* "4,9", or "-" for an empty ISR. Sorts by the number of replicas in sync. */

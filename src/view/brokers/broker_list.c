@@ -193,6 +193,14 @@ static struct value get_epoch(const struct item *it)
 	return value_if(it->br->identity.czxid != 0, VALUE_NUMBER, it->br->identity.czxid);
 }
 
+static struct value get_if_leading(const struct item *it)
+{
+	struct value value = condition_one_broker(it, it->br->leaders ? it->br->id : BROKER_NONE);
+
+	value.is_bound = value.n == 0 && !cluster_counts_are_whole(it->cl);
+	return value;
+}
+
 static const struct field fields[] = {
 	{ field_broker_id, "BROKER", "broker", FIELD_RIGHT | FIELD_SEARCH, .min = 6, .fit = 11,
 		.json = "broker" },
@@ -228,6 +236,9 @@ static const struct field fields[] = {
 	{ get_offline_dirs, .json = "log_dirs_offline", .word = "offline",
 		"has an offline log dir" },
 	{ get_overrides, .word = "overrides", "has dynamic config overrides" },
+	LEADER_CONDITION(get_if_leading),
+	BROKER_CONDITION(condition_get_broker),
+	SIZE_CONDITION(get_size),
 	{ 0 },
 };
 

@@ -108,6 +108,9 @@ static const struct field fields[] = {
 	{ partition_get_under_since, "UNDER SINCE", "under_since", .min = 11, .need = 4 },
 	{ get_replicas, "REPLICAS", "replicas", FIELD_GROWS, .min = 8, .fit = 12, .max = 256,
 		.need = 5, .width = ids_width, .arg = 2 },
+	LEADER_CONDITION(condition_get_leaders),
+	BROKER_CONDITION(condition_get_replicas),
+	SIZE_CONDITION(get_size),
 	{ 0 },
 };
 
@@ -121,7 +124,8 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	br = cluster_broker_find(view->cl, opened->id);
 	opened->sized =
 		br && view_is_sorted_by(view, "bytes") ? br->disks_fact.seen : (mono_ms){ 0 };
-	return opened->alive != before.alive || opened->sized.ms != before.sized.ms;
+	return opened->alive != before.alive || opened->sized.ms != before.sized.ms ||
+		view_conditions_changed(view, ch);
 }
 
 static bool has_partition(const struct item *it)

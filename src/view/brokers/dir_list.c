@@ -237,6 +237,8 @@ static const struct field fields[] = {
 	{ get_orphans, .word = "orphans", "has replicas on disk that no assignment lists" },
 	{ get_unlisted, .word = "not-listed",
 		"has replicas of topics that the brokers don't list" },
+	BROKER_CONDITION(condition_get_broker),
+	SIZE_CONDITION(get_size),
 	{ 0 },
 };
 

@@ -142,6 +142,32 @@ static struct value is_orphan(const struct item *it)
 	return value_if(*(const bool *)it->extra, VALUE_BOOL, replica(it)->is_orphan);
 }
 
+/* Loading the partition of every replica would slow the list. */
+static struct item with_partition(const struct item *it)
+{
+	struct item copy = *it;
+
+	copy.pt = topic_partition_find(
+		cluster_topic_find(it->cl, replica(it)->topic), replica(it)->partition);
+	return copy;
+}
+
+static struct value get_leaders(const struct item *it)
+{
+	struct item loaded = with_partition(it);
+
+	return condition_get_leaders(&loaded);
+}
+
+/* An orphan is on this broker too. */
+static struct value get_brokers(const struct item *it)
+{
+	struct item loaded = with_partition(it);
+
+	return loaded.pt && !replica(it)->is_orphan ? condition_get_replicas(&loaded)
+						    : condition_get_broker(it);
+}
+
 static const struct field fields[] = {
 	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 8, .fit = 40, .max = 256,
 		.json = "topic" },
@@ -163,6 +189,9 @@ static const struct field fields[] = {
 	{ is_unlisted, .word = "not-listed", "is on disk, but the brokers don't list its topic" },
 	{ get_role, .word = "future", "is being copied from another log dir of the broker" },
 	{ is_deleting, .word = "deleting", "belongs to a topic that is queued for deletion" },
+	LEADER_CONDITION(get_leaders),
+	BROKER_CONDITION(get_brokers),
+	SIZE_CONDITION(get_size),
 	{ 0 },
 };
 
@@ -182,7 +211,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	dir = disks_dir_find(opened->disks, opened->path, &opened->dir);
 	opened->n_orphans = dir ? dir->n_orphans : 0;
 	if (!ch || opened->disks != before.disks || opened->seen.ms != before.seen.ms ||
-		opened->n_orphans != before.n_orphans)
+		opened->n_orphans != before.n_orphans || view_conditions_changed(view, ch))
 		return true;
 	return ((ch->bits & CHG_TOPICS) || ch->n_topics > 0) &&
 		(view->qu.n_words > 0 || view_is_sorted_by(view, "role"));
@@ -244,8 +273,7 @@ static bool place(const struct item *it, struct row_place *out)
 {
 	const struct disks *ds = it->br->disks;
 	const struct disk_replica *dr = replica(it);
-	const struct partition *pt =
-		topic_partition_find(cluster_topic_find(it->cl, dr->topic), dr->partition);
+	const struct partition *pt = with_partition(it).pt;
 
 	*out = (struct row_place){ dr->topic, dr->partition, it->br->id, .size = get_size(it) };
 	if (dr->is_future)

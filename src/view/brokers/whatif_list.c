@@ -98,6 +98,11 @@ static struct value get_order(const struct item *it)
 	return value_of(VALUE_NUMBER, effect_of(it)->kind * 2 + !effect_of(it)->is_lasting);
 }
 
+static struct value get_leaders(const struct item *it)
+{
+	return condition_one_broker(it, effect_of(it)->leader);
+}
+
 static const struct field fields[] = {
 	{ get_topic, "TOPIC", "topic", FIELD_NAME | FIELD_SEARCH | FIELD_BY_TEXT, .min = 10,
 		.fit = 22, .max = 256, .json = "topic" },
@@ -114,6 +119,7 @@ static const struct field fields[] = {
 	{ is_accepted, .json = "accepted" },
 	{ is_unsafe, .word = "unsafe", "makes the stop unsafe" },
 	{ is_lasting, .json = "lasting", .word = "lasting", "doesn't end by waiting" },
+	LEADER_CONDITION(get_leaders),
 	{ 0 },
 };
 

@@ -320,6 +320,7 @@ static const struct field fields[] = {
 	{ is_blocked, .word = "controller", "waiting for the controller",
 		.arg = 1 << BLOCKER_CONTROLLER_ABSENT | 1 << BLOCKER_CONTROLLER_SILENT |
 			1 << BLOCKER_INELIGIBLE_LEFT_OVER | 1 << BLOCKER_NO_TRIGGER },
+	SIZE_CONDITION(get_left),
 	{ 0 },
 };
 

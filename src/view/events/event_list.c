@@ -89,6 +89,11 @@ static struct value is_reconstructed(const struct item *it)
 	return value_of(VALUE_BOOL, event_of(it)->is_reconstructed);
 }
 
+static struct value get_brokers(const struct item *it)
+{
+	return condition_one_broker(it, event_of(it)->broker);
+}
+
 static const struct field fields[] = {
 	{ get_time, "TIME", "time", FIELD_BIG_FIRST, .min = 11 },
 	{ get_sign, "!", "sign", FIELD_BIG_FIRST, .min = 1 },
@@ -101,6 +106,7 @@ static const struct field fields[] = {
 	{ has_severity, .arg = SEVERITY_WARNING, .word = "problem",
 		"something went down, offline or out of sync" },
 	{ is_reconstructed, .word = "reconstructed", "kafops didn't see it happen" },
+	BROKER_CONDITION(get_brokers),
 	{ 0 },
 };
 

@@ -50,6 +50,7 @@ struct list {
 	uint64_t topics_gen;
 
 	const struct field *words[QUERY_WORDS_MAX]; /* of the query; NULL if it is no field */
+	struct condition conditions[QUERY_WORDS_MAX];
 	struct field order;
 	bool is_descending, can_search;
 	struct strbuf texts;
@@ -81,9 +82,11 @@ static void take_query(struct list *list)
 	const struct query *qu = &list->view->qu;
 	struct table *tb = &list->view->page.tb;
 
-	for (size_t i = 0; i < qu->n_words; i++)
+	for (size_t i = 0; i < qu->n_words; i++) {
 		list->words[i] =
 			qu->words[i].quoted ? NULL : field_of_word(type->fields, qu->words[i].text);
+		condition_set(&list->conditions[i], &qu->words[i], type->fields, list->view->cl);
+	}
 	/* The first column is unique, unless a topic has several rows. */
 	if (type->order_text)
 		table_set_sort(
@@ -108,6 +111,35 @@ static bool has_text(const struct view_type *type, struct item *it, const char *
 		       text) != NULL;
 }
 
+/* What doesn't work as a condition may be text: "broker:9092", or "leader 2" in an event. */
+static enum verdict test_condition(const struct list *list, size_t i, struct item *it)
+{
+	const struct condition *cond = &list->conditions[i];
+	const struct query_word *word = &list->view->qu.words[i];
+	enum verdict verdict = condition_test(cond, it);
+
+	if (!cond->problem[0] || !list->can_search)
+		return verdict;
+	if (word->field == QUERY_LEADER && !cond->field && word->value[0])
+		return has_text(list->type, it, "leader") && has_text(list->type, it, word->value)
+			? VERDICT_YES
+			: verdict;
+	return has_text(list->type, it, word->text) ? VERDICT_YES : verdict;
+}
+
+const char *list_filter_problem(const struct list *list)
+{
+	const struct query *qu = &list->view->qu;
+
+	for (size_t i = 0; i < qu->n_words; i++)
+		if (list->conditions[i].problem[0] &&
+			(qu->words[i].negated
+					? list->rows.n > 0 && qu->words[i].field != QUERY_PLAIN
+					: list->rows.n == 0))
+			return list->conditions[i].problem;
+	return NULL;
+}
+
 static enum verdict filter(const struct list *list, struct item *it)
 {
 	const struct view_type *type = list->type;
@@ -116,13 +148,9 @@ static enum verdict filter(const struct list *list, struct item *it)
 
 	for (size_t i = 0; i < qu->n_words && all != VERDICT_NO; i++) {
 		const struct query_word *word = &qu->words[i];
-		bool names_leader = word->leader != BROKER_NONE;
 
-		if (names_leader && type->topic_word)
-			all = query_and(all, word, type->topic_word(it, word));
-		else if (names_leader && list->can_search &&
-			!has_text(type, it, item_number(it, word->leader)))
-			all = query_and(all, word, VERDICT_NO); /* here the id is plain text */
+		if (word->field != QUERY_PLAIN)
+			all = query_and(all, word, test_condition(list, i, it));
 		else if (list->words[i])
 			all = query_and(all, word, field_matches(list->words[i], it));
 		else if (type->topic_word && (word->what || !list->can_search))
@@ -651,6 +679,8 @@ void list_free(struct list **pp)
 {
 	struct list *list = *pp;
 
+	for (size_t i = 0; i < QUERY_WORDS_MAX; i++)
+		condition_fini(&list->conditions[i]);
 	mem_free(&list->rows.v);
 	mem_free(&list->names);
 	mem_free(&list->topics);

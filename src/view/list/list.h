@@ -11,6 +11,8 @@ void list_free(struct list **pp);
 /* Returns true if it has made all rows again. */
 bool list_update(struct list *list, const struct changes *ch, bool is_outdated);
 bool list_can_search(const struct view_type *type);
+/* A sentence about the word that hides all rows or, with "!", no row; or NULL. */
+const char *list_filter_problem(const struct list *list);
 void list_set_widths(struct list *list);
 /* The entity of a row. Its arena is cleared by the next call or update. */
 bool list_item(const struct list *list, size_t row, struct item *it);

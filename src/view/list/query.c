@@ -81,7 +81,7 @@ static const struct query_kind query_kinds[] = {
 	{ "overrides", "topics-with-overrides", "has config overrides", .topic = query_has_overrides },
 	{ "unreadable", NULL, "has data in ZooKeeper that can't be read", .flag = PT_UNREADABLE, .topic = query_is_unreadable },
 	{ "not-preferred", NULL, "has a partition not led by its preferred leader", .flag = PT_NOT_PREFERRED },
-	{ "leader", NULL, "has a leader, or leads here; leader 2: led by broker 2", .role = ROLE_LEADER },
+	{ "leader", NULL, "has a leader; on a broker or log dir: leads there", .role = ROLE_LEADER },
 	{ "follower", NULL, "has a follower; on a broker or log dir: follows there", .role = ROLE_FOLLOWER },
 	{ "adding", NULL, "has a replica that is being added", .role = ROLE_ADDING },
 	{ "removing", NULL, "has a replica that is being removed", .role = ROLE_REMOVING },
@@ -117,26 +117,28 @@ static uint8_t query_lookup(const char *text)
 	return QUERY_IS_TEXT;
 }
 
-/* Takes "leader 2" or "leader:2" at `at` as one word. Returns its end, or NULL for other text. */
-static const char *query_take_leader(const char *at, struct query_word *qw)
+/* Takes "broker:3", "size > 1G" or "leader 2" at `at` as one word. Returns its end, or NULL for other text. */
+static const char *query_take_condition(const char *at, struct query_word *qw)
 {
-	static const char word[] = "leader";
-	char number[16];
-	size_t gap, len;
-	int64_t id;
+	static const char *const names[] = { [QUERY_LEADER] = "leader", [QUERY_BROKER] = "broker", [QUERY_RACK] = "rack", [QUERY_SIZE] = "size" };
+	size_t name = strcspn(at, QUERY_SIGNS " \t"), n_sign, n_value;
+	const char *sign = at + name + strspn(at + name, " \t"), *value;
+	enum query_field field = QUERY_SIZE;
 
-	if (strncasecmp(at, word, strlen(word)) != 0)
+	while (field != QUERY_PLAIN && (strlen(names[field]) != name || strncasecmp(at, names[field], name) != 0))
+		field--;
+	n_sign = strspn(sign, QUERY_SIGNS);
+	value = sign + n_sign + strspn(sign + n_sign, " \t");
+	n_value = strcspn(value, " \t");
+	if (field == QUERY_PLAIN || (n_sign == 0 && (field != QUERY_LEADER || str_number(value, n_value) < 0)))
 		return NULL;
-	at += strlen(word);
-	gap = strspn(at, ": \t");
-	len = strcspn(at + gap, " \t");
-	if (gap == 0 || !str_copyn(number, sizeof(number), at + gap, len) ||
-		!str_to_i64(number, 0, INT32_MAX, &id))
-		return NULL;
-	memcpy(qw->text, word, sizeof(word));
-	qw->what = query_lookup(word);
-	qw->leader = (int32_t)id;
-	return at + gap + len;
+	qw->field = field;
+	if (!str_copyn(qw->sign, sizeof(qw->sign), n_sign ? sign : ":", n_sign ? n_sign : 1))
+		qw->sign[0] = '\0';
+	if (!str_copyn(qw->value, sizeof(qw->value), value, n_value))
+		qw->value[0] = '\0';
+	str_printf(qw->text, sizeof(qw->text), "%.*s", (int)(value + n_value - at), at);
+	return value + n_value;
 }
 
 /* Takes one word at *s, which is no blank. An opening quote without its end takes all that is left. */
@@ -145,9 +147,9 @@ static void query_take_word(const char **s, struct query_word *qw)
 	const char *at = *s, *end;
 	bool quoted;
 
-	*qw = (struct query_word){ .negated = *at == '!', .leader = BROKER_NONE };
+	*qw = (struct query_word){ .negated = *at == '!' };
 	at += qw->negated;
-	*s = query_take_leader(at, qw);
+	*s = query_take_condition(at, qw);
 	if (*s)
 		return;
 	quoted = *at == '"';
@@ -215,14 +217,14 @@ static enum verdict query_has_role(const struct partition *pt, enum query_role r
 	return query_verdict(any ? pt->n_replicas > is_leader : !is_leader && ids_has(pt->ids, pt->n_replicas, broker));
 }
 
-static enum verdict query_topic_has_role(const struct topic *tp, enum query_role role, int32_t broker)
+static enum verdict query_topic_has_role(const struct topic *tp, enum query_role role)
 {
 	/* Who is added or removed is in the assignment, who leads is in the states. */
 	bool is_known = role == ROLE_ADDING || role == ROLE_REMOVING ? topic_is_read(tp) : topic_is_whole(tp);
 	enum verdict ve = is_known ? VERDICT_NO : VERDICT_UNDECIDED;
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
-		enum verdict one = query_has_role(&tp->parts[i], role, broker);
+		enum verdict one = query_has_role(&tp->parts[i], role, BROKER_NONE);
 
 		if (one == VERDICT_YES)
 			return VERDICT_YES;
@@ -240,7 +242,7 @@ enum verdict query_word_topic(const struct query_word *qw, const struct topic *t
 	if (qk->topic)
 		return qk->topic(tp);
 	if (qk->role)
-		return query_topic_has_role(tp, qk->role, qw->leader);
+		return query_topic_has_role(tp, qk->role);
 	if (topic_count(&tp->counts, qk->flag) > 0)
 		return VERDICT_YES;
 	return topic_count_is_whole(tp, qk->flag) ? VERDICT_NO : VERDICT_UNDECIDED;
@@ -265,7 +267,7 @@ enum verdict query_word_partition(const struct query_word *qw, const struct part
 	if (qk->flag)
 		return health_verdict(pt, qk->flag);
 	if (qk->role)
-		return query_has_role(pt, qk->role, qw->leader);
+		return query_has_role(pt, qk->role, BROKER_NONE);
 	if (qk->topic == query_is_ok)
 		return query_partition_is_ok(pt);
 	return query_verdict(!qw->negated);
@@ -281,7 +283,7 @@ enum verdict query_word_replica(const struct query_word *qw, const struct topic 
 		return query_verdict(str_casefind(name, qw->text) != NULL);
 	}
 	if (qk->role)
-		return query_has_role(pt, qk->role, qw->leader == BROKER_NONE ? broker : qw->leader);
+		return query_has_role(pt, qk->role, broker);
 	return qk->flag || qk->topic == query_is_ok ? query_word_partition(qw, pt) : qk->topic(tp);
 }
 

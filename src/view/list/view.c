@@ -70,6 +70,31 @@ static void follow_world(struct view *view)
 	view->seen = *now;
 }
 
+static void explain_filter(struct view *view)
+{
+	const char *problem = list_filter_problem(view->list);
+
+	if (problem && view->page.tb.n_rows == 0)
+		view_empty(view, "%s", problem);
+	else if (problem)
+		view_line(view, CELL_DEGRADED, "%s", problem);
+}
+
+static bool has_conditions(const struct view *view)
+{
+	for (size_t i = 0; i < view->qu.n_words; i++)
+		if (view->qu.words[i].field != QUERY_PLAIN)
+			return true;
+	return false;
+}
+
+/* A list over topics filters the topics that have changed anyway. */
+bool view_conditions_changed(struct view *view, const struct changes *ch)
+{
+	return has_conditions(view) &&
+		(view->reasons & (CHG_BROKERS | CHG_DISKS | (view->type->load ? CHG_TOPIC : 0)));
+}
+
 static void describe(struct view *view)
 {
 	page_begin(&view->page);
@@ -84,6 +109,8 @@ static void describe(struct view *view)
 	view->type->describe(view);
 	if (view->type->noun && view->n_all > 0)
 		view_no_match(view, view_all(view));
+	if (view->list)
+		explain_filter(view);
 	if (view->page.tb.vm == &view->page) /* else the rows come from elsewhere */
 		page_end(&view->page);
 }
@@ -175,6 +202,8 @@ void view_each_word(const struct view_type *type,
 	for (const struct field *field = type->fields; field && field->get; field++)
 		if (field->word)
 			fn(field->word, field->help, ctx);
+	if (field_of_word(type->fields, "broker:"))
+		fn("rack:", RACK_HELP, ctx);
 	if (type->topic_word || !list_can_search(type))
 		query_each_word(add_topic_word, &(struct word_sink){ type, fn, ctx });
 }
@@ -248,7 +277,8 @@ void view_empty(struct view *view, const char *fmt, ...)
 void view_no_match(struct view *view, const char *all)
 {
 	view_empty(view, "%s, none match%s /%s/%s", all, str_ends(all, "s") ? "" : "es",
-		view->qu.text, view->type->topic_word ? view_undecided(view) : "");
+		view->qu.text,
+		view->type->topic_word || has_conditions(view) ? view_undecided(view) : "");
 }
 
 const char *view_count(const struct view *view, size_t n)

@@ -189,6 +189,34 @@ static struct value get_lag(const struct item *it)
 			: value_none(!move_is_between_dirs(it->of) || move_has_ended(it->of));
 }
 
+static struct value get_size(const struct item *it)
+{
+	return value_if(move(it)->progress.total >= 0, VALUE_BYTES, move(it)->progress.total);
+}
+
+static struct value get_leaders(const struct item *it)
+{
+	struct item loaded = *it;
+
+	loaded.pt = topic_partition_find(
+		cluster_topic_find(it->cl, move(it)->topic), move(it)->partition);
+	return condition_get_leaders(&loaded);
+}
+
+/* The replicas before and after a reassignment. */
+static struct value get_brokers(const struct item *it)
+{
+	const struct move *mv = it->of;
+	size_t n = (size_t)mv->origin.n + mv->target.n;
+	int32_t *ids = arena_alloc(it->ar, (n + 1) * sizeof(*ids));
+
+	if (move_is_between_dirs(mv))
+		return condition_one_broker(it, mv->broker);
+	for (size_t i = 0; i < n; i++)
+		ids[i] = i < mv->origin.n ? mv->origin.v[i] : mv->target.v[i - mv->origin.n];
+	return value_ids(ids, n);
+}
+
 static const struct field fields[] = {
 	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_SEARCH, MEMBER(topic), .min = 10,
 		.fit = 16, .max = 249, .json = "topic" },
@@ -231,6 +259,9 @@ static const struct field fields[] = {
 	{ get_phase, .word = "done", "reached its target in the last 10 minutes" },
 	{ get_kind, .json = "kind", .word = "reassignment", "moves between brokers" },
 	{ get_kind, .word = "log-dir", "moves between the log dirs of a broker" },
+	LEADER_CONDITION(get_leaders),
+	BROKER_CONDITION(get_brokers),
+	SIZE_CONDITION(get_size),
 	{ 0 },
 };
 
@@ -265,7 +296,7 @@ static bool place(const struct item *it, struct row_place *out)
 	const struct move *mv = it->of;
 
 	*out = (struct row_place){ mv->topic, mv->partition, mv->broker, mv->from_dir,
-		value_if(mv->progress.total >= 0, VALUE_BYTES, mv->progress.total) };
+		get_size(it) };
 	return move_is_active(mv);
 }
 
@@ -428,6 +459,7 @@ const struct view_type move_list = {
 	.asks = ASK_REASSIGNING | ASK_DISKS,
 	.rebuild_on = VIEW_MOVES | VIEW_RUNS,
 	.describe_on = VIEW_THROTTLE_CHANGES,
+	.is_outdated = view_conditions_changed,
 	.describe = describe,
 	.opens = &move_page,
 	.fields = fields,

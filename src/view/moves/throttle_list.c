@@ -67,6 +67,11 @@ static struct value is_ignored(const struct item *it)
 	return value_if(!is_default || to->use != THROTTLE_UNCERTAIN, VALUE_BOOL, to->is_ignored);
 }
 
+static struct value get_brokers(const struct item *it)
+{
+	return condition_one_broker(it, throttle(it)->broker);
+}
+
 static const struct field fields[] = {
 	{ field_text, "APPLIES TO", "name", FIELD_GROWS | FIELD_SEARCH, MEMBER(owner), .min = 17,
 		.fit = 17, .max = 256 },
@@ -83,6 +88,7 @@ static const struct field fields[] = {
 		"used by no move now; it may be set on purpose" },
 	{ field_text, MEMBER(scope), .json = "scope", .word = "topic", "applies to a topic" },
 	{ field_text, MEMBER(scope), .word = "broker", "applies to a broker" },
+	BROKER_CONDITION(get_brokers),
 	{ 0 },
 };
 

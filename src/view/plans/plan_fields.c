@@ -6,6 +6,7 @@
 
 #include "core/reassign/plan_moves.h"
 #include "view/plans/plan_form.h"
+#include "view/topics/partition_fields.h"
 
 struct checked {
 	const struct plan_check *ck;
@@ -209,8 +210,28 @@ static struct value get_role(const struct item *it)
 	return value_ranked(3, CELL_BUSY, ids[0] == broker ? "L+" : "R+");
 }
 
+/* The replicas now and in the plan. */
+static struct value get_brokers(const struct item *it)
+{
+	int32_t ids[2 * REPLICAS_MAX];
+	size_t n = replicas_of(it, NOW, ids);
+
+	return value_copied_ids(it, ids, n + replicas_of(it, NEW, ids + n));
+}
+
+static struct value get_leaders(const struct item *it)
+{
+	return it->pt ? condition_get_leaders(it) : value_none(true);
+}
+
+static struct value get_size(const struct item *it)
+{
+	return it->pt ? partition_get_size(it) : value_none(true);
+}
+
 /* clang-format off */
 #define FILTER_WORDS \
+	LEADER_CONDITION(get_leaders), BROKER_CONDITION(get_brokers), SIZE_CONDITION(get_size), \
 	{ get_severity, .word = "error", "has an error" }, \
 	{ get_severity, .word = "warning", "has a warning, and no error" }, \
 	{ is_outdated, .word = "outdated", "was reassigned since the plan was made" }

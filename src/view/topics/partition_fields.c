@@ -60,6 +60,25 @@ struct value partition_get_under_since(const struct item *it)
 	return value_styled(CELL_DEGRADED, value_since(it->pt->under_since));
 }
 
+static const struct disk_replica *replica_on(const struct item *it, int32_t broker)
+{
+	return cluster_disk_replica(it->cl, broker, it->tp->name, it->pt->id, false, NULL);
+}
+
+struct value partition_get_size(const struct item *it)
+{
+	const struct disk_replica *dr = it->pt->leader >= 0 ? replica_on(it, it->pt->leader) : NULL;
+	int64_t most = -1;
+
+	if (dr)
+		return value_if(dr->size_bytes >= 0, VALUE_BYTES, dr->size_bytes);
+	for (size_t i = 0; i < it->pt->n_replicas; i++) {
+		dr = replica_on(it, it->pt->ids[i]);
+		most = dr && dr->size_bytes > most ? dr->size_bytes : most;
+	}
+	return most < 0 ? value_unknown() : value_so_far(false, VALUE_BYTES, most);
+}
+
 const char *partition_replicas_text(const struct item *it)
 {
 	const char *separator = item_is_batch(it) ? "," : " ";

@@ -62,26 +62,6 @@ static struct value get_isr(const struct item *it)
 	return partition_get_isr(it);
 }
 
-static const struct disk_replica *replica_on(const struct item *it, int32_t broker)
-{
-	return cluster_disk_replica(it->cl, broker, it->tp->name, it->pt->id, false, NULL);
-}
-
-/* The size of the leader's replica. While that is unknown, the largest known size. */
-static struct value get_size(const struct item *it)
-{
-	const struct disk_replica *dr = it->pt->leader >= 0 ? replica_on(it, it->pt->leader) : NULL;
-	int64_t most = -1;
-
-	if (dr)
-		return value_if(dr->size_bytes >= 0, VALUE_BYTES, dr->size_bytes);
-	for (size_t i = 0; i < it->pt->n_replicas; i++) {
-		dr = replica_on(it, it->pt->ids[i]);
-		most = dr && dr->size_bytes > most ? dr->size_bytes : most;
-	}
-	return most < 0 ? value_unknown() : value_so_far(false, VALUE_BYTES, most);
-}
-
 static struct value get_state(const struct item *it)
 {
 	return state_value(it, it->tp->deleting ? TOPIC_DELETING : partition_state(it->pt));
@@ -266,7 +246,7 @@ static const struct field fields[] = {
 	{ get_isr, "ISR", "isr", FIELD_GROWS, .min = 3, .fit = LIST_FIT, .max = LIST_MAX,
 		.width = isr_width, .json = "isr" },
 	{ partition_get_under_since, "UNDER SINCE", "under_since", .min = 11, .need = 1 },
-	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .need = 2,
+	{ partition_get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .need = 2,
 		.has_data = view_has_disks },
 	{ partition_get_where, "WHERE", "where", FIELD_GROWS, .min = 8, .fit = LIST_FIT,
 		.max = LIST_MAX, .need = 3, .width = where_width, .has_data = view_has_disks },
@@ -288,6 +268,9 @@ static const struct field fields[] = {
 	{ partition_get_replica_states, .json = "replica_states" },
 	{ is_under, .json = "under_replicated" },
 	{ is_moving, .json = "moving" },
+	LEADER_CONDITION(condition_get_leaders),
+	BROKER_CONDITION(condition_get_replicas),
+	SIZE_CONDITION(partition_get_size),
 	{ 0 },
 };
 
@@ -355,7 +338,8 @@ static enum verdict topic_word(const struct item *it, const struct query_word *w
 
 static bool place(const struct item *it, struct row_place *out)
 {
-	*out = (struct row_place){ it->tp->name, it->pt->id, BROKER_NONE, .size = get_size(it) };
+	*out = (struct row_place){ it->tp->name, it->pt->id, BROKER_NONE,
+		.size = partition_get_size(it) };
 	return true;
 }
 

@@ -210,6 +210,9 @@ static const struct field fields[] = {
 	{ is_deleting, .json = "deleting" },
 	{ is_moving, .json = "moving" },
 	{ is_internal, .json = "internal" },
+	LEADER_CONDITION(condition_get_leaders),
+	BROKER_CONDITION(condition_get_replicas),
+	SIZE_CONDITION(get_size),
 	{ 0 },
 };
 
@@ -336,6 +339,7 @@ const struct view_type topic_list = {
 	.where = IN_TOPICS,
 	.asks = ASK_METADATA,
 	.describe_on = VIEW_ANY_CHANGE,
+	.is_outdated = view_conditions_changed,
 	.describe = describe,
 	.opens = &partition_list,
 	.fields = fields,

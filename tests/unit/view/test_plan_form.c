@@ -103,6 +103,17 @@ static void assert_has(const char *text, const char *part)
 		fail_msg("no \"%s\" in:\n%s", part, text);
 }
 
+static void the_filter_finds_old_and_new_brokers(void **state)
+{
+	edit((struct plan_key){ "a", 0 }, "7,2");
+	edit((struct plan_key){ "b-1", 0 }, "3,8");
+	shown(&plan_list, "broker:7");
+	assert_string_equal(view_table(view)->key(view_table(view), 0), "a-0");
+	shown(&plan_list, "broker:1 leader:3 size>0");
+	assert_int_equal(view_table(view)->n_rows, 1);
+	assert_string_equal(view_table(view)->key(view_table(view), 0), "b-1-0");
+}
+
 static void a_bulk_edit_is_one_step(void **state)
 {
 	struct ids old = { (int32_t[]){ 2, 4 }, 2 }, new = { (int32_t[]){ 5, 1 }, 2 };
@@ -499,6 +510,7 @@ static void a_log_dir_may_end_in_a_slash_or_a_number(void **state)
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		TEST(the_filter_finds_old_and_new_brokers),
 		TEST(a_bulk_edit_is_one_step),
 		TEST(a_preview_is_checked_and_leaves_no_trace),
 		TEST(a_log_dir_stays_with_its_broker),

@@ -65,17 +65,6 @@ static void no_text_lets_all_through(void **state)
 	assert_string_equal(names_of("   "), "__consumer_offsets dead odd ok ");
 }
 
-static void leader_with_an_id_finds_what_that_broker_leads(void **state)
-{
-	assert_string_equal(names_of("leader 1"), "__consumer_offsets dead ok ");
-	assert_string_equal(names_of("Leader:1 dea"), "dead ");
-	assert_string_equal(names_of("leader 2"), "");
-	assert_string_equal(names_of("!leader 2"), "__consumer_offsets dead ok ");
-	assert_string_equal(names_of("leader dea"), "dead ");
-	assert_string_equal(names_of("leader1"), "");
-	assert_string_equal(names_of("leader 4294967297"), "");
-}
-
 static void text_is_found_anywhere_whatever_its_case(void **state)
 {
 	assert_string_equal(names_of("DEA"), "dead ");
@@ -323,7 +312,6 @@ UNIT_MAIN()
 		cmocka_unit_test(no_text_lets_all_through),
 		cmocka_unit_test(text_is_found_anywhere_whatever_its_case),
 		cmocka_unit_test(state_words_and_kafkas_words_mean_the_same),
-		cmocka_unit_test(leader_with_an_id_finds_what_that_broker_leads),
 		cmocka_unit_test(a_quoted_word_is_text),
 		cmocka_unit_test(a_lone_sign_is_not_a_word_yet),
 		cmocka_unit_test(too_much_text_leaves_the_query_as_it_was),
