@@ -532,8 +532,9 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 		bool clears = a == ACTION_ESCAPE && screens_top(&co->st)->qu.text[0];
 		bool cancels = a == ACTION_ESCAPE && frame_is_text(co, ACTION_BACK);
 		bool is_next = (a == ACTION_DELETE || a == ACTION_REASSIGN || a == ACTION_ELECT) && co->marked.topics > 0;
+		bool selects = screens_top(&co->st)->view->selection.n > 0 ? a == ACTION_RUN_CANCEL || a == ACTION_REASSIGN : a == ACTION_SELECT_ROW && (where & IN_MOVES);
 		bool writes = a == ACTION_WRITE && (where & IN_EVENTS);
-		bool keep = a == ACTION_HELP || a == ACTION_BACK || writes || clears || cancels || is_next || where == IN_PROMPT;
+		bool keep = a == ACTION_HELP || a == ACTION_BACK || writes || clears || cancels || is_next || selects || where == IN_PROMPT;
 
 		if (!(ar->where & where) || !(*ar->label || clears || cancels || writes) || !console_key_works(co, a) || !planner_key_works(co, a) || !runs_key_works(co, a) || frame_is_text(co, a))
 			continue;

@@ -351,7 +351,7 @@ void console_elect(struct console *co, enum action a)
 {
 	const struct topic *tp = cursor_topic(co, a);
 	const char *key = cursor_key(co);
-	int64_t partition;
+	struct row_places rows = console_selection(co);
 
 	if (console_is_frozen(co))
 		return;
@@ -364,10 +364,14 @@ void console_elect(struct console *co, enum action a)
 		begin_with_selection(co, &command_elect_leaders);
 	} else if (a == ACTION_ELECT && tp != NULL) {
 		console_change_begin(co, draft(co, &command_elect_leaders, tp));
-	} else if (tp != NULL && key != NULL && str_to_i64(key, 0, INT32_MAX, &partition)) {
+	} else if (tp != NULL && rows.n > 0) {
 		struct command *cm = draft(co, &command_elect_leaders, tp);
+		struct ids partitions = { 0 };
 
-		command_keep_partition(cm, (int32_t)partition);
+		for (size_t i = 0; i < rows.n; i++)
+			ids_push(&partitions, rows.v[i].partition);
+		command_keep_partitions(cm, &partitions);
+		ids_fini(&partitions);
 		console_change_begin(co, cm);
 	}
 }

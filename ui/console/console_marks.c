@@ -175,11 +175,12 @@ static size_t count_hidden(const struct console *co)
 /* "2 topics selected: 8 partitions, 800 GiB", "5 topics selected, 4 hidden by the filter: 49 partitions, 1.5 MiB" */
 void console_marks_text(const struct console *co, char *out, size_t size)
 {
+	const struct view *view = screens_top(&co->st)->view;
 	const struct choice_totals *ct = &co->marked;
 	char topics[UNITS_TEXT_MAX], parts[UNITS_TEXT_MAX], bytes[UNITS_TEXT_MAX], hidden[UNITS_TEXT_MAX + 32] = "";
 	size_t from, to, n_hidden;
 
-	str_printf(out, size, "%s", selection_text(screens_top(&co->st)->view, co->ar));
+	str_printf(out, size, "%s%s", selection_text(view, co->ar), view->selection.n > 0 ? "   A all  U none" : "");
 	if (screens_top(&co->st)->type != &topic_list)
 		return;
 	if (co->range_from && console_range(co, &from, &to))

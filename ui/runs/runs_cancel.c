@@ -1,16 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Cancels one move, a run or all moves. Only the partitions that the page has counted take part. */
+/* Cancels the selected moves, a run or all moves. Only the partitions on the page take part. */
 #include "runs_parts.h"
 
-/* Empty if the screen has neither a move in progress nor an open run. */
+/* The selected rows, the move, or the rest of the run. Not all of them need to be moving. */
 static struct plan *partitions_here(struct console *co)
 {
 	struct run_form *form = &co->runs->form;
 	const struct move *mv = runs_move_here(co);
 	const struct run_entry *entry = runs_entry_here(co);
+	struct row_places rows = console_selection(co);
 	struct plan *plan = plan_new();
 
-	if (mv && move_is_active(mv)) {
+	if (console_where(co) & IN_SELECTING) {
+		for (size_t i = 0; i < rows.n; i++)
+			plan_set(plan,
+				&(struct plan_entry){
+					rows.v[i].topic, .partition = rows.v[i].partition });
+	} else if (mv && move_is_active(mv)) {
 		plan_set(plan, &(struct plan_entry){ mv->topic, .partition = mv->partition });
 	} else if (!(console_where(co) & IN_FOLLOWING) && run_entry_is_open(entry)) {
 		str_printf(form->cancel_run, sizeof(form->cancel_run), "%s", entry->id);
@@ -34,6 +40,9 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 	partitions = wants_all ? NULL : partitions_here(co);
 	plan_free(&form->cancel);
 	form->cancel = run_check_cancel(partitions, &fa);
+	if ((console_where(co) & IN_SELECTING) && partitions && partitions->n > form->cancel->n)
+		console_say(co, false, "Left out: %s without a move.",
+			str_counted(co->ar, partitions->n - form->cancel->n, "selected partition"));
 	plan_free(&partitions);
 	if (form->cancel->n > 0 || plan_has_error(form->cancel))
 		screens_push(&co->st, &cancel_page, NULL, fa.now);

@@ -110,6 +110,8 @@ bool runs_key_works(const struct console *co, enum action a)
 		return entry != NULL;
 	if (runs_refusal(co))
 		return false;
+	if (a == ACTION_RUN_CANCEL && screens_top(&co->st)->view->selection.n > 0)
+		return moves_totals(co->world.moves)->n_active > 0;
 	if (a == ACTION_RUN_CANCEL_ALL)
 		return moves_totals(co->world.moves)->n_active > 1;
 	if ((console_where(co) & IN_FOLLOWING) &&

@@ -130,6 +130,7 @@ const char *keymap_place(uint64_t where)
 	case IN_STEERING: return "Moves and runs";
 	case IN_REASSIGNING: return "Topics, brokers, log dirs and their replicas";
 	case IN_SELECTING: return "Partitions, replicas, moves and the form";
+	case IN_CANCELLING: return "Moves, runs, partitions and replicas";
 	case IN_OPENING: return "Rows that can be opened";
 #define PAGE(id, title) case IN_##id: return title;
 #define LIST(id, type, title, words) PAGE(id, title)

@@ -119,8 +119,8 @@ struct command *command_unregister(const struct cluster *cl, int32_t broker);
 /* The item about the same thing as `like`, or NULL. */
 const struct command_item *command_item_find(
 	const struct command *cm, const struct command_item *like);
-/* Drops the items that aren't about this partition. */
-void command_keep_partition(struct command *cm, int32_t partition);
+/* Drops the items that aren't about one of these partitions. */
+void command_keep_partitions(struct command *cm, const struct ids *partitions);
 bool command_has_topic(const struct command *cm, const char *topic);
 /* By broker, with BROKER_NONE last; then by topic, partition and setting. */
 int command_item_cmp(const void *a, const void *b);

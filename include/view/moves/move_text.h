@@ -17,6 +17,8 @@ struct move_advice {
 
 struct move_advice move_advice(const struct cluster *cl, const struct move *mv, struct arena *ar);
 const char *move_phase_name(enum move_phase phase); /* released, see kafops-output(5) */
+/* "1 > 3" between brokers, "1: d1 > d2" between log dirs. */
+const char *move_route_text(const struct move *mv, struct arena *ar);
 enum cell_style move_style(const struct move *mv);
 /* "26-35m"; NULL if unknown or overdue. */
 const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar);

@@ -100,12 +100,12 @@ const struct command_item *command_item_find(
 		: NULL;
 }
 
-void command_keep_partition(struct command *cm, int32_t partition)
+void command_keep_partitions(struct command *cm, const struct ids *partitions)
 {
 	size_t n = 0;
 
 	for (size_t i = 0; i < cm->n_items; i++)
-		if (cm->items[i].partition == partition)
+		if (ids_has(partitions->v, partitions->n, cm->items[i].partition))
 			cm->items[n++] = cm->items[i];
 	cm->n_items = n;
 }

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The list of moves, and the fields of `kafops moves`. it->of is a struct move. */
-#include <string.h>
-
 #include "core/problems/problems.h"
 #include "core/run/run_counts.h"
 #include "core/throttles/throttle.h"
@@ -10,6 +8,12 @@
 #define MEMBER(name) .arg = offsetof(struct move, name)
 
 enum { OLD_SIZES_MS = 35000, RUNS_SHOWN = 3, DONE_ROWS_MAX = 1000 };
+
+/* The moves of runs that have ended are in their reports, and not in the list. */
+struct listed_moves {
+	bool *is_old; /* by index in the moves */
+	size_t n_old[MOVE_PHASES];
+};
 
 static const struct move *move(const struct item *it)
 {
@@ -45,34 +49,9 @@ static struct value get_bytes(const struct item *it)
 	return *bytes < 0 ? value_none(!move_is_active(it->of)) : value_of(VALUE_BYTES, *bytes);
 }
 
-/* The first folder in which `path` differs from `other`: "d1" of /data/d1/kafka. */
-static const char *dir_name(const struct item *it, const char *path, const char *other)
-{
-	size_t start = 0;
-
-	if (!path || !other)
-		return path ? path : "?";
-	for (size_t i = 0; path[i] && path[i] == other[i]; i++)
-		if (path[i] == '/')
-			start = i + 1;
-	return arena_strndup(it->ar, path + start, strcspn(path + start, "/"));
-}
-
 static struct value get_move(const struct item *it)
 {
-	const struct move *mv = it->of;
-	const char *from = ids_text(mv->removing.v, mv->removing.n, it->ar),
-		   *to = ids_text(mv->adding.v, mv->adding.n, it->ar);
-
-	if (move_is_between_dirs(mv))
-		return value_text(item_printf(it, "%d: %s > %s", mv->broker,
-			dir_name(it, mv->from_dir, mv->to_dir),
-			dir_name(it, mv->to_dir, mv->from_dir)));
-	if (*from && *to)
-		return value_text(item_printf(it, "%s > %s", from, to));
-	if (*from || *to)
-		return value_text(item_printf(it, "%s %s%s", *to ? "add" : "remove", from, to));
-	return value_text(item_printf(it, "to %s", ids_text(mv->target.v, mv->target.n, it->ar)));
+	return value_text(move_route_text(it->of, it->ar));
 }
 
 static struct value get_percent(const struct item *it)
@@ -271,19 +250,47 @@ static bool hides_done(const struct view *view)
 	return moves_totals(view->world->moves)->by_phase[MOVE_DONE] > DONE_ROWS_MAX;
 }
 
+static bool is_old(const struct view *view, const struct move *mv)
+{
+	const struct run_entry *owner =
+		move_has_ended(mv) ? move_owner(view->world->runs, mv) : NULL;
+
+	return owner && !run_entry_is_open(owner);
+}
+
 static size_t count(struct view *view)
 {
+	/* Then done moves are neither listed nor counted. */
+	bool skips_done = hides_done(view) && run_entry_open_at(view->world->runs, 0);
+	struct listed_moves *listed = view->state;
 	size_t n = 0;
 
 	while (moves_at(view->world->moves, n))
 		n++;
+	*listed = (struct listed_moves){ .is_old = arena_alloc(view->kept, n + 1) };
+	for (size_t i = 0; i < n; i++) {
+		const struct move *mv = moves_at(view->world->moves, i);
+
+		listed->is_old[i] = !(skips_done && mv->phase == MOVE_DONE) && is_old(view, mv);
+		listed->n_old[mv->phase] += listed->is_old[i];
+	}
 	return n;
 }
 
 static bool load(struct item *it)
 {
+	const struct listed_moves *listed = it->view->state;
+
 	it->of = moves_at(it->view->world->moves, it->at);
-	return it->of && !(move(it)->phase == MOVE_DONE && hides_done(it->view));
+	return it->of && !listed->is_old[it->at] &&
+		!(move(it)->phase == MOVE_DONE && hides_done(it->view));
+}
+
+static size_t count_in_phase(const struct view *view, enum move_phase phase)
+{
+	const struct listed_moves *listed = view->state;
+
+	return moves_totals(view->world->moves)->by_phase[phase] - listed->n_old[phase];
 }
 
 static const char *key_of(const struct item *it, int32_t *partition)
@@ -307,19 +314,19 @@ static void style(const struct item *it, struct row *row)
 }
 
 /* A run counts its ended partitions itself, also those that the list no longer has. */
-static void describe_phases(struct view *view, const struct move_totals *sum)
+static void describe_phases(struct view *view)
 {
 	enum move_phase end =
 		run_entry_open_at(view->world->runs, 0) ? MOVE_CANCELLED : MOVE_PHASES;
 
 	for (enum move_phase phase = 0; phase < end; phase++) {
-		if (sum->by_phase[phase] == 0)
+		if (count_in_phase(view, phase) == 0)
 			continue;
 		if (view->n_head == 0)
 			view_line(view, CELL_NORMAL, "%s", "");
 		else
 			view_append(view, ", ");
-		view_append(view, "%s %s", view_count(view, sum->by_phase[phase]),
+		view_append(view, "%s %s", view_count(view, count_in_phase(view, phase)),
 			move_phase_name(phase));
 	}
 }
@@ -425,10 +432,11 @@ static void describe(struct view *view)
 	view_title(view, "%s", view_so_far(view, sum->n_active, !view->is_partial, "move"));
 	if (pr.has_work)
 		view_title(view, ": %s", progress_text(&pr, view->now, view->page.text));
-	describe_phases(view, sum);
+	describe_phases(view);
 	if (sum->by_phase[MOVE_STUCK] > 0)
 		view->head[0].style = CELL_WRONG;
-	if (hides_done(view) && !run_entry_open_at(view->world->runs, 0))
+	if (hides_done(view) && !run_entry_open_at(view->world->runs, 0) &&
+		count_in_phase(view, MOVE_DONE) > 0)
 		view_append(view, " (too many to list)");
 	for (size_t i = 0; i < RUNS_SHOWN && run_entry_open_at(view->world->runs, i); i++)
 		describe_run(view, run_entry_open_at(view->world->runs, i));
@@ -448,8 +456,9 @@ static void describe(struct view *view)
 	else if (gap)
 		view_empty(view, "No move is known.");
 	else
-		view_empty(view, "No %s is in progress. Press 7 to plan one.",
-			n_unreported ? "reassignment" : "move");
+		view_empty(view, "No %s is in progress. Press 7 to plan one%s.",
+			n_unreported ? "reassignment" : "move",
+			view->world->runs && view->world->runs->n > 0 ? ", or r for the runs" : "");
 }
 
 const struct view_type move_list = {
@@ -457,6 +466,7 @@ const struct view_type move_list = {
 	.tab = "moves",
 	.where = IN_MOVES,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
+	.state_size = sizeof(struct listed_moves),
 	.rebuild_on = VIEW_MOVES | VIEW_RUNS,
 	.describe_on = VIEW_THROTTLE_CHANGES,
 	.is_outdated = view_conditions_changed,

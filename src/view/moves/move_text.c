@@ -221,6 +221,35 @@ struct move_advice move_advice(const struct cluster *cl, const struct move *mv, 
 	}
 }
 
+/* The first folder in which `path` differs from `other`: "d1" of /data/d1/kafka. */
+static const char *dir_name(struct arena *ar, const char *path, const char *other)
+{
+	size_t start = 0;
+
+	if (!path || !other)
+		return path ? path : "?";
+	for (size_t i = 0; path[i] && path[i] == other[i]; i++)
+		if (path[i] == '/')
+			start = i + 1;
+	return arena_strndup(ar, path + start, strcspn(path + start, "/"));
+}
+
+const char *move_route_text(const struct move *mv, struct arena *ar)
+{
+	const char *from = ids_text(mv->removing.v, mv->removing.n, ar),
+		   *to = ids_text(mv->adding.v, mv->adding.n, ar);
+
+	if (move_is_between_dirs(mv))
+		return arena_printf(ar, "%d: %s > %s", mv->broker,
+			dir_name(ar, mv->from_dir, mv->to_dir),
+			dir_name(ar, mv->to_dir, mv->from_dir));
+	if (*from && *to)
+		return arena_printf(ar, "%s > %s", from, to);
+	if (*from || *to)
+		return arena_printf(ar, "%s %s%s", *to ? "add" : "remove", from, to);
+	return arena_printf(ar, "to %s", ids_text(mv->target.v, mv->target.n, ar));
+}
+
 const char *move_phase_name(enum move_phase phase)
 {
 	static const char *const names[MOVE_PHASES] = { "stuck", "waiting-for-replica", "copying",

@@ -602,6 +602,18 @@ static void a_move_names_its_run(void **state)
 	assert_shows(&runs_list, "this console");
 }
 
+static void a_finished_move_leaves_the_list_with_its_run(void **state)
+{
+	start_run();
+	assert_int_equal(play("RP-08-normal.events", 4, 6)->phase, MOVE_DONE);
+	set_part(0, PART_DONE);
+	run->parts[0].ended_at = now();
+	assert_shows(&move_list, "orders 0");
+	run->ended_at = now();
+	assert_lacks(&move_list, "orders 0");
+	assert_lacks(&move_list, "done");
+}
+
 static void a_move_that_the_run_has_not_sent_has_no_owner(void **state)
 {
 	start_run();
@@ -982,6 +994,7 @@ static void a_cancel_without_an_original_in_sync_is_refused(void **state)
 	form.cancel = run_check_cancel(NULL, &(struct run_facts){ .cl = fixture_cluster(fx) });
 	assert_shows(&cancel_page, "Nothing can be cancelled");
 	assert_shows(&cancel_page, "ERROR orders 0: No original");
+	assert_shows(&cancel_page, "REFUSED orders 0 (1 > 4");
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
@@ -1030,6 +1043,7 @@ UNIT_MAIN()
 		TEST(a_cancelled_dir_move_is_not_done),
 		TEST(a_copy_behind_another_is_queued),
 		TEST(a_move_names_its_run),
+		TEST(a_finished_move_leaves_the_list_with_its_run),
 		TEST(a_move_that_the_run_has_not_sent_has_no_owner),
 		TEST(the_time_of_a_run_includes_waiting_partitions),
 		TEST(without_zookeeper_the_time_of_a_run_includes_its_rounds),
