@@ -28,7 +28,7 @@ void console_say_elsewhere(struct console *co, int32_t key)
 	char text[KEYMAP_KEY_MAX];
 
 	keymap_key_text(key, text);
-	if (screens_top(&co->st)->type->place && keymap_find(IN_TOPICS, key) == ACTION_DELETE)
+	if (screens_top(&co->st)->view->selection.n > 0 && keymap_find(IN_TOPICS, key) == ACTION_DELETE)
 		console_say(co, false, "%s deletes only whole topics, in view 2. It ignores this selection.", text);
 	else if ((console_where(co) & IN_DELETIONS) && keymap_find(opened, key) != ACTION_NONE)
 		console_say(co, false, "%s works in an opened deletion. Press Enter to open one.", text);
