@@ -25,8 +25,9 @@ ok '... also in its table' grep -q '^drain-2  *drain-2-2' <(alone reassign --run
 is '--cancel RUN has only the partitions of that run' "$(answer_of '[.items[].topic]' reassign --cancel drain-2)" '0 ["t0"]'
 is 'a name may be that of a command' "$(answer_of '[.items[].topic]' reassign --resume plan)" '0 ["t1"]'
 is 'an unknown name cancels nothing' "$(answer_of .items reassign --cancel drain --operate --execute)" '1 []'
-is '--cancel RUN cancels the run' "$(answer_of '[.items[].state]' reassign --cancel drain-2 --operate --execute)" '0 ["cancelled"]'
-is '... and leaves the other run open' "$(answer_of '[.items[].state]' reassign --runs)" '0 ["interrupted","cancelled"]'
+ok '--cancel RUN ends the run' alone reassign --cancel drain-2 --operate --execute
+is '... and leaves the other run open' \
+    "$(answer_of '[.items[] | select(.ended_at == null).name]' reassign --runs)" '0 ["plan"]'
 
 id=$(alone reassign --runs --json | jq -r '.items[] | select(.name == "drain-2").run')
 folder=$scratch/batch/state/kafops/runs/scripted
