@@ -278,7 +278,7 @@ libview_a_SOURCES = \
 	include/view/plans/plan_fields.h src/view/plans/plan_fields.c \
 	include/view/plans/plan_form.h src/view/plans/plan_form.c \
 	include/view/plans/plan_input.h src/view/plans/plan_input.c \
-	src/view/plans/goal_page.c \
+	include/view/plans/goal_menu.h src/view/plans/goal_page.c src/view/plans/limit_page.c \
 	include/view/plans/plan_progress.h src/view/plans/plan_progress.c \
 	src/view/plans/plan_list.c \
 	src/view/plans/check_page.c \
@@ -439,6 +439,9 @@ libui_a_SOURCES = ui/terminal/actions.def \
 	ui/plan/planner_draft.c \
 	ui/plan/planner_edit.c \
 	ui/plan/planner_goal.c \
+	ui/plan/planner_load.c \
+	ui/plan/planner_menu.c \
+	ui/plan/planner_scope.c \
 	ui/plan/planner_prompt.c \
 	ui/plan/planner_start.c \
 	ui/runs/runs.h ui/runs/runs.c \

@@ -42,7 +42,7 @@ ok 'so is a deleted topic' wait_text -E 'scratch +0 - .*error'
 kill -KILL "$(console_pid)"
 console_also --zookeeper "$KAFOPS_ZK"
 wait_text ' live ' && wait_text -E '3/. brokers' && wait_text orders
-keys 7
+keys 7 G Enter
 ok 'after SIGKILL the menu offers the draft' wait_text -E '> Open a draft +drain-3, last changed'
 keys Enter
 ok '... with the first edit' wait_text -E 'orders +0 3,1 +1,2 '

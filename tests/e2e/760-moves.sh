@@ -92,7 +92,7 @@ before=$(throttles)
 [ -n "$before" ] || bail_out "Kafka's tool has left no throttle"
 poll is_at orders "$target:[^ ]*"    # the source deletes its replica after the move
 home=$(place orders)
-keys 7 Enter && enter "$target"
+keys 7 Down Enter && enter "$target"
 wait_text -E '1 partition changes, .* to copy; 0 errors'
 keys c t && enter 50KiB/s && keys Enter
 ok 'step 4 says where it is safe to stop' wait_text -E 'STOP +You can pause'
@@ -126,31 +126,31 @@ is 'the throttles are as before' "$(throttles)" "$before"
 keys r w && enter "$scratch/report" && wait_text -E 'Saved to'
 ok 'w saves the report' grep -q "Broker $target is empty" "$scratch/report"
 
-keys q u c t && enter none && keys Enter && confirm 1
+keys q u t && enter none && keys Enter && confirm 1
 ok 'u plans the undo, which runs like any plan' wait_text -E 'DONE +undo-drain'
 ok '... and restores broker and log dir' poll is_at orders "$home"
 
 # drain_dir: moves audit.log back, and opens the move.
 drain_dir()
 {
-    wait_text 'log dir to drain' && enter "$source:$to"
+    wait_text 'log dir to free' && enter "$source:$to=all"
     wait_text -E '1 partition changes, .* to copy; 0 errors'
     keys c t && enter 200KiB/s && keys Enter && confirm 1
-    wait_text -E 'RUNNING +drain-dir' && keys Enter
+    wait_text -E 'RUNNING +free' && keys Enter
     wait_text -E '> audit.log +0 .*(copying|queued|stuck)' && keys Enter
 }
 keys 6 R Enter && drain_dir
-ok 'a log-dir move names its run' wait_text -E 'STARTED +run drain-dir'
+ok 'a log-dir move names its run' wait_text -E 'STARTED +run free'
 keys C && wait_text -E 'Cancel the move of 1 '
 ok 'a cancel warns that retention stays off' screen_has 'retention and compaction stay'
 confirm 1
-ok 'C cancels it' wait_text -E 'Run drain-dir.*: cancelled'
+ok 'C cancels it' wait_text -E 'Run free.*: cancelled'
 ok '... and names the replica without retention' screen_has 'audit.log 0: Retention'
 ok '... and the replica stays' poll is_at audit.log "$source:$to"
 keys 7 && wait_text -E CANCELLED && keys R && drain_dir
 ok 'the lag falls' poll lag_is_below "$(poll lag)"
 keys t && enter none && keys :runs Enter
-ok 'the log dir is drained' wait_text -E '> drain-dir.* done +1 of 1 done'
+ok 'the log dir is drained' wait_text -E '> free.* done +1 of 1 done'
 ok 'the broker agrees' poll is_at audit.log "$source:$from"
 is 'the throttles are as before again' "$(throttles)" "$before"
 terminals_stop

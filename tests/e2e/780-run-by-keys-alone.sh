@@ -20,7 +20,7 @@ alone=(KAFOPS_VIEW= --operate --bootstrap-server "$KAFOPS_BOOTSTRAP")
 
 console_start "${alone[@]}"
 wait_text 'all up'
-keys 7 Enter && enter 1
+keys 7 Down Enter && enter 1
 wait_text -E '2 partitions change, .* to copy; 0 errors'
 keys c t && enter 100KiB/s && keys Enter
 [ "$version" != 2.5.1 ] || ok 'the check names the limit without topic ids' wait_text 'no topic ids'

@@ -173,6 +173,16 @@ pasted() { printf %s "$1" | tmx load-buffer - && console_input 1 paste-buffer -p
 # answer TEXT: confirms a change. The console treats an Enter that directly follows another key as pasted.
 answer() { typed "$1" && keys Enter; }
 
+# confirm_run: on the page before a run, confirms it with the number of partitions that the page shows.
+confirm_run()
+{
+    wait_text 'Nothing has been sent yet' && keys Enter && wait_text 'Type how many partitions' &&
+        answer "$(screen | sed -nE 's/^ ([0-9,]+) partitions? change.*/\1/p')"
+}
+
+# keys_pressed: prints how many keys the console has read since its start.
+keys_pressed() { terminal_read_title && echo "$console_keys"; }
+
 # send ARG...: tmux's send-keys without a wait. For a shell, for Ctrl-S, and for parts of a sequence.
 send() { tmx send-keys "$@"; }
 

@@ -24,7 +24,7 @@ console 8
 keys /web. Enter A
 wait_text '2 topics selected'
 look goals R
-look question Enter
+look question Up Enter
 look form 1 Enter
 look edit Enter C-u 3,3
 after 'Esc takes the edit back' '0 errors' Escape
@@ -50,16 +50,16 @@ ok '... which is under the cursor' wait_cursor web.sessions
 console 8
 exec {lock}<"$(drafts drain-1)"
 flock "$lock"
-after 'the draft of another console stays there' 'it is open in another console' 7 Enter
+after 'the draft of another console stays there' 'it is open in another console' 7 G Enter Enter
 exec {lock}<&-
 after 'a draft survives a hang-up' '1 error' Enter
-after 'a new plan keeps the earlier plan' 'drain-1 is now a draft' q G Enter
+after 'a new plan keeps the earlier plan' 'drain-1 is now under Drafts' q G Up Enter
 resize 44 24
 after 'a matrix shows the brokers that fit' '2 of 3 brokers shown' m
 after '... and Right the others' 'NEW       2   3' Right
 resize 80 24
 truncate -s -9 "$(drafts drain-1)"
-after 'a draft without its end is reported' 'Later edits are missing' q Down Enter
+after 'a draft without its end is reported' 'Later edits are missing' q G Enter Enter
 
 plan_of '"replicas":[3,2],"from":[7,8]' >old.json
 after 'n compares with now' '1 reassigned' ':plan old.json' Enter n
@@ -86,7 +86,7 @@ folder=$(dirname "$(drafts drain-1 | head -n 1)")
 echo 'kafops-draft 2' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
 echo 'kafops-draft 1' >"$folder/killed.3.spare"
 console 8
-after 'a draft of a later format is not opened' 'open the draft: a later version' 7 Enter
+after 'a draft of a later format is not opened' 'open the draft: a later version' 7 G Enter Enter
 after '... or discarded' 'discard the draft: a later version' D yes Enter
 ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 2\nkafops-draft 2'
 ok 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
@@ -105,7 +105,7 @@ console 8
 after 'a goal that fails says why' 'Broker 9 is unknown' 3 R Enter C-u 9 Enter
 ok '... and asks again' wait_text 'brokers to drain: 9'
 console 8
-after 'a log dir may have its short name' 'to copy; ' 6 R Enter C-u 3:d2 Enter
+after 'a log dir may have its short name' 'to copy; ' 6 R Enter C-u 3:d2 Enter Enter
 after 'the check says how to get a time' 'without a throttle. Press t' c
 after 'a time is offered only if it works' '(50MiB/s) or none' t
 console 8
@@ -115,19 +115,19 @@ rm -r "$folder"
 keys Enter
 pasted $'2\n1\n3\n'
 after 'pasted lines are separate brokers' ' 2,1,3 ' Enter
-after 'D sets the log dirs to any' '2,1,3   any' d 1:d2 Enter A D
-after '... until u' '2,1,3   1:d2' u
+after 'D sets the log dirs to any' '2,1,3   -     any' d 1:d2 Enter A D
+after '... until u' '2,1,3   -     1:d2' u
 ok 'a removed draft is recreated' test -n "$(drafts old)"
 after 'a folder is not offered for overwriting' 'is a folder' w . Enter
 rm -rf "$folder"
 console 8
-after 'a hang-up recreates the draft with all edits' '2,1,3   1:d2' 7 Enter
+after 'a hang-up recreates the draft with all edits' '2,1,3   -     1:d2' 7 G Enter Enter
 
 console 3 XDG_STATE_HOME="$scratch/old.json"
-after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter Enter
+after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter Enter Enter
 after '... unless Enter says to plan now' 'to copy' Enter
 console 8 XDG_STATE_HOME="$scratch/old.json"
-after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R Enter
+after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R G Up Enter
 after 'a draft that is not written is reported' "Can't keep a draft" Enter C-u 1 Enter
 after '... and quitting warns' 'has no draft' :quit Enter
 keys Down

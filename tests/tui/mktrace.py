@@ -201,7 +201,7 @@ def assignment(name, n, rf):
 def load(tr, brokers, states, topics, deleting=(), reassign=None, old=True):
     tr.children("/brokers/ids", [str(b) for b in brokers])
     for b in brokers:
-        tr.node("/brokers/ids/%d" % b, broker(HOSTS[b], "r%d" % b), START - 3 * DAY, True)
+        tr.node("/brokers/ids/%d" % b, broker("kafka%02d.example" % b, "r%d" % b), START - 3 * DAY, True)
     tr.node("/controller", {"version": 2, "brokerid": 1, "timestamp": str(START - 3 * DAY), "kraftControllerEpoch": -1},
             START - 3 * DAY, True)
     tr.node("/controller_epoch", "31", START - 3 * DAY)
@@ -404,6 +404,24 @@ def disks(folder):
     tr.save()
 
 
+def spare(folder):
+    """2 s all is known: the healthy cluster of disks.trace with room on its disks, and an empty broker 4."""
+    tr = Trace(os.path.join(folder, "spare.trace"))
+    tr.at(0.5).conn("up")
+    tr.at(1).put("root", rc="ok")
+    load(tr, [1, 2, 3, 4], healthy(), TOPICS)
+    tr.at(2)
+    for b in (1, 2, 3, 4):
+        tr.link(b, "up")
+        tr.answer(b, 35, 4, log_dirs([
+            ("/data/d%d/kafka" % (i + 1), 0, topics, 4096 * GIB,
+             4096 * GIB - sum(replica[1] for replicas in topics.values() for replica in replicas))
+            for i, topics in enumerate(held(b))], 4))
+    tr.asked()
+    tr.at(50).conn("up")
+    tr.save()
+
+
 def marks(folder):
     """2 s all is read and brokers have told their sizes; 10 s team12.clicks.v1 goes and is made again at 12 s; 20 s tmp.load-test is
     queued for deletion, and mail.outbound is gone."""
@@ -587,5 +605,5 @@ if __name__ == "__main__":
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     os.makedirs(sys.argv[1], exist_ok=True)
-    for make in (cluster, nobody, silent, chroot, disks, marks, empty, hostile, unwell, steady, ripening, moves, brokers_only):
+    for make in (cluster, nobody, silent, chroot, disks, spare, marks, empty, hostile, unwell, steady, ripening, moves, brokers_only):
         make(sys.argv[1])

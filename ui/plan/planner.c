@@ -26,7 +26,6 @@ void planner_fini(struct console *co)
 	plan_form_fini(&pl->form);
 	arena_free(&pl->drafts_ar);
 	strbuf_fini(&pl->text);
-	mem_free(&pl->origin_row);
 	mem_free(&co->planner);
 }
 
@@ -169,7 +168,8 @@ static void ask_throttle(struct console *co)
 		"network and disks. Type a rate (50MiB/s)%s or none.",
 		plan_form_accepts_time(&co->planner->form) ? ", the time to finish in (4h)," : "");
 
-	console_ask(co, (struct ui_question){ "throttle: ", help, .answer = set_throttle }, "");
+	console_ask(co,
+		(struct ui_question){ "throttle: ", help, INPUT_RATE, .answer = set_throttle }, "");
 }
 
 /* Asks for what step 4 still needs. Each answer calls this again.
@@ -262,6 +262,9 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 	case ACTION_PLAN_CHOOSE:
 		planner_choose(co);
 		return true;
+	case ACTION_PLAN_LIMITS:
+		console_show(co, &limit_page);
+		return true;
 	case ACTION_PLAN_DISCARD:
 		planner_ask_discard(co);
 		return true;
@@ -341,6 +344,8 @@ bool planner_key_works(const struct console *co, enum action a)
 	switch (a) {
 	case ACTION_PLAN_DISCARD:
 		return planner_can_discard(co);
+	case ACTION_PLAN_LIMITS:
+		return screens_top(&co->st)->type == &goal_page;
 	case ACTION_LINE_OLDER:
 		return co->pr.kind != PROMPT_QUESTION;
 	case ACTION_LINE_COMPLETE:

@@ -95,12 +95,13 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 
 	co->message[0] = '\0';
 	if (is_unsaved(&pl->form) && !pl->form.draft_error.code)
-		console_say(co, false, "The earlier plan %s is now a draft in the menu of goals.",
+		console_say(co, false, "The earlier plan %s is now under Drafts and runs.",
 			pl->form.name);
+	console_show(co, &goal_page);
 	draftfile_close(&pl->draft);
 	plan_form_take(&pl->form, ed, name);
 	pl->form.is_saved = path && str_copy(pl->form.path, sizeof(pl->form.path), path);
-	pl->has_warned = false;
+	pl->has_warned = pl->is_reassign = false;
 	planner_keep_draft(co);
 	planner_list_drafts(co);
 	console_move_to(co, PLAN_ROW_CONTINUE);
@@ -151,7 +152,7 @@ static void restore(struct console *co, struct draftfile *old, const char *path)
 		console_say(co, true, "The draft %s is damaged. Press D to discard it.", path);
 		return;
 	}
-	strset_fini(&pl->form.scope);
+	plan_scope_fini(&pl->form.scope);
 	planner_begin(co, ed, planner_stem(path, co->key_ar), NULL);
 	if (!is_whole)
 		console_say(co, true, "The draft is damaged after %s. Later edits are missing.",
@@ -163,6 +164,9 @@ static void restore(struct console *co, struct draftfile *old, const char *path)
 void planner_open_draft(struct console *co, const char *path)
 {
 	struct err err = { 0 };
+
+	if (!planner_may_drop(co))
+		return;
 	struct draftfile *old = draftfile_open(path, &err);
 
 	planner_forget_text(co->planner);

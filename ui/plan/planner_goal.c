@@ -1,76 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The menu of goals. Makes a plan from a goal, a file, pasted text or a run. */
+/* Asks for a goal's argument, waits for the facts, and makes the plan. */
 #include <string.h>
 
-#include "app/planfile.h"
-#include "core/reassign/plan_json.h"
-#include "core/run/unmet.h"
+#include "base/oddchar.h"
 #include "planner_parts.h"
-#include "ui/terminal/term.h"
 
 enum { SIZES_MAX_AGE_MS = 10 * 60 * 1000 };
-
-static void ask_goal(struct console *co, enum goal_kind kind);
-
-/* ---- where R was pressed ---- */
-
-static void scope_selection(struct console *co, const char *cursor)
-{
-	size_t n;
-	struct choice_mark *marks = choice_list(co->marks, &n);
-	const char **names = arena_alloc(co->key_ar, (n + 1) * sizeof(*names));
-
-	names[0] = cursor;
-	for (size_t i = 0; i < n; i++)
-		names[i] = marks[i].name;
-	strset_fill(&co->planner->form.scope, names, n > 0 ? n : *cursor != '\0');
-	mem_free(&marks);
-}
-
-/* Returns the menu's row that fits best. */
-static const char *take_origin(struct console *co, const struct screen *sc)
-{
-	struct plan_ui *pl = co->planner;
-	const char *key = screen_key(sc), *arg = sc->view->arg;
-	uint64_t where = sc->type->where;
-
-	if (where == IN_TOPICS) {
-		scope_selection(co, key);
-		return goal_name(GOAL_DRAIN);
-	}
-	if (where == IN_TOPIC) {
-		strset_fill(&pl->form.scope, &arg, 1);
-		pl->origin_row = mem_strdup(arena_printf(co->key_ar, "%s-%s", arg, key));
-		return PLAN_ROW_BY_HAND;
-	}
-	str_printf(pl->form.origin, sizeof(pl->form.origin), "%s", arg ? arg : key);
-	if (!arg)
-		return goal_name(where == IN_DIRS ? GOAL_DRAIN_DIR : GOAL_DRAIN);
-	pl->origin_row = mem_strndup(key, strcspn(key, " ")); /* without " future" */
-	return PLAN_ROW_BY_HAND;
-}
-
-void planner_enter(struct console *co, bool has_origin)
-{
-	struct plan_ui *pl = co->planner;
-	const struct screen *sc = screens_top(&co->st);
-	const char *row;
-
-	strset_fini(&pl->form.scope);
-	pl->form.origin[0] = '\0';
-	mem_free(&pl->origin_row);
-	row = has_origin ? take_origin(co, sc) : NULL;
-	if (has_origin && sc->type->where == IN_TOPICS && pl->form.scope.n == 0) {
-		console_say(co, false,
-			"No topic to reassign. Change the filter, or press 7 to plan for all "
-			"topics.");
-		return;
-	}
-	planner_list_drafts(co);
-	tablewin_reset(&console_show(co, &goal_page)->tw);
-	if (row)
-		console_move_to(co, row);
-}
 
 /* ---- waiting for facts ---- */
 
@@ -108,7 +43,9 @@ static const char *missing_facts(const struct console *co)
 			cluster_traits(cl)->origin);
 		return co->planner->waiting;
 	}
-	for (size_t i = 0; co->planner->goal != GOAL_SPREAD_LEADERS && i < cl->n_brokers; i++)
+	if (co->planner->goal == GOAL_SPREAD_LEADERS || co->planner->goal == GOAL_DEMOTE)
+		return NULL;
+	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (lacks_sizes(co, cl->brokers[i]))
 			return "Waiting for the brokers to report the sizes of their replicas. The "
 			       "plan appears when they have. Press Enter to plan now; the plan may "
@@ -116,44 +53,94 @@ static const char *missing_facts(const struct console *co)
 	return NULL;
 }
 
-/* Returns false unless the goal has failed as a whole, and has an argument to correct. */
-static bool ask_again(struct console *co, const struct plan *plan)
+/* ---- making the plan ---- */
+
+/* A limit that is typed after the argument replaces the same limit of the menu. */
+static bool read_goal(const struct console *co, struct goal *goal, struct err *err)
 {
-	struct plan_ui *pl = co->planner;
+	const struct plan_ui *pl = co->planner;
+	const struct plan_scope *scope = &pl->form.scope;
+	struct err refusal = { 0 };
 
-	if (plan->n > 0 || !goal_rows[pl->goal].question)
+	if (!goal_parse(goal, pl->goal, pl->subject, err))
 		return false;
-	for (size_t i = 0; i < plan->n_findings; i++) {
-		const struct plan_finding *finding = &plan->findings[i];
+	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++) {
+		const char *option = arena_printf(co->ar, "--%s", goal_limit_name(limit));
 
-		if (finding->severity != SEVERITY_ERROR || finding->partition >= 0)
-			continue;
-		ask_goal(co, pl->goal);
-		lineedit_set(&co->pr.le, pl->subject);
-		err_set(&co->mistake, ERR_USAGE, "%s%s%s", finding->topic ? finding->topic : "",
-			finding->topic ? ": " : "", finding->text);
-		return true;
+		if (pl->form.limits[limit] && goal_takes_limit(pl->goal, limit) &&
+			!strstr(pl->subject, option) &&
+			!goal_set_limit(goal, limit, pl->form.limits[limit], &refusal)) {
+			goal_fini(goal);
+			return err_set(err, ERR_USAGE, "%s. Press Esc and l to change the limits.",
+				refusal.text);
+		}
 	}
-	return false;
+	goal->topics = scope->topics.n > 0 ? &scope->topics : NULL;
+	goal->replicas = scope->replicas;
+	goal->n_replicas = scope->n_replicas;
+	return true;
+}
+
+static const struct plan_finding *failure_of(const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (plan->findings[i].severity == SEVERITY_ERROR && plan->findings[i].partition < 0)
+			return &plan->findings[i];
+	return NULL;
+}
+
+static void ask_again(struct console *co, const char *mistake)
+{
+	if (!goal_rows[co->planner->goal].question) {
+		console_say(co, true, "%s", mistake);
+		return;
+	}
+	planner_propose_goal(co, co->planner->goal, co->planner->subject);
+	err_set(&co->mistake, ERR_USAGE, "%s", mistake);
+}
+
+static void begin_added(struct console *co, struct plan *plan)
+{
+	struct plan_form *form = &co->planner->form;
+	const char *before = str_counted(co->key_ar, form->ed->plan->n, "partition");
+	bool was_saved = form->is_saved;
+
+	planner_begin(
+		co, plan_editor_new(plan, &form->fa), arena_strdup(co->key_ar, form->name), NULL);
+	strset_fini(&form->topics);
+	console_say(co, false, "Added to the plan, which had %s.%s", before,
+		was_saved || form->draft_error.code ? "" : " A draft keeps that state.");
 }
 
 static bool make_plan(struct console *co, const char *text, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
-	struct plan *plan;
 	struct goal goal;
 
-	if (!cluster_was_read(pl->form.fa.cl) || !goal_parse(&goal, pl->goal, pl->subject, err))
+	if (!cluster_was_read(pl->form.fa.cl) || !read_goal(co, &goal, err))
 		return false;
-	goal.topics = pl->form.scope.n > 0 ? &pl->form.scope : NULL;
-	plan = plan_new();
+	struct plan *plan = pl->adds ? plan_edit_snapshot(pl->form.ed) : plan_new();
+
 	goal_plan(plan, &goal, &pl->form.fa);
 	goal_fini(&goal);
-	if (ask_again(co, plan))
+	const struct plan_finding *failure = plan->n == 0 || pl->adds ? failure_of(plan) : NULL;
+
+	if (failure) {
+		ask_again(co,
+			arena_printf(co->key_ar, "%s%s%s", failure->topic ? failure->topic : "",
+				failure->topic ? ": " : "", failure->text));
 		plan_free(&plan);
-	else
+	} else if (pl->adds) {
+		begin_added(co, plan);
+	} else {
+		const char *limits = strstr(plan->goal, " --");
+
 		planner_begin(co, plan_editor_new(plan, &pl->form.fa),
-			plan->goal ? plan->goal : goal_name(pl->goal), NULL);
+			limits ? arena_strndup(
+					 co->key_ar, plan->goal, (size_t)(limits - plan->goal))
+			       : plan->goal,
+			NULL);
+	}
 	return true;
 }
 
@@ -170,230 +157,155 @@ void planner_goal_update(struct console *co)
 	make_plan(co, "", NULL);
 }
 
-/* ---- goals ---- */
-
-static bool start_goal(struct console *co, const char *text, struct err *err)
+static bool start(struct console *co, enum goal_kind kind, const char *text, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
+	enum goal_kind asked = pl->goal;
 	struct goal goal;
 
-	if (pl->goal == GOAL_DRAIN_DIR)
-		text = plan_input_path(pl->form.fa.cl, text, co->key_ar);
-	if (!goal_parse(&goal, pl->goal, text, err))
-		return false;
-	goal_fini(&goal);
+	pl->goal = kind;
 	pl->subject = text;
+	if (!read_goal(co, &goal, err)) {
+		pl->goal = asked;
+		return false;
+	}
+	goal_fini(&goal);
 	pl->sizes_since = oldest_useful_report(co);
 	console_ask(co, (struct ui_question){ "waiting ", .answer = make_plan }, "");
 	planner_goal_update(co);
 	return true;
 }
 
-static const char *proposal(const struct console *co)
+void planner_start_goal(struct console *co, enum goal_kind kind, const char *argument)
 {
-	const struct plan_ui *pl = co->planner;
-	const char *origin = pl->form.origin;
-	const char *broker = arena_strndup(co->key_ar, origin, strcspn(origin, ":"));
+	struct err err = { 0 };
 
-	if (!*origin || pl->goal == GOAL_FACTOR || pl->goal == GOAL_KAFKA_LAYOUT)
-		return "";
-	if (pl->goal == GOAL_DRAIN_DIR)
-		return strchr(origin, ':') ? origin : arena_printf(co->key_ar, "%s:", broker);
-	return pl->goal == GOAL_REPLACE ? arena_printf(co->key_ar, "%s=", broker) : broker;
+	if (!start(co, kind, argument, &err))
+		console_say(co, true, "%s", err.text);
 }
 
-static void ask_goal(struct console *co, enum goal_kind kind)
+/* ---- questions ---- */
+
+static bool answer_size(struct console *co, const char *text, struct err *err)
+{
+	const char *dir = co->planner->subject;
+	int64_t bytes;
+
+	/* A bare number would be bytes, which the operator can't have meant. */
+	if (str_to_i64(text, 0, INT64_MAX, &bytes) || !*text)
+		return err_set(err, ERR_USAGE, "Type a size with a unit (500GiB), or all.");
+	if (start(co, GOAL_FREE, arena_printf(co->key_ar, "%s=%s", dir, text), err))
+		return true;
+	co->planner->subject = dir;
+	return false;
+}
+
+/* `text` may have the size already. */
+static bool answer_dir(struct console *co, const char *text, struct err *err)
+{
+	static const struct ui_question size = { "space to free: ",
+		"Type a size (500GiB), or all. Replicas go to the broker's other log dirs if these "
+		"have room, else to other brokers.",
+		.answer = answer_size };
+	const char *equals = strchr(text, '=');
+	const char *dir = plan_input_path(co->planner->form.fa.cl,
+		arena_strndup(co->key_ar, text, strcspn(text, "=")), co->key_ar);
+	struct goal goal;
+
+	if (equals)
+		return start(co, GOAL_FREE, arena_printf(co->key_ar, "%s%s", dir, equals), err);
+	if (!goal_parse(&goal, GOAL_DRAIN_DIR, dir, err))
+		return false;
+	goal_fini(&goal);
+	co->planner->subject = dir;
+	console_ask(co, size, "all");
+	co->pr.is_proposed = true;
+	return true;
+}
+
+static bool answer_goal(struct console *co, const char *text, struct err *err)
+{
+	enum goal_kind kind = co->planner->goal;
+
+	if (kind == GOAL_FREE)
+		return answer_dir(co, text, err);
+	if (kind == GOAL_ADD && (!*text || plan_input_is_none(text)))
+		return start(co, GOAL_REBALANCE, "", err);
+	if (kind == GOAL_DRAIN_DIR)
+		text = plan_input_path(co->planner->form.fa.cl, text, co->key_ar);
+	return start(co, kind, text, err);
+}
+
+void planner_propose_goal(struct console *co, enum goal_kind kind, const char *argument)
 {
 	const struct goal_row *row = &goal_rows[kind];
 
 	co->planner->goal = kind;
-	console_move_to(co, goal_name(kind));
 	if (row->question)
 		console_ask(co,
 			(struct ui_question){
-				row->question, row->help, row->input, .answer = start_goal },
-			proposal(co));
+				row->question, row->help, row->input, .answer = answer_goal },
+			argument);
 	else
-		start_goal(co, "", NULL);
+		planner_start_goal(co, kind, argument);
 }
 
-static void edit_by_hand(struct console *co)
+static bool answer_topics(struct console *co, const char *text, struct err *err)
 {
-	struct plan_ui *pl = co->planner;
-
-	planner_begin(co, plan_editor_new(plan_new(), &pl->form.fa), "by-hand", NULL);
-	planner_edit(co, ACTION_PLAN_ALL);
-	if (pl->origin_row)
-		console_move_to(co, pl->origin_row);
-}
-
-/* ---- loading. pl->subject is the file, or NULL for pasted text. ---- */
-
-static void begin_loaded(struct console *co, struct plan *plan, enum plan_use use)
-{
-	struct plan_ui *pl = co->planner;
-	/* Kafka's tool would refuse a file with headings or other findings. */
-	bool is_plain = plan->n_findings == 0 && use == PLAN_USE_NONE;
-	const char *name = pl->subject ? planner_stem(pl->subject, co->key_ar) : "pasted";
-
-	/* Saving must not propose a file that has more than the plan. */
-	if (pl->subject && !is_plain)
-		name = arena_printf(co->key_ar, "%s-edited", name);
-	planner_forget_text(pl);
-	strset_fini(&pl->form.scope);
-	plan_add_origins(plan, pl->form.fa.cl);
-	planner_begin(co, plan_editor_new(plan, &pl->form.fa), name, is_plain ? pl->subject : NULL);
-}
-
-static bool load_one_of_two(struct console *co, const char *text, struct err *err)
-{
-	enum plan_use use = str_starts("current", text) ? PLAN_USE_CURRENT : PLAN_USE_PROPOSED;
-	struct plan *plan;
-
-	if (!*text || (use == PLAN_USE_PROPOSED && !str_starts("proposed", text)))
-		return err_set(err, ERR_USAGE, "Type proposed or current.");
-	plan = plan_new();
-	plan_read(plan, co->planner->text.s, co->planner->text.len, use);
-	begin_loaded(co, plan, use);
-	return true;
-}
-
-static void load_topics(struct console *co)
-{
-	struct plan_ui *pl = co->planner;
-	struct plan *faults = plan_new();
-
-	if (!plan_read_topics(faults, pl->text.s, pl->text.len, &pl->form.scope)) {
-		begin_loaded(co, faults, PLAN_USE_NONE);
-		return;
-	}
-	plan_free(&faults);
-	if (pl->form.scope.n > 0)
-		ask_goal(co, GOAL_KAFKA_LAYOUT);
-	else
-		console_say(co, true, "The file names no topic.");
-}
-
-static void load_text(struct console *co)
-{
-	static const struct ui_question which = { "proposed or current: ",
-		"This output of --generate has two plans. Type proposed for the new layout, or "
-		"current to return to the layout from before.",
-		.answer = load_one_of_two };
-	struct plan *plan = plan_new();
-
-	switch (plan_read(plan, co->planner->text.s, co->planner->text.len, PLAN_USE_NONE)) {
-	case PLAN_TEXT_TWO_PLANS:
-		console_ask(co, which, "");
-		break;
-	case PLAN_TEXT_TOPICS:
-		load_topics(co);
-		break;
-	default:
-		begin_loaded(co, plan, PLAN_USE_NONE);
-		return;
-	}
-	plan_free(&plan);
-}
-
-static bool load_file(struct console *co, const char *path, struct err *err)
-{
-	struct plan_ui *pl = co->planner;
-
-	planner_forget_text(pl);
-	if (!planfile_read(path, &pl->text, err))
+	if (!planner_scope_topics(co, oddchar_skip_blanks(text), err))
 		return false;
-	pl->subject = arena_strdup(co->key_ar, path);
-	load_text(co);
+	planner_propose_goal(co, GOAL_TO, "");
 	return true;
 }
 
-void planner_load(struct console *co, const char *path)
+/* The limits may have decided about them already. Returns "" if none is left. */
+static const char *empty_brokers(const struct console *co)
 {
-	static const struct ui_question question = { "file: ",
-		"Type the name of a file, or paste its text now.", .answer = load_file,
-		.is_file = true };
-	struct err err = { 0 };
+	const struct plan_form *form = &co->planner->form;
+	const struct cluster *cl = form->fa.cl;
+	int32_t *ids = arena_alloc(co->key_ar, (cl->n_brokers + 1) * sizeof(*ids));
+	struct goal goal;
+	size_t n = 0;
 
-	if (!planner_may_drop(co))
+	if (!cluster_was_read(cl) || form->limits[LIMIT_TO] ||
+		!goal_parse(&goal, GOAL_REBALANCE, goal_limits_text(form, GOAL_KINDS, co->key_ar),
+			NULL))
+		return "";
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up && cl->brokers[i]->replicas == 0 &&
+			!ids_has(goal.excluded.v, goal.excluded.n, cl->brokers[i]->id))
+			ids[n++] = cl->brokers[i]->id;
+	goal_fini(&goal);
+	return n > 0 ? ids_text(ids, n, co->key_ar) : "";
+}
+
+/* From the broker or the log dir where R was pressed. */
+static const char *proposal(const struct console *co, enum goal_kind kind)
+{
+	const char *origin = co->planner->form.scope.origin;
+	const char *broker = arena_strndup(co->key_ar, origin, strcspn(origin, ":"));
+
+	if (!*origin)
+		return "";
+	if (kind == GOAL_FREE)
+		return strchr(origin, ':') ? origin : arena_printf(co->key_ar, "%s:", broker);
+	if (kind == GOAL_REPLACE)
+		return arena_printf(co->key_ar, "%s=", broker);
+	return kind == GOAL_DRAIN || kind == GOAL_DEMOTE || kind == GOAL_BALANCE_DIRS ? broker : "";
+}
+
+void planner_ask_goal(struct console *co, enum goal_kind kind)
+{
+	static const struct ui_question topics = { "topics to move: ",
+		"Type a topic, several with commas, or a pattern such as orders.*", INPUT_TOPICS,
+		.answer = answer_topics };
+	const char *text = kind == GOAL_REBALANCE ? empty_brokers(co) : proposal(co, kind);
+
+	console_move_to(co, goal_name(kind));
+	if (kind == GOAL_TO && co->planner->form.scope.topics.n == 0) {
+		console_ask(co, topics, "");
 		return;
-	if (!*path)
-		console_ask(co, question, "");
-	else if (!load_file(co, path, &err))
-		console_say(co, true, "%s", err.text);
-}
-
-void planner_paste(struct console *co, const struct term_event *ev)
-{
-	struct plan_ui *pl = co->planner;
-
-	if (!ev->text) {
-		console_say(co, true,
-			"The pasted text is too long or incomplete. Load it from a file.");
-	} else if (!memchr(ev->text, '{', ev->n)) {
-		console_say(co, true,
-			"The pasted text is not a plan. To load a file, type :plan FILE.");
-	} else if (planner_may_drop(co)) {
-		planner_forget_text(pl);
-		strbuf_putn(&pl->text, ev->text, ev->n);
-		pl->subject = NULL;
-		load_text(co);
 	}
-}
-
-void planner_choose(struct console *co)
-{
-	const char *key = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
-
-	if (str_same(key, PLAN_ROW_CONTINUE))
-		console_show(co, &plan_list);
-	else if (str_starts(key, PLAN_ROW_RUN))
-		runs_open(co, key + strlen(PLAN_ROW_RUN));
-	else if (str_same(key, PLAN_ROW_RUNS))
-		console_show(co, &runs_list);
-	else if (str_same(key, PLAN_ROW_LOAD))
-		planner_load(co, "");
-	else if (!planner_may_drop(co))
-		return;
-	else if (str_same(key, PLAN_ROW_BY_HAND))
-		edit_by_hand(co);
-	else if (key[0] == '/')
-		planner_open_draft(co, key);
-	for (enum goal_kind kind = 0; kind < GOAL_KINDS; kind++)
-		if (str_same(key, goal_name(kind)))
-			ask_goal(co, kind);
-}
-
-/* ---- from a run ---- */
-
-void planner_undo_run(struct console *co, const struct run_entry *entry)
-{
-	if (run_entry_is_open(entry)) {
-		console_say(co, false, "The run hasn't ended. Finish, cancel or close it first.");
-	} else if (!entry || !entry->run || !run_can_undo(entry->run)) {
-		console_say(co, false, "Nothing to undo: no partition is known to have moved.");
-	} else if (planner_may_drop(co)) {
-		planner_enter(co, false);
-		planner_begin(co,
-			plan_editor_new(run_inverse(entry->run, session_cluster(co->ss)),
-				&co->planner->form.fa),
-			arena_printf(co->ar, "undo-%s", run_entry_name(entry, co->ar)), NULL);
-	}
-}
-
-void planner_plan_again(struct console *co, const struct run_entry *entry)
-{
-	const char *goal = entry && entry->run && entry->run->goal ? entry->run->goal : "";
-
-	if (!planner_may_drop(co))
-		return;
-	planner_enter(co, false);
-	for (enum goal_kind kind = 0; kind < GOAL_KINDS; kind++) {
-		const char *start = arena_printf(co->ar, "%s ", goal_name(kind));
-
-		if (goal_rows[kind].question && str_starts(goal, start)) {
-			ask_goal(co, kind);
-			lineedit_set(&co->pr.le, goal + strlen(start));
-		}
-	}
+	planner_propose_goal(co, kind == GOAL_REBALANCE && *text ? GOAL_ADD : kind, text);
+	co->pr.is_proposed = *text && !str_ends(text, ":") && !str_ends(text, "=");
 }

@@ -6,7 +6,7 @@
 #include "app/draftfile.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
-#include "view/plans/plan_form.h"
+#include "view/plans/goal_menu.h"
 
 struct plan_ui {
 	struct plan_form form;
@@ -14,11 +14,13 @@ struct plan_ui {
 	struct arena *drafts_ar; /* for form.drafts */
 	bool has_warned;         /* that the plan has no draft and would be lost */
 	enum action last_action; /* only repeating it confirms the warning */
-	char *origin_row;        /* the partition where R was pressed, or NULL */
+	bool is_reassign;        /* R has opened the menu, and no plan was made since */
+	bool adds;               /* the chosen goal adds to the open plan */
 
 	struct plan_key row; /* that the open question is about */
 	const char *subject; /* the file or the goal's argument that it is about */
 	enum goal_kind goal;
+	enum goal_limit limit;
 	wall_ms sizes_since; /* the goal waits for reports from this time on */
 	char waiting[128];   /* the question's help while the data is stale */
 	struct strbuf text;  /* being loaded */
@@ -49,15 +51,30 @@ bool planner_stage_cell(struct console *co, const char *text, struct err *err);
 /* Moves the form's cursor to the row, if necessary without the filter. */
 void planner_reveal(struct console *co, const char *key);
 
-/* planner_prompt.c: for a question whose answer is a list of brokers or log dirs. */
+/* planner_scope.c */
+void planner_enter(struct console *co, bool is_reassign);
+bool planner_can_add(const struct console *co);
+/* Limits the goals to a topic's name, or to a pattern. */
+bool planner_scope_topics(struct console *co, const char *text, struct err *err);
+
+/* planner_prompt.c: for a question whose answer Tab completes from the cluster. */
 void planner_answer_key(struct console *co, const struct term_event *ev);
 
 /* planner_goal.c */
-void planner_enter(struct console *co, bool has_origin);
-void planner_choose(struct console *co);
+/* Asks all that the goal needs. */
+void planner_ask_goal(struct console *co, enum goal_kind kind);
+/* Lets the operator correct the argument, if the goal has one. */
+void planner_propose_goal(struct console *co, enum goal_kind kind, const char *argument);
+/* Asks nothing. `argument` must last until the next action. */
+void planner_start_goal(struct console *co, enum goal_kind kind, const char *argument);
 void planner_goal_update(struct console *co);
+
+/* planner_load.c */
 void planner_load(struct console *co, const char *path);
 void planner_paste(struct console *co, const struct term_event *ev);
+
+/* planner_menu.c */
+void planner_choose(struct console *co);
 void planner_undo_run(struct console *co, const struct run_entry *entry);
 void planner_plan_again(struct console *co, const struct run_entry *entry);
 

@@ -4,6 +4,7 @@
 
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
+#include "view/plans/plan_fields.h"
 
 enum { FOOTER_HEIGHT = 3, CHECK_OTHER_LINES = 7 /* the frame, the header and the hint */ };
 
@@ -65,7 +66,7 @@ void planner_answer_key(struct console *co, const struct term_event *ev)
 	struct plan_form *form = &co->planner->form;
 	enum prompt_result result;
 
-	if (form->is_typing && (ev->key == ',' || ev->key == ' '))
+	if (ev->key == ',' || ev->key == ' ')
 		co->pr.is_proposed = false;
 	result =
 		ev->key == KEYS_PASTE && ev->text ? paste_list(co, ev) : console_answer_key(co, ev);
@@ -130,7 +131,7 @@ static struct plan_footer question_footer(const struct console *co)
 		put_finding(co, &footer.text);
 	strbuf_init(&line);
 	strbuf_put(&line, "Tab completes:");
-	for (size_t i = 0; i < words.n; i++)
+	for (size_t i = 0; i < words.n && line.len < (size_t)co->width; i++)
 		strbuf_printf(&line, " %s", words.v[i]);
 	if (words.n > 0 && !co->pr.is_proposed)
 		footer.hint = (struct cell){ arena_strdup(co->ar, line.s), CELL_BUSY };
@@ -138,24 +139,61 @@ static struct plan_footer question_footer(const struct console *co)
 	return footer;
 }
 
+/* Names the limits, so that none applies unseen. */
+static struct cell menu_hint(const struct console *co)
+{
+	const struct plan_form *form = &co->planner->form;
+	const struct screen *sc = screens_top(&co->st);
+	const char *all = goal_limits_text(form, GOAL_KINDS, co->ar);
+	const char *taken = goal_limits_text(form, goal_of_row(screen_key(sc)), co->ar);
+
+	if (sc->type != &goal_page)
+		return (struct cell){ "Press Esc to return to the goals.", CELL_NORMAL };
+	if (*taken)
+		return (struct cell){ arena_printf(co->ar, "Limits: %s", taken), CELL_BUSY };
+	if (*all)
+		return (struct cell){ "None of your limits applies to this goal.", CELL_DEGRADED };
+	if (planner_can_add(co))
+		return (struct cell){ arena_printf(co->ar,
+					      "After Enter, you can add to the open plan %s.",
+					      form->name),
+			CELL_BUSY };
+	return (struct cell){
+		"Choosing a goal only makes a plan. Nothing is sent before you confirm a run.",
+		CELL_NORMAL
+	};
+}
+
+static const char *row_help(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const char *goal = co->planner->form.ed->plan->goal, *now = "";
+	struct item it;
+
+	if (view_item(sc->view, screen_key(sc), &it) && it.pt)
+		now = arena_printf(co->ar, "Now on %s. ", plan_places_text(&it, false));
+	return arena_printf(co->ar,
+		"%s%s. More: r replace, d log dirs, m matrix, a all rows, Space select.", now,
+		goal && strstr(goal, " --") ? arena_printf(co->ar, "Goal: --%s", goal)
+					    : "The first broker of NEW is the preferred leader");
+}
+
 static struct plan_footer form_footer(const struct console *co)
 {
 	struct plan_footer footer = {
-		.text = { "NEW lists the brokers after the move. The first is the preferred "
-			  "leader. More: r replace, d log dirs, m matrix, a all rows, Space "
-			  "select.",
-			CELL_DIM },
+		.text = { row_help(co), CELL_DIM },
 		.hint = { "Next: press c for warnings, time and disk use.", CELL_NORMAL },
 		.height = FOOTER_HEIGHT,
 	};
 	const struct screen *sc = screens_top(&co->st);
 	size_t n_selected = map_count(co->planner->form.selected);
 	size_t n_topics = co->planner->form.topics.n;
+	const char *goal = co->planner->form.ed->plan->goal;
 	struct item it;
 
 	if (plan_form_has_started(&co->planner->form))
 		footer.hint.text = "Next: press c, then Enter, to follow or verify the plan.";
-	else if (n_topics > 0)
+	else if (n_topics > 0 && !(goal && strstr(goal, " --selected")))
 		footer.hint.text = arena_printf(co->ar, "Planned for %s only. %s",
 			str_counted(co->ar, n_topics, "topic"), footer.hint.text);
 	put_finding(co, &footer.text);
@@ -167,7 +205,8 @@ static struct plan_footer form_footer(const struct console *co)
 		plan_entry_is_outdated(it.of, it.pt))
 		footer.hint.text = "Press N to keep this target anyway, or x to remove the "
 				   "partition from the plan.";
-	else if (strlen(footer.text.text) > (size_t)co->width * 7 / 4)
+	else if (footer.text.style != CELL_DIM &&
+		strlen(footer.text.text) > (size_t)co->width * 7 / 4)
 		footer.hint.text = NULL; /* the finding needs this line, too */
 	else if (footer.text.style == CELL_WRONG)
 		footer.hint.text =
@@ -210,9 +249,7 @@ struct plan_footer planner_footer(const struct console *co)
 	case IN_PLAN:
 		return form_footer(co);
 	case IN_GOALS:
-		footer.hint.text =
-			"Choosing a goal only makes a plan. Nothing is sent before you confirm "
-			"a run.";
+		footer.hint = menu_hint(co);
 		return footer;
 	case IN_COMMANDS:
 		footer.hint.text = has_more_rows(co) ? "PgDn shows more." : NULL;

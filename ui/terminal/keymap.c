@@ -128,7 +128,7 @@ const char *keymap_place(uint64_t where)
 	case IN_REPORTING: return "A run and its report";
 	case IN_ANY_EVENT: return "Events and an event";
 	case IN_STEERING: return "Moves and runs";
-	case IN_REASSIGNING: return "Topics, brokers, log dirs and their replicas";
+	case IN_REASSIGNING: return "Topics, brokers, log dirs, replicas and moves";
 	case IN_SELECTING: return "Partitions, replicas, moves and the form";
 	case IN_CANCELLING: return "Moves, runs, partitions and replicas";
 	case IN_OPENING: return "Rows that can be opened";

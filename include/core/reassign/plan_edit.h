@@ -52,6 +52,9 @@ bool plan_edit_entry(const struct plan_editor *ed, struct plan_key key, struct a
 /* The first error of the reader or the goal that still counts, or NULL. A file can't hold it. */
 const struct plan_finding *plan_edit_source_error(const struct plan_editor *ed);
 
+/* A new plan with the present entries, and with the goal's warnings that still count. */
+struct plan *plan_edit_snapshot(const struct plan_editor *ed);
+
 /* These stage an edit. An entry that would leave its partition as it is now is removed. */
 void plan_edit_set(struct plan_editor *ed, const struct plan_entry *entry);
 void plan_edit_remove(struct plan_editor *ed, struct plan_key key);

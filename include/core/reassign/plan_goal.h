@@ -74,6 +74,7 @@ struct goal {
 /* The option's name: "drain", "replication-factor", "broker-list". */
 const char *goal_name(enum goal_kind kind);
 const char *goal_limit_name(enum goal_limit limit);
+bool goal_takes_limit(enum goal_kind kind, enum goal_limit limit);
 /* The goal brings bytes or leaders near the mean of the brokers. */
 bool goal_balances_brokers(enum goal_kind kind);
 bool goal_empties_dir(const struct goal *goal);

@@ -17,5 +17,7 @@ enum { MATRIX_FIRST_BROKER = 3 };
  */
 void plan_item_load(
 	struct item *it, const struct plan *plan, const struct plan_check *ck, size_t at);
+/* "1:d1 3:d2": the brokers and log dirs of the present replicas, or of those that move. */
+const char *plan_places_text(const struct item *it, bool only_leaving);
 
 #endif

@@ -11,6 +11,14 @@
 
 enum { PLAN_NAME_MAX = 40 };
 
+/* What the next goal may move. A cleared struct means everything. */
+struct plan_scope {
+	struct strset topics;
+	struct replica_name *replicas; /* or partitions, of `topics`; see struct goal */
+	size_t n_replicas;
+	char origin[VIEW_ARG_MAX]; /* "8" or "8:/data/d1", where R was pressed; may be "" */
+};
+
 struct plan_form {
 	struct plan_facts fa;
 	struct plan_settings options; /* that every plan starts with */
@@ -18,8 +26,8 @@ struct plan_form {
 	const char *refusal;          /* why kafops can't run a plan itself; NULL: it can */
 
 	/* For the menu. */
-	struct strset scope;       /* goals move only these topics; empty: all */
-	char origin[VIEW_ARG_MAX]; /* "8" or "8:/data/d1", where R was pressed; may be "" */
+	struct plan_scope scope;
+	char *limits[GOAL_LIMITS]; /* as typed; NULL: not set */
 	struct draft_list drafts;
 	struct err drafts_error;
 
@@ -40,6 +48,9 @@ struct plan_form {
 	bool is_checking;
 	mono_ms next_check, last_key;
 };
+
+/* Leaves the scope cleared. */
+void plan_scope_fini(struct plan_scope *scope);
 
 void plan_form_init(struct plan_form *form, const struct cluster *cl, struct growth *growth,
 	const struct plan_settings *settings);
@@ -73,22 +84,8 @@ void plan_put_steps(struct view *view, int step);
 void plan_describe_step(struct view *view, int step);
 enum cell_style plan_severity_style(enum severity severity);
 
-/* A goal in the menu. Its row's key is goal_name(). */
-struct goal_row {
-	const char *title, *summary;
-	const char *question; /* NULL: the goal has no argument */
-	enum plan_input input;
-	const char *help;
-};
-
-extern const struct goal_row goal_rows[GOAL_KINDS];
-
-/* The keys of other rows. A draft's key is its path, and a finding's is "NUMBER:ROW-KEY". */
+/* The key of the row that leads on. A finding's key is "NUMBER:ROW-KEY". */
 #define PLAN_ROW_CONTINUE "continue"
-#define PLAN_ROW_RUN "run:" /* and its id */
-#define PLAN_ROW_RUNS "runs"
-#define PLAN_ROW_LOAD "load"
-#define PLAN_ROW_BY_HAND "by-hand"
 
 extern const struct view_type goal_page, plan_matrix, check_page, commands_page;
 

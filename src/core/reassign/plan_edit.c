@@ -130,6 +130,44 @@ const struct plan_finding *plan_edit_source_error(const struct plan_editor *ed)
 	return error.found;
 }
 
+struct snapshot {
+	const struct plan *from;
+	struct plan *to;
+};
+
+static bool copy_warning(const struct plan_finding *finding, void *ctx)
+{
+	const struct snapshot *snap = ctx;
+	uintptr_t offset = (uintptr_t)finding - (uintptr_t)snap->from->findings;
+	struct arena *ar = snap->to->ar;
+
+	if (finding->severity == SEVERITY_WARNING &&
+		offset / sizeof(*finding) < snap->from->n_findings) {
+		struct plan_finding *copy = array_push(
+			snap->to->findings, snap->to->n_findings, snap->to->cap_findings);
+
+		*copy = *finding;
+		copy->kind = arena_strdup(ar, finding->kind);
+		copy->text = arena_strdup(ar, finding->text);
+		copy->topic = finding->topic ? arena_strdup(ar, finding->topic) : NULL;
+		copy->brief = finding->brief ? arena_strdup(ar, finding->brief) : NULL;
+	}
+	return true;
+}
+
+struct plan *plan_edit_snapshot(const struct plan_editor *ed)
+{
+	struct plan *plan = plan_new();
+
+	for (size_t i = 0; i < ed->plan->n; i++)
+		plan_append(plan, &ed->plan->v[i]);
+	plan->goal = ed->plan->goal ? arena_strdup(plan->ar, ed->plan->goal) : NULL;
+	plan->throttle = ed->plan->throttle;
+	plan->dir_throttle = ed->plan->dir_throttle;
+	plan_check_skim(ed->check, 0, copy_warning, &(struct snapshot){ ed->plan, plan });
+	return plan;
+}
+
 /* ---- staging ---- */
 
 void plan_edit_remove(struct plan_editor *ed, struct plan_key key)

@@ -61,6 +61,11 @@ const char *goal_limit_name(enum goal_limit limit)
 	return limits[limit].name;
 }
 
+bool goal_takes_limit(enum goal_kind kind, enum goal_limit limit)
+{
+	return kinds[kind].limits >> limit & 1;
+}
+
 bool goal_balances_brokers(enum goal_kind kind)
 {
 	return kind == GOAL_REBALANCE || kind == GOAL_ADD || kind == GOAL_SPREAD_LEADERS;
@@ -251,7 +256,7 @@ static bool is_consistent(const struct goal *goal, struct err *err)
 
 bool goal_set_limit(struct goal *goal, enum goal_limit limit, const char *arg, struct err *err)
 {
-	if (!(kinds[goal->kind].limits >> limit & 1))
+	if (!goal_takes_limit(goal->kind, limit))
 		return err_set(err, ERR_USAGE, "--%s doesn't work with --%s. It is for %s",
 			limits[limit].name, goal_name(goal->kind), limits[limit].purpose);
 	bool is_ok =

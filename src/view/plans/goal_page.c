@@ -1,28 +1,42 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Step 1 of a plan: the menu of goals and drafts. */
+/* Step 1 of a plan: the menu of goals, and its page of drafts and runs. */
 #include <string.h>
 
 #include "view/moves/run_text.h"
-#include "view/plans/plan_form.h"
+#include "view/plans/goal_menu.h"
 
 const struct goal_row goal_rows[GOAL_KINDS] = {
+	[GOAL_REBALANCE] = { .title = "Balance the cluster",
+		"even out the bytes; asks about empty brokers" },
+	[GOAL_ADD] = { .question = "empty brokers to fill: ",
+		INPUT_TARGETS,
+		"Press Enter to give these brokers their share. If a broker is retired, type only "
+		"the other ids, or none." },
 	[GOAL_DRAIN] = { "Drain brokers", "move all replicas to other brokers",
 		"brokers to drain: ", INPUT_BROKERS,
 		"Type the ids of the brokers to empty, for example 8 or 8,9." },
+	[GOAL_TO] = { "Move to brokers", "put topics or partitions on the brokers that you name",
+		"to brokers: ", INPUT_TARGETS,
+		"Type the ids of the brokers that get the replicas, for example 2,4." },
+	[GOAL_DEMOTE] = { "Move leaders off", "a broker keeps its data; others lead",
+		"move leaders off brokers: ", INPUT_BROKERS,
+		"Type the ids of the brokers, for example 3 or 3,4. After the run, u gives the "
+		"leaders back." },
 	[GOAL_REPLACE] = { "Replace a broker", "give its replicas to another broker",
 		"replace OLD=NEW: ", INPUT_BROKERS,
 		"Type the old and the new broker id, for example 8=11." },
-	[GOAL_ADD] = { "Use new brokers", "balance the cluster with the fewest bytes moved",
-		"new brokers: ", INPUT_TARGETS,
-		"Type the ids of the brokers to fill, for example 11,12." },
+	[GOAL_REPLACE_LOST] = { .title = "Replace lost replicas",
+		"those on dead brokers and failed disks" },
 	[GOAL_FACTOR] = { "Set replication factor", "add or remove replicas",
 		"replication factor: ", INPUT_OTHER,
 		"Type the number of replicas for each partition, for example 3." },
 	[GOAL_FIX_RACKS] = { .title = "Fix racks", "spread replicas over the racks" },
 	[GOAL_SPREAD_LEADERS] = { .title = "Spread leaders",
 		"change only the order of replicas; no data moves" },
-	[GOAL_DRAIN_DIR] = { "Drain a log dir", "move its replicas to the broker's other log dirs",
-		"log dir to drain: ", INPUT_PATH,
+	[GOAL_FREE] = { "Free a log dir", "some of its space, or all of it", "log dir to free: ",
+		INPUT_PATH, "Type the broker id and the log dir, for example 3:/data/d2." },
+	[GOAL_DRAIN_DIR] = { .question = "log dir to drain: ",
+		INPUT_PATH,
 		"Type the broker id and the log dir, for example 3:/data/d2." },
 	[GOAL_BALANCE_DIRS] = { "Balance log dirs",
 		"balance one broker with the fewest bytes moved", "brokers to balance: ",
@@ -31,6 +45,34 @@ const struct goal_row goal_rows[GOAL_KINDS] = {
 		"same as kafka-reassign-partitions --generate", "broker list: ", INPUT_TARGETS,
 		"Type all brokers for the topics, for example 1,2,3. Most replicas will move." },
 };
+
+/* The most frequent jobs come first. */
+static const enum goal_kind menu[] = { GOAL_REBALANCE, GOAL_DRAIN, GOAL_TO, GOAL_DEMOTE,
+	GOAL_REPLACE, GOAL_REPLACE_LOST, GOAL_FACTOR, GOAL_FIX_RACKS, GOAL_SPREAD_LEADERS,
+	GOAL_FREE, GOAL_BALANCE_DIRS, GOAL_KAFKA_LAYOUT };
+
+enum goal_kind goal_of_row(const char *key)
+{
+	enum goal_kind kind = 0;
+
+	while (kind < GOAL_KINDS && !str_same(key, goal_name(kind)))
+		kind++;
+	return kind;
+}
+
+/* ---- drafts and runs ---- */
+
+static void put_run(struct view *view, const struct run_entry *entry)
+{
+	struct arena *ar = view->page.text;
+	struct cell state = run_entry_state(entry);
+
+	page_row(&view->page, arena_printf(ar, PLAN_ROW_RUN "%s", entry->id),
+		entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run",
+		arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar), state.text,
+			run_done_text(entry->run, view->cl, ar)),
+		state.style);
+}
 
 static void put_draft(struct view *view, const struct draft_info *draft)
 {
@@ -46,38 +88,106 @@ static void put_draft(struct view *view, const struct draft_info *draft)
 		draft->is_open ? CELL_DIM : CELL_NORMAL);
 }
 
-static void put_runs(struct view *view)
+static size_t count_runs(const struct view *view)
 {
-	struct arena *ar = view->page.text;
-	const struct run_entry *entry;
-
-	for (size_t i = 0; (entry = run_entry_open_at(view->world->runs, i)); i++) {
-		struct cell state = run_entry_state(entry);
-
-		page_row(&view->page, arena_printf(ar, PLAN_ROW_RUN "%s", entry->id),
-			entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run",
-			arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar), state.text,
-				run_done_text(entry->run, view->cl, ar)),
-			state.style);
-	}
+	return view->world->runs ? view->world->runs->n : 0;
 }
 
-static void put_scope(struct view *view)
+static void describe_drafts(struct view *view)
 {
 	const struct plan_form *form = view->world->form;
+	const struct run_entry *entry;
+
+	plan_describe_step(view, 1);
+	if (form->drafts_error.code)
+		view_line(view, CELL_WRONG, "Can't list drafts: %s", form->drafts_error.text);
+	else
+		view_line(view, CELL_NORMAL,
+			"kafops keeps each plan that you haven't saved or run as a draft.");
+	for (size_t i = 0; (entry = run_entry_open_at(view->world->runs, i)); i++)
+		put_run(view, entry);
+	for (size_t i = 0; i < form->drafts.n; i++)
+		put_draft(view, &form->drafts.v[i]);
+	page_row(&view->page, PLAN_ROW_RUNS, "List the runs",
+		arena_printf(view->page.text, "%s; read a report, or undo a run",
+			view_counted(view, count_runs(view), "run")),
+		CELL_NORMAL);
+}
+
+/* ---- the menu ---- */
+
+static const char *scope_text(struct view *view, const struct plan_scope *scope)
+{
+	const struct replica_name *first = scope->replicas;
+
+	if (scope->n_replicas == 0)
+		return scope->topics.n == 1 ? scope->topics.v[0]
+					    : view_counted(view, scope->topics.n, "topic");
+	const char *noun = first->broker == BROKER_NONE ? "partition" : "replica";
+
+	if (scope->n_replicas > 1)
+		return view_counted(view, scope->n_replicas, noun);
+	return arena_printf(view->page.text, "%s %s-%d", noun, first->topic, first->partition);
+}
+
+static size_t count_moving(const struct cluster *cl, const struct plan_scope *scope)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < scope->n_replicas; i++) {
+		const struct partition *pt = cluster_partition_find(
+			cl, scope->replicas[i].topic, scope->replicas[i].partition);
+
+		n += pt && partition_is_moving(pt);
+	}
+	return n;
+}
+
+static void put_scope(struct view *view, const struct plan_scope *scope)
+{
 	struct table *tb = &view->page.tb;
+	size_t n_moving = count_moving(view->cl, scope);
 
 	tb->sort_text[0] = '\0';
-	if (form->origin[0])
+	if (scope->origin[0])
 		str_printf(tb->sort_text, sizeof(tb->sort_text), "%s %s",
-			strchr(form->origin, ':') ? "log dir" : "broker", form->origin);
-	if (form->scope.n == 0)
+			strchr(scope->origin, ':') ? "log dir" : "broker", scope->origin);
+	if (scope->topics.n == 0)
 		view_line(view, CELL_NORMAL,
 			"For all topics. To plan for fewer, select them in topics and press R.");
+	else if (n_moving > 0)
+		view_line(view, CELL_DEGRADED, "Only for %s. First cancel %s in view 5, with C.",
+			scope_text(view, scope), view_counted(view, n_moving, "move"));
 	else
 		view_line(view, CELL_BUSY, "Only for %s. Press 7 to plan for all topics.",
-			form->scope.n == 1 ? form->scope.v[0]
-					   : view_counted(view, form->scope.n, "topic"));
+			scope_text(view, scope));
+}
+
+/* Always one row, so that the goals keep their places. */
+static void put_first_row(struct view *view, const struct plan_form *form)
+{
+	const struct run_entry *entry = run_entry_open_at(view->world->runs, 0);
+	const struct plan_scope *scope = &form->scope;
+	struct page *pg = &view->page;
+
+	if (scope->n_replicas > 0 && scope->origin[0])
+		page_row(pg, PLAN_ROW_REPLICAS,
+			arena_printf(pg->text, "Move %s",
+				view_counted(view, scope->n_replicas, "replica")),
+			strchr(scope->origin, ':')
+				? "off this log dir, to other log dirs or brokers"
+				: "off this broker",
+			CELL_NORMAL);
+	else if (form->ed)
+		page_row(pg, PLAN_ROW_CONTINUE, "Continue the plan",
+			arena_printf(pg->text, "%s, %s, %s", form->name,
+				view_counted(view, form->ed->plan->n, "partition"),
+				form->is_saved ? "saved" : "not saved"),
+			CELL_NORMAL);
+	else if (entry)
+		put_run(view, entry);
+	else
+		page_gap(pg);
 }
 
 static void describe(struct view *view)
@@ -86,37 +196,21 @@ static void describe(struct view *view)
 	struct page *pg = &view->page;
 
 	plan_describe_step(view, 1);
-	put_scope(view);
-	if (form->drafts_error.code)
-		view_line(view, CELL_WRONG, "Can't list drafts: %s", form->drafts_error.text);
-	put_runs(view);
-	if (form->ed)
-		page_row(pg, PLAN_ROW_CONTINUE, "Continue the plan",
-			arena_printf(pg->text, "%s, %s, %s", form->name,
-				view_counted(view, form->ed->plan->n, "partition"),
-				form->is_saved ? "saved" : "not saved"),
-			CELL_NORMAL);
-	if (form->drafts.n > 0)
-		put_draft(view, &form->drafts.v[0]);
-	for (enum goal_kind kind = 0; kind < GOAL_KINDS && goal_rows[kind].title; kind++)
-		page_row(pg, goal_name(kind), goal_rows[kind].title, goal_rows[kind].summary,
-			CELL_NORMAL);
+	put_scope(view, &form->scope);
+	put_first_row(view, form);
+	for (size_t i = 0; i < sizeof(menu) / sizeof(*menu); i++)
+		page_row(pg, goal_name(menu[i]), goal_rows[menu[i]].title,
+			goal_rows[menu[i]].summary, CELL_NORMAL);
 	page_row(pg, PLAN_ROW_LOAD, "Load a file or paste",
 		"a plan, a topics-to-move file, output of Kafka's tool", CELL_NORMAL);
 	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the current assignment",
 		CELL_NORMAL);
-	if (view->world->runs && (view->world->runs->n > 0 || view->world->runs->error))
-		page_row(pg, PLAN_ROW_RUNS, "List the runs", "read a report, or undo a run",
-			CELL_NORMAL);
-	for (size_t i = 1; i < form->drafts.n; i++) /* so that they can't push the goals away */
-		put_draft(view, &form->drafts.v[i]);
+	page_row(pg, PLAN_ROW_DRAFTS, "Drafts and runs",
+		arena_printf(pg->text, "%s, %s",
+			view_so_far(view, form->drafts.n, !form->drafts_error.code, "draft"),
+			view_counted(view, count_runs(view), "run")),
+		form->drafts.n > 0 ? CELL_BUSY : CELL_NORMAL);
 }
 
-const struct view_type goal_page = {
-	.tab = "plan",
-	.where = IN_GOALS,
-	.asks = ASK_DISKS,
-	.describe_on = VIEW_ALWAYS,
-	.describe = describe,
-	.label_columns = 23,
-};
+const struct view_type goal_page = { MENU_PAGE, .describe = describe };
+const struct view_type draft_page = { MENU_PAGE, .describe = describe_drafts };

@@ -6,6 +6,7 @@
 
 #include "core/reassign/plan_moves.h"
 #include "view/plans/plan_form.h"
+#include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"
 
 struct checked {
@@ -118,6 +119,42 @@ static struct value get_present_dirs(const struct item *it)
 	if (!is_known)
 		json_decref(list);
 	return is_known ? value_json(list) : value_unknown();
+}
+
+static bool is_leaving(const struct plan_entry *entry, int32_t broker, const char *dir)
+{
+	const char *new_dir = entry ? plan_dir_on(entry, broker) : NULL;
+
+	return entry &&
+		(!ids_has(entry->replicas, entry->n_replicas, broker) ||
+			(new_dir && !str_same(new_dir, dir)));
+}
+
+const char *plan_places_text(const struct item *it, bool only_leaving)
+{
+	int32_t ids[REPLICAS_MAX];
+	size_t n = replicas_of(it, NOW, ids), at;
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	for (size_t i = 0; i < n; i++) {
+		const struct broker *br = cluster_broker_find(it->cl, ids[i]);
+		const char *dir =
+			cluster_replica_dir(it->cl, ids[i], it->tp->name, it->pt->id, false);
+		bool is_known = br && dir && disks_dir_find(br->disks, dir, &at);
+
+		if (!only_leaving || is_leaving(it->of, ids[i], dir))
+			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", ids[i],
+				is_known ? disk_dir_label(br->disks, at, it->ar) : "?");
+	}
+	return item_take(it, &sb);
+}
+
+static struct value get_sources(const struct item *it)
+{
+	const char *text = plan_places_text(it, true);
+
+	return *text ? value_text(text) : value_none(true);
 }
 
 static struct value get_new_dirs(const struct item *it)
@@ -242,10 +279,11 @@ const struct field plan_fields[] = {
 	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4, .json = "partition" },
 	{ get_replicas, "NOW", "now", .arg = NOW, .min = 7, .json = "replicas" },
 	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .json = "target_replicas" },
+	{ get_sources, "FROM", "from", FIELD_BY_TEXT, .min = 5, .need = 2 },
 	{ get_new_dirs, "LOG DIRS", "dirs", FIELD_GROWS | FIELD_BY_TEXT, .min = 8, .max = 40,
-		.need = 2, .json = "target_log_dirs" },
-	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 3, .json = "bytes_to_copy" },
-	{ get_finding, "FINDING", "finding", FIELD_GROWS | FIELD_BIG_FIRST, .min = 16, .max = 100,
+		.need = 3, .json = "target_log_dirs" },
+	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 4, .json = "bytes_to_copy" },
+	{ get_finding, "FINDING", "finding", FIELD_GROWS | FIELD_BIG_FIRST, .min = 14, .max = 100,
 		.need = 1 },
 	{ get_present_dirs, .json = "log_dirs" },
 	{ get_difference, .arg = NEW, .json = "adding" },

@@ -19,6 +19,13 @@ enum {
 		CHG_REASSIGN | CHG_METADATA | CHG_CLUSTER | CHG_PROGRESS
 };
 
+void plan_scope_fini(struct plan_scope *scope)
+{
+	strset_fini(&scope->topics);
+	mem_free(&scope->replicas);
+	*scope = (struct plan_scope){ 0 };
+}
+
 void plan_form_init(struct plan_form *form, const struct cluster *cl, struct growth *growth,
 	const struct plan_settings *settings)
 {
@@ -32,7 +39,9 @@ void plan_form_fini(struct plan_form *form)
 {
 	plan_editor_free(&form->ed);
 	map_free(&form->selected, NULL);
-	strset_fini(&form->scope);
+	plan_scope_fini(&form->scope);
+	for (size_t i = 0; i < GOAL_LIMITS; i++)
+		mem_free(&form->limits[i]);
 	strset_fini(&form->topics);
 	mem_free(&form->drafts.v);
 }
@@ -127,7 +136,7 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	form->first_broker = 0;
 	form->version++;
 	form->rows_gen++;
-	strset_fill(&form->topics, (const char *const *)form->scope.v, form->scope.n);
+	strset_fill(&form->topics, (const char *const *)form->scope.topics.v, form->scope.topics.n);
 	map_clear(form->selected, NULL);
 	growth_sample(form->growth, form->fa.cl);
 	update_throttle(form);

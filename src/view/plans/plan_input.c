@@ -176,7 +176,7 @@ static const char *unit_of(const char *text)
 	return oddchar_skip_blanks(text + strspn(text, "0123456789."));
 }
 
-static bool is_none(const char *text)
+bool plan_input_is_none(const char *text)
 {
 	text = oddchar_skip_blanks(text);
 	return strncasecmp(text, "none", 4) == 0 && !*oddchar_skip_blanks(text + 4);
@@ -189,7 +189,8 @@ bool plan_input_rate(const char *text, int64_t *rate, struct err *err)
 	bool may_be_time = *unit == 'm' && !*oddchar_skip_blanks(unit + 1);
 
 	*rate = 0;
-	if (is_none(text) || (*unit && !may_be_time && units_parse_bytes(text, rate) && *rate > 0))
+	if (plan_input_is_none(text) ||
+		(*unit && !may_be_time && units_parse_bytes(text, rate) && *rate > 0))
 		return true;
 	err_set(err, ERR_USAGE, "Type a rate with a unit (50MiB/s), or none.");
 	return oddchar_explain(text, err);
@@ -236,18 +237,31 @@ static void offer(struct completions *out, const char *text, const char *word)
 		out->v[out->n++] = word;
 }
 
+/* Adds the unit to a number. Without any text, offers the example of the prompt's help. */
+static void offer_rates(struct completions *out, const char *text, struct arena *ar)
+{
+	if (!text[strspn(text, "0123456789.")])
+		offer(out, text, arena_printf(ar, "%sMiB/s", *text ? text : "50"));
+	else if (out->start == 0)
+		offer(out, text, "none");
+}
+
 /* Completes the word that includes text[at]. */
 static struct completions complete_at(const struct cluster *cl, enum plan_input input,
 	const struct plan_entry *entry, const char *text, size_t at, struct arena *ar)
 {
 	struct completions out = { .start = at };
-	size_t most = cl->n_brokers + 1;
+	size_t most = cl->n_brokers + 1 + (input == INPUT_TOPICS ? cl->n_topics : 0);
 
 	while (out.start > 0 && !strchr(", =", text[out.start - 1]))
 		out.start--;
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		most += cl->brokers[i]->disks ? cl->brokers[i]->disks->n_dirs : 0;
 	out.v = arena_alloc(ar, most * sizeof(*out.v));
+	if (input == INPUT_RATE)
+		offer_rates(&out, text, ar);
+	for (size_t i = 0; input == INPUT_TOPICS && i < cl->n_topics; i++)
+		offer(&out, text, cl->topics[i]->name);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 

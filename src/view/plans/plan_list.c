@@ -5,6 +5,7 @@
 #include "base/array.h"
 #include "view/plans/plan_fields.h"
 #include "view/plans/plan_form.h"
+#include "view/text/disk_text.h"
 
 enum { TOPIC_COLUMNS = 18, IDS_COLUMNS = 24, WIDE_DIRS_COLUMNS = 40, WIDE = 120 };
 
@@ -225,12 +226,28 @@ static size_t describe_rows(struct view *view)
 		fit_column(view, "new", rows->ids_columns, IDS_COLUMNS);
 }
 
+/* Room for one replica, and on a wide screen for two. */
+static size_t from_columns(struct view *view)
+{
+	size_t columns = 0;
+
+	for (size_t i = 0; i < view->cl->n_brokers; i++) {
+		const struct broker *br = view->cl->brokers[i];
+
+		widen(&columns,
+			table_number_columns(br->id) + 1 +
+				disks_label_columns(br->disks, view->page.text));
+	}
+	return view->page.width < WIDE ? columns : 2 * columns + 1;
+}
+
 static void describe_list(struct view *view)
 {
 	const struct plan_rows *rows = view->state;
 
 	describe_rows(view);
 	fit_column(view, "now", rows->ids_columns, IDS_COLUMNS);
+	fit_column(view, "from", from_columns(view), (size_t)view->page.width / 8);
 	fit_column(view, "dirs", view->page.width < WIDE ? 0 : (size_t)view->page.width / 6,
 		WIDE_DIRS_COLUMNS);
 }

@@ -220,6 +220,31 @@ static void completion_offers_live_brokers_that_are_not_named_yet(void **state)
 	assert_string_equal(words.v[0], "52");
 }
 
+static void completion_adds_the_unit_to_a_rate(void **state)
+{
+	assert_string_equal(plan_complete(world.cl, INPUT_RATE, NULL, "2.5", ar).v[0], "2.5MiB/s");
+	assert_string_equal(plan_complete(world.cl, INPUT_RATE, NULL, "n", ar).v[0], "none");
+	assert_int_equal(plan_complete(world.cl, INPUT_RATE, NULL, "4h", ar).n, 0);
+}
+
+static void a_snapshot_has_the_edits_and_the_warnings_that_still_count(void **state)
+{
+	struct plan_entry entry = { "a", (int32_t[]){ 1, 5 }, .n_replicas = 2 };
+	struct plan *plan = plan_new();
+
+	plan->goal = "drain 2";
+	plan_set(plan, &entry);
+	plan_report(plan, &entry, SEVERITY_WARNING, "edited", "This ends with the edit.");
+	plan_report(plan, NULL, SEVERITY_WARNING, "left-out", "This stays.");
+	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
+	edit(a0, "1,4");
+	plan_form_take(&form, plan_editor_new(plan_edit_snapshot(form.ed), &form.fa), "x");
+	assert_string_equal(entries(form.ed), "a 0 1,4 any;");
+	assert_string_equal(form.ed->plan->goal, "drain 2");
+	assert_int_equal(form.ed->plan->n_findings, 1);
+	assert_string_equal(form.ed->plan->findings[0].text, "This stays.");
+}
+
 static void findings_follow_the_cluster_and_edits_stay(void **state)
 {
 	edit(a0, "1,4");
@@ -308,9 +333,9 @@ static void a_draft_remembers_which_replicas_the_goal_leaves(void **state)
 	size_t n_warnings;
 	bool is_whole;
 
-	strset_fill(&form.scope, (const char *[]){ "a" }, 1);
+	strset_fill(&form.scope.topics, (const char *[]){ "a" }, 1);
 	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", NULL));
-	goal.topics = &form.scope;
+	goal.topics = &form.scope.topics;
 	goal_plan(plan, &goal, &form.fa);
 	goal_fini(&goal);
 	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
@@ -519,6 +544,8 @@ UNIT_MAIN()
 		TEST(a_time_never_leaves_copies_without_a_throttle),
 		TEST(a_measured_copy_rate_gives_the_proposed_throttle),
 		TEST(completion_offers_live_brokers_that_are_not_named_yet),
+		TEST(completion_adds_the_unit_to_a_rate),
+		TEST(a_snapshot_has_the_edits_and_the_warnings_that_still_count),
 		TEST(findings_follow_the_cluster_and_edits_stay),
 		TEST(a_large_plan_is_checked_in_slices),
 		TEST(a_cut_draft_keeps_its_whole_edits),

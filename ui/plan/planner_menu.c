@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What Enter does in the menu of goals and on its pages, and the plans that start from a run. */
+#include <string.h>
+
+#include "base/oddchar.h"
+#include "core/run/unmet.h"
+#include "planner_parts.h"
+
+/* ---- limits ---- */
+
+/* Balancing takes every limit, so it can check all of them together. */
+static bool set_limit(struct console *co, const char *text, struct err *err)
+{
+	struct plan_ui *pl = co->planner;
+	char **limits = pl->form.limits, *before = limits[pl->limit];
+	struct goal goal;
+
+	text = oddchar_skip_blanks(text);
+	limits[pl->limit] = *text ? mem_strdup(text) : NULL;
+	if (!goal_parse(&goal, GOAL_REBALANCE, goal_limits_text(&pl->form, GOAL_KINDS, co->key_ar),
+		    err)) {
+		mem_free(&limits[pl->limit]);
+		limits[pl->limit] = before;
+		return false;
+	}
+	goal_fini(&goal);
+	mem_free(&before);
+	return true;
+}
+
+static void ask_limit(struct console *co, const char *name)
+{
+	struct plan_ui *pl = co->planner;
+
+	for (pl->limit = 0; !str_same(name, goal_limit_name(pl->limit)); pl->limit++)
+		continue;
+	const struct goal_row *row = &limit_rows[pl->limit];
+	const char *value = pl->form.limits[pl->limit];
+
+	console_ask(co,
+		(struct ui_question){ row->question,
+			arena_printf(co->key_ar, "%s%s", row->help,
+				value ? " Ctrl-U and Enter remove the limit." : ""),
+			row->input, .answer = set_limit },
+		value ? value : "");
+}
+
+/* ---- goals ---- */
+
+/* Selects the rows that were selected where R was pressed, so that an edit applies to all. */
+static void edit_by_hand(struct console *co)
+{
+	struct plan_form *form = &co->planner->form;
+	const struct plan_scope *scope = &form->scope;
+
+	if (co->planner->adds) {
+		strset_fini(&form->topics);
+		console_show(co, &plan_list);
+	} else {
+		planner_begin(co, plan_editor_new(plan_new(), &form->fa), "by-hand", NULL);
+	}
+	form->shows_all = true;
+	form->rows_gen++;
+	map_clear(form->selected, NULL);
+	for (size_t i = 0; i < scope->n_replicas; i++) {
+		struct plan_key row = { scope->replicas[i].topic, scope->replicas[i].partition };
+		const char *key = plan_key_text(row, co->key_ar);
+
+		if (scope->n_replicas > 1)
+			map_set(form->selected, key, form->selected);
+		if (i == 0)
+			console_move_to(co, key);
+	}
+}
+
+static void move_replicas(struct console *co)
+{
+	const char *origin = co->planner->form.scope.origin;
+
+	if (strchr(origin, ':'))
+		planner_start_goal(co, GOAL_FREE, arena_printf(co->key_ar, "%s=all", origin));
+	else
+		planner_start_goal(co, GOAL_DRAIN, origin);
+}
+
+static void start_row(struct console *co, const char *key, bool adds)
+{
+	co->planner->adds = adds;
+	if (!adds && !planner_may_drop(co))
+		return;
+	if (str_same(key, PLAN_ROW_BY_HAND))
+		edit_by_hand(co);
+	else if (str_same(key, PLAN_ROW_REPLICAS))
+		move_replicas(co);
+	else
+		planner_ask_goal(co, goal_of_row(key));
+}
+
+static bool answer_add(struct console *co, const char *text, struct err *err)
+{
+	bool adds = console_is_yes(text);
+
+	if (!adds && !str_same(text, "n") && !str_same(text, "no"))
+		return err_set(err, ERR_USAGE, "Type yes or no.");
+	if (adds && plan_edit_source_error(co->planner->form.ed))
+		return err_set(err, ERR_REFUSED,
+			"The open plan is incomplete, so kafops can't add to it. Type no, or press "
+			"Esc and 7 to fix its errors first.");
+	start_row(co, co->planner->subject, adds);
+	return true;
+}
+
+static void ask_add(struct console *co, const char *key)
+{
+	const struct plan_form *form = &co->planner->form;
+
+	co->planner->subject = key;
+	console_ask(co,
+		(struct ui_question){ "Add to the open plan? (yes or no) ",
+			arena_printf(co->key_ar,
+				"The plan %s has %s. With no, kafops starts a new plan, and the "
+				"open plan stays %s.",
+				form->name, str_counted(co->key_ar, form->ed->plan->n, "partition"),
+				form->is_saved ? "in its file" : "as a draft"),
+			.answer = answer_add },
+		"yes");
+	co->pr.is_proposed = true;
+}
+
+void planner_choose(struct console *co)
+{
+	const char *key = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
+
+	if (str_same(key, PLAN_ROW_CONTINUE))
+		console_show(co, &plan_list);
+	else if (str_starts(key, PLAN_ROW_RUN))
+		runs_open(co, key + strlen(PLAN_ROW_RUN));
+	else if (str_same(key, PLAN_ROW_DRAFTS))
+		console_show(co, &draft_page);
+	else if (str_same(key, PLAN_ROW_RUNS))
+		console_show(co, &runs_list);
+	else if (str_same(key, PLAN_ROW_LOAD))
+		planner_load(co, "");
+	else if (str_starts(key, "--"))
+		ask_limit(co, key + strlen("--"));
+	else if (key[0] == '/')
+		planner_open_draft(co, key);
+	else if (*key && planner_can_add(co))
+		ask_add(co, key);
+	else if (*key)
+		start_row(co, key, false);
+}
+
+/* ---- from a run ---- */
+
+/* The inverse needs no edits, so it starts at the check. */
+void planner_undo_run(struct console *co, const struct run_entry *entry)
+{
+	if (run_entry_is_open(entry)) {
+		console_say(co, false, "The run hasn't ended. Finish, cancel or close it first.");
+	} else if (!entry || !entry->run || !run_can_undo(entry->run)) {
+		console_say(co, false, "Nothing to undo: no partition is known to have moved.");
+	} else if (planner_may_drop(co)) {
+		planner_enter(co, false);
+		planner_begin(co,
+			plan_editor_new(run_inverse(entry->run, session_cluster(co->ss)),
+				&co->planner->form.fa),
+			arena_printf(co->ar, "undo-%s", run_entry_name(entry, co->ar)), NULL);
+		console_show(co, &check_page);
+	}
+}
+
+void planner_plan_again(struct console *co, const struct run_entry *entry)
+{
+	const char *text = entry && entry->run ? entry->run->goal : NULL;
+	struct goal goal;
+
+	if (!planner_may_drop(co))
+		return;
+	planner_enter(co, false);
+	if (!goal_read(&goal, &text))
+		return;
+	if (goal.had_selection)
+		console_say(co, false,
+			"The run was for a selection. Select the rows again, and press R there.");
+	else
+		planner_propose_goal(co, goal.kind, goal_argument(&goal, co->key_ar));
+	goal_fini(&goal);
+}
