@@ -152,6 +152,7 @@ struct run {
 	wall_ms watched_until; /* the outages are recorded up to then; 0: the file has no record */
 	dur_ms unwatched;      /* before that, without a driver or with stale data */
 	bool was_polled;       /* the record has only what brokers have listed in their answers */
+	bool lacked_min_isr;   /* of some topics, at some time */
 	uint64_t gen;            /* rises with each change that must be saved */
 	struct arena *ar;        /* owns all texts and lists */
 };

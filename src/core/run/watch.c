@@ -21,6 +21,21 @@ static const char *first_with(struct driver *dr, unsigned flag)
 	return NULL;
 }
 
+/*
+ * Without ZooKeeper, most topics' configs stay unread. While such a topic is fully in sync, it is
+ * under min ISR only if it has too few replicas by design. The ticket states that limit.
+ */
+static bool is_decided(const struct cluster *cl, unsigned flag)
+{
+	if (!cluster_counts_are_whole(cl) || health_count_is_open(&cl->totals, PT_OFFLINE))
+		return false;
+	for (size_t t = 0; topic_count(&cl->totals, PT_UNDER) > 0 && t < cl->n_topics; t++)
+		if (topic_count(&cl->topics[t]->counts, PT_UNDER) > 0 &&
+			health_count_is_open(&cl->topics[t]->counts, flag))
+			return false;
+	return true;
+}
+
 /* Returns true if the record must be saved. A new topic is undecided for a moment. */
 static bool record(struct driver *dr, struct run_outage *outage, mono_ms *decided_at, unsigned flag)
 {
@@ -28,7 +43,7 @@ static bool record(struct driver *dr, struct run_outage *outage, mono_ms *decide
 	const struct run_outage before = *outage;
 	int64_t n = topic_count(&cl->totals, flag);
 
-	if (cluster_counts_are_whole(cl) && !health_count_is_open(&cl->totals, flag))
+	if (is_decided(cl, flag))
 		*decided_at = dr->now;
 	else if (drive_is_past(dr, *decided_at, LAG_MS))
 		outage->is_undecided = true;
@@ -73,6 +88,7 @@ void watch_cluster(struct driver *dr)
 	has_news |= record(dr, &run->under_min, &dr->decided_at[1], PT_UNDER_MIN);
 	run->unwatched = disk_bytes_plus(run->unwatched, gap);
 	run->was_polled |= cluster_traits(dr->cl)->hides_topics;
+	run->lacked_min_isr |= topic_count(&dr->cl->totals, PT_MIN_UNKNOWN) > 0;
 	run->watched_until = dr->wall;
 	dr->watched_at = dr->now;
 	if (has_news) {

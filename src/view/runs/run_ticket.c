@@ -181,7 +181,7 @@ static const char *outage_text(
 	const struct run_entry *entry, const struct run_outage *outage, struct arena *ar)
 {
 	const struct run *run = entry->run;
-	const char *gap = gap_text(entry, outage, ar);
+	const char *gap = gap_text(entry, outage, ar), *when = "during the run";
 
 	if (!run->watched_until.ms)
 		return "unknown: an older kafops wrote the run file, and didn't record this";
@@ -189,12 +189,14 @@ static const char *outage_text(
 		return arena_printf(ar, "%s%s%s", affected_text(run, outage, ar), gap ? "; " : "",
 			gap ? gap : "");
 	if (gap)
-		return arena_printf(ar, "unknown: %s; otherwise no partition", gap);
-	return arena_printf(ar, "none %s%s",
-		run->ended_at.ms ? "during the run"
-				 : arena_printf(ar, "up to %s UTC",
-					   short_time_text(run, run->watched_until, ar)),
-		run->was_polled ? ", as the brokers reported it" : "");
+		return arena_printf(ar, "unknown: %s; otherwise none seen", gap);
+	if (!run->ended_at.ms)
+		when = arena_printf(
+			ar, "up to %s UTC", short_time_text(run, run->watched_until, ar));
+	if (outage == &run->under_min && run->lacked_min_isr)
+		return arena_printf(ar, "none %s; topics of unknown min ISR were in sync", when);
+	return arena_printf(
+		ar, "none %s%s", when, run->was_polled ? ", as the brokers reported it" : "");
 }
 
 void run_ticket(const struct run_entry *entry, const struct cluster *cl, struct strbuf *out)

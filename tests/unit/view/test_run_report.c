@@ -307,6 +307,12 @@ static void an_unknown_min_isr_is_not_reported_as_none(void **state)
 
 	fixture_znode(fp->fx, "/config/topics/orders", "{");
 	drive(dr, 10);
+	run->ended_at.ms = DAY_MS + clock_ms;
+	assert_true(
+		reports("Under min  none during the run; topics of unknown min ISR were in sync"));
+	run->ended_at.ms = 0;
+	set_leader(7, "\"leader\":1,\"isr\":[1]");
+	drive(dr, 10);
 	driver_free(&dr);
 	end_parts(0, PART_DONE);
 	assert_true(reports("Offline    none during the run\n"

@@ -141,6 +141,7 @@ const struct run_field run_fields[] = {
 	{ "watched_until", FIELD_TIME, MAY(run, watched_until) },
 	{ "unwatched_ms", FIELD_I64, MAY(run, unwatched) },
 	{ "polled", FIELD_BOOL, MAY(run, was_polled) },
+	{ "lacked_min_isr", FIELD_BOOL, MAY(run, lacked_min_isr) },
 	{ "offline_most", FIELD_I64, MAY(run, offline.most) },
 	{ "offline_first", FIELD_TEXT, MAY(run, offline.first) },
 	{ "offline_first_at", FIELD_TIME, MAY(run, offline.first_at) },
