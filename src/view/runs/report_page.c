@@ -71,8 +71,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	}
 	strbuf_fini(&text);
 	page_end(pg);
-	str_printf(pg->tb.title, sizeof(pg->tb.title),
-		"Report as of %s. Press y to copy its first ten lines, or w to save it.",
+	str_printf(pg->tb.title, sizeof(pg->tb.title), "Report as of %s. Press w to save it.",
 		units_clock(at, view->now));
 	return true;
 }
