@@ -23,6 +23,7 @@ struct flow {
 	struct placement *pm;
 	struct band band;
 	uint32_t *stacks; /* for each source, target and cost */
+	uint64_t *pairs;  /* a bit for each source and target that has ever had an edge */
 	struct edge *edges;
 	size_t n_edges, cap_edges;
 	int64_t *reach; /* the least cost of bringing one more leader to each node */
@@ -34,6 +35,23 @@ static uint32_t *stack_of(const struct flow *fl, int from, int to, int cost)
 {
 	return &fl->stacks[((size_t)from * (size_t)fl->pm->n_nodes + (size_t)to) * COSTS +
 		(size_t)(cost + 1)];
+}
+
+static uint64_t *pairs_of(const struct flow *fl, int from, int to)
+{
+	return &fl->pairs[from * (fl->pm->n_nodes / 64 + 1) + to / 64];
+}
+
+/* The first target from `to` on that may have an edge, or n_nodes. One topic has few edges. */
+static int next_target(const struct flow *fl, int from, int to)
+{
+	for (; to < fl->pm->n_nodes; to = (to | 63) + 1) {
+		uint64_t bits = *pairs_of(fl, from, to) >> to % 64;
+
+		if (bits)
+			return to + __builtin_ctzll(bits);
+	}
+	return fl->pm->n_nodes;
 }
 
 static void add_edges(struct flow *fl, struct part *part)
@@ -48,6 +66,7 @@ static void add_edges(struct flow *fl, struct part *part)
 
 		*array_push(fl->edges, fl->n_edges, fl->cap_edges) = (struct edge){ re, *stack };
 		*stack = (uint32_t)fl->n_edges - 1;
+		*pairs_of(fl, from, re->node) |= UINT64_C(1) << re->node % 64;
 	}
 }
 
@@ -90,7 +109,7 @@ static bool find_costs(struct flow *fl)
 	for (bool has_changed = true; has_changed;) {
 		has_changed = false;
 		for (int from = 0; from < n; from++)
-			for (int to = 0; to < n && fl->pm->nodes[from].n_leaders > 0; to++) {
+			for (int to = -1; (to = next_target(fl, from, to + 1)) < n;) {
 				int cost = edge_cost(fl, from, to);
 
 				if (cost != NO_EDGE && fl->reach[from] + cost < fl->reach[to]) {
@@ -112,7 +131,7 @@ static int next_node(struct flow *fl, int from)
 	const struct node *nodes = fl->pm->nodes;
 	int best = NOWHERE;
 
-	for (int to = 0; to < fl->pm->n_nodes; to++) {
+	for (int to = -1; (to = next_target(fl, from, to + 1)) < fl->pm->n_nodes;) {
 		int64_t cost = fl->reach[to] - fl->reach[from];
 
 		if (!fl->is_visited[to] && cost < NO_EDGE &&
@@ -172,6 +191,7 @@ int64_t spread_leaders(struct placement *pm)
 	if (distance_of(&fl) == 0 && !pm->all_leaders)
 		return 0;
 	fl.stacks = mem_array(n * n, COSTS * sizeof(*fl.stacks));
+	fl.pairs = mem_array(n, (n / 64 + 1) * sizeof(*fl.pairs));
 	fl.reach = mem_array(n, sizeof(*fl.reach));
 	fl.is_visited = mem_array(n, sizeof(*fl.is_visited));
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
@@ -181,6 +201,7 @@ int64_t spread_leaders(struct placement *pm)
 		for (int from; (from = first_node(&fl)) != NOWHERE;)
 			pass_on(&fl, from);
 	mem_free(&fl.stacks);
+	mem_free(&fl.pairs);
 	mem_free(&fl.edges);
 	mem_free(&fl.reach);
 	mem_free(&fl.is_visited);

@@ -56,6 +56,8 @@ void goal_terms_read(struct goal_terms *terms, const char *goal)
 			goal_fini(&one);
 	}
 	terms->factor = terms->only.factor;
+	/* This undo is meant to give one broker many leaders. */
+	terms->balances_leaders |= goal && str_starts(goal, "undo demote ");
 }
 
 /* Like report_found. An entry that the goal couldn't place has its error already. */

@@ -612,6 +612,61 @@ static void each_selected_topic_becomes_even_although_the_totals_are(void **stat
 	assert_int_equal(plan->n_findings, 0);
 }
 
+static int random_below(int n)
+{
+	static uint32_t state;
+
+	state = state * 1664525 + 1013904223;
+	return (int)(state >> 16) % n;
+}
+
+static void assert_even(const char *topic, int n_brokers, size_t n_first)
+{
+	int least = INT32_MAX, most = 0;
+
+	for (int32_t id = 1; id <= n_brokers; id++) {
+		int n = ends_with(topic, id, n_first);
+
+		least = n < least ? n : least;
+		most = n > most ? n : most;
+	}
+	assert_in_range(most - least, 0, 1);
+}
+
+static void random_topics_end_with_even_replicas_and_leaders(void **state)
+{
+	static const char *const names[] = { "t", "u", "v" };
+
+	for (int trial = 0; trial < 10; trial++) {
+		int n_brokers = 4 + random_below(7), factor = 1 + random_below(3);
+
+		fp = fixture_plan_new(n_brokers);
+		for (int32_t id = 1; id < n_brokers; id++)
+			*fixture_plan_partition(fp, "other", id - 1) =
+				(struct fixture_partition){ { id }, .n_replicas = 1,
+					.bytes = random_below(5000) };
+		for (int t = 0; t < 3; t++)
+			for (int p = random_below(20); p >= 0; p--) {
+				struct fixture_partition *pt =
+					fixture_plan_partition(fp, names[t], p);
+
+				*pt = (struct fixture_partition){ .bytes = 100 * t };
+				for (int first = random_below(3); pt->n_replicas < factor;
+					pt->n_replicas++)
+					pt->replicas[pt->n_replicas] =
+						1 + (first + pt->n_replicas) % 3;
+			}
+		strset_fill(&selection, names, 3);
+		make(GOAL_ADD,
+			(const char *[]){ "4", "5", "6", "7", "8", "9", "10" }[n_brokers - 4]);
+		for (int t = 0; t < 3; t++) {
+			assert_even(names[t], n_brokers, (size_t)factor);
+			assert_even(names[t], n_brokers, 1);
+		}
+		clean_up(state);
+	}
+}
+
 static void a_topic_is_even_by_bytes_unless_its_partitions_are_alike(void **state)
 {
 	given("--", "1 1 1 2", 100);
@@ -774,6 +829,7 @@ UNIT_MAIN()
 		TEST(a_rebalance_keeps_to_its_limits),
 		TEST(selected_topics_of_one_partition_even_out_the_totals),
 		TEST(each_selected_topic_becomes_even_although_the_totals_are),
+		TEST(random_topics_end_with_even_replicas_and_leaders),
 		TEST(a_topic_is_even_by_bytes_unless_its_partitions_are_alike),
 		TEST(a_topic_moves_evenly_to_brokers_and_keeps_what_is_there),
 		TEST(a_demoted_broker_goes_last_and_in_sync_replicas_lead),
