@@ -36,6 +36,16 @@ int oracle_racks(const struct trial *tr, uint32_t nodes)
 	return count(racks);
 }
 
+static int rack_pairs(const struct trial *tr, uint32_t nodes)
+{
+	int pairs = 0;
+
+	for (; nodes; nodes &= nodes - 1)
+		for (uint32_t rest = nodes & (nodes - 1); rest; rest &= rest - 1)
+			pairs += tr->rack[__builtin_ctz(nodes)] == tr->rack[__builtin_ctz(rest)];
+	return pairs;
+}
+
 bool oracle_allows(const struct trial *tr, int part, uint32_t nodes)
 {
 	uint32_t before = tr->before[part].nodes;
@@ -50,7 +60,9 @@ bool oracle_allows(const struct trial *tr, int part, uint32_t nodes)
 		return false;
 	if (drains(tr))
 		return !(nodes & tr->named) && !(before & ~nodes & ~tr->named);
-	return oracle_racks(tr, nodes) >= oracle_racks(tr, before);
+	if (oracle_racks(tr, nodes) != oracle_racks(tr, before))
+		return oracle_racks(tr, nodes) > oracle_racks(tr, before);
+	return rack_pairs(tr, nodes) <= rack_pairs(tr, before);
 }
 
 static void add_load(const struct trial *tr, int part, struct bench_assignment as, int64_t *loads)

@@ -6,9 +6,11 @@
 #include "balancer.h"
 #include "optimise.h"
 
-static bool has_weight(const struct replica *re)
+static bool can_help(const struct replica *re)
 {
-	return re->part->weight > 0;
+	const struct part *part = re->part;
+
+	return part->weight > 0 && (!part->slack || part->slack[re->home].give >= part->share);
 }
 
 bool balance_loads(struct placement *pm)
@@ -25,7 +27,7 @@ bool balance_into(struct placement *pm, struct band band)
 			ba.best_score.distance += band_distance(ba.band, pm->nodes[i].load);
 	if (ba.best_score.distance == 0)
 		return true;
-	struct replicas all = placement_select(pm, has_weight);
+	struct replicas all = placement_select(pm, can_help);
 
 	ba.set.v = all.v;
 	for (size_t i = 0; i < all.n; i++)
