@@ -7,7 +7,7 @@
 enum { ROUNDS_MAX = 8 };
 
 /* A replica in the log dir that may move. */
-struct candidate {
+struct movable_log {
 	struct replica *re;
 	int64_t bytes; /* of its own log */
 	bool is_chosen, was_tried;
@@ -17,7 +17,7 @@ struct freeing {
 	struct goal_context *gc;
 	struct placement *pm;
 	int node;
-	struct candidate *v; /* heaviest first */
+	struct movable_log *v; /* heaviest first */
 	size_t n;
 	int64_t movable, freed;
 };
@@ -33,7 +33,7 @@ static void list_candidates(struct freeing *fr, const struct broker *br)
 	struct replicas all = placement_select(fr->pm, is_anywhere);
 	size_t n_busy = 0;
 
-	fr->v = placement_array(fr->pm, br->disks->n_replicas, struct candidate);
+	fr->v = placement_array(fr->pm, br->disks->n_replicas, struct movable_log);
 	for (size_t i = 0; i < all.n; i++) {
 		struct replica *re = all.v[i];
 		const struct part *part = re->part;
@@ -56,7 +56,7 @@ static void list_candidates(struct freeing *fr, const struct broker *br)
 			n_busy++;
 			continue;
 		}
-		fr->v[fr->n++] = (struct candidate){ re, .bytes = larger(log->size_bytes, 0) };
+		fr->v[fr->n++] = (struct movable_log){ re, .bytes = larger(log->size_bytes, 0) };
 		fr->movable += larger(log->size_bytes, 0);
 	}
 	if (n_busy > 0 && gc->goal->bytes == GOAL_FREE_ALL)
@@ -102,7 +102,7 @@ static void choose(struct freeing *fr, int64_t bytes)
 		};
 	two.nodes[0].load = fr->movable;
 	for (size_t i = 0; i < fr->n; i++) {
-		const struct candidate *ca = &fr->v[i];
+		const struct movable_log *ca = &fr->v[i];
 
 		if (ca->was_tried || !has_place(fr, ca->re))
 			continue;
@@ -140,11 +140,11 @@ static bool free_more(struct freeing *fr)
 	bool has_chosen = false;
 
 	choose(fr, fr->gc->goal->bytes - fr->freed);
-	for (struct candidate *ca = fr->v; ca < fr->v + fr->n; ca++)
+	for (struct movable_log *ca = fr->v; ca < fr->v + fr->n; ca++)
 		if (ca->is_chosen)
 			move_out(fr, ca->re);
 	place_replicas(fr->pm);
-	for (struct candidate *ca = fr->v; ca < fr->v + fr->n; ca++) {
+	for (struct movable_log *ca = fr->v; ca < fr->v + fr->n; ca++) {
 		if (!ca->is_chosen)
 			continue;
 		ca->is_chosen = false;

@@ -186,12 +186,12 @@ static void put_freed(struct strbuf *out, struct goal_check *ck, const struct go
 
 enum { BYTES, REPLICAS, LEADERS, MEASURES };
 
-struct tally {
+struct broker_tally {
 	int64_t (*brokers)[MEASURES];
 	bool has_unsized;
 };
 
-static void add_topic(struct tally *ta, const struct cluster *cl, const struct topic *tp)
+static void add_topic(struct broker_tally *ta, const struct cluster *cl, const struct topic *tp)
 {
 	for (size_t p = 0; p < tp->n_parts; p++) {
 		const struct partition *pt = &tp->parts[p];
@@ -210,15 +210,15 @@ static void add_topic(struct tally *ta, const struct cluster *cl, const struct t
 	}
 }
 
-struct range {
+struct broker_range {
 	int64_t least, most;
 	double mean;
 };
 
-static struct range range_of(
-	const struct goal_check *ck, const struct goal *goal, const struct tally *ta, int measure)
+static struct broker_range range_of(const struct goal_check *ck, const struct goal *goal,
+	const struct broker_tally *ta, int measure)
 {
-	struct range range = { .least = INT64_MAX };
+	struct broker_range range = { .least = INT64_MAX };
 	size_t n = 0;
 
 	for (size_t i = 0; i < ck->cl->n_brokers; i++) {
@@ -232,10 +232,11 @@ static struct range range_of(
 		range.most = value > range.most ? value : range.most;
 		range.mean += ((double)value - range.mean) / (double)++n;
 	}
-	return n > 0 ? range : (struct range){ 0 };
+	return n > 0 ? range : (struct broker_range){ 0 };
 }
 
-static const char *range_text(const struct goal_check *ck, struct range range, const char *noun)
+static const char *range_text(
+	const struct goal_check *ck, struct broker_range range, const char *noun)
 {
 	const char *most = counted(ck, (size_t)range.most, noun);
 	char least[UNITS_TEXT_MAX];
@@ -249,12 +250,13 @@ static const char *range_text(const struct goal_check *ck, struct range range, c
 static void put_balance(struct strbuf *out, const struct goal_check *ck, const struct goal *goal,
 	const struct topic *tp)
 {
-	struct tally ta = { .brokers = mem_array(ck->cl->n_brokers + 1, sizeof(*ta.brokers)) };
+	struct broker_tally ta = { .brokers =
+					   mem_array(ck->cl->n_brokers + 1, sizeof(*ta.brokers)) };
 	char least[UNITS_TEXT_MAX], most[UNITS_TEXT_MAX];
 
 	for (size_t t = 0; t < (tp ? 1 : ck->cl->n_topics); t++)
 		add_topic(&ta, ck->cl, tp ? tp : ck->cl->topics[t]);
-	struct range bytes = range_of(ck, goal, &ta, BYTES);
+	struct broker_range bytes = range_of(ck, goal, &ta, BYTES);
 	double above = (double)bytes.most - bytes.mean, below = bytes.mean - (double)bytes.least;
 
 	strbuf_printf(out, " Each broker has %s",
