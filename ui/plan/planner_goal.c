@@ -119,7 +119,7 @@ static bool make_plan(struct console *co, const char *text, struct err *err)
 
 	if (!cluster_was_read(pl->form.fa.cl) || !read_goal(co, &goal, err))
 		return false;
-	struct plan *plan = pl->adds ? plan_edit_snapshot(pl->form.ed) : plan_new();
+	struct plan *plan = pl->adds ? plan_edit_snapshot(pl->form.ed, &goal) : plan_new();
 
 	goal_plan(plan, &goal, &pl->form.fa);
 	goal_fini(&goal);

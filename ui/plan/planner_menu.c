@@ -104,8 +104,7 @@ static bool answer_add(struct console *co, const char *text, struct err *err)
 		return err_set(err, ERR_USAGE, "Type yes or no.");
 	if (adds && plan_edit_source_error(co->planner->form.ed))
 		return err_set(err, ERR_REFUSED,
-			"The open plan is incomplete, so kafops can't add to it. Type no, or press "
-			"Esc and 7 to fix its errors first.");
+			"The open plan is incomplete. Press Esc and 7, and fix its errors first.");
 	start_row(co, co->planner->subject, adds);
 	return true;
 }
@@ -123,7 +122,7 @@ static void ask_add(struct console *co, const char *key)
 				form->name, str_counted(co->key_ar, form->ed->plan->n, "partition"),
 				form->is_saved ? "in its file" : "as a draft"),
 			.answer = answer_add },
-		"yes");
+		plan_edit_source_error(form->ed) ? "no" : "yes");
 	co->pr.is_proposed = true;
 }
 

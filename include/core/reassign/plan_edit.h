@@ -9,6 +9,7 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "core/reassign/plan_check.h"
+#include "core/reassign/plan_goal.h"
 
 struct plan_key {
 	const char *topic;
@@ -52,8 +53,11 @@ bool plan_edit_entry(const struct plan_editor *ed, struct plan_key key, struct a
 /* The first error of the reader or the goal that still counts, or NULL. A file can't hold it. */
 const struct plan_finding *plan_edit_source_error(const struct plan_editor *ed);
 
-/* A new plan with the present entries, and with the goal's warnings that still count. */
-struct plan *plan_edit_snapshot(const struct plan_editor *ed);
+/*
+ * A new plan for adding the goal `next`. It has the present entries, and those warnings and notes
+ * of the earlier goals that still count.
+ */
+struct plan *plan_edit_snapshot(const struct plan_editor *ed, const struct goal *next);
 
 /* These stage an edit. An entry that would leave its partition as it is now is removed. */
 void plan_edit_set(struct plan_editor *ed, const struct plan_entry *entry);

@@ -130,19 +130,29 @@ const struct plan_finding *plan_edit_source_error(const struct plan_editor *ed)
 	return error.found;
 }
 
-struct snapshot {
+struct plan_copy {
 	const struct plan *from;
 	struct plan *to;
+	const struct goal *next;
 };
 
-static bool copy_warning(const struct plan_finding *finding, void *ctx)
+/* A further drain of a broker counts the replicas that stay there again. */
+static bool is_kept(const struct plan_finding *finding, const struct goal *next)
 {
-	const struct snapshot *snap = ctx;
+	bool drains = next->kind == GOAL_DRAIN || next->kind == GOAL_REPLACE;
+
+	if (finding->n_staying > 0)
+		return !drains || !ids_has(next->brokers.v, next->brokers.n, finding->broker);
+	return finding->severity == SEVERITY_WARNING;
+}
+
+static bool copy_finding(const struct plan_finding *finding, void *ctx)
+{
+	const struct plan_copy *snap = ctx;
 	uintptr_t offset = (uintptr_t)finding - (uintptr_t)snap->from->findings;
 	struct arena *ar = snap->to->ar;
 
-	if (finding->severity == SEVERITY_WARNING &&
-		offset / sizeof(*finding) < snap->from->n_findings) {
+	if (is_kept(finding, snap->next) && offset / sizeof(*finding) < snap->from->n_findings) {
 		struct plan_finding *copy = array_push(
 			snap->to->findings, snap->to->n_findings, snap->to->cap_findings);
 
@@ -155,7 +165,7 @@ static bool copy_warning(const struct plan_finding *finding, void *ctx)
 	return true;
 }
 
-struct plan *plan_edit_snapshot(const struct plan_editor *ed)
+struct plan *plan_edit_snapshot(const struct plan_editor *ed, const struct goal *next)
 {
 	struct plan *plan = plan_new();
 
@@ -164,7 +174,7 @@ struct plan *plan_edit_snapshot(const struct plan_editor *ed)
 	plan->goal = ed->plan->goal ? arena_strdup(plan->ar, ed->plan->goal) : NULL;
 	plan->throttle = ed->plan->throttle;
 	plan->dir_throttle = ed->plan->dir_throttle;
-	plan_check_skim(ed->check, 0, copy_warning, &(struct snapshot){ ed->plan, plan });
+	plan_check_skim(ed->check, 0, copy_finding, &(struct plan_copy){ ed->plan, plan, next });
 	return plan;
 }
 

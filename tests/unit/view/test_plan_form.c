@@ -238,11 +238,48 @@ static void a_snapshot_has_the_edits_and_the_warnings_that_still_count(void **st
 	plan_report(plan, NULL, SEVERITY_WARNING, "left-out", "This stays.");
 	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
 	edit(a0, "1,4");
-	plan_form_take(&form, plan_editor_new(plan_edit_snapshot(form.ed), &form.fa), "x");
+	plan = plan_edit_snapshot(form.ed, &(struct goal){ .kind = GOAL_FIX_RACKS });
+	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
 	assert_string_equal(entries(form.ed), "a 0 1,4 any;");
 	assert_string_equal(form.ed->plan->goal, "drain 2");
 	assert_int_equal(form.ed->plan->n_findings, 1);
 	assert_string_equal(form.ed->plan->findings[0].text, "This stays.");
+}
+
+static void add_drain(const char *broker, struct replica_name replica)
+{
+	struct goal goal;
+
+	assert_true(goal_parse(&goal, GOAL_DRAIN, broker, NULL));
+	goal.replicas = &replica;
+	goal.n_replicas = 1;
+	struct plan *plan = plan_edit_snapshot(form.ed, &goal);
+
+	goal_plan(plan, &goal, &form.fa);
+	goal_fini(&goal);
+	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
+}
+
+static size_t staying_on(int32_t broker)
+{
+	const struct plan *plan = form.ed->plan;
+	size_t n = 0;
+
+	for (size_t i = 0; i < plan->n_findings; i++)
+		n += plan->findings[i].broker == broker ? plan->findings[i].n_staying : 0;
+	return n;
+}
+
+static void added_drains_count_the_replicas_that_stay_once(void **state)
+{
+	add_drain("2", (struct replica_name){ "a", 0, 2 });
+	add_drain("1", (struct replica_name){ "a", 0, 1 });
+	assert_int_equal(form.ed->plan->n, 1);
+	assert_int_equal(staying_on(2), 1);
+	add_drain("2", (struct replica_name){ "a", 1, 2 });
+	assert_int_equal(staying_on(2), 0);
+	assert_int_equal(staying_on(1), 1);
+	assert_int_equal(errors(), 0);
 }
 
 static void findings_follow_the_cluster_and_edits_stay(void **state)
@@ -546,6 +583,7 @@ UNIT_MAIN()
 		TEST(completion_offers_live_brokers_that_are_not_named_yet),
 		TEST(completion_adds_the_unit_to_a_rate),
 		TEST(a_snapshot_has_the_edits_and_the_warnings_that_still_count),
+		TEST(added_drains_count_the_replicas_that_stay_once),
 		TEST(findings_follow_the_cluster_and_edits_stay),
 		TEST(a_large_plan_is_checked_in_slices),
 		TEST(a_cut_draft_keeps_its_whole_edits),
