@@ -30,7 +30,7 @@ finishes_within() { # JOB KEYS
     ok "$1 takes $(keys_pressed) keys" test "$(keys_pressed)" -le "$2"
     ok '... and the run finishes' wait_text 'u undo'
 }
-with_throttle() { wait_text ' 0 errors' && keys c Enter && wait_text 'throttle: ' && keys Tab Enter; }
+with_throttle() { wait_text ' 0 errors' && keys c Enter && wait_text -E '^throttle:' && keys Tab Enter; }
 
 console
 keys 7 Down Down Down Enter 2 Enter && wait_text ' 0 errors' && keys c Enter
