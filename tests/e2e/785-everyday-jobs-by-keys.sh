@@ -23,7 +23,7 @@ items() { "$KAFOPS" "${@:2}" "${connect[@]}" --json 2>/dev/null | jq -r "[.items
 prints() { [ "$(items "${@:2}")" = "$1" ]; } # TEXT FILTER ARG...
 console() {
     console_start KAFOPS_VIEW=overview --operate "${connect[@]}"
-    wait_text ' 4/4 brokers ' && wait_text -E 'Log dirs +8 ' && wait_text HEALTHY
+    wait_text ' 4/4 brokers ' && wait_text -E 'Log dirs +8( |$)' && wait_text HEALTHY
 }
 finishes_within() { # JOB KEYS
     confirm_run
@@ -48,7 +48,7 @@ finishes_within 'moving three replicas off a disk of broker 1' 17
 console
 keys 7 Enter && wait_text 'empty brokers to fill: 4' && keys Enter && with_throttle
 finishes_within 'balancing the cluster' 11
-ok '... and fills the empty broker' poll prints true 'select(.id == 4) | .replicas > 0' brokers
+ok '... and fills the empty broker' poll prints true 'select(.broker == 4) | .replicas > 0' brokers
 
 console
 keys 7 Down Down Enter h Tab Enter 2,4 Enter && with_throttle
