@@ -113,7 +113,7 @@ struct run_note {
 	enum note_kind {
 		NOTE_EVENT,
 		NOTE_REQUEST,
-		NOTE_RATE,     /* repeats what `rates` says about a broker */
+		NOTE_RATE,     /* repeats `rates`, or is about a throttle without planned copies */
 		NOTE_THROTTLE, /* the operator has changed a throttle */
 		NOTE_BLOCKED,
 		NOTE_UNBLOCKED

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Records the operator's orders in the run. The next steps carry them out. */
+#include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "drive.h"
 
@@ -24,7 +25,8 @@ static bool set_throttle(struct driver *dr, const struct run_order *order, struc
 	run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle%s is now %s%s.",
 		is_for_dirs ? " between log dirs" : "",
 		order->rate ? units_bytes(rate, order->rate) : "off", order->rate ? "/s" : "")
-		->kind = NOTE_THROTTLE;
+		->kind = is_for_dirs && !run_has_copy(dr->run, COPY_BETWEEN_DIRS) ? NOTE_RATE
+										  : NOTE_THROTTLE;
 	return true;
 }
 

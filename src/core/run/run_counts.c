@@ -25,6 +25,15 @@ size_t part_count_copies(const struct run_part *part)
 	return n;
 }
 
+bool run_has_copy(const struct run *run, enum copy_kind kind)
+{
+	for (size_t at = 0; at < run->n_parts; at++)
+		for (size_t i = 0; i < run->parts[at].target.n_replicas; i++)
+			if (part_copy_kind(&run->parts[at], i) == kind)
+				return true;
+	return false;
+}
+
 bool part_copy_is_complete(const struct run_part *part, size_t i, const struct cluster *cl)
 {
 	int32_t id = part->target.replicas[i];

@@ -108,23 +108,14 @@ size_t run_count_started(const struct run *run)
 	return n;
 }
 
-static bool has_copy(const struct run *run, enum copy_kind kind)
-{
-	for (size_t at = 0; at < run->n_parts; at++)
-		for (size_t i = 0; i < run->parts[at].target.n_replicas; i++)
-			if (part_copy_kind(&run->parts[at], i) == kind)
-				return true;
-	return false;
-}
-
 bool run_copies_between_brokers(const struct run *run)
 {
-	return has_copy(run, COPY_BETWEEN_BROKERS);
+	return run_has_copy(run, COPY_BETWEEN_BROKERS);
 }
 
 bool run_copies_between_dirs(const struct run *run)
 {
-	return has_copy(run, COPY_BETWEEN_DIRS);
+	return run_has_copy(run, COPY_BETWEEN_DIRS);
 }
 
 static void put_count(struct strbuf *out, size_t n, const char *state)

@@ -174,8 +174,12 @@ static struct lane_table measure(struct view *view, const struct run *run, struc
 {
 	struct lane_table table = { view, run, view->page.text, .height = 1 };
 	int room = view->page.width - TEXT_COLUMNS;
+	/* A young run would leave most of a long sparkline blank. */
+	int most = HISTORY_STEPS / 2;
 
-	for (int cells = CELLS_MIN; cells <= HISTORY_STEPS && cells + BAR_MIN <= room; cells *= 2)
+	if (view->now.ms - run->started_at.ms > (dur_ms)most * HISTORY_STEP_MS)
+		most = HISTORY_STEPS;
+	for (int cells = CELLS_MIN; cells <= most && cells + BAR_MIN <= room; cells *= 2)
 		table.cells = cells;
 	table.steps = table.cells == CELLS_MIN ? 2 : 1;
 	table.bar = room - table.cells < BAR_MAX ? room - table.cells : BAR_MAX;
@@ -196,8 +200,8 @@ struct run_lanes run_put_lanes(
 
 	if (lanes.n == 0)
 		return lanes;
-	while (room < INT_MAX && table.cells > CELLS_MIN && table.height < HEIGHT_MAX &&
-		(int)n * (table.height + 1) <= room / 2)
+	while (room < INT_MAX && !view->is_ascii && table.cells > CELLS_MIN &&
+		table.height < HEIGHT_MAX && (int)n * (table.height + 1) <= room / 2)
 		table.height++;
 	qsort(lanes.v, lanes.n, sizeof(*lanes.v), by_bytes_left);
 	qsort(lanes.v, n, sizeof(*lanes.v), by_kind_and_broker);

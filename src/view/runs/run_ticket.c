@@ -89,14 +89,12 @@ static struct moved moved_by(const struct run *run)
 }
 
 /* The run keeps only its latest rates. The earlier ones are in the transcript. */
-static const char *throttle_text(const struct run *run, struct arena *ar)
+static bool has_changed_throttle(const struct run *run)
 {
-	const char *text = run_throttle_text(run, ar);
-
 	for (size_t i = 0; i < run->n_notes; i++)
 		if (run->notes[i].kind == NOTE_THROTTLE)
-			return arena_printf(ar, "last throttle %s", text);
-	return arena_printf(ar, "throttle %s", text);
+			return true;
+	return false;
 }
 
 static const char *moved_text(const struct run *run, struct arena *ar)
@@ -107,7 +105,8 @@ static const char *moved_text(const struct run *run, struct arena *ar)
 	if (moved.bytes > 0)
 		size = arena_printf(ar, "%s%s as sized at the start",
 			moved.is_whole ? "" : "at least ", bytes_text(moved.bytes, ar));
-	return arena_printf(ar, "%s; %s", size, throttle_text(run, ar));
+	return arena_printf(ar, "%s; %sthrottle %s", size, has_changed_throttle(run) ? "last " : "",
+		run_throttle_text(run, ar));
 }
 
 /* NULL if the run has measured none. It measures only throttled copies. */
@@ -134,9 +133,10 @@ static const char *rates_text(const struct run *run, struct arena *ar)
 		overall = arena_printf(ar, "%s%s/s overall",
 			moved.is_whole && !run->unwatched ? "" : "at least ", bytes_text(mean, ar));
 	if (fastest)
-		broker = arena_printf(ar, "fastest broker %d: mean %s/s, peak %s/s",
+		broker = arena_printf(ar, "fastest broker %d: mean %s/s, peak %s/s%s",
 			fastest->broker, bytes_text(run_rate_mean(fastest), ar),
-			bytes_text(run_rate_peak(fastest), ar));
+			bytes_text(run_rate_peak(fastest), ar),
+			has_changed_throttle(run) ? " while throttled" : "");
 	if (overall && broker)
 		return arena_printf(ar, "%s; %s", overall, broker);
 	return overall ? overall : broker ? broker : "not measured";

@@ -16,13 +16,13 @@
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
 
-static char text[4096];
+static char text[16384];
 
 static size_t load(const char *name)
 {
 	char path[64];
 
-	str_printf(path, sizeof(path), "../released/78d5035/%s", name);
+	str_printf(path, sizeof(path), "../released/%s", name);
 	FILE *file = fopen(fixture_case(path), "r");
 
 	assert_non_null(file);
@@ -51,8 +51,10 @@ static void assert_run_is_whole(const char *name, size_t n_done, size_t n_waitin
 
 static void the_runs_are_written_as_they_were_read(void **state)
 {
-	assert_run_is_whole("finished.json", 1, 0);
-	assert_run_is_whole("unfinished.json", 0, 2);
+	assert_run_is_whole("78d5035/finished.json", 1, 0);
+	assert_run_is_whole("78d5035/unfinished.json", 0, 2);
+	assert_run_is_whole("runs/version-4.json", 1, 1);
+	assert_run_is_whole("runs/version-5.json", 12, 0);
 }
 
 static void the_plan_is_written_as_it_was_read(void **state)
@@ -60,7 +62,7 @@ static void the_plan_is_written_as_it_was_read(void **state)
 	struct plan *plan = plan_new();
 	struct strbuf out;
 
-	plan_read(plan, text, load("plan.json"), PLAN_USE_NONE);
+	plan_read(plan, text, load("78d5035/plan.json"), PLAN_USE_NONE);
 	assert_int_equal(plan->n_findings, 0);
 	strbuf_init(&out);
 	plan_write(&out, plan, true);
@@ -73,7 +75,7 @@ static void the_draft_has_its_finding_its_plan_and_its_edit(void **state)
 {
 	struct fixture_plan *fp = fixture_plan_new(3);
 	const struct plan_facts fa = { .cl = fixture_plan_apply(fp) };
-	const struct strbuf draft = { .s = text, .len = load("drain.draft") };
+	const struct strbuf draft = { .s = text, .len = load("78d5035/drain.draft") };
 	bool is_whole;
 	struct plan_editor *ed = plan_draft_read(&draft, &fa, &is_whole);
 
