@@ -276,7 +276,7 @@ static struct value get_size(const struct item *it)
 
 const struct field plan_fields[] = {
 	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12, .max = 60, .json = "topic" },
-	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4, .json = "partition" },
+	{ get_partition, "PART", "partition", FIELD_APART, .min = 4, .json = "partition" },
 	{ get_replicas, "NOW", "now", .arg = NOW, .min = 7, .json = "replicas" },
 	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .json = "target_replicas" },
 	{ get_sources, "FROM", "from", FIELD_BY_TEXT, .min = 5, .need = 2 },
@@ -301,7 +301,7 @@ const struct field plan_fields[] = {
 
 const struct field matrix_fields[] = {
 	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12 },
-	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4 },
+	{ get_partition, "PART", "partition", FIELD_APART, .min = 4 },
 	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7 },
 	BROKERS(0),
 	BROKERS(3),

@@ -222,7 +222,7 @@ static size_t describe_rows(struct view *view)
 	if (last)
 		measure_ids(rows, last->replicas, last->n_replicas);
 	return fit_column(view, "topic", rows->topic_columns, TOPIC_COLUMNS + spare / 2) +
-		fit_column(view, "partition", rows->partition_columns, IDS_COLUMNS) +
+		fit_column(view, "partition", rows->partition_columns + 1, IDS_COLUMNS) +
 		fit_column(view, "new", rows->ids_columns, IDS_COLUMNS);
 }
 
