@@ -87,4 +87,12 @@ must sandbox start-broker 4
 poll prints '' items 'select(.state == "down") | .broker' brokers
 ok '... and is undone when the broker is back' runs --undo "$run"
 ok '... to the first assignment' poll prints "$(grep -v ^/ <<<"$before")" kafka_partitions
+
+n_lost=$(replicas_in "$BROKER2_DIR/d2" hot | wc -w)
+must sandbox fail-dir 2 2
+# A KRaft controller can keep such replicas in the ISR, so only the broker shows the fault.
+poll prints "$BROKER2_DIR/d2" items 'select(.state == "offline").log_dir' dirs
+ok 'the replicas of an offline log dir are replaced' carries_out --replace-lost
+# shellcheck disable=SC2016  # fields of awk
+ok '... on other brokers' poll kafka_shows '/^hot/ && $4 ~ /^1,[34]$/ { n++ } END { print n }' "$n_lost"
 done_testing
