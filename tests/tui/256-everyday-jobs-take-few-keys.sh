@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 # The jobs of a normal week, counted from the start of the console to the start of the run.
-# A recording refuses only that last step. e2e/785 runs the same jobs on real brokers.
+# A recording refuses only that last step. e2e/783 runs the same jobs on real brokers.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
