@@ -30,12 +30,15 @@ else
     kafka_up "$version" 3 "${slow[@]}"
     connect=(--zookeeper "$KAFOPS_ZK")
 fi
+# An unthrottled log-dir move ends within a second.
+must sandbox kafka configs --alter --entity-type brokers --entity-name 1 \
+    --add-config "replica.alter.log.dirs.io.max.bytes.per.second=$rate"
 printf '%s 1 @1\n' foreign healthy local ours | must sandbox make
 for topic in foreign healthy local ours; do must sandbox fill "$topic" 30000000; done
 
 plan foreign=3 healthy=2 >foreign.json
 must sandbox kafka reassign-partitions --bootstrap-server "$KAFOPS_BOOTSTRAP" --execute \
-    --reassignment-json-file foreign.json --throttle "$rate" --replica-alter-log-dirs-throttle "$rate"
+    --reassignment-json-file foreign.json --throttle "$rate"
 plan ours=3 >ours.json
 env -i "${harness_env[@]}" "$KAFOPS" reassign "${connect[@]}" --reassignment-json-file ours.json \
     --throttle "$rate" --additional --operate --execute --expect-partitions 1 >run.log 2>&1 </dev/null &
