@@ -277,7 +277,7 @@ static struct value get_size(const struct item *it)
 const struct field plan_fields[] = {
 	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12, .max = 60, .json = "topic" },
 	{ get_partition, "PART", "partition", FIELD_APART, .min = 4, .json = "partition" },
-	{ get_replicas, "NOW", "now", .arg = NOW, .min = 7, .json = "replicas" },
+	{ get_replicas, "NOW", "now", .arg = NOW, .min = 6, .json = "replicas" },
 	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .json = "target_replicas" },
 	{ get_sources, "FROM", "from", FIELD_BY_TEXT, .min = 5, .need = 2 },
 	{ get_new_dirs, "LOG DIRS", "dirs", FIELD_GROWS | FIELD_BY_TEXT, .min = 8, .max = 40,
