@@ -298,6 +298,8 @@ static void move_in_list(struct part *part, int from, int to)
 /* A partition without a successor gets an unchanged entry, so that the check names it. */
 static void demote(struct goal_context *gc, struct part *part)
 {
+	for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+		re->is_lost = goal_is_lost(gc, re);
 	bool keeps_first = !is_on_demoted(gc, part->replicas) &&
 		(!is_demoted(gc, part->pt->leader) || placement_can_lead(&gc->pm, part->replicas));
 	int first = keeps_first ? 0 : successor(&gc->pm, part);

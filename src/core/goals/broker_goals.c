@@ -203,7 +203,7 @@ void goal_move_to(struct goal_context *gc)
 	goal_each_topic(gc, place_topic, NULL);
 }
 
-static bool is_lost(const struct goal_context *gc, const struct replica *re)
+bool goal_is_lost(const struct goal_context *gc, const struct replica *re)
 {
 	const struct node *node = &gc->pm.nodes[re->home];
 	const struct part *part = re->part;
@@ -218,7 +218,7 @@ static bool is_lost(const struct goal_context *gc, const struct replica *re)
 bool goal_has_lost_replica(const struct goal_context *gc, const struct part *part)
 {
 	for (int i = 0; i < part->n; i++)
-		if (is_lost(gc, &part->replicas[i]))
+		if (goal_is_lost(gc, &part->replicas[i]))
 			return true;
 	return false;
 }
@@ -231,7 +231,7 @@ static bool can_repair(struct goal_context *gc, const struct part *part)
 	int n_lost = 0;
 
 	for (int i = 0; i < part->n; i++)
-		n_lost += is_lost(gc, &part->replicas[i]);
+		n_lost += goal_is_lost(gc, &part->replicas[i]);
 	if (partition_is_moving(part->pt))
 		plan_report(gc->plan, &key, SEVERITY_WARNING, "left-out",
 			"The partition has a lost replica, but is already moving. Wait for that "
@@ -257,7 +257,7 @@ void goal_replace_lost(struct goal_context *gc)
 			goal_skips_deletion(gc, part->tp) || !can_repair(gc, part))
 			continue;
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
-			if (is_lost(gc, re) && goal_may_move(gc, re))
+			if (goal_is_lost(gc, re) && goal_may_move(gc, re))
 				placement_move(&gc->pm, re, NOWHERE);
 	}
 	place_replicas(&gc->pm);
@@ -278,11 +278,12 @@ static struct replica *most_dispensable(const struct goal_context *gc, struct pa
 		if ((--re)->node == NOWHERE || placement_rack_mates(&gc->pm, re, re->node) < mates)
 			continue;
 		const struct node *node = &gc->pm.nodes[re->node];
+		bool is_barred_leader = node->is_excluded && node->id != part->pt->ids[0];
 		int64_t rank[CRITERIA] = {
 			ids_has(in_sync.v, in_sync.n, id_of(gc, re->node)),
-			node->is_up,
+			!goal_is_lost(gc, re),
 			!node->is_cordoned,
-			replica_leads(re),
+			replica_leads(re) ? (is_barred_leader ? -1 : 1) : 0,
 			-placement_rack_mates(&gc->pm, re, re->node),
 			id_of(gc, re->node) == part->pt->leader,
 			part->weight > 0 ? -node->load : 0,
@@ -347,10 +348,10 @@ void goal_set_factor(struct goal_context *gc)
 	place_replicas(pm);
 }
 
-static bool has_cordoned_replica(const struct placement *pm, const struct part *part)
+bool goal_has_cordoned_replica(const struct goal_context *gc, const struct part *part)
 {
 	for (int i = 0; i < part->n; i++)
-		if (pm->nodes[part->replicas[i].home].is_cordoned)
+		if (gc->pm.nodes[part->replicas[i].home].is_cordoned)
 			return true;
 	return false;
 }
@@ -367,7 +368,7 @@ void goal_leave_out_busy(struct goal_context *gc, bool copies)
 		} else if (!part->is_fixed && copies && goal_has_lost_replica(gc, part)) {
 			part->is_fixed = true;
 			n_dead++;
-		} else if (!part->is_fixed && has_cordoned_replica(&gc->pm, part)) {
+		} else if (!part->is_fixed && goal_has_cordoned_replica(gc, part)) {
 			part->is_fixed = true;
 			n_cordoned++;
 		}

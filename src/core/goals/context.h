@@ -69,7 +69,10 @@ void goal_fix_racks(struct goal_context *gc);
 bool goal_can_receive(struct goal_context *gc, const struct ids *brokers);
 /* The goal selects the replica, and its partition isn't fixed. */
 bool goal_may_move(const struct goal_context *gc, const struct replica *re);
+bool goal_is_lost(const struct goal_context *gc, const struct replica *re);
 bool goal_has_lost_replica(const struct goal_context *gc, const struct part *part);
+/* Kafka refuses a new list that keeps such a replica. */
+bool goal_has_cordoned_replica(const struct goal_context *gc, const struct part *part);
 /* Fixes the partitions that can't change now. With `copies`, also those with a lost replica. */
 void goal_leave_out_busy(struct goal_context *gc, bool copies);
 /* Runs `fn` on the view of each topic with a partition that isn't fixed. */

@@ -74,12 +74,14 @@ static int other_dir(const struct freeing *fr, const struct part *part)
 		: NOWHERE;
 }
 
-/* A move to another broker would wait for a lost replica. */
+/* A move to another broker would wait for a lost replica, and be refused for a cordoned one. */
 static bool has_place(const struct freeing *fr, const struct replica *re)
 {
 	if (other_dir(fr, re->part) != NOWHERE)
 		return true;
-	if (goal_has_lost_replica(fr->gc, re->part) || re->part->pt->flags & PT_OFFLINE)
+	if (goal_has_lost_replica(fr->gc, re->part) || re->part->pt->flags & PT_OFFLINE ||
+		(!fr->pm->nodes[fr->node].is_cordoned &&
+			goal_has_cordoned_replica(fr->gc, re->part)))
 		return false;
 	for (int node = 0; node < fr->pm->n_nodes; node++)
 		if (placement_accepts(fr->pm, re, node))

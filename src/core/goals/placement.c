@@ -71,7 +71,7 @@ struct replica *placement_add_replica(struct placement *pm, struct part *part, i
 {
 	struct replica *re = &part->replicas[part->n++];
 
-	*re = (struct replica){ part, home, home, NOWHERE, NOWHERE, NOWHERE };
+	*re = (struct replica){ part, home, home, NOWHERE, NOWHERE, NOWHERE, .is_lost = false };
 	count(pm, re, 1);
 	return re;
 }
@@ -163,7 +163,7 @@ void placement_settle(struct placement *pm)
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
 			if (replica_is_copy(re)) {
 				*re = (struct replica){ part, re->node, re->node, NOWHERE, re->disk,
-					NOWHERE };
+					NOWHERE, .is_lost = false };
 				part->crowding = placement_crowding(pm, part);
 				part->needs_entry = true;
 			}
@@ -290,7 +290,7 @@ bool placement_can_lead(const struct placement *pm, const struct replica *re)
 	const struct partition *pt = re->part->pt;
 	const struct node *node = &pm->nodes[re->node];
 
-	return node->is_up && !node->is_excluded &&
+	return node->is_up && !node->is_excluded && !re->is_lost &&
 		(replica_is_copy(re) || pt->n_isr == 0 || ids_has(pt->isr, pt->n_isr, node->id) ||
 			!ids_has(pt->ids, pt->n_replicas, node->id));
 }

@@ -45,6 +45,7 @@ struct replica {
 	int disk;       /* of a copy */
 	int home_disk;  /* where the goal has put it at home; else NOWHERE */
 	int only;       /* the only node that it may go to; NOWHERE: any */
+	bool is_lost;   /* so it can't lead; set by the goal that keeps such replicas */
 };
 
 /* A node with an old copy of a partition, which may be of an earlier topic. */

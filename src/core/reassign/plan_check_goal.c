@@ -3,6 +3,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 #include "plan_check_impl.h"
 
@@ -96,16 +97,22 @@ static void check_limits(struct report *rp, const struct entry_diff *df, size_t 
 			id);
 }
 
+static bool can_succeed(const struct entry_diff *df, size_t i)
+{
+	int32_t id = df->entry->replicas[i];
+
+	return !has(&df->ck->terms.demoted, id) &&
+		cluster_broker_alive(df->cl, id) != KNOW_ABSENT &&
+		(diff_adds(df, i) ||
+			(ids_has(df->pt->isr, df->pt->n_isr, id) &&
+				!health_is_in_offline_dir(df->cl, df->tp, df->pt, id)));
+}
+
 static bool has_successor(const struct entry_diff *df)
 {
-	for (size_t i = 0; i < df->entry->n_replicas; i++) {
-		int32_t id = df->entry->replicas[i];
-
-		if (!has(&df->ck->terms.demoted, id) &&
-			(diff_adds(df, i) || ids_has(df->pt->isr, df->pt->n_isr, id)) &&
-			cluster_broker_alive(df->cl, id) != KNOW_ABSENT)
+	for (size_t i = 0; i < df->entry->n_replicas; i++)
+		if (can_succeed(df, i))
 			return true;
-	}
 	return false;
 }
 
@@ -127,8 +134,7 @@ static void check_demotion(struct report *rp, const struct entry_diff *df)
 				id, role,
 				df->entry->n_replicas == 1 ? "Add or move a replica"
 							   : "Wait for a replica or add one");
-	} else if (has(demoted, first) ||
-		!(diff_adds(df, 0) || ids_has(df->pt->isr, df->pt->n_isr, first))) {
+	} else if (!can_succeed(df, 0)) {
 		if (report_missed(rp, df))
 			report_text(rp, id, arena_printf(rp->ar, "%d stays the leader", id),
 				"Broker %d stays the %s, but the goal is to move its leaders. Put "

@@ -706,6 +706,35 @@ static void a_demoted_broker_goes_last_and_in_sync_replicas_lead(void **state)
 	expect(GOAL_DEMOTE, "1", "t0=3,2,1 t1=3,2,1 t2=2,3,1 t3=3,2,1 t4=3,2,1");
 }
 
+/* A controller can keep such a replica in the ISR. */
+static void a_replica_in_an_offline_dir_neither_leads_nor_stays(void **state)
+{
+	given("---", "1,2/d2,3 1,2/d2,3 2/d2,3", 10);
+	fixture_plan_dirs(fp, 2, 0);
+	fixture_plan_broker(fp, 2)->offline_dirs = 1 << 1;
+	fixture_plan_apply(fp);
+	expect(GOAL_DEMOTE, "1", "t0=3,2,1 t1=3,2,1");
+	make(GOAL_FACTOR, "1");
+	assert_int_equal(entries_with(2, 1), 0);
+}
+
+static void a_smaller_factor_makes_no_excluded_broker_the_leader(void **state)
+{
+	given("---", "1,2,3", 10);
+	fixture_plan_broker(fp, 1)->is_down = true;
+	expect(GOAL_FACTOR, "1 --exclude-brokers 2", "t0=3");
+}
+
+static void freeing_space_leaves_partitions_with_a_cordoned_replica(void **state)
+{
+	static const int64_t sizes[] = { 10, 20 };
+
+	given("---", "1,2 1", 1);
+	set_sizes(sizes, 2);
+	fixture_plan_broker(fp, 2)->cordoned_dirs = 1;
+	expect(GOAL_FREE, "1:/d1=10", "t1=3");
+}
+
 static void lost_replicas_are_replaced_if_a_leader_remains(void **state)
 {
 	given("-----", "1,2 2,3/d2 2,3 1", 10);
@@ -833,6 +862,9 @@ UNIT_MAIN()
 		TEST(a_topic_is_even_by_bytes_unless_its_partitions_are_alike),
 		TEST(a_topic_moves_evenly_to_brokers_and_keeps_what_is_there),
 		TEST(a_demoted_broker_goes_last_and_in_sync_replicas_lead),
+		TEST(a_replica_in_an_offline_dir_neither_leads_nor_stays),
+		TEST(a_smaller_factor_makes_no_excluded_broker_the_leader),
+		TEST(freeing_space_leaves_partitions_with_a_cordoned_replica),
 		TEST(lost_replicas_are_replaced_if_a_leader_remains),
 		TEST(space_is_freed_with_the_fewest_bytes),
 		TEST(space_is_freed_into_other_dirs_and_then_onto_other_brokers),

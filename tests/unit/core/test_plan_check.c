@@ -695,6 +695,17 @@ CLAIM(a_demotion_names_the_partitions_that_keep_their_leader)
 	assert_list("1,2", "W:no-successor I:no-change", "no other in-sync replica");
 }
 
+CLAIM(a_replica_in_an_offline_dir_is_no_successor)
+{
+	plan->goal = "demote 1";
+	fixture_plan_partition(fp, "t", 0)->dirs[1] = 1;
+	fixture_plan_broker(fp, 2)->offline_dirs = 1 << 1;
+	fixture_plan_apply(fp);
+	fixture_plan_apply(fp); /* the report must be newer than the state */
+	set("t", 0, "1,2");
+	assert_contains(kinds(), "W:no-successor");
+}
+
 CLAIM(an_edit_against_a_limit_of_the_goal_is_a_warning)
 {
 	plan->goal = "rebalance --exclude-brokers 3";
@@ -769,6 +780,7 @@ UNIT_MAIN()
 		WORLD_TEST(keeping_a_replica_that_its_broker_refuses_can_stop_producers),
 		WORLD_TEST(a_topic_id_that_was_replaced_can_stop_producers),
 		WORLD_TEST(a_demotion_names_the_partitions_that_keep_their_leader),
+		WORLD_TEST(a_replica_in_an_offline_dir_is_no_successor),
 		WORLD_TEST(an_edit_against_a_limit_of_the_goal_is_a_warning),
 	};
 
