@@ -43,7 +43,7 @@ static const char *missing_facts(const struct console *co)
 			cluster_traits(cl)->origin);
 		return co->planner->waiting;
 	}
-	if (co->planner->goal == GOAL_SPREAD_LEADERS || co->planner->goal == GOAL_DEMOTE)
+	if (goal_only_reorders(co->planner->goal))
 		return NULL;
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (lacks_sizes(co, cl->brokers[i]))

@@ -77,6 +77,12 @@ const char *goal_limit_name(enum goal_limit limit);
 bool goal_takes_limit(enum goal_kind kind, enum goal_limit limit);
 /* The goal brings bytes or leaders near the mean of the brokers. */
 bool goal_balances_brokers(enum goal_kind kind);
+/* The goal moves replicas off its `brokers`. */
+bool goal_drains_brokers(enum goal_kind kind);
+/* The goal moves replicas onto its `brokers`. */
+bool goal_fills_brokers(enum goal_kind kind);
+/* The goal changes only the order of replicas, so it needs no sizes. */
+bool goal_only_reorders(enum goal_kind kind);
 bool goal_empties_dir(const struct goal *goal);
 /*
  * Checks only the argument's form. Limits may follow the argument: "8 --to 11,12". On failure there

@@ -203,7 +203,7 @@ void broker_placement_read(struct goal_context *gc)
 						(struct replica_name){
 							tp->name, tp->parts[p].id, BROKER_NONE }));
 	}
-	if (gc->goal->kind != GOAL_SPREAD_LEADERS && gc->goal->kind != GOAL_DEMOTE) {
+	if (!goal_only_reorders(gc->goal->kind)) {
 		for (int i = 0; i < gc->pm.n_nodes && !gc->fa->settings.reuses_old_copies; i++)
 			bar_old_copies(gc, i);
 		read_sizes(gc);

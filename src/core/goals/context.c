@@ -90,8 +90,8 @@ bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char
 {
 	for (size_t i = 0; i < gc->n_earlier_goals; i++) {
 		const struct goal *goal = &gc->earlier_goals[i];
-		bool relieves = goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE ||
-			goal->kind == GOAL_DEMOTE || goal->dir;
+		bool relieves =
+			goal_drains_brokers(goal->kind) || goal->kind == GOAL_DEMOTE || goal->dir;
 
 		if (relieves && str_same(goal->dir, path) &&
 			ids_has(goal->brokers.v, goal->brokers.n, broker))
@@ -102,9 +102,8 @@ bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char
 
 bool goal_names_target(const struct goal *goal, int32_t broker)
 {
-	bool fills = goal->kind == GOAL_ADD || goal->kind == GOAL_TO;
-
-	return (fills && ids_has(goal->brokers.v, goal->brokers.n, broker)) ||
+	return (goal_fills_brokers(goal->kind) &&
+		       ids_has(goal->brokers.v, goal->brokers.n, broker)) ||
 		ids_has(goal->replacements.v, goal->replacements.n, broker) ||
 		ids_has(goal->targets.v, goal->targets.n, broker);
 }

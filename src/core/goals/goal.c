@@ -102,8 +102,7 @@ static void check_goal(struct goal_context *gc)
 /* The check names these replicas. */
 static bool may_leave_unlisted(const struct goal *goal, const struct cluster *cl)
 {
-	bool drains =
-		goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE || goal_empties_dir(goal);
+	bool drains = goal_drains_brokers(goal->kind) || goal_empties_dir(goal);
 
 	for (uint32_t i = 0; drains && i < goal->brokers.n; i++)
 		if (unlisted_replicas(cl, cluster_broker_find(cl, goal->brokers.v[i]), goal->dir) !=

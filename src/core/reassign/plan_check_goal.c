@@ -25,14 +25,14 @@ static void add_all(struct ids *to, const struct ids *from)
 static void add_terms(struct goal_terms *terms, const struct goal *goal)
 {
 	enum goal_kind kind = goal->kind;
-	bool drains = kind == GOAL_DRAIN || kind == GOAL_REPLACE;
+	bool drains = goal_drains_brokers(kind);
 
 	terms->chooses_brokers |= drains || kind == GOAL_FACTOR || kind == GOAL_FIX_RACKS ||
 		kind == GOAL_REPLACE_LOST || kind == GOAL_FREE;
 	terms->balances_leaders |= goal_balances_brokers(kind) || kind == GOAL_DEMOTE;
 	add_all(&terms->named, &goal->replacements);
 	add_all(&terms->named, &goal->targets);
-	if (kind == GOAL_ADD || kind == GOAL_TO)
+	if (goal_fills_brokers(kind))
 		add_all(&terms->named, &goal->brokers);
 	if (drains && !goal->had_replicas)
 		add_all(&terms->drained, &goal->brokers);
@@ -56,7 +56,6 @@ void goal_terms_read(struct goal_terms *terms, const char *goal)
 		else
 			goal_fini(&one);
 	}
-	terms->factor = terms->only.factor;
 	/* This undo is meant to give one broker many leaders. */
 	terms->balances_leaders |= goal && str_starts(goal, "undo demote ");
 }
@@ -153,11 +152,12 @@ void check_entry_goal(struct report *rp, const struct entry_diff *df)
 	const struct goal_terms *terms = &df->ck->terms;
 	const struct plan_entry *entry = df->entry;
 
-	if (terms->factor > 0 && entry->n_replicas != terms->factor && report_missed(rp, df))
+	if (terms->only.factor > 0 && entry->n_replicas != terms->only.factor &&
+		report_missed(rp, df))
 		report_text(rp, BROKER_NONE,
-			arena_printf(rp->ar, "goal is factor %d", terms->factor),
+			arena_printf(rp->ar, "goal is factor %d", terms->only.factor),
 			"The list has %s, but the goal is %d.",
-			str_counted(rp->ar, entry->n_replicas, "replica"), terms->factor);
+			str_counted(rp->ar, entry->n_replicas, "replica"), terms->only.factor);
 	check_demotion(rp, df);
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		int32_t id = entry->replicas[i];

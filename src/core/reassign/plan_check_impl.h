@@ -75,7 +75,7 @@ struct goal_terms {
 	struct ids drained, demoted, named; /* `named` as targets */
 	struct goal only; /* whose limits apply; cleared if the plan has several goals or none */
 	char *dir;        /* to drain on `dir_broker`; NULL: none */
-	int32_t dir_broker, factor;
+	int32_t dir_broker;
 	bool chooses_brokers; /* the operator didn't name the targets */
 	bool balances_leaders;
 };

@@ -74,7 +74,7 @@ static void check_fewer_replicas(struct report *rp, const struct plan_check *ck)
 		partitions_text(rp, ck->n_shrunk),
 		n_topics > 1 ? str_counted(rp->ar, n_topics, "topic") : "topic",
 		n_topics > 1 ? ", including" : "", example ? example->name : "?",
-		n_topics > 1 && ck->terms.factor > 0
+		n_topics > 1 && ck->terms.only.factor > 0
 			? " To change only some topics, select them (--topic)."
 			: "");
 }

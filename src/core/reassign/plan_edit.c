@@ -139,10 +139,9 @@ struct plan_copy {
 /* A further drain of a broker counts the replicas that stay there again. */
 static bool is_kept(const struct plan_finding *finding, const struct goal *next)
 {
-	bool drains = next->kind == GOAL_DRAIN || next->kind == GOAL_REPLACE;
-
 	if (finding->n_staying > 0)
-		return !drains || !ids_has(next->brokers.v, next->brokers.n, finding->broker);
+		return !goal_drains_brokers(next->kind) ||
+			!ids_has(next->brokers.v, next->brokers.n, finding->broker);
 	return finding->severity == SEVERITY_WARNING;
 }
 

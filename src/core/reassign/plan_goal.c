@@ -71,6 +71,21 @@ bool goal_balances_brokers(enum goal_kind kind)
 	return kind == GOAL_REBALANCE || kind == GOAL_ADD || kind == GOAL_SPREAD_LEADERS;
 }
 
+bool goal_drains_brokers(enum goal_kind kind)
+{
+	return kind == GOAL_DRAIN || kind == GOAL_REPLACE;
+}
+
+bool goal_fills_brokers(enum goal_kind kind)
+{
+	return kind == GOAL_ADD || kind == GOAL_TO;
+}
+
+bool goal_only_reorders(enum goal_kind kind)
+{
+	return kind == GOAL_SPREAD_LEADERS || kind == GOAL_DEMOTE;
+}
+
 bool goal_empties_dir(const struct goal *goal)
 {
 	return goal->kind == GOAL_DRAIN_DIR || goal->bytes == GOAL_FREE_ALL;
@@ -242,8 +257,7 @@ static bool are_apart(const struct ids *a, const struct ids *b, const char *role
 static bool is_consistent(const struct goal *goal, struct err *err)
 {
 	const struct ids none = { 0 }, *named = &goal->brokers;
-	bool drains = goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE;
-	bool fills = goal->kind == GOAL_ADD || goal->kind == GOAL_TO;
+	bool drains = goal_drains_brokers(goal->kind), fills = goal_fills_brokers(goal->kind);
 	const char *excluded = "a target and excluded";
 
 	return has_no_repeat(named, err) && has_no_repeat(&goal->targets, err) &&
@@ -431,7 +445,13 @@ static void put_argument(struct strbuf *out, const struct goal *goal, struct are
 		strbuf_printf(out, " --exclude-topic %s", goal->excluded_topics);
 }
 
-/* Topics are named only where selecting them changes what the goal means. */
+/* For these goals, the check or the run's result depends on whether topics were selected. */
+static bool names_topics(enum goal_kind kind)
+{
+	return goal_balances_brokers(kind) || kind == GOAL_TO || kind == GOAL_DEMOTE ||
+		kind == GOAL_REPLACE_LOST || kind == GOAL_FREE;
+}
+
 static void put_selection(struct strbuf *out, const struct goal *goal, struct arena *ar)
 {
 	const struct strset *topics = goal->topics;
@@ -440,7 +460,7 @@ static void put_selection(struct strbuf *out, const struct goal *goal, struct ar
 		strbuf_printf(out, " --selected %s",
 			str_counted(ar, goal->n_replicas,
 				goal->replicas->broker == BROKER_NONE ? "partition" : "replica"));
-	else if (!topics || (goal->kind < GOAL_REBALANCE && !goal_balances_brokers(goal->kind)))
+	else if (!topics || !names_topics(goal->kind))
 		return;
 	else if (topics->n > NAMED_TOPICS_MAX)
 		strbuf_printf(out, " --selected %s", str_counted(ar, topics->n, "topic"));

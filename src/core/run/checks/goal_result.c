@@ -143,8 +143,7 @@ static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t 
 
 static bool is_drain(const struct goal *goal)
 {
-	return (goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE || goal_empties_dir(goal)) &&
-		!goal->had_replicas;
+	return (goal_drains_brokers(goal->kind) || goal_empties_dir(goal)) && !goal->had_replicas;
 }
 
 void goal_count_staying(struct run *run, const struct cluster *cl)
