@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Throttle, pause, continue and stop. A run that this console doesn't drive needs a "yes" first. */
 #include "core/change/move_commands.h"
+#include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "runs_parts.h"
 #include "view/runs/run_report.h"
@@ -231,7 +232,7 @@ void runs_ask_throttle(struct console *co, int quarters)
 	if (!entry)
 		return;
 	is_between_dirs = (mv && move_is_active(mv) && move_is_between_dirs(mv)) ||
-		!run_copies_between_brokers(entry->run);
+		!run_has_copy(entry->run, COPY_BETWEEN_BROKERS);
 	co->runs->verb = is_between_dirs ? ORDER_DIR_THROTTLE : ORDER_THROTTLE;
 	rate = is_between_dirs ? entry->run->settings.plan.dir_throttle
 			       : entry->run->settings.plan.throttle;

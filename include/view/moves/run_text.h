@@ -20,8 +20,6 @@ struct cell run_entry_state(const struct run_entry *entry);
 const char *run_entry_name(const struct run_entry *entry, struct arena *ar);
 
 size_t run_count_started(const struct run *run);
-bool run_copies_between_brokers(const struct run *run);
-bool run_copies_between_dirs(const struct run *run);
 /* "64 of 214 done, 42 moving, 3 to verify, 1 failed" */
 const char *run_done_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 /* "[###-------]  32%": by bytes, or by partitions if there are no bytes or their sum is unknown. */

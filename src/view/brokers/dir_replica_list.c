@@ -147,8 +147,7 @@ static struct item with_partition(const struct item *it)
 {
 	struct item copy = *it;
 
-	copy.pt = topic_partition_find(
-		cluster_topic_find(it->cl, replica(it)->topic), replica(it)->partition);
+	copy.pt = cluster_partition_find(it->cl, replica(it)->topic, replica(it)->partition);
 	return copy;
 }
 

@@ -177,8 +177,7 @@ static struct value get_leaders(const struct item *it)
 {
 	struct item loaded = *it;
 
-	loaded.pt = topic_partition_find(
-		cluster_topic_find(it->cl, move(it)->topic), move(it)->partition);
+	loaded.pt = cluster_partition_find(it->cl, move(it)->topic, move(it)->partition);
 	return condition_get_leaders(&loaded);
 }
 

@@ -108,16 +108,6 @@ size_t run_count_started(const struct run *run)
 	return n;
 }
 
-bool run_copies_between_brokers(const struct run *run)
-{
-	return run_has_copy(run, COPY_BETWEEN_BROKERS);
-}
-
-bool run_copies_between_dirs(const struct run *run)
-{
-	return run_has_copy(run, COPY_BETWEEN_DIRS);
-}
-
 static void put_count(struct strbuf *out, size_t n, const char *state)
 {
 	char count[UNITS_TEXT_MAX];
@@ -200,9 +190,9 @@ const char *run_throttle_text(const struct run *run, struct arena *ar)
 	const char *brokers = rate_text(run->settings.plan.throttle, "per broker", ar);
 	const char *dirs = rate_text(run->settings.plan.dir_throttle, "between log dirs", ar);
 
-	if (!run_copies_between_dirs(run))
+	if (!run_has_copy(run, COPY_BETWEEN_DIRS))
 		return brokers ? brokers : "none";
-	if (!run_copies_between_brokers(run) || (!brokers && !dirs))
+	if (!run_has_copy(run, COPY_BETWEEN_BROKERS) || (!brokers && !dirs))
 		return dirs ? dirs : "none";
 	return arena_printf(ar, "%s, %s", brokers ? brokers : "none between brokers",
 		dirs ? dirs : "none between log dirs");

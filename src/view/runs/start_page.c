@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 4 before the confirmation: what kafops and Kafka will do, and where it is safe to stop. */
 #include "core/run/run_check.h"
+#include "core/run/run_counts.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_views.h"
@@ -44,7 +45,8 @@ static void put_verdict(struct view *view)
 
 static void put_steps(struct page *pg, const struct run *run)
 {
-	bool has_copies = run_copies_between_brokers(run), has_dirs = run_copies_between_dirs(run);
+	bool has_copies = run_has_copy(run, COPY_BETWEEN_BROKERS);
+	bool has_dirs = run_has_copy(run, COPY_BETWEEN_DIRS);
 
 	page_printf(pg, "KAFOPS", CELL_NORMAL,
 		"Saves the current replicas and throttles, then starts the partitions step by "
@@ -74,7 +76,7 @@ static void describe(struct view *view)
 	plan_describe_step(view, 4);
 	put_verdict(view);
 	run_put_findings(pg, view->world->run_form->findings);
-	if (run_copies_between_brokers(run) || run_copies_between_dirs(run)) {
+	if (run_has_copy(run, COPY_BETWEEN_BROKERS) || run_has_copy(run, COPY_BETWEEN_DIRS)) {
 		page_printf(pg, "THROTTLE",
 			str_starts(throttle, "none") ? CELL_DEGRADED : CELL_NORMAL,
 			"%s. Press t to change it, now or later.", throttle);

@@ -37,6 +37,26 @@ static bool is_meant(const struct goal_check *ck, const struct goal *goal, const
 			run_find(ck->run, tp->name, pt->id));
 }
 
+/* What remains of the things that a goal should remove. */
+struct remains {
+	size_t n_missed, n_blocked, n_unplanned;
+};
+
+/* Ends a sentence: "3 partitions, 1 BLOCKER, 2 that the plan didn't include." */
+static void put_remains(struct strbuf *out, struct goal_check *ck, struct remains left,
+	const char *noun, const char *blocker)
+{
+	size_t n = left.n_missed + left.n_blocked + left.n_unplanned;
+
+	ck->is_missed |= left.n_missed > 0;
+	strbuf_put(out, n > 0 ? counted(ck, n, noun) : arena_printf(ck->ar, "no %s", noun));
+	if (left.n_blocked > 0)
+		strbuf_printf(out, ", %zu %s", left.n_blocked, blocker);
+	if (left.n_unplanned > 0)
+		strbuf_printf(out, ", %zu that the plan didn't include", left.n_unplanned);
+	strbuf_printf(out, ".%s", left.n_missed > 0 ? advice(ck) : "");
+}
+
 static bool has_other_in_sync(const struct goal *goal, const struct partition *pt)
 {
 	for (size_t i = 0; i < pt->n_isr; i++)
@@ -48,7 +68,7 @@ static bool has_other_in_sync(const struct goal *goal, const struct partition *p
 static void put_leaders(
 	struct strbuf *out, struct goal_check *ck, const struct goal *goal, int32_t id)
 {
-	size_t n_missed = 0, n_alone = 0, n_other = 0;
+	struct remains left = { 0 };
 
 	for (size_t t = 0; t < ck->cl->n_topics; t++) {
 		const struct topic *tp = ck->cl->topics[t];
@@ -59,28 +79,20 @@ static void put_leaders(
 			if (pt->leader != id)
 				continue;
 			if (!has_other_in_sync(goal, pt))
-				n_alone++;
+				left.n_blocked++;
 			else if (is_meant(ck, goal, tp, pt))
-				n_missed++;
+				left.n_missed++;
 			else
-				n_other++;
+				left.n_unplanned++;
 		}
 	}
-	size_t n = n_missed + n_alone + n_other;
-
-	ck->is_missed |= n_missed > 0;
-	strbuf_printf(
-		out, " Broker %d leads %s", id, n ? counted(ck, n, "partition") : "no partition");
-	if (n_alone > 0)
-		strbuf_printf(out, ", %zu without another in-sync replica", n_alone);
-	if (n_other > 0)
-		strbuf_printf(out, ", %zu that the plan didn't include", n_other);
-	strbuf_printf(out, ".%s", n_missed > 0 ? advice(ck) : "");
+	strbuf_printf(out, " Broker %d leads ", id);
+	put_remains(out, ck, left, "partition", "without another in-sync replica");
 }
 
 static void put_lost(struct strbuf *out, struct goal_check *ck, const struct goal *goal)
 {
-	size_t n_missed = 0, n_offline = 0, n_other = 0;
+	struct remains left = { 0 };
 
 	for (size_t t = 0; t < ck->cl->n_topics; t++) {
 		const struct topic *tp = ck->cl->topics[t];
@@ -93,24 +105,16 @@ static void put_lost(struct strbuf *out, struct goal_check *ck, const struct goa
 					!health_is_in_offline_dir(ck->cl, tp, pt, pt->ids[i]))
 					continue;
 				if (pt->flags & PT_OFFLINE)
-					n_offline++;
+					left.n_blocked++;
 				else if (is_meant(ck, goal, tp, pt) && !goal->had_replicas)
-					n_missed++;
+					left.n_missed++;
 				else
-					n_other++;
+					left.n_unplanned++;
 			}
 		}
 	}
-	size_t n = n_missed + n_offline + n_other;
-
-	ck->is_missed |= n_missed > 0;
-	strbuf_printf(
-		out, " The cluster has %s", n ? counted(ck, n, "lost replica") : "no lost replica");
-	if (n_offline > 0)
-		strbuf_printf(out, ", %zu without a leader to copy from", n_offline);
-	if (n_other > 0)
-		strbuf_printf(out, ", %zu that the plan didn't include", n_other);
-	strbuf_printf(out, ".%s", n_missed > 0 ? advice(ck) : "");
+	strbuf_put(out, " The cluster has ");
+	put_remains(out, ck, left, "lost replica", "without a leader to copy from");
 }
 
 /* The topic of the run's partition `at`, unless an earlier partition has it. May be NULL. */
@@ -250,8 +254,8 @@ static const char *range_text(
 static void put_balance(struct strbuf *out, const struct goal_check *ck, const struct goal *goal,
 	const struct topic *tp)
 {
-	struct broker_tally ta = { .brokers =
-					   mem_array(ck->cl->n_brokers + 1, sizeof(*ta.brokers)) };
+	size_t n = ck->cl->n_brokers + 1;
+	struct broker_tally ta = { .brokers = mem_array(n, sizeof(*ta.brokers)) };
 	char least[UNITS_TEXT_MAX], most[UNITS_TEXT_MAX];
 
 	for (size_t t = 0; t < (tp ? 1 : ck->cl->n_topics); t++)
