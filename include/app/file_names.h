@@ -14,8 +14,8 @@ enum { FILE_NAMES_KEPT = 32, FILE_NAMES_READ_MAX = 500000 };
 struct file_names {
 	size_t n;
 	struct strset some; /* at most FILE_NAMES_KEPT; the caller frees them */
-	char common[NAME_MAX +
-		2]; /* the start that all names share; it may end within a character */
+	/* The start that all names share. It may end within a character. */
+	char common[NAME_MAX + 2];
 };
 
 /* `typed` may begin with ~/. Hidden files match only a name that begins with a dot. */

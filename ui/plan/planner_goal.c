@@ -258,7 +258,7 @@ static bool answer_topics(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-/* The limits may have decided about them already. Returns "" if none is left. */
+/* The empty brokers that no limit names or excludes, or "". */
 static const char *empty_brokers(const struct console *co)
 {
 	const struct plan_form *form = &co->planner->form;

@@ -176,7 +176,7 @@ static bool set_move_throttle(struct console *co, const char *text, struct err *
 	return cm != NULL;
 }
 
-/* Typing replaces the proposal. It has more digits than the screen, so that it is a quarter. */
+/* Typing replaces the proposal. It has four digits, because rounding would change the step. */
 static void propose(struct console *co, struct ui_question question, int64_t rate, int quarters)
 {
 	static const char *const units[] = { "B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB" };

@@ -174,9 +174,8 @@ void goal_report_unbalanced(struct goal_context *gc, const char *what, const cha
 			most = larger(most, node->load);
 		}
 	plan_report(gc->plan, NULL, SEVERITY_WARNING, "not-balanced",
-		"kafops found no plan that brings all %s within %g %% of the mean. They end with "
-		"%s "
-		"to %s%s. %s or partitions that may not move prevent a closer balance.",
+		"kafops found no plan that brings all %s within %g %% of the mean. They end "
+		"with %s to %s%s. %s or partitions that may not move prevent a closer balance.",
 		what, pm->tolerance / 10.0, format(low, least), format(high, most),
 		pm->counts_replicas ? " replicas" : "", causes);
 }

@@ -32,8 +32,7 @@ bool goal_selects(const struct goal_context *gc, const struct topic *tp);
 bool goal_selects_replica(const struct goal_context *gc, struct replica_name replica);
 /* Orders replica names by topic and partition. */
 int goal_partition_cmp(const void *a, const void *b);
-/* The partition before this goal: its earlier entry, or else its present target, stored in `ids`.
- */
+/* The partition before this goal: its earlier entry, or else its present target in `ids`. */
 struct plan_entry goal_origin(const struct goal_context *gc, const struct topic *tp,
 	const struct partition *pt, int32_t ids[REPLICAS_MAX]);
 /* Like plan_each_pending_log, but also with the copies of the earlier entries. */

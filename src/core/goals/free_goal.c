@@ -27,7 +27,7 @@ static bool is_anywhere(const struct replica *re)
 	return re->node != NOWHERE;
 }
 
-static void list_candidates(struct freeing *fr, const struct broker *br)
+static void list_movable_logs(struct freeing *fr, const struct broker *br)
 {
 	struct goal_context *gc = fr->gc;
 	struct replicas all = placement_select(fr->pm, is_anywhere);
@@ -89,7 +89,7 @@ static bool has_place(const struct freeing *fr, const struct replica *re)
 	return false;
 }
 
-/* The fewest bytes that are enough are a balance of two nodes, of which only one is too full. */
+/* Chooses the fewest bytes that are enough: it balances a full node with an empty node. */
 static void choose(struct freeing *fr, int64_t bytes)
 {
 	struct disk endless = { 0 };
@@ -104,14 +104,15 @@ static void choose(struct freeing *fr, int64_t bytes)
 		};
 	two.nodes[0].load = fr->movable;
 	for (size_t i = 0; i < fr->n; i++) {
-		const struct movable_log *ca = &fr->v[i];
+		const struct movable_log *log = &fr->v[i];
 
-		if (ca->was_tried || !has_place(fr, ca->re))
+		if (log->was_tried || !has_place(fr, log->re))
 			continue;
 		index[two.n_parts] = i;
-		struct part *part = placement_add_part(&two, ca->re->part->tp, ca->re->part->pt, 1);
+		struct part *part =
+			placement_add_part(&two, log->re->part->tp, log->re->part->pt, 1);
 
-		part->weight = ca->bytes;
+		part->weight = log->bytes;
 		placement_add_replica(&two, part, 0);
 	}
 	balance_into(&two, (struct band){ 0, larger(two.nodes[0].load - bytes, fr->movable) });
@@ -142,19 +143,19 @@ static bool free_more(struct freeing *fr)
 	bool has_chosen = false;
 
 	choose(fr, fr->gc->goal->bytes - fr->freed);
-	for (struct movable_log *ca = fr->v; ca < fr->v + fr->n; ca++)
-		if (ca->is_chosen)
-			move_out(fr, ca->re);
+	for (struct movable_log *log = fr->v; log < fr->v + fr->n; log++)
+		if (log->is_chosen)
+			move_out(fr, log->re);
 	place_replicas(fr->pm);
-	for (struct movable_log *ca = fr->v; ca < fr->v + fr->n; ca++) {
-		if (!ca->is_chosen)
+	for (struct movable_log *log = fr->v; log < fr->v + fr->n; log++) {
+		if (!log->is_chosen)
 			continue;
-		ca->is_chosen = false;
-		ca->was_tried = has_chosen = true;
-		if (ca->re->node == NOWHERE)
-			placement_move(fr->pm, ca->re, fr->node);
+		log->is_chosen = false;
+		log->was_tried = has_chosen = true;
+		if (log->re->node == NOWHERE)
+			placement_move(fr->pm, log->re, fr->node);
 		else
-			fr->freed += ca->bytes;
+			fr->freed += log->bytes;
 	}
 	return has_chosen;
 }
@@ -203,7 +204,7 @@ void goal_free(struct goal_context *gc)
 	}
 	gc->pm.nodes[fr.node].disks[dir - br->disks->dirs] =
 		(struct disk){ .room = -1, .has_limit = true };
-	list_candidates(&fr, br);
+	list_movable_logs(&fr, br);
 	if (gc->goal->bytes != GOAL_FREE_ALL) {
 		free_bytes(&fr);
 		return;

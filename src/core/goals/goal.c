@@ -150,8 +150,7 @@ static size_t exclude_topics(struct goal_context *gc, const char **names, size_t
 	else if (n_kept == n)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "nothing-excluded",
 			"--exclude-topic %s matches no %stopic. The pattern is a regular "
-			"expression "
-			"for the whole name, such as logs.*",
+			"expression for the whole name, such as logs.*",
 			typed, gc->is_by_topic ? "selected " : "");
 	else if (n_kept == 0)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "nothing-selected",

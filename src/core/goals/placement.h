@@ -154,8 +154,7 @@ int64_t placement_crowding(const struct placement *pm, const struct part *part);
 /* The sum of the squared loads, scaled to fit. Comparable only at equal total load. */
 int64_t placement_unevenness(const struct placement *pm);
 
-/* The tolerance around the mean of the nodes that are up, and the whole numbers next to the mean.
- */
+/* The tolerance around the mean of the nodes that are up; at least the next whole numbers. */
 struct band placement_load_band(const struct placement *pm);
 struct band placement_leader_band(const struct placement *pm);
 

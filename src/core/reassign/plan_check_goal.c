@@ -128,8 +128,7 @@ static void check_demotion(struct report *rp, const struct entry_diff *df)
 		if (report_found(rp, KIND_NO_SUCCESSOR))
 			report_text(rp, id, "no other in-sync replica",
 				"Broker %d stays the %s, because the partition has no other "
-				"in-sync "
-				"replica. %s, then plan again.",
+				"in-sync replica. %s, then plan again.",
 				id, role,
 				df->entry->n_replicas == 1 ? "Add or move a replica"
 							   : "Wait for a replica or add one");
@@ -137,8 +136,7 @@ static void check_demotion(struct report *rp, const struct entry_diff *df)
 		if (report_missed(rp, df))
 			report_text(rp, id, arena_printf(rp->ar, "%d stays the leader", id),
 				"Broker %d stays the %s, but the goal is to move its leaders. Put "
-				"an "
-				"in-sync replica of another broker first.",
+				"an in-sync replica of another broker first.",
 				id, role);
 	} else if (df->change == PLAN_LEADER && report_found(rp, KIND_ELECTION_ONLY)) {
 		report_text(rp, first, arena_printf(rp->ar, "leader %d -> %d", leader, first),

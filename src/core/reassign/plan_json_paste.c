@@ -218,8 +218,7 @@ static const char *cruise_control_advice(const char *p, const char *end)
 		return NULL;
 	if (has_field(p, end, "\"newReplicas") && has_field(p, end, "\"topicPartition"))
 		return "Run them with Cruise Control, or save only the JSON as FILE and convert "
-		       "it: "
-		       "jq '{partitions: [.. | objects | select(.newReplicas) | {topic: "
+		       "it: jq '{partitions: [.. | objects | select(.newReplicas) | {topic: "
 		       ".topicPartition.topic, partition: .topicPartition.partition, replicas: "
 		       ".newReplicas, from: .oldReplicas}]}' FILE";
 	if (!has_field(p, end, "oldLeader") && !has_field(p, end, "numReplicaMovements") &&
@@ -318,8 +317,7 @@ static struct plan_finding *report_several(struct plan *plan, const struct json_
 	put_documents(&list, wk, pa);
 	return plan_report(plan, NULL, SEVERITY_ERROR, "several-documents",
 		"The text has %zu plans, and kafops can't tell which one you mean: %s. Keep only "
-		"the "
-		"JSON of one plan, without its heading.%s",
+		"the JSON of one plan, without its heading.%s",
 		pa->n_plans, strbuf_to_arena(&list, plan->ar),
 		use == PLAN_USE_NONE ? "" : " --use knows only the two headings of --generate.");
 }

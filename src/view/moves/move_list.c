@@ -259,7 +259,7 @@ static bool is_old(const struct view *view, const struct move *mv)
 
 static size_t count(struct view *view)
 {
-	/* Then done moves are neither listed nor counted. */
+	/* In this case, the view neither lists nor counts the moves that are done. */
 	bool skips_done = hides_done(view) && run_entry_open_at(view->world->runs, 0);
 	struct listed_moves *listed = view->state;
 	size_t n = 0;
