@@ -100,4 +100,8 @@ after 'a limit that contradicts the goal is refused' "can't be both drained and 
 after 'a drain keeps to its limits' 'Goal: --drain 1 --to 4' C-u 1 Enter
 console
 after 'a draft keeps the limits' 'Goal: --drain 1 --to 4' 7 G Enter Enter
+console
+keys 7 l Enter 4 Enter Escape Down Enter
+after 'a word that only begins with --to keeps that limit' 'Goal: --drain 1 --to 4' \
+	'1 --exclude-topic my--topic' Enter
 done_testing

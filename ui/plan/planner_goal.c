@@ -55,6 +55,13 @@ static const char *missing_facts(const struct console *co)
 
 /* ---- making the plan ---- */
 
+/* "--to" is also the start of "--tolerance". */
+static bool has_limit(const char *text, enum goal_limit limit, struct arena *ar)
+{
+	return strstr(text, arena_printf(ar, "--%s ", goal_limit_name(limit))) ||
+		strstr(text, arena_printf(ar, "--%s=", goal_limit_name(limit)));
+}
+
 /* A limit that is typed after the argument replaces the same limit of the menu. */
 static bool read_goal(const struct console *co, struct goal *goal, struct err *err)
 {
@@ -65,10 +72,8 @@ static bool read_goal(const struct console *co, struct goal *goal, struct err *e
 	if (!goal_parse(goal, pl->goal, pl->subject, err))
 		return false;
 	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++) {
-		const char *option = arena_printf(co->ar, "--%s", goal_limit_name(limit));
-
 		if (pl->form.limits[limit] && goal_takes_limit(pl->goal, limit) &&
-			!strstr(pl->subject, option) &&
+			!has_limit(pl->subject, limit, co->ar) &&
 			!goal_set_limit(goal, limit, pl->form.limits[limit], &refusal)) {
 			goal_fini(goal);
 			return err_set(err, ERR_USAGE, "%s. Press Esc and l to change the limits.",
