@@ -296,7 +296,7 @@ static void findings_follow_the_cluster_and_edits_stay(void **state)
 	fixture_plan_broker(fp, 4)->is_down = false;
 	fixture_plan_topic(fp, "b-1", "7,8 8,9", 1);
 	change_cluster();
-	assert_has(shown(&plan_list, "outdated"), "7,8     3,5");
+	assert_has(shown(&plan_list, "outdated"), "7,8    3,5");
 	assert_int_equal(errors(), 1);
 	plan_edit_accept(form.ed, a0);
 	plan_edit_accept(form.ed, b0);
@@ -304,7 +304,7 @@ static void findings_follow_the_cluster_and_edits_stay(void **state)
 	assert_int_equal(errors(), 0);
 	assert_string_equal(entries(form.ed), "a 0 1,4 any;b-1 0 3,5 any;");
 	form.shows_all = true;
-	assert_has(shown(&plan_list, "b-1-1"), "8,9     8,9");
+	assert_has(shown(&plan_list, "b-1-1"), "8,9    8,9");
 	shown(&plan_list, "");
 	assert_int_equal(view_table(view)->n_rows, 4);
 }
