@@ -124,7 +124,7 @@ ok 'the saved state shows the restart, with a range of times' found alone broker
 ok '... the new topic' found alone topic-created late ', between'
 ok '... the deleted one' found alone topic-deleted busy ', between'
 ok '... and the config' found alone config-changed 'orders retention.ms: 86400000 to 3600000' ', between'
-ok '... and the gap is marked' grep -qE ' gap +not recorded from' alone.afterwards
+ok '... and the gap is marked' grep -qE ' gap +not recorded (from|for)' alone.afterwards
 if [ -n "${KAFOPS_ZK:-}" ]; then
     afterwards new --zookeeper "$KAFOPS_ZK"
     ok 'without a history, ZooKeeper has the time of the restart' found new broker-up "$victim .*2 partitions online again"

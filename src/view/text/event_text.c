@@ -183,10 +183,13 @@ static const char *range_text(const struct timeline_event *ev, const char *word,
 
 static const char *gap_text(const struct timeline_event *ev, struct arena *ar)
 {
+	bool is_short = ev->at.ms >= ev->from.ms && ev->at.ms - ev->from.ms < 1000;
+
 	if (!ev->from.ms)
 		return arena_printf(ar, "not recorded before %s", time_text(ev->at, 0, ar));
-	return arena_printf(ar, "not recorded from %s%s%s", range_text(ev, "to", ar),
-		ev->name ? ": " : "", ev->name ? ev->name : "");
+	return arena_printf(ar, "not recorded %s %s%s%s", is_short ? "for" : "from",
+		is_short ? "less than a second" : range_text(ev, "to", ar), ev->name ? ": " : "",
+		ev->name ? ev->name : "");
 }
 
 static const char *what_text(const struct timeline_event *ev, struct arena *ar)

@@ -615,6 +615,13 @@ static void the_saved_state_adds_old_values_and_deleted_topics(void **unused)
 			GAP);
 }
 
+static void a_gap_within_a_second_has_no_range(void **unused)
+{
+	begin_gap(true);
+	gap.from = (wall_ms){ FIXTURE_START + 999600 };
+	assert_string_equal(end_gap(), "gap not recorded for less than a second\n");
+}
+
 static void a_change_that_was_recorded_after_the_saved_state_is_not_repeated(void **unused)
 {
 	begin_gap(true);
@@ -689,6 +696,7 @@ UNIT_MAIN()
 		TEST(zookeeper_remembers_a_restart_and_what_was_offline_until_then),
 		TEST(the_partitions_of_a_dead_broker_show_when_it_died),
 		TEST(the_saved_state_adds_old_values_and_deleted_topics),
+		TEST(a_gap_within_a_second_has_no_range),
 		TEST(a_change_that_was_recorded_after_the_saved_state_is_not_repeated),
 		cmocka_unit_test_setup_teardown(
 			without_zookeeper_a_change_has_a_range_of_times, begin_empty, end),
