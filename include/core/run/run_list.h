@@ -28,6 +28,7 @@ struct run_options {
 struct run_list {
 	struct run_entry *v; /* open runs first, then the latest that have ended */
 	size_t n;
+	size_t n_older;    /* runs that have ended, and aren't in `v` */
 	const char *error; /* why the runs folder can't be read; NULL: it can */
 	struct run_options options;
 };

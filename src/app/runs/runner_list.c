@@ -159,11 +159,13 @@ const struct run_entry *runner_publish(struct runner *rn, const struct run_slot 
 	struct run_list *list = &rn->list;
 
 	update_model(rn);
-	list->n = 0;
+	list->n = list->n_older = 0;
 	list->error = text_of(&rn->error);
 	for (size_t i = 0; i < rn->n_slots; i++)
 		if (rn->slots[i]->run != NULL || rn->slots[i]->error.code != ERR_NONE)
 			*array_push(list->v, list->n, rn->cap_list) = entry_of(rn, rn->slots[i]);
+		else
+			list->n_older += rn->slots[i]->has_ended;
 	if (list->n > 1)
 		qsort(list->v, list->n, sizeof(*list->v), by_rank);
 	for (size_t i = 0; wanted != NULL && i < list->n; i++)

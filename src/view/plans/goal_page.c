@@ -90,7 +90,7 @@ static void put_draft(struct view *view, const struct draft_info *draft)
 
 static size_t count_runs(const struct view *view)
 {
-	return view->world->runs ? view->world->runs->n : 0;
+	return view->world->runs ? view->world->runs->n + view->world->runs->n_older : 0;
 }
 
 static void describe_drafts(struct view *view)

@@ -79,6 +79,10 @@ static void describe(struct view *view)
 	view_title(view, "%s", view_all(view));
 	if (view->world->runs && view->world->runs->error)
 		view_line(view, CELL_WRONG, "%s", view->world->runs->error);
+	if (view->world->runs && view->world->runs->n_older > 0)
+		view_line(view, CELL_DIM,
+			"Not listed: %s. To read one: kafops reassign --report ID",
+			view_counted(view, view->world->runs->n_older, "older run"));
 	view_empty(view, "No run of this cluster was found. Press 7 to plan one.");
 }
 

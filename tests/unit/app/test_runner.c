@@ -328,6 +328,8 @@ static void a_name_finds_a_run_only_if_no_other_run_has_it(void **state)
 		"10 runs have this name. Use an id: drain-1-20260102-030405 (open), "
 		"drain-1-20260119-030405, ");
 	assert_refused(&bob, "drain-1", "or 4 more in the runs folder");
+	pass(&bob, 1000);
+	assert_int_equal(runner_list(bob.rn)->n + runner_list(bob.rn)->n_older, 12);
 	assert_non_null(runner_find(bob.rn, "drain-1-20260111-030405", &err));
 }
 
