@@ -46,6 +46,10 @@ keys 7
 ok '7 opens the run that another process drives' wait_text -E 'PAUSED +swap: 1 of 2 done'
 keys +
 ok '+ proposes a quarter more' wait_text 'throttle: 12.5MiB/s'
+keys +
+ok '... and again' wait_text 'throttle: 15.62MiB/s'
+keys -
+ok '... and - steps down from there' wait_text -E 'throttle: 11.7[12]MiB/s'
 keys Escape && keys -
 ok '- proposes a quarter less' wait_text 'throttle: 7.5MiB/s'
 is '... and sends nothing' "$(jq .throttle "$folder/swap.json")" 10485760

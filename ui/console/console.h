@@ -33,6 +33,8 @@ struct ui_question {
 	enum plan_input input; /* what Tab completes */
 	/* On failure the question stays open. On success it may have asked the next question. */
 	bool (*answer)(struct console *co, const char *text, struct err *err);
+	/* May be NULL. Gets each key first, and returns true if it has used the key. */
+	bool (*take_key)(struct console *co, int32_t key);
 	bool must_be_typed; /* it confirms a change, so pasted text is no answer */
 	bool is_file;       /* Tab completes the name of a file */
 };

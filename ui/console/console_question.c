@@ -73,6 +73,8 @@ enum prompt_result console_answer_key(struct console *co, const struct term_even
 
 	if (co->question.must_be_typed && console_refuse_paste(co, ev))
 		return PROMPT_IGNORED;
+	if (co->question.take_key && co->question.take_key(co, ev->key))
+		return PROMPT_EDITED;
 	result = console_prompt_edit(co, ev);
 	if (result == PROMPT_ACCEPTED)
 		accept_answer(co);

@@ -193,6 +193,19 @@ static void propose(struct console *co, struct ui_question question, int64_t rat
 	co->pr.is_proposed = has_proposal;
 }
 
+static bool step_again(struct console *co, int32_t key)
+{
+	enum action action = keymap_find(IN_STEERING, key);
+	struct err err = { 0 };
+	int64_t rate;
+
+	if ((action != ACTION_RUN_FASTER && action != ACTION_RUN_SLOWER) ||
+		!plan_input_rate(co->pr.le.text, &rate, &err) || rate == 0)
+		return false;
+	propose(co, co->question, rate, action == ACTION_RUN_FASTER ? 1 : -1);
+	return true;
+}
+
 /* Without a throttle, a quarter less refers to the fastest broker. 0: unknown. */
 static int64_t fastest_rate(struct console *co, const struct run_entry *entry, bool is_between_dirs)
 {
@@ -213,7 +226,7 @@ static void ask_move_throttle(struct console *co, const struct move *mv, int qua
 		(struct ui_question){ "throttle: ",
 			"No known run has started this move. Type a rate (50MiB/s) or none. The "
 			"next page shows which settings would change.",
-			.answer = set_move_throttle },
+			.answer = set_move_throttle, .take_key = step_again },
 		mv->throttle, quarters);
 }
 
@@ -244,6 +257,6 @@ void runs_ask_throttle(struct console *co, int quarters)
 			arena_printf(co->key_ar,
 				"The run's throttle is %s. Type a rate (50MiB/s) or none. %s",
 				run_throttle_text(entry->run, co->ar), driver_text(entry, co->ar)),
-			.answer = set_run_throttle },
+			.answer = set_run_throttle, .take_key = step_again },
 		rate, quarters);
 }
