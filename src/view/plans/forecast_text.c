@@ -175,7 +175,7 @@ static const char *copy_text(const struct forecast *fc, struct arena *ar)
 	targets = arena_printf(ar, "%s to %s%s", size, str_counted(ar, n_targets, "broker"),
 		fc->changes_dirs ? " and between log dirs" : "");
 	if (fc->throttle <= 0)
-		return arena_printf(ar, "%s, no throttle", targets);
+		return fc->limit.setting ? targets : arena_printf(ar, "%s, no throttle", targets);
 	return arena_printf(ar, "%s, at most %s/s%s", targets, bytes_text(ar, fc->throttle),
 		n_targets > 1 ? " each" : "");
 }

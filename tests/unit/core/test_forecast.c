@@ -180,6 +180,8 @@ CLAIM(in_sync_followers_use_up_a_leader_throttle_that_is_already_set)
 	assert_true(forecast().never);
 	assert_int_equal(forecast().lowest_rate, 2 * MB + 1);
 	assert_contains(forecast_text(), "leader.replication.throttled.rate is 1.4 MiB/s");
+	facts.settings.throttle = 0;
+	assert_null(strstr(forecast_text(), "no throttle"));
 }
 
 CLAIM(a_follower_list_of_all_replicas_uses_up_the_throttle)
