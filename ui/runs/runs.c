@@ -201,8 +201,7 @@ static const char *unmet_text(struct console *co, const struct run *run)
 static void announce_end(struct console *co, const struct run_entry *entry)
 {
 	struct cell state = run_entry_state(entry);
-	const char *text =
-		arena_printf(co->ar, "Run %s: %s.", run_entry_name(entry, co->ar), state.text);
+	const char *text = run_ended_text(entry, co->ar);
 	const char *path, *unmet;
 	struct err err = { 0 };
 	struct strbuf report;

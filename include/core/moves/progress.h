@@ -10,13 +10,16 @@
 #include "core/run/run_list.h"
 
 struct progress {
-	/* `done` never falls. Runs and other moves have no common start, so together they have no
-	 * `done` and `total`. */
+	/* A run's `done` never falls. Runs and other moves have no common start, so together they
+	 * have no `done` and `total`. */
 	struct move_progress sum;
 	int64_t left;  /* bytes */
 	int64_t floor; /* the rate that the present copies get under any throttle */
 	size_t n_stuck;
 	const struct move *stuck; /* the first one; NULL: none */
+	/* The lowest leader throttle that holds a copy below its run's throttle. Runs set none. */
+	int64_t leader_rate; /* 0: none */
+	int32_t leader;
 	bool has_all_sizes;
 	bool has_all_times; /* if not, only sum.eta.earliest holds */
 	bool has_work;      /* a partition is moving or waiting, perhaps an empty one */
@@ -30,6 +33,7 @@ struct run_lane {
 	bool is_between_dirs;
 	bool has_work, has_started; /* a copy remains; one of those was requested */
 	bool has_all_sizes;
+	bool is_measuring; /* the rate needs more readings */
 	int64_t left;
 	int64_t rate; /* of all copies under this throttle, also those of other runs and tools */
 	int64_t throttle; /* of this broker now, which may be below the run's; 0: none */

@@ -18,6 +18,8 @@ bool run_entry_is_open(const struct run_entry *entry);
 struct cell run_entry_state(const struct run_entry *entry);
 /* The id without date and time. */
 const char *run_entry_name(const struct run_entry *entry, struct arena *ar);
+/* The sentence that announces the end of a run. */
+const char *run_ended_text(const struct run_entry *entry, struct arena *ar);
 
 size_t run_count_started(const struct run *run);
 /* "64 of 214 done, 42 moving, 3 to verify, 1 failed" */

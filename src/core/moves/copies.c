@@ -257,7 +257,7 @@ void copies_rate(struct moves *all, struct move *mv)
 	if (!mv->copies || mv->round != all->round)
 		return;
 	add_bytes(mv);
-	if (move_has_ended(mv)) {
+	if (mv->phase == MOVE_DONE) {
 		all->ended_done = disk_bytes_plus(all->ended_done, mv->progress.done);
 		all->ended_total = disk_bytes_plus(all->ended_total, mv->progress.total);
 	}

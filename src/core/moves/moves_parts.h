@@ -63,7 +63,7 @@ struct moves {
 	size_t n_inflows;
 	struct growth *growth; /* NULL while nothing moves */
 	struct move_totals totals;
-	int64_t ended_done, ended_total; /* of moves that ended while others still ran */
+	int64_t ended_done, ended_total; /* of moves that finished while others still ran */
 	dur_ms clock;                    /* wall time minus monotonic time */
 	mono_ms due;
 

@@ -92,6 +92,20 @@ static bool will_copy(const struct run *run, const struct run_part *part)
 		(part->state != PART_WAITING || run->mode != RUN_STOPPING);
 }
 
+static void add_leader_throttle(struct tally *ta, const struct copy *copy, int64_t throttle)
+{
+	int64_t rate;
+
+	if (!copy || !copy->has_leader_throttle ||
+		!throttle_rate_on(ta->cl, copy->source, THROTTLE_LEADER_RATE, &rate))
+		return;
+	if (rate < (throttle > 0 ? throttle : INT64_MAX) &&
+		(!ta->pr.leader_rate || rate < ta->pr.leader_rate)) {
+		ta->pr.leader_rate = rate;
+		ta->pr.leader = copy->source;
+	}
+}
+
 static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	const struct run_part *part, size_t i, const struct copy *copy, int64_t left)
 {
@@ -104,6 +118,7 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	lane->has_started |= part->state != PART_WAITING;
 	lane->lacks_sizes |= part->bytes < 0 && !(copy && copy_left(copy) >= 0);
 	add_copy(lane, copy, left, throttle);
+	add_leader_throttle(ta, copy, throttle);
 	if (kind == COPY_BETWEEN_BROKERS && throttle > 0)
 		add_copy(lane_of(ta,
 				 copy && copy->source >= 0 ? copy->source
@@ -357,12 +372,17 @@ static struct run_lane run_lane_of(struct tally *ta, const struct run *run, int3
 	const struct copy_lane *lane = lane_of(ta, id, kind);
 	const struct inflow *inflow = inflow_find(ta->all, id, kind == COPY_BETWEEN_DIRS);
 	struct run_lane out = { id, kind == COPY_BETWEEN_DIRS, lane->has_work, lane->has_started,
-		!lane->lacks_sizes, lane->left, .throttle = throttle_now(run, lane, inflow, kind) };
+		!lane->lacks_sizes, .left = lane->left,
+		.throttle = throttle_now(run, lane, inflow, kind) };
 
 	inflow_read_history(ta->all, (mono_ms){ ta->now.ms - ta->all->clock }, &out);
 	out.rate = out.history[HISTORY_STEPS - 1];
 	if (lane->has_started && !broker_reports_sizes(ta->cl, id))
 		out.rate = -1;
+	else if (inflow && inflow->n_copies > 0)
+		out.is_measuring = out.rate < 0 && !ta->pr.stuck;
+	else if (!lane->has_started) /* the history keeps the rate between two copies */
+		out.rate = 0;
 	return out;
 }
 

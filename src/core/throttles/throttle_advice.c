@@ -54,7 +54,9 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 	bool is_one = to->n_serves == 1;
 	char text[UNITS_TEXT_MAX];
 
-	if (to->run != NULL)
+	/* Runs throttle no leaders. */
+	if (to->run != NULL && to->setting != THROTTLE_LEADER_RATE &&
+		to->setting != THROTTLE_LEADER_LIST)
 		return arena_printf(ar,
 			"Run %s uses it, and cleans up when it ends. To remove it anyway:",
 			to->run);

@@ -99,6 +99,18 @@ const char *run_entry_name(const struct run_entry *entry, struct arena *ar)
 	return arena_strndup(ar, entry->id, run_name_length(entry->id));
 }
 
+const char *run_ended_text(const struct run_entry *entry, struct arena *ar)
+{
+	const struct run *run = entry->run;
+	struct cell state = run_entry_state(entry);
+
+	if (run && run->only_cancels && run->by_state[PART_CANCELLED] > 0 &&
+		state.style == CELL_NORMAL)
+		return arena_printf(ar, "Cancelled the move of %s.",
+			str_counted(ar, run->by_state[PART_CANCELLED], "partition"));
+	return arena_printf(ar, "Run %s: %s.", run_entry_name(entry, ar), state.text);
+}
+
 size_t run_count_started(const struct run *run)
 {
 	size_t n = 0;

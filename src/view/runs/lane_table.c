@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The table on the page of a run: what each broker copies, against its throttle and over time. */
-#include <limits.h>
 #include <stdlib.h>
-#include <string.h>
 
+#include "base/str.h"
 #include "view/runs/run_views.h"
 #include "view/text/disk_text.h"
 #include "view/text/sparkline.h"
 
 /* TEXT_COLUMNS: a row without its bar and its sparkline, with the margin. */
-enum { TEXT_COLUMNS = 55, BAR_MIN = 10, BAR_MAX = 40, CELLS_MIN = 15, HEIGHT_MAX = 3 };
+enum { TEXT_COLUMNS = 55, BAR_MIN = 10, BAR_MAX = 40, CELLS_MIN = 15 };
 enum { LANES_MIN = 3, REMARK_COLUMNS = sizeof("[] of 1.0 MiB/s") };
 
 struct lane_table {
@@ -18,7 +17,6 @@ struct lane_table {
 	struct arena *ar;
 	int bar, cells;
 	int steps;       /* of the history, for each cell */
-	int height;      /* of a sparkline */
 	int64_t fastest; /* in the history of any lane */
 };
 
@@ -90,20 +88,20 @@ static int percent_used(const struct lane_table *table, const struct broker *br)
 
 /* The time before the run stays blank. */
 static void put_history(
-	struct strbuf *out, const struct lane_table *table, const struct run_lane *lane, int y)
+	struct strbuf *out, const struct lane_table *table, const struct run_lane *lane)
 {
 	int64_t age = table->view->now.ms - table->run->started_at.ms, values[HISTORY_STEPS];
 	int64_t n = dur_longer(age, 0) / HISTORY_STEP_MS / table->steps + 1;
 	int64_t top = throttle_of(table->run, lane);
-	struct sparkline line = { values, n < table->cells ? (int)n : table->cells,
-		.height = table->height, .is_ascii = table->view->is_ascii };
+	struct sparkline line = { values, n < table->cells ? (int)n : table->cells, .height = 1,
+		.is_ascii = table->view->is_ascii };
 
 	for (int i = 0; i < line.n; i++)
 		values[i] = lane->history[HISTORY_STEPS - 1 - (line.n - 1 - i) * table->steps];
 	top = top > table->fastest ? top : table->fastest;
 	line.top = disk_bytes_plus(top, top / 6); /* leaves a gap to the row above */
 	strbuf_printf(out, "%*s", table->cells - line.n, "");
-	sparkline_put(out, &line, y);
+	sparkline_put(out, &line, 0);
 }
 
 /* The bar's scale: the broker's throttle, or the fastest rate. */
@@ -112,7 +110,7 @@ static const char *gauge_text(const struct lane_table *table, const struct run_l
 	bool is_paused = table->run->mode == RUN_PAUSED;
 	int64_t throttle = is_paused ? throttle_of(table->run, lane) : lane->throttle;
 	int64_t scale = throttle > 0 ? throttle : table->fastest;
-	const char *remark = "";
+	const char *remark = "", *own = rate_text(table, throttle);
 
 	if (!lane->has_work)
 		return "no copy left";
@@ -120,8 +118,8 @@ static const char *gauge_text(const struct lane_table *table, const struct run_l
 		return "broker is down";
 	if (is_paused || !lane->has_started)
 		remark = is_paused ? "paused" : "waiting";
-	else if (throttle > 0)
-		remark = arena_printf(table->ar, "of %s", rate_text(table, throttle));
+	else if (throttle > 0 && !str_same(own, rate_text(table, throttle_of(table->run, lane))))
+		remark = arena_printf(table->ar, "of %s", own);
 	/* To the nearest sign, because a throttled copy stays just below its throttle. */
 	return arena_printf(table->ar, "%s %s",
 		table_bar(table->ar, disk_bytes_plus(lane->rate, scale / table->bar / 2), scale,
@@ -149,30 +147,25 @@ static void put_lane(const struct lane_table *table, const struct run_lane *lane
 	int used = percent_used(table, cluster_broker_find(table->view->cl, lane->broker));
 	enum cell_style style = style_of(table, lane, used);
 	bool is_idle = !lane->has_started && lane->rate <= 0;
-	const char *start = arena_printf(table->ar, "%6d %10s  %-*s ", lane->broker,
-		is_idle ? "-" : rate_text(table, lane->rate), table->bar + REMARK_COLUMNS,
-		gauge_text(table, lane));
+	const char *rate = lane->is_measuring ? "measuring" : rate_text(table, lane->rate);
 	char left[UNITS_TEXT_MAX];
+	struct strbuf row;
 
-	for (int y = table->height - 1; y >= 0; y--) {
-		struct strbuf row;
-
-		strbuf_init(&row);
-		strbuf_printf(&row, "%*s", (int)strlen(start), y == 0 ? start : "");
-		put_history(&row, table, lane, y);
-		if (y == 0)
-			strbuf_printf(&row, " %9s %5s",
-				lane->left == 0 && !lane->has_all_sizes
-					? "?"
-					: units_bytes_so_far(left, lane->left, lane->has_all_sizes),
-				used < 0 ? "?" : arena_printf(table->ar, "%d%%", used));
-		page_wide_row(&table->view->page, strbuf_to_arena(&row, table->ar), style);
-	}
+	strbuf_init(&row);
+	strbuf_printf(&row, "%6d %10s  %-*s ", lane->broker, is_idle ? "-" : rate,
+		table->bar + REMARK_COLUMNS, gauge_text(table, lane));
+	put_history(&row, table, lane);
+	strbuf_printf(&row, " %9s %5s",
+		lane->left == 0 && !lane->has_all_sizes
+			? "?"
+			: units_bytes_so_far(left, lane->left, lane->has_all_sizes),
+		used < 0 ? "?" : arena_printf(table->ar, "%d%%", used));
+	page_wide_row(&table->view->page, strbuf_to_arena(&row, table->ar), style);
 }
 
 static struct lane_table measure(struct view *view, const struct run *run, struct run_lanes lanes)
 {
-	struct lane_table table = { view, run, view->page.text, .height = 1 };
+	struct lane_table table = { view, run, .ar = view->page.text };
 	int room = view->page.width - TEXT_COLUMNS;
 	/* A young run would leave most of a long sparkline blank. */
 	int most = HISTORY_STEPS / 2;
@@ -200,9 +193,6 @@ struct run_lanes run_put_lanes(
 
 	if (lanes.n == 0)
 		return lanes;
-	while (room < INT_MAX && !view->is_ascii && table.cells > CELLS_MIN &&
-		table.height < HEIGHT_MAX && (int)n * (table.height + 1) <= room / 2)
-		table.height++;
 	qsort(lanes.v, lanes.n, sizeof(*lanes.v), by_bytes_left);
 	qsort(lanes.v, n, sizeof(*lanes.v), by_kind_and_broker);
 	for (size_t i = 0; i < n; i++) {

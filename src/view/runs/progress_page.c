@@ -70,6 +70,16 @@ static const char *put_stuck(struct view *view, const struct progress *pr)
 	return advice.next;
 }
 
+static void put_leader_throttle(struct page *pg, const struct progress *pr)
+{
+	char rate[UNITS_TEXT_MAX];
+
+	page_printf(pg, "SLOW", CELL_DEGRADED,
+		"Broker %d has a leader throttle of %s/s that this run didn't set. It slows the "
+		"copies from that broker. Type :throttles to see how to remove it.",
+		pr->leader, units_bytes(rate, pr->leader_rate));
+}
+
 static void put_errors(struct page *pg, const struct run *run)
 {
 	size_t n = 0;
@@ -103,6 +113,8 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 			pg, "WHY", "Another tool has cancelled a move of this run.", CELL_DEGRADED);
 	if (pr->stuck && !is_paused)
 		after_stuck = put_stuck(view, pr);
+	if (pr->leader_rate > 0 && !is_paused)
+		put_leader_throttle(pg, pr);
 	if (is_paused && run_counts_of(run, view->cl).moving > 0)
 		page_text(pg, "PAUSE", progress_floor_text(pr, pg->text), CELL_DEGRADED);
 	page_text(pg, "NEXT", next_text(view, entry, after_stuck),
@@ -166,14 +178,27 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 	return lanes;
 }
 
-static const char *restore_text(const struct run *run)
+static const char *restore_text(const struct run *run, struct arena *ar)
 {
+	struct ids brokers = { 0 };
+	const char *text = "The run's throttles are removed.";
+
 	if (run->n_rates == 0)
 		return "The run has set no throttle.";
 	if (run->is_closed)
 		return "The run was closed. kafops has restored the throttles that it could.";
-	return run->settings.preserves_throttles ? "The run's throttles stay, as requested."
-						 : "The run's throttles are removed.";
+	if (run->settings.preserves_throttles)
+		return "The run's throttles stay, as requested.";
+	for (size_t i = 0; i < run->n_rates; i++)
+		if (run->rates[i].before && run->rates[i].is_restored)
+			ids_add(&brokers, run->rates[i].broker);
+	if (brokers.n > 0)
+		text = arena_printf(ar,
+			"kafops restored the earlier throttle of broker%s %s. Type :throttles to "
+			"review it.",
+			brokers.n > 1 ? "s" : "", ids_text(brokers.v, brokers.n, ar));
+	ids_fini(&brokers);
+	return text;
 }
 
 static void put_result(struct view *view, const struct run *run)
@@ -192,7 +217,7 @@ static void put_result(struct view *view, const struct run *run)
 			view_counted(view, n_done, "partition"));
 	put_errors(pg, run);
 	run_put_unmet(pg, run, view->cl);
-	page_text(pg, "THROTTLE", restore_text(run), CELL_NORMAL);
+	page_text(pg, "THROTTLE", restore_text(run, pg->text), CELL_NORMAL);
 	page_printf(pg, "NEXT", CELL_NORMAL,
 		"Press y to copy a summary for the ticket, r to read the report, or w to save "
 		"it.%s",

@@ -513,7 +513,7 @@ static void a_replica_that_its_broker_refuses_is_not_copying(void **state)
 	assert_shows(&move_list, "3 refuses its replica");
 }
 
-static void a_cancelled_move_keeps_its_bytes_in_the_total(void **state)
+static void a_cancelled_move_leaves_the_total(void **state)
 {
 	static const char format[] =
 		"link 3 up\ndir /a\nholds orders 0 size=9000\nholds orders 1 size=9000\ndir /b\n"
@@ -523,7 +523,7 @@ static void a_cancelled_move_keeps_its_bytes_in_the_total(void **state)
 	report(arena_printf(ar, format, "holds orders 1 size=4096 future\n"));
 	assert_shows(&move_list, "6.0 KiB of 18 KiB");
 	report(arena_printf(ar, format, ""));
-	assert_shows(&move_list, "6.0 KiB of 18 KiB");
+	assert_shows(&move_list, "2.0 KiB of 8.8 KiB");
 }
 
 static void times_survive_a_step_of_the_wall_clock(void **state)
@@ -870,13 +870,73 @@ static void a_broker_has_its_rate_against_its_throttle_and_over_time(void **stat
 	throttle_target(12 << 20);
 	sizes(1000, 100);
 	assert_shows(&progress_page, "THROTTLE 12 MiB/s");
-	assert_shows(&progress_page, "4          ?  [----------] of 12 MiB/s");
+	assert_shows(&progress_page, "4  measuring  [----------]  ");
 	for (int i = 2; i <= 9; i++)
 		sizes(1000, 100 * i);
-	assert_shows(&progress_page, "4  9.5 MiB/s  [########--] of 12 MiB/s");
+	assert_shows(&progress_page, "4  9.5 MiB/s  [########--]  ");
+	run->settings.plan.throttle = 24 << 20;
+	assert_shows(&progress_page, "[########--] of 12 MiB/s");
+	run->settings.plan.throttle = 12 << 20;
 	assert_shows(&progress_page, "▆▆   1.0 GiB     ?");
 	run->mode = RUN_PAUSED;
 	assert_shows(&progress_page, "] paused");
+}
+
+static void a_broker_between_two_copies_has_no_rate(void **state)
+{
+	start_run();
+	for (int i = 1; i <= 9; i++)
+		sizes(1000, 100 * i);
+	play("RP-08-normal.events", 4, 6);
+	set_part(0, PART_DONE);
+	assert_shows(&progress_page, "4          -  [----------] waiting");
+}
+
+static void a_run_names_the_leader_throttle_that_slows_it(void **state)
+{
+	start_run();
+	set("/config/brokers/1",
+		"{\"version\":1,\"config\":{\"leader.replication.throttled.rate\":\"10000\"}}");
+	sizes(1000, 1);
+	assert_lacks(&progress_page, "SLOW");
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"leader.replication.throttled.replicas\":\"0:1\"}}");
+	sizes(1000, 2);
+	assert_shows(&progress_page, "SLOW Broker 1 has a leader throttle of 9.8 KiB/s");
+	assert_shows(&progress_page, ":throttles");
+	run->settings.plan.throttle = 10000;
+	assert_lacks(&progress_page, "SLOW");
+}
+
+static void a_run_says_that_it_restored_an_earlier_throttle(void **state)
+{
+	struct run_rate rate = {
+		.broker = 4, .setting = THROTTLE_FOLLOWER_RATE, .is_restored = true
+	};
+	const char *removed, *restored;
+
+	start_run();
+	run->ended_at = now();
+	run->rates = &rate;
+	run->n_rates = 1;
+	removed = text_of(&progress_page);
+	rate.before = "10000";
+	restored = text_of(&progress_page);
+	run->rates = NULL;
+	run->n_rates = 0;
+	assert_non_null(strstr(removed, "throttles are removed"));
+	assert_non_null(strstr(restored, "restored the earlier throttle of broker 4"));
+}
+
+static void a_cancel_that_worked_says_so(void **state)
+{
+	start_run();
+	set_part(0, PART_CANCELLED);
+	set_part(1, PART_CANCELLED);
+	run->ended_at = now();
+	assert_string_equal(run_ended_text(&entry, ar), "Run drain-1: cancelled.");
+	run->only_cancels = true;
+	assert_string_equal(run_ended_text(&entry, ar), "Cancelled the move of 2 partitions.");
 }
 
 static void without_a_throttle_the_bars_compare_the_brokers(void **state)
@@ -1052,7 +1112,7 @@ UNIT_MAIN()
 		TEST(a_replica_without_bytes_is_not_copying),
 		TEST(a_move_that_is_stuck_on_an_old_copy_names_it),
 		TEST(a_replica_that_its_broker_refuses_is_not_copying),
-		TEST(a_cancelled_move_keeps_its_bytes_in_the_total),
+		TEST(a_cancelled_move_leaves_the_total),
 		TEST(times_survive_a_step_of_the_wall_clock),
 		TEST(a_step_of_the_wall_clock_does_not_change_how_long_a_move_is_listed),
 		TEST(all_screens_show_the_numbers_of_the_run),
@@ -1073,6 +1133,10 @@ UNIT_MAIN()
 		TEST(a_run_says_what_it_needs),
 		TEST(the_page_has_a_bar_and_the_time_of_day_of_the_end),
 		TEST(a_broker_has_its_rate_against_its_throttle_and_over_time),
+		TEST(a_broker_between_two_copies_has_no_rate),
+		TEST(a_run_names_the_leader_throttle_that_slows_it),
+		TEST(a_run_says_that_it_restored_an_earlier_throttle),
+		TEST(a_cancel_that_worked_says_so),
 		TEST(without_a_throttle_the_bars_compare_the_brokers),
 		TEST(a_run_without_sizes_or_data_counts_partitions),
 		TEST(moves_between_log_dirs_have_their_own_throttle),
