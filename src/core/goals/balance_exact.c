@@ -12,6 +12,7 @@
 #include "optimise.h"
 
 enum { SEARCH_STEPS = 20000000, TIE_STEPS = 300000, SEEN_BITS = 18 };
+enum { FULL_SEARCH_PARTS = 20 }; /* with more, a long search takes seconds and rarely ends */
 enum { SHARING_MAX = 200 }; /* with more, preparing the searches takes longer than the searches */
 enum { UNEVENNESS, LEADER_DISTANCE, LEADER_CHANGES, TIE_CRITERIA };
 
@@ -233,6 +234,8 @@ static bool prepare(struct search *se, struct node_loads *loads, struct arena *a
 			list_options(se, &se->levels[i], loads->n);
 		bound_prepare(&se->levels[i], loads->n, ar);
 	}
+	if (n > FULL_SEARCH_PARTS)
+		se->steps /= 10;
 	se->seen_bits = SEEN_BITS;
 	while (se->steps >> se->seen_bits < 4)
 		se->seen_bits--;
