@@ -67,4 +67,9 @@ ok '... and from another view to the run again' wait_text PAUSED
 console_select 0
 send C-c
 wait_text 'To resume'
+
+jq '.id = "sent" | .partitions[1] += {replicas: [3], state: "copying"}' "$folder/swap.json" >"$folder/sent.json"
+state forbid-reassignments
+is 'a partition counts as moving while the list of moves is unknown' \
+    "$(alone reassign --report sent | sed -n 's/^Result  *//p')" '2 partitions: 1 done, 1 moving.'
 done_testing

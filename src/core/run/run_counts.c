@@ -3,6 +3,7 @@
 #include "core/run/run_counts.h"
 
 #include "base/str.h"
+#include "core/cluster/freshness.h"
 #include "core/run/part.h"
 
 enum copy_kind part_copy_kind(const struct run_part *part, size_t i)
@@ -84,8 +85,9 @@ int64_t part_bytes_copied(const struct run_part *part, const struct cluster *cl)
 static size_t *counter_of(
 	struct run_counts *counts, const struct run_part *part, const struct cluster *cl)
 {
-	const struct partition *pt =
-		cl && cluster_was_read(cl) ? part_lookup(cl, &part->target) : NULL;
+	const struct partition *pt = cl && cluster_was_read(cl) && cluster_shows_moves(cl)
+		? part_lookup(cl, &part->target)
+		: NULL;
 	bool awaits_dir = false;
 
 	if (!pt)
