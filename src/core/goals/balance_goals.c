@@ -27,6 +27,8 @@ static const char *uneven_topics(const struct uneven *un)
 /* A broker that is down will probably return, so a balance takes nothing from it. */
 static void prepare_balance(struct goal_context *gc)
 {
+	int n_up = 0;
+
 	goal_leave_out_busy(gc, true);
 	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++)
 		if (!node->is_up && node->n_replicas > 0)
@@ -48,6 +50,13 @@ static void prepare_balance(struct goal_context *gc)
 							   : "plan for new brokers (--add)")
 				->broker = node->id;
 	}
+	for (int i = 0; i < gc->pm.n_nodes; i++)
+		n_up += gc->pm.nodes[i].is_up;
+	if (n_up < 2 && gc->goal->excluded.n > 0)
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "not-balanced",
+			"A balance needs 2 brokers, but --exclude-brokers leaves %d. Excluded "
+			"brokers keep what they have. Exclude fewer brokers.",
+			n_up);
 }
 
 /* ---- leaders ---- */
@@ -88,10 +97,12 @@ static void balance_leaders(struct goal_context *gc)
 		goal_each_topic(gc, spread_for_totals, &band);
 	} else if (spread_leaders(&gc->pm) > 0) {
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "leaders-not-balanced",
-			"No order of the replicas gives every broker %d to %d preferred leaders, "
+			"No order of the replicas gives every broker %s preferred leaders, "
 			"because %sa broker can only lead where it has an in-sync replica. The "
 			"plan comes as close as possible.",
-			(int)band.low, (int)band.high,
+			band.low < band.high ? arena_printf(gc->plan->ar, "%d to %d", (int)band.low,
+						       (int)band.high)
+					     : arena_printf(gc->plan->ar, "%d", (int)band.low),
 			gc->goal->topics ? "some topics are excluded, and " : "");
 	}
 	if (un.n > 0)

@@ -96,15 +96,32 @@ static void check_limits(struct report *rp, const struct entry_diff *df, size_t 
 			id);
 }
 
-static bool can_succeed(const struct entry_diff *df, size_t i)
+static bool can_lead(const struct entry_diff *df, size_t i)
 {
 	int32_t id = df->entry->replicas[i];
 
-	return !has(&df->ck->terms.demoted, id) &&
-		cluster_broker_alive(df->cl, id) != KNOW_ABSENT &&
+	return cluster_broker_alive(df->cl, id) != KNOW_ABSENT &&
 		(diff_adds(df, i) ||
 			(ids_has(df->pt->isr, df->pt->n_isr, id) &&
 				!health_is_in_offline_dir(df->cl, df->tp, df->pt, id)));
+}
+
+/* The run elects the first replica, also on an excluded broker. */
+static bool can_succeed(const struct entry_diff *df, size_t i)
+{
+	const struct goal_terms *terms = &df->ck->terms;
+	int32_t id = df->entry->replicas[i];
+
+	return can_lead(df, i) && !has(&terms->demoted, id) &&
+		(i == 0 || !has(&terms->only.excluded, id));
+}
+
+static bool has_other_in_sync(const struct entry_diff *df, int32_t id)
+{
+	for (size_t i = 0; i < df->entry->n_replicas; i++)
+		if (df->entry->replicas[i] != id && can_lead(df, i))
+			return true;
+	return false;
 }
 
 static bool has_successor(const struct entry_diff *df)
@@ -124,7 +141,13 @@ static void check_demotion(struct report *rp, const struct entry_diff *df)
 
 	if (!has(demoted, id))
 		return;
-	if (!has_successor(df)) {
+	if (!has_successor(df) && has_other_in_sync(df, id)) {
+		if (report_found(rp, KIND_NO_SUCCESSOR))
+			report_text(rp, id, "no allowed leader",
+				"Broker %d stays the %s, because the goal demotes or excludes all "
+				"other in-sync replicas. Name fewer brokers, then plan again.",
+				id, role);
+	} else if (!has_successor(df)) {
 		if (report_found(rp, KIND_NO_SUCCESSOR))
 			report_text(rp, id, "no other in-sync replica",
 				"Broker %d stays the %s, because the partition has no other "

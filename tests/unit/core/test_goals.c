@@ -718,6 +718,14 @@ static void a_replica_in_an_offline_dir_neither_leads_nor_stays(void **state)
 	assert_int_equal(entries_with(2, 1), 0);
 }
 
+static void a_balance_of_one_broker_is_not_called_met(void **state)
+{
+	given("--", "1,2 1,2 1", 10);
+	expect(GOAL_REBALANCE, "--exclude-brokers 1,2", "warning:not-balanced info:nothing-to-do");
+	expect(GOAL_SPREAD_LEADERS, "--exclude-brokers 1",
+		"warning:not-balanced info:nothing-to-do");
+}
+
 static void a_smaller_factor_makes_no_excluded_broker_the_leader(void **state)
 {
 	given("---", "1,2,3", 10);
@@ -863,6 +871,7 @@ UNIT_MAIN()
 		TEST(a_topic_moves_evenly_to_brokers_and_keeps_what_is_there),
 		TEST(a_demoted_broker_goes_last_and_in_sync_replicas_lead),
 		TEST(a_replica_in_an_offline_dir_neither_leads_nor_stays),
+		TEST(a_balance_of_one_broker_is_not_called_met),
 		TEST(a_smaller_factor_makes_no_excluded_broker_the_leader),
 		TEST(freeing_space_leaves_partitions_with_a_cordoned_replica),
 		TEST(lost_replicas_are_replaced_if_a_leader_remains),

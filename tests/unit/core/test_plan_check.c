@@ -706,6 +706,14 @@ CLAIM(a_replica_in_an_offline_dir_is_no_successor)
 	assert_contains(kinds(), "W:no-successor");
 }
 
+CLAIM(a_successor_that_the_goal_bars_is_not_called_missing)
+{
+	plan->goal = "demote 1,2";
+	assert_list("1,2", "W:no-successor I:no-change", "demotes or excludes");
+	plan->goal = "demote 1 --exclude-brokers 2";
+	assert_list("1,2", "W:no-successor I:no-change", "demotes or excludes");
+}
+
 CLAIM(an_edit_against_a_limit_of_the_goal_is_a_warning)
 {
 	plan->goal = "rebalance --exclude-brokers 3";
@@ -781,6 +789,7 @@ UNIT_MAIN()
 		WORLD_TEST(a_topic_id_that_was_replaced_can_stop_producers),
 		WORLD_TEST(a_demotion_names_the_partitions_that_keep_their_leader),
 		WORLD_TEST(a_replica_in_an_offline_dir_is_no_successor),
+		WORLD_TEST(a_successor_that_the_goal_bars_is_not_called_missing),
 		WORLD_TEST(an_edit_against_a_limit_of_the_goal_is_a_warning),
 	};
 
