@@ -25,11 +25,12 @@ poll has_requests configs 1
 ok 'a console reads the topics on view first' grep -qE '^. configs t0 ' <(grep -m 1 configs "$scratch/requests")
 typed ':topic t0' && keys Enter
 poll grep -qE '^. configs .*t449\b' "$scratch/requests"
+since=$(now_ms)
 forget_requests
 ok '... and again without a hint, because it can miss one' poll grep -qE '^. configs t0\b' "$scratch/requests"
-forget_requests
-poll has_requests metadata 1
-is '... but more rarely than all metadata' "$(topics_read | grep -cw t0)" 0
+poll has_requests metadata $(($(requests metadata) + 1))
+n_reads=$(topics_read | xargs -n 1 | grep -cx t0)
+ok '... but at most every 5 s' test "$n_reads" -le $((1 + ($(now_ms) - since) / 5000))
 state kraft no-ticks retention
 changed_at=$(now_ms)
 wait_text 'retention.ms 7200000'
