@@ -545,7 +545,8 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 		if (a == ACTION_RUN_THROTTLE && (where & IN_PROGRESS))
 			str_printf(fk[n].key, sizeof(fk[n].key), "+ - %s", ar->keys);
 		lp[n].full = canvas_columns(fk[n].key) + 1 + canvas_columns(fk[n].label);
-		lp[n].drop_at = keep ? 0 : step--;
+		/* The topics' line has room for only one of s and R at 80 columns. */
+		lp[n].drop_at = keep ? 0 : a == ACTION_SORT && (where & IN_TOPICS) ? 1 : step--;
 		n++;
 	}
 	layout_line(lp, n, lo->width);
