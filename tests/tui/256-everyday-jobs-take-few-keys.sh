@@ -26,10 +26,12 @@ starts_within 'balance the cluster' 11
 console
 after 'leaders move without data' ' 0 errors' 7 Down Down Down Enter 2 Enter
 after '... and without a question about the throttle' 'Nothing has been sent yet' c Enter
+ok '... and only change the order' screen_has 'Changes the order of the replicas'
 starts_within 'take the leaders off broker 2' 13
 
 console
-after 'R on a topic asks for its brokers' 'to brokers:' 2 G Up R Enter
+after 'the topics offer R' 'R reassign' 2
+after 'R on a topic asks for its brokers' 'to brokers:' G Up R Enter
 after '... and moves only this topic' 'Goal: --to 2,4 --topic web.clicks' 2,4 Enter
 keys c Enter Tab Enter
 starts_within 'move a topic' 16
@@ -45,6 +47,8 @@ console
 after 'R on replicas offers to move them' '> Move 3 replicas' 6 Enter Space Space Space R
 after '... and no others' '3 partitions change' Enter
 ok 'the form shows where they are now' screen_has -E '__consumer_offsets +4 .* 3:d1 +3:d2 '
+ok '... and that the plan is for the selection' screen_has 'Planned for 3 replicas only.'
+ok '... under a short name' screen_has 'free-3-d1-kafka, not saved'
 keys c Enter Tab Enter
 starts_within 'move the three largest replicas off a disk' 14
 

@@ -184,5 +184,7 @@ void planner_plan_again(struct console *co, const struct run_entry *entry)
 			"The run was for a selection. Select the rows again, and press R there.");
 	else
 		planner_propose_goal(co, goal.kind, goal_argument(&goal, co->key_ar));
+	if (text && !goal.had_selection)
+		console_say(co, false, "This is the run's first goal. Then came --%s.", text);
 	goal_fini(&goal);
 }

@@ -168,14 +168,16 @@ static const char *row_help(const struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
 	const char *goal = co->planner->form.ed->plan->goal, *now = "";
+	const char *option = goal ? strstr(goal, " --") : NULL;
 	struct item it;
 
 	if (view_item(sc->view, screen_key(sc), &it) && it.pt)
 		now = arena_printf(co->ar, "Now on %s. ", plan_places_text(&it, false));
 	return arena_printf(co->ar,
 		"%s%s. More: r replace, d log dirs, m matrix, a all rows, Space select.", now,
-		goal && strstr(goal, " --") ? arena_printf(co->ar, "Goal: --%s", goal)
-					    : "The first broker of NEW is the preferred leader");
+		option && !str_starts(option, GOAL_SELECTED)
+			? arena_printf(co->ar, "Goal: --%s", goal)
+			: "The first broker of NEW is the preferred leader");
 }
 
 static struct plan_footer form_footer(const struct console *co)
@@ -189,13 +191,18 @@ static struct plan_footer form_footer(const struct console *co)
 	size_t n_selected = map_count(co->planner->form.selected);
 	size_t n_topics = co->planner->form.topics.n;
 	const char *goal = co->planner->form.ed->plan->goal;
+	const char *only = goal ? strstr(goal, GOAL_SELECTED) : NULL;
 	struct item it;
 
+	if (only)
+		only = strstr(goal, GOAL_SEPARATOR) ? NULL : only + strlen(GOAL_SELECTED);
+	else if (n_topics > 0)
+		only = str_counted(co->ar, n_topics, "topic");
 	if (plan_form_has_started(&co->planner->form))
 		footer.hint.text = "Next: press c, then Enter, to follow or verify the plan.";
-	else if (n_topics > 0 && !(goal && strstr(goal, " --selected")))
-		footer.hint.text = arena_printf(co->ar, "Planned for %s only. %s",
-			str_counted(co->ar, n_topics, "topic"), footer.hint.text);
+	else if (only)
+		footer.hint.text =
+			arena_printf(co->ar, "Planned for %s only. %s", only, footer.hint.text);
 	put_finding(co, &footer.text);
 	if (n_selected > 0)
 		footer.hint.text = arena_printf(co->ar,

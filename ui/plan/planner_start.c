@@ -127,7 +127,9 @@ void planner_ask_start(struct console *co)
 	if (check_again(co))
 		console_ask(co,
 			(struct ui_question){ "Type how many partitions to move: ",
-				arena_printf(co->key_ar, "This starts the run in cluster %s.",
+				arena_printf(co->key_ar, "This starts a run of %s in cluster %s.",
+					str_counted(co->key_ar, co->runs->form.run->n_parts,
+						"partition"),
 					command_cluster_name(co->ar, &fa)),
 				.answer = start, .must_be_typed = true },
 			"");

@@ -8,6 +8,7 @@
 #include "core/cluster/types/ids.h"
 
 struct replica_name;
+struct strbuf;
 
 enum goal_kind {
 	GOAL_DRAIN,          /* "8,9" */
@@ -97,6 +98,13 @@ void goal_fini(struct goal *goal);
 const char *goal_text(const struct goal *goal, struct arena *ar);
 /* The argument and the limits, as goal_parse reads them: "8 --to 11,12". */
 const char *goal_argument(const struct goal *goal, struct arena *ar);
+/*
+ * Appends a name for a plan or a run, of at most `max` letters, digits and dashes:
+ * "free 3:/srv/kafka/d2=all" becomes "free-3-kafka-d2". `text` may be any text, or NULL.
+ */
+void goal_put_short_name(struct strbuf *out, const char *text, size_t max);
+/* Ends the text of a goal for a selection that it can't name: " --selected 3 replicas". */
+#define GOAL_SELECTED " --selected "
 /* Separates the goals of a plan that was made in several steps. */
 #define GOAL_SEPARATOR " and --"
 /*

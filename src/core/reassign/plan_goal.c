@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/oddchar.h"
 #include "base/str.h"
@@ -457,13 +458,13 @@ static void put_selection(struct strbuf *out, const struct goal *goal, struct ar
 	const struct strset *topics = goal->topics;
 
 	if (goal->n_replicas > 0)
-		strbuf_printf(out, " --selected %s",
+		strbuf_printf(out, GOAL_SELECTED "%s",
 			str_counted(ar, goal->n_replicas,
 				goal->replicas->broker == BROKER_NONE ? "partition" : "replica"));
 	else if (!topics || !names_topics(goal->kind))
 		return;
 	else if (topics->n > NAMED_TOPICS_MAX)
-		strbuf_printf(out, " --selected %s", str_counted(ar, topics->n, "topic"));
+		strbuf_printf(out, GOAL_SELECTED "%s", str_counted(ar, topics->n, "topic"));
 	else
 		for (size_t i = 0; i < topics->n; i++)
 			strbuf_printf(out, "%s%s", i ? "," : " --topic ", topics->v[i]);
@@ -487,4 +488,39 @@ const char *goal_text(const struct goal *goal, struct arena *ar)
 	put_argument(&text, goal, ar);
 	put_selection(&text, goal, ar);
 	return strbuf_to_arena(&text, ar);
+}
+
+/* Skips all but the last two folders of a log dir, and words that tell no plans apart. */
+static const char *skip_filler(const char *text)
+{
+	if (str_starts(text, GOAL_SELECTED))
+		return text + strlen(GOAL_SELECTED) - 1;
+	if (str_starts(text, "=all"))
+		return skip_filler(text + strlen("=all"));
+	if (!str_starts(text, ":/"))
+		return text;
+	const char *end = text + strcspn(text, "= ");
+
+	for (int n_slashes = 0; end > text && n_slashes < 2;)
+		n_slashes += *--end == '/';
+	return end;
+}
+
+void goal_put_short_name(struct strbuf *out, const char *text, size_t max)
+{
+	size_t start = out->len;
+	bool needs_dash = false;
+
+	for (; text && *(text = skip_filler(text)); text++) {
+		if (!ascii_is_letter(*text) && !ascii_is_digit(*text)) {
+			needs_dash = out->len > start;
+			continue;
+		}
+		if (out->len - start + needs_dash >= max)
+			break;
+		strbuf_put(out, needs_dash ? "-" : "");
+		strbuf_putc(out, *text);
+		needs_dash = false;
+	}
+	strbuf_put(out, out->len == start ? "plan" : "");
 }

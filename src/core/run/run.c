@@ -17,14 +17,10 @@ static const char *make_id(struct arena *ar, const char *goal, wall_ms now)
 	struct strbuf id;
 
 	strbuf_init(&id);
-	for (; goal && *goal && id.len < ID_GOAL_MAX; goal++) {
-		if (ascii_is_letter(*goal) || ascii_is_digit(*goal))
-			strbuf_putc(&id, str_lower(*goal));
-		else if (id.len > 0 && !str_ends(id.s, "-"))
-			strbuf_putc(&id, '-');
-	}
-	if (!str_ends(id.s, "-"))
-		strbuf_put(&id, id.len ? "-" : "plan-");
+	goal_put_short_name(&id, goal, ID_GOAL_MAX);
+	for (size_t i = 0; i < id.len; i++)
+		id.s[i] = str_lower(id.s[i]);
+	strbuf_putc(&id, '-');
 	for (const char *c = units_rfc3339(at, now); *c && *c != '.'; c++)
 		if (*c != '-' && *c != ':')
 			strbuf_putc(&id, *c == 'T' ? '-' : *c);

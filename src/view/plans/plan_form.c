@@ -2,7 +2,6 @@
 /* Keeps the open plan checked, and decides when its rows are listed again. */
 #include "view/plans/plan_form.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "base/map.h"
@@ -46,19 +45,14 @@ void plan_form_fini(struct plan_form *form)
 	mem_free(&form->drafts.v);
 }
 
-/* "drain 8,9" becomes "drain-8-9". */
-static void set_name(struct plan_form *form, const char *name)
+static void set_name(struct plan_form *form, const char *text)
 {
-	size_t n = 0;
+	struct strbuf name;
 
-	for (; *name && n + 1 < sizeof(form->name); name++)
-		if (isascii(*name) && isalnum((unsigned char)*name))
-			form->name[n++] = *name;
-		else if (n > 0 && form->name[n - 1] != '-')
-			form->name[n++] = '-';
-	form->name[n] = '\0';
-	if (n == 0)
-		str_printf(form->name, sizeof(form->name), "plan");
+	strbuf_init(&name);
+	goal_put_short_name(&name, text, sizeof(form->name) - 1);
+	str_printf(form->name, sizeof(form->name), "%s", name.s);
+	strbuf_fini(&name);
 }
 
 /* Derives the rates from the operator's choice, and returns the rate between brokers. */

@@ -43,6 +43,25 @@ static void put_verdict(struct view *view)
 		view_line(view, CELL_WRONG, "The run can't start.");
 }
 
+static bool removes_replicas(const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++)
+		if (run->parts[i].target.n_replicas < run->parts[i].original.n_replicas)
+			return true;
+	return false;
+}
+
+static const char *kafkas_part(const struct run *run)
+{
+	if (run_has_copy(run, COPY_BETWEEN_BROKERS) || run_has_copy(run, COPY_BETWEEN_DIRS))
+		return "Copies each replica, and deletes the old copy only when the new copy has "
+		       "caught up. Clients continue to read and write.";
+	if (removes_replicas(run))
+		return "Changes the replica lists at once, and deletes the replicas that the plan "
+		       "removes. No data is copied.";
+	return "Changes the order of the replicas at once. No data is copied or deleted.";
+}
+
 static void put_steps(struct page *pg, const struct run *run)
 {
 	bool has_copies = run_has_copy(run, COPY_BETWEEN_BROKERS);
@@ -53,13 +72,7 @@ static void put_steps(struct page *pg, const struct run *run)
 		"step. Waits if a broker is lost or a disk fills. At the end verifies the result%s "
 		"and restores the throttles.",
 		has_dirs && !has_copies ? "" : ", elects new preferred leaders");
-	page_text(pg, "KAFKA",
-		has_copies || has_dirs
-			? "Copies each replica, and deletes the old copy only when the new copy "
-			  "has caught up. Clients continue to read and write."
-			: "Changes the replica lists at once, and deletes the replicas that the "
-			  "plan removes. No data is copied.",
-		CELL_NORMAL);
+	page_text(pg, "KAFKA", kafkas_part(run), CELL_NORMAL);
 	page_text(pg, "STOP",
 		"You can pause, stop, cancel or quit at any time. After you quit, Kafka finishes "
 		"the moving partitions, and you can resume the rest.",

@@ -210,14 +210,14 @@ static void make_run(struct run_settings settings)
 	entry(0, 1, 2, "/d1");
 	entry(1, 3, 2, NULL);
 	entry(2, 3, 2, "/d2");
-	plan->goal = "Drain-dir 2:/D1";
+	plan->goal = "Drain-dir 2:/var/lib/kafka/D1";
 	run = run_new(plan, facts.cl, &settings, facts.now);
 }
 
 static void a_run_has_what_changes_and_undoes_what_moved(void **state)
 {
 	make_run((struct run_settings){ 0 });
-	assert_string_equal(run->id, "drain-dir-2-d1-20231114-221320");
+	assert_string_equal(run->id, "drain-dir-2-kafka-d1-20231114-221320");
 	assert_int_equal(run->n_parts, 2);
 	assert_int_equal(run->parts[1].bytes, 2000);
 	run->parts[0].state = PART_DONE;
