@@ -37,7 +37,7 @@ wait_text -E 'orders +1 +3,1 +1,4 '
 sandbox kill-broker 4
 printf 'create\t/admin/delete_topics/scratch\t\n' | sandbox zk-batch >/dev/null
 ok 'a broker that dies is an error in its row' wait_text -E 'orders +1 +3,1 +1,4 .*error: .*down'
-ok 'so is a deleted topic' wait_text -E 'scratch +0 - .*error'
+ok 'so is a deleted topic' wait_text -E 'scratch +0 +- .*error'
 
 kill -KILL "$(console_pid)"
 console_also --zookeeper "$KAFOPS_ZK"
