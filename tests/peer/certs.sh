@@ -6,6 +6,7 @@
 #   good              of ca, for localhost and 127.0.0.1
 #   expired, early    the same, but not of today
 #   wrong-host        of ca, for b1.example and 192.0.2.7
+#   remote            of ca, for *.kafka.invalid
 #   self-signed       for localhost
 #   client            of ca, for a client
 #   stranger          of other-ca, for a client
@@ -55,6 +56,7 @@ signed good ca localhost $here
 signed expired ca localhost $here 20200101000000Z 20210203000000Z
 signed early ca localhost $here 20900102000000Z 20910101000000Z
 signed wrong-host ca b1.example DNS:b1.example,IP:192.0.2.7
+signed remote ca kafka.invalid 'DNS:*.kafka.invalid'
 signed client ca ops DNS:ops
 signed stranger other-ca ops DNS:ops
 key self-signed

@@ -50,6 +50,7 @@ listeners()
     [ "$bad_certificates" = no ] || printf '%s\n' EXPIRED SELF_SIGNED WRONG_HOST
     [ "$sasl" = no ] || printf '%s\n' SASL_PLAINTEXT
     [ "$tls" = no ] || [ "$sasl" = no ] || printf '%s\n' SASL_SSL
+    access_listeners
 }
 
 # has_oauth: OAUTHBEARER came with Kafka 2.0 (KIP-255).
@@ -67,6 +68,7 @@ mechanisms()
 # security_jvm: options for every JVM, one a line.
 security_jvm()
 {
+    access_jvm
     [ "$sasl" = yes ] || return 0
     printf '%s\n' "-Djava.security.krb5.conf=$dir/kdc/krb5.conf"
     # Kafka before 2.3 asks a class of the JDK's own for the realm (KerberosUtil).
@@ -83,7 +85,7 @@ certs_make()
         umask 077
         kafops_quietly bash "$kafops_top/tests/peer/certs.sh" "$certs"
         cd "$certs" || exit
-        for name in good expired self-signed wrong-host client stranger; do
+        for name in good expired self-signed wrong-host remote client stranger; do
             openssl pkcs12 -export -name "$name" -inkey "$name.key" -in "$name.pem" -out "$name.p12" \
                 -passout "pass:$store_password" -certfile ca.pem
         done
@@ -249,14 +251,20 @@ security_broker()
     for name in $(listeners); do
         free_port >"$home/port-$name"
         list=$list,$name://127.0.0.1:$(cat "$home/port-$name")
-        all=$all,$name://localhost:$(cat "$home/port-$name")
-        case $name in SASL_*) map=$map,$name:$name ;; *) map=$map,$name:SSL ;; esac
+        all=$all,$name://$(advertised "$n" "$name")
+        case $name in
+        SASL_*) map=$map,$name:$name ;;
+        OAUTH | REMOTE_SASL_SSL) map=$map,$name:SASL_SSL ;;
+        REMOTE) map=$map,$name:PLAINTEXT ;;
+        *) map=$map,$name:SSL ;;
+        esac
     done
     set_properties "$home/server.properties" "listeners=$list" "advertised.listeners=$all" \
         "listener.security.protocol.map=$map" inter.broker.listener.name=PLAINTEXT
     {
         [ "$tls" = no ] || security_broker_tls
         [ "$sasl" = no ] || security_broker_sasl
+        access_broker
     } >>"$home/server.properties"
 }
 
@@ -296,7 +304,7 @@ security_broker_sasl()
     done
     printf '%s\n' "sasl.enabled.mechanisms=$(mechanisms)" sasl.kerberos.service.name=kafka
     security_authorizer
-    for name in $(listeners | sed -n '/^SASL/s/.*/\L&/p'); do
+    for name in $(listeners | sed -n '/SASL/s/.*/\L&/p'); do
         name=listener.name.$name
         cat <<END
 $name.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="admin" password="admin-secret"$users;
@@ -315,7 +323,7 @@ connect_by()
 {
     local n list=
     for n in $(numbers_of broker); do
-        list=$list,localhost:$(cat "$dir/broker-$n/port-$1")
+        list=$list,$(advertised "$n" "$1")
     done
     printf '%s\n' "${list#,}"
 }
@@ -360,6 +368,7 @@ clients_make()
         [ "$tls" = no ] || clients_tls
         [ "$sasl" = no ] || clients_sasl SASL_PLAINTEXT sasl /dev/null
         [ "$tls" = no ] || [ "$sasl" = no ] || clients_sasl SASL_SSL sasl-ssl <(trust trust.p12 PKCS12)
+        access_clients
     )
 }
 
@@ -440,6 +449,7 @@ security_env()
             printf 'BROKER%d_%s_PORT %s\n' "$n" "$name" "$(cat "$dir/broker-$n/port-$name")"
         done
     done
+    access_env
     [ ! -d "$dir/clients" ] || printf 'KAFOPS_CLIENTS %s\n' "$dir/clients"
     [ "$sasl" = no ] || printf 'KAFOPS_KRB5_CONFIG %s\n' "$dir/kdc/krb5.conf"
 }
