@@ -59,7 +59,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/identity.h src/core/cluster/identity.c \
 	include/core/cluster/freshness.h src/core/cluster/freshness.c \
 	include/core/cluster/health.h src/core/cluster/health.c \
-	include/core/cluster/types/ids.h src/core/cluster/types/ids.c \
+	include/core/cluster/types/step.h include/core/cluster/types/ids.h src/core/cluster/types/ids.c \
 	include/core/cluster/types/config.h src/core/cluster/types/config.c \
 	include/core/cluster/types/broker_info.h src/core/cluster/types/broker_info.c \
 	include/core/change/intents.h src/core/change/intents.c \

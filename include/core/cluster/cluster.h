@@ -297,6 +297,7 @@ struct cluster {
 	bool is_overdue;             /* DOUBT_ZOOKEEPER, until that poll gets an answer */
 	bool is_cache_partial;       /* the last Metadata came from a cache that may not be filled yet, and its topics were ignored */
 	size_t n_disks;              /* brokers whose log dirs are known */
+	struct { struct link_info *v; size_t n; } bootstrap; /* the last attempt at each bootstrap server that was tried */
 	size_t n_links_up;           /* connections to brokers that are up */
 
 	struct run_lookup runs;      /* {0}: no run is known */

@@ -26,6 +26,7 @@
 #include "core/cluster/polls.h"
 #include "core/cluster/quorum.h"
 #include "core/cluster/types/ids.h"
+#include "core/cluster/types/step.h"
 #include "core/zookeeper/zkdata.h"
 
 struct appraisal;
@@ -82,6 +83,8 @@ struct link_info {
 	dur_ms latency;          /* of the last answer, -1 unknown */
 	int32_t least_version;   /* of Kafka, by the APIs that the broker offers (KAFKA_VERSION); 0 unknown */
 	bool is_kraft;           /* by the same APIs; false if unknown */
+	uint8_t step;            /* enum link_step: where `error` happened; without one, the step in progress */
+	bool is_held;            /* kafops itself stopped at `step`: `error` is the refused login of another connection */
 	char address[160];       /* "kafka3.example:9093" */
 	char error[256];         /* last error, a sentence; "" when none. Of LINK_UP: what has had no answer for too long */
 };

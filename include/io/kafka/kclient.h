@@ -36,6 +36,7 @@ struct kclient_options {
 	unsigned asks;                  /* ASK_* */
 	bool is_alone;                  /* kafops has no ZooKeeper */
 	bool once;                      /* only the first round */
+	bool diagnoses; /* tries each bootstrap server, and reports each step of a connection */
 	dur_ms patience_ms;             /* for connecting or an answer; 0: request.timeout.ms */
 	bool awaits_brokers;            /* the first round waits for needs.has_brokers */
 	bool awaits_subjects;           /* with `once`, also for needs.has_subjects */

@@ -24,6 +24,7 @@
 #include <stddef.h>
 
 #include "base/units.h"
+#include "core/cluster/types/step.h"
 
 struct client_tls;
 struct err;
@@ -51,6 +52,8 @@ struct net *net_new(const char *host, int port, struct net_tls *tls, dur_ms time
 void net_free(struct net **pp);
 
 enum net_state net_state(const struct net *nt);
+/* The step in progress, or the one that failed. STEP_KAFKA once the connection was open. */
+enum link_step net_step(const struct net *nt);
 /* "host:port", brackets round IPv6. */
 const char *net_name(const struct net *nt);
 /* What to wait for: fills fds[0..NET_FDS_MAX), returns how many. None after a failure. */

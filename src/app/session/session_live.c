@@ -58,6 +58,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.asks = ask.brokers,
 		.is_alone = !ask.zookeeper || ask.only_brokers,
 		.once = reads_once(opt, ask),
+		.diagnoses = ask.diagnoses,
 		.patience_ms = ask.patience_ms,
 		.awaits_brokers = ask.zookeeper && bs->n == 0,
 		.expects_configs = ask.expects_configs && (!ask.zookeeper || ask.only_brokers),

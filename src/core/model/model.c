@@ -546,6 +546,7 @@ static void model_fini(struct model *md)
 	mem_free(&cl->zk.config_topics_why);
 	mem_free(&cl->zk.config_brokers_why);
 	mem_free(&cl->asked_why);
+	mem_free(&cl->bootstrap.v);
 	mem_free(&cl->foreign_id);
 	mem_free(&cl->reassigning_why);
 	mem_free(&cl->topic_configs_why);

@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/metadata.h"
+#include "core/settings/servers.h"
 #include "model_priv.h"
 
 enum { UNKNOWN_TOPIC_OR_PARTITION = 3 };
@@ -582,14 +583,30 @@ void model_metadata(struct model *md, struct event *ev)
 
 /* ---- the rest ----------------------------------------------------------------------------------- */
 
+/* A bootstrap server that is closed after its use keeps its result. */
+static void take_bootstrap_link(struct cluster *cl, const struct link_info *link)
+{
+	size_t at = 0;
+
+	while (at < cl->bootstrap.n && !str_same(cl->bootstrap.v[at].address, link->address))
+		at++;
+	if (link->state == LINK_NONE || at == SERVERS_MAX)
+		return;
+	if (at == cl->bootstrap.n)
+		cl->bootstrap.v = mem_realloc_array(cl->bootstrap.v, ++cl->bootstrap.n, sizeof(*link));
+	cl->bootstrap.v[at] = *link;
+}
+
 void model_link(struct model *md, struct event *ev)
 {
 	struct broker *br;
 
 	md->bits |= CHG_LINKS;
 	md->cl.kraft.is_on |= ev->u.link->is_kraft && md->cl.mode != MODE_ZOOKEEPER;
-	if (ev->id == BROKER_NONE)
+	if (ev->id == BROKER_NONE) {
+		take_bootstrap_link(&md->cl, ev->u.link);
 		return;
+	}
 	br = model_broker_need(md, ev->id);
 	if (md->cl.n_links_up == 1 && br->link.state == LINK_UP && ev->u.link->state != LINK_UP && cluster_was_read(&md->cl))
 		model_suspect_start(md);

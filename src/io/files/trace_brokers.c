@@ -61,6 +61,8 @@ static void put_link(json_t *obj, const struct event *ev)
 		json_put(obj, "least_version", json_integer(li->least_version));
 	if (li->is_kraft)
 		json_put(obj, "kraft", json_true());
+	if (li->step != STEP_NONE && li->error[0] && !li->is_held)
+		json_put(obj, "step", json_text(link_step_word(li->step)));
 	json_put(obj, "address", json_text(li->address));
 	json_put(obj, "error", json_text(li->error));
 }
@@ -144,6 +146,9 @@ static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, 
 	li.tries = (int32_t)tries;
 	li.least_version = (int32_t)least_version;
 	li.is_kraft = json_is_true(json_object_get(obj, "kraft"));
+	for (enum link_step step = 0; step < LINK_STEPS; step++)
+		if (str_same(json_string_value(json_object_get(obj, "step")), link_step_word(step)))
+			li.step = (uint8_t)step;
 	if (age >= 0)
 		li.last_answer.ms = age < seen.ms ? seen.ms - age : 1;
 	return event_link(broker, &li, seen, wall);

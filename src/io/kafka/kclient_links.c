@@ -38,6 +38,8 @@ void klink_tell(struct klink *ln)
 
 	li.least_version = ln->conn ? kconn_least_version(ln->conn) : 0;
 	li.is_kraft = ln->conn && kconn_is_kraft(ln->conn);
+	li.step = ln->step;
+	li.is_held = ln->is_held;
 	servers_text(ln->host, ln->port, li.address, sizeof(li.address));
 	if ((ln->state != LINK_UP || ln->is_silent) && !str_copy(li.error, sizeof(li.error), klink_why(ln, &ln->err)))
 		li.error[sizeof(li.error) - 1] = '\0';
@@ -72,6 +74,7 @@ static void connect_link(struct klink *ln)
 	for (int k = 0; k < POLL_KINDS; k++)
 		ln->asks[k].is_out = false;
 	ln->tries++;
+	ln->was_tried = true;
 	set_state(ln, LINK_CONNECTING);
 }
 
@@ -85,7 +88,8 @@ static void on_up(struct klink *ln)
 	ln->n_tried = 0;
 	ln->login_wait = 0;
 	klogin_accepted(ln->kc);
-	ln->wants_back = false;
+	ln->wants_back = ln->is_held = false;
+	ln->step = STEP_DONE;
 	ln->up_at = ln->kc->now;
 	err_init(&ln->err);
 	if (ln->kc->opt.is_alone && kconn_is_kraft(ln->conn)) {
@@ -153,8 +157,10 @@ static void hold_links(struct kclient *kc, const struct klink *except, const str
 
 		if (other == except || other->state == LINK_UP)
 			continue;
+		other->is_held = !kc->opt.diagnoses || other->err.code == ERR_NONE || other->is_held;
 		kconn_free(&other->conn);
-		other->err = *why;
+		if (other->is_held)
+			other->err = *why;
 		tell_failed(other);
 	}
 }
@@ -172,6 +178,8 @@ static void on_failure(struct klink *ln, const struct err *err)
 	struct kclient *kc = ln->kc;
 	bool is_idle = was_idle(ln, err), was_up = ln->state == LINK_UP, is_login = kconn_is_login_refused(ln->conn);
 
+	ln->step = (uint8_t)kconn_step(ln->conn);
+	ln->is_held = false;
 	kconn_free(&ln->conn);
 	if (is_idle) {
 		log_put(LOG_INFO, "kclient", "%s (idle)", err->text);
@@ -196,6 +204,12 @@ static void on_failure(struct klink *ln, const struct err *err)
 	tell_failed(ln);
 }
 
+static void tell_step(struct klink *ln)
+{
+	ln->step = (uint8_t)kconn_step(ln->conn);
+	klink_tell(ln);
+}
+
 static void turn(struct klink *ln)
 {
 	struct err err;
@@ -206,6 +220,8 @@ static void turn(struct klink *ln)
 		on_failure(ln, &err);
 	else if (ln->state == LINK_CONNECTING && kconn_state(ln->conn) == KCONN_READY)
 		on_up(ln);
+	else if (ln->kc->opt.diagnoses && ln->err.code == ERR_NONE && ln->step != kconn_step(ln->conn))
+		tell_step(ln);
 }
 
 /* ---- all of them --------------------------------------------------------------------------------- */
@@ -228,6 +244,9 @@ static bool is_wanted(const struct klink *ln)
 {
 	const struct kclient *kc = ln->kc;
 
+	/* Not earlier, so that the same server answers as for other commands, and the login is known to work. */
+	if (kc->opt.diagnoses && kc->has_metadata && ln->id < 0 && !ln->was_tried)
+		return true;
 	return schedule_needs(kc->polls, ln->id, kc->now) || (ln->wants_back && !kc->needs.is_idle);
 }
 
@@ -241,7 +260,7 @@ static void let_go_of_bootstrap(struct kclient *kc)
 	for (size_t i = 0; is_up && i < kc->n_links; i++) {
 		struct klink *ln = kc->links[i];
 
-		if (ln->id >= 0 || !ln->conn || kconn_waiting(ln->conn) > 0)
+		if (ln->id >= 0 || !ln->conn || kconn_waiting(ln->conn) > 0 || (kc->opt.diagnoses && ln->state == LINK_CONNECTING))
 			continue;
 		kconn_free(&ln->conn);
 		schedule_link(kc->polls, ln->id, LINK_NONE, kc->now);

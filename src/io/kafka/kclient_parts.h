@@ -47,6 +47,8 @@ struct klink {
 	bool is_silent;           /* that is told; `err` says of what */
 	mono_ms listened;         /* for silence it counts from here: before, we did not listen ourselves */
 	uint8_t state;            /* enum link_state */
+	uint8_t step;             /* as in struct link_info, like is_held */
+	bool is_held, was_tried;
 	int32_t tries;            /* since it was last up */
 	dur_ms backoff;           /* of the last failure; 0 once a connection has held */
 	mono_ms retry_at;

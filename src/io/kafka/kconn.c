@@ -53,13 +53,19 @@ static void failed(struct kconn *kc)
 	tell(&kc->queue, &kc->err);
 }
 
+/* If the connection is closed now. */
+static bool may_lack_login(const struct kconn *kc)
+{
+	return kc->phase == KCONN_UP && !kc->login && !kc->was_answered && kc->flying.n > 0 && kc->n_in == 0;
+}
+
 static const char *why_closed(const struct kconn *kc)
 {
 	if (kc->phase == KCONN_TO_HEAR_VERSIONS && !kc->has_tls && !kc->was_answered)
 		return "the server closed the connection without an answer. Does this port use TLS? Check security.protocol";
 	if (kc->phase == KCONN_TO_SHAKE_HANDS || kc->phase == KCONN_TO_LOG_IN)
 		return "the broker closed the connection during the login";
-	if (kc->phase == KCONN_UP && !kc->login && !kc->was_answered && kc->flying.n > 0 && kc->n_in == 0)
+	if (may_lack_login(kc))
 		return "the broker closed the connection at the first request. Does this port require a login? Check security.protocol";
 	return kc->n_in > 0 ? "the broker closed the connection in the middle of an answer" :
 	       kc->flying.n > 0 ? "the broker closed the connection before it answered" : "the broker closed the connection";
@@ -189,11 +195,38 @@ static bool turn(struct kconn *kc)
 	return !due || kc->now.ms < due->until.ms || fail_late(kc, due);
 }
 
+static enum link_step step_of(const struct kconn *kc)
+{
+	bool is_closed = net_is_closed(kc->net);
+
+	switch (kc->phase) {
+	case KCONN_TO_CONNECT:
+		return net_step(kc->net);
+	case KCONN_TO_HEAR_VERSIONS: /* TLS 1.3 refuses a client's certificate after the handshake */
+		return kc->has_tls && net_state(kc->net) == NET_FAILED && !is_closed ? STEP_TLS : STEP_KAFKA;
+	case KCONN_TO_HEAR_WHO:
+		return kc->step;
+	case KCONN_UP:
+		return is_closed && may_lack_login(kc) ? STEP_LOGIN : STEP_DONE;
+	default:
+		return STEP_LOGIN;
+	}
+}
+
+static void take_turn(struct kconn *kc)
+{
+	bool is_ok = turn(kc);
+
+	kc->step = step_of(kc);
+	if (!is_ok && !kconn_ask_who(kc))
+		failed(kc);
+}
+
 bool kconn_on_ready(struct kconn *kc, mono_ms now, struct err *err)
 {
 	kc->now = now;
-	if (kc->state != KCONN_FAILED && !turn(kc) && !kconn_ask_who(kc))
-		failed(kc);
+	if (kc->state != KCONN_FAILED)
+		take_turn(kc);
 	return kc->state != KCONN_FAILED || err_set(err, kc->err.code, "%s", kc->err.text);
 }
 
@@ -293,6 +326,11 @@ size_t kconn_waiting(const struct kconn *kc)
 enum kconn_state kconn_state(const struct kconn *kc)
 {
 	return kc->state;
+}
+
+enum link_step kconn_step(const struct kconn *kc)
+{
+	return kc->step;
 }
 
 const char *kconn_name(const struct kconn *kc)

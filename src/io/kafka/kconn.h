@@ -26,6 +26,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
+#include "core/cluster/types/step.h"
 #include "wire/api.h"
 #include "wire/buf.h"
 
@@ -71,6 +72,7 @@ struct kconn *kconn_new(const struct kconn_where *where, mono_ms now);
 void kconn_free(struct kconn **pp); /* who waits for an answer is not told */
 
 enum kconn_state kconn_state(const struct kconn *kc);
+enum link_step kconn_step(const struct kconn *kc); /* in progress, or the one that failed */
 const char *kconn_name(const struct kconn *kc); /* "broker 3", "bootstrap server" */
 size_t kconn_poll(const struct kconn *kc, struct pollfd *fds); /* fds[NET_FDS_MAX], as net_poll */
 mono_ms kconn_deadline(const struct kconn *kc);

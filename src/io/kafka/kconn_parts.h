@@ -37,6 +37,7 @@ enum kconn_phase { KCONN_TO_CONNECT, KCONN_TO_HEAR_VERSIONS, KCONN_TO_GET_TURN, 
 struct kconn {
 	enum kconn_state state;
 	enum kconn_phase phase;
+	enum link_step step;      /* after the last turn */
 	struct err err;
 	char name[32];
 	char *client_id;

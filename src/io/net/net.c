@@ -27,7 +27,7 @@ struct attempt {
 };
 
 struct net {
-	enum net_state state;
+	enum net_state state, failed_in;
 	struct err err;
 	struct zkserver server;
 	char name[NAME_MAX_BYTES];
@@ -118,6 +118,7 @@ static void failed(struct net *nt)
 {
 	err_wrap(&nt->err, "%s", nt->name);
 	let_go(nt);
+	nt->failed_in = nt->state;
 	nt->state = NET_FAILED;
 }
 
@@ -363,6 +364,13 @@ void net_free(struct net **pp)
 enum net_state net_state(const struct net *nt)
 {
 	return nt->state;
+}
+
+enum link_step net_step(const struct net *nt)
+{
+	enum net_state state = nt->state == NET_FAILED ? nt->failed_in : nt->state;
+
+	return state == NET_RESOLVING ? STEP_NAME : state == NET_CONNECTING ? STEP_TCP : state == NET_HANDSHAKING ? STEP_TLS : STEP_KAFKA;
 }
 
 const char *net_name(const struct net *nt)
