@@ -338,7 +338,7 @@ libio_a_SOURCES = \
 	include/io/slurp.h src/io/slurp.c \
 	include/io/files/state_dir.h src/io/files/state_dir.c \
 	include/io/net/stores.h src/io/net/stores.c \
-	src/io/net/stores_parts.h src/io/net/stores_p12.c src/io/net/stores_pem.c \
+	src/io/net/stores_parts.h src/io/net/stores_jks.c src/io/net/stores_p12.c src/io/net/stores_pem.c \
 	include/io/files/trace.h src/io/files/trace.c \
 	include/io/files/userfile.h src/io/files/userfile.c \
 	include/io/who.h src/io/who.c \

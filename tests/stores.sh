@@ -128,24 +128,21 @@ ok 'a store that is not enciphered needs no password' says 'trust PKCS12 1'
 open ssl.truststore.location="$PWD/open.p12" ssl.truststore.password=whatever
 ok 'and takes any' says 'trust PKCS12 1'
 
-# ---- JKS, JCEKS --------------------------------------------------------------
+# ---- JCEKS -------------------------------------------------------------------
 
 mkdir "with blank's"
-for type in JKS JCEKS; do
-	store="$PWD/with blank's/$type"
-	kt -importcert -noprompt -alias one -storetype $type -file ca1.pem -keystore "$store" -storepass secret1
-	open ssl.truststore.location="$store" ssl.truststore.type=PKCS12 ssl.truststore.password=secret1
-	ok "a true $type is refused" says_like "^error only Java can open a $type store\\. Convert it once: keytool "
-	command=${printed#*once: }
-	quietly bash -c "$command -srcstorepass secret1 -deststorepass secret1 -noprompt"
-	open ssl.truststore.location="$store.p12" ssl.truststore.password=secret1
-	ok "the command that was named converts it" says 'trust PKCS12 1'
-done
+store="$PWD/with blank's/JCEKS"
+kt -genkeypair -alias me -keyalg EC -dname CN=me -storetype JCEKS -keystore "$store" -storepass secret1 -keypass secret1
+open ssl.keystore.location="$store" ssl.keystore.type=PKCS12 ssl.keystore.password=secret1
+ok 'a JCEKS store is refused' says_like '^error only Java can open a JCEKS store\. Convert it once: keytool '
+quietly setsid -w bash -c "printf 'secret1\\n%.0s' 1 2 3 | ${printed#*once: }"
+open ssl.keystore.location="$store.p12" ssl.keystore.password=secret1
+ok 'the command converts it as printed' key_fits 'CN = me'
 long=$PWD/$(printf 'x%.0s' {1..200}).jks
-cp "with blank's/JKS" "$long"
-folder=$PWD/$(printf 'f%.0s' {1..50})
+cp "with blank's/JCEKS" "$long"
+folder=$PWD/$(printf 'f%.0s' {1..40})
 mkdir "$folder"
-cp "with blank's/JKS" "$folder/s.jks"
+cp "with blank's/JCEKS" "$folder/s.jks"
 open ssl.truststore.location="$folder/s.jks" ssl.truststore.password=secret1
 ok 'for a long path the new store is put into the folder one is in' \
 	says_like " -srckeystore $folder/s.jks -deststoretype PKCS12 -destkeystore s\\.jks\\.p12$"
@@ -178,7 +175,8 @@ ok 'in a trust store, too' says_like '^note .* of CN=old expired on '
 
 kt -genkeypair -alias second -keyalg EC -dname CN=second -startdate +10d -validity 30 -keystore k17.p12 -storepass secret1
 open ssl.keystore.location="$PWD/k17.p12" ssl.keystore.password=secret1
-ok 'of two keys one is taken, and that is said' says_like '^note .*: the store has 2 private keys. kafops uses the first'
+ok 'of two keys one is taken, and that is said' says_like '^note .*: the store has 2 private keys. kafops uses the key of CN=me, issued by CN=me'
+ok 'it is the key that is valid' key_fits 'CN = me'
 
 # ---- PKCS12 of openssl ----------------------------------------------------------
 
@@ -211,19 +209,101 @@ quietly openssl pkcs12 -export -inkey client.key -in client.pem -passout pass: -
 open ssl.keystore.location="$PWD/nopw.p12" ssl.keystore.password=
 ok 'an empty password is one' says 'identity PKCS12 1'
 
+# ---- JKS ------------------------------------------------------------------------
+
+jks() { kt -storetype JKS -storepass secret1 "$@"; }
+trust() { open ssl.truststore.location="$PWD/$1" "${@:2}"; }
+identity() { open ssl.keystore.location="$PWD/$1" "${@:2}"; }
+wrong='wrong password for the store, or the file is damaged. Check'
+
+jks -importcert -noprompt -alias one -file ca1.pem -keystore t.jks
+jks -genkeypair -alias rsa -keyalg RSA -dname CN=rsa -keystore rsa.jks -keypass secret2
+kt -importkeystore -srckeystore o.p12 -srcstorepass secret1 -deststoretype JKS -destkeystore k.jks -deststorepass secret1
+quietly java -Xshare:auto -XX:TieredStopAtLevel=1 "$top_srcdir/tests/tools/JksVariants.java"
+
+trust t.jks ssl.truststore.type=PKCS12 ssl.truststore.password=secret1
+ok 'a JKS store is recognised by its first bytes' says 'trust JKS 1'
+trust t.jks
+ok 'a JKS trust store needs no password' trusts 1 'CN = ca1'
+for password in secret2 ''; do
+	trust t.jks ssl.truststore.password=$password
+	ok "but the wrong password '$password' is an error" says "error $PWD/t.jks: $wrong ssl.truststore.password"
+done
+trust t.jks 'ssl.truststore.password=secret1 '
+ok 'a blank after a JKS password is cut' says 'trust JKS 1'
+trust k.jks
+ok 'only the first certificate of a key entry is trusted' trusts 1 'CN = client'
+
+for store in k.jks version1.jks; do
+	identity $store ssl.keystore.password=secret1
+	ok "$store gives an EC key with its chain" says 'identity JKS 2'
+	ok 'and they fit' key_fits 'CN = client'
+done
+identity k.jks
+ok 'a JKS key store needs a password' says "error $PWD/k.jks: a JKS key store needs a password. Set ssl.keystore.password"
+identity k.jks ssl.keystore.password=secret2 ssl.key.password=secret1
+ok "the key's password doesn't replace the store's" says "error $PWD/k.jks: $wrong ssl.keystore.password"
+identity k.jks ssl.keystore.password=secret1 ssl.key.password=secret2
+ok "the store's password doesn't replace a wrong ssl.key.password" \
+	says "error $PWD/k.jks: wrong password for the private key. Check ssl.key.password"
+identity rsa.jks ssl.keystore.password=secret1 ssl.key.password=secret2
+ok 'an RSA key opens with its own password' key_fits 'CN = rsa'
+identity rsa.jks ssl.keystore.password=secret1
+ok 'without it, the error names the setting' says "error $PWD/rsa.jks: the private key has its own password. Set ssl.key.password"
+identity t.jks ssl.keystore.password=secret1
+ok 'a JKS store with only certificates is no key store' says "error $PWD/t.jks: no private key found"
+
+for password in 'pä€😀' 'p\u00e4\u20ac\ud83d\ude00'; do
+	identity unicode.jks ssl.keystore.password="$password"
+	ok "a password is converted by characters: $password" key_fits 'CN = client'
+done
+identity latin1.jks ssl.keystore.password=$'p\xc3\xa4'
+ok "a UTF-8 password that Kafka's tools read as Latin-1 works too" key_fits 'CN = client'
+
+identity several.jks ssl.keystore.password=secret1
+ok 'a key that a CA signed is preferred to a self-signed key' key_fits 'CN = client'
+ok 'a note names the key' says_like '^note .*: the store has 3 private keys. kafops uses the key of CN=client, issued by CN=ca1\.'
+identity several.jks ssl.keystore.password=secret1 ssl.truststore.location="$PWD/rsa.jks"
+ok 'a key from a CA of the trust store is preferred to both' key_fits 'CN = rsa'
+identity mixed.jks ssl.keystore.password=secret1
+ok 'every key must open, as in Java' says_like '^error .*: the private key has its own password'
+trust none.jks ssl.truststore.password=secret1
+ok 'a JKS store without entries is an error' says "error $PWD/none.jks: no certificate found"
+
+{ cat t.jks; echo; } >longer.jks
+trust longer.jks ssl.truststore.password=secret1
+ok 'bytes after the checksum are ignored, as in Java' says 'trust JKS 1'
+patched() { { head -c "$1" t.jks; printf '%b' "$2"; tail -c +$(($1 + 5)) t.jks; } >"$3.jks"; } # OFFSET 4-BYTES NAME
+patched 4 '\0\0\0\03' version
+patched 8 '\x7f\xff\xff\xff' count
+patched 12 '\0\0\0\03' tag
+patched 36 '\x7f\xff\xff\xff' length
+patched 36 '\xff\xff\xff\xff' negative
+head -c 4 t.jks >magic.jks
+head -c 200 t.jks >half.jks
+head -c -1 t.jks >checksum.jks
+for store in version count tag length negative magic half checksum; do
+	trust $store.jks ssl.truststore.password=secret1
+	ok "a damaged JKS store isn't reported as a wrong password ($store)" \
+		says "error $PWD/$store.jks: the JKS store is damaged or incomplete. Copy the file again"
+done
+patched 40 XXXX certificate
+trust certificate.jks
+ok 'a damaged certificate is found without a password' says "error $PWD/certificate.jks: a certificate in the store is damaged"
+
 # Java itself, on stores of every kind. (plain.p12 is where we take what Java doesn't see.)
 cp o.p12 mix.p12
 kt -importcert -noprompt -alias ca2 -file ca2.pem -keystore mix.p12 -storepass secret1
 cp plain.p12 marked.p12
 kt -importcert -noprompt -alias two -file ca2.pem -keystore marked.p12 -storepass secret1
-stores='t17.p12 old.jks k17.p12 kold.jks o.p12 o-old.p12 mix.p12 marked.p12'
+stores='t17.p12 old.jks k17.p12 kold.jks o.p12 o-old.p12 mix.p12 marked.p12 t.jks k.jks version1.jks several.jks'
 quietly java -Xshare:auto -XX:TieredStopAtLevel=1 "$top_srcdir/tests/tools/Trusted.java" secret1 $stores
 mapfile -t by_java <tool.log
 i=0
 for store in $stores; do
 	open ssl.truststore.location="$PWD/$store" ssl.truststore.password=secret1
 	by_us=$(openssl crl2pkcs7 -nocrl -certfile "$out/trust.pem" | openssl pkcs7 -print_certs -noout |
-		sed -n 's/^subject=CN = / CN=/p' | sort | tr -d '\n')
+		sed -n 's/^subject=CN = / CN=/p' | sort -u | tr -d '\n')
 	printed="Java:${by_java[i]:-}, we:$by_us"
 	ok "$store trusts whom it trusts in Java" [ "$by_us" = "${by_java[i]:-}" ]
 	i=$((i + 1))
@@ -288,7 +368,7 @@ damaged 'a store that was cut off is a sentence' cut.p12 'the PKCS12 store is da
 : >nothing
 damaged 'an empty file is a sentence' nothing 'it is empty'
 echo 'not a store' >words
-damaged 'what is no store is a sentence' words 'neither PEM nor PKCS12'
+damaged 'what is no store is a sentence' words 'not PEM, PKCS12 or JKS'
 damaged 'a file that is not there is a sentence' absent.p12 'No such file or directory'
 mkdir folder
 damaged 'a folder is a sentence' folder 'this is a folder. Name a file'

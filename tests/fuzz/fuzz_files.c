@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzzes the readers of the files that kafops writes for itself, and of the answers to prompts. */
+/* Fuzzes the readers of the files that kafops writes for itself, of JKS stores and of prompts. */
 #include "fuzz.h"
 
 #include <assert.h>
@@ -9,17 +9,21 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <openssl/sha.h>
+
 #include "base/hash.h"
 #include "base/mem.h"
 #include "core/change/record.h"
 #include "core/cluster/event.h"
 #include "core/goals/goal.h"
 #include "core/reassign/plan_draft.h"
+#include "core/settings/client_config.h"
 #include "io/files/journal.h"
 #include "io/files/lease.h"
 #include "io/files/memory.h"
 #include "io/files/trace.h"
 #include "io/files/unanswered.h"
+#include "io/net/stores.h"
 #include "src/app/runs/runner_parts.h"
 #include "src/io/files/memory_parts.h"
 #include "tests/lib/fixture_plan.h"
@@ -231,6 +235,45 @@ static void fuzz_prompt(int which, size_t way, const uint8_t *bytes, size_t n)
 	plan_editor_free(&ed);
 }
 
+/* Corrects the checksum for the password "p", which a mutation would never hit. */
+static void put_repaired_jks(struct secret *out, const uint8_t *bytes, size_t n)
+{
+	static const char prefix[] = "\0pMighty Aphrodite";
+	unsigned char sum[SHA_DIGEST_LENGTH];
+
+	n -= n < sizeof(sum) ? n : sizeof(sum);
+	secret_setn(out, prefix, sizeof(prefix) - 1);
+	secret_putn(out, bytes, n);
+	SHA1((const unsigned char *)secret_reveal(out), out->n, sum);
+	secret_setn(out, bytes, n);
+	secret_putn(out, sum, sizeof(sum));
+}
+
+/* Opens the bytes as a trust store without a password, or as a key store. */
+static void fuzz_jks(int which, size_t way, const uint8_t *bytes, size_t n)
+{
+	struct client_tls tls = { 0 };
+	struct store_identity identity = { 0 };
+	struct store_trust trust = { 0 };
+	const wall_ms now = { 1800000000000 };
+	struct err err = { 0 };
+
+	put_repaired_jks(&tls.trust.pem, bytes, n);
+	if (way == 1) {
+		tls.keystore.location = mem_strdup(
+			as_file((const uint8_t *)secret_reveal(&tls.trust.pem), tls.trust.pem.n));
+		secret_set(&tls.keystore.password, "p");
+	}
+	if (way == 0 ? stores_open_trust(&tls.trust, now, &trust, &err)
+		     : stores_open_identity(&tls, now, &identity, &err))
+		assert(trust.n > 0 || (identity.n_chain > 0 && identity.key_pem.n > 0));
+	else
+		fuzz_check_failure(&err);
+	store_trust_fini(&trust);
+	store_identity_fini(&identity);
+	client_tls_fini(&tls);
+}
+
 /* The name of a seed starts with the name of its target. */
 static bool is_seed(int which, size_t way, const char *name)
 {
@@ -248,5 +291,6 @@ const struct fuzz_target fuzz_targets[] = {
 	{ "lock", 5, 1, fuzz_lock, .is_seed = is_seed },
 	{ "typed", 6, 2, fuzz_prompt, .is_seed = is_seed },
 	{ "unanswered", 7, 1, fuzz_unanswered, .is_seed = is_seed },
+	{ "jks", 8, 2, fuzz_jks, .is_seed = is_seed },
 };
 const size_t fuzz_n_targets = sizeof(fuzz_targets) / sizeof(fuzz_targets[0]);

@@ -4,7 +4,7 @@
  * memory: for our own connections and for librdkafka alike.
  *
  * What a store is, its first bytes say, never its name or ssl.*.type: since
- * Java 9 keytool makes PKCS12 and users call it .jks. A true JKS or JCEKS is
+ * Java 9 keytool makes PKCS12 and users call it .jks. A JCEKS store is
  * refused with the one command that converts it.
  *
  * PKCS12 is read as Java reads it (sun.security.pkcs12.PKCS12KeyStore and
@@ -80,7 +80,7 @@ struct store_identity {
 
 /* Opens what `from` says (location or pem; one must be set). `now` judges validity. ERR_NOT_FOUND, ERR_IO,
  * ERR_LIMIT, ERR_FORMAT (damaged, empty, no store at all), ERR_REFUSED (wrong or missing password),
- * ERR_UNSUPPORTED (JKS, unknown ciphers). On failure `out` is zeroed. */
+ * ERR_UNSUPPORTED (JCEKS, unknown ciphers). On failure `out` is zeroed. */
 bool stores_open_trust(const struct client_material *from, wall_ms now, struct store_trust *out, struct err *err)
 	__attribute__((warn_unused_result));
 void store_trust_fini(struct store_trust *tr);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Bytes in, items (stores_pem, stores_p12), a choice among them, PEM out. The
- * choice for a key store: the first key that has a certificate, and the chain
+ * Bytes in, items (stores_pem, stores_p12, stores_jks), a choice among them, PEM out. The
+ * choice for a key store: the key with the best certificate (rank_cert), and the chain
  * that leads from there.
  */
 #include "io/net/stores.h"
@@ -90,14 +90,14 @@ void store_notes_move(struct store_notes *to, struct store_notes *from)
 }
 
 /* "CN=ca.example,O=Example"; in `out`. */
-static const char *subject(const X509 *x, struct strbuf *out)
+static const char *name_text(const X509_NAME *name, struct strbuf *out)
 {
 	BIO *bio = BIO_new(BIO_s_mem());
 	char *text;
 	long n;
 
 	strbuf_clear(out);
-	X509_NAME_print_ex(bio, X509_get_subject_name(x), 0, XN_FLAG_RFC2253 & ~(unsigned long)ASN1_STRFLGS_ESC_MSB);
+	X509_NAME_print_ex(bio, name, 0, XN_FLAG_RFC2253 & ~(unsigned long)ASN1_STRFLGS_ESC_MSB);
 	n = BIO_get_mem_data(bio, &text);
 	if (n > 0)
 		strbuf_putn(out, text, (size_t)n < 200 ? (size_t)n : 200);
@@ -118,7 +118,8 @@ static bool note_validity(struct store_notes *notes, const char *name, const X50
 	strbuf_init(&who);
 	strbuf_init(&day);
 	net_tls_put_day(&day, is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x));
-	note(notes, "%s: the certificate of %s %s %s", name, subject(x, &who), is_over ? "expired on" : "isn't valid before", day.s);
+	note(notes, "%s: the certificate of %s %s %s", name, name_text(X509_get_subject_name(x), &who),
+	     is_over ? "expired on" : "isn't valid before", day.s);
 	strbuf_fini(&day);
 	strbuf_fini(&who);
 	return true;
@@ -204,16 +205,14 @@ bool store_password(const struct secret *password, unsigned i, struct secret *ou
 
 /* ---- opening --------------------------------------------------------------------------- */
 
-/* The one command. keytool finds out by itself that the source is JKS, but not JCEKS. */
-static void put_conversion(struct strbuf *out, enum store_kind kind, const char *from, const char *to)
+static void put_conversion(struct strbuf *out, const char *from, const char *to)
 {
 	struct strbuf new_store;
 
 	strbuf_init(&new_store);
 	strbuf_printf(&new_store, "%s.p12", to);
 	strbuf_clear(out);
-	strbuf_printf(out, "only Java can open a %s store. Convert it once: keytool -importkeystore%s -srckeystore ",
-		      store_kind_name(kind), kind == STORE_JCEKS ? " -srcstoretype JCEKS" : "");
+	strbuf_put(out, "only Java can open a JCEKS store. Convert it once: keytool -importkeystore -srcstoretype JCEKS -srckeystore ");
 	strbuf_put_shell(out, from);
 	strbuf_put(out, " -deststoretype PKCS12 -destkeystore ");
 	strbuf_put_shell(out, new_store.s);
@@ -221,17 +220,17 @@ static void put_conversion(struct strbuf *out, enum store_kind kind, const char 
 }
 
 /* Always false. An err holds so much and no more: first the new store leaves its folder, then a word stands for the path. */
-static bool refuse_jks(const char *path, enum store_kind kind, struct err *err)
+static bool refuse_jceks(const char *path, struct err *err)
 {
 	const char *slash = strrchr(path, '/');
 	struct strbuf text;
 
 	strbuf_init(&text);
-	put_conversion(&text, kind, path, path);
+	put_conversion(&text, path, path);
 	if (text.len >= ERR_TEXT_MAX)
-		put_conversion(&text, kind, path, slash ? slash + 1 : path);
+		put_conversion(&text, path, slash ? slash + 1 : path);
 	if (text.len >= ERR_TEXT_MAX)
-		put_conversion(&text, kind, "STORE", "STORE");
+		put_conversion(&text, "STORE", "STORE");
 	err_set(err, ERR_UNSUPPORTED, "%s", text.s);
 	strbuf_fini(&text);
 	return false;
@@ -259,11 +258,12 @@ static bool read_items(const struct secret *bytes, const struct store_how *how, 
 	case STORE_DER:
 		return read_der(bytes, how, it, err);
 	case STORE_JKS:
+		return store_read_jks(bytes, how, it, err);
 	case STORE_JCEKS:
-		return refuse_jks(how->name, *kind, err);
+		return refuse_jceks(how->name, err);
 	default:
 		return err_set(err, ERR_FORMAT, bytes->n == 0 ? "%s: it is empty" :
-			       "%s: neither PEM nor PKCS12", how->name);
+			       "%s: not PEM, PKCS12 or JKS", how->name);
 	}
 }
 
@@ -419,20 +419,31 @@ void store_trust_fini(struct store_trust *tr)
 
 /* ---- identity ------------------------------------------------------------------------------- */
 
-/* The certificate that has the key's public half; SIZE_MAX when there is none. */
-static size_t find_own_cert(const struct store_items *certs, EVP_PKEY *key)
+/* The certificate that has the key's public half, if possible with the key's id; SIZE_MAX when there is none. */
+static size_t find_own_cert(const struct store_items *certs, const struct store_key *sk)
 {
-	for (size_t i = 0; i < certs->n_certs; i++)
-		if (EVP_PKEY_eq(X509_get0_pubkey(certs->certs[i].x), key) == 1)
+	size_t found = SIZE_MAX;
+
+	for (size_t i = 0; i < certs->n_certs; i++) {
+		if (EVP_PKEY_eq(X509_get0_pubkey(certs->certs[i].x), sk->key) != 1)
+			continue;
+		if (is_same_id(&certs->certs[i].id, &sk->id))
 			return i;
-	return SIZE_MAX;
+		if (found == SIZE_MAX)
+			found = i;
+	}
+	return found;
 }
 
-static size_t find_issuer(const struct store_items *certs, X509 *of, const bool *used)
+/* Searches from the next certificate on, because a store keeps each chain together. */
+static size_t find_issuer(const struct store_items *certs, size_t of, const bool *used)
 {
-	for (size_t i = 0; i < certs->n_certs; i++)
-		if (!used[i] && X509_check_issued(certs->certs[i].x, of) == X509_V_OK)
+	for (size_t step = 1; step < certs->n_certs; step++) {
+		size_t i = (of + step) % certs->n_certs;
+
+		if (!used[i] && X509_check_issued(certs->certs[i].x, certs->certs[of].x) == X509_V_OK)
 			return i;
+	}
 	return SIZE_MAX;
 }
 
@@ -451,31 +462,93 @@ static void write_chain(const struct store_items *certs, size_t own, const struc
 		out->n_chain++;
 		if (out->n_chain <= EXPIRED_NAMED_MAX)
 			note_validity(&out->notes, how->name, x, now);
-		at = X509_check_issued(x, x) == X509_V_OK ? SIZE_MAX : find_issuer(certs, x, used);
+		at = X509_check_issued(x, x) == X509_V_OK ? SIZE_MAX : find_issuer(certs, at, used);
 	}
 	out->chain_pem = take_text(bio);
 	mem_free(&used);
 }
 
-/* `certs` and `keys` are the same where a store holds both. */
-static bool choose_identity(const struct store_items *certs, const struct store_items *keys, const struct store_how *how,
-			    wall_ms now, struct store_identity *out, struct err *err)
+/* Did a certificate of `trust` issue one of the chain that has this id? */
+static bool has_trusted_issuer(const struct store_items *certs, const struct store_key_id *id, const struct store_items *trust)
 {
-	size_t own = SIZE_MAX, k = 0;
+	for (size_t i = 0; trust && i < certs->n_certs; i++)
+		for (size_t t = 0; is_same_id(&certs->certs[i].id, id) && t < trust->n_certs; t++)
+			if (X509_check_issued(trust->certs[t].x, certs->certs[i].x) == X509_V_OK)
+				return true;
+	return false;
+}
+
+/*
+ * Higher is better, and 1 is the least. Java chooses by the CAs that the broker names, but librdkafka needs the key before it
+ * connects. So the CAs of our own trust store stand in for them.
+ */
+static unsigned rank_cert(const struct store_items *certs, size_t own, const struct store_items *trust, enum store_kind kind,
+			  wall_ms now)
+{
+	X509 *x = certs->certs[own].x;
+	time_t at = (time_t)(now.ms / 1000);
+	bool is_usable = X509_cmp_time(X509_get0_notAfter(x), &at) > 0 && X509_cmp_time(X509_get0_notBefore(x), &at) < 0 &&
+			 (X509_get_extended_key_usage(x) & (XKU_SSL_CLIENT | XKU_ANYEKU));
+
+	/* With the other kinds, a key that worked in an earlier release stays in use. */
+	if (kind != STORE_JKS)
+		return is_usable ? 2 : 1;
+	return 1 + (is_usable ? 4u : 0) + (has_trusted_issuer(certs, &certs->certs[own].id, trust) ? 2u : 0) +
+	       (X509_check_issued(x, x) != X509_V_OK);
+}
+
+static void note_choice(struct store_notes *notes, const char *name, size_t n_keys, const X509 *x)
+{
+	struct strbuf subject, issuer;
+
+	strbuf_init(&subject);
+	strbuf_init(&issuer);
+	note(notes, "%s: the store has %zu private keys. kafops uses the key of %s, issued by %s. To use another key, put it into "
+	     "a store of its own", name, n_keys, name_text(X509_get_subject_name(x), &subject),
+	     name_text(X509_get_issuer_name(x), &issuer));
+	strbuf_fini(&subject);
+	strbuf_fini(&issuer);
+}
+
+/* `certs` and `keys` are the same where a store holds both. Of equal keys the first is chosen. */
+static bool choose_identity(const struct store_items *certs, const struct store_items *keys, const struct store_items *trust,
+			    const struct store_how *how, wall_ms now, struct store_identity *out, struct err *err)
+{
+	size_t own = 0, chosen = 0;
+	unsigned best = 0;
 
 	if (keys->n_keys == 0)
 		return err_set(err, ERR_FORMAT, "%s: no private key found", how->name);
 	if (certs->n_certs == 0)
 		return err_set(err, ERR_FORMAT, "%s: no certificate found for the private key", how->name);
-	for (; k < keys->n_keys && own == SIZE_MAX; k++)
-		own = find_own_cert(certs, keys->keys[k].key);
-	if (own == SIZE_MAX)
+	for (size_t k = 0; k < keys->n_keys; k++) {
+		size_t found = find_own_cert(certs, &keys->keys[k]);
+		unsigned rank = found == SIZE_MAX ? 0 : rank_cert(certs, found, trust, out->kind, now);
+
+		if (rank > best) {
+			best = rank;
+			own = found;
+			chosen = k;
+		}
+	}
+	if (best == 0)
 		return err_set(err, ERR_FORMAT, "%s: no certificate matches the private key", how->name);
 	if (keys->n_keys > 1)
-		note(&out->notes, "%s: the store has %zu private keys. kafops uses the first one that has a certificate", how->name,
-		     keys->n_keys);
+		note_choice(&out->notes, how->name, keys->n_keys, certs->certs[own].x);
 	write_chain(certs, own, how, now, out);
-	return write_key(keys->keys[k - 1].key, how, &out->key_pem, err);
+	return write_key(keys->keys[chosen].key, how, &out->key_pem, err);
+}
+
+/* stores_open_trust reports what is wrong with the trust store. */
+static void peek_trust(const struct client_material *from, struct store_items *it)
+{
+	struct store_how how = { .password = &from->password, .password_setting = "" };
+	struct store_notes notes = { .n = 0 };
+	enum store_kind kind;
+
+	if (!open_items(from, &how, "", &kind, it, &notes, NULL))
+		store_items_fini(it);
+	store_notes_fini(&notes);
 }
 
 static bool open_keystore(const struct client_tls *tls, wall_ms now, struct store_identity *out, struct err *err)
@@ -483,10 +556,14 @@ static bool open_keystore(const struct client_tls *tls, wall_ms now, struct stor
 	struct store_how how = { .password = &tls->keystore.password, .password_setting = "ssl.keystore.password",
 				 .key_password = &tls->key_password, .wants_keys = true };
 	struct store_items it = { .n_certs = 0 };
-	bool is_ok = open_items(&tls->keystore, &how, "", &out->kind, &it, &out->notes, err) &&
-		     choose_identity(&it, &it, &how, now, out, err);
+	struct store_items trust = { .n_certs = 0 };
+	bool is_ok = open_items(&tls->keystore, &how, "", &out->kind, &it, &out->notes, err);
 
+	if (is_ok && it.n_keys > 1 && stores_has_trust(tls))
+		peek_trust(&tls->trust, &trust);
+	is_ok = is_ok && choose_identity(&it, &it, &trust, &how, now, out, err);
 	out->is_legacy = it.legacy.ctx != NULL;
+	store_items_fini(&trust);
 	store_items_fini(&it);
 	return is_ok;
 }
@@ -500,7 +577,7 @@ static bool open_pair(const struct client_tls *tls, wall_ms now, struct store_id
 	enum store_kind ignored;
 	bool is_ok = open_items(&tls->key, &key_how, "ssl.keystore.key", &out->kind, &key, &out->notes, err) &&
 		     open_items(&tls->chain, &chain_how, "ssl.keystore.certificate.chain", &ignored, &chain, &out->notes, err) &&
-		     choose_identity(&chain, &key, &key_how, now, out, err);
+		     choose_identity(&chain, &key, NULL, &key_how, now, out, err);
 
 	out->is_legacy = key.legacy.ctx != NULL;
 	store_items_fini(&chain);

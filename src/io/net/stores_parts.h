@@ -12,7 +12,7 @@
 
 enum { STORE_KEY_ID_MAX = 64 };
 
-/* PKCS12's localKeyID, which ties a key to its certificate. */
+/* PKCS12's localKeyID, which ties a key to its certificate. In JKS, a key's number, which its whole chain has. */
 struct store_key_id {
 	unsigned char v[STORE_KEY_ID_MAX];
 	size_t n; /* 0 when there is none */
@@ -66,6 +66,7 @@ bool store_legacy_load(struct store_legacy *lg, const struct store_how *how, str
 bool store_password(const struct secret *password, unsigned i, struct secret *out);
 
 bool store_read_pkcs12(const struct secret *bytes, const struct store_how *how, struct store_items *it, struct err *err) __attribute__((warn_unused_result));
+bool store_read_jks(const struct secret *bytes, const struct store_how *how, struct store_items *it, struct err *err) __attribute__((warn_unused_result));
 bool store_read_pem(const struct secret *bytes, const struct store_how *how, struct store_items *it, struct err *err) __attribute__((warn_unused_result));
 
 #endif

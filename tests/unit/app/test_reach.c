@@ -179,7 +179,7 @@ static void an_error_names_file_line_and_setting(void **state)
 	assert_error("security.protocol=SSL\nssl.ca.location=/nowhere/ca.pem\n", ERR_NOT_FOUND,
 		     "line 2, column 1: ssl.ca.location: /nowhere/ca.pem: No such file or directory");
 	assert_error("security.protocol=SSL\nssl.truststore.certificates=none\n", ERR_FORMAT,
-		     "line 2, column 1: ssl.truststore.certificates: neither PEM nor PKCS12");
+		     "line 2, column 1: ssl.truststore.certificates: not PEM, PKCS12 or JKS");
 	assert_error("security.protocol=SSL\nenable.ssl.certificate.verification=false\nssl.cipher.suites=TLS_NO_SUCH\n", ERR_UNSUPPORTED,
 		     "line 3, column 1: ssl.cipher.suites: OpenSSL has none of these ciphers: TLS_NO_SUCH");
 	assert_error("sasl.mechanism=PLAIN\nsecurity.protocol=SASL_SSL\nsasl.username=u\nsasl.password=env:NOWHERE_TO_BE_FOUND\n", ERR_NOT_FOUND,

@@ -68,7 +68,7 @@ static void assert_pem_refused(const char *pem, enum err_code code, const char *
 static void broken_pem_in_settings_is_a_sentence(void **state)
 {
 	assert_pem_refused("", ERR_FORMAT, "ssl.truststore.certificates: it is empty");
-	assert_pem_refused("MIIC", ERR_FORMAT, "ssl.truststore.certificates: neither PEM nor PKCS12");
+	assert_pem_refused("MIIC", ERR_FORMAT, "ssl.truststore.certificates: not PEM, PKCS12 or JKS");
 	assert_pem_refused("-----BEGIN CERTIFICATE", ERR_FORMAT,
 			   "ssl.truststore.certificates: line 1: the first line of this PEM block is damaged");
 	assert_pem_refused("\n-----BEGIN CERTIFICATE-----\nMIIC", ERR_FORMAT,
