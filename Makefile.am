@@ -85,6 +85,7 @@ libcore_a_SOURCES = \
 	include/core/select/preview.h src/core/select/preview.c \
 	include/core/settings/properties.h src/core/settings/properties.c \
 	include/core/change/record.h src/core/change/record.c \
+	include/core/settings/route.h src/core/settings/route.c \
 	include/core/settings/servers.h src/core/settings/span.h src/core/settings/servers.c \
 	include/core/cluster/severity.h \
 	include/core/reassign/plan.h src/core/reassign/plan.c \
@@ -328,10 +329,10 @@ libio_a_SOURCES = \
 	include/io/files/events_file.h src/io/files/events_file.c \
 	include/io/files/memory.h src/io/files/memory.c \
 	src/io/files/memory_parts.h src/io/files/memory_text.c \
-	include/io/net/net.h src/io/net/net.c \
+	include/io/net/net.h src/io/net/net.c src/io/net/socks.h src/io/net/socks.c \
 	include/io/net/net_tls.h src/io/net/net_tls_parts.h src/io/net/net_tls.c src/io/net/net_tls_check.c src/io/net/net_tls_trust.c src/io/net/net_tls_why.c \
 	include/io/write/port_write.h src/io/write/port_write.c \
-	include/io/kafka/rdk.h src/io/kafka/rdk_parts.h src/io/kafka/rdk.c src/io/kafka/rdk_config.c src/io/kafka/rdk_groups.c src/io/kafka/rdk_offsets.c \
+	include/io/kafka/rdk.h src/io/kafka/rdk_parts.h src/io/kafka/rdk.c src/io/kafka/rdk_config.c src/io/kafka/rdk_groups.c src/io/kafka/rdk_offsets.c src/io/kafka/rdk_route.c \
 	include/io/net/sasl.h src/io/net/sasl.c src/io/net/sasl_token.c \
 	include/io/net/sasl_first.h src/io/net/sasl_first.c \
 	include/io/net/sasl_kerberos.h src/io/net/sasl_kerberos.c \

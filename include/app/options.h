@@ -18,6 +18,7 @@
 #include "core/pattern/policy.h"
 #include "core/reassign/plan_facts.h"
 #include "core/reassign/plan_json.h"
+#include "core/settings/route.h"
 #include "core/settings/servers.h"
 #include "core/settings/zkconnect.h"
 #include "io/files/config.h"
@@ -50,6 +51,8 @@ struct options {
 	const char *command_config;   /* file, NULL: none */
 	const char *bootstrap_server; /* as given, NULL: not */
 	struct bootstrap bootstrap;   /* n 0: not given */
+	struct route route;           /* --proxy, and the maps of option, variable and profile together */
+	char *map_text;               /* owns value[OPT_MAP_ADDRESS] */
 	const char *record_file, *log_file;
 	bool verbose;
 	/* what may be done, and where */

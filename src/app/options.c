@@ -86,6 +86,22 @@ static bool set_bootstrap_server(struct options *opt, enum option_id id, const c
 	return true;
 }
 
+static bool set_route(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	struct strbuf text;
+
+	if (id == OPT_PROXY)
+		return route_set_proxy(&opt->route, value, err);
+	if (!route_add_map(&opt->route, value, err))
+		return false;
+	strbuf_init(&text);
+	route_put_map(&opt->route, &text);
+	mem_free(&opt->map_text);
+	opt->value[id] = opt->map_text = strbuf_take(&text);
+	strbuf_fini(&text);
+	return true;
+}
+
 static bool need_duration(const char *value, dur_ms min, dur_ms max, dur_ms *out, struct err *err)
 {
 	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
@@ -379,14 +395,19 @@ bool options_set(struct options *opt, enum option_id id, const char *value, cons
 {
 	const struct option_row *row = &rows[id];
 	char *field = (char *)opt + row->offset;
+	/* These may hold a password, or be too long for a message. */
+	bool is_quoted = id != OPT_ZK_AUTH && id != OPT_PROXY && id != OPT_MAP_ADDRESS;
 
 	if (row->kind == FLAG)
 		*(bool *)field = true;
 	else if (row->kind == TEXT)
 		*(const char **)(void *)field = value;
 	else if (!row->set(opt, id, value, err))
-		return wrap_value(err, origin == BY_FILE ? row->name + strspn(row->name, "-") : by, id != OPT_ZK_AUTH ? value : NULL);
-	options_note_value(opt, id, value != NULL ? value : "yes", by, origin);
+		return wrap_value(err, origin == BY_FILE ? row->name + strspn(row->name, "-") : by, is_quoted ? value : NULL);
+	if (id != OPT_MAP_ADDRESS)
+		options_note_value(opt, id, value != NULL ? value : "yes", by, origin);
+	else if (opt->set_by[id] == NULL)
+		options_note_value(opt, id, opt->map_text, by, origin);
 	if (is_short_for_a_value(row))
 		options_note_value(opt, main_option(row), id == OPT_JSON ? "json" : "never", by, origin);
 	return true;
@@ -580,15 +601,16 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 	return true;
 }
 
-/* What the command line has not set. */
+/* What the command line has not set. Maps add up. */
 static bool take_env(struct options *opt, struct err *err)
 {
 	const char *no_color = getenv("NO_COLOR");
 
+	route_settle(&opt->route);
 	for (int i = 0; i < OPTIONS_COUNT; i++) {
 		const char *v = rows[i].env != NULL ? getenv(rows[i].env) : NULL;
 
-		if (opt->value[i] != NULL || v == NULL || v[0] == '\0')
+		if ((opt->value[i] != NULL && i != OPT_MAP_ADDRESS) || v == NULL || v[0] == '\0')
 			continue;
 		if (!options_set(opt, (enum option_id)i, rows[i].kind == FLAG ? NULL : v, rows[i].env, BY_VARIABLE, err))
 			return false;
@@ -650,6 +672,8 @@ void options_fini(struct options *opt)
 	while (opt->plan.n_sizes > 0)
 		mem_free(&opt->dir_sizes[--opt->plan.n_sizes].path);
 	mem_free(&opt->dir_sizes);
+	route_fini(&opt->route);
+	mem_free(&opt->map_text);
 	config_fini(&opt->config);
 	policy_fini(&opt->policy);
 }

@@ -12,7 +12,7 @@
 static const struct { const char *key; enum option_id id; } shared[] = {
 	{ "zookeeper", OPT_ZOOKEEPER }, { "bootstrap-server", OPT_BOOTSTRAP_SERVER }, { "command-config", OPT_COMMAND_CONFIG },
 	{ "zk-auth", OPT_ZK_AUTH }, { "log-file", OPT_LOG_FILE }, { "view", OPT_VIEW }, { "max-fill", OPT_MAX_FILL },
-	{ "runs-dir", OPT_RUNS_DIR },
+	{ "runs-dir", OPT_RUNS_DIR }, { "proxy", OPT_PROXY },
 };
 enum { SHARED = sizeof(shared) / sizeof(shared[0]) };
 
@@ -67,6 +67,18 @@ static bool take_shared(struct options *opt, struct err *err)
 	return true;
 }
 
+static bool take_maps(struct options *opt, struct err *err)
+{
+	route_settle(&opt->route);
+	for (size_t i = 0; i < opt->config.n; i++) {
+		const struct config_value *cv = &opt->config.v[i];
+
+		if (strcmp(cv->key, "map-address") == 0 && !options_set(opt, OPT_MAP_ADDRESS, cv->text, cv->place, BY_FILE, err))
+			return err_wrap(err, "%s: line %u, column %u", opt->config.file, cv->line, cv->column);
+	}
+	return true;
+}
+
 /* The profile's sizes go before those of the command line, which therefore win a tie. */
 static bool take_dir_sizes(struct options *opt, struct err *err)
 {
@@ -111,7 +123,7 @@ bool options_take_profile(struct options *opt, struct err *err)
 		return true; /* a variable is meant for what is live, and this may be of another cluster */
 	if (opt->cluster == NULL && opt->config_file != NULL && opt->origin[OPT_CONFIG] == BY_OPTION)
 		return ask_which(opt, err);
-	if (opt->cluster != NULL && (!read_profile(opt, err) || !take_shared(opt, err) || !take_dir_sizes(opt, err) ||
+	if (opt->cluster != NULL && (!read_profile(opt, err) || !take_shared(opt, err) || !take_maps(opt, err) || !take_dir_sizes(opt, err) ||
 				     !config_policy(&opt->config, &opt->policy, err)))
 		return false;
 	tint = config_find(&opt->config, "tint");

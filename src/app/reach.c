@@ -383,6 +383,7 @@ struct reach *reach_new(const struct options *opt, wall_ms now)
 	/* The first error ends it, and stays. */
 	(void)(read_file(re, &re->err) && open_tls(re, now, &re->err) && find_bootstrap(re, opt, &re->err) &&
 	       read_digest(re, opt->zk_auth, &re->err));
+	route_copy(&opt->route, &re->config.route);
 	return re;
 }
 

@@ -33,6 +33,7 @@
 #include "base/secret.h"
 #include "base/units.h"
 #include "core/settings/properties.h"
+#include "core/settings/route.h"
 
 struct err;
 
@@ -113,6 +114,7 @@ struct client_config {
 	enum client_protocol protocol;
 	struct client_login login;
 	struct client_tls tls;
+	struct route route;         /* not from the file: app/reach copies it from the options */
 	struct client_setting *settings; /* in order of the file, overridden ones too */
 	size_t n_settings;
 	struct client_note *notes;       /* up to CLIENT_NOTES_MAX */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * One TCP connection to a name and a port, with TLS or without, that never
- * blocks: name, addresses, handshake, bytes.
+ * blocks: name, addresses, proxy, handshake, bytes.
  *
  * There is no thread in it. The caller has one poll(2) over all it waits for:
  *   n = net_poll(nt, fds); poll(until net_deadline()); net_on_ready(nt, now)
@@ -12,7 +12,7 @@
  * further one joins in when the one before is refused or has said nothing for a
  * quarter of a second, and the first that answers is taken (RFC 8305).
  *
- * Errors are sticky, begin with "host:port: " and say what is wrong and which setting to
+ * Errors are sticky, begin with net_name and ": ", and say what is wrong and which setting to
  * look at. ERR_TIMEOUT; ERR_NET for what may be better the next time; ERR_FORMAT for a peer that
  * speaks something else; ERR_REFUSED for certificates, ours or theirs, and what the TLS of either side won't have.
  * Thread: one at a time for a net. A net_tls can serve nets of one thread.
@@ -31,10 +31,11 @@ struct err;
 struct net;
 struct net_tls;
 struct pollfd;
+struct route;
 
 enum { NET_FDS_MAX = 8, NET_NEXT_ADDRESS_MS = 250 };
 
-enum net_state { NET_RESOLVING, NET_CONNECTING, NET_HANDSHAKING, NET_OPEN, NET_FAILED };
+enum net_state { NET_RESOLVING, NET_CONNECTING, NET_ASKING_PROXY, NET_HANDSHAKING, NET_OPEN, NET_FAILED };
 
 /* Opens stores and fixes the rules for many connections. `now` judges our own certificates. Trust may be a folder of certificates under
  * the names of openssl-rehash(1), too; with no trust at all it is this system's, and none there is ERR_NOT_FOUND. Of what OpenSSL refuses the
@@ -47,14 +48,16 @@ const char *net_tls_note(const struct net_tls *tls, size_t i);
 /* A sentence about the first weak certificate that was accepted, or NULL. Borrowed. Thread: any. */
 const char *net_tls_warning(struct net_tls *tls);
 
-/* Begins. `tls` NULL: plain; else borrowed. Until NET_OPEN it may take `timeout_ms`. What fails at once is told by net_on_ready, too. */
-struct net *net_new(const char *host, int port, struct net_tls *tls, dur_ms timeout_ms, mono_ms now);
+/* Begins. `host` is the advertised name, which TLS checks. `route` NULL: direct. `tls` NULL: plain; else borrowed.
+ * Until NET_OPEN it may take `timeout_ms`. What fails at once is told by net_on_ready, too. */
+struct net *net_new(const char *host, int port, const struct route *route, struct net_tls *tls, dur_ms timeout_ms, mono_ms now);
 void net_free(struct net **pp);
 
 enum net_state net_state(const struct net *nt);
-/* The step in progress, or the one that failed. STEP_KAFKA once the connection was open. */
+/* The step in progress, or the one that failed. STEP_KAFKA once the connection was open. With a proxy there is no STEP_NAME, and
+ * STEP_TCP is the proxy's connection to the broker. A tunnel that ends before the broker's first byte fails at STEP_TCP. */
 enum link_step net_step(const struct net *nt);
-/* "host:port", brackets round IPv6. */
+/* "host:port", brackets round IPv6. With a route: "b1:9092 via 127.0.0.1:19092", "b1:9092 via proxy 127.0.0.1:1080". */
 const char *net_name(const struct net *nt);
 /* What to wait for: fills fds[0..NET_FDS_MAX), returns how many. None after a failure. */
 size_t net_poll(const struct net *nt, struct pollfd *fds);
@@ -67,8 +70,14 @@ bool net_on_ready(struct net *nt, mono_ms now, struct err *err) __attribute__((w
 bool net_read(struct net *nt, void *buf, size_t size, size_t *n, struct err *err) __attribute__((warn_unused_result));
 /* *n of `size` bytes were taken; 0 when none can be for now. */
 bool net_write(struct net *nt, const void *bytes, size_t size, size_t *n, struct err *err) __attribute__((warn_unused_result));
+/* In NET_OPEN: the socket, to be duplicated for a library. */
+int net_socket(const struct net *nt);
 /* Did it fail because the peer closed or reset the connection, once there was one? */
 bool net_is_closed(const struct net *nt);
+/* Does it go through a proxy or a forwarded port, and no byte of the broker has come yet? */
+bool net_is_tunnel_silent(const struct net *nt);
+/* Explains a time-out in that state, without the name. Always false. */
+bool net_tunnel_late(struct net *nt, dur_ms limit_ms, struct err *err);
 
 /* What speaks so, judged by the first bytes where Kafka's or TLS's were due: a sentence, NULL for no idea. Four bytes are enough. */
 const char *net_who_speaks(const void *first, size_t n);

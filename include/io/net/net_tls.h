@@ -25,6 +25,9 @@ enum net_io {
 struct net_session *net_session_new(struct net_tls *tls, const char *host, int fd, struct err *err) __attribute__((warn_unused_result));
 void net_session_free(struct net_session **pp); /* says good-bye if it can; *pp may be NULL */
 
+/* Has the peer sent a byte? */
+bool net_session_has_heard(const struct net_session *ns);
+
 enum net_io net_session_handshake(struct net_session *ns, struct err *err) __attribute__((warn_unused_result));
 enum net_io net_session_read(struct net_session *ns, void *buf, size_t size, size_t *n, struct err *err)
 	__attribute__((warn_unused_result));

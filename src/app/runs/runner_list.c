@@ -50,6 +50,8 @@ struct run_options runner_options(const struct options *opt, struct arena *ar)
 	put_option(&cluster, opt, OPT_ZK_AUTH, "zk-auth", ar);
 	put_option(&cluster, opt, OPT_BOOTSTRAP_SERVER, "bootstrap-server", ar);
 	put_option(&cluster, opt, OPT_COMMAND_CONFIG, "command-config", ar);
+	put_option(&cluster, opt, OPT_PROXY, "proxy", ar);
+	put_option(&cluster, opt, OPT_MAP_ADDRESS, "map-address", ar);
 	if (opt->from == FROM_BROKERS)
 		put_option(&cluster, opt, OPT_FROM, "from", ar);
 	put_option(&folder, opt, OPT_RUNS_DIR, "runs-dir", ar);

@@ -569,6 +569,7 @@ void client_config_fini(struct client_config *cc)
 	mem_free(&cc->client_id);
 	client_login_fini(&cc->login);
 	client_tls_fini(&cc->tls);
+	route_fini(&cc->route);
 	for (size_t i = 0; i < cc->n_settings; i++) {
 		mem_free(&cc->settings[i].key);
 		mem_free(&cc->settings[i].shown);

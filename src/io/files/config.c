@@ -30,6 +30,7 @@ static const struct key {
 	{ "group-topics", NUMBER, 1, 1000 }, { "leftover-minutes", NUMBER, 0, 10080 },
 	{ "tint", TINT, 0, 0 }, { "log-file", FILE_NAME, 0, 0 }, { "view", TEXT, 0, 0 },
 	{ "log-dir-size", TEXTS, 0, 0 }, { "max-fill", TEXT, 0, 0 }, { "runs-dir", FILE_NAME, 0, 0 },
+	{ "proxy", TEXT, 0, 0 }, { "map-address", TEXTS, 0, 0 },
 };
 enum { KEYS = sizeof(keys) / sizeof(keys[0]) };
 

@@ -59,7 +59,7 @@ struct kconn_where kclient_where(
 	return (struct kconn_where){ broker, host, port, kc->opt.tls,
 		.login = client_protocol_has_sasl(config->protocol) ? &config->login : NULL,
 		.client_id = kc->client_id, .ready_timeout_ms = kclient_patience(kc),
-		.was_answered = kc->was_answered };
+		.route = &config->route, .was_answered = kc->was_answered };
 }
 
 void kclient_wake(struct kclient *kc)

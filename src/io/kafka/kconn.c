@@ -73,6 +73,8 @@ static const char *why_closed(const struct kconn *kc)
 
 bool kconn_closed(struct kconn *kc)
 {
+	if (net_step(kc->net) != STEP_KAFKA)
+		return false; /* a tunnel closed it, and kc->err says so */
 	err_init(&kc->err);
 	return err_set(&kc->err, ERR_NET, "%s", why_closed(kc));
 }
@@ -81,6 +83,8 @@ static bool fail_late(struct kconn *kc, const struct flight *fl)
 {
 	char within[UNITS_TEXT_MAX];
 
+	if (net_is_tunnel_silent(kc->net))
+		return net_tunnel_late(kc->net, fl->limit_ms, &kc->err);
 	return err_set(&kc->err, ERR_TIMEOUT, "timed out: no answer to %s within %s", wire_api_get(fl->api)->name,
 		       units_limit(within, fl->limit_ms));
 }
@@ -203,7 +207,7 @@ static enum link_step step_of(const struct kconn *kc)
 	case KCONN_TO_CONNECT:
 		return net_step(kc->net);
 	case KCONN_TO_HEAR_VERSIONS: /* TLS 1.3 refuses a client's certificate after the handshake */
-		return kc->has_tls && net_state(kc->net) == NET_FAILED && !is_closed ? STEP_TLS : STEP_KAFKA;
+		return kc->has_tls && net_state(kc->net) == NET_FAILED && !is_closed ? STEP_TLS : net_step(kc->net);
 	case KCONN_TO_HEAR_WHO:
 		return kc->step;
 	case KCONN_UP:
@@ -357,6 +361,7 @@ struct kconn *kconn_new(const struct kconn_where *where, mono_ms now)
 	set_name(kc, where->broker);
 	kc->client_id = mem_strdup(where->client_id ? where->client_id : SOFTWARE);
 	kc->login = where->login;
+	kc->route = where->route;
 	kc->waits_for_turn = where->waits_for_turn;
 	kc->host = mem_strdup(where->host);
 	kc->port = where->port;
@@ -373,7 +378,7 @@ struct kconn *kconn_new(const struct kconn_where *where, mono_ms now)
 	flights_init(&kc->own);
 	flights_init(&kc->queue);
 	flights_init(&kc->flying);
-	kc->net = net_new(where->host, where->port, where->tls, where->ready_timeout_ms, now);
+	kc->net = net_new(where->host, where->port, where->route, where->tls, where->ready_timeout_ms, now);
 	return kc;
 }
 

@@ -35,6 +35,7 @@ struct err;
 struct kconn;
 struct net_tls;
 struct pollfd;
+struct route;
 
 /* Of an answer. Metadata of 30,000 topics with 210,000 partitions of three replicas has 9.8 MB, decoded 19 MB; at worst an answer is fourteen
  * times its size then. */
@@ -46,6 +47,7 @@ struct kconn_where {
 	int port;
 	struct net_tls *tls;       /* borrowed; NULL: plain */
 	const struct client_login *login; /* borrowed; NULL: none */
+	const struct route *route; /* borrowed; NULL: direct */
 	bool waits_for_turn;       /* the first login begins only after kconn_give_turn */
 	const char *client_id;     /* NULL: "kafops" */
 	dur_ms ready_timeout_ms;   /* for all that comes before it is ready */

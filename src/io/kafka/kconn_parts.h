@@ -59,6 +59,7 @@ struct kconn {
 	uint8_t *in;              /* a frame with its prefix, as far as it came */
 	size_t n_in, cap_in, frame_bytes; /* frame_bytes: without prefix, 0 when not known yet */
 	const struct client_login *login; /* borrowed; NULL: none */
+	const struct route *route; /* borrowed; NULL: direct */
 	char *host;
 	struct sasl_first *first; /* while our first token is awaited */
 	struct sasl_login *sasl;  /* from then on, while logging in */

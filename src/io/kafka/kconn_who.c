@@ -22,7 +22,7 @@ bool kconn_ask_who(struct kconn *kc)
 	err_init(&kc->err);
 	kc->writing = NULL;
 	net_free(&kc->net);
-	kc->net = net_new(kc->host, kc->port, NULL, WHO_MS, kc->now);
+	kc->net = net_new(kc->host, kc->port, kc->route, NULL, WHO_MS, kc->now);
 	kc->until = (mono_ms){ kc->now.ms + WHO_MS };
 	kc->phase = KCONN_TO_HEAR_WHO;
 	return true;

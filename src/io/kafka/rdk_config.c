@@ -26,12 +26,14 @@ void rdk_settings_copy(struct rdk *rd, const struct client_config *cc)
 	rd->protocol = cc->protocol;
 	client_login_copy(&cc->login, &rd->login);
 	client_tls_copy(&cc->tls, &rd->tls);
+	route_copy(&cc->route, &rd->route);
 }
 
 void rdk_settings_fini(struct rdk *rd)
 {
 	client_login_fini(&rd->login);
 	client_tls_fini(&rd->tls);
+	route_fini(&rd->route);
 	net_tls_free(&rd->checker);
 	if (rd->chain_fd >= 0)
 		close(rd->chain_fd);
@@ -228,6 +230,7 @@ rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, struct err *err)
 {
 	rd_kafka_conf_t *conf = rd_kafka_conf_new();
 
+	rdk_route_set(rd, conf);
 	if (set_plain(rd, conf, err) && set_tls(rd, conf, err) && set_login(rd, conf, err))
 		return conf;
 	rd_kafka_conf_destroy(conf);

@@ -64,6 +64,8 @@ struct rdk {
 	struct net_tls *checker; /* judges brokers' certificates; NULL without TLS */
 	int chain_fd;            /* our own certificate with its issuers, a file in memory; -1: none */
 	struct err untrusted;    /* guarded by lock: the first certificate that was refused */
+	struct route route;
+	struct err unreached;    /* guarded by lock: why the last connection over the route failed */
 	char *client_id, *servers;
 	char **names;            /* [n_names] topics */
 	size_t n_names;
@@ -90,6 +92,10 @@ void rdk_settings_copy(struct rdk *rd, const struct client_config *cc);
 void rdk_settings_fini(struct rdk *rd);
 /* May wait for a disk. NULL: librdkafka can't do it; ERR_UNSUPPORTED and whatever stores give. */
 rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, struct err *err);
+
+/* ---- rdk_route ---- */
+/* With a proxy or a map, librdkafka neither resolves a name nor connects by itself. */
+void rdk_route_set(const struct rdk *rd, rd_kafka_conf_t *conf);
 
 /* ---- rdk ---- */
 bool rdk_is_stopped(const struct rdk *rd);   /* nobody listens, or nothing more will come */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * resolving → connecting (up to NET_FDS_MAX addresses at a time) → handshaking → open;
+ * resolving → connecting (up to NET_FDS_MAX addresses at a time) → asking the proxy → handshaking → open;
  * from each of them → failed, for good.
  */
 #include "io/net/net.h"
@@ -16,10 +16,12 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/settings/route.h"
 #include "io/net/net_tls.h"
 #include "io/net/resolve.h"
+#include "socks.h"
 
-enum { NAME_MAX_BYTES = ZKCONNECT_HOST_MAX + 16, NAMED_MAX = 3 };
+enum { NAME_MAX_BYTES = ZKCONNECT_HOST_MAX + 16, NAMED_MAX = 3, CALLER_PREFIX_BYTES = 20 };
 
 struct attempt {
 	int fd; /* -1: free */
@@ -27,10 +29,17 @@ struct attempt {
 };
 
 struct net {
-	enum net_state state, failed_in;
+	enum net_state state;
 	struct err err;
-	struct zkserver server;
-	char name[NAME_MAX_BYTES];
+	enum link_step step;
+	struct zkserver server;        /* as advertised */
+	struct zkserver target;        /* after the map */
+	struct zkserver peer;          /* the proxy, or else the target */
+	bool has_proxy;
+	bool is_tunnel;                /* the peer only forwards */
+	bool lacks_map;                /* there is a map, but without this address */
+	struct socks socks;
+	char name[3 * NAME_MAX_BYTES];
 	struct net_tls *tls;           /* borrowed; NULL: plain */
 	dur_ms timeout_ms;
 	mono_ms until;
@@ -43,7 +52,7 @@ struct net {
 	struct attempt attempts[NET_FDS_MAX];
 	int fd;                        /* of the one that answered, else -1 */
 	struct net_session *session;
-	bool wants_out, is_closed;
+	bool wants_out, is_closed, has_heard;
 };
 
 /* ---- sockets ------------------------------------------------------------------ */
@@ -113,12 +122,28 @@ static void let_go(struct net *nt)
 	nt->fd = -1;
 }
 
+/* Replaces other advice where both don't fit. */
+static void advise_map(struct net *nt)
+{
+	char address[NAME_MAX_BYTES], advice[2 * NAME_MAX_BYTES];
+	struct err cause = nt->err;
+	char *stop = strstr(cause.text, ". ");
+
+	zkserver_text(&nt->server, address, sizeof(address));
+	str_printf(advice, sizeof(advice), "Add --map-address %s=HOST:PORT", address);
+	if (stop && CALLER_PREFIX_BYTES + strlen(cause.text) + strlen(advice) >= ERR_TEXT_MAX)
+		*stop = '\0';
+	err_init(&nt->err);
+	err_set(&nt->err, cause.code, "%s. %s", cause.text, advice);
+}
+
 /* nt->err is set. */
 static void failed(struct net *nt)
 {
 	err_wrap(&nt->err, "%s", nt->name);
+	if (nt->lacks_map && (nt->step == STEP_NAME || nt->step == STEP_TCP))
+		advise_map(nt);
 	let_go(nt);
-	nt->failed_in = nt->state;
 	nt->state = NET_FAILED;
 }
 
@@ -138,9 +163,10 @@ static void put_addresses(const struct net *nt, struct strbuf *out)
 static void put_one_address(const struct net *nt, struct strbuf *out)
 {
 	const char *text = nt->addresses.v[0].text;
-	char buf[128];
+	char buf[128], peer[NAME_MAX_BYTES];
 
-	if (strcmp(text, nt->name) != 0)
+	zkserver_text(&nt->peer, peer, sizeof(peer));
+	if (strcmp(text, peer) != 0)
 		strbuf_printf(out, "%s: ", text);
 	strbuf_put(out, reason(nt->why[0], buf, sizeof(buf)));
 }
@@ -150,10 +176,13 @@ static void fail_refused(struct net *nt)
 	struct strbuf text;
 
 	strbuf_init(&text);
-	if (nt->addresses.n == 1)
+	if (nt->addresses.n == 1 || nt->is_tunnel)
 		put_one_address(nt, &text);
 	else
 		put_addresses(nt, &text);
+	if (nt->is_tunnel)
+		strbuf_put(&text, nt->has_proxy ? ". Start the proxy (ssh -D), or check --proxy" :
+						  ". Start the port forward, or check --map-address");
 	err_set(&nt->err, ERR_NET, "%s", text.s);
 	strbuf_fini(&text);
 	failed(nt);
@@ -166,13 +195,31 @@ static void fail_late(struct net *nt)
 	units_limit(within, nt->timeout_ms);
 	if (nt->state == NET_RESOLVING)
 		err_set(&nt->err, ERR_TIMEOUT, "timed out: no answer from the name server within %s", within);
-	else if (nt->state == NET_CONNECTING)
-		err_set(&nt->err, ERR_TIMEOUT, "timed out: can't connect within %s. The host is down, or a firewall blocks the port",
+	else if (nt->step == STEP_PROXY)
+		err_set(&nt->err, ERR_TIMEOUT, "timed out: no answer from the proxy within %s. Check that --proxy names a running SOCKS5 proxy",
 			within);
+	else if (nt->step == STEP_TCP)
+		err_set(&nt->err, ERR_TIMEOUT, "timed out: %scan't connect within %s. The host is down, or a firewall blocks the port",
+			nt->has_proxy ? "the proxy " : "", within);
+	else if (net_is_tunnel_silent(nt))
+		(void)net_tunnel_late(nt, nt->timeout_ms, &nt->err);
 	else
 		err_set(&nt->err, ERR_TIMEOUT, "timed out: no answer to the TLS handshake within %s. Does this port use TLS?",
 			within);
 	failed(nt);
+}
+
+/* ssh accepts a connection before it tries the far end, and only closes it if that fails. */
+static void note_closed(struct net *nt, const char *if_direct)
+{
+	nt->is_closed = true;
+	if (!net_is_tunnel_silent(nt)) {
+		err_set(&nt->err, ERR_NET, "%s", if_direct);
+		return;
+	}
+	nt->step = STEP_TCP;
+	err_set(&nt->err, ERR_NET, "the tunnel closed the connection before the broker answered. Check that its far end reaches the broker, "
+		"then the client settings");
 }
 
 /* ---- resolving --------------------------------------------------------------------- */
@@ -199,15 +246,30 @@ static void step_resolving(struct net *nt)
 		return;
 	resolve_end(&nt->lookup);
 	if (nt->addresses.n == 0) {
-		err_set(&nt->err, ERR_NET, "%s", nt->addresses.why[0] ? nt->addresses.why[0] : "the host name has no address");
+		err_set(&nt->err, ERR_NET, "%s%s", nt->addresses.why[0] ? nt->addresses.why[0] : "the host name has no address",
+			nt->has_proxy ? ". Check --proxy" : nt->is_tunnel ? ". Check the local side of --map-address" : "");
 		failed(nt);
 		return;
 	}
 	put_in_turn(nt);
 	nt->state = NET_CONNECTING;
+	if (!nt->has_proxy)
+		nt->step = STEP_TCP;
 }
 
 /* ---- connecting --------------------------------------------------------------------- */
+
+static void reached_broker(struct net *nt)
+{
+	nt->wants_out = false;
+	nt->state = nt->tls ? NET_HANDSHAKING : NET_OPEN;
+	nt->step = nt->tls ? STEP_TLS : STEP_KAFKA;
+	if (!nt->tls)
+		return;
+	nt->session = net_session_new(nt->tls, nt->server.host, nt->fd, &nt->err);
+	if (!nt->session)
+		failed(nt);
+}
 
 static void connected(struct net *nt, int fd)
 {
@@ -216,13 +278,10 @@ static void connected(struct net *nt, int fd)
 			nt->attempts[i].fd = -1;
 	let_go(nt);
 	nt->fd = fd;
-	nt->state = NET_OPEN;
-	if (!nt->tls)
-		return;
-	nt->state = NET_HANDSHAKING;
-	nt->session = net_session_new(nt->tls, nt->server.host, fd, &nt->err);
-	if (!nt->session)
-		failed(nt);
+	if (nt->has_proxy)
+		nt->state = NET_ASKING_PROXY;
+	else
+		reached_broker(nt);
 }
 
 static int open_socket(sa_family_t family)
@@ -312,6 +371,45 @@ static void step_connecting(struct net *nt, mono_ms now)
 	begin_attempts(nt, now);
 }
 
+/* ---- asking the proxy ------------------------------------------------------------------ */
+
+static enum net_io talk_to_proxy(struct net *nt)
+{
+	struct socks *sk = &nt->socks;
+	enum net_io io;
+	int sys_errno = 0;
+	size_t n = 0;
+
+	if (sk->n_written < sk->n_out) {
+		io = net_socket_write(nt->fd, sk->out + sk->n_written, sk->n_out - sk->n_written, &n, &sys_errno);
+		sk->n_written += n;
+	} else {
+		io = net_socket_read(nt->fd, sk->in + sk->n_in, sk->n_wanted - sk->n_in, &n, &sys_errno);
+		if (io == NET_IO_DONE && !socks_take(sk, n, &nt->err))
+			return NET_IO_FAILED;
+	}
+	return io == NET_IO_FAILED ? net_socket_error(sys_errno, &nt->err) : io;
+}
+
+static void step_asking_proxy(struct net *nt)
+{
+	enum net_io io = NET_IO_DONE;
+
+	while (io == NET_IO_DONE && nt->socks.phase != SOCKS_DONE)
+		io = talk_to_proxy(nt);
+	nt->wants_out = io == NET_IO_WANTS_OUT;
+	if (nt->socks.phase != SOCKS_GREETING)
+		nt->step = STEP_TCP;
+	if (io == NET_IO_CLOSED && nt->step == STEP_PROXY)
+		err_set(&nt->err, ERR_NET, "the proxy closed the connection without an answer. Check that --proxy names a running SOCKS5 proxy");
+	else if (io == NET_IO_CLOSED)
+		err_set(&nt->err, ERR_NET, "the proxy closed the connection instead of connecting to the broker. Look into the proxy's log");
+	if (nt->err.code)
+		failed(nt);
+	else if (io == NET_IO_DONE)
+		reached_broker(nt);
+}
+
 /* ---- handshaking ---------------------------------------------------------------------- */
 
 static void step_handshaking(struct net *nt)
@@ -319,18 +417,40 @@ static void step_handshaking(struct net *nt)
 	enum net_io io = net_session_handshake(nt->session, &nt->err);
 
 	nt->wants_out = io == NET_IO_WANTS_OUT;
-	if (io == NET_IO_DONE)
+	nt->has_heard = net_session_has_heard(nt->session);
+	if (io == NET_IO_DONE) {
 		nt->state = NET_OPEN;
-	nt->is_closed = io == NET_IO_CLOSED;
+		nt->step = STEP_KAFKA;
+	}
 	if (io == NET_IO_CLOSED)
-		err_set(&nt->err, ERR_NET, "the server closed the connection during the TLS handshake. Does this port use TLS? Check security.protocol");
+		note_closed(nt, "the server closed the connection during the TLS handshake. Does this port use TLS? Check security.protocol");
 	if (nt->err.code)
 		failed(nt);
 }
 
 /* ---- the whole ------------------------------------------------------------------------- */
 
-struct net *net_new(const char *host, int port, struct net_tls *tls, dur_ms timeout_ms, mono_ms now)
+static void choose_way(struct net *nt, const struct route *route)
+{
+	const struct zkserver *local = route_find(route, nt->server.host, nt->server.port), *proxy = route_proxy(route);
+	bool is_forward = local || route_is_local(route, nt->server.host, nt->server.port);
+	char server[NAME_MAX_BYTES], target[NAME_MAX_BYTES], peer[NAME_MAX_BYTES];
+
+	nt->target = local ? *local : nt->server;
+	nt->peer = proxy ? *proxy : nt->target;
+	nt->has_proxy = proxy != NULL;
+	nt->is_tunnel = proxy || is_forward;
+	nt->lacks_map = route && route->n_map > 0 && !is_forward;
+	nt->step = proxy ? STEP_PROXY : STEP_NAME;
+	socks_init(&nt->socks, &nt->target);
+	zkserver_text(&nt->server, server, sizeof(server));
+	zkserver_text(&nt->target, target, sizeof(target));
+	zkserver_text(&nt->peer, peer, sizeof(peer));
+	str_printf(nt->name, sizeof(nt->name), "%s%s%s%s%s", server, local ? " via " : "", local ? target : "",
+		   proxy ? " via proxy " : "", proxy ? peer : "");
+}
+
+struct net *net_new(const char *host, int port, const struct route *route, struct net_tls *tls, dur_ms timeout_ms, mono_ms now)
 {
 	struct net *nt = mem_zalloc(sizeof(*nt));
 
@@ -344,9 +464,9 @@ struct net *net_new(const char *host, int port, struct net_tls *tls, dur_ms time
 	nt->server.port = port;
 	if (!str_copy(nt->server.host, sizeof(nt->server.host), host) || *host == '\0' || port < 1 || port > 65535)
 		err_set(&nt->err, ERR_NET, *host == '\0' ? "not a host name" : "not a host name and port");
-	zkserver_text(&nt->server, nt->name, sizeof(nt->name));
+	choose_way(nt, route);
 	if (!nt->err.code)
-		nt->lookup = resolve_begin(&nt->server, &nt->err);
+		nt->lookup = resolve_begin(&nt->peer, &nt->err);
 	if (nt->err.code)
 		failed(nt);
 	return nt;
@@ -368,9 +488,26 @@ enum net_state net_state(const struct net *nt)
 
 enum link_step net_step(const struct net *nt)
 {
-	enum net_state state = nt->state == NET_FAILED ? nt->failed_in : nt->state;
+	return nt->step;
+}
 
-	return state == NET_RESOLVING ? STEP_NAME : state == NET_CONNECTING ? STEP_TCP : state == NET_HANDSHAKING ? STEP_TLS : STEP_KAFKA;
+int net_socket(const struct net *nt)
+{
+	return nt->fd;
+}
+
+bool net_is_tunnel_silent(const struct net *nt)
+{
+	return nt->is_tunnel && !nt->has_heard;
+}
+
+bool net_tunnel_late(struct net *nt, dur_ms limit_ms, struct err *err)
+{
+	char within[UNITS_TEXT_MAX];
+
+	nt->step = STEP_TCP;
+	return err_set(err, ERR_TIMEOUT, "timed out: no answer through the tunnel within %s. Check that its far end reaches the broker, "
+		       "then the client settings", units_limit(within, limit_ms));
 }
 
 const char *net_name(const struct net *nt)
@@ -421,6 +558,8 @@ bool net_on_ready(struct net *nt, mono_ms now, struct err *err)
 		step_resolving(nt);
 	if (nt->state == NET_CONNECTING)
 		step_connecting(nt, now);
+	if (nt->state == NET_ASKING_PROXY)
+		step_asking_proxy(nt);
 	if (nt->state == NET_HANDSHAKING)
 		step_handshaking(nt);
 	if (nt->state < NET_OPEN && now.ms >= nt->until.ms)
@@ -433,10 +572,8 @@ static bool finish(struct net *nt, enum net_io io, int sys_errno, size_t *n, str
 {
 	if (io != NET_IO_DONE)
 		*n = 0;
-	if (io == NET_IO_CLOSED) {
-		nt->is_closed = true;
-		err_set(&nt->err, ERR_NET, sys_errno == ECONNRESET ? "the connection was reset" : "the broker closed the connection");
-	}
+	if (io == NET_IO_CLOSED)
+		note_closed(nt, sys_errno == ECONNRESET ? "the connection was reset" : "the broker closed the connection");
 	if (io == NET_IO_FAILED && !nt->err.code)
 		(void)net_socket_error(sys_errno, &nt->err);
 	if (!nt->err.code)
@@ -458,6 +595,7 @@ bool net_read(struct net *nt, void *buf, size_t size, size_t *n, struct err *err
 			   net_socket_read(nt->fd, buf, size, n, &sys_errno);
 	if (io == NET_IO_WANTS_OUT)
 		nt->wants_out = true;
+	nt->has_heard |= io == NET_IO_DONE && *n > 0;
 	return finish(nt, io, sys_errno, n, err);
 }
 

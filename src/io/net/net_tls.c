@@ -326,6 +326,11 @@ static enum net_io result(struct net_session *ns, int rc, struct err *err)
 	return NET_IO_FAILED;
 }
 
+bool net_session_has_heard(const struct net_session *ns)
+{
+	return ns->n_first > 0;
+}
+
 enum net_io net_session_handshake(struct net_session *ns, struct err *err)
 {
 	begin(ns);

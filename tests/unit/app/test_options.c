@@ -347,7 +347,7 @@ static void info_lists_what_the_console_and_itself_go_by(void **state)
 		"zk-auth= (default)\n"
 		"zk-tls-config-file= (default)\n"
 		"bootstrap-server= (default)\n"
-		"command-config= (default)\n"
+		"command-config= (default)\nproxy= (default)\nmap-address= (default)\n"
 		"cluster= (default)\n"
 		"config= (default)\n"
 		"from=both (default)\n"

@@ -140,7 +140,7 @@ static void assert_begins(const struct net *nt, const struct err *err, enum err_
 static void bytes_go_both_ways(void **state)
 {
 	struct peer_run run = peer_start(NULL, "accept; expect ApiVersions 0; send 616263; bye");
-	struct net *nt = net_new("127.0.0.1", run.port, NULL, 20000, clock_mono());
+	struct net *nt = net_new("127.0.0.1", run.port, NULL, NULL, 20000, clock_mono());
 	char buf[3];
 	size_t n;
 	struct err err;
@@ -160,7 +160,7 @@ static void a_name_is_resolved_and_every_address_tried(void **state)
 {
 	/* localhost is ::1, too, on most machines, where nothing listens. */
 	struct peer_run run = peer_start(NULL, "accept; bye");
-	struct net *nt = net_new("localhost", run.port, NULL, 20000, clock_mono());
+	struct net *nt = net_new("localhost", run.port, NULL, NULL, 20000, clock_mono());
 	struct err err;
 
 	err_init(&err);
@@ -181,7 +181,7 @@ static int port_of_nobody(void)
 
 static void a_refused_connection_is_named_and_the_error_stays(void **state)
 {
-	struct net *nt = net_new("127.0.0.1", port_of_nobody(), NULL, 20000, clock_mono());
+	struct net *nt = net_new("127.0.0.1", port_of_nobody(), NULL, NULL, 20000, clock_mono());
 	struct err err, again;
 	char c;
 	size_t n;
@@ -199,7 +199,7 @@ static void a_refused_connection_is_named_and_the_error_stays(void **state)
 
 static void a_name_that_does_not_resolve_is_named(void **state)
 {
-	struct net *nt = net_new("no..such", 9092, NULL, 20000, clock_mono());
+	struct net *nt = net_new("no..such", 9092, NULL, NULL, 20000, clock_mono());
 	struct err err;
 
 	err_init(&err);
@@ -211,7 +211,7 @@ static void a_name_that_does_not_resolve_is_named(void **state)
 
 static void what_can_be_no_address_is_refused(void **state)
 {
-	struct net *nt = net_new("b1", 0, NULL, 20000, clock_mono());
+	struct net *nt = net_new("b1", 0, NULL, NULL, 20000, clock_mono());
 	struct err err;
 
 	err_init(&err);
@@ -241,7 +241,7 @@ static int full_listener(int fds[3])
 static void no_answer_to_a_connection_is_a_time_out(void **state)
 {
 	int fds[3], port = full_listener(fds);
-	struct net *nt = net_new("127.0.0.1", port, NULL, 5000, (mono_ms){ 1000 });
+	struct net *nt = net_new("127.0.0.1", port, NULL, NULL, 5000, (mono_ms){ 1000 });
 	struct err err;
 
 	err_init(&err);
@@ -259,7 +259,7 @@ static void no_answer_to_a_connection_is_a_time_out(void **state)
 static void a_connection_that_is_closed_or_reset_says_so(void **state)
 {
 	struct peer_run run = peer_start(NULL, "accept; cut; accept; pause; reset");
-	struct net *nt = net_new("127.0.0.1", run.port, NULL, 20000, clock_mono());
+	struct net *nt = net_new("127.0.0.1", run.port, NULL, NULL, 20000, clock_mono());
 	struct err err;
 	char c;
 
@@ -270,7 +270,7 @@ static void a_connection_that_is_closed_or_reset_says_so(void **state)
 	assert_told(nt, &err, ERR_NET, "the broker closed the connection");
 	assert_true(net_is_closed(nt));
 	net_free(&nt);
-	nt = net_new("127.0.0.1", run.port, NULL, 20000, clock_mono());
+	nt = net_new("127.0.0.1", run.port, NULL, NULL, 20000, clock_mono());
 	err_init(&err);
 	assert_true(drive(nt, &err));
 	peer_go_on(&run);
@@ -319,7 +319,7 @@ static const char *const *tls_options_more(const char *name, const char *option,
 static void assert_talks(const char *const *options, const char *host, struct net_tls *tls)
 {
 	struct peer_run run = peer_start(options, "accept; send 616263; bye");
-	struct net *nt = net_new(host, run.port, tls, 20000, clock_mono());
+	struct net *nt = net_new(host, run.port, NULL, tls, 20000, clock_mono());
 	struct err err;
 	char buf[3];
 
@@ -335,7 +335,7 @@ static void assert_talks(const char *const *options, const char *host, struct ne
 static void assert_refuses(const char *name, const char *host, struct net_tls *tls, const char *text)
 {
 	struct peer_run run = peer_start(tls_options(name), "accept-fails");
-	struct net *nt = net_new(host, run.port, tls, 20000, clock_mono());
+	struct net *nt = net_new(host, run.port, NULL, tls, 20000, clock_mono());
 	struct err err;
 
 	err_init(&err);
@@ -500,7 +500,7 @@ static void assert_refused(struct client_tls *from, const char *max, const char 
 	v[5] = "--tls-max";
 	v[6] = max;
 	run = peer_start(v, "accept-fails");
-	nt = net_new("localhost", run.port, tls, 20000, clock_mono());
+	nt = net_new("localhost", run.port, NULL, tls, 20000, clock_mono());
 	err_init(&err);
 	assert_false(drive(nt, &err) && hear(nt, &c, 1, &err));
 	assert_begins(nt, &err, ERR_REFUSED, text);
@@ -527,7 +527,7 @@ static void no_version_in_common_is_said(void **state)
 {
 	struct peer_run run = peer_start(tls_options_more("good", "--tls-max", "1.2"), "accept-fails");
 	struct net_tls *tls = tls_of("ca.pem", &(struct client_tls){ .versions = CLIENT_TLS_1_3 });
-	struct net *nt = net_new("localhost", run.port, tls, 20000, clock_mono());
+	struct net *nt = net_new("localhost", run.port, NULL, tls, 20000, clock_mono());
 	struct err err;
 
 	err_init(&err);
@@ -569,7 +569,7 @@ static void assert_no_tls(const char *script, enum err_code code, const char *te
 {
 	struct peer_run run = peer_start(NULL, script);
 	struct net_tls *tls = tls_of("ca.pem", &(struct client_tls){ .must_check_host = true });
-	struct net *nt = net_new("127.0.0.1", run.port, tls, 20000, clock_mono());
+	struct net *nt = net_new("127.0.0.1", run.port, NULL, tls, 20000, clock_mono());
 	struct err err;
 
 	err_init(&err);
@@ -593,7 +593,7 @@ static void no_answer_to_a_handshake_is_a_time_out(void **state)
 {
 	struct peer_run run = peer_start(NULL, "accept; pause");
 	struct net_tls *tls = tls_of("ca.pem", &(struct client_tls){ .must_check_host = true });
-	struct net *nt = net_new("127.0.0.1", run.port, tls, 5000, (mono_ms){ 1000 });
+	struct net *nt = net_new("127.0.0.1", run.port, NULL, tls, 5000, (mono_ms){ 1000 });
 	struct err err;
 
 	err_init(&err);

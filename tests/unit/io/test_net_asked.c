@@ -69,7 +69,7 @@ static void assert_fails(bool asks, const char *our_name, const char *script, en
 	tls = net_tls_new(&from, clock_wall(), &err);
 	if (!tls)
 		fail_msg("%s", err.text);
-	nt = net_new("127.0.0.1", run.port, tls, 20000, clock_mono());
+	nt = net_new("127.0.0.1", run.port, NULL, tls, 20000, clock_mono());
 	while (hear(nt, &err))
 		;
 	if (!str_ends(err.text, text))

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Leads librdkafka's connections through --proxy and --map-address. io/net makes each connection,
+ * as for our own, and its socket replaces librdkafka's. librdkafka then adds TLS and the login,
+ * with the advertised name. Thread: librdkafka's thread of a broker.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <netdb.h>
+#include <poll.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/str.h"
+#include "io/clock.h"
+#include "io/net/net.h"
+#include "rdk_parts.h"
+
+/* librdkafka holds the broker's lock meanwhile, so its other threads may wait as long. */
+enum { CONNECT_MS = 4000, STOP_CHECK_MS = 50 };
+
+/* Looks nothing up: on_connect ignores the address. Without `host`, librdkafka frees an answer. */
+static int on_resolve(const char *host, const char *port, const struct addrinfo *hints,
+	struct addrinfo **out, void *opaque)
+{
+	static struct sockaddr_in nowhere = { .sin_family = AF_INET };
+	static struct addrinfo answer = { .ai_family = AF_INET,
+		.ai_socktype = SOCK_STREAM,
+		.ai_addrlen = sizeof(nowhere),
+		.ai_addr = (struct sockaddr *)&nowhere };
+
+	if (host)
+		*out = &answer;
+	return 0;
+}
+
+/* `name` is HOST:PORT. Only some IPv6 hosts have brackets. */
+static struct net *begin(const struct rdk *rd, const char *name)
+{
+	const char *colon = strrchr(name, ':');
+	size_t skip = name[0] == '[';
+	char host[SERVER_HOST_MAX];
+
+	if (!colon ||
+		!str_copyn(host, sizeof(host), name + skip, (size_t)(colon - name) - 2 * skip))
+		host[0] = '\0';
+	return net_new(host, colon ? str_number(colon + 1, strlen(colon + 1)) : 0, &rd->route, NULL,
+		CONNECT_MS, clock_mono());
+}
+
+static int on_connect(
+	int fd, const struct sockaddr *address, int size, const char *name, void *opaque)
+{
+	struct rdk *rd = opaque;
+	struct net *nt = begin(rd, name);
+	struct pollfd fds[NET_FDS_MAX];
+	struct err err = { 0 };
+	int result = EHOSTUNREACH;
+
+	while (net_on_ready(nt, clock_mono(), &err) && net_state(nt) != NET_OPEN &&
+		!atomic_load(&rd->stop))
+		poll(fds, net_poll(nt, fds), STOP_CHECK_MS);
+	if (net_state(nt) == NET_OPEN)
+		result = dup3(net_socket(nt), fd, O_CLOEXEC) < 0 ? errno : 0;
+	net_free(&nt);
+	pthread_mutex_lock(&rd->lock);
+	if (err.code != ERR_NONE)
+		rd->unreached = err;
+	pthread_mutex_unlock(&rd->lock);
+	return result;
+}
+
+void rdk_route_set(const struct rdk *rd, rd_kafka_conf_t *conf)
+{
+	if (!route_is_set(&rd->route))
+		return;
+	rd_kafka_conf_set_resolve_cb(conf, on_resolve);
+	rd_kafka_conf_set_connect_cb(conf, on_connect);
+}
