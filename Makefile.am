@@ -333,9 +333,13 @@ libio_a_SOURCES = \
 	include/io/net/net_tls.h src/io/net/net_tls_parts.h src/io/net/net_tls.c src/io/net/net_tls_check.c src/io/net/net_tls_trust.c src/io/net/net_tls_why.c \
 	include/io/write/port_write.h src/io/write/port_write.c \
 	include/io/kafka/rdk.h src/io/kafka/rdk_parts.h src/io/kafka/rdk.c src/io/kafka/rdk_config.c src/io/kafka/rdk_groups.c src/io/kafka/rdk_offsets.c src/io/kafka/rdk_route.c \
-	include/io/net/sasl.h src/io/net/sasl.c src/io/net/sasl_token.c \
+	include/io/net/sasl.h src/io/net/sasl.c \
 	include/io/net/sasl_first.h src/io/net/sasl_first.c \
 	include/io/net/sasl_kerberos.h src/io/net/sasl_kerberos.c \
+	include/io/token/child.h src/io/token/child.c \
+	src/io/token/decode.h src/io/token/decode.c \
+	src/io/token/source.h src/io/token/source.c \
+	include/io/token/token.h src/io/token/token.c \
 	include/io/slurp.h src/io/slurp.c \
 	include/io/files/state_dir.h src/io/files/state_dir.c \
 	include/io/net/stores.h src/io/net/stores.c \

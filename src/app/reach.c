@@ -9,6 +9,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "app/options.h"
 #include "base/err.h"
@@ -22,6 +23,7 @@
 #include "core/settings/servers.h"
 #include "io/net/net.h"
 #include "io/slurp.h"
+#include "io/token/child.h"
 #include "io/zookeeper/zk.h"
 
 enum { NOTES_MAX = 512, DIGEST_FILE_MAX_BYTES = 4096 };
@@ -380,6 +382,8 @@ struct reach *reach_new(const struct options *opt, wall_ms now)
 	err_init(&re->err);
 	secret_init(&re->digest);
 	note_options(re, opt);
+	if (str_same(opt->command, "info") && isatty(STDERR_FILENO))
+		child_show_errors(STDERR_FILENO);
 	/* The first error ends it, and stays. */
 	(void)(read_file(re, &re->err) && open_tls(re, now, &re->err) && find_bootstrap(re, opt, &re->err) &&
 	       read_digest(re, opt->zk_auth, &re->err));

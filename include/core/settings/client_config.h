@@ -82,6 +82,7 @@ struct client_login {
 	char *token_file;
 	struct secret token_command;     /* a shell line that prints the token: may hold a password */
 	char *unsecured_subject;         /* of a token that nobody signed, for tests (KIP-255) */
+	struct secret extensions;        /* of OAUTHBEARER (KIP-342): each NAME=VALUE and a byte 01 */
 };
 
 enum client_use {

@@ -9,9 +9,9 @@
  * allocator that it is given.
  *
  * Errors never hold a secret. ERR_REFUSED (a wrong proof, no ticket), ERR_NET (no KDC), ERR_UNSUPPORTED (no such
- * plug-in, a delegation token, which Cyrus can't say), what the token's file or command gives.
- * Thread: any, one at a time for a login. sasl_login_new and the first step may wait for a KDC or for the command that gives the
- * token, up to some 10 s: io/net/sasl_first is for who must not.
+ * plug-in, a delegation token, which Cyrus can't say), what the token's source gives.
+ * Thread: any, one at a time for a login. sasl_login_new and the first step may wait for a KDC or for a
+ * token: io/net/sasl_first is for who must not.
  */
 #ifndef IO_NET_SASL_H
 #define IO_NET_SASL_H
@@ -26,10 +26,7 @@ struct err;
 struct sasl_login;
 struct secret;
 
-enum { SASL_JWT_MAX_BYTES = 64 * 1024, SASL_COMMAND_WAIT_MS = 10000 };
-
-/* `how` is copied. `host` is the broker's name, as GSSAPI needs it. `now` goes into a token that nobody
- * signs. The command for a token may take SASL_COMMAND_WAIT_MS, and a little to end. */
+/* `how` is copied. `host` is the broker's name, as GSSAPI needs it. `now` is for io/token/token. */
 struct sasl_login *sasl_login_new(const struct client_login *how, const char *host, wall_ms now, struct err *err)
 	__attribute__((warn_unused_result));
 void sasl_login_free(struct sasl_login **pp);
@@ -39,8 +36,8 @@ void sasl_login_free(struct sasl_login **pp);
 bool sasl_login_step(struct sasl_login *sl, const void *in, size_t n, struct secret *out, bool *is_done, struct err *err)
 	__attribute__((warn_unused_result));
 
-/* The token of OAUTHBEARER, from the file, the command or the subject in the settings. */
-bool sasl_token_get(const struct client_login *how, wall_ms now, struct secret *out, struct err *err) __attribute__((warn_unused_result));
+/* The token that this login presents; NULL unless the mechanism is OAUTHBEARER. Borrowed. */
+const struct secret *sasl_login_token(const struct sasl_login *sl);
 
 /* The library and its version, for `kafops --version`: "Cyrus SASL 2.1.28". Static storage; main thread only. */
 const char *sasl_library(void);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The beginning of a login, up to our first token, without its caller waiting: GSSAPI asks a KDC for tickets, and the command or
- * the file for the token of OAUTHBEARER may take its time. Where nothing has to be waited for, it is done at once.
+ * The beginning of a login, up to our first token, without its caller waiting: GSSAPI asks a KDC for tickets, and the source of
+ * the token of OAUTHBEARER may take its time. Where nothing has to be waited for, it is done at once.
  *
  * Each login that waits has a thread, which ends by itself, also when nobody wants the login any more. GSSAPI's go one after
  * the other, for they share a cache of tickets: the first fetches the ticket for tickets, the others find it. Who has been

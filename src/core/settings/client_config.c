@@ -520,6 +520,7 @@ void client_login_copy(const struct client_login *from, struct client_login *to)
 	to->token_file = mem_strdup_or_null(from->token_file);
 	copy_secret(&from->token_command, &to->token_command);
 	to->unsecured_subject = mem_strdup_or_null(from->unsecured_subject);
+	copy_secret(&from->extensions, &to->extensions);
 }
 
 void client_login_fini(struct client_login *lg)
@@ -533,6 +534,7 @@ void client_login_fini(struct client_login *lg)
 	mem_free(&lg->token_file);
 	secret_fini(&lg->token_command);
 	mem_free(&lg->unsecured_subject);
+	secret_fini(&lg->extensions);
 }
 
 static void copy_material(const struct client_material *from, struct client_material *to)

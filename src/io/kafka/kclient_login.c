@@ -10,6 +10,7 @@
 #include "base/units.h"
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
+#include "io/token/token.h"
 #include "kclient_parts.h"
 #include "kconn.h"
 
@@ -119,6 +120,7 @@ bool klogin_refused(struct klink *ln)
 
 void klogin_retry(struct kclient *kc)
 {
+	token_retry();
 	kc->next_login = (mono_ms){ 0 };
 	for (size_t i = 0; i < kc->n_links; i++)
 		kc->links[i]->retry_at = (mono_ms){ 0 };

@@ -13,6 +13,7 @@
 #include "io/clock.h"
 #include "io/net/sasl.h"
 #include "io/net/sasl_first.h"
+#include "io/token/token.h"
 #include "wire/code.h"
 #include "wire/sasl.h"
 #include "wire/versions.h"
@@ -51,9 +52,15 @@ static bool send_token(struct kconn *kc, const struct secret *token)
 
 static void logged_in(struct kconn *kc, int64_t lifetime_ms)
 {
-	sasl_login_free(&kc->sasl);
+	const struct secret *token = sasl_login_token(kc->sasl);
+
 	if (lifetime_ms > SESSION_MAX_MS)
 		lifetime_ms = SESSION_MAX_MS;
+	/* Only the token's end shortens a session. The token may not state its end, and clocks differ. */
+	if (token && lifetime_ms > 0 && lifetime_ms < kc->session_ms)
+		token_ends_by(token, (wall_ms){ clock_wall().ms + lifetime_ms });
+	kc->session_ms = lifetime_ms;
+	sasl_login_free(&kc->sasl);
 	kc->again_at = (mono_ms){ lifetime_ms > 0 ? kc->now.ms + lifetime_ms * AGAIN_PERCENT / 100 : 0 };
 	kconn_up(kc);
 }
@@ -75,14 +82,20 @@ static bool step(struct kconn *kc, const struct wire_span *said, int64_t lifetim
 
 static bool refuse_login(struct kconn *kc, const struct wire_authenticate *au)
 {
-	const char *user = kc->login->username;
+	const char *user = kc->login->username, *message = au->message ? token_censor(au->message) : NULL;
+	const struct secret *token = sasl_login_token(kc->sasl);
 
-	if (au->error == AUTHENTICATION_FAILED && au->message && au->message[0])
-		err_set(&kc->err, ERR_REFUSED, "%s", au->message);
+	if (au->error == AUTHENTICATION_FAILED && message && message[0])
+		err_set(&kc->err, ERR_REFUSED, "%s", message);
 	else
-		wire_code_err(au->error, au->message, &kc->err);
-	kc->err.code = ERR_REFUSED;
-	kc->is_login_refused = true;
+		wire_code_err(au->error, message, &kc->err);
+	/* A new connection may succeed: a living one refuses a token of another principal. */
+	if (token && kc->session_ms > 0) {
+		kc->err.code = ERR_NET;
+		return err_wrap(&kc->err, "the broker refused to renew the login");
+	}
+	kc->is_login_refused = !token || !token_refused(token, clock_wall());
+	kc->err.code = kc->is_login_refused ? ERR_REFUSED : ERR_NET;
 	return err_wrap(&kc->err, "the broker refused the login%s%.64s (%s, sasl.jaas.config)", user ? " as " : "", user ? user : "", mechanism(kc));
 }
 
@@ -122,6 +135,8 @@ static bool refuse_handshake(struct kconn *kc, const struct wire_handshake *hs)
 {
 	if (hs->error == MECHANISM_OFF)
 		return refuse_mechanism(kc, hs);
+	if (hs->error == ILLEGAL_STATE && kc->session_ms > 0)
+		return err_set(&kc->err, ERR_NET, "the broker refused to renew the login so soon");
 	if (hs->error == ILLEGAL_STATE)
 		return err_set(&kc->err, ERR_REFUSED, "this port needs no login. Set security.protocol to %s",
 			       kc->has_tls ? "SSL" : "PLAINTEXT");

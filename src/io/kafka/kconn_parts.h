@@ -66,6 +66,7 @@ struct kconn {
 	bool waits_for_turn, has_turn;
 	bool is_login_done;       /* we are content, the broker isn't yet */
 	bool is_login_refused;    /* user or password */
+	dur_ms session_ms;        /* of the last login; 0: none yet, or unlimited */
 	mono_ms again_at;         /* to log in again; {0}: never */
 	bool was_answered;        /* any request of the caller's, here or over another connection */
 	bool is_bootstrap;

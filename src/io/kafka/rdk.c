@@ -21,10 +21,10 @@
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
 #include "rdk_parts.h"
-#include "io/net/sasl.h"
 #include "io/net/sasl_first.h"
+#include "io/token/token.h"
 
-enum { TOKEN_LIFETIME_MS = 3600 * 1000, SERVE_MS = 50, GROUPS_STEP_MS = 100 };
+enum { SERVE_MS = 50, GROUPS_STEP_MS = 100 };
 
 const struct rdk_times rdk_times_usual = { .apart_ms = APPRAISAL_APART_S * 1000, .ask_ms = 5000, .groups_ms = 10000, .total_ms = APPRAISAL_TOTAL_S * 1000 };
 
@@ -145,7 +145,7 @@ static void on_log(const rd_kafka_t *rk, int level, const char *facility, const 
 {
 	(void)rk;
 	/* syslog's: a broker that is down is told by others, so here it is no error. */
-	log_put(level <= 4 ? LOG_WARN : level <= 6 ? LOG_INFO : LOG_DEBUG, "rdk", "%s: %s", facility, text);
+	log_put(level <= 4 ? LOG_WARN : level <= 6 ? LOG_INFO : LOG_DEBUG, "rdk", "%s: %s", facility, token_censor(text));
 }
 
 /* The kinds that no waiting mends. */
@@ -183,6 +183,7 @@ static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 	/* Our reason is more exact than librdkafka's. */
 	if (code == RD_KAFKA_RESP_ERR__SSL && untrusted.code != ERR_NONE)
 		text = untrusted.text;
+	text = token_censor(text);
 	if (is_fatal(code) && rd->fatal.code == ERR_NONE)
 		err_set(&rd->fatal, ERR_REFUSED, "%.*s", useful_length(text), text);
 	/* That all are down says less than what one of them said. */
@@ -192,26 +193,38 @@ static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 	}
 }
 
+static bool set_token(struct rdk *rd, const struct token *token)
+{
+	char *extensions = mem_strdup(secret_reveal(&rd->login.extensions)), *rest = extensions;
+	const char **words = mem_array(rd->login.extensions.n + 1, sizeof(*words));
+	char text[RDK_TEXT_MAX];
+	size_t n = 0;
+	int rc;
+
+	for (; rest && *rest; n++)
+		words[n] = strsep(&rest, n % 2 ? "\001" : "=");
+	rc = rd_kafka_oauthbearer_set_token(rd->rk, secret_reveal(&token->text), token->end.ms, "kafops", words, n, text, sizeof(text));
+	mem_free(&words);
+	explicit_bzero(extensions, rd->login.extensions.n);
+	mem_free(&extensions);
+	/* Its words may quote the token. */
+	return rc == RD_KAFKA_RESP_ERR_NO_ERROR || err_set(&rd->fatal, ERR_FORMAT, "librdkafka refuses the token or an extension");
+}
+
 /* Called from rdk_serve. */
 static void on_token(rd_kafka_t *rk, const char *config, void *opaque)
 {
 	struct rdk *rd = opaque;
-	struct secret token;
-	char text[RDK_TEXT_MAX];
+	char *host = mem_strndup(rd->servers, strcspn(rd->servers, ":"));
+	struct token token = { 0 };
 
 	(void)config;
-	secret_init(&token);
-	if (!sasl_token_get(&rd->login, clock_wall(), &token, &rd->fatal)) {
-		rd_kafka_oauthbearer_set_token_failure(rk, rd->fatal.text);
-	} else if (rd_kafka_oauthbearer_set_token(rk, secret_reveal(&token), clock_wall().ms + TOKEN_LIFETIME_MS, "kafops", NULL, 0, text, sizeof(text)) !=
-		   RD_KAFKA_RESP_ERR_NO_ERROR) {
-		/* Its words may quote the token. */
-		err_set(&rd->fatal, ERR_FORMAT, "librdkafka refuses the token");
-		rd_kafka_oauthbearer_set_token_failure(rk, rd->fatal.text);
-	} else {
+	if (token_get(&rd->login, host, clock_wall(), &token, &rd->fatal) && set_token(rd, &token))
 		rd->has_token = true;
-	}
-	secret_fini(&token);
+	else
+		rd_kafka_oauthbearer_set_token_failure(rk, rd->fatal.text);
+	secret_fini(&token.text);
+	mem_free(&host);
 }
 
 void rdk_serve(struct rdk *rd)

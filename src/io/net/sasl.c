@@ -16,6 +16,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "io/net/sasl_kerberos.h"
+#include "io/token/token.h"
 
 enum { N_CALLBACKS = 5, SAID_MAX = 160 };
 
@@ -26,7 +27,7 @@ struct sasl_login {
 	void *cred;                     /* GSSAPI: see io/net/sasl_kerberos */
 	sasl_callback_t callbacks[N_CALLBACKS];
 	sasl_secret_t *password;        /* Cyrus's form of it, wiped with the login */
-	struct secret token;            /* OAUTHBEARER */
+	struct token token;             /* OAUTHBEARER */
 	bool was_started, was_denied;
 	char said[SAID_MAX];            /* by the broker, of a token that it denied */
 };
@@ -205,13 +206,15 @@ static bool step_cyrus(struct sasl_login *sl, const void *in, size_t n, struct s
 /* ---- OAUTHBEARER ------------------------------------------------------------------------------------ */
 
 /* RFC 7628, section 3.1: the GS2 header, then fields that end with ^A. */
-static void put_bearer(const struct secret *token, struct secret *out)
+static void put_bearer(const struct sasl_login *sl, struct secret *out)
 {
 	static const char head[] = "n,,\001auth=Bearer ";
 
 	secret_setn(out, head, sizeof(head) - 1);
-	secret_putn(out, secret_reveal(token), token->n);
-	secret_putn(out, "\001\001", 2);
+	secret_putn(out, secret_reveal(&sl->token.text), sl->token.text.n);
+	secret_putc(out, '\001');
+	secret_putn(out, secret_reveal(&sl->how.extensions), sl->how.extensions.n);
+	secret_putc(out, '\001');
 }
 
 /* Section 3.2.3: a broker that denies says why, in JSON, and wants a ^A before it fails. */
@@ -219,11 +222,11 @@ static bool step_bearer(struct sasl_login *sl, const void *in, size_t n, struct 
 {
 	*is_done = false;
 	if (!sl->was_started) {
-		put_bearer(&sl->token, out);
+		put_bearer(sl, out);
 		return true;
 	}
 	if (sl->was_denied)
-		return err_set(err, ERR_REFUSED, "OAUTHBEARER: the broker refuses the token: %s", sl->said);
+		return err_set(err, ERR_REFUSED, "OAUTHBEARER: the broker refuses the token: %s", token_censor(sl->said));
 	secret_set(out, "");
 	*is_done = n == 0;
 	if (n > 0) {
@@ -244,9 +247,8 @@ struct sasl_login *sasl_login_new(const struct client_login *how, const char *ho
 
 	client_login_copy(how, &sl->how);
 	sl->host = mem_strdup(host);
-	secret_init(&sl->token);
 	if (how->mechanism == CLIENT_OAUTHBEARER)
-		is_ok = sasl_token_get(how, now, &sl->token, err);
+		is_ok = token_get(how, host, now, &sl->token, err);
 	else
 		is_ok = open_cyrus(sl, err);
 	if (!is_ok)
@@ -266,7 +268,7 @@ void sasl_login_free(struct sasl_login **pp)
 	if (sl->password)
 		explicit_bzero(sl->password, sizeof(*sl->password) + sl->password->len);
 	mem_free(&sl->password);
-	secret_fini(&sl->token);
+	secret_fini(&sl->token.text);
 	mem_free(&sl->host);
 	client_login_fini(&sl->how);
 	mem_free(pp);
@@ -282,6 +284,11 @@ bool sasl_login_step(struct sasl_login *sl, const void *in, size_t n, struct sec
 	if (!is_ok)
 		secret_fini(out);
 	return is_ok;
+}
+
+const struct secret *sasl_login_token(const struct sasl_login *sl)
+{
+	return sl->conn ? NULL : &sl->token.text;
 }
 
 const char *sasl_library(void)

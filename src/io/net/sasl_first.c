@@ -16,6 +16,7 @@
 #include "base/thread.h"
 #include "core/settings/client_config.h"
 #include "io/net/sasl.h"
+#include "io/token/token.h"
 
 struct sasl_first {
 	pthread_mutex_t lock; /* for refs and is_done; what is_done tells of is written before */
@@ -30,8 +31,8 @@ struct sasl_first {
 	struct err err;
 };
 
-/* As many wait at most: what never comes (a pipe that nobody writes to, a dead file server) must not gather threads. */
-enum { THREADS_MAX = 64 };
+/* What never comes must not gather threads. The connections to all brokers may wait for one token. */
+enum { THREADS_MAX = 1024 };
 static atomic_int n_threads;
 
 /* One login at Kerberos at a time. */
@@ -39,8 +40,7 @@ static pthread_mutex_t kerberos = PTHREAD_MUTEX_INITIALIZER;
 
 static bool has_to_wait(const struct client_login *how)
 {
-	return how->mechanism == CLIENT_GSSAPI ||
-		(how->mechanism == CLIENT_OAUTHBEARER && (secret_is_set(&how->token_command) || how->token_file));
+	return how->mechanism == CLIENT_GSSAPI || how->mechanism == CLIENT_OAUTHBEARER;
 }
 
 static void unref(struct sasl_first *sf)
@@ -188,13 +188,12 @@ bool sasl_first_fails_late(const struct sasl_first *sf, dur_ms waited_ms, struct
 	units_limit(within, waited_ms);
 	if (sf->how.mechanism == CLIENT_GSSAPI)
 		return err_set(err, ERR_TIMEOUT, "timed out: GSSAPI: no Kerberos ticket within %s. The KDC doesn't answer (krb5.conf names the KDCs)", within);
-	return err_set(err, ERR_TIMEOUT, "timed out: no token within %s (%s)", within,
-		       sf->how.token_file ? sf->how.token_file : "sasl.oauthbearer.token.command");
+	return err_set(err, ERR_TIMEOUT, "timed out: no token within %s (%s)", within, token_origin(&sf->how));
 }
 
 void sasl_first_exit(int status)
 {
-	if (atomic_load(&n_threads) == 0)
+	if (atomic_load(&n_threads) == 0 && !token_is_being_fetched())
 		exit(status);
 	fflush(NULL);
 	_exit(status);

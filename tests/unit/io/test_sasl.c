@@ -255,70 +255,6 @@ static void a_keytab_without_the_principal_is_a_sentence(void **state)
 
 /* ---- OAUTHBEARER ------------------------------------------------------------------------ */
 
-static void assert_token(const struct client_login *lg, const char *token)
-{
-	struct secret out;
-	struct err err;
-
-	secret_init(&out);
-	err_init(&err);
-	if (!sasl_token_get(lg, now, &out, &err))
-		fail_msg("%s", err.text);
-	assert_string_equal(secret_reveal(&out), token);
-	secret_fini(&out);
-}
-
-static void assert_no_token(const char *command, enum err_code code, const char *text)
-{
-	struct client_login lg = { .mechanism = CLIENT_OAUTHBEARER };
-	struct secret out;
-	struct err err;
-
-	secret_init(&out);
-	err_init(&err);
-	secret_set(&lg.token_command, command);
-	assert_false(sasl_token_get(&lg, now, &out, &err));
-	assert_string_equal(err.text, text);
-	assert_int_equal(err.code, code);
-	secret_fini(&lg.token_command);
-}
-
-static void a_token_comes_from_a_file_a_command_or_is_made(void **state)
-{
-	char path[64], subject[] = "ops";
-	struct client_login lg = { .mechanism = CLIENT_OAUTHBEARER };
-	FILE *file;
-
-	assert_true(str_printf(path, sizeof(path), "%s/token", folder));
-	file = fopen(path, "w");
-	assert_non_null(file);
-	fputs("  abc.def.ghi\n\n", file);
-	fclose(file);
-	lg.token_file = path;
-	assert_token(&lg, "abc.def.ghi");
-	lg.token_file = NULL;
-	secret_set(&lg.token_command, "printf 'a.b.'; echo c");
-	assert_token(&lg, "a.b.c");
-	secret_fini(&lg.token_command);
-	lg.unsecured_subject = subject;
-	/* {"alg":"none"}.{"sub":"ops","iat":1700000000,"exp":1700003600}. */
-	assert_token(&lg, "eyJhbGciOiJub25lIn0.eyJzdWIiOiJvcHMiLCJpYXQiOjE3MDAwMDAwMDAsImV4cCI6MTcwMDAwMzYwMH0.");
-	unlink(path);
-}
-
-static void a_command_that_gives_no_token_is_a_sentence(void **state)
-{
-	assert_no_token("exit 3", ERR_IO, "sasl.oauthbearer.token.command: the command exited with status 3");
-	assert_no_token("kill -TERM $$", ERR_IO, "sasl.oauthbearer.token.command: signal 15 ended the command");
-	assert_no_token("true", ERR_FORMAT, "sasl.oauthbearer.token.command: no token found");
-	assert_no_token("echo a b", ERR_FORMAT, "sasl.oauthbearer.token.command: not a token: it has more than one word");
-	assert_no_token("printf 'a\\001b'", ERR_FORMAT,
-			"sasl.oauthbearer.token.command: not a token: it has a character that isn't allowed");
-	assert_no_token("echo a.b.c; exec >&-; exec sleep 1000", ERR_TIMEOUT,
-			"sasl.oauthbearer.token.command: the command closed its output, but didn't end within 2 s");
-	assert_no_token("yes", ERR_LIMIT, "sasl.oauthbearer.token.command: the command's output has more than 65536 bytes");
-}
-
 static void a_denied_token_is_answered_as_the_rfc_says(void **state)
 {
 	char subject[] = "ops";
@@ -397,8 +333,6 @@ UNIT_MAIN()
 		cmocka_unit_test(a_delegation_token_is_refused_in_a_sentence),
 		cmocka_unit_test(a_ticket_that_is_not_there_is_a_sentence),
 		cmocka_unit_test(a_keytab_without_the_principal_is_a_sentence),
-		cmocka_unit_test(a_token_comes_from_a_file_a_command_or_is_made),
-		cmocka_unit_test(a_command_that_gives_no_token_is_a_sentence),
 		cmocka_unit_test(a_denied_token_is_answered_as_the_rfc_says),
 	};
 

@@ -24,6 +24,7 @@
 #include "src/io/kafka/kconn.h"
 #include "io/net/net.h"
 #include "io/net/sasl.h"
+#include "io/token/token.h"
 #include "tests/lib/peer.h"
 #include "tests/lib/unit.h"
 
@@ -247,6 +248,12 @@ static void a_broker_that_leaves_meanwhile_is_said(void **state)
 	peer_end(&run);
 }
 
+static int forget_token(void **state)
+{
+	token_forget();
+	return 0;
+}
+
 static int set_up(void **state)
 {
 	char command[96];
@@ -269,13 +276,13 @@ static int tear_down(void **state)
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_caller_need_not_wait_for_a_command),
-		cmocka_unit_test(the_caller_need_not_wait_for_a_file_either),
-		cmocka_unit_test(what_goes_wrong_is_told_when_it_is_taken),
-		cmocka_unit_test(what_need_not_be_waited_for_is_done_at_once),
-		cmocka_unit_test(a_connection_waits_for_its_token_and_for_nothing_else),
-		cmocka_unit_test(a_token_that_does_not_come_is_a_time_out),
-		cmocka_unit_test(a_broker_that_leaves_meanwhile_is_said),
+		cmocka_unit_test_teardown(the_caller_need_not_wait_for_a_command, forget_token),
+		cmocka_unit_test_teardown(the_caller_need_not_wait_for_a_file_either, forget_token),
+		cmocka_unit_test_teardown(what_goes_wrong_is_told_when_it_is_taken, forget_token),
+		cmocka_unit_test_teardown(what_need_not_be_waited_for_is_done_at_once, forget_token),
+		cmocka_unit_test_teardown(a_connection_waits_for_its_token_and_for_nothing_else, forget_token),
+		cmocka_unit_test_teardown(a_token_that_does_not_come_is_a_time_out, forget_token),
+		cmocka_unit_test_teardown(a_broker_that_leaves_meanwhile_is_said, forget_token),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, tear_down);

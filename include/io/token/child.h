@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs a program that prints a secret. Thread: any that may wait. */
+#ifndef IO_TOKEN_CHILD_H
+#define IO_TOKEN_CHILD_H
+
+#include <stdbool.h>
+
+struct err;
+struct secret;
+
+enum { CHILD_OUTPUT_MAX_BYTES = 64 * 1024, CHILD_WAIT_MS = 10000, CHILD_NOT_FOUND = 127 };
+
+struct child {
+	const char *const *argv; /* searched on PATH; a shell line is "/bin/sh", "-c", LINE */
+	const char *const *env;  /* NULL, or changes: NAME=VALUE sets, NAME removes */
+	int status;              /* the result: the exit status, or -1 */
+};
+
+/* Appends the program's output. Fails unless it exits with 0 within CHILD_WAIT_MS. */
+bool child_run(struct child *child, struct secret *out, struct err *err)
+	__attribute__((warn_unused_result));
+
+/*
+ * From now on, copies the programs' error output to `fd`, made printable. It may hold secrets,
+ * so the default is -1, which discards it.
+ */
+void child_show_errors(int fd);
+
+#endif

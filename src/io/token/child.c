@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "io/token/child.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdatomic.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/err.h"
+#include "base/mem.h"
+#include "base/secret.h"
+#include "base/str.h"
+#include "base/utf8.h"
+#include "io/clock.h"
+
+enum { END_WAIT_MS = 2000, END_STEP_MS = 5, CHUNK_BYTES = 1024, SHOWN_MAX_BYTES = 16 * 1024 };
+
+static atomic_int errors_fd = -1;
+
+void child_show_errors(int fd)
+{
+	atomic_store(&errors_fd, fd);
+}
+
+static size_t count_words(const char *const *words)
+{
+	size_t n = 0;
+
+	while (words && words[n])
+		n++;
+	return n;
+}
+
+static bool is_changed(const char *const *changes, const char *variable)
+{
+	for (; changes && *changes; changes++) {
+		size_t n = strcspn(*changes, "=");
+
+		if (strncmp(*changes, variable, n) == 0 && variable[n] == '=')
+			return true;
+	}
+	return false;
+}
+
+/* The strings are borrowed. */
+static const char **environment_new(const char *const *changes)
+{
+	const char *const *own = (const char *const *)environ;
+	const char **all = mem_array(count_words(own) + count_words(changes) + 1, sizeof(*all));
+	size_t n = 0;
+
+	for (; own && *own; own++)
+		if (!is_changed(changes, *own))
+			all[n++] = *own;
+	for (; changes && *changes; changes++)
+		if (strchr(*changes, '='))
+			all[n++] = *changes;
+	all[n] = NULL;
+	return all;
+}
+
+/* Runs after fork. The program gets its own process group, so that its children end with it. */
+static void execute(const char *const *argv, const char *const *env, int out, int errors)
+{
+	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	sigset_t none;
+
+	setpgid(0, 0);
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
+	(void)signal(SIGPIPE, SIG_DFL);
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+	if (null >= 0 && dup2(null, STDIN_FILENO) >= 0 && dup2(out, STDOUT_FILENO) >= 0 &&
+		dup2(errors, STDERR_FILENO) >= 0)
+		execvpe(argv[0], (char *const *)(uintptr_t)argv, (char *const *)(uintptr_t)env);
+	_exit(CHILD_NOT_FOUND);
+}
+
+/* Returns false at the end of the error output. */
+static bool show_errors(int from, size_t *n_shown)
+{
+	char chunk[CHUNK_BYTES + 1], *rest = NULL;
+	ssize_t n = read(from, chunk, CHUNK_BYTES);
+	int to = atomic_load(&errors_fd);
+
+	if (n <= 0)
+		return false;
+	chunk[n] = '\0';
+	for (char *line = strtok_r(chunk, "\r\n", &rest);
+		line && to >= 0 && *n_shown < SHOWN_MAX_BYTES;
+		line = strtok_r(NULL, "\r\n", &rest)) {
+		struct strbuf printable;
+
+		strbuf_init(&printable);
+		utf8_printable(&printable, line, strlen(line), true);
+		dprintf(to, "kafops: token command: %s\n", printable.s);
+		strbuf_fini(&printable);
+	}
+	*n_shown += (size_t)n;
+	explicit_bzero(chunk, sizeof(chunk));
+	return true;
+}
+
+/* Reads the output to its end, and the error output as long as there is some. */
+static bool read_output(int output, int errors, struct secret *out, struct err *err)
+{
+	struct pollfd fds[] = { { output, POLLIN, 0 }, { errors, POLLIN, 0 } };
+	mono_ms begun = clock_mono();
+	char chunk[CHUNK_BYTES];
+	size_t n_shown = 0;
+
+	while (out->n <= CHILD_OUTPUT_MAX_BYTES) {
+		dur_ms left = CHILD_WAIT_MS - mono_since(clock_mono(), begun);
+		ssize_t n;
+
+		if (left <= 0)
+			return err_set(err, ERR_TIMEOUT, "the command didn't end within %d s",
+				CHILD_WAIT_MS / 1000);
+		if (poll(fds, 2, (int)left) <= 0)
+			continue;
+		if (fds[1].revents) {
+			fds[1].fd = show_errors(errors, &n_shown) ? errors : -1;
+			continue;
+		}
+		n = read(output, chunk, sizeof(chunk));
+		if (n <= 0)
+			return n == 0 || err_set(err, ERR_IO, "can't read the command's output");
+		secret_putn(out, chunk, (size_t)n);
+		explicit_bzero(chunk, sizeof(chunk));
+	}
+	return err_set(err, ERR_LIMIT, "the command's output has more than %d bytes",
+		CHILD_OUTPUT_MAX_BYTES);
+}
+
+static bool wait_for_exit(pid_t pid, int *status, struct err *err)
+{
+	mono_ms begun = clock_mono();
+
+	while (waitpid(pid, status, WNOHANG) != pid) {
+		if (mono_since(clock_mono(), begun) >= END_WAIT_MS)
+			return err_set(err, ERR_TIMEOUT,
+				"the command closed its output, but didn't end within %d s",
+				END_WAIT_MS / 1000);
+		(void)poll(NULL, 0, END_STEP_MS);
+	}
+	return true;
+}
+
+static bool check_status(struct child *child, int status, struct err *err)
+{
+	if (!WIFEXITED(status))
+		return err_set(err, ERR_IO, "signal %d ended the command", WTERMSIG(status));
+	child->status = WEXITSTATUS(status);
+	return child->status == 0 ||
+		err_set(err, ERR_IO, "the command exited with status %d%s", child->status,
+			atomic_load(&errors_fd) < 0
+				? ". kafops info on a terminal shows its error output"
+				: "");
+}
+
+static void close_open(int fd)
+{
+	if (fd >= 0)
+		close(fd);
+}
+
+bool child_run(struct child *child, struct secret *out, struct err *err)
+{
+	const char **env = environment_new(child->env);
+	int output[2] = { -1, -1 }, errors[2] = { -1, -1 }, status = 0;
+	pid_t pid = pipe2(output, O_CLOEXEC) == 0 && pipe2(errors, O_CLOEXEC) == 0 ? fork() : -1;
+	bool has_ended;
+
+	if (pid == 0)
+		execute(child->argv, env, output[1], errors[1]);
+	if (pid < 0)
+		err_set(err, ERR_IO, "can't start the command: %s", strerror(errno));
+	child->status = -1;
+	mem_free(&env);
+	close_open(output[1]);
+	close_open(errors[1]);
+	has_ended = pid > 0 && read_output(output[0], errors[0], out, err) &&
+		wait_for_exit(pid, &status, err);
+	close_open(output[0]);
+	close_open(errors[0]);
+	if (pid > 0 && !has_ended) {
+		kill(-pid, SIGKILL);
+		waitpid(pid, NULL, 0);
+	}
+	return has_ended && check_status(child, status, err);
+}

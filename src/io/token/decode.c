@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "decode.h"
+
+#include <string.h>
+
+#include "base/base64.h"
+#include "base/err.h"
+#include "base/json.h"
+#include "base/str.h"
+
+#define BLANKS " \t\r\n"
+#define SECONDS_MAX INT64_C(253402300799) /* the end of the year 9999 */
+
+/* Returns milliseconds, or 0 if `value` is no time. Some servers send a number as a string. */
+static int64_t seconds_as_ms(const json_t *value)
+{
+	double seconds = json_number_value(value);
+	int64_t whole;
+
+	if (json_is_string(value) && str_to_i64(json_string_value(value), 0, INT64_MAX, &whole))
+		seconds = (double)whole;
+	else if (!json_is_number(value))
+		return 0;
+	if (seconds < 1)
+		return 1;
+	return seconds < (double)SECONDS_MAX ? (int64_t)(seconds * 1000) : SECONDS_MAX * 1000;
+}
+
+/* The claims of a JWT (RFC 7519), or NULL. Only the broker checks the signature. */
+static json_t *read_claims(const char *text)
+{
+	const char *begin = strchr(text, '.'), *end = begin ? strchr(begin + 1, '.') : NULL;
+	struct strbuf standard, bytes;
+	json_t *claims = NULL;
+
+	if (!end || strchr(end + 1, '.'))
+		return NULL;
+	strbuf_init(&standard);
+	strbuf_init(&bytes);
+	for (const char *c = begin + 1; c < end; c++)
+		strbuf_putc(&standard, (char)(*c == '-' ? '+' : *c == '_' ? '/' : *c));
+	while (standard.len % 4 != 0)
+		strbuf_putc(&standard, '=');
+	if (base64_read(&bytes, standard.s))
+		claims = json_read_object(bytes.s, bytes.len, NULL);
+	strbuf_fini(&standard);
+	strbuf_fini(&bytes);
+	return claims;
+}
+
+/* The b64token of RFC 6750 has no blanks, and a byte 01 would end its field in the login. */
+static bool trim(struct secret *text, struct err *err)
+{
+	const char *all = secret_reveal(text), *word = all + strspn(all, BLANKS);
+	size_t n = strcspn(word, BLANKS);
+
+	if (n == 0)
+		return err_set(err, ERR_FORMAT, "no token found");
+	for (size_t i = 0; i < n; i++)
+		if ((unsigned char)word[i] <= ' ' || (unsigned char)word[i] >= 0x7f)
+			return err_set(err, ERR_FORMAT,
+				"not a token: it has a character that isn't allowed");
+	if (word + n + strspn(word + n, BLANKS) != all + text->n)
+		return err_set(err, ERR_FORMAT, "not a token: it has more than one word");
+	if (n > TOKEN_MAX_BYTES)
+		return err_set(err, ERR_LIMIT, "the token has more than %d bytes", TOKEN_MAX_BYTES);
+	secret_setn(text, word, n);
+	return true;
+}
+
+bool token_decode(struct token *token, struct err *err)
+{
+	json_t *claims;
+	int64_t end;
+
+	if (!trim(&token->text, err))
+		return false;
+	claims = read_claims(secret_reveal(&token->text));
+	end = seconds_as_ms(json_object_get(claims, "exp"));
+	if (end > 0)
+		token->end.ms = end;
+	json_decref(claims);
+	return true;
+}
