@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/cluster/address_map.h"
 #include "ui/terminal/canvas.h"
 #include "ui/dispatch.h"
 #include "ui/plan/planner.h"
@@ -185,6 +186,8 @@ static size_t frame_title_len(const char *title, int width)
 /* What must be known before all else takes the title's place. */
 static bool frame_banner(const struct console *co, char banner[STATUS_TEXT_MAX])
 {
+	if (map_error(session_cluster(co->ss)))
+		return str_copy(banner, STATUS_TEXT_MAX, "WRONG ADDRESS MAP. Changes are disabled");
 	return status_other_cluster(session_cluster(co->ss), &co->opt->policy, banner) ||
 	       zktext_banner(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), banner) ||
 	       polled_banner(session_cluster(co->ss), banner, STATUS_TEXT_MAX);

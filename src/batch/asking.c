@@ -8,6 +8,7 @@
 #include "batch/job.h"
 #include "batch/watch.h"
 #include "configs.h"
+#include "core/cluster/address_map.h"
 #include "core/settings/servers.h"
 #include "view/zookeeper/session_text.h"
 
@@ -262,6 +263,10 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 		batch_warn(job, "%s", asked_reason(&as->zookeeper));
 	if (as->brokers.has_failed)
 		batch_warn(job, "brokers: %s", asked_reason(&as->brokers));
+	if (map_error(job->cl)) {
+		batch_warn(job, "the address map is wrong: %s", map_error(job->cl));
+		is_partial = true;
+	}
 	/* Metadata, the first poll, comes last. */
 	for (int k = 1; !as->brokers.has_failed && k <= POLL_KINDS; k++)
 		if (as->ask.brokers >> k % POLL_KINDS & 1)

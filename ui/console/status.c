@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/session/session.h"
+#include "core/cluster/address_map.h"
 #include "core/cluster/kafka_version.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
@@ -168,6 +169,10 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 	const char *why = status_link_error(cl);
 	char clock[UNITS_TEXT_MAX];
 
+	if (map_error(cl)) {
+		str_printf(out, STATUS_TEXT_MAX, "%s", map_error(cl));
+		return true;
+	}
 	if (cl->foreign_id && polled_banner(cl, out, STATUS_TEXT_MAX))
 		return str_printf(out, STATUS_TEXT_MAX, "kafops ignores the brokers of the other cluster, and changes are disabled");
 	if (cl->foreign_id) {

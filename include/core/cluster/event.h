@@ -75,9 +75,20 @@ enum event_kind {
 
 enum link_state { LINK_NONE = 0, LINK_CONNECTING, LINK_UP, LINK_FAILED };
 
+/* Where --map-address leads, by the last check. A lost connection leaves the result as it is. */
+enum link_map {
+	LINK_UNMAPPED = 0,
+	LINK_MAP_PENDING,   /* the first attempt to connect is in progress */
+	LINK_MAP_UNREACHED, /* no attempt has come as far as the check */
+	LINK_MAP_RIGHT,     /* to this broker; for a bootstrap server, to this cluster */
+	LINK_MAP_UNCHECKED, /* to this cluster, but the broker's id can't be checked */
+	LINK_MAP_WRONG      /* to another broker or cluster, as link_info.error says */
+};
+
 /* The connection to one broker as the adapter sees it. */
 struct link_info {
 	uint8_t state;           /* enum link_state; LINK_FAILED: tried again after a while */
+	uint8_t map;             /* enum link_map */
 	int32_t tries;           /* attempts since it was last up */
 	mono_ms last_answer;     /* {0} when there was none */
 	dur_ms latency;          /* of the last answer, -1 unknown */

@@ -27,6 +27,9 @@ struct plan *part_list_moving(const struct plan *partitions, const struct cluste
 /* Why a move can't be cancelled, with the kind of the finding; NULL: it can. */
 const char *part_cancel_refusal(
 	const struct cluster *cl, const struct plan_entry *entry, const char **kind);
+/* The partition needs a change on a broker whose id kafops can't check. NULL: it doesn't. */
+const char *part_map_refusal(const struct run *run, const struct run_part *part,
+	const struct cluster *cl, struct arena *ar);
 /* Reports what forbids both a run and a cancel. */
 void part_check_cluster(struct plan *out, const struct cluster *cl);
 

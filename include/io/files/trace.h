@@ -19,6 +19,7 @@
  * are as ZooKeeper has them; "last_answer_age" of a conn line is in ms before its "t", null when there was no answer.
  * "least_version" of a link line is link_info's, and is missing if unknown. "kraft" is true for a broker in KRaft mode, and else missing.
  * "step" is where its error happened (link_step_word), and is missing if unknown.
+ * "map" is the result of the check of --map-address (enum link_map), and is missing if the address isn't mapped.
  * Data or names that are not UTF-8 stand base64 as "data64" / "children64" (and "path64"). What is recorded is what was read, not what was made
  * of it: an old trace is decoded by today's decoders. Lines with an unknown "ev" are skipped.
  * Of the brokers: "answer" is a broker's answer (key and version of the API, its body behind the header; "all" marks Metadata

@@ -3,6 +3,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "core/cluster/address_map.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -236,6 +237,8 @@ static int check_access(struct reassign *re)
 	if (!re->opt->policy.operate)
 		return reassign_refuse(re, "kafops is read-only. %s",
 			re->opt->read_only ? "Remove --read-only." : "Add --operate.");
+	if (map_error(cl))
+		return reassign_refuse(re, "%s.", map_error(cl));
 	if (cl->foreign_id)
 		return reassign_refuse(re,
 			"the brokers belong to another cluster. Check --bootstrap-server and "

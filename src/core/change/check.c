@@ -6,6 +6,7 @@
 
 #include "base/array.h"
 #include "base/hash.h"
+#include "core/cluster/address_map.h"
 #include "core/cluster/kafka_version.h"
 #include "core/pattern/policy.h"
 
@@ -90,7 +91,11 @@ bool check_controller(struct check *ck, const char *task)
 static void check_identity(struct check *ck)
 {
 	const char *expected = ck->fa->po->expected_cluster_id, *is = ck->cl->cluster_id;
+	const char *refusal = map_refusal(ck->cl, ck->out.text);
 
+	/* A broker that appears in the middle of a change only delays the next request. */
+	if (refusal != NULL && (map_error(ck->cl) != NULL || !ck->cm->is_partly_sent))
+		check_error(ck, "address-map", "%s", refusal);
 	if (expected != NULL && (is == NULL || strcmp(expected, is) != 0))
 		check_error(ck, "wrong-cluster",
 			"The profile expects the cluster id %s, but this cluster's id is %s. Use "

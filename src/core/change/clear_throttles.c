@@ -5,6 +5,7 @@
  */
 #include "check.h"
 
+#include "core/cluster/address_map.h"
 #include "core/pattern/policy.h"
 #include "core/problems/held_replicas.h"
 
@@ -47,6 +48,7 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 	const struct broker *br = cluster_broker_find(fa->cl, to->broker);
 	char text[CLOCK_TEXT_MAX];
 	const char *clock = cluster_clock_text(fa->cl, text);
+	const char *unchecked = map_refusal_of_broker(fa->cl, to->broker, cm->text);
 
 	it->name = arena_printf(cm->text, "%s %s", to->owner, to->setting_name);
 	it->detail = it->before = arena_strdup(cm->text, to->value);
@@ -66,6 +68,8 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 		command_leave_out(it, ITEM_EXCLUDED, "broker-silent",
 			"The broker doesn't answer, so its rate stays. A rate limits nothing while "
 			"no list names the broker.");
+	else if (unchecked != NULL)
+		command_leave_out(it, ITEM_EXCLUDED, "broker-unchecked", unchecked);
 }
 
 static void select_leftover(

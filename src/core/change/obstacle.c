@@ -3,6 +3,7 @@
 #include "check.h"
 
 #include "base/array.h"
+#include "core/cluster/address_map.h"
 
 struct command_item command_item_of(
 	struct command *cm, const struct cluster *cl, struct replica_name what)
@@ -70,7 +71,9 @@ struct obstacle obstacle_of_partition(const struct command_item *it, const struc
 
 struct obstacle obstacle_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar)
 {
+	const char *refusal = map_refusal_of_broker(cl, broker, ar);
+
 	if (cluster_broker_alive(cl, broker) != KNOW_ABSENT)
-		return (struct obstacle){ 0 };
+		return (struct obstacle){ refusal != NULL ? "broker-unchecked" : NULL, refusal };
 	return (struct obstacle){ "broker-down", arena_printf(ar, "Broker %d is down.", broker) };
 }

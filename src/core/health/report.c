@@ -2,6 +2,7 @@
 #include "core/health/report.h"
 
 #include "base/str.h"
+#include "core/cluster/address_map.h"
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"
@@ -192,6 +193,8 @@ static void find_wrong_source(struct survey *su)
 		add(su, HEALTH_INCOMPLETE, 1, "the profile expects another cluster");
 	if (cluster_lacks_quorum(cl))
 		add(su, HEALTH_INCOMPLETE, 1, "the ZooKeeper server has lost its quorum");
+	if (map_error(cl))
+		add(su, HEALTH_INCOMPLETE, 1, "the address map is wrong");
 	if (cl->foreign_id)
 		add(su, HEALTH_INCOMPLETE, 1, "the brokers belong to another cluster");
 	else if (reaches_no_broker(cl))

@@ -2,6 +2,7 @@
 /* One step of a run: follow the partitions, schedule more, and request the difference. */
 #include <string.h>
 
+#include "core/cluster/address_map.h"
 #include "core/reassign/plan_goal.h"
 #include "core/run/run_counts.h"
 #include "drive.h"
@@ -295,6 +296,21 @@ static void note_others(struct driver *dr)
 	dr->others_hash = hash;
 }
 
+/* NULL: the run may send. */
+static const char *why_halted(struct driver *dr)
+{
+	const struct cluster *cl = dr->cl;
+	const char *refusal = map_refusal(cl, dr->scratch);
+
+	if (refusal ||
+		(!cluster_is_stale(cl) && cluster_brokers_are_known(cl) &&
+			fact_is_known(&cl->topics_fact)))
+		return refusal;
+	return drive_text(dr,
+		"The data from %s is stale%s. kafops sends nothing until it is up to date.",
+		cluster_traits(cl)->origin, drive_cause(dr, cluster_cache_doubt(cl)));
+}
+
 struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 {
 	struct command *cm;
@@ -306,14 +322,10 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	if (dr->run->ended_at.ms)
 		return NULL;
 	watch_cluster(dr);
-	if (cluster_is_stale(fa->cl) || !cluster_brokers_are_known(fa->cl) ||
-		!fact_is_known(&fa->cl->topics_fact)) {
-		drive_block(dr,
-			drive_text(dr,
-				"The data from %s is stale%s. kafops sends nothing until it is up "
-				"to date.",
-				cluster_traits(dr->cl)->origin,
-				drive_cause(dr, cluster_cache_doubt(dr->cl))));
+	const char *halted = why_halted(dr);
+
+	if (halted) {
+		drive_block(dr, halted);
 		if (dr->began_at.ms)
 			note_blocker(dr);
 		return NULL;

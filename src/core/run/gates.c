@@ -163,7 +163,7 @@ const char *gates_of_task(struct driver *dr, const struct task *task)
 {
 	struct run_part *part = task->part;
 	int32_t min_isr = cluster_min_isr(dr->cl, task->tp, task->pt);
-	const char *why = NULL;
+	const char *why = part_map_refusal(dr->run, part, dr->cl, dr->scratch);
 
 	if (!topic_is(task->tp, &part->identity)) {
 		dr->run->gen += !dr->run->is_unconfirmed;

@@ -3,6 +3,8 @@
 #include "core/run/part.h"
 
 #include "base/str.h"
+#include "base/mem.h"
+#include "core/cluster/address_map.h"
 #include "core/cluster/health.h"
 
 struct replica_logs part_logs(
@@ -84,4 +86,22 @@ struct plan *part_list_moving(const struct plan *partitions, const struct cluste
 					ds->replicas[i].partition);
 	}
 	return out;
+}
+
+const char *part_map_refusal(const struct run *run, const struct run_part *part,
+	const struct cluster *cl, struct arena *ar)
+{
+	const struct plan_entry *to = &part->target;
+
+	for (size_t i = 0; i < to->n_replicas; i++) {
+		const char *why = map_refusal_of_broker(cl, to->replicas[i], ar);
+		bool has_dir = plan_dir(to, i) != NULL;
+
+		if (why &&
+			(has_dir ||
+				(run->settings.plan.throttle && part_adds(part, to->replicas[i]))))
+			return arena_printf(ar, "The run can't set the %s for %s:%d. %s",
+				has_dir ? "log dir" : "throttle", to->topic, to->partition, why);
+	}
+	return NULL;
 }

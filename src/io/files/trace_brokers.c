@@ -27,6 +27,10 @@ static enum poll_kind poll_of(const struct event *ev)
 	return kind;
 }
 
+static const char *const map_words[] = {
+	[LINK_UNMAPPED] = "none", [LINK_MAP_PENDING] = "pending", [LINK_MAP_UNREACHED] = "unreached",
+	[LINK_MAP_RIGHT] = "right", [LINK_MAP_UNCHECKED] = "unchecked", [LINK_MAP_WRONG] = "wrong"
+};
 static const char *const doubt_words[] = { [DOUBT_NONE] = "none", [DOUBT_ZOOKEEPER] = "zookeeper", [DOUBT_CONTROLLER] = "controller",
 	[DOUBT_NOT_SENT] = "not sent" };
 
@@ -63,6 +67,8 @@ static void put_link(json_t *obj, const struct event *ev)
 		json_put(obj, "kraft", json_true());
 	if (li->step != STEP_NONE && li->error[0] && !li->is_held)
 		json_put(obj, "step", json_text(link_step_word(li->step)));
+	if (li->map != LINK_UNMAPPED)
+		json_put(obj, "map", json_text(map_words[li->map]));
 	json_put(obj, "address", json_text(li->address));
 	json_put(obj, "error", json_text(li->error));
 }
@@ -132,9 +138,10 @@ static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, 
 {
 	struct link_info li = { .latency = -1 };
 	int64_t tries = 0, age = -1, least_version = 0;
-	size_t state;
+	size_t state, map = LINK_UNMAPPED;
 
 	if (!trace_need_word(obj, "state", trace_link_words, TRACE_N_WORDS(trace_link_words), &state, err) ||
+	    (json_object_get(obj, "map") && !trace_need_word(obj, "map", map_words, TRACE_N_WORDS(map_words), &map, err)) ||
 	    !json_opt_i64(obj, "tries", 0, INT32_MAX, &tries, err) ||
 	    !json_opt_i64(obj, "last_answer_age", 0, INT64_MAX / 2, &age, err) ||
 	    !json_opt_i64(obj, "latency", -1, INT32_MAX, &li.latency, err) ||
@@ -143,6 +150,7 @@ static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, 
 	    !get_cut(obj, "error", li.error, sizeof(li.error), err))
 		return NULL;
 	li.state = (uint8_t)state;
+	li.map = (uint8_t)map;
 	li.tries = (int32_t)tries;
 	li.least_version = (int32_t)least_version;
 	li.is_kraft = json_is_true(json_object_get(obj, "kraft"));

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/address_map.h"
 #include "core/cluster/unlisted.h"
 #include "core/run/part.h"
 
@@ -18,7 +19,11 @@ static bool is_before_2_4(const struct broker *br)
 
 void part_check_cluster(struct plan *out, const struct cluster *cl)
 {
-	if (cluster_cache_doubt(cl))
+	const char *refusal = map_refusal(cl, out->ar);
+
+	if (refusal)
+		plan_report(out, NULL, SEVERITY_ERROR, "address-map", "%s", refusal);
+	else if (cluster_cache_doubt(cl))
 		plan_report(out, NULL, SEVERITY_ERROR, "stale", "%s", cluster_stale_advice(cl));
 	else if (cluster_is_stale(cl) || !cluster_brokers_are_known(cl))
 		plan_report(out, NULL, SEVERITY_ERROR, "no-zookeeper",
@@ -73,6 +78,18 @@ static void check_identities(struct plan *out, const struct run *run)
 	}
 }
 
+static void check_map(struct plan *out, const struct run *run, const struct cluster *cl)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const char *refusal = part_map_refusal(run, &run->parts[i], cl, out->ar);
+
+		if (!refusal)
+			continue;
+		plan_report(out, NULL, SEVERITY_ERROR, "broker-unchecked", "%s", refusal);
+		return;
+	}
+}
+
 void run_check_start(
 	struct plan *out, const struct run *run, const struct run_facts *fa, bool is_additional)
 {
@@ -99,6 +116,7 @@ void run_check_start(
 			"Kafka is already moving %s of topics that " UNLISTED_WHY ". %s",
 			str_counted(out->ar, n_unlisted, "partition"), advice);
 	check_identities(out, run);
+	check_map(out, run, fa->cl);
 	if (run->settings.no_wait && run->n_parts > parallel)
 		plan_report(out, NULL, SEVERITY_ERROR, "no-wait",
 			"--no-wait sends all %zu partitions at once, but the limit is %u. Leave "
