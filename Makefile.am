@@ -311,7 +311,7 @@ libio_a_SOURCES = \
 	include/io/kafka/kafka_write.h src/io/kafka/kafka_write.c \
 	include/io/kafka/kclient.h src/io/kafka/kclient_parts.h src/io/kafka/kclient.c src/io/kafka/kclient_asks.c src/io/kafka/kclient_links.c src/io/kafka/kclient_login.c \
 	src/io/kafka/kconn.h src/io/kafka/kconn.c \
-	src/io/kafka/kconn_parts.h src/io/kafka/kconn_flights.c src/io/kafka/kconn_login.c src/io/kafka/kconn_who.c \
+	src/io/kafka/kconn_parts.h src/io/kafka/kconn_check.c src/io/kafka/kconn_flights.c src/io/kafka/kconn_login.c src/io/kafka/kconn_who.c \
 	src/io/kafka/forwarded.h src/io/kafka/forwarded.c \
 	src/io/kafka/guarded.h src/io/kafka/guarded.c \
 	src/io/kafka/request.h src/io/kafka/request.c \

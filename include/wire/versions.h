@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * ApiVersions (18), versions 0 to 3: what a broker speaks.
+ * ApiVersions (18), versions 0 to 3: what a broker speaks. Version 5 also checks who it is.
  *
  * A broker that does not know the version answers error 35 in the form of v0,
  * since Kafka 2.4 with the range of ApiVersions alone (KIP-511): ask again with v0.
@@ -28,6 +28,9 @@ struct wire_versions {
 
 /* From v3 on a broker refuses (42) a name or version that isn't [a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?. */
 void wire_versions_encode(struct wire_writer *wr, int16_t version, const char *software, const char *software_version);
+enum { WIRE_VERSIONS_USUAL = 3, WIRE_VERSIONS_CHECK = 5 };
+/* Version 5 (KIP-1242). Another broker or cluster answers WIRE_REBOOTSTRAP_REQUIRED, but not before a SASL login. */
+void wire_versions_encode_check(struct wire_writer *wr, const char *software, const char *software_version, const char *cluster_id, int32_t broker);
 /* `version` is that of the request. */
 bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_versions *out, struct err *err)
 	__attribute__((warn_unused_result));

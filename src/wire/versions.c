@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wire/versions.h"
 
+#include <assert.h>
+
 #include "wire/code.h"
 #include "wire/pass.h"
 #include "core/cluster/kafka_version.h"
@@ -10,10 +12,20 @@ enum { FEATURES_EPOCH_TAG = 1 };
 
 void wire_versions_encode(struct wire_writer *wr, int16_t version, const char *software, const char *software_version)
 {
+	assert(version <= WIRE_VERSIONS_USUAL);
 	if (version >= 3) {
 		wire_put_string(wr, software, "client software name");
 		wire_put_string(wr, software_version, "client software version");
 	}
+	wire_put_tags(wr);
+}
+
+void wire_versions_encode_check(struct wire_writer *wr, const char *software, const char *software_version, const char *cluster_id, int32_t broker)
+{
+	wire_put_string(wr, software, "client software name");
+	wire_put_string(wr, software_version, "client software version");
+	wire_put_string(wr, cluster_id, "cluster id");
+	wire_put_i32(wr, broker);
 	wire_put_tags(wr);
 }
 

@@ -48,6 +48,11 @@ const struct zkserver *route_proxy(const struct route *rt);
 const struct zkserver *route_find(const struct route *rt, const char *host, int port);
 /* Is this address the local side of an entry? */
 bool route_is_local(const struct route *rt, const char *host, int port);
+/* Is it either side of an entry? Then another broker than the one that is meant may answer. */
+static inline bool route_is_forwarded(const struct route *rt, const char *host, int port)
+{
+	return route_find(rt, host, port) != NULL || route_is_local(rt, host, port);
+}
 /* Is there a proxy or a map? */
 bool route_is_set(const struct route *rt);
 

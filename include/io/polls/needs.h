@@ -31,6 +31,7 @@ struct needs {
 	mono_ms quiet_from;          /* cluster_quiet_from */
 	bool has_controller;         /* ZooKeeper names it, and knows it earlier than Metadata */
 	int32_t controller;          /* gets Metadata requests and changes */
+	char *cluster_id;            /* ZooKeeper's, for the check of the address map; or NULL */
 	bool has_brokers;            /* ZooKeeper's list was read */
 	struct address_list brokers; /* empty: those that the bootstrap servers name */
 	const char *why_no_brokers;  /* static; NULL: none has a listener for the protocol */

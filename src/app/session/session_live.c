@@ -161,6 +161,10 @@ static bool take_next(struct session *ss, bool *is_list)
 	if (!li->is_begun)
 		record(ss, li->taken);
 	*is_list = is_of_list(li->taken);
+	if (li->taken->kind == EV_CLUSTER_ID && li->taken->know == KNOW_PRESENT) {
+		mem_free(&li->needs.cluster_id);
+		li->needs.cluster_id = mem_strdup(li->taken->u.text);
+	}
 	if (li->taken->kind == EV_APPRAISAL)
 		inquiry_take(ss, li->taken);
 	if (li->taken->kind == EV_APPLIED)

@@ -2,8 +2,8 @@
 /* Looks up the partitions of a run in the cluster. */
 #include "core/run/part.h"
 
-#include "base/str.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "core/cluster/address_map.h"
 #include "core/cluster/health.h"
 

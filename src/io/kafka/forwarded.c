@@ -140,7 +140,7 @@ static void lose_connection(struct forwarded *fw, const struct err *err)
 	char why[ERR_TEXT_MAX], within[UNITS_TEXT_MAX];
 	bool was_waiting = fw->sent && err->code == ERR_TIMEOUT;
 
-	klinks_hold_if_refused(fw->kc, fw->conn, err);
+	klinks_take_failure(fw->kc, fw->conn, err);
 	kconn_free(&fw->conn);
 	fw->n_failures++;
 	str_printf(why, sizeof(why), "no answer from the controllers within %s",

@@ -304,7 +304,7 @@ static void turn_connection(struct guarded *guard)
 		}
 		return;
 	}
-	klinks_hold_if_refused(guard->kc, guard->conn, &err);
+	klinks_take_failure(guard->kc, guard->conn, &err);
 	kconn_free(&guard->conn);
 	/* A request stays in the note, because its thread on the broker may still be blocked. */
 	if (guard->step == GUARDED_OVERDUE)

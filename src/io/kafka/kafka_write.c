@@ -14,6 +14,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/address_map.h"
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "core/cluster/outcome.h"
@@ -261,6 +262,7 @@ static void probe(struct kafka_write *kw, const struct retired_broker *retired)
 	struct kconn_where where = kclient_where(kw->kc, retired->id, retired->host, retired->port);
 
 	where.login = NULL;
+	where.cluster_id = NULL; /* whoever answers there stops the request */
 	where.ready_timeout_ms = PROBE_MS;
 	kw->step = KWRITE_PROBING;
 	kw->conn = kconn_new(&where, kw->kc->now);
@@ -372,6 +374,18 @@ static bool send_who(struct kafka_write *kw, struct err *err)
 	return kconn_send(kw->conn, kc->now, kclient_patience(kc), on_who, kw, err);
 }
 
+/* The gate has refused what was known then. This connection's own check comes later. */
+static bool map_allows(const struct kafka_write *kw, struct err *err)
+{
+	const struct klink *wrong = klinks_find_map(kw->kc, LINK_MAP_WRONG);
+
+	if (wrong)
+		return err_set(err, ERR_REFUSED, "%s", wrong->map_err.text);
+	if (kw->rq->what.to == TO_BROKER && kconn_map(kw->conn) == LINK_MAP_UNCHECKED)
+		return err_set(err, ERR_REFUSED, MAP_UNCHECKED_TEXT, kw->broker);
+	return true;
+}
+
 static bool send_request(struct kafka_write *kw, struct err *err)
 {
 	struct kclient *kc = kw->kc;
@@ -379,6 +393,8 @@ static bool send_request(struct kafka_write *kw, struct err *err)
 	dur_ms deadline = is_forwarded(kw) ? FORWARDED_DEADLINE_MS : rq->what.timeout_ms + kclient_patience(kc);
 	int16_t version;
 
+	if (!map_allows(kw, err))
+		return false;
 	if (!kconn_choose(kw->conn, rq->codec->api, &version, err)) {
 		if (err->code != ERR_UNSUPPORTED || rq->what.api == REQUEST_DELETE_TOPICS)
 			return false;
@@ -406,7 +422,7 @@ static void conn_turn(struct kafka_write *kw)
 	kw->is_ready = false;
 	err_init(&err);
 	if (!kconn_on_ready(kw->conn, kw->kc->now, &err)) {
-		klinks_hold_if_refused(kw->kc, kw->conn, &err);
+		klinks_take_failure(kw->kc, kw->conn, &err);
 		if (kw->step == KWRITE_SENT && is_forwarded(kw) && err.code == ERR_TIMEOUT)
 			give_up(kw, arena_printf(kw->rq->ar, "kafops has waited %d s", FORWARDED_DEADLINE_MS / 1000));
 		else if (kw->step != KWRITE_OVER && kw->step != KWRITE_MOVES)
@@ -460,6 +476,7 @@ static bool is_due(const struct kafka_write *kw)
 
 void kafka_write_turn(struct kafka_write *kw)
 {
+	bool may_begin = !klinks_find_map(kw->kc, LINK_MAP_PENDING);
 	struct kwrite_request *rq;
 
 	for (;;) {
@@ -469,7 +486,7 @@ void kafka_write_turn(struct kafka_write *kw)
 			may_log_in(kw);
 		if (kw->rq)
 			act(kw);
-		if (!kw->rq && (rq = take_request(kw)) != NULL)
+		if (!kw->rq && may_begin && (rq = take_request(kw)) != NULL)
 			begin(kw, rq);
 		else if (!kw->rq || (kw->conn && !is_due(kw)))
 			return;

@@ -51,15 +51,14 @@ dur_ms kclient_patience(const struct kclient *kc)
 	return patience > 0 && patience < most ? patience : most;
 }
 
-struct kconn_where kclient_where(
-	const struct kclient *kc, int32_t broker, const char *host, int port)
+struct kconn_where kclient_where(struct kclient *kc, int32_t broker, const char *host, int port)
 {
 	const struct client_config *config = kc->opt.config;
 
 	return (struct kconn_where){ broker, host, port, kc->opt.tls,
 		.login = client_protocol_has_sasl(config->protocol) ? &config->login : NULL,
 		.client_id = kc->client_id, .ready_timeout_ms = kclient_patience(kc),
-		.route = &config->route, .was_answered = kc->was_answered };
+		.route = &config->route, .cluster_id = &kc->cluster_id, .was_answered = kc->was_answered };
 }
 
 void kclient_wake(struct kclient *kc)
@@ -151,6 +150,8 @@ static void thread_main(void *arg)
 		take_inbox(kc);
 		if (atomic_exchange(&kc->wants_retry, false))
 			klogin_retry(kc);
+		if (kc->needs.cluster_id)
+			klinks_take_cluster_id(kc, kc->needs.cluster_id);
 		if (kc->is_list_new)
 			klinks_take_list(kc);
 		klinks_turn(kc);
@@ -184,6 +185,7 @@ static void kclient_destroy(void *arg)
 	schedule_free(&kc->polls);
 	kafka_write_free(&kc->write);
 	mem_free(&kc->client_id);
+	mem_free(&kc->cluster_id);
 	mem_free(&kc->fds);
 	close(kc->wake);
 	pthread_mutex_destroy(&kc->lock);

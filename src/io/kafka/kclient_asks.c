@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/address_map.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/client_config.h"
 #include "forwarded.h"
@@ -106,7 +107,7 @@ void kasks_settle(struct kclient *kc)
 	kasks_give_up(kc, NULL, schedule_give_up(kc->polls));
 	if (!schedule_is_first_over(kc->polls)) {
 		kc->is_asked_told = false;
-	} else if (!kc->is_asked_told) {
+	} else if (!kc->is_asked_told && !klinks_find_map(kc, LINK_MAP_PENDING)) {
 		kc->is_asked_told = true;
 		kclient_emit(kc,
 			event_of_broker(EV_BROKERS_ASKED, BROKER_NONE,
@@ -121,6 +122,8 @@ static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 
 	kc->controller = md->controller >= 0 ? md->controller : BROKER_NONE;
 	schedule_controller(kc->polls, kc->controller);
+	if (!kc->cluster_id)
+		kc->cluster_id = mem_strdup_or_null(md->cluster_id);
 	if (!ma->is_all)
 		return;
 	kc->has_metadata = true;
@@ -281,7 +284,7 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 		on_no_event(as, &err);
 }
 
-/* The broker lacks the API. Reported once for each connection. */
+/* The broker lacks the API, or its answer could be another broker's. Reported once a connection. */
 static void on_unsupported(struct klink *ln, enum poll_kind kind, const struct err *err)
 {
 	struct kclient *kc = ln->kc;
@@ -314,7 +317,10 @@ static void ask(struct klink *ln, enum poll_kind kind)
 	struct err err;
 
 	err_init(&err);
-	if (!request_choose(kc, ln->conn, poll_types[kind]->api, &version, &err)) {
+	/* Of the polls to each broker, only this one gets an answer from the wrong broker, too. */
+	if (kind == POLL_DISKS && ln->map == LINK_MAP_UNCHECKED)
+		err_set(&err, ERR_REFUSED, MAP_UNCHECKED_TEXT, ln->id);
+	if (err.code || !request_choose(kc, ln->conn, poll_types[kind]->api, &version, &err)) {
 		on_unsupported(ln, kind, &err);
 		return;
 	}

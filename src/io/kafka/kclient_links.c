@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/event.h"
+#include "core/settings/client_config.h"
 #include "core/settings/servers.h"
 #include "io/clock.h"
 #include "kclient_parts.h"
@@ -39,9 +40,10 @@ void klink_tell(struct klink *ln)
 	li.least_version = ln->conn ? kconn_least_version(ln->conn) : 0;
 	li.is_kraft = ln->conn && kconn_is_kraft(ln->conn);
 	li.step = ln->step;
+	li.map = ln->map;
 	li.is_held = ln->is_held;
 	servers_text(ln->host, ln->port, li.address, sizeof(li.address));
-	if ((ln->state != LINK_UP || ln->is_silent) && !str_copy(li.error, sizeof(li.error), klink_why(ln, &ln->err)))
+	if ((ln->state != LINK_UP || ln->is_silent) && !str_copy(li.error, sizeof(li.error), klink_why(ln, ln->map == LINK_MAP_WRONG ? &ln->map_err : &ln->err)))
 		li.error[sizeof(li.error) - 1] = '\0';
 	ln->told_at = ln->kc->now;
 	kclient_emit(ln->kc, event_link(klink_broker(ln), &li, ln->kc->now, clock_wall()));
@@ -63,12 +65,16 @@ static bool is_at(const struct klink *ln, const struct broker_address *ad)
 
 static void connect_link(struct klink *ln)
 {
-	const struct kclient *kc = ln->kc;
+	struct kclient *kc = ln->kc;
 	struct kconn_where where = kclient_where(kc, klink_broker(ln), ln->host, ln->port);
 
 	where.waits_for_turn = true;
 	where.was_answered &= kc->opt.is_alone;
 	ln->conn = kconn_new(&where, kc->now);
+	if (kconn_map(ln->conn) == LINK_UNMAPPED)
+		ln->map = LINK_UNMAPPED;
+	else if (ln->map == LINK_UNMAPPED)
+		ln->map = ln->is_settled ? LINK_MAP_UNREACHED : LINK_MAP_PENDING;
 	ln->is_ready = true;
 	ln->unsupported = 0;
 	for (int k = 0; k < POLL_KINDS; k++)
@@ -90,6 +96,8 @@ static void on_up(struct klink *ln)
 	klogin_accepted(ln->kc);
 	ln->wants_back = ln->is_held = false;
 	ln->step = STEP_DONE;
+	ln->map = (uint8_t)kconn_map(ln->conn);
+	ln->is_settled = true;
 	ln->up_at = ln->kc->now;
 	err_init(&ln->err);
 	if (ln->kc->opt.is_alone && kconn_is_kraft(ln->conn)) {
@@ -145,6 +153,9 @@ static void tell_failed(struct klink *ln)
 {
 	unsigned given_up = schedule_link(ln->kc->polls, ln->id, LINK_FAILED, ln->kc->now);
 
+	if (ln->map == LINK_MAP_PENDING)
+		ln->map = LINK_MAP_UNREACHED;
+	ln->is_settled = true;
 	set_state(ln, LINK_FAILED);
 	kasks_give_up(ln->kc, ln, given_up);
 }
@@ -165,8 +176,25 @@ static void hold_links(struct kclient *kc, const struct klink *except, const str
 	}
 }
 
-void klinks_hold_if_refused(struct kclient *kc, const struct kconn *conn, const struct err *why)
+/* The link's own connection has found that, or another one to its address. */
+static void fail_as_wrong(struct klink *ln, const struct err *why)
 {
+	log_put(LOG_ERROR, "kclient", "%s", why->text);
+	ln->step = STEP_ID;
+	kconn_free(&ln->conn);
+	ln->is_held = false;
+	ln->map = LINK_MAP_WRONG;
+	ln->err = ln->map_err = *why;
+	kasks_note(ln->kc, why);
+	plan_retry(ln);
+	tell_failed(ln);
+}
+
+void klinks_take_failure(struct kclient *kc, const struct kconn *conn, const struct err *why)
+{
+	for (size_t i = 0; kconn_map(conn) == LINK_MAP_WRONG && i < kc->n_links; i++)
+		if (kconn_goes_to(conn, klink_broker(kc->links[i]), kc->links[i]->host, kc->links[i]->port))
+			fail_as_wrong(kc->links[i], why);
 	if (!kconn_is_login_refused(conn))
 		return;
 	klogin_hold(kc, why);
@@ -189,7 +217,7 @@ static void on_failure(struct klink *ln, const struct err *err)
 	}
 	log_put(LOG_WARN, "kclient", "%s", err->text);
 	ln->err = *err;
-	if (!is_login && !was_up && take_next_listener(ln)) {
+	if (!is_login && !was_up && ln->map != LINK_MAP_WRONG && take_next_listener(ln)) {
 		connect_link(ln);
 		return;
 	}
@@ -217,7 +245,7 @@ static void turn(struct klink *ln)
 	ln->is_ready = ln->has_lost = false;
 	err_init(&err);
 	if (!kconn_on_ready(ln->conn, ln->kc->now, &err))
-		on_failure(ln, &err);
+		(kconn_map(ln->conn) == LINK_MAP_WRONG ? fail_as_wrong : on_failure)(ln, &err);
 	else if (ln->state == LINK_CONNECTING && kconn_state(ln->conn) == KCONN_READY)
 		on_up(ln);
 	else if (ln->kc->opt.diagnoses && ln->err.code == ERR_NONE && ln->step != kconn_step(ln->conn))
@@ -234,6 +262,42 @@ struct klink *klink_find(const struct kclient *kc, int32_t id)
 	return NULL;
 }
 
+const struct klink *klinks_find_map(const struct kclient *kc, enum link_map map)
+{
+	for (size_t i = 0; i < kc->n_links; i++)
+		if (kc->links[i]->map == map)
+			return kc->links[i];
+	return NULL;
+}
+
+void klinks_take_cluster_id(struct kclient *kc, const char *id)
+{
+	bool was_other = kc->cluster_id != NULL;
+
+	if (str_same(kc->cluster_id, id))
+		return;
+	mem_free(&kc->cluster_id);
+	kc->cluster_id = mem_strdup(id);
+	for (size_t i = 0; was_other && i < kc->n_links; i++) {
+		struct klink *ln = kc->links[i];
+
+		if (ln->map == LINK_UNMAPPED)
+			continue;
+		kconn_free(&ln->conn);
+		schedule_link(kc->polls, ln->id, LINK_NONE, kc->now);
+		ln->map = LINK_MAP_PENDING;
+		connect_link(ln);
+	}
+}
+
+/* A change needs all entries of the map checked, and only a new check finds that one was repaired. */
+static bool needs_check(const struct klink *ln)
+{
+	if (ln->map == LINK_MAP_WRONG)
+		return !ln->kc->opt.once;
+	return !ln->is_settled && route_is_forwarded(&ln->kc->opt.config->route, ln->host, ln->port);
+}
+
 /* When to connect to it again; {0}: at once. */
 static mono_ms retry_due(const struct klink *ln)
 {
@@ -247,7 +311,7 @@ static bool is_wanted(const struct klink *ln)
 	/* Not earlier, so that the same server answers as for other commands, and the login is known to work. */
 	if (kc->opt.diagnoses && kc->has_metadata && ln->id < 0 && !ln->was_tried)
 		return true;
-	return schedule_needs(kc->polls, ln->id, kc->now) || (ln->wants_back && !kc->needs.is_idle);
+	return needs_check(ln) || schedule_needs(kc->polls, ln->id, kc->now) || (ln->wants_back && !kc->needs.is_idle);
 }
 
 /* Bootstrap servers have done their part once a broker is there. */
@@ -260,7 +324,8 @@ static void let_go_of_bootstrap(struct kclient *kc)
 	for (size_t i = 0; is_up && i < kc->n_links; i++) {
 		struct klink *ln = kc->links[i];
 
-		if (ln->id >= 0 || !ln->conn || kconn_waiting(ln->conn) > 0 || (kc->opt.diagnoses && ln->state == LINK_CONNECTING))
+		if (ln->id >= 0 || !ln->conn || ln->map == LINK_MAP_PENDING || ln->map == LINK_MAP_WRONG ||
+		    kconn_waiting(ln->conn) > 0 || (kc->opt.diagnoses && ln->state == LINK_CONNECTING))
 			continue;
 		kconn_free(&ln->conn);
 		schedule_link(kc->polls, ln->id, LINK_NONE, kc->now);
@@ -352,6 +417,7 @@ static void part_with(struct klink **pp)
 
 	schedule_link(ln->kc->polls, ln->id, LINK_NONE, ln->kc->now);
 	err_init(&ln->err);
+	ln->map = LINK_UNMAPPED;
 	if (ln->state != LINK_NONE)
 		set_state(ln, LINK_NONE);
 	link_free(pp);

@@ -49,6 +49,9 @@ struct klink {
 	uint8_t state;            /* enum link_state */
 	uint8_t step;             /* as in struct link_info, like is_held */
 	bool is_held, was_tried;
+	uint8_t map;              /* enum link_map */
+	bool is_settled;          /* it was up or has failed, so the map's first check is over */
+	struct err map_err;       /* with LINK_MAP_WRONG */
 	int32_t tries;            /* since it was last up */
 	dur_ms backoff;           /* of the last failure; 0 once a connection has held */
 	mono_ms retry_at;
@@ -92,6 +95,7 @@ struct kclient {
 	bool is_list_new;         /* to be taken after the turn */
 	size_t next_subject[POLL_KINDS]; /* of the cluster's polls */
 	int32_t controller;       /* as the last Metadata named it */
+	char *cluster_id;         /* that the map must lead to: ZooKeeper's, else the first that a broker reports */
 	bool has_metadata;        /* some of all topics came */
 	bool is_asked_told;
 	bool was_answered;        /* anything, by anybody */
@@ -113,7 +117,7 @@ void kclient_emit(struct kclient *kc, struct event *ev);
 /* How long a broker may take to connect, or to answer. */
 dur_ms kclient_patience(const struct kclient *kc);
 /* For a new connection with the client's settings. */
-struct kconn_where kclient_where(const struct kclient *kc, int32_t broker, const char *host, int port);
+struct kconn_where kclient_where(struct kclient *kc, int32_t broker, const char *host, int port);
 /* Ends the wait of the kafka thread. Thread: any. */
 void kclient_wake(struct kclient *kc);
 
@@ -124,8 +128,12 @@ void klinks_free(struct kclient *kc);
 struct klink *klink_find(const struct kclient *kc, int32_t id);
 /* Those that are ready go as far as they can; those that are wanted begin. */
 void klinks_turn(struct kclient *kc);
-/* `conn` is not a link, and has failed. If its login was refused, all logins pause, and links that are not up end. */
-void klinks_hold_if_refused(struct kclient *kc, const struct kconn *conn, const struct err *why);
+/* ZooKeeper names the cluster. If brokers have named another one, the map is checked again. */
+void klinks_take_cluster_id(struct kclient *kc, const char *id);
+const struct klink *klinks_find_map(const struct kclient *kc, enum link_map map);
+/* `conn` is not a link, and has failed. If its login was refused, all logins pause, and links that are not up end.
+ * If it found the map wrong, its link fails, too. */
+void klinks_take_failure(struct kclient *kc, const struct kconn *conn, const struct err *why);
 /* How many descriptors kc->fds holds from `at` on, and until when to wait for them ({0}: for ever). */
 size_t klinks_poll(struct kclient *kc, size_t at, mono_ms *until);
 void klinks_polled(struct kclient *kc, size_t at);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * connect → versions → (handshake → tokens →) up; and from up to the handshake again. Each step of the opening is a request of our own, whose answer
+ * connect → versions → (handshake → tokens →) (check →) up; and from up to the handshake again. Each step of the opening is a request of our own, whose answer
  * leads to the next; those of the caller wait until it is up.
  */
 #include "kconn.h"
@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/types/ids.h"
+#include "core/settings/route.h"
 #include "kconn_parts.h"
 #include "io/net/net.h"
 #include "io/net/sasl.h"
@@ -19,7 +20,7 @@
 #include "wire/code.h"
 #include "wire/versions.h"
 
-enum { REQUEST_MAX_BYTES = 16 * 1024 * 1024, VERSIONS_FIRST = 3 };
+enum { REQUEST_MAX_BYTES = 16 * 1024 * 1024 };
 
 #define SOFTWARE "kafops"
 
@@ -41,7 +42,9 @@ static void tell(struct flights *fs, const struct err *err)
 /* kc->err is set; from io/net/net with "host:port" already. */
 static void failed(struct kconn *kc)
 {
-	if (!str_starts(kc->err.text, net_name(kc->net)))
+	if (kc->map == LINK_MAP_WRONG)
+		kconn_check_explain(kc);
+	else if (!str_starts(kc->err.text, net_name(kc->net)))
 		err_wrap(&kc->err, "%s", net_name(kc->net));
 	err_wrap(&kc->err, "%s", kc->name);
 	kc->state = KCONN_FAILED;
@@ -56,7 +59,7 @@ static void failed(struct kconn *kc)
 /* If the connection is closed now. */
 static bool may_lack_login(const struct kconn *kc)
 {
-	return kc->phase == KCONN_UP && !kc->login && !kc->was_answered && kc->flying.n > 0 && kc->n_in == 0;
+	return (kc->phase == KCONN_TO_CHECK || kc->phase == KCONN_UP) && !kc->login && !kc->was_answered && kc->flying.n > 0 && kc->n_in == 0;
 }
 
 static const char *why_closed(const struct kconn *kc)
@@ -107,10 +110,13 @@ static bool ask_versions(struct kconn *kc, int16_t version)
 	return kconn_put_own(kc);
 }
 
-void kconn_up(struct kconn *kc)
+bool kconn_up(struct kconn *kc)
 {
+	if (kc->map == LINK_MAP_PENDING)
+		return kconn_check_begin(kc);
 	kc->phase = KCONN_UP;
 	kc->state = KCONN_READY;
+	return true;
 }
 
 /* What stands behind that does not matter, and is not of one form with all that pass for brokers. */
@@ -147,15 +153,16 @@ static bool on_versions(struct kconn *kc, int16_t version, struct wire_reader *r
 		return err_set(&kc->err, ERR_UNSUPPORTED, "this is the port of a KRaft controller, not of a broker. Use a broker's address");
 	if (kc->login && !kc->waits_for_turn)
 		return kconn_login_begin(kc);
-	if (kc->login)
-		kc->phase = KCONN_TO_GET_TURN;
-	else
-		kconn_up(kc);
+	if (!kc->login)
+		return kconn_up(kc);
+	kc->phase = KCONN_TO_GET_TURN;
 	return true;
 }
 
 bool kconn_on_own(struct kconn *kc, const struct flight *fl, struct wire_reader *rd)
 {
+	if (kc->phase == KCONN_TO_CHECK)
+		return kconn_check_on_answer(kc, fl, rd);
 	if (fl->api == WIRE_SASL_HANDSHAKE)
 		return kconn_login_on_handshake(kc, fl->version, rd);
 	if (fl->api == WIRE_SASL_AUTHENTICATE)
@@ -189,7 +196,7 @@ static bool turn(struct kconn *kc)
 		return false;
 	if (net_state(kc->net) != NET_OPEN)
 		return true;
-	if (kc->phase == KCONN_TO_CONNECT && !ask_versions(kc, VERSIONS_FIRST))
+	if (kc->phase == KCONN_TO_CONNECT && !ask_versions(kc, WIRE_VERSIONS_USUAL))
 		return false;
 	if (is_login_due(kc) && !log_in(kc))
 		return false;
@@ -210,6 +217,8 @@ static enum link_step step_of(const struct kconn *kc)
 		return kc->has_tls && net_state(kc->net) == NET_FAILED && !is_closed ? STEP_TLS : net_step(kc->net);
 	case KCONN_TO_HEAR_WHO:
 		return kc->step;
+	case KCONN_TO_CHECK:
+		return is_closed && may_lack_login(kc) ? STEP_LOGIN : STEP_ID;
 	case KCONN_UP:
 		return is_closed && may_lack_login(kc) ? STEP_LOGIN : STEP_DONE;
 	default:
@@ -337,6 +346,16 @@ enum link_step kconn_step(const struct kconn *kc)
 	return kc->step;
 }
 
+enum link_map kconn_map(const struct kconn *kc)
+{
+	return kc->map;
+}
+
+bool kconn_goes_to(const struct kconn *kc, int32_t broker, const char *host, int port)
+{
+	return kc->broker == broker && kc->port == port && strcmp(kc->host, host) == 0;
+}
+
 const char *kconn_name(const struct kconn *kc)
 {
 	return kc->name;
@@ -365,6 +384,10 @@ struct kconn *kconn_new(const struct kconn_where *where, mono_ms now)
 	kc->waits_for_turn = where->waits_for_turn;
 	kc->host = mem_strdup(where->host);
 	kc->port = where->port;
+	kc->broker = where->broker;
+	kc->cluster_id = where->cluster_id;
+	if (where->cluster_id && route_is_forwarded(where->route, where->host, where->port))
+		kc->map = LINK_MAP_PENDING;
 	kc->is_bootstrap = where->broker == BROKER_NONE;
 	kc->has_tls = where->tls != NULL;
 	kc->may_write = where->may_write;

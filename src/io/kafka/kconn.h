@@ -4,7 +4,7 @@
  * frames and correlation ids of wire/header in it.
  *
  * When it is open it asks for the broker's versions (ApiVersions v3, v0 where the broker
- * does not know that), logs in if there is a login, then it is ready. When the broker says how long a session lasts
+ * does not know that), logs in if there is a login, checks who answers at a forwarded port (kconn_check), then it is ready. When the broker says how long a session lasts
  * (KIP-368) it logs in again before, on the same connection; what is sent meanwhile waits. Requests go out in the order of kconn_send, as many
  * at a time as one likes; a broker answers in the same order.
  *   if (kconn_choose(kc, api, &version, err)) { wr = kconn_begin(kc, api, version); the codec's encode;
@@ -26,7 +26,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
-#include "core/cluster/types/step.h"
+#include "core/cluster/event.h"
 #include "wire/api.h"
 #include "wire/buf.h"
 
@@ -53,6 +53,7 @@ struct kconn_where {
 	dur_ms ready_timeout_ms;   /* for all that comes before it is ready */
 	bool may_write;            /* else an API that changes a cluster can't be begun: that would be a bug */
 	bool was_answered;         /* the cluster's brokers have answered requests with the same settings: they are what they should be */
+	char **cluster_id;         /* borrowed; a forwarded port must lead there, and the first check fills in NULL. NULL: no check */
 	size_t frame_max_bytes;    /* of an answer; 0: KCONN_FRAME_MAX_BYTES, which is the most */
 };
 
@@ -75,6 +76,9 @@ void kconn_free(struct kconn **pp); /* who waits for an answer is not told */
 
 enum kconn_state kconn_state(const struct kconn *kc);
 enum link_step kconn_step(const struct kconn *kc); /* in progress, or the one that failed */
+/* LINK_MAP_PENDING until the check has a result. With LINK_MAP_WRONG, the connection fails. */
+enum link_map kconn_map(const struct kconn *kc);
+bool kconn_goes_to(const struct kconn *kc, int32_t broker, const char *host, int port);
 const char *kconn_name(const struct kconn *kc); /* "broker 3", "bootstrap server" */
 size_t kconn_poll(const struct kconn *kc, struct pollfd *fds); /* fds[NET_FDS_MAX], as net_poll */
 mono_ms kconn_deadline(const struct kconn *kc);

@@ -50,7 +50,7 @@ static bool send_token(struct kconn *kc, const struct secret *token)
 	return kconn_put_own(kc);
 }
 
-static void logged_in(struct kconn *kc, int64_t lifetime_ms)
+static bool logged_in(struct kconn *kc, int64_t lifetime_ms)
 {
 	const struct secret *token = sasl_login_token(kc->sasl);
 
@@ -62,7 +62,7 @@ static void logged_in(struct kconn *kc, int64_t lifetime_ms)
 	kc->session_ms = lifetime_ms;
 	sasl_login_free(&kc->sasl);
 	kc->again_at = (mono_ms){ lifetime_ms > 0 ? kc->now.ms + lifetime_ms * AGAIN_PERCENT / 100 : 0 };
-	kconn_up(kc);
+	return kconn_up(kc);
 }
 
 static bool step(struct kconn *kc, const struct wire_span *said, int64_t lifetime_ms)
@@ -73,7 +73,7 @@ static bool step(struct kconn *kc, const struct wire_span *said, int64_t lifetim
 	secret_init(&token);
 	is_ok = sasl_login_step(kc->sasl, said->s, said->n, &token, &kc->is_login_done, &kc->err);
 	if (is_ok && kc->is_login_done && token.n == 0)
-		logged_in(kc, lifetime_ms);
+		is_ok = logged_in(kc, lifetime_ms);
 	else if (is_ok)
 		is_ok = send_token(kc, &token);
 	secret_fini(&token);
@@ -108,7 +108,7 @@ bool kconn_login_on_token(struct kconn *kc, int16_t version, struct wire_reader 
 	if (is_ok && au.error != WIRE_NO_ERROR) {
 		is_ok = refuse_login(kc, &au);
 	} else if (is_ok && kc->is_login_done) {
-		logged_in(kc, au.lifetime_ms);
+		is_ok = logged_in(kc, au.lifetime_ms);
 	} else if (is_ok) {
 		is_ok = step(kc, &au.token, au.lifetime_ms);
 	}

@@ -32,7 +32,7 @@ struct flights {
 	size_t n;
 };
 
-enum kconn_phase { KCONN_TO_CONNECT, KCONN_TO_HEAR_VERSIONS, KCONN_TO_GET_TURN, KCONN_TO_SHAKE_HANDS, KCONN_TO_LOG_IN, KCONN_UP, KCONN_TO_HEAR_WHO };
+enum kconn_phase { KCONN_TO_CONNECT, KCONN_TO_HEAR_VERSIONS, KCONN_TO_GET_TURN, KCONN_TO_SHAKE_HANDS, KCONN_TO_LOG_IN, KCONN_TO_CHECK, KCONN_UP, KCONN_TO_HEAR_WHO };
 
 struct kconn {
 	enum kconn_state state;
@@ -71,6 +71,10 @@ struct kconn {
 	bool was_answered;        /* any request of the caller's, here or over another connection */
 	bool is_bootstrap;
 	int port;
+	int32_t broker;
+	enum link_map map;
+	char **cluster_id;        /* as in struct kconn_where */
+	const char *found;        /* with LINK_MAP_WRONG, after "leads to"; from `memory` */
 	/* While a server that closed the connection is asked who it is (kconn_who). */
 	struct err closed;        /* why it failed */
 	bool is_who_asked;
@@ -102,6 +106,12 @@ bool kconn_login_on_handshake(struct kconn *kc, int16_t version, struct wire_rea
 bool kconn_login_on_first(struct kconn *kc) __attribute__((warn_unused_result));
 bool kconn_login_on_token(struct kconn *kc, int16_t version, struct wire_reader *rd) __attribute__((warn_unused_result));
 
+/* ---- kconn_check ---- */
+bool kconn_check_begin(struct kconn *kc) __attribute__((warn_unused_result));
+bool kconn_check_on_answer(struct kconn *kc, const struct flight *fl, struct wire_reader *rd) __attribute__((warn_unused_result));
+/* With LINK_MAP_WRONG: replaces kc->err, whatever has ended the connection. */
+void kconn_check_explain(struct kconn *kc);
+
 /* ---- kconn_who ---- */
 /* The connection has failed, kc->err says why. True when it is found out first who the server is. */
 bool kconn_ask_who(struct kconn *kc);
@@ -109,8 +119,8 @@ bool kconn_ask_who(struct kconn *kc);
 bool kconn_hear_who(struct kconn *kc);
 
 /* ---- kconn ---- */
-/* All that comes before is done. */
-void kconn_up(struct kconn *kc);
+/* The login is done, or there is none. A forwarded port is checked first. */
+bool kconn_up(struct kconn *kc) __attribute__((warn_unused_result));
 struct wire_writer *kconn_begin_own(struct kconn *kc, enum wire_api api, int16_t version);
 /* An answer to one of our own requests. False with kc->err set, without name. */
 bool kconn_on_own(struct kconn *kc, const struct flight *fl, struct wire_reader *rd) __attribute__((warn_unused_result));

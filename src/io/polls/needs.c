@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/str.h"
 
 enum { ADDRESSES_MAX = 4096 };
 
@@ -43,6 +44,7 @@ void needs_copy(struct needs *to, const struct needs *from)
 {
 	needs_fini(to);
 	*to = *from;
+	to->cluster_id = mem_strdup_or_null(from->cluster_id);
 	to->brokers = (struct address_list){ 0 };
 	memset(to->subjects, 0, sizeof(to->subjects));
 	for (size_t i = 0; i < from->brokers.n; i++) {
@@ -72,12 +74,14 @@ bool needs_equal(const struct needs *a, const struct needs *b)
 	return a->is_idle == b->is_idle && a->often == b->often &&
 		a->quiet_from.ms == b->quiet_from.ms && a->has_controller == b->has_controller &&
 		a->controller == b->controller && a->has_brokers == b->has_brokers &&
+		str_same(a->cluster_id, b->cluster_id) &&
 		address_list_equal(&a->brokers, &b->brokers) &&
 		a->why_no_brokers == b->why_no_brokers && a->has_subjects == b->has_subjects;
 }
 
 void needs_fini(struct needs *needs)
 {
+	mem_free(&needs->cluster_id);
 	address_list_clear(&needs->brokers);
 	for (int k = 0; k < POLL_KINDS; k++)
 		poll_subjects_fini(&needs->subjects[k]);

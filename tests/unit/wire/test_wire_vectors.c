@@ -203,7 +203,10 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 		wire_sasl_encode_handshake(wr, v->version, "PLAIN");
 		break;
 	case WIRE_API_VERSIONS:
-		wire_versions_encode(wr, v->version, "kafops", "0.1.0");
+		if (v->version == WIRE_VERSIONS_CHECK)
+			wire_versions_encode_check(wr, "kafops", "0.1.0", "4Ox-bsBrSqC0Z1tEfgMFvA", 2);
+		else
+			wire_versions_encode(wr, v->version, "kafops", "0.1.0");
 		break;
 	case WIRE_DELETE_TOPICS:
 		put_deletes(wr, v);
