@@ -131,6 +131,7 @@ libcore_a_SOURCES = \
 	include/core/health/thresholds.h src/core/health/thresholds.c \
 	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
 	src/core/problems/topic_config.h src/core/problems/topic_config.c \
+	include/core/problems/inter_broker.h src/core/problems/inter_broker.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
 	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_clock.c src/core/model/model_refuser.c src/core/model/model_observe.c \
 	include/core/cluster/kafka_version.h src/core/cluster/kafka_version.c \
@@ -367,6 +368,7 @@ libapp_a_SOURCES = \
 	include/app/markfile.h src/app/markfile.c \
 	include/app/options.def include/app/options.h src/app/options.c \
 	src/app/options_parts.h src/app/options_habit.c src/app/options_profile.c \
+	include/app/probe.h src/app/probe.c \
 	include/app/reach.h src/app/reach.c \
 	include/app/session/session.h src/app/session/session.c \
 	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_needs.c src/app/session/session_configs.c src/app/session/session_replay.c \
@@ -391,6 +393,9 @@ libbatch_a_SOURCES = \
 	include/batch/print.h src/batch/print.c \
 	include/batch/usage.h src/batch/usage.c \
 	include/batch/watch.h src/batch/watch.c \
+	include/batch/diagnosis.h src/batch/diagnosis/diagnosis_parts.h src/batch/diagnosis/diagnosis.c \
+	src/batch/diagnosis/advice.c src/batch/diagnosis/replication.c src/batch/diagnosis/rights.c \
+	src/batch/diagnosis/steps.c \
 	include/batch/reported.h src/batch/reported.c \
 	src/batch/commands/cmd_safe_to_stop.c \
 	src/batch/commands/cmd_brokers.c src/batch/commands/cmd_delete.c \

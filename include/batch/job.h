@@ -51,6 +51,7 @@ struct batch_job {
 	struct arena *ar;                  /* for the texts of one item */
 	json_t *warnings;                  /* array of strings */
 	json_t *notes;                     /* the same: said to people besides, in no envelope */
+	char *closing;                     /* printable lines that end a table's output, after the warnings; may be NULL */
 	size_t n_warned;                   /* some may be counted only */
 	bool has_match;                    /* a topic whose name matches the pattern was met, whatever the filters say of it */
 	bool is_undecided;                 /* a filter asked for could not be decided for something */

@@ -48,6 +48,9 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	/* Only the controller's list shows moves, and that a controller works. */
 	if (opt->from == FROM_BROKERS || !opt->has_zookeeper)
 		as->ask.brokers |= ASK_REASSIGNING | command->asks_alone | (command->reads_config ? ASK_SETTINGS : 0);
+	/* The list of reassignments shows whether the login may describe the cluster. */
+	as->ask.diagnoses = command == &cmd_info && as->ask.brokers != 0;
+	as->ask.brokers |= as->ask.diagnoses ? ASK_REASSIGNING : 0;
 	as->ask.patience_ms = opt->value[OPT_TIMEOUT] != NULL ? opt->timeout * 3 / 4 : dur_sooner(ASKING_PATIENCE_MS, opt->timeout * 3 / 4);
 	as->zookeeper.is_asked = as->ask.zookeeper;
 	as->brokers.is_asked = as->ask.brokers != 0;

@@ -25,6 +25,7 @@
 #include "configs.h"
 #include "core/change/record.h"
 #include "view/polled/polled_text.h"
+#include "view/text/broker_facts.h"
 
 static const struct { const char *name; const struct batch_command *command; } commands[] = {
 #define COMMAND(id, name, ...) { name, &cmd_##id },
@@ -246,6 +247,15 @@ static void say_failed(const struct answer *an)
 		batch_say(text);
 }
 
+static void hint_at_info(const struct answer *an)
+{
+	const char *trouble = an->job.links && !an->env.complete ? brokers_address_trouble(an->job.links) : NULL;
+	char text[160];
+
+	if (trouble && !an->job.closing && str_printf(text, sizeof(text), "%s. You may need --proxy or --map-address; run kafops info for the commands", trouble))
+		batch_say(text);
+}
+
 static const char *why_no_items(const struct answer *an)
 {
 	if (an->command == &cmd_deletions && an->job.cl->kraft.is_on && an->env.complete)
@@ -326,6 +336,12 @@ static int answer_print(struct answer *an)
 		return an->command->is_plugin ? HEALTH_UNKNOWN : an->job.sent_id != 0 ? EXIT_SOME_FAILED : EXIT_FAILED;
 	}
 	say_warnings(an);
+	if (opt->output != OUTPUT_JSON)
+		hint_at_info(an);
+	if (an->job.closing) {
+		fputs(an->job.closing, stdout);
+		fflush(stdout);
+	}
 	if (an->command->is_plugin)
 		return an->job.plugin_status;
 	if (an->job.is_refused)

@@ -78,6 +78,7 @@ void batch_job_fini(struct batch_job *job)
 		job->command->release(job);
 	pattern_free(&job->pattern);
 	arena_free(&job->ar);
+	mem_free(&job->closing);
 	json_decref(job->items);
 	json_decref(job->controllers);
 	json_decref(job->warnings);

@@ -11,6 +11,7 @@
 #include "core/deletion/deletion.h"
 #include "core/cluster/health.h"
 #include "core/pattern/policy.h"
+#include "view/text/broker_facts.h"
 #include "view/overview/overview_facts.h"
 #include "view/polled/polled_text.h"
 
@@ -186,6 +187,8 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 		return false; /* the content shows the error */
 	if (cl->asked_fact.know == KNOW_UNREADABLE && cl->brokers_seen.ms == 0)
 		why = why_text(cl->asked_why);
+	if (brokers_address_trouble(cl))
+		return str_printf(out, STATUS_TEXT_MAX, "NO BROKER ANSWERS: %s. Run kafops info", brokers_address_trouble(cl));
 	if (!why)
 		return false; /* connections that nothing is to be asked over are closed */
 	str_printf(out, STATUS_TEXT_MAX, "NO BROKER ANSWERS since %s: %s",

@@ -22,6 +22,10 @@ enum {
 	ASK_ALL = (1 << POLL_KINDS) - 1
 };
 
+/* In the reason of each poll that a broker refuses for want of this right. */
+#define NEEDS_DESCRIBE "needs DESCRIBE on the cluster"
+#define NEEDS_DESCRIBE_CONFIGS "needs DESCRIBE_CONFIGS on the cluster"
+
 struct poll_subject {
 	const char *topic; /* NULL: the broker itself */
 	int32_t partition;

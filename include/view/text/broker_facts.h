@@ -33,6 +33,8 @@ void broker_put_reason(struct strbuf *sb, const char *error);
 
 /* "broker 7", "brokers 3, 7", "brokers 1, 2, 3, 4 and 5 more" */
 void brokers_put(struct strbuf *sb, const struct ids *l);
+/* "broker names don't resolve here", or the like, if advertised addresses are why kafops can't connect. Else NULL. */
+const char *brokers_address_trouble(const struct cluster *cl);
 /* "broker 7 down since 03:09:51", "brokers 3, 7 down since 03:09:51": the time is that of the first. With room for it the host of a
  * single one is named. False: none is down.
  * "or earlier" is written out if the text then fits into `columns`. */

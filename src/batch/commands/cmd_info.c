@@ -4,6 +4,7 @@
 #include "base/err.h"
 #include "app/reach.h"
 #include "base/str.h"
+#include "batch/diagnosis.h"
 #include "batch/job.h"
 #include "core/settings/client_config.h"
 #include "view/zookeeper/session_text.h"
@@ -170,6 +171,10 @@ static void run(struct batch_job *job)
 	}
 	for (size_t i = 0; job->links && i < job->links->n_brokers; i++)
 		put_link(job, job->links->brokers[i]);
+	if (job->links)
+		diagnosis_make(job);
+	else if (job->reach && !job->world.ss && !reach_error(job->reach) && reach_bootstrap(job->reach)->n > 0 && job->opt->output == OUTPUT_TABLE)
+		diagnosis_offer(job);
 }
 
 const struct batch_command cmd_info = { .list = BATCH_NO_LIST, .fields = fields, .table_fields = fields, .asks = ASK_SETTINGS, .asks_alone = ASK_FENCED, .run = run };

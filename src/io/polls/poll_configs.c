@@ -12,14 +12,17 @@
 
 /* Sorted, as the settings in an event are. */
 static const char *const keys[] = {
+	"advertised.listeners",
 	"auto.create.topics.enable",
 	"auto.leader.rebalance.enable",
 	"default.replication.factor",
 	"delete.topic.enable",
 	"follower.replication.throttled.rate",
+	"inter.broker.listener.name",
 	"inter.broker.protocol.version",
 	SETTING_BARRIER,
 	"leader.replication.throttled.rate",
+	"listeners",
 	"log.dir",
 	"log.dirs",
 	"log.segment.delete.delay.ms",
@@ -28,6 +31,7 @@ static const char *const keys[] = {
 	"replica.alter.log.dirs.io.max.bytes.per.second",
 	"replica.fetch.max.bytes",
 	"replica.lag.time.max.ms",
+	"security.inter.broker.protocol",
 	"unclean.leader.election.enable",
 	"zookeeper.session.timeout.ms",
 };
@@ -149,9 +153,9 @@ const struct poll_type poll_settings = {
 	.often_with = ASK_DISKS,
 	.follows_reconnect = true,
 	.throttles_since = 2,
-	.forbidden = "no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). "
+	.forbidden = "no permission for DescribeConfigs (" NEEDS_DESCRIBE_CONFIGS "). "
 		     "The settings of running brokers stay unknown",
-	.forbidden_alone = "this login needs DESCRIBE_CONFIGS on the cluster",
+	.forbidden_alone = "this login " NEEDS_DESCRIBE_CONFIGS,
 	.encode = encode_settings,
 	.decode = decode_settings,
 };

@@ -39,7 +39,8 @@ static const struct move_advice by_blocker[] = {
 		"Search server.log of the leader and of broker @ for this partition." },
 	[MOVE_NO_GROWTH] = { "no progress on @", "The copy on broker @ doesn't grow.",
 		"If the broker's fetcher has failed, the copy doesn't continue by itself.",
-		"If a throttle is set, check that it is above the write rate. Then search "
+		"If a throttle is set, check that it is above the write rate. Run kafops info to "
+		"try the inter-broker addresses. Then search "
 		"server.log of broker @ for this partition. A restart retries the "
 		"copy. " CHECK_RESTART },
 	[MOVE_SHARED_RATE] = { "rate is shared on @", NULL,

@@ -61,7 +61,8 @@ void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 		return;
 	strbuf_printf(sb, "Connecting to Kafka (%s)", servers);
 	if (connect_error(cl))
-		strbuf_printf(sb, "\n\nlast error  %s\n\nkafops keeps trying. Press q to quit.",
+		strbuf_printf(sb, "\n\nlast error  %s\n\nkafops keeps trying. Press q to quit.\n"
+			"kafops info, with the same options, shows where it stops and what to try.",
 			connect_error(cl));
 }
 

@@ -88,6 +88,23 @@ void brokers_put(struct strbuf *sb, const struct ids *l)
 	ids_put(sb, l, NAMED);
 }
 
+const char *brokers_address_trouble(const struct cluster *cl)
+{
+	size_t n_closed = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct link_info *link = &cl->brokers[i]->link;
+
+		/* A broker that has answered before had a usable address. */
+		if (!cl->brokers[i]->up || !link->error[0] || link->is_held || link->last_answer.ms || link->map != LINK_UNMAPPED)
+			continue;
+		if (link->step == STEP_NAME)
+			return "broker names don't resolve here";
+		n_closed += link->step == STEP_TCP;
+	}
+	return n_closed > 0 && n_closed == cluster_brokers_up(cl) ? "can't reach the brokers' addresses" : NULL;
+}
+
 bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, bool has_room, int columns)
 {
 	struct since first = { { 0 }, true };

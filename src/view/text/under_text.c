@@ -166,7 +166,11 @@ void under_put_advice(struct strbuf *sb, const struct cluster *cl, const struct 
 			"Repair the disk first, then restart the broker. A restart alone doesn't help.");
 		break;
 	case UNDER_SILENT:
-		strbuf_printf(sb, "Check the broker on its host: it is registered in %s, but doesn't answer kafops.", cluster_traits(cl)->origin);
+		strbuf_printf(sb, "Check the broker on its host: it is registered in %s, but doesn't answer kafops.\n"
+			"kafops info shows where the connection stops.", cluster_traits(cl)->origin);
+		break;
+	case UNDER_UNKNOWN:
+		strbuf_put(sb, "If it stays out of sync, run kafops info to try the inter-broker addresses.");
 		break;
 	case UNDER_THROTTLED:
 		put_throttle_advice(sb, cl, tp, v, n);

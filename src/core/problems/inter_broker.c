@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "core/problems/inter_broker.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "base/err.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/cluster/health.h"
+
+/* All brokers must use the same listener, so any broker's settings do. NULL: unknown. */
+static const char *listener_name(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const char *name = broker_setting(cl->brokers[i], "inter.broker.listener.name");
+
+		if (!name)
+			name = broker_setting(cl->brokers[i], "security.inter.broker.protocol");
+		if (name)
+			return name;
+	}
+	return NULL;
+}
+
+static bool find_registered(const struct broker *br, const char *name, struct zkserver *out)
+{
+	for (size_t i = 0; i < br->info.n_endpoints; i++) {
+		const struct endpoint *ep = &br->info.endpoints[i];
+
+		if (name ? strcasecmp(ep->listener, name) != 0 : br->info.n_endpoints > 1)
+			continue;
+		out->port = ep->port;
+		return ep->host && ep->host[0] && ep->port > 0 &&
+			str_copy(out->host, sizeof(out->host), ep->host);
+	}
+	return false;
+}
+
+/* Of an entry without a host, only the broker knows the name that it advertises. */
+static bool find_listed(const char *list, const char *name, struct zkserver *out)
+{
+	size_t n = strlen(name);
+
+	while (*(list += strspn(list, ", \t")) != '\0') {
+		size_t length = strcspn(list, ",");
+
+		if (strncasecmp(list, name, n) == 0 && str_starts(list + n, "://")) {
+			struct bootstrap *parsed = mem_zalloc(sizeof(*parsed));
+			char *address = mem_strndup(list + n + 3, length > n + 3 ? length - n - 3 : 0);
+			struct err ignored = { 0 };
+			bool is_found = bootstrap_parse(address, parsed, &ignored);
+
+			*out = parsed->servers[0];
+			mem_free(&address);
+			mem_free(&parsed);
+			return is_found;
+		}
+		list += length;
+	}
+	return false;
+}
+
+bool inter_broker_address(const struct cluster *cl, const struct broker *br, struct zkserver *out)
+{
+	const char *name = listener_name(cl), *list = broker_setting(br, "advertised.listeners");
+
+	if (cluster_traits(cl)->knows_registrations)
+		return find_registered(br, name, out);
+	if (!list || !list[0])
+		list = broker_setting(br, "listeners");
+	return name && list && find_listed(list, name, out);
+}
+
+static bool note_partition(const struct cluster *cl, const struct partition *pt, bool *is_needed)
+{
+	bool lags = false;
+
+	if (cluster_broker_alive(cl, pt->leader) != KNOW_PRESENT)
+		return false;
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		enum replica_state state = health_replica(cl, pt, pt->ids[i]);
+
+		if ((state != REPLICA_OUT_OF_SYNC && state != REPLICA_ADDING) ||
+			ids_has(pt->isr, pt->n_isr, pt->ids[i]) ||
+			cluster_broker_alive(cl, pt->ids[i]) != KNOW_PRESENT)
+			continue;
+		lags = is_needed[cluster_broker_place(cl, pt->leader)] = true;
+		/* With ZooKeeper, the controller connects to the follower to start its copy. */
+		is_needed[cluster_broker_place(cl, pt->ids[i])] |= !cl->kraft.is_on;
+	}
+	return lags;
+}
+
+size_t inter_broker_lagging(const struct cluster *cl, bool *is_needed)
+{
+	size_t n = 0;
+
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		for (size_t p = 0; !tp->deleting && p < tp->n_parts; p++)
+			if (tp->parts[p].flags & (PT_UNDER | PT_MOVING))
+				n += note_partition(cl, &tp->parts[p], is_needed);
+	}
+	return n;
+}
