@@ -373,6 +373,25 @@ static void note_options(struct reach *re, const struct options *opt)
 			note(&re->warnings, "%s", text);
 }
 
+static bool is_loopback(const char *host)
+{
+	return str_same(host, "localhost") || str_starts(host, "127.") || str_same(host, "::1");
+}
+
+/* Next to a proxy, ZooKeeper on loopback is probably forwarded already. That is only a note. */
+static void note_zookeeper_route(struct reach *re, const struct options *opt)
+{
+	for (size_t i = 0; opt->has_zookeeper && opt->from != FROM_BROKERS && i < opt->connect.n_servers; i++) {
+		const struct zkserver *server = &opt->connect.servers[i];
+		bool is_mapped = route_find(&opt->route, server->host, server->port) != NULL;
+
+		if (is_mapped || route_proxy(&opt->route))
+			note(is_mapped || !is_loopback(server->host) ? &re->warnings : &re->notes,
+			     "%s doesn't apply to ZooKeeper. ZooKeeper needs a plain port forward (ssh -L), with its local address in --zookeeper",
+			     is_mapped ? "--map-address" : "--proxy");
+	}
+}
+
 struct reach *reach_new(const struct options *opt, wall_ms now)
 {
 	struct reach *re = mem_zalloc(sizeof(*re));
@@ -382,6 +401,7 @@ struct reach *reach_new(const struct options *opt, wall_ms now)
 	err_init(&re->err);
 	secret_init(&re->digest);
 	note_options(re, opt);
+	note_zookeeper_route(re, opt);
 	if (str_same(opt->command, "info") && isatty(STDERR_FILENO))
 		child_show_errors(STDERR_FILENO);
 	/* The first error ends it, and stays. */

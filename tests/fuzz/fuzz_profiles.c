@@ -7,15 +7,18 @@
 #include <string.h>
 
 #include "base/err.h"
+#include "base/str.h"
 #include "base/utf8.h"
 #include "core/select/choice.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
+#include "core/settings/route.h"
 #include "io/files/config.h"
 
 const char *const fuzz_words[] = {
 	"[profile ", "]\n", "[profile a]\n", " = ", "=", "#", " # ", "\"", "\n", "\r\n", "\t", "zookeeper", "protected = ", "operate = yes\n", "cluster-id",
 	"many-topics = ", "zk-auth = digest:", "command-config = ~/", "view", "tint = red", "\xef\xbb\xbf", "\xc3\xa9", "\xff", "\x1b[31m", "(a", "[a", ".*", "9999999999",
+	"proxy = ", "socks5://", "map-address = ", "[::1]", ":9092", ",", "@",
 };
 const size_t fuzz_n_words = sizeof(fuzz_words) / sizeof(fuzz_words[0]);
 
@@ -49,7 +52,7 @@ static void check(const struct config *cf)
 
 		assert(is_known_key(cv->key) && cv->text[0] && cv->line > 0 && cv->column > 0);
 		assert(utf8_is_valid(cv->text, strlen(cv->text)) && strncmp(cv->place, "/etc/c:", 7) == 0);
-		if (strcmp(cv->key, "protected") != 0 && strcmp(cv->key, "log-dir-size") != 0)
+		if (strcmp(cv->key, "protected") != 0 && strcmp(cv->key, "log-dir-size") != 0 && strcmp(cv->key, "map-address") != 0)
 			assert(config_find(cf, cv->key) == cv);
 	}
 }
@@ -68,6 +71,36 @@ static void check_policy(const struct config *cf, struct err *err)
 		err_init(err);
 	}
 	policy_fini(&po);
+}
+
+/* A map that was written out reads back as the same map. */
+static void check_route(const struct config *cf, struct err *err)
+{
+	struct route route = { 0 }, again = { 0 };
+	struct strbuf text;
+
+	for (size_t i = 0; i < cf->n; i++) {
+		const struct config_value *cv = &cf->v[i];
+		bool is_proxy = strcmp(cv->key, "proxy") == 0;
+
+		if (!is_proxy && strcmp(cv->key, "map-address") != 0)
+			continue;
+		if (!(is_proxy ? route_set_proxy : route_add_map)(&route, cv->text, err))
+			assert(err->code == ERR_USAGE && (!is_proxy || !strchr(err->text, '@')));
+		err_init(err);
+	}
+	strbuf_init(&text);
+	route_put_map(&route, &text);
+	assert(route.n_map == 0 || route_add_map(&again, text.s, err));
+	for (size_t i = 0; i < route.n_map; i++) {
+		const struct route_entry *entry = &route.map[i];
+		const struct zkserver *local = route_find(&again, entry->advertised.host, entry->advertised.port);
+
+		assert(local && local->port == entry->local.port && strcmp(local->host, entry->local.host) == 0);
+	}
+	strbuf_fini(&text);
+	route_fini(&route);
+	route_fini(&again);
 }
 
 static void check_set(const char *text, size_t n, struct err *err)
@@ -109,6 +142,7 @@ static void fuzz_way(int which, size_t way, const uint8_t *bytes, size_t n)
 		assert(config_parse(data, n, "/etc/c", cf.names[i], &one, &err));
 		check(&one);
 		check_policy(&one, &err);
+		check_route(&one, &err);
 		config_file_note(&one, 0, note, sizeof(note));
 		for (size_t k = 0; k < one.n; k++)
 			config_value_warning(&one.v[k], note, sizeof(note));

@@ -13,6 +13,10 @@ Files in FOLDER:
                login   wants a login
                silent  never answers
                http    answers as a web server
+               ssh     answers as an SSH server
+               close   closes the connection at once
+               die     closes it in the middle of its answer
+               stall   reports success, and then forwards nothing
   port       written when the proxy listens
   requests   one line for each request: HOST:PORT
 """
@@ -22,6 +26,13 @@ import pathlib
 import select
 import socket
 import socketserver
+
+GREETINGS = {
+    "login": b"\5\xff",
+    "silent": b"",
+    "http": b"HTTP/1.1 400 Bad Request\r\n\r\n",
+    "ssh": b"SSH-2.0-OpenSSH_9.2\r\n",
+}
 
 
 class Handler(socketserver.BaseRequestHandler):
@@ -59,15 +70,19 @@ class Handler(socketserver.BaseRequestHandler):
 
     def serve(self):
         fault = self.setting("fault")
+        if fault == "close":
+            return
         self.read(self.read(2)[1])
-        greetings = {"login": b"\5\xff", "silent": b"", "http": b"HTTP/1.1 400 Bad Request\r\n\r\n"}
-        self.request.sendall(greetings.get(fault, b"\5\0"))
+        self.request.sendall(GREETINGS.get(fault, b"\5\0"))
         target = self.read_target()
         with open(self.server.folder / "requests", "a") as requests:
             requests.write(target + "\n")
-        self.request.sendall(bytes([5, 5 if fault == "refuse" else 0, 0, 1]) + bytes(6))
+        reply = bytes([5, 5 if fault == "refuse" else 0, 0, 1]) + bytes(6)
+        self.request.sendall(reply[:5] if fault == "die" else reply)
+        while fault == "stall":
+            self.read(1)
         table = dict(line.split() for line in self.setting("table").splitlines())
-        if fault != "refuse" and target in table:
+        if fault not in ("refuse", "die") and target in table:
             self.relay(int(table[target]))
 
     def handle(self):

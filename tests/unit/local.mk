@@ -59,6 +59,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_health_report.c \
 	tests/unit/core/test_under_cause.c \
 	tests/unit/core/test_whatif.c \
+	tests/unit/core/test_route.c \
 	tests/unit/core/test_zkconnect.c \
 	tests/unit/core/test_zkdata.c \
 	tests/unit/core/test_zkdata_nodes.c \
@@ -133,6 +134,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_memory.c \
 	tests/unit/io/test_net.c \
 	tests/unit/io/test_net_asked.c \
+	tests/unit/io/test_socks.c \
 	tests/unit/io/test_net_tls.c \
 	tests/unit/io/test_rdk.c \
 	tests/unit/io/test_sasl.c \

@@ -8,6 +8,7 @@
 
 #include <stdint.h>
 
+struct appraisal;
 struct arena;
 struct cluster;
 
@@ -22,5 +23,10 @@ const char *map_error(const struct cluster *cl);
 const char *map_refusal(const struct cluster *cl, struct arena *ar);
 /* Why no change may be sent that is meant for this one broker, or NULL. */
 const char *map_refusal_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar);
+/*
+ * librdkafka doesn't check where an entry leads. Another cluster may report no writes, and two
+ * entries that lead to one broker hide the other broker's groups. Marks such answers as unknown.
+ */
+void map_doubt_appraisal(const struct cluster *cl, struct appraisal *ap);
 
 #endif

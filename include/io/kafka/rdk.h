@@ -20,8 +20,8 @@
  * librdkafka can't do all that io/kafka/kclient can: a delegation token, a keytab or a ticket cache of one's own, TLS 1.3 alone. Then both are not
  * known, and why says that.
  *
- * Thread: UI thread, or any one at a time; nothing here waits, but rdk_are_over. librdkafka's own threads run none of our code but the one
- * that logs and the one that judges certificates.
+ * Thread: UI thread, or any one at a time; nothing here waits, but rdk_are_over. librdkafka's own threads run none of our code but the
+ * callbacks that log, judge certificates, and connect over a route.
  */
 #ifndef IO_KAFKA_RDK_H
 #define IO_KAFKA_RDK_H

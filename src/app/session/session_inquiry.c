@@ -4,6 +4,7 @@
 #include "session_parts.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/address_map.h"
 #include "core/cluster/appraisal.h"
 #include "core/settings/client_config.h"
 #include "core/change/command.h"
@@ -130,7 +131,12 @@ bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(vo
 void inquiry_take(struct session *ss, const struct event *ev)
 {
 	struct inquiry *in = &ss->live.inquiry;
+	struct appraisal ap;
 
-	if (in->fn != NULL && ev->u.appraised.id == in->id)
-		in->fn(in->ctx, ev->u.appraised.ap);
+	if (in->fn == NULL || ev->u.appraised.id != in->id)
+		return;
+	appraisal_copy(ev->u.appraised.ap, &ap);
+	map_doubt_appraisal(session_cluster(ss), &ap);
+	in->fn(in->ctx, &ap);
+	appraisal_fini(&ap);
 }

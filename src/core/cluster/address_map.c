@@ -2,6 +2,7 @@
 #include "core/cluster/address_map.h"
 
 #include "base/mem.h"
+#include "core/cluster/appraisal.h"
 #include "core/cluster/cluster.h"
 
 static const struct link_info *find_link(const struct cluster *cl, enum link_map map)
@@ -45,4 +46,34 @@ const char *map_refusal_of_broker(const struct cluster *cl, int32_t broker, stru
 	if (!br || br->link.map != LINK_MAP_UNCHECKED)
 		return NULL;
 	return arena_printf(ar, MAP_UNCHECKED_TEXT ". Grant that right, or use --proxy.", broker);
+}
+
+static bool has_broker(const struct cluster *cl, enum link_map map)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.map == map)
+			return true;
+	return false;
+}
+
+void map_doubt_appraisal(const struct cluster *cl, struct appraisal *ap)
+{
+	const char *why = map_error(cl) ? "the address map is wrong"
+					: "kafops can't check where --map-address leads";
+	/* Within the right cluster, only a partition's leader reports its end offset. */
+	bool is_right_cluster = !map_error(cl) && !has_broker(cl, LINK_MAP_PENDING) &&
+		!has_broker(cl, LINK_MAP_UNREACHED);
+
+	if (is_right_cluster && !has_broker(cl, LINK_MAP_UNCHECKED))
+		return;
+	if (!is_right_cluster && !ap->writes_pending && (ap->writes_known || map_error(cl))) {
+		ap->writes_known = false;
+		mem_free(&ap->why_writes);
+		ap->why_writes = mem_strdup(why);
+	}
+	if (!ap->groups_pending && (!ap->why_groups || map_error(cl))) {
+		ap->groups_known = ap->n_groups > 0;
+		mem_free(&ap->why_groups);
+		ap->why_groups = mem_strdup(why);
+	}
 }

@@ -177,6 +177,8 @@ static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 	struct err untrusted;
 
 	(void)rk;
+	if (rdk_route_explain(rd, text, &rd->trouble))
+		return;
 	pthread_mutex_lock(&rd->lock);
 	untrusted = rd->untrusted;
 	pthread_mutex_unlock(&rd->lock);

@@ -230,9 +230,10 @@ rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, struct err *err)
 {
 	rd_kafka_conf_t *conf = rd_kafka_conf_new();
 
-	rdk_route_set(rd, conf);
-	if (set_plain(rd, conf, err) && set_tls(rd, conf, err) && set_login(rd, conf, err))
+	if (set_plain(rd, conf, err) && set_tls(rd, conf, err) && set_login(rd, conf, err)) {
+		rdk_route_set(rd, conf);
 		return conf;
+	}
 	rd_kafka_conf_destroy(conf);
 	return NULL;
 }

@@ -96,6 +96,8 @@ rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, struct err *err);
 /* ---- rdk_route ---- */
 /* With a proxy or a map, librdkafka neither resolves a name nor connects by itself. */
 void rdk_route_set(const struct rdk *rd, rd_kafka_conf_t *conf);
+/* Is this error of librdkafka the route's fault? Then `out` is overwritten: librdkafka would blame TLS or a made-up address. */
+bool rdk_route_explain(struct rdk *rd, const char *text, struct err *out);
 
 /* ---- rdk ---- */
 bool rdk_is_stopped(const struct rdk *rd);   /* nobody listens, or nothing more will come */

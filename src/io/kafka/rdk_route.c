@@ -72,8 +72,46 @@ static int on_connect(
 
 void rdk_route_set(const struct rdk *rd, rd_kafka_conf_t *conf)
 {
+	char text[RDK_TEXT_MAX];
+
 	if (!route_is_set(&rd->route))
 		return;
+	/* Else on_error wouldn't hear of a tunnel that closes. */
+	(void)rd_kafka_conf_set(conf, "log.connection.close", "true", text, sizeof(text));
 	rd_kafka_conf_set_resolve_cb(conf, on_resolve);
 	rd_kafka_conf_set_connect_cb(conf, on_connect);
+}
+
+static bool is_closed_early(const char *text)
+{
+	static const char *const signs[] = { "Disconnected", "unexpected eof", "reset by peer",
+		"Broken pipe" };
+
+	if (!strstr(text, "in state SSL_HANDSHAKE") && !strstr(text, "in state APIVERSION_QUERY"))
+		return false;
+	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++)
+		if (strstr(text, signs[i]))
+			return true;
+	return false;
+}
+
+bool rdk_route_explain(struct rdk *rd, const char *text, struct err *out)
+{
+	const char *name_end = strstr(text, ": ");
+
+	if (!route_is_set(&rd->route) || !name_end)
+		return false;
+	if (is_closed_early(text)) {
+		err_init(out);
+		err_set(out, ERR_NET,
+			"%.*s: the tunnel closed the connection before the broker answered",
+			(int)(name_end - text), text);
+		return true;
+	}
+	if (!strstr(text, "Failed to connect to broker at"))
+		return false;
+	pthread_mutex_lock(&rd->lock);
+	*out = rd->unreached;
+	pthread_mutex_unlock(&rd->lock);
+	return true;
 }

@@ -35,7 +35,8 @@ static void put_request(struct socks *sk)
 	} else {
 		sk->out[3] = TYPE_NAME;
 		*address++ = (uint8_t)n;
-		memcpy(address, host, n);
+		for (size_t i = 0; i < n; i++)
+			address[i] = (uint8_t)host[i];
 	}
 	address[n] = (uint8_t)(sk->target->port >> 8);
 	address[n + 1] = (uint8_t)sk->target->port;

@@ -18,6 +18,7 @@
 
 #include "base/err.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "core/cluster/appraisal.h"
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
@@ -441,6 +442,38 @@ static void where_nobody_answers_it_is_told_in_time(void **state)
 	world_end(&wo);
 }
 
+static void with_a_proxy_librdkafka_never_connects_directly(void **state)
+{
+	struct world wo;
+	const struct appraisal *ap;
+
+	world_mock(&wo);
+	wo.times.ask_ms = 500;
+	assert_true(route_set_proxy(&wo.config.route, "socks5://no..such:1080", NULL));
+	begin(&wo);
+	ap = last(&wo);
+	assert_false(ap->writes_known);
+	assert_says(ap->why_writes, " via proxy no..such:1080: can't resolve the host name");
+	world_end(&wo);
+}
+
+static void a_mapped_name_needs_no_name_server(void **state)
+{
+	struct world wo;
+	char map[64];
+
+	world_mock(&wo);
+	wo.times.apart_ms = 200;
+	assert_true(str_printf(map, sizeof(map), "b1.invalid:9092=127.0.0.1:%d", wo.server.port));
+	assert_true(route_add_map(&wo.config.route, map, NULL));
+	assert_true(str_copy(wo.host, sizeof(wo.host), "B1.invalid"));
+	wo.server.port = 9092;
+	begin(&wo);
+	assert_true(last(&wo)->writes_known);
+	route_fini(&wo.config.route);
+	world_end(&wo);
+}
+
 static void what_librdkafka_cant_do_is_said_at_once(void **state)
 {
 	struct world wo;
@@ -517,6 +550,8 @@ UNIT_MAIN()
 		cmocka_unit_test(a_coordinator_that_moved_leaves_the_groups_unknown),
 		cmocka_unit_test(an_empty_list_of_a_user_without_rights_is_not_taken_for_no_groups),
 		cmocka_unit_test(where_nobody_answers_it_is_told_in_time),
+		cmocka_unit_test(with_a_proxy_librdkafka_never_connects_directly),
+		cmocka_unit_test(a_mapped_name_needs_no_name_server),
 		cmocka_unit_test(what_librdkafka_cant_do_is_said_at_once),
 		cmocka_unit_test(nothing_is_told_after_the_end_and_the_thread_goes),
 		cmocka_unit_test(no_more_than_a_few_end_at_a_time),
