@@ -5,7 +5,7 @@ ACLOCAL_AMFLAGS = -I m4
 
 AM_CPPFLAGS = -DHAVE_CONFIG_H -I$(top_builddir) -I$(top_srcdir)/include -I$(top_srcdir) \
 	-include base/banned.h
-AM_CFLAGS = -std=gnu11 $(WARN_CFLAGS) $(SAN_CFLAGS) $(JANSSON_CFLAGS) $(PCRE2_CFLAGS) $(OPENSSL_CFLAGS) $(SASL_CFLAGS) $(RDKAFKA_CFLAGS) $(CMOCKA_CFLAGS)
+AM_CFLAGS = -std=gnu11 $(WARN_CFLAGS) $(SAN_CFLAGS) $(JANSSON_CFLAGS) $(PCRE2_CFLAGS) $(OPENSSL_CFLAGS) $(SASL_CFLAGS) $(CURL_CFLAGS) $(RDKAFKA_CFLAGS) $(CMOCKA_CFLAGS)
 AM_LDFLAGS = $(SAN_CFLAGS)
 
 # ---- layers, from the bottom up -------------------------------------------
@@ -38,7 +38,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
 	include/core/select/choice.h src/core/select/choice.c src/core/select/choice_text.c \
 	include/core/settings/client_config.h src/core/settings/client_config.c \
-	src/core/settings/client_config_parts.h src/core/settings/client_config_login.c src/core/settings/client_config_providers.c src/core/settings/client_config_tls.c \
+	src/core/settings/client_config_parts.h src/core/settings/client_config_login.c src/core/settings/client_config_oauth.c src/core/settings/client_config_providers.c src/core/settings/client_config_tls.c \
 	include/core/cluster/assignment.h src/core/cluster/assignment.c \
 	include/core/cluster/cluster.h src/core/cluster/cluster.c \
 	include/core/change/command.h include/core/change/commands.def src/core/change/command.c \
@@ -340,7 +340,8 @@ libio_a_SOURCES = \
 	include/io/net/sasl_kerberos.h src/io/net/sasl_kerberos.c \
 	include/io/token/child.h src/io/token/child.c \
 	src/io/token/decode.h src/io/token/decode.c \
-	src/io/token/source.h src/io/token/source.c \
+	include/io/token/http.h src/io/token/http.c \
+	src/io/token/source.h src/io/token/source.c src/io/token/server.c \
 	include/io/token/token.h src/io/token/token.c \
 	include/io/slurp.h src/io/slurp.c \
 	include/io/files/state_dir.h src/io/files/state_dir.c \

@@ -56,6 +56,9 @@ SASL_CFLAGS="$SASL_CFLAGS $GSSAPI_CFLAGS"
 SASL_LIBS="$SASL_LIBS $GSSAPI_LIBS"
 # 2.0 brought what consumer groups are asked with.
 PKG_CHECK_MODULES([RDKAFKA], [rdkafka >= 2.0.2])
+# Only its header: src/io/token/http.c loads the library when a token server needs it.
+PKG_CHECK_MODULES([CURL], [libcurl >= 7.61])
+AC_SEARCH_LIBS([dlopen], [dl])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1], [have_cmocka=yes], [have_cmocka=no])
 AM_CONDITIONAL([HAVE_CMOCKA], [test "x$have_cmocka" = xyes])
 # For the bench alone: a terminal emulator to measure the screen with.

@@ -140,9 +140,10 @@ library "OpenSSL only in io/net_tls* and io/stores*" '^openssl\/' \
 	'^(src\/io\/net\/(net_tls|stores)[a-z0-9_]*\.c|src\/io\/net\/(net_tls|stores)_parts\.h)$'
 library "Cyrus SASL only in io/sasl" '^sasl\/' '^(src|include)\/io\/net\/(sasl|portable)\.[ch]$'
 library "GSSAPI only in io/sasl_kerberos" '^(gssapi|krb5)' '^src\/io\/net\/sasl_kerberos\.c$'
+library "libcurl only in io/token/http" '^curl\/' '^src\/io\/token\/http\.c$'
 
 # What is neither of the above must stand here: one look before it grows.
-# dlfcn.h is left out on purpose: it would call past nm.
+# dlfcn.h is left out on purpose: it would call past nm. Only io/token/http has it, for libcurl.
 libc_headers='assert.h arpa/inet.h ctype.h dirent.h errno.h fcntl.h float.h getopt.h grp.h inttypes.h
 	langinfo.h limits.h locale.h malloc.h math.h netdb.h netinet/in.h netinet/tcp.h poll.h pthread.h pwd.h
 	setjmp.h signal.h stdalign.h stdarg.h stdatomic.h stdbool.h stddef.h stdint.h stdio.h stdlib.h
@@ -151,7 +152,7 @@ libc_headers='assert.h arpa/inet.h ctype.h dirent.h errno.h fcntl.h float.h geto
 	sys/uio.h sys/un.h sys/utsname.h sys/wait.h sys/xattr.h syslog.h termios.h time.h unistd.h wchar.h wctype.h'
 libc_headers=$(echo $libc_headers)
 includes_where "other angled headers are libc's" \
-	"form == \"angled\" && what !~ /$outside/ && !in_list(what, libc)"
+	"form == \"angled\" && what !~ /$outside/ && !in_list(what, libc) && !(what == \"dlfcn.h\" && path == \"src/io/token/http.c\")"
 
 # ---- sources of facts --------------------------------------------------------
 
@@ -270,7 +271,7 @@ symbols_where "Cyrus SASL is called from io/sasl only" '^sasl_(client_|server_|s
 	'^libio\.a\[sasl\.o\]$'
 symbols_where "GSSAPI is called from io/sasl_kerberos only" '^(gss|krb5)_' '^libio\.a\[sasl_kerberos\.o\]$'
 # Of ours: the program itself also holds a sanitizer's runtime.
-symbols_where "nobody loads code at run time" '^(dlopen|dlmopen|dlsym|dlvsym)$' '^kafops$'
+symbols_where "nobody loads code at run time, but io/token/http" '^(dlopen|dlmopen|dlsym|dlvsym)$' '^(kafops|libio\.a\[http\.o\])$'
 
 # ---- folders -----------------------------------------------------------------
 

@@ -9,6 +9,7 @@
 #include "io/kafka/rdk.h"
 #include "io/net/sasl.h"
 #include "io/net/sasl_kerberos.h"
+#include "io/token/http.h"
 #include "io/zookeeper/zk.h"
 
 /* ZooKeeper's client can't be asked for its version. The one that runs may be newer than the one that kafops was built with. */
@@ -24,6 +25,7 @@ const char *libraries_get(size_t i)
 {
 	static const char *(*const all[])(void) = {
 		rdk_library, zk_library_built, json_library, pattern_library, net_tls_library, sasl_library, sasl_kerberos_library,
+		http_library,
 	};
 
 	return i < sizeof(all) / sizeof(all[0]) ? all[i]() : NULL;

@@ -22,8 +22,10 @@
 #include "core/settings/properties.h"
 #include "core/settings/servers.h"
 #include "io/net/net.h"
+#include "io/net/stores.h"
 #include "io/slurp.h"
 #include "io/token/child.h"
+#include "io/token/http.h"
 #include "io/zookeeper/zk.h"
 
 enum { NOTES_MAX = 512, DIGEST_FILE_MAX_BYTES = 4096 };
@@ -286,6 +288,31 @@ static bool open_tls(struct reach *re, wall_ms now, struct err *err)
 	return true;
 }
 
+/* Opens the stores for the token server now, so that a wrong password fails before any connection. */
+static bool open_token_server(struct reach *re, wall_ms now, struct err *err)
+{
+	struct client_tls *tls = &re->config.login.server.tls;
+	struct store_identity identity;
+	struct store_trust trust;
+
+	if (re->config.login.server.name && !http_load(err))
+		return wrap_setting(re, "sasl.oauthbearer.token.endpoint.url", err);
+	if (stores_has_trust(tls)) {
+		if (!stores_open_trust(&tls->trust, now, &trust, err))
+			return wrap_setting(re, "sasl.jaas.config", err);
+		secret_set(&tls->trust.pem, trust.pem);
+		store_trust_fini(&trust);
+	}
+	if (stores_has_identity(tls)) {
+		if (!stores_open_identity(tls, now, &identity, err))
+			return wrap_setting(re, "sasl.jaas.config", err);
+		secret_set(&tls->chain.pem, identity.chain_pem);
+		secret_move(&tls->key.pem, &identity.key_pem);
+		store_identity_fini(&identity);
+	}
+	return true;
+}
+
 /* "SASL_SSL://host:port" while security.protocol has another value. Kafka silently ignores the protocol in the address. */
 static void note_protocols(struct reach *re, const struct client_setting *st)
 {
@@ -405,7 +432,8 @@ struct reach *reach_new(const struct options *opt, wall_ms now)
 	if (str_same(opt->command, "info") && isatty(STDERR_FILENO))
 		child_show_errors(STDERR_FILENO);
 	/* The first error ends it, and stays. */
-	(void)(read_file(re, &re->err) && open_tls(re, now, &re->err) && find_bootstrap(re, opt, &re->err) &&
+	(void)(read_file(re, &re->err) && open_tls(re, now, &re->err) && open_token_server(re, now, &re->err) &&
+	       find_bootstrap(re, opt, &re->err) &&
 	       read_digest(re, opt->zk_auth, &re->err));
 	route_copy(&opt->route, &re->config.route);
 	return re;

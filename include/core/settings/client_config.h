@@ -66,6 +66,16 @@ struct client_tls {
 	char *ciphers;                   /* names by IANA or OpenSSL, comma or colon between; NULL for the library's own */
 };
 
+/* Where OAuth client credentials get a token (KIP-768). */
+struct client_token_server {
+	char *name;                      /* "token server HOST:PORT"; NULL: none */
+	struct secret url, id, secret, scope;
+	bool has_tls, must_urlencode;
+	dur_ms connect_ms, read_ms;      /* time-outs; 0: none */
+	dur_ms backoff_ms, retries_ms;   /* the first wait for a retry, and all of them */
+	struct client_tls tls;           /* only the stores; app/reach opens them and sets their pem */
+};
+
 struct client_login {
 	enum client_mechanism mechanism; /* where the protocol is SASL_* */
 	/* PLAIN and SCRAM: both set. */
@@ -78,7 +88,8 @@ struct client_login {
 	char *keytab;
 	char *ticket_cache;
 	bool use_keytab;
-	/* OAUTHBEARER: one of the three. */
+	/* OAUTHBEARER: one of these sources. */
+	struct client_token_server server;
 	char *token_file;
 	struct secret token_command;     /* a shell line that prints the token: may hold a password */
 	char *unsecured_subject;         /* of a token that nobody signed, for tests (KIP-255) */

@@ -120,30 +120,25 @@ bool config_bool(const struct config_build *cb, enum setting setting, bool other
 
 /* ---- what is shown -------------------------------------------------------------- */
 
-/* Without what stands before an @, and without a query: either may hold a password. */
+/* Without what stands before an @, and without a query: either may hold a password, with any characters. */
 static char *shown_url(const char *s)
 {
 	struct strbuf out;
 
 	strbuf_init(&out);
 	while (*s) {
-		const char *host = strstr(s, "://"), *end, *at = NULL;
+		const char *scheme = strstr(s, "://"), *host = scheme && !memchr(s, '@', (size_t)(scheme - s)) ? scheme + 3 : s;
+		const char *end = strstr(host, ",http"), *at, *query;
 
-		host = host ? host + 3 : s + strlen(s);
-		end = host + strcspn(host, "/?#,; ");
-		for (const char *c = host; c < end; c++)
-			if (*c == '@')
-				at = c;
+		end = end ? end : host + strlen(host);
+		at = memrchr(host, '@', (size_t)(end - host));
+		query = memchr(host, '?', (size_t)(end - host));
 		strbuf_putn(&out, s, (size_t)(host - s));
 		strbuf_put(&out, at ? "***" : "");
-		s = at ? at : host;
-		end = s + strcspn(s, "?,");
-		strbuf_putn(&out, s, (size_t)(end - s));
+		host = at ? at : host;
+		if (!query || query >= host)
+			strbuf_printf(&out, "%.*s%s", (int)((query ? query : end) - host), host, query ? "?***" : "");
 		s = end;
-		if (*s == '?') {
-			strbuf_put(&out, "?***");
-			s += strcspn(s, ",");
-		}
 		if (*s == ',')
 			strbuf_putc(&out, *s++);
 	}
@@ -197,7 +192,8 @@ static bool is_password(enum setting setting)
 static bool is_location(enum setting setting)
 {
 	return setting == SETTING_TRUST_LOCATION || setting == SETTING_KEYSTORE_LOCATION ||
-	       setting == SETTING_KEY_LOCATION || setting == SETTING_CHAIN_LOCATION || setting == SETTING_KRB_KEYTAB;
+	       setting == SETTING_KEY_LOCATION || setting == SETTING_CHAIN_LOCATION || setting == SETTING_KRB_KEYTAB ||
+	       setting == SETTING_TOKEN_CA;
 }
 
 /* String.trim of Java: all up to the blank. */
@@ -508,6 +504,26 @@ static void copy_secret(const struct secret *from, struct secret *to)
 		secret_setn(to, secret_reveal(from), from->n);
 }
 
+static void copy_server(const struct client_token_server *from, struct client_token_server *to)
+{
+	to->name = mem_strdup_or_null(from->name);
+	copy_secret(&from->url, &to->url);
+	copy_secret(&from->id, &to->id);
+	copy_secret(&from->secret, &to->secret);
+	copy_secret(&from->scope, &to->scope);
+	client_tls_copy(&from->tls, &to->tls);
+}
+
+static void server_fini(struct client_token_server *server)
+{
+	mem_free(&server->name);
+	secret_fini(&server->url);
+	secret_fini(&server->id);
+	secret_fini(&server->secret);
+	secret_fini(&server->scope);
+	client_tls_fini(&server->tls);
+}
+
 void client_login_copy(const struct client_login *from, struct client_login *to)
 {
 	*to = *from; /* what is no pointer */
@@ -517,6 +533,7 @@ void client_login_copy(const struct client_login *from, struct client_login *to)
 	to->principal = mem_strdup_or_null(from->principal);
 	to->keytab = mem_strdup_or_null(from->keytab);
 	to->ticket_cache = mem_strdup_or_null(from->ticket_cache);
+	copy_server(&from->server, &to->server);
 	to->token_file = mem_strdup_or_null(from->token_file);
 	copy_secret(&from->token_command, &to->token_command);
 	to->unsecured_subject = mem_strdup_or_null(from->unsecured_subject);
@@ -531,6 +548,7 @@ void client_login_fini(struct client_login *lg)
 	mem_free(&lg->principal);
 	mem_free(&lg->keytab);
 	mem_free(&lg->ticket_cache);
+	server_fini(&lg->server);
 	mem_free(&lg->token_file);
 	secret_fini(&lg->token_command);
 	mem_free(&lg->unsecured_subject);

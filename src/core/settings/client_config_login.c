@@ -3,7 +3,7 @@
  * Who we are to the brokers. Kafka takes it from the options of the login
  * module in sasl.jaas.config, librdkafka from settings of their own; where both
  * are given, Kafka's counts. Java: PlainLoginModule, ScramLoginModule,
- * OAuthBearerUnsecuredLoginCallbackHandler, KerberosLogin.getServiceName of
+ * KerberosLogin.getServiceName of
  * kafka-clients 3.9.1; Krb5LoginModule of JDK 17.
  */
 #include "client_config_parts.h"
@@ -164,43 +164,6 @@ static bool read_kerberos(struct config_build *cb, const struct jaas *ja, struct
 	return true;
 }
 
-/* ---- OAUTHBEARER --------------------------------------------------------------- */
-
-/* KIP-768: a token endpoint that is a file: URL is a file with the token. */
-static bool read_token_url(struct config_build *cb, struct err *err)
-{
-	const char *url = config_text(cb, SETTING_TOKEN_URL), *path = url + strlen("file:");
-
-	if (strncasecmp(url, "file:", 5) != 0)
-		return config_fail(cb, SETTING_TOKEN_URL, ERR_UNSUPPORTED, err, "kafops can't fetch a token from a server. "
-				   "Name a file (file:///PATH), or a command in sasl.oauthbearer.token.command");
-	if (str_starts(path, "//")) /* then a host, which is empty or this machine */
-		path = strchr(path + 2, '/');
-	if (!path || *path != '/')
-		return config_fail(cb, SETTING_TOKEN_URL, ERR_USAGE, err, "write the path as file:///PATH");
-	cb->cc->login.token_file = mem_strdup(path);
-	return true;
-}
-
-static bool read_token(struct config_build *cb, const struct jaas *ja, struct err *err)
-{
-	struct client_login *lg = &cb->cc->login;
-	const struct secret *command = &config_value(cb, SETTING_TOKEN_COMMAND)->v;
-
-	if (ja->module && !check_module(cb, ja, "OAuthBearerLoginModule", NULL, err))
-		return false;
-	if (config_has(cb, SETTING_TOKEN_COMMAND) && command->n > 0) {
-		secret_setn(&lg->token_command, secret_reveal(command), command->n);
-		return true;
-	}
-	if (config_has(cb, SETTING_TOKEN_URL))
-		return read_token_url(cb, err);
-	lg->unsecured_subject = option(ja, "unsecuredLoginStringClaim_sub");
-	return lg->unsecured_subject ||
-	       config_fail(cb, SETTING_TOKEN_URL, ERR_USAGE, err, "this setting is missing. Name the file with the "
-			   "token (file:///PATH), or a command that prints the token in sasl.oauthbearer.token.command");
-}
-
 /* ---- the whole -------------------------------------------------------------------- */
 
 static void note_both(struct config_build *cb, enum setting setting)
@@ -226,7 +189,7 @@ bool config_read_login(struct config_build *cb, struct err *err)
 		is_ok = read_kerberos(cb, &ja, err);
 		break;
 	case CLIENT_OAUTHBEARER:
-		is_ok = read_token(cb, &ja, err);
+		is_ok = (!ja.module || check_module(cb, &ja, "OAuthBearerLoginModule", NULL, err)) && config_read_oauth(cb, &ja, err);
 		break;
 	default:
 		is_ok = ja.module ? password_from_jaas(cb, &ja, err) : password_from_settings(cb, err);

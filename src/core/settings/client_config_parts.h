@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the three files of core/settings/client_config share. Nobody else includes this. */
+/* What the files of core/settings/client_config share. Nobody else includes this. */
 #ifndef CORE_SETTINGS_CLIENT_CONFIG_PARTS_H
 #define CORE_SETTINGS_CLIENT_CONFIG_PARTS_H
 
 #include "base/err.h"
 #include "core/settings/client_config.h"
 #include "core/settings/config_keys.h"
+
+struct jaas;
 
 /* The value of a setting that has a meaning here. */
 struct client_value {
@@ -59,5 +61,8 @@ bool config_is_provider_key(const char *key);
 /* Fill in cc->login and cc->tls; called where the protocol has them. */
 bool config_read_login(struct config_build *cb, struct err *err) __attribute__((warn_unused_result));
 bool config_read_tls(struct config_build *cb, struct err *err) __attribute__((warn_unused_result));
+/* The part of the login for OAUTHBEARER, and the stores of TLS. */
+bool config_read_oauth(struct config_build *cb, const struct jaas *ja, struct err *err) __attribute__((warn_unused_result));
+bool config_read_stores(const struct config_build *cb, struct client_tls *tls, struct err *err) __attribute__((warn_unused_result));
 
 #endif

@@ -67,10 +67,10 @@ static bool check_pair(const struct config_build *cb, struct err *err)
 	       check_together(cb, SETTING_KEY_LOCATION, SETTING_CHAIN_LOCATION, err);
 }
 
-static void take_stores(struct config_build *cb)
+bool config_read_stores(const struct config_build *cb, struct client_tls *tls, struct err *err)
 {
-	struct client_tls *tls = &cb->cc->tls;
-
+	if (!check_stores(cb, err) || !check_pair(cb, err))
+		return false;
 	tls->trust.location = config_take(cb, SETTING_TRUST_LOCATION);
 	tls->keystore.location = config_take(cb, SETTING_KEYSTORE_LOCATION);
 	tls->key.location = config_take(cb, SETTING_KEY_LOCATION);
@@ -84,6 +84,7 @@ static void take_stores(struct config_build *cb)
 		take_secret(cb, SETTING_KEY_PEM, &tls->key.pem);
 	if (is_given(cb, SETTING_CHAIN_PEM))
 		take_secret(cb, SETTING_CHAIN_PEM, &tls->chain.pem);
+	return true;
 }
 
 /* ---- the rules of the connection ------------------------------------------------ */
@@ -154,9 +155,8 @@ static bool read_versions(struct config_build *cb, struct err *err)
 
 bool config_read_tls(struct config_build *cb, struct err *err)
 {
-	if (!check_stores(cb, err) || !check_pair(cb, err))
+	if (!config_read_stores(cb, &cb->cc->tls, err))
 		return false;
-	take_stores(cb);
 	cb->cc->tls.ciphers = config_take(cb, SETTING_CIPHERS);
 	return read_check_host(cb, err) && read_verify(cb, err) && read_versions(cb, err);
 }

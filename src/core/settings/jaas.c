@@ -454,8 +454,9 @@ static bool is_shown(const char *name)
 		"ticketCache", "renewTGT", "doNotPrompt", "refreshKrb5Config", "isInitiator", "debug", "clientId", "scope",
 		"unsecuredLoginPrincipalClaimName", "unsecuredLoginLifetimeSeconds", "unsecuredLoginStringClaim_sub", NULL
 	};
+	const struct config_key *row = config_key_find(name); /* ssl.* for a token server */
 
-	return in_list(name, list);
+	return in_list(name, list) || (row && row->shown == CONFIG_SHOWN);
 }
 
 static bool is_name_known(const char *name)
@@ -463,7 +464,7 @@ static bool is_name_known(const char *name)
 	static const char *const list[] = { "password", "clientSecret", "useFirstPass", "tryFirstPass", "storePass",
 		"clearPass", "unsecuredLoginScopeClaimName", "unsecuredLoginListClaim_scope", NULL };
 
-	return is_shown(name) || in_list(name, list);
+	return is_shown(name) || in_list(name, list) || config_key_find(name) || str_starts(name, "extension_");
 }
 
 static void put_value(struct strbuf *out, const char *s)

@@ -82,3 +82,71 @@ bool token_decode(struct token *token, struct err *err)
 	json_decref(claims);
 	return true;
 }
+
+/* A server's own words may echo the secret in any encoding, so only these codes are passed on. */
+static const char *known_error(const json_t *answer)
+{
+	static const char *const codes[] = { "invalid_request", "invalid_client", "invalid_grant",
+		"unauthorized_client", "unsupported_grant_type", "invalid_scope",
+		"invalid_resource", "invalid_target", "access_denied", "server_error",
+		"temporarily_unavailable" };
+	const json_t *error = json_object_get(answer, "error");
+	const char *code = json_string_value(error ? error : json_object_get(answer, "errorCode"));
+
+	for (size_t i = 0; i < sizeof(codes) / sizeof(codes[0]); i++)
+		if (str_same(code, codes[i]))
+			return codes[i];
+	return "";
+}
+
+static bool fail_status(int status, const char *code, struct err *err)
+{
+	/* Java's UNRETRYABLE_HTTP_CODES */
+	bool is_final =
+		(status >= 400 && status <= 415 && status != 408) || status == 501 || status == 505;
+	const char *advice = "Check sasl.oauthbearer.token.endpoint.url";
+
+	if (status >= 300 && status < 400)
+		return err_set(err, ERR_REFUSED,
+			"HTTP status %d. kafops follows no redirect. Write the final URL in "
+			"sasl.oauthbearer.token.endpoint.url",
+			status);
+	if (str_same(code, "invalid_scope"))
+		advice = "Check the scope";
+	else if (status == 401 || str_same(code, "invalid_client"))
+		advice = "Check the client id and secret";
+	else if (!is_final)
+		advice = "Try again later";
+	else if (*code || status == 400 || status == 403)
+		advice = "Check the scope, and that this client may use client credentials";
+	return err_set(err, is_final ? ERR_REFUSED : ERR_NET, "HTTP status %d%s%s. %s", status,
+		*code ? ", " : "", code, advice);
+}
+
+static bool take_token(const json_t *answer, wall_ms now, struct token *out, struct err *err)
+{
+	const json_t *text = json_object_get(answer, "access_token");
+	int64_t life = seconds_as_ms(json_object_get(answer, "expires_in"));
+
+	if (json_string_length(text) == 0)
+		text = json_object_get(answer, "id_token");
+	if (json_string_length(text) == 0)
+		return err_set(err, ERR_FORMAT,
+			"the answer %s. Check sasl.oauthbearer.token.endpoint.url",
+			answer ? "has no access_token" : "isn't a JSON object");
+	secret_setn(&out->text, json_string_value(text), json_string_length(text));
+	/* An expires_in of 0 means that the token doesn't expire. */
+	out->end.ms = life > 1 ? now.ms + life : 0;
+	return true;
+}
+
+bool token_decode_answer(
+	int status, const struct secret *body, wall_ms now, struct token *out, struct err *err)
+{
+	json_t *answer = json_read_object(secret_reveal(body), body->n, NULL);
+	bool is_ok = status == 200 || status == 201 ? take_token(answer, now, out, err)
+						    : fail_status(status, known_error(answer), err);
+
+	json_decref(answer);
+	return is_ok;
+}

@@ -81,6 +81,7 @@ const struct token_source *token_source_of(const struct client_login *how)
 	static const struct token_source *const sources[] = {
 		&file,
 		&command,
+		&token_server_source,
 	};
 
 	for (size_t i = 0; i < sizeof(sources) / sizeof(sources[0]); i++)

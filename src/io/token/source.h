@@ -22,6 +22,8 @@ struct token_source {
 	bool is_read_for_each_login;
 };
 
+extern const struct token_source token_server_source;
+
 const struct token_source *token_source_of(const struct client_login *how);
 
 #endif

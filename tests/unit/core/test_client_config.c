@@ -508,11 +508,6 @@ static void what_is_wrong_is_said_with_place_and_remedy(void **state)
 		  "Remove one of the two" },
 		{ "security.protocol=SASL_SSL\nsasl.jaas.config=" KRB " required serviceName=b useKeyTab=true;",
 		  "line 2, column 1: sasl.jaas.config: a keytab also needs the principal" },
-		{ TOKEN, "sasl.oauthbearer.token.endpoint.url: this setting is missing. Name the file with the token "
-		  "(file:///PATH), or a command that prints the token in sasl.oauthbearer.token.command" },
-		{ TOKEN "sasl.oauthbearer.token.endpoint.url=https://idp.example/token", "line 3, column 1: "
-		  "sasl.oauthbearer.token.endpoint.url: kafops can't fetch a token from a server. Name a file (file:///PATH), "
-		  "or a command in sasl.oauthbearer.token.command" },
 		{ TOKEN "sasl.oauthbearer.token.endpoint.url=file:token", "line 3, column 1: sasl.oauthbearer.token.endpoint.url: "
 		  "write the path as file:///PATH" },
 		{ "security.protocol=SSL\nssl.truststore.location=/t\nssl.ca.pem=PEM", "line 3, column 1: ssl.ca.pem: "
