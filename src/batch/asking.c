@@ -87,7 +87,9 @@ static void set_brokers_timed_out(const struct cluster *cl, const char *within, 
 {
 	const struct broker *br = link_with_error(cl);
 
-	if (br != NULL)
+	if (br == NULL && cl->n_links_up == 0 && cl->bootstrap.n > 0 && cl->bootstrap.v[0].error[0] != '\0')
+		err_set(err, ERR_TIMEOUT, "no broker answered within %s; %s", within, cl->bootstrap.v[0].error);
+	else if (br != NULL)
 		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s; broker %d: %s", within, br->id, br->link.error);
 	else
 		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s. Allow more time with --timeout%s", within,

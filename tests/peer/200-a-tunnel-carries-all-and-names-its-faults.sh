@@ -43,7 +43,8 @@ fault http && ok '... a web server' fails_with 'an HTTP server or HTTP proxy ans
 fault ssh && ok '... sshd' fails_with 'an SSH server answers there'
 fault close && ok '... a server that closes' fails_with 'the proxy closed the connection without an answer'
 fault die && ok '... a proxy that dies' fails_with 'the proxy closed the connection instead'
-fault silent && ok '... a silent one' fails_with 'timed out: no answer from the proxy' --timeout 600ms
+fault silent && ok '... a silent one' fails_with 'timed out: no answer from the proxy' --timeout 600ms \
+    --bootstrap-server kafka.invalid:9092,b.invalid:1,c.invalid:1
 fault stall && ok '... and a silent far end' fails_with 'timed out: no answer through the tunnel' --timeout 600ms
 fault none
 

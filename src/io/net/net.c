@@ -163,10 +163,9 @@ static void put_addresses(const struct net *nt, struct strbuf *out)
 static void put_one_address(const struct net *nt, struct strbuf *out)
 {
 	const char *text = nt->addresses.v[0].text;
-	char buf[128], peer[NAME_MAX_BYTES];
+	char buf[128];
 
-	zkserver_text(&nt->peer, peer, sizeof(peer));
-	if (strcmp(text, peer) != 0)
+	if (!nt->is_tunnel && strcmp(text, nt->name) != 0)
 		strbuf_printf(out, "%s: ", text);
 	strbuf_put(out, reason(nt->why[0], buf, sizeof(buf)));
 }
