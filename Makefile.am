@@ -38,7 +38,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
 	include/core/select/choice.h src/core/select/choice.c src/core/select/choice_text.c \
 	include/core/settings/client_config.h src/core/settings/client_config.c \
-	src/core/settings/client_config_parts.h src/core/settings/client_config_login.c src/core/settings/client_config_oauth.c src/core/settings/client_config_providers.c src/core/settings/client_config_tls.c \
+	src/core/settings/client_config_parts.h src/core/settings/client_config_login.c src/core/settings/client_config_msk.c src/core/settings/client_config_oauth.c src/core/settings/client_config_providers.c src/core/settings/client_config_tls.c \
 	include/core/cluster/assignment.h src/core/cluster/assignment.c \
 	include/core/cluster/cluster.h src/core/cluster/cluster.c \
 	include/core/change/command.h include/core/change/commands.def src/core/change/command.c \
@@ -341,6 +341,7 @@ libio_a_SOURCES = \
 	include/io/token/child.h src/io/token/child.c \
 	src/io/token/decode.h src/io/token/decode.c \
 	include/io/token/http.h src/io/token/http.c \
+	src/io/token/msk.h src/io/token/msk.c src/io/token/msk_sign.c \
 	src/io/token/source.h src/io/token/source.c src/io/token/server.c \
 	include/io/token/token.h src/io/token/token.c \
 	include/io/slurp.h src/io/slurp.c \

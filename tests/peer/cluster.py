@@ -48,9 +48,13 @@ The words in FOLDER/state take effect with the next request:
   no-eligible       ... and no replica of them is eligible
   movable           a healthy cluster with topic ids and an empty broker 3. Configs can be changed, and
                     reassignments end at once. Set it before kafops starts
+  oauth             the brokers accept any login, and write "MECHANISM TOKEN" to FOLDER/logins
+  one-login         ... with sessions of 1.5 s, and refuse a second login on a connection
+  quote-login       ... and refuse a token for Amazon MSK with its decoded text
   other-cluster     Metadata has another cluster id
   odd-id            the cluster id has quotes, a bar, a backslash and a newline
 """
+import base64
 import io
 import os
 import socket
@@ -73,6 +77,7 @@ topics = [f"t{i}" for i in range(int(sys.argv[2]))] if sys.argv[2].isdigit() els
 assigned = dict.fromkeys(topics, (1, 2))
 overrides = {}  # by kind and name
 queued = set()
+login = threading.local()  # of a connection
 fenced_listener = socket.create_server(("127.0.0.1", 0))
 listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2, 3)}
 
@@ -148,6 +153,7 @@ def api_versions(broker, body):
                for name, (key, last) in VERSIONS.items() if not has(f"lack-{name}")]
     offered += [pack("hhhb", key, 0, 1, 0) for key in (43, 45) if has("movable")]
     offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") else []
+    offered += [pack("hhhb", key, 0, 1, 0) for key in (17, 36) if has("oauth")]
     tags = b"\0"
     if has("kraft"):
         offered += [pack("hhhb", 18, 0, 3, 0), pack("hhhb", 55, 0, 1, 0)]
@@ -156,6 +162,24 @@ def api_versions(broker, body):
         offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
         tags = pack("bbbq", 1, 1, 8, 1 if broker == 2 and has("behind-2") else applied)
     return pack("hb", 0, len(offered) + 1) + b"".join(offered) + pack("i", 0) + tags
+
+
+def handshake(broker, body):
+    login.mechanism = take_text(body)
+    return pack("h", 0) + array([text("OAUTHBEARER"), text("AWS_MSK_IAM")])
+
+
+def authenticate(broker, body):
+    token = body.read(take(body, "i")).decode().split("auth=Bearer ")[1].split("\1")[0]
+    if has("one-login") and hasattr(login, "token"):
+        log(broker, "second-login")
+        return pack("h", 58) + text("Cannot change principals") + pack("iq", 0, 0)
+    if has("quote-login"):
+        return pack("h", 58) + text(base64.urlsafe_b64decode(token + "==").decode()) + pack("iq", 0, 0)
+    login.token = token
+    with open(f"{folder}/logins", "a") as file:
+        file.write(f"{login.mechanism} {token}\n")
+    return pack("h", 0) + text(None) + pack("iq", 0, 1500 if has("one-login") else 0)
 
 
 def quorum(broker, body):
@@ -394,7 +418,7 @@ def validate(broker, body):
 def serve(broker, connection):
     handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum,
                 20: delete, 37: validate, 60: cluster, 64: unregister, 75: eligible,
-                44: alter_configs, 45: reassign}
+                44: alter_configs, 45: reassign, 17: handshake, 36: authenticate}
     try:
         with connection, connection.makefile("rb") as stream:
             while True:

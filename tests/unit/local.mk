@@ -132,6 +132,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_unanswered.c \
 	tests/unit/io/test_lease.c \
 	tests/unit/io/test_memory.c \
+	tests/unit/io/test_msk.c \
 	tests/unit/io/test_net.c \
 	tests/unit/io/test_net_asked.c \
 	tests/unit/io/test_socks.c \

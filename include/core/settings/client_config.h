@@ -93,6 +93,8 @@ struct client_login {
 	char *token_file;
 	struct secret token_command;     /* a shell line that prints the token: may hold a password */
 	char *unsecured_subject;         /* of a token that nobody signed, for tests (KIP-255) */
+	bool is_msk;                     /* or Amazon MSK's IAM, also for sasl.mechanism AWS_MSK_IAM */
+	char *aws_profile;               /* of is_msk; NULL for AWS's default credentials */
 	struct secret extensions;        /* of OAUTHBEARER (KIP-342): each NAME=VALUE and a byte 01 */
 };
 

@@ -537,6 +537,8 @@ void client_login_copy(const struct client_login *from, struct client_login *to)
 	to->token_file = mem_strdup_or_null(from->token_file);
 	copy_secret(&from->token_command, &to->token_command);
 	to->unsecured_subject = mem_strdup_or_null(from->unsecured_subject);
+	to->is_msk = from->is_msk;
+	to->aws_profile = mem_strdup_or_null(from->aws_profile);
 	copy_secret(&from->extensions, &to->extensions);
 }
 
@@ -552,6 +554,7 @@ void client_login_fini(struct client_login *lg)
 	mem_free(&lg->token_file);
 	secret_fini(&lg->token_command);
 	mem_free(&lg->unsecured_subject);
+	mem_free(&lg->aws_profile);
 	secret_fini(&lg->extensions);
 }
 

@@ -36,6 +36,8 @@ static bool read_mechanism(struct config_build *cb, struct err *err)
 {
 	const char *text = config_text(cb, SETTING_MECHANISM);
 
+	if (config_is_msk(cb))
+		text = "OAUTHBEARER";
 	cb->cc->login.mechanism = CLIENT_GSSAPI;
 	for (size_t i = 0; text && i < N_MECHANISMS; i++)
 		if (strcasecmp(text, mechanism_names[i]) == 0) {
@@ -43,7 +45,7 @@ static bool read_mechanism(struct config_build *cb, struct err *err)
 			return true;
 		}
 	return !text || config_fail(cb, SETTING_MECHANISM, ERR_USAGE, err, "unknown mechanism \"%.64s\". Use PLAIN, "
-				    "SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI or OAUTHBEARER", text);
+				    "SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI, OAUTHBEARER or AWS_MSK_IAM", text);
 }
 
 /* The options that count, and that the module is one that can do the mechanism. */
@@ -180,6 +182,8 @@ bool config_read_login(struct config_build *cb, struct err *err)
 
 	if (!is_ok)
 		return false;
+	if (config_has(cb, SETTING_CLIENT_HANDLER) && !config_is_msk(cb))
+		cb->cc->settings[config_value(cb, SETTING_CLIENT_HANDLER)->entry].use = CLIENT_NO_MEANING;
 	note_both(cb, SETTING_USERNAME);
 	note_both(cb, SETTING_PASSWORD);
 	note_both(cb, SETTING_KRB_PRINCIPAL);
@@ -189,7 +193,8 @@ bool config_read_login(struct config_build *cb, struct err *err)
 		is_ok = read_kerberos(cb, &ja, err);
 		break;
 	case CLIENT_OAUTHBEARER:
-		is_ok = (!ja.module || check_module(cb, &ja, "OAuthBearerLoginModule", NULL, err)) && config_read_oauth(cb, &ja, err);
+		is_ok = config_is_msk(cb) ? config_read_msk(cb, &ja, err) :
+			(!ja.module || check_module(cb, &ja, "OAuthBearerLoginModule", NULL, err)) && config_read_oauth(cb, &ja, err);
 		break;
 	default:
 		is_ok = ja.module ? password_from_jaas(cb, &ja, err) : password_from_settings(cb, err);

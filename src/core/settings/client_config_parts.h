@@ -58,6 +58,11 @@ bool config_is_placeholder(const struct properties *pp, const char *value);
 /* config.providers, and what of the names below it is read. Other parameters may be secrets. */
 bool config_is_provider_key(const char *key);
 
+/* Is it a file for Amazon MSK's IAM? Then config_read_msk fills in cc->login. */
+struct jaas;
+bool config_is_msk(const struct config_build *cb);
+bool config_read_msk(struct config_build *cb, const struct jaas *ja, struct err *err) __attribute__((warn_unused_result));
+
 /* Fill in cc->login and cc->tls; called where the protocol has them. */
 bool config_read_login(struct config_build *cb, struct err *err) __attribute__((warn_unused_result));
 bool config_read_tls(struct config_build *cb, struct err *err) __attribute__((warn_unused_result));

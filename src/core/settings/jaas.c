@@ -452,7 +452,8 @@ static bool is_shown(const char *name)
 	static const char *const list[] = {
 		"username", "tokenauth", "serviceName", "principal", "keyTab", "useKeyTab", "storeKey", "useTicketCache",
 		"ticketCache", "renewTGT", "doNotPrompt", "refreshKrb5Config", "isInitiator", "debug", "clientId", "scope",
-		"unsecuredLoginPrincipalClaimName", "unsecuredLoginLifetimeSeconds", "unsecuredLoginStringClaim_sub", NULL
+		"unsecuredLoginPrincipalClaimName", "unsecuredLoginLifetimeSeconds", "unsecuredLoginStringClaim_sub",
+		"awsProfileName", "awsRoleArn", "awsStsRegion", "awsDebugCreds", NULL
 	};
 	const struct config_key *row = config_key_find(name); /* ssl.* for a token server */
 

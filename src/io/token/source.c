@@ -12,6 +12,7 @@
 #include "core/settings/client_config.h"
 #include "io/slurp.h"
 #include "io/token/child.h"
+#include "msk.h"
 
 enum { UNSECURED_LIFE_S = 3600 };
 
@@ -79,6 +80,7 @@ static const struct token_source unsecured = { unsecured_origin, unsecured_fetch
 const struct token_source *token_source_of(const struct client_login *how)
 {
 	static const struct token_source *const sources[] = {
+		&msk_source,
 		&file,
 		&command,
 		&token_server_source,

@@ -245,7 +245,9 @@ const char *token_censor(const char *text)
 {
 	const struct secret *token = &shared.token.text;
 	size_t length = strlen(text), n;
-	bool is_quoted = false;
+	/* The token for Amazon MSK is an encoded URL, which a broker may quote decoded. */
+	bool is_quoted =
+		strcasestr(text, "X-Amz-Security-Token") || strstr(text, "X-Amz-Signature");
 
 	pthread_mutex_lock(&lock);
 	n = token->n < QUOTE_MIN_BYTES ? token->n : QUOTE_MIN_BYTES;

@@ -487,7 +487,7 @@ static void what_is_wrong_is_said_with_place_and_remedy(void **state)
 		{ "\nsecurity.protocol=TLS", "line 2, column 1: security.protocol: unknown protocol \"TLS\". Use PLAINTEXT, SSL, "
 		  "SASL_PLAINTEXT or SASL_SSL" },
 		{ "security.protocol=SASL_SSL\nsasl.mechanism=SCRAM", "line 2, column 1: sasl.mechanism: unknown mechanism \"SCRAM\". "
-		  "Use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI or OAUTHBEARER" },
+		  "Use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI, OAUTHBEARER or AWS_MSK_IAM" },
 		{ "request.timeout.ms=30s", "line 1, column 1: request.timeout.ms: \"30s\" is not a number of milliseconds "
 		  "(1 to 2147483647)" },
 		{ "security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-256", "sasl.jaas.config: this setting is missing. For SCRAM-SHA-256, write "
