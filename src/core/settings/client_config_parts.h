@@ -59,7 +59,6 @@ bool config_is_placeholder(const struct properties *pp, const char *value);
 bool config_is_provider_key(const char *key);
 
 /* Is it a file for Amazon MSK's IAM? Then config_read_msk fills in cc->login. */
-struct jaas;
 bool config_is_msk(const struct config_build *cb);
 bool config_read_msk(struct config_build *cb, const struct jaas *ja, struct err *err) __attribute__((warn_unused_result));
 

@@ -213,20 +213,26 @@ static bool find_region(
 
 /* ---- the source ---- */
 
+static bool uses_environment(const struct client_login *how)
+{
+	return !how->aws_profile &&
+		(variable("AWS_ACCESS_KEY_ID") || variable("AWS_SECRET_ACCESS_KEY"));
+}
+
 static const char *origin(const struct client_login *how)
 {
-	return how->is_msk ? "AWS credentials" : NULL;
+	if (!how->is_msk)
+		return NULL;
+	return uses_environment(how) ? "AWS_ACCESS_KEY_ID" : "aws configure export-credentials";
 }
 
 static bool fetch(const struct token_request *request, struct token *out, struct err *err)
 {
-	const char *profile = request->how->aws_profile;
 	struct msk_credentials credentials = { 0 };
 	char region[MSK_REGION_MAX];
-	bool is_ok =
-		!profile && (variable("AWS_ACCESS_KEY_ID") || variable("AWS_SECRET_ACCESS_KEY"))
+	bool is_ok = uses_environment(request->how)
 		? from_environment(request->now, &credentials, err)
-		: from_tool(profile, request->now, &credentials, err);
+		: from_tool(request->how->aws_profile, request->now, &credentials, err);
 
 	is_ok = is_ok && find_region(request, region, err) &&
 		(msk_sign(&credentials, region, request->now, out) ||
