@@ -9,6 +9,7 @@ test_programs += \
 	tests/fuzz/replay_profiles \
 	tests/fuzz/replay_runs \
 	tests/fuzz/replay_settings \
+	tests/fuzz/replay_token \
 	tests/fuzz/replay_wire \
 	tests/fuzz/replay_zkdata
 tests_fuzz_replay_events_SOURCES = tests/fuzz/fuzz_events.c $(REPLAY_MAIN)
@@ -20,6 +21,7 @@ tests_fuzz_replay_plans_SOURCES = tests/fuzz/fuzz_plans.c $(REPLAY_MAIN)
 tests_fuzz_replay_profiles_SOURCES = tests/fuzz/fuzz_profiles.c $(REPLAY_MAIN)
 tests_fuzz_replay_runs_SOURCES = tests/fuzz/fuzz_runs.c $(REPLAY_MAIN)
 tests_fuzz_replay_settings_SOURCES = tests/fuzz/fuzz_settings.c $(REPLAY_MAIN)
+tests_fuzz_replay_token_SOURCES = tests/fuzz/fuzz_token.c $(REPLAY_MAIN)
 tests_fuzz_replay_wire_SOURCES = tests/fuzz/fuzz_wire.c $(REPLAY_MAIN)
 tests_fuzz_replay_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(REPLAY_MAIN)
 
@@ -33,6 +35,7 @@ test_programs += \
 	tests/fuzz/fuzz_profiles \
 	tests/fuzz/fuzz_runs \
 	tests/fuzz/fuzz_settings \
+	tests/fuzz/fuzz_token \
 	tests/fuzz/fuzz_wire \
 	tests/fuzz/fuzz_zkdata
 tests_fuzz_fuzz_events_SOURCES = tests/fuzz/fuzz_events.c $(FUZZER_MAIN)
@@ -51,6 +54,8 @@ tests_fuzz_fuzz_runs_SOURCES = tests/fuzz/fuzz_runs.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_runs_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_settings_SOURCES = tests/fuzz/fuzz_settings.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_settings_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_token_SOURCES = tests/fuzz/fuzz_token.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_token_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_wire_SOURCES = tests/fuzz/fuzz_wire.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_wire_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(FUZZER_MAIN)

@@ -12,7 +12,7 @@ names() { grep -Eq "^  $1 [0-9]+\.[0-9]+" "$scratch/version"; }
 commit=$(sh "$top_srcdir/scripts/commit" "$top_srcdir")
 is 'the first line names the version and the commit' "$(head -n 1 "$scratch/version" | sed 's/^kafops [0-9.]*, //')" \
     "commit ${commit:-unknown}"
-for library in ncurses librdkafka 'ZooKeeper client' jansson PCRE2 OpenSSL 'Cyrus SASL' 'MIT Kerberos'; do
+for library in ncurses librdkafka 'ZooKeeper client' jansson PCRE2 OpenSSL 'Cyrus SASL' 'MIT Kerberos' libcurl; do
     ok "$library is named with its version" names "$library"
 done
 done_testing

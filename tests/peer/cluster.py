@@ -51,6 +51,7 @@ The words in FOLDER/state take effect with the next request:
   oauth             the brokers accept any login, and write "MECHANISM TOKEN" to FOLDER/logins
   one-login         ... with sessions of 1.5 s, and refuse a second login on a connection
   quote-login       ... and refuse a token for Amazon MSK with its decoded text
+  refuse-login      ... and refuse any token, which they quote
   other-cluster     Metadata has another cluster id
   odd-id            the cluster id has quotes, a bar, a backslash and a newline
 """
@@ -170,7 +171,11 @@ def handshake(broker, body):
 
 
 def authenticate(broker, body):
-    token = body.read(take(body, "i")).decode().split("auth=Bearer ")[1].split("\1")[0]
+    fields = body.read(take(body, "i")).decode().split("auth=Bearer ")[1]
+    token, *extensions = fields.rstrip("\1").split("\1")
+    log(broker, "sasl", *extensions)
+    if has("refuse-login"):
+        return pack("h", 58) + text(token) + pack("iq", 0, 0)
     if has("one-login") and hasattr(login, "token"):
         log(broker, "second-login")
         return pack("h", 58) + text("Cannot change principals") + pack("iq", 0, 0)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """An OAuth server on loopback that grants client credentials, or fails on request.
 
-usage: token_server.py FOLDER [--port PORT] [--tls CERTIFICATE KEY]
+usage: token_server.py FOLDER [--port PORT] [--tls CERTIFICATE KEY [--client-ca CA]]
 
 The secret of the client NAME is NAME-secret, and NAME becomes the token's subject. A token is a
 JWT for the audience "kafka" from the issuer "sandbox". Files in FOLDER:
@@ -73,6 +73,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         "redirect": lambda self: self.answer(307, b"", Location="/token"),
         "401": lambda self: self.answer(401, b'{"error": "invalid_client"}'),
         "500": lambda self: self.answer(500, b'{"error": "server_error"}'),
+        "echo": lambda self: self.answer(400, json.dumps(
+            {"error": "ops-secret", "error_description": self.headers["Authorization"]}).encode()),
         "html": lambda self: self.answer(200, b"<html><h1>Sign in</h1></html>"),
         "huge": lambda self: self.answer(200, b" " * 1_000_000, times=100),
     }
@@ -110,6 +112,7 @@ def main():
     parser.add_argument("folder", type=pathlib.Path)
     parser.add_argument("--port", type=int, default=0)
     parser.add_argument("--tls", nargs=2)
+    parser.add_argument("--client-ca")
     args = parser.parse_args()
     args.folder.mkdir(parents=True, exist_ok=True)
     server = http.server.ThreadingHTTPServer(("127.0.0.1", args.port), Handler)
@@ -117,6 +120,9 @@ def main():
     if args.tls:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(*args.tls)
+        if args.client_ca:
+            context.verify_mode = ssl.CERT_REQUIRED
+            context.load_verify_locations(args.client_ca)
         server.socket = context.wrap_socket(server.socket, server_side=True,
                                             do_handshake_on_connect=False)
     (args.folder / "requests").touch()

@@ -24,6 +24,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/lib/unit.c \
 	tests/unit/core/test_choice.c \
 	tests/unit/core/test_client_config.c \
+	tests/unit/core/test_client_config_oauth.c \
 	tests/unit/core/test_command.c \
 	tests/unit/core/test_config_keys.c \
 	tests/unit/core/test_deletion.c \
@@ -141,6 +142,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_sasl.c \
 	tests/unit/io/test_sasl_first.c \
 	tests/unit/io/test_stores.c \
+	tests/unit/io/test_token.c \
 	tests/unit/io/test_trace.c \
 	tests/unit/io/test_trace_brokers.c \
 	tests/unit/io/test_zk_watch.c \

@@ -175,6 +175,24 @@ static void note_both(struct config_build *cb, enum setting setting)
 			    config_value(cb, setting)->key);
 }
 
+static void mark_ignored(struct config_build *cb, enum setting setting, bool is_used)
+{
+	if (config_has(cb, setting) && !is_used)
+		cb->cc->settings[config_value(cb, setting)->entry].use = CLIENT_NO_MEANING;
+}
+
+/* Settings that only another way to log in reads. */
+static void mark_other_ways(struct config_build *cb)
+{
+	const struct client_login *lg = &cb->cc->login;
+
+	for (enum setting s = SETTING_TOKEN_ID; s <= SETTING_TOKEN_CA_PEM; s++)
+		mark_ignored(cb, s, s == SETTING_TOKEN_EXTENSIONS ? lg->extensions.n > 0 : lg->server.name != NULL);
+	mark_ignored(cb, SETTING_TOKEN_URL, !lg->unsecured_subject);
+	mark_ignored(cb, SETTING_LOGIN_HANDLER, lg->server.name || config_is_msk(cb));
+	mark_ignored(cb, SETTING_CLIENT_HANDLER, config_is_msk(cb));
+}
+
 bool config_read_login(struct config_build *cb, struct err *err)
 {
 	struct jaas ja = { .module = NULL };
@@ -182,8 +200,6 @@ bool config_read_login(struct config_build *cb, struct err *err)
 
 	if (!is_ok)
 		return false;
-	if (config_has(cb, SETTING_CLIENT_HANDLER) && !config_is_msk(cb))
-		cb->cc->settings[config_value(cb, SETTING_CLIENT_HANDLER)->entry].use = CLIENT_NO_MEANING;
 	note_both(cb, SETTING_USERNAME);
 	note_both(cb, SETTING_PASSWORD);
 	note_both(cb, SETTING_KRB_PRINCIPAL);
@@ -199,6 +215,7 @@ bool config_read_login(struct config_build *cb, struct err *err)
 	default:
 		is_ok = ja.module ? password_from_jaas(cb, &ja, err) : password_from_settings(cb, err);
 	}
+	mark_other_ways(cb);
 	jaas_fini(&ja);
 	return is_ok;
 }

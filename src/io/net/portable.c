@@ -52,7 +52,8 @@ NO_PLUG_IN(sql_auxprop_plug_init)
 
 /* ---- curl ------------------------------------------------------------------------------------ */
 
-/* Debian 13's librdkafka fetches OIDC tokens with curl. kafops supplies tokens itself, so only curl_global_init is ever called. */
+/* Debian 13's librdkafka fetches OIDC tokens with curl. kafops supplies tokens itself, so only curl_global_init is ever called.
+ * io/token/http doesn't see these: it looks into the host's libcurl. */
 int curl_global_init(long flags);
 int curl_global_init(long flags)
 {
