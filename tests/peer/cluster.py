@@ -4,7 +4,8 @@
 
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
 FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings,
-configs, quorum, cluster, unregister, delete or validate.
+configs, quorum, cluster, unregister, delete, validate, alter-configs, reassign or check-id.
+FOLDER/ports has the ports of brokers 1 to 3.
 TOPICS is a list with commas, or the number of topics t0, t1, ... Each has one partition on both brokers.
 A deleted topic leaves Metadata, but stays queued and on disk until the state has "deleted".
 
@@ -53,6 +54,9 @@ The words in FOLDER/state take effect with the next request:
   quote-login       ... and refuse a token for Amazon MSK with its decoded text
   refuse-login      ... and refuse any token, which they quote
   other-cluster     Metadata has another cluster id
+  other-cluster-2   ... only on broker 2
+  2-leads-to-3      broker 3 answers new connections to the port of broker 2; also with other ids
+  kafka-4.4         with kraft: ApiVersions 5 checks the broker's id
   odd-id            the cluster id has quotes, a bar, a backslash and a newline
 """
 import base64
@@ -149,6 +153,22 @@ def take_text(body):
     return body.read(max(take(body, "h"), 0)).decode()
 
 
+def cluster_id(broker):
+    if has("other-cluster") or has(f"other-cluster-{broker}"):
+        return "other"
+    return 'a"b|c\\d\ne' if has("odd-id") else "scripted"
+
+
+def check_id(broker, body):
+    """ApiVersions 5."""
+    body.read(1)
+    _, _, cluster = (body.read(take(body, "b") - 1).decode() for _ in range(3))
+    log(broker, "check-id")
+    if (cluster, take(body, "i")) == (cluster_id(broker), broker):
+        return api_versions(broker, body)
+    return pack("hbib", 129, 1, 0, 0)
+
+
 def api_versions(broker, body):
     offered = [pack("hhhb", key, 0, 10 if name == "metadata" and has("movable") else last, 0)
                for name, (key, last) in VERSIONS.items() if not has(f"lack-{name}")]
@@ -157,7 +177,7 @@ def api_versions(broker, body):
     offered += [pack("hhhb", key, 0, 1, 0) for key in (17, 36) if has("oauth")]
     tags = b"\0"
     if has("kraft"):
-        offered += [pack("hhhb", 18, 0, 3, 0), pack("hhhb", 55, 0, 1, 0)]
+        offered += [pack("hhhb", 18, 0, 5 if has("kafka-4.4") else 3, 0), pack("hhhb", 55, 0, 1, 0)]
         offered += [pack("hhhb", 60, 0, 1 if has("lack-cluster") else 2, 0), pack("hhhb", 64, 0, 0, 0)]
         offered += [] if has("lack-eligible") else [pack("hhhb", 75, 0, 0, 0)]
         offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
@@ -252,7 +272,7 @@ def metadata_with_ids(broker, body):
     names = topics if count < 0 else [take_name() for _ in range(count)]
     brokers = [pack("i", number) + compact("127.0.0.1") + pack("ibb", listener.getsockname()[1], 0, 0)
                for number, listener in live().items()]
-    return (pack("bi", 0, 0) + compact_array(brokers) + compact("scripted") + pack("i", controller())
+    return (pack("bi", 0, 0) + compact_array(brokers) + compact(cluster_id(broker)) + pack("i", controller())
             + compact_array([topic(name) for name in names if name not in queued]) + pack("ib", 0, 0))
 
 
@@ -277,8 +297,7 @@ def metadata(broker, body):
 
     brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
                for number, listener in live().items() if not has(f"down-{number}")]
-    cluster = "other" if has("other-cluster") else 'a"b|c\\d\ne' if has("odd-id") else "scripted"
-    return (pack("i", 0) + array(brokers) + text(cluster)
+    return (pack("i", 0) + array(brokers) + text(cluster_id(broker))
             + pack("i", -1 if has("no-controller") else controller())
             + array([] if has("forbid-metadata") else [topic(name) for name in names if name not in queued]))
 
@@ -359,6 +378,9 @@ def configs(broker, body):
         wait_while("zookeeper-down")
 
     def resource(kind, name):
+        if kind == BROKER and name not in ("", str(broker)) and not errors[name]:
+            refusal = f"Unexpected broker id, expected {broker} or empty string, but received {name}"
+            return pack("h", 42) + text(refusal) + pack("b", kind) + text(name) + array([])
         changed = [(key, value, FROM_TOPIC if kind == TOPIC else FROM_BROKER)
                    for key, value in dict(overrides.get((kind, name), {})).items()]
         entries = [text(key) + text(value) + pack("?b?", False, source, value is None) + array([])
@@ -370,6 +392,7 @@ def configs(broker, body):
 
 def alter_configs(broker, body):
     """IncrementalAlterConfigs. The operations are set, delete, append and subtract."""
+    log(broker, "alter-configs")
     results = []
     for _ in range(take(body, "i")):
         kind, name = take(body, "b"), take_text(body)
@@ -386,6 +409,7 @@ def alter_configs(broker, body):
 
 def reassign(broker, body):
     """AlterPartitionReassignments, for partition 0."""
+    log(broker, "reassign")
     body.read(5)
     results = []
     for _ in range(take(body, "b") - 1):
@@ -428,11 +452,12 @@ def serve(broker, connection):
         with connection, connection.makefile("rb") as stream:
             while True:
                 body = io.BytesIO(stream.read(take(stream, "i")))
-                key, _, correlation, _ = take(body, "h"), take(body, "h"), take(body, "i"), take_text(body)
+                key, version, correlation, _ = take(body, "h"), take(body, "h"), take(body, "i"), take_text(body)
                 wait_while(f"paused-{broker}")
                 if has("dead") or has(f"dead-{broker}") or (broker == 4 and not has("fenced-answers")):
                     return
-                answer = pack("i", correlation) + handlers[key](broker, body)
+                handler = check_id if (key, version) == (18, 5) else handlers[key]
+                answer = pack("i", correlation) + handler(broker, body)
                 connection.sendall(pack("i", len(answer)) + answer)
     except (OSError, struct.error):
         pass  # the client has gone
@@ -441,12 +466,16 @@ def serve(broker, connection):
 def listen(broker):
     listener = listeners.get(broker, fenced_listener)
     while True:
-        threading.Thread(target=serve, args=(broker, listener.accept()[0]), daemon=True).start()
+        connection = listener.accept()[0]
+        answering = next((other for other in listeners if has(f"{broker}-leads-to-{other}")), broker)
+        threading.Thread(target=serve, args=(answering, connection), daemon=True).start()
 
 
 threading.Thread(target=write_records, daemon=True).start()
 for other in (2, 3, 4):
     threading.Thread(target=listen, args=(other,), daemon=True).start()
+with open(f"{folder}/ports", "w") as out:
+    print(*(listener.getsockname()[1] for listener in listeners.values()), file=out)
 with open(f"{folder}/address.new", "w") as out:
     out.write(f"127.0.0.1:{listeners[1].getsockname()[1]}\n")
 os.rename(f"{folder}/address.new", f"{folder}/address")

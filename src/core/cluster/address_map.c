@@ -45,7 +45,9 @@ const char *map_refusal_of_broker(const struct cluster *cl, int32_t broker, stru
 
 	if (!br || br->link.map != LINK_MAP_UNCHECKED)
 		return NULL;
-	return arena_printf(ar, MAP_UNCHECKED_TEXT ". Grant that right, or use --proxy.", broker);
+	return arena_printf(ar,
+		MAP_UNCHECKED_TEXT ". Grant that right, or use --proxy instead of the map.",
+		broker);
 }
 
 static bool has_broker(const struct cluster *cl, enum link_map map)
