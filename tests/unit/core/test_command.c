@@ -308,6 +308,27 @@ static void brokers_of_another_cluster_are_not_asked(void **state)
 	world_free(w);
 }
 
+static void report_map(struct world *w, enum link_map map)
+{
+	struct link_info link = { .state = LINK_FAILED, .map = (uint8_t)map, .error = "b1:1=l:2 leads to broker 2" };
+
+	model_apply(w->fx->md, event_link(1, &link, (mono_ms){ 1 }, fixture_now(w->fx)));
+}
+
+static void a_wrong_or_pending_map_stops_a_write_to_zookeeper_too(void **state)
+{
+	struct world *w = world_new(&command_mark_topics);
+
+	choose(w, "orders", true);
+	report_map(w, LINK_MAP_PENDING);
+	assert_has(found(w, SEVERITY_ERROR, "address-map", NULL), "still checking");
+	report_map(w, LINK_MAP_WRONG);
+	assert_has(found(w, SEVERITY_ERROR, "address-map", NULL), "b1:1=l:2 leads to broker 2");
+	report_map(w, LINK_MAP_UNREACHED);
+	not_found(w, "address-map", NULL);
+	world_free(w);
+}
+
 static void without_a_controller_nobody_is_asked(void **state)
 {
 	struct world *w = world_new(&command_delete_topics);
@@ -996,6 +1017,7 @@ UNIT_MAIN()
 		cmocka_unit_test(another_cluster_than_the_profiles_is_refused),
 		cmocka_unit_test(old_facts_are_refused),
 		cmocka_unit_test(brokers_of_another_cluster_are_not_asked),
+		cmocka_unit_test(a_wrong_or_pending_map_stops_a_write_to_zookeeper_too),
 		cmocka_unit_test(without_a_controller_nobody_is_asked),
 		cmocka_unit_test(deletion_disabled_on_the_controller_is_an_error_elsewhere_a_warning),
 		cmocka_unit_test(a_migration_forbids_znodes_and_warns_of_the_rest),

@@ -14,6 +14,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
+#include "core/settings/route.h"
 #include "core/cluster/types/ids.h"
 #include "io/clock.h"
 #include "io/net/net.h"
@@ -604,6 +605,117 @@ static void it_speaks_through_tls_as_well(void **state)
 	peer_certs_end(&certs);
 }
 
+/* ---- the check of a mapped address ------------------------------------------------------ */
+
+/* With Metadata 4, DescribeConfigs 0, and ApiVersions up to `last`. */
+#define OFFERS(last) "accept; expect ApiVersions 3; answer 0000 07 000300000004 00 001100000001 00 0012000000" last \
+	" 00 002000000000 00 002300000001 00 002400000001 00 00000000 00;"
+#define LOGIN(lifetime) SHAKE TOKEN ACCEPTED lifetime ";"
+#define CLUSTER(id) "expect Metadata 4 00000000 00; answer 00000000 00000000 " id " 00000001 00000000;"
+#define OLD OFFERS("04") LOGIN("0000000000000000") CLUSTER("0001 63")
+#define NEW OFFERS("05") LOGIN("0000000000000000") CLUSTER("0001 63")
+#define CHECKED(error) "expect ApiVersions 5; answer " error " 01 00000000 00;"
+#define CONFIGS(error, message, settings) "expect DescribeConfigs 0 00000001 04 0001 33 00000001 0009 62726f6b65722e6964;" \
+	"answer 00000000 00000001 " error " " message " 04 0001 33 " settings ";"
+#define BROKER_ID(value) "00000001 0009 62726f6b65722e6964 " value " 01 00 00"
+
+struct mapped {
+	struct call ca;
+	struct route route;
+	char *cluster_id;
+	char entry[64];
+};
+
+static void begin_mapped(struct mapped *ma, const char *script, const char *cluster_id)
+{
+	static char user[] = "ops";
+	struct kconn_where where = { 3, "b3.invalid", 9092, .login = &ops, .route = &ma->route, .cluster_id = &ma->cluster_id,
+				     .ready_timeout_ms = 5000 };
+
+	*ma = (struct mapped){ .ca = { peer_start(NULL, script), .now = { 1000 } }, .cluster_id = mem_strdup_or_null(cluster_id) };
+	str_printf(ma->entry, sizeof(ma->entry), "b3.invalid:9092=127.0.0.1:%d", ma->ca.run.port);
+	assert_true(route_add_map(&ma->route, ma->entry, NULL));
+	ops.username = user;
+	secret_set(&ops.password, "pass");
+	ma->ca.kc = kconn_new(&where, ma->ca.now);
+	assert_int_equal(kconn_map(ma->ca.kc), LINK_MAP_PENDING);
+}
+
+static void end_mapped(struct mapped *ma)
+{
+	end_login(&ma->ca);
+	route_fini(&ma->route);
+	mem_free(&ma->cluster_id);
+}
+
+static void assert_usable(const char *script, enum link_map map)
+{
+	struct mapped ma;
+
+	begin_mapped(&ma, script, NULL);
+	be_ready(&ma.ca);
+	assert_int_equal(kconn_map(ma.ca.kc), map);
+	assert_string_equal(ma.cluster_id, "c");
+	end_mapped(&ma);
+}
+
+static void assert_wrong(const char *script, const char *cluster_id, const char *found)
+{
+	char text[ERR_TEXT_MAX];
+	struct mapped ma;
+
+	begin_mapped(&ma, script, cluster_id);
+	while (step(&ma.ca))
+		assert_int_equal(kconn_state(ma.ca.kc), KCONN_OPENING);
+	str_printf(text, sizeof(text), "broker 3: %s leads to %s. Correct --map-address or the tunnel", ma.entry, found);
+	assert_string_equal(ma.ca.err.text, text);
+	assert_int_equal(kconn_map(ma.ca.kc), LINK_MAP_WRONG);
+	assert_int_equal(kconn_step(ma.ca.kc), STEP_ID);
+	end_mapped(&ma);
+}
+
+static void a_mapped_broker_is_checked_after_the_login(void **state)
+{
+	assert_usable(NEW CHECKED("0000") "bye", LINK_MAP_RIGHT);
+	assert_usable(OLD CONFIGS("0000", "ffff", BROKER_ID("0001 33")) "bye", LINK_MAP_RIGHT);
+	assert_usable(OLD CONFIGS("0000", "ffff", BROKER_ID("0002 2d31")) "bye", LINK_MAP_RIGHT); /* -1: a generated id */
+	assert_usable(NEW CHECKED("002a") CONFIGS("0000", "ffff", "00000000") "bye", LINK_MAP_RIGHT);
+}
+
+static void a_refused_check_is_not_a_passed_one(void **state)
+{
+	assert_usable(OLD CONFIGS("001f", "ffff", "00000000") "bye", LINK_MAP_UNCHECKED);
+	assert_usable(OLD "expect DescribeConfigs 0; answer 00000000 00000000; bye", LINK_MAP_UNCHECKED);
+}
+
+static void another_broker_or_cluster_ends_it(void **state)
+{
+	const char *unnamed = "another broker, not to broker 3";
+
+	assert_wrong(OLD CONFIGS("002a", "000c 2c206578706563746564 2037", "00000000") "bye", "c", "broker 7, not to broker 3");
+	assert_wrong(OLD CONFIGS("002a", "000c 2c206578706563746564 2078", "00000000") "bye", "c", unnamed);
+	assert_wrong(OLD CONFIGS("0000", "ffff", BROKER_ID("0001 34")) "bye", "c", "broker 4, not to broker 3");
+	assert_wrong(NEW CHECKED("0081") CONFIGS("001f", "ffff", "00000000") "bye", "c", unnamed);
+	assert_wrong(NEW CHECKED("0081") "expect DescribeConfigs 0; cut", "c", unnamed);
+	assert_wrong(NEW "bye", "d", "cluster c, not to cluster d");
+	assert_wrong(OFFERS("05") LOGIN("0000000000000000") CLUSTER("ffff") "bye", "d", "cluster (no id), not to cluster d");
+}
+
+static void a_second_login_needs_no_second_check(void **state)
+{
+	struct mapped ma;
+
+	begin_mapped(&ma, OFFERS("05") LOGIN("0000000000002710") CLUSTER("0001 63") CHECKED("0000") LOGIN("0000000000000000")
+		     "expect DescribeLogDirs 1; answer 61; bye", "c");
+	be_ready(&ma.ca);
+	ma.ca.now = (mono_ms){ 9500 };
+	assert_true(step(&ma.ca));
+	ask(&ma.ca, 3000);
+	hear_all(&ma.ca, 1);
+	assert_string_equal(ma.ca.heard.text, "a");
+	end_mapped(&ma);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -633,6 +745,10 @@ UNIT_MAIN()
 		cmocka_unit_test(it_logs_in_again_before_the_session_ends),
 		cmocka_unit_test(a_broker_too_old_to_log_in_is_named),
 		cmocka_unit_test(it_speaks_through_tls_as_well),
+		cmocka_unit_test(a_mapped_broker_is_checked_after_the_login),
+		cmocka_unit_test(a_refused_check_is_not_a_passed_one),
+		cmocka_unit_test(another_broker_or_cluster_ends_it),
+		cmocka_unit_test(a_second_login_needs_no_second_check),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
