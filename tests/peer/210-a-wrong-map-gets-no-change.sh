@@ -60,6 +60,8 @@ ok '... and the right is named' warns 'leads to broker 2. Before Kafka 4.4, that
 is '... and gets no log dir' "$(run t0 1,2 ',"log_dirs":["any","/e"]' --map-address "$swapped")" '3 '
 ok '... with the reason' warns "can't set the log dir for t0:0. kafops can't check"
 is 'a deletion goes through any broker' "$(delete_through t0 "$map")" '0 "requested" delete'
+forget_requests
+is '... and so does a reassignment' "$(run t3 1,3 '' --throttle none --no-wait --map-address "$map")" '0 reassign'
 
 cluster dead-2
 is 'a dead broker stops no change' "$(delete_through t1 "$map")" '0 "requested" delete'
@@ -71,7 +73,8 @@ mkdir -p "$folder"
 jq -n --argjson now "$(now_ms)" '{version: 4, id: "half", ended_at: 0, cluster_id: "scripted",
     started_at: $now, mode: "paused", throttle: 0, log_dir_sizes: [], rates: [], lists: [], notes: [],
     partitions: [{topic: "t2", partition: 0, replicas: [1, 3], from: [1, 2], state: "waiting"}]}' >"$folder/half.json"
-alone reassign --operate --execute --resume half --same-topics --map-address "$map" >run.log 2>&1 &
+env -i "${harness_env[@]}" "$KAFOPS" reassign --bootstrap-server "$address" --map-address "$map" \
+    --operate --execute --resume half --same-topics </dev/null >run.log 2>&1 &
 running=$!
 at_exit "kill $running 2>/dev/null"
 poll grep -q Started run.log
@@ -87,6 +90,8 @@ poll grep -q '"map":"wrong"' wrong.trace && cp wrong.trace copy.trace
 cluster
 ok 'a repaired tunnel clears the banner' poll eval '! screen_has "WRONG ADDRESS MAP"'
 ok '... and the run goes on' poll has_requests reassign 1
+kill "$running"
+wait "$running"
 console_also replay copy.trace --at 60
 ok 'a recording shows the wrong map' wait_text 'WRONG ADDRESS MAP'
 

@@ -452,7 +452,8 @@ def serve(broker, connection):
         with connection, connection.makefile("rb") as stream:
             while True:
                 body = io.BytesIO(stream.read(take(stream, "i")))
-                key, version, correlation, _ = take(body, "h"), take(body, "h"), take(body, "i"), take_text(body)
+                key, version, correlation = take(body, "h"), take(body, "h"), take(body, "i")
+                take_text(body)
                 wait_while(f"paused-{broker}")
                 if has("dead") or has(f"dead-{broker}") or (broker == 4 and not has("fenced-answers")):
                     return

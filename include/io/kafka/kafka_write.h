@@ -7,6 +7,7 @@
  * asked; over a connection of its own, so that it waits behind no poll and no poll behind it. Requests are done one after the other.
  * What came of each is one EV_OUTCOME (io/kafka/kafka_outcome), whatever happens:
  *   no connection, no login, no version in common     OUTCOME_REFUSED: nothing was sent
+ *   a wrong address map, or TO_BROKER with an unchecked id   the same. A request waits for the first checks of the map
  *   an answer                                          topic by topic
  *   lost or silent after the request was handed over   OUTCOME_UNKNOWN, never a second try
  * Only when every topic is refused with NOT_CONTROLLER, so nothing was done, is the broker asked who is the controller, and the request goes there;

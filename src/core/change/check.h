@@ -46,5 +46,7 @@ const struct topic *command_item_topic(const struct command_item *it, const stru
 void check_obstacles(struct check *ck);
 struct obstacle obstacle_of_partition(const struct command_item *it, const struct topic *tp);
 struct obstacle obstacle_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar);
+/* For a request that goes to this one broker. */
+struct obstacle obstacle_of_receiver(const struct cluster *cl, int32_t broker, struct arena *ar);
 
 #endif

@@ -27,7 +27,7 @@ static struct obstacle obstacle(const struct command_item *it, const struct clus
 {
 	struct obstacle ob = obstacle_of_partition(it, tp);
 
-	return ob.kind != NULL ? ob : obstacle_of_broker(cl, it->broker, ar);
+	return ob.kind != NULL ? ob : obstacle_of_receiver(cl, it->broker, ar);
 }
 
 /* No report shows a dir that the broker only remembers. */

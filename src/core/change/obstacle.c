@@ -71,9 +71,15 @@ struct obstacle obstacle_of_partition(const struct command_item *it, const struc
 
 struct obstacle obstacle_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar)
 {
+	if (cluster_broker_alive(cl, broker) != KNOW_ABSENT)
+		return (struct obstacle){ 0 };
+	return (struct obstacle){ "broker-down", arena_printf(ar, "Broker %d is down.", broker) };
+}
+
+struct obstacle obstacle_of_receiver(const struct cluster *cl, int32_t broker, struct arena *ar)
+{
 	const char *refusal = map_refusal_of_broker(cl, broker, ar);
 
-	if (cluster_broker_alive(cl, broker) != KNOW_ABSENT)
-		return (struct obstacle){ refusal != NULL ? "broker-unchecked" : NULL, refusal };
-	return (struct obstacle){ "broker-down", arena_printf(ar, "Broker %d is down.", broker) };
+	return refusal != NULL ? (struct obstacle){ "broker-unchecked", refusal }
+			       : obstacle_of_broker(cl, broker, ar);
 }

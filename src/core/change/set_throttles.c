@@ -132,7 +132,7 @@ static struct obstacle obstacle(const struct command_item *it, const struct clus
 	const char *value;
 
 	if (it->broker != BROKER_NONE)
-		ob = obstacle_of_broker(cl, it->broker, ar);
+		ob = obstacle_of_receiver(cl, it->broker, ar);
 	else if (tp == NULL)
 		ob = (struct obstacle){ "topic-changed", "The topic no longer exists." };
 	if (ob.kind != NULL || str_same(it->setting, SETTING_BARRIER) ||

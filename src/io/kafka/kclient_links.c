@@ -37,8 +37,11 @@ void klink_tell(struct klink *ln)
 {
 	struct link_info li = { .state = ln->state, .tries = ln->tries, .last_answer = ln->last_answer, .latency = ln->latency };
 
-	li.least_version = ln->conn ? kconn_least_version(ln->conn) : 0;
-	li.is_kraft = ln->conn && kconn_is_kraft(ln->conn);
+	/* Until the check of the map, another broker may have answered. */
+	if (ln->conn && kconn_map(ln->conn) != LINK_MAP_PENDING && kconn_map(ln->conn) != LINK_MAP_WRONG) {
+		li.least_version = kconn_least_version(ln->conn);
+		li.is_kraft = kconn_is_kraft(ln->conn);
+	}
 	li.step = ln->step;
 	li.map = ln->map;
 	li.is_held = ln->is_held;

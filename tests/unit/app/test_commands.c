@@ -237,6 +237,28 @@ static void a_silent_broker_keeps_its_rate_and_does_not_block_the_lists(void **s
 		assert_int_equal(cm->items[i].broker, BROKER_NONE);
 }
 
+static void an_unchecked_broker_gets_no_change_of_its_own(void **state)
+{
+	struct gate_bench *be = *state;
+	struct link_info link = { .state = LINK_UP, .map = LINK_MAP_UNCHECKED };
+	struct command *cm = command_new(&command_move_log_dirs);
+
+	model_apply(be->fx->md, event_link(1, &link, (mono_ms){ 1 }, fixture_now(be->fx)));
+	for (int32_t id = 1; id <= 2; id++)
+		command_add_log_dir(
+			cm, facts(be).cl, (struct replica_name){ "orders", 0, id }, "/b");
+	assert_string_equal(cm->left_out[0].reason, "broker-unchecked");
+	assert_int_equal(cm->items[0].broker, 2);
+	command_free(&cm);
+	cm = command_new(&command_set_throttles);
+	assert_string_equal(
+		command_add_rate(cm, facts(be).cl, 1, THROTTLE_FOLLOWER_RATE, "5")->reason,
+		"broker-unchecked");
+	command_free(&cm);
+	assert_string_equal(
+		begin(be, &command_clear_throttles, NULL)->left_out[0].reason, "broker-unchecked");
+}
+
 static void a_rate_goes_to_its_broker_before_the_lists(void **state)
 {
 	struct gate_bench *be = *state;
@@ -683,6 +705,7 @@ UNIT_MAIN()
 		CLAIM(no_other_broker_is_elected_than_was_shown),
 		CLAIM(zookeeper_shows_an_election_without_an_answer),
 		CLAIM(a_silent_broker_keeps_its_rate_and_does_not_block_the_lists),
+		CLAIM(an_unchecked_broker_gets_no_change_of_its_own),
 		CLAIM(a_rate_goes_to_its_broker_before_the_lists),
 		CLAIM(the_lists_stay_if_a_rate_is_refused),
 		CLAIM(list_and_rate_must_be_five_minutes_old),

@@ -524,6 +524,54 @@ static void a_refused_login_is_not_sent_again_with_the_next_request(void **state
 	client_login_fini(&ca.config.login);
 }
 
+/* ---- behind an address map ---------------------------------------------------------------------- */
+
+/* The brokers report cluster "c", and offer no way to check their id. */
+#define CHECKED HELLO EXPECT_WHO IT_IS("00000003")
+
+/* Maps the last broker. ZooKeeper has `cluster_id`. */
+static void start_mapped(struct call *ca, const char *cluster_id)
+{
+	struct broker_address *last = &ca->at[ca->n_peers - 1];
+	char entry[64];
+
+	str_printf(entry, sizeof(entry), "b.invalid:1=127.0.0.1:%d", last->port);
+	assert_true(route_add_map(&ca->config.route, entry, NULL));
+	*last = (struct broker_address){ last->id, "b.invalid", 1 };
+	ca->needs.cluster_id = mem_strdup(cluster_id);
+	ca->opt.once = true;
+	start_registered(ca, 3);
+}
+
+static void a_request_waits_for_the_checks_of_the_other_brokers(void **unused)
+{
+	struct call ca;
+
+	begin(&ca, HELLO "bye", CHECKED "bye");
+	start_mapped(&ca, "d");
+	ask(&ca, 1, 1, 30000);
+	hear_one(&ca, 1, OUTCOME_REFUSED, 0, BROKER_NONE, "leads to cluster c, not to cluster d");
+	end(&ca);
+	route_fini(&ca.config.route);
+}
+
+static void an_unchecked_broker_gets_only_requests_that_any_broker_may_get(void **unused)
+{
+	struct request *rq = delete_request(1, (const char *const[]){ "t" }, 1, 30000);
+	struct call ca;
+
+	begin(&ca, CHECKED CHECKED "bye;" CHECKED EXPECT_T T_IS("0000") "bye", NULL);
+	start_mapped(&ca, "c");
+	rq->to = TO_BROKER;
+	rq->broker = 3;
+	assert_true(kafka_write_send(ca.kc, rq, NULL));
+	hear_one(&ca, 1, OUTCOME_REFUSED, 0, BROKER_NONE, "nothing was sent: kafops can't check");
+	ask(&ca, 2, 1, 30000);
+	hear_one(&ca, 2, OUTCOME_DONE, 0, 3, "");
+	end(&ca);
+	route_fini(&ca.config.route);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -553,6 +601,8 @@ UNIT_MAIN()
 		cmocka_unit_test(an_answer_that_comes_twice_is_one_outcome),
 		cmocka_unit_test(at_the_end_what_is_out_is_unknown_and_what_waits_was_not_sent),
 		cmocka_unit_test(a_refused_login_is_not_sent_again_with_the_next_request),
+		cmocka_unit_test(a_request_waits_for_the_checks_of_the_other_brokers),
+		cmocka_unit_test(an_unchecked_broker_gets_only_requests_that_any_broker_may_get),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
