@@ -34,7 +34,7 @@ libbase_a_SOURCES = \
 	include/base/oddchar.h src/base/oddchar.c
 
 libcore_a_SOURCES = \
-	include/core/cluster/address_map.h src/core/cluster/address_map.c \
+	include/core/change/address_map.h src/core/change/address_map.c \
 	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
 	include/core/select/choice.h src/core/select/choice.c src/core/select/choice_text.c \
 	include/core/settings/client_config.h src/core/settings/client_config.c \

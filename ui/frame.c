@@ -6,7 +6,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "ui/terminal/canvas.h"
 #include "ui/dispatch.h"
 #include "ui/plan/planner.h"

@@ -8,7 +8,7 @@
 #include "batch/job.h"
 #include "batch/watch.h"
 #include "configs.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/settings/servers.h"
 #include "view/zookeeper/session_text.h"
 

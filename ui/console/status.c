@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "app/session/session.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/cluster/kafka_version.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"

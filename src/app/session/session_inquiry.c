@@ -4,7 +4,7 @@
 #include "session_parts.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/cluster/appraisal.h"
 #include "core/settings/client_config.h"
 #include "core/change/command.h"

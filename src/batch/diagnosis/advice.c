@@ -2,7 +2,7 @@
 /* What to try, once for all servers that stop at the same step. */
 #include <string.h>
 
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/settings/client_config.h"
 #include "diagnosis_parts.h"
 

@@ -3,7 +3,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 

@@ -6,7 +6,7 @@
 
 #include "base/array.h"
 #include "base/hash.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/cluster/kafka_version.h"
 #include "core/pattern/policy.h"
 

@@ -5,7 +5,7 @@
  */
 #include "check.h"
 
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/pattern/policy.h"
 #include "core/problems/held_replicas.h"
 

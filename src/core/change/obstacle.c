@@ -3,7 +3,7 @@
 #include "check.h"
 
 #include "base/array.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 
 struct command_item command_item_of(
 	struct command *cm, const struct cluster *cl, struct replica_name what)

@@ -2,7 +2,7 @@
 #include "core/health/report.h"
 
 #include "base/str.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"

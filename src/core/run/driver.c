@@ -2,7 +2,7 @@
 /* One step of a run: follow the partitions, schedule more, and request the difference. */
 #include <string.h>
 
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/reassign/plan_goal.h"
 #include "core/run/run_counts.h"
 #include "drive.h"

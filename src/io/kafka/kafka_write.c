@@ -14,7 +14,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "core/cluster/outcome.h"

@@ -6,7 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/cluster/unlisted.h"
 #include "core/run/part.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 
 #include "base/mem.h"
 #include "core/cluster/appraisal.h"

@@ -3,8 +3,8 @@
  * What follows from the checks of --map-address (link_info.map). A forwarded port can lead to
  * another broker than the one that is meant, and most answers don't say who sent them.
  */
-#ifndef CORE_CLUSTER_ADDRESS_MAP_H
-#define CORE_CLUSTER_ADDRESS_MAP_H
+#ifndef CORE_CHANGE_ADDRESS_MAP_H
+#define CORE_CHANGE_ADDRESS_MAP_H
 
 #include <stdint.h>
 
