@@ -10,7 +10,7 @@
 
 #include "base/err.h"
 #include "base/str.h"
-#include "core/cluster/address_map.h"
+#include "core/change/address_map.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/cluster.h"
 #include "tests/lib/unit.h"
