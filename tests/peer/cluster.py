@@ -41,6 +41,8 @@ The words in FOLDER/state take effect with the next request:
   fenced-target     ... and is the target of a move of a topic that Metadata omits
   unregister-lost   the answer to UnregisterBroker is lost
   kafka-3.7         the brokers offer the Fetch of Kafka 3.7
+  at-2=HOST:PORT    Metadata has this address for broker 2; also for brokers that don't exist
+  inter-2=HOST:PORT broker 2 has this inter-broker address
   down-2            Metadata omits broker 2
   deletion-disabled the controller refuses deletions
   retention         t0 has another override
@@ -90,6 +92,14 @@ listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2,
 def has(word):
     with open(f"{folder}/state") as file:
         return word in file.read().split()
+
+
+def addresses(prefix):
+    """The state's words PREFIX-BROKER=HOST:PORT, by broker."""
+    with open(f"{folder}/state") as file:
+        words = [word for word in file.read().split() if word.startswith(prefix + "-")]
+    pairs = [word.split("-", 1)[1].split("=") for word in words]
+    return {int(number): address.rsplit(":", 1) for number, address in pairs}
 
 
 def live():
@@ -295,8 +305,9 @@ def metadata(broker, body):
         led = pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()
         return pack("h", 0) + text(name) + b"\0" + array([led] + offline)
 
-    brokers = [pack("i", number) + text("127.0.0.1") + pack("i", listener.getsockname()[1]) + text(None)
-               for number, listener in live().items() if not has(f"down-{number}")]
+    advertised = {number: listener.getsockname() for number, listener in live().items()} | addresses("at")
+    brokers = [pack("i", number) + text(host) + pack("i", int(port)) + text(None)
+               for number, (host, port) in advertised.items() if not has(f"down-{number}")]
     return (pack("i", 0) + array(brokers) + text(cluster_id(broker))
             + pack("i", -1 if has("no-controller") else controller())
             + array([] if has("forbid-metadata") else [topic(name) for name in names if name not in queued]))
@@ -360,7 +371,10 @@ def settings_of(broker, kind, name):
     rates = [(RATE, "5000" if has("rate") else None, FROM_BROKER)] if name == "1" and any_rate else []
     protocol = [("inter.broker.protocol.version", version, FROM_DEFAULT)
                 for version in ("2.6", "2.8") if has(f"protocol-{version}")]
-    return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates + protocol
+    inter = addresses("inter").get(broker)
+    listener = inter and [("inter.broker.listener.name", "INNER", FROM_DEFAULT),
+                          ("advertised.listeners", "INNER2://:1, inner://" + ":".join(inter), FROM_DEFAULT)]
+    return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates + protocol + (listener or [])
 
 
 def configs(broker, body):

@@ -167,6 +167,7 @@ test_programs += tests/unit/batch/unit
 tests_unit_batch_unit_LDADD = $(FIXTURES) libbatch.a $(APP_LIBS) $(CMOCKA_LIBS)
 tests_unit_batch_unit_SOURCES = \
 	tests/lib/unit.c \
+	tests/unit/batch/test_advice.c \
 	tests/unit/batch/test_batch_items.c \
 	tests/unit/batch/test_batch_print.c \
 	tests/unit/batch/test_batch_reported.c \

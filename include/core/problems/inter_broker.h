@@ -10,8 +10,8 @@
 bool inter_broker_address(const struct cluster *cl, const struct broker *br, struct zkserver *out);
 
 /*
- * Counts the partitions with a replica that isn't in sync although its broker and the leader are up.
- * Sets is_needed[i] if one of these replicas needs a connection to cl->brokers[i].
+ * Counts the partitions with a replica that isn't in sync although its broker and the leader are
+ * up. Sets is_needed[i] if one of these replicas needs a connection to cl->brokers[i].
  */
 size_t inter_broker_lagging(const struct cluster *cl, bool *is_needed);
 

@@ -171,7 +171,7 @@ static void run(struct batch_job *job)
 	}
 	for (size_t i = 0; job->links && i < job->links->n_brokers; i++)
 		put_link(job, job->links->brokers[i]);
-	if (job->links)
+	if (job->links && job->reach)
 		diagnosis_make(job);
 	else if (job->reach && !job->world.ss && !reach_error(job->reach) && reach_bootstrap(job->reach)->n > 0 && job->opt->output == OUTPUT_TABLE)
 		diagnosis_offer(job);

@@ -9,21 +9,24 @@
 enum { ERRORS_MAX = 3, FORWARDS_MAX = 6, LOCAL_PORTS = 19000 };
 
 /* The bootstrap servers, or the brokers, that have failed at one step. All or none are mapped. */
-struct group {
+struct stopped {
 	const struct server **v;
 	size_t n;
 	const char *who;
 };
 
-static struct group group_of(struct diagnosis *dg, bool of_brokers, bool is_mapped, enum link_step step)
+static struct stopped group_of(
+	struct diagnosis *dg, bool of_brokers, bool is_mapped, enum link_step step)
 {
-	struct group group = { .v = arena_alloc(dg->ar, (dg->n_servers + 1) * sizeof(struct server *)) };
+	struct stopped group = { .v = arena_alloc(
+					 dg->ar, (dg->n_servers + 1) * sizeof(struct server *)) };
 	struct ids ids = { 0 };
 
 	for (size_t i = 0; i < dg->n_servers; i++) {
 		const struct server *sv = &dg->servers[i];
 
-		if (!sv->error || sv->step != step || (sv->broker != NULL) != of_brokers || (sv->local != NULL) != is_mapped)
+		if (!sv->error || sv->step != step || (sv->broker != NULL) != of_brokers ||
+			(sv->local != NULL) != is_mapped)
 			continue;
 		group.v[group.n++] = sv;
 		if (of_brokers)
@@ -35,7 +38,7 @@ static struct group group_of(struct diagnosis *dg, bool of_brokers, bool is_mapp
 	return group;
 }
 
-static void put_errors(struct diagnosis *dg, const struct group *group)
+static void put_errors(struct diagnosis *dg, const struct stopped *group)
 {
 	size_t n_said = 0, most = group->v[0]->step <= STEP_NAME ? 1 : ERRORS_MAX;
 
@@ -48,8 +51,11 @@ static void put_errors(struct diagnosis *dg, const struct group *group)
 			is_new &= !str_same(group->v[k]->error, sv->error);
 		if (sv->step == STEP_PROXY)
 			where = diagnosis_address(dg, route_proxy(dg->route));
+		else if (sv->step == STEP_ID)
+			where = ""; /* the error names both addresses */
 		else if (sv->local)
-			where = arena_printf(dg->ar, "%s via %s", where, diagnosis_address(dg, sv->local));
+			where = arena_printf(
+				dg->ar, "%s via %s", where, diagnosis_address(dg, sv->local));
 		if (is_new)
 			diagnosis_say(dg, 2, "%s%s%s", where, *where ? ": " : "", sv->error);
 		n_said += is_new;
@@ -100,7 +106,7 @@ static int port_after(const struct diagnosis *dg, int port)
 }
 
 /* With a map in use, prints only the options to add. */
-static void put_forwards(struct diagnosis *dg, const struct group *group, const char *lead)
+static void put_forwards(struct diagnosis *dg, const struct stopped *group, const char *lead)
 {
 	size_t n = group->n <= FORWARDS_MAX ? group->n : 2;
 	int port = LOCAL_PORTS;
@@ -137,7 +143,7 @@ static bool is_private(const char *host)
 		(str_starts(host, "100.") && second >= 64 && second < 128);
 }
 
-static bool has_shared_address(const struct group *group)
+static bool has_shared_address(const struct stopped *group)
 {
 	for (size_t i = 1; i < group->n; i++)
 		if (str_same(group->v[i]->address, group->v[0]->address))
@@ -146,7 +152,7 @@ static bool has_shared_address(const struct group *group)
 }
 
 /* The brokers were named by a bootstrap server or by ZooKeeper, but their addresses don't work. */
-static void advise_advertised(struct diagnosis *dg, const struct group *group)
+static void advise_advertised(struct diagnosis *dg, const struct stopped *group)
 {
 	const struct server *first = group->v[0], *entry = dg->entry;
 	bool is_local = host_is_loopback(first->at.host);
@@ -154,10 +160,11 @@ static void advise_advertised(struct diagnosis *dg, const struct group *group)
 	diagnosis_say(dg, 2, "%s%s (advertised.listeners).",
 		entry && !entry->broker ? "The bootstrap server works, but the brokers advertise "
 					: "The brokers advertise ",
-		first->step == STEP_NAME      ? "names that don't resolve here"
-			: is_local            ? "a loopback address, which works only on their own host"
-			: is_private(first->at.host) ? "private addresses that this host can't reach"
-						     : "addresses that this host can't reach");
+		first->step == STEP_NAME ? "names that don't resolve here"
+			: is_local       ? "a loopback address, which works only on their own host"
+			: is_private(first->at.host)
+			? "private addresses that this host can't reach"
+			: "addresses that this host can't reach");
 	if (dg->n_brokers == 1 && entry && !entry->broker && !entry->local) {
 		diagnosis_say(dg, 2, "There is only one broker, so use the address that works:");
 		put_kafops(dg, entry->address);
@@ -169,7 +176,8 @@ static void advise_advertised(struct diagnosis *dg, const struct group *group)
 			"broker an address of its own there.");
 	} else {
 		if (is_local)
-			diagnosis_say(dg, 2, "Correct that setting, or use their host as JUMP below.");
+			diagnosis_say(
+				dg, 2, "Correct that setting, or use their host as JUMP below.");
 		put_proxy(dg, first);
 		put_forwards(dg, group, "Or forward a port for each broker");
 	}
@@ -183,7 +191,7 @@ static bool reaches_any_directly(const struct diagnosis *dg)
 	return false;
 }
 
-static void advise_network(struct diagnosis *dg, const struct group *group)
+static void advise_network(struct diagnosis *dg, const struct stopped *group)
 {
 	const struct server *first = group->v[0];
 
@@ -193,14 +201,17 @@ static void advise_network(struct diagnosis *dg, const struct group *group)
 			"proxy's host; ssh -D prints the reason.");
 	} else if (first->local) {
 		diagnosis_say(dg, 2,
-			"Check that the forward at %s is running (ssh -L, kubectl port-forward), and "
+			"Check that the forward at %s is running (ssh -L, kubectl port-forward), "
+			"and "
 			"that its far end reaches the broker.",
 			diagnosis_address(dg, first->local));
 	} else if (!first->broker && dg->entry) {
-		diagnosis_say(dg, 2, "Another server works, so this only delays kafops. Check the list.");
+		diagnosis_say(
+			dg, 2, "Another server works, so this only delays kafops. Check the list.");
 	} else if (!first->broker) {
 		diagnosis_say(dg, 2, "Check %s, and your VPN or firewall.",
-			first->step == STEP_NAME ? "the spelling" : "the port, that the broker is running");
+			first->step == STEP_NAME ? "the spelling"
+						 : "the port, that the broker is running");
 		if (host_is_loopback(first->at.host))
 			return;
 		put_proxy(dg, first);
@@ -208,7 +219,8 @@ static void advise_network(struct diagnosis *dg, const struct group *group)
 	} else if (first->step == STEP_TCP && reaches_any_directly(dg)) {
 		diagnosis_say(dg, 2,
 			"Other brokers can be reached. Check that the broker is running, that "
-			"advertised.listeners has its right address, and that no firewall blocks it.");
+			"advertised.listeners has its right address, and that no firewall blocks "
+			"it.");
 	} else if (route_is_set(dg->route)) {
 		put_forwards(dg, group,
 			"Forward a port for each of these brokers through a host JUMP, and add the "
@@ -229,39 +241,43 @@ static const char *login_advice(struct diagnosis *dg, const char *error, const c
 			client_protocol_has_tls(dg->config->protocol) ? "SSL" : "PLAINTEXT", file);
 	return arena_printf(dg->ar, "Check the sasl.* settings in %s.%s", file,
 		strstr(error, "refused the login") && !dg->entry
-			? " kafops has tried the login only once, because each refusal can count towards "
+			? " kafops has tried the login only once, because each refusal can count "
+			  "towards "
 			  "locking the account."
 			: "");
 }
 
-static const char *advice_of(struct diagnosis *dg, const struct group *group)
+static const char *advice_of(struct diagnosis *dg, const struct stopped *group)
 {
 	const char *file = reach_file(dg->job->reach);
 
 	file = file ? file : "a file for --command-config";
 	switch (group->v[0]->step) {
 	case STEP_PROXY:
-		return "No broker was tried. To start a proxy through a host JUMP: ssh -f -N -D PORT JUMP";
+		return "No broker was tried. To start a proxy through a host JUMP: ssh -f -N -D "
+		       "PORT JUMP";
 	case STEP_TLS:
-		return arena_printf(dg->ar, "Check security.protocol and the ssl.* settings in %s.", file);
+		return arena_printf(
+			dg->ar, "Check security.protocol and the ssl.* settings in %s.", file);
 	case STEP_LOGIN:
 		return login_advice(dg, group->v[0]->error, file);
 	case STEP_ID:
-		return "Correct --map-address or the forward: each local port must lead to the "
-		       "broker that advertises the address.";
+		return "kafops sends no change while an entry of the map is wrong.";
 	case STEP_DONE:
-		return "The connection worked at first. Check the broker's load and its server.log.";
+		return "The connection worked at first. Check the broker's load and its "
+		       "server.log.";
 	case STEP_NONE: /* no listener of its registration fits */
 		return arena_printf(dg->ar, "Set security.protocol to one of these in %s.", file);
 	default:
 		return arena_printf(dg->ar,
-			"kafops uses security.protocol %s. Check that the port is a broker's listener "
+			"kafops uses security.protocol %s. Check that the port is a broker's "
+			"listener "
 			"for it, or set another protocol in %s.",
 			client_protocol_name(dg->config->protocol), file);
 	}
 }
 
-static const char *put_group(struct diagnosis *dg, const struct group *group)
+static const char *put_group(struct diagnosis *dg, const struct stopped *group)
 {
 	enum link_step step = group->v[0]->step;
 	const char *stop = arena_printf(
@@ -282,7 +298,8 @@ static const char *put_groups(struct diagnosis *dg, bool of_brokers, const char 
 {
 	for (int step = STEP_DONE; step >= STEP_NONE; step--) {
 		for (int is_mapped = 0; is_mapped <= 1; is_mapped++) {
-			struct group group = group_of(dg, of_brokers, is_mapped, (enum link_step)step);
+			struct stopped group =
+				group_of(dg, of_brokers, is_mapped, (enum link_step)step);
 
 			if (group.n > 0)
 				last = put_group(dg, &group);
@@ -304,10 +321,11 @@ void advice_put(struct diagnosis *dg)
 	const char *stop = put_groups(dg, true, put_groups(dg, false, NULL));
 	size_t n_down = dg->cl->n_brokers - dg->n_brokers;
 
-	diagnosis_say(dg, 0, "Result: %s%s%s.", reached_text(dg), stop ? "; " : "", stop ? stop : "");
+	diagnosis_say(
+		dg, 0, "Result: %s%s%s.", reached_text(dg), stop ? "; " : "", stop ? stop : "");
 	if (n_down > 0)
-		diagnosis_say(dg, 2, "Not tried: %s that %s down.", str_counted(dg->ar, n_down, "broker"),
-			n_down == 1 ? "is" : "are");
+		diagnosis_say(dg, 2, "Not tried: %s that %s down.",
+			str_counted(dg->ar, n_down, "broker"), n_down == 1 ? "is" : "are");
 	if (rights_are_lacking(dg))
 		diagnosis_say(dg, 2, "This login lacks rights; see above.");
 	for (size_t i = 0; i < dg->n_servers; i++) {
@@ -315,11 +333,14 @@ void advice_put(struct diagnosis *dg)
 
 		if (!br || br->link.map != LINK_MAP_UNCHECKED)
 			continue;
-		diagnosis_say(dg, 2, MAP_UNCHECKED_TEXT ". Changes for a broker with ? under ID are refused.", br->id);
+		diagnosis_say(dg, 2,
+			MAP_UNCHECKED_TEXT ". Changes for a broker with ? under ID are refused.",
+			br->id);
 		break;
 	}
 	if (dg->suspect)
-		diagnosis_say(dg, 2, "Replicas lag. A possible cause is the address %s.", dg->suspect);
+		diagnosis_say(
+			dg, 2, "Replicas lag. A possible cause is the address %s.", dg->suspect);
 	/* ZooKeeper has failed, or the brokers belong to another cluster. */
 	if (dg->job->failure && (!stop || dg->job->cl))
 		diagnosis_say(dg, 2, "%s", dg->job->failure);

@@ -137,7 +137,8 @@ void diagnosis_offer(struct batch_job *job)
 	strbuf_put(&dg.text, "\nkafops didn't connect. To test the connection, add:\n");
 	diagnosis_command(&dg, "--bootstrap-server");
 	diagnosis_command(&dg,
-		diagnosis_quoted(&dg, diagnosis_address(&dg, reach_bootstrap(job->reach)->servers)));
+		diagnosis_quoted(
+			&dg, diagnosis_address(&dg, reach_bootstrap(job->reach)->servers)));
 	diagnosis_command(&dg, NULL);
 	job->closing = strbuf_take(&dg.text);
 	strbuf_fini(&dg.text);

@@ -12,7 +12,7 @@ enum { NAMED_MAX = 3 };
 
 enum verdict_of_address { OPEN, CLOSED, MAPPED, NO_ADDRESS, NO_TIME, ADDRESS_VERDICTS };
 
-struct survey {
+struct address_survey {
 	struct zkserver *addresses; /* these arrays are in the order of cl->brokers */
 	struct probe *probes;
 	bool *is_needed;
@@ -21,23 +21,25 @@ struct survey {
 };
 
 /* A forwarded port accepts connections whatever is behind it, so a mapped address isn't tried. */
-static void find_addresses(struct diagnosis *dg, struct survey *su)
+static void find_addresses(struct diagnosis *dg, struct address_survey *su)
 {
 	for (size_t i = 0; i < dg->cl->n_brokers; i++) {
 		struct zkserver *at = &su->addresses[i];
 
-		if (!dg->cl->brokers[i]->up || !inter_broker_address(dg->cl, dg->cl->brokers[i], at))
+		if (!dg->cl->brokers[i]->up ||
+			!inter_broker_address(dg->cl, dg->cl->brokers[i], at))
 			at->port = 0;
 		else if (!route_find(dg->route, at->host, at->port))
 			su->probes[i].server = *at;
 	}
 }
 
-static void sort_results(struct diagnosis *dg, struct survey *su)
+static void sort_results(struct diagnosis *dg, struct address_survey *su)
 {
 	for (size_t i = 0; i < dg->cl->n_brokers; i++) {
 		const struct probe *probe = &su->probes[i];
-		const char *key = arena_printf(dg->ar, "broker_%d_inter_broker", dg->cl->brokers[i]->id);
+		const char *key =
+			arena_printf(dg->ar, "broker_%d_inter_broker", dg->cl->brokers[i]->id);
 		enum verdict_of_address verdict = !su->addresses[i].port ? NO_ADDRESS
 			: !probe->server.port                            ? MAPPED
 			: probe->is_open                                 ? OPEN
@@ -49,26 +51,31 @@ static void sort_results(struct diagnosis *dg, struct survey *su)
 			ids_push(&su->needed[verdict], dg->cl->brokers[i]->id);
 		diagnosis_item(dg, key, "address",
 			verdict == NO_ADDRESS ? NULL : diagnosis_address(dg, &su->addresses[i]));
-		diagnosis_item(dg, key, "tcp", verdict == OPEN ? "ok" : verdict == CLOSED ? "failed" : NULL);
+		diagnosis_item(dg, key, "tcp",
+			verdict == OPEN             ? "ok"
+				: verdict == CLOSED ? "failed"
+						    : NULL);
 	}
 }
 
-static void put_closed(struct diagnosis *dg, const struct survey *su)
+static void put_closed(struct diagnosis *dg, const struct address_survey *su)
 {
 	const struct ids *closed = &su->needed[CLOSED];
 	const struct zkserver *first = &su->addresses[cluster_broker_place(dg->cl, closed->v[0])];
 
 	if (su->reaches_any) {
-		dg->suspect = arena_printf(dg->ar, "%s (broker %d)", diagnosis_address(dg, first),
-			closed->v[0]);
+		dg->suspect = arena_printf(
+			dg->ar, "%s (broker %d)", diagnosis_address(dg, first), closed->v[0]);
 		diagnosis_say(dg, 2,
 			"Possible cause: kafops can't reach the inter-broker address of %s, but it "
 			"reaches that of another broker.",
 			diagnosis_brokers(dg, closed));
 	} else {
 		diagnosis_say(dg, 2,
-			"kafops can't reach the inter-broker address of %s, or of any other broker. "
-			"A wrong address is a possible cause, but they may all be on a network that "
+			"kafops can't reach the inter-broker address of %s, or of any other "
+			"broker. "
+			"A wrong address is a possible cause, but they may all be on a network "
+			"that "
 			"kafops can't see%s.",
 			diagnosis_brokers(dg, closed),
 			dg->route->n_map > 0 ? ", and --map-address lacks them" : "");
@@ -80,11 +87,12 @@ static void put_closed(struct diagnosis *dg, const struct survey *su)
 		"kafops's network isn't the brokers', so try it on another broker's host. If that "
 		"fails too, check advertised.listeners and the firewall.");
 	diagnosis_command(dg,
-		arena_printf(dg->ar, "nc -vz -- %s %d", diagnosis_quoted(dg, first->host), first->port));
+		arena_printf(
+			dg->ar, "nc -vz -- %s %d", diagnosis_quoted(dg, first->host), first->port));
 	diagnosis_command(dg, NULL);
 }
 
-static void put_results(struct diagnosis *dg, const struct survey *su)
+static void put_results(struct diagnosis *dg, const struct address_survey *su)
 {
 	static const char *const unchecked[] = {
 		[MAPPED] = "it is mapped, and a forwarded port always accepts",
@@ -94,16 +102,19 @@ static void put_results(struct diagnosis *dg, const struct survey *su)
 	const struct ids *open = &su->needed[OPEN];
 
 	for (size_t i = 0; i < open->n; i++) {
-		const struct zkserver *at = &su->addresses[cluster_broker_place(dg->cl, open->v[i])];
+		const struct zkserver *at =
+			&su->addresses[cluster_broker_place(dg->cl, open->v[i])];
 
 		if (!host_is_loopback(at->host) || su->needed[CLOSED].n > 0)
 			continue;
-		diagnosis_say(dg, 2, "Broker %d advertises %s to brokers. That works only on one host.",
+		diagnosis_say(dg, 2,
+			"Broker %d advertises %s to brokers. That works only on one host.",
 			open->v[i], diagnosis_address(dg, at));
 		break;
 	}
 	if (open->n > 0 && su->needed[CLOSED].n == 0)
-		diagnosis_say(dg, 2, "From here, the inter-broker address of %s accepts connections.",
+		diagnosis_say(dg, 2,
+			"From here, the inter-broker address of %s accepts connections.",
 			diagnosis_brokers(dg, open));
 	for (int verdict = MAPPED; verdict < ADDRESS_VERDICTS; verdict++)
 		if (su->needed[verdict].n > 0)
@@ -116,7 +127,7 @@ static void put_results(struct diagnosis *dg, const struct survey *su)
 void replication_put(struct diagnosis *dg, dur_ms limit)
 {
 	size_t n = dg->cl->n_brokers, n_lagging;
-	struct survey su = { .is_needed = arena_alloc(dg->ar, (n + 1) * sizeof(bool)) };
+	struct address_survey su = { .is_needed = arena_alloc(dg->ar, (n + 1) * sizeof(bool)) };
 
 	n_lagging = inter_broker_lagging(dg->cl, su.is_needed);
 	if (n_lagging == 0)

@@ -57,7 +57,10 @@ static void put_right(struct diagnosis *dg, const char *name, const char *label,
 	diagnosis_item(dg, "right", name, result_word(result));
 	if (dg->entry)
 		diagnosis_say(dg, 2, "%-28s %s%s", label,
-			result == RESULT_OK ? "yes" : result == RESULT_FAILED ? "NO" : "unknown", remark);
+			result == RESULT_OK               ? "yes"
+				: result == RESULT_FAILED ? "NO"
+							  : "unknown",
+			remark);
 }
 
 /*
@@ -99,8 +102,8 @@ void rights_put(struct diagnosis *dg)
 	put_right(dg, "describe_cluster_configs", "describe its configs", dg->describe_configs,
 		dg->describe_configs == RESULT_FAILED ? ": no broker settings or throttles" : "");
 	put_right(dg, "describe_topics", "describe topics", n > 0 ? RESULT_OK : RESULT_UNKNOWN,
-		n > 0 ? arena_printf(dg->ar, ", %s; brokers hide forbidden ones",
-				str_counted(dg->ar, n, "topic"))
+		n > 0              ? arena_printf(dg->ar, ", %s; brokers hide forbidden ones",
+					     str_counted(dg->ar, n, "topic"))
 			: has_list ? ": there is none, or all are forbidden"
 				   : "");
 	if (!dg->entry)
@@ -110,7 +113,8 @@ void rights_put(struct diagnosis *dg)
 		put_grant(dg);
 	if (rights_are_lacking(dg) || (has_list && n == 0))
 		diagnosis_say(dg, 2,
-			"If topics or their configs are missing, ask for Describe and DescribeConfigs "
+			"If topics or their configs are missing, ask for Describe and "
+			"DescribeConfigs "
 			"on the topics.");
 	strbuf_putc(&dg->text, '\n');
 }

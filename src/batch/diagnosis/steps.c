@@ -59,7 +59,8 @@ static void add_bootstrap(struct diagnosis *dg, const struct zkserver *at, size_
 
 	/* A link's address may be cut. */
 	for (size_t i = 0; i < dg->cl->bootstrap.n; i++)
-		if (!strncmp(sv.address, dg->cl->bootstrap.v[i].address, sizeof(untried.address) - 1))
+		if (!strncmp(sv.address, dg->cl->bootstrap.v[i].address,
+			    sizeof(untried.address) - 1))
 			sv.link = &dg->cl->bootstrap.v[i];
 	add(dg, sv);
 }
@@ -102,8 +103,9 @@ static bool is_used(const struct diagnosis *dg, const struct server *sv, enum li
 		return client_protocol_has_tls(dg->config->protocol);
 	case STEP_LOGIN:
 		return client_protocol_has_sasl(dg->config->protocol);
-	case STEP_ID:
-		return sv->local != NULL;
+	case STEP_ID: /* a bootstrap server has none, and fails here only if it is of another
+			 cluster */
+		return sv->local && sv->broker;
 	case STEP_DONE:
 		return sv->broker != NULL;
 	default:
@@ -111,7 +113,8 @@ static bool is_used(const struct diagnosis *dg, const struct server *sv, enum li
 	}
 }
 
-static enum result result_of(const struct diagnosis *dg, const struct server *sv, enum link_step step)
+static enum result result_of(
+	const struct diagnosis *dg, const struct server *sv, enum link_step step)
 {
 	if (sv->error && step == (sv->step == STEP_DONE ? STEP_KAFKA : sv->step))
 		return RESULT_FAILED;
@@ -203,10 +206,12 @@ static void put_rows(struct diagnosis *dg, size_t width)
 		if (before >= ROWS_ALIKE)
 			continue;
 		put_row(dg,
-			sv->broker ? arena_printf(dg->ar, "broker %d", sv->broker->id) : "bootstrap",
+			sv->broker ? arena_printf(dg->ar, "broker %d", sv->broker->id)
+				   : "bootstrap",
 			sv->address, width, cells[i]);
 		if (sv->local)
-			diagnosis_say(dg, LABEL_COLUMNS, "via %s", diagnosis_address(dg, sv->local));
+			diagnosis_say(
+				dg, LABEL_COLUMNS, "via %s", diagnosis_address(dg, sv->local));
 		if (before == ROWS_ALIKE - 1 && after > 0)
 			put_row(dg, arena_printf(dg->ar, "%zu more", after), "", width, cells[i]);
 	}

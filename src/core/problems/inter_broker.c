@@ -47,7 +47,8 @@ static bool find_listed(const char *list, const char *name, struct zkserver *out
 
 		if (strncasecmp(list, name, n) == 0 && str_starts(list + n, "://")) {
 			struct bootstrap *parsed = mem_zalloc(sizeof(*parsed));
-			char *address = mem_strndup(list + n + 3, length > n + 3 ? length - n - 3 : 0);
+			char *address =
+				mem_strndup(list + n + 3, length > n + 3 ? length - n - 3 : 0);
 			struct err ignored = { 0 };
 			bool is_found = bootstrap_parse(address, parsed, &ignored);
 
