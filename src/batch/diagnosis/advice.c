@@ -239,6 +239,8 @@ static const char *login_advice(struct diagnosis *dg, const char *error, const c
 			"For a login, set security.protocol to SASL_%s, sasl.mechanism and "
 			"sasl.jaas.config in %s.",
 			client_protocol_has_tls(dg->config->protocol) ? "SSL" : "PLAINTEXT", file);
+	if (strstr(error, "sasl.oauthbearer.token.command"))
+		return "On a terminal, the command's own messages are at the top of this output.";
 	return arena_printf(dg->ar, "Check the sasl.* settings in %s.%s", file,
 		strstr(error, "refused the login") && !dg->entry
 			? " kafops has tried the login only once, because each refusal can count "
