@@ -104,6 +104,11 @@ is '... which the tool does not see' "$(cat calls)" 'configure export-credential
 echo 'exit 255' >behaviour
 ok '... also if the profile fails' fails '--profile o p;s: the command exited' "$region" "${keys[@]}"
 
+sed -n '/^## Amazon MSK/,/^## /{s/SASL_SSL/SASL_PLAINTEXT/;s/^    //p}' "$top_srcdir/doc/connecting.md" >client.properties
+tool_gives OPS
+is "the manual's example logs in with its profile" "$(run "$region" "${keys[@]}") $(cat calls)" \
+    '0 OAUTHBEARER OPS eu-west-1 se/ss+ion= configure export-credentials --profile ops'
+
 iam_file 'awsRoleArn="arn:aws:iam::1:role/ops"'
 ok 'a role is refused with the way out' fails 'with awsProfileName="NAME"' "$region" "${keys[@]}"
 
