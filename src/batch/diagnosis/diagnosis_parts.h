@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the files of the diagnosis share. */
-#ifndef BATCH_DIAGNOSIS_PARTS_H
-#define BATCH_DIAGNOSIS_PARTS_H
+#ifndef BATCH_DIAGNOSIS_DIAGNOSIS_PARTS_H
+#define BATCH_DIAGNOSIS_DIAGNOSIS_PARTS_H
 
 #include "app/reach.h"
 #include "base/mem.h"
