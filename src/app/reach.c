@@ -400,11 +400,6 @@ static void note_options(struct reach *re, const struct options *opt)
 			note(&re->warnings, "%s", text);
 }
 
-static bool is_loopback(const char *host)
-{
-	return str_same(host, "localhost") || str_starts(host, "127.") || str_same(host, "::1");
-}
-
 /* Next to a proxy, ZooKeeper on loopback is probably forwarded already. That is only a note. */
 static void note_zookeeper_route(struct reach *re, const struct options *opt)
 {
@@ -413,7 +408,7 @@ static void note_zookeeper_route(struct reach *re, const struct options *opt)
 		bool is_mapped = route_find(&opt->route, server->host, server->port) != NULL;
 
 		if (is_mapped || route_proxy(&opt->route))
-			note(is_mapped || !is_loopback(server->host) ? &re->warnings : &re->notes,
+			note(is_mapped || !host_is_loopback(server->host) ? &re->warnings : &re->notes,
 			     "%s doesn't apply to ZooKeeper. ZooKeeper needs a plain port forward (ssh -L), with its local address in --zookeeper",
 			     is_mapped ? "--map-address" : "--proxy");
 	}

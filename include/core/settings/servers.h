@@ -24,6 +24,10 @@ struct zkserver {
 /* "host:port", brackets round IPv6; cut for want of room. */
 void servers_text(const char *host, int port, char *out, size_t size);
 void zkserver_text(const struct zkserver *srv, char *out, size_t size);
+/* Reads one HOST:PORT from s[0..n). */
+bool zkserver_parse(const char *s, size_t n, struct zkserver *out);
+/* Judges by the text alone. `host` has no brackets. */
+bool host_is_loopback(const char *host);
 
 struct bootstrap {
 	struct zkserver servers[SERVERS_MAX];

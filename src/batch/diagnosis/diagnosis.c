@@ -3,7 +3,6 @@
 #include "batch/diagnosis.h"
 
 #include <string.h>
-#include <strings.h>
 
 #include "base/utf8.h"
 #include "diagnosis_parts.h"
@@ -97,13 +96,6 @@ const char *diagnosis_brokers(struct diagnosis *dg, const struct ids *ids)
 	strbuf_init(&text);
 	brokers_put(&text, ids);
 	return strbuf_to_arena(&text, dg->ar);
-}
-
-bool host_is_loopback(const char *host)
-{
-	return strcasecmp(host, "localhost") == 0 || str_starts(host, "localhost.") ||
-		str_same(host, "::1") || str_same(host, "0:0:0:0:0:0:0:1") ||
-		(str_starts(host, "127.") && !host[strspn(host, "0123456789.")]);
 }
 
 /* How long a check may take that the other items don't need. */

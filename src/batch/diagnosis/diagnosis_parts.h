@@ -57,7 +57,6 @@ void diagnosis_command(struct diagnosis *dg, const char *words);
 const char *diagnosis_quoted(struct diagnosis *dg, const char *word);
 const char *diagnosis_address(struct diagnosis *dg, const struct zkserver *server);
 const char *diagnosis_brokers(struct diagnosis *dg, const struct ids *ids);
-bool host_is_loopback(const char *host);
 
 /* ---- steps.c ---- */
 void steps_find(struct diagnosis *dg);

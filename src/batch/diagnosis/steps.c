@@ -2,7 +2,6 @@
 /* How far the connection to each server has come, as a table and as items. */
 #include <string.h>
 
-#include "base/err.h"
 #include "base/utf8.h"
 #include "core/settings/client_config.h"
 #include "diagnosis_parts.h"
@@ -65,21 +64,18 @@ static void add_bootstrap(struct diagnosis *dg, const struct zkserver *at, size_
 	add(dg, sv);
 }
 
-static void add_broker(struct diagnosis *dg, const struct broker *br, struct bootstrap *scratch)
+static void add_broker(struct diagnosis *dg, const struct broker *br)
 {
 	struct server sv = { br, arena_printf(dg->ar, "broker_%d", br->id), br->link.address,
 		.link = &br->link };
-	struct err ignored = { 0 };
 
-	if (bootstrap_parse(sv.address, scratch, &ignored))
-		sv.at = scratch->servers[0];
+	zkserver_parse(sv.address, strlen(sv.address), &sv.at);
 	add(dg, sv);
 }
 
 void steps_find(struct diagnosis *dg)
 {
 	const struct bootstrap *given = reach_bootstrap(dg->job->reach);
-	struct bootstrap *scratch = arena_alloc(dg->ar, sizeof(*scratch));
 	const struct cluster *cl = dg->cl;
 
 	dg->servers = arena_alloc(dg->ar, (given->n + cl->n_brokers + 1) * sizeof(*dg->servers));
@@ -89,7 +85,7 @@ void steps_find(struct diagnosis *dg)
 		add_bootstrap(dg, &given->servers[i], i + 1);
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->up || cl->brokers[i]->link.state != LINK_NONE)
-			add_broker(dg, cl->brokers[i], scratch);
+			add_broker(dg, cl->brokers[i]);
 }
 
 static bool is_used(const struct diagnosis *dg, const struct server *sv, enum link_step step)

@@ -4,8 +4,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/err.h"
-#include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
 
@@ -45,18 +43,9 @@ static bool find_listed(const char *list, const char *name, struct zkserver *out
 	while (*(list += strspn(list, ", \t")) != '\0') {
 		size_t length = strcspn(list, ",");
 
-		if (strncasecmp(list, name, n) == 0 && str_starts(list + n, "://")) {
-			struct bootstrap *parsed = mem_zalloc(sizeof(*parsed));
-			char *address =
-				mem_strndup(list + n + 3, length > n + 3 ? length - n - 3 : 0);
-			struct err ignored = { 0 };
-			bool is_found = bootstrap_parse(address, parsed, &ignored);
-
-			*out = parsed->servers[0];
-			mem_free(&address);
-			mem_free(&parsed);
-			return is_found;
-		}
+		if (length > n + 3 && strncasecmp(list, name, n) == 0 &&
+			str_starts(list + n, "://"))
+			return zkserver_parse(list + n + 3, length - n - 3, out);
 		list += length;
 	}
 	return false;

@@ -144,11 +144,12 @@ static char *address_of(const char *url)
 
 static bool is_loopback(const char *address)
 {
-	size_t n = strcspn(address, ":");
+	bool has_brackets = *address == '[';
+	char host[SERVER_HOST_MAX];
 
-	return (n == strlen("localhost") && strncasecmp(address, "localhost", n) == 0) ||
-		(str_starts(address, "127.") && strspn(address, DIGITS ".") == n) ||
-		str_starts(address, "[::1]");
+	address += has_brackets;
+	return str_copyn(host, sizeof(host), address, strcspn(address, has_brackets ? "]" : ":")) &&
+		host_is_loopback(host);
 }
 
 static bool read_url(struct config_build *cb, const char *url, struct err *err)

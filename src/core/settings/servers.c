@@ -7,6 +7,7 @@
 
 #include <arpa/inet.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/ascii.h"
 #include "base/err.h"
@@ -186,4 +187,22 @@ void servers_text(const char *host, int port, char *out, size_t size)
 void zkserver_text(const struct zkserver *srv, char *out, size_t size)
 {
 	servers_text(srv->host, srv->port, out, size);
+}
+
+bool zkserver_parse(const char *s, size_t n, struct zkserver *out)
+{
+	static const struct servers_form form = { "an address", "host:port", 0, 9092, false };
+	struct span address = span_trim((struct span){ s, n });
+
+	return address.n > 0 && read_server(address, &form, out, NULL);
+}
+
+bool host_is_loopback(const char *host)
+{
+	struct in6_addr v6;
+
+	if (inet_pton(AF_INET6, host, &v6) == 1)
+		return IN6_IS_ADDR_LOOPBACK(&v6);
+	return strcasecmp(host, "localhost") == 0 || strcasecmp(host, "localhost.localdomain") == 0 ||
+	       (str_starts(host, "127.") && host[strspn(host, "0123456789.")] == '\0');
 }

@@ -117,6 +117,28 @@ static void what_is_too_long_is_refused(void **state)
 	strbuf_fini(&many);
 }
 
+static void one_address_is_read_alone(void **state)
+{
+	struct zkserver server;
+
+	assert_true(zkserver_parse("[::1]:9092 ,b:1", 11, &server));
+	assert_string_equal(server.host, "::1");
+	assert_int_equal(server.port, 9092);
+	assert_false(zkserver_parse("a:1,b:1", 7, &server));
+	assert_false(zkserver_parse(":9092", 5, &server));
+	assert_false(zkserver_parse("", 0, &server));
+}
+
+static void a_name_that_only_begins_like_loopback_is_none(void **state)
+{
+	assert_true(host_is_loopback("LocalHost"));
+	assert_true(host_is_loopback("127.1.2.3"));
+	assert_true(host_is_loopback("0:0:0:0:0:0:0:1"));
+	assert_false(host_is_loopback("127.example"));
+	assert_false(host_is_loopback("localhost.example"));
+	assert_false(host_is_loopback("::2"));
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -126,6 +148,8 @@ UNIT_MAIN()
 		cmocka_unit_test(a_host_must_be_there),
 		cmocka_unit_test(a_protocol_before_a_host_is_skipped_as_kafka_does),
 		cmocka_unit_test(what_is_too_long_is_refused),
+		cmocka_unit_test(one_address_is_read_alone),
+		cmocka_unit_test(a_name_that_only_begins_like_loopback_is_none),
 	};
 
 	return cmocka_run_group_tests_name("core/settings/servers", tests, NULL, NULL);
