@@ -537,7 +537,6 @@ void client_login_copy(const struct client_login *from, struct client_login *to)
 	to->token_file = mem_strdup_or_null(from->token_file);
 	copy_secret(&from->token_command, &to->token_command);
 	to->unsecured_subject = mem_strdup_or_null(from->unsecured_subject);
-	to->is_msk = from->is_msk;
 	to->aws_profile = mem_strdup_or_null(from->aws_profile);
 	copy_secret(&from->extensions, &to->extensions);
 }

@@ -3,8 +3,7 @@
  * Who we are to the brokers. Kafka takes it from the options of the login
  * module in sasl.jaas.config, librdkafka from settings of their own; where both
  * are given, Kafka's counts. Java: PlainLoginModule, ScramLoginModule,
- * KerberosLogin.getServiceName of
- * kafka-clients 3.9.1; Krb5LoginModule of JDK 17.
+ * KerberosLogin.getServiceName of kafka-clients 3.9.1; Krb5LoginModule of JDK 17.
  */
 #include "client_config_parts.h"
 

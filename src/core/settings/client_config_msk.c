@@ -22,11 +22,6 @@ static bool is_class(const struct config_build *cb, enum setting setting, const 
 	return text && strcmp(dot ? dot + 1 : text, name) == 0;
 }
 
-static bool is_given(const struct config_build *cb, enum setting setting)
-{
-	return config_value(cb, setting)->v.n > 0;
-}
-
 bool config_is_msk(const struct config_build *cb)
 {
 	const char *mechanism = config_text(cb, SETTING_MECHANISM);
@@ -35,7 +30,8 @@ bool config_is_msk(const struct config_build *cb)
 	if (!mechanism || strcasecmp(mechanism, "OAUTHBEARER") != 0)
 		return mechanism && strcasecmp(mechanism, "AWS_MSK_IAM") == 0;
 	/* Earlier releases needed a token command or a token file next to AWS's handler. */
-	if (is_given(cb, SETTING_TOKEN_COMMAND) || (url && strncasecmp(url, "file:", 5) == 0))
+	if (config_is_given(cb, SETTING_TOKEN_COMMAND) ||
+		(url && strncasecmp(url, "file:", 5) == 0))
 		return false;
 	return is_class(cb, SETTING_LOGIN_HANDLER, token_handler) ||
 		is_class(cb, SETTING_CLIENT_HANDLER, token_handler);
@@ -43,7 +39,7 @@ bool config_is_msk(const struct config_build *cb)
 
 static bool check_handler(const struct config_build *cb, enum setting setting, struct err *err)
 {
-	if (!is_given(cb, setting) || is_class(cb, setting, token_handler) ||
+	if (!config_is_given(cb, setting) || is_class(cb, setting, token_handler) ||
 		is_class(cb, setting, "IAMClientCallbackHandler") ||
 		is_class(cb, setting, "OAuthBearerSaslClientCallbackHandler"))
 		return true;
@@ -99,7 +95,7 @@ bool config_read_msk(struct config_build *cb, const struct jaas *ja, struct err 
 		return config_fail(cb, SETTING_JAAS, ERR_USAGE, err,
 			"awsProfileName is empty or starts with a dash. Name a profile that aws "
 			"configure list-profiles shows");
-	if (is_given(cb, SETTING_TOKEN_COMMAND))
+	if (config_is_given(cb, SETTING_TOKEN_COMMAND))
 		return config_fail(cb, SETTING_TOKEN_COMMAND, ERR_USAGE, err,
 			"sasl.mechanism AWS_MSK_IAM uses no token command. Remove this setting");
 	cb->cc->login.is_msk = true;

@@ -30,11 +30,6 @@ static void set_trimmed(struct secret *out, const char *text, size_t n)
 	secret_setn(out, text, n);
 }
 
-static bool is_given(const struct config_build *cb, enum setting setting)
-{
-	return config_value(cb, setting)->v.n > 0;
-}
-
 /* ---- extensions ---- */
 
 /* OAuthBearerClientInitialResponse.validateExtensions */
@@ -184,7 +179,8 @@ static bool read_url(struct config_build *cb, const char *url, struct err *err)
 static bool read_credential(const struct config_build *cb, enum setting setting,
 	const struct secret *option, struct secret *out)
 {
-	const struct secret *from = is_given(cb, setting) ? &config_value(cb, setting)->v : option;
+	const struct secret *from =
+		config_is_given(cb, setting) ? &config_value(cb, setting)->v : option;
 
 	if (from)
 		set_trimmed(out, secret_reveal(from), from->n);
@@ -209,7 +205,8 @@ static bool read_ms(const struct config_build *cb, enum setting setting, dur_ms 
 	dur_ms *out, struct err *err)
 {
 	*out = otherwise;
-	return !is_given(cb, setting) || str_to_i64(config_text(cb, setting), 0, INT_MAX, out) ||
+	return !config_is_given(cb, setting) ||
+		str_to_i64(config_text(cb, setting), 0, INT_MAX, out) ||
 		config_fail(cb, setting, ERR_USAGE, err,
 			"the value must be a number of milliseconds (0 to %d)", INT_MAX);
 }
@@ -232,7 +229,7 @@ static bool read_stores(struct config_build *cb, const struct jaas *ja, struct e
 	struct config_build options = { .cc = cb->cc };
 
 	/* The values are borrowed. */
-	if (is_given(cb, SETTING_TOKEN_CA) && !str_same(secret_reveal(&ca->v), "probe"))
+	if (config_is_given(cb, SETTING_TOKEN_CA) && !str_same(secret_reveal(&ca->v), "probe"))
 		options.values[SETTING_TRUST_LOCATION] = *ca;
 	options.values[SETTING_TRUST_PEM] = *config_value(cb, SETTING_TOKEN_CA_PEM);
 	for (size_t i = 0; i < ja->n; i++) {
@@ -276,7 +273,7 @@ static bool read_source(struct config_build *cb, const struct jaas *ja, struct e
 	const char *url = config_text(cb, SETTING_TOKEN_URL);
 	struct client_login *login = &cb->cc->login;
 
-	if (is_given(cb, SETTING_TOKEN_COMMAND)) {
+	if (config_is_given(cb, SETTING_TOKEN_COMMAND)) {
 		secret_set(&login->token_command, config_text(cb, SETTING_TOKEN_COMMAND));
 		return true;
 	}

@@ -36,6 +36,12 @@ static inline bool config_has(const struct config_build *cb, enum setting settin
 	return cb->values[setting].key != NULL;
 }
 
+/* Is it set and not empty? */
+static inline bool config_is_given(const struct config_build *cb, enum setting setting)
+{
+	return config_has(cb, setting) && cb->values[setting].v.n > 0;
+}
+
 /* NULL when not set. Borrowed; not for what is secret. */
 const char *config_text(const struct config_build *cb, enum setting setting);
 /* A copy for the struct client_config; NULL when not set or empty. */

@@ -21,15 +21,10 @@ static void take_secret(const struct config_build *cb, enum setting setting, str
 		secret_setn(out, secret_reveal(&cv->v), cv->v.n);
 }
 
-static bool is_given(const struct config_build *cb, enum setting setting)
-{
-	return config_has(cb, setting) && config_value(cb, setting)->v.n > 0;
-}
-
 /* At most one of the two. */
 static bool check_apart(const struct config_build *cb, enum setting a, enum setting b, struct err *err)
 {
-	if (!is_given(cb, a) || !is_given(cb, b))
+	if (!config_is_given(cb, a) || !config_is_given(cb, b))
 		return true;
 	return config_fail(cb, b, ERR_USAGE, err, "%s is also set. Remove one of the two", config_value(cb, a)->key);
 }
@@ -37,10 +32,10 @@ static bool check_apart(const struct config_build *cb, enum setting a, enum sett
 /* Both or none. */
 static bool check_together(const struct config_build *cb, enum setting a, enum setting b, struct err *err)
 {
-	if (is_given(cb, a) == is_given(cb, b))
+	if (config_is_given(cb, a) == config_is_given(cb, b))
 		return true;
-	return config_fail(cb, is_given(cb, a) ? a : b, ERR_USAGE, err, "%s must be set too",
-			   config_setting_name(is_given(cb, a) ? b : a));
+	return config_fail(cb, config_is_given(cb, a) ? a : b, ERR_USAGE, err, "%s must be set too",
+			   config_setting_name(config_is_given(cb, a) ? b : a));
 }
 
 static bool check_stores(const struct config_build *cb, struct err *err)
@@ -57,12 +52,12 @@ static bool check_stores(const struct config_build *cb, struct err *err)
 /* A key and its chain, each as PEM or as a file. */
 static bool check_pair(const struct config_build *cb, struct err *err)
 {
-	bool has_key = is_given(cb, SETTING_KEY_PEM) || is_given(cb, SETTING_KEY_LOCATION);
-	bool has_chain = is_given(cb, SETTING_CHAIN_PEM) || is_given(cb, SETTING_CHAIN_LOCATION);
+	bool has_key = config_is_given(cb, SETTING_KEY_PEM) || config_is_given(cb, SETTING_KEY_LOCATION);
+	bool has_chain = config_is_given(cb, SETTING_CHAIN_PEM) || config_is_given(cb, SETTING_CHAIN_LOCATION);
 
 	if (has_key == has_chain)
 		return true;
-	return is_given(cb, SETTING_KEY_PEM) || is_given(cb, SETTING_CHAIN_PEM) ?
+	return config_is_given(cb, SETTING_KEY_PEM) || config_is_given(cb, SETTING_CHAIN_PEM) ?
 	       check_together(cb, SETTING_KEY_PEM, SETTING_CHAIN_PEM, err) :
 	       check_together(cb, SETTING_KEY_LOCATION, SETTING_CHAIN_LOCATION, err);
 }
@@ -78,11 +73,11 @@ bool config_read_stores(const struct config_build *cb, struct client_tls *tls, s
 	take_secret(cb, SETTING_TRUST_PASSWORD, &tls->trust.password);
 	take_secret(cb, SETTING_KEYSTORE_PASSWORD, &tls->keystore.password);
 	take_secret(cb, SETTING_KEY_PASSWORD, &tls->key_password);
-	if (is_given(cb, SETTING_TRUST_PEM))
+	if (config_is_given(cb, SETTING_TRUST_PEM))
 		take_secret(cb, SETTING_TRUST_PEM, &tls->trust.pem);
-	if (is_given(cb, SETTING_KEY_PEM))
+	if (config_is_given(cb, SETTING_KEY_PEM))
 		take_secret(cb, SETTING_KEY_PEM, &tls->key.pem);
-	if (is_given(cb, SETTING_CHAIN_PEM))
+	if (config_is_given(cb, SETTING_CHAIN_PEM))
 		take_secret(cb, SETTING_CHAIN_PEM, &tls->chain.pem);
 	return true;
 }
