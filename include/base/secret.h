@@ -32,6 +32,8 @@ void secret_setn(struct secret *sc, const void *bytes, size_t n);
 void secret_putn(struct secret *sc, const void *bytes, size_t n);
 void secret_putc(struct secret *sc, char c);
 void secret_put_utf8(struct secret *out, uint32_t cp);
+/* Appends `text` percent-encoded, except for letters, digits and `keep`. A kept space becomes +. */
+void secret_put_escaped(struct secret *out, const char *text, const char *keep);
 /* Hands the bytes over to `to`, whose own are wiped; `from` is as after init. */
 void secret_move(struct secret *to, struct secret *from);
 

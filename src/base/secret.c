@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/mem.h"
 
 enum { SECRET_FIRST_BYTES = 64 };
@@ -89,6 +90,20 @@ void secret_put_utf8(struct secret *out, uint32_t cp)
 		secret_putc(out, (char)(0x80 | (cp >> 6 & 0x3f)));
 	}
 	secret_putc(out, (char)(0x80 | (cp & 0x3f)));
+}
+
+void secret_put_escaped(struct secret *out, const char *text, const char *keep)
+{
+	static const char hex[] = "0123456789ABCDEF";
+
+	for (; *text; text++) {
+		unsigned char c = (unsigned char)*text;
+
+		if (ascii_is_alnum_or(*text, keep))
+			secret_putc(out, (char)(c == ' ' ? '+' : c));
+		else
+			secret_putn(out, (const char[]){ '%', hex[c >> 4], hex[c & 15] }, 3);
+	}
 }
 
 void secret_move(struct secret *to, struct secret *from)

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "io/clock.h"
@@ -123,7 +124,7 @@ static bool set_pem(struct http_transfer *transfer, CURLoption option, const str
 	if (fd < 0)
 		return false;
 	transfer->pem_fds[transfer->n_pem_fds++] = fd;
-	return write(fd, secret_reveal(pem), pem->n) == (ssize_t)pem->n &&
+	return fd_write_all(fd, secret_reveal(pem), pem->n) &&
 		str_printf(path, sizeof(path), "/proc/self/fd/%d", fd) &&
 		curl.easy_setopt(transfer->handle, option, path) == CURLE_OK;
 }

@@ -163,7 +163,7 @@ static bool take_region(const char *s, size_t n, char region[MSK_REGION_MAX])
 		if (!ascii_is_alnum_or(s[i], "-"))
 			return false;
 		dashes += s[i] == '-';
-		region[i] = ascii_is_letter(s[i]) ? (char)(s[i] | 0x20) : s[i];
+		region[i] = str_lower(s[i]);
 	}
 	region[n] = '\0';
 	return dashes >= 2;

@@ -9,7 +9,6 @@
 #include <openssl/hmac.h>
 #include <openssl/sha.h>
 
-#include "base/ascii.h"
 #include "base/base64.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -36,14 +35,7 @@ static void put_all(struct secret *out, const char *const *parts)
 static void put_escaped(struct secret *out, const char *prefix, const char *value)
 {
 	PUT(out, prefix);
-	for (; *value; value++) {
-		char escape[4];
-
-		if (ascii_is_alnum_or(*value, "-_.~"))
-			secret_putc(out, *value);
-		else if (str_printf(escape, sizeof(escape), "%%%02X", (unsigned char)*value))
-			PUT(out, escape);
-	}
+	secret_put_escaped(out, value, "-_.~");
 }
 
 static void put_hex(struct secret *out, const unsigned char sum[SHA256_DIGEST_LENGTH])

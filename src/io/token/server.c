@@ -3,7 +3,6 @@
 #include "source.h"
 
 #include <poll.h>
-#include <string.h>
 
 #include "base/err.h"
 #include "core/settings/client_config.h"
@@ -17,20 +16,7 @@ enum { RETRIES_MAX_MS = 2000, ATTEMPTS_MAX = 5 };
 /* As java.net.URLEncoder. */
 static void put_encoded(struct secret *out, const struct secret *text)
 {
-	static const char hex[] = "0123456789ABCDEF";
-
-	for (const char *at = secret_reveal(text); *at; at++) {
-		unsigned char c = (unsigned char)*at;
-		const char escape[] = { '%', hex[c >> 4], hex[c & 15] };
-
-		if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-			strchr(".-*_", c))
-			secret_putc(out, *at);
-		else if (c == ' ')
-			secret_putc(out, '+');
-		else
-			secret_putn(out, escape, sizeof(escape));
-	}
+	secret_put_escaped(out, secret_reveal(text), ".-*_ ");
 }
 
 static void fill_post(struct http_post *post)
