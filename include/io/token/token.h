@@ -5,6 +5,7 @@
  *
  * The first login after 80% of the token's life renews it. A broker's session ends no later than
  * the token, and a connection logs in again after 85% of its session, so it gets the new token.
+ * A file with the token is read for each login.
  * One fetch runs at a time, in its own thread. If it fails or is slow, the old token is used while
  * it lasts. A failure is the answer to all logins until the next attempt is due.
  * Thread: any.

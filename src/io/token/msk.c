@@ -12,7 +12,6 @@
 #include "base/err.h"
 #include "base/json.h"
 #include "base/str.h"
-#include "core/settings/client_config.h"
 #include "io/token/child.h"
 
 /* Version 1 of the tool exits with 2 for a command that it doesn't know, and version 2 with 252. */
@@ -30,7 +29,8 @@ static const char *variable(const char *name)
 static bool run_tool(const char *profile, const char *command, const char *argument, int *status,
 	struct secret *out, struct err *err)
 {
-	/* With a profile, the tool must not see any variable that chooses another identity. */
+	/* With a profile, no variable may choose another identity. Without one, the list ends
+	 * early. */
 	const char *env[] = { "AWS_PAGER=", "AWS_CLI_AUTO_PROMPT=off",
 		profile ? "AWS_ACCESS_KEY_ID" : NULL, "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN",
 		"AWS_SECURITY_TOKEN", "AWS_CREDENTIAL_EXPIRATION", "AWS_PROFILE",
@@ -201,7 +201,7 @@ static bool find_region(
 				"%s isn't a region. Set it to the cluster's region, such as "
 				"eu-west-1",
 				name);
-	is_found = run_tool(request->how->aws_profile, "get", "region", &status, &text, NULL) &&
+	is_found = run_tool(request->how.aws_profile, "get", "region", &status, &text, NULL) &&
 		take_region(secret_reveal(&text), strcspn(secret_reveal(&text), "\r\n"), region);
 	secret_fini(&text);
 	return is_found ||
@@ -219,20 +219,18 @@ static bool uses_environment(const struct client_login *how)
 		(variable("AWS_ACCESS_KEY_ID") || variable("AWS_SECRET_ACCESS_KEY"));
 }
 
-static const char *origin(const struct client_login *how)
+const char *msk_origin(const struct client_login *how)
 {
-	if (!how->is_msk)
-		return NULL;
 	return uses_environment(how) ? "AWS_ACCESS_KEY_ID" : "aws configure export-credentials";
 }
 
-static bool fetch(const struct token_request *request, struct token *out, struct err *err)
+bool msk_fetch(const struct token_request *request, struct token *out, struct err *err)
 {
 	struct msk_credentials credentials = { 0 };
 	char region[MSK_REGION_MAX];
-	bool is_ok = uses_environment(request->how)
+	bool is_ok = uses_environment(&request->how)
 		? from_environment(request->now, &credentials, err)
-		: from_tool(request->how->aws_profile, request->now, &credentials, err);
+		: from_tool(request->how.aws_profile, request->now, &credentials, err);
 
 	is_ok = is_ok && find_region(request, region, err) &&
 		(msk_sign(&credentials, region, request->now, out) ||
@@ -243,5 +241,3 @@ static bool fetch(const struct token_request *request, struct token *out, struct
 	secret_fini(&credentials.session);
 	return is_ok;
 }
-
-const struct token_source msk_source = { .origin = origin, .fetch = fetch };

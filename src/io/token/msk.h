@@ -12,8 +12,6 @@ struct msk_credentials {
 	wall_ms end;                        /* 0 if it is unknown */
 };
 
-extern const struct token_source msk_source;
-
 /* Finds the region in a host name of AWS. Returns false for other names. */
 bool msk_region_of_host(const char *host, char region[MSK_REGION_MAX]);
 

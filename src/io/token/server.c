@@ -5,7 +5,6 @@
 #include <poll.h>
 
 #include "base/err.h"
-#include "core/settings/client_config.h"
 #include "decode.h"
 #include "io/clock.h"
 #include "io/token/http.h"
@@ -47,9 +46,9 @@ static bool attempt(const struct http_post *post, wall_ms now, struct token *out
 	return is_ok;
 }
 
-static bool server_fetch(const struct token_request *request, struct token *out, struct err *err)
+bool token_server_fetch(const struct token_request *request, struct token *out, struct err *err)
 {
-	const struct client_token_server *server = &request->how->server;
+	const struct client_token_server *server = &request->how.server;
 	dur_ms limit = dur_sooner(server->retries_ms, RETRIES_MAX_MS), wait = server->backoff_ms;
 	struct http_post post = { .server = server };
 	mono_ms begun = clock_mono();
@@ -68,10 +67,3 @@ static bool server_fetch(const struct token_request *request, struct token *out,
 	secret_fini(&post.form);
 	return is_ok || err_wrap(err, "%s", server->name);
 }
-
-static const char *server_origin(const struct client_login *how)
-{
-	return how->server.name;
-}
-
-const struct token_source token_server_source = { server_origin, server_fetch, false };

@@ -8,7 +8,6 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/thread.h"
-#include "core/settings/client_config.h"
 #include "decode.h"
 #include "io/clock.h"
 #include "source.h"
@@ -30,19 +29,12 @@ enum {
 	QUOTE_MIN_BYTES = 16
 };
 
-struct token_fetch {
-	struct client_login how;
-	char *host;
-	wall_ms now;
-	mono_ms begun;
-};
-
 static struct shared_token {
 	struct token token; /* its end is 0 if there is none, or it was dropped */
 	wall_ms fetched_at, renew_at;
-	wall_ms dropped_at;        /* when a refused token was last dropped */
-	struct token_fetch *fetch; /* in progress; its thread owns it */
-	struct err failure;        /* of the last fetch */
+	wall_ms dropped_at;          /* when a refused token was last dropped */
+	struct token_request *fetch; /* in progress; its thread owns it */
+	struct err failure;          /* of the last fetch */
 	wall_ms failed_at;
 	dur_ms backoff;
 } shared;
@@ -118,7 +110,7 @@ static void keep_failure(const struct err *err, wall_ms now)
 		err->code == ERR_REFUSED ? BACKOFF_REFUSED_MOST_MS : BACKOFF_MOST_MS);
 }
 
-static void fetch_free(struct token_fetch *fetch)
+static void fetch_free(struct token_request *fetch)
 {
 	client_login_fini(&fetch->how);
 	mem_free(&fetch->host);
@@ -127,11 +119,10 @@ static void fetch_free(struct token_fetch *fetch)
 
 static void fetch_thread(void *arg)
 {
-	struct token_fetch *fetch = arg;
-	struct token_request request = { &fetch->how, fetch->host, fetch->now };
+	struct token_request *fetch = arg;
 	struct token token = { 0 };
 	struct err err = { 0 };
-	bool is_ok = token_source_of(&fetch->how)->fetch(&request, &token, &err);
+	bool is_ok = token_fetch(fetch, &token, &err);
 	wall_ms now = wall_after(fetch->now, mono_since(clock_mono(), fetch->begun));
 
 	if (is_ok && !(token_decode(&token, &err) && check_life(&token, now, &err)))
@@ -157,13 +148,12 @@ static bool is_fetch_due(const struct client_login *how, wall_ms now)
 	if (shared.backoff > 0 && since_failure < shared.backoff &&
 		since_failure > -BACKOFF_MOST_MS)
 		return false;
-	return !is_usable(now) || now.ms >= shared.renew_at.ms ||
-		token_source_of(how)->is_read_for_each_login;
+	return !is_usable(now) || now.ms >= shared.renew_at.ms || how->token_file != NULL;
 }
 
 static void start_fetch(const struct client_login *how, const char *host, wall_ms now)
 {
-	struct token_fetch *fetch = mem_zalloc(sizeof(*fetch));
+	struct token_request *fetch = mem_zalloc(sizeof(*fetch));
 
 	client_login_copy(how, &fetch->how);
 	fetch->host = mem_strdup(host);
