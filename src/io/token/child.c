@@ -78,7 +78,7 @@ static void execute(const char *const *argv, const char *const *env, int out, in
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 	if (null >= 0 && dup2(null, STDIN_FILENO) >= 0 && dup2(out, STDOUT_FILENO) >= 0 &&
-		dup2(errors, STDERR_FILENO) >= 0)
+		dup2(atomic_load(&errors_fd) < 0 ? null : errors, STDERR_FILENO) >= 0)
 		execvpe(argv[0], (char *const *)(uintptr_t)argv, (char *const *)(uintptr_t)env);
 	_exit(CHILD_NOT_FOUND);
 }
@@ -93,8 +93,7 @@ static bool show_errors(int from, size_t *n_shown)
 	if (n <= 0)
 		return false;
 	chunk[n] = '\0';
-	for (char *line = strtok_r(chunk, "\r\n", &rest);
-		line && to >= 0 && *n_shown < SHOWN_MAX_BYTES;
+	for (char *line = strtok_r(chunk, "\r\n", &rest); line && *n_shown < SHOWN_MAX_BYTES;
 		line = strtok_r(NULL, "\r\n", &rest)) {
 		struct strbuf printable;
 

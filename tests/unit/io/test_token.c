@@ -279,6 +279,23 @@ static void a_command_that_gives_no_token_is_a_sentence(void **state)
 	}
 }
 
+/* As an agent that the command starts. The FIFO holds it back until the token was read. */
+static void hidden_error_output_stays_writable_after_the_command(void **state)
+{
+	char said[8] = "";
+	int fd;
+
+	assert_int_equal(mkfifo("next", 0600) + mkfifo("runs", 0600), 0);
+	secret_set(&login.token_command,
+		"(cat next; exec >runs; echo log >&2; echo alive) >/dev/null & echo token");
+	assert_gets(0, "token");
+	offer("");
+	fd = open("runs", O_RDONLY);
+	assert_true(read(fd, said, sizeof(said) - 1) >= 0);
+	close(fd);
+	assert_string_equal(said, "alive\n");
+}
+
 static void a_child_gets_a_changed_environment(void **state)
 {
 	const char *argv[] = { "sh", "-c", "echo $SET-$SETS-$GONE; exit 4", NULL };
@@ -384,6 +401,7 @@ UNIT_MAIN()
 		TEST(a_token_without_a_source_is_unsigned),
 		TEST(a_text_that_quotes_the_token_is_hidden),
 		TEST(a_command_that_gives_no_token_is_a_sentence),
+		TEST(hidden_error_output_stays_writable_after_the_command),
 		TEST(a_child_gets_a_changed_environment),
 		TEST(the_end_is_exp_or_else_expires_in),
 		TEST(only_known_codes_of_a_server_are_shown),
